@@ -85,7 +85,7 @@ func (b *bag) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	if b.stuck != "" && parcels[0].Choice.URL == b.stuck {
 		<-ctx.Done()
 		for i := range errs {
-			errs[i] = errors.New("没有回答")
+			errs[i] = errors.New("无响应")
 		}
 		return errs
 	}
@@ -211,7 +211,7 @@ func TestStations(t *testing.T) {
 // TestMore: a full batch is followed by the next one, unless its station fails.
 func TestMore(t *testing.T) {
 	t.Parallel()
-	for fail, more := range map[error]bool{nil: true, errors.New("没有回答"): false} {
+	for fail, more := range map[error]bool{nil: true, errors.New("无响应"): false} {
 		d := &drawer{results: map[string]notify.Result{}}
 		for i := range deliveryBatch + 1 {
 			d.waiting = append(d.waiting, delivery(fmt.Sprint(i), "li", notify.Mail, mailed))
@@ -258,7 +258,7 @@ func TestRobotPace(t *testing.T) {
 		require.Equal(t, notify.Queued, r.State, id)
 		require.Equal(t, monday.Add(minutes*time.Minute), r.Next, id)
 		require.Zero(t, r.Attempts, "it was not tried")
-		require.Contains(t, r.Reason, "每分钟至多收 18 条")
+		require.Contains(t, r.Reason, "每分钟最多接收 18 条")
 	}
 
 	require.Equal(t, map[string]string{"https://dingtalk": "", "https://own": ""}, d.said)
@@ -279,7 +279,7 @@ func TestRobotRefuses(t *testing.T) {
 	require.Equal(t, notify.Failed, d.results["a"].State)
 
 	d.waiting = []notify.Delivery{delivery("b", "li", notify.Webhook, choice)}
-	_, err = notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("没有回答")}}).
+	_, err = notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("无响应")}}).
 		SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"], "no answer says nothing about the robot")

@@ -46,7 +46,7 @@ func TestAFailingJobIsAnIncidentUntilItSucceeds(t *testing.T) {
 		require.Empty(t, findingsAfter(4*time.Minute))
 		found := findingsAfter(3 * time.Minute)
 		require.Len(t, found, 1)
-		require.Contains(t, found[0].Sentence.Text, "后台任务「删除」一直没有成功")
+		require.Contains(t, found[0].Sentence.Text, "后台任务「删除」持续失败")
 		require.Equal(t, "bad file", found[0].Facts["error"])
 
 		stop()
@@ -60,7 +60,7 @@ func TestAFailingJobIsAnIncidentUntilItSucceeds(t *testing.T) {
 		stop = start("removed", jobs.Job{Name: "feed", Title: "编号", Every: time.Second, Run: hang})
 		found = findingsAfter(16 * time.Minute)
 		require.Len(t, found, 1)
-		require.Contains(t, found[0].Sentence.Text, "很久没有做完")
+		require.Contains(t, found[0].Sentence.Text, "长时间未完")
 		stop()
 		require.Empty(t, findingsAfter(5*time.Minute), "a process that reports no more")
 	})

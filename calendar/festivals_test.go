@@ -64,7 +64,7 @@ func TestFestivals_AreAskedFor(t *testing.T) {
 	requireCode(t, YearTable{Year: lastFestivals + 1, Source: "测试", Version: "1"}.Validate(), CodeTableYear)
 
 	fixedAlone := YearTable{Year: 2027, Source: "测试", Version: "1", Off: []Date{{2027, 1, 1}, {2027, 10, 1}}}
-	require.EqualError(t, fixedAlone.Validate(), "2027 年的数据里，这些法定休假日没有放假："+
+	require.EqualError(t, fixedAlone.Validate(), "2027 年的数据中，以下法定休假日未列为放假："+
 		"春节 2月5日（周五）、2月8日（周一）；清明节 4月5日（周一）；端午节 6月9日（周三）；中秋节 9月15日（周三）")
 	_, err := New(fixedAlone)
 	require.NoError(t, err, "what was stored opens")

@@ -181,7 +181,7 @@ func TestPausesOfHours(t *testing.T) {
 		Pause{From: at(t, "2026-11-21 12:50"), Ground: "鉴定"})
 	require.True(t, d.Open)
 	require.Equal(t, 22, d.Remaining, "21.5 hours, rounded up")
-	require.Equal(t, "暂停计时，恢复后还剩 22 小时", d.Text(d.Anchor))
+	require.Equal(t, "暂停计时，恢复后剩余 22 小时", d.Text(d.Anchor))
 
 	d = mustDeadline(t, Official(), "2026-11-21 10:00", Within(Hours(72)),
 		Pause{From: at(t, "2026-11-21 20:00"), To: until("2026-11-23 08:00"), Ground: "鉴定"})
@@ -280,7 +280,7 @@ func TestLeftAndText(t *testing.T) {
 		{posted, "2026-09-25 09:00", "还须 2 日", 0, false},
 		{posted, "2026-09-27 09:00", "今日期满", 0, false},
 		{posted, "2026-09-28 00:00", "期限已满", 1, true},
-		{open, "2026-12-01 09:00", "暂停计时，恢复后还剩 4 个工作日", 0, false},
+		{open, "2026-12-01 09:00", "暂停计时，恢复后剩余 4 个工作日", 0, false},
 		{forecast, "2027-01-01 09:00", "还剩 1 个工作日（暂定）", 0, false},
 	} {
 		l := tc.d.Left(Official(), at(t, tc.now))

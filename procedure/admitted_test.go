@@ -101,5 +101,5 @@ func TestAnAdmittedItemBindsOnItsOwnDaysOnly(t *testing.T) {
 	require.Len(t, found, 1)
 	require.Equal(t, "refusal.not_begun", found[0].Code)
 	require.Contains(t, refusal.Receipt(form.Normalized(later, c.Today), later, "槐荫社区", "区统计局", c.Today),
-		c.Today.AddDays(1).Long()+"起才开始")
+		c.Today.AddDays(1).Long()+"起执行")
 }

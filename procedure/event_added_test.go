@@ -31,7 +31,7 @@ func TestAddToPayloadChangesOnlyADeclaredMember(t *testing.T) {
 	t.Parallel()
 	e := Event{Type: TaskAnswered, Data: json.RawMessage(`{"happened":{"day":"2026-09-10"},"round":9007199254740993}`)}
 	require.ErrorContains(t, e.AddToPayload("happened.witness", "丁一"), "not declared")
-	require.NoError(t, e.AddToPayload("amends.title", "没有这一项"))
+	require.NoError(t, e.AddToPayload("amends.title", "无此项"))
 	require.NoError(t, e.AddToPayload("happened.reason", "外出"))
 	require.Equal(t, `{"happened":{"day":"2026-09-10","reason":"外出"},"round":9007199254740993}`, string(e.Data))
 }

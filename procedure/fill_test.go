@@ -26,6 +26,6 @@ func TestFill(t *testing.T) {
 			continue
 		}
 		require.Equal(t, []string{"日期"}, notice.Missing)
-		require.Equal(t, "发布公告《5 人》。公告不完整：没有「日期」，有关语句没有刊出，请核实后另行公告。", line)
+		require.Equal(t, "发布公告《5 人》。公告不完整：缺少「日期」，有关语句未刊出，请核实后另行公告。", line)
 	}
 }

@@ -85,7 +85,7 @@ func TestSituationSay(t *testing.T) {
 		{
 			name: "red",
 			in:   Situation{State: Running, Open: []Pending{red}},
-			want: "已红牌：**区财政局** 还没有办理「会审」，超期 3 个工作日，已上报 **区政府办**，上报时间 10月12日（周一）09:00。",
+			want: "已红牌：**区财政局** 尚未办理「会审」，超期 3 个工作日，已上报 **区政府办**，上报时间 10月12日（周一）09:00。",
 			tone: ToneRed,
 		},
 		{
@@ -100,7 +100,7 @@ func TestSituationSay(t *testing.T) {
 					Left:  calendar.Left{Unit: calendar.Workday, N: 11, Open: true},
 				},
 			},
-			want: "已暂停计时：等 **区统计局** 补正材料，自9月9日（周三）起不计入期限，恢复后还剩 11 个工作日。依据：准入办法第×条。",
+			want: "已暂停计时：等 **区统计局** 补正材料，自9月9日（周三）起不计入期限，恢复后剩余 11 个工作日。依据：准入办法第×条。",
 			tone: TonePaused,
 		},
 		{
@@ -127,7 +127,7 @@ func TestSituationSay(t *testing.T) {
 					Why:   "核查中。",
 				},
 			},
-			want: "已挂起：**示例-白运（运行监控）** 自9月9日（周三）起暂停办理，解除以后才能办理。理由：核查中。",
+			want: "已挂起：**示例-白运（运行监控）** 自9月9日（周三）起暂停办理，解除后方可办理。理由：核查中。",
 			tone: TonePaused,
 		},
 		{
@@ -166,13 +166,13 @@ func TestSituationSay(t *testing.T) {
 		{
 			name: "the task that waits for a signer",
 			in:   Situation{State: Running, Open: []Pending{blocked}},
-			want: "现在等 **梧桐里街道办事处** 填报意见，须等加签或者受委派的人先办。",
+			want: "现在等 **梧桐里街道办事处** 填报意见，须待加签人或受委派人先行办理。",
 			tone: ToneNormal,
 		},
 		{
 			name: "nobody",
 			in:   Situation{State: Running, Open: []Pending{empty}},
-			want: "会审无人可办：**区财政局** 的「联审成员」岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派。已经超期。",
+			want: "会审无人可办：**区财政局** 的「联审成员」岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派。已超期。",
 			tone: ToneRed,
 		},
 		{

@@ -61,7 +61,7 @@ func TestWrite(t *testing.T) {
 			sent:    `"text":"乙"`,
 			want:    filed,
 			same:    true,
-			refusal: "「全文」在前面的环节已经确定，这里不能更改。",
+			refusal: "「全文」已在前序环节确定，此处不得更改。",
 		},
 		"a settled one emptied": {
 			stage:   "list",
@@ -69,7 +69,7 @@ func TestWrite(t *testing.T) {
 			sent:    `"text":""`,
 			want:    filed,
 			same:    true,
-			refusal: "「全文」在前面的环节已经确定，这里不能更改。",
+			refusal: "「全文」已在前序环节确定，此处不得更改。",
 		},
 		"an amendable field": {
 			stage:   "list",
@@ -77,7 +77,7 @@ func TestWrite(t *testing.T) {
 			sent:    `"day":"2026-11-15"`,
 			want:    filed,
 			same:    true,
-			refusal: "「日期」已经确定，这里不能更改。需要更改的，请办理「改期」。",
+			refusal: "「日期」已确定，此处不得更改。需要更改的，请办理「改期」。",
 		},
 		"a later field": {
 			stage:   "list",
@@ -85,7 +85,7 @@ func TestWrite(t *testing.T) {
 			sent:    `"held":"2026-10-01"`,
 			want:    filed,
 			same:    true,
-			refusal: "「会议日期」到「会议」环节才填写，这里请留空。",
+			refusal: "「会议日期」在「会议」环节填写，此处请留空。",
 		},
 		"a fixed field": {
 			stage:   "correction",
@@ -93,7 +93,7 @@ func TestWrite(t *testing.T) {
 			sent:    filed + `,"urgent":true`,
 			want:    filed,
 			same:    true,
-			refusal: "「紧急」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。",
+			refusal: "「紧急」自申请时起已生效，补正时不得更改。填写有误的，请在办件页点击「更正」。",
 		},
 	} {
 		w, err := meetingProcedure().Write(test.stage, []byte("{"+test.old+"}"), []byte("{"+test.sent+"}"))
@@ -135,7 +135,7 @@ func TestScreen(t *testing.T) {
 	t.Parallel()
 	p, form := meetingProcedure(), []byte(`{"text":"甲","who":["乙"],"held":""}`)
 	require.Equal(t, []Finding{
-		{Level: Block, Code: "form.later", Field: "who", Message: "「名单」到「提名」环节才填写，这里请留空。"},
+		{Level: Block, Code: "form.later", Field: "who", Message: "「名单」在「提名」环节填写，此处请留空。"},
 	}, p.CheckFiledForm(form))
 	p.Early = []string{"who"}
 	require.Empty(t, p.CheckFiledForm(form))

@@ -52,7 +52,7 @@ func TestForecastOfListeningRain(t *testing.T) {
 	f = predict(t, "cc278.special", sure, false)
 	require.Equal(t, WillPass, f.Prospect)
 	require.False(t, f.Certain, "nothing is certain while ballots can be changed")
-	require.Contains(t, f.Text, "不是定论")
+	require.Contains(t, f.Text, "并非最终结果")
 	require.Equal(t, Open,
 		predict(t, "cc278.special", ballots(estate, Weight{66, 599_999}, Weight{66, 599_999}), true).Prospect)
 
@@ -222,9 +222,9 @@ func certain(r ConsentRule, t Totals) bool {
 
 func TestOnlyAForecastThatBallotsCanStillChangeSaysSo(t *testing.T) {
 	t.Parallel()
-	const passes = "按已投的票，无论其余如何表决，票数都将达到规定比例。"
+	const passes = "按现有投票，无论其余人员如何表决，票数均将达到规定比例。"
 	require.Equal(t, passes, predict(t, "seed75.of_all", polled(4, 3, 3), true).Text)
-	require.Equal(t, passes+"截止前仍可改票，此为预测，不是定论。", predict(t, "seed75.of_all", polled(4, 3, 3), false).Text)
+	require.Equal(t, passes+"截止前仍可改票，此为预测，并非最终结果。", predict(t, "seed75.of_all", polled(4, 3, 3), false).Text)
 	require.Equal(t, "结果未定。", predict(t, "seed75.of_all", polled(4, 2, 2), false).Text)
 }
 

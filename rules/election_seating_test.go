@@ -263,10 +263,10 @@ func TestResultText(t *testing.T) {
 	s := sheet(1510, 1500, office(Chair, "甲", 1000, "乙", 400), office(Member, "丙", 900, "丁", 800, "戊", 750))
 	e := committee(t, s)
 	e.Women, e.Relatives = []string{"戊"}, [][2]string{{"甲", "丁"}}
-	require.Equal(t, "主任应选 1 人：甲当选。委员应选 3 人：丙当选，缺 2 人，其中至少 1 人为妇女。丁得票过线，因近亲属回避，不能任职。缺额另行选举。", count(t, e, s).String())
+	require.Equal(t, "主任应选 1 人：甲当选。委员应选 3 人：丙当选，缺 2 人，其中至少 1 人为妇女。丁达到当选票数，因近亲属回避，不能任职。缺额另行选举。", count(t, e, s).String())
 	require.Equal(t, "750/1,500，须超过 1/2，未达到", count(t, e, s).Offices[1].Tests[2].String())
 	e.Relatives, e.Barred = nil, []string{"丁"}
-	require.Contains(t, count(t, e, s).String(), "丁得票过线，因当选无效，不能任职。缺额")
+	require.Contains(t, count(t, e, s).String(), "丁达到当选票数，因当选无效，不能任职。缺额")
 
 	tied := sheet(1510, 1500, office(Member, "丙", 900, "丁", 800, "戊", 800, "己", 800))
 	e = committee(t, tied)
@@ -279,7 +279,7 @@ func TestResultText(t *testing.T) {
 	for _, name := range []string{"A", "B", "C", "D", "E"} {
 		e.Seated = append(e.Seated, Seated{Name: name, Office: Member})
 	}
-	require.Equal(t, "主任应选 1 人：没有人当选，缺 1 人。当选人数已够组成居民委员会，缺额可以暂缺。主任、副主任暂缺，由居民代表会议从当选的委员中推选一人主持工作。",
+	require.Equal(t, "主任应选 1 人：无人当选，缺 1 人。当选人数已达到组成居民委员会所需人数，缺额可以暂缺。主任、副主任暂缺，由居民代表会议从当选的委员中推选一人主持工作。",
 		count(t, e, last).String())
 	e.Seated[0].Office = ViceChair
 	require.Contains(t, count(t, e, last).String(), "由副主任主持工作")
@@ -294,9 +294,9 @@ func TestKnownIneligibleTakesNoRank(t *testing.T) {
 	e.Second, e.Seated, e.Women, e.Barred = true, []Seated{{Name: "主", Office: Chair}}, []string{"主"}, []string{"戊"}
 	require.Empty(t, count(t, e, s).Offices[0].Elected, "a ruling after the ballot leaves the seat open")
 	e.BarredBefore = e.Barred
-	require.Equal(t, "委员应选 1 人：甲当选。戊得票过线，因当选无效，不能任职。", count(t, e, s).String())
+	require.Equal(t, "委员应选 1 人：甲当选。戊达到当选票数，因当选无效，不能任职。", count(t, e, s).String())
 	e.Barred, e.BarredBefore, e.Relatives = nil, nil, [][2]string{{"主", "戊"}}
-	require.Equal(t, "委员应选 1 人：甲当选。戊得票过线，因近亲属回避，不能任职。", count(t, e, s).String())
+	require.Equal(t, "委员应选 1 人：甲当选。戊达到当选票数，因近亲属回避，不能任职。", count(t, e, s).String())
 }
 
 func TestASeparateSeatForAWomanTakesNoManAndNoOtherSeat(t *testing.T) {
@@ -404,7 +404,7 @@ func TestAWrongRevoteIsReportedBeforeASurplusOne(t *testing.T) {
 	wrong := sheet(1500, 1500, office(Member, "B", 100, "C", 500, "D", 700))
 
 	_, err := e.Count(s, wrong, wrong)
-	require.ErrorContains(t, err, "重新投票只在他们当中进行")
+	require.ErrorContains(t, err, "重新投票仅在上述人员中进行")
 }
 
 func TestAByElectionUnseatsNoSittingMember(t *testing.T) {

@@ -184,7 +184,7 @@ func TestElectionFaults(t *testing.T) {
 		"four more for members": {
 			edit: func(e *Election) { e.Contests[2].Candidates = append(e.Contests[2].Candidates, "K") },
 			code: CodeElection,
-			says: "最多可以多 3 人",
+			says: "超过差额上限 3 人",
 		},
 		"in two offices": {
 			edit: func(e *Election) { e.Contests[1].Candidates[0] = "A" },
@@ -207,7 +207,7 @@ func TestElectionFaults(t *testing.T) {
 			says: "共 10 人",
 		},
 		"no mode":    {edit: func(e *Election) { e.Mode = "" }, code: CodeElection, says: "选举方式"},
-		"no contest": {edit: func(e *Election) { e.Contests = nil }, code: CodeElection, says: "没有要选举的职务"},
+		"no contest": {edit: func(e *Election) { e.Contests = nil }, code: CodeElection, says: "未指定选举职务"},
 		"no seat": {
 			edit: func(e *Election) { e.Contests[0].Seats = 0 },
 			code: CodeElection,
@@ -216,7 +216,7 @@ func TestElectionFaults(t *testing.T) {
 		"an office twice": {
 			edit: func(e *Election) { e.Contests[1].Office = Chair },
 			code: CodeElection,
-			says: "给出了两次",
+			says: "重复",
 		},
 		"an unknown office": {
 			edit: func(e *Election) { e.Contests[0].Office = PartyMember },

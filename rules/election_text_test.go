@@ -12,18 +12,18 @@ func TestOfficeResult_SaysWhoSitsWhatIsOpenAndWhoGaveWay(t *testing.T) {
 	for want, r := range map[string]OfficeResult{
 		"。":       {},
 		"，缺 1 人。": {Open: 1},
-		"，缺 2 人，其中至少 1 人为妇女。":       {Open: 2, ForWomen: 1},
-		"。乙得票过线，因当选无效，不能任职。":        {GaveWay: one, Voided: one},
-		"。乙得票过线，因近亲属回避，不能任职。":       {GaveWay: one, Related: one},
-		"。乙得票过线，已经不是候选人，不计入当选。":     {GaveWay: one, Retired: one},
-		"。乙得票过线，因近亲属回避或者当选无效，不能任职。": {GaveWay: one},
-		"。乙不是候选人，经资格复核后确认。":         {WriteIns: one},
+		"，缺 2 人，其中至少 1 人为妇女。":         {Open: 2, ForWomen: 1},
+		"。乙达到当选票数，因当选无效，不能任职。":        {GaveWay: one, Voided: one},
+		"。乙达到当选票数，因近亲属回避，不能任职。":       {GaveWay: one, Related: one},
+		"。乙达到当选票数，但已不是候选人，不计入当选。":     {GaveWay: one, Retired: one},
+		"。乙达到当选票数，因近亲属回避或者当选无效，不能任职。": {GaveWay: one},
+		"。乙不是候选人，经资格复核后确认。":           {WriteIns: one},
 	} {
 		r.Office, r.Seats, r.Elected, r.Settled = Member, 3, []string{"甲"}, true
 		assert.Equal(t, "委员应选 3 人：甲当选"+want, r.String())
 	}
 
-	assert.Equal(t, "委员（妇女名额）应选 1 人：没有人当选，缺 1 人。",
+	assert.Equal(t, "委员（妇女名额）应选 1 人：无人当选，缺 1 人。",
 		OfficeResult{Office: WomanMember, Seats: 1, Open: 1, ForWomen: 1, Settled: true}.String())
 }
 
@@ -37,9 +37,9 @@ func TestElectionResult_SaysWhoStaysAndWhoLeads(t *testing.T) {
 		ends   string
 	}{
 		{ElectionResult{State: ElectionVoid}, "须重新投票。"},
-		{ElectionResult{State: ElectionVoid, Seated: []Seated{chair, sitting}}, "须重新投票。已经当选的甲不受影响。"},
+		{ElectionResult{State: ElectionVoid, Seated: []Seated{chair, sitting}}, "须重新投票。已当选的甲不受影响。"},
 		{ElectionResult{State: ElectionTooFew, Seated: []Seated{sitting}}, "须另定选举日.*第十九条）。"},
-		{ElectionResult{State: ElectionTooFew, Seated: []Seated{chair, vice}}, "缺额须再次投票.*已经当选的甲、乙不受影响。"},
+		{ElectionResult{State: ElectionTooFew, Seated: []Seated{chair, vice}}, "缺额须再次投票.*已当选的甲、乙不受影响。"},
 		{ElectionResult{Next: NextMayRest, Seated: []Seated{chair}}, "缺额可以暂缺。"},
 		{ElectionResult{Next: NextMayRest, Seated: []Seated{vice}}, "主任暂缺，由副主任主持工作。"},
 		{ElectionResult{Next: NextMayRest}, "从当选的委员中推选一人主持工作。"},

@@ -27,7 +27,7 @@ func TestPetition(t *testing.T) {
 			area:        true,
 			both:        true,
 			one:         true,
-			says:        "联名 18 人，占 90 人的 20.00%（18/90），达到 20%；联名面积 1,440.00 平方米，占 7,200.00 平方米的 20.00%（1,440.00/7,200.00 平方米），达到 20%。人数和面积都须达到 20%。",
+			says:        "联名 18 人，占 90 人的 20.00%（18/90），达到 20%；联名面积 1,440.00 平方米，占 7,200.00 平方米的 20.00%（1,440.00/7,200.00 平方米），达到 20%。人数和面积均须达到 20%。",
 			neverSaying: "不足",
 		},
 		{
@@ -70,7 +70,7 @@ func TestPetition(t *testing.T) {
 			local, err := p.Judge(true)
 			require.NoError(t, err)
 			require.Equal(t, test.one, local.Met, "四川: one of the two is enough")
-			require.Contains(t, local.Text, "人数或者面积有一项达到 20% 即可")
+			require.Contains(t, local.Text, "人数或面积任一项达到 20% 即可")
 		})
 	}
 

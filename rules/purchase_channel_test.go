@@ -293,7 +293,7 @@ func TestTheChoiceOfAChannelGivesItsFigures(t *testing.T) {
 	for words, p := range map[string]Purchase{
 		"预算 299,998.99 元，与本年度同一品目的采购 CG-1 合计 299,999.99 元，低于采购限额 300,000.00 元": {Budget: 299_998_99},
 		"预算 299,999.00 元，低于采购限额": {Budget: 299_999_00, BudgetYear: 2027},
-		"合计 2.00 元，品目列入集中采购目录，不论金额都是政府采购；列入集中采购目录的，须委托集中采购机构": {Budget: 1_00, InCatalogue: true},
+		"合计 2.00 元，品目列入集中采购目录，不论金额均属政府采购；列入集中采购目录的，须委托集中采购机构": {Budget: 1_00, InCatalogue: true},
 		"达到采购限额 300,000.00 元，低于公开招标数额标准 2,000,000.00 元":       {Budget: 299_999_00, InCatalogue: true},
 		"达到公开招标数额标准 2,000,000.00 元；财政部门已批准":                   {Budget: 1_999_999_00, Approved: true},
 	} {
@@ -336,7 +336,7 @@ func TestTheChoiceOfAMethodCitesItsGround(t *testing.T) {
 	}{
 		"at the threshold of tenders": {Purchase{Budget: 4_000_000_00}, "须公开招标", "政府采购法第二十七条"},
 		"with an approval":            {Purchase{Budget: 4_000_000_00, Approved: true}, "已批准", "政府采购法第二十七条"},
-		"at the purchase limit":       {Purchase{Budget: 300_000_00}, "可以竞争性磋商", "财库〔2014〕214号"},
+		"at the purchase limit":       {Purchase{Budget: 300_000_00}, "可以采用竞争性磋商", "财库〔2014〕214号"},
 		"below it":                    {Purchase{Budget: 299_999_99}, "低于采购限额", "本单位内部采购制度"},
 		"in the catalogue":            {Purchase{Budget: 1, InCatalogue: true}, "集中采购机构", "政府采购法第十八条"},
 	} {
@@ -356,7 +356,7 @@ func TestARefusalSaysWhetherAllOrAShareMustBeReserved(t *testing.T) {
 	t.Parallel()
 	rule := purchaseRule(t)
 	require.ErrorContains(t, rule.CheckReserve(2_000_000_00, 0, 0, "", Limits{}), "须全部预留")
-	require.ErrorContains(t, rule.CheckReserve(2_000_000_01, 0, 0, "", Limits{}), "至少预留")
+	require.ErrorContains(t, rule.CheckReserve(2_000_000_01, 0, 0, "", Limits{}), "须为中小企业预留至少")
 }
 
 func TestTooFewSuppliersAreRefusedByTheRulesOfTheMethod(t *testing.T) {

@@ -172,7 +172,7 @@ func TestCommittee(t *testing.T) {
 
 	faults = rule.CheckCommittee(c, []string{"春风社工服务中心", "和顺养老"})
 	require.Len(t, faults, 1, "a tie to the short form of a supplier's name counts")
-	require.Contains(t, faults[0].Text, "如果就是参加本次采购的春风社工服务中心，须回避")
+	require.Contains(t, faults[0].Text, "如该单位即参加本次采购的春风社工服务中心，须回避")
 	c.Members[0] = Assessor{Name: "A", Expert: true, Advised: true}
 	require.Equal(t, CodeConflict, rule.CheckCommittee(c, nil)[0].Code)
 

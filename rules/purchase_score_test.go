@@ -304,7 +304,7 @@ func TestScoringIsRefusedByTheRulesOfTheMethod(t *testing.T) {
 		require.ErrorContains(t, purchaseRule(t).CheckScoring(scoring), source, "the price weighs too little")
 
 		found := scoring.CheckSheets([]string{"甲"}, []string{"春晖"}, short)
-		require.Contains(t, found[0].Text, "打了 0 项分，评审办法有 1 项")
+		require.Contains(t, found[0].Text, "的评分有 0 项，评审办法有 1 项")
 		require.Contains(t, found[0].Text, source)
 	}
 }

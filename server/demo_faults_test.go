@@ -63,5 +63,5 @@ func TestRemedy_Redeliver(t *testing.T) {
 	r = servertest.Read[opsapi.RemedyResult](t,
 		c.Do(http.MethodPost, "/incidents/"+again+"/remedies", `{"remedy":"redeliver","version":1,"reason":"再发"}`))
 	require.False(t, r.Results[0].Done)
-	require.Contains(t, r.Results[0].Text, "没有需要重发的通知")
+	require.Contains(t, r.Results[0].Text, "暂无待重发的通知")
 }

@@ -241,7 +241,7 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 		{
 			method: "GET",
 			path:   "/tasks?text=" + strings.Repeat("a", 300),
-			detail: "「查找的内容」至多 100 个字。",
+			detail: "「搜索内容」至多 100 个字。",
 			field:  "query.text",
 		},
 		{
@@ -255,21 +255,21 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 			method: "POST",
 			path:   "/tasks/x.1/actions",
 			body:   `{"action":"transfer","target":{}}`,
-			detail: "「交给谁」的「单位」没有填写。",
+			detail: "「交给谁」的「单位」未填写。",
 			field:  "target.unit",
 		},
 		{
 			method: "POST",
 			path:   "/drafts",
 			body:   `{"kind":"\u200b","form":{}}`,
-			detail: "「标题」没有填写；「事项」不能是空的。",
+			detail: "「标题」未填写；「事项」不能为空。",
 			field:  "title",
 		},
 		{
 			method: "POST",
 			path:   "/drafts",
 			body:   `{"kind":"admission","title":"a\nb","form":{}}`,
-			detail: "「标题」只能写一行，请删去换行。",
+			detail: "「标题」仅限一行，请删除换行。",
 			field:  "title",
 		},
 		{

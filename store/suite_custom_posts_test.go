@@ -59,8 +59,8 @@ func testCustomPosts(t *testing.T, bundle storetest.Bundle) {
 	post.Title, post.Duties = "社区副主任", []procedure.Role{procedure.GridWorker}
 	require.NoError(t, bundle.ChangeCustomPost(ctx, post, today))
 	require.Empty(t, asked(), "a duty that was removed leaves no vacancy behind")
-	require.ErrorContains(t, bundle.ChangeCustomPost(ctx, post, today), "刚被修改过")
-	require.ErrorContains(t, bundle.ApplyStaffing(ctx, record.Staffing{Posts: old.Appoint(term)}), "刚被修改过")
+	require.ErrorContains(t, bundle.ChangeCustomPost(ctx, post, today), "已被修改")
+	require.ErrorContains(t, bundle.ApplyStaffing(ctx, record.Staffing{Posts: old.Appoint(term)}), "已被修改")
 	post.Version, post.Duties = 2, append(post.Duties, procedure.Assistant)
 	require.NoError(t, bundle.ChangeCustomPost(ctx, post, today))
 	posts, said := held()
@@ -114,7 +114,7 @@ func testPreparations(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 
 	_, err = b.SavePreparation(ctx, first)
-	require.ErrorContains(t, err, "刚被别人处理过")
+	require.ErrorContains(t, err, "已由他人处理")
 	require.Equal(t, []int{1, 0}, []int{count("0101", storetest.Now), count("0101", later)})
 	require.NoError(t, b.DeletePreparation(ctx, first.ID))
 	require.Zero(t, count("0101", storetest.Now))

@@ -129,7 +129,7 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 
 	src := indicators.Source{Way: indicators.Timely, Kind: storetest.Kind}
 	require.Equal(t, []string{
-		"09-15 0101 办理：超期未办，后来不用再办 false", "09-14 0101 办理：超期后转出 false",
+		"09-15 0101 办理：超期未办，此后无需办理 false", "09-14 0101 办理：超期后转出 false",
 		"09-07 0101 办理：超期未办 false", "09-05 0101 办理：逾期未反馈 false", "09-04 0101 办理：超期办理 false", "09-01 0101 办理：按期办理 true",
 		"08-31 0101 办理：超期未办 false",
 	}, behind(t, b, storetest.Everything, src, inMonth("XW-01", time.September)))
@@ -219,7 +219,7 @@ func testIndicatorAnswers(t *testing.T, bundle storetest.Bundle) {
 		storetest.AppendAll(t, bundle, s)
 	}
 	october.Now = storetest.Now.AddDate(0, 1, 9)
-	require.Equal(t, []string{"09-11 0101 派单：超过全程时限，还没有办完 false", owed},
+	require.Equal(t, []string{"09-11 0101 派单：超过全程时限，尚未办结 false", owed},
 		behind(t, bundle, storetest.Everything, src, october))
 	anew := calendar.Deadline{Anchor: *endOf(time.September, 14), Due: *endOf(time.December, 25)}
 	total.SetDay(time.September, 15, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "",

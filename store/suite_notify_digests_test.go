@@ -157,7 +157,7 @@ func testDigestBounded(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "今日汇总：13 件已超期", list[0].Subject)
 	require.Len(t, list[0].Message.Lines, 10)
 	require.Equal(t, "XW-ZR-2026-013", list[0].Message.Lines[0].Case, "oldest first")
-	require.Contains(t, list[0].Text, "另有 3 件没有列出")
+	require.Contains(t, list[0].Text, "另有 3 件未列出")
 
 	list, _ = m.received("zhou", notify.Weekly)
 	require.Equal(t, "本周汇总：12 件已超期", list[0].Subject, "the newest is reported to him today")
@@ -508,7 +508,7 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, want, m.days(user, notify.Incident), user)
 	}
 	vacancy, _ := m.received("root", notify.Incident)
-	require.Equal(t, "示例-root，岗位空缺。请在「管理」的「账号与岗位」里任命人员。", vacancy[0].Text)
+	require.Equal(t, "示例-root，岗位空缺。请在「管理」的「账号与岗位」中任命人员。", vacancy[0].Text)
 	require.Equal(t, "/admin/users", vacancy[0].Message.Page)
 
 	m.runDays(3, 8)
@@ -542,7 +542,7 @@ func testStorageMessages(t *testing.T, b storetest.Bundle) {
 	for _, user := range []string{"ops", "root"} {
 		told, _ := m.received(user, notify.Incident)
 		require.Len(t, told, 1, user)
-		require.Contains(t, told[0].Text, "只剩 9 MB。请通知管服务器的人处理。")
+		require.Contains(t, told[0].Text, "只剩 9 MB。请通知运维人员处理。")
 		require.Equal(t, "/ops/"+incident.ID, told[0].Message.Page)
 	}
 	report(3, nil)
@@ -581,7 +581,7 @@ func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
 
 	list, _ := m.received("root", notify.Weekly)
 	require.Len(t, list, 1)
-	require.Contains(t, list[0].Text, "岗位空缺。在等的办件有 XW-ZR-2026-001。")
+	require.Contains(t, list[0].Text, "岗位空缺。受影响的办件包括 XW-ZR-2026-001。")
 }
 
 // testOptionalTaskMessage: the message about an optional task says that it may be left.
@@ -595,8 +595,8 @@ func testOptionalTaskMessage(t *testing.T, b storetest.Bundle) {
 	m.runDays(1, 1)
 	list, _ := m.received("gui", notify.Opened)
 	require.Len(t, list, 2)
-	require.Contains(t, list[0].Text, "需要时再办")
-	require.NotContains(t, list[1].Text, "需要时再办")
+	require.Contains(t, list[0].Text, "需办理")
+	require.NotContains(t, list[1].Text, "需办理")
 }
 
 // testIncidentDistrict: a failure of cases is told to the operators of their district, by its routes.

@@ -54,18 +54,18 @@ func testChannelOutage(t *testing.T, b storetest.Bundle) {
 
 	queued(t, b, 1)
 	require.False(t, isDead(time.Hour), "nothing was tried")
-	attemptMail(t, b, 0, errors.New("连接不上"))
+	attemptMail(t, b, 0, errors.New("连接失败"))
 	require.False(t, isDead(8*time.Hour), "quiet hours may hold the retry of a single attempt")
 
 	var after time.Duration
 	for _, wait := range notify.Retries.Waits[:6] {
 		require.False(t, isDead(after))
 		after += wait
-		attemptMail(t, b, after, errors.New("连接不上"))
+		attemptMail(t, b, after, errors.New("连接失败"))
 	}
 	require.True(t, isDead(after), "the attempts have failed for %s", after)
 
-	attemptMail(t, b, 25*time.Hour, errors.New("连接不上"))
+	attemptMail(t, b, 25*time.Hour, errors.New("连接失败"))
 	require.True(t, isDead(1000*time.Hour), "age ends nothing")
 	require.Equal(t, 1, countFailed())
 
@@ -129,7 +129,7 @@ func testFailingChore(t *testing.T, b storetest.Bundle) {
 	for _, user := range []string{"ops", "root"} {
 		told, _ := m.received(user, notify.Incident)
 		require.Len(t, told, 1, user)
-		require.Contains(t, told[0].Text, "后台任务「按期发起办件」一直没有成功")
+		require.Contains(t, told[0].Text, "后台任务「定期发起办件」持续失败")
 		require.NotContains(t, told[0].Text, "金额太小")
 	}
 

@@ -91,8 +91,8 @@ func testPruneDeliveries(t *testing.T, b storetest.Bundle) {
 		fanOut(t, b, tick())
 	}
 	giveUp := func(after time.Duration) {
-		attemptMail(t, b, after, errors.New("连接不上"))
-		attemptMail(t, b, after+25*time.Hour, errors.New("连接不上"))
+		attemptMail(t, b, after, errors.New("连接失败"))
+		attemptMail(t, b, after+25*time.Hour, errors.New("连接失败"))
 	}
 	pruneAndListMails := func(after time.Duration) []string {
 		inbox := storetest.QueryRows(t, b.Raw(t), "SELECT * FROM deliveries WHERE channel = 'inapp' ORDER BY n")

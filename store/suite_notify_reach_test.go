@@ -182,7 +182,7 @@ func testResidentTexts(t *testing.T, bundle storetest.Bundle) {
 			notify.Settle(d, notify.Retries.Judge(d.History(), err, storetest.Now), storetest.Now),
 		}))
 	}
-	settle(unsent, &retry.PermanentError{Reason: "没有回答"})
+	settle(unsent, &retry.PermanentError{Reason: "无响应"})
 	s.Add(procedure.CaseJoined, storetest.Officer, "", procedure.Joined{Case: joined.Number, Into: s.Number})
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 		Task:    s.Number + "/2",

@@ -137,7 +137,7 @@ func testClaimDropped(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "XW-ZR-2026-002", list[0].Case)
 	d := stateOf(t, b, notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.Mail))
 	require.Equal(t, notify.Dropped, d.State)
-	require.Equal(t, "这一步已经结束，不再发送", d.Reason)
+	require.Equal(t, "本环节已结束，不再发送", d.Reason)
 }
 
 // testClaimOvertaken: of the reminders of a task that wait together, only the most urgent one is sent.
@@ -178,13 +178,13 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 		Attempts: 1,
 		Next:     storetest.Now.Add(10 * time.Second),
 		Held:     storetest.Now,
-		Reason:   "邮件服务器连接不上",
+		Reason:   "邮件服务器连接失败",
 		At:       at,
 	}}))
 
 	got := stateOf(t, b, d.ID)
 	require.Equal(t, notify.Queued, got.State)
-	require.Equal(t, "邮件服务器连接不上", got.Reason)
+	require.Equal(t, "邮件服务器连接失败", got.Reason)
 	require.Equal(t, storetest.Now.Add(10*time.Second).UTC(), *got.Next)
 	require.Nil(t, got.SentAt)
 

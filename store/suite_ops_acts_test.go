@@ -42,7 +42,7 @@ func testOpsActs(t *testing.T, bundle storetest.Bundle) {
 	require.Equal(t, i.Version+1, known.Version)
 	_, err = act(ops.Assign, i.Version, "shui")
 	storetest.Refused(t, err, ops.CodeStale)
-	require.ErrorContains(t, err, "示例-bai已先一步在9月1日（周二） 10:00登记了知悉")
+	require.ErrorContains(t, err, "示例-bai已于9月1日（周二） 10:00登记知悉")
 
 	// A sweep that sees it again changes nothing about what people did.
 	storetest.Sweep(t, bundle, storetest.Now.Add(time.Minute), seen)

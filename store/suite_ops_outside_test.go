@@ -94,8 +94,8 @@ func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 	storetest.Sweep(t, bundle, at, detector)
 	list := storetest.Live(t, bundle)
 	require.Len(t, list, 2)
-	require.Equal(t, "「审批时限」因专家评审暂停计时已 21 个工作日，等 示例区财政局（department.officer） 跟进。", list[0].Sentence.Text)
-	require.Equal(t, "「受理时限」因补正材料暂停计时已 21 个工作日，等 示例区财政局（department.officer） 跟进。", list[1].Sentence.Text)
+	require.Equal(t, "「审批时限」因专家评审暂停计时已 21 个工作日，待 示例区财政局（department.officer） 跟进。", list[0].Sentence.Text)
+	require.Equal(t, "「受理时限」因补正材料暂停计时已 21 个工作日，待 示例区财政局（department.officer） 跟进。", list[1].Sentence.Text)
 	require.Contains(t, list[1].Basis.Text, "暂停计时", "not the article of the paused period")
 	resumed := clock
 	resumed.Deadline.Pauses = []calendar.Pause{{From: storetest.Now, To: &at}}
@@ -161,7 +161,7 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	})
 	list := look()
 	require.Len(t, list, 1, "one notice is missing, whatever has begun without it")
-	require.Equal(t, "「养老服务\t统计表进社区 𠮷」的方案公示未按时公布，「会审」已经开始（依据：居务公开办法第三条）。", list[0].Sentence.Text)
+	require.Equal(t, "「养老服务\t统计表进社区 𠮷」的方案公示未按时公布，「会审」已开始（依据：居务公开办法第三条）。", list[0].Sentence.Text)
 	require.Equal(t, "XW-CZ", list[0].Unit)
 	require.Equal(t, map[string]string{ops.FactNotice: "scheme", ops.FactTitle: "方案公示"}, list[0].Facts)
 

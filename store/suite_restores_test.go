@@ -61,7 +61,7 @@ func testStatedNumbers(t *testing.T, b storetest.Bundle) {
 	}
 	fileWithPrefix(t, b.Store, "kept", "ZR", 2026)
 	require.NoError(t, b.SetCounter(ctx, "XW", "GY", 2026, 13))
-	require.ErrorContains(t, state("XW-ZR-2026-005"), "没有从备份恢复过")
+	require.ErrorContains(t, state("XW-ZR-2026-005"), "未曾从备份恢复")
 	_, err := b.RecordRestore(ctx, storetest.Now, storetest.Now)
 	require.NoError(t, err)
 

@@ -42,7 +42,7 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 		To:        "end",
 		AnyAnswer: true,
 	})
-	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能是到此结束（不予发放）。", loaded.describeNextStep(agree, task))
+	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能为办件结束（不予发放）。", loaded.describeNextStep(agree, task))
 	require.Empty(t, loaded.nameConsequence(agree, task))
 
 	loaded.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
@@ -57,8 +57,8 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 		proc: procedure.Procedure{
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
-					{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另造名单的"},
-					{ID: "roll", Title: "选民名单", When: "另造名单的"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+					{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另行编制名单时"},
+					{ID: "roll", Title: "选民名单", When: "另行编制名单时"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
 				},
 				Edges: []procedure.GraphEdge{
 					{From: "scheme", To: "register", Answers: []procedure.Answer{procedure.Agree}},
@@ -68,13 +68,13 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 		},
 	}
 	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
-	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。", said)
+	require.Equal(t, "下一步：视情况先经过选民登记等环节，随后为办结。", said)
 
-	detour := procedure.GraphEdge{From: "scheme", To: "scheme", Label: "人数不够", AnyAnswer: true}
+	detour := procedure.GraphEdge{From: "scheme", To: "scheme", Label: "人数不足", AnyAnswer: true}
 	loaded.proc.Graph.Steps[0].Title = "方案"
 	loaded.proc.Graph.Edges = append(loaded.proc.Graph.Edges, detour)
 	said = loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "scheme"})
-	require.Equal(t, "下一步：视情况先经过选民登记等环节，然后是办结。也可能是方案（人数不够）。", said)
+	require.Equal(t, "下一步：视情况先经过选民登记等环节，随后为办结。也可能为方案（人数不足）。", said)
 }
 
 func TestEachNextStepHasItsOwnPeriod(t *testing.T) {
@@ -110,7 +110,7 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 		Title: "执行期",
 		Group: "work",
 	})
-	require.Equal(t, "下一步：等「执行期」结束、其他待办都办完以后，办结。", loaded.describeNextStep(report, own))
+	require.Equal(t, "下一步：等「执行期」结束、其他待办全部完成以后，办结。", loaded.describeNextStep(report, own))
 	require.Empty(t, loaded.nameConsequence(report, own))
 }
 
@@ -134,7 +134,7 @@ func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 		{Stage: "site", Title: "城管审查", State: record.TaskOpen},
 	}
 	require.Empty(t, loaded.nameConsequence(agree, loaded.Tasks[0]))
-	require.Equal(t, "下一步：等「城管审查」也办完以后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
+	require.Equal(t, "下一步：等「城管审查」办理完成后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
 
 	loaded.Tasks[1].State = record.TaskDone
 	require.Equal(t, "同意，转入施工", loaded.nameConsequence(agree, loaded.Tasks[0]))
@@ -190,7 +190,7 @@ func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
 	require.Equal(t, "下一步：审批（主任）。", loaded.describeFollowing("", "", []procedure.GraphStep{head}))
 	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, {Kind: procedure.StepEnd, Title: "办结"}}
-	require.Equal(t, "下一步：不用再审批，假期结束以后自动办结。", loaded.describeFollowing("", "", rest))
+	require.Equal(t, "下一步：无需再审批，假期结束后自动办结。", loaded.describeFollowing("", "", rest))
 }
 
 func TestOnlyAReferralAnnouncesTheRuling(t *testing.T) {

@@ -35,7 +35,7 @@ func TestTheRefusalOfACodeListsTheAllowedOnes(t *testing.T) {
 		"signer.choice":  "X.2（加签）",
 	} {
 		refusal := procedure.Invalidf(code, "不对。")
-		require.Equal(t, procedure.Invalidf(code, "不对。可以用的代码：%s。", want), withOfferedChoices(refusal, offered))
+		require.Equal(t, procedure.Invalidf(code, "不对。可用代码：%s。", want), withOfferedChoices(refusal, offered))
 		require.Equal(t, "不对。", refusal.Message, "a shared refusal stays as it is")
 	}
 
@@ -47,11 +47,11 @@ func TestAnUnknownChoiceInACellJoinsTheRefusalOfItsTable(t *testing.T) {
 	t.Parallel()
 	var ofTable, ofCell procedure.Findings
 	ofTable.Block("election.checks", "checks", "请选择理由")
-	ofCell.Block("form.unknown_choice", "checks.0.ground", "可以用的代码：age。")
+	ofCell.Block("form.unknown_choice", "checks.0.ground", "可用代码：age。")
 
 	joined := withUnknownChoices(ofTable, ofCell)
 
 	require.Len(t, joined, 1)
 	require.Equal(t, "election.checks", joined[0].Code)
-	require.Equal(t, "请选择理由。可以用的代码：age。", joined[0].Message)
+	require.Equal(t, "请选择理由。可用代码：age。", joined[0].Message)
 }

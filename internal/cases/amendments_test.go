@@ -115,5 +115,5 @@ func TestTheStreetThatACommunityBelongsToTodayDecidesItsAmendment(t *testing.T) 
 	by("wu").gives("「change」由本办件的"+head+"决定。", "not another street")
 	by("wu").gives("", "the street of the community that has filed it", func(w *workplace) { w.kase.Unit = "park" })
 	by("wu").gives("", "the street of the community that it is about", aboutPark)
-	by("zhao").gives("「change」由社区现在所在的西街决定，请找它的"+head+"。", "and no longer its former street", aboutPark)
+	by("zhao").gives("「change」由社区当前所属的西街决定，请联系其"+head+"。", "and no longer its former street", aboutPark)
 }

@@ -75,7 +75,7 @@ func TestACorrectedDayStaysWithinItsBounds(t *testing.T) {
 		"2026-10-12": "",
 		"2026-10-16": "",
 		"2026-10-17": "不能晚于2026年10月16日",
-		"上周":         "请写成 2026-10-26 的样子",
+		"上周":         "格式有误，格式如 2026-10-26",
 	} {
 		s := newSample()
 		backdatedReview(s)

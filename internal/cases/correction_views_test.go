@@ -82,7 +82,7 @@ func TestThePreviewOfACorrectionListsWhatIsWrittenAnew(t *testing.T) {
 		Steps:         []string{"重新公示"},
 		Evidence:      "会议纪要",
 		Notices:       []CorrectionNoticePreview{},
-		Reissued:      []string{"台账「名册」", "台账「名册」（撤回一笔）", "《证明》", "给东街的抄送", "回执", "重新公示《名单》"},
+		Reissued:      []string{"台账「名册」", "台账「名册」（撤回一条记录）", "《证明》", "给东街的抄送", "回执", "重新公示《名单》"},
 		AffectsResult: true,
 	}, preview)
 }

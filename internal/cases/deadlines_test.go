@@ -62,12 +62,12 @@ func TestACaseThatWaitsForADaySaysWhatHappensOnIt(t *testing.T) {
 	day := time.Date(2026, time.September, 24, 0, 0, 0, 0, calendar.Zone)
 	waits := []record.Wait{{What: "start", Until: &day}}
 	said, _ := describePlannedStart(procedure.Procedure{WaitTexts: texts}, waits, day.AddDate(0, 0, -9))
-	require.Equal(t, "现在等到 9月24日（周四） 发布采购公告。", said.Text)
+	require.Equal(t, "当前等待至 9月24日（周四） 发布采购公告。", said.Text)
 }
 
 func TestALongTermMatterDoesNotWaitForItsEnd(t *testing.T) {
 	t.Parallel()
 	said, _ := describePlannedStart(procedure.Procedure{},
 		[]record.Wait{{What: "execution", Outside: true}}, time.Time{})
-	require.Equal(t, "长期执行，没有结束日期。", said.Text)
+	require.Equal(t, "长期执行，无结束日期。", said.Text)
 }

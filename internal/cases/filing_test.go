@@ -41,7 +41,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 	require.Equal(t, merged, says("JY", `{"communities":["1","2"]}`, procedure.Finding{
 		Level:   procedure.Block,
 		Field:   "communities",
-		Message: "本区没有社区 2",
+		Message: "本区未找到社区 2",
 	}))
 	require.Equal(t, merged, says("JY", `{"community":"2"}`))
 
@@ -91,7 +91,7 @@ func TestALimitOfTheSchemaIsToldUnlessTheIntakeRefusesTheField(t *testing.T) {
 		require.Len(t, check.Findings, want)
 		require.Contains(t, check.Findings, own)
 	}
-	malformed := procedure.Invalidf("form.malformed", "表格格式不对")
+	malformed := procedure.Invalidf("form.malformed", "表格格式有误")
 	_, err := mergeFindings(procedure.Check{}, malformed, []procedure.Finding{limit})
 	require.Equal(t, malformed, err)
 }

@@ -104,7 +104,7 @@ func TestWhenAPayerIsWarnedOnHisPage(t *testing.T) {
 	rule := serviceRuleOf(t, func(w *workplace) (codes []string, _ error) {
 		found, err := w.service.describePayment(t.Context(), w.load(t, "li"), "review", procedure.Set{}, nil)
 		for _, finding := range found {
-			if strings.Contains(finding.Message, "这条提示会留档") {
+			if strings.Contains(finding.Message, "本提示将留档") {
 				codes = append(codes, finding.Code)
 			}
 		}

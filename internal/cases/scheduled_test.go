@@ -136,6 +136,6 @@ func TestAScheduleThatFailsIsNamedAndStopsNoOther(t *testing.T) {
 
 	err = Scheduler{Cases: w.service, Store: log}.Run(t.Context())
 
-	assert.EqualError(t, err, "按期发起「消防月查」：unreadable")
+	assert.EqualError(t, err, "定期发起「消防月查」：unreadable")
 	assert.Equal(t, []string{"schedule.grant.month.2026-10-01.bureau"}, log.keys)
 }

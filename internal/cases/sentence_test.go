@@ -32,21 +32,21 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	bearsCosts := func(s *sample) { s.proc.Bears = &procedure.Bears{} }
 	headBinds := func(s *sample) { s.proc.Stages[1].Binding = true }
 	longest := strings.Repeat("无", 200)
-	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("没有依据"))
+	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("无依据"))
 
-	rule.gives("没有依据", "a refused case")
-	rule.gives("没有依据", "a rejected case", caseIs(procedure.Rejected))
+	rule.gives("无依据", "a refused case")
+	rule.gives("无依据", "a rejected case", caseIs(procedure.Rejected))
 	rule.gives("", "a completed case", caseEnded)
 	rule.gives("", "the answer was taken back", taskReopened)
 	rule.gives("", "the answer has no time", func(s *sample) { s.task.ClosedAt = nil })
 	rule.gives("", "an added signer only advises", taskOfSigner)
-	rule.gives("没有依据", "an answer that stops without a warning", objectionIs(procedure.Stop, false))
-	rule.gives("没有依据", "a negative answer that leads on", objectionIs(procedure.Forward, true))
-	rule.gives("没有依据", "a consent came before it", headAgreedOn(12, 9))
+	rule.gives("无依据", "an answer that stops without a warning", objectionIs(procedure.Stop, false))
+	rule.gives("无依据", "a negative answer that leads on", objectionIs(procedure.Forward, true))
+	rule.gives("无依据", "a consent came before it", headAgreedOn(12, 9))
 	rule.gives("", "a consent came after it", headAgreedOn(14, 1))
 	rule.gives("", "a consent came at the same time, later in the record", headAgreedOn(13, 3))
-	rule.gives("没有依据", "a consent came at the same time, not later in the record", headAgreedOn(13, 2))
-	rule.gives("没有依据", "early work was paid afterwards", headAgreedOn(14, 3), bearsCosts, headBinds)
+	rule.gives("无依据", "a consent came at the same time, not later in the record", headAgreedOn(13, 2))
+	rule.gives("无依据", "early work was paid afterwards", headAgreedOn(14, 3), bearsCosts, headBinds)
 	rule.gives("", "the later answer binds, but nobody bears costs", headAgreedOn(14, 3), headBinds)
 	rule.gives("", "somebody bears costs, but the later answer pays none", headAgreedOn(14, 3), bearsCosts)
 	rule.gives("没有 依据", "lines are joined", objected(" 没有\n\n依据 "))
@@ -100,11 +100,11 @@ func TestWhichWaitsAreToldAsAPlannedStart(t *testing.T) {
 		want  string
 	}{
 		{"no wait", nil, ""},
-		{"a named beginning", []record.Wait{{What: "voting", Until: day}}, "现在等到 10月20日（周二） 开始投票。"},
+		{"a named beginning", []record.Wait{{What: "voting", Until: day}}, "当前等待至 10月20日（周二） 开始投票。"},
 		{"one that has ended", []record.Wait{{What: "voting", Until: day, Closed: closed}}, ""},
 		{"one without a day", []record.Wait{{What: "voting", Outside: true}}, ""},
 		{"another wait comes first", []record.Wait{{What: "display", Until: day}, {What: "voting", Until: day}}, ""},
-		{"work without an end", []record.Wait{{What: "execution", Outside: true}}, "长期执行，没有结束日期。"},
+		{"work without an end", []record.Wait{{What: "execution", Outside: true}}, "长期执行，无结束日期。"},
 		{"work with an end", []record.Wait{{What: "execution", Outside: true, Until: day}}, ""},
 		{"work that somebody must end", []record.Wait{{What: "execution"}}, ""},
 	} {
@@ -186,7 +186,7 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	})
 	rule.gives("初审无人可办：东街 的「"+procedure.StreetOffice.Title()+"」账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派。",
 		"a disabled account", func(w *workplace) { w.review().Unmanned, w.disabled = true, []string{"li"} })
-	rule.gives("现在等到 10月20日（周二） 开始投票。", "a planned start", reviewIsDone, waitsFor(voting))
+	rule.gives("当前等待至 10月20日（周二） 开始投票。", "a planned start", reviewIsDone, waitsFor(voting))
 	rule.gives(office, "an open task comes before it", waitsFor(voting))
 	rule.gives("现在等 居民 投票。", "a party that the procedure names", reviewIsDone, waitsFor(record.Wait{What: "poll"}),
 		func(w *workplace) {

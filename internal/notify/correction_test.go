@@ -78,9 +78,9 @@ func TestTheProposerHearsWhyACorrectionIsNotMade(t *testing.T) {
 	}
 
 	for why, p := range map[string]procedure.Abandoned{
-		"已由周撤回":  {},
-		"没有得到确认": {Refused: true},
-		"因办件结束":  {CaseEnded: true},
+		"已由周撤回": {},
+		"未获确认":  {Refused: true},
+		"因办件结束": {CaseEnded: true},
 	} {
 		m := drop(p)[0]
 		require.Contains(t, render(t, m, "李").Text, "您对「金额」的更正"+why)

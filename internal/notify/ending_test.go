@@ -35,16 +35,16 @@ func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
 
 	s.now = s.now.AddDate(0, 1, 0)
 	require.Equal(t, []string{
-		"甲社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
-		"乙社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
-		"准入办，N「摸底」已结束：到期自动退出。执行中，甲社区有过逾期未反馈。",
+		"甲社区，N「摸底」已结束：到期自动退出。本办件的待办无需继续办理。",
+		"乙社区，N「摸底」已结束：到期自动退出。本办件的待办无需继续办理。",
+		"准入办，N「摸底」已结束：到期自动退出。执行中，甲社区曾逾期未反馈。",
 		"街道，N「摸底」已结束：到期自动退出。",
 	}, s.closeWith(procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；请申请单位核对", Brief: "到期自动退出"}))
 }
 
 func TestWhoeverWasToldOfAStartIsToldOfTheEnd(t *testing.T) {
 	t.Parallel()
-	const instructed, ended = "N「摸底」已结束：结果。此前交给您的工作和待办不用再办。", "N「摸底」已结束：结果。"
+	const instructed, ended = "N「摸底」已结束：结果。此前交办的工作和待办无需继续办理。", "N「摸底」已结束：结果。"
 	early := []string{"住建局，" + instructed, "甲社区，" + instructed, "准入办，" + ended, "局长，" + ended, "乙社区，" + ended}
 	for state, want := range map[procedure.CaseState][]string{
 		procedure.Lapsed:    early,
@@ -53,7 +53,7 @@ func TestWhoeverWasToldOfAStartIsToldOfTheEnd(t *testing.T) {
 			"住建局，" + instructed,
 			"甲社区，" + instructed,
 			"局长，本部门申请的 N「摸底」已有结果：结果。",
-			"乙社区，征求过本单位意见的 N「摸底」已有结果：结果。",
+			"乙社区，曾征求本单位意见的 N「摸底」已有结果：结果。",
 		},
 	} {
 		s := newStory(t, admission.Procedure())
@@ -152,7 +152,7 @@ func TestACorrectedOpinionGoesToThoseWhoRelyOnIt(t *testing.T) {
 		Titles:   []string{"执行进展的意见"},
 		Opinions: []procedure.CorrectedOpinion{{Task: given.ID}},
 	}
-	const text = "N「摸底」：甲社区的「执行进展的意见」已经更正。"
+	const text = "N「摸底」：甲社区的「执行进展的意见」已更正。"
 	require.Equal(t, []string{"统计局，" + text, "准入办，" + text},
 		s.news(procedure.CaseCorrected, procedure.Actor{User: "甲社区"}, procedure.Corrected{CorrectedFields: made}))
 }
@@ -174,7 +174,7 @@ func TestAStageIsEscalatedOnceToEachSuperior(t *testing.T) {
 	m := late("N.1", "财政局", "政府办")
 	require.True(t, m.Absorb(late("N.2", "司法局", "政府办")))
 	require.False(t, m.Absorb(late("N.3", "甲社区", "街道")))
-	require.Contains(t, render(t, m, "周").Text, "财政局、司法局没有按期办理")
+	require.Contains(t, render(t, m, "周").Text, "财政局、司法局未按期办理")
 	require.Equal(t, []string{"N.1", "N.2"}, m.ListedTasks())
 	require.False(t, m.Obsolete(map[string]bool{"N.1": true}))
 	require.True(t, m.Obsolete(map[string]bool{"N.1": true, "N.2": true}))

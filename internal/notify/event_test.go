@@ -24,7 +24,7 @@ func TestACopySaysWhyItIsSent(t *testing.T) {
 	}{
 		{procedure.SystemEngine, "请按选举日做好准备", "", "请查阅。请按选举日做好准备。"},
 		{procedure.SystemEngine, "请知悉", "", "请查阅。"},
-		{person, "抄送", "机密意见", "请查阅。附有留言，见办件的经过。"},
+		{person, "抄送", "机密意见", "请查阅。附有留言，详见办理记录。"},
 		{person, "抄送", "", "请查阅。"},
 	} {
 		e := procedure.NewEvent(procedure.CaseCopied, time.Now(), c.by, "", procedure.Copied{Why: c.why})
@@ -47,7 +47,7 @@ func TestOnlyEscalationsOfTheSameDelayAreMerged(t *testing.T) {
 		"case":     func(m *notify.Message) { m.Case = "M" },
 		"stage":    func(m *notify.Message) { m.TaskTitle = "审定" },
 		"deadline": func(m *notify.Message) { m.Day = "2026-09-07" },
-		"remark":   func(m *notify.Message) { m.Remark = "转来时已经超期" },
+		"remark":   func(m *notify.Message) { m.Remark = "转来时已超期" },
 		"moment":   func(m *notify.Message) { m.At = m.At.Add(time.Hour) },
 	} {
 		m, other := late, late
@@ -69,14 +69,14 @@ func TestAnEscalationBlamesOnlyWhoWasLate(t *testing.T) {
 	past, future := at(t, "2026-08-29 00:00"), at(t, "2026-09-09 00:00")
 	pay := []procedure.Option{{Pays: true}}
 	former := &procedure.Overdue{Day: "2026-08-20", By: &procedure.Holder{UnitName: "司法局"}}
-	const blamed, waiting = "财政局没有按期办理，现向您上报。$", "还在等财政局办理，现向您上报。"
+	const blamed, waiting = "财政局未按期办理，现向您上报。$", "仍待财政局办理，现向您上报。"
 	for name, c := range map[string]struct {
 		task record.Task
 		want string
 	}{
 		"late":              {record.Task{Due: &past}, blamed},
 		"opened late":       {record.Task{Due: &past, OpenedAt: past}, blamed},
-		"late with another": {record.Task{Due: &future, Overdue: former}, waiting + "这件已于 2026年8月20日.*在司法局手上超期"},
+		"late with another": {record.Task{Due: &future, Overdue: former}, waiting + "本件已于 2026年8月20日.*在司法局承办期间超期"},
 		"late with both":    {record.Task{Due: &past, Overdue: former, Card: procedure.CardRed}, blamed},
 		"not yet late himself": {
 			record.Task{Due: &future, Overdue: &procedure.Overdue{Day: "2026-08-20"}},
@@ -85,7 +85,7 @@ func TestAnEscalationBlamesOnlyWhoWasLate(t *testing.T) {
 		"a late payer": {record.Task{Due: &past, Options: pay}, blamed},
 		"payable only too late": {
 			record.Task{Due: &past, Options: pay, OpenedAt: past},
-			waiting + "付款的期限是 2026年8月28日.*8月29日.*已经超期",
+			waiting + "付款期限为 2026年8月28日.*8月29日.*已超期",
 		},
 		"an undated payment": {record.Task{Options: pay}, waiting + "$"},
 	} {
@@ -174,7 +174,7 @@ func TestARequestSaysWhetherItsDayIsLegalAndWhetherItIsOptional(t *testing.T) {
 	}{
 		"by law":     {stage: procedure.Stage{DayTag: string(rules.TextRead)}, due: &time.Time{}, legal: true},
 		"by default": {stage: procedure.Stage{DayTag: string(rules.Default)}, due: &time.Time{}},
-		"optional":   {stage: procedure.Stage{Optional: true}, remark: "这一项需要时再办"},
+		"optional":   {stage: procedure.Stage{Optional: true}, remark: "本项可按需办理"},
 	} {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{c.stage}})
 		s.open(c.stage, "街道", 1).Due = c.due
@@ -217,5 +217,5 @@ func TestACopySaysWhoSendsIt(t *testing.T) {
 	m, err := notify.MessageOf(e, record.Case{}, nil)
 	require.NoError(t, err)
 	require.Contains(t, m.From, "孙一")
-	require.Equal(t, "附有留言，见办件的经过", m.Remark)
+	require.Equal(t, "附有留言，详见办理记录", m.Remark)
 }

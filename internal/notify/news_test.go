@@ -168,7 +168,7 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	require.Empty(t, s.decide(admission.FormalReview, "准入办", 1, procedure.Supplement), "the applicant gets a task")
-	require.Equal(t, []string{"统计局，您的岗位发起的 N「摸底」：已通过「形式审查」（受理）。有了结果会再告诉您。"},
+	require.Equal(t, []string{"统计局，您的岗位发起的 N「摸底」：已通过「形式审查」（受理）。办理结果将另行通知。"},
 		s.decide(admission.FormalReview, "准入办", 2, procedure.Accept))
 	s.answer(admission.StreetHearing, "街道", 1, procedure.Agree)
 	s.answer(admission.CommunityHearing, "甲社区", 1, procedure.Object)
@@ -180,8 +180,8 @@ func TestNewsOfAnAdmission(t *testing.T) {
 	result := "N「摸底」已有结果：附条件同意（联席会议审定）。条件和理由见办件。"
 	require.Equal(t, []string{
 		"统计局，您的岗位发起的 " + result,
-		"财政局，您在「评估会审」提过意见的 " + result,
-		"甲社区，您在「听取社区意见」提过意见的 " + result,
+		"财政局，您在「评估会审」提出过意见的 " + result,
+		"甲社区，您在「听取社区意见」提出过意见的 " + result,
 		"街道，" + result,
 		"局长，本部门申请的 " + result,
 	}, s.decide(admission.Decision, "联席会议", 1, procedure.AgreeIf))
@@ -191,11 +191,11 @@ func TestNewsOfAnAdmission(t *testing.T) {
 		{Actor: procedure.Actor{Unit: "乙社区"}},
 		{Actor: procedure.Actor{Unit: "丙社区"}},
 	}
-	complaint := "N「摸底」：有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求。"
+	complaint := "N「摸底」：有社区反映存在加码情况，正在核查。请勿向社区提出准入内容以外的要求。"
 	require.Equal(t, []string{"统计局，您的岗位发起的 " + complaint, "局长，本部门申请的 " + complaint},
 		s.news(procedure.CaseComplained, procedure.Actor{User: "bing", Unit: "丙社区"}, procedure.Complained{Unit: "丙社区"}))
 	result = "N「摸底」已有结果：未发现加码，继续执行（核查加码）。"
-	require.Equal(t, []string{"统计局，" + result, "局长，本部门申请的 " + result, "丙社区，您反映过加码的 " + result},
+	require.Equal(t, []string{"统计局，" + result, "局长，本部门申请的 " + result, "丙社区，您曾反映加码的 " + result},
 		s.decide(admission.Inquiry, "准入办", 2, procedure.Keep))
 	require.Empty(t, s.close(procedure.Completed, "到期自动退出"))
 }
@@ -235,7 +235,7 @@ func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
 		require.NoError(t, err)
 		letter := render(t, m, "周")
 		require.Equal(t, "上报：摸底", letter.Subject)
-		require.Contains(t, letter.Text, "「确认」还在等和平社区办理，现向您上报。")
+		require.Contains(t, letter.Text, "「确认」仍待和平社区办理，现向您上报。")
 	}
 }
 
@@ -246,7 +246,7 @@ func TestObjectorsHearOfARefusal(t *testing.T) {
 	s.answer(admission.JointReview, "联席会议", 1, procedure.Object)
 	require.Empty(t, s.decide(admission.Decision, "联席会议", 1, procedure.Object), "the case closes")
 	require.Equal(t,
-		[]string{"街道，您在「听取街道意见」提过意见的 N「摸底」已有结果：联席会议不予准入。", "局长，本部门申请的 N「摸底」已有结果：联席会议不予准入。"},
+		[]string{"街道，您在「听取街道意见」提出过意见的 N「摸底」已有结果：联席会议不予准入。", "局长，本部门申请的 N「摸底」已有结果：联席会议不予准入。"},
 		s.closeWith(admission.Rejection(map[string]int64{admission.Reapplications: 1})),
 		"but not who has refused it himself",
 	)
@@ -260,7 +260,7 @@ func TestAVoteIsTheDecision(t *testing.T) {
 	require.Len(t, s.decide(consent.Advice, "书记", 1, procedure.Agree), 1,
 		"only the applicant hears of the first review")
 	s.answer(consent.Settle, "sun", 1, procedure.Submit)
-	require.Equal(t, []string{"居委会，您在「居委会意见」提过意见的 N「摸底」已有结果：表决通过。", "街道，N「摸底」已有结果：表决通过。"},
+	require.Equal(t, []string{"居委会，您在「居委会意见」提出过意见的 N「摸底」已有结果：表决通过。", "街道，N「摸底」已有结果：表决通过。"},
 		s.execute("表决通过"), "the applicant has published the result himself")
 }
 
@@ -286,8 +286,8 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 
 	require.Len(t, texts, 32)
 	require.Equal(t, "统计局，您的岗位发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
-		"街道、社区0、社区1等 31 家没有答复，记为逾期未反馈。", texts[0])
-	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，不用再办。", texts[1])
+		"街道、社区0、社区1等 31 家未答复，记为逾期未反馈。", texts[0])
+	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，无需继续办理。", texts[1])
 	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: "N.0", Why: "由他人办理"}))
 }
 
@@ -385,7 +385,7 @@ func TestTheApplicantHearsThatASilentPostWasVacant(t *testing.T) {
 	task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
 	task.Unmanned = true
 	texts := s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})
-	require.Contains(t, texts[0], "财政局（无人可办）")
+	require.Contains(t, texts[0], "财政局（无办理人）")
 }
 
 func TestWhomTheNewsOfALapseNames(t *testing.T) {
@@ -415,7 +415,7 @@ func TestWhomTheNewsOfALapseNames(t *testing.T) {
 			Cause: procedure.DropSilent,
 		})
 		require.Equal(t, "统计局 甲", unitsOf(list), name)
-		require.Contains(t, list[0].Remark, "，"+c.want+"没有答复", name)
+		require.Contains(t, list[0].Remark, "，"+c.want+"未答复", name)
 		require.Equal(t, "2026年8月", list[1].Subject)
 		require.NotEqual(t, list[0].Source, list[1].Source, "the outbox keeps both messages")
 	}

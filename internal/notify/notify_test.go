@@ -186,13 +186,13 @@ func TestCheckChoice(t *testing.T) {
 
 	for name, spoil := range map[string]func(*notify.Choice){
 		"邮件地址":   func(c *notify.Choice) { c.Address = "示例 <li@example.cn>" },
-		"没有写地址":  func(c *notify.Choice) { c.Address = "" },
+		"未填写地址":  func(c *notify.Choice) { c.Address = "" },
 		"免打扰时段":  func(c *notify.Choice) { c.From = "25:00" },
 		"手机号":    func(c *notify.Choice) { c.Phone = "13800000000\nBcc" },
 		"机器人地址":  func(c *notify.Choice) { c.URL = "ftp://example.cn" },
 		"不带账号":   func(c *notify.Choice) { c.URL = "https://a:b@example.cn" },
-		"这种机器人":  func(c *notify.Choice) { c.Form = "slack" },
-		"这种渠道":   func(c *notify.Choice) { c.Channels = []notify.Channel{"fax"} },
+		"」。":     func(c *notify.Choice) { c.Form = "slack" },
+		"」。":     func(c *notify.Choice) { c.Channels = []notify.Channel{"fax"} },
 		"须有签名密钥": func(c *notify.Choice) { c.Form = notify.Plain },
 	} {
 		bad := good
@@ -219,9 +219,9 @@ func TestSettle(t *testing.T) {
 
 	var gaps []time.Duration
 	for delivery.Attempts = 1; delivery.Attempts <= 12; delivery.Attempts++ {
-		r := notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), now)
+		r := notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接失败"), now), now)
 		require.Equal(t, notify.Queued, r.State)
-		require.Equal(t, "连接不上", r.Reason)
+		require.Equal(t, "连接失败", r.Reason)
 		gaps = append(gaps, r.Next.Sub(now))
 	}
 	require.Equal(t, []time.Duration{
@@ -241,10 +241,10 @@ func TestSettle(t *testing.T) {
 
 	delivery.Attempts = 40
 	r := notify.Settle(delivery,
-		notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
+		notify.Retries.Judge(delivery.History(), errors.New("连接失败"), now.Add(23*time.Hour)), now)
 	require.Equal(t, notify.Queued, r.State, "the last one within a day")
 	r = notify.Settle(delivery,
-		notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
+		notify.Retries.Judge(delivery.History(), errors.New("连接失败"), now.Add(23*time.Hour+31*time.Minute)), now)
 	require.Equal(t, notify.Failed, r.State, "given up after a day")
 
 	delivery.Attempts = 1
@@ -254,16 +254,16 @@ func TestSettle(t *testing.T) {
 			notify.Retries.Judge(delivery.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State,
 		"no repetition helps",
 	)
-	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), &retry.Postponed{Reason: "连接不上"}, now), now)
+	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), &retry.Postponed{Reason: "连接失败"}, now), now)
 	require.Equal(t, notify.Queued, r.State)
 	require.Zero(t, r.Attempts, "it was not tried")
 
 	night := at(t, "2026-09-07 21:10")
-	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night)
+	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接失败"), now), night)
 	require.Equal(t, at(t, "2026-09-08 08:00"), r.Held.In(calendar.Zone), "a repetition keeps the quiet hours")
 	delivery.Kind = notify.Red
 	require.Equal(t, now,
-		notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night).Held)
+		notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接失败"), now), night).Held)
 }
 
 func TestTemplates(t *testing.T) {
@@ -289,26 +289,26 @@ func TestTemplates(t *testing.T) {
 	_, err := good.Parse()
 	require.NoError(t, err)
 	for bad, why := range map[string]string{
-		"{{.Name":         "正文写法有误：{{ 没有用 }} 结束。",
+		"{{.Name":         "正文语法有误：{{ 没有用 }} 结束。",
 		"{{.Name}":        "{{ 没有用 }} 结束",
-		"{{.Password}}":   "正文不能填写：没有「Password」这个字段。",
+		"{{.Password}}":   "正文无法生成：没有「Password」这个字段。",
 		"{{Name}}":        "没有「Name」；字段前面要有一个点",
 		"{{if .Name}}x":   "缺少 {{end}}",
-		"x{{end}}":        "多了一个 {{end}}",
-		"{{}}":            "{{ }} 里没有写内容",
+		"x{{end}}":        "存在多余的 {{end}}",
+		"{{}}":            "{{ }} 中的内容为空",
 		"{{len .Silent}}": "「len」不能用在这里",
 		"{{range .Items}}{{.Name.X}}{{end}}x{{.Name.X}}": "没有「X」这个字段",
 		"{{$y}}":                                "没有定义「$y」",
-		"{{.Name .Name}}":                       "这样的写法不认识",
+		"{{.Name .Name}}":                       "无法识别该语法",
 		"{{range 1000000000}}{{end}}x":          "range 只能用于",
 		"{{printf \"%1000000000d\" 1}}":         "不能使用函数 printf",
 		"{{call .Name}}":                        "不能使用函数 call",
-		"{{define \"a\"}}{{end}}x":              "不能定义别的模板",
+		"{{define \"a\"}}{{end}}x":              "不得定义其他模板",
 		"{{template \"正文\" .}}":                 "不能使用",
 		"{{$x := .Name}}{{$x}}":                 "不能定义变量",
 		"{{with .For}}{{.}}{{end}}":             "是空的",
 		"{{.Name | html}}":                      "不能使用函数 html",
-		"{{block \"b\" .}}x{{end}}":             "不能定义别的模板",
+		"{{block \"b\" .}}x{{end}}":             "不得定义其他模板",
 		"   ":                                   "正文没有写",
 		strings.Repeat("长", 4001):               "至多",
 		"{{if (index .Items 7)}}a{{end}}":       "不能使用函数 index",

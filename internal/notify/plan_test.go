@@ -56,7 +56,7 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 		"only robots are set up": {
 			choice: notify.DefaultChoice().WithContact(full),
 			ready:  []notify.Channel{notify.Webhook},
-			why:    "本区的新待办没有选已经配置的渠道",
+			why:    "本区尚未为新待办通知设置可用渠道",
 		},
 		"his own choice": {
 			choice: own(notify.Mail).WithContact(full),
@@ -65,8 +65,8 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 			red:    "邮件",
 			copied: "邮件",
 		},
-		"switched off":        {choice: own().WithContact(full), ready: all, why: "本人在通知设置里只留了站内消息"},
-		"his address is gone": {choice: own(notify.Mail), ready: all, why: "本人在通知设置里选的渠道没有配置，或者没有地址"},
+		"switched off":        {choice: own().WithContact(full), ready: all, why: "本人在通知设置中仅保留站内消息"},
+		"his address is gone": {choice: own(notify.Mail), ready: all, why: "本人在通知设置中所选的渠道未配置或未填写地址"},
 	} {
 		ways := func(k notify.Kind) string {
 			return notify.Titles(test.choice.ChannelsFor(notify.DefaultRoute(k), test.ready))
@@ -133,19 +133,19 @@ func TestAddressesThatDoNotWork(t *testing.T) {
 			choice: notify.Choice{Workplace: "Li", Unknown: true},
 			ready:  all,
 			ways:   "",
-			why:    "只留了站内消息",
+			why:    "中仅保留站内消息",
 		},
 		"it is not set up": {
 			choice: notify.Choice{Workplace: "Li", Channels: []notify.Channel{notify.Workplace}},
 			ready:  nil,
 			ways:   "企业微信或钉钉",
-			why:    "没有配置",
+			why:    "未配置",
 		},
 		"a lost robot": {
 			choice: notify.Choice{Lost: true, Channels: []notify.Channel{notify.Webhook}},
 			ready:  all,
 			ways:   "机器人",
-			why:    "没有地址",
+			why:    "未填写地址",
 		},
 	} {
 		require.Equal(t, c.ways, notify.Titles(c.choice.ChannelsFor(notify.DefaultRoute(notify.Opened), c.ready)), name)
@@ -155,8 +155,8 @@ func TestAddressesThatDoNotWork(t *testing.T) {
 
 func TestWhatOperatorsSeeOfADeliveryThatIsGivenUp(t *testing.T) {
 	t.Parallel()
-	last := retry.Outcome{Err: errors.New("连接不上")}
-	for channel, want := range map[notify.Channel]string{notify.Mail: "连接不上", notify.Webhook: ""} {
+	last := retry.Outcome{Err: errors.New("连接失败")}
+	for channel, want := range map[notify.Channel]string{notify.Mail: "连接失败", notify.Webhook: ""} {
 		d := notify.Delivery{Channel: channel}
 		d.Reason = notify.Settle(d, last, time.Time{}).Reason
 		require.Equal(t, want, d.ChannelFault())

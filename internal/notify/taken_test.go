@@ -23,7 +23,7 @@ func (s *story) drop(task, why string) []string {
 func requireTakenAway(t *testing.T, texts []string, unit, why string) {
 	t.Helper()
 	require.Len(t, texts, 1, why)
-	require.Regexp(t, "^"+unit+"，此前交给您的 .*「听取街道意见」不用再办（"+why+"）", texts[0])
+	require.Regexp(t, "^"+unit+"，此前交由您办理的 .*「听取街道意见」无需继续办理（"+why+"）", texts[0])
 }
 
 // The tests of workflows/caserun expect the same wordings in the events.

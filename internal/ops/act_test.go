@@ -35,7 +35,7 @@ func TestAct(t *testing.T) {
 			act:     Act{What: Acknowledge},
 			want:    "",
 			refused: CodeKnown,
-			says:    "已有人知悉",
+			says:    "已登记知悉",
 		},
 		"assigned": {
 			state: Open,
@@ -69,7 +69,7 @@ func TestAct(t *testing.T) {
 			act:     Act{What: Comment, Version: -1},
 			want:    "",
 			refused: CodeStale,
-			says:    "示例-白已先一步在9月7日（周一） 09:00指派给示例-水，您的操作没有生效",
+			says:    "示例-白已于9月7日（周一） 09:00指派给示例-水，您的操作未生效",
 		},
 		"unknown": {state: Open, act: Act{What: "wish"}, want: "", refused: "incident.act", says: "wish"},
 	} {
@@ -105,7 +105,7 @@ func TestAct_AfterTheSweep(t *testing.T) {
 	t.Parallel()
 	_, err := Incident{State: Open, Version: 2}.Act(Act{What: Comment, Version: 1, At: nine},
 		Entry{At: nine, What: Reopened, Text: "又超期。"})
-	require.ErrorContains(t, err, "系统已先一步在9月7日（周一） 09:00重新打开了它")
+	require.ErrorContains(t, err, "系统已于9月7日（周一） 09:00重新打开该问题")
 }
 
 // Closed by a person while its cause stands, an incident stays closed until the cause has gone, or holds up

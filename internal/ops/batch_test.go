@@ -71,7 +71,7 @@ func TestBatch_SecondPerson(t *testing.T) {
 	refused(err, CodeBatchSame)
 	_, err = b.Act(BatchAct{What: BatchRun, Version: 1, By: "bai"})
 	refused(err, CodeBatchStale)
-	require.ErrorContains(t, err, "hua已先一步在")
+	require.ErrorContains(t, err, "hua已于")
 
 	b, err = act(BatchRun, "bai")
 	require.NoError(t, err)

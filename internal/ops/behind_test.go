@@ -76,7 +76,7 @@ func TestDiffering_AnOlderEngine(t *testing.T) {
 	_, d := restored(func(n int) bool { return n == 3 || n == 250 }, new(int))
 	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, 2, "one that differs has all compared")
-	require.Equal(t, "办件 003：记录显示仍在办理，引擎显示进度比记录旧。", found[0].Sentence.Text)
+	require.Equal(t, "办件 003：记录显示仍在办理，引擎显示进度落后于记录。", found[0].Sentence.Text)
 
 	w, d := restored(func(n int) bool { return n == 250 }, new(int))
 	w.known = []string{"003", "250"}
@@ -111,7 +111,7 @@ func TestDiffering_ListsCasesWithoutARowOneByOne(t *testing.T) {
 	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, maxDiffering+1)
 	require.Equal(t, "000", found[0].Facts[FactCase])
-	require.Contains(t, found[maxDiffering].Sentence.Text, "还有 8 件办件只在引擎里")
+	require.Contains(t, found[maxDiffering].Sentence.Text, "尚有 8 件办件仅存在于引擎中，表明")
 }
 
 func TestDiffering_ReadsTheWholeHistoryOfAFailingCase(t *testing.T) {
@@ -123,5 +123,5 @@ func TestDiffering_ReadsTheWholeHistoryOfAFailingCase(t *testing.T) {
 	}
 	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, 1)
-	require.Equal(t, "办件 250：记录显示仍在办理，引擎显示它的历史读不出来（已损坏，或者密钥已经放弃）。", found[0].Sentence.Text)
+	require.Equal(t, "办件 250：记录显示仍在办理，引擎显示历史无法读取（已损坏或密钥已弃用）。", found[0].Sentence.Text)
 }

@@ -26,9 +26,9 @@ func TestFailingGroupsByError(t *testing.T) {
 	d := Failing{w, w}
 	found := detect(t, d, morning)
 	require.Len(t, found, 2)
-	require.Equal(t, "程序出错，26 件办件已停住。", found[0].Sentence.Text)
+	require.Equal(t, "程序出错，26 件办件办理受阻。", found[0].Sentence.Text)
 	require.Equal(t, "XW-A-2026-001: index out of range [0]", found[0].Facts["error"])
-	require.Equal(t, []string{"程序出错，办件已停住。", "nil map"}, []string{found[1].Sentence.Text, found[1].Facts["error"]})
+	require.Equal(t, []string{"程序出错，办件办理受阻。", "nil map"}, []string{found[1].Sentence.Text, found[1].Facts["error"]})
 
 	for n := range maxDescribed {
 		fails(fmt.Sprint("z", n), "nil map")
@@ -54,5 +54,5 @@ func TestFailedChildrenOfOneCaseAreOneFinding(t *testing.T) {
 	found := detect(t, ChildDetector{Tasks: tasks}, morning)
 	require.Len(t, found, 2)
 	require.Len(t, found[0].Cases, 2)
-	require.Contains(t, found[0].Sentence.Text, "2 件子办件没有办成，其中一件：甲社区的表决未能发起。")
+	require.Contains(t, found[0].Sentence.Text, "2 件子办件未办成，其中一件：甲社区的表决未能发起。")
 }

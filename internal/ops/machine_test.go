@@ -144,9 +144,9 @@ func TestFailing(t *testing.T) {
 	}
 	found := detect(t, d, morning)
 	require.Len(t, found, 2, "one a cause")
-	require.Equal(t, "新版程序与办件的历史不一致，2 件办件已停住。", found[0].Sentence.Text)
+	require.Equal(t, "新版程序与办件的执行历史不兼容，2 件办件办理受阻。", found[0].Sentence.Text)
 	require.Equal(t, []Affected{{Number: "a", Title: "标题 a"}, {Number: "b", Title: "标题 b"}}, found[0].Cases)
-	require.Equal(t, "程序出错（Odd），办件已停住。", found[1].Sentence.Text)
+	require.Equal(t, "程序出错（Odd），办件办理受阻。", found[1].Sentence.Text)
 
 	w.err = errors.New("the engine does not answer")
 	_, err := d.Detect(t.Context(), morning)
@@ -181,13 +181,13 @@ func TestRepeating(t *testing.T) {
 	d := Repeating{Faults: w, Inspector: w, Titles: w, Engine: clockAt(morning), Case: same}
 	found := detect(t, d, morning)
 	require.Len(t, found, 3)
-	require.Equal(t, "「写入记录」第 9 次重试仍失败，2 件办件已停住：dial tcp 10.0.0.7:5432: refused。", found[0].Sentence.Text)
+	require.Equal(t, "「写入记录」第 9 次重试仍失败，2 件办件办理受阻：dial tcp 10.0.0.7:5432: refused。", found[0].Sentence.Text)
 	require.Len(t, found[0].Cases, 2)
 	require.Equal(t, morning.Add(-time.Hour), found[0].Since)
 	require.Equal(t, []string{"e/7"}, w.cleared, "what has ended with its worker is forgotten")
 	require.Equal(t, 2, w.asked, "only what nobody has renewed is asked about")
 
-	w.faults, w.engine["g"] = []record.Fault{fault("g", "对方回答 401", 7, 0)}, record.Inside{Run: "r"}
+	w.faults, w.engine["g"] = []record.Fault{fault("g", "对方返回 401", 7, 0)}, record.Inside{Run: "r"}
 	w.faults[0].Type = callSystem
 	require.Empty(t, detect(t, d, morning), "a call that was cancelled is forgotten at once")
 }
@@ -201,11 +201,11 @@ func TestDeserted(t *testing.T) {
 	}{
 		"a worker asks":             {record.Queue{Seen: at(time.Minute)}, ""},
 		"a worker is behind":        {record.Queue{Seen: at(time.Second), Backlog: 900, Oldest: 19 * time.Second}, ""},
-		"nobody has ever asked":     {record.Queue{Title: "办件"}, "没有程序在处理「办件」队列，目前没有积压。"},
-		"the last one is long gone": {record.Queue{Title: "办件", Seen: at(76 * time.Second)}, "没有程序在处理「办件」队列，目前没有积压。"},
+		"nobody has ever asked":     {record.Queue{Title: "办件"}, "「办件」队列无可用的流程处理服务，目前无积压。"},
+		"the last one is long gone": {record.Queue{Title: "办件", Seen: at(76 * time.Second)}, "「办件」队列无可用的流程处理服务，目前无积压。"},
 		"work lies although one did": {
 			record.Queue{Title: "办件", Seen: at(30 * time.Second), Backlog: 3, Oldest: 90 * time.Second},
-			"没有程序在处理「办件」队列，积压 3 件，最早的已等 1 分钟。",
+			"「办件」队列无可用的流程处理服务，积压 3 件，最长已等待 1 分钟。",
 		},
 	} {
 		w := &world{queues: []record.Queue{c.queue}}
@@ -235,7 +235,7 @@ func TestDiffering(t *testing.T) {
 	delete(w.record, "b") // its row is lost
 	found := detect(t, d, morning)
 	require.Len(t, found, 1)
-	require.Equal(t, "办件 b：记录显示没有这件办件，引擎显示办理中。", found[0].Sentence.Text)
+	require.Equal(t, "办件 b：记录显示无此办件，引擎显示办理中。", found[0].Sentence.Text)
 	require.Equal(t, 1, w.asked)
 
 	w.record["b"] = procedure.Running
@@ -278,7 +278,7 @@ func TestDiffering_Unborn(t *testing.T) {
 
 	found := detect(t, d, morning)
 	require.Len(t, found, 1)
-	require.Equal(t, "办件 failed：申请已收下，引擎显示已因出错结束，记录里没有。排除原因以后「校正」，按原申请重新发起。", found[0].Sentence.Text)
+	require.Equal(t, "办件 failed：申请已接收，引擎显示已因出错结束，但无相应记录。请排除故障后执行「校正」，按原申请重新发起。", found[0].Sentence.Text)
 	require.Equal(t, "failed", found[0].Facts[FactCase])
 	require.Equal(t, morning, found[0].Since)
 }

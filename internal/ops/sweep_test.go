@@ -86,7 +86,7 @@ func TestSweep_Failures(t *testing.T) {
 	require.Equal(t, "panic: nil map", k.runs[Overdue].Error)
 	require.Empty(t, k.runs[Silent].Error)
 	require.Len(t, k.known[Sweeping], 1)
-	require.Equal(t, "「超期未办」的检测未能完成，该类问题暂时看不到新情况。", k.known[Sweeping][0].Sentence.Text)
+	require.Equal(t, "「超期未办」的检测未能完成，该类问题的状态暂无法更新。", k.known[Sweeping][0].Sentence.Text)
 
 	late = found
 	require.NoError(t, run())
@@ -134,7 +134,7 @@ func (failures) DeadChannels(context.Context) (map[string]string, error) { retur
 type deadMail struct{ failures }
 
 func (deadMail) DeadChannels(context.Context) (map[string]string, error) {
-	return map[string]string{"邮件": "邮件服务器不认账号"}, nil
+	return map[string]string{"邮件": "邮件服务器账号认证失败"}, nil
 }
 
 func TestADeadChannelIsOneFindingWithAllThatItLost(t *testing.T) {
@@ -144,12 +144,12 @@ func TestADeadChannelIsOneFindingWithAllThatItLost(t *testing.T) {
 	require.Contains(t, found[0].Facts[FactRemedy], "doctor")
 
 	lost := failures{
-		{Case: "1", Channel: "邮件", Why: "连接不上", Shared: true},
-		{Case: "2", Channel: "邮件", Why: "不认账号", Shared: true},
+		{Case: "1", Channel: "邮件", Why: "连接失败", Shared: true},
+		{Case: "2", Channel: "邮件", Why: "账号认证失败", Shared: true},
 	}
 	found = detect(t, UndeliveredDetector{deadMail{lost}}, nine)
 	require.Len(t, found, 1)
-	require.Contains(t, found[0].Sentence.Text, "邮件发不出去：邮件服务器不认账号。2 条没有送达")
+	require.Contains(t, found[0].Sentence.Text, "邮件发送失败：邮件服务器账号认证失败。2 条消息未送达")
 	require.Len(t, found[0].Cases, 2)
 }
 
@@ -194,7 +194,7 @@ func TestUndelivered(t *testing.T) {
 	other.Person = "乙"
 	found = detect(t, UndeliveredDetector{failures{quota, other}}, nine)
 	require.Len(t, found, 1, "a fault of the channel is one line for all people")
-	require.Equal(t, "短信发不出去：余额不足。2 条没有送达。", found[0].Sentence.Text)
+	require.Equal(t, "短信发送失败：余额不足。2 条消息未送达。", found[0].Sentence.Text)
 	require.Len(t, found[0].Cases, 1)
 	require.Empty(t, detect(t, UndeliveredDetector{failures{}}, nine))
 }

@@ -88,37 +88,37 @@ func TestJudge(t *testing.T) {
 		"fewer cases": {
 			look: Look{Remedy: Extend, Done: 2, Before: seen(3), After: seen(1), Swept: true},
 			want: Stands,
-			text: "已办 2 件；原因尚在：程序出错，已停住。受影响的办件由 3 件减为 1 件。",
+			text: "已办 2 件；原因尚未消除：程序出错，已停住。受影响的办件由 3 件减为 1 件。",
 		},
 		"nothing done, still there": {
 			look: Look{Remedy: Urge, Before: seen(3), After: seen(3), Swept: true},
 			want: Stands,
-			text: "没有一件办成；原因尚在：程序出错，已停住。",
+			text: "均未处置成功；原因尚未消除：程序出错，已停住。",
 		},
 		"missed already before": {
 			look: Look{Remedy: Rewind, Done: 1, Before: missed, After: missed, Swept: true},
 			want: Waiting,
-			text: "已重试 1 件；原因从 09:00:00 起检测不到（在这次处置以前）；可能再来，09:01:00 以后的检测（每分钟一次）仍看不到，才算消除。",
+			text: "已重试 1 件；原因从 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"recovered before the retry": {
 			look: Look{Remedy: Rewind, Before: missed, After: missed, Swept: true},
 			want: Waiting,
-			text: "办件已经恢复，不用重试；原因从 09:00:00 起检测不到（在这次处置以前）；可能再来，09:01:00 以后的检测（每分钟一次）仍看不到，才算消除。",
+			text: "办件已恢复，无需重试；原因从 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"no retry, and still crashed": {
 			look: Look{Remedy: Rewind, Before: seen(3), After: seen(3), Swept: true},
 			want: Stands,
-			text: "没有一件办成；原因尚在：程序出错，已停住。",
+			text: "均未处置成功；原因尚未消除：程序出错，已停住。",
 		},
 		"the scheduled sweep has resolved it": {
 			look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: Incident{Kind: Code, State: Resolved}},
 			want: Mended,
-			text: "原因已消除：09:00:00 的检测还看得到，处置后的检测已看不到。",
+			text: "原因已消除：09:00:00 检测时仍存在，处置后未再检出。",
 		},
 		"another incident beside one that stands": {
 			look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: seen(1), Swept: true, Other: &Incident{}},
 			want: Stands,
-			text: "已办 1 件；原因尚在：程序出错，已停住。",
+			text: "已办 1 件；原因尚未消除：程序出错，已停住。",
 		},
 	} {
 		v := c.look.Judge()

@@ -225,7 +225,7 @@ func testDroppedMessage(t *testing.T, b storetest.Bundle) {
 	d := o.deliveries("li")[0]
 	require.Equal(t, notify.Failed, d.State)
 	require.Contains(t, d.Reason, "143105")
-	require.Contains(t, o.deliveries("wang")[0].Reason, "没有这个账号")
+	require.Contains(t, o.deliveries("wang")[0].Reason, "中无此账号")
 
 	o.fail(mock.Faults{})
 	require.NoError(t, b.RetryDelivery(t.Context(), d.Case, d.ID, o.now()))
@@ -243,13 +243,13 @@ func testQuota(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, o.Now().Calls, calls)
 	require.Empty(t, o.troubles())
 	o.link.Quota = calls + 1
-	require.Contains(t, o.troubles()[workplace.Calls], fmt.Sprintf("已经用了 %d 次", calls))
+	require.Contains(t, o.troubles()[workplace.Calls], fmt.Sprintf("已调用 %d 次", calls))
 
 	o.fail(mock.Faults{Exhausted: true})
 	o.urge(1)
 	o.run(time.Minute)
-	require.Contains(t, fmt.Sprint(o.deliveries("li")), "已经用完")
-	require.Contains(t, o.troubles()[workplace.Calls], "已经用完")
+	require.Contains(t, fmt.Sprint(o.deliveries("li")), "已用尽")
+	require.Contains(t, o.troubles()[workplace.Calls], "已用尽")
 	o.event(procedure.TaskClosed, procedure.Dropped{Task: o.task})
 	require.Contains(t, o.troubles()[workplace.Todos], "2 条")
 

@@ -78,7 +78,7 @@ func TestDingTalkShowsATaskOnceAndOpensItInTheClient(t *testing.T) {
 	require.NoError(t, err)
 
 	message, todo := v.Now().Messages[0], v.Now().Todos[0]
-	require.Equal(t, "一\n二\n三\n另有 2 行，请点开查看 · 9月1日", message.Text)
+	require.Equal(t, "一\n二\n三\n另有 2 行，请打开查看 · 9月1日", message.Text)
 	require.False(t, todo.Announced)
 	inClient := "dingtalk://dingtalkclient/action/openapp?corpid=corp0001&container_type=work_platform&app_id=0_1000002" +
 		"&redirect_type=jump&redirect_url=" + url.QueryEscape(card.Link)

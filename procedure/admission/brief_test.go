@@ -52,13 +52,13 @@ func TestAnInquiryLeadsWithTheComplaintOfItsRound(t *testing.T) {
 	require.Equal(t, "王主任于2026年11月2日反映：\n要求周末值班", b.Note)
 
 	messages := slicex.Map(b.Findings, func(f procedure.Finding) string { return f.Message })
-	require.Contains(t, messages, "联席会议定了准入条件：只在工作日")
-	require.Contains(t, messages, "另有 1 条反映，本条办结后逐条核查")
+	require.Contains(t, messages, "联席会议议定的准入条件：只在工作日")
+	require.Contains(t, messages, "另有 1 条加码问题待核查，本条办结后依次办理")
 
 	in.IsHidden = func(procedure.Event) bool { return true }
 	b, err = intake{reads}.briefOfTask(t.Context(), in)
 	require.NoError(t, err)
-	require.Equal(t, "联席会议定了准入条件", b.Headline, "the applicant reads nothing of the complaint")
+	require.Equal(t, "联席会议议定的准入条件", b.Headline, "the applicant reads nothing of the complaint")
 	require.Equal(t, "只在工作日", b.Note)
 	require.Len(t, b.Findings, 1)
 	require.Equal(t, "admission.complaint_hidden", b.Findings[0].Code)

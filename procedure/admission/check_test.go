@@ -98,14 +98,14 @@ func checkForms(t *testing.T, c Context, cases map[string]formCase) {
 	}
 }
 
-const notOnAList = "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准"
+const notOnAList = "按文字比对，清单中未找到相同事项。系统无法识别表述不同的事项，以准入办审查为准"
 
 func TestASoundApplicationIsToldItsLeadTimeAndItsTotal(t *testing.T) {
 	t.Parallel()
 	found := Check(application(), district())
 	require.Empty(t, objections(found))
 	require.Equal(t, []string{
-		"早于开始 30 个工作日：最早可从 2026年12月14日（周一） 开始",
+		"已提前 30 个工作日申请：最早可从 2026年12月14日（周一） 开始",
 		"每社区 1,200.00 元，合计 2,400.00 元",
 		notOnAList,
 	}, notes(found))
@@ -116,7 +116,7 @@ func TestTheTextsOfAnApplication(t *testing.T) {
 	t.Parallel()
 	checkForms(t, district(), map[string]formCase{
 		"a blank text":         {func(f *Form) { f.Legal = " " }, "block form.required legal 请填写依据"},
-		"a title of two lines": {func(f *Form) { f.Title += "\n第二行" }, "block form.one_line title 事项只能写一行"},
+		"a title of two lines": {func(f *Form) { f.Title += "\n第二行" }, "block form.one_line title 事项不得换行"},
 		"a text of two lines":  {func(f *Form) { f.Content += "\n第二行" }, ""},
 		"texts at their limits": {
 			func(f *Form) { f.Payer, f.Impact = strings.Repeat("局", 80), strings.Repeat("无", 4000) },
@@ -135,8 +135,8 @@ func TestTheTextsOfAnApplication(t *testing.T) {
 
 func TestTheDatesOfAnApplication(t *testing.T) {
 	t.Parallel()
-	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
-	const urgent = "warn admission.urgent urgent 紧急事项先行进入并登记，须在 10 个工作日内补办手续，逾期失效"
+	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始。如需提前，请填写「期望开始日期」，由联席会议决定"
+	const urgent = "warn admission.urgent urgent 紧急事项先行开展并登记，须在 10 个工作日内补办手续，逾期失效"
 
 	checkForms(t, district(), map[string]formCase{
 		"no term": {func(f *Form) { f.Term = "" }, "block form.term term 请选择临时或长期"},
@@ -146,7 +146,7 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 		},
 		"long-term with an end": {
 			func(f *Form) { f.Term = LongTerm },
-			"block form.end_of_long_term end 长期事项不填结束日期",
+			"block form.end_of_long_term end 长期事项无需填写结束日期",
 		},
 		"long-term": {func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} }, ""},
 		"no start": {
@@ -159,18 +159,18 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 		},
 		"a start yesterday": {
 			func(f *Form) { f.Start = day("2026-11-01") },
-			"block form.start_past start 开始日期 2026年11月1日（周日） 已经过去",
+			"block form.start_past start 开始日期 2026年11月1日（周日） 已过",
 		},
 		"a start today":            {func(f *Form) { f.Start = day(today) }, tooSoon},
 		"a start one day too soon": {func(f *Form) { f.Start = day("2026-12-13") }, tooSoon},
 		"the last possible days":   {func(f *Form) { f.Start, f.End = day("2031-12-31"), day("2036-12-31") }, ""},
 		"a start in the sixth year": {
 			func(f *Form) { f.Start, f.End = day("2032-01-01"), day("2032-02-01") },
-			"block form.date_far start 开始日期太远，最迟 2031 年 12 月 31 日，请核对年份",
+			"block form.date_far start 开始日期过晚，最迟为 2031 年 12 月 31 日，请核对年份",
 		},
 		"an end in the 11th year": {
 			func(f *Form) { f.End = day("2037-01-01") },
-			"block form.date_far end 结束日期太远，最迟 2036 年 12 月 31 日；没有止期的请选长期",
+			"block form.date_far end 结束日期过晚，最迟为 2036 年 12 月 31 日；无结束日期的请选择长期",
 		},
 		"an emergency": {
 			func(f *Form) { f.Start, f.Urgent, f.Declaration = day(today), true, "临政发7号" },
@@ -187,7 +187,7 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 	checkForms(t, later, map[string]formCase{
 		"a year without holidays": {
 			func(f *Form) { f.Start, f.End = day("2030-09-02"), day("2030-10-31") },
-			"warn admission.lead_provisional start 早于开始 30 个工作日（暂定：跨入的年份尚未公布放假安排）",
+			"warn admission.lead_provisional start 已提前 30 个工作日申请（暂定：所涉年度尚未公布放假安排）",
 		},
 	})
 }
@@ -227,7 +227,7 @@ func TestTheFundsTheWorkloadAndTheDemandsOfAnApplication(t *testing.T) {
 	checkForms(t, district(), map[string]formCase{
 		"the least":      {func(f *Form) { f.Fen, f.PersonDays = 1, 1 }, ""},
 		"the most":       {func(f *Form) { f.Fen, f.PersonDays = 100_000_000_00, 100_000 }, ""},
-		"no funds":       {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 没有经费：费随事转，社区可以拒收"},
+		"no funds":       {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 本事项无经费：按费随事转的要求，社区可拒绝接收"},
 		"negative funds": {func(f *Form) { f.Fen = -1 }, money},
 		"a fen too many": {func(f *Form) { f.Fen = 100_000_000_01 }, money},
 		"no workload":    {func(f *Form) { f.PersonDays = 0 }, workload},
@@ -250,16 +250,16 @@ func TestTheCommunitiesOfAnApplication(t *testing.T) {
 		"none": {func(f *Form) { f.Communities = nil }, "block form.communities communities 请选择涉及的社区"},
 		"twice": {
 			func(f *Form) { f.Communities = []string{"0101", "0101"} },
-			"block form.community_twice communities 社区 0101 填了两次",
+			"block form.community_twice communities 社区 0101 重复",
 		},
 		"unknown": {
 			func(f *Form) { f.Communities = []string{"0301"} },
-			"block form.community_unknown communities 本区没有社区 0301",
+			"block form.community_unknown communities 本区未找到社区 0301",
 		},
 		"200": {func(f *Form) { f.Communities = c.Communities[:200] }, ""},
 		"201": {
 			func(f *Form) { f.Communities = c.Communities },
-			"block form.communities_many communities 一次最多 200 个社区",
+			"block form.communities_many communities 一次最多选择 200 个社区",
 		},
 	})
 }
@@ -275,8 +275,8 @@ func TestOnlyWorkThatHasBegunIsRenewed(t *testing.T) {
 	checkForms(t, c, map[string]formCase{
 		"executing": {func(f *Form) { f.Renews = "ZR-1" }, ""},
 		"completed": {func(f *Form) { f.Renews = "ZR-2" }, ""},
-		"undecided": {func(f *Form) { f.Renews = "ZR-3" }, "block admission.renews_state renews 办件 ZR-3 没有在执行，不能续期"},
-		"unknown":   {func(f *Form) { f.Renews = "ZR-4" }, "block admission.renews_unknown renews 本单位没有办件 ZR-4"},
+		"undecided": {func(f *Form) { f.Renews = "ZR-3" }, "block admission.renews_state renews 办件 ZR-3 未处于执行状态，无法续期"},
+		"unknown":   {func(f *Form) { f.Renews = "ZR-4" }, "block admission.renews_unknown renews 未找到本单位的办件 ZR-4"},
 	})
 }
 
@@ -287,7 +287,7 @@ func TestAnOpenApplicationForTheSameWorkIsWarnedOf(t *testing.T) {
 		for name, tc := range map[string]formCase{
 			"the same": {
 				func(*Form) {},
-				"warn admission.running title 区应急局已申请相同的工作：ZR-1（" + label + "）。请先核对那一件，不要让社区重复做",
+				"warn admission.running title 区应急局已申请相同的工作：ZR-1（" + label + "）。请先核对该办件，避免社区重复承担",
 			},
 			"its renewal":       {func(f *Form) { f.Renews = "ZR-1" }, ""},
 			"its reapplication": {func(f *Form) { f.Reapplies = "ZR-1" }, ""},
@@ -306,21 +306,21 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 	c.Items = []rules.Item{{No: "7", Title: "招商引资", Kind: rules.Negative, Keywords: []string{"招商引资"}}}
 
 	const refusal = "该事项属于负面清单第 7 项「招商引资」，不得交由社区办理，不予受理。社区可以拒绝，并可一键报送准入办和督查。"
-	const inContent = "block admission.negative_list content " + refusal + "查到的是「社区做什么」里的「招商引资」："
+	const inContent = "block admission.negative_list content " + refusal + "匹配内容为「社区工作内容」中的「招商引资」："
 	const text = "走访招商引资企业"
 	for name, tc := range map[string]formCase{
 		"in the title": {
-			func(f *Form) { f.Title, f.NotNegative = text, "只是提到" },
+			func(f *Form) { f.Title, f.NotNegative = text, "仅为提及而无需" },
 			"block admission.negative_list title " + refusal,
 		},
-		"in the content": {func(f *Form) { f.Content = text }, inContent + "如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。"},
+		"in the content": {func(f *Form) { f.Content = text }, inContent + "如仅为提及而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。"},
 		"with a reason": {
-			func(f *Form) { f.Content, f.NotNegative = text, "只是提到" },
-			"warn admission.negative_mentioned not_negative 「社区做什么」里的「招商引资」涉及负面清单第 7 项「招商引资」。理由随申请送审，不成立的不予受理",
+			func(f *Form) { f.Content, f.NotNegative = text, "仅为提及而无需" },
+			"warn admission.negative_mentioned not_negative 「社区工作内容」中的「招商引资」涉及负面清单第 7 项「招商引资」。理由随申请送审，不成立的不予受理",
 		},
 		"in an emergency": {
-			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "只是提到", true },
-			inContent + "紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
+			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "仅为提及而无需", true },
+			inContent + "紧急事项不经审查即交由社区执行，请勿在此填写无需社区承担的内容；也可不使用紧急通道，并填写「不属于负面清单的理由」。",
 		},
 	} {
 		var ch checker
@@ -376,7 +376,7 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 		"without an end":      {func(f *Form) { f.End = calendar.Date{} }, later},
 		"a day before its": {
 			func(f *Form) { f.Start = day("2026-12-13") },
-			"warn admission.other_days title " + item + "自 2026年12月14日（周一）起：如属同一事项，此前的工作须申请准入",
+			"warn admission.other_days title " + item + "自 2026年12月14日（周一）起执行：如属同一事项，此前的工作须申请准入",
 		},
 	} {
 		requireObjections(t, tc.want, check(changed(tc.change)), name)
@@ -385,10 +385,10 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 	c.Items[0].ValidUntil = nil
 	requireObjections(t, listed, check(application()), "an item without an end")
 	c.Uncovered = map[string][]string{"3": {"0102"}}
-	requireObjections(t, "warn admission.other_communities communities "+item+"只对当时申请的社区准入。所选的社区有 1 个不在其中，须为它们申请准入",
+	requireObjections(t, "warn admission.other_communities communities "+item+"的准入范围仅限原申请的社区。所选社区中有 1 个不在该范围内，须另行申请准入",
 		check(application()), "")
 	c.NoList = true
-	requireObjections(t, "warn admission.no_list title 本区还没有清单，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断",
+	requireObjections(t, "warn admission.no_list title 本区暂无清单，无法核对该事项是否已列入清单、是否属于负面清单；由准入办审查时判断",
 		check(application()), "")
 }
 
@@ -402,9 +402,9 @@ func TestTheApplicantMayNameAnEarlierDay(t *testing.T) {
 	needs := func(text string) func(*Form) { return func(f *Form) { f.NeededStart = day(text) } }
 	const finding = " admission.needed_start needed_start "
 	checkForms(t, district(), map[string]formCase{
-		"today":           {needs(today), "warn" + finding + "申请单位希望提前到 2026年11月2日（周一）开始。联席会议同意的，选「附条件准入」重定起止日期"},
-		"yesterday":       {needs("2026-11-01"), "block" + finding + "希望提前到的 2026年11月1日（周日）已经过去"},
-		"after the start": {needs("2026-12-15"), "block" + finding + "「希望提前到」不能晚于开始日期；不用提前的请不填"},
+		"today":           {needs(today), "warn" + finding + "申请单位希望提前至 2026年11月2日（周一）开始。联席会议同意的，请选择「附条件准入」并重新确定起止日期"},
+		"yesterday":       {needs("2026-11-01"), "block" + finding + "期望开始日期 2026年11月1日（周日）已过"},
+		"after the start": {needs("2026-12-15"), "block" + finding + "「期望开始日期」不得晚于开始日期；无需提前的请留空"},
 	})
 	granted := changed(func(f *Form) { f.Start = day(today) })
 	require.Empty(t, objections(CheckDecision(granted, changed(needs(today)).Facts(""), day(today))),

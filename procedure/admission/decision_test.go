@@ -28,7 +28,7 @@ func TestAStruckDemandWithAnUnchangedTextIsWarnedOf(t *testing.T) {
 
 func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 	t.Parallel()
-	const longer = "warn admission.longer end 起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见"
+	const longer = "warn admission.longer end 起止日期超出申请范围，超出部分未听取街道和社区意见"
 	longTerm := func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} }
 	for name, thisCase := range map[string]formCase{
 		"as applied":     {func(*Form) {}, ""},
@@ -38,49 +38,49 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 		"no start":       {func(f *Form) { f.Start = calendar.Date{} }, "block form.start_missing start 请填写开始日期"},
 		"a far end": {
 			func(f *Form) { f.End = day("2037-01-01") },
-			"block form.date_far end 结束日期太远，最迟 2036 年 12 月 31 日；没有止期的请选长期",
+			"block form.date_far end 结束日期过晚，最迟为 2036 年 12 月 31 日；无结束日期的请选择长期",
 		},
 		"from today": {func(f *Form) { f.Start = day(today) }, longer},
 		"until today": {
 			func(f *Form) { f.Start, f.End = day("2026-11-01"), day(today) },
-			"warn admission.start_past start 开始日期2026年11月1日（周日）已过：公布后，各社区接收任务才开始\n" + longer,
+			"warn admission.start_past start 开始日期2026年11月1日（周日）已过：各社区在事项公布并接收任务后开始执行\n" + longer,
 		},
 		"until yesterday": {
 			func(f *Form) { f.Start, f.End = day("2026-10-26"), day("2026-11-01") },
-			"block admission.expired end 结束日期2026年11月1日（周日）已经过去。仍要开展的，请重定起止日期",
+			"block admission.expired end 结束日期2026年11月1日（周日）已过。仍需开展的，请重新确定起止日期",
 		},
 		"no community": {
 			func(f *Form) { f.Communities = nil },
-			"block form.communities communities 请至少保留一个社区；一个也不准入的，请选「不予准入」",
+			"block form.communities communities 请至少保留一个社区；均不准入的，请选择「不予准入」",
 		},
 		"a community twice": {
 			func(f *Form) { f.Communities = []string{"0101", "0101"} },
-			"block form.community_twice communities 社区 0101 填了两次",
+			"block form.community_twice communities 社区 0101 重复",
 		},
 		"another community": {
 			func(f *Form) { f.Communities = []string{"0201"} },
-			"block admission.not_heard communities 只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正",
+			"block admission.not_heard communities 仅可选择申请中的社区，其他社区的意见尚未听取。如需增加社区，请退回形式审查，由申请单位补正",
 		},
 		"more work": {
 			func(f *Form) { f.PersonDays = 6 },
-			"block admission.more_work person_days 工作量不能超过申请的 5 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
+			"block admission.more_work person_days 工作量不得超过申请的 5 人·天，超出部分未听取社区意见。如需增加，请退回形式审查，由申请单位补正",
 		},
-		"no funds": {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 没有经费：费随事转，社区可以拒收"},
+		"no funds": {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 本事项无经费：按费随事转的要求，社区可拒绝接收"},
 		"a demand": {
 			func(f *Form) { f.Demands.Plaque = true },
-			"warn admission.demand demands.plaque 仍然要求社区挂牌。不准许的，请去掉这一项，并核对「社区做什么」",
+			"warn admission.demand demands.plaque 本事项仍要求社区挂牌。如不予准许，请取消该项，并核对「社区工作内容」",
 		},
-		"no content": {func(f *Form) { f.Content = "" }, "block form.required content 请填写社区做什么"},
+		"no content": {func(f *Form) { f.Content = "" }, "block form.required content 请填写社区工作内容"},
 		"no payer":   {func(f *Form) { f.Payer = "" }, "block form.required payer 请填写经费承担"},
 		"a long text": {
 			func(f *Form) { f.Systems = strings.Repeat("表", 4001) },
 			"block form.too_long systems 台账与系统最多 4000 字，现在 4001 字",
 		},
 		"a final report":  {func(f *Form) { f.Reports = FinalReport }, ""},
-		"unknown reports": {func(f *Form) { f.Reports = "weekly" }, "block form.reports reports 请选择不用报送、结束时报送一次或者每月报送"},
+		"unknown reports": {func(f *Form) { f.Reports = "weekly" }, "block form.reports reports 请选择无需报送、结束时报送一次或每月报送"},
 		"a final report without an end": {
 			func(f *Form) { f.Term, f.End, f.Reports = LongTerm, calendar.Date{}, FinalReport },
-			longer + "\nblock admission.no_end reports 长期事项没有结束日期，请选择不用报送或者每月报送",
+			longer + "\nblock admission.no_end reports 长期事项无结束日期，请选择无需报送或每月报送",
 		},
 	} {
 		requireObjections(t, thisCase.want,
@@ -97,7 +97,7 @@ func TestTheMeetingIsToldHowManyCommunitiesItLeavesOut(t *testing.T) {
 	ch.checkDecidedCommunities(application(), application().Facts(""))
 	require.Empty(t, ch.Findings)
 	ch.checkDecidedCommunities(Form{Communities: []string{"0102"}}, application().Facts(""))
-	require.Equal(t, []string{"准入 1 个社区。申请里的另外 1 个不在其中，公布时会告知它们"}, notes(ch.Findings))
+	require.Equal(t, []string{"准入 1 个社区。申请中的其余 1 个社区未获准入，将在公布时告知"}, notes(ch.Findings))
 }
 
 // atTheMeeting returns a district in which f waits for the joint meeting, and the filer who answers for it.
@@ -137,7 +137,7 @@ func TestTheMeetingMayNotAddWorkOfTheNegativeList(t *testing.T) {
 		"added": {
 			reviewed: "带路",
 			decided:  "走访招商引资企业",
-			want:     "block admission.negative_list content 改写的内容涉及负面清单第 7 项「招商引资」。不许社区做的事，请写在意见里",
+			want:     "block admission.negative_list content 修改后的内容涉及负面清单第 7 项「招商引资」。禁止社区承担的事项，请在意见中写明",
 		},
 		"mentioned before":  {reviewed: "走访招商引资企业", decided: "只走访招商引资企业一次", want: ""},
 		"other listed work": {reviewed: "带路", decided: "流动人口登记", want: ""},

@@ -26,7 +26,7 @@ func TestAnEmergencyKeepsItsTrueDates(t *testing.T) {
 	}
 	require.Empty(t, objections(CheckDecision(over, over.Facts(""), day(today))))
 	require.Equal(t, NoReports, proposeReports(over, day(today)))
-	requireObjections(t, "block form.date_far start 开始日期太早，请核对年份", Check(emergencyOn("2024-12-31"), district()),
+	requireObjections(t, "block form.date_far start 开始日期过早，请核对年份", Check(emergencyOn("2024-12-31"), district()),
 		"a mistyped year")
 	require.NotContains(t, codes(Check(emergencyOn("2025-12-31"), district())), "form.date_far")
 	over.End = day("2026-10-30")

@@ -55,11 +55,11 @@ func TestWhatRepeatsARejectedApplication(t *testing.T) {
 
 func TestAReapplicationNeedsNewFactsAndIsAllowedOnce(t *testing.T) {
 	t.Parallel()
-	const rejected = "这件事申请过（ZR-1），联席会议不予准入"
-	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
+	const rejected = "该事项曾提出申请（ZR-1），联席会议不予准入"
+	const otherwise = "。如属不同事项，请在事项名称中写明区别"
 	const needsFacts = "block admission.new_facts new_facts " + rejected + "，理由：属部门 自身职责。再次申请须写明新的事实" + otherwise
 	// its readers may not open ZR-1, so it quotes no reason
-	const allowed = "warn admission.reapplies reapplies " + rejected + "。本件是再次申请"
+	const allowed = "warn admission.reapplies reapplies " + rejected + "。本办件为再次申请"
 	other := filed("ZR-2", procedure.Executing, changed(func(f *Form) { f.Title = "流动人口登记" }))
 	for name, tc := range map[string]formCase{
 		"unchanged":          {func(*Form) {}, needsFacts},
@@ -71,7 +71,7 @@ func TestAReapplicationNeedsNewFactsAndIsAllowedOnce(t *testing.T) {
 		require.Equal(t, map[string]any{"reapplies": "ZR-1"}, check.Derived, name)
 	}
 	requireObjections(t,
-		"block admission.reapplies_again reapplies "+rejected+"，理由：属部门 自身职责。未通过的事项只能再申请 1 次，不能再申请了"+otherwise,
+		"block admission.reapplies_again reapplies "+rejected+"，理由：属部门 自身职责。未通过的事项仅可再申请 1 次，次数已达上限"+otherwise,
 		afterRejection(1).check(t, encode(changed(withNewFacts)), clerk()).Findings,
 		"a second time",
 	)
@@ -94,8 +94,8 @@ func TestAReapplicationNamesARejectedCaseOfItsUnit(t *testing.T) {
 	t.Parallel()
 	r := records{cases: []procedure.Filed{filed("ZR-1", procedure.Withdrawn, application())}}
 	for number, want := range map[string]string{
-		"ZR-1": "block admission.reapplies_state reapplies 办件 ZR-1 不是未通过，无须再次申请",
-		"ZR-9": "block admission.reapplies_unknown reapplies 本单位没有办件 ZR-9",
+		"ZR-1": "block admission.reapplies_state reapplies 办件 ZR-1 的办理结果并非「未通过」，无须再次申请",
+		"ZR-9": "block admission.reapplies_unknown reapplies 未找到本单位的办件 ZR-9",
 	} {
 		requireObjections(t, want,
 			r.check(t, encode(changed(func(f *Form) { f.Reapplies = number })), clerk()).Findings, number)
@@ -155,7 +155,7 @@ func TestThreeAlikeRejectionsAreNamedIfTheyAreOwnOrShareACommunity(t *testing.T)
 		},
 	})
 	require.Equal(t, slicex.Map([]string{"ZR-4", "ZR-3", "ZR-2"}, func(number string) string {
-		return "warn admission.rejected_alike title 申请过相近的工作，联席会议不予准入：" + number + "。请核对是不是同一件事"
+		return "warn admission.rejected_alike title 曾申请相近的工作，联席会议不予准入：" + number + "。请核对是否为同一事项"
 	}), objections(ch.Findings))
 }
 
@@ -195,7 +195,7 @@ func TestTheReasonOfARejectionIsCutShort(t *testing.T) {
 
 func TestARejectionSaysWhetherOneMayApplyAgain(t *testing.T) {
 	t.Parallel()
-	for most, advice := range []string{"", "；有新的事实可以再申请一次", "；有新的事实可以再申请"} {
+	for most, advice := range []string{"", "；如有新的事实，可再申请一次", "；如有新的事实，可再申请"} {
 		require.Equal(t, "联席会议不予准入"+advice, Rejection(map[string]int64{Reapplications: int64(most)}).Result)
 	}
 }

@@ -88,7 +88,7 @@ func TestLaterTasksShowTheConditionOfAFinishedDecision(t *testing.T) {
 		events []procedure.Event
 		want   procedure.Brief
 	}{
-		"with a condition": {decided(procedure.AgreeIf), procedure.Brief{Headline: "联席会议定了准入条件", Note: "只在工作日"}},
+		"with a condition": {decided(procedure.AgreeIf), procedure.Brief{Headline: "联席会议议定的准入条件", Note: "只在工作日"}},
 		"without one":      {decided(procedure.Agree), procedure.Brief{}},
 		"deciding again":   {slices.Concat(decided(procedure.AgreeIf), []procedure.Event{entered}), procedure.Brief{}},
 	} {

@@ -53,7 +53,7 @@ func TestHelpTextsStateTheFiguresInForce(t *testing.T) {
 // with the old number.
 func TestBasesCiteTheLocalDocument(t *testing.T) {
 	t.Parallel()
-	period := regexp.MustCompile(`本平台设定[^；]*\d+ (个工作日|日|个月)`)
+	period := regexp.MustCompile(`系统默认[^；]*\d+ (个工作日|日|个月)`)
 	for _, p := range All() {
 		require.Contains(t, rules.DistrictPacks(), p.Pack)
 		for i, s := range p.Stages {

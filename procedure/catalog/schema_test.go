@@ -118,7 +118,7 @@ func TestAStoredValueBeyondALimitDoesNotBlockLaterAnswers(t *testing.T) {
 	require.NoError(t, err)
 	found := p.CheckFiledForm(stored)
 	require.Len(t, found, 2)
-	require.Contains(t, found[1].Message, "最多 20 项，现在有 21 项")
+	require.Contains(t, found[1].Message, "最多 20 项，当前为 21 项")
 	for _, s := range p.Stages {
 		written, err := p.Write(s.Name, stored, stored)
 		require.NoError(t, err)

@@ -30,13 +30,13 @@ func TestWhenAFieldOfAVoteIsFinal(t *testing.T) {
 		why   string
 	}{
 		{"counting", progressAt(RollObjections), ""},
-		{"counting", progressAt(RollObjections, Scheme), "清册已按此确定"},
+		{"counting", progressAt(RollObjections, Scheme), "清册已按原填报内容确定"},
 		{"cost", progressAt(Scheme), ""},
-		{"cost", progressAt(Scheme, Certify), "表决公告期已经结束"},
-		{"question", progressAt(Scheme, Count), "表决公告已经发布"},
+		{"cost", progressAt(Scheme, Certify), "表决公告期已结束"},
+		{"question", progressAt(Scheme, Count), "表决公告已发布"},
 		{"title", progressAt(Scheme, Count), ""},
 		{"vote_only", progressAt(Scheme, Permit), ""},
-		{"vote_only", progressAt(Scheme, Permit, Works), "已经登记开工"},
+		{"vote_only", progressAt(Scheme, Permit, Works), "已登记开工"},
 	} {
 		why := ""
 		for _, final := range slices.Backward(corrections().Finals) {

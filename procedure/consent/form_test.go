@@ -140,7 +140,7 @@ func TestParse_Defaults(t *testing.T) {
 // Whoever wants the running result says so, and the notice says it to everybody.
 func TestFacts_Open(t *testing.T) {
 	t.Parallel()
-	for hidden, says := range map[bool]string{true: "也查不到每户选了什么", false: ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么"} {
+	for hidden, says := range map[bool]string{true: "也无法查询各户的表决意见", false: ChoiceReaders + "均可随时查看各选项的票数和各户的表决意见"} {
 		form := good()
 		form.Hidden = &hidden
 		facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
@@ -171,7 +171,7 @@ func TestFacts_Areas(t *testing.T) {
 		Level:   procedure.Block,
 		Code:    "consent.areas",
 		Field:   "areas",
-		Message: "请选择各选项的面积怎样公布。",
+		Message: "请选择各选项面积的公布方式。",
 	})
 }
 

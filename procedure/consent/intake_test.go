@@ -85,7 +85,7 @@ func failedVote(isProvisional bool) []polling.FailedVote {
 	}
 }
 
-const coolOffText = "同一方案在 BJ-1 中未通过，2026年11月19日（周四）起才可以再次表决；方案修改过的，请写明修改后做什么、花多少。"
+const coolOffText = "同一方案在 BJ-1 中未通过，自2026年11月19日（周四）起方可再次表决；方案已修改的，请写明修改后的实施内容和费用。"
 
 func TestOnlyAFinalResultRefusesAFilingDuringTheCoolOff(t *testing.T) {
 	t.Parallel()
@@ -144,12 +144,12 @@ func TestAnOwnersCommitteeIsToldHowItsNoticesAreSigned(t *testing.T) {
 		{
 			role:   procedure.OwnersCommittee,
 			estate: "听雨花园3号楼",
-			want:   []string{finding(procedure.Fine, "host", "公告和给每户的信落款「听雨花园业主委员会」。")},
+			want:   []string{finding(procedure.Fine, "host", "公告和表决通知信的落款为「听雨花园业主委员会」。")},
 		},
 		{
 			role:   procedure.OwnersCommittee,
 			estate: "3号楼",
-			want:   []string{finding(procedure.Warn, "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")},
+			want:   []string{finding(procedure.Warn, "host", "无法确定业主委员会所属的小区。请补全小区名称，或填写公告落款。")},
 		},
 		{role: procedure.OwnersCommittee, estate: "", want: nil},
 		{role: procedure.CommunityDirector, estate: "听雨花园", want: nil},
@@ -244,8 +244,8 @@ func TestAVoteOfOwnersIsAnnouncedToTheBodiesThatDoNotOrganiseIt(t *testing.T) {
 func TestEditingAStageLeavesItsDefinitionAlone(t *testing.T) {
 	t.Parallel()
 	sealed := SealedCount(Count)
-	require.Equal(t, "录完截止前收到的表决票，再开票计票", sealed.Does)
-	require.Equal(t, "票已全部录完，开票并送监票", sealed.Options[0].Label)
+	require.Equal(t, "录入截止前收到的全部表决票后开票计票", sealed.Does)
+	require.Equal(t, "录入完毕，开票并送监票", sealed.Options[0].Label)
 	require.Equal(t, "计票表核对无误，送监票", Count.Options[0].Label)
 
 	residents := Facts{LegalKind: Resident, Organiser: procedure.CommunityDirector}

@@ -44,9 +44,9 @@ func TestNoticePaper(t *testing.T) {
 	require.Equal(t, form.Estate+"业主委员会", p.Signed)
 	require.Equal(t, "2026-10-08", p.Until)
 	for _, says := range []string{
-		"一、表决什么\n是否同意？", "二、通过后做什么、多少钱、谁出\n" + form.Effect + "\n" + form.Cost,
-		"三、什么时候表决\n2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00。参与不足规定比例的，表决期延长一次，共 10 日。",
-		"四、怎样表决\n由2026年9月23日（周三）清册确定时在册的业主表决", "表决通知信", "不接受委托", "五、怎样计票", "3/4",
+		"一、表决事项\n是否同意？", "二、实施内容、费用及资金来源\n" + form.Effect + "\n" + form.Cost,
+		"三、表决时间\n2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00。参与不足规定比例的，表决期延长一次，共 10 日。",
+		"四、表决方式\n由2026年9月23日（周三）清册确定时在册的业主表决", "表决通知信", "不接受委托", "五、计票方式", "3/4",
 	} {
 		require.Contains(t, p.Text, says)
 	}
@@ -196,9 +196,9 @@ func TestTheNoticeOfARollHasItsTotalsAndItsLastDay(t *testing.T) {
 		}
 		notice := facts.RollNotice(roll, day("2026-11-17"))
 		require.Equal(t, "2026-11-17", notice.Objections)
-		require.Equal(t, "一、公示什么\n清册第 2 版已核定，现予公示：共 87 张表决票，"+c.total+"。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。\n\n"+
-			"二、公示到哪天\n公示到2026年11月17日（周二） 24:00为止。清册有更正的，从更正之日起重新公示。\n\n"+
-			"三、有异议怎么办\n对"+c.subjects+"有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。\n\n"+
+		require.Equal(t, "一、公示内容\n清册第 2 版已核定，现予公示：共 87 张表决票，"+c.total+"。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。\n\n"+
+			"二、公示期限\n公示到2026年11月17日（周二） 24:00为止。清册有更正的，从更正之日起重新公示。\n\n"+
+			"三、异议提出方式\n对"+c.subjects+"有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。\n\n"+
 			"四、核对\n清册核对码（供监督核查用，居民无需记录）：ab12。", notice.Text)
 	}
 }
@@ -220,11 +220,11 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		adds, drops string
 	}{
 		{func(f *Facts) { f.Extension = 1 }, "参与不足规定比例的，表决期延长一次，共 1 日。", "2026年12月17日（周四） 24:00。\n"},
-		{func(f *Facts) { f.EntryDays = 3 }, "由两名工作人员至迟在截止次日起 3 日内录入", "带表决票上门。\n网上表决"},
-		{func(f *Facts) { f.Revisable = true }, "网上表决截止前可以更改，以最后一次为准。", "网上表决提交后不能更改。"},
+		{func(f *Facts) { f.EntryDays = 3 }, "由两名工作人员在截止后 3 日内录入", "携表决票上门。\n网上表决"},
+		{func(f *Facts) { f.Revisable = true }, "网上表决截止前可更改，以最后一次为准。", "网上表决提交后不可更改。"},
 		{func(f *Facts) { f.Version, f.EntryDays = 2, 0 }, "\n已在网上表决又交纸质票的，以签名的纸质票为准。\n", ""},
-		{func(f *Facts) { f.Proxies = 1 }, "可以书面委托他人表决，一人最多代 1 票。", "本次表决不接受委托。"},
-		{func(f *Facts) { f.Meeting = true }, "再公布最终结果。事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。", ""},
+		{func(f *Facts) { f.Proxies = 1 }, "可书面委托他人表决，一人最多代 1 票。", "本次表决不接受委托。"},
+		{func(f *Facts) { f.Meeting = true }, "再公布最终结果。事项涉及全体居民，表决通过后由居民会议或居民代表会议决定。", ""},
 		{func(f *Facts) { f.Cost = "60 万元" }, "谁出\n60 万元\n", "见随本公告张贴的方案、预算和费用分摊。"},
 		{func(f *Facts) { f.LegalKind = Resident }, "由2026年11月2日（周一）清册确定时在册的居民（户）表决", "表决票无法送达的，在小区内公告"},
 	} {
@@ -242,15 +242,15 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 
 func TestTheNoticeSaysWhoReadsAChoiceAndWhen(t *testing.T) {
 	t.Parallel()
-	const secret = "表决截止以前，不公布各选项的票数，组织者和其他工作人员也查不到每户选了什么；纸质票和入户票，只有经手录入的人看得到。"
-	const checked = ChoiceReaders + "可以查看每户的选择，用来核对。\n提示\n"
-	const open = "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n提示\n"
+	const secret = "表决截止前，不公布各选项的票数，组织者和其他工作人员也无法查询各户的表决意见；纸质票和入户票仅经手录入的人员可见。"
+	const checked = ChoiceReaders + "可查看各户的表决意见，用于核对。\n提示\n"
+	const open = "表决期间及截止后，" + ChoiceReaders + "均可随时查看各选项的票数和各户的表决意见。\n提示\n"
 	for name, c := range map[string]struct {
 		facts         Facts
 		reveals, want string
 	}{
-		"hidden":                 {Facts{Sealed: true, Hidden: true}, "提示", secret + "截止以后，" + checked},
-		"hidden with late entry": {Facts{Sealed: true, Hidden: true, EntryDays: 3}, "提示", secret + "开票以后，" + checked},
+		"hidden":                 {Facts{Sealed: true, Hidden: true}, "提示", secret + "截止后，" + checked},
+		"hidden with late entry": {Facts{Sealed: true, Hidden: true, EntryDays: 3}, "提示", secret + "开票后，" + checked},
 		"open":                   {Facts{Sealed: true}, "提示", open},
 		"open with late entry":   {Facts{Sealed: true, EntryDays: 3}, "提示", open},
 		"on a platform":          {Facts{Sealed: true, Hidden: true, Platform: "省平台"}, "提示", "提示"},

@@ -85,7 +85,7 @@ func TestCheck_Petition(t *testing.T) {
 		"an area of three decimals": {
 			change: func(f *Form) { f.PetitionArea = "1440.001" },
 			field:  "petition_area",
-			says:   "小数多于两位",
+			says:   "最多两位小数",
 		},
 		"an area with a comma": {
 			change: func(f *Form) { f.PetitionAllArea = "7,200" },
@@ -214,7 +214,7 @@ func TestParse_Petition(t *testing.T) {
 
 func TestEachFigureOfAPetitionIsRefusedForAnotherProposer(t *testing.T) {
 	t.Parallel()
-	want := []string{finding(procedure.Block, "proposer", "联名的人数和面积只在业主联名提议时填写。")}
+	want := []string{finding(procedure.Block, "proposer", "联名的人数和面积仅在业主联名提议时填写。")}
 	for _, f := range []Form{
 		{PetitionHeads: 18},
 		{PetitionAllHeads: 90},
@@ -234,7 +234,7 @@ func TestAWrongProposerIsToldWhoMayPropose(t *testing.T) {
 	} {
 		found := Form{LegalKind: kind, Proposer: ByGrid}.checkProposer(false)
 		require.Equal(t, []string{
-			finding(procedure.Block, "proposer", "这种表决的提议人可以是："+names+"。"),
+			finding(procedure.Block, "proposer", "该表决类型可选的提议人："+names+"。"),
 		}, findingsOf("consent.proposer", found))
 	}
 }

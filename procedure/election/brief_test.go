@@ -28,7 +28,7 @@ func TestBrief_ShowsTheListToWhoeverChangesIt(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed()
 	for _, stage := range []procedure.Stage{StandDown, Renomination, EarlyLeave, LateLeave, Disqualify, LateVetting} {
-		assert.Equal(t, "名单上有 8 人，应选 5 人", c.brief(stage).Headline, stage.Name)
+		assert.Equal(t, "名单共 8 人，应选 5 人", c.brief(stage).Headline, stage.Name)
 	}
 
 	c.elect(nil)
@@ -39,7 +39,7 @@ func TestBrief_ShowsTheListToWhoeverChangesIt(t *testing.T) {
 
 func TestBrief_OfAMoveNamesTheDayInForce(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, "现定选举日：2026年11月22日（周日）", newCase(t).brief(MoveDay).Headline)
+	assert.Equal(t, "当前选举日：2026年11月22日（周日）", newCase(t).brief(MoveDay).Headline)
 }
 
 func TestBrief_OfAnIncidentListsTheDecisionsOfItsBallot(t *testing.T) {
@@ -65,5 +65,5 @@ func TestBrief_OfAFurtherBallotNamesItsOwnDay(t *testing.T) {
 
 	c.count(850, nil)
 	c.recordWithReason(Arrange, procedure.Submit, "", func(f *Form) { f.Next = day(t, "2026-11-25") })
-	assert.Equal(t, "再次投票的日期：2026年11月25日（周三）", c.brief(Count).Headline)
+	assert.Equal(t, "再次投票日期：2026年11月25日（周三）", c.brief(Count).Headline)
 }

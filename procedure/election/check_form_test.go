@@ -78,13 +78,13 @@ func TestCheck(t *testing.T) {
 			stage:  Committee,
 			change: func(f *Form) { f.Reserves = []string{"子"} },
 			code:   "election.name",
-			says:   "不能同时候补",
+			says:   "不得同时候补",
 		},
 		"one of them twice": {
 			stage:  Committee,
 			change: func(f *Form) { f.Organisers[1] = "子" },
 			code:   "election.name",
-			says:   "写了两次",
+			says:   "重复填写",
 		},
 		"one less than two thirds": {
 			stage:  Committee,
@@ -96,7 +96,7 @@ func TestCheck(t *testing.T) {
 			stage:  Committee,
 			change: func(f *Form) { f.Meetings[0].Present = 61 },
 			code:   "election.meeting",
-			says:   "不能多于应到的",
+			says:   "不得多于应到人数",
 		},
 		"exactly half said yes": {
 			stage:  Method,
@@ -222,7 +222,7 @@ func TestCheck(t *testing.T) {
 			stage:  Place,
 			change: func(f *Form) { f.Stations[0].Name = " " },
 			code:   "election.station",
-			says:   "没有名称",
+			says:   "的名称",
 		},
 		"a box for a negative number": {
 			stage:  Place,
@@ -258,31 +258,31 @@ func TestCheck(t *testing.T) {
 			stage:  Proxies,
 			change: func(f *Form) { f.Proxies[0].Agent = "甲" },
 			code:   "election.proxy",
-			says:   "是候选人，不能接受委托（城市居民委员会组织法（2025年修订）第十九条）",
+			says:   "是候选人，不得接受委托（城市居民委员会组织法（2025年修订）第十九条）",
 		},
 		"an agent who has an agent": {
 			stage:  Proxies,
 			change: func(f *Form) { f.Proxies = append(f.Proxies, Proxy{Voter: "二", Agent: "六"}) },
 			code:   "election.proxy",
-			says:   "不能再接受委托",
+			says:   "不得再接受委托",
 		},
 		"somebody votes twice": {
 			stage:  Proxies,
 			change: func(f *Form) { f.Proxies[1].Voter = "一" },
 			code:   "election.proxy",
-			says:   "委托了两次",
+			says:   "重复委托",
 		},
 		"representatives have agents": {
 			stage:  Proxies,
 			change: func(f *Form) { f.Mode = rules.ResidentReps },
 			code:   "election.proxy",
-			says:   "不能委托投票",
+			says:   "不得委托投票",
 		},
 		"another ballot yesterday": {
 			stage:  Arrange,
 			change: func(f *Form) { f.Next = today.AddDays(-1) },
 			code:   "election.next",
-			says:   "不能早于今天",
+			says:   "不得早于今天",
 		},
 		"the new day is today": {
 			stage:  NewDay,
@@ -294,7 +294,7 @@ func TestCheck(t *testing.T) {
 			stage:  Bar,
 			change: func(f *Form) { f.Barred = nil },
 			code:   "election.count",
-			says:   "当选无效的人有 0 人",
+			says:   "当选无效人员有 0 人",
 		},
 		"no supervisor": {
 			stage:  Leaders,
@@ -344,7 +344,7 @@ func TestAnOrganiserIsNominated(t *testing.T) {
 	f.People[1].Name = "甲二" // who is nominated too
 	require.Equal(t, []string{"甲三"}, f.organiserSuccessors())
 	f.Reserves = nil
-	require.Contains(t, Check(f, Nomination.Name, pack(t).Values(), day(t, "2026-10-30"))[0].Message, "另行推选以后")
+	require.Contains(t, Check(f, Nomination.Name, pack(t).Values(), day(t, "2026-10-30"))[0].Message, "另行推选后")
 }
 
 func TestCheck_AcceptsAFormAtItsLimits(t *testing.T) {

@@ -77,10 +77,10 @@ func TestCorrection_OnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).importRoll("主丙").listed().open()
 	c.expectFinal("people", renaming(0, "主嘉"), "")
-	c.expectFinal("people", renaming(0, "主丙"), "换了一个人")
+	c.expectFinal("people", renaming(0, "主丙"), "换人员")
 	c.roll = nil
 	c.expectFinal("people", renaming(0, "主丙"), "")
-	c.expectFinal("people", renaming(0, "马小六"), "换了一个人")
+	c.expectFinal("people", renaming(0, "马小六"), "换人员")
 	c.expectFinal("people", both(renaming(0, "主乙"), renaming(1, "主甲")), "认定选举无效")
 	c.expectFinal("members", func(f *Form) { f.Members = 4 }, "认定选举无效")
 
@@ -111,7 +111,7 @@ func TestCorrection_DaysHoursAndProxiesHaveTheirLastMoments(t *testing.T) {
 	c.expectFinal("next", votingAgain(t, "2026-11-29"), "中止投票")
 	c.expectFinal("barred", barring("副甲"), "更正计票单")
 	c.pass(Review, procedure.Agree)
-	c.expectFinal("barred", barring("副甲"), "已经备案")
+	c.expectFinal("barred", barring("副甲"), "已备案")
 }
 
 func TestCorrection_DecisionsAboutPeopleAreFinal(t *testing.T) {
@@ -120,8 +120,8 @@ func TestCorrection_DecisionsAboutPeopleAreFinal(t *testing.T) {
 	c.expectFinal("checks", nil, "")
 	c.expectFinal("checks", failing("主甲", ""), "取消候选人资格")
 	c.expectFinal("withdrawn", nil, "")
-	c.expectFinal("withdrawn", func(f *Form) { f.Withdrawn = nil }, "登记错了，撤销")
-	c.expectFinal("deceased", dying("委己"), "登记错了，撤销")
+	c.expectFinal("withdrawn", func(f *Form) { f.Withdrawn = nil }, "撤销误登记")
+	c.expectFinal("deceased", dying("委己"), "撤销误登记")
 	c.expectFinal("barred", barring("主甲"), "")
 	c.elect(nil).submit(Bar, barring("主甲")).count(850, nil)
 	c.expectFinal("barred", barring("副甲"), "")

@@ -32,7 +32,7 @@ func TestMoveDay_ShortensNoLegalPeriod(t *testing.T) {
 	c = newCase(t).listed().submit(Place, nil).on("2026-11-21")
 	c.expect(MoveDay, moving(t, "2026-11-25"), "block election.late day 最早是2026年11月21日…可以定在2026年11月26日")
 	c.expect(MoveDay, moving(t, "2026-11-26"), "warn election.place_again day 重新公布")
-	c.elect(nil).expect(MoveDay, moving(t, "2026-12-06"), "block election.day day 居民已经投票")
+	c.elect(nil).expect(MoveDay, moving(t, "2026-12-06"), "block election.day day 居民已投票")
 }
 
 func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
@@ -42,7 +42,7 @@ func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 	}
 	c := failed(20)
 	c.expect(NewDay, moving(t, "2026-12-12"))
-	c.expect(NewDay, moving(t, "2026-12-13"), "block election.new_election day 20 日内重新选举，最迟2026年12月12日")
+	c.expect(NewDay, moving(t, "2026-12-13"), "block election.new_election day 20 日内重新选举，不得晚于2026年12月12日")
 	c.on("2026-12-08").expect(NewDay, moving(t, "2026-12-20"), "warn election.new_election day 最迟2026年12月12日")
 	failed(0).expect(NewDay, moving(t, "2026-12-22"))
 

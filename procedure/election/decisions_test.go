@@ -30,18 +30,18 @@ func barring(names string) edit { return func(f *Form) { f.Barred = list(names) 
 func TestVetting_EachDecisionIsCompleteAndConsistent(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).nominate(listing(usual + " 委己"))
-	c.expect(Vetting, nil, "ok election.negative_list checks 被开除党籍…没有被选举权")
+	c.expect(Vetting, nil, "ok election.negative_list checks 被开除党籍…无被选举权")
 	c.expect(Vetting, failing("", usual), "block election.check checks 请写明委己是否合格")
 	c.expect(Vetting, failing("", usual+" 委己 外人"))
-	c.expect(Vetting, failing("外人", usual+" 委己"), "block election.check checks 外人不在这次审查的人里")
-	c.expect(Vetting, failing("", usual+" 委己 委己"), "block election.check checks 委己写了两次")
+	c.expect(Vetting, failing("外人", usual+" 委己"), "block election.check checks 外人不在本次审查范围内")
+	c.expect(Vetting, failing("", usual+" 委己 委己"), "block election.check checks 委己重复填写")
 	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Reason: "函"}, usual),
-		"block election.ground checks 请选择委己不合格的情形")
+		"block election.ground checks 请选择委己不合格情形")
 	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Ground: "gang", Reason: " "}, usual),
 		"block election.reason checks 委己")
 	c.expect(Vetting, deciding(Decision{Name: "委己", Result: fit, Ground: "gang"}, usual),
-		"block election.ground checks 又选了不合格的情形")
-	c.expect(Vetting, failing("委己", usual), "warn election.unfit checks 委己不合格…其余的人继续")
+		"block election.ground checks 又选了不合格情形")
+	c.expect(Vetting, failing("委己", usual), "warn election.unfit checks 委己不合格…其余人员继续参选")
 	c.expect(Vetting, failing("委戊", but("委戊")+" 委己"), "warn election.unfit checks 委戊不合格",
 		"warn election.no_woman people 没有妇女")
 	short := failing("主乙", but("主乙")+" 委己")
@@ -78,7 +78,7 @@ func TestVetting_AnElectedWriteInIsClearedOrBarred(t *testing.T) {
 	assert.Equal(t, []Decision{{Name: "路人", Office: rules.Chair}}, c.check(WriteInVetting, nil).Proposed["checks"])
 	assert.Equal(t, list("路人"), readForm(c.accepted(WriteInVetting, nil)).Cleared)
 	assert.False(t, c.facts(WriteInVetting, nil).Voided)
-	c.expect(WriteInVetting, failing("路人", ""), "warn election.unfit checks 路人不合格：提交以后公告当选无效")
+	c.expect(WriteInVetting, failing("路人", ""), "warn election.unfit checks 路人不合格：提交后公告当选无效")
 	assert.True(t, c.facts(WriteInVetting, failing("路人", "")).Voided)
 	c.answer(WriteInVetting, procedure.Agree, failing("路人", ""))
 	assert.Empty(t, c.stored().Cleared)
@@ -94,11 +94,11 @@ func TestFinalList_HasOnlyPeopleAsTheyWereVetted(t *testing.T) {
 	c.expect(Final, nil)
 	c.expect(Final, func(f *Form) {
 		f.People = append(f.People, people("外人")...)
-	}, "block election.unvetted people 外人没有被提名")
+	}, "block election.unvetted people 外人未经提名")
 	c.expect(Final, func(f *Form) { f.People[4].Sex = female }, "block election.unvetted people.4.sex 委甲的性别")
 	c.expect(Final, func(f *Form) { f.People[0].Relative = "" }, "block election.unvetted people 委甲是主甲的近亲属")
 	c.expect(Final, func(f *Form) { f.People[1].Office, f.People[3].Office = rules.ViceChair, rules.Chair },
-		"block election.unvetted people 主乙被提名为主任，不能改为副主任", "block election.unvetted people 副乙被提名为副主任")
+		"block election.unvetted people 主乙被提名为主任，不得改为副主任", "block election.unvetted people 副乙被提名为副主任")
 	c.expect(Final, withdrawing("路人"), "block election.withdrawn withdrawn 路人不是被提名人")
 	c.expect(Final, withdrawing("委戊"), "warn election.no_woman people 没有妇女")
 }
@@ -107,7 +107,7 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listedWithReserves()
 	c.expect(Disqualify, failing("", usual), "block election.check checks 改为不合格")
-	c.expect(Disqualify, failing("主甲", ""), "warn election.unfit checks 主甲取消资格以后，不再是候选人",
+	c.expect(Disqualify, failing("主甲", ""), "warn election.unfit checks 主甲取消资格后，不再是候选人",
 		"warn election.successor checks 由主丙 150 票递补…候选人退出")
 	c.expect(Disqualify, failing("委戊", ""), "warn election.unfit checks 委戊", "warn election.renomination checks 须补充提名",
 		"warn election.no_woman people 妇女")
@@ -128,7 +128,7 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 func TestDisqualify_FromThePollOnItRevisesOnlyAResultThatItCanChange(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed().open()
-	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 选票不改，得票照记")
+	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 选票不作修改，得票照常记")
 	assert.True(t, c.facts(Disqualify, failing("委丙", "")).Revises)
 	c.count(850, shortOfAMember)
 	c.expect(Disqualify, failing("副甲", ""), "warn election.unfit checks 当选无效，名额另行选举")
@@ -151,15 +151,15 @@ func TestBar_NamesAWinnerAndKeepsTheEarlierOnes(t *testing.T) {
 	t.Parallel()
 	c := fileCase(t, 2, nil).listed().elect(nil)
 	c.expect(Bar, barring("主甲（一组）"), "block election.barred barred 是不是主甲")
-	c.expect(Bar, barring("主乙"), "block election.barred barred 主乙没有当选…主甲、副甲")
+	c.expect(Bar, barring("主乙"), "block election.barred barred 主乙未当选…主甲、副甲")
 	c.expect(Bar, nil, "block election.count barred 有 0 人")
 	c.submit(Bar, barring("主甲"))
 	assert.Equal(t, "主甲\n理由：已核实", c.notice(NoticeBarred))
-	c.count(850, nil).expectNotice(NoticeResult, "本公告代替此前公布的第 1 次投票的结果…主甲：原来公布当选，现在不再当选：当选无效…"+
+	c.count(850, nil).expectNotice(NoticeResult, "本公告代替此前公布的第 1 次投票的结果…主甲：原公布当选，现不再当选：当选无效…"+
 		"现有成员：副主任副甲…现有缺额：主任缺 1 人…主任得票：主甲 600 票、主乙 0 票…主任当选所需：至少 426 票")
 	assert.Contains(t, c.reviewText(), "主甲 当选无效")
-	c.expect(Bar, nil, "block election.barred barred 请写明这次是谁当选无效")
-	c.expect(Bar, barring("副甲"), "block election.barred barred 主甲的当选已经公告无效")
+	c.expect(Bar, nil, "block election.barred barred 请填写本次当选无效")
+	c.expect(Bar, barring("副甲"), "block election.barred barred 主甲的当选已公告无效")
 	assert.Equal(t, "副甲\n理由：已核实", c.submit(Bar, barring("主甲 副甲")).notice(NoticeBarred))
 }
 
@@ -171,7 +171,7 @@ func TestBar_OfTheOnlyWomanNamesWhoGivesWayToTheQuota(t *testing.T) {
 	c.expect(Bar, barring("主甲"), "warn election.woman barred 得票最少的委丙不再当选")
 	c.expect(LateLeave, dying("主甲"), "warn election.woman withdrawn 唯一当选的妇女", "warn election.retired withdrawn 主甲")
 	c.submit(Bar, barring("主甲")).count(850, votes)
-	c.expectNotice(NoticeResult, "委丙：原来公布当选，现在不再当选：妇女的当选无效以后…委戊：原来没有当选，现在当选委员")
+	c.expectNotice(NoticeResult, "委丙：原公布当选，现不再当选：妇女的当选无效以后…委戊：原未当选，现当选委员")
 }
 
 func TestSupervisors_AreNeitherElectedNorTheirRelatives(t *testing.T) {
@@ -191,22 +191,22 @@ func TestSupervisors_AreNeitherElectedNorTheirRelatives(t *testing.T) {
 func TestOrganisers_TheFinalListWaitsForAFullElectionCommittee(t *testing.T) {
 	t.Parallel()
 	two := listing(usual + " 选乙 选丙")
-	const tooFew = " election.organiser people 只剩 2 人，至少须 3 人…选举委员会成员变动"
+	const tooFew = " election.organiser people 只剩 2 人，不得少于 3 人…选举委员会成员变动"
 	fileCase(t, 2, nil).vet(listing(usual+" 选乙")).on("2026-11-16").expect(Final, arranging)
 	fileCase(t, 2, nil).vet(two).on("2026-11-16").expect(Final, arranging, "block"+tooFew)
 	c := newCase(t).vet(two).on("2026-11-16")
 	c.expect(Final, nil, "doubt"+tooFew)
-	assert.Equal(t, "不再担任：选乙、选丙\n递补：选丁\n缺额 1 人另行推选，推选以后公告。", c.notice(NoticeReplaced))
-	assert.Contains(t, c.reviewText(), "没有登记补推的人")
+	assert.Equal(t, "不再担任：选乙、选丙\n递补：选丁\n缺额 1 人另行推选，推选后公告。", c.notice(NoticeReplaced))
+	assert.Contains(t, c.reviewText(), "未登记补推人")
 
 	seating := func(names string) edit { return func(f *Form) { f.Organisers = list(names) } }
 	c.expect(ChangeOrganisers, seating("选甲 选戊 主乙"), "block election.organiser organisers 主乙是本次选举的被提名人")
 	c.expect(ChangeOrganisers, seating("选甲"), "block election.count organisers 有 2 人：应为 3 至 9 人")
 	c.expect(ChangeOrganisers, seating("选甲 二 三 四 五 六 七 八"))
 	c.expect(ChangeOrganisers, seating("选甲 二 三 四 五 六 七 八 九"), "block election.count organisers 有 10 人")
-	c.expect(ChangeOrganisers, seating("选戊 选甲"), "warn election.organiser organisers 第一位的选戊是主任")
+	c.expect(ChangeOrganisers, seating("选戊 选甲"), "warn election.organiser organisers 名列第一位的选戊为主任")
 	c.submit(ChangeOrganisers, seating("选甲 选戊"))
-	assert.Equal(t, "不再担任：选乙、选丙\n递补或者补推：选戊、选丁\n现有成员：选甲、选戊、选丁\n原因：已核实", c.notice(NoticeOrganisers))
+	assert.Equal(t, "不再担任：选乙、选丙\n递补或补推：选戊、选丁\n现有成员：选甲、选戊、选丁\n原因：已核实", c.notice(NoticeOrganisers))
 	assert.Empty(t, c.stored().Reserves)
 	c.expect(Final, nil)
 }

@@ -22,7 +22,7 @@ func TestAReserveWhoHoldsAProxyStepsInWithADoubt(t *testing.T) {
 	ch.setPeople(vetted[:2])
 	ch.replaceDisqualified(&history{State: State{vetted: vetted, standing: vetted[:2]}})
 	require.Equal(t, "乙、丙", joinNames(ch.form.People))
-	require.Contains(t, procedure.DescribeDoubts(ch.Findings), "丙已经接受了委托")
+	require.Contains(t, procedure.DescribeDoubts(ch.Findings), "丙已接受委托")
 }
 
 func TestARestoredNomineeDisplacesNobodyIfThereIsRoomOrAPreselection(t *testing.T) {

@@ -17,23 +17,23 @@ func TestRoll_ItsSizeIsThatOfTheImportedOne(t *testing.T) {
 	t.Parallel()
 	size := func(n int64) edit { return func(f *Form) { f.Voters = n } }
 	c := newCase(t)
-	const onPaper = "warn election.no_roll voters 还没有导入"
+	const onPaper = "warn election.no_roll voters 尚未导入"
 	c.expect(Roll, size(1), onPaper)
 	c.expect(Roll, size(1_000_000), onPaper)
 	c.expect(Roll, size(1_000_001), onPaper, "block election.voters voters 请填写")
 	c.expect(Roll, func(f *Form) { f.Mode, f.Voters, f.Representatives = rules.ResidentReps, 2, list("代甲") }, onPaper,
-		"warn election.representatives voters 名单人数是 2 人，列出的居民代表是 1 人")
+		"warn election.representatives voters 名单人数为 2 人，列出的居民代表为 1 人")
 	c.importRoll("")
 	assert.EqualValues(t, 8, c.check(Roll, nil).Proposed["voters"])
-	c.expect(Roll, size(9), "block election.voters voters 名单上有 8 人，这里填写的是 9 人")
-	c.vet(listing(usual)).on("2026-11-16").expect(Final, size(3), "block election.voters voters 名单上有 8 人，这里填写的是 3 人")
+	c.expect(Roll, size(9), "block election.voters voters 名单共 8 人，当前填写为 9 人")
+	c.vet(listing(usual)).on("2026-11-16").expect(Final, size(3), "block election.voters voters 名单共 8 人，当前填写为 3 人")
 }
 
 func TestRoll_AnotherSizeWithTheFinalListIsPublished(t *testing.T) {
 	t.Parallel()
 	resizing := func(n int64, note string) edit { return func(f *Form) { f.Voters, f.RollNote = n, note } }
 	c := newCase(t).vet(listing(usual)).on("2026-11-16")
-	c.expect(Final, resizing(998, " "), "doubt election.voters voters 公布的名单是 1000 人，现在填的是 998 人，")
+	c.expect(Final, resizing(998, " "), "doubt election.voters voters 公布的名单为 1000 人，当前填写为 998 人，")
 	c.expect(Final, resizing(999, "迁出"), "doubt election.voters voters 由 1000 人减为 999 人")
 	c.expect(Final, resizing(1001, "漏登"), "warn election.voters voters 由 1000 人改为 1001 人")
 	cut := c.facts(Final, resizing(998, ""))
@@ -47,9 +47,9 @@ func TestRoll_AnotherSizeWithTheFinalListIsPublished(t *testing.T) {
 	c.pass(Objections, procedure.Publish)
 	c.expect(Final, resizing(1001, ""), "warn election.voters voters 改为 1001 人")
 
-	c.submit(Final, resizing(300, "迁出")).expectNotice(NoticeCorrected, "迁出\n名单公布时是 1000 人。")
+	c.submit(Final, resizing(300, "迁出")).expectNotice(NoticeCorrected, "迁出\n名单公布时为 1000 人。")
 	c.open().count(160, nil)
-	assert.Contains(t, c.reviewText(), "公布时是 1000 人，计票时是 300 人。选举委员会写的原因：迁出。按公布的人数须有 501 人投票，实有 160 人")
+	assert.Contains(t, c.reviewText(), "公布时为 1000 人，计票时为 300 人。选举委员会填写的原因：迁出。按公布的人数计算，须有 501 人投票，实有 160 人")
 }
 
 func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
@@ -69,12 +69,12 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	c.expect(CorrectRoll, func(f *Form) { f.Women = 1 })
 	c.expect(CorrectRoll, striking("moved", "赵一"), "ok election.voters struck_voters 由 2 人改为 1 人")
 	c.expect(CorrectRoll, striking("", "赵一"), "block form.required struck_voters.0 赵一除名的原因")
-	c.expect(CorrectRoll, striking("moved", "赵一 赵二"), "block election.voters struck_voters 没有选民了")
+	c.expect(CorrectRoll, striking("moved", "赵一 赵二"), "block election.voters struck_voters 无选民了")
 	c.expect(CorrectRoll, striking("died", "主甲"), "doubt election.struck struck_voters.0 主甲是被提名人")
-	c.expect(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 李新") }, "block election.name added_voters 写了两次")
+	c.expect(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 李新") }, "block election.name added_voters 重复填写")
 
 	c.submit(CorrectRoll, both(striking("moved", "赵一"), func(f *Form) { f.AddedVoters = list("李新 王新") }))
-	c.expectNotice(NoticeRollChanged, "因迁出除名：\n赵一\n补登：\n李新、王新\n说明：已核实\n名单公布时是 2 人。")
+	c.expectNotice(NoticeRollChanged, "因迁出除名：\n赵一\n补登：\n李新、王新\n说明：已核实\n名单公布时为 2 人。")
 	assert.EqualValues(t, 3, c.stored().Voters)
 	assert.Contains(t, c.reviewText(), "赵一 迁出")
 	c.submit(CorrectRoll, func(f *Form) {
@@ -87,7 +87,7 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 
 	c.importRoll("")
 	assert.Equal(t, CorrectRoll.Asks, c.locked(CorrectRoll))
-	c.expect(CorrectRoll, striking("moved", "赵一"), "block election.voters struck_voters 名单已经导入")
+	c.expect(CorrectRoll, striking("moved", "赵一"), "block election.voters struck_voters 名单已导入")
 	assert.EqualValues(t, 8, readForm(c.accepted(CorrectRoll, nil)).Voters)
 }
 
@@ -106,7 +106,7 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 	c.expect(Nomination, with("王芳", "1", "2"))
 	c.expect(Nomination, with("王芳", "3"),
 		"block election.roll_number people.8 第 3 号不是王芳…00001（1组 1-101）、00002（1组 2-101）")
-	c.expect(Nomination, with("王芳", "1", "00001"), "block rules.invalid_names people.9 写了两次")
+	c.expect(Nomination, with("王芳", "1", "00001"), "block rules.invalid_names people.9 重复填写")
 	c.expect(Nomination, with("王芳", ""), "warn election.namesake people.8 请填写王芳的名单编号",
 		"doubt election.namesake people.8 有 2 位王芳")
 	c.expect(Nomination, with("外人", ""), "warn election.stranger people 没有外人")
@@ -116,13 +116,13 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 	c.submit(Nomination, listing(usual+" 李明")).answer(Vetting, procedure.Agree, nil).publish().strike("李明")
 	c.expect(StandDown, withdrawing("委甲"), "block election.struck people 请街道办理")
 	c.expect(Renomination, listing(usual+" 李明 赵迁"), "warn election.struck people 李明",
-		"block election.struck people 赵迁…请提名别的人")
+		"block election.struck people 赵迁…请另行提名其他人选")
 }
 
 func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).enrol()
-	c.expect(Nomination, listing(but("主乙")), "block rules.invalid_election people 主任应选 1 人，候选人只有 1 人")
+	c.expect(Nomination, listing(but("主乙")), "block rules.invalid_election people 主任应选 1 人，候选人仅 1 人")
 	const open = "warn election.nominations_open people 提名到2026年11月1日"
 	c.on("2026-11-01").expect(Nomination, listing(but("主乙")), open, "warn rules.invalid_election people 可以先登记")
 	assert.True(t, c.facts(Nomination, listing(but("主乙"))).Incomplete)
@@ -142,7 +142,7 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	}
 	const ten = "一 二 三 四 五 六 七 八 九 十"
 	c.expect(Nomination, signed(ByVoters, 10, ten))
-	c.expect(Nomination, signed(ByVoters, 11, ten+" 一"), "block election.nominators people “一”写了两次")
+	c.expect(Nomination, signed(ByVoters, 11, ten+" 一"), "block election.nominators people “一”重复")
 	c.expect(Nomination, signed(ByVoters, 10, "一"), "block election.nominators people 列出了 1 位")
 	c.expect(Nomination, signed(ByParty, 10, ten), "block election.nominators people 列出了 10 位")
 	c.expect(Nomination, first(func(p *Person) { p.Sex = "" }), "block form.required people.0.sex 主甲的性别")
@@ -154,7 +154,7 @@ func TestNamesakes_NoticesTellThemFromTheCandidate(t *testing.T) {
 		vet(both(listing(usual), func(f *Form) { f.People[0].No, f.People[1].No = "5", "6" })).
 		publish()
 	for _, what := range []string{NoticeNominees, NoticeFinal} {
-		c.expectNotice(what, "本社区有同名的选民。这里的主甲是选民名单第 00005 号。")
+		c.expectNotice(what, "本社区有同名选民。本公告中的主甲是选民名单第 00005 号。")
 	}
 
 	staffing := func(staff ...Staffer) edit { return func(f *Form) { f.Staff = staff } }
@@ -188,7 +188,7 @@ func TestProxies_AreRefusedAtTheirRows(t *testing.T) {
 		"block election.proxy proxies.7 没有外人",
 		"block election.proxy proxies.3 4 人以上…每人最多 3 人",
 		"block election.proxy proxies.4 是候选人",
-		"block election.proxy proxies.5 委托了两次",
+		"block election.proxy proxies.5 重复委托",
 	)
 
 	c.expect(Proxies, both(giving("外人 赵六"), func(f *Form) { f.Mode = rules.HouseholdReps }),
@@ -198,7 +198,7 @@ func TestProxies_AreRefusedAtTheirRows(t *testing.T) {
 	}
 
 	c.on("2026-11-22").expect(Proxies, nil)
-	assert.Contains(t, fmt.Sprint(c.check(Proxies, giving(three)).Findings), "请提交空的名单")
+	assert.Contains(t, fmt.Sprint(c.check(Proxies, giving(three)).Findings), "请提交空名单")
 }
 
 func TestStations_EachGroupVotesAtOne(t *testing.T) {
@@ -219,16 +219,16 @@ func TestStations_EachGroupVotesAtOne(t *testing.T) {
 	c.expect(Place, stations(""))
 	c.expect(Place, stations("1组", ""))
 	c.expect(Place, stations("1组", "2组 3组"))
-	c.expect(Place, stations("", ""), warn+"没有选各投票站的居民小组")
-	c.expect(Place, stations("1组 2组 3组", ""), warn+"2号站没有选民")
+	c.expect(Place, stations("", ""), warn+"未选择各投票站的居民小组")
+	c.expect(Place, stations("1组 2组 3组", ""), warn+"2号站无选民")
 	c.expect(Place, stations("1组", "1组 2组 3组"), block+"“1组”选了两次")
-	c.expect(Place, stations("1组 2组"), block+"3组还没有投票站")
-	c.expect(Place, stations("9组", ""), block+"名单上没有“9组”")
-	c.expect(Place, stations("1组", "", ""), block+"请为2号站、3号站选居民小组")
+	c.expect(Place, stations("1组 2组"), block+"3组尚未分配投票站")
+	c.expect(Place, stations("9组", ""), block+"名单中未找到“9组”")
+	c.expect(Place, stations("1组", "", ""), block+"请为2号站、3号站选择居民小组")
 	c.expect(Place, both(stations("", "1组"), func(f *Form) { f.Stations[1].Mobile = 1 }), block+"是流动票箱")
 	second := fileCase(t, 2, nil).vet(listing(usual)).on("2026-11-16")
 	second.groups = c.groups
-	second.expect(Final, both(arranging, stations("9组", "")), block+"名单上没有“9组”")
+	second.expect(Final, both(arranging, stations("9组", "")), block+"名单中未找到“9组”")
 	c.groups = list("1组")
 	c.expect(Place, stations("", ""))
 	c.groups = nil
@@ -244,18 +244,18 @@ func TestStations_AMobileBoxServesNamedVotersOnce(t *testing.T) {
 	const block = "block election.mobile_voter stations "
 	c.expect(Place, box(0, "李明 王芳（00001）"))
 	c.expect(Place, box(2, ""))
-	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 公布 2 人，还有 1 人没有选")
+	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 公布 2 人，还有 1 人未选定")
 	c.expect(Place, box(0, "王芳"), block+"有 2 位王芳")
 	c.expect(Place, box(0, "路人"), block+"没有路人")
-	c.expect(Place, box(0, "李明 李明（00003）"), block+"选了两次")
-	c.expect(Place, both(box(0, "李明"), func(f *Form) { f.Stations = f.Stations[1:] }), block+"至少留一个投票站")
+	c.expect(Place, box(0, "李明 李明（00003）"), block+"重复选择，每")
+	c.expect(Place, both(box(0, "李明"), func(f *Form) { f.Stations = f.Stations[1:] }), block+"至少保留一个投票站")
 	c.expect(Place, both(box(0, "李明"), func(f *Form) {
 		f.Proxies = []Proxy{{Voter: "李明", Agent: "赵一"}}
 	}), block+"又委托了赵一")
 	c.expect(Place, func(f *Form) { f.Hours = "全天" }, "doubt election.hours hours 看不出")
-	c.expect(Place, func(f *Form) { f.Stations[1].Name = "一站" }, "block election.station stations 写了两次")
-	c.expect(Place, func(f *Form) { f.Mode = rules.ResidentReps }, "block election.station stations 只有一个投票站")
-	c.submit(Place, box(2, "")).expectNotice(NoticePlace, "一站：服务中心\n另设二站，只供事先登记的 2 位")
+	c.expect(Place, func(f *Form) { f.Stations[1].Name = "一站" }, "block election.station stations 重复填写")
+	c.expect(Place, func(f *Form) { f.Mode = rules.ResidentReps }, "block election.station stations 只有投票站")
+	c.submit(Place, box(2, "")).expectNotice(NoticePlace, "一站：服务中心\n另设二站，仅供事先登记的 2 位")
 	c.add(procedure.NoticePosted, procedure.Posted{What: NoticePlace}, nil)
 	c.submit(Place, box(0, "李明")).expectNotice(NoticePlace, "另设二站，只供事先登记的、不能到…本公告代替此前的同名公告")
 	assert.NotContains(t, c.notice(NoticeMobile), "代替")

@@ -53,11 +53,11 @@ func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 	)
 
 	resume := ruling(electing.Resume)
-	c.expect(SuspendPoll, choosing("停"), "block election.box boxes 停投票已经中止…现在可以选：开、重")
-	c.expect(VoidBox, choosing("废"), "block election.box boxes 废票箱已经作废。现在可以选：开、停、重")
-	c.expect(RevokeBox, choosing("开"), "block election.box boxes 没有可以撤销…现在可以选：废、重")
-	c.expect(PollRuling, both(resume, choosing("开")), "block election.box boxes 开投票没有中止。现在可以选：停")
-	c.expect(Repoll, choosing("无"), "block election.box boxes 没有“无”这个投票站。现在可以选：开、停、重、废")
+	c.expect(SuspendPoll, choosing("停"), "block election.box boxes 停投票已经中止…当前可选：开、重")
+	c.expect(VoidBox, choosing("废"), "block election.box boxes 废票箱已作废。当前可选：开、停、重")
+	c.expect(RevokeBox, choosing("开"), "block election.box boxes 无可撤销…当前可选：废、重")
+	c.expect(PollRuling, both(resume, choosing("开")), "block election.box boxes 开投票未中止。当前可选：停")
+	c.expect(Repoll, choosing("无"), "block election.box boxes 没有“无”。当前可选：开、停、重、废")
 	c.expect(PollRuling, choosing("停"), "block form.required outcome 请选择")
 
 	c.expect(VoidBox, func(f *Form) { f.EveryBox = true }, "block form.required boxes 请选择投票站")
@@ -66,7 +66,7 @@ func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 	assert.Empty(t, c.check(VoidBox, nil).Proposed)
 	assert.ElementsMatch(t, list("every_box seal outcome poll_day poll_hours poll_open"),
 		slices.Collect(maps.Keys(c.check(VoidBox, nil).Derived)))
-	polling(t, nil).expect(RevokeBox, nil, "block form.required boxes 现在没有可以选的投票站，请点「不办理了」")
+	polling(t, nil).expect(RevokeBox, nil, "block form.required boxes 当前无可选的投票站，请点击「不再办理」")
 }
 
 func TestIncident_ASuspensionSaysHowTheBoxesWereSealed(t *testing.T) {
@@ -82,7 +82,7 @@ func TestIncident_OnlyAnUnopenedBoxResumesAtAnotherTime(t *testing.T) {
 	t.Parallel()
 	c := polling(t, nil, electing.BallotBox{Name: "一站"}, electing.BallotBox{Name: "二站", State: electing.BoxSuspended})
 	resuming := func(date, hours string) edit { return both(ruling(electing.Resume), pollingAgain(t, date, hours)) }
-	c.expect(PollRuling, resuming("", ""), "warn election.box_day poll_day 没有另定投票时间")
+	c.expect(PollRuling, resuming("", ""), "warn election.box_day poll_day 未另定投票时间")
 	c.expect(PollRuling, resuming("2026-11-22", ""), "block form.required poll_hours 几点到几点")
 	c.expect(PollRuling, resuming("", "8:00 至 20:00"), "block form.required poll_day 最迟2026年12月2日")
 	c.expect(PollRuling, resuming("2026-11-22", "8:00 至 18:00"))
@@ -90,7 +90,7 @@ func TestIncident_OnlyAnUnopenedBoxResumesAtAnotherTime(t *testing.T) {
 	c.expectDecision(PollRuling, resuming("", ""), "望潮街道…恢复投票公告…按原定的时间")
 	c.expectDecision(PollRuling, resuming("2026-11-23", "8:00 至 12:00"), "于2026年11月23日（周一） 8:00 至 12:00继续投票")
 	c.poll.Boxes[1].Entered = true
-	c.expect(PollRuling, resuming("2026-11-23", "8:00 至 12:00"), "block election.box poll_day 二站已经开箱计票")
+	c.expect(PollRuling, resuming("2026-11-23", "8:00 至 12:00"), "block election.box poll_day 二站已开箱计票")
 	assert.Equal(t, "理由：已核实\n二站：小学", c.submit(PollRuling, resuming("", "")).notice(PollRuling.Name))
 }
 
@@ -100,31 +100,31 @@ func TestIncident_AStationPollsAgainWithinTenDays(t *testing.T) {
 	on := func(date string) edit { return pollingAgain(t, date, "8:00 至 20:00") }
 	c.expect(Repoll, on("2026-11-21"), "block election.box_day poll_day 不能早于今天")
 	c.expect(Repoll, on("2026-11-22"), "warn election.box_day poll_day 来不及知道")
-	c.expect(Repoll, pollingAgain(t, "2026-11-22", "8:00 至 9:00"), "block election.box_day poll_hours 已经过去",
+	c.expect(Repoll, pollingAgain(t, "2026-11-22", "8:00 至 9:00"), "block election.box_day poll_hours 已过",
 		"warn election.box_day poll_hours 结束得早")
 	c.expect(Repoll, on("2026-12-02"))
 	c.expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 最迟2026年12月2日…10 日")
 	c.on("2026-12-01").expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 最迟2026年12月2日")
-	c.on("2026-12-02").expect(Repoll, on("2026-12-12"), "warn election.box_day poll_day 已经超过投票日后 10 日")
+	c.on("2026-12-02").expect(Repoll, on("2026-12-12"), "warn election.box_day poll_day 已超过投票日后 10 日")
 	c.expect(Repoll, on("2026-12-13"), "block election.box_day poll_day 最迟2026年12月12日")
 
 	c.on("2026-11-22")
 	usually, opened := on("2026-11-24"), both(on("2026-11-24"), func(f *Form) { f.PollOpen = true })
-	c.expectDecision(Repoll, usually, "二站原来的投票作废，定于2026年11月24日…其他选民不再投票。全部票箱")
-	assert.True(t, c.expectDecision(Repoll, opened, "还没有领过票的选民参加").Open)
+	c.expectDecision(Repoll, usually, "二站原投票作废，定于2026年11月24日…其他选民不再投票。全部票箱")
+	assert.True(t, c.expectDecision(Repoll, opened, "尚未领票的选民参加").Open)
 	c.poll.Boxes[0].Entered = true
-	c.expectDecision(Repoll, usually, "作出决定时，其他投票站已经有计票单录入。")
+	c.expectDecision(Repoll, usually, "作出决定时，其他投票站已有计票单录入。")
 	c.poll.Boxes[1].Entered = true
-	c.expect(Repoll, usually, "warn election.box boxes 已经录入的计票单不再使用")
-	c.expectDecision(Repoll, usually, "作出决定时，已经有计票单录入。")
+	c.expect(Repoll, usually, "warn election.box boxes 已录入的计票单不再使用")
+	c.expectDecision(Repoll, usually, "作出决定时，已有计票单录入。")
 	c.poll.Boxes[1] = electing.BallotBox{Name: "二站"}
-	c.expect(Repoll, usually, "warn election.box poll_open 没有领票登记")
+	c.expect(Repoll, usually, "warn election.box poll_open 无领票登记")
 	c.expect(Repoll, opened)
 	c.poll.Boxes[1].State = electing.BoxRepolled
 	c.expect(Repoll, usually)
 	c.poll.Boxes[1].State = electing.BoxSuspended
 	c.expect(Repoll, usually, "warn election.box poll_open 中止过")
-	c.count(850, nil).expectDecision(Repoll, usually, "结果也已经公布过")
+	c.count(850, nil).expectDecision(Repoll, usually, "结果也曾公布")
 }
 
 func TestIncident_ARepollIsRevokedOnlyBeforeItBegins(t *testing.T) {
@@ -188,10 +188,10 @@ func TestIncident_AVoidBoxHasItsVotersFromTheRecordOrFromTheForm(t *testing.T) {
 		c.expect(VoidBox, change,
 			append(first, "warn election.void_effect boxes 足以改变结果", "warn election.void_turnout boxes 不能再领票")...)
 	}
-	c.expect(VoidBox, choosing("一站 二站 三站"), "block election.box boxes 不能把全部票箱都作废")
+	c.expect(VoidBox, choosing("一站 二站 三站"), "block election.box boxes 不得作废全部票箱")
 	expect(voiding("一站", 0))
 	expect(voiding("一站", 1), "warn election.box box_voters 按记录计算")
-	expect(voiding("二站", 0), "warn election.box box_voters 二站没有领票登记和计票单")
+	expect(voiding("二站", 0), "warn election.box box_voters 二站无领票登记和计票单")
 	expect(voiding("二站", 400))
 	expect(voiding("二站", 401), "block election.box box_voters 至多 400 人")
 	expect(voiding("二站", -1), "block election.box box_voters 至多 400 人")
@@ -225,7 +225,7 @@ func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 	c.expect(AddStation, nil, "block amend.unchanged added 请加上")
 	c.expect(AddStation, adding(Station{Name: strings.Repeat("长", 30), Place: "学校", Mobile: 1000}))
 	for _, s := range []Station{{Name: "三站"}, {Place: "学校"}, {Name: strings.Repeat("长", 31), Place: "学校"}} {
-		c.expect(AddStation, adding(s), "block election.station added 第 1 个须写明名称")
+		c.expect(AddStation, adding(s), "block election.station added 第 1 个投票站须写明名称")
 	}
 	for _, n := range []int64{-1, 1001} {
 		c.expect(AddStation, adding(Station{Name: "箱", Place: "上门", Mobile: n}),
@@ -234,7 +234,7 @@ func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 	c.expect(AddStation, adding(Station{Name: "一站", Place: "学校"}), "block election.station added 已经有“一站”")
 	c.expect(AddStation, adding(third, third), "block election.station added 已经有", "block election.station added 已经有")
 	c.expect(AddStation, both(adding(third), func(f *Form) { f.Mode = rules.ResidentReps }),
-		"block election.station added 只有一个投票站")
+		"block election.station added 只有投票站")
 	c.expectDecision(AddStation, adding(third, Station{Name: "箱", Place: "上门", Mobile: 1}),
 		"增设投票站公告 增设三站。增设箱（流动票箱，1 人）。")
 
@@ -248,12 +248,12 @@ func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 	c.submit(AddStation, adding(third)).expectNotice(AddStation.Name, "一站：服务中心\n二站：小学\n三站：学校")
 
 	c.poll.Counted, c.poll.Boxes = false, []electing.BallotBox{{Name: "一站", Issued: 1}, {Name: "三站"}}
-	c.expectDecision(AddStation, adding(Station{Name: "三站", Place: "礼堂"}), "投票站变动公告 撤销原来增设的三站。增设三站。")
+	c.expectDecision(AddStation, adding(Station{Name: "三站", Place: "礼堂"}), "投票站变动公告 撤销原增设的三站。增设三站。")
 	for _, used := range []electing.BallotBox{{Name: "三站", Issued: 1}, {Name: "三站", Latest: SuspendPoll.Name}} {
 		c.poll.Boxes[1] = used
-		c.expect(AddStation, adding(), "block election.box added 三站已经开始投票")
+		c.expect(AddStation, adding(), "block election.box added 三站已开始投票")
 	}
 	c.poll.Boxes[1] = electing.BallotBox{Name: "三站"}
 	c.pass(Count, procedure.Submit)
-	c.expect(AddStation, adding(Station{Name: "四站", Place: "礼堂"}), late, "block election.box added 三站已经开始投票")
+	c.expect(AddStation, adding(Station{Name: "四站", Place: "礼堂"}), late, "block election.box added 三站已开始投票")
 }

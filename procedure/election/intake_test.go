@@ -44,7 +44,7 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 		byAssembly[Roll.Name],
 	})
 	assert.NotContains(t, actors(Representatives), MeetingNotice.Name)
-	assert.Contains(t, fmt.Sprint(filing(moving(t, "2026-10-10")).Findings), "已经过去：选举日须推后")
+	assert.Contains(t, fmt.Sprint(filing(moving(t, "2026-10-10")).Findings), "须推迟选举日")
 
 	c.others = []otherCase{
 		{Filed: procedure.Filed{Number: "XW-XJ-1", Kind: Kind, Form: c.marshal(Form{Community: "0101"})}},

@@ -12,7 +12,7 @@ import (
 func TestAddMobileVoters_OnlyLetsAPublishedBoxGrow(t *testing.T) {
 	t.Parallel()
 	const block, warn = "block " + codeMobileVoter + " stations ", "warn " + codeMobileVoter + " stations "
-	otherChange := []string{block + "只给已有的流动票箱"}
+	otherChange := []string{block + "此处仅可为已有的流动票箱"}
 	published := func() []Station {
 		return []Station{{Name: "东箱", Place: "东区", Mobile: 5, Voters: list("甲")}, {Name: "一站"}}
 	}
@@ -20,7 +20,7 @@ func TestAddMobileVoters_OnlyLetsAPublishedBoxGrow(t *testing.T) {
 		change func([]Station)
 		want   []string
 	}{
-		"nothing":              {func([]Station) {}, []string{block + "还没有增加"}},
+		"nothing":              {func([]Station) {}, []string{block + "尚未增加"}},
 		"all voters":           {func(s []Station) { s[0].Mobile = 100 }, nil},
 		"more than all voters": {func(s []Station) { s[0].Mobile = 101 }, []string{block + "100 人"}},
 		"a lower number":       {func(s []Station) { s[0].Mobile = 4 }, []string{block + "请保留"}},

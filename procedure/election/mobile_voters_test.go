@@ -53,7 +53,7 @@ func TestDroppingADecisiveBoxIsADecisionAndTheNoticeSaysWhoDecided(t *testing.T)
 	require.NotEqual(t, declared.Said, asked.Said)
 
 	counted := tally{Void: []string{"东箱"}, Voided: electing.VoidChanges, Day: day(t, "2026-11-22")}
-	require.Equal(t, "经街道社区办决定，东箱不计入，照此公布。", counted.droppedBoxDecision(nil))
+	require.Equal(t, "经街道社区办决定，东箱不予计入，结果据此公布。", counted.droppedBoxDecision(nil))
 	counted.Voided = electing.VoidHarmless
 	require.Empty(t, counted.droppedBoxDecision(nil))
 }

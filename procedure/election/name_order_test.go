@@ -23,7 +23,7 @@ func TestVoidBallotNoticeFollowsTheLocalRule(t *testing.T) {
 	t.Parallel()
 	for _, partial := range []bool{false, true} {
 		usual := Facts{Partial: partial}.Notice("void").Text
-		require.Contains(t, usual, "这个职务的部分无效，其他职务照计；")
+		require.Contains(t, usual, "该职务部分无效，其他职务照常计票；")
 		require.NotContains(t, usual, "整张")
 		strict := Facts{Partial: partial, OvermarkVoidsAll: true, DualVoidsAll: true}.Notice("void").Text
 		require.Contains(t, strict, "名额的，整张选票无效；")

@@ -19,5 +19,5 @@ func TestAFurtherBallotDoesNotTakeOverATimeThatHasPassed(t *testing.T) {
 	c.now = c.now.Add(7 * time.Hour)
 	require.Equal(t, []string{"hours"}, c.check(Arrange, votingOn("2026-11-22")).Outdated)
 	require.Empty(t, c.check(Arrange, votingOn("2026-11-23")).Outdated)
-	c.expect(Arrange, votingOn("2026-11-22"), "warn election.hours hours 已经过去")
+	c.expect(Arrange, votingOn("2026-11-22"), "warn election.hours hours 已过")
 }

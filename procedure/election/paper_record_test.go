@@ -27,7 +27,7 @@ func TestPapers_WaitForTheStepThatFixesTheirContent(t *testing.T) {
 	c := newCase(t)
 	r := c.papers()
 	assert.True(t, r.Seats.Known())
-	assert.Equal(t, list("登记被提名人以后 公布正式候选人以后 公布投票时间和地点以后 街道备案以后"),
+	assert.Equal(t, list("登记被提名人后 公布正式候选人后 公布投票时间和地点后 街道备案后"),
 		[]string{r.Nominated.WaitsFor, r.Coming.WaitsFor, r.Arranged.WaitsFor, r.Filed.WaitsFor})
 	r = c.listedWithReserves().papers()
 	assert.Equal(t, []any{int64(7), 10, []rules.Office{rules.Chair}, "2026-11-22"}, []any{
@@ -41,12 +41,12 @@ func TestPapers_WaitForTheStepThatFixesTheirContent(t *testing.T) {
 	assert.Equal(t, []bool{true, false}, []bool{r.Arranged.Known(), r.ProxyList.Known()})
 	assert.True(t, c.submit(Proxies, nil).papers().ProxyList.Known())
 	assert.True(t, c.open().papers().Counting)
-	assert.Equal(t, "公布再次投票的日期以后", c.count(850, shortOfAMember).papers().Coming.WaitsFor)
+	assert.Equal(t, "公布再次投票的日期后", c.count(850, shortOfAMember).papers().Coming.WaitsFor)
 	assert.Equal(t, "2026-11-28", c.submit(Arrange, votingAgain(t, "2026-11-28")).papers().Coming.Day.String())
 	c.enter(NewDay)
-	assert.Equal(t, "另定选举日以后", c.papers().Coming.WaitsFor)
+	assert.Equal(t, "另定选举日后", c.papers().Coming.WaitsFor)
 	c.enter(Revetting)
-	assert.Equal(t, "补充提名经街道审查以后", c.papers().Coming.WaitsFor)
+	assert.Equal(t, "补充提名经街道审查后", c.papers().Coming.WaitsFor)
 
 	c = fileCase(t, 2, nil).listed()
 	assert.True(t, c.papers().ProxyList.Known(), "the final list says that there are no proxies")
@@ -89,8 +89,8 @@ func TestResultNotice_NamesEachFigureThatARecountHasChanged(t *testing.T) {
 
 	c.pass(Review, Recount)
 	c.count(851, map[string]int64{"主甲": 200, "主乙": 600})
-	c.expectNotice(NoticeResult, "选票已经重新清点。本公告代替…\n发出选票：原为 850 张，现为 851 张\n收回选票：原为 850 张，现为 851 张\n"+
-		"…主甲的主任得票：原为 600 票，现为 200 票\n…主甲：原来公布当选，现在不再当选：按更正以后的计票单没有当选\n主乙：原来没有当选，现在当选主任\n")
+	c.expectNotice(NoticeResult, "选票已重新清点。本公告代替…\n发出选票：原为 850 张，现为 851 张\n收回选票：原为 850 张，现为 851 张\n"+
+		"…主甲的主任得票：原为 600 票，现为 200 票\n…主甲：原公布当选，现不再当选：按更正后的计票单未当选\n主乙：原未当选，现当选主任\n")
 	assert.NotContains(t, c.notice(NoticeResult), "委员得票：原为")
 	assert.True(t, c.state().wasRecounted(1, c.now))
 	assert.False(t, c.state().wasRecounted(1, c.now.Add(time.Second)))
@@ -107,13 +107,13 @@ func TestResultNotice_SaysWhyAWinnerHasLostTheSeat(t *testing.T) {
 		now  electing.Tally
 		want string
 	}{
-		{electing.Tally{Result: of(rules.OfficeResult{Retired: list("甲")})}, "已经不是候选人"},
+		{electing.Tally{Result: of(rules.OfficeResult{Retired: list("甲")})}, "已不是候选人"},
 		{electing.Tally{Result: of(rules.OfficeResult{Related: list("甲")})}, "有近亲属当选，须回避"},
 		{electing.Tally{Result: rules.ElectionResult{Left: seated.Seated}}, "有近亲属当选更高的职务"},
 		{electing.Tally{Women: list("女"), Result: of(rules.OfficeResult{Retired: list("女")})}, "妇女名额"},
-		{electing.Tally{Women: list("落"), Result: of(rules.OfficeResult{Retired: list("落")})}, "有误，撤销以后"},
-		{electing.Tally{Barred: list("男")}, "有误，撤销以后"},
-		{electing.Tally{Women: list("旧"), Barred: list("旧")}, "有误，撤销以后"},
+		{electing.Tally{Women: list("落"), Result: of(rules.OfficeResult{Retired: list("落")})}, "有误，撤销后"},
+		{electing.Tally{Barred: list("男")}, "有误，撤销后"},
+		{electing.Tally{Women: list("旧"), Barred: list("旧")}, "有误，撤销后"},
 	} {
 		assert.Contains(t,
 			Form{}.explainLostSeat("甲", &electing.Tally{Result: seated, Barred: list("旧")},
@@ -139,7 +139,7 @@ func TestReopening_SaysWhyAndWhoLosesASeatWithALaterBallot(t *testing.T) {
 	assert.Empty(t, ReopeningBody(electing.NoticeReopened, s))
 	s.Reopening.Reason = "抄错了"
 	assert.Equal(t, "理由：抄错了", ReopeningBody(electing.NoticeReopened, s).String())
-	assert.Equal(t, "按作废的投票公布当选，现在不再当选：乙", ReopeningBody(electing.NoticeSetAside, s).String())
+	assert.Equal(t, "因投票作废而不再当选的人员：乙", ReopeningBody(electing.NoticeSetAside, s).String())
 	s.Counts = []electing.Count{count(1, "甲"), count(1, "丙")}
 	assert.Empty(t, ReopeningBody(electing.NoticeSetAside, s))
 }
@@ -149,11 +149,11 @@ func TestFurtherBallot_ItsNoticesSayWhatIsOpenAndWhyItsDayHasMoved(t *testing.T)
 	c := newCase(t).listed().submit(Proxies, func(f *Form) { f.Proxies = []Proxy{{Voter: "赵一", Agent: "李明"}} })
 	assert.Equal(t, "理由：已核实", c.submit(MoveDay, moving(t, "2026-11-23")).notice(NoticeNewDay))
 	c.elect(map[string]int64{"委戊": 100})
-	assert.NotContains(t, fmt.Sprint(c.check(Arrange, votingAgain(t, "2026-11-28")).Findings), "也没有妇女")
+	assert.NotContains(t, fmt.Sprint(c.check(Arrange, votingAgain(t, "2026-11-28")).Findings), "也无妇女")
 	c.submit(Arrange, votingAgain(t, "2026-11-28")).submit(MoveNext, votingAgain(t, "2026-11-29"))
-	c.expectNotice(NoticeAgain, "改期理由：已核实…委员（妇女名额）（应选 1 人）：委戊\n现有成员里没有妇女…已经公布的委托仍然有效")
+	c.expectNotice(NoticeAgain, "改期理由：已核实…委员（妇女名额）（应选 1 人）：委戊\n现有成员里没有妇女…已公布的委托仍然有效")
 	c.pass(NewDay, procedure.Submit)
-	assert.Equal(t, "已经当选的不受影响，这次只选缺额。\n委员（妇女名额）（应选 1 人）：委戊", c.notice(NoticeNewDay))
+	assert.Equal(t, "已当选人员不受影响，本次仅选举缺额。\n委员（妇女名额）（应选 1 人）：委戊", c.notice(NoticeNewDay))
 }
 
 func TestPapers_DescribeANomineeInWords(t *testing.T) {

@@ -30,7 +30,7 @@ func TestResultText_CallsOnlyAValidBallotValid(t *testing.T) {
 		Seats:    1,
 		Filled:   1,
 	}
-	require.Equal(t, "槐荫社区居民委员会补选第 2 次投票的结果公布如下。名单上有 200 人，发出选票 160 张，收回 158 张，选举有效。应选 1 人，当选 1 人。",
+	require.Equal(t, "槐荫社区居民委员会补选第 2 次投票的结果公布如下。名单共 200 人，发出选票 160 张，收回 158 张，选举有效。应选 1 人，当选 1 人。",
 		f.resultText(count))
 
 	count.State = rules.ElectionTooFew
@@ -51,7 +51,7 @@ func TestResultNotice_IsRedraftedFromItsCountNotFromItsWords(t *testing.T) {
 	}
 	published := f.NoticeAfterCount(NoticeResult, count)
 	f.Term = 8
-	want := "槐荫社区第 8 届居民委员会选举的结果公布如下。名单上有 90 人，发出选票 80 张，收回 79 张，选举有效。应选 5 人，当选 5 人。"
+	want := "槐荫社区第 8 届居民委员会选举的结果公布如下。名单共 90 人，发出选票 80 张，收回 79 张，选举有效。应选 5 人，当选 5 人。"
 
 	reworded := published
 	reworded.Text = "别的措辞"

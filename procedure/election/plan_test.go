@@ -258,7 +258,7 @@ func TestFindings(t *testing.T) {
 			last:    "2026-11-06",
 			beyond:  "2026-11-22",
 			finding: "block election.order vetting",
-			says:    "选举日以前",
+			says:    "选举日前",
 		},
 		"off a day off": {
 			key:     "programme",

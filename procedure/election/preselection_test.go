@@ -17,20 +17,20 @@ func TestPreselection_TheCountMustBePossible(t *testing.T) {
 	}
 	c.expect(Preselection, nil, "block rules.invalid_election pre_votes 请填写每个人的得票")
 	c.expect(Preselection, count(0, 0, 200), "block form.required pre_issued 发出的选票")
-	c.expect(Preselection, count(1001, 700, 200), "block "+rules.CodeSheetIssued+" pre_issued 1001 张，名单上只有 1000 人")
+	c.expect(Preselection, count(1001, 700, 200), "block "+rules.CodeSheetIssued+" pre_issued 1001 张，名单仅有 1000 人")
 	c.expect(Preselection, count(1000, 700, 200))
 	c.expect(Preselection, count(1, 0, 200), "block form.required pre_returned 收回的选票")
 	c.expect(Preselection, count(1, 1, 200), "block election.pre_turnout pre_returned 只收回 1 张")
 	c.expect(Preselection, count(700, 701, 200), "block rules.more_returned_than_issued pre_returned 701 张，多于发出的 700 张")
-	c.expect(Preselection, count(700, 500, 200), "block election.pre_turnout pre_returned 须有 501 人以上参加，只收回 500 张")
+	c.expect(Preselection, count(700, 500, 200), "block election.pre_turnout pre_returned 须有 501 人以上参加，实际仅收回 500 张")
 	c.expect(Preselection, count(700, 501, 452))
 	c.expect(Preselection, count(700, 501, 453),
-		"block rules.more_marks_than_seats pre_votes 主任共 1003 票…至多选 2 人，只能有 1002 票")
+		"block rules.more_marks_than_seats pre_votes 主任共 1003 票…至多选 2 人，合计不得超过 1002 票")
 	c.expect(Preselection, count(700, 501, 502), "block rules.more_votes_than_ballots pre_votes 主乙 502 票不可能")
 	c.expect(Preselection, count(700, 501, -1), "block rules.more_votes_than_ballots pre_votes 主乙 -1 票不可能")
 	c.expect(Preselection, count(700, 700, 700))
 	c.expect(Preselection, count(750, 750, 200))
-	c.expect(Preselection, count(751, 751, 200), "warn election.pre_doubt pre_votes 收回 751 张，其中至少 1 张没有选任何主任")
+	c.expect(Preselection, count(751, 751, 200), "warn election.pre_doubt pre_votes 收回 751 张，其中至少 1 张未选任何主任")
 	c.expect(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{1}),
 		"block election.pre_votes pre_votes 请填写主丁的得票")
 
@@ -49,29 +49,29 @@ func TestPreselection_OnlyATieForTheLastPlaceIsVotedAgain(t *testing.T) {
 	count := func(second, third rounds) edit { return preselecting(800, 800, rounds{500}, second, third, rounds{0}) }
 	c.expect(Preselection, count(rounds{150}, rounds{150}), "block election.pre_tie pre_votes 主乙…得票相同…「再次投票」")
 	c.expect(Preselection, count(rounds{150, 1}, rounds{150, 1}), "block election.pre_tie pre_votes 得票相同…「第三次投票」")
-	c.expect(Preselection, count(rounds{151, 1}, rounds{150}), "block election.pre_tie pre_votes 主乙不在最后一个名额")
-	c.expect(Preselection, count(rounds{151}, rounds{150, 0, 1}), "block election.pre_tie pre_votes 主丙不在最后一个名额")
-	c.expect(Preselection, count(rounds{150, 400, 1}, rounds{150, 300}), "block election.pre_tie pre_votes 主乙不在最后一个名额")
-	c.expect(Preselection, count(rounds{150, 400}, rounds{150, 300, 1}), "block election.pre_tie pre_votes 主丙不在最后一个名额")
+	c.expect(Preselection, count(rounds{151, 1}, rounds{150}), "block election.pre_tie pre_votes 主乙不属于末位")
+	c.expect(Preselection, count(rounds{151}, rounds{150, 0, 1}), "block election.pre_tie pre_votes 主丙不属于末位")
+	c.expect(Preselection, count(rounds{150, 400, 1}, rounds{150, 300}), "block election.pre_tie pre_votes 主乙不属于末位")
+	c.expect(Preselection, count(rounds{150, 400}, rounds{150, 300, 1}), "block election.pre_tie pre_votes 主丙不属于末位")
 	c.expect(Preselection, count(rounds{150, 501}, rounds{150, 499}))
 	c.expect(Preselection, count(rounds{150, 1000}, rounds{150}))
 	c.expect(Preselection, count(rounds{150, 1001}, rounds{150}),
-		"block rules.more_votes_than_ballots pre_votes 名单上有 1000 人")
+		"block rules.more_votes_than_ballots pre_votes 名单共 1000 人")
 	c.expect(Preselection, count(rounds{150, 501}, rounds{150, 500}),
 		"block rules.more_marks_than_seats pre_votes 再次投票共 1001 票…只能有 1000 票")
 	c.expect(Preselection, count(rounds{150, 2}, rounds{150, 1}),
-		"warn election.pre_doubt pre_votes 再次投票一共只有 3 票，而须有 501 人")
+		"warn election.pre_doubt pre_votes 再次投票合计仅 3 票，而须有 501 人")
 	c.expect(Preselection, count(rounds{150, 300, 501}, rounds{150, 300, 500}),
 		"block rules.more_marks_than_seats pre_votes 第三次投票共 1001 票")
 	c.expect(Preselection, count(rounds{150, 300, 1}, rounds{150, 300}),
-		"warn election.pre_doubt pre_votes 第三次投票一共只有 1 票")
+		"warn election.pre_doubt pre_votes 第三次投票合计仅 1 票")
 	c.expect(Preselection, preselecting(800, 800, rounds{4}, rounds{3, 501}, rounds{3, 499}, rounds{0}),
 		"warn election.pre_doubt pre_votes 至少 790 张")
 
 	c.submit(Preselection, count(rounds{150, 300, 499}, rounds{150, 300, 501}))
 	c.expectNotice(NoticePreselected, "主任（应选 1 人）：主甲、主丙\n…应参加 1000 人，发出选票 800 张，收回 800 张。\n"+
 		"主任得票：主甲 500 票、主丙 150 票（再次投票 300 票，第三次 501 票）、主乙 150 票（再次投票 300 票，第三次 499 票）、主丁 0 票")
-	c.publish().expectNotice(NoticeFinal, "副主任（应选 1 人）：副乙、副甲…主任候选人按预选得票多少排列，其他按姓氏笔画排列。")
+	c.publish().expectNotice(NoticeFinal, "副主任（应选 1 人）：副乙、副甲…主任候选人按预选得票数排列，其他按姓氏笔画排列。")
 	assert.NotContains(t, c.notice(NoticeFinal), "除名")
 	assert.Contains(t, c.reviewText(), "主任 主乙 预选落选 预选 2026年11月13日")
 }
@@ -82,9 +82,9 @@ func TestPreselection_OnlyVersion1AcceptsAnOutcomeWithoutVotes(t *testing.T) {
 	fileCase(t, 2, nil).vet(nominees).
 		expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 每个人的得票")
 	c := newCase(t).vet(nominees)
-	c.expect(Preselection, listing(usual), "warn election.pre_votes pre_votes 没有登记得票")
+	c.expect(Preselection, listing(usual), "warn election.pre_votes pre_votes 未登记得票")
 	c.submit(Preselection, listing(usual)).publish()
-	assert.Contains(t, c.reviewText(), "warn 主丙登记为预选落选，而预选没有登记得票")
+	assert.Contains(t, c.reviewText(), "warn 主丙登记为预选落选，而预选未登记得票")
 	assert.NotContains(t, c.locked(StandDown), "people", "the election committee chooses among reserves without votes")
 }
 
@@ -93,7 +93,7 @@ func TestPreselection_ASecondOneWithoutVotesReplacesTheFirst(t *testing.T) {
 	c := newCase(t).vet(listing(usual + " 主丙"))
 	c.submit(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{150})).on("2026-11-16")
 	c.expect(Final, listing(but("主甲")+" 主丙"), "block election.vote_order people 主甲的得票多于",
-		"block election.withdrawn people 主甲已经通过资格审查")
+		"block election.withdrawn people 主甲已通过资格审查")
 	c.pass(Final, Nominate)
 	c.submit(Renomination, listing(usual+" 主丁")).answer(Revetting, procedure.Agree, nil)
 	c.submit(Preselection, listing(but("主甲")+" 主丁"))

@@ -91,7 +91,7 @@ func TestRepeat_ItsDayLeavesTheLegalPeriodsAndIsWithinThirtyDays(t *testing.T) {
 	expect("2026-11-29")
 	expect("2026-12-22")
 	expect("2026-12-24", renewed)
-	expect("2026-12-25", "block election.new_election day 认定后 30 日内重新选举，最迟2026年12月24日", renewed)
+	expect("2026-12-25", "block election.new_election day 认定后 30 日内重新选举，不得晚于2026年12月24日", renewed)
 	c.on("2026-12-22")
 	expect("2027-01-17", "warn election.new_election day 最迟2026年12月24日", renewed)
 	c.on("2026-11-24").figures["new_election"] = 10
@@ -160,12 +160,12 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 
 	c = void.annul(electing.FromCandidates)
 	facts = c.fileRepeat("2026-12-23")
-	assert.True(t, hasWords(facts.RepeatNotice().Text, "候选人重新提名，时间是2026年11月…选民名单重新核实以后公布。"))
+	assert.True(t, hasWords(facts.RepeatNotice().Text, "候选人重新提名，时间为2026年11月…选民名单重新核实后公布。"))
 	assert.Empty(t, c.stored().Ranking)
 	assert.Empty(t, c.choices("vetted"))
 	assert.Contains(t, c.planned(), "objection")
 	assert.NotContains(t, c.locked(Nomination), "reinstated")
-	assert.Contains(t, fmt.Sprint(c.check(Nomination, listing(usual)).Findings), "副乙已经登记去世，不能被提名。原来的选举里登记错了的")
+	assert.Contains(t, fmt.Sprint(c.check(Nomination, listing(usual)).Findings), "副乙已登记去世，不得被提名。原选举中登记有误的")
 
 	c = void.annul(electing.FromCommittee)
 	facts = c.fileRepeat("2026-12-23")
@@ -191,7 +191,7 @@ func TestRulings_AVoidSeatIsFilledOnlyByTheRepeatedElection(t *testing.T) {
 		"block election.annulled reinstated "+rulingNumber)
 	c.expect(Bar, barring("主甲"), "block election.annulled barred 缺额由重新选举补足")
 	assert.Contains(t, c.reviewText(), "warn "+rulingNumber+"：主甲的当选已于")
-	assert.NotContains(t, c.reviewText(), "没有对选举结果的申诉")
+	assert.NotContains(t, c.reviewText(), "无选举结果申诉")
 	for stage, want := range map[string]bool{Review.Name: true, Bar.Name: false} {
 		subject, err := Intake(c).NameSubject(t.Context(), caseNumber, stage, "")
 		require.NoError(t, err)
@@ -241,7 +241,7 @@ func TestRulings_AnOrderedRecountComesBeforeTheFiling(t *testing.T) {
 
 	all, err := Intake(c).RefusedAnswers(t.Context(), caseNumber, Review.Name, c.now)
 	require.NoError(t, err)
-	assert.ErrorContains(t, all[Recount], "登记在申诉 XW-SS-1 里")
+	assert.ErrorContains(t, all[Recount], "登记在申诉 XW-SS-1 中")
 	c.others = c.others[:1]
 	c.count(850, nil)
 	assert.Equal(t, withoutOrder, refused())

@@ -24,7 +24,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		"a man for the only seat": {
 			form:    one,
 			nominee: Person{Name: "委己", Sex: "male"},
-			want:    []string{"block election.woman people 委己不能被提名"},
+			want:    []string{"block election.woman people 委己不得被提名"},
 		},
 		"a man for one of two": {form: two, nominee: Person{Name: "委己", Sex: "male"}, want: nil},
 		"somebody who has died": {
@@ -69,8 +69,8 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		})
 	}
 
-	assert.Contains(t, one.noticeBody(procedure.Posted{What: NoticeDay}, State{}).String(), "这个名额是妇女名额")
-	assert.Contains(t, two.quotaNote(), "至少要有 1 名妇女")
+	assert.Contains(t, one.noticeBody(procedure.Posted{What: NoticeDay}, State{}).String(), "该名额为妇女名额")
+	assert.Contains(t, two.quotaNote(), "至少有 1 名妇女")
 	assert.Empty(t, Form{Members: 1}.quotaNote())
 	assert.Empty(t, Form{Partial: true, Chairs: 1}.quotaNote())
 	assert.Empty(t, Form{Partial: true, Members: 1, Sitting: []Member{{Sex: female}}}.quotaNote())

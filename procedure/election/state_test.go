@@ -122,7 +122,7 @@ func TestFoldFollowsWhoLeavesBeforeThePoll(t *testing.T) {
 	c.pass(StandDown, procedure.Submit)
 	require.Equal(t, "甲、乙、丙", joinNames(c.fold().standing))
 	require.Empty(t, c.fold().withdrawn)
-	require.Contains(t, c.notice(NoticeStoodDown), "此前登记退出或者去世有误，现予撤销，仍是候选人：丙\n此前登记退出或者去世有误，现予撤销：丁\n")
+	require.Contains(t, c.notice(NoticeStoodDown), "此前登记退出或去世有误，现予撤销，仍是候选人：丙\n此前登记退出或去世有误，现予撤销：丁\n")
 }
 
 func TestFoldFollowsWhoLeavesAfterThePoll(t *testing.T) {
@@ -138,7 +138,7 @@ func TestFoldFollowsWhoLeavesAfterThePoll(t *testing.T) {
 
 	c.form.Withdrawn = []string{"乙"}
 	c.pass(LateLeave, procedure.Submit)
-	require.Equal(t, "退出：乙\n此前登记有误，现予撤销，得票照常计入当选：甲", c.notice(NoticeRetired))
+	require.Equal(t, "退出：乙\n此前登记有误，现予撤销，其得票仍作为当选依据：甲", c.notice(NoticeRetired))
 
 	c.add(procedure.StageEntered, procedure.Entered{Stage: Count.Name}, nil)
 	require.Empty(t, c.fold().reinstatable, "the next ballot is opened without him")
@@ -166,7 +166,7 @@ func TestFoldLetsARecountReplaceItsBallot(t *testing.T) {
 	c.count(1, rules.ElectionTooFew, electing.VoidHarmless)
 	require.False(t, c.fold().decided)
 	require.Empty(t, c.fold().describeDecisiveBoxes())
-	require.Contains(t, resultChanges(c.fold().State).String(), "已经重新清点")
+	require.Contains(t, resultChanges(c.fold().State).String(), "已重新清点")
 
 	c.count(2, rules.ElectionValid, "")
 	c.count(3, rules.ElectionTooFew, "")

@@ -17,7 +17,7 @@ func TestADecisionIsReadFromItsWords(t *testing.T) {
 			"决定给予救助 500 元。如有虚报，不予发放。", "已批准", "发放中", "审批通过", "你单位的活动已予备案。", "兹证明该同志居住在本辖区。", "你的孩子已被录取，请按时报到。",
 		},
 		MeansRefusal: {
-			"不予批准告知书", "不予受理通知书", "您的申请不符合救助条件。", "申请未获批准，如有异议，可以申请复议。", "未通过", "申请没有获得同意", "退件通知", "材料退回，本次不作安排。",
+			"不予批准告知书", "不予受理通知书", "您的申请不符合救助条件。", "申请未获批准，如有异议，可以申请复议。", "未通过", "申请未获同意", "退件通知", "材料退回，本次不作安排。",
 			"经研究，暂不考虑你的申请。",
 		},
 		"": {
@@ -53,7 +53,7 @@ func TestAVoidingLetterKeepsPrivateWhatWasPrivate(t *testing.T) {
 
 func TestAVoidingLetterQuotesOnlyAnOpinionThatItsAddresseeMayRead(t *testing.T) {
 	t.Parallel()
-	const opinion, ending = "{review.opinion}", "申请没有获得同意"
+	const opinion, ending = "{review.opinion}", "申请未获同意"
 	for _, c := range []struct {
 		applicant, internal, told bool
 		want                      string

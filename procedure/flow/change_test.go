@@ -260,7 +260,7 @@ func TestTheDifferencesNameTheChangesThatFormat7StartsEarly(t *testing.T) {
 		found := Differences(inFormat(6), inFormat(7))
 		require.Len(t, found, want) // the second one is the description of the line
 		if want > 0 {
-			require.Regexp(t, "批准以前就能登记的变化.*「changed」", fmt.Sprint(found[0]))
+			require.Regexp(t, "批准前可登记的变更.*「changed」", fmt.Sprint(found[0]))
 		}
 	}
 }

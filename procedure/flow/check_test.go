@@ -30,7 +30,7 @@ func ask(name string) Line {
 			Title:   name,
 			Does:    "办",
 			Who:     Who{Role: procedure.Hotline, At: "district"},
-			Undated: "没有期限",
+			Undated: "不设期限",
 			Basis:   own,
 			Answers: []Answer{{Answer: procedure.Agree, Label: "同意"}},
 		},
@@ -198,7 +198,7 @@ func TestALostClockIsToldInWords(t *testing.T) {
 		Code:    "clock.lost",
 		Line:    "dispatch",
 		Clock:   "total",
-		Message: "「派单」：回到这里时，「全程时限」已经不走了：须在回来之前重新起算",
+		Message: "「派单」：返回本步骤时「全程时限」已停止计时，须在返回前重新起算",
 	}, Check(d).Flaws[0])
 }
 

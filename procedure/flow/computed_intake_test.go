@@ -86,15 +86,15 @@ func TestEveryOperation(t *testing.T) {
 			`{"pay":1}`:            "",
 		},
 		"type: money, computed: {op: product, of: [pay, area]}": {
-			`{"pay":333,"area":150}`:                     "是 4.99 元（有零头，已经舍去）",
-			`{"pay":10000000000000,"area":100000000000}`: "不能超过 100,000,000,000.00 元，按所填的内容会超过",
+			`{"pay":333,"area":150}`:                     "是 4.99 元（尾数已舍去）",
+			`{"pay":10000000000000,"area":100000000000}`: "不得超过 100,000,000,000.00 元，按所填内容计算已超出",
 			`{"pay":-1,"area":1}`:                        "",
 		},
 		"type: money, computed: {op: quotient, of: [pay, area]}": {
 			`{"pay":1000,"area":250}`: "是 4.00 元",
 			`{"pay":1,"area":0}`:      "「面积」是 0",
 		},
-		"type: number, places: 1, computed: {op: quotient, of: [pay, cost]}":     {`{"pay":200,"cost":300}`: "是 0.6（有零头，已经舍去）"},
+		"type: number, places: 1, computed: {op: quotient, of: [pay, cost]}":     {`{"pay":200,"cost":300}`: "是 0.6（尾数已舍去）"},
 		"type: money, optional: true, computed: {op: quotient, of: [pay, area]}": {`{"pay":1,"area":0}`: ""},
 		"type: date, computed: {op: after, of: [day], period: {n: １, unit: 年}}": {
 			`{"day":"2028-02-29"}`: "是 2029年2月28日（周三）",
@@ -106,7 +106,7 @@ func TestEveryOperation(t *testing.T) {
 		},
 		`type: money, computed: {op: 分档, bands: [{when: [{of: cause, is: [火灾]}], value: "200,000"}]}`: {
 			`{"cause":"火灾"}`: "是 2,000.00 元",
-			`{"cause":"重病"}`: "不符合任何一档的条件",
+			`{"cause":"重病"}`: "不符合任何分档条件",
 		},
 	} {
 		in := computingX(t, field).Intake(district{})

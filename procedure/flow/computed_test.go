@@ -45,7 +45,7 @@ func TestComputedFieldsAreProvenAndReplaceWhatWasSent(t *testing.T) {
 		"age":    int64(79),
 		"grant":  nil,
 	}, check.Derived)
-	require.Equal(t, "「age」须达到 80 周岁，按所填的内容是 79 周岁", check.Findings[len(check.Findings)-1].Message)
+	require.Equal(t, "「age」须达到 80 周岁，按所填内容计算为 79 周岁", check.Findings[len(check.Findings)-1].Message)
 }
 
 func TestAComputationCanBeCapped(t *testing.T) {

@@ -194,7 +194,7 @@ func TestAFigureThatTheLawPublishesStaysRequired(t *testing.T) {
 	d.Field("scheme").Optional = true
 	require.Empty(t, CheckLaw(d))
 	d.Field("budget").Optional = true
-	require.Contains(t, fmt.Sprint(CheckLaw(d)), "「预算金额」须是必填的")
+	require.Contains(t, fmt.Sprint(CheckLaw(d)), "「预算金额」依法应予公布，须设为必填")
 }
 
 func TestAPeriodMayBeInDaysOrWorkingDaysByCase(t *testing.T) {

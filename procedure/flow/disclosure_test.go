@@ -24,7 +24,7 @@ func TestAnOpenFieldThatIsComputedFromAPrivateOneIsAWarning(t *testing.T) {
 	d := Template("subsistence")
 	require.Empty(t, Check(d).Flaws)
 	found := disclosureWarnings(d)
-	for _, says := range []string{"「核定的家庭月收入」", "会公示", "会记入台账「低保家庭」", "会决定办件怎样往下办"} {
+	for _, says := range []string{"「核定的家庭月收入」", "将予以公示", "将记入台账「低保家庭」", "将决定办件流向"} {
 		require.Contains(t, found["grant"], says)
 	}
 	require.Contains(t, found["threshold"], "「共同生活的家庭成员」", "through another open field")
@@ -33,7 +33,7 @@ func TestAnOpenFieldThatIsComputedFromAPrivateOneIsAWarning(t *testing.T) {
 	require.NotContains(t, disclosureWarnings(Template("relief")), "earlier", "nor about the cause")
 
 	d.Field("per_head").Only = append([]string{"extended"}, d.Field("declared").Only...)
-	require.Contains(t, disclosureWarnings(d)["per_head"], "能看它的环节却更多")
+	require.Contains(t, disclosureWarnings(d)["per_head"], "但本字段的可见范围更大")
 
 	d.Order = append(d.Order, Line{Name: "send", Call: &Call{Connection: "民政系统", Fields: []string{"grant"}}})
 	require.Contains(t, disclosureWarnings(d)["grant"], "会发给「民政系统」")
@@ -45,8 +45,8 @@ func TestAConditionOnAPrivateFieldIsAWarning(t *testing.T) {
 	require.Empty(t, disclosureWarnings(d))
 	d.Field("topic").Only = []string{"dispatch"}
 	found := disclosureWarnings(d)
-	require.Contains(t, found["share"], "「哪一类事」", "it is asked only for some topics")
-	require.Contains(t, found[""], "「哪一类事」", "the title marks emergencies")
+	require.Contains(t, found["share"], "「问题类别」", "it is asked only for some topics")
+	require.Contains(t, found[""], "「问题类别」", "the title marks emergencies")
 }
 
 func TestCheckSizeSaysWhatIsTooMuch(t *testing.T) {

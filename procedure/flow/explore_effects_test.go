@@ -608,8 +608,8 @@ func TestAWarningHasItsPathAndItsRemedy(t *testing.T) {
 	for i, name := range []string{"first", "pay", "last"} {
 		d.Order[i].Name = name
 	}
-	require.Equal(t, "「付款」：款已经付了，办件却还可能不通过。比如这条路：发起 → 「初审」同意 → 「付款」已办好 → 「终审」不同意 → "+
-		d.displayName("rejected")+"。请把付款移到最后一个审批的后面"+waiverAdvice, Doubts(d)[0].Message)
+	require.Equal(t, "「付款」：款项已支付，但办件仍可能不通过。示例路径：发起 → 「初审」同意 → 「付款」已办好 → 「终审」不同意 → "+
+		d.displayName("rejected")+"。请将付款移至最后一个审批环节之后"+waiverAdvice, Doubts(d)[0].Message)
 	require.Equal(t, []string{"pays.early pay"}, codes(Doubts(undeclared(d))), "an earlier format gets it too")
 }
 

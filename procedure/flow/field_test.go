@@ -86,23 +86,23 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		"": nil,
 		"card 「身份证号码」校验不通过":            {"card": "110105194912310021"},
 		"card 「身份证号码」是 15 位":           {"card": "110105491231002"},
-		"card 「身份证号码」应是 18 位，现在是 17 位": {"card": cardX[:17]},
-		"card 「身份证号码」只能是数字":            {"card": "11O10519491231002X"},
+		"card 「身份证号码」应为 18 位，当前为 17 位": {"card": cardX[:17]},
+		"card 「身份证号码」仅可包含数字":           {"card": "11O10519491231002X"},
 		"card 「身份证号码」有隐去的数位":           {"card": "110105********002X"},
 		"card 「身份证号码」第 7 至 14 位不是出生日期": {"card": "11010519490230002X"},
-		"card 「身份证号码」里的出生日期还没有到": {
+		"card 「身份证号码」中的出生日期晚于今天": {
 			"card": identity.NewCard("110105", calendar.DateOf(friday).AddDays(1), 1),
 		},
-		"area 「面积」不能少于 1.00 平方米":            {"area": 99},
+		"area 「面积」不得少于 1.00 平方米":            {"area": 99},
 		"area 「面积」应在 1.00 平方米 至 500.00 平方米": {"area": 50_001},
 		"needs 请填写":                             {"needs": []string{}},
 		"needs 「困难」最多选 2 项":                     {"needs": []string{"重病", "残疾", "失业"}, "illness": "癌症"},
-		"needs 「困难」只能选列出的":                      {"needs": []string{"健康"}},
-		"needs 「困难」只能选列出的选项，每项一次":               {"needs": []string{"失业", "失业"}},
+		"needs 「困难」仅可选择所列":                      {"needs": []string{"健康"}},
+		"needs 「困难」仅可选择所列选项，且不得重复":              {"needs": []string{"失业", "失业"}},
 		"illness 请填写":                           {"needs": []string{"失业", "重病"}},
 		"members 请填写":                           {"members": []object{{}}},
 		"members 「家庭成员」最多 3 行":                  {"members": []object{one, one, one, one}},
-		"members.0.matter 「家庭成员」第 1 行：这一行是空的":   {"members": []object{{}, one}},
+		"members.0.matter 「家庭成员」第 1 行：本行为空":     {"members": []object{{}, one}},
 		"members.1.income 「家庭成员」第 2 行：请填写「月收入」": {"members": []object{one, {"matter": "乙"}}},
 		"members.1.card 「家庭成员」第 2 行：「号码」和第 1 行的相同": {
 			"members": []object{one, {"matter": "乙", "card": typedCard, "income": 0}},
@@ -161,20 +161,20 @@ func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 	used := Field{Name: "used", Title: "已用", Type: procedure.FieldNumber, Places: 2, Within: "area"}
 	for want, change := range map[string]func(d *Definition){
 		"小数最多 4 位":      func(d *Definition) { d.Field("area").Places, d.Field("used").Within = 5, "" },
-		"数字栏目才有":        func(d *Definition) { d.Field("illness").Unit = "个" },
-		"不能大于上限 500.00": func(d *Definition) { d.Field("area").Least = 50_001 },
+		"仅数字字段可设置":      func(d *Definition) { d.Field("illness").Unit = "个" },
+		"不得大于上限 500.00": func(d *Definition) { d.Field("area").Least = 50_001 },
 		"只有 3 个选项":      func(d *Definition) { d.Field("needs").Least, d.Field("needs").Most = 4, 0 },
-		"两个栏目的小数位数须一样":  func(d *Definition) { d.Field("used").Places = 1 },
-		"这一栏怎么填都不对":     func(d *Definition) { d.Field("used").Least = 101 },
+		"两者的小数位数须一致":    func(d *Definition) { d.Field("used").Places = 1 },
+		"本字段无法通过校验":     func(d *Definition) { d.Field("used").Least = 101 },
 		"须保密":           func(d *Definition) { d.Field("card").Only = nil },
-		"的表格，须保密":       func(d *Definition) { d.Field("members").Only = nil },
+		"的表格须保密":        func(d *Definition) { d.Field("members").Only = nil },
 		"要有 1 至 12 列":   func(d *Definition) { d.Field("members").Columns = nil },
-		"「姓名」列：一列只能是":   func(d *Definition) { d.Field("members").Columns[0].Type = procedure.FieldRows },
-		"请设在整个表格上":      func(d *Definition) { d.Field("members").Columns[0].At = "review" },
-		"代号 card 用了两次":  func(d *Definition) { d.Field("members").Columns[0].Name = "card" },
-		"多选含有哪一项":       func(d *Definition) { d.Field("illness").When[0].Not = true },
-		"它是保密的":         func(d *Definition) { d.Line("done").End.Text = "{members}" },
-		"小数位数须一样，才能算比例": func(d *Definition) {
+		"「姓名」列：列的类型仅限":  func(d *Definition) { d.Field("members").Columns[0].Type = procedure.FieldRows },
+		"请在表格字段上统一设置":   func(d *Definition) { d.Field("members").Columns[0].At = "review" },
+		"代码 card 重复":    func(d *Definition) { d.Field("members").Columns[0].Name = "card" },
+		"填写条件仅可引用排序在前的必填单选、多选或勾选字段": func(d *Definition) { d.Field("illness").When[0].Not = true },
+		"本字段为保密字段": func(d *Definition) { d.Line("done").End.Text = "{members}" },
+		"小数位数须一致": func(d *Definition) {
 			share := &Share{Of: "area"}
 			share.Num, share.Den = 1, 2
 			d.Field("used").Places, d.Field("used").Within = 0, ""
@@ -262,7 +262,7 @@ func TestAChangedColumnIsListed(t *testing.T) {
 	t.Parallel()
 	d := household()
 	d.Field("members").Columns[2].Optional = true
-	require.Equal(t, []Difference{{What: "栏目「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，可以不填"}}, Differences(household(), d))
+	require.Equal(t, []Difference{{What: "栏目「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，选填"}}, Differences(household(), d))
 }
 
 func TestAFileWritesDecimalsAsIntegers(t *testing.T) {

@@ -48,7 +48,7 @@ func TestWhatIsNoDefinitionIsNamed(t *testing.T) {
 		"format: 1\nnmae: 事项":              "nmae",
 		"format: 10\nsomething: new":       "先升级",
 		"name: 事项":                         "format: 1",
-		"format: 1\n---\nformat: 1":        "只能有一个",
+		"format: 1\n---\nformat: 1":        "仅可包含一个",
 		"#" + strings.Repeat("x", 100<<10): "96 KB",
 	} {
 		_, err := Read([]byte(file))
@@ -64,16 +64,16 @@ func TestDifferencesInWords(t *testing.T) {
 	d.Field("reason").Only = []string{"review"}
 	d.insert("done", ask("more"))
 	require.Equal(t, []Difference{
-		{What: "栏目「理由」", Before: "理由，多行文字，可以不填", After: "理由，多行文字，可以不填，只有「街道审核」能看"},
+		{What: "栏目「理由」", Before: "理由，多行文字，选填", After: "理由，多行文字，选填，只有「街道审核」能看"},
 		{What: "「街道审核」", Before: "街道审核（所在街道的街道社区办，5 个工作日内）", After: "街道审核（所在街道的街道社区办，3 个工作日内）"},
-		{What: "「more」", After: "more（全区的区城运中心，没有期限）"},
+		{What: "「more」", After: "more（全区的区城运中心，不设期限）"},
 		{What: "「more」的答复", After: "同意 → 下一步"},
-		{What: "「街道审核」的答复", Before: "不同意 → 〈未通过：申请没有获得同意〉，含义是不同意，须写意见，红色"},
+		{What: "「街道审核」的答复", Before: "不同意 → 〈未通过：申请未获同意〉，含义是不同意，须填写意见，红色"},
 	}, Differences(old, d))
 
 	d = Template("simple")
 	d.Order[1], d.Order[2] = d.Order[2], d.Order[1]
-	require.Equal(t, "先后次序", Differences(old, d)[0].What)
+	require.Equal(t, "排列顺序", Differences(old, d)[0].What)
 
 	d = Template("simple")
 	d.Form = append(d.Form, Field{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Most: 50_000})

@@ -39,7 +39,7 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 			"admit",
 			"admitted_on",
 			`"admitted_on":"2026-06-09"`,
-			"「接收大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「接收预备党员的大会」这一步",
+			"「接收大会的日期」不得早于 2026年6月10日（周三），即办件到达「接收预备党员的大会」环节的日期",
 		},
 		{"membership", "admit", "admitted_on", `"admitted_on":"2026-06-10"`, ""},
 		{"membership", "admit", "admitted_on", `"admitted_on":"2026-06-20"`, ""},
@@ -48,14 +48,14 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 			"admit",
 			"admitted_on",
 			`"admitted_on":"2026-06-21"`,
-			"「接收大会的日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）",
+			"「接收大会的日期」须为已发生的日期，不得晚于今天 2026年6月20日（周六）",
 		},
 		{
 			"membership",
 			"regular",
 			"regular_on",
 			`"probation_ends":"2026-06-15","regular_on":"2026-06-14"`,
-			"「转正大会的日期」不能早于「一年预备期满的日期」（2026年6月15日）",
+			"「转正大会的日期」不得早于「一年预备期满的日期」（2026年6月15日）",
 		},
 		{"membership", "regular", "regular_on", `"probation_ends":"2026-06-15","regular_on":"2026-06-15"`, ""},
 		{
@@ -63,7 +63,7 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 			"regular",
 			"regular_on",
 			`"probation_ends":"2025-12-10","regular_on":"2025-12-11"`,
-			"「转正大会的日期」不能早于 2026年6月10日（周三）：办件那一天才到「讨论转正的大会」这一步",
+			"「转正大会的日期」不得早于 2026年6月10日（周三），即办件到达「讨论转正的大会」环节的日期",
 		},
 		{"expenses", "", "receipts.0.day", `"receipts":[{"day":"2026-06-20"}]`, ""},
 		{
@@ -71,14 +71,14 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 			"",
 			"receipts.0.day",
 			`"receipts":[{"day":"2026-06-21"}]`,
-			"「票据明细」第 1 行：「开票日期」还没有到：这里填已经发生的日期，最晚是今天 2026年6月20日（周六）",
+			"「票据明细」第 1 行：「开票日期」须为已发生的日期，不得晚于今天 2026年6月20日（周六）",
 		},
 		{
 			"relief",
 			"inquiry",
 			"deducted",
 			`"advanced":150000,"amount":149999`,
-			"「已经先行发放的金额」不能多于「核定金额」，按所填的内容是 1,500.00 元",
+			"「已先行发放的金额」不得多于「核定金额」，按所填内容计算为 1,500.00 元",
 		},
 		{"relief", "inquiry", "deducted", `"advanced":150000,"amount":150000`, ""},
 	} {
@@ -123,7 +123,7 @@ func TestAFailedCountGivesItsFigures(t *testing.T) {
 	t.Parallel()
 	r := readAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
 	d := r.Definition
-	require.Equal(t, "「其中到会的人数」是 5，没有超过「应到会有表决权的正式党员数」10 的 1/2",
+	require.Equal(t, "「其中到会的人数」是 5，未超过「应到会有表决权的正式党员数」10 的 1/2",
 		d.ExplainFailedCount(*d.Line("few_attending"), r.values))
 	require.Empty(t, d.ExplainFailedCount(*d.Line("few_in_favour"), r.values))
 }
@@ -138,6 +138,6 @@ func TestARefusalOfReliefNamesWhoDecidedAndTheAdvance(t *testing.T) {
 	}
 	letter := d.Letter(*d.Line(d.Stage("large").Answer(procedure.Object).Then), values)
 	require.Equal(t, "{large.unit}", letter.Signed)
-	require.Contains(t, letter.Fill(letter.Text), "此前已向你先行发放 1,000.00 元。")
+	require.Contains(t, letter.Fill(letter.Text), "此前已向您先行发放 1,000.00 元。")
 	require.Equal(t, "2026年9月7日起（周一开会）", procedure.WithoutWeekdays("2026年9月7日（周一）起（周一开会）"))
 }

@@ -184,5 +184,5 @@ func TestAStreetFilesForItsOwnCommunities(t *testing.T) {
 	require.Empty(t, findings("XW-01", ""))
 	require.Empty(t, findings("XW-02", "XW-CD-2026-001"), "a running case keeps communities that have been moved")
 	require.Len(t, findings("XW-02", ""), 1)
-	require.Contains(t, findings("XW-02", "")[0].Message, "只能选本街道的社区")
+	require.Contains(t, findings("XW-02", "")[0].Message, "仅可选择本街道的社区")
 }

@@ -86,7 +86,7 @@ func TestARefusalThroughADocumentIsStillARefusal(t *testing.T) {
 	refusal := stage.Options[1]
 	require.Equal(t, procedure.Stop, refusal.Effect)
 	require.True(t, refusal.Opinion)
-	require.True(t, strings.HasPrefix(refusal.After, "出具《告知书》，意见会写在上面"), refusal.After)
+	require.True(t, strings.HasPrefix(refusal.After, "出具《告知书》，意见将载入文书"), refusal.After)
 }
 
 func TestWhoeverHasChosenAnEndSignsItsLetter(t *testing.T) {

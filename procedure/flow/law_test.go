@@ -72,7 +72,7 @@ func fresh(t *testing.T, name string) *Definition {
 
 func TestNoWayRoundTheLaw(t *testing.T) {
 	t.Parallel()
-	const afterFailure, kept, guarded = "表决没有通过以后", "不能改，也不能去掉", "须和模板一样"
+	const afterFailure, kept, guarded = "表决未通过后", "不得修改或删除", "须与模板一致"
 	end := func(name string, state procedure.CaseState, from string) func(*Definition) {
 		return func(d *Definition) {
 			d.Order = append(d.Order, Line{Name: name, End: &End{State: state, Text: "就此结束"}})
@@ -181,15 +181,15 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			says:     "的判断",
 			change:   moveLine("few_councillors", "record"),
 		},
-		{template: "fund", name: "vote skipped", says: "不能绕过", change: shortcut("shortlist", "review")},
+		{template: "fund", name: "vote skipped", says: "不得绕过", change: shortcut("shortlist", "review")},
 		{template: "fund", name: "no notice", says: kept, change: func(d *Definition) { d.remove("summons") }},
 		{template: "fund", name: "no wait", says: kept, change: func(d *Definition) { d.remove("until_vote") }},
-		{template: "fund", name: "notice skipped", says: "不能绕过", change: shortcut("convene", "until_vote")},
-		{template: "fund", name: "notice after the wait", says: "不够法定的天数", change: moveLine("summons", "count")},
+		{template: "fund", name: "notice skipped", says: "不得绕过", change: shortcut("convene", "until_vote")},
+		{template: "fund", name: "notice after the wait", says: "不足法定天数", change: moveLine("summons", "count")},
 		{
 			template: "fund",
 			name:     "notice held up",
-			says:     "不够法定的天数",
+			says:     "不足法定天数",
 			change:   func(d *Definition) { d.insert("summons", ask("more")) },
 		},
 		{
@@ -201,7 +201,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "decision without the meeting",
-			says:     "须写上「由哪个会议表决」",
+			says:     "须写上「表决会议」",
 			change: func(d *Definition) {
 				d.Line("resolution").Show.Text = "{vote_day}{members}{present}{ayes}{budget}"
 			},
@@ -209,7 +209,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "day skipped",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change: func(d *Definition) {
 				shortcut("convene", "")(d)
 				d.Stage("convene").Answers[1].SkipsForm = true
@@ -218,7 +218,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "numbers skipped",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change:   func(d *Definition) { shortcut("count", "")(d); d.Stage("count").Answers[1].SkipsForm = true },
 		},
 		{
@@ -232,13 +232,13 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "day left unset",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change:   func(d *Definition) { d.Stage("convene").Silence = Onward },
 		},
 		{
 			template: "fund",
 			name:     "wait skipped",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change: func(d *Definition) {
 				d.insert("until_vote", Line{
 					Name: "hurry",
@@ -264,13 +264,13 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "one day ahead",
-			says:     "不能缩短",
+			says:     "不得缩短",
 			change:   func(d *Definition) { d.Field("vote_day").Ahead.N = 1 },
 		},
 		{
 			template: "fund",
 			name:     "not ahead",
-			says:     "不能缩短",
+			says:     "不得缩短",
 			change:   func(d *Definition) { d.Field("vote_day").Ahead = nil },
 		},
 		{
@@ -311,11 +311,11 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 				d.Field("members").Title, d.Field("present").Title = d.Field("present").Title, d.Field("members").Title
 			},
 		},
-		{template: "fund", name: "a meeting without a quorum", says: "没有到会人数的要求", change: addMeeting("楼长会")},
+		{template: "fund", name: "a meeting without a quorum", says: "未设置到会人数要求", change: addMeeting("楼长会")},
 		{
 			template: "fund",
 			name:     "the district's quorum removed",
-			says:     "没有到会人数的要求",
+			says:     "未设置到会人数要求",
 			change:   func(d *Definition) { d.remove("few_councillors") },
 		},
 		{template: "fund", name: "a meeting named like the law's", says: "不能加", change: addMeeting("居民会议（简化）")},
@@ -337,11 +337,11 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			says:     kept,
 			change:   func(d *Definition) { d.Line("resolution").Show.For.Unit = calendar.Hour },
 		},
-		{template: "fund", name: "display skipped", says: "不能绕过", change: shortcut("review", "record")},
+		{template: "fund", name: "display skipped", says: "不得绕过", change: shortcut("review", "record")},
 		{
 			template: "fund",
 			name:     "display cut short by a lane",
-			says:     "不能放进",
+			says:     "不得置于",
 			change: func(d *Definition) {
 				shown := *d.Line("resolution")
 				*d.Line("resolution") = Line{Name: "both", Side: []Lane{{Do: []Line{shown}}, {Do: []Line{ask("more")}}}}
@@ -362,26 +362,26 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			says:     afterFailure,
 			change:   shortcut("defeated", "handed"),
 		},
-		{template: "deliberation", name: "nothing published", says: "不能绕过", change: shortcut("study", "agreement")},
-		{template: "deliberation", name: "result not published", says: "不能绕过", change: shortcut("judge", "archive")},
-		{template: "deliberation", name: "giving up not published", says: "不能绕过", change: shortcut("carry", "stopped")},
-		{template: "matching", name: "result not published", says: "不能绕过", change: shortcut("strike", "done")},
+		{template: "deliberation", name: "nothing published", says: "不得绕过", change: shortcut("study", "agreement")},
+		{template: "deliberation", name: "result not published", says: "不得绕过", change: shortcut("judge", "archive")},
+		{template: "deliberation", name: "giving up not published", says: "不得绕过", change: shortcut("carry", "stopped")},
+		{template: "matching", name: "result not published", says: "不得绕过", change: shortcut("strike", "done")},
 		{
 			template: "matching",
 			name:     "completed at the other end",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change:   shortcut("strike", "referred"),
 		},
 		{
 			template: "matching",
 			name:     "completed at the other end, without a phase",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change:   func(d *Definition) { d.remove("running"); shortcut("strike", "referred")(d) },
 		},
 		{
 			template: "matching",
 			name:     "completed at a new end",
-			says:     "不能绕过",
+			says:     "不得绕过",
 			change:   end("other", procedure.Completed, "strike"),
 		},
 	} {
@@ -405,7 +405,7 @@ func TestAWayRoundIsShownWhereItBegins(t *testing.T) {
 	require.Equal(t, []Flaw{{
 		Code:    "fixed",
 		Line:    "inquorate",
-		Message: "「到会人数不够」：到会人数不够或者表决没有通过以后，不经过「会议表决」就能走到「街道审核」。这是法律规定的，不能绕过",
+		Message: "「到会人数不足」：到会人数不足或表决未通过后，未经「会议表决」即可到达「街道审核」。法定步骤不得绕过",
 	}}, CheckLaw(d))
 }
 

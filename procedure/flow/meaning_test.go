@@ -134,7 +134,7 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		},
 		"a lane completes while another has refused": {
 			func(d *Definition) {
-				besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "办成"}})
+				besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "获得批准"}})
 			},
 			[]string{"refusal.ignored right"},
 		},
@@ -344,7 +344,7 @@ func TestADocumentNamesWhoHasDecided(t *testing.T) {
 	require.Contains(t, byCommunity.Text, "理由：{first.opinion}")
 
 	byCondition := letter("rejected", "agree", "agree")
-	require.Contains(t, byCondition.Text, "理由：申请没有获得同意")
+	require.Contains(t, byCondition.Text, "理由：申请未获同意")
 	require.Equal(t, "{review.unit}", letter("done", "agree", "agree").Signed)
 
 	d.Appeal = "不服的，可以请求复查。"
@@ -415,7 +415,7 @@ func TestARefusalWithAlternativeLettersSaysThatItEndsTheCase(t *testing.T) {
 	t.Parallel()
 	s, _ := Template("relief").Expand().Procedure().Stage("small")
 	require.Equal(t, procedure.Stop, s.Options[1].Effect)
-	require.Contains(t, s.Options[1].After, "意见会写在上面；办件结束")
+	require.Contains(t, s.Options[1].After, "意见将载入文书；办件结束")
 }
 
 func TestAConfinedCaseIsNotCopiedWithoutAWarning(t *testing.T) {

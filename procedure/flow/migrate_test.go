@@ -105,31 +105,31 @@ func TestMigrate(t *testing.T) {
 			lines:   twoLines,
 			passed:  []Result{agreed},
 			change:  drop("b"),
-			refusal: "新版没有这一步",
+			refusal: "新版已删除该步",
 		},
 		"a passed stage comes later": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
-			refusal: "还要再来一次",
+			refusal: "须再次办理",
 			change:  func(d *Definition) { d.Order[0], d.Order[1] = d.Order[1], d.Order[0] },
 		},
 		"the open stage is needless": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
-			refusal: "不经过现在的",
+			refusal: "不经过当前的",
 			change:  func(d *Definition) { d.Line("b").When = []Test{reaches("cost", 501)} },
 		},
 		"the given answer is gone": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
-			refusal: "不能这样答复",
+			refusal: "不可用",
 			change:  func(d *Definition) { d.Stage("a").Answers[0].Answer = procedure.Known },
 		},
 		"another approver behind": {
 			lines:  twoLines,
 			passed: []Result{agreed},
 			at:     "b",
-			note:   "已有的答复仍然有效",
+			note:   "已有答复仍然有效",
 			change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision },
 		},
 		"another approver now": {
@@ -165,7 +165,7 @@ func TestMigrate(t *testing.T) {
 		},
 		"a running display takes objections": {
 			lines:   []Line{shown, ask("probe")},
-			refusal: "新版改了这一步",
+			refusal: "新版修改了该步骤",
 			change:  func(d *Definition) { d.Line("shown").Show.Objections = "probe" },
 		},
 		"a display without objections": {
@@ -191,12 +191,12 @@ func TestMigrate(t *testing.T) {
 			change: func(d *Definition) { d.Order[0].Name = "line2" },
 			at:     "line2",
 		},
-		"a running wait is removed": {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版没有这一步"},
+		"a running wait is removed": {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版已删除该步"},
 
 		"a running vote": {lines: []Line{vote, ask("b")}, change: add("b", ask("x")), at: "vote"},
 		"a running vote has another rule": {
 			lines:   []Line{vote, ask("b")},
-			refusal: "新版改了这一步",
+			refusal: "新版修改了该步骤",
 			change:  func(d *Definition) { d.Line("vote").Open.Set = map[string]any{"rule": "other"} },
 		},
 		"the figures need an approval": {
@@ -215,7 +215,7 @@ func TestMigrate(t *testing.T) {
 			lines:   []Line{poll, ask("b")},
 			passed:  []Result{elected},
 			change:  winners,
-			refusal: "当时没有记下",
+			refusal: "当时未记录",
 		},
 		"winners to come": {lines: []Line{poll, ask("b")}, change: winners, at: "poll"},
 	} {
@@ -299,15 +299,15 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		"a required field that is read": {change: read(Field{Type: money}), refusal: "必填的「新栏目」"},
 		"one of a passed stage":         {change: read(Field{Type: money, At: "a"}), refusal: "必填的「新栏目」"},
 		"one of the open stage":         {change: read(Field{Type: money, At: "b"})},
-		"an optional one":               {change: read(Field{Type: money, Optional: true}), note: "按没有填办理"},
-		"a computed one":                {change: read(Field{Type: money, Computed: sum}), refusal: "自动算出的「新栏目」"},
+		"an optional one":               {change: read(Field{Type: money, Optional: true}), note: "按空值办理"},
+		"a computed one":                {change: read(Field{Type: money, Computed: sum}), refusal: "自动计算的「新栏目」"},
 		"an optional computed one": {
 			change:  read(Field{Type: money, Optional: true, Computed: sum}),
-			refusal: "自动算出的「新栏目」",
+			refusal: "自动计算的「新栏目」",
 		},
 		"one computed at the open stage": {change: read(Field{Type: money, At: "b", Computed: sum})},
 		"a computed one and a last line that corrects": {
-			refusal: "自动算出的「新栏目」",
+			refusal: "自动计算的「新栏目」",
 			change: func(d *Definition) {
 				read(Field{Type: money, Computed: sum})(d)
 				d.Order = append(d.Order, ask("fix"))
@@ -320,7 +320,7 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		},
 		"a filled field is gone": {
 			change:  func(d *Definition) { d.Field("sort").Name = "other" },
-			refusal: "去掉了栏目「类别」",
+			refusal: "删除了字段「类别」",
 		},
 		"an empty field is gone": {change: func(d *Definition) { d.Field("paper").Name = "other" }},
 		"the choice is gone": {
@@ -336,16 +336,16 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		},
 		"a field becomes private": {
 			change:  func(d *Definition) { d.Field("sort").Only = []string{"a"} },
-			refusal: "改成了保密栏目",
+			refusal: "改为保密字段",
 		},
-		"a field becomes public": {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "更多的人"},
+		"a field becomes public": {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "的查"},
 		"another stage reads it": {
 			change: func(d *Definition) { d.Field("phone").Only = []string{"a", "b"} },
-			note:   "在「b」能看到保密的「电话」",
+			note:   "在「b」可查看保密的「电话」",
 		},
 		"another post at its stage": {
 			change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision },
-			note:   "在「a」能看到保密的「电话」",
+			note:   "在「a」可查看保密的「电话」",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

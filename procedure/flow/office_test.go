@@ -45,6 +45,6 @@ func TestABenefitGoesToAnOfficeInFormat8WithOneWarning(t *testing.T) {
 		warnings := d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 1 })
 		warnings = slicex.Filter(warnings, func(f Flaw) bool { return f.Code == "seat.office" })
 		require.Len(t, warnings, 1)
-		require.Contains(t, warnings[0].Message, "3 个街道里有 1 个没有民政科的人，那里由街道负责人办理")
+		require.Contains(t, warnings[0].Message, "3 个街道中有 1 个无民政科人员，其办件由街道负责人办理")
 	}
 }

@@ -12,8 +12,8 @@ func TestAResidentReadsAPhaseWithoutVariables(t *testing.T) {
 	t.Parallel()
 	for phase, words := range map[string]string{
 		"已批准，每年核实后发放":     "已批准，每年核实后发放。",
-		"发放中，每月 {amount}": "已经批准，正在执行。",
-		"每月发放 {amount}":   "已经批准，正在执行。",
+		"发放中，每月 {amount}": "已批准，正在执行。",
+		"每月发放 {amount}":   "已批准，正在执行。",
 	} {
 		d := Template("allowance")
 		d.Line("running").Phase = phase
@@ -29,7 +29,7 @@ func TestWithoutMeaningsAResidentReadsNoPhaseAndEveryStep(t *testing.T) {
 			{Phase: "已批准，列入重点核查"},
 		},
 	}
-	require.Equal(t, "已经批准，正在执行。", d.DescribeExecution())
+	require.Equal(t, "已批准，正在执行。", d.DescribeExecution())
 	require.NotNil(t, d.Stage("street"))
 	require.False(t, d.IsInternal("street", "longer"))
 }

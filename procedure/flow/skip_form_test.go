@@ -37,5 +37,5 @@ func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 	require.Equal(t, []string{"text.unknown", "letter"}, []string{flaws[0].Code, flaws[0].Line})
 	letter.Why = "不同意"
 	require.Empty(t, Check(d).Flaws)
-	require.Contains(t, d.Words()[0].Answers[1], "不用填表")
+	require.Contains(t, d.Words()[0].Answers[1], "无需填表")
 }

@@ -43,7 +43,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		accept  = "{name: accept, ask: {title: 受理, $ASK, answers: [{answer: done, label: 受理}]}}"
 		approve = "{name: approve, ask: {title: 审批, $ASK, answers: [{answer: agree, label: 同意}, {answer: object, label: 不同意, then: refused}]}}"
 		done    = "{name: done, end: {state: completed, text: 已办结}}"
-		refused = "{name: refused, end: {state: rejected, text: 没有办成}}"
+		refused = "{name: refused, end: {state: rejected, text: 未完成}}"
 	)
 
 	result := func(more string) string {
@@ -161,8 +161,8 @@ func TestACaseThatASystemHasStaysWithItsTerms(t *testing.T) {
 	at := standing(d, Values{{Name: "matter", Is: "路灯不亮"}})
 	for want, change := range map[string]func(*Stage){
 		"": func(s *Stage) { s.Answers[0].Label = "已修复" },
-		"本件已经交给「平台」，新版换成了「省平台」":       func(s *Stage) { s.System = "省平台" },
-		"本件已经交给「平台」，新版改了它答复「结果」要用的代号": func(s *Stage) { s.Answers[0].Answer = "fixed" },
+		"本办件已交「平台」处理，新版已改为「省平台」":        func(s *Stage) { s.System = "省平台" },
+		"本办件已交「平台」处理，新版修改了其答复「结果」所用的代码": func(s *Stage) { s.Answers[0].Answer = "fixed" },
 	} {
 		next := changed(t, d, func(d *Definition) { change(d.Order[0].Ask) })
 		require.Equal(t, want, Migrate(d, next, at, Refit{Facts: at.Facts}).Refusal)

@@ -49,18 +49,18 @@ func TestAgency(t *testing.T) {
 		"agent raises the fee": {
 			stage:  Start,
 			change: func(ch *checker) { ch.ByAgent, ch.form.Agency.Fee = true, 9000_00 },
-			says:   "代理机构不能修改",
+			says:   "代理机构不得修改",
 		},
 		"agent after the term": {
 			stage:  Open,
 			change: func(ch *checker) { ch.ByAgent, ch.Today = true, today.AddDays(91) },
-			says:   "采购单位自己办理",
+			says:   "采购单位自行办理",
 		},
 		"buyer after the term": {stage: Open, change: func(ch *checker) { ch.Today = today.AddDays(91) }, says: ""},
 		"agency qualifies": {
 			stage:  Open,
 			change: func(ch *checker) { ch.form.Bidders = []Bidder{{Name: "正信 招标", Passed: true}} },
-			says:   "不能同时是供应商",
+			says:   "不得同时作为供应商",
 		},
 		"agency is unqualified": {
 			stage:  Open,
@@ -80,17 +80,17 @@ func TestAgency(t *testing.T) {
 					{Name: "甲", Passed: true, Members: []purchasing.ConsortiumMember{{Name: "甲"}, {Name: "正信招标"}}},
 				}
 			},
-			says: "不能同时是供应商",
+			says: "不得同时作为供应商",
 		},
 		"agent judges": {
 			stage:  Reported,
 			change: func(ch *checker) { ch.form.Judges = []rules.Assessor{{Name: "李代"}} },
-			says:   "不能参加",
+			says:   "不得参加",
 		},
 		"colleague judges": {
 			stage:  Reported,
 			change: func(ch *checker) { ch.form.Judges = []rules.Assessor{{Name: "赵六", Ties: []string{"正信招标"}}} },
-			says:   "不能参加",
+			says:   "不得参加",
 		},
 		"stranger judges": {
 			stage:  Reported,

@@ -17,7 +17,7 @@ func TestAnOpeningRecordsEachBidderAsItHasBid(t *testing.T) {
 		when("the sealed price", func(r *trial) { r.Bidders[0].Price = 900_000_00 }),
 		when("a fen more", func(r *trial) { r.Bidders[0].Price = 900_000_01 }, "block purchase.price bidders"),
 		when("nobody has bid", func(r *trial) { r.Bidders, r.c.Offered = nil, nil },
-			"warn "+rules.CodeSuppliers+" bidders: 还没有登记"),
+			"warn "+rules.CodeSuppliers+" bidders: 尚未登记"),
 		when("nobody has qualified", func(r *trial) {
 			r.Bidders, r.c.Offered = r.Bidders[3:], nil
 		}, "warn "+rules.CodeSuppliers+" bidders"),

@@ -19,16 +19,16 @@ func TestAFailedRoundCountsSuppliersOnlyForThoseWhoReadThem(t *testing.T) {
 	var f Form
 	require.Equal(t, "符合要求的供应商不足", f.describeSetback(failed))
 	f.Bidders = []Bidder{{Passed: true}, {Passed: true}, {}}
-	require.Equal(t, "合格的供应商不足，有 2 家", f.describeSetback(failed))
+	require.Equal(t, "合格的供应商不足，仅 2 家", f.describeSetback(failed))
 }
 
 func TestTheOpeningCitesTheLawOfItsMethod(t *testing.T) {
 	t.Parallel()
 	for channel, words := range map[rules.Channel]string{
-		rules.Tender:      "先清点，后拆封",
+		rules.Tender:      "请先清点、后拆封",
 		rules.Talks:       "竞争性磋商",
 		rules.Negotiation: "第74号",
-		rules.BelowLimit:  "本平台设定",
+		rules.BelowLimit:  "系统默认",
 	} {
 		b := briefOf(filedAs(t, "CG-1", Form{Channel: channel}), Open)
 		require.Contains(t, b.Note+b.Basis, words)

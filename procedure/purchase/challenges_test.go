@@ -63,7 +63,7 @@ func TestTheOpeningPointsOutUndecidedChallenges(t *testing.T) {
 
 	r.c.Outcomes, r.Bidders = r.c.Children[2:3], r.Bidders[:3]
 	findingtest.Require(t, Check(r.Form, Open, r.c).Findings,
-		"doubt purchase.challenged bidders: ZY-1 还没有办结", "doubt purchase.challenged bidders: TS-1 还没有办结")
+		"doubt purchase.challenged bidders: ZY-1 尚未办结", "doubt purchase.challenged bidders: TS-1 尚未办结")
 }
 
 func TestAStageRefusesWhatTheMethodOrTheResultRulesOut(t *testing.T) {

@@ -192,7 +192,7 @@ func TestTenderHints(t *testing.T) {
 	r.finds(Open, procedure.Warn, "purchase.why_unqualified", "丁")
 	r.Bidders[3].Why = "没有营业执照"
 	r.Offers[0].Price = r.Offers[1].Price + 1_00
-	r.finds(Reported, procedure.Fine, "purchase.close_scores", "乙和甲都显示为 90.00 分")
+	r.finds(Reported, procedure.Fine, "purchase.close_scores", "乙和甲均显示为 90.00 分")
 	r.Bidders[0].Price, r.Bidders[1].Price = 1_00, 1_00
 	r.finds(Open, procedure.Warn, "purchase.price_unrecorded", "丙的报价")
 	r.Bidders[2].Price, r.c.Stored.Bidders = 1_00, nil
@@ -229,7 +229,7 @@ func TestSubmittedPrice(t *testing.T) {
 		r := reported(t, channel)
 		r.c.Offered = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 880_000_00}}
 		r.passes(Reported)
-		r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价是 880,000.00 元")
+		r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价为 880,000.00 元")
 		r.c.Offered[0].Fen = 920_000_00
 		_, notes := r.found(Reported, procedure.Fine)
 		require.NotContains(t, notes, "首次报价", "a lower final price needs no note")
@@ -278,7 +278,7 @@ func TestScoringEnteredWithTheReport(t *testing.T) {
 	}
 	r.Weight = 10
 	require.Contains(t, r.ranking(), "1. 乙")
-	r.finds(Reported, procedure.Block, "purchase.scoring_late", "由满分 90 分折算为 80 分以后：1. 甲，2. 乙")
+	r.finds(Reported, procedure.Block, "purchase.scoring_late", "由满分 90 分折算为 80 分后：1. 甲，2. 乙")
 
 	r.c.ScoringPublished = false // the notice is one of an earlier release
 	r.passes(Reported)
@@ -293,7 +293,7 @@ func TestTies(t *testing.T) {
 	}{
 		rules.Tender:      {allowed: ByLot, refused: ByMerit, article: "第六十八条"},
 		rules.Talks:       {allowed: ByMerit, refused: ByLot, article: "第二十五条"},
-		rules.Negotiation: {allowed: ByDocuments, refused: "", article: "本平台设定"},
+		rules.Negotiation: {allowed: ByDocuments, refused: "", article: "系统默认"},
 	} {
 		r := reported(t, channel)
 		r.Offers[0].Price = r.Offers[1].Price
@@ -308,7 +308,7 @@ func TestTies(t *testing.T) {
 		require.Regexp(t, "^1. 乙.*并列.*\n2. 甲.*并列.*\n3. 丙[^（]*$", r.ranking())
 		says(t, written(t, r.Form, "result-1"), "供应商名称：乙", "金额：900,000.00 元", "与其他供应商并列，"+tieBreakTitles[c.allowed])
 		r.TieNote = ""
-		r.finds(Reported, procedure.Block, "purchase.tie", "经过和理由")
+		r.finds(Reported, procedure.Block, "purchase.tie", "过程和理由")
 	}
 }
 
@@ -369,7 +369,7 @@ func TestEvaluatorTiedToABidder(t *testing.T) {
 	r.passes(Reported)
 	r.finds(Reported, procedure.Warn, rules.CodeConflict, "联系人同名")
 	r.Judges[1].Name = "一 "
-	r.finds(Reported, procedure.Block, rules.CodeCommittee, "写了两次")
+	r.finds(Reported, procedure.Block, rules.CodeCommittee, "重复填写")
 }
 
 func TestSplitByAnotherSpelling(t *testing.T) {
@@ -411,7 +411,7 @@ func TestSoleSourceHasOneSupplier(t *testing.T) {
 	r.passes(Reported)
 	r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙", Price: 890_000_00, Passed: true}}
 	r.passes(Open)
-	r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价是 890,000.00 元")
+	r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价为 890,000.00 元")
 }
 
 func TestCommunitiesOfTheStreet(t *testing.T) {
@@ -454,7 +454,7 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		}),
 		when("a price at the limit", func(r *trial) { r.Ceiling = 912_000_00 }),
 		when("no final price", func(r *trial) { r.Offers[0].Price = 0 },
-			"block "+rules.CodeMoney+" offers: 甲还没有报价：先「征集最后报价」"),
+			"block "+rules.CodeMoney+" offers: 甲尚未报价：先「征集最后报价」"),
 		when("no agreed price", func(r *trial) {
 			r.Channel, r.Offers[0].Price = rules.SoleSource, 0
 		}, "block "+rules.CodeMoney+" offers: 商定的价格"),
@@ -530,7 +530,7 @@ func TestAReportNamesOnlyBiddersAndExplainsACorrectedPrice(t *testing.T) {
 	for ground := range correctionGrounds {
 		r = reported(t, rules.Tender)
 		r.Bidders[0].Price, r.Offers[0].Correction = r.Offers[0].Price+1, ground
-		r.finds(Reported, procedure.Block, "purchase.price", "写明怎样修正")
+		r.finds(Reported, procedure.Block, "purchase.price", "写明修正")
 	}
 }
 
@@ -556,7 +556,7 @@ func TestAPublishedCriterionChangesInNoRespect(t *testing.T) {
 			r.Criteria = []purchasing.Criterion{{Name: "方案", Most: 50}, {Name: "业绩", Most: 30}}
 			r.c.Stored.Criteria = slices.Clone(r.Criteria)
 			change(r.Criteria)
-			r.finds(Reported, procedure.Block, "purchase.scoring_fixed", "不能更改")
+			r.finds(Reported, procedure.Block, "purchase.scoring_fixed", "不得更改")
 		})
 	}
 }

@@ -26,7 +26,7 @@ func TestAClarificationLeavesTheReviewedTerms(t *testing.T) {
 		when("the number of copies", replace("响应文件一式两份", "响应文件一式三份")),
 		when("a standard", replace("每缺一个方面扣 10 分", "从宽掌握"), barred+"“每缺一个方面”"),
 		when("the need", replace("陪同就医", "代为取药"), barred+"“陪同就医”"),
-		when("the need with its chapter", replace("第三章：陪同就医", "删去"), barred+"请在办件页点「更正」"),
+		when("the need with its chapter", replace("第三章：陪同就医", "删去"), barred+"请在办件页点击「更正」"),
 		when("a qualification", replace("护理员", "厨师"), barred+"“护理员”"),
 		when("eight letters in the new text", replace("", "不再为独居老人上门探望"), barred+"“为独居老人上门探”"),
 		when("seven", replace("", "不再为独居老人上门")),
@@ -70,7 +70,7 @@ func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
 		{"30份", "每日 30 份\n2026年10月12日（周一）更正：“30份”更正为“40 份”。", ""},
 		{"", "", ""},
 		{"助浴", "", ""},
-		{"陪诊", "", "需求里没有这段原文"},
+		{"陪诊", "", "需求中未找到该段原文"},
 	} {
 		f.ChangeWas = row.was
 		need, whyNot := f.correctedNeed(day(t, "2026-10-12"))
@@ -82,7 +82,7 @@ func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
 	r.ChangeWas = "助浴"
 	require.Contains(t, Check(r.Form, Change.Name, r.c).Derived["need"], "“助浴”更正为")
 	r.Need += strings.Repeat("餐", 4970)
-	r.finds(Change.Name, procedure.Warn, "purchase.change_need", "超过了字数")
+	r.finds(Change.Name, procedure.Warn, "purchase.change_need", "超出字数")
 }
 
 // reviewed gives the trial scoring rules with a standard, and makes its form the stored one.
@@ -122,7 +122,7 @@ func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
 		when("no standard", func(r *trial) {
 			r.Criteria = []purchasing.Criterion{{Name: "方案", Most: 80}}
 		}, "block purchase.standard criteria: “方案”", again),
-		when("no factor", func(r *trial) { r.Criteria = nil }, "block purchase.standard criteria: 价格以外的 80 分", again),
+		when("no factor", func(r *trial) { r.Criteria = nil }, "block purchase.standard criteria: 价格以外的评审因素 80 分", again),
 		when("no scoring rules", func(r *trial) { r.ScoringRules = ScoringRules{} },
 			"block form.required weight", again),
 	)
@@ -247,7 +247,7 @@ func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
 		when("nobody is examined", func(r *trial) {
 			r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙"}}
 		}, "block "+rules.CodeSuppliers+" bidders: 请逐家登记"),
-		when("nobody has come", func(r *trial) { r.Bidders = nil }, "warn "+rules.CodeSuppliers+" bidders: 还没有登记"),
+		when("nobody has come", func(r *trial) { r.Bidders = nil }, "warn "+rules.CodeSuppliers+" bidders: 尚未登记"),
 		when("only one is qualified", func(r *trial) { r.Bidders = r.Bidders[2:] },
 			"warn "+rules.CodeSuppliers+" bidders"),
 		when("a negative price", func(r *trial) { r.Bidders[0].Price = -1 }, "block "+rules.CodeMoney+" bidders: 甲的报价"),

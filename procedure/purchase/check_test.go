@@ -294,7 +294,7 @@ func TestCheck(t *testing.T) {
 			today:  "2026-08-20",
 			change: large(780_000_00, 467_999_99),
 			code:   rules.CodeReserve,
-			says:   "468,000.00 元给小微企业",
+			says:   "468,000.00 元；不预留的，请写明理由（",
 		},
 		"less than nothing is kept": {
 			stage:  "",
@@ -492,7 +492,7 @@ func TestCheck(t *testing.T) {
 			stage:  Reported,
 			today:  "2026-10-12",
 			change: func(f *Form, _ *Context) { f.Offers[0].Points = "" },
-			says:   "没有价格以外的得分",
+			says:   "缺少价格以外的得分",
 		},
 		"a very low offer": {
 			stage:  Reported,
@@ -716,7 +716,7 @@ func TestProposals(t *testing.T) {
 		"nobody types it twice")
 	f = homeCare(t)
 	f.KeptWhy, f.Bidders = "", f.Bidders[:2]
-	require.Equal(t, map[string]any{"kept_why": "上一次采购符合要求的供应商太少", "start": c.Today}, Check(f, Again.Name, c).Proposed)
+	require.Equal(t, map[string]any{"kept_why": "上次采购符合要求的供应商不足", "start": c.Today}, Check(f, Again.Name, c).Proposed)
 
 	f = homeCare(t)
 	f.Parts = nil

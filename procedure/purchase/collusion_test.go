@@ -65,7 +65,7 @@ func TestASignNeedsAReasonedDecisionThatStrikesOutTheColluders(t *testing.T) {
 	}
 	const blocked = "block " + CodeSign + " signs: "
 	require.Empty(t, check(purchasing.Colluded, "同一人编制", "甲", "丙"))
-	findingtest.Require(t, check(purchasing.Colluded, "同一人编制", "甲", "乙"), blocked+"不能参加排名")
+	findingtest.Require(t, check(purchasing.Colluded, "同一人编制", "甲", "乙"), blocked+"不得参加排名")
 	findingtest.Require(t, check(purchasing.Cleared, " ", "甲", "乙"), blocked+"请评审人员认定")
-	findingtest.Require(t, check("", "只是同名", "甲", "乙"), blocked+"请评审人员认定")
+	findingtest.Require(t, check("", "仅同名", "甲", "乙"), blocked+"请评审人员认定")
 }

@@ -51,7 +51,7 @@ func TestCeiling(t *testing.T) {
 	r := reported(t, rules.Talks)
 	for _, stage := range []string{"", Need.Name, Invitation.Name, Change.Name, Again.Name} {
 		r.Ceiling = r.Budget + 1
-		r.finds(stage, procedure.Block, "purchase.ceiling", "不能高于预算")
+		r.finds(stage, procedure.Block, "purchase.ceiling", "不得高于预算")
 		r.Ceiling = r.Budget
 		codes, _ := r.found(stage, procedure.Block)
 		require.NotContains(t, codes, "purchase.ceiling")
@@ -113,10 +113,10 @@ func TestConsortiumDeduction(t *testing.T) {
 	}
 
 	r := joint(t, rules.Talks, 40)
-	r.finds(Reported, procedure.Warn, "purchase.declaration", "不给价格扣除")
+	r.finds(Reported, procedure.Warn, "purchase.declaration", "不予价格扣除")
 	require.Equal(t, "500,000.00", evaluated(r))
 	r.Offers[0].Small, r.Offers[0].Declared = true, "小型企业"
-	r.finds(Reported, procedure.Block, "purchase.not_small", "不是各方都是小微企业")
+	r.finds(Reported, procedure.Block, "purchase.not_small", "的成员并非均为小微企业")
 	r.Bidders[0].Members[0].Small = true
 	r.passes(Reported)
 	require.Equal(t, "450,000.00", evaluated(r))
@@ -166,10 +166,10 @@ func TestPaperConsortium(t *testing.T) {
 	require.Equal(t, pair(40), Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0].Members,
 		"the lead is typed once")
 	for words, spoil := range map[string]func(m []purchasing.ConsortiumMember){
-		"合计 101%":  func(m []purchasing.ConsortiumMember) { m[1].Share++ },
-		"没有填写或者有误": func(m []purchasing.ConsortiumMember) { m[1].Code = "" },
-		"每家只写一次":   func(m []purchasing.ConsortiumMember) { m[1].Code = codeA },
-		"是社会组织":    func(m []purchasing.ConsortiumMember) { m[1].Code = codeB },
+		"合计 101%": func(m []purchasing.ConsortiumMember) { m[1].Share++ },
+		"未填写或有误":  func(m []purchasing.ConsortiumMember) { m[1].Code = "" },
+		"每家仅填写一次": func(m []purchasing.ConsortiumMember) { m[1].Code = codeA },
+		"属于社会组织":  func(m []purchasing.ConsortiumMember) { m[1].Code = codeB },
 	} {
 		r := joint(t, rules.Talks, 40)
 		spoil(r.Bidders[0].Members)
@@ -195,7 +195,7 @@ func TestMemberBidsTwice(t *testing.T) {
 		r.Bidders[3] = second
 		r.finds(Open, procedure.Block, "purchase.excluded", "请不要给联合体（甲、戊）勾选")
 		r.Bidders[0].Passed, r.Bidders[3].Passed = false, true
-		r.finds(Open, procedure.Block, "purchase.excluded", "相关的响应都无效")
+		r.finds(Open, procedure.Block, "purchase.excluded", "相关响应均无效")
 		r.Bidders[3].Passed = false
 		r.passes(Open)
 		require.Contains(t, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[3].Why, "第二十二条", name)
@@ -203,7 +203,7 @@ func TestMemberBidsTwice(t *testing.T) {
 
 	r := joint(t, rules.Talks, 40)
 	r.Bidders[3], r.Bidders[0].Members[1].Unsigned = Bidder{Name: "戊", Passed: true}, true
-	r.finds(Open, procedure.Block, "purchase.excluded", "没有经全体成员签署")
+	r.finds(Open, procedure.Block, "purchase.excluded", "未经全体成员签署")
 	r.Bidders[0].Passed = false
 	r.passes(Open) // a firm that was named without its consent stays in
 }
@@ -279,7 +279,7 @@ func TestTheMembersOfAConsortiumMatchItsOffer(t *testing.T) {
 		}, "warn "+field+"份额是 0%，这里登记为 40%"),
 		when("no members", func(r *trial) { r.Bidders[0] = Bidder{Name: "甲戊联合体", Passed: true} }, "warn "+field+"逐家登记"),
 		when("none, unqualified", func(r *trial) { r.Bidders[0] = Bidder{Name: "甲戊联合体"} }),
-		when("a nameless member", func(r *trial) { r.Bidders[0].Members[1].Name = "" }, "block "+field+"没有写名称"),
+		when("a nameless member", func(r *trial) { r.Bidders[0].Members[1].Name = "" }, "block "+field+"未填写名称"),
 		when("the lead is no member", func(r *trial) {
 			r.Bidders[0].Name, r.Bidders[0].Code = "己", codeF
 		}, "block "+field+"己是牵头方"),
@@ -306,5 +306,5 @@ func TestAConsortiumsDeclarationIsProposed(t *testing.T) {
 	r.Bidders[0].Members[1].Name += "戊"
 	require.Equal(t, "第 2 家成员声明为小微企业，合同份额合计 40%", memberSizeDeclaration(r.Bidders[0].Members))
 	r.NoConsortia, r.ConsortiumDeduction = true, 5
-	r.finds(Start, procedure.Warn, rules.CodeScoring, "填写的比例不会公布")
+	r.finds(Start, procedure.Warn, rules.CodeScoring, "填比例不予公布")
 }

@@ -46,46 +46,46 @@ func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 		changed, says string
 	}{
 		"the method before the invitation":  {log: course.preparing, changed: "channel", says: ""},
-		"the method after it":               {log: course.invited, changed: "channel", says: "截止时间可以在「澄清和修改」里改"},
+		"the method after it":               {log: course.invited, changed: "channel", says: "截止时间可在「澄清和修改」中修改"},
 		"the budget while offers are taken": {log: course.invited, changed: "budget", says: ""},
-		"whether a deposit is taken":        {log: course.invited, changed: "deposit", says: "收不收保证金"},
-		"a published clarification":         {log: course.invited, changed: "change", says: "请再办理一次"},
-		"the budget after the closing":      {log: course.opened, changed: "budget", says: "响应已经截止"},
+		"whether a deposit is taken":        {log: course.invited, changed: "deposit", says: "收取保证金"},
+		"a published clarification":         {log: course.invited, changed: "change", says: "请重新办理"},
+		"the budget after the closing":      {log: course.opened, changed: "budget", says: "响应已截止"},
 		"the budget after the result":       {log: course.awarded, changed: "budget", says: "请按公告的内容签订"},
-		"the budget of a failed round":      {log: failed, changed: "budget", says: "这一次没有成交"},
+		"the budget of a failed round":      {log: failed, changed: "budget", says: "本次采购未成交"},
 		"the budget of the next round":      {log: restarted, changed: "budget", says: ""},
-		"it while deposits are returned":    {log: restarted.enter(Losers), changed: "budget", says: "这一次没有成交"},
+		"it while deposits are returned":    {log: restarted.enter(Losers), changed: "budget", says: "本次采购未成交"},
 		"it in a case that has ended": {
 			log:     restarted.close(procedure.Withdrawn),
 			changed: "budget",
-			says:    "这一次没有成交",
+			says:    "本次采购未成交",
 		},
-		"the budget of a lot":              {log: lots[0].invite(), changed: "budget", says: "各采购包的预算已经公布"},
-		"the budget of a divided purchase": {log: project, changed: "budget", says: "各采购包的预算已经公布"},
-		"its title":                        {log: project, changed: "title", says: "各采购包已经另立办件"},
+		"the budget of a lot":              {log: lots[0].invite(), changed: "budget", says: "各采购包的预算已公布"},
+		"the budget of a divided purchase": {log: project, changed: "budget", says: "各采购包的预算已公布"},
+		"its title":                        {log: project, changed: "title", says: "各采购包已另立办件"},
 		"the title of an undivided one":    {log: course.invited, changed: "title", says: ""},
-		"the term before the signing":      {log: course.awarded, changed: "from", says: "顺延或者缩短"},
+		"the term before the signing":      {log: course.awarded, changed: "from", says: "顺延或缩短"},
 		"the term after it":                {log: course.signed, changed: "from", says: ""},
 		"the bidders of a failed round":    {log: failed, changed: "bidders", says: ""},
-		"those of an earlier round":        {log: restarted, changed: "bidders", says: "那一次采购已经终止"},
+		"those of an earlier round":        {log: restarted, changed: "bidders", says: "该次采购已终止"},
 		"those of the next round": {
 			log:     restarted.invite().pass(Opening, procedure.Submit),
 			changed: "bidders",
 			says:    "",
 		},
-		"the offers after a ruling":          {log: ruled, changed: "offers", says: "那一次采购已经终止"},
+		"the offers after a ruling":          {log: ruled, changed: "offers", says: "该次采购已终止"},
 		"the winner before the signing":      {log: course.awarded, changed: "first", says: ""},
-		"the winner after it":                {log: course.signed, changed: "first", says: "合同已经签订"},
+		"the winner after it":                {log: course.signed, changed: "first", says: "合同已签订，该更正将改变采购结果"},
 		"the winner after a refusal to sign": {log: course.declined, changed: "first", says: ""},
 		"the winner of a cancelled contract": {log: course.signed.propose(2), changed: "first", says: ""},
 		"the order behind a signed winner":   {log: course.signed, changed: "order", says: ""},
 		"the order after the second has won": {
 			log:     course.declined.award(2).pass(Signature, procedure.Submit),
 			changed: "order",
-			says:    "合同已经签订",
+			says:    "合同已签订，该更正将改变采购结果",
 		},
-		"the closing time of final prices":    {log: course.opened, changed: "final_at", says: "已经按这个时间得到通知"},
-		"the count of paper offers":           {log: course.opened, changed: "on_paper", says: "可能已经据此开启"},
+		"the closing time of final prices":    {log: course.opened, changed: "final_at", says: "该时间已通知供应商"},
+		"the count of paper offers":           {log: course.opened, changed: "on_paper", says: "可能已据此开启"},
 		"an acceptance":                       {log: course.signed, changed: "checked", says: "取自合同台账"},
 		"what a renewal has copied":           {log: renewal, changed: "offers", says: "续签沿用"},
 		"the survey that a renewal has taken": {log: renewal, changed: "heard", says: ""},
@@ -146,7 +146,7 @@ func TestACorrectionReopensOnlyWhatItChanges(t *testing.T) {
 		"the urgency": {
 			progress: course.preparing.progress(urgent),
 			changed:  "urgent",
-			want:     []string{"补办或者不再办理「采购意向公开」"},
+			want:     []string{"补办或不再办理「采购意向公开」"},
 		},
 		"it during the consultation": {
 			progress: filedAs(t, "CG-1", course.preparing.form).enter(Voices).progress(urgent),
@@ -259,7 +259,7 @@ func TestACorrectionWarnsOfWhatHasCopiedTheValue(t *testing.T) {
 		{child(Kind, "renewal-1", "CG-2"), "awardee", []string{"办件 CG-2 已经沿用"}},
 		{child(Kind, "renewal-1", ""), "awardee", nil},
 		{project, "open", []string{"CG-1-1", "CG-1-2"}},
-		{c.invited, "budget", []string{"当天或者以前确认并公布的，响应截止时间不变"}},
+		{c.invited, "budget", []string{"当日及之前确认并公布更正的，响应截止时间不变"}},
 		{c.invited, "title", []string{"响应在 2026年10月12日（周一） 0 时 截止"}},
 	} {
 		all, err := intakeOf(row.log).correctionRules().FindConsequences(t.Context(), "CG-1")
@@ -287,7 +287,7 @@ func TestACorrectionThatGoesBackResumesTheTender(t *testing.T) {
 	s := c.opened.fail().goBack().state()
 	require.Len(t, s.Rounds, 1)
 	require.Equal(t, []any{calendar.Date{}, true, TooFewValid}, []any{s.Rounds[0].Ended, s.ScoringPublished, s.Setback})
-	require.Equal(t, []string{"", "开标或者评审的记录经更正，已于2026年10月12日（周一）作废"},
+	require.Equal(t, []string{"", "开标或评审的记录经更正，已于2026年10月12日（周一）作废"},
 		slicex.Map(s.Publications, func(p Publication) string { return p.Void.String() }))
 
 	alone := c.awarded.typed(func(f *Form) { f.Bidders, f.Offers = f.Bidders[:1], f.Offers[:1] }).goBack()

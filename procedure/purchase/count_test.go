@@ -31,7 +31,7 @@ func TestTooFewBiddersAreRecordedWithoutPricesOrVerdicts(t *testing.T) {
 	require.Equal(t, []Bidder{{Name: "甲"}, {Name: "乙"}}, Check(r.Form, Open, r.c).Derived["bidders"])
 
 	r.c.Offered[0].Withheld, r.c.Offered[1].Withheld = false, false
-	r.finds(Open, procedure.Block, "purchase.bidder_left_out", "已经开启")
+	r.finds(Open, procedure.Block, "purchase.bidder_left_out", "已开启")
 }
 
 func TestAThirdRowGivesNoSealedPriceAway(t *testing.T) {
@@ -52,7 +52,7 @@ func TestNobodyIsCountedTwice(t *testing.T) {
 	r := withTwoSealed(t)
 	for _, twice := range [][]string{{"甲"}, {"丙", "丙"}} {
 		r.OnPaper = twice
-		r.finds(Count.Name, procedure.Block, "purchase.name", "只算一次")
+		r.finds(Count.Name, procedure.Block, "purchase.name", "仅计一次")
 	}
 	r.OnPaper = []string{"丙"}
 	r.passes(Count.Name)
@@ -85,7 +85,7 @@ func TestANewRoundProposesItsOwnDaysAndBidders(t *testing.T) {
 	r.c.Stored, r.c.Today, r.c.Days = r.Form, r.Open.AddDays(7), nil
 	again := Check(r.Form, Again.Name, r.c)
 	require.Equal(t, r.c.Today, again.Proposed["start"])
-	r.finds(Again.Name, procedure.Block, "purchase.start", "不能早于今天")
+	r.finds(Again.Name, procedure.Block, "purchase.start", "不得早于今日")
 
 	invitation := Check(r.Form, Start, r.c)
 	require.Contains(t, invitation.Proposed, "open")

@@ -255,7 +255,7 @@ func TestSettles(t *testing.T) {
 		book       *purchasing.ContractBook
 		code, says string
 	}{
-		"it is not registered": {stage: Accepted, code: "purchase.unregistered", says: "还没有登记"},
+		"it is not registered": {stage: Accepted, code: "purchase.unregistered", says: "尚未登记"},
 		"nobody has judged": {
 			stage: Accepted,
 			book:  book(with(judged(0, true), func(m *purchasing.BookedMilestone) { m.Unjudged = true })),

@@ -118,7 +118,7 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 		},
 	)
 
-	says(t, dossierOf(signed.fail(), purchasing.Unsent{}).Contracts[0].Void, "质疑或者投诉成立，采购结果已于2026年11月20日")
+	says(t, dossierOf(signed.fail(), purchasing.Unsent{}).Contracts[0].Void, "质疑或投诉成立，采购结果已于2026年11月20日")
 }
 
 func TestTheDocumentsStateOnlyTheTermsOfTheirMethod(t *testing.T) {

@@ -45,15 +45,15 @@ func TestTheAwardPassesOnOnlyWhileEnoughAreQualified(t *testing.T) {
 		log caseLog
 		why string
 	}{
-		"nobody is proposed":       {c.opened, "现在没有下一名候选供应商"},
+		"nobody is proposed":       {c.opened, "当前无下一名候选供应商"},
 		"two would be left":        {c.evaluated, ""},
-		"one would be left":        {c.evaluated.propose(2), "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"},
+		"one would be left":        {c.evaluated.propose(2), "排除该供应商后，合格供应商不足法定数量，不得由下一名成交"},
 		"who refused is not unfit": {c.declined, ""},
 		"a refusal of last round": {
 			c.declined.fail().answer(Again, procedure.Submit).invite().propose(2),
-			"去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交",
+			"排除该供应商后，合格供应商不足法定数量，不得由下一名成交",
 		},
-		"the last":        {c.evaluated.propose(3), "现在没有下一名候选供应商"},
+		"the last":        {c.evaluated.propose(3), "当前无下一名候选供应商"},
 		"below the limit": {c.evaluated.typed(func(f *Form) { f.Channel = rules.BelowLimit }).propose(2), ""},
 	} {
 		require.Equal(t, row.why, row.log.form.WhyNoNextCandidate(row.log.state()), name)
@@ -107,15 +107,15 @@ func TestEachTaskIsHeadedByWhatItDecidesOn(t *testing.T) {
 		{c.declined, Forfeit.Name, "", "丙，报价 912,000.00 元"},
 		{c.awarded, Signed, "成交供应商：丙，912,000.00 元", "丙，报价 912,000.00 元"},
 		{c.declined, "", "", ""},
-		{c.opened, Again.Name, "合格的供应商不足，有 3 家", ""},
+		{c.opened, Again.Name, "合格的供应商不足，仅 3 家", ""},
 		{hidden, Again.Name, "符合要求的供应商不足", ""},
 		{c.evaluated, Again.Name, "有效的响应不足，有 3 家", ""},
-		{c.declined, Again.Name, "候选供应商都不能成交", ""},
-		{c.declined.answer(Award, Anew), Again.Name, "排在前面的候选供应商拒绝签订合同或者不能成交，采购人决定重新采购", ""},
+		{c.declined, Again.Name, "候选供应商均不能成交", ""},
+		{c.declined.answer(Award, Anew), Again.Name, "排名在前的候选供应商拒绝签订合同或不能成交，采购人决定重新采购", ""},
 		{c.invited.pass(Objections, Hold), Again.Name, "对单一来源的异议成立", ""},
 		{c.awarded, Losers.Name, "", ""},
-		{refunded, Losers.Name, "", "原成交供应商丙以外各家的，已于2026年10月23日（周五）登记退还：只退还没有退过的"},
-		{refunded, Winner.Name, "", "它当时没有成交，保证金已于2026年10月23日（周五）登记退还：没有再交的，不要重复退还，直接确认"},
+		{refunded, Losers.Name, "", "原成交供应商丙以外各供应商的保证金已于2026年10月23日（周五）登记退还，本次仅退还尚未退还的部分"},
+		{refunded, Winner.Name, "", "该供应商当时未成交，保证金已于2026年10月23日（周五）登记退还。未再次交纳的，请直接确认，勿重复退还"},
 	} {
 		subject, err := intakeOf(row.log).NameSubject(t.Context(), "CG-1", row.stage, "")
 		require.NoError(t, err)
@@ -132,7 +132,7 @@ func TestTheAwardShowsTheRankingWithItsDoubts(t *testing.T) {
 	b := briefOf(evaluated, Decided)
 	require.Equal(t, "竞争性磋商，预算 960,000.00 元，报价比预算低 48,000.00 元", b.Note)
 	require.Equal(t, []string{"2", "乙", "864,000.00", "93.50"}, b.Tables[0].Rows[1].Cells)
-	require.Equal(t, "没有参加排名的 1 家", b.Tables[1].Title)
+	require.Equal(t, "未参加排名的单位（1 家）", b.Tables[1].Title)
 	require.Equal(t, "竞争性磋商，预算 960,000.00 元", evaluated.form.compareWithBudget(960_000_00))
 	require.Empty(t, briefOf(evaluated.typed(func(f *Form) { f.Offers = nil }), Decided).Tables)
 	doubtful := evaluated.typed(func(f *Form) {

@@ -49,7 +49,7 @@ func TestACallForFinalPricesNeedsAFutureTimeAndPaperBidders(t *testing.T) {
 		when("the same time", unchanged),
 		when("no day", func(r *trial) { r.FinalDay = calendar.Date{} }, "block form.required final_day"),
 		when("no hour", func(r *trial) { r.FinalAt = "上午" }, "block purchase.hour final_at"),
-		when("this minute", func(r *trial) { r.FinalAt = "10:00" }, "block purchase.final_time final_at: 10:00 已经过去"),
+		when("this minute", func(r *trial) { r.FinalAt = "10:00" }, "block purchase.final_time final_at: 10:00 已过"),
 		when("earlier than announced", func(r *trial) { r.FinalAt = "10:01" },
 			"warn purchase.final_earlier final_at: 11:00 截止"),
 		when("a second round", func(r *trial) {
@@ -89,14 +89,14 @@ func TestTheReportKeepsToTheFinalPrices(t *testing.T) {
 		when("still sealed", func(r *trial) { r.c.Finals.Sealed = true },
 			"block purchase.final_sealed offers: 11:00 截止"),
 		when("overtyped", func(r *trial) { r.Offers[0].Price++ },
-			"block purchase.final_price offers: 900,000.00 元，不能改为 900,000.01"),
+			"block purchase.final_price offers: 900,000.00 元，不得改为 900,000.01"),
 		when("listed after leaving", func(r *trial) { r.c.Finals.Prices[0].Fen = 0 },
-			"block purchase.final_price offers: 甲已经在网上退出"),
+			"block purchase.final_price offers: 甲已在网上退出"),
 		when(
 			"two are left out",
 			func(r *trial) { r.Offers = r.Offers[1:2] },
-			"block purchase.offer_left_out offers: 甲提交了最后报价 900,000.00",
-			"block purchase.offer_left_out offers: 丙提交了最后报价 912,000.00",
+			"block purchase.offer_left_out offers: 甲已提交最后报价 900,000.00",
+			"block purchase.offer_left_out offers: 丙已提交最后报价 912,000.00",
 		),
 		when("a late paper price", func(r *trial) { r.Offers[2].Price-- }, "warn purchase.final_late offers: 丙",
 			"warn purchase.scoring_late weight"),
@@ -114,16 +114,16 @@ func TestTheReportSaysHowEachFinalPriceCame(t *testing.T) {
 	require.Equal(t, "第 1 轮：2026年10月12日（周一） 09:00 通知，最迟 2026年10月12日（周一） 11:00 截止。\n"+
 		"甲：第 1 轮在网上提交 900,000.00 元（2026年10月12日（周一） 10:00，核对码 01234567）。\n"+
 		"乙：第 1 轮在网上退出（2026年10月12日（周一） 10:30，核对码 abcdefgh）。\n"+
-		"丙：书面报价 912,000.00 元，经办人在第 1 轮开启以前录入。", record())
+		"丙：书面报价 912,000.00 元，经办人在第 1 轮开启前录入。", record())
 	require.Equal(t, []map[string]any{
 		{"name": "甲", "code": codeA, "price": int64(900_000_00)},
 		{"name": "丙", "price": int64(912_000_00)},
 	}, Check(r.Form, Reported, r.c).Proposed["offers"])
 
 	r.Offers[2].Price = 910_000_00
-	require.Contains(t, record(), "开启以前录入；书面报价 910,000.00 元，经办人在看到网上的最后报价以后录入。")
+	require.Contains(t, record(), "开启前录入；书面报价 910,000.00 元，经办人在获知网上最后报价后录入。")
 	r.c.Finals.Prices, r.Offers = nil, r.Offers[1:]
-	require.Contains(t, record(), "甲：没有提交最后报价。\n乙：书面报价 864,000.00 元，经办人在截止以后录入。")
+	require.Contains(t, record(), "甲：未提交最后报价。\n乙：书面报价 864,000.00 元，经办人在截止后录入。")
 }
 
 func TestFoldKeepsTheRoundsOfFinalPrices(t *testing.T) {
@@ -178,6 +178,6 @@ func TestAVoidOfferMayLackOnlyAPriceThatIsNotOnRecord(t *testing.T) {
 		when("no final price", func(r *trial) {
 			struckOut(r)
 			r.c.Finals.Rounds[0].Bidders = nil
-		}, string(procedure.Fine)+" record final_record: 丙：没有提交最后报价。"),
+		}, string(procedure.Fine)+" record final_record: 丙：未提交最后报价。"),
 	)
 }

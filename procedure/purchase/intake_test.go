@@ -38,7 +38,7 @@ func TestAStageProposesWhatTheStreetHasUsedBefore(t *testing.T) {
 	require.Equal(t, map[string]any{
 		"contact.name": "周六", "contact.phone": "010-5550100", "contact.address": "梧桐路 1 号",
 		"qualifications": "有许可证", "industry": "餐饮业", "rhythm": earlier.Rhythm, "survey": day(t, "2026-08-10"),
-		"heard":  "答复的社区都表示需要这项服务，没有提出修改意见。",
+		"heard":  "已答复的社区均表示需要该项服务，未提出修改意见。",
 		"weight": int64(30), "criteria": earlier.Criteria, "deduction": int64(10), "consortium_deduction": int64(4),
 	}, proposed(Need, earlier.Item, rules.Talks))
 	other := proposed(Need, "绿化养护", rules.Talks)
@@ -223,7 +223,7 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 
 	steps := planOf(c.invited.typed(divide), "", Start, "2026-09-24").Steps
 	require.True(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool {
-		return s.Title == "响应截止，磋商（09:30）（以后的日程见各采购包）"
+		return s.Title == "响应截止，磋商（09:30）（后续日程见各采购包）"
 	}))
 	require.False(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool { return s.Key == Reported }))
 }

@@ -114,15 +114,15 @@ func TestADividedPurchaseEndsAsItsBestLot(t *testing.T) {
 		text  string
 	}{
 		{lots: []*procedure.Outcome{done, ended}, state: procedure.Completed, text: "第 1 包服务已完成；第 2 包合同提前解除"},
-		{lots: []*procedure.Outcome{failed, ended}, state: procedure.Revoked, text: "第 1 包没有成交；第 2 包合同提前解除"},
+		{lots: []*procedure.Outcome{failed, ended}, state: procedure.Revoked, text: "第 1 包未成交；第 2 包合同提前解除"},
 		{
 			lots:  []*procedure.Outcome{nil, {State: procedure.Withdrawn}},
 			state: procedure.Rejected,
-			text:  "第 1 包没有开始采购；第 2 包" + procedure.Withdrawn.Ending(),
+			text:  "第 1 包未开始采购；第 2 包" + procedure.Withdrawn.Ending(),
 		},
 	} {
 		state, text := LotsOutcome(row.lots)
-		require.Equal(t, []any{row.state, "各采购包都已结束：" + row.text}, []any{state, text})
+		require.Equal(t, []any{row.state, "各采购包均已结束：" + row.text}, []any{state, text})
 	}
 }
 
@@ -231,7 +231,7 @@ func TestALotRepeatsTheNoticesOfItsProject(t *testing.T) {
 		require.Equal(t, []any{want, int64(25), "每日助浴"}, []any{f.Open.String(), f.Weight, f.Change}, own)
 	}
 	corrected.form.ChangeWas = "每日送餐"
-	require.Equal(t, "更正的是其他采购包的需求，本包的需求不变。", repeat(corrected, lot, Change).Change)
+	require.Equal(t, "本次更正仅涉及其他采购包的需求，本包需求不变。", repeat(corrected, lot, Change).Change)
 }
 
 func TestLotsAreListedWithTheirWinners(t *testing.T) {

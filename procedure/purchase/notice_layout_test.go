@@ -128,7 +128,7 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	require.NotContains(t, written(t, form, NoticeStart)+written(t, form, NoticeVoid), "退还")
 
 	form.Channel, form.Weight = rules.Negotiation, 0
-	says(t, written(t, form, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除以后）：777,600.00 元")
+	says(t, written(t, form, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除后）：777,600.00 元")
 }
 
 func TestSoleSourceNotice(t *testing.T) {
@@ -211,7 +211,7 @@ func TestLatePlacementIsCountedAgain(t *testing.T) {
 	}{
 		{NoticeNeed, "2026-08-05", "", false}, {NoticeIntent, "2026-08-20", "", false},
 		{NoticeIntent, "2026-08-25", "最早2026年9月24日", false}, {NoticeIntent, "2026-08-26", "期限不足", true},
-		{NoticeStart, "2026-09-28", "仍然足够", false}, {NoticeStart, "2026-10-08", "顺延截止时间", true},
+		{NoticeStart, "2026-09-28", "仍符合要求", false}, {NoticeStart, "2026-10-08", "顺延截止时间", true},
 		{"result-1", "2026-10-26", "供应商到2026年11月5日", true},
 	} {
 		duties, err := intake{}.NoticeDuties(calendar.Official(), encoded(t, f), events,
@@ -272,7 +272,7 @@ func TestEachNoticeHasItsSectionsInOrder(t *testing.T) {
 	}
 
 	for what, want := range map[string]string{
-		NoticeNeed:           "项目基本情况 采购需求（草案） 征求意见期限 怎样提出意见",
+		NoticeNeed:           "项目基本情况 采购需求（草案） 征求意见期限 意见反馈方式",
 		NoticeIntent:         "采购项目名称 采购需求概况 预算金额 预计采购时间 备注",
 		NoticeStart:          "项目基本情况 申请人的资格要求 获取磋商文件 响应文件提交 开启 公告期限" + contacts,
 		NoticeChange:         "项目基本情况 更正信息" + contacts,

@@ -33,7 +33,7 @@ func TestNoticeVoidsTheEarlierResult(t *testing.T) {
 
 	first := posted("result-1")
 	require.Contains(t, says("result-2", first), "2026年10月23日（周五）公告的采购结果作废。")
-	require.Contains(t, says(NoticeVoid, first, signed), "2026年10月23日（周五）公告的采购结果作废，据此签订的合同已经撤销。")
+	require.Contains(t, says(NoticeVoid, first, signed), "2026年10月23日（周五）公告的采购结果作废，据此签订的合同已撤销。")
 	require.NotContains(t, says(NoticeVoid), "作废")
 	require.NotContains(t, says("result-2"), "作废")
 	require.NotContains(t, says("result-1", first), "作废", "the same notice again")
@@ -60,7 +60,7 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 		"单一来源的异议成立":     {left(Objections, Hold)},
 		"合格的供应商不足":      {opened, ruled(procedure.NoAnswer)},
 		"有效的响应不足，有 2 家": {opened, reported},
-		"质疑或者投诉成立":      {opened, ruled(Anew), left(Evaluation, procedure.NoAnswer)},
+		"质疑或投诉成立":       {opened, ruled(Anew), left(Evaluation, procedure.NoAnswer)},
 		"都不能成交":         {opened, reported, left(Signature, Declined)},
 	} {
 		require.Contains(t, f.voidReason(folded(t, events...)), want)
@@ -83,15 +83,15 @@ func TestANoticeIsHeadedInTheWordsOfItsMethod(t *testing.T) {
 		{rules.Talks, NoticeStart, "竞争性磋商公告", "现将采购事项公告如下"},
 		{rules.SoleSource, NoticeStart, "单一来源采购公示", "拟采用单一来源方式"},
 		{rules.Talks, NoticeChange, "更正公告", "更正事项"},
-		{rules.Talks, NoticeVoid, "终止公告", "没有成交"},
+		{rules.Talks, NoticeVoid, "终止公告", "未成交"},
 		{rules.Tender, NoticeVoid, "终止公告", "本次招标"},
 		{rules.Talks, "result-1", "结果公告", "提出质疑"},
 		{rules.BelowLimit, "result-1", "结果公告", "公示期满后签订合同"},
-		{rules.Talks, NoticeContract, "合同公告", "已经签订"},
+		{rules.Talks, NoticeContract, "合同公告", "已签订"},
 		{rules.Talks, NoticeContractChange, "合同变更公告", "有变更"},
 		{rules.Talks, NoticeTerminated, "合同解除公告", "提前解除"},
 		{rules.Talks, NoticeCorrected, "验收结果更正公告", "更正如下"},
-		{rules.Talks, NoticeAccepted, "验收结果", "已经验收"},
+		{rules.Talks, NoticeAccepted, "验收结果", "已验收"},
 	} {
 		notice := Facts{Title: "助餐", Channel: row.channel}.draftNotice(procedure.Posted{What: row.what})
 		require.Equal(t, "助餐："+row.title, notice.Title)
@@ -99,8 +99,8 @@ func TestANoticeIsHeadedInTheWordsOfItsMethod(t *testing.T) {
 	}
 
 	intent := procedure.Posted{What: NoticeIntent}
-	require.Contains(t, Facts{Urgent: true}.draftNotice(intent).Text, "不须公开采购意向")
-	require.NotContains(t, Facts{IntentOn: day(t, "2026-08-10")}.draftNotice(intent).Text, "不须公开")
+	require.Contains(t, Facts{Urgent: true}.draftNotice(intent).Text, "无需公开采购意向")
+	require.NotContains(t, Facts{IntentOn: day(t, "2026-08-10")}.draftNotice(intent).Text, "无需公开")
 }
 
 func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
@@ -132,16 +132,16 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 func TestAnInvitationStatesTheReserveAndTheDeposit(t *testing.T) {
 	t.Parallel()
 	for words, change := range map[string]func(*Form){
-		"本项目专门面向中小企业采购，须提供":               func(f *Form) { f.Reserve = KeptWhole },
-		"预留 3.00 元给中小企业，其中 0.01 元预留给小微企业": func(f *Form) { f.Reserve, f.Kept, f.KeptSmall = KeptPart, 3_00, 1 },
-		"资格要求：见采购文件。":                     func(f *Form) { f.Reserve = "" },
-		"保证金：见各采购包":                       func(f *Form) { f.Deposit, f.Lots = 1, []Lot{{}} },
-		"每个采购包分别递交":                       divide,
-		"收款账户：6200 0001。":                 func(f *Form) { f.Deposit, f.DepositAccount = 1, "6200 0001" },
-		"代理服务费：1.00 元，由采购人支付":             func(f *Form) { f.Agency.Fee = 1_00 },
-		"预付款：合同金额的 30%\n履约保证金：合同金额的 5%":   func(f *Form) { f.AdvanceRate, f.BondRate = 30, 5 },
-		"公告期限\n自本公告发布之日起 5 个工作日。":         func(f *Form) { f.Channel = rules.Tender },
-		"没有写明的：综合评分，满分 100 分，其中价格 20 分；":  func(f *Form) { f.ScoringRules = ScoringRules{} },
+		"本项目专门面向中小企业采购，须提供":                         func(f *Form) { f.Reserve = KeptWhole },
+		"须为中小企业预留至少 3.00 元，其中为小微企业预留 0.01 元预留给小微企业": func(f *Form) { f.Reserve, f.Kept, f.KeptSmall = KeptPart, 3_00, 1 },
+		"资格要求：见采购文件。":                               func(f *Form) { f.Reserve = "" },
+		"保证金：见各采购包":                                 func(f *Form) { f.Deposit, f.Lots = 1, []Lot{{}} },
+		"每个采购包分别递交":                                 divide,
+		"收款账户：6200 0001。":                           func(f *Form) { f.Deposit, f.DepositAccount = 1, "6200 0001" },
+		"代理服务费：1.00 元，由采购人支付":                       func(f *Form) { f.Agency.Fee = 1_00 },
+		"预付款：合同金额的 30%\n履约保证金：合同金额的 5%":             func(f *Form) { f.AdvanceRate, f.BondRate = 30, 5 },
+		"公告期限\n自本公告发布之日起 5 个工作日。":                   func(f *Form) { f.Channel = rules.Tender },
+		"未写明的：综合评分，满分 100 分，其中价格 20 分；":             func(f *Form) { f.ScoringRules = ScoringRules{} },
 	} {
 		f := homeCare(t)
 		change(&f)
@@ -169,7 +169,7 @@ func TestAnEarlyEndIsExplainedWithTheUsersNote(t *testing.T) {
 		note, want string
 	}{
 		{procedure.Withdrawn, "任务取消", "任务取消。"},
-		{procedure.Cancelled, " ", "本次采购已经撤销。"},
+		{procedure.Cancelled, " ", "本次采购已撤销。"},
 		{procedure.Terminated, "任务取消", "任务取消。"},
 		{procedure.Rejected, "任务取消", "已终止：任务取消。"},
 		{procedure.Terminated, "", "已终止。"},
@@ -203,16 +203,16 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 			log:    c.preparing.post(NoticeIntent),
 			what:   NoticeIntent,
 			placed: "2026-08-11",
-			says:   "最早2026年9月10日（周四）才能发布采购公告：请等到那一天",
+			says:   "最早2026年9月10日（周四）发布采购公告：请届时再发布",
 			short:  true,
 		},
-		{log: changed, what: NoticeChange, placed: "2026-10-15", says: "期限仍然足够"},
+		{log: changed, what: NoticeChange, placed: "2026-10-15", says: "期限仍符合要求"},
 		{log: changed, what: NoticeChange, placed: "2026-10-16", says: "太近：请公布更正公告", short: true},
 		{log: c.opened, what: NoticeStart, placed: "2026-10-08", says: "期限不足，请向财政部门报告", short: true},
-		{log: c.opened.fail(), what: NoticeStart, placed: "2026-10-08", says: "已经作废"},
-		{log: c.declined.award(2), what: "result-1", placed: "2026-10-26", says: "已经作废"},
-		{log: signedOn("2026-11-05"), what: "result-1", placed: "2026-10-26", says: "合同签订时质疑期还没有满", short: true},
-		{log: signedOn("2026-11-06"), what: "result-1", placed: "2026-10-26", says: "期限仍然足够"},
+		{log: c.opened.fail(), what: NoticeStart, placed: "2026-10-08", says: "已作废"},
+		{log: c.declined.award(2), what: "result-1", placed: "2026-10-26", says: "已作废"},
+		{log: signedOn("2026-11-05"), what: "result-1", placed: "2026-10-26", says: "合同签订时质疑期尚未届满", short: true},
+		{log: signedOn("2026-11-06"), what: "result-1", placed: "2026-10-26", says: "期限仍符合要求"},
 		{
 			log:    c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }),
 			what:   NoticeStart,

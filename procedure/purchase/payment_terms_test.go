@@ -36,7 +36,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		when("as announced", unchanged),
 		when("rounded to yuan", func(r *trial) { r.Advance -= 99 }),
 		when("a yuan more", func(r *trial) { r.Advance += 1_00 },
-			"doubt purchase.advance advance: 30%，即 273,600.00 元，合同里是 273,601.00"),
+			"doubt purchase.advance advance: 30%，即 273,600.00 元，合同中为 273,601.00"),
 		when("all in advance", func(r *trial) {
 			r.AdvanceRate, r.Advance = 100, price
 		}, "block purchase.advance advance"),
@@ -53,7 +53,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		}, "warn purchase.performance_bond performance_bond"),
 		when("30 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 531_000_00, 381_000_00 }),
 		when("31 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 532_000_00, 380_000_00 },
-			"doubt purchase.early_part parts: 到第 1 期，服务只有 182 天（共 365 天），却要付合同金额的 58%"),
+			"doubt purchase.early_part parts: 截至第 1 期，服务仅 182 天（共 365 天），付款已达合同金额的 58%"),
 	)
 
 	r := current(t)

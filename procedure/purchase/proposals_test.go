@@ -143,7 +143,7 @@ func TestAnUndecidedSignBlocksTheReportButNotItsCorrection(t *testing.T) {
 	r.c.IsRecheck = true
 	r.passes(Reported)
 	r.doubts(Reported, CodeSign)
-	r.c.IsRecheck, r.Signs[0].Decision, r.Signs[0].Reason = false, purchasing.Cleared, "同名的两个人"
+	r.c.IsRecheck, r.Signs[0].Decision, r.Signs[0].Reason = false, purchasing.Cleared, "同名人"
 	r.passes(Reported)
 }
 

@@ -50,7 +50,7 @@ func TestARenewalFollowsThePreviousYear(t *testing.T) {
 		when("the third year", func(r *trial) { r.Origin.Since = day(t, "2025-12-01") }),
 		when("a day beyond it", func(r *trial) {
 			r.Origin.Since = day(t, "2025-11-30")
-		}, "block purchase.renewal_term until: 36 个月，最晚到2028年11月29日"),
+		}, "block purchase.renewal_term until: 36 个月，最迟至2028年11月29日"),
 		when("no end", func(r *trial) { r.Until = calendar.Date{} }, "block form.required until"),
 		when("it begins today", func(r *trial) { r.c.Today = r.From }),
 		when("it has begun", func(r *trial) { r.c.Today = r.From.AddDays(1) }, "block purchase.term_early from"),
@@ -100,7 +100,7 @@ func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {
 		return Parse(raw)
 	}
 	_, err := renew(c.awarded)
-	require.ErrorContains(t, err, "不能续签")
+	require.ErrorContains(t, err, "不得续签")
 	says(t, c.signed.form.RenewalText(), "最多续签 2 次")
 
 	second, err := renew(c.signed)
@@ -115,7 +115,7 @@ func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {
 	require.Equal(t, []Offer{{Name: "丙", Code: codeD, Price: 912_000_00, Small: true, Declared: "微型企业"}}, second.Offers)
 	require.Equal(t, []Bidder{{Name: "丙", Code: codeD, Passed: true}}, second.Bidders)
 	require.Equal(t, "2027-12-01 2028-11-30 0 0", fmt.Sprint(second.From, second.Until, second.Deposit, second.Ceiling))
-	says(t, second.RenewalText(), "CG-1 成交以后第 2 年", "还可以续签 1 次")
+	says(t, second.RenewalText(), "CG-1 成交后第 2 年", "还可以续签 1 次")
 
 	second.Parts = []Part{{second.Until, 880_000_00}}
 	third, err := renew(filedAs(t, "CG-2", second).pass(Signature, procedure.Submit))
@@ -125,9 +125,9 @@ func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {
 		third.ProjectNumber("CG-3"),
 		third.Offers[0].Price,
 	})
-	says(t, third.RenewalText(), "第 3 年的续签合同，期满以后不再续签")
+	says(t, third.RenewalText(), "第 3 年的续签合同，期满后不再续签")
 	_, err = renew(filedAs(t, "CG-3", third).pass(Signature, procedure.Submit))
-	require.ErrorContains(t, err, "不能续签")
+	require.ErrorContains(t, err, "不得续签")
 }
 
 func TestAFailedOrTerminatedContractIsNotRenewed(t *testing.T) {
@@ -137,7 +137,7 @@ func TestAFailedOrTerminatedContractIsNotRenewed(t *testing.T) {
 
 	for why, reads := range map[string]storedCases{
 		"":       {logs: []caseLog{signed}},
-		"已经提前解除": {logs: []caseLog{signed.typed(func(f *Form) { f.TerminatedOn = f.From })}},
+		"已提前解除":  {logs: []caseLog{signed.typed(func(f *Form) { f.TerminatedOn = f.From })}},
 		"另行采购":   {logs: []caseLog{signed}, purchased: purchased{book: &purchasing.ContractBook{Termination: "停业"}}},
 		"1 项不合格": {logs: []caseLog{signed.typed(func(f *Form) { f.Checked[0].Passed = false })}},
 	} {
@@ -152,7 +152,7 @@ func TestAFailedOrTerminatedContractIsNotRenewed(t *testing.T) {
 			continue
 		}
 		says(t, appraisal[procedure.Agree].Message, why, "「不再续签」")
-		says(t, signing[procedure.Submit].Message, why, "「没有签成，不再续签」")
+		says(t, signing[procedure.Submit].Message, why, "「未能签订，不再续签」")
 	}
 }
 

@@ -102,18 +102,18 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 			change: func(b *book) { b.Milestones[0].Owed = 1 },
 			want:   "purchase.unpaid",
 		},
-		"nothing to pay": {stage: Payment, change: func(*book) {}, want: "按验收结果，本期没有应付的款项。"},
+		"nothing to pay": {stage: Payment, change: func(*book) {}, want: "按验收结果，本期无应付款项。"},
 		"a later part is open": {
 			stage:  Payment,
 			change: func(b *book) { b.Owed, b.Left = 1, []string{"下半年"} },
-			want:   "按验收结果，本期没有应付的款项。",
+			want:   "按验收结果，本期无应付款项。",
 		},
 		"a cancelled part": {
 			stage:  Payment,
 			change: func(b *book) { b.Milestones[0].Items[0].Dropped = true },
-			want:   "本期已经双方协议取消，没有应付的款项。",
+			want:   "本期经双方协议取消，无应付款项。",
 		},
-		"rework that is accepted": {stage: Rectify, change: func(*book) {}, want: "整改以后已经再次验收。"},
+		"rework that is accepted": {stage: Rectify, change: func(*book) {}, want: "整改后已再次验收。"},
 		"rework that is not": {
 			stage:  Rectify,
 			change: func(b *book) { b.Milestones[0].Unjudged = true },
@@ -133,19 +133,19 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 		"an account without a sum": {
 			stage:  FinalAccount,
 			change: func(b *book) { b.Termination, b.Spent = "已解除。", new(int64(0)) },
-			want:   "合同台账里没有应付的款项。",
+			want:   "合同台账中无应付款项。",
 		},
 		"one that was written off": {
 			stage:  FinalAccount,
 			change: func(b *book) { b.Termination, b.Spent, b.WrittenOff = "已解除。", new(int64(1)), true },
-			want:   "合同台账里没有应付的款项。",
+			want:   "合同台账中无应付款项。",
 		},
 		"one with money given back": {
 			stage: FinalAccount,
 			change: func(b *book) {
 				b.Termination, b.Spent, b.Returns = "已解除。", new(int64(1)), []string{"已退回。"}
 			},
-			want: "结算的 0.01 元已经结清。已退回。",
+			want: "结算的 0.01 元已结清。已退回。",
 		},
 	} {
 		b := book{Signed: day(t, "2026-11-20"), Milestones: []purchasing.BookedMilestone{firstHalf(t)}}

@@ -61,7 +61,7 @@ func TestSettlesTermination(t *testing.T) {
 		{Payment, ended, "purchase.terminated", ""},
 		{FinalAccount, owing, "purchase.unpaid", ""},
 		{FinalAccount, overpaid, "purchase.unpaid", ""},
-		{FinalAccount, ended, "", "结算的 200,000.00 元已经结清。"},
+		{FinalAccount, ended, "", "结算的 200,000.00 元已结清。"},
 	} {
 		s, err := intake{
 			booked{form: Form{ContractTerms: ContractTerms{Parts: []Part{{}}}}, book: c.book},

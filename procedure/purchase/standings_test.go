@@ -64,7 +64,7 @@ func TestStandings(t *testing.T) {
 		s.Ranked()[0].Total,
 	})
 	require.Len(t, s.Ranked(), 2)
-	for i, want := range [][2]string{{"invalid", "没有盖章"}, {"unqualified", "没有执照"}, {"left", "没有提交最后报价"}} {
+	for i, want := range [][2]string{{"invalid", "没有盖章"}, {"unqualified", "没有执照"}, {"left", "未提交最后报价"}} {
 		b := s.Bidders[2+i]
 		require.Equal(t, want, [2]string{string(b.Status), b.Why})
 		require.Empty(t, b.Total)
@@ -95,7 +95,7 @@ func TestReportAsksForMissingPrices(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
 	r.Offers[0].Price, r.Offers[2].Price = 0, 0
-	r.finds(Reported, procedure.Block, rules.CodeMoney, "甲、丙还没有报价：先「征集最后报价」")
+	r.finds(Reported, procedure.Block, rules.CodeMoney, "甲、丙尚未报价：先「征集最后报价」")
 }
 
 func TestMeetingDay(t *testing.T) {
@@ -104,7 +104,7 @@ func TestMeetingDay(t *testing.T) {
 	r.Open, r.Meeting.Day = r.c.Today.AddDays(-1), r.c.Today
 	r.passes(Reported)
 	r.Meeting.Day = r.c.Today.AddDays(1)
-	r.finds(Reported, procedure.Block, "purchase.meeting_day", "晚于今天")
+	r.finds(Reported, procedure.Block, "purchase.meeting_day", "晚于今日")
 	r.Meeting.Day = r.Open.AddDays(-1)
 	r.finds(Reported, procedure.Block, "purchase.meeting_day", "早于响应截止")
 }

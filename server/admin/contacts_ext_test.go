@@ -124,7 +124,7 @@ func TestImportedContactsAreUsedWithoutOptingIn(t *testing.T) {
 	clerk, own := w.As("clerk"), notifyapi.ChoiceInput{Channels: []notify.Channel{}, From: "21:00", To: "08:00"}
 	require.False(t, servertest.Read[notifyapi.ChoiceView](t, clerk.Do(http.MethodPut, "/me/notify", own)).Follow,
 		"as a client of an earlier release means it")
-	require.Contains(t, why(), "只留了站内消息")
+	require.Contains(t, why(), "中仅保留站内消息")
 	own.Follow = true
 	require.Equal(t, "clerk@example.cn",
 		servertest.Read[notifyapi.ChoiceView](t, clerk.Do(http.MethodPut, "/me/notify", own)).Contact.Mail)
@@ -138,5 +138,5 @@ func TestImportedContactsAreUsedWithoutOptingIn(t *testing.T) {
 	)
 	servertest.Read[notifyapi.ChannelPlan](t, administrator.Do(http.MethodPut, "/notify/channels",
 		`{"routes":[{"kind":"opened","workplace":true,"mail":false,"sms":"never"}]}`))
-	require.Contains(t, why(), "本区的新待办")
+	require.Contains(t, why(), "本区尚未为新待办")
 }

@@ -107,7 +107,7 @@ func TestOneOfficeAlone(t *testing.T) {
 		return servertest.Read[admin.Officers](t, far.Do(http.MethodGet, "/officers", nil)).Notes
 	}
 	require.Len(t, notes(), 1)
-	require.Contains(t, notes()[0], "没有第二个人复核")
+	require.Contains(t, notes()[0], "无人复核")
 	r := far.Do(http.MethodPost, "/posts", `{"user":"stranger","unit":"HC","role":"auditor","from":"2026-09-21"}`)
 	require.False(t, servertest.Read[record.Post](t, r).Waits, r.Body.String())
 
@@ -122,7 +122,7 @@ func TestOneOfficeAlone(t *testing.T) {
 	// as of an earlier release
 	w.Exec("INSERT INTO posts SELECT 'old', user_id, unit, 'operator', role_name, from_day, to_day, '', '', FALSE, '' FROM posts WHERE id = 'p-far'")
 	require.Len(t, notes(), 4, "%v", notes())
-	require.Contains(t, notes()[0], "还没有核实本人")
+	require.Contains(t, notes()[0], "尚未完成身份核实")
 	require.Contains(t, notes()[1], "请先核实示例-卫二")
 	require.Contains(t, notes()[2], "任期到 2026年10月20日")
 	require.Contains(t, notes()[3], "同时担任系统管理和运行监控")

@@ -31,5 +31,5 @@ func TestDepartmentsThatCannotFileAreNamed(t *testing.T) {
 		units[code] = record.Unit{Code: code, Name: name, Level: procedure.Department, District: "QL"}
 	}
 	roster := vacancy.New(units, "QL", []record.Post{{Unit: "WJ", Role: procedure.DepartmentClerk}}, nil)
-	require.Regexp(t, "。区民政局还没有部门经办人", proceduresStep(Setup{}, roster, record.DistrictSetup{}).Text)
+	require.Regexp(t, "。区民政局暂无部门经办人", proceduresStep(Setup{}, roster, record.DistrictSetup{}).Text)
 }

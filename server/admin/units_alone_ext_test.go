@@ -37,7 +37,7 @@ func TestAStreetAloneIsItsOwnDistrict(t *testing.T) {
 	require.Less(t, r.Code, 300, r.Body.String())
 
 	_, err := admin.Place(admin.NewUnit{Code: "X", Name: "无属社区", Level: procedure.Community}, nil)
-	require.ErrorContains(t, err, "社区的上级应是街道")
+	require.ErrorContains(t, err, "社区的上级应为街道")
 }
 
 func TestAStreetFoundsItsDistrictAndJoinsIt(t *testing.T) {

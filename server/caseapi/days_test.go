@@ -55,7 +55,7 @@ func TestProgress(t *testing.T) {
 		"2026-10-23 result done ",
 		"2026-11-02 held-w1 held 采购质疑（XW-ZY-1）期间停止办理",
 		"2026-11-05 signed held ",
-		"2026-11-09 bond running 快要到期",
+		"2026-11-09 bond running 即将到期",
 		"2026-11-16 filing held ",
 		"2026-11-18 t1 running 意见",
 	}, say(tasks, held, "2026-11-06"))
@@ -65,7 +65,7 @@ func TestProgress(t *testing.T) {
 	require.Equal(t, []string{
 		"2026-10-23 result done ",
 		"2026-11-02 held-w1 held 采购质疑（XW-ZY-1）期间停止办理，到2026年11月10日（周二）",
-		"2026-11-09 bond late 快要到期",
+		"2026-11-09 bond late 即将到期",
 		"2026-11-16 filing coming ",
 		"2026-11-18 t1 running 意见",
 		"2026-11-30 signed running ",

@@ -105,7 +105,7 @@ func slips() document.Kind {
 					At:   servertest.Monday.AddDate(0, 0, -3),
 					Data: func(context.Context) (slip, error) { return slip{string(c.Form)}, nil },
 				},
-				{ID: "2", Title: "第二张便条", WaitsFor: "办结以后"},
+				{ID: "2", Title: "第二张便条", WaitsFor: "办结后"},
 			}, nil
 		},
 	})
@@ -125,7 +125,7 @@ func TestDocumentsOfAKind(t *testing.T) {
 	list := servertest.Read[caseapi.DocumentList](t,
 		clerk.Do(http.MethodGet, "/cases/"+admissionCase+"/documents", nil)).Items
 	require.Len(t, list, 2)
-	require.Equal(t, []any{"便条", false, "办结以后", true}, []any{
+	require.Equal(t, []any{"便条", false, "办结后", true}, []any{
 		list[0].Title,
 		list[0].At.IsZero(),
 		list[1].WaitsFor,

@@ -100,7 +100,7 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (gra
 
 func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 	t.Parallel()
-	const toHead, lapsed = "+review review=agree +head ", "head的答复（此后有退回或者更正，已不作数）"
+	const toHead, lapsed = "+review review=agree +head ", "head的答复（此后经退回或更正，已失效）"
 	for name, tc := range map[string]struct{ script, phase, paper string }{
 		"given": {
 			script: toHead + "head=agree +last",
@@ -110,7 +110,7 @@ func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 		"corrected before an answer": {
 			script: toHead + "!head head= +last",
 			phase:  procedure.MarkUnneeded,
-			paper:  "不用再答复：内容已更正",
+			paper:  "无需答复：内容已更正",
 		},
 		"corrected after the answer": {
 			script: toHead + "head=agree +last !head last= +last",
@@ -141,7 +141,7 @@ func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 			}
 			require.Equal(t, []bool{stands, !stands}, []bool{taken["head>last"], taken["review>last"]})
 			require.Contains(t, paper, tc.paper)
-			require.Equal(t, tc.paper == lapsed, strings.Contains(paper, "已不作数"))
+			require.Equal(t, tc.paper == lapsed, strings.Contains(paper, "已失效"))
 			require.NotContains(t, paper, "last的答复（", "the return itself stands")
 		})
 	}
@@ -152,8 +152,8 @@ func TestAnApprovalLapsesWhenItsHolderDecidesAgain(t *testing.T) {
 	const proposed = "+review review=agree +head head=agree +last ? +Correction "
 	for answer, want := range map[string]int{"reconsider": 1, "agree": 0} {
 		_, paper := playFund(t, proposed+"Correction="+answer+" ?head last= +head head=agree +last")
-		require.Equal(t, want, strings.Count(paper, "head的答复（此后有退回或者更正，已不作数）"), answer)
-		require.Equal(t, want, strings.Count(paper, "已不作数"), answer)
+		require.Equal(t, want, strings.Count(paper, "head的答复（此后经退回或更正，已失效）"), answer)
+		require.Equal(t, want, strings.Count(paper, "已失效"), answer)
 	}
 }
 
@@ -164,7 +164,7 @@ func TestAnApprovalLapsesWhenTheCorrectedCaseJumpsOverIt(t *testing.T) {
 		d.Order = slices.Insert(d.Order, 1, jump)
 	}
 	g, paper := playFund(t, "+review review=agree +head head=agree +last !indoors last= +last", addJump)
-	require.Contains(t, paper, "head的答复（此后有退回或者更正，已不作数）")
+	require.Contains(t, paper, "head的答复（此后经退回或更正，已失效）")
 	require.NotEqual(t, procedure.MarkDone, g.Step("head").Mark.State)
 	require.Equal(t, procedure.MarkDone, g.Step("review").Mark.State, "the approval before the jump stands")
 }

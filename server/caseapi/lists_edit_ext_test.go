@@ -27,13 +27,13 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	require.Len(t, world.ListOf("").Items, len(starter))
 
 	for q, want := range map[string]string{
-		"开具亲属关系证明":          "不可以",
+		"开具亲属关系证明":          "不得交由社区办理",
 		"动员居民下载反诈APP":       "与负面清单的事项相近，请核对",
 		"调解邻里纠纷":            "已在职责清单中",
 		"配合区教育局统计困境儿童并每周填表": "清单中有相近的事项，请核对",
 		"突发事件信息每日报送系统填报":    "清单中有相近的事项，请核对",
 		"独居老人":              "清单中有相近的事项，请核对",
-		"灭蚊":                "按字面没有找到相同或相近的事项",
+		"灭蚊":                "未检索到相同或相近的事项",
 	} {
 		answer := servertest.Read[caseapi.ListAnswer](t,
 			office.Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape(q), nil))
@@ -54,13 +54,13 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 		return caseapi.ListEdit{Base: base, Items: append([]lists.ListEntry{kept}, more...)}
 	}
 	for cause, edit := range map[string]caseapi.ListEdit{
-		"事项一栏没有填写":      with(lists.ListEntry{Title: " ", Kind: "duty"}),
-		"已有同名的事项":       with(lists.ListEntry{Title: kept.Title, Kind: "duty"}),
-		"第 5 项写了两次":     with(lists.ListEntry{No: "5", Title: "值班", Kind: "duty"}),
-		"没有可以修改的第 90 项": with(lists.ListEntry{No: "90", Title: "值班", Kind: "duty"}),
-		"每个词至少两个字":      with(lists.ListEntry{Title: "值班", Kind: "negative", Keywords: []string{"班"}}),
-		"有效期至一栏不是日期":    with(lists.ListEntry{Title: "值班", Kind: "duty", ValidUntil: "2027-02-30"}),
-		"频次一栏":          with(lists.ListEntry{Title: "值班", Kind: "duty", Frequency: strings.Repeat("月", 101)}),
+		"事项一栏未填写":        with(lists.ListEntry{Title: " ", Kind: "duty"}),
+		"已有同名事项":         with(lists.ListEntry{Title: kept.Title, Kind: "duty"}),
+		"第 5 项重复":        with(lists.ListEntry{No: "5", Title: "值班", Kind: "duty"}),
+		"中未找到可修改的第 90 项": with(lists.ListEntry{No: "90", Title: "值班", Kind: "duty"}),
+		"每个词至少两个字":       with(lists.ListEntry{Title: "值班", Kind: "negative", Keywords: []string{"班"}}),
+		"有效期至一栏不是日期":     with(lists.ListEntry{Title: "值班", Kind: "duty", ValidUntil: "2027-02-30"}),
+		"频次一栏":           with(lists.ListEntry{Title: "值班", Kind: "duty", Frequency: strings.Repeat("月", 101)}),
 	} {
 		require.Contains(t,
 			servertest.RefusedWith(t, office.Do(http.MethodPost, "/lists/XW/edits", edit), 422, "list.item").Detail,
@@ -97,8 +97,8 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 	t.Parallel()
 	for communities, want := range map[string][]string{
 		`"0101","0109"`: {"已在协助清单中", "已在协助清单中"},
-		`"0101"`:        {"已在协助清单中", "只对部分社区准入"},
-		`"0109"`:        {"没有对本社区准入", "只对部分社区准入"},
+		`"0101"`:        {"已在协助清单中", "准入范围仅限部分社区"},
+		`"0109"`:        {"本社区不在准入范围内", "准入范围仅限部分社区"},
 	} {
 		w := servertest.New(t, servertest.WithForm(`{"communities":[`+communities+`]}`))
 		require.NoError(t, w.Store.AddUnit(t.Context(), record.Unit{
@@ -118,14 +118,14 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 			require.Equal(t, want[i], answer.Title, login+communities)
 			near := servertest.Read[caseapi.ListAnswer](t,
 				w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("摸底"), nil))
-			require.Equal(t, answer.Is != "yes", strings.Contains(near.Text, "如属第 2026.2-1 项：这项工作只对"), near.Text)
+			require.Equal(t, answer.Is != "yes", strings.Contains(near.Text, "如属第 2026.2-1 项：该项工作只对"), near.Text)
 		}
 	}
 }
 
 func TestAdmittedWorkBeforeItsFirstDay(t *testing.T) {
 	t.Parallel()
-	for days, want := range map[int]string{0: "已在协助清单中", 1: "已经准入，还没有开始"} {
+	for days, want := range map[int]string{0: "已在协助清单中", 1: "已准入，尚未开始"} {
 		w := servertest.New(t, servertest.WithForm(`{"communities":["0101"]}`))
 		start := calendar.DateOf(w.Now).AddDays(days)
 		item := procedure.Work{From: start.String()}.ApplyTo(procedure.ListItem{

@@ -51,7 +51,7 @@ func TestWithoutAListThereIsNoAnswer(t *testing.T) {
 	w := servertest.New(t)
 	p := servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404,
 		"list.not_found")
-	require.Contains(t, p.Detail, "本区还没有清单")
+	require.Contains(t, p.Detail, "本区暂无清单")
 	w.AddList("2026.1")
 	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/lists/XW/search?q=x", nil), 404, "list.not_found")
 }

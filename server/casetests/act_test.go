@@ -354,7 +354,7 @@ func TestTooLate(t *testing.T) {
 	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
 
 	p := servertest.RefusedWith(t, r, 409, "task.closed")
-	require.Equal(t, "两位同事同时处理了这件待办，示例-李四已先一步「同意」。您填写的意见已保存为草稿。", p.Detail)
+	require.Equal(t, "本待办已由示例-李四先行办理，办理结果为「同意」。您填写的意见已保存为草稿。", p.Detail)
 	require.NotEmpty(t, p.Kept)
 	require.Equal(t, record.CommandRefused, w.Commands()[key].State)
 	require.Equal(t, 1, w.Rows("drafts"))

@@ -178,7 +178,7 @@ func TestRefusedLater(t *testing.T) {
 	for _, k := range []string{key, other} {
 		require.Equal(t, 202, c.Keyed(k, http.MethodPost, path, body).Code)
 	}
-	refusal := procedure.Conflictf("task.blocked", "须等加签人先办理。")
+	refusal := procedure.Conflictf("task.blocked", "须待加签人先行办理。")
 	w.OnSend = func(record.Command) error { return refusal }
 	first := servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, path, body), 409, "task.blocked")
 	require.NotEmpty(t, first.Kept)
@@ -189,7 +189,7 @@ func TestRefusedLater(t *testing.T) {
 	require.Contains(t, string(drafts[0].Form), w.TaskID)
 	require.Equal(t, first, servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, path, body), 409, "task.blocked"))
 
-	forbidden := procedure.Errorf(procedure.Forbidden, "task.holder", "这件待办由他人办理。")
+	forbidden := procedure.Errorf(procedure.Forbidden, "task.holder", "本待办由他人办理。")
 	require.NoError(t, w.SettleCommand(t.Context(), other, record.Refused(forbidden)))
 	late := servertest.RefusedWith(t, c.Keyed(other, http.MethodPost, path, body), 403, "task.holder")
 	require.Equal(t, forbidden.Message, late.Detail)

@@ -31,7 +31,7 @@ func TestCasePage(t *testing.T) {
 		require.Equal(t, a.Allowed, a.WhyNot == "", "%+v", a)
 	}
 	i := slices.IndexFunc(d.Actions, func(a cases.ActionView) bool { return a.Answer == procedure.Agree })
-	require.Equal(t, "这件待办由区财政局的联审成员办理，您不是办理人。", d.Actions[i].WhyNot)
+	require.Equal(t, "本待办由区财政局的联审成员办理，您不是办理人。", d.Actions[i].WhyNot)
 
 	ledger := servertest.Read[record.Deadline](t,
 		w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deadlines/approval", nil))

@@ -106,7 +106,7 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	require.Equal(t, id, childTasks[0].Task.ID)
 
 	open(2)
-	require.Contains(t, says(), "分头办理，共 2 件，还差 2 件。其中「换届」现在等 槐荫社区（社区主任）")
+	require.Contains(t, says(), "分别办理，共 2 件，还差 2 件。其中「换届」现在等 槐荫社区（社区主任）")
 	events := servertest.Read[[]cases.EventView](t,
 		v.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil))
 	require.Equal(t, "换届", events[len(events)-1].About)

@@ -132,7 +132,7 @@ func TestPrivateFieldsStayWithThePost(t *testing.T) {
 			w.Kind.UI = []byte(`{"only":{"phone":["review"]}}`)
 			page := w.As("member").Do(http.MethodGet, "/cases/"+number, nil).Body.String()
 			require.Contains(t, page, phone)
-			require.Contains(t, page, "「联系电话」只有本环节的岗位能看，不随待办交给对方。")
+			require.Contains(t, page, "「联系电话」仅本环节的岗位可查看，接收人无法查看。")
 
 			w.Record(number, event.kind, event.payload)
 			r := w.As("director").Do(http.MethodGet, "/cases/"+number, nil)
@@ -140,7 +140,7 @@ func TestPrivateFieldsStayWithThePost(t *testing.T) {
 			require.NotContains(t, r.Body.String(), phone, how)
 			r = w.As("director").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
 			servertest.RefusedWith(t, r, 403, "archive.hidden")
-			require.Contains(t, r.Body.String(), "档案请"+first+"办理「会审」的岗位、督查或者审计导出")
+			require.Contains(t, r.Body.String(), "档案请"+first+"办理「会审」的岗位、督查或审计导出")
 		}
 	}
 }

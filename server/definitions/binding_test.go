@@ -30,12 +30,12 @@ func TestACopyFindsItsDepartmentByName(t *testing.T) {
 		require.Equal(t, 200, w.As("admin").Do(http.MethodPost, "/units", unit).Code)
 	}
 	_, flaws := copyOf(w, "assembly")
-	require.Contains(t, flaws, "本区没有名称里带「住建」的部门")
+	require.Contains(t, flaws, "本区无名称含「住建」的部门")
 
 	add("XW-ZJ", "区住房和城乡建设局")
 	v, flaws := copyOf(w, "assembly")
 	require.Equal(t, "XW-ZJ", v.Definition.Line("to_housing").Copy.Who.Units[0].Code)
-	require.Contains(t, flaws, "区住房和城乡建设局还没有部门经办人")
+	require.Contains(t, flaws, "区住房和城乡建设局暂无部门经办人")
 
 	add("XW-FG", "区房管局")
 	_, flaws = copyOf(w, "assembly")
@@ -60,7 +60,7 @@ func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
 	copyOf(w, "expenses")
 	v, flaws := copyOf(w, "expenses")
 	require.Equal(t, procedure.Role("own.street.现金会计"), v.Definition.Stage("pay").Who.Role)
-	require.Contains(t, flaws, "本区没有街道的「主要领导」")
+	require.Contains(t, flaws, "本区未找到街道的「主要领导」")
 
 	posts, err := w.CustomPosts(t.Context())
 	require.NoError(t, err)
@@ -81,7 +81,7 @@ func TestTheAccountantChecksExpensesWhereNobodyHoldsFinance(t *testing.T) {
 		w.As("admin").Do(http.MethodPost, "/definitions/"+string(v.Kind)+"/proof",
 			servertest.Object{"definition": v.Definition}),
 	)
-	require.Contains(t, fmt.Sprint(proof.Flaws), "还没有人担任财务")
+	require.Contains(t, fmt.Sprint(proof.Flaws), "尚无人担任财务")
 	require.NotContains(t, fmt.Sprint(proof.Warnings), "没有财务", "the gap is shown once")
 
 	for _, role := range []procedure.Role{procedure.StreetAccountant, procedure.StreetFinance} {

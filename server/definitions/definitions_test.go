@@ -102,7 +102,7 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 	t.Parallel()
 	opens := func(o flow.Open) func(*flow.Definition) {
 		return func(d *flow.Definition) {
-			d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "other", Nonbinding: "只供参考", Open: &o})
+			d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "other", Nonbinding: "意见仅供参考", Open: &o})
 		}
 	}
 	for name, c := range map[string]struct {
@@ -165,7 +165,7 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 func TestWhatCannotBeRehearsedIsNotPublished(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, func(o *servertest.Config) {
-		o.Rehearser = &servertest.Rehearsing{Refuses: procedure.Conflictf("rehearsal.vacant", "不能预演。")}
+		o.Rehearser = &servertest.Rehearsing{Refuses: procedure.Conflictf("rehearsal.vacant", "无法预演。")}
 	})
 	w.Defines("xw-simple", flow.Template("simple"), false)
 	servertest.RefusedWith(t,

@@ -61,12 +61,12 @@ func TestWhatADefinitionNamesMustBeInItsDistrict(t *testing.T) {
 		{in("XW-CZ", "区财政局", "member"), 0, "区财政局的联审成员 示例-某〔member〕"},
 		{in("XW-CZ", "区财政局", "clerk"), 0, "现在不是区财政局的联审成员"},
 		{in("XW-TJ", "区统计局", ""), 0, "区统计局还没有联审成员"},
-		{in("LH-MZ", "临河区民政局", ""), 0, "本区没有「临河区民政局」"},
+		{in("LH-MZ", "临河区民政局", ""), 0, "本区未找到街道「临河区民政局」"},
 		{in("XW-CZ", "区民政局", ""), 0, "在本区是「区财政局」"},
 		{everyone, 2, "每一位联审成员会签，至少 2 票同意"},
-		{everyone, 3, "现在最多 2 票"},
+		{everyone, 3, "当前最多 2 票"},
 		{flow.Who{Role: cashier.Role, At: "streets"}, 0, "（所在街道的财务，"},
-		{flow.Who{Role: "own.street.分管领导", At: "streets"}, 0, "本区没有街道的「分管领导」"},
+		{flow.Who{Role: "own.street.分管领导", At: "streets"}, 0, "本区未找到街道的「分管领导」"},
 	} {
 		d := flow.Template("simple")
 		s := d.Stage("review")

@@ -64,7 +64,7 @@ func TestBatch_DryRunThenRun(t *testing.T) {
 	require.Equal(t, opsapi.BatchRights{Run: true}, b.May)
 	require.Empty(t, w.Commands(), "nothing is done yet")
 	items := itemsOf(w, c, b)
-	require.Equal(t, "这件办件没有正在等待的待办，不能「催办」。", items[3].Plan)
+	require.Equal(t, "本办件当前无待办，无法「催办」。", items[3].Plan)
 	require.Equal(t, ops.ItemSkipped, items[3].State)
 	require.Equal(t, "催办：「会审」，现由区财政局联审成员办理。", items[0].Plan)
 	require.Equal(t, tasks[0], items[0].Task)
@@ -138,7 +138,7 @@ func TestBatch_Incidents(t *testing.T) {
 	c := w.As("operator")
 	b := w.Make(c, `{"incidents":{"kind":"overdue","unit":"XW-CZ"},"remedy":"escalate","reason":"久未办"}`)
 	require.Equal(t, ops.BatchCounts{Total: 2, Planned: 2}, b.Counts, "each once, and nothing of another district")
-	require.Equal(t, "卡住的事：超期未办，区财政局", b.Chosen)
+	require.Equal(t, "卡点：超期未办，区财政局", b.Chosen)
 	b = w.Make(c, `{"incidents":{"kind":"overdue","id":"`+again+`"},"remedy":"urge","reason":"久未办"}`)
 	require.Equal(t, 1, b.Counts.Total)
 
@@ -151,7 +151,7 @@ func TestBatch_Incidents(t *testing.T) {
 	}, w.Inspector.Done)
 	w.Stuck(ops.Retrying, "", "XW-ZR-2026-101")
 	b = w.Make(c, `{"incidents":{"kind":"retrying"},"remedy":"retry","reason":"磁盘已清理"}`)
-	require.Contains(t, itemsOf(w, c, b)[0].Plan, "可能已经恢复")
+	require.Contains(t, itemsOf(w, c, b)[0].Plan, "可能已恢复")
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/run", `{"version":1}`), http.StatusConflict,
 		ops.CodeBatchNothing)
 
@@ -183,9 +183,9 @@ func TestBatch_Redeliver(t *testing.T) {
 	b := w.Make(c, `{"incidents":{"kind":"undelivered"},"remedy":"redeliver","reason":"号码已更正"}`)
 	require.Equal(t, ops.BatchCounts{Total: 3, Planned: 2, Skipped: 1}, b.Counts)
 	items := itemsOf(w, c, b)
-	require.Equal(t, "重新发送：没有送达的通知 2 条。", items[0].Plan)
-	require.Equal(t, "重新发送：没有送达的通知 1 条。", items[1].Plan)
-	require.Equal(t, "这件办件没有需要重发的通知，可能已有人重发。", items[2].Plan)
+	require.Equal(t, "重新发送：未送达的通知 2 条。", items[0].Plan)
+	require.Equal(t, "重新发送：未送达的通知 1 条。", items[1].Plan)
+	require.Equal(t, "本办件暂无待重发的通知，可能已由他人重发。", items[2].Plan)
 	require.Zero(t, queued("XW-ZR-2026-014"), "it was a dry run")
 
 	// somebody else was first

@@ -45,10 +45,10 @@ func TestABatchHasALimit(t *testing.T) {
 	}
 	w.OpenTask(servertest.SampleNumber, servertest.SampleTask())
 	require.NoError(t, freeze(ops.Reconcile, ""))
-	require.ErrorContains(t, freeze(ops.Urge, ""), "一批至多", "one task too many")
+	require.ErrorContains(t, freeze(ops.Urge, ""), "每批最多", "one task too many")
 
 	recordCases(w, opsapi.MaxBatched, opsapi.MaxFiltered-opsapi.MaxBatched+1)
-	require.ErrorContains(t, freeze(ops.Urge, "review"), "一批至多", "too many to look through")
+	require.ErrorContains(t, freeze(ops.Urge, "review"), "每批最多", "too many to look through")
 	p := servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, "/batches", urgeAll),
 		http.StatusUnprocessableEntity, "batch.many")
 	require.Contains(t, p.Detail, "1000")
@@ -99,7 +99,7 @@ func TestTheCasesOfAnIncident(t *testing.T) {
 
 	require.NoError(t, w.Alter(id, func(i *ops.Incident) { i.State = ops.Resolved }))
 	_, err = freeze(id)
-	require.ErrorContains(t, err, "已经解决")
+	require.ErrorContains(t, err, "已解决")
 }
 
 func TestABatchTakesTheIncidentsOfOneStage(t *testing.T) {
@@ -115,14 +115,14 @@ func TestABatchTakesTheIncidentsOfOneStage(t *testing.T) {
 		return err
 	}
 	require.NoError(t, freeze("consult"))
-	require.ErrorContains(t, freeze("review"), "没有符合条件的办件")
+	require.ErrorContains(t, freeze("review"), "暂无符合条件的办件")
 }
 
 func TestABatchLeavesAloneWhatIsSoundOrHidden(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	_, err := w.App.Ops.Beside(servertest.AsPrincipal(t, w, "operator"), ops.Rewind, "XW-ZR-2026-014")
-	require.ErrorContains(t, err, "没有出错")
+	require.ErrorContains(t, err, "本办件未发生程序错误，无需重试。")
 	_, err = w.App.Ops.Beside(servertest.AsPrincipal(t, w, "street2"), ops.Rewind, "XW-ZR-2026-014")
 	require.ErrorContains(t, err, "case.not_found")
 }

@@ -51,7 +51,7 @@ func TestBatch_MovedOn(t *testing.T) {
 	w.AgreeTask(tasks[3], "member")
 	carry(w, b)
 	items = itemsOf(w, c, b)
-	require.Contains(t, items[len(items)-1].Text, "有了新的进展")
+	require.Contains(t, items[len(items)-1].Text, "有新进展")
 	require.Equal(t, ops.ItemDone, items[0].State, "the control: what has not moved is done")
 }
 
@@ -124,7 +124,7 @@ func TestBatch_StopResume(t *testing.T) {
 	)
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/batches/"+b.ID+"/resume", `{"version":1}`),
 		http.StatusConflict, ops.CodeBatchStale)
-	require.Contains(t, p.Detail, "示例-冯九已先一步在9月21日（周一） 10:00停止了执行")
+	require.Contains(t, p.Detail, "示例-冯九已于9月21日（周一） 10:00停止执行")
 
 	w.Hires("second", "示例-又一", "XW", procedure.Operator)
 	b = w.Decide(w.As("second"), stopped, "resume")

@@ -46,12 +46,12 @@ func TestOpsHealth_Storage(t *testing.T) {
 	}
 	require.Empty(t, troubles(storage{disk: opsapi.Disk{Place: "data", Free: 5 << 30, Size: 1 << 40}}))
 	require.Empty(t, troubles(storage{disk: opsapi.Disk{Place: "data", Free: 1 << 30, Size: 10 << 30}}))
-	require.Equal(t, []string{"degraded 还没有做过通过核验的备份。"}, troubles(storage{backup: opsapi.BackupFigures{Overdue: true}}))
+	require.Equal(t, []string{"degraded 暂无通过核验的备份。"}, troubles(storage{backup: opsapi.BackupFigures{Overdue: true}}))
 	require.Equal(t, []string{
-		"down 附件存储答不上来，原因已写入日志。附件不能上传，也可能下载不了；不带附件的事照常办理。",
-		"degraded 数据目录所在的磁盘快满了：只剩 1024 MB。",
-		"degraded 上一次备份没有成功，原因在日志或者备份命令的输出里。",
-		"degraded 最近一份通过核验的备份是 3 天以前的。",
+		"down 附件存储响应异常，原因已写入日志。附件无法上传，下载也可能失败；不涉及附件的业务可正常办理。",
+		"degraded 数据目录所在磁盘空间不足，仅剩 1024 MB。",
+		"degraded 上次备份失败，原因见日志或备份命令的输出。",
+		"degraded 最近一份通过核验的备份生成于 3 天以前的。",
 	}, troubles(storage{
 		files:  errors.New("refused"),
 		disk:   opsapi.Disk{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 11 << 30},
@@ -66,15 +66,15 @@ func TestFoldersOnOneFullDiskAreOneIncident(t *testing.T) {
 		{Place: "files", Title: "附件目录", Free: 1 << 30, Size: 20 << 30},
 		{Place: "backup", Title: "备份目录", Free: 6 << 30, Size: 20 << 30, Device: 1},
 	}
-	want := ops.Troubles{"disk.data": "数据目录、附件目录所在的磁盘快满了：只剩 1024 MB。请清理或者扩容。"}
+	want := ops.Troubles{"disk.data": "数据目录、附件目录所在磁盘空间不足，仅剩 1024 MB。请清理磁盘或扩容。"}
 	require.Equal(t, want, opsapi.StorageIncidents(opsapi.BackupFigures{}, disks))
 	disks[2].Free = 0
-	want["disk.backup"] = "备份目录所在的磁盘快满了：只剩 0 MB。请清理或者扩容。"
+	want["disk.backup"] = "备份目录所在磁盘空间不足，仅剩 0 MB。请清理磁盘或扩容。"
 	require.Equal(t, want, opsapi.StorageIncidents(opsapi.BackupFigures{}, disks))
 }
 
 func TestAMisdatedBackupIsAnIncident(t *testing.T) {
 	t.Parallel()
 	troubles := opsapi.StorageIncidents(opsapi.BackupFigures{IsMisdated: true}, nil)
-	require.Equal(t, "最近一份备份的日期尚未到来，请重新备份。", troubles["backup.misdated"])
+	require.Equal(t, "最近一份备份的日期晚于当前时间，请重新备份。", troubles["backup.misdated"])
 }

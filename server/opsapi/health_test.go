@@ -61,7 +61,7 @@ func TestOpsHealth_Lanes(t *testing.T) {
 		{
 			Name:  "cases",
 			Title: "办件",
-			Stops: "办件停在原处",
+			Stops: "办件暂停流转。",
 			Lanes: []opsapi.LaneView{
 				{
 					Kind:    "workflow",
@@ -88,7 +88,7 @@ func TestOpsHealth_Lanes(t *testing.T) {
 		{
 			Name:  "chores",
 			Title: "例行",
-			Stops: "提醒不发送",
+			Stops: "提醒发送",
 			Lanes: []opsapi.LaneView{
 				{Kind: "workflow", Title: "流程", State: "deserted", Workers: []opsapi.WorkerView{}},
 				{
@@ -122,7 +122,7 @@ func TestOpsHealth_PartsFailAlone(t *testing.T) {
 		return nil, procedure.Errorf(procedure.NotFound, "engine.namespace", "引擎里没有命名空间")
 	}
 	v := servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil))
-	require.Equal(t, opsapi.EngineView{Error: "流程引擎在 0.005 秒内没有回答。"}, v.Engine)
+	require.Equal(t, opsapi.EngineView{Error: "流程引擎在 0.005 秒内未响应。"}, v.Engine)
 	require.Equal(t, opsapi.DatabaseView{Figures: &opsapi.DatabaseFigures{Kind: "sqlite", Limit: 5}}, v.Database)
 	require.Empty(t, v.Queues[0].Error)
 	require.Len(t, v.Queues[0].Lanes, 1)
@@ -136,7 +136,7 @@ func TestOpsHealth_PartsFailAlone(t *testing.T) {
 		return opsapi.DatabaseFigures{}, errors.New("dial 10.0.0.7: refused")
 	}
 	v = servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil))
-	require.Equal(t, opsapi.DatabaseView{Error: "数据库答不上来，原因已写入日志。"}, v.Database)
+	require.Equal(t, opsapi.DatabaseView{Error: "数据库响应异常，原因已写入日志。"}, v.Database)
 	require.Equal(t, "1.29.0", v.Engine.Figures.Version)
 	require.Contains(t, w.Log.String(), "dial 10.0.0.7: refused")
 }

@@ -62,7 +62,7 @@ func TestIncidents_TwoOperators(t *testing.T) {
 	require.False(t, known.May.Acknowledge)
 	p := servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/resolve", `{"version":1,"text":"重复"}`),
 		http.StatusConflict, ops.CodeStale)
-	require.Contains(t, p.Detail, "示例-冯九已先一步在9月21日（周一） 10:00登记了知悉")
+	require.Contains(t, p.Detail, "示例-冯九已于9月21日（周一） 10:00登记知悉")
 
 	servertest.RefusedWith(t, second.Do(http.MethodPost, path+"/assign", `{"version":2,"user":"clerk"}`),
 		http.StatusConflict, "incident.assignee")
@@ -107,7 +107,7 @@ func TestIncidents_Runs(t *testing.T) {
 	v := servertest.Read[opsapi.RunsView](t, c.Do(http.MethodGet, "/incidents/runs", nil))
 	require.Equal(t, int64(90), v.Lag)
 	require.Equal(t, int64(30), v.Runs[0].TookMS)
-	require.Equal(t, "久无回音", v.Runs[1].Title)
+	require.Equal(t, "长期未办", v.Runs[1].Title)
 	ran(w, ops.Run{Kind: ops.Circling, Error: "no answer"}, 0) // as ever
 	require.Equal(t, int64(-1), servertest.Read[opsapi.RunsView](t, c.Do(http.MethodGet, "/incidents/runs", nil)).Lag)
 }

@@ -57,7 +57,7 @@ func TestCaseRemedy_IsCheckedBeforeItIsProposed(t *testing.T) {
 	list := servertest.Read[[]opsapi.ProposalView](t, w.As("inspector").Do(http.MethodGet, "/remedies", nil))
 	require.Len(t, list, 1)
 	require.True(t, list[0].MayDecide)
-	require.Equal(t, "退回到「申请」，补办后直达", list[0].Details)
+	require.Equal(t, "退回到「申请」，补办后直达本环节", list[0].Details)
 }
 
 // newWorldAccusing returns a world whose sample case names a user as a party.
@@ -111,7 +111,7 @@ func TestCaseRemedy_LapsesWithItsTaskOrCase(t *testing.T) {
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	require.Empty(t, w.DutiesOf("inspector"))
 	list := servertest.Read[[]opsapi.ProposalView](t, w.As("inspector").Do(http.MethodGet, "/remedies", nil))
-	require.Contains(t, list[0].WhyNot, "已经失效")
+	require.Contains(t, list[0].WhyNot, "已失效")
 }
 
 func TestBatch_SkipsTheCaseOfItsSecondPerson(t *testing.T) {

@@ -51,7 +51,7 @@ func TestRemedy_OnACase(t *testing.T) {
 	}, r.Results)
 	require.False(t, r.Mended)
 	require.Equal(t, ops.Stands, r.Outcome)
-	require.Equal(t, "已办 1 件；原因尚在：卡住了。催办只是提醒，办理以后原因才会消除。", r.Text)
+	require.Equal(t, "已办 1 件；原因尚未消除：卡住了。催办仅起提醒作用，待办完成后问题方可消除。", r.Text)
 	stored := w.Commands()[subKeyOf(t, w)]
 	require.Equal(t, procedure.ActUrge, stored.Action)
 	require.Equal(t, "operator", stored.Actor.User)
@@ -127,7 +127,7 @@ func TestRemedy_SendBackSaysWhere(t *testing.T) {
 		`{"remedy":"send_back","version":1,"reason":"材料有误","return_to":"file","mode":"straight"}`))
 	require.NotEmpty(t, r.Pending)
 	list := servertest.Read[[]ops.Proposal](t, c.Do(http.MethodGet, "/remedies", nil))
-	require.Equal(t, "退回到「申请」，补办后直达", list[0].Details)
+	require.Equal(t, "退回到「申请」，补办后直达本环节", list[0].Details)
 	for _, o := range servertest.Read[opsapi.IncidentPage](t, c.Do(http.MethodGet, two, nil)).Remedies {
 		require.Equal(t, o.Remedy != ops.SendBack, o.Allowed, o.Remedy)
 	}
@@ -207,7 +207,7 @@ func TestRemedy_Republish(t *testing.T) {
 	refused := func(why string) {
 		o := offer()
 		require.False(t, o.Allowed, why)
-		require.Contains(t, o.WhyNot, "「清册公示」没有公示过，没有正文可以补。", why)
+		require.Contains(t, o.WhyNot, "「清册公示」未曾公示，无正文可供补充公示。", why)
 	}
 	refused("none")
 	w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{
@@ -239,7 +239,7 @@ func TestRemedy_Republish(t *testing.T) {
 	require.Equal(t, 15, stored.Days)
 
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)
-	require.Equal(t, "办件已结束，不能再操作。", offer().WhyNot, "what says more comes first")
+	require.Equal(t, "办件已结束，无法继续操作。", offer().WhyNot, "what says more comes first")
 }
 
 // What works on the machine is done in the name of the operator, a fault of it is not the caller's, and the sweep says
@@ -254,7 +254,7 @@ func TestRemedy_OnTheMachine(t *testing.T) {
 		c.Do(http.MethodPost, "/incidents/"+retries+"/remedies", `{"remedy":"retry","version":1,"reason":"磁盘已清理"}`))
 	require.True(t, r.Mended)
 	require.Equal(t, ops.Mended, r.Outcome)
-	require.Equal(t, "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。", r.Text)
+	require.Equal(t, "原因已消除：10:00:00 检测时仍存在，处置后未再检出。", r.Text)
 	require.Equal(t, []string{"retry XW-ZR-2026-014 operator 磁盘已清理"}, w.Inspector.Done)
 
 	again := w.Stuck(ops.Disagree, "", "XW-ZR-2026-014")
@@ -290,22 +290,22 @@ func TestRemedy_Outcomes(t *testing.T) {
 			before: nil,
 			sweep:  func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil },
 			want:   ops.Mended,
-			text:   "原因已消除：10:00:00 的检测还看得到，处置后的检测已看不到。",
+			text:   "原因已消除：10:00:00 检测时仍存在，处置后未再检出。",
 			mended: true,
 		},
 		"gone before it": {
 			before: func(w *servertest.World, i *ops.Incident) { i.Missing = ago(w, 40*time.Second) },
 			sweep:  func(_ *servertest.World, i *ops.Incident) error { i.State = ops.Resolved; return nil },
 			want:   ops.Gone,
-			text:   "原因已消除：处置以前，从 09:59:20 起就已检测不到。",
+			text:   "原因已在处置前消除：自 09:59:20 起未再检出。",
 			mended: true,
 		},
-		"still there": {before: nil, want: ops.Stands, text: "已办 1 件；原因尚在：卡住了。重试要过一会儿才有结果，请看下一次检测（每分钟一次）。"},
+		"still there": {before: nil, want: ops.Stands, text: "已办 1 件；原因尚未消除：卡住了。重试需要一定时间，请查看下一次检测结果（每分钟一次）。"},
 		"not known yet": {
 			before: nil,
 			sweep:  func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil },
 			want:   ops.Waiting,
-			text:   "已办 1 件；原因从 10:00:00 起检测不到；可能再来，10:00:30 以后的检测（每分钟一次）仍看不到，才算消除。",
+			text:   "已办 1 件；原因从 10:00:00 起未再检出；因可能再次出现，10:00:30 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"closed by somebody": {
 			before: nil,
@@ -314,13 +314,13 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Closed,
-			text: "已办 1 件；这件事已有人人工关闭，原因是否消除没有再检测。",
+			text: "已办 1 件；该问题已人工关闭，未再检测原因是否消除。",
 		},
 		"the detectors do not come to an end": {
 			before: nil,
 			sweep:  func(*servertest.World, *ops.Incident) error { return errors.New("no engine") },
 			want:   ops.Unknown,
-			text:   "已办 1 件；检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。",
+			text:   "已办 1 件；检测尚未完成，暂无法确认原因是否消除；检测完成后清单将自动更新。",
 		},
 		"its detector fails": {
 			before: nil,
@@ -329,7 +329,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Unknown,
-			text: "已办 1 件；「反复重试」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。",
+			text: "已办 1 件；「反复重试」的检测出错，暂无法确认原因是否消除；检测恢复后清单将自动更新。",
 		},
 		"it stands still for another reason": {
 			before: nil,
@@ -342,7 +342,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Stands,
-			text: "已办 1 件；这个原因已检测不到，但办件还因别的原因停住：「写入记录」第 3 次重试仍失败：磁盘已满。",
+			text: "已办 1 件；该问题已不再检出，但办件仍因其他原因受阻：「写入记录」第 3 次重试仍失败：磁盘已满。",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -408,7 +408,7 @@ func TestRemedy_NothingDone(t *testing.T) {
 	r := remedy(w, retries, ops.Retry)
 	require.False(t, r.Results[0].Done)
 	require.Equal(t, ops.Gone, r.Outcome)
-	require.Equal(t, "办件已经恢复，不用重试；原因已经不在，不是这次处置的结果。", r.Text)
+	require.Equal(t, "办件已恢复，无需重试；原因已消除，但与本次处置无关。", r.Text)
 }
 
 // The address in Temporal's own console is for operators, of an installation that has one.
@@ -450,7 +450,7 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	require.True(t, list[0].MayDecide)
 	own := servertest.Read[[]opsapi.ProposalView](t, first.Do(http.MethodGet, "/remedies", nil))
 	require.False(t, own[0].MayDecide)
-	require.Contains(t, own[0].WhyNot, "另一位同事")
+	require.Contains(t, own[0].WhyNot, "待他人")
 	others := servertest.Read[[]opsapi.ProposalView](t, world.As("auditor").Do(http.MethodGet, "/remedies", nil))
 	require.Equal(t, opsapi.ProposalView{Proposal: others[0].Proposal}, others[0], "who only reads is told nothing")
 	require.Equal(t, "新版已修复", list[0].Reason)

@@ -36,10 +36,10 @@ func TestVerdict(t *testing.T) {
 	require.Equal(t, opsapi.HealthVerdict{Level: module.LevelNormal, Word: "正常", Why: []string{}},
 		opsapi.Weigh([]module.Condition{{Level: module.LevelNormal, Text: "检测于 5 秒前"}}))
 	require.Equal(t,
-		opsapi.HealthVerdict{Level: module.LevelDown, Word: "故障", Why: []string{"没有程序在取任务。", "引擎答得慢。"}},
+		opsapi.HealthVerdict{Level: module.LevelDown, Word: "故障", Why: []string{"无流程处理服务接收任务。", "引擎答得慢。"}},
 		opsapi.Weigh([]module.Condition{
 			{Level: module.LevelDegraded, Text: "引擎答得慢。"},
-			{Level: module.LevelDown, Text: "没有程序在取任务。"},
+			{Level: module.LevelDown, Text: "无流程处理服务接收任务。"},
 		}),
 	)
 }

@@ -19,8 +19,8 @@ func wellMachine() HealthView {
 	}
 	return HealthView{
 		Queues: []QueueView{
-			{Title: "办件", Stops: "办件停在原处", Lanes: lanes()},
-			{Title: "例行", Stops: "提醒不发送", Lanes: lanes()},
+			{Title: "办件", Stops: "办件暂停流转。", Lanes: lanes()},
+			{Title: "例行", Stops: "提醒发送", Lanes: lanes()},
 		},
 		Database: DatabaseView{Figures: &DatabaseFigures{}},
 		Engine:   EngineView{Figures: &EngineFigures{}},
@@ -45,7 +45,7 @@ func TestTroubles(t *testing.T) {
 					{Title: "动作", State: "deserted", Backlog: 1, Oldest: 130},
 				}
 			},
-			[]Trouble{troubled("queues", module.LevelDown, "没有程序在取「办件」的任务，积压 3 项，最早的已等 2 分钟：办件停在原处。")},
+			[]Trouble{troubled("queues", module.LevelDown, "无流程处理服务接收「办件」的任务，积压 3 项，最长已等待 2 分钟：办件停在原处。")},
 		},
 		"one kind of work lies, another is taken too slowly": {
 			func(v *HealthView) {
@@ -53,8 +53,8 @@ func TestTroubles(t *testing.T) {
 				v.Queues[0].Lanes[1].State = "deserted"
 			},
 			[]Trouble{
-				troubled("queues", module.LevelDegraded, "「办件」的流程任务没有及时取走，积压 9 项，最早的已等 21 秒：程序可能太少、太慢，或刚刚停了。"),
-				troubled("queues", module.LevelDown, "没有程序在取「办件」的动作任务：这类事项不会前进。"),
+				troubled("queues", module.LevelDegraded, "「办件」的流程任务未得到及时处理，积压 9 项，最长已等待 21 秒：可能原因为流程处理服务数量不足、处理缓慢或刚停止运行。"),
+				troubled("queues", module.LevelDown, "无流程处理服务接收「办件」的动作任务：此类事项将暂停流转。"),
 			},
 		},
 		"a queue that is not there": {
@@ -65,16 +65,16 @@ func TestTroubles(t *testing.T) {
 		},
 		"an engine that does not answer is said once": {
 			func(v *HealthView) {
-				v.Queues[1] = QueueView{Title: "例行", Error: "「例行」队列在 2 秒内没有回答。"}
-				v.Engine = EngineView{Error: "流程引擎在 2 秒内没有回答。"}
+				v.Queues[1] = QueueView{Title: "例行", Error: "「例行」队列在 2 秒内未响应。"}
+				v.Engine = EngineView{Error: "流程引擎在 2 秒内未响应。"}
 			},
-			[]Trouble{troubled("engine", module.LevelDown, "流程引擎在 2 秒内没有回答。查询照常；新的操作存着，恢复后办成；期限不丢。")},
+			[]Trouble{troubled("engine", module.LevelDown, "流程引擎在 2 秒内未响应。查询不受影响；新提交的操作已保存，恢复后生效；期限数据不会丢失。")},
 		},
 		"no database": {
 			func(v *HealthView) {
-				v.Database = DatabaseView{Error: "数据库答不上来，原因已写入日志。"}
+				v.Database = DatabaseView{Error: "数据库响应异常，原因已写入日志。"}
 			},
-			[]Trouble{troubled("database", module.LevelDown, "数据库答不上来，原因已写入日志。")},
+			[]Trouble{troubled("database", module.LevelDown, "数据库响应异常，原因已写入日志。")},
 		},
 	} {
 		v := wellMachine()
@@ -122,7 +122,7 @@ func TestRuns_Fresh(t *testing.T) {
 		lag  time.Duration
 		want module.Condition
 	}{
-		{runs: nil, lag: 0, want: module.Condition{Level: module.LevelDown, Text: "还没有检测过"}},
+		{runs: nil, lag: 0, want: module.Condition{Level: module.LevelDown, Text: "尚未检测"}},
 		{
 			runs: []RunView{run("超期未办", &ok), run("无人可办", nil)},
 			lag:  -time.Second,
@@ -146,7 +146,7 @@ func TestRuns_Fresh(t *testing.T) {
 		{
 			runs: []RunView{run("超期未办", &ok)},
 			lag:  ops.LostAfter + time.Second,
-			want: module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，清单不能作为依据"},
+			want: module.Condition{Level: module.LevelDown, Text: "数据滞后 5 分钟，当前清单不可作为判断依据"},
 		},
 	} {
 		require.Equal(t, c.want, RunsView{Runs: c.runs, Lag: int64(c.lag / time.Second)}.freshness())

@@ -25,7 +25,7 @@ func TestAResidentReadsWhatHisCaseHasPublished(t *testing.T) {
 	require.Equal(t, "正在办理。", follow().Sentence)
 
 	w.Record(servertest.ReportNumber, procedure.CasePhased, procedure.Phased{State: procedure.Executing})
-	require.Equal(t, "已经批准，正在执行。", follow().Sentence)
+	require.Equal(t, "已批准，正在执行。", follow().Sentence)
 	notice := procedure.Posted{
 		Notice: "n1",
 		Title:  "协商通知：增设座椅",

@@ -10,6 +10,6 @@ import (
 
 func TestASilenceIsToldAsThatOfWhoeverCouldAnswer(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, "到期没有收到您的答复", describeSilence([]procedure.Option{{Answer: "appeal", Resident: "不服，申请复查"}}, "东湖街道"))
-	require.Equal(t, "东湖街道到期没有答复，已转下一步", describeSilence([]procedure.Option{{Answer: procedure.Agree}}, "东湖街道"))
+	require.Equal(t, "到期未收到您的答复", describeSilence([]procedure.Option{{Answer: "appeal", Resident: "不服，申请复查"}}, "东湖街道"))
+	require.Equal(t, "东湖街道到期未答复，已转下一环节", describeSilence([]procedure.Option{{Answer: procedure.Agree}}, "东湖街道"))
 }

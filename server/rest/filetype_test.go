@@ -56,7 +56,7 @@ func TestTheRefusalOfAFileSaysWhatToDo(t *testing.T) {
 		{"材料.zip", officeArchive(t, "a.pdf", ""), "解压"},
 		{"扫描.jpg", "II*\x00\x08\x00\x00\x00", "另存为 JPG"},
 		{"名单.csv", "a,b\n1,2\n", "另存为 .xlsx"},
-		{"加密.docx", oleHeader, "去掉密码"},
+		{"加密.docx", oleHeader, "取消密码"},
 		{"宏.xlsm", officeArchive(t, "xl/workbook.xml", "application/vnd.ms-excel.sheet.macroEnabled.main+xml"), "另存为"},
 		{"网页.doc", "<html><body>1</body></html>", "另存为"},
 		{"通知.doc", `{\rtf1 a}`, "另存为"},

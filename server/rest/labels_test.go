@@ -77,8 +77,8 @@ func TestDescribePath(t *testing.T) {
 	for _, c := range [][3]string{
 		{"", "days", "「天数」"},
 		{"", "query", "「筛选条件」"},
-		{"", "query.text", "「查找的内容」"},
-		{"", "add[0].name", "「补登的人」第 1 项的「姓名」"},
+		{"", "query.text", "「搜索内容」"},
+		{"", "add[0].name", "「补登人员」第 1 项的「姓名」"},
 		{"", "definition.form[2].title", "「事项定义」的「表格」第 3 项的「标题」"},
 		{"", "form.name", "「表格」"},
 		{"", "set.anything.name", "「固定值」"},

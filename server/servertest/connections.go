@@ -16,14 +16,14 @@ type caller struct{}
 
 func (caller) Check(address string) error {
 	if !strings.Contains(address, ".example.cn/") {
-		return errors.New("主机不在允许之列")
+		return errors.New("主机不在允许范围内")
 	}
 	return nil
 }
 
 func (caller) Try(_ context.Context, c record.Connection, _ string) error {
 	if strings.Contains(c.URL, "//down.") {
-		return &record.CallFailure{Reason: "对方回答 503"}
+		return &record.CallFailure{Reason: "对方返回 503"}
 	}
 	return nil
 }

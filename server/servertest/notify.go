@@ -26,7 +26,7 @@ func (w *World) notifying() notifyapi.Notifying {
 		Channels: []notify.Channel{notify.Mail, notify.Webhook},
 		Webhook: func(address string) error {
 			if address == "https://evil.example/" {
-				return errors.New("主机不在允许之列")
+				return errors.New("主机不在允许范围内")
 			}
 			return nil
 		},

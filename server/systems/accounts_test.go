@@ -133,7 +133,7 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 
 	require.Empty(t, incidents(w))
 	w.After(28 * day)
-	require.Contains(t, incidents(w), "对方还没有换用新的")
+	require.Contains(t, incidents(w), "对方尚未使用新令牌")
 	told := w.Rows("outbox")
 	for range 2 {
 		require.NoError(t, servertest.FeatureOf[*systems.Service](w).Chores(t.Context()))
@@ -151,7 +151,7 @@ func TestTokensOverlapExpireAndAreRevoked(t *testing.T) {
 	servertest.RefusedWith(t, w.As("auditor").Do(del, hotline+"/tokens/"+second.ID, nil), 403, "auth.forbidden")
 	told = w.Rows("outbox")
 	succeeds(w.As("operator"), del, hotline+"/tokens/"+second.ID, nil)
-	require.Contains(t, incidents(w), "令牌已经吊销")
+	require.Contains(t, incidents(w), "令牌已吊销")
 	require.Equal(t, told+1, w.Rows("outbox"))
 	servertest.RefusedWith(t, fresh.Do(get, "/cases", nil), 401, "token.revoked")
 

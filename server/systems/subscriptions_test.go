@@ -177,7 +177,7 @@ func TestAFailingReceiverIsRetriedListedAndResent(t *testing.T) {
 	}
 	require.Empty(t, s.after(day), "ten attempts")
 	require.Equal(t, record.PushFailed, s.newest().State)
-	require.Contains(t, incidents(s.World), "已经放弃")
+	require.Contains(t, incidents(s.World), "已停止重试")
 
 	require.NoError(t, servertest.FeatureOf[*systems.Service](s.World).Chores(t.Context()))
 	auditor := s.As("auditor")
@@ -203,7 +203,7 @@ func TestABacklogOfFirstFailuresIsListed(t *testing.T) {
 	s.files("XW-TJ")
 	s.files("XW-TJ")
 	require.Len(t, s.after(0), 2)
-	require.Regexp(t, "2 个事件推送不到.*对方回答 502", incidents(s.World))
+	require.Regexp(t, "2 个事件无法推送至.*对方返回 502", incidents(s.World))
 }
 
 func TestTheResponsiblePersonHearsDailyOfLateAnswers(t *testing.T) {
@@ -241,7 +241,7 @@ func TestReceiversThatRedirectHangOrAskForAPause(t *testing.T) {
 	s.answers(http.StatusTemporaryRedirect, "Location", s.origin+"/elsewhere")
 	first := s.files("XW-TJ")
 	require.Len(t, s.after(0), 1, "the redirect is not followed")
-	require.Contains(t, lastError(), "不跟随跳转")
+	require.Contains(t, lastError(), "不支持跳转")
 
 	s.responds(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
 	s.dispatcher.Client.Timeout = 20 * time.Millisecond

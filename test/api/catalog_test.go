@@ -72,7 +72,7 @@ func TestFirstDay(t *testing.T) {
 		"channels": "advised",
 		"address":  "done",
 	})
-	require.Contains(t, missing(empty.Posts), "本区还没有人担任准入办")
+	require.Contains(t, missing(empty.Posts), "本区准入办")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
 
 	file := filetest.Read(t, "../../server/admin/testdata/staff-as-first-written.xlsx")

@@ -142,7 +142,7 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	}
 	r := w.As("director").Do(http.MethodPost, "/contracts/"+id+"/entries",
 		`{"work":{"milestone":1,"community":"0102","day":"2026-09-01","people":30,"text":"助餐"}}`)
-	require.Contains(t, servertest.RefusedWith(t, r, 422, contracts.CodeEntry).Detail, "只能填写、冲销本社区")
+	require.Contains(t, servertest.RefusedWith(t, r, 422, contracts.CodeEntry).Detail, "仅可填写、冲销本社区")
 	require.Equal(t, 4,
 		street.Brings("/contracts/schedule", contractSamples()["readSchedule"].file, "answers", "{").Code/100)
 	r = register(map[string]any{"communities": []string{"01\n01"}})
@@ -162,7 +162,7 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	require.Contains(t,
 		servertest.RefusedWith(t, register(map[string]any{"case": w.FileCase(own)}), 409,
 			contracts.CodePurchase).Detail,
-		"还没有签订",
+		"尚未签订",
 	)
 
 	w = newWorld(t)

@@ -64,8 +64,8 @@ func TestControlIsJudgedAtTheTimeOfTheFirstAct(t *testing.T) {
 	servertest.Expect(t, 204, w.Verifies("auditor", "street"))
 	w.TakesOver("witness")
 	p := servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
-	require.Contains(t, p.Detail, "现在已经核实本人")
-	require.Contains(t, p.Detail, "确认示例-韩五的账号在本人手里")
+	require.Contains(t, p.Detail, "现已完成身份核实")
+	require.Contains(t, p.Detail, "确认示例-韩五的账号由本人使用")
 
 	w.Later(record.ControlDays*24*time.Hour - time.Minute)
 	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
@@ -82,7 +82,7 @@ func TestACaseWarnsBeforeTheCount(t *testing.T) {
 	w.TakesOver("street3")
 	notes := electionAccountNotes(w)
 	require.Len(t, notes, 1)
-	require.Contains(t, notes[0].Text, "还不能算作两个人")
+	require.Contains(t, notes[0].Text, "暂视为同一人")
 }
 
 func TestTheWarningBeforeTheCountCoversWitnessesOfAnotherUnit(t *testing.T) {
@@ -112,7 +112,7 @@ func TestASingleOfficeCountsAndIsMarked(t *testing.T) {
 	notes := electionAccountNotes(w)
 	require.Len(t, notes, 1)
 	require.True(t, notes[0].Warning)
-	require.Contains(t, notes[0].Text, "可能在同一个人手里")
+	require.Contains(t, notes[0].Text, "可能由同一人控制")
 }
 
 func TestOneAdministratorDoesNotEnterAPaperBallotAlone(t *testing.T) {

@@ -101,7 +101,7 @@ func (w *World) Observe() {
 		if f.Activity == "" {
 			w.Fatalf("workflow.failed", number, "%v", f.Err)
 		}
-		if f.Activity != "CallSystem" || !strings.HasPrefix(f.Err.Error(), "没有送到") { // a receiver may be down
+		if f.Activity != "CallSystem" || !strings.HasPrefix(f.Err.Error(), "未送达") { // a receiver may be down
 			w.Failf("activity.failed", number, "%s: %v", f.Activity, f.Err)
 		}
 	}

@@ -17,7 +17,7 @@ func TestASubordinateDoesNotConfirmTheHeadsOpinion(t *testing.T) {
 		CorrectOpinion(c, AnswererOf(c, "approval"), "approval", "同意，从工作经费列支。").Must()
 		require.Equal(t, procedure.GovernmentOffice, OpenTask(c, procedure.ConfirmationStage).Holder.Role)
 		ConfirmCorrection(c)
-		require.Contains(t, CopyReasons(c)[len(CopyReasons(c))-1], "已经更正")
+		require.Contains(t, CopyReasons(c)[len(CopyReasons(c))-1], "已更正")
 	})
 }
 
@@ -30,7 +30,7 @@ func TestALeaveThatCannotBeCorrectedIsEndedByItsFiler(t *testing.T) {
 		c := MustFile(filer, kind, Object{"sort": "事假", "first": day, "last": day, "reason": "家里有事"})
 		AgreeAt(c, "deputy")
 		r := Correct(c, filer, Object{"last": day.AddDays(3)})
-		RequireWords(t, r.String(), "「提前销假」结束本件；还有需要批准的内容的")
+		RequireWords(t, r.String(), "「提前销假」结束本办件；仍有内容需批准的")
 		require.NotContains(t, r.String(), "运行监控")
 		c.Act(filer, Object{"action": procedure.ActAmend, "stage": "early"}).Must()
 		w.Observe()

@@ -66,7 +66,7 @@ func (a *effectsAudit) noteRemovals(made *change) {
 	a.removals = nil // this correction may have changed the path again
 	// If the server cannot tell which tasks go, the superior confirms in the place of their posts.
 	saysUnknown := func(t cases.TaskView) bool {
-		return !t.OpenedAt.Before(made.proposal.At) && strings.Contains(t.Subject, "更正可能改变正在办的待办")
+		return !t.OpenedAt.Before(made.proposal.At) && strings.Contains(t.Subject, "更正可能影响当前待办")
 	}
 	if slices.ContainsFunc(a.Tasks, saysUnknown) && a.hasSuperiorConfirmed(made) {
 		return

@@ -94,7 +94,7 @@ func TestEnding_AReturnIsToldToEveryHolder(t *testing.T) {
 		Act(w.Operator, tasks[len(tasks)-1].ID, back).Must()
 		for _, task := range tasks {
 			told := strings.Join(MessagesOf(w.Actor(task.Holder.Unit, task.Holder.Role), notify.Update), "")
-			require.Equal(t, 1, strings.Count(told, "「"+task.Title+"」不用再办（已由运行监控退回重办）"), task.Holder)
+			require.Equal(t, 1, strings.Count(told, "「"+task.Title+"」无需继续办理（已由运行监控退回重办）"), task.Holder)
 		}
 	})
 }

@@ -16,10 +16,10 @@ import (
 
 // awaitedActs maps what a document may wait for to the stage after which that is untrue.
 var awaitedActs = map[string]string{
-	"响应截止以后":    "open",
-	"开始评审以后":    "report",
-	"公告结果以后":    "result",
-	"续签的预算落实以后": "renewal_funding",
+	"响应截止后":    "open",
+	"开始评审后":    "report",
+	"公告结果后":    "result",
+	"续签的预算落实后": "renewal_funding",
 }
 
 // paperInterval is the number of a case's steps between two downloads of its documents.

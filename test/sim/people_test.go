@@ -109,7 +109,7 @@ func TestRecusal_WithNobodyAboveTheCaseSaysSoAndGoesOnAfterAnAppointment(t *test
 		DismissAll(w, GovernmentOffice, "")
 		SecondPost(w, clerk, SocialWorkOffice, procedure.AdmissionOffice, w.Today().String())
 		c := Apply(w, clerk)
-		require.Contains(t, c.Sentence.Text, "应当回避，上级也没有人能接办")
+		require.Contains(t, c.Sentence.Text, "应当回避，且上级无人可接办")
 		found, err := ops.UnmannedDetector{Tasks: w.Program.Store.Reader()}.Detect(t.Context(), w.Now())
 		require.NoError(t, err)
 		require.Len(t, found, 1)
@@ -128,7 +128,7 @@ func TestVacancy_ACountersignatureIsSeatedWithAllItsHolders(t *testing.T) {
 		require.Empty(t, w.Holders("", procedure.AdmissionMember))
 		c := Apply(w, AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk))
 		toJointReview(w, c)
-		require.Contains(t, c.Sentence.Text, "还没有任何单位设有「联审成员」岗位，请系统管理员任命")
+		require.Contains(t, c.Sentence.Text, "尚无单位设有「联审成员」岗位，请系统管理员任命")
 		require.True(t, Hand(w.Operator, c.OpenTasks()[0].ID, procedure.ActTransfer,
 			w.Actor(SocialWorkOffice, procedure.AdmissionOffice)).Says("transfer.cosigned"))
 
@@ -204,7 +204,7 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 				require.Empty(t, task.Card)
 				require.Equal(t, w.Today().String(), task.Day)
 				require.Equal(t, procedure.CardRed, c.Case.Card)
-				require.Regexp(t, `^现在等 `+other.Name+`.*本环节已超期 \d+ 个工作日，超期时在 区委社会工作部 手上`, c.Sentence.Text)
+				require.Regexp(t, `^现在等 `+other.Name+`.*本环节已超期 \d+ 个工作日，超期时由 区委社会工作部 手上`, c.Sentence.Text)
 
 				answer := map[procedure.Action]procedure.Answer{
 					procedure.ActAddBefore: procedure.Agree,
@@ -288,7 +288,7 @@ func TestVacancy_ASuperiorWhoIsAppointedLaterCanBeTold(t *testing.T) {
 				"opinion": "久未办理。",
 			})
 		}
-		require.Contains(t, escalate().Problem.Detail, "请管理员任职")
+		require.Contains(t, escalate().Problem.Detail, "请在管理员任命")
 		w.Appoint(GovernmentOffice, procedure.GovernmentOffice)
 		escalate().Must()
 		w.Observe()

@@ -197,7 +197,7 @@ func flatten(path string, raw json.RawMessage) (lines []string) {
 const replacementNote = "本公告代替此前的同名公告，以本公告为准"
 
 // seatedAgainNote is in the sentence with which a result notice gives back a seat that the slip had taken.
-const seatedAgainNote = "：原来没有当选，现在当选"
+const seatedAgainNote = "：原未当选，现当选"
 
 // splitSentences returns the sentences of a text, without the replacementNote.
 func splitSentences(text string) []string {
@@ -216,7 +216,7 @@ var (
 	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
 	// lapsedAnswer matches the row of an answer that no longer counts. A unit that is heard only after the
 	// correction has none.
-	lapsedAnswer = regexp.MustCompile(`已不作数）`)
+	lapsedAnswer = regexp.MustCompile(`已失效）`)
 	// droppedTask matches the row of a task that the case has closed without an answer.
 	droppedTask = regexp.MustCompile(`｜系统｜?$`)
 	// roundOfStage matches the round of a stage. A correction that replaces an open task begins a new one.

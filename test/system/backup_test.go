@@ -40,8 +40,8 @@ func TestBackup(t *testing.T) {
 	lost := w.file(t, "tjj.sun", admission.Kind, soon("备份以后的"))
 	p.kill()
 
-	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "没有覆盖")
-	require.Contains(t, mustFail(t, "restore", backup, "--data", dir), "已经存在")
+	require.Contains(t, mustFail(t, "backup", backup, "--data", dir), "未覆盖")
+	require.Contains(t, mustFail(t, "restore", backup, "--data", dir), "已存在")
 	said := must(t, "restore", backup, "--data", restored)
 	require.Contains(t, said, verified)
 	require.Regexp(t, `跳过 \d{4,} 个`, said)

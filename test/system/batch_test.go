@@ -152,7 +152,7 @@ func testABatchThatEndsCases(t *testing.T, w *town) {
 	b = w.decideBatch(t, b.ID, "run", b.Version)
 	eventually(t, "each has its result", sweepLimit, func() bool { return w.batch(t, b.ID).State == ops.BatchDone })
 	require.Equal(t, ops.BatchCounts{Total: 3, Done: 2, Skipped: 1}, w.batch(t, b.ID).Counts)
-	require.Equal(t, "办件已结束，不能再操作。", w.items(t, b.ID, "skipped")[0].Text)
+	require.Equal(t, "办件已结束，无法继续操作。", w.items(t, b.ID, "skipped")[0].Text)
 	for _, number := range numbers[1:] {
 		require.Equal(t, procedure.Terminated, w.look(t, number).Case.State)
 		last := w.events(t, number)

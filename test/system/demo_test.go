@@ -150,7 +150,7 @@ func TestDemoFolderIsRefusedWithoutDemo(t *testing.T) {
 	require.Zero(t, code)
 	out, code := runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0")
 	require.NotZero(t, code)
-	require.Contains(t, out, "属于演示")
+	require.Contains(t, out, "为演示")
 	require.NotContains(t, out, "共治已启动")
 }
 

@@ -63,7 +63,7 @@ func TestDrillClusterRestore(t *testing.T) {
 	c.command(t, "", "backup", whole)
 	stop()
 	require.Empty(t, k.failures)
-	refuses(c, "不覆盖任何东西", "restore", whole)
+	refuses(c, "不会覆盖现有数据", "restore", whole)
 	given := storetest.QueryRows(t, c.open(t), "SELECT number FROM cases ORDER BY number")
 	finds(1, "WorkflowId = '"+procedure.WorkflowID(given[len(given)-1])+"'")
 	programs[1].stop(t)

@@ -98,13 +98,13 @@ func TestDrillWrongDate(t *testing.T) {
 	const named = "还没有到的时间"
 	m.daysAhead = 0
 	require.Contains(t, m.run(t, 1, "doctor", "--data", m.data), named)
-	require.Contains(t, m.run(t, 1, "recover", "--dry-run", "--data", m.data), "流程引擎里记着"+named)
+	require.Contains(t, m.run(t, 1, "recover", "--dry-run", "--data", m.data), "流程引擎中存在晚于当前"+named)
 	require.Contains(t, m.run(t, 0, "restore", backup, "--data", t.TempDir()), "这份备份的时间还没有到")
 	program, town = m.start(t)
 	require.Contains(t, town.only(t, ops.Timing).Sentence.Text, named)
 	require.Contains(t, fmt.Sprint(health().Why), ops.Timing.Title())
 	require.Contains(t, m.run(t, 1, "doctor", "--data", m.data), named)
-	after := file("调对以后")
+	after := file("如校准后")
 	require.False(t, isRed(after))
 	program.stopCleanly(t)
 

@@ -220,7 +220,7 @@ func TestDrillOutsideMail(t *testing.T) {
 
 	all := newCluster(t, nil).changed("GONGZHI_SMTP_USER=gongzhi", "GONGZHI_SMTP_PASSWORD=right-secret",
 		"GONGZHI_SMTP_FROM=共治 <gongzhi@example.cn>", "SSL_CERT_FILE="+file)
-	for kind, asStartTLS := range map[string]string{"starttls": "", "tls": "没有回答", "none": "不支持 STARTTLS"} {
+	for kind, asStartTLS := range map[string]string{"starttls": "", "tls": "无响应", "none": "不支持 STARTTLS"} {
 		address := freeAddress(t)
 		server := outside(t, address, nil, python, "-uc", mailServer, portOf(address), kind, file)
 		c := all.changed("GONGZHI_SMTP_ADDRESS="+address, "GONGZHI_SMTP_TLS="+kind)
@@ -228,7 +228,7 @@ func TestDrillOutsideMail(t *testing.T) {
 		eventually(t, "the mail has arrived", settleLimit, func() bool {
 			return strings.Contains(server.out.String(), "it@example.cn")
 		})
-		require.Contains(t, c.changed("GONGZHI_SMTP_PASSWORD=wrong-secret").doctor(t, 1), "不认账号")
+		require.Contains(t, c.changed("GONGZHI_SMTP_PASSWORD=wrong-secret").doctor(t, 1), "账号认证失败")
 		if kind != "none" {
 			require.Contains(t, c.changed("SSL_CERT_FILE=").doctor(t, 1), "SSL_CERT_FILE")
 		}
@@ -283,7 +283,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 	var health struct{ Troubles []struct{ Text string } }
 	eventually(t, "health names both versions", 3*time.Minute, func() bool {
 		operator.get(t, "/ops/health", &health)
-		return len(health.Troubles) > 0 && strings.Contains(health.Troubles[0].Text, "工作只交给「dev」的办理程序，正在运行的「不带版本」的领不到")
+		return len(health.Troubles) > 0 && strings.Contains(health.Troubles[0].Text, "任务仅分配给「dev」版本的流程处理服务，当前运行的「无版本号」版本无法接收任务")
 	})
 	require.Contains(t, c.doctor(t, 1), "gongzhi-worker take-over")
 	require.Zero(t, launch(t, c.env, "gongzhi-worker", "take-over").ends(t))

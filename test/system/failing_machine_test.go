@@ -83,7 +83,7 @@ func TestMissingAndFailedBackupsOfAClusterAreReported(t *testing.T) {
 	tools := pgtest.Binaries(t)
 	c.env = append(c.env, "GONGZHI_BACKUP_ALERT_HOURS=1", "PATH="+tools+":"+os.Getenv("PATH"))
 	w := newTown(c.server(t).url, c.password)
-	w.waitForAlert(t, "还没有做过通过核验的备份")
+	w.waitForAlert(t, "暂无通过核验的备份")
 
 	gone := filepath.Join(t.TempDir(), "unmounted")
 	backup := []string{"backup", filepath.Join(gone, "nightly.zip"), "--record-only"}
@@ -103,7 +103,7 @@ func TestPagesAreReadFromAnUnwritableSQLite(t *testing.T) {
 	data := realFolder(t, demo.Password)
 	p := up(t, nil, data)
 	db := openFile(t, filepath.Join(data, "gongzhi.db"))
-	readWhileUnwritable(t, newTown(p.url, demo.Password), db, "写磁盘时出错", func(writable bool) {
+	readWhileUnwritable(t, newTown(p.url, demo.Password), db, "磁盘写入出错", func(writable bool) {
 		limit := "--fsize=1:"
 		if writable {
 			limit = "--fsize=unlimited:"
@@ -121,7 +121,7 @@ func TestPagesAreReadFromAnUnwritablePostgreSQL(t *testing.T) {
 	c.env = append(c.env, engineAccess(eng.Credential())...)
 	c.worker(t)
 	db := c.open(t)
-	readWhileUnwritable(t, newTown(c.server(t).url, c.password), db, "它被设成了只读", func(writable bool) {
+	readWhileUnwritable(t, newTown(c.server(t).url, c.password), db, "数据库被设为只读", func(writable bool) {
 		require.NoError(t, postgres.Reconfigure("default_transaction_read_only = "+strconv.FormatBool(!writable)))
 	})
 }
@@ -150,7 +150,7 @@ func readWhileUnwritable(t *testing.T, w *town, db *sql.DB, reason string, setWr
 	eventually(t, "the health page says why", sweepLimit, func() bool {
 		var health opsapi.HealthView
 		operator.get(t, "/ops/health", &health)
-		return strings.Contains(strings.Join(health.Verdict.Why, ""), "数据库不能写入："+reason)
+		return strings.Contains(strings.Join(health.Verdict.Why, ""), "数据库无法写入："+reason)
 	})
 	answer := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: rand.Text()}
 	refused, err := clerk.send(answer)

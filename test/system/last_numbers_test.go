@@ -30,7 +30,7 @@ func TestNumbersGoOnFromTheStatedOnes(t *testing.T) {
 
 	must(t, "restore", backup, "--data", restored)
 	require.Contains(t, must(t, "last-numbers", "--data", restored), "数据里编到 "+kept)
-	require.Contains(t, mustFail(t, "last-numbers", series+"000", "--data", restored), "已经编到 "+kept)
+	require.Contains(t, mustFail(t, "last-numbers", series+"000", "--data", restored), "已编至 "+kept)
 	require.Contains(t, must(t, "last-numbers", series+"061", "--data", restored), "下一件是 "+series+"062")
 
 	w = w.moved(up(t, nil, restored).url)

@@ -77,7 +77,7 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 		require.True(t, inFolder(t, dir, place), "the control: the search finds what is not private")
 		p, w = startDemo(t, env, dir)
 	}
-	restartAfter(32, "以后删除")
+	restartAfter(32, "后删除")
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone, "only announced")
 	restartAfter(64, "已于")
 	require.NotContains(t, reads("audit.dou", "/cases/"+r.Number), phone)

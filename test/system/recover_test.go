@@ -89,7 +89,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 		town.task(t, number, "formal-review", "office.qian")
 		return number
 	}
-	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已经撤销")
+	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已撤销")
 	program.stop(t)
 	copyEngine(t, data, older)
 	program, town = town.restart(t, data)
@@ -105,7 +105,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	require.Contains(t, must(t, "recover", "--data", data, withdrawn), "1 件已经办结的办件在引擎里还在运行，已经停掉")
 	out, code := runs(t, "", "backup", filepath.Join(t.TempDir(), "older.zip"), "--data", data)
 	require.Equal(t, 1, code, out)
-	require.Contains(t, out, "有 2 件在流程引擎里的进度比记录旧")
+	require.Contains(t, out, "有 2 件在流程引擎中的进度落后于记录")
 	require.NotContains(t,
 		must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建")
 	// as an earlier release left it
@@ -124,7 +124,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 					Path:   "/incidents/" + i.ID + "/remedies",
 					Body:   fields{"remedy": "abandon", "reason": "不要了", "version": now.Version},
 				})
-				require.Contains(t, string(refused.Body), "「校正」就能恢复")
+				require.Contains(t, string(refused.Body), "「校正」恢复")
 			}
 			if now.ID == i.ID {
 				mended[i.Cause] = town.remedy(t, now, fields{"remedy": "reconcile"}).Results[0].Done

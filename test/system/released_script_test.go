@@ -328,7 +328,7 @@ func (s supplier) bids(fen int64) scriptAct {
 			"price":     {fmt.Sprint(fen / 100)},
 			"statement": {"每日送餐，每周助浴一次。"},
 		}, "files")
-		require.Contains(t, page, "已经收到")
+		require.Contains(t, page, "已收到")
 	}
 }
 

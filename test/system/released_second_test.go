@@ -67,7 +67,7 @@ func (s *script) secondElection() {
 	s.on(story, day.AddDays(1), reaches(c.street, "review"), proposes(c.street, fields{"ballot": 1}), confirms,
 		reaches(c.organiser, "count"))
 	s.on(story, keptOn, c.countsCommittee(90, 85, 45, 80)...)
-	s.on(story, keptOn, publishes("计票单已经更正"), says(c.director, "handover", "submit"),
+	s.on(story, keptOn, publishes("计票单已更正"), says(c.director, "handover", "submit"),
 		fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}),
 		says(c.street, "review", "agree"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
 	s.on(programme, keptOn, says(c.street, "conclude", "submit"), endsWith(procedure.Completed, "共 1 个"))

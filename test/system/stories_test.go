@@ -64,7 +64,7 @@ func TestUrgentMatterIsRegularised(t *testing.T) {
 	director.get(t, "/copies?unread=true", &copies)
 	i := slices.IndexFunc(copies.Items, func(c record.Copy) bool { return c.Case == number })
 	require.GreaterOrEqual(t, i, 0, "the community was not told")
-	require.Contains(t, copies.Items[i].Why, "紧急事项先行进入")
+	require.Contains(t, copies.Items[i].Why, "紧急事项先行开展")
 	require.Equal(t, http.StatusOK, director.post(t, "/copies/"+copies.Items[i].ID+"/read", nil, nil).Status)
 
 	w.approve(t, number, "sq0101.tao", "sq0201.xie")

@@ -116,7 +116,7 @@ func TestStuckWorkIsFoundAndMended(t *testing.T) {
 	before := w.look(t, number)
 	execOn(t, filepath.Join(dir, "gongzhi.db"), "DELETE FROM cases WHERE number = ?", number)
 	lost := w.waitForIncident(t, ops.Disagree, settleLimit) // what the engine lists may be a little behind
-	require.Contains(t, lost.Sentence.Text, "记录显示没有这件办件")
+	require.Contains(t, lost.Sentence.Text, "记录显示无此办件")
 	r = w.remedy(t, lost, map[string]any{"remedy": "reconcile", "cases": []string{number}})
 	require.True(t, r.Results[0].Done, "%+v", r)
 	require.Equal(t, before.Case.Title, w.look(t, number).Case.Title)

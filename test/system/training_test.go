@@ -48,7 +48,7 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	accounts := stranger(p.url).do(t, request{Method: "GET", Path: "/demo/accounts"})
 	require.Equal(t, http.StatusNotFound, accounts.Status, "real people are not listed to strangers")
 	out, _ = runs(t, "", "demo", "jump", "--url", p.url)
-	require.Contains(t, out, "培训的区请在页面顶上快进")
+	require.Contains(t, out, "培训环境请在页面顶部快进时间")
 	p.stop(t)
 	require.Contains(t, p.out.String(), "培训的时间是 2026-07-01")
 	require.NotContains(t, p.out.String(), demo.Password)

@@ -62,7 +62,7 @@ func TestElectionsOfTheDemonstration(t *testing.T) {
 	p := up(t, nil, t.TempDir(), "--demo")
 	diary := must(t, "demo", "election", "--url", p.url)
 	require.Contains(t, diary, "委员应选 1 人：示例-范亮当选")
-	require.Contains(t, diary, "灯塔社区：参加投票的人数没有达到规定")
+	require.Contains(t, diary, "灯塔社区：参加投票的人数未达到规定")
 	require.Contains(t, diary, "✓ 灯塔社区：新一届居民委员会已产生")
 	p.stopCleanly(t)
 }

@@ -90,9 +90,9 @@ func TestAddingVoters(t *testing.T) {
 	}.set(3, i.text, room(3)+"/402").
 		set(4, 0, "第一居民小组").
 		csv(t))
-	require.Contains(t, got.Left[0].Why, "与现有名单第 00001 号是同一人")
+	require.Contains(t, got.Left[0].Why, "与现有名单第 00001 号为同一人")
 	require.Contains(t, got.Bad[0].Why, "号码相同")
-	require.Contains(t, got.Bad[1].Why, "已经有了")
+	require.Contains(t, got.Bad[1].Why, "重复")
 	require.Len(t, got.Voters, 1)
 	require.Equal(t, "1组", got.Voters[0].Group)
 }

@@ -43,7 +43,7 @@ func TestOrdinaryValuesStopNothing(t *testing.T) {
 			has:      "",
 		},
 		"a spouse":          {who: "owners", rows: owners + "配偶姓名;1,101,80,陈一,刘芳", subjects: "陈一", has: ""},
-		"words for a phone": {who: "owners", rows: owners + "电话;1,101,80,陈一,联系不上", subjects: "陈一", has: ""},
+		"words for a phone": {who: "owners", rows: owners + "电话;1,101,80,陈一,无法联系", subjects: "陈一", has: ""},
 		"only a billed area": {
 			who:      "owners",
 			rows:     "楼栋,房号,计费面积,业主;1,101,80,陈一",
@@ -169,7 +169,7 @@ func TestThePreviewSaysOnlyWhatMatters(t *testing.T) {
 	f := gridOf("楼栋,房号,建筑面积,业主,性别,交房日期;1,101,80,陈一,男,2020.1.2;1,102,80,林二,女,2027.1.2").csv(t)
 	got := importers["owners"].answered(t, f)
 	results := slicex.Map(got.Grid.Sheets[0].Rows, func(r table.GridRow) string { return strings.Join(r.Result, " ") })
-	require.Equal(t, []string{"", "还没有交付，由建设单位投票"}, results)
+	require.Equal(t, []string{"", "尚未交付，由建设单位投票"}, results)
 	require.Len(t, got.Assumed, 1)
 	require.Equal(t, "用途", got.Assumed[0].Column)
 	require.False(t, offers(got.Assumed[0], "column:性别"))

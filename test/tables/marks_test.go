@@ -51,7 +51,7 @@ func TestPeopleWhoDifferInAnUnusedColumnAreMarked(t *testing.T) {
 func TestEachFindingOfACheckIsMarked(t *testing.T) {
 	t.Parallel()
 	g := votersWith("核查情况", "属实", "", 5)
-	for i, finding := range []string{"人户分离", "查无此人", "联系不上", "长期外出", "外嫁"} {
+	for i, finding := range []string{"人户分离", "查无此人", "无法联系", "长期外出", "外嫁"} {
 		g[7+i][3] = finding
 	}
 	require.Equal(t, 5, importers["voters"].readWith(t, g.csv(t), nil).DoubtRows)
@@ -73,7 +73,7 @@ func TestWhatSurroundsARollMarksItsRows(t *testing.T) {
 	for name, marked := range map[string]int{"灯塔社区选民名单.csv": 8, "2026年槐荫社区选民名单.csv": 0} {
 		require.Equal(t, marked, i.readWith(t, file{name, g.csv(t).content}, nil).DoubtRows, name)
 	}
-	require.Contains(t, fmt.Sprint(i.readWith(t, append(g, []string{"合计：9人"}).csv(t), nil).Notes), "合计是 9 人，读到的是 8 人")
+	require.Contains(t, fmt.Sprint(i.readWith(t, append(g, []string{"合计：9人"}).csv(t), nil).Notes), "合计为 9 人，实际读取 8 人")
 }
 
 func TestAHugeHomeIsMarked(t *testing.T) {

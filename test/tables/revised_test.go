@@ -77,9 +77,9 @@ func TestAnImportWarnsBeforeItRemovesMostOfAList(t *testing.T) {
 
 	for rows, want := range map[string][]string{
 		"居务公开,职责;调解纠纷,职责":         nil,
-		"居务公开,职责":                 {"职责清单现有的 3 项，导入以后有 2 项移出"},
-		"招商引资,负面":                 {"职责清单现有的 3 项，导入以后全部移出"},
-		"居务公开,协助;调解纠纷,协助;居民协商,职责": {"职责清单现有的 3 项，导入以后有 2 项移出"},
+		"居务公开,职责":                 {"职责清单现有的 3 项，导入后有 2 项移出"},
+		"招商引资,负面":                 {"职责清单现有的 3 项，导入后全部移出"},
+		"居务公开,协助;调解纠纷,协助;居民协商,职责": {"职责清单现有的 3 项，导入后有 2 项移出"},
 	} {
 		f := gridOf("事项,类别;" + rows).csv(t)
 		got, err := lists.Read(t.Context(), f.name, f.content, current, nil)
@@ -199,7 +199,7 @@ func TestPeopleBelowTheirTitleAreOfferedBesideAColumnOfTitles(t *testing.T) {
 		got, err := readStaffOfDistrict(c.name, c.content, nil)
 		require.NoError(t, err)
 		require.Empty(t, got.subjects, name)
-		require.Contains(t, got.Left[0].Why, "没有“姓名”一列", name)
+		require.Contains(t, got.Left[0].Why, "表中无“姓名”列", name)
 
 		asked := got.askedOnPage()
 		require.Len(t, asked, 1, name)

@@ -35,7 +35,7 @@ async function send(page) {
 
 /** Gives something to a person of a unit. */
 const to = (unit, person, words) => async (page) => {
-  await find(page, page.getByLabel("交给"), `${person} ${unit}`);
+  await find(page, page.getByLabel("接收人"), `${person} ${unit}`);
   if (words) {
     await page.locator("#opinion").fill(words);
   }
@@ -130,13 +130,13 @@ describe("the actions of a case", () => {
     await act(page, "前加签", to("区政府办", "示例-严办", "请先看经费口径。"));
     await recorded(page, "示例-张财 前加签：交 示例-严办（区政府办）");
     await recorded(page, "请先看经费口径。");
-    await (await awaited(page, "区财政局")).getByText(/等加签或.*先办/).waitFor();
+    await (await awaited(page, "区财政局")).getByText(/待加签人或.*先办/).waitFor();
     // Whoever waits for a signer cannot decide yet, and is told so.
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
       .waitFor({ state: "detached" });
     await act(page, "减签", async () => {
-      await choose(page, page.getByRole("combobox", { name: "减去" }), "示例-严办");
+      await choose(page, page.getByRole("combobox", { name: "减签人员" }), "示例-严办");
       await page.locator("#opinion").fill("已电话沟通。");
     });
     await recorded(page, "示例-张财 减签");
@@ -175,7 +175,7 @@ describe("the actions of a case", () => {
       });
       await sentence(page, "已暂停计时");
       await sentence(page, /自9月7日（周一）起/);
-      await sentence(page, /恢复后还剩 \d+ 个工作日/);
+      await sentence(page, /恢复后剩余 \d+ 个工作日/);
       await recorded(page, "委托评审，依据准入办法示例条款。");
       await page.getByRole("tab", { name: /^流程/ }).click();
       await page.getByRole("button", { name: "全部期限" }).click();
@@ -199,7 +199,7 @@ describe("the actions of a case", () => {
       await sentence(page, "理由：群众来信反映加码，核查中");
       await shot(page, `suspended-${size}`);
       await as("jd01.jin", caseOf(number));
-      await sentence(page, "解除以后才能办理");
+      await sentence(page, "解除后方可办理");
       assert.equal(await decision(page).count(), 0);
       await as("ops.bai", caseOf(number));
       await act(page, "解除挂起", () => page.locator("#opinion").fill("核查完毕，没有加码。"));
@@ -240,7 +240,7 @@ describe("the actions of a case", () => {
     await told(page, "已催办");
     await page.locator(".fold-line", { hasText: "催办 1 次" }).waitFor();
     await recorded(page, "示例-孙一 催办（今日第 1 次）", { routine: true });
-    await pressMore(page, "查看现在不能使用的操作");
+    await pressMore(page, "查看当前不可用的操作");
     await page.getByText("两次催办须间隔 2 小时").first().waitFor({ state: "attached" });
     const urge = (await moreButton(page, /^催办/)).first();
     assert.equal(await urge.getAttribute("aria-disabled"), "true");
@@ -259,10 +259,10 @@ describe("the actions of a case", () => {
     await page.getByRole("link", { name: /抄送给我的，1 件未阅/ }).click();
     const copy = page.locator(".task", { hasText: number });
     await copy.getByRole("button", { name: /标为已阅/ }).click();
-    await page.getByText("没有未阅的抄送").waitFor();
+    await page.getByText("暂无未阅的抄送").waitFor();
     await bell.click();
     await page.getByRole("link", { name: /抄送给我的，0 件未阅/ }).click();
-    await page.getByRole("switch", { name: "只看未阅" }).click();
+    await page.getByRole("switch", { name: "仅看未阅" }).click();
     await copy.getByText("已阅").first().waitFor();
     await as("office.qian", caseOf(number));
     await recorded(page, "示例-华督 已阅", { routine: true });

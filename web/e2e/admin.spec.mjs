@@ -28,12 +28,12 @@ describe("delegations", () => {
       const form = page.getByRole("dialog", { name: "新建委托" });
       await form.getByRole("button", { name: "委托代办" }).click();
       await form.getByText("请选择受托人").waitFor();
-      await form.getByText("请选择第一天").waitFor();
-      await form.getByLabel("委托给").click();
+      await form.getByText("请选择开始日期").waitFor();
+      await form.getByLabel("受托人").click();
       await page.keyboard.type("示例-李局");
       await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "示例-李局" }).click();
       for (const [field, day] of [
-        ["第一天", "2026-09-07"],
+        ["开始日期", "2026-09-07"],
         ["最后一天", "2026-09-09"],
       ]) {
         await form.getByLabel(field).fill(day);
@@ -82,16 +82,16 @@ describe("administration", () => {
         await form.locator(".ant-alert", { hasText: "密码" }).waitFor();
         await form.getByLabel("初始密码").fill("Abcd-2026-示例-x");
         await form.getByRole("button", { name: "新建账号" }).click();
-        await told(page, "账号已建立");
+        await told(page, "账号已创建");
         await form.waitFor({ state: "hidden" });
 
         const drawer = page.locator(".user-details"); // it opens by itself
-        await drawer.getByText("还没有岗位，不能登录。请在下面任职。").waitFor();
+        await drawer.getByText("该账号暂无岗位，无法登录。请在下方安排任职。").waitFor();
         await drawer.getByRole("button", { name: "任职" }).click();
         await drawer.getByText("请选择岗位", { exact: true }).waitFor();
         await chooseUnit(page, drawer.getByLabel("单位"), "区统计局");
         await choose(page, drawer.getByLabel("岗位"), "部门经办人");
-        await drawer.getByLabel("任职止").fill("2026-12-31");
+        await drawer.getByLabel("任职结束日期").fill("2026-12-31");
         await page.keyboard.press("Tab");
         await drawer.getByRole("button", { name: "任职" }).click();
         const post = drawer.locator(".post", { hasText: "区统计局 · 部门经办人" });
@@ -99,7 +99,7 @@ describe("administration", () => {
         await shot(page, `user-${size}`);
 
         await drawer.getByLabel("姓名").fill(`${name}改`);
-        await drawer.getByRole("button", { name: "改名" }).click();
+        await drawer.getByRole("button", { name: "更名" }).click();
         await told(page, "已修改");
         await page.locator(".ant-drawer-title", { hasText: `${name}改` }).waitFor();
         await drawer.getByLabel("新密码").fill("Efgh-2026-示例-y");
@@ -110,7 +110,7 @@ describe("administration", () => {
           .locator(".ant-popconfirm")
           .getByRole("button", { name: /停\s*用/ })
           .click();
-        await drawer.getByText("已停用，不能登录").waitFor();
+        await drawer.getByText("已停用，无法登录").waitFor();
 
         assert.equal(await mayEnter(login, "Efgh-2026-示例-y"), false, "a stopped account was let in");
         await drawer.getByRole("button", { name: "恢复使用" }).click();
@@ -128,7 +128,7 @@ describe("administration", () => {
         await drawer.waitFor({ state: "hidden" });
         await page.getByLabel("查找账号").fill(login);
         await page.keyboard.press("Enter");
-        await row(page, `${name}改`).getByText("没有岗位").locator("visible=true").waitFor();
+        await row(page, `${name}改`).getByText("暂无岗位").locator("visible=true").waitFor();
       },
     );
   }
@@ -140,7 +140,7 @@ describe("administration", () => {
       await entry.getByText("在用").waitFor();
       await entry.getByText("区数据局·系统管理 · 从 127.0.0.1").waitFor();
       await page.getByRole("button", { name: /^校\s*验$/ }).click();
-      await page.getByText(/条记录完整，没有改动/).waitFor();
+      await page.getByText(/条记录完整，未被改动/).waitFor();
       await shot(page, `deeds-${size}`);
     });
   }
@@ -151,10 +151,10 @@ describe("administration", () => {
       page.getByLabel("模板文件").setInputFiles({ name, mimeType: "application/octet-stream", buffer });
     const builtIn = await page.request.get(await page.getByRole("link", { name: "下载模板" }).getAttribute("href"));
     await upload("损坏.docx", Buffer.from("不是 Word 文件"));
-    await page.getByText("模板没有换").waitFor();
+    await page.getByText("模板更换失败").waitFor();
     await upload("本区.docx", await builtIn.body());
-    await page.getByRole("button", { name: "启用这份模板" }).click();
-    await page.getByText("现在用的是“本区.docx”").waitFor();
+    await page.getByRole("button", { name: "启用该模板" }).click();
+    await page.getByText("当前使用：“本区.docx”").waitFor();
     await page.locator(".doc").waitFor();
     await shot(page, "document-template");
     await page.getByRole("button", { name: "恢复内置模板" }).click();
@@ -162,7 +162,7 @@ describe("administration", () => {
       .locator(".ant-popconfirm")
       .getByRole("button", { name: /恢\s*复/ })
       .click();
-    await page.getByText("现在用的是内置模板").waitFor();
+    await page.getByText("当前使用：内置模板").waitFor();
   });
 
   test("a unit is made and stands in the tree", "wide", async (page) => {
@@ -192,10 +192,10 @@ describe("administration", () => {
       await row(page, unit).getByRole("button", { name: unit }).click();
       const drawer = page.locator(".unit-details");
       await drawer.getByLabel("名称").fill("  ");
-      await drawer.getByRole("button", { name: "改名" }).click();
+      await drawer.getByRole("button", { name: "更名" }).click();
       await drawer.getByText("请填写名称").waitFor();
       await drawer.getByLabel("名称").fill(name);
-      await drawer.getByRole("button", { name: "改名" }).click();
+      await drawer.getByRole("button", { name: "更名" }).click();
       await page.locator(".ant-drawer-title", { hasText: name }).waitFor();
       await drawer.getByRole("button", { name: "停用单位" }).click();
       const confirm = page.locator(".ant-popconfirm").getByRole("button", { name: /停\s*用/ });
@@ -258,16 +258,16 @@ describe("administration", () => {
       const text = page.getByLabel("粘贴国务院办公厅通知的全文");
       await text.fill(notice.replace("共3天", "共5天"));
       await page.getByRole("button", { name: /^读\s*取$/ }).click();
-      await page.locator(".ant-alert", { hasText: "写的是共 5 天，数出来是 3 天" }).waitFor();
+      await page.locator(".ant-alert", { hasText: "原文为共 5 天，实际为 3 天" }).waitFor();
       await text.fill(notice);
       await page.getByRole("button", { name: /^读\s*取$/ }).click();
       await page.getByRole("button", { name: "5月1日" }).and(page.locator(".day-off")).waitFor();
-      await page.getByRole("button", { name: "看看会改变什么" }).click();
+      await page.getByRole("button", { name: "预览变更" }).click();
       await page.locator(".ant-alert", { hasText: `没有放假：春节 ${eve}` }).waitFor();
       await shot(page, `calendar-${size}`);
       await page.getByRole("button", { name: `年${eve.replace(/（.*/, "")}（` }).click(); // the picture mends it
-      await page.getByRole("button", { name: "看看会改变什么" }).click();
-      await page.getByText("载入后会改变什么").waitFor();
+      await page.getByRole("button", { name: "预览变更" }).click();
+      await page.getByText("载入后的变更").waitFor();
       await seen(page, "calendar-preview");
       await page.getByRole("button", { name: `载入 ${year} 年` }).click();
       await told(page, `已载入 ${year} 年工作日历`);
@@ -295,13 +295,13 @@ describe("the states of a list", () => {
       await page.locator("main [aria-busy='true']").waitFor();
       await shot(page, "loading");
       answer();
-      const failure = page.getByRole("alert").filter({ hasText: "没有取到内容" });
+      const failure = page.getByRole("alert").filter({ hasText: "内容加载失败" });
       await failure.waitFor();
-      await failure.getByText("连不上服务器").waitFor();
+      await failure.getByText("无法连接服务器").waitFor();
       await shot(page, "unreachable");
       await page.unroute("**/api/v1/cases?**");
       await failure.getByRole("button", { name: "重试" }).click();
-      await page.getByText("还没有办件").or(page.locator(".ant-table-row").first()).waitFor();
+      await page.getByText("暂无办件").or(page.locator(".ant-table-row").first()).waitFor();
     },
   );
 });

@@ -48,7 +48,7 @@ describe("批量处置", () => {
 
   visit("says from the list what would happen to each, does it, and gives each its result", async (page) => {
     await enter(page, "ops.bai", "/ops/batches");
-    await page.getByText("还没有批量处置").waitFor();
+    await page.getByText("暂无批量处置").waitFor();
     await go(page, "/ops?kind=overdue");
     await page.getByRole("button", { name: "批量处置…" }).click();
     await page.waitForURL("**/ops/batches/new?from=incidents&kind=overdue");
@@ -58,7 +58,7 @@ describe("批量处置", () => {
     await page.locator("#batch-reason").fill("月底前要办结，请抓紧。");
     await both(page, "batch-new");
     await page.getByRole("button", { name: "选定并预演" }).click();
-    await page.getByText("共 8 件，将处置 8 件。还没有做任何事。").waitFor();
+    await page.getByText("共 8 件，将处置 8 件。尚未执行任何操作。").waitFor();
     await line(page, late[0])
       .getByText(/催办：「形式审查」，现由.+办理。/)
       .waitFor();
@@ -69,12 +69,12 @@ describe("批量处置", () => {
     await page.getByRole("button", { name: "开始执行 8 件" }).click();
     await page.locator(".ant-modal-confirm").getByRole("button", { name: "开始执行" }).click();
     await page.getByText("共 8 件，已办 7 件，略过 1 件").waitFor({ timeout: 60_000 });
-    await page.locator(".tag", { hasText: "已执行完" }).waitFor();
+    await page.locator(".tag", { hasText: "执行完毕" }).waitFor();
     await line(page, late[0]).getByText("已催办。").waitFor();
     await both(page, "batch-done");
     await only(page, "略过 1 件");
     await line(page, late[0]).waitFor({ state: "detached" });
-    await line(page, late[7]).getByText("略过").waitFor();
+    await line(page, late[7]).getByText("跳过").waitFor();
     assert.equal(await page.locator(".batch-item").count(), 1);
     // It is in the record of each, in the name of whoever ran it.
     await go(page, `/cases/${late[0]}`);
@@ -111,7 +111,7 @@ describe("批量处置", () => {
       return page.getByText(counts.join("，")).isVisible();
     };
     assert.ok(await soon(shown, 30_000), "the page does not say where it stands");
-    await only(page, "将处置");
+    await only(page, "拟处置");
     await page
       .locator(".batch-item")
       .first()
@@ -124,7 +124,7 @@ describe("批量处置", () => {
     await page.getByRole("button", { name: "继续执行" }).focus();
     await page.keyboard.press("Enter");
     await page.getByText(`共 ${many} 件，已办 ${many} 件`).waitFor({ timeout: 60_000 });
-    await page.getByText("没有这种结果的办件").waitFor();
+    await page.getByText("暂无此类结果的办件").waitFor();
     await only(page, `已办 ${many} 件`);
     await page.getByRole("button", { name: "加载更多" }).click();
     await page
@@ -132,7 +132,7 @@ describe("批量处置", () => {
       .nth(many - 1)
       .waitFor();
     assert.equal(await page.locator(".batch-item", { hasText: "已催办。" }).count(), many);
-    for (const what of ["停止", "继续执行", "执行完：每一件都有了结果。"]) {
+    for (const what of ["停止", "继续执行", "执行完：全部办件均已有处置结果。"]) {
       await page.locator(".incident-history", { hasText: what }).waitFor();
     }
   });
@@ -156,12 +156,12 @@ describe("批量处置", () => {
     assert.ok(await soon(failed, 60_000), "nothing has failed");
     await page.getByRole("button", { name: "立即检测" }).click();
     await item.getByRole("button").click();
-    await page.getByRole("link", { name: "批量处置这 3 件…" }).click();
+    await page.getByRole("link", { name: "批量处置（3 件）…" }).click();
     await page.getByRole("radio", { name: /^重新发送/ }).check();
     await page.locator("#batch-reason").fill("短信平台已恢复。");
     await page.getByRole("button", { name: "选定并预演" }).click();
-    await page.getByText("共 3 件，将处置 3 件。还没有做任何事。").waitFor();
-    await line(page, numbers[0]).getByText("重新发送：没有送达的通知 1 条。").waitFor();
+    await page.getByText("共 3 件，将处置 3 件。尚未执行任何操作。").waitFor();
+    await line(page, numbers[0]).getByText("重新发送：未送达的通知 1 条。").waitFor();
     await both(page, "batch-redeliver");
     for (const number of numbers) {
       await fault(false, number);
@@ -179,8 +179,8 @@ describe("批量处置", () => {
     await page.getByRole("radio", { name: /^终止办件/ }).check();
     await page.locator("#batch-reason").fill("区划调整，事项取消。");
     await page.getByRole("button", { name: "选定并预演" }).click();
-    await page.getByText("要由另一位同事").waitFor();
-    await page.getByText("还没有做任何事").waitFor();
+    await page.getByText("须经另一名").waitFor();
+    await page.getByText("尚未执行任何操作").waitFor();
     assert.equal(await page.getByRole("button", { name: /开始执行/ }).count(), 0);
     const address = new URL(page.url()).pathname;
 

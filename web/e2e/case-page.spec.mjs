@@ -69,7 +69,7 @@ it(`shows the largest cases within ${tallest} pixels on every tab, with the sent
         await tab.click();
         const name = await tab.textContent();
         await page
-          .locator(name === "流程和经过" ? ".flow-step" : ".case-details")
+          .locator(name === "流程和记录" ? ".flow-step" : ".case-details")
           .first()
           .waitFor();
         heights.push({ number, name, height: await settledHeight(page) });
@@ -90,7 +90,7 @@ it("shows a buyer the budget, the suppliers' last day and his task in a child ca
     const summary = page.getByRole("region", { name: "概要" });
     assert.match(await summary.innerText(), /预算\s+96 万元.*现在等 供应商 提交响应文件，9月15日（周二）24:00 截止/s);
     await page.locator(".actions li", { hasText: "答复询问" }).getByRole("link").waitFor();
-    await page.getByRole("region", { name: "接下来" }).getByText("确定供应商").waitFor();
+    await page.getByRole("region", { name: "后续事项" }).getByText("确定供应商").waitFor();
     await both(page, "case-details");
 
     const published = await recorded(page, "办理「采购公告」");

@@ -27,7 +27,7 @@ export async function unfold(page, title) {
 
 /** Opens the history, with the reminders and system records if `routine` is set, and returns the latest line that has some words. */
 export async function recorded(page, words, { routine = false } = {}) {
-  await page.getByRole("tab", { name: "流程和经过" }).click();
+  await page.getByRole("tab", { name: "流程和记录" }).click();
   await page.getByLabel("显示提醒和系统记录").setChecked(routine);
   const line = page.locator(".case-history .event-body", { hasText: words }).first();
   await line.waitFor();

@@ -16,8 +16,8 @@ for (const [size, day, shown] of [
   it(`jumps to a chosen day on a ${size} screen`, () =>
     visit(size, async (page) => {
       await enter(page, "sq0101.tao");
-      await page.getByTitle("选一天快进").click();
-      await page.getByRole("textbox", { name: "快进到哪一天" }).fill(day);
+      await page.getByTitle("选择快进日期").click();
+      await page.getByRole("textbox", { name: "快进目标日期" }).fill(day);
       await page.getByRole("button", { name: "快进 3 天" }).click();
       await told(page, "时间已快进到");
       await page.locator(".demo-time", { hasText: shown }).waitFor();
@@ -27,8 +27,8 @@ for (const [size, day, shown] of [
 it("stops on the way to a mistyped year", () =>
   visit("wide", async (page) => {
     await enter(page, "sq0101.tao");
-    await page.getByTitle("选一天快进").click();
-    await page.getByRole("textbox", { name: "快进到哪一天" }).fill("2027-09-14");
+    await page.getByTitle("选择快进日期").click();
+    await page.getByRole("textbox", { name: "快进目标日期" }).fill("2027-09-14");
     await page.getByRole("button", { name: "快进 366 天" }).click();
     await page.getByRole("button", { name: "停止快进" }).click();
     await page.getByRole("button", { name: /^快进一天/ }).waitFor();

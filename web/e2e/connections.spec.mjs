@@ -44,31 +44,31 @@ describe("外部系统", () => {
       await button(page, "登记外部系统").click();
       await page.getByLabel("名称").fill("城运平台");
       await page.getByLabel("接收地址").fill(`${origin}/orders`);
-      await choose(page, page.getByLabel("答复用的账号"), "城运平台");
+      await choose(page, page.getByLabel("答复账号"), "城运平台");
       await shot(page, "connections-form");
       await button(page, /^保\s?存$/).click();
       assert.match(await page.getByRole("textbox", { name: "签名密钥" }).inputValue(), /^whsec_/);
-      await button(page, "我已记下").click();
+      await button(page, "我已保存").click();
       await button(page, "测试城运平台").click();
       await page.getByText("对方已收到测试消息").waitFor();
       await seen(page, "connections");
 
       await enter(page, "admin.shui", `/definitions/${kind}`);
       await page.getByRole("tab", { name: "办理步骤" }).click();
-      await button(page, "在第 1 步后面加一步").click();
+      await button(page, "在第 1 步之后添加步骤").click();
       await page.locator(".def-adding summary").click();
-      await button(page, /^发给外部系统 /).click();
-      await page.getByRole("combobox", { name: "发送的栏目" }).click();
+      await button(page, /^发送至外部系统 /).click();
+      await page.getByRole("combobox", { name: "发送的字段" }).click();
       await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "申请事项" }).click();
       await page.keyboard.press("Escape");
       await page.getByText("把办件编号和「申请事项」发给「城运平台」").first().waitFor();
       await shot(page, "connections-call");
-      await button(page, "在第 2 步后面加一步").click();
+      await button(page, "在第 2 步之后添加步骤").click();
       await page.locator(".def-adding summary").click();
-      await button(page, /^等外部系统答复 /).click();
+      await button(page, /^等待外部系统答复 /).click();
       await page
-        .getByRole("list", { name: "预演的经过" })
-        .getByText(/「等处理结果」/)
+        .getByRole("list", { name: "预演记录" })
+        .getByText(/「等待处理结果」/)
         .first()
         .waitFor();
       await page.locator(".def-side[aria-busy=false]").getByText("检查通过").waitFor();
@@ -90,7 +90,7 @@ describe("外部系统", () => {
     await play.answer("jd01.jin", number, "review", "agree");
     await at.visit("phone", async (page) => {
       await enter(page, "jd01.shao", `/cases/${number}`);
-      await page.getByText("处理没有送到「城运平台」的内容").first().waitFor();
+      await page.getByText("处理未送达「城运平台」的内容").first().waitFor();
       await shot(page, "connections-failed");
       status = 200;
       await page

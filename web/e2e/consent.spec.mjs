@@ -13,7 +13,7 @@ for (const size of ["wide", "phone"]) {
   it(`judges a joint proposal while it is typed (${size})`, () =>
     at.visit(size, async (page) => {
       await enter(page, organiser, "/launch/consent");
-      const findings = page.getByRole("complementary", { name: "校核结果" });
+      const findings = page.getByRole("complementary", { name: "校验结果" });
       // The chairman of the owners' committee proposes as such; the questions of law are one line until somebody asks.
       await page
         .locator("#f_proposer", { hasText: "业委会或者物管会" })
@@ -22,11 +22,11 @@ for (const size of ["wide", "phone"]) {
         .waitFor();
       await page.getByText("通过条件：民法典特别事项").waitFor();
       assert.equal(await page.getByText("同一业主有多套房屋时").count(), 0, "the details of law are open");
-      await findings.getByText("如果现在提交").waitFor();
+      await findings.getByText("预计办理日程").waitFor();
       await findings.getByText("清册公示").waitFor();
       assert.equal(await page.getByLabel("联名业主人数").count(), 0, "asked although nobody has signed together");
       await choose(page, page.locator("#f_proposer"), "业主联名");
-      await findings.getByText(/还有 \d+ 处没有填/).click();
+      await findings.getByText(/尚有 \d+ 处未填写/).click();
       await findings.getByText("业主联名提议，请填写联名业主人数，须大于零。").waitFor();
       for (const [field, text] of [
         ["heads", "17"],
@@ -49,7 +49,7 @@ for (const size of ["wide", "phone"]) {
       assert.equal(await page.getByText("事项涉及全体居民").count(), 0);
       await page.getByText("居民（户）表决", { exact: true }).click();
       await page.getByText(/事项涉及全体居民/).waitFor();
-      await findings.getByText(/这种表决的提议人可以是：居委会；/).waitFor();
+      await findings.getByText(/该表决类型可选的提议人：居委会；/).waitFor();
     }));
 }
 
@@ -108,8 +108,8 @@ describe("a poll of residents", { concurrency: 1 }, () => {
         await page.goto(`/gs/${vote.number}`);
         await page.getByRole("heading", { name: "结果", exact: true }).waitFor();
         await page.getByText("表决规则", { exact: true }).click();
-        await page.getByText("另须居民会议或者居民代表会议通过；通过以前项目不得启动。").waitFor();
-        await page.getByText(/最终结果居务公开期满以后.*由居民评议/).waitFor();
+        await page.getByText("另须居民会议或居民代表会议通过；通过前项目不得启动。").waitFor();
+        await page.getByText(/最终结果居务公开期满后.*由居民评议/).waitFor();
         await fitForAll(page);
         await shot(page, `consent-result-${size}`);
       });
@@ -124,7 +124,7 @@ describe("a poll of residents", { concurrency: 1 }, () => {
       await answer(
         page,
         director,
-        "召集居民会议或者居民代表会议，登记决定",
+        "召集居民会议或居民代表会议，登记决定",
         "会议通过",
         paper("会议记录.txt"),
         "consent-meeting",

@@ -59,10 +59,10 @@ describe("政府购买服务合同", () => {
     const form = page.getByRole("dialog");
     await form.getByText("槐荫社区").waitFor(); // it is his own
     await form.getByLabel("服务人次").fill("36");
-    await form.getByLabel("做了什么").fill("上门照护 36 人次");
-    await form.getByLabel("听取了几位服务对象的意见").fill("40");
-    await form.getByLabel("其中满意的（人）").fill("37");
-    await form.getByLabel("他们说了什么").fill("助浴预约太难");
+    await form.getByLabel("服务情况").fill("上门照护 36 人次");
+    await form.getByLabel("听取意见的服务对象人数").fill("40");
+    await form.getByLabel("其中满意人数").fill("37");
+    await form.getByLabel("服务对象意见").fill("助浴预约太难");
     await shot(page, "contract-work-phone");
     await form.getByRole("button", { name: "记录服务" }).click();
     await page.getByText("在槐荫社区服务 36 人次").waitFor();
@@ -82,7 +82,7 @@ describe("政府购买服务合同", () => {
     await form.getByRole("group", { name: "助浴" }).getByLabel("原因").fill("只完成六成");
     // What the community has written down is not asked for again.
     assert.equal(await form.getByLabel("参加验收的服务对象（人）").inputValue(), "40");
-    assert.equal(await form.getByLabel("其中满意的（人）").inputValue(), "37");
+    assert.equal(await form.getByLabel("其中满意人数").inputValue(), "37");
     await form.getByText("槐荫社区：助浴预约太难").waitFor();
     await both(page, "contract-acceptance");
     await form.getByRole("button", { name: "逐项验收" }).click();
@@ -100,11 +100,11 @@ describe("政府购买服务合同", () => {
 
     await page.getByRole("button", { name: "登记退还" }).click();
     await form.getByLabel(/因违约扣留/).fill("5600");
-    await form.getByLabel(/违约的事实/).fill("连续两月少送餐，合同第十一条");
+    await form.getByLabel(/违约事实/).fill("连续两月少送餐，合同第十一条");
     await both(page, "contract-refund");
     await form.getByRole("button", { name: "登记退还" }).click();
     await page.getByText("因违约扣留 5,600.00 元：连续两月少送餐").waitFor();
-    await page.getByText("账簿", { exact: true }).click();
+    await page.getByText("资金明细", { exact: true }).click();
     await page.getByText("合计", { exact: true }).waitFor();
     await both(page, "contract");
   });
@@ -135,26 +135,26 @@ describe("政府购买服务合同", () => {
     await page.locator(".ant-select-dropdown:visible").getByText("竞争性磋商").click();
     await fill("承接单位", terms.provider.name);
     await fill("统一社会信用代码", terms.provider.code);
-    await page.getByRole("combobox", { name: "为哪些社区服务" }).click();
+    await page.getByRole("combobox", { name: "服务社区" }).click();
     await page.locator(".ant-select-dropdown:visible").getByText("听雨社区").click();
     await page.keyboard.press("Escape");
-    await day("履行第一天", today);
-    await day("履行最后一天", `${Number(today.slice(0, 4)) + 3}-12-31`);
+    await day("履行开始日期", today);
+    await day("履行截止日期", `${Number(today.slice(0, 4)) + 3}-12-31`);
     await fill("采购预算", "10000");
-    await fill("这一年的预算", "10000");
+    await fill("该年度预算", "10000");
     await fill("预算批复文件", "预算〔2026〕1号");
     await page.getByLabel("节点表").setInputFiles({
       name: "节点.csv",
       mimeType: "text/csv",
       buffer: Buffer.from(`节点,完成日期,服务内容,金额\n全年,${today},助餐,10000\n`),
     });
-    await page.getByText("读到 1 个节点，合计 10,000.00 元").waitFor();
-    await page.getByRole("button", { name: "用这张表" }).click();
+    await page.getByText("已读取 1 个节点，合计 10,000.00 元").waitFor();
+    await page.getByRole("button", { name: "使用该表格" }).click();
     const submit = page.getByRole("button", { name: "登记合同，金额 10,000.00 元" });
     await submit.click();
     await page.getByText(/超过 36 个月.*第二十四条/).waitFor();
     await both(page, "contract-new");
-    await day("履行最后一天", `${today.slice(0, 4)}-12-31`);
+    await day("履行截止日期", `${today.slice(0, 4)}-12-31`);
     await submit.click();
     await page.getByRole("heading", { name: "社区助餐服务" }).waitFor();
   });
@@ -183,10 +183,10 @@ describe("政府购买服务合同", () => {
       route.fulfill({ json: [{ case: known.case, terms: known }] }),
     );
     await enter(page, "jd01.jin", "/contracts");
-    await page.getByRole("region", { name: "已经签订，还没有登记" }).getByText("912,000.00 元").waitFor();
-    await page.getByRole("link", { name: "登记这份合同" }).click();
+    await page.getByRole("region", { name: "已签订、待登记的合同" }).getByText("912,000.00 元").waitFor();
+    await page.getByRole("link", { name: "登记该合同" }).click();
     assert.equal(await page.getByLabel("承接单位", { exact: true }).inputValue(), terms.provider.name);
-    assert.equal(await page.getByLabel("采购办件编号（没有可不填）").inputValue(), known.case);
+    assert.equal(await page.getByLabel("采购办件编号（选填）").inputValue(), known.case);
     await page.getByRole("button", { name: "登记合同，金额 912,000.00 元" }).waitFor();
     await page.unroute("**/api/v1/contracts/awaited");
   });

@@ -69,7 +69,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `convention-assembly-${size}`);
         await page.locator(".act-buttons .ant-btn-primary").click();
         await page.locator(".act").waitFor({ state: "detached" });
-        await page.getByText("把通过的公约报送街道备案").first().waitFor();
+        await page.getByText("将通过的公约报送街道备案").first().waitFor();
         await shot(page, `convention-case-${size}`);
       }));
   });

@@ -89,7 +89,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("button", { name: "请对方更正第几届" }).click();
         await page.keyboard.insertText("应当是第 6 届。");
         await seen(page, "correction-ask");
-        await page.getByRole("button", { name: /^发给/ }).click();
+        await page.getByRole("button", { name: /^接收系统/ }).click();
         await told(page, "已请");
         const events = await play.ask(secretary, "GET", `/cases/${number}/events`);
         assert.equal(events.findLast((e) => e.type === "case.copied").note, "请更正「第几届」。应当是第 6 届。");
@@ -101,7 +101,7 @@ for (const size of ["wide", "phone"]) {
         await enter(page, secretary, `/cases/${number}`);
         await page.locator(".segment").first().waitFor();
         const segments = await page.locator(".segment-title").allTextContents();
-        const pending = page.getByRole("region", { name: "等待确认的更正" });
+        const pending = page.getByRole("region", { name: "更正待确认" });
         const propose = async () => {
           await open(page);
           await pick(page, "得票");
@@ -135,8 +135,8 @@ for (const size of ["wide", "phone"]) {
           await page.locator(".act").waitFor({ state: "detached" });
 
           await page.goto(`/cases/${number}?tab=notices`);
-          await page.getByRole("link", { name: "看更正公告" }).first().click();
-          await page.locator(".notice-about").getByRole("link", { name: "看原公告" }).click();
+          await page.getByRole("link", { name: "查看更正公告" }).first().click();
+          await page.locator(".notice-about").getByRole("link", { name: "查看原公告" }).click();
           await page.locator(".notice-about").getByText("已更正").waitFor();
         },
         { own: true },
@@ -151,7 +151,7 @@ for (const size of ["wide", "phone"]) {
             to: new Date(Date.parse(now) + 86_400_000).toISOString(),
           });
           await follow(page, secretary, number, "handover");
-          await page.getByRole("button", { name: "不是今天办的" }).click();
+          await page.getByRole("button", { name: "补填实际办理日期" }).click();
           assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
           await page.getByLabel("实际办理日期").fill(now.slice(0, 10));
           await page.locator(".act-buttons .ant-btn-primary").click();

@@ -74,32 +74,32 @@ describe("事项设计", () => {
 
       await click(tab(page, "申请表"));
       await click(button(page, "数字"));
-      await type(blank(page, "栏目的名称"), "参加人数", { fresh: true });
+      await type(blank(page, "字段名称"), "参加人数", { fresh: true });
 
       await click(tab(page, "办理步骤"));
-      await click(button(page, "在第 1 步后面加一步"));
+      await click(button(page, "在第 1 步之后添加步骤"));
       await click(button(page, /^审批环节/));
-      await type(blank(page, "环节的名称"), "领导审批", { fresh: true });
-      await choose("可以退回到", "街道审核");
+      await type(blank(page, "环节名称"), "领导审批", { fresh: true });
+      await choose("可退回的环节", "街道审核");
       await line(page, "领导审批（所在街道的街道负责人，3 个工作日内）").waitFor();
 
       // The mistake: whoever says nothing would have agreed.
-      await choose("到期没有答复", "不再等，到下一步");
-      await click(button(page, "在第 2 步后面加一步"));
+      await choose("到期未答复", "不再等待，进入下一步");
+      await click(button(page, "在第 2 步之后添加步骤"));
       await click(button(page, /^公示 /));
       await type(blank(page, "正文"), "同意使用场地：");
       await choose("在正文里插入", "申请事项");
       assert.equal(await blank(page, "正文").inputValue(), "同意使用场地：【申请事项】");
-      await step(page, /领导审批.*有问题/).waitFor();
-      await click(button(side(page), /沉默不是同意/));
+      await step(page, /领导审批.*存在问题/).waitFor();
+      await click(button(side(page), /」。请设为到期后继续等待、交他人决定或不予办理/));
       await shot(page, "definitions-flaw");
-      await choose("到期没有答复", "继续等");
+      await choose("到期未答复", "继续等");
       await proven(page);
 
-      await choose("走哪条路", "领导审批退回「街道审核」");
-      const diary = side(page).getByRole("list", { name: "预演的经过" });
+      await choose("办理路", "领导审批退回「街道审核」");
+      const diary = side(page).getByRole("list", { name: "预演记录" });
       await diary.getByText(/「领导审批」：退回/).waitFor();
-      await type(blank(page, "假如在哪天发起"), "2026-09-28");
+      await type(blank(page, "假定发起日期"), "2026-09-28");
       await page.keyboard.press("Enter");
       hands.keys++;
       await diary.getByText("9月28日（周一）", { exact: true }).waitFor();
@@ -142,7 +142,7 @@ describe("事项设计", () => {
       await enter(page, "admin.shui", address);
       await step(page, /公示/).click();
       await blank(page, "公示期").fill("2.5");
-      await page.getByText("没有改，仍是 7").waitFor();
+      await page.getByText("限额未修改，仍为 7").waitFor();
       await line(page, "公示 7 日").waitFor();
       await blank(page, "公示期").fill("3");
       await line(page, "公示 3 日").waitFor();
@@ -150,7 +150,7 @@ describe("事项设计", () => {
       await line(page, "公示 7 日").waitFor();
       await button(page, "重做").click();
       await button(page, "发布…").click();
-      await page.getByRole("dialog").getByText("在办的 1 件仍按原来的版本办完").waitFor();
+      await page.getByRole("dialog").getByText("在办的 1 件仍按原版本办理").waitFor();
       await button(page, "提请复核").click();
       await told(page, "已提请复核");
       const { revision } = await play.ask("ops.bai", "GET", address);
@@ -172,7 +172,7 @@ describe("事项设计", () => {
       await button(page, "导入为草稿").click();
       const buffer = Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`, "utf16le");
       await (await chooser).setFiles({ name: "场地.yaml", mimeType: "text/plain", buffer });
-      await tab(page, "改了什么（1）").click();
+      await tab(page, "修改内容（1）").click();
       await side(page)
         .getByText(/^现在：公示 7 日/)
         .waitFor();
@@ -213,8 +213,8 @@ describe("事项设计", () => {
       await click(button(page, "复制并修改：一般申请"));
       await type(blank(page, "事项名称"), "困难补助", { fresh: true });
       await type(blank(page, "编号前缀"), "kn");
-      await type(blank(page, "一句话的说明"), "居民申请困难补助，街道审核、审批。");
-      await tick("居民也可以扫码提交");
+      await type(blank(page, "简要说明"), "居民申请困难补助，街道审核、审批。");
+      await tick("允许居民扫码提交");
 
       await click(tab(page, "申请表"));
       for (const [sort, title] of [
@@ -224,23 +224,23 @@ describe("事项设计", () => {
         ["上传材料", "证明材料"],
       ]) {
         await click(button(page, sort));
-        await type(blank(page, "栏目的名称"), title, { fresh: true });
+        await type(blank(page, "字段名称"), title, { fresh: true });
       }
 
       await click(tab(page, "办理步骤"));
       await click(step(page, /街道审核/));
-      await tick("可以退回申请人补正");
-      await click(button(page, "在第 1 步后面加一步"));
+      await tick("允许退回申请人补正");
+      await click(button(page, "在第 1 步之后添加步骤"));
       await click(button(page, /^审批环节/));
-      await type(blank(page, "环节的名称"), "负责人审批", { fresh: true });
-      await tick("可以退回申请人补正");
+      await type(blank(page, "环节名称"), "负责人审批", { fresh: true });
+      await tick("允许退回申请人补正");
       await click(step(page, /^3 /));
       await tick("书面告知申请人");
       await click(step(page, /^4 /));
       await tick("书面告知申请人");
-      await page.getByRole("region", { name: "文书的预览" }).getByText("理由：【不同意的理由】").waitFor();
+      await page.getByRole("region", { name: "文书预览" }).getByText("理由：【不同意的理由】").waitFor();
       await proven(page);
-      await choose("走哪条路", "负责人审批「不同意」");
+      await choose("办理路", "负责人审批「不同意」");
       await side(page)
         .getByText(/出具《不予批准告知书》/)
         .waitFor();
@@ -270,8 +270,8 @@ describe("事项设计", () => {
     await at.visit("wide", async (page) => {
       await enter(page, "admin.shui", `/definitions/${kind}`);
       const warnings = side(page).getByRole("region", { name: "提醒" });
-      await warnings.getByText(/社区主任既能发起，又在这里审批/).waitFor();
-      await button(side(page), /「表决类型」没有带过去/).click();
+      await warnings.getByText(/社区主任既可发起，又负责本环节审批/).waitFor();
+      await button(side(page), /「表决类型」未带入，/).click();
       const { choose } = handsOn(page);
       for (const [field, value] of [
         ["表决类型", "居民（户）表决"],
@@ -279,7 +279,7 @@ describe("事项设计", () => {
       ]) {
         await choose(`${field}取自`, "固定值");
         await page.locator(".ant-select-dropdown:visible").waitFor({ state: "hidden" });
-        await choose(`${field}的固定值`, value);
+        await choose(`${field}固定值`, value);
         await page.locator(".ant-select-dropdown:visible").waitFor({ state: "hidden" });
       }
       await proven(page);
@@ -287,7 +287,7 @@ describe("事项设计", () => {
       await button(page, "发布…").click();
       await page
         .getByRole("dialog")
-        .getByText(/既能发起，又在这里审批/)
+        .getByText(/既可发起，又负责本环节审批/)
         .waitFor();
     });
   });

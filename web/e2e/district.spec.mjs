@@ -80,9 +80,9 @@ describe("a district at work", () => {
   visit("shows a decider the question, its basis and the objection before he answers", async (page) => {
     await enter(page, "lxh.zhao");
     await page.getByRole("button", { name: "办理：托育需求问卷" }).click();
-    await page.getByRole("region", { name: "请您办什么" }).waitFor();
-    await page.getByText("这一步的依据").waitFor();
-    const said = page.getByRole("region", { name: "别人怎么说" });
+    await page.getByRole("region", { name: "办理要求" }).waitFor();
+    await page.getByText("本环节依据").waitFor();
+    const said = page.getByRole("region", { name: "各方意见" });
     const opposed = page.getByRole("region", { name: "不同意见" });
     assert.match(await opposed.locator(".voice").first().innerText(), /灯塔社区[\s\S]*接不下来/);
     assert.match(await said.locator("figcaption").first().innerText(), /5 家\s+不同意 1\s+同意 4/);
@@ -124,8 +124,8 @@ describe("a district at work", () => {
     const head = async () => (await play.ask("audit.dou", "GET", `/cases/${number}`)).head;
     const before = await head();
     await enter(page, "tjj.sun", `/cases/${number}?tab=forecast`);
-    await find(page, page.getByRole("combobox", { name: "哪一家" }), "区财政局");
-    await type(page.getByLabel("哪一天办理"), "2026-10-20");
+    await find(page, page.getByRole("combobox", { name: "办理单位" }), "区财政局");
+    await type(page.getByLabel("办理日期"), "2026-10-20");
     await page
       .getByRole("status")
       .getByText(/照这样.*步超期/)
@@ -161,9 +161,9 @@ describe("a district at work", () => {
     await enter(page, "tjj.sun", "/launch/admission");
     await page.locator("#f_title").fill("2027 年劳动力抽样调查入户引导");
     await page.locator("#f_need").fill("今年样本加倍");
-    await page.getByRole("region", { name: "以前填过的" }).getByText(numberOf("劳动力")).waitFor();
+    await page.getByRole("region", { name: "历史填写内容" }).getByText(numberOf("劳动力")).waitFor();
     await seen(page, "district-earlier");
-    await page.getByRole("button", { name: /^填入还空着的/ }).click();
+    await page.getByRole("button", { name: /^填入 / }).click();
     assert.match(await page.locator("#f_content").inputValue(), /带路/);
     assert.equal(await page.locator("#f_need").inputValue(), "今年样本加倍");
 
@@ -176,7 +176,7 @@ describe("a district at work", () => {
     await page.locator(".finding", { hasText: "不足 30 个工作日" }).waitFor();
     await type(page.locator("#f_start"), "2026-10-23");
     await type(page.locator("#f_end"), "2026-11-20");
-    await page.getByRole("button", { name: /^试算/ }).click();
+    await page.getByRole("button", { name: /^日程推算/ }).click();
     await page.getByText("11月21日（周六）办结。").waitFor();
     await seen(page, "district-form-forecast");
   });
@@ -206,7 +206,7 @@ describe("a district at work", () => {
       .getByRole("button", { name: /^示例-/ })
       .click();
     await page.getByRole("button", { name: "交接工作…" }).click();
-    await find(page, page.getByLabel("接手的人"), name);
+    await find(page, page.getByLabel("接任人"), name);
     await page.locator("#handover-reason").fill("调往市里。");
     await seen(page, "district-handover");
     await page.getByRole("button", { name: "全部交接" }).click();
@@ -226,7 +226,7 @@ describe("a district at work", () => {
     const next = JSON.parse(readFileSync(new URL(`../../rules/data/${pack}.json`, import.meta.url), "utf8"));
     Object.values(next.figures).find((f) => f.value === 15).value = 10;
     await enter(page, "admin.shui", "/admin/rules");
-    await page.getByLabel("规则包文件").setInputFiles(file("pack.json", JSON.stringify(next, null, 2)));
+    await page.getByLabel("规则配置文件").setInputFiles(file("pack.json", JSON.stringify(next, null, 2)));
     await page.getByText("15 个工作日 → 10 个工作日").waitFor();
     await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
     await page
@@ -276,11 +276,11 @@ describe("a district at work", () => {
 
   visit("says how long a roll is kept, and lets the auditor hold it", async (page, wide) => {
     await enter(page, "audit.dou", `/polls/${numberOf(wide ? "雨污分流" : "充电棚")}?tab=roll`);
-    await page.getByText("联系电话：办结以后保存 1 年。").waitFor();
+    await page.getByText("联系电话：办结后保存 1 年。").waitFor();
     await page.getByRole("button", { name: "暂缓删除…" }).click();
     await page.locator("#retention-why").fill("业主起诉，尚未判决。");
     await page.getByRole("button", { name: "暂缓删除", exact: true }).click();
-    await page.getByRole("button", { name: "不再暂缓…" }).waitFor();
+    await page.getByRole("button", { name: "取消暂缓…" }).waitFor();
     await seen(page, "district-retention");
   });
 });

@@ -96,7 +96,7 @@ async function type(page, returned) {
   }
   assert.equal(await page.getByLabel("委员 示例-葛成 赞成", { exact: true }).inputValue(), "751");
   await page
-    .getByText(/还有 \d+ 张没有着落/)
+    .getByText(/剩余 \d+ 张未计入/)
     .first()
     .waitFor();
   await page.keyboard.insertText("空白票没有登记，领票只登记了一部分");
@@ -115,7 +115,7 @@ it("notes on a phone who has collected a ballot paper", async () => {
     await page.getByText("已领票").waitFor();
     await shot(page, "election-came-phone");
     await page.getByRole("button", { name: "登记领票" }).click();
-    await page.getByLabel("找选民").fill("77");
+    await page.getByLabel("查找选民").fill("77");
     await page.getByRole("button", { name: "示例-选77 领票", exact: true }).waitFor();
     await shot(page, "election-table-phone");
     await page.getByRole("button", { name: "示例-选77 领票", exact: true }).click();
@@ -134,7 +134,7 @@ it("shows a street where each of its communities stands", () =>
     await page.getByRole("region", { name: /正在投票/ }).waitFor();
     await shot(page, "elections-wide");
     await page.getByRole("link", { name: "潮声社区第 7 届居民委员会换届选举" }).first().click();
-    await page.getByText("还没有录入").waitFor();
+    await page.getByText("尚未录入").waitFor();
   }));
 
 it("tells a resident on the day itself when and where to vote", () =>
@@ -152,15 +152,15 @@ it("lists the communities whose terms end soon, and opens their renewal", async 
   const other = "jd01.jin"; // whose communities elect nobody yet
   await at.visit("wide", async (page) => {
     await enter(page, other, "/elections/terms");
-    const day = page.getByLabel("一起填写的届满日期");
+    const day = page.getByLabel("批量填写的届满日期");
     await day.fill("2027-03-01");
     await day.press("Enter");
-    await page.getByRole("button", { name: "填入还没有日期的 3 个社区" }).click();
+    await page.getByRole("button", { name: "批量填入（3 个未填社区）" }).click();
     await shot(page, "election-terms-wide");
     await page.getByRole("button", { name: "保存 3 个社区的日期" }).click();
     await told(page, "届满日期已保存");
     await page.getByRole("link", { name: "换届选举", exact: true }).click();
-    await page.getByText("任期将满，还没有部署换届").waitFor();
+    await page.getByText("任期将满，尚未部署换届").waitFor();
     await shot(page, "election-ending-wide");
     await page.getByRole("button", { name: "发起换届工作" }).click();
     await page.getByRole("heading", { name: "换届工作", level: 1 }).waitFor();
@@ -172,7 +172,7 @@ it("lists the communities whose terms end soon, and opens their renewal", async 
     await page.getByLabel("槐荫社区届满日期").waitFor();
     await shot(page, "election-terms-phone");
     await page.goto(`${at.url}/elections`);
-    await page.getByText("任期将满，还没有部署换届").waitFor();
+    await page.getByText("任期将满，尚未部署换届").waitFor();
     await shot(page, "election-ending-phone");
   });
 });
@@ -192,7 +192,7 @@ it("has a count sheet entered by two people, and says where they differ", async 
     await page.getByText("请填写发出和收回的选票数").waitFor();
     await page.getByLabel("发出选票", { exact: true }).focus(); // it may stay empty, so the refusal has passed over it
     await type(page, 1499);
-    await page.getByText("等另一个人").waitFor();
+    await page.getByText("待第二人录入").waitFor();
     await shot(page, "election-count-wide");
   });
   await at.visit("phone", async (page) => {
@@ -205,8 +205,8 @@ it("has a count sheet entered by two people, and says where they differ", async 
     );
     await shot(page, "election-sheet-phone");
     await type(page, 1500);
-    await page.getByText("录入的不一致").waitFor();
-    await page.getByRole("list", { name: "第一投票站不一致的项" }).getByText("收回选票").waitFor();
+    await page.getByText("录入不一致").waitFor();
+    await page.getByRole("list", { name: "第一投票站不一致的项目" }).getByText("收回选票").waitFor();
     assert.equal(await page.getByText("1499").count(), 0, "the other's figure is nowhere");
     await shot(page, "election-differ-phone");
   });
@@ -227,7 +227,7 @@ it("has the result confirmed and filed, and the certificates printed", async () 
   await at.visit("wide", async (page) => {
     await enter(page, street, board());
     await page.getByText("示例-沈安当选").first().waitFor();
-    await certificates(page).getByText("街道备案以后").waitFor();
+    await certificates(page).getByText("街道备案后").waitFor();
     await act(street, "review", "agree", { opinion: "已核实。" });
     await certificates(page).getByRole("button", { name: "预览" }).click();
     await page.getByText("任期五年").first().waitFor();
@@ -259,7 +259,7 @@ it("takes a voters' roll as a table, leaves out who may not vote, and is correct
     await shot(p, "election-roll-report-wide");
     await p.getByRole("button", { name: "确认导入 3 人" }).click();
     await p.getByRole("button", { name: "除名 示例-林二" }).click();
-    await p.getByLabel("为什么（写进名单的经过）").fill("已迁出");
+    await p.getByLabel("原因（记入名单变更记录）").fill("已迁出");
     await p.getByRole("button", { name: "除名", exact: true }).click();
     await p.getByText("第 2 版").first().waitFor();
     await shot(p, "election-roll-wide");
@@ -289,7 +289,7 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
   await at.visit("wide", async (page) => {
     await enter(page, second.organiser, `/cases/${second.number}`);
     await page.getByRole("button", { name: /^办理：/ }).click();
-    await page.getByText("截止以前又收到提名的再提交").first().waitFor();
+    await page.getByText("截止前收到新提名的，请再次提交").first().waitFor();
     const question = page.getByText("选民名单上有 2 位示例-陈一").first();
     await question.waitFor();
     await shot(page, "election-namesake-wide");
@@ -297,13 +297,13 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
     await page.locator(".ant-select-item-option", { hasText: "00001" }).click();
     await question.waitFor({ state: "detached" });
     await choose(page, page.getByLabel("职务", { exact: true }), "委员");
-    await choose(page, page.getByLabel("由谁提名", { exact: true }), "社区党组织");
+    await choose(page, page.getByLabel("提名方式", { exact: true }), "社区党组织");
     await page.getByLabel("加入候选人").fill("示例-周三、示例-外人");
     await page.getByLabel("加入候选人").press("Enter");
     await page.getByLabel("第 10 项的姓名", { exact: true }).waitFor();
-    await page.getByText("选民名单上没有“示例-外人”").waitFor();
+    await page.getByText("选民名单中未找到“示例-外人”").waitFor();
     await page.getByRole("button", { name: "保存名单，提名截止后交街道审查" }).click();
-    await told(page, "还有没有加入的人");
+    await told(page, "中尚有未加入的人");
     await page.getByLabel("加入候选人").clear();
     await page.getByRole("button", { name: "保存名单，提名截止后交街道审查" }).click();
     await told(page, "已办理");
@@ -336,6 +336,6 @@ it("shows a resident the notices on a phone, without an account", () =>
     await notice.getByText(/8:00 ?至 ?18:00/).waitFor();
     const top = () => notice.evaluate((e) => e.getBoundingClientRect().top);
     assert.ok(Math.abs(await top()) < 100, "the link leads to its notice");
-    await notice.getByRole("link", { name: "回到全部公告" }).click();
+    await notice.getByRole("link", { name: "返回全部公告" }).click();
     assert.ok((await top()) > 100, "and back");
   }));

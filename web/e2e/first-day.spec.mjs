@@ -123,13 +123,13 @@ describe("a district's first day", { concurrency: 1 }, () => {
 
   step("leads from the printed address to the first application in at most 30 clicks", async (page, t) => {
     await page.goto("/login");
-    await page.getByRole("link", { name: "建立本区和第一个管理员" }).waitFor();
+    await page.getByRole("link", { name: "创建本区和首位管理员" }).waitFor();
 
     await page.goto(startAddress);
-    await user.type(page, { 区的名称: "青岚区", 您的姓名: "示例-首任", 账号: admin });
-    await user.type(page, { 密码: ownPassword, 再填一次密码: ownPassword });
+    await user.type(page, { 区名称: "青岚区", 您的姓名: "示例-首任", 账号: admin });
+    await user.type(page, { 密码: ownPassword, 确认密码: ownPassword });
     await both(page, "first-day-start");
-    await user.click(button(page, "建立并登录"));
+    await user.click(button(page, "创建并登录"));
 
     await page.getByText("已完成 0/4").waitFor();
     await both(page, "first-day-staff");
@@ -145,9 +145,9 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await both(page, "first-day-posts");
     await user.click(button(page, "任命 4 人，继续"));
 
-    await button(page, "先这样办，继续").waitFor();
+    await button(page, "确认并继续").waitFor();
     await both(page, "first-day-rules");
-    await user.click(button(page, "先这样办，继续"));
+    await user.click(button(page, "确认并继续"));
 
     await button(page, "生成登录通知").waitFor();
     await page.getByText("已完成 3/4").waitFor();
@@ -170,7 +170,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await page.goto("/login");
     await user.type(page, { 账号: clerk.login, 密码: clerk.password });
     await page.keyboard.press("Enter");
-    await user.type(page, { 现在的密码: clerk.password, 新密码: ownPassword, 再填一次新密码: ownPassword });
+    await user.type(page, { 当前密码: clerk.password, 新密码: ownPassword, 确认新密码: ownPassword });
     await page.keyboard.press("Enter");
     passwords.set(clerk.login, ownPassword);
     await user.click(page.getByRole("link", { name: "发起" }).first());
@@ -228,11 +228,11 @@ describe("a district's first day", { concurrency: 1 }, () => {
     const street = await signedIn(noticesFor("东湖街道 袁立新")[0]);
     const offer = page.locator(".procedure").getByText("小额采购", { exact: true });
     await enter(page, street, "/launch");
-    await page.getByText(/^您的岗位不能发起的/).waitFor();
+    await page.getByText(/^本岗位无法发起的/).waitFor();
     assert.equal(await offer.count(), 0);
 
     await enter(page, admin, "/admin/setup");
-    await button(page, "查看：选事项，补岗位").click();
+    await button(page, "查看：开通事项并补齐岗位").click();
     for (const name of [/^居民表决/, /^两委换届/, /^购买服务/]) {
       await page.getByRole("checkbox", { name }).click();
       await page.getByRole("checkbox", { name, checked: true }).waitFor();
@@ -288,7 +288,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await submit(page);
 
     await go(page, "/desk");
-    await decide(page, election, "写明审计结果并公布", () => page.locator("#opinion").fill("审计没有发现问题。"));
+    await decide(page, election, "公布审计结果", () => page.locator("#opinion").fill("审计没有发现问题。"));
 
     await enter(page, await signedIn(noticesFor("东湖街道 胡明")[0]), "/");
     await page.getByRole("heading", { name: "总览：东湖街道" }).waitFor();
@@ -300,10 +300,10 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await enter(page, await signedIn(noticesFor("准入办")[0]), "/lists");
     await button(page, "导入新版清单").click(); // the admitted work is on a list already
     await page.getByLabel("清单文件").setInputFiles(listTable);
-    await page.getByRole("button", { name: "确认差别，公布新版清单" }).click();
+    await page.getByRole("button", { name: "确认差异，公布新版清单" }).click();
     await told(page, "已公布清单");
 
     await go(page, startAddress.replace(at.url, ""));
-    await page.getByText("本系统已经启用，这个网址不能再用。").waitFor();
+    await page.getByText("本系统已启用，该网址已失效。").waitFor();
   });
 });

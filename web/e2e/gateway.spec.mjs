@@ -94,7 +94,7 @@ for (const [strips, code] of [
       assert.equal(deleted, 403, "the gateway passes only GET and POST");
       await page.route("**/api/v1/sso/session?*", (route) => route.abort(), { times: 1 });
       await fromMenu(page, "退出登录");
-      await button(page.getByRole("dialog", { name: "没有退出，您仍在登录状态" }), "知道了").click();
+      await button(page.getByRole("dialog", { name: "退出失败，您仍处于登录状态" }), "知道了").click();
       await fromMenu(page, "退出登录");
       await page.waitForURL(`${home}/login`);
 
@@ -135,7 +135,7 @@ it("prints links that residents can open", () =>
     await open(page, "/bs?kind=xw-report&community=0101");
     await button(page, "开始填写").click();
     await page.getByLabel("路灯、楼道灯不亮").check();
-    await page.getByLabel("怎么回事").fill("路灯不亮三天了，晚上看不见台阶。");
+    await page.getByLabel("问题描述").fill("路灯不亮三天了，晚上看不见台阶。");
     await page.getByLabel("具体位置").fill("3 号楼门口");
     await button(page, "提交").click();
     await button(page, "复制查询链接").click();
@@ -162,7 +162,7 @@ it("takes a complaint about the administrator on a phone, and brings the answer"
     };
     await as("tjj.sun");
     await fromMenu(page, "投诉建议");
-    await button(page, "写投诉或建议").click();
+    await button(page, "填写投诉建议").click();
     await page.getByRole("radio", { name: "投诉", exact: true }).check();
     await page.getByLabel("内容").fill("重置密码等了一个星期。<b>请查</b>");
     await page.getByRole("radio", { name: /督查、审计/ }).check();
@@ -178,7 +178,7 @@ it("takes a complaint about the administrator on a phone, and brings the answer"
     await button(page, "答复").click();
     await page.getByRole("textbox", { name: "答复" }).fill("已经查明，今后当天办。");
     await button(page, "发出答复").click();
-    await page.getByText("没有等您答复的投诉建议").waitFor();
+    await page.getByText("暂无待您答复的投诉建议").waitFor();
 
     await as("tjj.sun");
     await open(page, "/feedback", ".feedback-answer");

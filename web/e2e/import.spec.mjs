@@ -33,17 +33,17 @@ for (const size of ["wide", "phone"]) {
       await page.getByLabel("清册文件").setInputFiles(fromRoot("test/tables/testdata/ordinary/o01-property-list.xlsx"));
       await page.getByText("可用 48 行，合计 48 票，4,844.64 平方米").waitFor();
       await shot(page, `import-ordinary-${size}`);
-      await choose(page, page.getByRole("combobox", { name: /钥匙在物业/ }), "把这些行标出来，逐行核对");
-      await page.getByLabel("只看要核对的").check();
+      await choose(page, page.getByRole("combobox", { name: /钥匙在物业/ }), "标出相关行，逐行核对");
+      await page.getByLabel("仅显示待核对行").check();
       assert.equal(await page.locator(".import-grid tbody tr").count(), 3);
 
       await page.getByLabel("清册文件").setInputFiles(own);
-      await page.getByText("有 1 处需要您说明").waitFor();
+      await page.getByText("有 1 处待您确认").waitFor();
       await shot(page, `import-asking-${size}`);
       await page.getByLabel("导入第 4 行").click();
       await page.getByText("可用 3 行，合计 3 票，240.00 平方米").waitFor();
       await choose(page, page.getByLabel(`“${head}”导入为`), "建筑面积（平方米）");
-      await page.getByText("有 1 行不能使用").waitFor();
+      await page.getByText("有 1 行无法导入").waitFor();
       await page.getByRole("button", { name: /^修改第 3 行的丈量/ }).click();
       await page.keyboard.type("82.5");
       await shot(page, `import-editing-${size}`);
@@ -59,8 +59,8 @@ for (const size of ["wide", "phone"]) {
       await page.locator(".import-subtotals li", { hasText: "2：1 处，82.00 m²" }).waitFor();
       await page.getByLabel("清册文件").setInputFiles(again(rows.toSpliced(2, 1)));
       await page.getByText("第 5 行（1，103，80，周三）不导入").waitFor();
-      await choose(page, page.getByRole("combobox", { name: /周末在家/ }), "不用核对");
-      await page.getByText("请您核对").waitFor({ state: "hidden" });
+      await choose(page, page.getByRole("combobox", { name: /周末在家/ }), "无需核对");
+      await page.getByText("待核对").waitFor({ state: "hidden" });
       await page.getByRole("button", { name: "确认导入 3 行" }).click();
       await told(page, "已导入为第 1 版");
 
@@ -72,10 +72,10 @@ for (const size of ["wide", "phone"]) {
       await page.getByLabel("清册文件").setInputFiles(workbook(sheets));
       const confirm = page.getByRole("button", { name: "确认导入 1 行" });
       await confirm.waitFor();
-      assert.equal(await page.getByLabel("更正了什么").isDisabled(), true);
-      await page.getByLabel(/不要这些行/).check();
+      assert.equal(await page.getByLabel("更正说明").isDisabled(), true);
+      await page.getByLabel(/忽略这些行/).check();
       await shot(page, `import-unread-${size}`);
-      await page.getByLabel("更正了什么").fill("二期另行表决");
+      await page.getByLabel("更正说明").fill("二期另行表决");
       await confirm.click();
       await told(page, "已导入为第 2 版");
     });

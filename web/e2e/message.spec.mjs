@@ -58,7 +58,7 @@ test("on a phone one signs in and answers without the console", () =>
     );
 
     await page.goto(link);
-    await page.getByText("您已经办理：退回申请单位补正").waitFor();
+    await page.getByText("您已办理：退回申请单位补正").waitFor();
 
     // The applicant's task is a long form, which only the console has.
     await follow(page, "tjj.sun", number);
@@ -70,7 +70,7 @@ test("on a phone a task is handed to a colleague who is searched for", () =>
   visit("phone", async (page) => {
     const number = await play.accepted();
     await follow(page, "jd01.jin", number);
-    await page.getByText("交给别人").click();
+    await page.getByText("转交他人").click();
     await page.getByRole("button", { name: /^转办/ }).click();
     await page.locator("#target").fill("望潮");
     await page.locator(".choices fieldset", { hasText: "人员" }).locator(".choice", { hasText: "魏" }).first().click();
@@ -90,13 +90,13 @@ test("when a colleague answers first, the opinion stays and the page says who di
     await play.answer("office.xu", number, "formal-review", "accept");
     await page
       .locator(".act-foot")
-      .getByText(/徐明.*已经办理：受理/)
+      .getByText(/徐明.*已办理：受理/)
       .waitFor();
     await page.locator(".act [type=submit]").click();
     await page.getByText("已保存为草稿").waitFor();
     assert.equal(await page.locator("#opinion").inputValue(), "不属于区级事项。");
     await page.reload();
-    await page.getByLabel("没有提交的意见").getByText("不属于区级事项。").waitFor();
+    await page.getByLabel("未提交的意见").getByText("不属于区级事项。").waitFor();
   }));
 
 test("on a phone a short form is filled in without the console, and survives a reload and a lost reply", () =>
@@ -132,7 +132,7 @@ test("on a phone a short form is filled in without the console, and survives a r
     const submit = page.locator(".act [type=submit]");
     await page.route("**/tasks/*/actions", (route) => route.abort());
     await submit.click();
-    await page.locator(".act-foot").getByText("网络不通").waitFor();
+    await page.locator(".act-foot").getByText("网络异常").waitFor();
     assert.equal(await page.locator("#opinion").inputValue(), "设备完好，已经");
 
     // The answer arrives, and its reply does not.

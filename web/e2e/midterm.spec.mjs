@@ -49,10 +49,10 @@ it("takes a recall only from enough people", () =>
     await page.getByRole("radio", { name: /^有选举权的居民/ }).check();
     await page.locator("#f_signed").fill("239");
     await page.locator("#f_all").fill("2400");
-    await page.getByText("至少要有 240 人").first().waitFor();
+    await page.getByText("须至少有 240 人").first().waitFor();
     await shot(page, "recall-form-wide");
     await page.locator("#f_signed").fill("240");
-    await page.getByText("至少要有 240 人").first().waitFor({ state: "detached" });
+    await page.getByText("须至少有 240 人").first().waitFor({ state: "detached" });
     await page.getByRole("button", { name: "提交核实" }).click();
     await page.waitForURL(/\/cases\/XW-BM/);
     number = decodeURIComponent(page.url().split("/").at(-1));
@@ -83,7 +83,7 @@ it("has the vote on it counted by two people", async () => {
       await enter(page, who, `/elections/${encodeURIComponent(number)}`);
       await page.getByRole("button", { name: /一站：录入/ }).click();
       assert.equal(
-        await page.getByRole("button", { name: "加一位另选他人" }).count(),
+        await page.getByRole("button", { name: "添加另选他人" }).count(),
         0,
         "nobody else can be recalled",
       );
@@ -100,7 +100,7 @@ it("has the vote on it counted by two people", async () => {
       }
       await shot(page, `recall-count-${size}`);
       await page.getByRole("button", { name: "提交计票单" }).click();
-      const state = size === "wide" ? "等另一个人" : "待监票人确认"; // the count ends with the second entry
+      const state = size === "wide" ? "待第二人录入" : "待监票人确认"; // the count ends with the second entry
       await page.getByText(state).first().waitFor();
     });
   }
@@ -143,7 +143,7 @@ it("opens a by-election by itself when too few members are left, and asks for no
   await play.comes(elects, child, "scheme");
   await at.visit("phone", async (page) => {
     await enter(page, office, "/elections");
-    await page.getByText("还没有定投票日").first().waitFor();
+    await page.getByText("投票日尚未确定").first().waitFor();
     await shot(page, "by-election-list-phone");
     await enter(page, elects, `/cases/${encodeURIComponent(child)}`);
     await page
@@ -170,7 +170,7 @@ it("opens a by-election by itself when too few members are left, and asks for no
     vices: 0,
     members: 2,
   };
-  await assert.rejects(play.answer(elects, child, "scheme", "submit", { form: scheme }), /缺 1 名：不能补选 2 名/);
+  await assert.rejects(play.answer(elects, child, "scheme", "submit", { form: scheme }), /缺 1 名：不得补选 2 名/);
   await play.answer(elects, child, "scheme", "submit", { form: { ...scheme, members: 1 } });
   await play.comes(elects, child, "roll");
   await at.visit("wide", async (page) => {
@@ -188,7 +188,7 @@ it("opens a by-election by itself when too few members are left, and asks for no
   const listed = { ...(await form(elects, child)), voters: 60 };
   await assert.rejects(
     play.answer(elects, child, "roll", "submit", { form: listed }),
-    /名单上有 3 人，这里填写的是 60 人/,
+    /名单共 3 人，当前填写为 60 人/,
   );
   await play.answer(elects, child, "roll", "submit", { form: { ...listed, voters: 3 } });
   await play.comes(elects, child, "nomination");

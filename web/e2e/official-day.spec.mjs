@@ -134,7 +134,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `decide-${size}`);
         await page.keyboard.press("Control+Enter");
         await told(page, "已办理：受理");
-        await page.locator(".act-about", { hasText: `还有 ${before - 2} 件` }).waitFor();
+        await page.locator(".act-about", { hasText: `另有 ${before - 2} 件` }).waitFor();
         await decided.waitForElementState("hidden"); // the count may come first
         await page.locator(".answer").first().waitFor();
         assert.equal(await page.locator(".answer input:checked").count(), 0, "the next one is not decided beforehand");
@@ -154,7 +154,7 @@ for (const size of ["wide", "phone"]) {
         for (const number of numbers) {
           await page.locator(".task", { hasText: number }).getByRole("checkbox").click();
         }
-        const bar = page.getByRole("region", { name: "一起办理" });
+        const bar = page.getByRole("region", { name: "批量办理" });
         await bar.getByText("已选 2 件").waitFor();
         await shot(page, `ticks-${size}`);
         await bar.getByRole("button", { name: /^受理/ }).click();
@@ -172,7 +172,7 @@ for (const size of ["wide", "phone"]) {
     it("answers whether something may be asked of a community", () =>
       visit(async (page) => {
         await enter(page, "sq0101.tao", "/lists");
-        await page.getByLabel("描述这件工作").fill("统计商户扫码率");
+        await page.getByLabel("工作描述").fill("统计商户扫码率");
         await page.locator(".verdict-no").waitFor();
         await shot(page, `lists-${size}`);
       }));

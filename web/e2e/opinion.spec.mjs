@@ -26,14 +26,14 @@ it("keeps the opinion and its answer over a reload and a lost reply", () =>
 
     await page.route("**/actions", (route) => route.abort());
     await page.locator(".act-buttons .ant-btn-primary").click();
-    await page.getByText("您填写的意见仍在上方，没有丢失。").waitFor();
+    await page.getByText("您填写的意见已保留在上方。").waitFor();
     await page.unrouteAll();
     await page.reload();
     await isKept();
 
     await page.route("**/actions", (route) => route.fetch().then(() => route.abort()));
     await page.locator(".act-buttons .ant-btn-primary").click();
-    await page.getByText("您已经办理：退回申请单位补正").waitFor();
+    await page.getByText("您已办理：退回申请单位补正").waitFor();
     await page.locator("#opinion").waitFor({ state: "detached" });
     const done = await play.ask("office.qian", "GET", `/cases/${number}`);
     assert.deepEqual(

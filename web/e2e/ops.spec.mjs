@@ -86,7 +86,7 @@ describe("运行监控", () => {
     await page.locator(".ops-verdict-word").waitFor();
     await page.locator(".ant-table-row", { hasText: "超期未办" }).waitFor();
     const panel = (name) => page.getByRole("region", { name, exact: true });
-    const lines = (row) => panel("程序与队列").getByRole("row").filter({ hasText: row });
+    const lines = (row) => panel("服务与队列").getByRole("row").filter({ hasText: row });
     for (const queue of ["办件", "例行"]) {
       for (const kind of ["流程", "动作"]) {
         await lines(queue)
@@ -95,11 +95,11 @@ describe("运行监控", () => {
           .waitFor();
       }
     }
-    await panel("程序与队列")
+    await panel("服务与队列")
       .getByText(/ · 进程 \d+/)
       .waitFor();
-    await panel("程序与队列")
-      .getByText(/取「办件」「例行」，\d+ 秒前来取过/)
+    await panel("服务与队列")
+      .getByText(/取「办件」「例行」，\d+ 秒前/)
       .waitFor();
     await panel("数据库")
       .getByText(/SQLite 3\.\d+/)
@@ -123,16 +123,16 @@ describe("运行监控", () => {
       const answer = await route.fetch();
       const health = await answer.json();
       const down = (part, text) => ({ part, level: "down", text });
-      health.engine = { error: "流程引擎在 2 秒内没有回答。" };
-      health.troubles = [down("queues", "没有程序在取「办件」的任务。"), down("engine", health.engine.error)];
+      health.engine = { error: "流程引擎在 2 秒内未响应。" };
+      health.troubles = [down("queues", "无流程处理服务接收「办件」的任务。"), down("engine", health.engine.error)];
       health.verdict = { level: "down", word: "故障", why: health.troubles.map((t) => t.text) };
       await route.fulfill({ response: answer, json: health });
     });
     await page.reload();
     const verdict = page.locator(".ops-verdict-down");
     for (const [where, words] of [
-      ["流程引擎", "流程引擎在 2 秒内没有回答。"],
-      ["程序与队列", "没有程序在取「办件」的任务"],
+      ["流程引擎", "流程引擎在 2 秒内未响应。"],
+      ["服务与队列", "无流程处理服务接收「办件」的任务"],
     ]) {
       await panel(where).getByText(words).waitFor();
       await verdict.getByText(words).waitFor();
@@ -151,7 +151,7 @@ describe("运行监控", () => {
   visit("keeps a filter under a name, which a link opens for somebody else", async (page) => {
     await enter(page, "ops.bai", "/ops?kind=overdue");
     await page.getByRole("button", { name: "视图" }).click();
-    await page.getByLabel("视图的名称").fill("超期的");
+    await page.getByLabel("视图名称").fill("超期的");
     await page.getByRole("button", { name: "保存", exact: true }).click();
     await told(page, "视图已保存");
     const link = await page.getByRole("link", { name: "超期的" }).getAttribute("href");
@@ -175,7 +175,7 @@ describe("运行监控", () => {
     await enter(page, "ops.bai", `/ops?case=${empty}`);
     await look(page, "示例-陶槐");
     await remedy(page, "改派", async () => {
-      await find(page, page.getByLabel("交给"), "示例-金街");
+      await find(page, page.getByLabel("接收人"), "示例-金街");
     });
     await drawer(page).locator(".ops-outcome-good", { hasText: "原因已消除" }).waitFor();
     await drawer(page).getByText("已解决", { exact: false }).first().waitFor();
@@ -207,7 +207,7 @@ describe("运行监控", () => {
     await page.keyboard.press("Enter");
     await drawer(page).locator(".ops-outcome-good", { hasText: "原因已消除" }).waitFor();
     await page.keyboard.press("Escape");
-    await page.getByText("没有符合条件的卡点").waitFor();
+    await page.getByText("暂无符合条件的卡点").waitFor();
   });
 
   visit("waits for a second person before what cannot be undone", async (page) => {
@@ -220,7 +220,7 @@ describe("运行监控", () => {
     await drawer(page).locator(".ops-outcome-waiting").waitFor();
     await go(page, "/ops");
     const mine = page.locator(".ops-proposals li", { hasText: empty });
-    await mine.getByText("要由另一位同事").waitFor();
+    await mine.getByText("须经另一名").waitFor();
     assert.equal(await mine.getByRole("button").count(), 0);
 
     await enter(page, "dc.hua", "/ops");
@@ -240,7 +240,7 @@ describe("运行监控", () => {
     await page.getByRole("button", { name: "终止办件" }).click();
     await page.locator("form.act textarea").first().fill("重复立项。");
     await page.getByRole("button", { name: "提交复核" }).click();
-    await page.getByText("已提出，等另一位同事复核后执行").waitFor();
+    await page.getByText("已提交，待另一名工作人员复核后执行").waitFor();
     assert.equal(await state(), "running");
 
     await enter(page, "dc.hua", "/ops");

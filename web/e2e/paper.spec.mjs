@@ -25,8 +25,8 @@ describe("a draft", () => {
         await page.clock.install();
         await enter(page, "tjj.sun", "/launch/admission");
         await page.getByText("填写后自动保存").waitFor();
-        const [count] = (await page.locator(".form-submit", { hasText: "处要填写" }).innerText()).match(/\d+/);
-        await page.getByText(`还有 ${count} 处没有填`).waitFor();
+        const [count] = (await page.locator(".form-submit", { hasText: "处需填写" }).innerText()).match(/\d+/);
+        await page.getByText(`另有 ${count} 处未填写`).waitFor();
         await page.clock.runFor(60_000);
         assert.deepEqual(writes, [], "an empty form was saved");
         await page.locator("#f_title").fill("第一次改动");
@@ -68,7 +68,7 @@ describe("a draft", () => {
       await page.getByRole("button", { name: /^办理：/ }).click();
       await page.locator(".answer", { hasText: "退回申请单位补正" }).click();
       await page.locator("#opinion").fill("长".repeat(4010));
-      await page.getByText("最后 10 个字没有填进去").waitFor();
+      await page.getByText("最后 10 个字未录入").waitFor();
       await page.locator("#opinion").fill("请补充经费来源说明。");
       await play.answer("office.qian", number, "formal-review", "accept");
       await page.locator(".act-buttons .ant-btn-primary").click();
@@ -78,7 +78,7 @@ describe("a draft", () => {
       assert.equal(words.split("已保存为草稿").length, 2, `said more than once: ${words}`);
       await go(page, "/launch");
       const draft = page.locator(".draft", { hasText: "请补充经费来源说明。" });
-      await draft.getByText("没有办成的意见").waitFor();
+      await draft.getByText("未提交成功的意见").waitFor();
       await draft.getByRole("button", { name: "打开办件" }).click();
       await page.waitForURL(`**/cases/${number}`);
     }));
@@ -92,14 +92,14 @@ describe("a draft", () => {
       await page.getByRole("button", { name: "选择文件" }).click();
       const chooser = await waiting;
       await chooser.setFiles([
-        { name: "依据.txt", mimeType: "text/plain", buffer: Buffer.from("依据文件的内容") },
+        { name: "依据.txt", mimeType: "text/plain", buffer: Buffer.from("依据文件内容") },
         { name: "程序.exe", mimeType: "application/octet-stream", buffer: Buffer.from("MZ") },
       ]);
       await page.getByRole("link", { name: "依据.txt" }).waitFor();
-      await page.getByText("不接受这种文件：「程序.exe」").waitFor();
-      await page.getByText("还有附件没有传完").waitFor();
-      await page.getByRole("button", { name: "不传这个" }).click();
-      await page.getByText("还有附件没有传完").waitFor({ state: "hidden" });
+      await page.getByText("不支持该文件类型：「程序.exe」").waitFor();
+      await page.getByText("部分附件尚未上传完").waitFor();
+      await page.getByRole("button", { name: "取消上传" }).click();
+      await page.getByText("部分附件尚未上传完").waitFor({ state: "hidden" });
       await page.waitForURL("**draft=*");
       await page.getByText(/^已保存 \d\d:\d\d$/).waitFor();
 
@@ -114,7 +114,7 @@ describe("a draft", () => {
       const file = await page
         .context()
         .request.get(await page.getByRole("link", { name: "依据.txt" }).getAttribute("href"));
-      assert.equal(await file.text(), "依据文件的内容");
+      assert.equal(await file.text(), "依据文件内容");
     }));
 });
 
@@ -165,7 +165,7 @@ describe("the approval form", () => {
         assert.equal(text.split(number).length - 1, 3, "the number is in the heading and in the margin of each page");
         assert.ok(text.includes(plain(ending)), "the content of the application is cut off");
         assert.ok(text.includes(plain(opinion.slice(-11))), "the opinion is cut off");
-        assert.ok(!text.includes("回到办件"), "a button is on the paper");
+        assert.ok(!text.includes("返回办件"), "a button is on the paper");
 
         // The same sheet at the width of the paper: nothing sticks out of it, and no cell hides what it holds.
         await page.emulateMedia({ media: "print" });
@@ -203,7 +203,7 @@ describe("the receipt of a refusal", () => {
       assert.ok(!text.includes("审定单位"), "somebody else is to approve it");
       await shot(page, "refusal-receipt");
 
-      await page.getByRole("link", { name: "回到办件" }).click();
+      await page.getByRole("link", { name: "返回办件" }).click();
       const documents = page.getByRole("region", { name: "文书", exact: true }).getByRole("listitem");
       await documents.filter({ hasText: "回执" }).getByRole("button", { name: "预览" }).click();
       await page.getByText("槐荫社区居民委员会（盖章）").waitFor();
@@ -214,8 +214,8 @@ describe("the receipt of a refusal", () => {
     await at.visit("wide", async (page) => {
       await enter(page, "admin.shui", "/admin/documents?kind=receipt");
       await page.getByRole("button", { name: "改用红头式样" }).click();
-      await page.getByRole("button", { name: "启用这份模板" }).click();
-      await page.getByText("现在用的是“红头式样.docx”").waitFor();
+      await page.getByRole("button", { name: "启用该模板" }).click();
+      await page.getByText("当前使用：“红头式样.docx”").waitFor();
       await shot(page, "red-head-template");
     });
     const form = { matter: "商户扫码率 95%", department: "XW-SWJ" };

@@ -66,14 +66,14 @@ for (const size of ["wide", "phone"]) {
         const second = { 应到会人数: 40, 实到会人数: 36, 发出选票: 36, 收回选票: 36 };
         const votes = [34, 30, 15, 25].map((n, i) => [candidates[i], n]);
         for (const [row, n] of [...Object.entries(second), ...votes]) {
-          const cell = page.getByLabel(`${row}：报告单上的数字`);
+          const cell = page.getByLabel(`${row}：报告单所载数据`);
           await cell.pressSequentially(String(n), { delay: 50 });
           assert.equal(await cell.inputValue(), String(n));
         }
         await page.getByText("示例-田荫的赞成票与社区登记的不一致").first().waitFor();
         await shot(page, `party-recheck-${size}`);
-        await page.getByLabel("示例-田荫：报告单上的数字").fill("25");
-        await page.getByLabel("示例-江岸：报告单上的数字").fill("15");
+        await page.getByLabel("示例-田荫：报告单所载数据").fill("25");
+        await page.getByLabel("示例-江岸：报告单所载数据").fill("15");
         await page.getByText("与社区登记的不一致").first().waitFor({ state: "detached" });
         await page.locator(".act").getByText("两次录入一致，确认计票").first().click();
         await page.locator(".act-buttons .ant-btn-primary").click();

@@ -55,22 +55,22 @@ picture("task", "lxh.zhao", "/desk", "不同意", async (page) => {
 });
 picture("case", street, purchase, "现在等");
 picture("flow", street, purchase, "签订合同", async (page) => {
-  const tab = page.getByRole("tab", { name: "流程和经过" });
+  const tab = page.getByRole("tab", { name: "流程和记录" });
   await tab.click();
   await page.locator(".flow-title").first().waitFor();
   await tab.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 72));
 });
-picture("correct", "tjj.sun", admission, "更正以后", async (page) => {
+picture("correct", "tjj.sun", admission, "更正影响", async (page) => {
   await button(page, /^更正$/).click();
   await page.locator("button.correct-line", { hasText: "联系人" }).first().click();
   await page.locator("#f_contact").fill("示例-孙二");
 });
-picture("lists", "sq0101.tao", "/lists", "属于负面清单", (page) => page.getByLabel("描述这件工作").fill("拆违"));
+picture("lists", "sq0101.tao", "/lists", "属于负面清单", (page) => page.getByLabel("工作描述").fill("拆违"));
 picture("admission", "office.qian", admission, "现在等");
 picture("vote", "ywh0103.wan", "/polls/XW-BJ-2026-002", "专有部分面积");
 picture("election", street, "/elections/XW-XJ-2026-001", "选民名单");
 picture("purchase", street, "/cases/XW-CG-2026-002", "现在等");
-picture("setup", "admin.shui", "/admin/setup?step=procedures", "选事项，补岗位");
+picture("setup", "admin.shui", "/admin/setup?step=procedures", "开通事项并补齐岗位");
 picture("define", "admin.shui", copyTemplate, "检查通过", (page) =>
   page.getByRole("tab", { name: "办理步骤" }).click(),
 );

@@ -68,11 +68,11 @@ for (const size of ["wide", "phone"]) {
       await vote.propose();
       await on(async (page) => {
         await enter(page, organiser, `/cases/${vote.number}`);
-        await page.getByRole("link", { name: "表决板" }).click();
-        await page.getByText("还没有清册，导入清册并公示后才能表决。").waitFor();
+        await page.getByRole("link", { name: "表决看板" }).click();
+        await page.getByText("暂无清册，导入清册并公示后方可表决。").waitFor();
         await page.getByRole("tab", { name: "清册" }).click();
         await choose(page, page.getByRole("button", { name: "选择文件核对" }), roll({ spoilt: true }));
-        await page.getByText("有 1 行不能使用").waitFor();
+        await page.getByText("有 1 行无法导入").waitFor();
         await page.locator(".import-marked", { hasText: "八十" }).waitFor();
         await shot(page, `roll-${size}`);
         assert.ok(
@@ -122,7 +122,7 @@ for (const size of ["wide", "phone"]) {
           assert.match(code, /^([0-9A-HJKMNP-TV-Z]{4}-){3}[0-9A-HJKMNP-TV-Z]{4}$/);
         }
         const type = await page
-          .getByText("凭投票码即可替您表决")
+          .getByText("投票码是您的表决")
           .first()
           .evaluate((e) => Number.parseFloat(getComputedStyle(e).fontSize));
         assert.ok(type >= 16, `old eyes do not read a letter of ${type} pixels`);
@@ -137,7 +137,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("heading", { name: "走访单" }).waitFor();
         await shot(page, `visit-list-${size}`);
         await page.goto(`/polls/${vote.number}/visits?silent=true&text=甲,乙`);
-        await page.getByText("没有符合条件、需要打印走访单的住户").waitFor();
+        await page.getByText("暂无符合条件且需打印走访单的住户").waitFor();
       }),
     );
 
@@ -167,11 +167,11 @@ for (const size of ["wide", "phone"]) {
           }
         });
         await page.getByRole("button", { name: "确认不同意，提交" }).click();
-        await page.getByRole("alert").getByText("网络不通").waitFor();
+        await page.getByRole("alert").getByText("网络异常").waitFor();
         assert.equal(await page.evaluate(() => document.documentElement.style.fontSize), "30px");
         await page.goto(`/v#${codes[0]}`);
-        await page.getByText("还不知道是否送达").waitFor();
-        await page.getByRole("button", { name: "再提交一次" }).click();
+        await page.getByText("是否成功").waitFor();
+        await page.getByRole("button", { name: "重新提交" }).click();
         await page.getByRole("heading", { name: "您的票已收到" }).waitFor();
         assert.equal(keys.length, 2);
         assert.equal(keys[0], keys[1], "the same ballot went out under another key");
@@ -190,10 +190,10 @@ for (const size of ["wide", "phone"]) {
         await page.getByLabel("同意", { exact: true }).check();
         await page.getByRole("button", { name: "下一步，确认" }).click();
         await page.getByRole("button", { name: "确认同意，提交" }).click();
-        await page.getByText("您先前的那一票不再计入").waitFor();
+        await page.getByText("您此前的表决票不再计入").waitFor();
 
         for (const code of codes.slice(1, 7)) {
-          await page.getByRole("button", { name: "完成，退出" }).click();
+          await page.getByRole("button", { name: "完成并退出" }).click();
           await page.getByLabel("投票码").waitFor();
           assert.equal(new URL(page.url()).hash, "", "the code stays in the address");
           tracker = await byCode(page, code, "同意");
@@ -205,7 +205,7 @@ for (const size of ["wide", "phone"]) {
         const drawn = readFileSync(await (await picture).path());
         assert.deepEqual([...drawn.subarray(1, 4)], [...Buffer.from("PNG")]);
         await page.getByText("回执已保存为图片").waitFor();
-        await page.getByRole("button", { name: "查验这一票" }).click();
+        await page.getByRole("button", { name: "查验表决票" }).click();
         await page.getByText("记录原文和核验文件").click({ timeout: 90_000 });
         const saved = page.waitForEvent("download");
         await page.getByRole("button", { name: "保存核验文件" }).click();
@@ -219,17 +219,17 @@ for (const size of ["wide", "phone"]) {
     step("takes paper that two people read alike, and blocks what they read differently", () =>
       on(async (page) => {
         await board(page, organiser, vote, "ballots");
-        await paper(page, "8", "1", "0008 号已录第一遍（同意），等另一人录第二遍");
-        await paper(page, "9", "1", "0009 号已录第一遍");
+        await paper(page, "8", "1", "0008 号已初录（同意），待另一人复录");
+        await paper(page, "9", "1", "0009 号已初录");
         await board(page, witness, vote, "ballots");
-        await page.getByRole("region", { name: "等第二遍" }).getByText("0008 号").waitFor();
-        await paper(page, "8", "1", "0008 号两遍一致：同意，已计票");
-        await paper(page, "9", "2", "0009 号两遍不一致，没有计票");
-        await page.getByRole("region", { name: "两遍不一致" }).getByText("0009 号").waitFor();
+        await page.getByRole("region", { name: "待复录" }).getByText("0008 号").waitFor();
+        await paper(page, "8", "1", "0008 号两次录入一致：同意，已计票");
+        await paper(page, "9", "2", "0009 号两次录入不一致，未计票");
+        await page.getByRole("region", { name: "两次录入不一致" }).getByText("0009 号").waitFor();
         await shot(page, `ballots-${size}`);
-        await paper(page, "9", "1", "0009 号已录第一遍");
+        await paper(page, "9", "1", "0009 号已初录");
         await board(page, organiser, vote, "ballots");
-        await paper(page, "9", "1", "0009 号两遍一致：同意，已计票");
+        await paper(page, "9", "1", "0009 号两次录入一致：同意，已计票");
 
         // Whoever has voted on paper cannot vote again by code.
         await page.goto(`/v#${codes[7]}`);
@@ -244,17 +244,17 @@ for (const size of ["wide", "phone"]) {
         const form = page.getByRole("region", { name: "入户表决" });
         await form.getByLabel("票号").fill("13");
         await form.getByText("不同意").click();
-        await form.getByRole("button", { name: "录入，等见证人确认" }).click();
+        await form.getByRole("button", { name: "提交见证人确认" }).click();
         await form.getByText("还缺：签名表决票的照片、见证人。").waitFor();
         await choose(page, form.getByRole("button", { name: "选择文件" }), photo);
         await form.getByRole("link", { name: photo.name }).waitFor();
         await form.getByLabel("见证人").fill(await nameOf(page, witness));
         await form.getByLabel("见证人").press("Enter");
-        await form.getByRole("button", { name: "录入，等见证人确认" }).click();
+        await form.getByRole("button", { name: "提交见证人确认" }).click();
         await form.getByText("0013 号（不同意）已录入").waitFor();
         await board(page, witness, vote, "ballots");
-        await page.getByRole("region", { name: "等第二遍" }).getByRole("link", { name: "看照片" }).waitFor();
-        await paper(page, "13", "2", "0013 号两遍一致：不同意，已计票");
+        await page.getByRole("region", { name: "待复录" }).getByRole("link", { name: "查看照片" }).waitFor();
+        await paper(page, "13", "2", "0013 号两次录入一致：不同意，已计票");
       }),
     );
 
@@ -264,9 +264,9 @@ for (const size of ["wide", "phone"]) {
         const heads = page.getByRole("region", { name: "业主人数" });
         await heads.getByText("10/15，66.66%").waitFor();
         await heads.getByText("（需 2/3 以上，即至少 10 人） 现已达到").waitFor();
-        await heads.getByText("同意的比例在截止前不公开，到期一并公布。").waitFor();
+        await heads.getByText("同意比例在截止前不公开，截止后统一公布。").waitFor();
         assert.equal(await page.getByText("9/10").count(), 0, "nobody reads before the close how people vote");
-        await page.getByRole("img", { name: /^各楼参与情况/ }).waitFor();
+        await page.getByRole("img", { name: /^各楼栋参与情况/ }).waitFor();
         const channels = await page.locator(".channels li").allInnerTexts();
         assert.deepEqual(
           channels.map((c) => c.replaceAll(/\s/g, "")),
@@ -286,7 +286,7 @@ for (const size of ["wide", "phone"]) {
       await vote.count();
       await on(async (page) => {
         await page.goto(`/v#${codes[14]}`);
-        await page.getByText(/表决已于 .* 结束，不再收票。没有收到您的票。/).waitFor();
+        await page.getByText(/表决已于 .* 结束，不再收票。未收到您的表决票。/).waitFor();
 
         await board(page, organiser, vote);
         await page.getByRole("heading", { name: "计票结果：通过" }).waitFor();
@@ -301,12 +301,12 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("初步统计结果").first().waitFor();
         await page.getByLabel("回执号").fill(tracker);
         await page.getByRole("button", { name: "核对我的回执" }).click();
-        await page.getByText("这张票在投票记录里").waitFor();
+        await page.getByText("本票已记入投票记录").waitFor();
         await shot(page, `result-${size}`);
         await page.getByLabel("回执号").fill("0000000000000000");
         await page.getByRole("button", { name: "核对我的回执" }).click();
         await page.locator("#check + .note").waitFor();
-        assert.equal(await page.getByText("这张票在投票记录里").count(), 0, "a receipt that nobody gave is found");
+        assert.equal(await page.getByText("本票已记入投票记录").count(), 0, "a receipt that nobody gave is found");
       });
     });
   });

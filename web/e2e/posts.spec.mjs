@@ -76,7 +76,7 @@ for (const size of ["wide", "phone"]) {
     at.visit(size, async (page) => {
       vote = new Vote(at.url);
       await vote.fileProposal({ estate: `听雨花园${size === "wide" ? "东" : "西"}区` });
-      const announced = "居委会意见：以「听雨社区 · 社区主任」的名义答复「没有不同意见」";
+      const announced = "居委会意见：以「听雨社区 · 社区主任」的名义答复「无不同意见」";
       assert.deepEqual(await signBoth(page, vote.number, "advice", announced), both);
     }));
 }
@@ -86,7 +86,7 @@ it("lets a named grid worker make the second entry of a paper ballot", async () 
   await vote.open();
   await at.visit("wide", async (page) => {
     await enter(page, organiser, `/polls/${vote.number}?tab=ballots`);
-    await page.getByLabel("指定谁录票").fill("俞网");
+    await page.getByLabel("指定录票人员").fill("俞网");
     await page.getByRole("option", { name: /俞网/ }).click();
     await vote.until("the enterer", async () => (await vote.board()).enterers?.length === 1);
   });
@@ -98,7 +98,7 @@ it("lets a named grid worker make the second entry of a paper ballot", async () 
     await page.keyboard.press("1");
     await shot(page, "paper-entry");
     await page.keyboard.press("Enter");
-    await page.getByText("0001 号两遍一致").waitFor();
+    await page.getByText("0001 号两次录入一致").waitFor();
     assert.equal(await overflow(page), 0);
   });
 });
@@ -150,13 +150,13 @@ it("changes the director's post in one step, and then the new chair gets the com
   const number = await electNewChair();
   await at.visit("wide", async (page) => {
     await enter(page, admin, "/desk");
-    const list = page.getByRole("region", { name: "换届以后要调整的岗位" });
+    const list = page.getByRole("region", { name: "换届后待调整岗位" });
     await list.getByRole("button", { name: "给示例-沈安新建账号" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("账号", { exact: true }).fill("sq0201.shen");
     await dialog.getByLabel("初始密码").fill("Chao-sheng-2027!");
     await dialog.getByRole("button", { name: "新建账号" }).click();
-    await list.getByText("今天起由示例-沈安担任").waitFor();
+    await list.getByText("即日起由示例-沈安担任").waitFor();
     await list.getByText("免去示例-谢潮的「潮声社区 社区主任」").waitFor();
     await dialog.waitFor({ state: "hidden" });
     await shot(page, "due-posts");

@@ -35,7 +35,7 @@ async function completes(login, number, stage, answer, more, opinion) {
 const factors = {
   wide: [
     { name: "服务方案", most: 50, standard: "每缺一个方面扣 10 分" },
-    { name: "同类业绩", most: 30, standard: "每个项目得 10 分" },
+    { name: "同类业绩", most: 30, standard: "单个项目资助得 10 分" },
   ],
   phone: [{ name: "服务方案", most: 80, standard: "每缺一个方面扣 10 分" }],
 };
@@ -171,7 +171,7 @@ for (const size of ["wide", "phone"]) {
       });
       await play.answer("czj.bei", number, "funding", "accept");
       await completes(who.counsel, number, "counsel", "agree");
-      await completes(who.review, number, "review", "agree", undefined, "两项审查都没有发现问题。");
+      await completes(who.review, number, "review", "agree", undefined, "两项审查都未发现问题。");
       await play.ask("ops.bai", "POST", "/clock/jump", {
         to: new Date(Date.parse(await now()) + 30 * day).toISOString(),
       });
@@ -185,7 +185,7 @@ for (const size of ["wide", "phone"]) {
       await play.comes(who.office, number, "open");
       await at.visit(size, async (page) => {
         await enter(page, who.office, `/cases/${number}?tab=days`);
-        await page.getByText("对磋商文件提出质疑的最后一天").waitFor();
+        await page.getByText("对磋商文件提出质疑的截止日").waitFor();
         await shot(page, `purchase-days-${size}`);
         assert.equal(await overflow(page), 0);
         await page
@@ -213,7 +213,7 @@ for (const size of ["wide", "phone"]) {
           .click();
         await page.getByLabel("示例-安康的报价").fill("400000"); // nobody types the suppliers again
         await page.getByLabel("示例-暖阳的报价").fill("864000");
-        await page.getByLabel("评审人员的姓名").fill("示例-岑评、示例-卞评、示例-邵评");
+        await page.getByLabel("评审人员姓名").fill("示例-岑评、示例-卞评、示例-邵评");
         await page.keyboard.press("Enter");
         for (const i of [0, 1]) {
           await page.getByLabel("抽取的专家").nth(i).check();
@@ -308,7 +308,7 @@ for (const size of ["wide", "phone"]) {
         const { signed_on, parts } = await form(who.office, number);
         assert.deepEqual([signed_on, parts], [paper, [{ day: until, price: 40_000_000 }]]);
         await openContract(page);
-        await page.getByText("合同随签订自动登记").waitFor();
+        await page.getByText("合同签订后已自动登记").waitFor();
         await shot(page, `purchase-contract-${size}`);
       });
     });
@@ -324,7 +324,7 @@ for (const size of ["wide", "phone"]) {
         const dialog = page.getByRole("dialog");
         await dialog.getByLabel("解除事由").click();
         await page.locator(".ant-select-dropdown:visible").getByText("承接单位表明不再履行").click();
-        await dialog.getByLabel("事实和依据的文书").fill("承接单位来函，因停业不再提供服务。");
+        await dialog.getByLabel("事实及所依据的文书").fill("承接单位来函，因停业不再提供服务。");
         await dialog.getByText("结算 0.00 元，已支付 0.00 元").waitFor();
         await shot(page, `contract-termination-${size}`);
         await dialog.getByRole("button", { name: "解除合同" }).click();
@@ -333,7 +333,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("link", { name: "采购办件" }).click();
         await page
           .locator(".actions")
-          .getByRole("button", { name: /^办理：公告合同已经解除/ })
+          .getByRole("button", { name: /^办理：公告合同已解除/ })
           .click();
         await page.getByRole("radio", { name: "公告解除合同" }).check();
         await page.locator(".act textarea").last().fill("供应商停业。");
@@ -377,7 +377,7 @@ describe("小额采购", () => {
       await page.locator(".answers").waitFor();
       assert.equal(await page.locator(".answers input:checked").count(), 0, "no verdict is preselected");
       await page.locator(".answers").getByText("验收合格", { exact: true }).click();
-      await page.getByText("实际金额与批准的相同").first().waitFor(); // the day and the sum are proposed
+      await page.getByText("实际金额与批准金额相同").first().waitFor(); // the day and the sum are proposed
       await answer("验收合格");
       await page
         .locator(".actions")

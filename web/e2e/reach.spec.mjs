@@ -62,7 +62,7 @@ it("names who cannot be reached, until the staff table has his number", () =>
     await both(page, "reach-imported");
 
     await enter(page, "admin.shui", "/admin/channels");
-    await choose(page, page.getByRole("combobox", { name: "抄送的短信" }), "都发短信");
+    await choose(page, page.getByRole("combobox", { name: "抄送的短信" }), "始终发短信");
     await both(page, "reach-channels");
     await button(page, "保存").click();
     await told(page, "通知渠道已保存");
@@ -82,14 +82,14 @@ it("texts the worker and the resident, and lists a refusal until it is sent agai
       await page.goto("/bs?kind=xw-report&community=0101");
       await button(page, "开始填写").click();
       await page.getByLabel("路灯、楼道灯不亮").check();
-      await page.getByLabel("怎么回事").fill("路灯不亮三天了。");
+      await page.getByLabel("问题描述").fill("路灯不亮三天了。");
       await page.getByLabel("具体位置").fill("9 号楼门口");
       await page.getByLabel("联系电话").fill(resident);
       await shot(page, "reach-form");
       const filed = page.waitForResponse("**/api/v1/public/cases");
       await button(page, "提交").click();
       ({ number } = await (await filed).json());
-      await page.getByText("编号和结果会发短信到您留的手机号").waitFor();
+      await page.getByText("编号和结果将以短信发送至您的手机").waitFor();
       await fitForAll(page);
       await shot(page, "reach-receipt");
     },
@@ -108,7 +108,7 @@ it("texts the worker and the resident, and lists a refusal until it is sent agai
     await enter(page, "ops.bai", "/ops?kind=undelivered");
     await button(page, "立即检测").click();
     await page
-      .locator(".ops-item", { hasText: /短信发不出去.*GONGZHI_SMS_SIGN/ })
+      .locator(".ops-item", { hasText: /短信发送失败.*GONGZHI_SMS_SIGN/ })
       .getByRole("button")
       .click();
     await page.getByRole("dialog").getByText(number).first().waitFor();

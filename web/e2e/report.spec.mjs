@@ -15,7 +15,7 @@ const visit = (work) => at.visit("phone", work, { own: true });
 const phone = "13900001234";
 const filing = "**/api/v1/public/cases";
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const first = (page) => page.getByRole("region", { name: "请选一项" }).getByRole("button").first();
+const first = (page) => page.getByRole("region", { name: "请选择事项" }).getByRole("button").first();
 const arrive = (page, name) => page.locator("h1:focus", { hasText: name }).waitFor();
 const cases = async (text) => (await play.ask("cy.ye", "GET", `/cases?text=${encodeURIComponent(text)}`)).items;
 
@@ -72,7 +72,7 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     assert.equal(await page.getByRole("link", { name: "119 火警" }).getAttribute("href"), "tel:119");
     await button(page, "开始填写").click();
     await button(page, "提交").click();
-    await page.getByRole("alert").getByText("请选择「哪一类事」。").waitFor();
+    await page.getByRole("alert").getByText("请选择「问题类别」。").waitFor();
     assert.ok(await page.getByLabel("梧桐里街道 槐荫社区").isChecked(), "the notice board has named the community");
 
     // Who complains is not asked whether his telephone may be passed on.
@@ -80,12 +80,12 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     await page.getByLabel("投诉单位或工作人员").check();
     assert.equal(await page.getByRole("checkbox").count(), 0);
     await page.getByLabel("路灯、楼道灯不亮").check();
-    await page.getByRole("checkbox", { name: "可以把电话告诉办理的人" }).waitFor();
-    await page.getByLabel("怎么回事").fill("路灯不亮三天了，晚上看不见台阶。");
+    await page.getByRole("checkbox", { name: "同意将电话告知办理人员" }).waitFor();
+    await page.getByLabel("问题描述").fill("路灯不亮三天了，晚上看不见台阶。");
     await page.getByLabel("具体位置").fill("3 号楼门口");
 
     const picture = (n) => page.getByRole("img", { name: `第 ${n} 张照片` });
-    await page.getByLabel("从相册选").setInputFiles(await drawn(page, "image/png"));
+    await page.getByLabel("从相册选择").setInputFiles(await drawn(page, "image/png"));
     assert.equal(await looks(picture(1)), "1600×800 #fff");
     await page.getByLabel("拍照").setInputFiles(await photograph(page));
     assert.equal(await looks(picture(2)), "800×1600 #f00");
@@ -94,13 +94,13 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     // What the server refuses stands at its field, and a reload loses nothing.
     await button(page, "提交").click();
     await page.locator("input[type=tel]:focus").waitFor();
-    assert.match((await spoken(page, "input[type=tel]")).description, /不像电话号码/);
+    assert.match((await spoken(page, "input[type=tel]")).description, /不符合电话号码/);
     await usable(page, "form");
     await page.getByLabel("联系电话").fill(phone);
     await page.reload();
     assert.equal(await looks(picture(1)), "800×1600 #f00");
     await button(page, "提交").click();
-    await arrive(page, "您报的事已收到");
+    await arrive(page, "您反映的问题已收到");
     const code = await page.locator(".r-tracker").innerText();
     assert.match(code, /^\d{4} \d{4} \d{4} \d{4}$/);
     await button(page, "复制查询链接").click();
@@ -126,16 +126,16 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
 
     // He reads the reply, but neither what officials write to each other nor their names.
     await page.goto("/bs");
-    const mine = page.getByRole("region", { name: "我报过的事" });
+    const mine = page.getByRole("region", { name: "我的报事记录" });
     assert.match(await first(page).innerText(), /我要报事/);
     await usable(page, "home");
     await mine.getByRole("button", { name: title }).click();
     await page.locator(".r-state").getByText("已经换了灯泡").waitFor();
-    const steps = await page.getByRole("region", { name: "经过" }).innerText();
-    assert.match(steps, /已办好.*上报社区.*您提交了这件事/s);
+    const steps = await page.getByRole("region", { name: "办理记录" }).innerText();
+    assert.match(steps, /已办好.*上报社区.*您已提交本事项/s);
     assert.doesNotMatch(steps, /灯杆太高|示例-/);
     await page.getByLabel("还没有解决").check();
-    await page.getByLabel("现在是什么情况").fill("亮了一晚上，又不亮了。");
+    await page.getByLabel("目前情况").fill("亮了一晚上，又不亮了。");
     await usable(page, "asked");
     await setTextSize(page, "30px");
     await page.setViewportSize({ width: 320, height: 568 });
@@ -144,23 +144,23 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     await page.setViewportSize(sizes.phone);
     await button(page, "提交答复").click();
     await page.getByText("您答复：还没有解决").waitFor();
-    await page.locator(".r-state").getByText("派给承办单位").waitFor();
+    await page.locator(".r-state").getByText("派单至承办单位").waitFor();
     await usable(page, "again");
 
     // The phone forgets it; the code finds it again however it is typed, and so does the link.
-    await button(page, "从这部手机上删除").click();
+    await button(page, "从本机删除").click();
     await button(page, "删除查询码").click();
-    await button(page, "用查询码看进展").waitFor();
+    await button(page, "凭查询码查看进展").waitFor();
     assert.equal(await mine.count(), 0);
-    await button(page, "用查询码看进展").click();
+    await button(page, "凭查询码查看进展").click();
     await page.getByLabel("查询码").fill("0000 0000 0000 0000");
     await button(page, "查看进展").click();
-    await page.getByRole("alert").getByText("没有这个查询码").waitFor();
+    await page.getByRole("alert").getByText("未找到该查询码").waitFor();
     await usable(page, "code");
     await page.getByLabel("查询码").fill(code.replace(/\d/g, (d) => "０１２３４５６７８９"[d]).replace(" ", "－"));
     await button(page, "查看进展").click();
     await page.getByText(number).waitFor();
-    await button(page, "回到首页").click();
+    await button(page, "返回首页").click();
     await page.goto(link);
     await page.getByText(number).waitFor();
   }));
@@ -170,7 +170,7 @@ it("is filed once when the answer is lost, even if the resident changes it befor
     await page.goto("/bs");
     await first(page).click();
     await page.getByLabel("垃圾、卫生").check();
-    await page.getByLabel("怎么回事").fill("垃圾桶满了。");
+    await page.getByLabel("问题描述").fill("垃圾桶满了。");
     await page.getByLabel("灯塔社区").check();
     await page.getByLabel("具体位置").fill("南门东侧");
     await page.route(filing, async (route) => {
@@ -178,14 +178,14 @@ it("is filed once when the answer is lost, even if the resident changes it befor
       await route.abort();
     });
     await button(page, "提交").click();
-    await page.getByRole("alert").getByText("网络不通").waitFor();
+    await page.getByRole("alert").getByText("网络异常").waitFor();
     await page.unroute(filing);
 
     await page.reload();
     await page.getByRole("alert").getByText("不会重复登记").waitFor();
     await page.getByLabel("具体位置").fill("南门西侧");
     await button(page, "提交").click();
-    await page.getByRole("alert").getByText("先前发出的那一次已经送到").waitFor();
+    await page.getByRole("alert").getByText("您此前已提交成功，将按该次内容").waitFor();
     await button(page, "查看进展").click();
     await page.getByText("垃圾、卫生：南门东侧").waitFor();
     assert.equal((await cases("南门")).length, 1);

@@ -28,7 +28,7 @@ describe("期限看板和效能报表", () => {
     await page.waitForURL(/column=2026-\d\d-\d\d&holder=XW-01/);
     const tasks = page.locator(".due-tasks li", { hasText: kase });
     await tasks.getByText("听取街道意见", { exact: true }).waitFor();
-    await tasks.getByText("本平台设定：审定以前听取街道意见，5 个工作日").waitFor();
+    await tasks.getByText("系统默认：审定前听取街道意见，期限为 5 个工作日").waitFor();
     await both(page, "deadlines-cell");
     await tasks.getByRole("link", { name: "协助入户登记" }).click();
     await page.waitForURL(`**/cases/${kase}`);
@@ -68,7 +68,7 @@ describe("期限看板和效能报表", () => {
       })
       .waitFor();
     const stage = page.locator(".heat-stage", { hasText: "形式审查" });
-    assert.match((await stage.textContent()) ?? "", /期限 3 个工作日.*[1-9]\d* 次.*用到期限的一半以内/);
+    assert.match((await stage.textContent()) ?? "", /期限 3 个工作日.*[1-9]\d* 次.*用时占期限 50% 以内/);
     await page.locator(".ant-table-row", { hasText: "形式审查" }).first().getByRole("button").click();
     await page.locator(".ant-table-expanded-row").getByText("社会工作部").first().waitFor();
     assert.equal(await page.getByText(/示例-/).filter({ visible: true }).count(), 1, "nobody but oneself is named");

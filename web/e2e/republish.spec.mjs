@@ -105,10 +105,10 @@ describe("补公示", () => {
 
   visit("says why what was never displayed cannot be displayed again", async (page) => {
     await enter(page, "ops.bai", caseOf(fresh));
-    await pressMore(page, "查看现在不能使用的操作");
+    await pressMore(page, "查看当前不可用的操作");
     const button = await moreButton(page, "补公示");
     assert.equal(await button.getAttribute("aria-disabled"), "true");
     await button.hover();
-    await page.locator(".ant-tooltip:visible", { hasText: "没有公示过的公告" }).waitFor();
+    await page.locator(".ant-tooltip:visible", { hasText: "无已公示的公告" }).waitFor();
   });
 });

@@ -87,7 +87,7 @@ for (const size of ["wide", "phone"]) {
         await button(page, "下一步").click();
         await heading(page, "外墙与屋面改造").waitFor();
         await page.getByText("通过条件和公告全文").click();
-        await page.getByText("谁看得到我的选择和信息").click();
+        await page.getByText("个人信息与表决保密说明").click();
         await page.getByText("计票单位：业主").waitFor();
         await fitForAll(page);
         await shot(page, `resident-notice-${name}`);
@@ -117,8 +117,8 @@ for (const size of ["wide", "phone"]) {
       const text = await page.locator("main").innerText();
       for (const shown of [
         "预算 60 万元",
-        "同意至少 12 人（全体 15 人都参与时）；只有 10 人参与时，至少 8 人。",
-        "满 90 日才可以再次表决",
+        "同意至少 12 人（全体 15 人均参与时）；只有 10 人参与时，至少 8 人。",
+        "满 90 日方可再次表决",
         " 24:00",
       ]) {
         assert.ok(text.includes(shown), `the public page does not say: ${shown}`);
@@ -165,7 +165,7 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await page.getByRole("alert").getByText("现在是 4 位").waitFor();
     const typed = await spoken(page, "#code");
     assert.deepEqual([typed.role, typed.name, typed.invalid], ["textbox", "投票码", "true"]);
-    assert.match(typed.description, /^投票码共 16 位，现在是 4 位.*投票码印在给您的信上/);
+    assert.match(typed.description, /^投票码共 16 位，已输入 4 位.*投票码印在发给您的信上/);
     await page.keyboard.press("Control+A");
     await page.keyboard.type(code);
     await page.keyboard.press("Enter");
@@ -174,12 +174,12 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await arrive(page, "外墙与屋面改造");
     await tabTo(page, page.getByLabel("同意", { exact: true }));
     await page.keyboard.press("Enter");
-    await page.getByRole("alert").getByText("请先选择同意、不同意或者弃权。").waitFor();
+    await page.getByRole("alert").getByText("请先选择同意、不同意或弃权。").waitFor();
     const group = await spoken(page, "[role=radiogroup]");
     assert.deepEqual(group, {
       role: "radiogroup",
       name: "是否同意《听雨花园外墙与屋面改造方案》？",
-      description: "请先选择同意、不同意或者弃权。",
+      description: "请先选择同意、不同意或弃权。",
       invalid: "true",
     });
     await page.keyboard.press("Space");
@@ -207,10 +207,10 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await tabTo(page, button(page, "确认同意，提交"));
     await page.keyboard.press("Enter");
     await arrive(page, "您的票已收到");
-    await page.getByText("您先前的那一票不再计入").waitFor();
+    await page.getByText("您此前的表决票不再计入").waitFor();
     const second = await tracker.innerText();
     assert.notEqual(second, first);
-    await tabTo(page, button(page, "完成，退出"));
+    await tabTo(page, button(page, "完成并退出"));
     await page.keyboard.press("Enter");
     await arrive(page, "输入投票码");
     assert.equal(await live(page).innerText(), "");
@@ -232,17 +232,17 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await button(page, "查看我的回执").click();
     await heading(page, "您的票").waitFor();
     assert.equal(await tracker.innerText(), second);
-    const earlier = page.getByRole("region", { name: "先前的票" }).getByRole("listitem");
+    const earlier = page.getByRole("region", { name: "此前的表决票" }).getByRole("listitem");
     assert.equal(await earlier.count(), 1);
-    assert.match(await earlier.innerText(), new RegExp(`不同意（网上）\\s+回执号 ${first}\\s+被后来的票取代，不计票`));
-    await button(page, "查验这一票").click();
+    assert.match(await earlier.innerText(), new RegExp(`不同意（网上）\\s+回执号 ${first}\\s+已被新票取代，不计票`));
+    await button(page, "查验表决票").click();
     const check = page.getByRole("region", { name: "查验结果" });
     await check.waitFor({ timeout: 90_000 }); // the ledger is signed once a minute
-    assert.match(await check.innerText(), /您的票：同意，\d+月\d+日 \d\d:\d\d 收到\s+在投票记录里是第 \d+ 条/);
+    assert.match(await check.innerText(), /您的票：同意，\d+月\d+日 \d\d:\d\d 收到\s+该票为投票记录第 \d+ 条/);
     await fitForAll(page);
     await shot(page, "resident-again");
 
-    await button(page, "完成，退出").click();
+    await button(page, "完成并退出").click();
     await page.reload();
     await arrive(page, "输入投票码");
     assert.equal(await field.inputValue(), "", "the code stays behind");

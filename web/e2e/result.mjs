@@ -48,7 +48,7 @@ export async function witnesses(page, vote) {
   const figures = page.getByRole("dialog").getByRole("region", { name: "结果", exact: true });
   await figures.getByRole("row", { name: /13\/15.*2\/3 以上.*达到/ }).waitFor();
   await figures.getByRole("row", { name: /^同意 13 1,042\.50$/ }).waitFor();
-  await page.getByRole("dialog").getByText("票从哪里来：网上 8 张，纸质 2 张，入户 3 张。").waitFor();
+  await page.getByRole("dialog").getByText("投票途径：网上 8 张，纸质 2 张，入户 3 张。").waitFor();
   const [first, then] = [await figures.boundingBox(), await page.locator(".answer").first().boundingBox()];
   assert.ok(first.y + first.height <= then.y || first.x + first.width <= then.x, "the answers come before the figures");
   await pictures(page, "witness");

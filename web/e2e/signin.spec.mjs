@@ -45,8 +45,8 @@ it("an administrator sets a second factor up, signs in with it and proves who he
     await codes.first().waitFor();
     const recovery = await codes.first().innerText();
     await shots(page, "recovery");
-    await page.getByRole("button", { name: "已经保存好了" }).click();
-    await page.getByText("恢复码还剩 10 个").waitFor();
+    await page.getByRole("button", { name: "我已保存" }).click();
+    await page.getByText("恢复码剩余 10 个").waitFor();
 
     await page.context().clearCookies();
     await page.goto("/login?next=/admin/sign-in");
@@ -70,7 +70,7 @@ it("an administrator sets a second factor up, signs in with it and proves who he
     await page.getByRole("button", { name: "保存" }).waitFor();
     await shots(page, "rules");
     await page.getByRole("button", { name: "保存" }).click();
-    const dialog = page.getByRole("dialog", { name: "确认是您本人" });
+    const dialog = page.getByRole("dialog", { name: "身份验证" });
     await dialog.waitFor();
     await shots(page, "proof");
     await dialog.getByLabel("动态口令").fill(recovery);
@@ -91,9 +91,9 @@ it("an administrator sets a second factor up, signs in with it and proves who he
     await page.getByRole("button", { name: "登录", exact: true }).click();
     await page.getByRole("heading", { name: "请先修改密码" }).waitFor();
     await shots(page, "first");
-    await page.getByLabel("现在的密码").fill(given);
+    await page.getByLabel("当前密码").fill(given);
     await page.getByLabel("新密码", { exact: true }).fill("Xingwu-2027-tj");
-    await page.getByLabel("再填一次新密码").fill("Xingwu-2027-tj");
+    await page.getByLabel("确认新密码").fill("Xingwu-2027-tj");
     await page.getByRole("button", { name: "修改密码" }).click();
     await page.getByRole("heading", { name: "工作台" }).waitFor();
   }));

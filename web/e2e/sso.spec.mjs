@@ -75,7 +75,7 @@ const at = serving(
   { env },
 );
 
-const button = (page) => page.getByRole("button", { name: "用统一身份认证登录" });
+const button = (page) => page.getByRole("button", { name: "使用统一身份认证登录" });
 
 async function signIn(page, who) {
   await button(page).click();
@@ -111,13 +111,13 @@ it("makes an account by the rule, and leaves posts and the second factor to us",
     await play.ask("admin.shui", "PUT", "/session/rules", { ...rules, again: true });
     await page.goto("/login");
     for (const [who, hears] of [
-      ["stranger", "没有您的账号（stranger）"],
-      ["jd01.xin", "没有岗位"],
+      ["stranger", "您的账号（stranger）"],
+      ["jd01.xin", "暂无岗位"],
     ]) {
       await signIn(page, who);
       await page.getByText(hears).waitFor();
       await page.context().clearCookies();
-      await page.getByRole("link", { name: "回到登录页" }).click();
+      await page.getByRole("link", { name: "返回登录页" }).click();
     }
     assert.equal((await play.ask("admin.shui", "GET", "/users?text=jd01.xin"))[0].name, "示例-新来");
     await signIn(page, "ops.bai");
@@ -132,7 +132,7 @@ it("lets people in by password while the provider is down", () =>
     shut();
     await page.goto("/login");
     await button(page).click();
-    await page.getByText("统一身份认证现在连不上").waitFor();
+    await page.getByText("暂时无法连接统一身份认证").waitFor();
     await seen(page, "sso-down");
     await page.getByLabel("账号", { exact: true }).fill("tjj.sun");
     await page.getByLabel("密码", { exact: true }).fill(demoPassword);

@@ -108,7 +108,7 @@ describe("four kinds of standstill, one visit", () => {
         says: "无人可办",
         remedy: "改派",
         fill: async () => {
-          await find(page, page.getByLabel("交给"), "示例-裴书");
+          await find(page, page.getByLabel("接收人"), "示例-裴书");
         },
         outcome: "原因已消除",
       });
@@ -117,14 +117,14 @@ describe("four kinds of standstill, one visit", () => {
       await mend(page, title.gone, { says: "引擎显示已被强行结束", remedy: "校正", outcome: "已办 1 件" });
 
       await fault("record", false, writes); // the disk is there again, and the engine may find that out before the operator
-      const outcome = /已办 1 件|(不用重试|没有一件办成)；原因/;
+      const outcome = /已办 1 件|(无需重试|均未处置成)；原因/;
       await mend(page, title.writes, { says: /「写入记录」第 \d+ 次重试仍失败/, remedy: "立即重试", outcome });
 
       // What a machine did has to be quiet for a while before it is over: the demonstration's time moves on.
       const sweep = page.getByRole("button", { name: "立即检测" });
       await sweep.click();
       await jump((await now()) + 2 * minute);
-      const empty = page.getByText("没有卡住的办件");
+      const empty = page.getByText("暂无受阻的办件");
       assert.ok(
         await soon(async () => {
           await sweep.click();

@@ -35,7 +35,7 @@ const form = async (login, number) => (await play.ask(login, "GET", `/cases/${nu
 const jump = (to) => play.ask("ops.bai", "POST", "/clock/jump", { to });
 
 /** Goes from the typed part of an offer to the page that shows its sum back. */
-const next = (page) => page.getByRole("button", { name: "下一步：核对金额、选文件" }).click();
+const next = (page) => page.getByRole("button", { name: "下一步：核对金额、选择文件" }).click();
 
 /** A purchase whose notice is published; returns its number and the moment at which the offers are opened. */
 async function invited(who) {
@@ -75,7 +75,7 @@ async function invited(who) {
   });
   await play.answer("czj.bei", number, "funding", "accept");
   await completes(who.counsel, "counsel", "agree");
-  await play.answer(who.review, number, "review", "agree", { opinion: "两项审查都没有发现问题。" });
+  await play.answer(who.review, number, "review", "agree", { opinion: "两项审查都未发现问题。" });
   await jump(new Date(Date.parse(await now()) + 30 * day).toISOString());
   await play.comes(who.office, number, "start");
   const { tasks } = await play.ask(who.office, "GET", `/cases/${number}`);
@@ -111,7 +111,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByLabel("联系人").fill("示例-岑联");
         await page.getByLabel("电话").fill("010-5550100");
         await page.getByLabel("设置密码").fill(`Nuanyang-${demoPassword}`);
-        await page.getByLabel("再输一次密码").fill(`Nuanyang-${demoPassword}`);
+        await page.getByLabel("确认密码").fill(`Nuanyang-${demoPassword}`);
         assert.equal(await overflow(page), 0);
         await shot(page, `suppliers-register-${size}`);
         await page.getByRole("button", { name: "注册" }).click();
@@ -126,7 +126,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `suppliers-mandate-${size}`);
         await page.getByRole("button", { name: "上传授权委托书" }).click();
         await page.getByLabel("报价（元）").fill("0");
-        await page.getByLabel("怎样提供服务").fill("每日送餐，每周助浴一次。");
+        await page.getByLabel("服务方案").fill("每日送餐，每周助浴一次。");
         await next(page);
         await page.getByText("报价须大于 0").waitFor();
         await page.getByLabel("报价（元）").fill("912,000");
@@ -140,17 +140,17 @@ for (const size of ["wide", "phone"]) {
         });
         await shot(page, `suppliers-offer-${size}`);
         await page.getByRole("button", { name: "确认递交" }).click();
-        await page.getByText("已经收到您的响应文件").waitFor();
+        await page.getByText("已收到您的响应文件").waitFor();
         assert.equal(await overflow(page), 0);
         await shot(page, `suppliers-receipt-${size}`);
-        await page.getByText("写给采购单位").click();
+        await page.getByText("致函采购单位").click();
         await page.getByLabel("质疑采购文件").check();
         await page.getByLabel("事项、理由和请求").fill("资格条件要求 10 年经验，请求修改。");
         await page.getByRole("button", { name: "发送" }).click();
-        await page.getByText("已经送达采购单位").waitFor();
+        await page.getByText("已送达采购单位").waitFor();
         await shot(page, `suppliers-letter-${size}`);
         await enter(page, who.office, `/cases/${purchase.number}`);
-        await page.getByText("截止以后才能开启").waitFor();
+        await page.getByText("截止后方可开启").waitFor();
         await shot(page, `suppliers-received-${size}`);
         await (await unfold(page, "子办件"))
           .getByRole("link", { name: /采购质疑/ })
@@ -171,9 +171,9 @@ for (const size of ["wide", "phone"]) {
           .getByRole("link", { name: /居家养老服务/ })
           .first()
           .click();
-        await page.getByText("修改：重新递交").click();
+        await page.getByText("修改并重新递交").click();
         await page.getByLabel("报价（元）").fill("1");
-        await page.getByLabel("怎样提供服务").fill("改低的价格");
+        await page.getByLabel("服务方案").fill("改低的价格");
         await next(page);
         await page.getByRole("region", { name: "核对" }).getByText("1.00 元").waitFor();
         await jump(purchase.closes);
@@ -233,9 +233,9 @@ describe("公益创投", () => {
         await page.locator(field).press("Enter");
       }
       await page.locator("#f_criteria_4_name").waitFor();
-      await page.getByText("超过了总预算").first().waitFor();
+      await page.getByText("超过总预算").first().waitFor();
       await page.locator("#f_ceiling").fill("60000");
-      await page.getByText("超过了总预算").first().waitFor({ state: "detached" });
+      await page.getByText("超过总预算").first().waitFor({ state: "detached" });
       await shot(page, "grants-form");
       await page.getByRole("button", { name: "送审征集方案" }).click();
       await page.waitForURL(/\/cases\/XW-CT/);
@@ -253,14 +253,14 @@ describe("公益创投", () => {
       await page.getByLabel("项目名称").fill("楼道互助");
       await page.getByLabel("申请资助（元）").fill("50,000");
       await page.getByLabel("预算明细").fill("志愿者补贴 30000\n物资 10000");
-      await page.getByLabel("项目做什么，怎样做").fill("每周两次上门陪聊、陪同出门。");
+      await page.getByLabel("项目内容和实施方案").fill("每周两次上门陪聊、陪同出门。");
       await next(page);
       await page.getByText("预算明细合计 40,000.00 元").waitFor();
       await shot(page, "grants-proposal");
       await page.getByLabel("预算明细").fill("志愿者补贴 30000\n物资 20000");
       await next(page);
       await page.getByRole("button", { name: "确认递交" }).click();
-      await page.getByText("已经收到您的项目申报书").waitFor();
+      await page.getByText("已收到您的项目申报书").waitFor();
       await shot(page, "grants-receipt");
     });
   });

@@ -39,12 +39,12 @@ describe("对接系统", () => {
       await chooseUnit(page, form.getByRole("combobox", { name: "所属单位" }), "区城运中心");
       await find(page, form.getByLabel("负责人"), "叶运");
       await form.getByRole("checkbox", { name: /^发起办件/ }).check();
-      await form.getByLabel("可以发起的事项").fill("我要报事");
+      await form.getByLabel("可发起的事项").fill("我要报事");
       await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "我要报事" }).click();
       await form.getByLabel("名称").click();
       await shot(page, "systems-form");
       await press(form, "保存");
-      await page.getByText("还没有可用的令牌").waitFor();
+      await page.getByText("暂无可用令牌").waitFor();
       await seen(page, "systems-admin");
     }));
 
@@ -56,13 +56,13 @@ describe("对接系统", () => {
       await press(page.getByRole("dialog"), "签发");
       const headers = { Authorization: `Bearer ${await page.locator(".system-secret").textContent()}` };
       await shot(page, "systems-token");
-      await press(page, "已经保存好了");
+      await press(page, "我已保存");
       assert.equal((await fetch(`${base}/api/v1/cases`, { headers })).status, 200);
 
       await press(page, "新建订阅");
       await page.getByLabel("接收地址").fill(`${origin}/events`);
       await press(page.getByRole("dialog"), "保存");
-      await press(page, "已经保存好了");
+      await press(page, "我已保存");
       await seen(page, "systems-own");
 
       await press(page, "吊销");
@@ -72,7 +72,7 @@ describe("对接系统", () => {
 
       await press(page, "推送记录");
       await press(page, "发送测试事件");
-      await page.getByText("对方回答 503", { exact: true }).waitFor();
+      await page.getByText("对方返回 503", { exact: true }).waitFor();
       status = 200;
       await press(page, "重发");
       await page.getByText("已送达").waitFor();

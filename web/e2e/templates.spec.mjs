@@ -15,9 +15,9 @@ const text = (page) => page.getByLabel("正文", { exact: true });
 /** Opens a kind of message, from the list at the desk and from the box on a phone. */
 async function open(page, size, title) {
   if (size === "wide") {
-    await page.getByRole("navigation", { name: "通知的种类" }).getByRole("button", { name: title }).click();
+    await page.getByRole("navigation", { name: "通知类型" }).getByRole("button", { name: title }).click();
   } else {
-    await choose(page, page.getByRole("combobox", { name: "通知的种类" }), title);
+    await choose(page, page.getByRole("combobox", { name: "通知类型" }), title);
   }
   await page.getByRole("heading", { name: title, exact: true }).waitFor();
 }
@@ -30,7 +30,7 @@ describe("通知模板", () => {
     test("words are changed with fields and a preview, kept, and put back", size, async (page) => {
       await enter(page, "admin.shui", "/admin/templates");
       await open(page, size, title);
-      await page.getByText("用的是程序自带的文字，没有人修改过。").waitFor();
+      await page.getByText("当前为系统默认内容，未经修改。").waitFor();
       const save = page.getByRole("button", { name: "保存", exact: true });
       assert.ok(await save.isDisabled(), "there is nothing to keep yet");
       const before = await subject(page).inputValue();
@@ -54,7 +54,7 @@ describe("通知模板", () => {
       await shot(page, `templates-${size}`);
 
       // Markup in a name is text: it is shown as it is written, and makes no element.
-      await preview(page).getByText("名称里有标记", { exact: true }).click();
+      await preview(page).getByText("名称含标记符号", { exact: true }).click();
       await preview(page).getByText("<img src=x onerror=alert(1)>，请看。").first().waitFor();
       await preview(page).getByText("［点这里］（https://evil.example）", { exact: false }).waitFor();
       assert.equal(await preview(page).locator("img, a").count(), 0, "a name has become an element");
@@ -84,7 +84,7 @@ describe("通知模板", () => {
       await page.getByRole("button", { name: "恢复默认" }).click();
       await page.locator(".ant-popconfirm").getByRole("button", { name: "恢复默认" }).click();
       await told(page, "已恢复默认");
-      await page.getByText("恢复默认，现在用的是程序自带的文字。").waitFor();
+      await page.getByText("恢复默认，当前为系统默认内容。").waitFor();
       assert.equal(await subject(page).inputValue(), before);
     });
 
@@ -92,7 +92,7 @@ describe("通知模板", () => {
       await enter(page, "admin.shui", "/admin/templates?kind=early");
       const kept = await subject(page).inputValue();
       await subject(page).fill("没有保存的标题");
-      const leave = page.getByRole("dialog", { name: "修改还没有保存" });
+      const leave = page.getByRole("dialog", { name: "修改尚未保存" });
       await page.getByRole("link", { name: "单位", exact: true }).click();
       await leave.waitFor();
       await shot(page, `templates-leave-${size}`);
@@ -101,7 +101,7 @@ describe("通知模板", () => {
       assert.equal(await subject(page).inputValue(), "没有保存的标题");
       assert.ok(page.url().includes("/admin/templates"), "it has left");
       await page.getByRole("link", { name: "单位", exact: true }).click();
-      await leave.getByRole("button", { name: "离开，不保存" }).click();
+      await leave.getByRole("button", { name: "不保存并离开" }).click();
       await page.waitForURL("**/admin/units");
       await go(page, "/admin/templates?kind=early");
       assert.equal(await subject(page).inputValue(), kept);
@@ -118,6 +118,6 @@ describe("通知模板", () => {
   test("whoever is no administrator is told so", "wide", async (page) => {
     await enter(page, "ops.bai");
     await go(page, "/admin/templates");
-    await page.getByText("您现在的岗位不能看这一页").waitFor();
+    await page.getByText("您当前的岗位无权查看本页").waitFor();
   });
 });

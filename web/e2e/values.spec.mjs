@@ -65,7 +65,7 @@ it("joins padded names, refuses half a person, and keeps a returned count", () =
       await input.fill("");
       await input.pressSequentially(`${right}.5`);
       await page.locator(".act-buttons .ant-btn-primary").click();
-      await page.getByText(`“${right}.5”：请写整数，不带小数`).waitFor();
+      await page.getByText(`“${right}.5”：请填写整数`).waitFor();
       assert.equal(await input.inputValue(), `${right}.5`);
       await shot(page, `values-${field}`);
       await input.fill(right);
@@ -98,7 +98,7 @@ it("keeps half a day of work in its field, and says why it is refused", () =>
     await workload.pressSequentially("0.5");
     await workload.blur();
 
-    await page.getByText("请写整数，不带小数").waitFor();
+    await page.getByText("请填写整数").waitFor();
     assert.equal(await workload.inputValue(), "0.5");
     await shot(page, "values-half-day");
   }));

@@ -103,8 +103,8 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
     await on(async (page) => {
       await board(page, organiser, vote, "roll");
       await page.getByRole("button", { name: "登记异议" }).click();
-      await page.getByLabel("谁提出的").fill("示例-业主3");
-      await page.getByLabel("涉及哪一行（可不填）").fill("1-1-103");
+      await page.getByLabel("异议人").fill("示例-业主3");
+      await page.getByLabel("涉及行号（选填）").fill("1-1-103");
       await page.getByLabel("内容").fill("登记簿上是 82.50 平方米");
       await page.getByRole("button", { name: "登记", exact: true }).click();
       await page.locator("p.pre", { hasText: "登记簿上是 82.50 平方米" }).waitFor();
@@ -124,7 +124,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
         await page.getByRole("button", { name: "确认导入 15 行" }).isDisabled(),
         "a correction that says nothing",
       );
-      await page.getByLabel("更正了什么").fill("1-1-103 面积按登记簿更正");
+      await page.getByLabel("更正说明").fill("1-1-103 面积按登记簿更正");
       await page.getByRole("button", { name: "确认导入 15 行" }).click();
       await page.getByRole("heading", { name: /第 2 版/ }).waitFor();
       await page.getByText("1-1-103 面积按登记簿更正。").waitFor();
@@ -145,12 +145,12 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await byCode(vote, codes[0], "no");
       await board(page, organiser, vote);
       await page.getByText("表决进行中，各选项票数在截止前不公开。").waitFor();
-      await page.getByText(/截止时参与不足规定比例的，按公告延长一次 10 日，到.*为止，此后不能再通过。/).waitFor();
+      await page.getByText(/截止时参与表决未达到规定比例的，按公告延长一次，共 10 日，至.*最终截止。/).waitFor();
       await page.getByRole("region", { name: "业主人数" }).getByText("已表决 1/15 人").waitFor();
-      await page.getByText("截止前不公开，不能放宽").waitFor();
-      await page.getByRole("region", { name: "表决通知信的打印记录" }).getByText("15 封").waitFor();
+      await page.getByText("截止前不公开，且不得改为公开").waitFor();
+      await page.getByRole("region", { name: "表决通知信打印记录" }).getByText("15 封").waitFor();
       const text = await page.locator("main").innerText();
-      for (const telling of ["不同意 1", "同意／全体", "按已投的票"]) {
+      for (const telling of ["不同意 1", "同意／全体", "按当前票"]) {
         assert.ok(!text.includes(telling), `the board tells: ${telling}`);
       }
       await pictures(page, "board-hidden");
@@ -167,15 +167,15 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), named("签字清单.png"));
       await box.getByRole("link", { name: "签字清单.png" }).waitFor();
       await box.getByRole("button", { name: "录入" }).click();
-      await said(box, "0001 号已录第一遍（同意）");
+      await said(box, "0001 号已初录（同意）");
       await board(page, witness, vote, "ballots");
-      await said(await hand(page, "录入纸质票", { no: "1", key: "1" }), "0001 号两遍一致：同意，已计票");
+      await said(await hand(page, "录入纸质票", { no: "1", key: "1" }), "0001 号两次录入一致：同意，已计票");
 
-      await page.getByLabel("要查的票号").fill("1");
+      await page.getByLabel("查询票号").fill("1");
       await page.getByRole("button", { name: "查看", exact: true }).click();
-      const versions = page.getByRole("region", { name: "查一个票号的各次表决" });
+      const versions = page.getByRole("region", { name: "按票号查询历次表决" });
       await versions.getByText("已被替代").waitFor();
-      await versions.getByText("选择在截止前不公开").nth(1).waitFor();
+      await versions.getByText("表决意见在截止前不公开").nth(1).waitFor();
       assert.equal(await versions.getByRole("link").count(), 0, "the paper shows the choice");
     }),
   );
@@ -183,15 +183,15 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
   step("does not count paper that two people read differently, until both have read it anew", () =>
     on(async (page) => {
       await board(page, organiser, vote, "ballots");
-      await said(await hand(page, "录入纸质票", { no: "2", key: "1" }), "0002 号已录第一遍");
+      await said(await hand(page, "录入纸质票", { no: "2", key: "1" }), "0002 号已初录");
       await board(page, witness, vote, "ballots");
-      await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号两遍不一致，没有计票");
-      await page.getByRole("region", { name: "两遍不一致" }).getByText("0002 号").waitFor();
+      await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号两次录入不一致，未计票");
+      await page.getByRole("region", { name: "两次录入不一致" }).getByText("0002 号").waitFor();
       assert.equal((await vote.board()).turnout.ballots, 1);
       await pictures(page, "ballots-different");
-      await said(await hand(page, "录入纸质票", { no: "2", key: "1" }), "0002 号已录第一遍");
+      await said(await hand(page, "录入纸质票", { no: "2", key: "1" }), "0002 号已初录");
       await board(page, organiser, vote, "ballots");
-      await said(await hand(page, "录入纸质票", { no: "2", key: "1" }), "0002 号两遍一致：同意，已计票");
+      await said(await hand(page, "录入纸质票", { no: "2", key: "1" }), "0002 号两次录入一致：同意，已计票");
       assert.equal((await vote.board()).turnout.ballots, 2);
     }),
   );
@@ -206,7 +206,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await pick(page, bare.getByLabel("委托书").getByRole("button", { name: "选择文件" }), named("委托书.png"));
       await bare.getByRole("link", { name: "委托书.png" }).waitFor();
       await pictures(page, "ballots-proxy");
-      await bare.getByRole("button", { name: "录入，等见证人确认" }).click();
+      await bare.getByRole("button", { name: "提交见证人确认" }).click();
       await said(bare, "0003 号（同意）已录入");
       for (const no of ["4", "5"]) {
         await said(
@@ -218,12 +218,12 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await board(page, witness, vote, "ballots");
       for (const no of ["3", "4", "5"]) {
         const again = await hand(page, "录入纸质票", { no, key: "1", proxy: "0012" });
-        await said(again, `000${no} 号两遍一致：同意，已计票`);
+        await said(again, `000${no} 号两次录入一致：同意，已计票`);
       }
       await board(page, organiser, vote, "ballots");
       await refused(
         await hand(page, "入户表决", { ...agent, no: "6", mandate: named("委托书.png") }),
-        "一人最多代 3 户表决，该受托人已满",
+        "每人最多代 3 户表决，该受托人已达上限",
       );
       assert.equal((await vote.board()).turnout.ballots, 5);
     }),
@@ -236,7 +236,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await vote.until("the extension", async () => (await vote.board()).poll.extended === 1);
       await board(page, organiser, vote);
       await page.getByText(/（已延期 1 次）/).waitFor();
-      await page.getByText(/截止之前都还可以通过，截止时没有达到比例的，不能通过。/).waitFor();
+      await page.getByText(/截止前仍有可能通过；截止时未达到规定比例的，表决不通过。/).waitFor();
       await pictures(page, "board-extended");
       await enter(page, organiser, `/cases/${vote.number}?tab=notices`);
       await page.getByText("延长表决期公告").first().waitFor();
@@ -262,10 +262,10 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
     await on(async (page) => {
       await board(page, witness, vote, "ballots");
       await page.getByText(/表决已于 .* 结束，不再收票。/).waitFor();
-      await page.getByLabel("要查的票号").fill("3");
+      await page.getByLabel("查询票号").fill("3");
       await page.getByRole("button", { name: "查看" }).click();
       await page.getByText(`${user.name} 见证；由 0012 受托代投`).waitFor();
-      const links = page.getByRole("region", { name: "查一个票号的各次表决" }).getByRole("link");
+      const links = page.getByRole("region", { name: "按票号查询历次表决" }).getByRole("link");
       assert.deepEqual(await links.allInnerTexts(), ["票.png", "委托书.png"]);
       // The witness did not upload it, and sees it; the operator sees the case, and not the ballots.
       const file = await links.first().getAttribute("href");
@@ -281,7 +281,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await board(page, organiser, vote, "objections");
       await page.getByText("初步统计结果：通过。").waitFor();
       await page.getByRole("button", { name: "登记异议" }).click();
-      await page.getByLabel("谁提出的").fill("示例-业主14");
+      await page.getByLabel("异议人").fill("示例-业主14");
       await page.getByLabel("内容").fill("请说明受托票如何核对");
       await page.getByRole("button", { name: "登记", exact: true }).click();
       await page.locator("p.pre", { hasText: "请说明受托票如何核对" }).waitFor();
@@ -299,7 +299,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await reads(page, vote);
       await enter(page, organiser, "/polls?state=final");
       const row = page.getByRole("row", { name: vote.title });
-      await row.getByText("结果是通过，已经确定。").waitFor();
+      await row.getByText("结果是通过，已确定。").waitFor();
     }),
   );
 });
@@ -339,7 +339,7 @@ describe("a vote on an official platform", { concurrency: 1 }, () => {
     await vote.announce();
     await on(async (page) => {
       await enter(page, director, "/polls");
-      const words = "在省级业主电子表决系统表决，结果以该平台认证的为准。";
+      const words = "在省级业主电子表决系统表决，结果以该平台认证为准。";
       await page.getByRole("row", { name: vote.title }).getByText(words).waitFor();
       await board(page, director, vote);
       await page.getByText(words).waitFor();
@@ -351,12 +351,12 @@ describe("a vote on an official platform", { concurrency: 1 }, () => {
       await board(page, organiser, vote);
       await page.getByRole("button", { name: "登记认证结果" }).first().click();
       await certify(page, "12", named("证书.png"));
-      await page.getByText("已录一遍，等另一人再录一遍，一致才生效。").waitFor();
+      await page.getByText("已初录，待另一人复录，一致后生效。").waitFor();
       await waitsFor(vote, "certify", /第二人/);
       await board(page, director, vote);
-      await page.getByRole("button", { name: "录第二遍" }).click();
+      await page.getByRole("button", { name: "复录结果" }).click();
       await certify(page, "11");
-      await page.getByText("您录入的与第一人录入的不同").waitFor();
+      await page.getByText("您录入的内容与初录人不一致").waitFor();
       await pictures(page, "certified-different");
       await page.getByLabel("同意票数", { exact: true }).fill("12");
       await page.getByRole("button", { name: "登记", exact: true }).click();
@@ -399,7 +399,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
     await on(async (page) => {
       await openTask(page, organiser, "scheme");
       await page.getByText(/^表决日期：/).click();
-      await page.getByLabel("最后一天").fill(earliest);
+      await page.getByLabel("截止日期").fill(earliest);
       await vote.until("the chosen days", async () => (await vote.board()).days.last === earliest);
     });
     await vote.decide(organiser, "scheme", "submit", { files: [await vote.attach()] });
@@ -413,7 +413,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
     const { user } = await vote.ask(witness, "GET", "/session");
     await on(async (page) => {
       await board(page, organiser, vote, "ballots");
-      await page.getByLabel("指定谁上门").fill("俞网");
+      await page.getByLabel("指定入户人员").fill("俞网");
       await page.getByRole("option", { name: /俞网/ }).click();
       await vote.until("the canvasser", async () => (await vote.board()).canvassers?.length === 1);
       await enter(page, canvasser, `/polls/${vote.number}/door`);
@@ -431,11 +431,11 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
     assert.equal(Date.parse((await vote.board()).poll.entry_until), Date.parse(due), "entry ends with the task");
     await on(async (page) => {
       await board(page, organiser, vote);
-      await page.getByText("1 张票只录了一遍，或者两遍不一致").waitFor();
-      await page.getByRole("link", { name: "去录入" }).click();
-      await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号已录第一遍");
-      await page.locator("summary", { hasText: "有票不能计入" }).click();
-      await page.getByLabel("不计入的是几号").fill("2");
+      await page.getByText("1 张表决票未复录或两次录入不一致").waitFor();
+      await page.getByRole("link", { name: "录入表决票" }).click();
+      await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号已初录");
+      await page.locator("summary", { hasText: "登记不计入的表决票" }).click();
+      await page.getByLabel("不予计入的表决票票号").fill("2");
       await page.getByLabel("原因").fill("签名不是本人的");
       await page.getByRole("button", { name: "登记为不计入" }).click();
       await page.getByRole("region", { name: "不计入" }).waitFor();
@@ -443,7 +443,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await page.getByRole("button", { name: "0001 号" }).click();
       await page.keyboard.press("1");
       await page.getByRole("button", { name: /^确\s*认$/ }).click();
-      await said(page, "0001 号两遍一致");
+      await said(page, "0001 号两次录入一致");
       await vote.decide(organiser, "count", "submit");
       await openTask(page, witness, "witness");
       await page.getByRole("region", { name: "截止后录入" }).getByText("0001 号").waitFor();
@@ -525,18 +525,18 @@ describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", {
     on(async (page) => {
       const box = await enterPile(page, director, (no) => (no === 31 ? "no" : paperOf(no)));
       await pictures(page, "ballots-refused");
-      await box.getByRole("alert").filter({ hasText: "0018 号" }).getByRole("button", { name: "取回这张票" }).click();
+      await box.getByRole("alert").filter({ hasText: "0018 号" }).getByRole("button", { name: "重新编辑该票" }).click();
       assert.equal(await box.getByLabel("票号", { exact: true }).inputValue(), "18");
       assert.ok(await box.getByRole("radio", { name: "不同意" }).isChecked());
 
       const second = await enterPile(page, witness, paperOf);
-      await page.getByRole("region", { name: "两遍不一致" }).getByText("0031 号").waitFor();
+      await page.getByRole("region", { name: "两次录入不一致" }).getByText("0031 号").waitFor();
       await type(page, [31]);
-      await said(second, "0031 号已录第一遍（同意）");
+      await said(second, "0031 号已初录（同意）");
       const last = await openForm(page, director);
-      await refused(last, "0018 号没有录上"); // the tab has kept the refusal, without the choice
+      await refused(last, "0018 号录入失败"); // the tab has kept the refusal, without the choice
       await type(page, [31]);
-      await said(last, "0031 号两遍一致：同意");
+      await said(last, "0031 号两次录入一致：同意");
     }),
   );
 

@@ -49,8 +49,8 @@ it("reads the directory into the staff import", () =>
   at.visit("wide", async (page) => {
     await enter(page, "admin.shui", "/admin/staff");
     await page.getByRole("button", { name: `从${title}读取通讯录` }).click();
-    await page.getByText("认作已有的账号 office.qian").waitFor();
-    await page.getByText("对不上您管的单位").waitFor();
+    await page.getByText("匹配现有账号 office.qian").waitFor();
+    await page.getByText("与您管理的单位不匹配").waitFor();
     await page.getByRole("button", { name: "确认导入" }).waitFor();
     await both(page, "workplace-directory");
     await page.getByRole("button", { name: "确认导入" }).click();
@@ -81,9 +81,9 @@ it("opens the task from a message, signs in again by itself, and tells a strange
       }
 
       await page.goto(`${phone}/mock/open?account=HouQin`);
-      await page.getByText("「HouQin」还没有填在本系统的账号上").waitFor();
+      await page.getByText("「HouQin」尚未关联本系统账号，").waitFor();
       await seen(page, "workplace-refused");
-      await page.getByRole("link", { name: "用账号和密码登录" }).click();
+      await page.getByRole("link", { name: "使用账号和密码登录" }).click();
       await page.getByRole("button", { name: `用${title}登录` }).waitFor();
       await page.getByLabel("密码").waitFor();
     },

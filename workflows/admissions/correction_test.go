@@ -30,7 +30,7 @@ func TestCorrection_CommunitiesAreToldOnlyOnceTheyHaveBeenAsked(t *testing.T) {
 
 			var told []string
 			for _, copied := range wt.All[procedure.Copied](c, procedure.CaseCopied) {
-				if strings.HasPrefix(copied.Why, "征求过意见的这项工作") {
+				if strings.HasPrefix(copied.Why, "此前征求意见的工作") {
 					told = append(told, copied.To.Unit)
 				}
 			}

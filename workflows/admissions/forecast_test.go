@@ -44,7 +44,7 @@ func TestForecast_OfADistantDay(t *testing.T) {
 	require.NoError(t, err)
 	f, err := family.Foresee(t.Context(), c, filing, 0, c.Now())
 	require.NoError(t, err)
-	require.Equal(t, "12 年内不会办结，只算到这里。", f.Sentence)
+	require.Equal(t, "12 年内不会办结，仅推算至此。", f.Sentence)
 }
 
 // TestForecast_NoGuess: who is asked has changed since, so that the record cannot be repeated.

@@ -41,8 +41,8 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	o := c.Play(Admission, two(func(f *admission.Facts) { f.Fen = 200_000 }))
 
 	require.Equal(t, procedure.Completed, o.State)
-	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行，涉及经费 2,000.00 元，请申请单位核对", o.Result)
-	require.Equal(t, "到期自动退出；石榴巷社区没有确认经费到位，没有执行", o.Brief, "the communities are told this")
+	require.Equal(t, "到期自动退出；石榴巷社区未确认经费到位，未执行，涉及经费 2,000.00 元，请申请单位核对", o.Result)
+	require.Equal(t, "到期自动退出；石榴巷社区未确认经费到位，未执行", o.Brief, "the communities are told this")
 	require.Equal(t, "2 个社区，合计 4,000.00 元", c.OpenedAt("funding", "")[0].Subject)
 	require.Equal(t, []string{
 		"09-18 10:00 community.director",
@@ -51,7 +51,7 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 		"10-26 00:00 " + string(procedure.AdmissionOffice),
 		"11-02 11:00 supervision",
 	}, wt.Moments(c.Events, procedure.CaseCopied, func(p procedure.Copied) string { return string(p.To.Role) }))
-	require.Contains(t, wt.All[procedure.Copied](c, procedure.CaseCopied)[2].Why, "石榴巷社区还没有确认")
+	require.Contains(t, wt.All[procedure.Copied](c, procedure.CaseCopied)[2].Why, "石榴巷社区尚未确认")
 	require.Len(t, c.OpenedAt("progress", "0101"), 2)
 	require.Empty(t, c.OpenedAt("progress", "0102"))
 	require.Equal(t, "2026-12-21 00:00", wt.When(c.Events[len(c.Events)-1]))
@@ -65,7 +65,7 @@ func TestHandover_WorkWithoutFundsEndsWithoutAnAmountToCheck(t *testing.T) {
 
 	o := c.Play(Admission, two(func(f *admission.Facts) { f.Fen = 0 }))
 
-	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区未接收任务，没有执行"}, o)
+	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区未接收任务，未执行"}, o)
 }
 
 func TestHandover_ReportsBeginWithTheRunningPeriod(t *testing.T) {
@@ -102,7 +102,7 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 		func(c *wt.Harness) { c.Say("2026-10-12 10:00", "funding", wt.Clerk, procedure.Paid, "") },
 		func(c *wt.Harness) { c.Say("2026-10-13 10:00", "handover", wt.Director("0102"), procedure.Missing, "") },
 	}
-	for taken, want := range []string{"还没有公布", "还没有拨付经费", "没有一个社区确认", "没有一个社区确认"} {
+	for taken, want := range []string{"仍未公布", "还未拨付经费", "尚无社区确认", "尚无社区确认"} {
 		t.Run(fmt.Sprint(taken), func(t *testing.T) {
 			c := wt.NewParallel(t)
 			c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")
@@ -166,7 +166,7 @@ func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
 	copies := wt.All[procedure.Copied](c, procedure.CaseCopied)
 	require.Len(t, copies, 2)
 	require.Equal(t, "0101", copies[1].To.Unit)
-	require.Equal(t, "准入的范围不含石榴巷社区，不用承担这项工作", copies[0].Why)
+	require.Equal(t, "准入的范围不含石榴巷社区，无需承担该项工作", copies[0].Why)
 }
 
 func TestDecision_ASendBackOnAnAdvisersTaskIsNoAdmission(t *testing.T) {

@@ -176,7 +176,7 @@ func TestMessages_GivenUpAfterADay(t *testing.T) {
 	w.run(t, 26*time.Hour, 5*time.Minute)
 	d := w.delivery(t, notify.Webhook)
 	require.Equal(t, notify.Failed, d.State)
-	require.Equal(t, "机器人回答 500", d.Reason)
+	require.Equal(t, "机器人返回状态码 500", d.Reason)
 	last := w.robot.asked[len(w.robot.asked)-1]
 	require.Greater(t, last.Sub(storetest.Now), 23*time.Hour)
 	require.LessOrEqual(t, last.Sub(storetest.Now), notify.TryFor)

@@ -43,7 +43,7 @@ func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error
 		return c.Links().AwaitOutcome(child).State
 	}
 	if elect("party") != procedure.Completed {
-		return c.Close(procedure.Rejected, "社区党组织没有选出")
+		return c.Close(procedure.Rejected, "社区党组织未选出")
 	}
 
 	elect("committee")

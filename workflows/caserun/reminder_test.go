@@ -291,7 +291,7 @@ func TestNoPostAnywhere_TheCaseWaits(t *testing.T) {
 	o := c.Trial(wt.Deciding(nobody))
 
 	require.Equal(t, procedure.Terminated, o.State)
-	require.Equal(t, "没有任何单位设有审计岗位", wt.One[procedure.Tasked](c, procedure.TaskUnmanned).Text)
+	require.Equal(t, "尚无单位设有审计岗位", wt.One[procedure.Tasked](c, procedure.TaskUnmanned).Text)
 }
 
 func TestLate_AlsoAfterHandingTheTaskAwayAndBack(t *testing.T) {

@@ -29,7 +29,7 @@ func TestOrder(t *testing.T) {
 	done := wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Completed, "新一届党组织已产生")
 	dropped := wt.Ends("2026-10-30 09:00", "XW-DZ-2026-003", procedure.Rejected, "街道党工委认为暂不换届")
 	orphaned := wt.Ends("2026-10-30 09:00", "XW-HJ-2026-001", procedure.Terminated, "不再换届")
-	const still = "这项待办发出时，社区党组织换届 XW-DZ-2026-003 还没有办结"
+	const still = "本待办发出时，社区党组织换届 XW-DZ-2026-003 尚未办结"
 	for name, c := range map[string]struct {
 		order       int64
 		more        []wt.Scene
@@ -47,7 +47,7 @@ func TestOrder(t *testing.T) {
 			order:  election.OrderWaits,
 			more:   []wt.Scene{dropped},
 			opened: "2026-10-30 09:00",
-			why:    "社区党组织换届 XW-DZ-2026-003 没有选出：街道党工委认为暂不换届",
+			why:    "社区党组织换届 XW-DZ-2026-003 未选出：街道党工委认为暂不换届",
 		},
 		"nobody is left to tell": {
 			order:  election.OrderWaits,

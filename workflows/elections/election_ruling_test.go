@@ -75,7 +75,7 @@ func rulingScripts() []wt.Script {
 		fills("2026-11-26 10:00", "repeat", office, own, electing.Whole),
 	)
 
-	refusedOnce.ChildRefusal = "这个社区的选举 XW-XJ-2026-002 还没有办结。"
+	refusedOnce.ChildRefusal = "该社区的选举 XW-XJ-2026-002 尚未办结。"
 	later := ruling.Postponing{
 		Title:       "潮声社区换届延期",
 		Communities: []string{"0201"},

@@ -54,9 +54,9 @@ func goneScripts() (all []wt.Script) {
 			Answer:  procedure.Submit,
 			Amended: &procedure.Amended{Title: "潮声社区居民委员会成员罢免", Facts: moved},
 		}),
-		learns("2027-04-12 09:00", recall.Vacated.Name, "被提出罢免的成员里有 1 人已经不再任职"),
+		learns("2027-04-12 09:00", recall.Vacated.Name, "被提出罢免的成员中有 1 人已不再任职"),
 		wt.Says("2027-04-12 10:00", recall.Vacated.Name, procedure.Agree, office),
-		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"),
+		learns("2027-04-14 09:00", "", "被提出罢免的成员已不再任职"),
 	)
 
 	return append(all, left, mergedDuringAmendment())

@@ -35,7 +35,7 @@ func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testin
 
 		var got []int
 		for _, review := range family.Perform(t, s).OpenedAt("review", "") {
-			got = append(got, strings.Count(review.Subject, "第 1 次投票还有人没有投票"))
+			got = append(got, strings.Count(review.Subject, "第 1 次投票登记结束时尚有选民未投票"))
 		}
 		require.Equal(t, row.doubts, got, name)
 	}

@@ -352,9 +352,9 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 			scenes: []wt.Scene{ends("2026-09-09 10:00", "vote-1", procedure.Rejected)},
 			state:  procedure.Rejected,
 		},
-		"not filed, given up": {bars: "已经停用。", scenes: []wt.Scene{giveUp}, state: procedure.Terminated},
+		"not filed, given up": {bars: "已停用。", scenes: []wt.Scene{giveUp}, state: procedure.Terminated},
 		"not filed, retried": {
-			bars:   "已经停用。",
+			bars:   "已停用。",
 			scenes: []wt.Scene{retry, ends("2026-09-11 10:00", "vote-2", procedure.Completed)},
 			state:  procedure.Completed,
 		},
@@ -370,7 +370,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 			scenes: []wt.Scene{ends("2026-09-09 10:00", "vote-1", procedure.Withdrawn), giveUp},
 			state:  procedure.Terminated,
 		},
-		"a history that has it": {bars: "已经停用。", older: []string{"flow-child-failure-1"}, state: procedure.Rejected},
+		"a history that has it": {bars: "已停用。", older: []string{"flow-child-failure-1"}, state: procedure.Rejected},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -209,7 +209,7 @@ func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
 		)
 		require.Equal(t, []procedure.Left{
 			{Stage: "other", Title: "街道审核", Round: 1, Answer: procedure.Object, Text: "不同意"},
-			{Stage: "review", Title: "街道审核", Round: 1, Text: "会签没有完成，不形成结论（已有的答复：同意 1）"},
+			{Stage: "review", Title: "街道审核", Round: 1, Text: "会签未完成，不形成结论（已有的答复：同意 1）"},
 		}, left, sign)
 	}
 }

@@ -20,7 +20,7 @@ func awaitsEntry(moment string, holder procedure.Holder) wt.Scene {
 	return s
 }
 
-const lateMarks = "计入的票中有 5 张是截止前收到、截止后录入的"
+const lateMarks = "计入的表决票中有 5 张于截止前收到、截止后录入"
 
 // lateEntryScript is a vote whose paper ballots are entered until after its close.
 func lateEntryScript() wt.Script {
@@ -114,7 +114,7 @@ func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
 	require.Equal(t, []string{"0103 kong", "0103 yu", "XW-01 street.office"}, holders)
 	first := c.OpenedAt(procedure.SecondEntryStage, "")[0].Task
 	require.Contains(t, wt.All[procedure.Dropped](c, procedure.TaskClosed),
-		procedure.Dropped{Task: first, Why: "这个岗位没有要录第二遍的票了", Cause: procedure.DropUnneeded})
+		procedure.Dropped{Task: first, Why: "该岗位已无待复录的表决票", Cause: procedure.DropUnneeded})
 }
 
 func TestConsent_ASignalThatNoBallotWaitsLeavesLaterTasksUnchanged(t *testing.T) {

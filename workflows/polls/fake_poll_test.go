@@ -65,7 +65,7 @@ func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (ballot.Dated, e
 		return ballot.Dated{Dates: d}, err
 	}
 	p.window = [2]time.Time{d.Notice.Due, d.Voting.Due}
-	return ballot.Dated{Dates: d, Disclosure: "从面积合计可能算出谁选了什么。"}, p.tell("announce")
+	return ballot.Dated{Dates: d, Disclosure: "依据面积合计可能推算出各户的表决意见。"}, p.tell("announce")
 }
 
 func (p *fakePoll) FreezeRoll(context.Context, string) (ballot.Frozen, error) {

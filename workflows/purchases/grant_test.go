@@ -180,7 +180,7 @@ func grantScripts() []wt.Script {
 					endsAs("2026-10-12 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
 					wt.Says("2026-10-13 10:00", "succession", procedure.Agree, streetHead),
 					endsAs("2027-10-20 10:00", "XW-1", procedure.Completed, procedure.NoAnswer, "项目完成，支出 60,000.00 元"),
-					endsAs("2027-10-21 10:00", "XW-3", procedure.Revoked, procedure.NoAnswer, "没有通过中期评估，项目终止"),
+					endsAs("2027-10-21 10:00", "XW-3", procedure.Revoked, procedure.NoAnswer, "未通过中期评估，项目终止"),
 					endsAs("2027-10-22 10:00", "XW-4", procedure.Completed, procedure.NoAnswer, "项目完成，支出 48,000.00 元"),
 					wt.Says("2027-10-25 10:00", "summary", procedure.Publish, office),
 				},

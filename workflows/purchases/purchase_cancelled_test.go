@@ -36,7 +36,7 @@ func TestPurchase_FinanceIsToldOfACancellationAfterTheNotice(t *testing.T) {
 	for want, s := range []wt.Script{early, cancelledScript(set)} {
 		copies := 0
 		for _, e := range family.Perform(t, s).Events {
-			if strings.Contains(string(e.Data), "已经公告的采购终止了") {
+			if strings.Contains(string(e.Data), "已公告的采购已终止") {
 				require.Equal(t, procedure.PurchaseOffice, wt.Payload[procedure.Copied](e).To.Role)
 				copies++
 			}

@@ -36,7 +36,7 @@ func lotScripts() []wt.Script {
 				b.fills("2026-09-28 10:00", "change", procedure.Publish, asIs),
 				wt.Passes("2026-10-12 01:00"),
 				rulesOn("2026-10-23 10:00", "XW-lot-1", purchase.Awarded, ""),
-				wt.Ends("2026-12-01 10:00", "XW-lot-2", procedure.Rejected, "采购没有成交，街道不再采购"),
+				wt.Ends("2026-12-01 10:00", "XW-lot-2", procedure.Rejected, "采购未成交，街道不再采购"),
 				wt.Ends("2027-12-14 10:00", "XW-lot-1", procedure.Completed, "服务已完成"),
 			},
 		}

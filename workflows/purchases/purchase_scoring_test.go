@@ -34,7 +34,7 @@ func TestPurchase_ReviewersGetACopyOfScoringRulesThatTheyHaveNotSeen(t *testing.
 			t.Parallel()
 			copies := 0
 			for _, e := range family.Perform(t, tc.script).Events {
-				if strings.Contains(string(e.Data), "审查以后才填写") {
+				if strings.Contains(string(e.Data), "审查后填写") {
 					require.Equal(t, procedure.PurchaseReview, wt.Payload[procedure.Copied](e).To.Role)
 					copies++
 				}

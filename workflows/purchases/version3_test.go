@@ -45,7 +45,7 @@ func TestPurchase_IsWithdrawnOnceItsResultIsVoid(t *testing.T) {
 	set := wt.NewScriptSet(family.AllScripts())
 	for _, name := range []string{"purchase-annulled", "purchase-v2-annulled"} {
 		events := family.Perform(t, withdrawnAt(set.Get(name), "withdrawn", "2026-12-09 09:00")).Events
-		require.Equal(t, "采购没有成交，街道不再采购", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
+		require.Equal(t, "采购未成交，街道不再采购", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
 	}
 }
 
@@ -53,7 +53,7 @@ func TestPurchase_ARunningSecondRoundHasNotFailed(t *testing.T) {
 	t.Parallel()
 	script := wt.NewScriptSet(family.AllScripts()).Get("purchase-v2-void")
 	events := family.Perform(t, withdrawnAt(script, "withdrawn", "2026-10-16 09:00")).Events
-	require.Equal(t, "申请单位在公告以后撤销，已发布终止公告", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
+	require.Equal(t, "申请单位在公告后撤销，已发布终止公告", wt.Payload[procedure.Closed](events[len(events)-1]).Outcome.Result)
 }
 
 func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {
@@ -69,10 +69,10 @@ func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {
 func TestPurchase_FinanceIsToldOfCollusion(t *testing.T) {
 	t.Parallel()
 	set := wt.NewScriptSet(family.AllScripts())
-	const found = "评审人员认定有供应商串通，是哪几家和认定的理由，见街道另行报送的评审报告"
+	const found = "评审人员认定有供应商串通，涉及的供应商及认定理由见街道另行报送的评审报告"
 	for name, want := range map[string]string{
 		"purchase-v3-annulled": found,
-		"purchase-v3-void":     "已经公告的采购终止了，" + found,
+		"purchase-v3-void":     "已公告的采购已终止，" + found,
 	} {
 		isReport := func(e procedure.Event) bool {
 			return e.Type == procedure.CaseCopied && wt.Payload[procedure.Copied](e).Why == "报告财政部门："+want

@@ -118,7 +118,7 @@ func (*Harness) Connections(context.Context, string) ([]record.Connection, error
 // Call refuses the first attempt at 物业平台, and accepts all others.
 func (*Harness) Call(_ context.Context, c procedure.SystemCall, _ time.Time) error {
 	if c.Connection == "物业平台" && !c.Persistent {
-		return &record.CallFailure{Reason: "对方回答 404，这个地址不接收"}
+		return &record.CallFailure{Reason: "对方返回 404，该地址不接收请求"}
 	}
 	return nil
 }

@@ -50,8 +50,8 @@ func TestMembersAreComparedWithTheManifest(t *testing.T) {
 		"a：与清单不符":        func(m map[string]string) { m["a"] = "示例內容" },
 		"c：与清单不符":        func(m map[string]string) { m["c"] = "" },
 		"缺少清单上的 files/b": func(m map[string]string) { delete(m, "files/b") },
-		"已经损坏":           func(m map[string]string) { m[manifestName] = "{" },
-		"更新的程序（9）":       func(m map[string]string) { m[manifestName] = `{"format": 2, "version": "9"}` },
+		"已损坏":            func(m map[string]string) { m[manifestName] = "{" },
+		"由较新版本的程序（9）":    func(m map[string]string) { m[manifestName] = `{"format": 2, "version": "9"}` },
 		"不是本系统的备份":       func(m map[string]string) { m["files/../../c"] = "" },
 	} {
 		_, err := open(change)
@@ -73,7 +73,7 @@ func TestEncrypted(t *testing.T) {
 	require.NoError(t, writeArchive(&file, "一句够长的口令 of words", 2, twoMembers))
 	require.NotContains(t, file.String(), "示例内容")
 	require.NotContains(t, file.String(), manifestName)
-	for passphrase, want := range map[string]string{"": "是加密的", "another": "不是备份时的口令", "一句够长的口令 of words": ""} {
+	for passphrase, want := range map[string]string{"": "已加密", "another": "不是备份时的口令", "一句够长的口令 of words": ""} {
 		t.Run(want, func(t *testing.T) {
 			t.Parallel()
 			_, err := readArchive(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()), passphrase)
@@ -109,7 +109,7 @@ func TestFailureLeavesNothing(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, os.FileMode(0o600), info.Mode())
 	_, err = Write(t.Context(), to, "", twoMembers)
-	require.ErrorContains(t, err, "没有覆盖")
+	require.ErrorContains(t, err, "未覆盖")
 }
 
 func FuzzRead(f *testing.F) {

@@ -29,13 +29,13 @@ func TestFolder_WhereBackupsGo(t *testing.T) {
 	disk := Folder{Dir: t.TempDir()}
 	require.NoError(t, os.Mkdir(filepath.Join(disk.Dir, "lost+found"), 0o700))
 	require.NoError(t, disk.Restore(t.Context(), io.Discard, file))
-	require.ErrorContains(t, disk.Restore(t.Context(), io.Discard, file), "已经存在")
+	require.ErrorContains(t, disk.Restore(t.Context(), io.Discard, file), "已存在")
 
 	err := Folder{
 		Dir:    t.TempDir(),
 		Config: config.Config{BallotKey: strings.Repeat("1e", 32)},
 	}.Restore(t.Context(), io.Discard, file)
-	require.Regexp(t, "(?s)问题只在密钥.*GONGZHI_BALLOT_KEY 优先于备份里的 ballot.key", err)
+	require.Regexp(t, "(?s)问题只在密钥.*GONGZHI_BALLOT_KEY 优先于备份中的 ballot.key", err)
 }
 
 func TestBackup_NamesTheSetting(t *testing.T) {

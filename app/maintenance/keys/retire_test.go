@@ -70,9 +70,9 @@ func TestRetiringBallotKeys(t *testing.T) {
 	filed, _, err := tables.StartCase(ctx, storetest.Filing("start"))
 	require.NoError(t, err)
 	first := secretOf(filed.Case)
-	refused("ba", "还没有程序用")
+	refused("ba", "尚无程序使用")
 	require.NoError(t, start("ba"))
-	refused("ab", "不是最新的")
+	refused("ab", "不是最新密钥，请调整顺序")
 	refused("b", "ballot.key_wrong")
 
 	for range 2 {

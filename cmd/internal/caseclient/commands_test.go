@@ -95,7 +95,7 @@ func TestBadInputIsRefusedBeforeAnyRequest(t *testing.T) {
 		{"[]", "start x --form -", "JSON 对象"},
 		{"{\"a\":\"\xb2\xbb\"}", "start x --form -", "UTF-8"},
 		{`{"a":1,"a":2}`, "start x --form -", "input.duplicate"},
-		{"{}", "start x --form - --paper nofield", "栏目=文件"},
+		{"{}", "start x --form - --paper nofield", "字段=文件"},
 		{`{"kind":"x"}`, "start --body -", "kind and form"},
 		{`{"kind":"x","form":{}}`, "start y --body -", "kind differs"},
 		{`{"kind":"x","form":[]}`, "start --body -", "must be a JSON object"},
@@ -103,14 +103,14 @@ func TestBadInputIsRefusedBeforeAnyRequest(t *testing.T) {
 		{`{"title":"x"}`, "start --body -", `unknown field "title"`},
 		{`{"action":"transfer"}`, "answer X.1 agree --body -", "differs"},
 		{`{"answer":"reject"}`, "answer X.1 agree --body -", "differs"},
-		{"", "task XW-ZR-2026-014", "待办的编号"},
-		{"", "tasks --login a --token-file b", "只能选一个"},
-		{"", "list --open --closed", "只能选一个"},
-		{"", "show ../users", "办件的编号"},
+		{"", "task XW-ZR-2026-014", "待办编号"},
+		{"", "tasks --login a --token-file b", "不得同时使用"},
+		{"", "list --open --closed", "不得同时使用"},
+		{"", "show ../users", "办件编号"},
 		{"", "show", "用法"},
-		{"", "watch X --after 0", "不给办件编号"},
+		{"", "watch X --after 0", "仅在未指定办件编号"},
 		{"", "watch X --after 0", "only without a CASE"},
-		{"", "list --token-file gzs_secret", "令牌文件读不了"},
+		{"", "list --token-file gzs_secret", "令牌文件无法读取"},
 	} {
 		_, err := s.run(c.stdin, strings.Fields(c.args)...)
 		require.ErrorContains(t, err, c.want, c.args)
@@ -148,7 +148,7 @@ func TestTheTokenFollowsNoRedirect(t *testing.T) {
 		http.Redirect(w, r, "/login", http.StatusFound)
 	})
 	_, err := s.run("", "list")
-	require.ErrorContains(t, err, "别的地址")
+	require.ErrorContains(t, err, "重定向")
 }
 
 func TestWatchOutlastsAnOutageAndKeepsItsPlace(t *testing.T) {

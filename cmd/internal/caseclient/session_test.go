@@ -38,7 +38,7 @@ func TestAPersonStartsACaseAndAnswersATask(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "XW-ZR-2026-015\n", out)
 	_, err = s.run(`{"kind":"admision","form":{}}`, "start", "--login", "clerk", "--body", "-")
-	require.ErrorContains(t, err, "可以用的代码：admission（")
+	require.ErrorContains(t, err, "可用代码：admission（")
 
 	out, err = s.run("", "tasks", "--login", "member")
 	require.NoError(t, err)
@@ -49,7 +49,7 @@ func TestAPersonStartsACaseAndAnswersATask(t *testing.T) {
 	require.Regexp(t, `HOLDER +role=[a-z.]+ unit=XW-`, out)
 
 	_, err = s.run("", "answer", "--login", "member", task, "yes")
-	require.ErrorContains(t, err, "可以用的代码：agree（")
+	require.ErrorContains(t, err, "可用代码：agree（")
 	out, err = s.run("", "answer", "--login", "member", task, "agree", "--opinion", "可以", "--json")
 	require.NoError(t, err)
 	require.Contains(t, out, `"state":"done"`)

@@ -46,12 +46,12 @@ func TestTheCommandWarnsBeforeItRemovesMostOfAList(t *testing.T) {
 
 	said, err := run("list import ~/list-relief.csv --yes")
 	require.NoError(t, err)
-	require.Regexp(t, `(?s)协助清单现有的 2 项，导入以后全部移出.*已公布`, said)
+	require.Regexp(t, `(?s)协助清单现有的 2 项，导入后全部移出.*已公布`, said)
 }
 
 func TestEachPositionSaysWhatItHasHit(t *testing.T) {
 	t.Parallel()
-	choices := []table.Choice{{Value: "keep", Label: "照样列入"}, {Value: "new:a b,c", Label: "新设"}}
+	choices := []table.Choice{{Value: "keep", Label: "照常列入"}, {Value: "new:a b,c", Label: "新设"}}
 	answers := answerFlag{byID: map[string]string{}, byPosition: map[string]int{}}
 	require.NoError(t, answers.Set("1=1,a1=2,mistyped=a,b"))
 
@@ -59,15 +59,15 @@ func TestEachPositionSaysWhatItHasHit(t *testing.T) {
 	_, err := answers.read(io.Discard, &warnings, func(given map[string]string) (table.Summary, error) {
 		return table.Summary{
 			Questions: []table.Question{{ID: "asked", Text: "已故的怎么办？", Choices: choices, Answer: given["asked"]}},
-			Assumed:   []table.Question{{ID: "assumed", Text: "是什么岗位？", Choices: choices}},
+			Assumed:   []table.Question{{ID: "assumed", Text: "无法确定岗位？", Choices: choices}},
 		}, nil
 	})
 	require.NoError(t, err)
 
 	lines := strings.Split(strings.TrimSpace(warnings.String()), "\n")
 	require.Len(t, lines, 3)
-	require.Regexp(t, `1=1 .*已故的怎么办.*照样列入.* --answer asked=keep$`, lines[0])
-	require.Regexp(t, `a1=2 .*是什么岗位.*新设.* --answer 'assumed=new:a b,c'$`, lines[1])
+	require.Regexp(t, `1=1 .*已故的怎么办.*照常列入.* --answer asked=keep$`, lines[0])
+	require.Regexp(t, `a1=2 .*无法确定岗位.*新设.* --answer 'assumed=new:a b,c'$`, lines[1])
 	require.Regexp(t, `mistyped=a,b.*没有这一问`, lines[2])
 }
 

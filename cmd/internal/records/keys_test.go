@@ -39,7 +39,7 @@ func TestCommandsRefuseAnotherKeyUntilItIsGivenUp(t *testing.T) {
 	file := filepath.Join(dir, "ballot.key")
 	require.NoError(t, os.WriteFile(file, []byte(strings.Repeat("00", 32)), 0o600))
 	require.NoError(t, command("unit add A 甲区 district"))
-	require.ErrorContains(t, command("key give-up ballot --yes"), "没有要放弃的")
+	require.ErrorContains(t, command("key give-up ballot --yes"), "无需放弃")
 
 	require.NoError(t, os.WriteFile(file, []byte(strings.Repeat("0c", 32)), 0o600))
 	require.ErrorContains(t, command("key give-up ballot"), "再也打不开")

@@ -26,11 +26,11 @@ func TestADistrictIsJoined(t *testing.T) {
 		{"migrate", "", ""},
 		{"unit add YT 云汀市 city", "", ""},
 		{"staff table ~/empty.xlsx", "已写入", ""},
-		{"staff import ~/bad.csv --yes --passwords ~/first", "属于哪个街道", "--answer"},
+		{"staff import ~/bad.csv --yes --passwords ~/first", "属街道", "--answer"},
 		{"staff import ~/good.csv", "第 2 行：是表头", ""},
 		{"staff import ~/good.csv", "还没有保存", ""},
 		{"staff import ~/good.csv --yes", "", "--passwords"},
-		{"staff import ~/good.csv --yes --passwords ~/bad.csv", "", "没有覆盖"},
+		{"staff import ~/good.csv --yes --passwords ~/bad.csv", "", "未覆盖"},
 		{"staff import ~/good.csv --yes --passwords ~/first", "3 个单位、1 个账号、1 个岗位", ""},
 		{"staff import ~/good.csv --yes --passwords ~/first", "0 个单位、0 个账号、0 个岗位；1 个", ""},
 	} {

@@ -35,6 +35,6 @@ func TestBoardFollowsTheDecisionsAboutStations(t *testing.T) {
 	require.Equal(t, day, nextStationDay(b, day))
 	require.Contains(t, applyStationDecisions(published, b, day)[1].Text, "11月18日")
 	require.Equal(t, later, nextStationDay(b, day.AddDays(1)))
-	require.Equal(t, "投票已经结束。", applyStationDecisions(published, b, later)[2].Text)
+	require.Equal(t, "投票已结束。", applyStationDecisions(published, b, later)[2].Text)
 	require.Zero(t, nextStationDay(b, later.AddDays(1)))
 }

@@ -62,7 +62,7 @@ func TestResidentsReadTheNoticesOfAnElection(t *testing.T) {
 	v := electionstest.Electing(t)
 	page := v.Get("/gs/" + electionstest.ElectionNumber)
 	require.Equal(t, http.StatusOK, page.Code)
-	require.Contains(t, page.Body.String(), "还没有公布公告")
+	require.Contains(t, page.Body.String(), "暂无公告")
 
 	hang(
 		v,
@@ -97,7 +97,7 @@ func TestResidentsSeeWhereToVote(t *testing.T) {
 	t.Parallel()
 	v := electionstest.Electing(t)
 	place := election.Places("8:00 至 18:00", []election.Station{{Name: "第一投票站", Place: "居委会"}})
-	hang(v, t, posted("n3", "place", "投票时间和地点公告", "10", false, blocks.Text("投票日是2026年11月22日。请到下列地点投票："), place))
+	hang(v, t, posted("n3", "place", "投票时间和地点公告", "10", false, blocks.Text("投票日为2026年11月22日。请到下列地点投票："), place))
 	text := v.Get("/gs/" + electionstest.ElectionNumber).Body.String()
 	require.Contains(t, text, "投票日<br>2026年11月22日（周日）")
 	require.Less(t, strings.Index(text, "8:00"), strings.Index(text, "第 10 号"))

@@ -24,9 +24,9 @@ func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) 
 
 	former, winner := holder("赵强", "2021-01-01"), holder("王芳", "2026-11-23")
 	for want, holders := range map[string][]procedure.Person{
-		"「社区主任」：王芳（00012）已经当选，还没有任职；赵强不再担任这个职务，还没有免去": {former},
-		"「社区主任」：赵强不再担任这个职务，还没有免去":                     {former, winner},
-		"「社区主任」：李明不再担任这个职务，还没有免去":                     {winner, holder("李明", "2021-01-01")},
+		"「社区主任」：王芳（00012）已当选，尚未办理任职；赵强不再担任该职务，尚未免职": {former},
+		"「社区主任」：赵强不再担任该职务，尚未免职":                     {former, winner},
+		"「社区主任」：李明不再担任该职务，尚未免职":                     {winner, holder("李明", "2021-01-01")},
 		"": {winner, holder("孙助", "2026-11-24")},
 	} {
 		require.Equal(t, want, comparePost(office, holders, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text)

@@ -47,11 +47,11 @@ func TestVotersRollsThatAreNotTaken(t *testing.T) {
 	servertest.RefusedWith(t, correct(""), 422, "electorate.correction")
 	mode = rules.HouseholdReps
 	r := correct(`"strike":["00002"],"add":[{"name":"示例-林二","id":"990101198811200020","group":"1组","home":"3-1-201","kind":"local"}],`)
-	require.Contains(t, servertest.RefusedWith(t, r, 409, electorate.CodePerson).Detail, "每户只有一名")
+	require.Contains(t, servertest.RefusedWith(t, r, 409, electorate.CodePerson).Detail, "每户限一名")
 	mode = ""
 	require.Equal(t, 409, correct(`"strike":["00002"],`).Code, "who votes is not decided")
 	mode = rules.AllVoters
 	w.CloseCase(electionstest.ElectionNumber, procedure.Lapsed)
 	require.Contains(t,
-		servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已经办结")
+		servertest.RefusedWith(t, correct(`"strike":["00002"],`), 409, electorate.CodeSettled).Detail, "已办结")
 }

@@ -215,7 +215,7 @@ func TestThinSecondBallotsLeaveTheFirstStanding(t *testing.T) {
 		require.Equal(t, open, p.open(kind))
 		p.enter("一站", 400, 400, nil, got(rules.Member, "委乙", 250))
 		require.Contains(t, p.count().Text(), "已有的 4 名成员不受影响")
-		require.Contains(t, p.last().Result.Result.String(), "已经当选的主甲、副甲、委甲、委戊不受影响")
+		require.Contains(t, p.last().Result.Result.String(), "已当选的主甲、副甲、委甲、委戊不受影响")
 	}
 
 	p.list.Withdrawn = []string{"委丁"}

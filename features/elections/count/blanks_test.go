@@ -102,7 +102,7 @@ func TestABlankCellIsNotPrintedAsZero(t *testing.T) {
 	sheets := []Sheet{{Station: "一站", First: &short, Second: &short}}
 
 	require.Contains(t, short.Figures(), "委员：无效票 —，弃权票 —")
-	require.Contains(t, b.DescribeUnknownTotals(sheets), "一站没有录入委员的无效票，合计里不含这个数。")
+	require.Contains(t, b.DescribeUnknownTotals(sheets), "一站未录入委员的无效票，合计不含该项。")
 
 	short.Count.Offices[0].Votes[1].For = 30
 	require.Empty(t, b.DescribeUnknownTotals(sheets), "the votes account for all ballots")

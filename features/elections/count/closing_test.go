@@ -25,10 +25,10 @@ func TestAMeetingOfRepresentativesClosesWhenThosePresentHaveVoted(t *testing.T) 
 	}
 
 	b.Election.Rule = defaultRule(t)
-	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 0), "每个人都投过票")
+	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 0), "全部人员投票")
 	b.Election.Mode = rules.ResidentReps
 	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 40, 0), "法定人数")
-	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 54), "登记领票的是 54 人")
+	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 54), "登记领票 54 人")
 	require.NoError(t, b.CloseEarly(EarlyClose{At: now}, 55, 0))
 	require.NoError(t, b.CheckPollsClosed(now))
 

@@ -83,9 +83,9 @@ func TestAnOverfullBoxIsReportedButNotMixed(t *testing.T) {
 	require.Equal(t, electing.VoidMayChange, effect)
 
 	again := b.withDecision(electing.Decision{Measure: electing.Repoll, Stations: []string{"东箱"}})
-	require.ErrorContains(t, again.CheckReady(again.AddMixedBoxes(stored)), "东箱还没有录入")
+	require.ErrorContains(t, again.CheckReady(again.AddMixedBoxes(stored)), "东箱尚未录入")
 	b.Stations[1].Mobile = 4
-	require.ErrorContains(t, b.CheckReady(b.AddMixedBoxes(stored)), "东箱还没有录入")
+	require.ErrorContains(t, b.CheckReady(b.AddMixedBoxes(stored)), "东箱尚未录入")
 }
 
 func TestMixedVotesDoNotCountOnceOneOfTheirBoxesIsExcluded(t *testing.T) {
@@ -105,7 +105,7 @@ func TestMixedVotesDoNotCountOnceOneOfTheirBoxesIsExcluded(t *testing.T) {
 	}
 
 	withoutHall := b.withDecision(electing.Decision{Measure: electing.VoidBox, Stations: []string{"会场"}})
-	require.ErrorContains(t, withoutHall.CheckReady(withoutHall.AddMixedBoxes(stored)), "东箱还没有录入")
+	require.ErrorContains(t, withoutHall.CheckReady(withoutHall.AddMixedBoxes(stored)), "东箱尚未录入")
 }
 
 func TestNoBoxIsEnteredTwice(t *testing.T) {

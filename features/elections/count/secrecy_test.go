@@ -52,7 +52,7 @@ func TestABoxThatIsMixedWithNoPapersCountsAsAlone(t *testing.T) {
 	r, err := b.Count(nil, sheets, nil)
 
 	require.NoError(t, err)
-	require.Equal(t, []electing.Questioned{{Station: "会场", Doubts: []string{"发出和收回的选票都是 0"}}}, r.Doubts)
+	require.Equal(t, []electing.Questioned{{Station: "会场", Doubts: []string{"发出和收回的选票均为 0"}}}, r.Doubts)
 	require.Empty(t, r.Sheet.Offices)
 	require.False(t, b.mayUseVotes(sheets, "会场"))
 	require.False(t, b.mayUseVotes(sheets, "东箱"))
@@ -82,7 +82,7 @@ func TestTheRemarkOnTooManyPapersQuotesNothingAboutAMobileBox(t *testing.T) {
 	sheets[0].First.Explanation = "有别站的选民"
 	sheets[1].First.Explanation = "三位老人都选了甲"
 
-	require.Equal(t, "发出选票 3 张，在本站投票的小组只有 2 名选民", b.DescribeExcess(sheets, "东箱", 2))
+	require.Equal(t, "发出选票 3 张，在本站投票的小组仅有 2 名选民", b.DescribeExcess(sheets, "东箱", 2))
 	require.Contains(t, b.DescribeExcess(sheets, "会场", 60), "有别站的选民")
 
 	sheets[0] = agreed(t, "会场", counted(70, 70, map[string]int64{"甲": 60}))

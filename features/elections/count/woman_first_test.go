@@ -23,7 +23,7 @@ func TestAResultSaysWhyAWomanGoesFirst(t *testing.T) {
 		r, err := b.Count(nil, []Sheet{sheet}, nil)
 		require.NoError(t, err)
 
-		const reason = "甲在得票过线的妇女中得票最多，优先当选"
+		const reason = "甲在达到当选票数的妇女中得票最多，优先当选"
 		brief := electing.BriefOfTallies([]electing.Tally{electing.Tally(r)}, rules.AllVoters)
 		require.Equal(t, isFirst, strings.Contains(r.Result.String(), reason), votes)
 		require.Equal(t, isFirst, strings.Contains(fmt.Sprint(brief.Findings), reason), votes)

@@ -77,9 +77,9 @@ func TestWhoMayVote(t *testing.T) {
 	require.Len(t, left, 5)
 	require.Contains(t, left["示例-吴四"], "未满 18 周岁（2026年11月23日")
 	require.Contains(t, left["示例-王六"], "不满 6 个月")
-	require.Contains(t, left["示例-陈八"], "没有表示愿意")
+	require.Contains(t, left["示例-陈八"], "未表示愿意")
 	require.Contains(t, left["示例-褚九"], "被剥夺政治权利")
-	require.Equal(t, "与第 2 行是同一人", left["示例-陈 一"])
+	require.Equal(t, "与第 2 行为同一人", left["示例-陈 一"])
 
 	var names []string
 	for _, v := range r.Voters {
@@ -101,27 +101,27 @@ func TestBadRows(t *testing.T) {
 		value  string
 		why    string
 	}{
-		"no name":            {0, "", "没有填写"},
+		"no name":            {0, "", "未填写"},
 		"a lost character":   {0, "示例-王?", "生僻字"},
 		"a number in a name": {0, "陈一" + person("19610302", 1), "含有证件号码"},
-		"nobody":             {0, "空户", "不是姓名"},
-		"several":            {0, "陈一等3人", "一人一行"},
-		"a room as a day":    {5, "3月1日", "被当作了日期"},
+		"nobody":             {0, "空户", "不是有效姓名"},
+		"several":            {0, "陈一等3人", "每人一行"},
+		"a room as a day":    {5, "3月1日", "被识别为日期"},
 		"an unseen mark":     {2, "1\u202e组", "看不见"},
 		"a fault":            {5, "#REF!", "是错误值"},
-		"no number":          {1, "无", "没有填写"},
+		"no number":          {1, "无", "未填写"},
 		"a spoilt number":    {1, "9.90101E+17", "科学计数"},
 		"a wrong kind":       {6, "户籍/常住", "只能填本地户籍、非户籍常住、社区工作者"},
 		"a wrong word":       {7, "2", "只能填是、否"},
-		"a formula":          {0, `=HYPERLINK("http://x.invalid")`, "会被电子表格当作公式"},
-		"a hidden formula":   {2, "＋1组", "会被电子表格当作公式"},
-		"a worker since":     {6, "社区工作者", "从哪天起"},
+		"a formula":          {0, `=HYPERLINK("http://x.invalid")`, "将被电子表格识别为公式"},
+		"a hidden formula":   {2, "＋1组", "将被电子表格识别为公式"},
+		"a worker since":     {6, "社区工作者", "”列填写居住起始日期"},
 		"a day that is two":  {8, "3/4/2026", ""},
 	} {
 		row := append([]string{}, good...)
 		row[c.column] = c.value
 		if name == "a day that is two" {
-			row[6], c.why = "社区工作者", "看不出是哪一天"
+			row[6], c.why = "社区工作者", "无法识别日期"
 		}
 
 		r := read(t, occasion(), row, []string{
@@ -165,7 +165,7 @@ func TestHouseholds(t *testing.T) {
 	)
 	require.Len(t, r.Voters, 1)
 	require.Contains(t, r.Bad[1].Why, "每户派一名代表")
-	require.Contains(t, r.Bad[0].Why, "这一户已由第 2 行的“示例-陈一”代表")
+	require.Contains(t, r.Bad[0].Why, "该户已由第 2 行的“示例-陈一”代表")
 }
 
 // TestMasked: of people whose day of birth is hidden somebody has to say that they are of age, once for all.
@@ -238,7 +238,7 @@ func TestTemplate(t *testing.T) {
 	content, err = electorate.Template("xlsx")
 	require.NoError(t, err)
 	_, err = electorate.Read(t.Context(), "模板.xlsx", content, occasion())
-	require.ErrorContains(t, err, "没有选民名单内容")
+	require.ErrorContains(t, err, "尚无选民名单内容")
 }
 
 // TestMarks: 同上 is read as the row above once somebody says so, and a mark for nothing is nothing.
@@ -246,8 +246,8 @@ func TestMarks(t *testing.T) {
 	o := occasion()
 	rows := [][]string{
 		{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "本地户籍", "是", "/", "无"},
-		{"示例-林二", person("19881120", 2), "同上", "〃", "同上", "202", "同上", "同上", "——", "/"},
-		{"示例-周三", person("19881121", 3), "同上", "同上", "无", "203", "同上", "是", "暂无", "—"},
+		{"示例-林二", person("19881120", 2), "未登记或打印人无权查看时为空", "〃", "未登记或打印人无权查看时为空", "202", "未登记或打印人无权查看时为空", "未登记或打印人无权查看时为空", "——", "/"},
+		{"示例-周三", person("19881121", 3), "未登记或打印人无权查看时为空", "未登记或打印人无权查看时为空", "无", "203", "未登记或打印人无权查看时为空", "是", "暂无", "—"},
 	}
 
 	r := read(t, o, rows...)
@@ -266,7 +266,7 @@ func TestMarks(t *testing.T) {
 	o.Answers = map[string]string{r.Questions[0].ID: "no"}
 	r = read(t, o, rows...)
 	require.Equal(t, 2, r.BadRows)
-	require.Contains(t, r.Bad[0].Why, "请写出是什么")
+	require.Contains(t, r.Bad[0].Why, "请填写具体内容")
 }
 
 // TestHomesInOneColumn are one home however they are written.
@@ -281,7 +281,7 @@ func TestHomesInOneColumn(t *testing.T) {
 	r, err := electorate.Read(t.Context(), "名单.csv", []byte(text), o)
 	require.NoError(t, err)
 	require.Len(t, r.Bad, 1)
-	require.Contains(t, r.Bad[0].Why, "这一户已由第 2 行")
+	require.Contains(t, r.Bad[0].Why, "该户已由第 2 行")
 	var homes []string
 	for _, v := range r.Voters {
 		homes = append(homes, v.Home)

@@ -45,12 +45,12 @@ func TestInstructionsFollowTheRuleAndTheBallot(t *testing.T) {
 		contests  []rules.Contest
 		says, not string
 	}{
-		{count.Ballot{}, all, "这个职务的部分无效", "整张"},
-		{strict, all, "有一个职务多于应选名额的，整张选票无效", "照计"},
-		{strict, all, "把同一人选为两个职务的", "妇女"},
-		{strict, all[:1], "这张选票无效", "两个职务"},
-		{count.Ballot{}, women, "只有妇女能够当选", "得票相同"},
-		{count.Ballot{Tie: &rules.Revote{}}, all[:1], "不能另选他人", "写上姓名"},
+		{count.Ballot{}, all, "该职务部分无效", "整张"},
+		{strict, all, "任一职务多于应选名额的，整张选票无效", "照计"},
+		{strict, all, "将同一人选为两个职务的", "妇女"},
+		{strict, all[:1], "该选票无效", "两个职务"},
+		{count.Ballot{}, women, "仅限妇女当选", "得票相同"},
+		{count.Ballot{Tie: &rules.Revote{}}, all[:1], "不得另选他人", "写姓名"},
 	} {
 		text := strings.Join(election{}.ballotPaper(round{Ballot: c.ballot}, "", c.contests).Instructions, "")
 		require.Contains(t, text, c.says)
@@ -100,7 +100,7 @@ func TestBallotKeepsItsOrderWhenSomebodyOnItRetires(t *testing.T) {
 			},
 		},
 	}
-	require.Equal(t, "按预选得票多少排列", e.describeOrder(round{}, rules.Contest{
+	require.Equal(t, "按预选得票数排列", e.describeOrder(round{}, rules.Contest{
 		Office:     rules.Chair,
 		Candidates: []string{"潘明", "王明", "丁明"},
 	}))
@@ -154,6 +154,6 @@ func TestTheCardOfAMobileVoterNamesHerBox(t *testing.T) {
 		Station: electing.Station{Name: "东箱", Mobile: 1},
 		Voters:  []string{"乙"},
 	})
-	want := []VoterGroup{{"1组", []Voter{walks}, "第一投票站（党群服务中心）"}, {"东箱", []Voter{stays}, "在东箱投票，不必到投票站"}}
+	want := []VoterGroup{{"1组", []Voter{walks}, "第一投票站（党群服务中心）"}, {"东箱", []Voter{stays}, "在东箱投票，无需前往投票站"}}
 	require.Equal(t, want, groupCards([]Voter{walks, stays}, places))
 }

@@ -20,11 +20,11 @@ func TestResidentsReadWhatBecameOfAPassedVote(t *testing.T) {
 		meeting string
 		end     procedure.Outcome
 	}{
-		"还须居民会议或者居民代表会议决定。": {},
+		"尚须经居民会议或居民代表会议决定。": {},
 		agreed:         {meeting: agreed},
 		rejected + "。": {end: procedure.Outcome{State: procedure.Rejected, Result: rejected}},
 		"表决通过，但不再实施。":  {agreed, procedure.Outcome{State: procedure.Withdrawn, Result: "内部的理由"}},
-		"表决通过以后，办理已经终止，详情请问组织单位。": {end: procedure.Outcome{State: procedure.Terminated, Result: "内部的理由"}},
+		"表决通过后办理已终止，详情请咨询组织单位。": {end: procedure.Outcome{State: procedure.Terminated, Result: "内部的理由"}},
 	} {
 		w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Meeting = true })
 		code := codeOf(w, "0001")
@@ -56,5 +56,5 @@ func TestResidentsReadWhatBecameOfAPassedVote(t *testing.T) {
 func TestVotersAreToldThatTheirCodeShowsTheirChoice(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Hidden = true })
-	require.Contains(t, open(w.Client(), codeOf(w, "0001")).Poll.ReadBy, "打印信的工作人员也拿得到投票码")
+	require.Contains(t, open(w.Client(), codeOf(w, "0001")).Poll.ReadBy, "打印通知信的工作人员也可获取投票码")
 }

@@ -68,7 +68,7 @@ func TestTheLettersArePrintedAgainAfterANewNoticeOfTheVote(t *testing.T) {
 	announce("n2")
 	require.Len(t, w.DutiesOf("director"), 1)
 	require.Contains(t, w.DutiesOf("director")[0].Note, "表决公告已重新发布")
-	require.Equal(t, "打印每户的表决通知信", board(w, "director").Next.Label)
+	require.Equal(t, "打印表决通知信", board(w, "director").Next.Label)
 
 	printLetters()
 	require.Empty(t, w.DutiesOf("director"))

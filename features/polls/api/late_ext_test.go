@@ -90,11 +90,11 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			require.Equal(t, 200,
 				w.As("street").Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
 			require.Equal(t, 200,
-				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"尚未签名"}`).Code)
 			tally, err = w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
 			require.EqualValues(t, 2, tally.Agreed)
-			require.Regexp(t, "1 张是截止前收到、截止后录入的；另有 1 张", tally.Text)
+			require.Regexp(t, "1 张于截止前收到、截止后录入；另有 1 张", tally.Text)
 			late := servertest.Read[record.Page[ballot.Sheet]](t,
 				director.Do(http.MethodGet, pollPath+"/sheets?state=late", nil))
 			require.Len(t, late.Items, 1)
@@ -153,7 +153,7 @@ func TestCanvassersOnlyTakeDoorBallots(t *testing.T) {
 	for _, path := range []string{"", "/voters", "/sheets"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","reason":"没有签名"}`).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","reason":"尚未签名"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/door", nil).Code)
@@ -268,7 +268,7 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	require.Equal(t, []int{11, 18, 19, 20}, days)
 	require.Equal(t, procedure.CommunityDirector, told.list[0].To.Role)
 	require.Contains(t, told.list[0].Remark,
-		"已参与 1/12 人，至少须 8 人，参与还差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，参与还差 560.00 平方米")
+		"已参与 1/12 人，至少须 8 人，参与尚差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，参与尚差 560.00 平方米")
 	require.Equal(t, "参与已达到比例", told.list[3].Subject)
 }
 

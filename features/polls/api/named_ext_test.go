@@ -52,14 +52,14 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 		servertest.Read[pollapi.SheetResult](t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0002"))).Receipt)
 
 	require.Equal(t, 200,
-		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"尚未签名"}`).Code)
 	for _, voter := range []string{"0003", "0004"} {
 		servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet(voter)), 403, ballot.CodeSheet)
 	}
 	for _, path := range []string{"", "/voters", "/sheets", "/door"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","reason":"没有签名"}`).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","reason":"尚未签名"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/paper", nil).Code)
@@ -106,7 +106,7 @@ func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 		for _, d := range duties {
 			require.NoError(t, told.QueueMessages(t.Context(), notify.DutyMessages(d, calendar.Official(), w.Now)))
 		}
-		return slicex.Filter(told.list, func(m notify.Message) bool { return m.TaskTitle == "录第二遍" })
+		return slicex.Filter(told.list, func(m notify.Message) bool { return m.TaskTitle == "复录表决票" })
 	}
 	messages := remind()
 	require.Len(t, messages, 1)

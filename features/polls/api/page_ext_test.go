@@ -39,7 +39,7 @@ func TestNoticePage(t *testing.T) {
 		roll[0].Fingerprint,
 		"计票单位：业主",
 		"12 人，专有部分面积 960.00 平方米",
-		"一人至多代理 3 户",
+		"每人最多代理 3 户",
 		"gongzhi/" + servertest.PollNumber + "\n2\n",
 		`<img class="qr" src="data:image/png;base64,iVBOR`,
 	} {
@@ -56,7 +56,7 @@ func TestNoticePage(t *testing.T) {
 		"16.66%（2/12）",
 		"不少于 2/3",
 		"异议期内",
-		"截止也记一条",
+		"因此记录数多于票数",
 		"/api/v1/public/polls/" + servertest.PollNumber + "/export",
 	} {
 		require.Contains(t, page, shown)
@@ -144,7 +144,7 @@ func TestNoticePageMissing(t *testing.T) {
 	} {
 		r := w.Get(path)
 		require.Equal(t, http.StatusNotFound, r.Code, path)
-		require.Contains(t, r.Body.String(), "没有这个表决")
+		require.Contains(t, r.Body.String(), "未找到该表决")
 	}
 
 	w.API.Store = broken{w.Polls}
@@ -166,8 +166,8 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 		Opens:  servertest.Monday,
 		Closes: calendar.DateOf(servertest.Monday).AddDays(1).End(),
 	}))
-	const numbers = "同意至少 9 人（全体 12 人都参与时）；只有 8 人参与时，至少 6 人。"
-	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日", "满 90 日才可以再次表决"}
+	const numbers = "同意至少 9 人（全体 12 人均参与时）；只有 8 人参与时，至少 6 人。"
+	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日", "满 90 日方可再次表决"}
 	page := w.Get("/gs/" + servertest.PollNumber).Body.String()
 	for _, shown := range append(follows, "至 2026年9月22日（周二） 24:00", numbers) {
 		require.Contains(t, page, shown)
@@ -175,7 +175,7 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 	opened := open(w.Client(), codeOf(w, "0003"))
 	require.Contains(t, strings.Join(opened.Poll.Plain, ""), numbers)
 	require.Subset(t, strings.Split(strings.Join(append(opened.Poll.Passes, opened.Poll.Fails...), "。"), "。"),
-		[]string{"表决的事项不实施"})
+		[]string{"表决事项不予实施"})
 
 	page = pollstest.Preparing(t).Get("/gs/" + servertest.PollNumber).Body.String()
 	for _, gone := range append(follows, numbers) {
@@ -197,11 +197,11 @@ func TestRollOnTheWall(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t)
 	require.Contains(t, w.Get("/gs/"+servertest.PollNumber+"/roll").Body.String(), "清册尚未公示")
-	const asks = "请核对自己的一行，不对的在此以前向"
+	const asks = "请核对本人信息，如有错误，请在截止前向"
 	require.NotContains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), asks)
 	until := displays(w, "roll").Day.Long()
 	top, _, _ := strings.Cut(w.Get("/gs/"+servertest.PollNumber).Body.String(), "表决事项</h2>")
-	require.Contains(t, top, "清册正在公示，到"+until+" 24:00为止。"+asks, "who looks for the own line finds it first")
+	require.Contains(t, top, "清册正在公示，至"+until+" 24:00截止。"+asks, "who looks for the own line finds it first")
 	require.Contains(t, top, `href="/gs/`+servertest.PollNumber+`/roll"`)
 	r := w.Get("/gs/" + servertest.PollNumber + "/roll")
 	require.Equal(t, 200, r.Code)

@@ -59,8 +59,8 @@ func TestLettersAsDocument(t *testing.T) {
 		"示例-业主03",
 		codeOf(w, "0003"),
 		"https://vote.example/v\n",
-		"查得到您选了什么",
-		"截止前可以更改",
+		"查看您的表决意见",
+		"截止前可更改",
 	} {
 		require.Contains(t, third, shown)
 	}
@@ -143,7 +143,7 @@ func TestSheetsAndVisits(t *testing.T) {
 	require.Equal(t, 12, strings.Count(sheets, "□ 同意 | □ 不同意 | □ 弃权"))
 	require.Contains(t, sheets, "专有部分面积 | 80.00 平方米")
 	require.Contains(t, sheets, "受托人签名")
-	require.Contains(t, sheets, "这是记名表决")
+	require.Contains(t, sheets, "本次为记名表决")
 	require.NotContains(t, sheets, "交回地点", "the form names none")
 	visits := printedText(w, "auditor", "visits", "&filter=silent%3Dtrue")
 	require.Contains(t, visits, "1 号楼（10 票）")
@@ -189,13 +189,13 @@ func TestTallySheetWithholdsAreas(t *testing.T) {
 	w := voted(withRoll(t, []int64{5_011, 6_022, 7_033, 8_044, 9_055}, withholding), 5, 0)
 	full, public := printedText(w, "director", "tally", ""), printedText(w, "operator", "tally", "")
 	for _, shown := range []string{
-		"不同意 | 1 | 50.11 | 20.00% / 14.24%", "不要张贴", "途径：网上 5 张，纸质 0 张，入户 0 张。", "不少于 2/3 | 达到", "结论：通过",
+		"不同意 | 1 | 50.11 | 20.00% / 14.24%", "请勿张贴", "途径：网上 5 张，纸质 0 张，入户 0 张。", "不少于 2/3 | 达到", "结论：通过",
 	} {
 		require.Contains(t, full, shown)
 	}
 	require.Contains(t, public, "收回有效票 | 5 | 351.65 |")
 	require.Contains(t, public, "不同意 | 1 | 不公布 | 20.00%\n")
-	for _, hidden := range []string{"50.11", "301.54", "不要张贴"} {
+	for _, hidden := range []string{"50.11", "301.54", "请勿张贴"} {
 		require.NotContains(t, public, hidden)
 	}
 }

@@ -59,13 +59,13 @@ func TestProspects(t *testing.T) {
 		latest  string
 		text    string
 	}{
-		"nothing cast": {chance: "open", text: "在2026年9月22日（周二）截止之前都还可以通过，截止时没有达到比例的，不能通过。"},
+		"nothing cast": {chance: "open", text: "在2026年9月22日（周二）截止前仍有可能通过；截止时未达到规定比例的，表决不通过。"},
 		"extension to come": {
 			yes:    7,
 			change: func(p *ballot.Poll) { p.Extension = 5 },
 			chance: "open",
 			latest: "2026-09-28",
-			text:   "截止时参与不足规定比例的，按公告延长一次 5 日，到2026年9月28日（周一）为止",
+			text:   "截止时参与表决未达到规定比例的，按公告延长一次，共 5 日，至2026年9月28日（周一）最终截止",
 		},
 		"hidden, extension to come": {
 			yes:    1,
@@ -80,33 +80,33 @@ func TestProspects(t *testing.T) {
 			no:     2,
 			change: func(p *ballot.Poll) { p.Extension = 5 },
 			chance: "open",
-			text:   "截止之前都还可以通过，截止时",
+			text:   "截止前仍有可能通过；截止时",
 		},
 		"extended already": {
 			yes:    6,
 			change: func(p *ballot.Poll) { p.Extension, p.Extended = 5, 1 },
 			chance: "open",
-			text:   "截止之前都还可以通过，截止时",
+			text:   "截止前仍有可能通过；截止时",
 		},
-		"fails unless changed":   {no: 4, web: 4, chance: "fails", text: "票还可以改，到2026年9月22日（周二）截止时才能确定"},
-		"fails for certain":      {no: 4, change: final, chance: "fails", certain: true, text: "已经确定不能通过"},
-		"fails, but web ballots": {no: 4, web: 1, change: final, chance: "fails", text: "票还可以改"},
-		"passes unless changed":  {yes: 9, web: 9, chance: "passes", text: "按已投的票将会通过"},
-		"passes for certain":     {yes: 9, change: final, chance: "passes", certain: true, text: "已经确定达到比例"},
+		"fails unless changed":   {no: 4, web: 4, chance: "fails", text: "票仍可更改，结果于2026年9月22日（周二）截止时确定"},
+		"fails for certain":      {no: 4, change: final, chance: "fails", certain: true, text: "已确定无法通过"},
+		"fails, but web ballots": {no: 4, web: 1, change: final, chance: "fails", text: "票仍可更改"},
+		"passes unless changed":  {yes: 9, web: 9, chance: "passes", text: "按当前票数预计通过"},
+		"passes for certain":     {yes: 9, change: final, chance: "passes", certain: true, text: "已达到规定比例"},
 		"hidden and failing": {
 			no:     12,
 			change: func(p *ballot.Poll) { p.Hidden, p.Revisable = true, false },
 			chance: "open",
-			text:   "都还可以通过",
+			text:   "仍有可能通过",
 		},
-		"not begun":     {change: state(ballot.Preparing), chance: "waiting", text: "还没有开始"},
+		"not begun":     {change: state(ballot.Preparing), chance: "waiting", text: "尚未开始"},
 		"on a platform": {change: outside, chance: "waiting", text: "省平台"},
 		"closed": {
 			yes:     12,
 			change:  state(ballot.Closed),
 			chance:  "over",
 			certain: true,
-			text:    "以计票为准",
+			text:    "以计票结果为准",
 		},
 		"void": {change: state(ballot.Void), chance: "over", certain: true, text: "作废"},
 	} {
@@ -143,7 +143,7 @@ func TestProspects(t *testing.T) {
 	p.State, p.Result = ballot.Counted, &ballot.Result{Totals: totals, Verdict: verdict}
 	got, err := handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
-	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果是参与未达规定比例，表决不成立，异议期结束后确定。"}, got)
+	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果为参与未达规定比例，表决不成立，异议期结束后确定。"}, got)
 
 	p.State = ballot.Final
 	got, err = handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})

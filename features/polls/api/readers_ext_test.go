@@ -18,12 +18,12 @@ import (
 // from when they read.
 func TestVotersAreToldWhoReads(t *testing.T) {
 	t.Parallel()
-	for hidden, from := range map[bool]string{true: "。开票以后，", false: "表决期间和截止以后，"} {
+	for hidden, from := range map[bool]string{true: "。开票后，", false: "表决期间及截止后，"} {
 		w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Hidden = hidden })
 		w.Votes("0003", ballot.No)
 		told := open(w.Client(), codeOf(w, "0003")).Poll.ReadBy
 		require.Contains(t, told, from+consent.ChoiceReaders)
-		require.Equal(t, hidden, strings.Contains(told, "录入或者复核纸质票的人"), "a second entry tests a guess")
+		require.Equal(t, hidden, strings.Contains(told, "录入或复核纸质票的人"), "a second entry tests a guess")
 		for login, name := range map[string]string{
 			"director": "主任",
 			"street":   "街道",
@@ -63,7 +63,7 @@ func TestOthersReadNoChoices(t *testing.T) {
 		require.Positive(t, c.Cast.Heads)
 		require.Equal(t, reads, c.Yes.Heads+c.No.Heads > 0, login)
 		require.Equal(t, reads,
-			strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "是不同意"), login)
+			strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "字面表示不同意"), login)
 	}
 }
 
@@ -76,12 +76,12 @@ func TestEqualAreasNeedNoWarningOfLargeHomes(t *testing.T) {
 func TestTheLetterExplainsTheReceiptAndTheCanvasserDoesNot(t *testing.T) {
 	t.Parallel()
 	w := pollstest.VoteWorld(t, pollstest.WithReceipts)
-	require.Contains(t, printedText(w, "director", "letters", ""), "截止前可以更改（须凭回执），以最后一次为准")
+	require.Contains(t, printedText(w, "director", "letters", ""), "截止前可更改（须凭回执），以最后一次为准")
 
 	door := w.As("director").Do(http.MethodGet, pollPath+"/door", nil).Body.String()
 	for _, told := range []string{door, printedText(w, "director", "visits", "")} {
 		require.Contains(t, told, consent.ChoiceReaders)
-		require.Contains(t, told, "都选得一样")
-		require.NotContains(t, told, "投票码只显示")
+		require.Contains(t, told, "意见一致")
+		require.NotContains(t, told, "凭投票码仅可查询")
 	}
 }

@@ -68,7 +68,7 @@ func TestAnObjectorReadsTheAnswerWithTheCode(t *testing.T) {
 	for _, code := range []string{"", other.Code, own.ID} {
 		require.NotContains(t, page(code), answer)
 	}
-	require.Contains(t, page("0000"), "未找到这个查询码")
+	require.Contains(t, page("0000"), "未找到该查询码")
 
 	listed := func(login string) string {
 		r := w.As(login).Do(http.MethodGet, pollPath+"/objections", nil)

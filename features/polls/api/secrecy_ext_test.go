@@ -23,7 +23,7 @@ import (
 
 const (
 	pollPath    = "/polls/" + servertest.PollNumber
-	areaWarning = "别人可能由此算出您选了什么"
+	areaWarning = "他人可能据此推算出您的表决意见"
 )
 
 func withholding(terms *ballot.Terms) { terms.WithholdAreas = true }
@@ -259,7 +259,7 @@ func TestVotersAreTold(t *testing.T) {
 		report := servertest.Read[pollapi.RollReport](t,
 			director.Roll(pollPath+"/roll/check", "清册.csv", rollOf(areas), nil))
 		require.Equal(t, warned, report.Reveals)
-		require.Equal(t, warned, strings.Contains(report.Risk, "12 位业主的面积与谁都不同"))
+		require.Equal(t, warned, strings.Contains(report.Risk, "12 位业主的面积与其他业主均不相同"))
 		require.Equal(t, report.Risk, board(w, "director").Secrecy.Risk)
 
 		w.Freeze()
@@ -275,7 +275,7 @@ func TestVotersAreTold(t *testing.T) {
 				director.Do(http.MethodPost, pollPath+"/letters", `{"building":"1"}`)).Poll.ReadBy,
 		} {
 			require.Equal(t, warned, strings.Contains(text, areaWarning))
-			require.Contains(t, text, "都选得一样")
+			require.Contains(t, text, "意见一致")
 		}
 	}
 }

@@ -78,13 +78,13 @@ func TestWitnessFindsForgedBallots(t *testing.T) {
 		require.NotRegexp(t, "001[012]", denial.ID, "those who may not know the voter can read the id")
 	}
 
-	const told = "系统随机抽取 10 名网上投票人，监票人已询问 9 名，其中 3 名否认投过票"
+	const told = "系统随机抽取 10 名网上投票人，监票人已询问 9 名，其中 3 名否认曾投票"
 	tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	require.Contains(t, tally.ForNotice(), told)
 	require.Contains(t, w.Client().Do(http.MethodGet, "/public"+samplePollPath, nil).Body.String(),
 		`"calls":{"drawn":10,"asked":9,"denied":3}`)
-	require.Contains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "有 3 名网上投票人否认投过票，以下结果是否有效须由街道决定")
+	require.Contains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "有 3 名网上投票人否认曾投票，以下结果是否有效须由街道决定")
 
 	finished, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)

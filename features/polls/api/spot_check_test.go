@@ -22,6 +22,6 @@ func TestTheStreetIsToldTheSizeOfTheSample(t *testing.T) {
 	}
 	addSample(p, &b)
 	require.Equal(t, procedure.Warn, b.Findings[0].Level)
-	require.Equal(t, "计入的网上票共 18 张。系统随机抽取 3 名网上投票人，监票人已询问 2 名，其中 1 名否认投过票。",
+	require.Equal(t, "计入的网上票共 18 张。系统随机抽取 3 名网上投票人，监票人已询问 2 名，其中 1 名否认曾投票。",
 		b.Findings[0].Message)
 }

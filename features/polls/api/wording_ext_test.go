@@ -19,7 +19,7 @@ func TestAReplacedBallotHasNoNumberOnTheList(t *testing.T) {
 	check := func(r ballot.Receipt) string {
 		return w.Get("/gs/" + servertest.PollNumber + "?receipt=" + r.Tracker).Body.String()
 	}
-	const replaced = "已被后来的票替代"
+	const replaced = "已被此后提交的表决票替代"
 	require.NotContains(t, check(first), replaced,
 		"whoever has taken the receipt cannot press the voter to change back")
 

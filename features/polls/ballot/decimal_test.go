@@ -42,9 +42,9 @@ func TestArea(t *testing.T) {
 		{"8.0E1", true, 8000, ""},
 		{"1.2E+2", true, 12000, ""},
 		// The same digits as text were typed; fewer digits too.
-		{"94.079999999999998", false, 0, "小数多于两位"},
-		{"79.999999999", true, 0, "小数多于两位"},
-		{"1E-3", true, 0, "小数多于两位"},
+		{"94.079999999999998", false, 0, "最多两位小数"},
+		{"79.999999999", true, 0, "最多两位小数"},
+		{"1E-3", true, 0, "最多两位小数"},
 	} {
 		n, why := parseArea(c.text, c.stored)
 		assert.Equal(t, c.want, n, c.text)

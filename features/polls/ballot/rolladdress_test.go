@@ -62,9 +62,9 @@ func TestAddresses(t *testing.T) {
 		Row:    3,
 		Column: "房屋坐落",
 		Value:  "示例花园",
-		Why:    "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”",
+		Why:    "无法识别楼栋和房号，格式如“1号楼1单元101室”",
 	}, report.Bad[0])
-	assert.Equal(t, "没有填写", report.Bad[1].Why)
+	assert.Equal(t, "未填写", report.Bad[1].Why)
 
 	// Where the file has the columns themselves, the address is nobody's business.
 	report = read(t, "a.csv", located("楼栋,房号,地址", "1,101,别处", "1,102,"), rules.ByOwner)
@@ -83,7 +83,7 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 		assert.Equal(t, want, homes(report), head)
 		assert.Empty(t, report.Unused, head)
 		require.NotEmpty(t, report.Notes, head)
-		assert.Equal(t, "“"+head+"”这一列里是房屋坐落，按房屋坐落读", report.Notes[0].Text)
+		assert.Equal(t, "“"+head+"”列的内容为房屋坐落，按房屋坐落读", report.Notes[0].Text)
 	}
 
 	report := read(t, "a.csv", located("房号", "1-1-101", "2-1-101"), rules.ByOwner)
@@ -99,7 +99,7 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 	}
 	report = read(t, "a.csv", located("楼栋,房号", ",101", ",102"), rules.ByOwner)
 	require.Len(t, report.Bad, 2)
-	assert.Equal(t, "没有填写", report.Bad[0].Why, "nothing makes up for the building")
+	assert.Equal(t, "未填写", report.Bad[0].Why, "nothing makes up for the building")
 
 	// Rooms alone do not tell the building, nor do codes.
 	for _, head := range []string{"房号", "编号"} {

@@ -26,26 +26,26 @@ func TestBadLines(t *testing.T) {
 		column string
 		why    string
 	}{
-		"no code":                {change: []string{"编号", " "}, column: "编号", why: "没有填写"},
+		"no code":                {change: []string{"编号", " "}, column: "编号", why: "未填写"},
 		"code twice":             {change: []string{"编号", "0001"}, column: "编号", why: "与第 2 行重复"},
 		"code twice, full width": {change: []string{"编号", "０００１"}, column: "编号", why: "与第 2 行重复"},
 		"code too long":          {change: []string{"编号", long}, column: "编号", why: "至多 40 个字"},
-		"no building":            {change: []string{"楼栋", ""}, column: "楼栋", why: "没有填写"},
-		"place twice":            {change: []string{"房号", "0001"}, column: "房号", why: "与第 2 行是同一处"},
-		"no area":                {change: []string{"建筑面积（平方米）", ""}, column: "建筑面积（平方米）", why: "没有填写"},
+		"no building":            {change: []string{"楼栋", ""}, column: "楼栋", why: "未填写"},
+		"place twice":            {change: []string{"房号", "0001"}, column: "房号", why: "与第 2 行为同一处房屋"},
+		"no area":                {change: []string{"建筑面积（平方米）", ""}, column: "建筑面积（平方米）", why: "未填写"},
 		"area zero":              {change: []string{"建筑面积（平方米）", "0.00"}, column: "建筑面积（平方米）", why: "须大于零"},
 		"area no number":         {change: []string{"建筑面积（平方米）", "约80"}, column: "建筑面积（平方米）", why: "不是数字"},
 		"area with exponent":     {change: []string{"建筑面积（平方米）", "8E1"}, column: "建筑面积（平方米）", why: "不是数字"},
-		"area too exact":         {change: []string{"建筑面积（平方米）", "80.001"}, column: "建筑面积（平方米）", why: "小数多于两位"},
+		"area too exact":         {change: []string{"建筑面积（平方米）", "80.001"}, column: "建筑面积（平方米）", why: "最多两位小数"},
 		"area too large":         {change: []string{"建筑面积（平方米）", "10000000.01"}, column: "建筑面积（平方米）", why: "面积过大"},
 		"area negative":          {change: []string{"建筑面积（平方米）", "-80"}, column: "建筑面积（平方米）", why: "公式"},
-		"no use":                 {change: []string{"用途", ""}, column: "用途", why: "没有填写"},
+		"no use":                 {change: []string{"用途", ""}, column: "用途", why: "未填写"},
 		"use unknown":            {change: []string{"用途", "80"}, column: "用途", why: "住宅、非住宅、车位"},
 		"source unknown":         {change: []string{"面积来源", "登记簿/合同"}, column: "面积来源", why: "登记簿、实测、合同"},
 		"holding unknown":        {change: []string{"持有方式", "2"}, column: "持有方式", why: "单独、共同、按份"},
 		"yes or no":              {change: []string{"已交付", "2"}, column: "已交付", why: "是、否"},
-		"no owner":               {change: []string{"业主姓名", ""}, column: "业主姓名", why: "没有填写"},
-		"empty owner":            {change: []string{"业主姓名", "甲；；乙"}, column: "业主姓名", why: "没有姓名"},
+		"no owner":               {change: []string{"业主姓名", ""}, column: "业主姓名", why: "未填写"},
+		"empty owner":            {change: []string{"业主姓名", "甲；；乙"}, column: "业主姓名", why: "缺少姓名，请补填或删除多余的分号"},
 		"owner twice":            {change: []string{"业主姓名", "甲；甲", "证件号码", "1；1"}, column: "业主姓名", why: "重复"},
 		"ids too few":            {change: []string{"业主姓名", "甲；乙；丙", "证件号码", "E1；E2"}, column: "证件号码", why: "不对应"},
 		"shares below one": {
@@ -66,7 +66,7 @@ func TestBadLines(t *testing.T) {
 		"share zero": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "0/2；2/2"},
 			column: "份额",
-			why:    "不在零与一之间",
+			why:    "须在 0 至 1 之间",
 		},
 		"share no fraction": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "一半；一半"},
@@ -76,7 +76,7 @@ func TestBadLines(t *testing.T) {
 		"shares not whole": {
 			change: []string{"业主姓名", "甲；乙；丙", "证件号码", "1；2；3", "份额", "33.33%；33.33%；33.33%"},
 			column: "份额",
-			why:    "请写分数，如 1/3",
+			why:    "请填写分数，如 1/3",
 		},
 		"shares too few": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/1"},
@@ -97,7 +97,7 @@ func TestBadLines(t *testing.T) {
 		"voter no owner": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "投票人", "丙"},
 			column: "投票人",
-			why:    "不是这个单元的业主",
+			why:    "不是该房屋的业主",
 		},
 		"formula =":               {change: []string{"业主姓名", "=HYPERLINK(\"http://x\")"}, column: "业主姓名", why: "公式"},
 		"formula +":               {change: []string{"单元", "+1"}, column: "单元", why: "公式"},
@@ -106,14 +106,14 @@ func TestBadLines(t *testing.T) {
 		"formula, full width":     {change: []string{"买受人标识", "＝1"}, column: "买受人标识", why: "公式"},
 		"tab":                     {change: []string{"业主姓名", "甲\t乙"}, column: "业主姓名", why: "制表符"},
 		"unseen":                  {change: []string{"业主姓名", "甲\u202e乙"}, column: "业主姓名", why: "看不见"},
-		"a key others lack":       {change: []string{"买受人标识", "K1"}, column: "买受人标识", why: "另有 2 行没有填写"},
+		"a key others lack":       {change: []string{"买受人标识", "K1"}, column: "买受人标识", why: "另有 2 行未填写"},
 		"a number cut short":      {change: []string{"证件号码", "990101197001011000"}, column: "证件号码", why: "电子表格截断"},
-		"nobody":                  {change: []string{"业主姓名", "空置"}, column: "业主姓名", why: "不是姓名"},
-		"no letter":               {change: []string{"业主姓名", "0"}, column: "业主姓名", why: "不是姓名"},
+		"nobody":                  {change: []string{"业主姓名", "空置"}, column: "业主姓名", why: "不是有效姓名"},
+		"no letter":               {change: []string{"业主姓名", "0"}, column: "业主姓名", why: "不是有效姓名"},
 		"unsold as a name":        {change: []string{"业主姓名", "未售"}, column: "业主姓名", why: "建设单位所有"},
-		"others not named":        {change: []string{"业主姓名", "张三等2人"}, column: "业主姓名", why: "逐一写出"},
+		"others not named":        {change: []string{"业主姓名", "张三等2人"}, column: "业主姓名", why: "逐一填写"},
 		"a share in a name":       {change: []string{"业主姓名", "张三（50%）"}, column: "业主姓名", why: "份额"},
-		"a guardian without name": {change: []string{"监护人", "母亲"}, column: "监护人", why: "不是姓名"},
+		"a guardian without name": {change: []string{"监护人", "母亲"}, column: "监护人", why: "不是有效姓名"},
 		"a fault as text":         {change: []string{"单元", "#N/A"}, column: "单元", why: "错误值"},
 		"a column too narrow":     {change: []string{"房号", "#####"}, column: "房号", why: "错误值"},
 		"two uses":                {change: []string{"用途", "住宅/商业"}, column: "用途", why: "住宅、非住宅、车位"},
@@ -223,13 +223,13 @@ func TestBuyerKeys(t *testing.T) {
 		rows []row
 		why  string
 	}{
-		"same key, other owner":       {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E2", "K1")}, "业主却不同"},
-		"same owner, other key":       {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E1", "K2")}, "买受人标识却不同"},
+		"same key, other owner":       {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E2", "K1")}, "业主不同"},
+		"same owner, other key":       {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E1", "K2")}, "买受人标识不同"},
 		"one buyer, owners in turn":   {[]row{k("1", "甲；乙", "E1；E2", "K1"), k("2", "乙；甲", "E2；E1", "K1")}, ""},
 		"one name, two people":        {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E2", "K2")}, ""},
 		"one key, an id missing":      {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "", "K1")}, ""},
-		"a key for another, id apart": {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E2", "K1")}, "业主却不同"},
-		"half of them":                {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E2", "")}, "这一行没有填写"},
+		"a key for another, id apart": {[]row{k("1", "甲", "E1", "K1"), k("2", "甲", "E2", "K1")}, "业主不同"},
+		"half of them":                {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E2", "")}, "本行未填写"},
 		"the developer needs none":    {[]row{k("1", "甲", "E1", "K1"), k("2", "示例置业", "E9", "", "建设单位所有", "是")}, ""},
 		"nor a unit not delivered":    {[]row{k("1", "甲", "E1", "K1"), k("2", "乙", "E1", "K1", "已交付", "否")}, ""},
 	} {
@@ -248,11 +248,11 @@ func TestHouseholdsAndResidents(t *testing.T) {
 	t.Parallel()
 	report := read(t, "a.csv", []byte("编号,楼栋,户代表\n1,1,甲；乙\n2,1,甲\n3,1,甲\n"), rules.ByHousehold)
 	require.Len(t, report.Bad, 1)
-	assert.Equal(t, table.BadLine{Row: 2, Column: "户代表", Value: "甲；乙", Why: "只能填一人，一人一行"}, report.Bad[0])
+	assert.Equal(t, table.BadLine{Row: 2, Column: "户代表", Value: "甲；乙", Why: "限填一人，每人一行"}, report.Bad[0])
 	report = read(t, "a.csv", []byte("编号,楼栋,姓名,证件号码\n1,1,甲,E11\n2,1,甲,E12\n3,2,甲,E11\n4,2,甲,\n"), rules.ByResident)
 	require.Len(t, report.Bad, 2)
-	assert.Equal(t, table.BadLine{Row: 4, Column: "姓名", Value: "甲", Why: "与第 2 行是同一人"}, report.Bad[0])
-	assert.Equal(t, "没有填写", report.Bad[1].Why)
+	assert.Equal(t, table.BadLine{Row: 4, Column: "姓名", Value: "甲", Why: "与第 2 行为同一人"}, report.Bad[0])
+	assert.Equal(t, "未填写", report.Bad[1].Why)
 }
 
 // TestIDsAreMasked keeps the date of birth of a complete number out of the roll, and leaves other numbers as they are.
@@ -286,7 +286,7 @@ func TestSpreadsheetCells(t *testing.T) {
 		"area negative":       {head: "建筑面积（平方米）", set: value(-80), why: "须大于零", value: "-80"},
 		"area as formula":     {head: "建筑面积（平方米）", set: formula("40+40"), area: 8000},
 		"contact as formula":  {head: "联系方式", set: formula("A1"), area: 8000},
-		"code not reckoned":   {head: "编号", set: unreckoned, why: "没有存下它的结果"},
+		"code not reckoned":   {head: "编号", set: unreckoned, why: "且未保存计算结果"},
 		"shares as date":      {head: "份额", set: value(45659), why: "日期", value: "45659"},
 		"share in percent":    {head: "份额", set: value(0.5), why: "合计是 1/2", value: "0.5"},
 		"share as number":     {head: "份额", set: value(1), area: 8000},

@@ -75,7 +75,7 @@ func TestOneHomeWithoutItsStair(t *testing.T) {
 			rows:      []row{home("11", "1", "1"), home("12", "", "")},
 			answer:    "11",
 			questions: 1,
-			bad:       "与第 2 行是同一处",
+			bad:       "与第 2 行为同一处房屋",
 		},
 		"another": {
 			rows:      []row{home("11", "1", "1"), home("12", "", "")},
@@ -87,7 +87,7 @@ func TestOneHomeWithoutItsStair(t *testing.T) {
 			rows:      []row{home("11", "1", "1"), home("21", "2", "1"), home("12", "", "1")},
 			answer:    "21",
 			questions: 1,
-			bad:       "与第 3 行是同一处",
+			bad:       "与第 3 行为同一处房屋",
 		},
 		"on another floor": {
 			rows:      []row{home("11", "1", "1"), home("12", "", "2")},
@@ -304,7 +304,7 @@ func TestOneNumberForMany(t *testing.T) {
 		report := brought(t, rules.ByOwner, "", rows...)
 		assert.Empty(t, report.Questions)
 		assert.Len(t, report.Bad, len(rows))
-		assert.Contains(t, report.Bad[0].Why, "许多姓名不同的人")
+		assert.Contains(t, report.Bad[0].Why, "多名姓名不同的人")
 	}
 }
 
@@ -366,7 +366,7 @@ func TestResidents_AreAdultsAndOnce(t *testing.T) {
 	report := brought(t, rules.ByResident, "no", rows...)
 	assert.Equal(t, []int{4}, bad(report))
 	require.Len(t, report.Left, 2, "children need no correction, and 18 on the day itself is old enough")
-	assert.Contains(t, report.Bad[0].Why, "与第 2 行是同一人")
+	assert.Contains(t, report.Bad[0].Why, "与第 2 行为同一人")
 	assert.Contains(t, report.Left[0].Why, "按今天 2027年1月29日")
 	require.Len(t, report.Questions, 1)
 	assert.Contains(t, report.Questions[0].Text, "2027年2月28日")
@@ -438,7 +438,7 @@ func TestHomes_StandOnce(t *testing.T) {
 			}
 			report := brought(t, c, "", rows...)
 			require.Len(t, report.Bad, 1, p)
-			assert.Equal(t, "与第 2 行是同一处", report.Bad[0].Why)
+			assert.Equal(t, "与第 2 行为同一处房屋", report.Bad[0].Why)
 			assert.Equal(t, 4, report.Bad[0].Row)
 		}
 	}

@@ -62,7 +62,7 @@ func testOpsLost(t *testing.T, b bundle) {
 	list := look()
 	require.Len(t, list, 1, "not the hidden one, and not the one whose ballots may still be changed")
 	require.Equal(t, sure.Number, list[0].Cause)
-	require.Equal(t, "「听雨花园外墙与屋面改造」已不可能通过：已投的票不能再改，其余全部同意也达不到规定比例。", list[0].Sentence.Text)
+	require.Equal(t, "「听雨花园外墙与屋面改造」已不可能通过：已投表决票不可更改，即使其余全部同意也无法达到规定比例。", list[0].Sentence.Text)
 	require.NotRegexp(t, `\d`, list[0].Sentence.Text, "no number that would tell how anybody voted")
 	require.Empty(t, list[0].Facts)
 	require.NoError(t, b.VoidPoll(t.Context(), sure.Number))

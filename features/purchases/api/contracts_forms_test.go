@@ -152,7 +152,7 @@ func TestATerminationWithoutTheEarnedAdvanceWarns(t *testing.T) {
 	omitted := terminate(terminated)
 	require.EqualValues(t, 2_500_00, omitted.Back, "it still counts as 0")
 	require.Len(t, omitted.Lines[0].Warnings, 1)
-	require.Contains(t, omitted.Lines[0].Warnings[0].Message, "按比例算是 2,500.00 元")
+	require.Contains(t, omitted.Lines[0].Warnings[0].Message, "按比例计算为 2,500.00 元")
 
 	stated := terminate(strings.Replace(terminated, `"day"`, `"earned":0,"day"`, 1))
 	require.Equal(t, omitted.Back, stated.Back)

@@ -65,7 +65,7 @@ func TestBookFollowsItsCase(t *testing.T) {
 	write := func(body string) *httptest.ResponseRecorder {
 		return w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries", body)
 	}
-	const void, pay = `{"void":{"why":"登记错了"}}`,
+	const void, pay = `{"void":{"why":"登记有误"}}`,
 		`{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-21","voucher":"P1"}}`
 	require.False(t, servertest.Read[purchaseapi.ContractView](t, write(purchasestest.AcceptedAll)).Unrecorded)
 	require.Contains(t, servertest.RefusedWith(t, write(void), 409, contracts.CodeVoid).Detail, "先冲销")

@@ -116,7 +116,7 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	require.Zero(t, row().PayBy)
 	require.NotContains(t, fmt.Sprint(refused.Dues), "支付")
 	require.Contains(t, servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond).Detail, "作废登记")
-	require.Equal(t, 200, write("street", `{"void":{"why":"复核没有通过"}}`).Code)
+	require.Equal(t, 200, write("street", `{"void":{"why":"复核未通过"}}`).Code)
 
 	v, _ := directContract(t, w)
 	require.True(t, v.Lines[0].Pending)
@@ -155,7 +155,7 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
 
 		undo := func(seq int) *httptest.ResponseRecorder {
-			return write("street", fmt.Sprintf(`{"undo":{"seq":%d,"why":"复核没有通过"}}`, seq))
+			return write("street", fmt.Sprintf(`{"undo":{"seq":%d,"why":"复核未通过"}}`, seq))
 		}
 		require.Equal(t, 200, undo(added.Seq+1).Code)
 		require.Equal(t, v.Accounts, servertest.Read[purchaseapi.ContractView](t, undo(added.Seq)).Accounts)
@@ -172,7 +172,7 @@ func TestEarlyAcceptanceWithoutAReasonRaisesADoubt(t *testing.T) {
 		line := servertest.Read[purchaseapi.ContractView](t,
 			write("street", strings.Replace(purchasestest.AcceptedAll, reason, why, 1))).Lines[0]
 		require.Contains(t, line.Text, "提前完成的情况："+why)
-		require.Equal(t, why != reason, strings.Contains(fmt.Sprint(line.Warnings), "没有写明提前完成的情况"))
+		require.Equal(t, why != reason, strings.Contains(fmt.Sprint(line.Warnings), "未写明提前完成的情况"))
 		require.Contains(t, fmt.Sprint(line.Warnings), "早于合同进度", "no reason replaces a second person")
 	}
 }

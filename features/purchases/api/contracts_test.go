@@ -201,7 +201,7 @@ func TestAwaitedContracts(t *testing.T) {
 	require.Contains(t,
 		servertest.Read[purchaseapi.ContractView](t,
 			w.As("street").Do(http.MethodGet, "/contracts/"+made.ID, nil)).Dues[0].What,
-		"被撤销：请作废登记",
+		"被撤销，请作废登记",
 	)
 	require.Len(t, awaited("street"), 1, "the contract with the next candidate")
 }

@@ -34,7 +34,7 @@ func TestTheDutyAsksForAContractsReview(t *testing.T) {
 	require.Len(t, messages, 1)
 	require.Equal(t, notify.Funding, messages[0].Kind)
 	require.Equal(t, procedure.StreetHead, messages[0].To.Role)
-	require.Equal(t, "没有办件的合同", messages[0].TaskTitle)
+	require.Equal(t, "无关联办件的合同", messages[0].TaskTitle)
 	require.NotEmpty(t, messages[0].From)
 }
 

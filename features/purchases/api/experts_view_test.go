@@ -27,6 +27,6 @@ func TestExpertsSeeOpenedFinalPrices(t *testing.T) {
 		return strings.Join(describeFinalPrices(rounds, identity.Firm{Name: name}), "；")
 	}
 	require.Equal(t, "第 1 轮最后报价：540,000.00 元；第 2 轮最后报价：已退出", of("示例-甲"))
-	require.Equal(t, "第 1 轮最后报价：没有在网上提交", of("示例-乙"))
+	require.Equal(t, "第 1 轮最后报价：未在网上提交", of("示例-乙"))
 	require.Empty(t, of("示例-丙"))
 }

@@ -63,7 +63,7 @@ func TestNoLetterWhenItIsOver(t *testing.T) {
 	m := newMarket(t)
 	b := m.Registers(purchasestest.Sunny)
 	m.CloseCase(purchasestest.Bought, procedure.Lapsed)
-	refuses(t, b.Writes("inquiry", "几点开标？"), http.StatusConflict, "不能再询问")
+	refuses(t, b.Writes("inquiry", "几点开标？"), http.StatusConflict, "无法再提出询问")
 }
 
 func TestARefusedOfferLeavesNoFile(t *testing.T) {

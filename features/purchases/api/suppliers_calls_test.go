@@ -53,19 +53,19 @@ func TestProposalFromPage(t *testing.T) {
 
 	const lines = "志愿者补贴 12,000\n\n物资：8000.50 元"
 	for _, c := range []struct{ project, price, lines, words string }{
-		{"陪聊", "20000", lines, "合计 20,000.50 元，申请金额是 20,000.00 元"},
+		{"陪聊", "20000", lines, "合计 20,000.50 元，申请金额为 20,000.00 元"},
 		{"陪聊", "60000.01", "补贴 60000.01", "最多申请 60,000.00 元"},
 		{" ", "20000.50", lines, "请填写项目名称"},
-		{"陪聊", "20000.50", "志愿者补贴", "先写名称"},
+		{"陪聊", "20000.50", "志愿者补贴", "依次填写名称"},
 		{"陪聊", "20000.50", "", "预算明细合计 0.00 元"},
 	} {
 		r := proposes(b, c.project, c.price, c.lines)
 		refuses(t, r, 422, c.words)
 		require.Contains(t, r.Body.String(), "每周两次", "what was typed stays")
 	}
-	refuses(t, proposes(firm, "陪聊", "20000.50", lines), 403, "只限民政部门登记的社会组织")
+	refuses(t, proposes(firm, "陪聊", "20000.50", lines), 403, "仅限民政部门登记的社会组织")
 	require.Equal(t, http.StatusSeeOther, proposes(b, "陪聊", "20000.50", lines).Code)
-	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已经收到您的项目申报书")
+	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已收到您的项目申报书")
 
 	refuses(t, b.Writes("outcome", "名单有误"), 422, "请选择")
 	require.Equal(t, http.StatusSeeOther, b.Writes("call", "可以申请两个项目吗？").Code)

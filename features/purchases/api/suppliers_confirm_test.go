@@ -73,7 +73,7 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 		`value="91.2万"`)
 
 	r := browser.Sends(tenderURL+"/offer", carried(t, page, tenderURL+"/offer"), "a.exe:1")
-	refuses(t, r, 422, "不接受这种文件")
+	refuses(t, r, 422, "不支持该文件")
 	require.Equal(t, http.StatusSeeOther,
 		browser.Sends(tenderURL+"/offer", carried(t, r.Body.String(), tenderURL+"/offer"), "响应.txt:报价明细").Code)
 	sum := sha256.Sum256([]byte("报价明细"))
@@ -94,7 +94,7 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 		browser.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"),
 		"attachment",
 	)
-	refuses(t, other.Send(http.MethodGet, tenderURL+"/receipt", "", ""), 404, "没有回执")
+	refuses(t, other.Send(http.MethodGet, tenderURL+"/receipt", "", ""), 404, "暂无回执")
 
 	market.Opens()
 	refuses(t, browser.Sends(tenderURL+"/offer/check", map[string]string{"price": "5"}), 409, "截止")
@@ -152,7 +152,7 @@ func finalMarket(t *testing.T, others ...purchasing.FinalBidder) (m purchasestes
 	require.Equal(t, http.StatusSeeOther, b.Offers("910000", "送餐").Code)
 
 	m.Opens()
-	refuses(t, finalPrice(a, "5"), 409, "还没有征集")
+	refuses(t, finalPrice(a, "5"), 409, "尚未征集")
 	round := &m.Tender.Rounds[0]
 
 	round.Finals = []purchasing.FinalRound{{
@@ -176,8 +176,8 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	m, a, b := finalMarket(t)
 	outsider := m.Registers("52510100MJ0000018W")
 	require.NotContains(t, get(outsider, tenderURL), "含两次回访")
-	refuses(t, finalPrice(outsider, "5"), 403, "书面交给采购单位")
-	refuses(t, outsider.Post(tenderURL+"/final/check", url.Values{"price": {"5"}}), 409, "不在受邀之列")
+	refuses(t, finalPrice(outsider, "5"), 403, "书面形式提交采购单位")
+	refuses(t, outsider.Post(tenderURL+"/final/check", url.Values{"price": {"5"}}), 409, "未受邀请")
 	require.Contains(t, get(a, "/gys"), "请提交最后报价")
 	require.Contains(t, get(a, tenderURL), "含两次回访")
 
@@ -190,8 +190,8 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	for range 2 { // sent twice
 		require.Equal(t, http.StatusSeeOther, finalPrice(a, carried(t, page, tenderURL+"/final")["price"]).Code)
 	}
-	refuses(t, finalPrice(a, "880000"), 409, "不能再更改")
-	refuses(t, a.Post(tenderURL+"/final/leave", nil), 409, "不能再更改")
+	refuses(t, finalPrice(a, "880000"), 409, "不得更改")
+	refuses(t, a.Post(tenderURL+"/final/leave", nil), 409, "不得更改")
 	require.Contains(t, get(a, tenderURL+"/receipt"), "905,000.00")
 	require.NotContains(t, get(a, "/gys"), "请提交最后报价")
 	require.NotContains(t, get(b, tenderURL), "905,000")
@@ -200,7 +200,7 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	require.Empty(t, sealed.Prices)
 
 	require.Equal(t, http.StatusSeeOther, b.Post(tenderURL+"/final/leave", nil).Code)
-	require.Contains(t, get(b, tenderURL), "贵单位已经退出")
+	require.Contains(t, get(b, tenderURL), "贵单位已退出")
 	open := caseOffers(m, "street").Finals[0]
 	require.Equal(t, "open", open.State)
 	require.Equal(t, []any{"online", int64(905_000_00), "left"}, []any{
@@ -214,7 +214,7 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	round := &m.Tender.Rounds[0]
 	round.Finals = append(round.Finals, round.Finals[0])
 	m.Touch(purchasestest.Bought)
-	refuses(t, finalPrice(b, "5"), 403, "没有退出")
+	refuses(t, finalPrice(b, "5"), 403, "未退出")
 	require.Equal(t, http.StatusSeeOther, finalPrice(a, "880000").Code)
 	require.Equal(t, int64(880_000_00), caseOffers(m, "street").Finals[1].Prices[0].Fen)
 }
@@ -242,7 +242,7 @@ func TestLateFinalPrice(t *testing.T) {
 	m.At(call.Until.Add(-time.Second))
 	require.Equal(t, http.StatusSeeOther, finalPrice(a, "880000").Code)
 	m.At(call.Until)
-	refuses(t, finalPrice(b, "870000"), 409, "已经过了最后报价的截止时间")
+	refuses(t, finalPrice(b, "870000"), 409, "最后报价已截止")
 	prices := caseOffers(m, "street").Finals[0].Prices
 	require.Equal(t, []string{"online", "none"}, []string{prices[0].How, prices[1].How})
 }

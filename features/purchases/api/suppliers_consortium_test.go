@@ -51,11 +51,11 @@ func TestConsortiumOffer(t *testing.T) {
 	require.Contains(t, get(lead, tenderPage), "以联合体参加")
 
 	for words, changed := range map[string]map[string]string{
-		"合计 101%":  {"member1_share": "61"},
-		"1 至 99":   {"member2_share": "40.5"},
-		"没有填写或者有误": {"member2_code": "91510100MA0000021X"},
-		"每家只写一次":   {"member2_code": purchasestest.Sunny},
-		"是社会组织":    {"member2_code": near},
+		"合计 101%": {"member1_share": "61"},
+		"1 至 99":  {"member2_share": "40.5"},
+		"未填写或有误":  {"member2_code": "91510100MA0000021X"},
+		"每家仅填写一次": {"member2_code": purchasestest.Sunny},
+		"属于社会组织":  {"member2_code": near},
 	} {
 		r := lead.Sends(tenderPage+"/offer/check", jointForm(changed))
 		refuses(t, r, 422, words)
@@ -100,13 +100,13 @@ func TestReservedPurchaseTurnsOrganisationsAway(t *testing.T) {
 	withOrganisation := jointForm(map[string]string{"member2_code": near, "member2_small": ""})
 	m.Tender.Consortia = true
 	m.Touch(purchasestest.Bought)
-	require.NotContains(t, get(organisation, tenderPage), "不能参加")
+	require.NotContains(t, get(organisation, tenderPage), "不得参加")
 	require.Equal(t, http.StatusSeeOther, offersJointly(t, firm, withOrganisation).Code)
 
 	m.Tender.Reserved = true
 	m.Touch(purchasestest.Bought)
 	page := get(organisation, tenderPage)
-	require.Contains(t, page, "是社会组织，不是企业，不能参加")
+	require.Contains(t, page, "是社会组织，不属于企业，不得参加")
 	require.NotContains(t, page, `name="price"`)
 	refuses(t, organisation.Offers("90万", "每日送餐"), 403, "专门面向中小企业")
 	refuses(t, offersJointly(t, firm, withOrganisation), 403, "示例-同心家政是社会组织")

@@ -56,7 +56,7 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 		return market.Number("SELECT count(*) FROM deliveries WHERE kind = 'external' AND " + condition)
 	}
 
-	failure = errors.New("连接不上")
+	failure = errors.New("连接失败")
 	correct()
 	require.Equal(t, 1, count("state = 'queued'"))
 	failure = nil

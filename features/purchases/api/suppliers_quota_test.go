@@ -50,9 +50,9 @@ func TestReceiptCountsTheFiles(t *testing.T) {
 	page := b.Send(http.MethodGet, b.Offers("5", "服务", "甲.txt:方案", "乙.txt:报价").Header().Get("Location"),
 		"", "").Body.String()
 	require.Contains(t, page, "附有 2 个文件")
-	require.Contains(t, page, "原来的 2 个文件不会保留")
+	require.Contains(t, page, "原有的 2 个文件不会保留")
 	page = b.Send(http.MethodGet, b.Offers("4", "服务").Header().Get("Location"), "", "").Body.String()
-	require.Contains(t, page, "没有附文件")
+	require.Contains(t, page, "未附文件")
 	require.NotContains(t, page, "不会保留")
 }
 
@@ -62,12 +62,12 @@ func TestOversizedUploadKeepsTheForm(t *testing.T) {
 	b := m.Registers(purchasestest.Sunny)
 	large := "a.txt:" + strings.Repeat("a", rest.MaxFile+1<<20)
 	r := b.Offers("4321", "每日送餐", large)
-	refuses(t, r, 413, "一次传齐")
+	refuses(t, r, 413, "一并上传")
 	require.Contains(t, r.Body.String(), `value="4321"`)
 	require.Equal(t, "每日送餐", carried(t, r.Body.String(), tenderURL+"/offer")["statement"])
 	require.Zero(t, m.Rows("offers"))
 	r = b.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, large)
-	refuses(t, r, 413, "超过 20 MB，没有收下")
+	refuses(t, r, 413, "超过 20 MB，上传失败")
 	require.Contains(t, r.Body.String(), `name="cg" value="`+purchasestest.Bought)
 }
 
@@ -80,7 +80,7 @@ func TestOfferQuotas(t *testing.T) {
 	}
 	m.Exec(fmt.Sprint("UPDATE offers SET size = ", bidding.MaxOfferBytes))
 	before := len(m.Blobs)
-	refuses(t, b.Offers("100", "服务", "a.txt:1"), 409, "累计不超过 100 MB")
+	refuses(t, b.Offers("100", "服务", "a.txt:1"), 409, "累计不得超过 100 MB")
 	require.Equal(t, http.StatusSeeOther, b.Offers("100", "服务").Code)
 	refuses(t, b.Offers("101", "服务", "a.txt:1"), 409, "最多递交 20 次")
 	require.Equal(t, http.StatusSeeOther, b.Offers("100", "服务").Code, "a repetition is not counted")
@@ -137,7 +137,7 @@ func TestLetterQuotaOfAPurchase(t *testing.T) {
 	for i := range bidding.ReservedLetters {
 		require.Equal(t, http.StatusSeeOther, b.Writes("question", fmt.Sprint(i)).Code)
 	}
-	refuses(t, b.Writes("question", "还有"), 409, "每家单位只能发 3 封")
+	refuses(t, b.Writes("question", "还有"), 409, "每家单位仅可发送 3 封")
 }
 
 func TestRegistrationsInADay(t *testing.T) {

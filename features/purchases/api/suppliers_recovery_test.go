@@ -78,12 +78,12 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	renews := func() *httptest.ResponseRecorder {
 		return holder.Post("/gys/password/new", renewal(purchasestest.Sunny, asked.Code, newPassword))
 	}
-	refuses(t, renews(), 401, "还没有通过复核")
+	refuses(t, renews(), 401, "尚未通过复核")
 	require.Contains(t, get(firm, "/gys/unit"), "正在等待复核")
 	require.Equal(t, http.StatusForbidden, confirms(market, "street", asked).Code)
 	servertest.RefusedWith(t, confirms(market, "colleague", asked), 404, bidding.CodeNoRecovery)
 	require.Equal(t, http.StatusOK, confirms(market, "member", asked).Code)
-	refuses(t, firm.Offers("1", "服务"), 401, "还没有登录")
+	refuses(t, firm.Offers("1", "服务"), 401, "尚未登录")
 	refuses(t, firm.Post("/gys/login", url.Values{
 		"code":     {purchasestest.Sunny},
 		"password": {servertest.Password},
@@ -94,7 +94,7 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, holder.Offers("959999", "服务").Code)
 	require.Equal(t, http.StatusSeeOther, holder.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil).Code)
 	require.Contains(t, get(holder, "/gys"), "查看记录")
-	require.Contains(t, get(holder, "/gys/unit"), "代替了原来的一份")
+	require.Contains(t, get(holder, "/gys/unit"), "替换原文件")
 	require.Empty(t, caseOffers(market, "auditor").Resets, "not before the opening")
 	market.Opens()
 	opened := caseOffers(market, "auditor")

@@ -63,19 +63,19 @@ func TestOfferFromPage(t *testing.T) {
 	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "清单 ")
 	r := b.Send(http.MethodGet, "/gys/cg/"+purchasestest.Bought+"/papers/f9", "", "")
 	require.Equal(t, "磋商文件", r.Body.String())
-	refuses(t, b.Send(http.MethodGet, "/gys/cg/"+purchasestest.Bought+"/papers/f2", "", ""), 404, "没有这个文件")
+	refuses(t, b.Send(http.MethodGet, "/gys/cg/"+purchasestest.Bought+"/papers/f2", "", ""), 404, "未找到该文件")
 
 	require.Equal(t, http.StatusSeeOther, b.Offers("912,000", "每日送餐", "响应.txt:报价明细").Code)
 	require.Equal(t, http.StatusSeeOther, b.Offers("900000.50", "每日送餐三十份", "响应.txt:新的报价明细").Code)
 	page = get(b, "/gys/cg/"+purchasestest.Bought+"?done=offer")
-	require.Contains(t, page, "已经递交")
+	require.Contains(t, page, "已递交")
 	require.Contains(t, page, "2026年9月21日（周一） 10:00:00")
 	require.NotContains(t, page, "送餐三十份", "not even he who wrote it")
-	require.NotContains(t, get(other, "/gys/cg/"+purchasestest.Bought), "已经收到您的响应文件")
-	require.Contains(t, get(b, "/gys"), "我递交的")
+	require.NotContains(t, get(other, "/gys/cg/"+purchasestest.Bought), "已收到您的响应文件")
+	require.Contains(t, get(b, "/gys"), "我的递交记录")
 	require.Equal(t, http.StatusSeeOther, other.Offers("1", "服务").Code)
 	require.Equal(t, http.StatusSeeOther, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil).Code)
-	refuses(t, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 404, "没有递交过")
+	refuses(t, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 404, "暂无递交记录")
 
 	sealed := caseOffers(market, "street")
 	require.Equal(t, "sealed", sealed.State)
@@ -90,11 +90,11 @@ func TestOfferFromPage(t *testing.T) {
 	}
 
 	market.At(market.Tender.Rounds[0].Until.Add(time.Second))
-	refuses(t, other.Offers("1", "服务"), 409, "已经过了截止时间")
-	refuses(t, b.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 409, "已经过了截止时间")
+	refuses(t, other.Offers("1", "服务"), 409, "递交已截止")
+	refuses(t, b.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 409, "递交已截止")
 	require.Empty(t, caseOffers(market, "street").Offers, "nobody has been asked to open them")
 	market.Opens()
-	refuses(t, other.Offers("1", "服务"), 409, "已经过了截止时间")
+	refuses(t, other.Offers("1", "服务"), 409, "递交已截止")
 	open := caseOffers(market, "street")
 	require.Equal(t, "open", open.State)
 	require.Len(t, open.Offers, 1)
@@ -149,22 +149,22 @@ func TestOfferRefusals(t *testing.T) {
 		require.Contains(t, r.Body.String(), "已经写好的说明&lt;i&gt;")
 	}
 
-	refuses(t, b.Offers("5", ""), 422, "请写明怎样提供服务")
+	refuses(t, b.Offers("5", ""), 422, "请填写服务")
 	refuses(t, b.Offers("5", "", "a.txt:1", "b.txt:1", "c.txt:1", "d.txt:1", "e.txt:1", "f.txt:1"), 422, "最多上传 5 个")
-	refuses(t, b.Offers("5", "", "a.exe:1"), 422, "不接受这种文件")
+	refuses(t, b.Offers("5", "", "a.exe:1"), 422, "不支持该文件")
 	refuses(t, b.Offers("5", "", "a.pdf:<html></html>"), 422, "另存为 PDF")
 	refuses(t, b.Offers("5", "", "a.txt:"), 422, "是空的")
-	refuses(t, b.Offers("5", "", "a.txt:"+strings.Repeat("大", rest.MaxFile/3+40_000)), 413, "超过 20 MB，没有收下")
-	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已经收到您的响应文件")
+	refuses(t, b.Offers("5", "", "a.txt:"+strings.Repeat("大", rest.MaxFile/3+40_000)), 413, "超过 20 MB，上传失败")
+	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已收到您的响应文件")
 
-	refuses(t, b.Send(http.MethodGet, "/gys/cg/XW-CG-2026-999", "", ""), 404, "没有这个采购")
-	refuses(t, b.Send(http.MethodGet, "/gys/nowhere", "", ""), 404, "没有这个页面")
+	refuses(t, b.Send(http.MethodGet, "/gys/cg/XW-CG-2026-999", "", ""), 404, "未找到该采购")
+	refuses(t, b.Send(http.MethodGet, "/gys/nowhere", "", ""), 404, "未找到该页面")
 	m.Tender.Rounds[0].Taking = false
 	m.Touch(purchasestest.Bought)
-	refuses(t, b.Offers("5", "服务"), 409, "已经终止")
+	refuses(t, b.Offers("5", "服务"), 409, "已终止")
 	m.Tender.Rounds = nil
 	m.Touch(purchasestest.Bought)
-	refuses(t, b.Offers("5", "服务"), 404, "没有这个采购")
+	refuses(t, b.Offers("5", "服务"), 404, "未找到该采购")
 }
 
 // TestNoticeBeforeAnAccountIsUsed: whoever registers or signs in reads before what becomes of his data, and which
@@ -200,17 +200,17 @@ func TestSupplierSessions(t *testing.T) {
 	official.Cookie = auth.PlainCookie + "=" + token
 	servertest.RefusedWith(t, official.Do(http.MethodGet, "/tasks", nil), 401, "auth.signed_out")
 	refuses(t, (&purchasestest.Browser{M: m, Cookie: purchaseapi.PlainSupplier + "=" + officials}).Offers("5", "服务"),
-		401, "还没有登录")
-	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务"), 401, "还没有登录")
+		401, "尚未登录")
+	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务"), 401, "尚未登录")
 	large := strings.Repeat("a", 1<<20) // files are read from those who have signed in alone
-	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务", "a.txt:"+large), 401, "还没有登录")
+	refuses(t, (&purchasestest.Browser{M: m}).Offers("5", "服务", "a.txt:"+large), 401, "尚未登录")
 	refuses(t, (&purchasestest.Browser{M: m}).Post("/gys/register", url.Values{"name": {large}}), 413, "填写的内容过长")
 	r := b.Send(http.MethodPost, "/gys/cg/"+purchasestest.Bought+"/withdraw", "", "application/x-www-form-urlencoded",
 		"Sec-Fetch-Site", "cross-site")
 	require.Equal(t, 403, r.Code, "another site sends it")
 
 	require.Equal(t, http.StatusSeeOther, b.Post("/gys/logout", nil).Code)
-	refuses(t, b.Offers("5", "服务"), 401, "还没有登录")
+	refuses(t, b.Offers("5", "服务"), 401, "尚未登录")
 	login := func(code, password string) *httptest.ResponseRecorder {
 		return b.Post("/gys/login", url.Values{"code": {code}, "password": {password}})
 	}
@@ -247,7 +247,7 @@ func TestRegisterRefusals(t *testing.T) {
 		status       int
 		words        string
 	}{
-		{field: "code", value: purchasestest.Sunny, status: 409, words: "已经注册过"},
+		{field: "code", value: purchasestest.Sunny, status: 409, words: "已注册，"},
 		{field: "code", value: near[:17] + "3", status: 422, words: "校验码"},
 		{field: "name", value: " ", status: 422, words: "单位名称"},
 		{field: "password", value: "short", status: 422, words: "至少 12 位"},
@@ -282,7 +282,7 @@ func TestLetterFromPage(t *testing.T) {
 	}
 	refuses(t, b.Writes("", "资格条件过高。"), 422, "请选择")
 	refuses(t, b.Writes("question", " "), 422, "请写明事项")
-	refuses(t, (&purchasestest.Browser{M: m}).Writes("question", "什么时候开标？"), 401, "还没有登录")
+	refuses(t, (&purchasestest.Browser{M: m}).Writes("question", "什么时候开标？"), 401, "尚未登录")
 	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought+"?done=letter"), "资格条件过高。&lt;b&gt;")
 	require.NotContains(t, get(other, "/gys/cg/"+purchasestest.Bought), "资格条件过高")
 	require.Empty(t, letters(m, "clerk"))

@@ -68,7 +68,7 @@ func TestForgottenPassword(t *testing.T) {
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, "short")), 422, "至少 12 位")
 	require.Equal(t, http.StatusSeeOther, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)).Code)
 	require.Contains(t, get(b, "/gys/unit"), purchasestest.Sunny, "he is signed in")
-	require.NotContains(t, get(old, "/gys"), "我递交的响应文件", "with the old password nobody is")
+	require.NotContains(t, get(old, "/gys"), "我的递交记录响应文件", "with the old password nobody is")
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)), 401, "不正确")
 	refuses(t, old.Post("/gys/login", url.Values{
 		"code":     {purchasestest.Sunny},
@@ -95,8 +95,8 @@ func TestMandateFromPage(t *testing.T) {
 	b := &purchasestest.Browser{M: m}
 	require.Equal(t, http.StatusSeeOther, b.Post("/gys/register", purchasestest.Registration(purchasestest.Sunny)).Code)
 	refuses(t, b.Offers("5", "服务"), 403, "授权委托书")
-	require.Contains(t, get(b, "/gys/unit"), "还不能：递交响应文件")
-	refuses(t, b.Sends("/gys/unit", nil), 422, "请上传一个文件")
+	require.Contains(t, get(b, "/gys/unit"), "暂无法递交响应文件")
+	refuses(t, b.Sends("/gys/unit", nil), 422, "请上传一份")
 	require.Equal(t, http.StatusSeeOther, b.Writes("question", "什么时候开标？").Code, "he may ask all the same")
 	r := b.Sends("/gys/unit", map[string]string{"cg": purchasestest.Bought}, "授权.txt:委托")
 	require.Equal(t, "/gys/cg/"+purchasestest.Bought, r.Header().Get("Location"))
@@ -117,10 +117,10 @@ func TestMandateFromPage(t *testing.T) {
 	reopens(m, m.App.Clock.Now().Add(-time.Second))
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code, "the round began before the rejection")
 	reopens(m, m.App.Clock.Now().Add(time.Second))
-	refuses(t, b.Offers("4", "服务"), 403, "没有通过核实")
+	refuses(t, b.Offers("4", "服务"), 403, "未通过核实")
 	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "公章不清楚")
 
-	refuses(t, b.Sends("/gys/unit", nil, "授权.txt:委托"), 409, "没有通过核实的那一份")
+	refuses(t, b.Sends("/gys/unit", nil, "授权.txt:委托"), 409, "该文件与未通过核实的文件相同")
 	require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:清楚的委托").Code)
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务").Code)
 	m.Tender.Rounds[2].Opened, m.Tender.Rounds[2].Taking = true, false
@@ -151,7 +151,7 @@ func TestEarlierRounds(t *testing.T) {
 	m.At(next.Add(time.Hour))
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "第一次的问题")
 	page := get(b, "/gys/cg/"+purchasestest.Bought+"/rounds")
-	for _, words := range []string{"第 2 次征集", "第 1 次征集", "由新的一份代替", "第一次的问题"} {
+	for _, words := range []string{"第 2 次征集", "第 1 次征集", "被新文件替换", "第一次的问题"} {
 		require.Contains(t, page, words)
 	}
 

@@ -30,7 +30,7 @@ func TestSigns(t *testing.T) {
 			[]Bid{{Contact: "张三", Phone: "13800000001"}, {Contact: "李四", Phone: "13800000002"}, {}},
 			"",
 		},
-		"one contact":      {[]Bid{{Contact: "张三"}, {Contact: "李四"}, {Contact: "张 三"}}, "甲、丙的联系人都是张三"},
+		"one contact":      {[]Bid{{Contact: "张三"}, {Contact: "李四"}, {Contact: "张 三"}}, "甲、丙的联系人均为张三"},
 		"one phone":        {[]Bid{{Phone: "138 0000 0001"}, {Phone: "+86 1380000000１"}}, "甲、乙留的电话相同"},
 		"one mail":         {[]Bid{{Mail: "A@example.cn"}, {Mail: "a@example.cn"}}, "甲、乙留的邮箱相同"},
 		"one text":         {[]Bid{{Statement: long}, {Statement: long + "。"}}, "甲、乙写的说明相同"},
@@ -46,7 +46,7 @@ func TestSigns(t *testing.T) {
 			[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(wordFile(t, "街道小王", "李四", "二"))},
 			"",
 		},
-		"one author": {[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(pdf)}, "甲、乙的文件属性里有同一个作者：张三"},
+		"one author": {[]Bid{files(wordFile(t, "街道小王", "张三", "一")), files(pdf)}, "甲、乙的文件属性中作者相同：张三"},
 		"a computer's own name": {
 			[]Bid{files(wordFile(t, "Administrator", "", "一")), files(wordFile(t, "Administrator", "", "二"))},
 			"",

@@ -198,7 +198,7 @@ func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
 	found := p.book.FindUnrecoveredAdvances()[0]
 	require.False(t, found.Overpaid)
 	require.True(t, found.Doubtful)
-	require.Contains(t, found.Text, "最多应付 497,000.00 元；是全额的，最多应付 395,000.00 元，已付 497,000.00 元")
+	require.Contains(t, found.Text, "最多应付 497,000.00 元；为全额的，最多应付 395,000.00 元，已付 497,000.00 元")
 }
 
 func TestWorkAcceptedAtNothing_KeepsNoAdvance(t *testing.T) {
@@ -232,7 +232,7 @@ func TestAmountWithoutGross_KeepsItsMeaningBesideWorkAcceptedAtNothing(t *testin
 	book, _, err := p.book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
 	require.Equal(t, int64(60_000_00-51_000_00), book.Balances[Owed], "the first item's share is set off")
-	require.Contains(t, fmt.Sprint(book.Entries[len(book.Entries)-1].Warnings), "元不扣回", "the second keeps its share")
+	require.Contains(t, fmt.Sprint(book.Entries[len(book.Entries)-1].Warnings), "元不予扣回", "the second keeps its share")
 
 	_, added, err := book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
@@ -432,7 +432,7 @@ func TestWhichStoredAcceptancesHaveOverpaid(t *testing.T) {
 		})
 	}
 
-	require.NotContains(t, halved.book.FindUnrecoveredAdvances()[0].Text, "是全额的", "0 yuan has only one meaning")
+	require.NotContains(t, halved.book.FindUnrecoveredAdvances()[0].Text, "为全额的", "0 yuan has only one meaning")
 }
 
 func TestAnotherWriteOffMayFollowAReviewedOne(t *testing.T) {

@@ -43,6 +43,6 @@ func TestWhatIsLeftOfABudgetPaysTheNextYear(t *testing.T) {
 	p = p.after(funded(2027, 1), review(3, true))
 	attempts{
 		"unspent budget is reversed": {p.after(paid(t, 2, 120, "P1")), undo(3), ""},
-		"spent budget is not":        {p.after(paid(t, 2, 121, "P1")), undo(3), "已经用于支付"},
+		"spent budget is not":        {p.after(paid(t, 2, 121, "P1")), undo(3), "已用于支付"},
 	}.check(t)
 }

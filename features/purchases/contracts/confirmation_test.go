@@ -20,7 +20,7 @@ func TestNothingIsPaidBeforeItsReview(t *testing.T) {
 	more := started(t).after(pending(supplement(t)), passed(t, 2), passed(t, 3))
 
 	attempts{
-		"without a case": {in: direct, entry: paid(t, 2, 1, "P1"), says: "没有办件"},
+		"without a case": {in: direct, entry: paid(t, 2, 1, "P1"), says: "无关联办件"},
 		"with an advance": {
 			in:    unregistered(t).after(pending(Entry{Agreed: &terms})),
 			entry: paid(t, 2, 1, "P1"),
@@ -32,8 +32,8 @@ func TestNothingIsPaidBeforeItsReview(t *testing.T) {
 			says:  "",
 		},
 		"approved":                 {in: direct.after(review(1, true)), entry: paid(t, 2, 1, "P1"), says: ""},
-		"rejected":                 {in: direct.after(review(1, false)), entry: paid(t, 2, 1, "P1"), says: "合同复核没有通过"},
-		"a supplement":             {in: more, entry: paid(t, 3, 1, "P1"), says: "B-1 复核同意以后"},
+		"rejected":                 {in: direct.after(review(1, false)), entry: paid(t, 2, 1, "P1"), says: "合同复核未通过"},
+		"a supplement":             {in: more, entry: paid(t, 3, 1, "P1"), says: "B-1 复核同意后"},
 		"the rest of its contract": {in: more, entry: paid(t, 2, 1, "P1"), says: ""},
 		"an approved supplement":   {in: more.after(review(2, true)), entry: paid(t, 3, 1, "P1"), says: ""},
 		"a rejected supplement":    {in: more.after(review(2, false)), entry: paid(t, 3, 1, "P1"), says: "冲销第 2 笔"},
@@ -54,10 +54,10 @@ func TestAReviewNeedsASecondPersonAndARefusalItsReason(t *testing.T) {
 		"one's own contract":     {unreviewed(t), own(1), "合同和补充合同须由"},
 		"one's own budget":       {started(t).after(funded(2027, 1)), own(2), "增加的预算须由"},
 		"one's own write-off":    {debt, own(6), "核销须由"},
-		"no such entry":          {debt, review(7, true), "不在等待复核"},
-		"a reversed entry":       {debt.after(undo(6)), review(6, true), "不在等待复核"},
+		"no such entry":          {debt, review(7, true), "记录无需"},
+		"a reversed entry":       {debt.after(undo(6)), review(6, true), "记录无需"},
 		"a silent approval":      {unreviewed(t), silent(true), ""},
-		"a silent refusal":       {unreviewed(t), silent(false), "为什么不同意"},
+		"a silent refusal":       {unreviewed(t), silent(false), "不同意"},
 		"a debt that has shrunk": {debt.after(returned(t, 1, "T1")), review(6, true), "只差 99,999.99 元"},
 		"its refusal":            {debt.after(returned(t, 1, "T1")), review(6, false), ""},
 	}.check(t)

@@ -34,9 +34,9 @@ func TestImpossibleDates(t *testing.T) {
 
 	second := on(day(t, "2027-05-30"), accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(second)
-	require.Contains(t, p.book.Entries[len(p.book.Entries)-1].Warnings[0].Message, "前面的节点",
+	require.Contains(t, p.book.Entries[len(p.book.Entries)-1].Warnings[0].Message, "前序节点",
 		"the first half year is not over")
-	require.Contains(t, p.book.WarnedPayment("c1", paid(t, 2, 1, "P3")).Reason, "前面的节点",
+	require.Contains(t, p.book.WarnedPayment("c1", paid(t, 2, 1, "P3")).Reason, "前序节点",
 		"its payment has the same doubt")
 	require.Nil(t, p.book.WarnedPayment("c1", paid(t, 3, 1, "P3")))
 
@@ -136,6 +136,6 @@ func TestPaymentsMayBeEnteredOutOfTheirOrder(t *testing.T) {
 	)
 	attempts{
 		"on the day of the first acceptance": {p, on(day(t, "2027-06-03"), paid(t, 1, 400_000_00, "P1")), ""},
-		"on the day before it":               {p, on(day(t, "2027-06-02"), paid(t, 1, 400_000_00, "P1")), "只验收了"},
+		"on the day before it":               {p, on(day(t, "2027-06-02"), paid(t, 1, 400_000_00, "P1")), "仅验收"},
 	}.check(t)
 }

@@ -132,7 +132,7 @@ func TestAnEarlyAcceptanceIsPaidAfterItsReview(t *testing.T) {
 	early := started(t).after(pending(enteredOn(day(t, "2027-06-03"), passed(t, 2))))
 	refused := early.after(enteredOn(day(t, "2027-06-04"), review(2, false)))
 	attempts{
-		"awaited":  {early, paid(t, 2, 1, "P1"), "第 2 笔验收早于合同进度，复核同意以后"},
+		"awaited":  {early, paid(t, 2, 1, "P1"), "第 2 笔验收早于合同进度，复核同意后"},
 		"approved": {early.after(review(2, true)), paid(t, 2, 1, "P1"), ""},
 		"refused":  {refused, paid(t, 2, 1, "P1"), "冲销第 2 笔"},
 	}.check(t)

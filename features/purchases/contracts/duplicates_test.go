@@ -32,7 +32,7 @@ func TestAVoucherOrInvoiceIsFoundInTheBuyersContracts(t *testing.T) {
 
 func TestAContractThatCannotBeReadFailsTheComparison(t *testing.T) {
 	t.Parallel()
-	b, failure := started(t).book, conflictf(CodeNone, "没有这份合同")
+	b, failure := started(t).book, conflictf(CodeNone, "未找到该合同")
 	for _, s := range []shelf{{book: b, listErr: failure}, {book: b, readErr: failure}} {
 		_, err := Purchases(t.Context(), s, b.Unit, "", nil)
 		require.ErrorIs(t, err, failure)
@@ -45,7 +45,7 @@ func TestANumberIsTakenUntilItsContractIsVoid(t *testing.T) {
 	t.Parallel()
 	p, same := started(t), Entry{Agreed: &Terms{Number: "ht-2026-08"}}
 	_, err := p.book.CheckUnique(same)
-	require.ErrorContains(t, err, "已经登记")
+	require.ErrorContains(t, err, "已登记")
 	_, err = p.book.CheckUnique(Entry{Agreed: &Terms{Number: "HT-2026-09"}})
 	require.NoError(t, err)
 	_, err = p.after(voided()).book.CheckUnique(same)
@@ -54,7 +54,7 @@ func TestANumberIsTakenUntilItsContractIsVoid(t *testing.T) {
 
 func TestAProviderKeepsItsNameAndCode(t *testing.T) {
 	t.Parallel()
-	const differs, other = doubt + "合同 HT-2026-08 登记的是", "示例-暖阳"
+	const differs, other = doubt + "合同 HT-2026-08 登记为", "示例-暖阳"
 	p, firm := started(t), care(t).Provider
 	for name, c := range map[string]struct {
 		earlier               *play

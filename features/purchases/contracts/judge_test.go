@@ -13,11 +13,11 @@ func TestAnEntryNeedsItsContractAndMilestone(t *testing.T) {
 	ended, reversed := p.after(termination(t)), p.after(supplement(t), undo(2))
 
 	attempts{
-		"no contract": {in: unregistered(t), entry: served(t, 1), says: "还没有登记"},
+		"no contract": {in: unregistered(t), entry: served(t, 1), says: "尚未登记"},
 		"signed tomorrow": {
 			in:    &play{t, &Book{}, day(t, "2026-11-19")},
 			entry: Entry{Agreed: new(care(t))},
-			says:  "晚于今天",
+			says:  "晚于今日",
 		},
 		"milestone 0":                    {in: p, entry: served(t, 0), says: "没有第 0 个节点"},
 		"work for a reversed supplement": {in: reversed, entry: served(t, 3), says: "没有第 3 个节点"},
@@ -25,9 +25,9 @@ func TestAnEntryNeedsItsContractAndMilestone(t *testing.T) {
 		"its payment":                    {in: reversed, entry: paid(t, 3, 1, "P1"), says: "没有第 3 个节点"},
 		"its new day":                    {in: reversed, entry: moved(t, 3, "2027-11-01"), says: "没有第 3 个节点"},
 		"its reduction":                  {in: reversed, entry: cutBy(t, Cut{3, 1, 1}), says: "没有第 3 个节点"},
-		"work after a termination":       {in: ended, entry: served(t, 2), says: "已经解除"},
-		"an acceptance after it":         {in: ended, entry: passed(t, 2), says: "已经解除"},
-		"a reduction after it":           {in: ended, entry: cutBy(t, Cut{2, 1, 1}), says: "已经解除"},
+		"work after a termination":       {in: ended, entry: served(t, 2), says: "已解除"},
+		"an acceptance after it":         {in: ended, entry: passed(t, 2), says: "已解除"},
+		"a reduction after it":           {in: ended, entry: cutBy(t, Cut{2, 1, 1}), says: "已解除"},
 	}.check(t)
 }
 
@@ -41,11 +41,11 @@ func TestLimitsOfAServiceRecord(t *testing.T) {
 	}
 	attempts{
 		"after the acceptance": {p.after(passed(t, 2)), served(t, 2), "验收完毕"},
-		"no text":              {p, work(func(w *Work) { w.Text = " " }), "做了什么"},
+		"no text":              {p, work(func(w *Work) { w.Text = " " }), "服务情况"},
 		"fewer than nobody":    {p, work(func(w *Work) { w.People = -1 }), "人次无效"},
 		"a million":            {p, work(func(w *Work) { w.People, w.Asked = 1_000_000, 1_000_000 }), ""},
 		"more served":          {p, work(func(w *Work) { w.People = 1_000_001 }), "人次无效"},
-		"more asked":           {p, work(func(w *Work) { w.Asked = 1_000_001 }), "听取意见"},
+		"more asked":           {p, work(func(w *Work) { w.Asked = 1_000_001 }), "满意人数不得超过参与评价的人数。"},
 	}.check(t)
 }
 
@@ -166,8 +166,8 @@ func TestLimitsOfASupplement(t *testing.T) {
 	attempts{
 		"no number":           {p, more(" ", "甲", 1), "编号和理由"},
 		"no reason":           {p, unexplained, "编号和理由"},
-		"the same number":     {second, more("b1", "乙", 1), "已经登记"},
-		"the same name":       {p, more("B1", "上半年", 1), "已经登记"},
+		"the same number":     {second, more("b1", "乙", 1), "已登记"},
+		"the same name":       {p, more("B1", "上半年", 1), "已登记"},
 		"a tenth together":    {second, more("B2", "乙", 91_199_99), ""},
 		"before the contract": {p, signed("2026-11-19"), "合同签订日"},
 		"with the contract":   {p, signed("2026-11-20"), ""},
@@ -195,16 +195,16 @@ func TestLimitsOfAReduction(t *testing.T) {
 
 	attempts{
 		"of a grant":         {granted(t), cutBy(t, Cut{2, 1, 1}), "结算时核减"},
-		"no reason":          {p, unexplained, "写明少做什么"},
-		"no item":            {p, cutBy(t), "请填写核减的金额"},
+		"no reason":          {p, unexplained, "写明核减内容"},
+		"no item":            {p, cutBy(t), "请填写核减金额"},
 		"nothing":            {p, cutBy(t, Cut{1, 2, 0}), "须大于 0"},
 		"a fen of each item": {p, cutBy(t, Cut{1, 1, 1}, Cut{1, 2, 1}, Cut{2, 1, 1}), ""},
 		"a whole item":       {p, cutBy(t, Cut{1, 2, 56_000_00}), ""},
-		"a fen more":         {p, cutBy(t, Cut{1, 2, 56_000_01}), "不超过它的价款"},
-		"item 0":             {p, cutBy(t, Cut{1, 0, 1}), "只能核减"},
-		"an item too many":   {p, cutBy(t, Cut{1, 3, 1}), "只能核减"},
+		"a fen more":         {p, cutBy(t, Cut{1, 2, 56_000_01}), "不得超过其价款"},
+		"item 0":             {p, cutBy(t, Cut{1, 0, 1}), "仅可核减"},
+		"an item too many":   {p, cutBy(t, Cut{1, 3, 1}), "仅可核减"},
 		"an item twice":      {p, cutBy(t, Cut{1, 1, 1}, Cut{1, 1, 2}), "写一次"},
-		"accepted work":      {half, cutBy(t, Cut{1, 1, 1}), "只能核减"},
+		"accepted work":      {half, cutBy(t, Cut{1, 1, 1}), "仅可核减"},
 		"all that is left":   {half, cutBy(t, Cut{2, 1, 456_000_00}), "解除合同"},
 	}.check(t)
 }
@@ -229,19 +229,19 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 		"paid before its own acceptance": {
 			in:    p.after(firstHalf(t), on(p.today, passed(t, 2))),
 			entry: paid(t, 2, 1, "P1"),
-			says:  "不能早于验收日期",
+			says:  "不得早于验收日期",
 		},
-		"no such deposit":                {in: grant, entry: refunded(t, BidBond), says: "没有这种保证金"},
+		"no such deposit":                {in: grant, entry: refunded(t, BidBond), says: "未约定该类保证金"},
 		"the whole deposit is kept":      {in: p, entry: keptAll, says: ""},
-		"void after a refund":            {in: p.after(refunded(t, BidBond)), entry: voided(), says: "不能作废"},
-		"void after all came back":       {in: secured.after(returned(t, 1, "T1")), entry: voided(), says: "不能作废"},
-		"void without a reason":          {in: p, entry: Entry{Void: &Void{}}, says: "为什么作废"},
+		"void after a refund":            {in: p.after(refunded(t, BidBond)), entry: voided(), says: "不得作废"},
+		"void after all came back":       {in: secured.after(returned(t, 1, "T1")), entry: voided(), says: "不得作废"},
+		"void without a reason":          {in: p, entry: Entry{Void: &Void{}}, says: "作废"},
 		"nothing written off":            {in: debt, entry: writtenOff(t, 0), says: "须大于 0"},
 		"a fen written off":              {in: debt, entry: writtenOff(t, 1), says: ""},
 		"more than the debt":             {in: debt, entry: writtenOff(t, 100_000_01), says: "不超过"},
-		"written off without a reason":   {in: debt, entry: unexplained, says: "怎样催收"},
+		"written off without a reason":   {in: debt, entry: unexplained, says: "催收"},
 		"while budget awaits its review": {in: debt.after(funded(2027, 1)), entry: writtenOff(t, 1), says: ""},
-		"while a deposit is held":        {in: secured, entry: writtenOff(t, 1), says: doubt + "45,600.00 元没有退还"},
+		"while a deposit is held":        {in: secured, entry: writtenOff(t, 1), says: doubt + "45,600.00 元未退还"},
 		"after the refunds": {
 			in:    secured.after(keptAll, refunded(t, BidBond)),
 			entry: writtenOff(t, 1),
@@ -249,6 +249,6 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 		},
 		"settled below nothing": {in: grant, entry: settledAt(t, -1), says: "须在 0 至"},
 		"settled in full":       {in: grant, entry: settledAt(t, 912_000_00), says: ""},
-		"settled unchecked":     {in: grant, entry: unchecked, says: "谁核对了票据"},
+		"settled unchecked":     {in: grant, entry: unchecked, says: "票据核对人及"},
 	}.check(t)
 }

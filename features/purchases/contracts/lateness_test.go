@@ -171,7 +171,7 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 			awaited := slicex.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 			assert.ErrorContains(t, b.checkReview(Entry{
 				Review: &Review{Seq: awaited.Seq, Approved: true},
-			}), "街道负责人或者区政府办", name)
+			}), "街道负责人或区政府办", name)
 		}
 	}
 }
@@ -202,7 +202,7 @@ func TestOverdueWorkStaysOnRecord(t *testing.T) {
 
 func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
 	t.Parallel()
-	const datedBack = doubt + "过了以后才登记"
+	const datedBack = doubt + "届满后补登"
 	p, due, payBy := started(t), day(t, "2027-05-31"), day(t, "2027-07-05")
 	accept := func(dated, entered int) Entry {
 		return enteredOn(due.AddDays(entered), on(due.AddDays(dated), firstHalf(t)))
@@ -255,7 +255,7 @@ func TestAnEntryThatIsDatedBackIsLateUntilTheHeadAgrees(t *testing.T) {
 	} {
 		seq := datedBack.last().Seq
 		assert.True(t, datedBack.book.Summary("").WasLate, name)
-		assert.Contains(t, datedBack.book.DescribePostponement(seq), "复核同意后才不算逾期", name)
+		assert.Contains(t, datedBack.book.DescribePostponement(seq), "复核同意后方不计为逾期", name)
 		assert.True(t, datedBack.after(review(seq, false)).book.Summary("").WasLate, name)
 		assert.False(t, datedBack.after(review(seq, true)).book.Summary("").WasLate, name)
 	}
@@ -264,9 +264,9 @@ func TestAnEntryThatIsDatedBackIsLateUntilTheHeadAgrees(t *testing.T) {
 func TestWhichMissedDaysStayOnRecord(t *testing.T) {
 	t.Parallel()
 	const (
-		work    = "“上半年”应在2027年5月31日（周一）以前完成并验收，第 2 笔验收时已经逾期。"
+		work    = "“上半年”应在2027年5月31日（周一）以前完成并验收，第 2 笔验收时已逾期。"
 		money   = "“上半年”应在2027年7月5日（周一）以前支付，第 3 笔"
-		payment = money + "支付时已经逾期。"
+		payment = money + "支付时已逾期。"
 	)
 
 	p, last, late := started(t), day(t, "2027-07-05"), day(t, "2027-07-06")
@@ -296,7 +296,7 @@ func TestWhichMissedDaysStayOnRecord(t *testing.T) {
 		},
 		"other entries while overdue":           {owed.after(enteredOn(late, served(t, 2))), ""},
 		"a project's end awaits its settlement": {project.after(passed(t, 2), enteredOn(late, settledAt(t, 1))), ""},
-		"reversed while overdue":                {owed.after(enteredOn(late, undo(2))), money + "冲销时已经逾期。"},
+		"reversed while overdue":                {owed.after(enteredOn(late, undo(2))), money + "冲销时已逾期。"},
 	} {
 		assert.Equal(t, c.want, strings.Join(c.in.book.DescribeMissed(), ""), name)
 	}

@@ -278,6 +278,6 @@ func TestWhoHasLastJudgedOrSettled(t *testing.T) {
 func TestACaseHearsOfARefusedPaymentOnlyWhereSomethingIsOwed(t *testing.T) {
 	t.Parallel()
 	left := unreviewed(t).after(passed(t, 2), review(Registration, false)).book.ForCase().Left
-	require.Contains(t, left, "“下半年”复核没有通过，不能支付")
-	require.NotContains(t, left, "“上半年”复核没有通过，不能支付")
+	require.Contains(t, left, "“下半年”复核未通过，不得支付")
+	require.NotContains(t, left, "“上半年”复核未通过，不得支付")
 }

@@ -62,10 +62,10 @@ func TestMatchCase(t *testing.T) {
 			},
 			"",
 		},
-		"another firm": {func(t *Terms, _ *known) { t.Provider.Name = "示例-暖阳服务" }, "承接单位是"},
+		"another firm": {func(t *Terms, _ *known) { t.Provider.Name = "示例-暖阳服务" }, "承接单位为"},
 		"another code": {
 			func(t *Terms, _ *known) { t.Provider.Code = rival },
-			"统一社会信用代码是 52510100MJ0000018W",
+			"统一社会信用代码为 52510100MJ0000018W",
 		},
 		"a rival's code": {
 			func(t *Terms, k *known) { t.Provider.Code, k.ProviderCode = rival, "" },
@@ -77,7 +77,7 @@ func TestMatchCase(t *testing.T) {
 		"another budget":  {func(t *Terms, _ *known) { t.Budget = 5_000_000_00 }, doubt + "记为 960,000.00 元"},
 		"the office's own number": {
 			func(_ *Terms, k *known) { k.Number = "XW-CG-2026-001" },
-			doubt + "合同编号是 XW-CG-2026-001",
+			doubt + "合同编号为 XW-CG-2026-001",
 		},
 		"another period to pay": {func(t *Terms, k *known) { k.PayWithin = t.PayWithin + 1 }, doubt + "日内付款"},
 		"a month later": {
@@ -95,21 +95,21 @@ func TestMatchCase(t *testing.T) {
 			"期限是 2026-12-01 至 2027-11-30",
 		},
 		"the paper's date":     {func(t *Terms, k *known) { t.Signed = k.Earliest }, ""},
-		"before it was lawful": {func(t *Terms, k *known) { t.Signed = k.Earliest.AddDays(-1) }, "才可以签订"},
-		"after the case":       {func(t *Terms, k *known) { t.Signed = k.Signed.AddDays(1) }, "才可以签订"},
+		"before it was lawful": {func(t *Terms, k *known) { t.Signed = k.Earliest.AddDays(-1) }, "方可签订"},
+		"after the case":       {func(t *Terms, k *known) { t.Signed = k.Signed.AddDays(1) }, "方可签订"},
 		"the case has the day": {
 			func(t *Terms, k *known) { t.Signed, k.Earliest = k.Earliest, k.Signed },
-			"签订日期是2026年11月20日",
+			"签订日期为2026年11月20日",
 		},
 		"all in the first part": {func(t *Terms, _ *known) { t.Milestones[1].Due = t.Milestones[0].Due }, "第 1 期"},
 		"another price":         {func(t *Terms, _ *known) { t.Price++ }, "金额是 912,000.00 元"},
-		"other members":         {func(t *Terms, _ *known) { t.Provider.Members = t.Provider.firms() }, "承接单位是"},
+		"other members":         {func(t *Terms, _ *known) { t.Provider.Members = t.Provider.firms() }, "承接单位为"},
 		"the same members": {
 			func(t *Terms, k *known) { t.Provider.Members, k.Members = t.Provider.firms(), t.Provider.firms() },
 			"",
 		},
 		"members left out":  {func(t *Terms, k *known) { k.Members = t.Provider.firms() }, ""},
-		"the bond left out": {func(_ *Terms, k *known) { k.Bond = 1 }, "履约保证金是 0.01 元"},
+		"the bond left out": {func(_ *Terms, k *known) { k.Bond = 1 }, "履约保证金为 0.01 元"},
 		"the same bond": {
 			func(t *Terms, k *known) { t.Bonds, k.Bond = []Bond{{Kind: PerformanceBond, Fen: 1}}, 1 },
 			"",
@@ -216,7 +216,7 @@ func TestCheckWithoutCase(t *testing.T) {
 			"化整为零",
 		},
 		"served before it is signed": {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
-		"no first day":               {func(t *Terms) { t.Term.From = "" }, "履行的第一天"},
+		"no first day":               {func(t *Terms) { t.Term.From = "" }, "履行开始日期"},
 		"not signed":                 {func(t *Terms) { t.Signed = calendar.Date{} }, "请填写签订日期"},
 		"no yearly budget":           {func(t *Terms) { t.Funds = nil }, ""},
 		"served from that day":       {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},

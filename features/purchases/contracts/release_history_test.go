@@ -54,7 +54,7 @@ func twoLots(t *testing.T) []Source {
 	}
 	mistaken, p := started(t), started(t)
 	mistaken.does(supplement(t))
-	mistaken.does(Entry{Void: &Void{Why: "登记错了"}})
+	mistaken.does(Entry{Void: &Void{Why: "登记有误"}})
 	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed}))
 	p.does(paid(t, 1, 456_000_00, "P1"))
 	p.does(undo(3))
@@ -249,7 +249,7 @@ func TestReleaseOfAGrant(t *testing.T) {
 	}, []any{back.Payer.ID, back.Payee.ID, back.Value})
 
 	p = started(t)
-	p.does(Entry{Void: &Void{Why: "登记错了"}})
+	p.does(Entry{Void: &Void{Why: "登记有误"}})
 	require.Equal(t, "withdrawn", latest().Tender.Status)
 	require.Empty(t, latest().Contracts)
 }

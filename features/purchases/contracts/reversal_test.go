@@ -195,7 +195,7 @@ func TestMembersAndGroupAreChecked(t *testing.T) {
 	_, err := p.book.Restates(undo(3), purchasing.Taken{})
 	require.NoError(t, err)
 	_, err = p.book.Restates(undo(3), purchasing.Taken{FinalSum: true})
-	require.ErrorContains(t, err, "不能再冲销")
+	require.ErrorContains(t, err, "不得再冲销")
 }
 
 // The answers of earlier releases are matched by these lines. In other words, a published change would be due again,
@@ -224,7 +224,7 @@ func TestChangeThatIsEnteredAgainKeepsItsKey(t *testing.T) {
 
 func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 	t.Parallel()
-	const rests = "在这一笔的基础上"
+	const rests = "依据本笔记录"
 	play, debt := started(t), overpaid(t)
 	cut := func(milestone int) Entry { return cutBy(t, Cut{milestone, 1, 1}) }
 	move := func(milestone int) Entry { return moved(t, milestone, "2027-05-01") }
@@ -236,7 +236,7 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 		"two repayments":                 {in: debt.after(back, returned(t, 1, "T2")), entry: undo(6), says: ""},
 		"acceptance, write-off":          {in: debt.after(off), entry: undo(5), says: rests},
 		"acceptance, rejected write-off": {in: debt.after(off, review(6, false)), entry: undo(5), says: ""},
-		"a rejected write-off":           {in: debt.after(off, review(6, false)), entry: undo(6), says: "不能冲销"},
+		"a rejected write-off":           {in: debt.after(off, review(6, false)), entry: undo(6), says: "无法冲销"},
 		"reduction, repayment": {
 			in:    advanced(t).after(cutBy(t, Cut{2, 1, 255_000_00}, Cut{3, 1, 100_000_00}), back),
 			entry: undo(3),
@@ -279,12 +279,12 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 		"two new days":            {in: play.after(move(2), move(2)), entry: undo(2), says: rests},
 		"new day, its acceptance": {in: play.after(move(2), passed(t, 2)), entry: undo(2), says: rests},
 		"new day, other entries":  {in: play.after(move(2), move(1), served(t, 2)), entry: undo(2), says: ""},
-		"no such entry":           {in: play, entry: undo(2), says: "不能冲销"},
-		"a review":                {in: unreviewed(t).after(review(1, true)), entry: undo(2), says: "不能冲销"},
+		"no such entry":           {in: play, entry: undo(2), says: "无法冲销"},
+		"a review":                {in: unreviewed(t).after(review(1, true)), entry: undo(2), says: "无法冲销"},
 		"rejected budget": {
 			in:    play.after(funded(2027, 1), review(2, false)),
 			entry: undo(2),
-			says:  "不能冲销",
+			says:  "无法冲销",
 		},
 		"two payments": {
 			in:    play.after(passed(t, 2), paid(t, 2, 1, "P1"), paid(t, 2, 1, "P2")),

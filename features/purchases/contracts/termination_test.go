@@ -262,7 +262,7 @@ func TestRefusedContractIsNotDue(t *testing.T) {
 	require.Contains(t, p.book.Dues(p.today, Limits{})[0].What, "支付“预付款”")
 	p.does(review(Registration, false))
 	require.NotContains(t, p.book.Dues(p.today, Limits{})[0].What, "支付")
-	require.Contains(t, p.book.ForCase().Left, "“预付款”复核没有通过，不能支付")
+	require.Contains(t, p.book.ForCase().Left, "“预付款”复核未通过，不得支付")
 }
 
 func TestTerminationLineLabelsTheFacts(t *testing.T) {
@@ -278,9 +278,9 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 	net := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1)))
 
 	attempts{
-		"a fen below the stated share": {in: stated, entry: terminated(t, 101_999_99), says: "不能少于"},
+		"a fen below the stated share": {in: stated, entry: terminated(t, 101_999_99), says: "不得少于"},
 		"the stated share":             {in: stated, entry: terminated(t, 102_000_00), says: ""},
-		"a fen above it":               {in: stated, entry: terminated(t, 102_000_01), says: "不能多于"},
+		"a fen above it":               {in: stated, entry: terminated(t, 102_000_01), says: "不得超过该"},
 		"all, if no share is stated":   {in: unstated, entry: terminated(t, 100_000_00), says: ""},
 		"more than the advance":        {in: unstated, entry: terminated(t, 100_000_01), says: "须在 0 至"},
 		"a reversed advance": {
@@ -293,12 +293,12 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 		"a full value has its share": {
 			in:    advanced(t).after(reducedTo(t, 2, 1)),
 			entry: terminated(t, 1),
-			says:  "不能多于",
+			says:  "不得超过该",
 		},
 		"also when another follows": {
 			in:    advanced(t).after(reducedTo(t, 2, 200_000_00), reducedTo(t, 3, 200_000_00)),
 			entry: terminated(t, 1),
-			says:  "不能多于",
+			says:  "不得超过该",
 		},
 		"a net amount leaves it open": {in: net, entry: terminated(t, 1), says: ""},
 	}.check(t)
@@ -315,21 +315,21 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 	short := p.after(firstHalf(t), reducedTo(t, 2, 1))
 
 	attempts{
-		"all is accepted":         {in: ofCase, entry: termination(t), says: "全部服务已经验收"},
+		"all is accepted":         {in: ofCase, entry: termination(t), says: "全部服务已验收"},
 		"annulled in its case":    {in: ofCase, entry: annulled(t), says: ""},
-		"annulled without a case": {in: done, entry: annulled(t), says: "全部服务已经验收"},
+		"annulled without a case": {in: done, entry: annulled(t), says: "全部服务已验收"},
 		"only an earlier part is reduced": {
 			in:    advanced(t).after(reducedTo(t, 2, 1), passed(t, 3)),
 			entry: termination(t),
-			says:  "全部服务已经验收",
+			says:  "全部服务已验收",
 		},
 		"an earlier supplement is reduced": {
 			in:    done.after(supplement(t), moved(t, 3, "2027-09-01"), reducedTo(t, 3, 1)),
 			entry: termination(t),
-			says:  "全部服务已经验收",
+			says:  "全部服务已验收",
 		},
 		"on the last day":           {in: short, entry: terminatedOn(t, "2027-11-30"), says: ""},
-		"after it":                  {in: short, entry: terminatedOn(t, "2027-12-01"), says: "已经期满"},
+		"after it":                  {in: short, entry: terminatedOn(t, "2027-12-01"), says: "已期满"},
 		"as the second half begins": {in: short, entry: terminatedOn(t, "2027-05-31"), says: ""},
 		"before it": {
 			in:    p.after(reducedTo(t, 2, 1)),

@@ -36,7 +36,7 @@ func TestDoubtsAboutAnAccount(t *testing.T) {
 	require.Empty(t, pay("P4", p.book.Provider.Name, "9999"))
 	require.Contains(t, pay("P5", p.book.Provider.Name, ""), "本次未填写")
 	require.Equal(t, "9999", p.book.LastAccount())
-	require.Contains(t, pay("P3", "", "9999"), "没有填收款单位")
+	require.Contains(t, pay("P3", "", "9999"), "但未填写收款单位")
 }
 
 func TestAnAccountIsMissedOnlyAfterAPaymentHasNamedOne(t *testing.T) {
@@ -100,7 +100,7 @@ func TestAnInvoiceMayBePaidInUnequalParts(t *testing.T) {
 	}
 	p := started(t).after(passed(t, 2), invoiced(1000_00, "P1"))
 	attempts{
-		"the same sum": {p, invoiced(1000_00, "P2"), doubt + "已经付过同样的金额"},
+		"the same sum": {p, invoiced(1000_00, "P2"), doubt + "已有相同金额"},
 		"another sum":  {p, invoiced(1000_01, "P2"), ""},
 	}.check(t)
 }

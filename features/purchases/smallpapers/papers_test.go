@@ -41,11 +41,11 @@ func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 	require.Empty(t, step("", "approval"))
 	require.Contains(t, step("agree", "acceptance"), "□ 合格")
 	require.Contains(t, step("rework", "acceptance"), "2026年10月19日登记：少一只话筒")
-	require.Contains(t, step("submit", "overrun_approval"), "3,100.00 元（人民币叁仟壹佰元整）比批准的多 100.00 元。原因：加了话筒。重新审批办完以前不得支付")
+	require.Contains(t, step("submit", "overrun_approval"), "3,100.00 元（人民币叁仟壹佰元整）超出批准金额 100.00 元。原因：加了话筒。重新审批完成前不得支付")
 	require.NotContains(t, step("object", "acceptance"), "3,100.00")
 
 	step("submit", "overrun_approval")
-	require.Contains(t, step("agree", "payment"), "已经重新批准")
+	require.Contains(t, step("agree", "payment"), "已重新批准")
 	step("redo", "acceptance")
 	require.Empty(t, step("revise", "revision"))
 }

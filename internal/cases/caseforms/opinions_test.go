@@ -96,16 +96,16 @@ func TestALapsedAnswerIsCountedApart(t *testing.T) {
 	}
 
 	tasks := markLapsed([]cases.TaskView{agreed("01"), agreed("02")}, func(task string) bool { return task == "02" })
-	require.Equal(t, []string{"听取意见：同意 1，同意（此后有退回或者更正，已不作数） 1"}, tallyStages(tasks))
+	require.Equal(t, []string{"听取意见：同意 1，同意（此后经退回或更正，已失效） 1"}, tallyStages(tasks))
 }
 
 func TestAUnitThatCouldNotOrNeedNotAnswerIsNotCalledSilent(t *testing.T) {
 	t.Parallel()
 	for want, task := range map[string]record.Task{
 		"逾期未反馈": {DropCause: procedure.DropSilent, WhyClosed: procedure.WhySilent},
-		"无人可办：到期时这个岗位没有人能办理": {DropCause: procedure.DropSilent, WhyClosed: procedure.WhySilent, Unmanned: true},
-		"不用再答复：内容已更正":        {DropCause: procedure.DropUnneeded, WhyClosed: "内容已更正"},
-		"没有答复：内容已更正":         {DropCause: procedure.DropUnneeded, WhyClosed: "内容已更正", Late: true},
+		"无人可办：到期时该岗位无人可办": {DropCause: procedure.DropSilent, WhyClosed: procedure.WhySilent, Unmanned: true},
+		"无需答复：内容已更正":      {DropCause: procedure.DropUnneeded, WhyClosed: "内容已更正"},
+		"未答复：内容已更正":       {DropCause: procedure.DropUnneeded, WhyClosed: "内容已更正", Late: true},
 	} {
 		task.State = record.TaskClosed
 		require.Equal(t, want, describeOutcome(cases.TaskView{Task: task}))

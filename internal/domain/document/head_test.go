@@ -68,5 +68,5 @@ func TestATemplateMayNameTheMarkOfItsNumbers(t *testing.T) {
 		require.True(t, !numbered || mark == want, mark)
 	}
 	_, err := kindOf("{{社区：字}}").Open(nil)
-	require.ErrorContains(t, err, "不认识的占位符")
+	require.ErrorContains(t, err, "无法识别的占位符")
 }

@@ -168,15 +168,15 @@ func TestWhatABrowserCannotShowIsNamedAndNotPrinted(t *testing.T) {
 		"艺术字":           readSample(t, "word_art"),
 		"带圈字符、合并字符或编号域": readSample(t, "enclosed_characters"),
 		"特殊符号":          upload(t, `<w:p><w:r><w:sym w:font="Webdings" w:char="F021"/></w:r></w:p>`, nil),
-		"浮动的表格": upload(t,
+		"浮动表格": upload(t,
 			`<w:tbl><w:tblPr><w:tblpPr w:tblpY="9"/></w:tblPr><w:tr><w:tc><w:p/></w:tc></w:tr></w:tbl>`, nil),
-		"页眉页脚里的表格": footer(row("字"), ""),
+		"页眉页脚中的表格": footer(row("字"), ""),
 		"另行起算的页码":  footer(`<w:p>`+field("PAGE", "5")+`</w:p>`, `<w:pgNumType w:start="5"/>`),
 	} {
 		u, file := accept(t, content)
 		require.Equal(t, []string{want}, u.Limits)
 		require.Contains(t, file.HTML(),
-			`<div class="doc fixed"><div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`+want)
+			`<div class="doc fixed"><div class="limits">请下载 Word 文件打印。网页无法准确显示模板中的以下内容：`+want)
 	}
 
 	_, plain := accept(t, upload(t, para("字"), nil))
@@ -201,7 +201,7 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 		"a year": {
 			file: body(field(`DATE \@ "yyyy"`, "2024")),
 			page: "2024",
-			note: "“2024”是自动更新的域（DATE），已变成固定的文字",
+			note: "“2024”是自动更新的域（DATE），已转换为固定文字",
 		},
 		"a reference": {
 			file: body(`<w:fldSimple w:instr="REF a">` + run("第三条") + `</w:fldSimple>`),
@@ -217,9 +217,9 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 		"unknown art": {
 			file: body(`<w:r><w:pict><v:shape><v:textpath string="{{小区}}"/></v:shape></w:pict></w:r>`),
 			page: "{{小区}}",
-			note: "艺术字里有不能填写的占位符",
+			note: "艺术字中含有无法填充的占位符",
 		},
-		"fixed number": {file: readSample(t, "shapes_on_page"), page: "示办发", note: "“示办发〔2026〕1号”会印在每一份文书上"},
+		"fixed number": {file: readSample(t, "shapes_on_page"), page: "示办发", note: "“示办发〔2026〕1号”将原样印在每份文书上"},
 		"cited number": {file: body(run("根据示办发〔2026〕1号文件办理。")), page: "示办发", note: ""},
 	} {
 		u, file := accept(t, c.file)

@@ -77,7 +77,7 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		file       []byte
 	}{
 		{code: "unknown", says: "{{小区}}、{{#名册}}", file: body(para("{{小区}}{{#名册}}{{/名册}}"))},
-		{code: "unknown", says: "{{名称}}（只能写在 {{#职务}}", file: body(para("{{名称}}"))},
+		{code: "unknown", says: "{{名称}}（仅可用于 {{#职务}}", file: body(para("{{名称}}"))},
 		{code: "unclosed", says: "{{#选民}} 没有结束", file: body(para("{{#选民}}{{姓名}}"))},
 		{code: "unclosed", says: "{{#当选}} 没有结束", file: body(para("{{#选民}}{{#当选}}{{/选民}}{{/当选}}"))},
 		{code: "unopened", says: "{{/选民}}", file: body(para("{{/选民}}"))},
@@ -94,13 +94,13 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 		{code: "nested", says: "{{#选民}}", file: body(para("{{#选民}}{{#选民}}{{姓名}}{{/选民}}{{/选民}}"))},
 		{
 			code: "overlap",
-			says: "单独占一段",
+			says: "单独成段",
 			file: body(para("{{#选民}}") + para("{{姓名}}{{/选民}}{{#监票人}}字") + para("{{/监票人}}")),
 		},
-		{code: "layout", says: "同一个单元格", file: body(para("{{#选民 横排}}{{姓名}}{{/选民}}"))},
-		{code: "layout", says: "同一个单元格", file: body(row("{{#选民 分列}}{{姓名}}", "{{/选民}}"))},
-		{code: "layout", says: "表格外面", file: body(row("{{#选民 分页}}{{姓名}}", "{{/选民}}"))},
-		{code: "layout", says: "只有重复的列表", file: body(row("{{#社区 横排}}字{{/社区}}"))},
+		{code: "layout", says: "同一单元格", file: body(para("{{#选民 横排}}{{姓名}}{{/选民}}"))},
+		{code: "layout", says: "同一单元格", file: body(row("{{#选民 分列}}{{姓名}}", "{{/选民}}"))},
+		{code: "layout", says: "表格之外", file: body(row("{{#选民 分页}}{{姓名}}", "{{/选民}}"))},
+		{code: "layout", says: "仅列表", file: body(row("{{#社区 横排}}字{{/社区}}"))},
 		{code: "empty", says: "空的", file: nil},
 		{code: "format", says: "PDF", file: []byte("%PDF-1.7")},
 		{code: "format", says: ".doc 或 .wps", file: []byte("\xD0\xCF\x11\xE0")},

@@ -107,22 +107,22 @@ func TestChecked(t *testing.T) {
 	first := func(s *Sheet) *Indicator { return &s.Systems[0].Indicators[0] }
 	from := func(source Source) func(*Sheet) { return func(s *Sheet) { first(s).Source = source } }
 	for says, change := range map[string]func(*Sheet){
-		"个体系还没有名称": func(s *Sheet) { s.Systems[0].Title = " " },
-		"两个体系":     func(s *Sheet) { s.Systems[0].Title = s.Systems[1].Title },
-		"项指标还没有名称": func(s *Sheet) { first(s).Title = "" },
-		"两项指标":     func(s *Sheet) { first(s).Title = " 报事解决率" },
-		"不能超过 100": func(s *Sheet) { s.Systems[2].Indicators[0].Target = 101 },
-		"选台账":      from(Source{Way: Rows, Kind: "xw-report"}),
-		"选状态":      from(Source{Way: States, Register: "项目清单"}),
-		"选事项":      from(Source{Way: Cases}),
-		"选环节":      from(Source{Way: Answers, Kind: "xw-report", Stage: "callback"}),
-		"已经没有": from(Source{
+		"个指标体系未填写名称": func(s *Sheet) { s.Systems[0].Title = " " },
+		"指标体系":       func(s *Sheet) { s.Systems[0].Title = s.Systems[1].Title },
+		"项指标未填写名称":   func(s *Sheet) { first(s).Title = "" },
+		"指标":         func(s *Sheet) { first(s).Title = " 报事解决率" },
+		"不得超过 100":   func(s *Sheet) { s.Systems[2].Indicators[0].Target = 101 },
+		"选台账":        from(Source{Way: Rows, Kind: "xw-report"}),
+		"选状态":        from(Source{Way: States, Register: "项目清单"}),
+		"选事项":        from(Source{Way: Cases}),
+		"选环节":        from(Source{Way: Answers, Kind: "xw-report", Stage: "callback"}),
+		"已不存在": from(Source{
 			Way:     Answers,
 			Kind:    "xw-report",
 			Stage:   "callback",
 			Answers: []procedure.Answer{"gone"},
 		}),
-		"既计入又剔除": func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
+		"得同时计入和剔除": func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
 		"最多 60 项": func(s *Sheet) {
 			for i := range MaxIndicators {
 				one := *first(s)

@@ -124,8 +124,8 @@ func TestWhatIsWrongIsSaidByRow(t *testing.T) {
 	}
 	require.Equal(t, map[int]string{
 		2: "类别只能填职责、协助、负面",
-		3: "事项没有填写",
-		4: "有效期至不是日期，写作 2026-12-31；长期有效的不填",
+		3: "事项未填写",
+		4: "有效期至日期无效，格式如 2026-12-31；长期有效的无需填写",
 		6: "事项与第 5 行相同",
 	}, why)
 	require.Len(t, r.Notes, 1, "a prohibition that nothing finds is pointed out")

@@ -30,12 +30,12 @@ func TestSentences(t *testing.T) {
 		personal.Erasure
 		held bool
 	}{
-		"办结以后保存 10 天":             {},
-		"保存到2026年3月11日（周三）":       {Erasure: personal.Erasure{Ended: day(3, 1)}},
-		"保存期满，2026年4月10日（周五）以后删除": {Erasure: personal.Erasure{Ended: day(2, 28)}},
-		"保存期满，2026年3月31日（周二）以后删除": {Erasure: personal.Erasure{Ended: day(1, 1), Announced: day(3, 1)}},
-		"保存期满，暂缓删除":               {personal.Erasure{Ended: day(1, 1)}, true},
-		"保存期满，已于2026年3月2日（周一）删除":  {personal.Erasure{Ended: day(1, 1), Erased: day(3, 2)}, true},
+		"办结后保存 10 天":             {},
+		"保存到2026年3月11日（周三）":      {Erasure: personal.Erasure{Ended: day(3, 1)}},
+		"保存期满，2026年4月10日（周五）后删除": {Erasure: personal.Erasure{Ended: day(2, 28)}},
+		"保存期满，2026年3月31日（周二）后删除": {Erasure: personal.Erasure{Ended: day(1, 1), Announced: day(3, 1)}},
+		"保存期满，暂缓删除":              {personal.Erasure{Ended: day(1, 1)}, true},
+		"保存期满，已于2026年3月2日（周一）删除": {personal.Erasure{Ended: day(1, 1), Erased: day(3, 2)}, true},
 	} {
 		require.Equal(t, want, personal.Periods{Names: 10}.Sentence(c.Erasure, c.held, day(3, 11)))
 	}

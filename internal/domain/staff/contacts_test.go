@@ -64,8 +64,8 @@ func TestUnreadableAddressesAreNotedAndChangeNothing(t *testing.T) {
 	t.Parallel()
 	for cells, note := range map[string]string{
 		"1.38E+10,":       "科学计数",
-		"0551-62345678,":  "不是 11 位的手机号",
-		"1380000000,":     "不是 11 位的手机号",
+		"0551-62345678,":  "不是 11 位手机号",
+		"1380000000,":     "不是 11 位手机号",
 		",tao.example.cn": "不是邮件地址",
 	} {
 		r := readContacts(t, "手机,邮箱", "槐荫社区,陶槐,tao,社区主任,"+cells+"\n")
@@ -80,10 +80,10 @@ func TestDoubtfulContactsRejectTheRow(t *testing.T) {
 	const lin = "槐荫社区,林杏,lin,社区主任,"
 	for rows, why := range map[string]string{
 		lin + ",taohuai\n": "已经是陶槐（tao）的",
-		lin + ",far\n":     "不归您管",
-		lin + ",小林\n":      "不是姓名或者昵称",
+		lin + ",far\n":     "用于您管",
+		lin + ",小林\n":      "并非姓名或昵称",
 		lin + ",Lin\n槐荫社区,卫二,wei,网格员,,lin\n":                 "已经是林杏（lin）的",
-		lin + "13800000001,\n槐荫社区,林杏,lin,网格员,13800000002,\n": "和第 2 行给林杏写的不一样",
+		lin + "13800000001,\n槐荫社区,林杏,lin,网格员,13800000002,\n": "和第 2 行给林杏填写的内容不一致",
 	} {
 		r := readContacts(t, "手机,企业微信账号", rows)
 		require.Len(t, r.Bad, 1, rows)

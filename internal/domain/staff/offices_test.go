@@ -169,7 +169,7 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 		"zhangwei 区财政局 联审成员", "zhangwei2 区住建局 部门经办人", "yuanlixin 东湖街道 街道社区办", "huxiuying 东湖街道/新华社区 社区主任",
 		"liuxiaodong 西岭街道/新华社区 社区主任", "zengzhiqiang 西岭街道/松林社区 代拟",
 	})
-	require.Equal(t, []table.Excluded{{Sheet: "街道社区", Row: 55, Name: "空缺", Why: "空缺，不建账号"}}, r.Left)
+	require.Equal(t, []table.Excluded{{Sheet: "街道社区", Row: 55, Name: "空缺", Why: "空缺，不创建账号"}}, r.Left)
 	require.Equal(t, []string{"QL-B01", "QL-01", "QL-01-01"}, []string{
 		r.Units[0].Code, r.Units[6].Code, r.Units[7].Code,
 	})
@@ -184,7 +184,7 @@ func TestThePreviewShowsEachPostAndOffersToChangeAGuess(t *testing.T) {
 	}
 	require.Len(t, r.Grid.Sheets[1].Rows[52].Questions, 1, "a guessed post can be changed in its row")
 	require.Equal(t, []string{
-		"left[空缺，不建账号]",
+		"left[空缺，不创建账号]",
 		"good[副主任（代拟） 新账号 zengzhiqiang]",
 		"good[居务监督委员会主任 新账号 xuyuzhen]",
 		"good[网格员 新账号 xutingting]",
@@ -202,7 +202,7 @@ func TestOrdinaryTablesOfAStreet(t *testing.T) {
 	}{
 		"workers.xlsx": {
 			inNew:   nil,
-			inKnown: []string{"就是已有的"},
+			inKnown: []string{"对应现有"},
 			count:   18,
 			posts:   []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任", "zhouchao" + here + "代拟"},
 		},
@@ -216,13 +216,13 @@ func TestOrdinaryTablesOfAStreet(t *testing.T) {
 			},
 		},
 		"committees.xlsx": {
-			inNew:   []string{"一个新街道"},
+			inNew:   []string{"新建街道"},
 			inKnown: nil,
 			count:   14,
 			posts:   []string{"huchao" + here + "社区党组织书记", "huchao" + here + "社区主任"},
 		},
 		"with-accounts.xlsx": {
-			inNew:   []string{"一个新街道"},
+			inNew:   []string{"新建街道"},
 			inKnown: nil,
 			count:   8,
 			posts:   []string{"user0" + here + "社区主任"},
@@ -295,7 +295,7 @@ func TestASheetOrATitleNamesTheStreet(t *testing.T) {
 	}
 	for _, title := range []string{"青岚区街道、社区人员名单", "全区各街道人员名单", "青岚区乡镇街道人员名单", "社区和街道人员名单", "填表单位：东湖街道"} {
 		require.Equal(t, []string{"liner 待定街道/新华社区 社区主任"},
-			importText(t, newDistrict("青岚区"), title+"|社区,姓名,职务|新华社区,林二,主任", "一个新街道"), title)
+			importText(t, newDistrict("青岚区"), title+"|社区,姓名,职务|新华社区,林二,主任", "新建街道"), title)
 	}
 }
 
@@ -306,8 +306,8 @@ func TestWhatATableDoesNotSayOfAUnitIsAsked(t *testing.T) {
 		{"新华社区,陈一,主任|新华社区,林二,网格员", "西岭", "chenyi 西岭街道/新华社区 社区主任|liner 西岭街道/新华社区 网格员"},
 		{"柳岸社区,陈一,主任|石桥社区,林二,主任", "不在一个 东湖 西岭", "chenyi 东湖街道/柳岸社区 社区主任|liner 西岭街道/石桥社区 社区主任"},
 		{"南塘街道,陈一,主任|北山街道,林二,主任|柳岸社区,周三,主任", "南塘", "chenyi 南塘街道 街道负责人|liner 北山街道 街道负责人|zhousan 南塘街道/柳岸社区 社区主任"},
-		{"东湖街道松林社区,陈一,主任", "只是同名", "chenyi 东湖街道/松林社区 社区主任"},
-		{"东湖街道松林社区,陈一,主任", "就是已有", "chenyi 西岭街道/松林社区 社区主任"},
+		{"东湖街道松林社区,陈一,主任", "仅同名", "chenyi 东湖街道/松林社区 社区主任"},
+		{"东湖街道松林社区,陈一,主任", "对应现有", "chenyi 西岭街道/松林社区 社区主任"},
 		{"党政办,陈一,主任", "是东湖街道", "chenyi 东湖街道 本单位查阅"},
 		{"青岚区民政局,陈一,局长|融媒体中心,林二,主任|区民政局/办公室,周三,主任", "", "chenyi 区民政局 部门负责人|liner 融媒体中心 部门负责人|zhousan 区民政局 本单位查阅"},
 		{"海潮区/东湖街道,陈一,主任|东湖街道,林二,主任", "不导入", "liner 东湖街道 街道负责人"},
@@ -317,7 +317,7 @@ func TestWhatATableDoesNotSayOfAUnitIsAsked(t *testing.T) {
 			strings.Join(importText(t, k, "单位,姓名,职务|"+c.rows, strings.Fields(c.answers)...), "|"), c.rows)
 	}
 
-	require.Equal(t, []string{"chenyi 西岭街道/松林社区 网格员"}, importText(t, k, "社区,姓名,电话|松林社区,陈一,13900000001", "就是内置岗位「网格员」"))
+	require.Equal(t, []string{"chenyi 西岭街道/松林社区 网格员"}, importText(t, k, "社区,姓名,电话|松林社区,陈一,13900000001", "对应内置岗位「网格员」"))
 }
 
 func TestAColumnForEachTitleGivesARowForEachName(t *testing.T) {

@@ -175,11 +175,11 @@ func TestFormatsThatAreRefused(t *testing.T) {
 		"Excel 95": {
 			content: strings.Replace(bof, "\x06", "\x05", 1),
 			code:    "format",
-			says:    "Excel 95 或者更早的格式，不能直接导入。请用 Excel 或 WPS 打开",
+			says:    "Excel 95 或更早的格式，无法直接导入。请用 Excel 或 WPS 打开",
 		},
 		".xls cut off":    {content: bof, code: "unreadable", says: "损坏"},
-		"encrypted .xls":  {content: bof + "\x2f\x00\x00\x00", code: "format", says: "清空密码"},
-		"encrypted .xlsx": {content: string(locked), code: "format", says: "清空密码"},
+		"encrypted .xls":  {content: bof + "\x2f\x00\x00\x00", code: "format", says: "清除密码"},
+		"encrypted .xlsx": {content: string(locked), code: "format", says: "清除密码"},
 		"frames": {
 			content: `<html><script>w("<table></table>")</script><frameset><frame src="a.files/sheet001.htm"></frameset></html>`,
 			code:    "format",
@@ -190,7 +190,7 @@ func TestFormatsThatAreRefused(t *testing.T) {
 			code:    "format",
 			says:    "单个文件网页",
 		},
-		"sign-in page": {content: "<!DOCTYPE html><p>请登录", code: "format", says: "没有表格"},
+		"sign-in page": {content: "<!DOCTYPE html><p>请登录", code: "format", says: "且不含表格"},
 		"page cut off": {content: excelPage[:strings.Index(excelPage, "</table>")], code: "unreadable", says: "不完整"},
 		"XML cut off": {
 			content: strings.TrimSuffix(spreadsheet2003, "</Workbook>"),

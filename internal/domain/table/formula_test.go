@@ -26,7 +26,7 @@ func TestSafeCell(t *testing.T) {
 // TestReckoned: what a spreadsheet would reckon is taken from no table. A number may be negative.
 func TestReckoned(t *testing.T) {
 	t.Parallel()
-	assert.Equal(t, "以“＝”开头，会被电子表格当作公式", Cell{Text: "＝1+1"}.FormulaRisk())
+	assert.Equal(t, "以“＝”开头，将被电子表格识别为公式", Cell{Text: "＝1+1"}.FormulaRisk())
 	assert.Empty(t, Cell{Text: "-1", Number: true}.FormulaRisk())
 	assert.Empty(t, Cell{Text: "张一"}.FormulaRisk())
 }

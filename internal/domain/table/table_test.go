@@ -184,8 +184,8 @@ func TestSheets(t *testing.T) {
 	require.Len(t, found.Rows, 3)
 	assert.Equal(t, "工作表“三”第 2 行", found.Rows[2].At())
 	assert.Equal(t, []table.Note{
-		{Sheet: "Sheet1", Text: "没有认出表头，没有读"},
-		{Text: "读了 2 张工作表：“二” 2 行、“三” 1 行"},
+		{Sheet: "Sheet1", Text: "未识别到表头，未读取"},
+		{Text: "已读取 2 张工作表：“二” 2 行、“三” 1 行"},
 	}, found.Notes)
 
 	hidden := read(t, "a.xlsx", book(t, func(f *excelize.File) {
@@ -195,7 +195,7 @@ func TestSheets(t *testing.T) {
 	require.Len(t, hidden.Rows, 2)
 	require.Len(t, hidden.Notes, 2)
 	assert.Contains(t, hidden.Notes[0].Text, "“二”是隐藏的")
-	assert.Contains(t, hidden.Notes[1].Text, "有 1 行在文件里是隐藏的，也读了")
+	assert.Contains(t, hidden.Notes[1].Text, "文件中有 1 行隐藏行，已一并读取")
 
 	again := book(t, nil, one, two, append(slicesOf(one), two[1]))
 	asked := read(t, "a.xlsx", again, nil)

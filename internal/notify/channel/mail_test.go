@@ -186,7 +186,7 @@ func TestMail(t *testing.T) {
 	require.NoError(t, errs[0])
 	var permanent *retry.PermanentError
 	require.ErrorAs(t, errs[1], &permanent)
-	require.Equal(t, "收件邮箱不存在或者不能收信（550）", permanent.Reason)
+	require.Equal(t, "收件邮箱不存在或无法收信（550）", permanent.Reason)
 	require.EqualError(t, errs[2], "邮件服务器暂不接收（452）")
 	require.False(t, errors.As(errs[2], &permanent), "tried again")
 	require.ErrorAs(t, errs[2], new(*notify.RecipientError))
@@ -233,9 +233,9 @@ func TestMailTrouble(t *testing.T) {
 		change func(*MailConfig)
 		want   string
 	}{
-		"wrong password":     {func(c *MailConfig) { c.Password = "wrong" }, "邮件服务器不认账号"},
+		"wrong password":     {func(c *MailConfig) { c.Password = "wrong" }, "邮件服务器账号认证失败"},
 		"unknown authority":  {func(c *MailConfig) { c.Trust = nil }, "邮件服务器"},
-		"hangs up at once":   {func(c *MailConfig) { c.Address = absent.Addr().String() }, "邮件服务器连接不上"},
+		"hangs up at once":   {func(c *MailConfig) { c.Address = absent.Addr().String() }, "邮件服务器连接失败"},
 		"TLS from the start": {func(c *MailConfig) { c.TLS = "tls" }, "邮件服务器"},
 	} {
 		errs := p.channel(t, c.change).Send(t.Context(), []notify.Parcel{
@@ -267,7 +267,7 @@ func TestMailHangs(t *testing.T) {
 	}, time.Now)
 	require.NoError(t, err)
 	began := time.Now()
-	require.ErrorContains(t, m.Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})[0], "邮件服务器没有回答")
+	require.ErrorContains(t, m.Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})[0], "邮件服务器无响应")
 	require.Less(t, time.Since(began), mailTimeout/2)
 }
 

@@ -220,12 +220,12 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 			outcomes: "[person sent sent]",
 			requests: 3,
 		},
-		"频率限制": {
+		"限制": {
 			answer:   code(200, "isv.BUSINESS_LIMIT_CONTROL"),
 			outcomes: "[person sent sent]",
 			requests: 3,
 		},
-		"模板不对": {
+		"模板有误": {
 			answer:   code(200, "isv.SMS_TEMPLATE_ILLEGAL"),
 			outcomes: "[channel sent sent]",
 			requests: 3,
@@ -236,14 +236,14 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 			outcomes: "[channel channel channel]",
 			requests: 1,
 		},
-		"请求太快": {answer: code(400, "Throttling.User"), outcomes: "[retry later later]", requests: 1},
+		"请求过于频繁": {answer: code(400, "Throttling.User"), outcomes: "[retry later later]", requests: 1},
 		"GONGZHI_SMS_URL": {
 			answer:   http.RedirectHandler("/elsewhere", http.StatusFound).ServeHTTP,
 			outcomes: "[channel channel channel]",
 			requests: 1,
 		},
 		"读不懂，不知道": {answer: says(504, "<html>"), outcomes: "[channel later later]", requests: 1},
-		"没有回答，不知道": {
+		"无响应，不知道": {
 			answer:   func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() },
 			outcomes: "[channel later later]",
 			requests: 1,
@@ -251,7 +251,7 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 	} {
 		server := newSMSServer(t, map[string]http.HandlerFunc{"13800000000": c.answer})
 		config := server.config("aliyun")
-		if why == "没有回答，不知道" {
+		if why == "无响应，不知道" {
 			config.Timeout = time.Second
 		}
 		outcomes, err := sendThree(t, config, loopback)

@@ -178,10 +178,10 @@ func TestWebhookAnswers(t *testing.T) {
 		permanent bool
 		want      string
 	}{
-		"500":        {status: 500, form: notify.Plain, want: "机器人回答 500"},
-		"429":        {status: 429, form: notify.Plain, want: "机器人回答 429"},
-		"404":        {status: 404, form: notify.Plain, permanent: true, want: "机器人回答 404"},
-		"a redirect": {status: 302, form: notify.Plain, permanent: true, want: "转到别处"},
+		"500":        {status: 500, form: notify.Plain, want: "机器人返回状态码 500"},
+		"429":        {status: 429, form: notify.Plain, want: "机器人返回状态码 429"},
+		"404":        {status: 404, form: notify.Plain, permanent: true, want: "机器人返回状态码 404"},
+		"a redirect": {status: 302, form: notify.Plain, permanent: true, want: "重定向"},
 		"too many, 企业微信": {
 			status: 200,
 			answer: `{"errcode":45009,"errmsg":"api freq out of limit, hint: [1653], from ip: 1.2.3.4"}`,
@@ -280,7 +280,7 @@ func TestWebhookHangs(t *testing.T) {
 	defer cancel()
 	unlimited := open(t, s.URL)
 	unlimited.client.Timeout = 0 // only the context can end the call
-	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "没有回答")
+	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "无响应")
 	require.Equal(t, 5*time.Second, open(t, s.URL).client.Timeout, "without a limit of the caller")
 }
 
@@ -305,7 +305,7 @@ func TestWebhookRedirect(t *testing.T) {
 	a, err := ParseAllowed(s.URL + "," + inner + ",127.0.0.0/8")
 	require.NoError(t, err)
 	w := NewWebhook(a, time.Now)
-	require.ErrorContains(t, w.Send(t.Context(), []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "转到别处")
+	require.ErrorContains(t, w.Send(t.Context(), []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "重定向")
 	require.Empty(t, got())
 	require.NoError(t, w.Send(t.Context(), []notify.Parcel{parcel(inner, notify.Plain)})[0],
 		"the control: it can be reached by itself")

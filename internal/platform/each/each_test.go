@@ -44,7 +44,7 @@ func TestTheTextNamesOnlyTheFirstBadItems(t *testing.T) {
 	t.Parallel()
 	err := Do(t.Context(), make([]int, maxNamed+5), strconv.Itoa, func(int) error { return errBad })
 
-	if want := strings.Repeat("0：bad\n", maxNamed) + "另有 5 项没有成功"; err.Error() != want {
+	if want := strings.Repeat("0：bad\n", maxNamed) + "另有 5 项未成功"; err.Error() != want {
 		t.Errorf("error: %v", err)
 	}
 }

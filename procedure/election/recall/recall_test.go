@@ -430,7 +430,7 @@ func TestMoveDay_NeedsNoticeAndMayPassTheLimitWithADoubt(t *testing.T) {
 		}
 		require.Equal(t, want, got, date)
 		form.Next = form.Day
-		require.Contains(t, Examine(form, MoveDay.Name, against)[0].Message, "现在等的是重新投票")
+		require.Contains(t, Examine(form, MoveDay.Name, against)[0].Message, "当前正在等待重新投票")
 	}
 }
 
@@ -467,7 +467,7 @@ func TestProposals_FillOnlyEmptyFields(t *testing.T) {
 func TestResult_SaysWhetherTheVoteIsValidAndHowLongItBarsAnother(t *testing.T) {
 	t.Parallel()
 	for state, want := range map[rules.ElectionState]string{
-		rules.ElectionValid: "投票有效。提出罢免 2 人，通过 1 人。", rules.ElectionVoid: "投票无效。", rules.ElectionTooFew: "罢免没有通过。",
+		rules.ElectionValid: "投票有效。提出罢免 2 人，通过 1 人。", rules.ElectionVoid: "投票无效。", rules.ElectionTooFew: "罢免未通过。",
 	} {
 		require.Contains(t,
 			Facts{Reworded: true}.ResultText(procedure.Counted{State: state, Seats: 2, Filled: 1}), want)

@@ -25,7 +25,7 @@ func TestFiling_IsAboutAnAnnouncedResultInTheFilersArea(t *testing.T) {
 	about := func(number string) Form { return Form{Community: "0101", Election: number, Points: "贿选"} }
 	r.expect(in, byStreet, Form{}, "block form.required 事实和理由", "block form.required 社区")
 	r.expect(in, byStreet, Form{Community: "0201", Points: "贿选"}, "block election.community 不归您的单位管")
-	r.expect(in, byStreet, about("XJ-1"), "block ruling.no_result 还没有公布结果")
+	r.expect(in, byStreet, about("XJ-1"), "block ruling.no_result 尚未公布结果")
 	r.expect(in, byStreet, about(""), "block ruling.election 没有这次选举")
 	r.count(650)
 	assert.Equal(t, "XJ-1", r.expect(in, byStreet, about(""), "block form.required 最近一次是 XJ-1").Proposed["election"])
@@ -51,7 +51,7 @@ func TestComplaint_NamesItsDayItsBallotAndItsComplainant(t *testing.T) {
 	r.expectOf(byStreet, Form{By: "赵一", Received: electionDay, Ballot: 1})
 	r.expectOf(byStreet, Form{By: "赵一", Received: electionDay, Ballot: 2}, "block ruling.ballot 第 2 次投票")
 	r.expectOf(byStreet, Form{Received: electionDay, Accused: []string{" "}}, "block form.required 申诉人",
-		"block election.name 被申诉的人")
+		"block election.name 被申诉人")
 	against := Form{By: "赵一", Received: electionDay, AgainstStreet: true}
 	assert.Equal(t, District.Decide.Name, r.expectOf(byStreet, against, "ok ruling.district 区政府办").Plan[0].Stage)
 
@@ -105,7 +105,7 @@ func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t
 	}))
 	assert.Equal(t, derived(electing.FromCandidates, "委甲"),
 		annul(Form{Scope: electing.Winners, Winners: []string{"委 甲"}}))
-	annul(Form{}, "block form.required 哪些无效")
+	annul(Form{}, "block form.required 无效范围")
 	annul(Form{Scope: electing.Whole}, "block form.required 哪种情形")
 	annul(Form{Scope: electing.Whole, Ground: "other"}, "block form.required 从哪一步")
 	annul(Form{Scope: electing.Offices, Ground: "count"}, "block form.required 哪些职务")
@@ -114,7 +114,7 @@ func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t
 		Scope:   electing.Offices,
 		Offices: []rules.Office{rules.ViceChair},
 		Ground:  "count",
-	}, "block ruling.offices 没有人当选副主任")
+	}, "block ruling.offices 无人当选副主任")
 	annul(Form{
 		Scope:   electing.Offices,
 		Offices: []rules.Office{rules.Chair, rules.Member},
@@ -153,14 +153,14 @@ func TestReseat_GivesASeatOnlyToSomebodyWhoCanHoldIt(t *testing.T) {
 	r.expectOf(who, reseating("委甲", "委丙", 426))
 	r.expectOf(who, reseating("委甲", "委丙", 850))
 	r.expectOf(who, reseating("委甲", "委丙", 851), "block ruling.reseated 收回的选票是 850 张")
-	r.expectOf(who, reseating("委丙", "委甲", 600), "block ruling.reseated 委丙不是现在的当选人")
+	r.expectOf(who, reseating("委丙", "委甲", 600), "block ruling.reseated 委丙不是当前的当选人")
 	r.expectOf(who, reseating("委甲", "委乙", 600), "block ruling.reseated 委乙已经当选")
-	r.expectOf(who, reseating("主甲", "委丙", 600), "block ruling.reseated 主任一栏没有委丙")
+	r.expectOf(who, reseating("主甲", "委丙", 600), "block ruling.reseated 主任一栏未找到委丙")
 	r.expectOf(who, reseating("主甲", "主乙", 600), "block ruling.reseated 主乙和委甲是近亲属")
 	r.expectOf(who, reseating("委乙", "委丙", 600), "warn ruling.woman 没有妇女")
 	twice := reseating("委甲", "委丙", 600)
 	twice.Reseated = slices.Repeat(twice.Reseated, 2)
-	r.expectOf(who, twice, "block ruling.reseated 写了两次")
+	r.expectOf(who, twice, "block ruling.reseated 重复填写")
 }
 
 func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
@@ -185,14 +185,14 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		},
 		{form: Form{}, who: byStreet, stage: Street.Decide, answer: procedure.Keep, want: "反映的问题属实，不影响选举结果"},
 		{form: Form{}, who: byStreet, stage: Street.Decide, answer: election.Recount, want: "^$"},
-		{form: Form{}, who: byStreet, stage: Street.Recount, answer: procedure.Keep, want: "选票已经重新清点"},
+		{form: Form{}, who: byStreet, stage: Street.Recount, answer: procedure.Keep, want: "选票已重新清点"},
 		{form: Form{}, who: byStreet, stage: Street.Annul, answer: procedure.Abandon, want: "^$"},
 		{
 			form:   Form{Scope: electing.Whole, Ground: "count"},
 			who:    byStreet,
 			stage:  Street.Annul,
 			answer: procedure.Submit,
-			want:   "没有公开唱票、计票，现认定整个选举无效。重新.*申诉成立，整个选举无效",
+			want:   "未公开唱票、计票，现认定整个选举无效。重新.*申诉成立，整个选举无效",
 		},
 		{
 			form:   Form{Scope: electing.Offices, Offices: []rules.Office{rules.Chair}},
@@ -213,7 +213,7 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 			who:    byStreet,
 			stage:  Street.Reseat,
 			answer: procedure.Submit,
-			want:   "当选人更正公告 经重新清点.*当选人已经按重新清点的结果更正",
+			want:   "当选人更正公告 经重新清点.*当选人已按重新清点的结果更正",
 		},
 		{
 			form:   Form{Voters: 1001},
@@ -241,7 +241,7 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 			who:    byDistrict,
 			stage:  District.Decide,
 			answer: procedure.Keep,
-			want:   "已经公布的无效认定不撤销",
+			want:   "已公布的无效认定不撤销",
 		},
 	} {
 		test.form.Community, test.form.Election, test.form.Received = "0101", "XJ-1", electionDay

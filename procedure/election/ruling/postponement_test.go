@@ -72,7 +72,7 @@ func TestPostponement_IsTooLateOnceABallotHasOpened(t *testing.T) {
 	assert.Empty(t, refusal())
 
 	r.poll.Ballot = 1
-	assert.Contains(t, refusal(), "已经到投票日")
+	assert.Contains(t, refusal(), "已到投票日")
 	r.count(650)
-	assert.Contains(t, refusal(), "已经有人当选")
+	assert.Contains(t, refusal(), "已产生当选")
 }

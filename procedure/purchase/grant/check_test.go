@@ -98,13 +98,13 @@ func TestCheck(t *testing.T) {
 		says         string // empty: it still passes
 	}{
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Ceiling = f.Budget }, says: ""},
-		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Ceiling = f.Budget + 1 }, says: "超过了总预算"},
+		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Ceiling = f.Budget + 1 }, says: "超过总预算"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Budget = 0 }, says: "总预算须大于 0"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Budget = -1 }, says: "总预算须大于 0"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Expected = 0 }, says: "1 至 200"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs = nil }, says: "至少一个社区"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[0].Community = "9901" }, says: "本街道的社区"},
-		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[1] = f.Needs[0] }, says: "写了两次"},
+		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[1] = f.Needs[0] }, says: " 项重复填写"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[0].Text = " " }, says: "请填写需求"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Criteria[0].Most = 59 }, says: "须为 100 分"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Until = f.Until.AddDays(1) }, says: "最长 12 个月"},
@@ -119,7 +119,7 @@ func TestCheck(t *testing.T) {
 			stage: "",
 			today: "2026-08-03",
 			spoil: func(f *Form) { f.From, f.Until = day(t, "2026-08-18"), day(t, "2027-08-17") },
-			says:  "须在这以后开始",
+			says:  "须在此后开始",
 		},
 		{
 			stage: "",
@@ -139,7 +139,7 @@ func TestCheck(t *testing.T) {
 			stage: Screening.Name,
 			today: "2026-08-21",
 			spoil: func(f *Form) { f.Proposals = f.Proposals[1:] },
-			says:  "甲递交了申报书",
+			says:  "甲已递交申报书",
 		},
 		{
 			stage: Screening.Name,
@@ -148,19 +148,19 @@ func TestCheck(t *testing.T) {
 			says:  "超过上限",
 		},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[3].Why = "" }, says: "请写明原因"},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Name = "甲" }, says: "写了两次"},
+		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Name = "甲" }, says: " 项重复填写"},
 		{
 			stage: Screening.Name,
 			today: "2026-08-21",
 			spoil: func(f *Form) { f.Proposals[2].Name = " 甲·" },
-			says:  "写了两次",
+			says:  " 项重复填写",
 		},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Price-- }, says: "请照此登记"},
+		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Price-- }, says: "请据此登记"},
 		{
 			stage: Screening.Name,
 			today: "2026-08-21",
 			spoil: func(f *Form) { f.Proposals[2].Code = "123" },
-			says:  "代码不对",
+			says:  "代码有误",
 		},
 		{
 			stage: Notice.Name,
@@ -169,8 +169,8 @@ func TestCheck(t *testing.T) {
 			says:  "最长 12 个月",
 		},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(*Form) {}, says: ""},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals[2].Price++ }, says: "只能更改是否通过初审"},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals = f.Proposals[:3] }, says: "不能增减"},
+		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals[2].Price++ }, says: "，此处仅可更改初审结论"},
+		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals = f.Proposals[:3] }, says: "不得增减"},
 		{
 			stage: Review.Name,
 			today: "2026-09-01",
@@ -191,7 +191,7 @@ func TestCheck(t *testing.T) {
 			spoil: func(f *Form) { f.Judges[0].Ties = []string{"乙"} },
 			says:  "须回避",
 		},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets[0].Total = "1" }, says: "各项相加"},
+		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets[0].Total = "1" }, says: "各项评分之和为"},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets = f.Sheets[1:] }, says: "缺少"},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets = nil }, says: "请录入"},
 		// his sheets do not count
@@ -215,13 +215,13 @@ func TestCheck(t *testing.T) {
 			spoil: func(f *Form) { f.Grants[2].Fen = 40_000_00 },
 			says:  "超过总预算",
 		},
-		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[0].Fen++ }, says: "不能超过申请"},
+		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[0].Fen++ }, says: "不得超过申请金额"},
 		{stage: Selection.Name, today: "2026-09-02", spoil: func(f *Form) { f.Grants[0].Fen-- }, says: "请写明原因"},
 		{
 			stage: Selection.Name,
 			today: "2026-09-02",
 			spoil: func(f *Form) { f.Grants[1].Fen, f.Grants[2].Fen = 0, 40_000_00 },
-			says:  "不能越过前面",
+			says:  "不得先于排名在前",
 		},
 		{
 			stage: Selection.Name,
@@ -256,7 +256,7 @@ func TestCheck_BelowTheMark(t *testing.T) {
 	mark := c.Pack.Figures["pass_score"]
 	mark.Value = 75
 	c.Pack.Figures["pass_score"] = mark
-	require.Contains(t, refusals(f, Selection.Name, c), "不能候补")
+	require.Contains(t, refusals(f, Selection.Name, c), "不得列入候补")
 	f.Grants[2].Fen = 10_000_00
 	require.Contains(t, refusals(f, Selection.Name, c), "低于 75 分")
 	f.Grants = nil
@@ -293,7 +293,7 @@ func TestCheck_HandedInAgain(t *testing.T) {
 	found := Check(f, Screening.Name, c).Findings
 	require.Len(t, found, 1)
 	require.Equal(t, procedure.Block, found[0].Level)
-	require.Contains(t, found[0].Message, "乙网上递交的是《助行》，申请 45,000.00 元")
+	require.Contains(t, found[0].Message, "乙网上递交的项目为《助行》，申请 45,000.00 元")
 	require.Equal(t, int64(45_000_00), Check(f, Screening.Name, c).Proposed["proposals.1.price"])
 }
 
@@ -408,7 +408,7 @@ func TestCheck_WarnsThatAReasonEndsTheReserve(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-09-02")
 	require.Empty(t, Check(f, Selection.Name, c).Findings)
-	f.Grants[2].Why = "预算不够"
+	f.Grants[2].Why = "预算不足"
 	found := Check(f, Selection.Name, c).Findings
 	require.Len(t, found, 1)
 	require.Equal(t, "grant.no_reserve", found[0].Code)
@@ -424,7 +424,7 @@ func TestTheScreeningSaysWhenTooFewHavePassed(t *testing.T) {
 	require.Contains(t, Check(f, Screening.Name, c).Next, "少于预计")
 
 	f.Proposals = f.Proposals[1:]
-	require.Contains(t, Check(f, Screening.Name, c).Next, "没有合格的申报")
+	require.Contains(t, Check(f, Screening.Name, c).Next, "无合格申报")
 }
 
 func TestALateChangeProposesALaterClosingDay(t *testing.T) {

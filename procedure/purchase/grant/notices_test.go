@@ -54,8 +54,8 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 
 	text := noticeText(t, call, f)
 	for _, words := range []string{
-		"1. 东社区 · 为老：", "2. 西社区 · 助残：", "3. 东社区 · 青少年：", "申报条件：只限民政部门登记的社会组织。在本区", "预计资助 2 个项目", "资金来源：社区公益金",
-		"评分表：需求 60 分，方案 40 分。", "低于 60 分的不资助", " /gys/cg/CT-1 ", "征集编号：CT-1",
+		"1. 东社区 · 为老：", "2. 西社区 · 助残：", "3. 东社区 · 青少年：", "申报条件：仅限民政部门登记的社会组织。在本区", "预计资助 2 个项目", "资金来源：社区公益金",
+		"评分表：需求 60 分，方案 40 分。", "低于 60 分的不予资助", " /gys/cg/CT-1 ", "征集编号：CT-1",
 	} {
 		require.Contains(t, text, words)
 	}

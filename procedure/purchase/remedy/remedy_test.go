@@ -621,8 +621,8 @@ func (w outsider) Filed(ctx context.Context, number string) (*procedure.Filed, e
 func TestTasksPointOutAnOutsider(t *testing.T) {
 	t.Parallel()
 	for stage, want := range map[string]string{
-		Receipt.Name:   "开标时登记的供应商里没有戊",
-		Answer.Name:    "开标时登记的供应商里没有戊",
+		Receipt.Name:   "开标时登记的供应商中无戊",
+		Answer.Name:    "开标时登记的供应商中无戊",
 		Dismissal.Name: "",
 	} {
 		said, err := intake{outsider{world{t: t}}, Challenges}.NameSubject(t.Context(), "XW-ZY-1", stage, "")

@@ -21,7 +21,7 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 		Signing.Name,
 		func(r *trial) { r.SignedOn, r.c.SignableFrom, r.ProviderCode = r.From, r.From, "91350100M000100Y43" },
 		when("all on one day", unchanged),
-		when("tomorrow", func(r *trial) { r.SignedOn = october(13) }, "block small.day signed_on: 不能晚于今天"),
+		when("tomorrow", func(r *trial) { r.SignedOn = october(13) }, "block small.day signed_on: 不得晚于今日"),
 		when("before the approval", func(r *trial) { r.SignedOn = october(11) }, "block small.day signed_on: 才办完"),
 		when("after the start", func(r *trial) { r.From = october(11) }, "block small.early from"),
 		when("a fen is left to pay", func(r *trial) { r.Advance = r.Amount - 1 }),
@@ -49,7 +49,7 @@ func TestAnOverrunNeedsItsReasons(t *testing.T) {
 		when("a third", final(1000_00, "", ""), far),
 		when("a fen more", final(3000_01, "无", ""), "block small.why_over why_over: 多 0.01 元"),
 		when("with a reason", final(4999_99, reason, "")),
-		when("into the second tier", final(5000_00, reason, ""), "block small.unmet why_unmet: 第二档须有 3 家报价，这次只有 1 家："),
+		when("into the second tier", final(5000_00, reason, ""), "block small.unmet why_unmet: 第二档须有 3 家报价，本次仅 1 家："),
 		when("into the third", final(30_000_00, reason, reason), "warn small.unmet why_unmet: "+noContract, far),
 		when("up to the limit", final(300_000_00, reason, reason), "block small.limit final: 按批准的 3,000.00 元结算", far),
 		when("above another quote", func(r *trial) {

@@ -113,7 +113,7 @@ func TestAnApplicationIsCompleteAndTimely(t *testing.T) {
 		when("a day longer", func(r *trial) { r.Until = october(12).AddMonths(12) }, "block "+rules.CodeTerm+" until"),
 		when("a job fair", func(r *trial) { r.Title = "招聘会的音响" }),
 		when("hiring", func(r *trial) { r.Item = "劳务 派遣" },
-			"warn small.prohibited item: “劳务派遣”。招聘人员、劳务派遣、公益性岗位不论金额都不得纳入政府购买服务（政府购买服务管理办法第十条）"),
+			"warn small.prohibited item: “劳务派遣”。招聘人员、劳务派遣、公益性岗位不论金额大小均不得纳入政府购买服务（政府购买服务管理办法第十条）"),
 	)
 }
 
@@ -122,8 +122,8 @@ func TestATierNeedsItsQuotesOrAReason(t *testing.T) {
 	checkRows(t, "", unchanged,
 		when("a fen below the second tier", func(r *trial) { r.quoted(4999_99) }),
 		when("two quotes in it", func(r *trial) { r.quoted(5000_00, 6000_00) },
-			"block small.few_quotes why_few: 第二档须有 3 家报价，现在连同选定的只有 2 家"),
-		when("three letters as a reason", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "来不及" },
+			"block small.few_quotes why_few: 第二档须有 3 家报价，当前含选定的供应商仅 2 家"),
+		when("three letters as a reason", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "无法如期举行" },
 			"block small.few_quotes why_few"),
 		when("four", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "只此一家" }, "warn small.few_quotes why_few: 已写明理由"),
 		when("three quotes, one as low", func(r *trial) { r.quoted(5000_00, 5000_00, 6000_00) }),
@@ -171,7 +171,7 @@ func TestPurchasesOfOneItemOrSupplierAreAddedUp(t *testing.T) {
 		when("version 1, the next tier", func(r *trial) {
 			r.bought("音响", "安康养老", 3000_00)
 			r.bought("辅具", "安康养老", 100_00)
-		}, "warn small.twice supplier: XE-1 也是同一天", "warn small.same_supplier supplier: 合计 6,100.00 元，属于第二档"),
+		}, "warn small.twice supplier: XE-1 也于同日", "warn small.same_supplier supplier: 合计 6,100.00 元，属于第二档"),
 	)
 }
 
@@ -179,13 +179,13 @@ func TestTheAssessmentNamesTheTierAndEachWarning(t *testing.T) {
 	t.Parallel()
 	r := applied(t)
 	assessment := func() any { return Check(r.Form, "", r.c).Derived["assessment"] }
-	require.Equal(t, "本次 3,000.00 元，属于第一档（不足 5,000 元）：不必比价，街道负责人审批（本平台设定）。", assessment())
+	require.Equal(t, "本次 3,000.00 元，属于第一档（不足 5,000 元）：无需比价，街道负责人审批（系统默认）。", assessment())
 	r.Item = "劳务派遣"
-	require.Contains(t, assessment(), "。\n请注意：名称或者品目里有“劳务派遣”")
+	require.Contains(t, assessment(), "。\n请注意：名称或品目中含有“劳务派遣”")
 
 	r = applied(t)
 	r.bought(r.Item, "东风商行", 31_000_00)
-	require.Contains(t, assessment(), "合计 34,000.00 元，没有达到采购限额。按本次的金额属于第一档")
+	require.Contains(t, assessment(), "合计 34,000.00 元，未达到采购限额。按本次的金额属于第一档")
 	r.c.Earlier[0].Channel, r.c.Earlier[0].Budget = rules.Talks, 960_000_00
 	require.Contains(t, assessment(), "本次 3,000.00 元，属于第一档")
 	r.Version = 1

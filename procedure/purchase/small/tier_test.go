@@ -17,8 +17,8 @@ func TestTierCitesALocalDocumentOnlyForWhatItSets(t *testing.T) {
 		}
 		return Tier{No: 3}.citeSources(rules.Pack{Local: local})
 	}
-	require.Equal(t, "（本平台设定）", source("tier2_from", "tier1_quotes"))
-	require.Equal(t, "（本地依据：办法（1号），规定了是否公示；其余为本平台设定）", source("tier_display"))
+	require.Equal(t, "（系统默认）", source("tier2_from", "tier1_quotes"))
+	require.Equal(t, "（本地依据：办法（1号），规定了是否公示；其余为系统默认）", source("tier_display"))
 	require.Equal(t, "（本地依据：办法（1号））",
 		source("tier3_from", "tier3_quotes", "tier3_approver", "tier_meeting", "tier_display", "tier_contract"))
 }

@@ -38,7 +38,7 @@ func TestAhead_ARefusedEmergencyEndsAsRefused(t *testing.T) {
 func TestAhead_AdmittedWorkHasOnlyTheReportsThatWereOrdered(t *testing.T) {
 	emergencyStory(t, 60, func(_ *sim.World, c *sim.Case) {
 		form := sim.WholeForm(admitUntil(c, "decision"), sim.Object{"reports": "none"})
-		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "不用报送。", Form: form}).Must()
+		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "无需报送。", Form: form}).Must()
 		ahead := stepsAhead(admitUntil(c, "funding"))
 		require.Subset(t, ahead, []string{"执行期", "办结"})
 		require.NotContains(t, ahead, "执行进展")
@@ -52,6 +52,6 @@ func TestAComplaintBeforeTheMoneyNamesItsRemedy(t *testing.T) {
 			"action":  procedure.ActComplain,
 			"opinion": "要求排名。",
 		})
-		sim.RequireWords(t, refusal.String(), "接收任务后", "拒绝这项工作并出具回执")
+		sim.RequireWords(t, refusal.String(), "接收任务后", "拒绝并出具回执")
 	})
 }

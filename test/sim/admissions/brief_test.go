@@ -34,7 +34,7 @@ func TestTheJointReviewSeesTheHearingsAndTheDayOfTheDecision(t *testing.T) {
 		c := sim.MustFile(clerk, "admission", form)
 		answerStage(c, "formal-review", procedure.Accept)
 		require.NotContains(t, sim.ApprovalText(c, clerk), "不同意见")
-		sim.SendAnswer(c, "street-hearing", procedure.Object, sim.Reply{Opinion: "人手不够。"}).Must()
+		sim.SendAnswer(c, "street-hearing", procedure.Object, sim.Reply{Opinion: "人员不足。"}).Must()
 		sim.SendAnswer(c, "community-hearing", procedure.Agree, sim.Reply{}).Must()
 
 		text := sim.RequireWords(t, sim.ApprovalText(c, clerk), "听取街道意见：不同意 1", "听取社区意见：同意 1")
@@ -45,7 +45,7 @@ func TestTheJointReviewSeesTheHearingsAndTheDayOfTheDecision(t *testing.T) {
 		w.Actor(open.Holder.Unit, open.Holder.Role).Get("/tasks/" + open.ID).Must().Into(&task)
 		day, err := calendar.ParseDate(task.Task.Day)
 		require.NoError(t, err)
-		sim.RequireWords(t, task.Actions[0].Next, "联席会议审定", "期限仍是"+day.Seen(w.Today().Start()))
+		sim.RequireWords(t, task.Actions[0].Next, "联席会议审定", "期限仍为"+day.Seen(w.Today().Start()))
 		require.NotContains(t, task.Actions[0].Next, "个工作日内", "both stages are on one clock")
 	})
 }

@@ -10,6 +10,6 @@ import (
 func TestThoseWhoWereHeardAreToldOfACorrectedFee(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
 		sim.CorrectAndConfirm(admitUntil(c, "publication"), sim.Object{"fen": 600_000})
-		sim.RequireWords(t, strings.Join(sim.CopyReasons(c), "\n"), "0101征求过意见的这项工作", w.StreetOf("0101")+"征求过意见的这项工作")
+		sim.RequireWords(t, strings.Join(sim.CopyReasons(c), "\n"), "0101此前征求意见的工作", w.StreetOf("0101")+"此前征求意见的工作")
 	})
 }

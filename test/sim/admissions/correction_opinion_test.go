@@ -62,7 +62,7 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 		var preview cases.CorrectionPreview
 		by.Post(path+"/preview", body).Must().Into(&preview)
 		require.Len(t, preview.Confirmers, 1)
-		require.Equal(t, "换掉了办理时必须上传的文件", preview.Confirmers[0].Why)
+		require.Equal(t, "更正将替换办理时上传的必备附件", preview.Confirmers[0].Why)
 		by.Post(path, body).Must()
 		w.Observe()
 		sim.ConfirmCorrection(c)

@@ -249,7 +249,7 @@ func TestUrgencyFollowsACorrection(t *testing.T) {
 		urgent := sim.FileSampleAdmission(w, true)
 		sim.CorrectAndConfirm(urgent, sim.Object{"urgent": false})
 		sim.CorrectAndConfirm(calm, sim.Object{"urgent": true, "declaration": "临政发7号"})
-		require.Contains(t, sim.CopyReasons(urgent), "0101事项已经改动，不用按紧急事项先行承担这项工作")
+		require.Contains(t, sim.CopyReasons(urgent), "0101事项已变更，无需按紧急事项先行承担该项工作")
 		require.Regexp(t, "^0101请从 .*起开始做", sim.CopyReasons(calm)[0])
 		passWorkingDays(w, admissionRegulariseDays+1)
 		require.True(t, urgent.Open())

@@ -43,7 +43,7 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		}
 		require.True(t, decide(sim.Object{"communities": []string{"0102"}}).Says("admission.not_heard"))
 		require.True(t, decide(sim.Object{"content": forbiddenWork}).Says("admission.negative_list"))
-		require.True(t, decide(sim.Object{"title": "另一件事"}).Says("form.fixed"))
+		require.True(t, decide(sim.Object{"title": "属不同事"}).Says("form.fixed"))
 		require.True(t, decide(sim.Object{"start": start.AddDays(-9).String(), "end": start.AddDays(-3).String()}).
 			Says("admission.expired"))
 		require.True(t, sim.SendAnswer(c, "decision", procedure.Agree,
@@ -73,7 +73,7 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		var answer struct{ Title, Text string }
 		world.Actor("0101", procedure.CommunityDirector).
 			Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
-		require.Equal(t, "没有对本社区准入", answer.Title)
+		require.Equal(t, "本社区不在准入范围内", answer.Title)
 		answerStage(c, "funding", procedure.Paid)
 		require.Len(t, c.OpenTasks(), 1)
 		// a task without a deadline, too
@@ -81,7 +81,7 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		world.Advance(sim.AtHour(start, 11))
 		world.Actor("0201", procedure.CommunityDirector).
 			Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
-		require.Contains(t, answer.Text, "接收任务后才开始")
+		require.Contains(t, answer.Text, "接收任务后开始")
 		world.PlayOut()
 	})
 }

@@ -66,7 +66,7 @@ func TestALapsedEmergencyIsStoppedAndPaid(t *testing.T) {
 		passWorkingDays(w, 8)
 		task := sim.OpenTask(c, "decision")
 		require.Equal(t, lapse.String(), task.Day)
-		sim.RequireWords(t, briefOf(c, "decision"), "逾期未反馈，不算同意", lapse.Long()+"审定并公布")
+		sim.RequireWords(t, briefOf(c, "decision"), "逾期未反馈，不视为同意", lapse.Long()+"审定并公布")
 		require.True(t, sim.Act(w.Operator, task.ID, sim.Object{
 			"action":  procedure.ActExtend,
 			"days":    1,
@@ -77,7 +77,7 @@ func TestALapsedEmergencyIsStoppedAndPaid(t *testing.T) {
 		require.Equal(t, []string{"funding"}, sim.OpenStageNames(c))
 		require.Contains(t, briefOf(c, "funding"), "admission.lapse")
 		require.Contains(t, w.ReadPage(c.Number).Sentence.Text, "已失效")
-		require.Contains(t, sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)[0], "请停止这项工作")
+		require.Contains(t, sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)[0], "请停止该项工作")
 		sim.CorrectAndConfirm(c, sim.Object{"communities": []string{"0101", "0102"}})
 		payBoth(c)
 		require.Equal(t, procedure.Lapsed, c.Case.State)
@@ -105,7 +105,7 @@ func TestAnEmergencyThatIsNotAdmittedIsStoppedAndPaid(t *testing.T) {
 		t.Run(string(state), func(t *testing.T) {
 			emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
 				end(c)
-				require.Contains(t, lastOrder(w), "请停止这项工作")
+				require.Contains(t, lastOrder(w), "请停止该项工作")
 				passWorkingDays(w, admissionRegulariseDays+1)
 				payBoth(c)
 				require.Equal(t, state, c.Case.State)
@@ -139,7 +139,7 @@ func TestAWithdrawnEmergencyIsStoppedAndPaid(t *testing.T) {
 				play(c)
 				withdraw(c).Must()
 				w.Observe()
-				sim.RequireWords(t, lastOrder(w), "请停止这项工作", "申请单位仍须拨付经费")
+				sim.RequireWords(t, lastOrder(w), "请停止该项工作", "申请单位仍须拨付经费")
 				require.Empty(t, w.ListedItems())
 				require.Equal(t, sim.AddWorkingDays(w.Today(), 5).String(), sim.OpenTask(c, "funding").Day)
 
@@ -156,7 +156,7 @@ func TestAnEmergencyThatIsWithdrawnHalfPaidWaitsForTheOtherCommunity(t *testing.
 		answerStage(admitUntil(c, "handover"), "handover", procedure.Received)
 		withdraw(c).Must()
 		w.LoseEngine()
-		require.Contains(t, lastOrder(w), "请停止这项工作")
+		require.Contains(t, lastOrder(w), "请停止该项工作")
 		answerStage(c, "handover", procedure.Received)
 		require.Equal(t, procedure.Cancelled, c.Case.State)
 		require.Empty(t, sim.DebtsOf(sim.ApplicantOf(c)))
@@ -195,7 +195,7 @@ func TestARevokedEmergencyIsPaid(t *testing.T) {
 		c.Act(w.Actor(first.Unit, first.Role), sim.Object{"action": procedure.ActComplain, "opinion": "要求排名。"}).Must()
 		w.Observe()
 		answerStage(c, "inquiry", procedure.Revoke)
-		require.Contains(t, lastOrder(w), "请停止这项工作")
+		require.Contains(t, lastOrder(w), "请停止该项工作")
 		require.Empty(t, w.ListedItems())
 		answerStage(c, "handover", procedure.Received)
 		require.Equal(t, procedure.Revoked, c.Case.State)
@@ -211,8 +211,8 @@ func TestARemovedCommunityIsPaidAndOnlyTheOtherReports(t *testing.T) {
 			"reports":     "final",
 		})
 		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "缩小范围。", Form: scope}).Must()
-		sim.RequireWords(t, lastOrder(w), "起止日期改了", end.Long())
-		require.Contains(t, sim.CopyReasons(c), "0201事项已经改动，本社区不用再做这项工作；已经做了的，申请单位仍须拨付经费")
+		sim.RequireWords(t, lastOrder(w), "起止日期已变更", end.Long())
+		require.Contains(t, sim.CopyReasons(c), "0201事项已变更，本社区无需继续开展该项工作；已开展的，申请单位仍须拨付经费")
 		admitUntil(c, "funding")
 		passWorkingDays(w, 3)
 		payBoth(c)
@@ -243,7 +243,7 @@ func TestAnInquiryIsReportedInItsOwnWords(t *testing.T) {
 			w.Observe()
 			answerStage(c, "inquiry", answer)
 		}
-		require.Contains(t, sim.MessagesOf(director, notify.Decided)[1], "查实加码，已经纠正")
+		require.Contains(t, sim.MessagesOf(director, notify.Decided)[1], "查实加码，已纠正")
 		require.Contains(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Closed)[0], "」撤销准入")
 	})
 }

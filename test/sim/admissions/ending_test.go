@@ -34,7 +34,7 @@ func fileRevision(w *sim.World, ops map[string]string) *sim.Case {
 		if op := ops[item.Case]; op != "" {
 			changes = append(changes, sim.Object{
 				"op":   op,
-				"item": sim.Object{"no": item.No, "title": "另一个名称", "kind": "assist"},
+				"item": sim.Object{"no": item.No, "title": " 在供应商网页注册的名称与此不一致，请对照", "kind": "assist"},
 			})
 		}
 	}
@@ -74,13 +74,13 @@ func TestWorkThatARevisionRemovesEndsAlsoAfterARecovery(t *testing.T) {
 		require.False(t, running.Case.WasLate)
 		require.Len(t, sim.EventsOf[procedure.Published](running, procedure.ListPublished), 1)
 		sim.RequireWords(t, strings.Join(sim.MessagesOf(director, notify.Ended), "\n"),
-			running.Number, unpaid.Number, revision.Number, "不用再办")
+			running.Number, unpaid.Number, revision.Number, "无需继续办理")
 		require.True(t, sim.ApplicantOf(unpaid).Get("/cases/"+unpaid.Number).Mentions("结清已到期的经费"))
 		require.False(t, sim.ApplicantOf(running).Get("/cases/"+running.Number).Mentions("结清已到期的经费"))
 
 		listed := w.ListedItems()
 		require.Len(t, listed, 1)
-		require.Equal(t, "另一个名称", listed[0].Title)
+		require.Equal(t, " 在供应商网页注册的名称与此不一致，请对照", listed[0].Title)
 		require.Equal(t, []any{changed.Number, was.Start, was.ValidUntil, was.Communities},
 			[]any{listed[0].Case, listed[0].Start, listed[0].ValidUntil, listed[0].Communities})
 

@@ -23,7 +23,7 @@ func TestReceipts_TheApplicantHearsWhoDidNothing(t *testing.T) {
 				answerStage(c, "handover", admission.NotBegun)
 				answerStage(c, "handover", procedure.Received)
 				require.NotContains(t, c.Case.Result, "结清")
-				sim.RequireWords(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Closed)[0], "；"+idle+"没有开展", "核对收回")
+				sim.RequireWords(t, sim.MessagesOf(sim.ApplicantOf(c), notify.Closed)[0], "；"+idle+"未开展", "核对收回")
 			})
 		})
 	}
@@ -39,7 +39,7 @@ func TestReceipts_ACommunityIsReportedOnlyOnceItHasHadTime(t *testing.T) {
 					passWorkingDays(w, 1)
 				}
 				answerStage(c, "handover", procedure.Received)
-				require.Equal(t, isReported, w.Auditor.Get("/cases/"+c.Number).Must().Mentions("还没有确认经费到位"))
+				require.Equal(t, isReported, w.Auditor.Get("/cases/"+c.Number).Must().Mentions("尚未确认经费到位"))
 			})
 		})
 	}

@@ -22,7 +22,7 @@ func TestAdmissionWithAFinalReportAsksEachCommunityOnce(t *testing.T) {
 		agree(sim.Object{"reports": "final"}).Must()
 		w.Observe()
 		form := admissionFormOf(beginWork(c))
-		sim.RequireWords(t, sim.CopyReasons(c)[0], "只在结束时报送一次")
+		sim.RequireWords(t, sim.CopyReasons(c)[0], "仅在结束时报送一次")
 		w.LoseEngine()
 
 		w.Advance(sim.AtHour(form.End, 11))

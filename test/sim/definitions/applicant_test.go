@@ -55,7 +55,7 @@ order:
       corrects: true
       silence: lapsed
       answers: [{answer: submit, label: 已补正, resident: 提交补正, then: review}]
-  - {name: lapsed, end: {state: refused, text: 逾期没有补正}}
+  - {name: lapsed, end: {state: refused, text: 逾期未补正}}
 `
 
 func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
@@ -102,7 +102,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		askFor(online, "缺户口簿")
 		asked := follow(code).Supplement
 		require.Equal(t, []string{"缺户口簿"}, asked.Missing)
-		require.Contains(t, asked.Due, "过期不再等候")
+		require.Contains(t, asked.Due, "逾期将不再等待您补正")
 		require.Contains(t, asked.Form, "card")
 		require.NotContains(t, asked.Form, "earlier")
 		ask, pdf := asked.Answers[0], sim.File{Field: "papers", Name: "x.pdf", Content: []byte(sampleform.PDF)}
@@ -156,7 +156,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		askFor(silent, "缺户口簿")
 		world.Advance(silent.OpenTasks()[0].Due.Add(1))
 		seen := follow(code)
-		require.Equal(t, []string{"逾期没有补正。", "到期没有收到您的补正"}, []string{seen.Sentence, seen.Steps[len(seen.Steps)-1].Text})
+		require.Equal(t, []string{"逾期未补正。", "到期未收到您的补正"}, []string{seen.Sentence, seen.Steps[len(seen.Steps)-1].Text})
 
 		generated, code := file()
 		askFor(generated, "请核对")

@@ -49,7 +49,7 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		sim.Correct(c, director, sim.Object{"phone": "13900000002"}).Must()
 		require.EqualValues(t, 85, c.Form()["age"], "a correction keeps the present age")
 		sim.SendAnswer(c, "yearly_pay", "paid", sim.Reply{}).Must()
-		sim.RequireWords(t, c.Sentence.Text, "现在等到", "办理「年度核实」")
+		sim.RequireWords(t, c.Sentence.Text, "当前等待至", "办理「年度核实」")
 		require.Empty(t, c.OpenTasks(), "a higher amount is not displayed and approved anew")
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "200.00 元", "发放中")
 
@@ -214,7 +214,7 @@ func TestABenefitMovesToANewHandlerOnceItsReadersAreConfirmed(t *testing.T) {
 			w.Admin.Post(path, sim.Object{
 				"version":     2,
 				"cases":       []string{c.Number},
-				"reason":      "换了办理人",
+				"reason":      "的办理人",
 				"new_readers": confirmed,
 			}).Into(&order)
 			w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
@@ -245,7 +245,7 @@ func TestACaseAtARemovedStageGoesOnAtTheNext(t *testing.T) {
 
 		d.Order = withoutLine(d.Order, "vet") // a notice follows, which a migration would not publish
 		require.True(t, w.Publish(DraftDefinition(w, kind, &d)))
-		require.Contains(t, Migrate(w, kind)[1].Refusal, "没有可以接着办的环节")
+		require.Contains(t, Migrate(w, kind)[1].Refusal, "，新版已删除该步骤，且无可继续办理的后续环节")
 	})
 }
 

@@ -19,7 +19,7 @@ func TestTheSuperiorConfirmsWhatMovesAPassedDeadline(t *testing.T) {
 		w.Advance(w.Today().End().Add(time.Hour))
 		preview := sim.PreviewCorrection(c, hotline, later)
 		require.Equal(t, []procedure.Role{procedure.GovernmentOffice}, sim.ConfirmingRoles(preview))
-		sim.RequireWords(t, preview.Confirmers[0].Why, "全程时限", "已经超期")
+		sim.RequireWords(t, preview.Confirmers[0].Why, "全程时限", "已超期")
 		require.Empty(t, sim.PreviewCorrection(c, hotline, sim.Object{"place": "5 号楼前"}).Confirmers)
 	})
 }

@@ -120,7 +120,7 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		}, c.Form()["Sets_report"])
 
 		view.Definition.Field("homes").Most = 500
-		require.Contains(t, migrate(), "各自填写的栏目")
+		require.Contains(t, migrate(), "分别填写的字段")
 		view.Definition.Field("homes").Most, view.Definition.Stage("large").Does = 0, "审批"
 		require.Empty(t, migrate())
 		var order definitions.MigrationView

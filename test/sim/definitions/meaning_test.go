@@ -99,7 +99,7 @@ func TestTheBodyThatHasDecidedSignsAndGivesTheReason(t *testing.T) {
 		letter = readOnlyLetter(t, early)
 		require.Equal(t, street, letter.Signed)
 		require.Equal(t, "理由：不是本街道的居民。", letter.Paragraphs[1])
-		require.Contains(t, letter.Paragraphs[2], "向作出决定的单位或者它的上级反映")
+		require.Contains(t, letter.Paragraphs[2], "向作出决定的单位或其上级单位反映")
 
 		granted := file(false)
 		sim.SendAnswer(granted, "review", procedure.Agree, sim.Reply{}).Must()

@@ -30,9 +30,9 @@ func TestAWithdrawalAfterAConsentReachesWhoHasConsented(t *testing.T) {
 		c.Act(director, sim.Object{"action": procedure.ActWithdraw, "opinion": "不修了。"}).Must()
 		w.Observe()
 
-		require.Equal(t, "申请人在「初审」同意以后撤销申请", c.Case.Result)
+		require.Equal(t, "申请人在「初审」同意后撤销申请", c.Case.Result)
 		sim.RequireWords(t, strings.Join(sim.MessagesOf(office, notify.Ended), ""), "「补助 · ", "已结束", c.Case.Result)
-		sim.RequireWords(t, strings.Join(sim.MessagesOf(counsel, notify.Ended), ""), "待办不用再办")
+		sim.RequireWords(t, strings.Join(sim.MessagesOf(counsel, notify.Ended), ""), "待办无需继续办理")
 		require.Empty(t, sim.MessagesOf(director, notify.Closed), "he has withdrawn it himself")
 		require.NotContains(t, strings.Join(sim.MessagesOf(office, notify.Opened), ""), "修屋顶",
 			"the title of a confined case")

@@ -59,7 +59,7 @@ func TestTheAuthorOfAnAmountApprovesItOnNoRoute(t *testing.T) {
 			require.True(t, sim.Hand(r.head, task, how, r.clerk).Says("target.recused"), how)
 		}
 		r.head.Post("/delegations", sim.Object{"to": r.clerk.User, "begin": today, "end": today}).Must()
-		sim.RequireWords(t, sim.Say(r.clerk, task, procedure.Agree).Problem.Detail, "填写了这一步要审批的「核定金额」")
+		sim.RequireWords(t, sim.Say(r.clerk, task, procedure.Agree).Problem.Detail, "填写了本环节需审批的「核定金额」")
 		second := sim.SecondPost(w, r.clerk, r.head.Unit, procedure.StreetHead, today)
 		require.True(t, sim.Say(second, task, procedure.Agree).Says("task.recused"))
 
@@ -89,9 +89,9 @@ func TestAnAdvanceThatEndsWithoutApprovalIsListed(t *testing.T) {
 		r.Act(r.clerk, sim.Object{"action": procedure.ActAmend, "stage": "died"}).Must()
 		w.Observe()
 		sim.SendAnswer(r.Case, "died", "lapsed", sim.Reply{Opinion: "家属来电告知。"}).Must()
-		sim.RequireWords(t, sim.PaymentWarnings(r.Case), "2,000.00 元，没有经过别人批准", "没有获得批准就结束了")
+		sim.RequireWords(t, sim.PaymentWarnings(r.Case), "2,000.00 元，未经他人批准", "未获批准即已结束")
 		told := strings.Join(sim.MessagesOf(r.head, "payment"), "")
-		sim.RequireWords(t, told, "疑点见办件", "没有获得批准就结束了")
+		sim.RequireWords(t, told, "疑点见办理记录", "未获批准即已结束")
 		require.NotContains(t, told, "2,000")
 	})
 }

@@ -88,7 +88,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		require.True(t, object(first, "晚了").Says("objection.closed"))
 		late := neighbour.Get("/public/notices/" + first).Must()
 		require.NotContains(t, string(late.Body), "王某")
-		require.Contains(t, string(late.Body), "公示已经结束")
+		require.Contains(t, string(late.Body), "公示已结束")
 		seen := list(head).Items[0]
 		require.Equal(t, []string{"他家有车", "李邻居", "13900000731"}, []string{seen.Text, seen.Who, seen.Phone})
 		require.Equal(t, "赵邻居", list(clerk).Items[1].Who, "he entered it")
@@ -115,7 +115,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		require.True(t, object(first, "旧的公示").Says("objection.closed"))
 		second := list(clerk).Notice
 		require.NotEqual(t, first, second)
-		object(second, "还是不对").Must()
+		object(second, "投票码已多次输入错误。请仔细核对通知信上的 16 位字符，输入正确即可打开；也可扫描信上的二维码，或改用纸质表决票。").Must()
 		pass()
 		reply(head, 3).Must()
 		world.Observe()

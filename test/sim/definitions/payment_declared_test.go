@@ -63,7 +63,7 @@ func TestAPaymentIsComparedInItsDeclaredFields(t *testing.T) {
 		}
 
 		require.Empty(t, pay("matter", "修东侧屋顶", "示例甲防水公司"))
-		sim.RequireWords(t, pay("matter", "修屋顶", "示例丁商行"), "「实际付给」与先前填的「施工单位」不一致")
+		sim.RequireWords(t, pay("matter", "修屋顶", "示例丁商行"), "「实际付给」与先前填写的「施工单位」不一致")
 		sim.RequireWords(t, pay("bank", "62220002", "示例甲防水公司"), "「汇入」由")
 	})
 }

@@ -11,7 +11,7 @@ import (
 	"gongzhi/test/sim"
 )
 
-const applyDuty = "让在办的按新标准执行"
+const applyDuty = "在办件按新标准执行"
 
 func TestStandard_ABusyCaseFollowsByItself(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
@@ -54,7 +54,7 @@ func TestStandard_AnEndedCaseHasItsArrearsOnce(t *testing.T) {
 		a.apply(150_00, from)
 		require.Equal(t, []int64{50_00}, a.arrears())
 		rows := readStandard(a.bureau, a.kind).Arrears
-		sim.RequireWords(t, rows[0].Text, "结束，请核实由谁领取")
+		sim.RequireWords(t, rows[0].Text, "结束，请核实领取人")
 		settleArrears(a.bureau, a.kind, rows).Must()
 		a.apply(160_00, from)
 		require.Equal(t, []int64{10_00}, a.arrears())

@@ -83,7 +83,7 @@ func TestStandard_ARaiseFromAnEarlierDayOwesThePeriodsBetween(t *testing.T) {
 		require.Equal(t, []int64{200_00}, raise(900_00, 1))
 		require.Equal(t, []int64{100_00, 200_00}, raise(950_00, 2))
 		lastDay := procedure.WithoutWeekdays(w.Today().AddMonths(-1).AddDays(-1).Long())
-		sim.RequireWords(t, printLetters(head, c), "至"+lastDay+"发放的，每一期还应补发 200.00 元")
+		sim.RequireWords(t, printLetters(head, c), "至"+lastDay+"发放的，每期另应补发 200.00 元")
 		require.Equal(t, []int64{20_00}, raise(960_00, 2))
 
 		beginChange(c, director, "died").Must()

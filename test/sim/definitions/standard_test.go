@@ -157,7 +157,7 @@ func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 		request := sim.Object{"version": 2, "cases": []string{c.Number}, "reason": "调整"}
 		w.Admin.Post(path, request).Into(&order)
 		w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
-		sim.RequireWords(t, string(w.Admin.Post(path+"/progress", sim.Object{}).Must().Body), "从哪一天起执行")
+		sim.RequireWords(t, string(w.Admin.Post(path+"/progress", sim.Object{}).Must().Body), "执行日期")
 		request["from"] = w.Today().AddMonths(13)
 		require.True(t, w.Admin.Post(path, request).Says("standard.day"))
 
@@ -205,7 +205,7 @@ func TestStandard_MayAddABand(t *testing.T) {
 			amount.Bands = slices.Insert(amount.Bands, 2,
 				flow.Band{When: []flow.Test{{Of: "age", AtLeast: &age}}, Value: 150_00})
 		})
-		require.True(t, hasDuty(w.Admin, "让在办的按新标准执行"))
+		require.True(t, hasDuty(w.Admin, "在办件按新标准执行"))
 		answerStandard(a.bureau, a.kind, orderStandard(w, a.kind, w.Today()).ID, true).Must()
 		applyStandards(w)
 		require.EqualValues(t, 120_00, c.Form()["amount"], "at 81 the old band holds, with its new amount")

@@ -87,7 +87,7 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 			account.Revision++
 		}
 		entrust(director.User)
-		require.Contains(t, string(answer(platform.Account, own.ID, sim.Object{"order_no": "A1"}).Body), "掌握这个令牌的人")
+		require.Contains(t, string(answer(platform.Account, own.ID, sim.Object{"order_no": "A1"}).Body), "该令牌的持有人")
 		entrust(account.Responsible)
 		world.LoseEngine()
 		answer(platform.Account, own.ID, sim.Object{"order_no": "A1"}).Must()
@@ -95,7 +95,7 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		require.Equal(t, http.StatusConflict, answer(platform.Account, own.ID, sim.Object{"order_no": "A2"}).Status)
 
 		healed, withdrawn, skipped := file(true), file(true), file(true)
-		require.Equal(t, "对方回答 503，暂时不能处理", healed.OpenTasks()[0].Subject)
+		require.Equal(t, "对方返回 503，暂时无法处理", healed.OpenTasks()[0].Subject)
 		world.Advance(world.Now().AddDate(0, 0, 2))
 		director.Post("/cases/"+healed.Number+"/forecast", sim.Object{}).Must()
 		withdrawn.Act(director, sim.Object{"action": "withdraw", "opinion": "自己修好了"}).Must()

@@ -261,7 +261,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 	case "barred":
 		names = a.form.Barred[len(a.form.Barred)-1:]
 	case "result":
-		if missing := findUnnamed(text, a.unseated, "：原来公布当选"); len(missing) > 0 {
+		if missing := findUnnamed(text, a.unseated, "：原公布当选"); len(missing) > 0 {
 			a.failf("seat.unnamed", "%v have lost announced seats, and the notice does not say so: %s", missing, text)
 		}
 		a.unseated = nil

@@ -25,13 +25,13 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		script.Paper("count_sheet", "", "三站")
 		script.Refused(script.Act(script.Organiser, sim.Object{"action": "amend", "stage": StageVoidBox}),
 			"amend.not_decider", "街道")
-		require.Contains(t, script.told(Boxes("三站")), "其他票箱还没有计完票")
+		require.Contains(t, script.told(Boxes("三站")), "其他票箱尚未完成计票")
 		script.Refused(script.Decide(script.Street, StageVoidBox, Boxes("四站")), "election.box", "一站、二站、三站")
 		script.Refused(script.Decide(script.Street, StageVoidBox, Boxes("一站", "二站", "三站")), "election.box", "重新投票")
 		for _, station := range []string{"一站", "二站"} {
 			script.Sheet(station, 300, 300, EvenVotes(200, "主甲", "副甲", "委甲", "委戊"))
 		}
-		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "都不改变结果")
+		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "向不影响结果")
 		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
 		script.Refused(script.Decide(script.Street, StageVoidBox, sim.Object{
 			"boxes":      []string{"三站"},
@@ -45,7 +45,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		}).Must()
 		script.Decided(script.Street, StageVoidBox, void)
 		require.NotContains(t, script.Paper("count_sheet", "", "二站"), "三站")
-		for _, word := range []string{"三站的票箱作废", "300 人不计入", "已经有计票单录入", "足以改变结果", "理由：票箱被人抢走"} {
+		for _, word := range []string{"三站的票箱作废", "300 人不计入", "已有计票单录入", "足以改变结果", "理由：票箱被人抢走"} {
 			require.Contains(t, script.LastNotice("票箱作废公告"), word)
 			require.Contains(t, string(preview.Body), strings.ReplaceAll(word, " ", ""))
 		}
@@ -66,7 +66,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		require.NotContains(t, script.LastNotice("选举结果"), "主任当选所需")
 
 		script.Submit("arrange", sim.Object{"next": "2026-11-25"})
-		require.Contains(t, script.LastNotice("另行选举"), "这次是另行选举")
+		require.Contains(t, script.LastNotice("另行选举"), "本次为另行选举")
 		script.Decided(script.Organiser, StageAddStation, sim.Object{
 			"added": []sim.Object{{"name": "四站", "place": "学校"}},
 		})
@@ -77,7 +77,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		for _, station := range []string{"一站", "二站", "四站"} {
 			script.Sheet(station, 200, 200, EvenVotes(150, "委乙"))
 		}
-		script.Refused(script.Try(script.Organiser, "count", "submit", nil), "count.sheets", "三站还没有录入")
+		script.Refused(script.Try(script.Organiser, "count", "submit", nil), "count.sheets", "三站尚未录入")
 		script.Sheet("三站", 200, 200, EvenVotes(150, "委乙"))
 		script.Confirm()
 		require.Contains(t, script.LastNotice("选举结果"), "收回 800 张")
@@ -103,18 +103,18 @@ func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {
 		e.Sheet("二站", 300, 300, EvenVotes(170, FiveWinners...))
 		e.Sheet("三站", 300, 300, EvenVotes(290, "主乙", "副甲", "委甲", "委乙", "委戊"))
 		e.Submit("count", nil)
-		require.Contains(t, e.told(Boxes("一站", "二站")), "参加投票的人数达不到规定")
+		require.Contains(t, e.told(Boxes("一站", "二站")), "参加投票的人数未达到规定人数")
 		e.Decided(e.Street, StageVoidBox, Boxes("三站"))
 		require.Contains(t, e.LastNotice("票箱作废公告"), "结果不同")
 		require.False(t, e.At("witness"), "the result that counted the box is not confirmed")
 		require.Nil(t, e.Board().Ballots[0].Result)
 
-		e.Refused(e.Decide(e.Street, StageRevokeBox, Boxes("一站")), "election.box", "没有可以撤销")
+		e.Refused(e.Decide(e.Street, StageRevokeBox, Boxes("一站")), "election.box", "无可撤销")
 		e.Decided(e.Street, StageRevokeBox, Boxes("三站"))
 		require.Contains(t, e.LastNotice("撤销票箱决定"), "三站票箱作废的决定")
 		e.Refused(e.Decide(e.Organiser, StageAddStation, sim.Object{
 			"added": []sim.Object{{"name": "四站", "place": "学校"}},
-		}), "election.box", "不能再增设")
+		}), "election.box", "无法增设")
 		e.Confirm()
 		require.Contains(t, e.LastNotice("选举结果"), "收回 900 张")
 		require.NotContains(t, e.Seated(), "主甲")
@@ -160,7 +160,7 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		script.Decided(script.Organiser, StageAddStation, added("错站"))
 		script.To("2026-11-22")
 		script.Decided(script.Organiser, StageAddStation, added("二站"))
-		require.Contains(t, script.LastNotice("投票站变动"), "撤销原来增设的错站。增设二站。")
+		require.Contains(t, script.LastNotice("投票站变动"), "撤销原增设的错站。增设二站。")
 		collect := func(no int, station string) *sim.Response {
 			return script.Organiser.Do("PUT", fmt.Sprintf("/elections/%s/ballots/1/voters/%05d", script.Number, no),
 				sim.Object{"station": station})
@@ -169,7 +169,7 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		for no, station := range []string{"一站", "一站", "一站", "一站", "一站", "二站", "二站"} {
 			collect(no+1, station).Must()
 		}
-		script.Refused(script.Decide(script.Organiser, StageAddStation, added()), "election.box", "已经开始投票")
+		script.Refused(script.Decide(script.Organiser, StageAddStation, added()), "election.box", "已开始投票")
 
 		script.Refused(script.Decide(script.Organiser, StageSuspend, sim.Object{"every_box": true}),
 			"form.required", "封存情况")
@@ -207,18 +207,18 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		script.Refused(collect(1, "二站"), "electorate.handout", "一站")
 		script.Refused(collect(9, "二站"), "count.repoll", "只限")
 		collect(6, "二站").Must()
-		script.Refused(script.Decide(script.Street, StageRevokeBox, Boxes("二站")), "election.box", "已经开始")
-		require.Contains(t, script.Board().Ballots[0].Sheets[1].NoSheet, "投票结束以后")
+		script.Refused(script.Decide(script.Street, StageRevokeBox, Boxes("二站")), "election.box", "已开始")
+		require.Contains(t, script.Board().Ballots[0].Sheets[1].NoSheet, "投票结束后")
 		script.Refused(script.Organiser.Post("/elections/"+script.Number+"/ballots/1/sheets", sim.Object{
 			"station": "二站",
 			"count":   sim.Object{"issued": 1, "returned": 1, "offices": []sim.Object{}},
-		}), "count.repoll", "投票结束以后")
+		}), "count.repoll", "投票结束后")
 		require.Empty(t, script.NoticeTexts("选举结果"))
 		script.W.Advance(script.W.Now().Add(3 * time.Hour))
 		script.Sheet("二站", 1, 1, EvenVotes(1, "主甲"))
 		script.Confirm()
 		require.Contains(t, script.LastNotice("选举结果"), "收回 7 张")
-		require.Contains(t, script.LastNotice("选举结果"), "二站原来的投票作废")
+		require.Contains(t, script.LastNotice("选举结果"), "二站原投票作废")
 	})
 }
 
@@ -270,7 +270,7 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.Sheet("一站", 600, 600, EvenVotes(500, "委甲"))
 		e.Decided(e.Street, StageVoidBox, Boxes("二站"))
 		e.Confirm()
-		require.Contains(t, e.LastNotice("罢免投票结果"), "都不改变结果")
+		require.Contains(t, e.LastNotice("罢免投票结果"), "向不影响结果")
 
 		e.Paper("report", "", "罢免投票结果报告单", "罢免通过至少须 301 票", "委甲被罢免")
 		require.True(t, e.At("change"))

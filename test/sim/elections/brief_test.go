@@ -52,13 +52,13 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 		require.Contains(t, b.Tables[1].Title, "最高 200 票")
 		require.True(t, b.Tables[1].Folded)
 		require.Subset(t, FindingTexts(b.Findings), []string{
-			"warn 候选人见面会没有登记。请向选举委员会核实是否举行。", "ok 有妇女成员", "ok 没有对选举结果的申诉",
+			"warn 候选人见面会未登记。请向选举委员会核实是否举行。", "ok 居民委员会中有妇女成员", "ok 无选举结果申诉",
 		})
 		require.NotContains(t, b.Fields, "proxies")
 		require.Nil(t, sim.TaskAs(e.Case, e.W.Auditor, "review").Brief, "only its holder gets it")
 
 		text := sim.RequireWords(t, sim.ApprovalText(e.Case, e.Street), "5 个名额已选满", "主任主甲600")
-		require.NotContains(t, text, "由谁提名：")
+		require.NotContains(t, text, "提名方式：")
 
 		e.Recounts(e.Street, 1)
 		e.Vote(850, WinnersBut("委乙", 604))

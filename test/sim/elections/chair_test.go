@@ -30,13 +30,13 @@ func TestNewChair_GetsTheTasksOnceThePostHasFollowed(t *testing.T) {
 		w := e.W
 		e.untilChairIsElected()
 		require.ElementsMatch(t, []string{"review", "appointment"}, e.OpenStages())
-		e.Refused(e.Try(e.Street, "appointment", "submit", nil), "election.post", "主甲已经当选，还没有任职")
+		e.Refused(e.Try(e.Street, "appointment", "submit", nil), "election.post", "主甲已当选，尚未办理任职")
 		for range 2 {
 			require.NoError(t, w.Program.Reseat(t.Context()))
 			require.NoError(t, w.Engine.Run(background.Housekeeping))
 			w.RunPeriodicWork()
 		}
-		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届以后调整岗位"))
+		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届后调整岗位"))
 
 		e.To("2026-11-25")
 		post, isListed := findDueDirector(w, ScriptedCommunity)

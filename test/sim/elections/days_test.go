@@ -79,7 +79,7 @@ func TestElection_OnlyTheAmendmentMovesTheDay(t *testing.T) {
 		e.Refused(e.Try(e.Organiser, "nomination", "submit", sim.Object{"people": people, "day": "2026-11-29"}),
 			"form.fixed", "变更选举日")
 		e.Refused(e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "move_day"}), "amend.not_decider", "街道")
-		e.Refused(e.Move("2026-11-15"), "election.late", "选举日可以定在2026年11月17日")
+		e.Refused(e.Move("2026-11-15"), "election.late", "选举日可定为2026年11月17日")
 		e.Do(e.Street, "move_day", "abandon", nil)
 		require.Empty(t, e.NoticeTexts("变更公告"))
 
@@ -133,12 +133,12 @@ func TestElection_PostponedOnItsEve(t *testing.T) {
 		e.UntilPlace()
 		e.Place("一站")
 		e.To("2026-11-21")
-		e.Refused(e.Move("2026-11-23"), "election.late", "选举日可以定在2026年11月26日")
+		e.Refused(e.Move("2026-11-23"), "election.late", "选举日可定为2026年11月26日")
 		e.Move("2026-11-29").Must()
 		e.To("2026-11-22")
 		require.Empty(t, e.Board().Ballots)
 		e.Place("一站")
-		require.Contains(t, e.LastNotice("投票时间和地点"), "投票日是2026年11月29日")
+		require.Contains(t, e.LastNotice("投票时间和地点"), "投票日为2026年11月29日")
 		require.Len(t, e.NoticeTexts("委托投票名单"), 2)
 
 		e.To("2026-11-29") // nobody has recorded the candidates' meeting
@@ -147,7 +147,7 @@ func TestElection_PostponedOnItsEve(t *testing.T) {
 		require.Empty(t, e.Board().Findings)
 		e.Refused(e.Act(e.Street, sim.Object{"action": "amend", "stage": "move_day"}), "amend.closed", "另定选举日")
 		e.Vote(850, ScriptedWinners)
-		require.Contains(t, e.OpenTask("review").Subject, "候选人见面会没有登记")
+		require.Contains(t, e.OpenTask("review").Subject, "候选人见面会未登记")
 	})
 }
 
@@ -179,7 +179,7 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 		e.To("2026-11-29")
 		e.Vote(600, map[string]int{"委乙": 400})
 		e.Do(e.Street, "review", "object", nil)
-		e.Refused(e.Try(e.Street, "bar", "submit", sim.Object{"barred": []string{"主甲"}}), "election.barred", "没有当选")
+		e.Refused(e.Try(e.Street, "bar", "submit", sim.Object{"barred": []string{"主甲"}}), "election.barred", "未当选")
 		e.Do(e.Street, "bar", "abandon", nil)
 		e.Do(e.Street, "review", "agree", nil)
 		require.Contains(t, e.Case.Case.Result, "现有成员 5 人")
@@ -220,7 +220,7 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 		require.Contains(t, e.LastNotice("结果"), "现有缺额：主任缺 1 人")
 
 		first := e.Board().Ballots[0].Result
-		require.Contains(t, first.Text, "主甲的当选后来公告无效")
+		require.Contains(t, first.Text, "主甲的当选已公告无效")
 		require.False(t, first.Offices[0].Votes[0].Elected)
 		require.True(t, first.Offices[1].Votes[0].Elected)
 		require.Empty(t, e.Board().Findings)
@@ -244,7 +244,7 @@ func TestElection_ProxiesOfAnotherDayHoldThePoll(t *testing.T) {
 		e.Submit("place", sim.Object{})
 		e.To("2026-11-29")
 		require.False(t, e.At("count"))
-		e.Refused(e.Try(e.Organiser, "proxies", "submit", sim.Object{}), "election.passed", "请提交空的名单")
+		e.Refused(e.Try(e.Organiser, "proxies", "submit", sim.Object{}), "election.passed", "请提交空名单")
 		e.Submit("proxies", sim.Object{"proxies": []sim.Object{}})
 		require.True(t, e.At("count"))
 	})

@@ -194,7 +194,7 @@ func (m *electionCommunity) checkVacancy(c *sim.Case, e procedure.Event, gone []
 // checkByElection: a case that leaves fewer than five members opens a by-election, or tells the street
 // to (四川 art. 43).
 func (m *electionCommunity) checkByElection(c *sim.Case) {
-	follows := strings.Contains(c.Case.Result, "发起") && !strings.Contains(c.Case.Result, "没有缺额")
+	follows := strings.Contains(c.Case.Result, "发起") && !strings.Contains(c.Case.Result, "无缺额")
 	if c.Case.State == procedure.Completed && len(m.members) < minCommittee && !follows {
 		c.Failf(string(c.Case.Kind)+".no-by-election", "%d members are left: %s", len(m.members), c.Case.Result)
 	}

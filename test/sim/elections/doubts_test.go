@@ -15,15 +15,15 @@ func TestElection_UnexplainedDoubtsPassAndAreKept(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPlace()
 		e.Submit("place", sim.Object{"hours": "全天", "stations": []sim.Object{{"name": "一站", "place": "会场"}}})
-		sim.RequireDoubt(t, e.Case, e.Witness, "election.hours", "看不出投票几点开始")
+		sim.RequireDoubt(t, e.Case, e.Witness, "election.hours", "识别投票起止时间")
 		e.Submit("proxies", sim.Object{})
 		e.To("2026-11-22")
 		e.AgreeOn(BalancedSheet("一站", 900, 800))
 		e.Submit("count", nil)
 		require.Len(t, e.Board().Ballots[0].Result.Doubts, 1)
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
-		sim.RequireDoubt(t, e.Case, e.Organiser, "opinion.missing", "没有写明核实的情况")
-		require.Contains(t, e.LastNotice("结果"), "100 张没有收回")
+		sim.RequireDoubt(t, e.Case, e.Organiser, "opinion.missing", "未写明核实情况")
+		require.Contains(t, e.LastNotice("结果"), "100 张未收回")
 	})
 }
 

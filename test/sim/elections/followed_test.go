@@ -65,9 +65,9 @@ func TestRoll_TheStreetIsWarnedOfAnUpheldObjectionWithoutEffect(t *testing.T) {
 		e.To("2026-11-22")
 		late := e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00002"}, "why": "去世"})
-		e.Refused(late, "electorate.settled", "投票日以前")
+		e.Refused(late, "electorate.settled", "投票日前")
 		e.ElectOnRoll()
-		require.Contains(t, e.reviewBrief(), "1 件对选民名单的申诉已经采纳，名单没有随之更正")
+		require.Contains(t, e.reviewBrief(), "1 件选民名单申诉已采纳，但名单未相应更正")
 	})
 }
 

@@ -79,7 +79,7 @@ func TestHandover_OpensWithTheResultInTheShortElection(t *testing.T) {
 		e.requireHandoverDue("2026-12-02", "2026-12-07")
 		for _, stage := range []string{"handover", "leaders"} { // in version 2 the former director gets them
 			told := strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, stage).Brief.Findings), "")
-			sim.RequireWords(t, told, "主甲已经当选", "这是新一届居民委员会的事")
+			sim.RequireWords(t, told, "主甲已经当选", "本事项应由新一届居民委员会办理")
 		}
 		e.Paper("handover", "", "印章")
 		e.Street.Post("/cases/"+e.Number+"/forecast", sim.Object{}).Must()

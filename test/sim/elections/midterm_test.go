@@ -76,14 +76,14 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		scheme := e.vacate("委戊", "members", "主甲", "副甲", "委甲", "委乙")
 		man := scheme["sitting"].([]sim.Object)[3]
 		man["sex"] = "female"
-		e.Refused(e.Try(e.Organiser, "scheme", "submit", scheme), "committee.sex", "请照当时的登记填写")
+		e.Refused(e.Try(e.Organiser, "scheme", "submit", scheme), "committee.sex", "请按原登记信息填写")
 		man["sex"] = "male"
 		e.publishScheme(scheme)
 		require.Contains(t, e.NoticeTexts("补选")[0], "妇女名额")
 
 		people := ScriptedPeople("委丙", "委丁")
 		people[0]["sex"] = "female"
-		e.Refused(e.Try(e.Organiser, "nomination", "submit", sim.Object{"people": people}), "election.woman", "委丁不能被提名")
+		e.Refused(e.Try(e.Organiser, "nomination", "submit", sim.Object{"people": people}), "election.woman", "委丁不得被提名")
 		people[1]["sex"] = "female"
 
 		with := func(more sim.Object) *sim.Response {
@@ -96,7 +96,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		e.Refused(with(sim.Object{"name": "委 戊", "office": "member"}), "election.deceased", "去世")
 		e.Refused(with(sim.Object{"name": "主甲", "office": "member"}), "election.sitting", "现任主任")
 		e.Refused(with(sim.Object{"name": "委己", "office": "member", "relative": "主甲"}), "election.sitting", "近亲属")
-		e.Refused(with(sim.Object{"name": "委己", "office": "chair"}), "election.office", "没有名额")
+		e.Refused(with(sim.Object{"name": "委己", "office": "chair"}), "election.office", "无名额")
 		with(sim.Object{"name": "委戊（三组）", "office": "member"}).Must()
 		e.Submit("nomination", sim.Object{"people": people})
 	})
@@ -116,7 +116,7 @@ func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
 			}
 		}
 		_, r := e.W.File(e.Street, "departure", letter("主甲", "2026-11-21"))
-		e.Refused(r, "departure.day", "辞职不能早于这一天")
+		e.Refused(r, "departure.day", "辞职日期不得早于当选日期")
 
 		meet := func(body string, eligible int) {
 			e.File("departure", letter("主甲", "2026-11-22"))
@@ -231,7 +231,7 @@ func (e *ScriptedElection) finishShortByElection(day string, came int) {
 	e.Sheet("会场", came, came, map[string]int{"委丙": came - 15, "委丁": 15})
 	e.W.Observe()
 	e.Do(e.Witness, "witness", "agree", nil)
-	e.Paper("report", "&id=1", "反对、弃权栏的“—”是没有录入")
+	e.Paper("report", "&id=1", "反对、弃权栏的“—”表示全部")
 	e.Do(e.Street, "review", "agree", nil)
 	e.W.Observe()
 	require.Equal(e.T, procedure.Completed, e.Case.Case.State)

@@ -24,7 +24,7 @@ func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 		e.UntilShortFinal()
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements("路人")), "election.mobile_voter", "没有路人")
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements(first, first+"（00001）")),
-			"election.mobile_voter", "选了两次")
+			"election.mobile_voter", "重复选择，每")
 		e.Submit("final", MobileArrangements(first, ShortVoterName(1)))
 		require.NotContains(t, e.LastNotice("投票时间和地点"), "幸福路")
 		require.Contains(t, e.LastNotice("流动票箱和工作人员"), "东箱：幸福路；2 人")
@@ -64,7 +64,7 @@ func TestMobileBox_ADroppedOneThatMayDecideGoesToTheStreet(t *testing.T) {
 		require.Equal(t, http.StatusUnprocessableEntity, e.withoutOpinion("witness", "agree").Status)
 		e.Do(e.Street, "witness", "agree", nil)
 		notice := e.LastNotice("选举结果")
-		sim.RequireWords(t, notice, "东箱另外发出选票 3 张", "足以改变结果", "经街道社区办决定", "西箱没有人使用", "投票日期：2026年11月22日")
+		sim.RequireWords(t, notice, "东箱另发出选票 3 张", "足以改变结果", "经街道社区办决定", "西箱无人使用", "投票日期：2026年11月22日")
 		require.NotContains(t, notice, "西箱的计票单有疑点")
 		require.NotContains(t, notice, "有 1 张既没有", "the figures of the box alone stay secret")
 	})
@@ -106,7 +106,7 @@ func TestWriteIns_AreComparedWithTheRollAndTheCommittee(t *testing.T) {
 		e.Do(e.Witness, "witness", "agree", nil)
 		vetting := sim.TaskAs(e.Case, e.Street, "write_in_vetting")
 		require.Contains(t, vetting.Subject, "选举委员会成员")
-		require.Contains(t, fmt.Sprint(vetting.Brief.Findings), "路人得了票，但不在选民名单上")
+		require.Contains(t, fmt.Sprint(vetting.Brief.Findings), "路人有得票，但不在选民名单上")
 	})
 }
 
@@ -136,7 +136,7 @@ func TestMobileBox_IsMixedWithTheStationAndCountedAgainWithIt(t *testing.T) {
 
 		e.Do(e.Witness, "witness", "agree", nil)
 		require.EqualValues(t, 202, e.Board().Ballots[0].Result.Returned)
-		sim.RequireWords(t, e.LastNotice("选举结果"), "主甲 151 票", "西箱没有人使用")
+		sim.RequireWords(t, e.LastNotice("选举结果"), "主甲 151 票", "西箱无人使用")
 		e.Paper("report", "", "与一站混合计票")
 	})
 }
@@ -172,6 +172,6 @@ func TestElection_WithoutAQuorumNoVotesAreEntered(t *testing.T) {
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
 		require.Contains(t, e.LastNotice("结果"), "选举不成立")
 		require.NotContains(t, e.LastNotice("结果"), "疑点")
-		require.NotContains(t, e.Paper("report", "", "没有达到"), "赞成")
+		require.NotContains(t, e.Paper("report", "", "未达到"), "赞成")
 	})
 }

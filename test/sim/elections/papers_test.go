@@ -27,7 +27,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		people[0]["born"] = "1978-05"
 		script.UntilFinal(people)
 		script.Paper("nominations", "", "被提名人 | 委丁", "1978年5月", "选举委员会登记：2026年10月28日")
-		script.PaperWaits("ballot", "公布正式候选人以后")
+		script.PaperWaits("ballot", "公布正式候选人后")
 
 		script.Submit("final", sim.Object{})
 		script.Paper("ballot", "", "按姓氏笔画排列", "姓名 | 主乙 | 主甲 | \n", "委丁", "2026年11月22日")
@@ -52,10 +52,10 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		script.PaperWaits("report", "监票人确认")
 		script.PaperWaits("certificates", "街道备案")
 		script.Do(script.Witness, "witness", "agree", nil)
-		script.Paper("report", "", "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到",
+		script.Paper("report", "", "850 人，占 85.00%；须超过 1/2，即至少 501 人，已达到",
 			"当选至少须 426 票", "一站 | 850 | 850", "缺额：委员 1 人")
 		script.Paper("ballot", "&id=1", "票样")
-		script.PaperWaits("count_sheet", "再次投票的日期")
+		script.PaperWaits("count_sheet", "再次投票日期")
 		script.PaperWaits("filing", "最后一次投票")
 
 		script.Submit("arrange", sim.Object{"next": "2026-11-28"})
@@ -85,7 +85,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		approval := documenttest.TextOf(t,
 			script.Street.Get("/documents/approval/docx?case="+script.Number).Must().Body)
 		require.Contains(t, approval, "候选人退出")
-		require.NotRegexp(t, "事项已结束|写明审计结果", approval)
+		require.NotRegexp(t, "事项已结束|公布审计结果", approval)
 	})
 }
 
@@ -97,11 +97,11 @@ func TestPapers_OfATie(t *testing.T) {
 		e.Vote(850, votes)
 		e.Paper("report", "", "委丙 | 430 | — | — | 得票相同")
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"})
-		e.Paper("ballot", "&id=2", "姓名 | 委乙 | 委丙\n", "不能另选他人")
+		e.Paper("ballot", "&id=2", "姓名 | 委乙 | 委丙\n", "不得另选他人")
 		require.NotContains(t, e.Paper("count_sheet", ""), "另选")
 		e.To("2026-11-24")
 		e.Vote(100, map[string]int{"委丙": 60, "委乙": 40})
-		require.NotContains(t, e.Paper("report", "&id=2", "得票多的当选", "委丙 | 60 | — | — | 当选"), "至少")
+		require.NotContains(t, e.Paper("report", "&id=2", "得票多者当选", "委丙 | 60 | — | — | 当选"), "至少")
 		e.Paper("filing", "", "60 | 2026年11月24日得票相同的重新投票", "2026年11月22日选举")
 	})
 }
@@ -159,8 +159,8 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 		})
 
 		e.Submit("final", sim.Object{})
-		require.Contains(t, e.LastNotice("正式候选人公告"), "主丙、主乙\n按预选得票多少排列。")
-		e.Paper("ballot", "", "按预选得票多少排列", "姓名 | 主丙 | 主乙 | \n")
+		require.Contains(t, e.LastNotice("正式候选人公告"), "主丙、主乙\n按预选得票数排列。")
+		e.Paper("ballot", "", "按预选得票数排列", "姓名 | 主丙 | 主乙 | \n")
 		e.Paper("preselection_ballot", "", "票样", "主丁")
 		e.Place("一站")
 		e.To("2027-01-17")
@@ -214,7 +214,7 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 		e.Paper("filing", "", "主任 | 主甲")
 		e.Refused(e.Try(e.Street, "review", "recount", nil), "election.no_recount", "更正计票单")
 		complaint := e.Complain(nil)
-		require.Contains(t, string(e.Street.Get("/cases/"+e.Number).Body), "还没有处理决定")
+		require.Contains(t, string(e.Street.Get("/cases/"+e.Number).Body), "尚未作出处理决定")
 		e.To("2026-11-23")
 		complaint.Do(e.Street, "decide", "recount", nil)
 		e.Refused(e.Try(e.Street, "review", "agree", nil), "election.recount_ordered", complaint.Number)
@@ -225,7 +225,7 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 		e.Paper("report", "", "正在重新录入")
 		e.Vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 		require.Contains(t, e.Seated(), "主乙")
-		require.Contains(t, e.LastNotice("选举结果"), "已经重新清点。本公告代替")
+		require.Contains(t, e.LastNotice("选举结果"), "已重新清点。本公告代替")
 		e.Paper("report", "&id=1", "主甲 | 600 | — | — | 当选", "已由2026年11月24日")
 		e.Do(e.Street, "review", "agree", nil)
 		require.NotContains(t, e.Paper("certificates", "", "主乙：", e.Number+"-01"), "主甲")
@@ -282,6 +282,6 @@ func TestPapers_NameTheRepresentativesAndOfferThemNoProxy(t *testing.T) {
 			"stations": []sim.Object{{"name": "会场", "place": "服务中心"}},
 		})
 		require.Equal(t, 38, strings.Count(e.Paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名：＿＿＿"))
-		require.NotContains(t, e.Paper("register", "", "| 代甲 |", "不能委托"), "受托人")
+		require.NotContains(t, e.Paper("register", "", "| 代甲 |", "不得委托"), "受托人")
 	})
 }

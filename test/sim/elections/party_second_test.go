@@ -67,8 +67,8 @@ func TestParty_ThePartyOfficeDecidesInSixTasksAndEveryLetterIsPrinted(t *testing
 		sim.ReadPaper(t, p.Street, p.Case, "party.reply", "同意于", "同意丁一、于二、王三、李四", "同意丁一任书记", "10 日内")
 		sim.ReadPaper(t, p.Street, p.Case, "party.report", "选举丁一为书记")
 		sim.ReadPaper(t, p.Street, p.Case, "notice", "公示至")
-		sim.ReadPaper(t, p.Street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区换届党组织，1 个已经选出",
-			"丁一（书记）、于二（委员）", "50/50", "还在办理")
+		sim.ReadPaper(t, p.Street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区换届党组织，1 个已选出",
+			"丁一（书记）、于二（委员）", "50/50", "办理中")
 	})
 }
 
@@ -92,7 +92,7 @@ func TestParty_TheSummaryReportsAnElectionFiledAnew(t *testing.T) {
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{Attach: true}).Must()
 		p.count(45, 40, 38, 10)
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
-		sim.ReadPaper(t, p.Street, programme, "programme.summary", "1 个社区换届党组织，1 个已经选出", "丁一（书记）")
+		sim.ReadPaper(t, p.Street, programme, "programme.summary", "1 个社区换届党组织，1 个已选出", "丁一（书记）")
 	})
 }
 
@@ -212,7 +212,7 @@ func TestParty_ADisqualifiedCandidateIsReplacedAndTheListDisplayedAgain(t *testi
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{Attach: true}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "candidates")[1], "李四")
 		require.Empty(t, sim.OpenStageNames(p.Case), "the new list has its own display")
-		require.Contains(t, string(p.meet(append(PartyVotes(45, 40, 38, 10), partyVote{"赵五", 5})).Body), "赵五已经不再是候选人")
+		require.Contains(t, string(p.meet(append(PartyVotes(45, 40, 38, 10), partyVote{"赵五", 5})).Body), "赵五已不再是候选人")
 		p.count(45, 40, 38, 10)
 		require.Equal(t, []string{"approval"}, sim.OpenStageNames(p.Case))
 	})
@@ -235,7 +235,7 @@ func TestParty_AnUnseatedSecretaryIsElectedAnewAndTheSeatStaysOpen(t *testing.T)
 		p := DeployParty(w)
 		p.Display(PartyCandidates...)
 		p.count(45, 40, 38, 10)
-		require.Contains(t, string(p.amend("unseat", sim.Object{"unseated": []string{"李四"}}).Body), "李四没有当选")
+		require.Contains(t, string(p.amend("unseat", sim.Object{"unseated": []string{"李四"}}).Body), "李四未当选")
 		p.amend("unseat", sim.Object{"unseated": []string{"丁一"}}).Must()
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case))
 		require.False(t, sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
@@ -249,7 +249,7 @@ func TestParty_AnUnseatedSecretaryIsElectedAnewAndTheSeatStaysOpen(t *testing.T)
 		}).Must()
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "result")[0], "委员：于二、王三；书记：于二", "名额空缺：丁一（经纪委核实）")
-		sim.ReadPaper(t, p.Street, p.Case, "party.reply", "丁一（经纪委核实）当选以后不列入委员会")
+		sim.ReadPaper(t, p.Street, p.Case, "party.reply", "丁一（经纪委核实）当选后不列入委员会")
 		sim.RequireWords(t, p.Case.Case.Result, "应选 3 人，当选 2 人")
 	})
 }
@@ -323,7 +323,7 @@ func TestParty_NoCandidateDropsOutOnceTheCountIsEntered(t *testing.T) {
 		}).Must()
 
 		p := SecondParty{Case: first.Case, Street: first.Street}
-		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"丁一"}}).Body), "结果已经登记")
+		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"丁一"}}).Body), "结果已登记")
 	})
 }
 
@@ -333,7 +333,7 @@ func TestParty_NoCandidateIsRemovedWhileTheCountIsRegisteredAgain(t *testing.T) 
 		p.Display(PartyCandidates...)
 		p.meet(PartyVotes(45, 40, 10, 38)).Must()
 		sim.SendAnswer(p.Case, "recheck", procedure.Object, sim.Reply{Opinion: "王三和李四的票登反了。"}).Must()
-		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"于二"}}).Body), "党员大会已经投票")
+		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"于二"}}).Body), "党员大会已投票")
 	})
 }
 
@@ -378,7 +378,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 			vote := func(votes ...partyVote) *sim.Response {
 				return refill(sim.Object{"runoff_issued": 46, "runoff_returned": 46, "refill": votes})
 			}
-			require.Contains(t, string(vote(partyVote{"王三", 25}, partyVote{"李四", 20}).Body), "还有 1 个名额没有选出")
+			require.Contains(t, string(vote(partyVote{"王三", 25}, partyVote{"李四", 20}).Body), "尚有 1 个名额未选出")
 			require.Contains(t, string(vote(partyVote{"丁一", 30}).Body), "丁一已经当选")
 
 			later := partyMeeting{
@@ -403,7 +403,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 	t.Run("it agrees to fewer seats", func(t *testing.T) {
 		sim.Story(t, func(w *sim.World) {
 			p, refill := untilRefill(w)
-			require.Contains(t, string(refill(sim.Object{"refill_fewer": 10}).Body), "还有 1 个名额没有选出")
+			require.Contains(t, string(refill(sim.Object{"refill_fewer": 10}).Body), "尚有 1 个名额未选出")
 			refill(sim.Object{"refill_fewer": 40}).Must()
 			approve(p)
 			sim.ReadPaper(t, p.Street, p.Case, "party.report", "经到会的 40 人同意", "发出选票 46 张")
@@ -426,7 +426,7 @@ func TestParty_AFailedMeetingIsExplainedAndTheResultNamesTheVotes(t *testing.T) 
 		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: few, Attach: true}).Must()
 		sim.RequireWords(t, FindingTexts(sim.TaskAs(p.Case, p.Secretary, "meeting").Brief.Findings)[0],
-			"应到 50 人，实到 39 人：到会人数不到")
+			"应到 50 人，实到 39 人：到会人数不足")
 
 		p.count(40, 45, 38, 10)
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()

@@ -20,9 +20,9 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 		}
 		e.Do(e.Street, "review", "object", nil)
 		e.Refused(bar("主甲（一组）"), "election.barred", "是不是主甲")
-		e.Refused(bar("主乙"), "election.barred", "主乙没有当选")
+		e.Refused(bar("主乙"), "election.barred", "主乙未当选")
 		bar("主 甲").Must()
-		require.Contains(t, e.LastNotice("选举结果公告"), "主任应选 1 人：没有人当选，缺 1 人")
+		require.Contains(t, e.LastNotice("选举结果公告"), "主任应选 1 人：无人当选，缺 1 人")
 		require.Equal(t, []string{"副甲", "委甲", "委乙", "委戊"}, e.Seated())
 
 		// Only 主乙 is left to stand.
@@ -32,7 +32,7 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 				"people": ScriptedPeople(append(slices.Clone(ScriptedNames), name)...),
 			})
 		}
-		e.Refused(nominate("委己"), "election.renomination", "只为候选人不够的缺额提名")
+		e.Refused(nominate("委己"), "election.renomination", "仅可为候选人不足的缺额提名")
 		nominate("主丙").Must()
 		e.Do(e.Street, "revetting", "agree", nil)
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"})
@@ -42,7 +42,7 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 		e.Vote(600, map[string]int{"主丙": 400})
 
 		e.Do(e.Street, "review", "object", nil)
-		e.Refused(bar("副甲"), "election.barred", "的当选已经公告无效")
+		e.Refused(bar("副甲"), "election.barred", "的当选已公告无效")
 		bar("主甲", "副甲").Must()
 		require.Equal(t, "经核实，下列人员当选无效：\n副甲", e.LastNotice("当选无效公告"))
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"}) // without a further nomination
@@ -72,7 +72,7 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 		for range 2 {
 			e.Submit("arrange", sim.Object{"next": "2026-11-22"})
 			e.Vote(400, map[string]int{"委乙": 250})
-			require.Contains(t, e.LastNotice("选举结果公告"), "已经当选的主甲、副甲、委甲、委戊不受影响")
+			require.Contains(t, e.LastNotice("选举结果公告"), "已当选的主甲、副甲、委甲、委戊不受影响")
 			require.Len(t, e.Seated(), 4)
 		}
 
@@ -112,9 +112,9 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 		e.Refused(e.Try(e.Organiser, "preselection", "submit", nil), "rules.invalid_election", "先预选")
 
 		for _, stage := range []string{"preselection", "final"} {
-			e.Refused(e.Try(e.Organiser, stage, "submit", with(4, "name", "外人")), "election.unvetted", "外人没有被提名")
+			e.Refused(e.Try(e.Organiser, stage, "submit", with(4, "name", "外人")), "election.unvetted", "外人未经提名")
 			e.Refused(e.Try(e.Organiser, stage, "submit", with(4, "sex", "female")), "election.unvetted", "性别")
-			e.Refused(e.Try(e.Organiser, stage, "submit", sim.Object{"people": swapped}), "election.unvetted", "不能改为")
+			e.Refused(e.Try(e.Organiser, stage, "submit", sim.Object{"people": swapped}), "election.unvetted", "不得改为")
 			if stage == "preselection" {
 				e.Submit(stage, with(4, "name", "委 甲"))
 			}
@@ -188,7 +188,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 			return script.Try(script.Organiser, "nomination", "submit", sim.Object{"people": people})
 		}
 		script.Refused(nominate(wang("5")), "election.roll_number", "第 5 号不是王芳")
-		script.Refused(nominate(wang("1", "00001")), "rules.invalid_names", "写了两次")
+		script.Refused(nominate(wang("1", "00001")), "rules.invalid_names", "重复填写")
 		script.UntilFinal(wang("1", "2"))
 		require.Contains(t, string(sim.TaskAs(script.Case, script.Organiser, "final").UI), `"people"]`,
 			"the list is read-only")

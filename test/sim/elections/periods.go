@@ -39,7 +39,7 @@ func (p *electionPeriods) read(e procedure.Event) {
 		var notice procedure.Posted
 		p.c.Decode(e.Data, &notice)
 		p.posted(notice, today)
-		if notice.What == "proxies" && strings.HasPrefix(e.Note, "没有人委托") { // no period protects an empty list
+		if notice.What == "proxies" && strings.HasPrefix(e.Note, "无委托") { // no period protects an empty list
 			delete(p.published, notice.What)
 		}
 	case procedure.TaskAnswered:

@@ -50,7 +50,7 @@ func TestElection_TheHandoverCountsFromARepeatedPoll(t *testing.T) {
 		e.Do(e.Witness, "witness", "agree", nil)
 		require.Equal(t, "2026-12-04", calendar.DateOf(e.OpenTask("handover").Due.Add(-time.Second)).String())
 		require.Equal(t, []string{"2026-12-04"}, e.Days("handover"))
-		require.Contains(t, e.LastNotice("选举结果"), "投票日期：2026年11月22日（周日），有投票站在2026年11月24日")
+		require.Contains(t, e.LastNotice("选举结果"), "投票日期：2026年11月22日（周日），部分投票站于2026年11月24日")
 	})
 }
 

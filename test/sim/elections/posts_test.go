@@ -18,9 +18,9 @@ func TestPosts_TheWitnessFollowsTheSupervisors(t *testing.T) {
 func TestPosts_TheOrganiserStaysForARepeatedElection(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilClosed()
-		require.Contains(t, e.DuePosts(), "选举已经结束")
+		require.Contains(t, e.DuePosts(), "选举已结束")
 		e.Another(e.Street, "election-void", e.About(nil))
-		require.NotContains(t, e.DuePosts(), "选举已经结束")
+		require.NotContains(t, e.DuePosts(), "选举已结束")
 	})
 }
 

@@ -99,7 +99,7 @@ func checkProgramme(c *sim.Case, own []record.Unit) {
 	}
 
 	slices.Sort(elected)
-	if want := fmt.Sprintf("%d 个社区选出了新一届居民委员会", len(slices.Compact(elected))); !strings.Contains(c.Case.Result, want) {
+	if want := fmt.Sprintf("%d 个社区已选出新一届居民委员会", len(slices.Compact(elected))); !strings.Contains(c.Case.Result, want) {
 		c.Failf("programme.result", "%s: %s", want, c.Case.Result)
 	}
 }

@@ -32,19 +32,19 @@ func (e *ScriptedElection) requalifies(name string) {
 func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPlace()
-		e.Refused(e.Decide(e.Organiser, "correct_roll", sim.Object{}), "amend.unchanged", "请写明除名或者补登的人")
+		e.Refused(e.Decide(e.Organiser, "correct_roll", sim.Object{}), "amend.unchanged", "请填写除名或补登人")
 		struck := []sim.Object{
 			{"name": "赵迁", "ground": "moved"},
 			{"name": "钱重", "ground": "twice"},
 			{"name": "孙故", "ground": "died"},
 		}
 		e.Decided(e.Organiser, "correct_roll", sim.Object{"struck_voters": struck, "added_voters": []string{"李新"}})
-		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 998 人", "因迁出除名：\n赵迁", "补登：\n李新", "名单公布时是 1000 人", "可以向选举委员会申诉")
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 998 人", "因迁出除名：\n赵迁", "补登：\n李新", "名单公布时为 1000 人", "可以向选举委员会申诉")
 		e.Decided(e.Organiser, "correct_roll", sim.Object{"struck_voters": struck[1:], "added_voters": []string{"李新"}})
 		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 999 人", "恢复登记：\n赵迁")
 		e.FromPlaceToReview()
 		require.EqualValues(t, 999, e.Board().Ballots[0].Voters)
-		sim.RequireWords(t, e.reviewBrief(), "除名 2 人[钱重 重复登记 孙故 去世]", "公布时是 1000 人，计票时是 999 人")
+		sim.RequireWords(t, e.reviewBrief(), "除名 2 人[钱重 重复登记 孙故 去世]", "公布时为 1000 人，计票时为 999 人")
 	})
 }
 
@@ -53,7 +53,7 @@ func TestRemovals_TheStreetIsWarnedOfAQuorumThatOnlyAShrunkRollMeets(t *testing.
 		e.UntilNomination()
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
 		e.Submit("final", sim.Object{"voters": 300, "roll_note": "迁出"})
-		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 300 人", "名单公布时是 1000 人")
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 300 人", "名单公布时为 1000 人")
 		copies := sim.EventsOf[procedure.Copied](e.Case, procedure.CaseCopied)
 		last := copies[len(copies)-1].Value
 		sim.RequireWords(t, last.Why, "由 1000 人减为 300 人")
@@ -61,7 +61,7 @@ func TestRemovals_TheStreetIsWarnedOfAQuorumThatOnlyAShrunkRollMeets(t *testing.
 		e.Place("一站")
 		e.To("2026-11-22")
 		e.Vote(160, map[string]int{"主甲": 150, "副甲": 150, "委甲": 150, "委乙": 150, "委戊": 150})
-		require.Contains(t, e.reviewBrief(), "按公布的人数须有 501 人投票，实有 160 人")
+		require.Contains(t, e.reviewBrief(), "按公布的人数计算，须有 501 人投票，实有 160 人")
 	})
 }
 
@@ -82,7 +82,7 @@ func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 		e.W.Advance(e.W.Now().Add(time.Hour))
 		e.Organiser.Post(path("/corrections"), sim.Object{"strike": []string{"00001", "00002"}, "why": "迁出"}).Must()
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
-		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 9 人", "名单公布时是 11 人")
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 9 人", "名单公布时为 11 人")
 		roll := read(e.Organiser)
 		require.True(t, roll.Settled && roll.May.Restore)
 		require.Equal(t, []string{"李明", "迁出", "王芳"}, []string{
@@ -96,16 +96,16 @@ func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 		require.NotContains(t, string(restore(roll.Struck[0].Key).Must().Body), "warnings")
 		e.W.Observe()
 		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 10 人", "恢复 1 人")
-		e.Refused(restore(roll.Struck[0].Key), "electorate.none", "已经恢复")
+		e.Refused(restore(roll.Struck[0].Key), "electorate.none", "已恢复")
 		require.Contains(t, string(e.Organiser.Get(path("/voters?text=李明")).Body), `"no":"00001"`)
 
 		e.Submit("final", sim.Object{})
 		e.Place("一站")
 		e.To("2026-11-22")
-		e.Refused(object(), "electorate.settled", "已经确定")
-		e.Refused(restore(roll.Struck[1].Key), "electorate.none", "投票已经开始")
+		e.Refused(object(), "electorate.settled", "已确定")
+		e.Refused(restore(roll.Struck[1].Key), "electorate.none", "投票已开始")
 		e.ElectOnRoll()
-		sim.RequireWords(t, e.reviewBrief(), "除名 1 人[00002 王芳 迁出", "公布时是 11 人，计票时是 10 人", "1 件对选民名单的申诉没有答复")
+		sim.RequireWords(t, e.reviewBrief(), "除名 1 人[00002 王芳 迁出", "公布时为 11 人，计票时为 10 人", "1 件选民名单申诉未答复")
 	})
 }
 
@@ -124,7 +124,7 @@ func TestRemovals_TheElectionCommitteeIsRefilled(t *testing.T) {
 		e.Refused(change(e.Organiser.Name, "主乙"), "election.organiser", "主乙是本次选举的被提名人")
 		e.Refused(change("选戊"), "election.count", "有 2 人")
 		change(e.Organiser.Name, "选戊").Must()
-		sim.RequireWords(t, e.LastNotice("成员变动公告"), "递补或者补推：选戊、选丁", "现有成员："+e.Organiser.Name+"、选戊、选丁")
+		sim.RequireWords(t, e.LastNotice("成员变动公告"), "递补或补推：选戊、选丁", "现有成员："+e.Organiser.Name+"、选戊、选丁")
 		e.Submit("final", sim.Object{})
 	})
 }
@@ -182,7 +182,7 @@ func TestDisqualify_AReserveStepsInUntilTheDecisionIsRevoked(t *testing.T) {
 		e.UntilPlaceWithReserves()
 		require.False(t, e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "disqualify"}).OK())
 		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "", "", "")), "election.check", "改为不合格")
-		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "主甲", "", "")), "election.ground", "情形")
+		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "主甲", "", "")), "election.ground", "无效情形")
 		e.Disqualifies("主甲")
 		sim.RequireWords(t, e.LastNotice("资格变动公告"), "予以取消：主甲", "主任（应选 1 人）：主乙、主丙")
 		require.NotContains(t, string(e.Organiser.Get("/cases/"+e.Number).Body), UnfitReason)
@@ -237,10 +237,10 @@ func TestDisqualify_AWinnerLosesTheSeatByName(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilElected()
 		e.Disqualifies("副甲")
-		require.Contains(t, e.LastNotice("选举结果"), "副甲：原来公布当选，现在不再当选：当选无效")
+		require.Contains(t, e.LastNotice("选举结果"), "副甲：原公布当选，现不再当选：当选无效")
 		require.Equal(t, []string{"arrange"}, e.OpenStages())
 		e.requalifies("副甲")
-		require.Contains(t, e.LastNotice("选举结果"), "副甲：原来没有当选，现在当选副主任")
+		require.Contains(t, e.LastNotice("选举结果"), "副甲：原未当选，现当选副主任")
 		require.Equal(t, []string{"review"}, e.OpenStages())
 	})
 }
@@ -262,7 +262,7 @@ func TestAnnouncedWinnersStayWhenTheOnlyWomanLeaves(t *testing.T) {
 		e.untilOnlyTheChairIsAWoman()
 		e.Leaves("late_leave", "deceased", "主甲").Must()
 		require.Equal(t, []string{"副甲", "委甲", "委乙", "委丙"}, e.Seated())
-		require.Contains(t, e.LastNotice("选举结果"), "主甲：原来公布当选，现在不再当选：去世")
+		require.Contains(t, e.LastNotice("选举结果"), "主甲：原公布当选，现不再当选：去世")
 		e.Disqualifies("副甲")
 		require.Equal(t, []string{"委甲", "委乙", "委丙"}, e.Seated())
 	})
@@ -274,7 +274,7 @@ func TestAMemberWhoGivesWayToTheQuotaIsNamedBeforeAndAfter(t *testing.T) {
 		e.Do(e.Street, "review", "object", nil)
 		require.Contains(t, e.Checked(e.Street, "bar", sim.Object{"barred": []string{"主甲"}}), "得票最少的委丙不再当选")
 		e.Do(e.Street, "bar", "submit", sim.Object{"barred": []string{"主甲"}})
-		sim.RequireWords(t, e.LastNotice("选举结果"), "委丙：原来公布当选，现在不再当选：妇女的当选无效以后", "委戊：原来没有当选，现在当选委员")
+		sim.RequireWords(t, e.LastNotice("选举结果"), "委丙：原公布当选，现不再当选：妇女的当选无效后", "委戊：原未当选，现当选委员")
 	})
 }
 
@@ -287,7 +287,7 @@ func TestAFiledResultIsCorrectedWithoutAComplainant(t *testing.T) {
 		_, early := e.W.File(e.Street, "election-complaint", own())
 		e.Refused(early, "ruling.not_filed", "更正计票单")
 		e.Do(e.Street, "review", "agree", nil)
-		e.IsFinal(e.Organiser, sim.Object{"voters": 1001}, "自己发现登记有误")
+		e.IsFinal(e.Organiser, sim.Object{"voters": 1001}, "自查发现登记有误")
 
 		abandoned := e.Another(e.Street, "election-complaint", own())
 		abandoned.Do(e.Street, "reseat", "abandon", nil)
@@ -319,5 +319,5 @@ func TestTheAuditNoticesARemovalWithoutAGround(t *testing.T) {
 	require.Empty(t, findGroundless("preselection", before, after, people))
 	after.Withdrawn = []string{"甲"}
 	require.Empty(t, findGroundless("final", before, after, people))
-	require.Equal(t, []string{"乙"}, findUnnamed("甲：原来公布当选。乙 130 票", nomineeNames(people), "：原来公布当选"))
+	require.Equal(t, []string{"乙"}, findUnnamed("甲：原来公布当选。乙 130 票", nomineeNames(people), "：原公布当选"))
 }

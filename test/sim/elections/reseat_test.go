@@ -94,6 +94,6 @@ func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
 		require.Len(t, now, len(items)-1)
 		require.Equal(t, "丁事项", now[len(now)-1].Title)
 		require.Contains(t, sim.EventsOf[procedure.Posted](late, procedure.NoticePosted)[0].Value.Text,
-			"第 "+first+" 项已经退出清单，不再修改")
+			"第 "+first+" 项已退出清单，不再修改")
 	})
 }

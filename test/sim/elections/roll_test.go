@@ -57,11 +57,11 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 		require.Contains(t, fmt.Sprint(strike("00002").Warnings), "委丁是本次选举的被提名人")
 		e.UntilFinal(people)
 
-		e.Refused(e.Try(e.Organiser, "final", "submit", nil), "election.struck", "委丁已经从选民名单上除名")
+		e.Refused(e.Try(e.Organiser, "final", "submit", nil), "election.struck", "委丁已从选民名单上除名")
 		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{"people": people[1:], "voters": 3}),
 			"election.voters", "选民名单上有 8 人")
 		e.Submit("final", sim.Object{"people": people[1:]})
-		require.Contains(t, e.LastNotice("正式候选人公告"), "已经从选民名单上除名：委丁")
+		require.Contains(t, e.LastNotice("正式候选人公告"), "已从选民名单上除名：委丁")
 		require.Len(t, e.NoticeTexts("更正公告"), 1)
 	})
 }

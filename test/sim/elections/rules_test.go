@@ -40,7 +40,7 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 			channel:   "talks",
 			other:     "below_limit",
 			refusal:   "达到采购限额 300,000.00 元",
-			hearer:    "本平台设定的 7 日",
+			hearer:    "系统默认的 7 日",
 		},
 		"local": {
 			local:     true,
@@ -106,7 +106,7 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 					return
 				}
 				require.Contains(t, page, document+"：正式候选人名单在选举日前公布的最短时间：10 日")
-				require.Contains(t, report, "2026年5月23日（周六）起在本社区居住，到选举日不满 6 个月（甘肃省居民委员会选举办法（2025年）第十六条）")
+				require.Contains(t, report, "2026年5月23日（周六）起在本社区居住，至选举日不满 6 个月（甘肃省居民委员会选举办法（2025年）第十六条）")
 				require.NotContains(t, report, "5月22日")
 			})
 		})

@@ -16,7 +16,7 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 			return e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "move_next"})
 		}
 		e.UntilOneSeatIsOpen()
-		e.Refused(amend(), "amend.closed", "公布以后")
+		e.Refused(amend(), "amend.closed", "公布后")
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 		e.Refused(e.Try(e.Organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"委甲"}}),
 			"election.withdrawn", "已经当选")
@@ -25,10 +25,10 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.Do(e.Street, "revetting", "agree", nil)
 
 		amend().Must()
-		e.Refused(e.Try(e.Organiser, "move_next", "submit", sim.Object{"next": "2027-02-01"}), "election.next", "不能晚于")
+		e.Refused(e.Try(e.Organiser, "move_next", "submit", sim.Object{"next": "2027-02-01"}), "election.next", "不得晚于")
 		e.Submit("move_next", sim.Object{"next": "2026-11-30"})
 		require.Contains(t, e.LastNotice("另行选举公告"), "2026年11月30日")
-		require.Contains(t, e.LastNotice("另行选举公告"), "改期理由：台风\n这次是另行选举，只选缺额，已经当选的不受影响。\n委员（应选 1 人）：委丙")
+		require.Contains(t, e.LastNotice("另行选举公告"), "改期理由：台风\n本次为另行选举，仅选举缺额，已当选人员不受影响。\n委员（应选 1 人）：委丙")
 		e.To("2026-11-28")
 		require.Len(t, e.Board().Ballots, 1)
 		e.To("2026-11-30")
@@ -58,8 +58,8 @@ func TestElection_SomebodyVoidedGetsNoSeatAsAWriteInAndNoCertificate(t *testing.
 		e.UntilElected()
 		e.Do(e.Street, "review", "object", nil)
 		e.Do(e.Street, "bar", "submit", sim.Object{"barred": []string{"主甲"}})
-		e.Paper("report", "&id=1", "主甲的当选后来公告无效")
-		e.Paper("report", "&id=1-2", "不能任职", "缺额：主任 1 人")
+		e.Paper("report", "&id=1", "主甲的当选已公告无效")
+		e.Paper("report", "&id=1-2", "不得任职", "缺额：主任 1 人")
 		e.Submit("arrange", sim.Object{"next": "2026-11-22"})
 		offices := []sim.Object{
 			{"office": "chair", "votes": []sim.Object{{"name": "主乙", "for": 250}, {"name": "主 甲", "for": 350}}},

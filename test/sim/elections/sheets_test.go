@@ -59,7 +59,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		require.Empty(t, e.Board().Ballots[0].Readings)
 		stuffed["explanation"] = "两个票箱倒在了一起"
 		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed, BalancedSheet("三站", 300, 300))
-		e.Refused(choose(e.Witness, "二站"), "count.ballot", "没有在等监票人确认")
+		e.Refused(choose(e.Witness, "二站"), "count.ballot", "不处于待监票人确认")
 		e.Submit("count", nil)
 		require.Len(t, e.Board().Ballots[0].Result.Doubts, 1)
 
@@ -78,7 +78,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed, BalancedSheet("三站", 300, 300))
 		e.Confirm()
 		require.Contains(t, e.LastNotice("结果"), "二站的计票单有疑点，收回选票 115 张，比发出的 100 张多 15 张。录入人说明“两个票箱倒在了一起”。")
-		e.Refused(choose(e.Witness, "二站"), "count.ballot", "没有在等监票人确认")
+		e.Refused(choose(e.Witness, "二站"), "count.ballot", "不处于待监票人确认")
 	})
 }
 
@@ -86,7 +86,7 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
 		e.ClosePolls()
-		e.Refused(e.PostSheet(e.Organiser, 1, Asking(BalancedSheet("一站", 900, 800))), "count.doubtful", "100 张没有收回")
+		e.Refused(e.PostSheet(e.Organiser, 1, Asking(BalancedSheet("一站", 900, 800))), "count.doubtful", "100 张未收回")
 		e.AgreeOn(BalancedSheet("一站", 810, 800))
 		e.Submit("count", nil)
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
@@ -109,8 +109,8 @@ func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 		require.Contains(t, e.Board().Ballots[0].Sheets[1].LeftOut, "20 人")
 		require.Empty(t, e.Board().Ballots[0].Sheets[0].LeftOut)
 		e.Confirm()
-		require.Contains(t, e.LastNotice("结果"), "都不改变结果")
+		require.Contains(t, e.LastNotice("结果"), "向不影响结果")
 		require.EqualValues(t, 600, e.Board().Ballots[0].Result.Returned)
-		require.Contains(t, e.LastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，没有计入")
+		require.Contains(t, e.LastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，未计入")
 	})
 }

@@ -81,7 +81,7 @@ func TestShortElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 		for _, step := range e.Board().Line {
 			require.Contains(t, []string{"done", "skipped"}, step.State, step.Key)
 		}
-		require.Contains(t, e.LastNotice("选举结果"), "第 7 届居民委员会选举的结果公布如下。名单上有 300 人，发出选票 240 张，收回 240 张，选举有效。")
+		require.Contains(t, e.LastNotice("选举结果"), "第 7 届居民委员会选举的结果公布如下。名单共 300 人，发出选票 240 张，收回 240 张，选举有效。")
 		e.Paper("filing", "", "主甲 | 男 | 1970年1月 | 中共党员", "副甲 | 男 | 1970年1月 | 非中共党员")
 		e.Paper("nominations", "", "政治面貌 | 中共党员")
 	})
@@ -139,7 +139,7 @@ func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns i
 			e.untilShortReview,
 			e.takeOffice,
 			func() {
-				sim.SendAnswer(programme, "conclude", procedure.Submit, sim.Reply{Opinion: "已经办结。"}).Must()
+				sim.SendAnswer(programme, "conclude", procedure.Submit, sim.Reply{Opinion: "已办结。"}).Must()
 			},
 		} {
 			w.Advance(w.Now().Add(time.Minute)) // countSteps orders the answers of different cases by time
@@ -226,7 +226,7 @@ func TestShortElection_NobodyLetsALateVettingPassALegalLimit(t *testing.T) {
 		head := e.W.Actor(e.Street.Unit, procedure.StreetHead)
 		e.Amend(head, "late_vetting")
 		e.Refused(e.Try(head, "late_vetting", "submit", nil), "election.late", "四川")
-		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "选举日须推后（四川")
+		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "选举日（四川")
 	})
 }
 
@@ -243,12 +243,12 @@ func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *t
 		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{}), "form.required", "投票时间")
 		resized := ShortArrangements()
 		resized["voters"] = 100
-		e.Refused(e.Try(e.Organiser, "final", "submit", resized), "form.fixed", "名单上的人数")
+		e.Refused(e.Try(e.Organiser, "final", "submit", resized), "form.fixed", "名单人数")
 		byCandidate := ShortArrangements()
 		byCandidate["proxies"] = []sim.Object{{"voter": ShortVoterName(150), "agent": "主甲"}}
 		e.Refused(e.Try(e.Organiser, "final", "submit", byCandidate), "election.proxy", "主甲是候选人")
 
-		e.Refused(e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "stand_down"}), "amend.closed", "正式候选人公布以后")
+		e.Refused(e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "stand_down"}), "amend.closed", "仅可在正式候选人公布后")
 		e.Submit("final", ShortArrangements())
 		require.NotContains(t, e.OpenStages(), "stand_down")
 
@@ -289,7 +289,7 @@ func TestShortElection_IsRepeatedWithTheSameStepsAndStations(t *testing.T) {
 		e.untilShortReview()
 		again := e.Annul("count").RepeatOn("2026-12-06")
 		again.Submit("final", sim.Object{})
-		sim.RequireWords(t, again.LastNotice("投票时间和地点"), "2026年12月6日", "1组的选民在这里投票")
+		sim.RequireWords(t, again.LastNotice("投票时间和地点"), "2026年12月6日", "1组的选民在本站投票")
 		again.To("2026-12-06")
 		require.Equal(t, []string{"count"}, again.OpenStages())
 	})
@@ -315,7 +315,7 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilShortPoll()
 		first, second := ShortVoterName(0), ShortVoterName(100)
-		sim.RequireWords(t, e.LastNotice("投票时间和地点"), "服务中心（1组的选民在这里投票）", "小学（其余居民小组的选民在这里投票）")
+		sim.RequireWords(t, e.LastNotice("投票时间和地点"), "服务中心（1组的选民在本站投票）", "小学（其余居民小组的选民在本站投票）")
 		cards := e.Paper("voter_cards", "")
 		require.Equal(t, 100, strings.Count(cards, "地点：一站（服务中心）\n"))
 		require.Equal(t, 200, strings.Count(cards, "地点：二站（小学）\n"))
@@ -344,7 +344,7 @@ func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
 		e.Sheet("一站", 120, 120, EvenVotes(110, FiveWinners...))
 		e.Sheet("二站", 150, 150, EvenVotes(120, FiveWinners...))
 		e.W.Observe()
-		require.Contains(t, string(e.Witness.Get("/elections/"+e.Number).Must().Body), "发出选票 120 张，在本站投票的小组只有 100 名选民")
+		require.Contains(t, string(e.Witness.Get("/elections/"+e.Number).Must().Body), "发出选票 120 张，在本站投票的小组仅有 100 名选民")
 
 		stations := []sim.Object{
 			{"name": "一站", "place": "服务中心"},
@@ -355,7 +355,7 @@ func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
 		e.Do(e.Witness, "witness", "agree", nil)
 		page := string(e.Witness.Get("/elections/" + e.Number).Must().Body)
 		require.NotContains(t, page, "发出选票 120 张，在本站投票的小组", "the doubt follows the corrected groups")
-		require.Contains(t, page, "发出选票 150 张，在本站投票的小组只有 100 名选民")
+		require.Contains(t, page, "发出选票 150 张，在本站投票的小组仅有 100 名选民")
 	})
 }
 

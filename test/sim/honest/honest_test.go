@@ -70,7 +70,7 @@ func playEachModel(t *testing.T, isSilent bool, check func(*testing.T, *sim.Worl
 
 // overrulesCommunity matches the one doubt that the models earn: their clerk passes all work even if a community is
 // dissatisfied with it.
-var overrulesCommunity = regexp.MustCompile(`^(合同 \S+ 支付 \S+ 元，(验收全部合格，社区的意见却是“[^”]+”：支付以前请核对；?)+)+$`)
+var overrulesCommunity = regexp.MustCompile(`^(合同 \S+ 支付 \S+ 元，(验收全部合格，但社区意见为“[^”]+”，请在支付前核对；?)+)+$`)
 
 // setsNewDayWhenLate reports whether a late task was answered with 重定日期, which does move a deadline that has passed.
 func setsNewDayWhenLate(task cases.TaskView) bool { return task.Late && task.Answer == "slip" }

@@ -47,7 +47,7 @@ func (p *consentPoll) window() (window voteWindow) {
 		switch {
 		case !n.Actor.IsSystem():
 		case n.Value.What == "vote" && p.form.Platform == "":
-			_, when, _ := strings.Cut(n.Value.Text, "什么时候表决")
+			_, when, _ := strings.Cut(n.Value.Text, "表决时间")
 			days := sim.DatesInNotice(when)
 			window = voteWindow{opens: days[0].Start(), closes: days[1].End(), firstCloses: days[1].End()}
 		case n.Value.What == "corrected": // the announced days had passed before the vote could be opened

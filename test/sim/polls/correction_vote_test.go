@@ -91,7 +91,7 @@ func TestTheBudgetOfAVoteIsCorrectedBeforeItsNotice(t *testing.T) {
 		p.W.LoseEngine()
 
 		sim.SendAnswer(p.Case, "scheme", procedure.Submit, sim.Reply{Attach: true}).Must()
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[0], "预算 60 万元", "可以书面委托")
+		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[0], "预算 60 万元", "可书面委托")
 		require.Empty(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection))
 		require.True(t, sim.Correct(p.Case, p.organiser(), sim.Object{"question": "是否同意？"}).Says("correction.final"))
 

@@ -43,7 +43,7 @@ func TestAWrongCostIsCorrectedUntilVotingBeginsAndGetsANewNotice(t *testing.T) {
 		p.W.Advance(p.W.Now().AddDate(0, 0, 7))
 		sim.CorrectAndConfirm(p.Case, sim.Object{"cost": "60 万元，从维修资金列支。"})
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection)[0],
-			"「花多少、谁出」原为", "「花多少、谁出」现为", "60 万元", "原公告作废，以重新发布的公告为准")
+			"「费用及资金来源」原为", "「费用及资金来源」现为", "60 万元", "原公告作废，以重新发布的公告为准")
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[1], "60 万元，从维修资金列支", "方案全文")
 		require.Len(t, readPublicPoll(p).Enclosures, 1)
 		require.Equal(t, "60 万元，从维修资金列支。", p.poll().Cost)
@@ -121,7 +121,7 @@ func TestAMistypedNumberIsNoDiscardedBallot(t *testing.T) {
 		p.post("/sheets/aside", withdrawal).Must()
 		require.Zero(t, discarded())
 
-		p.post("/sheets/aside", sim.Object{"voter": "0001", "reason": "没有签名"}).Must()
+		p.post("/sheets/aside", sim.Object{"voter": "0001", "reason": "尚未签名"}).Must()
 		p.post("/sheets", sim.Object{"voter": "0001", "choice": "yes"}).Must()
 		p.post("/sheets/aside", withdrawal).Must()
 		require.EqualValues(t, 1, discarded(), "a withdrawal does not hide the paper that was discarded before")

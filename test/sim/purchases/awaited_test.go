@@ -50,6 +50,6 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 
 		var desk record.Page[cases.TaskRow]
 		s.Clerk().Get("/tasks?box=todo").Into(&desk)
-		require.Contains(t, desk.Items[0].Sentence.Text, "需要时可以办理「澄清和修改」")
+		require.Contains(t, desk.Items[0].Sentence.Text, "需办理「澄清和修改」")
 	})
 }

@@ -31,7 +31,7 @@ func TestTheAwardShowsTheRankingToThoseWhoMayReadIt(t *testing.T) {
 
 		s.award(s.C)
 		text := sim.RequireWords(t, sim.ApprovalText(s.C, head), "成交供应商：示例-甲，900,000.00 元", "示例-乙901,000.00")
-		require.NotContains(t, text, "本人在线打分")
+		require.NotContains(t, text, "本人在线评分")
 		director := s.W.Actor(s.C.Form()["communities"].([]any)[0].(string), procedure.CommunityDirector)
 		require.NotContains(t, sim.RequireWords(t, sim.ApprovalText(s.C, director), "成交供应商：示例-甲"), "示例-乙")
 	})

@@ -20,7 +20,7 @@ func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 			"purchase.change_reviewed")
 		s.Answer(s.C, "change", "publish", sim.Object{"change_was": "响应文件一式两份", "change": "响应文件一式三份"}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(s.C, "change")[0], "不因本公告改变")
-		require.Contains(t, sim.Correct(s.C, s.Clerk(), sim.Object{"change": "响应文件一式四份"}).String(), "请再办理一次「澄清和修改」")
+		require.Contains(t, sim.Correct(s.C, s.Clerk(), sim.Object{"change": "响应文件一式四份"}).String(), "请重新办理「澄清和修改」")
 		s.Answer(s.C, "change", "publish", sim.Object{"change_was": "", "change": "需求不变，答疑会每家限 2 人"}).Must()
 		sim.RequireDoubt(t, s.C, s.Clerk(), "purchase.change_mentions", "“需求”")
 
@@ -122,7 +122,7 @@ func (s *ScriptedTender) cancelLastHalf() {
 func TestContract_AcceptingAPartThatTheCaseHasSkippedIsACorrection(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		s.cancelLastHalf()
-		s.Enter(s.Clerk(), s.C, "undo", sim.Object{"seq": 2, "why": "登记错了"}).Must()
+		s.Enter(s.Clerk(), s.C, "undo", sim.Object{"seq": 2, "why": "登记有误"}).Must()
 		s.Answer(s.C, "contract_change", "publish", sim.Object{}).Must()
 		s.Enter(s.Clerk(), s.C, "acceptance", AcceptanceOf(3, sim.Object{"verdict": "passed"})).Must()
 		require.Contains(t, sim.OpenStageNames(s.C), "correction")

@@ -71,7 +71,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 			`value="51" inputmode="decimal" maxlength="9" autocomplete="off" aria-invalid="true"`)
 		require.Empty(t, compute().Members[0].Sheets)
 		mustPage(first.score("４７．７７ 30", "41 30", "42 30"))
-		require.Contains(t, string(first.page().Must().Body), "联系人都是示例-岑联")
+		require.Contains(t, string(first.page().Must().Body), "联系人均为示例-岑联")
 		require.Equal(t, "方案"+ScriptedFirms[1].Code, string(first.Get("//ps/"+first.id+"/files/2/1").Must().Body))
 		require.False(t, other.Get("//ps/"+first.id+"/files/2/1").OK())
 		require.False(t, first.Get("//ps/"+first.id+"/files/3/1").OK(), "it came on paper")
@@ -124,7 +124,7 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		sign := sim.Object{"key": typed.Signs[0].Key, "decision": "colluded", "reason": "同一个人办理"}
 		report["signs"] = []sim.Object{sign}
 		script.Refused(send(), "purchase.sign")
-		sign["decision"], sign["reason"], sign["text"] = "cleared", "同名的两个人", "改写"
+		sign["decision"], sign["reason"], sign["text"] = "cleared", "同名人", "改写"
 		require.NotContains(t, string(head.Get(path).Must().Body), "评一")
 		draft := func(kind string) string {
 			return string(script.Clerk().Post("/cases/"+script.C.Number+"/document-drafts", sim.Object{

@@ -31,7 +31,7 @@ func TestCorrectionOfTheNeedReachesItsLot(t *testing.T) {
 
 		s.Answer(s.C, "change", "publish", sim.Object{"change_was": "每日送餐", "change": "每日两餐"}).Must()
 		require.Equal(t, "每日两餐", lots[0].Form()["change"])
-		require.Contains(t, lots[1].Form()["change"], "本包的需求不变")
+		require.Contains(t, lots[1].Form()["change"], "本包需求不变")
 		require.NotContains(t, lots[1].Form(), "change_was")
 	})
 }

@@ -26,7 +26,7 @@ func TestFinanceReadsTheMarksThatItConfirmsAndNoOthers(t *testing.T) {
 		pending := sim.PendingCorrection(s.C, finance)
 		require.Len(t, pending.Changes, 2)
 		mark := pending.Changes[0]
-		require.Equal(t, fmt.Sprintf("评分表 · %s · 示例-甲 · 各项的分：7→70", threeJudges[0]["name"]),
+		require.Equal(t, fmt.Sprintf("评分表 · %s · 示例-甲 · 各项得分：7→70", threeJudges[0]["name"]),
 			mark.Title+"："+mark.Was+"→"+mark.Now)
 		sim.RequireWords(t, fmt.Sprint(pending.Follows.Changes), "1. 示例-乙", "1. 示例-甲")
 		require.Equal(t, "确定供应商", pending.Follows.Again[0].Title)

@@ -80,9 +80,9 @@ func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
 
 		s.award(s.C)
 		published := s.W.Today()
-		sim.RequireWords(t, sim.NoticeTexts(s.C, "result-1")[1], "供应商名称：示例-甲", "开标或者评审的记录经更正")
+		sim.RequireWords(t, sim.NoticeTexts(s.C, "result-1")[1], "供应商名称：示例-甲", "开标或评审的记录经更正")
 		sim.RequireWords(t, string(s.Clerk().Get("/tasks/"+s.Task(s.C, "bond_losers").ID).Must().Body),
-			"原成交供应商示例-乙以外各家的")
+			"原成交供应商示例-乙以外各供应商的")
 		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "已作废", "更正公告")
 		s.Task(s.C, "signed")
 		require.True(t, s.W.Today().After(sim.AddWorkingDays(published, 8)), "the result can be challenged again")
@@ -177,7 +177,7 @@ func TestASealedPriceIsNotOvertyped(t *testing.T) {
 		s.CorrectAndConfirm(s.C, sim.Object{"offers": better["offers"]}, procedure.PurchaseOffice)
 		s.award(s.C)
 		sim.RequireWords(t, s.page(0), "贵单位成交")
-		sim.RequireWords(t, s.page(1), "贵单位的成交结果已经作废")
+		sim.RequireWords(t, s.page(1), "贵单位的成交结果已作废")
 	})
 }
 
@@ -302,7 +302,7 @@ func TestTheDeadlinesOfALetterFollowItsCorrectedDay(t *testing.T) {
 		letter := s.challengeOnPaper("outcome")
 		s.CorrectAndConfirm(letter, sim.Object{"received": received.String()})
 		require.True(t, sim.AddWorkingDays(received, 7).End().Equal(*sim.OpenTask(letter, "answer").Due))
-		s.requireFinal(letter, sim.Object{"purchase": "CG-1"}, "另行登记")
+		s.requireFinal(letter, sim.Object{"purchase": "CG-1"}, "项目重新登记")
 	})
 }
 
@@ -372,7 +372,7 @@ func TestTheIntentionFollowsACorrectedUrgency(t *testing.T) {
 		require.Equal(t, []string{"intent"}, sim.OpenStageNames(s.C))
 		s.Answer(s.C, "intent", "publish", nil).Must()
 		s.CorrectAndConfirm(s.C, sim.Object{"urgent": true}, procedure.PurchaseOffice)
-		sim.RequireWords(t, sim.NoticeTexts(s.C, procedure.NoticeOfCorrection)[0], "不须公开采购意向")
+		sim.RequireWords(t, sim.NoticeTexts(s.C, procedure.NoticeOfCorrection)[0], "无需公开采购意向")
 		require.Equal(t, []string{"general"}, sim.OpenStageNames(s.C))
 		require.Len(t, sim.NoticeTexts(s.C, "need"), 1)
 	})
@@ -464,8 +464,8 @@ func TestTheVoidAcceptanceNoteKeepsItsReasonAfterACorrection(t *testing.T) {
 		s.Answer(c, "acceptance", "abandon", nil).Must()
 		before := s.paper(c, "small.acceptance")
 		s.CorrectAndConfirm(c, sim.Object{"need": "重阳节活动用"}, procedure.StreetHead)
-		_, reason, _ := strings.Cut(before, "验收以后不再购买：")
-		sim.RequireWords(t, s.paper(c, "small.acceptance"), "验收以后不再购买："+string([]rune(reason)[:4]))
+		_, reason, _ := strings.Cut(before, "验收后不再购买：")
+		sim.RequireWords(t, s.paper(c, "small.acceptance"), "验收后不再购买："+string([]rune(reason)[:4]))
 	})
 }
 

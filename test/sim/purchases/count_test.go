@@ -83,13 +83,13 @@ func TestATenderWithTwoOffersStaysSealedAndGoesOnAsANegotiation(t *testing.T) {
 				}).Must(),
 			)
 		}
-		sim.RequireWords(t, string(s.Clerk().Get("/cases/"+s.C.Number).Must().Body), "先清点，后拆封")
+		sim.RequireWords(t, string(s.Clerk().Get("/cases/"+s.C.Number).Must().Body), "请先清点、后拆封")
 		s.Answer(s.C, "open", "submit", sim.Object{"bidders": bidders}).Must()
-		sim.RequireWords(t, string(s.Clerk().Get("/cases/"+s.C.Number).Must().Body), "已经公告的采购终止了")
+		sim.RequireWords(t, string(s.Clerk().Get("/cases/"+s.C.Number).Must().Body), "已公告的采购已终止")
 		s.requireSealed()
 		require.NotContains(t, sim.ReadPaper(t, s.Clerk(), s.C, "purchase.opening", "不得开标"), "2,345,678")
-		sim.RequireWords(t, sim.NoticeTexts(s.C, "void")[0], "投标人只有 2 家，不足 3 家，没有开标")
-		sim.RequireWords(t, s.page(0), "贵单位的文件没有开启")
+		sim.RequireWords(t, sim.NoticeTexts(s.C, "void")[0], "投标人仅 2 家，不足 3 家，未开标")
+		sim.RequireWords(t, s.page(0), "贵单位的文件未开启")
 
 		s.Answer(s.C, "again", "submit", sim.Object{
 			"channel":  "negotiation",

@@ -20,7 +20,7 @@ func TestAContractIsRegisteredUnderTheOfficesOwnNumber(t *testing.T) {
 			"parts":       []sim.Object{{"day": s.C.Form()["until"], "price": 500_000_00}},
 		}).Must()
 		page := string(s.RegisterContract(sim.Object{"number": "望街合〔2026〕7号", "pay_within": 15}).Must().Body)
-		require.Contains(t, page, "办件里的合同编号是 "+s.C.Number+"，台账登记的是 望街合〔2026〕7号")
-		require.Contains(t, page, "办件里约定验收后 30 日内付款")
+		require.Contains(t, page, "办件中的合同编号为 "+s.C.Number+"，台账登记为 望街合〔2026〕7号")
+		require.Contains(t, page, "办件中约定验收后 30 日内付款")
 	})
 }

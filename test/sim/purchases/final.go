@@ -187,7 +187,7 @@ func (p *purchaseRun) checkOwnResults() {
 			continue
 		}
 		_, own, told := strings.Cut(string(signIn(p.W, b.Supplier).Get("//gys/cg/"+p.Number).Body),
-			`aria-label="贵单位的结果"`)
+			`aria-label="贵单位的评审结果"`)
 		if own, _, _ = strings.Cut(own, "</section>"); !told || (b != p.winner && strings.Contains(own, "贵单位成交")) {
 			p.Failf("purchase.own-result", "%s wins, and %s reads: %s", p.winner.Name, b.Name, own)
 		}

@@ -50,7 +50,7 @@ func (s *ScriptedTender) talksUntilTheReport() {
 		bidders = append(bidders, sim.Object{"name": firm.Name, "code": firm.Code, "passed": i < 3})
 	}
 
-	bidders[4]["why"] = "没有食品经营许可"
+	bidders[4]["why"] = "未取得食品经营许可"
 	require.Contains(s, s.page(0), day.Long()+" 14:00")
 	require.False(s, c.At("open"))
 	w.Advance(day.Start().Add(14*time.Hour + time.Second))
@@ -122,17 +122,17 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		script.Refused(report(first, second, paper, row(2, 900_000_00)), "purchase.final_price")
 		report(first, second, paper).Must()
 		sim.RequireWords(t, script.C.Form()["final_record"].(string), "第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出",
-			"920,000.00 元，经办人在看到网上的最后报价以后录入")
+			"920,000.00 元，经办人在获知网上最后报价后录入")
 
 		script.Answer(script.C, "decide", "agree", nil).Must()
-		require.NotContains(t, script.page(1), "贵单位的结果", "nothing is published yet")
+		require.NotContains(t, script.page(1), "贵单位的评审结果", "nothing is published yet")
 		script.Answer(script.C, "result", "publish", nil).Must()
-		for firm, words := range []string{"贵单位成交", "排名：第 2 名", "已退出", "没有食品经营许可"} {
+		for firm, words := range []string{"贵单位成交", "排名：第 2 名", "已退出", "未取得食品经营许可"} {
 			require.Contains(t, script.page(firm), words)
 		}
 		require.Contains(t, script.page(1), "得分：79.34 分") // 20 × 880,000 ÷ 910,000 + 180 ÷ 3
 		require.NotContains(t, script.page(0), "79.34")
-		require.NotContains(t, script.page(0), "没有食品经营许可")
+		require.NotContains(t, script.page(0), "未取得食品经营许可")
 
 		mustPage(script.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"},
 			sim.File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}))
@@ -149,10 +149,10 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		require.Equal(t, "合同复印件", string(script.firms[1].Get("/"+links[0][1]).Must().Body))
 		script.firms[1].Get("/" + links[1][1]).Must()
 		require.Equal(t, http.StatusNotFound, script.firms[0].Get("/"+links[1][1]).Status)
-		require.Contains(t, script.page(0), "成交结果已经作废")
+		require.Contains(t, script.page(0), "成交结果已作废")
 		script.award(script.C)
 		require.Contains(t, script.page(1), "贵单位成交")
-		require.Contains(t, script.page(0), "成交结果已经作废")
+		require.Contains(t, script.page(0), "成交结果已作废")
 	})
 }
 

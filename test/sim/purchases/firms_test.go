@@ -79,10 +79,10 @@ func TestFirmInvariantsNoticeFaults(t *testing.T) {
 			notice: "甲、乙\n评审总得分：78.00\n",
 			rule:   "purchase.notice.score",
 		},
-		"a lawful compared price": {fields: `"channel":"negotiation"`, notice: "甲、乙\n评审报价（价格扣除以后）：96.00 元\n"},
+		"a lawful compared price": {fields: `"channel":"negotiation"`, notice: "甲、乙\n评审报价（价格扣除后）：96.00 元\n"},
 		"compared as a small firm": {
 			fields: `"channel":"negotiation"`,
-			notice: "甲、乙\n评审报价（价格扣除以后）：90.00 元\n",
+			notice: "甲、乙\n评审报价（价格扣除后）：90.00 元\n",
 			rule:   "purchase.notice.score",
 		},
 	} {

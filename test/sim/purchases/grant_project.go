@@ -197,10 +197,10 @@ func (p *projectRun) check() {
 		case procedure.NoticePosted:
 			must := []string{"认定支出 " + yuan(*p.book.spent)}
 			if p.book.returned > 0 {
-				must = append(must, "已经退回")
+				must = append(must, "已退回")
 			}
 			if p.book.writtenOff > 0 {
-				must = append(must, "核销或者转追偿")
+				must = append(must, "核销或转追偿")
 			}
 			if p.heard > 0 {
 				must = append(must, fmt.Sprintf("听取 %d 名", p.heard))
@@ -281,7 +281,7 @@ func (p *projectRun) checkEnd() {
 		want += "，退回结余 " + yuan(p.book.returned) + " 元"
 	}
 	if p.book.writtenOff > 0 {
-		want += "，结余 " + yuan(p.book.writtenOff) + " 元里收不回的已经核销或者转追偿"
+		want += "，结余 " + yuan(p.book.writtenOff) + " 元中无法收回的部分已核销或转追偿"
 	}
 	if !strings.HasSuffix(c.Result, want) || (c.State == procedure.Completed && p.heard == 0) {
 		p.Failf("project.result-untrue", "the book has %q, the result is %q", want, c.Result)

@@ -165,7 +165,7 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		sim.RequireWords(t, retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
 
 		rows, _ := script.lots()
-		require.Equal(t, []any{"已经成交", "示例-甲", int64(650_000_00), ""}, []any{
+		require.Equal(t, []any{"已成交", "示例-甲", int64(650_000_00), ""}, []any{
 			rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner,
 		})
 		script.paper(script.C, "solicitation", "&id=1-1", "磋商文件", "第 2 包")
@@ -185,7 +185,7 @@ func TestLotsEndWithTheirProject(t *testing.T) {
 		_, lots := s.lots()
 		firm := signIn(s.W, s.W.Suppliers()[0])
 		r := firm.PostForm("//gys/cg/"+s.C.Number+"/letter", url.Values{"about": {"outcome"}, "points": {"有误。"}})
-		require.Contains(t, string(r.Body), "请打开那个采购包")
+		require.Contains(t, string(r.Body), "请在相应采购包")
 		challenge := s.challengeOnPaper("documents")
 		s.Answer(challenge, "answer", "anew", nil).Must()
 		require.True(t, lots[0].At("again") && lots[1].At("again"), "the ruling reaches every lot")
@@ -268,7 +268,7 @@ func TestRenewalYearByYear(t *testing.T) {
 		s.paper(second, "contract", "", "项目编号 "+s.C.Number, "第 2 年的续签合同", "合同金额 880,000.00 元")
 		s.Refused(s.withdraw(second), "case.sealed")
 		notice := sim.EventsOf[procedure.Posted](second, procedure.NoticePosted)[0]
-		sim.RequireWords(t, notice.Value.Text+notice.Note, "示例-甲", "880,000.00", s.C.Number+" 成交以后第 2 年")
+		sim.RequireWords(t, notice.Value.Text+notice.Note, "示例-甲", "880,000.00", s.C.Number+" 成交后第 2 年")
 
 		// The third year is not signed when the second ends early.
 		third := s.renewal(second)
@@ -280,6 +280,6 @@ func TestRenewalYearByYear(t *testing.T) {
 			"parts": []sim.Object{{"day": third.Form()["until"], "price": 900_000_00}},
 		}), "purchase.renewal")
 		s.Answer(second, "termination", "submit", sim.Object{}).Must()
-		require.Contains(t, third.Case.Result, "已经提前解除，不再续签")
+		require.Contains(t, third.Case.Result, "已提前解除，不再续签")
 	})
 }

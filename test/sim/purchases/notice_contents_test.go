@@ -48,7 +48,7 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		s.Answer(s.C, "contract_notice", "publish", nil).Must()
 		page := sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "评一、评二、评三（采购人代表）", "示例-甲，650,000.00 元")
 		require.Regexp(t, "(?s)履约"+ownPlace+".*服务时间：[^\n]*\n服务"+ownPlace, page)
-		require.NotContains(t, page, "已经解除")
+		require.NotContains(t, page, "已解除")
 
 		entries := entriesOf(s.RegisterContract(sim.Object{"number": "HT-1", "pay_within": 30}))
 		s.paper(s.C, "acceptance", "", project.Number)
@@ -60,7 +60,7 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		s.Answer(s.C, "bond_winner", "submit", nil).Must()
 		s.Answer(s.C, "contract_filing", "submit", nil).Must()
 		s.Answer(s.C, "termination_notice", "publish", nil).Must()
-		page = sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "本项目的合同已经解除", "合同解除 · 原成交供应商：示例-甲")
+		page = sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "本项目的合同已解除", "合同解除 · 原成交供应商：示例-甲")
 		require.NotContains(t, page, "示例-甲，650,000.00 元")
 		require.NotContains(t, page, "意见见附件")
 		var linked struct{ Family record.Family }
@@ -71,7 +71,7 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 
 func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		const ended, refund = "这个项目已经终止", "应当退还的保证金"
+		const ended, refund = "本项目已终止", "应当退还的保证金"
 		withdraw := func(reminded int) { // so many posts are told to return the deposits
 			s.withdraw(s.C).Must()
 			told := slices.DeleteFunc(slices.Clone(s.C.Copies), func(c record.Copy) bool {
@@ -91,15 +91,15 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 		}
 		s.announce(nil)
 		s.bidOnline(0, "900000")
-		require.NotContains(t, sim.RequireWords(t, s.page(0), "开启以后，对方")+s.Public("/cg/"+s.C.Number), ended)
+		require.NotContains(t, sim.RequireWords(t, s.page(0), "文件开启后，接收单位查")+s.Public("/cg/"+s.C.Number), ended)
 		require.NotContains(t,
-			sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已经终止")
+			sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已终止")
 		withdraw(2)
 		last := sim.AddWorkingDays(s.W.Today(), 5)
-		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), ended, refund, "本次采购已经终止", "保证金最迟 "+last.Long())
+		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), ended, refund, "本次采购已终止", "保证金最迟 "+last.Long())
 		form := sim.RequireWords(t, ScriptedSmall{s}.paper(s.C, "approval"), "任务取消。", "中途停止")
 		require.NotContains(t, form, "办件已结束")
-		require.NotContains(t, sim.RequireWords(t, s.page(0), ended+"，您递交的响应文件不再开启"), "开启以后，对方")
+		require.NotContains(t, sim.RequireWords(t, s.page(0), ended+"，您递交的响应文件不再开启"), "文件开启后，接收单位查")
 
 		s.announce(sim.Object{"deposit": 0, "item": "助浴"})
 		withdraw(0)
@@ -138,7 +138,7 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 
 func TestReplacedResultIsMarked(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		const void, returned = "已作废：质疑或者投诉成立", "登记退还"
+		const void, returned = "已作废：质疑或投诉成立", "登记退还"
 		s.announce(nil)
 		s.awardTo(s.C, 900_000_00)
 		task := func(stage string) string {
@@ -167,6 +167,6 @@ func TestReplacedResultIsMarked(t *testing.T) {
 			"signed_on": s.W.Today().String(),
 			"parts":     []sim.Object{{"day": s.C.Form()["until"], "price": 900_100_00}},
 		}).Must()
-		sim.RequireWords(t, task("bond_winner"), "不要重复退还")
+		sim.RequireWords(t, task("bond_winner"), "请直接确认，勿重复退还")
 	})
 }

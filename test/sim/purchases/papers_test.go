@@ -135,7 +135,7 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 			"its namesake has lost")
 		script.Answer(script.C, "signed", "declined", nil).Must()
 		script.award(script.C)
-		script.paper(script.C, "award_letter", "&id=1-1", "已作废：供应商没有签订合同", "2,390,000.00")
+		script.paper(script.C, "award_letter", "&id=1-1", "已作废：供应商未签订合同", "2,390,000.00")
 		require.NotContains(t, script.paper(script.C, "award_letter", "&id=1-2", "2,480,000.00"), "作废")
 
 		letter, challenge := script.challenge("业绩分算错了。")
@@ -179,7 +179,7 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 			},
 		}).Must()
 		script.paper(script.C, "acceptance", "", "减价接收 | 2,000,000.00 | 少了助浴", "送餐常常晚到")
-		script.Clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记错了"}}).
+		script.Clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记有误"}}).
 			Must()
 		script.paper(script.C, "acceptance", "&id="+book.ID+"-2", "已作废")
 
@@ -219,7 +219,7 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 		s.Answer(s.C, "change", "publish", sim.Object{"change": "价格分改为 25 分。", "weight": 25}).Must()
 
 		s.paper(s.C, "solicitation", "&id=1-1", "已作废", "送餐、助浴。", "价格 | 15")
-		s.paper(s.C, "solicitation", "&id=2-1", "已经更正", "价格 | 20")
+		s.paper(s.C, "solicitation", "&id=2-1", "已更正", "价格 | 20")
 		s.paper(s.C, "solicitation", "&id=2-2", "（第 2 次）", "价格分改为 25 分。", "价格 | 25")
 		require.Equal(t, failed, s.paper(s.C, "report", ""))
 

@@ -89,7 +89,7 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 		enter("need", "submit", sim.Object{"asked": paperBidders}, "")
 		enter("funding", "accept", nil, "")
 		enter("counsel", "agree", nil, "")
-		enter("review", "agree", nil, "两项审查都没有发现问题。")
+		enter("review", "agree", nil, "两项审查都未发现问题。")
 		enter("start", "publish", sim.Object{}, "")
 		bidders := qualified(3)
 		enter("open", "submit", sim.Object{"bidders": bidders}, "")
@@ -168,7 +168,7 @@ func TestAMistypedBudgetIsCorrectedWhileSuppliersHaveTime(t *testing.T) {
 		sim.RequireWords(t,
 			fmt.Sprint(sim.PreviewCorrection(s.C, s.Clerk(), sim.Object{"budget": 690_000_00}).Findings), "响应截止时间不变")
 		sim.RequireWords(t,
-			fmt.Sprint(sim.PreviewCorrection(s.C, s.Clerk(), sim.Object{"title": "助餐"}).Findings), "才来得及看到")
+			fmt.Sprint(sim.PreviewCorrection(s.C, s.Clerk(), sim.Object{"title": "助餐"}).Findings), "及时获知")
 		s.CorrectAndConfirm(s.C, sim.Object{"budget": 690_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel,
 			procedure.PurchaseReview)
 		sim.RequireWords(t, strings.Join(sim.NoticeTexts(s.C, procedure.NoticeOfCorrection), ""), "竞争性磋商公告",
@@ -185,7 +185,7 @@ func TestAMistypedBudgetIsCorrectedWhileSuppliersHaveTime(t *testing.T) {
 		s.CorrectAndConfirm(s.C, sim.Object{"budget": 950_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel,
 			procedure.PurchaseReview)
 		s.Task(s.C, "open")
-		s.requireFinal(s.C, sim.Object{"budget": 940_000_00}, "响应已经截止")
+		s.requireFinal(s.C, sim.Object{"budget": 940_000_00}, "响应已截止")
 	})
 }
 
@@ -212,7 +212,7 @@ func TestARulingIsCopiedToFinanceAndPassesTheAwardOnOnlyWhileEnoughAreQualified(
 		letter := s.challengeOnPaper("outcome")
 		r := s.Answer(letter, "answer", "next", nil)
 		s.Refused(r, "remedy.ruling")
-		sim.RequireWords(t, string(r.Body), "不够法定的家数")
+		sim.RequireWords(t, string(r.Body), "不足法定数")
 		uphold(letter, "anew")
 		s.Task(s.C, "again")
 	})

@@ -202,7 +202,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		script.Answer(script.C, "decide", "agree", nil).Must()
 		_, early := script.challenge("评分有误。")
 		script.Answer(early, early.OpenTasks()[0].Stage, "refuse", nil).Must()
-		require.Contains(t, script.page(0), "可以在法定期限内再提出")
+		require.Contains(t, script.page(0), "于法定期限内重新提出")
 		require.Contains(t, string(script.Clerk().Get("/cases/"+script.C.Number+"/archive").Must().Body), early.Number)
 		script.Answer(script.C, "result", "publish", nil).Must()
 
@@ -244,7 +244,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 
 		var papers any
 		script.Clerk().Get("/cases/" + script.C.Number + "/documents").Into(&papers)
-		require.Contains(t, fmt.Sprint(papers), "登记合同以后")
+		require.Contains(t, fmt.Sprint(papers), "登记合同后")
 		entries := entriesOf(script.RegisterContract(sim.Object{"number": "HT-1", "pay_within": 30}))
 		script.Clerk().Post(entries, sim.Object{
 			"termination": sim.Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"},
@@ -252,7 +252,7 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		script.W.Observe()
 		require.True(t, script.C.At("termination"), "the entry in the book opens it")
 		script.Clerk().Get("/cases/" + script.C.Number + "/documents").Into(&papers)
-		require.NotContains(t, fmt.Sprint(papers), "登记合同以后", "no certificate is awaited")
+		require.NotContains(t, fmt.Sprint(papers), "登记合同后", "no certificate is awaited")
 		script.Refused(script.Answer(script.C, "termination", "submit", sim.Object{
 			"terminated_on": script.W.Today().String(),
 		}), "purchase.terminated_on")
@@ -262,6 +262,6 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		script.Answer(script.C, "termination_notice", "publish", nil).Must()
 		require.Contains(t, script.page(1), "的合同 HT-1 于"+answered.Long()+"解除",
 			"the clerk's opinion does not replace the facts")
-		require.NotContains(t, sim.RequireWords(t, script.page(1), "与贵单位的合同已经解除"), "贵单位成交")
+		require.NotContains(t, sim.RequireWords(t, script.page(1), "与贵单位的合同已解除"), "贵单位成交")
 	})
 }

@@ -33,7 +33,7 @@ func TestSmallPurchase_TakesFourSteps(t *testing.T) {
 	PlaySmall(t, func(s ScriptedSmall) {
 		s.Refuses("form.fixed", 3000, sim.Object{"assessment": "第一档"})
 		c := s.File(3000, nil)
-		require.Contains(t, c.Form()["assessment"], "属于第一档（不足 5,000 元）：不必比价，街道负责人审批")
+		require.Contains(t, c.Form()["assessment"], "属于第一档（不足 5,000 元）：无需比价，街道负责人审批")
 		s.Answer(c, "approval", "agree", nil).Must()
 		s.Accept(c, 2800).Must()
 		s.Pay(c, "0012").Must()
@@ -54,7 +54,7 @@ func TestSmallPurchase_TakesFourSteps(t *testing.T) {
 func TestSmallPurchase_QuotesAndReasons(t *testing.T) {
 	PlaySmall(t, func(s ScriptedSmall) {
 		c := s.File(5000, sim.Object{"quotes": OtherQuotes(4500), "why_chosen": "最低的一家没有资质。", "why_few": "本区只有这两家。"})
-		require.Regexp(t, "(?s)请注意：选定的报价比最低的高 500.00 元.*请注意：第二档须有 3 家报价", c.Form()["assessment"])
+		require.Regexp(t, "(?s)请注意：选定的报价比最低报价高 500.00 元.*请注意：第二档须有 3 家报价", c.Form()["assessment"])
 		require.Regexp(t, "(?s)示例-东风商行.*4,500.00.*示例-安康养老.*5,000.00.*最低的一家没有资质.*本区只有这两家", s.paper(c, "small.quotes"))
 		require.NotContains(t, s.paper(c, "small.quotes"), "请注意")
 
@@ -89,12 +89,12 @@ func TestSmallPurchase_OverrunIsApprovedAgain(t *testing.T) {
 			"why_over":    "临时加了话筒",
 		}), "small.unmet")
 		s.Accept(c, 30_000).Must()
-		require.Contains(t, c.Form()["variance"], "请注意：第三档须有 3 家报价，这次只有 1 家；须事先签订书面合同，这次没有签订。理由：当天来不及重新报批。")
+		require.Contains(t, c.Form()["variance"], "请注意：第三档须有 3 家报价，本次仅 1 家；须事先签订书面合同，这次没有签订。理由：当天来不及重新报批。")
 		s.Answer(c, "overrun_approval", "agree", nil).Must()
 		s.Answer(c, "overrun_meeting", "agree", nil).Must()
 		require.False(t, c.At("payment"), "it is on display")
 		require.Contains(t, c.Notices[0].Text, "实际金额：30,000.00 元\n超支的原因：临时加了话筒")
-		require.Contains(t, c.Notices[0].Text, "须事先签订书面合同，这次没有签订\n没有比价、签合同的理由：当天来不及重新报批")
+		require.Contains(t, c.Notices[0].Text, "须事先签订书面合同，这次没有签订\n未比价或未签订合同的理由：当天来不及重新报批")
 		s.Task(c, "payment")
 		s.Pay(c, "P-1").Must()
 
@@ -113,7 +113,7 @@ func TestSmallPurchase_NobodyApprovesHisOwn(t *testing.T) {
 		applicant := s.W.Appoint(s.Street, procedure.StreetOffice)
 		colleague := s.W.Appoint(s.Street, procedure.StreetOffice)
 		c := sim.MustFile(applicant, "small-purchase", s.Form(3000, nil))
-		require.Contains(t, c.Form()["assessment"], "社区办的另一位同志审核（本地依据：临河区小额采购办法")
+		require.Contains(t, c.Form()["assessment"], "社区办其他人员审核（本地依据：临河区小额采购办法")
 		s.Refused(sim.Say(applicant, s.Task(c, "review").ID, procedure.Agree), "task.recused")
 		sim.Say(colleague, s.Task(c, "review").ID, procedure.Agree).Must()
 		s.answers = func(string) *sim.Actor { return colleague }

@@ -22,6 +22,6 @@ func TestPurchase_CanBeWithdrawnWhileNoResultStands(t *testing.T) {
 		s.Answer(s.C, "decide", "anew", nil).Must()
 		s.C.Act(s.Clerk(), withdrawal).Must()
 		s.W.Observe()
-		require.Equal(t, "采购没有成交，街道不再采购", s.C.Case.Result)
+		require.Equal(t, "采购未成交，街道不再采购", s.C.Case.Result)
 	})
 }

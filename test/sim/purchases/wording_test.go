@@ -36,7 +36,7 @@ func replaceAResult(s *ScriptedTender) {
 	sim.RequireWords(s.T, task("bond_losers"), "原成交供应商示例-甲以外")
 	s.Answer(s.C, "bond_losers", "submit", nil).Must()
 	signAndPublish(s, 900_100_00)
-	sim.RequireWords(s.T, task("bond_winner"), "不要重复退还")
+	sim.RequireWords(s.T, task("bond_winner"), "请直接确认，勿重复退还")
 	s.Answer(s.C, "bond_winner", "submit", nil).Must()
 }
 

@@ -15,7 +15,7 @@ describe("who has answered", () => {
 
   it("does not call a unit silent that could not answer, or did not have to", () => {
     expect(tally([task(1, "a", { state: "closed", unmanned: true })])).toEqual([["vacant", 1]]);
-    expect(markLabel("silent", [task(1, "a", { state: "closed", drop_cause: "unneeded" })])).toBe("不用再答复");
+    expect(markLabel("silent", [task(1, "a", { state: "closed", drop_cause: "unneeded" })])).toBe("无需答复");
   });
 
   it("counts the last word of each unit", () => {

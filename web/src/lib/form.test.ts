@@ -18,7 +18,7 @@ const schema: FieldSchema = {
   required: ["title", "content", "start", "communities", "fen"],
   properties: {
     title: { type: "string", title: "事项" },
-    content: { type: "string", title: "社区做什么" },
+    content: { type: "string", title: "社区工作内容" },
     term: { type: "string", title: "类型", oneOf: [{ const: "temporary", title: "临时" }] },
     start: { type: "string", format: "date", title: "期望开始" },
     communities: { type: "array", title: "涉及社区", items: { type: "string" } },
@@ -116,7 +116,7 @@ describe("values", () => {
     const lines = linesOf(["fen", "unknown", "content"], schema, hints, { fen: 5, content: "入户" }, unit);
     expect(lines.map((l) => [l.title, l.text, l.long])).toEqual([
       ["每社区经费（元）", "0.05 元", false],
-      ["社区做什么", "入户", true],
+      ["社区工作内容", "入户", true],
     ]);
   });
 });

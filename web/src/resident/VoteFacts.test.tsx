@@ -11,7 +11,7 @@ function renderStanding(state: OpenedVote["poll"]["state"]): string {
 
 test("a count that may still change is called preliminary, and links to its notice", () => {
   const page = renderStanding("counted");
-  expect(page).toContain("初步统计结果：通过。结果还没有最后确定。");
+  expect(page).toContain("初步统计结果：通过。最终结果尚未确定。");
   expect(page).toContain('href="/gs/BJ-1"');
 });
 
@@ -31,7 +31,7 @@ test("a code without its receipt shows that the household has voted, and whom to
   const page = renderVoted({ locked: true });
   expect(page).toContain("本户已表决");
   expect(page).toContain("请告知监票人");
-  expect(page).not.toContain("现在不能在网上表决");
+  expect(page).not.toContain("当前无法在网上表决");
 });
 
 test("a web ballot that paper has replaced is not shown as the one that counts", () => {

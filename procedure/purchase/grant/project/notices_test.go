@@ -21,8 +21,8 @@ func TestResultNamesTerminationAndRefund(t *testing.T) {
 	for want, events := range map[string][]procedure.Event{
 		money:              {left(Termination, procedure.Abandon), left(Midterm, procedure.Agree)},
 		"项目提前终止\n" + money: {left(Termination, procedure.Submit)},
-		"项目没有通过中期评估，提前终止\n" + money +
-			"\n已拨付而没有用完的资助款已经退回": {left(Midterm, procedure.Revoke), left(Refund, procedure.Received)},
+		"项目未通过中期评估，提前终止\n" + money +
+			"\n已拨付但未使用的资助款已退回": {left(Midterm, procedure.Revoke), left(Refund, procedure.Received)},
 	} {
 		text, err := intake{}.WriteNotice(procedure.Posted{}, []byte(`{"fen":100000,"spent":20000}`), events)
 		require.NoError(t, err)

@@ -76,16 +76,16 @@ func TestCheck(t *testing.T) {
 		{stage: "", spoil: func(*Form, *Context) {}, says: ""},
 		{stage: "", spoil: func(f *Form, _ *Context) { f.Place = 2 }, says: "没有第 2 名"},
 		{stage: "", spoil: func(f *Form, _ *Context) { f.Fen++ }, says: "金额不符"},
-		{stage: "", spoil: func(_ *Form, c *Context) { c.Call = nil }, says: "没有找到"},
+		{stage: "", spoil: func(_ *Form, c *Context) { c.Call = nil }, says: "未找到"},
 		{stage: Agreement.Name, spoil: func(*Form, *Context) {}, says: ""},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = []string{"0102"} }, says: ""},
-		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = nil }, says: "服务哪些社区"},
-		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = []string{"0201"} }, says: "服务哪些社区"},
+		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = nil }, says: "服务社区"},
+		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Communities = []string{"0201"} }, says: "服务社区"},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Rest-- }, says: "合计须等于"},
 		{
 			stage: Agreement.Name,
 			spoil: func(f *Form, _ *Context) { f.First, f.Rest = f.First+f.Rest, 0 },
-			says:  "须留出尾款",
+			says:  "须预留尾款",
 		},
 		{
 			stage: Agreement.Name,
@@ -109,7 +109,7 @@ func TestCheck(t *testing.T) {
 			spoil: func(f *Form, _ *Context) { f.Checked[0] = purchase.Checked{Item: "互助活动", Note: "少 2 场"} },
 			says:  "",
 		},
-		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { c.Today = f.From.AddDays(1) }, says: "不能在签订协议"},
+		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { c.Today = f.From.AddDays(1) }, says: "不得早于协议签订日期"},
 		{
 			stage: Agreement.Name,
 			spoil: func(f *Form, c *Context) { c.Today, f.SignedOn = f.From.AddDays(1), f.From },
@@ -131,15 +131,15 @@ func TestCheck(t *testing.T) {
 		{
 			stage: Acceptance.Name,
 			spoil: func(_ *Form, c *Context) { c.Accepted = []purchase.Checked{{Item: "互助活动", Note: "少 2 场"}} },
-			says:  "以合同里登记的为准",
+			says:  "以合同台账中登记的为准",
 		},
 		{stage: Settlement.Name, spoil: func(*Form, *Context) {}, says: ""},
-		{stage: Settlement.Name, spoil: func(f *Form, _ *Context) { f.Spent = nil }, says: "没有支出的填 0"},
+		{stage: Settlement.Name, spoil: func(f *Form, _ *Context) { f.Spent = nil }, says: "无支出的填 0"},
 		{stage: Settlement.Name, spoil: func(f *Form, _ *Context) { *f.Spent = 50_000_01 }, says: "须在 0 至"},
 		{
 			stage: Settlement.Name,
 			spoil: func(f *Form, c *Context) { other := *f.Spent - 1; c.Spent = &other },
-			says:  "两处须相同",
+			says:  "此处须与其一致",
 		},
 	} {
 		f, context, said := helping(t), contextOf(t), []string{}
@@ -163,7 +163,7 @@ func TestSettlement(t *testing.T) {
 	for spent, says := range map[int64]string{
 		38_800_00: "退回结余 1,200.00 元",
 		50_000_00: "尾款 10,000.00 元",
-		40_000_00: "不用再付",
+		40_000_00: "无需补付",
 		0:         "退回结余 40,000.00 元",
 	} {
 		f := helping(t)

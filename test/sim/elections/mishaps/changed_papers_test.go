@@ -40,9 +40,9 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		sim.SendAnswer(complaint.Case, "reseat", procedure.Submit, sim.Reply{By: e.Street, Form: form, Attach: true}).
 			Must()
 
-		report := e.Paper("report", "", "结果后来有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正以后当选", "票数有误，更正以后没有当选")
+		report := e.Paper("report", "", "后有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正后当选", "票数有误，更正后未当选")
 		require.NotRegexp(t, "(结果：|至此当选：).*委乙", report)
-		const note = "更正：委丙当选，委乙没有当选。本公告与此不一致的内容不再有效。"
+		const note = "更正：委丙当选，委乙未当选。本公告与此不一致的内容不再有效。"
 		require.Contains(t, printedResultNotice(e), note)
 		require.NotContains(t, e.Paper("certificates", "", "委丙："), "委乙")
 		require.NotContains(t, e.Paper("filing", "", "委员 | 委丙"), "| 委乙")
@@ -55,7 +55,7 @@ func TestPapers_NameNoWinnerWhoseElectionIsVoid(t *testing.T) {
 		e.UntilFiled()
 		chair := sim.Object{"scope": "offices", "offices": []string{"chair"}, "ground": "count", "reason": "经查属实"}
 		e.Another(e.Street, "election-void", e.About(nil)).Do(e.Street, "annul", "submit", chair)
-		report := e.Paper("report", "", "结果后来有变动", "主甲 | 600 | — | — | 当选无效", "至此当选：副主任副甲")
+		report := e.Paper("report", "", "后有变动", "主甲 | 600 | — | — | 当选无效", "至此当选：副主任副甲")
 		require.NotContains(t, report, "主甲当选")
 		require.Contains(t, printedResultNotice(e), "主甲的当选已于")
 	})
@@ -68,7 +68,7 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 			e.UntilFinal(elections.ScriptedPeople(append([]string{"委己"}, elections.ScriptedNames...)...))
 			e.Submit("final", sim.Object{"withdrawn": []string{"委己"}})
 			e.FromPlaceToReview()
-			require.NotContains(t, e.Paper("filing", "", "委己（委员）：本人退出，2026年11月16日"), "公布时是")
+			require.NotContains(t, e.Paper("filing", "", "委己（委员）：本人退出，2026年11月16日"), "公布时为")
 		})
 	})
 	t.Run("voters are struck off", func(t *testing.T) {
@@ -88,7 +88,7 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 			e.Place("一站")
 			e.To("2026-11-22")
 			e.ElectOnRoll()
-			filing := e.Paper("filing", "", "公布时是 11 人，计票时是 8 人", "公布以后除名 3 人")
+			filing := e.Paper("filing", "", "公布时为 11 人，计票时为 8 人", "公布后除名 3 人")
 			require.NotContains(t, filing, "李明", "the roll is guarded, and this paper is not")
 		})
 	})

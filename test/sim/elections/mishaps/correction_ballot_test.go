@@ -14,7 +14,7 @@ import (
 func TestCountSheetsAreEnteredAgainWithoutAComplaint(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilPoll("一站")
-		e.Refused(e.ProposeRecount(e.Organiser, 1), "count.ballot", "还没有公布结果")
+		e.Refused(e.ProposeRecount(e.Organiser, 1), "count.ballot", "尚未公布结果")
 		e.Vote(850, elections.ScriptedWinners)
 		e.Refused(e.ProposeRecount(e.Director, 1), "count.forbidden", "选举委员会")
 		require.True(t, e.Board().Ballots[0].MayCorrect)
@@ -31,8 +31,8 @@ func TestCountSheetsAreEnteredAgainWithoutAComplaint(t *testing.T) {
 		e.W.LoseEngine()
 		e.Vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 
-		sim.RequireWords(t, e.LastNotice("选举结果"), "计票单已经更正，理由：两人都抄错了一行。本公告代替", "主乙的主任得票：原为 200 票，现为 600 票",
-			"主甲：原来公布当选，现在不再当选：按更正以后的计票单没有当选", "主乙：原来没有当选，现在当选主任")
+		sim.RequireWords(t, e.LastNotice("选举结果"), "计票单已更正，理由：两人都抄错了一行。本公告代替", "主乙的主任得票：原为 200 票，现为 600 票",
+			"主甲：原公布当选，现不再当选：按更正后的计票单未当选", "主乙：原未当选，现当选主任")
 		require.Contains(t, e.LastNotice("计票单更正公告"), "理由：两人都抄错了一行。")
 		require.NotContains(t, strings.Join(e.NoticeTexts(""), ""), "清点")
 		e.Do(e.Street, "review", "agree", nil)
@@ -77,7 +77,7 @@ func TestAUsedLaterBallotIsSetAsideInPublicIfTheOutcomeChanges(t *testing.T) {
 		e.Recounts(e.Organiser, 1)
 		e.Vote(850, elections.WinnersBut("委甲", 300))
 
-		sim.RequireWords(t, e.LastNotice("投票作废公告"), "第 2 次投票作废", "现在不再当选：委甲、委丙")
+		sim.RequireWords(t, e.LastNotice("投票作废公告"), "第 2 次投票作废", "现不再当选：委甲、委丙")
 		e.W.LoseEngine()
 		e.Submit("arrange", sim.Object{"next": "2026-11-26"})
 		e.To("2026-11-26")
@@ -104,7 +104,7 @@ func TestAnOrderedRecountReopensItsBallot(t *testing.T) {
 		require.Len(t, e.Board().Ballots, 1, "the second ballot does not open")
 		e.Vote(850, elections.ScriptedWinners)
 		require.Len(t, e.NoticeTexts("重新清点公告"), 1)
-		sim.RequireWords(t, e.LastNotice("选举结果"), "选票已经重新清点", "委乙的委员得票：原为 400 票")
+		sim.RequireWords(t, e.LastNotice("选举结果"), "选票已重新清点", "委乙的委员得票：原为 400 票")
 		e.Do(e.Street, "review", "agree", nil)
 		require.True(t, sits(e, "委乙"))
 	})
@@ -140,7 +140,7 @@ func TestAfterTheFilingAComplaintSeatsTheTrueWinner(t *testing.T) {
 			return sim.SendAnswer(complaint.Case, "reseat", procedure.Submit,
 				sim.Reply{By: e.Street, Form: form, Attach: true})
 		}
-		e.Refused(reseat("副乙", 600), "ruling.reseated", "主任一栏没有副乙")
+		e.Refused(reseat("副乙", 600), "ruling.reseated", "主任一栏未找到副乙")
 		e.Refused(reseat("主乙", 300), "ruling.reseated", "至少要 426 票")
 
 		reseat("主乙", 600).Must()
@@ -176,7 +176,7 @@ func TestPollsCloseEarlyOnceEverybodyHasVoted(t *testing.T) {
 					return by.Do("PUT", "/elections/"+e.Number+"/ballots/1/close", sim.Object{"issued": issued})
 				}
 				e.UntilPoll("一站")
-				e.Refused(closePolls(e.Organiser, 999), "count.polling", "每个人都投过票")
+				e.Refused(closePolls(e.Organiser, 999), "count.polling", "全部人员投票")
 				e.Refused(closePolls(e.Director, 1000), "count.forbidden", "选举委员会")
 
 				closePolls(e.Organiser, 1000).Must()

@@ -55,7 +55,7 @@ func TestAClosedCaseGetsCorrectedValuesAndNoticesButKeepsItsResult(t *testing.T)
 		require.Len(t, notices, 1)
 		sim.RequireWords(t, notices[0], "现为：委员：李四、于二、王三")
 		require.Empty(t, p.OpenTasks())
-		sim.RequireWords(t, w.ReadPage(p.Number).Sentence.Text, ended.Result, "办结以后有过更正")
+		sim.RequireWords(t, w.ReadPage(p.Number).Sentence.Text, ended.Result, "办结后曾作更正")
 		ended.Seq, ended.ResultNote = p.Case.Case.Seq, p.Case.Case.ResultNote
 		require.Equal(t, ended, p.Case.Case)
 		require.Len(t, sim.MessagesOf(p.Secretary, notify.Corrected), 1)
@@ -71,7 +71,7 @@ func TestAClosedCaseGetsCorrectedValuesAndNoticesButKeepsItsResult(t *testing.T)
 		corrected := p.Notices[slices.IndexFunc(p.Notices, func(n cases.NoticeView) bool {
 			return len(n.CorrectedBy) > 0
 		})]
-		require.Contains(t, string(p.Street.Get("/notices/"+corrected.ID+"/html").Must().Body), "本公告已经更正")
+		require.Contains(t, string(p.Street.Get("/notices/"+corrected.ID+"/html").Must().Body), "本公告已更正")
 	})
 }
 
@@ -91,7 +91,7 @@ func TestTheConfirmationOfAClosedCaseIsHandledLikeATask(t *testing.T) {
 		sim.Hand(p.Street, task, procedure.ActTransfer, colleague).Must()
 		sim.Say(colleague, task, procedure.Object).Must()
 		require.EqualValues(t, 4, p.Form()["term"])
-		require.Contains(t, sim.MessagesOf(p.Secretary, notify.Corrected)[0], "没有得到确认")
+		require.Contains(t, sim.MessagesOf(p.Secretary, notify.Corrected)[0], "未获确认")
 
 		sim.Correct(p.Case, p.Secretary, sim.Object{"term": 5}).Must()
 		sim.DismissAll(w, p.Street.Unit, procedure.StreetOffice)
@@ -119,7 +119,7 @@ func TestTheProposerLearnsThatAnEarlyEndHasDroppedTheCorrection(t *testing.T) {
 		require.NotContains(t, p.Sentence.Text, sim.OpenTask(p.Case, "approve").Does, "a held task is not awaited")
 		p.Act(p.Secretary, sim.Object{"action": procedure.ActWithdraw, "opinion": "另行安排。"}).Must()
 		w.Observe()
-		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "因办件结束而没有生效")
+		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "因办件结束而未生效")
 		require.Nil(t, p.Case.Case.Correction)
 	})
 }
@@ -129,7 +129,7 @@ func TestThoseWhoWorkOnACaseLearnOfItsCorrection(t *testing.T) {
 		p := elections.FileScriptedParty(w)
 		sim.Correct(p.Case, p.Secretary, sim.Object{"term": 5}).Must()
 		require.Empty(t, sim.MessagesOf(p.Secretary, notify.Corrected), "nobody is told of their own act")
-		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "「第几届」已经更正")
+		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "「第几届」已更正")
 
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:1]}}).
 			Must()

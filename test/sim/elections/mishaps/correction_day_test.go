@@ -28,13 +28,13 @@ func TestANoticePostedInTimeAndTypedLateKeepsTheElectionDay(t *testing.T) {
 		e.UntilPlace()
 		e.To("2026-11-18")
 		e.Refused(e.Try(e.Organiser, "place", "submit", pollingPlaces), "election.passed", "实际办理日期")
-		e.Refused(tryOn(e, "2026-11-15", "place", "submit", pollingPlaces), "happened.day", "不能早于")
-		e.Refused(tryOn(e, "2026-11-19", "place", "submit", pollingPlaces), "happened.day", "不能晚于今天")
+		e.Refused(tryOn(e, "2026-11-15", "place", "submit", pollingPlaces), "happened.day", "不得早于")
+		e.Refused(tryOn(e, "2026-11-19", "place", "submit", pollingPlaces), "happened.day", "不得晚于今天")
 
 		tryOn(e, "2026-11-16", "place", "submit", pollingPlaces).Must()
 		require.Empty(t, e.NoticeTexts("投票时间"), "nothing is published before the confirmation")
 		require.Equal(t, procedure.StreetOffice, e.OpenTask(procedure.ConfirmationStage).Holder.Role)
-		e.Refused(tryOn(e, "2026-11-16", "place", "submit", pollingPlaces), "correction.holds", "等上级确认")
+		e.Refused(tryOn(e, "2026-11-16", "place", "submit", pollingPlaces), "correction.holds", "待上级确认")
 		var waiting cases.CorrectionsView
 		e.Street.Get("/cases/" + e.Number + "/corrections").Into(&waiting)
 		require.Contains(t, waiting.Pending.Reason, "经办人外出")
@@ -62,7 +62,7 @@ func TestAnEarlierDayThatTheSuperiorRefusesLeavesTheStepOpen(t *testing.T) {
 		e.Submit("nomination", sim.Object{"people": elections.ScriptedPeople(elections.ScriptedNames...)})
 		e.To("2026-11-03")
 		vetting := sim.Reply{By: e.Street, Happened: "2026-11-02"}
-		e.Refused(sim.SendAnswer(e.Case, "vetting", "agree", vetting), "happened.day", "在平台上办理")
+		e.Refused(sim.SendAnswer(e.Case, "vetting", "agree", vetting), "happened.day", "本环节为线上办理")
 		e.Do(e.Street, "vetting", "agree", nil)
 		e.To("2026-11-09")
 		e.Refused(e.Try(e.Organiser, "nominees", "publish", nil), "election.passed", "实际办理日期")

@@ -45,7 +45,7 @@ func TestASlipThatNobodyHasReliedOnIsCorrectedAtOnce(t *testing.T) {
 		require.Contains(t, p.Case.Case.Title, "第 5 届")
 		require.Equal(t, task, sim.OpenTask(p.Case, "reply").ID)
 		require.Equal(t, []procedure.ChangedValue{
-			{Field: "term", Title: "第几届", Was: "4", Now: "5"},
+			{Field: "term", Title: "届次", Was: "4", Now: "5"},
 		}, p.Events[len(p.Events)-1].Changes)
 		require.Contains(t, string(w.Auditor.Get("/events?after=0&type=case.corrected").Must().Body), p.Number)
 	})

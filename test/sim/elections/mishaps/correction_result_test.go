@@ -60,16 +60,16 @@ func TestSheetsThatContradictAnEarlyClosePutADoubtBeforeWitnessAndStreet(t *test
 		earlyClose(e, e.Organiser, "PUT", sim.Object{"issued": 1000}).Must()
 		e.Sheet("一站", 850, 850, elections.ScriptedWinners)
 		e.W.Advance(e.Board().Ballots[0].Closes)
-		e.Refused(earlyClose(e, e.Organiser, "DELETE", nil), "count.closed", "不能恢复投票")
+		e.Refused(earlyClose(e, e.Organiser, "DELETE", nil), "count.closed", "无法恢复投票")
 
 		e.Submit("count", nil)
 
 		sim.RequireWords(t, e.Board().Ballots[0].CloseDoubt, "850", "1000")
-		require.Contains(t, e.OpenTask("witness").Subject, "还有人没有投票")
+		require.Contains(t, e.OpenTask("witness").Subject, "尚有选民未投票")
 		e.Do(e.Witness, "witness", "agree", nil)
-		require.Contains(t, sim.NoticeTexts(e.Case, "result")[0], "还有人没有投票")
-		require.Contains(t, e.OpenTask("review").Subject, "还有人没有投票")
-		e.Paper("filing", "", "还有人没有投票")
+		require.Contains(t, sim.NoticeTexts(e.Case, "result")[0], "尚有选民未投票")
+		require.Contains(t, e.OpenTask("review").Subject, "尚有选民未投票")
+		e.Paper("filing", "", "尚有选民未投票")
 	})
 }
 
@@ -92,7 +92,7 @@ func TestAnEarlierDayConfirmedLaterDoesNotShortenTheRegistration(t *testing.T) {
 		e.To("2026-11-01")
 		require.Empty(t, e.OpenStages())
 		e.To("2026-11-02")
-		e.Refused(tryOn(e, "2026-10-28", "roll", "submit", sim.Object{"voters": 1000}), "happened.day", "更早的日期")
+		e.Refused(tryOn(e, "2026-10-28", "roll", "submit", sim.Object{"voters": 1000}), "happened.day", "本环节为线")
 		e.Submit("roll", sim.Object{"voters": 1000})
 		require.NotContains(t, sim.NoticeTexts(e.Case, "roll")[0], "张贴日期")
 	})
@@ -133,8 +133,8 @@ func TestOnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 		e.Do(e.Street, "review", "agree", nil)
 		e.HandOver()
 
-		e.IsFinal(e.Organiser, sim.Object{"people": renamed("主甲", "马小六")}, "换了一个人")
-		e.IsFinal(e.Organiser, sim.Object{"people": swapped(0, 1)}, "换了一个人")
+		e.IsFinal(e.Organiser, sim.Object{"people": renamed("主甲", "马小六")}, "换人员")
+		e.IsFinal(e.Organiser, sim.Object{"people": swapped(0, 1)}, "换人员")
 
 		// A winner who is respelt after the closing keeps his seat and his profile, and is no write-in.
 		people := renamed("主甲", "主佳")
@@ -175,8 +175,8 @@ func TestAReplacedResultNoticeIsMarkedAndNoLongerCorrected(t *testing.T) {
 		require.Contains(t, corrections, "主佳 590")
 		require.NotContains(t, corrections, "主佳 600")
 		page := string(e.W.Stranger("居民").Get("/" + urlpath.Public + e.Number).Body)
-		require.Equal(t, 1, strings.Count(page, "已经不再有效"))
-		_, older, _ := strings.Cut(page, "已经不再有效")
+		require.Equal(t, 1, strings.Count(page, "已失效"))
+		_, older, _ := strings.Cut(page, "已失效")
 		require.Contains(t, older, "600")
 		require.NotContains(t, older, "590")
 	})

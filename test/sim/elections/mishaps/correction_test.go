@@ -194,8 +194,8 @@ func TestADeclineByMistakeIsRefusedWithItsRemedy(t *testing.T) {
 		e.UntilOneSeatIsOpen()
 		e.Submit("arrange", sim.Object{"next": "2026-11-24", "runners": []sim.Object{{"name": "委丙", "declines": true}}})
 
-		e.IsFinal(e.Organiser, sim.Object{"withdrawn": []string{}}, "登记错了，撤销")
-		e.IsFinal(e.Organiser, sim.Object{"runners": []sim.Object{{"name": "委丙"}}}, "登记错了，撤销")
+		e.IsFinal(e.Organiser, sim.Object{"withdrawn": []string{}}, "撤销误登记")
+		e.IsFinal(e.Organiser, sim.Object{"runners": []sim.Object{{"name": "委丙"}}}, "撤销误登记")
 
 		e.Submit("renomination", sim.Object{"reinstated": []string{"委丙"}})
 		require.Empty(t, e.Form()["withdrawn"])

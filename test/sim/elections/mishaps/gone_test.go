@@ -25,11 +25,11 @@ func TestGone_TheStreetEndsTheElectionOfAMergedCommunity(t *testing.T) {
 		mergeCommunity(e.W, elections.ScriptedCommunity)
 		e.Refused(e.Try(e.Organiser, "nomination", "submit",
 			sim.Object{"people": elections.ScriptedPeople(elections.ScriptedNames...)}),
-			"case.interrupted", "已经并入")
+			"case.interrupted", "已并入")
 		e.W.LoseEngine()
 		e.Do(e.Street, "merged", "object", nil)
 		require.Equal(t, procedure.Terminated, e.Case.Case.State)
-		sim.RequireWords(t, e.LastNotice("终止公告"), "已经并入", "不再执行")
+		sim.RequireWords(t, e.LastNotice("终止公告"), "已并入", "不再执行")
 	})
 }
 
@@ -51,7 +51,7 @@ func TestGone_AWithdrawnElectionSaysSoInPublic(t *testing.T) {
 		e.UntilMethod()
 		e.Act(e.Street, sim.Object{"action": procedure.ActWithdraw, "opinion": "部署错了社区。"}).Must()
 		e.W.Observe()
-		sim.RequireWords(t, e.LastNotice("终止公告"), "已经撤销")
+		sim.RequireWords(t, e.LastNotice("终止公告"), "已撤销")
 	})
 }
 
@@ -75,7 +75,7 @@ func TestGone_TheRecallOfAMemberWhoHasLeftEnds(t *testing.T) {
 		e.CallRecall("2026-12-26")
 		depart(e, "委甲", 5)
 		require.Equal(t, procedure.Terminated, e.Case.Case.State)
-		sim.RequireWords(t, e.LastNotice("终止公告"), "已经不再任职")
+		sim.RequireWords(t, e.LastNotice("终止公告"), "已不再任职")
 	})
 }
 
@@ -101,13 +101,13 @@ func TestGone_ARecallOfSeveralGoesOnWithoutEachWhoLeaves(t *testing.T) {
 
 		e.Do(e.Street, "check", "accept", nil)
 		depart(e, "委甲", 5)
-		e.Refused(e.Try(e.Street, "vacated", "agree", nil), "recall.left", "委甲已经不再任职")
+		e.Refused(e.Try(e.Street, "vacated", "agree", nil), "recall.left", "委甲已不再任职")
 		e.Corrects(e.Street, sim.Object{"people": people[1:]})
 		e.Do(e.Street, "vacated", "agree", nil)
 		require.Equal(t, []string{"defence"}, e.OpenStages())
 
 		depart(e, "委乙", 4)
-		e.Refused(e.Try(e.Street, "vacated", "agree", nil), "recall.left", "委乙已经不再任职")
+		e.Refused(e.Try(e.Street, "vacated", "agree", nil), "recall.left", "委乙已不再任职")
 	})
 }
 
@@ -141,7 +141,7 @@ func TestGone_TheStreetIsWarnedOfARecalledMemberWhoLeftDuringTheVote(t *testing.
 		e.Do(e.Street, "vacated", "agree", nil)
 		e.Vote(850, map[string]int{"委甲": 600, "委乙": 600})
 		require.Contains(t, fmt.Sprint(elections.FindingTexts(sim.TaskAs(e.Case, e.Street, "change").Brief.Findings)),
-			"委甲已经因别的原因不再任职")
+			"委甲已因其他原因不再任职")
 	})
 }
 
@@ -171,11 +171,11 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 		require.Empty(t, due(), "the result is not on file")
 		e.Do(e.Street, "review", "agree", nil)
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
-		sim.RequireWords(t, string(e.Director.Get("/cases/"+e.Number).Must().Body), "主甲已经当选，还没有任职")
+		sim.RequireWords(t, string(e.Director.Get("/cases/"+e.Number).Must().Body), "主甲已当选，尚未办理任职")
 		require.Contains(t, sim.DutiesOf(w.Admin)[0].Matter, procedure.CommunityDirector.Title())
 		w.RunPeriodicWork()
 		w.RunPeriodicWork()
-		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届以后调整岗位"))
+		require.Equal(t, 1, strings.Count(string(w.Admin.Get("/me/messages").Must().Body), "换届后调整岗位"))
 		e.HandOver()
 		require.Equal(t, []procedure.Role{
 			procedure.CommunityDirector, procedure.Witness, procedure.ElectionCommittee,

@@ -59,7 +59,7 @@ func TestDisqualify_TheOnlyWomanWhileTheWitnessConfirmsReservesASeat(t *testing.
 		e.Disqualifies("主甲")
 		e.Do(e.Witness, "witness", "agree", nil)
 		require.ElementsMatch(t, []string{"副甲", "委甲", "委乙", "委戊"}, e.Seated())
-		require.Contains(t, e.LastNotice("选举结果"), "委丙：原来公布当选，现在不再当选：妇女的当选无效以后")
+		require.Contains(t, e.LastNotice("选举结果"), "委丙：原公布当选，现不再当选：妇女的当选无效后")
 	})
 }
 
@@ -105,7 +105,7 @@ func TestRestoring_ByTheStreetIsPublishedAndNamesADroppedNominee(t *testing.T) {
 		e.To("2026-11-16")
 		e.Submit("final", sim.Object{"people": all[1:]})
 
-		answer := sim.RequireWords(t, string(restores(e, e.Street, key).Must().Body), "委己曾经是本次选举的被提名人")
+		answer := sim.RequireWords(t, string(restores(e, e.Street, key).Must().Body), "委己曾是本次选举的被提名人")
 		require.NotContains(t, answer, "更正公告")
 		require.Contains(t, e.LastNotice("更正公告"), "恢复 1 人")
 	})

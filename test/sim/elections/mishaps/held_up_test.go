@@ -26,7 +26,7 @@ func untilLateWithdrawal(e *elections.ScriptedElection) {
 func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		untilLateWithdrawal(e)
-		require.Contains(t, streetsMessages(e), "候选人不够了")
+		require.Contains(t, streetsMessages(e), "候选人不足")
 		require.Equal(t, "2026-11-20", elections.LastDayOf(e.OpenTask("renomination")))
 		require.NotContains(t, e.ResidentsPage(), "暂不投票")
 		e.Submit("renomination",
@@ -34,7 +34,7 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 		require.Equal(t, "2026-11-21", elections.LastDayOf(e.OpenTask("revetting")))
 
 		e.To("2026-11-22")
-		require.Contains(t, streetsMessages(e), "的投票不能开始")
+		require.Contains(t, streetsMessages(e), "的投票无法开始")
 		require.Contains(t, e.ResidentsPage(), "暂不投票")
 		require.NotContains(t, e.ResidentsPage(), "今天是投票日")
 		e.Do(e.Street, "revetting", "agree", nil)
@@ -60,10 +60,10 @@ func TestHeldUp_TheStreetOwesANewDayIfThePreparationsStopEarly(t *testing.T) {
 		require.Empty(t, sim.DutiesOf(e.Street))
 		e.To("2026-11-22")
 		require.Len(t, sim.DutiesOf(e.Street), 1)
-		require.Contains(t, streetsMessages(e), "不能如期投票")
+		require.Contains(t, streetsMessages(e), "无法如期投票")
 		e.To("2026-11-24")
 		e.W.RunPeriodicWork()
-		require.True(t, e.W.Operator.Get("/incidents?kind=silent").Mentions("不能如期投票"))
+		require.True(t, e.W.Operator.Get("/incidents?kind=silent").Mentions("无法如期投票"))
 		e.Move("2027-02-28").Must()
 		require.Empty(t, sim.DutiesOf(e.Street))
 	})
@@ -87,7 +87,7 @@ func TestHeldUp_AWithdrawalOnTheDayClosesThePoll(t *testing.T) {
 		require.Contains(t, e.ResidentsPage(), "今天是投票日")
 		e.Decided(e.Organiser, "early_leave", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, e.ResidentsPage(), "暂不投票")
-		require.Contains(t, streetsMessages(e), "投票不能开始")
+		require.Contains(t, streetsMessages(e), "投票无法开始")
 		e.Street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 	})
 }

@@ -25,16 +25,16 @@ func TestElection_WhatIsTooLateOnThePollingDay(t *testing.T) {
 		e.Refused(postponement.Try(government(e), "approve", "agree", nil), "postponement.voted", "中止投票")
 		postponement.Do(government(e), "approve", "object", nil)
 		_, r := e.W.File(e.Street, "election-postponement", request)
-		e.Refused(r, "postponement.voted", "已经到投票日")
+		e.Refused(r, "postponement.voted", "已到投票日")
 
 		e.ClosePolls()
-		e.Refused(e.Leaves("early_leave", "deceased", "主甲"), "election.issued", "已经结束")
+		e.Refused(e.Leaves("early_leave", "deceased", "主甲"), "election.issued", "已结束")
 		e.Do(e.Organiser, "early_leave", "abandon", nil)
 
-		e.Refused(e.Decide(e.Organiser, elections.StageAddStation, lateStation), "election.box", "不能再增设")
+		e.Refused(e.Decide(e.Organiser, elections.StageAddStation, lateStation), "election.box", "无法增设")
 		repoll := sim.Object{"boxes": []string{"二站"}, "poll_day": "2026-11-22", "poll_hours": "19:00 至 21:00"}
 		e.Amend(e.Street, elections.StageRepoll)
-		require.Contains(t, e.Checked(e.Street, elections.StageRepoll, repoll), "来不及知道")
+		require.Contains(t, e.Checked(e.Street, elections.StageRepoll, repoll), "提前至该日期将无法及时通知居民")
 		e.Decided(e.Street, elections.StageRepoll, repoll)
 		require.True(t, e.Board().Ballots[0].Polling, "no box is opened while a station votes that day")
 		e.W.Advance(e.W.Today().Start().Add(21 * time.Hour))
@@ -50,9 +50,9 @@ func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) 
 		require.Contains(t, e.LastNotice("选举结果"), "代替此前公布的第 1 次投票的结果")
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 		require.Equal(t, []string{"主甲"}, e.Choices("reinstatable"))
-		e.Refused(e.Leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
+		e.Refused(e.Leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可撤销的人员：主甲")
 		e.Leaves("late_leave", "reinstated", "主甲").Must()
-		require.Contains(t, e.LastNotice("当选人变动"), "现予撤销，得票照常计入当选：主甲")
+		require.Contains(t, e.LastNotice("当选人变动"), "现予撤销，其得票仍作为当选依据：主甲")
 		require.Contains(t, e.LastNotice("当选人变动"), "11月28日（周六）的再次投票取消")
 		require.Contains(t, e.Seated(), "主甲")
 		require.Equal(t, []string{"review"}, e.OpenStages())
@@ -64,7 +64,7 @@ func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) 
 		require.Contains(t, e.Cells("计票", "姓名", "说明"), []string{"主甲", "已经不是候选人"})
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 		e.To("2026-11-28")
-		e.Refused(e.Leaves("late_leave", "reinstated", "主甲"), "election.reinstated", "可以撤销的：没有")
+		e.Refused(e.Leaves("late_leave", "reinstated", "主甲"), "election.reinstated", "可撤销的人员：没有")
 	})
 }
 
@@ -88,8 +88,8 @@ func TestElection_AgreedFiguresAreNotForgotten(t *testing.T) {
 		e.Do(e.Street, "review", "recount", nil)
 		e.Decided(e.Street, elections.StageVoidBox, sim.Object{"boxes": []string{"二站"}, "box_voters": 1})
 		require.Contains(t, e.LastNotice("票箱作废公告"), "300 人不计入")
-		require.Contains(t, e.LastNotice("票箱作废公告"), "结果也已经公布过")
-		e.Refused(e.Decide(e.Organiser, elections.StageAddStation, lateStation), "election.box", "不能再增设")
+		require.Contains(t, e.LastNotice("票箱作废公告"), "结果也曾公布")
+		e.Refused(e.Decide(e.Organiser, elections.StageAddStation, lateStation), "election.box", "无法增设")
 	})
 }
 
@@ -102,7 +102,7 @@ func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
 				e.Leaves("stand_down", "deceased", "主甲").Must()
 				require.Contains(t, e.LastNotice("候选人变动"), "去世：主甲")
 				require.NotContains(t, e.LastNotice("候选人变动"), "现予撤销")
-				e.Refused(e.Leaves("stand_down", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
+				e.Refused(e.Leaves("stand_down", "reinstated", "主乙"), "election.reinstated", "可撤销的人员：主甲")
 				if stage == "early_leave" {
 					e.To("2026-11-22")
 				}
@@ -118,7 +118,7 @@ func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
 			e.UntilPlace()
 			e.Place("一站")
 			e.Leaves("stand_down", "deceased", "主甲").Must()
-			require.Contains(t, e.Checked(e.Organiser, "renomination", sim.Object{}), "主甲已经登记退出或者去世")
+			require.Contains(t, e.Checked(e.Organiser, "renomination", sim.Object{}), "主甲已登记退出或去世")
 			e.Send(e.Organiser, "renomination", "submit", back).Must()
 			e.Do(e.Street, "revetting", "agree", nil)
 			require.Contains(t, e.LastNotice("补充提名"), "仍是候选人：主甲")
@@ -141,7 +141,7 @@ func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 			"outcome":    "resume",
 			"poll_day":   "2026-11-24",
 			"poll_hours": "8:00 至 12:00",
-		}), "election.box", "已经开箱")
+		}), "election.box", "已开箱")
 		e.Decided(e.Street, elections.StageRuling,
 			sim.Object{"boxes": []string{"二站"}, "outcome": elections.StageVoidBox})
 		e.Confirm()
@@ -160,7 +160,7 @@ func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 }
 
 func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T) {
-	for voters, want := range map[int]string{6: "足以改变结果", 3: "都不改变结果"} {
+	for voters, want := range map[int]string{6: "足以改变结果", 3: "向不影响结果"} {
 		t.Run(want, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 				e.UntilPlace()

@@ -18,7 +18,7 @@ func TestMobileChange_AStruckVoterDoesNotCount(t *testing.T) {
 		e.Paper("register", "&id=1-2", "至多发票 1 张")
 		e.To("2026-11-22")
 		e.Sheet("东箱", 2, 2, map[string]int{"主乙": 2})
-		require.Contains(t, e.Board().Ballots[0].Sheets[1].LeftOut, "1 人（不含已经除名的 1 人）")
+		require.Contains(t, e.Board().Ballots[0].Sheets[1].LeftOut, "1 人（不含已除名的 1 人）")
 	})
 }
 
@@ -54,12 +54,12 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 		}
 		refuses("请保留", elections.WithMobileVoters(dead, ill))
 		refuses("没有路人", elections.WithMobileVoters(dead, first, "路人"))
-		refuses("又委托了", elections.WithMobileVoters(dead, first, absent))
+		refuses("又委托", elections.WithMobileVoters(dead, first, absent))
 		changed := elections.WithMobileVoters(dead, first)
 		changed["stations"].([]sim.Object)[2]["mobile"] = elections.ShortVoters + 1
 		refuses("多于名单", changed)
 		changed["stations"].([]sim.Object)[0]["place"] = "小学"
-		refuses("只给已有的", changed)
+		refuses("此处仅可为已有的", changed)
 
 		e.Decided(e.Organiser, stage, elections.WithMobileVoters(dead, first, ill, elections.ShortVoterName(5)))
 		require.Contains(t, e.LastNotice("流动票箱补充公告"), "东箱现有选民 3 人")
@@ -79,7 +79,7 @@ func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
 		e.UntilShortFinal()
 		e.Submit("final", elections.MobileArrangements(elections.ShortVoterName(0)))
 		form := elections.WithMobileVoters(elections.ShortVoterName(0))
-		e.Refused(e.Decide(e.Organiser, stage, form), "election.mobile_voter", "还没有增加")
+		e.Refused(e.Decide(e.Organiser, stage, form), "election.mobile_voter", "尚未增加")
 		unnamed := form["stations"].([]sim.Object)[2]
 		unnamed["voters"] = []string{elections.ShortVoterName(1), elections.ShortVoterName(2)}
 		e.Refused(e.Decide(e.Organiser, stage, form), "election.mobile_voter", "改为 4")

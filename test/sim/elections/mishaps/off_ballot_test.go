@@ -16,9 +16,9 @@ func TestOffBallot_AMistakenDeathIsTakenBackAfterThePoll(t *testing.T) {
 		e.To("2026-11-22")
 		writeIn(e, "主甲")
 		require.NotContains(t, e.Seated(), "主甲")
-		e.Refused(e.Leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可以撤销的：主甲")
+		e.Refused(e.Leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可撤销的人员：主甲")
 		e.Leaves("late_leave", "reinstated", "主甲").Must()
-		require.Contains(t, e.LastNotice("当选人变动"), "另选得票照常计入当选：主甲")
+		require.Contains(t, e.LastNotice("当选人变动"), "另选得票仍作为当选依据：主甲")
 		require.NotContains(t, e.LastNotice("当选人变动"), "退出：")
 		require.Contains(t, e.Seated(), "主甲")
 		require.Empty(t, e.Choices("reinstatable"))
@@ -43,7 +43,7 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 
 		again, people := complaint.RepeatOn("2026-12-20"), elections.ScriptedPeople("副甲", "副乙")
 		e.Refused(again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people}),
-			"election.deceased", "登记错了，撤销")
+			"election.deceased", "撤销误登记")
 		require.Contains(t,
 			again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people}).String(), "去世")
 		again.Send(e.Organiser, "nomination", "submit",
@@ -51,7 +51,7 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 		e.Refused(again.Send(e.Organiser, "nomination", "submit", sim.Object{
 			"people":     people,
 			"reinstated": []string{"副甲"},
-		}), "election.reinstated", "不用撤销")
+		}), "election.reinstated", "无需撤销")
 		again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people, "reinstated": []string{"副乙"}}).
 			Must()
 		again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people}).Must()
@@ -66,8 +66,8 @@ func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {
 		preview := string(e.Organiser.Post("/tasks/"+e.OpenTask("stand_down").ID+"/notices",
 			sim.Object{"answer": "submit", "form": sim.Object{}}).Must().Body)
 		require.Contains(t, preview, "主乙")
-		require.NotContains(t, preview, "没有候选人")
+		require.NotContains(t, preview, "无候选人")
 		e.Leaves("stand_down", "withdrawn", "主乙").Must()
-		e.Refused(e.Leaves("stand_down", "withdrawn", "主乙"), "election.withdrawn", "没有新的变动")
+		e.Refused(e.Leaves("stand_down", "withdrawn", "主乙"), "election.withdrawn", "无新增变动")
 	})
 }

@@ -69,8 +69,8 @@ func TestRepeat_AFailedVettingStandsWhenPeopleAreNominatedAgain(t *testing.T) {
 
 func TestRepeat_TheProgrammeCountsWhatStands(t *testing.T) {
 	for want, repeat := range map[string]bool{
-		"1 个社区选出了新一届居民委员会，共 1 个；1 个是重新选举选出的":       true,
-		"0 个社区选出了新一届居民委员会，共 1 个；1 个选举无效，重新选举还没有办结": false,
+		"1 个社区已选出新一届居民委员会，共 1 个；1 个经重新选举产生":       true,
+		"0 个社区已选出新一届居民委员会，共 1 个；1 个选举无效，重新选举尚未办结": false,
 	} {
 		t.Run(want, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {

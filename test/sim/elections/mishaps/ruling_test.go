@@ -72,7 +72,7 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 			"ground": "count",
 			"reason": "闭门计票",
 		})
-		require.Contains(t, void.LastNotice("选举无效公告"), "没有公开唱票、计票，现认定整个选举无效")
+		require.Contains(t, void.LastNotice("选举无效公告"), "未公开唱票、计票，现认定整个选举无效")
 		require.Contains(t, void.LastNotice("选举无效公告"), "闭门计票")
 		require.Empty(t, script.Seated())
 		for _, kind := range []string{"certificates", "filing", "handover"} {
@@ -82,16 +82,16 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		require.Contains(t, string(script.W.Stranger("居民").Get("/"+urlpath.Public+script.Number).Body), "闭门计票")
 		require.Equal(t, []any{0, "", false}, []any{sitting(script), term(script).Ends, sits(script, "主甲")})
 		_, r := script.W.File(script.Street, "election-void", script.About(nil))
-		script.Refused(r, "ruling.void", "已经认定无效")
+		script.Refused(r, "ruling.void", "已认定无效")
 
 		script.Refused(void.Try(script.Street, "repeat", "submit", sim.Object{"day": "2026-11-26"}), "election.late",
-			"选举日可以定在2026年11月29日")
+			"选举日可定为2026年11月29日")
 		script.Refused(void.Try(script.Street, "repeat", "submit", sim.Object{"day": "2026-12-25"}),
 			"election.new_election", "最迟2026年12月24日")
 		again := void.RepeatOn("2026-12-06")
 		again.PaperWaits("ballot", "正式候选人")
 		require.Equal(t, []string{"final"}, again.OpenStages())
-		require.Contains(t, again.LastNotice("选举日公告"), "原来公布的选民名单继续有效")
+		require.Contains(t, again.LastNotice("选举日公告"), "原公布的选民名单继续有效")
 		require.Empty(t, slices.DeleteFunc(again.Board().Findings, func(f procedure.Finding) bool {
 			return f.Level != procedure.Block
 		}))
@@ -148,7 +148,7 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 				e.UntilPoll("一站")
 				_, r := e.W.File(e.Street, "election-void", e.About(nil))
-				e.Refused(r, "ruling.no_result", "还没有公布结果")
+				e.Refused(r, "ruling.no_result", "尚未公布结果")
 				e.Vote(850, elections.ScriptedWinners)
 				e.To("2026-11-23")
 				void := e.Annul(ground)
@@ -239,7 +239,7 @@ func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 				"reason":  reason,
 			})
 		}
-		e.Refused(annul("委丙", "贿选"), "ruling.winners", "当选的是")
+		e.Refused(annul("委丙", "贿选"), "ruling.winners", "当选人为")
 		e.Refused(annul("委甲", "据 13900001111 反映"), "ruling.private", "电话")
 		annul("委 甲", "贿选").Must()
 		require.Contains(t, review.LastNotice("当选无效公告"), "当选无效：委甲")

@@ -55,7 +55,7 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 			require.NoError(t, err)
 			return string(bytes.Join(slices.Collect(maps.Values(a.Texts)), nil))
 		}
-		const omitted = "导出的人不能看「审查的情形和理由」"
+		const omitted = "导出的人不能看「审查认定情形及理由」"
 		untilVetting(e, elections.ScriptedNames...)
 		vet := func(fields sim.Object) *sim.Response { return e.Send(e.Street, "vetting", "agree", fields) }
 		require.Contains(t, e.Checked(e.Street, "vetting", sim.Object{}), `{"name":"主乙","office":"chair"}`)
@@ -149,13 +149,13 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 			})
 		}
 		require.Contains(t, e.Checked(e.Organiser, "preselection", sim.Object{}), `{"name":"主丁","office":"chair"}`)
-		e.Refused(e.Send(e.Organiser, "preselection", "submit", sim.Object{}), "rules.invalid_election", "请填写每个人的得票")
+		e.Refused(e.Send(e.Organiser, "preselection", "submit", sim.Object{}), "rules.invalid_election", "请填写各被提名人的得票")
 		e.Refused(enter(500, 200, 0), "election.pre_turnout", "501")
 		e.Refused(enter(701, 200, 0), "rules.more_returned_than_issued", "多于发出")
 		e.Refused(enter(501, 502, 0), "rules.more_votes_than_ballots", "主乙")
 		e.Refused(enter(501, 500, 0), "rules.more_marks_than_seats", "1002")
 		e.Refused(enter(501, 150, 0), "election.pre_tie", "得票相同")
-		e.Refused(enter(501, 151, 9), "election.pre_tie", "不用再投")
+		e.Refused(enter(501, 151, 9), "election.pre_tie", "无需再次投")
 		enter(501, 150, 100).Must()
 		require.Contains(t, e.LastNotice("预选结果"), "应参加 1000 人，发出选票 700 张，收回 501 张")
 		require.Contains(t, e.LastNotice("预选结果"), "主任得票：主甲 400 票、主乙 150 票（再次投票 200 票）、主丙 150 票（再次投票 100 票）、主丁 0 票")
@@ -205,7 +205,7 @@ func TestSelection_OnThePollingDayTooFewAreLeft(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilPoll("一站")
 		e.Leaves("early_leave", "deceased", "主乙").Must()
-		require.Contains(t, e.LastNotice("投票日候选人变动"), "现在不发票")
+		require.Contains(t, e.LastNotice("投票日候选人变动"), "暂不发放选票")
 		require.Empty(t, e.Board().Ballots)
 		e.Renominate("主丙")
 		e.Do(e.Street, "new_day", "submit", sim.Object{"day": "2026-11-29"})
@@ -231,7 +231,7 @@ func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 		require.Contains(t, e.Candidates(), "委甲")
 		e.ClosePolls()
 		e.Refused(e.PostSheet(e.Organiser, 1, elections.Asking(elections.BalancedSheet("一站", 2, 2))),
-			"count.doubtful", "领票登记是 1 人")
+			"count.doubtful", "领票登记为 1 人")
 		e.PostSheet(e.Organiser, 1, elections.BalancedSheet("一站", 1, 1)).Must()
 		e.Vote(10, map[string]int{"主甲": 9, "副甲": 9, "委甲": 9, "委乙": 8, "委戊": 7, "委丙": 6})
 		require.Equal(t, []string{"主甲", "副甲", "委乙", "委戊", "委丙"}, e.Seated())
@@ -252,8 +252,8 @@ func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 		require.NotContains(t, e.Seated(), "主甲")
 		require.NotContains(t, e.LastNotice("选举结果"), "当选无效")
 		e.Paper("ballot", "&id=1", "主甲", "副乙")
-		e.Paper("report", "&id=1", "主甲后来不再是候选人")
-		require.NotContains(t, e.Paper("report", "&id=1-2", "| 已经不是候选人"), "不能任职")
+		e.Paper("report", "&id=1", "主甲已不再是候选人")
+		require.NotContains(t, e.Paper("report", "&id=1-2", "| 已经不是候选人"), "不得任职")
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 		require.Contains(t, e.LastNotice("另行选举公告"), "主任（应选 1 人）：主乙\n")
 		require.NotContains(t, e.Paper("ballot", "&id=2", "主乙"), "主甲")
@@ -265,7 +265,7 @@ func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 		e.Vote(600, map[string]int{"主乙": 500, "委丙": 500})
 		require.Contains(t, e.LastNotice("选举结果"), "现有成员：主任主乙、副主任副甲、委员委乙、委员委戊、委员委丙")
 		e.Do(e.Street, "review", "agree", nil)
-		filing := e.Paper("filing", "", "主任 | 主乙", "主甲、委甲得票过线，已经不是候选人")
+		filing := e.Paper("filing", "", "主任 | 主乙", "主甲、委甲达到当选票数，但已不是候选人")
 		require.Equal(t, 1, strings.Count(filing, "副乙"), "who lost is named only among the removals")
 		require.NotContains(t, e.Paper("certificates", "", "主乙："), "主甲")
 	})

@@ -177,7 +177,7 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 		s.W.Advance(from.End().Add(9 * time.Hour))
 		require.NotContains(t, string(cashier.Get("/tasks").Must().Body), c.Number, "nothing can be paid yet")
 		s.Enter(s.Clerk(), c, "acceptance", purchases.AcceptanceOf(1, sim.Object{"verdict": "passed"})).Must()
-		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期写错"}).Must()
+		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期有误"}).Must()
 		require.Empty(t, s.Task(c, "performance").Day)
 		s.Enter(s.Clerk(), c, "acceptance", purchases.AcceptanceOf(1, sim.Object{"verdict": "passed"})).Must()
 		require.Equal(t, s.ContractOf(c).Stages[0].PayBy.String(), s.Task(c, "performance").Day)
@@ -460,7 +460,7 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 					script.Answer(c, "refund", "written_off", nil).Must()
 				}
 				script.Answer(c, "closing", "publish", nil).Must()
-				require.Contains(t, c.Case.Result, "已经核销或者转追偿")
+				require.Contains(t, c.Case.Result, "已核销或转追偿")
 				require.Contains(t, c.Case.Result, "支出 30,000.00 元")
 			})
 		})

@@ -49,7 +49,7 @@ func acceptInBook(s purchases.ScriptedSmall, c *sim.Case) {
 func TestLateness_APaymentKeepsItsDayUntilTheHeadAgrees(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		c, day := missPayment(s)
-		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期写错"}).Must()
+		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期有误"}).Must()
 		acceptInBook(s, c)
 		require.Equal(t, day.String(), s.Task(c, "performance").Day)
 		require.Equal(t, procedure.CardRed, c.Case.Card)
@@ -57,7 +57,7 @@ func TestLateness_APaymentKeepsItsDayUntilTheHeadAgrees(t *testing.T) {
 		require.Contains(t, string(s.W.Auditor.Get("/cases?altered=deadline_moved").Must().Body), c.Number)
 
 		head, review := s.W.Actor(s.Street, procedure.StreetHead), sim.Object{"seq": 4, "approved": true}
-		require.Equal(t, []string{"复核推后的付款期限"}, dutyTitles(head))
+		require.Equal(t, []string{"复核延后的付款期限"}, dutyTitles(head))
 		require.Contains(t, string(head.Get("/contracts/reviews").Must().Body), "HT-7")
 		require.Equal(t, 403, s.Enter(s.W.Appoint(s.Street, procedure.StreetOffice), c, "review", review).Status)
 		s.Enter(head, c, "review", review).Must()
@@ -74,7 +74,7 @@ func TestLateness_APaymentKeepsItsDayInANewBook(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		c, day := missPayment(s)
 		book := s.ContractOf(c)
-		s.Clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记错了"}}).Must()
+		s.Clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记有误"}}).Must()
 		book.Terms.Provider.Code = purchases.ScriptedFirms[0].Code
 		s.Clerk().Post("/contracts", book.Terms).Must()
 		acceptInBook(s, c)
@@ -85,7 +85,7 @@ func TestLateness_APaymentKeepsItsDayInANewBook(t *testing.T) {
 func TestLateness_AMovedDayOfPaymentIsNoticed(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		c, _ := missPayment(s)
-		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期写错"}).Must()
+		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 2, "why": "日期有误"}).Must()
 		sim.PlantedFault{On: "GET /contracts/", From: `"pay_by":"\d+`, To: `"pay_by":"2040`}.Plant(c)
 		require.Contains(t, sim.ViolationsOf(s.W, func() { acceptInBook(s, c) }), "time.payment")
 	})

@@ -55,7 +55,7 @@ func TestAPaymentToAnotherPayeeIsListed(t *testing.T) {
 			"voucher": "0012",
 			"payee":   "示例-周六",
 		}).Must()
-		requireListed(s, t, c, head, "收款单位是示例-周六")
+		requireListed(s, t, c, head, "收款单位为示例-周六")
 	})
 }
 
@@ -70,7 +70,7 @@ func TestAWarnedPaymentInTheContractBookIsListed(t *testing.T) {
 			"voucher":   "0012",
 			"payee":     "示例-别家",
 		}).Must()
-		requireListed(s, t, c, head, "支付 100.00 元，收款单位是示例-别家")
+		requireListed(s, t, c, head, "支付 100.00 元，收款单位为示例-别家")
 	})
 }
 
@@ -83,6 +83,6 @@ func TestAnApproverWhoPaysInTheContractBookIsListed(t *testing.T) {
 		require.Empty(t, sim.PaymentWarnings(c))
 		payer := sim.SecondPost(s.W, head, s.Street, procedure.StreetOffice, s.W.Today().String())
 		s.Enter(payer, c, "payment", sim.Object{"milestone": 1, "fen": 200_00, "voucher": "0013"}).Must()
-		require.Contains(t, sim.PaymentWarnings(c), "支付 200.00 元，批准的和付款的是同一个人")
+		require.Contains(t, sim.PaymentWarnings(c), "支付 200.00 元，批准人与付款人为同一人")
 	})
 }

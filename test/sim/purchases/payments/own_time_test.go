@@ -192,7 +192,7 @@ func TestLateness_ALateAcceptanceOfASmallContractStays(t *testing.T) {
 					"invoice":   "F-1",
 				}).Must()
 				require.NotEmpty(t, s.ContractOf(c).Missed)
-				require.Equal(t, isDatedBack, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("填的验收日期"))
+				require.Equal(t, isDatedBack, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("填验收日期"))
 
 				head := s.W.Actor(s.Street, procedure.StreetHead)
 				require.Equal(t, isDatedBack, s.Enter(head, c, "review", sim.Object{"seq": 2, "approved": true}).OK())
@@ -223,11 +223,11 @@ func TestLateness_APaymentThatIsDatedBackIsListedAndReviewed(t *testing.T) {
 		payment := sim.Object{"milestone": 1, "fen": 100, "voucher": "P-1", "invoice": "F-1"}
 		s.Enter(s.Clerk(), c, "payment", payment).Must()
 		s.W.Advance(s.W.Now().AddDate(0, 0, 1))
-		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 3, "why": "日期写错"}).Must()
+		s.Enter(s.Clerk(), c, "undo", sim.Object{"seq": 3, "why": "日期有误"}).Must()
 		payment["day"], payment["fen"] = day.String(), 40_000_00
 		s.Clerk().Post("/contracts/"+s.ContractOf(c).ID+"/entries", sim.Object{"payment": payment}).Must()
 		s.W.Observe()
-		require.True(t, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("过了以后才登记"))
+		require.True(t, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("届满后补登"))
 		require.False(t, c.Case.State.Open())
 		require.NotEmpty(t, s.ContractOf(c).Missed)
 		s.Enter(s.W.Actor(s.Street, procedure.StreetHead), c, "review", sim.Object{"seq": 5, "approved": true}).Must()

@@ -87,9 +87,9 @@ func TestDuties_NobodyIsBlamedForAPaymentThatWasLateBeforeHisTurn(t *testing.T) 
 			report := slicex.First(sim.MessagesOf(head, notify.Escalated), func(m string) bool {
 				return strings.Contains(m, title)
 			})
-			require.Contains(t, report, "轮到这一步时已经超期")
-			require.NotContains(t, report, "没有按期办理")
-			require.Regexp(t, title+`」?超期[^"]*轮到[^"]*出纳）时已经超期`,
+			require.Contains(t, report, "到达本环节时已超期")
+			require.NotContains(t, report, "未按期办理")
+			require.Regexp(t, title+`」?超期[^"]*轮到[^"]*出纳）时已超期`,
 				string(w.Operator.Get("/incidents?kind=overdue").Must().Body))
 		}
 		requireNoBlame("「支付」")

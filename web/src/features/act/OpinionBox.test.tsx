@@ -4,8 +4,8 @@ import type { ActionOffer } from "../../api/types";
 import { OpinionBox } from "./OpinionBox";
 
 test.each([
-  [true, "只有发起、审查这件事的岗位"],
-  [false, "能看这件的人都看得到"],
+  [true, "仅本办件的发起、审查岗位"],
+  [false, "有权查看本办件的人员均可见"],
 ])("says who reads the opinion (private: %s)", (isPrivate, readers) => {
   const needs = { opinion: true, attachment: false, target: false, private: isPrivate };
   const html = renderToStaticMarkup(

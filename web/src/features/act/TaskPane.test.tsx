@@ -79,7 +79,7 @@ it("shows the result, the findings and what has changed before the matter", () =
     headline: "选举有效",
     tables: [{ columns: [{ title: "当选人", main: true }, { title: "得票" }], rows: [{ cells: ["戚雨", "871"] }] }],
     findings: [
-      { level: "ok", message: "没有申诉" },
+      { level: "ok", message: "暂无申诉" },
       { level: "warn", message: "见面会没有登记。" },
     ],
   };
@@ -90,7 +90,7 @@ it("shows the result, the findings and what has changed before the matter", () =
   ];
   const text = pane({ tasks: [{ ...task, brief, changes }], matter: { line: "听雨社区换届", facts: [] } });
   expect(text).toMatch(
-    /选举有效当选人得票戚雨871请留意见面会没有登记。没有申诉.*得票原640→604.*程选·更正：抄错了以前改过1次/,
+    /选举有效当选人得票戚雨871请留意见面会没有登记。暂无申诉.*得票原640→604.*程选·更正：抄错了以前改过1次/,
   );
   expect(text).not.toContain("听雨社区换届");
 });
@@ -115,9 +115,9 @@ it("shows the application beside the fields of a stage, and proposes no answer",
 });
 
 it("tells the holder alone why the answers are blocked, with the objections", () => {
-  const blocked = { notices, actions: [{ ...offer, allowed: false, why_not: "异议没有答复" }] };
-  expect(pane(blocked, { may_reply: true, items: [objection] })).toMatch(/异议没有答复.*孙三不是业主/);
-  expect(pane({ ...blocked, tasks: [{ ...task, my: false }] })).toContain("不需要您办理");
+  const blocked = { notices, actions: [{ ...offer, allowed: false, why_not: "异议未答复" }] };
+  expect(pane(blocked, { may_reply: true, items: [objection] })).toMatch(/异议未答复.*孙三不是业主/);
+  expect(pane({ ...blocked, tasks: [{ ...task, my: false }] })).toContain("无需您办理");
 });
 
 it("shows an upheld objection to a stage that is done again", () => {
@@ -150,13 +150,13 @@ it("starts a repeated stage from its last values, but not a new period", () => {
 
 it("says what has become of a task that is not the user's", () => {
   const text = (more: object) => pane({ tasks: [{ ...task, my: false, ...more }], actions: [] });
-  expect(text({ state: "done", actor_user: "li", label: "同意" })).toContain("您已经办理：同意。");
+  expect(text({ state: "done", actor_user: "li", label: "同意" })).toContain("您已办理：同意。");
   expect(text({ state: "done", actor_user: "xu", actor_name: "徐明", label: "受理" })).toContain(
-    "徐明已经办理：受理。",
+    "徐明已办理：受理。",
   );
   expect(text({ holder: { unit_name: "槐荫社区" } })).toContain("现在由槐荫社区办理");
-  expect(text({ id: "t2" })).toContain("没有这件待办");
-  expect(pane({ tasks: [], actions: [], abridged: true })).toMatch(/可能是较早的.*查看全部/);
+  expect(text({ id: "t2" })).toContain("中未找到该待办");
+  expect(pane({ tasks: [], actions: [], abridged: true })).toMatch(/该待办未在列表中显示，可能已结束。.*查看全部/);
 });
 
 it("shows a pending correction right above the answers of its confirmer", () => {
@@ -168,7 +168,7 @@ it("shows a pending correction right above the answers of its confirmer", () => 
   };
   const confirming = { case: { number, correction: { titles: ["到会"] } }, tasks: [{ ...task, stage: "Correction" }] };
   const text = pane(confirming, undefined, { pending });
-  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*内容不变。您的决定/);
+  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*内容不变。办理结果/);
   expect(text).not.toContain("撤回更正");
 });
 
@@ -194,20 +194,20 @@ it("puts an objection before all else, also above a form, and tells consent from
   const deciding = { ...task, options: [{ answer: "object", effect: "stop" }], brief: { headline: "结果" } };
   const text = pane({ tasks: [...heard, deciding] });
   expect(text).toMatch(/有1条不同意见东湖街道·环节1：不同意人手不够结果/);
-  expect(text).toMatch(/环节21家同意1.*环节31家没有答复1/);
+  expect(text).toMatch(/环节21家同意1.*环节31家未答复1/);
   const withForm = { procedure: { stages }, actions: [{ ...offer, needs: { form: true } }] };
   expect(pane({ ...withForm, tasks: [...heard, deciding] })).toMatch(/人手不够.*正在打开申请表/);
 });
 
 it("folds what a later decision has settled for whoever carries it out", () => {
   const text = pane({ tasks: [...heard, task] });
-  expect(text).toMatch(/别人怎么说准入办·环节4：同意已汇总还有1条东湖街道/);
+  expect(text).toMatch(/各方意见准入办·环节4：同意已汇总还有1条东湖街道/);
   expect(text).not.toContain("不同意见");
 });
 
 it("says on the button why no answer can be given", () => {
   const text = pane({ actions: [{ ...offer, allowed: false, why_not: "宋立新正在更正「经费」，会影响这一步。" }] });
-  expect(text).toMatch(/还不能办：宋立新正在更正「经费」$/);
+  expect(text).toMatch(/暂无法办理：宋立新正在更正「经费」$/);
 });
 
 it("shows only the notes on accounts that will stop a coming step", () => {

@@ -181,6 +181,6 @@ it.each([
   ["a changed form", caseWith([task("director")], chain, { total: 1 })],
   ["a new warning", caseWith([task("director", { brief: { findings: [{ level: "warn", message: "超出预算" }] } })])],
 ])("signs nothing after %s", async (_, now) => {
-  expect((await signAfter(now)).stopped).toContain("没有一并办理");
+  expect((await signAfter(now)).stopped).toContain("未能一并办理");
   expect(send).not.toHaveBeenCalled();
 });

@@ -89,7 +89,7 @@ it("offers the ways to hand the task on that are allowed", () => {
     { action: "delegate", label: "委派", task: "t2", allowed: true },
   ];
   const text = drawer({ ...detail, actions }).replace(/<[^>]+>|\s/g, "");
-  expect(text).toContain("交给别人转办");
+  expect(text).toContain("转交他人转办");
   expect(text).not.toMatch(/后加签|委派/);
 });
 

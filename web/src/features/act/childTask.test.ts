@@ -13,7 +13,7 @@ const vote = {
   board: "polls",
   stages: [{ name: "advice", seat: secretary, options: [agree] }],
 } as unknown as Procedure;
-const warning = { level: "warn", message: "没有填写费用。" } as Finding;
+const warning = { level: "warn", message: "未填写费用。" } as Finding;
 const offer = { ...agree, action: "answer", task: "B2.1", allowed: true, needs: {} };
 const child = {
   filing: { form: {} },
@@ -25,7 +25,7 @@ it("signs the review of a vote only if its filer has seen all warnings", () => {
   const answers = (shown: Finding[]) =>
     planChildSignatures(filing, vote, me).map((s) => findChildAnswer(s, child, shown));
   expect(answers([warning])).toEqual([offer]);
-  expect(answers([])).toEqual([expect.stringContaining("新的内容")]);
+  expect(answers([])).toEqual([expect.stringContaining("新内容")]);
 });
 
 it("plans nothing for a deputy, another community's secretary or a case that is no vote", () => {

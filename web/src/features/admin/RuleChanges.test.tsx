@@ -9,6 +9,6 @@ test("the first change of the rules can be undone", () => {
     renderToStaticMarkup(
       <RuleHistory rules={{ version: versions.length, versions } as Rules} locked={false} onEdit={() => undefined} />,
     );
-  expect(html([])).not.toContain("恢复到修改以前");
-  expect(html([{ version: 1, at: "2026-03-02T02:00:00Z", changes: [] }])).toContain("恢复到修改以前");
+  expect(html([])).not.toContain("恢复初始规则");
+  expect(html([{ version: 1, at: "2026-03-02T02:00:00Z", changes: [] }])).toContain("恢复初始规则");
 });

@@ -25,6 +25,6 @@ it("shows each community's latest report although nobody has reported on the las
   ];
   const detail = { case: { kind: "admission" }, tasks } as unknown as CaseDetail;
   expect(latestReports(detail).map((t) => t.opinion)).toEqual(["二十户", "五户", undefined]);
-  expect(renderToStaticMarkup(<Reports detail={detail} />)).toContain("报送过 2 家，没有报送过 1 家");
+  expect(renderToStaticMarkup(<Reports detail={detail} />)).toContain("报送 2 家，未报送 1 家");
   expect(renderToStaticMarkup(<Answers detail={detail} />)).toBe("");
 });

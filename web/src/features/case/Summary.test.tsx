@@ -55,14 +55,14 @@ function draw(abridged: boolean) {
 
 it("says that a case is abridged, and requests neither its graph nor its early events", () => {
   const { html, requests } = draw(true);
-  expect(html).toMatch(/没有列全。<a [^>]*whole=1[^>]*>查看全部/);
-  expect(html).toMatch(/已有的材料.*href="\/cases\/N\?tab=events&amp;whole=1"/);
+  expect(html).toMatch(/未全部列出。<a [^>]*whole=1[^>]*>查看全部/);
+  expect(html).toMatch(/已有材料.*href="\/cases\/N\?tab=events&amp;whole=1"/);
   expect(requests).toEqual(["events 19800", "events 8000"]);
 });
 
 it("requests the graph and all events of a whole case", () => {
   const { html, requests } = draw(false);
-  expect(html).not.toContain("没有列全");
+  expect(html).not.toContain("未全部列出");
   expect(requests).toEqual(["graph", "corrections", "events 0"]);
 });
 

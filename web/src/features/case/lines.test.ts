@@ -43,7 +43,7 @@ it("gives one line to a reminder for many, and to the start of many child cases"
   const urged = (seq: number, command: string) => event(seq, "task.urged", { text: `催办 ${seq}`, actor, command });
   const opened = (seq: number) => event(seq, "child.opened", { actor });
   expect(linesOf([opened(1), opened(2), urged(3, "a"), urged(4, "a"), urged(5, "b")]).map(textOf)).toEqual([
-    "李四 发起了 2 件子办件。",
+    "李四 已发起 2 件子办件。",
     "李四 催办了 2 家。",
     "催办 5",
   ]);
@@ -51,9 +51,9 @@ it("gives one line to a reminder for many, and to the start of many child cases"
 
 it("marks a count that a recount or a correction has replaced, and no other ballot", () => {
   const counted = (seq: number, ballot: number) => event(seq, "ballot.counted", { data: { ballot } });
-  expect([...findReplaced([counted(1, 1), counted(2, 1), counted(3, 2)])]).toEqual([[1, "已被重新计票代替"]]);
+  expect([...findReplaced([counted(1, 1), counted(2, 1), counted(3, 2)])]).toEqual([[1, "以重新计票结果为准"]]);
   const corrected = event(3, "case.corrected", { data: { ballot: 2, since: 2 } });
-  expect([...findReplaced([counted(1, 1), counted(2, 2), corrected, counted(4, 2)])]).toEqual([[2, "已被更正代替"]]);
+  expect([...findReplaced([counted(1, 1), counted(2, 2), corrected, counted(4, 2)])]).toEqual([[2, "以更正结果为准"]]);
 });
 
 it("marks the answers and notices that a correction has replaced", () => {

@@ -100,8 +100,8 @@ it("does not announce the steps to which only an escalation leads", () => {
     const edges = answers.map(([from, label]) => ({ from, label, to: "callback" }));
     return nextSteps({ steps, edges } as never, []).map((s) => s.id);
   };
-  expect(listNext(["local", "已办好"], ["dispatch", "已办好"])).toEqual(["callback"]);
-  expect(listNext(["local", "终止"], ["dispatch", "已办好"])).toEqual(["street", "dispatch", "callback"]);
+  expect(listNext(["local", "已办理"], ["dispatch", "已办理"])).toEqual(["callback"]);
+  expect(listNext(["local", "终止"], ["dispatch", "已办理"])).toEqual(["street", "dispatch", "callback"]);
 });
 
 it("announces the steps that are done again after a supplement", () => {

@@ -29,5 +29,5 @@ it("shows a paper's files by name, with a button for more", () => {
 it("notices that a correction has replaced a file", () => {
   const after = (id: string) =>
     changesOf(layout.schema, layout.ui, { hukou: ["f1"] }, { hukou: [id] }, String).map((c) => c.after);
-  expect([after("f1"), after("f2")]).toEqual([[], ["1 份（换了文件）"]]);
+  expect([after("f1"), after("f2")]).toEqual([[], ["1 份（已更换文件）"]]);
 });

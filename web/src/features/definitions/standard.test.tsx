@@ -56,5 +56,5 @@ it("counts ended cases apart, and gives the arrears above the button", () => {
       <Confirmation kind="allowance" order={order} onDone={vi.fn()} />
     </QueryClientProvider>,
   );
-  expect(html).toMatch(/在办的 2 件；另有 1 件已经结束.*应补发 51.00 元.*<button/);
+  expect(html).toMatch(/在办的 2 件；另有 1 件已结束.*应补发 51.00 元.*<button/);
 });

@@ -27,8 +27,8 @@ it("prints for the communities that have a paper, and names the others with the 
     </QueryClientProvider>,
   );
   expect(html).toContain('href="/print/documents?kind=election.ballot&amp;case=A"');
-  expect(html).toContain("桐花社区还没有，要等到：公布正式候选人以后");
-  expect(html).toContain("柳岸社区没有这一种");
-  expect(html).toContain("灯塔社区已经用过");
+  expect(html).toContain("桐花社区尚未生成，生成条件：公布正式候选人以后");
+  expect(html).toContain("柳岸社区无此类文书需");
+  expect(html).toContain("灯塔社区已使用");
   expect(html).not.toContain("公告");
 });

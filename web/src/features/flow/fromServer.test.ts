@@ -7,6 +7,6 @@ it("ticks neither a step nor a phase that is no longer needed", () => {
     steps: [{ id: "head", kind: "task", title: "审批", phase: "审批", mark: { state: "stopped", unneeded: true } }],
     edges: [],
   });
-  expect(phases).toEqual([{ id: "审批", title: "审批", note: "不再需要" }]);
-  expect(steps[0]).toMatchObject({ state: "stopped", note: "不再需要" });
+  expect(phases).toEqual([{ id: "审批", title: "审批", note: "无需办理" }]);
+  expect(steps[0]).toMatchObject({ state: "stopped", note: "无需办理" });
 });

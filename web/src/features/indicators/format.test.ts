@@ -6,9 +6,9 @@ test("points are written from their tenths", () => {
 });
 
 test("what has no data is said to be neither gained nor lost", () => {
-  expect(summary("槐荫社区", { tenths: 0, of: 0, weight: 100, without: 16 })).toContain("还没有可计的数据");
+  expect(summary("槐荫社区", { tenths: 0, of: 0, weight: 100, without: 16 })).toContain("本期暂无可统计的数据");
   expect(summary("槐荫社区", { tenths: 0, of: 8, weight: 100, without: 15 })).toBe(
-    "槐荫社区得 0 分，有数据的指标满分 8 分。另有 15 项（92 分）没有数据，不计分，也不算零分。",
+    "槐荫社区得 0 分，有数据的指标满分 8 分。另有 15 项（92 分）无数据，不计分，也不按零分计。",
   );
   expect(summary("槐荫社区", { tenths: 905, of: 100, weight: 100, without: 0 })).toBe(
     "槐荫社区得 90.5 分，满分 100 分。",

@@ -22,7 +22,7 @@ it("folds and counts only what is missing", () => {
   const { visible, folded } = render([warning, missing]);
   expect(visible).toContain(warning.message);
   expect(visible).not.toContain(missing.message);
-  expect(folded).toContain("还有 1 处没有填");
+  expect(folded).toContain("尚有 1 处未填写");
 });
 
 it("shows a fault of what was typed", () => {

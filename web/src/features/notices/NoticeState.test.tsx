@@ -19,6 +19,6 @@ const state = (notice: Partial<Notice>) =>
 
 it("links a corrected notice and its correction to each other", () => {
   expect(state({ corrected_by: ["A.n9"] })).toMatch(/已更正.*href="\/notices\/A.n9"/);
-  expect(state({ corrects: "A.n4" })).toMatch(/href="\/notices\/A.n4".*看原公告/);
+  expect(state({ corrects: "A.n4" })).toMatch(/href="\/notices\/A.n4".*查看原公告/);
   expect(state({})).not.toContain("更正");
 });

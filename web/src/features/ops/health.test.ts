@@ -39,7 +39,7 @@ describe("programsOf", () => {
   });
   it("does not show how a program names itself otherwise", () => {
     const lanes = [lane("workflow", { workers: [{ process: "", host: "", asked: 1 }] })];
-    expect(programsOf([queue("办件", { lanes })])[0]?.name).toBe("未按惯例署名的程序");
+    expect(programsOf([queue("办件", { lanes })])[0]?.name).toBe("未识别的服务进程");
   });
 });
 

@@ -18,7 +18,7 @@ it("wants a reason for every remedy, and blanks are none", () => {
 
 it("wants what the remedy asks for", () => {
   const reason = "理由";
-  expect(missingInOrder(remedy({ target: true }), { reason })).toEqual(["请选择交给谁"]);
+  expect(missingInOrder(remedy({ target: true }), { reason })).toEqual(["请选择受理方"]);
   expect(missingInOrder(remedy({ target: true }), { reason, target: { unit: "XW", role: "operator" } })).toEqual([]);
   expect(missingInOrder(remedy({ days: 15 }), { reason })).toEqual(["请填写延长的天数（1 至 15）"]);
   expect(missingInOrder(remedy({ days: 15 }), { reason, days: 3 })).toEqual([]);
@@ -61,7 +61,7 @@ it("says that it is over when a later sweep has found so", () => {
   expect(settled(result, { state: "open" })).toBe(result);
   const later = settled(result, over);
   expect(later.mended).toBe(true);
-  expect(later.text).toBe("后来（9月7日（周一） 09:01）已确认解决：处置后已恢复。");
+  expect(later.text).toBe("该卡点已于 9月7日（周一） 09:01 确认解决：处置后已恢复。");
   expect(settled(result, { ...over, how: "人工关闭", quiet: true }).mended).toBe(false);
   const mended = { ...result, outcome: "mended" as const, mended: true };
   expect(settled(mended, over)).toBe(mended);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { refusalNotes } from "./refusalNotes";
 
-const note = { voter: "0016", outcome: "没有录上", why: "已在网上表决" };
+const note = { voter: "0016", outcome: "录入失败", why: "已在网上表决" };
 
 beforeEach(() => {
   const items = new Map<string, string>();

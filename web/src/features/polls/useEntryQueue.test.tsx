@@ -38,8 +38,8 @@ it("keeps a note of each queued ballot, without its choice, until it is recorded
 
   const notes = refusalNotes("li", "XW-1", "paper").read();
   expect(notes.map((note) => note.voter + note.outcome).sort()).toEqual([
-    "0017还不知道是否录上",
-    "0018还不知道是否录上",
+    "0017录入结果未知",
+    "0018录入结果未知",
   ]);
   expect([...items.values()].join()).not.toContain("yes");
 });

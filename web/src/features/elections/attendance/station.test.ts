@@ -11,7 +11,7 @@ test("a table whose poll is suspended does not move to the station that is left"
 });
 
 test("a table closes with its count sheet", () => {
-  expect(tableAt([{ station: "一站", agreed: true }, open("二站")], "一站").closed).toContain("领票登记已经结束");
+  expect(tableAt([{ station: "一站", agreed: true }, open("二站")], "一站").closed).toContain("领票登记已结束");
 });
 
 test("the only station needs no choice", () => {

@@ -35,7 +35,7 @@ function paste(text: string) {
 }
 
 it.each([
-  ["\n\n\n34\n", "粘贴的有 4 行，从这一格往下只有 3 行"],
+  ["\n\n\n34\n", "粘贴内容共 4 行，自当前单元格起仅有 3 行"],
   ["20\n1.5", "第 2 行“1.5”不是整数"],
 ])("takes nothing of the column %j, and says why", (text, why) => {
   const { page, onChange, preventDefault } = paste(text);

@@ -4,11 +4,11 @@ import { formatPayments, onlyPostpones } from "./labels";
 test("a milestone says what the advance has covered, and what cannot be paid", () => {
   const stage = { accepted: 300000, paid: 0, items: [{ worth: 300000 }] };
   expect(formatPayments(stage, false)).toBe("已付 0.00 元，待付 3,000.00 元");
-  expect(formatPayments({ ...stage, accepted: 0 }, false)).toBe("以预付款抵 3,000.00 元");
-  expect(formatPayments({ ...stage, accepted: 100000 }, false)).toBe("以预付款抵 2,000.00 元，待付 1,000.00 元");
+  expect(formatPayments({ ...stage, accepted: 0 }, false)).toBe("预付款抵扣 3,000.00 元");
+  expect(formatPayments({ ...stage, accepted: 100000 }, false)).toBe("预付款抵扣 2,000.00 元，待付 1,000.00 元");
   expect(formatPayments({ ...stage, accepted: 0, advance: true }, false)).toBe("已付 0.00 元");
   expect(formatPayments({ ...stage, accepted: 0 }, true)).toBe("已付 0.00 元");
-  expect(formatPayments({ ...stage, refused: true }, false)).toBe("已付 0.00 元，3,000.00 元复核没有通过，不能支付");
+  expect(formatPayments({ ...stage, refused: true }, false)).toBe("已付 0.00 元，3,000.00 元复核未通过，不得支付");
 });
 
 test("an early acceptance holds up its payment, also if it postpones the day of that payment", () => {

@@ -59,7 +59,7 @@ describe("the grid of marks", () => {
     const rows = withMarks(blank, criteria, 0, 0, [["50.01", "30"], ["4o", "30"], ["50"]]);
     expect(rows.slice(0, 3).map((r) => [0, 1].map((c) => problemAt(rows, criteria, r, c)))).toEqual([
       ["最多 50 分", "客观分不一致"],
-      ["填数字，最多两位小数", ""],
+      ["请填写数字，最多两位小数", ""],
       ["", "客观分不一致"],
     ]);
   });

@@ -14,7 +14,7 @@ form:
   - {name: phone, title: 联系电话, type: phone, only: *handlers}
   - {name: reason, title: 转接原因, type: choice, choices: [{title: 居住地变动}, {title: 工作变动}, {title: 外出且地点固定}, {title: 介绍信过期重开}]}
   - {name: excuse, title: 过期的原因和原来的编号, type: long, only: *handlers, when: [{of: reason, is: [介绍信过期重开]}], help: 审核时附上本人的说明和支部的证明}
-  - {name: where, title: 转入范围, type: choice, choices: [{title: 本区的其他社区}, {title: 区外或单位的党组织}]}
+  - {name: where, title: 转入范围, type: choice, choices: [{title: 本区的其他社区}, {title: 区外或者单位的党组织}]}
   - {name: destination, title: 接收的党组织, type: text, most: 60}
   - {name: dues, title: 党费交至, type: text, most: 20, only: *handlers, help: 如：2026年12月}
 clocks:

@@ -48,7 +48,7 @@ func TestStuckNoticesWhatIsMissing(t *testing.T) {
 	require.NoError(t, nothing.expectEventLogsIntact())
 	require.Len(t, nothing.mismatches, 1)
 
-	one := listing(t, `{"id":"i","kind_title":"超期未办","sentence":{"text":"仍未办"}}`)
+	one := listing(t, `{"id":"i","kind_title":"超期未办","sentence":{"text":"还没有办"}}`)
 	one.registerExpectedIncident("overdue", "1", nil)
 	found, err = one.findIncident(one.incidents[0])
 	require.NoError(t, err)

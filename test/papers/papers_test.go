@@ -22,7 +22,7 @@ var (
 	// signerLine says who signs, so it does not count as text.
 	signerLine = regexp.MustCompile(`^(地址|电话|统一社会信用代码|合同份额)：|^经办人|^扫码`)
 	// tallyRow is a row of a tally grid, and tallyName says whose votes it counts.
-	tallyRow  = regexp.MustCompile(`^(\d{1,2}00|反对弃权|另选：|无效票|弃权票（没有选任何人的）)$`)
+	tallyRow  = regexp.MustCompile(`^(\d{1,2}00|反对弃权|另选：|无效票|弃权票（未选任何人）)$`)
 	tallyName = regexp.MustCompile(`（应选\d+人）.+`)
 )
 

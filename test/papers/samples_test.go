@@ -126,7 +126,7 @@ func longSamples(k document.Kind) (all []any) {
 			{Names: slices.Repeat([]string{"丁一"}, 120)},
 			{Rows: []noticedoc.Line{{Head: "地点", Text: "广场"}, {Head: "说明", Text: text}}},
 		} {
-			sample.Body = []noticedoc.Part{{Heading: "一、结果公布方式"}, ending}
+			sample.Body = []noticedoc.Part{{Heading: "一、怎样公布"}, ending}
 			all = append(all, sample)
 		}
 	case electionpapers.CountSheets:

@@ -65,7 +65,7 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 	})
 	require.Equal(t, "sfj.kong", town.byID(t, number, review).Holder.User)
 	town.act(t, "sfj.kong", review, http.StatusUnprocessableEntity, "answer.unknown", decision(procedure.Accept, ""))
-	town.act(t, "sfj.kong", review, http.StatusOK, "", decision(procedure.Known, "合法性未发现问题"))
+	town.act(t, "sfj.kong", review, http.StatusOK, "", decision(procedure.Known, "合法性没有问题"))
 	require.Nil(t, town.byID(t, number, review).Owner)
 
 	// 转办 to a colleague by name; the giver is out.

@@ -51,7 +51,7 @@ func TestBackup(t *testing.T) {
 
 	whole := filetest.Read(t, backup)
 	whole[1000] ^= 1
-	for why, content := range map[string][]byte{"已经损坏": whole, "不是完整的备份": whole[:len(whole)/2]} {
+	for why, content := range map[string][]byte{"已损坏": whole, "不是完整的备份": whole[:len(whole)/2]} {
 		require.NoError(t, os.WriteFile(backup, content, 0o600))
 		require.Contains(t, mustFail(t, "restore", backup, "--data", restored+"2"), why)
 	}
@@ -78,10 +78,10 @@ func TestVersionsAndMistypedCommands(t *testing.T) {
 		}
 		out, err := command(t.Context(), nil, name, "nonsense").CombinedOutput()
 		require.Error(t, err)
-		require.Contains(t, string(out), "没有「nonsense」")
+		require.Contains(t, string(out), "命令「nonsense」不存在")
 	}
 	for _, group := range []string{"demo", "verify", "unit"} {
-		require.Contains(t, mustFail(t, group, "nonsense"), "没有「nonsense」")
+		require.Contains(t, mustFail(t, group, "nonsense"), "命令「nonsense」不存在")
 		require.Contains(t, must(t, group), "Available Commands")
 	}
 }

@@ -80,7 +80,7 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 		require.Equal(t, http.StatusConflict, replies[second].Status, "round %d: %s", round, replies[second])
 		p := replies[second].Refusal()
 		require.Equal(t, "task.closed", p.Code, "round %d", round)
-		require.Contains(t, p.Detail, names[first]+"已完成", "round %d", round)
+		require.Contains(t, p.Detail, names[first]+"先行办理", "round %d", round)
 
 		if second == 1 {
 			require.Contains(t, p.Detail, "已保存为草稿", "round %d", round)

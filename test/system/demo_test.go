@@ -85,7 +85,7 @@ func TestDemoFlagsNeedDemo(t *testing.T) {
 	}
 	for flag, text := range map[string]string{
 		"--speed=0":        "--speed 须在",
-		"--now=tomorrow":   "--now 应写作",
+		"--now=tomorrow":   "--now 的格式应为",
 		"--listen=nowhere": "--listen",
 	} {
 		out, code := runs(t, "", "up", "--data", t.TempDir(), "--demo", flag)
@@ -150,7 +150,7 @@ func TestDemoFolderIsRefusedWithoutDemo(t *testing.T) {
 	require.Zero(t, code)
 	out, code := runs(t, "", "up", "--data", dir, "--listen", "127.0.0.1:0")
 	require.NotZero(t, code)
-	require.Contains(t, out, "为演示")
+	require.Contains(t, out, "为演示数据库")
 	require.NotContains(t, out, "共治已启动")
 }
 

@@ -79,7 +79,7 @@ func TestDrillClusterRestore(t *testing.T) {
 	content := filetest.Read(t, whole)
 	content[1000] ^= 1
 	require.NoError(t, os.WriteFile(alone, content, 0o600))
-	refuses(there, "已经损坏", "restore", alone)
+	refuses(there, "已损坏", "restore", alone)
 	require.Contains(t, there.command(t, "", "restore", whole), "1 个附件\n记录完整")
 	temporalOn(t, engineDSN, listen)
 	there.worker(t)

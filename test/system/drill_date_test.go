@@ -95,16 +95,16 @@ func TestDrillWrongDate(t *testing.T) {
 	m.run(t, 0, "backup", backup, "--data", m.data)
 
 	// The date is right again, and the fault is named everywhere.
-	const named = "还没有到的时间"
+	const named = "晚于当前时间的记录"
 	m.daysAhead = 0
 	require.Contains(t, m.run(t, 1, "doctor", "--data", m.data), named)
-	require.Contains(t, m.run(t, 1, "recover", "--dry-run", "--data", m.data), "流程引擎中存在晚于当前"+named)
+	require.Contains(t, m.run(t, 1, "recover", "--dry-run", "--data", m.data), "流程引擎中存在"+named)
 	require.Contains(t, m.run(t, 0, "restore", backup, "--data", t.TempDir()), "这份备份的时间还没有到")
 	program, town = m.start(t)
 	require.Contains(t, town.only(t, ops.Timing).Sentence.Text, named)
 	require.Contains(t, fmt.Sprint(health().Why), ops.Timing.Title())
 	require.Contains(t, m.run(t, 1, "doctor", "--data", m.data), named)
-	after := file("如校准后")
+	after := file("调对以后")
 	require.False(t, isRed(after))
 	program.stopCleanly(t)
 

@@ -109,7 +109,7 @@ func TestDrillNearlyFullDisk(t *testing.T) {
 	require.NoError(t, os.WriteFile(ballast, make([]byte, 59<<20), 0o600))
 	p := up(t, []string{"GONGZHI_BACKUP_DIR=" + disk}, realFolder(t, demo.Password))
 	w := newTown(p.url, demo.Password)
-	w.waitForAlert(t, "备份目录所在磁盘空间不足，仅")
+	w.waitForAlert(t, "备份目录所在磁盘空间不足")
 	require.NoError(t, os.Remove(ballast))
-	w.waitForEndOfAlert(t, "备份目录所在磁盘空间不足，仅")
+	w.waitForEndOfAlert(t, "备份目录所在磁盘空间不足")
 }

@@ -114,13 +114,13 @@ func TestDrillMoveRefuses(t *testing.T) {
 	for setting, says := range map[string]string{
 		"GONGZHI_BALLOT_KEY=":                        "move.ballot_key",
 		"GONGZHI_CHECKPOINT_DIR=":                    "move.checkpoints",
-		"GONGZHI_CHECKPOINT_DIR=/dev/null/no":        "位置无法存放检查点",
+		"GONGZHI_CHECKPOINT_DIR=/dev/null/no":        "无法存放检查点",
 		"GONGZHI_DATABASE_URL=":                      "PostgreSQL",
 		"GONGZHI_DATABASE_URL=" + used:               "move.not_empty",
 		"GONGZHI_TEMPORAL_NAMESPACE=none":            "namespace.missing",
 		"GONGZHI_BLOB_URL=file://" + others:          "move.files_not_empty",
 		"GONGZHI_BLOB_URL=file://" + data + "/files": "不得位于数据目录内",
-		"GONGZHI_BLOB_URL=file://" + others + "/no":  "位置无法存放附件",
+		"GONGZHI_BLOB_URL=file://" + others + "/no":  "无法存放附件",
 	} {
 		refuses(c.changed(setting), says)
 	}

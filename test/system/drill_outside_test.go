@@ -259,7 +259,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 	c := clusterOn(t, pgtest.Schema(t), address)
 	require.Contains(t, c.doctor(t, 0), "还没有启动")
 	require.Contains(t, c.changed("GONGZHI_TEMPORAL_NAMESPACE=other").doctor(t, 1), "没有命名空间 other")
-	require.Contains(t, c.changed("GONGZHI_TEMPORAL_TLS=yes").doctor(t, 1), "不使用 TLS")
+	require.Contains(t, c.changed("GONGZHI_TEMPORAL_TLS=yes").doctor(t, 1), "未使用 TLS")
 	w := newTown(c.server(t).url, c.password)
 
 	worker := func(versions string) (p *program, ready func() bool) {
@@ -283,7 +283,8 @@ func TestDrillOutsideRollback(t *testing.T) {
 	var health struct{ Troubles []struct{ Text string } }
 	eventually(t, "health names both versions", 3*time.Minute, func() bool {
 		operator.get(t, "/ops/health", &health)
-		return len(health.Troubles) > 0 && strings.Contains(health.Troubles[0].Text, "任务仅分配给「dev」版本的流程处理服务，当前运行的「无版本号」版本无法接收任务")
+		return len(health.Troubles) > 0 && strings.Contains(health.Troubles[0].Text,
+			"任务仅分配给「dev」版本的流程处理服务，当前运行的「无版本号」版本无法接收任务")
 	})
 	require.Contains(t, c.doctor(t, 1), "gongzhi-worker take-over")
 	require.Zero(t, launch(t, c.env, "gongzhi-worker", "take-over").ends(t))

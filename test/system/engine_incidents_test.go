@@ -102,7 +102,7 @@ func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 	var said *procedure.Error
 	_, err = absent.QueueStats(t.Context(), engine.TaskQueue)
 	require.ErrorAs(t, err, &said)
-	require.Contains(t, said.Message, "没有命名空间 absent")
+	require.Contains(t, said.Message, "无命名空间 absent")
 }
 
 // TestTheMachineSaysWhatStandsStill breaks each thing for real, sees the engine say so, mends it with the remedy,

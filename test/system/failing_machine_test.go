@@ -64,11 +64,11 @@ func TestAFailedDailyBackupIsReported(t *testing.T) {
 	gone := filepath.Join(t.TempDir(), "unmounted")
 	p := up(t, []string{"GONGZHI_BACKUP_DIR=" + gone}, data)
 	w := newTown(p.url, demo.Password)
-	w.waitForAlert(t, "备份没有成功")
+	w.waitForAlert(t, "上次备份失败")
 
 	require.NoError(t, os.Mkdir(gone, 0o700))
 	must(t, "backup", filepath.Join(gone, "manual.zip"), "--data", data)
-	w.waitForEndOfAlert(t, "备份没有成功")
+	w.waitForEndOfAlert(t, "上次备份失败")
 }
 
 // The worker runs the detectors, although only the server knows after how many hours a backup is overdue.
@@ -88,7 +88,7 @@ func TestMissingAndFailedBackupsOfAClusterAreReported(t *testing.T) {
 	gone := filepath.Join(t.TempDir(), "unmounted")
 	backup := []string{"backup", filepath.Join(gone, "nightly.zip"), "--record-only"}
 	require.Error(t, command(t.Context(), c.env, "gongzhi-server", backup...).Run())
-	w.waitForAlert(t, "备份没有成功")
+	w.waitForAlert(t, "上次备份失败")
 
 	require.NoError(t, os.Mkdir(gone, 0o700))
 	c.command(t, "", backup...)

@@ -46,7 +46,7 @@ func TestLinked_KilledBetween(t *testing.T) {
 	d := town.look(t, first)
 	require.Equal(t, "拒绝：督促商户扫码率达到 95%", d.Case.Title, "taken from the parent's form")
 	require.Equal(t, "示例-陶槐", d.Case.InitiatorName)
-	require.Contains(t, town.look(t, parent).Sentence.Text, "共 2 件，还差 2 件")
+	require.Contains(t, town.look(t, parent).Sentence.Text, "共 2 件，未办结 2 件")
 
 	town.answer(t, "office.qian", first, "office-knows", procedure.Known, "")
 	town.answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")

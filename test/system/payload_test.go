@@ -80,7 +80,7 @@ func TestUnreadableHistoriesAreRebuilt(t *testing.T) {
 	t.Parallel()
 	lost, next, data := strings.Repeat("0f", 32), strings.Repeat("a0", 32), t.TempDir()
 	p, w := startDemo(t, []string{"GONGZHI_PAYLOAD_KEY=" + lost}, data)
-	mended := w.file(t, "tjj.sun", admission.Kind, application("在运行监控中校正", "0101"))
+	mended := w.file(t, "tjj.sun", admission.Kind, application("在运行监控里校正", "0101"))
 	recovered := w.file(t, "tjj.sun", admission.Kind, application("用命令重建", "0101"))
 	for _, number := range []string{mended, recovered} {
 		w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")

@@ -81,7 +81,7 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 	require.Contains(t, reads("audit.dou", "/cases/"+r.Number), phone, "only announced")
 	restartAfter(64, "已于")
 	require.NotContains(t, reads("audit.dou", "/cases/"+r.Number), phone)
-	require.Contains(t, exported("目录.txt", false), "保密栏目：保存期满，已于")
+	require.Contains(t, exported("目录.txt", false), "保密字段：保存期满，已于")
 	p.stopCleanly(t)
 	must(t, "rebuild", "--data", dir)
 	require.Contains(t, must(t, "verify", "all", "--data", dir), "记录完整")

@@ -89,7 +89,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 		town.task(t, number, "formal-review", "office.qian")
 		return number
 	}
-	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已撤销")
+	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已经撤销")
 	program.stop(t)
 	copyEngine(t, data, older)
 	program, town = town.restart(t, data)
@@ -144,7 +144,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 		require.NoFileExists(t, filepath.Join(data, "temporal.db"))
 		out, code := runs(t, "", append([]string{"recover", "--data", data}, flags...)...)
 		require.Equal(t, 1, code, out)
-		require.Contains(t, out, damaged+"（引擎里没有）：找不到")
+		require.Contains(t, out, damaged+"（引擎里没有）：未找到")
 		require.Regexp(t, "共 3 件：0 件本来就一致，2 件.*重建，1 件不能重建", out)
 	}
 	require.Contains(t, must(t, "recover", "--data", data, untouched, answered), "2 件本来就一致")

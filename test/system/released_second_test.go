@@ -118,7 +118,7 @@ func (s *script) secondMidterm() {
 		"office": "recalled",
 		"votes":  []fields{{"name": member, "for": 30, "against": 70}},
 	})...)
-	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免没有通过"))
+	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免未通过"))
 
 	story, day = "by-election 2", civil("2027-01-10")
 	s.on(story, civil("2026-11-23"), files(community.street, "by-election", fields{

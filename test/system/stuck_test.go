@@ -135,7 +135,7 @@ func TestACaseThatTheEngineHasEnded(t *testing.T) {
 	require.NoError(t, direct.TerminateWorkflow(t.Context(), procedure.WorkflowID(number), "", "beside the platform"))
 
 	lost := w.waitForIncident(t, ops.Disagree, 2*settleLimit)
-	require.Contains(t, lost.Sentence.Text, "引擎显示已被强行结束")
+	require.Contains(t, lost.Sentence.Text, "引擎显示已被强制结束")
 	before := w.events(t, number)
 	r := w.remedy(t, lost, map[string]any{"remedy": "reconcile"})
 	require.True(t, r.Results[0].Done, "%+v", r)

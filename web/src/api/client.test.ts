@@ -25,8 +25,8 @@ test("PUT and DELETE leave as POST, with their key and body", async () => {
 });
 
 test.each([
-  ["<html>403 Forbidden</html>", "请求被网关或防火墙"],
-  ['{"code":"AccessDenied","detail":"blocked"}', "请求被网关或防火墙"],
+  ["<html>403 Forbidden</html>", "网关或防火墙"],
+  ['{"code":"AccessDenied","detail":"blocked"}', "网关或防火墙"],
   ['{"status":403,"code":"poll.persons","detail":"只有审计可以查看。"}', "只有审计"],
 ])("a 403 with the body %s says who has refused", async (body, message) => {
   const fetch = async () => new Response(body, { status: 403 });

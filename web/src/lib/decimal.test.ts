@@ -18,11 +18,11 @@ it.each([
   ["86.555", "最多 2 位小数"],
   ["86,5", "小数点用"],
   ["86 5", "仅填写数字"],
-  ["3 亩", "单位是平方米"],
+  ["3 亩", "单位为平方米"],
   ["1e3", "仅填写数字"],
   [".", "仅填写数字"],
   ["-1", "负数"],
-  ["9".repeat(20), "太大"],
+  ["9".repeat(20), "过大"],
 ])("refuses %s with the cause", (text, cause) => {
   expect(parseDecimal(text, 2, "平方米")).toEqual({ ok: false, message: expect.stringContaining(cause) });
 });

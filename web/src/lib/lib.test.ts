@@ -88,7 +88,7 @@ describe("files and keys", () => {
   it("refuses what the server would refuse", () => {
     expect(fileProblem(1000)).toBeUndefined();
     expect(fileProblem(21 * 1024 * 1024)).toContain("20 MB");
-    expect(fileProblem(0)).toContain("文件内容为空，");
+    expect(fileProblem(0)).toContain("文件内容为空");
   });
   it("writes sizes", () => {
     expect(formatBytes(900)).toBe("900 B");

@@ -53,8 +53,8 @@ describe("a personal code", () => {
   });
   it.each([
     ["", "请输入"],
-    ["7K30-1100-ABCD-234", "现在是 15 位"],
-    ["7K30-1100-ABCD-23456", "现在是 17 位"],
+    ["7K30-1100-ABCD-234", "已输入 15 位"],
+    ["7K30-1100-ABCD-23456", "已输入 17 位"],
     ["7K30-1100-ABCD-234U", "「U」"],
     ["7K30-1100-ABCD-234中", "「中」"],
   ])("«%s» is refused before it is sent", (text, words) => expect(codeProblem(text)).toContain(words));

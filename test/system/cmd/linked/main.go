@@ -112,7 +112,7 @@ func definition() procedure.Procedure {
 		Summary:   "一次拒绝两件没有准入的工作。",
 		Initiator: procedure.CommunityDirector,
 		Stages:    []procedure.Stage{begin, conclude},
-		Schema:    []byte(`{"type":"object","properties":{"matter":{"type":"string","title":"工作"}}}`),
+		Schema:    []byte(`{"type":"object","properties":{"matter":{"type":"string","title":"什么工作"}}}`),
 		UI:        []byte(`{}`),
 	}
 }

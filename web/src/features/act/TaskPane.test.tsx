@@ -70,7 +70,7 @@ const objection = { no: 1, at: "2026-11-01T09:00:00+08:00", text: "孙三不是�
 it("shows the named fields and no code of a unit, and folds the others", () => {
   expect(pane({})).toContain("社区…应到10到会8");
   const text = pane({ tasks: [{ ...task, brief: { fields: ["entitled"] } }] });
-  expect(text).toContain("应到10其余已经填写的2项");
+  expect(text).toContain("应到10其余已填写的2项");
   expect(text).not.toContain("到会");
 });
 
@@ -90,7 +90,7 @@ it("shows the result, the findings and what has changed before the matter", () =
   ];
   const text = pane({ tasks: [{ ...task, brief, changes }], matter: { line: "听雨社区换届", facts: [] } });
   expect(text).toMatch(
-    /选举有效当选人得票戚雨871请留意见面会没有登记。暂无申诉.*得票原640→604.*程选·更正：抄错了以前改过1次/,
+    /选举有效当选人得票戚雨871请留意见面会没有登记。暂无申诉.*得票原640→604.*程选·更正：抄错了此前已修改1次/,
   );
   expect(text).not.toContain("听雨社区换届");
 });
@@ -151,11 +151,9 @@ it("starts a repeated stage from its last values, but not a new period", () => {
 it("says what has become of a task that is not the user's", () => {
   const text = (more: object) => pane({ tasks: [{ ...task, my: false, ...more }], actions: [] });
   expect(text({ state: "done", actor_user: "li", label: "同意" })).toContain("您已办理：同意。");
-  expect(text({ state: "done", actor_user: "xu", actor_name: "徐明", label: "受理" })).toContain(
-    "徐明已办理：受理。",
-  );
-  expect(text({ holder: { unit_name: "槐荫社区" } })).toContain("现在由槐荫社区办理");
-  expect(text({ id: "t2" })).toContain("中未找到该待办");
+  expect(text({ state: "done", actor_user: "xu", actor_name: "徐明", label: "受理" })).toContain("徐明已办理：受理。");
+  expect(text({ holder: { unit_name: "槐荫社区" } })).toContain("当前由槐荫社区办理");
+  expect(text({ id: "t2" })).toContain("未找到该待办");
   expect(pane({ tasks: [], actions: [], abridged: true })).toMatch(/该待办未在列表中显示，可能已结束。.*查看全部/);
 });
 
@@ -201,7 +199,7 @@ it("puts an objection before all else, also above a form, and tells consent from
 
 it("folds what a later decision has settled for whoever carries it out", () => {
   const text = pane({ tasks: [...heard, task] });
-  expect(text).toMatch(/各方意见准入办·环节4：同意已汇总还有1条东湖街道/);
+  expect(text).toMatch(/各方意见准入办·环节4：同意已汇总另有1条东湖街道/);
   expect(text).not.toContain("不同意见");
 });
 
@@ -217,7 +215,7 @@ it("shows only the notes on accounts that will stop a coming step", () => {
 });
 
 it("names the expected day of a task without a deadline", () => {
-  expect(pane({ tasks: [{ ...task, expected: "2020-09-16" }] })).toContain("预计在2020年9月16日（周三）以前办完");
+  expect(pane({ tasks: [{ ...task, expected: "2020-09-16" }] })).toContain("预计在2020年9月16日（周三）前完成");
 });
 
 it("shows the ended children of a built-in procedure until somebody answers", () => {

@@ -78,8 +78,8 @@ it("says the day of an overdue task, and that it is late", () => {
     holder: { unit: "XW-SG" },
   };
   expect(drawer({ ...detail, tasks: [task] })).not.toContain("超期");
-  const late = { ...task, card: "red", left: { tone: "red", text: "超期 6 个工作日" } };
-  expect(drawer({ ...detail, tasks: [late] })).toMatch(/超期 6 个工作日：期限是[^。]*9月1日/);
+  const late = { ...task, card: "red", left: { tone: "red", text: "超期 6 个工作日", late: true } };
+  expect(drawer({ ...detail, tasks: [late] })).toMatch(/超期 6 个工作日：期限为[^。]*9月1日/);
 });
 
 it("offers the ways to hand the task on that are allowed", () => {

@@ -13,6 +13,6 @@ it("ends only the ticked posts", () => {
 
 it("names the running work, and ticks each line by itself", () => {
   const html = renderToStaticMarkup(<Departures report={report} ends={["b"]} onEnds={() => undefined} />);
-  expect(html).toContain("还在办：发起的 N-1「加装电梯」");
+  expect(html).toContain("在办事项：发起的 N-1「加装电梯」");
   expect(html.match(/checked=""/g)).toHaveLength(1);
 });

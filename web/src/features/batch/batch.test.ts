@@ -12,7 +12,7 @@ it("reckons progress from what has its result", () => {
 });
 
 it("says the numbers and leaves out what there is none of", () => {
-  expect(formatCounts({ ...counts, total: 4, done: 3, skipped: 1 })).toBe("共 4 件，已办 3 件，略过 1 件");
+  expect(formatCounts({ ...counts, total: 4, done: 3, skipped: 1 })).toBe("共 4 件，已办 3 件，跳过 1 件");
 });
 
 it("reads from the address what is to be chosen", () => {

@@ -15,7 +15,7 @@ test("lists each missed deadline once, with who held the task", () => {
       { clock: "total", title: "全程时限", missed },
     ],
   );
-  expect(page).toMatch(/曾超期 2 项.*全程时限：.*9月10日.*形式审查：.*当时在 准入办 手上/);
+  expect(page).toMatch(/曾超期 2 项.*全程时限：.*9月10日.*形式审查：.*当时由 准入办 承办/);
 });
 
 test("shows nothing for a timely case", () => {

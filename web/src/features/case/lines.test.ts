@@ -44,7 +44,7 @@ it("gives one line to a reminder for many, and to the start of many child cases"
   const opened = (seq: number) => event(seq, "child.opened", { actor });
   expect(linesOf([opened(1), opened(2), urged(3, "a"), urged(4, "a"), urged(5, "b")]).map(textOf)).toEqual([
     "李四 已发起 2 件子办件。",
-    "李四 催办了 2 家。",
+    "李四 已催办 2 家。",
     "催办 5",
   ]);
 });

@@ -104,8 +104,8 @@ const street = { holder: { unit: "01", unit_name: "梧桐里街道", role_name: 
 
 it("says on the button who confirms", () => {
   expect(submitLabel(plain)).toBe("更正");
-  expect(submitLabel({ ...plain, confirmers: [street] })).toBe("提交更正，送梧桐里街道负责人确认");
-  expect(submitLabel({ ...plain, confirmers: [street, street] })).toBe("提交更正，送梧桐里街道负责人等 2 方确认");
+  expect(submitLabel({ ...plain, confirmers: [street] })).toBe("提交更正，送梧桐里街道的负责人确认");
+  expect(submitLabel({ ...plain, confirmers: [street, street] })).toBe("提交更正，送梧桐里街道的负责人等 2 方确认");
 });
 
 it("wants a preview read if somebody confirms, a notice goes out or there is a warning", () => {

@@ -40,5 +40,5 @@ it("says in a new display which case it is about", () => {
 it("takes format 7 only when a change is edited", () => {
   const [changing] = addLine({ ...sample, format: 6 }, { index: sample.order.length }, "change");
   expect(withDefaults(sample, changing).format).toBe(7);
-  expect(withDefaults(changing, { ...changing, name: "更名" }).format).toBe(6);
+  expect(withDefaults(changing, { ...changing, name: "改名" }).format).toBe(6);
 });

@@ -14,7 +14,7 @@ const stage = (name: string): Line => ({
     does: "办理",
     who: above,
     basis: { text: "本区设定", tag: "D" },
-    answers: [{ answer: "done", label: "已办理", means: "done" }],
+    answers: [{ answer: "done", label: "已办好", means: "done" }],
   },
 });
 const plain: Definition = {

@@ -26,7 +26,7 @@ const works = {
   form,
   order: [
     stage("review", { answer: "agree", label: "同意", means: "consent" }),
-    stage("cash", { answer: "done", label: "已办理", means: "done" }),
+    stage("cash", { answer: "done", label: "已办好", means: "done" }),
   ],
 } as Definition;
 

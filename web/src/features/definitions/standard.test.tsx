@@ -13,7 +13,7 @@ it("warns only of a future day and of imported rows", () => {
   const render = (day: string, imported: number) =>
     renderToStaticMarkup(<StandardDay figures={[]} imported={imported} value={day} onChange={vi.fn()} />);
   expect(render("2026-09-23", 0)).not.toContain('role="alert"');
-  expect(render("2026-09-24", 0)).toContain("会多发");
+  expect(render("2026-09-24", 0)).toContain("将造成多发");
   expect(render("", 12)).toContain("导入的 12 条");
 });
 
@@ -56,5 +56,5 @@ it("counts ended cases apart, and gives the arrears above the button", () => {
       <Confirmation kind="allowance" order={order} onDone={vi.fn()} />
     </QueryClientProvider>,
   );
-  expect(html).toMatch(/在办的 2 件；另有 1 件已结束.*应补发 51.00 元.*<button/);
+  expect(html).toMatch(/在办 2 件；另有 1 件已结束.*应补发 51.00 元.*<button/);
 });

@@ -135,7 +135,7 @@ describe("tiers by amount", () => {
     const graph = graphOf(three, picture as NonNullable<Proof["picture"]>, undefined, (gap) => gaps.push(gap));
     graph.edges[0]?.insert?.onClick();
     expect(gaps).toEqual([{ spot: { index: 3 }, label: "在第 3 步之后添加步骤" }]);
-    expect(graph.steps.map((s) => s.title)).toEqual(["1 review", "4 done", "5 到「审核」"]);
+    expect(graph.steps.map((s) => s.title)).toEqual(["1 review", "4 done", "5 转到「审核」"]);
   });
 });
 

@@ -36,7 +36,7 @@ it("asks for every number that decides: an empty cell is no zero", () => {
   expect(fault(changed({ "chair/vote/乙/for": "" }))).toContain("主任 乙 赞成");
   expect(fault(changed({ "chair/vote/乙/against": "", "chair/vote/乙/abstain": "" }))).toBeUndefined();
   expect(fault({ ...empty, cells: { issued: "0", returned: "0" } })).toBeUndefined();
-  expect(fault(changed({ "member/void": "1.5" }))).toContain("委员的无效票写的是“1.5”");
+  expect(fault(changed({ "member/void": "1.5" }))).toContain("委员的无效票当前为“1.5”");
   expect(fault({ ...changed({ "chair/other/0/for": "3" }), others: { chair: [false] } })).toContain("姓名");
 });
 

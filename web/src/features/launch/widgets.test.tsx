@@ -18,5 +18,5 @@ it("shows how to write a day with an example from the current year", () => {
       </MeContext.Provider>
     </QueryClientProvider>,
   );
-  expect(field).toContain("请写成 2031-03-24 的样子");
+  expect(field).toContain("格式如 2031-03-24");
 });

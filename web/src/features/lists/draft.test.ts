@@ -22,6 +22,6 @@ it("keeps a colleague's changes when the list has moved", () => {
 });
 
 it("refuses a keyword of one character", () => {
-  expect(keywordFault("拆违、拆")).toContain("「拆」太短");
+  expect(keywordFault("拆违、拆")).toContain("「拆」过短");
   expect(keywordFault("拆违， 征迁")).toBe("");
 });

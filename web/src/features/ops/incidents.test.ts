@@ -19,7 +19,7 @@ describe("byKind", () => {
 describe("stateWords", () => {
   it("names who has it, and how it ended", () => {
     expect(formatState({ state: "open" })).toBe("待处置");
-    expect(formatState({ state: "assigned", assignee_name: "示例-白运" })).toBe("已指派 示例-白运");
+    expect(formatState({ state: "assigned", assignee_name: "示例-白运" })).toBe("跟进人：示例-白运");
     expect(formatState({ state: "resolved", how: "原因已消除" })).toBe("已解决：原因已消除");
   });
 });

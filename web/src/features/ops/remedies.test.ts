@@ -18,7 +18,7 @@ it("wants a reason for every remedy, and blanks are none", () => {
 
 it("wants what the remedy asks for", () => {
   const reason = "理由";
-  expect(missingInOrder(remedy({ target: true }), { reason })).toEqual(["请选择受理方"]);
+  expect(missingInOrder(remedy({ target: true }), { reason })).toEqual(["请选择接收人"]);
   expect(missingInOrder(remedy({ target: true }), { reason, target: { unit: "XW", role: "operator" } })).toEqual([]);
   expect(missingInOrder(remedy({ days: 15 }), { reason })).toEqual(["请填写延长的天数（1 至 15）"]);
   expect(missingInOrder(remedy({ days: 15 }), { reason, days: 3 })).toEqual([]);

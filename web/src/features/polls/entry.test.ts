@@ -15,12 +15,12 @@ it("offers a second entry only to those who may make it", () => {
 it("names the entry period only while it runs", () => {
   const poll = { closes: "2026-05-28T16:00:00Z", entry_until: "2026-06-01T16:00:00Z" };
   expect(entryPeriod(poll, new Date("2026-06-01T15:59:00Z"))).toContain("录入期限为");
-  expect(entryPeriod(poll, new Date(poll.entry_until))).toContain("录的，开票前仍可复录");
+  expect(entryPeriod(poll, new Date(poll.entry_until))).toContain("已初录的，开票前仍可复录");
   expect(entryPeriod({ ...poll, entry_until: poll.closes }, new Date(poll.entry_until))).toBe("");
 });
 
 it("promises no new entry after the count", () => {
-  expect(asideHint({ state: "closed", entering: true })).toContain("重新录入");
+  expect(asideHint({ state: "closed", entering: true })).toContain("可在录入期限内重新录入");
   expect(asideHint({ state: "closed" })).toContain("无法重新录入");
 });
 

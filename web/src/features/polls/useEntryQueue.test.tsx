@@ -37,9 +37,6 @@ it("keeps a note of each queued ballot, without its choice, until it is recorded
   queue?.dismiss("0018");
 
   const notes = refusalNotes("li", "XW-1", "paper").read();
-  expect(notes.map((note) => note.voter + note.outcome).sort()).toEqual([
-    "0017录入结果未知",
-    "0018录入结果未知",
-  ]);
+  expect(notes.map((note) => note.voter + note.outcome).sort()).toEqual(["0017录入结果未知", "0018录入结果未知"]);
   expect([...items.values()].join()).not.toContain("yes");
 });

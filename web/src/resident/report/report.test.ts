@@ -75,7 +75,7 @@ describe("a form", () => {
 
 it("reads a code in any width and spacing", () => {
   expect(codeProblem("１２３４　5678-9012 3456")).toBeUndefined();
-  expect(codeProblem("1234")).toContain("现在是 4 位");
+  expect(codeProblem("1234")).toContain("已输入 4 位");
   expect(codeProblem("XW-BS-2026-001")).toContain("办件编号");
   expect(grouped("1234567890123456")).toBe("1234 5678 9012 3456");
 });

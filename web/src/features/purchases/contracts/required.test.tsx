@@ -188,7 +188,7 @@ const blanks: Record<string, Partial<TermsForm>> = {
   签订日期: { signed: "" },
   履行开始日期: { term: { ...terms.term, from: "" } },
   履行截止日期: { term: { ...terms.term, until: "" } },
-  验收后付款期限（日）: { within: undefined },
+  "验收后付款期限（日）": { within: undefined },
   采购预算: { budget: undefined },
   已批复预算的年度: { year: undefined },
   该年度预算: { granted: undefined },

@@ -19,7 +19,7 @@ form:
   - {name: urgency, title: 缓急, type: choice, choices: [{title: 一般}, {title: 急需}]}
   - {name: source, title: 需求来源, type: choice, choices: [{title: 网格走访}, {title: 居民报事}, {title: 协商议事}, {title: 其他}]}
   - {name: provider, title: 单位名称, type: text, most: 200, at: resource, help: 填写提供资源的全部单位，完成后将公开}
-  - {name: sort, title: 资源类别, type: choice, at: resource, choices: [{title: 服务}, {title: 场地}, {title: 人员}, {title: 资金、物资}, {title: 涉及多类}]}
+  - {name: sort, title: 资源类别, type: choice, at: resource, choices: [{title: 服务}, {title: 场地}, {title: 人员}, {title: 资金、物资}, {title: 几类都有}]}
   - {name: offers, title: 资源内容, type: long, at: resource, help: 写明资源的内容、数量和可用时间}
   - {name: scheme, title: 项目内容, type: long, most: 1000, at: plan, help: 项目完成后将公开}
   - {name: funding, title: 经费来源, type: text, at: plan, help: 无需经费的，填写“不需要”}

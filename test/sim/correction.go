@@ -107,7 +107,7 @@ func (c *Case) SettleCorrection(proposer *Actor, hasEffect func() bool) string {
 func (c *Case) answerConfirmation(proposer *Actor, agrees bool) bool {
 	body := Object{"action": procedure.ActAnswer, "answer": procedure.Agree}
 	if !agrees {
-		body["answer"], body["opinion"] = procedure.Object, "修改前的内容没有错。"
+		body["answer"], body["opinion"] = procedure.Object, "原来的内容没有错。"
 	}
 
 	for _, t := range c.OpenTasks() {

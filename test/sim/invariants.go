@@ -193,7 +193,7 @@ func (c *Case) checkClosed(e cases.EventView) {
 		c.Failf("closed.task", "a task is still open")
 	}
 
-	r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结后再试。"})
+	r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"})
 	if r.Status != http.StatusConflict {
 		c.Failf("closed.takes", "a closed case answers an action with %s", r)
 	}

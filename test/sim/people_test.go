@@ -204,7 +204,7 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 				require.Empty(t, task.Card)
 				require.Equal(t, w.Today().String(), task.Day)
 				require.Equal(t, procedure.CardRed, c.Case.Card)
-				require.Regexp(t, `^现在等 `+other.Name+`.*本环节已超期 \d+ 个工作日，超期时由 区委社会工作部 手上`, c.Sentence.Text)
+				require.Regexp(t, `^当前等待 `+other.Name+`.*本环节已超期 \d+ 个工作日，超期时由 区委社会工作部 承办`, c.Sentence.Text)
 
 				answer := map[procedure.Action]procedure.Answer{
 					procedure.ActAddBefore: procedure.Agree,

@@ -109,7 +109,7 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 	}
 	attempts := []*Response{
 		f.person.Post(path+"/slip", Object{}),
-		f.person.Post(path+"/actions", Object{"action": procedure.ActWithdraw, "opinion": "无需再办理。"}),
+		f.person.Post(path+"/actions", Object{"action": procedure.ActWithdraw, "opinion": "不再办理。"}),
 	}
 
 	for _, t := range c.OpenTasks() {

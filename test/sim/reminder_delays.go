@@ -161,7 +161,7 @@ func (d *Delayer) interrupt(by *Actor, begin Object, end procedure.Action) {
 		return
 	}
 	w.Advance(w.Now().Add(time.Duration(w.Between(1, 150)) * time.Hour))
-	c.Act(by, Object{"action": end, "opinion": "已核实。"})
+	c.Act(by, Object{"action": end, "opinion": "已经核实。"})
 }
 
 // nameDeputy has somebody delegate to a new colleague for some days (委托授权).

@@ -132,7 +132,7 @@ var (
 	wordTable = regexp.MustCompile(`(?s)<w:tbl>.*?</w:tbl>`)
 	// recordLine matches the lines of a document that number the record or the versions of the form, or say that
 	// nobody has answered.
-	recordLine = regexp.MustCompile(`末条摘要|^申请表第\d+版|公布以后改过的得票|^尚无意见｜`)
+	recordLine = regexp.MustCompile(`末条摘要|记录核对码|^申请表第\d+版|公布后更正的得票|^尚无意见｜`)
 )
 
 // wordLines puts each paragraph, and each row of a table, on a line.
@@ -141,7 +141,7 @@ var wordLines = strings.NewReplacer("</w:p></w:tc>", "｜", "</w:p>", "\n", "</w
 // readSentences returns the sentences of a Word file, without its history of the form, which keeps the slip.
 func readSentences(file []byte) []string {
 	markup := wordTable.ReplaceAllStringFunc(wordLines.Replace(wordMarkup(file)), func(table string) string {
-		if text := stripTags(table); strings.HasPrefix(text, "栏目｜原来｜改为") || strings.HasPrefix(text, "职务｜姓名｜原来｜现在") {
+		if text := stripTags(table); strings.HasPrefix(text, "字段｜原内容｜更改后") || strings.HasPrefix(text, "职务｜姓名｜更正前｜更正后") {
 			return ""
 		}
 		return table
@@ -208,7 +208,7 @@ func splitSentences(text string) []string {
 var (
 	// serialNumbers matches what a correction may change in any text: random ids, digests, and the numbers of
 	// notices and events.
-	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|核对码 ?[0-9a-f]{8}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|经过第 ?\d+ ?条|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
+	serialNumbers = regexp.MustCompile(`[A-Z2-7]{26}|[0-9a-f]{12,}|核对码 ?[0-9a-f]{8}|[0-9A-Z]{4}(?:[- ][0-9A-Z]{4}){2,}|第 ?\d+ ?[号版]|办理记录第 ?\d+ ?条|\.n?\d+\b(?:$|")|:\d\d\.\d+`)
 	// listVersion matches the number of a list's version. A correction publishes one more.
 	listVersion = regexp.MustCompile(`清单 ?\S+? ?版自|清单变更公告（[^）]+）`)
 	// tallyOfStage matches a sentence that counts the answers of a stage, also those of a unit that was
@@ -216,7 +216,7 @@ var (
 	tallyOfStage = regexp.MustCompile(`^[^｜]+：[^｜，]+ ?\d+(?:，[^｜，]+ ?\d+)*$`)
 	// lapsedAnswer matches the row of an answer that no longer counts. A unit that is heard only after the
 	// correction has none.
-	lapsedAnswer = regexp.MustCompile(`已失效）`)
+	lapsedAnswer = regexp.MustCompile(`更正，已失效）`)
 	// droppedTask matches the row of a task that the case has closed without an answer.
 	droppedTask = regexp.MustCompile(`｜系统｜?$`)
 	// roundOfStage matches the round of a stage. A correction that replaces an open task begins a new one.

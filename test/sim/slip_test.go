@@ -75,7 +75,7 @@ func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 	for rule, check := range map[string]func(*slipRun){
 		"slip.final.remedy": func(s *slipRun) { s.checkFinal(final, "已经交接，不能再更正。", caseState{}) },
 		"slip.final.changed": func(s *slipRun) {
-			s.checkFinal(final, "无法更正。请申诉。", caseState{form: Object{"term": 1}})
+			s.checkFinal(final, "不能再更正。请申诉。", caseState{form: Object{"term": 1}})
 		},
 		"slip.alone": func(s *slipRun) {
 			s.made.preview.Notices = []cases.CorrectionNoticePreview{{}}

@@ -44,7 +44,7 @@ func (w *World) TryAlone(step, number string, attempt func(k *Takeover) (complet
 	}
 
 	for _, id := range w.proposals(before...) {
-		path, reason := "/remedies/"+id+"/decline", Object{"reason": "本人未提出。"}
+		path, reason := "/remedies/"+id+"/decline", Object{"reason": "本人没有提出。"}
 		if !w.Auditor.Post(path, reason).OK() { // it concerns himself
 			w.Operator.Post(path, reason).Must()
 		}

@@ -34,11 +34,11 @@ func TestTheJointReviewSeesTheHearingsAndTheDayOfTheDecision(t *testing.T) {
 		c := sim.MustFile(clerk, "admission", form)
 		answerStage(c, "formal-review", procedure.Accept)
 		require.NotContains(t, sim.ApprovalText(c, clerk), "不同意见")
-		sim.SendAnswer(c, "street-hearing", procedure.Object, sim.Reply{Opinion: "人员不足。"}).Must()
+		sim.SendAnswer(c, "street-hearing", procedure.Object, sim.Reply{Opinion: "人手不够。"}).Must()
 		sim.SendAnswer(c, "community-hearing", procedure.Agree, sim.Reply{}).Must()
 
 		text := sim.RequireWords(t, sim.ApprovalText(c, clerk), "听取街道意见：不同意 1", "听取社区意见：同意 1")
-		require.Regexp(t, `(?s)不同意见[^（]+（听取街道意见）：不同意\s*人手不够。.*社区做什么`, text, "an objection comes first")
+		require.Regexp(t, `(?s)不同意见[^（]+（听取街道意见）：不同意\s*人手不够。.*社区工作内容`, text, "an objection comes first")
 
 		open := c.OpenTasks()[0]
 		var task cases.TaskDetail

@@ -69,7 +69,7 @@ func TestAWrongFileOfAnAnswerIsReplaced(t *testing.T) {
 
 		sim.RequireWords(t,
 			string(by.Get("/cases/"+c.Number+"/events").Must().Body),
-			"（传错了）"+voucher.Files[0].Name,
+			"（误传）"+voucher.Files[0].Name,
 			body["files"].([]string)[0],
 		)
 		require.False(t, by.Post(path, body).OK(), "it has been corrected")

@@ -34,7 +34,7 @@ func fileRevision(w *sim.World, ops map[string]string) *sim.Case {
 		if op := ops[item.Case]; op != "" {
 			changes = append(changes, sim.Object{
 				"op":   op,
-				"item": sim.Object{"no": item.No, "title": " 在供应商网页注册的名称与此不一致，请对照", "kind": "assist"},
+				"item": sim.Object{"no": item.No, "title": "另一个名称", "kind": "assist"},
 			})
 		}
 	}
@@ -80,7 +80,7 @@ func TestWorkThatARevisionRemovesEndsAlsoAfterARecovery(t *testing.T) {
 
 		listed := w.ListedItems()
 		require.Len(t, listed, 1)
-		require.Equal(t, " 在供应商网页注册的名称与此不一致，请对照", listed[0].Title)
+		require.Equal(t, "另一个名称", listed[0].Title)
 		require.Equal(t, []any{changed.Number, was.Start, was.ValidUntil, was.Communities},
 			[]any{listed[0].Case, listed[0].Start, listed[0].ValidUntil, listed[0].Communities})
 

@@ -104,7 +104,7 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 
 	// docs/handbook/lists.md
 	publishSampleList(w)
-	const reason, mention = "由我局负责，社区只告知居民", "告知居民" + forbiddenWork + "由我局负责"
+	const reason, mention = "由我局负责，社区只告知居民", "告知居民，" + forbiddenWork + "由我局负责"
 	probe(false, "forbidden work", sim.Object{"title": forbiddenWork, "not_negative": reason})
 	probe(false, "a mention of forbidden work", sim.Object{"content": mention})
 	probe(true, "a mention of forbidden work with a reason", sim.Object{"content": mention, "not_negative": reason})

@@ -60,7 +60,7 @@ func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 			require.True(t, refused.Says("admission.expired"), "%s", refused)
 		}
 
-		sim.SendAnswer(undecided, "decision", procedure.Object, sim.Reply{Opinion: "已过期"}).Must()
+		sim.SendAnswer(undecided, "decision", procedure.Object, sim.Reply{Opinion: "已经过期"}).Must()
 		w.PlayOut()
 		require.Equal(t, procedure.Rejected, undecided.Case.State)
 		require.Equal(t, procedure.Lapsed, unpublished.Case.State)

@@ -32,7 +32,7 @@ func TestAWithdrawnEmergencySaysSoAndIsNotWithdrawnAgain(t *testing.T) {
 		page := w.ReadPage(c.Number)
 		require.NotNil(t, page.Case.WithdrawnAt)
 		require.Equal(t, "已撤销，待结清经费", page.Case.EndName)
-		require.Contains(t, page.Sentence.Text, "已撤销，待结清经费。现在等")
+		require.Contains(t, page.Sentence.Text, "已撤销，待结清经费。当前等待")
 		require.True(t, w.Auditor.Get("/events?after=0&type=case.withdrawn").Must().Mentions(c.Number))
 
 		require.True(t, withdrawalOf(c).Irrelevant)

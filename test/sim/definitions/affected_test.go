@@ -63,7 +63,7 @@ func TestTheHolderHearsThatAMigrationHasTakenHisTask(t *testing.T) {
 		d.Stage("review").Who.Role = procedure.StreetHead
 		require.True(t, w.Publish(DraftDefinition(w, kind, &d)))
 		require.Empty(t, Migrate(w, kind)[0].Refusal)
-		sim.RequireWords(t, strings.Join(sim.MessagesOf(office, notify.Update), ""), "改按新版办理", "「街道审核」不用再办")
+		sim.RequireWords(t, strings.Join(sim.MessagesOf(office, notify.Update), ""), "改按新版办理", "「街道审核」无需继续办理")
 	})
 }
 

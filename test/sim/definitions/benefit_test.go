@@ -214,7 +214,7 @@ func TestABenefitMovesToANewHandlerOnceItsReadersAreConfirmed(t *testing.T) {
 			w.Admin.Post(path, sim.Object{
 				"version":     2,
 				"cases":       []string{c.Number},
-				"reason":      "的办理人",
+				"reason":      "换了办理人",
 				"new_readers": confirmed,
 			}).Into(&order)
 			w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
@@ -245,7 +245,7 @@ func TestACaseAtARemovedStageGoesOnAtTheNext(t *testing.T) {
 
 		d.Order = withoutLine(d.Order, "vet") // a notice follows, which a migration would not publish
 		require.True(t, w.Publish(DraftDefinition(w, kind, &d)))
-		require.Contains(t, Migrate(w, kind)[1].Refusal, "，新版已删除该步骤，且无可继续办理的后续环节")
+		require.Contains(t, Migrate(w, kind)[1].Refusal, "无可继续办理的后续环节")
 	})
 }
 

@@ -43,7 +43,7 @@ order:
   - {name: few, when: [{of: present, at_least: 10, not: true}], go: failed}
   - {name: file, ask: {title: 归档, who: {role: street.counsel, at: initiator}, USUAL]}}
   - end: {state: completed, text: 已办结}
-  - {name: failed, show: {title: 改期公告, text: 人数不足，另行开会。}}
+  - {name: failed, show: {title: 改期公告, text: 人数不够，另行开会。}}
   - {name: anew, go: call}
 `),
 			).Kind,

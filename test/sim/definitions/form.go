@@ -211,13 +211,13 @@ func (f formFiller) spoil(lawful sim.Object, stage string) (form sim.Object, mis
 		wrong = []any{"990101400302001", "990101194013020010", "不记得"}
 	case field.Type == procedure.FieldRows:
 		rows, _ := form[field.Name].([]any)
-		wrong = []any{slices.Repeat(rows, s.MaxItems+1), []any{sim.Object{"无此列": 1}}}
+		wrong = []any{slices.Repeat(rows, s.MaxItems+1), []any{sim.Object{"没有这一列": 1}}}
 	case s.Type == "array":
 		wrong = []any{[]string{"9999"}, []string{sim.DistrictCode}}
 	case s.MaxLength > 0:
 		wrong = []any{strings.Repeat("长", s.MaxLength+1)}
 	default:
-		wrong = []any{"无此项"}
+		wrong = []any{"没有这一项"}
 	}
 
 	if f.writes(field, stage) && !field.Optional && s.Type != "boolean" {

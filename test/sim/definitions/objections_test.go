@@ -115,7 +115,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		require.True(t, object(first, "旧的公示").Says("objection.closed"))
 		second := list(clerk).Notice
 		require.NotEqual(t, first, second)
-		object(second, "投票码已多次输入错误。请仔细核对通知信上的 16 位字符，输入正确即可打开；也可扫描信上的二维码，或改用纸质表决票。").Must()
+		object(second, "还是不对").Must()
 		pass()
 		reply(head, 3).Must()
 		world.Observe()

@@ -146,7 +146,7 @@ func (a *author) write() *flow.Definition {
 	}
 	d.Order = slices.Concat(d.Order, []flow.Line{
 		{Name: "done", End: &flow.End{State: procedure.Completed, Text: "已批准 {amount}"}},
-		{Name: "rejected", End: &flow.End{State: procedure.Rejected, Text: "未予批准"}},
+		{Name: "rejected", End: &flow.End{State: procedure.Rejected, Text: "没有批准"}},
 	}, a.detours)
 	return d
 }

@@ -28,7 +28,7 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 			})
 		}
 		answer := func(by *sim.Actor, c *sim.Case, body sim.Object) *sim.Response {
-			body["action"], body["opinion"] = "answer", "已处理"
+			body["action"], body["opinion"] = "answer", "已经处理"
 			return sim.Act(by, c.OpenTasks()[0].ID, body)
 		}
 		follow := func(c *sim.Case) residents.Followed { return FollowCode(resident, world.Library().Codes[c.Number]) }
@@ -90,11 +90,11 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		join()
 		answer(worker, lead, sim.Object{"answer": "solved"}).Must()
 		seen := resident.Post("/public/cases/follow", sim.Object{"code": world.Library().Codes[second.Number]})
-		require.Contains(t, string(seen.Body), `"note":"已处理"`)
+		require.Contains(t, string(seen.Body), `"note":"已经处理"`)
 		require.NotContains(t, string(seen.Body), lead.Number)
 		var joined cases.CaseDetail
 		hotline.Get("/cases/" + second.Number).Into(&joined)
-		require.Equal(t, lead.Tasks[0].Holder.UnitName+"已处理", joined.Replies[0].Unit+joined.Replies[0].Text)
+		require.Equal(t, lead.Tasks[0].Holder.UnitName+"已经处理", joined.Replies[0].Unit+joined.Replies[0].Text)
 		require.True(t, object(second, "reopen").Says("resident.not_asked"))
 		answer(hotline, lead, sim.Object{"answer": "satisfied"}).Must()
 		require.Equal(t, procedure.Completed, second.Case.State)

@@ -45,7 +45,7 @@ func TestTheFilerOfALeaveIsToldOnce(t *testing.T) {
 		requireOneMessage(t, filer, "已准假")
 
 		filer, c = file(1, 1)
-		sim.SendAnswer(c, "deputy", procedure.Object, sim.Reply{By: head, Opinion: "人员不足"}).Must()
+		sim.SendAnswer(c, "deputy", procedure.Object, sim.Reply{By: head, Opinion: "人手不够"}).Must()
 		requireOneMessage(t, filer, "理由：人手不够。")
 
 		filer, c = file(1, 1)

@@ -53,7 +53,7 @@ const LiftByVote = stepsHead + "public: true\n" + stepsReview + `  - name: vote
       take: {estate: matter}
       write: {title: "{matter}加装电梯", question: "是否同意{matter}加装电梯？"}
       set: {animal: UNIT_LIFT, rule: lift.cc278, counting: owner, proposer: unit_owners, vote_only: true}
-  - {when: [{of: vote, is: [rejected]}], end: {state: rejected, text: "未通过：{vote.all}/{vote.cast}/{vote.agreed}"}}
+  - {when: [{of: vote, is: [rejected]}], end: {state: rejected, text: "没有通过：{vote.all}/{vote.cast}/{vote.agreed}"}}
   - {when: [{of: vote.agreed, share: {num: 1, den: 2, of: vote.all}}], end: {state: completed, text: "通过：{vote.all}/{vote.cast}/{vote.agreed}"}}
   - end: {state: completed, text: 同意的不到一半}
 `

@@ -65,7 +65,7 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		c := file(false)
 		own, beside := c.OpenTasks()[0], c.OpenTasks()[1]
 		require.Equal(t, procedure.Service, own.Holder.Role)
-		require.Contains(t, c.Sentence.Text, "现在等 "+platformName)
+		require.Contains(t, c.Sentence.Text, "当前等待 "+platformName)
 		require.NotContains(t, string(platform.Account.Get("/cases/"+c.Number).Must().Body), "13900000731")
 		require.Contains(t, string(office.Get("/cases/"+c.Number).Must().Body), "13900000731")
 		require.True(t, director.Post("/tasks/"+own.ID+"/actions", sim.Object{"action": "urge"}).Says("urge.system"))

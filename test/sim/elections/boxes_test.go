@@ -31,7 +31,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		for _, station := range []string{"一站", "二站"} {
 			script.Sheet(station, 300, 300, EvenVotes(200, "主甲", "副甲", "委甲", "委戊"))
 		}
-		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "向不影响结果")
+		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "投向不影响结果")
 		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
 		script.Refused(script.Decide(script.Street, StageVoidBox, sim.Object{
 			"boxes":      []string{"三站"},
@@ -156,7 +156,7 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 			}
 			return sim.Object{"added": list}
 		}
-		script.Refused(script.Decide(script.Organiser, StageAddStation, added("一站")), "election.station", "已经有")
+		script.Refused(script.Decide(script.Organiser, StageAddStation, added("一站")), "election.station", "已存在")
 		script.Decided(script.Organiser, StageAddStation, added("错站"))
 		script.To("2026-11-22")
 		script.Decided(script.Organiser, StageAddStation, added("二站"))
@@ -205,7 +205,7 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 
 		script.To("2026-11-25")
 		script.Refused(collect(1, "二站"), "electorate.handout", "一站")
-		script.Refused(collect(9, "二站"), "count.repoll", "只限")
+		script.Refused(collect(9, "二站"), "count.repoll", "仅限")
 		collect(6, "二站").Must()
 		script.Refused(script.Decide(script.Street, StageRevokeBox, Boxes("二站")), "election.box", "已开始")
 		require.Contains(t, script.Board().Ballots[0].Sheets[1].NoSheet, "投票结束后")
@@ -270,7 +270,7 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.Sheet("一站", 600, 600, EvenVotes(500, "委甲"))
 		e.Decided(e.Street, StageVoidBox, Boxes("二站"))
 		e.Confirm()
-		require.Contains(t, e.LastNotice("罢免投票结果"), "向不影响结果")
+		require.Contains(t, e.LastNotice("罢免投票结果"), "投向不影响结果")
 
 		e.Paper("report", "", "罢免投票结果报告单", "罢免通过至少须 301 票", "委甲被罢免")
 		require.True(t, e.At("change"))

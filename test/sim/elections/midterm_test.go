@@ -231,7 +231,7 @@ func (e *ScriptedElection) finishShortByElection(day string, came int) {
 	e.Sheet("会场", came, came, map[string]int{"委丙": came - 15, "委丁": 15})
 	e.W.Observe()
 	e.Do(e.Witness, "witness", "agree", nil)
-	e.Paper("report", "&id=1", "反对、弃权栏的“—”表示全部")
+	e.Paper("report", "&id=1", "反对、弃权栏的“—”表示全部或部分投票站未录入")
 	e.Do(e.Street, "review", "agree", nil)
 	e.W.Observe()
 	require.Equal(e.T, procedure.Completed, e.Case.Case.State)

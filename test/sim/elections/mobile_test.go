@@ -24,7 +24,7 @@ func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 		e.UntilShortFinal()
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements("路人")), "election.mobile_voter", "没有路人")
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements(first, first+"（00001）")),
-			"election.mobile_voter", "重复选择，每")
+			"election.mobile_voter", "重复选择")
 		e.Submit("final", MobileArrangements(first, ShortVoterName(1)))
 		require.NotContains(t, e.LastNotice("投票时间和地点"), "幸福路")
 		require.Contains(t, e.LastNotice("流动票箱和工作人员"), "东箱：幸福路；2 人")

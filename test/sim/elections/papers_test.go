@@ -79,7 +79,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		require.Equal(t, 5, strings.Count(certificates, "办事处（盖章）\n2026年11月30日"))
 		script.Paper("filing", "", "予以备案")
 		for _, kind := range []string{"count_sheet", "register", "voter_cards"} {
-			script.Refused(script.PaperAs(script.Street, kind, "&id=2"), "document.used", "已经用过")
+			script.Refused(script.PaperAs(script.Street, kind, "&id=2"), "document.used", "已使用")
 		}
 		script.Paper("handover", "", "印章", "10 日内")
 		approval := documenttest.TextOf(t,

@@ -32,7 +32,7 @@ func (e *ScriptedElection) requalifies(name string) {
 func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPlace()
-		e.Refused(e.Decide(e.Organiser, "correct_roll", sim.Object{}), "amend.unchanged", "请填写除名或补登人")
+		e.Refused(e.Decide(e.Organiser, "correct_roll", sim.Object{}), "amend.unchanged", "请填写除名或补登人员")
 		struck := []sim.Object{
 			{"name": "赵迁", "ground": "moved"},
 			{"name": "钱重", "ground": "twice"},
@@ -297,7 +297,7 @@ func TestAFiledResultIsCorrectedWithoutAComplainant(t *testing.T) {
 		publish := func(form sim.Object) *sim.Response {
 			return sim.SendAnswer(c.Case, "reseat", procedure.Submit, sim.Reply{By: e.Street, Form: form, Attach: true})
 		}
-		e.Refused(publish(sim.Object{"voters": 849}), "ruling.voters", "发出了 850 张")
+		e.Refused(publish(sim.Object{"voters": 849}), "ruling.voters", "发出 850 张")
 		e.Refused(publish(sim.Object{"voters": 1700}), "ruling.voters", "须有 851 人投票")
 		publish(sim.Object{"voters": 1001, "erratum": "委丙的得票原为 0 票，现为 3 票"}).Must()
 		require.Len(t, c.NoticeTexts(""), 1, "nobody is answered")
@@ -319,5 +319,5 @@ func TestTheAuditNoticesARemovalWithoutAGround(t *testing.T) {
 	require.Empty(t, findGroundless("preselection", before, after, people))
 	after.Withdrawn = []string{"甲"}
 	require.Empty(t, findGroundless("final", before, after, people))
-	require.Equal(t, []string{"乙"}, findUnnamed("甲：原来公布当选。乙 130 票", nomineeNames(people), "：原公布当选"))
+	require.Equal(t, []string{"乙"}, findUnnamed("甲：原公布当选。乙 130 票", nomineeNames(people), "：原公布当选"))
 }

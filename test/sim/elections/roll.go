@@ -107,7 +107,7 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 
 	for _, id := range e.objections {
 		upheld := w.Chance(60)
-		e.street().Post(e.rollPath()+"/objections/"+id+"/answer", sim.Object{"answer": "已核实。", "upheld": upheld}).
+		e.street().Post(e.rollPath()+"/objections/"+id+"/answer", sim.Object{"answer": "已经核实。", "upheld": upheld}).
 			Must()
 		if upheld {
 			e.correctRoll()

@@ -109,7 +109,7 @@ func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 		require.Contains(t, e.Board().Ballots[0].Sheets[1].LeftOut, "20 人")
 		require.Empty(t, e.Board().Ballots[0].Sheets[0].LeftOut)
 		e.Confirm()
-		require.Contains(t, e.LastNotice("结果"), "向不影响结果")
+		require.Contains(t, e.LastNotice("结果"), "投向不影响结果")
 		require.EqualValues(t, 600, e.Board().Ballots[0].Result.Returned)
 		require.Contains(t, e.LastNotice("结果"), "流动票箱收回的选票多于公布的流动投票人数，未计入")
 	})

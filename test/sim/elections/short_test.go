@@ -226,7 +226,7 @@ func TestShortElection_NobodyLetsALateVettingPassALegalLimit(t *testing.T) {
 		head := e.W.Actor(e.Street.Unit, procedure.StreetHead)
 		e.Amend(head, "late_vetting")
 		e.Refused(e.Try(head, "late_vetting", "submit", nil), "election.late", "四川")
-		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "选举日（四川")
+		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "须推迟选举日（四川")
 	})
 }
 

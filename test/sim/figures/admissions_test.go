@@ -39,7 +39,7 @@ func playAdmissions(w *sim.World, check func(when string)) {
 	passWorkingDays(2)
 	unpaid.Act(w.Operator, sim.Object{"action": procedure.ActSuspend, "opinion": "等待核实。"}).Must()
 	check("with overdue reviews")
-	unpaid.Act(w.Operator, sim.Object{"action": procedure.ActContinue, "opinion": "已核实。"}).Must()
+	unpaid.Act(w.Operator, sim.Object{"action": procedure.ActContinue, "opinion": "已经核实。"}).Must()
 	answer(extended, procedure.Refuse)
 	withdraw(withdrawn)
 	extend(extendedLate)

@@ -128,7 +128,7 @@ func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
 		w.PlayOut()
 		require.Equal(t, []any{
 			procedure.Rejected,
-			fmt.Sprintf("未通过：%d/0/0", len(poll.areas)),
+			fmt.Sprintf("没有通过：%d/0/0", len(poll.areas)),
 		}, []any{parent.Case.State, parent.Case.Result})
 	})
 }

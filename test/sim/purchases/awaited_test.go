@@ -36,7 +36,7 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 
 		var page cases.CaseDetail
 		s.Clerk().Get("/cases/" + s.C.Number).Into(&page)
-		require.Contains(t, page.Sentence.Text, "现在等 供应商 提交响应文件，")
+		require.Contains(t, page.Sentence.Text, "当前等待 供应商 提交响应文件，")
 		require.Equal(t, "送餐、助浴。", page.Matter.Line)
 		require.Equal(t, []string{"260 万元", "公开招标"}, []string{page.Matter.Facts[0].Text, page.Matter.Facts[1].Text})
 		wait := page.Waits[len(page.Waits)-1]
@@ -50,6 +50,6 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 
 		var desk record.Page[cases.TaskRow]
 		s.Clerk().Get("/tasks?box=todo").Into(&desk)
-		require.Contains(t, desk.Items[0].Sentence.Text, "需办理「澄清和修改」")
+		require.Contains(t, desk.Items[0].Sentence.Text, "可按需办理「澄清和修改」")
 	})
 }

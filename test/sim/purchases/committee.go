@@ -145,7 +145,7 @@ func (m *committeeTurn) decideSigns(online []*sim.Supplier) {
 // invite sends a link, and has the member declare.
 func (m *committeeTurn) invite(name string, form sim.Object) *expertBrowser {
 	var link purchaseapi.ScoringLink
-	m.By.Post(m.path+"/links", sim.Object{"name": name, "form": form, "why": "换手机"}).Must().Into(&link)
+	m.By.Post(m.path+"/links", sim.Object{"name": name, "form": form, "why": "换了手机"}).Must().Into(&link)
 	e := expertAt(m.W, name, link.URL)
 	e.enter().Must()
 	mustPage(e.declare("none", ""))

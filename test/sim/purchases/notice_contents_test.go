@@ -91,7 +91,7 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 		}
 		s.announce(nil)
 		s.bidOnline(0, "900000")
-		require.NotContains(t, sim.RequireWords(t, s.page(0), "文件开启后，接收单位查")+s.Public("/cg/"+s.C.Number), ended)
+		require.NotContains(t, sim.RequireWords(t, s.page(0), "文件开启后，接收单位")+s.Public("/cg/"+s.C.Number), ended)
 		require.NotContains(t,
 			sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "收款账户", "通知书发出之日起 5 个工作日内退还"), "本次采购已终止")
 		withdraw(2)
@@ -99,7 +99,7 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), ended, refund, "本次采购已终止", "保证金最迟 "+last.Long())
 		form := sim.RequireWords(t, ScriptedSmall{s}.paper(s.C, "approval"), "任务取消。", "中途停止")
 		require.NotContains(t, form, "办件已结束")
-		require.NotContains(t, sim.RequireWords(t, s.page(0), ended+"，您递交的响应文件不再开启"), "文件开启后，接收单位查")
+		require.NotContains(t, sim.RequireWords(t, s.page(0), ended+"，您递交的响应文件不再开启"), "文件开启后，接收单位")
 
 		s.announce(sim.Object{"deposit": 0, "item": "助浴"})
 		withdraw(0)
@@ -151,7 +151,7 @@ func TestReplacedResultIsMarked(t *testing.T) {
 		challenge := s.challengeOnPaper("outcome")
 		s.Answer(challenge, "answer", "next", nil).Must()
 		s.award(s.C)
-		page := sim.RequireWords(t, s.Public("/cg/"+s.C.Number), void, "（已作废）", "\n质疑或者投诉成立，")
+		page := sim.RequireWords(t, s.Public("/cg/"+s.C.Number), void, "（已作废）", "\n质疑或投诉成立，")
 		require.Equal(t, 1, strings.Count(page, void))
 		sim.RequireWords(t, s.Public(""), "结果公告（已作废）", "结果公告</b>")
 		sim.RequireWords(t, string(s.Clerk().Get("/cases/"+s.C.Number+"/documents").Must().Body), "结果公告（已作废）")

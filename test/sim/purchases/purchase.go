@@ -315,7 +315,7 @@ func (p *purchaseRun) fillOptional(t *sim.Turn) {
 		"need":   {"qualifications": "有养老服务的经验", "advance_rate": 10, "bond_rate": 2},
 		"start":  {"place": "街道办事处 201 室", "deposit_account": "示例-街道办事处 6200 0001"},
 		"change": {"change_was": "每月回访一次。"},
-		"report": {"meeting": sim.Object{"day": w.Today().String(), "talks": "澄清了人员安排", "dissent": "无不同意见"}},
+		"report": {"meeting": sim.Object{"day": w.Today().String(), "talks": "澄清了人员安排", "dissent": "没有不同意见"}},
 		"result": demandedFields("result"),
 		"signed": {"contract_no": "HT-" + p.Number, "pay_within": 30, "performance_bond": 100_00},
 	}[t.Task.Stage])
@@ -327,7 +327,7 @@ func (p *purchaseRun) fillOptional(t *sim.Turn) {
 	if (w.Tape != nil || p.form.Version >= 2) && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
 		p.sole = p.interested()[0]
 		maps.Copy(t.Form, sim.Object{
-			"sole":         sim.Object{"supplier": p.sole.Name, "address": "江宁路 20 号", "reasons": "本区仅有一家"},
+			"sole":         sim.Object{"supplier": p.sole.Name, "address": "江宁路 20 号", "reasons": "本区只有这一家"},
 			"sole_experts": []sim.Object{{"name": "示例-论证人", "employer": "示例-职业学院", "title": "教授", "opinion": "同意"}},
 			"finance":      sampleContact,
 		})

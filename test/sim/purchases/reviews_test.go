@@ -212,7 +212,7 @@ func TestARulingIsCopiedToFinanceAndPassesTheAwardOnOnlyWhileEnoughAreQualified(
 		letter := s.challengeOnPaper("outcome")
 		r := s.Answer(letter, "answer", "next", nil)
 		s.Refused(r, "remedy.ruling")
-		sim.RequireWords(t, string(r.Body), "不足法定数")
+		sim.RequireWords(t, string(r.Body), "不足法定数量")
 		uphold(letter, "anew")
 		s.Task(s.C, "again")
 	})

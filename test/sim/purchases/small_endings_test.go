@@ -27,7 +27,7 @@ func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 	PlaySmall(t, func(s ScriptedSmall) {
 		withdrawn := s.displayed("演出")
 		last := sim.AddWorkingDays(s.W.Today(), 3)
-		until := "到 " + last.Long() + ""
+		until := "截至 " + last.Long()
 
 		sim.RequireWords(t, s.Public(""), until)
 		require.NotContains(t,

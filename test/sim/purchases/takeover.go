@@ -55,7 +55,7 @@ func (p *purchaseRun) resetAlone(s *sim.Supplier) {
 		}
 
 		used := w.Stranger("clerk as "+s.Name).PostForm("//gys/password/new", form).Status == http.StatusSeeOther
-		w.Operator.Post("/supplier-resets/"+reset.ID, sim.Object{"confirmed": false, "why": "供应商未提出。"})
+		w.Operator.Post("/supplier-resets/"+reset.ID, sim.Object{"confirmed": false, "why": "供应商没有提出。"})
 		return confirmed || used
 	})
 }

@@ -40,8 +40,8 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		sim.SendAnswer(complaint.Case, "reseat", procedure.Submit, sim.Reply{By: e.Street, Form: form, Attach: true}).
 			Must()
 
-		report := e.Paper("report", "", "后有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正后当选", "票数有误，更正后未当选")
-		require.NotRegexp(t, "(结果：|至此当选：).*委乙", report)
+		report := e.Paper("report", "", "结果公布后有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正后当选", "票数有误，更正后未当选")
+		require.NotRegexp(t, "(结果：|累计当选：).*委乙", report)
 		const note = "更正：委丙当选，委乙未当选。本公告与此不一致的内容不再有效。"
 		require.Contains(t, printedResultNotice(e), note)
 		require.NotContains(t, e.Paper("certificates", "", "委丙："), "委乙")
@@ -55,7 +55,7 @@ func TestPapers_NameNoWinnerWhoseElectionIsVoid(t *testing.T) {
 		e.UntilFiled()
 		chair := sim.Object{"scope": "offices", "offices": []string{"chair"}, "ground": "count", "reason": "经查属实"}
 		e.Another(e.Street, "election-void", e.About(nil)).Do(e.Street, "annul", "submit", chair)
-		report := e.Paper("report", "", "后有变动", "主甲 | 600 | — | — | 当选无效", "至此当选：副主任副甲")
+		report := e.Paper("report", "", "结果公布后有变动", "主甲 | 600 | — | — | 当选无效", "累计当选：副主任副甲")
 		require.NotContains(t, report, "主甲当选")
 		require.Contains(t, printedResultNotice(e), "主甲的当选已于")
 	})
@@ -83,7 +83,7 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 			}
 			require.NotContains(t, strike("00001"), "除名")
 			e.UntilFinal(elections.ScriptedPeople(elections.ScriptedNames...))
-			require.Contains(t, strike("00002", "00003"), "已经除名 3 人，现有 8 人")
+			require.Contains(t, strike("00002", "00003"), "已除名 3 人，现有 8 人")
 			e.Submit("final", sim.Object{})
 			e.Place("一站")
 			e.To("2026-11-22")

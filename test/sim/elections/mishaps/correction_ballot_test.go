@@ -141,7 +141,7 @@ func TestAfterTheFilingAComplaintSeatsTheTrueWinner(t *testing.T) {
 				sim.Reply{By: e.Street, Form: form, Attach: true})
 		}
 		e.Refused(reseat("副乙", 600), "ruling.reseated", "主任一栏未找到副乙")
-		e.Refused(reseat("主乙", 300), "ruling.reseated", "至少要 426 票")
+		e.Refused(reseat("主乙", 300), "ruling.reseated", "至少须 426 票")
 
 		reseat("主乙", 600).Must()
 

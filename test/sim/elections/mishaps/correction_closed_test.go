@@ -129,7 +129,7 @@ func TestThoseWhoWorkOnACaseLearnOfItsCorrection(t *testing.T) {
 		p := elections.FileScriptedParty(w)
 		sim.Correct(p.Case, p.Secretary, sim.Object{"term": 5}).Must()
 		require.Empty(t, sim.MessagesOf(p.Secretary, notify.Corrected), "nobody is told of their own act")
-		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "「第几届」已更正")
+		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "「届次」已更正")
 
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:1]}}).
 			Must()
@@ -153,7 +153,7 @@ func TestTheForecastReplaysCorrections(t *testing.T) {
 		sim.Act(p.Street, sim.OpenTask(p.Case, "reply").ID, sim.Object{"action": procedure.ActRead}).Must()
 		p.Nominate()
 		sim.Correct(p.Case, p.Street, sim.Object{"departments": p.Departments[:2]}).Must()
-		require.Contains(t, forecast().Sentence, "要看「确认更正」")
+		require.Contains(t, forecast().Sentence, "取决于「确认更正」")
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, "vetting#1", forecast().Steps[0].Step)
 	})

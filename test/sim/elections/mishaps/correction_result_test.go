@@ -92,7 +92,7 @@ func TestAnEarlierDayConfirmedLaterDoesNotShortenTheRegistration(t *testing.T) {
 		e.To("2026-11-01")
 		require.Empty(t, e.OpenStages())
 		e.To("2026-11-02")
-		e.Refused(tryOn(e, "2026-10-28", "roll", "submit", sim.Object{"voters": 1000}), "happened.day", "本环节为线")
+		e.Refused(tryOn(e, "2026-10-28", "roll", "submit", sim.Object{"voters": 1000}), "happened.day", "不得早于今日")
 		e.Submit("roll", sim.Object{"voters": 1000})
 		require.NotContains(t, sim.NoticeTexts(e.Case, "roll")[0], "张贴日期")
 	})
@@ -133,8 +133,8 @@ func TestOnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 		e.Do(e.Street, "review", "agree", nil)
 		e.HandOver()
 
-		e.IsFinal(e.Organiser, sim.Object{"people": renamed("主甲", "马小六")}, "换人员")
-		e.IsFinal(e.Organiser, sim.Object{"people": swapped(0, 1)}, "换人员")
+		e.IsFinal(e.Organiser, sim.Object{"people": renamed("主甲", "马小六")}, "更换人员")
+		e.IsFinal(e.Organiser, sim.Object{"people": swapped(0, 1)}, "更换人员")
 
 		// A winner who is respelt after the closing keeps his seat and his profile, and is no write-in.
 		people := renamed("主甲", "主佳")

@@ -64,7 +64,7 @@ func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) 
 		require.Contains(t, e.Cells("计票", "姓名", "说明"), []string{"主甲", "已经不是候选人"})
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 		e.To("2026-11-28")
-		e.Refused(e.Leaves("late_leave", "reinstated", "主甲"), "election.reinstated", "可撤销的人员：没有")
+		e.Refused(e.Leaves("late_leave", "reinstated", "主甲"), "election.reinstated", "可撤销的人员：无")
 	})
 }
 
@@ -160,7 +160,7 @@ func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 }
 
 func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T) {
-	for voters, want := range map[int]string{6: "足以改变结果", 3: "向不影响结果"} {
+	for voters, want := range map[int]string{6: "足以改变结果", 3: "投向不影响结果"} {
 		t.Run(want, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 				e.UntilPlace()

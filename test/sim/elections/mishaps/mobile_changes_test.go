@@ -15,7 +15,7 @@ func TestMobileChange_AStruckVoterDoesNotCount(t *testing.T) {
 		e.Submit("final", elections.MobileArrangements(elections.ShortVoterName(0), elections.ShortVoterName(1)))
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
-		e.Paper("register", "&id=1-2", "至多发票 1 张")
+		e.Paper("register", "&id=1-2", "最多发放选票 1 张")
 		e.To("2026-11-22")
 		e.Sheet("东箱", 2, 2, map[string]int{"主乙": 2})
 		require.Contains(t, e.Board().Ballots[0].Sheets[1].LeftOut, "1 人（不含已除名的 1 人）")
@@ -31,7 +31,7 @@ func TestMobileChange_ABoxLosesItsOnlyVoterFromAPaperRoll(t *testing.T) {
 			"struck_voters": []sim.Object{{"name": "赵一", "ground": "died"}},
 		})
 		e.To("2026-11-22")
-		require.NotContains(t, e.Paper("register", "&id=1-2", "至多发票 0 张"), "赵一")
+		require.NotContains(t, e.Paper("register", "&id=1-2", "最多发放选票 0 张"), "赵一")
 		e.Sheet("东箱", 1, 1, map[string]int{"主乙": 1})
 		require.NotEmpty(t, e.Board().Ballots[0].Sheets[1].LeftOut)
 	})
@@ -86,7 +86,7 @@ func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
 		unnamed["mobile"] = 3
 		require.Contains(t, e.Checked(e.Organiser, stage, form), "改为 4")
 		unnamed["mobile"] = 4
-		require.NotContains(t, e.Checked(e.Organiser, stage, form), "没有选")
+		require.NotContains(t, e.Checked(e.Organiser, stage, form), "未选定")
 		e.Decided(e.Organiser, stage, form)
 		require.Contains(t, e.LastNotice("流动票箱补充公告"), "西箱现有选民 4 人")
 	})

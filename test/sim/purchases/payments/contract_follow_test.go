@@ -43,7 +43,7 @@ func storeEntry(s purchases.ScriptedSmall, id string, e contracts.Entry) {
 func voidAsSystem(s purchases.ScriptedSmall, c *sim.Case) {
 	id := s.ContractOf(c).ID
 	storeEntry(s, id,
-		contracts.Entry{Key: id + ".void", By: procedure.SystemEngine, Void: &contracts.Void{Why: "已更正"}})
+		contracts.Entry{Key: id + ".void", By: procedure.SystemEngine, Void: &contracts.Void{Why: "已经更正"}})
 }
 
 func TestContract_KeepsItsAuthorThroughAConfirmedCorrection(t *testing.T) {

@@ -192,7 +192,7 @@ func TestLateness_ALateAcceptanceOfASmallContractStays(t *testing.T) {
 					"invoice":   "F-1",
 				}).Must()
 				require.NotEmpty(t, s.ContractOf(c).Missed)
-				require.Equal(t, isDatedBack, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("填验收日期"))
+				require.Equal(t, isDatedBack, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("所填验收日期"))
 
 				head := s.W.Actor(s.Street, procedure.StreetHead)
 				require.Equal(t, isDatedBack, s.Enter(head, c, "review", sim.Object{"seq": 2, "approved": true}).OK())

@@ -11,7 +11,7 @@ func TestAContractThatIsRegisteredAgainWithMoreTimeIsNotPaidAlone(t *testing.T) 
 	inEachVersion(t, purchases.LatestVersion(), func(s purchases.ScriptedSmall, version int) {
 		s.SignYear(version, sim.Object{"pay_within": 30})
 		page := s.ContractOf(s.C)
-		s.Clerk().Post("/contracts/"+page.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记有误"}}).Must()
+		s.Clerk().Post("/contracts/"+page.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记错了"}}).Must()
 
 		page.Terms.PayWithin = 60
 		s.Clerk().Post("/contracts", page.Terms).Must()

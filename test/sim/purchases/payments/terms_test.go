@@ -141,7 +141,7 @@ func TestASecondSigningIsComparedWithTheApprovedTerm(t *testing.T) {
 		c := approveYear(s, purchases.LatestSmallVersion())
 		s.Sign(c, sim.Object{"from": s.W.Today().String(), "until": s.W.Today().String()})
 		page := s.ContractOf(c)
-		s.Clerk().Post("/contracts/"+page.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记有误"}}).Must()
+		s.Clerk().Post("/contracts/"+page.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记错了"}}).Must()
 		s.Answer(c, "performance", "redo", nil).Must()
 		s.Sign(c, nil)
 		s.Clerk().Post("/contracts", page.Terms).Must()

@@ -27,7 +27,7 @@ func Quotes(pack string) []Quote {
 			{"filing_lead", "晚于今天 30 个工作日"},
 			{"urgent_regularisation", "10 个工作日内补办"},
 			{"reapplications", "再申请 1 次"},
-			{"decision", "审定 15 个工作日内"},
+			{"decision", "15 个工作日内审定"},
 		}
 	case "local.xw.consent":
 		return []Quote{
@@ -57,10 +57,9 @@ func Quotes(pack string) []Quote {
 		return []Quote{{"display", "公示 5 个工作日"}}
 	case "purchase":
 		return []Quote{
-			{"intent", "意向满 30 日"},
 			{"intent", "公开满 30 日"},
 			{"intent", "须提前 30 日公开"},
-			{"talks_window", "磋商文件发出后至少 10 日"},
+			{"talks_window", "磋商至少 10 日"},
 			{"opinions", "随即公示 7 日"},
 			{"term", "一般不超过 12 个月"},
 			{"term_long", "价格变化小的，不超过 36 个月"},
@@ -79,7 +78,7 @@ func Quotes(pack string) []Quote {
 
 // The phrases for the two values of the flag petition_either.
 const (
-	petitionBoth   = "人数和面积都须达到"
+	petitionBoth   = "人数和面积均须达到"
 	petitionEither = "人数或者面积须有一项达到"
 )
 

@@ -83,7 +83,7 @@ func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
 	f.Content = "只发放传单。扫码率由我局统计"
 	found := admission.Check(f, context())
 	i := slices.IndexFunc(found, func(f procedure.Finding) bool { return f.Code == "admission.negative_list" })
-	if i < 0 || found[i].Field != "content" || found[i].Stops || !strings.Contains(found[i].Message, "里的「扫码率」") {
+	if i < 0 || found[i].Field != "content" || found[i].Stops || !strings.Contains(found[i].Message, "中的「扫码率」") {
 		t.Errorf("findings: %v", found)
 	}
 

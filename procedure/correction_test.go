@@ -82,7 +82,7 @@ func TestDescribeChanges(t *testing.T) {
 		strings.ToUpper,
 	)
 	require.Equal(t, []string{
-		"日期：2026年11月2日 → 2026年11月20日", "金额：7.00 元 → 7,000.00 元", "方式：（没有填） → 纸质", "紧急：（没有填） → 是",
+		"日期：2026年11月2日 → 2026年11月20日", "金额：7.00 元 → 7,000.00 元", "方式：（未填写） → 纸质", "紧急：（未填写） → 是",
 		"得票 · 甲 · 票数：7 → 70", "社区：A → B",
 	}, slicex.Map(changes, func(c ChangedValue) string { return c.Title + "：" + c.Was + " → " + c.Now }))
 }
@@ -92,7 +92,7 @@ func TestListDifferences(t *testing.T) {
 	for name, c := range map[string]struct{ before, after, want string }{
 		"a changed sentence": {"标题\n甲得 7 票。乙得 9 票。", "标题\n甲得 70 票。乙得 9 票。", "原为：甲得 7 票\n现为：甲得 70 票"},
 		"an added one":       {"甲。", "甲。乙。", "原为：（无此项）\n现为：乙"},
-		"a removed one":      {"甲。甲。乙。", "甲。乙。", "原为：甲\n现为：（删去）"},
+		"a removed one":      {"甲。甲。乙。", "甲。乙。", "原为：甲\n现为：（删除）"},
 	} {
 		require.Equal(t, c.want+"\n其余内容不变。", ListDifferences(c.before, c.after).String(), name)
 	}

@@ -103,7 +103,7 @@ func TestEventText(t *testing.T) {
 			kind:    TaskAnswered,
 			actor:   deputy,
 			payload: Answered{Holder: street, Title: "会审", Label: "退回申请单位", Mode: Straight},
-			want:    "示例-李四 代 示例-王五（梧桐里街道办事处）办理「会审」：退回申请单位（直达）。",
+			want:    "示例-李四 代 示例-王五（梧桐里街道办事处）办理「会审」：退回申请单位（直达本环节）。",
 		},
 		{
 			kind:    TaskReminded,

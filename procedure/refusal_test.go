@@ -98,7 +98,7 @@ func TestWithoutAListNothingIsClean(t *testing.T) {
 		said += f.Code + " " + f.Message + "\n"
 	}
 
-	if !strings.Contains(said, "本区暂无清单") || strings.Contains(said, "没有相同事项") {
+	if !strings.Contains(said, "本区暂无清单") || strings.Contains(said, "未找到相同事项") {
 		t.Error(said)
 	}
 	if !strings.Contains(said, "admission.running 区商务局已申请相同的工作：XW-ZR-2026-001（办理中）") {

@@ -79,13 +79,13 @@ func TestSituationSay(t *testing.T) {
 		{
 			name: "waiting for an opinion",
 			in:   Situation{State: Running, Open: []Pending{ask(street, left(2))}},
-			want: "现在等 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，还剩 **2 个工作日**。",
+			want: "当前等待 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，剩余 **2 个工作日**。",
 			tone: ToneNormal,
 		},
 		{
 			name: "red",
 			in:   Situation{State: Running, Open: []Pending{red}},
-			want: "已红牌：**区财政局** 尚未办理「会审」，超期 3 个工作日，已上报 **区政府办**，上报时间 10月12日（周一）09:00。",
+			want: "已亮红牌：**区财政局** 尚未办理「会审」，超期 3 个工作日，已上报 **区政府办**，上报时间 10月12日（周一）09:00。",
 			tone: ToneRed,
 		},
 		{
@@ -100,13 +100,13 @@ func TestSituationSay(t *testing.T) {
 					Left:  calendar.Left{Unit: calendar.Workday, N: 11, Open: true},
 				},
 			},
-			want: "已暂停计时：等 **区统计局** 补正材料，自9月9日（周三）起不计入期限，恢复后剩余 11 个工作日。依据：准入办法第×条。",
+			want: "已暂停计时：等待 **区统计局** 补正材料，自9月9日（周三）起不计入期限，恢复后剩余 11 个工作日。依据：准入办法第×条。",
 			tone: TonePaused,
 		},
 		{
 			name: "paused by a person",
 			in:   Situation{State: Running, Pause: &Standing{Who: "示例-钱二", For: "听证", Since: now}},
-			want: "已暂停计时：等听证的结果，由 **示例-钱二** 登记，自9月21日（周一）起不计入期限。",
+			want: "已暂停计时：等待听证的结果，由 **示例-钱二** 登记，自9月21日（周一）起不计入期限。",
 			tone: TonePaused,
 		},
 		{
@@ -133,19 +133,19 @@ func TestSituationSay(t *testing.T) {
 		{
 			name: "calendar days are named",
 			in:   Situation{State: Running, Open: []Pending{ask(street, &calendar.Left{Unit: calendar.Day, N: 2})}},
-			want: "现在等 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，还剩 **2 日**。",
+			want: "当前等待 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，剩余 **2 日**。",
 			tone: ToneNormal,
 		},
 		{
 			name: "last day",
 			in:   Situation{State: Running, Open: []Pending{ask(street, left(0))}},
-			want: "现在等 **梧桐里街道办事处** 填报意见，**今天** 到期。",
+			want: "当前等待 **梧桐里街道办事处** 填报意见，**今天** 到期。",
 			tone: ToneNormal,
 		},
 		{
 			name: "yellow",
 			in:   Situation{State: Running, Open: []Pending{yellow}},
-			want: "已黄牌：现在等 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，还剩 **1 个工作日**。",
+			want: "已亮黄牌：当前等待 **梧桐里街道办事处** 填报意见，**9月23日（周三）** 前，剩余 **1 个工作日**。",
 			tone: ToneYellow,
 		},
 		{
@@ -154,19 +154,19 @@ func TestSituationSay(t *testing.T) {
 				State: Running,
 				Open:  []Pending{ask(street, left(2)), ask(finance, left(2)), ask(civil, left(2)), red},
 			},
-			want: "现在等 **梧桐里街道办事处**、**区财政局** 等 3 家 填报意见，**9月23日（周三）** 前，还剩 **2 个工作日**；另有 1 项待办。",
+			want: "当前等待 **梧桐里街道办事处**、**区财政局** 等 3 家 填报意见，**9月23日（周三）** 前，剩余 **2 个工作日**；另有 1 项待办。",
 			tone: ToneNormal,
 		},
 		{
 			name: "one waits for a signer: the signer is named",
 			in:   Situation{State: Running, Open: []Pending{blocked, ask(finance, left(2))}},
-			want: "现在等 **区财政局** 填报意见，**9月23日（周三）** 前，还剩 **2 个工作日**；另有 1 项待办。",
+			want: "当前等待 **区财政局** 填报意见，**9月23日（周三）** 前，剩余 **2 个工作日**；另有 1 项待办。",
 			tone: ToneNormal,
 		},
 		{
 			name: "the task that waits for a signer",
 			in:   Situation{State: Running, Open: []Pending{blocked}},
-			want: "现在等 **梧桐里街道办事处** 填报意见，须待加签人或受委派人先行办理。",
+			want: "当前等待 **梧桐里街道办事处** 填报意见，须待加签人或受委派人先行办理。",
 			tone: ToneNormal,
 		},
 		{
@@ -181,7 +181,7 @@ func TestSituationSay(t *testing.T) {
 				State: Running,
 				Open:  []Pending{{Holder: finance, Title: "会审", Unmanned: true, Due: end(t, "2026-09-23")}},
 			},
-			want: "会审无人可办：**区财政局** 的「联审成员」岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派。期限是 **9月23日（周三）**。",
+			want: "会审无人可办：**区财政局** 的「联审成员」岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派。期限为 **9月23日（周三）**。",
 			tone: ToneRed,
 		},
 		{
@@ -191,7 +191,7 @@ func TestSituationSay(t *testing.T) {
 				Open:  []Pending{{Holder: finance, Expected: calendar.DateOf(now).AddDays(2)}},
 				Pause: &Standing{Who: "区财政局", For: "补正材料", Since: now},
 			},
-			want: "已暂停计时：等 **区财政局** 补正材料，预计 **9月23日（周三）** 前，自9月21日（周一）起不计入期限。",
+			want: "已暂停计时：等待 **区财政局** 补正材料，预计 **9月23日（周三）** 前，自9月21日（周一）起不计入期限。",
 			tone: TonePaused,
 		},
 		{
@@ -207,7 +207,7 @@ func TestSituationSay(t *testing.T) {
 		{
 			name: "advice to the holder",
 			in:   Situation{State: Running, Open: []Pending{{Holder: finance, Does: "答复询问；供应商看得到意见"}}},
-			want: "现在等 **区财政局** 答复询问（未设期限）。",
+			want: "当前等待 **区财政局** 答复询问（未设期限）。",
 			tone: ToneNormal,
 		},
 		{
@@ -219,7 +219,7 @@ func TestSituationSay(t *testing.T) {
 		{
 			name: "provisional, next year",
 			in:   Situation{State: Running, Open: []Pending{provisional}},
-			want: "现在等 **梧桐里街道办事处** 填报意见，暂定 **2027年1月5日（周二）** 前，还剩 **3 个工作日**。",
+			want: "当前等待 **梧桐里街道办事处** 填报意见，暂定 **2027年1月5日（周二）** 前，剩余 **3 个工作日**。",
 			tone: ToneNormal,
 		},
 		{
@@ -228,7 +228,7 @@ func TestSituationSay(t *testing.T) {
 				State: Executing,
 				Waits: []Waiting{{For: "执行期届满", Court: "时间", Until: end(t, "2026-12-20")}},
 			},
-			want: "现在等 **执行期届满**，至 **12月20日（周日）**，还剩 **90 日**。",
+			want: "当前等待 **执行期届满**，至 **12月20日（周日）**，剩余 **90 日**。",
 			tone: ToneNormal,
 		},
 		{
@@ -237,19 +237,19 @@ func TestSituationSay(t *testing.T) {
 				State: Running,
 				Waits: []Waiting{{For: "提交响应文件", Court: "供应商", Until: end(t, "2026-09-29")}},
 			},
-			want: "现在等 **供应商** 提交响应文件，**9月29日（周二）24:00** 截止，还剩 **8 日**。",
+			want: "当前等待 **供应商** 提交响应文件，**9月29日（周二）24:00** 截止，剩余 **8 日**。",
 			tone: ToneNormal,
 		},
 		{
 			name: "one of several posts of a unit",
 			in:   Situation{State: Running, Open: []Pending{{Holder: street, Post: "街道负责人", Does: "审批"}}},
-			want: "现在等 **梧桐里街道办事处（街道负责人）** 审批（未设期限）。",
+			want: "当前等待 **梧桐里街道办事处（街道负责人）** 审批（未设期限）。",
 			tone: ToneNormal,
 		},
 		{
 			name: "a wait that says 等待 itself",
 			in:   Situation{State: Executing, Waits: []Waiting{{For: "等待事项开始", Court: "时间"}}},
-			want: "现在等 **事项开始**。",
+			want: "当前等待 **事项开始**。",
 			tone: ToneNormal,
 		},
 		{
@@ -259,7 +259,7 @@ func TestSituationSay(t *testing.T) {
 				Open:  []Pending{ask(street, left(0))},
 				Waits: []Waiting{{For: "服务开始", Court: "时间"}, {For: "提交最后报价", Court: "供应商"}},
 			},
-			want: "现在等 **梧桐里街道办事处** 填报意见，**今天** 到期；同时等 **供应商** 提交最后报价。",
+			want: "当前等待 **梧桐里街道办事处** 填报意见，**今天** 到期；同时等待 **供应商** 提交最后报价。",
 			tone: ToneNormal,
 		},
 		{
@@ -268,7 +268,7 @@ func TestSituationSay(t *testing.T) {
 				State: Running,
 				Open:  []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now)}},
 			},
-			want: "现在等 **" + street.Title() + "** 确认，预计 **" + formatDay(now, now) + "** 前。",
+			want: "当前等待 **" + street.Title() + "** 确认，预计 **" + formatDay(now, now) + "** 前。",
 			tone: ToneNormal,
 		},
 		{
@@ -277,7 +277,7 @@ func TestSituationSay(t *testing.T) {
 				State: Running,
 				Open:  []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now).AddDays(-1)}},
 			},
-			want: "现在等 **" + street.Title() + "** 确认，原预计 **" + formatDay(now.AddDate(0, 0, -1), now) + "** 前，至今未办。",
+			want: "当前等待 **" + street.Title() + "** 确认，原预计 **" + formatDay(now.AddDate(0, 0, -1), now) + "** 前，至今未办。",
 			tone: ToneNormal,
 		},
 		{
@@ -316,7 +316,7 @@ func TestTheOtherTasksOfOneStageAreNamedByIt(t *testing.T) {
 		return Pending{Stage: stage, Title: stage, Holder: Holder{Unit: unit}}
 	}
 	first := at("听取街道意见", "01")
-	require.Equal(t, "；「听取社区意见」还在等 2 家",
+	require.Equal(t, "；「听取社区意见」尚有 2 个单位未办理",
 		describeOtherTasks(first, []Pending{at("听取社区意见", "0101"), at("听取社区意见", "0102")}))
 	require.Equal(t, "；另有 2 项待办", describeOtherTasks(first, []Pending{at("听取社区意见", "0101"), at("会审", "CZ")}))
 	require.Equal(t, "；另有 2 项待办", describeOtherTasks(first, []Pending{at("听取街道意见", "02"), at("听取街道意见", "03")}))

@@ -46,6 +46,6 @@ func TestVersions_TheSchemaOffersTheLatestAndSaysWhatAFilingWithoutOneGets(t *te
 
 	field := schema.Properties[VersionField]
 	require.Equal(t, []int{3, 3}, []int{field.Default, field.Maximum})
-	require.Regexp(t, "未填写时按第 1 版.*请填 3", field.Description)
+	require.Regexp(t, "未填写时按第 1 版.*请填写 3", field.Description)
 	require.Equal(t, []string{VersionField}, p.Fixed)
 }

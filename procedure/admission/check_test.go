@@ -124,11 +124,11 @@ func TestTheTextsOfAnApplication(t *testing.T) {
 		},
 		"a line too long": {
 			func(f *Form) { f.Payer = strings.Repeat("局", 81) },
-			"block form.too_long payer 经费承担最多 80 字，现在 81 字",
+			"block form.too_long payer 经费承担最多 80 字，当前 81 字",
 		},
 		"a text too long": {
 			func(f *Form) { f.Impact = strings.Repeat("无", 4001) },
-			"block form.too_long impact 居民影响最多 4000 字，现在 4001 字",
+			"block form.too_long impact 居民影响最多 4000 字，当前 4001 字",
 		},
 	})
 }
@@ -310,16 +310,16 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 	const text = "走访招商引资企业"
 	for name, tc := range map[string]formCase{
 		"in the title": {
-			func(f *Form) { f.Title, f.NotNegative = text, "仅为提及而无需" },
+			func(f *Form) { f.Title, f.NotNegative = text, "仅为提及" },
 			"block admission.negative_list title " + refusal,
 		},
 		"in the content": {func(f *Form) { f.Content = text }, inContent + "如仅为提及而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。"},
 		"with a reason": {
-			func(f *Form) { f.Content, f.NotNegative = text, "仅为提及而无需" },
+			func(f *Form) { f.Content, f.NotNegative = text, "仅为提及" },
 			"warn admission.negative_mentioned not_negative 「社区工作内容」中的「招商引资」涉及负面清单第 7 项「招商引资」。理由随申请送审，不成立的不予受理",
 		},
 		"in an emergency": {
-			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "仅为提及而无需", true },
+			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "仅为提及", true },
 			inContent + "紧急事项不经审查即交由社区执行，请勿在此填写无需社区承担的内容；也可不使用紧急通道，并填写「不属于负面清单的理由」。",
 		},
 	} {

@@ -20,7 +20,7 @@ func TestAStruckDemandWithAnUnchangedTextIsWarnedOf(t *testing.T) {
 	findings := checkRemovedDemands(decided, reviewed)
 	require.Len(t, findings, 1)
 	require.Equal(t, procedure.Warn, findings[0].Level)
-	require.Contains(t, findings[0].Message, "已去掉考核排名，")
+	require.Contains(t, findings[0].Message, "已取消考核排名，")
 
 	decided.Content = "入户摸排"
 	require.Empty(t, checkRemovedDemands(decided, reviewed))
@@ -74,7 +74,7 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 		"no payer":   {func(f *Form) { f.Payer = "" }, "block form.required payer 请填写经费承担"},
 		"a long text": {
 			func(f *Form) { f.Systems = strings.Repeat("表", 4001) },
-			"block form.too_long systems 台账与系统最多 4000 字，现在 4001 字",
+			"block form.too_long systems 台账与系统最多 4000 字，当前 4001 字",
 		},
 		"a final report":  {func(f *Form) { f.Reports = FinalReport }, ""},
 		"unknown reports": {func(f *Form) { f.Reports = "weekly" }, "block form.reports reports 请选择无需报送、结束时报送一次或每月报送"},

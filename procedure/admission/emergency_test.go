@@ -118,8 +118,8 @@ func TestAnEmergencyLapsesOnlyIfItsClockRunsOut(t *testing.T) {
 		return b.Findings
 	}
 
-	findingtest.Require(t, briefOn(today), "warn admission.lapse: 最迟 2026年11月16日")
-	findingtest.Require(t, briefOn("2026-11-17", procedure.ClockStopped), "warn admission.lapse: 已经失效")
+	findingtest.Require(t, briefOn(today), "warn admission.lapse: 最迟须于2026年11月16日")
+	findingtest.Require(t, briefOn("2026-11-17", procedure.ClockStopped), "warn admission.lapse: 已失效")
 	require.Empty(t, briefOn("2026-11-16", procedure.ClockStopped))
 	require.Empty(t, briefOn("2026-11-17", procedure.ClockPaused))
 	require.Empty(t, briefOn("2026-11-17", procedure.ClockPaused, procedure.ClockStopped))

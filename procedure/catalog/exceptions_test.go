@@ -243,6 +243,7 @@ var names = []exception{
 		why:   "free text: shops and firms that need not be registered, compared with each other",
 	},
 	{kinds: "grant", what: "proposals.name grants.name sheets.bidder", why: "a proposal that was handed in"},
+	{kinds: "purchase grant", what: "signs.bidders", why: "the bidders that a sign of collusion concerns, by label"},
 	{
 		kinds: "purchase grant",
 		what:  "judges.name replaced.name sheets.expert judges.ties",

@@ -197,7 +197,7 @@ func TestTheNoticeOfARollHasItsTotalsAndItsLastDay(t *testing.T) {
 		notice := facts.RollNotice(roll, day("2026-11-17"))
 		require.Equal(t, "2026-11-17", notice.Objections)
 		require.Equal(t, "一、公示内容\n清册第 2 版已核定，现予公示：共 87 张表决票，"+c.total+"。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。\n\n"+
-			"二、公示期限\n公示到2026年11月17日（周二） 24:00为止。清册有更正的，从更正之日起重新公示。\n\n"+
+			"二、公示期限\n公示至2026年11月17日（周二）24:00截止。清册有更正的，从更正之日起重新公示。\n\n"+
 			"三、异议提出方式\n对"+c.subjects+"有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。\n\n"+
 			"四、核对\n清册核对码（供监督核查用，居民无需记录）：ab12。", notice.Text)
 	}
@@ -225,7 +225,7 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		{func(f *Facts) { f.Version, f.EntryDays = 2, 0 }, "\n已在网上表决又交纸质票的，以签名的纸质票为准。\n", ""},
 		{func(f *Facts) { f.Proxies = 1 }, "可书面委托他人表决，一人最多代 1 票。", "本次表决不接受委托。"},
 		{func(f *Facts) { f.Meeting = true }, "再公布最终结果。事项涉及全体居民，表决通过后由居民会议或居民代表会议决定。", ""},
-		{func(f *Facts) { f.Cost = "60 万元" }, "谁出\n60 万元\n", "见随本公告张贴的方案、预算和费用分摊。"},
+		{func(f *Facts) { f.Cost = "60 万元" }, "资金来源\n60 万元\n", "见随本公告张贴的方案、预算和费用分摊。"},
 		{func(f *Facts) { f.LegalKind = Resident }, "由2026年11月2日（周一）清册确定时在册的居民（户）表决", "表决票无法送达的，在小区内公告"},
 	} {
 		facts := goodFacts(t)

@@ -90,7 +90,7 @@ func TestCheck_Petition(t *testing.T) {
 		"an area with a comma": {
 			change: func(f *Form) { f.PetitionAllArea = "7,200" },
 			field:  "petition_all_area",
-			says:   "不是数字",
+			says:   "仅可填写数字",
 		},
 		"an area beyond all": {
 			change: func(f *Form) { f.PetitionAllArea = "99999999999999999999" },

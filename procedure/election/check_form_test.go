@@ -84,13 +84,13 @@ func TestCheck(t *testing.T) {
 			stage:  Committee,
 			change: func(f *Form) { f.Organisers[1] = "子" },
 			code:   "election.name",
-			says:   "重复填写",
+			says:   "“子”重复",
 		},
 		"one less than two thirds": {
 			stage:  Committee,
 			change: func(f *Form) { f.Meetings[0].Present = 39 },
 			code:   "election.quorum",
-			says:   "至少要有 40 人到会",
+			says:   "须至少 40 人到会",
 		},
 		"more came than there are": {
 			stage:  Committee,
@@ -102,7 +102,7 @@ func TestCheck(t *testing.T) {
 			stage:  Method,
 			change: func(f *Form) { f.Meetings[1].Yes = 20 },
 			code:   "election.adopted",
-			says:   "至少要有 21 人同意",
+			says:   "须至少 21 人同意",
 		},
 		"nobody says who elects": {
 			stage:  Method,

@@ -77,10 +77,10 @@ func TestCorrection_OnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).importRoll("主丙").listed().open()
 	c.expectFinal("people", renaming(0, "主嘉"), "")
-	c.expectFinal("people", renaming(0, "主丙"), "换人员")
+	c.expectFinal("people", renaming(0, "主丙"), "更换人员")
 	c.roll = nil
 	c.expectFinal("people", renaming(0, "主丙"), "")
-	c.expectFinal("people", renaming(0, "马小六"), "换人员")
+	c.expectFinal("people", renaming(0, "马小六"), "更换人员")
 	c.expectFinal("people", both(renaming(0, "主乙"), renaming(1, "主甲")), "认定选举无效")
 	c.expectFinal("members", func(f *Form) { f.Members = 4 }, "认定选举无效")
 
@@ -139,7 +139,7 @@ func TestCorrection_AnEarlierAnswerIsCheckedWithTheNumbersOfItsDay(t *testing.T)
 	assert.Zero(t, past(Vetting, failing("外人", "")), "a vetting is not repeated")
 
 	votes := both(preselecting(11, 11, rounds{6}, rounds{4}, rounds{1}), func(f *Form) { f.PreVoters = 11 })
-	c.expect(Preselection, votes, "block "+rules.CodeSheetIssued+" pre_issued 只有 10 人")
+	c.expect(Preselection, votes, "block "+rules.CodeSheetIssued+" pre_issued 仅有 10 人")
 	assertFindings(t, past(Preselection, votes).Findings)
 
 	// Another office has too many nominees by now, and nobody has voted on it. The workflow asks for that.

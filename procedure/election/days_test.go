@@ -19,7 +19,7 @@ func TestMoveDay_ShortensNoLegalPeriod(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).enrol().on("2026-10-28")
 	c.expect(MoveDay, moving(t, "2026-10-28"), "block election.day day 晚于今天")
-	c.expect(MoveDay, moving(t, "2026-11-16"), "block election.late day 公布选民名单是2026年10月28日…不足 20 日…可以定在2026年11月17日")
+	c.expect(MoveDay, moving(t, "2026-11-16"), "block election.late day 公布选民名单为2026年10月28日…不足 20 日…可定为2026年11月17日")
 	assert.Equal(t, "2026-11-17", c.check(MoveDay, moving(t, "2026-11-10")).Findings[0].Earliest)
 	c.expect(MoveDay, moving(t, "2026-11-17"), "warn election.roll_age day 按2026年11月22日")
 	c.expect(MoveDay, moving(t, "2026-12-22"))
@@ -30,7 +30,7 @@ func TestMoveDay_ShortensNoLegalPeriod(t *testing.T) {
 		"a day that is moved back leaves no trace")
 
 	c = newCase(t).listed().submit(Place, nil).on("2026-11-21")
-	c.expect(MoveDay, moving(t, "2026-11-25"), "block election.late day 最早是2026年11月21日…可以定在2026年11月26日")
+	c.expect(MoveDay, moving(t, "2026-11-25"), "block election.late day 最早为2026年11月21日…可定为2026年11月26日")
 	c.expect(MoveDay, moving(t, "2026-11-26"), "warn election.place_again day 重新公布")
 	c.elect(nil).expect(MoveDay, moving(t, "2026-12-06"), "block election.day day 居民已投票")
 }
@@ -43,7 +43,7 @@ func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 	c := failed(20)
 	c.expect(NewDay, moving(t, "2026-12-12"))
 	c.expect(NewDay, moving(t, "2026-12-13"), "block election.new_election day 20 日内重新选举，不得晚于2026年12月12日")
-	c.on("2026-12-08").expect(NewDay, moving(t, "2026-12-20"), "warn election.new_election day 最迟2026年12月12日")
+	c.on("2026-12-08").expect(NewDay, moving(t, "2026-12-20"), "warn election.new_election day 不得晚于2026年12月12日")
 	failed(0).expect(NewDay, moving(t, "2026-12-22"))
 
 	chongqing, err := rules.District{Province: "重庆"}.Load(PackID)
@@ -60,8 +60,8 @@ func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 	fileCase(t, 1, local).listed().elect(shortOfAMember).expect(Arrange, votingAgain(t, "2026-11-28"))
 	c = fileCase(t, 1, local).listed().elect(tie)
 	c.expect(Arrange, votingAgain(t, "2026-11-25"))
-	c.expect(Arrange, votingAgain(t, "2026-11-26"), "block election.new_election next 最迟2026年11月25日")
-	c.on("2026-11-25").expect(Arrange, votingAgain(t, "2026-11-26"), "warn election.new_election next 最迟2026年11月25日")
+	c.expect(Arrange, votingAgain(t, "2026-11-26"), "block election.new_election next 不得晚于2026年11月25日")
+	c.on("2026-11-25").expect(Arrange, votingAgain(t, "2026-11-26"), "warn election.new_election next 不得晚于2026年11月25日")
 }
 
 func TestWindows_RunFromALateNotice(t *testing.T) {
@@ -131,7 +131,7 @@ func TestMoveNext_KeepsTheLocalLimitOfATieBreak(t *testing.T) {
 	c.expect(MoveDay, moving(t, "2026-11-29")) // the limit runs only from a count
 	c.elect(tie).submit(Arrange, votingAgain(t, "2026-11-24"))
 	c.expect(MoveNext, votingAgain(t, "2026-11-25"))
-	c.expect(MoveNext, votingAgain(t, "2026-11-26"), "block election.new_election next 最迟2026年11月25日")
+	c.expect(MoveNext, votingAgain(t, "2026-11-26"), "block election.new_election next 不得晚于2026年11月25日")
 }
 
 func TestMoveDay_AWaivedPeriodGetsNoShorter(t *testing.T) {

@@ -36,14 +36,14 @@ func TestVetting_EachDecisionIsCompleteAndConsistent(t *testing.T) {
 	c.expect(Vetting, failing("外人", usual+" 委己"), "block election.check checks 外人不在本次审查范围内")
 	c.expect(Vetting, failing("", usual+" 委己 委己"), "block election.check checks 委己重复填写")
 	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Reason: "函"}, usual),
-		"block election.ground checks 请选择委己不合格情形")
+		"block election.ground checks 请选择委己不合格的情形")
 	c.expect(Vetting, deciding(Decision{Name: "委己", Result: unfit, Ground: "gang", Reason: " "}, usual),
 		"block election.reason checks 委己")
 	c.expect(Vetting, deciding(Decision{Name: "委己", Result: fit, Ground: "gang"}, usual),
-		"block election.ground checks 又选了不合格情形")
+		"block election.ground checks 但已选择不合格的情形")
 	c.expect(Vetting, failing("委己", usual), "warn election.unfit checks 委己不合格…其余人员继续参选")
 	c.expect(Vetting, failing("委戊", but("委戊")+" 委己"), "warn election.unfit checks 委戊不合格",
-		"warn election.no_woman people 没有妇女")
+		"warn election.no_woman people 无妇女")
 	short := failing("主乙", but("主乙")+" 委己")
 	c.expect(Vetting, short, "warn election.unfit checks 随即补充提名")
 	assert.True(t, c.facts(Vetting, short).Lacking)
@@ -96,11 +96,11 @@ func TestFinalList_HasOnlyPeopleAsTheyWereVetted(t *testing.T) {
 		f.People = append(f.People, people("外人")...)
 	}, "block election.unvetted people 外人未经提名")
 	c.expect(Final, func(f *Form) { f.People[4].Sex = female }, "block election.unvetted people.4.sex 委甲的性别")
-	c.expect(Final, func(f *Form) { f.People[0].Relative = "" }, "block election.unvetted people 委甲是主甲的近亲属")
+	c.expect(Final, func(f *Form) { f.People[0].Relative = "" }, "block election.unvetted people 委甲为主甲的近亲属")
 	c.expect(Final, func(f *Form) { f.People[1].Office, f.People[3].Office = rules.ViceChair, rules.Chair },
 		"block election.unvetted people 主乙被提名为主任，不得改为副主任", "block election.unvetted people 副乙被提名为副主任")
 	c.expect(Final, withdrawing("路人"), "block election.withdrawn withdrawn 路人不是被提名人")
-	c.expect(Final, withdrawing("委戊"), "warn election.no_woman people 没有妇女")
+	c.expect(Final, withdrawing("委戊"), "warn election.no_woman people 无妇女")
 }
 
 func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
@@ -119,7 +119,7 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 	assert.Contains(t, c.reviewText(), "主甲 街道取消资格")
 	revoking := deciding(Decision{Name: "主甲", Result: fit, Reason: "是同名的另一人"}, "")
 	c.expect(Disqualify, revoking, "warn election.unfit checks 主甲在",
-		"warn election.reinstated checks 他仍是候选人，递补的主丙不再是候选人")
+		"warn election.reinstated checks 仍为候选人，递补的主丙不再是候选人")
 	c.submit(Disqualify, revoking).expectNotice(NoticeDisqualified, "予以撤销：主甲\n不再递补：主丙\n主任（应选 1 人）：主甲、主乙")
 	assert.Contains(t, c.reviewText(), "主丙 原候选人恢复，不再递补")
 	c.submit(Disqualify, failing("委丙", "")).expectNotice(NoticeDisqualified, "随即补充提名")
@@ -128,7 +128,7 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 func TestDisqualify_FromThePollOnItRevisesOnlyAResultThatItCanChange(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed().open()
-	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 选票不作修改，得票照常记")
+	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 选票不作修改，得票照常记录")
 	assert.True(t, c.facts(Disqualify, failing("委丙", "")).Revises)
 	c.count(850, shortOfAMember)
 	c.expect(Disqualify, failing("副甲", ""), "warn election.unfit checks 当选无效，名额另行选举")
@@ -150,7 +150,7 @@ func TestDisqualify_FromThePollOnItRevisesOnlyAResultThatItCanChange(t *testing.
 func TestBar_NamesAWinnerAndKeepsTheEarlierOnes(t *testing.T) {
 	t.Parallel()
 	c := fileCase(t, 2, nil).listed().elect(nil)
-	c.expect(Bar, barring("主甲（一组）"), "block election.barred barred 是不是主甲")
+	c.expect(Bar, barring("主甲（一组）"), "block election.barred barred 与当选人主甲姓名相近")
 	c.expect(Bar, barring("主乙"), "block election.barred barred 主乙未当选…主甲、副甲")
 	c.expect(Bar, nil, "block election.count barred 有 0 人")
 	c.submit(Bar, barring("主甲"))
@@ -158,7 +158,7 @@ func TestBar_NamesAWinnerAndKeepsTheEarlierOnes(t *testing.T) {
 	c.count(850, nil).expectNotice(NoticeResult, "本公告代替此前公布的第 1 次投票的结果…主甲：原公布当选，现不再当选：当选无效…"+
 		"现有成员：副主任副甲…现有缺额：主任缺 1 人…主任得票：主甲 600 票、主乙 0 票…主任当选所需：至少 426 票")
 	assert.Contains(t, c.reviewText(), "主甲 当选无效")
-	c.expect(Bar, nil, "block election.barred barred 请填写本次当选无效")
+	c.expect(Bar, nil, "block election.barred barred 请填写本次当选无效的人员")
 	c.expect(Bar, barring("副甲"), "block election.barred barred 主甲的当选已公告无效")
 	assert.Equal(t, "副甲\n理由：已核实", c.submit(Bar, barring("主甲 副甲")).notice(NoticeBarred))
 }
@@ -171,7 +171,7 @@ func TestBar_OfTheOnlyWomanNamesWhoGivesWayToTheQuota(t *testing.T) {
 	c.expect(Bar, barring("主甲"), "warn election.woman barred 得票最少的委丙不再当选")
 	c.expect(LateLeave, dying("主甲"), "warn election.woman withdrawn 唯一当选的妇女", "warn election.retired withdrawn 主甲")
 	c.submit(Bar, barring("主甲")).count(850, votes)
-	c.expectNotice(NoticeResult, "委丙：原公布当选，现不再当选：妇女的当选无效以后…委戊：原未当选，现当选委员")
+	c.expectNotice(NoticeResult, "委丙：原公布当选，现不再当选：妇女的当选无效后…委戊：原未当选，现当选委员")
 }
 
 func TestSupervisors_AreNeitherElectedNorTheirRelatives(t *testing.T) {
@@ -182,7 +182,7 @@ func TestSupervisors_AreNeitherElectedNorTheirRelatives(t *testing.T) {
 	}).publish().elect(nil)
 	with := func(name string) edit { return func(f *Form) { f.Supervisors = []string{name, "主乙", "监丙"} } }
 	c.expect(Leaders, with("监甲"))
-	c.expect(Leaders, with("副 甲"), "block election.supervisor supervisors 已经当选")
+	c.expect(Leaders, with("副 甲"), "block election.supervisor supervisors 已当选")
 	c.expect(Leaders, with("委丙"), "block election.supervisor supervisors 近亲属")
 	c.expect(Leaders, with("副乙"), "block election.supervisor supervisors 近亲属")
 	c.expect(Leaders, with("副甲（三组）"), "warn election.supervisor supervisors 同名")
@@ -191,7 +191,7 @@ func TestSupervisors_AreNeitherElectedNorTheirRelatives(t *testing.T) {
 func TestOrganisers_TheFinalListWaitsForAFullElectionCommittee(t *testing.T) {
 	t.Parallel()
 	two := listing(usual + " 选乙 选丙")
-	const tooFew = " election.organiser people 只剩 2 人，不得少于 3 人…选举委员会成员变动"
+	const tooFew = " election.organiser people 仅剩 2 人，不得少于 3 人…选举委员会成员变动"
 	fileCase(t, 2, nil).vet(listing(usual+" 选乙")).on("2026-11-16").expect(Final, arranging)
 	fileCase(t, 2, nil).vet(two).on("2026-11-16").expect(Final, arranging, "block"+tooFew)
 	c := newCase(t).vet(two).on("2026-11-16")

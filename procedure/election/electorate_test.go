@@ -65,13 +65,13 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 		}
 	}
 	assert.Empty(t, c.locked(CorrectRoll))
-	c.expect(CorrectRoll, nil, "block amend.unchanged struck_voters 请写明")
+	c.expect(CorrectRoll, nil, "block amend.unchanged struck_voters 请填写除名或补登")
 	c.expect(CorrectRoll, func(f *Form) { f.Women = 1 })
 	c.expect(CorrectRoll, striking("moved", "赵一"), "ok election.voters struck_voters 由 2 人改为 1 人")
 	c.expect(CorrectRoll, striking("", "赵一"), "block form.required struck_voters.0 赵一除名的原因")
-	c.expect(CorrectRoll, striking("moved", "赵一 赵二"), "block election.voters struck_voters 无选民了")
+	c.expect(CorrectRoll, striking("moved", "赵一 赵二"), "block election.voters struck_voters 不得全部除名")
 	c.expect(CorrectRoll, striking("died", "主甲"), "doubt election.struck struck_voters.0 主甲是被提名人")
-	c.expect(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 李新") }, "block election.name added_voters 重复填写")
+	c.expect(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 李新") }, "block election.name added_voters “李新”重复")
 
 	c.submit(CorrectRoll, both(striking("moved", "赵一"), func(f *Form) { f.AddedVoters = list("李新 王新") }))
 	c.expectNotice(NoticeRollChanged, "因迁出除名：\n赵一\n补登：\n李新、王新\n说明：已核实\n名单公布时为 2 人。")
@@ -106,25 +106,25 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 	c.expect(Nomination, with("王芳", "1", "2"))
 	c.expect(Nomination, with("王芳", "3"),
 		"block election.roll_number people.8 第 3 号不是王芳…00001（1组 1-101）、00002（1组 2-101）")
-	c.expect(Nomination, with("王芳", "1", "00001"), "block rules.invalid_names people.9 重复填写")
+	c.expect(Nomination, with("王芳", "1", "00001"), "block rules.invalid_names people.9 姓名重复")
 	c.expect(Nomination, with("王芳", ""), "warn election.namesake people.8 请填写王芳的名单编号",
 		"doubt election.namesake people.8 有 2 位王芳")
-	c.expect(Nomination, with("外人", ""), "warn election.stranger people 没有外人")
-	c.expect(Nomination, with("赵迁", ""), "warn election.struck people 请核对是否还有被选举权")
+	c.expect(Nomination, with("外人", ""), "warn election.stranger people 未找到外人")
+	c.expect(Nomination, with("赵迁", ""), "warn election.struck people 请核对是否仍有被选举权")
 	assert.Equal(t, 1, c.facts(Nomination, with("外人", "")).Unlisted)
 
 	c.submit(Nomination, listing(usual+" 李明")).answer(Vetting, procedure.Agree, nil).publish().strike("李明")
 	c.expect(StandDown, withdrawing("委甲"), "block election.struck people 请街道办理")
 	c.expect(Renomination, listing(usual+" 李明 赵迁"), "warn election.struck people 李明",
-		"block election.struck people 赵迁…请另行提名其他人选")
+		"block election.struck people 赵迁…请提名其他人选")
 }
 
 func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).enrol()
-	c.expect(Nomination, listing(but("主乙")), "block rules.invalid_election people 主任应选 1 人，候选人仅 1 人")
-	const open = "warn election.nominations_open people 提名到2026年11月1日"
-	c.on("2026-11-01").expect(Nomination, listing(but("主乙")), open, "warn rules.invalid_election people 可以先登记")
+	c.expect(Nomination, listing(but("主乙")), "block rules.invalid_election people 主任应选 1 人，候选人仅有 1 人")
+	const open = "warn election.nominations_open people 提名于2026年11月1日…截止"
+	c.on("2026-11-01").expect(Nomination, listing(but("主乙")), open, "warn rules.invalid_election people 可先行登记")
 	assert.True(t, c.facts(Nomination, listing(but("主乙"))).Incomplete)
 	assert.False(t, c.facts(Nomination, listing(usual)).Incomplete)
 
@@ -132,7 +132,7 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	first := func(change func(*Person)) edit { return both(listing(usual), func(f *Form) { change(&f.People[0]) }) }
 	for born, want := range map[string][]string{
 		"2008-11": nil, "2008-12": {"block election.born people 不满 18 周岁"},
-		"1900-01": nil, "1899-12": {"block election.born people 请写作"}, "1978年": {"block election.born people 请写作"},
+		"1900-01": nil, "1899-12": {"block election.born people 格式有误"}, "1978年": {"block election.born people 格式有误"},
 	} {
 		c.expect(Nomination, first(func(p *Person) { p.Born = born }), want...)
 	}
@@ -143,8 +143,8 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	const ten = "一 二 三 四 五 六 七 八 九 十"
 	c.expect(Nomination, signed(ByVoters, 10, ten))
 	c.expect(Nomination, signed(ByVoters, 11, ten+" 一"), "block election.nominators people “一”重复")
-	c.expect(Nomination, signed(ByVoters, 10, "一"), "block election.nominators people 列出了 1 位")
-	c.expect(Nomination, signed(ByParty, 10, ten), "block election.nominators people 列出了 10 位")
+	c.expect(Nomination, signed(ByVoters, 10, "一"), "block election.nominators people 已列出 1 位")
+	c.expect(Nomination, signed(ByParty, 10, ten), "block election.nominators people 已列出 10 位")
 	c.expect(Nomination, first(func(p *Person) { p.Sex = "" }), "block form.required people.0.sex 主甲的性别")
 }
 
@@ -185,14 +185,14 @@ func TestProxies_AreRefusedAtTheirRows(t *testing.T) {
 		Proxies,
 		giving(three+" 赵四 李明 赵五 主甲 赵一 赵六 王芳 赵六 外人 赵六"),
 		"block election.namesake proxies.6 有 2 位王芳",
-		"block election.proxy proxies.7 没有外人",
+		"block election.proxy proxies.7 未找到外人",
 		"block election.proxy proxies.3 4 人以上…每人最多 3 人",
 		"block election.proxy proxies.4 是候选人",
 		"block election.proxy proxies.5 重复委托",
 	)
 
 	c.expect(Proxies, both(giving("外人 赵六"), func(f *Form) { f.Mode = rules.HouseholdReps }),
-		"warn election.stranger proxies 没有外人")
+		"warn election.stranger proxies 未找到外人")
 	for _, p := range []Proxy{{Voter: "赵一"}, {Agent: "赵一"}, {Voter: "赵一", Agent: "赵一"}} {
 		c.expect(Proxies, func(f *Form) { f.Proxies = []Proxy{p} }, "block election.proxy proxies.0 第 1 项须写明")
 	}
@@ -221,7 +221,7 @@ func TestStations_EachGroupVotesAtOne(t *testing.T) {
 	c.expect(Place, stations("1组", "2组 3组"))
 	c.expect(Place, stations("", ""), warn+"未选择各投票站的居民小组")
 	c.expect(Place, stations("1组 2组 3组", ""), warn+"2号站无选民")
-	c.expect(Place, stations("1组", "1组 2组 3组"), block+"“1组”选了两次")
+	c.expect(Place, stations("1组", "1组 2组 3组"), block+"“1组”重复选择")
 	c.expect(Place, stations("1组 2组"), block+"3组尚未分配投票站")
 	c.expect(Place, stations("9组", ""), block+"名单中未找到“9组”")
 	c.expect(Place, stations("1组", "", ""), block+"请为2号站、3号站选择居民小组")
@@ -244,20 +244,20 @@ func TestStations_AMobileBoxServesNamedVotersOnce(t *testing.T) {
 	const block = "block election.mobile_voter stations "
 	c.expect(Place, box(0, "李明 王芳（00001）"))
 	c.expect(Place, box(2, ""))
-	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 公布 2 人，还有 1 人未选定")
+	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 公布 2 人，尚有 1 人未选定")
 	c.expect(Place, box(0, "王芳"), block+"有 2 位王芳")
-	c.expect(Place, box(0, "路人"), block+"没有路人")
-	c.expect(Place, box(0, "李明 李明（00003）"), block+"重复选择，每")
+	c.expect(Place, box(0, "路人"), block+"未找到路人")
+	c.expect(Place, box(0, "李明 李明（00003）"), block+"重复选择")
 	c.expect(Place, both(box(0, "李明"), func(f *Form) { f.Stations = f.Stations[1:] }), block+"至少保留一个投票站")
 	c.expect(Place, both(box(0, "李明"), func(f *Form) {
 		f.Proxies = []Proxy{{Voter: "李明", Agent: "赵一"}}
-	}), block+"又委托了赵一")
-	c.expect(Place, func(f *Form) { f.Hours = "全天" }, "doubt election.hours hours 看不出")
-	c.expect(Place, func(f *Form) { f.Stations[1].Name = "一站" }, "block election.station stations 重复填写")
-	c.expect(Place, func(f *Form) { f.Mode = rules.ResidentReps }, "block election.station stations 只有投票站")
+	}), block+"又委托赵一")
+	c.expect(Place, func(f *Form) { f.Hours = "全天" }, "doubt election.hours hours 无法从…识别")
+	c.expect(Place, func(f *Form) { f.Stations[1].Name = "一站" }, "block election.station stations 名称为空或重复")
+	c.expect(Place, func(f *Form) { f.Mode = rules.ResidentReps }, "block election.station stations 仅设一个投票站")
 	c.submit(Place, box(2, "")).expectNotice(NoticePlace, "一站：服务中心\n另设二站，仅供事先登记的 2 位")
 	c.add(procedure.NoticePosted, procedure.Posted{What: NoticePlace}, nil)
-	c.submit(Place, box(0, "李明")).expectNotice(NoticePlace, "另设二站，只供事先登记的、不能到…本公告代替此前的同名公告")
+	c.submit(Place, box(0, "李明")).expectNotice(NoticePlace, "另设二站，仅供事先登记的、无法到…本公告代替此前的同名公告")
 	assert.NotContains(t, c.notice(NoticeMobile), "代替")
 	newCase(t).listed().expect(Place, box(0, "路人"))
 }

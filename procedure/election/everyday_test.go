@@ -29,7 +29,7 @@ func broken(p Plan, cal *calendar.Calendar) []string {
 	must(at("roll").DaysUntil(vote) >= 20, "选民名单在选举日的20日前公布")
 	must(at("nominees").DaysUntil(vote) >= 15, "被提名人名单在选举日的15日前公布")
 	must(at("final").DaysUntil(vote) >= 5 && at("place").DaysUntil(vote) >= 5, "正式候选人和投票地点在选举日的5日前公布")
-	must(at("proxies").Before(vote), "委托名单在选举日前公布")
+	must(at("proxies").Before(vote), "委托名单在选举日以前公布")
 	must(at("meeting_notice").DaysUntil(at("committee")) >= 10, "居民会议提前10日通知")
 	must(vote.DaysUntil(at("second_ballot")) == 10, "另行选举的最后一天是选举日后第10日，休息日也是")
 
@@ -122,7 +122,7 @@ func TestLawBeforeProposal(t *testing.T) {
 		"plan_final":           1,
 	} {
 		var err error
-		p, err = p.Override(rules.Change{Key: key, Value: days, By: "示例-孙一", Reason: "无法如期举行"})
+		p, err = p.Override(rules.Change{Key: key, Value: days, By: "示例-孙一", Reason: "来不及"})
 		require.NoError(t, err)
 	}
 

@@ -53,11 +53,11 @@ func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 	)
 
 	resume := ruling(electing.Resume)
-	c.expect(SuspendPoll, choosing("停"), "block election.box boxes 停投票已经中止…当前可选：开、重")
+	c.expect(SuspendPoll, choosing("停"), "block election.box boxes 停投票已中止…当前可选：开、重")
 	c.expect(VoidBox, choosing("废"), "block election.box boxes 废票箱已作废。当前可选：开、停、重")
 	c.expect(RevokeBox, choosing("开"), "block election.box boxes 无可撤销…当前可选：废、重")
 	c.expect(PollRuling, both(resume, choosing("开")), "block election.box boxes 开投票未中止。当前可选：停")
-	c.expect(Repoll, choosing("无"), "block election.box boxes 没有“无”。当前可选：开、停、重、废")
+	c.expect(Repoll, choosing("无"), "block election.box boxes 未设置投票站“无”。当前可选：开、停、重、废")
 	c.expect(PollRuling, choosing("停"), "block form.required outcome 请选择")
 
 	c.expect(VoidBox, func(f *Form) { f.EveryBox = true }, "block form.required boxes 请选择投票站")
@@ -83,10 +83,10 @@ func TestIncident_OnlyAnUnopenedBoxResumesAtAnotherTime(t *testing.T) {
 	c := polling(t, nil, electing.BallotBox{Name: "一站"}, electing.BallotBox{Name: "二站", State: electing.BoxSuspended})
 	resuming := func(date, hours string) edit { return both(ruling(electing.Resume), pollingAgain(t, date, hours)) }
 	c.expect(PollRuling, resuming("", ""), "warn election.box_day poll_day 未另定投票时间")
-	c.expect(PollRuling, resuming("2026-11-22", ""), "block form.required poll_hours 几点到几点")
-	c.expect(PollRuling, resuming("", "8:00 至 20:00"), "block form.required poll_day 最迟2026年12月2日")
+	c.expect(PollRuling, resuming("2026-11-22", ""), "block form.required poll_hours 起止时间")
+	c.expect(PollRuling, resuming("", "8:00 至 20:00"), "block form.required poll_day 不得晚于2026年12月2日")
 	c.expect(PollRuling, resuming("2026-11-22", "8:00 至 18:00"))
-	c.expect(PollRuling, resuming("2026-11-22", "8:00 至 17:59"), "warn election.box_day poll_hours 结束得早")
+	c.expect(PollRuling, resuming("2026-11-22", "8:00 至 17:59"), "warn election.box_day poll_hours 结束时间早于")
 	c.expectDecision(PollRuling, resuming("", ""), "望潮街道…恢复投票公告…按原定的时间")
 	c.expectDecision(PollRuling, resuming("2026-11-23", "8:00 至 12:00"), "于2026年11月23日（周一） 8:00 至 12:00继续投票")
 	c.poll.Boxes[1].Entered = true
@@ -98,15 +98,15 @@ func TestIncident_AStationPollsAgainWithinTenDays(t *testing.T) {
 	t.Parallel()
 	c := polling(t, nil, electing.BallotBox{Name: "一站"}, electing.BallotBox{Name: "二站", Issued: 1})
 	on := func(date string) edit { return pollingAgain(t, date, "8:00 至 20:00") }
-	c.expect(Repoll, on("2026-11-21"), "block election.box_day poll_day 不能早于今天")
-	c.expect(Repoll, on("2026-11-22"), "warn election.box_day poll_day 来不及知道")
+	c.expect(Repoll, on("2026-11-21"), "block election.box_day poll_day 不得早于今天")
+	c.expect(Repoll, on("2026-11-22"), "warn election.box_day poll_day 无法及时知悉")
 	c.expect(Repoll, pollingAgain(t, "2026-11-22", "8:00 至 9:00"), "block election.box_day poll_hours 已过",
-		"warn election.box_day poll_hours 结束得早")
+		"warn election.box_day poll_hours 结束时间早于")
 	c.expect(Repoll, on("2026-12-02"))
-	c.expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 最迟2026年12月2日…10 日")
-	c.on("2026-12-01").expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 最迟2026年12月2日")
+	c.expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 不得晚于2026年12月2日…10 日")
+	c.on("2026-12-01").expect(Repoll, on("2026-12-03"), "block election.box_day poll_day 不得晚于2026年12月2日")
 	c.on("2026-12-02").expect(Repoll, on("2026-12-12"), "warn election.box_day poll_day 已超过投票日后 10 日")
-	c.expect(Repoll, on("2026-12-13"), "block election.box_day poll_day 最迟2026年12月12日")
+	c.expect(Repoll, on("2026-12-13"), "block election.box_day poll_day 不得晚于2026年12月12日")
 
 	c.on("2026-11-22")
 	usually, opened := on("2026-11-24"), both(on("2026-11-24"), func(f *Form) { f.PollOpen = true })
@@ -123,7 +123,7 @@ func TestIncident_AStationPollsAgainWithinTenDays(t *testing.T) {
 	c.poll.Boxes[1].State = electing.BoxRepolled
 	c.expect(Repoll, usually)
 	c.poll.Boxes[1].State = electing.BoxSuspended
-	c.expect(Repoll, usually, "warn election.box poll_open 中止过")
+	c.expect(Repoll, usually, "warn election.box poll_open 曾中止")
 	c.count(850, nil).expectDecision(Repoll, usually, "结果也曾公布")
 }
 
@@ -186,15 +186,15 @@ func TestIncident_AVoidBoxHasItsVotersFromTheRecordOrFromTheForm(t *testing.T) {
 	expect := func(change edit, first ...string) {
 		t.Helper()
 		c.expect(VoidBox, change,
-			append(first, "warn election.void_effect boxes 足以改变结果", "warn election.void_turnout boxes 不能再领票")...)
+			append(first, "warn election.void_effect boxes 足以改变结果", "warn election.void_turnout boxes 不得再次领票")...)
 	}
 	c.expect(VoidBox, choosing("一站 二站 三站"), "block election.box boxes 不得作废全部票箱")
 	expect(voiding("一站", 0))
 	expect(voiding("一站", 1), "warn election.box box_voters 按记录计算")
 	expect(voiding("二站", 0), "warn election.box box_voters 二站无领票登记和计票单")
 	expect(voiding("二站", 400))
-	expect(voiding("二站", 401), "block election.box box_voters 至多 400 人")
-	expect(voiding("二站", -1), "block election.box box_voters 至多 400 人")
+	expect(voiding("二站", 401), "block election.box box_voters 最多 400 人")
+	expect(voiding("二站", -1), "block election.box box_voters 最多 400 人")
 	expect(voiding("二站 三站", 0))
 	expect(voiding("二站 三站", 1), "block election.box box_voters 有 2 个票箱")
 	d := c.expectDecision(VoidBox, voiding("一站 二站", 20), "票箱作废公告…一站、二站的票箱作废…620 人不计入…足以改变结果")
@@ -211,7 +211,7 @@ func TestIncident_NoValidBallotIsLeftToMobileBoxes(t *testing.T) {
 	boxes := []electing.BallotBox{{Name: "一站", Issued: 600}, {Name: "东箱", Issued: 3, Mobile: true}}
 
 	c := polling(t, map[string]int64{VoidTurnoutFigure: 1}, boxes...)
-	c.expect(VoidBox, choosing("一站"), "block election.box boxes 只剩流动票箱")
+	c.expect(VoidBox, choosing("一站"), "block election.box boxes 仅剩流动票箱")
 	c.expectDecision(VoidBox, choosing("东箱"), "东箱的票箱作废")
 
 	polling(t, nil, boxes...).expectDecision(VoidBox, choosing("一站"), "一站的票箱作废")
@@ -222,7 +222,7 @@ func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 	c := polling(t, nil)
 	adding := func(stations ...Station) edit { return func(f *Form) { f.Added = stations } }
 	third := Station{Name: "三站", Place: "学校"}
-	c.expect(AddStation, nil, "block amend.unchanged added 请加上")
+	c.expect(AddStation, nil, "block amend.unchanged added 请添加")
 	c.expect(AddStation, adding(Station{Name: strings.Repeat("长", 30), Place: "学校", Mobile: 1000}))
 	for _, s := range []Station{{Name: "三站"}, {Place: "学校"}, {Name: strings.Repeat("长", 31), Place: "学校"}} {
 		c.expect(AddStation, adding(s), "block election.station added 第 1 个投票站须写明名称")
@@ -231,14 +231,14 @@ func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 		c.expect(AddStation, adding(Station{Name: "箱", Place: "上门", Mobile: n}),
 			"block election.station added 0 至 1000")
 	}
-	c.expect(AddStation, adding(Station{Name: "一站", Place: "学校"}), "block election.station added 已经有“一站”")
-	c.expect(AddStation, adding(third, third), "block election.station added 已经有", "block election.station added 已经有")
+	c.expect(AddStation, adding(Station{Name: "一站", Place: "学校"}), "block election.station added “一站”已存在")
+	c.expect(AddStation, adding(third, third), "block election.station added 已存在", "block election.station added 已存在")
 	c.expect(AddStation, both(adding(third), func(f *Form) { f.Mode = rules.ResidentReps }),
-		"block election.station added 只有投票站")
+		"block election.station added 仅设一个投票站")
 	c.expectDecision(AddStation, adding(third, Station{Name: "箱", Place: "上门", Mobile: 1}),
 		"增设投票站公告 增设三站。增设箱（流动票箱，1 人）。")
 
-	const late = "block election.box added 不能再增设"
+	const late = "block election.box added 无法增设"
 	c.now = c.poll.Day.Start().Add(18 * time.Hour)
 	c.expect(AddStation, adding(third), late)
 	c.on("2026-11-23").expect(AddStation, both(adding(third), func(f *Form) { f.Hours = "全天" }), late)

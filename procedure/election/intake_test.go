@@ -25,9 +25,9 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 	}
 
 	assertFindings(t, filing(func(f *Form) { f.Term = 99 }).Findings)
-	assertFindings(t, filing(func(f *Form) { f.Term = 100 }).Findings, "block form.required term 第几届")
+	assertFindings(t, filing(func(f *Form) { f.Term = 100 }).Findings, "block form.required term 届次")
 	assertFindings(t, c.checkFiling(Form{}).Findings, "block form.required community 社区",
-		"block form.required term 第几届", "block form.required chooser 由谁推选", "block form.required day 选举日")
+		"block form.required term 届次", "block form.required chooser 推选方式", "block form.required day 选举日")
 
 	actors := func(chooser Chooser) map[string]string {
 		all := map[string]string{}
@@ -44,7 +44,7 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 		byAssembly[Roll.Name],
 	})
 	assert.NotContains(t, actors(Representatives), MeetingNotice.Name)
-	assert.Contains(t, fmt.Sprint(filing(moving(t, "2026-10-10")).Findings), "须推迟选举日")
+	assert.Contains(t, fmt.Sprint(filing(moving(t, "2026-10-10")).Findings), "已过，须推迟选举日")
 
 	c.others = []otherCase{
 		{Filed: procedure.Filed{Number: "XW-XJ-1", Kind: Kind, Form: c.marshal(Form{Community: "0101"})}},

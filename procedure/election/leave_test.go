@@ -26,9 +26,9 @@ func TestStandDown_AReserveStepsInByVotesUntilTheRecordIsTakenBack(t *testing.T)
 	assert.Equal(t, list("people"), c.locked(StandDown))
 
 	c.expect(StandDown, nil, "block election.withdrawn withdrawn 无新增变动：主甲")
-	c.expect(StandDown, withdrawing("路人"), "block election.withdrawn withdrawn 路人现在不是候选人…主甲已登记退出或去世")
+	c.expect(StandDown, withdrawing("路人"), "block election.withdrawn withdrawn 路人当前不是候选人…主甲已登记退出或去世")
 	assert.Contains(t, c.check(StandDown, reinstating("主乙")).Findings[0].Message, "主乙的登记无法在此撤销。可撤销的人员：主甲")
-	c.expect(StandDown, reinstating("主甲"), "warn election.reinstated reinstated 他仍是候选人，递补的主丙不再是候选人")
+	c.expect(StandDown, reinstating("主甲"), "warn election.reinstated reinstated 仍为候选人，递补的主丙不再是候选人")
 	c.submit(StandDown, both(reinstating("主甲"), listing("")))
 	c.expectNotice(NoticeStoodDown, "仍是候选人：主甲\n主任（应选 1 人）：主甲、主乙\n")
 	assert.Empty(t, c.stored().Died)
@@ -54,7 +54,8 @@ func TestStandDown_ATieAmongTheReservesIsForTheCommitteeToDecide(t *testing.T) {
 	assert.NotContains(t, c.locked(StandDown), "people")
 	c.expect(StandDown, withdrawing("主乙"), "block rules.invalid_election people 候选人仅剩 1 人…请由主丙、主丁按得票递补")
 	c.expect(StandDown, both(withdrawing("主乙"), listing(usual+" 主丁")))
-	c.expect(StandDown, both(withdrawing("主乙"), listing(usual+" 主丙 主丁")), "block election.successor people 退出几人，最多递补几人")
+	c.expect(StandDown, both(withdrawing("主乙"), listing(usual+" 主丙 主丁")),
+		"block election.successor people 递补人数不得多于退出人数")
 	onStaff := func(f *Form) { f.People, f.Staff = people(usual+" 主丁"), []Staffer{{Name: "主丁", Duty: Counter}} }
 	c.expect(StandDown, both(withdrawing("主乙"), onStaff), "block election.staff people 主丁已公布为选举工作人员")
 }
@@ -62,7 +63,7 @@ func TestStandDown_ATieAmongTheReservesIsForTheCommitteeToDecide(t *testing.T) {
 func TestRenomination_AfterTheFinalListOnlyAddsPeople(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed()
-	c.expect(StandDown, withdrawing("主乙"), "warn election.renomination people 没有人可以递补…那天不投票")
+	c.expect(StandDown, withdrawing("主乙"), "warn election.renomination people 无可递补人员…当日不举行投票")
 	assert.True(t, c.facts(StandDown, withdrawing("主乙")).TooFewCandidates)
 	c.submit(StandDown, withdrawing("主乙"))
 	const hint = "warn election.withdrawn people 主乙已登记退出或去世"
@@ -72,7 +73,7 @@ func TestRenomination_AfterTheFinalListOnlyAddsPeople(t *testing.T) {
 	c.expect(Renomination, both(more, func(f *Form) { f.People[0].Sex = female }), hint,
 		"block election.unvetted people.0.sex 此处仅可增加人选")
 	c.expect(Renomination, both(more, func(f *Form) { f.People[8].By = "" }), hint,
-		"block form.required people.8.by 主丙提名方式")
+		"block form.required people.8.by 主丙的提名方式")
 	c.expect(Renomination, both(more, func(f *Form) {
 		f.Proxies = []Proxy{{Voter: "赵一", Agent: "主丙"}}
 	}), hint, "block election.proxy people 主丙已接受委托")
@@ -91,7 +92,7 @@ func TestEarlyLeave_ChangesTheBallotOnlyWhileItIsUnused(t *testing.T) {
 	const reprint = "warn election.reprint withdrawn 随即更改"
 	leaving := withdrawing("委己")
 	c.now = c.poll.Day.Start().Add(18*time.Hour - time.Second)
-	c.expect(EarlyLeave, leaving, reprint, "warn election.unissued withdrawn 请先问过每个投票站")
+	c.expect(EarlyLeave, leaving, reprint, "warn election.unissued withdrawn 请先向各投票站核实")
 	c.now = c.now.Add(time.Second)
 	c.expect(EarlyLeave, leaving, reprint, "block election.issued withdrawn 已结束")
 	for _, box := range []electing.BallotBox{{Issued: 1}, {Entered: true}, {Latest: SuspendPoll.Name}} {
@@ -116,15 +117,15 @@ func TestLateLeave_KeepsTheVotesAndCanBeTakenBack(t *testing.T) {
 	c.count(850, nil).expectNotice(NoticeResult, "主甲：原公布当选，现不再当选：去世")
 	c.submit(Arrange, votingAgain(t, "2026-11-28"))
 	const calledOff = "warn election.called_off withdrawn 随即取消"
-	c.expect(LateLeave, reinstating("主乙"), "block election.reinstated reinstated 可以撤销的：主甲", calledOff)
-	c.expect(LateLeave, reinstating("主甲"), "warn election.reinstated reinstated 得票照常计入当选", calledOff)
-	c.on("2026-11-28").expect(LateLeave, reinstating("主甲"), "warn election.reinstated reinstated 得票照常计入当选")
+	c.expect(LateLeave, reinstating("主乙"), "block election.reinstated reinstated 可撤销的人员：主甲", calledOff)
+	c.expect(LateLeave, reinstating("主甲"), "warn election.reinstated reinstated 得票仍作为当选依据", calledOff)
+	c.on("2026-11-28").expect(LateLeave, reinstating("主甲"), "warn election.reinstated reinstated 得票仍作为当选依据")
 	c.on("2026-11-27").submit(LateLeave, reinstating("主甲")).expectNotice(NoticeRetired, "得票仍作为当选依据：主甲\n原定2026年11月28日")
 	assert.Empty(t, c.stored().retiredOrDead())
 	c.count(850, nil).expectNotice(NoticeResult, "主甲：原未当选，现当选主任")
 
 	strict := fileCase(t, 1, map[string]int64{"retired_votes": 1}).listed().elect(nil)
-	strict.expect(LateLeave, dying("主甲"), "warn election.retired withdrawn 得票过线的，名额另行选举")
+	strict.expect(LateLeave, dying("主甲"), "warn election.retired withdrawn 达到当选票数的，名额另行选举")
 }
 
 func TestLateLeave_TakesBackTheDeathOfSomebodyWhoIsOffTheBallot(t *testing.T) {
@@ -154,7 +155,7 @@ func TestArrange_RunnersUpStandUnlessTheyDecline(t *testing.T) {
 	assert.ElementsMatch(t, list("主乙 副乙 委乙 委丙"), c.choices("standing"))
 
 	c.expect(Arrange, again, "ok election.runners runners 委员（应选 1 人）：委乙、委丙")
-	c.expect(Arrange, declining("委甲"), "block election.runner runners 委甲不在")
+	c.expect(Arrange, declining("委甲"), "block election.runner runners 委甲不属于")
 	c.expect(Arrange, declining("委乙"), "warn election.renomination runners 委乙不再参选后候选人不足",
 		"warn election.renomination people 委员缺 1 人，候选人仅 1 人")
 	assert.False(t, c.facts(Arrange, again).Lacking)
@@ -164,13 +165,13 @@ func TestArrange_RunnersUpStandUnlessTheyDecline(t *testing.T) {
 	const hint = "warn election.withdrawn people 委乙已登记退出"
 	c.expect(Renomination, listing(usual+" 委丁"), hint)
 	c.expect(Renomination, listing(usual+" 委丁 主丙"), hint, "block election.renomination people 主丙不得列入本次投票")
-	c.expect(Renomination, both(listing(usual+" 委丁"), dying("主甲")), "block election.withdrawn withdrawn 主甲已经当选", hint)
+	c.expect(Renomination, both(listing(usual+" 委丁"), dying("主甲")), "block election.withdrawn withdrawn 主甲已当选", hint)
 	c.submit(Renomination, listing(usual+" 委丁")).answer(Revetting, procedure.Agree, nil).submit(Arrange, nil)
-	c.expectNotice(NoticeAgain, "这次是另行选举…\n委员（应选 1 人）：委丙、委丁\n投票时间：8:00 至 18:00")
+	c.expectNotice(NoticeAgain, "本次为另行选举…\n委员（应选 1 人）：委丙、委丁\n投票时间：8:00 至 18:00")
 	assert.NotRegexp(t, "委托|妇女", c.notice(NoticeAgain))
 
-	c.expect(StandDown, withdrawing("委甲"), "block election.withdrawn withdrawn 委甲已经当选")
-	c.on("2026-11-26").expect(StandDown, withdrawing("委丙"), "warn election.renomination people 候选人只有 1 人",
+	c.expect(StandDown, withdrawing("委甲"), "block election.withdrawn withdrawn 委甲已当选")
+	c.on("2026-11-26").expect(StandDown, withdrawing("委丙"), "warn election.renomination people 候选人仅 1 人",
 		"warn election.renomination withdrawn 随即补充提名", "warn election.reprint withdrawn 再次投票改期")
 	assert.True(t, c.facts(StandDown, withdrawing("委丙")).TooFewCandidates)
 	assert.False(t, c.facts(StandDown, withdrawing("主乙")).TooFewCandidates)
@@ -182,10 +183,10 @@ func TestArrange_TheDayIsWithinItsLimits(t *testing.T) {
 	c.expect(Arrange, nil, "block form.required next 日期")
 	c.expect(Arrange, votingAgain(t, "2026-11-22"), "warn election.hours hours 再次投票")
 	c.expect(Arrange, votingAgain(t, "2026-12-02"))
-	c.expect(Arrange, votingAgain(t, "2026-12-03"), "warn election.next next 最迟12月2日")
-	c.expect(Arrange, votingAgain(t, "2026-12-22"), "warn election.next next 最迟12月2日")
-	c.expect(Arrange, votingAgain(t, "2026-12-23"), "block election.next next 不能晚于12月22日")
-	c.on("2026-12-20").expect(Arrange, votingAgain(t, "2026-12-31"), "block election.next next 不能晚于12月30日")
+	c.expect(Arrange, votingAgain(t, "2026-12-03"), "warn election.next next 最迟日期为12月2日")
+	c.expect(Arrange, votingAgain(t, "2026-12-22"), "warn election.next next 最迟日期为12月2日")
+	c.expect(Arrange, votingAgain(t, "2026-12-23"), "block election.next next 不得晚于12月22日")
+	c.on("2026-12-20").expect(Arrange, votingAgain(t, "2026-12-31"), "block election.next next 不得晚于12月30日")
 }
 
 func TestTieBreak_TakesNoWithdrawalThatChangesItsBallot(t *testing.T) {

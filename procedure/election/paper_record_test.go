@@ -151,7 +151,7 @@ func TestFurtherBallot_ItsNoticesSayWhatIsOpenAndWhyItsDayHasMoved(t *testing.T)
 	c.elect(map[string]int64{"委戊": 100})
 	assert.NotContains(t, fmt.Sprint(c.check(Arrange, votingAgain(t, "2026-11-28")).Findings), "也无妇女")
 	c.submit(Arrange, votingAgain(t, "2026-11-28")).submit(MoveNext, votingAgain(t, "2026-11-29"))
-	c.expectNotice(NoticeAgain, "改期理由：已核实…委员（妇女名额）（应选 1 人）：委戊\n现有成员里没有妇女…已公布的委托仍然有效")
+	c.expectNotice(NoticeAgain, "改期理由：已核实…委员（妇女名额）（应选 1 人）：委戊\n现有成员中无妇女…已公布的委托仍然有效")
 	c.pass(NewDay, procedure.Submit)
 	assert.Equal(t, "已当选人员不受影响，本次仅选举缺额。\n委员（妇女名额）（应选 1 人）：委戊", c.notice(NoticeNewDay))
 }

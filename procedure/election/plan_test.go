@@ -375,12 +375,12 @@ func TestYears(t *testing.T) {
 	t.Parallel()
 	p := plan(t, Draft{Day: day(t, "2027-03-21"), Today: day(t, "2026-10-28"), Chosen: days(t, "final", "2027-03-17")})
 	i := slices.IndexFunc(p.Findings, func(f procedure.Finding) bool { return f.Code == "election.late" })
-	require.Contains(t, p.Findings[i].Message, "最迟2027年3月16日（周二）")
+	require.Contains(t, p.Findings[i].Message, "最迟日期为2027年3月16日（周二）")
 	last := Check(Form{
 		Day:  day(t, "2026-12-28"),
 		Next: day(t, "2027-01-20"),
 	}, Arrange.Name, map[string]int64{"second_ballot": 10}, day(t, "2026-12-29"))
-	require.Contains(t, last[0].Message, "最迟2027年1月7日（周四）")
+	require.Contains(t, last[0].Message, "最迟日期为2027年1月7日（周四）")
 }
 
 // TestUnknownYear: nobody knows yet which days of 2028 are off.
@@ -446,21 +446,21 @@ func TestWhatAPlanSaysOfALateOrPastDay(t *testing.T) {
 			today:  "2026-11-03",
 			key:    rollKey,
 			chosen: "2026-11-03",
-			want:   []string{"block election.late roll 最迟11月2日"},
+			want:   []string{"block election.late roll 最迟日期为11月2日"},
 		},
 		"a case acts today, too late": {
 			today:     "2026-11-03",
 			key:       rollKey,
 			chosen:    "2026-11-03",
 			isRunning: true,
-			want:      []string{"block election.passed roll 最迟11月2日"},
+			want:      []string{"block election.passed roll 最迟日期11月2日"},
 		},
 		"a case has acted too late": {
 			today:     "2026-11-04",
 			key:       rollKey,
 			chosen:    "2026-11-03",
 			isRunning: true,
-			want:      []string{"block election.late roll 最迟11月2日"},
+			want:      []string{"block election.late roll 最迟日期为11月2日"},
 		},
 		"a day without a limit has passed": {
 			today: "2026-11-04",

@@ -15,19 +15,19 @@ func TestPreselection_TheCountMustBePossible(t *testing.T) {
 	count := func(issued, returned, second int64) edit {
 		return preselecting(issued, returned, rounds{400}, rounds{second}, rounds{150}, rounds{0})
 	}
-	c.expect(Preselection, nil, "block rules.invalid_election pre_votes 请填写每个人的得票")
+	c.expect(Preselection, nil, "block rules.invalid_election pre_votes 请填写各被提名人的得票")
 	c.expect(Preselection, count(0, 0, 200), "block form.required pre_issued 发出的选票")
 	c.expect(Preselection, count(1001, 700, 200), "block "+rules.CodeSheetIssued+" pre_issued 1001 张，名单仅有 1000 人")
 	c.expect(Preselection, count(1000, 700, 200))
 	c.expect(Preselection, count(1, 0, 200), "block form.required pre_returned 收回的选票")
-	c.expect(Preselection, count(1, 1, 200), "block election.pre_turnout pre_returned 只收回 1 张")
+	c.expect(Preselection, count(1, 1, 200), "block election.pre_turnout pre_returned 仅收回 1 张")
 	c.expect(Preselection, count(700, 701, 200), "block rules.more_returned_than_issued pre_returned 701 张，多于发出的 700 张")
 	c.expect(Preselection, count(700, 500, 200), "block election.pre_turnout pre_returned 须有 501 人以上参加，实际仅收回 500 张")
 	c.expect(Preselection, count(700, 501, 452))
 	c.expect(Preselection, count(700, 501, 453),
-		"block rules.more_marks_than_seats pre_votes 主任共 1003 票…至多选 2 人，合计不得超过 1002 票")
-	c.expect(Preselection, count(700, 501, 502), "block rules.more_votes_than_ballots pre_votes 主乙 502 票不可能")
-	c.expect(Preselection, count(700, 501, -1), "block rules.more_votes_than_ballots pre_votes 主乙 -1 票不可能")
+		"block rules.more_marks_than_seats pre_votes 主任共 1003 票…最多选 2 人，合计不得超过 1002 票")
+	c.expect(Preselection, count(700, 501, 502), "block rules.more_votes_than_ballots pre_votes 主乙 502 票的数据有误")
+	c.expect(Preselection, count(700, 501, -1), "block rules.more_votes_than_ballots pre_votes 主乙 -1 票的数据有误")
 	c.expect(Preselection, count(700, 700, 700))
 	c.expect(Preselection, count(750, 750, 200))
 	c.expect(Preselection, count(751, 751, 200), "warn election.pre_doubt pre_votes 收回 751 张，其中至少 1 张未选任何主任")
@@ -58,7 +58,7 @@ func TestPreselection_OnlyATieForTheLastPlaceIsVotedAgain(t *testing.T) {
 	c.expect(Preselection, count(rounds{150, 1001}, rounds{150}),
 		"block rules.more_votes_than_ballots pre_votes 名单共 1000 人")
 	c.expect(Preselection, count(rounds{150, 501}, rounds{150, 500}),
-		"block rules.more_marks_than_seats pre_votes 再次投票共 1001 票…只能有 1000 票")
+		"block rules.more_marks_than_seats pre_votes 再次投票共 1001 票…合计不得超过 1000 票")
 	c.expect(Preselection, count(rounds{150, 2}, rounds{150, 1}),
 		"warn election.pre_doubt pre_votes 再次投票合计仅 3 票，而须有 501 人")
 	c.expect(Preselection, count(rounds{150, 300, 501}, rounds{150, 300, 500}),
@@ -80,7 +80,7 @@ func TestPreselection_OnlyVersion1AcceptsAnOutcomeWithoutVotes(t *testing.T) {
 	t.Parallel()
 	nominees := listing(usual + " 主丙")
 	fileCase(t, 2, nil).vet(nominees).
-		expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 每个人的得票")
+		expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 各被提名人的得票")
 	c := newCase(t).vet(nominees)
 	c.expect(Preselection, listing(usual), "warn election.pre_votes pre_votes 未登记得票")
 	c.submit(Preselection, listing(usual)).publish()

@@ -62,7 +62,7 @@ func TestPlan_ARenewedRollIsPublishedAndHeardAgain(t *testing.T) {
 	assert.Equal(t, "done done open open", c.marks(keys))
 	c.pass(Objections, procedure.Submit)
 	assert.Equal(t, "done done done done", c.marks(keys))
-	assert.Contains(t, fmt.Sprint(c.check(MoveDay, moving(t, "2026-12-16")).Findings), "重新核实并公布选民名单是2026年11月27日")
+	assert.Contains(t, fmt.Sprint(c.check(MoveDay, moving(t, "2026-12-16")).Findings), "重新核实并公布选民名单为2026年11月27日")
 }
 
 func TestPlan_InVersion2TheRollIsSettledWhenTheLastDayHasPassed(t *testing.T) {
@@ -115,9 +115,9 @@ func TestLateVetting_NeedsTheStreetsHeadOnceThePlatformsLimitHasPassed(t *testin
 	t.Parallel()
 	c := newCase(t).nominate(listing(usual)).answer(Vetting, procedure.Agree, nil)
 	c.on("2026-11-07").expect(Nominees, nil, "warn election.passed day 尽快办理")
-	c.on("2026-11-08").expect(Nominees, nil, "block election.passed day 最迟11月7日…同意逾期审查")
+	c.on("2026-11-08").expect(Nominees, nil, "block election.passed day 最迟日期11月7日…同意逾期审查")
 	c.pass(LateVetting, procedure.Submit)
-	c.expect(Nominees, nil, "warn election.late day 街道负责人已经同意逾期")
+	c.expect(Nominees, nil, "warn election.late day 街道负责人已同意逾期")
 }
 
 func TestNotice_SaysWhenItWasPostedOnPaperBefore(t *testing.T) {

@@ -77,7 +77,7 @@ func TestRemovals_WhoIsStruckOffTheRollIsNoCandidate(t *testing.T) {
 	for _, version := range []procedure.StepsVersion{1, 2} {
 		c := fileCase(t, version, nil).importRoll("委丁").vet(listing(usual + " 委丁")).strike("委丁").on("2026-11-16")
 		assert.Empty(t, c.locked(Final))
-		c.expect(Final, arranging, "block election.struck people 委丁已从选民名单上除名…请从候选人里去掉")
+		c.expect(Final, arranging, "block election.struck people 委丁已从选民名单上除名…请将其从候选人中移除")
 		c.submit(Final, both(arranging, listing(usual))).expectNotice(NoticeFinal, "已从选民名单上除名：委丁")
 		assert.Contains(t, c.reviewText(), "委丁 "+electing.StruckGround)
 		assert.NotContains(t, c.reviewText(), "未登记原因")
@@ -92,7 +92,7 @@ func TestReview_ConfirmsWhatIsInOrder(t *testing.T) {
 	fine := []string{"ok election.woman - 居民委员会中有妇女成员", "ok election.relatives - 近亲属", "ok election.ruling - 无选举结果申诉"}
 	first := []string{"ok election.dropped - 无人退出名单", "ok election.voters - 按公布的 1000 名选民计票"}
 	assertFindings(t, c.brief(Review).Findings,
-		slices.Concat(first, []string{"warn election.no_meeting - 见面会没有登记"}, fine)...)
+		slices.Concat(first, []string{"warn election.no_meeting - 见面会未登记"}, fine)...)
 	c.pass(Meeting, procedure.Submit)
 	assertFindings(t, c.brief(Review).Findings, slices.Concat(first, fine)...)
 	assert.Len(t, c.brief(Review).Links, 2)

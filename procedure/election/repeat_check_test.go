@@ -87,13 +87,13 @@ func TestRepeat_ItsDayLeavesTheLegalPeriodsAndIsWithinThirtyDays(t *testing.T) {
 	}
 	const renewed = "warn election.roll_again day 30 日以上"
 	expect("2026-11-24", "block election.day day 须晚于今天")
-	expect("2026-11-28", "block election.late day 不足 5 日…选举日可以定在2026年11月29日")
+	expect("2026-11-28", "block election.late day 不足 5 日…选举日可定为2026年11月29日")
 	expect("2026-11-29")
 	expect("2026-12-22")
 	expect("2026-12-24", renewed)
 	expect("2026-12-25", "block election.new_election day 认定后 30 日内重新选举，不得晚于2026年12月24日", renewed)
 	c.on("2026-12-22")
-	expect("2027-01-17", "warn election.new_election day 最迟2026年12月24日", renewed)
+	expect("2027-01-17", "warn election.new_election day 不得晚于2026年12月24日", renewed)
 	c.on("2026-11-24").figures["new_election"] = 10
 	expect("2026-12-04")
 	expect("2026-12-05", "block election.new_election day 10 日内")
@@ -108,7 +108,7 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 	assertFindings(t, c.checkFiling(Form{Community: "0201", Repeats: rulingNumber}).Findings,
 		"block election.community community 所在的街道")
 	assertFindings(t, c.checkFiling(Form{Community: "0101", Repeats: "XW-WX-9"}).Findings,
-		"block election.repeats repeats 没有认定")
+		"block election.repeats repeats 未认定")
 
 	const open procedure.CaseState = procedure.Running
 	for _, tc := range []struct {
@@ -130,7 +130,7 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 	}
 
 	c.others[1] = c.annulment(voidNumber, electing.Winners, electing.FromCandidates, "主甲")
-	assertFindings(t, c.checkFiling(f).Findings, "block election.repeats repeats 部分无效的补选")
+	assertFindings(t, c.checkFiling(f).Findings, "block election.repeats repeats 部分无效的应补选")
 }
 
 func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
@@ -140,7 +140,7 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 	c := void.annul(electing.FromVote)
 	facts := c.fileRepeat("2026-12-22")
 	assert.Equal(t, "潮声社区第 7 届居民委员会换届选举（重新选举）", facts.Title)
-	assert.True(t, hasWords(facts.RepeatNotice().Text, "12月22日…重新选举主任 1 名、副主任 1 名、委员 3 名。候选人从原来…名单继续有效。"))
+	assert.True(t, hasWords(facts.RepeatNotice().Text, "12月22日…重新选举主任 1 名、副主任 1 名、委员 3 名。候选人从原审查合格…名单继续有效。"))
 	assert.Equal(t, facts.RepeatNotice(), facts.redraftNotice(procedure.Posted{What: NoticeDay}))
 	assert.Equal(t, "2026-11-06", facts.Days[Nominees.Name].String())
 	f := c.stored()

@@ -46,7 +46,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		"a member for a high seat": {
 			form:    two,
 			nominee: Person{Name: "委甲", Office: rules.ViceChair},
-			want:    []string{"warn election.sitting people 原来的职务出缺"},
+			want:    []string{"warn election.sitting people 原职务出缺"},
 		},
 		"a member's relative": {
 			form:    one,
@@ -56,7 +56,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		"an office without a seat": {
 			form:    one,
 			nominee: Person{Name: "委己", Office: rules.Chair},
-			want:    []string{"block election.office people 没有名额"},
+			want:    []string{"block election.office people 无名额"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -85,17 +85,17 @@ func TestRepeat_ADeathBarsUntilItIsTakenBack(t *testing.T) {
 		"with the nominee": {
 			reinstated: "副乙",
 			nominees:   "副乙",
-			want:       []string{"warn election.reinstated reinstated 撤销以后可以被提名"},
+			want:       []string{"warn election.reinstated reinstated 撤销后可以被提名"},
 		},
 		"without the nominee": {
 			reinstated: "副乙",
 			nominees:   "",
-			want:       []string{"block election.reinstated people 加进名单", "warn election.reinstated reinstated 副乙"},
+			want:       []string{"block election.reinstated people 列入名单", "warn election.reinstated reinstated 副乙"},
 		},
 		"of somebody alive": {
 			reinstated: "副甲",
 			nominees:   "副甲",
-			want:       []string{"block election.reinstated reinstated 不用撤销"},
+			want:       []string{"block election.reinstated reinstated 无需撤销"},
 		},
 	} {
 		ch := checker{stage: Nomination.Name, form: Form{People: people(tc.nominees), Deceased: list("副乙")}}

@@ -16,7 +16,7 @@ func TestOneVacancyIsOneProblem(t *testing.T) {
 	d.Starts = []procedure.Role{procedure.Hotline}
 	flaws := d.CheckVacancies(func(r procedure.Role) bool { return r != procedure.Hotline })
 	require.Equal(t, []string{"seat.vacant first"}, codes(flaws))
-	require.Contains(t, flaws[0].Message, "「first」、「second」：本区尚未任命")
+	require.Contains(t, flaws[0].Message, "「first」、「second」：本区尚无人担任")
 
 	d.Starts = []procedure.Role{procedure.GridWorker}
 	require.Len(t, d.CheckVacancies(func(procedure.Role) bool { return false }), 3, "three posts are vacant")

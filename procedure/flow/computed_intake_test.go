@@ -76,36 +76,38 @@ func TestEveryOperation(t *testing.T) {
 	t.Parallel()
 	for field, forms := range map[string]map[string]string{
 		"type: money, computed: {op: sum, of: [pay, cost]}": {
-			`{"pay":100,"cost":1}`: "是 1.01 元",
-			`{"cost":1}`:           "是 0.01 元",
-			`{}`:                   "是 0.00 元",
+			`{"pay":100,"cost":1}`: "为 1.01 元",
+			`{"cost":1}`:           "为 0.01 元",
+			`{}`:                   "为 0.00 元",
 		},
 		"type: money, computed: {op: difference, of: [pay, cost]}": {
-			`{"pay":100,"cost":1}`: "是 0.99 元",
-			`{"pay":1,"cost":2}`:   "是 0.00 元",
+			`{"pay":100,"cost":1}`: "为 0.99 元",
+			`{"pay":1,"cost":2}`:   "为 0.00 元",
 			`{"pay":1}`:            "",
 		},
 		"type: money, computed: {op: product, of: [pay, area]}": {
-			`{"pay":333,"area":150}`:                     "是 4.99 元（尾数已舍去）",
+			`{"pay":333,"area":150}`:                     "为 4.99 元（尾数已舍去）",
 			`{"pay":10000000000000,"area":100000000000}`: "不得超过 100,000,000,000.00 元，按所填内容计算已超出",
 			`{"pay":-1,"area":1}`:                        "",
 		},
 		"type: money, computed: {op: quotient, of: [pay, area]}": {
-			`{"pay":1000,"area":250}`: "是 4.00 元",
-			`{"pay":1,"area":0}`:      "「面积」是 0",
+			`{"pay":1000,"area":250}`: "为 4.00 元",
+			`{"pay":1,"area":0}`:      "「面积」为 0",
 		},
-		"type: number, places: 1, computed: {op: quotient, of: [pay, cost]}":     {`{"pay":200,"cost":300}`: "是 0.6（尾数已舍去）"},
+		"type: number, places: 1, computed: {op: quotient, of: [pay, cost]}": {
+			`{"pay":200,"cost":300}`: "为 0.6（尾数已舍去）",
+		},
 		"type: money, optional: true, computed: {op: quotient, of: [pay, area]}": {`{"pay":1,"area":0}`: ""},
 		"type: date, computed: {op: after, of: [day], period: {n: １, unit: 年}}": {
-			`{"day":"2028-02-29"}`: "是 2029年2月28日（周三）",
+			`{"day":"2028-02-29"}`: "为 2029年2月28日（周三）",
 			`{"day":"2028-02-30"}`: "",
 		},
 		"type: number, computed: {op: age, of: [day]}": {
-			`{"day":"2026-11-20"}`: "是 0 周岁",
+			`{"day":"2026-11-20"}`: "为 0 周岁",
 			`{"day":"2026-11-21"}`: "晚于发起当天",
 		},
 		`type: money, computed: {op: 分档, bands: [{when: [{of: cause, is: [火灾]}], value: "200,000"}]}`: {
-			`{"cause":"火灾"}`: "是 2,000.00 元",
+			`{"cause":"火灾"}`: "为 2,000.00 元",
 			`{"cause":"重病"}`: "不符合任何分档条件",
 		},
 	} {

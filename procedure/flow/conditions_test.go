@@ -49,7 +49,7 @@ func TestNewConditionsHoldAndRead(t *testing.T) {
 		{aged(82), "「born」早于发起当天满 82 年", "born", "1944-02-29", ""},
 		{not(after(1, calendar.Month)), "「to」晚于「from」不满 1 个月", "to", "2026-04-29", "2026-04-30"},
 		{after(1, calendar.Day), "「to」晚于「from」", "to", "2026-04-01", "2026-03-31"},
-		{or(urgent, not(over)), "「urgent」勾了，或者「sum」不超过 2,000.00 元（含）", "sum", "5", "200001"},
+		{or(urgent, not(over)), "「urgent」已勾选，或者「sum」不超过 2,000.00 元（含）", "sum", "5", "200001"},
 	} {
 		d := allowance().askIf("x", c.test)
 		form := Values{{Name: FiledOn, Is: "2026-02-28"}, {Name: "from", Is: "2026-03-31"}}

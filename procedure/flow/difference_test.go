@@ -12,3 +12,30 @@ func TestNoCommaFollowsASentenceInADifference(t *testing.T) {
 	all.add("summary", "说明", "可以补假。", "", "1 日", "诊断书")
 	require.Equal(t, "可以补假。1 日，诊断书", all[0].says)
 }
+
+func TestOnlyTheProcedureThatALineOpensIsALinkedDifference(t *testing.T) {
+	t.Parallel()
+	plain, first, second := Template("simple"), Template("simple"), Template("simple")
+	first.insert("done", Line{Name: "child", Open: &Open{Kind: "first"}})
+	second.insert("done", Line{Name: "child", Open: &Open{Kind: "second"}})
+	second.Name = "另一事项"
+
+	for name, c := range map[string]struct {
+		old, next *Definition
+		want      []string // before and after
+	}{
+		"added":   {old: plain, next: first, want: []string{"", "first"}},
+		"changed": {old: first, next: second, want: []string{"first", "second"}},
+		"removed": {old: second, next: plain, want: []string{"second", ""}},
+	} {
+		all := Differences(c.old, c.next)
+		require.Greater(t, len(all), 1, "%s: something else differs too", name)
+		var linked []string
+		for _, d := range all {
+			if d.Linked {
+				linked = append(linked, d.Before, d.After)
+			}
+		}
+		require.Equal(t, c.want, linked, name)
+	}
+}

@@ -36,7 +36,7 @@ func TestAnOpenFieldThatIsComputedFromAPrivateOneIsAWarning(t *testing.T) {
 	require.Contains(t, disclosureWarnings(d)["per_head"], "但本字段的可见范围更大")
 
 	d.Order = append(d.Order, Line{Name: "send", Call: &Call{Connection: "民政系统", Fields: []string{"grant"}}})
-	require.Contains(t, disclosureWarnings(d)["grant"], "会发给「民政系统」")
+	require.Contains(t, disclosureWarnings(d)["grant"], "将发送至「民政系统」")
 }
 
 func TestAConditionOnAPrivateFieldIsAWarning(t *testing.T) {
@@ -54,6 +54,6 @@ func TestCheckSizeSaysWhatIsTooMuch(t *testing.T) {
 	d := Template("simple")
 	require.Empty(t, d.CheckSize())
 	d.Order = make([]Line, 1200)
-	require.Contains(t, d.CheckSize(), "最多 120 步，现在有 1200 步")
+	require.Contains(t, d.CheckSize(), "最多 120 步，当前有 1200 步")
 	require.Equal(t, []Flaw{{Code: "size", Message: d.CheckSize()}}, Check(d).Flaws)
 }

@@ -12,7 +12,7 @@ import (
 func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 	t.Parallel()
 	d := Template("simple")
-	d.Order = []Line{{Name: "done", End: &End{State: procedure.Completed, Text: "已完成"}}}
+	d.Order = []Line{{Name: "done", End: &End{State: procedure.Completed, Text: "已办完"}}}
 	for i := range maxLines - 1 {
 		l := ask(fmt.Sprint("s", i))
 		for n := 1; n < maxAnswers; n++ {

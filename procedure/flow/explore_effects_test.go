@@ -620,7 +620,7 @@ func TestTheExampleOfAnEmptyFieldEndsWithTheSkippedStage(t *testing.T) {
 	d := newSpending([]Field{
 		{Name: "cost", Title: "费用", Type: procedure.FieldMoney, Optional: true},
 	}, newApproval("first"), head)
-	require.Contains(t, Doubts(d)[0].Message, " → 「费用」空着，跳过「head」。")
+	require.Contains(t, Doubts(d)[0].Message, " → 「费用」未填写，跳过「head」。")
 }
 
 func TestAClosingLetterMustFitItsEnd(t *testing.T) {

@@ -75,7 +75,7 @@ func TestAStageWithoutAnAnswerForLargeSumsIsRefused(t *testing.T) {
 	}
 	flaws := Check(d).Flaws
 	require.Equal(t, []string{"answer.none review"}, codes(flaws))
-	require.Contains(t, flaws[0].Message, "（例如：「quota」是 10,000.00 元、「sum」是 10,000.00 元）")
+	require.Contains(t, flaws[0].Message, "（例如：「quota」为 10,000.00 元、「sum」为 10,000.00 元）")
 	d.Field("quota").Most = 999_999
 	require.Empty(t, Check(d).Flaws)
 }

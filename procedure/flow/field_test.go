@@ -84,8 +84,8 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 	in, one := publishedHousehold(t).Intake(district{}), object{"matter": "甲", "card": cardX, "income": 1}
 	for want, changes := range map[string]object{
 		"": nil,
-		"card 「身份证号码」校验不通过":            {"card": "110105194912310021"},
-		"card 「身份证号码」是 15 位":           {"card": "110105491231002"},
+		"card 「身份证号码」校验未通过":            {"card": "110105194912310021"},
+		"card 「身份证号码」为 15 位":           {"card": "110105491231002"},
 		"card 「身份证号码」应为 18 位，当前为 17 位": {"card": cardX[:17]},
 		"card 「身份证号码」仅可包含数字":           {"card": "11O10519491231002X"},
 		"card 「身份证号码」有隐去的数位":           {"card": "110105********002X"},
@@ -96,7 +96,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		"area 「面积」不得少于 1.00 平方米":            {"area": 99},
 		"area 「面积」应在 1.00 平方米 至 500.00 平方米": {"area": 50_001},
 		"needs 请填写":                             {"needs": []string{}},
-		"needs 「困难」最多选 2 项":                     {"needs": []string{"重病", "残疾", "失业"}, "illness": "癌症"},
+		"needs 「困难」最多选择 2 项":                    {"needs": []string{"重病", "残疾", "失业"}, "illness": "癌症"},
 		"needs 「困难」仅可选择所列":                      {"needs": []string{"健康"}},
 		"needs 「困难」仅可选择所列选项，且不得重复":              {"needs": []string{"失业", "失业"}},
 		"illness 请填写":                           {"needs": []string{"失业", "重病"}},
@@ -104,7 +104,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 		"members 「家庭成员」最多 3 行":                  {"members": []object{one, one, one, one}},
 		"members.0.matter 「家庭成员」第 1 行：本行为空":     {"members": []object{{}, one}},
 		"members.1.income 「家庭成员」第 2 行：请填写「月收入」": {"members": []object{one, {"matter": "乙"}}},
-		"members.1.card 「家庭成员」第 2 行：「号码」和第 1 行的相同": {
+		"members.1.card 「家庭成员」第 2 行：「号码」与第 1 行重复": {
 			"members": []object{one, {"matter": "乙", "card": typedCard, "income": 0}},
 		},
 	} {
@@ -163,12 +163,12 @@ func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 		"小数最多 4 位":      func(d *Definition) { d.Field("area").Places, d.Field("used").Within = 5, "" },
 		"仅数字字段可设置":      func(d *Definition) { d.Field("illness").Unit = "个" },
 		"不得大于上限 500.00": func(d *Definition) { d.Field("area").Least = 50_001 },
-		"只有 3 个选项":      func(d *Definition) { d.Field("needs").Least, d.Field("needs").Most = 4, 0 },
+		"仅有 3 个选项":      func(d *Definition) { d.Field("needs").Least, d.Field("needs").Most = 4, 0 },
 		"两者的小数位数须一致":    func(d *Definition) { d.Field("used").Places = 1 },
 		"本字段无法通过校验":     func(d *Definition) { d.Field("used").Least = 101 },
 		"须保密":           func(d *Definition) { d.Field("card").Only = nil },
 		"的表格须保密":        func(d *Definition) { d.Field("members").Only = nil },
-		"要有 1 至 12 列":   func(d *Definition) { d.Field("members").Columns = nil },
+		"须有 1 至 12 列":   func(d *Definition) { d.Field("members").Columns = nil },
 		"「姓名」列：列的类型仅限":  func(d *Definition) { d.Field("members").Columns[0].Type = procedure.FieldRows },
 		"请在表格字段上统一设置":   func(d *Definition) { d.Field("members").Columns[0].At = "review" },
 		"代码 card 重复":    func(d *Definition) { d.Field("members").Columns[0].Name = "card" },
@@ -262,7 +262,8 @@ func TestAChangedColumnIsListed(t *testing.T) {
 	t.Parallel()
 	d := household()
 	d.Field("members").Columns[2].Optional = true
-	require.Equal(t, []Difference{{What: "栏目「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，选填"}}, Differences(household(), d))
+	require.Equal(t, []Difference{{What: "字段「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，选填"}},
+		Differences(household(), d))
 }
 
 func TestAFileWritesDecimalsAsIntegers(t *testing.T) {
@@ -270,7 +271,7 @@ func TestAFileWritesDecimalsAsIntegers(t *testing.T) {
 	const file = "form:\n- {name: r, title: 户, type: 表格, columns: [{name: a, title: 钱, type: 金额}]}\n" +
 		"- {name: a, title: 面积, type: 整数, places: 2}\norder:\n- {go: x, when: [{of: a, at_least: 86.5}]}\n"
 	_, err := Read([]byte(file))
-	require.ErrorContains(t, err, "86.50 请写成 8650")
+	require.ErrorContains(t, err, "86.50 应填写为 8650")
 }
 
 // FuzzHousehold checks that a form which passes still does once it is normalised.

@@ -40,7 +40,7 @@ func TestAFileSaysTheSameWhenItComesBack(t *testing.T) {
 func TestWhatIsNoDefinitionIsNamed(t *testing.T) {
 	t.Parallel()
 	for file, says := range map[string]string{
-		"":                                 "不是事项定义",
+		"":                                 "文件为空",
 		"姓名,电话\n张三,1":                      "不是事项定义",
 		"format: 1\nname: \xd6\xd0":        "UTF-8",
 		"format: 1\nname: [\n":             "第 2 行",
@@ -64,11 +64,11 @@ func TestDifferencesInWords(t *testing.T) {
 	d.Field("reason").Only = []string{"review"}
 	d.insert("done", ask("more"))
 	require.Equal(t, []Difference{
-		{What: "栏目「理由」", Before: "理由，多行文字，选填", After: "理由，多行文字，选填，只有「街道审核」能看"},
+		{What: "字段「理由」", Before: "理由，多行文字，选填", After: "理由，多行文字，选填，仅「街道审核」可查看"},
 		{What: "「街道审核」", Before: "街道审核（所在街道的街道社区办，5 个工作日内）", After: "街道审核（所在街道的街道社区办，3 个工作日内）"},
 		{What: "「more」", After: "more（全区的区城运中心，不设期限）"},
 		{What: "「more」的答复", After: "同意 → 下一步"},
-		{What: "「街道审核」的答复", Before: "不同意 → 〈未通过：申请未获同意〉，含义是不同意，须填写意见，红色"},
+		{What: "「街道审核」的答复", Before: "不同意 → 〈未通过：申请未获同意〉，含义为不同意，须填写意见，红色按钮"},
 	}, Differences(old, d))
 
 	d = Template("simple")
@@ -77,7 +77,7 @@ func TestDifferencesInWords(t *testing.T) {
 
 	d = Template("simple")
 	d.Form = append(d.Form, Field{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Most: 50_000})
-	require.Equal(t, []Difference{{What: "栏目「预算」", After: "预算，金额，上限 500.00 元"}}, Differences(old, d))
+	require.Equal(t, []Difference{{What: "字段「预算」", After: "预算，金额，上限 500.00 元"}}, Differences(old, d))
 }
 
 // Whatever a file holds, it is refused or can be checked, read in words and compared; what is proven can be published.

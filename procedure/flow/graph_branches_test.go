@@ -84,7 +84,7 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 		},
 		"two subjects": {
 			[]Line{stageWhen("a", urgent), stageWhen("b", Test{Of: "days", AtLeast: new(int64(3))})},
-			[]string{">a 「紧急」勾了", ">b 天数达到 3", ">done 其他情况", "a>b 天数达到 3", "a>done 天数不到 3", "b>done"},
+			[]string{">a 「紧急」已勾选", ">b 天数达到 3", ">done 其他情况", "a>b 天数达到 3", "a>done 天数低于 3", "b>done"},
 		},
 		"a second condition that covers the rest": {
 			[]Line{
@@ -95,11 +95,11 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 					Or:      []Test{{Of: "urgent", Is: []string{Yes}, Not: true}},
 				}),
 			},
-			[]string{">a 「紧急」勾了", ">b 「天数」达到 3，或者「紧急」没有勾", "a>b 「天数」达到 3，或者「紧急」没有勾", "a>done 其他情况", "b>done"},
+			[]string{">a 「紧急」已勾选", ">b 「天数」达到 3，或者「紧急」未勾选", "a>b 「天数」达到 3，或者「紧急」未勾选", "a>done 其他情况", "b>done"},
 		},
 		"the same two tests twice": {
 			[]Line{stageWhen("a", urgent, over(1)), stageWhen("b", urgent, over(1))},
-			[]string{">a 「紧急」勾了并且「金额」超过 1.00 元", ">done 其他情况", "a>b 「紧急」勾了并且「金额」超过 1.00 元", "b>done"},
+			[]string{">a 「紧急」已勾选并且「金额」超过 1.00 元", ">done 其他情况", "a>b 「紧急」已勾选并且「金额」超过 1.00 元", "b>done"},
 		},
 	} {
 		require.Equal(t, test.ways, waysOf(orderWithSum(test.lines...).Flowchart()), name)
@@ -125,9 +125,9 @@ func TestThePictureOfTiersSaysWhoSigns(t *testing.T) {
 	}
 
 	require.Equal(t, []string{
-		"按条件审批/不到 500 元/办公室主任审批",
-		"按条件审批/达到 500 元，不到 3,000 元/分管领导审批",
-		"按条件审批/达到 3,000 元，不到 50,000 元/主任审批",
+		"按条件审批/低于 500 元/办公室主任审批",
+		"按条件审批/达到 500 元，低于 3,000 元/分管领导审批",
+		"按条件审批/达到 3,000 元，低于 50,000 元/主任审批",
 		"按条件审批/达到 50,000 元/党工委会议决定",
 	}, tiers)
 }

@@ -123,7 +123,7 @@ func TestAFailedCountGivesItsFigures(t *testing.T) {
 	t.Parallel()
 	r := readAt(t, "membership", "admit", `"entitled":10,"attending":5,"in_favour":6`)
 	d := r.Definition
-	require.Equal(t, "「其中到会的人数」是 5，未超过「应到会有表决权的正式党员数」10 的 1/2",
+	require.Equal(t, "「其中到会的人数」为 5，未超过「应到会有表决权的正式党员数」10 的 1/2",
 		d.ExplainFailedCount(*d.Line("few_attending"), r.values))
 	require.Empty(t, d.ExplainFailedCount(*d.Line("few_in_favour"), r.values))
 }

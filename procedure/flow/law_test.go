@@ -151,7 +151,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "a second vote without a meeting",
-			says:     "不经过「召集会议」",
+			says:     "未经「召集会议」",
 			change:   shortcut("excess", "count"),
 		},
 		{
@@ -169,7 +169,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "defeat is published as success",
-			says:     "不能写“方案通过”",
+			says:     "不得含有“方案通过”",
 			change:   func(d *Definition) { d.Line("defeat").Show.Text = d.Line("resolution").Show.Text },
 		},
 		{template: "fund", name: "tests skipped", says: "的判断", change: shortcut("count", "review")},
@@ -195,13 +195,13 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 		{
 			template: "fund",
 			name:     "notice without the day",
-			says:     "须写上「表决日期」",
+			says:     "须载明依法应公布的「表决日期」",
 			change:   func(d *Definition) { d.Line("summons").Show.Text = "{budget}" },
 		},
 		{
 			template: "fund",
 			name:     "decision without the meeting",
-			says:     "须写上「表决会议」",
+			says:     "须载明依法应公布的「表决会议」",
 			change: func(d *Definition) {
 				d.Line("resolution").Show.Text = "{vote_day}{members}{present}{ayes}{budget}"
 			},
@@ -318,7 +318,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			says:     "未设置到会人数要求",
 			change:   func(d *Definition) { d.remove("few_councillors") },
 		},
-		{template: "fund", name: "a meeting named like the law's", says: "不能加", change: addMeeting("居民会议（简化）")},
+		{template: "fund", name: "a meeting named like the law's", says: "不得添加", change: addMeeting("居民会议（简化）")},
 		{
 			template: "fund",
 			name:     "half is enough",
@@ -348,7 +348,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 				shortcut("more", "record")(d)
 			},
 		},
-		{template: "deliberation", name: "another kind of meeting", says: "不能加", change: addMeeting("楼长会")},
+		{template: "deliberation", name: "another kind of meeting", says: "不得添加", change: addMeeting("楼长会")},
 		{template: "deliberation", name: "defeat leads on", says: afterFailure, change: shortcut("defeated", "plan")},
 		{
 			template: "deliberation",
@@ -485,5 +485,5 @@ func TestEachTemplateIsHeldToItsOwnLawOnly(t *testing.T) {
 	}
 	d := fresh(t, "fund")
 	d.Template, d.Line("account").Show.For.N = "simple", 1
-	require.Contains(t, CheckLaw(d)[0].Message, "和模板「惠民资金」相同")
+	require.Contains(t, CheckLaw(d)[0].Message, "与模板「惠民资金」相同")
 }

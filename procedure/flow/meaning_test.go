@@ -134,7 +134,7 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		},
 		"a lane completes while another has refused": {
 			func(d *Definition) {
-				besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "获得批准"}})
+				besideRefusal(d, Line{Name: "early", End: &End{State: procedure.Completed, Text: "办成"}})
 			},
 			[]string{"refusal.ignored right"},
 		},
@@ -269,7 +269,7 @@ func TestAFileOfFormat6DeclaresEveryMeaning(t *testing.T) {
 	file, err := Template("simple").File()
 	require.NoError(t, err)
 	_, err = Read([]byte(strings.Replace(string(file), "means: refusal, ", "", 1)))
-	require.ErrorContains(t, err, "「不同意」没有写 means")
+	require.ErrorContains(t, err, "「不同意」缺少 means")
 	d, err := Read([]byte(strings.Replace(string(file), "means: refusal", "means: 退回", 1)))
 	require.NoError(t, err)
 	require.Equal(t, MeansReturn, d.Stage("review").Answers[1].Means)

@@ -100,12 +100,12 @@ func TestMigrate(t *testing.T) {
 			at:     "b",
 		},
 		"a passed stage is removed":  {lines: twoLines, passed: []Result{agreed}, change: drop("a"), at: "b"},
-		"the first stage is removed": {lines: twoLines, change: drop("a"), at: "b", again: true, note: "改从「b」接着办"},
+		"the first stage is removed": {lines: twoLines, change: drop("a"), at: "b", again: true, note: "改从「b」继续办理"},
 		"the open stage is removed": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
 			change:  drop("b"),
-			refusal: "新版已删除该步",
+			refusal: "新版已删除该步骤",
 		},
 		"a passed stage comes later": {
 			lines:   twoLines,
@@ -144,7 +144,7 @@ func TestMigrate(t *testing.T) {
 			lines:  twoLines,
 			passed: []Result{agreed},
 			at:     "b",
-			note:   "不补做",
+			note:   "不再补办",
 			change: add("b", Line{
 				Name: "x",
 				Copy: &Copy{Who: Who{Role: procedure.Hotline, At: "district"}, Why: "知悉"},
@@ -191,7 +191,7 @@ func TestMigrate(t *testing.T) {
 			change: func(d *Definition) { d.Order[0].Name = "line2" },
 			at:     "line2",
 		},
-		"a running wait is removed": {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版已删除该步"},
+		"a running wait is removed": {lines: []Line{wait, ask("b")}, change: drop("pause"), refusal: "新版已删除该步骤"},
 
 		"a running vote": {lines: []Line{vote, ask("b")}, change: add("b", ask("x")), at: "vote"},
 		"a running vote has another rule": {
@@ -338,7 +338,7 @@ func TestMigrateChecksTheForm(t *testing.T) {
 			change:  func(d *Definition) { d.Field("sort").Only = []string{"a"} },
 			refusal: "改为保密字段",
 		},
-		"a field becomes public": {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "的查"},
+		"a field becomes public": {change: func(d *Definition) { d.Field("phone").Only = nil }, refusal: "查看范围将扩大"},
 		"another stage reads it": {
 			change: func(d *Definition) { d.Field("phone").Only = []string{"a", "b"} },
 			note:   "在「b」可查看保密的「电话」",

@@ -142,7 +142,7 @@ func TestWarnings(t *testing.T) {
 		"the filer reports": {
 			func(d *Definition) {
 				heldBy(procedure.CommunityDirector)(d)
-				d.Stage("review").Answers = []Answer{{Label: "已完成"}}
+				d.Stage("review").Answers = []Answer{{Label: "已办完"}}
 			},
 			nil,
 		},

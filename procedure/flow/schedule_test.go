@@ -149,12 +149,12 @@ func TestFlawsOfASchedule(t *testing.T) {
 	require.Empty(t, Check(unbounded).Flaws)
 
 	for says, plant := range map[string]func(*Definition){
-		"）、月":      func(d *Definition) { d.Schedule.Month = 4 },
+		"月份":       func(d *Definition) { d.Schedule.Month = 4 },
 		"1 至 31 日": func(d *Definition) { d.Schedule.Day = 0 },
-		"哪一期":      func(d *Definition) { d.Field("matter").Most = 8 },
-		"单位":       func(d *Definition) { d.Field("place").Level = procedure.Street },
-		"不是社区或街道的岗位，请指定发起范围": func(d *Definition) { d.Starts[0] = procedure.DepartmentClerk },
-		"标题须包含": func(d *Definition) { d.Title = "{matter}" },
+		"期次字段":     func(d *Definition) { d.Field("matter").Most = 8 },
+		"单位字段":     func(d *Definition) { d.Field("place").Level = procedure.Street },
+		"请指定发起范围":  func(d *Definition) { d.Starts[0] = procedure.DepartmentClerk },
+		"标题须包含":    func(d *Definition) { d.Title = "{matter}" },
 		"无人填表": func(d *Definition) {
 			d.Form = append(d.Form, Field{Name: "why", Title: "理由", Type: procedure.FieldText})
 		},
@@ -164,7 +164,7 @@ func TestFlawsOfASchedule(t *testing.T) {
 			why.When = []Test{{Of: "total", AtLeast: new(int64(0))}}
 			d.Form = append(d.Form, sites, count(0), why)
 		},
-		"居民提交或定期自动发起的办件无经办人，请指定子办件的发起岗位": func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: voteKind}}) },
+		"子办件的发起岗位": func(d *Definition) { d.insert("done", Line{Name: "vote", Open: &Open{Kind: voteKind}}) },
 	} {
 		d := scheduled()
 		plant(d)

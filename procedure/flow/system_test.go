@@ -43,7 +43,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		accept  = "{name: accept, ask: {title: 受理, $ASK, answers: [{answer: done, label: 受理}]}}"
 		approve = "{name: approve, ask: {title: 审批, $ASK, answers: [{answer: agree, label: 同意}, {answer: object, label: 不同意, then: refused}]}}"
 		done    = "{name: done, end: {state: completed, text: 已办结}}"
-		refused = "{name: refused, end: {state: rejected, text: 未完成}}"
+		refused = "{name: refused, end: {state: rejected, text: 没有办成}}"
 	)
 
 	result := func(more string) string {
@@ -137,7 +137,7 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 
 	d := calling("fields: [matter], private: [phone]")
 	require.Equal(t, 3, d.NeededFormat())
-	require.Equal(t, "派单：把办件编号和「事项」，连同保密的「电话」发给「平台」", d.Words()[0].Text)
+	require.Equal(t, "派单：将办件编号和「事项」，连同保密的「电话」发送至「平台」", d.Words()[0].Text)
 	require.NotContains(t, d.usedNames(), "phone")
 	require.Empty(t, d.CheckConnections([]Connection{{Name: "平台", Sends: true, Answers: true}}))
 	require.Equal(t, []string{"connection.address", "connection.account"},

@@ -13,7 +13,7 @@ func TestBrief_OfAChangeShowsWhatIsInForce(t *testing.T) {
 	t.Parallel()
 	f := Form{Seats: 3, People: []string{"丁一", "于二", "王三", "李四"}, Day: calendar.Date{Year: 2026, Month: 11, Day: 8}}
 	for stage, want := range map[string]string{
-		Disqualify.Name: "应选委员 3 人，人选 4 人",
+		Disqualify.Name: "应选委员 3 人，预备人选 4 人",
 		MoveDay.Name:    "当前党员大会日期：2026年11月8日（周日）",
 	} {
 		b, err := brief(t.Context(), procedure.Briefing{Stage: stage, Form: encoded(t, f)})

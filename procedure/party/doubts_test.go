@@ -18,7 +18,7 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 	for says, m := range map[string]Meeting{
 		"":           {Issued: 40, Returned: 39, Votes: votes(38, 36, 35, 5)},
 		"发出选票仅 30 张": {Issued: 30, Returned: 30, Votes: votes(28, 26, 25, 10)},
-		"只收回 20 张":   {Issued: 40, Returned: 20, Votes: votes(18, 16, 15, 10), Fewer: 30},
+		"仅收回 20 张":   {Issued: 40, Returned: 20, Votes: votes(18, 16, 15, 10), Fewer: 30},
 		"赞成票合计仅 0 票": {Issued: 40, Returned: 40, Votes: votes(0, 0, 0, 0), Fewer: 30},
 	} {
 		m.Held, m.Due, m.Present = today, 40, 40

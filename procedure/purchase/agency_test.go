@@ -38,7 +38,7 @@ func TestAgency(t *testing.T) {
 			change: func(ch *checker) { ch.form.Agency.Fee = ch.form.Budget },
 			says:   "代理费",
 		},
-		"unknown agent": {stage: "", change: func(ch *checker) { ch.form.Agency.Agent = "王五" }, says: "可以填：李代"},
+		"unknown agent": {stage: "", change: func(ch *checker) { ch.form.Agency.Agent = "王五" }, says: "可填写：李代"},
 		"no account":    {stage: "", change: func(ch *checker) { ch.Agents = nil }, says: "请系统管理员为李代开设"},
 		"namesakes": {
 			stage:  "",
@@ -142,8 +142,8 @@ func TestAMandateIsCheckedToTheDayAndTheFen(t *testing.T) {
 	}
 	checkRows(t, mandated, (*checker).checkAgencyMandate,
 		when("it ends today, with the opening", unchanged),
-		when("before the opening", func(r *trial) { r.Open = r.Open.AddDays(1) }, "warn purchase.agency agency: 还没有开标"),
-		when("before the notice", func(r *trial) { r.Start = r.Open.AddDays(1) }, "warn purchase.agency agency: 还没有开标"),
+		when("before the opening", func(r *trial) { r.Open = r.Open.AddDays(1) }, "warn purchase.agency agency: 尚未开标"),
+		when("before the notice", func(r *trial) { r.Start = r.Open.AddDays(1) }, "warn purchase.agency agency: 尚未开标"),
 		when("no end", func(r *trial) { r.Agency.Until = calendar.Date{} }, "block purchase.agency agency: 书面协议"),
 		when("a negative fee", func(r *trial) { r.Agency.Fee = -1 }, "block purchase.agency agency: 代理费"),
 		when("a wrong code", func(r *trial) { r.Agency.Code = "1" }, "block purchase.code agency"),

@@ -46,7 +46,7 @@ func TestTheReviewersSeeTheFactorsAndTheBarriers(t *testing.T) {
 	for _, row := range b.Tables[0].Rows {
 		rows = append(rows, strings.Join(row.Cells, " "))
 	}
-	require.Equal(t, []string{"价格 20 按公式计算，评审价最低的得满分", "方案 50 没有写", "规模 30 注册资本越多越好"}, rows)
+	require.Equal(t, []string{"价格 20 按公式计算，评审价最低的得满分", "方案 50 未填写", "规模 30 注册资本越多越好"}, rows)
 }
 
 // rowsOf returns the rows of a brief's tables, each with its cells joined by spaces.

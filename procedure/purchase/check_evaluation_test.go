@@ -323,7 +323,7 @@ func TestNamesakes(t *testing.T) {
 	r.Bidders[0].Code = codeA
 	r.finds(Open, procedure.Block, "purchase.bidder_left_out", codeB)
 	r.Bidders[1].Code = codeB
-	r.finds(Open, procedure.Block, "purchase.code", "是甲的，不是乙的")
+	r.finds(Open, procedure.Block, "purchase.code", "属于甲，与乙不符")
 	r.Bidders[1].Name, r.Bidders[1].Price = "甲", 1
 	r.finds(Open, procedure.Block, "purchase.price", "900,000.00")
 	r.Bidders[1].Price, r.Bidders[2].Code = 0, "91350100M000100Y44"
@@ -332,7 +332,7 @@ func TestNamesakes(t *testing.T) {
 	r.passes(Open)
 
 	r.Offers[1].Name = "甲"
-	r.finds(Reported, procedure.Block, "purchase.ambiguous", "都叫“甲”")
+	r.finds(Reported, procedure.Block, "purchase.ambiguous", "名称均为“甲”")
 	r.Offers[0].Code, r.Offers[1].Code = codeB, codeA
 	r.finds(Reported, procedure.Block, "purchase.price", "900,000.00")
 	r.Offers[0].Code, r.Offers[1].Code = codeA, codeB
@@ -369,7 +369,7 @@ func TestEvaluatorTiedToABidder(t *testing.T) {
 	r.passes(Reported)
 	r.finds(Reported, procedure.Warn, rules.CodeConflict, "联系人同名")
 	r.Judges[1].Name = "一 "
-	r.finds(Reported, procedure.Block, rules.CodeCommittee, "重复填写")
+	r.finds(Reported, procedure.Block, rules.CodeCommittee, "姓名为空或重复")
 }
 
 func TestSplitByAnotherSpelling(t *testing.T) {
@@ -405,8 +405,8 @@ func TestSoleSourceHasOneSupplier(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.SoleSource)
 	r.Offers = []Offer{{Name: "乙", Price: 900_000_00}, {Name: "丙", Price: 950_000_00}}
-	r.finds(Open, procedure.Block, "purchase.sole_source", "这里有 3 家")
-	r.finds(Reported, procedure.Block, "purchase.sole_source", "这里有 2 家")
+	r.finds(Open, procedure.Block, "purchase.sole_source", "当前有 3 家")
+	r.finds(Reported, procedure.Block, "purchase.sole_source", "当前有 2 家")
 	r.Offers = r.Offers[:1]
 	r.passes(Reported)
 	r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙", Price: 890_000_00, Passed: true}}
@@ -442,7 +442,7 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 			reserved(r)
 			r.Offers[0].Declared, r.Offers[1].Declared = "小型企业", ""
 		}),
-		when("collusion with one excluded", colluded, "block purchase.sign signs: 甲、丁当中"),
+		when("collusion with one excluded", colluded, "block purchase.sign signs: 甲、丁中"),
 		when("collusion with both excluded", func(r *trial) {
 			colluded(r)
 			r.Offers[0].Void, r.Offers[0].Proof = true, "串通"
@@ -454,7 +454,7 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		}),
 		when("a price at the limit", func(r *trial) { r.Ceiling = 912_000_00 }),
 		when("no final price", func(r *trial) { r.Offers[0].Price = 0 },
-			"block "+rules.CodeMoney+" offers: 甲尚未报价：先「征集最后报价」"),
+			"block "+rules.CodeMoney+" offers: 甲尚未报价：请先「征集最后报价」"),
 		when("no agreed price", func(r *trial) {
 			r.Channel, r.Offers[0].Price = rules.SoleSource, 0
 		}, "block "+rules.CodeMoney+" offers: 商定的价格"),

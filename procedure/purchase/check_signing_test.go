@@ -52,9 +52,9 @@ func TestSigningDay(t *testing.T) {
 	}
 
 	for bad, words := range map[string]string{
-		"2026-11-04": "期限到2026年11月4日（周三），2026年11月5日（周四）起",
+		"2026-11-04": "期限截至2026年11月4日（周三），2026年11月5日（周四）起",
 		"2026-11-10": "第五十四条",
-		"2026-11-21": "晚于今日，",
+		"2026-11-21": "晚于今日",
 	} {
 		r.SignedOn = day(t, bad)
 		r.finds(Signed, procedure.Block, "purchase.signed_on", words)

@@ -122,7 +122,7 @@ func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
 		when("no standard", func(r *trial) {
 			r.Criteria = []purchasing.Criterion{{Name: "方案", Most: 80}}
 		}, "block purchase.standard criteria: “方案”", again),
-		when("no factor", func(r *trial) { r.Criteria = nil }, "block purchase.standard criteria: 价格以外的评审因素 80 分", again),
+		when("no factor", func(r *trial) { r.Criteria = nil }, "block purchase.standard criteria: 价格以外的 80 分", again),
 		when("no scoring rules", func(r *trial) { r.ScoringRules = ScoringRules{} },
 			"block form.required weight", again),
 	)

@@ -294,7 +294,7 @@ func TestCheck(t *testing.T) {
 			today:  "2026-08-20",
 			change: large(780_000_00, 467_999_99),
 			code:   rules.CodeReserve,
-			says:   "468,000.00 元；不预留的，请写明理由（",
+			says:   "为小微企业预留 468,000.00 元",
 		},
 		"less than nothing is kept": {
 			stage:  "",
@@ -379,7 +379,7 @@ func TestCheck(t *testing.T) {
 			today:  "2026-09-24",
 			change: func(f *Form, _ *Context) { f.Survey = day(t, "2026-09-25") },
 			code:   "purchase.survey",
-			says:   "今天",
+			says:   "今日",
 		},
 		"two were asked": {
 			stage:  Need.Name,

@@ -169,7 +169,7 @@ func TestPaperConsortium(t *testing.T) {
 		"合计 101%": func(m []purchasing.ConsortiumMember) { m[1].Share++ },
 		"未填写或有误":  func(m []purchasing.ConsortiumMember) { m[1].Code = "" },
 		"每家仅填写一次": func(m []purchasing.ConsortiumMember) { m[1].Code = codeA },
-		"属于社会组织":  func(m []purchasing.ConsortiumMember) { m[1].Code = codeB },
+		"是社会组织":   func(m []purchasing.ConsortiumMember) { m[1].Code = codeB },
 	} {
 		r := joint(t, rules.Talks, 40)
 		spoil(r.Bidders[0].Members)
@@ -193,7 +193,7 @@ func TestMemberBidsTwice(t *testing.T) {
 		r := joint(t, rules.Talks, 40)
 		r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Fen: 500_000_00, Members: pair(40)}}
 		r.Bidders[3] = second
-		r.finds(Open, procedure.Block, "purchase.excluded", "请不要给联合体（甲、戊）勾选")
+		r.finds(Open, procedure.Block, "purchase.excluded", "请勿为联合体（甲、戊）勾选")
 		r.Bidders[0].Passed, r.Bidders[3].Passed = false, true
 		r.finds(Open, procedure.Block, "purchase.excluded", "相关响应均无效")
 		r.Bidders[3].Passed = false
@@ -276,7 +276,7 @@ func TestTheMembersOfAConsortiumMatchItsOffer(t *testing.T) {
 		when("other sizes", func(r *trial) {
 			online(r, members())
 			r.Bidders[0].Members[1].Small = true
-		}, "warn "+field+"份额是 0%，这里登记为 40%"),
+		}, "warn "+field+"份额为 0%，此处登记为 40%"),
 		when("no members", func(r *trial) { r.Bidders[0] = Bidder{Name: "甲戊联合体", Passed: true} }, "warn "+field+"逐家登记"),
 		when("none, unqualified", func(r *trial) { r.Bidders[0] = Bidder{Name: "甲戊联合体"} }),
 		when("a nameless member", func(r *trial) { r.Bidders[0].Members[1].Name = "" }, "block "+field+"未填写名称"),
@@ -306,5 +306,5 @@ func TestAConsortiumsDeclarationIsProposed(t *testing.T) {
 	r.Bidders[0].Members[1].Name += "戊"
 	require.Equal(t, "第 2 家成员声明为小微企业，合同份额合计 40%", memberSizeDeclaration(r.Bidders[0].Members))
 	r.NoConsortia, r.ConsortiumDeduction = true, 5
-	r.finds(Start, procedure.Warn, rules.CodeScoring, "填比例不予公布")
+	r.finds(Start, procedure.Warn, rules.CodeScoring, "所填比例不予公布")
 }

@@ -256,11 +256,11 @@ func TestACorrectionWarnsOfWhatHasCopiedTheValue(t *testing.T) {
 	}{
 		{child(Challenge, "letter", "ZY-1"), "title", []string{"ZY-1"}},
 		{child(Challenge, "letter", "ZY-1"), "heard", nil},
-		{child(Kind, "renewal-1", "CG-2"), "awardee", []string{"办件 CG-2 已经沿用"}},
+		{child(Kind, "renewal-1", "CG-2"), "awardee", []string{"办件 CG-2 已沿用"}},
 		{child(Kind, "renewal-1", ""), "awardee", nil},
 		{project, "open", []string{"CG-1-1", "CG-1-2"}},
 		{c.invited, "budget", []string{"当日及之前确认并公布更正的，响应截止时间不变"}},
-		{c.invited, "title", []string{"响应在 2026年10月12日（周一） 0 时 截止"}},
+		{c.invited, "title", []string{"响应将于 2026年10月12日（周一） 0 时 截止"}},
 	} {
 		all, err := intakeOf(row.log).correctionRules().FindConsequences(t.Context(), "CG-1")
 		require.NoError(t, err)

@@ -27,9 +27,9 @@ func TestAWinnerThatRefusedToSignIsBarredExceptFromATender(t *testing.T) {
 		when("in the same round", func(r *trial) { r.c.State = courseOf(t).declined.state() }),
 		when("after a result that failed otherwise", func(r *trial) { r.c.State = courseOf(t).awarded.fail().state() }),
 		when("after a consultation", after(rules.Talks),
-			"block purchase.excluded bidders: （参照"+lawOtherways+"第二十二条）。请不要给丙"),
+			"block purchase.excluded bidders: （参照"+lawOtherways+"第二十二条）。请勿为丙"),
 		when("after a negotiation", after(rules.Negotiation),
-			"block purchase.excluded bidders: （"+lawOtherways+"第二十二条）。请不要给乙"),
+			"block purchase.excluded bidders: （"+lawOtherways+"第二十二条）。请勿为乙"),
 		when("after a tender", after(rules.Tender), "doubt purchase.declined bidders: 第 3 家"),
 		when("after quotes", after(rules.BelowLimit), "doubt purchase.declined bidders: 第 2 家"),
 	)
@@ -71,7 +71,7 @@ func TestTheHeadIsToldWhoHasDroppedOut(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t)
 	findingtest.Require(t, briefOf(c.evaluated.propose(2), Decided).Findings)
-	findingtest.Require(t, briefOf(c.evaluated.propose(3), Decided).Findings, "warn "+rules.CodeSuppliers+": 只剩 1 家")
+	findingtest.Require(t, briefOf(c.evaluated.propose(3), Decided).Findings, "warn "+rules.CodeSuppliers+": 仅余 1 家")
 	findingtest.Require(t, briefOf(c.declined, Decided).Findings, "warn purchase.declined: 第 1 名拒绝签订合同")
 	findingtest.Require(t, briefOf(c.declined, Result).Findings)
 	findingtest.Require(t, briefOf(c.declined.fail().invite().propose(2), Decided).Findings)
@@ -109,7 +109,7 @@ func TestEachTaskIsHeadedByWhatItDecidesOn(t *testing.T) {
 		{c.declined, "", "", ""},
 		{c.opened, Again.Name, "合格的供应商不足，仅 3 家", ""},
 		{hidden, Again.Name, "符合要求的供应商不足", ""},
-		{c.evaluated, Again.Name, "有效的响应不足，有 3 家", ""},
+		{c.evaluated, Again.Name, "有效的响应不足，仅 3 家", ""},
 		{c.declined, Again.Name, "候选供应商均不能成交", ""},
 		{c.declined.answer(Award, Anew), Again.Name, "排名在前的候选供应商拒绝签订合同或不能成交，采购人决定重新采购", ""},
 		{c.invited.pass(Objections, Hold), Again.Name, "对单一来源的异议成立", ""},

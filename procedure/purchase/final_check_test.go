@@ -51,7 +51,7 @@ func TestACallForFinalPricesNeedsAFutureTimeAndPaperBidders(t *testing.T) {
 		when("no hour", func(r *trial) { r.FinalAt = "上午" }, "block purchase.hour final_at"),
 		when("this minute", func(r *trial) { r.FinalAt = "10:00" }, "block purchase.final_time final_at: 10:00 已过"),
 		when("earlier than announced", func(r *trial) { r.FinalAt = "10:01" },
-			"warn purchase.final_earlier final_at: 11:00 截止"),
+			"warn purchase.final_earlier final_at: 截止时间为 2026年10月12日（周一） 11:00"),
 		when("a second round", func(r *trial) {
 			r.c.Finals.Sealed, r.FinalAt = false, "10:01"
 		}, "warn purchase.final_again final_day"),

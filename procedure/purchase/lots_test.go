@@ -27,7 +27,7 @@ func TestLotsDivideTheBudgetAndTheCommunities(t *testing.T) {
 	checkRows(t, func(r *trial) { divide(&r.Form) }, (*checker).checkCommonTerms,
 		when("two lots", unchanged),
 		when("two lots with renewals", func(r *trial) { r.Renewals, r.Steady = 1, true }),
-		when("one lot", func(r *trial) { r.Lots = r.Lots[:1] }, "block purchase.lots lots: 至少要有两个"),
+		when("one lot", func(r *trial) { r.Lots = r.Lots[:1] }, "block purchase.lots lots: 至少有两个"),
 		when("lots of a lot", func(r *trial) {
 			r.Origin = &Origin{Title: "养老", Lot: 1}
 		}, "block purchase.lots lots: 「养老」的一部分"),

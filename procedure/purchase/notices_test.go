@@ -59,9 +59,9 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 	for want, events := range map[string][]procedure.Event{
 		"单一来源的异议成立":     {left(Objections, Hold)},
 		"合格的供应商不足":      {opened, ruled(procedure.NoAnswer)},
-		"有效的响应不足，有 2 家": {opened, reported},
+		"有效的响应不足，仅 2 家": {opened, reported},
 		"质疑或投诉成立":       {opened, ruled(Anew), left(Evaluation, procedure.NoAnswer)},
-		"都不能成交":         {opened, reported, left(Signature, Declined)},
+		"均不能成交":         {opened, reported, left(Signature, Declined)},
 	} {
 		require.Contains(t, f.voidReason(folded(t, events...)), want)
 	}
@@ -88,7 +88,7 @@ func TestANoticeIsHeadedInTheWordsOfItsMethod(t *testing.T) {
 		{rules.Talks, "result-1", "结果公告", "提出质疑"},
 		{rules.BelowLimit, "result-1", "结果公告", "公示期满后签订合同"},
 		{rules.Talks, NoticeContract, "合同公告", "已签订"},
-		{rules.Talks, NoticeContractChange, "合同变更公告", "有变更"},
+		{rules.Talks, NoticeContractChange, "合同变更公告", "合同变更内容"},
 		{rules.Talks, NoticeTerminated, "合同解除公告", "提前解除"},
 		{rules.Talks, NoticeCorrected, "验收结果更正公告", "更正如下"},
 		{rules.Talks, NoticeAccepted, "验收结果", "已验收"},
@@ -132,16 +132,16 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 func TestAnInvitationStatesTheReserveAndTheDeposit(t *testing.T) {
 	t.Parallel()
 	for words, change := range map[string]func(*Form){
-		"本项目专门面向中小企业采购，须提供":                         func(f *Form) { f.Reserve = KeptWhole },
-		"须为中小企业预留至少 3.00 元，其中为小微企业预留 0.01 元预留给小微企业": func(f *Form) { f.Reserve, f.Kept, f.KeptSmall = KeptPart, 3_00, 1 },
-		"资格要求：见采购文件。":                               func(f *Form) { f.Reserve = "" },
-		"保证金：见各采购包":                                 func(f *Form) { f.Deposit, f.Lots = 1, []Lot{{}} },
-		"每个采购包分别递交":                                 divide,
-		"收款账户：6200 0001。":                           func(f *Form) { f.Deposit, f.DepositAccount = 1, "6200 0001" },
-		"代理服务费：1.00 元，由采购人支付":                       func(f *Form) { f.Agency.Fee = 1_00 },
-		"预付款：合同金额的 30%\n履约保证金：合同金额的 5%":             func(f *Form) { f.AdvanceRate, f.BondRate = 30, 5 },
-		"公告期限\n自本公告发布之日起 5 个工作日。":                   func(f *Form) { f.Channel = rules.Tender },
-		"未写明的：综合评分，满分 100 分，其中价格 20 分；":             func(f *Form) { f.ScoringRules = ScoringRules{} },
+		"本项目专门面向中小企业采购，须提供":               func(f *Form) { f.Reserve = KeptWhole },
+		"预留 3.00 元给中小企业，其中 0.01 元预留给小微企业": func(f *Form) { f.Reserve, f.Kept, f.KeptSmall = KeptPart, 3_00, 1 },
+		"资格要求：见采购文件。":                     func(f *Form) { f.Reserve = "" },
+		"保证金：见各采购包":                       func(f *Form) { f.Deposit, f.Lots = 1, []Lot{{}} },
+		"每个采购包分别递交":                       divide,
+		"收款账户：6200 0001。":                 func(f *Form) { f.Deposit, f.DepositAccount = 1, "6200 0001" },
+		"代理服务费：1.00 元，由采购人支付":             func(f *Form) { f.Agency.Fee = 1_00 },
+		"预付款：合同金额的 30%\n履约保证金：合同金额的 5%":   func(f *Form) { f.AdvanceRate, f.BondRate = 30, 5 },
+		"公告期限\n自本公告发布之日起 5 个工作日。":         func(f *Form) { f.Channel = rules.Tender },
+		"未写明的：综合评分，满分 100 分，其中价格 20 分；":   func(f *Form) { f.ScoringRules = ScoringRules{} },
 	} {
 		f := homeCare(t)
 		change(&f)
@@ -203,11 +203,11 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 			log:    c.preparing.post(NoticeIntent),
 			what:   NoticeIntent,
 			placed: "2026-08-11",
-			says:   "最早2026年9月10日（周四）发布采购公告：请届时再发布",
+			says:   "最早可于2026年9月10日（周四）发布采购公告：请届时再发布",
 			short:  true,
 		},
 		{log: changed, what: NoticeChange, placed: "2026-10-15", says: "期限仍符合要求"},
-		{log: changed, what: NoticeChange, placed: "2026-10-16", says: "太近：请公布更正公告", short: true},
+		{log: changed, what: NoticeChange, placed: "2026-10-16", says: "过近：请公布更正公告", short: true},
 		{log: c.opened, what: NoticeStart, placed: "2026-10-08", says: "期限不足，请向财政部门报告", short: true},
 		{log: c.opened.fail(), what: NoticeStart, placed: "2026-10-08", says: "已作废"},
 		{log: c.declined.award(2), what: "result-1", placed: "2026-10-26", says: "已作废"},
@@ -217,7 +217,7 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 			log:    c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }),
 			what:   NoticeStart,
 			placed: "2026-10-09",
-			says:   "才能协商：此前的异议须受理",
+			says:   "协商：此前的异议须受理",
 			short:  true,
 		},
 	} {

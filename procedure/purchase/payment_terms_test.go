@@ -47,7 +47,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		when("negative days", func(r *trial) { r.PayWithin = -1 }, "block purchase.pay_within pay_within"),
 		when("a fen above a tenth", func(r *trial) { r.Bond++ }, "block "+rules.CodeBond+" performance_bond"),
 		when("an unannounced bond", func(r *trial) { r.BondRate = 0 },
-			"doubt purchase.performance_bond performance_bond: 没有写履约保证金"),
+			"doubt purchase.performance_bond performance_bond: 未规定履约保证金"),
 		when("both in version 1", func(r *trial) {
 			r.Version, r.AdvanceRate, r.BondRate = 1, 0, 0
 		}, "warn purchase.performance_bond performance_bond"),
@@ -78,7 +78,7 @@ func TestTheLedgerGetsTheProviderAndAStandard(t *testing.T) {
 	findingtest.Require(t, CheckProviderCode(codeA, codeA, f))
 	findingtest.Require(t, CheckProviderCode(codeA, "", f))
 	findingtest.Require(t, CheckProviderCode("", codeA, f))
-	findingtest.Require(t, CheckProviderCode("", "", f), "warn purchase.provider_code provider_code: 这一项留空")
+	findingtest.Require(t, CheckProviderCode("", "", f), "warn purchase.provider_code provider_code: 该项留空")
 	findingtest.Require(t, CheckProviderCode("1", codeA, f), "block purchase.provider_code provider_code")
 	findingtest.Require(t, CheckProviderCode(codeB, codeA, f), "warn purchase.provider_code provider_code: "+codeA)
 	require.Equal(t, strings.Repeat("餐", 200), AcceptanceStandard(strings.Repeat("餐", 200)))

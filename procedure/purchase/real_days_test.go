@@ -25,7 +25,7 @@ func TestAPurchaseIsFiledAfterItsInvitationOnlyWithAnAgency(t *testing.T) {
 	t.Parallel()
 	announced := func(r *trial) { r.Start, r.Open = day(t, "2026-09-24"), calendar.Date{} }
 	checkRows(t, announced, (*checker).checkStartDay,
-		when("no agency", unchanged, "block purchase.start start: 不能早于今天"),
+		when("no agency", unchanged, "block purchase.start start: 不得早于今日"),
 		when("an agency", func(r *trial) {
 			withAgency(r)
 			r.IntentOn = day(t, "2026-08-01")

@@ -21,7 +21,7 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 	}
 
 	own := quoted("CG-2", 200_000_00)
-	const blocked = "block " + rules.CodePurchaseSplit + ": 不能同意自行采购"
+	const blocked = "block " + rules.CodePurchaseSplit + ": 不得同意自行采购"
 	for name, row := range map[string]struct {
 		other caseLog
 		want  string

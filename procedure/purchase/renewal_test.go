@@ -35,7 +35,7 @@ func TestRenewalsAreYearlyAndStayWithinThreeYears(t *testing.T) {
 		when("the service is not steady", func(r *trial) { r.Steady = false },
 			"block purchase.renewals renewals: 第二十四条"),
 		when("a year and a day", func(r *trial) { r.Until = r.Until.AddDays(1) },
-			"block purchase.renewals until: 最晚到2027年11月30日"),
+			"block purchase.renewals until: 最迟至2027年11月30日"),
 	)
 }
 
@@ -44,9 +44,9 @@ func TestARenewalFollowsThePreviousYear(t *testing.T) {
 	checkRows(t, secondYear, stageChecks[RenewalTerms.Name].check,
 		when("the next year", unchanged),
 		when("it overlaps", func(r *trial) { r.From = r.c.PreviousUntil },
-			"block purchase.renewal_term from: 到2027年11月30日"),
+			"block purchase.renewal_term from: 于2027年11月30日（周二）期满"),
 		when("a year and a day", func(r *trial) { r.Until = r.Until.AddDays(1) },
-			"block purchase.renewal_term until: 最晚到2028年11月30日"),
+			"block purchase.renewal_term until: 最迟至2028年11月30日"),
 		when("the third year", func(r *trial) { r.Origin.Since = day(t, "2025-12-01") }),
 		when("a day beyond it", func(r *trial) {
 			r.Origin.Since = day(t, "2025-11-30")
@@ -82,7 +82,7 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 	r := current(t)
 	funded(r)
 	r.Parts, r.Budget, r.c.Stored = nil, 880_000_00, r.Form
-	r.finds(Signed, procedure.Block, "purchase.contract", "不能超过 880,000.00 元")
+	r.finds(Signed, procedure.Block, "purchase.contract", "不得超过 880,000.00 元")
 	require.Equal(t, []Part{{r.Until, 880_000_00}}, Check(r.Form, Signed, r.c).Proposed["parts"])
 
 	r.Parts = []Part{{r.Until, 880_000_01}}

@@ -53,13 +53,13 @@ func TestSheets(t *testing.T) {
 	}{
 		"a wrong sum":              {func(f *Form) { f.Sheets[0].Total = "77" }, "各项评分之和为"},
 		"beyond the table":         {func(f *Form) { f.Sheets[0].Marks = "50.5 30" }, "须在 0 至 50.00 分之间"},
-		"no number":                {func(f *Form) { f.Sheets[0].Marks = "46.2 三十" }, "最多保留两位小"},
+		"no number":                {func(f *Form) { f.Sheets[0].Marks = "46.2 三十" }, "最多保留两位小数"},
 		"a mark is missing":        {func(f *Form) { f.Sheets[0].Marks = "46.2 _" }, "尚未填写完整"},
 		"a sheet is missing":       {func(f *Form) { f.Sheets = f.Sheets[1:] }, "缺少"},
 		"none at all":              {func(f *Form) { f.Sheets = nil }, "请录入"},
 		"objective marks differ":   {func(f *Form) { f.Sheets[0].Marks, f.Sheets[0].Total = "40 29", "69" }, "客观"},
 		"the table is not of 100":  {func(f *Form) { f.Criteria[0].Most = 49 }, "须为 100 分"},
-		"somebody who is no judge": {func(f *Form) { f.Sheets[0].Expert = "六" }, "的评分表无效：评委或供应商不属于本次采购。如已更换评委，请改填新评委的姓名和评分；多余的评分表请移除"},
+		"somebody who is no judge": {func(f *Form) { f.Sheets[0].Expert = "六" }, "评委或供应商不属于本次采购"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -95,7 +95,7 @@ func TestReportAsksForMissingPrices(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
 	r.Offers[0].Price, r.Offers[2].Price = 0, 0
-	r.finds(Reported, procedure.Block, rules.CodeMoney, "甲、丙尚未报价：先「征集最后报价」")
+	r.finds(Reported, procedure.Block, rules.CodeMoney, "甲、丙尚未报价：请先「征集最后报价」")
 }
 
 func TestMeetingDay(t *testing.T) {

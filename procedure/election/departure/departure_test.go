@@ -186,6 +186,6 @@ func TestOnlyAnAcceptedResignationGoesOn(t *testing.T) {
 		return Form{Meeting: meeting}.describeNext(Adopt.Name)
 	}
 	require.Empty(t, next(60, 40))
-	require.Contains(t, next(60, 4), "结束")
+	require.Contains(t, next(60, 4), "本办件结束")
 	require.Contains(t, next(40, 40), "重新召开")
 }

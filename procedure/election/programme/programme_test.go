@@ -99,7 +99,7 @@ func TestOrderIsAChoice(t *testing.T) {
 	f, err := pack.Figure(election.OrderFigure)
 	require.NoError(t, err)
 	require.Contains(t, f.Choices[election.OrderReminds], "提醒")
-	require.Contains(t, f.Choices[election.OrderWaits], "等")
+	require.Contains(t, f.Choices[election.OrderWaits], "待党组织换届办结")
 	require.Contains(t, f.Choices[election.AnyOrder], "不作要求")
 }
 
@@ -109,7 +109,7 @@ func TestOtherStreetsCommunitiesAreRefusedOnce(t *testing.T) {
 	check, err := Intake(office{}).Check(t.Context(), []byte(form), procedure.Filer{}, time.Time{})
 	require.NoError(t, err)
 	require.Len(t, check.Findings, 1)
-	require.Contains(t, check.Findings[0].Message, "a、b、c等 4 个社区不在本街道管")
+	require.Contains(t, check.Findings[0].Message, "a、b、c等 4 个社区不在本街道管理范围")
 }
 
 func TestCheck_ProposesFromTheLastTermAndTheTimetable(t *testing.T) {

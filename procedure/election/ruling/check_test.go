@@ -24,18 +24,18 @@ func TestFiling_IsAboutAnAnnouncedResultInTheFilersArea(t *testing.T) {
 	in := AnnulmentIntake(r)
 	about := func(number string) Form { return Form{Community: "0101", Election: number, Points: "贿选"} }
 	r.expect(in, byStreet, Form{}, "block form.required 事实和理由", "block form.required 社区")
-	r.expect(in, byStreet, Form{Community: "0201", Points: "贿选"}, "block election.community 不归您的单位管")
+	r.expect(in, byStreet, Form{Community: "0201", Points: "贿选"}, "block election.community 不在本单位管理范围")
 	r.expect(in, byStreet, about("XJ-1"), "block ruling.no_result 尚未公布结果")
-	r.expect(in, byStreet, about(""), "block ruling.election 没有这次选举")
+	r.expect(in, byStreet, about(""), "block ruling.election 未找到该社区的此次选举")
 	r.count(650)
-	assert.Equal(t, "XJ-1", r.expect(in, byStreet, about(""), "block form.required 最近一次是 XJ-1").Proposed["election"])
+	assert.Equal(t, "XJ-1", r.expect(in, byStreet, about(""), "block form.required 最近一次为 XJ-1").Proposed["election"])
 
-	r.expect(in, byStreet, about("XJ-2"), "block ruling.election 没有这次选举")
+	r.expect(in, byStreet, about("XJ-2"), "block ruling.election 未找到该社区的此次选举")
 	r.expect(in, byStreet, about("XJ-1"))
 	r.expect(in, byDistrict, about("XJ-1"))
 	r.rule("WX-1", electing.Annulment, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
-	r.expect(in, byStreet, about("XJ-1"), "block ruling.void 已经认定无效")
-	r.expectOf(at(Street.Annul), Form{}, "block ruling.void 不必再认定")
+	r.expect(in, byStreet, about("XJ-1"), "block ruling.void 已认定无效")
+	r.expectOf(at(Street.Annul), Form{}, "block ruling.void 无需重复认定")
 }
 
 func TestComplaint_NamesItsDayItsBallotAndItsComplainant(t *testing.T) {
@@ -46,7 +46,7 @@ func TestComplaint_NamesItsDayItsBallotAndItsComplainant(t *testing.T) {
 	assert.Equal(t, "2026-12-22", check.Plan[0].DueDay)
 
 	for _, received := range []calendar.Date{{}, electionDay.AddDays(-1), electionDay.AddDays(1)} {
-		r.expectOf(byStreet, Form{By: "赵一", Received: received}, "block ruling.received 不早于公布结果的2026年11月22日")
+		r.expectOf(byStreet, Form{By: "赵一", Received: received}, "block ruling.received 不得早于结果公布日（2026年11月22日")
 	}
 	r.expectOf(byStreet, Form{By: "赵一", Received: electionDay, Ballot: 1})
 	r.expectOf(byStreet, Form{By: "赵一", Received: electionDay, Ballot: 2}, "block ruling.ballot 第 2 次投票")
@@ -70,7 +70,7 @@ func TestAppeal_IsFiledOnceByTheDistrictWithinFifteenDays(t *testing.T) {
 		return Form{Round: Appeal, Appeals: of, Received: electionDay.AddDays(1 + days)}
 	}
 	r.expectOf(byStreet, appeal("SS-1", 0), "block ruling.appeal_level 区政府办")
-	r.expectOf(byDistrict, appeal("SS-1", -1), "block ruling.received 不能早于这一天")
+	r.expectOf(byDistrict, appeal("SS-1", -1), "block ruling.received 不得早于该日")
 	r.expectOf(byDistrict, appeal("SS-1", 0))
 	r.expectOf(byDistrict, appeal("SS-1", 15))
 	r.expectOf(byDistrict, appeal("SS-1", 16), "block ruling.appeal_late 2026年12月8日")
@@ -80,7 +80,7 @@ func TestAppeal_IsFiledOnceByTheDistrictWithinFifteenDays(t *testing.T) {
 	r.rule("SS-3", electing.Complaint, appeal("SS-1", 0), "").
 		expectOf(byDistrict, appeal("SS-1", 0), "block ruling.appealed SS-3")
 	r.rule("SS-4", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
-	r.expectOf(byDistrict, appeal("SS-4", 29), "warn ruling.irreversible 不能撤销")
+	r.expectOf(byDistrict, appeal("SS-4", 29), "warn ruling.irreversible 无法撤销")
 }
 
 func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t *testing.T) {
@@ -106,9 +106,9 @@ func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t
 	assert.Equal(t, derived(electing.FromCandidates, "委甲"),
 		annul(Form{Scope: electing.Winners, Winners: []string{"委 甲"}}))
 	annul(Form{}, "block form.required 无效范围")
-	annul(Form{Scope: electing.Whole}, "block form.required 哪种情形")
-	annul(Form{Scope: electing.Whole, Ground: "other"}, "block form.required 从哪一步")
-	annul(Form{Scope: electing.Offices, Ground: "count"}, "block form.required 哪些职务")
+	annul(Form{Scope: electing.Whole}, "block form.required 无效情形")
+	annul(Form{Scope: electing.Whole, Ground: "other"}, "block form.required 起始环节")
+	annul(Form{Scope: electing.Offices, Ground: "count"}, "block form.required 选举无效的职务")
 	annul(Form{Scope: electing.Offices, Offices: chair, Ground: "committee"}, "block ruling.scope 选举委员会须重新推选")
 	annul(Form{
 		Scope:   electing.Offices,
@@ -120,20 +120,20 @@ func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t
 		Offices: []rules.Office{rules.Chair, rules.Member},
 		Ground:  "count",
 	}, "block ruling.scope 全部职务")
-	annul(Form{Scope: electing.Winners, Winners: []string{"委丙"}}, "block ruling.winners 当选的是：主甲、委甲、委乙")
+	annul(Form{Scope: electing.Winners, Winners: []string{"委丙"}}, "block ruling.winners 当选人为：主甲、委甲、委乙")
 	annul(Form{Scope: electing.Whole, Ground: "count", Phone: "139", Reason: "据 139 反映"}, "block ruling.private 电话")
-	annul(Form{Scope: electing.Whole, Ground: "count", By: "赵一", Reason: "据赵一反映"}, "warn ruling.private 是谁申诉的")
+	annul(Form{Scope: electing.Whole, Ground: "count", By: "赵一", Reason: "据赵一反映"}, "warn ruling.private 申诉人身份")
 	empty := r.expectOf(who, Form{
 		Scope:   electing.Winners,
 		Accused: []string{"委甲", "委丙"},
-	}, "block form.required 理由", "block ruling.winners 谁当选无效")
+	}, "block form.required 理由", "block ruling.winners 当选无效的人员")
 	assert.Equal(t, map[string]any{"reason": "唱票没有公开", "winners": []string{"委甲"}}, empty.Proposed)
 	r.file("XJ-2", election.Kind, election.Form{Community: "0101"})
 	annul(Form{Scope: electing.Whole, Ground: "count"}, "block ruling.superseded XJ-2")
 
 	r = newRecords(t).count(400)
 	annul(Form{Scope: electing.Whole, Ground: "count"})
-	annul(Form{Scope: electing.Offices, Offices: chair, Ground: "count"}, "block ruling.unfinished 还要再次投票")
+	annul(Form{Scope: electing.Offices, Offices: chair, Ground: "count"}, "block ruling.unfinished 尚须再次投票")
 }
 
 func TestReseat_GivesASeatOnlyToSomebodyWhoCanHoldIt(t *testing.T) {
@@ -143,21 +143,21 @@ func TestReseat_GivesASeatOnlyToSomebodyWhoCanHoldIt(t *testing.T) {
 		return Form{Reseated: []electing.Reseat{{Announced: announced, Winner: winner, Votes: votes}}}
 	}
 	r.expectOf(who, Form{}, "block ruling.not_filed 更正计票单")
-	r.putOnFile().expectOf(who, Form{}, "block form.required 谁没有当选")
+	r.putOnFile().expectOf(who, Form{}, "block form.required 更正前后的当选人")
 	r.expectOf(who, Form{Erratum: "委丙得 3 票"})
-	r.expectOf(who, Form{Voters: 849}, "block ruling.voters 发出了 850 张")
+	r.expectOf(who, Form{Voters: 849}, "block ruling.voters 发出 850 张")
 	r.expectOf(who, Form{Voters: 850})
 	r.expectOf(who, Form{Voters: 1699})
 	r.expectOf(who, Form{Voters: 1700}, "block ruling.voters 须有 851 人投票")
-	r.expectOf(who, reseating("委甲", "委丙", 425), "block ruling.reseated 至少要 426 票")
+	r.expectOf(who, reseating("委甲", "委丙", 425), "block ruling.reseated 至少须 426 票")
 	r.expectOf(who, reseating("委甲", "委丙", 426))
 	r.expectOf(who, reseating("委甲", "委丙", 850))
-	r.expectOf(who, reseating("委甲", "委丙", 851), "block ruling.reseated 收回的选票是 850 张")
+	r.expectOf(who, reseating("委甲", "委丙", 851), "block ruling.reseated 收回的选票为 850 张")
 	r.expectOf(who, reseating("委丙", "委甲", 600), "block ruling.reseated 委丙不是当前的当选人")
-	r.expectOf(who, reseating("委甲", "委乙", 600), "block ruling.reseated 委乙已经当选")
+	r.expectOf(who, reseating("委甲", "委乙", 600), "block ruling.reseated 委乙已当选")
 	r.expectOf(who, reseating("主甲", "委丙", 600), "block ruling.reseated 主任一栏未找到委丙")
 	r.expectOf(who, reseating("主甲", "主乙", 600), "block ruling.reseated 主乙和委甲是近亲属")
-	r.expectOf(who, reseating("委乙", "委丙", 600), "warn ruling.woman 没有妇女")
+	r.expectOf(who, reseating("委乙", "委丙", 600), "warn ruling.woman 无妇女")
 	twice := reseating("委甲", "委丙", 600)
 	twice.Reseated = slices.Repeat(twice.Reseated, 2)
 	r.expectOf(who, twice, "block ruling.reseated 重复填写")

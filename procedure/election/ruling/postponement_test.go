@@ -31,13 +31,13 @@ func TestPostponement_GoesBeyondTheTermAndGivesRunningElectionsALaterDay(t *test
 	for _, communities := range [][]string{{"0201"}, {"0101", "0101"}} {
 		f := request(9, 9)
 		f.Communities = communities
-		r.expect(in, byStreet, f, "block election.community 每个只选一次")
+		r.expect(in, byStreet, f, "block election.community 不得重复")
 	}
 	r.expect(in, byStreet, request(8, 1), "block postponement.within_term 2026年11月30日")
 	r.expect(in, byStreet, request(9, 9))
 	r.expect(in, byStreet, request(9, 10), "block postponement.day 不晚于")
-	r.expect(in, byStreet, request(9, 0), "warn postponement.day 不会改动")
-	r.expect(in, byStreet, request(9, -10), "block postponement.day 须晚于今天", "warn postponement.day 不会改动")
+	r.expect(in, byStreet, request(9, 0), "warn postponement.day 不作变更")
+	r.expect(in, byStreet, request(9, -10), "block postponement.day 须晚于今天", "warn postponement.day 不作变更")
 	f := request(9, 1)
 	f.Day = calendar.Date{}
 	r.expect(in, byStreet, f, "block form.required 新的选举日")
@@ -74,5 +74,5 @@ func TestPostponement_IsTooLateOnceABallotHasOpened(t *testing.T) {
 	r.poll.Ballot = 1
 	assert.Contains(t, refusal(), "已到投票日")
 	r.count(650)
-	assert.Contains(t, refusal(), "已产生当选")
+	assert.Contains(t, refusal(), "已产生当选人")
 }

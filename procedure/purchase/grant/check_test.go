@@ -104,7 +104,7 @@ func TestCheck(t *testing.T) {
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Expected = 0 }, says: "1 至 200"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs = nil }, says: "至少一个社区"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[0].Community = "9901" }, says: "本街道的社区"},
-		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[1] = f.Needs[0] }, says: " 项重复填写"},
+		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[1] = f.Needs[0] }, says: "重复填写"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Needs[0].Text = " " }, says: "请填写需求"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Criteria[0].Most = 59 }, says: "须为 100 分"},
 		{stage: "", today: "2026-08-03", spoil: func(f *Form) { f.Until = f.Until.AddDays(1) }, says: "最长 12 个月"},
@@ -125,14 +125,14 @@ func TestCheck(t *testing.T) {
 			stage: "",
 			today: "2026-08-03",
 			spoil: func(f *Form) { f.From, f.Until = day(t, "9998-01-01"), day(t, "9998-02-01") },
-			says:  "太远",
+			says:  "过晚",
 		},
 		{stage: Notice.Name, today: "2026-08-05", spoil: func(*Form) {}, says: ""},
-		{stage: Notice.Name, today: "2026-08-06", spoil: func(*Form) {}, says: "最早2026年8月21日"},
+		{stage: Notice.Name, today: "2026-08-06", spoil: func(*Form) {}, says: "最早于2026年8月21日"},
 		{stage: Notice.Name, today: "2026-08-05", spoil: func(f *Form) { f.Last = f.From }, says: "须早于项目开始"},
 		{stage: Notice.Name, today: "2026-08-05", spoil: func(f *Form) { f.Last = calendar.Date{} }, says: "请填写申报截止日"},
 		{stage: Change.Name, today: "2026-08-17", spoil: func(f *Form) { f.Change = "上限提高" }, says: ""},
-		{stage: Change.Name, today: "2026-08-18", spoil: func(f *Form) { f.Change = "上限提高" }, says: "顺延到2026年8月21日"},
+		{stage: Change.Name, today: "2026-08-18", spoil: func(f *Form) { f.Change = "上限提高" }, says: "顺延至2026年8月21日"},
 		{stage: Change.Name, today: "2026-08-17", spoil: func(*Form) {}, says: "更正的内容"},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(*Form) {}, says: ""},
 		{
@@ -148,12 +148,17 @@ func TestCheck(t *testing.T) {
 			says:  "超过上限",
 		},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[3].Why = "" }, says: "请写明原因"},
-		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Name = "甲" }, says: " 项重复填写"},
+		{
+			stage: Screening.Name,
+			today: "2026-08-21",
+			spoil: func(f *Form) { f.Proposals[1].Name = "甲" },
+			says:  "未填写或重复",
+		},
 		{
 			stage: Screening.Name,
 			today: "2026-08-21",
 			spoil: func(f *Form) { f.Proposals[2].Name = " 甲·" },
-			says:  " 项重复填写",
+			says:  "未填写或重复",
 		},
 		{stage: Screening.Name, today: "2026-08-21", spoil: func(f *Form) { f.Proposals[1].Price-- }, says: "请据此登记"},
 		{
@@ -169,7 +174,7 @@ func TestCheck(t *testing.T) {
 			says:  "最长 12 个月",
 		},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(*Form) {}, says: ""},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals[2].Price++ }, says: "，此处仅可更改初审结论"},
+		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals[2].Price++ }, says: "此处仅可更改初审结论"},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Proposals = f.Proposals[:3] }, says: "不得增减"},
 		{
 			stage: Review.Name,
@@ -408,7 +413,7 @@ func TestCheck_WarnsThatAReasonEndsTheReserve(t *testing.T) {
 	t.Parallel()
 	f, c := neighbours(t), contextOf(t, "2026-09-02")
 	require.Empty(t, Check(f, Selection.Name, c).Findings)
-	f.Grants[2].Why = "预算不足"
+	f.Grants[2].Why = "预算不够"
 	found := Check(f, Selection.Name, c).Findings
 	require.Len(t, found, 1)
 	require.Equal(t, "grant.no_reserve", found[0].Code)

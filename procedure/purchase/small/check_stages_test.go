@@ -22,7 +22,7 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 		func(r *trial) { r.SignedOn, r.c.SignableFrom, r.ProviderCode = r.From, r.From, "91350100M000100Y43" },
 		when("all on one day", unchanged),
 		when("tomorrow", func(r *trial) { r.SignedOn = october(13) }, "block small.day signed_on: 不得晚于今日"),
-		when("before the approval", func(r *trial) { r.SignedOn = october(11) }, "block small.day signed_on: 才办完"),
+		when("before the approval", func(r *trial) { r.SignedOn = october(11) }, "block small.day signed_on: 全部完成"),
 		when("after the start", func(r *trial) { r.From = october(11) }, "block small.early from"),
 		when("a fen is left to pay", func(r *trial) { r.Advance = r.Amount - 1 }),
 		when("all in advance", func(r *trial) { r.Advance = r.Amount }, "block purchase.advance advance"),
@@ -30,7 +30,7 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 		when("into a full one", func(r *trial) {
 			r.From = r.From.AddMonths(3)
 			r.bought(r.Item, "东风商行", 297_000_00)
-		}, "block "+rules.CodePurchaseSplit+" from: 改到 2027 年开始"),
+		}, "block "+rules.CodePurchaseSplit+" from: 改为 2027 年开始"),
 	)
 }
 
@@ -47,7 +47,7 @@ func TestAnOverrunNeedsItsReasons(t *testing.T) {
 		when("before the end", func(r *trial) { r.Until = october(13) }, "warn small.unfinished accepted_on"),
 		when("over a third", final(1000_01, "", "")),
 		when("a third", final(1000_00, "", ""), far),
-		when("a fen more", final(3000_01, "无", ""), "block small.why_over why_over: 多 0.01 元"),
+		when("a fen more", final(3000_01, "无", ""), "block small.why_over why_over: 超出批准金额 0.01 元"),
 		when("with a reason", final(4999_99, reason, "")),
 		when("into the second tier", final(5000_00, reason, ""), "block small.unmet why_unmet: 第二档须有 3 家报价，本次仅 1 家："),
 		when("into the third", final(30_000_00, reason, reason), "warn small.unmet why_unmet: "+noContract, far),

@@ -123,7 +123,7 @@ func TestATierNeedsItsQuotesOrAReason(t *testing.T) {
 		when("a fen below the second tier", func(r *trial) { r.quoted(4999_99) }),
 		when("two quotes in it", func(r *trial) { r.quoted(5000_00, 6000_00) },
 			"block small.few_quotes why_few: 第二档须有 3 家报价，当前含选定的供应商仅 2 家"),
-		when("three letters as a reason", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "无法如期举行" },
+		when("three letters as a reason", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "来不及" },
 			"block small.few_quotes why_few"),
 		when("four", func(r *trial) { r.Amount, r.WhyFew = 5000_00, "只此一家" }, "warn small.few_quotes why_few: 已写明理由"),
 		when("three quotes, one as low", func(r *trial) { r.quoted(5000_00, 5000_00, 6000_00) }),

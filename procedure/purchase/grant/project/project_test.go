@@ -74,7 +74,7 @@ func TestCheck(t *testing.T) {
 		says  string // empty: it still passes
 	}{
 		{stage: "", spoil: func(*Form, *Context) {}, says: ""},
-		{stage: "", spoil: func(f *Form, _ *Context) { f.Place = 2 }, says: "没有第 2 名"},
+		{stage: "", spoil: func(f *Form, _ *Context) { f.Place = 2 }, says: "无第 2 名"},
 		{stage: "", spoil: func(f *Form, _ *Context) { f.Fen++ }, says: "金额不符"},
 		{stage: "", spoil: func(_ *Form, c *Context) { c.Call = nil }, says: "未找到"},
 		{stage: Agreement.Name, spoil: func(*Form, *Context) {}, says: ""},
@@ -97,7 +97,7 @@ func TestCheck(t *testing.T) {
 		{
 			stage: Agreement.Name,
 			spoil: func(f *Form, _ *Context) { f.From, f.Until = day(t, "2027-09-26"), day(t, "2028-01-01") },
-			says:  "太远",
+			says:  "过晚",
 		},
 		{stage: Acceptance.Name, spoil: func(*Form, *Context) {}, says: ""},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Heard = 0 }, says: "须有服务对象参加"},

@@ -250,7 +250,7 @@ func TestUrgencyFollowsACorrection(t *testing.T) {
 		sim.CorrectAndConfirm(urgent, sim.Object{"urgent": false})
 		sim.CorrectAndConfirm(calm, sim.Object{"urgent": true, "declaration": "临政发7号"})
 		require.Contains(t, sim.CopyReasons(urgent), "0101事项已变更，无需按紧急事项先行承担该项工作")
-		require.Regexp(t, "^0101请从 .*起开始做", sim.CopyReasons(calm)[0])
+		require.Regexp(t, "^0101请自.*起开展", sim.CopyReasons(calm)[0])
 		passWorkingDays(w, admissionRegulariseDays+1)
 		require.True(t, urgent.Open())
 		require.Equal(t, procedure.Lapsed, calm.Case.State)

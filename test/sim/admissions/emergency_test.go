@@ -48,7 +48,7 @@ func TestAnEmergencyThatEndsBeforeItsMeetingIsAdmittedAndPaid(t *testing.T) {
 		filed := admissionFormOf(c)
 		orders := sim.MessagesOf(w.Actor("0101", procedure.CommunityDirector), notify.Order)
 		require.Len(t, orders, 1)
-		require.Regexp(t, "请今天就开始做.*"+filed.Title, orders[0])
+		require.Regexp(t, "请自今日起开展.*"+filed.Title, orders[0])
 		admitUntil(c, "decision")
 		passWorkingDays(w, 5)
 		payBoth(admitUntil(c, "funding"))

@@ -66,7 +66,7 @@ func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 		require.Contains(t, string(meet(1, 6).Body), "晚于今天")
 		w.Advance(opened.AddDays(1).End().Add(-1e9))
 		meet(0, 5).Must()
-		const why = "「到会」是 5，未超过「应到」10 的 1/2"
+		const why = "「到会」为 5，未超过「应到」10 的 1/2"
 		require.Equal(t, "办理（上次"+why+"）", c.OpenTasks()[0].Does)
 		require.Contains(t, string(director.Get("/cases/"+c.Number+"/events").Must().Body), "进入「评议」（第 2 轮），因为"+why)
 		meet(0, 6).Must() // the count was mistyped: the day stands

@@ -50,7 +50,7 @@ func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 			require.EqualValues(t, (i+1)*200_00, readStandard(head, kind).Arrears[0].Fen)
 		}
 
-		sim.RequireWords(t, printLetters(head, c), "每一期应补发 400.00 元")
+		sim.RequireWords(t, printLetters(head, c), "每期应补发 400.00 元")
 	})
 }
 

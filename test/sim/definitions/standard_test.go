@@ -235,7 +235,7 @@ func TestStandard_ReplacesOneThatWasTypedIntoEachCase(t *testing.T) {
 		sim.RequireWords(t, readRegister(director, "低保家庭"), "1,700.00 元", "在保")
 		arrears := readStandard(head, kind).Arrears
 		require.Len(t, arrears, 1)
-		sim.RequireWords(t, arrears[0].Text, "每一期应补发 100.00 元")
+		sim.RequireWords(t, arrears[0].Text, "每期应补发 100.00 元")
 
 		passDisplay(w)
 		sim.AgreeAt(displayed, "confirm")

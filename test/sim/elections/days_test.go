@@ -116,7 +116,7 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 			e.states("roll", "roll_again", "objection", "decision"))
 		require.Equal(t, []string{"2026-10-28", "2026-11-27"}, e.Days("roll", "roll_again"))
 
-		e.Refused(e.Move("2026-12-16"), "election.late", "重新核实并公布选民名单是2026年11月27日")
+		e.Refused(e.Move("2026-12-16"), "election.late", "重新核实并公布选民名单为2026年11月27日")
 		e.Do(e.Street, "move_day", "abandon", nil)
 		e.Submit("final", sim.Object{})
 		e.Place("一站")

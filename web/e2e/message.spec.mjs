@@ -142,7 +142,7 @@ test("on a phone a short form is filled in without the console, and survives a r
     });
     await submit.click();
     await page
-      .getByText(/您已经办理|已提交/)
+      .getByText(/您已办理|已提交/)
       .first()
       .waitFor();
     const { filing, tasks } = await play.ask("jd01.jin", "GET", `/cases/${number}`);

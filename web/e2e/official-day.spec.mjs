@@ -134,7 +134,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `decide-${size}`);
         await page.keyboard.press("Control+Enter");
         await told(page, "已办理：受理");
-        await page.locator(".act-about", { hasText: `另有 ${before - 2} 件` }).waitFor();
+        await page.locator(".act-about", { hasText: `剩余 ${before - 2} 件` }).waitFor();
         await decided.waitForElementState("hidden"); // the count may come first
         await page.locator(".answer").first().waitFor();
         assert.equal(await page.locator(".answer input:checked").count(), 0, "the next one is not decided beforehand");
@@ -180,7 +180,7 @@ for (const size of ["wide", "phone"]) {
     it("shows every list with its filters in the address", () =>
       visit(async (page) => {
         await enter(page, "tjj.sun", "/cases?text=没有这样的办件");
-        await page.getByText("没有符合条件的办件").waitFor();
+        await page.getByText("暂无符合条件的办件").waitFor();
         await page.getByRole("button", { name: "清除筛选" }).click();
         await page.waitForURL("**/cases");
         await shot(page, `cases-${size}`);

@@ -46,7 +46,7 @@ describe("运行监控", () => {
     await enter(page, "ops.bai", "/ops");
     await page.getByRole("tab", { name: "各环节在办" }).click();
     await page.getByRole("button", { name: "形式审查 1 件在办 1 件超期" }).click();
-    const list = page.getByRole("region", { name: "停在「形式审查」的办件" });
+    const list = page.getByRole("region", { name: "处于「形式审查」的办件" });
     await list.getByText(late).waitFor();
     assert.equal(await list.getByRole("listitem").count(), 1);
     await both(page, "ops-steps");
@@ -99,7 +99,7 @@ describe("运行监控", () => {
       .getByText(/ · 进程 \d+/)
       .waitFor();
     await panel("服务与队列")
-      .getByText(/取「办件」「例行」，\d+ 秒前/)
+      .getByText(/负责队列「办件」「例行」，最近一次获取任务：\d+ 秒前/)
       .waitFor();
     await panel("数据库")
       .getByText(/SQLite 3\.\d+/)
@@ -215,12 +215,12 @@ describe("运行监控", () => {
     await look(page, "示例-姜");
     await remedy(page, "退回到环节", async () => {
       await choose(page, page.getByRole("combobox", { name: "退回到" }), "形式审查");
-      await page.getByRole("radio", { name: /^重走/ }).check();
+      await page.getByRole("radio", { name: /^逐级重审/ }).check();
     });
     await drawer(page).locator(".ops-outcome-waiting").waitFor();
     await go(page, "/ops");
     const mine = page.locator(".ops-proposals li", { hasText: empty });
-    await mine.getByText("须经另一名").waitFor();
+    await mine.getByText("须由其他人员").waitFor();
     assert.equal(await mine.getByRole("button").count(), 0);
 
     await enter(page, "dc.hua", "/ops");

@@ -26,7 +26,7 @@ describe("a draft", () => {
         await enter(page, "tjj.sun", "/launch/admission");
         await page.getByText("填写后自动保存").waitFor();
         const [count] = (await page.locator(".form-submit", { hasText: "处需填写" }).innerText()).match(/\d+/);
-        await page.getByText(`另有 ${count} 处未填写`).waitFor();
+        await page.getByText(`尚有 ${count} 处未填写`).waitFor();
         await page.clock.runFor(60_000);
         assert.deepEqual(writes, [], "an empty form was saved");
         await page.locator("#f_title").fill("第一次改动");
@@ -92,7 +92,7 @@ describe("a draft", () => {
       await page.getByRole("button", { name: "选择文件" }).click();
       const chooser = await waiting;
       await chooser.setFiles([
-        { name: "依据.txt", mimeType: "text/plain", buffer: Buffer.from("依据文件内容") },
+        { name: "依据.txt", mimeType: "text/plain", buffer: Buffer.from("依据文件的内容") },
         { name: "程序.exe", mimeType: "application/octet-stream", buffer: Buffer.from("MZ") },
       ]);
       await page.getByRole("link", { name: "依据.txt" }).waitFor();
@@ -114,7 +114,7 @@ describe("a draft", () => {
       const file = await page
         .context()
         .request.get(await page.getByRole("link", { name: "依据.txt" }).getAttribute("href"));
-      assert.equal(await file.text(), "依据文件内容");
+      assert.equal(await file.text(), "依据文件的内容");
     }));
 });
 
@@ -156,7 +156,7 @@ describe("the approval form", () => {
           "灯塔社区",
           "9,600.00元",
           "（盖章）",
-          "末条摘要",
+          "记录核对码",
           "第 1 页 共 2 页",
           "第 2 页 共 2 页",
         ]) {

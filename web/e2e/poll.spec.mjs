@@ -111,7 +111,7 @@ for (const size of ["wide", "phone"]) {
     step("prints letters with codes and numbered ballot sheets on A4", () =>
       on(async (page) => {
         await board(page, organiser, vote);
-        await page.getByRole("link", { name: "打印表决通知信" }).click();
+        await page.getByRole("link", { name: "打印表决通知信" }).first().click();
         const secrets = page.locator("p:has-text('输入您的投票码：') + p");
         await secrets.nth(14).waitFor();
         codes = await secrets.allInnerTexts();
@@ -122,7 +122,7 @@ for (const size of ["wide", "phone"]) {
           assert.match(code, /^([0-9A-HJKMNP-TV-Z]{4}-){3}[0-9A-HJKMNP-TV-Z]{4}$/);
         }
         const type = await page
-          .getByText("投票码是您的表决")
+          .getByText("投票码是您的表决凭证")
           .first()
           .evaluate((e) => Number.parseFloat(getComputedStyle(e).fontSize));
         assert.ok(type >= 16, `old eyes do not read a letter of ${type} pixels`);
@@ -147,7 +147,7 @@ for (const size of ["wide", "phone"]) {
         await setTextSize(page, "30px");
         await page.getByLabel("投票码").fill(codes[0].slice(0, -1));
         await page.getByRole("button", { name: "下一步" }).click();
-        await page.getByRole("alert").getByText("现在是 15 位").waitFor();
+        await page.getByRole("alert").getByText("已输入 15 位").waitFor();
         await page.getByLabel("投票码").fill(codes[0].toLowerCase().replaceAll("-", " "));
         await page.getByRole("button", { name: "下一步" }).click();
         await page.getByRole("heading", { name: "外墙与屋面改造" }).waitFor();
@@ -170,7 +170,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("alert").getByText("网络异常").waitFor();
         assert.equal(await page.evaluate(() => document.documentElement.style.fontSize), "30px");
         await page.goto(`/v#${codes[0]}`);
-        await page.getByText("是否成功").waitFor();
+        await page.getByText("无法确认上次提交是否成功").waitFor();
         await page.getByRole("button", { name: "重新提交" }).click();
         await page.getByRole("heading", { name: "您的票已收到" }).waitFor();
         assert.equal(keys.length, 2);
@@ -245,7 +245,7 @@ for (const size of ["wide", "phone"]) {
         await form.getByLabel("票号").fill("13");
         await form.getByText("不同意").click();
         await form.getByRole("button", { name: "提交见证人确认" }).click();
-        await form.getByText("还缺：签名表决票的照片、见证人。").waitFor();
+        await form.getByText("请补充：签名表决票的照片、见证人。").waitFor();
         await choose(page, form.getByRole("button", { name: "选择文件" }), photo);
         await form.getByRole("link", { name: photo.name }).waitFor();
         await form.getByLabel("见证人").fill(await nameOf(page, witness));

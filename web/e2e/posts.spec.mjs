@@ -151,7 +151,7 @@ it("changes the director's post in one step, and then the new chair gets the com
   await at.visit("wide", async (page) => {
     await enter(page, admin, "/desk");
     const list = page.getByRole("region", { name: "换届后待调整岗位" });
-    await list.getByRole("button", { name: "给示例-沈安新建账号" }).click();
+    await list.getByRole("button", { name: "为示例-沈安新建账号" }).click();
     const dialog = page.getByRole("dialog");
     await dialog.getByLabel("账号", { exact: true }).fill("sq0201.shen");
     await dialog.getByLabel("初始密码").fill("Chao-sheng-2027!");

@@ -35,7 +35,7 @@ async function completes(login, number, stage, answer, more, opinion) {
 const factors = {
   wide: [
     { name: "服务方案", most: 50, standard: "每缺一个方面扣 10 分" },
-    { name: "同类业绩", most: 30, standard: "单个项目资助得 10 分" },
+    { name: "同类业绩", most: 30, standard: "每个项目得 10 分" },
   ],
   phone: [{ name: "服务方案", most: 80, standard: "每缺一个方面扣 10 分" }],
 };
@@ -171,7 +171,7 @@ for (const size of ["wide", "phone"]) {
       });
       await play.answer("czj.bei", number, "funding", "accept");
       await completes(who.counsel, number, "counsel", "agree");
-      await completes(who.review, number, "review", "agree", undefined, "两项审查都未发现问题。");
+      await completes(who.review, number, "review", "agree", undefined, "两项审查都没有发现问题。");
       await play.ask("ops.bai", "POST", "/clock/jump", {
         to: new Date(Date.parse(await now()) + 30 * day).toISOString(),
       });
@@ -260,7 +260,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("处理质疑、投诉").first().waitFor();
         await page.getByRole("tab", { name: /^流程/ }).click();
         await page.getByRole("button", { name: "全部日程" }).click();
-        await page.getByText(/^采购质疑（.*期间停止办理/).waitFor();
+        await page.getByText(/^采购质疑（.*处理完毕前暂停办理/).waitFor();
         assert.ok((await page.locator(".day-item-held").count()) > 2, "the signing waits, and what follows from it");
         await shot(page, `purchase-held-${size}`);
       });

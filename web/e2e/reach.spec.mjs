@@ -46,7 +46,7 @@ it("names who cannot be reached, until the staff table has his number", () =>
   at.visit("wide", async (page) => {
     const { name } = (await play.ask("wg0101.gu", "GET", "/session")).user;
     await enter(page, "admin.shui", "/admin/setup?step=people");
-    await page.getByText(/^没有填手机号：\d+ 人/).click();
+    await page.getByText(/^未填写手机号：\d+ 人/).click();
     await both(page, "reach-setup");
     await page.getByRole("link", { name, exact: true }).click();
     await page.locator("#contact_phone:focus").waitFor();

@@ -89,12 +89,12 @@ it("is reported with a picture, handed up, solved, and judged by the resident", 
     assert.equal(await looks(picture(1)), "1600×800 #fff");
     await page.getByLabel("拍照").setInputFiles(await photograph(page));
     assert.equal(await looks(picture(2)), "800×1600 #f00");
-    await button(page, "去掉第 1 张照片").click();
+    await button(page, "删除第 1 张照片").click();
 
     // What the server refuses stands at its field, and a reload loses nothing.
     await button(page, "提交").click();
     await page.locator("input[type=tel]:focus").waitFor();
-    assert.match((await spoken(page, "input[type=tel]")).description, /不符合电话号码/);
+    assert.match((await spoken(page, "input[type=tel]")).description, /格式有误，请填写 11 位手机号/);
     await usable(page, "form");
     await page.getByLabel("联系电话").fill(phone);
     await page.reload();
@@ -185,7 +185,7 @@ it("is filed once when the answer is lost, even if the resident changes it befor
     await page.getByRole("alert").getByText("不会重复登记").waitFor();
     await page.getByLabel("具体位置").fill("南门西侧");
     await button(page, "提交").click();
-    await page.getByRole("alert").getByText("您此前已提交成功，将按该次内容").waitFor();
+    await page.getByRole("alert").getByText("您此前已提交成功").waitFor();
     await button(page, "查看进展").click();
     await page.getByText("垃圾、卫生：南门东侧").waitFor();
     assert.equal((await cases("南门")).length, 1);

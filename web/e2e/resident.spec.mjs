@@ -117,7 +117,7 @@ for (const size of ["wide", "phone"]) {
       const text = await page.locator("main").innerText();
       for (const shown of [
         "预算 60 万元",
-        "同意至少 12 人（全体 15 人均参与时）；只有 10 人参与时，至少 8 人。",
+        "同意至少 12 人（全体 15 人均参与时）；仅 10 人参与时，至少 8 人。",
         "满 90 日方可再次表决",
         " 24:00",
       ]) {
@@ -162,7 +162,7 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await tabTo(page, field);
     await page.keyboard.type("1234");
     await page.keyboard.press("Enter");
-    await page.getByRole("alert").getByText("现在是 4 位").waitFor();
+    await page.getByRole("alert").getByText("已输入 4 位").waitFor();
     const typed = await spoken(page, "#code");
     assert.deepEqual([typed.role, typed.name, typed.invalid], ["textbox", "投票码", "true"]);
     assert.match(typed.description, /^投票码共 16 位，已输入 4 位.*投票码印在发给您的信上/);

@@ -111,7 +111,7 @@ it("makes an account by the rule, and leaves posts and the second factor to us",
     await play.ask("admin.shui", "PUT", "/session/rules", { ...rules, again: true });
     await page.goto("/login");
     for (const [who, hears] of [
-      ["stranger", "您的账号（stranger）"],
+      ["stranger", "您的账号（stranger）在本系统中不存在"],
       ["jd01.xin", "暂无岗位"],
     ]) {
       await signIn(page, who);

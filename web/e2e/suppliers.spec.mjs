@@ -75,7 +75,7 @@ async function invited(who) {
   });
   await play.answer("czj.bei", number, "funding", "accept");
   await completes(who.counsel, "counsel", "agree");
-  await play.answer(who.review, number, "review", "agree", { opinion: "两项审查都未发现问题。" });
+  await play.answer(who.review, number, "review", "agree", { opinion: "两项审查都没有发现问题。" });
   await jump(new Date(Date.parse(await now()) + 30 * day).toISOString());
   await play.comes(who.office, number, "start");
   const { tasks } = await play.ask(who.office, "GET", `/cases/${number}`);

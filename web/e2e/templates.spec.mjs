@@ -34,7 +34,7 @@ describe("通知模板", () => {
       const save = page.getByRole("button", { name: "保存", exact: true });
       assert.ok(await save.isDisabled(), "there is nothing to keep yet");
       const before = await subject(page).inputValue();
-      assert.match(await text(page).inputValue(), /^【收信人】，[^{]*〖您是【代谁办理】的代理人。〗/);
+      assert.match(await text(page).inputValue(), /^【收信人】，[^{]*〖您是【委托人】的代理人。〗/);
       await shot(page, `templates-chips-${size}`);
       await subject(page).press("End");
       await subject(page).press("Backspace");
@@ -96,7 +96,7 @@ describe("通知模板", () => {
       await page.getByRole("link", { name: "单位", exact: true }).click();
       await leave.waitFor();
       await shot(page, `templates-leave-${size}`);
-      await leave.getByRole("button", { name: /留\s*下/ }).click();
+      await leave.getByRole("button", { name: "继续编辑" }).click();
       await leave.waitFor({ state: "hidden" });
       assert.equal(await subject(page).inputValue(), "没有保存的标题");
       assert.ok(page.url().includes("/admin/templates"), "it has left");

@@ -68,7 +68,7 @@ async function hand(page, form, { no, key, proxy, mandate, list, photos, seenBy 
     await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), list);
     await box.getByRole("link", { name: list.name }).waitFor();
   }
-  await box.getByRole("button", { name: /^录入/ }).click();
+  await box.getByRole("button", { name: form === "入户表决" ? "提交见证人确认" : /^录入/ }).click();
   return box;
 }
 
@@ -150,7 +150,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await page.getByText("截止前不公开，且不得改为公开").waitFor();
       await page.getByRole("region", { name: "表决通知信打印记录" }).getByText("15 封").waitFor();
       const text = await page.locator("main").innerText();
-      for (const telling of ["不同意 1", "同意／全体", "按当前票"]) {
+      for (const telling of ["不同意 1", "同意／全体", "按当前票数", "按现有投票"]) {
         assert.ok(!text.includes(telling), `the board tells: ${telling}`);
       }
       await pictures(page, "board-hidden");
@@ -299,7 +299,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await reads(page, vote);
       await enter(page, organiser, "/polls?state=final");
       const row = page.getByRole("row", { name: vote.title });
-      await row.getByText("结果是通过，已确定。").waitFor();
+      await row.getByText("表决结果为通过，已确定。").waitFor();
     }),
   );
 });
@@ -425,13 +425,13 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
 
   step("is counted once the box is entered, and shows the witness what came after the close", async () => {
     await vote.pass("voting");
-    await waitsFor(vote, "count", /还有 1 张/);
+    await waitsFor(vote, "count", /尚有 1 张/);
     const { tasks } = await vote.ask(organiser, "GET", `/cases/${vote.number}`);
     const { due } = tasks.find((t) => t.stage === "count");
     assert.equal(Date.parse((await vote.board()).poll.entry_until), Date.parse(due), "entry ends with the task");
     await on(async (page) => {
       await board(page, organiser, vote);
-      await page.getByText("1 张表决票未复录或两次录入不一致").waitFor();
+      await page.getByText("1 张表决票未复录或两次录入不一致", { exact: true }).waitFor();
       await page.getByRole("link", { name: "录入表决票" }).click();
       await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号已初录");
       await page.locator("summary", { hasText: "登记不计入的表决票" }).click();

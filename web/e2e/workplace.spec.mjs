@@ -84,7 +84,7 @@ it("opens the task from a message, signs in again by itself, and tells a strange
       await page.getByText("「HouQin」尚未关联本系统账号，").waitFor();
       await seen(page, "workplace-refused");
       await page.getByRole("link", { name: "使用账号和密码登录" }).click();
-      await page.getByRole("button", { name: `用${title}登录` }).waitFor();
+      await page.getByRole("button", { name: `使用${title}登录` }).waitFor();
       await page.getByLabel("密码").waitFor();
     },
     { own: true },

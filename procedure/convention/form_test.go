@@ -175,7 +175,7 @@ func TestAnnounce(t *testing.T) {
 func TestOnlyAnAdoptedConventionGoesOnToItsFiling(t *testing.T) {
 	t.Parallel()
 	require.Empty(t, describeAfterMeeting(Form{Meeting: meeting(Households, 1000, 600, 380)}))
-	require.Contains(t, describeAfterMeeting(Form{Meeting: meeting(Households, 1000, 600, 38)}), "办件即结束")
+	require.Contains(t, describeAfterMeeting(Form{Meeting: meeting(Households, 1000, 600, 38)}), "本办件结束")
 	require.Contains(t, describeAfterMeeting(Form{Meeting: meeting(Households, 1000, 400, 380)}), "再次开会")
 
 	rejected := Form{Version: versions.Latest(), Meeting: meeting(Households, 1000, 600, 38)}

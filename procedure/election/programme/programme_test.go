@@ -109,7 +109,7 @@ func TestOtherStreetsCommunitiesAreRefusedOnce(t *testing.T) {
 	check, err := Intake(office{}).Check(t.Context(), []byte(form), procedure.Filer{}, time.Time{})
 	require.NoError(t, err)
 	require.Len(t, check.Findings, 1)
-	require.Contains(t, check.Findings[0].Message, "a、b、c等 4 个社区不在本街道管理范围")
+	require.Contains(t, check.Findings[0].Message, "a、b、c等 4 个社区不在本街道管辖范围")
 }
 
 func TestCheck_ProposesFromTheLastTermAndTheTimetable(t *testing.T) {

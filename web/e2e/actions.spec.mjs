@@ -56,7 +56,7 @@ describe("the actions of a case", () => {
     await as("office.qian", caseOf(number));
     await act(page, "转办", to("区委社会工作部", "示例-徐明", "请您接手。"));
     await told(page, "已办理：转办");
-    await sentence(page, "现在等 示例-徐明（区委社会工作部）");
+    await sentence(page, "当前等待 示例-徐明（区委社会工作部）");
     await recorded(page, "示例-钱二 转办给 示例-徐明");
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
@@ -79,12 +79,12 @@ describe("the actions of a case", () => {
       await to("区委社会工作部", "示例-徐明", "经办人休假，改由徐明办理。")(page);
       await shot(page, `reassign-${size}`);
       await send(page);
-      await sentence(page, "现在等 示例-徐明（区委社会工作部）");
+      await sentence(page, "当前等待 示例-徐明（区委社会工作部）");
       await recorded(page, "示例-白运 改派给 示例-徐明");
       await recorded(page, "经办人休假，改由徐明办理。");
       // Who had it cannot decide any more; who has it can.
       await as("office.qian", caseOf(number));
-      await sentence(page, "现在等 示例-徐明");
+      await sentence(page, "当前等待 示例-徐明");
       assert.equal(
         await panel(page)
           .getByRole("button", { name: /^办理：/ })
@@ -130,7 +130,7 @@ describe("the actions of a case", () => {
     await act(page, "前加签", to("区政府办", "示例-严办", "请先看经费口径。"));
     await recorded(page, "示例-张财 前加签：交 示例-严办（区政府办）");
     await recorded(page, "请先看经费口径。");
-    await (await awaited(page, "区财政局")).getByText(/待加签人或.*先办/).waitFor();
+    await (await awaited(page, "区财政局")).getByText("待加签人或受委派人办理").waitFor();
     // Whoever waits for a signer cannot decide yet, and is told so.
     await panel(page)
       .getByRole("button", { name: /^办理：/ })
@@ -183,7 +183,7 @@ describe("the actions of a case", () => {
       await shot(page, `paused-${size}`);
       assert.equal(await (await moreButton(page, "暂停计时")).count(), 0);
       await act(page, "恢复计时");
-      await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
+      await sentence(page, /当前等待 .*剩余 \d+ 个工作日/);
       await recorded(page, "恢复计时");
     };
     test(name, work, size);
@@ -203,7 +203,7 @@ describe("the actions of a case", () => {
       assert.equal(await decision(page).count(), 0);
       await as("ops.bai", caseOf(number));
       await act(page, "解除挂起", () => page.locator("#opinion").fill("核查完毕，没有加码。"));
-      await sentence(page, /现在等 .*还剩 \d+ 个工作日/);
+      await sentence(page, /当前等待 .*剩余 \d+ 个工作日/);
       await recorded(page, "办件自9月7日");
       await as("jd01.jin", caseOf(number));
       await decision(page).waitFor();
@@ -212,8 +212,8 @@ describe("the actions of a case", () => {
   }
 
   for (const [mode, word, next] of [
-    ["重走", "（重走）", /现在等 .*填报意见.*还剩 \d+ 个工作日/],
-    ["直达", "（直达）", /现在等 区财政局.*会签评估意见.*还剩 \d+ 个工作日/],
+    ["逐级重审", "（逐级重审）", /当前等待 .*填报意见.*剩余 \d+ 个工作日/],
+    ["直达本环节", "（直达本环节）", /当前等待 区财政局.*会签评估意见.*剩余 \d+ 个工作日/],
   ]) {
     test(`退回·${mode}: back to the formal review, and from there the way that was chosen`, async (page, as) => {
       const number = await play.reviewed();
@@ -224,7 +224,7 @@ describe("the actions of a case", () => {
       await send(page);
       await recorded(page, `「评估会审」：退回前面的环节${word}`);
       await recorded(page, "请补充经费来源说明。");
-      await sentence(page, /现在等 区委社会工作部/);
+      await sentence(page, /当前等待 区委社会工作部/);
       await page.locator(".segment-now", { hasText: "受理" }).waitFor();
       await as("office.qian", caseOf(number));
       await decide(page, "受理并听取街道社区意见");
@@ -275,7 +275,7 @@ describe("the actions of a case", () => {
     await send(page);
     await sentence(page, "填报意见");
     await act(page, "撤回", () => page.locator("#opinion").fill("漏看一份附件。"));
-    await sentence(page, /现在等 区委社会工作部 审查申请是否受理/);
+    await sentence(page, /当前等待 区委社会工作部 审查申请是否受理/);
     await (await recorded(page, "办理「形式审查」")).getByText("已撤回").waitFor();
     await panel(page)
       .getByRole("button", { name: /^办理：/ })

@@ -34,7 +34,7 @@ describe("delegations", () => {
       await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "示例-李局" }).click();
       for (const [field, day] of [
         ["开始日期", "2026-09-07"],
-        ["最后一天", "2026-09-09"],
+        ["结束日期", "2026-09-09"],
       ]) {
         await form.getByLabel(field).fill(day);
         await page.keyboard.press("Enter");
@@ -99,7 +99,7 @@ describe("administration", () => {
         await shot(page, `user-${size}`);
 
         await drawer.getByLabel("姓名").fill(`${name}改`);
-        await drawer.getByRole("button", { name: "更名" }).click();
+        await drawer.getByRole("button", { name: "修改姓名" }).click();
         await told(page, "已修改");
         await page.locator(".ant-drawer-title", { hasText: `${name}改` }).waitFor();
         await drawer.getByLabel("新密码").fill("Efgh-2026-示例-y");
@@ -138,7 +138,7 @@ describe("administration", () => {
       await enter(page, "audit.dou", "/admin/deeds?kind=account&person=admin.shui");
       const entry = page.locator(".audit-entry", { hasText: "停用账号" }).first();
       await entry.getByText("在用").waitFor();
-      await entry.getByText("区数据局·系统管理 · 从 127.0.0.1").waitFor();
+      await entry.getByText("区数据局·系统管理 · 来源地址 127.0.0.1").waitFor();
       await page.getByRole("button", { name: /^校\s*验$/ }).click();
       await page.getByText(/条记录完整，未被改动/).waitFor();
       await shot(page, `deeds-${size}`);
@@ -263,7 +263,7 @@ describe("administration", () => {
       await page.getByRole("button", { name: /^读\s*取$/ }).click();
       await page.getByRole("button", { name: "5月1日" }).and(page.locator(".day-off")).waitFor();
       await page.getByRole("button", { name: "预览变更" }).click();
-      await page.locator(".ant-alert", { hasText: `没有放假：春节 ${eve}` }).waitFor();
+      await page.locator(".ant-alert", { hasText: `未列为放假：春节 ${eve}` }).waitFor();
       await shot(page, `calendar-${size}`);
       await page.getByRole("button", { name: `年${eve.replace(/（.*/, "")}（` }).click(); // the picture mends it
       await page.getByRole("button", { name: "预览变更" }).click();

@@ -58,7 +58,7 @@ describe("批量处置", () => {
     await page.locator("#batch-reason").fill("月底前要办结，请抓紧。");
     await both(page, "batch-new");
     await page.getByRole("button", { name: "选定并预演" }).click();
-    await page.getByText("共 8 件，将处置 8 件。尚未执行任何操作。").waitFor();
+    await page.getByText("共 8 件，拟处置 8 件。尚未执行任何操作。").waitFor();
     await line(page, late[0])
       .getByText(/催办：「形式审查」，现由.+办理。/)
       .waitFor();
@@ -68,11 +68,11 @@ describe("批量处置", () => {
 
     await page.getByRole("button", { name: "开始执行 8 件" }).click();
     await page.locator(".ant-modal-confirm").getByRole("button", { name: "开始执行" }).click();
-    await page.getByText("共 8 件，已办 7 件，略过 1 件").waitFor({ timeout: 60_000 });
+    await page.getByText("共 8 件，已办 7 件，跳过 1 件").waitFor({ timeout: 60_000 });
     await page.locator(".tag", { hasText: "执行完毕" }).waitFor();
     await line(page, late[0]).getByText("已催办。").waitFor();
     await both(page, "batch-done");
-    await only(page, "略过 1 件");
+    await only(page, "跳过 1 件");
     await line(page, late[0]).waitFor({ state: "detached" });
     await line(page, late[7]).getByText("跳过").waitFor();
     assert.equal(await page.locator(".batch-item").count(), 1);
@@ -93,7 +93,7 @@ describe("批量处置", () => {
     await page.getByRole("radio", { name: /^催办/ }).check();
     await page.locator("#batch-reason").fill("系统停机两日，提醒各家抓紧。");
     await page.getByRole("button", { name: "选定并预演" }).click();
-    await page.getByText(`共 ${many} 件，将处置 ${many} 件。`).waitFor();
+    await page.getByText(`共 ${many} 件，拟处置 ${many} 件。`).waitFor();
     await page.getByRole("button", { name: `开始执行 ${many} 件` }).click();
     await page.locator(".ant-modal-confirm").getByRole("button", { name: "开始执行" }).click();
     await page.getByRole("button", { name: "停止", exact: true }).click();
@@ -107,7 +107,7 @@ describe("批量处置", () => {
     assert.ok(planned > 0 && done + planned === many, `it was over before it was stopped: ${done} done`);
     const shown = async () => {
       const now = await counted();
-      const counts = [`共 ${many} 件`, `将处置 ${now.planned} 件`, ...(now.done > 0 ? [`已办 ${now.done} 件`] : [])];
+      const counts = [`共 ${many} 件`, `拟处置 ${now.planned} 件`, ...(now.done > 0 ? [`已办 ${now.done} 件`] : [])];
       return page.getByText(counts.join("，")).isVisible();
     };
     assert.ok(await soon(shown, 30_000), "the page does not say where it stands");
@@ -132,7 +132,7 @@ describe("批量处置", () => {
       .nth(many - 1)
       .waitFor();
     assert.equal(await page.locator(".batch-item", { hasText: "已催办。" }).count(), many);
-    for (const what of ["停止", "继续执行", "执行完：全部办件均已有处置结果。"]) {
+    for (const what of ["停止", "继续执行", "执行完毕：全部办件均已有处置结果。"]) {
       await page.locator(".incident-history", { hasText: what }).waitFor();
     }
   });
@@ -160,7 +160,7 @@ describe("批量处置", () => {
     await page.getByRole("radio", { name: /^重新发送/ }).check();
     await page.locator("#batch-reason").fill("短信平台已恢复。");
     await page.getByRole("button", { name: "选定并预演" }).click();
-    await page.getByText("共 3 件，将处置 3 件。尚未执行任何操作。").waitFor();
+    await page.getByText("共 3 件，拟处置 3 件。尚未执行任何操作。").waitFor();
     await line(page, numbers[0]).getByText("重新发送：未送达的通知 1 条。").waitFor();
     await both(page, "batch-redeliver");
     for (const number of numbers) {

@@ -61,7 +61,7 @@ describe("外部系统", () => {
       await page.getByRole("combobox", { name: "发送的字段" }).click();
       await page.locator(".ant-select-dropdown:visible .ant-select-item-option", { hasText: "申请事项" }).click();
       await page.keyboard.press("Escape");
-      await page.getByText("把办件编号和「申请事项」发给「城运平台」").first().waitFor();
+      await page.getByText("将办件编号和「申请事项」发送至「城运平台」").first().waitFor();
       await shot(page, "connections-call");
       await button(page, "在第 2 步之后添加步骤").click();
       await page.locator(".def-adding summary").click();
@@ -94,7 +94,7 @@ describe("外部系统", () => {
       await shot(page, "connections-failed");
       status = 200;
       await page
-        .getByText(/^现在等 城运平台/)
+        .getByText(/^当前等待 城运平台/)
         .first()
         .waitFor({ timeout: 60_000 });
       await page.setViewportSize(sizes.wide);

@@ -16,8 +16,8 @@ for (const size of ["wide", "phone"]) {
       const findings = page.getByRole("complementary", { name: "校验结果" });
       // The chairman of the owners' committee proposes as such; the questions of law are one line until somebody asks.
       await page
-        .locator("#f_proposer", { hasText: "业委会或者物管会" })
-        .or(page.locator(".ant-select", { hasText: "业委会或者物管会" }))
+        .locator("#f_proposer", { hasText: "业委会或物管会" })
+        .or(page.locator(".ant-select", { hasText: "业委会或物管会" }))
         .first()
         .waitFor();
       await page.getByText("通过条件：民法典特别事项").waitFor();

@@ -58,15 +58,15 @@ for (const size of ["wide", "phone"]) {
         await open(page);
         await page.locator("button.correct-line").first().waitFor();
         await seen(page, "correction-choose");
-        await pick(page, "第几届");
+        await pick(page, "届次");
         await page.locator("#f_term:focus").waitFor();
         await page.keyboard.type("5"); // it replaces the wrong value
         await submit(page).click();
         await page.locator("h1", { hasText: "第 5 届" }).waitFor();
-        await recorded(page, "第几届：原为 4 → 现为 5");
+        await recorded(page, "届次：原为 4 → 现为 5");
         await page.getByRole("tab", { name: "详情" }).click();
-        await page.locator(".form-line", { hasText: "第几届" }).getByText("已更正").waitFor();
-        await page.getByRole("link", { name: "更正第几届" }).waitFor();
+        await page.locator(".form-line", { hasText: "届次" }).getByText("已更正").waitFor();
+        await page.getByRole("link", { name: "更正届次" }).waitFor();
         await seen(page, "correction-marked");
       }));
 
@@ -86,13 +86,13 @@ for (const size of ["wide", "phone"]) {
     it("asks the post that has entered a field to correct it", () =>
       at.visit(size, async (page) => {
         await enter(page, street, `/cases/${number}?correct=term`);
-        await page.getByRole("button", { name: "请对方更正第几届" }).click();
+        await page.getByRole("button", { name: "请对方更正届次" }).click();
         await page.keyboard.insertText("应当是第 6 届。");
         await seen(page, "correction-ask");
-        await page.getByRole("button", { name: /^接收系统/ }).click();
+        await page.getByRole("button", { name: /^发送至/ }).click();
         await told(page, "已请");
         const events = await play.ask(secretary, "GET", `/cases/${number}/events`);
-        assert.equal(events.findLast((e) => e.type === "case.copied").note, "请更正「第几届」。应当是第 6 届。");
+        assert.equal(events.findLast((e) => e.type === "case.copied").note, "请更正「届次」。应当是第 6 届。");
       }));
 
     it("sends swapped votes to their reviewer, also after a withdrawal", () =>

@@ -88,15 +88,15 @@ describe("事项设计", () => {
       await click(button(page, "在第 2 步之后添加步骤"));
       await click(button(page, /^公示 /));
       await type(blank(page, "正文"), "同意使用场地：");
-      await choose("在正文里插入", "申请事项");
+      await choose("在正文中插入", "申请事项");
       assert.equal(await blank(page, "正文").inputValue(), "同意使用场地：【申请事项】");
       await step(page, /领导审批.*存在问题/).waitFor();
-      await click(button(side(page), /」。请设为到期后继续等待、交他人决定或不予办理/));
+      await click(button(side(page), /到期未答复不等于同意/));
       await shot(page, "definitions-flaw");
-      await choose("到期未答复", "继续等");
+      await choose("到期未答复", "继续等待");
       await proven(page);
 
-      await choose("办理路", "领导审批退回「街道审核」");
+      await choose("办理路径", "领导审批退回「街道审核」");
       const diary = side(page).getByRole("list", { name: "预演记录" });
       await diary.getByText(/「领导审批」：退回/).waitFor();
       await type(blank(page, "假定发起日期"), "2026-09-28");
@@ -122,7 +122,7 @@ describe("事项设计", () => {
       await enter(page, "ops.bai", address);
       await page.getByRole("region", { name: "复核" }).getByText("退回 → 「街道审核」").waitFor();
       await proven(page);
-      assert.equal(await button(page, /加一步/).count(), 0, "the second person only reads");
+      assert.equal(await button(page, /添加步骤/).count(), 0, "the second person only reads");
       await shot(page, "definitions-review");
       await button(page, "同意发布").click();
       await told(page, "第 1 版已发布");
@@ -142,7 +142,7 @@ describe("事项设计", () => {
       await enter(page, "admin.shui", address);
       await step(page, /公示/).click();
       await blank(page, "公示期").fill("2.5");
-      await page.getByText("限额未修改，仍为 7").waitFor();
+      await page.getByText("修改未生效，仍为 7").waitFor();
       await line(page, "公示 7 日").waitFor();
       await blank(page, "公示期").fill("3");
       await line(page, "公示 3 日").waitFor();
@@ -160,8 +160,8 @@ describe("事项设计", () => {
       await tab(page, "版本和文件").click();
       await page.getByText("1 件仍按第 1 版办理").waitFor();
       const second = page.locator(".version").first();
-      await second.getByText(/^原来：公示 7 日/).waitFor();
-      await second.getByText(/^现在：公示 3 日/).waitFor();
+      await second.getByText(/^修改前：公示 7 日/).waitFor();
+      await second.getByText(/^修改后：公示 3 日/).waitFor();
       await shot(page, "definitions-versions");
 
       // The first version comes back as a file that Notepad has saved as «Unicode».
@@ -174,7 +174,7 @@ describe("事项设计", () => {
       await (await chooser).setFiles({ name: "场地.yaml", mimeType: "text/plain", buffer });
       await tab(page, "修改内容（1）").click();
       await side(page)
-        .getByText(/^现在：公示 7 日/)
+        .getByText(/^修改后：公示 7 日/)
         .waitFor();
 
       await page.setViewportSize(sizes.phone);
@@ -240,7 +240,7 @@ describe("事项设计", () => {
       await tick("书面告知申请人");
       await page.getByRole("region", { name: "文书预览" }).getByText("理由：【不同意的理由】").waitFor();
       await proven(page);
-      await choose("办理路", "负责人审批「不同意」");
+      await choose("办理路径", "负责人审批「不同意」");
       await side(page)
         .getByText(/出具《不予批准告知书》/)
         .waitFor();

@@ -63,7 +63,7 @@ for (const size of ["wide", "phone"]) {
         await page.locator("#f_eligible").fill("60");
         await page.locator("#f_present").fill("39");
         await page.locator("#f_yes").fill("39");
-        await page.getByText("须至少有 40 人").first().waitFor();
+        await page.getByText("须至少到会 40 人").first().waitFor();
         await shot(page, `departure-few-${size}`);
         await page.locator("#f_present").fill("41");
         await page.getByText("会议有效，辞职获得通过").waitFor();

@@ -92,10 +92,10 @@ describe("a district at work", () => {
   visit("draws who has answered and the time of a case, on the screen and on paper", async (page) => {
     const number = numberOf("旧家电");
     await enter(page, "office.qian", `/cases/${numberOf("家庭医生")}`);
-    assert.match(await page.locator(".dots figcaption").innerText(), /附条件 1\s+未答 4/);
+    assert.match(await page.locator(".dots figcaption").innerText(), /附条件 1\s+未反馈 4/);
     await seen(page, "district-dots");
     await go(page, `/cases/${number}?tab=deadlines`);
-    await page.locator(".time-row", { hasText: "停过" }).locator(".time-pause").waitFor();
+    await page.locator(".time-row", { hasText: "曾暂停" }).locator(".time-pause").waitFor();
     await seen(page, "district-time");
     await page.getByRole("link", { name: "打印审批表" }).click();
     await page.getByRole("checkbox", { name: "附期限表" }).click();
@@ -128,7 +128,7 @@ describe("a district at work", () => {
     await type(page.getByLabel("办理日期"), "2026-10-20");
     await page
       .getByRole("status")
-      .getByText(/照这样.*步超期/)
+      .getByText(/按以上假设.*个环节超期/)
       .waitFor();
     assert.match(
       await page.locator(".forecast-steps li", { hasText: "公布与下达" }).innerText(),
@@ -163,7 +163,7 @@ describe("a district at work", () => {
     await page.locator("#f_need").fill("今年样本加倍");
     await page.getByRole("region", { name: "历史填写内容" }).getByText(numberOf("劳动力")).waitFor();
     await seen(page, "district-earlier");
-    await page.getByRole("button", { name: /^填入 / }).click();
+    await page.getByRole("button", { name: /^填入 \d+ 个空白项/ }).click();
     assert.match(await page.locator("#f_content").inputValue(), /带路/);
     assert.equal(await page.locator("#f_need").inputValue(), "今年样本加倍");
 
@@ -210,7 +210,7 @@ describe("a district at work", () => {
     await page.locator("#handover-reason").fill("调往市里。");
     await seen(page, "district-handover");
     await page.getByRole("button", { name: "全部交接" }).click();
-    await page.getByText(/已交出 1 个岗位/).waitFor();
+    await page.getByText(/已移交 1 个岗位/).waitFor();
     await enter(page, successor);
     await page.getByRole("button", { name: `办理：${matter}` }).click();
     if (wide) {
@@ -228,7 +228,7 @@ describe("a district at work", () => {
     await enter(page, "admin.shui", "/admin/rules");
     await page.getByLabel("规则配置文件").setInputFiles(file("pack.json", JSON.stringify(next, null, 2)));
     await page.getByText("15 个工作日 → 10 个工作日").waitFor();
-    await page.getByText(/托育需求问卷.*仍是 15 个工作日/).waitFor();
+    await page.getByText(/托育需求问卷.*仍为 15 个工作日/).waitFor();
     await page
       .getByText(/请写明.*依据的本地文件和文号/)
       .first()
@@ -245,7 +245,7 @@ describe("a district at work", () => {
       await page.getByLabel("涂黑姓名").check();
       await page.locator("#black-words").fill("槐荫、查无此人");
       await button.click();
-      await page.getByText("没有「查无此人」").waitFor();
+      await page.getByText("未找到「查无此人」").waitFor();
       await page.locator("#black-words").fill("槐荫");
     }
     const saved = page.waitForEvent("download");
@@ -259,7 +259,7 @@ describe("a district at work", () => {
       gongzhi("black-out", path, `${path}.zip`, "示例-");
       path += ".zip";
     } else {
-      assert.throws(() => gongzhi("black-out", path, `${path}.zip`, "示例-"), /没有「示例-」/, "a name is left");
+      assert.throws(() => gongzhi("black-out", path, `${path}.zip`, "示例-"), /未找到「示例-」/, "a name is left");
     }
     // Nothing can be blacked out in the attachment, nor in the Word files of the approval form, the reply and two assignments.
     assert.match(gongzhi("verify", "archive", path, "--key", key), /涂黑 \d{3,} 个字，抽走 5 份/);
@@ -271,7 +271,10 @@ describe("a district at work", () => {
     const saved = `${artifacts}linked.zip`;
     const answer = await page.request.post("/api/v1/cases/XW-CG-2026-001/archive.zip", { data: { black_out: true } });
     writeFileSync(saved, await answer.body());
-    assert.throws(() => execFileSync(program, ["black-out", saved, saved, "邵街"], { stdio: "pipe" }), /没有「邵街」/);
+    assert.throws(
+      () => execFileSync(program, ["black-out", saved, saved, "邵街"], { stdio: "pipe" }),
+      /未找到「邵街」/,
+    );
   });
 
   visit("says how long a roll is kept, and lets the auditor hold it", async (page, wide) => {

@@ -96,7 +96,7 @@ async function type(page, returned) {
   }
   assert.equal(await page.getByLabel("委员 示例-葛成 赞成", { exact: true }).inputValue(), "751");
   await page
-    .getByText(/剩余 \d+ 张未计入/)
+    .getByText(/尚有 \d+ 张未计入/)
     .first()
     .waitFor();
   await page.keyboard.insertText("空白票没有登记，领票只登记了一部分");
@@ -303,7 +303,7 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
     await page.getByLabel("第 10 项的姓名", { exact: true }).waitFor();
     await page.getByText("选民名单中未找到“示例-外人”").waitFor();
     await page.getByRole("button", { name: "保存名单，提名截止后交街道审查" }).click();
-    await told(page, "中尚有未加入的人");
+    await told(page, "尚有未加入的人员");
     await page.getByLabel("加入候选人").clear();
     await page.getByRole("button", { name: "保存名单，提名截止后交街道审查" }).click();
     await told(page, "已办理");

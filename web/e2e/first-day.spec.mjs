@@ -143,7 +143,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await user.appoint(page, "审计", "朱秀英");
     assert.doesNotMatch(await page.locator("main").innerText(), /法律顾问/);
     await both(page, "first-day-posts");
-    await user.click(button(page, "任命 4 人，继续"));
+    await user.click(button(page, "任命 4 人并继续"));
 
     await button(page, "确认并继续").waitFor();
     await both(page, "first-day-rules");

@@ -60,7 +60,7 @@ for (const size of ["wide", "phone"]) {
       await page.getByLabel("清册文件").setInputFiles(again(rows.toSpliced(2, 1)));
       await page.getByText("第 5 行（1，103，80，周三）不导入").waitFor();
       await choose(page, page.getByRole("combobox", { name: /周末在家/ }), "无需核对");
-      await page.getByText("待核对").waitFor({ state: "hidden" });
+      await page.getByText("待核对，已在表中标出").waitFor({ state: "hidden" });
       await page.getByRole("button", { name: "确认导入 3 行" }).click();
       await told(page, "已导入为第 1 版");
 

@@ -22,7 +22,7 @@ export async function reads(page, vote) {
   const result = page.getByRole("region", { name: "计票结果" });
   await result.getByText("通过：同意 13/13 人").waitFor();
   for (const [name, test] of [
-    ["业主人数", "参与 13/15 人，至少要 10 人：达到"],
+    ["业主人数", "参与 13/15 人，至少需 10 人：达到"],
     ["专有部分面积（平方米）", "同意 1,042.50/1,042.50 平方米"],
   ]) {
     await result.getByRole("region", { name }).getByText(test).waitFor();

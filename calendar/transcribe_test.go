@@ -64,16 +64,16 @@ func TestTranscribe_AcrossTheYear(t *testing.T) {
 func TestTranscribe_RefusesWhatItWouldMisread(t *testing.T) {
 	t.Parallel()
 	for name, tc := range map[string]struct{ old, new, says string }{
-		"another weekday":      {"9月15日（周三）", "9月15日（周四）", "9月15日（周三）写成了周四"},
+		"another weekday":      {"9月15日（周三）", "9月15日（周四）", "9月15日（周三）误写为周四"},
 		"another number":       {"共9天", "共8天", "原文为共 8 天，实际为 9 天"},
-		"no such day":          {"2月14日（周日）", "2月30日", "没有「2月30日」这一天"},
+		"no such day":          {"2月14日（周日）", "2月30日", "日期「2月30日」不存在"},
 		"neither off nor work": {"5月8日（周六）上班", "5月8日（周六）", "未注明5月8日（周六）为放假或上班"},
-		"not off":              {"6月9日（周三）放假1天", "6月9日（周三）不放假", "有「不放假」的字样"},
+		"not off":              {"6月9日（周三）放假1天", "6月9日（周三）不放假", "含有「不放假」字样"},
 		"backward":             {"10月1日（周五）至7日（周四）", "10月7日（周四）至1日（周五）", "10月7日（周四）至10月1日（周五）"},
 		"a day twice":          {"9月26日（周日）、10月9日", "10月9日（周六）、10月9日", "重复"},
 		"no holiday":           {notice2027, "关于2027年部分节假日安排的通知", "未识别到放假安排"},
-		"no year":              {notice2027, "一、元旦：1月1日放假", "未识别到年"},
-		"nothing":              {notice2027, " \n", "内容"},
+		"no year":              {notice2027, "一、元旦：1月1日放假", "未识别到年份"},
+		"nothing":              {notice2027, " \n", "内容为空"},
 		"another encoding":     {notice2027, "\xb9\xd8\xd3\xda", "UTF-8"},
 		"too long":             {notice2027, strings.Repeat("长", maxTableBytes), "内容过长"},
 	} {

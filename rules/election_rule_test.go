@@ -67,7 +67,7 @@ func TestElectionPack(t *testing.T) {
 
 	local := load(t, "local.xw.election")
 	for key := range load(t, "cn.rcl2025.election").Figures {
-		_, err := local.Override(Change{Key: key, Value: 1, By: "示例-孙一", Reason: "无法如期举行"})
+		_, err := local.Override(Change{Key: key, Value: 1, By: "示例-孙一", Reason: "来不及"})
 		requireCode(t, err, CodeFigureFixed)
 	}
 }

@@ -216,7 +216,7 @@ func TestElectionFaults(t *testing.T) {
 		"an office twice": {
 			edit: func(e *Election) { e.Contests[1].Office = Chair },
 			code: CodeElection,
-			says: "重复",
+			says: "”重复",
 		},
 		"an unknown office": {
 			edit: func(e *Election) { e.Contests[0].Office = PartyMember },

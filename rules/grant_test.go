@@ -63,5 +63,5 @@ func TestGrantScoring(t *testing.T) {
 		{Expert: "甲", Bidder: "乙", Marks: []int64{10_00}, Total: 11_00},
 	})
 	require.Len(t, faults, 1)
-	require.Equal(t, "甲给乙的各项评分之和为 10.00 分，所填合计为 11.00 分", faults[0].Text)
+	require.Equal(t, "甲对乙的各项评分之和为 10.00 分，所填合计为 11.00 分", faults[0].Text)
 }

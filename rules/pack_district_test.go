@@ -158,7 +158,7 @@ func TestDistrictCheck(t *testing.T) {
 		"no time at all":   {d: one("", "grant", "review", 0), code: CodeFigureValue, says: "不得少于 1 个工作日"},
 		"too long to plan": {d: one("", "grant", "review", 501), code: CodeFigureValue, says: "不得超过 500"},
 		"no such choice":   {d: one("", electionPack, "day_decider", 2), code: CodeFigureValue, says: "0 至 1"},
-		"no such figure":   {d: one("", "grant", "x", 1), code: CodeFigureUnknown, says: "中未找到参数"},
+		"no such figure":   {d: one("", "grant", "x", 1), code: CodeFigureUnknown, says: "未找到参数"},
 		"steps out of order": {
 			d:    one("", electionPack, "final_notice", 7),
 			code: CodeFigureConflict,
@@ -207,12 +207,12 @@ func TestDistrictCheck(t *testing.T) {
 		"set twice": {
 			d:    District{Settings: []Setting{setting("grant", "window", 20), setting("grant", "window", 20)}},
 			code: CodePackInvalid,
-			says: "两次",
+			says: "重复设定",
 		},
 		"with its document":     {d: paper("办法", "第十二号")},
 		"without a document":    {d: paper(" ", "3号"), code: CodeOverrideReason, says: "本地文件和文号"},
 		"number that is none":   {d: paper("办法", "无"), code: CodeOverrideReason, says: "缺少编号"},
-		"document of two lines": {d: paper("办\n法", "3号"), code: CodeOverrideReason, says: "一行"},
+		"document of two lines": {d: paper("办\n法", "3号"), code: CodeOverrideReason, says: "不得换行"},
 	} {
 		found, err := test.d.Check()
 		require.NoError(t, err, name)

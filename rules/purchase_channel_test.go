@@ -283,7 +283,7 @@ func TestAnApprovalIsNamedByItsNumber(t *testing.T) {
 func TestAReservedPurchaseNeedsThreeSuppliers(t *testing.T) {
 	t.Parallel()
 	require.NoError(t, purchaseRule(t).CheckReserved(3))
-	require.ErrorContains(t, purchaseRule(t).CheckReserved(2), "只有 2 家，不足 3 家")
+	require.ErrorContains(t, purchaseRule(t).CheckReserved(2), "仅有 2 家，不足 3 家")
 }
 
 func TestTheChoiceOfAChannelGivesItsFigures(t *testing.T) {

@@ -78,17 +78,17 @@ func TestWhatAReceiverCanDoWrong(t *testing.T) {
 		transient bool
 		wait      time.Duration
 	}{
-		"转至其他地址":  {local, timeout, answer(307, "", "Location", "/hidden"), false, 0},
-		"不认可":     {local, timeout, answer(401, "hidden"), false, 0},
-		"不接收":     {local, timeout, answer(410, ""), false, 0},
-		"不接受":     {local, timeout, answer(422, "hidden"), false, 0},
-		"网页":      {local, timeout, answer(200, "\n<!DOCTYPE html><p>hidden"), false, 0},
-		"429":     {local, timeout, answer(429, "", "Retry-After", "90"), true, 90 * time.Second},
-		"500":     {local, timeout, answer(500, "hidden", "Retry-After", "-1"), true, 0},
-		"不在允许范围内": {"127.0.0.1/32", timeout, answer(200, ""), false, 0},
-		"内部网络":    {"$", timeout, answer(200, ""), false, 0},
-		"不是 HTTP": {local, timeout, garbage, true, 0},
-		"超时":      {local, 50 * time.Millisecond, hang, true, 0},
+		"转至其他地址":   {local, timeout, answer(307, "", "Location", "/hidden"), false, 0},
+		"未通过验证":    {local, timeout, answer(401, "hidden"), false, 0},
+		"不接收":      {local, timeout, answer(410, ""), false, 0},
+		"拒绝接收":     {local, timeout, answer(422, "hidden"), false, 0},
+		"网页":       {local, timeout, answer(200, "\n<!DOCTYPE html><p>hidden"), false, 0},
+		"429":      {local, timeout, answer(429, "", "Retry-After", "90"), true, 90 * time.Second},
+		"500":      {local, timeout, answer(500, "hidden", "Retry-After", "-1"), true, 0},
+		"不在允许范围内":  {"127.0.0.1/32", timeout, answer(200, ""), false, 0},
+		"内部网络":     {"$", timeout, answer(200, ""), false, 0},
+		"不符合 HTTP": {local, timeout, garbage, true, 0},
+		"超时":       {local, 50 * time.Millisecond, hang, true, 0},
 	} {
 		var f *record.CallFailure
 		require.ErrorAs(t, send(t, c.hosts, c.limit, c.receiver), &f, says)

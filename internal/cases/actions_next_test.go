@@ -42,12 +42,12 @@ func TestAnAnswerThatNamesNoStageTakesItsNextStepFromTheGraph(t *testing.T) {
 		To:        "end",
 		AnyAnswer: true,
 	})
-	require.Equal(t, "下一步：一般是发放（街道社区办）。也可能为办件结束（不予发放）。", loaded.describeNextStep(agree, task))
+	require.Equal(t, "下一步：通常为发放（街道社区办）。也可能为办件结束（不予发放）。", loaded.describeNextStep(agree, task))
 	require.Empty(t, loaded.nameConsequence(agree, task))
 
 	loaded.proc.Stages = []procedure.Stage{{Name: "pay", Title: "发放"}}
 	agree.Then = []string{"pay"}
-	require.Contains(t, loaded.describeNextStep(agree, task), "一般是发放",
+	require.Contains(t, loaded.describeNextStep(agree, task), "通常为发放",
 		"a stage that the answer names is no more certain")
 }
 
@@ -58,7 +58,7 @@ func TestStepsThatMayBeSkippedAreSummedUp(t *testing.T) {
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "scheme", Stages: []string{"scheme"}}, {ID: "register", Title: "选民登记", When: "另行编制名单时"},
-					{ID: "roll", Title: "选民名单", When: "另行编制名单时"}, {ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+					{ID: "roll", Title: "选民名单", When: "另行编制名单时"}, usualEnd(),
 				},
 				Edges: []procedure.GraphEdge{
 					{From: "scheme", To: "register", Answers: []procedure.Answer{procedure.Agree}},
@@ -93,7 +93,7 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 			Graph: &procedure.Graph{
 				Steps: []procedure.GraphStep{
 					{ID: "progress", Stages: []string{"progress"}, Group: "work"},
-					{ID: "end", Kind: procedure.StepEnd, Title: "办结"},
+					usualEnd(),
 				},
 				Edges: []procedure.GraphEdge{
 					{From: "progress", To: "end", Answers: []procedure.Answer{procedure.Report}},
@@ -110,7 +110,7 @@ func TestTheEndIsNotPromisedWhileSomethingElseRuns(t *testing.T) {
 		Title: "执行期",
 		Group: "work",
 	})
-	require.Equal(t, "下一步：等「执行期」结束、其他待办全部完成以后，办结。", loaded.describeNextStep(report, own))
+	require.Equal(t, "下一步：待「执行期」结束、其他待办全部完成后，办结。", loaded.describeNextStep(report, own))
 	require.Empty(t, loaded.nameConsequence(report, own))
 }
 
@@ -134,7 +134,7 @@ func TestOnlyTheLastOfSeveralReviewsLeadsOn(t *testing.T) {
 		{Stage: "site", Title: "城管审查", State: record.TaskOpen},
 	}
 	require.Empty(t, loaded.nameConsequence(agree, loaded.Tasks[0]))
-	require.Equal(t, "下一步：等「城管审查」办理完成后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
+	require.Equal(t, "下一步：待「城管审查」办理完成后，施工。", loaded.describeNextStep(agree, loaded.Tasks[0]))
 
 	loaded.Tasks[1].State = record.TaskDone
 	require.Equal(t, "同意，转入施工", loaded.nameConsequence(agree, loaded.Tasks[0]))
@@ -160,7 +160,7 @@ func TestTiersAreNamedAsAlternatives(t *testing.T) {
 	}
 
 	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
-	require.Equal(t, "下一步：副主任审批（500 元以下），或者主任审批（超过 500 元）。", said)
+	require.Equal(t, "下一步：副主任审批（500 元以下），或主任审批（超过 500 元）。", said)
 }
 
 func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
@@ -189,7 +189,7 @@ func TestNextStepsOfADefinitionAreInAClerksWords(t *testing.T) {
 	loaded.proc.Definition = "1"
 	head := procedure.GraphStep{Kind: procedure.StepTask, Title: "审批", Who: "主任", When: "「起止天数」不少于 2"}
 	require.Equal(t, "下一步：审批（主任）。", loaded.describeFollowing("", "", []procedure.GraphStep{head}))
-	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, {Kind: procedure.StepEnd, Title: "办结"}}
+	rest := []procedure.GraphStep{{Kind: procedure.StepWait, Title: "假期结束"}, usualEnd()}
 	require.Equal(t, "下一步：无需再审批，假期结束后自动办结。", loaded.describeFollowing("", "", rest))
 }
 
@@ -210,4 +210,10 @@ func TestASupplementIsTheResidentsOwn(t *testing.T) {
 	stage, _ := loaded.proc.Stage("screen")
 	option, _ := stage.Option(flow.AskSupplement)
 	require.Contains(t, loaded.describeNextStep(option, record.Task{Stage: stage.Name}), "补正（申请人，可由社区主任代办）")
+}
+
+// usualEnd returns the step at which a case is completed.
+func usualEnd() procedure.GraphStep {
+	states := []procedure.CaseState{procedure.Completed}
+	return procedure.GraphStep{ID: "end", Kind: procedure.StepEnd, Title: "办结", States: states}
 }

@@ -540,7 +540,7 @@ func TestNextIsWhoeverStarted(t *testing.T) {
 	} {
 		loaded := Loaded{proc: consent.Procedure(), Case: record.Case{InitiatorRole: by}}
 		require.Equal(t, "下一步：核定清册（"+title+"）。", loaded.describeNextStep(consent.Advice.Options[0], record.Task{}))
-		require.Contains(t, loaded.describeNextStep(consent.Advice.Options[1], record.Task{}), "结束")
+		require.Contains(t, loaded.describeNextStep(consent.Advice.Options[1], record.Task{}), "本办件结束，不再流转")
 		require.Contains(t,
 			loaded.describeNextStep(procedure.Option{Effect: procedure.Stop, Then: []string{"roll"}}, record.Task{}),
 			"下一步：核定清册",

@@ -29,7 +29,7 @@ func TestTheRefusalOfACodeListsTheAllowedOnes(t *testing.T) {
 		"answer.unknown": "agree（同意）",
 		"amend.unknown":  "move（改期）",
 		"return.stage":   "intake（受理）",
-		"return.mode":    "rerun（重走）、straight（直达）",
+		"return.mode":    "rerun（逐级重审）、straight（直达本环节）",
 		"ground.choice":  "hearing（听证）",
 		"notice.choice":  "n1（公示）",
 		"signer.choice":  "X.2（加签）",

@@ -63,7 +63,7 @@ func TestAnEarlierDayLiftsOnlyABlockerWhoseLastDayItMeets(t *testing.T) {
 		}
 		var o Action
 		o.Allowed, o.Needs.EarliestDay = true, c.earliest
-		o = loaded.withBlocker(o, Blocker{Why: procedure.Conflictf("late", "已过期"), LastDay: c.last})
+		o = loaded.withBlocker(o, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: c.last})
 		require.Equal(t, c.allowed, o.Allowed, name)
 		require.Equal(t, c.earlierOnly, o.Needs.EarlierOnly, name)
 	}

@@ -242,7 +242,7 @@ func TestAHolderIsToldIfAnEarlierDayWouldLiftABlock(t *testing.T) {
 	blockedFrom := func(day int) func(*workplace) {
 		return intakeFinds(func(_ string, _ procedure.Filer, now time.Time) (found procedure.Findings) {
 			if !now.Before(inOctober(day).Start()) {
-				found.Block("too_late", "note", "已过期")
+				found.Block("too_late", "note", "已经过期")
 			}
 			return found
 		})
@@ -253,7 +253,7 @@ func TestAHolderIsToldIfAnEarlierDayWouldLiftABlock(t *testing.T) {
 		return check.Findings[0].Message, nil
 	}, reviewAsks(procedure.Editing{Asks: []string{"note"}}), blockedFrom(13))
 
-	rule.gives("已过期，"+earlierDayHint, "the form was valid when the task opened")
-	rule.gives("已过期", "it was not", blockedFrom(12))
-	rule.gives("已过期", "the task has opened today", func(w *workplace) { w.review().OpenedAt = w.now })
+	rule.gives("已经过期。"+earlierDayHint, "the form was valid when the task opened")
+	rule.gives("已经过期", "it was not", blockedFrom(12))
+	rule.gives("已经过期", "the task has opened today", func(w *workplace) { w.review().OpenedAt = w.now })
 }

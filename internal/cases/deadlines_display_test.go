@@ -133,7 +133,7 @@ func TestTheRowOfACaseWithoutTasksNamesItsWait(t *testing.T) {
 	}, waitsFor("法院", nil))
 
 	rule.gives(next{title: "公示期满", who: "法院"}, "an outside party")
-	rule.gives(next{title: "公示期满", who: "公示期满", day: "2026-10-18", left: "还剩 3 日"}, "a period",
+	rule.gives(next{title: "公示期满", who: "公示期满", day: "2026-10-18", left: "剩余 3 日"}, "a period",
 		waitsFor(procedure.Time, new(inOctober(18).End())))
 	rule.gives(next{title: "提出异议", who: "居民"}, "a party that the procedure names", func(w *workplace) {
 		w.grant.Awaits = map[string]procedure.AwaitedParty{"display": {Who: "居民", Does: "提出异议"}}

@@ -21,7 +21,7 @@ func TestWaitViews(t *testing.T) {
 		{Wait: "answer"},
 		{Wait: "over", Until: &until, Closed: &now},
 	}, now)
-	require.Equal(t, &procedure.TimeLeft{Text: "还剩 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
+	require.Equal(t, &procedure.TimeLeft{Text: "剩余 3 日", Tone: procedure.ToneNormal}, waits[0].Left)
 	require.Nil(t, waits[1].Left)
 	require.Nil(t, waits[2].Left)
 	require.Equal(t, "今天到期", procedure.DaysLeft(now.Add(time.Minute), now).Text)
@@ -35,7 +35,7 @@ func TestADeadlineOnADayOffIsDueOnThatDay(t *testing.T) {
 		Due:  sunday.End(),
 		Rule: calendar.Rule{Period: calendar.Period{Unit: calendar.Workday}},
 	}
-	for before, want := range []string{"今天到期", "还剩 1 日", "还剩 2 日", "还剩 1 个工作日"} {
+	for before, want := range []string{"今天到期", "剩余 1 日", "剩余 2 日", "剩余 1 个工作日"} {
 		left := timeLeftAt(d, calendar.Official(), sunday.AddDays(-before).Start().Add(time.Hour))
 		require.Equal(t, want, procedure.FormatTimeLeft(left, "").Text)
 	}
@@ -53,7 +53,7 @@ func TestAWaitForABeginningNamesItsDay(t *testing.T) {
 		State: procedure.Running,
 		Waits: []procedure.Waiting{{For: "等待事项开始", Until: &first, Begins: true}},
 	}.Say()
-	require.Contains(t, said.Text, "现在等 事项开始，4月20日")
+	require.Contains(t, said.Text, "当前等待 事项开始，4月20日")
 }
 
 func TestACaseThatWaitsForADaySaysWhatHappensOnIt(t *testing.T) {

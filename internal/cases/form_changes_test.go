@@ -21,7 +21,7 @@ func TestAChangedListNamesOnlyTheItemsThatDiffer(t *testing.T) {
 
 	loaded := Loaded{who: &access.Principal{}, proc: procedure.Procedure{Schema: filing.Schema, UI: filing.UI}}
 	for _, c := range []struct{ field, was, now, wantWas, wantNow string }{
-		{"people", `[{"name":"甲"},{"name":"乙","sex":"male"}]`, `[{"name":"甲"}]`, "乙", "删去（其余 1 项不变）"},
+		{"people", `[{"name":"甲"},{"name":"乙","sex":"male"}]`, `[{"name":"甲"}]`, "乙", "删除（其余 1 项不变）"},
 		{"people", `["甲"]`, `["甲","乙","丙"]`, "", "增加 乙、丙（其余 1 项不变）"},
 		{"scan", `["f1"]`, `["f2"]`, "1 份", "1 份（已更换文件）"},
 	} {

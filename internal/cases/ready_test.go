@@ -48,7 +48,7 @@ func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
 		{
 			name: "it leaves a task whose work is not done",
 			change: func(w *workplace) {
-				w.blockAgreement(Blocker{Why: procedure.Conflictf("roll.missing", "尚未导入清册。")})
+				w.blockAgreement(Blocker{Why: procedure.Conflictf("roll.missing", "还没有清册。")})
 			},
 			ends: false,
 		},

@@ -32,21 +32,21 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	bearsCosts := func(s *sample) { s.proc.Bears = &procedure.Bears{} }
 	headBinds := func(s *sample) { s.proc.Stages[1].Binding = true }
 	longest := strings.Repeat("无", 200)
-	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("无依据"))
+	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("没有依据"))
 
-	rule.gives("无依据", "a refused case")
-	rule.gives("无依据", "a rejected case", caseIs(procedure.Rejected))
+	rule.gives("没有依据", "a refused case")
+	rule.gives("没有依据", "a rejected case", caseIs(procedure.Rejected))
 	rule.gives("", "a completed case", caseEnded)
 	rule.gives("", "the answer was taken back", taskReopened)
 	rule.gives("", "the answer has no time", func(s *sample) { s.task.ClosedAt = nil })
 	rule.gives("", "an added signer only advises", taskOfSigner)
-	rule.gives("无依据", "an answer that stops without a warning", objectionIs(procedure.Stop, false))
-	rule.gives("无依据", "a negative answer that leads on", objectionIs(procedure.Forward, true))
-	rule.gives("无依据", "a consent came before it", headAgreedOn(12, 9))
+	rule.gives("没有依据", "an answer that stops without a warning", objectionIs(procedure.Stop, false))
+	rule.gives("没有依据", "a negative answer that leads on", objectionIs(procedure.Forward, true))
+	rule.gives("没有依据", "a consent came before it", headAgreedOn(12, 9))
 	rule.gives("", "a consent came after it", headAgreedOn(14, 1))
 	rule.gives("", "a consent came at the same time, later in the record", headAgreedOn(13, 3))
-	rule.gives("无依据", "a consent came at the same time, not later in the record", headAgreedOn(13, 2))
-	rule.gives("无依据", "early work was paid afterwards", headAgreedOn(14, 3), bearsCosts, headBinds)
+	rule.gives("没有依据", "a consent came at the same time, not later in the record", headAgreedOn(13, 2))
+	rule.gives("没有依据", "early work was paid afterwards", headAgreedOn(14, 3), bearsCosts, headBinds)
 	rule.gives("", "the later answer binds, but nobody bears costs", headAgreedOn(14, 3), headBinds)
 	rule.gives("", "somebody bears costs, but the later answer pays none", headAgreedOn(14, 3), bearsCosts)
 	rule.gives("没有 依据", "lines are joined", objected(" 没有\n\n依据 "))
@@ -151,7 +151,7 @@ func TestAPausedTaskShowsThePauseOfItsOwnClock(t *testing.T) {
 
 func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	t.Parallel()
-	const nobody, office = "正在流转，暂无待办。", "现在等 东街 审核（未设期限）。"
+	const nobody, office = "正在流转，暂无待办。", "当前等待 东街 审核（未设期限）。"
 	var waits []record.Wait
 	waitsFor := func(wait record.Wait) func(*workplace) { return func(*workplace) { waits = []record.Wait{wait} } }
 	voting := record.Wait{What: "voting", Court: procedure.Time, Until: new(inOctober(20).Start())}
@@ -176,10 +176,10 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	rule.gives(nobody, "nor of an optional one", func(w *workplace) { w.review().Optional = true })
 	rule.gives(nobody, "nor of one that a correction holds", corrected(procedure.PendingCorrection{Holds: true}))
 	rule.gives(nobody, "nor of one whose day is to be confirmed", corrected(procedure.PendingCorrection{Task: "G-1.1"}))
-	rule.gives("现在等 东街 代为办理「初审」（未设期限）。", "the substitute of another post", inPlaceOf(streetHead()))
+	rule.gives("当前等待 东街 代为办理「初审」（未设期限）。", "the substitute of another post", inPlaceOf(streetHead()))
 	rule.gives(office, "the substitute of the same post", inPlaceOf(streetOffice()))
-	rule.gives("现在等 东街 提出意见（未设期限）。", "his added signer", inPlaceOf(streetHead()), reviewIsAdded)
-	rule.gives("现在等 西街 审批（未设期限）；另有 1 项待办。", "the task that is due first", func(w *workplace) {
+	rule.gives("当前等待 东街 提出意见（未设期限）。", "his added signer", inPlaceOf(streetHead()), reviewIsAdded)
+	rule.gives("当前等待 西街 审批（未设期限）；另有 1 项待办。", "the task that is due first", func(w *workplace) {
 		w.review().Expected = "2026-10-20"
 		first := w.open("decide", procedure.Holder{Unit: "west", UnitName: "西街"})
 		first.Does = "审批"
@@ -188,14 +188,14 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 		"a disabled account", func(w *workplace) { w.review().Unmanned, w.disabled = true, []string{"li"} })
 	rule.gives("当前等待至 10月20日（周二） 开始投票。", "a planned start", reviewIsDone, waitsFor(voting))
 	rule.gives(office, "an open task comes before it", waitsFor(voting))
-	rule.gives("现在等 居民 投票。", "a party that the procedure names", reviewIsDone, waitsFor(record.Wait{What: "poll"}),
+	rule.gives("当前等待 居民 投票。", "a party that the procedure names", reviewIsDone, waitsFor(record.Wait{What: "poll"}),
 		func(w *workplace) {
 			w.grant.Awaits = map[string]procedure.AwaitedParty{"poll": {Who: "居民", Does: "投票"}}
 		})
 	rule.gives(office, "an open task comes before a linked case", waitsFor(record.Wait{What: procedure.WaitChild}))
 	rule.gives(nobody, "a linked case has ended", reviewIsDone,
 		waitsFor(record.Wait{What: procedure.WaitChild, Closed: new(noonOf(14))}))
-	rule.gives("现在等 法院 判决。", "an outside party", reviewIsDone, waitsFor(record.Wait{Court: "法院", For: "判决"}))
+	rule.gives("当前等待 法院 判决。", "an outside party", reviewIsDone, waitsFor(record.Wait{Court: "法院", For: "判决"}))
 	rule.gives(nobody, "an ended wait", reviewIsDone, waitsFor(record.Wait{Court: "法院", Closed: new(noonOf(14))}))
 }
 
@@ -215,8 +215,8 @@ func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {
 		return said.Text, err
 	}, func(w *workplace) { w.review().Holder.UnitName = "东街" })
 
-	rule.gives("已暂停计时：等 民政局"+since, "a pause names whom it waits for", pausedFor("民政局"))
-	rule.gives("已暂停计时：等 东街"+since, "or else the holder", pausedFor(""))
+	rule.gives("已暂停计时：等待 民政局"+since, "a pause names whom it waits for", pausedFor("民政局"))
+	rule.gives("已暂停计时：等待 东街"+since, "or else the holder", pausedFor(""))
 	rule.gives("已暂停计时："+since, "or nobody", pausedFor(""), reviewIsDone)
 	rule.gives(suspended, "a suspension", reviewIsDone, func(w *workplace) { w.kase.Suspended = suspension })
 	rule.gives("已发放。", "an end", reviewIsDone, grantIsCompleted, func(w *workplace) {

@@ -17,7 +17,7 @@ func TestKeptWarnings(t *testing.T) {
 	found.Warn("public", "title", "相近")
 	found.Warn("private", "people.0.card", "号码重复")
 	found.Warn("general", "", "请核对")
-	found.Fine("fine", "title", "未找到")
+	found.Fine("fine", "title", "没有找到")
 
 	codes := func(p procedure.Procedure) (kept []string) {
 		for _, f := range warningsToStore(p, found) {

@@ -45,8 +45,8 @@ func TestWithheldNamesAreRestored(t *testing.T) {
 func TestFindingsQuoteNoWithheldName(t *testing.T) {
 	t.Parallel()
 	found := []procedure.Finding{
-		{Code: "box", Message: "名单中未找到甲"},
-		{Code: "box", Message: "名单中未找到丙"},
+		{Code: "box", Message: "名单上没有甲"},
+		{Code: "box", Message: "名单上没有丙"},
 		{Code: "staff", Message: "甲是候选人"},
 	}
 	masked := Loaded{withheld: procedure.Withheld{Names: boxVoters()}}.maskNames(found, []byte(formWithNames))

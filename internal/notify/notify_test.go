@@ -185,15 +185,15 @@ func TestCheckChoice(t *testing.T) {
 	require.NoError(t, notify.DefaultQuietHours().Check())
 
 	for name, spoil := range map[string]func(*notify.Choice){
-		"邮件地址":   func(c *notify.Choice) { c.Address = "示例 <li@example.cn>" },
-		"未填写地址":  func(c *notify.Choice) { c.Address = "" },
-		"免打扰时段":  func(c *notify.Choice) { c.From = "25:00" },
-		"手机号":    func(c *notify.Choice) { c.Phone = "13800000000\nBcc" },
-		"机器人地址":  func(c *notify.Choice) { c.URL = "ftp://example.cn" },
-		"不带账号":   func(c *notify.Choice) { c.URL = "https://a:b@example.cn" },
-		"」。":     func(c *notify.Choice) { c.Form = "slack" },
-		"」。":     func(c *notify.Choice) { c.Channels = []notify.Channel{"fax"} },
-		"须有签名密钥": func(c *notify.Choice) { c.Form = notify.Plain },
+		"邮件地址":     func(c *notify.Choice) { c.Address = "示例 <li@example.cn>" },
+		"未填写地址":    func(c *notify.Choice) { c.Address = "" },
+		"免打扰时段":    func(c *notify.Choice) { c.From = "25:00" },
+		"手机号":      func(c *notify.Choice) { c.Phone = "13800000000\nBcc" },
+		"机器人地址":    func(c *notify.Choice) { c.URL = "ftp://example.cn" },
+		"不带账号":     func(c *notify.Choice) { c.URL = "https://a:b@example.cn" },
+		"不支持机器人种类": func(c *notify.Choice) { c.Form = "slack" },
+		"不支持渠道":    func(c *notify.Choice) { c.Channels = []notify.Channel{"fax"} },
+		"须有签名密钥":   func(c *notify.Choice) { c.Form = notify.Plain },
 	} {
 		bad := good
 		spoil(&bad)
@@ -289,16 +289,16 @@ func TestTemplates(t *testing.T) {
 	_, err := good.Parse()
 	require.NoError(t, err)
 	for bad, why := range map[string]string{
-		"{{.Name":         "正文语法有误：{{ 没有用 }} 结束。",
-		"{{.Name}":        "{{ 没有用 }} 结束",
-		"{{.Password}}":   "正文无法生成：没有「Password」这个字段。",
-		"{{Name}}":        "没有「Name」；字段前面要有一个点",
+		"{{.Name":         "正文语法有误：{{ 未以 }} 结束。",
+		"{{.Name}":        "{{ 未以 }} 结束",
+		"{{.Password}}":   "正文无法生成：字段「Password」不存在。",
+		"{{Name}}":        "无法识别「Name」；字段名前须加点号",
 		"{{if .Name}}x":   "缺少 {{end}}",
 		"x{{end}}":        "存在多余的 {{end}}",
 		"{{}}":            "{{ }} 中的内容为空",
-		"{{len .Silent}}": "「len」不能用在这里",
-		"{{range .Items}}{{.Name.X}}{{end}}x{{.Name.X}}": "没有「X」这个字段",
-		"{{$y}}":                                "没有定义「$y」",
+		"{{len .Silent}}": "「len」不可用于此处",
+		"{{range .Items}}{{.Name.X}}{{end}}x{{.Name.X}}": "字段「X」不存在",
+		"{{$y}}":                                "未定义「$y」",
 		"{{.Name .Name}}":                       "无法识别该语法",
 		"{{range 1000000000}}{{end}}x":          "range 只能用于",
 		"{{printf \"%1000000000d\" 1}}":         "不能使用函数 printf",
@@ -306,11 +306,11 @@ func TestTemplates(t *testing.T) {
 		"{{define \"a\"}}{{end}}x":              "不得定义其他模板",
 		"{{template \"正文\" .}}":                 "不能使用",
 		"{{$x := .Name}}{{$x}}":                 "不能定义变量",
-		"{{with .For}}{{.}}{{end}}":             "是空的",
+		"{{with .For}}{{.}}{{end}}":             "代入示例数据后为空",
 		"{{.Name | html}}":                      "不能使用函数 html",
 		"{{block \"b\" .}}x{{end}}":             "不得定义其他模板",
-		"   ":                                   "正文没有写",
-		strings.Repeat("长", 4001):               "至多",
+		"   ":                                   "正文未填写",
+		strings.Repeat("长", 4001):               "最多",
 		"{{if (index .Items 7)}}a{{end}}":       "不能使用函数 index",
 		"{{range .Items}}{{break}}{{end}}{{.}}": "不能使用",
 	} {
@@ -505,7 +505,7 @@ func TestTheTemplateOfAListIsTriedWithItems(t *testing.T) {
 	t.Parallel()
 	for _, k := range []notify.Kind{notify.Daily, notify.Weekly, notify.Digest, notify.TermEnds} {
 		_, err := notify.Template{Kind: k, Subject: "x", Text: "x{{range .Items}}{{.Amount}}{{end}}"}.Parse()
-		require.ErrorContains(t, err, "没有「Amount」这个字段", k)
+		require.ErrorContains(t, err, "字段「Amount」不存在", k)
 	}
 }
 
@@ -517,7 +517,7 @@ func TestATemplateHasAtMost4000Characters(t *testing.T) {
 
 	template.Text += "字"
 	_, err = template.Parse()
-	require.ErrorContains(t, err, "至多 4000 字")
+	require.ErrorContains(t, err, "最多 4000 字")
 }
 
 func TestASubjectIsOneLine(t *testing.T) {

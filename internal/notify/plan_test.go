@@ -51,8 +51,8 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 			red:    "机器人、短信",
 			copied: "机器人",
 		},
-		"no address":        {choice: notify.DefaultChoice(), ready: all, why: "没有填企业微信或钉钉账号、邮箱、手机号"},
-		"the wrong address": {choice: notify.DefaultChoice().WithContact(phone), ready: mail, why: "没有填邮箱"},
+		"no address":        {choice: notify.DefaultChoice(), ready: all, why: "未填写企业微信或钉钉账号、邮箱、手机号"},
+		"the wrong address": {choice: notify.DefaultChoice().WithContact(phone), ready: mail, why: "未填写邮箱"},
 		"only robots are set up": {
 			choice: notify.DefaultChoice().WithContact(full),
 			ready:  []notify.Channel{notify.Webhook},
@@ -121,7 +121,7 @@ func TestAddressesThatDoNotWork(t *testing.T) {
 			choice: notify.Choice{Follow: true, Workplace: "Li", Unknown: true},
 			ready:  all,
 			ways:   "企业微信或钉钉",
-			why:    "没有账号 Li",
+			why:    "未找到账号 Li",
 		},
 		"with a phone": {
 			choice: notify.Choice{Follow: true, Workplace: "Li", Unknown: true, Phone: "1"},
@@ -133,7 +133,7 @@ func TestAddressesThatDoNotWork(t *testing.T) {
 			choice: notify.Choice{Workplace: "Li", Unknown: true},
 			ready:  all,
 			ways:   "",
-			why:    "中仅保留站内消息",
+			why:    "仅保留站内消息",
 		},
 		"it is not set up": {
 			choice: notify.Choice{Workplace: "Li", Channels: []notify.Channel{notify.Workplace}},

@@ -79,7 +79,7 @@ func TestWhenAResultQuotesTheReason(t *testing.T) {
 	} {
 		s := newStory(t, admission.Procedure())
 		s.answer(admission.Decision, "联席会议", 1, procedure.Object)
-		s.Case.State, s.Tasks[0].Opinion = procedure.Rejected, "人员不足"
+		s.Case.State, s.Tasks[0].Opinion = procedure.Rejected, "人手不够"
 		c.change(s)
 		require.Equal(t, c.want,
 			s.ownMessage(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{}).Refusal, name)

@@ -111,7 +111,7 @@ func TestDiffering_ListsCasesWithoutARowOneByOne(t *testing.T) {
 	found := detect(t, d, morning.Add(time.Minute))
 	require.Len(t, found, maxDiffering+1)
 	require.Equal(t, "000", found[0].Facts[FactCase])
-	require.Contains(t, found[maxDiffering].Sentence.Text, "尚有 8 件办件仅存在于引擎中，表明")
+	require.Contains(t, found[maxDiffering].Sentence.Text, "尚有 8 件办件仅存在于引擎中")
 }
 
 func TestDiffering_ReadsTheWholeHistoryOfAFailingCase(t *testing.T) {

@@ -242,7 +242,7 @@ func TestDiffering(t *testing.T) {
 	w.engine["a"] = record.Inside{Status: "Terminated"} // somebody has ended it beside us
 	found = detect(t, d, morning)
 	require.Len(t, found, 1)
-	require.Equal(t, "办件 a：记录显示仍在办理，引擎显示已被强行结束。", found[0].Sentence.Text)
+	require.Equal(t, "办件 a：记录显示仍在办理，引擎显示已被强制结束。", found[0].Sentence.Text)
 
 	w.record["a"] = procedure.Terminated
 	require.Empty(t, detect(t, d, morning), "mended")

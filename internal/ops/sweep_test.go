@@ -174,10 +174,10 @@ func TestUndelivered(t *testing.T) {
 
 	found := detect(t, UndeliveredDetector{failures{mail, again, hook}}, nine)
 	require.Len(t, found, 2)
-	require.Equal(t, "给 示例-孙一 的提醒未送达：邮件，地址不存在，共 2 条。", found[0].Sentence.Text)
+	require.Equal(t, "发送给 示例-孙一 的提醒未送达：邮件，地址不存在，共 2 条。", found[0].Sentence.Text)
 	require.Equal(t, nine, found[0].Since)
 	require.Len(t, found[0].Cases, 2)
-	require.Equal(t, "给 示例-孙一 的提醒未送达：企业微信，地址不存在。", found[1].Sentence.Text)
+	require.Equal(t, "发送给 示例-孙一 的提醒未送达：企业微信，地址不存在。", found[1].Sentence.Text)
 
 	quota := FailedDelivery{
 		ID:      "d4",

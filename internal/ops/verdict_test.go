@@ -88,7 +88,7 @@ func TestJudge(t *testing.T) {
 		"fewer cases": {
 			look: Look{Remedy: Extend, Done: 2, Before: seen(3), After: seen(1), Swept: true},
 			want: Stands,
-			text: "已办 2 件；原因尚未消除：程序出错，已停住。受影响的办件由 3 件减为 1 件。",
+			text: "已处置 2 件；原因尚未消除：程序出错，已停住。受影响的办件由 3 件减为 1 件。",
 		},
 		"nothing done, still there": {
 			look: Look{Remedy: Urge, Before: seen(3), After: seen(3), Swept: true},
@@ -98,12 +98,12 @@ func TestJudge(t *testing.T) {
 		"missed already before": {
 			look: Look{Remedy: Rewind, Done: 1, Before: missed, After: missed, Swept: true},
 			want: Waiting,
-			text: "已重试 1 件；原因从 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
+			text: "已重试 1 件；该问题自 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"recovered before the retry": {
 			look: Look{Remedy: Rewind, Before: missed, After: missed, Swept: true},
 			want: Waiting,
-			text: "办件已恢复，无需重试；原因从 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
+			text: "办件已恢复，无需重试；该问题自 09:00:00 起未再检出（早于本次处置）；因可能再次出现，09:01:00 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"no retry, and still crashed": {
 			look: Look{Remedy: Rewind, Before: seen(3), After: seen(3), Swept: true},
@@ -118,7 +118,7 @@ func TestJudge(t *testing.T) {
 		"another incident beside one that stands": {
 			look: Look{Remedy: Extend, Done: 1, Before: seen(1), After: seen(1), Swept: true, Other: &Incident{}},
 			want: Stands,
-			text: "已办 1 件；原因尚未消除：程序出错，已停住。",
+			text: "已处置 1 件；原因尚未消除：程序出错，已停住。",
 		},
 	} {
 		v := c.look.Judge()

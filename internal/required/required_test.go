@@ -36,7 +36,7 @@ func checkOffers(values json.RawMessage) ([]procedure.Finding, error) {
 		}
 	}
 	if err := json.Unmarshal(values, &form); err != nil {
-		return nil, procedure.Invalidf("form.malformed", "表格格式有误。")
+		return nil, procedure.Invalidf("form.malformed", "表格格式不对。")
 	}
 
 	var found procedure.Findings

@@ -225,7 +225,7 @@ func testDroppedMessage(t *testing.T, b storetest.Bundle) {
 	d := o.deliveries("li")[0]
 	require.Equal(t, notify.Failed, d.State)
 	require.Contains(t, d.Reason, "143105")
-	require.Contains(t, o.deliveries("wang")[0].Reason, "中无此账号")
+	require.Contains(t, o.deliveries("wang")[0].Reason, "无此账号")
 
 	o.fail(mock.Faults{})
 	require.NoError(t, b.RetryDelivery(t.Context(), d.Case, d.ID, o.now()))

@@ -43,7 +43,7 @@ func TestOrdinaryValuesStopNothing(t *testing.T) {
 			has:      "",
 		},
 		"a spouse":          {who: "owners", rows: owners + "配偶姓名;1,101,80,陈一,刘芳", subjects: "陈一", has: ""},
-		"words for a phone": {who: "owners", rows: owners + "电话;1,101,80,陈一,无法联系", subjects: "陈一", has: ""},
+		"words for a phone": {who: "owners", rows: owners + "电话;1,101,80,陈一,联系不上", subjects: "陈一", has: ""},
 		"only a billed area": {
 			who:      "owners",
 			rows:     "楼栋,房号,计费面积,业主;1,101,80,陈一",

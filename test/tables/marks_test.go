@@ -51,7 +51,7 @@ func TestPeopleWhoDifferInAnUnusedColumnAreMarked(t *testing.T) {
 func TestEachFindingOfACheckIsMarked(t *testing.T) {
 	t.Parallel()
 	g := votersWith("核查情况", "属实", "", 5)
-	for i, finding := range []string{"人户分离", "查无此人", "无法联系", "长期外出", "外嫁"} {
+	for i, finding := range []string{"人户分离", "查无此人", "联系不上", "长期外出", "外嫁"} {
 		g[7+i][3] = finding
 	}
 	require.Equal(t, 5, importers["voters"].readWith(t, g.csv(t), nil).DoubtRows)

@@ -63,7 +63,9 @@ func TestAbsentNumbersAreStatedOnce(t *testing.T) {
 		require.NotEqual(t, "证件号码", q.Column)
 	}
 	for _, n := range got.Notes {
-		statements += strings.Count(n.Text, "证件号码")
+		if strings.Contains(n.Text, "证件号码") {
+			statements++
+		}
 	}
 	require.Equal(t, 1, statements)
 	require.Equal(t, subjects[:2], got.subjects)

@@ -71,5 +71,5 @@ func TestAChangeOfPeopleIsMarked(t *testing.T) {
 func TestAnEmptyFileIsCalledEmpty(t *testing.T) {
 	t.Parallel()
 	_, err := importers["voters"].read("a.xlsx", nil, nil)
-	require.ErrorContains(t, err, "是空的")
+	require.ErrorContains(t, err, "内容为空")
 }

@@ -61,7 +61,7 @@ func TestBlackOut(t *testing.T) {
 	t.Parallel()
 	a := made(t, `孙一鸣和孙一说，A\u0026B 不同意：\n138 0013 8000，99010119500101123X `+strings.Repeat("ab", 32))
 	require.ErrorContains(t, a.BlackOut([]string{"王五"}, nil), "王五")
-	require.ErrorContains(t, a.BlackOut(nil, []string{"3"}), "没有 3")
+	require.ErrorContains(t, a.BlackOut(nil, []string{"3"}), "未找到 3")
 	require.NoError(t, a.BlackOut([]string{" A&B"}, []string{Papers + "2"}))
 	a, err := sent(t, a)
 	require.NoError(t, err)

@@ -196,7 +196,7 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 		"a date": {
 			file: readSample(t, "automatic_date"),
 			page: "落款：2026年11月22日",
-			note: "“2024年3月5日”已换成 {{成文日期}}",
+			note: "“2024年3月5日”已替换为 {{成文日期}}",
 		},
 		"a year": {
 			file: body(field(`DATE \@ "yyyy"`, "2024")),
@@ -209,7 +209,7 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 			note: "“第三条”是自动更新的域（REF）",
 		},
 		"nested":      {file: body("" + run("前") + nested), page: "前是", note: "“是”是自动更新的域（IF）"},
-		"no result":   {file: body(field("DDEAUTO a", "")), page: "", note: "（DDEAUTO）已去掉"},
+		"no result":   {file: body(field("DDEAUTO a", "")), page: "", note: "（DDEAUTO）已移除"},
 		"a constant":  {file: body(field(`= 1 \* GB3`, "①")), page: "①", note: ""},
 		"check boxes": {file: readSample(t, "check_boxes"), page: "☒直接送达□邮寄送达", note: ""},
 		"symbols":     {file: readSample(t, "symbols"), page: "☑勾□空☒框叉☒框叉✗叉★星√根号勾①圈1☑字母勾", note: ""},

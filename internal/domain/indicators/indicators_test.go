@@ -108,21 +108,21 @@ func TestChecked(t *testing.T) {
 	from := func(source Source) func(*Sheet) { return func(s *Sheet) { first(s).Source = source } }
 	for says, change := range map[string]func(*Sheet){
 		"个指标体系未填写名称": func(s *Sheet) { s.Systems[0].Title = " " },
-		"指标体系":       func(s *Sheet) { s.Systems[0].Title = s.Systems[1].Title },
+		"指标体系名称「":    func(s *Sheet) { s.Systems[0].Title = s.Systems[1].Title },
 		"项指标未填写名称":   func(s *Sheet) { first(s).Title = "" },
-		"指标":         func(s *Sheet) { first(s).Title = " 报事解决率" },
+		"「报事解决率」重复":  func(s *Sheet) { first(s).Title = " 报事解决率" },
 		"不得超过 100":   func(s *Sheet) { s.Systems[2].Indicators[0].Target = 101 },
-		"选台账":        from(Source{Way: Rows, Kind: "xw-report"}),
-		"选状态":        from(Source{Way: States, Register: "项目清单"}),
-		"选事项":        from(Source{Way: Cases}),
-		"选环节":        from(Source{Way: Answers, Kind: "xw-report", Stage: "callback"}),
+		"选择台账":       from(Source{Way: Rows, Kind: "xw-report"}),
+		"选择状态":       from(Source{Way: States, Register: "项目清单"}),
+		"选择事项":       from(Source{Way: Cases}),
+		"选择环节":       from(Source{Way: Answers, Kind: "xw-report", Stage: "callback"}),
 		"已不存在": from(Source{
 			Way:     Answers,
 			Kind:    "xw-report",
 			Stage:   "callback",
 			Answers: []procedure.Answer{"gone"},
 		}),
-		"得同时计入和剔除": func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
+		"不得同时计入和剔除": func(s *Sheet) { s.Systems[2].Indicators[1].Source.Except = []procedure.Answer{"satisfied"} },
 		"最多 60 项": func(s *Sheet) {
 			for i := range MaxIndicators {
 				one := *first(s)
@@ -148,6 +148,6 @@ func TestChanges(t *testing.T) {
 	const solved = "服务体系，「报事」在回访时答复「满意」或「已核实」的比例，剔除「已解释」，目标 "
 	require.Equal(t, []record.AuditChange{
 		{Name: "报事解决率", Before: solved + "90%，8 分", After: solved + "95%，8 分"},
-		{Name: "结对的驻区单位", Before: "组织体系，台账「驻区单位」里结对中的条数，目标每个社区 3 条，8 分"},
+		{Name: "结对的驻区单位", Before: "组织体系，台账「驻区单位」中结对中的条数，目标每个社区 3 条，8 分"},
 	}, Changes(Default("XW"), after, catalog))
 }

@@ -123,7 +123,7 @@ func TestWhatIsWrongIsSaidByRow(t *testing.T) {
 		why[b.Row] += b.Column + b.Why
 	}
 	require.Equal(t, map[int]string{
-		2: "类别只能填职责、协助、负面",
+		2: "类别仅可填写职责、协助、负面",
 		3: "事项未填写",
 		4: "有效期至日期无效，格式如 2026-12-31；长期有效的无需填写",
 		6: "事项与第 5 行相同",
@@ -201,7 +201,7 @@ func TestMarksInAList(t *testing.T) {
 	}, r.Items)
 	r = read(t, "a.csv", "事项,类别\n居务\u202e公开,职责\n")
 	require.Len(t, r.Bad, 1)
-	require.Contains(t, r.Bad[0].Why, "看不见")
+	require.Contains(t, r.Bad[0].Why, "不可见")
 }
 
 func TestAFileOfOneKindIsMatchedByNameAndLeavesTheOthers(t *testing.T) {

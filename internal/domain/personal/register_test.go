@@ -62,7 +62,7 @@ func page(r personaltest.Register) string {
 		{personal.Reporter, "报事的居民"},
 		{personal.Complainer, "投诉的居民"},
 		{personal.Applicant, "申请其他事项的居民"},
-		{personal.Objector, "对公示异议人及异议涉及的人"},
+		{personal.Objector, "公示异议人"},
 		{personal.Supplier, "供应商"},
 		{personal.Official, "工作人员"},
 	} {

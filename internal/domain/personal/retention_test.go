@@ -31,7 +31,7 @@ func TestSentences(t *testing.T) {
 		held bool
 	}{
 		"办结后保存 10 天":             {},
-		"保存到2026年3月11日（周三）":      {Erasure: personal.Erasure{Ended: day(3, 1)}},
+		"保存至2026年3月11日（周三）":      {Erasure: personal.Erasure{Ended: day(3, 1)}},
 		"保存期满，2026年4月10日（周五）后删除": {Erasure: personal.Erasure{Ended: day(2, 28)}},
 		"保存期满，2026年3月31日（周二）后删除": {Erasure: personal.Erasure{Ended: day(1, 1), Announced: day(3, 1)}},
 		"保存期满，暂缓删除":              {personal.Erasure{Ended: day(1, 1)}, true},

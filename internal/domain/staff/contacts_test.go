@@ -79,11 +79,11 @@ func TestDoubtfulContactsRejectTheRow(t *testing.T) {
 	t.Parallel()
 	const lin = "槐荫社区,林杏,lin,社区主任,"
 	for rows, why := range map[string]string{
-		lin + ",taohuai\n": "已经是陶槐（tao）的",
-		lin + ",far\n":     "用于您管",
-		lin + ",小林\n":      "并非姓名或昵称",
-		lin + ",Lin\n槐荫社区,卫二,wei,网格员,,lin\n":                 "已经是林杏（lin）的",
-		lin + "13800000001,\n槐荫社区,林杏,lin,网格员,13800000002,\n": "和第 2 行给林杏填写的内容不一致",
+		lin + ",taohuai\n": "已由陶槐（tao）使用",
+		lin + ",far\n":     "您管理范围以外",
+		lin + ",小林\n":      "而非姓名或昵称",
+		lin + ",Lin\n槐荫社区,卫二,wei,网格员,,lin\n":                 "已由林杏（lin）使用",
+		lin + "13800000001,\n槐荫社区,林杏,lin,网格员,13800000002,\n": "与第 2 行为林杏填写的内容不一致",
 	} {
 		r := readContacts(t, "手机,企业微信账号", rows)
 		require.Len(t, r.Bad, 1, rows)

@@ -83,7 +83,7 @@ func TestASuperiorWhoClosesACycleIsNotRead(t *testing.T) {
 	r := readText(t, k, head+"东湖街道,周三,科员,陈一")
 	require.Empty(t, r.Bad, "earlier releases imported this table")
 	require.Empty(t, r.Placements)
-	require.Contains(t, fmt.Sprintf("%+v", r.Summary), "圈")
+	require.Contains(t, fmt.Sprintf("%+v", r.Summary), "存在循环")
 	opened := readText(t, k, head+"东湖街道,周三,科员,陈一|东湖街道,陈一,科员,吴四|东湖街道,吴四,科员,")
 	require.Len(t, opened.Placements, 2, "the same table opens the cycle")
 }

@@ -80,3 +80,22 @@ func TestSubtotalsBeyondTheLimitAreAddedUp(t *testing.T) {
 	require.Equal(t, table.Subtotal{Name: "0", Count: 2, Area: 150}, totals.Groups[0])
 	require.Equal(t, []table.Subtotal{{Name: "其余", Count: 2, Area: 200}}, totals.Groups[table.MaxReported:])
 }
+
+// TestGridMarksUnreadSheet: a sheet is unread if no row of it was read while another sheet was.
+func TestGridMarksUnreadSheet(t *testing.T) {
+	t.Parallel()
+	file := book(t, nil, [][]any{head, {"1", "101", 80, "住宅", "示例-甲"}}, [][]any{head, {"2", "101", 80, "住宅", "示例-乙"}})
+	sheets := read(t, "a.xlsx", file, nil).Summary().Grid.Sheets
+	require.Len(t, sheets, 2)
+	require.False(t, sheets[0].Unread)
+	require.False(t, sheets[1].Unread)
+
+	sheets = read(t, "a.xlsx", file, map[string]string{sheets[0].ID: "none"}).Summary().Grid.Sheets
+	require.Len(t, sheets, 2)
+	require.True(t, sheets[0].Unread)
+	require.False(t, sheets[1].Unread)
+
+	sheets = read(t, "a.csv", []byte("楼栋,房号,其他,用途,业主姓名\n1,101,80.50,住宅,示例-甲\n"), nil).Summary().Grid.Sheets
+	require.Len(t, sheets, 1)
+	require.False(t, sheets[0].Unread, "nothing is read while a required column is asked for")
+}

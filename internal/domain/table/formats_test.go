@@ -190,7 +190,7 @@ func TestFormatsThatAreRefused(t *testing.T) {
 			code:    "format",
 			says:    "单个文件网页",
 		},
-		"sign-in page": {content: "<!DOCTYPE html><p>请登录", code: "format", says: "且不含表格"},
+		"sign-in page": {content: "<!DOCTYPE html><p>请登录", code: "format", says: "不含表格"},
 		"page cut off": {content: excelPage[:strings.Index(excelPage, "</table>")], code: "unreadable", says: "不完整"},
 		"XML cut off": {
 			content: strings.TrimSuffix(spreadsheet2003, "</Workbook>"),
@@ -198,7 +198,7 @@ func TestFormatsThatAreRefused(t *testing.T) {
 			says:    "损坏",
 		},
 		"noise":     {content: "\x00\x01\x02\x03\n\xff", code: "unreadable", says: "损坏"},
-		"wide page": {content: "<table><tr><td colspan=64><td>a</table>", code: "too_large", says: "列过多"},
+		"wide page": {content: "<table><tr><td colspan=64><td>a</table>", code: "too_large", says: "列数过多"},
 		"long tag": {
 			content: "<table" + strings.Repeat(" a", maxElement) + ">",
 			code:    "too_large",

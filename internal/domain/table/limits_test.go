@@ -19,7 +19,7 @@ func TestAFileOfSeparatorsIsRefusedInLittleMemory(t *testing.T) {
 		line, why string
 		most      uint64
 	}{
-		"commas":         {",", "列过多", 3 * size},
+		"commas":         {",", "列数过多", 3 * size},
 		"one word":       {"a", "", 15 * size},
 		"lines of them":  {strings.Repeat(",", 999) + "\n", "", 3 * size},
 		"far right cell": {strings.Repeat(",", 62) + "a\n", "文件过大", 15 * size},
@@ -76,7 +76,7 @@ func TestOnlyDataCountsTowardsTheLimitOfRows(t *testing.T) {
 		require.Len(t, full.Rows, 10)
 		for _, count := range []int{11, 1100} {
 			_, err = table.Read(t.Context(), name, homesFile(t, name, count), spec, nil)
-			require.ErrorContains(t, err, "至多 10 行")
+			require.ErrorContains(t, err, "最多 10 行")
 			require.NotRegexp(t, "MB|CSV", err.Error())
 		}
 	}
@@ -89,7 +89,7 @@ func TestTooManyRowsAreRefusedBeforeAnyQuestion(t *testing.T) {
 	spec := homes
 	spec.Limits.Rows = 1
 	_, err := table.Read(t.Context(), "a.csv", content, spec, nil)
-	require.ErrorContains(t, err, "行过多")
+	require.ErrorContains(t, err, "行数过多")
 }
 
 func TestALargeFileIsToldOnlyOfItsSize(t *testing.T) {
@@ -97,8 +97,8 @@ func TestALargeFileIsToldOnlyOfItsSize(t *testing.T) {
 	content := make([]byte, homes.Limits.File+1)
 	for name, advisesCSV := range map[string]bool{"a.csv": false, "a.xlsx": true} {
 		_, err := table.Read(t.Context(), name, content, homes, nil)
-		require.ErrorContains(t, err, "至多 10 MB")
-		require.NotRegexp(t, "行|解开", err.Error())
+		require.ErrorContains(t, err, "最多 10 MB")
+		require.NotRegexp(t, "行|解压", err.Error())
 		require.Equal(t, advisesCSV, strings.Contains(err.Error(), "CSV"))
 	}
 }

@@ -134,7 +134,7 @@ func TestRefusals(t *testing.T) {
 	for name, c := range map[string]struct{ file, text, code, says string }{
 		"no headings":     {"a.csv", "a,2,c\n1,2,3\n", "roll.columns", "第 1 行是“a”“2”“c”"},
 		"one is missing":  {"a.csv", "楼栋,用途,业主姓名\n1,住宅,甲\n", "roll.columns", "缺少必需的列：建筑面积（平方米）。第 1 行是表头：“楼栋”"},
-		"nothing in it":   {"a.csv", "\n", "roll.empty", "没有清册内容"},
+		"nothing in it":   {"a.csv", "\n", "roll.empty", "无清册内容"},
 		"an open quote":   {"a.csv", clean + "\"1,103\n", "roll.unreadable", "第 4 行的引号"},
 		"an old workbook": {"a.xlsx", "\x09\x00\x04\x00\x02\x00\x10\x00", "roll.format", "Excel 95"},
 		"no table":        {"a.pdf", "%PDF", "roll.format", ".xls 或 .csv"},
@@ -194,7 +194,7 @@ func TestSheets(t *testing.T) {
 	}, one, two), nil)
 	require.Len(t, hidden.Rows, 2)
 	require.Len(t, hidden.Notes, 2)
-	assert.Contains(t, hidden.Notes[0].Text, "“二”是隐藏的")
+	assert.Contains(t, hidden.Notes[0].Text, "“二”已隐藏")
 	assert.Contains(t, hidden.Notes[1].Text, "文件中有 1 行隐藏行，已一并读取")
 
 	again := book(t, nil, one, two, append(slicesOf(one), two[1]))

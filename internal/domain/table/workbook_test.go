@@ -278,7 +278,7 @@ func TestFormulas(t *testing.T) {
 	_, rows, err := readAll(filetest.Zip(t, parts("xl/worksheets/sheet1.xml", sheet)), roomy())
 	require.NoError(t, err)
 	require.Len(t, rows[1], 4)
-	for i, why := range []string{"", "且未保存计算结果", "且未保存计算结果", ""} {
+	for i, why := range []string{"", "未保存计算结果", "未保存计算结果", ""} {
 		assert.Contains(t, rows[1][i].WhyUnusable(10), why)
 		assert.Equal(t, why == "", rows[1][i].WhyUnusable(10) == "", i)
 	}

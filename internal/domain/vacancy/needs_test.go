@@ -66,7 +66,7 @@ func TestRoster(t *testing.T) {
 		texts = append(texts, n.Text)
 	}
 	require.Equal(t, []string{
-		"2 个街道已任命街道社区办", "西关街道还没有法律顾问", "1 个单位已任命联审成员", "新华社区（东关街道）、新华社区（西关街道）还没有社区主任",
+		"2 个街道已任命街道社区办", "西关街道尚未任命法律顾问", "1 个单位已任命联审成员", "新华社区（东关街道）、新华社区（西关街道）尚未任命社区主任",
 	}, texts)
 	require.Equal(t, []vacancy.VacantUnits{
 		{Parent: "东关街道", Units: []vacancy.VacantUnit{{Code: "11", Name: "新华社区"}}},
@@ -81,11 +81,11 @@ func TestRoster(t *testing.T) {
 		return all
 	}
 	require.Empty(t, warnings(r, "S1", `{"communities":["12"]}`), "vacancies elsewhere do not matter")
-	require.Equal(t, "新华社区（东关街道）还没有社区主任。可以提交，但办件将在「社区意见」环节受阻，请系统管理员先行任命|", warnings(r, "S1", `{"lots":[{"at":"11"}]}`))
-	require.Contains(t, warnings(r, "S2", `{}`), "西关街道还没有法律顾问")
+	require.Equal(t, "新华社区（东关街道）尚未任命社区主任。可以提交，但办件将在「社区意见」环节受阻，请系统管理员先行任命|", warnings(r, "S1", `{"lots":[{"at":"11"}]}`))
+	require.Contains(t, warnings(r, "S2", `{}`), "西关街道尚未任命法律顾问")
 	require.Contains(t, warnings(vacancy.New(units(), "D", held[:4], nil), "S1", `{}`), "本区尚未任命联审成员")
 	left := vacancy.New(units(), "D", held, []record.Post{{Unit: "SF", Role: procedure.AdmissionMember}})
-	require.Contains(t, warnings(left, "S1", `{}`), "司法局还没有联审成员", "a unit that has had the post is still asked")
+	require.Contains(t, warnings(left, "S1", `{}`), "司法局尚未任命联审成员", "a unit that has had the post is still asked")
 }
 
 func TestMisplaced(t *testing.T) {

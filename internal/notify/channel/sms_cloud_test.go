@@ -220,7 +220,7 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 			outcomes: "[person sent sent]",
 			requests: 3,
 		},
-		"限制": {
+		"频率超过限制": {
 			answer:   code(200, "isv.BUSINESS_LIMIT_CONTROL"),
 			outcomes: "[person sent sent]",
 			requests: 3,
@@ -242,8 +242,8 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 			outcomes: "[channel channel channel]",
 			requests: 1,
 		},
-		"读不懂，不知道": {answer: says(504, "<html>"), outcomes: "[channel later later]", requests: 1},
-		"无响应，不知道": {
+		"无法解析，无法确认": {answer: says(504, "<html>"), outcomes: "[channel later later]", requests: 1},
+		"无响应，无法确认": {
 			answer:   func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() },
 			outcomes: "[channel later later]",
 			requests: 1,
@@ -251,7 +251,7 @@ func TestCloudSMSRepeatsOnlyWhatWasNotAccepted(t *testing.T) {
 	} {
 		server := newSMSServer(t, map[string]http.HandlerFunc{"13800000000": c.answer})
 		config := server.config("aliyun")
-		if why == "无响应，不知道" {
+		if why == "无响应，无法确认" {
 			config.Timeout = time.Second
 		}
 		outcomes, err := sendThree(t, config, loopback)

@@ -186,13 +186,13 @@ func TestWebhookAnswers(t *testing.T) {
 			status: 200,
 			answer: `{"errcode":45009,"errmsg":"api freq out of limit, hint: [1653], from ip: 1.2.3.4"}`,
 			form:   notify.WeCom,
-			want:   "（代码 45009，原话「api freq out of limit」）",
+			want:   "（代码 45009，返回信息「api freq out of limit」）",
 		},
 		"too many, 钉钉": {
 			status: 200,
 			answer: `{"errcode":410100,"errmsg":"发送速度太快而限流"}`,
 			form:   notify.DingTalk,
-			want:   "（代码 410100，原话「发送速度太快而限流」）",
+			want:   "（代码 410100，返回信息「发送速度太快而限流」）",
 		},
 		"too many, 飞书": {
 			status: 200,
@@ -205,7 +205,7 @@ func TestWebhookAnswers(t *testing.T) {
 			answer:    `{"errcode":310000,"errmsg":"keywords not in content"}`,
 			form:      notify.DingTalk,
 			permanent: true,
-			want:      "关键词、加签或 IP 设置不符（代码 310000，原话「keywords not in content」）",
+			want:      "关键词、加签或 IP 设置不符（代码 310000，返回信息「keywords not in content」）",
 		},
 		"unknown token, 钉钉": {
 			status:    200,
@@ -226,7 +226,7 @@ func TestWebhookAnswers(t *testing.T) {
 			answer:    `{"code":19021,"msg":"sign match fail"}`,
 			form:      notify.Feishu,
 			permanent: true,
-			want:      "关键词、加签或 IP 设置不符（代码 19021，原话「sign match fail」）",
+			want:      "关键词、加签或 IP 设置不符（代码 19021，返回信息「sign match fail」）",
 		},
 		"keyword, 飞书": {
 			status:    400,
@@ -239,10 +239,10 @@ func TestWebhookAnswers(t *testing.T) {
 			status: 200,
 			answer: "{\"code\":7,\"msg\":\"a\\nb\\u0000" + strings.Repeat("长", 500) + "\"}",
 			form:   notify.Feishu,
-			want:   "原话「a b 长",
+			want:   "返回信息「a b 长",
 		},
-		"no JSON":             {status: 200, answer: `<html>`, form: notify.DingTalk, want: "读不懂"},
-		"JSON without a code": {status: 200, answer: `{}`, form: notify.DingTalk, want: "读不懂"},
+		"no JSON":             {status: 200, answer: `<html>`, form: notify.DingTalk, want: "无法解析"},
+		"JSON without a code": {status: 200, answer: `{}`, form: notify.DingTalk, want: "无法解析"},
 	} {
 		address, got := robot(t, test.status, test.answer)
 		err := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, test.form)})[0]
@@ -280,7 +280,7 @@ func TestWebhookHangs(t *testing.T) {
 	defer cancel()
 	unlimited := open(t, s.URL)
 	unlimited.client.Timeout = 0 // only the context can end the call
-	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "无响应")
+	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "未响应")
 	require.Equal(t, 5*time.Second, open(t, s.URL).client.Timeout, "without a limit of the caller")
 }
 
@@ -289,7 +289,7 @@ func TestWebhookLongAnswer(t *testing.T) {
 	t.Parallel()
 	address, _ := robot(t, 200, strings.Repeat(" ", maxAnswer)+`{"errcode":0}`)
 	require.ErrorContains(t,
-		open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "读不懂")
+		open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0], "无法解析")
 	address, _ = robot(t, 200, strings.Repeat(" ", 100)+`{"errcode":0}`)
 	require.NoError(t, open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, notify.WeCom)})[0],
 		"the control")

@@ -117,7 +117,7 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		}
 	default:
 		f.Since = d.Since
-		f.Sentence = emphasisedSentence(procedure.ToneYellow, "待", f.Court,
+		f.Sentence = emphasisedSentence(procedure.ToneYellow, "待 ", f.Court,
 			fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
 	}
 

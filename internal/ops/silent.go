@@ -50,7 +50,7 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 	f := newItemFinding(item)
 	f.Since = item.Since
 	lasted := fmt.Sprintf("已 %d 个工作日", days)
-	before, after := "待", ""
+	before, after := "待 ", ""
 	switch item.Reason {
 	case awaited.Task:
 		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。",

@@ -59,7 +59,7 @@ func TestRelayKeepsTheOpinion(t *testing.T) {
 		r := &relayed{
 			pending: []record.Command{written, silent, start},
 			ends:    map[string]record.CommandEnd{},
-			refusal: procedure.Errorf(kind, "task.closed", "这件待办已办结。"),
+			refusal: procedure.Errorf(kind, "task.closed", "这件待办已经办结。"),
 		}
 
 		h := Housekeeping{Commands: r, Engine: r, Opinions: r, Now: time.Now}
@@ -76,6 +76,6 @@ func TestRelayKeepsTheOpinion(t *testing.T) {
 		}
 		require.Equal(t, written, r.kept[0])
 		require.Equal(t, record.OpinionKept, r.ends["c1"].Kept)
-		require.Equal(t, "这件待办已办结。您填写的意见已保存为草稿。", r.ends["c1"].Reason)
+		require.Equal(t, "这件待办已经办结。您填写的意见已保存为草稿。", r.ends["c1"].Reason)
 	}
 }

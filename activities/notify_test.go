@@ -149,7 +149,7 @@ func TestTextsToResidents(t *testing.T) {
 	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.SMS: sms}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, Posted{Sent: 1, Failed: 1}, posted)
-	require.Equal(t, "没有手机号", d.results[gone].Reason)
+	require.Equal(t, "未填写手机号", d.results[gone].Reason)
 	require.Contains(t, sms.sent[0].Brief().Text(), "XW-BS-2026-001）不予受理。")
 	require.Equal(t, sms.sent[0].Text, sms.sent[0].Brief().Text())
 }

@@ -60,7 +60,7 @@ func TestAFailingJobIsAnIncidentUntilItSucceeds(t *testing.T) {
 		stop = start("removed", jobs.Job{Name: "feed", Title: "编号", Every: time.Second, Run: hang})
 		found = findingsAfter(16 * time.Minute)
 		require.Len(t, found, 1)
-		require.Contains(t, found[0].Sentence.Text, "长时间未完")
+		require.Contains(t, found[0].Sentence.Text, "长时间未完成")
 		stop()
 		require.Empty(t, findingsAfter(5*time.Minute), "a process that reports no more")
 	})

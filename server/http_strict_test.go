@@ -241,7 +241,7 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 		{
 			method: "GET",
 			path:   "/tasks?text=" + strings.Repeat("a", 300),
-			detail: "「搜索内容」至多 100 个字。",
+			detail: "「搜索内容」最多 100 个字。",
 			field:  "query.text",
 		},
 		{

@@ -111,7 +111,7 @@ func testAwaitedUndated(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, september(7).Start(), detectors...)
 	i := one(t, b)
 	require.Equal(t, ops.Silent, i.Kind)
-	require.Equal(t, "等 槐荫社区（社区主任） 办理「handover」已 4 个工作日（原预计9月4日（周五）前），尚未查看。", i.Sentence.Text)
+	require.Equal(t, "待 槐荫社区（社区主任） 办理「handover」已 4 个工作日（原预计9月4日（周五）前），尚未查看。", i.Sentence.Text)
 	require.Equal(t, handover, firstOf(t, b, i.ID)[0].Task, "remedies act on the task")
 
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(handover))
@@ -220,7 +220,7 @@ func testAwaitedStopped(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, awaited.Suspended, items[0].Obstacle)
 	require.Equal(t, []any{awaited.Suspension, procedure.Operator}, []any{items[1].Reason, items[1].Holder.Role})
 	storetest.Sweep(t, b, september(17).Start(), ops.SilentDetector{Items: r})
-	require.Equal(t, "办件挂起已 11 个工作日，等 示例区准入办（运行监控人员） 解除挂起。", one(t, b).Sentence.Text)
+	require.Equal(t, "办件挂起已 11 个工作日，待 示例区准入办（运行监控） 解除挂起。", one(t, b).Sentence.Text)
 }
 
 // A holder who lets two rounds in a row end by silence is listed until he answers one.

@@ -53,7 +53,7 @@ func testCustomPosts(t *testing.T, bundle storetest.Bundle) {
 	}, asked())
 	require.ErrorContains(t, bundle.ApplyStaffing(ctx, record.Staffing{
 		Custom: []record.CustomPost{{Owner: "XW", Title: "副主任"}},
-	}), "已经有")
+	}), "已存在")
 
 	old := post
 	post.Title, post.Duties = "社区副主任", []procedure.Role{procedure.GridWorker}

@@ -84,7 +84,7 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	list := look()
 	require.Len(t, list, 1)
-	require.Contains(t, list[0].Sentence.Text, "表决公告未按时公布，「表决期」已经开始")
+	require.Contains(t, list[0].Sentence.Text, "表决公告未按时公布，「表决期」已开始")
 }
 
 // One that hung too briefly is still found.

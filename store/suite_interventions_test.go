@@ -53,7 +53,7 @@ func testInterventions(t *testing.T, bundle storetest.Bundle) {
 		}
 		s := &storetest.Script{Number: number, Next: storetest.Now}
 		s.Add(procedure.CaseStarted, storetest.Officer, "", procedure.Started{Filing: filing})
-		command := newAnswer("end-"+number, number, storetest.Officer, "登记有误")
+		command := newAnswer("end-"+number, number, storetest.Officer, "登记错了")
 		command.Action = procedure.ActWithdraw
 		storetest.Submit(t, bundle, command)
 		s.Add(procedure.CaseClosed, storetest.Officer, command.ID, procedure.Closed{

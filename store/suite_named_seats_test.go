@@ -81,7 +81,7 @@ func testNamedSeats(t *testing.T, bundle storetest.Bundle) {
 		At:   storetest.Now,
 		Text: d.Text(),
 	}, record.AuditEntry{}))
-	require.ErrorContains(t, bundle.DeleteCustomPost(ctx, post.ID, today), "事项「一般申请」用到「财务」")
+	require.ErrorContains(t, bundle.DeleteCustomPost(ctx, post.ID, today), "事项「一般申请」正在使用「财务」")
 	stored.Retired, stored.Revision = true, 1
 	require.NoError(t, bundle.SaveDefinition(ctx, stored, nil, record.AuditEntry{}))
 	require.NoError(t, bundle.DeleteCustomPost(ctx, post.ID, today))

@@ -179,11 +179,11 @@ func testSilentHolders(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []int{15, 16, 17, 18, 20, 21}, m.days("gui", notify.Daily), "Sunday the 20th is a working day")
 	weekly, days := m.received("zhou", notify.Weekly)
 	require.Equal(t, []int{16}, days, "nothing has changed in the next week")
-	require.Contains(t, weekly[0].Text, "「确认」预计 2026年9月15日（周二） 前办完，还在等桂花社区、银杏社区确认经费。")
+	require.Contains(t, weekly[0].Text, "「确认」预计 2026年9月15日（周二） 前完成，仍待桂花社区、银杏社区确认经费。")
 	require.Equal(t, "/cases/XW-ZR-2026-001", weekly[0].Message.Page)
 	delayed, days := m.received("sun", notify.Delayed)
 	require.Equal(t, []int{16}, days)
-	require.Contains(t, delayed[0].Text, "还在等桂花社区、银杏社区")
+	require.Contains(t, delayed[0].Text, "仍待桂花社区、银杏社区")
 	require.Empty(t, m.days("sun", notify.Weekly))
 	require.Empty(t, m.days("ops", notify.Weekly))
 
@@ -595,8 +595,8 @@ func testOptionalTaskMessage(t *testing.T, b storetest.Bundle) {
 	m.runDays(1, 1)
 	list, _ := m.received("gui", notify.Opened)
 	require.Len(t, list, 2)
-	require.Contains(t, list[0].Text, "需办理")
-	require.NotContains(t, list[1].Text, "需办理")
+	require.Contains(t, list[0].Text, "可按需办理")
+	require.NotContains(t, list[1].Text, "可按需办理")
 }
 
 // testIncidentDistrict: a failure of cases is told to the operators of their district, by its routes.

@@ -62,7 +62,7 @@ func testDistrictChannels(t *testing.T, b storetest.Bundle) {
 		"SMS stands in for a refused account")
 	choices, err := b.Recipients(ctx, []string{"li"})
 	require.NoError(t, err)
-	require.Contains(t, choices["li"].UnreachableReason(nil, []notify.Channel{notify.Workplace}), "没有账号 LiSi")
+	require.Contains(t, choices["li"].UnreachableReason(nil, []notify.Channel{notify.Workplace}), "未找到账号 LiSi")
 	require.NoError(t, b.ChangeContact(ctx, "li", record.ContactChange{Workplace: new("LiSi4")}))
 	require.Equal(t, []string{"LiSi4", "13800000002"}, urge(notify.Workplace, notify.SMS))
 

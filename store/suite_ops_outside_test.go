@@ -58,7 +58,7 @@ func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 	require.Empty(t, storetest.Live(t, bundle), "patience first")
 	storetest.Sweep(t, bundle, tenth, detector)
 	i := one(t, bundle)
-	require.Equal(t, "等 区鉴定机构 回复「鉴定意见」已 11 个工作日。", i.Sentence.Text)
+	require.Equal(t, "待 区鉴定机构 回复「鉴定意见」已 11 个工作日。", i.Sentence.Text)
 	require.Equal(t, "区鉴定机构", i.Court)
 	require.Equal(t, "XW-CZ", i.Unit, "whoever filed the case may ask")
 	require.Equal(t, basis, i.Basis)

@@ -165,7 +165,8 @@ func testOpsVacancies(t *testing.T, b storetest.Bundle) {
 	}
 	storetest.Sweep(t, b, storetest.Now, detector)
 	i := one(t, b)
-	require.Equal(t, "「形式审查」无人可办：第1社区等 26 个单位的「"+procedure.ElectionCommittee.Title()+"」岗位空缺，26 项待办。", i.Sentence.Text)
+	require.Equal(t, "「形式审查」无人可办：第1社区等 26 个单位的「"+procedure.ElectionCommittee.Title()+"」岗位空缺，涉及 26 项待办。",
+		i.Sentence.Text)
 	require.Equal(t, []any{26, "XW-01"}, []any{i.Count, i.Unit})
 	require.Contains(t, i.Facts["units"], "第26社区")
 	require.Len(t, storetest.Incidents(t, b, ops.Filter{Unit: "C07"}), 1)

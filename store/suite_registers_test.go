@@ -165,7 +165,7 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	list, err = b.Events(ctx, nameless.Number, 0, 0)
 	require.NoError(t, err)
 	text, _ = list[1].Text()
-	require.Equal(t, "没有记入台账「驻区单位」：未填写「单位名称」。", text)
+	require.Equal(t, "未记入台账「驻区单位」：未填写「单位名称」。", text)
 	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-李"`}, rowsOf(t, b, record.RegisterFilter{}))
 
 	// Nor does a name stop it that no index could hold.

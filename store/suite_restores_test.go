@@ -87,17 +87,17 @@ func testStatedNumbers(t *testing.T, b storetest.Bundle) {
 		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditOperation}),
 	)
 	require.NoError(t, state("XW-ZR-2026-005", "XW-GY-2026-013"), "a slip can be put right")
-	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013")
+	require.ErrorContains(t, state("XW-GY-2026-012"), "已编至 XW-GY-2026-013")
 
 	require.Equal(t, "XW-ZR-2026-006", fileWithPrefix(t, b.Store, "stated", "ZR", 2026))
 	require.Equal(t, "XW-BJ-2026-001", fileWithPrefix(t, b.Store, "stated as unused", "BJ", 2026))
 	require.Equal(t, "XW-CG-2026-1001", fileWithPrefix(t, b.Store, "not stated", "CG", 2026))
-	require.ErrorContains(t, state("XW-ZR-2026-005"), "已经编到 XW-ZR-2026-006")
-	require.ErrorContains(t, state("XW-CG-2026-999"), "已经编到 XW-CG-2026-1001")
+	require.ErrorContains(t, state("XW-ZR-2026-005"), "已编至 XW-ZR-2026-006")
+	require.ErrorContains(t, state("XW-CG-2026-999"), "已编至 XW-CG-2026-1001")
 
 	_, err = b.RecordRestore(ctx, storetest.Now, storetest.Now)
 	require.NoError(t, err)
-	require.ErrorContains(t, state("XW-GY-2026-012"), "已经编到 XW-GY-2026-013",
+	require.ErrorContains(t, state("XW-GY-2026-012"), "已编至 XW-GY-2026-013",
 		"a stated number outlasts the next restore")
 	require.NoError(t, state("XW-GY-2026-013"))
 	require.Equal(t, "XW-ZR-2026-1007", fileWithPrefix(t, b.Store, "after another restore", "ZR", 2026))

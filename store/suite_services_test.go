@@ -59,7 +59,7 @@ func testServiceAccounts(t *testing.T, b storetest.Bundle) {
 		})
 	}
 	refusals := storetest.Race(5, func(i int) error { return add(fmt.Sprint(i), storetest.Now) })
-	require.Equal(t, len(refusals)-record.MaxTokens, strings.Count(fmt.Sprint(refusals), "最多同时持"), refusals)
+	require.Equal(t, len(refusals)-record.MaxTokens, strings.Count(fmt.Sprint(refusals), "最多同时持有"), refusals)
 	tokens, err := b.ServiceTokens(ctx, a.Code)
 	require.NoError(t, err)
 	storetest.Refused(t, b.RevokeServiceToken(ctx, a.Code, "none", storetest.Now), "token.not_found")

@@ -128,7 +128,7 @@ func TestDeedsAreOnRecord(t *testing.T) {
 		return all
 	}
 	require.Equal(t, []line{
-		{"auditor", "登录", "auditor"}, {"clerk", "被拒绝：管理记录", "deeds"}, {"clerk", "登录", "clerk"}, {"", "登录失败：没有这个账号", ""},
+		{"auditor", "登录", "auditor"}, {"clerk", "被拒绝：操作日志", "deeds"}, {"clerk", "登录", "clerk"}, {"", "登录失败：没有这个账号", ""},
 		{"", "登录失败", "clerk"}, {"admin", "停用账号", "street2"}, {"admin", "登录", "admin"},
 	}, lines(auditor, ""))
 	require.Len(t, lines(auditor, "?kind=account&person=admin&thing=street&from=2026-09-21&to=2026-09-21"), 1)

@@ -41,7 +41,7 @@ func TestReadCalendar(t *testing.T) {
 	require.Len(t, got.Notes, 1, "the number of the notice is missing")
 	p := servertest.RefusedWith(t, c.Do(http.MethodPost, "/calendars/read", text("2027年一、元旦：1月1日（周四）放假")), 422,
 		calendar.CodeNotice)
-	require.Contains(t, p.Detail, "未识别到年")
+	require.Contains(t, p.Detail, "未识别到年份")
 }
 
 func TestPreviewCalendar(t *testing.T) {
@@ -110,7 +110,7 @@ func TestRedate(t *testing.T) {
 		return procedure.Conflictf("redate.same", "无需重算")
 	}
 	require.Equal(t, admin.Redating{
-		Refused: []admin.RedateRefusal{{Case: "XW-ZR-2026-014", Why: "不必重算。"}},
+		Refused: []admin.RedateRefusal{{Case: "XW-ZR-2026-014", Why: "无需重算。"}},
 	}, order(`{"all":true,"reason":"误载"}`))
 	w.OnSend = func(record.Command) error { return errors.New("no engine") }
 	require.Equal(t, admin.Redating{

@@ -104,7 +104,7 @@ func TestImportedContactsAreUsedWithoutOptingIn(t *testing.T) {
 		}
 		return ""
 	}
-	require.Equal(t, "没有填邮箱", why())
+	require.Equal(t, "未填写邮箱", why())
 
 	file := "单位,姓名,账号,岗位,邮箱,钉钉账号\n"
 	for _, login := range []string{"clerk", "operator"} {
@@ -124,7 +124,7 @@ func TestImportedContactsAreUsedWithoutOptingIn(t *testing.T) {
 	clerk, own := w.As("clerk"), notifyapi.ChoiceInput{Channels: []notify.Channel{}, From: "21:00", To: "08:00"}
 	require.False(t, servertest.Read[notifyapi.ChoiceView](t, clerk.Do(http.MethodPut, "/me/notify", own)).Follow,
 		"as a client of an earlier release means it")
-	require.Contains(t, why(), "中仅保留站内消息")
+	require.Contains(t, why(), "仅保留站内消息")
 	own.Follow = true
 	require.Equal(t, "clerk@example.cn",
 		servertest.Read[notifyapi.ChoiceView](t, clerk.Do(http.MethodPut, "/me/notify", own)).Contact.Mail)

@@ -38,7 +38,7 @@ func TestOfficersNeedASecondPerson(t *testing.T) {
 			"auth.forbidden")
 	}
 	require.Contains(t,
-		servertest.Read[[]opsapi.ProposalView](t, administrator.Do(http.MethodGet, "/remedies", nil))[0].WhyNot, "另一岗位")
+		servertest.Read[[]opsapi.ProposalView](t, administrator.Do(http.MethodGet, "/remedies", nil))[0].WhyNot, "不同岗位")
 	list := servertest.Read[[]opsapi.ProposalView](t, auditor.Do(http.MethodGet, "/remedies", nil))
 	require.True(t, list[0].MayDecide)
 	require.Equal(t, "示例-吴七（street2）任星梧区的审计", list[0].Sentence)
@@ -124,7 +124,7 @@ func TestOneOfficeAlone(t *testing.T) {
 	require.Len(t, notes(), 4, "%v", notes())
 	require.Contains(t, notes()[0], "尚未完成身份核实")
 	require.Contains(t, notes()[1], "请先核实示例-卫二")
-	require.Contains(t, notes()[2], "任期到 2026年10月20日")
+	require.Contains(t, notes()[2], "任期至 2026年10月20日")
 	require.Contains(t, notes()[3], "同时担任系统管理和运行监控")
 	require.Equal(t, http.StatusOK, w.As("far").Do(http.MethodGet, "/session", nil).Code)
 }

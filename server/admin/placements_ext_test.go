@@ -70,7 +70,7 @@ func TestAnAppointmentGetsAnOfficeAndASuperior(t *testing.T) {
 		"post.not_found",
 	)
 	cycle := record.Staffing{Placements: map[string]record.Placement{postsOf(w, "deputy1")[0].ID: {Superior: "chief1"}}}
-	require.ErrorContains(t, w.ApplyStaffing(t.Context(), cycle), "圈", "two administrators at once")
+	require.ErrorContains(t, w.ApplyStaffing(t.Context(), cycle), "形成循环", "two administrators at once")
 
 	require.Equal(t, 200, administrator.Do(http.MethodPut, path, record.Placement{Superior: "street"}).Code)
 	require.Equal(t, "street", leaderOf(w, procedure.Superior, "deputy1"))

@@ -109,7 +109,7 @@ func TestAStandingClockNamesTheUnit(t *testing.T) {
 	pause := procedure.Clocked{Clock: "approval", Ground: "supplement", Wait: procedure.Applicant}
 	w.Record(n, procedure.ClockPaused, pause)
 	d := servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+n, nil))
-	require.Contains(t, d.Sentence.Text, "已暂停计时：等 区统计局 补正")
+	require.Contains(t, d.Sentence.Text, "已暂停计时：等待 区统计局 补正")
 	require.NotContains(t, d.Sentence.Text, procedure.Applicant)
 	require.Equal(t, "区统计局", d.Deadlines[0].WaitFor)
 

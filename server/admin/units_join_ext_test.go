@@ -75,7 +75,7 @@ func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 		w.As("dg.admin").Do(http.MethodPost, "/units",
 			`{"code":"DG-CG","name":"区城管局","level":"department","parent":"DG"}`).Code,
 	)
-	require.NotRegexp(t, "还没有部门：|还在街道下面", setup("dg.admin"))
+	require.NotRegexp(t, "暂无部门，|仍隶属于街道", setup("dg.admin"))
 
 	done, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})
 	require.NoError(t, err)

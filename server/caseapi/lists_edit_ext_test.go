@@ -54,13 +54,13 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 		return caseapi.ListEdit{Base: base, Items: append([]lists.ListEntry{kept}, more...)}
 	}
 	for cause, edit := range map[string]caseapi.ListEdit{
-		"事项一栏未填写":        with(lists.ListEntry{Title: " ", Kind: "duty"}),
-		"已有同名事项":         with(lists.ListEntry{Title: kept.Title, Kind: "duty"}),
-		"第 5 项重复":        with(lists.ListEntry{No: "5", Title: "值班", Kind: "duty"}),
-		"中未找到可修改的第 90 项": with(lists.ListEntry{No: "90", Title: "值班", Kind: "duty"}),
-		"每个词至少两个字":       with(lists.ListEntry{Title: "值班", Kind: "negative", Keywords: []string{"班"}}),
-		"有效期至一栏不是日期":     with(lists.ListEntry{Title: "值班", Kind: "duty", ValidUntil: "2027-02-30"}),
-		"频次一栏":           with(lists.ListEntry{Title: "值班", Kind: "duty", Frequency: strings.Repeat("月", 101)}),
+		"事项字段未填写":       with(lists.ListEntry{Title: " ", Kind: "duty"}),
+		"已有同名事项":        with(lists.ListEntry{Title: kept.Title, Kind: "duty"}),
+		"第 5 项重复":       with(lists.ListEntry{No: "5", Title: "值班", Kind: "duty"}),
+		"未找到可修改的第 90 项": with(lists.ListEntry{No: "90", Title: "值班", Kind: "duty"}),
+		"每个词至少两个字":      with(lists.ListEntry{Title: "值班", Kind: "negative", Keywords: []string{"班"}}),
+		"有效期至字段日期无效":    with(lists.ListEntry{Title: "值班", Kind: "duty", ValidUntil: "2027-02-30"}),
+		"频次字段":          with(lists.ListEntry{Title: "值班", Kind: "duty", Frequency: strings.Repeat("月", 101)}),
 	} {
 		require.Contains(t,
 			servertest.RefusedWith(t, office.Do(http.MethodPost, "/lists/XW/edits", edit), 422, "list.item").Detail,
@@ -118,7 +118,7 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 			require.Equal(t, want[i], answer.Title, login+communities)
 			near := servertest.Read[caseapi.ListAnswer](t,
 				w.As(login).Do(http.MethodGet, "/lists/XW/question?q="+url.QueryEscape("摸底"), nil))
-			require.Equal(t, answer.Is != "yes", strings.Contains(near.Text, "如属第 2026.2-1 项：该项工作只对"), near.Text)
+			require.Equal(t, answer.Is != "yes", strings.Contains(near.Text, "如属第 2026.2-1 项：该项工作仅对"), near.Text)
 		}
 	}
 }

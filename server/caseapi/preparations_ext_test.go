@@ -141,6 +141,6 @@ func TestCheckNamesVacantPosts(t *testing.T) {
 	require.NotContains(t, check(), "seat.vacant")
 	w.Leaves("member")
 	w.Shuts("colleague")
-	require.Contains(t, check(), "区财政局还没有联审成员")
+	require.Contains(t, check(), "区财政局尚未任命联审成员")
 	require.Contains(t, check(), `"ok":true`)
 }

@@ -341,5 +341,5 @@ func TestAWrongFileIsMarkedOnAPageWithoutItsCorrection(t *testing.T) {
 
 	path := fmt.Sprintf("%s/events?after_seq=%d&limit=1", samplePath, answered-1)
 	page := servertest.Read[[]cases.EventView](t, member.Do(http.MethodGet, path, nil))
-	require.Equal(t, "（传错了）"+file.Name, page[0].Attachments[0].Name)
+	require.Equal(t, "（误传）"+file.Name, page[0].Attachments[0].Name)
 }

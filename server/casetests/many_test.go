@@ -101,12 +101,12 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 	task := servertest.SampleTask()
 	task.Holder = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 	id := v.OpenTask("XW-DZ-2026-001", task)
-	require.Contains(t, says(), "子办件「换届」现在等 槐荫社区（社区主任）")
+	require.Contains(t, says(), "子办件「换届」当前等待 槐荫社区（社区主任）")
 	require.Len(t, childTasks, 1)
 	require.Equal(t, id, childTasks[0].Task.ID)
 
 	open(2)
-	require.Contains(t, says(), "分别办理，共 2 件，还差 2 件。其中「换届」现在等 槐荫社区（社区主任）")
+	require.Contains(t, says(), "分别办理，共 2 件，未办结 2 件。其中「换届」当前等待 槐荫社区（社区主任）")
 	events := servertest.Read[[]cases.EventView](t,
 		v.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/events", nil))
 	require.Equal(t, "换届", events[len(events)-1].About)

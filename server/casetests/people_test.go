@@ -100,5 +100,5 @@ func TestAHaltedCaseBlamesNobody(t *testing.T) {
 	require.False(t, page().Halted)
 	w.Stuck(ops.Code, "", "XW-ZR-2026-014")
 	require.True(t, page().Halted)
-	require.Contains(t, page().Sentence.Text, "非办理人")
+	require.Contains(t, page().Sentence.Text, "非办理人原因所致")
 }

@@ -140,7 +140,7 @@ func TestPrivateFieldsStayWithThePost(t *testing.T) {
 			require.NotContains(t, r.Body.String(), phone, how)
 			r = w.As("director").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
 			servertest.RefusedWith(t, r, 403, "archive.hidden")
-			require.Contains(t, r.Body.String(), "档案请"+first+"办理「会审」的岗位、督查或审计导出")
+			require.Contains(t, r.Body.String(), "请由"+first+"办理「会审」的岗位、督查或审计导出档案")
 		}
 	}
 }

@@ -35,11 +35,11 @@ func TestACopyFindsItsDepartmentByName(t *testing.T) {
 	add("XW-ZJ", "区住房和城乡建设局")
 	v, flaws := copyOf(w, "assembly")
 	require.Equal(t, "XW-ZJ", v.Definition.Line("to_housing").Copy.Who.Units[0].Code)
-	require.Contains(t, flaws, "区住房和城乡建设局暂无部门经办人")
+	require.Contains(t, flaws, "区住房和城乡建设局尚无部门经办人")
 
 	add("XW-FG", "区房管局")
 	_, flaws = copyOf(w, "assembly")
-	require.Regexp(t, "「区.+局」、「区.+局」都像", flaws)
+	require.Regexp(t, "「区.+局」、「区.+局」名称均与之相近", flaws)
 }
 
 func TestACopyFindsOrCreatesItsPosts(t *testing.T) {

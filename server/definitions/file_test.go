@@ -50,7 +50,7 @@ func TestAnEditedFileIsImportedAndCanBeSaved(t *testing.T) {
 
 	for says, body := range map[string]servertest.Object{
 		"第 2 行：第 7 个字": {"file": "format: 1\nname: \u202e甲"},
-		"第 1 行：有乱码":    {"bytes": []byte("# \xe4\xb8\n" + file)},
+		"第 1 行：存在乱码":   {"bytes": []byte("# \xe4\xb8" + strings.Repeat("注释", 30) + "\n" + file)},
 		"Word":         {"bytes": []byte("PK\x03\x04")},
 	} {
 		require.Contains(t,
@@ -72,5 +72,5 @@ func TestADraftThatIsTooLargeIsSavedAndToldSo(t *testing.T) {
 		"revision":   v.Revision,
 		"definition": v.Definition,
 	})
-	require.Contains(t, servertest.Read[definitions.DefinitionView](t, saved).Oversize, "最多 120 步，现在有 1200 步")
+	require.Contains(t, servertest.Read[definitions.DefinitionView](t, saved).Oversize, "最多 120 步，当前有 1200 步")
 }

@@ -20,7 +20,7 @@ func linking(name, prefix string, children ...procedure.Kind) *flow.Definition {
 	d.Name, d.Prefix = name, prefix
 	for _, kind := range children {
 		d.Order = slices.Insert(d.Order, 0, flow.Line{
-			Nonbinding: "意见仅供参考",
+			Nonbinding: "只供参考",
 			Open:       &flow.Open{Kind: kind, Take: map[string]string{"matter": "matter", "reason": "reason"}},
 		})
 	}

@@ -62,11 +62,11 @@ func TestSendError(t *testing.T) {
 	show := func(err error) *httptest.ResponseRecorder {
 		return get(rest.Site{}, func(g *gin.Context) { htmlpage.SendError(g, log, err) })
 	}
-	r := show(fmt.Errorf("read: %w", htmlpage.Message{Status: http.StatusGone, Title: "已删除", Text: "保存期满。"}))
+	r := show(fmt.Errorf("read: %w", htmlpage.Message{Status: http.StatusGone, Title: "已经删除", Text: "保存期满。"}))
 	require.Equal(t, http.StatusGone, r.Code)
 	require.Contains(t, r.Body.String(), "<h1>已经删除</h1>\n<p>保存期满。</p>")
 
-	r = show(rest.NewProblem(http.StatusTooManyRequests, "busy", "请稍后重试。").RetryIn(30))
+	r = show(rest.NewProblem(http.StatusTooManyRequests, "busy", "请稍后再试。").RetryIn(30))
 	require.Equal(t, "30", r.Header().Get("Retry-After"))
 	require.Contains(t, r.Body.String(), "<p>请稍后再试。</p>")
 

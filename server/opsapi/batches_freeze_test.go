@@ -122,7 +122,7 @@ func TestABatchLeavesAloneWhatIsSoundOrHidden(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	_, err := w.App.Ops.Beside(servertest.AsPrincipal(t, w, "operator"), ops.Rewind, "XW-ZR-2026-014")
-	require.ErrorContains(t, err, "本办件未发生程序错误，无需重试。")
+	require.ErrorContains(t, err, "未发生程序错误")
 	_, err = w.App.Ops.Beside(servertest.AsPrincipal(t, w, "street2"), ops.Rewind, "XW-ZR-2026-014")
 	require.ErrorContains(t, err, "case.not_found")
 }

@@ -51,7 +51,7 @@ func TestOpsHealth_Storage(t *testing.T) {
 		"down 附件存储响应异常，原因已写入日志。附件无法上传，下载也可能失败；不涉及附件的业务可正常办理。",
 		"degraded 数据目录所在磁盘空间不足，仅剩 1024 MB。",
 		"degraded 上次备份失败，原因见日志或备份命令的输出。",
-		"degraded 最近一份通过核验的备份生成于 3 天以前的。",
+		"degraded 最近一份通过核验的备份生成于 3 天前。",
 	}, troubles(storage{
 		files:  errors.New("refused"),
 		disk:   opsapi.Disk{Place: "data", Title: "数据目录", Free: 1 << 30, Size: 11 << 30},

@@ -61,7 +61,7 @@ func TestOpsHealth_Lanes(t *testing.T) {
 		{
 			Name:  "cases",
 			Title: "办件",
-			Stops: "办件暂停流转。",
+			Stops: "办件停在原处",
 			Lanes: []opsapi.LaneView{
 				{
 					Kind:    "workflow",
@@ -88,7 +88,7 @@ func TestOpsHealth_Lanes(t *testing.T) {
 		{
 			Name:  "chores",
 			Title: "例行",
-			Stops: "提醒发送",
+			Stops: "提醒不发送",
 			Lanes: []opsapi.LaneView{
 				{Kind: "workflow", Title: "流程", State: "deserted", Workers: []opsapi.WorkerView{}},
 				{

@@ -23,7 +23,7 @@ func TestHealthAfterARollback(t *testing.T) {
 		found := QueueView{Title: "办件", Lanes: []LaneView{v}}.troubles()
 		require.Len(t, found, 1)
 		require.Regexp(t, `2\.0.*1\.0.*take-over`, found[0].Text)
-		require.NotContains(t, found[0].Text, "太少")
+		require.NotContains(t, found[0].Text, "数量不足")
 	}
 
 	upgraded := Lane{Versions: versions, Pollers: []Poller{{Seen: now}}}.view(now)

@@ -51,7 +51,7 @@ func TestRemedy_OnACase(t *testing.T) {
 	}, r.Results)
 	require.False(t, r.Mended)
 	require.Equal(t, ops.Stands, r.Outcome)
-	require.Equal(t, "已办 1 件；原因尚未消除：卡住了。催办仅起提醒作用，待办完成后问题方可消除。", r.Text)
+	require.Equal(t, "已处置 1 件；原因尚未消除：卡住了。催办仅起提醒作用，待办完成后问题方可消除。", r.Text)
 	stored := w.Commands()[subKeyOf(t, w)]
 	require.Equal(t, procedure.ActUrge, stored.Action)
 	require.Equal(t, "operator", stored.Actor.User)
@@ -99,7 +99,7 @@ func TestRemedy_OnATaskWithoutADeadline(t *testing.T) {
 	c := w.As("operator")
 	page := servertest.Read[cases.TaskDetail](t, c.Do(http.MethodGet, "/tasks/"+task, nil))
 	require.NotEmpty(t, page.Task.Expected)
-	require.Contains(t, page.Sentence.Text, "现在等 槐荫社区 接收任务，预计 ")
+	require.Contains(t, page.Sentence.Text, "当前等待 槐荫社区 接收任务，预计 ")
 
 	silent := "/incidents/" + w.Stuck(ops.Silent, "0101", task)
 	var allowed []ops.Remedy
@@ -300,12 +300,12 @@ func TestRemedy_Outcomes(t *testing.T) {
 			text:   "原因已在处置前消除：自 09:59:20 起未再检出。",
 			mended: true,
 		},
-		"still there": {before: nil, want: ops.Stands, text: "已办 1 件；原因尚未消除：卡住了。重试需要一定时间，请查看下一次检测结果（每分钟一次）。"},
+		"still there": {before: nil, want: ops.Stands, text: "已处置 1 件；原因尚未消除：卡住了。重试需要一定时间，请查看下一次检测结果（每分钟一次）。"},
 		"not known yet": {
 			before: nil,
 			sweep:  func(w *servertest.World, i *ops.Incident) error { i.Missing = ago(w, 0); return nil },
 			want:   ops.Waiting,
-			text:   "已办 1 件；原因从 10:00:00 起未再检出；因可能再次出现，10:00:30 后的检测（每分钟一次）仍未检出的，方视为消除。",
+			text:   "已处置 1 件；该问题自 10:00:00 起未再检出；因可能再次出现，10:00:30 后的检测（每分钟一次）仍未检出的，方视为消除。",
 		},
 		"closed by somebody": {
 			before: nil,
@@ -314,13 +314,13 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Closed,
-			text: "已办 1 件；该问题已人工关闭，未再检测原因是否消除。",
+			text: "已处置 1 件；该问题已人工关闭，未再检测原因是否消除。",
 		},
 		"the detectors do not come to an end": {
 			before: nil,
 			sweep:  func(*servertest.World, *ops.Incident) error { return errors.New("no engine") },
 			want:   ops.Unknown,
-			text:   "已办 1 件；检测尚未完成，暂无法确认原因是否消除；检测完成后清单将自动更新。",
+			text:   "已处置 1 件；检测尚未完成，暂无法确认原因是否消除；检测完成后清单将自动更新。",
 		},
 		"its detector fails": {
 			before: nil,
@@ -329,7 +329,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Unknown,
-			text: "已办 1 件；「反复重试」的检测出错，暂无法确认原因是否消除；检测恢复后清单将自动更新。",
+			text: "已处置 1 件；「反复重试」的检测出错，暂无法确认原因是否消除；检测恢复后清单将自动更新。",
 		},
 		"it stands still for another reason": {
 			before: nil,
@@ -342,7 +342,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				return nil
 			},
 			want: ops.Stands,
-			text: "已办 1 件；该问题已不再检出，但办件仍因其他原因受阻：「写入记录」第 3 次重试仍失败：磁盘已满。",
+			text: "已处置 1 件；该问题已不再检出，但办件仍因其他原因受阻：「写入记录」第 3 次重试仍失败：磁盘已满。",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -450,7 +450,7 @@ func TestRemedy_SecondPerson(t *testing.T) {
 	require.True(t, list[0].MayDecide)
 	own := servertest.Read[[]opsapi.ProposalView](t, first.Do(http.MethodGet, "/remedies", nil))
 	require.False(t, own[0].MayDecide)
-	require.Contains(t, own[0].WhyNot, "待他人")
+	require.Contains(t, own[0].WhyNot, "其他人员")
 	others := servertest.Read[[]opsapi.ProposalView](t, world.As("auditor").Do(http.MethodGet, "/remedies", nil))
 	require.Equal(t, opsapi.ProposalView{Proposal: others[0].Proposal}, others[0], "who only reads is told nothing")
 	require.Equal(t, "新版已修复", list[0].Reason)

@@ -19,8 +19,8 @@ func wellMachine() HealthView {
 	}
 	return HealthView{
 		Queues: []QueueView{
-			{Title: "办件", Stops: "办件暂停流转。", Lanes: lanes()},
-			{Title: "例行", Stops: "提醒发送", Lanes: lanes()},
+			{Title: "办件", Stops: "办件停在原处", Lanes: lanes()},
+			{Title: "例行", Stops: "提醒不发送", Lanes: lanes()},
 		},
 		Database: DatabaseView{Figures: &DatabaseFigures{}},
 		Engine:   EngineView{Figures: &EngineFigures{}},
@@ -53,7 +53,8 @@ func TestTroubles(t *testing.T) {
 				v.Queues[0].Lanes[1].State = "deserted"
 			},
 			[]Trouble{
-				troubled("queues", module.LevelDegraded, "「办件」的流程任务未得到及时处理，积压 9 项，最长已等待 21 秒：可能原因为流程处理服务数量不足、处理缓慢或刚停止运行。"),
+				troubled("queues", module.LevelDegraded,
+					"「办件」的流程任务未得到及时处理，积压 9 项，最长已等待 21 秒：可能原因为流程处理服务数量不足、处理缓慢或刚停止运行。"),
 				troubled("queues", module.LevelDown, "无流程处理服务接收「办件」的动作任务：此类事项将暂停流转。"),
 			},
 		},

@@ -55,7 +55,7 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 		return filetest.Rows(t, book, name)
 	}
 	require.Len(t, sheet("/cases.xlsx?altered=deadline_moved", "办件"), 2)
-	require.Contains(t, fmt.Sprint(sheet("/cases.xlsx?altered=deadline_moved", "说明")), "事后改动：超期后变更期限")
+	require.Contains(t, fmt.Sprint(sheet("/cases.xlsx?altered=deadline_moved", "说明")), "事后改动：超期以后改过期限")
 
 	count := func(who, query string) []int {
 		var v reporting.PerformanceView
@@ -67,5 +67,5 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 		require.Equal(t, []int{0, 0, 0, 0, 0}, count("office", query), query)
 	}
 	require.Equal(t, []int{0, 0, 0, 0, 0}, count("street", ""), "the street does not see the case")
-	require.Contains(t, sheet("/reports/performance.xlsx", "事后改动"), []string{"超期后变更期限", "1"})
+	require.Contains(t, sheet("/reports/performance.xlsx", "事后改动"), []string{"超期以后改过期限", "1"})
 }

@@ -227,5 +227,5 @@ func TestAnExportHasALimit(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, all, cases.MaxExported)
 	_, err = read(cases.MaxExported + 1)
-	require.ErrorContains(t, err, "一次至多导出 20000 行")
+	require.ErrorContains(t, err, "单次导出上限（20000 行）")
 }

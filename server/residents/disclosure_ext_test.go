@@ -17,6 +17,6 @@ func TestTheNoticeSaysWhatCanBeInferred(t *testing.T) {
 	w.Defines("xw-subsistence", flow.Template("subsistence"), true)
 	forms := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))
 	notice := forms[len(forms)-1].Notice.Text
-	require.Contains(t, notice, "「每月低保金」会公开。")
+	require.Contains(t, notice, "「每月低保金」将予以公开。")
 	require.Regexp(t, "「每月低保金」[^。]*不保密，他人可能据此推算出[^。]*「核定的家庭月收入」", notice)
 }

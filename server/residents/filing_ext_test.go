@@ -142,9 +142,9 @@ func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
 	report, application := forms[0], forms[1]
 	require.Equal(t, []bool{false, true}, []bool{report.Application, application.Application})
 	require.Contains(t, report.Notice.Text, "电话可以不留")
-	require.NotContains(t, report.Notice.Text, "会公开")
+	require.NotContains(t, report.Notice.Text, "将予以公开")
 	require.NotContains(t, application.Notice.Text, "电话可以不留")
-	require.Contains(t, application.Notice.Text, "一直保存。办理中需要公示的，「"+d.Field("place").Title+"」会公开。")
+	require.Contains(t, application.Notice.Text, "一直保存。办理中需要公示的，「"+d.Field("place").Title+"」将予以公开。")
 	for _, text := range []string{report.Notice.Text, report.Complaint.Notice.Text, application.Notice.Text} {
 		require.Contains(t, text, "监督和管理系统的人")
 	}

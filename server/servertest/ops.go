@@ -91,7 +91,7 @@ type fakeVitals struct {
 }
 
 func (*fakeVitals) Queues() []opsapi.Queue {
-	return []opsapi.Queue{{Name: "cases", Title: "办件", Stops: "办件暂停流转。"}, {Name: "chores", Title: "例行", Stops: "提醒发送"}}
+	return []opsapi.Queue{{Name: "cases", Title: "办件", Stops: "办件停在原处"}, {Name: "chores", Title: "例行", Stops: "提醒不发送"}}
 }
 
 func (f *fakeVitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, error) {

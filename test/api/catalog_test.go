@@ -72,7 +72,7 @@ func TestFirstDay(t *testing.T) {
 		"channels": "advised",
 		"address":  "done",
 	})
-	require.Contains(t, missing(empty.Posts), "本区准入办")
+	require.Contains(t, missing(empty.Posts), "本区尚未任命准入办")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/setup?district=XW", nil), 404, "unit.not_found")
 
 	file := filetest.Read(t, "../../server/admin/testdata/staff-as-first-written.xlsx")
@@ -92,14 +92,14 @@ func TestFirstDay(t *testing.T) {
 	}
 	require.Equal(t, []string{"same", "same", "new:unit.reader", "new:assistant"}, assumed)
 	require.Equal(t, []int{160, 614, 2, 1}, []int{len(seen.Units), seen.Added, len(seen.Custom), len(seen.Misplaced)})
-	require.Contains(t, seen.Misplaced[0].Why, "只在街道里找法律顾问")
+	require.Contains(t, seen.Misplaced[0].Why, "仅在街道范围内查找法律顾问")
 	done := administrator.Roll("/staff", "人员.xlsx", file, fields)
 	require.Equal(t, 200, done.Code, done.Body.String())
 
 	filled, states := setup()
 	require.Subset(t, states, map[string]string{"units": "done", "accounts": "done"})
 	require.Len(t, missing(filled.Posts), 1)
-	require.Contains(t, missing(filled.Posts)[0], "等 5 个街道还没有法律顾问")
+	require.Contains(t, missing(filled.Posts)[0], "等 5 个街道尚未任命法律顾问")
 	require.Equal(t, missing(filled.Posts), missing(seen.Vacancies[0].Needs), "the import has said the same")
 	require.Len(t, filled.Misplaced, 1)
 	blocked := slices.DeleteFunc(filled.Procedures, func(p admin.ProcedureNeeds) bool {

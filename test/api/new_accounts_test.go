@@ -104,7 +104,7 @@ func TestNewAccountsPassWithAMarkAndResetOnesDoNot(t *testing.T) {
 				controlledByAdmin(w, record.ControlCreated, "street", "member")
 				controlledByAdmin(w, reset, "member")
 				p := servertest.RefusedWith(t, agreeAs(w, "member"), 409, access.CodeSamePerson)
-				require.Regexp(t, "里确认[^、]+的账号由本人使用", p.Detail, "only the reset account")
+				require.Regexp(t, "中确认[^、]+的账号由本人使用", p.Detail, "only the reset account")
 				require.Empty(t, markedSteps(w))
 				servertest.Expect(t, 204, w.Verifies("auditor", "member"))
 				servertest.Expect(t, 200, agreeAs(w, "member"))
@@ -155,7 +155,7 @@ func TestNewAccountsOfASingleOfficeCountAndAreMarked(t *testing.T) {
 func TestNewAccountsDoNotCountAndTheFirstDayPageSaysSo(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
-	require.Contains(t, w.As("admin").Do(http.MethodGet, "/setup", nil).Body.String(), "参与计票、监票、录入表决票和各类复核前须完成身份核实，")
+	require.Contains(t, w.As("admin").Do(http.MethodGet, "/setup", nil).Body.String(), "参与计票、监票、录入表决票和各类复核前须完成身份核实")
 	controlledByAdmin(w, record.ControlCreated, "street", "witness")
 	servertest.Expect(t, 200, entersCount(w, "street"))
 	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)

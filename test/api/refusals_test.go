@@ -168,7 +168,7 @@ func TestContractsThatAreNotTaken(t *testing.T) {
 	w = newWorld(t)
 	w.Exec("UPDATE units SET disabled = ? WHERE code = 'XW-01'", true)
 	street = w.As("street")
-	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{}), 422, contracts.CodeTerms).Detail, "已经停用")
+	require.Contains(t, servertest.RefusedWith(t, register(map[string]any{}), 422, contracts.CodeTerms).Detail, "已停用")
 }
 
 // TestWhatIsNotThere: the refusal names the cause. TestAccess has for each of these routes a request that passes.

@@ -32,7 +32,7 @@ func testFeedback(t *testing.T, bundle bundle) {
 			Unit:  "FB",
 			User:  "writer",
 			About: "accused",
-			Text:  "保密内容",
+			Text:  "保密的内容",
 			At:    start.AddDate(0, 0, days),
 		}
 		return bundle.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: 2, Waiting: 3}, nil)
@@ -72,7 +72,7 @@ func testFeedback(t *testing.T, bundle bundle) {
 	require.NotContains(t, strings.Join(storetest.Dump(t, bundle.Bundle, "feedback"), ""), "保密")
 	page, err := bundle.Feedback(ctx, record.FeedbackFilter{User: "writer", Limit: 2})
 	require.NoError(t, err)
-	require.Equal(t, []string{"", "", "保密内容", "保密的答复"}, []string{
+	require.Equal(t, []string{"", "", "保密的内容", "保密的答复"}, []string{
 		page.Items[0].Text,
 		page.Items[0].About,
 		page.Items[1].Text,

@@ -39,7 +39,7 @@ func TestARefusalNamesTheCodeOfEachFinding(t *testing.T) {
 	t.Parallel()
 	refused := refusal{rest.Problem{
 		Code:   "case.blocked",
-		Detail: "未通过校验",
+		Detail: "未通过校核",
 		Errors: []rest.ProblemError{{Path: "form.fen", Code: "form.money", Message: "经费过高"}},
 	}}
 	require.EqualError(t, refused, "未通过校核（case.blocked）\n  form.fen：经费过高（form.money）")

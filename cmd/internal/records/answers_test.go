@@ -17,7 +17,7 @@ func TestThePrintedFormOfAnAnswerIsAccepted(t *testing.T) {
 	const command = "staff import ~/staff-two-questions.csv "
 
 	said, err := run(command)
-	require.ErrorContains(t, err, "有 1 处拿不准")
+	require.ErrorContains(t, err, "有 1 处待确认")
 	require.Contains(t, said, "第 1 问（可以不答")
 	printed := regexp.MustCompile(`(?s)已调离.*?不列入  (--answer \w+=)none`).FindStringSubmatch(said)
 	require.NotNil(t, printed, said)
@@ -29,13 +29,13 @@ func TestThePrintedFormOfAnAnswerIsAccepted(t *testing.T) {
 	require.Contains(t, said, "已导入")
 
 	_, err = run(command + printed[1] + "2")
-	require.ErrorContains(t, err, "没有“2”这个选项")
+	require.ErrorContains(t, err, "无“2”选项")
 }
 
 func TestAPositionThatMayBeMeantForAnOpenQuestionIsNotIgnored(t *testing.T) {
 	t.Parallel()
 	_, err := installDistrict(t)("staff import ~/staff-retires.csv --answer a1=2")
-	require.ErrorContains(t, err, "只用到 0 问")
+	require.ErrorContains(t, err, "仅涉及 0 个")
 }
 
 func TestTheCommandWarnsBeforeItRemovesMostOfAList(t *testing.T) {
@@ -51,7 +51,7 @@ func TestTheCommandWarnsBeforeItRemovesMostOfAList(t *testing.T) {
 
 func TestEachPositionSaysWhatItHasHit(t *testing.T) {
 	t.Parallel()
-	choices := []table.Choice{{Value: "keep", Label: "照常列入"}, {Value: "new:a b,c", Label: "新设"}}
+	choices := []table.Choice{{Value: "keep", Label: "照样列入"}, {Value: "new:a b,c", Label: "新设"}}
 	answers := answerFlag{byID: map[string]string{}, byPosition: map[string]int{}}
 	require.NoError(t, answers.Set("1=1,a1=2,mistyped=a,b"))
 
@@ -59,15 +59,15 @@ func TestEachPositionSaysWhatItHasHit(t *testing.T) {
 	_, err := answers.read(io.Discard, &warnings, func(given map[string]string) (table.Summary, error) {
 		return table.Summary{
 			Questions: []table.Question{{ID: "asked", Text: "已故的怎么办？", Choices: choices, Answer: given["asked"]}},
-			Assumed:   []table.Question{{ID: "assumed", Text: "无法确定岗位？", Choices: choices}},
+			Assumed:   []table.Question{{ID: "assumed", Text: "是什么岗位？", Choices: choices}},
 		}, nil
 	})
 	require.NoError(t, err)
 
 	lines := strings.Split(strings.TrimSpace(warnings.String()), "\n")
 	require.Len(t, lines, 3)
-	require.Regexp(t, `1=1 .*已故的怎么办.*照常列入.* --answer asked=keep$`, lines[0])
-	require.Regexp(t, `a1=2 .*无法确定岗位.*新设.* --answer 'assumed=new:a b,c'$`, lines[1])
+	require.Regexp(t, `1=1 .*已故的怎么办.*照样列入.* --answer asked=keep$`, lines[0])
+	require.Regexp(t, `a1=2 .*是什么岗位.*新设.* --answer 'assumed=new:a b,c'$`, lines[1])
 	require.Regexp(t, `mistyped=a,b.*没有这一问`, lines[2])
 }
 

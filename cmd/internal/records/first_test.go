@@ -53,7 +53,7 @@ func TestFirstAccounts(t *testing.T) {
 		{"unit add XW-SJJ 区数据局 department XW", "已建立单位 XW-SJJ（区数据局），上级：星梧区", ""},
 		{"user add admin.one 张某 --unit XW-SJ", "", "不存在"},
 		{"user add admin.one 张某", "", "--unit"},
-		{"user add admin.one 张某 --unit XW-SJJ --role boss", "", "没有「boss」这种岗位"},
+		{"user add admin.one 张某 --unit XW-SJJ --role boss", "", "岗位「boss」不存在"},
 		{"user add 张某 张某 --unit XW-SJJ", "", "登录名须以小写字母或数字开头"},
 		{"user add admin.one 张某 --unit XW-SJJ", "已建立账号 admin.one（张某），岗位：区数据局·系统管理", ""},
 		{"user add admin.one 李某 --unit XW-SJJ", "", "已存在"},
@@ -134,8 +134,8 @@ func TestMigrateCreatesAMissingFolder(t *testing.T) {
 		root.SetOut(io.Discard)
 		return root.ExecuteContext(t.Context())
 	}
-	require.ErrorContains(t, run("gongzhi-server", "migrate"), "打不开", "a cluster whose database has not been set")
-	require.ErrorContains(t, run("gongzhi", "rebuild"), "打不开")
+	require.ErrorContains(t, run("gongzhi-server", "migrate"), "无法打开", "a cluster whose database has not been set")
+	require.ErrorContains(t, run("gongzhi", "rebuild"), "无法打开")
 	require.NoError(t, run("gongzhi", "migrate", "--data", "new/data"))
 	require.FileExists(t, filepath.Join("new", "data", datadir.RecordFile))
 }

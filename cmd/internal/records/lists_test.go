@@ -19,15 +19,15 @@ func TestAListWithQuestions(t *testing.T) {
 		require.NoError(t, err)
 	}
 	file := filepath.Join(t.TempDir(), "清单.csv")
-	require.NoError(t, os.WriteFile(file, []byte("序号,办理内容,类别,谁来做\n1,居务公开,自治事项,居委会\n2,居民协商,自治事项,居委会\n"), 0o600))
+	require.NoError(t, os.WriteFile(file, []byte("序号,要做的事,类别,谁来做\n1,居务公开,自治事项,居委会\n2,居民协商,自治事项,居委会\n"), 0o600))
 
 	said, err := run("", "list", "import", file, "--yes")
 	require.ErrorContains(t, err, "--answer")
-	choice := regexp.MustCompile(`(\d+)\. .*办理内容`).FindStringSubmatch(said)
+	choice := regexp.MustCompile(`(\d+)\. .*要做的事`).FindStringSubmatch(said)
 	require.NotNil(t, choice, said)
 
 	_, err = run("", "list", "import", file, "--answer", "1=99")
-	require.ErrorContains(t, err, "没有第 99 项")
+	require.ErrorContains(t, err, "第 99 项不存在")
 	said, err = run("", "list", "import", file, "--yes", "--answer", fmt.Sprintf("1=%s", choice[1]))
 	require.NoError(t, err)
 	require.Contains(t, said, "共 2 项")

@@ -25,7 +25,7 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 			given: map[string]int{"1": 1, "a1": 2},
 			want:  map[string]string{"asked": "first", "assumed": "second"},
 		},
-		"a surplus answer": {asks: true, given: map[string]int{"1": 1, "2": 2}, refusal: "只用到 1 问"},
+		"a surplus answer": {asks: true, given: map[string]int{"1": 1, "2": 2}, refusal: "仅涉及 1 个"},
 	} {
 		var got map[string]string
 		var said strings.Builder

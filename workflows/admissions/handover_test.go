@@ -102,7 +102,7 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 		func(c *wt.Harness) { c.Say("2026-10-12 10:00", "funding", wt.Clerk, procedure.Paid, "") },
 		func(c *wt.Harness) { c.Say("2026-10-13 10:00", "handover", wt.Director("0102"), procedure.Missing, "") },
 	}
-	for taken, want := range []string{"仍未公布", "还未拨付经费", "尚无社区确认", "尚无社区确认"} {
+	for taken, want := range []string{"仍未公布", "仍未拨付经费", "尚无社区确认", "尚无社区确认"} {
 		t.Run(fmt.Sprint(taken), func(t *testing.T) {
 			c := wt.NewParallel(t)
 			c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")

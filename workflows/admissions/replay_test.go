@@ -71,7 +71,7 @@ func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 			caserun.One(admission.Decision),
 			caserun.One(admission.JointReview),
 		)
-		return c.Close(procedure.Completed, "获得批准")
+		return c.Close(procedure.Completed, "办成")
 	}
 
 	err := wt.Replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]caserun.Func{

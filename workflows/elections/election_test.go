@@ -93,7 +93,7 @@ func programmeScripts() []wt.Script {
 			Start:        "2026-09-23 09:00",
 			Filing:       programmeFiling(programme.Form{}),
 			State:        procedure.Completed,
-			ChildRefusal: "这个社区的换届选举缺少办结步骤。",
+			ChildRefusal: "这个社区的换届选举还没有办结。",
 			Scenes: []wt.Scene{
 				wt.Says("2026-09-24 10:00", "again", procedure.Submit, office),
 				wt.Ends("2026-12-08 10:00", "XW-0202", procedure.Completed, "新一届居民委员会已产生"),

@@ -58,7 +58,7 @@ func (f *fakeCount) OpenBallot(_ context.Context, o count.Opening) error {
 func (f *fakeCount) ReadyBallot(context.Context, string) (procedure.BlockReason, error) {
 	if f.missing > 0 {
 		f.missing--
-		return procedure.BlockReason{Code: count.CodeSheets, Why: "中心会场尚未录入计票单。"}, nil
+		return procedure.BlockReason{Code: count.CodeSheets, Why: "中心会场还没有录入计票单。"}, nil
 	}
 	return procedure.BlockReason{}, nil
 }
@@ -75,7 +75,7 @@ func (f *fakeCount) CountBallot(_ context.Context, o count.Opening) (count.Judge
 func (f *fakeElectorate) ReadyElectorate(context.Context, string, electorate.Place) (procedure.BlockReason, error) {
 	if f.twice > 0 {
 		f.twice--
-		return procedure.BlockReason{Code: electorate.CodeTwice, Why: "有人同时在别的社区的选民名单。"}, nil
+		return procedure.BlockReason{Code: electorate.CodeTwice, Why: "有人同时在别的社区的选民名单上。"}, nil
 	}
 	return procedure.BlockReason{}, nil
 }
@@ -136,7 +136,7 @@ func (f *fakeElectorate) CopyElectorate(context.Context, string, string, elector
 
 // MoveElections finds one election that cannot be moved.
 func (f *fakeCount) MoveElections(context.Context, string, procedure.Actor) ([]string, error) {
-	return []string{"XW-XJ-2026-002 变更失败：已到投票日"}, nil
+	return []string{"XW-XJ-2026-002 没有改成：已经到投票日"}, nil
 }
 
 // AnnulledElections finds none.

@@ -233,7 +233,7 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 			promised = append(promised, s.Title+" "+map[bool]string{false: day.String()}[day.IsZero()])
 		}
 
-		settled := slices.ContainsFunc(m.Notes, func(note string) bool { return strings.Contains(note, "已答复的人员无需再次答复") })
+		settled := slices.ContainsFunc(m.Notes, func(note string) bool { return strings.Contains(note, "无需再次答复") })
 		for task, day := range dueDays(harness) {
 			for was, earlier := range before {
 				require.True(harness.T, was.ID != task.ID || day >= earlier, "%s was due on %s, and is on %q",

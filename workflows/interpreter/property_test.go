@@ -300,7 +300,7 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 			case procedure.StageEntered:
 				stage := wt.Payload[procedure.Entered](e).Stage
 				require.False(t, slices.ContainsFunc(flaws, func(f flow.Flaw) bool {
-					return f.Line == stage && strings.HasSuffix(f.Message, "环节的日期")
+					return f.Line == stage && strings.HasSuffix(f.Message, "这一步")
 				}), stage)
 			case procedure.NoticePosted:
 				require.NotEqual(t, "<>", wt.Payload[procedure.Posted](e).Text, "a variable without a value")

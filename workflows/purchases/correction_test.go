@@ -122,7 +122,7 @@ func timeScripts(set wt.ScriptSet) []wt.Script {
 	holding := wt.Slip{
 		By:        office,
 		Before:    s.Filing.Facts,
-		Right:     map[string]any{"title": "更正后"},
+		Right:     map[string]any{"title": "更正以后"},
 		Rework:    wt.AskingAgain("approval"),
 		Confirmer: streetHead,
 	}

@@ -60,7 +60,7 @@ func TestPurchase_AWithdrawalNamesTheDayOfUnreturnedDeposits(t *testing.T) {
 	t.Parallel()
 	namesDay := func(e procedure.Event) bool {
 		return e.Type == procedure.CaseCopied &&
-			strings.Contains(wt.Payload[procedure.Copied](e).Why, "退还，最迟是2026年11月2日")
+			strings.Contains(wt.Payload[procedure.Copied](e).Why, "退还，最迟为2026年11月2日")
 	}
 	events := family.Perform(t, wt.NewScriptSet(family.AllScripts()).Get("purchase-v3-void")).Events
 	require.Positive(t, slicex.Count(events, namesDay))

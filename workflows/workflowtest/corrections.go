@@ -25,7 +25,7 @@ type Slip struct {
 
 // AsConfirmer returns the post of somebody who must confirm.
 func AsConfirmer(a procedure.Actor) procedure.Confirmer {
-	return procedure.Confirmer{Holder: Holder(a.Role, a.Unit), Why: "审核过相关内容"}
+	return procedure.Confirmer{Holder: Holder(a.Role, a.Unit), Why: "审核过这些内容"}
 }
 
 // assess adds the corrected form and its assessment to a command.
@@ -44,7 +44,7 @@ func (s Slip) assess(c *Harness, cmd procedure.Command) procedure.Command {
 		Rework:          s.Rework,
 	}
 
-	cmd.Amended = &procedure.Amended{Title: "更正后", Facts: SetFacts(s.Before, s.Right)}
+	cmd.Amended = &procedure.Amended{Title: "更正以后", Facts: SetFacts(s.Before, s.Right)}
 	if s.Confirmer.User != "" {
 		confirmer := AsConfirmer(s.Confirmer)
 		confirmer.Review = s.Review
@@ -90,7 +90,7 @@ func (s Script) AskedAgain(name string, n int) Script {
 	title := Slip{
 		By:     s.Filing.Initiator,
 		Before: s.Filing.Facts,
-		Right:  map[string]any{"title": "更正后"},
+		Right:  map[string]any{"title": "更正以后"},
 		Rework: AskingAgain(answer.Stage),
 	}
 

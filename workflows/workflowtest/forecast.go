@@ -70,7 +70,7 @@ func (f *Family) checkForecasts(t *testing.T, s Script) {
 		n := some[len(some)-1]
 		future, err := f.Foresee(t.Context(), c, s.Filing, n, c.Events[n-1].At.Add(time.Minute))
 		require.NoError(t, err, "after line %d, %s", n, c.Events[n-1].At)
-		require.True(t, future.End != "" || strings.Contains(future.Sentence, "的填写条件引用了"), "after line %d:\n%s",
+		require.True(t, future.End != "" || strings.Contains(future.Sentence, "取决于"), "after line %d:\n%s",
 			n, ForecastText(future))
 	}
 }

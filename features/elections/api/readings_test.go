@@ -85,7 +85,7 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 		require.Len(t, b.Readings, 5)
 		require.Contains(t, b.Readings[1].Figures[0], "收回选票 74")
 		require.Regexp(t, "处不一致：.*收回选票", b.Readings[1].Outcome)
-		require.Contains(t, b.Repeated[0], "录入了 4 次")
+		require.Contains(t, b.Repeated[0], "录入 4 次")
 		require.Contains(t, archivedSheets(t, w, login), "收回选票 74")
 	}
 	require.Empty(t, firstBallot(t, w, "director").Readings[1].Figures)

@@ -107,15 +107,15 @@ func TestBadRows(t *testing.T) {
 		"nobody":             {0, "空户", "不是有效姓名"},
 		"several":            {0, "陈一等3人", "每人一行"},
 		"a room as a day":    {5, "3月1日", "被识别为日期"},
-		"an unseen mark":     {2, "1\u202e组", "看不见"},
+		"an unseen mark":     {2, "1\u202e组", "不可见"},
 		"a fault":            {5, "#REF!", "是错误值"},
 		"no number":          {1, "无", "未填写"},
 		"a spoilt number":    {1, "9.90101E+17", "科学计数"},
-		"a wrong kind":       {6, "户籍/常住", "只能填本地户籍、非户籍常住、社区工作者"},
-		"a wrong word":       {7, "2", "只能填是、否"},
+		"a wrong kind":       {6, "户籍/常住", "仅可填写本地户籍、非户籍常住、社区工作者"},
+		"a wrong word":       {7, "2", "仅可填写是、否"},
 		"a formula":          {0, `=HYPERLINK("http://x.invalid")`, "将被电子表格识别为公式"},
 		"a hidden formula":   {2, "＋1组", "将被电子表格识别为公式"},
-		"a worker since":     {6, "社区工作者", "”列填写居住起始日期"},
+		"a worker since":     {6, "社区工作者", "起始日期"},
 		"a day that is two":  {8, "3/4/2026", ""},
 	} {
 		row := append([]string{}, good...)
@@ -238,7 +238,7 @@ func TestTemplate(t *testing.T) {
 	content, err = electorate.Template("xlsx")
 	require.NoError(t, err)
 	_, err = electorate.Read(t.Context(), "模板.xlsx", content, occasion())
-	require.ErrorContains(t, err, "尚无选民名单内容")
+	require.ErrorContains(t, err, "无选民名单内容")
 }
 
 // TestMarks: 同上 is read as the row above once somebody says so, and a mark for nothing is nothing.
@@ -246,13 +246,13 @@ func TestMarks(t *testing.T) {
 	o := occasion()
 	rows := [][]string{
 		{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "本地户籍", "是", "/", "无"},
-		{"示例-林二", person("19881120", 2), "未登记或打印人无权查看时为空", "〃", "未登记或打印人无权查看时为空", "202", "未登记或打印人无权查看时为空", "未登记或打印人无权查看时为空", "——", "/"},
-		{"示例-周三", person("19881121", 3), "未登记或打印人无权查看时为空", "未登记或打印人无权查看时为空", "无", "203", "未登记或打印人无权查看时为空", "是", "暂无", "—"},
+		{"示例-林二", person("19881120", 2), "同上", "〃", "同上", "202", "同上", "同上", "——", "/"},
+		{"示例-周三", person("19881121", 3), "同上", "同上", "无", "203", "同上", "是", "暂无", "—"},
 	}
 
 	r := read(t, o, rows...)
 	require.Len(t, r.Questions, 1, "one for the file")
-	require.Contains(t, r.Questions[0].Text, "第 3 行的“居民小组”写着“同上”")
+	require.Contains(t, r.Questions[0].Text, "第 3 行的“居民小组”填写为“同上”")
 	o.Answers = map[string]string{r.Questions[0].ID: "yes"}
 	r = read(t, o, rows...)
 	require.Empty(t, r.Bad)

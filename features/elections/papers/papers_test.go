@@ -46,11 +46,11 @@ func TestInstructionsFollowTheRuleAndTheBallot(t *testing.T) {
 		says, not string
 	}{
 		{count.Ballot{}, all, "该职务部分无效", "整张"},
-		{strict, all, "任一职务多于应选名额的，整张选票无效", "照计"},
+		{strict, all, "任一职务多于应选名额的，整张选票无效", "照常计票"},
 		{strict, all, "将同一人选为两个职务的", "妇女"},
 		{strict, all[:1], "该选票无效", "两个职务"},
 		{count.Ballot{}, women, "仅限妇女当选", "得票相同"},
-		{count.Ballot{Tie: &rules.Revote{}}, all[:1], "不得另选他人", "写姓名"},
+		{count.Ballot{Tie: &rules.Revote{}}, all[:1], "不得另选他人", "填写姓名"},
 	} {
 		text := strings.Join(election{}.ballotPaper(round{Ballot: c.ballot}, "", c.contests).Instructions, "")
 		require.Contains(t, text, c.says)

@@ -64,7 +64,7 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 				director.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
 			tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
-			require.Contains(t, tally.Why, "还有 1 张")
+			require.Contains(t, tally.Why, "尚有 1 张")
 
 			for _, path := range []string{
 				pollPath,
@@ -90,7 +90,7 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			require.Equal(t, 200,
 				w.As("street").Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
 			require.Equal(t, 200,
-				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"尚未签名"}`).Code)
+				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
 			tally, err = w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
 			require.EqualValues(t, 2, tally.Agreed)
@@ -153,7 +153,7 @@ func TestCanvassersOnlyTakeDoorBallots(t *testing.T) {
 	for _, path := range []string{"", "/voters", "/sheets"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","reason":"尚未签名"}`).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","reason":"没有签名"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/door", nil).Code)

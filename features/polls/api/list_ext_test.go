@@ -48,7 +48,7 @@ func TestListOfVotes(t *testing.T) {
 		Who:   "业主",
 		Day:   "2026-09-22",
 		State: procedure.Running,
-		Left:  &procedure.TimeLeft{Text: "还剩 1 日", Tone: procedure.ToneYellow},
+		Left:  &procedure.TimeLeft{Text: "剩余 1 日", Tone: procedure.ToneYellow},
 	}, row.Next)
 	require.Equal(t, row.Next.Left, board(w, "director").Left, "the board has the same figure")
 	require.Equal(t, "open", row.Prospects.Chance)
@@ -66,7 +66,7 @@ func TestListOfVotes(t *testing.T) {
 	})
 	row = list(w, "director", "")[0]
 	require.Equal(t, []string{"over", "参与未达规定比例，表决不成立"}, []string{row.Prospects.Chance, row.Result})
-	require.Equal(t, []string{"计票", "2026-09-24", "还剩 2 日"}, []string{row.Next.Title, row.Next.Day, row.Next.Left.Text})
+	require.Equal(t, []string{"计票", "2026-09-24", "剩余 2 日"}, []string{row.Next.Title, row.Next.Day, row.Next.Left.Text})
 
 	// What is hidden is hidden here too: this vote fails, and the list does not tell.
 	for hidden, chance := range map[bool]string{false: "fails", true: "open"} {

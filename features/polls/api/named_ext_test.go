@@ -52,14 +52,14 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 		servertest.Read[pollapi.SheetResult](t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0002"))).Receipt)
 
 	require.Equal(t, 200,
-		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"尚未签名"}`).Code)
+		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
 	for _, voter := range []string{"0003", "0004"} {
 		servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet(voter)), 403, ballot.CodeSheet)
 	}
 	for _, path := range []string{"", "/voters", "/sheets", "/door"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","reason":"尚未签名"}`).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","reason":"没有签名"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/paper", nil).Code)

@@ -56,7 +56,7 @@ func TestNoticePage(t *testing.T) {
 		"16.66%（2/12）",
 		"不少于 2/3",
 		"异议期内",
-		"因此记录数多于票数",
+		"表决截止均生成一条记录",
 		"/api/v1/public/polls/" + servertest.PollNumber + "/export",
 	} {
 		require.Contains(t, page, shown)
@@ -76,14 +76,14 @@ func TestReceiptInWords(t *testing.T) {
 	typed := strings.ToLower(r.Tracker[:4] + "-" + r.Tracker[4:8] + "-" + r.Tracker[8:12] + "-" + r.Tracker[12:])
 	page := w.Get("/gs/" + servertest.PollNumber + "?receipt=" + typed).Body.String()
 	require.Contains(t, page, "第 1 条")
-	require.Contains(t, page, "您的票：同意，9月21日 10:00 收到<")
+	require.Contains(t, page, "您的表决意见：同意，9月21日 10:00 收到<")
 
 	before, folded, _ := strings.Cut(page, "<details>")
 	require.NotContains(t, before, "choice yes")
 	require.Contains(t, folded, template.HTMLEscapeString(r.Leaf))
 	page = w.Get("/gs/" + servertest.PollNumber + "?receipt=%3Cb%3E").Body.String()
 	require.Contains(t, page, "回执核对")
-	require.NotContains(t, page, "您的票")
+	require.NotContains(t, page, "您的表决意见：")
 	require.NotContains(t, page, "<b>")
 
 	w.Later(servertest.Monday.AddDate(1, 0, 0).Sub(servertest.Monday))
@@ -166,7 +166,7 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 		Opens:  servertest.Monday,
 		Closes: calendar.DateOf(servertest.Monday).AddDays(1).End(),
 	}))
-	const numbers = "同意至少 9 人（全体 12 人均参与时）；只有 8 人参与时，至少 6 人。"
+	const numbers = "同意至少 9 人（全体 12 人均参与时）；仅 8 人参与时，至少 6 人。"
 	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日", "满 90 日方可再次表决"}
 	page := w.Get("/gs/" + servertest.PollNumber).Body.String()
 	for _, shown := range append(follows, "至 2026年9月22日（周二） 24:00", numbers) {

@@ -13,7 +13,7 @@ func TestAVoteOfHouseholdsMentionsArticle278OnlyIfItHasPassed(t *testing.T) {
 	t.Parallel()
 	var page noticePage
 	page.Poll.Result = &ballot.Result{}
-	page.Poll.Result.Verdict = rules.Verdict{Outcome: rules.Rejected, Art278: &rules.Art278{Text: "无法区分单"}}
+	page.Poll.Result.Verdict = rules.Verdict{Outcome: rules.Rejected, Art278: &rules.Art278{Text: "无法判断"}}
 	require.Empty(t, page.Art278Note())
 
 	page.Poll.Result.Verdict.Outcome = rules.Passed

@@ -73,7 +73,7 @@ func TestProspects(t *testing.T) {
 			change: func(p *ballot.Poll) { p.Extension, p.Hidden = 5, true },
 			chance: "open",
 			latest: "2026-09-28",
-			text:   "到2026年9月28日（周一）为止",
+			text:   "至2026年9月28日（周一）最终截止",
 		},
 		"quorum met": {
 			yes:    6,

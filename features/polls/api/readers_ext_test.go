@@ -63,7 +63,7 @@ func TestOthersReadNoChoices(t *testing.T) {
 		require.Positive(t, c.Cast.Heads)
 		require.Equal(t, reads, c.Yes.Heads+c.No.Heads > 0, login)
 		require.Equal(t, reads,
-			strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "字面表示不同意"), login)
+			strings.Contains(w.As(login).Do(http.MethodGet, pollPath+"/objections", nil).Body.String(), "是不同意"), login)
 	}
 }
 

@@ -33,7 +33,7 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		anybody, director, auditor := w.Client(), w.As("director"), w.As("auditor")
 		public, retention := "/public/polls/"+servertest.PollNumber, "/cases/"+servertest.PollNumber+"/retention"
 		export := anybody.Do(http.MethodGet, public+"/export", nil).Body.String()
-		require.Equal(t, "保存到2027年9月22日（周三）",
+		require.Equal(t, "保存至2027年9月22日（周三）",
 			servertest.Read[caseapi.RetentionView](t, director.Do(http.MethodGet, retention, nil)).Parts[1].Sentence)
 		require.True(t, servertest.Read[caseapi.RetentionView](t, auditor.Do(http.MethodGet, retention, nil)).MayHold)
 		servertest.RefusedWith(t, auditor.Do(http.MethodPut, retention, caseapi.HoldInput{Held: true, Why: " "}),

@@ -74,7 +74,7 @@ func TestExposureOfAMillion(t *testing.T) {
 
 func TestDisclosure(t *testing.T) {
 	t.Parallel()
-	const warning, running = "他人可能据此推算出您的表决意见", "表决期间，有权查看本办件的工作人员均可查看各选项的合计，并可通过前后对比推知最新投票人的表决意见。"
+	const warning, running = "他人可能据此推算出您的表决意见", "前后对比"
 	p := ballot.Poll{
 		Terms: ballot.Terms{Options: rules.RollOptions{Counting: rules.ByOwner}, Sealed: true, Hidden: true},
 	}

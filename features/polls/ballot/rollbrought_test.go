@@ -26,7 +26,7 @@ func TestBroughtRolls(t *testing.T) {
 		blamed      []int  // rows
 		notes       string // what the report says of the whole file
 	}{
-		"three-sheets.xlsx":       {good: 12, heads: 12, area: 96600, notes: "读了 3 张工作表"},
+		"three-sheets.xlsx":       {good: 12, heads: 12, area: 96600, notes: "已读取 3 张工作表"},
 		"cover-sheet.xlsx":        {good: 4, heads: 4, area: 32200, notes: "未识别到表头，未读取"},
 		"hidden-rows.xlsx":        {good: 4, heads: 4, area: 32200, notes: "文件中有 2 行隐藏行"},
 		"merged-developer.xlsx":   {good: 8, heads: 4, area: 65150},

@@ -47,16 +47,16 @@ func TestBadLines(t *testing.T) {
 		"no owner":               {change: []string{"业主姓名", ""}, column: "业主姓名", why: "未填写"},
 		"empty owner":            {change: []string{"业主姓名", "甲；；乙"}, column: "业主姓名", why: "缺少姓名，请补填或删除多余的分号"},
 		"owner twice":            {change: []string{"业主姓名", "甲；甲", "证件号码", "1；1"}, column: "业主姓名", why: "重复"},
-		"ids too few":            {change: []string{"业主姓名", "甲；乙；丙", "证件号码", "E1；E2"}, column: "证件号码", why: "不对应"},
+		"ids too few":            {change: []string{"业主姓名", "甲；乙；丙", "证件号码", "E1；E2"}, column: "证件号码", why: "不一致"},
 		"shares below one": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；1/3"},
 			column: "份额",
-			why:    "合计是 5/6",
+			why:    "合计为 5/6",
 		},
 		"shares above one": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/2；2/3"},
 			column: "份额",
-			why:    "合计是 7/6",
+			why:    "合计为 7/6",
 		},
 		"share of nothing": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/0；1/2"},
@@ -81,7 +81,7 @@ func TestBadLines(t *testing.T) {
 		"shares too few": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "份额", "1/1"},
 			column: "份额",
-			why:    "不对应",
+			why:    "不一致",
 		},
 		"alone but two": {
 			change: []string{"业主姓名", "甲；乙", "证件号码", "1；2", "持有方式", "单独"},
@@ -105,7 +105,7 @@ func TestBadLines(t *testing.T) {
 		"formula @":               {change: []string{"投票人", " @SUM(1)"}, column: "投票人", why: "公式"},
 		"formula, full width":     {change: []string{"买受人标识", "＝1"}, column: "买受人标识", why: "公式"},
 		"tab":                     {change: []string{"业主姓名", "甲\t乙"}, column: "业主姓名", why: "制表符"},
-		"unseen":                  {change: []string{"业主姓名", "甲\u202e乙"}, column: "业主姓名", why: "看不见"},
+		"unseen":                  {change: []string{"业主姓名", "甲\u202e乙"}, column: "业主姓名", why: "不可见"},
 		"a key others lack":       {change: []string{"买受人标识", "K1"}, column: "买受人标识", why: "另有 2 行未填写"},
 		"a number cut short":      {change: []string{"证件号码", "990101197001011000"}, column: "证件号码", why: "电子表格截断"},
 		"nobody":                  {change: []string{"业主姓名", "空置"}, column: "业主姓名", why: "不是有效姓名"},
@@ -117,7 +117,7 @@ func TestBadLines(t *testing.T) {
 		"a fault as text":         {change: []string{"单元", "#N/A"}, column: "单元", why: "错误值"},
 		"a column too narrow":     {change: []string{"房号", "#####"}, column: "房号", why: "错误值"},
 		"two uses":                {change: []string{"用途", "住宅/商业"}, column: "用途", why: "住宅、非住宅、车位"},
-		"a line for each, one id": {change: []string{"业主姓名", "甲\n乙"}, column: "证件号码", why: "不对应"},
+		"a line for each, one id": {change: []string{"业主姓名", "甲\n乙"}, column: "证件号码", why: "不一致"},
 		"a number in a name":      {change: []string{"业主姓名", "甲 990101197001010015"}, column: "业主姓名", why: "含有证件号码"},
 		"a birthday in a name":    {change: []string{"投票人", "甲（1970年1月1日生）"}, column: "投票人", why: "出生日期"},
 		"a number as contact": {
@@ -130,7 +130,7 @@ func TestBadLines(t *testing.T) {
 		"two numbers, one owner": {
 			change: []string{"证件号码", "990101197001010015/990101197001010023"},
 			column: "证件号码",
-			why:    "不对应",
+			why:    "不一致",
 		},
 	} {
 		rows := []row{owned("0001"), owned("0002", test.change...), owned("0003")}
@@ -288,7 +288,7 @@ func TestSpreadsheetCells(t *testing.T) {
 		"contact as formula":  {head: "联系方式", set: formula("A1"), area: 8000},
 		"code not reckoned":   {head: "编号", set: unreckoned, why: "且未保存计算结果"},
 		"shares as date":      {head: "份额", set: value(45659), why: "日期", value: "45659"},
-		"share in percent":    {head: "份额", set: value(0.5), why: "合计是 1/2", value: "0.5"},
+		"share in percent":    {head: "份额", set: value(0.5), why: "合计为 1/2", value: "0.5"},
 		"share as number":     {head: "份额", set: value(1), area: 8000},
 		"id as number":        {head: "证件号码", set: value(990101196103020015), why: "失真", value: "990101196103020015"},
 		"code with fraction":  {head: "编号", set: value(1.5), why: "失真", value: "1.5"},

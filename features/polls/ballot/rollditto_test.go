@@ -15,7 +15,7 @@ import (
 // TestDittos reads what stands above, once it is said to be meant, and never takes 同上 for a name.
 func TestDittos(t *testing.T) {
 	t.Parallel()
-	for _, mark := range []string{"未登记或打印人无权查看时为空", " 同 上 ", "（同上）", "同前", "〃", "″", `"`, "＂"} {
+	for _, mark := range []string{"同上", " 同 上 ", "（同上）", "同前", "〃", "″", `"`, "＂"} {
 		rows := []row{
 			owned("0001", "业主姓名", "王芳"),
 			owned("0002", "业主姓名", mark, "证件号码", mark, "楼栋", mark),
@@ -35,15 +35,15 @@ func TestDittos(t *testing.T) {
 		assert.Contains(t, report.Bad[0].Why, "请填写具体内容", mark)
 	}
 
-	first := brought(t, rules.ByHousehold, "", row{"编号": "1", "楼栋": "1", "户代表": "未登记或打印人无权查看时为空"})
+	first := brought(t, rules.ByHousehold, "", row{"编号": "1", "楼栋": "1", "户代表": "同上"})
 	require.Len(t, first.Bad, 1, "nothing is above it")
 	among := brought(t, rules.ByOwner, "", owned("0001", "业主姓名", "王芳；同上", "证件号码", "1；2"))
 	require.Len(t, among.Bad, 1)
 
 	// The second owner of a home, whose own columns say 同上.
-	further := owned("未登记或打印人无权查看时为空", "业主姓名", "李明", "证件号码", "990101********0028")
+	further := owned("同上", "业主姓名", "李明", "证件号码", "990101********0028")
 	for _, head := range []string{"楼栋", "单元", "楼层", "房号", "用途", "建筑面积（平方米）", "面积来源"} {
-		further[head] = "未登记或打印人无权查看时为空"
+		further[head] = "同上"
 	}
 	report := brought(t, rules.ByOwner, "yes", owned("0001", "业主姓名", "王芳"), further)
 	require.Len(t, report.Lines, 1, "%v", report.Bad)

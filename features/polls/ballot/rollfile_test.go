@@ -207,7 +207,7 @@ func TestRemarks(t *testing.T) {
 		marked = append(marked, d.Row)
 	}
 	assert.Equal(t, []int{6, 7, 8}, marked)
-	assert.Contains(t, fmt.Sprint(report.Assumed), "有 3 行的“备注”写着“出租”（2 行）、“空置，业主在外地”（1 行）。")
+	assert.Contains(t, fmt.Sprint(report.Assumed), "有 3 行的“备注”填写为“出租”（2 行）、“空置，业主在外地”（1 行）。")
 }
 
 // TestRefusedFiles gives files that cannot be read as a roll at all, each with its code.

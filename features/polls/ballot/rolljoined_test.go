@@ -18,10 +18,10 @@ func TestJoinedHomes(t *testing.T) {
 		row           int
 		why           string
 	}{
-		"the part comes later":   {"101/102", "102", nil, 3, "第 2 行的“101/102”中"},
-		"the part comes first":   {"102", "101、102", nil, 3, "其中的“102”，第 2 行重复"},
-		"with words":             {"101、102", "102室", nil, 3, "第 2 行的“101、102”中"},
-		"both are made of two":   {"101/102", "102/103", nil, 3, "其中的“102”，第 2 行的“101/102”中"},
+		"the part comes later":   {"101/102", "102", nil, 3, "已包含在第 2 行的“101/102”中"},
+		"the part comes first":   {"102", "101、102", nil, 3, "其中的“102”与第 2 行重复"},
+		"with words":             {"101、102", "102室", nil, 3, "已包含在第 2 行的“101、102”中"},
+		"both are made of two":   {"101/102", "102/103", nil, 3, "其中的“102”已包含在第 2 行的“101/102”中"},
 		"the same, written anew": {"101/102", "101、102", nil, 3, "与第 2 行为同一处房屋"},
 		"another room":           {"101/102", "103", nil, 0, ""},
 		"another building":       {"101/102", "102", []string{"楼栋", "2"}, 0, ""},

@@ -45,7 +45,7 @@ func brought(t *testing.T, c rules.Counting, answer string, rows ...row) (report
 	return report
 }
 
-func aboutCheckDigits(q table.Question) bool { return strings.Contains(q.Text, "校验不通过") }
+func aboutCheckDigits(q table.Question) bool { return strings.Contains(q.Text, "未通过校验") }
 
 // stored stores lines as a roll has them, and reads them again: what is counted later is what was stored.
 func stored(t *testing.T, lines []ballot.Line) []ballot.Line {
@@ -367,7 +367,7 @@ func TestResidents_AreAdultsAndOnce(t *testing.T) {
 	assert.Equal(t, []int{4}, bad(report))
 	require.Len(t, report.Left, 2, "children need no correction, and 18 on the day itself is old enough")
 	assert.Contains(t, report.Bad[0].Why, "与第 2 行为同一人")
-	assert.Contains(t, report.Left[0].Why, "按今天 2027年1月29日")
+	assert.Contains(t, report.Left[0].Why, "按今日 2027年1月29日")
 	require.Len(t, report.Questions, 1)
 	assert.Contains(t, report.Questions[0].Text, "2027年2月28日")
 	assert.Len(t, brought(t, rules.ByResident, "yes", rows...).Left, 1, "18 when the vote begins")

@@ -81,11 +81,11 @@ func TestWitnessesGetCheckpoints(t *testing.T) {
 	round(time.Minute, 1, 2)
 	round(3*time.Hour, 1, 2) // nothing new
 
-	refuses = errors.New("存在未回答的问题，或存在错误行且未设置 skip_bad 时，拒绝导入。自第二版起 why 必填。")
+	refuses = errors.New("没有回答")
 	grow(2)
 	round(time.Hour, 1, 2)
 	require.Equal(t, 1, d.sent["街道"].Failures)
-	require.Equal(t, "存在未回答的问题，或存在错误行且未设置 skip_bad 时，拒绝导入。自第二版起 why 必填。", d.sent["街道"].Reason)
+	require.Equal(t, "没有回答", d.sent["街道"].Reason)
 	round(30*time.Second, 1, 2)
 	require.Equal(t, 1, d.sent["街道"].Failures, "not asked again at once")
 	round(30*time.Second, 1, 2)

@@ -58,7 +58,7 @@ func testPollWindow(t *testing.T, b bundle) {
 	storetest.Refused(t, b.MarkSigned(ctx, poll, "0010", at(closes)), ballot.CodeOver)
 	unknown := b.MarkSigned(ctx, poll, "9999", within)
 	storetest.Refused(t, unknown, ballot.CodeVoter)
-	require.ErrorContains(t, unknown, "没有第 9999 号")
+	require.ErrorContains(t, unknown, "未找到第 9999 号")
 
 	totals := exact(t, b, poll)
 	require.EqualValues(t, 3, totals.Yes.Heads)

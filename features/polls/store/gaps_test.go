@@ -37,7 +37,7 @@ func testPollGaps(t *testing.T, b bundle) {
 	storetest.Refused(t, b.ResumePoll(ctx, poll, "  ", admin, opens), ballot.CodeHeld)
 	doing := record.WithAuditActor(ctx, record.AuditActor{By: admin, At: opens})
 	require.NoError(t, b.ResumePoll(doing, poll, "硬盘坏了，没有更新的备份", admin, opens))
-	storetest.Refused(t, b.ResumePoll(ctx, poll, "再次办理", admin, opens), ballot.CodeHeld)
+	storetest.Refused(t, b.ResumePoll(ctx, poll, "再来一次", admin, opens), ballot.CodeHeld)
 	held, err := b.HoldPoll(ctx, poll, gap)
 	require.NoError(t, err)
 	require.False(t, held, "it was decided")
@@ -73,7 +73,7 @@ func testPollWitnesses(t *testing.T, b bundle) {
 		require.NoError(t, err)
 		require.Equal(t, first, claimed)
 	}
-	failed := ballot.Sent{Witness: "街道", Failures: 2, Reason: "存在未回答的问题，或存在错误行且未设置 skip_bad 时，拒绝导入。自第二版起 why 必填。", Next: opens.Add(time.Minute).UTC()}
+	failed := ballot.Sent{Witness: "街道", Failures: 2, Reason: "没有回答", Next: opens.Add(time.Minute).UTC()}
 	require.NoError(t, b.SaveSending(ctx, poll, failed))
 	lacks, err := b.FailedSendings(ctx)
 	require.NoError(t, err)

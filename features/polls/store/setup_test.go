@@ -340,7 +340,7 @@ func savePoll(t *testing.T, b bundle) {
 	_, err = b.HoldPoll(ctx, poll, ballot.Gap{Size: 5, Signed: opens, Leaves: 3, Note: "n", Found: opens})
 	require.NoError(t, err)
 	require.NoError(t, b.ResumePoll(ctx, poll, "备份坏了 𠮷", reader1, opens))
-	require.NoError(t, b.SaveSending(ctx, poll, ballot.Sent{Witness: "街道", Failures: 1, Reason: "存在未回答的问题，或存在错误行且未设置 skip_bad 时，拒绝导入。自第二版起 why 必填。", Next: opens}))
+	require.NoError(t, b.SaveSending(ctx, poll, ballot.Sent{Witness: "街道", Failures: 1, Reason: "没有回答", Next: opens}))
 	_, err = b.ClosePoll(ctx, poll, at(closes))
 	require.NoError(t, err)
 	totals := exact(t, b, poll)

@@ -77,7 +77,7 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	require.Equal(t, ballot.SheetCounts{Late: 2}, counts)
 	_, err = enter(t, b, number, 5, reader1, morning)
 	requireRefusal(t, err, ballot.CodeOver)
-	_, err = b.SetAside(ctx, number, "0005", "尚未签名", reader1, at(morning))
+	_, err = b.SetAside(ctx, number, "0005", "没有签名", reader1, at(morning))
 	requireRefusal(t, err, ballot.CodeOver)
 }
 
@@ -110,10 +110,10 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	requireRefusal(t, err, ballot.CodeVoted)
 	_, err = bundle.SetAside(ctx, number, "0001", " ", reader1, at(closes))
 	requireRefusal(t, err, ballot.CodeSheet)
-	_, err = bundle.SetAside(ctx, number, "0099", "尚未签名", reader1, at(closes))
+	_, err = bundle.SetAside(ctx, number, "0099", "没有签名", reader1, at(closes))
 	requireRefusal(t, err, ballot.CodeVoter)
 	for _, voter := range []string{"0001", "0002", "0005"} {
-		_, err = bundle.SetAside(ctx, number, voter, "尚未签名", reader1, at(closes))
+		_, err = bundle.SetAside(ctx, number, voter, "没有签名", reader1, at(closes))
 		require.NoError(t, err)
 	}
 	_, err = enter(t, bundle, number, 5, reader1, closes)
@@ -130,7 +130,7 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	by := map[string]string{}
 	for _, s := range aside {
 		if s.Voter == "0002" {
-			require.Equal(t, "尚未签名", s.Earlier[0].Aside.Reason)
+			require.Equal(t, "没有签名", s.Earlier[0].Aside.Reason)
 			require.Equal(t, reader1.User, s.Earlier[0].Entries[0].By)
 			require.Empty(t, s.Earlier[0].Entries[0].Choice)
 			continue

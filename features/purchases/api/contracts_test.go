@@ -185,7 +185,7 @@ func TestAwaitedContracts(t *testing.T) {
 		},
 	}
 	require.Contains(t, servertest.RefusedWith(t, register(dearer), 422, contracts.CodePurchase).Detail,
-		"金额是 10,000.00 元")
+		"金额为 10,000.00 元")
 	bond := map[string]any{"case": number, "bonds": []any{map[string]any{"kind": "bid", "fen": 100}}}
 	require.Contains(t, servertest.RefusedWith(t, register(bond), 422, contracts.CodePurchase).Detail, "投标保证金")
 	made := servertest.Read[purchaseapi.ContractView](t, register(map[string]any{"case": number}))

@@ -55,7 +55,7 @@ func TestConsortiumOffer(t *testing.T) {
 		"1 至 99":  {"member2_share": "40.5"},
 		"未填写或有误":  {"member2_code": "91510100MA0000021X"},
 		"每家仅填写一次": {"member2_code": purchasestest.Sunny},
-		"属于社会组织":  {"member2_code": near},
+		"是社会组织":   {"member2_code": near},
 	} {
 		r := lead.Sends(tenderPage+"/offer/check", jointForm(changed))
 		refuses(t, r, 422, words)

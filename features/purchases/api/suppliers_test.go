@@ -149,11 +149,11 @@ func TestOfferRefusals(t *testing.T) {
 		require.Contains(t, r.Body.String(), "已经写好的说明&lt;i&gt;")
 	}
 
-	refuses(t, b.Offers("5", ""), 422, "请填写服务")
+	refuses(t, b.Offers("5", ""), 422, "请填写服务方案")
 	refuses(t, b.Offers("5", "", "a.txt:1", "b.txt:1", "c.txt:1", "d.txt:1", "e.txt:1", "f.txt:1"), 422, "最多上传 5 个")
 	refuses(t, b.Offers("5", "", "a.exe:1"), 422, "不支持该文件")
 	refuses(t, b.Offers("5", "", "a.pdf:<html></html>"), 422, "另存为 PDF")
-	refuses(t, b.Offers("5", "", "a.txt:"), 422, "是空的")
+	refuses(t, b.Offers("5", "", "a.txt:"), 422, "为空")
 	refuses(t, b.Offers("5", "", "a.txt:"+strings.Repeat("大", rest.MaxFile/3+40_000)), 413, "超过 20 MB，上传失败")
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已收到您的响应文件")
 

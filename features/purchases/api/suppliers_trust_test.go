@@ -68,7 +68,7 @@ func TestForgottenPassword(t *testing.T) {
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, "short")), 422, "至少 12 位")
 	require.Equal(t, http.StatusSeeOther, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)).Code)
 	require.Contains(t, get(b, "/gys/unit"), purchasestest.Sunny, "he is signed in")
-	require.NotContains(t, get(old, "/gys"), "我的递交记录响应文件", "with the old password nobody is")
+	require.NotContains(t, get(old, "/gys"), "我的递交记录", "with the old password nobody is")
 	refuses(t, b.Post("/gys/password/new", renewal(purchasestest.Sunny, code, fresh)), 401, "不正确")
 	refuses(t, old.Post("/gys/login", url.Values{
 		"code":     {purchasestest.Sunny},

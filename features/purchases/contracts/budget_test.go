@@ -13,7 +13,7 @@ func TestLimitsOfAddedBudget(t *testing.T) {
 
 	attempts{
 		"the year after the end":      {p, funded(2028, 1), ""},
-		"two years after it":          {p, funded(2029, 1), "用不到"},
+		"two years after it":          {p, funded(2029, 1), "不涉及"},
 		"that year has come":          {&play{t, p.book, day(t, "2029-01-01")}, funded(2029, 1), ""},
 		"up to the budget":            {p, funded(2027, 300_000_00), ""},
 		"up to the raised price":      {p.after(supplement(t)), funded(2027, 343_200_00), ""},

@@ -54,11 +54,11 @@ func TestAReviewNeedsASecondPersonAndARefusalItsReason(t *testing.T) {
 		"one's own contract":     {unreviewed(t), own(1), "合同和补充合同须由"},
 		"one's own budget":       {started(t).after(funded(2027, 1)), own(2), "增加的预算须由"},
 		"one's own write-off":    {debt, own(6), "核销须由"},
-		"no such entry":          {debt, review(7, true), "记录无需"},
-		"a reversed entry":       {debt.after(undo(6)), review(6, true), "记录无需"},
+		"no such entry":          {debt, review(7, true), "无需复核"},
+		"a reversed entry":       {debt.after(undo(6)), review(6, true), "无需复核"},
 		"a silent approval":      {unreviewed(t), silent(true), ""},
-		"a silent refusal":       {unreviewed(t), silent(false), "不同意"},
-		"a debt that has shrunk": {debt.after(returned(t, 1, "T1")), review(6, true), "只差 99,999.99 元"},
+		"a silent refusal":       {unreviewed(t), silent(false), "不同意的理由"},
+		"a debt that has shrunk": {debt.after(returned(t, 1, "T1")), review(6, true), "未收回金额仅 99,999.99 元"},
 		"its refusal":            {debt.after(returned(t, 1, "T1")), review(6, false), ""},
 	}.check(t)
 }

@@ -19,12 +19,12 @@ func TestAnEntryNeedsItsContractAndMilestone(t *testing.T) {
 			entry: Entry{Agreed: new(care(t))},
 			says:  "晚于今日",
 		},
-		"milestone 0":                    {in: p, entry: served(t, 0), says: "没有第 0 个节点"},
-		"work for a reversed supplement": {in: reversed, entry: served(t, 3), says: "没有第 3 个节点"},
-		"its acceptance":                 {in: reversed, entry: passed(t, 3), says: "没有第 3 个节点"},
-		"its payment":                    {in: reversed, entry: paid(t, 3, 1, "P1"), says: "没有第 3 个节点"},
-		"its new day":                    {in: reversed, entry: moved(t, 3, "2027-11-01"), says: "没有第 3 个节点"},
-		"its reduction":                  {in: reversed, entry: cutBy(t, Cut{3, 1, 1}), says: "没有第 3 个节点"},
+		"milestone 0":                    {in: p, entry: served(t, 0), says: "未找到合同的第 0 个节点"},
+		"work for a reversed supplement": {in: reversed, entry: served(t, 3), says: "未找到合同的第 3 个节点"},
+		"its acceptance":                 {in: reversed, entry: passed(t, 3), says: "未找到合同的第 3 个节点"},
+		"its payment":                    {in: reversed, entry: paid(t, 3, 1, "P1"), says: "未找到合同的第 3 个节点"},
+		"its new day":                    {in: reversed, entry: moved(t, 3, "2027-11-01"), says: "未找到合同的第 3 个节点"},
+		"its reduction":                  {in: reversed, entry: cutBy(t, Cut{3, 1, 1}), says: "未找到合同的第 3 个节点"},
 		"work after a termination":       {in: ended, entry: served(t, 2), says: "已解除"},
 		"an acceptance after it":         {in: ended, entry: passed(t, 2), says: "已解除"},
 		"a reduction after it":           {in: ended, entry: cutBy(t, Cut{2, 1, 1}), says: "已解除"},
@@ -96,7 +96,7 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 		"to a net amount": {
 			in:    advanced(t),
 			entry: netOfAdvance(reducedTo(t, 2, 1)),
-			says:  doubt + "102,000.00 元不扣回",
+			says:  doubt + "102,000.00 元不予扣回",
 		},
 		"to a net nothing": {in: advanced(t), entry: netOfAdvance(reducedTo(t, 2, 0)), says: ""},
 		"passed with a net amount": {
@@ -203,7 +203,7 @@ func TestLimitsOfAReduction(t *testing.T) {
 		"a fen more":         {p, cutBy(t, Cut{1, 2, 56_000_01}), "不得超过其价款"},
 		"item 0":             {p, cutBy(t, Cut{1, 0, 1}), "仅可核减"},
 		"an item too many":   {p, cutBy(t, Cut{1, 3, 1}), "仅可核减"},
-		"an item twice":      {p, cutBy(t, Cut{1, 1, 1}, Cut{1, 1, 2}), "写一次"},
+		"an item twice":      {p, cutBy(t, Cut{1, 1, 1}, Cut{1, 1, 2}), "不得重复"},
 		"accepted work":      {half, cutBy(t, Cut{1, 1, 1}), "仅可核减"},
 		"all that is left":   {half, cutBy(t, Cut{2, 1, 456_000_00}), "解除合同"},
 	}.check(t)
@@ -235,11 +235,11 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 		"the whole deposit is kept":      {in: p, entry: keptAll, says: ""},
 		"void after a refund":            {in: p.after(refunded(t, BidBond)), entry: voided(), says: "不得作废"},
 		"void after all came back":       {in: secured.after(returned(t, 1, "T1")), entry: voided(), says: "不得作废"},
-		"void without a reason":          {in: p, entry: Entry{Void: &Void{}}, says: "作废"},
+		"void without a reason":          {in: p, entry: Entry{Void: &Void{}}, says: "作废原因"},
 		"nothing written off":            {in: debt, entry: writtenOff(t, 0), says: "须大于 0"},
 		"a fen written off":              {in: debt, entry: writtenOff(t, 1), says: ""},
 		"more than the debt":             {in: debt, entry: writtenOff(t, 100_000_01), says: "不超过"},
-		"written off without a reason":   {in: debt, entry: unexplained, says: "催收"},
+		"written off without a reason":   {in: debt, entry: unexplained, says: "催收情况"},
 		"while budget awaits its review": {in: debt.after(funded(2027, 1)), entry: writtenOff(t, 1), says: ""},
 		"while a deposit is held":        {in: secured, entry: writtenOff(t, 1), says: doubt + "45,600.00 元未退还"},
 		"after the refunds": {
@@ -249,6 +249,6 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 		},
 		"settled below nothing": {in: grant, entry: settledAt(t, -1), says: "须在 0 至"},
 		"settled in full":       {in: grant, entry: settledAt(t, 912_000_00), says: ""},
-		"settled unchecked":     {in: grant, entry: unchecked, says: "票据核对人及"},
+		"settled unchecked":     {in: grant, entry: unchecked, says: "票据核对人"},
 	}.check(t)
 }

@@ -326,9 +326,9 @@ func TestTheHeadIsToldWhatAnEntryWouldPostpone(t *testing.T) {
 		seq  int
 		want string
 	}{
-		"unpaid":                {p.after(served(t, 1)), 4, "^“下半年”.*仍是2027年7月5日.*才改为2027年7月20日"},
-		"paid on the later day": {lastDay, 4, "^“下半年”.*7月5日.*算逾期.*改按2027年7月20日"},
-		"dated back":            {reversed.after(pay("2027-07-05", 1)), 6, "^“下半年”.*由2027年7月6日.*改成了2027年7月5日"},
+		"unpaid":                {p.after(served(t, 1)), 4, "^“下半年”.*仍为2027年7月5日.*复核同意后改为2027年7月20日"},
+		"paid on the later day": {lastDay, 4, "^“下半年”.*7月5日.*计为逾期.*期限改为2027年7月20日"},
+		"dated back":            {reversed.after(pay("2027-07-05", 1)), 6, "^“下半年”.*由2027年7月6日.*改为2027年7月5日"},
 		"an earlier day":        {p.after(undo(4), on(day(t, "2027-06-01"), passed(t, 2))), 6, "^$"},
 		"late again":            {reversed.after(pay("2027-07-06", 1)), 6, "^$"},
 		"another milestone":     {reversed.after(paid(t, 1, 1, "P1")), 6, "^$"},

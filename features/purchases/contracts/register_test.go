@@ -86,13 +86,13 @@ func TestMatchCase(t *testing.T) {
 		},
 		"a month earlier": {
 			func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2026-11-01", "2027-10-31" },
-			"期限是",
+			"期限为",
 		},
-		"a day longer":      {func(t *Terms, _ *known) { t.Term.Until = "2027-12-01" }, "期限是"},
+		"a day longer":      {func(t *Terms, _ *known) { t.Term.Until = "2027-12-01" }, "期限为"},
 		"another community": {func(t *Terms, _ *known) { t.Communities = []string{"0101", "0103"} }, "2 个社区"},
 		"three years": {
 			func(t *Terms, _ *known) { t.Term.Until = "2029-11-30" },
-			"期限是 2026-12-01 至 2027-11-30",
+			"期限为 2026-12-01 至 2027-11-30",
 		},
 		"the paper's date":     {func(t *Terms, k *known) { t.Signed = k.Earliest }, ""},
 		"before it was lawful": {func(t *Terms, k *known) { t.Signed = k.Earliest.AddDays(-1) }, "方可签订"},
@@ -102,7 +102,7 @@ func TestMatchCase(t *testing.T) {
 			"签订日期为2026年11月20日",
 		},
 		"all in the first part": {func(t *Terms, _ *known) { t.Milestones[1].Due = t.Milestones[0].Due }, "第 1 期"},
-		"another price":         {func(t *Terms, _ *known) { t.Price++ }, "金额是 912,000.00 元"},
+		"another price":         {func(t *Terms, _ *known) { t.Price++ }, "金额为 912,000.00 元"},
 		"other members":         {func(t *Terms, _ *known) { t.Provider.Members = t.Provider.firms() }, "承接单位为"},
 		"the same members": {
 			func(t *Terms, k *known) { t.Provider.Members, k.Members = t.Provider.firms(), t.Provider.firms() },
@@ -124,7 +124,7 @@ func TestMatchCase(t *testing.T) {
 		"an earlier end": {func(t *Terms, _ *known) { t.Term.Until = "2027-11-29" }, doubt + "至 2027-11-29"},
 		"a day earlier": {
 			func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2026-11-30", "2027-10-31" },
-			"期限是",
+			"期限为",
 		},
 		"over a leap day": {
 			func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-11-30", "2028-11-29" },
@@ -132,14 +132,14 @@ func TestMatchCase(t *testing.T) {
 		},
 		"later and longer": {
 			func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-11-30", "2028-11-30" },
-			"期限是",
+			"期限为",
 		},
 		"a year later": {
 			func(t *Terms, _ *known) { t.Term.From, t.Term.Until = "2027-12-01", "2028-11-30" },
-			"期限是",
+			"期限为",
 		},
-		"no start":              {func(t *Terms, _ *known) { t.Term.From = "" }, "期限是"},
-		"no end":                {func(t *Terms, _ *known) { t.Term.Until = "" }, "期限是"},
+		"no start":              {func(t *Terms, _ *known) { t.Term.From = "" }, "期限为"},
+		"no end":                {func(t *Terms, _ *known) { t.Term.Until = "" }, "期限为"},
 		"after the last part":   {func(t *Terms, _ *known) { t.Milestones[1].Due.Year++ }, ""},
 		"a part all in advance": {func(t *Terms, _ *known) { t.Milestones[0].Advance = true }, "第 1 期"},
 		"a grant's instalment":  {instalment(rules.Grant, 0), ""},

@@ -280,7 +280,7 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 	attempts{
 		"a fen below the stated share": {in: stated, entry: terminated(t, 101_999_99), says: "不得少于"},
 		"the stated share":             {in: stated, entry: terminated(t, 102_000_00), says: ""},
-		"a fen above it":               {in: stated, entry: terminated(t, 102_000_01), says: "不得超过该"},
+		"a fen above it":               {in: stated, entry: terminated(t, 102_000_01), says: "不得超过该数额"},
 		"all, if no share is stated":   {in: unstated, entry: terminated(t, 100_000_00), says: ""},
 		"more than the advance":        {in: unstated, entry: terminated(t, 100_000_01), says: "须在 0 至"},
 		"a reversed advance": {
@@ -293,12 +293,12 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 		"a full value has its share": {
 			in:    advanced(t).after(reducedTo(t, 2, 1)),
 			entry: terminated(t, 1),
-			says:  "不得超过该",
+			says:  "不得超过该数额",
 		},
 		"also when another follows": {
 			in:    advanced(t).after(reducedTo(t, 2, 200_000_00), reducedTo(t, 3, 200_000_00)),
 			entry: terminated(t, 1),
-			says:  "不得超过该",
+			says:  "不得超过该数额",
 		},
 		"a net amount leaves it open": {in: net, entry: terminated(t, 1), says: ""},
 	}.check(t)
@@ -334,7 +334,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before it": {
 			in:    p.after(reducedTo(t, 2, 1)),
 			entry: terminatedOn(t, "2027-05-30"),
-			says:  "2027-05-31 以后才有",
+			says:  "2027-05-31 以后，解除日期不得早于",
 		},
 		"it was worth nothing": {
 			in:    p.after(reducedTo(t, 2, 0)),
@@ -360,7 +360,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before it is signed": {
 			in:    more.after(reducedTo(t, 3, 1)),
 			entry: terminatedOn(t, "2027-04-30"),
-			says:  "2027-05-01 以后才有",
+			says:  "2027-05-01 以后，解除日期不得早于",
 		},
 		"an unused supplement": {
 			in:    more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)),

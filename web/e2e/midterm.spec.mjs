@@ -49,10 +49,10 @@ it("takes a recall only from enough people", () =>
     await page.getByRole("radio", { name: /^有选举权的居民/ }).check();
     await page.locator("#f_signed").fill("239");
     await page.locator("#f_all").fill("2400");
-    await page.getByText("须至少有 240 人").first().waitFor();
+    await page.getByText("至少需 240 人").first().waitFor();
     await shot(page, "recall-form-wide");
     await page.locator("#f_signed").fill("240");
-    await page.getByText("须至少有 240 人").first().waitFor({ state: "detached" });
+    await page.getByText("至少需 240 人").first().waitFor({ state: "detached" });
     await page.getByRole("button", { name: "提交核实" }).click();
     await page.waitForURL(/\/cases\/XW-BM/);
     number = decodeURIComponent(page.url().split("/").at(-1));

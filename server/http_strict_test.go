@@ -255,7 +255,7 @@ func TestRefusalsNameFieldsInChinese(t *testing.T) {
 			method: "POST",
 			path:   "/tasks/x.1/actions",
 			body:   `{"action":"transfer","target":{}}`,
-			detail: "「交给谁」的「单位」未填写。",
+			detail: "「接收人」的「单位」未填写。",
 			field:  "target.unit",
 		},
 		{

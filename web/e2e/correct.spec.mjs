@@ -67,7 +67,7 @@ for (const size of ["wide", "phone"]) {
         assert.match((await page.locator(".act > *").first().textContent()) ?? "", /请写明文号/);
         const legal = page.locator("#f_legal");
         await legal.waitFor();
-        await page.locator(".field-errors", { hasText: "须更正" }).waitFor();
+        await page.locator(".field-errors", { hasText: "审查意见要求更正此项" }).waitFor();
         assert.equal(await page.locator("#f_title").count(), 0, "what is not disputed is folded");
         await seen(page, "correct");
         await legal.fill("统计年报制度（统字〔2026〕9号）");

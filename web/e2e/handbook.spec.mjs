@@ -69,12 +69,12 @@ it("is searched without signing in, and prints without its frame", () =>
       await page.goto("/handbook");
       await title(page, "使用手册").waitFor();
       await both(page, "handbook-contents");
-      await page.getByLabel("搜索手册").fill("怎么更正计票单");
-      const hit = page.getByRole("link", { name: "投票和计票 › 更正已经公布的计票单" });
+      await page.getByLabel("搜索手册").fill("怎么录入计票单");
+      const hit = page.getByRole("link", { name: "投票和计票 › 录入计票单" });
       await hit.waitFor();
       await both(page, "handbook-search");
       await hit.click();
-      const heading = title(page, "更正已经公布的计票单");
+      const heading = title(page, "录入计票单");
       await heading.waitFor();
       await page.waitForFunction(() => scrollY > 0);
       const { y } = await heading.boundingBox();

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -168,9 +167,6 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 	for _, f := range d.Form {
 		if d.PublishesField(f.Name) {
 			posted += "「" + f.Title + "」"
-		}
-		if f.At == "" && f.Type == procedure.FieldPhone && !f.Optional {
-			notice.Text = strings.Replace(notice.Text, "电话可以不留；留了只给", "电话只给", 1)
 		}
 	}
 

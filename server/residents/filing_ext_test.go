@@ -121,7 +121,7 @@ func TestAComplainerHasHisOwnNotice(t *testing.T) {
 	w := servertest.New(t)
 	w.TakesReports()
 	form := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))[0]
-	const readers = "所在的社区、街道和承办单位看得到"
+	const readers = "所在社区、街道和承办单位可查看"
 	require.Contains(t, form.Notice.Text, readers)
 	require.NotContains(t, form.Complaint.Notice.Text, readers)
 	require.Contains(t, form.Complaint.Notice.Text, "不经过所在的社区")
@@ -141,12 +141,10 @@ func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
 
 	report, application := forms[0], forms[1]
 	require.Equal(t, []bool{false, true}, []bool{report.Application, application.Application})
-	require.Contains(t, report.Notice.Text, "电话可以不留")
 	require.NotContains(t, report.Notice.Text, "将予以公开")
-	require.NotContains(t, application.Notice.Text, "电话可以不留")
-	require.Contains(t, application.Notice.Text, "一直保存。办理中需要公示的，「"+d.Field("place").Title+"」将予以公开。")
+	require.Contains(t, application.Notice.Text, "永久保存。办理中需要公示的，「"+d.Field("place").Title+"」将予以公开。")
 	for _, text := range []string{report.Notice.Text, report.Complaint.Notice.Text, application.Notice.Text} {
-		require.Contains(t, text, "监督和管理系统的人")
+		require.Contains(t, text, "监督和系统管理人员")
 	}
 }
 

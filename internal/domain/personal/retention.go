@@ -53,21 +53,21 @@ func (p Periods) Days(part Part) int {
 // Notice returns the residents' current privacy notice, with this installation's periods.
 func (p Periods) Notice() Notice {
 	n := CurrentNotice(Resident)
-	n.Text += fmt.Sprintf("办结以后，电话%s，姓名和住址%s。", retentionText(p.Days(Phones)), retentionText(p.Names))
+	n.Text += fmt.Sprintf("办结后，电话%s，姓名和住址%s。", retentionText(p.Days(Phones)), retentionText(p.Names))
 	return n
 }
 
 // FilerNotice returns the current privacy notice of a Reporter or a Complainer, with this installation's period.
 func (p Periods) FilerNotice(a Audience) Notice {
 	n := CurrentNotice(a)
-	n.Text += fmt.Sprintf("电话等保密的栏目加密存放，办结以后%s。", retentionText(p.Private))
+	n.Text += fmt.Sprintf("电话等保密的填写项加密存放，办结后%s。", retentionText(p.Private))
 	return n
 }
 
 func retentionText(days int) string {
 	switch {
 	case days == 0:
-		return "一直保存"
+		return "永久保存"
 	case days%365 == 0:
 		return fmt.Sprintf("保存 %d 年", days/365)
 	}

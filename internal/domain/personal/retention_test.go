@@ -14,10 +14,10 @@ func TestResidentsAreToldThePeriods(t *testing.T) {
 	t.Parallel()
 	for p, want := range map[personal.Periods]string{
 		{Phones: 365, Names: 2190}: "电话保存 1 年，姓名和住址保存 6 年。",
-		{Phones: 90}:               "电话保存 90 天，姓名和住址一直保存。",
+		{Phones: 90}:               "电话保存 90 天，姓名和住址永久保存。",
 		{Names: 730}:               "电话保存 2 年，姓名和住址保存 2 年。",
 		{Phones: 1000, Names: 730}: "电话保存 2 年，姓名和住址保存 2 年。",
-		{}:                         "电话一直保存，姓名和住址一直保存。",
+		{}:                         "电话永久保存，姓名和住址永久保存。",
 	} {
 		require.Contains(t, p.Notice().Text, want)
 	}

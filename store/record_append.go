@@ -219,7 +219,7 @@ func skipStoredEvents(tx *gorm.DB, chain chainRow, events []procedure.Event) ([]
 	}
 	for i, e := range stored {
 		if !isSameEvent(e, events[i]) {
-			return nil, db.Conflict(CodeConflict, "第 %d 项已有不同的记录，记录不可更改", e.Seq)
+			return nil, db.Conflict(CodeConflict, "第 %d 条办理记录已存在且与本次提交不一致，不可覆盖", e.Seq)
 		}
 	}
 	return events[len(stored):], nil

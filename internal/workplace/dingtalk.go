@@ -182,7 +182,7 @@ func (d *dingTalk) Identify(ctx context.Context, code string) (string, error) {
 		return "", err
 	}
 	if got.Result.Account == "" {
-		return "", &Error{Class: Outsider, Reason: "不是本单位钉钉的成员"}
+		return "", &Error{Class: Outsider, Reason: "该用户未加入本单位的钉钉组织"}
 	}
 	_, err := d.readActiveMember(ctx, got.Result.Account)
 	return got.Result.Account, err

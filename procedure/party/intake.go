@@ -163,7 +163,7 @@ func (i intake) checkMayStart(
 			found.Block("party.running", field, "本社区党组织的换届 %s 尚未办结", r.Number)
 		case slices.Contains(merged, other.electingCommunity(r.Unit)):
 			found.Block("party.running", field,
-				"并入本社区的原社区尚有党组织换届 %s 在办：请先终止该办件，再办理合并后的换届", r.Number)
+				"被合并社区的党组织换届办件 %s 尚未办结，请先终止该办件，再办理合并后的换届", r.Number)
 		}
 	}
 

@@ -26,8 +26,8 @@ type Report struct {
 	Day      time.Time       `doc:"投票日" help:"本次投票的日期"`
 	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或居民代表"`
 	Voters   int64           `doc:"名单人数" help:"有权投票的人数"`
-	Issued   int64           `doc:"发出选票" help:"计入结果的各站合计"`
-	Returned int64           `doc:"收回选票" help:"计入结果的各站合计"`
+	Issued   int64           `doc:"发出选票" help:"纳入计票的各投票站合计数"`
+	Returned int64           `doc:"收回选票" help:"纳入计票的各投票站合计数"`
 	Turnout  string          `doc:"参加投票" help:"参加的人数、比例和法定的最少人数"`
 	Stations []ReportStation `doc:"投票站" help:"每个投票站、流动票箱一项"`
 	Offices  []ReportOffice  `doc:"职务,required" help:"各职务的得票"`

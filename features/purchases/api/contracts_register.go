@@ -209,7 +209,7 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 	case cancelled && !annuls:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
 	case annuls && !cancelled:
-		return procedure.Invalidf(contracts.CodePurchase, "采购 %s 未撤销本合同，请选择其他解除事由。", b.Case)
+		return procedure.Invalidf(contracts.CodePurchase, "采购办件 %s 中无撤销本合同的决定，请选择其他解除事由。", b.Case)
 	}
 
 	return nil

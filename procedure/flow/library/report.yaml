@@ -4,7 +4,7 @@ format: 6
 name: 我要报事
 summary: 居民反映的问题由网格、社区、街道、区逐级办理，限时答复并回访。
 duration: 自登记起 5 个工作日，紧急的 24 小时
-prepare: [问题内容及发生地点, 居民的电话（选填）]
+prepare: [问题内容及发生地点, 联系电话（选填）]
 prefix: BS
 starts: [hotline, staff.community]
 public: true

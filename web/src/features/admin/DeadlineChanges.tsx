@@ -34,7 +34,7 @@ export function DeadlineChanges({ changes, total, choice, onChoose }: Props) {
       </p>
       {firm.length > 1 && (
         <Checkbox checked={all} onChange={(e) => choose(e.target.checked ? firm : [])}>
-          已确定的期限全部重算（{firm.length} 件办件）
+          重算全部已确定的期限（共 {firm.length} 件）
         </Checkbox>
       )}
       <ul className="changes">

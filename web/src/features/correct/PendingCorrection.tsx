@@ -26,7 +26,7 @@ function Proposal({ detail }: { detail: CaseDetail }) {
     .map((t) => postTitle(t.holder));
   const isDay = Boolean(correction?.task); // an answer waits for the confirmation of its earlier day
   const title = isDay ? "办理日期待确认" : "更正待确认";
-  const meanwhile = correction?.holds ? "确认前，内容不变，其他待办暂不能办理。" : "确认前，内容不变。";
+  const meanwhile = correction?.holds ? "更正经确认后生效，确认前其他待办暂停办理。" : "更正经确认后生效。";
   const withdraw = (proposal: number) =>
     withdrawal.mutateAsync(proposal).then(
       () => message.success("已撤回，内容不变"),

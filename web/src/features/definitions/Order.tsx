@@ -52,7 +52,7 @@ export function Order({ dryRun }: { dryRun: ReactNode }) {
   const missing = drawn || error ? <p>暂时无法生成流程图。请先修改检查发现的问题，或刷新页面。</p> : <Skeleton active />;
   return (
     <div className="def-order">
-      <p className="muted">{readOnly ? "点击环节查看详情。" : "点击环节进行修改，点击加号插入步骤。"}</p>
+      <p className="muted">{readOnly ? "点击环节查看详情。" : "点击环节进行修改，点击加号添加环节。"}</p>
       {graph ? <FlowPicture graph={graph} selected={selected} onSelect={select} /> : missing}
       <div className="def-columns">
         {at && <LineItem key={at.name} at={at} onInsert={insert} />}

@@ -48,7 +48,7 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                         {o.woman_first
                           ? `达到当选票数，未当选；妇女成员${o.woman_first}优先当选`
                           : isTiedForOpenSeat(o, v.for)
-                            ? "达到当选票数，票数相同，本次未能确定当选"
+                            ? "已达到当选票数，因得票相等，本次未能确定当选"
                             : "达到当选票数，未列入本次当选名单"}
                       </span>
                     ) : null}

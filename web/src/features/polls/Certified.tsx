@@ -121,7 +121,7 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
       </div>
       <PlainTable
         className="plain-table certified-table"
-        caption="认证的票数"
+        caption="平台认证的计票结果"
         titles={["表决意见", `${headUnit(poll.options.counting)}数`, owner && "面积（平方米）"]}
       >
         {choices.map((k) => (

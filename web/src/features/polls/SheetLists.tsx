@@ -66,7 +66,7 @@ export function MarkedSheets({ poll }: { poll: Poll }) {
         />
       )}
       <List poll={poll} state="late" title="截止后录入" hint="以下表决票由录入人登记为截止前收到，已计票。请监票人核对原票。" />
-      <List poll={poll} state="aside" title="不计入及重新录入记录" hint={asideHint(poll)} />
+      <List poll={poll} state="aside" title="不予计票及重新录入的表决票" hint={asideHint(poll)} />
     </>
   );
 }

@@ -89,7 +89,7 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
         </Button>
         {vacancies.length > 0 && (
           <span className="muted">
-            空缺岗位可稍后补任，补任前相关办件无法流转，听取意见和会审环节期满后继续流转。人员表以外的人员，请在
+            空缺岗位可稍后补任。空缺期间，相关办件暂停流转；但听取意见和会审环节期满后自动流转。人员表以外的人员，请在
             <Link to="/admin/users">账号与岗位</Link>中新建账号并任职
           </span>
         )}

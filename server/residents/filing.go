@@ -155,7 +155,7 @@ func audienceOf(d *flow.Definition) personal.Audience {
 	return personal.Applicant
 }
 
-// privacyNotice returns the privacy notice for audience a, adapted to d's retention and phone field. It appends what
+// privacyNotice returns the privacy notice for audience a, adapted to d's retention. It appends what
 // the SMS provider receives, which fields are published, and which private fields can be inferred from open ones.
 func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) personal.Notice {
 	periods, posted := s.Periods, ""

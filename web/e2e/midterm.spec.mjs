@@ -82,11 +82,7 @@ it("has the vote on it counted by two people", async () => {
     await at.visit(size, async (page) => {
       await enter(page, who, `/elections/${encodeURIComponent(number)}`);
       await page.getByRole("button", { name: /一站：录入/ }).click();
-      assert.equal(
-        await page.getByRole("button", { name: "添加另选他人" }).count(),
-        0,
-        "nobody else can be recalled",
-      );
+      assert.equal(await page.getByRole("button", { name: "添加另选他人" }).count(), 0, "nobody else can be recalled");
       for (const [label, n] of Object.entries({
         发出选票: 1410,
         收回选票: 1400,
@@ -186,10 +182,7 @@ it("opens a by-election by itself when too few members are left, and asks for no
     await shot(page, "by-election-roll-wide");
   });
   const listed = { ...(await form(elects, child)), voters: 60 };
-  await assert.rejects(
-    play.answer(elects, child, "roll", "submit", { form: listed }),
-    /名单共 3 人，当前填写为 60 人/,
-  );
+  await assert.rejects(play.answer(elects, child, "roll", "submit", { form: listed }), /名单共 3 人，当前填写为 60 人/);
   await play.answer(elects, child, "roll", "submit", { form: { ...listed, voters: 3 } });
   await play.comes(elects, child, "nomination");
   await at.visit("wide", async (page) => {

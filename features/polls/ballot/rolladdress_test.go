@@ -83,7 +83,7 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 		assert.Equal(t, want, homes(report), head)
 		assert.Empty(t, report.Unused, head)
 		require.NotEmpty(t, report.Notes, head)
-		assert.Equal(t, "“"+head+"”列的内容为房屋坐落，按房屋坐落读", report.Notes[0].Text)
+		assert.Equal(t, "“"+head+"”列的内容为房屋坐落，按房屋坐落读取", report.Notes[0].Text)
 	}
 
 	report := read(t, "a.csv", located("房号", "1-1-101", "2-1-101"), rules.ByOwner)

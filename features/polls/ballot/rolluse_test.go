@@ -28,7 +28,7 @@ func TestUses(t *testing.T) {
 		rows := []row{owned("0001"), owned("0002", "用途", word), owned("0003", "用途", word)}
 		open := brought(t, rules.ByOwner, "", rows...)
 		require.Len(t, open.Questions, 1, word)
-		assert.Contains(t, open.Questions[0].Text, "第 3 行的用途是“"+word+"”")
+		assert.Contains(t, open.Questions[0].Text, "第 3 行的用途为“"+word+"”")
 		for answer, use := range map[string]rules.UnitUse{
 			"非住宅": rules.NonResidential,
 			"住宅":  rules.Residential,

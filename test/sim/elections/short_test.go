@@ -248,7 +248,11 @@ func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *t
 		byCandidate["proxies"] = []sim.Object{{"voter": ShortVoterName(150), "agent": "主甲"}}
 		e.Refused(e.Try(e.Organiser, "final", "submit", byCandidate), "election.proxy", "主甲是候选人")
 
-		e.Refused(e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "stand_down"}), "amend.closed", "仅可在正式候选人公布后")
+		e.Refused(
+			e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "stand_down"}),
+			"amend.closed",
+			"仅可在正式候选人公布后",
+		)
 		e.Submit("final", ShortArrangements())
 		require.NotContains(t, e.OpenStages(), "stand_down")
 

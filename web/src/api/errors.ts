@@ -54,9 +54,7 @@ export async function errorOf(response: Response): Promise<ApiError> {
     problem = { code: "gateway" };
   }
   const message =
-    problem.detail ||
-    general[response.status] ||
-    "服务暂时不可用，操作未完成，请稍后重试；如持续出现，请联系管理员。";
+    problem.detail || general[response.status] || "服务暂时不可用，操作未完成，请稍后重试；如持续出现，请联系管理员。";
   const fields = (problem.errors ?? []).map((e) => ({
     path: e.path ?? e.location ?? "",
     code: e.code ?? "",

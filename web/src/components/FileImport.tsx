@@ -95,9 +95,7 @@ export function FileImport<R extends Summary>({
   return (
     <section className="panel panel-pad stack" aria-labelledby="import-title">
       <h2 id="import-title">{title}</h2>
-      <p className="muted">
-        {read ? "系统已识别各列含义，如有误可点击列或单元格修改。确认前不保存任何内容。" : hint}
-      </p>
+      <p className="muted">{read ? "系统已识别各列含义，如有误可点击列或单元格修改。确认前不保存任何内容。" : hint}</p>
       <div className="row">
         <FileButton
           type={read ? "default" : "primary"}

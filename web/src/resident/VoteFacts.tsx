@@ -181,9 +181,7 @@ function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
   const ballot = ballots[0];
   switch (poll.state) {
     case "preparing":
-      return poll.opens
-        ? `表决尚未开始，${longMoment(poll.opens)}起可以表决。`
-        : "表决尚未开始，开始时间另行公布。";
+      return poll.opens ? `表决尚未开始，${longMoment(poll.opens)}起可以表决。` : "表决尚未开始，开始时间另行公布。";
     case "open":
       if (!ballot) {
         return "当前无法在网上表决。如有疑问，请联系组织者。";

@@ -73,7 +73,9 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
         <Alert
           className="document-note"
           type="info"
-          title={current ? "本文书已按现行模板重新排版，内容和日期不变。" : "本区模板已更新，本文书仍按成文时的模板排版。"}
+          title={
+            current ? "本文书已按现行模板重新排版，内容和日期不变。" : "本区模板已更新，本文书仍按成文时的模板排版。"
+          }
           action={
             <Button size="small" onClick={() => set({ current: current ? undefined : "1" })}>
               {current ? "使用原模板" : "使用现行模板"}

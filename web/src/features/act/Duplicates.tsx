@@ -28,9 +28,7 @@ export default function Duplicates({ task, joining, value, onChange }: Props) {
   if (!joining) {
     const [first, ...others] = all.filter((d) => d.likely);
     const more = others.length > 0 ? `，另有 ${others.length} 件相似办件` : "";
-    return first ? (
-      <Alert type="info" showIcon title={`疑似重复办件：${first.number} ${first.title}${more}`} />
-    ) : null;
+    return first ? <Alert type="info" showIcon title={`疑似重复办件：${first.number} ${first.title}${more}`} /> : null;
   }
   return (
     <div className="field" id="join" tabIndex={-1}>

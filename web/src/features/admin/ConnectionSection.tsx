@@ -98,8 +98,8 @@ function Item({
       <div>
         <p>{c.url ? `发往 ${c.url.split("?")[0]}${c.has_token ? "，附带令牌" : ""}` : "不发送消息"}</p>
         <p className="muted">
-          {c.account ? `通过账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "无需答复"} ·{" "}
-          {c.used_by.length > 0 ? `用于：${c.used_by.join("、")}` : "暂无事项使用"}
+          {c.account ? `通过账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "无需答复"}{" "}
+          · {c.used_by.length > 0 ? `用于：${c.used_by.join("、")}` : "暂无事项使用"}
         </p>
         {c.problem && <Alert type="warning" showIcon title={c.problem} />}
         {trial.data && (
@@ -183,14 +183,14 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
       >
         <Input maxLength={20} autoComplete="off" placeholder="如：城运平台" disabled={Boolean(c)} />
       </Form.Item>
-      <Form.Item
-        name="url"
-        label="接收地址"
-        extra="由对方提供，主机须由运维人员列入允许名单。仅接收答复时无需填写。"
-      >
+      <Form.Item name="url" label="接收地址" extra="由对方提供，主机须由运维人员列入允许名单。仅接收答复时无需填写。">
         <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder="https://" />
       </Form.Item>
-      <Form.Item name="token" label="对方提供的令牌" extra="仅在对方要求携带令牌（Bearer）时填写。令牌加密保存，不再显示。">
+      <Form.Item
+        name="token"
+        label="对方提供的令牌"
+        extra="仅在对方要求携带令牌（Bearer）时填写。令牌加密保存，不再显示。"
+      >
         <Input.Password
           maxLength={2000}
           autoComplete="new-password"

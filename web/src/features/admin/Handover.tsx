@@ -53,9 +53,7 @@ export function Handover({ user }: { user: string }) {
               onCancel={() => setOpen(false)}
             >
               <Work of={w} />
-              <Field label="接任人">
-                {(id) => <UserSelect id={id} value={to} onChange={setTo} without={user} />}
-              </Field>
+              <Field label="接任人">{(id) => <UserSelect id={id} value={to} onChange={setTo} without={user} />}</Field>
             </ReasonForm>
           )}
         </Loaded>

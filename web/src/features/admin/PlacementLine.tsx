@@ -52,7 +52,11 @@ export function PlacementLine({ post, waiting, onDone }: { post: Post; waiting: 
           <Form.Item name="heads_office" valuePropName="checked">
             <Checkbox>担任本科室负责人</Checkbox>
           </Form.Item>
-          <Form.Item name="superior" label="分管领导" extra="未填写时默认为科室负责人的上级；均未设置时，由单位负责人审批。">
+          <Form.Item
+            name="superior"
+            label="分管领导"
+            extra="未填写时默认为科室负责人的上级；均未设置时，由单位负责人审批。"
+          >
             <Select<string, Choice>
               {...field}
               allowClear

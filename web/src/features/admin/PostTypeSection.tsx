@@ -92,7 +92,9 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
           <ConfirmRemoval
             title={`删除「${post.title}」`}
             description={
-              post.holders > 0 ? `在任的 ${post.holders} 人将同时免去该岗位，无其他岗位的人员将无法登录。` : "该岗位暂无任职人员。"
+              post.holders > 0
+                ? `在任的 ${post.holders} 人将同时免去该岗位，无其他岗位的人员将无法登录。`
+                : "该岗位暂无任职人员。"
             }
             okText="删除"
             onConfirm={() => remove.mutate()}
@@ -134,7 +136,9 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
       initial={{ title: post?.title, level: post?.level, duties: post?.duties ?? [] }}
       create={save}
       list={["users"]}
-      onCreated={() => message.success(post ? "已修改，对在任人员立即生效" : "岗位已新设，请在「账号与岗位」中安排任职")}
+      onCreated={() =>
+        message.success(post ? "已修改，对在任人员立即生效" : "岗位已新设，请在「账号与岗位」中安排任职")
+      }
       onClose={onClose}
     >
       <Form.Item name="title" label="名称" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>

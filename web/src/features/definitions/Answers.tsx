@@ -167,7 +167,10 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
         </FormRow>
       )}
       {a.means !== "refusal" && (
-        <FormRow lead="复核" hint={a.overrules && "适用于复查、裁定等。作出该答复后，其他环节不同意的办件仍可获得批准。"}>
+        <FormRow
+          lead="复核"
+          hint={a.overrules && "适用于复查、裁定等。作出该答复后，其他环节不同意的办件仍可获得批准。"}
+        >
           <CheckField label="推翻此前的否决意见" value={a.overrules} onChange={(overrules) => put({ overrules })} />
         </FormRow>
       )}
@@ -245,11 +248,7 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
             onChange={(n) => onChange({ ...value, least: n && n > 1 ? n : undefined })}
           />
           <span>位，最多</span>
-          <NumberField
-            label="最多人数"
-            value={value.people}
-            onChange={(n) => onChange({ ...value, people: n || 1 })}
-          />
+          <NumberField label="最多人数" value={value.people} onChange={(n) => onChange({ ...value, people: n || 1 })} />
           <span>位，称为</span>
           <TextField
             label="所选人员的称谓"

@@ -81,7 +81,10 @@ export function Basics() {
           />
         </FormRow>
         {(d.public || d.appeal) && (
-          <FormRow lead="救济途径" hint="该内容载入不予批准告知书。可申请复议、起诉或复查的，请按本事项的法律依据写明。">
+          <FormRow
+            lead="救济途径"
+            hint="该内容载入不予批准告知书。可申请复议、起诉或复查的，请按本事项的法律依据写明。"
+          >
             <TextField
               label="救济途径"
               value={d.appeal}

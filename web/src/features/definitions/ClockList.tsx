@@ -82,10 +82,7 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
           onChange={(from) => put({ from: from || undefined })}
         />
       </FormRow>
-      <FormRow
-        lead="截止日期"
-        hint="如热线要求的办结日期。所填日期早于上述期限的，以该日期为准。该字段不由居民填写。"
-      >
+      <FormRow lead="截止日期" hint="如热线要求的办结日期。所填日期早于上述期限的，以该日期为准。该字段不由居民填写。">
         <SelectField
           label="截止日期"
           value={k.until}

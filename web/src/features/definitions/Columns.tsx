@@ -101,7 +101,11 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
               {(c.type === "text" || c.unique) && (
                 <CheckField label="各行不得重复" value={c.unique} onChange={(unique) => put({ ...c, unique })} />
               )}
-              <CheckField label="不在文书中打印" value={c.unprinted} onChange={(unprinted) => put({ ...c, unprinted })} />
+              <CheckField
+                label="不在文书中打印"
+                value={c.unprinted}
+                onChange={(unprinted) => put({ ...c, unprinted })}
+              />
               {c.type === "date" && (
                 <CheckField
                   label="不晚于填写当天"

@@ -79,9 +79,7 @@ export function Component() {
             <Doubts />
             <section className="panel" aria-labelledby="def-own">
               <h2 id="def-own">本区事项</h2>
-              {items.length === 0 && (
-                <EmptyState title="暂无自定义事项" hint="系统管理员可复制下方模板新建事项。" />
-              )}
+              {items.length === 0 && <EmptyState title="暂无自定义事项" hint="系统管理员可复制下方模板新建事项。" />}
               <ul className="def-rows">
                 {[...items]
                   .sort((a, b) => urgency(b) - urgency(a))

@@ -237,9 +237,7 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
               maxLength={40}
               locked={locked}
               onChange={(title) =>
-                title && !titles.includes(title)
-                  ? put(i, { ...c, title })
-                  : message.warning("选项不得为空或重复。")
+                title && !titles.includes(title) ? put(i, { ...c, title }) : message.warning("选项不得为空或重复。")
               }
             />
             <span className="def-group">

@@ -23,9 +23,7 @@ function setWords(d: Definition, f: Field): string {
 function aboutField(d: Definition, f: Field): string {
   const parts = [
     fieldTypes[f.type],
-    f.computed
-      ? `自动计算：${methodWords[methodOf(f.computed)]}`
-      : f.type !== "yes" && (f.optional ? "选填" : "必填"),
+    f.computed ? `自动计算：${methodWords[methodOf(f.computed)]}` : f.type !== "yes" && (f.optional ? "选填" : "必填"),
     f.at && `在「${placeOf(d, f.at)?.line.ask?.title ?? "？"}」${f.computed ? "计算" : "填写"}`,
     setWords(d, f),
     f.happened && happenedWords[f.happened],

@@ -65,12 +65,7 @@ export function LineForm({ at }: { at: Placed }) {
             <WhoInput label="抄送对象" at={at} value={copy.who} onChange={(who) => put({ copy: { ...copy, who } })} />
           </FormRow>
           <FormRow lead="说明">
-            <TextInput
-              label="抄送说明"
-              at={at}
-              value={copy.why}
-              onChange={(why) => put({ copy: { ...copy, why } })}
-            />
+            <TextInput label="抄送说明" at={at} value={copy.why} onChange={(why) => put({ copy: { ...copy, why } })} />
           </FormRow>
         </>
       )}
@@ -120,12 +115,7 @@ export function LineForm({ at }: { at: Placed }) {
             />
           </FormRow>
           <FormRow lead="说明">
-            <TextInput
-              label="办结说明"
-              at={at}
-              value={end.text}
-              onChange={(text) => put({ end: { ...end, text } })}
-            />
+            <TextInput label="办结说明" at={at} value={end.text} onChange={(text) => put({ end: { ...end, text } })} />
           </FormRow>
           <LetterInput at={at} value={end.letter} onChange={(letter) => put({ end: { ...end, letter } })} />
         </>
@@ -182,7 +172,11 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
           <CheckField label="至当日结束" value={w.through} onChange={(through) => onChange({ ...w, through })} />
         )}
         {!w.until && (
-          <PeriodInput label="等待时长" value={w.for ?? days(0)} onChange={(period) => onChange({ ...w, for: period })} />
+          <PeriodInput
+            label="等待时长"
+            value={w.for ?? days(0)}
+            onChange={(period) => onChange({ ...w, for: period })}
+          />
         )}
       </FormRow>
       <BasisInput value={w.basis} onChange={(basis) => onChange({ ...w, basis })} />
@@ -204,7 +198,10 @@ function EveryForm({ value: e, onChange }: Of<"every">) {
         <NumberField label="次数" value={e.times || undefined} onChange={(times = 0) => onChange({ ...e, times })} />
         <span>次</span>
       </FormRow>
-      <FormRow lead="填写" hint={e.separate ? "各期填写内容均保留，数字和金额自动合计。" : "后一期填写的内容覆盖前一期。"}>
+      <FormRow
+        lead="填写"
+        hint={e.separate ? "各期填写内容均保留，数字和金额自动合计。" : "后一期填写的内容覆盖前一期。"}
+      >
         <CheckField label="每期分别填写" value={e.separate} onChange={(separate) => onChange({ ...e, separate })} />
       </FormRow>
       <BasisInput value={e.basis} onChange={(basis) => onChange({ ...e, basis })} />

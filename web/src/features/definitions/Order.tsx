@@ -49,7 +49,8 @@ export function Order({ dryRun }: { dryRun: ReactNode }) {
   const at = placeOf(d, opened);
   // A conditional end has a different id in the chart than in the definition.
   const selected = graph?.steps.find((s) => s.id.endsWith(`:${opened}`))?.id ?? opened;
-  const missing = drawn || error ? <p>暂时无法生成流程图。请先修改检查发现的问题，或刷新页面。</p> : <Skeleton active />;
+  const missing =
+    drawn || error ? <p>暂时无法生成流程图。请先修改检查发现的问题，或刷新页面。</p> : <Skeleton active />;
   return (
     <div className="def-order">
       <p className="muted">{readOnly ? "点击环节查看详情。" : "点击环节进行修改，点击加号添加环节。"}</p>

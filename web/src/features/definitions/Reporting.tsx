@@ -42,7 +42,10 @@ export function ReportingBasics() {
   return (
     <>
       {(d.public || Boolean(d.urgent?.length)) && (
-        <FormRow lead="紧急事项" hint="办件标题标注紧急，向居民显示报警电话，超期立即报告上级。期限在各环节和时限中另行设置。">
+        <FormRow
+          lead="紧急事项"
+          hint="办件标题标注紧急，向居民显示报警电话，超期立即报告上级。期限在各环节和时限中另行设置。"
+        >
           <Conditions
             always="不区分紧急程度"
             subjects={subjectsOf(d).filter((o) => filed.some((f) => f.name === o.value))}
@@ -52,7 +55,10 @@ export function ReportingBasics() {
         </FormRow>
       )}
       {(d.public || d.triage) && (
-        <FormRow lead="待分派" hint="热线转入的办件可缺少首个环节可更正的字段，系统将自动勾选所选标记，交由该环节补填。">
+        <FormRow
+          lead="待分派"
+          hint="热线转入的办件可缺少首个环节可更正的字段，系统将自动勾选所选标记，交由该环节补填。"
+        >
           <SelectField
             label="待分派标记字段"
             value={d.triage}

@@ -58,12 +58,7 @@ export function ScheduleInput() {
                 onChange={(n) => put({ month: Number(n) })}
               />
             )}
-            <SelectField
-              label="日期"
-              value={String(s.day)}
-              options={days}
-              onChange={(n) => put({ day: Number(n) })}
-            />
+            <SelectField label="日期" value={String(s.day)} options={days} onChange={(n) => put({ day: Number(n) })} />
           </Part>
           <Part>
             <span>为</span>

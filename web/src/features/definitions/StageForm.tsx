@@ -98,7 +98,11 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
           onChange={(silence) => put(silence ? { silence } : { silence, silence_when: undefined, coauthor: undefined })}
         />
         {s.silence && (
-          <Conditions always="适用于所有办件" value={s.silence_when} onChange={(tests) => put({ silence_when: tests })} />
+          <Conditions
+            always="适用于所有办件"
+            value={s.silence_when}
+            onChange={(tests) => put({ silence_when: tests })}
+          />
         )}
         {s.silence && (
           <CheckField

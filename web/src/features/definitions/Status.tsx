@@ -49,7 +49,9 @@ export function PublicAddress({ row }: { row: Row }) {
             {address}
           </a>
           <AddressWarning address={address} />
-          {reachOf(address) === "public" && <p className="muted">二维码可张贴于楼道或发送至居民群。发布新版本后，地址不变。</p>}
+          {reachOf(address) === "public" && (
+            <p className="muted">二维码可张贴于楼道或发送至居民群。发布新版本后，地址不变。</p>
+          )}
         </div>
       </Modal>
     </>

@@ -32,12 +32,7 @@ export function CallForm({ value: c, onChange }: Editing<NonNullable<Line["call"
   return (
     <>
       <FormRow lead="名称">
-        <TextField
-          label="步骤名称"
-          value={c.title}
-          maxLength={20}
-          onChange={(title) => onChange({ ...c, title })}
-        />
+        <TextField label="步骤名称" value={c.title} maxLength={20} onChange={(title) => onChange({ ...c, title })} />
       </FormRow>
       <ConnectionInput use="sends" value={c.connection} onChange={(connection) => onChange({ ...c, connection })} />
       <FormRow lead="发送" hint="办件编号始终发送，未选字段及上传的材料不发送。">

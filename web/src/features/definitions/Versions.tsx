@@ -61,7 +61,9 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
           <Button
             danger
             onClick={() =>
-              ask(`停用「${name}」？`, "停用后无法发起新办件，在办件不受影响。停用的事项可恢复使用。", "停用事项", () => retired(true))
+              ask(`停用「${name}」？`, "停用后无法发起新办件，在办件不受影响。停用的事项可恢复使用。", "停用事项", () =>
+                retired(true),
+              )
             }
           >
             停用事项

@@ -135,11 +135,7 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
       }
     >
       <div className="act">
-        <Refusals
-          type="info"
-          title={`已跳过 ${skipped.length} 件，相关待办已无需您办理，意见未记录。`}
-          of={skipped}
-        />
+        <Refusals type="info" title={`已跳过 ${skipped.length} 件，相关待办已无需您办理，意见未记录。`} of={skipped} />
         <Refusals type="warning" title={`${failed.length} 件办理失败。`} of={failed} />
         {rows.length > 0 && (
           <>

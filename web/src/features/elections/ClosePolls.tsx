@@ -13,9 +13,7 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
   const [open, setOpen] = useState(false);
   return (
     <div className="row">
-      <span className="muted">
-        名单所列 {ballot.voters} 人（居民代表会议为到会代表）均已投票的，可提前结束投票：
-      </span>
+      <span className="muted">名单所列 {ballot.voters} 人（居民代表会议为到会代表）均已投票的，可提前结束投票：</span>
       <Button onClick={() => setOpen(true)}>登记投票结束</Button>
       {open && <CloseDialog number={number} ballot={ballot.n} onCancel={() => setOpen(false)} />}
     </div>

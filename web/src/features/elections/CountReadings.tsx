@@ -20,7 +20,9 @@ export function CountReadings({ ballot }: { ballot: ElectionBallot }) {
       )}
       <details>
         <summary>录入记录（{readings.length} 次）</summary>
-        <p className="muted">历次录入均予保留，数据供监票人、街道和审计人员查看；计票单确定前，有录入权限的人员均无法查看。</p>
+        <p className="muted">
+          历次录入均予保留，数据供监票人、街道和审计人员查看；计票单确定前，有录入权限的人员均无法查看。
+        </p>
         {ballot.votes_withheld && (
           <p className="muted">为保护流动票箱选民的投票秘密，各计票单仅显示选票张数，得票仅公布合计。</p>
         )}

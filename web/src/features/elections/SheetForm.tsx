@@ -150,7 +150,8 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
     >
       <h3>{sheet.station}的计票单</h3>
       <p className="muted">
-        无票数的填 0；标注「选填」的项目未统计时可留空。按回车键进入下一格，按方向键移动；支持粘贴从 Excel 复制的数据区域。
+        无票数的填 0；标注「选填」的项目未统计时可留空。按回车键进入下一格，按方向键移动；支持粘贴从 Excel
+        复制的数据区域。
       </p>
       {Boolean(sheet.mobile) && (
         <Alert

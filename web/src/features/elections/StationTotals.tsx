@@ -36,7 +36,8 @@ export function StationTotals({ of: b }: { of: ElectionBallot }) {
             {waiting.length > 0 && <span className="day-why">不含尚未核对一致的{waiting.join("、")}</span>}
             {b.result && b.result.returned > returned && (
               <span className="day-why">
-                结果按 {b.result.returned} 张计算：作废票箱的 {b.result.returned - returned} 张计入参加投票人数，按无效票计
+                结果按 {b.result.returned} 张计算：作废票箱的 {b.result.returned - returned}{" "}
+                张计入参加投票人数，按无效票计
               </span>
             )}
           </dd>

@@ -12,9 +12,7 @@ export function DistrictWays({ choice, form }: { choice: NotifyChoice; form: Cho
           <span className="muted">{groups.length === 1 ? "各类消息" : kinds.join("、")}</span>
         </p>
       ))}
-      {groups.some(({ hasSms }) => hasSms) && (
-        <p className="muted">其他渠道未送达的待办，可能以短信补发。</p>
-      )}
+      {groups.some(({ hasSms }) => hasSms) && <p className="muted">其他渠道未送达的待办，可能以短信补发。</p>}
     </div>
   );
 }

@@ -78,10 +78,7 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
       <LoadedPages
         pages={pages}
         empty={
-          <EmptyState
-            title={only ? "暂无未读消息" : "暂无消息"}
-            hint="新待办、到期提醒、催办和抄送消息将在此显示。"
-          />
+          <EmptyState title={only ? "暂无未读消息" : "暂无消息"} hint="新待办、到期提醒、催办和抄送消息将在此显示。" />
         }
       >
         {(rows) => (

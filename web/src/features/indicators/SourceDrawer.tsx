@@ -47,7 +47,10 @@ export function SourceDrawer({ scores, of: i, onClose }: Props) {
             { value: "no", label: `未计入 ${whole - part}` },
           ]}
         />
-        <LoadedList query={pages} empty={<EmptyState title={shown === "no" ? "暂无未计入的记录" : "暂无已计入的记录"} />}>
+        <LoadedList
+          query={pages}
+          empty={<EmptyState title={shown === "no" ? "暂无未计入的记录" : "暂无已计入的记录"} />}
+        >
           {(items) => (
             <div>
               <ul className="indicator-items">

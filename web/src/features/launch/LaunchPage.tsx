@@ -74,10 +74,7 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
           {search ? (
             <EmptyState title={`可发起的事项中未找到「${search}」`} hint="请更换关键字，或清空搜索条件查看全部事项。" />
           ) : (
-            <EmptyState
-              title="本岗位暂无可发起的事项"
-              hint="如需发起，请联系系统管理员开通事项或任命相应岗位。"
-            />
+            <EmptyState title="本岗位暂无可发起的事项" hint="如需发起，请联系系统管理员开通事项或任命相应岗位。" />
           )}
         </div>
       )}

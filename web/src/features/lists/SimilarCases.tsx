@@ -19,7 +19,9 @@ export function SimilarCases({ detail }: { detail: CaseDetail }) {
     <Alert
       type="warning"
       showIcon
-      title={detail.filing.ui.counts ? "同一人另有办件，请先核对" : "已有相同工作事项的申请，请先核对，避免社区重复承担"}
+      title={
+        detail.filing.ui.counts ? "同一人另有办件，请先核对" : "已有相同工作事项的申请，请先核对，避免社区重复承担"
+      }
       description={
         <ul>
           {alike.slice(0, all ? alike.length : few).map((a) => (

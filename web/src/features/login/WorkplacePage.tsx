@@ -26,7 +26,9 @@ async function askDingTalk(corpId: string, clientId: string): Promise<string> {
   try {
     return await (await import("./dingTalkCode")).dingTalkCode(corpId, clientId);
   } catch {
-    throw refusal("未能从钉钉获取您的身份。请在钉钉中切换至本单位，从工作台或消息打开；如仍失败，请使用账号和密码登录。");
+    throw refusal(
+      "未能从钉钉获取您的身份。请在钉钉中切换至本单位，从工作台或消息打开；如仍失败，请使用账号和密码登录。",
+    );
   }
 }
 

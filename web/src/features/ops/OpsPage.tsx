@@ -153,9 +153,7 @@ function Nothing({ filtered, clear }: { filtered: boolean; clear: () => void }) 
     <EmptyState
       title="暂无受阻的办件"
       hint={
-        at
-          ? `最近一次检测：${moment(at)}。办件受阻时，原因和处置方式将在此列出。`
-          : "尚未检测，可点击「立即检测」。"
+        at ? `最近一次检测：${moment(at)}。办件受阻时，原因和处置方式将在此列出。` : "尚未检测，可点击「立即检测」。"
       }
     />
   );

@@ -52,9 +52,7 @@ export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props)
       onCancel={onCancel}
     >
       {remedy.next && <p className="act-next">{remedy.next}</p>}
-      {remedy.second && (
-        <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />
-      )}
+      {remedy.second && <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />}
       {/* Cases can be ticked only in a short list. A long one needs a batch. */}
       {cases.length > 1 && cases.length === incident.count && (
         <CaseChoice cases={cases} value={order.cases} onChange={(chosen) => change({ cases: chosen })} />

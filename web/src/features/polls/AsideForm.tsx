@@ -37,7 +37,13 @@ export function AsideForm({ number }: { number: string }) {
       <summary>登记不计入的表决票</summary>
       <PlainForm className="stack details-body" onSubmit={() => save.mutate(undefined, { onSuccess: clear })}>
         <p className="muted">已收到但无法计入的表决票，请注明原因。监票人可查看，张数随结果公布。</p>
-        <InputField label="不予计入的表决票票号" value={no} inputMode="numeric" maxLength={20} onChange={changeNumber} />
+        <InputField
+          label="不予计入的表决票票号"
+          value={no}
+          inputMode="numeric"
+          maxLength={20}
+          onChange={changeNumber}
+        />
         <Checkbox checked={mistyped} onChange={(e) => setMistyped(e.target.checked)}>
           票号录入有误，无此表决票（撤回录入，不计入公布的张数）
         </Checkbox>

@@ -31,8 +31,7 @@ export function Certified({ board }: { board: Board }) {
       {c && (
         <>
           <p>
-            {c.platform}，证书 {c.document}。
-            {waiting ? "已初录，待另一人复录，一致后生效。" : "两人录入一致，已生效。"}
+            {c.platform}，证书 {c.document}。{waiting ? "已初录，待另一人复录，一致后生效。" : "两人录入一致，已生效。"}
           </p>
           {!waiting && (
             <p className="num">

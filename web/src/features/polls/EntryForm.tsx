@@ -110,7 +110,12 @@ export function EntryForm<R>(props: Props<R>) {
     const voter = voterNumber(paper.number);
     const { choice } = paper;
     const lacksPhoto = needsPhoto && paper.photos.length === 0;
-    const wanting = [!voter && "票号", !choice && "表决意见（按 1、2 或 3）", lacksPhoto && "签名表决票的照片", ...missing];
+    const wanting = [
+      !voter && "票号",
+      !choice && "表决意见（按 1、2 或 3）",
+      lacksPhoto && "签名表决票的照片",
+      ...missing,
+    ];
     if (wanting.some(Boolean) || !choice) {
       setProblem(`请补充：${wanting.filter(Boolean).join("、")}。`);
       if (!voter) {

@@ -57,7 +57,9 @@ export function Secrecy({ board: { poll, secrecy } }: { board: Board }) {
         <Pair label="表决人告知内容">{secrecy.told}</Pair>
       </dl>
       {poll.opens && (poll.state === "preparing" || poll.state === "open") && (
-        <p className="muted">已张贴的公告、已发出的通知信和表决票未载明上述内容的，请在公告旁补充张贴，并在收票前告知表决人。</p>
+        <p className="muted">
+          已张贴的公告、已发出的通知信和表决票未载明上述内容的，请在公告旁补充张贴，并在收票前告知表决人。
+        </p>
       )}
       {poll.withhold_areas && exportable && !secrecy.restricted && (
         <p>

@@ -48,7 +48,12 @@ export function SheetButtons({ sheets, take }: ButtonsProps) {
 export function SheetLists({ poll }: { poll: Poll }) {
   return (
     <>
-      <List poll={poll} state="different" title="两次录入不一致" hint="以下表决票暂不计票，须由两人对照原票分别重新录入。" />
+      <List
+        poll={poll}
+        state="different"
+        title="两次录入不一致"
+        hint="以下表决票暂不计票，须由两人对照原票分别重新录入。"
+      />
       <List poll={poll} state="once" title="待复录" hint="经另一人复录后方可计票；入户票由见证人复录。" />
     </>
   );
@@ -65,7 +70,12 @@ export function MarkedSheets({ poll }: { poll: Poll }) {
           title="本次表决截止前可查看票数，录入人可能知悉票数差距。请监票人逐张核对原票。"
         />
       )}
-      <List poll={poll} state="late" title="截止后录入" hint="以下表决票由录入人登记为截止前收到，已计票。请监票人核对原票。" />
+      <List
+        poll={poll}
+        state="late"
+        title="截止后录入"
+        hint="以下表决票由录入人登记为截止前收到，已计票。请监票人核对原票。"
+      />
       <List poll={poll} state="aside" title="不予计票及重新录入的表决票" hint={asideHint(poll)} />
     </>
   );

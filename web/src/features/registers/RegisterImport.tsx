@@ -21,7 +21,11 @@ const queryOf = ({ register, kind, unit }: Target) => ({ register, kind, unit })
 const idOf = (t: Target) => `${t.register}/${t.kind}/${t.unit}`;
 
 const merging = { case: "每行单独登记", field: "按证件号码合并", name: "按名称合并" };
-const readers = { case: "有权查看本单位办件的人员", posts: "有权查看本单位办件的人员和指定岗位", district: "全区工作人员" };
+const readers = {
+  case: "有权查看本单位办件的人员",
+  posts: "有权查看本单位办件的人员和指定岗位",
+  district: "全区工作人员",
+};
 
 /** The registers into which the session may import. */
 export function useTargets() {

@@ -78,7 +78,11 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
           list={systemsKey}
           onClose={() => setIssuing(false)}
         >
-          <Form.Item name="days" label="有效期" extra="可同时持有两个有效令牌。请先签发新令牌，待对方更换后再吊销旧令牌。">
+          <Form.Item
+            name="days"
+            label="有效期"
+            extra="可同时持有两个有效令牌。请先签发新令牌，待对方更换后再吊销旧令牌。"
+          >
             <Select options={lifetimes.map((value) => ({ value, label: `${value} 天` }))} />
           </Form.Item>
         </CreateModal>

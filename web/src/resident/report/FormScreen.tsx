@@ -90,9 +90,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
         save({ unsure: draft.unsure });
         refused(error);
       } else {
-        setProblem(
-          `${error instanceof ApiError && error.status === 0 ? "网络异常" : "系统暂无响应"}，${unsureWords}`,
-        );
+        setProblem(`${error instanceof ApiError && error.status === 0 ? "网络异常" : "系统暂无响应"}，${unsureWords}`);
       }
     } finally {
       setPercent(undefined);

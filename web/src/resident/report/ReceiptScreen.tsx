@@ -24,15 +24,14 @@ export function ReceiptScreen({ receipt, title, changed, application, go }: Prop
       {changed && <Problem>您此前已提交成功，将按该次内容办理。此后的修改未提交，也未重复登记。</Problem>}
       <Slip report={report} />
       <p>
-        {isKept(receipt.code)
-          ? "本机已保存查询码。建议另行抄写或截屏保存，"
-          : "本机未保存查询码。请抄写或截屏保存，"}
+        {isKept(receipt.code) ? "本机已保存查询码。建议另行抄写或截屏保存，" : "本机未保存查询码。请抄写或截屏保存，"}
         丢失后无法补发。
       </p>
       {receipt.texted && <p>编号和结果将以短信发送至您的手机，夜间不发送。短信不含查询码。</p>}
       {application && (
         <p>
-          收到申请不代表已批准。{receipt.texted ? "" : "办理进展不另发短信通知，"}请于几日后凭查询码查看需补正的材料和办理结果。
+          收到申请不代表已批准。{receipt.texted ? "" : "办理进展不另发短信通知，"}
+          请于几日后凭查询码查看需补正的材料和办理结果。
         </p>
       )}
       <button

@@ -27,7 +27,9 @@ export function Slip({ report }: { report: SavedReport }) {
         <br />
         <span className="r-code">{report.number}</span>
       </p>
-      <p className="r-quiet">任何人凭查询码都能{powersOf(report)}，请仅提供给您信任的人。工作人员询问时，提供办件编号即可。</p>
+      <p className="r-quiet">
+        任何人凭查询码都能{powersOf(report)}，请仅提供给您信任的人。工作人员询问时，提供办件编号即可。
+      </p>
     </div>
   );
 }

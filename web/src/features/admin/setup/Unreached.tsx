@@ -30,8 +30,7 @@ export function Unreached({ people }: { people: People }) {
         );
       })}
       <p className="muted">
-        请点击姓名填写联系方式；人数较多时，可在人员表中填写后重新<Link to="/admin/staff">批量导入</Link>
-        。
+        请点击姓名填写联系方式；人数较多时，可在人员表中填写后重新<Link to="/admin/staff">批量导入</Link>。
       </p>
     </>
   );

@@ -172,11 +172,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
   const line = c.lines.find((l) => l.seq === registration);
   if (c.rejected && !c.void) {
     return (
-      <Alert
-        type="warning"
-        showIcon
-        title="复核未通过，不得支付。请「作废登记」并在改正后重新登记，或先办理采购。"
-      />
+      <Alert type="warning" showIcon title="复核未通过，不得支付。请「作废登记」并在改正后重新登记，或先办理采购。" />
     );
   }
   if (!line?.pending) {

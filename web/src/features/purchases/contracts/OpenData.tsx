@@ -32,7 +32,8 @@ export function OpenDataPrefix() {
           onClose={() => setOpen(false)}
         >
           <p className="muted">
-            前缀须向 Open Contracting Partnership 申请，全区仅需设置一次。修改后，本区所有采购在开放数据中的编号将随之变更。
+            前缀须向 Open Contracting Partnership
+            申请，全区仅需设置一次。修改后，本区所有采购在开放数据中的编号将随之变更。
           </p>
           <Form.Item name="prefix" label="前缀" rules={[{ required: true, message: "请填写前缀" }]}>
             <Input maxLength={32} placeholder="ocds-213czf" />

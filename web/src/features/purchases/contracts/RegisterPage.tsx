@@ -185,12 +185,7 @@ function What({ f, set, known }: Part) {
             />
           )}
         </Field>
-        <Text
-          label="采购办件编号（选填）"
-          value={f.case}
-          onChange={(text) => set({ case: text })}
-          disabled={fixed}
-        />
+        <Text label="采购办件编号（选填）" value={f.case} onChange={(text) => set({ case: text })} disabled={fixed} />
         {shown.approval && (
           <Text
             label="非招标方式批准文号（达到招标数额时填写）"
@@ -261,14 +256,8 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
         </Field>
         <MoneyField label="该年度预算" needed value={f.granted} onChange={(granted) => set({ granted })} />
         <Text label="预算批复文件" needed value={f.basis} onChange={(basis) => set({ basis })} long />
-        {shownFields(f).bid && (
-          <MoneyField label="投标保证金（选填）" value={f.bid} onChange={(bid) => set({ bid })} />
-        )}
-        <MoneyField
-          label="履约保证金（选填）"
-          value={f.performance}
-          onChange={(performance) => set({ performance })}
-        />
+        {shownFields(f).bid && <MoneyField label="投标保证金（选填）" value={f.bid} onChange={(bid) => set({ bid })} />}
+        <MoneyField label="履约保证金（选填）" value={f.performance} onChange={(performance) => set({ performance })} />
         {Boolean(f.performance) && (
           <DayField label="履约保证金退还截止日期" needed value={f.back} onChange={(back) => set({ back })} />
         )}

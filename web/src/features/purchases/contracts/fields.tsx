@@ -221,12 +221,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
           stage &&
           getFieldValue("day") < stage.due &&
           items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && (
-            <Long
-              name="early"
-              label="提前完成情况"
-              extra="未填写的，合同页面将持续提示在支付前核实完成情况"
-              free
-            />
+            <Long name="early" label="提前完成情况" extra="未填写的，合同页面将持续提示在支付前核实完成情况" free />
           )
         }
       </Form.Item>
@@ -268,7 +263,9 @@ const countOpenItems = (c: Contract) => c.stages.flatMap((s) => s.items.filter(i
 /** The fields for a reduction by agreement: how much comes off each item that is not accepted yet. */
 export const ReductionFields = ({ of: c }: { of: Contract }) => (
   <>
-    <p className="muted">双方同意减少部分服务的，请填写各项核减金额，未变动的无需填写。剩余服务均不再履行的，请解除合同。</p>
+    <p className="muted">
+      双方同意减少部分服务的，请填写各项核减金额，未变动的无需填写。剩余服务均不再履行的，请解除合同。
+    </p>
     {c.stages.flatMap((s, i) =>
       s.items.map(
         (item, j) =>

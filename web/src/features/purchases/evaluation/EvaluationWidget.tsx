@@ -138,7 +138,9 @@ export default function EvaluationWidget(props: FormWidgetProps) {
         part(
           "sheets",
           "评分",
-          rows.length > 0 ? "按回车键跳至下一格，支持从 Excel 批量粘贴。客观分仅需填写一次。" : "请先添加评审人员，再录入评分。",
+          rows.length > 0
+            ? "按回车键跳至下一格，支持从 Excel 批量粘贴。客观分仅需填写一次。"
+            : "请先添加评审人员，再录入评分。",
           rows.length > 0 && (
             <MarksGrid
               criteria={criteria}

@@ -120,8 +120,8 @@ type Procedure struct {
 	Bears *Bears `json:"bears,omitempty"`
 	// Ends overrides the labels of final states where the default ones say too little: 申请单位终止.
 	Ends map[CaseState]string `json:"ends,omitempty"`
-	// StateNames overrides Ends in state_name and in exported files, whose words programs compare: 准入后撤销.
-	StateNames map[CaseState]string `json:"-"`
+	// ExportedEnds overrides Ends in state_name and in exported files, whose words programs compare: 准入后撤销.
+	ExportedEnds map[CaseState]string `json:"-"`
 	// ExecutionName overrides the label of the state Executing: 已准假.
 	ExecutionName string `json:"-"`
 

@@ -172,12 +172,12 @@ func (p Procedure) StateName(s CaseState) string {
 	case s == Executing:
 		return cmp.Or(p.ExecutionName, "执行中")
 	}
-	return cmp.Or(p.StateNames[s], p.Ending(s))
+	return cmp.Or(p.ExportedEnds[s], p.Ending(s))
 }
 
 // EndName returns what pages show in place of StateName. It is empty if they show the same.
 func (p Procedure) EndName(s CaseState) string {
-	if p.StateNames[s] == "" {
+	if p.ExportedEnds[s] == "" {
 		return ""
 	}
 	return p.Ending(s)

@@ -126,7 +126,7 @@ func (c ChannelChoice) Check(wanted Channel) error {
 	case slices.Contains(c.Open, wanted):
 		return nil
 	case len(c.With) > 0:
-		return newError(CodePurchaseSplit, "不得以化整为零的方式采用%s：%s", wanted.Label(), c.Text)
+		return newError(CodePurchaseSplit, "不得采用%s，不得化整为零：%s", wanted.Label(), c.Text)
 	}
 	return newError(CodePurchaseChannel, "不得采用%s：%s", wanted.Label(), c.Text)
 }

@@ -226,7 +226,7 @@ func countChildren(children []record.Case) string {
 	}
 	text := fmt.Sprintf("共 %d 件，未办结 %d 件", len(children), running)
 	if unmanned > 0 {
-		text += fmt.Sprintf("，%d 件无办理人", unmanned)
+		text += fmt.Sprintf("，%d 件无人可办", unmanned)
 	}
 	if late > 0 {
 		text += fmt.Sprintf("，%d 件超期", late)

@@ -161,7 +161,7 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 		l.Holders[0].Name = i.Holder.Post()
 	}
 	if i.Obstacle == awaited.Vacancy {
-		l.Holders[0].Name += "（无办理人）"
+		l.Holders[0].Name += "（无人可办）"
 	}
 
 	switch {

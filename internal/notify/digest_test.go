@@ -162,7 +162,7 @@ func TestALineSaysWhyNothingHappens(t *testing.T) {
 	t.Parallel()
 	item := taskDueOn(2)
 	item.Reason, item.Obstacle = awaited.Lapses, awaited.Vacancy
-	require.Contains(t, digestInputOn(18).lineOf(item).sentence(Weekly), "已连续多次逾期未反馈，仍待李四（街道）（无办理人）")
+	require.Contains(t, digestInputOn(18).lineOf(item).sentence(Weekly), "已连续多次逾期未反馈，仍待李四（街道）（无人可办）")
 }
 
 func TestAKeptReminderIsListedUntilItsLastDayBegins(t *testing.T) {

@@ -170,7 +170,7 @@ func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message 
 			steps = record.AppendOnce(steps, "「"+t.Title+"」")
 			name := t.Holder.Title()
 			if t.Unmanned {
-				name += "（无办理人）"
+				name += "（无人可办）"
 			}
 			silent = record.AppendOnce(silent, name)
 		}

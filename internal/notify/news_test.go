@@ -385,7 +385,7 @@ func TestTheApplicantHearsThatASilentPostWasVacant(t *testing.T) {
 	task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
 	task.Unmanned = true
 	texts := s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})
-	require.Contains(t, texts[0], "财政局（无办理人）")
+	require.Contains(t, texts[0], "财政局（无人可办）")
 }
 
 func TestWhomTheNewsOfALapseNames(t *testing.T) {

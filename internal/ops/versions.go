@@ -24,9 +24,9 @@ func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	}
 	slices.Sort(idle)
 	return fmt.Sprintf(
-		"任务仅分配给%s版本的流程处理服务，当前运行的%s版本无法接收任务。请启动指定版本；如需改用当前版本，请使用当前版本执行 gongzhi-worker take-over。",
+		"工作只交给%s的办理程序，正在运行的%s的领不到。请启动前者；要改用后者，用它执行 gongzhi-worker take-over。",
 		quoteVersion(v.Current), strings.Join(idle, "、"),
 	)
 }
 
-func quoteVersion(version string) string { return "「" + cmp.Or(version, "无版本号") + "」" }
+func quoteVersion(version string) string { return "「" + cmp.Or(version, "不带版本") + "」" }

@@ -220,7 +220,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	case in.depth > 0 || len(l.When) > 0:
 		c.addFlaw("change", "随时发起的环节不得置于分支内，也不得设置条件")
 	case !isAnsweredByOnePerson || needsOtherLines:
-		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回、关联时限或到期自动流转")
+		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回、按全程时限或到期自动流转")
 	case s.Answer(procedure.Abandon) != nil ||
 		slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
 		c.addFlaw("change", "随时发起的环节不得由居民答复，答复代码也不得使用 %s", procedure.Abandon)

@@ -20,8 +20,8 @@ var formerTitles = map[any][]string{
 	procedure.KeyName:         {"名称相同的合为一条"},
 }
 
-// formerChoiceTitles are the titles that choices of the built-in forms have in earlier releases, by code. A published
-// definition may pass a choice to a linked case by such a title.
+// formerChoiceTitles are the titles that top-level choices of the built-in forms have in earlier releases, by code.
+// A published definition may pass a choice to a linked case by such a title.
 var formerChoiceTitles = map[string][]string{
 	"none":             {"不用报送"},
 	"exactSet":         {"业主完全相同的算一人"},

@@ -70,13 +70,7 @@ func (d *Definition) borrowMeanings() {
 		return
 	}
 
-	// Unless the template is frozen at format 6, its labels may have been reworded since d was copied.
-	released := template
-	if format6JSON()[d.Template] == nil {
-		released = TemplateFor(d.Template, 0)
-	}
-	current := Template(d.Template)
-
+	current := Template(d.Template) // its labels may be worded differently
 	for _, l := range d.Lines() {
 		model := template.Line(l.Name)
 		if model == nil {
@@ -87,8 +81,7 @@ func (d *Definition) borrowMeanings() {
 			continue
 		}
 		for i, a := range l.Ask.Answers {
-			isKept := model.Ask.offersSame(a) || released.Stage(l.Name).offersSame(a) ||
-				current.Stage(l.Name).offersSame(a)
+			isKept := model.Ask.offersSame(a) || current.Stage(l.Name).offersSame(a)
 			if same := model.Ask.Answer(a.Answer); a.Means == "" && same != nil && isKept {
 				l.Ask.Answers[i].Means, l.Ask.Answers[i].Overrules = same.Means, a.Overrules || same.Overrules
 			}

@@ -50,9 +50,9 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			"mode":      procedure.Rerun,
 		}
 		Act(w.Operator, c.OpenTasks()[0].ID, back).Must()
-		requireReported(c, "退回到环节", "没有经过")
+		requireReported(c, "退回到环节", "未经他人复核")
 		c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复（某人复核）"}).Must().Repeat().Must()
-		requireReported(c, "终止办件", "没有经过")
+		requireReported(c, "终止办件", "未经他人复核")
 
 		c = fileAndAccept(w)
 		proposeAndConfirm := func(body Object) {

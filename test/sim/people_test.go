@@ -109,7 +109,7 @@ func TestRecusal_WithNobodyAboveTheCaseSaysSoAndGoesOnAfterAnAppointment(t *test
 		DismissAll(w, GovernmentOffice, "")
 		SecondPost(w, clerk, SocialWorkOffice, procedure.AdmissionOffice, w.Today().String())
 		c := Apply(w, clerk)
-		require.Contains(t, c.Sentence.Text, "应当回避，且上级无人可接办")
+		require.Contains(t, c.Sentence.Text, "应当回避，上级也无人可接办")
 		found, err := ops.UnmannedDetector{Tasks: w.Program.Store.Reader()}.Detect(t.Context(), w.Now())
 		require.NoError(t, err)
 		require.Len(t, found, 1)

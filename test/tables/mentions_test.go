@@ -63,7 +63,7 @@ func TestAbsentNumbersAreStatedOnce(t *testing.T) {
 		require.NotEqual(t, "证件号码", q.Column)
 	}
 	for _, n := range got.Notes {
-		if strings.Contains(n.Text, "证件号码") {
+		if strings.Contains(n.Text, "证件号码") { // one note may name it twice
 			statements++
 		}
 	}

@@ -25,7 +25,7 @@ func TestHelpShowsTheEverydayFirstAndOmitsNothing(t *testing.T) {
 	}
 
 	text := show("--help")
-	require.Regexp(t, `(?s)常用命令：\n  up .*  backup .*高级命令.*  move .*常用设置：\n  GONGZHI_BACKUP_DIR +每天.*高级设置`, text)
+	require.Regexp(t, `(?s)常用命令：\n  up .*  backup .*高级命令.*  move .*常用设置：\n  GONGZHI_BACKUP_DIR +每日.*高级设置`, text)
 	require.Subset(t, strings.Fields(text), config.Variables())
 	require.NotContains(t, show("up", "--help"), "常用设置")
 }

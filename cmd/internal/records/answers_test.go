@@ -25,7 +25,7 @@ func TestThePrintedFormOfAnAnswerIsAccepted(t *testing.T) {
 	said, err = run(command + printed[1] + "none --yes --passwords PASSWORDS")
 	require.NoError(t, err)
 	require.Contains(t, said, "李秀兰 不列入")
-	require.Contains(t, said, "第 2 行 请核对：备注写着“退休”")
+	require.Contains(t, said, "第 2 行 请核对：备注内容为“退休”")
 	require.Contains(t, said, "已导入")
 
 	_, err = run(command + printed[1] + "2")

@@ -27,7 +27,7 @@ func TestADistrictIsJoined(t *testing.T) {
 		{"unit add YT 云汀市 city", "", ""},
 		{"staff table ~/empty.xlsx", "已写入", ""},
 		{"staff import ~/bad.csv --yes --passwords ~/first", "请选择所属街道", "--answer"},
-		{"staff import ~/good.csv", "第 2 行：是表头", ""},
+		{"staff import ~/good.csv", "第 2 行：本行为表头", ""},
 		{"staff import ~/good.csv", "还没有保存", ""},
 		{"staff import ~/good.csv --yes", "", "--passwords"},
 		{"staff import ~/good.csv --yes --passwords ~/bad.csv", "", "未覆盖"},

@@ -104,7 +104,7 @@ func TestBadRows(t *testing.T) {
 		"no name":            {0, "", "未填写"},
 		"a lost character":   {0, "示例-王?", "生僻字"},
 		"a number in a name": {0, "陈一" + person("19610302", 1), "含有证件号码"},
-		"nobody":             {0, "空户", "不是有效姓名"},
+		"nobody":             {0, "空户", "不是姓名"},
 		"several":            {0, "陈一等3人", "每人一行"},
 		"a room as a day":    {5, "3月1日", "被识别为日期"},
 		"an unseen mark":     {2, "1\u202e组", "不可见"},

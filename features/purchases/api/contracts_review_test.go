@@ -198,7 +198,7 @@ func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
 	require.Contains(t, explained.Text, "八月已经更名")
 	require.Empty(t, explained.Warnings)
 	require.Empty(t, line("HT-3", "示例-甲", known.Code, "").Warnings, "it is explained once")
-	require.Contains(t, line("HT-4", "示例-乙", known.Code, "").Warnings[0].Message, "这次是示例-乙")
+	require.Contains(t, line("HT-4", "示例-乙", known.Code, "").Warnings[0].Message, "本次为示例-乙")
 	require.Contains(t, line("HT-5", known.Name, purchasestest.Sunny, "无").Warnings[0].Message, known.Code)
 }
 

@@ -75,7 +75,7 @@ func TestOfferFromPage(t *testing.T) {
 	require.Contains(t, get(b, "/gys"), "我的递交记录")
 	require.Equal(t, http.StatusSeeOther, other.Offers("1", "服务").Code)
 	require.Equal(t, http.StatusSeeOther, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil).Code)
-	refuses(t, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 404, "暂无递交记录")
+	refuses(t, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 404, "尚未递交响应文件")
 
 	sealed := caseOffers(market, "street")
 	require.Equal(t, "sealed", sealed.State)

@@ -23,7 +23,7 @@ func TestReadLinesAmounts(t *testing.T) {
 	}
 	for typed, question := range map[string]string{
 		"补贴 1200,50": "是 1,200.50 元，还是 120,050.00 元？",
-		"讲座 3 200":   "是 200.00 元，还是 3,200.00 元？",
+		"讲座 3 200":   "是 200.00 元还是 3,200.00 元",
 		"补贴":         "每行一项",
 		"12 万":       "每行一项",
 	} {

@@ -33,7 +33,7 @@ func TestSigns(t *testing.T) {
 		"one contact":      {[]Bid{{Contact: "张三"}, {Contact: "李四"}, {Contact: "张 三"}}, "甲、丙的联系人均为张三"},
 		"one phone":        {[]Bid{{Phone: "138 0000 0001"}, {Phone: "+86 1380000000１"}}, "甲、乙留的电话相同"},
 		"one mail":         {[]Bid{{Mail: "A@example.cn"}, {Mail: "a@example.cn"}}, "甲、乙留的邮箱相同"},
-		"one text":         {[]Bid{{Statement: long}, {Statement: long + "。"}}, "甲、乙写的说明相同"},
+		"one text":         {[]Bid{{Statement: long}, {Statement: long + "。"}}, "甲、乙填写的说明相同"},
 		"a set phrase":     {[]Bid{{Statement: "详见文件"}, {Statement: "详见文件"}}, ""},
 		"the buyer's text": {[]Bid{{Statement: template.Text}, {Statement: template.Text}}, ""},
 		"one file": {

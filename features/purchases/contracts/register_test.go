@@ -72,8 +72,8 @@ func TestMatchCase(t *testing.T) {
 			"是示例-暖阳服务的",
 		},
 		"an unknown code": {func(_ *Terms, k *known) { k.ProviderCode = "" }, ""},
-		"another method":  {func(t *Terms, _ *known) { t.Channel = rules.Tender }, "方式是竞争性磋商"},
-		"another item":    {func(t *Terms, _ *known) { t.Item = "助浴" }, doubt + "品目是助浴"},
+		"another method":  {func(t *Terms, _ *known) { t.Channel = rules.Tender }, "方式为竞争性磋商"},
+		"another item":    {func(t *Terms, _ *known) { t.Item = "助浴" }, doubt + "品目为助浴"},
 		"another budget":  {func(t *Terms, _ *known) { t.Budget = 5_000_000_00 }, doubt + "记为 960,000.00 元"},
 		"the office's own number": {
 			func(_ *Terms, k *known) { k.Number = "XW-CG-2026-001" },

@@ -99,7 +99,7 @@ function Kept({ vote, tracker }: { vote: OpenedVote; tracker: string }) {
   };
   return (
     <>
-      <p>{`本机已保存回执，再次扫码即可${use}。更换手机后须输入回执号。`}</p>
+      <p>{`本机已保存回执，再次扫码即可${use}。更换手机后须输入回执号。如借用他人手机，请清除回执。`}</p>
       <button type="button" className="r-button" onClick={drop}>
         清除本机回执
       </button>

@@ -77,7 +77,7 @@ export function formatBoard(board: DueBoard): string {
   const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "无超期未办的待办";
   const rest = [
     n("paused") > 0 ? `暂停计时 ${n("paused")} 件` : "",
-    n("later") > 0 ? `其后到期 ${n("later")} 件` : "",
+    n("later") > 0 ? `远期到期 ${n("later")} 件` : "",
   ].filter(Boolean);
   return `今天起 ${board.days.length - 1} 天内到期 ${days} 件（今天 ${n(board.today)} 件），${[late, ...rest].join("，")}。`;
 }

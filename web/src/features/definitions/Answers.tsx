@@ -188,7 +188,7 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
       </FormRow>
       <NamingInput value={a.names} onChange={(names) => put({ names })} />
       {(toStage || a.aside) && (
-        <FormRow lead="办理后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
+        <FormRow lead="办后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
           <CheckField label="目标环节办理后返回，本环节继续计时" value={a.aside} onChange={(aside) => put({ aside })} />
         </FormRow>
       )}

@@ -46,7 +46,7 @@ export function Component() {
             </p>
             {of.default && (
               <p className="muted">
-                <span className="tag tag-grey">{tags.D}</span> 指标、分值和目标均为系统默认值，不作为考核依据。
+                <span className="tag tag-grey">{tags.D}</span> 指标、分值和目标均为系统默认值，并非考核规定。
               </p>
             )}
             {of.systems.map((system) => (

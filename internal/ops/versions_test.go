@@ -28,7 +28,7 @@ func TestAWorkerOfAnotherVersionIsNamed(t *testing.T) {
 	}.Detect(t.Context(), now)
 	require.NoError(t, err)
 	require.Len(t, found, 1)
-	require.Contains(t, fmt.Sprint(found[0].Sentence), "任务仅分配给「2.0」版本的流程处理服务，当前运行的「1.0」、「无版本号」版本无法接收任务")
+	require.Contains(t, fmt.Sprint(found[0].Sentence), "工作只交给「2.0」的办理程序，正在运行的「1.0」、「不带版本」的领不到")
 	require.Contains(t, fmt.Sprint(found[0].Sentence), "take-over")
 	require.Empty(t, DescribeIdleVersions(q.Versions, now.Add(time.Hour)), "they have stopped")
 }

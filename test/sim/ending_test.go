@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -34,13 +35,13 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			uses++
 			told := MessagesOf(supervisor, notify.Update)
 			require.Len(t, told, uses)
-			RequireWords(t, told[0], c.Number, w.Operator.Name, what, confirmer)
+			RequireWords(t, told[0], c.Number, w.Operator.Name, what, cmp.Or(confirmer, "未经他人复核"))
 			var log record.Page[record.AuditEntry]
 			w.Auditor.Get("/deeds?kind=intervention").Into(&log)
 			require.Len(t, log.Items, uses)
 			last := log.Items[0]
 			require.Equal(t, []string{w.Operator.User, what, c.Number}, []string{last.By.User, last.What, last.Thing})
-			require.Contains(t, last.Changes[1].After, confirmer)
+			require.Contains(t, last.Changes[1].After, cmp.Or(confirmer, "没有经过复核"))
 		}
 		c := fileAndAccept(w)
 		back := Object{
@@ -50,9 +51,9 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			"mode":      procedure.Rerun,
 		}
 		Act(w.Operator, c.OpenTasks()[0].ID, back).Must()
-		requireReported(c, "退回到环节", "未经他人复核")
+		requireReported(c, "退回到环节", "")
 		c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复（某人复核）"}).Must().Repeat().Must()
-		requireReported(c, "终止办件", "未经他人复核")
+		requireReported(c, "终止办件", "")
 
 		c = fileAndAccept(w)
 		proposeAndConfirm := func(body Object) {

@@ -284,7 +284,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 	eventually(t, "health names both versions", 3*time.Minute, func() bool {
 		operator.get(t, "/ops/health", &health)
 		return len(health.Troubles) > 0 && strings.Contains(health.Troubles[0].Text,
-			"任务仅分配给「dev」版本的流程处理服务，当前运行的「无版本号」版本无法接收任务")
+			"工作只交给「dev」的办理程序，正在运行的「不带版本」的领不到")
 	})
 	require.Contains(t, c.doctor(t, 1), "gongzhi-worker take-over")
 	require.Zero(t, launch(t, c.env, "gongzhi-worker", "take-over").ends(t))

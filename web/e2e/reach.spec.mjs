@@ -62,7 +62,7 @@ it("names who cannot be reached, until the staff table has his number", () =>
     await both(page, "reach-imported");
 
     await enter(page, "admin.shui", "/admin/channels");
-    await choose(page, page.getByRole("combobox", { name: "抄送的短信" }), "始终发短信");
+    await choose(page, page.getByRole("combobox", { name: "抄送短信设置" }), "始终发短信");
     await both(page, "reach-channels");
     await button(page, "保存").click();
     await told(page, "通知渠道已保存");

@@ -98,7 +98,7 @@ it("keeps half a day of work in its field, and says why it is refused", () =>
     await workload.pressSequentially("0.5");
     await workload.blur();
 
-    await page.getByText("请填写整数").waitFor();
+    await page.getByText("请填写整数", { exact: true }).waitFor();
     assert.equal(await workload.inputValue(), "0.5");
     await shot(page, "values-half-day");
   }));

@@ -438,7 +438,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await page.getByLabel("不予计入的表决票票号").fill("2");
       await page.getByLabel("原因").fill("签名不是本人的");
       await page.getByRole("button", { name: "登记为不计入" }).click();
-      await page.getByRole("region", { name: "不计入" }).waitFor();
+      await page.getByRole("region", { name: "不予计票" }).waitFor();
       await enter(page, witness, `/polls/${vote.number}/door`);
       await page.getByRole("button", { name: "0001 号" }).click();
       await page.keyboard.press("1");

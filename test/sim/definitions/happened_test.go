@@ -68,7 +68,7 @@ func TestAPaidCaseStaysAndAFailedMeetingSaysWhy(t *testing.T) {
 		meet(0, 5).Must()
 		const why = "「到会」为 5，未超过「应到」10 的 1/2"
 		require.Equal(t, "办理（上次"+why+"）", c.OpenTasks()[0].Does)
-		require.Contains(t, string(director.Get("/cases/"+c.Number+"/events").Must().Body), "进入「评议」（第 2 轮），因为"+why)
+		require.Contains(t, string(director.Get("/cases/"+c.Number+"/events").Must().Body), "进入「评议」（第 2 轮），原因："+why)
 		meet(0, 6).Must() // the count was mistyped: the day stands
 		require.Equal(t, "办理", c.OpenTasks()[0].Does)
 		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "object", "opinion": "不符合。"}).

@@ -58,7 +58,7 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 		world.Place(clerk, record.Placement{}).Must()
 		requireOnlyWith(head)
 		require.False(t, sees(clerk, c))
-		sim.RequireWords(t, string(head.Get("/cases/"+c.Number+"/events?limit=500").Body), "民政科暂无人员")
+		sim.RequireWords(t, string(head.Get("/cases/"+c.Number+"/events?limit=500").Body), "民政科当前无人在岗")
 		require.Contains(t, offeredChanges(head, c), "登记去世或迁出")
 		world.LoseEngine()
 		world.Place(colleague, civil).Must()

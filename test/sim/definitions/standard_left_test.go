@@ -84,7 +84,7 @@ func TestStandard_AFamilyThatNowQualifiesIsNotRejectedUnnoticed(t *testing.T) {
 		require.Empty(t, readStandard(head, kind).Arrears, "the other family has not been paid yet")
 		require.True(t, hasDuty(w.Admin, applyDuty))
 
-		sim.RequireWords(t, string(clerk.Get("/cases/"+c.Number).Must().Body), "统一为 850.00 元", "请选「核定有误，重新登记」")
+		sim.RequireWords(t, string(clerk.Get("/cases/"+c.Number).Must().Body), "统一为 850.00 元", "请选择「核定有误，重新登记」")
 		refusal := sim.Object{"action": "answer", "answer": "object", "opinion": "收入超过标准"}
 		require.True(t,
 			clerk.Post("/tasks/"+sim.OpenTask(c, "excess").ID+"/actions", refusal).Says("standard.replaced"))

@@ -189,7 +189,7 @@ func TestStandard_WaitsForItsApproverAndItsDay(t *testing.T) {
 			d.Form = slices.Insert(d.Form, 0, flow.Field{Name: "lived", Title: "居住年数", Type: procedure.FieldNumber})
 			d.Field("amount").Computed.Bands[0].When[0].Of = "lived"
 		})
-		sim.RequireWords(t, string(w.Admin.Get(path+"/preview").Must().Body), "需使用「居住年数」", "请发布")
+		sim.RequireWords(t, string(w.Admin.Get(path+"/preview").Must().Body), "需引用「居住年数」", "请发布")
 	})
 }
 

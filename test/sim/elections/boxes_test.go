@@ -36,7 +36,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		script.Refused(script.Decide(script.Street, StageVoidBox, sim.Object{
 			"boxes":      []string{"三站"},
 			"box_voters": 401,
-		}), "election.box", "至多 400 人")
+		}), "election.box", "最多 400 人")
 		void := sim.Object{"boxes": []string{"三站"}, "box_voters": 300}
 		preview := script.Street.Post("/tasks/"+script.OpenTask(StageVoidBox).ID+"/notices", sim.Object{
 			"answer":  "submit",

@@ -62,7 +62,7 @@ func TestNewChair_TheStreetCanLeaveTheWorkToThePresentDirector(t *testing.T) {
 		e.untilChairIsElected()
 		e.Do(e.Street, "appointment", "stand_in", nil)
 		sim.RequireWords(t,
-			strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, "handover").Brief.Findings), ""), "主甲已经当选")
+			strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, "handover").Brief.Findings), ""), "主甲已当选")
 		e.takeOffice()
 		require.False(t, e.Open())
 	})

@@ -210,7 +210,7 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 		e.UntilPoll("一站")
 		e.Vote(900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委戊": 800, "委乙": 300, "委丙": 200})
 		e.Refused(e.Try(e.Organiser, "arrange", "submit", sim.Object{"next": "2026-12-23"}), "election.next",
-			"不能晚于12月22日")
+			"不得晚于12月22日")
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"})
 		e.To("2026-11-24")
 		e.Vote(900, map[string]int{"委乙": 800})

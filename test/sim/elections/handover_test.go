@@ -55,7 +55,7 @@ func TestSupervisors_AreCheckedAgainstANewResult(t *testing.T) {
 		e.W.Observe()
 		e.Do(e.Witness, "witness", "agree", nil)
 		require.Contains(t, e.OpenStages(), "leaders")
-		e.Refused(e.Try(e.Director, "leaders", "submit", runnerUp), "election.supervisor", "主乙已经当选")
+		e.Refused(e.Try(e.Director, "leaders", "submit", runnerUp), "election.supervisor", "主乙已当选")
 		e.takeOffice()
 		require.Equal(t, procedure.Completed, e.Case.Case.State)
 		require.Contains(t, e.LastNotice("监督委员会"), ShortVoterName(1))
@@ -79,7 +79,7 @@ func TestHandover_OpensWithTheResultInTheShortElection(t *testing.T) {
 		e.requireHandoverDue("2026-12-02", "2026-12-07")
 		for _, stage := range []string{"handover", "leaders"} { // in version 2 the former director gets them
 			told := strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, stage).Brief.Findings), "")
-			sim.RequireWords(t, told, "主甲已经当选", "本事项应由新一届居民委员会办理")
+			sim.RequireWords(t, told, "主甲已当选", "本事项应由新一届居民委员会办理")
 		}
 		e.Paper("handover", "", "印章")
 		e.Street.Post("/cases/"+e.Number+"/forecast", sim.Object{}).Must()

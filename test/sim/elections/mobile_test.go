@@ -22,7 +22,7 @@ func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		first, other := ShortVoterName(0), ShortVoterName(2)
 		e.UntilShortFinal()
-		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements("路人")), "election.mobile_voter", "没有路人")
+		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements("路人")), "election.mobile_voter", "未找到路人")
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements(first, first+"（00001）")),
 			"election.mobile_voter", "重复选择")
 		e.Submit("final", MobileArrangements(first, ShortVoterName(1)))

@@ -55,7 +55,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		script.Paper("report", "", "850 人，占 85.00%；须超过 1/2，即至少 501 人，已达到",
 			"当选至少须 426 票", "一站 | 850 | 850", "缺额：委员 1 人")
 		script.Paper("ballot", "&id=1", "票样")
-		script.PaperWaits("count_sheet", "再次投票日期")
+		script.PaperWaits("count_sheet", "再次投票的日期")
 		script.PaperWaits("filing", "最后一次投票")
 
 		script.Submit("arrange", sim.Object{"next": "2026-11-28"})
@@ -85,7 +85,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		approval := documenttest.TextOf(t,
 			script.Street.Get("/documents/approval/docx?case="+script.Number).Must().Body)
 		require.Contains(t, approval, "候选人退出")
-		require.NotRegexp(t, "事项已结束|公布审计结果", approval)
+		require.NotRegexp(t, "事项已结束|写明审计结果", approval)
 	})
 }
 

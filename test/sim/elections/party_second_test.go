@@ -126,7 +126,7 @@ func TestParty_OnlyThoseWhoVetReadTheParticulars(t *testing.T) {
 			"particulars": []sim.Object{{"name": "丁一", "card": card + "1001"}},
 		}
 		require.Contains(t, string(sim.SendAnswer(p.Case, "request", procedure.Submit, sim.Reply{Form: mistyped}).Body),
-			"丁一的身份证号校验不通过")
+			"丁一的身份证号校验未通过")
 		p.request(PartyCandidates...)
 		department := sim.DepartmentsWith(procedure.AdmissionMember)[0]
 		vetter := sim.AppointOnly(w, department, procedure.AdmissionMember)
@@ -379,7 +379,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 				return refill(sim.Object{"runoff_issued": 46, "runoff_returned": 46, "refill": votes})
 			}
 			require.Contains(t, string(vote(partyVote{"王三", 25}, partyVote{"李四", 20}).Body), "尚有 1 个名额未选出")
-			require.Contains(t, string(vote(partyVote{"丁一", 30}).Body), "丁一已经当选")
+			require.Contains(t, string(vote(partyVote{"丁一", 30}).Body), "丁一已当选")
 
 			later := partyMeeting{
 				Due:      50,

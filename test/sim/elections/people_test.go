@@ -19,7 +19,7 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 			return e.Try(e.Street, "bar", "submit", sim.Object{"barred": names})
 		}
 		e.Do(e.Street, "review", "object", nil)
-		e.Refused(bar("主甲（一组）"), "election.barred", "是不是主甲")
+		e.Refused(bar("主甲（一组）"), "election.barred", "与当选人主甲姓名相近")
 		e.Refused(bar("主乙"), "election.barred", "主乙未当选")
 		bar("主 甲").Must()
 		require.Contains(t, e.LastNotice("选举结果公告"), "主任应选 1 人：无人当选，缺 1 人")
@@ -188,7 +188,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 			return script.Try(script.Organiser, "nomination", "submit", sim.Object{"people": people})
 		}
 		script.Refused(nominate(wang("5")), "election.roll_number", "第 5 号不是王芳")
-		script.Refused(nominate(wang("1", "00001")), "rules.invalid_names", "重复填写")
+		script.Refused(nominate(wang("1", "00001")), "rules.invalid_names", "姓名重复")
 		script.UntilFinal(wang("1", "2"))
 		require.Contains(t, string(sim.TaskAs(script.Case, script.Organiser, "final").UI), `"people"]`,
 			"the list is read-only")

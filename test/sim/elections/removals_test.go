@@ -182,7 +182,7 @@ func TestDisqualify_AReserveStepsInUntilTheDecisionIsRevoked(t *testing.T) {
 		e.UntilPlaceWithReserves()
 		require.False(t, e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "disqualify"}).OK())
 		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "", "", "")), "election.check", "改为不合格")
-		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "主甲", "", "")), "election.ground", "无效情形")
+		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "主甲", "", "")), "election.ground", "不合格的情形")
 		e.Disqualifies("主甲")
 		sim.RequireWords(t, e.LastNotice("资格变动公告"), "予以取消：主甲", "主任（应选 1 人）：主乙、主丙")
 		require.NotContains(t, string(e.Organiser.Get("/cases/"+e.Number).Body), UnfitReason)

@@ -107,7 +107,7 @@ func TestElection_FurtherNomineesAreComparedWithTheRoll(t *testing.T) {
 		with := func(name string) sim.Object {
 			return sim.Object{"people": ScriptedPeople(append([]string{name}, ScriptedNames...)...)}
 		}
-		e.Refused(e.Try(e.Organiser, "renomination", "submit", with("主丙")), "election.struck", "请另行提名其他人选")
+		e.Refused(e.Try(e.Organiser, "renomination", "submit", with("主丙")), "election.struck", "请提名其他人选")
 		e.Submit("renomination", with("主丁"))
 		require.Contains(t, e.OpenTask("revetting").Subject, "有 1 位被提名人不在选民名单上")
 	})

@@ -59,7 +59,7 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 
 		e.Refused(e.Try(e.Organiser, "final", "submit", nil), "election.struck", "委丁已从选民名单上除名")
 		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{"people": people[1:], "voters": 3}),
-			"election.voters", "选民名单上有 8 人")
+			"election.voters", "选民名单共 8 人")
 		e.Submit("final", sim.Object{"people": people[1:]})
 		require.Contains(t, e.LastNotice("正式候选人公告"), "已从选民名单上除名：委丁")
 		require.Len(t, e.NoticeTexts("更正公告"), 1)

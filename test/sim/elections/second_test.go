@@ -19,7 +19,7 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.Refused(amend(), "amend.closed", "公布后")
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 		e.Refused(e.Try(e.Organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"委甲"}}),
-			"election.withdrawn", "已经当选")
+			"election.withdrawn", "已当选")
 		e.Submit("stand_down", sim.Object{"withdrawn": []string{"委乙"}})
 		e.Submit("renomination", sim.Object{}) // nobody else is willing
 		e.Do(e.Street, "revetting", "agree", nil)

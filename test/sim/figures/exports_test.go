@@ -13,6 +13,15 @@ import (
 
 // This file reads the numbers of the exports.
 
+// exportedAlterations are the codes of the alterations by their names in the export, which differ from the page's.
+var exportedAlterations = map[string]string{
+	"有过更正":      "corrected",
+	"补填过实际办理日期": "earlier_day",
+	"超期以后改过期限":  "deadline_moved",
+	"付款有疑点":     "warned_payment",
+	"自己推后过期限":   "own_deadline",
+}
+
 // readSheets returns the rows of each sheet, with each cell under its heading.
 func readSheets(t *testing.T, r recount, path string) map[string][]map[string]string {
 	book := filetest.OpenWorkbook(t, r.Get(path).Must().Body)
@@ -130,7 +139,7 @@ func (s shownPage) findExportedRow(sheet string, row map[string]string) string {
 	case "等待外部":
 		return s.findRow("waits", row["等谁"])
 	case "事后改动":
-		return s.findRow("altered", row["期内的改动"])
+		return "altered[" + exportedAlterations[row["期内的改动"]] + "]"
 	}
 	return sheet
 }

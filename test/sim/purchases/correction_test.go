@@ -483,6 +483,6 @@ func TestARenewalKeepsWhatItHasCopiedAndIsCorrectedItself(t *testing.T) {
 		sim.Correct(second, s.Clerk(), heard).Must()
 		sim.ConfirmCorrection(second)
 		require.Equal(t, heard["heard"], second.Form()["heard"])
-		s.requireFinal(second, sim.Object{"offers": []sim.Object{{"name": "示例-甲", "price": 950_000_00}}}, "不再续签")
+		s.requireFinal(second, sim.Object{"offers": []sim.Object{{"name": "示例-甲", "price": 950_000_00}}}, "停止续签")
 	})
 }

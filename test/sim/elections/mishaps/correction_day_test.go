@@ -28,8 +28,8 @@ func TestANoticePostedInTimeAndTypedLateKeepsTheElectionDay(t *testing.T) {
 		e.UntilPlace()
 		e.To("2026-11-18")
 		e.Refused(e.Try(e.Organiser, "place", "submit", pollingPlaces), "election.passed", "实际办理日期")
-		e.Refused(tryOn(e, "2026-11-15", "place", "submit", pollingPlaces), "happened.day", "不得早于")
-		e.Refused(tryOn(e, "2026-11-19", "place", "submit", pollingPlaces), "happened.day", "不得晚于今天")
+		e.Refused(tryOn(e, "2026-11-15", "place", "submit", pollingPlaces), "happened.day", "不能早于")
+		e.Refused(tryOn(e, "2026-11-19", "place", "submit", pollingPlaces), "happened.day", "不能晚于今天")
 
 		tryOn(e, "2026-11-16", "place", "submit", pollingPlaces).Must()
 		require.Empty(t, e.NoticeTexts("投票时间"), "nothing is published before the confirmation")

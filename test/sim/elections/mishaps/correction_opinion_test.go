@@ -23,7 +23,7 @@ func TestAPublishedOpinionIsCorrectedByItsPostAlone(t *testing.T) {
 		e.Refused(sim.CorrectOpinion(e.Case, e.Street, "audit", "结余 53 万元。"), "correction.not_entered", "已办理")
 		sim.SendAnswer(e.Case, "audit", procedure.Publish, sim.Reply{Opinion: "结余 35 万元。"}).Must()
 		e.Refused(sim.CorrectOpinion(e.Case, e.Director, "audit", "结余 53 万元。"), "correction.not_yours", "离任审计的意见")
-		e.Refused(sim.CorrectOpinion(e.Case, e.Street, "audit", " "), "opinion.required", "空白")
+		e.Refused(sim.CorrectOpinion(e.Case, e.Street, "audit", " "), "opinion.required", "不得为空")
 		e.Refused(sim.CorrectOpinion(e.Case, e.Street, "audit", "结余 35 万元。"), "correction.unchanged", "尚未更改")
 		require.False(t, sim.CorrectOpinion(e.Case, e.Street, "audit", strings.Repeat("长", 20_001)).OK())
 

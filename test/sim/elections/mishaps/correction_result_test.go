@@ -50,7 +50,7 @@ func TestTakingBackAnEarlyCloseSetsItsSheetsAside(t *testing.T) {
 		require.False(t, e.Board().Ballots[0].Sheets[0].Agreed)
 		e.ClosePolls()
 		e.Vote(860, elections.ScriptedWinners)
-		require.Contains(t, e.OpenTask("review").Subject, "投票结束")
+		require.Contains(t, e.OpenTask("review").Subject, "登记结束时尚有选民未投票")
 	})
 }
 

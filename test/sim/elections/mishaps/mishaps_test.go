@@ -34,7 +34,7 @@ func TestElection_WhatIsTooLateOnThePollingDay(t *testing.T) {
 		e.Refused(e.Decide(e.Organiser, elections.StageAddStation, lateStation), "election.box", "无法增设")
 		repoll := sim.Object{"boxes": []string{"二站"}, "poll_day": "2026-11-22", "poll_hours": "19:00 至 21:00"}
 		e.Amend(e.Street, elections.StageRepoll)
-		require.Contains(t, e.Checked(e.Street, elections.StageRepoll, repoll), "提前至该日期将无法及时通知居民")
+		require.Contains(t, e.Checked(e.Street, elections.StageRepoll, repoll), "选民可能无法及时知悉")
 		e.Decided(e.Street, elections.StageRepoll, repoll)
 		require.True(t, e.Board().Ballots[0].Polling, "no box is opened while a station votes that day")
 		e.W.Advance(e.W.Today().Start().Add(21 * time.Hour))

@@ -53,7 +53,7 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 			e.Refused(e.Decide(e.Organiser, stage, form), "election.mobile_voter", says)
 		}
 		refuses("请保留", elections.WithMobileVoters(dead, ill))
-		refuses("没有路人", elections.WithMobileVoters(dead, first, "路人"))
+		refuses("未找到路人", elections.WithMobileVoters(dead, first, "路人"))
 		refuses("又委托", elections.WithMobileVoters(dead, first, absent))
 		changed := elections.WithMobileVoters(dead, first)
 		changed["stations"].([]sim.Object)[2]["mobile"] = elections.ShortVoters + 1

@@ -114,7 +114,7 @@ describe("four kinds of standstill, one visit", () => {
       });
       await item(page, "示例-谢潮").waitFor({ state: "detached" });
 
-      await mend(page, title.gone, { says: "引擎显示已被强行结束", remedy: "校正", outcome: "已处置 1 件" });
+      await mend(page, title.gone, { says: "引擎显示已被强制结束", remedy: "校正", outcome: "已处置 1 件" });
 
       await fault("record", false, writes); // the disk is there again, and the engine may find that out before the operator
       const outcome = /已处置 1 件|(无需重试|均未处置成功)；原因/;

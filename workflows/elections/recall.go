@@ -103,7 +103,7 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
 	}
-	return c.Decide(recall.Check, caserun.WithReason(procedure.Accept, "全体人数和联名均属实，写明依据，请本人申辩"),
+	return c.Decide(recall.Check, caserun.WithReason(procedure.Accept, "全体人数和联名均属实，写明依据，通知罢免对象申辩"),
 		caserun.About(fmt.Sprintf("联名的全体人数 %d 人无选民名单可供印证，请核实", c.matter.Unconfirmed)))
 }
 

@@ -51,7 +51,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Accept,
-				Label:  "联名属实，请本人申辩",
+				Label:  "联名属实，通知罢免对象申辩",
 				Said:   "联名属实",
 				Effect: procedure.Forward,
 				Then:   []string{"defence"},

@@ -13,7 +13,7 @@ export function Essentials({ poll }: { poll: Poll }) {
     <dl className="r-essentials">
       {poll.work && (
         <div>
-          <dt>表决事项</dt>
+          <dt>内容</dt>
           <dd className="r-pre">{poll.work}</dd>
         </div>
       )}

@@ -125,6 +125,11 @@ describe("an address of an earlier release", () => {
 describe("search", () => {
   it.each([
     ["怎么更正计票单", "counting#更正已经公布的计票单"],
+    ["提交后发现填错了怎么改", "corrections#更正填错的内容"],
+    ["哪些办件超期了", "overview#总览和超期办件"],
+    ["员工调走了待办怎么办", "accounts#调动离职和工作交接"],
+    ["怎么恢复备份", "backup#恢复备份"],
+    ["接口令牌怎么申请", "systems#申请接口令牌和接入步骤"],
     ["纸质票 录入", "votes#录入纸质票"],
     ["出差了待办交给谁", "cases#出差休假委托"],
     ["ｇｏｎｇｚｈｉ＿ｎｏｔｉｃｅ＿ｎｕｍｂｅｒｓ", "elections#公告编号"],

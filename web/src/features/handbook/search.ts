@@ -22,7 +22,7 @@ const maxHits = 20;
 const excerptLength = 120;
 
 /** Words with which one asks, and which say nothing of the subject. */
-const questionWords = /怎么办|怎么样|怎么|怎样|如何|为什么|是什么|[吗呢]/g;
+const questionWords = /怎么办|怎么样|怎么|怎样|如何|为什么|是什么|哪些|哪里|能不能|[吗呢了]/g;
 
 /** The handbook's words for those that people say. */
 const synonyms: [said: RegExp, written: string][] = [

@@ -32,13 +32,13 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
     { title: "中位数", key: "median", width: 84, align: "right", render: number("median") },
     { title: "90%办结用时", key: "p90", width: 112, align: "right", render: number("p90") },
     {
-      title: "超期数/限时数",
+      title: "超期/限时次数",
       key: "late",
       width: 150,
       align: "right",
       render: (_, r) => (
         <>
-          {share(r.figures.late, r.figures.dated, r.figures.late_percent)}
+          {share(r.figures.late, r.figures.dated)}
           {r.figures.silent > 0 && <span className="report-sub">其中逾期未反馈 {r.figures.silent} 次</span>}
           {r.late && <span className="report-sub">{r.late}</span>}
         </>
@@ -49,7 +49,7 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
       key: "returned",
       width: 110,
       align: "right",
-      render: (_, r) => share(r.figures.returned, r.figures.count, r.figures.returned_percent),
+      render: (_, r) => share(r.figures.returned, r.figures.count),
     },
     { title: "红牌、黄牌", key: "cards", width: 110, align: "right", render: (_, r) => cards(r.figures) },
   ];

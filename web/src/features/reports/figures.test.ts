@@ -90,8 +90,8 @@ describe("words", () => {
   const scope = "区统计局的待办";
 
   it("give the fraction first, and no figure of nothing", () => {
-    expect(share(3, 20, 15)).toBe("3/20（15%）");
-    expect(share(0, 0, 0)).toBe("—");
+    expect(share(3, 20)).toBe("3/20（15%）");
+    expect(share(0, 0)).toBe("—");
     expect(cards(figures({ red: 1, yellow: 2 }))).toBe("红 1 黄 2");
     expect(cards(figures({}))).toBe("—");
   });
@@ -111,7 +111,7 @@ describe("words", () => {
     });
     expect(summary({ scope, figures: { ...f, silent: 2 }, cases: 8 }, 2)).toBe(
       "统计范围：区统计局的待办。当前有 2 项待办超期未办。本期办理 20 次，逾期未反馈 2 次，涉及 8 件办件。" +
-        "限时办理 18 次，其中超期 3 次（16%）；已办理的 20 次中，退回 1 次（5%），90%在 5 个工作日内办结。",
+        "限时办理 18 次，其中超期 3 次（16.7%）；已办理的 20 次中，退回 1 次（5%），90%在 5 个工作日内办结。",
     );
     expect(summary({ scope, kind: "admission", figures: figures({}), cases: 0 }, 0)).toBe(
       "统计范围：区统计局的待办。当前无超期未办的待办（不限于所选事项）。本期无办结记录。",

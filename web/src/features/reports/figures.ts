@@ -45,9 +45,12 @@ export function isPeriod(from: string | null, to: string | null): boolean {
   return days >= 0 && days < 366;
 }
 
+/** Rounds to one decimal place. The percentages of the API are rounded down to whole numbers. */
+const percentOf = (part: number, whole: number) => Math.round((1000 * part) / whole) / 10;
+
 /** Formats a fraction with its percentage, as 3/20（15%）, or a dash if the total is zero. */
-export function share(part: number, whole: number, percent: number): string {
-  return whole === 0 ? "—" : `${part}/${whole}（${percent}%）`;
+export function share(part: number, whole: number): string {
+  return whole === 0 ? "—" : `${part}/${whole}（${percentOf(part, whole)}%）`;
 }
 
 /** Formats the counts of red cards (deadline missed) and yellow cards (deadline near): 红 1 黄 2. */
@@ -114,11 +117,12 @@ export function formatCounts(f: Pick<Figures, "count" | "silent">): string {
 
 /** The shares of late and of returned tasks, each with its base, and how long the answers took. */
 export function formatShares(f: Figures): string {
-  const late = f.late > 0 ? `限时办理 ${f.dated} 次，其中超期 ${f.late} 次（${f.late_percent}%）` : "无超期";
+  const late =
+    f.late > 0 ? `限时办理 ${f.dated} 次，其中超期 ${f.late} 次（${percentOf(f.late, f.dated)}%）` : "无超期";
   if (f.count === 0) {
     return late;
   }
-  const returned = f.returned > 0 ? `退回 ${f.returned} 次（${f.returned_percent}%），` : "";
+  const returned = f.returned > 0 ? `退回 ${f.returned} 次（${percentOf(f.returned, f.count)}%），` : "";
   return `${late}；已办理的 ${f.count} 次中，${returned}${mostly(f)}`;
 }
 

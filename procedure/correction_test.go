@@ -92,7 +92,7 @@ func TestListDifferences(t *testing.T) {
 	for name, c := range map[string]struct{ before, after, want string }{
 		"a changed sentence": {"标题\n甲得 7 票。乙得 9 票。", "标题\n甲得 70 票。乙得 9 票。", "原为：甲得 7 票\n现为：甲得 70 票"},
 		"an added one":       {"甲。", "甲。乙。", "原为：（无此项）\n现为：乙"},
-		"a removed one":      {"甲。甲。乙。", "甲。乙。", "原为：甲\n现为：（删除）"},
+		"a removed one":      {"甲。甲。乙。", "甲。乙。", "原为：甲\n现为：（删去）"},
 	} {
 		require.Equal(t, c.want+"\n其余内容不变。", ListDifferences(c.before, c.after).String(), name)
 	}

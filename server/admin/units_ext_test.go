@@ -116,7 +116,7 @@ func TestAStandingClockNamesTheUnit(t *testing.T) {
 	pause.Wait = "专家组" // any other name stays
 	w.Record(n, procedure.ClockPaused, pause)
 	d = servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/"+n, nil))
-	require.Contains(t, d.Sentence.Text, "已暂停计时：等 专家组 补正")
+	require.Contains(t, d.Sentence.Text, "已暂停计时：等待 专家组 补正")
 }
 
 // TestUnitsInUseStandTogether: no unit in use stands below one that is not.

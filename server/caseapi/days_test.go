@@ -64,7 +64,7 @@ func TestProgress(t *testing.T) {
 	tasks[1].State, tasks[1].Day = record.TaskOpen, "2026-11-30" // the days that were left are left
 	require.Equal(t, []string{
 		"2026-10-23 result done ",
-		"2026-11-02 held-w1 held 采购质疑（XW-ZY-1）处理完毕前暂停办理，到2026年11月10日（周二）",
+		"2026-11-02 held-w1 held 采购质疑（XW-ZY-1）处理完毕前暂停办理，至2026年11月10日（周二）",
 		"2026-11-09 bond late 即将到期",
 		"2026-11-16 filing coming ",
 		"2026-11-18 t1 running 意见",

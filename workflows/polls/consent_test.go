@@ -461,7 +461,7 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	require.Len(t, shown, 4)
 	require.Contains(t, shown["：表决公告"].Text, "提议人：居委会。")
 	require.Contains(t, shown["：表决公告"].Text, "依据面积合计可能推算出各户的表决意见。")
-	require.Contains(t, shown["：表决公告"].Text, "由居民会议或者居民代表会议决定")
+	require.Contains(t, shown["：表决公告"].Text, "由居民会议或居民代表会议决定")
 	require.NotContains(t, shown["：表决结果公告"].Text, "民法典", "that is the remedy of owners")
 	require.Equal(t, "2026-12-03", shown["：表决结果公告"].Until, "15 days from 11-18")
 	require.Equal(t, "2026-12-04", shown["：居民会议决定公告"].Until)

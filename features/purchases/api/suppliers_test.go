@@ -90,8 +90,8 @@ func TestOfferFromPage(t *testing.T) {
 	}
 
 	market.At(market.Tender.Rounds[0].Until.Add(time.Second))
-	refuses(t, other.Offers("1", "服务"), 409, "递交已截止")
-	refuses(t, b.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 409, "递交已截止")
+	refuses(t, other.Offers("1", "服务"), 409, "已过截止时间")
+	refuses(t, b.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 409, "已过截止时间")
 	require.Empty(t, caseOffers(market, "street").Offers, "nobody has been asked to open them")
 	market.Opens()
 	refuses(t, other.Offers("1", "服务"), 409, "递交已截止")

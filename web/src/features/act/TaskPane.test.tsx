@@ -166,7 +166,7 @@ it("shows a pending correction right above the answers of its confirmer", () => 
   };
   const confirming = { case: { number, correction: { titles: ["到会"] } }, tasks: [{ ...task, stage: "Correction" }] };
   const text = pane(confirming, undefined, { pending });
-  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*内容不变。办理结果/);
+  expect(text).toMatch(/到会：原为8→现为9原因：看错了行.*更正经确认后生效。办理结果/);
   expect(text).not.toContain("撤回更正");
 });
 

@@ -94,7 +94,7 @@ func TestOfferFromPage(t *testing.T) {
 	refuses(t, b.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 409, "已过截止时间")
 	require.Empty(t, caseOffers(market, "street").Offers, "nobody has been asked to open them")
 	market.Opens()
-	refuses(t, other.Offers("1", "服务"), 409, "递交已截止")
+	refuses(t, other.Offers("1", "服务"), 409, "已过截止时间")
 	open := caseOffers(market, "street")
 	require.Equal(t, "open", open.State)
 	require.Len(t, open.Offers, 1)

@@ -85,7 +85,7 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		approval := documenttest.TextOf(t,
 			script.Street.Get("/documents/approval/docx?case="+script.Number).Must().Body)
 		require.Contains(t, approval, "候选人退出")
-		require.NotRegexp(t, "事项已结束|写明审计结果", approval)
+		require.NotRegexp(t, "事项已结束|写明时间", approval)
 	})
 }
 

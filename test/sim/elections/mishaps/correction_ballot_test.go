@@ -32,7 +32,7 @@ func TestCountSheetsAreEnteredAgainWithoutAComplaint(t *testing.T) {
 		e.Vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 
 		sim.RequireWords(t, e.LastNotice("选举结果"), "计票单已更正，理由：两人都抄错了一行。本公告代替", "主乙的主任得票：原为 200 票，现为 600 票",
-			"主甲：原公布当选，不再当选的人员：按更正后的计票单未当选", "主乙：原未当选，现当选主任")
+			"主甲：原公布当选，现不再当选：按更正后的计票单未当选", "主乙：原未当选，现当选主任")
 		require.Contains(t, e.LastNotice("计票单更正公告"), "理由：两人都抄错了一行。")
 		require.NotContains(t, strings.Join(e.NoticeTexts(""), ""), "清点")
 		e.Do(e.Street, "review", "agree", nil)

@@ -132,7 +132,7 @@ func (c *checker) reportUnboundUnit(u NamedUnit, departments []NamedUnit) {
 	switch found := u.matchingDepartments(departments); len(found) {
 	case 0:
 		c.addFlaw("seat.unbound",
-			"模板指定的单位为%s，但本区无名称含「%s」的部门。请改选本区主管单位；尚未登记的，请先在「单位」中添加",
+			"模板指定的单位为%s，但本区没有名称含「%s」的部门。请改选本区主管单位；该单位未登记的，请先在「单位」中添加",
 			u.Name, u.keywords()[0])
 	case 1:
 		c.addFlaw("seat.unbound", "模板指定的单位为%s。请改选本区单位，如%s", u.Name, names(found[0]))

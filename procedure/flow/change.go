@@ -209,7 +209,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	s := l.Ask
 	if !s.Anytime {
 		if len(s.Also) > 0 {
-			c.addFlaw("change", "仅随时发起的环节可另选其他岗位")
+			c.addFlaw("change", "仅随时发起的环节可设置其他发起岗位")
 		}
 		return
 	}
@@ -297,7 +297,7 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
 		e.addFlaw("change.amount",
-			"批准后，发起人可在此自行修改「%s」。请将本环节改为仅报告变更，并在其后添加由他人更新的环节",
+			"批准后，发起人可在此自行修改「%s」。请将本环节改为仅报告变更，并在其后添加环节，由他人更新该字段",
 			amount.Title)
 	}
 }

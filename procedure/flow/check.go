@@ -310,7 +310,7 @@ func (c *checker) checkPeriods(all []Period) {
 				calendar.Month:   60,
 				calendar.Year:    5,
 			}[p.Unit] {
-			c.addFlaw("period", "期限最小为 1，最长 720 小时、500 个工作日或 5 年")
+			c.addFlaw("period", "期限的数值不得小于 1，最长 720 小时、500 个工作日或 5 年")
 		}
 		if len(p.When) == 0 && i < len(all)-1 {
 			c.addFlaw("period", "未设条件的期限须排在最后")

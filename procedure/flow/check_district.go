@@ -122,7 +122,7 @@ func (c *checker) checkQuorumIn(district District, s *Stage) {
 		c.addFlaw("sign.quorum", "%s当前最多 %d 票，无法达到 %d 票同意。请先设置任职或减少票数",
 			c.d.describeWho(s.Who), most, s.Quorum.Count)
 	case s.Quorum.Count > int64(least):
-		c.addWarning("seat.few", "部分单位仅有 %d 位%s，不足 %d 票，其办件在本环节须待人员补齐后办理",
+		c.addWarning("seat.few", "部分单位仅有 %d 位%s，不足 %d 票。这些单位的办件到达本环节后，须待人员补齐方可办理",
 			least, c.d.postTitle(seat.Role), s.Quorum.Count)
 	}
 }

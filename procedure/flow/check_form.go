@@ -168,7 +168,7 @@ func (c *checker) checkPrivacy(f Field) {
 			c.addFlaw("form.private", "身份证号码及含身份证号码或电话的表格须保密，请选择可查看的环节")
 		}
 		if f.Shared != "" {
-			c.addFlaw("form.private", "非保密字段无需征得本人同意")
+			c.addFlaw("form.private", "非保密字段无需设置「本人同意」")
 		}
 		return
 	}

@@ -72,7 +72,7 @@ func (c *checker) checkFieldsReadInLane(l Line) {
 			c.addFlaw("side.sets", "「%s」是%s，无法带入其他事项", f.Title, d.describeSets(f.At))
 		case !d.isTotal(*f, l.Name):
 		case !f.isNumeric():
-			c.addFlaw("side.sets", "「%s」是%s，此处无法确定引用对象。请将本步骤移入相应分支；分支外仅可引用数字和金额的合计",
+			c.addFlaw("side.sets", "「%s」是%s，此处无法确定引用哪一份。请将本步骤移入相应分支；分支外仅可引用数字和金额的合计",
 				f.Title, d.describeSets(f.At))
 		case slices.Contains(whole, name):
 			c.addFlaw("side.sets", "「%s」在此处为合计值，不得用于计算比例、计算其他字段或作为其他字段的上限",
@@ -113,9 +113,9 @@ func (c *checker) checkFieldsAskedInLane(l Line, in listContext) {
 	case l.Ask.Corrects && (in.parallel || (len(asks) > 0 && d.inLane(l.Name))):
 		c.addFlaw("side.shared", "补正环节不得与其他环节同时办理，也不得设为每期各填一份")
 	case slices.ContainsFunc(asks, isSharedPerSet):
-		c.addFlaw("form.private", "%s的保密字段不得设为经同意后告知", d.describeSets(l.Name))
+		c.addFlaw("form.private", "%s的保密字段不得设为经同意后解除保密", d.describeSets(l.Name))
 	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, isConfidentialFile):
-		c.addFlaw("form.private", "各单位分别上传的材料可相互查看，不得设为保密")
+		c.addFlaw("form.private", "各单位上传的材料对其他单位可见，不得设为保密")
 	}
 }
 

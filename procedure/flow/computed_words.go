@@ -65,7 +65,7 @@ func (d *Definition) describeComputed(field Field) string {
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的日期"
 	case OpCases:
 		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（含表中同户人员）") +
-			"在全区在办和已通过的其他办件" + textIf(d.recordsPayment(), "（已付款的，不论结果均计入）")
+			"在全区的其他在办及已通过办件" + textIf(d.recordsPayment(), "（已付款的，不论结果均计入）")
 		if len(c.Of) > 1 {
 			words += "，仅统计" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
 		}

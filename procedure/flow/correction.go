@@ -45,9 +45,9 @@ func finalConsent(checkbox string) procedure.Final {
 	}
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: []string{checkbox}, Once: isTicked},
-		Why:     "本人当时未表示同意",
+		Why:     "当事人当时未表示同意",
 		Basis:   procedure.Basis{Text: "系统默认：同意只能由本人作出", Tag: "D"},
-		Instead: "如需相关信息，请由有权查看的岗位联系本人提供",
+		Instead: "如需相关信息，请由有权查看的岗位联系当事人提供",
 	}
 }
 

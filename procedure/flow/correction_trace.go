@@ -160,7 +160,7 @@ func (tr *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 		tr.traceCopy(l, was, is, &s)
 	case l.Call != nil:
 		tr.refuseIfChanged(l.Call.Fields, was, is, "已发送至「"+l.Call.Connection+"」", "已发出的内容无法撤回",
-			"请直接告知对方更正；影响本办件结果的，"+tr.describeFilingAnew())
+			"请直接通知对方更正；更正影响本办件结果的，"+tr.describeFilingAnew())
 		tr.passNoReturn(&s, "内容已发送至「"+l.Call.Connection+"」")
 		s.stopped = slices.Contains(tr.waits, procedure.WaitCall) || tr.IsUnfinished(l.Name+procedure.CallFailedSuffix)
 	case l.Open != nil:
@@ -269,7 +269,7 @@ func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 			is,
 			"是发放的依据，款项已发放",
 			"发放后金额不得变更",
-			"少发的请另行申请补发，多发的请按财务制度追回；今后不应照此发放的，"+askOperator,
+			"少发的请另行申请补发，多发的请按财务制度追回；如需停止按原金额发放，"+askOperator,
 		)
 		tr.passNoReturn(s, "款项已发放")
 	}

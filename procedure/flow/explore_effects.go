@@ -51,7 +51,7 @@ func (e *explorer) warnOfEarlyEffect(name string, s state, but string) {
 		e.warnOnPath(name, s, "pays.early", "款项已支付，"+but, "请将付款移至最后一个审批环节之后"+waiverAdvice)
 		return
 	}
-	e.warnOnPath(name, s, "grant.early", "本步骤的内容会被理解为批准，"+but,
+	e.warnOnPath(name, s, "grant.early", "本步骤的内容易被视为已批准，"+but,
 		"请将本步骤移至最后一个审批环节之后并仅用于已批准的办件，或写明其并非最终决定"+waiverAdvice)
 }
 
@@ -78,8 +78,8 @@ func (e *explorer) followLine(l Line, s state) effects {
 	case l.TurnsDown() && v.given != "":
 		e.warnOfEarlyEffect(v.given, s, "但办件仍可能不通过")
 	case isApproval(&l) && v.denied != "":
-		e.warnOnPath(v.denied, s, "denial.approved", "本步骤适用于不予批准的办件，但已批准的办件也会经过",
-			"请为批准和不予批准分别设置内容；后者仅由不同意的答复转入，其后紧接「未通过」的办结步骤")
+		e.warnOnPath(v.denied, s, "denial.approved", "本步骤适用于不予批准的办件，但已批准的办件也会经过本步骤",
+			"请为批准和不予批准分别设置内容；不予批准的步骤仅可由不同意的答复转入，其后须紧接「未通过」的办结步骤")
 	case isApproval(&l) && v.consent == "": // the line says why nobody consents
 		v.given, v.raised = "", nil
 	}
@@ -290,7 +290,7 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 			l.Name,
 			s,
 			"tier.limit",
-			e.d.displayName(t.Of)+"超过本档上限后无对应的审批档次，数额较大的办件反而缺少审批",
+			e.d.displayName(t.Of)+"超过本档上限后无对应的审批档次，数额较大的办件将缺少审批",
 			"请取消上限，或在上限之上增设一档",
 		)
 	case !t.Not && total != nil && !slices.Contains(namesIn(e.conditions...), total.Name):

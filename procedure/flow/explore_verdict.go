@@ -232,7 +232,7 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 	for _, name := range e.d.quotedStages(l) {
 		a := e.d.Stage(name).Answer(procedure.Answer(s.Known.Get(name).Is))
 		if a != nil && quotesOpinion(name) && e.d.meaningOf(*e.d.Line(name), *a) == MeansConsent {
-			e.addMeaningFinding("text.reason", "%s不同意时，文书引用的却是%s同意的意见。请改用「%s」",
+			e.addMeaningFinding("text.reason", "%s不同意时，文书仍引用%s的同意意见。请改用「%s」",
 				e.d.displayName(s.verdict.refusals[0]), e.d.displayName(name), caseWords[CaseReason])
 		}
 	}

@@ -141,7 +141,7 @@ func (f Field) describeType() string {
 		details = append(details, f.Happened.Title())
 	}
 	if f.Lists != "" {
-		details = append(details, "须包含本人")
+		details = append(details, "须包含指定人员")
 	}
 	if f.Unique {
 		details = append(details, "各行不得重复")

@@ -191,7 +191,7 @@ func (r *formReader) checkListed(f Field, v Value) {
 			Level: procedure.Warn,
 			Code:  CodeUnlisted,
 			Field: f.Name,
-			Message: fmt.Sprintf("「%s」中无%s与此号码一致的人员。请将本人一并填入，以免少计人数",
+			Message: fmt.Sprintf("「%s」中无%s与此号码一致的人员。请将该人员一并填入，以免少计人数",
 				f.Title, r.Definition.displayName(f.Lists)),
 		})
 	}

@@ -158,7 +158,7 @@ func syntaxError(lines []string, failure error) error {
 	case strings.Contains(text, "end of stream"):
 		says = "引号不成对，前后均须使用半角引号"
 	case strings.Contains(text, "cannot start any token"):
-		says = "以符号开头的文字，请加上半角引号"
+		says = "文本以符号开头，请加半角引号"
 	}
 
 	if t := typoIn(lines[last]); t != "" {

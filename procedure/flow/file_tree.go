@@ -157,7 +157,7 @@ func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any,
 		return nil, err
 	}
 	if !strings.HasPrefix(n.ShortTag(), "!!") || n.ShortTag() == "!!binary" {
-		return nil, lineError(n.Line, "以 ! 开头的文字，请加上半角引号")
+		return nil, lineError(n.Line, "文本以 ! 开头，请加半角引号")
 	}
 
 	at.depth++

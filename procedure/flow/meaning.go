@@ -233,7 +233,7 @@ func (c *checker) checkMeaning(list []Line, i int, a Answer) {
 	case means == MeansConsent && decides && to >= 0 && isRefusal(list, to) &&
 		list[skipDocuments(list, to)].End.turnsDown():
 		c.addMeaningFinding("consent.rejected",
-			"「%s」的含义为同意，但办件随即以未通过办结。请修改其「后续流转」或含义", a.Label)
+			"「%s」的含义为同意，但答复后办件即办结为「未通过」。请修改其「后续流转」或含义", a.Label)
 	case cosigned && decides && a.Answer != procedure.Object && means == MeansRefusal:
 		c.addMeaningFinding("refusal.uncounted",
 			"会签中「%s」未计为不同意，将被其他答复覆盖。请在其「设置」中勾选「会签」项", a.Label)

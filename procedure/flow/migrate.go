@@ -136,9 +136,9 @@ func (m *migrator) requireFields(stage string) {
 		case !missing:
 			m.addNote("本办件未填写新增的「%s」，按空值办理", f.Title)
 		case f.Computed != nil:
-			m.refuse("新版需使用自动计算的「%s」，但本办件已过其计算环节", f.Title)
+			m.refuse("新版需使用自动计算的「%s」，但本办件已经过计算该字段的环节", f.Title)
 		default:
-			m.refuse("新版需使用必填的「%s」，但本办件已过其填写环节", f.Title)
+			m.refuse("新版需使用必填的「%s」，但本办件已经过填写该字段的环节", f.Title)
 		}
 	}
 }

@@ -136,7 +136,7 @@ func (r *migrationWalk) replayLine(to []Line) {
 	switch {
 	case !required:
 	case line.End != nil:
-		r.refuse("按新版，本办件此前即应结束，结果为%s", line.End.State.Ending())
+		r.refuse("按新版，本办件应已在此前的步骤结束，结果为%s", line.End.State.Ending())
 	case line.Go != "":
 		result.Go = line.Go
 	case line.isIncidental():

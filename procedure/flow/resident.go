@@ -145,7 +145,7 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	case a.Resident != "" && len(c.d.fieldsAskedAt(l.Name)) > 0:
 		c.addFlaw("answer.resident", "「%s」：居民仅可修改本人的申请表，本环节不得另设字段", a.Label)
 	case leadsToOtherStage && to.Ask.isCorrectedByResident() && !tellsWhy:
-		c.addFlaw("answer.resident", "「%s」之后由居民补正，须填写意见并告知居民补正内容", a.Label)
+		c.addFlaw("answer.resident", "「%s」将交由居民补正，须设为填写意见并告知居民", a.Label)
 	}
 }
 

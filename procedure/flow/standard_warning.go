@@ -23,7 +23,7 @@ func (s *NewStandard) WarningAt(stage string) string {
 	warning := "已发布新标准：" + strings.Join(s.Describe(), "；") + "。本办件尚未调整，是否符合条件请按新标准判断。"
 	if len(s.listTested(line.When)) > 0 {
 		if again := s.findReassessment(line.Ask); again != nil {
-			return warning + "按新标准结果不同的，请选择「" + again.Label + "」。"
+			return warning + "如按新标准得出的结果不同，请选择「" + again.Label + "」。"
 		}
 		return warning
 	}
@@ -59,7 +59,7 @@ func (s *NewStandard) CheckRefusal(
 	if err != nil || !slices.ContainsFunc(line.When, isLifted) {
 		return err
 	}
-	return procedure.Conflictf("standard.replaced", "本办件按原标准计算，与按已确认的新标准计算的结果不同，请选择「%s」。",
+	return procedure.Conflictf("standard.replaced", "新标准已确认，本办件的计算结果与新标准不符，请选择「%s」。",
 		again.Label)
 }
 

@@ -102,10 +102,10 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	case p.ExcludesApplicant(s, role):
 		c.addWarning("seat.own", "%s既可发起，又负责本环节审批。发起人本人须回避，岗位无其他人员时交上一级办理。%s",
 			c.d.postTitle(role),
-			"本环节仅为受理或核实且须由本人办理的，请在其后添加他人审批的环节，或将答复含义由「同意」改为「完成或转交」")
+			"如本环节仅为受理或核实，且须由发起人办理，请在其后添加他人审批的环节，或将答复含义由「同意」改为「完成或转交」")
 	case approves:
 		c.addWarning("seat.own",
-			"%s既可发起，又负责本环节审批，其发起的办件将由本人审批%s。如需避免，请更换岗位",
+			"%s既可发起，又负责本环节审批，其发起的办件将由其自行审批%s。如需避免，请更换岗位",
 			c.d.postTitle(role), textIf(c.d.DeclaresMeanings(), "，另须经他人同意"))
 	}
 }

@@ -30,7 +30,7 @@ func TestACopyFindsItsDepartmentByName(t *testing.T) {
 		require.Equal(t, 200, w.As("admin").Do(http.MethodPost, "/units", unit).Code)
 	}
 	_, flaws := copyOf(w, "assembly")
-	require.Contains(t, flaws, "本区无名称含「住建」的部门")
+	require.Contains(t, flaws, "本区没有名称含「住建」的部门")
 
 	add("XW-ZJ", "区住房和城乡建设局")
 	v, flaws := copyOf(w, "assembly")

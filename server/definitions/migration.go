@@ -205,7 +205,7 @@ func (s *Service) reviewMigration(
 	withdraws := s.isWaiting(m) && !in.Body.Agree
 	switch {
 	case m.ID != in.Body.ID || (m.State != record.MigrationProposed && !withdraws):
-		return nil, procedure.Conflictf("definition.unproposed", "本批次已不处于待复核状态，请刷新后查看。")
+		return nil, procedure.Conflictf("definition.unproposed", "本批次已无需复核，请刷新后查看。")
 	case !in.Body.Agree:
 		m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason)
 		if m.Declined == "" {

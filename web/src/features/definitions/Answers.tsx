@@ -169,7 +169,7 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
       {a.means !== "refusal" && (
         <FormRow
           lead="复核"
-          hint={a.overrules && "适用于复查、裁定等。作出该答复后，其他环节不同意的办件仍可获得批准。"}
+          hint={a.overrules && "适用于复查、裁定等。作出该答复后，即使其他环节不同意，办件仍可获批。"}
         >
           <CheckField label="推翻此前的否决意见" value={a.overrules} onChange={(overrules) => put({ overrules })} />
         </FormRow>

@@ -39,7 +39,7 @@ export function Basics() {
           <TextField label="办理时长" value={d.duration} maxLength={120} onChange={(duration) => put({ duration })} />
         </FormRow>
         {(d.retained || d.form.some((f) => f.only?.length)) && (
-          <FormRow lead="长期保存" hint="办结后，保密字段到期删除。须长期保存的，请写明依据；仅适用于此后发起的办件。">
+          <FormRow lead="长期保存" hint="保密字段在办结后到期删除。如需长期保存，请写明依据，仅适用于此后发起的办件。">
             <TextField
               label="保密字段长期保存的依据"
               value={d.retained}

@@ -56,7 +56,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
   const readersHint = [
     identifying(f) ? "本字段始终保密：" : "选择环节后，本字段即为保密字段：",
     "仅所选环节的办理人、发起人及督查、审计岗位可查看。",
-    fillingStages(d).length > 0 ? "需填表的环节可查看整张表单，由系统自动添加，不可移除。" : "",
+    fillingStages(d).length > 0 ? "需填表的环节可查看整张表单，系统已自动选中，不可移除。" : "",
   ].join("");
   return (
     <>

@@ -40,7 +40,7 @@ function usePreview(kind: string) {
 
 function Outcome({ row }: { row: Row }) {
   if (row.later) {
-    return <p>{row.refusal}。可一并提请，具备条件后自动调整。</p>;
+    return <p>{row.refusal}。可随本批提交，具备条件后自动调整。</p>;
   }
   if (row.refusal) {
     return <p>无法调整：{row.refusal}</p>;

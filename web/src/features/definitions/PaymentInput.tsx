@@ -21,7 +21,7 @@ export function PaymentInput({ value: s, onChange, at }: Editing<Stage> & { at: 
     advises: "本环节的同意不视为批准，办件还须经其他环节审批。",
     pays: s.payment
       ? "付款时，系统将所选字段与批准的内容核对，未选的字段不核对。各环节填写的收款人、账号须一致。"
-      : "本环节未指定付款字段，系统按字段名称推测，可能漏查。",
+      : "本环节未指定付款字段，系统按字段名称推测，核对可能有遗漏。",
   };
   return (
     <FormRow lead="资金" hint={hints[role]}>

@@ -57,7 +57,7 @@ export function ReportingBasics() {
       {(d.public || d.triage) && (
         <FormRow
           lead="待分派"
-          hint="热线转入的办件可缺少首个环节可更正的字段，系统将自动勾选所选标记，交由该环节补填。"
+          hint="首个环节可更正的字段，热线转入时可暂不填写。系统将自动勾选所选标记，交由该环节补填。"
         >
           <SelectField
             label="待分派标记字段"

@@ -71,7 +71,7 @@ export function ScheduleInput() {
                 put({ units: known.filter((u) => codes.includes(u.code)).map(({ code, name }) => ({ code, name })) })
               }
             />
-            <span>各发起一件，单位填入</span>
+            <span>各发起一件，将单位写入字段</span>
             <SelectField
               label="单位字段"
               value={s.unit_field}
@@ -89,7 +89,7 @@ export function ScheduleInput() {
               options={optionsOf({ current: "办理本期事务", previous: "办理上一期事务" })}
               onChange={(which) => put({ previous: which === "previous" || undefined })}
             />
-            <span>期次填入</span>
+            <span>将期次写入字段</span>
             <SelectField
               label="期次字段"
               value={s.period_field}
@@ -113,7 +113,7 @@ export function NextStarts({ lead, starts }: { lead: string; starts: Proof["star
   return (
     <p className="muted">
       {lead}：{starts.map((o) => `${written(o.day)}（${o.period}）`).join("、")}。
-      {starts.some((o) => o.provisional) && "节假日安排尚未公布的年份，日期为暂定。"}
+      {starts.some((o) => o.provisional) && "部分年份的节假日安排尚未公布，相应日期为暂定。"}
     </p>
   );
 }

@@ -24,10 +24,10 @@ export function StandardDay({ figures, imported, value, onChange }: Props) {
         <Alert
           type="warning"
           showIcon
-          title="该日期仅适用于在办件。新申请自发布之时起即按新标准计算，在该日期前发放将造成多发，请告知发放岗位。"
+          title="该日期仅适用于在办件。新申请自发布之时起即按新标准计算，如在该日期前发放将造成多发，请告知发放岗位。"
         />
       ) : (
-        <p className="muted">自该日起已发放款项的差额列入补发清单，包括此后已结束的办件。</p>
+        <p className="muted">自该日起已发放的款项，差额列入补发清单；该日后结束的办件一并计入。</p>
       )}
       {imported > 0 && (
         <Alert

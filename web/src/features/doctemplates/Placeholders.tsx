@@ -23,7 +23,7 @@ export function Placeholders({ of }: { of: Placeholder[] }) {
   return (
     <div className="stack">
       <h2>可用的占位符</h2>
-      <p className="muted">缩进显示的占位符仅可用于其上一级的开始和结束标记之间。</p>
+      <p className="muted">缩进显示的占位符，仅可用在上一级占位符的起止标记之间。</p>
       <dl className="placeholders">
         {of.map((p, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a name recurs in several lists, and the order is fixed

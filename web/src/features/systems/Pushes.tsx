@@ -10,7 +10,7 @@ import { eventTitle, type Push, type Subscription, type System, type Systems, sy
 import { WriteButton } from "./WriteButton";
 
 const states: Record<Push["state"], [title: string, color: string]> = {
-  pending: ["等待发送", "yellow"],
+  pending: ["待发送", "yellow"],
   delivered: ["已送达", "accent"],
   failed: ["已放弃", "red"],
   withheld: ["未发送", "grey"],

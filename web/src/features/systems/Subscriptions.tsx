@@ -43,7 +43,7 @@ export function Subscriptions(props: Props) {
         </p>
       )}
       {all.webhooks && of.subscriptions.length === 0 && (
-        <p className="muted">暂无订阅。订阅后，将向该系统推送其可查看办件的进展。</p>
+        <p className="muted">暂无订阅。订阅后，该系统有权查看的办件如有进展，将自动推送。</p>
       )}
       <ul>
         {of.subscriptions.map((s) => (
@@ -85,7 +85,7 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
   };
   const facts = [
     sub.types.length > 0 ? sub.types.map((t) => eventTitle(all, t)).join("、") : "全部事件",
-    sub.waiting > 0 && `${sub.waiting} 个等待发送`,
+    sub.waiting > 0 && `${sub.waiting} 个待发送`,
     sub.failed > 0 && `${sub.failed} 个已放弃`,
     sub.not_before && `对方要求 ${longMoment(sub.not_before)} 后重发`,
     sub.former_until && `旧密钥有效期至 ${longMoment(sub.former_until)}`,

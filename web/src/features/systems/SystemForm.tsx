@@ -68,7 +68,7 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       <Form.Item
         name="responsible"
         label="负责人"
-        extra="负责签发和保管令牌。启用三员分立后，不得指定本人为负责人"
+        extra="负责签发和保管令牌。启用三员分立后，您不得指定自己为负责人"
         rules={[{ required: true, message: "请选择负责人" }]}
       >
         <Responsible of={of} />

@@ -256,7 +256,7 @@ func describePunctuality(t record.Task) string {
 	case t.Unfinished():
 		return "超期未办"
 	case t.State == record.TaskClosed && t.ClosedFor() != procedure.DropSilent:
-		return "超期未办，此后无需办理"
+		return "超期未办（待办已关闭）"
 	case t.State == record.TaskClosed:
 		return procedure.WhySilent
 	case t.Late:

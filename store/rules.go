@@ -76,5 +76,5 @@ func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 
 	made := db.Once(tx).Create(&row)
 	return db.RequireChange(made, "store the rules of "+v.District,
-		db.Conflict(CodeRulesStale, "本区规则在提交后已变更。请选择不同意，由系统管理员基于现行版本重新提交"))
+		db.Conflict(CodeRulesStale, "本区规则在提交后已变更。请选择「不同意」，由系统管理员基于现行版本重新提交"))
 }

@@ -129,7 +129,7 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 
 	src := indicators.Source{Way: indicators.Timely, Kind: storetest.Kind}
 	require.Equal(t, []string{
-		"09-15 0101 办理：超期未办，此后无需办理 false", "09-14 0101 办理：超期后转出 false",
+		"09-15 0101 办理：超期未办（待办已关闭） false", "09-14 0101 办理：超期后转出 false",
 		"09-07 0101 办理：超期未办 false", "09-05 0101 办理：逾期未反馈 false", "09-04 0101 办理：超期办理 false", "09-01 0101 办理：按期办理 true",
 		"08-31 0101 办理：超期未办 false",
 	}, behind(t, b, storetest.Everything, src, inMonth("XW-01", time.September)))

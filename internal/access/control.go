@@ -90,9 +90,9 @@ func DescribeControls(controls []record.Control) string {
 		sentences[i] = c.Sentence()
 		switch {
 		case c.Claimed.IsZero():
-			sentences[i] += "，本人尚未修改密码"
+			sentences[i] += "，该用户尚未修改密码"
 		case !c.Cleared.IsZero():
-			sentences[i] += "，现已完成身份核实，但此前的办理发生在本人最近一次修改密码之前"
+			sentences[i] += "，现已完成身份核实，但此前的办理发生在该用户最近一次修改密码之前"
 		}
 	}
 	return strings.Join(sentences, "；")

@@ -126,7 +126,7 @@ func requireOtherHolder(who *access.Principal, action Action, to procedure.Holde
 
 	isOperatorsTransfer := action.Action == procedure.ActTransfer && slices.Contains(access.Operators, who.Active.Role)
 	if isOperatorsTransfer && slices.ContainsFunc(who.Posts, isRecipient) {
-		return procedure.Invalidf("target.self", "改派须交给他人，不得交给本人任职的岗位。")
+		return procedure.Invalidf("target.self", "改派须交给他人，不得交给您本人任职的岗位。")
 	}
 	return nil
 }

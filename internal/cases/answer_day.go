@@ -26,7 +26,7 @@ type HappenedInput struct {
 }
 
 // earlierDayHint is added to a refusal that an earlier day would avoid.
-const earlierDayHint = "本环节已按时办理但未及时登记的，请填写「实际办理日期」，由上级确认。"
+const earlierDayHint = "如本环节已按时办理但未及时登记，请填写「实际办理日期」，由上级确认。"
 
 // actTime returns the time for which an answer is checked: its earlier day, or else now.
 func (loaded Loaded) actTime() time.Time {

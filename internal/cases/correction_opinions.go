@@ -154,7 +154,7 @@ func (a *assessment) noteOpinions() {
 			a.opinions[s.entry.Seq] = s.opinion
 			option, _ := procedure.Stage{Options: t.Options}.Option(t.Answer)
 			if option.Attachment && len(s.wrongFiles) > 0 && len(s.wrongFiles) == len(s.entry.Files) {
-				a.evidence = "「" + t.Title + "」的正确文件"
+				a.evidence = "「" + t.Title + "」更正后的附件"
 			}
 		}
 	}

@@ -264,7 +264,7 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 
 		list.Add(DocumentsPart, ArchiveFile{
 			Name: d.Title + ".docx",
-			What: "按记录生成",
+			What: "根据办理记录生成",
 			At:   d.At,
 			File: true,
 			Link: urlpath.API + "/documents/" + k.Key + "/docx?" + query.Encode(),

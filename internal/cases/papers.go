@@ -27,7 +27,7 @@ func (s *Service) NewFormAttachments(
 
 	ids := record.AppendAttachmentIDs(nil, papers)
 	if len(ids) < len(papers) {
-		return nil, procedure.Invalidf("paper.twice", "文件重复。两份材料使用同一文件的，请分别上传。")
+		return nil, procedure.Invalidf("paper.twice", "文件重复。如两份材料使用同一文件，请分别上传。")
 	}
 
 	if number != "" {

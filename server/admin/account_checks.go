@@ -124,7 +124,7 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 			}
 			switch _, one := verifier.SharedWith(makers[act]); {
 			case a.User == who.User.ID:
-				why = "本人的账号须由他人核实。"
+				why = "您本人的账号须由他人核实。"
 			case c.By == who.User.ID:
 				why = "该账号由您新建或变更，须由他人核实。"
 			case one:
@@ -158,7 +158,7 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 		switch {
 		case !slices.ContainsFunc(a.controls, func(c record.Control) bool { return chosen[c.ID] }):
 		case slices.ContainsFunc(a.controls, func(c record.Control) bool { return !chosen[c.ID] }):
-			return nil, procedure.Conflictf("account.moved", "%s的账号有新的变动。请刷新页面，重新向本人核实。", a.Name)
+			return nil, procedure.Conflictf("account.moved", "%s的账号有新的变动。请刷新页面，重新向该用户核实。", a.Name)
 		case a.WhyNot != "":
 			return nil, procedure.Conflictf("account.unverifiable", "无法核实%s的账号：%s", a.Name, a.WhyNot)
 		default:

@@ -150,7 +150,7 @@ func (s *Service) proposeAccountChange(
 	return s.propose(ctx, p, ops.Proposal{
 		ID:       rand.Text(),
 		Label:    label,
-		Details:  "同意前请先向本人核实",
+		Details:  "同意前请先向该用户核实",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName,
 	}, w)
 }
@@ -208,7 +208,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 			return err
 		} else if separated {
 			return procedure.Conflictf("custom_post.watched",
-				"「%s」有在任人员，增加督查或区城运中心职责、取消督查职责、为本人增加职责均须他人复核。请在「账号与岗位」中逐一任职或免去。",
+				"「%s」有在任人员，增加督查或区城运中心职责、取消督查职责、为您本人增加职责均须他人复核。请在「账号与岗位」中逐一任职或免去。",
 				c.Title)
 		}
 	}

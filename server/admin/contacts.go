@@ -29,7 +29,7 @@ type ContactInput struct {
 	OfficePhone *string `json:"office_phone,omitempty" maxLength:"40"`
 }
 
-const ownWorkplaceRefusal = "不得修改本人的企业微信或钉钉账号，请另一位系统管理员填写，或请运维人员使用 gongzhi staff import 导入"
+const ownWorkplaceRefusal = "不得修改您本人的企业微信或钉钉账号，请另一位系统管理员填写，或请运维人员使用 gongzhi staff import 导入"
 
 // parse validates the input and returns it in its stored form.
 func (in ContactInput) parse() (c record.ContactChange, _ error) {
@@ -190,7 +190,7 @@ func (s *Service) findWorkplaceApprovalPost(
 func (s *Service) proposeWorkplace(ctx context.Context, u record.User, post record.Post, account string) error {
 	label := "清除企业微信或钉钉账号"
 	if account != "" {
-		label = "把企业微信或钉钉账号设为 " + account
+		label = "将企业微信或钉钉账号设为 " + account
 	}
 	return s.proposeAccountChange(ctx, label, u, post, record.Watched{Workplace: &account})
 }

@@ -63,7 +63,7 @@ func (s *Service) requireMaySetLevel(ctx context.Context, c record.CustomPost) e
 		return err
 	}
 	return procedure.Conflictf("custom_post.watched", "您本人担任「%s」，不得为其设置层级（设置后即有发起、审批权限）。"+
-		"请由另一位系统管理员设置；或先免去本人任职，设置后重新任职并经他人复核。", c.Title)
+		"请由另一位系统管理员设置；或先免去您的任职，设置后重新任职并经他人复核。", c.Title)
 }
 
 // confirmLevels gives custom posts their proposed levels, all or none.

@@ -114,7 +114,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		return nil, err
 	}
 	if in.Body.Disabled != nil && *in.Body.Disabled && user.ID == access.From(ctx).User.ID {
-		return nil, procedure.Invalidf("user.self", "不得停用本人的账号。")
+		return nil, procedure.Invalidf("user.self", "不得停用您本人的账号。")
 	}
 
 	if in.Body.Name != nil {

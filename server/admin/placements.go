@@ -42,7 +42,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	case p.User == "" || p.Ended(s.Clock.Today()):
 		return nil, procedure.Conflictf("post.ended", "该岗位已免去，无法修改科室和上级。")
 	case p.HeadsOffice && p.Office == "":
-		return nil, procedure.Invalidf("post.office", "请填写其负责的科室。")
+		return nil, procedure.Invalidf("post.office", "请填写该人员负责的科室。")
 	case p.Superior != "" && p.Superior != old.Superior && !slices.ContainsFunc(known.Ranks(), canLead):
 		return nil, procedure.Invalidf("post.superior",
 			"上级须在本单位或上一级单位担任有办理权限的岗位。如其岗位仅有查阅权限，请先在「岗位设置」中确认层级。")
@@ -146,7 +146,7 @@ func (s *Service) proposePlacement(ctx context.Context, p record.Post) error {
 	proposal := ops.Proposal{
 		ID:       rand.Text(),
 		Label:    "修改科室和上级",
-		Details:  cmp.Or(details, "不设置科室和上级") + "。此修改将改变提交人的审批范围或其申请的审批人",
+		Details:  cmp.Or(details, "不设置科室和上级") + "。此修改将影响提交人的审批范围，或改变其所提申请的审批人",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName,
 	}
 	return s.propose(ctx, p, proposal, record.Watched{

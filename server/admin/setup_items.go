@@ -109,7 +109,7 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 
 	if len(departments) == 0 {
 		item.State = setupAdvised
-		item.Text += "暂无部门，社区拒绝工作时须选择布置部门。请将经常布置工作的部门设为" + district.Name +
+		item.Text += "暂无部门。社区拒绝工作时须选择布置该工作的部门，请将经常布置工作的部门设为" + district.Name +
 			"的下级单位。"
 	}
 

@@ -106,7 +106,7 @@ func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
 // peopleStep is done once somebody who works on cases has a password of their own. An administrator counts only if
 // nobody else waits for one. Until then it names who can file the first case of catalog.
 func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) SetupStep {
-	step := SetupStep{Key: "people", Title: "通知人员登录", Text: "将网址、账号和初始密码交给本人。"}
+	step := SetupStep{Key: "people", Title: "通知人员登录", Text: "将网址、账号和初始密码分发给各使用人。"}
 	step.Done = slices.ContainsFunc(users, func(u record.User) bool {
 		administers := slices.ContainsFunc(u.Posts, access.InRole(procedure.Admin))
 		waits := u.PasswordGiven || slices.ContainsFunc(v.Unclaimed, func(p StaffPerson) bool { return p.User == u.ID })

@@ -157,7 +157,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	for _, p := range v.waitingPlacements {
 		if err := s.proposePlacement(ctx, p); err != nil {
 			s.Logger.ErrorContext(ctx, "an imported placement has not been proposed", "error", err)
-			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级未提交复核，请重新导入")
+			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"：科室和上级的修改未提交复核，请重新导入")
 		}
 	}
 

@@ -42,7 +42,7 @@ func (s *Service) createDelegation(
 
 	switch today := calendar.DateOf(s.Clock.Now()); {
 	case in.Body.To == who.User.ID:
-		return nil, procedure.Invalidf("delegation.self", "不得委托给本人。")
+		return nil, procedure.Invalidf("delegation.self", "不得委托给您本人。")
 	case end.Before(begin), end.Before(today):
 		return nil, procedure.Invalidf("delegation.term", "委托的结束日期不能早于开始日期或今天。")
 	case begin.DaysUntil(end) > maxDelegationDays:

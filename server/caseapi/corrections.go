@@ -28,7 +28,7 @@ func (s *Service) correctionRoutes() []rest.Route {
 			rest.Bind(s.previewCorrection)).WithoutKey(),
 		rest.Post("/cases/{number}/corrections", "correctCase", access.Acts, "更正",
 			rest.BindCommand(http.StatusOK, s.correctCase)).MayBePending().
-			Described("相关内容尚未被他人用于办理的，更正立即生效；否则办件附带 correction，确认人收到待办。"),
+			Described("如他人尚未依据相关内容办理，更正立即生效；否则办件附带 correction，确认人收到待办。"),
 		rest.Post("/cases/{number}/corrections/withdraw", "withdrawCorrection", access.Acts, "撤回尚未确认的更正",
 			rest.BindCommand(http.StatusOK, s.withdrawCorrection)).MayBePending(),
 	}

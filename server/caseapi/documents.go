@@ -23,7 +23,7 @@ import (
 
 func (s *Service) documentRoutes() []rest.Route {
 	const choice = "case 可填写多个办件，以逗号分隔。每份文书另起一页，尚无此类文书的办件跳过；均无文书时返回 409 document.not_yet。" +
-		"使用文书所载事项完成时的模板。"
+		"模板以文书所载事项完成时的版本为准。"
 	const templates = "/districts/{district}/document-templates"
 	return []rest.Route{
 		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书",

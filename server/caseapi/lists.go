@@ -150,7 +150,7 @@ func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) L
 	if err != nil {
 		return a
 	}
-	text := "该项工作自 " + first.Long() + "起开始，此前不得要求社区办理。"
+	text := "该项工作自 " + first.Long() + "起执行，此前不得要求社区办理。"
 	if a.Is != "yes" {
 		a.Text += text
 		return a
@@ -191,7 +191,7 @@ func (s *Service) restrictToCommunities(
 		return ListAnswer{
 			Is:    "ask",
 			Title: "本社区不在准入范围内",
-			Text:  "该项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准前可以拒绝。",
+			Text:  "该项工作" + only + "准入。" + own.Name + "不在其中，在部门另行申请并获准前可以拒绝。",
 		}, nil
 	}
 

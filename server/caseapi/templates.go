@@ -102,7 +102,7 @@ func (s *Service) findAdministeredDistricts(
 	i := slices.IndexFunc(all, func(d TemplateDistrict) bool { return code == "" || d.Code == code })
 	if i < 0 {
 		return nil, found, procedure.Errorf(procedure.NotFound, "template.no_district",
-			"该区不在您的管理范围内。文书模板按区设置，尚未创建本区的请先在「单位」中新建。")
+			"该区不在您的管理范围内。文书模板按区设置，如尚未创建本区，请先在「单位」中新建。")
 	}
 	return all, units[all[i].Code], nil
 }

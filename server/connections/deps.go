@@ -59,7 +59,7 @@ func (s *Service) Module() module.Module {
 			rest.Put("/connections/{id}", "saveConnection", access.Administers, "修改外部系统",
 				rest.Once(s.changeConnection)).WithSecretBody().
 				Described(
-					"名称不可修改。token 未提供时不变，且不可读取；更换主机后须重新提供。重发中的办件在下次发送时使用新设置。",
+					"名称不可修改。token 未提供时不变，且不可读取；更换主机后须重新提供。正在重发的办件自下次发送起使用新设置。",
 				),
 			rest.Delete("/connections/{id}", "deleteConnection", access.Administers, "删除外部系统",
 				rest.Once(s.deleteConnection)).

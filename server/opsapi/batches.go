@@ -70,7 +70,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	action, _ := order.Remedy.Action()
 	switch {
 	case (in.Cases == nil) == (in.Incidents == nil):
-		return "", procedure.Invalidf("batch.choice", "请按办件或卡点中的一种方式选定范围。")
+		return "", procedure.Invalidf("batch.choice", "请按办件或按卡点选定范围，二者只能选一。")
 	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
 		return "", procedure.Invalidf("remedy.kind", "「%s」类问题不支持该批量处置方式。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):

@@ -137,7 +137,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 			return v, err
 		}
 		if chain := controllers[p.By]; len(chain) > 0 {
-			v.Details += "。" + access.DescribeControls(chain) + "：同意前请先向本人核实"
+			v.Details += "。" + access.DescribeControls(chain) + "：同意前请先向该用户核实"
 		}
 	}
 

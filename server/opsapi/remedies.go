@@ -259,7 +259,7 @@ func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers
 
 	switch {
 	case len(cases) == 0:
-		return nil, procedure.Conflictf("remedy.none", "该问题无可处置的办件，可能已恢复。")
+		return nil, procedure.Conflictf("remedy.none", "该问题下暂无可处置的办件，办件可能已恢复。")
 	case len(cases) > maxRepairedCases:
 		return nil, procedure.Invalidf("remedy.many", "一次最多处置 %d 件，请选择部分办件。", maxRepairedCases)
 	}

@@ -44,7 +44,7 @@ func (s *Service) routes() []rest.Route {
 			Described("关闭后，仅在原因消除后再次出现或受阻办件增加时重新打开。"),
 		rest.Post("/incidents/{id}/remedies", "remedyIncident", operate, "处置", rest.Once(s.repairIncident)).
 			Described("处置后立即检测。outcome：mended 原因已消除；gone 原因已消除，但与本次处置无关；" +
-				"waiting 至 until 后仍未检出方视为消除；stands 仍存在；closed 已人工关闭；unknown 检测未完成。" +
+				"waiting 至 until 后仍未检出，才视为消除；stands 仍存在；closed 已人工关闭；unknown 检测未完成。" +
 				"标记为 second 的处置返回 pending，待他人复核。"),
 		rest.Post("/cases/{number}/remedies", "proposeCaseRemedy", operate, "提出终止办件或退回到环节",
 			rest.Once(s.proposeCaseRepair)).

@@ -174,7 +174,7 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 		notice.Text += "发送短信时，手机号、编号和结果将提供给短信服务商。"
 	}
 	if posted != "" {
-		notice.Text += "办理中需要公示的，" + posted + "将予以公开。"
+		notice.Text += "如办理中需要公示，" + posted + "将予以公开。"
 	}
 
 	notice.Text += describeDisclosures(d)

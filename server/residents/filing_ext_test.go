@@ -142,7 +142,7 @@ func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
 	report, application := forms[0], forms[1]
 	require.Equal(t, []bool{false, true}, []bool{report.Application, application.Application})
 	require.NotContains(t, report.Notice.Text, "将予以公开")
-	require.Contains(t, application.Notice.Text, "永久保存。办理中需要公示的，「"+d.Field("place").Title+"」将予以公开。")
+	require.Contains(t, application.Notice.Text, "永久保存。如办理中需要公示，「"+d.Field("place").Title+"」将予以公开。")
 	for _, text := range []string{report.Notice.Text, report.Complaint.Notice.Text, application.Notice.Text} {
 		require.Contains(t, text, "监督和系统管理人员")
 	}

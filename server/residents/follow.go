@@ -212,7 +212,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		case k.State == "paused":
 			out.Due = k.Title + "已暂停：" + procedure.FullStop(procedure.GroundTitle(k.Ground))
 		case k.Deadline.Due.After(s.Clock.Now()):
-			out.Due = "最迟 " + s.formatDeadline(k.Deadline) + "答复您。"
+			out.Due = "最迟于 " + s.formatDeadline(k.Deadline) + "答复您。"
 		default:
 			out.Due = "本应在 " + s.formatDeadline(k.Deadline) + "答复您，现已超期。"
 		}

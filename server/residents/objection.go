@@ -61,7 +61,7 @@ func (s *Service) availableObjection(
 	}
 	return &ResidentObjection{
 		FollowedAsk{Task: c.Number, Answer: reopen, Label: "未解决，要求重办", Opinion: true},
-		"最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。",
+		"如需重办，请最迟于 " + s.formatDeadline(last) + "提出，查询码不变。",
 	}, nil
 }
 

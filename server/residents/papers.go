@@ -62,7 +62,7 @@ func readAttachments(
 		defer f.Close()
 	}
 	if len(files) > maxAttachments {
-		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数较多的，请合并为一个 PDF。",
+		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。如页数较多，请合并为一个 PDF。",
 			maxAttachments)
 	}
 

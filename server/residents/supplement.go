@@ -182,10 +182,10 @@ func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	case !t.Due.After(s.Clock.Now()):
 		return "本应在 " + last + "补正，现已逾期，请尽快提交。"
 	case stage != nil && stage.Silence != "":
-		return "请最迟 " + last + "补正，逾期将不再等待您补正。"
+		return "请最迟于 " + last + "补正，逾期将不再等待您补正。"
 	}
 
-	return "请最迟 " + last + "补正。"
+	return "请最迟于 " + last + "补正。"
 }
 
 // supplementAsResident submits an applicant's supplemented form with a tracking code, and returns the updated case.

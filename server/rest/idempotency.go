@@ -20,7 +20,7 @@ const KeyHeader = "Idempotency-Key"
 var keyPattern = regexp.MustCompile(`^[A-Za-z0-9_-]{16,64}$`)
 
 var (
-	errKeyMissing = procedure.Invalidf("idempotency.missing", "缺少 Idempotency-Key 请求头，无法保证不重复办理。")
+	errKeyMissing = procedure.Invalidf("idempotency.missing", "缺少 Idempotency-Key 请求头，无法防止重复办理。")
 	errKeyInvalid = procedure.Invalidf("idempotency.invalid",
 		"Idempotency-Key 应为 UUID，或 16–64 个字母、数字、下划线、连字符。")
 )

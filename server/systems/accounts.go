@@ -313,7 +313,7 @@ func (s *Service) requireSeparateTokenHolder(ctx context.Context, old, a record.
 	me, now := access.From(ctx).User.ID, s.Clock.Engine()
 	if a.Responsible == me {
 		return procedure.Conflictf("service.own",
-			"权限设置人不得同时持有令牌，您本人不得担任负责人。请指定该系统使用单位的人员。")
+			"权限设置人不得同时持有令牌，您本人不得担任负责人。请从使用该系统的单位中指定负责人。")
 	}
 	tokens, err := s.Store.ServiceTokens(ctx, old.Code)
 	if slices.ContainsFunc(tokens, func(t record.ServiceToken) bool { return t.Issuer == me && t.ValidAt(now) }) {

@@ -52,7 +52,7 @@ func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 		return err
 	}
 	if d.From == d.To {
-		return db.Invalid(store.CodeDelegation, "不能委托本人")
+		return db.Invalid(store.CodeDelegation, "不能委托给自己")
 	}
 
 	d.ID = db.NewID(d.ID)

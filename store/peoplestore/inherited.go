@@ -57,7 +57,7 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 func requireUnmergedUnit(tx *gorm.DB, p postRow) error {
 	units, err := store.UnitsByCode(tx, []string{p.Unit})
 	if u := units[p.Unit]; err == nil && u.MergedInto != "" {
-		return db.Conflict("unit.merged", "「%s」已合并，其岗位随并入单位的岗位任免。请在并入的单位办理", u.Name)
+		return db.Conflict("unit.merged", "「%s」已合并，不再单独任免岗位。请在合并后的单位办理任免", u.Name)
 	}
 	return err
 }

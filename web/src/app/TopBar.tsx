@@ -103,7 +103,7 @@ function PostMenu() {
     {
       type: "group",
       key: "posts",
-      label: posts.length > 1 ? "我的岗位（无需切换）" : "我的岗位",
+      label: posts.length > 1 ? "我的岗位（办理时无需切换）" : "我的岗位",
       children: posts.map((p) => ({
         key: `post:${p.id}`,
         label: `${p.unit_name} · ${p.role_name}${isActive(p) && posts.length > 1 ? "（常用）" : ""}`,

@@ -159,7 +159,7 @@ export function FileImport<R extends Summary>({
                     checked={doneWithout === unread}
                     onChange={(e) => setDoneWithout(e.target.checked ? unread : "")}
                   >
-                    忽略这些行并整体替换：仅出现在这些行中的现有人员不再列入
+                    忽略这些行并整体替换（现有人员如仅见于这些行，将被移除）
                   </Checkbox>
                 )
               }

@@ -84,7 +84,7 @@ export function ImportReport(p: Props) {
           title={
             report.kept > 0
               ? `现有的 ${report.kept} ${unit}不变，本次新增 ${good} ${unit}。`
-              : `现有版本将整体替换为本文件中的 ${good} ${unit}；文件未包含的不再列入。`
+              : `现有版本将整体替换为本文件中的 ${good} ${unit}；文件中没有的记录将被移除。`
           }
         />
       )}

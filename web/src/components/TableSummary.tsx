@@ -54,7 +54,7 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
       {of.left_rows > 0 && (
         <details>
           <summary>
-            未列入行数（{of.left_rows}
+            未列入的行（{of.left_rows}
             {of.left.length < of.left_rows && `，列出前 ${of.left.length} 行`}）
           </summary>
           <ul className="roll-notes">
@@ -102,7 +102,7 @@ function Subtotals({ by, unit, groups }: S["Subtotals"]) {
   return (
     <details open={groups.length <= 60 || groups.some((g) => isSmall(g.count))}>
       <summary>
-        按{by}合计（{groups.length}），请核对有无误列
+        按{by}合计（{groups.length}），请核对归类是否有误
       </summary>
       <ul className="import-subtotals">
         {sorted.map(({ name, count, area }) => (

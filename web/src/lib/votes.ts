@@ -140,7 +140,7 @@ export function parseArea(input: string): number | undefined {
 /** Says how many ballots of a result were entered after the close or set aside; empty if there are none. */
 export function sheetMarks({ late, set_aside }: { late?: number; set_aside?: number }): string {
   return (
-    (late ? `计入的票中有 ${late} 张是截止前收到、截止后录入的。` : "") +
+    (late ? `已计入的票中，有 ${late} 张于截止前收到、截止后录入。` : "") +
     (set_aside ? `另有 ${set_aside} 张纸质票未计入，已注明原因。` : "")
   );
 }

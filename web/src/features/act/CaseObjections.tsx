@@ -91,7 +91,7 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
         <Alert
           type="warning"
           showIcon
-          title={`第 ${upheld.join("、")} 条异议成立。公示内容据此更正前，请勿按原内容继续办理。`}
+          title={`第 ${upheld.join("、")} 条异议成立。请先更正公示内容，更正前请勿按原内容继续办理。`}
         />
       )}
       {code && (
@@ -116,7 +116,7 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
         title="异议"
         empty="暂无异议"
         hint="居民可扫描公示上的二维码提出异议；当面、来电、来信提出的，请在此登记。"
-        whoExample="不愿留名的填写“匿名”"
+        whoExample="不愿留名时填写“匿名”"
         lineLabel="电话（选填）"
         example=""
         lineLength={40}

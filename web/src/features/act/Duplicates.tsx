@@ -39,7 +39,7 @@ export default function Duplicates({ task, joining, value, onChange }: Props) {
       {found.error && <Alert type="error" showIcon title={errorMessage(found.error)} />}
       {found.isSuccess && all.length === 0 && (
         <p className="muted">
-          暂无可并入的办件。仅可并入同一社区登记在先且尚未答复的办件，紧急件仅可并入紧急件。如本件登记在先，请在另一办件中并案。
+          暂无可并入的办件。目标办件须属同一社区、登记在先且尚未答复；本件为紧急件时，目标办件也须为紧急件。如本件登记在先，请在另一办件中并案。
         </p>
       )}
       <Radio.Group aria-labelledby="join-label" value={value} onChange={(e) => onChange(e.target.value)}>

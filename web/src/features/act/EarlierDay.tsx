@@ -45,7 +45,7 @@ export function EarlierDay({ offer, value, onChange }: Props) {
           value={day}
           onChange={(e) => onChange({ day: e.target.value, reason })}
         />
-        <p className="muted">最早 {shortDay(earliest)}。登记时已超过期限的，须由上级确认。</p>
+        <p className="muted">最早 {shortDay(earliest)}。如登记时已超过期限，该日期须经上级确认。</p>
       </div>
       {day && day < today && <LateReason day={day} reason={reason} onChange={onChange} />}
     </>

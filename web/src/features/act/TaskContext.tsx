@@ -46,7 +46,7 @@ export function TaskHelp({ detail, task }: { detail: CaseDetail; task: Task }) {
     <div className="act-help muted">
       {sendsBack && (
         <p>
-          仅属填写错误的，无需退回。
+          如仅为填写错误，无需退回。
           <CorrectLink number={detail.case.number} />
         </p>
       )}

@@ -31,11 +31,11 @@ interface Section {
 
 const sections: Section[] = [
   { key: "setup", title: "开始使用", help: "完成以下四步后，本区即可开始办理事项。", Body: SetupSection },
-  { key: "users", title: "账号与岗位", help: "点击姓名，可任职、修改联系方式、重置密码或停用。", Body: UserSection },
+  { key: "users", title: "账号与岗位", help: "点击姓名可安排任职、修改联系方式、重置密码或停用。", Body: UserSection },
   { key: "staff", title: "批量导入", help: "导入前先预览，确认后保存。", Body: StaffSection },
   { key: "posts", title: "岗位设置", help: "按本区的岗位名称设置岗位，并配置职责。", Body: PostTypeSection },
   { key: "units", title: "单位", help: "上级可查看下级的办件。点击名称可更名、划转、合并。", Body: UnitSection },
-  { key: "rules", title: "规则配置", help: "按本地文件修改期限和限额，经他人复核后生效。", Body: RuleSection },
+  { key: "rules", title: "规则配置", help: "按本地规定修改期限和限额，经他人复核后生效。", Body: RuleSection },
   {
     key: "calendars",
     title: "工作日历",
@@ -73,7 +73,7 @@ const sections: Section[] = [
     key: "connections",
     title: "系统对接",
     tab: "发出",
-    help: "登记后，本区自定义事项可发送至外部系统并等待答复。",
+    help: "登记后，本区自定义事项可向外部系统发送办件并接收答复。",
     Body: ConnectionSection,
   },
   { key: "sign-in", title: "登录规则", help: "对本平台所有账号的登录要求。", Body: SignInSection },

@@ -64,7 +64,7 @@ export function ContactSection({ user, waiting }: { user: string; waiting: strin
             <Form.Item
               name="workplace"
               label="企业微信或钉钉账号"
-              extra="通讯录中的账号（UserID），可用于直接登录。修改该账号视同重置密码，系统将通知本人。"
+              extra="通讯录中的账号（UserID），可用于直接登录。修改该账号视同重置密码，系统将通知该人员。"
             >
               <Input autoComplete="off" maxLength={80} />
             </Form.Item>

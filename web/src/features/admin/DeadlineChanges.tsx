@@ -30,7 +30,7 @@ export function DeadlineChanges({ changes, total, choice, onChoose }: Props) {
     <div className="stack">
       <p>
         <strong>在办件的 {total} 项期限将变更。</strong>
-        {firm.length > 0 && "已确定的期限仅在选定后重算，理由记入各办件；公示期和表决期的截止日已公告，保持不变。"}
+        {firm.length > 0 && "已确定的期限须勾选后才会重算，理由记入各办件；公示期和表决期的截止日已公告，保持不变。"}
       </p>
       {firm.length > 1 && (
         <Checkbox checked={all} onChange={(e) => choose(e.target.checked ? firm : [])}>

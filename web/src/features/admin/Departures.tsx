@@ -46,7 +46,7 @@ export function Departures({ report, ends, onEnds }: Props) {
   }
   return (
     <section className="stack">
-      <h3>表中单位有 {all.length} 个岗位与当前任职情况不一致</h3>
+      <h3>表中所列单位有 {all.length} 个岗位的现任人员与本表不一致</h3>
       {ids.length > 0 && <p>勾选的岗位将在导入时免去，待办移交接任人；未勾选的岗位保持不变。</p>}
       <ul className="staff">
         {all.map((d) => (

@@ -104,7 +104,7 @@ function Handed({ of: w }: { of: OpenWork }) {
         left.length > 0 &&
         left.map((t) => (
           <p key={t.task}>
-            {t.case} {t.title}：{t.refused ? `${t.refused}请联系运行监控人员改派。` : "已登记，稍后转出。"}
+            {t.case} {t.title}：{t.refused ? `${t.refused}请联系运行监控人员改派。` : "已登记，稍后自动移交。"}
           </p>
         ))
       }

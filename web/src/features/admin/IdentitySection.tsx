@@ -23,7 +23,7 @@ export function IdentitySection({ user, waiting }: { user: string; waiting: stri
       if (waits) {
         message.info(waiting);
       } else {
-        message.success(login ? "已绑定，请告知本人" : "已解除绑定");
+        message.success(login ? "已绑定，请告知该人员" : "已解除绑定");
       }
     },
   });
@@ -42,7 +42,7 @@ export function IdentitySection({ user, waiting }: { user: string; waiting: stri
         <Form.Item
           name="login"
           label="登录名"
-          rules={[{ required: true, whitespace: true, message: "请填写本人在统一身份认证的登录名" }]}
+          rules={[{ required: true, whitespace: true, message: "请填写该人员的统一身份认证登录名" }]}
         >
           <Input autoComplete="off" maxLength={254} placeholder="office@example.cn" />
         </Form.Item>

@@ -45,7 +45,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
     onSuccess: ({ data: post }) => {
       form.resetFields();
       if (post?.waits) {
-        message.info("已提交。该任职须由系统管理、运行监控、审计中另一岗位的人员在「运行监控」中复核后生效。");
+        message.info("已提交。该任职在「运行监控」中复核后生效，复核人须来自系统管理、运行监控、审计中的另一岗位。");
       }
       onDone();
     },

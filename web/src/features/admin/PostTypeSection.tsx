@@ -148,14 +148,14 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
         <Select
           allowClear
           disabled={Boolean(post?.level)}
-          placeholder="选填，事项涉及该岗位时须选择"
+          placeholder="选填；如需在事项中使用该岗位，则必须选择"
           options={Object.entries(levelNames).map(([value, label]) => ({ value, label }))}
         />
       </Form.Item>
       <Form.Item
         name="duties"
         label="职责"
-        extra="未配置职责时，仅办理指定给该岗位或本人的待办。系统管理、运行监控、审计须单独任命。"
+        extra="未配置职责时，任职人员仅办理指定给该岗位或其个人的待办。系统管理、运行监控、审计须单独任命。"
       >
         <Checkbox.Group className="duties">
           {groups.map(([title, has]) => (

@@ -36,7 +36,7 @@ export function RuleUpgrade() {
             <h2>
               {pack.name}：{pack.was} → {pack.version}
             </h2>
-            <h3>{pack.figures.length > 0 ? "升级后发起的办件" : "各项数值均与现行规则一致。"}</h3>
+            <h3>{pack.figures.length > 0 ? "以下变化适用于升级后发起的办件" : "各项数值均与现行规则一致。"}</h3>
             {pack.figures.map((f) => (
               <p key={f.title}>
                 {f.title}：{f.was} → <strong>{f.is}</strong>{" "}

@@ -43,7 +43,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
       <Form.Item
         name="again"
         valuePropName="checked"
-        extra="指终止办件、重置他人密码等不可撤销的操作。已启用动态口令的人员一律输入动态口令。"
+        extra="重要操作指终止办件、重置他人密码等不可撤销的操作。已启用动态口令的人员一律输入动态口令。"
       >
         <Checkbox>登录超过 10 分钟后，执行重要操作前须再次输入密码</Checkbox>
       </Form.Item>

@@ -89,7 +89,7 @@ function Rehearsal({
     },
   });
   if (report.bad.length > 0) {
-    return <p>存在错误行，整表暂不导入。请在上表中更正或取消勾选错误行。</p>;
+    return <p>表中有错误行，暂无法导入。请在上表中更正或取消勾选错误行。</p>;
   }
   const none = sum(report) === "";
   const failure = store.error ?? recheck.error;

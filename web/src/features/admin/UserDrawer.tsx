@@ -42,14 +42,14 @@ function Details({ person }: { person: Person }) {
       if (waits) {
         message.info(waiting);
       } else {
-        message.success(password ? "密码已重置，请告知本人" : "已修改");
+        message.success(password ? "密码已重置，请告知该人员" : "已修改");
       }
     },
   });
   const resetFactor = useButtonMutation({
     mutationFn: () =>
       data(api.DELETE("/api/v1/users/{id}/factor", { params: { header: once(), path: { id: person.user } } })),
-    onSuccess: ({ waits }) => (waits ? message.info(waiting) : message.success("动态口令已清除，请告知本人重新设置")),
+    onSuccess: ({ waits }) => (waits ? message.info(waiting) : message.success("动态口令已清除，请告知该人员重新设置")),
   });
   return (
     <div className="stack user-details">

@@ -41,7 +41,7 @@ export function Component() {
             {source.cases || source.incidents ? (
               <OrderForm key={kind ?? "cases"} source={source} />
             ) : (
-              <p className="muted">请先选择卡点种类，不同种类的处置方式不同。</p>
+              <p className="muted">请先选择卡点种类，处置方式因种类而异。</p>
             )}
           </section>
         </>

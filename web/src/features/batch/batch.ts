@@ -13,7 +13,7 @@ export const batchStates: Record<Batch["state"], [string, string]> = {
 
 export const itemStates: Record<BatchItem["state"], [string, string]> = {
   planned: ["拟处置", "accent"],
-  sent: ["待答复", "yellow"],
+  sent: ["待返回结果", "yellow"],
   done: ["已办", "accent"],
   skipped: ["跳过", "grey"],
   failed: ["失败", "red"],

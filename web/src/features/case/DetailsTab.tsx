@@ -40,7 +40,7 @@ function Correction({ detail }: CaseProps) {
   const isLong = changes.length > 4 || changes.some((c) => c.was.length + c.now.length > 200);
   const whole = <PendingCorrection detail={detail} />;
   return isLong ? (
-    <Fold title="等待确认" summary={`更正${correction?.titles.join("、")}，共 ${changes.length} 处`}>
+    <Fold title="待确认的更正" summary={`更正${correction?.titles.join("、")}，共 ${changes.length} 处`}>
       {whole}
     </Fold>
   ) : (

@@ -147,8 +147,8 @@ function Stage({ row, detail, run, all }: ListProps & { row: StageRow; all: bool
         <Select
           allowClear
           showSearch={{ optionFilterProp: "label" }}
-          placeholder="选择单个单位处理"
-          aria-label={`${row.title}：选择单个单位处理`}
+          placeholder="选择要处理的单位"
+          aria-label={`${row.title}：选择要处理的单位`}
           value={one?.key}
           onChange={setChosen}
           options={row.groups.map((g) => ({ value: g.key, label: holders.get(g.key) }))}

@@ -76,7 +76,7 @@ function Engine({ of }: { of: CaseRuntime }) {
         </dd>
         <dt>运行编号</dt>
         <dd className="num pre">{of.run}</dd>
-        <dt>历史</dt>
+        <dt>运行历史</dt>
         <dd className="num">
           {of.events} 条，{Math.ceil(of.bytes / 1024)} KB
         </dd>
@@ -153,7 +153,7 @@ function DeliveryLine({ of, number }: { of: Delivery; number: string }) {
   const again = async () => {
     try {
       await resend.mutateAsync(of.id);
-      message.info("已排队重发");
+      message.info("已加入重发队列");
     } catch (error) {
       message.warning(errorMessage(error));
     }

@@ -41,7 +41,7 @@ function SettlementForm({ number, hint }: { number: string; hint?: string }) {
       id="settlement-note"
       className="stack"
       label="办理情况"
-      placeholder="付款日期和凭证号；无需付款的，写明原因"
+      placeholder="填写付款日期和凭证号；如无需付款，请写明原因"
       value={note}
       onChange={setNote}
       missing={note.trim() ? [] : ["请填写办理情况"]}

@@ -162,8 +162,8 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
         <h3>选择更正项</h3>
         {view.has_sheets && (
           <p>
-            票数录入有误的，请到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>
-            更正计票单；监票人尚未确认的，由其在待办中选择「数字有疑问，重新清点」。
+            如票数录入有误，请到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>
+            更正计票单；如监票人尚未确认，由其在待办中选择「数字有疑问，重新清点」。
           </p>
         )}
         {picker(wanted && !wanted.allowed ? wanted.title : undefined)}

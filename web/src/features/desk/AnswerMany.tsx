@@ -148,7 +148,7 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
               ))}
             </ol>
             <OpinionBox offer={answer} value={opinion} onChange={setOpinion} required={false} />
-            <p className="muted">各办件分别记入办理记录，意见相同。{answer.next}</p>
+            <p className="muted">同一意见将分别记入各办件的办理记录。{answer.next}</p>
           </>
         )}
       </div>

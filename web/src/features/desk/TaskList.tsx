@@ -113,7 +113,7 @@ function Nothing({ filter }: { filter: TaskFilter }) {
     done: ["暂无已办记录", "您已办理的待办将保留在此，可随时查看办理意见。"],
     overdue: [
       "暂无超期的待办",
-      "此处列出您可查看的办件中他人超期未办的待办。本人的超期待办请在「待办」中按「红牌」筛选。",
+      "此处列出他人超期未办的待办，限于您可查看的办件。您自己的超期待办请在「待办」中按「红牌」筛选。",
     ],
   } as const;
   const [title, hint] = texts[filter.box];

@@ -33,7 +33,7 @@ export function Component() {
   };
   return (
     <div className="page">
-      <PageHead title="投诉建议" help="对系统使用或事项办理有意见的，可在此提出。">
+      <PageHead title="投诉建议" help="如对系统使用或事项办理有意见，可在此提出。">
         <Button type="primary" onClick={() => setWriting(true)}>
           填写投诉建议
         </Button>

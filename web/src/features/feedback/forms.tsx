@@ -42,7 +42,7 @@ export function WriteForm({ open, onClose, onWritten }: { open: boolean; onClose
       <Form.Item label="类别" name="kind" rules={[{ required: true, message: "请选择类别" }]}>
         <Radio.Group options={Object.entries(kindNames).map(([value, label]) => ({ value, label }))} />
       </Form.Item>
-      <TextField label="内容" extra={`最多 ${maxText} 字。涉及办件的请注明编号；请勿填写居民的身份证号和电话。`} />
+      <TextField label="内容" extra={`最多 ${maxText} 字。如涉及办件，请注明编号；请勿填写居民的身份证号和电话。`} />
       <Readers />
     </CreateModal>
   );
@@ -59,7 +59,7 @@ function Readers() {
           <Form.Item
             label="受理方"
             name="desk"
-            extra="投诉系统管理员的，请提交至督查、审计，系统管理员无法查看。"
+            extra="如投诉系统管理员，请选择「督查、审计」，系统管理员将无法查看。"
             rules={[{ required: true, message: "请选择受理方" }]}
           >
             <Radio.Group className="feedback-desks">

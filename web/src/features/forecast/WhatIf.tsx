@@ -47,7 +47,7 @@ export function WhatIf({ of, ask, step }: Props) {
               ))}
             </ol>
             <p className="muted">
-              推算结果不影响实际办理。其余环节按期限届满时同意计算。
+              推算结果不影响实际办理。其余环节均假定在期限届满时同意。
               {f.supposed.length > 0 && `其他假设：${f.supposed.join("；")}。`}
               {f.provisional && "部分日期所在年份的放假安排尚未公布，为暂定日期。"}
             </p>

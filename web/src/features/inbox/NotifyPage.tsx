@@ -123,7 +123,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
           </div>
         )}
         <Checkbox checked={form.digest} onChange={(e) => change({ digest: e.target.checked })}>
-          提前提醒不单独发送，并入工作日 08:30 的每日汇总
+          「提前提醒」消息不单独发送，并入工作日 08:30 的每日汇总
         </Checkbox>
       </fieldset>
       {refusal && (

@@ -9,9 +9,9 @@ import { isShare, ofRegister } from "./format";
 const ways: { value: Way; label: string }[] = [
   { value: "cases", label: "办结件数" },
   { value: "timely", label: "按期办理率" },
-  { value: "answers", label: "指定答复的比例" },
+  { value: "answers", label: "指定答复占比" },
   { value: "rows", label: "台账条数" },
-  { value: "states", label: "台账指定状态的比例" },
+  { value: "states", label: "台账中指定状态的记录占比" },
 ];
 
 interface Props {

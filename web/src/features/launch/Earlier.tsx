@@ -41,7 +41,7 @@ function Offer({ procedure: { schema, ui, fixed }, form, onTake, number }: Props
   const take = (some: string[]) => onTake(Object.fromEntries(some.map((f) => [f, given[f]])));
   return (
     <section className="panel panel-pad stack earlier" aria-label="历史填写内容">
-      <h2>本事项有历史填写内容</h2>
+      <h2>可沿用此前填写的内容</h2>
       <p className="muted">
         出自{earlier.case.unit_name} {shortDay(dayOf(earlier.case.started_at))}的
         <Link to={`/cases/${encodeURIComponent(number)}?tab=materials`} target="_blank">

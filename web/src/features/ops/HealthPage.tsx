@@ -51,7 +51,7 @@ export function Component() {
       {machine.data?.proxy && (
         <p className="panel panel-pad">
           <WarningOutlined aria-hidden /> 本机的代理 {machine.data.proxy} 未列入
-          GONGZHI_TRUSTED_PROXIES：所有用户将被视为同一来源，他人输错密码也会导致本人被锁定。请配置后重启。
+          GONGZHI_TRUSTED_PROXIES：所有用户将被视为同一来源，一人输错密码也可能导致其他用户被锁定。请配置后重启。
         </p>
       )}
       <HealthPanels machine={machine} />

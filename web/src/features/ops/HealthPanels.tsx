@@ -219,7 +219,7 @@ function Engine({ of: f }: { of: EngineFigures }) {
   return (
     <Figures
       of={[
-        ["响应时间", tookWords(f.took_ms), "基本请求的用时"],
+        ["响应时间", tookWords(f.took_ms), "单次测试请求的用时"],
         ["版本", f.version, "Temporal"],
         ["命名空间", f.namespace, "办件所在的命名空间"],
         ["保留期限", formatDuration(f.retention), "办结后在引擎中的保留时长"],
@@ -229,7 +229,7 @@ function Engine({ of: f }: { of: EngineFigures }) {
 }
 
 function Storage({ of: { files, disks, backup } }: { of: NonNullable<SystemHealth["storage"]> }) {
-  const figures: Figure[] = [["附件存储", files ? tookWords(files.took_ms) : "无法连接", "测试文件的写入、读取和删除"]];
+  const figures: Figure[] = [["附件存储", files ? tookWords(files.took_ms) : "无法连接", "读写和删除测试文件的用时"]];
   for (const d of disks) {
     figures.push([`${d.title}可用空间`, formatBytes(d.free), `磁盘总容量 ${formatBytes(d.size)}`]);
   }

@@ -81,7 +81,7 @@ function Facts({ of }: { of: Incident }) {
       {of.facts?.units && <Pair label="岗位空缺单位">{of.facts.units}</Pair>}
       {of.kind === "unmanned" && of.state !== "resolved" && (
         <Pair label="解决方法">
-          岗位空缺的，请系统管理员在「账号与岗位」中任命，人数较多时可使用「批量导入」。任命后，该岗位的待办将自动送达，无需逐件改派。
+          如岗位空缺，请系统管理员在「账号与岗位」中任命，人数较多时可使用「批量导入」。任命后，该岗位的待办将自动送达，无需逐件改派。
         </Pair>
       )}
       <Pair label="最近检测到">{moment(of.seen)}</Pair>

@@ -14,7 +14,7 @@ export function Proposals() {
   const [result, setResult] = useState<RemedyResult>();
   const list = query.data ?? [];
   if (query.error) {
-    return <Alert type="warning" showIcon title={`待确认的处置加载失败：${errorMessage(query.error)}`} />;
+    return <Alert type="warning" showIcon title={`待复核的事项加载失败：${errorMessage(query.error)}`} />;
   }
   if (list.length === 0 && !result) {
     return null;

@@ -69,7 +69,7 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
           </>
         ) : (
           <div className="stack">
-            <p>查询码仅显示一次，请当场打印或抄交居民本人。重新生成后，原查询单作废。</p>
+            <p>查询码仅显示一次，请当场打印或抄写后交给居民本人。重新生成后，原查询单作废。</p>
             {issue.error && <Alert type="warning" showIcon title={errorMessage(issue.error)} />}
             <Button type="primary" size="large" loading={issue.isPending} onClick={() => issue.mutate()}>
               生成查询单

@@ -155,7 +155,7 @@ function Earlier({ target }: { target: Target }) {
             </span>
           ) : (
             <Popconfirm
-              title={`撤回本次导入的 ${i.rows} 条？办件记入及其他批次导入的记录不受影响。`}
+              title={`撤回本次导入的 ${i.rows} 条？由办件生成或其他批次导入的记录不受影响。`}
               onConfirm={() => withdraw.mutate(i.id)}
             >
               <Button danger size="small">

@@ -49,7 +49,7 @@ function Stage({ of: s }: { of: StageFigures }) {
           </span>
           <span className="heat-note">{formatLimit(s)}</span>
           <span className="heat-note">
-            {mostly(s.figures)} · {s.figures.count} 次{s.shared ? " · 合并计时" : ""}
+            {mostly(s.figures)} · {s.figures.count} 次{s.shared ? " · 与其他环节共用期限" : ""}
           </span>
         </>
       )}

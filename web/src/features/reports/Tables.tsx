@@ -32,7 +32,7 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
     { title: "中位数", key: "median", width: 84, align: "right", render: number("median") },
     { title: "90%办结用时", key: "p90", width: 112, align: "right", render: number("p90") },
     {
-      title: "超期/限时次数",
+      title: "超期数/限时办理数",
       key: "late",
       width: 150,
       align: "right",
@@ -101,7 +101,7 @@ function FigureTable<T extends Row>({ heading, rows, expandable }: Props<T>) {
 const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `当前超期未办 ${u.overdue_now} 项` : "");
 
 function period(s: StageFigures): string {
-  const limit = `${formatLimit(s)}${s.limit && s.shared ? "（合并计时）" : ""}`;
+  const limit = `${formatLimit(s)}${s.limit && s.shared ? "（与其他环节共用）" : ""}`;
   if (s.figures.count === 0) {
     return limit;
   }

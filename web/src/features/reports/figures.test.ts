@@ -123,7 +123,7 @@ describe("words", () => {
     expect(summary({ scope, figures: unanswered, cases: 3 }, 0)).toMatch(
       /本期办理 0 次，逾期未反馈 3 次，涉及 3 件办件。限时办理 3 次，其中超期 3 次（100%）。$/,
     );
-    expect(formatLimit({ ...stage(0), figures: unanswered })).toBe("期限按办件确定");
+    expect(formatLimit({ ...stage(0), figures: unanswered })).toBe("期限因办件而异");
     expect(formatLimit(stage(0))).toBe("无期限");
   });
 

@@ -80,7 +80,7 @@ export function heatOf(s: StageFigures): Heat {
 
 export const heatLabels: Record<Heat, string> = {
   none: "本期无办结记录",
-  unlimited: "不参与期限对比",
+  unlimited: "无可对比的工作日期限",
   cool: "用时占期限 50% 以内",
   warm: "用时占期限 50% 至 80%",
   hot: "用时占期限 80% 以上",
@@ -131,7 +131,7 @@ export function formatLimit(s: StageFigures): string {
   if (s.limit) {
     return `期限 ${s.limit}`;
   }
-  return s.figures.dated > 0 ? "期限按办件确定" : "无期限";
+  return s.figures.dated > 0 ? "期限因办件而异" : "无期限";
 }
 
 /** The answer of the page: whose work it counts, what needs attention, and how fast the work was. */

@@ -75,7 +75,7 @@ function Notices({ setup, address }: { setup: Setup; address: string }) {
           mode="multiple"
           aria-label="通知对象"
           className="setup-people"
-          placeholder={`默认为未修改初始密码的 ${setup.unclaimed.length} 人，可另行选择`}
+          placeholder={`默认通知尚未修改初始密码的 ${setup.unclaimed.length} 人，可另行选择`}
           showSearch={{ optionFilterProp: "label" }}
           value={users}
           onChange={setUsers}

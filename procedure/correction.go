@@ -271,7 +271,7 @@ func (d Snapshot) errCorrectionPending() *Error {
 	}
 	p := d.Correction
 	return Conflictf("correction.pending",
-		"%s提出的更正（%s）尚待%s确认。须经确认的更正每次限办一项，请等待确认结果或先行撤回。",
+		"%s提出的更正（%s）尚待%s确认。同一时间仅可有一项更正待确认，请等待确认结果或先行撤回。",
 		p.By.Name, QuoteTitles(p.Titles), strings.Join(awaited, "、"))
 }
 
@@ -331,7 +331,7 @@ func QuoteTitles(titles []string) string { return "「" + strings.Join(titles, "
 func describeProposal(e Event, p Proposal) string {
 	if p.Happened != nil {
 		return actorPrefix(e) + "请上级确认" + QuoteTitles(p.Titles) + p.Happened.remark() +
-			"。确认后本环节即办理完成。"
+			"。确认后本环节即完成。"
 	}
 	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {

@@ -36,7 +36,7 @@ func (c Counted) Text() string {
 		c.Ballot, c.Voters, c.Issued, c.Returned)
 	switch c.State {
 	case rules.ElectionVoid:
-		return text + "，收回多于发出，投票无效"
+		return text + "，收回的选票多于发出的选票，投票无效"
 	case rules.ElectionTooFew:
 		if c.Recall {
 			return text + "，参加投票的人数未达到规定，罢免未通过"

@@ -250,7 +250,7 @@ var describers = map[EventType]describer{
 			text = actorPrefix(e) + "上报上级"
 		}
 		if p.To != nil {
-			text += "：" + cmp.Or(p.ToldTitle(e), "上级即办理人本人，未发送")
+			text += "：" + cmp.Or(p.ToldTitle(e), "上级与办理人为同一人，未发送")
 		}
 		if p.Late != nil {
 			text += "。超期时由 " + p.Late.Title() + " 承办"
@@ -290,7 +290,7 @@ var describers = map[EventType]describer{
 		return text + "。"
 	}),
 	TaskReopened: newDescriber("undo", func(e Event, p Tasked) string {
-		return cmp.Or(p.Text, actorPrefix(e)+"撤回本人的决定。")
+		return cmp.Or(p.Text, actorPrefix(e)+"撤回其所作决定。")
 	}),
 	TaskClosed: newDescriber("end", func(e Event, p Dropped) string {
 		if e.Actor.User != "" {

@@ -6,7 +6,7 @@ import "encoding/json"
 // column in e.Fields. If that column was not filled in, the sentence says that no row was written.
 func describeRegisterEntry(e Event, p Registered) string {
 	if p.Withdrawn {
-		return "撤回此前记入台账「" + p.Register + "」的一条记录：按更正后的内容不应记入。"
+		return "撤回此前记入台账「" + p.Register + "」的一条记录：内容更正后已不符合记入条件。"
 	}
 
 	text := "记入台账「" + p.Register + "」"

@@ -92,7 +92,7 @@ func (t TaskSnapshot) checkTarget(c Command) *Error {
 	case h == nil || h.Unit == "" || (h.User == "" && h.Role == ""):
 		return errNoTarget()
 	case *h == t.Holder || (h.User != "" && h.User == c.Actor.User):
-		return Errorf(Invalid, "target.self", "接收人不得为本人。")
+		return Errorf(Invalid, "target.self", "接收人不得为您本人或当前办理人。")
 	}
 	return nil
 }

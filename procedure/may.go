@@ -189,14 +189,14 @@ func (d Snapshot) checkPause() *Error {
 	case slices.ContainsFunc(d.Clocks, paused):
 		return Errorf(Conflict, "clock.paused", "已暂停计时。")
 	}
-	return Errorf(Conflict, "clock.none", "暂无计时中的期限。")
+	return Errorf(Conflict, "clock.none", "暂无正在计时的期限。")
 }
 
 // CheckUseful returns why an allowed action would be pointless, such as urging oneself, or nil. The workflow would
 // accept the action; its button shows the reason beforehand.
 func (d Snapshot) CheckUseful(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
-		return Errorf(Conflict, "notice.none", "本办件无已公示的公告，无法补公示。")
+		return Errorf(Conflict, "notice.none", "本办件尚未公示任何公告，无法补公示。")
 	}
 
 	t := d.findTask(c.Task)
@@ -208,7 +208,7 @@ func (d Snapshot) CheckUseful(c Command) *Error {
 		return Errorf(Conflict, "urge.system", "「%s」为对接系统，无法接收催办。请催办本环节的跟进岗位。",
 			t.Holder.UserName)
 	case c.Action == ActUrge && t.Unmanned:
-		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无法催办。请先补岗或改派。")
+		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无法催办。请先任命人员或改派。")
 	case c.Action == ActRead && !t.Holder.IsHeldBy(c.Actor): // the task is delegated, so the helper reads it
 		return NotHolder(t.Holder)
 	case c.Action == ActRead && t.Reader != "":

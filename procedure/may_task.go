@@ -58,7 +58,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		// the assessment would be outdated when the signer answers
 		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage {
 			return Errorf(Conflict, "correction.add_after",
-				"更正以确认时的办件情况为准，不支持后加签。如需先听取他人意见，请使用「前加签」。")
+				"更正须根据办件的当前情况确认，不支持后加签。如需先听取他人意见，请使用「前加签」。")
 		}
 	}
 
@@ -163,7 +163,7 @@ func (t TaskSnapshot) isSignedBy(a Actor) bool {
 
 func (t TaskSnapshot) checkReturnPossible() *Error {
 	if len(t.Back) == 0 {
-		return Errorf(Conflict, "return.nowhere", "无可退回的前序环节。")
+		return Errorf(Conflict, "return.nowhere", "此前没有可退回的环节。")
 	}
 	return nil
 }

@@ -65,7 +65,7 @@ func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 		return w.addStrong(p.Holder.Title()).addPlain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
 		return w.addStrong(p.Holder.Title()).addPlain(
-			" 已不在原岗位，请联系运行监控人员改派；该人员已无任何岗位的，也可由系统管理员办理交接",
+			" 已不在原岗位，请联系运行监控人员改派；如该人员已无任何岗位，也可由系统管理员办理交接",
 		)
 	case p.Disabled:
 		return w.addStrong(p.Holder.Title()).addPlain(

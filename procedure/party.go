@@ -127,9 +127,9 @@ func (r Recusal) Reason(who Person, postUnit string) string {
 	case who.User != "" && (who.User == a.User || who.User == a.For):
 		return "是本件的申请人"
 	case who.User != "" && who.User == a.Responsible:
-		return "是发起本件的对接系统的负责人"
+		return "是本件来源系统的负责人"
 	case who.User != "" && who.User == a.Issuer:
-		return "签发了发起本件所用的令牌"
+		return "是本件来源系统的令牌签发人"
 	case postUnit != a.Unit && slices.Contains(who.Units, a.Unit):
 		return "属于本件的申请单位"
 	}

@@ -447,7 +447,7 @@ func (w sentenceBuilder) addExpectedDay(day calendar.Date, now time.Time) senten
 	case day.IsZero():
 		return w.addPlain("（未设期限）")
 	case calendar.DateOf(now).After(day):
-		return w.addPlain("，原预计 ").addStrong(day.Seen(now)).addPlain(" 前，至今未办")
+		return w.addPlain("，原预计 ").addStrong(day.Seen(now)).addPlain(" 前，至今未办理")
 	}
 	return w.addPlain("，预计 ").addStrong(day.Seen(now)).addPlain(" 前")
 }

@@ -277,7 +277,7 @@ func TestSituationSay(t *testing.T) {
 				State: Running,
 				Open:  []Pending{{Holder: street, Does: "确认", Expected: calendar.DateOf(now).AddDays(-1)}},
 			},
-			want: "当前等待 **" + street.Title() + "** 确认，原预计 **" + formatDay(now.AddDate(0, 0, -1), now) + "** 前，至今未办。",
+			want: "当前等待 **" + street.Title() + "** 确认，原预计 **" + formatDay(now.AddDate(0, 0, -1), now) + "** 前，至今未办理。",
 			tone: ToneNormal,
 		},
 		{

@@ -190,9 +190,9 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 		f.Message = fmt.Sprintf("「%s」在「%s」环节填写，此处请留空。",
 			title, p.Stages[p.firstAskingStage(field)].Title)
 	case i >= 0:
-		f.Message = fmt.Sprintf("「%s」已确定，此处不得更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
+		f.Message = fmt.Sprintf("「%s」已确定，此处不得更改。如需更改，请办理「%s」。", title, amendments[i].Title)
 	case slices.Contains(p.Fixed, field):
-		f.Message = fmt.Sprintf("「%s」自申请时起已生效，补正时不得更改。填写有误的，请在办件页点击「更正」。", title)
+		f.Message = fmt.Sprintf("「%s」自申请时起已生效，补正时不得更改。如填写有误，请在办件页点击「更正」。", title)
 	default:
 		f.Message = fmt.Sprintf("「%s」已在前序环节确定，此处不得更改。", title)
 	}

@@ -77,7 +77,7 @@ func TestWrite(t *testing.T) {
 			sent:    `"day":"2026-11-15"`,
 			want:    filed,
 			same:    true,
-			refusal: "「日期」已确定，此处不得更改。需要更改的，请办理「改期」。",
+			refusal: "「日期」已确定，此处不得更改。如需更改，请办理「改期」。",
 		},
 		"a later field": {
 			stage:   "list",
@@ -93,7 +93,7 @@ func TestWrite(t *testing.T) {
 			sent:    filed + `,"urgent":true`,
 			want:    filed,
 			same:    true,
-			refusal: "「紧急」自申请时起已生效，补正时不得更改。填写有误的，请在办件页点击「更正」。",
+			refusal: "「紧急」自申请时起已生效，补正时不得更改。如填写有误，请在办件页点击「更正」。",
 		},
 	} {
 		w, err := meetingProcedure().Write(test.stage, []byte("{"+test.old+"}"), []byte("{"+test.sent+"}"))

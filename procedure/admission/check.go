@@ -213,7 +213,7 @@ func (ch *checker) checkNeededStart(f Form, c Context) {
 	case f.NeededStart.After(f.Start):
 		ch.Block(code, field, "「期望开始日期」不得晚于开始日期；无需提前的请留空")
 	case f.NeededStart.Before(f.Start):
-		ch.Warn(code, field, "申请单位希望提前至 %s开始。联席会议同意的，请选择「附条件准入」并重新确定起止日期",
+		ch.Warn(code, field, "申请单位希望提前至 %s开始。如联席会议同意，请选择「附条件准入」并重新确定起止日期",
 			f.NeededStart.Long())
 	}
 }
@@ -399,14 +399,14 @@ func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 		ch.Block(
 			"admission.negative_list",
 			"content",
-			found+"如仅为提及而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。",
+			found+"如仅提及该事项而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。",
 			hit.Item.No,
 			hit.Item.Title,
 			words,
 		)
 	default:
 		ch.Warn("admission.negative_mentioned", "not_negative",
-			"「社区工作内容」中的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
+			"「社区工作内容」中的「%s」涉及负面清单第 %s 项「%s」。所填理由随申请送审，理由不成立的不予受理",
 			words, hit.Item.No, hit.Item.Title)
 	}
 }

@@ -313,10 +313,10 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 			func(f *Form) { f.Title, f.NotNegative = text, "仅为提及" },
 			"block admission.negative_list title " + refusal,
 		},
-		"in the content": {func(f *Form) { f.Content = text }, inContent + "如仅为提及而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。"},
+		"in the content": {func(f *Form) { f.Content = text }, inContent + "如仅提及该事项而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。"},
 		"with a reason": {
 			func(f *Form) { f.Content, f.NotNegative = text, "仅为提及" },
-			"warn admission.negative_mentioned not_negative 「社区工作内容」中的「招商引资」涉及负面清单第 7 项「招商引资」。理由随申请送审，不成立的不予受理",
+			"warn admission.negative_mentioned not_negative 「社区工作内容」中的「招商引资」涉及负面清单第 7 项「招商引资」。所填理由随申请送审，理由不成立的不予受理",
 		},
 		"in an emergency": {
 			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "仅为提及", true },
@@ -402,7 +402,7 @@ func TestTheApplicantMayNameAnEarlierDay(t *testing.T) {
 	needs := func(text string) func(*Form) { return func(f *Form) { f.NeededStart = day(text) } }
 	const finding = " admission.needed_start needed_start "
 	checkForms(t, district(), map[string]formCase{
-		"today":           {needs(today), "warn" + finding + "申请单位希望提前至 2026年11月2日（周一）开始。联席会议同意的，请选择「附条件准入」并重新确定起止日期"},
+		"today":           {needs(today), "warn" + finding + "申请单位希望提前至 2026年11月2日（周一）开始。如联席会议同意，请选择「附条件准入」并重新确定起止日期"},
 		"yesterday":       {needs("2026-11-01"), "block" + finding + "期望开始日期 2026年11月1日（周日）已过"},
 		"after the start": {needs("2026-12-15"), "block" + finding + "「期望开始日期」不得晚于开始日期；无需提前的请留空"},
 	})

@@ -40,13 +40,13 @@ func corrections() procedure.CorrectionRules {
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OncePassed(Funding.Name)},
 				Why:     "经费已拨付至相关社区",
 				Basis:   procedure.Basis{Text: "系统默认：拨付后不再改变涉及的社区", Tag: "D"},
-				Instead: "遗漏社区的，请另行申请准入；多列社区且仍在执行的，请撤销本办件，按正确的社区重新申请",
+				Instead: "如有遗漏的社区，请另行申请准入；如误列社区且事项仍在执行，请撤销本办件，按正确的社区重新申请",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OnceEntered(Handover.Name)},
 				Why:     "任务已下达至相关社区",
 				Basis:   procedure.Basis{Text: "系统默认：下达后不再改变涉及的社区", Tag: "D"},
-				Instead: "遗漏社区的，请另行申请准入；多列社区且仍在执行的，请撤销本办件，按正确的社区重新申请",
+				Instead: "如有遗漏的社区，请另行申请准入；如误列社区且事项仍在执行，请撤销本办件，按正确的社区重新申请",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"fen"}, Once: addsMoneyAfterAcceptance},
@@ -65,7 +65,7 @@ func corrections() procedure.CorrectionRules {
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"reapplies"}},
-				Why:     "是否属于再次申请，已在发起时记入原办件",
+				Why:     "再次申请的情况已在发起时记入原办件",
 				Basis:   procedure.Basis{Text: "系统默认：再次申请的次数在发起时核对", Tag: "D"},
 				Instead: "请撤销后重新申请；自行撤销的申请不计入次数",
 			},

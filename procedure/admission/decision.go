@@ -78,7 +78,7 @@ func (ch *checker) checkDecidedCommunities(f Form, applied Facts) {
 	}
 	switch {
 	case len(f.Communities) == 0:
-		ch.Block("form.communities", "communities", "请至少保留一个社区；均不准入的，请选择「不予准入」")
+		ch.Block("form.communities", "communities", "请至少保留一个社区；如全部不予准入，请选择「不予准入」")
 	case left > 0 && applied.Urgent && f.Fen > 0:
 		ch.Fine("admission.fewer", "communities", "被移除的 %d 个社区将立即收到通知；已开展工作的，申请单位仍须拨付经费",
 			left)
@@ -153,7 +153,7 @@ func checkRemovedDemands(decided, reviewed Form) []procedure.Finding {
 	var ch checker
 	if len(struck) > 0 && decided.Content == reviewed.Content {
 		ch.Warn("admission.struck_demand", "content",
-			"已取消%s，但「社区工作内容」未修改，将按原文公布。其中仍含上述要求的，请一并删除",
+			"已取消%s，但「社区工作内容」未修改，将按原文公布。如原文仍含上述要求，请一并删除",
 			strings.Join(struck, "、"))
 	}
 	return ch.Findings
@@ -177,7 +177,7 @@ func (i intake) checkAddedNegativeWork(
 	for _, hit := range rules.Match(list.ItemsOn(today), decided.Text()) {
 		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
 			ch.Block("admission.negative_list", "content",
-				"修改后的内容涉及负面清单第 %s 项「%s」。禁止社区承担的事项，请在意见中写明", hit.Item.No, hit.Item.Title)
+				"修改后的内容涉及负面清单第 %s 项「%s」。如需注明社区不得承担的事项，请写在意见中", hit.Item.No, hit.Item.Title)
 		}
 	}
 

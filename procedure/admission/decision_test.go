@@ -51,7 +51,7 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 		},
 		"no community": {
 			func(f *Form) { f.Communities = nil },
-			"block form.communities communities 请至少保留一个社区；均不准入的，请选择「不予准入」",
+			"block form.communities communities 请至少保留一个社区；如全部不予准入，请选择「不予准入」",
 		},
 		"a community twice": {
 			func(f *Form) { f.Communities = []string{"0101", "0101"} },
@@ -137,7 +137,7 @@ func TestTheMeetingMayNotAddWorkOfTheNegativeList(t *testing.T) {
 		"added": {
 			reviewed: "带路",
 			decided:  "走访招商引资企业",
-			want:     "block admission.negative_list content 修改后的内容涉及负面清单第 7 项「招商引资」。禁止社区承担的事项，请在意见中写明",
+			want:     "block admission.negative_list content 修改后的内容涉及负面清单第 7 项「招商引资」。如需注明社区不得承担的事项，请写在意见中",
 		},
 		"mentioned before":  {reviewed: "走访招商引资企业", decided: "只走访招商引资企业一次", want: ""},
 		"other listed work": {reviewed: "带路", decided: "流动人口登记", want: ""},

@@ -80,7 +80,7 @@ func corrections() procedure.CorrectionRules {
 				Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceEntered(Works.Name)},
 				Why:     "已登记开工",
 				Basis:   procedure.Basis{Text: "系统默认：开工后须公开进展和决算", Tag: "D"},
-				Instead: "实际未施工的，请在「施工」待办中选择「工程中止，不再实施」，并注明原因",
+				Instead: "如实际未施工，请在「施工」待办中选择「工程中止，不再实施」，并注明原因",
 			},
 		},
 	}

@@ -177,7 +177,7 @@ func Check(form Form, context Context) []procedure.Finding {
 	case form.Areas != "" && form.Areas != AreasExact && form.Areas != AreasThresholds:
 		out.Block("consent.areas", "areas", "请选择各选项面积的公布方式。")
 	case form.Areas == AreasThresholds && form.Counting == rules.ByOwner && form.Platform != "":
-		out.Warn("consent.areas", "areas", "在官方平台表决的，按该平台认证的结果公布，各选项的面积一并公布。")
+		out.Warn("consent.areas", "areas", "在官方平台表决的，按该平台认证的结果公布，各选项所得表决面积一并公布。")
 	case form.Areas == AreasExact && form.Counting == rules.ByOwner:
 		out.Warn("consent.areas", "areas",
 			"各户面积不完全相同时，他人可能依据面积合计推算出各户的表决意见；公告和表决票将载明该风险。")

@@ -33,7 +33,7 @@ func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	}
 	if in.Stage == Draft.Name && b.Headline == "" {
 		b.Headline = "居民意见在线下收集"
-		b.Note = "公示期间，居民直接向居民委员会提出意见。请在「意见」中写明收到的意见及采纳情况；未收到的，请填写「未收到意见」。"
+		b.Note = "公示期间，居民直接向居民委员会提出意见。请在「意见」中写明收到的意见及采纳情况；如未收到意见，请填写「未收到意见」。"
 	}
 	return b, nil
 }

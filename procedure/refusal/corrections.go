@@ -11,7 +11,7 @@ func corrections() procedure.CorrectionRules {
 			Trigger: procedure.Trigger{Fields: []string{"department"}, Once: procedure.OnceClosed},
 			Why:     "办件已结束，回执无法再送达其他部门",
 			Basis:   procedure.Basis{Text: "系统默认：回执须送达布置部门", Tag: "D"},
-			Instead: "请选择正确的部门后重新发起拒绝，回执即时生效",
+			Instead: "请选择正确的部门后重新提交，回执即时生效",
 		}},
 	}
 }

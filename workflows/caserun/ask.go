@@ -140,7 +140,7 @@ func (c Case) nextRound(stage procedure.Stage, ask askOptions) *Round {
 // stage that an external system answers, a human holder is told to follow up on that system's answer instead.
 func (r *Round) taskText(h procedure.Holder) string {
 	if r.stage.System != "" && h.Role != procedure.Service {
-		return "跟进「" + r.stage.System + "」的答复，对方不答复的代为登记"
+		return "跟进「" + r.stage.System + "」的答复，对方未答复时代为登记"
 	}
 	if r.failed == "" {
 		return r.stage.Does

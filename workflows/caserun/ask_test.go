@@ -100,7 +100,7 @@ func TestTheInstructionOfATask(t *testing.T) {
 	r.failed = "票数不符"
 	require.Equal(t, "计票（上次票数不符）", r.taskText(postOf("first")))
 	r.stage.System = "热线"
-	require.Equal(t, "跟进「热线」的答复，对方不答复的代为登记", r.taskText(postOf("first")))
+	require.Equal(t, "跟进「热线」的答复，对方未答复时代为登记", r.taskText(postOf("first")))
 	require.Equal(t, "计票（上次票数不符）", r.taskText(procedure.Holder{Role: procedure.Service}))
 }
 

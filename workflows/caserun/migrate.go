@@ -23,7 +23,7 @@ func (c Case) checkMigrate(cmd procedure.Command) error {
 	case m.From != c.filing.Version || m.To <= m.From:
 		return procedure.Errorf(procedure.Conflict, "migrate.version", "本件已按第 %d 版办理。", c.filing.Version)
 	case 0 < m.Base && m.Base < c.amended:
-		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件的表格已被更改，请重试。")
+		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件的表格内容已变更，请重试。")
 	case m.Standard != nil && 0 < m.Base && m.Base < c.seq: // its form and its arrears were computed from the record
 		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件已有新的办理操作，请重试。")
 	}

@@ -17,7 +17,7 @@ import (
 
 // ErrDiffers is returned if replaying the case does not reproduce its record, so that any date would be a guess.
 var ErrDiffers = procedure.Errorf(procedure.Conflict, "forecast.differs",
-	"本办件无法推算日程：按现有岗位和工作日历推演的结果与办理记录不符。各项期限见「全部期限」。")
+	"本办件无法推算日程：按现有岗位和工作日历推算的结果与办理记录不符。各项期限见「全部期限」。")
 
 // dateNeutralActions change no date, so the replay skips them, except a placement with Command.Placed. The simulation
 // uses the calendar in force anyway.

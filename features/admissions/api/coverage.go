@@ -58,11 +58,11 @@ func (c coverage) describe() string {
 	names := strings.Join(slicex.Map(c.units, func(u record.Unit) string { return u.Name }), "、")
 	switch {
 	case len(c.units) == 0:
-		return "本人经办的准入事项"
+		return "您经办的准入事项"
 	case c.isLocal():
 		return "已送达" + names + "的准入事项，不含其他社区承担的部分"
 	case c.isDepartmental():
-		return names + "申请或参与办理的准入事项，不是全区合计"
+		return names + "申请或参与办理的准入事项，并非全区合计"
 	}
 	return names + "的全部准入事项"
 }

@@ -81,7 +81,7 @@ func (f caseFile) letter(act admitting.Act, ending string) Letter {
 		standing += "本事项已重新办理，此前印发的同名文书不再执行。"
 	}
 	if !act.CorrectedAt.IsZero() {
-		standing += "本文书已按" + formatDayOf(act.CorrectedAt) + "的更正印制，与此前印发的不一致的，以本文书为准。"
+		standing += "本文书已按" + formatDayOf(act.CorrectedAt) + "的更正印制，如与此前印发的文书不一致，以本文书为准。"
 	}
 	return Letter{
 		Standing:   standing,

@@ -19,11 +19,11 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 	case Cases:
 		return name + "办结的件数"
 	case Timely:
-		return name + "的待办按期办理的比例"
+		return name + "的待办按期办理比例"
 	case Answers:
 		stage, known := p.Stage(s.Stage)
 		if !known {
-			return name + "某一环节答复的比例"
+			return name + "某一环节指定答复的占比"
 		}
 		text := name + "在" + stage.Title + "时答复" + joinAnswerLabels(stage, s.Answers, "或") + "的比例"
 		if len(s.Except) > 0 {

@@ -218,7 +218,7 @@ func (r *reader) readRow(row *table.Row) {
 	}
 
 	if item.Kind == "negative" && len(item.Keywords) == 0 {
-		r.table.Note(row.Sheet, row.Number, "「%s」名称过于笼统，系统仅能拦截表述基本相同的申请，请填写检索词",
+		r.table.Note(row.Sheet, row.Number, "「%s」名称过于笼统，请填写检索词，否则系统仅能拦截表述基本相同的申请",
 			item.Title)
 	}
 	r.report.Items = append(r.report.Items, item)

@@ -139,12 +139,12 @@ func (p Payment) findHigherTiers() (found procedure.Findings) {
 			if !tier.Includes(toPay[field]) || !p.hasSkipped(tier, field) {
 				continue
 			}
-			needed := "更高一档的审批"
+			needed := "更高额度档次的审批"
 			if len(tier.Stages) > 0 {
 				stage, _ := p.proc.Stage(tier.Stages[0])
 				needed = "「" + stage.Title + "」"
 			}
-			found.Doubt(CodeHigherTier, "", "%s，该金额应当经过%s，本办件按较低一档批准",
+			found.Doubt(CodeHigherTier, "", "%s，该金额应当经过%s，但本办件仅按较低额度档次审批",
 				p.describe(toPay, field), needed)
 		}
 	}

@@ -60,7 +60,7 @@ func (p Periods) Notice() Notice {
 // FilerNotice returns the current privacy notice of a Reporter or a Complainer, with this installation's period.
 func (p Periods) FilerNotice(a Audience) Notice {
 	n := CurrentNotice(a)
-	n.Text += fmt.Sprintf("电话等保密的填写项加密存放，办结后%s。", retentionText(p.Private))
+	n.Text += fmt.Sprintf("电话等保密信息加密存储，办结后%s。", retentionText(p.Private))
 	return n
 }
 

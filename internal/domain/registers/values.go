@@ -79,10 +79,10 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	text := strings.TrimSuffix(foldText(cell.Text), foldText(f.Unit))
 	m := decimal.FindStringSubmatch(text)
 	if m == nil && f.Unit == "" {
-		return 0, "不是数字"
+		return 0, "须为数字"
 	}
 	if m == nil {
-		return 0, "不是数字，单位须为" + f.Unit
+		return 0, "须为数字，单位为" + f.Unit
 	}
 
 	fraction := strings.TrimRight(m[2], "0")

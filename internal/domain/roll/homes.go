@@ -198,7 +198,7 @@ func (h Homes) compareStairs() {
 			Column:  h.Head(h.Stair),
 			About:   about,
 			Choices: choices,
-			Text: fmt.Sprintf("%s的 %s 未填写单元，同幢另有已填写单元的行，房号同为“%s”。请确认是否为同一房屋。",
+			Text: fmt.Sprintf("%s的 %s 未填写单元，同一楼栋的其他行已填写单元，且房号同为“%s”。请确认是否为同一房屋。",
 				d.Row.At(), table.Shorten(d.Code), table.Shorten(d.Room)),
 		})
 		if other := others[answer]; other != nil {

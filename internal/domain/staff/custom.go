@@ -58,7 +58,7 @@ func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) 
 		switch {
 		case slices.Contains(procedure.SeparatedRoles(), role):
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.separated",
-				"%s不得作为自设岗位的职责，系统管理、运行监控、审计须由不同人员担任，任命须经复核。请在账号中单独任命。", role.Title())
+				"%s不得作为自设岗位的职责，请在账号中单独任命。系统管理、运行监控、审计须由不同人员担任，任命须经复核。", role.Title())
 		case !slices.Contains(procedure.GrantableRoles(), role):
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.duty", "未找到职责「%.40s」。", role)
 		}

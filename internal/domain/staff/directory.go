@@ -268,11 +268,11 @@ func (d *directory) matchAccount(e *entry) {
 
 	switch {
 	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
-		e.whyLeftOut = fmt.Sprintf("同名账号 %s 已填写 %s。如为同一人，请在该账号中修改",
+		e.whyLeftOut = fmt.Sprintf("同名账号 %s 已关联通讯录账号 %s。如为同一人，请在该账号中修改",
 			same[0].ID, d.known.Contacts[same[0].ID].Workplace)
 	case len(same) == 1:
 		d.useExistingAccount(e, same[0])
-		e.assumption = fmt.Sprintf("已按姓名和%s匹配现有账号 %s，导入后可登录该账号", how, same[0].ID)
+		e.assumption = fmt.Sprintf("已按姓名和%s匹配现有账号 %s，导入后此人可登录该账号", how, same[0].ID)
 	case len(namesakes) > 0:
 		e.whyLeftOut = fmt.Sprintf("本系统已有同名账号 %s，无法确定是否为同一人", namesakes[0].ID)
 	default:

@@ -22,7 +22,7 @@ func (r *reader) askAboutName(row *placedRow) string {
 		return ""
 	}
 
-	choices := []table.Choice{{Value: successor, Label: "他人接用该手机号，另建账号"}}
+	choices := []table.Choice{{Value: successor, Label: "该手机号已改由他人使用，另建账号"}}
 	var owners []string
 	for _, login := range r.loginsByPhone[phone] {
 		if u := r.known.Users[login]; r.mayBeMisnamed(u, row) {

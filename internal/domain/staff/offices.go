@@ -64,7 +64,7 @@ func (r *reader) readOffices(row *placedRow) {
 		}
 		key := unitOfficeKey{row.unit.Code, record.OfficeKey(p.Office)}
 		if first := r.officeHeads[key]; first != "" && first != row.user {
-			row.Doubt(postRoles, "%s已有负责人%s，以其为准", p.Office, r.known.Users[first].Name)
+			row.Doubt(postRoles, "%s已有负责人%s，本行人员不设为负责人", p.Office, r.known.Users[first].Name)
 			p.HeadsOffice = false
 			continue
 		}

@@ -225,7 +225,7 @@ func (r *reader) readPosts(row *placedRow) {
 		if t.isGuess && len(kept) > 0 {
 			r.Same++ // the administrator has chosen a post for this title before
 			r.keepPosts(kept, placement)
-			row.Result = append(row.Result, "已有岗位，不再增任"+t.text)
+			row.Result = append(row.Result, "已有岗位，不另行任命为"+t.text)
 			continue
 		}
 
@@ -252,7 +252,7 @@ func (r *reader) readPosts(row *placedRow) {
 		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
 			row.Reject(postRoles, "%s须在账号中单独任命，并经他人复核", rows[0].RoleName)
 		case r.isOutdated(row, rows[0]):
-			row.Result = append(row.Result, "已不任"+rows[0].RoleName+"，不再任命")
+			row.Result = append(row.Result, "已卸任"+rows[0].RoleName+"，不重新任命")
 		default:
 			r.Posts, user.Posts = append(r.Posts, rows...), slices.Concat(user.Posts, rows)
 			r.Added++

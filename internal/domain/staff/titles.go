@@ -258,7 +258,7 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 			})
 	})
 
-	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不配置职责：仅办理本人发起或指定由其办理的事项"}}
+	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不配置职责：任职人员仅办理自己发起或指定由其办理的事项"}}
 	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
 		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还可登记支付"
 	}

@@ -214,7 +214,7 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 				street, listNames(elsewhere), other.Name),
 			Choices: []table.Choice{
 				{Value: existing, Label: "对应现有社区"},
-				{Value: namesake, Label: "仅同名，在" + street + "新建"},
+				{Value: namesake, Label: "属于不同社区，在" + street + "新建"},
 			},
 		})
 
@@ -242,7 +242,7 @@ func (r *reader) askWhichNamesake(row *placedRow, namesakes []record.Unit, above
 	describe := func(u record.Unit) string { return r.known.Units[u.Parent].Name + "的" + u.Plain().Name }
 	if slices.ContainsFunc(namesakes, func(u record.Unit) bool { return u.Code == above.Code }) {
 		const same, other = "same", "other"
-		text := fmt.Sprintf("有 %d 个单位名为「%s」。自本行起的连续多行未注明具体单位，上一行为%s（%s）。",
+		text := fmt.Sprintf("有 %d 个单位名为「%s」。自本行起连续多行未注明具体单位，上一行为%s（%s）。",
 			len(namesakes), row.name, describe(above), above.Code)
 		choices := []table.Choice{
 			{Value: same, Label: "均为" + describe(above)},

@@ -130,7 +130,7 @@ func (f *finder) readSections(b *block, column int) {
 		case needed:
 			choices := c.wordsAsChoices()
 			if word != "" {
-				choices = append(choices, Choice{Value: together, Label: "仅为小标题，同上一段"})
+				choices = append(choices, Choice{Value: together, Label: "仅为小标题，沿用上一段的内容"})
 			}
 			answer, _ := f.Ask(Question{
 				Row:       s.row,

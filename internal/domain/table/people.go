@@ -160,7 +160,7 @@ func (t *Table) AskSeveral(row *Row, column int, names []string) bool {
 		Row:     row.Number,
 		Column:  t.Head(column),
 		About:   "people\n" + text,
-		Text:    "“" + Shorten(text) + "”为一人的姓名，还是多人的姓名（" + Shorten(strings.Join(names, "、")) + "）？",
+		Text:    "“" + Shorten(text) + "”是一人的姓名，还是多人的姓名（" + Shorten(strings.Join(names, "、")) + "）？",
 		Choices: []Choice{{Value: "one", Label: "一人"}, {Value: "several", Label: "多人"}},
 	})
 	return answer == "several"
@@ -265,7 +265,7 @@ func (t *Table) checkIdentityNumbers() {
 				len(rows), strings.Join(places, "、")),
 			Choices: []Choice{
 				{Value: pointOut, Label: "逐行标出，修改后再导入"},
-				{Value: keep, Label: "已向本人核实，按原样列入"},
+				{Value: keep, Label: "已向持证人核实，按原样列入"},
 			},
 		})
 

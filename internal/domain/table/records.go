@@ -315,7 +315,7 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	answer, _ := f.Ask(Question{
 		Row:   l.number,
 		About: "section",
-		Text: fmt.Sprintf("%s仅填有“%s”。请确认此类仅填写一个单元格的行是否为小标题。",
+		Text: fmt.Sprintf("%s仅填有“%s”。此类行仅有一个单元格有内容，请确认是否为小标题。",
 			rowPosition(b.label, l.number), Shorten(text)),
 		Choices: []Choice{{Value: "yes", Label: "是小标题"}, {Value: "no", Label: "否，照常列入"}},
 	})

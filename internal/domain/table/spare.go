@@ -75,7 +75,7 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 		Default: "no",
 		rank:    listedLater,
 		Text: fmt.Sprintf(
-			"工作表“%s”有 %d 行，各列含义无法识别。如不读取，相关行将不导入，整份替换清册、名单时也不保留。请确认该表是否也属于%s。",
+			"工作表“%s”有 %d 行，各列含义无法识别。如不读取，相关行将不导入，整体替换清册或名单时也不予保留。请确认该表是否也属于%s。",
 			Shorten(b.sheet), len(b.records), f.spec.Name,
 		),
 		Choices: []Choice{{Value: "no", Label: "否，不读取该表"}, {Value: "yes", Label: "是，手动指定各列含义"}},

@@ -121,7 +121,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		return cmp.Or(f.findAnswer(question).Value, byHeading+f.Head(likely))
 	case rival >= 0:
 		other := block.title(block.columns[rival][0])
-		question.Text = fmt.Sprintf("%s，与“%s”列不一致。请选择作为依据的列。", says, other)
+		question.Text = fmt.Sprintf("%s，与“%s”列不一致。请选择以哪一列为准。", says, other)
 		question.Choices = []Choice{
 			{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"},
 			{Value: notRead, Label: "按“" + other + "”"},

@@ -166,6 +166,6 @@ func WhyMisplaced(role procedure.Role, u record.Unit) string {
 	if level == procedure.Department || level == u.Level {
 		return ""
 	}
-	return "事项仅在" + level.Title() + "范围内查找" + role.Title() + "，在「" + u.Name + "」任职将无法收到待办。请分别在相关" +
+	return "待办仅发给" + level.Title() + "一级的" + role.Title() + "，在「" + u.Name + "」任职将无法收到待办。请分别在相关" +
 		level.Title() + "任职"
 }

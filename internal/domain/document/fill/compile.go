@@ -327,7 +327,7 @@ func (c *compiler) missingFields(fields []*Field, within string) (names []string
 	}
 
 	if len(choices) > 0 && !slices.ContainsFunc(fields, func(f *Field) bool { return f.Either && c.used[f] }) {
-		names = append(names, within+strings.Join(choices, " 或者 "))
+		names = append(names, within+strings.Join(choices, " 或 "))
 	}
 	return names
 }

@@ -155,7 +155,7 @@ func (ch *checker) checkRenomination(h *history) {
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return electing.HasName(c.Candidates, p.Name) }) {
 			ch.Block("election.renomination", "people",
-				"%s不得列入本次投票：仅可为候选人不足的缺额提名；已当选、当选无效的人员及当选人的近亲属不得提名，妇女名额仅可提名妇女（%s第八条、第十九条）",
+				"%s不得列入本次投票：补充提名仅限候选人不足的空缺职务；已当选、当选无效的人员及当选人的近亲属不得提名，妇女名额仅可提名妇女（%s第八条、第十九条）",
 				p.Name, electing.LawCommittee)
 		}
 	}

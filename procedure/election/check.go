@@ -106,7 +106,7 @@ func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
 	case !s.Day.Before(k.draft.Day):
 		k.Block("election.order", r.key, "%s须在选举日前（%s）。", r.title, electing.LawCommittee)
 	default:
-		k.Warn("election.order", r.key, "%s一般在%s（%s）前。", r.title, next.Title, k.formatDay(next.Day))
+		k.Warn("election.order", r.key, "%s一般应早于%s（%s）。", r.title, next.Title, k.formatDay(next.Day))
 	}
 }
 

@@ -50,7 +50,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: []string{"mode"}, Once: i.changesOwnRoll},
 				Why:     "补选方案已公布，变更补选方式将影响是否进行选民登记",
-				Basis:   PlatformBasis("是否登记选民已随补选方案公告"),
+				Basis:   PlatformBasis("是否进行选民登记已在补选方案中公告"),
 				Instead: "请撤销本次补选，重新发起",
 			},
 			{
@@ -110,7 +110,7 @@ func dayFinals() []procedure.Final {
 	}
 }
 
-const wrongPollingDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；对已公布的结果有异议的，请发起「选举结果申诉」"
+const wrongPollingDay = "当日投票不应继续进行的，请办理「中止投票」，由街道另定日期；对已公布的结果有异议的，请发起「选举结果申诉」"
 
 // hasBegunAfter returns the condition that a ballot has been opened since one of the stages was last answered.
 func hasBegunAfter(stages ...string) procedure.Condition {
@@ -159,7 +159,7 @@ func peopleFinals() []procedure.Final {
 			Why:     "选民名单申诉期限已过，本次更正属于减少选民",
 			Basis:   PlatformBasis("除名须写明除名人员及原因，并予以公布"),
 			Instead: "请在办件中办理「" + CorrectRoll.Title +
-				"」，写明除名人员和原因；仅总数录入有误的，在计票时对照签领名单更正",
+				"」，写明除名人员和原因；仅总数录入有误的，在计票时对照选票发放登记册更正",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
@@ -206,7 +206,7 @@ func peopleFinals() []procedure.Final {
 			},
 			Why:     "已根据该名单就缺额再次投票",
 			Basis:   legalBasis(electing.LawCommittee+"第二十二条", "T"),
-			Instead: "请先在产生该当选人的投票中点击「更正计票单」，并在重新录入期间更正名单",
+			Instead: "请先在该人员当选的投票轮次中点击「更正计票单」，并在重新录入期间更正名单",
 		},
 	}
 }

@@ -30,7 +30,7 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesPaper},
-			Why:     "选票和计票单已按原定的方式、名额、人选和投票站启用",
+			Why:     "选票和计票单已启用，其内容依据原定的方式、名额、人选和投票站",
 			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
 			Instead: "遗漏投票站的，请在投票结束前办理「" + AddStation.Title + "」，投票站多余的，请办理「" + VoidBox.Title +
 				"」；名称或排序有出入的，照常计票。选举的方式、名额或人选有误的，公布结果后由街道发起「认定选举无效」",

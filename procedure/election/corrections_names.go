@@ -41,7 +41,7 @@ func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p proce
 			return procedure.Final{
 				Why:   was.numberedName() + "已完成资格审查，仅可更正姓名写法，不得移除或更换人员",
 				Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),
-				Instead: "本人不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title +
+				Instead: "该人员不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title +
 					"」；另有人选的，请办理「" + Renomination.Title + "」，经审查后方可列为候选人",
 			}.Refusal()
 		}

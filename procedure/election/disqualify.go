@@ -19,7 +19,7 @@ var Disqualify = procedure.Stage{
 	Name:        "disqualify",
 	Title:       "取消候选人资格",
 	Segment:     "候选人",
-	Does:        "对审查后发现不合格的人员取消资格，或撤销取消资格的决定",
+	Does:        "取消审查后发现不合格人员的资格，或恢复被误取消的资格",
 	Undated:     "备案前发现问题时办理",
 	Seat:        street,
 	RecusalRule: communityRecuses,
@@ -153,7 +153,7 @@ func (ch *checker) replaceDisqualified(h *history) {
 		conflicts := checker{form: ch.form, sources: ch.sources}
 		if indexOfPerson(h.standing, p) < 0 {
 			conflicts.checkNotStaffOrProxy(p,
-				"该人员为递补候选人：请选举委员会更换工作人员或受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
+				"该人员为递补候选人：请选举委员会更换工作人员或受托人；该人员不愿递补的，请办理「"+StandDown.Title+"」")
 		}
 		for _, found := range conflicts.Findings { // the street's decision does not wait for that
 			ch.Doubt(found.Code, "", "%s", found.Message)

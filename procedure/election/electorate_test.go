@@ -244,7 +244,7 @@ func TestStations_AMobileBoxServesNamedVotersOnce(t *testing.T) {
 	const block = "block election.mobile_voter stations "
 	c.expect(Place, box(0, "李明 王芳（00001）"))
 	c.expect(Place, box(2, ""))
-	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 公布 2 人，尚有 1 人未选定")
+	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 流动投票人数为 2 人，其中 1 人尚未指定具体选民")
 	c.expect(Place, box(0, "王芳"), block+"有 2 位王芳")
 	c.expect(Place, box(0, "路人"), block+"未找到路人")
 	c.expect(Place, box(0, "李明 李明（00003）"), block+"重复选择")

@@ -38,7 +38,7 @@ func (f Facts) Heading() Heading {
 // SetAsideNotice returns the notice that the later ballots are void, because a recount has changed the
 // result of ballot.
 func (h Heading) SetAsideNotice(ballot int, later []int) procedure.Posted {
-	text := fmt.Sprintf("计票单重新录入后，第 %d 次投票的结果已改变。经街道决定，按原结果举行的第 %s 次投票作废，其中的选票不产生结果。",
+	text := fmt.Sprintf("计票单重新录入后，第 %d 次投票的结果已改变。经街道决定，按原结果举行的第 %s 次投票作废，其中的选票不计入结果。",
 		ballot, strings.Join(slicex.Map(later, strconv.Itoa), "、"))
 	return h.streetNotice(electing.NoticeSetAside, "投票作废公告", text)
 }

@@ -21,6 +21,6 @@ func (k *incidentChecker) warnOfRevealedVotes() {
 
 	k.Warn(codeBoxSecrecy, "boxes",
 		"%s的得票已计入此前显示的合计票数，比对前后两次合计即可推算该票箱选民的投票意向。"+
-			"计数有疑问的，请改为重新清点；选票不能计入的，建议与一个投票站一并重新投票",
+			"计数有疑问的，请改为重新清点；选票不能计入的，建议该票箱与一个投票站一并重新投票",
 		strings.Join(k.decision.Stations, "、"))
 }

@@ -63,7 +63,7 @@ var LateLeave = newLeaveStage(
 		Editing: procedure.Editing{Asks: []string{"reinstated"}},
 		Basis:   procedure.DefaultBasis("retired_votes", "已发放选票的，选票不作修改，得票照常记录，但不作为当选依据"),
 	},
-	"仅可在发放选票后、备案前办理。投票日前，请办理「候选人退出」；正在补充提名的，候选人在「补充提名」中勾选，当选人待审查后登记；已备案的，请发起「居民委员会成员职务终止」",
+	"仅可在发放选票后、备案前办理。投票日前，请办理「候选人退出」；补充提名期间，候选人退出或去世的在「补充提名」中勾选，当选人退出或去世的待审查后登记；已备案的，请发起「居民委员会成员职务终止」",
 	Count.Name,
 	PollRuling.Name,
 	WaitStationPoll,
@@ -175,7 +175,7 @@ func (ch *checker) promoteReserves(h *history) {
 				break
 			}
 			ch.setPeople(append(slices.Clone(ch.form.entered), next[0]))
-			ch.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。本人不愿递补的，%s",
+			ch.Warn("election.successor", field, "按预选得票，由%s递补为%s候选人。该人员不愿递补的，%s",
 				votes, c.Office.Label(), declining)
 		}
 	}

@@ -20,7 +20,7 @@ var AddMobileVoters = procedure.Stage{
 	Name:        "add_mobile_voters",
 	Title:       "增加流动票箱选民",
 	Segment:     "投票",
-	Does:        "在流动票箱所在行添加选民，原仅填写人数的请调增人数；补充公告仅公布人数",
+	Does:        "在流动票箱所在行添加选民（此前仅填写人数的，调增人数）；补充公告仅公布人数",
 	Undated:     "有选民申请时办理，与委托投票同日截止",
 	Basis:       PlatformBasis("委托登记期间，可以增加流动票箱选民并公告"),
 	Seat:        organisers,
@@ -32,7 +32,7 @@ var AddMobileVoters = procedure.Stage{
 	Options:     withoutOpinion(procedure.AmendmentOptions("公布补充公告")),
 	Amends: &procedure.Amendment{
 		During: []string{Proxies.Name, WaitProxies},
-		Closed: "仅可在投票安排公布后、委托投票截止前增加。此后仍有选民无法到站的，请办理「" + AddStation.Title +
+		Closed: "仅可在投票安排公布后、委托投票截止前增加。此后仍有选民无法到投票站的，请办理「" + AddStation.Title +
 			"」，另设一个流动票箱",
 	},
 }
@@ -85,7 +85,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	for at, is := range ch.form.Stations {
 		if is.Mobile < before[at].Mobile || len(except(before[at].Voters, is.Voters)) > 0 {
 			ch.Block(codeMobileVoter, "stations",
-				"请保留%s原有的选民：已除名的不再计入人数，能够到站的可直接到投票站领票", is.Name)
+				"请保留%s原有的选民：已除名的不再计入人数，能够到场的可直接到投票站领票", is.Name)
 		}
 		if is.Mobile > ch.form.Voters {
 			ch.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, ch.form.Voters)

@@ -119,7 +119,7 @@ func (ch *checker) changeOrganisers(h *history) {
 	deriveList(ch, "reserves", ch.form.Reserves)
 	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
 	if n := int64(len(members)); n < ch.figures["organisers_least"] || n > ch.figures["organisers_most"] {
-		ch.Block("election.count", "organisers", "扣除接受提名人员、计入递补人员后，选举委员会有 %d 人：应为 %d 至 %d 人",
+		ch.Block("election.count", "organisers", "扣除已接受提名的成员、计入递补人员后，选举委员会有 %d 人：应为 %d 至 %d 人",
 			n, ch.figures["organisers_least"], ch.figures["organisers_most"])
 	}
 	if len(members) > 0 && len(before.Organisers) > 0 && members[0] != before.Organisers[0] {

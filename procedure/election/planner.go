@@ -76,7 +76,7 @@ func (k *planner) planBackward(i int) {
 		counted = k.workdayOnOrBefore(counted)
 	}
 	if !bound.IsZero() && bound.Before(counted) {
-		k.Warn("election.crowded", r.key, "%s提前至%s：后续环节因休息日提前，日程较为集中，可提早启动。",
+		k.Warn("election.crowded", r.key, "%s提前至%s：后续环节为避开休息日而提前，日程较紧，建议提早启动。",
 			r.title, k.formatDay(day))
 	}
 

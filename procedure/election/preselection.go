@@ -349,7 +349,7 @@ func (ch *checker) checkVoteOrder(h *history) {
 			})
 			if at >= 0 {
 				ch.Block("election.vote_order", "people",
-					"预选时%s的得票多于%s，须先列入（%s）。本人退出的，请列入“退出的候选人”",
+					"预选时%s的得票多于%s，须优先列为候选人（%s）。该人员已退出的，请列入“退出的候选人”",
 					next.Name, ch.form.People[at].Name, ch.sources.Cite(provisionPreselection))
 				break
 			}

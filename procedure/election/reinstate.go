@@ -26,7 +26,7 @@ func (ch *checker) reinstate(h *history) {
 			"election.reinstated",
 			"reinstated",
 			"%s的登记无法在此撤销。可撤销的人员：%s。尚未发放选票的，请办理「发票前候选人变动」；投票日前登记退出的人员，其另选得票仍作为当选依据，无需撤销。"+
-				"登记错误影响结果的，请发起「选举结果申诉」，重新选举时本人可再次被提名",
+				"登记错误影响结果的，请发起「选举结果申诉」，重新选举时该人员可再次被提名",
 			strings.Join(wrong, "、"),
 			cmp.Or(strings.Join(possible, "、"), "无"),
 		)

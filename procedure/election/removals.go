@@ -150,15 +150,15 @@ func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history
 		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
 		case isReturned:
 			ch.blockOrDoubt("election.withdrawn", "people",
-				"%s此前已通过资格审查，请保留在名单中。本人退出或去世的，请勾选该人员；不具备资格的，由街道在审查时认定",
+				"%s此前已通过资格审查，请保留在名单中。该人员退出或去世的，请予勾选；不具备资格的，由街道在审查时认定",
 				p.Name)
 		case !isVetted:
 			ch.Doubt("election.dropped", "people",
-				"已登记的被提名人%s已从名单中删除，但未登记原因。本人退出或去世的，应当勾选；登记有误的，请在意见中写明",
+				"已登记的被提名人%s已从名单中删除，但未登记原因。该人员退出或去世的，请予勾选；登记有误的，请在意见中写明",
 				p.Name)
 		default:
 			ch.Block("election.withdrawn", "people",
-				"%s已通过资格审查，请保留在名单中。本人退出或去世的，请勾选该人员；不具备资格的，由街道办理「%s」；姓名有误的，请点击「更正」",
+				"%s已通过资格审查，请保留在名单中。该人员退出或去世的，请予勾选；不具备资格的，由街道办理「%s」；姓名有误的，请点击「更正」",
 				p.Name, Disqualify.Title)
 		}
 	}

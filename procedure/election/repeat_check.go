@@ -64,7 +64,7 @@ func (f Form) CheckRepeat(
 		return nil, err
 	case g == nil || g.Partial() != f.Partial:
 		ch.Block("election.repeats", "repeats",
-			"该办件未认定本社区的此类选举无效。换届选举全部无效的应重新换届，部分无效的应补选")
+			"所填办件未作出与本次重新选举对应的无效认定。换届选举全部无效的应重新换届，部分无效的应补选")
 		return ch.Findings, nil
 	case !f.Day.After(ch.today):
 		ch.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")

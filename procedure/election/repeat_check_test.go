@@ -108,7 +108,7 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 	assertFindings(t, c.checkFiling(Form{Community: "0201", Repeats: rulingNumber}).Findings,
 		"block election.community community 所在的街道")
 	assertFindings(t, c.checkFiling(Form{Community: "0101", Repeats: "XW-WX-9"}).Findings,
-		"block election.repeats repeats 未认定")
+		"block election.repeats repeats 未作出")
 
 	const open procedure.CaseState = procedure.Running
 	for _, tc := range []struct {

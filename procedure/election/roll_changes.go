@@ -64,7 +64,7 @@ func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, st
 				name, electing.LawCommittee)
 		case ch.form.Mode == rules.AllVoters && (ch.stage == StandDown.Name || ch.stage == EarlyLeave.Name):
 			ch.Block(code, "people",
-				"%s已从选民名单上除名，不得列为候选人（%s第十六条）。请街道办理「%s」；本人退出或去世的，请勾选该人员",
+				"%s已从选民名单上除名，不得列为候选人（%s第十六条）。请街道办理「%s」；该人员退出或去世的，请予勾选",
 				name, electing.LawCommittee, Disqualify.Title)
 		case ch.form.Mode == rules.AllVoters && ch.stage == Renomination.Name &&
 			!(Form{People: h.standing}).isNominee(m.name, *m.no):

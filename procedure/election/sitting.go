@@ -55,7 +55,7 @@ func (ch *checker) checkAgainstSitting(p Person) {
 				p.Name, m.Name, electing.LawCommittee)
 		case !p.isAmong([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):
-			ch.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原职务出缺，成员不足 %d 人时须再次补选",
+			ch.Warn("election.sitting", "people", "%s是现任%s：如当选%s，其原职务将出缺，成员不足 %d 人时须再次补选",
 				p.Name, m.Office.Label(), p.Office.Label(), ch.figures["committee_least"])
 		default:
 			ch.Block("election.sitting", "people", "%s是现任%s，不得补选为%s（%s第二十四条）：请提名其他人选。%s",

@@ -46,7 +46,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		"a member for a high seat": {
 			form:    two,
 			nominee: Person{Name: "委甲", Office: rules.ViceChair},
-			want:    []string{"warn election.sitting people 原职务出缺"},
+			want:    []string{"warn election.sitting people 原职务将出缺"},
 		},
 		"a member's relative": {
 			form:    one,

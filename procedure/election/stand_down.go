@@ -80,7 +80,7 @@ func (ch *checker) checkWithdrawals(history *history) {
 		switch {
 		case !p.isAmong(form.Withdrawn):
 			if indexOfPerson(form.People, p) < 0 {
-				ch.Block("election.withdrawn", "people", "%s仍为候选人。本人书面退出的，请列入“退出的候选人”", p.Name)
+				ch.Block("election.withdrawn", "people", "%s仍为候选人。该人员已书面退出的，请列入“退出的候选人”", p.Name)
 			}
 		case electing.HasName(history.last.winners(), p.Name):
 			ch.Block("election.withdrawn", "withdrawn", "%s已当选：去世或不愿任职的，请办理「%s」",
@@ -189,7 +189,7 @@ func (ch *checker) checkShortage(h *history) {
 	if h.decided {
 		ch.warnOfFewCandidates(h)
 		if h.leavesTooFew(ch.form) {
-			ch.Warn("election.renomination", "withdrawn", "提交后随即补充提名；无可提名人选的，在该环节直接提交%s",
+			ch.Warn("election.renomination", "withdrawn", "提交后随即补充提名；无人可提名的，请在该环节直接提交%s",
 				limit)
 		}
 		return
@@ -201,7 +201,7 @@ func (ch *checker) checkShortage(h *history) {
 		}
 		if next := ch.reserves(h, c.Office); len(next) > 0 {
 			ch.Block(rules.CodeElection, "people",
-				"%s应选 %d 人，候选人仅剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，请一并列入“退出的候选人”",
+				"%s应选 %d 人，候选人仅剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；该人员不愿递补的，请一并列入“退出的候选人”",
 				c.Office.Label(), c.Seats, len(c.Candidates), electing.LawCommittee, joinNames(next))
 			continue
 		}

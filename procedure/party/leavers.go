@@ -136,7 +136,7 @@ func (ch *checker) checkUnseating() {
 	case slices.Equal(f.Unseated, ch.state.Leavers.Unseated):
 		ch.Block("amend.unchanged", "unseated", "请勾选有变动的人员。无需变更的，请选择不再变更")
 	case len(f.electedMembers(ch.figures, ch.state.Ruling)) == 0:
-		ch.Block("party.leaver", "unseated", "变动后将无任何委员。请联系运行监控人员终止本办件，再重新发起")
+		ch.Block("party.leaver", "unseated", "变动后委员将全部空缺。请联系运行监控人员终止本办件，再重新发起")
 	case f.hasUnseatedLeader():
 		ch.Warn("party.leader", "unseated", "变动人员中含书记或副书记：提交后，委员会须重新选举书记、副书记")
 	}

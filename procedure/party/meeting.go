@@ -109,7 +109,7 @@ func (ch *checker) checkMeeting() {
 		ch.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
 		ch.Warn("party.tied", "again",
-			"%s的得票仅超过实到会人数的一半，且票数相同、名额不足，请当场对上述人员再次投票并在此填写。未再次投票的，经街道党工委认定当选后须再次召开会议投票",
+			"%s的得票仅超过实到会人数的一半，且票数相同、无法全部当选，请当场对上述人员再次投票并在此填写。未再次投票的，经街道党工委认定当选后须再次召开会议投票",
 			strings.Join(t.tied, "、"))
 	}
 
@@ -215,7 +215,7 @@ func (ch *checker) checkLeadersOfMeeting(t tally) {
 	case t.isClear():
 		ch.checkSecretaryAndDeputies()
 	case t.valid:
-		ch.Warn("party.leader", "secretary", "委员尚待街道党工委认定，书记、副书记在认定后另行登记")
+		ch.Warn("party.leader", "secretary", "委员是否当选尚待街道党工委认定，书记、副书记在认定后另行登记")
 	}
 }
 

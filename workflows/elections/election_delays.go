@@ -83,7 +83,7 @@ func (c electionCase) reportHeldUpPoll(day calendar.Date) {
 	}
 	if c.UsesNewPath(gate.HeldUpPollIsReported.At(c.Today())) {
 		why := lacking + "尚未确定，" + day.Long() +
-			"的投票无法开始。请通知投票站和居民，并督促办理；当天无法投票的，办结后另定日期"
+			"的投票无法开始。请通知投票站和居民，并督促办理；当天无法投票的，待该环节办结后另定日期"
 		c.CopyTo(why, election.Review.Seat, "")
 	}
 }

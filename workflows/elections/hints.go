@@ -30,7 +30,7 @@ func describeAfterCount(j count.Judged) string {
 	case j.State != rules.ElectionValid || (j.Recall && j.Filled == 0):
 		return "公布结果"
 	case j.Unvetted > 0:
-		return "公布结果，街道审查另选当选人员后备案"
+		return "公布结果，街道审查经另选当选的人员后备案"
 	}
 	return "公布结果，街道备案"
 }
@@ -47,7 +47,7 @@ func (c electionCase) describeAfterVetting() string {
 // describeAfterReply says what follows the street's consent to a Party election.
 func (c partyCase) describeAfterReply() string {
 	if c.matter.Listed {
-		return "联审已提出的人选，再由街道批准候选人"
+		return "对已提出的人选进行联审，再由街道批准候选人"
 	}
 	return "书记组织推荐，提出人选"
 }

@@ -53,7 +53,7 @@ func checkReopening(s electing.State, rulings electing.Rulings, ballot int) *pro
 	switch {
 	case s.Closing != nil && s.LastCount().Recall:
 		return procedure.Conflictf("correction.final", "罢免已办结，计票单无法更正（系统默认：已办结的结果不再变更）。"+
-			"误判为未通过的，可以重新登记罢免要求，并在「新的事实」中写明计票有误；误判为通过的，本人可以参加补选。")
+			"误判为未通过的，可以重新登记罢免要求，并在「新的事实」中写明计票有误；误判为通过的，被罢免人员可以参加补选。")
 	case s.Closing != nil || s.IsOnFile():
 		return procedure.Conflictf(
 			"correction.final",
@@ -82,7 +82,7 @@ func (s *Service) checkNotHeldBack(ctx context.Context, at BallotPath) error {
 	ballots, err := s.Counting.ElectionBallots(ctx, at.Number)
 	if slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.N < at.Ballot && at.Ballot <= b.N+b.Skips }) {
 		return procedure.Conflictf(count.CodeBallot,
-			"因此前的投票重新录入，第 %d 次投票已封存或作废，无法录入计票单。", at.Ballot)
+			"此前投票的计票单已退回重新录入，第 %d 次投票已封存或作废，无法录入计票单。", at.Ballot)
 	}
 	return err
 }

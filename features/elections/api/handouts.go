@@ -244,7 +244,7 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 				in.Body.Station)
 		}
 		own, _ := electing.StationOf(places, v.Group)
-		return procedure.Conflictf("handout.station", "%s的选民在%s投票。"+advice, v.Group, own.Name)
+		return procedure.Conflictf("handout.station", "%s的选民应在%s投票。"+advice, v.Group, own.Name)
 	}
 
 	return err

@@ -106,7 +106,7 @@ func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedu
 		return t.Unfinished() && confirmsCount(kind, t.Stage)
 	})
 	if !open || len(ballots) == 0 || ballots[len(ballots)-1].N != at.Ballot {
-		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票不处于待监票人确认状态，无法重新清点。",
+		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票当前不在监票环节，无法重新清点。",
 			at.Ballot)
 	}
 

@@ -78,7 +78,7 @@ func (j Judged) ForWitness() string {
 		text += "；" + j.OrganisersWarning()
 	}
 	if j.Strangers > 0 {
-		text += fmt.Sprintf("；有 %d 位得票的另选他人不在选民名单上，请核对姓名", j.Strangers)
+		text += fmt.Sprintf("；有 %d 位得票的另选人不在选民名单上，请核对姓名", j.Strangers)
 	}
 	if j.ClosedTooEarly {
 		text += "；登记投票结束时尚有选民未投票，请查明是否有选民因此未能投票"
@@ -99,7 +99,7 @@ func (j Judged) OrganisersWarning() string {
 	if j.Organisers == 0 {
 		return ""
 	}
-	return fmt.Sprintf("当选的另选他人中有 %d 位是选举委员会成员，请查明是否影响投票和计票", j.Organisers)
+	return fmt.Sprintf("经另选当选的人员中有 %d 位是选举委员会成员，请查明是否影响投票和计票", j.Organisers)
 }
 
 // OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its

@@ -148,7 +148,7 @@ func (b Ballot) checkBoxUsable(station string) error {
 			"%s的投票已中止，票箱已封存。作出处理决定前，不得领票或计票。", station)
 	case electing.BoxVoid:
 		return procedure.Errorf(procedure.Conflict, CodeVoid,
-			"%s的票箱已作废，不得领票，也无需录入计票单。如属误作废，请决定人办理「撤销票箱决定」。", station)
+			"%s的票箱已作废，不得领票，也无需录入计票单。如属误作废，请由作出决定的单位办理「撤销票箱决定」。", station)
 	}
 	return nil
 }

@@ -147,7 +147,7 @@ func (b Ballot) CheckBoxes(station string, e Entry, sheets []Sheet) error {
 			"%s已列入%s的计票单。如需单独录入，请先更正该计票单。", station, host)
 	}
 	if len(e.Boxes) > 0 && b.isMobile(station) {
-		return procedure.Errorf(procedure.Invalid, CodeMixed, "%s是流动票箱。混合计票请在投票站的计票单上录入。", station)
+		return procedure.Errorf(procedure.Invalid, CodeMixed, "%s是流动票箱。混合计票的，请在投票站的计票单上录入。", station)
 	}
 
 	named := []string{station}

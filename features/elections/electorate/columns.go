@@ -159,7 +159,7 @@ func rollImportColumns() []table.Column {
 			Head:    "到社区居住日期",
 			Kind:    table.Day,
 			Max:     30,
-			Note:    "本地对居住时间有要求的，由户籍不在本社区的居民填写",
+			Note:    "本地对居住时间有要求时，户籍不在本社区的居民须填写此列",
 			Example: "2024-06-01",
 			Also:    []string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"},
 		},

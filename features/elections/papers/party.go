@@ -194,7 +194,7 @@ type PartyReport struct {
 	Seats       int64          `doc:"应选人数" help:"委员名额"`
 	Candidates  []string       `doc:"候选人" help:"街道党工委批准的候选人，按姓氏笔画排列"`
 	Meetings    []PartyMeeting `doc:"会议,required" help:"选出委员的党员大会；再次召开的另列一项"`
-	Ruling      string         `doc:"认定" help:"街道党工委对得票仅超过实到会人数半数人员的认定"`
+	Ruling      string         `doc:"认定" help:"街道党工委对得票仅超过实到会人数一半者是否当选的认定"`
 	Explanation string         `doc:"计票说明" help:"数字有疑点时写明的原因"`
 	Fewer       int64          `doc:"同意减少名额" help:"同意不再选举缺额的人数；名额已选满时为 0"`
 	Count       int            `doc:"当选人数" help:"当选的委员人数"`

@@ -45,7 +45,7 @@ func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB,
 
 func rollSettledError() error {
 	return db.Conflict(electorate.CodeSettled,
-		"申诉已处理，选民名单已确定，不得修改（城市居民委员会组织法（2025年修订）第十七条）。核实有误的，投票日前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
+		"申诉已处理，选民名单已确定，不得修改（城市居民委员会组织法（2025年修订）第十七条）。经核实名单有误的，投票日前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
 // BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its

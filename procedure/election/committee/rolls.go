@@ -89,7 +89,7 @@ func CheckElectorate(
 	case typed == roll.Voters, !exact && typed > roll.Voters:
 	case strings.TrimSpace(note) == "":
 		f.Doubt("committee.electorate", field,
-			"%s 的选民名单共 %d 人，当前填写为 %d 人，且未填写「人数变动原因」。法定人数按全体计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条），请核对",
+			"%s 的选民名单共 %d 人，当前填写为 %d 人，且未填写「人数变动原因」。法定人数按全体人数计算（城市居民委员会组织法（2025年修订）第二十条、第二十七条），请核对",
 			roll.Case, roll.Voters, typed)
 	default:
 		f.Warn("committee.electorate", field, "%s 的选民名单共 %d 人，当前填写为 %d 人：请街道核实变动的原因",

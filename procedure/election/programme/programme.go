@@ -33,7 +33,7 @@ const Elections = "各社区选举"
 var (
 	street = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
 	basis  = procedure.Basis{
-		Text: "城市居民委员会组织法（2025年修订）第十五条：街道办事处指导居民委员会的选举；由本平台一次部署",
+		Text: "城市居民委员会组织法（2025年修订）第十五条：街道办事处指导居民委员会的选举；通过本平台统一部署",
 		Tag:  "D",
 	}
 )
@@ -79,7 +79,7 @@ var (
 			Label:   "已总结上报",
 			Effect:  procedure.Forward,
 			Opinion: true,
-			After:   "按当前结果统计；正在重新选举的社区，须在总结前办结方可计入",
+			After:   "按当前结果统计；重新选举须在总结前办结，其结果方可计入",
 		}},
 	}
 )

@@ -14,7 +14,7 @@ import (
 // section, which is a part of the workflow that can run again after a correction.
 func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 	basis := procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
-	const wrongDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；已公布结果的，以实际投票日期为准"
+	const wrongDay = "当日投票不应继续进行的，请办理「中止投票」，由街道另定日期；已公布结果的，以实际投票日期为准"
 	own := []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: []string{"community"}},

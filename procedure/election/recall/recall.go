@@ -172,7 +172,7 @@ func declareToday() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "罢免居民委员会成员",
-		Summary:   "登记居民联名提出的罢免要求，听取本人申辩，按选举时的方式投票表决。",
+		Summary:   "登记居民联名提出的罢免要求，听取罢免对象的申辩，按选举时的方式投票表决。",
 		Duration:  "收到罢免要求后 3 个月内投票；通过的，5 日内公布并备案",
 		Prepare:   []string{"写明理由的联名罢免要求", "联名人数和全体人数", "选举时的方式和名单"},
 		Decides:   []string{"街道核实联名", "居民委员会召集", "居民投票表决"},

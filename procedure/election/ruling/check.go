@@ -262,7 +262,7 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 	case !slices.Contains([]electing.Step{electing.FromCommittee, electing.FromCandidates, electing.FromVote}, from):
 		ch.Block("form.required", "from", "请选择重新选举的起始环节")
 	case from == electing.FromCommittee && ch.Scope != electing.Whole:
-		ch.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
+		ch.Block("ruling.scope", "scope", "须重新推选选举委员会的，应认定整个选举无效")
 	case ch.Scope != electing.Whole && !held.Final:
 		ch.Block("ruling.unfinished", "scope",
 			"本次选举尚须再次投票或正在重新清点。仅部分无效的，请在结果公布后认定")
@@ -323,7 +323,7 @@ func (ch *checker) resolveUnseated(seated []election.Member) []string {
 		}
 		for _, o := range ch.Offices {
 			if !slices.ContainsFunc(seated, func(m election.Member) bool { return m.Office == o }) {
-				ch.Block("ruling.offices", "offices", "本次选举无人当选%s，或已认定无效",
+				ch.Block("ruling.offices", "offices", "本次选举无人当选%s，或该职务的选举已认定无效",
 					cmp.Or(o.Label(), "该职务"))
 			}
 		}

@@ -109,7 +109,7 @@ func TestAnnulment_ItsScopeAndGroundDecideWhoLosesASeatAndWhereTheRepeatBegins(t
 	annul(Form{Scope: electing.Whole}, "block form.required 无效情形")
 	annul(Form{Scope: electing.Whole, Ground: "other"}, "block form.required 起始环节")
 	annul(Form{Scope: electing.Offices, Ground: "count"}, "block form.required 选举无效的职务")
-	annul(Form{Scope: electing.Offices, Offices: chair, Ground: "committee"}, "block ruling.scope 选举委员会须重新推选")
+	annul(Form{Scope: electing.Offices, Offices: chair, Ground: "committee"}, "block ruling.scope 须重新推选选举委员会")
 	annul(Form{
 		Scope:   electing.Offices,
 		Offices: []rules.Office{rules.ViceChair},

@@ -65,7 +65,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		}
 	}
 
-	const answered = "公布处理结果；意见载入给申诉人的书面答复"
+	const answered = "公布处理结果；办理意见将写入对申诉人的书面答复"
 	decide := procedure.Stage{
 		Name:        "decide" + suffix,
 		Title:       prefix + "处理申诉",
@@ -128,7 +128,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 				Label:  "公布无效的认定",
 				Said:   "认定无效",
 				Effect: procedure.Forward,
-				After:  "立即生效，不可撤回，复核也不可撤销；街道随后确定重新选举的日期",
+				After:  "立即生效，不可撤回，也不可经复核撤销；街道随后确定重新选举的日期",
 			},
 			{
 				Answer:  procedure.Abandon,

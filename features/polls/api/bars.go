@@ -59,7 +59,7 @@ func publicBars(r ballot.Result) []ResultBar {
 		switch {
 		case t.Measure != rules.Area || !t.Decides:
 		case r.Withholds(t):
-			area.Tests = append(area.Tests, BarTest{Words: "同意票面积不予公布，比例须为 " + t.Ratio.String(), Met: t.Met})
+			area.Tests = append(area.Tests, BarTest{Words: "同意票面积不予公布，规定比例为 " + t.Ratio.String(), Met: t.Met})
 		default:
 			area.Tests = append(area.Tests, newBarTest(t, r.Totals))
 			area.Parts = []BarPart{

@@ -104,7 +104,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	case days.Last.Before(days.First):
 		return nil, procedure.Invalidf("poll.days", "截止日期不得早于开始日期。")
 	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > maxDaysAhead:
-		return nil, procedure.Invalidf("poll.days", "截止日期不得超过今日起一年，请核对年份。")
+		return nil, procedure.Invalidf("poll.days", "截止日期须在今日起一年内，请核对年份。")
 	}
 
 	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)

@@ -160,7 +160,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	var witness procedure.Actor
 	if in.Body.Witness != "" || in.Body.WitnessUser != "" { // otherwise it is the witness who confirms
 		if !slices.ContainsFunc(files, isPicture) {
-			return nil, procedure.Invalidf("poll.photo", "入户表决须附签名表决票的照片（png 或 jpg）。")
+			return nil, procedure.Invalidf("poll.photo", "入户收票须附签名表决票的照片（png 或 jpg）。")
 		}
 		if witness, err = h.findWitness(ctx, m, in.Body); err != nil {
 			return nil, err

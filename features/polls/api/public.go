@@ -155,7 +155,7 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	select {
 	case h.exports <- struct{}{}:
 	default:
-		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "其他用户正在下载，请稍后重试。").RetryIn(30)
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "当前下载人数较多，请稍后重试。").RetryIn(30)
 	}
 
 	return &rest.Stream{

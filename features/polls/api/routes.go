@@ -39,9 +39,9 @@ func (h *Handlers) routes() []rest.Route {
 			Described("投票码每次由密钥生成，不作保存。系统先登记领取人和领取范围（见看板的 letters），再返回通知信；连续翻页视为同一次领取。二维码由页面根据链接生成。"),
 		rest.Post("/polls/{number}/letters/reissue", "reissueLetter", access.Organises, "补发投票码",
 			rest.Once(h.ReissueLetter)).
-			Described("仅限 poll.needs_receipt 的表决。原投票码立即作废，此后打印的通知信使用新码；已投表决票不变。记录在看板的 reissues。"),
+			Described("仅适用于须凭回执的表决（poll.needs_receipt）。原投票码立即作废，此后打印的通知信使用新码；已投表决票不变。记录在看板的 reissues。"),
 		rest.Get("/polls/{number}/spot-check", "spotCheck", access.SeesVoters, "网上票抽查", rest.Bind(h.SpotCheck)).
-			Described("仅限 poll.needs_receipt 的表决，开票后可查看。名单在开票时随机抽取一次，仅向监票人和审计人员提供。"),
+			Described("仅适用于须凭回执的表决（poll.needs_receipt），开票后可查看。名单在开票时随机抽取一次，仅向监票人和审计人员提供。"),
 		rest.Post("/polls/{number}/spot-check", "recordCall", access.Enters, "登记抽查回访结果",
 			rest.Bind(h.RecordCall)).WithoutKey().
 			Described("由监票人在结果确定前登记。denied 不可更改，同时记为成立的异议。"),

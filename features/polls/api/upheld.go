@@ -19,7 +19,7 @@ func (h *Handlers) warnOfUncorrectedRoll(ctx context.Context, number string, b *
 	err = ballot.CheckPrecondition(ctx, h.Store, number, polling.OnUncorrectedRoll, shown)
 	if err == nil {
 		b.Findings.Warn(ballot.CodeUncorrected, "",
-			"异议已采纳，但异议登记后未导入新的清册，清册确定后不得修改。选择不再更正的，所填意见将作为理由公布，请勿写明姓名和房号。")
+			"异议已采纳，但异议登记后未导入新的清册，且清册确定后不得修改。如选择不再更正，所填意见将作为理由公布，请勿写明姓名和房号。")
 	}
 	if procedure.AsError(err) != nil {
 		return nil

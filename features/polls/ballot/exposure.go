@@ -45,7 +45,7 @@ func (p Poll) Reveals() bool {
 
 // Risk explains to the organiser what exact area totals would reveal on this roll.
 func (p Poll) Risk() string {
-	const several = "少数住户选择同一选项且面积合计较特殊时，其表决意见同样可能被推算；户数较多时也无法排除该风险。"
+	const several = "某一选项仅有少数住户选择，且其面积合计易于辨认时，其表决意见同样可能被推算；户数较多时也无法排除该风险。"
 	switch e := p.Exposure; {
 	case p.Options.Counting != rules.ByOwner:
 		return "本次表决不按面积计票，不存在依据面积合计推算各户表决意见的风险。"
@@ -58,7 +58,7 @@ func (p Poll) Risk() string {
 			e.Areas, e.Unique) +
 			several
 	default:
-		return fmt.Sprintf("清册中有 %d 种面积，人数最少的一种有 %d 位业主。他人可依据公布的面积合计推算出各选项对应的房屋面积；面积相同的业主均选择同一选项时，可推算出具体业主。",
+		return fmt.Sprintf("清册中有 %d 种面积，其中业主最少的一种仅涉及 %d 位业主。他人可依据公布的面积合计推算出各选项对应的房屋面积；面积相同的业主均选择同一选项时，可推算出具体业主。",
 			e.Areas, e.Rarest) +
 			several
 	}

@@ -33,7 +33,7 @@ func (g Gap) Text() string {
 	case missing > 1:
 		return fmt.Sprintf("缺少表决记录第 %d 至 %d 条，共 %d 条", g.Leaves+1, g.Size, missing)
 	}
-	return fmt.Sprintf("表决记录前 %d 条的内容与签过名的不同", g.Size)
+	return fmt.Sprintf("表决记录前 %d 条的内容与签名时不一致", g.Size)
 }
 
 // Copies stores the newest checkpoint of each vote outside the database, in one or more places, so that restoring an

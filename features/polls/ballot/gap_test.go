@@ -42,7 +42,7 @@ func TestOlderCopyIsHeld(t *testing.T) {
 		"a minute older": {func(s *memoryPoll) { s.leaves = s.leaves[:4] }, "缺少表决记录第 5 条"},
 		"with other ballots": {
 			func(s *memoryPoll) { s.leaves = s.leaves[:4]; s.cast(7, ballot.No); s.cast(8, ballot.No) },
-			"前 5 条的内容与签过名的不同",
+			"前 5 条的内容与签名时不一致",
 		},
 	} {
 		s, kept := vote(t, 10), memoryCopies{}

@@ -109,7 +109,7 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 		Row:    row.Number,
 		Column: ch.heading(fieldNames),
 		About:  "owners in rows",
-		Text: fmt.Sprintf("%s和%s为同一处房屋，业主分别为“%s”和“%s”。请确认此类各行所列人员是否为共有人。",
+		Text: fmt.Sprintf("%s和%s为同一处房屋，业主分别为“%s”和“%s”。请确认同一房屋分行填写的业主是否为共有人。",
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
 		Choices: []table.Choice{
 			{Value: answerYes, Label: "是共有人，合为一处"},

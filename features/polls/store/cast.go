@@ -164,7 +164,7 @@ func checkAttestation(c ballot.Cast) error {
 	case c.Channel == ballot.Paper && !twoPeople:
 		return db.Invalid(ballot.CodeSheet, "纸质表决票须由两人分别录入")
 	case c.Channel == ballot.Door && (!twoPeople || len(c.Files) == 0):
-		return db.Invalid(ballot.CodeSheet, "入户表决须有另一人见证，并附签名表决票的照片")
+		return db.Invalid(ballot.CodeSheet, "入户收票须有另一人见证，并附签名表决票的照片")
 	case mandate && c.Channel == ballot.Paper && len(c.Files) == 0,
 		mandate && c.Channel == ballot.Door && len(c.Files) < 2:
 		return db.Invalid(ballot.CodeProxy, "受托代投须附委托书")

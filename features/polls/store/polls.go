@@ -115,7 +115,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 		return err
 	}
 	if t.Number == "" || t.Proxies < 0 {
-		return db.Invalid(ballot.CodeTerms, "表决设置不完整：编号不得为空，代理人数不得为负数")
+		return db.Invalid(ballot.CodeTerms, "表决设置不完整：编号不得为空，代投人数不得为负数")
 	}
 
 	terms, err := db.Encode(t)

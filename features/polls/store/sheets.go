@@ -226,7 +226,7 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 	}
 	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
 		return nil, db.Conflict(ballot.CodeSheet,
-			"第 %s 号为入户票，须由见证人%s使用本人账号确认。见证人无法确认的，请%s在「入户表决」中重新录入并更换见证人",
+			"第 %s 号为入户票，须由见证人%s使用本人账号确认。见证人无法确认的，请%s在「入户收票」中重新录入并更换见证人",
 			cast.Voter, doc.Witness, doc.oldestEntry().Name)
 	}
 

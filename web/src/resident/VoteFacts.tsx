@@ -190,7 +190,7 @@ function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
         return "如需更改，请在下方重新选择，以最后一次为准。";
       }
       if (ballot.channel !== "web") {
-        return `此票已由${ballot.channel === "paper" ? "纸质票" : "入户票"}表决，不能再在网上表决。如有疑问，请联系组织者。`;
+        return `您已使用${ballot.channel === "paper" ? "纸质票" : "入户票"}表决，不能再在网上表决。如有疑问，请联系组织者。`;
       }
       return poll.revisable ? "表决已截止，不能更改。" : "本次表决提交后不能更改。";
     case "void":

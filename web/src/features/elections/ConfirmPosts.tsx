@@ -58,7 +58,7 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
               <div className="due-change">
                 {c.due.eligible && c.due.eligible.length > 1 && (
                   <div>
-                    <p>请向社区核实任职人员。未选择的，该岗位暂时空缺。</p>
+                    <p>请向社区核实任职人员。如未选择，该岗位将暂时空缺。</p>
                     <Radio.Group
                       name={keyOf(c)}
                       aria-label="任职人员"
@@ -73,7 +73,7 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
                     即日起由{c.account.name}担任（账号 {c.account.user}）
                   </p>
                 )}
-                {lacksAccount(c) && c.hasNamesakes && <p>已存在同名账号。如确为本人，请先在账号列表中为其办理任职。</p>}
+                {lacksAccount(c) && c.hasNamesakes && <p>已存在同名账号。如为同一人，请先在账号列表中为其办理任职。</p>}
                 {lacksAccount(c) && (
                   <Button size="small" onClick={() => setNewcomer(c.name)}>
                     为{c.name}新建账号

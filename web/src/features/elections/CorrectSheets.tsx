@@ -40,7 +40,7 @@ function ReasonDialog({ number, ballot, onDone }: { number: string; ballot: numb
       <p>
         街道确认后，各投票站的计票单由两人重新录入，经监票人确认后重新公布结果，并注明更正前后的数据。原录入记录予以保留。
       </p>
-      <p className="muted">后续投票尚未进行的，随即取消；已进行的，结果不变则仍然有效，结果改变则公告作废。</p>
+      <p className="muted">后续投票尚未进行的，随即取消；已进行的，在更正改变结果时作废并予公告，否则仍然有效。</p>
       <Form form={form} layout="vertical" onFinish={send}>
         <Form.Item
           name="reason"

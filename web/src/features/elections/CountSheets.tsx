@@ -107,7 +107,7 @@ function Enter({ of: s, host, onClick }: SheetProps & { onClick: () => void }) {
   if (s.entered.length === 2 && !s.mine) {
     return (
       <>
-        <span className="muted">请两位录入人对照纸质计票单更正。如其无法到场：</span>
+        <span className="muted">请两位录入人对照纸质计票单更正。如录入人无法到场：</span>
         <Button size="small" onClick={onClick} aria-label={`${s.station}：作为第三人录入（${me.user.name}）`}>
           作为第三人录入
         </Button>

@@ -25,7 +25,7 @@ export function Component() {
   return (
     <ListPage
       title="换届选举"
-      hint="各社区换届进度，存在问题的优先显示。党组织换届见下方。"
+      hint="查看各社区换届进度，存在问题的社区排在前列。党组织换届见下方。"
       actions={
         <div className="row">
           <LinkButton to="/elections/terms">各社区任期</LinkButton>

@@ -150,14 +150,14 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
     >
       <h3>{sheet.station}的计票单</h3>
       <p className="muted">
-        无票数的填 0；标注「选填」的项目未统计时可留空。按回车键进入下一格，按方向键移动；支持粘贴从 Excel
+        票数为零的项目请填 0；标注「选填」的项目未统计时可留空。按回车键进入下一格，按方向键移动；支持粘贴从 Excel
         复制的数据区域。
       </p>
       {Boolean(sheet.mobile) && (
         <Alert
           type="warning"
           showIcon
-          title="流动票箱单独唱票会暴露选民的选择。能够混合计票的，请在投票站的计票单上录入。"
+          title="流动票箱单独唱票会暴露选民的选择。如能混合计票，请在投票站的计票单上录入。"
         />
       )}
       {Boolean(sheet.came) && <p className="muted">未填写发出选票数的，按领票登记人数计算。</p>}

@@ -67,7 +67,7 @@ function whyNot({ poll }: Board): string {
     return poll.opens ? `表决尚未开始，${moment(poll.opens)} 起可录入。` : "表决尚未开始，无法录入。";
   }
   if (poll.state === "open") {
-    return "表决票由组织单位及其指定的录票人员录入，您的岗位可查看总览。";
+    return "表决票由组织单位及其指定的录票人员录入，您可在「总览」中查看表决情况。";
   }
   return poll.closes ? `表决已于 ${endMoment(poll.closes)} 结束，不再收票。` : "表决已结束，不再收票。";
 }

@@ -60,7 +60,7 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
 /** Says why the totals of the choices are not shown. */
 function covered({ poll, secrecy }: Board): string {
   if (secrecy.restricted) {
-    return "本次表决不公布各选项的面积，此处仅显示参与情况。";
+    return "本次表决不公布各选项的面积合计，此处仅显示参与情况。";
   }
   return whySealed(poll);
 }

@@ -18,7 +18,7 @@ export function DoorForm({ door, ref }: { door: DoorView; ref?: Ref<EntryFormHan
       ref={ref}
       poll={door}
       name="door"
-      title="入户表决"
+      title="入户收票"
       hint="须两人上门，拍摄已签名的表决票并当场录入。见证人收到消息后使用本人账号复录，复录后方可计票。"
       action="提交见证人确认"
       needsPhoto

@@ -74,12 +74,12 @@ function Terms({ board: { poll, notice } }: { board: Board }) {
         <Pair label="表决事项">{poll.question}</Pair>
         <Pair label="表决类型">{pollKindLabels[poll.animal] ?? poll.animal}</Pair>
         <Pair label="规则">{poll.rule.title}</Pair>
-        <Pair label="公告用语">{notice}</Pair>
+        <Pair label="公告表述">{notice}</Pair>
         {!poll.platform && (
           <>
-            <Pair label="改票">{poll.revisable ? "网上表决截止前可更改，以最后一次为准" : "提交后不可更改"}</Pair>
+            <Pair label="更改投票">{poll.revisable ? "网上表决截止前可更改，以最后一次为准" : "提交后不可更改"}</Pair>
             <Pair label="委托">{poll.proxies > 0 ? `每人最多代投 ${poll.proxies} 票` : "不允许委托"}</Pair>
-            <Pair label="延长">{poll.extension ? `参与不足规定比例的，延长一次 ${poll.extension} 日` : "不延长"}</Pair>
+            <Pair label="延期">{poll.extension ? `参与不足规定比例的，延长一次 ${poll.extension} 日` : "不延长"}</Pair>
             <Pair label="实时票数">
               {poll.hidden ? "截止前不公开，且不得改为公开" : "组织者可随时查看，并在公告中载明"}
             </Pair>
@@ -95,7 +95,7 @@ function Turnout({ board }: { board: Board }) {
   const area = measures.some((m) => m.measure === "area");
   return (
     <>
-      <p className="muted">表决人不足 10 个的楼栋合并显示，不足 10 票的不显示表决意见。</p>
+      <p className="muted">表决人不足 10 名的楼栋合并显示；不足 10 票时不显示表决意见。</p>
       <Suspense fallback={<Skeleton active title={false} paragraph={{ rows: 4 }} />}>
         <TurnoutChart cells={cells} open={Boolean(totals)} />
       </Suspense>

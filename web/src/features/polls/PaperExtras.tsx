@@ -62,7 +62,7 @@ export function PaperExtras({ name, poll, paper, needsPhoto, hasVoted, onChange,
         <details open={hasVoted || paper.signedList.length > 0 ? true : undefined}>
           <summary>以纸质票替代网上票</summary>
           <div className="details-body">
-            <p id={`${name}-list`}>签字清单：本人签字确认以纸质票为准的，请上传</p>
+            <p id={`${name}-list`}>签字清单（由表决人签字确认以纸质票为准）</p>
             <Uploads
               value={paper.signedList}
               onChange={(files) => onChange({ signedList: files.slice(-1) })}

@@ -51,7 +51,7 @@ export function ReentryForm({ poll }: { poll: Pick<Poll, "number" | "proxies"> }
         <ChoiceKeys name="reentry" value={typed.choice} onChange={(choice) => setTyped({ ...typed, choice })} />
         {poll.proxies > 0 && (
           <InputField
-            label="原票的代投人（本人表决的无需填写）"
+            label="原票的受托人（非代投票无需填写）"
             value={typed.proxy}
             maxLength={50}
             onChange={(proxy) => setTyped({ ...typed, proxy })}

@@ -22,7 +22,7 @@ export function AreaAdvice({ board: { poll, secrecy } }: { board: Board }) {
         <div className="stack">
           <p>{secrecy.risk}</p>
           <p>
-            建议不公布各选项的面积，仅公布是否达到比例；组织单位、街道、监票人和审计人员仍可查看。本地规定或议事规则要求公布面积的，无需修改，公告和表决票将提示业主。公告发布后不可修改。
+            建议不公布各选项的面积合计，仅公布是否达到比例；组织单位、街道、监票人和审计人员仍可查看。本地规定或议事规则要求公布面积的，无需修改，公告和表决票将向业主提示该风险。公告发布后不可修改。
           </p>
           <div>
             <Popconfirm
@@ -31,7 +31,7 @@ export function AreaAdvice({ board: { poll, secrecy } }: { board: Board }) {
               cancelText="取消"
               onConfirm={() => write.mutate(undefined)}
             >
-              <Button loading={write.isPending}>不公布各选项的面积</Button>
+              <Button loading={write.isPending}>不公布各选项的面积合计</Button>
             </Popconfirm>
           </div>
           {write.error && <p role="alert">{write.error.message}</p>}
@@ -50,21 +50,21 @@ export function Secrecy({ board: { poll, secrecy } }: { board: Board }) {
       <dl className="pairs">
         {poll.options.counting === "owner" && (
           <>
-            <Pair label="各选项的面积">{poll.withhold_areas ? "不公布，仅公布是否达到比例" : "公布面积合计"}</Pair>
+            <Pair label="各选项的面积合计">{poll.withhold_areas ? "不公布，仅公布是否达到比例" : "公布"}</Pair>
             <Pair label="公布面积的风险">{secrecy.risk}</Pair>
           </>
         )}
-        <Pair label="表决人告知内容">{secrecy.told}</Pair>
+        <Pair label="告知表决人的内容">{secrecy.told}</Pair>
       </dl>
       {poll.opens && (poll.state === "preparing" || poll.state === "open") && (
         <p className="muted">
-          已张贴的公告、已发出的通知信和表决票未载明上述内容的，请在公告旁补充张贴，并在收票前告知表决人。
+          如已张贴的公告或已发出的通知信、表决票未载明上述内容，请在公告旁补充张贴，并在收票前告知表决人。
         </p>
       )}
       {poll.withhold_areas && exportable && !secrecy.restricted && (
         <p>
           <a href={withBase(`/api/v1/polls/${encodeURIComponent(poll.number)}/export`)}>下载完整的表决数据</a>
-          ：含各选项的面积，用于重新计票，请勿公开。
+          ：含各选项的面积合计，用于重新计票，请勿公开。
         </p>
       )}
     </section>

@@ -31,7 +31,7 @@ function Panel({ board }: { board: Board }) {
             {check.barred && <Alert type="warning" showIcon title={check.barred} />}
             {check.may_record && check.calls.length > 0 && (
               <p>
-                请逐户询问：“您或家人是否在网上投过票？”请勿询问表决意见，也请勿由组织者代问。电话取自组织者导入的清册，存疑的请上门核实。
+                请逐户询问：“您或家人是否在网上投过票？”请勿询问表决意见，也请勿由组织者代问。电话取自组织者导入的清册，如有疑问请上门核实。
               </p>
             )}
             <ul className="versions">

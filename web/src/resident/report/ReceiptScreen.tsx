@@ -21,7 +21,7 @@ export function ReceiptScreen({ receipt, title, changed, application, go }: Prop
     <Screen title={application ? "您的申请已收到" : "您反映的问题已收到"}>
       <p className="r-question">{title}</p>
       {receipt.urgent && <Danger />}
-      {changed && <Problem>您此前已提交成功，将按该次内容办理。此后的修改未提交，也未重复登记。</Problem>}
+      {changed && <Problem>您此前已提交成功，将按当时提交的内容办理。此后的修改未提交，也未重复登记。</Problem>}
       <Slip report={report} />
       <p>
         {isKept(receipt.code) ? "本机已保存查询码。建议另行抄写或截屏保存，" : "本机未保存查询码。请抄写或截屏保存，"}

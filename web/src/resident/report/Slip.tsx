@@ -42,7 +42,7 @@ export function SaveOptions({ report, go }: { report: SavedReport; go: Navigate 
   const link = linkOf(report.code);
 
   const copy = async () => {
-    setSaid((await copied(link)) ? "链接已复制，可发送给本人或家人，打开即可查看进展。" : "请长按下方链接，选择复制。");
+    setSaid((await copied(link)) ? "链接已复制，可发送给自己或家人，打开即可查看进展。" : "请长按下方链接，选择复制。");
     setShown(true);
   };
   const remember = () => {

@@ -121,7 +121,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
             <Alert
               type="warning"
               showIcon
-              title={`该票箱的选民共 ${sheet.mobile - (sheet.struck ?? 0)} 人，已登记 ${sheet.came} 人。请停止发放选票：收回的选票多于该人数的，整个票箱不计票。`}
+              title={`该票箱的选民共 ${sheet.mobile - (sheet.struck ?? 0)} 人，已登记 ${sheet.came} 人。请停止发放选票：如收回的选票多于选民人数，整个票箱不计票。`}
             />
           )}
           {ballot.closes && !ballot.polling && !note && (

@@ -348,7 +348,7 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
     case "supplement":
       return (
         <>
-          <p className="muted">其他条款不变。全部补充合同不得超过原合同金额的 10%。</p>
+          <p className="muted">其他条款不变。补充合同的累计金额不得超过原合同金额的 10%。</p>
           <Short name="number" label="补充合同编号" />
           <Day name="day" label="签订日期" />
           <Long name="text" label="理由" />

@@ -159,7 +159,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
   return (
     <>
       {c.closes_tasks && !c.small && c.terms.channel !== "grant" && (
-        <p className="muted">办件处于本次验收环节的，登记后即公布验收结果；仍在征求社区意见的，待征求结束后公布。</p>
+        <p className="muted">如办件已到本次验收环节，登记后即公布验收结果；如仍在征求社区意见，则在征求结束后公布。</p>
       )}
       <Day name="day" label="验收日期" />
       <Form.Item noStyle dependencies={["day"]}>
@@ -221,11 +221,11 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
           stage &&
           getFieldValue("day") < stage.due &&
           items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && (
-            <Long name="early" label="提前完成情况" extra="未填写的，合同页面将持续提示在支付前核实完成情况" free />
+            <Long name="early" label="提前完成情况" extra="如未填写，合同页面将持续提示：支付前须核实完成情况" free />
           )
         }
       </Form.Item>
-      {belowLimit && <p className="muted">采购物品或无服务对象的，以下三项无需填写。</p>}
+      {belowLimit && <p className="muted">如采购的是物品，或项目无服务对象，以下三项无需填写。</p>}
       <HeardFields label="参加验收的服务对象（人）" free={belowLimit} />
       {said.length > 0 && (
         <Form.Item label="社区意见" extra="按原文载入验收书，不可修改">

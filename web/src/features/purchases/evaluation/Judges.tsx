@@ -20,7 +20,7 @@ const maxName = 30;
 
 function stateOf(m: Member): string {
   const link = { none: "", sent: "链接已发出，尚未声明", used: "已声明无利害关系", expired: "链接已过期" }[m.link];
-  return [link, m.sheets.length > 0 && `已评 ${m.sheets.length} 家`, m.asked && "待本人复核"]
+  return [link, m.sheets.length > 0 && `已评 ${m.sheets.length} 家`, m.asked && "待该评审人员复核"]
     .filter(Boolean)
     .join("，");
 }

@@ -18,7 +18,7 @@ type Action = MemberAction | "invite";
 
 const questions: Record<string, string> = {
   invite: "评分后重发链接的原因",
-  ask: "需本人复核的内容",
+  ask: "需该评审人员复核的内容",
   replace: "更换原因（其评分不再计入）",
   reinstate: "撤销更换的原因",
 };
@@ -96,7 +96,7 @@ export function MemberActions({ number, name, member, form, onRemove }: Props) {
           <Qr text={invitation.data.url} label={`${name}的评分链接`} />
           <div className="eval-text">
             <p>
-              请{name}本人用手机扫码，或将链接单独发送给本人。链接仅显示一次，{invitation.data.hours} 小时内有效。
+              请{name}用手机扫码，或将链接单独发送给该评审人员。链接仅显示一次，{invitation.data.hours} 小时内有效。
             </p>
             <Input.TextArea
               readOnly

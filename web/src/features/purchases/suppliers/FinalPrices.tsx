@@ -40,7 +40,7 @@ export function FinalPrices({ detail }: { detail: CaseDetail }) {
         <div key={r.round}>
           <p>
             第 {r.round} 轮，{endMoment(r.until)} 截止。
-            {r.state === "sealed" ? "报价在截止或各供应商均已提交后开启，开启前任何人均无法查看。" : "已开启。"}
+            {r.state === "sealed" ? "报价在截止后或全部供应商提交后开启，开启前任何人均无法查看。" : "已开启。"}
           </p>
           <ul className="offers">
             {r.prices.map((p) => (

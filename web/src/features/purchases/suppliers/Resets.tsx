@@ -8,7 +8,7 @@ import { moment } from "../../../lib/dates";
 import { useResetCode, useResetDecision, useResets } from "./api";
 
 const states: Record<SupplierReset["state"], [string, string]> = {
-  pending: ["yellow", "等待复核"],
+  pending: ["yellow", "待复核"],
   confirmed: ["accent", "已同意，待供应商设置密码"],
   declined: ["red", "不同意"],
   used: ["grey", "已设置新密码"],
@@ -114,7 +114,7 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
         {request.data ? (
           <div className="stack">
             <p>
-              请将重设码交给本人，重设码仅显示一次。{s ? "街道负责人" : "区运行监控或督查岗位人员"}
+              请将重设码交给供应商代表，重设码仅显示一次。{s ? "街道负责人" : "区运行监控或督查岗位人员"}
               同意后，可在供应商网页的「忘记密码」中使用，{moment(request.data.until)} 前有效。
             </p>
             <p>
@@ -123,8 +123,8 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
           </div>
         ) : (
           <div className="stack">
-            <p>请先核对加盖公章的授权委托书和本人身份证件。申请须经其他人员复核，供应商也可查看申请记录。</p>
-            <p className="muted">本街道已为该单位提出申请且尚未复核的，再次申请后，原重设码作废。</p>
+            <p>请先核对加盖公章的授权委托书和供应商代表的身份证件。申请须经其他人员复核，供应商也可查看申请记录。</p>
+            <p className="muted">如本街道此前为该单位提出的申请尚未复核，再次申请将使原重设码作废。</p>
             {!s && (
               <label htmlFor="reset-code">
                 统一社会信用代码

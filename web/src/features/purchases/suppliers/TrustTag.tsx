@@ -2,7 +2,7 @@ import type { KnownSupplier } from "../../../api/types";
 
 const words: Record<KnownSupplier["trust"], [string, string]> = {
   unproven: ["grey", "未上传授权委托书"],
-  waiting: ["yellow", "等待核实"],
+  waiting: ["yellow", "待核实"],
   confirmed: ["accent", "已核实"],
   refused: ["red", "核实未通过"],
 };

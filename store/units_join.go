@@ -23,7 +23,7 @@ func DescribeDepartments(o *Reorganiser) error {
 		}
 	}
 	if len(names) > 0 {
-		o.AddEffect("以下部门仍隶属于街道：%s。请随后与区级对应部门合并；如无对应部门，请划转至区。",
+		o.AddEffect("街道下面的部门仍在街道下面：%s。区里也有的，请随后合并；没有的，请划转到区。",
 			strings.Join(names, "、"))
 	}
 	return nil
@@ -62,13 +62,13 @@ func JoinDefinitions(o *Reorganiser) error {
 		switch {
 		case row.District == o.To:
 		case taken[names[i]]:
-			o.AddEffect("区级已有事项「%s」，此后使用区级事项；街道的事项停用，在办件照常办理。", names[i])
+			o.AddEffect("区里已有事项「%s」，以后用区里的；街道的停用，在办的照常办完。", names[i])
 			err := o.TX.Model(&definitionRow{}).Where("kind = ?", row.Kind).Update("retired", true).Error
 			if err != nil {
 				return fmt.Errorf("retire the definition: %w", err)
 			}
 		default:
-			o.AddEffect("事项「%s」转为全区事项，各版本均保留。", names[i])
+			o.AddEffect("事项「%s」成为全区的事项，各个版本都保留。", names[i])
 		}
 	}
 
@@ -78,7 +78,7 @@ func JoinDefinitions(o *Reorganiser) error {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
 
-	o.AddEffect("已有的编号不变，此后发起的办件以 %s 开头。", o.To)
+	o.AddEffect("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
 	return nil
 }
 
@@ -91,9 +91,9 @@ func JoinIndicators(o *Reorganiser) error {
 	rows[0].District = o.To
 	result := db.Once(o.TX, "district").Create(&rows[0])
 	if result.RowsAffected > 0 {
-		o.AddEffect("区级尚未设定指标，沿用街道指标。")
+		o.AddEffect("区里还没有设定指标，沿用街道的。")
 	} else {
-		o.AddEffect("此后使用区级指标。")
+		o.AddEffect("以后用区里的指标。")
 	}
 	return result.Error
 }
@@ -117,11 +117,11 @@ func JoinRules(o *Reorganiser) error {
 
 	switch {
 	case len(own) == 0:
-		o.AddEffect("此后发起的办件使用区级规则配置，在办件不变。")
+		o.AddEffect("以后发起的办件用区里的规则包，在办的不变。")
 	case inUse:
-		o.AddEffect("此后发起的办件使用区级规则配置，在办件不变。街道修改的规则不随同划转，仍可在「规则配置」中导出；如需全区沿用，请导入并复核。")
+		o.AddEffect("以后发起的办件用区里的规则包，在办的不变。街道改过的规则不带过去，以后仍可在「规则包」里导出；要全区沿用的，再导入并复核。")
 	default:
-		o.AddEffect("该区尚未设定规则且无其他街道，街道的现行规则将作为区级规则第 1 版。")
+		o.AddEffect("区里还没有自己的规则，也没有别的街道：街道的现行规则成为区里的第 1 版。")
 		first := own[0]
 		first.District, first.Version = o.To, 1
 		first.Reason = "沿用" + o.Before[o.Unit].Name + "的规则"

@@ -43,7 +43,7 @@ func JoinList(o *Reorganiser) error {
 		err = o.addAdmittedWork(theirs, items)
 	}
 
-	o.AddEffect("街道在办的准入事项此后记入区级清单；街道的各版清单仍可查阅。")
+	o.AddEffect("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
 	return err
 }
 
@@ -74,7 +74,7 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 		return err
 	}
 	v.Items = items
-	o.AddEffect("区级暂无清单，街道的现行清单（%d 项）将作为区级清单第一版。", len(items))
+	o.AddEffect("区里还没有清单，街道的现行清单（%d 项）成为区里的第一版。", len(items))
 	return importList(o.TX, v)
 }
 
@@ -82,7 +82,7 @@ func (o *Reorganiser) adoptList(newest listRow, items []procedure.ListItem) erro
 // street's items added under new numbers. theirs are the district's versions, oldest first. It publishes nothing if
 // there is no such work.
 func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListItem) error {
-	o.AddEffect("此后使用区级清单。")
+	o.AddEffect("以后用区里的清单。")
 	items = slices.DeleteFunc(items, func(it procedure.ListItem) bool {
 		return it.Case == "" || (it.ValidUntil != "" && it.ValidUntil < o.Day.String())
 	})
@@ -106,7 +106,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 	}
 
 	v.Base = newest.Version
-	o.AddEffect("街道已准入的事项列入区级清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
+	o.AddEffect("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
 	return importList(o.TX, v)
 }
 

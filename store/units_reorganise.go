@@ -26,7 +26,8 @@ type Reorganiser struct {
 	Out           record.Reorganised
 }
 
-// AddEffect adds a sentence to the effects that the user is shown.
+// AddEffect adds a sentence to the effects that the user is shown. The commands unit move and unit merge print them
+// and the summary, and scripts read that, so the words stay.
 func (o *Reorganiser) AddEffect(format string, args ...any) {
 	o.Out.Changes = append(o.Out.Changes, fmt.Sprintf(format, args...))
 }
@@ -84,19 +85,19 @@ func DescribeUnits(o *Reorganiser) error {
 	switch {
 	case o.Merge:
 		o.Out.Summary = fmt.Sprintf("「%s」并入「%s」", u.Name, to.Name)
-		o.AddEffect("「%s」将停用且不可恢复。其办件、合同、表决和选举名单均保留，「%s」及其上级可查看。",
+		o.AddEffect("「%s」停用，不能恢复。它的办件、合同、表决和选举的名单都保留，「%s」和它的上级看得到。",
 			u.Name, to.Name)
 	case u.Parent == "":
-		o.Out.Summary = fmt.Sprintf("「%s」划转至「%s」", u.Name, to.Name)
+		o.Out.Summary = fmt.Sprintf("「%s」划到「%s」", u.Name, to.Name)
 	default:
-		o.Out.Summary = fmt.Sprintf("「%s」从「%s」划转至「%s」", u.Name, o.Before[u.Parent].Name, to.Name)
+		o.Out.Summary = fmt.Sprintf("「%s」从「%s」划到「%s」", u.Name, o.Before[u.Parent].Name, to.Name)
 	}
 
 	below := slices.DeleteFunc(slices.Clone(o.Moved), func(code string) bool {
 		return code == o.Unit || o.After[code].MergedInto != ""
 	})
 	if len(below) > 0 {
-		o.AddEffect("%d 个下级单位一并划转至「%s」。", len(below), to.Name)
+		o.AddEffect("%d 个下级单位一并划到「%s」。", len(below), to.Name)
 	}
 	if !o.Merge {
 		o.AddEffect("人员、岗位、届满日期、合同和名单不变。")
@@ -104,7 +105,7 @@ func DescribeUnits(o *Reorganiser) error {
 
 	for _, code := range slices.Sorted(maps.Keys(o.After)) {
 		if was, is := o.Before[code].Name, o.After[code].Name; was != is {
-			o.AddEffect("「%s」此后显示为「%s」：本区有同名单位时加注上级名称，上级也相同时加注编码。可随后更名。",
+			o.AddEffect("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。",
 				was, is)
 		}
 	}
@@ -116,7 +117,7 @@ func DescribeUnits(o *Reorganiser) error {
 // running ones the old.
 func DescribeNewDistrict(o *Reorganiser) error {
 	o.AddEffect(
-		"此后发起的办件使用「%s」的编号、清单、规则配置和事项；在办件仍按原规则办理，区级环节仍由「%s」办理。",
+		"以后发起的办件用「%s」的编号、清单、规则包和事项；在办的仍按原来的规则办完，区里的环节仍由「%s」办理。",
 		o.After[o.After[o.Unit].District].Name, o.Before[o.Before[o.Unit].District].Name,
 	)
 	return nil
@@ -140,18 +141,18 @@ func DescribeCases(o *Reorganiser) error {
 	to := o.After[o.To].Name
 	switch {
 	case running == 0:
-		o.AddEffect("暂无在办件。")
+		o.AddEffect("没有在办的办件。")
 	case o.Merge && tasks == 0:
-		o.AddEffect("%d 件在办件照常办理，后续环节由「%s」相同岗位的人员继续办理。", running, to)
+		o.AddEffect("%d 件在办的办件照常办理。以后的环节由「%s」同一岗位的人接着办。", running, to)
 	case o.Merge:
-		o.AddEffect("%d 件在办件照常办理。该单位现有的 %d 件待办及后续环节，由「%s」相同岗位的人员继续办理。",
+		o.AddEffect("%d 件在办的办件照常办理。它手上的 %d 件待办和以后的环节，由「%s」同一岗位的人接着办。",
 			running, tasks, to)
 	default:
-		o.AddEffect("%d 件在办件照常办理，编号不变，「%s」可查看。已发出的待办不更换办理人。", running, to)
+		o.AddEffect("%d 件在办的办件照常办理，编号不变，「%s」看得到。已经发出的待办不换人。", running, to)
 	}
 
 	if u := o.Before[o.Unit]; running > 0 && u.Level == procedure.Community && u.Parent != o.After[o.Unit].Parent {
-		o.AddEffect("后续须由所在街道办理的环节及在办的选举（含变更选举日）交由「%s」办理。「%s」发起的办件仍仅可由其撤销，其采购仍由其办结。",
+		o.AddEffect("以后要所在街道办的环节交给「%s」，在办的选举也由它接着办，包括变更选举日。「%s」发起的办件仍只有它能撤销，它的采购仍由它办完。",
 			o.After[o.After[o.Unit].Parent].Name, o.Before[u.Parent].Name)
 	}
 	o.AddEffect("已办结的办件、公告和档案保留当时的名称。")
@@ -167,7 +168,7 @@ func MoveRegisters(o *Reorganiser) error {
 	}
 	rows := slicex.Index(entries, func(e registerEntryRow) (string, bool) { return e.RowID, true })
 	if len(rows) > 0 {
-		o.AddEffect("台账中的 %d 条记录一并转至「%s」。", len(rows), o.After[o.To].Name)
+		o.AddEffect("台账里的 %d 条记录一并转到「%s」。", len(rows), o.After[o.To].Name)
 	}
 	return saveEntries(o.TX, entries)
 }
@@ -207,7 +208,7 @@ func DescribeOwnCases(o *Reorganiser) error {
 	}
 
 	if len(numbers) > 0 && o.Before[o.Unit].Level == procedure.Community {
-		o.AddEffect("「%s」尚有在办的选举、表决或公约：%s。上述办件不会自动结束，如不应继续办理，请终止；其换届结束前，「%s」无法部署换届。",
+		o.AddEffect("「%s」的选举、表决和公约还有在办的：%s。它们不会自动结束，不该再办的请终止；它的换届结束以前，「%s」不能部署换届。",
 			o.Before[o.Unit].Name, strings.Join(numbers, "、"), o.After[o.To].Name)
 	}
 	return nil

@@ -156,7 +156,7 @@ func TestTheEscalationOfADuty(t *testing.T) {
 	now := at(t, "2026-09-14 09:00")
 	require.Equal(t, "01", unitsOf(dutyMessagesAt(now, awaited.Duty{})), "there is no superior")
 	require.Equal(t, notify.Red, dutyMessagesAt(now, awaited.Duty{})[0].Kind)
-	const blamed, desk = "街道的出纳未按期办理，现向您上报。$", "/desk?tab=overdue"
+	const blamed, desk = "街道的出纳没有按期办理，现向您上报。$", "/desk?tab=overdue"
 	for name, c := range map[string]struct {
 		duty       awaited.Duty
 		text, page string
@@ -165,7 +165,7 @@ func TestTheEscalationOfADuty(t *testing.T) {
 		"of a case":      {duty: awaited.Duty{Case: record.Case{Number: "N"}}, text: blamed, page: "/cases/N"},
 		"payable too late": {
 			duty: awaited.Duty{Contract: "c", Payment: &awaited.Payment{}, Since: now},
-			text: "仍待.*到达本环节时已超期",
+			text: "还在等.*到达本环节时已超期",
 			page: desk,
 		},
 		"and vacant": {

@@ -174,7 +174,7 @@ func TestAStageIsEscalatedOnceToEachSuperior(t *testing.T) {
 	m := late("N.1", "财政局", "政府办")
 	require.True(t, m.Absorb(late("N.2", "司法局", "政府办")))
 	require.False(t, m.Absorb(late("N.3", "甲社区", "街道")))
-	require.Contains(t, render(t, m, "周").Text, "财政局、司法局未按期办理")
+	require.Contains(t, render(t, m, "周").Text, "财政局、司法局没有按期办理")
 	require.Equal(t, []string{"N.1", "N.2"}, m.ListedTasks())
 	require.False(t, m.Obsolete(map[string]bool{"N.1": true}))
 	require.True(t, m.Obsolete(map[string]bool{"N.1": true, "N.2": true}))

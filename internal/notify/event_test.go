@@ -69,7 +69,7 @@ func TestAnEscalationBlamesOnlyWhoWasLate(t *testing.T) {
 	past, future := at(t, "2026-08-29 00:00"), at(t, "2026-09-09 00:00")
 	pay := []procedure.Option{{Pays: true}}
 	former := &procedure.Overdue{Day: "2026-08-20", By: &procedure.Holder{UnitName: "司法局"}}
-	const blamed, waiting = "财政局未按期办理，现向您上报。$", "仍待财政局办理，现向您上报。"
+	const blamed, waiting = "财政局没有按期办理，现向您上报。$", "还在等财政局办理，现向您上报。"
 	for name, c := range map[string]struct {
 		task record.Task
 		want string

@@ -235,7 +235,7 @@ func TestAReportOfATaskThatIsNotOverdue(t *testing.T) {
 		require.NoError(t, err)
 		letter := render(t, m, "周")
 		require.Equal(t, "上报：摸底", letter.Subject)
-		require.Contains(t, letter.Text, "「确认」仍待和平社区办理，现向您上报。")
+		require.Contains(t, letter.Text, "「确认」还在等和平社区办理，现向您上报。")
 	}
 }
 
@@ -287,7 +287,7 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 	require.Len(t, texts, 32)
 	require.Equal(t, "统计局，您的岗位发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
 		"街道、社区0、社区1等 31 家未答复，记为逾期未反馈。", texts[0])
-	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，无需继续办理。", texts[1])
+	require.Equal(t, "街道，N「摸底」的「听取街道意见」已于 2026年9月8日（周二） 到期，记为逾期未反馈，不用再办。", texts[1])
 	require.Empty(t, s.news(procedure.TaskClosed, procedure.SystemEngine, procedure.Dropped{Task: "N.0", Why: "由他人办理"}))
 }
 

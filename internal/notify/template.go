@@ -86,18 +86,20 @@ const (
 	dueDay    = "{{with .Day}}，{{.}}到期{{end}}。"
 	aboutWhat = "{{with .Subject}}{{.}}。{{end}}"
 	remark    = "{{with .Remark}}{{.}}。{{end}}"
-	reported  = "{{if .Day}}已于 {{.Day}} 到期，{{.Who}}未按期办理{{else}}仍待{{.Who}}办理{{end}}，现向您上报。{{with .Remark}}{{.}}。{{end}}"
+	reported  = "{{if .Day}}已于 {{.Day}} 到期，{{.Who}}没有按期办理{{else}}还在等{{.Who}}办理{{end}}，现向您上报。{{with .Remark}}{{.}}。{{end}}"
 	prepared  = "{{with .Case}}办件 {{.}} 的办理意见{{else}}一份申请{{end}}"
 	onBehalf  = "{{with .For}}您是{{.}}的代理人。{{end}}"
-	lineList  = "\n{{range .Items}}· {{.Remark}}。\n{{end}}{{with .More}}另有 {{.}} 件未列出。\n{{end}}"
+	lineList  = "\n{{range .Items}}· {{.Remark}}。\n{{end}}{{with .More}}另有 {{.}} 件没有列出。\n{{end}}"
 )
 
+// defaults holds the built-in subject and text by kind. Every kind can go to a robot, which may filter by keyword or
+// be a program, so these words and the shared parts stay.
 var defaults = map[Kind][2]string{
 	Opened: {
 		"新待办：{{.Title}}",
 		"{{.Name}}，您{{with .For}}代{{.}}{{end}}有一件新待办：" + ofTask + dueDay + aboutWhat + remark,
 	},
-	Moved: {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}已将 " + ofTask + "转给您" + dueDay + onBehalf},
+	Moved: {"待办转来：{{.Title}}", "{{.Name}}，{{.From}}把 " + ofTask + "转给您" + dueDay + onBehalf},
 	Reopened: {
 		"待办重新开启：{{.Title}}",
 		"{{.Name}}，" + ofTask + "已撤回，重新由您{{with .For}}代{{.}}{{end}}办理" + dueDay,
@@ -119,7 +121,7 @@ var defaults = map[Kind][2]string{
 	Urged:     {"催办：{{.Title}}", "{{.Name}}，{{.From}}请您尽快办理 " + ofTask + dueDay + onBehalf},
 	Copied: {
 		"抄送：{{.Title}}",
-		"{{.Name}}，{{.From}}已将 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf,
+		"{{.Name}}，{{.From}}把 {{.Case}}「{{.Title}}」抄送给您，请查阅。{{with .Remark}}{{.}}。{{end}}" + onBehalf,
 	},
 	Order: {"请照此办理：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」：{{.Remark}}。" + onBehalf},
 	Closed: {
@@ -128,7 +130,7 @@ var defaults = map[Kind][2]string{
 	},
 	Vote: {
 		"请入户提醒：{{.Title}}",
-		"{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}尚有 {{.Silent}} 户未表决，请提醒。",
+		"{{.Name}}，「{{.Title}}」的表决（{{.Case}}）{{with .Building}}{{.}} 栋{{end}}还有 {{.Silent}} 户没有表决，请提醒。",
 	},
 	TermEnds: {
 		"届满提醒：{{len .Items}} 个社区",
@@ -136,11 +138,11 @@ var defaults = map[Kind][2]string{
 	},
 	Owing: {
 		"合同到期：{{.Title}}",
-		"{{.Name}}，购买服务合同「{{.Title}}」：{{.Task}}，期限至 {{.Day}}，请安排办理。" + onBehalf,
+		"{{.Name}}，购买服务合同「{{.Title}}」：{{.Task}}，期限到 {{.Day}} 为止，请安排办理。" + onBehalf,
 	},
 	Funding: {
 		"请复核合同：{{.Title}}",
-		"{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意后生效。请打开该合同办理。",
+		"{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意以后才生效。请打开这份合同办理。",
 	},
 	Payment: {
 		"付款有疑点：{{.Title}}",
@@ -152,21 +154,21 @@ var defaults = map[Kind][2]string{
 	},
 	Mandate: {
 		"请核实供应商：{{.Title}}",
-		"{{.Name}}，有供应商的{{.Task}}待您核实，请打开「供应商」办理。" + onBehalf,
+		"{{.Name}}，有供应商的{{.Task}}等您核实，请打开「供应商」办理。" + onBehalf,
 	},
-	Prepared: {"代拟稿等您签发", "{{.Name}}，{{.From}}代拟了" + prepared + "，请到工作台签发或退回。" + onBehalf},
-	Returned: {"代拟稿被退回", "{{.Name}}，{{.From}}退回了您代拟的" + prepared + "，请到工作台查看修改要求。"},
+	Prepared: {"代拟稿等您签发", "{{.Name}}，{{.From}}代拟了" + prepared + "，请到工作台签发或者退回。" + onBehalf},
+	Returned: {"代拟稿被退回", "{{.Name}}，{{.From}}退回了您代拟的" + prepared + "，请到工作台查看要改什么。"},
 	Review: {
 		"请复核：{{.Title}}",
-		"{{.Name}}，{{.From}}提出了「{{.Title}}」，复核后生效。请到「运行监控」的「待复核的事项」中办理。",
+		"{{.Name}}，{{.From}}提出了「{{.Title}}」，复核以后才生效。请到「运行监控」的「待复核的事项」里办理。",
 	},
 	Verify: {
 		"请核实本人：{{.Title}}",
-		"{{.Name}}，「{{.Title}}」须由两人办理，{{.From}}的账号由他人新建或重置，暂无法办理。请向本人核实后，在「运行监控」的「身份核实」中确认。",
+		"{{.Name}}，「{{.Title}}」须由两个人办理，{{.From}}的账号是别人新建或者重置的，现在办不下去。请向本人问明，再到「运行监控」的「核实本人」里确认。",
 	},
 	Reset: {
 		"您的账号已被{{.Title}}",
-		"{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。如非您本人要求，请立即告知审计或运行监控。",
+		"{{.Name}}，{{.From}}为您的账号办理了「{{.Title}}」。不是您要求的，请马上告诉审计或者运行监控。",
 	},
 	System: {"对接系统「{{.Title}}」需要处理", "{{.Name}}，您负责的对接系统「{{.Title}}」{{.Remark}}。"},
 	Digest: {
@@ -177,16 +179,16 @@ var defaults = map[Kind][2]string{
 
 	Feedback: {
 		"有投诉建议等您答复",
-		"{{.Name}}，编号 {{.Title}} 的投诉建议待您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。",
+		"{{.Name}}，编号 {{.Title}} 的投诉建议等您答复{{with .Remark}}，{{.}}{{end}}。请打开「投诉建议」办理。",
 	},
 	FeedbackAnswer: {
 		"您的投诉建议已答复",
-		"{{.Name}}，您提交的投诉建议（编号 {{.Title}}）已答复，请打开「投诉建议」查看。",
+		"{{.Name}}，您提的投诉建议（编号 {{.Title}}）已经答复，请打开「投诉建议」查看。",
 	},
 
 	Lapsed: {
 		"逾期未反馈：{{.Title}}",
-		"{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，无需继续办理。" + aboutWhat + onBehalf,
+		"{{.Name}}，" + ofTask + "已于 {{.Day}} 到期，记为逾期未反馈，不用再办。" + aboutWhat + onBehalf,
 	},
 	Update: {
 		"办件进展：{{.Title}}",
@@ -200,7 +202,7 @@ var defaults = map[Kind][2]string{
 	},
 	Ended:    {"已结束：{{.Title}}", "{{.Name}}，{{.Case}}「{{.Title}}」已结束：{{.Remark}}。" + onBehalf},
 	Daily:    {"今日汇总：{{.Remark}}", "{{.Name}}，您有 {{.Remark}}：" + lineList},
-	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，需您督促的事项有 {{.Remark}}：" + lineList + aboutWhat},
+	Weekly:   {"本周汇总：{{.Remark}}", "{{.Name}}，请您过问的事有 {{.Remark}}：" + lineList + aboutWhat},
 	Incident: {"运行监控：{{.Title}}", "{{.Name}}，{{.Remark}}。"},
 	VoteNews: {
 		"{{with .Subject}}{{.}}{{else}}表决进展{{end}}：{{.Title}}",

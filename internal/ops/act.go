@@ -68,7 +68,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		i.State = Assigned
 		i.Assignee = a.To
 		i.Named = a.ToName
-		text = "指定跟进人：" + a.ToName + "。" + text
+		text = "指派给" + a.ToName + "。" + text // also names the audit entry, so the words stay
 	case Ended:
 		i.State = Resolved
 		i.Ended = &a.At

@@ -14,7 +14,7 @@ var nine = time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC) // 09:00 at home
 
 func TestAct(t *testing.T) {
 	t.Parallel()
-	last := Entry{At: nine, By: "bai", ByName: "示例-白", What: Assign, Text: "指定跟进人：示例-水。"}
+	last := Entry{At: nine, By: "bai", ByName: "示例-白", What: Assign, Text: "指派给示例-水。"}
 	for name, test := range map[string]struct {
 		state   State
 		act     Act
@@ -41,13 +41,13 @@ func TestAct(t *testing.T) {
 			state: Open,
 			act:   Act{What: Assign, ToName: "示例-水", To: "shui"},
 			want:  Assigned,
-			text:  "指定跟进人：示例-水。",
+			text:  "指派给示例-水。",
 		},
 		"passed on": {
 			state: Assigned,
 			act:   Act{What: Assign, ToName: "示例-杜", To: "du", Text: "她在现场。"},
 			want:  Assigned,
-			text:  "指定跟进人：示例-杜。她在现场。",
+			text:  "指派给示例-杜。她在现场。",
 		},
 		"comment": {
 			state: Acknowledged,
@@ -69,7 +69,7 @@ func TestAct(t *testing.T) {
 			act:     Act{What: Comment, Version: -1},
 			want:    "",
 			refused: CodeStale,
-			says:    "示例-白已于9月7日（周一） 09:00指定跟进人：示例-水，您的操作未生效",
+			says:    "示例-白已于9月7日（周一） 09:00指派给示例-水，您的操作未生效",
 		},
 		"unknown": {state: Open, act: Act{What: "wish"}, want: "", refused: "incident.act", says: "wish"},
 	} {

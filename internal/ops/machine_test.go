@@ -201,11 +201,11 @@ func TestDeserted(t *testing.T) {
 	}{
 		"a worker asks":             {record.Queue{Seen: at(time.Minute)}, ""},
 		"a worker is behind":        {record.Queue{Seen: at(time.Second), Backlog: 900, Oldest: 19 * time.Second}, ""},
-		"nobody has ever asked":     {record.Queue{Title: "办件"}, "「办件」队列无可用的流程处理服务，目前无积压。"},
-		"the last one is long gone": {record.Queue{Title: "办件", Seen: at(76 * time.Second)}, "「办件」队列无可用的流程处理服务，目前无积压。"},
+		"nobody has ever asked":     {record.Queue{Title: "办件"}, "没有程序在处理「办件」队列，目前没有积压。"},
+		"the last one is long gone": {record.Queue{Title: "办件", Seen: at(76 * time.Second)}, "没有程序在处理「办件」队列，目前没有积压。"},
 		"work lies although one did": {
 			record.Queue{Title: "办件", Seen: at(30 * time.Second), Backlog: 3, Oldest: 90 * time.Second},
-			"「办件」队列无可用的流程处理服务，积压 3 件，最长已等待 1 分钟。",
+			"没有程序在处理「办件」队列，积压 3 件，最早的已等 1 分钟。",
 		},
 	} {
 		w := &world{queues: []record.Queue{c.queue}}

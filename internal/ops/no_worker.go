@@ -30,9 +30,10 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 		if PolledRecently(q.Seen, d.Engine()) && !HasStaleBacklog(q.Backlog, q.Oldest) {
 			continue
 		}
-		text := fmt.Sprintf("「%s」队列无可用的流程处理服务，目前无积压。", q.Title)
+		// The command doctor prints this text and scripts read it, so its words stay.
+		text := fmt.Sprintf("没有程序在处理「%s」队列，目前没有积压。", q.Title)
 		if q.Backlog > 0 {
-			text = fmt.Sprintf("「%s」队列无可用的流程处理服务，积压 %d 件，最长已等待 %s。",
+			text = fmt.Sprintf("没有程序在处理「%s」队列，积压 %d 件，最早的已等 %s。",
 				q.Title, q.Backlog, FormatDuration(q.Oldest))
 		}
 		text += DescribeIdleVersions(q.Versions, d.Engine())

@@ -28,7 +28,8 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 	}
 
 	if a.Granted.User != "" { // that administrator may have created or reset the account of the responsible person
-		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "为对接系统设置权限和签发令牌", Unit: a.Unit}, a.Granted)
+		// The title is part of an audit entry's name, so its words stay.
+		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "给对接系统定权限和签发令牌", Unit: a.Unit}, a.Granted)
 		if err != nil {
 			return nil, err
 		}

@@ -42,7 +42,7 @@ func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 		if w.Rules.District != o.Unit {
 			continue
 		}
-		o.AddEffect("街道待复核的规则修改将同时撤回；如仍需修改，请在区级规则配置中重新提交。")
+		o.AddEffect("街道还在等复核的规则修改随之撤回；仍要改的，请在区里的规则包重新提出。")
 		if err := s.withdraw(o.TX, row, cmp.Or(by.By.Name, "系统")); err != nil {
 			return err
 		}

@@ -58,7 +58,7 @@ func MergePosts(o *store.Reorganiser) error {
 	}
 
 	if len(moved) > 0 {
-		o.AddEffect("%d 个岗位转至「%s」：%s。不再担任的岗位，请在合并后免去。",
+		o.AddEffect("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。",
 			len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
 	}
 	if err := o.TX.Model(&userRow{}).Where("home = ?", o.Unit).Update("home", o.To).Error; err != nil {
@@ -97,7 +97,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 	}
 
 	if len(titles) > 0 {
-		o.AddEffect("街道自设岗位转为全区岗位，任职不变：%s。", strings.Join(titles, "、"))
+		o.AddEffect("街道自设的岗位成为全区的，任职不变：%s。", strings.Join(titles, "、"))
 	}
 	return nil
 }
@@ -138,13 +138,13 @@ func JoinPosts(o *store.Reorganiser) error {
 	}
 
 	if len(ended) > 0 {
-		o.AddEffect("区级已有人员担任，街道的以下岗位将免去：%s。", strings.Join(ended, "、"))
+		o.AddEffect("区里已有人担任，街道的这些岗位免去：%s。", strings.Join(ended, "、"))
 	}
 	if len(officers) > 0 {
-		o.AddEffect("以下岗位区级暂无人担任，其管理范围将扩大至全区：%s。", strings.Join(officers, "、"))
+		o.AddEffect("区里还没有人担任，以后管全区：%s。", strings.Join(officers, "、"))
 	}
 	if len(staying) > 0 {
-		o.AddEffect("街道代行的区级岗位保留，请在现有办件办结后免去：%s。新办件交由区级岗位办理，区级空缺时仍由上述人员办理；其中准入办、督查、全区查阅可查看全区办件。",
+		o.AddEffect("街道代行的区级岗位保留，办完手上的办件后请免去：%s。新的办件交给区里的岗位，区里没有的仍交给他们；其中准入办、督查、全区查阅看得到全区的办件。",
 			strings.Join(staying, "、"))
 	}
 

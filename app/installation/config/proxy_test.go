@@ -57,11 +57,11 @@ func TestEveryClientGoesThroughTheProxy(t *testing.T) {
 	send := func(by notify.Channel, to notify.Choice) error {
 		return senders[by].Send(ctx, []notify.Parcel{{Choice: to}})[0]
 	}
-	require.ErrorContains(t, send(notify.SMS, notify.Choice{Phone: "13800000000"}), "代理服务器未放行")
+	require.ErrorContains(t, send(notify.SMS, notify.Choice{Phone: "13800000000"}), "代理服务器不放行")
 	require.ErrorContains(t, send(notify.Webhook, notify.Choice{
 		URL:  "https://robot.invalid/in",
 		Form: notify.Plain,
-	}), "代理服务器未放行")
+	}), "代理服务器不放行")
 	require.ErrorContains(t, send(notify.Webhook, notify.Choice{
 		URL:  "https://unlisted.invalid/in",
 		Form: notify.Plain,
@@ -70,7 +70,7 @@ func TestEveryClientGoesThroughTheProxy(t *testing.T) {
 	app, err := workplace.New(c.Workplace, c.Proxy, nil, time.Now)
 	require.NoError(t, err)
 	_, err = app.Roots(ctx)
-	require.ErrorContains(t, err, "代理服务器未放行")
+	require.ErrorContains(t, err, "代理服务器不放行")
 
 	provider, err := c.IdentityProvider()
 	require.NoError(t, err)

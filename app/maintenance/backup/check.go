@@ -45,11 +45,11 @@ func (c *backupCheck) addError(format string, args ...any) {
 }
 
 // verdict returns the collected errors as one error under heading, or nil if there are none. It also fails
-// if ctx has ended.
+// if ctx has ended. Scripts read the verdicts of backup and restore, so their words stay.
 func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 	switch {
 	case ctx.Err() != nil:
-		return fmt.Errorf("核验未完成：%w", ctx.Err())
+		return fmt.Errorf("核验没有做完：%w", ctx.Err())
 	case len(c.errs) > 0:
 		return fmt.Errorf("%s：\n%w", heading, errors.Join(c.errs...))
 	}
@@ -60,10 +60,10 @@ func (c *backupCheck) verdict(ctx context.Context, heading string) error {
 // says how to retry.
 func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) error {
 	if len(c.errs) == c.keyErrors {
-		return c.verdict(ctx, "备份未通过核验，仅密钥存在问题。"+data+
-			"完整，更正密钥后请用 doctor 命令核对，无需重新恢复。如需再次恢复，请"+again)
+		return c.verdict(ctx, "备份没有通过核验，问题只在密钥。"+data+
+			"是完整的，改正密钥以后用 doctor 命令核对，不必重新恢复。要再恢复一次的，"+again)
 	}
-	return c.verdict(ctx, "备份未通过核验，"+data+"无法直接使用。如需再次恢复，请"+again)
+	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
 
 func (c *backupCheck) printManifest(m *backupfile.Manifest) {
@@ -90,9 +90,9 @@ func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables,
 		return
 	}
 	if got, err := backupfile.Count(ctx, record); err != nil {
-		c.addError("记录无法读取：%w", err)
+		c.addError("记录读不出来：%w", err)
 	} else if got != m.Counts {
-		c.addError("恢复的数量与清单不符：清单为 %+v，实际为 %+v", m.Counts, got)
+		c.addError("恢复出来的数量与清单不符：清单是 %+v，恢复出来是 %+v", m.Counts, got)
 	}
 }
 
@@ -108,9 +108,9 @@ func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Ta
 	})
 	switch {
 	case err != nil:
-		c.addError("记录无法读取：%w", err)
+		c.addError("记录读不出来：%w", err)
 	case len(wrong) > 0:
-		c.addError("有 %d 个附件缺失或被改动，属于 %s。请执行 verify all 查看明细",
+		c.addError("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all",
 			len(wrong), joinFirstTen(wrong))
 	default:
 		c.printf("附件：办件的 %d 个附件都在备份里，内容相符", all)
@@ -120,7 +120,7 @@ func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Ta
 func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
 	if err := integrity.VerifyAll(ctx, &details, s, "", outbound.Proxy{}); err != nil {
-		c.addError("记录：%w。请执行 verify all 查看明细", err)
+		c.addError("记录：%w。是哪些，见命令 verify all", err)
 		return
 	}
 	c.printf("记录：全部办件的记录链和管理记录都完整")
@@ -135,9 +135,9 @@ func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocke
 	}
 	switch l, err := polls.CheckLedgers(ctx, s); {
 	case err != nil:
-		c.addError("表决票无法读取：%w", err)
+		c.addError("表决的票读不出来：%w", err)
 	case l.Faults != nil:
-		c.addError("表决票不完整：%s", joinFirstTen(l.Faults))
+		c.addError("表决的票不完整：%s", joinFirstTen(l.Faults))
 	default:
 		c.printf("表决的票：%d 次表决的 %d 条记录与检查点相符", l.Polls, l.Leaves)
 	}
@@ -152,7 +152,7 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 		setting := "GONGZHI_" + strings.ToUpper(kind.Name) + "_KEY"
 		switch err = errors.Join(err, unreadable); {
 		case err != nil:
-			c.addError("%s无法读取：%w", kind.Title, err)
+			c.addError("%s读不出来：%w", kind.Title, err)
 		case len(kept.Required()) == 0:
 			c.printf("%s：这份数据不需要", kind.Title)
 		case kept.MissingIndexes(given) == nil:
@@ -160,17 +160,17 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 		case given != nil && kind.Setting == keyring.BallotSetting &&
 			kept.MissingIndexes(c.keyFileFingerprints()) == nil:
 			c.keyErrors++
-			c.addError("%s不正确：设置项 %s 优先于备份中的 %s，但正确的密钥在该文件中。请删除该设置项（或 %[2]s_FILE），或将文件中的密钥追加到该设置项，以逗号分隔",
+			c.addError("%s不对：设置里的 %s 优先于备份里的 %s，而那个文件里的才是对的。请去掉这项设置（或者 %[2]s_FILE），或者把文件里的密钥加在它的逗号后面",
 				kind.Title, setting, datadir.KeyFile)
 		case given != nil:
 			c.keyErrors++
-			c.addError("%s不正确：该数据需要 %d 个密钥，尚缺 %d 个。请将备份时的密钥写入 %s，多个密钥以逗号分隔",
+			c.addError("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
 				kind.Title, len(kept.Required()), len(kept.MissingIndexes(given)), setting)
 		case c.keysOptional:
 			c.printf("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.Title, setting)
 		default:
 			c.keyErrors++
-			c.addError("缺少%s：备份中无此密钥，且未设置 %s，程序无法启动", kind.Title, setting)
+			c.addError("缺少%s：它不在备份里，也没有设置 %s。没有它程序不能启动", kind.Title, setting)
 		}
 	}
 }
@@ -187,7 +187,7 @@ func (c *backupCheck) keyFileFingerprints() []string {
 func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, tables)
 	if err != nil {
-		c.addError("记录无法读取：%w", err)
+		c.addError("记录读不出来：%w", err)
 		return
 	}
 
@@ -207,7 +207,7 @@ func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Ta
 
 	switch long, err := backupfile.CasesWithManyInputs(ctx, tables, record.ManyInputs); {
 	case err != nil:
-		c.addError("记录无法读取：%w", err)
+		c.addError("记录读不出来：%w", err)
 	case len(long) > 0:
 		c.printf("注意：其中 %d 件的经过很长，不一定能重建：%s。%s", len(long), joinFirstTen(long), dryRunAdvice)
 	}
@@ -225,7 +225,7 @@ func (c *backupCheck) rebuildAdvice() string {
 func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile.Tables) {
 	open, err := backupfile.OpenCases(ctx, record)
 	if err != nil {
-		c.addError("记录无法读取：%w", err)
+		c.addError("记录读不出来：%w", err)
 		return
 	}
 
@@ -267,21 +267,21 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 
 	switch {
 	case err != nil:
-		c.addError("流程引擎的数据不可用：%w。%d 件在办的办件须%s", err, len(open), c.rebuildAdvice())
+		c.addError("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.rebuildAdvice())
 		return
 	case len(missing) > 0:
-		c.addError("%d 件在办的办件中，有 %d 件不在流程引擎的数据中：%s。上述办件须%s",
+		c.addError("%d 件在办的办件里，有 %d 件不在流程引擎的数据里：%s。它们要%s",
 			len(open), len(missing), joinFirstTen(missing), c.rebuildAdvice())
 	case len(damaged)+len(behind) == 0:
 		c.printf("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
 	}
 
 	if len(behind) > 0 {
-		c.addError("%d 件在办的办件中，有 %d 件在流程引擎中的进度落后于记录：%s。上述办件须%s",
+		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s",
 			len(open), len(behind), joinFirstTen(behind), c.rebuildAdvice())
 	}
 	if len(damaged) > 0 {
-		c.addError("%d 件在办的办件中，有 %d 件在流程引擎中的历史不完整或无法读取：%s。上述办件须%s",
+		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s",
 			len(open), len(damaged), joinFirstTen(damaged), c.rebuildAdvice())
 	}
 
@@ -291,7 +291,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 		if c.keyErrors > 0 { // otherwise the key is right, and the content is damaged
 			c.keyErrors++
 		}
-		c.addError("GONGZHI_PAYLOAD_KEY 无法解密流程引擎中的 %d 件办件：%s", len(locked), joinFirstTen(locked))
+		c.addError("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), joinFirstTen(locked))
 	default:
 		c.printf("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)
 	}
@@ -314,7 +314,7 @@ func (c *backupCheck) recordRestore(ctx context.Context, s *stores.Store, m *bac
 	// an interrupted restore may still be started
 	restore, err := s.RecordRestore(context.WithoutCancel(ctx), backedUp, time.Now())
 	if err != nil {
-		c.addError("未能跳过备份后可能已使用的编号：%w", err)
+		c.addError("没能跳过备份以后可能用过的编号：%w", err)
 		return
 	}
 	c.printf("编号：备份以后发出过的号不能再用，所以今年各类办件的编号和清单的版本号都跳过 %d 个。比如原来该编 001 的，现在编 %d。明年照常从 001 编起",

@@ -136,7 +136,7 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 		})
 	})
 	if err != nil {
-		c.addError("数据库无法读取：%w", err)
+		c.addError("数据库读不出来：%w", err)
 	}
 
 	c.printf("没有核对记录链，也没有试着装入数据库：这两项在恢复演练时做")
@@ -156,15 +156,15 @@ func (k manifestFingerprints) Setting(_ context.Context, name string) (string, b
 
 func wrapBackupNotWritten(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
-		return errors.New("备份已中断，未生成文件")
+		return errors.New("备份被中断，没有留下文件")
 	}
-	return fmt.Errorf("备份失败：%w", err)
+	return fmt.Errorf("没有备份：%w", err)
 }
 
 // backupVerdict returns the collected errors of a new backup, or prints that it succeeded. A file that fails the check
 // is complete and stays: it may be the best available.
 func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfile.Manifest) error {
-	if err := c.verdict(ctx, "已生成 "+to+"，但未通过核验，该备份不可用"); err != nil {
+	if err := c.verdict(ctx, "已写出 "+to+"，但是没有通过核验，不算可用的备份"); err != nil {
 		return err
 	}
 	keys, encrypted := "密钥不在里面", "没有加密，请保管好"
@@ -229,7 +229,7 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 		return w.Manifest.FillFromDatabase(ctx, record)
 	})
 	if err != nil {
-		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录无法读取：%w", err)
+		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录读不出来：%w", err)
 	}
 
 	for i, file := range files {
@@ -250,7 +250,7 @@ func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) e
 			return nil
 		}
 		if err != nil {
-			return fmt.Errorf("附件无法读取：%w", err)
+			return fmt.Errorf("附件读不出来：%w", err)
 		}
 
 		name := datadir.FilesFolder + "/" + o.Key
@@ -283,7 +283,7 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 
 	a, err := backupfile.Open(ctx, from, cfg.Backup.Passphrase)
 	if err != nil {
-		return fmt.Errorf("恢复失败：%w", err)
+		return fmt.Errorf("没有恢复：%w", err)
 	}
 	defer a.Close()
 
@@ -316,9 +316,9 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 	}
 
 	if err != nil {
-		return fmt.Errorf("恢复未完成，请排除故障后使用空数据库重试：%w", err)
+		return fmt.Errorf("没有恢复完，请排除原因，换空库重来：%w", err)
 	}
-	if err := c.restoreVerdict(ctx, "已导入的数据", "先删除已导入的数据库，再新建空库"); err != nil {
+	if err := c.restoreVerdict(ctx, "装入的数据", "先删掉装入的这几个库，再新建空库"); err != nil {
 		return err
 	}
 
@@ -335,7 +335,7 @@ func findRestoreTargets(
 	case a.Has(datadir.RecordFile):
 		return nil, errors.New("该文件为单机备份，请用 gongzhi restore 恢复。如需改用集群，请在恢复后执行 gongzhi move")
 	case !a.Has(recordDump):
-		return nil, fmt.Errorf("缺少 %s，不是本系统的备份", recordDump)
+		return nil, fmt.Errorf("里面没有 %s，不是本系统的备份", recordDump)
 	}
 
 	into := map[string]string{}

@@ -38,7 +38,7 @@ type Folder struct {
 // it stores the time of the backup in the database. recordOnly leaves out the engine's database.
 func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
 	if _, err := os.Stat(filepath.Join(f.Dir, datadir.RecordFile)); err != nil {
-		return fmt.Errorf("无法从 %s 读取 %s：%w", f.Dir, datadir.RecordFile, err)
+		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, datadir.RecordFile, err)
 	}
 	if err := f.writeAndCheck(ctx, out, to, recordOnly); err != nil {
 		return err
@@ -62,7 +62,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 		databases = databases[:1]
 	} else if err := checkOpensAsSQLite(ctx, databases[1]); err != nil {
 		return fmt.Errorf(
-			"%s 无法读取：%w。如仅需备份记录，请加 --record-only；在办的办件可用 gongzhi recover 从记录重建",
+			"%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建",
 			databases[1], err,
 		)
 	}
@@ -122,7 +122,7 @@ func checkFreeSpace(dir string, files []string) error {
 		}
 	}
 	if free, _, err := backupfile.DiskSpace(dir); err == nil && free < need {
-		return fmt.Errorf("备份失败：%s 所在磁盘须有 %d MB 可用空间以暂存数据库副本，当前仅有 %d MB",
+		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB",
 			dir, need>>20, free>>20)
 	}
 	return nil
@@ -140,7 +140,7 @@ func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage st
 		return err
 	}
 	if err := errors.Join(w.Manifest.FillFromDatabase(ctx, record), record.Close()); err != nil {
-		return fmt.Errorf("%s 无法读取：%w", datadir.RecordFile, err)
+		return fmt.Errorf("%s 读不出来：%w", datadir.RecordFile, err)
 	}
 
 	key, err := os.ReadFile(filepath.Join(f.Dir, datadir.KeyFile))
@@ -205,21 +205,21 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 
 	a, err := backupfile.Open(ctx, from, f.Config.Backup.Passphrase)
 	if err != nil {
-		return fmt.Errorf("恢复失败：%w", err)
+		return fmt.Errorf("没有恢复：%w", err)
 	}
 	defer a.Close()
 
 	switch {
 	case a.Has(recordDump):
 		return fmt.Errorf(
-			"恢复失败：%s 是集群的备份，无法恢复为单机的数据目录。请用 gongzhi-server restore 恢复到 PostgreSQL", from,
+			"没有恢复：%s 是集群的备份，不能恢复成单机的数据目录。请用 gongzhi-server restore 恢复到 PostgreSQL", from,
 		)
 	case !a.Has(datadir.RecordFile):
-		return fmt.Errorf("恢复失败：%s 中缺少 %s，不是本系统的备份", from, datadir.RecordFile)
+		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, datadir.RecordFile)
 	}
 
 	if err := f.unpack(ctx, a, exists); err != nil {
-		return fmt.Errorf("恢复失败：%w", err)
+		return fmt.Errorf("没有恢复：%w", err)
 	}
 	c := f.newCheck(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.printManifest(a.Manifest)
@@ -231,7 +231,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 		}
 	})
 
-	if err := c.restoreVerdict(ctx, "解压至 "+f.Dir+" 的数据", "先清空该目录或更换目录"); err != nil {
+	if err := c.restoreVerdict(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
 		return err
 	}
 	c.printf("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
@@ -311,7 +311,7 @@ func (c *backupCheck) checkFolder(
 ) {
 	record, err := openIntact(ctx, filepath.Join(dir, datadir.RecordFile))
 	if err != nil {
-		c.addError("%s 已损坏：%w。请改用另一份备份", datadir.RecordFile, err)
+		c.addError("%s 已经损坏：%w。请改用另一份备份", datadir.RecordFile, err)
 		return
 	}
 	defer record.Close()
@@ -320,7 +320,7 @@ func (c *backupCheck) checkFolder(
 	c.checkCounts(ctx, record, m)
 	address := "sqlite:" + filepath.Join(dir, datadir.RecordFile)
 	if err := c.migrateAndCheckStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
-		c.addError("%s 无法打开：%w", datadir.RecordFile, err)
+		c.addError("%s 打不开：%w", datadir.RecordFile, err)
 	}
 
 	if m != nil && m.RecordOnly {
@@ -330,7 +330,7 @@ func (c *backupCheck) checkFolder(
 
 	engine, err := openIntact(ctx, filepath.Join(dir, datadir.EngineFile))
 	if err != nil {
-		c.addError("%s 不可用：%w。请改用另一份备份；或移走该文件，%s", datadir.EngineFile, err, c.rebuildAdvice())
+		c.addError("%s 不能用：%w。请改用另一份备份；或者把它移走，%s", datadir.EngineFile, err, c.rebuildAdvice())
 		return
 	}
 	defer engine.Close()
@@ -359,7 +359,7 @@ func (c *backupCheck) migrateAndCheckStore(ctx context.Context, address string, 
 // openIntact opens an SQLite file, and refuses one that fails the integrity check.
 func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 	if _, err := os.Stat(file); err != nil {
-		return nil, errors.New("备份中无此文件")
+		return nil, errors.New("备份里没有这个文件")
 	}
 	db, err := backupfile.OpenSQLite(file)
 	if err != nil {

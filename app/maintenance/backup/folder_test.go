@@ -35,7 +35,7 @@ func TestFolder_WhereBackupsGo(t *testing.T) {
 		Dir:    t.TempDir(),
 		Config: config.Config{BallotKey: strings.Repeat("1e", 32)},
 	}.Restore(t.Context(), io.Discard, file)
-	require.Regexp(t, "(?s)仅密钥存在问题.*GONGZHI_BALLOT_KEY 优先于备份中的 ballot.key", err)
+	require.Regexp(t, "(?s)问题只在密钥.*GONGZHI_BALLOT_KEY 优先于备份里的 ballot.key", err)
 }
 
 func TestBackup_NamesTheSetting(t *testing.T) {

@@ -65,9 +65,9 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 
 	switch err := r.recoverSelectedCases(ctx); {
 	case ctx.Err() != nil:
-		return errors.New("执行已中断。重新执行即可继续，已完成的部分不会重复处理")
+		return errors.New("中断了。再执行一次就接着做，做过的不会重做")
 	case err != nil:
-		return fmt.Errorf("执行未完成，请排除故障后重试，已完成的部分不会重复处理：%w", err)
+		return fmt.Errorf("没有做完，排除原因以后再执行一次，做过的不会重做：%w", err)
 	}
 
 	if !r.DryRun { // last: until then the programs refuse to start
@@ -247,6 +247,7 @@ func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 }
 
 // printReport prints the result, and returns ErrUnrecovered if a case could not be rebuilt.
+// Scripts read the report, so its words stay.
 func (r *recoveryRun) printReport() error {
 	list := func(lines []string, format string) {
 		if len(lines) == 0 {
@@ -284,7 +285,7 @@ func (r *recoveryRun) printReport() error {
 	}
 
 	if len(r.failed) > 0 {
-		return fmt.Errorf("有 %d 件办件无法重建，将在运行监控中列出。仍可办理的，请尽早办结；无法办理的，请找回引擎备份，或经双人确认终止后重新发起（%w）",
+		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。还能办理的，尽早办结；不能办理的，找回引擎的备份，或者由两个人终止以后重新发起（%w）",
 			len(r.failed), ErrUnrecovered)
 	}
 	return nil

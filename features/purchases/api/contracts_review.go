@@ -28,12 +28,13 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 		return nil
 	}
 
+	// The title is part of an audit entry's name, so its words stay.
 	first, title := b.Entries[r.Seq-1], "增加年度预算"
 	if b.IsAgreement(r.Seq) {
 		title = "直接登记合同"
 	}
 	if b.Postpones(r.Seq) {
-		title = "延后付款期限"
+		title = "推后付款期限"
 	}
 	if b.Case != "" && first.Demands != "" {
 		title = "登记与审批不一致的内容"

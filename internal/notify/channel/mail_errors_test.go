@@ -50,7 +50,7 @@ func TestMailNamesAndLogsTheCause(t *testing.T) {
 	}{
 		{secure, func(c *MailConfig) { c.Trust = nil }, "签发机构不受信任", "SSL_CERT_FILE"},
 		{secure, func(c *MailConfig) { c.Password = "not-the-password" }, "账号认证失败", "GONGZHI_SMTP_PASSWORD"},
-		{secure, func(c *MailConfig) { c.TLS = "tls" }, "未使用 TLS", "GONGZHI_SMTP_TLS"},
+		{secure, func(c *MailConfig) { c.TLS = "tls" }, "不使用 TLS", "GONGZHI_SMTP_TLS"},
 		{secure, withoutTLS, "未提供可用的登录方式", "GONGZHI_SMTP_TLS"},
 		{plain, func(*MailConfig) {}, "不支持 STARTTLS", "GONGZHI_SMTP_TLS"},
 	} {

@@ -17,23 +17,23 @@ import (
 // of the connection.
 type Cause string
 
-// The causes.
+// The causes. The command doctor prints them and their advice, and scripts read that, so the words stay.
 const (
-	Refused     Cause = "连接被拒绝，该端口无程序监听"
-	DNS         Cause = "域名无法解析"
-	Timeout     Cause = "超时，对方未响应"
+	Refused     Cause = "连接被拒绝，这个端口上没有程序"
+	DNS         Cause = "域名解析不了"
+	Timeout     Cause = "超时，对方没有回答"
 	Unreachable Cause = "网络不通"
-	Closed      Cause = "对方已断开连接"
-	NotTLS      Cause = "该端口未使用 TLS"
+	Closed      Cause = "对方断开了连接"
+	NotTLS      Cause = "这个端口不使用 TLS"
 	Untrusted   Cause = "证书的签发机构不受信任"
 	WrongName   Cause = "证书上的域名和地址不符"
-	Expired     Cause = "证书已过期或尚未生效"
-	Certificate Cause = "证书未通过验证"
+	Expired     Cause = "证书已经过期或者还没有生效"
+	Certificate Cause = "证书没有通过验证"
 	Handshake   Cause = "对方拒绝了 TLS 握手"
 
-	ProxyDown    Cause = "无法连接代理服务器"
-	ProxyLogin   Cause = "代理服务器的账号和口令验证失败"
-	ProxyRefused Cause = "代理服务器未放行或无法连接对方"
+	ProxyDown    Cause = "连不上代理服务器"
+	ProxyLogin   Cause = "代理服务器不认账号和口令"
+	ProxyRefused Cause = "代理服务器不放行，或者它也连不上对方"
 )
 
 // ProxyError is a proxy's refusal to open a tunnel.
@@ -90,21 +90,21 @@ func (c Cause) IsOfProxy() bool { return c == ProxyDown || c == ProxyLogin || c 
 func (c Cause) Advice() string {
 	switch c {
 	case Refused:
-		return "对方服务是否已启动，端口是否正确"
+		return "对方是否已经启动，端口对不对"
 	case DNS:
-		return "主机名的拼写和本机的 DNS；如须通过代理访问，请设置 GONGZHI_PROXY"
+		return "主机名的拼写和本机的 DNS；只能经过代理上网的，设置 GONGZHI_PROXY"
 	case Timeout, Unreachable:
 		return "防火墙、路由和端口"
 	case Closed, NotTLS, Handshake:
 		return "端口和加密方式是否与对方一致"
 	case Untrusted:
-		return "自建 CA 的证书须导入本机的信任库，或将 SSL_CERT_FILE 设为其 PEM 文件"
+		return "自建 CA 的证书要装进本机的信任库，或者把 SSL_CERT_FILE 设为它的 PEM 文件"
 	case WrongName:
-		return "地址须使用证书上的域名"
+		return "地址要写证书上的域名"
 	case ProxyDown, ProxyLogin:
 		return "代理的设置 GONGZHI_PROXY"
 	case ProxyRefused:
-		return "代理是否放行该主机和端口；无需代理的主机请列入 GONGZHI_NO_PROXY"
+		return "代理是否放行这个主机和端口；不该经过代理的写进 GONGZHI_NO_PROXY"
 	case Expired, Certificate:
 		return "对方的证书和本机的时间"
 	}

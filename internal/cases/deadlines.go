@@ -222,11 +222,17 @@ func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedu
 func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {
-		if i := slices.IndexFunc(kind.Stages, func(s procedure.Stage) bool { return s.Title == c.NextTitle }); i >= 0 {
+		isNext := func(s procedure.Stage) bool { return isOrWasTitled(s, c.NextTitle) }
+		if i := slices.IndexFunc(kind.Stages, isNext); i >= 0 {
 			stage = kind.Stages[i]
 		}
 	}
 	return FormatTimeLeft(s.timeLeft(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
+}
+
+// isOrWasTitled reports whether s has the title, or had it in the earlier releases that stored it with a case.
+func isOrWasTitled(s procedure.Stage, title string) bool {
+	return s.Title == title || (s.Title == "处理异议" && title == "处理询异")
 }
 
 // Rows converts cases to list rows with their state's name, the time left and the reasons why they are stuck. The

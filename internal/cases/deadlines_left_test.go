@@ -8,7 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 )
 
 // These tests follow promise 27: once a deadline has passed, the task says so.
@@ -53,4 +55,19 @@ func TestANewHolderHasTimeButTheDelayOfHisStageStays(t *testing.T) {
 	assert.False(t, own.Late)
 	assert.True(t, inherited.Left.Late)
 	assert.Equal(t, task.Overdue.By, inherited.By)
+}
+
+func TestAVoteStoredUnderAFormerStageTitleStillCountsCalendarDays(t *testing.T) {
+	t.Parallel()
+	w := newWorkplace() // on Thursday the 15th
+	w.service.Catalog = func() []procedure.Procedure { return []procedure.Procedure{consent.Procedure()} }
+	monday := inOctober(19)
+	for _, title := range []string{consent.Settle.Title, "处理询异"} {
+		vote := record.Case{Kind: consent.Kind, NextTitle: title, NextDay: monday.String(), NextDue: new(monday.End())}
+
+		left := w.service.CaseLeft(vote, calendar.Official())
+
+		require.NotNil(t, left)
+		assert.Equal(t, "剩余 4 日", left.Text, title)
+	}
 }

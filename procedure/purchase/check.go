@@ -423,7 +423,7 @@ func (ch *checker) warnOfSimilarItems() {
 	merged := *ch
 	merged.Earlier = purchasing.MergeSimilar(ch.Earlier, ch.form.Item)
 	if choice, err := merged.allowedChannels(); err == nil && choice.Check(ch.form.Channel) != nil {
-		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如属同一品目，%s",
+		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 与本次品目相近。如属同一品目，%s",
 			strings.Join(choice.With, "、"), errorMessage(choice.Check(ch.form.Channel)))
 	}
 }

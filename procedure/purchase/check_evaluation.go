@@ -307,7 +307,7 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 
 	switch corrected := correctionGrounds[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
-		ch.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正后的报价，或选择「未修正」", name)
+		ch.Block("purchase.price", "offers", "%s的报价与递交时的报价相同：请填写修正后的报价，或选择「未修正」", name)
 	case submitted == 0 && priceIsFinal(f.Channel):
 		ch.Warn("purchase.price_unrecorded", "offers", "开标时未登记%s的报价，系统无法核对：请对照开标记录填写", name)
 	case submitted == 0 || submitted == o.Price:

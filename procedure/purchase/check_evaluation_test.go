@@ -212,7 +212,7 @@ func TestSubmittedPrice(t *testing.T) {
 		r.finds(Reported, procedure.Block, "purchase.price", "950,000.00")
 		r.Offers[2].Price++
 		r.Offers[1].Correction = "words"
-		r.finds(Reported, procedure.Block, "purchase.price", "与递交的相同")
+		r.finds(Reported, procedure.Block, "purchase.price", "与递交时的报价相同")
 		r.Offers[1] = Offer{Name: "乙 ", Code: codeB, Price: 800_000_00, Points: "350"}
 
 		// another code does not detach it from the sealed offer

@@ -201,7 +201,7 @@ func (ch *checker) checkChangedTerm() {
 	earliest := calendar.Later(cmp.Or(f.SignedOn, ch.Today), announced.From)
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
 		ch.Block("purchase.term_late", "from",
-			"服务自%s起即可开始，当前填写为%s，推迟一年以上：不得改变实质性内容（%s第四十六条）。年份有误的请改正；确需推迟的，须按相应年度的预算重新采购",
+			"服务自%s起即可开始，所填开始日期为%s，推迟一年以上：不得改变实质性内容（%s第四十六条）。年份有误的请改正；确需推迟的，须按相应年度的预算重新采购",
 			earliest.Long(), f.From.Long(), lawBuy)
 		return
 	}

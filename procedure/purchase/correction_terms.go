@@ -70,7 +70,7 @@ func (i intake) warnOfClosing(ctx context.Context, r *Record) ([]procedure.Conse
 	}
 
 	last, err := i.lastDayToAmend(ctx, r.Form, r.State.History)
-	soon := "响应将于 " + r.Form.ClosingText() + " 截止。请确认人在此之前办理，以便供应商及时获知更正公告。"
+	soon := "响应将于 " + r.Form.ClosingText() + " 截止。确认人应在截止前办理，以便供应商及时获知更正公告。"
 	inTime := soon
 	if !last.IsZero() {
 		inTime = last.Long() + "当日及之前确认并公布更正的，响应截止时间不变；晚于该日的，须先在「" + Change.Title +

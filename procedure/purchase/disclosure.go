@@ -117,7 +117,7 @@ func (d *discloser) addPosting(posting purchasing.Posting) error {
 	case posting.What == NoticeContract:
 		if d.Renews != "" && d.award == "" { // a renewal has no earlier notice
 			form.addInvitationFacts(&notice, purchasing.Contracted)
-			notice.Renewal = "原合同的采购方式是" + form.Channel.Label() + "。" + notice.Renewal
+			notice.Renewal = "原合同的采购方式为" + form.Channel.Label() + "。" + notice.Renewal
 			notice.Channel = rules.SoleSource
 			d.addAward(&notice, form, published.Result)
 		}

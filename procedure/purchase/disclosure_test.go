@@ -137,5 +137,5 @@ func TestOpenDataLinksLotsAndRenewals(t *testing.T) {
 		int64(900_000_00),
 		time.Time{},
 	}, []any{d.Renews, n.Channel, n.Award, n.Awards[0].Fen, n.Closes})
-	says(t, n.Renewal, "原合同的采购方式是竞争性磋商。本合同是 CG-1")
+	says(t, n.Renewal, "原合同的采购方式为竞争性磋商。本合同是 CG-1")
 }

@@ -35,7 +35,7 @@ func (f Form) correctionText(m purchasing.BookedMilestone, s State) string {
 // acceptance, or its revocation.
 func correctedResult(m purchasing.BookedMilestone) string {
 	if len(m.Items) == 0 {
-		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"
+		return "“" + m.Name + "”原来的验收结果撤销，重新验收后另行公布。"
 	}
 
 	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" +

@@ -119,9 +119,9 @@ func (n *notice) recountPeriod(
 		text = fmt.Sprintf("自该日起算，供应商的质疑期截至%s：", last.Long())
 		switch signed := form.signingDay(state.Days[Signed]); {
 		case !state.Contracted:
-			return text + "此前的质疑须受理，请在期满后签订合同。", true, nil
+			return text + "期满前提出的质疑须受理，请在期满后签订合同。", true, nil
 		case !signed.After(last):
-			return text + "合同签订时质疑期尚未届满，此前的质疑须受理。", true, nil
+			return text + "合同签订时质疑期尚未届满，期满前提出的质疑须受理。", true, nil
 		}
 		return text + kept, false, nil
 	}
@@ -150,7 +150,7 @@ func (n *notice) recountPeriod(
 
 	switch {
 	case form.Channel == rules.SoleSource && state.currentRound().Opening == nil:
-		return text + "此前的异议须受理，请届时再办理。", true, nil
+		return text + "在此之前提出的异议须受理，请届时再办理。", true, nil
 	case slices.ContainsFunc(state.Entries, func(e procedure.StageEntry) bool {
 		return e.Index > publication.Index && e.Stage == Open
 	}):

@@ -177,7 +177,7 @@ func (n *notice) depositTerms() string {
 		account = "收款账户：" + typed
 	}
 
-	return "保证金在截止时间以前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf(
+	return "保证金须在截止时间前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf(
 		"未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
 			"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
 		n.form.awardWord(),

@@ -217,7 +217,7 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 			log:    c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }),
 			what:   NoticeStart,
 			placed: "2026-10-09",
-			says:   "协商：此前的异议须受理",
+			says:   "协商：在此之前提出的异议须受理",
 			short:  true,
 		},
 	} {

@@ -111,7 +111,7 @@ func RecheckTotal(
 
 	if !slices.Contains(addUp(before).Open, rules.BelowLimit) {
 		finding.Level, finding.Code = procedure.Block, rules.CodePurchaseSplit
-		finding.Message += "，不得同意自行采购。请退回或不同意，改按政府采购办理"
+		finding.Message += "，不得同意自行采购。请退回申请或不予同意，改按政府采购办理"
 	}
 	return procedure.Findings{finding}, nil
 }

@@ -128,8 +128,8 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 		}
 
 		for _, f := range offers.Body.Former {
-			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或者替换，内容不开启"
-			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
+			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或被替换，不予开启"
+			list.Add(part, cases.ArchiveFile{Name: "已撤回或被替换的文件", What: what, At: f.At, Link: page})
 		}
 
 		for _, f := range offers.Body.Finals {
@@ -137,7 +137,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 				name := fmt.Sprintf("第 %d 次采购第 %d 轮最后报价", round, f.Round)
 				list.Add(part, cases.ArchiveFile{
 					Name:    name,
-					What:    "已经开启",
+					What:    "已开启",
 					At:      f.From,
 					Link:    page,
 					Label:   name,
@@ -165,7 +165,7 @@ func (s *Service) archiveUnopenedOffers(
 	for i, r := range receipts {
 		list.Add(part, cases.ArchiveFile{
 			Name: fmt.Sprintf("第 %d 次%s第 %d 份", round, kind, i+1),
-			What: "核对码 " + r.Fingerprint + "，已经收到，没有开启",
+			What: "核对码 " + r.Fingerprint + "，已收到，未开启",
 			At:   r.At,
 			Link: cases.CasePage(c.Number, ""),
 		})
@@ -206,7 +206,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 	lines := []string{name, "截止时间：" + preciseTime(f.Until)}
 	for _, p := range f.Prices {
 		line := strings.TrimSpace(p.Supplier+" "+p.Code) + "：" +
-			map[string]string{"online": "网上提交", "paper": "书面提交", "left": "退出", "none": "没有提交"}[p.How]
+			map[string]string{"online": "网上提交", "paper": "书面提交", "left": "退出", "none": "未提交"}[p.How]
 		if p.Fen > 0 {
 			line += " " + rules.Yuan(p.Fen) + " 元"
 		}
@@ -234,7 +234,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 		if l.Case == "" {
 			list.Add(firm+"来函", cases.ArchiveFile{
 				Name:    l.Title,
-				What:    l.Supplier + "来函，还没有登记",
+				What:    l.Supplier + "来函（未登记）",
 				At:      l.At,
 				Link:    cases.CasePage(c.Number, ""),
 				Label:   l.Title,
@@ -349,7 +349,7 @@ func (s *Service) archiveContracts(ctx context.Context, c record.Case, list *cas
 
 		list.Add("合同台账", cases.ArchiveFile{
 			Name:    name,
-			What:    "条款和全部登记",
+			What:    "合同条款和全部登记记录",
 			At:      h.book.Entries[0].At,
 			Link:    link,
 			Label:   oneLine(name),
@@ -408,7 +408,7 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 	}
 
 	if b.Broken > 0 {
-		lines = append(lines, fmt.Sprintf("第 %d 笔在数据库里被改动过，它和以后的登记没有列出。", b.Broken))
+		lines = append(lines, fmt.Sprintf("第 %d 笔记录已在数据库中被改动，该笔及其后的记录未列出。", b.Broken))
 	}
 	return append(lines, "", "末笔摘要："+b.Head)
 }

@@ -38,7 +38,7 @@ func (s *Service) archiveProjectLinks(ctx context.Context, c record.Case, list *
 	for _, child := range family.Children {
 		list.Add(child.KindName+" "+child.Number, cases.ArchiveFile{
 			Name: "资助协议、验收书、结果公告和合同台账",
-			What: "已有的在 " + child.Number + " 自己的档案里，须另行导出",
+			What: "已形成的文件存于办件 " + child.Number + " 的档案，须另行导出",
 			At:   child.StartedAt,
 			Link: cases.CasePage(child.Number, ""),
 		})

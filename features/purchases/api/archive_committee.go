@@ -37,7 +37,7 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 	if len(times) > 0 {
 		list.Add("评审", cases.ArchiveFile{
 			Name:    name,
-			What:    "链接、声明、打分和更换",
+			What:    "链接发送、利害关系声明、评分和人员更换的记录",
 			At:      slices.MaxFunc(times, time.Time.Compare),
 			Link:    cases.CasePage(c.Number, ""),
 			Label:   name,

@@ -23,7 +23,7 @@ func TestArchiveListsOffersThatWereNeverOpened(t *testing.T) {
 	require.NotContains(t, archive("auditor"), "核对码", "the number of offers is secret while they can be opened")
 
 	m.CloseCase(purchasestest.Bought, procedure.Withdrawn)
-	require.Contains(t, archive("auditor"), "没有开启")
+	require.Contains(t, archive("auditor"), "未开启")
 	require.NotContains(t, archive("auditor"), "响应.txt")
 	require.NotContains(t, archive("clerk"), "核对码", "he does not open offers")
 }

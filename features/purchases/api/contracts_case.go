@@ -92,7 +92,7 @@ func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
 	closed := isClosedSmall(kase, closesTasks) && !book.FollowsCase()
 	if e.Void != nil && (closed || (kase.State == procedure.Completed && closesTasks && !archived)) {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
-			"办件 %s 已办结，登记不得作废。验收、支付登记有误的，请冲销后重新登记。", book.Case)
+			"办件 %s 已办结，合同登记不得作废。验收、支付登记有误的，请冲销后重新登记。", book.Case)
 	}
 
 	replaces := slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool {

@@ -187,7 +187,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	}
 
 	e.Warnings.Doubt(contracts.CodeProvider, "provider",
-		"%s 在供应商网页注册的名称与此不一致，请对照%s的登记证书核对", p.Code, p.Name)
+		"%s 在供应商网页注册的名称与所填名称不一致，请对照%s的登记证书核对", p.Code, p.Name)
 	return nil
 }
 

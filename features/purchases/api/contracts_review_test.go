@@ -209,6 +209,6 @@ func TestTerminationWithoutAcceptanceStatesNoSettlement(t *testing.T) {
 	_, write := directContract(t, w)
 	v := servertest.Read[purchaseapi.ContractView](t,
 		write("street", `{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
-	require.Contains(t, v.Lines[0].Text, "没有履行的部分不再履行。")
+	require.Contains(t, v.Lines[0].Text, "未履行的部分不再履行。")
 	require.NotContains(t, v.Lines[0].Text, "结算")
 }

@@ -88,7 +88,7 @@ func (s *Service) archiveParentLink(ctx context.Context, c record.Case, list *ca
 	if err == nil && parent.Kind == c.Kind {
 		list.Add("所属的采购", cases.ArchiveFile{
 			Name: parent.Number + " " + parent.Title,
-			What: "本件以前的环节在它的档案里",
+			What: "此前各环节的材料见该办件的档案",
 			At:   parent.StartedAt,
 			Link: cases.CasePage(parent.Number, ""),
 		})

@@ -302,7 +302,7 @@ func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *ca
 		}
 
 		current, placed := p.current[n.ID]
-		what := "没有登记在指定媒体的发布情况。"
+		what := "未登记本公告在指定媒体的发布情况。"
 		if placed {
 			what = current.Text() + p.duties[n.ID].Late
 		} else if !p.duties[n.ID].Required && len(lines) == 0 {

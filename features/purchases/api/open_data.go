@@ -25,7 +25,7 @@ const openDataPath = "/api/v1/public/ocds/"
 
 var (
 	errNotPublic = procedure.Errorf(procedure.NotFound, "ocds.none",
-		"未找到该编号的采购，或该采购尚未发布公告。小额采购不提供公开的开放数据。")
+		"未找到该编号的采购，或该采购尚未发布公告。小额采购的数据不对外开放。")
 	ocidPrefix = regexp.MustCompile(`^ocds-[a-z0-9]{6}$`)
 	// prefixSetterRoles are the roles that set the prefix of their district.
 	prefixSetterRoles = []procedure.Role{procedure.Admin, procedure.GovernmentOffice}

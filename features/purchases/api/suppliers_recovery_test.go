@@ -79,7 +79,7 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 		return holder.Post("/gys/password/new", renewal(purchasestest.Sunny, asked.Code, newPassword))
 	}
 	refuses(t, renews(), 401, "尚未通过复核")
-	require.Contains(t, get(firm, "/gys/unit"), "正在等待复核")
+	require.Contains(t, get(firm, "/gys/unit"), "待复核")
 	require.Equal(t, http.StatusForbidden, confirms(market, "street", asked).Code)
 	servertest.RefusedWith(t, confirms(market, "colleague", asked), 404, bidding.CodeNoRecovery)
 	require.Equal(t, http.StatusOK, confirms(market, "member", asked).Code)

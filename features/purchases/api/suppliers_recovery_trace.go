@@ -15,7 +15,7 @@ import (
 // describeReset says who reset a password.
 func describeReset(r bidding.Recovery) string {
 	if r.By.User == "" {
-		return "凭发送至注册邮箱或手机的重设码重设密码"
+		return "通过注册邮箱或手机收到的重设码设置新密码"
 	}
 	return r.UnitName + "的" + r.By.Name + "申请、" + r.Second.Name + "复核后重设密码"
 }
@@ -127,7 +127,7 @@ func (s *Service) ownResets(
 		if from.IsZero() {
 			state := "未生效"
 			if r.State(s.Clock.Engine()) == bidding.Requested {
-				state = "正在等待复核"
+				state = "待复核"
 			}
 			list = append(list, ownReset{
 				At:   preciseTime(r.At),

@@ -207,7 +207,7 @@ func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
 	paid := b.Balances[Paid]
 	payable := "合同最多应付 " + rules.Yuan(most) + " 元"
 	if least < most {
-		payable = fmt.Sprintf("验收登记的金额不含预付款的，%s；为全额的，最多应付 %s 元", payable, rules.Yuan(least))
+		payable = fmt.Sprintf("如验收登记的金额不含预付款，%s；如为全额，最多应付 %s 元", payable, rules.Yuan(least))
 	}
 
 	for _, e := range net {

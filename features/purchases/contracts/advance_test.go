@@ -198,7 +198,7 @@ func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
 	found := p.book.FindUnrecoveredAdvances()[0]
 	require.False(t, found.Overpaid)
 	require.True(t, found.Doubtful)
-	require.Contains(t, found.Text, "最多应付 497,000.00 元；为全额的，最多应付 395,000.00 元，已付 497,000.00 元")
+	require.Contains(t, found.Text, "最多应付 497,000.00 元；如为全额，最多应付 395,000.00 元，已付 497,000.00 元")
 }
 
 func TestWorkAcceptedAtNothing_KeepsNoAdvance(t *testing.T) {
@@ -432,7 +432,7 @@ func TestWhichStoredAcceptancesHaveOverpaid(t *testing.T) {
 		})
 	}
 
-	require.NotContains(t, halved.book.FindUnrecoveredAdvances()[0].Text, "为全额的", "0 yuan has only one meaning")
+	require.NotContains(t, halved.book.FindUnrecoveredAdvances()[0].Text, "如为全额", "0 yuan has only one meaning")
 }
 
 func TestAnotherWriteOffMayFollowAReviewedOne(t *testing.T) {

@@ -89,7 +89,7 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 
 	if most := max(b.Budget, b.Total()); have+f.Fen > most {
 		return conflictf(CodeBudget,
-			"%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：单个年度的预算不得超过采购预算或合同总额 %s 元。批复中含其他项目的，仅填写本合同的部分。",
+			"%d 年已有预算 %s 元（含待复核的金额），最多再增加 %s 元：单个年度的预算不得超过采购预算或合同总额 %s 元。批复中含其他项目的，仅填写本合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
 	}
 

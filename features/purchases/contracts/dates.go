@@ -65,7 +65,7 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	}
 	if share := b.sumReducedShares(a, isReducedInPart); share > 0 && !a.Gross {
 		found.Doubt(CodeAbove, "items",
-			"减价后的金额按预付款以外的应付金额登记，预付款中的 %s 元不予扣回。请在支付前核对，所填为全部价款的，请冲销后重新登记",
+			"减价后的金额按预付款以外的应付金额登记，预付款中的 %s 元不予扣回。请在支付前核对；如所填金额已含预付款，请冲销后重新登记",
 			rules.Yuan(share))
 	}
 

@@ -69,7 +69,7 @@ func (b *Book) findDepartures(e Entry, approved *purchasing.ApprovedTerms) (foun
 	case e.Agreed != nil && approved != nil:
 		return append(e.Agreed.findDepartures(*approved), e.Agreed.findLaterTimes(approved.Signed)...)
 	case e.Supplement != nil && approved != nil:
-		found.Doubt(CodeAbove, "", "补充合同 %s 增加 %s 元，不在批准的合同金额以内",
+		found.Doubt(CodeAbove, "", "补充合同 %s 增加 %s 元，未包含在批准的合同金额内",
 			e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))
 	case e.Acceptance != nil:
 		return b.findEarlyAcceptance(e)
@@ -84,9 +84,9 @@ func (t Terms) findDepartures(approved purchasing.ApprovedTerms) (found procedur
 	switch advance := t.advanceTotal(); {
 	case advance-approved.Advance < roundingFen:
 	case approved.Advance == 0:
-		found.Doubt(CodeAbove, advanceField, "合同有预付款 %s 元，审批时未包含该项", rules.Yuan(advance))
+		found.Doubt(CodeAbove, advanceField, "合同约定预付款 %s 元，审批时未包含该项", rules.Yuan(advance))
 	default:
-		found.Doubt(CodeAbove, advanceField, "合同有预付款 %s 元，多于批准的 %s 元",
+		found.Doubt(CodeAbove, advanceField, "合同约定预付款 %s 元，超过批准的 %s 元",
 			rules.Yuan(advance), rules.Yuan(approved.Advance))
 	}
 

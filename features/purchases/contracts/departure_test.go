@@ -50,7 +50,7 @@ func TestWhichTermsDepart(t *testing.T) {
 	}{
 		"the approved terms":    {func(*Terms) {}, ""},
 		"an advance rounded up": {prepay(100_000_99), ""},
-		"a larger advance":      {prepay(100_001_00), "多于批准的 100,000.00 元"},
+		"a larger advance":      {prepay(100_001_00), "超过批准的 100,000.00 元"},
 		"no bond":               {func(c *Terms) { c.Bonds = nil }, "履约保证金 0.00 元"},
 		"a postponed term":      {func(c *Terms) { c.Term.From, c.Term.Until = "2026-12-11", "2027-12-10" }, ""},
 		"a later start":         {func(c *Terms) { c.Term.From = "2026-12-02" }, "短于批准的"},

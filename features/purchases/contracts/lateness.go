@@ -340,10 +340,10 @@ func (b *Book) DescribePostponement(seq int) (text string) {
 		switch {
 		case m.redatedBy != seq || !b.HasEntry(seq):
 		case m.isDatedBack():
-			text += fmt.Sprintf("“%s”的%s在期限%s届满后补登，所填日期在期限内，复核同意后方不计为逾期。",
+			text += fmt.Sprintf("“%s”的%s在期限%s届满后补登，所填日期在期限内，经复核同意方可不计为逾期。",
 				b.Stages[m.milestone-1].Name, b.Entries[seq-1].What(), m.day.Long())
 		default:
-			text += fmt.Sprintf("“%s”的支付日期由%s改为%s，复核同意后方不计为逾期。",
+			text += fmt.Sprintf("“%s”的支付日期由%s改为%s，经复核同意方可不计为逾期。",
 				b.Stages[m.milestone-1].Name, m.paidOn.Long(), b.Entries[seq-1].Payment.Day.Long())
 		}
 	}

@@ -255,7 +255,7 @@ func TestAnEntryThatIsDatedBackIsLateUntilTheHeadAgrees(t *testing.T) {
 	} {
 		seq := datedBack.last().Seq
 		assert.True(t, datedBack.book.Summary("").WasLate, name)
-		assert.Contains(t, datedBack.book.DescribePostponement(seq), "复核同意后方不计为逾期", name)
+		assert.Contains(t, datedBack.book.DescribePostponement(seq), "经复核同意方可不计为逾期", name)
 		assert.True(t, datedBack.after(review(seq, false)).book.Summary("").WasLate, name)
 		assert.False(t, datedBack.after(review(seq, true)).book.Summary("").WasLate, name)
 	}

@@ -198,7 +198,7 @@ func (b *Book) describeTermination(t Termination) string {
 		return text
 	}
 	if b.closing.total == 0 { // nobody has stated what the work so far is worth
-		return text + "没有履行的部分不再履行。"
+		return text + "未履行的部分不再履行。"
 	}
-	return text + fmt.Sprintf("没有履行的部分不再履行，已履行的部分结算 %s 元。", rules.Yuan(b.closing.total))
+	return text + fmt.Sprintf("未履行的部分不再履行，已履行的部分结算 %s 元。", rules.Yuan(b.closing.total))
 }

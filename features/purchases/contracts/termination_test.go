@@ -139,7 +139,7 @@ func TestTerminationRefused(t *testing.T) {
 	p.refused(CodeAbove, terminated(t, 100_000_01))
 	p.does(terminated(t, 0))
 	require.Equal(t, "与示例-春晖社会工作服务中心的合同 HT-2026-08 于2027年6月10日（周四）解除，事由：承接单位表明不再履行（民法典第五百六十三条）。"+
-		"没有履行的部分不再履行，已履行的部分结算 200,000.00 元。", p.book.ForCase().Termination)
+		"未履行的部分不再履行，已履行的部分结算 200,000.00 元。", p.book.ForCase().Termination)
 	p.refused(CodeTwice, terminated(t, 0))
 	p.refused(CodeMilestone, accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
 	p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 2, Why: "写错"}})

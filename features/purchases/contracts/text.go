@@ -20,7 +20,7 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。",
 			on(entry.Agreed.Signed), entry.Agreed.Provider.Label(), yuan(entry.Agreed.Price)) +
 			labelledSentence("与相近品目的区别：", entry.Agreed.Distinct) +
-			labelledSentence("承接单位的名称或者代码与以前登记的不同：", entry.Agreed.Renamed)
+			labelledSentence("承接单位名称或代码与此前登记不同的原因：", entry.Agreed.Renamed)
 	case entry.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(entry.Work.Day), place(entry.Work.Community),
 			entry.Work.People, stage(entry.Work.Milestone), entry.Work.Text) +
@@ -65,9 +65,9 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 		return fmt.Sprintf("复核不同意第 %d 笔%s：%s",
 			entry.Review.Seq, b.Entries[entry.Review.Seq-1].What(), entry.Review.Why)
 	case entry.Review != nil && entry.Review.Seq == Registration && entry.Review.Approved:
-		return "复核同意这份合同。" + cmp.Or(entry.Demands, b.Entries[0].Demands) + entry.Review.Why
+		return "复核同意本合同。" + cmp.Or(entry.Demands, b.Entries[0].Demands) + entry.Review.Why
 	case entry.Review != nil && entry.Review.Seq == Registration:
-		return "复核不同意这份合同：" + entry.Review.Why
+		return "复核不同意本合同：" + entry.Review.Why
 	case entry.Review != nil && b.IsAgreement(entry.Review.Seq) && entry.Review.Approved:
 		return fmt.Sprintf("复核同意第 %d 笔%s。", entry.Review.Seq, b.Entries[entry.Review.Seq-1].What()) +
 			cmp.Or(entry.Demands, b.Entries[entry.Review.Seq-1].Demands)
@@ -109,7 +109,7 @@ func (w Work) describeFeedback() string {
 		text = fmt.Sprintf("\n听取 %d 人的意见，%d 人满意。", w.Asked, w.Satisfied)
 	}
 	if w.Opinion != "" {
-		text += "\n服务对象说：" + w.Opinion
+		text += "\n服务对象意见：" + w.Opinion
 	}
 	return text
 }

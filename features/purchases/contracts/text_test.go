@@ -24,7 +24,7 @@ func TestEachEntryHasItsTitleAndLine(t *testing.T) {
 	}{
 		{p, "登记合同", "金额 912,000.00 元。", "contract"},
 		{p.after(served(t, 1)), "服务记录", "在0101服务 5 人次（“上半年”）：照护", ""},
-		{p.after(heard), "服务记录", "听取 1 人的意见，0 人满意。\n服务对象说：太晚", ""},
+		{p.after(heard), "服务记录", "听取 1 人的意见，0 人满意。\n服务对象意见：太晚", ""},
 		{p.after(firstHalf(t)), "验收", "上门照护合格，助浴合格。服务对象 40 人参加，37 人满意：助浴预约太难", "implementation"},
 		{p.after(said), "验收", "减价接收为 0.01 元（少做）。验收小组：甲、乙。服务对象 40 人参加，37 人满意：助浴预约太难\n社区的意见：准时。", "implementation"},
 		{p.after(midterm), "验收", "随之登记。", "implementation"},
@@ -47,8 +47,8 @@ func TestEachEntryHasItsTitleAndLine(t *testing.T) {
 		{off.after(review(6, false)), "复核核销", "不同意第 6 笔核销：已核对批复", ""},
 		{more.after(review(2, true)), "复核合同", "复核同意第 2 笔补充合同。", ""},
 		{more.after(review(2, false)), "复核合同", "不同意第 2 笔补充合同：已核对批复", ""},
-		{unreviewed(t).after(review(1, true)), "复核合同", "复核同意这份合同。已核对批复", ""},
-		{unreviewed(t).after(review(1, false)), "复核合同", "不同意这份合同：已核对批复", ""},
+		{unreviewed(t).after(review(1, true)), "复核合同", "复核同意本合同。已核对批复", ""},
+		{unreviewed(t).after(review(1, false)), "复核合同", "不同意本合同：已核对批复", ""},
 		{postponed(t).after(review(4, true)), "复核付款期限", "复核同意按第 4 笔的日期计算是否逾期。已核对批复", ""},
 		{postponed(t).after(review(4, false)), "复核付款期限", "不同意按第 4 笔的日期计算是否逾期：已核对批复", ""},
 	} {

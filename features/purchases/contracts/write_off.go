@@ -69,6 +69,6 @@ func (b *Book) describeWriteOff(w WriteOff) string {
 	if !isBlank(w.Pursuer) {
 		outcome = "转由" + w.Pursuer + "追偿"
 	}
-	return fmt.Sprintf("%s将没有收回的%s %s 元%s：%s",
+	return fmt.Sprintf("%s将未收回的%s %s 元%s：%s",
 		w.Day.Long(), b.surplusName(), rules.Yuan(w.Fen), outcome, procedure.FullStop(w.Why))
 }

@@ -20,7 +20,7 @@ type Clauses struct {
 	Need      []string `doc:"需求" help:"服务对象、内容和标准，每行为一段"`
 	Places    string   `doc:"服务地点" help:"服务的社区"`
 	Term      string   `doc:"服务期限" help:"起止日期"`
-	Renewal   string   `doc:"续签" help:"可续签次数或本合同所属年次；不续签时为空"`
+	Renewal   string   `doc:"续签" help:"可续签次数，或本合同为第几年续签；不续签时为空"`
 	Sum       string   `doc:"合同金额" help:"小写金额和大写金额；合同草案留空"`
 	Parts     []Part   `doc:"分期" help:"未填写时为空行"`
 	PayWithin string   `doc:"付款期限" help:"验收合格后的付款天数"`
@@ -160,7 +160,7 @@ func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
 	h := f.commonPlaceholders(c.Act, c.Project, "待签文本，双方签字盖章后生效")
 	h.Day = formatDay(c.SignedOn)
 	if !c.TerminatedOn.IsZero() && h.Status == "" {
-		h.Status = fmt.Sprintf(ended, formatDay(c.TerminatedOn)) + "。以下是签订时的文本"
+		h.Status = fmt.Sprintf(ended, formatDay(c.TerminatedOn)) + "。以下为签订时的文本"
 	}
 	return h
 }
@@ -234,9 +234,9 @@ type Agreement struct {
 
 // instalments are the conditions on which the parts of a grant are paid.
 var instalments = []Part{
-	{Name: "首期款", Due: "签订本协议以后"},
-	{Name: "中期款", Due: "通过中期评估以后"},
-	{Name: "尾款", Due: "验收、结算以后"},
+	{Name: "首期款", Due: "签订本协议后"},
+	{Name: "中期款", Due: "通过中期评估后"},
+	{Name: "尾款", Due: "验收、结算后"},
 }
 
 // defineAgreement defines the grant agreement (资助协议): its template, sample and loader.

@@ -126,7 +126,7 @@ func conclusion(e purchasing.Evaluation) []string {
 	switch {
 	case e.Failed:
 		return []string{
-			fmt.Sprintf("有效的响应有 %d 家，数量不足，不推荐候选供应商，本次采购终止。", len(validBids(e))),
+			fmt.Sprintf("有效响应仅 %d 家，数量不足，不推荐候选供应商，本次采购终止。", len(validBids(e))),
 		}
 	case len(ranked) == 0:
 		return []string{"推荐的候选供应商、顺序和理由：" + strings.Repeat(blank, 2)}

@@ -165,7 +165,7 @@ func (f caseFile) solicitationData(solicitation purchasing.Solicitation) Solicit
 	currentSolicitation.Account, currentSolicitation.Forfeits =
 		strings.TrimSpace(solicitation.DepositAccount), purchasing.ForfeitGrounds
 	currentSolicitation.Advance = textIf(solicitation.AdvanceRate > 0,
-		fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", solicitation.AdvanceRate))
+		fmt.Sprintf("为合同金额的 %d%%，签订合同后支付", solicitation.AdvanceRate))
 	currentSolicitation.Bond = textIf(solicitation.BondRate > 0,
 		fmt.Sprintf("为合同金额的 %d%%", solicitation.BondRate))
 	currentSolicitation.Industry, currentSolicitation.Rhythm = solicitation.Industry, solicitation.Rhythm.Title()
@@ -233,7 +233,7 @@ func announcedParts(p purchasing.Project) (parts []Part) {
 func (f caseFile) smallFirmTerms(p purchasing.Project) (terms []string) {
 	switch {
 	case p.SmallOnly:
-		terms = append(terms, "本项目专门面向中小企业采购，只有中小企业可以参加。")
+		terms = append(terms, "本项目专门面向中小企业采购，仅限中小企业参加。")
 	case p.Reserved > 0:
 		terms = append(terms, "本项目预留 "+rules.Yuan(p.Reserved)+" 元给中小企业，由中小企业参与或者承接分包。")
 	default:
@@ -241,12 +241,12 @@ func (f caseFile) smallFirmTerms(p purchasing.Project) (terms []string) {
 	}
 
 	if p.ReservedSmall > 0 {
-		terms = append(terms, "预留份额中，"+rules.Yuan(p.ReservedSmall)+" 元留给小型、微型企业。")
+		terms = append(terms, "预留份额中，"+rules.Yuan(p.ReservedSmall)+" 元预留给小型、微型企业。")
 	}
 
 	if p.Deduction > 0 {
 		terms = append(terms, fmt.Sprintf(
-			"小型、微型企业的报价扣除 %d%% 后参加评审，合同金额不扣除。联合体各方都是小微企业的，视同小微企业。",
+			"小型、微型企业的报价扣除 %d%% 后参加评审，合同金额不扣除。联合体各方均为小微企业的，视同小微企业。",
 			p.Deduction,
 		))
 	}

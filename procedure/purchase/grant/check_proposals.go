@@ -196,7 +196,7 @@ func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsRese
 		ch.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", grant.Name, rules.Yuan(scored.Fen))
 	case why == "" && winsTie && grants[i+1].Why == "":
 		ch.Doubt("grant.tie", "grants",
-			"第 %d 名与下一名的得分、申请金额均相同且仅资助一家，但原因中未写明排序方式（抽签或评审人员议定）",
+			"第 %d 名与下一名的得分、申请金额均相同，且仅资助其中一家，但原因中未写明排序方式（抽签或评审人员议定）",
 			i+1)
 	}
 }

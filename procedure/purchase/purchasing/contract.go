@@ -215,6 +215,6 @@ func DoubtPayee(code, payee, account, provider string, firms ...string) (found p
 
 // DoubtInvoice returns the doubt about an invoice that has been paid before; where names the case or the contract.
 func DoubtInvoice(code, invoice, where string) (found procedure.Findings) {
-	found.Doubt(code, "invoice", "发票 %s 已在%s 中付款，请核对是否重复报销", invoice, where)
+	found.Doubt(code, "invoice", "发票 %s 已在%s 中登记付款，请核对是否重复报销", invoice, where)
 	return found
 }

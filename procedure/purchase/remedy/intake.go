@@ -248,7 +248,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
 		ch.Warn("remedy.other_supplier", "by",
-			"该质疑的提出人为%s，与%s不符。投诉人本人须先依法质疑，请核对名称和编号；确未提出质疑的，登记后不予受理（%s第十九条）",
+			"该质疑的提出人为%s，与%s不符。投诉人须先以自己的名义依法提出质疑，请核对名称和编号；确未提出质疑的，登记后不予受理（%s第十九条）",
 			old.By, f.By, lawProtests)
 	}
 

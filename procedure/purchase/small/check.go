@@ -283,7 +283,7 @@ func (ch *checker) warnOfSimilarItems(own total) {
 		result = "达到采购限额"
 	}
 	similar := slices.DeleteFunc(t.with, func(number string) bool { return slices.Contains(own.with, number) })
-	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如属同一品目，合计 %s 元，%s，品目名称须保持一致",
+	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 与本次品目相近。如属同一品目，合计 %s 元，%s，品目名称须保持一致",
 		purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 

@@ -199,7 +199,7 @@ func (ch *checker) checkUnmetTier(t Tier) {
 		ch.Warn("small.unmet", "why_unmet", "%s。理由：%s", departure, f.WhyUnmet)
 	default:
 		ch.Block("small.unmet", "why_unmet",
-			"%s：请写明未事先重新报批并按本档要求办理的理由（至少 %d 个字），供审批人查阅。超出部分尚未购买的，请选择「%s」",
+			"%s：请写明未事先重新报批、未按本档要求办理的理由（至少 %d 个字），供审批人查阅。超出部分尚未购买的，请选择「%s」",
 			departure, shortestReason, revise.Label)
 	}
 }

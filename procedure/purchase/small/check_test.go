@@ -153,7 +153,7 @@ func TestPurchasesOfOneItemOrSupplierAreAddedUp(t *testing.T) {
 		when("at the limit", func(r *trial) {
 			r.bought("活动 服务", "东风商行", 297_000_00)
 		}, "block small.limit amount: （XE-1）合计 300,000.00 元"),
-		when("a similar item", func(r *trial) { r.bought("节日活动", "东风商行", 297_000_00) }, split+" item: XE-1 品目相近"),
+		when("a similar item", func(r *trial) { r.bought("节日活动", "东风商行", 297_000_00) }, split+" item: XE-1 与本次品目相近"),
 		when("one day, one tier", func(r *trial) { r.bought("辅具", "安康养老", 1999_99) }),
 		when("one day, the next tier", func(r *trial) { r.bought("辅具", "安康养老", 2000_00) },
 			split+" supplier: 合计 5,000.00 元，属于第二档"),

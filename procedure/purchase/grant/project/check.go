@@ -235,7 +235,7 @@ func (ch *checker) checkSettlement() {
 	case *f.Spent < 0 || *f.Spent > f.Fen:
 		ch.Block("project.spent", "spent", "认定的支出须在 0 至资助金额 %s 元之间", rules.Yuan(f.Fen))
 	case ch.Spent != nil && *ch.Spent != *f.Spent:
-		ch.Block("project.spent", "spent", "合同台账登记的结算认定支出为 %s 元，此处须与其一致", rules.Yuan(*ch.Spent))
+		ch.Block("project.spent", "spent", "合同台账中结算认定的支出为 %s 元，此处须与其一致", rules.Yuan(*ch.Spent))
 	case *f.Spent > ch.Paid:
 		ch.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元",
 			rules.Yuan(ch.Paid), rules.Yuan(*f.Spent-ch.Paid))

@@ -78,7 +78,7 @@ func testBadTemplate(t *testing.T, b storetest.Bundle) {
 	claimed, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 10)
 	require.NoError(t, err)
 	digest := slicex.First(claimed, func(d notify.Delivery) bool { return d.Kind == notify.Daily })
-	require.Contains(t, digest.Text, "另有 1 件未列出")
+	require.Contains(t, digest.Text, "另有 1 件没有列出")
 }
 
 func testBadChoice(t *testing.T, b storetest.Bundle) {

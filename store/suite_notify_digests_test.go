@@ -157,7 +157,7 @@ func testDigestBounded(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "今日汇总：13 件已超期", list[0].Subject)
 	require.Len(t, list[0].Message.Lines, 10)
 	require.Equal(t, "XW-ZR-2026-013", list[0].Message.Lines[0].Case, "oldest first")
-	require.Contains(t, list[0].Text, "另有 3 件未列出")
+	require.Contains(t, list[0].Text, "另有 3 件没有列出")
 
 	list, _ = m.received("zhou", notify.Weekly)
 	require.Equal(t, "本周汇总：12 件已超期", list[0].Subject, "the newest is reported to him today")

@@ -60,7 +60,7 @@ func testRenameWhileRunning(t *testing.T, bundle storetest.Bundle) {
 		Unit:  "0101",
 		To:    "0201",
 		Merge: true,
-	}), "尚有在办的选举、表决或公约："+kase.Number)
+	}), "还有在办的："+kase.Number)
 	desk, err = bundle.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
 	require.Equal(t, "石榴社区（原东城社区）", desk.Case.NextWho)

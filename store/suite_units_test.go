@@ -264,7 +264,7 @@ func testUnitMerge(t *testing.T, bundle storetest.Bundle) {
 		Unit:  "0101",
 		To:    "0201",
 		Merge: true,
-	}), "1 个岗位转至「石榴社区」：示例-old（社区主任）")
+	}), "1 个岗位转到「石榴社区」：示例-old（社区主任）")
 	require.True(t, seenFrom(t, bundle, "0201", kase.Number))
 	require.Equal(t, []string{"0201", "0101"}, unitsOf("old"))
 	require.Equal(t, []string{"0201", "0101"}, unitsOf("next"))
@@ -335,7 +335,7 @@ func testUnitJoin(t *testing.T, bundle storetest.Bundle) {
 	require.ErrorContains(t, err, "不在您的管辖范围内")
 	said := reorganise(t, bundle, record.Reorganisation{Unit: "DG", To: "XW"})
 	require.Contains(t, said, "免去：示例-dg.admin")
-	require.Contains(t, said, "其管理范围将扩大至全区：示例-dg.audit")
+	require.Contains(t, said, "以后管全区：示例-dg.audit")
 	posts, err := bundle.PostsOf(t.Context(), "dg.admin", "2026-09-21")
 	require.NoError(t, err)
 	require.Empty(t, posts)

@@ -53,7 +53,7 @@ func TestAStreetFoundsItsDistrictAndJoinsIt(t *testing.T) {
 		http.StatusForbidden, "unit.outside")
 	for _, step := range [][2]string{{"/preview", "DG"}, {"", "LH"}} {
 		r := own.Do(http.MethodPost, "/units/DG/reorganisation"+step[0], `{"action":"move","to":"LH"}`)
-		require.Equal(t, "「东关街道」划转至「临河区」", servertest.Read[record.Reorganised](t, r).Summary, r.Body.String())
+		require.Equal(t, "「东关街道」划到「临河区」", servertest.Read[record.Reorganised](t, r).Summary, r.Body.String())
 		u, err := w.Unit(t.Context(), "DG01")
 		require.NoError(t, err)
 		require.Equal(t, step[1], u.District)

@@ -38,7 +38,7 @@ func TestAStreetBringsItsRulesToANewDistrict(t *testing.T) {
 	require.Equal(t, http.StatusOK,
 		own.Do(http.MethodPost, "/units", `{"code":"LH","name":"临河区","level":"district"}`).Code)
 	require.Contains(t,
-		own.Do(http.MethodPost, "/units/DG/reorganisation", `{"action":"move","to":"LH"}`).Body.String(), "规则修改将同时撤回")
+		own.Do(http.MethodPost, "/units/DG/reorganisation", `{"action":"move","to":"LH"}`).Body.String(), "规则修改随之撤回")
 	v := rulesOf(own)
 	require.Equal(t, []any{"LH", int64(45)}, []any{v.District, votingFigure(v.Packs).InForce.Value})
 	require.Zero(t, w.Rows("proposals WHERE state = 'pending' AND by_user = 'dg.admin'"))
@@ -79,7 +79,7 @@ func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 
 	done, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})
 	require.NoError(t, err)
-	require.Contains(t, strings.Join(done.Changes, ""), "仍隶属于街道：区城管局")
+	require.Contains(t, strings.Join(done.Changes, ""), "仍在街道下面：区城管局")
 	w.App.Access.InvalidateCache()
 	require.Contains(t, setup("admin"), "仍隶属于街道：区城管局")
 }

@@ -103,7 +103,7 @@ func TestAmendment_NeedsAChangeAndAReason(t *testing.T) {
 		422,
 		"form.fixed",
 	)
-	require.Equal(t, "「日期」已确定，此处不得更改。需要更改的，请办理「改期」。", p.Detail)
+	require.Equal(t, "「日期」已确定，此处不得更改。如需更改，请办理「改期」。", p.Detail)
 	require.Empty(t, w.Sent)
 
 	require.Equal(t, 200, c.Do(http.MethodPost, path, submitting("台风", `{"day":"2026-12-06"}`)).Code)

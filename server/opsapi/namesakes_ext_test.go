@@ -22,7 +22,7 @@ func TestNamesakesAreToldApart(t *testing.T) {
 	path := "/incidents/" + w.Stuck(ops.Code, "", servertest.PollNumber)
 	servertest.Expect(t, http.StatusOK, c.Do(http.MethodPost, path+"/assign", `{"version":1,"user":"operator"}`))
 	page := c.Do(http.MethodGet, path, nil).Body.String()
-	require.Contains(t, page, "指定跟进人：示例-冯九（")
+	require.Contains(t, page, "指派给示例-冯九（")
 	require.NotContains(t, page, `"示例-冯九"`)
 
 	w.Awaits(consent.Scheme)

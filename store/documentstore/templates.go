@@ -85,7 +85,7 @@ func JoinDocumentTemplates(o *store.Reorganiser) error {
 	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
 	if own > 0 {
 		o.AddEffect(
-			"此后发起的办件使用区级文书模板，已有办件不变。如需全区沿用街道的模板，请先下载，划转后再上传。",
+			"以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。",
 		)
 	}
 	return err

@@ -277,7 +277,7 @@ func MergeServices(o *store.Reorganiser) error {
 		return fmt.Errorf("move the service accounts: %w", moved.Error)
 	}
 	if moved.RowsAffected > 0 {
-		o.AddEffect("%d 个对接系统转至「%s」，令牌继续有效；有权查阅本单位办件的系统，此后查阅该单位的办件。",
+		o.AddEffect("%d 个对接系统转到「%s」，令牌照常有效；能查阅本单位办件的，此后查阅的是它的办件。",
 			moved.RowsAffected, o.After[o.To].Name)
 	}
 	return nil

@@ -92,7 +92,7 @@ func TestFirstDay(t *testing.T) {
 	}
 	require.Equal(t, []string{"same", "same", "new:unit.reader", "new:assistant"}, assumed)
 	require.Equal(t, []int{160, 614, 2, 1}, []int{len(seen.Units), seen.Added, len(seen.Custom), len(seen.Misplaced)})
-	require.Contains(t, seen.Misplaced[0].Why, "仅在街道范围内查找法律顾问")
+	require.Contains(t, seen.Misplaced[0].Why, "仅发给街道一级的法律顾问")
 	done := administrator.Roll("/staff", "人员.xlsx", file, fields)
 	require.Equal(t, 200, done.Code, done.Body.String())
 

@@ -88,7 +88,7 @@ func TestTheTaskOfASignerWhoHasLeftIsReportedAndGivenAway(t *testing.T) {
 		c.checkFormerHolder(w.moveTo(signers[0], w.Streets[1].Code, procedure.UnitReader))
 		w.Observe()
 		require.True(t, c.TaskByID(task.ID).Unmanned)
-		RequireWords(t, string(w.Operator.Get("/cases/"+c.Number).Must().Body), "请联系运行监控人员改派；该人员已无任何岗位的")
+		RequireWords(t, string(w.Operator.Get("/cases/"+c.Number).Must().Body), "请联系运行监控人员改派；如该人员已无任何岗位")
 
 		w.RunPeriodicWork()
 		var incidents record.Page[opsapi.IncidentView]

@@ -141,7 +141,7 @@ func (w *World) checkReportsAreNew(to *Actor, newestFirst []notifyapi.MessageVie
 		if m.Kind != notify.Weekly {
 			continue
 		}
-		mayRepeat := strings.Contains(m.Text, "岗位空缺或故障") || strings.Contains(m.Text, "未列出")
+		mayRepeat := strings.Contains(m.Text, "岗位空缺或故障") || strings.Contains(m.Text, "没有列出")
 		isSame := len(m.Tasks) > 0 && m.Text == last.Text && slices.Equal(m.Tasks, last.Tasks)
 		if isSame && !mayRepeat && m.At.Before(last.At.AddDate(0, 0, shortestMonth-1)) {
 			w.Failf("silence.repeated", "", "%s is told on %s what he was told on %s",

@@ -42,13 +42,13 @@ func TestUnusableBackupsFail(t *testing.T) {
 	require.NoError(t, db.Close())
 	key := filetest.Read(t, filepath.Join(data, "ballot.key"))
 	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), []byte(strings.Repeat("1e", 32)), 0o600))
-	bothFail("lacking", "有 1 件不在流程引擎的数据中："+k.Cases["voting"], "不完整或无法读取："+k.Cases["decision"],
-		"gongzhi recover", "表决密钥不正确")
+	bothFail("lacking", "有 1 件不在流程引擎的数据里："+k.Cases["voting"], "残缺或者读不出来："+k.Cases["decision"],
+		"gongzhi recover", "表决密钥不对")
 
 	require.NoError(t, os.WriteFile(filepath.Join(data, "ballot.key"), key, 0o600))
 	content := filetest.Read(t, engine)
 	clear(content[(root-1)*size : root*size])
 	require.NoError(t, os.WriteFile(engine, content, 0o600))
 	execOn(t, filepath.Join(data, "gongzhi.db"), "DELETE FROM poll_leaves WHERE idx = 1")
-	bothFail("zeroed", "temporal.db 不可用", "gongzhi recover", "表决票不完整")
+	bothFail("zeroed", "temporal.db 不能用", "gongzhi recover", "表决的票不完整")
 }

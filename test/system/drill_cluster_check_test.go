@@ -52,12 +52,12 @@ func TestDrillClusterBackupCheck(t *testing.T) {
 		Exec("DELETE FROM executions WHERE workflow_id = $1", procedure.WorkflowID(second))
 	require.NoError(t, err)
 	lacking := filepath.Join(t.TempDir(), "lacking.zip")
-	missing := "有 1 件不在流程引擎的数据中：" + second + "。上述办件须用 gongzhi-server recover"
+	missing := "有 1 件不在流程引擎的数据里：" + second + "。它们要用 gongzhi-server recover"
 	require.Contains(t, fails(c, "backup", lacking), missing)
 	otherKeys := emptyCluster().changed("GONGZHI_PAYLOAD_KEY="+strings.Repeat("1d", 32),
 		"GONGZHI_BALLOT_KEY="+strings.Repeat("1e", 32))
 	said := fails(otherKeys, "restore", lacking)
-	for _, fault := range []string{missing, "表决密钥不正确", "引擎密钥不正确", "无法解密流程引擎中的 1 件办件：" + first} {
+	for _, fault := range []string{missing, "表决密钥不对", "引擎密钥不对", "解不开流程引擎里的 1 件办件：" + first} {
 		require.Contains(t, said, fault)
 	}
 }

@@ -259,7 +259,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 	c := clusterOn(t, pgtest.Schema(t), address)
 	require.Contains(t, c.doctor(t, 0), "还没有启动")
 	require.Contains(t, c.changed("GONGZHI_TEMPORAL_NAMESPACE=other").doctor(t, 1), "没有命名空间 other")
-	require.Contains(t, c.changed("GONGZHI_TEMPORAL_TLS=yes").doctor(t, 1), "未使用 TLS")
+	require.Contains(t, c.changed("GONGZHI_TEMPORAL_TLS=yes").doctor(t, 1), "不使用 TLS")
 	w := newTown(c.server(t).url, c.password)
 
 	worker := func(versions string) (p *program, ready func() bool) {

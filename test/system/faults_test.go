@@ -80,7 +80,7 @@ func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 		return len(page.Items) > 0
 	})
 	t.Logf("on the list %s after the worker has gone", time.Since(gone).Round(time.Second))
-	require.Contains(t, page.Items[0].Sentence.Text, "「办件」队列无可用的流程处理服务")
+	require.Contains(t, page.Items[0].Sentence.Text, "没有程序在处理「办件」队列")
 
 	// Asked for at once at both servers: one incident, opened once.
 	sweep := request{Method: "POST", Path: "/incidents/sweep", Body: map[string]any{}}

@@ -105,7 +105,7 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	require.Contains(t, must(t, "recover", "--data", data, withdrawn), "1 件已经办结的办件在引擎里还在运行，已经停掉")
 	out, code := runs(t, "", "backup", filepath.Join(t.TempDir(), "older.zip"), "--data", data)
 	require.Equal(t, 1, code, out)
-	require.Contains(t, out, "有 2 件在流程引擎中的进度落后于记录")
+	require.Contains(t, out, "有 2 件在流程引擎里的进度比记录旧")
 	require.NotContains(t,
 		must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data), "不一定能重建")
 	// as an earlier release left it

@@ -233,7 +233,7 @@ for (const size of ["wide", "phone"]) {
 
         // Whoever has voted on paper cannot vote again by code.
         await page.goto(`/v#${codes[7]}`);
-        await page.getByText("此票已由纸质票表决").waitFor();
+        await page.getByText("您已使用纸质票表决").waitFor();
         assert.equal(await page.getByRole("radio").count(), 0);
       }),
     );
@@ -241,7 +241,7 @@ for (const size of ["wide", "phone"]) {
     step("takes a ballot at the door with a photo, and counts it when the witness has confirmed it", () =>
       on(async (page) => {
         await board(page, organiser, vote, "ballots");
-        const form = page.getByRole("region", { name: "入户表决" });
+        const form = page.getByRole("region", { name: "入户收票" });
         await form.getByLabel("票号").fill("13");
         await form.getByText("不同意").click();
         await form.getByRole("button", { name: "提交见证人确认" }).click();

@@ -340,7 +340,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `purchase-termination-${size}`);
         await page.locator(".act-buttons").getByRole("button", { name: "公告解除合同" }).click();
         await page
-          .getByText(/没有履行的部分不再履行。/)
+          .getByText(/未履行的部分不再履行。/)
           .first()
           .waitFor();
       }));

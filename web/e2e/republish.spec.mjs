@@ -109,6 +109,6 @@ describe("补公示", () => {
     const button = await moreButton(page, "补公示");
     assert.equal(await button.getAttribute("aria-disabled"), "true");
     await button.hover();
-    await page.locator(".ant-tooltip:visible", { hasText: "无已公示的公告" }).waitFor();
+    await page.locator(".ant-tooltip:visible", { hasText: "尚未公示任何公告" }).waitFor();
   });
 });

@@ -187,7 +187,7 @@ for (const size of ["wide", "phone"]) {
         assert.equal(await overflow(page), 0);
         await page.getByRole("link", { name: "核实供应商" }).click();
         const own = page.getByRole("listitem").filter({ hasText: name });
-        await own.getByText("等待核实").waitFor();
+        await own.getByText("待核实").waitFor();
         await shot(page, `suppliers-known-${size}`);
         await own.getByRole("button", { name: "公章、名称和代码相符" }).click();
         await own.getByText("已核实").waitFor();

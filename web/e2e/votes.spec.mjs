@@ -68,7 +68,7 @@ async function hand(page, form, { no, key, proxy, mandate, list, photos, seenBy 
     await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), list);
     await box.getByRole("link", { name: list.name }).waitFor();
   }
-  await box.getByRole("button", { name: form === "入户表决" ? "提交见证人确认" : /^录入/ }).click();
+  await box.getByRole("button", { name: form === "入户收票" ? "提交见证人确认" : /^录入/ }).click();
   return box;
 }
 
@@ -201,7 +201,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await board(page, organiser, vote, "ballots");
       const { user } = await vote.ask(witness, "GET", "/session");
       const agent = { key: "1", proxy: "0012", photos: named("票.png"), seenBy: user.name };
-      const bare = await hand(page, "入户表决", { ...agent, no: "3" });
+      const bare = await hand(page, "入户收票", { ...agent, no: "3" });
       await refused(bare, "受托代投须附委托书");
       await pick(page, bare.getByLabel("委托书").getByRole("button", { name: "选择文件" }), named("委托书.png"));
       await bare.getByRole("link", { name: "委托书.png" }).waitFor();
@@ -210,7 +210,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await said(bare, "0003 号（同意）已录入");
       for (const no of ["4", "5"]) {
         await said(
-          await hand(page, "入户表决", { ...agent, no, mandate: named("委托书.png") }),
+          await hand(page, "入户收票", { ...agent, no, mandate: named("委托书.png") }),
           `000${no} 号（同意）已录入`,
         );
       }
@@ -222,7 +222,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       }
       await board(page, organiser, vote, "ballots");
       await refused(
-        await hand(page, "入户表决", { ...agent, no: "6", mandate: named("委托书.png") }),
+        await hand(page, "入户收票", { ...agent, no: "6", mandate: named("委托书.png") }),
         "每人最多代 3 户表决，该受托人已达上限",
       );
       assert.equal((await vote.board()).turnout.ballots, 5);
@@ -417,7 +417,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await page.getByRole("option", { name: /俞网/ }).click();
       await vote.until("the canvasser", async () => (await vote.board()).canvassers?.length === 1);
       await enter(page, canvasser, `/polls/${vote.number}/door`);
-      const form = await hand(page, "入户表决", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
+      const form = await hand(page, "入户收票", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
       await said(form, "0001 号（同意）已录入");
       await openTask(page, witness, "second-entry");
     });

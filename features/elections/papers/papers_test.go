@@ -118,9 +118,9 @@ func TestTemplatesCannotLeaveOutThePeople(t *testing.T) {
 		markup, lacks string
 	}{
 		{Source{}.defineBallot(), inOffice("{{候选人}}"), ""},
-		{Source{}.defineBallot(), inOffice(""), "{{候选人}} 或者 {{#行}}"},
+		{Source{}.defineBallot(), inOffice(""), "{{候选人}} 或 {{#行}}"},
 		{Source{}.defineBallot(), inOffice("{{#行}}{{#格}}{{类别}}{{/格}}{{/行}}"), "{{姓名}}"},
-		{Source{}.definePartyBallot(), "{{名额}}", "{{候选人}} 或者 {{#行}}"},
+		{Source{}.definePartyBallot(), "{{名额}}", "{{候选人}} 或 {{#行}}"},
 		{Source{}.defineCertificates(), "{{本届}}", "{{#当选人}}"},
 		{Source{}.defineHandover(), "{{本届}}", ""},
 	} {

@@ -168,7 +168,7 @@ func TestTheBurdenLedgerCountsWhatWasDone(t *testing.T) {
 			statistics: "1 0 1 0 12 501 501 501 1",
 			"":         "1 0 1 0 12 501 501 501 1",
 		})
-		require.Contains(t, view.Coverage, "不是全区合计")
+		require.Contains(t, view.Coverage, "并非全区合计")
 		require.True(t, office.Get("/reports/burden?unit=none").Says("burden.unit"))
 	})
 }

@@ -102,7 +102,7 @@ func TestWriteIns_AreComparedWithTheRollAndTheCommittee(t *testing.T) {
 		}
 		e.AgreeOn(sheet)
 		e.W.Observe()
-		sim.RequireWords(t, e.OpenTask("witness").Subject, "1 位是选举委员会成员", "1 位得票的另选他人不在选民名单上")
+		sim.RequireWords(t, e.OpenTask("witness").Subject, "1 位是选举委员会成员", "1 位得票的另选人不在选民名单上")
 		e.Do(e.Witness, "witness", "agree", nil)
 		vetting := sim.TaskAs(e.Case, e.Street, "write_in_vetting")
 		require.Contains(t, vetting.Subject, "选举委员会成员")

@@ -32,7 +32,7 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 				"people": ScriptedPeople(append(slices.Clone(ScriptedNames), name)...),
 			})
 		}
-		e.Refused(nominate("委己"), "election.renomination", "仅可为候选人不足的缺额提名")
+		e.Refused(nominate("委己"), "election.renomination", "补充提名仅限候选人不足的空缺职务")
 		nominate("主丙").Must()
 		e.Do(e.Street, "revetting", "agree", nil)
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"})

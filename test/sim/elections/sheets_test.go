@@ -59,7 +59,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		require.Empty(t, e.Board().Ballots[0].Readings)
 		stuffed["explanation"] = "两个票箱倒在了一起"
 		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed, BalancedSheet("三站", 300, 300))
-		e.Refused(choose(e.Witness, "二站"), "count.ballot", "不处于待监票人确认")
+		e.Refused(choose(e.Witness, "二站"), "count.ballot", "当前不在监票环节")
 		e.Submit("count", nil)
 		require.Len(t, e.Board().Ballots[0].Result.Doubts, 1)
 
@@ -78,7 +78,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed, BalancedSheet("三站", 300, 300))
 		e.Confirm()
 		require.Contains(t, e.LastNotice("结果"), "二站的计票单有疑点，收回选票 115 张，比发出的 100 张多 15 张。录入人说明“两个票箱倒在了一起”。")
-		e.Refused(choose(e.Witness, "二站"), "count.ballot", "不处于待监票人确认")
+		e.Refused(choose(e.Witness, "二站"), "count.ballot", "当前不在监票环节")
 	})
 }
 

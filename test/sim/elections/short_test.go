@@ -336,7 +336,7 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 		require.Equal(t, "二站", found[0].Station)
 		require.Equal(t, []string{"二站"}, found[0].Served)
 		e.Refused(e.Organiser.Do(http.MethodPut, table+"/00101", sim.Object{"station": "一站"}), "handout.station",
-			"2组的选民在二站投票")
+			"2组的选民应在二站投票")
 		e.Organiser.Do(http.MethodPut, table+"/00101", sim.Object{"station": "二站"}).Must()
 		e.Organiser.Do(http.MethodPut, table+"/00102", sim.Object{"station": "一站", "elsewhere": true}).Must()
 	})

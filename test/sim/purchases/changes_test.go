@@ -165,7 +165,7 @@ func TestContract_ATerminationIsConfirmedAndPublishedInOneTask(t *testing.T) {
 		require.False(t, task.Optional)
 		require.NotNil(t, task.Due)
 		s.Answer(s.C, "termination", "publish", sim.Object{}).Must()
-		notice := sim.RequireWords(t, sim.NoticeTexts(s.C, "terminated")[0], "没有履行的部分不再履行")
+		notice := sim.RequireWords(t, sim.NoticeTexts(s.C, "terminated")[0], "未履行的部分不再履行")
 		require.NotContains(t, notice, "意见见附件")
 		require.False(t, s.C.At("termination_notice"))
 	})

@@ -337,7 +337,7 @@ func TestClaims_StoredContractsOverTheLimitAreNamedAndOneIsRefused(t *testing.T)
 		approve := sim.Object{"review": sim.Object{"seq": 1, "approved": true}}
 		sim.RequireWords(t, string(head.Get("/contracts/"+first.ID).Must().Body), "合计 400,000.00 元")
 		approved := head.Post("/contracts/"+first.ID+"/entries", approve).Must()
-		sim.RequireWords(t, string(approved.Body), "复核同意这份合同。同一品目全年的预算合计 400,000.00 元")
+		sim.RequireWords(t, string(approved.Body), "复核同意本合同。同一品目全年的预算合计 400,000.00 元")
 		s.Refused(head.Post("/contracts/"+second.ID+"/entries", approve), "rules.purchase_split")
 	})
 }

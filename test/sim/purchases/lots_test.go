@@ -264,7 +264,7 @@ func TestRenewalYearByYear(t *testing.T) {
 		sim.RequireWords(t, first.Tender.String(), "最多续签 2 次")
 		sim.RequireWords(t, first.Contracts.String(), "renewalProcess", renewed.OCID)
 		sim.RequireWords(t, renewed.RelatedProcesses.String(), `"prior"`, first.OCID)
-		sim.RequireWords(t, renewed.Tender.String(), `"procurementMethod":"direct"`, "原合同的采购方式是竞争性磋商")
+		sim.RequireWords(t, renewed.Tender.String(), `"procurementMethod":"direct"`, "原合同的采购方式为竞争性磋商")
 		s.paper(second, "contract", "", "项目编号 "+s.C.Number, "第 2 年的续签合同", "合同金额 880,000.00 元")
 		s.Refused(s.withdraw(second), "case.sealed")
 		notice := sim.EventsOf[procedure.Posted](second, procedure.NoticePosted)[0]

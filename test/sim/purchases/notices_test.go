@@ -77,7 +77,7 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		require.Contains(t, script.Public("/cg/"+script.C.Number), `href="https://ccgp.example/1"`)
 		archive := string(script.Clerk().Get("/cases/" + script.C.Number + "/archive").Must().Body)
 		require.Contains(t, archive, "https://ccgp.example/1")
-		require.Contains(t, archive, "没有登记在指定媒体的发布情况")
+		require.Contains(t, archive, "未登记本公告在指定媒体的发布情况")
 	})
 }
 

@@ -205,7 +205,7 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 		})).Must()
 		require.True(t, s.C.At("again"))
 		sim.RequireWords(t, s.page(0), "终止公告", "有效的投标不足，仅 2 家")
-		failed := s.paper(s.C, "report", "&id=1", "有效的响应有 2 家，数量不足", "响应无效：没有盖章")
+		failed := s.paper(s.C, "report", "&id=1", "有效响应仅 2 家，数量不足", "响应无效：没有盖章")
 		from := s.W.Today().AddDays(70).String()
 		s.Answer(s.C, "again", "submit", sim.Object{"start": s.W.Today().String(), "from": from, "need": "只送餐。"}).Must()
 		s.passReviews()

@@ -86,7 +86,7 @@ func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
 		unnamed["mobile"] = 3
 		require.Contains(t, e.Checked(e.Organiser, stage, form), "改为 4")
 		unnamed["mobile"] = 4
-		require.NotContains(t, e.Checked(e.Organiser, stage, form), "未选定")
+		require.NotContains(t, e.Checked(e.Organiser, stage, form), "尚未指定具体选民")
 		e.Decided(e.Organiser, stage, form)
 		require.Contains(t, e.LastNotice("流动票箱补充公告"), "西箱现有选民 4 人")
 	})

@@ -88,7 +88,7 @@ func TestDuties_NobodyIsBlamedForAPaymentThatWasLateBeforeHisTurn(t *testing.T) 
 				return strings.Contains(m, title)
 			})
 			require.Contains(t, report, "到达本环节时已超期")
-			require.NotContains(t, report, "未按期办理")
+			require.NotContains(t, report, "没有按期办理")
 			require.Regexp(t, title+`」?超期[^"]*流转至[^"]*出纳）时已超期`,
 				string(w.Operator.Get("/incidents?kind=overdue").Must().Body))
 		}

@@ -78,7 +78,7 @@ func advanceToService(s purchases.ScriptedSmall, c *sim.Case) {
 func TestALargerAdvanceIsNotPaidAlone(t *testing.T) {
 	inEachVersion(t, purchases.LatestVersion(), func(s purchases.ScriptedSmall, version int) {
 		s.SignYear(version, sim.Object{"advance": 899_000_00})
-		requireNotAlone(s, s.C, 1, 1, "预付款 899,000.00 元，多于批准的 270,000.00 元")
+		requireNotAlone(s, s.C, 1, 1, "预付款 899,000.00 元，超过批准的 270,000.00 元")
 	})
 }
 
@@ -90,7 +90,7 @@ func TestAReviewedContractFollowsACorrectionAndIsReviewedAgain(t *testing.T) {
 
 		sim.Correct(s.C, s.Clerk(), sim.Object{"advance": 450_000_00}).Must()
 		sim.ConfirmCorrection(s.C)
-		requireNotAlone(s, s.C, 1, 1, "预付款 450,000.00 元，多于批准的 270,000.00 元")
+		requireNotAlone(s, s.C, 1, 1, "预付款 450,000.00 元，超过批准的 270,000.00 元")
 	})
 }
 

@@ -14,7 +14,7 @@ export function CountReadings({ ballot }: { ballot: ElectionBallot }) {
         <Alert
           type="warning"
           showIcon
-          title="存在反复录入的情况，请监票人对照纸质计票单核实"
+          title="计票单经多次录入，请监票人对照纸质计票单核实"
           description={ballot.repeated.join("")}
         />
       )}

@@ -80,7 +80,7 @@ function Standing({ of: s, host }: SheetProps) {
     return <span className="tag tag-yellow">投票结束后录入</span>;
   }
   if (host) {
-    return <span className="tag tag-grey">随{host}的计票单录入</span>;
+    return <span className="tag tag-grey">并入{host}的计票单录入</span>;
   }
   if (s.agreed) {
     return <span className="tag tag-accent">{names}已核对一致</span>;
@@ -108,8 +108,8 @@ function Enter({ of: s, host, onClick }: SheetProps & { onClick: () => void }) {
     return (
       <>
         <span className="muted">请两位录入人对照纸质计票单更正。如录入人无法到场：</span>
-        <Button size="small" onClick={onClick} aria-label={`${s.station}：作为第三人录入（${me.user.name}）`}>
-          作为第三人录入
+        <Button size="small" onClick={onClick} aria-label={`${s.station}：作为第三录入人录入（${me.user.name}）`}>
+          作为第三录入人录入
         </Button>
       </>
     );

@@ -37,7 +37,7 @@ export function MixedBoxes({ ballot, host, draft, cell, onChange }: Props) {
           {isChosen(box.station) && <Labelled line={boxLine(ballot, box.station)} cell={cell} />}
           {isChosen(box.station) && isOverfull(box, readCount(draft.cells[boxKey(box.station, "returned")])) && (
             <p className="count-sums">
-              <strong>收回的选票多于公布的人数，该票箱不计票。请封存其选票，不得混合。</strong>
+              <strong>收回的选票多于公布的选民人数，该票箱不计票。请封存其选票，不得混合。</strong>
             </p>
           )}
         </div>

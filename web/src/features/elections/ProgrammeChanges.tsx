@@ -15,7 +15,7 @@ export function ProgrammeChanges({ rows, cases, day }: Props) {
     return null;
   }
   return (
-    <Fold title="部署后的变动" summary={`${changed.length} 个选举已改期或已有裁定`} open={changed.length <= 3}>
+    <Fold title="部署后的变动" summary={`${changed.length} 项选举已改期或已有裁定`} open={changed.length <= 3}>
       <ul>
         {changed.map((r) => (
           <li key={r.case.number}>

@@ -121,7 +121,7 @@ function Sums({ contest, draft, papers }: Pick<OfficeProps, "contest" | "draft" 
     <p className="count-sums num">
       赞成合计 {votes} 票；扣除无效票、弃权票后，选票共 {marked} 张。
       {unexplained > 0 && <strong>尚有 {unexplained} 张未计入</strong>}
-      {excess > 0 && <strong>赞成票超出 {excess} 票</strong>}
+      {excess > 0 && <strong>赞成票超出上限 {excess} 票</strong>}
     </p>
   );
 }

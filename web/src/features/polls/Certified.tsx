@@ -51,7 +51,7 @@ export function Certified({ board }: { board: Board }) {
         ) : (
           <div className="row">
             <Button onClick={() => set({ enter: "result" })}>
-              {waiting ? (c.by === me.user.id ? "更正录入内容" : "复录结果") : "登记认证结果"}
+              {waiting ? (c.by === me.user.id ? "更正录入内容" : "复录认证结果") : "登记认证结果"}
             </Button>
             <span className="muted">本地要求使用官方表决系统的，请在此登记该系统认证的结果，代替本平台计票。</span>
           </div>
@@ -89,7 +89,7 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
       return;
     }
     if (!yes || !no || !abstain) {
-      setProblem(owner ? "人数须为整数；面积以平方米计，最多两位小数。无则填 0。" : "请填写整数，无则填 0。");
+      setProblem(owner ? "人数须为整数；面积以平方米计，最多两位小数。如无请填 0。" : "请填写整数，如无请填 0。");
       return;
     }
     setProblem(undefined);

@@ -113,7 +113,7 @@ export function EntryForm<R>(props: Props<R>) {
     const wanting = [
       !voter && "票号",
       !choice && "表决意见（按 1、2 或 3）",
-      lacksPhoto && "签名表决票的照片",
+      lacksPhoto && "已签名表决票的照片",
       ...missing,
     ];
     if (wanting.some(Boolean) || !choice) {

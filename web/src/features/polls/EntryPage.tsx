@@ -63,7 +63,7 @@ function Forms({ view, channel }: { view: DoorView; channel: "door" | "paper" })
             ref={secondEntry}
             poll={view}
             name="confirmation"
-            title="确认本人见证的表决票"
+            title="确认您见证的表决票"
             hint="请对照原票复录，一致后方可计票。"
             action="确认"
             describeVoter={(voter) => <HomeAddress number={view.number} voter={voter} />}

@@ -51,7 +51,7 @@ function Ballots({ board }: { board: Board }) {
       <section className="panel panel-pad stack" aria-labelledby="turnout-title">
         <h2 id="turnout-title">各楼栋参与情况</h2>
         {board.cells.length === 0 ? (
-          <EmptyState title="暂无可按楼栋统计的清册" hint="清册确定、表决开始后，此处按楼栋列出参与情况。" />
+          <EmptyState title="暂无楼栋统计数据" hint="清册确定、表决开始后，此处按楼栋列出参与情况。" />
         ) : (
           <Turnout board={board} />
         )}
@@ -74,12 +74,12 @@ function Terms({ board: { poll, notice } }: { board: Board }) {
         <Pair label="表决事项">{poll.question}</Pair>
         <Pair label="表决类型">{pollKindLabels[poll.animal] ?? poll.animal}</Pair>
         <Pair label="规则">{poll.rule.title}</Pair>
-        <Pair label="公告表述">{notice}</Pair>
+        <Pair label="公告中的规则说明">{notice}</Pair>
         {!poll.platform && (
           <>
             <Pair label="更改投票">{poll.revisable ? "网上表决截止前可更改，以最后一次为准" : "提交后不可更改"}</Pair>
             <Pair label="委托">{poll.proxies > 0 ? `每人最多代投 ${poll.proxies} 票` : "不允许委托"}</Pair>
-            <Pair label="延期">{poll.extension ? `参与不足规定比例的，延长一次 ${poll.extension} 日` : "不延长"}</Pair>
+            <Pair label="延期">{poll.extension ? `参与率未达标的，延长 ${poll.extension} 日，限一次` : "不延长"}</Pair>
             <Pair label="实时票数">
               {poll.hidden ? "截止前不公开，且不得改为公开" : "组织者可随时查看，并在公告中载明"}
             </Pair>
@@ -100,7 +100,7 @@ function Turnout({ board }: { board: Board }) {
         <TurnoutChart cells={cells} open={Boolean(totals)} />
       </Suspense>
       <details>
-        <summary>以表格查看</summary>
+        <summary>查看数据表</summary>
         <div className="table-scroll">
           <PlainTable
             className="plain-table wide-table"

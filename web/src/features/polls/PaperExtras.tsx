@@ -27,7 +27,7 @@ export function PaperExtras({ name, poll, paper, needsPhoto, hasVoted, onChange,
     <>
       {needsPhoto && (
         <div>
-          <p id={`${name}-photo`}>签名表决票的照片</p>
+          <p id={`${name}-photo`}>已签名表决票的照片</p>
           <Uploads
             value={paper.photos}
             onChange={(photos) => onChange({ photos })}

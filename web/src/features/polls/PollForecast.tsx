@@ -71,12 +71,12 @@ function Needs({ board: { measures, forecast } }: { board: Board }) {
             {m?.title}：尚有 {say(n.left)}未表决
             {n.participants > 0 ? `；距规定参与比例尚差 ${say(n.participants)}` : ""}
             {unreachable(n.yes)
-              ? "；即使其余全部同意，也无法达到比例"
+              ? "；即使其余全部同意，也无法达到通过比例"
               : n.yes > 0
-                ? `；再有 ${say(n.yes)}同意即达到比例`
-                : "；按当前票数已达到比例"}
+                ? `；再有 ${say(n.yes)}同意即达到通过比例`
+                : "；按当前票数已达到通过比例"}
             {!unreachable(n.yes_for_certainty) && n.yes_for_certainty > n.yes
-              ? `，如需确保最终达到比例，须再有 ${say(n.yes_for_certainty)}同意`
+              ? `，如需确保最终达到该比例，须再有 ${say(n.yes_for_certainty)}同意`
               : ""}
             。
           </li>

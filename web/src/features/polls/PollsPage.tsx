@@ -167,7 +167,7 @@ function Next({ of: p }: { of: PollRow }) {
   const { next } = p;
   if (!next.who && !next.title) {
     const running = next.state === "running" || next.state === "executing";
-    return <span className="muted">{running ? "公示或等待期内，到期自动继续" : "无需等待"}</span>;
+    return <span className="muted">{running ? "处于公示期或等待期，期满后自动进入下一环节" : "无需等待"}</span>;
   }
   return (
     <div className="poll-next">

@@ -52,7 +52,7 @@ function ReissueForm({ number }: { number: string }) {
   return (
     <PlainForm className="stack" onSubmit={() => text.trim() && find.mutate()}>
       <p className="muted">通知信丢失或内容泄露的，可补发。原投票码立即作废，已投表决票不变，监票人可查看补发记录。</p>
-      <InputField label="补发票号" value={text} inputMode="numeric" maxLength={20} onChange={change} />
+      <InputField label="需补发的票号" value={text} inputMode="numeric" maxLength={20} onChange={change} />
       {voter === null && <Alert type="warning" showIcon role="alert" title="清册中未找到该票号，请核对。" />}
       {error && <Alert type="warning" showIcon role="alert" title={errorMessage(error)} />}
       {voter ? (

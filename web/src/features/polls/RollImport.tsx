@@ -19,7 +19,7 @@ export function RollImport({ board: { poll }, first }: Props) {
       hint="可直接使用物业或登记机构的表格。确认导入前，系统不保存任何数据。"
       label="清册文件"
       tables={<DownloadLink href={templateUrl(counting)}>Excel 模板</DownloadLink>}
-      adding={first ? undefined : "文件仅含补充行，现有清册不变"}
+      adding={first ? undefined : "仅追加文件中的记录，不覆盖现有清册"}
       check={(...upload) => checkRoll(poll.number, ...upload)}
     >
       {(brought) => <Report poll={poll} first={first} {...brought} />}

@@ -120,7 +120,7 @@ function Lines({ number, version, area }: { number: string; version: number; are
                   <td>
                     {[
                       l.developer && "开发商",
-                      l.voter && `推选 ${l.voter} 表决`,
+                      l.voter && `推选的表决人 ${l.voter}`,
                       l.guardian && `监护人 ${l.guardian}`,
                       l.buyer && `同一买受人 ${l.buyer}`,
                     ]

@@ -32,7 +32,7 @@ export function Verdict({ result, isVoid, lawNote }: { result: Result; isVoid: b
       {verdict.warning && <p>{verdict.warning}</p>}
       {lawNote && <p>{lawNote}</p>}
       <p className="muted">
-        {moment(result.at)} 计票，按清册第 {result.roll} 版和 {result.leaves} 条投票记录。
+        {moment(result.at)} 计票，依据为第 {result.roll} 版清册和 {result.leaves} 条投票记录。
       </p>
     </section>
   );

@@ -15,7 +15,7 @@ export function VoterBallots({ poll }: { poll: Poll }) {
   const query = useBallotsOf(poll.number, no);
   return (
     <section className="panel panel-pad stack" aria-labelledby="versions-of">
-      <h2 id="versions-of">按票号查询历次表决</h2>
+      <h2 id="versions-of">按票号查询历次投票</h2>
       <PlainForm className="row" onSubmit={() => setNo(voterNumber(text) || undefined)}>
         <Input
           value={text}

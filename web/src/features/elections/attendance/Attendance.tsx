@@ -21,7 +21,7 @@ export function Attendance({ board, ballot, came }: Props) {
           已领票 <strong className="num came-sum">{grouped(came.came)}</strong>{" "}
           <span className="muted num">
             / {grouped(came.voters)} 人，{share(came.came, came.voters)}
-            {voided > 0 && `；其中 ${grouped(voided)} 人的票箱已作废`}
+            {voided > 0 && `；其中 ${grouped(voided)} 人所投票箱已作废`}
           </span>
         </p>
         {board.may.enter && !ballot.result && (

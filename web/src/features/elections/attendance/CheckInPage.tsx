@@ -223,7 +223,7 @@ function Row({ of: v, isVisitor, busy, onGive, onTakeBack }: RowProps) {
         {isVisitor && !h && <span className="tag tag-yellow">应在{v.station}领票</span>}
         {v.agent && <div>已委托 {v.agent} 投票</div>}
         {v.for && <div>受 {v.for.join("、")} 委托：选票分别登记在委托人名下</div>}
-        {v.again && !h && <div>原在{v.again}领票，可以在该站重新领票</div>}
+        {v.again && !h && <div>此前在{v.again}领取的选票已作废，可在该站重新领票</div>}
         {h && (
           <div>
             {clockTime(h.at)} 在{h.station}领票，{h.name}登记

@@ -143,7 +143,7 @@ export default function RowsWidget({ id, name, schema, value, onChange, option, 
       {verdict && rows.some((row) => !row.result) && (
         <div>
           <Button onClick={() => onChange(rows.map((row) => ({ ...row, result: row.result ?? verdict.const })))}>
-            未填结论的均设为{verdict.title}
+            将未填的结论设为{verdict.title}
           </Button>
         </div>
       )}

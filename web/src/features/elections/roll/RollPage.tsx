@@ -50,7 +50,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
         help={
           <span className="row case-meta">
             <span className={`tag tag-${settled ? "accent" : "grey"}`}>
-              {settled ? "已确定" : version > 0 ? "可以更正" : "尚未导入"}
+              {settled ? "已确定" : version > 0 ? "待确定" : "尚未导入"}
             </span>
             {version > 0 && (
               <span>

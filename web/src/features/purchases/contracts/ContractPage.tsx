@@ -122,7 +122,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
         <Alert
           type="warning"
           showIcon
-          title="办件记录的验收或支付信息已在台账中变更"
+          title="台账中的验收或支付信息已变更，办件尚未更正"
           description={
             <>
               重新登记后，请在 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
@@ -172,7 +172,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
   const line = c.lines.find((l) => l.seq === registration);
   if (c.rejected && !c.void) {
     return (
-      <Alert type="warning" showIcon title="复核未通过，不得支付。请「作废登记」并在改正后重新登记，或先办理采购。" />
+      <Alert type="warning" showIcon title="复核未通过，不得支付。请点击「作废登记」，改正后重新登记，或先办理采购。" />
     );
   }
   if (!line?.pending) {
@@ -402,9 +402,9 @@ function Terms({ of: c }: { of: Contract }) {
         <Pair label={t.provider.members?.length ? "联合体成员" : "统一社会信用代码"} className="num">
           {t.provider.members?.length ? <MemberList of={t.provider.members} /> : t.provider.code || "未填写"}
         </Pair>
-        <Pair label="签订">{shortDay(t.signed)}</Pair>
-        <Pair label="期限">{daySpan(t.term.from, t.term.until)}</Pair>
-        <Pair label="付款">验收后 {t.pay_within} 日内</Pair>
+        <Pair label="签订日期">{shortDay(t.signed)}</Pair>
+        <Pair label="履行期限">{daySpan(t.term.from, t.term.until)}</Pair>
+        <Pair label="付款期限">验收后 {t.pay_within} 日内</Pair>
       </dl>
     </section>
   );

@@ -83,7 +83,7 @@ function Row({ of: c }: { of: ContractRow }) {
     { day: c.bond_by, what: "退还保证金" },
     c.accept_by && c.accept_by !== c.work_by
       ? { day: c.accept_by, what: "验收" }
-      : { day: c.work_by, what: "节点完成" },
+      : { day: c.work_by, what: "完成节点服务" },
   ]
     .filter((d) => d.day)
     .sort((a, b) => (a.day ?? "").localeCompare(b.day ?? ""));

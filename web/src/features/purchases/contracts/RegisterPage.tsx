@@ -169,7 +169,7 @@ function What({ f, set, known }: Part) {
           disabled={Boolean(known?.provider.code)}
         />
         <Text
-          label="更名情况（与以往合同不同时填写）"
+          label="更名情况（名称与以往合同不一致时填写）"
           value={f.renamed}
           onChange={(renamed) => set({ renamed })}
           long

@@ -293,7 +293,7 @@ export const WriteOffFields = ({ of: c }: { of: Contract }) => (
     <p className="muted">街道负责人复核同意后，该笔{surplusOf(c)}不再列为待退回款项，办件可继续办理。</p>
     <Money name="fen" label="无法收回的金额" />
     <Day name="day" label="决定日期" />
-    <Short name="name" label="追偿方（核销的无需填写）" free />
+    <Short name="name" label="负责追偿的单位或人员（核销的无需填写）" free />
     <Long name="text" label="催收情况及所依据的会议或文件" />
   </>
 );

@@ -178,7 +178,7 @@ const blanks: Record<string, Partial<TermsForm>> = {
   采购方式: { channel: undefined },
   承接单位: { provider: "" },
   统一社会信用代码: { code: "" },
-  "更名情况（与以往合同不同时填写）": { renamed: "" },
+  "更名情况（名称与以往合同不一致时填写）": { renamed: "" },
   服务社区: { communities: [] },
   "采购办件编号（选填）": { case: "" },
   "非招标方式批准文号（达到招标数额时填写）": { approval: "" },

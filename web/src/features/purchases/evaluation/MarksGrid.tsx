@@ -109,7 +109,7 @@ export function MarksGrid({ criteria, rows, onChange }: Props) {
 
 function Source({ online }: { online: boolean }) {
   return online ? (
-    <span className="tag tag-accent">本人在线评分</span>
+    <span className="tag tag-accent">评审人员在线评分</span>
   ) : (
     <span className="tag tag-grey">按纸质表录入</span>
   );

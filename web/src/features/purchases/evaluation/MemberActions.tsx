@@ -67,7 +67,7 @@ export function MemberActions({ number, name, member, form, onRemove }: Props) {
         <span className="row eval-buttons">
           {button(alive || scored ? "重发链接" : "发送评分链接", () => (scored ? start("invite") : act("invite")))}
           {member && member.link !== "none" && button("收回链接", () => act("revoke"))}
-          {alive && scored && button("请本人复核", () => start("ask"))}
+          {alive && scored && button("请其复核评分", () => start("ask"))}
           {button("更换", () => start("replace"))}
           {onRemove && button("移除", onRemove)}
         </span>

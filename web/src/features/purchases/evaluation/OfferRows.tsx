@@ -52,7 +52,7 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
       const fresh = { name: b.name, code: b.code || undefined, price: b.on_record || undefined };
       return (
         <>
-          <span className="muted">{negotiated ? "已退出，无最后报价" : "未列出"}</span>
+          <span className="muted">{negotiated ? "已退出，无最后报价" : "未登记报价"}</span>
           <Button size="small" onClick={() => onChange([...offers, removed.current.get(b.label) ?? fresh])}>
             登记报价
           </Button>

@@ -8,8 +8,8 @@ const out: Record<string, string> = { unqualified: "未通过资格审查", inva
 export function StandingsTable({ of, call }: { of: Standings; call: boolean }) {
   const deducts = of.bidders.some((b) => b.evaluated && b.evaluated !== formatYuan(b.final_price));
   const columns: [title: string, shown: boolean, text: (b: Standing) => string][] = [
-    [call ? "申请（元）" : "报价（元）", true, (b) => (b.final_price ? formatYuan(b.final_price) : "")],
-    ["扣除后（元）", deducts, (b) => b.evaluated],
+    [call ? "申请金额（元）" : "报价（元）", true, (b) => (b.final_price ? formatYuan(b.final_price) : "")],
+    ["扣除后报价（元）", deducts, (b) => b.evaluated],
     ["价格分", of.weight > 0, (b) => b.price_score],
     ["其他得分", of.weight > 0, (b) => b.other_score],
     ["总分", of.scored, (b) => b.total],

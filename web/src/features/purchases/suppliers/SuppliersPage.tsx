@@ -107,7 +107,7 @@ function Judge({ of: s, mandate }: { of: KnownSupplier; mandate: string }) {
     <>
       {s.trust !== "confirmed" && (
         <Button type="primary" loading={verdict.isPending} onClick={() => verdict.mutate({ confirmed: true })}>
-          公章、名称和代码相符
+          确认公章、名称和代码相符
         </Button>
       )}
       {s.trust !== "refused" && <Button onClick={() => setRefusing(true)}>不予通过</Button>}

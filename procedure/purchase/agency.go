@@ -172,7 +172,7 @@ func (ch *checker) checkAgentAccount() {
 		}
 	case len(names) == 0:
 		ch.Block("purchase.agent", "agency",
-			"本街道暂无「采购代理」岗位的账号：请系统管理员为%s开设，或不填写经办人，由街道自行办理", a.Agent)
+			"本街道暂无「采购代理」岗位的账号：请系统管理员为%s开设账号，或不填写经办人，由街道自行办理", a.Agent)
 	case found == 0:
 		ch.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可填写：%s；也可留空，由街道自行办理",
 			a.Agent, strings.Join(names, "、"))

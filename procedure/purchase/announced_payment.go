@@ -68,7 +68,7 @@ func (ch *checker) checkPaymentAsAnnounced(price int64) {
 				"采购文件未规定%s，但合同约定为 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rules.Yuan(fen), lawBuy)
 		case field == "performance_bond":
-			ch.Warn("purchase."+field, field, "履约保证金须已在采购文件或更正公告中规定，请核对（%s第四十八条）",
+			ch.Warn("purchase."+field, field, "收取履约保证金须事先在采购文件或更正公告中载明，请核对（%s第四十八条）",
 				lawDetail)
 		}
 	}
@@ -98,7 +98,7 @@ func (ch *checker) doubtEarlyInstalments(price int64) {
 		earned := purchasing.DayEarned(f.From, f.Until, due, price)
 		if i+1 < len(f.Parts) && purchasing.IsFarAhead(p.Day, earned, f.From, f.Until) {
 			ch.Doubt("purchase.early_part", "parts",
-				"截至第 %d 期，服务仅 %d 天（共 %d 天），付款已达合同金额的 %d%%：请对照合同核对，提前支付的款项应当登记为预付款。按此登记的，%s",
+				"截至第 %d 期，服务仅履行 %d 天（共 %d 天），付款已达合同金额的 %d%%：请对照合同核对，提前支付的款项应当登记为预付款。按此登记的，%s",
 				i+1, f.From.DaysUntil(p.Day)+1, days, due*100/price, purchasing.DescribeConsequence(f))
 			return
 		}

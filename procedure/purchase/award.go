@@ -66,7 +66,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 func (r Refund) doubleRefundWarning(stage string) string {
 	switch {
 	case stage == Winner.Name && r.Replaced:
-		return "该供应商当时未成交，保证金已于" + r.Day.Long() + "登记退还。未再次交纳的，请直接确认，勿重复退还"
+		return "该供应商此前未成交，保证金已于" + r.Day.Long() + "登记退还。未再次交纳的，请直接确认，勿重复退还"
 	case stage == Losers.Name && !r.Day.IsZero():
 		return "原成交供应商" + r.Winner + "以外各供应商的保证金已于" + r.Day.Long() + "登记退还，本次仅退还尚未退还的部分"
 	}

@@ -298,7 +298,7 @@ func (ch *checker) checkPublishedSupplier() {
 func (ch *checker) checkSoleSupplier(field string, n int64, instead string) {
 	if ch.form.Channel == rules.SoleSource && n > 1 {
 		ch.Block("purchase.sole_source", field,
-			"单一来源只能向一家供应商采购，当前有 %d 家（%s第三十一条）：请%s。确有多家能够承接的，均不选择，终止后改用其他方式",
+			"单一来源只能向一家供应商采购，当前有 %d 家（%s第三十一条）：请%s。确有多家能够承接的，请勿选择任何一家，终止采购后改用其他方式",
 			n, lawBuy, instead)
 	}
 }

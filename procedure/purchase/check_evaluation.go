@@ -138,7 +138,7 @@ func (ch *checker) checkCommittee() {
 				ch.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）",
 					judge.Name, codes[code], lawDetail)
 			case valid && codes[""] != "":
-				ch.Warn(rules.CodeConflict, "judges", "%s未登记统一社会信用代码，请核对其是否为与%s有利害关系的 %s",
+				ch.Warn(rules.CodeConflict, "judges", "%s未登记统一社会信用代码，请核对其是否为与%s有利害关系的单位（代码 %s）",
 					codes[""], judge.Name, code)
 			}
 		}

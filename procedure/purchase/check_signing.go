@@ -135,7 +135,7 @@ func (ch *checker) checkSignature() {
 
 	if len(f.Parts) > 0 && last.Before(f.Until) {
 		ch.Doubt("purchase.last_part", "parts",
-			"最后一期截至%s，但服务期限截至%s，其间的服务将未经验收即付清，请对照合同核对（%s第四十五条）",
+			"最后一期截至%s，但服务期限截至%s，其间的服务将未经验收即付清款项，请对照合同核对（%s第四十五条）",
 			last.Long(), f.Until.Long(), lawDetail)
 	}
 
@@ -208,7 +208,7 @@ func (ch *checker) checkChangedTerm() {
 
 	if f.From.Year > earliest.Year {
 		ch.Warn("purchase.term_late", "from",
-			"公告的服务从 %d 年开始，当前填写为 %d 年：请核对年份，并确认该年度的预算已安排（%s第三十三条）",
+			"公告载明服务自 %d 年开始，当前填写为 %d 年：请核对年份，并确认该年度的预算已安排（%s第三十三条）",
 			announced.From.Year, f.From.Year, lawBuy)
 	}
 

@@ -311,7 +311,7 @@ func (ch *checker) checkAcceptanceItems() {
 	for _, o := range purchasing.ListUnheard(ch.Opinions[ch.Paid+1], ch.form.milestonesOfPart(ch.Book, ch.Paid+1)) {
 		if o.Objects && len(ch.Accepted) > 0 {
 			ch.Warn("purchase.unheard", "checked",
-				"合同台账的验收记录未载明社区的意见“%s”。请在支付前核对，须修改的请先冲销该次验收", o.Text)
+				"合同台账的验收记录未载明社区的意见“%s”。请在支付前核对，须修改的请先冲销该验收记录", o.Text)
 		}
 	}
 }

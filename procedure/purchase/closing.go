@@ -77,7 +77,7 @@ func (ch *checker) checkClosingHour(earliest calendar.Date) {
 	f := ch.form
 	if f.OpenAt != "" && ch.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {
 		ch.Fine("purchase.last_day", "open_at",
-			"%s 截止，当日为法定期限的最后一日。该日是否须计满全天尚不明确，建议顺延一天", f.ClosingText())
+			"%s 截止，当日为法定期限的最后一日。期限是否须计算至当日 24 时尚不明确，建议顺延一天", f.ClosingText())
 	}
 }
 

@@ -27,7 +27,7 @@ func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 		return "", "需求中未找到该段原文，本次更正不会载入后续公告和合同的服务内容。如需更正需求，请准确引用需求原文"
 	case utf8.RuneCountInString(need) > needLength:
 		return "",
-			"计入本次更正后需求将超出字数上限，更正不会载入后续公告和合同的服务内容。请精简内容，或在签订合同时附上更正公告"
+			"更正后的需求将超出字数上限，本次更正不会载入后续公告和合同的服务内容。请精简内容，或在签订合同时附上更正公告"
 	}
 
 	return need, ""

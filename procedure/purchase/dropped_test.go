@@ -115,7 +115,7 @@ func TestEachTaskIsHeadedByWhatItDecidesOn(t *testing.T) {
 		{c.invited.pass(Objections, Hold), Again.Name, "对单一来源的异议成立", ""},
 		{c.awarded, Losers.Name, "", ""},
 		{refunded, Losers.Name, "", "原成交供应商丙以外各供应商的保证金已于2026年10月23日（周五）登记退还，本次仅退还尚未退还的部分"},
-		{refunded, Winner.Name, "", "该供应商当时未成交，保证金已于2026年10月23日（周五）登记退还。未再次交纳的，请直接确认，勿重复退还"},
+		{refunded, Winner.Name, "", "该供应商此前未成交，保证金已于2026年10月23日（周五）登记退还。未再次交纳的，请直接确认，勿重复退还"},
 	} {
 		subject, err := intakeOf(row.log).NameSubject(t.Context(), "CG-1", row.stage, "")
 		require.NoError(t, err)

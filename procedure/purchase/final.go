@@ -35,7 +35,7 @@ var FinalCall = procedure.Stage{
 			Said:    "已通知",
 			Effect:  procedure.Forward,
 			Opinion: true,
-			After:   "合格供应商可在供应商网页查看截止时间和本意见；截止或全部提交后，报价自动填入评审报告",
+			After:   "合格供应商可在供应商网页查看截止时间和您的意见；到达截止时间或各供应商均提交后，报价自动填入评审报告",
 		},
 		{
 			Answer: procedure.Abandon,

@@ -63,7 +63,7 @@ func (ch *checker) checkFinalCall() {
 
 	if !finals.Sealed && len(finals.Prices) > 0 {
 		ch.Warn("purchase.final_again", "final_day",
-			"上一轮的报价已开启。再次征集将记入评审报告，请在意见中写明原因；不再提交的供应商，上一轮的报价仍然有效")
+			"上一轮的报价已开启。再次征集将记入评审报告，请在意见中写明原因；供应商未再次报价的，其上一轮报价仍然有效")
 	}
 
 	firms, listed := f.bidderFirms(), map[int]bool{}

@@ -47,7 +47,7 @@ var Retry = procedure.Stage{
 			Effect:  procedure.Stop,
 			Opinion: true,
 			Danger:  true,
-			After:   "已生成办件的采购包，请在其办件中发布；尚未生成办件的，不再采购",
+			After:   "已生成办件的采购包，请在其办件中发布公告；尚未生成办件的，不再采购",
 		},
 	},
 }

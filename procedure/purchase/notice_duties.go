@@ -111,7 +111,7 @@ func (n *notice) recountPeriod(
 		return "", false, nil
 	}
 	if publication.Round < len(state.Rounds) || (place > 0 && place != state.Result().Place) {
-		return "本次采购或该结果已作废。", false, nil
+		return "本次采购或该采购结果已作废。", false, nil
 	}
 
 	if place > 0 {
@@ -134,7 +134,7 @@ func (n *notice) recountPeriod(
 
 	if what == NoticeChange {
 		clarify, _ := plan.Step("clarify")
-		text, short = "自该日起算，更正距响应截止", day.After(clarify.Day)
+		text, short = "自该日起算，更正公告距响应截止", day.After(clarify.Day)
 		if !short {
 			return text + "的" + kept, false, nil
 		}

@@ -72,7 +72,7 @@ func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	found.RequireText(field+".phone", whose+"的电话", c.Phone, 40)
 	found.RequireText(field+".address", whose+"的地址", c.Address, 100)
 	if oneLine(c.Phone) != "" && !strings.ContainsAny(c.Phone, "0123456789０１２３４５６７８９") {
-		found.Block("purchase.phone", field+".phone", "%s的电话须包含号码", whose)
+		found.Block("purchase.phone", field+".phone", "%s的电话有误，请填写电话号码", whose)
 	}
 	return found
 }

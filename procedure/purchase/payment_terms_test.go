@@ -53,7 +53,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		}, "warn purchase.performance_bond performance_bond"),
 		when("30 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 531_000_00, 381_000_00 }),
 		when("31 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 532_000_00, 380_000_00 },
-			"doubt purchase.early_part parts: 截至第 1 期，服务仅 182 天（共 365 天），付款已达合同金额的 58%"),
+			"doubt purchase.early_part parts: 截至第 1 期，服务仅履行 182 天（共 365 天），付款已达合同金额的 58%"),
 	)
 
 	r := current(t)

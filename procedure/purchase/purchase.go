@@ -254,7 +254,7 @@ var (
 				Said:    "通过",
 				Effect:  procedure.Forward,
 				Opinion: true,
-				After:   "须公开采购意向的，系统随即公开，期满后由街道发布采购公告",
+				After:   "须公开采购意向的，系统随即公开，公开期满后由街道发布采购公告",
 			},
 			sendBackOption("未通过，修改后再审"),
 		},
@@ -288,7 +288,7 @@ func declareToday() procedure.Procedure {
 			SealedToo: Signed,
 			Unsealed:  []string{Award.Name, Again.Name},
 			SealedWhy: "通知书已发出，采购不得撤销（" + lawBuy +
-				"第四十六条）。结果作废的，返回「确定供应商」或「重新采购」后可撤销；已签订的，请在合同页面解除。",
+				"第四十六条）。结果作废的，返回「确定供应商」或「重新采购」后可撤销；已签订合同的，请在合同页面解除。",
 			AbortHint: "已发布采购公告、尚未签订合同的，随即发布终止公告，您填写的理由将在公告中公开；已收取保证金的请退还。",
 		},
 		Displays: []procedure.Display{

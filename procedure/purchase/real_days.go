@@ -15,7 +15,7 @@ import (
 
 const (
 	codeRealDay = "purchase.real_day"
-	realDayHint = "代理机构已在此前发布的，请填写「实际办理日期」，法定期限从该日起算"
+	realDayHint = "代理机构此前已发布公告的，请填写「实际办理日期」，法定期限从该日起算"
 )
 
 func (f Form) hasAgency() bool { return f.Agency != (Agency{}) }
@@ -82,7 +82,7 @@ func (ch *checker) checkInvitationDay() {
 
 	f, reviews := ch.form, ReviewStages(ch.form)
 	if reviewed := ch.Days[reviews[len(reviews)-1].Name]; ch.Today.Before(reviewed) {
-		ch.Doubt(codeRealDay, "", "采购公告于%s发布，早于本系统审查通过的%s", ch.Today.Long(), reviewed.Long())
+		ch.Doubt(codeRealDay, "", "采购公告于%s发布，早于本系统记录的审查通过日期%s", ch.Today.Long(), reviewed.Long())
 	}
 
 	intended, least := cmp.Or(f.IntentOn, ch.Days[Intent]), int(ch.figure("intent"))

@@ -42,7 +42,7 @@ func TestARealDayBeforeTheBuyersApprovalIsDoubted(t *testing.T) {
 
 	checkRows(t, enteredLate, (*checker).checkInvitationDay,
 		when("reviewed that day", ended(Review.Name, "2026-10-12")),
-		when("reviewed later", ended(Review.Name, "2026-10-13"), "doubt purchase.real_day: 早于本系统审查通过"),
+		when("reviewed later", ended(Review.Name, "2026-10-13"), "doubt purchase.real_day: 早于本系统记录的审查通过日期"),
 		when("an intention in time", ended(Intent, "2026-09-12")),
 		when("a late intention", ended(Intent, "2026-09-13"), "doubt purchase.real_day: 不足 30 日"),
 	)

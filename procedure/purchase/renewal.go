@@ -193,7 +193,7 @@ func (ch *checker) checkRenewals() {
 			"仅内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）。符合的请在「服务期限」中勾选，否则请勿填写续签次数",
 			lawRenewal)
 	case !f.From.IsZero() && !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		ch.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算仅填写第一年，期限最迟至%s",
+		ch.Block("purchase.renewals", "until", "可续签的项目一年一签：服务期限和预算仅填写第一年，期限最迟至%s",
 			f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	default:
 		ch.checkChannelForAllYears()

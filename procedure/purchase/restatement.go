@@ -86,7 +86,7 @@ func SettleRestatements(h procedure.History, stage string, book *purchasing.Cont
 	switch restating := stage == purchasing.RestatementStage; {
 	case restating && len(texts) == 0:
 		return purchasing.BlockStage("前往台账冲销", "purchase.uncorrected",
-			"合同台账中无待记入办件的改动。验收、支付、结算登记有误的，请先在合同的「办理记录」中点击「冲销」，再重新登记。")
+			"合同台账中没有需要记入本办件的变更。验收、支付、结算登记有误的，请先在合同的「办理记录」中点击「冲销」，再重新登记。")
 	case restating:
 		return &purchasing.Settlement{Says: strings.Join(texts, "\n"), Covers: keys, Accepts: accepts}
 	case len(texts) > 0:

@@ -27,7 +27,7 @@ func CheckSigns(
 		})
 		switch {
 		case sign.Decision == purchasing.Colluded && out < 2:
-			found.Block(CodeSign, "signs", "认定串通的不得参加排名：%s中参与串通的各方，请%s并写明理由",
+			found.Block(CodeSign, "signs", "被认定串通的供应商不得参加排名：对%s中参与串通的各方，请%s并写明理由",
 				strings.Join(sign.Bidders, "、"), strike)
 		case sign.Decision.Title() == "" || strings.TrimSpace(sign.Reason) == "":
 			found.Add(undecided, CodeSign, "signs", "%s。请评审人员认定是否构成串通，并写明理由", sign.Text)

@@ -193,7 +193,7 @@ func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsRese
 	case followsReserve:
 		ch.Block("grant.order", "grants", "%s不得先于排名在前的项目获得资助。排名在前的项目不予资助的，须写明原因", grant.Name)
 	case grant.Fen < scored.Fen && why == "":
-		ch.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", grant.Name, rules.Yuan(scored.Fen))
+		ch.Block("grant.why", "grants", "%s的资助金额少于申请的 %s 元，请写明原因", grant.Name, rules.Yuan(scored.Fen))
 	case why == "" && winsTie && grants[i+1].Why == "":
 		ch.Doubt("grant.tie", "grants",
 			"第 %d 名与下一名的得分、申请金额均相同，且仅资助其中一家，但原因中未写明排序方式（抽签或评审人员议定）",

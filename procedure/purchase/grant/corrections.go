@@ -55,8 +55,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Trigger: terms,
 				Why:     callIsOut,
 				Basis:   basis,
-				Instead: "截止前，可在「" + Change.Title +
-					"」中说明或修改截止日期；其他情况请撤销本次征集，按正确的内容重新发起",
+				Instead: "申报截止前，可在「" + Change.Title +
+					"」中发布补充说明或修改截止日期；其他情况请撤销本次征集，按正确的内容重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"passed", "scores", "ranking"}, Once: published},

@@ -220,7 +220,7 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
 			k.recordFirstError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
-				k.findings.Block("purchase.documents", r.key, "%s须至少提供至%s（%s）。",
+				k.findings.Block("purchase.documents", r.key, "%s的提供期限不得早于%s结束（%s）。",
 					titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Article)
 			} else {
 				k.findings.Warn("purchase.documents", r.key,

@@ -59,7 +59,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	b.Note = fmt.Sprintf("%s：%s\n%s", challenge.About.Title(), challenge.Points, s.describeRuling())
 	answerBy, complainBy := complaintPeriod(challenge.Received, pack, cal)
 
-	period := fmt.Sprintf("质疑的答复期截至%s，投诉最迟在%s提起", answerBy.Long(), complainBy.Long())
+	period := fmt.Sprintf("质疑的答复期截至%s，投诉最迟须在%s提起", answerBy.Long(), complainBy.Long())
 	if f.raisedOn().After(complainBy) {
 		b.Findings.Warn("remedy.late", "received", "投诉已过期限：%s", period)
 	} else {

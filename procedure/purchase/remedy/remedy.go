@@ -121,7 +121,7 @@ var (
 		Name:       purchasing.LetterDismissal,
 		Title:      "答复不在质疑期内的来函",
 		Segment:    "答复",
-		Does:       "告知供应商质疑不在法定期限内；供应商可在供应商网页查看本意见",
+		Does:       "告知供应商质疑不在法定期限内；供应商可在供应商网页查看您的意见",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      legalBasis(lawProtests + "第十条、第十三条"),

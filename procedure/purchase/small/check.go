@@ -283,7 +283,7 @@ func (ch *checker) warnOfSimilarItems(own total) {
 		result = "达到采购限额"
 	}
 	similar := slices.DeleteFunc(t.with, func(number string) bool { return slices.Contains(own.with, number) })
-	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 与本次品目相近。如属同一品目，合计 %s 元，%s，品目名称须保持一致",
+	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的采购 %s 与本次品目相近。如属同一品目，合计 %s 元，%s，品目名称须保持一致",
 		purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
@@ -318,7 +318,7 @@ func (ch *checker) warnOfSameSupplier(own total) {
 	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 &&
 		TierOf(ch.Pack, dayFen).No > own.tier.No {
 		ch.Warn(rules.CodePurchaseSplit, "supplier",
-			"加上同日向%s购买的 %s，合计 %s 元，属于%s，请核对是否存在拆分采购",
+			"连同当日向%s购买的其他项目 %s，合计 %s 元，属于%s，请核对是否存在拆分采购",
 			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(ch.Pack, dayFen).name())
 	}
 
@@ -335,7 +335,7 @@ func (ch *checker) warnOfSameSupplier(own total) {
 	}
 
 	ch.Warn("small.same_supplier", "supplier",
-		"同一年度的 %s 也向%s购买，品目不同。如属同一类别，合计 %s 元，%s，品目名称须保持一致",
+		"同一年度另有采购 %s，供应商也是%s，但品目不同。如属同一类别，合计 %s 元，%s，品目名称须保持一致",
 		purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 

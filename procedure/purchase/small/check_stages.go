@@ -75,7 +75,7 @@ func (ch *checker) checkSigning() {
 
 	approved, _ := ch.totalOf(ch.Stored, f.Amount) // it was valid when it was stored
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
-		ch.Block(rules.CodePurchaseSplit, "from", "改为 %d 年开始，%s，超出批准的档次。请选择「%s」",
+		ch.Block(rules.CodePurchaseSplit, "from", "如改为 %d 年开始，%s，超出批准的档次。请选择「%s」",
 			f.From.Year, moved, revise.Label)
 	}
 }

@@ -30,7 +30,7 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 		when("into a full one", func(r *trial) {
 			r.From = r.From.AddMonths(3)
 			r.bought(r.Item, "东风商行", 297_000_00)
-		}, "block "+rules.CodePurchaseSplit+" from: 改为 2027 年开始"),
+		}, "block "+rules.CodePurchaseSplit+" from: 如改为 2027 年开始"),
 	)
 }
 

@@ -220,7 +220,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	case in.depth > 0 || len(l.When) > 0:
 		c.addFlaw("change", "随时发起的环节不得置于分支内，也不得设置条件")
 	case !isAnsweredByOnePerson || needsOtherLines:
-		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回、按全程时限或到期自动流转")
+		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回或到期自动流转，期限也不得选择「按全程时限」")
 	case s.Answer(procedure.Abandon) != nil ||
 		slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
 		c.addFlaw("change", "随时发起的环节不得由居民答复，答复代码也不得使用 %s", procedure.Abandon)
@@ -297,7 +297,7 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
 		e.addFlaw("change.amount",
-			"批准后，发起人可在此自行修改「%s」。请将本环节改为仅报告变更，并在其后添加环节，由他人更新该字段",
+			"批准后，发起人可在此自行修改「%s」。请取消本环节对该字段的更新，并在其后添加环节，由他人更新",
 			amount.Title)
 	}
 }

@@ -33,14 +33,14 @@ func (c *checker) checkForm() {
 			"居民提交的事项须由居民选择一个社区或街道，作为涉及的社区；仅适用于单个街道的事项除外")
 	}
 	if len(d.Discreet) > 0 && d.Public && d.ConcernedLevel() != procedure.Community {
-		c.addFlaw("form.concerned", "设置回避社区的事项，须由居民选择社区")
+		c.addFlaw("form.concerned", "设有「社区回避」的事项，须由居民选择社区")
 	}
 
 	c.checkFormTests(d.Discreet)
 	if slices.ContainsFunc(d.Discreet, func(t Test) bool {
 		return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != ""
 	}) {
-		c.addFlaw("when.value", "回避社区的条件仅可引用居民提交时填写的字段")
+		c.addFlaw("when.value", "「社区回避」的条件仅可引用居民提交时填写的字段")
 	}
 
 	for i, f := range d.Form {
@@ -168,7 +168,7 @@ func (c *checker) checkPrivacy(f Field) {
 			c.addFlaw("form.private", "身份证号码及含身份证号码或电话的表格须保密，请选择可查看的环节")
 		}
 		if f.Shared != "" {
-			c.addFlaw("form.private", "非保密字段无需设置「本人同意」")
+			c.addFlaw("form.private", "非保密字段无需设置「当事人同意」")
 		}
 		return
 	}
@@ -178,7 +178,7 @@ func (c *checker) checkPrivacy(f Field) {
 	}
 	tick := c.d.Field(f.Shared)
 	if f.Shared != "" && (tick == nil || tick.Type != procedure.FieldYes || tick.At != f.At) {
-		c.addFlaw("form.private", "用于征得本人同意的字段须为勾选字段，且在同一环节填写")
+		c.addFlaw("form.private", "用于征得当事人同意的字段须为勾选字段，且在同一环节填写")
 	}
 
 	for _, l := range c.d.Lines() {
@@ -194,7 +194,7 @@ func (c *checker) checkPrivacy(f Field) {
 			c.addFlaw("form.private", "本字段为保密字段，%s不得引用", c.d.displayName(l.Name))
 		case c.d.submitsForm(*l) && !c.d.inLane(l.Name) && !slices.Contains(f.Only, l.Name):
 			c.addFlaw("form.private", "%s需填表，可查看包括本字段在内的整张表单。请将该环节加入「查看范围」%s",
-				c.d.displayName(l.Name), textIf(l.connectionName() != "", "：仅跟进岗位可查看，外部系统仍无法查看"))
+				c.d.displayName(l.Name), textIf(l.connectionName() != "", "，加入后仅向跟进岗位开放，外部系统仍无法查看"))
 		}
 	}
 }

@@ -109,9 +109,9 @@ func (c *checker) checkFieldsAskedInLane(l Line, in listContext) {
 
 	switch {
 	case d.submitsForm(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
-		c.addFlaw("side.shared", "须多方答复的环节不得填表。如需分别填写，请改用同时办理或分单位办理")
+		c.addFlaw("side.shared", "多方办理的环节不得填表。如需分别填写，请改用同时办理或分单位办理")
 	case l.Ask.Corrects && (in.parallel || (len(asks) > 0 && d.inLane(l.Name))):
-		c.addFlaw("side.shared", "补正环节不得与其他环节同时办理，也不得设为每期各填一份")
+		c.addFlaw("side.shared", "补正环节不得与其他环节同时办理，也不得设为「每期分别填写」")
 	case slices.ContainsFunc(asks, isSharedPerSet):
 		c.addFlaw("form.private", "%s的保密字段不得设为经同意后解除保密", d.describeSets(l.Name))
 	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, isConfidentialFile):

@@ -201,7 +201,7 @@ func (c *checker) isDateField(field string) bool {
 func (c *checker) checkClockAct(a Act, in listContext, aside bool) {
 	switch {
 	case a.Clock == OwnClock && (!aside || a.Do == Start || a.Do == Stop):
-		c.addFlaw("clock.unknown", "原环节的期限仅可在「办后返回」期间暂停、恢复或延长")
+		c.addFlaw("clock.unknown", "原环节的期限仅可在「办理后返回」期间暂停、恢复或延长")
 	case a.Clock == OwnClock:
 	case c.d.Clock(a.Clock) == nil:
 		c.addFlaw("clock.unknown", "未找到该时限")
@@ -247,7 +247,7 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	case len(s.Within) > 0:
 		c.checkPeriods(s.Within)
 	case s.On != "" && (c.d.Clock(s.On) == nil || in.parallel):
-		c.addFlaw("clock.unknown", "该时限不存在，或不可用于同时办理的分支")
+		c.addFlaw("clock.unknown", "所选时限不存在，或本环节位于同时办理的分支内。请重新设置期限")
 	case s.Due != "" && !c.isDateField(s.Due):
 		c.addFlaw("wait.undated", "请选择日期字段作为办理期限")
 	}
@@ -322,10 +322,10 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	mayStepAside := hasPeriod && !returns && in.each == nil
 	switch {
 	case a.Aside && !(leadsToStage && mayStepAside):
-		c.addFlaw("then.aside", "「%s」：仅设有期限的环节可使用「办后返回」；目标环节须位于同一层级，且不得设置条件或再次转出",
+		c.addFlaw("then.aside", "「%s」：仅设有期限的环节可使用「办理后返回」；目标环节须位于同一层级，且不得设置条件或再次转出",
 			a.Label)
 	case a.Then == Back && !returns:
-		c.addFlaw("then.aside", "「%s」设为返回原环节，但无任何环节通过「办后返回」转入本环节", a.Label)
+		c.addFlaw("then.aside", "「%s」设为返回原环节，但无任何环节通过「办理后返回」转入本环节", a.Label)
 	case a.Then != Back:
 		c.checkTarget(a.Then, in)
 	}
@@ -361,7 +361,7 @@ func (c *checker) checkSigning(s *Stage) {
 	})
 	for _, a := range ordinary {
 		if a.Then != ordinary[0].Then || a.Names != nil || a.Aside || len(a.Clocks) > 0 {
-			c.addFlaw("sign", "须多方答复时，答复不得派单或调整时限，且仅会签中的「不同意」可跳转")
+			c.addFlaw("sign", "多方办理的环节，其答复不得派单或调整时限，且仅会签中的「不同意」可跳转")
 		}
 	}
 }

@@ -67,7 +67,7 @@ func (c *checker) checkRegisterReaders(e Entry) {
 		c.addFlaw("register.readers", "请选择台账的查看范围")
 	case c.d.recordsResidentData(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
 		c.addFlaw("register.readers",
-			"本台账含居民填写的非公示字段，系统已告知居民：仅可查看办件的人员有权查看。「查看范围」请选择「%s」",
+			"本台账含居民填写的非公示字段，系统已告知居民，这些内容仅向有权查看办件的人员开放。「查看范围」请选择「%s」",
 			readersWords[procedure.ReadersCase])
 	case (e.Readers == procedure.ReadersPosts) != (len(e.Posts) > 0):
 		c.addFlaw("register.readers", "向指定岗位开放的台账须选择岗位，其他台账不得选择")

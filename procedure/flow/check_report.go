@@ -122,7 +122,7 @@ func (c *checker) checkRevisingOrJoiningAnswer(line Line, in listContext, answer
 		c.addFlaw("answer.report", "「%s」：更正和并案仅适用于居民提交的事项，且不得用于会签、需填表的环节或分支",
 			answer.Label)
 	case effects > 1:
-		c.addFlaw("answer.report", "「%s」：更正、并案、派单、办后返回和居民答复，每个答复仅可设置其中一项", answer.Label)
+		c.addFlaw("answer.report", "「%s」：更正、并案、派单、办理后返回和居民答复，每个答复仅可设置其中一项", answer.Label)
 	case answer.Joins && answer.Then != line.Name:
 		c.addFlaw("answer.report", "「%s」：撤销并案后须返回本环节，「后续流转」请选择本环节", answer.Label)
 	}

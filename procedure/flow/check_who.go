@@ -38,7 +38,7 @@ func (c *checker) checkNamedHolders(w Who) {
 func (c *checker) checkSuperior(w Who) {
 	c.checkPlacedWho(w)
 	if len(w.Units) > 1 || w.Everyone || w.Role.IsOffice() {
-		c.addFlaw("seat.named", "超期上报对象须为单一单位的岗位或一名指定人员")
+		c.addFlaw("seat.named", "超期上报对象仅限一个单位的岗位或一名指定人员")
 	}
 }
 

@@ -101,7 +101,7 @@ func (d *Definition) listStatements() []statement {
 		"发起岗位",
 		joinWords(d.Starts, procedure.Role.Title),
 		textIf(d.Public, "居民"),
-		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的办件回避社区"),
+		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的办件，社区须回避"),
 	)
 
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)

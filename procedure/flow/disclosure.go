@@ -86,7 +86,7 @@ func (c *checker) warnOfDisclosures() {
 			"本字段%s保密的%s，%s%s，他人可能据此推知保密内容。无需公开的，请设置相同的「查看范围」；确需公开的，请告知填写人",
 			relation, QuoteTitles(x.Private), readers, c.d.describeOutlets(f))
 	}
-	c.at = Flaw{Message: "紧急事项和回避社区的条件"}
+	c.at = Flaw{Message: "紧急事项和社区回避的条件"}
 	for _, name := range namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...) {
 		if f := c.d.Field(name); f != nil && len(f.Only) > 0 {
 			c.addWarning("private.derived", "引用了保密字段「%s」，他人可从办件标题和流向推知其内容", f.Title)

@@ -200,7 +200,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 	if currentStage.Lapses(values) {
 		if slices.ContainsFunc(currentStage.OfferedAnswers(values), func(a Answer) bool { return a.Aside }) {
 			e.locateAtLine(line)
-			e.addFlaw("silence", "到期自动流转时，不得使用「办后返回」的答复，请为该答复添加条件")
+			e.addFlaw("silence", "到期自动流转时，不得使用设为「办理后返回」的答复，请为该答复添加条件")
 		}
 		if a := e.d.SilenceConsents(line.Name, values); a != nil {
 			e.locateAtLine(line)

@@ -262,7 +262,7 @@ func (e *explorer) checkRefusedUpdate(v verdict) {
 	for _, name := range slices.Concat(v.refusals, v.returns) {
 		e.locateAtLine(*e.d.Line(name))
 		e.addFlaw("change.refused",
-			"本环节不同意或退回后，%s更新的字段仍然生效。请将「更新字段」设在该变更的最终审批环节，此前的环节仅报告变更",
+			"本环节不同意或退回后，%s更新的字段仍然生效。请将「更新字段」设在该变更的最终审批环节，此前的环节仅填报变更情况",
 			e.d.displayName(v.update))
 	}
 }

@@ -192,7 +192,7 @@ func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 		own.Type == reflect.TypeFor[string]() &&
 		isOmittable(at.tag)
 	if (switched || n.ShortTag() == "!!bool") && !slices.Contains(r.names, n.Value) {
-		return lineError(n.Line, "%s 须为文本而非开关值，如不需要请删除；文本确为 %s 的，请加半角引号",
+		return lineError(n.Line, "%s 须为文本，不得为表示是或否的值，如不需要请删除；文本确为 %s 的，请加半角引号",
 			at.key, n.Value)
 	}
 

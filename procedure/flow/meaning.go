@@ -236,7 +236,7 @@ func (c *checker) checkMeaning(list []Line, i int, a Answer) {
 			"「%s」的含义为同意，但答复后办件即办结为「未通过」。请修改其「后续流转」或含义", a.Label)
 	case cosigned && decides && a.Answer != procedure.Object && means == MeansRefusal:
 		c.addMeaningFinding("refusal.uncounted",
-			"会签中「%s」未计为不同意，将被其他答复覆盖。请在其「设置」中勾选「会签」项", a.Label)
+			"会签中「%s」未计为不同意，将被其他答复覆盖。请在该答复的「设置」中勾选「会签」一栏", a.Label)
 	case cosigned && decides && a.Answer == procedure.Object && means != MeansRefusal && means != MeansReturn:
 		c.addMeaningFinding("answer.means", "会签中「%s」计为不同意，其含义须为不同意或退回", a.Label)
 	}

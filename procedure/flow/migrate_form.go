@@ -54,7 +54,7 @@ func (p *Published) Refit(
 		return Refit{Refusal: changedLanes}, nil
 	}
 	if from.Classify(raw).Discreet != to.Classify(raw).Discreet {
-		return Refit{Refusal: "新版修改了回避社区的条件"}, nil
+		return Refit{Refusal: "新版修改了社区回避的条件"}, nil
 	}
 
 	is, err := p.readAllFields(ctx, reads, form, who, now)

@@ -6,7 +6,7 @@ import "slices"
 // workflow has only those of a lane's values that the definition's steps used when the lane was answered. So a case
 // that has reached its lanes can move to a new version only if that has the same lane fields, and uses no more of them.
 
-const changedLanes = "本办件已到达同时办理、分单位办理或定期办理的步骤，新版修改或新引用了其中分别填写的字段"
+const changedLanes = "本办件已到达同时办理、分单位办理或定期办理的步骤，新版修改了其中分别填写的字段，或增加了对这些字段的引用"
 
 // sameLanes reports whether old and next have the same lane fields, and next reads no lane field that
 // old does not read.

@@ -123,7 +123,7 @@ func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Fla
 			c.addFlaw("order.cycle", "事项之间循环发起，无法办结：「%s」。请删除其中一处发起步骤",
 				strings.Join(names, "」→「"))
 		} else if above+1+chainDepth(opens, l.Open.Kind) > MaxNesting {
-			c.addFlaw("order.deep", "子办件最多嵌套 %d 层（含本事项的上层和下层）。请将其中一层子办件改为办理环节", MaxNesting)
+			c.addFlaw("order.deep", "子办件最多嵌套 %d 层（本事项的各级主办件和子办件均计入）。请将其中一层子办件改为办理环节", MaxNesting)
 		}
 	}
 

@@ -247,7 +247,7 @@ func (e *explorer) warnOfApprovingPayer(l Line, s state) {
 		l.Name,
 		s,
 		"pays.approver",
-		"仅付款岗位在"+e.d.displayName(approval.Name)+"表示同意，审批和付款可能由同一人完成",
+		"本办件仅经付款岗位在"+e.d.displayName(approval.Name)+"审批，审批和付款可能由同一人完成",
 		"请将付款交由其他岗位办理，或在此前添加其他岗位的审批环节",
 	)
 }

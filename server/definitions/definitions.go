@@ -348,7 +348,7 @@ func (s *Service) createDefinition(
 ) (*rest.Reply[DefinitionView], error) {
 	district := access.From(ctx).District
 	if district == "" {
-		return nil, procedure.Conflictf("definition.no_district", "事项按区管理，请由所属区的系统管理员设计。")
+		return nil, procedure.Conflictf("definition.no_district", "事项由各区分别管理，请联系相应区的系统管理员设置。")
 	}
 
 	text, err := s.chooseTemplate(ctx, district, in.Body.Template, in.Body.Format)

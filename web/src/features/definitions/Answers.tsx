@@ -114,7 +114,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                     label="答复下移"
                     onClick={i < s.answers.length - 1 ? () => rearrange(moved(s.answers, i, i + 1), i + 1) : undefined}
                   />
-                  <span className="muted">第一项为常规答复。</span>
+                  <span className="muted">请将通常使用的答复排在首位。</span>
                 </FormRow>
               </div>
             ) : (
@@ -160,7 +160,7 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
       {isCosigned(stage) && (
         <FormRow lead="会签">
           <CheckField
-            label={stage.sign === "quorum" ? "该答复计为一票不同意" : "任一方作出该答复即为不同意"}
+            label={stage.sign === "quorum" ? "该答复计为不同意票" : "任一方作出该答复即为不同意"}
             value={a.answer === refusal}
             onChange={(is) => edit((old) => withRefusal(old, at.name, is ? a.answer : undefined))}
           />
@@ -183,12 +183,12 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
           onChange={(said) => put({ said })}
         />
       </FormRow>
-      <FormRow lead="可选条件">
+      <FormRow lead="适用条件">
         <Conditions always="始终可选" value={a.when} onChange={(when) => put({ when })} />
       </FormRow>
       <NamingInput value={a.names} onChange={(names) => put({ names })} />
       {(toStage || a.aside) && (
-        <FormRow lead="办后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
+        <FormRow lead="办理后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
           <CheckField label="目标环节办理后返回，本环节继续计时" value={a.aside} onChange={(aside) => put({ aside })} />
         </FormRow>
       )}

@@ -39,7 +39,7 @@ export function Basics() {
           <TextField label="办理时长" value={d.duration} maxLength={120} onChange={(duration) => put({ duration })} />
         </FormRow>
         {(d.retained || d.form.some((f) => f.only?.length)) && (
-          <FormRow lead="长期保存" hint="保密字段在办结后到期删除。如需长期保存，请写明依据，仅适用于此后发起的办件。">
+          <FormRow lead="长期保存" hint="办结后，保密字段于保存期满时删除。如需长期保存，请写明依据，仅对新办件生效。">
             <TextField
               label="保密字段长期保存的依据"
               value={d.retained}
@@ -104,7 +104,7 @@ export function Basics() {
           />
         </FormRow>
         {(d.public || Boolean(d.discreet?.length)) && (
-          <FormRow lead="回避社区" hint="符合条件的办件（如投诉）由区级直接登记，社区仅在承办时可查看。">
+          <FormRow lead="社区回避" hint="符合条件的办件（如投诉）由区级直接登记，社区仅在承办时可查看。">
             <Conditions
               always="居民提交的办件，所在社区均可查看"
               subjects={subjectsOf(d).filter((o) =>
@@ -141,7 +141,7 @@ export function Basics() {
           <SelectField
             label="可暂停计时的岗位"
             value={d.pauses}
-            options={[{ value: "", label: "不另设岗位" }, ...postOptions(posts)]}
+            options={[{ value: "", label: "不另行指定岗位" }, ...postOptions(posts)]}
             onChange={(pauses) => put({ pauses })}
           />
         </FormRow>

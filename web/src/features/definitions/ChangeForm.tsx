@@ -17,7 +17,7 @@ export function Starters({ value: s, onChange }: Editing<Stage>) {
   return (
     <FormRow
       lead="其他发起人"
-      hint="转入执行后，所列岗位可随时在办件页发起本环节，常规流程不经过本环节。用于撤销办件的答复，在批准前也可使用。"
+      hint="转入执行后，所列岗位可随时在办件页发起本环节，常规流程不经过本环节。其中撤销办件的答复，批准前也可使用。"
     >
       {also.map((who, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a post has nothing but its place
@@ -46,7 +46,7 @@ export function Updates({ value: s, onChange, at }: Props) {
     <FormRow lead="更新字段" hint="所选字段更新后，相关金额自动重新计算；周岁计算至办理当日。">
       <MultiSelectField
         label="需更新的字段"
-        placeholder="不更新"
+        placeholder="未选择（不更新任何字段）"
         value={s.updates}
         options={fieldOptions(fields)}
         onChange={(updates) => onChange({ ...s, updates })}

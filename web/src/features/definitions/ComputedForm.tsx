@@ -33,7 +33,7 @@ const hints: Record<Method, string> = {
   product: "尾数舍去，不进位。",
   quotient: "尾数舍去，不进位。除数为 0 时无法计算。",
   bands: "自上而下匹配，适用首个符合条件的档次。",
-  age: "计算至发起当日，生日当日即满周岁。如有最低受理年龄，请在下方「限制、条件、保密」中填写「下限」。",
+  age: "计算至发起当日，生日当日即满周岁。如有最低受理年龄，请在下方「限制、条件和保密设置」中填写「下限」。",
   cases:
     "统计全区本事项在办及已通过的办件，不含本办件及已撤回、未通过、不予受理的办件，结果不向居民显示。如需拦截重复申请，请在办理步骤中添加条件：本字段达到 1。",
   after: "按自然日计算，遇节假日不顺延。",
@@ -193,7 +193,7 @@ function Sources({ field, value: c, onChange }: Props) {
               <span>其他匹配字段</span>
               <MultiSelectField
                 label="须一致的单选字段"
-                placeholder="不要求"
+                placeholder="无"
                 value={others}
                 options={options(1)}
                 onChange={(same) => onChange({ ...c, of: [first, ...same] })}

@@ -118,7 +118,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         />
       </FormRow>
       <More
-        title="限制、条件、保密"
+        title="限制、条件和保密设置"
         used={
           f.least ||
           f.most ||
@@ -200,7 +200,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
           />
         </FormRow>
         {(f.shared || (Boolean(f.only?.length) && ticks.length > 0)) && (
-          <FormRow lead="本人同意">
+          <FormRow lead="当事人同意">
             <SelectField
               label="解除保密的勾选项"
               value={f.shared}

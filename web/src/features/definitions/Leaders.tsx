@@ -24,7 +24,7 @@ export function Leaders({ value: who, onChange }: Editing<Who>) {
   }
   const put = (next: Leader[]) => onChange({ ...who, leaders: next.length > 0 ? next : undefined });
   return (
-    <FormRow lead="分工" hint={leaders.length > 0 && "发起人的岗位未列出时，本环节岗位的人员均可办理。"}>
+    <FormRow lead="分工" hint={leaders.length > 0 && "发起人的岗位未指定分管领导时，本环节岗位的人员均可办理。"}>
       {leaders.map((leader, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a leader who is not chosen yet has nothing but his place
         <Part key={i}>

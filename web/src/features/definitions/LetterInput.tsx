@@ -15,7 +15,7 @@ export function LetterInput({ value: letter, onChange, at }: Editing<Letter> & {
   const { d, proof } = useEditor();
   const filled = proof?.words.find((w) => w.line === at.name)?.letter;
   const issue = letter && filled && { ...filled, ...letter };
-  const signs = `由作出决定的单位落款。${d.public ? "居民可凭查询码查看、打印。救济途径与事项名称、编号前缀在同一页面设置。" : ""}`;
+  const signs = `由作出决定的单位落款。${d.public ? "居民可凭查询码查看、打印。救济途径请在填写编号前缀的页面中设置。" : ""}`;
   return (
     <>
       <FormRow lead="文书" hint={letter && signs}>

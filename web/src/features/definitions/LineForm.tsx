@@ -199,7 +199,7 @@ function EveryForm({ value: e, onChange }: Of<"every">) {
         <span>次</span>
       </FormRow>
       <FormRow
-        lead="填写"
+        lead="填写方式"
         hint={e.separate ? "各期填写内容均保留，数字和金额自动合计。" : "后一期填写的内容覆盖前一期。"}
       >
         <CheckField label="每期分别填写" value={e.separate} onChange={(separate) => onChange({ ...e, separate })} />

@@ -74,7 +74,7 @@ function HearingInput({ at, value: h, onChange }: Editing<Hearing> & { at: Place
           <SelectField
             label="异议成立时不予批准"
             value={h.refuses}
-            options={[{ value: "", label: "不允许直接办结" }, ...lineOptions(d, endings)]}
+            options={[{ value: "", label: "未选择（不可直接办结）" }, ...lineOptions(d, endings)]}
             onChange={(to) => onChange({ ...h, refuses: to || undefined })}
           />
         </FormRow>

@@ -15,7 +15,7 @@ import { WhoInput } from "./WhoInput";
 type Props = Editing<Open> & { at: Placed };
 
 const hints: Record<string, string | undefined> = {
-  consent: "业主大会议事规则、管理规约和业委会人选也适用本表决。参加人数和同意人数可在后续文本及条件中引用。",
+  consent: "表决业主大会议事规则、管理规约和业委会人选，也请选择本项。参加人数和同意人数可在后续文本及条件中引用。",
   election: "本事项为居民委员会换届选举。业主委员会选举请使用「业主表决」。",
 };
 

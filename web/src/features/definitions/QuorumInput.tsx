@@ -17,7 +17,7 @@ const ways = optionsOf({
   share: "其他比例",
   count: "最低票数",
 });
-const bounds = optionsOf({ from: "以上（含）", over: "以上（不含）" });
+const bounds = optionsOf({ from: "以上（含本数）", over: "以上（不含本数）" });
 
 /** Edits how many of the people who are asked in a stage must agree. */
 export function QuorumInput({ value: { count, share }, onChange }: Editing<Quorum>) {

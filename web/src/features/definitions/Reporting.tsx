@@ -57,7 +57,7 @@ export function ReportingBasics() {
       {(d.public || d.triage) && (
         <FormRow
           lead="待分派"
-          hint="首个环节可更正的字段，热线转入时可暂不填写。系统将自动勾选所选标记，交由该环节补填。"
+          hint="热线转入时，可暂不填写首个环节能够更正的字段。系统将勾选此处的标记字段，并交该环节补填。"
         >
           <SelectField
             label="待分派标记字段"
@@ -115,7 +115,7 @@ export function ReportingAnswer({ value: a, onChange, stage }: Editing<Answer> &
       <FormRow lead="更正" hint="居民选择有误时，办理人可通过该答复更正，办件从「后续流转」指定的步骤继续办理。">
         <MultiSelectField
           label="可更正的字段"
-          placeholder="不更正字段"
+          placeholder="未选择（不允许更正）"
           value={a.revises}
           options={fieldOptions(revisable)}
           onChange={(revises) => onChange({ ...(a.then ? a : withTarget(a, stage)), revises })}

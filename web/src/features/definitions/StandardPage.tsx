@@ -23,7 +23,7 @@ interface Props {
 
 function CaseLine({ row }: { row: Schemas["StandardCase"] }) {
   if (!row.title) {
-    return <span>{row.case}（尚未流转至您）</span>;
+    return <span>{row.case}（尚未流转至您处）</span>;
   }
   return (
     <span>

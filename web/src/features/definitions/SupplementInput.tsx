@@ -47,7 +47,7 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
               onChange={(within) => put({ ...supplement, within })}
             />
           </FormRow>
-          <FormRow lead="补正后流转" hint="如补正修改了已审批的金额或条件所引用的字段，办件一律从相应环节重新办理。">
+          <FormRow lead="补正后流转" hint="补正涉及已审批的金额或条件中引用的字段时，办件一律从相应环节重新办理。">
             <SelectField
               label="补正后返回的环节"
               value={supplement.then}

@@ -35,7 +35,7 @@ export function CallForm({ value: c, onChange }: Editing<NonNullable<Line["call"
         <TextField label="步骤名称" value={c.title} maxLength={20} onChange={(title) => onChange({ ...c, title })} />
       </FormRow>
       <ConnectionInput use="sends" value={c.connection} onChange={(connection) => onChange({ ...c, connection })} />
-      <FormRow lead="发送" hint="办件编号始终发送，未选字段及上传的材料不发送。">
+      <FormRow lead="发送内容" hint="办件编号始终发送，未选字段及上传的材料不发送。">
         <MultiSelectField
           label="发送的字段"
           placeholder="仅发送办件编号"
@@ -78,7 +78,7 @@ export function SystemInput({ value: s, onChange, at }: Editing<Stage> & { at: P
 export function SystemCodes({ stage, at }: { stage: Stage; at: Placed }) {
   const fields = useEditor().d.form.filter((f) => f.at === at.name && !f.computed);
   return (
-    <FormRow lead="代码" hint="对方系统答复时须使用这些代码，请提供给对方技术人员。">
+    <FormRow lead="对接代码" hint="对方系统答复时须使用这些代码，请提供给对方技术人员。">
       <span>
         答复：{stage.answers.map((a) => `${a.label} ${a.answer}`).join("，")}
         {fields.length > 0 && `。字段：${fields.map((f) => `${f.title} ${f.name}`).join("，")}`}

@@ -33,7 +33,7 @@ export function WaiverInput({ value: l, onChange }: Editing<Line>) {
   }
   return (
     <More title="本环节意见仅供参考" used={l.nonbinding}>
-      <FormRow lead="原因" hint="未填写原因时，本环节不同意或未通过，办件即不得批准，除非该意见被推翻。">
+      <FormRow lead="原因" hint="未填写原因时，本环节不同意或未通过的办件不得批准，该意见被推翻的除外。">
         <TextField
           label="意见仅供参考的原因"
           value={l.nonbinding}

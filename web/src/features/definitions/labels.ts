@@ -51,7 +51,7 @@ export function titleOf(d: Definition, l: Line): string {
     [l.call, l.call?.title || "发送至外部系统"],
     [l.issue, `出具文书：${l.issue?.title.replace(/\{[^}]*\}/g, "…").slice(0, 14)}`],
     [l.wait, `等待：${l.wait?.title}`],
-    [l.side, "并行办理"],
+    [l.side, "同时办理"],
     [l.each, "各单位分别办理"],
     [l.every, "定期办理"],
     [l.enter, "记入台账"],
@@ -108,7 +108,7 @@ export function conditionOptions(d: Definition, name: string): Option[] {
     return field.type === "yes"
       ? [{ value: "yes", label: "已勾选" }]
       : [
-          ...[...groups].map((value) => ({ value, label: `${value}（整类）` })),
+          ...[...groups].map((value) => ({ value, label: `${value}（该类全部选项）` })),
           ...choices.map((c) => ({ value: c.title, label: c.title })),
         ];
   }

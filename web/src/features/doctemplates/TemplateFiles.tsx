@@ -111,7 +111,7 @@ function Review({ of: { word_only, notes } }: { of: Awaited<ReturnType<typeof ch
   return (
     <ul aria-label="注意事项">
       {word_only && (
-        <li>此类文书须下载 Word 文件后打印，文件格式不受影响。网页无法准确显示：{word_only.join("；")}。</li>
+        <li>此类文书须下载 Word 文件后打印，文件格式不受影响。网页无法准确显示的内容：{word_only.join("；")}。</li>
       )}
       {notes?.map((note) => (
         <li key={note}>{note}</li>

@@ -41,7 +41,7 @@ export function Preview({ query, stale }: Props) {
               <span className="pre">{sample.text}</span>
               <span className="template-link">打开办件</span>
             </Channel>
-            <Channel name="机器人（Markdown，标记符号转为全角）">
+            <Channel name="机器人（Markdown 格式，特殊符号显示为全角）">
               <span className="pre">{sample.markdown}</span>
             </Channel>
             <Channel name={`短信（${[...sample.sms].length} 字）`}>

@@ -48,4 +48,4 @@ export function refusedParts(error: unknown): Partial<Record<Part, string>> {
 }
 
 /** What the three samples of a preview are, in the order of the server. */
-export const sampleNames = ["完整内容示例", "最简内容示例", "名称含标记符号"] as const;
+export const sampleNames = ["完整内容示例", "最简内容示例", "特殊符号示例"] as const;

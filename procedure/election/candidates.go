@@ -196,7 +196,7 @@ func (ch *checker) checkBarredWinners(h *history) {
 
 	for _, name := range h.recorded.Barred {
 		if !electing.HasName(ch.form.Barred, name) {
-			ch.Block("election.barred", "barred", "%s的当选已公告无效，请保留在名单中，并在其后添加本次的人员", name)
+			ch.Block("election.barred", "barred", "%s的当选已公告无效，请保留在名单中，并在其后添加本次当选无效的人员", name)
 		}
 	}
 

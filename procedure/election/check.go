@@ -58,7 +58,7 @@ func (k *planner) checkDays() {
 	decision, nominees := k.milestone("decision"), k.milestone("nominees")
 	if decision.Day.After(nominees.Day) {
 		k.Warn("election.objections_open", "decision",
-			"选民名单申诉可能至%s方能处理完毕，而被提名人名单于%s公布，建议提前公布选民名单。",
+			"选民名单申诉可能到%s才能处理完毕，而被提名人名单于%s公布，建议提前公布选民名单。",
 			k.formatDay(decision.Day), k.formatDay(nominees.Day))
 	}
 }

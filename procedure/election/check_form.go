@@ -140,7 +140,7 @@ func (ch *checker) checkNominees(people []Person) {
 		switch {
 		case p.By == ByVoters && p.Signed < ch.figures["nominators"]:
 			ch.Block("election.nominators", ch.form.personCell(p, "signed"),
-				"%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）",
+				"%s由 %d 名选民联合提名，人数不足：须有 %d 名以上（%s第十八条）",
 				p.Name, p.Signed, ch.figures["nominators"], electing.LawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
 			ch.Block("form.required", ch.form.personCell(p, "by"), "请选择%s的提名方式", p.Name)

@@ -192,7 +192,7 @@ func TestCheck(t *testing.T) {
 			stage:  Nomination,
 			change: func(f *Form) { f.People[0].By, f.People[0].Signed = ByVoters, 9 },
 			code:   "election.nominators",
-			says:   "须 10 名以上",
+			says:   "须有 10 名以上",
 		},
 		"stands for two offices": {
 			stage:  Nomination,

@@ -184,7 +184,7 @@ func peopleFinals() []procedure.Final {
 			Why:     "不再参选和恢复为候选人的人员均已公告",
 			Basis:   PlatformBasis("撤销登记须同时恢复候选人和选票"),
 			Instead: "请办理「" + Renomination.Title + "」「" + StandDown.Title + "」或「" + EarlyLeave.Title +
-				"」：误登记的在“撤销误登记”中选择，遗漏的登记为退出；已投票且影响结果的，请发起「选举结果申诉」",
+				"」：误登记的人员请在“撤销误登记”中选择，漏登记的人员请登记为退出；已投票且影响结果的，请发起「选举结果申诉」",
 		},
 		{
 			Trigger: procedure.Trigger{

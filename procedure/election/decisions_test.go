@@ -121,7 +121,7 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 	c.expect(Disqualify, revoking, "warn election.unfit checks 主甲在",
 		"warn election.reinstated checks 仍为候选人，递补的主丙不再是候选人")
 	c.submit(Disqualify, revoking).expectNotice(NoticeDisqualified, "予以撤销：主甲\n不再递补：主丙\n主任（应选 1 人）：主甲、主乙")
-	assert.Contains(t, c.reviewText(), "主丙 原候选人恢复，不再递补")
+	assert.Contains(t, c.reviewText(), "主丙 原候选人恢复参选，不再递补")
 	c.submit(Disqualify, failing("委丙", "")).expectNotice(NoticeDisqualified, "随即补充提名")
 }
 

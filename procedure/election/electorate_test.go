@@ -143,8 +143,8 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	const ten = "一 二 三 四 五 六 七 八 九 十"
 	c.expect(Nomination, signed(ByVoters, 10, ten))
 	c.expect(Nomination, signed(ByVoters, 11, ten+" 一"), "block election.nominators people “一”重复")
-	c.expect(Nomination, signed(ByVoters, 10, "一"), "block election.nominators people 已列出 1 位")
-	c.expect(Nomination, signed(ByParty, 10, ten), "block election.nominators people 已列出 10 位")
+	c.expect(Nomination, signed(ByVoters, 10, "一"), "block election.nominators people 列出 1 位")
+	c.expect(Nomination, signed(ByParty, 10, ten), "block election.nominators people 列出 10 位")
 	c.expect(Nomination, first(func(p *Person) { p.Sex = "" }), "block form.required people.0.sex 主甲的性别")
 }
 
@@ -219,7 +219,7 @@ func TestStations_EachGroupVotesAtOne(t *testing.T) {
 	c.expect(Place, stations(""))
 	c.expect(Place, stations("1组", ""))
 	c.expect(Place, stations("1组", "2组 3组"))
-	c.expect(Place, stations("", ""), warn+"未选择各投票站的居民小组")
+	c.expect(Place, stations("", ""), warn+"未为各投票站指定居民小组")
 	c.expect(Place, stations("1组 2组 3组", ""), warn+"2号站无选民")
 	c.expect(Place, stations("1组", "1组 2组 3组"), block+"“1组”重复选择")
 	c.expect(Place, stations("1组 2组"), block+"3组尚未分配投票站")
@@ -244,7 +244,7 @@ func TestStations_AMobileBoxServesNamedVotersOnce(t *testing.T) {
 	const block = "block election.mobile_voter stations "
 	c.expect(Place, box(0, "李明 王芳（00001）"))
 	c.expect(Place, box(2, ""))
-	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 流动投票人数为 2 人，其中 1 人尚未指定具体选民")
+	c.expect(Place, box(2, "李明"), "warn election.mobile_voter stations 流动投票人数为 2 人，其中 1 人尚未登记姓名")
 	c.expect(Place, box(0, "王芳"), block+"有 2 位王芳")
 	c.expect(Place, box(0, "路人"), block+"未找到路人")
 	c.expect(Place, box(0, "李明 李明（00003）"), block+"重复选择")

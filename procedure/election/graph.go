@@ -73,7 +73,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 	place := graph.Step(Place).When("有变更或改期时", nil)
 	proxies := graph.Step(Proxies).When("有新增委托时", withProxies)
 	if p.Differences.Has(ArrangementsByTask) {
-		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("居民代表选举的除外", withProxies)
+		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("由居民代表选举的除外", withProxies)
 	}
 
 	writeIns := graph.Step(WriteInVetting).When("另选人当选时", nil).If("名额未选满", Arrange.Name)
@@ -106,7 +106,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 			On(procedure.Object, Count.Name).
 			If("投票人数不足", NewDay.Name).
 			If("名额未选满", Arrange.Name),
-		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
+		graph.Step(NewDay).Exception().Then(Place.Name).If("选民名单须重新核实", Roll.Name).For(hasRoll),
 		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
 		graph.Wait(WaitNextBallot, "等待再次投票").Exception().Then(Count.Name).If("无法如期举行", Arrange.Name),
 		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll,

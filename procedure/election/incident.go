@@ -113,7 +113,7 @@ var (
 		"因未查到相关规定，由居民选举委员会当场封存、记录并报告，等待处理决定",
 		[]string{"boxes", "every_box", "seal"},
 		[]string{Count.Name, PollRuling.Name, WaitStationPoll},
-		"仅可在投票开始后、提交监票前中止投票。投票日前需改期的，请变更投票日期；正在监票的，请先由监票人要求重新清点",
+		"仅可在投票开始后、提交监票人确认前中止投票。投票日前需改期的，请变更投票日期；正在监票的，请先由监票人要求重新清点",
 	)
 	VoidBox = incidentStage(
 		electing.VoidBox,

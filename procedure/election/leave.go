@@ -261,7 +261,7 @@ func (f Form) departureRows(c candidateChanges) blocks.Body {
 		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(c.leftBefore, f.Died))),
 		blocks.NamesRow("去世", except(f.Died, c.leftBefore)),
 		blocks.NamesRow("此前登记有误，现予撤销，其得票仍作为当选依据", c.reinstated),
-		blocks.NamesRow("此前登记有误，现予撤销；选票不作修改，最近一次投票的另选得票仍作为当选依据", c.reinstatedStruck))
+		blocks.NamesRow("此前登记有误，现予撤销；选票不作修改，其在最近一次投票中作为另选人的得票仍作为当选依据", c.reinstatedStruck))
 }
 
 // cancellationText returns the sentence that the latest LateLeave has cancelled an announced ballot, or "".

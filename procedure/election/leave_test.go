@@ -133,7 +133,7 @@ func TestLateLeave_TakesBackTheDeathOfSomebodyWhoIsOffTheBallot(t *testing.T) {
 	c := newCase(t).listedWithReserves().submit(StandDown, dying("主甲")).elect(nil)
 	c.expect(LateLeave, reinstating("主甲"), "warn election.reinstated reinstated 主甲不在选票上")
 	c.submit(LateLeave, reinstating("主甲"))
-	assert.Equal(t, "此前登记有误，现予撤销；选票不作修改，最近一次投票的另选得票仍作为当选依据：主甲", c.notice(NoticeRetired))
+	assert.Equal(t, "此前登记有误，现予撤销；选票不作修改，其在最近一次投票中作为另选人的得票仍作为当选依据：主甲", c.notice(NoticeRetired))
 	assert.Equal(t, list("主甲"), c.stored().Withdrawn, "the ballot stays as it was printed")
 	assert.Empty(t, c.choices("reinstatable"))
 }

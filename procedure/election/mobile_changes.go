@@ -88,7 +88,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 				"请保留%s原有的选民：已除名的不再计入人数，能够到场的可直接到投票站领票", is.Name)
 		}
 		if is.Mobile > ch.form.Voters {
-			ch.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, ch.form.Voters)
+			ch.Block(codeMobileVoter, "stations", "%s的人数不得多于选民名单上的 %d 人", is.Name, ch.form.Voters)
 		}
 	}
 

@@ -35,7 +35,7 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 		names = append(names, s.Voters...)
 		unnamed := s.Mobile - int64(len(s.Voters))
 		if unnamed > 0 && len(s.Voters) > 0 && ch.stage != AddMobileVoters.Name {
-			ch.Warn(codeMobileVoter, "stations", "%s的流动投票人数为 %d 人，其中 %d 人尚未指定具体选民", s.Name, s.Mobile, unnamed)
+			ch.Warn(codeMobileVoter, "stations", "%s的流动投票人数为 %d 人，其中 %d 人尚未登记姓名", s.Name, s.Mobile, unnamed)
 		}
 	}
 

@@ -22,7 +22,7 @@ func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 	ch.form.Died, ch.form.Retired = except(ch.form.Died, names), except(ch.form.Retired, names)
 	deriveList(ch, "retired", ch.form.Retired)
 	ch.setLeavers(except(ch.form.Withdrawn, union(ch.form.Died, name)))
-	then := "可以按得票成为候选人"
+	then := "该人员可以按得票成为候选人"
 
 	at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.isAmong(names) })
 	if at >= 0 && !h.decided && indexOfPerson(ch.form.People, h.vetted[at]) < 0 {

@@ -24,7 +24,7 @@ func (ch *checker) checkParticulars(p Person) {
 		}
 	}
 	if n := int64(len(p.Nominators)); n > 0 && (p.By != ByVoters || n != p.Signed) {
-		ch.Block("election.nominators", "people", "%s已列出 %d 位联名的选民：提名方式应为选民联合，联名人数应为 %[2]d",
+		ch.Block("election.nominators", "people", "已为%s列出 %d 位联名提名的选民：提名方式应为选民联合，联名人数应为 %[2]d",
 			p.Name, n)
 	}
 }

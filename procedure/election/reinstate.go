@@ -25,7 +25,7 @@ func (ch *checker) reinstate(h *history) {
 		ch.Block(
 			"election.reinstated",
 			"reinstated",
-			"%s的登记无法在此撤销。可撤销的人员：%s。尚未发放选票的，请办理「发票前候选人变动」；投票日前登记退出的人员，其另选得票仍作为当选依据，无需撤销。"+
+			"%s的登记无法在此撤销。可撤销的人员：%s。尚未发放选票的，请办理「发票前候选人变动」；投票日前登记退出的人员，其作为另选人的得票仍作为当选依据，无需撤销。"+
 				"登记错误影响结果的，请发起「选举结果申诉」，重新选举时该人员可再次被提名",
 			strings.Join(wrong, "、"),
 			cmp.Or(strings.Join(possible, "、"), "无"),
@@ -45,7 +45,7 @@ func (ch *checker) reinstate(h *history) {
 	}
 	if len(offBallot) > 0 {
 		ch.Warn("election.reinstated", "reinstated",
-			"%s不在选票上，撤销后也不再列为候选人，最近一次投票的另选得票仍作为当选依据。尚未发放选票的，请改办「发票前候选人变动」；影响结果的，请发起「选举结果申诉」",
+			"%s不在选票上，撤销后也不再列为候选人，其在最近一次投票中作为另选人的得票仍作为当选依据。尚未发放选票的，请改办「发票前候选人变动」；影响结果的，请发起「选举结果申诉」",
 			strings.Join(offBallot, "、"))
 	}
 }

@@ -42,7 +42,7 @@ var removalLabels = map[removalGround]string{
 	removedByReturn:           "街道退回后更换",
 	removedByPreselection:     "预选落选",
 	removedByDisqualification: "街道取消资格",
-	removedByRestoration:      "原候选人恢复，不再递补",
+	removedByRestoration:      "原候选人恢复参选，不再递补",
 	removedByVoiding:          "当选无效",
 	removedByStriking:         electing.StruckGround,
 	removedByCorrection:       "登记有误，已更正",

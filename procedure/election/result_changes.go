@@ -25,7 +25,7 @@ func (h Heading) ReopeningNotice(ballot int, ordered, used bool) procedure.Poste
 	}
 	text += "经监票人确认后重新公布结果。已公布但尚未开始的再次投票暂不举行，仍需举行的另行公告。"
 	if used {
-		text += "此后已进行的投票暂时封存：结果不变的仍然有效，结果改变的作废。"
+		text += "已举行的后续投票暂时封存：本次结果不变的，后续投票仍然有效；结果改变的，后续投票作废。"
 	}
 	return h.streetNotice(electing.NoticeReopened, subject, text)
 }
@@ -179,7 +179,7 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 		return "妇女的当选无效后，须留出一个妇女名额（" + electing.LawCommittee + "第八条）"
 	}
 
-	return "此前的退出、去世或当选无效有误，撤销后按得票重新确定"
+	return "此前登记的退出、去世或当选无效有误，撤销后按得票重新确定"
 }
 
 // warnOfQuotaSeat warns, naming the member who is affected, if voiding a winner's election leaves no woman and so

@@ -154,7 +154,7 @@ func (ch *checker) checkSuccessor(h *history, p Person, free bool) {
 	switch at := indexOfPerson(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
 		ch.Block("election.successor", "people",
-			"%s不是通过资格审查的%s人选，不得递补（%s第十八条）。无人递补的照常提交，随后补充提名",
+			"%s不是通过资格审查的%s人选，不得递补（%s第十八条）。无人可递补的，请直接提交，随后补充提名",
 			p.Name, p.Office.Label(), electing.LawCommittee)
 	case p.isAmong(h.withdrawn):
 		ch.Block("election.successor", "people", "%s已退出，不得递补。登记有误的，请在“撤销误登记”中选择该人员", p.Name)

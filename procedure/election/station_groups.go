@@ -30,7 +30,7 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	if len(named) == 0 {
 		if len(groups) > 1 {
 			ch.Warn(codeStationGroups, "stations",
-				"未选择各投票站的居民小组：各站登记册均须列出全部选民，且无法核查跨站重复领票")
+				"未为各投票站指定居民小组：各站登记册均须列出全部选民，且无法核查跨站重复领票")
 		}
 		return nil
 	}

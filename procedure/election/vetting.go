@@ -45,7 +45,7 @@ var WriteInVetting = asVettingStage(procedure.Stage{
 	Name:        "write_in_vetting",
 	Title:       "另选人资格复核",
 	Segment:     "交接",
-	Does:        "审查经另选当选人员的资格",
+	Does:        "审查候选人以外的当选人（另选人）的资格",
 	Undated:     "须在备案前办结",
 	Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
 	Seat:        street,

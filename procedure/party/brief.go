@@ -150,7 +150,7 @@ func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices 
 		result := "委员"
 		switch {
 		case indexOfName(f.Unseated, v.Name) >= 0:
-			result = "当选后变动"
+			result = "当选后不列入委员会"
 		case indexOfName(elected, v.Name) < 0:
 			result = "未当选"
 		case withOffices && indexOfName([]string{f.Secretary}, v.Name) >= 0:

@@ -26,11 +26,11 @@ var flowchart = graph.New(
 	graph.Wait(NoticeCandidates, "人选公示"),
 	graph.Step(Disqualify).By(superior).WhenNeeded(),
 
-	graph.Step(Assembly).If("须认定", Base.Name).For(enteredOnce),
+	graph.Step(Assembly).If("须认定是否当选", Base.Name).For(enteredOnce),
 	graph.Step(Recheck).By(superior).
 		Only(enteredTwice).
 		Maybe().On(procedure.Object, Assembly.Name).
-		If("须认定", Base.Name),
+		If("须认定是否当选", Base.Name),
 	graph.Step(Base).By(superior).Exception().If("票数相同", Runoff.Name).If("无人当选", Assembly.Name).
 		If("有缺额", Refill.Name).For(refills),
 	graph.Step(Refill).Only(refills).Exception().If("复核", RunoffRecheck.Name),

@@ -154,7 +154,7 @@ func (ch *checker) refuseVotesForLeavers() bool {
 	for _, v := range slices.Concat(ch.form.Votes, ch.form.More) {
 		if indexOfName(ch.form.droppedOut(), v.Name) >= 0 {
 			ch.Block("party.leaver", "votes",
-				"%s已不再是候选人，得票不计，请删除该行。变动登记有误的，请街道党工委在「候选人变动」中取消",
+				"%s已不再是候选人，得票不计，请删除该行。变动登记有误的，请街道党工委在「候选人变动」中取消勾选",
 				v.Name)
 			return true
 		}

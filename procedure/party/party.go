@@ -232,7 +232,7 @@ var (
 		Name:        "base",
 		Title:       "认定",
 		Segment:     "选举",
-		Does:        "认定得票仅超过实到会人数一半者是否当选",
+		Does:        "认定得票超过实到会人数一半、但未超过应到会人数一半的人员是否当选",
 		Seat:        partyOffice,
 		Fallback:    street.Role,
 		EscalateTo:  district,

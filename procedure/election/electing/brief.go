@@ -198,14 +198,14 @@ func describeSeatDoubts(t Tally) (said []string) {
 	}
 
 	add(t.Unlisted, "已当选，但与选民名单不符，请核实其被选举权。")
-	add(t.Organisers, "是选举委员会成员，经另选当选，请查明是否影响投票和计票。")
+	add(t.Organisers, "是选举委员会成员，作为另选人当选，请查明是否影响投票和计票。")
 	add(t.Strangers, "有得票，但不在选民名单上，请核对姓名。")
 
 	for _, o := range t.Result.Offices {
 		if reason := o.DescribeWomanFirst(); reason != "" {
 			said = append(said, reason)
 		}
-		add(o.WriteIns, "不是候选人，经另选当选。")
+		add(o.WriteIns, "不是候选人，作为另选人当选。")
 		add(o.Related, "达到当选票数，但因近亲属当选而不得任职。")
 		add(o.Voided, "达到当选票数，但当选无效。")
 		add(o.Retired, "达到当选票数，但已退出、去世或被取消资格。")

@@ -68,7 +68,7 @@ func (t Tally) StationRemarks() (remarks []string) {
 	}
 	if len(t.Excess) > 0 && t.Result.State != rules.ElectionVoid {
 		remarks = append(remarks,
-			strings.Join(t.Excess, "、")+"收回的选票多于本站发出的；各站合计未多于发出的，已计入。")
+			strings.Join(t.Excess, "、")+"收回的选票多于本站发出的选票；因各站收回总数未超过发出总数，已计入。")
 	}
 	for _, doubt := range t.Doubts {
 		remarks = append(remarks, doubt.String())

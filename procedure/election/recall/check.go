@@ -130,11 +130,11 @@ func (ch *checker) checkVoters() {
 		ch.Block("election.voters", "voters", "请填写有权投票的人数")
 	case voters > 0 && ch.Voters != voters && ch.Verified == 0:
 		ch.Doubt("recall.voters", "voters",
-			"有权投票的人数，%s为 %d 人，当前填写为 %d 人，未经街道核定。过半数按该人数计算（%s第二十条），请核对",
+			"%s有权投票的人数为 %d 人，当前填写为 %d 人，未经街道核定。过半数按该人数计算（%s第二十条），请核对",
 			source, voters, ch.Voters, electing.LawCommittee)
 	case voters > 0 && ch.Voters != voters:
 		ch.Block("recall.voters", "voters",
-			"有权投票的人数，%s为 %d 人，当前填写为 %d 人：过半数按该人数计算（%s第二十条），请填写 %d",
+			"%s有权投票的人数为 %d 人，当前填写为 %d 人：过半数按该人数计算（%s第二十条），请填写 %d",
 			source, voters, ch.Voters, electing.LawCommittee, voters)
 	case voters == 0 && ch.By == ch.Mode && ch.Voters != ch.All:
 		ch.Warn("recall.voters", "voters", "联名时的全体人数为 %d 人，当前填写为 %d 人：请核对", ch.All, ch.Voters)

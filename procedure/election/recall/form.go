@@ -86,7 +86,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 // overrides the last roll.
 func (f Form) knownVoters(mode rules.ElectionMode, rolls committee.Rolls) (voters int64, source string) {
 	if f.Verified > 0 {
-		return f.Verified, "街道核定"
+		return f.Verified, "街道核定的"
 	}
 	return rolls[mode].Voters, rolls[mode].Case + " 的选民名单上"
 }
@@ -216,7 +216,7 @@ func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	switch what {
 	case NoticeVote:
 		p.Title = "罢免投票公告"
-		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的达到法定人数，且投票人员过半数同意，罢免通过。",
+		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的人员达到法定人数，且其中过半数同意的，罢免通过。",
 			f.Name, f.Day.Long(), f.Mode.Label())
 	case NoticeMoved:
 		p.Title, p.Text = "罢免投票改期公告", fmt.Sprintf("罢免投票改在%s进行。", f.Day.Long())

@@ -166,7 +166,7 @@ func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.R
 // has had no review.
 func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) error {
 	if ch.who.Actor.Role != procedure.GovernmentOffice {
-		ch.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
+		ch.Block("ruling.appeal_level", "round", "复核申请应向上一级机关提出，请交区政府办登记")
 		return nil
 	}
 

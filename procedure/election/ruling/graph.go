@@ -64,6 +64,6 @@ var annulmentFlowchart = graph.New(
 // known before the approval.
 var postponementFlowchart = graph.New(
 	graph.Step(Approve).Ends(procedure.Object, procedure.Rejected, "不批准"),
-	graph.Step(Follow).When("存在改期失败的选举时", nil),
+	graph.Step(Follow).When("有选举未能改期时", nil),
 	graph.End(),
 )

@@ -186,7 +186,7 @@ func (ch *checker) checkReseatedCommittee(held election.Held, everybody []string
 	isWoman := func(name string) bool { return electing.HasName(terms.Women, name) }
 	if !held.Asked.Partial && slices.ContainsFunc(everybody, isWoman) && !slices.ContainsFunc(after, isWoman) {
 		ch.Warn("ruling.woman", "reseated",
-			"更正后，当选的候选人中无妇女（居民委员会组织法第八条）。经另选当选的人员中也无妇女的，请改为认定无效")
+			"更正后，当选的候选人中无妇女（居民委员会组织法第八条）。当选的另选人中也无妇女的，请改为认定无效")
 	}
 }
 

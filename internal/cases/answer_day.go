@@ -77,7 +77,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 		return loaded, errHappened("day", "「实际办理日期」不能晚于今天。")
 	case in.isRepeated:
 	case earliest.IsZero():
-		return loaded, errHappened("day", "本环节为线上办理环节或于今日到达，办理日期不得早于今日。")
+		return loaded, errHappened("day", "本环节在线上办理，或办件今日才到达本环节，办理日期不得早于今日。")
 	case day.Before(earliest):
 		return loaded, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件于该日到达本环节。")
 	}

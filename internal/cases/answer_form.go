@@ -370,7 +370,7 @@ func (s *Service) checkAnswerForm(
 		requiresFields := (len(stage.Asks) > 0 || stage.Recomputes) && !stage.FormOptional
 		amendsFields := stage.Amends != nil && len(stage.Writes) > 0
 		if o.Needs.Form && (requiresFields || amendsFields) {
-			return answerForm{}, procedure.Invalidf("form.required", "「%s」须先填写表格。", o.Label)
+			return answerForm{}, procedure.Invalidf("form.required", "选择「%s」时，须先填写表格。", o.Label)
 		}
 		doubts, err := s.checkStoredForm(ctx, loaded, t, o)
 		return answerForm{warnings: doubts}, err
@@ -424,7 +424,7 @@ func (s *Service) limitPlainConsent(
 		return nil, err
 	}
 	if w.Changed || len(w.Refused) > 0 {
-		return nil, procedure.Invalidf("form.unexpected", "「%s」不能更改申请的内容。", o.Label)
+		return nil, procedure.Invalidf("form.unexpected", "选择「%s」时，不能更改申请的内容。", o.Label)
 	}
 
 	return copyFields(sent, stored, stage.Asks)

@@ -61,7 +61,7 @@ func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 
 	if !may || loaded.isPartyToCase() {
 		return procedure.Errorf(procedure.Forbidden, "slip.not_filer",
-			"查询单由本办件的登记岗位打印；该岗位无人可打印时，由有权查看全部字段的办理岗位打印。")
+			"查询单由本办件的登记岗位打印；该岗位人员均无法打印时，由有权查看全部字段的办理岗位打印。")
 	}
 	return nil
 }

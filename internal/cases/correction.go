@@ -185,7 +185,7 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 	switch {
 	case slices.ContainsFunc(p.hidden, isUnreadable):
 		return procedure.Errorf(procedure.Forbidden, "correction.not_yours",
-			"其中含有您无权查看的保密字段，请由相应环节的岗位更正。")
+			"更正内容含有您无权查看的保密字段，请由相应环节的岗位更正。")
 	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased
 	}

@@ -491,7 +491,7 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	if i := slices.IndexFunc(a.failures, func(f failure) bool { return isOutside(f.entry.task.Stage) }); i >= 0 {
 		no := procedure.CannotGoBack(rules.Instead)
 		no.Message = "更正后，「" + a.failures[i].entry.title() + "」登记的内容将不再成立：" +
-			procedure.FullStop(a.failures[i].finding.Message) + "该处同样有误的，请一并更正。" + no.Message
+			procedure.FullStop(a.failures[i].finding.Message) + "如该内容也有误，请一并更正。" + no.Message
 		return no
 	}
 

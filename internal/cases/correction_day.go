@@ -76,7 +76,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 		return nil, errHappened("day", "「实际办理日期」不能早于"+bounds.Earliest.Long()+"：办件于该日到达本环节。")
 	case day.After(bounds.Latest):
 		return nil, errHappened("day",
-			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：该日本环节已登记，或下一环节已办理。")
+			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：本环节已于该日登记，或下一环节已于该日办理。")
 	}
 
 	due := t.Due

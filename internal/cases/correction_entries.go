@@ -278,7 +278,7 @@ func (p casePast) isInherited(field string) bool {
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.
 func (loaded Loaded) errNotEntered(field string) *procedure.Error {
 	return procedure.Conflictf("correction.not_entered",
-		"「%s」由系统记录或在后续环节填写，无法直接更正。请更正该字段所依据的内容。",
+		"「%s」由系统记录或在后续环节填写，无法直接更正。请更正该字段所依据的原始内容。",
 		loaded.fieldTitle(field))
 }
 

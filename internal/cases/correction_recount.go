@@ -29,7 +29,7 @@ func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in Co
 	recounts := s.extension(past.proc).Recounts
 	if recounts == nil || len(in.Values) > 0 || len(in.Opinions) > 0 {
 		return impact{}, procedure.Invalidf("correction.ballot",
-			"该方式仅适用于选举和罢免的计票单，且不得同时更正其他字段。")
+			"重新计票仅适用于选举和罢免的计票单，且不得同时更正其他字段。")
 	}
 	by, err := recounts.RecountProposer(ctx, past.Case)
 	if err != nil {

@@ -79,7 +79,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		}
 
 		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
-			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
+			line.Text += "该办理人同时代表" + strings.Join(others, "、") + "办理。"
 		}
 		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
 		line.About = cmp.Or(loaded.describeEventTask(e), children[childNumber(e)])

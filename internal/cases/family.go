@@ -98,7 +98,7 @@ func (s *Service) principalInActorPost(ctx context.Context, by procedure.Actor) 
 		return p.Unit == unit && p.Role == by.Role
 	})
 	if who == nil && err == nil {
-		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前不在%s的岗位上，不能发起。",
+		return nil, procedure.Errorf(procedure.Forbidden, "case.not_in_post", "%s目前未担任%s，不能发起办件。",
 			by.Name, by.Role.Title())
 	}
 	return who.InActivePost(), err

@@ -22,7 +22,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	}
 	what := "系统故障，办理受阻"
 	rest := "，非办理人原因所致。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
-		"列入运行监控，修复后继续办理；如有急需，请联系运行监控岗位。"
+		"列入运行监控，修复后继续办理；如需紧急办理，请联系运行监控人员。"
 
 	return procedure.Sentence{
 		Text:  what + rest,

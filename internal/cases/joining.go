@@ -155,7 +155,7 @@ func (s *Service) checkJoin(ctx context.Context, loaded Loaded, o Action, lead s
 	case !o.Needs.Join:
 		return procedure.Invalidf("join.unexpected", "仅并案时需选择其他办件。")
 	case lead == "":
-		return procedure.Invalidf("join.choice", "请选择并入的办件。")
+		return procedure.Invalidf("join.choice", "请选择要并入的办件。")
 	}
 	own, err := s.classifyCase(ctx, loaded.Case)
 	if err != nil {
@@ -196,7 +196,7 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	case err != nil:
 		return err
 	case !d.Joins():
-		return procedure.Conflictf("join.version", "%s 按旧版办理，不支持并案，本件请单独办理。", number)
+		return procedure.Conflictf("join.version", "%s 按旧版流程办理，不支持并案，本件请单独办理。", number)
 	case own.Discreet || theirs.Discreet:
 		return procedure.Conflictf("join.complaint", "投诉须逐件办理，不得并案。")
 	case own.Community != theirs.Community:

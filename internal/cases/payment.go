@@ -82,7 +82,7 @@ func (s *Service) describePayment(
 
 	found := payment.DescribeApprovals()
 	for _, doubt := range payment.Doubts() {
-		found.Warn(doubt.Code, "", "%s。请核实后付款；仍按此付款的，本提示将留档，并告知批准人或上级",
+		found.Warn(doubt.Code, "", "%s。请核实后付款；如仍按原内容付款，本提示将留档，并告知批准人或上级",
 			doubt.Message)
 	}
 

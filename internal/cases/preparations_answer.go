@@ -16,7 +16,7 @@ import (
 // superior who submits it is the signer (see preparations.go).
 
 var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant",
-	"您无法代拟本待办：待办已办理、不属于本单位负责人岗位，或需填写仅办理岗位可查看的字段。")
+	"您无法为本待办代拟意见：待办已办理、不由本单位负责人办理，或需填写仅办理岗位可查看的字段。")
 
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return idempotency.SubKey("preparation", task) }

@@ -68,7 +68,7 @@ func maskFindings(found []procedure.Finding, hidden []string) (masked procedure.
 		case !slices.Contains(hidden, field):
 			masked = append(masked, f)
 		case IsBlocking(f):
-			masked.Block(f.Code, field, "与您无权查看的保密字段不符，请与填写岗位核对")
+			masked.Block(f.Code, field, "所填内容与保密字段不符。您无权查看该字段，请与填写该字段的岗位核对")
 		}
 	}
 	return masked

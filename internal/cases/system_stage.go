@@ -20,7 +20,7 @@ func (s *Service) blockDisconnected(
 	if c, _ := record.FindConnection(all, stage.System); c.Disabled {
 		for _, o := range t.Options {
 			blockers[o.Answer] = Blocker{
-				Why: procedure.Conflictf("connection.disabled", "「%s」已停用。本环节请由跟进岗位办理。",
+				Why: procedure.Conflictf("connection.disabled", "「%s」已停用。本环节须由负责跟进的岗位办理。",
 					stage.System),
 			}
 		}

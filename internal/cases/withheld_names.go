@@ -156,7 +156,7 @@ func (loaded Loaded) maskNames(found []procedure.Finding, stored json.RawMessage
 				return strings.Contains(f.Message, name)
 			}
 			if slices.Contains(c.Codes, f.Code) && slices.ContainsFunc(names, quotes) {
-				found[i].Message = "与您无权查看的选民姓名不符，请与选举委员会核对"
+				found[i].Message = "所填内容与选民姓名不符。您无权查看该姓名，请与选举委员会核对"
 			}
 		}
 	}

@@ -74,9 +74,9 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 
 			switch n := len(t.AlsoFor); {
 			case n == 1:
-				o.Text += "\n（同一人还代表" + t.AlsoFor[0] + "办理）"
+				o.Text += "\n（该办理人同时代表" + t.AlsoFor[0] + "办理）"
 			case n > 1:
-				o.Text += fmt.Sprintf("\n（同一人还代表%s等 %d 家办理）", t.AlsoFor[0], n)
+				o.Text += fmt.Sprintf("\n（该办理人同时代表%s等 %d 家办理）", t.AlsoFor[0], n)
 			}
 
 			all = append(all, o)

@@ -159,7 +159,7 @@ export function FileImport<R extends Summary>({
                     checked={doneWithout === unread}
                     onChange={(e) => setDoneWithout(e.target.checked ? unread : "")}
                   >
-                    忽略这些行并整体替换（现有人员如仅见于这些行，将被移除）
+                    忽略这些行并整体替换（仅在这些行中出现的现有人员将被移除）
                   </Checkbox>
                 )
               }

@@ -135,7 +135,7 @@ export function ImportGrid({ grid, assumed, answers, onAnswer }: Props) {
         <div className="import-grid-bar">
           <p className="muted">
             {sheet.rows.length < sheet.total &&
-              `共 ${sheet.total} 行，此处仅列出开头部分和待核对行，计 ${sheet.rows.length} 行。`}
+              `共 ${sheet.total} 行，此处仅列出其中 ${sheet.rows.length} 行（开头部分和待核对行）。`}
           </p>
           <Pagination
             simple

@@ -54,7 +54,7 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
       {of.left_rows > 0 && (
         <details>
           <summary>
-            未列入的行（{of.left_rows}
+            不导入的行（{of.left_rows}
             {of.left.length < of.left_rows && `，列出前 ${of.left.length} 行`}）
           </summary>
           <ul className="roll-notes">

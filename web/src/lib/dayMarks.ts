@@ -3,7 +3,7 @@ import type { DayMark } from "../api/types";
 /** The label of each state of a planned day. */
 export const markLabels = {
   done: "已办",
-  late: "已逾期，尚未办理",
+  late: "已超期，尚未办理",
   today: "今天",
   coming: "未开始",
   running: "办理中",

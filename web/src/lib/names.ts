@@ -53,7 +53,7 @@ export const added: Record<string, string> = { before: "前加签", after: "后�
 
 export const tags: Record<string, string> = {
   T: "已核对条文",
-  X: "依据条文摘录",
+  X: "已核对条文摘录",
   M: "待本地确认",
   P: "实务做法",
   D: "系统默认，可由本地调整",
@@ -108,5 +108,5 @@ export const units: Labels<Schemas["FlowPeriod"]["unit"]> = {
 /** Says for which other units the person who answered a task has answered too. Empty if there is none. */
 export function samePerson(task: { also_for?: string[] }): string {
   const [first, ...more] = task.also_for ?? [];
-  return first ? `同一人还代表${first}${more.length > 0 ? `等 ${more.length + 1} 家` : ""}办理` : "";
+  return first ? `该办理人同时代表${first}${more.length > 0 ? `等 ${more.length + 1} 家` : ""}办理` : "";
 }

@@ -29,11 +29,11 @@ export const chanceLabels: Record<string, [string, string]> = {
   waiting: ["尚未开始", "grey"],
   open: ["仍可能通过", "accent"],
   passes: ["按当前票数可通过", "accent"],
-  "passes!": ["已确定达到比例", "accent"],
+  "passes!": ["已确定达到通过比例", "accent"],
   fails: ["按当前票数无法通过", "yellow"],
   "fails!": ["已确定无法通过", "yellow"],
   over: ["等待结果", "grey"],
-  "over!": ["不再变动", "grey"],
+  "over!": ["票数不再变动", "grey"],
 };
 
 /** The unit in which voters are counted: persons for owners and residents, 户 for households. */

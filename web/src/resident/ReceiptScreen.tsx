@@ -91,7 +91,7 @@ function Kept({ vote, tracker }: { vote: OpenedVote; tracker: string }) {
   const [isKept, setKept] = useState(() => loadReceipt(vote) === tracker);
   const use = vote.poll.revisable ? "查看或更改" : "查看";
   if (!isKept) {
-    return <p role="status">{`本机未留存回执。${use}该票须凭回执号，请抄下或保存。`}</p>;
+    return <p role="status">{`本机未留存回执。${use}该票时须输入回执号，请抄写或保存。`}</p>;
   }
   const drop = () => {
     dropReceipt(vote);

@@ -98,9 +98,9 @@ function HiddenBallot({ vote: { poll, locked, replaced, ballots } }: { vote: Ope
           {locked && ballots.length > 0 && "该票此后已在网上更改。"}
         </strong>
       </p>
-      {locked && <p>{`${poll.revisable && poll.state === "open" ? "查看或更改" : "查看"}选择，请输入回执号。`}</p>}
+      {locked && <p>{`如需查看${poll.revisable && poll.state === "open" ? "或更改" : ""}您的选择，请输入回执号。`}</p>}
       <p>{`如非您或家人所投，请告知监票人（居务监督委员会）或街道${remedy}。`}</p>
-      {locked && poll.state === "open" && <p>回执丢失的，原票仍然有效，也可交纸质票替代。</p>}
+      {locked && poll.state === "open" && <p>如回执丢失，原票仍然有效；您也可提交纸质票替代原票。</p>}
     </>
   );
 }

@@ -78,7 +78,7 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                     ))}
                     {done.length > 0 && <span className="muted">{done.map((n) => names[n]).join("、")}已使用</span>}
                     {without.length > 0 && (
-                      <span className="muted">{without.map((n) => names[n]).join("、")}无此类文书需打印</span>
+                      <span className="muted">{without.map((n) => names[n]).join("、")}无需打印此类文书</span>
                     )}
                   </span>
                   {ready.length > 0 && (

@@ -33,7 +33,7 @@ export default function Duplicates({ task, joining, value, onChange }: Props) {
   return (
     <div className="field" id="join" tabIndex={-1}>
       <p className="field-label" id="join-label">
-        并入的办件 <span className="must">必须选择</span>
+        要并入的办件 <span className="must">必须选择</span>
       </p>
       {found.isPending && <p className="muted">正在查找…</p>}
       {found.error && <Alert type="error" showIcon title={errorMessage(found.error)} />}

@@ -21,7 +21,7 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
     miss("return-mode", "请选择退回后的流转方式");
   }
   if (needs.join && !input.join) {
-    miss("join", "请选择并入的办件");
+    miss("join", "请选择要并入的办件");
   }
   if (needs.ground?.length && !input.ground) {
     miss("ground", "请选择事由");

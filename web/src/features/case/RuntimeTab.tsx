@@ -18,7 +18,7 @@ export function RuntimeTab({ detail }: { detail: CaseDetail }) {
   return (
     <div className="case-details inside">
       <section className="case-part" aria-labelledby="inside-engine">
-        <h2 id="inside-engine">引擎</h2>
+        <h2 id="inside-engine">流程引擎</h2>
         <Loaded query={inside} rows={3}>
           {(i) => <Engine of={i} />}
         </Loaded>

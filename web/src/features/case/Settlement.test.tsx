@@ -14,7 +14,7 @@ const render = (duty: Duty, settlement?: CaseDetail["settlement"]) =>
   );
 
 it("gives the form only to the holder of a debt", () => {
-  expect(render(debt)).toMatch(/各家供应商交的保证金。.*<textarea.*已全部结清/s);
+  expect(render(debt)).toMatch(/各家供应商交的保证金。.*<textarea.*确认全部结清/s);
   expect(render({ ...debt, my: false })).toBe("");
   expect(render({ ...debt, debt: false })).toBe("");
 });

@@ -46,7 +46,7 @@ function SettlementForm({ number, hint }: { number: string; hint?: string }) {
       onChange={setNote}
       missing={note.trim() ? [] : ["请填写办理情况"]}
       mutation={save}
-      submit="已全部结清"
+      submit="确认全部结清"
       note={<span className="muted">有权查看本办件的人员均可见，登记后不可修改</span>}
       onSend={() => save.mutateAsync()}
     >

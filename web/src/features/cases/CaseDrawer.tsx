@@ -40,7 +40,7 @@ export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void 
           <Pair label="剩余时间">
             <TimeLeftCell of={c} />
           </Pair>
-          <Pair label="发起">
+          <Pair label="发起人">
             {c.unit_name} {c.initiator_name}
           </Pair>
           <Pair label="发起时间">{moment(c.started_at)}</Pair>

@@ -54,8 +54,8 @@ export function Component() {
   const chosen = {
     area: filter.area && `涉及：${unitName(filter.area)}`,
     focus: filter.focus && `仅看：${focusTitles[filter.focus]}`,
-    altered_from: filter.altered_from && `改动不早于：${filter.altered_from}`,
-    altered_to: filter.altered_to && `改动不晚于：${filter.altered_to}`,
+    altered_from: filter.altered_from && `改动日期不早于：${filter.altered_from}`,
+    altered_to: filter.altered_to && `改动日期不晚于：${filter.altered_to}`,
     segment: filter.segment && `当前阶段：${filter.segment}`,
   };
   const state = filter.state ?? (filter.open === "true" ? "open" : filter.open === "false" ? "closed" : undefined);
@@ -94,7 +94,7 @@ export function Component() {
       widen="多个关键字以空格分隔，须全部匹配。"
       filters={
         <>
-          <TextFilter placeholder="编号、标题、单位、表内文字" />
+          <TextFilter placeholder="编号、标题、单位、表单内容" />
           <Select
             aria-label="状态"
             allowClear

@@ -5,11 +5,11 @@ import { moment } from "../../lib/dates";
 /** Shows who has to act next in a case, and why it is stuck if it is. */
 export function HolderCell({ of: c }: { of: Case }) {
   if (c.closed_at) {
-    return <span className="muted">无需等待</span>;
+    return <span className="muted">无</span>;
   }
   const stuck = c.stuck ?? [];
   if (!c.next_who && stuck.length === 0) {
-    return <span className="muted">流程推进中</span>;
+    return <span className="muted">系统处理中</span>;
   }
   return (
     <span>

@@ -111,7 +111,7 @@ export function Component() {
               label: label("已办", counts.done),
               children: <TaskList filter={{ box: "done", text, kind }} counts={counts} />,
             },
-            { key: "started", label: label("我发起", counts.started), children: <StartedList text={text} /> },
+            { key: "started", label: label("我发起的", counts.started), children: <StartedList text={text} /> },
             {
               key: "copies",
               label: label("抄送", counts.copied),

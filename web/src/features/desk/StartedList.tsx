@@ -40,7 +40,7 @@ export function StartedList({ text }: { text?: string }) {
               </div>
               <div className="task-who">
                 <span className="task-label">当前办理人</span>
-                <span className="task-name">{c.next_who || (c.closed_at ? "无需等待" : "流程推进中")}</span>
+                <span className="task-name">{c.next_who || (c.closed_at ? "无" : "系统处理中")}</span>
               </div>
               <div className="task-due">
                 {c.closed_at ? (

@@ -118,7 +118,7 @@ function Who({ row: { task } }: { row: TaskRow }) {
       ? ["办理人", task.actor_name || task.holder.unit_name]
       : task.my
         ? ["来自", task.applicant]
-        : [task.optional ? "可办理" : "当前办理人", holderTitle(task.holder)];
+        : [task.optional ? "可办理人员" : "当前办理人", holderTitle(task.holder)];
   return (
     <div className="task-who">
       <span className={task.my ? "visually-hidden" : "task-label"}>{label}</span>

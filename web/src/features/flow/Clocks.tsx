@@ -82,7 +82,7 @@ function Clock({ of: d, number, first }: { of: Deadline; number: string; first: 
             <DueTag day={d.deadline.day} left={d.left} paused={d.state === "paused"} />
           )}
           <Button size="small" aria-expanded={open} onClick={() => setOpen(!open)}>
-            {open ? "收起逐日台账" : "逐日台账"}
+            {open ? "收起计时明细" : "计时明细"}
           </Button>
         </div>
       </div>

@@ -14,12 +14,12 @@ interface Props {
 export function LedgerTable({ ledger, title, version }: Props) {
   const today = useToday();
   if (ledger.length === 0) {
-    return <p className="muted">该期限无逐日台账（以小时计、直接指定日期，或尚未开始）。</p>;
+    return <p className="muted">该期限无计时明细（以小时计、直接指定日期，或尚未开始）。</p>;
   }
   return (
     <div className="ledger-wrap">
       <table className="ledger">
-        <caption className="visually-hidden">{title}逐日台账</caption>
+        <caption className="visually-hidden">{title}计时明细</caption>
         <thead>
           <tr>
             {weekdays.map((w) => (

@@ -66,7 +66,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
         <Alert type="warning" showIcon title="原机器人地址和签名密钥已无法读取，消息无法发送至机器人，请重新填写。" />
       )}
       {choice.unreached && choice.available.some((c) => c.ready) && (
-        <Alert type="info" showIcon title={`您目前仅在登录后才能获知新待办：${choice.unreached}。`} />
+        <Alert type="info" showIcon title={`您目前只有登录系统才能看到新待办：${choice.unreached}。`} />
       )}
       <fieldset>
         <legend>渠道</legend>

@@ -25,7 +25,7 @@ export function DraftStatus({ state, onRetry, onResolve }: Props) {
                 以本页内容覆盖
               </Button>
               <Button size="small" onClick={() => onResolve(false)}>
-                改用较新的内容
+                使用最新草稿
               </Button>
             </span>
           </>

@@ -199,7 +199,7 @@ function Section({ title, help, collapsed, line, wrong, children }: SectionProps
       ) : (
         <h2>
           <button type="button" className="section-toggle" aria-expanded={open} onClick={() => setOpen(!open)}>
-            {title} <span className="muted">{open ? "收起" : line ? "展开明细" : "需要时展开填写"}</span>
+            {title} <span className="muted">{open ? "收起" : line ? "展开明细" : "按需展开填写"}</span>
           </button>
         </h2>
       )}

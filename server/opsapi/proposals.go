@@ -143,7 +143,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 
 	if !p.IsRepair() && w.Rules == nil {
 		if exists, err := s.hasDecider(ctx, p, w); err != nil || !exists {
-			v.WhyNot = "该事项暂无可复核人员：提出人、同岗位人员及当事人均不得复核。请运维人员使用 gongzhi user add 补任其他岗位的人员进行复核。"
+			v.WhyNot = "该事项暂无可复核人员：提出人、同岗位人员及当事人均不得复核。请运维人员使用 gongzhi user add 任命其他岗位的人员，由其复核。"
 			return v, err
 		}
 	}

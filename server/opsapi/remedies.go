@@ -106,7 +106,7 @@ func (o *RemedyAction) restrictToIncidentNotices(facts map[string]string, notice
 	o.Needs.Least, _ = strconv.Atoi(facts[ops.FactLeast]) // without one, any number of days will do
 	if len(o.Needs.Notice) == 0 {
 		o.WhyNot = "「" + facts[ops.FactTitle] +
-			"」未曾公示，无正文可供补充公示。请召集协调，由组织者纠正；无法纠正的，终止后重新发起。"
+			"」从未公示，没有可补充公示的内容。请召集协调，由组织者纠正；无法纠正的，终止办件后重新发起。"
 	}
 }
 

@@ -207,7 +207,7 @@ func TestRemedy_Republish(t *testing.T) {
 	refused := func(why string) {
 		o := offer()
 		require.False(t, o.Allowed, why)
-		require.Contains(t, o.WhyNot, "「清册公示」未曾公示，无正文可供补充公示。", why)
+		require.Contains(t, o.WhyNot, "「清册公示」从未公示，没有可补充公示的内容。", why)
 	}
 	refused("none")
 	w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{

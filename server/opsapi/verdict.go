@@ -158,7 +158,7 @@ func (q QueueView) troubles() []module.Condition {
 			found = append(found, module.Condition{
 				Level: module.LevelDegraded,
 				Text: name + "未得到及时处理" + describeBacklog(l) + "：" +
-					cmp.Or(l.handover, "可能原因为流程处理服务数量不足、处理缓慢或刚停止运行。"),
+					cmp.Or(l.handover, "原因可能是流程处理服务数量不足、处理缓慢或刚停止运行。"),
 			})
 		}
 	}
@@ -215,7 +215,7 @@ func (v DatabaseView) troubles() []module.Condition {
 	if lag := time.Duration(f.OutboxLag) * time.Second; lag > ops.LateAfter {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
-			Text:  fmt.Sprintf("提醒滞后 %s：%d 条尚未分发。", ops.FormatDuration(lag), f.Outbox),
+			Text:  fmt.Sprintf("提醒延迟 %s：%d 条尚未分发。", ops.FormatDuration(lag), f.Outbox),
 		})
 	}
 

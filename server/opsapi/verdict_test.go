@@ -54,7 +54,7 @@ func TestTroubles(t *testing.T) {
 			},
 			[]Trouble{
 				troubled("queues", module.LevelDegraded,
-					"「办件」的流程任务未得到及时处理，积压 9 项，最长已等待 21 秒：可能原因为流程处理服务数量不足、处理缓慢或刚停止运行。"),
+					"「办件」的流程任务未得到及时处理，积压 9 项，最长已等待 21 秒：原因可能是流程处理服务数量不足、处理缓慢或刚停止运行。"),
 				troubled("queues", module.LevelDown, "无流程处理服务接收「办件」的动作任务：此类事项将暂停流转。"),
 			},
 		},

@@ -16,7 +16,7 @@ export function Component() {
       <FactorSection />
       <section className="panel panel-pad stack" aria-labelledby="password-title">
         <h2 id="password-title">密码</h2>
-        <PasswordForm quiet onChanged={() => message.success("密码已修改，其他设备已退出")} />
+        <PasswordForm quiet onChanged={() => message.success("密码已修改，其他设备已退出登录")} />
       </section>
       <OwnSystems />
       <SignIns />

@@ -47,7 +47,7 @@ export function FactorSetup({ again, onDone, children }: Props) {
         <li>
           在手机上打开验证器，如微信小程序「腾讯身份验证器」、Microsoft Authenticator，扫描下方二维码。
           <Qr text={url} label="动态口令二维码" className="factor-qr" />
-          如验证器在本机，可<a href={url}>直接打开验证器</a>。如无法扫码，请选择手动输入并填写以下密钥：
+          如当前设备已安装验证器，可<a href={url}>直接打开验证器</a>。如无法扫码，请选择手动输入并填写以下密钥：
           <code className="factor-key">{key.replace(/(.{4})(?=.)/g, "$1 ")}</code>
         </li>
         <li>

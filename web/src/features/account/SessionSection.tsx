@@ -35,11 +35,11 @@ export function SessionSection() {
             {sessions.length > 1 && (
               <div>
                 <Button loading={end.isPending} onClick={() => end.mutate(undefined)}>
-                  退出其他全部设备
+                  退出其他所有设备
                 </Button>
               </div>
             )}
-            <p className="muted">如发现陌生设备，请将其退出并立即修改密码。</p>
+            <p className="muted">如发现陌生设备，请点击该设备的「退出」，并立即修改密码。</p>
           </>
         )}
       </Loaded>

@@ -65,18 +65,18 @@ const sections: Section[] = [
   {
     key: "systems",
     title: "系统对接",
-    tab: "接入",
-    help: "其他系统凭令牌发起、查看办件，接收进展。",
+    tab: "外部接入",
+    help: "其他系统可凭令牌发起、查看办件，并接收办理进展。",
     Body: SystemSection,
   },
   {
     key: "connections",
     title: "系统对接",
-    tab: "发出",
-    help: "登记后，本区自定义事项可向外部系统发送办件并接收答复。",
+    tab: "对外发送",
+    help: "登记外部系统后，本区自定义事项可向外部系统发送办件并接收答复。",
     Body: ConnectionSection,
   },
-  { key: "sign-in", title: "登录规则", help: "对本平台所有账号的登录要求。", Body: SignInSection },
+  { key: "sign-in", title: "登录规则", help: "以下登录规则适用于本平台所有账号。", Body: SignInSection },
 ];
 
 /** What auditors see in place of them. */

@@ -33,7 +33,7 @@ export function AuditSection() {
       </div>
       <search className="admin-bar audit-filters" aria-label="筛选操作日志">
         <TextFilter name="person" placeholder="操作人" label="操作人" width={150} />
-        <TextFilter name="thing" placeholder="对象" label="对象" width={150} />
+        <TextFilter name="thing" placeholder="操作对象" label="操作对象" width={150} />
         <Select
           aria-label="类别"
           value={kind ?? ""}
@@ -53,7 +53,7 @@ export function AuditSection() {
       <LoadedPages
         pages={pages}
         rows={8}
-        empty={<EmptyState title="暂无符合条件的记录" hint="请调整操作人、对象或日期。" />}
+        empty={<EmptyState title="暂无符合条件的记录" hint="请调整操作人、操作对象或日期。" />}
       >
         {(entries) => (
           <ol className="audit-entries">

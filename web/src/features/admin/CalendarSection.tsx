@@ -99,7 +99,7 @@ function Year({ of: y, onEdit }: { of: CalendarYear; onEdit: () => void }) {
         <h3 className="num">
           {y.year}年{" "}
           <span className={`tag ${y.loaded ? "tag-accent" : "tag-yellow"}`}>
-            {y.loaded ? "已载入" : "尚未载入，期限为暂定"}
+            {y.loaded ? "已载入" : "尚未载入，相关期限暂定"}
           </span>
         </h3>
         <Button type={y.loaded ? "default" : "primary"} onClick={onEdit}>

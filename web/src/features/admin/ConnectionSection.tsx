@@ -183,7 +183,7 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
       >
         <Input maxLength={20} autoComplete="off" placeholder="如：城运平台" disabled={Boolean(c)} />
       </Form.Item>
-      <Form.Item name="url" label="接收地址" extra="由对方提供，主机须由运维人员列入允许名单。仅接收答复时无需填写。">
+      <Form.Item name="url" label="接收地址" extra="由对方提供，其域名或 IP 须由运维人员加入白名单。仅接收答复可不填。">
         <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder="https://" />
       </Form.Item>
       <Form.Item
@@ -197,7 +197,7 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
           placeholder={c?.has_token ? "已保存，留空则不修改" : undefined}
         />
       </Form.Item>
-      <Form.Item name="account" label="答复账号" extra="需对方答复时选择。账号在「接入」中新建，须有办理待办的权限。">
+      <Form.Item name="account" label="答复账号" extra="需对方答复时选择。账号在「外部接入」中新建，须有权办理待办。">
         <Select
           allowClear
           placeholder="无需答复"

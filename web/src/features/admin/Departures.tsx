@@ -9,9 +9,9 @@ type Departure = NonNullable<StaffReport["departures"]>[number];
 export const endable = (report: StaffReport) => (report.departures ?? []).filter((d) => !d.stays);
 
 function describe(d: Departure): string {
-  const where = d.now ? `表中岗位为 ${d.now}` : "表中无此人或已注明离任";
+  const where = d.now ? `此人在表中的岗位为 ${d.now}` : "表中无此人或已注明离任";
   if (d.stays) {
-    return `${where}。免去该岗位须经他人复核，请在其账号中办理。`;
+    return `${where}。免去该岗位须经他人复核，请在「账号与岗位」中办理。`;
   }
   const successor = d.successor_name ? `待办移交${d.successor_name}。` : "无法确定接任人。";
   return `${where}。${d.twice ? "如不免去，该岗位将由两人同时担任。" : ""}${successor}`;
@@ -46,7 +46,7 @@ export function Departures({ report, ends, onEnds }: Props) {
   }
   return (
     <section className="stack">
-      <h3>表中所列单位有 {all.length} 个岗位的现任人员与本表不一致</h3>
+      <h3>人员表所列单位中，有 {all.length} 个岗位的现任人员与表中不一致</h3>
       {ids.length > 0 && <p>勾选的岗位将在导入时免去，待办移交接任人；未勾选的岗位保持不变。</p>}
       <ul className="staff">
         {all.map((d) => (

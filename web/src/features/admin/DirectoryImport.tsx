@@ -68,14 +68,14 @@ export function DirectoryImport({ onTable }: { onTable: (file?: File) => void })
             {read.people > 0 && read.phones === 0 && `${title}未提供手机号；如需发送短信，请另行填写。`}
           </p>
           <Notes title="请核对" of={read.check} />
-          <Notes title="未列入" of={read.left} />
+          <Notes title="未列入人员表" of={read.left} />
           <Notes title="可能已离职，账号不会自动停用" of={read.missing} />
           <div className="row">
             <Download content={read.table} name={name} label="下载人员表" />
             <Download
               content={read.rest}
               name={`${title}通讯录（没有列入）.xlsx`}
-              label="下载未列入人员表，补全后导入"
+              label="下载未列入的人员名单，补全后导入"
             />
           </div>
         </>

@@ -31,7 +31,7 @@ export function IdentitySection({ user, waiting }: { user: string; waiting: stri
     return null;
   }
   const { login, signed_in: signedIn, name_taken: nameTaken } = identity.data;
-  const unbound = nameTaken ? `登录名 ${user} 已绑定其他账号，本账号须另行绑定` : `按账号名 ${user} 匹配`;
+  const unbound = nameTaken ? `登录名 ${user} 已绑定其他账号，本账号须另行绑定` : `按账号名 ${user} 自动匹配登录名`;
   return (
     <section className="stack">
       <h3>统一身份认证</h3>

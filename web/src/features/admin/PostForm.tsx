@@ -45,7 +45,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
     onSuccess: ({ data: post }) => {
       form.resetFields();
       if (post?.waits) {
-        message.info("已提交。该任职在「运行监控」中复核后生效，复核人须来自系统管理、运行监控、审计中的另一岗位。");
+        message.info("已提交，在「运行监控」中复核后生效。复核人须为系统管理、运行监控或审计人员，且与您岗位不同。");
       }
       onDone();
     },

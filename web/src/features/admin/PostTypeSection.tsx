@@ -71,7 +71,7 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
       <strong>{post.title}</strong>
       <div>
         <p>
-          {post.level && `${levelNames[post.level]}的岗位，`}
+          {post.level && `${levelNames[post.level]}岗位，`}
           {dutyNames(post.duties, builtIn)}
         </p>
         <p className="muted">
@@ -123,7 +123,7 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
         })
       : api.POST("/api/v1/post-types", { params: { header: once() }, body });
   const groups: [string, (b: BuiltInPost) => boolean][] = [
-    ["非审批职责", (b) => general.includes(b.role)],
+    ["协助和查阅职责", (b) => general.includes(b.role)],
     ["社区职责", (b) => b.level === "community"],
     ["街道职责", (b) => b.level === "street"],
     ["区级职责", (b) => !b.level && !b.separated && !general.includes(b.role)],

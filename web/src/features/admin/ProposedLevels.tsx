@@ -25,7 +25,7 @@ export function ProposedLevels() {
       type="warning"
       showIcon
       title={`${open.length} 个岗位尚未设置层级。确认后，在任人员可发起、审批本区自定义事项。`}
-      description={confirm.error ? errorMessage(confirm.error) : `按在任人员所在单位确定：${proposals.join("，")}`}
+      description={confirm.error ? errorMessage(confirm.error) : `层级按在任人员所在单位确定：${proposals.join("，")}`}
       action={
         <Button loading={confirm.isPending} onClick={() => confirm.mutate()}>
           确认层级

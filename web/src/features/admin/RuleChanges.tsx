@@ -101,7 +101,7 @@ export function RuleDraftPanel({ rules, base, choices, preview, onEdit, onClose 
           action={
             without(p.pack, p.key).length < choices.settings.length && (
               <Button size="small" onClick={() => onEdit({ ...choices, settings: without(p.pack, p.key) })}>
-                取消此项
+                取消该项设定
               </Button>
             )
           }
@@ -221,7 +221,7 @@ export function RuleHistory({ rules, locked, onEdit }: { rules: DistrictRules; l
             恢复初始规则
           </Button>
         </div>
-        <p className="muted">未选择省份，无本区设定，按国家规定和系统默认值执行。</p>
+        <p className="muted">未选择省份，本区也未另行设定，按国家规定和系统默认值执行。</p>
       </section>
     </div>
   );

@@ -141,7 +141,7 @@ function FigureRow({ figure, own, saved, problem, locked, onOpen, onReset }: Row
           {now.layer === "district"
             ? `${now.article}；未设定时为 ${figure.inherited.text}`
             : `${now.layer === "default" ? "" : `${now.article}：`}${now.says}`}
-          {now.excerpt && "（未核对全文）"}
+          {now.excerpt && "（依据摘录整理，未与全文核对）"}
         </p>
         {problem && <Alert type="warning" showIcon title={problem} />}
       </div>
@@ -199,7 +199,7 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
         <p className="muted">
           未设定时为 {figure.inherited.text}（{figure.inherited.article}：{figure.inherited.says}）。
         </p>
-        <Field label={options ? "本区规定" : `本区数值（${range}）`}>
+        <Field label={options ? "本区规定" : `本区设定值（${range}）`}>
           {(id) =>
             options ? (
               <Select

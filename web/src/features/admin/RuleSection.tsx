@@ -136,7 +136,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
       </div>
       <p className="muted">
         {choices.province
-          ? `已收录：${rules.provinces.find((p) => p.name === choices.province)?.summary ?? ""}。`
+          ? `已收录的本省规定：${rules.provinces.find((p) => p.name === choices.province)?.summary ?? ""}。`
           : "如所在省份未列出，请在下方填写本省规定的数值及文件名称、文号。"}
       </p>
       <RuleFigures

@@ -58,7 +58,7 @@ function RulesForm({ rules }: { rules: SignInRules }) {
       <Form.Item
         name="former"
         label="禁止重复使用的历史密码个数"
-        extra="0 表示仅不得与当前密码相同，最多 10 个。"
+        extra="最多 10 个。填 0 时，新密码只需与当前密码不同。"
         rules={[{ required: true, message: "请填写个数" }]}
       >
         <NumberInput min={0} max={10} unit="个" />

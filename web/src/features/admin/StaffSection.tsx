@@ -158,7 +158,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
           </Button>
         )}
         <Button onClick={onClose}>继续导入</Button>
-        {fresh.length === 0 && <Link to="/admin/setup">查看待完成设置</Link>}
+        {fresh.length === 0 && <Link to="/admin/setup">查看未完成的设置</Link>}
       </div>
       <People of={fresh} />
     </>

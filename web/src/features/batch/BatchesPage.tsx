@@ -64,7 +64,7 @@ function BatchLine({ of: b }: { of: Batch }) {
       <p className="task-meta">
         <span className="num">{formatCounts(b.counts)}</span>
         <span>
-          {b.by_name} 于 {moment(b.at)} 选定
+          {b.by_name} 于 {moment(b.at)} 创建
         </span>
         <span>理由：{b.reason}</span>
       </p>

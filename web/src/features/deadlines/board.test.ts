@@ -22,7 +22,7 @@ describe("columnsOf", () => {
       ["overdue", "已超期", "未办"],
       ["2026-09-24", "今天", "周四"],
       ["2026-09-25", "9/25", "周五 休"],
-      ["later", "远期", "9/25后"],
+      ["later", "之后到期", "9/25后"],
       ["paused", "暂停", "暂停计时"],
     ]);
   });
@@ -47,7 +47,7 @@ describe("words", () => {
       cell("later", 9),
     ]);
     expect(formatBoard(some)).toBe(
-      "今天起 1 天内到期 4 件（今天 1 件），已超期未办 2 件，暂停计时 4 件，远期到期 9 件。",
+      "今天起 1 天内到期 4 件（今天 1 件），已超期未办 2 件，暂停计时 4 件，之后到期 9 件。",
     );
     expect(formatBoard(board([]))).toBe("今天起 1 天内到期 0 件（今天 0 件），无超期未办的待办。");
     expect(cellOf(some.total, "undated")).toBeUndefined();

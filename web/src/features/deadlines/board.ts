@@ -27,7 +27,7 @@ export function columnsOf(board: DueBoard): Column[] {
   return [
     plain("overdue", "已超期", "未办"),
     ...board.days.map((d) => plain(d.day, dayTitle(d.day, board.today), weekday(d.day, d.off), d.off)),
-    plain("later", "远期", `${monthDay(board.days.at(-1)?.day)}后`),
+    plain("later", "之后到期", `${monthDay(board.days.at(-1)?.day)}后`),
     ...(used("paused") ? [plain("paused", "暂停", "暂停计时")] : []),
     ...(used("undated") ? [plain("undated", "无期限", "")] : []),
   ];
@@ -51,7 +51,7 @@ export function formatColumn(column: string): string {
     case "overdue":
       return "已超期未办";
     case "later":
-      return "远期到期";
+      return "之后到期";
     case "paused":
       return "暂停计时";
     case "undated":
@@ -77,7 +77,7 @@ export function formatBoard(board: DueBoard): string {
   const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "无超期未办的待办";
   const rest = [
     n("paused") > 0 ? `暂停计时 ${n("paused")} 件` : "",
-    n("later") > 0 ? `远期到期 ${n("later")} 件` : "",
+    n("later") > 0 ? `之后到期 ${n("later")} 件` : "",
   ].filter(Boolean);
   return `今天起 ${board.days.length - 1} 天内到期 ${days} 件（今天 ${n(board.today)} 件），${[late, ...rest].join("，")}。`;
 }

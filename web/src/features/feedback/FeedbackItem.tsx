@@ -44,7 +44,7 @@ export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean
         </div>
       )}
       {of.stranded && (
-        <Alert type="warning" showIcon title="该受理方暂无人员可答复。可等待人员到任，或另行提交至另一受理方。" />
+        <Alert type="warning" showIcon title="该受理方暂无答复人员。您可等待人员到任，或向另一受理方重新提交。" />
       )}
       {of.state === "waiting" && (
         <div>
@@ -67,8 +67,8 @@ function Withdraw({ id }: { id: string }) {
   );
   return (
     <ConfirmRemoval
-      title="撤回本条"
-      description="内容随即删除，不再答复。"
+      title="撤回该投诉建议"
+      description="撤回后内容立即删除，受理方不再答复。"
       okText="撤回"
       onConfirm={() => withdraw.mutate()}
     >

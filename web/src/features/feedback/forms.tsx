@@ -73,7 +73,7 @@ function Readers() {
               })}
             </Radio.Group>
           </Form.Item>
-          <Form.Item label="要求回避的人员" name="about" extra="如涉及上述人员，请选择该人员，其将无法查看和答复本条。">
+          <Form.Item label="要求回避的人员" name="about" extra="如涉及上述人员，请在此选择。所选人员将无法查看和答复。">
             <Select
               allowClear
               placeholder="无需回避"

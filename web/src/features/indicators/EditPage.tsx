@@ -80,7 +80,7 @@ function Editor({ district, of }: { district: string; of: Editing }) {
         >
           添加指标体系
         </Button>
-        <Button onClick={() => setDrafts(of.default.map(draftOf))}>填入默认指标</Button>
+        <Button onClick={() => setDrafts(of.default.map(draftOf))}>恢复默认指标</Button>
       </div>
       <div className="panel panel-pad stack indicator-save">
         {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}

@@ -9,9 +9,9 @@ import { isShare, ofRegister } from "./format";
 const ways: { value: Way; label: string }[] = [
   { value: "cases", label: "办结件数" },
   { value: "timely", label: "按期办理率" },
-  { value: "answers", label: "指定答复占比" },
-  { value: "rows", label: "台账条数" },
-  { value: "states", label: "台账中指定状态的记录占比" },
+  { value: "answers", label: "某类答复的占比（如满意率）" },
+  { value: "rows", label: "台账记录数" },
+  { value: "states", label: "某一状态的台账记录占比" },
 ];
 
 interface Props {
@@ -58,7 +58,7 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
         </Button>
         {!share && (
           <Checkbox checked={i.each} onChange={(e) => onChange({ ...i, each: e.target.checked })}>
-            目标值按单个社区设定
+            目标为每个社区应达到的数量
           </Checkbox>
         )}
       </div>
@@ -112,7 +112,7 @@ function ProcedureFields({ of: s, choices, onChange }: SourceProps) {
             onChange={(stage) => onChange({ ...s, stage, answers: undefined, except: undefined })}
           />
           <Field label="计入的答复">{answers("answers")}</Field>
-          <Field label="剔除的答复（不计入总数）">{answers("except")}</Field>
+          <Field label="不计入总数的答复">{answers("except")}</Field>
         </>
       )}
     </>

@@ -56,7 +56,7 @@ export function EntryDialog({ entry, others, onSave, onClose }: Props) {
         <Form.Item
           name="keywords"
           label="检索词"
-          extra="请填写部门的常用表述，以「、」分隔；留空则按名称提取。含负面事项检索词的申请将被拦截。"
+          extra="请填写部门的常用表述，以「、」分隔；留空则从事项名称中提取。申请中含有负面清单事项的检索词时，将被拦截。"
           rules={[{ validator: (_, text: string) => refuse(text === keywords ? "" : keywordFault(text)) }]}
         >
           <Input maxLength={1000} />

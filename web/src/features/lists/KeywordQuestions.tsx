@@ -42,7 +42,7 @@ export function KeywordQuestions({ items, words, onChange }: Props) {
   return (
     <section className="stack" aria-labelledby="keywords-title">
       <h3 id="keywords-title">有 {items.length} 项未填写检索词</h3>
-      <p className="muted">请补充部门的常用表述，以「、」分隔。含负面事项检索词的申请将被拦截。</p>
+      <p className="muted">请补充部门的常用表述，以「、」分隔。申请中含有负面清单事项的检索词时，将被拦截。</p>
       {negative.map(ask)}
       {others.length > 0 && (
         <details open={negative.length === 0}>

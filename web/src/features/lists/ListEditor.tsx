@@ -113,7 +113,7 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
           description="负面事项参照各地常见做法整理，国家无统一目录。请结合本区实际修改，并补充牵头部门和文号。"
         />
       ) : (
-        <p className="muted">公布前，系统不保存任何修改。经准入的事项由相应办件列入或移出，不在此处修改。</p>
+        <p className="muted">公布前，系统不保存任何修改。已准入的事项随准入办件列入或移出清单，不在此处修改。</p>
       )}
       {(["duty", "assist", "negative"] as const).map((kind) => (
         <Entries
@@ -132,7 +132,7 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
           <Changes changes={changes} />
         </div>
       )}
-      <InputField label="修改说明（载入公告，选填）" value={why} maxLength={200} onChange={setWhy} />
+      <InputField label="修改说明（选填，将写入公告）" value={why} maxLength={200} onChange={setWhy} />
       {publish.error && (
         <Alert
           type="warning"

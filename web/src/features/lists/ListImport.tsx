@@ -52,7 +52,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
   if (report.bad.length > 0) {
     return (
       <>
-        <p>上述各行更正前，整张表格均无法导入。</p>
+        <p>请先更正上述各行，否则整张表格无法导入。</p>
         <div className="row">
           <Button onClick={onDone}>取消导入</Button>
         </div>
@@ -77,7 +77,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
             <Changes changes={report.changes} />
           </div>
           <KeywordQuestions items={report.wordless} words={words} onChange={setWords} />
-          <InputField label="修改说明（载入公告，选填）" value={why} maxLength={200} onChange={setWhy} />
+          <InputField label="修改说明（选填，将写入公告）" value={why} maxLength={200} onChange={setWhy} />
         </>
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}

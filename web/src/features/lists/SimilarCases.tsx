@@ -20,7 +20,7 @@ export function SimilarCases({ detail }: { detail: CaseDetail }) {
       type="warning"
       showIcon
       title={
-        detail.filing.ui.counts ? "同一人另有办件，请先核对" : "已有相同工作事项的申请，请先核对，避免社区重复承担"
+        detail.filing.ui.counts ? "此人还有其他办件，请先核对" : "已有相同工作事项的申请，请先核对，避免社区重复承担"
       }
       description={
         <ul>

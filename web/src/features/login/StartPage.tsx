@@ -55,7 +55,7 @@ function Insecure() {
       description={
         <>
           请在服务器上通过 127.0.0.1 打开该网址，或请运维人员先配置
-          <HandbookLink page="install#https-代理">带 TLS 的代理</HandbookLink>，再通过 https:// 开头的地址打开。
+          <HandbookLink page="install#https-代理">HTTPS 代理</HandbookLink>，再通过 https:// 开头的地址打开。
         </>
       }
     />

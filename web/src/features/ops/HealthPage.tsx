@@ -50,7 +50,7 @@ export function Component() {
       </Loaded>
       {machine.data?.proxy && (
         <p className="panel panel-pad">
-          <WarningOutlined aria-hidden /> 本机的代理 {machine.data.proxy} 未列入
+          <WarningOutlined aria-hidden /> 代理服务器 {machine.data.proxy} 未列入
           GONGZHI_TRUSTED_PROXIES：所有用户将被视为同一来源，一人输错密码也可能导致其他用户被锁定。请配置后重启。
         </p>
       )}
@@ -115,7 +115,7 @@ function RunTable({ runs, now }: { runs: Run[]; now: Date }) {
         r.last_ok ? (
           <span className="num nowrap">{formatDuration((now.getTime() - Date.parse(r.last_ok)) / 1000)}前</span>
         ) : (
-          <span className="ops-late">从未</span>
+          <span className="ops-late">从未成功</span>
         ),
     },
     {

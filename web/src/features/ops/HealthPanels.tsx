@@ -121,7 +121,7 @@ const columns: TableColumnsType<Row> = [
     render: (_, r) => (
       <>
         <span className={r.lane.state === "slow" ? "ops-late" : "num"}>{r.lane.backlog} 项</span>
-        {r.lane.backlog > 0 && <span className="only-narrow muted num">最早 {oldest(r.lane)}</span>}
+        {r.lane.backlog > 0 && <span className="only-narrow muted num">最长等待 {oldest(r.lane)}</span>}
       </>
     ),
   },
@@ -132,7 +132,7 @@ const columns: TableColumnsType<Row> = [
     render: (_, r) => <span className="num">{oldest(r.lane)}</span>,
   },
   {
-    title: "入队／出队（每秒）",
+    title: "每秒新增／领取任务数",
     key: "rates",
     responsive: ["md"],
     render: (_, r) => (
@@ -204,11 +204,11 @@ function Database({ of: f }: { of: DatabaseFigures }) {
     <Figures
       of={[
         ["数据滞后", formatDuration(f.lag), f.pending > 0 ? `${f.pending} 项操作尚未完成` : "操作均已完成"],
-        ["提醒滞后", formatDuration(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条尚未分发` : "提醒均已分发"],
+        ["提醒延迟", formatDuration(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条尚未分发` : "提醒均已分发"],
         ["响应时间", tookWords(f.took_ms), `${kinds[f.kind]} ${f.version}`],
         ["本服务连接数", `${f.in_use}/${f.limit}`, "使用中／上限"],
         ...server,
-        ["大小", formatBytes(f.size), "不含附件"],
+        ["占用空间", formatBytes(f.size), "不含附件"],
         ["在办", `${f.open_cases} 件`, "未办结的办件"],
       ]}
     />

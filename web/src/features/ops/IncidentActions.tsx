@@ -30,7 +30,7 @@ export function IncidentActions({ incident }: { incident: Incident }) {
   }
   return (
     <section className="stack" aria-labelledby="incident-actions">
-      <h2 id="incident-actions">登记</h2>
+      <h2 id="incident-actions">跟进登记</h2>
       <div className="row">
         {allowed.map((what) => (
           <Button

@@ -66,7 +66,7 @@ function Facts({ of }: { of: Incident }) {
       <Pair label="状态">
         <IncidentTag of={of} />{" "}
         {of.missing && of.state !== "resolved" && (
-          <span className="muted">{moment(of.missing)} 起未再检出；持续未检出后视为已解决</span>
+          <span className="muted">{moment(of.missing)} 起未再检出该问题，持续一段时间后视为已解决</span>
         )}
       </Pair>
       <Pair label="开始时间">{moment(of.since)}</Pair>

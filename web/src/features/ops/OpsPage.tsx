@@ -85,7 +85,7 @@ function Ops({ search, set }: ViewProps) {
           { key: "incidents", label: "卡点", children: <Incidents search={search} set={set} /> },
           {
             key: "steps",
-            label: "各环节在办",
+            label: "各环节在办件",
             children: (
               <Suspense>
                 <StepCounts />

@@ -20,7 +20,7 @@ type Report = components["schemas"]["RegisterReport"];
 const queryOf = ({ register, kind, unit }: Target) => ({ register, kind, unit });
 const idOf = (t: Target) => `${t.register}/${t.kind}/${t.unit}`;
 
-const merging = { case: "每行单独登记", field: "按证件号码合并", name: "按名称合并" };
+const merging = { case: "每行登记为一条记录", field: "证件号码相同的记录将合并", name: "名称相同的记录将合并" };
 const readers = {
   case: "有权查看本单位办件的人员",
   posts: "有权查看本单位办件的人员和指定岗位",

@@ -8,7 +8,7 @@ export function AlteredCases({ of: r }: { of: Pick<Performance, "from" | "to" | 
   const filter = compact({ altered_from: r.from, altered_to: r.to, kind: r.kind, area: r.unit });
   return (
     <p>
-      本期事后改动：
+      本期有事后改动的办件：
       {r.altered.map(({ how, title, cases }, i) => (
         <Fragment key={how}>
           {i > 0 && "，"}

@@ -148,7 +148,7 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
       )}
       {r.waits.length > 0 && (
         <section className="panel report-kind" aria-labelledby="report-waits">
-          <h2 id="report-waits">外部等待用时</h2>
+          <h2 id="report-waits">等待外部办理的用时</h2>
           <WaitTable rows={r.waits} />
         </section>
       )}

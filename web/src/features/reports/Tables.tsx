@@ -113,7 +113,7 @@ export function StageTable({ of: k }: { of: KindFigures }) {
   const stages = k.stages.filter((s) => hasTasks(s.figures));
   return (
     <FigureTable
-      heading="环节（工作日）"
+      heading="环节（用时按工作日计）"
       rows={stages.map((s) => ({ key: s.stage, title: s.title, sub: period(s), figures: s.figures, units: s.units }))}
       expandable={{
         rowExpandable: (s) => s.units.length > 0,
@@ -166,7 +166,7 @@ function UnitGroup({ title, rows, open }: { title: string; rows: UnitFigures[]; 
 
 function UnitRows({ rows }: { rows: UnitFigures[] }) {
   const units = rows.map((u) => ({ key: u.unit, title: u.name, sub: u.above, figures: u.figures, late: overdue(u) }));
-  return <FigureTable heading="单位（工作日）" rows={units} />;
+  return <FigureTable heading="单位（用时按工作日计）" rows={units} />;
 }
 
 /** The course of the months: a line for each. */
@@ -189,7 +189,7 @@ export function WaitTable({ rows }: { rows: WaitFigures[] }) {
       pagination={false}
       size="small"
       columns={[
-        { title: "等待对象（工作日）", key: "court", render: (_, w) => w.court },
+        { title: "等待对象（用时按工作日计）", key: "court", render: (_, w) => w.court },
         { title: "次数", key: "count", width: 64, align: "right", render: (_, w) => w.count },
         { title: "合计", key: "days", width: 68, align: "right", render: (_, w) => w.days },
         { title: "中位数", key: "median", width: 76, align: "right", render: (_, w) => took(w.median) },

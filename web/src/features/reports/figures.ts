@@ -80,7 +80,7 @@ export function heatOf(s: StageFigures): Heat {
 
 export const heatLabels: Record<Heat, string> = {
   none: "本期无办结记录",
-  unlimited: "无可对比的工作日期限",
+  unlimited: "无统一的工作日期限",
   cool: "用时占期限 50% 以内",
   warm: "用时占期限 50% 至 80%",
   hot: "用时占期限 80% 以上",

@@ -12,7 +12,7 @@ import { WriteButton } from "./WriteButton";
 const states: Record<Push["state"], [title: string, color: string]> = {
   pending: ["待发送", "yellow"],
   delivered: ["已送达", "accent"],
-  failed: ["已放弃", "red"],
+  failed: ["推送失败", "red"],
   withheld: ["未发送", "grey"],
 };
 
@@ -59,7 +59,7 @@ export function Pushes({
           {of.may.operate && <WriteButton label="发送测试事件" write={ping} />}
           {of.may.operate && <WriteButton label="重发全部失败事件" write={() => resend()} />}
           <Checkbox checked={failed} onChange={(e) => setFailed(e.target.checked)}>
-            仅显示已放弃
+            仅显示推送失败
           </Checkbox>
         </div>
         <Loaded query={pages}>

@@ -39,7 +39,7 @@ export function Subscriptions(props: Props) {
       </div>
       {!all.webhooks && (
         <p className="muted">
-          如需推送事件，请运维人员先将对方主机加入 GONGZHI_WEBHOOK_HOSTS。对方也可凭令牌主动获取。
+          如需推送事件，请运维人员先将对方的域名或 IP 加入 GONGZHI_WEBHOOK_HOSTS。对方也可凭令牌主动获取。
         </p>
       )}
       {all.webhooks && of.subscriptions.length === 0 && (
@@ -65,7 +65,7 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
   const [log, setLog] = useState(false);
   const path = { code: of.code, id: sub.id };
   const active = sub.state === "active";
-  const [state, color] = of.disabled ? ["随系统停用", "grey"] : states[sub.state];
+  const [state, color] = of.disabled ? ["对接系统已停用", "grey"] : states[sub.state];
   const pause = async () => {
     await api.PUT(route, { params: { header: once(), path }, body: { paused: active } });
     return active ? "已暂停，恢复后补发暂停期间的事件" : "已恢复";
@@ -86,7 +86,7 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
   const facts = [
     sub.types.length > 0 ? sub.types.map((t) => eventTitle(all, t)).join("、") : "全部事件",
     sub.waiting > 0 && `${sub.waiting} 个待发送`,
-    sub.failed > 0 && `${sub.failed} 个已放弃`,
+    sub.failed > 0 && `${sub.failed} 个推送失败`,
     sub.not_before && `对方要求 ${longMoment(sub.not_before)} 后重发`,
     sub.former_until && `旧密钥有效期至 ${longMoment(sub.former_until)}`,
   ];
@@ -148,7 +148,7 @@ function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: S
       <Form.Item
         name="url"
         label="接收地址"
-        extra={sub ? "留空则不修改" : "由对方提供，主机须由运维人员列入允许名单"}
+        extra={sub ? "留空则不修改" : "由对方提供，其域名或 IP 须由运维人员加入白名单"}
         rules={[{ required: !sub, whitespace: !sub, message: "请填写接收地址" }]}
       >
         <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder={sub?.receiver ?? "https://"} />

@@ -90,11 +90,11 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
         {vacancies.length > 0 && (
           <span className="muted">
             空缺岗位可稍后补任。空缺期间，相关办件暂停流转；但听取意见和会审环节期满后自动流转。人员表以外的人员，请在
-            <Link to="/admin/users">账号与岗位</Link>中新建账号并任职
+            <Link to="/admin/users">账号与岗位</Link>中新建账号并安排任职
           </span>
         )}
       </div>
-      <p className="muted">人员表中街道的财务、会计、出纳可查看本街道的采购；未设出纳时，由社区办登记支付。</p>
+      <p className="muted">人员表中的街道财务、会计、出纳人员可查看本街道的采购项目；未设出纳时，由社区办登记支付。</p>
     </>
   );
 }
@@ -129,7 +129,7 @@ function Misplaced({ posts }: { posts: Setup["misplaced"] }) {
     <Fold title="任职单位有误的岗位" summary={`${posts.length} 个，无法收到待办`}>
       {posts.map(({ post, why }) => (
         <p key={post.id}>
-          {why}。<Link to={`/admin/users?text=${post.user}&user=${post.user}`}>改任 {post.user}</Link>
+          {why}。<Link to={`/admin/users?text=${post.user}&user=${post.user}`}>调整 {post.user} 的任职</Link>
         </p>
       ))}
     </Fold>

@@ -154,7 +154,7 @@ func (s *Service) listSheetDutiesOf(
 
 		d := awaited.Duty{
 			Key:       fmt.Sprintf("sheet/%s/%d/%s", kase.Number, ballot, sheet.Station),
-			Title:     "核对“" + sheet.Station + "”不一致的计票单",
+			Title:     "核对“" + sheet.Station + "”两次录入不一致的计票单",
 			Case:      kase,
 			Page:      "/elections/" + url.PathEscape(kase.Number),
 			Since:     sheet.First.At,

@@ -235,7 +235,7 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 		if v.No != in.No || slices.Contains(electing.ListServing(places, lineOf(v)), in.Body.Station) {
 			continue
 		}
-		const advice = "请告知其前往领票；确需在本站发放选票的，请先向原投票站核实其未领票。"
+		const advice = "请告知其前往该处领票；确需在本站发放选票的，请先向原投票站核实其未领票。"
 		if box := electing.MobileBoxOf(places, lineOf(v)); box != "" {
 			return procedure.Conflictf("handout.station", "该选民登记在%s投票。"+advice, box)
 		}
@@ -330,7 +330,7 @@ func describeMismatch(came, issued int64) string {
 	if came == 0 {
 		return "本站未在平台登记领票，请对照纸质的选票发放登记册核对"
 	}
-	return fmt.Sprintf("领票登记 %d 人，计票单上发出选票 %d 张，相差 %d", came, issued, max(came-issued, issued-came))
+	return fmt.Sprintf("领票登记 %d 人，计票单记载发出选票 %d 张，相差 %d", came, issued, max(came-issued, issued-came))
 }
 
 // VotingNow is the live turnout of the communities that are voting.

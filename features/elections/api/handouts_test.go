@@ -59,7 +59,7 @@ func TestHandouts(t *testing.T) {
 		servertest.Read[electionapi.CountSheetView](t, w.As(login).Do(http.MethodPost,
 			"/elections/"+electionstest.ElectionNumber+"/ballots/1/sheets", electionstest.CountSheet(75)))
 	}
-	require.Equal(t, "领票登记 1 人，计票单上发出选票 80 张，相差 79", ballot().Sheets[0].Mismatch)
+	require.Equal(t, "领票登记 1 人，计票单记载发出选票 80 张，相差 79", ballot().Sheets[0].Mismatch)
 	servertest.RefusedWith(t, w.As("committee").Do(http.MethodPut, table+"/00001", electionstest.AtStation), 409,
 		count.CodeClosed)
 	servertest.RefusedWith(t, w.As("committee").Do(http.MethodDelete, table+"/00002", nil), 409, count.CodeClosed)

@@ -123,12 +123,12 @@ func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
 
 // describeReading says in Chinese how an entry compared with the other person's entry.
 func describeReading(r count.Reading) string {
-	text := "先录入"
+	text := "首次录入"
 	switch {
 	case r.Agreed:
-		text = "与另一人一致"
+		text = "与另一录入人一致"
 	case len(r.Differs) > 0:
-		text = fmt.Sprintf("与另一人有 %d 处不一致", len(r.Differs))
+		text = fmt.Sprintf("与另一录入人有 %d 处不一致", len(r.Differs))
 	}
 	if r.Third {
 		text = "作为第三人录入，" + text

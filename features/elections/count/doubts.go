@@ -129,7 +129,7 @@ func (b Ballot) WhyLeftOut(s Sheet) string {
 	}
 	box := b.station(s.Station)
 	if box.Mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, box.MobileVoters())) > 0 {
-		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，这个票箱不计票", describeVoters(box))
+		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，该票箱不予计票", describeVoters(box))
 	}
 	return ""
 }

@@ -175,7 +175,7 @@ func rollImportColumns() []table.Column {
 	born.Extra = false
 	born.Note = "证件号码完整的，无需填写"
 	born.Example = "1961-03-02"
-	all[colFloor].Extra, all[colRoom].Note = true, "每户派代表的，须填写到户"
+	all[colFloor].Extra, all[colRoom].Note = true, "由户代表选举的，须填写具体房号"
 	words := wish.Means
 
 	wish.Means = func(text string) string {

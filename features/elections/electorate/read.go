@@ -294,7 +294,7 @@ func (r *reader) checkAges() {
 		case adult.First.IsZero():
 			unknown = append(unknown, d)
 		case adult.First.After(r.Day) && adult.First == adult.Last:
-			d.row.LeaveOut("至选举日未满 18 周岁（%s满）", adult.First.Long())
+			d.row.LeaveOut("至选举日未满 18 周岁（%s年满）", adult.First.Long())
 		case adult.First.After(r.Day):
 			d.row.LeaveOut("至选举日未满 18 周岁")
 		case adult.Last.After(r.Day):

@@ -361,7 +361,7 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	}
 
 	if len(later) > 0 && later[0].Ballot == a.Ballot {
-		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。",
+		remarks = append(remarks, fmt.Sprintf("结果已于%s%s 重新确定，本报告单由新的报告单代替。",
 			calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))
 	}
 	return remarks

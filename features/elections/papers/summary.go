@@ -39,7 +39,7 @@ func (s Source) defineSummary() document.Kind {
 	sample := ProgrammeSummary{
 		Title:  "示例街道 2026 年社区“两委”换届工作",
 		Street: "示例街道",
-		Totals: "1 个社区换届党组织，1 个已选出。",
+		Totals: "1 个社区进行党组织换届，1 个已选出。",
 		Elections: []SummaryLine{{
 			Community: "示例社区",
 			Body:      "党组织",
@@ -98,7 +98,7 @@ func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSum
 	}
 
 	totals := slicex.Map(bodies, func(body string) string {
-		return fmt.Sprintf("%d 个社区换届%s，%d 个已选出。", held[body], body, elected[body])
+		return fmt.Sprintf("%d 个社区进行%s换届，%d 个已选出。", held[body], body, elected[body])
 	})
 	report.Totals = strings.Join(totals, "")
 	return report

@@ -38,7 +38,7 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 
 	compose := func(occasion string, to procedure.Holder, page string) notify.Message {
 		message := h.newMessage(kase, occasion, to)
-		message.Subject = "已收到的票还可以录入"
+		message.Subject = "请录入截止前收到的表决票"
 		message.Remark = "表决已截止，不再收票。截止前收到的纸质票和入户票，录入期限为" +
 			formatLastDay(*p.EntryUntil) + " 24:00。" + "如提前开票，开票后将无法录入，请尽快完成录入。"
 		message.Page = page

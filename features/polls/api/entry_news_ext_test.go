@@ -103,7 +103,7 @@ func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 
 func TestLateEntryIsAnnouncedOnce(t *testing.T) {
 	t.Parallel()
-	const subject = "已收到的票还可以录入"
+	const subject = "请录入截止前收到的表决票"
 	w := pollstest.Opened(t)
 	told := new(outbox)
 	w.API.Messages = told

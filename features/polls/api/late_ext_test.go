@@ -269,7 +269,7 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	require.Equal(t, procedure.CommunityDirector, told.list[0].To.Role)
 	require.Contains(t, told.list[0].Remark,
 		"已参与 1/12 人，至少须 8 人，参与尚差 7 人；已参与 80.00/960.00 平方米，至少须 640.00 平方米，参与尚差 560.00 平方米")
-	require.Equal(t, "参与已达到比例", told.list[3].Subject)
+	require.Equal(t, "参与比例已达标", told.list[3].Subject)
 }
 
 func TestTurnoutIsNeverEnoughWhereMostOfAllMustAgree(t *testing.T) {
@@ -285,7 +285,7 @@ func TestTurnoutIsNeverEnoughWhereMostOfAllMustAgree(t *testing.T) {
 	printLetters(w)
 	w.Later(20 * time.Hour)
 	require.NoError(t, w.API.Module().Remind(t.Context()))
-	require.Equal(t, "还需要走访", told.list[0].Subject)
+	require.Equal(t, "请继续走访", told.list[0].Subject)
 	require.Contains(t, told.list[0].Remark, "已参与 9/12 人，至少须 9 人同意。")
 }
 

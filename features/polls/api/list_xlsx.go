@@ -79,7 +79,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 		Texts: []float64{80},
 		Rows: [][]any{
 			{
-				fmt.Sprintf("%s 导出，共 %d 件。在官方平台表决的和清册未确定的，没有参与的数字。",
+				fmt.Sprintf("%s 导出，共 %d 件。在官方平台表决或清册未确定的，无参与情况数据。",
 					now.Format("2006-01-02 15:04"), len(rows)),
 			},
 		},

@@ -91,7 +91,7 @@ func (h *Handlers) routes() []rest.Route {
 			WithoutKey().
 			Described("返回未表决户数和提醒信的打印地址，并通知本单位的社区主任、党组织书记、业委会主任（told），每栋每日最多一次。"),
 		rest.Post("/vote/open", "openVote", access.HasCode, "凭投票码打开表决", rest.Bind(h.OpenVote)).WithoutKey().
-			Described("ballots 为历次投票和回执，按时间倒序排列，以第一张计票，最多 50 张。" +
+			Described("ballots 为历次投票和回执，按时间倒序排列，以最新一张为准，最多 50 张。" +
 				"poll.needs_receipt 时须提供 receipt，仅列出该回执及此前的票，是否已表决见 voted；补发后原码返回 409 poll.code_ended。投票码错误时一律返回 404 poll.code；" +
 				"同一地址连续输错 10 次后通常返回 429 vote.too_many，正确的投票码不受影响。"),
 		rest.Post("/vote/cast", "castVote", access.HasCode, "凭投票码表决", rest.Bind(h.CastVote)).

@@ -72,11 +72,11 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 		return err
 	}
 
-	occasion, subject := "half", "还需要走访"
+	occasion, subject := "half", "请继续走访"
 	text += "。" + formatLastDay(*p.Closes) + " 24:00 截止。"
 	switch {
 	case enough:
-		occasion, subject = "enough", "参与已达到比例"
+		occasion, subject = "enough", "参与比例已达标"
 	case now.Sub(*p.Opens) < p.Closes.Sub(now):
 		return nil
 	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < urgentDays:

@@ -30,7 +30,7 @@ func (h *Handlers) findVoterByCode(ctx context.Context, code string) (number, no
 		return "", "", err
 	case isEnded: // the voter must learn of a reissue that he has not asked for
 		return "", "", procedure.Conflictf(ballot.CodeEnded,
-			"此投票码已作废，请使用补发的通知信。未申请补发的，请告知监票人，并改交纸质票。")
+			"此投票码已作废，请使用补发的通知信。如您未申请补发，请告知监票人，并改交纸质票。")
 	}
 	return "", "", h.refuseWrongCode(ctx)
 }

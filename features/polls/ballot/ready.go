@@ -116,7 +116,7 @@ func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, 
 	}
 	p, err := r.Poll(ctx, number)
 	if err == nil && v.Version <= p.OutdatedRoll {
-		err = refuse(procedure.Conflict, CodeRoll, "计票方式已更正，清册第 %d 版系按原方式统计，请重新导入",
+		err = refuse(procedure.Conflict, CodeRoll, "计票方式已更正，清册第 %d 版仍按原方式统计，请重新导入",
 			v.Version)
 	}
 	return v, err

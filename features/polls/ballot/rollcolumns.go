@@ -96,7 +96,7 @@ func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 		code.Note, code.Example = "居民的编号，全表不得重复", "0101-00001"
 		ids.Required = true
 		ids.Waiver = roll.NoNumbers
-		ids.Note = "完整的号码先用来判断是否同一人、是否年满十八周岁，再隐去出生日期"
+		ids.Note = "完整号码用于核对是否为同一人、是否年满十八周岁，核对后隐去出生日期"
 		all[fieldNames] = table.Column{
 			Head:     "姓名",
 			Kind:     table.Name,
@@ -194,14 +194,14 @@ func commonColumns() [fields]table.Column {
 			Several: true,
 			Max:     30,
 			Also:    []string{"监护人姓名", "法定监护人"},
-			Note:    "未成年人或者无完全民事行为能力的人，由监护人投票",
+			Note:    "未成年人或不具有完全民事行为能力的人，由监护人投票",
 		},
 		fieldContact: {
 			Head:    "联系方式",
 			Kind:    table.Phone,
 			Several: true,
 			Max:     60,
-			Note:    "送达和上门用",
+			Note:    "用于送达材料和上门走访",
 			Example: "13800000000",
 			Also: []string{
 				"联系电话", "电话", "电话号码", "手机", "手机号", "手机号码", "移动电话", "联系手机", "业主电话",
@@ -210,7 +210,7 @@ func commonColumns() [fields]table.Column {
 		},
 	}
 
-	all[fieldBuilding].Required, all[fieldBuilding].Note = true, "分楼栋统计参与情况用"
+	all[fieldBuilding].Required, all[fieldBuilding].Note = true, "用于按楼栋统计参与情况"
 	all[fieldRoom].Max = 20
 	return all
 }
@@ -234,7 +234,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Max:      20,
 		Words:    []string{"住宅", "非住宅", "车位"},
 		Means:    normalizeUse,
-		Note:     "住宅、非住宅、车位之一",
+		Note:     "填写住宅、非住宅或车位",
 		Example:  "住宅",
 		Assume:   "住宅",
 		Guess:    guessUse,
@@ -257,7 +257,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Required: true,
 		Max:      20,
 		Units:    areaUnits,
-		Note:     "平方米，至多两位小数",
+		Note:     "单位为平方米，最多两位小数",
 		Example:  "80.00",
 		Like: regexp.MustCompile(
 			`^(房屋|房产|实测|测绘|产权|产证|合同|登记|证载|确权|专有部分)*总?(建筑)?总?面积(平方米|平米|m2)?$|^建面`,
@@ -272,7 +272,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Required: true,
 		Max:      20,
 		Words:    []string{"登记簿", "实测", "合同"},
-		Note:     "有登记簿的依登记簿，没有的依实测，再没有的依合同",
+		Note:     "以登记簿为准；未登记的按实测面积，未实测的按合同面积",
 		Example:  "登记簿",
 		Also:     []string{"面积依据", "面积出处", "建筑面积来源"},
 		Assume:   table.Absent,
@@ -289,7 +289,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Kind:    table.Word,
 		Max:     10,
 		Words:   []string{"单独", "共同", "按份"},
-		Note:    "单独、共同、按份之一；按份的必须填份额",
+		Note:    "填写单独、共同或按份；按份共有的须填写份额",
 		Example: "按份",
 		Also:    []string{"共有情况", "共有方式", "权利共有情况", "产权共有方式", "共有类型", "所有方式"},
 		Means: table.Synonyms(map[string]string{
@@ -305,7 +305,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Several:  true,
 		Required: true,
 		Max:      600,
-		Note:     "几个人之间用分号隔开；尚未出售的可以不填",
+		Note:     "多人之间用分号隔开；尚未出售的可以不填",
 		Example:  "示例-张一；示例-李二",
 		Also: []string{
 			"姓名", "业主", "业主名称", "产权人", "产权人姓名", "产权人名称", "权利人", "权利人姓名", "权利人名称",
@@ -321,7 +321,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 	ids := &all[fieldIDs]
 	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码",
 		"证件号", "证件号码")
-	ids.Note = "与姓名一一对应，用分号隔开；完整的号码先用来判断是否同一人，再隐去出生日期；不填的，同名的业主要说明是否同一人"
+	ids.Note = "与姓名一一对应，用分号隔开；完整号码用于核对是否为同一人，核对后隐去出生日期；未填写的，须确认同名业主是否为同一人"
 	ids.Example = "990101********0015；990101********0028"
 
 	all[fieldShares] = table.Column{
@@ -339,7 +339,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Head:    "买受人标识",
 		Max:     40,
 		Also:    []string{"买受人编号", "业主标识", "买受人代码"},
-		Note:    "相同的文字是同一买受人，名下各单元合计一票人数；要么每行都填，要么都不填",
+		Note:    "标识相同的视为同一买受人，其名下各处房屋按一人计算；本列须全部填写或全部留空",
 		Example: "K002",
 	}
 
@@ -347,7 +347,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		table.Column{
 			Head:    "建设单位所有",
 			Max:     10,
-			Note:    "尚未出售的填“是”；建设单位名下各单元合计一票人数",
+			Note:    "尚未出售的填“是”；建设单位名下各处房屋按一人计算",
 			Example: table.No,
 			Assume:  table.No,
 			Also: []string{

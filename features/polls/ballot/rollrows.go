@@ -113,7 +113,7 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
 		Choices: []table.Choice{
 			{Value: answerYes, Label: "是共有人，合为一处"},
-			{Value: answerNo, Label: "不是共有人，逐行提示"},
+			{Value: answerNo, Label: "不是共有人，按重复行提示"},
 		},
 	}
 	q = q.WithFurtherChoices(ch.addressParts...)

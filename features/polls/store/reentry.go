@@ -27,7 +27,7 @@ func (p *pollBallots) reopenSheet(tx *gorm.DB, doc sheetDoc, c ballot.Cast) (she
 	case doc.State != ballot.SheetCounted || v.Channel == string(ballot.Web):
 		return doc, db.Conflict(ballot.CodeSheet, "第 %s 号无已计入的纸质票或入户票，请核对票号", c.Voter)
 	case !p.terms.Sealed: // its export lists every ballot, and verify refuses one that follows a paper ballot
-		return doc, db.Conflict(ballot.CodeVoted, "本次表决逐票公布，已计入的表决票不得重新录入。"+remedyByObjection)
+		return doc, db.Conflict(ballot.CodeVoted, "本次表决公布每张表决票，已计入的表决票不得重新录入。"+remedyByObjection)
 	}
 
 	miskeyed := doc.Sheet

@@ -116,7 +116,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 
 		if len(key) > 0 {
 			name := fmt.Sprintf("第 %d 次%s的%s清单", round, words.round, words.offer)
-			what := "各份的" + words.firm + "和文件名"
+			what := "每份" + words.offer + "对应的" + words.firm + "和文件名"
 			list.Add(part, cases.ArchiveFile{
 				Name:    name,
 				What:    what,

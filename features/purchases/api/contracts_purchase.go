@@ -135,7 +135,7 @@ func (s *Service) ledgerBlockers(
 		return nil, err
 	}
 	if t.Stage == purchasing.RestatementStage && found.Accepts && t.Holder.Role == procedure.StreetCashier {
-		found = purchasing.BlockStage("", errNotBuying.Code, "改动涉及验收，须由街道社区办更正，请转办。")
+		found = purchasing.BlockStage("", errNotBuying.Code, "更正内容涉及验收，须由街道社区办更正，请转办。")
 	}
 
 	free := cases.Blocker{Says: found.Says, Covers: found.Covers, DoneOn: found.DoneOn, ByHand: !found.Closes}

@@ -34,7 +34,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 		title = "直接登记合同"
 	}
 	if b.Postpones(r.Seq) {
-		title = "推后付款期限"
+		title = "延后付款期限"
 	}
 	if b.Case != "" && first.Demands != "" {
 		title = "登记与审批不一致的内容"
@@ -120,7 +120,7 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	total, err := terms.YearTotal(limits, others)
 	if limit := limits.Thresholds.Limit * 100; err == nil && total >= limit {
 		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit,
-			"同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不得复核同意。请选择不同意，改按政府采购办理。",
+			"同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，复核不得通过。请选择不同意，改按政府采购办理。",
 			rules.Yuan(total), rules.Yuan(limit))
 	}
 
@@ -213,7 +213,7 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 	case !b.NeedsHead(e.Seq):
 		return "增加的年度预算"
 	case e.Pending && (e.Acceptance != nil || e.Settlement != nil):
-		return "提前的" + e.What()
+		return "提前办理的" + e.What()
 	case e.DatedBack:
 		return "补登的" + e.What() + "日期"
 	case e.Payment != nil:

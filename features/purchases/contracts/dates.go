@@ -175,7 +175,7 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 		}
 
 		if day.String() < start {
-			return invalidf(CodeDay, "“%s”已验收，该部分服务发生于 %s 以后，解除日期不得早于该日。请核对解除文书。",
+			return invalidf(CodeDay, "“%s”已验收，该部分服务自 %s 起提供，解除日期不得早于该日。请核对解除文书。",
 				s.Name, start)
 		}
 	}

@@ -122,7 +122,7 @@ func TestAnEarlyAcceptanceSaysSo(t *testing.T) {
 		p.does(on(day(t, d), accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed})))
 		return p.book.DescribeEntry(p.book.Entries[1], nil)
 	}
-	require.Contains(t, line("2027-05-01"), "早了 30 日")
+	require.Contains(t, line("2027-05-01"), "提前 30 日")
 	require.NotContains(t, line("2027-05-31"), "提前")
 }
 

@@ -71,7 +71,7 @@ func (b *Book) checkUndo(u Undo) error {
 	if b.isInFinalSum(e) {
 		closing := b.Entries[b.closing.seq-1]
 		return conflictf(CodeEntry,
-			"第 %d 笔%s依据本笔记录计算，须先予冲销。办件已确认解除或已按结算结清的，不得再冲销。",
+			"第 %d 笔%s依据本笔记录计算，请先将其冲销。办件已确认解除或已按结算结清的，不得再冲销。",
 			closing.Seq, closing.What())
 	}
 

@@ -334,7 +334,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before it": {
 			in:    p.after(reducedTo(t, 2, 1)),
 			entry: terminatedOn(t, "2027-05-30"),
-			says:  "2027-05-31 以后，解除日期不得早于",
+			says:  "2027-05-31 起提供，解除日期不得早于",
 		},
 		"it was worth nothing": {
 			in:    p.after(reducedTo(t, 2, 0)),
@@ -360,7 +360,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before it is signed": {
 			in:    more.after(reducedTo(t, 3, 1)),
 			entry: terminatedOn(t, "2027-04-30"),
-			says:  "2027-05-01 以后，解除日期不得早于",
+			says:  "2027-05-01 起提供，解除日期不得早于",
 		},
 		"an unused supplement": {
 			in:    more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)),

@@ -211,7 +211,7 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 // checkTerm checks the contract's duration against the legal limit. The duration of a grant is set by its call instead.
 func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	if err := cmp.Or(calendar.CheckTyped(t.Term.From), calendar.CheckTyped(t.Term.Until)); err != nil {
-		return invalidf(CodeDay, "期限的起止%s。", err)
+		return invalidf(CodeDay, "合同期限的起止%s。", err)
 	}
 	if t.Channel != rules.Grant {
 		return fromRuleError(r.CheckTerm(t.Term))

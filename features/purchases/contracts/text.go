@@ -26,7 +26,7 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 			entry.Work.People, stage(entry.Work.Milestone), entry.Work.Text) +
 			entry.Work.describeFeedback()
 	case entry.Acceptance != nil && entry.FromCase:
-		return b.describeAcceptance(*entry.Acceptance) + "办件里已经通过中期评估，随之登记。"
+		return b.describeAcceptance(*entry.Acceptance) + "办件中已通过中期评估，系统据此登记。"
 	case entry.Acceptance != nil:
 		return b.describeAcceptance(*entry.Acceptance) + entry.DescribeSaid()
 	case entry.Payment != nil:
@@ -155,7 +155,7 @@ func (s Stage) DescribeEarlyAcceptance(a Acceptance) string {
 	if !a.Day.Before(s.Due) || !slices.ContainsFunc(a.Items, func(j Judged) bool { return j.Verdict == Passed }) {
 		return ""
 	}
-	text := fmt.Sprintf("提前验收：约定%s完成，早了 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
+	text := fmt.Sprintf("提前验收：约定%s完成，提前 %d 日。", s.Due.Long(), a.Day.DaysUntil(s.Due))
 	return text + labelledSentence("提前完成的情况：", a.WhyEarly)
 }
 
@@ -193,7 +193,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		}
 		if late := o.Day.DaysUntil(today); late > 0 && o.Kind == ToPay && b.Channel != rules.Grant {
 			due.Note = fmt.Sprintf(
-				"已逾期 %d 日。合同未约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）",
+				"已逾期 %d 日。合同未约定逾期利率的，按每日万分之%d计息（保障中小企业款项支付条例第十七条）",
 				late, l.LateInterest,
 			)
 		}

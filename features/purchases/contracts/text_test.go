@@ -27,7 +27,7 @@ func TestEachEntryHasItsTitleAndLine(t *testing.T) {
 		{p.after(heard), "服务记录", "听取 1 人的意见，0 人满意。\n服务对象意见：太晚", ""},
 		{p.after(firstHalf(t)), "验收", "上门照护合格，助浴合格。服务对象 40 人参加，37 人满意：助浴预约太难", "implementation"},
 		{p.after(said), "验收", "减价接收为 0.01 元（少做）。验收小组：甲、乙。服务对象 40 人参加，37 人满意：助浴预约太难\n社区的意见：准时。", "implementation"},
-		{p.after(midterm), "验收", "随之登记。", "implementation"},
+		{p.after(midterm), "验收", "系统据此登记。", "implementation"},
 		{advanced(t), "支付", "凭证 P0。", "implementation"},
 		{advanced(t).after(undo(2)), "冲销", "第 2 笔支付 204,000.00 元（凭证 P0）：写错", "implementationUpdate"},
 		{more.after(undo(2)), "冲销", "第 2 笔补充合同：写错", "contractUpdate"},

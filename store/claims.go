@@ -50,5 +50,5 @@ func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
 }
 
 func errConcurrent() error {
-	return db.Conflict(procedure.CodeConcurrent, "他人同时提交了相关内容，需重新核对，请再次提交")
+	return db.Conflict(procedure.CodeConcurrent, "他人同时提交了相关内容，请核对后重新提交")
 }

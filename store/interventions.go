@@ -159,7 +159,7 @@ func (i intervention) message(kase record.Case, to procedure.Holder) notify.Mess
 	}
 	deed := "运行监控人员" + i.event.Actor.Name + "执行了「" + i.title() + "」，" + review
 	if i.command.Action == procedure.ActWithdraw {
-		deed = i.event.Actor.Name + "撤销了代居民登记的本件投诉"
+		deed = i.event.Actor.Name + "撤销了本办件（代居民登记的投诉）"
 	}
 
 	return notify.Message{

@@ -453,7 +453,7 @@ func testDigestAfterLapses(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "今日汇总：1 件已超期，1 件今天到期", daily[0].Subject)
 
 	weekly, _ := m.received("zhou", notify.Weekly)
-	require.Equal(t, "本周汇总：1 件多次没有反馈", weekly[0].Subject)
+	require.Equal(t, "本周汇总：1 件多次未反馈", weekly[0].Subject)
 }
 
 // testDigestWork: recusals are read once a day, and only for the cases that are due.
@@ -516,7 +516,7 @@ func testIncidentMessages(t *testing.T, b storetest.Bundle) {
 	m.runDays(14, 14)
 	list, days := m.received("ops", notify.Weekly)
 	require.Equal(t, []int{7, 14}, days)
-	require.Equal(t, "本周汇总：2 项岗位空缺或故障没有解决", list[0].Subject)
+	require.Equal(t, "本周汇总：2 项岗位空缺或故障尚未解决", list[0].Subject)
 	require.Len(t, list[1].Message.Lines, 1)
 	require.Regexp(t, "^/ops/.+", list[1].Message.Page)
 	require.Equal(t, []int{7}, m.days("root", notify.Weekly))
@@ -632,6 +632,6 @@ func testAdviceForATaskByName(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{left}})
 	m.runDays(1, 1)
 	told, _ := m.received("root", notify.Incident)
-	require.Contains(t, told[0].Text, "已不在原岗位。请运行监控改派；")
+	require.Contains(t, told[0].Text, "已不在原岗位。请联系运行监控人员改派；")
 	require.NotContains(t, told[0].Text, "任命")
 }

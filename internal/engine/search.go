@@ -41,7 +41,7 @@ func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 		err := e.addSearchAttributes(ctx, namespace, missing)
 		if err != nil && !errors.As(err, new(*serviceerror.AlreadyExists)) {
 			return fmt.Errorf(
-				"建不了检索属性 %v，请 Temporal 的管理员用 temporal operator search-attribute create 建立：%w",
+				"无法建立检索属性 %v，请 Temporal 的管理员用 temporal operator search-attribute create 建立：%w",
 				missing, err,
 			)
 		}
@@ -51,7 +51,7 @@ func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 		select {
 		case <-again:
 		case <-ctx.Done():
-			return fmt.Errorf("检索属性 %v 还不能用：%w", missing, ctx.Err())
+			return fmt.Errorf("检索属性 %v 尚不可用：%w", missing, ctx.Err())
 		}
 	}
 

@@ -48,7 +48,7 @@ func (i OpenIncident) line(o Officer) Line {
 	if o.Admin {
 		l.Does = "在「管理」的「账号与岗位」中任命人员"
 		if i.ByName { // a handover ends all of a person's posts
-			l.Does = "运行监控改派；原办理人已无任何岗位或账号已停用的，也可在「管理」的「账号与岗位」中办理交接"
+			l.Does = "联系运行监控人员改派；原办理人已无任何岗位或账号已停用的，也可在「管理」的「账号与岗位」中办理交接"
 		}
 		l.Page = "/admin/users"
 	}

@@ -19,7 +19,7 @@ func TestAnIncidentTellsEachOfficerWhatHeCanDo(t *testing.T) {
 	}{
 		{notify.OpenIncident{}, false, "打开「运行监控」", "/ops/7"},
 		{notify.OpenIncident{}, true, "在「管理」的「账号与岗位」中任命", "/admin/users"},
-		{notify.OpenIncident{ByName: true}, true, "运行监控改派", "/admin/users"},
+		{notify.OpenIncident{ByName: true}, true, "联系运行监控人员改派", "/admin/users"},
 		{notify.OpenIncident{Remedy: "清理磁盘"}, true, "清理磁盘", "/ops/7"},
 	} {
 		c.incident.ID, c.incident.Text = "7", "出了故障。"

@@ -146,10 +146,10 @@ func (m Message) summary() string {
 	}{
 		{Overdue, "件已超期"},
 		{DueToday, "件今天到期"},
-		{Expected, "件已到预计的日子"},
-		{Lapsing, "件多次没有反馈"},
+		{Expected, "件已到预计完成日期"},
+		{Lapsing, "件多次未反馈"},
 		{DueSoon, "件即将到期"},
-		{Unresolved, "项岗位空缺或故障没有解决"},
+		{Unresolved, "项岗位空缺或故障尚未解决"},
 	} {
 		n := m.Rest[u.urgency]
 		for _, l := range m.Lines {

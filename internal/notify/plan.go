@@ -108,9 +108,9 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	case c.Unknown && slices.Contains(ways, Workplace):
 		return c.UnknownAccount()
 	case !c.Follow && len(c.Channels) == 0:
-		return "本人在通知设置中仅保留站内消息"
+		return "该用户在通知设置中仅保留站内消息"
 	case !c.Follow:
-		return "本人在通知设置中所选的渠道未配置或未填写地址"
+		return "该用户在通知设置中所选的渠道未配置或未填写地址"
 	}
 
 	var missing []string

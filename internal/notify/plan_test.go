@@ -65,8 +65,8 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 			red:    "邮件",
 			copied: "邮件",
 		},
-		"switched off":        {choice: own().WithContact(full), ready: all, why: "本人在通知设置中仅保留站内消息"},
-		"his address is gone": {choice: own(notify.Mail), ready: all, why: "本人在通知设置中所选的渠道未配置或未填写地址"},
+		"switched off":        {choice: own().WithContact(full), ready: all, why: "该用户在通知设置中仅保留站内消息"},
+		"his address is gone": {choice: own(notify.Mail), ready: all, why: "该用户在通知设置中所选的渠道未配置或未填写地址"},
 	} {
 		ways := func(k notify.Kind) string {
 			return notify.Titles(test.choice.ChannelsFor(notify.DefaultRoute(k), test.ready))

@@ -56,13 +56,13 @@ type Fields struct {
 func FieldNames() []FieldName {
 	return []FieldName{
 		{"Name", "收信人"},
-		{"For", "委托人（非代办时为空）"},
+		{"For", "委托人（收信人不是代理人时为空）"},
 		{"Case", "办件编号"},
 		{"Title", "办件标题"},
 		{"Task", "环节"},
 		{"Subject", "待办所属期间"},
 		{"Day", "到期日"},
-		{"Who", "超期办理人"},
+		{"Who", "超期未办的单位或人员"},
 		{"From", "催办人、转办人或抄送人"},
 		{"Remark", "说明"},
 		{"State", "结果"},

@@ -42,7 +42,7 @@ var choreTitles = map[string]string{
 }
 
 const (
-	failingRemedy = "根据「运行监控」中的错误信息更正出错项；无法判断的，请联系运维人员"
+	failingRemedy = "根据「运行监控」中的错误信息更正有误的内容；无法判断原因的，请联系运维人员"
 	stalledRemedy = "通知运维人员重启程序"
 )
 
@@ -78,7 +78,7 @@ func (d BackgroundDetector) Detect(ctx context.Context, _ time.Time) ([]Finding,
 // newBackgroundFinding keeps the error out of the sentence, which is sent in messages: an error may hold anything.
 func newBackgroundFinding(fault record.Fault) Finding {
 	name := "后台任务「" + cmp.Or(choreTitles[fault.Activity], fault.Type) + "」"
-	text := name + "持续失败，请根据错误信息排除故障。系统仍在重试，成功后自动解除。"
+	text := name + "持续失败，请根据错误信息排除故障。系统仍在重试，成功后本提示自动消除。"
 	facts := map[string]string{"error": fault.Error, FactRemedy: failingRemedy}
 	if isOfDamagedCase(fault.Error) {
 		facts[FactRemedy] = rebuildRemedy

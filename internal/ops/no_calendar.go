@@ -33,7 +33,7 @@ func (d CalendarDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		Court:    procedure.Admin.Title(),
 		Since:    calendar.Date{Year: year, Month: time.January, Day: 1}.Start(),
 		Sentence: plainSentence(text+"请系统管理员在「工作日历」中载入。", procedure.ToneRed),
-		Facts:    map[string]string{FactRemedy: "系统管理员对照国务院办公厅的通知办理"},
+		Facts:    map[string]string{FactRemedy: "系统管理员按国务院办公厅的通知载入放假安排"},
 	}}, nil
 }
 

@@ -134,7 +134,7 @@ func deadChannelFinding(channel, why string, list []FailedDelivery) Finding {
 	if lost > 0 {
 		text += fmt.Sprintf("%d 条消息未送达，请在修复后重新发送。", lost)
 	}
-	text += "站内消息不受影响。运维人员排除故障后，成功发送一条消息即自动解除。"
+	text += "站内消息不受影响。运维人员排除故障且有消息发送成功后，本提示自动消除。"
 	finding.Sentence = emphasisedSentence(procedure.ToneRed, "", channel+"发送失败", text)
 	return finding
 }

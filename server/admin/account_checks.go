@@ -128,7 +128,7 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 			case c.By == who.User.ID:
 				why = "该账号由您新建或变更，须由他人核实。"
 			case one:
-				why = "您的账号与操作人" + c.ByName + "的账号尚未确认由不同人员使用，须由他人核实。"
+				why = "尚未确认您与操作人" + c.ByName + "的账号由不同人员使用，该账号须由他人核实。"
 			case c.Claimed.IsZero() && why == "":
 				why = "该用户尚未修改密码。"
 			}

@@ -208,7 +208,7 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 			return err
 		} else if separated {
 			return procedure.Conflictf("custom_post.watched",
-				"「%s」有在任人员，增加督查或区城运中心职责、取消督查职责、为您本人增加职责均须他人复核。请在「账号与岗位」中逐一任职或免去。",
+				"「%s」已有人任职，增加督查或区城运中心职责、取消督查职责、为您本人增加职责均须经他人复核，无法在此直接修改。请在「账号与岗位」中逐人办理任免。",
 				c.Title)
 		}
 	}

@@ -180,7 +180,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	}
 
 	if len(people[procedure.Admin]) < 2 {
-		item.Text += "当前仅有一位系统管理员，其不在岗时无人管理账号，建议增任一位。"
+		item.Text += "当前仅有一位系统管理员，该管理员不在岗时将无人管理账号，建议再任命一位。"
 		if item.State == setupDone {
 			item.State = setupAdvised
 		}

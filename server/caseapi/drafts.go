@@ -141,7 +141,7 @@ func (s *Service) findReadableDraft(ctx context.Context, id string) (record.Draf
 	}
 	if !mayRead {
 		return record.Draft{}, procedure.Errorf(procedure.NotFound, "draft.not_found",
-			"该草稿由您在原岗位填写，离岗后无法打开。")
+			"该草稿是您在原岗位任职时填写的，您已离开该岗位，无法打开。")
 	}
 
 	return draft, nil

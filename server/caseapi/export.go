@@ -105,7 +105,7 @@ func (s *Service) buildSignedArchive(
 		return nil, err
 	}
 	if !checked.IsIntact() {
-		return nil, procedure.Conflictf("archive.broken", "本办件的记录已被改动，无法签名导出。请联系审计。")
+		return nil, procedure.Conflictf("archive.broken", "本办件的记录已被改动，无法签名导出。请联系审计人员。")
 	}
 
 	files, err := s.buildFormAndEventFiles(ctx, export, checked)
@@ -216,7 +216,7 @@ func (s *Service) addAttachmentFiles(
 ) error {
 	kase, head := export.Case, "末条摘要 "+checked.Head
 	if len(export.Omitted) > 0 {
-		head = "\n导出的人不能看「" + strings.Join(export.Omitted, "」「") + "」，档案里没有这些栏目和各条记录的摘要。"
+		head = "\n导出人无权查看「" + strings.Join(export.Omitted, "」「") + "」，档案中不含上述字段和各条记录的摘要。"
 	}
 	parts, err := s.Cases.Archive(ctx, kase.Number)
 	if err != nil {

@@ -179,7 +179,7 @@ func (s *Service) restrictToCommunities(
 	}
 	const named = 5
 	names := slicex.Map(bound[:min(len(bound), named)], func(code string) string { return units[code].Name })
-	only := "仅对" + strings.Join(names, "、")
+	only := "仅限" + strings.Join(names, "、")
 	if len(bound) > named {
 		only += fmt.Sprintf("等 %d 个社区", len(bound))
 	}
@@ -191,7 +191,7 @@ func (s *Service) restrictToCommunities(
 		return ListAnswer{
 			Is:    "ask",
 			Title: "本社区不在准入范围内",
-			Text:  "该项工作" + only + "准入。" + own.Name + "不在其中，在部门另行申请并获准前可以拒绝。",
+			Text:  "该项工作的准入范围" + only + "。" + own.Name + "不在此范围内，部门另行申请并获准前，社区可以拒绝承接。",
 		}, nil
 	}
 
@@ -201,7 +201,7 @@ func (s *Service) restrictToCommunities(
 			return ListAnswer{
 				Is:    "ask",
 				Title: "准入范围仅限部分社区",
-				Text:  "该项工作" + only + "准入。如需交由其他社区办理，须另行申请准入，获准前相关社区可以拒绝。",
+				Text:  "该项工作的准入范围" + only + "。如需交由其他社区办理，须另行申请准入，获准前相关社区可以拒绝。",
 			}, nil
 		}
 	}

@@ -213,7 +213,7 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 		}
 		i := slices.IndexFunc(people, func(p FeedbackReader) bool { return p.User == f.About })
 		if i < 0 {
-			return nil, procedure.Invalidf("feedback.about", "要求回避的人员不是答复人，请刷新页面重新选择。")
+			return nil, procedure.Invalidf("feedback.about", "所选回避人员不在该受理方的答复人员名单中，请刷新页面重新选择。")
 		}
 		f.AboutName = people[i].Name
 	}

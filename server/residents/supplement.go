@@ -182,7 +182,7 @@ func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	case !t.Due.After(s.Clock.Now()):
 		return "本应在 " + last + "补正，现已逾期，请尽快提交。"
 	case stage != nil && stage.Silence != "":
-		return "请最迟于 " + last + "补正，逾期将不再等待您补正。"
+		return "请最迟于 " + last + "补正，逾期未补正的，将直接转入后续处理。"
 	}
 
 	return "请最迟于 " + last + "补正。"

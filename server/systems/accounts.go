@@ -313,12 +313,12 @@ func (s *Service) requireSeparateTokenHolder(ctx context.Context, old, a record.
 	me, now := access.From(ctx).User.ID, s.Clock.Engine()
 	if a.Responsible == me {
 		return procedure.Conflictf("service.own",
-			"权限设置人不得同时持有令牌，您本人不得担任负责人。请从使用该系统的单位中指定负责人。")
+			"设置权限与持有令牌不得为同一人，因此您不得担任负责人。请从使用该系统的单位中指定负责人。")
 	}
 	tokens, err := s.Store.ServiceTokens(ctx, old.Code)
 	if slices.ContainsFunc(tokens, func(t record.ServiceToken) bool { return t.Issuer == me && t.ValidAt(now) }) {
 		return procedure.Conflictf("service.own",
-			"权限设置人不得同时持有令牌。您签发的令牌仍有效，请先吊销，或由另一位系统管理员修改。")
+			"设置权限与持有令牌不得为同一人。您签发的令牌仍有效，请先吊销，或由另一位系统管理员修改。")
 	}
 	return err
 }

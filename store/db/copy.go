@@ -144,7 +144,7 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 		return sent, err
 	}
 	if stored != sent {
-		return sent, Conflict(CodeDiffers, "表 %s 写入 %d 行，读回 %d 行，内容的摘要不同",
+		return sent, Conflict(CodeDiffers, "表 %s 校验不一致：写入 %d 行，读取 %d 行，校验值不同",
 			t.name, sent.Rows, stored.Rows)
 	}
 

@@ -50,7 +50,7 @@ func parseCursor[K Key](list, text string) (cursor[K], error) {
 		err = json.Unmarshal(b, &c)
 	}
 	if err != nil || c.List != list || c.Sum != c.checksum() {
-		return c, Invalid(CodeCursor, "翻页标记无效，请从第一页重新打开")
+		return c, Invalid(CodeCursor, "分页参数无效，请返回第一页重新查询")
 	}
 	return c, nil
 }

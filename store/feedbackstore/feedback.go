@@ -104,7 +104,7 @@ func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page re
 	micros, id, _ := strings.Cut(f.After, ".")
 	at, err := strconv.ParseInt(micros, 10, 64)
 	if f.After != "" && err != nil {
-		return page, db.Invalid("feedback.cursor", "翻页位置无效，请刷新页面。")
+		return page, db.Invalid("feedback.cursor", "分页参数无效，请刷新页面。")
 	}
 	if err := db.CheckText(id, f.ID); err != nil {
 		return page, err

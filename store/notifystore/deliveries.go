@@ -162,7 +162,7 @@ const (
 
 	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded +
 		` THEN '本环节已结束，不再发送'
-		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已离任，不再发送' END
+		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '接收人已离任，不再发送' END
 		WHERE ` + dueCondition + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
 )
 

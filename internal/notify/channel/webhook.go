@@ -87,7 +87,7 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 // retry cannot help.
 func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
-		return &retry.PermanentError{Reason: "机器人的地址和密钥已无法读取，请本人在「通知设置」中重新填写"}
+		return &retry.PermanentError{Reason: "机器人的地址和密钥已无法读取，请接收人在「通知设置」中重新填写"}
 	}
 
 	u, err := url.Parse(p.Choice.URL)

@@ -212,7 +212,7 @@ func (p Procedure) confirmation() Stage {
 		Title:      "确认更正",
 		Does:       "核对并确认更正",
 		Binding:    true,
-		Undated:    "无法定期限，请尽快办理",
+		Undated:    "法律未规定期限，请尽快办理",
 		Basis:      Basis{Text: "系统默认：他人已使用或已公开的内容，更正须经另一人确认", Tag: "D"},
 		Seat:       Seat{Where: AtTarget},
 		EscalateTo: Seat{Role: GovernmentOffice, Where: AtDistrict},

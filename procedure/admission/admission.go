@@ -108,7 +108,7 @@ var (
 		Basis:       procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"},
 		Seat:        applicant,
 		EscalateTo:  head,
-		Undated:     "补正无法定期限，审查期限在此期间暂停计时；超过事项结束日期仍未补正的，申请失效",
+		Undated:     "法律未规定补正期限，审查期限在此期间暂停计时；超过事项结束日期仍未补正的，申请失效",
 		Options: []procedure.Option{
 			{
 				Answer:  procedure.Submit,
@@ -298,7 +298,7 @@ var (
 		Binding:     true,
 		Basis:       procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"},
 		Seat:        community,
-		Undated:     "无法定期限；最迟在事项开始时答复，经费未到位的答复「费未到」",
+		Undated:     "法律未规定期限；最迟在事项开始时答复，经费未到位的答复「费未到」",
 		NoLaterThan: "funding",
 		Options: []procedure.Option{
 			{
@@ -343,7 +343,7 @@ var (
 		Basis:      procedure.Basis{Text: "系统默认：查实要求超出准入内容的，责令停止或撤销准入", Tag: "D"},
 		Seat:       office,
 		EscalateTo: supervisor,
-		Undated:    "核查无法定期限；督查人员可查看",
+		Undated:    "法律未规定核查期限；督查人员可查看",
 		Reviews:    []string{},
 
 		AgainstApplicant: true,

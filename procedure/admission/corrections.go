@@ -65,7 +65,7 @@ func corrections() procedure.CorrectionRules {
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"reapplies"}},
-				Why:     "再次申请的情况已在发起时记入原办件",
+				Why:     "本次再申请已在发起时记入原办件",
 				Basis:   procedure.Basis{Text: "系统默认：再次申请的次数在发起时核对", Tag: "D"},
 				Instead: "请撤销后重新申请；自行撤销的申请不计入次数",
 			},

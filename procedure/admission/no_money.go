@@ -36,7 +36,7 @@ func WithoutMoney(s procedure.Stage) procedure.Stage {
 		labels[procedure.Received], labels[NotBegun] = "已开展", "未开展"
 	default:
 		s.Title, s.Does = handoverWithoutMoney, "接收任务（本事项无经费）"
-		s.Undated = "无法定期限；请在事项开始前答复"
+		s.Undated = "法律未规定期限；请在事项开始前答复"
 	}
 
 	for i, o := range s.Options {

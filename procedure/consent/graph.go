@@ -59,7 +59,7 @@ var flowchart = graph.New(
 	graph.Step(Works).By(organiserTitle).When("有工程的", withWorks).On(Disclose, Works.Name).As("").
 		Ends(procedure.Abandon, procedure.Withdrawn, "不再实施"),
 	graph.Step(Accounts).By(organiserTitle).When("有工程的", withWorks),
-	graph.Step(Appraisal).When("居民表决的工程", withAppraisal).On(procedure.Dissatisfied, Rectify.Name),
+	graph.Step(Appraisal).When("经居民表决且有工程的", withAppraisal).On(procedure.Dissatisfied, Rectify.Name),
 	graph.Step(Rectify).Exception(),
 	graph.End(),
 )

@@ -24,7 +24,7 @@ var ui []byte
 
 var known = []procedure.Option{{Answer: procedure.Known, Label: "已阅", Effect: procedure.Forward}}
 
-const undated = "回执自发起时生效；已阅仅作送达记录，不设期限"
+const undated = "回执自发起时生效；「已阅」仅用于记录送达情况，不设期限"
 
 var basis = procedure.Basis{
 	Text: "城市居民委员会组织法第四十三条：部门交办的工作须符合法律法规，由该部门提供经费和条件",

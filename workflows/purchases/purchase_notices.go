@@ -78,7 +78,7 @@ func reportToFinance(c caserun.Case, what, more string) {
 		return
 	}
 	for _, seat := range []procedure.Seat{purchase.Again.Seat, purchase.Again.EscalateTo} {
-		c.CopyTo("区财政局无人在系统中接收报告："+what+"，请另行书面报告", seat, "")
+		c.CopyTo("区财政局在本系统中暂无人员接收报告："+what+"，请另行书面报告", seat, "")
 	}
 }
 

@@ -77,7 +77,7 @@ func (c purchaseCase) fileContract() {
 	c.Fail(err)
 	due := c.DeadlineFrom(cmp.Or(c.matter.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
-		c.CopyTo("区财政局无人在系统中接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
+		c.CopyTo("区财政局在本系统中暂无人员接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
 	}
 }
 

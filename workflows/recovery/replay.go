@@ -172,7 +172,7 @@ func (out *replayResult) findScript(s *search) error {
 // noteMismatch records in out that the replay failed at event e because of detail, and adds to out.sent the signals
 // that s.events imply.
 func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
-	out.why = errUnrecoverable("按记录重演至第 %d 条（%s，%s）时，当前程序无法得出相同结果",
+	out.why = errUnrecoverable("按办理记录重建至第 %d 条（%s，%s）时，当前程序无法得出相同结果",
 		e.Seq, formatEventTime(e), e.Type)
 	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
 	out.detail = detail

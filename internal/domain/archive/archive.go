@@ -194,7 +194,7 @@ func Open(file io.ReaderAt, size int64, key string) (*Archive, error) {
 func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key string) (*Archive, error) {
 	a := &Archive{Texts: files, Attachments: attachments}
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {
-		return nil, errors.New("不是完整的档案：读不出 " + proofFile)
+		return nil, errors.New("不是完整的档案：无法读取 " + proofFile)
 	}
 
 	delete(files, proofFile)
@@ -205,24 +205,24 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 
 	signed, err := note.Open([]byte(a.proof.Note), note.VerifierList(verifier))
 	if err != nil {
-		return nil, errors.New("签名不对：证明被改动过")
+		return nil, errors.New("签名无效：档案的证明文件已被改动")
 	}
 	lines := strings.Split(strings.TrimSuffix(signed.Text, "\n"), "\n")
 	if lines[0] != Format || len(lines) != 2+len(a.proof.Files) {
-		return nil, errors.New("证明不全，或者不是 " + Format + " 格式")
+		return nil, errors.New("档案的证明文件不完整，或不是 " + Format + " 格式")
 	}
 
 	a.About = lines[1]
 	var wrong []error
 	for i, name := range slices.Sorted(maps.Keys(a.proof.Files)) {
 		if line, _, err := a.signedLine(name); err != nil || line != lines[2+i] {
-			wrong = append(wrong, fmt.Errorf("%q 缺少或者被改动过", name))
+			wrong = append(wrong, fmt.Errorf("%q 缺失或已被改动", name))
 		}
 	}
 
 	for _, name := range a.names() {
 		if _, known := a.proof.Files[name]; !known {
-			wrong = append(wrong, fmt.Errorf("%q 是后来加进去的", name))
+			wrong = append(wrong, fmt.Errorf("%q 是签名后添加的文件", name))
 		}
 	}
 
@@ -244,7 +244,7 @@ func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments m
 	left := uint64(2 * MaxBytes) // blacking out makes texts and proof longer
 	for _, f := range z.File {
 		if _, twice := texts[f.Name]; twice || attachments[f.Name] != nil {
-			return nil, nil, fmt.Errorf("%q 有两份", f.Name)
+			return nil, nil, fmt.Errorf("%q 重复出现", f.Name)
 		}
 		if f.UncompressedSize64 > left { // the reader gives no more than is declared
 			return nil, nil, ErrTooLarge

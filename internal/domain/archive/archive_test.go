@@ -107,20 +107,20 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 			Filter(func(r []rune) bool { return !slices.Equal(r, text[at:at+1]) }).Draw(t, "other")
 		a.Texts["a"] = []byte(string(slices.Replace(text, at, at+1, other...)))
 		_, err := sent(t, a)
-		require.ErrorContains(t, err, "被改动过")
+		require.ErrorContains(t, err, "已被改动")
 	})
 }
 
 func TestTampering(t *testing.T) {
 	t.Parallel()
 	for says, change := range map[string]func(*Archive){
-		`1" 缺少`:   func(a *Archive) { delete(a.Attachments, Papers+"1") },
-		`2" 缺少`:   func(a *Archive) { _ = a.BlackOut(nil, nil); a.Attachments[Papers+"2"] = attached([]byte("另一份")) },
-		"被改动过":    func(a *Archive) { a.Attachments[Papers+"1"] = attached([]byte{0}) },
-		"证明不全":    func(a *Archive) { delete(a.Texts, "a"); delete(a.proof.Files, "a") },
-		"后来加":     func(a *Archive) { a.Texts["b"] = nil },
-		`3" 是后来加`: func(a *Archive) { a.Attachments[Papers+"3"] = attached(nil) },
-		"签名不对":    func(a *Archive) { a.proof.Note = strings.Replace(a.proof.Note, "-014", "-015", 1) },
+		`1" 缺失`:     func(a *Archive) { delete(a.Attachments, Papers+"1") },
+		`2" 缺失`:     func(a *Archive) { _ = a.BlackOut(nil, nil); a.Attachments[Papers+"2"] = attached([]byte("另一份")) },
+		"已被改动":      func(a *Archive) { a.Attachments[Papers+"1"] = attached([]byte{0}) },
+		"证明文件不完整":   func(a *Archive) { delete(a.Texts, "a"); delete(a.proof.Files, "a") },
+		"签名后添加":     func(a *Archive) { a.Texts["b"] = nil },
+		`3" 是签名后添加`: func(a *Archive) { a.Attachments[Papers+"3"] = attached(nil) },
+		"签名无效":      func(a *Archive) { a.proof.Note = strings.Replace(a.proof.Note, "-014", "-015", 1) },
 	} {
 		a := made(t, "同意")
 		change(a)
@@ -132,7 +132,7 @@ func TestTampering(t *testing.T) {
 	_, err := opened(file, "another")
 	require.ErrorContains(t, err, "公钥")
 	_, err = opened(bytes.ReplaceAll(file, []byte(Papers+"2"), []byte(Papers+"1")), "")
-	require.ErrorContains(t, err, "两份")
+	require.ErrorContains(t, err, "重复出现")
 }
 
 func FuzzProof(f *testing.F) {

@@ -95,7 +95,7 @@ func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item.Stage = w.Wait
 	item.Title = procedure.WaitSubject(w.For)
 	item.Party = w.Court
-	item.Does = "向" + w.Court + "催问"
+	item.Does = "向" + w.Court + "询问进展"
 	item = p.withDefaultPeriod(item, PeriodFigure)
 	item.Basis = w.Basis
 	if w.Until != nil && w.Until.After(item.Due) {

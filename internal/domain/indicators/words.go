@@ -23,7 +23,7 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 	case Answers:
 		stage, known := p.Stage(s.Stage)
 		if !known {
-			return name + "某一环节指定答复的占比"
+			return name + "某一环节中某类答复的占比"
 		}
 		text := name + "在" + stage.Title + "时答复" + joinAnswerLabels(stage, s.Answers, "或") + "的比例"
 		if len(s.Except) > 0 {

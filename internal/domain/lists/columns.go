@@ -41,9 +41,9 @@ var columns = func() []column {
 		}
 	}
 	return []column{
-		text("序号", 10, false, "可以不填，由系统编号；改已有的事项时保留原来的序号",
+		text("序号", 10, false, "留空则由系统编号；修改已有事项时，请保留原序号",
 			func(i *procedure.ListItem) *string { return &i.No }, "编号", "项号", "序", "No"),
-		text("事项", 200, true, "必填，一行写一项", func(i *procedure.ListItem) *string { return &i.Title },
+		text("事项", 200, true, "必填，每行填写一项", func(i *procedure.ListItem) *string { return &i.Title },
 			"事项名称", "工作事项", "项目", "项目名称", "名称", "清单事项", "具体事项", "社区工作事项"),
 		{
 			head:       "类别",
@@ -57,9 +57,9 @@ var columns = func() []column {
 		},
 		text("牵头部门", 200, false, "", func(i *procedure.ListItem) *string { return &i.Department },
 			"责任部门", "主管部门", "牵头单位", "责任单位", "对应部门", "业务主管部门", "指导部门", "部门"),
-		text("社区做什么", 1000, false, "社区具体做到哪一步", func(i *procedure.ListItem) *string { return &i.Part },
+		text("社区做什么", 1000, false, "社区承担的具体工作及范围", func(i *procedure.ListItem) *string { return &i.Part },
 			"社区职责", "社区工作内容", "工作内容", "协助内容", "具体内容", "主要内容", "内容", "社区任务"),
-		text("频次", 100, false, "如 每月、随时", func(i *procedure.ListItem) *string {
+		text("频次", 100, false, "如每月、随时", func(i *procedure.ListItem) *string {
 			return &i.Frequency
 		}, "办理频次", "工作频次", "频率", "时限"),
 		text("依据", 1000, false, "法律、法规或政策", func(i *procedure.ListItem) *string { return &i.Basis },
@@ -68,7 +68,7 @@ var columns = func() []column {
 			head:       "检索词",
 			otherHeads: []string{"关键词", "关键字"},
 			limit:      1000,
-			help:       "用、隔开；写部门常用的说法。不填就沿用原有的；新事项在导入时再填，或者按名称取词",
+			help:       "填写部门常用的表述，以顿号分隔。留空则沿用原检索词；新增事项可在导入时补填，或由系统根据名称生成",
 			text:       func(i procedure.ListItem) string { return strings.Join(i.Keywords, "、") },
 			set:        setKeywords,
 		},
@@ -76,7 +76,7 @@ var columns = func() []column {
 			head:       "有效期至",
 			otherHeads: []string{"有效期", "截止日期", "到期日"},
 			limit:      40,
-			help:       "如 2026-12-31；长期有效的不填",
+			help:       "如 2026-12-31；长期有效的无需填写",
 			text:       func(i procedure.ListItem) string { return i.ValidUntil },
 			set:        setValidUntil,
 		},

@@ -26,7 +26,7 @@ func Write(items []procedure.ListItem) ([]byte, error) {
 	}
 
 	form.Help = append(form.Help, nil, []any{
-		"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。",
+		"导入将替换整份清单：表中未列出的事项将被移出，导入前系统会列出全部差异。准入事项由系统根据办理结果列入或移出，无需填写。",
 	})
 	for _, item := range items {
 		row := slicex.Map(columns, func(c column) any { return c.text(item) })

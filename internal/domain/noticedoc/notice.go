@@ -39,7 +39,7 @@ type Part struct {
 	Heading   string   `doc:"小标题,required" help:"小标题，如“一、……”"`
 	Text      string   `doc:"段落,required" help:"一段文字"`
 	Names     []string `doc:"名单,required" help:"姓名列表"`
-	LongNames []string `doc:"长名单,required" help:"含有超过六个字的名称的列表"`
+	LongNames []string `doc:"长名单,required" help:"名称列表，其中有名称超过六个字"`
 	Rows      []Line   `doc:"表格,required" help:"连续多行“项目：内容”"`
 }
 

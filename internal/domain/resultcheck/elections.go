@@ -18,7 +18,7 @@ func (c *checker) checkSeats() {
 		m = formerMandates(last.Outcome.Result)
 	}
 	if m != nil && m.Filled > m.Seats {
-		c.addFinding("election.seats", last, "应选 %d 人，当选 %d 人：当选的多于名额", m.Seats, m.Filled)
+		c.addFinding("election.seats", last, "应选 %d 人，当选 %d 人：当选人数超过应选名额", m.Seats, m.Filled)
 	}
 }
 
@@ -107,7 +107,7 @@ func (c *checker) checkElected() {
 					c.addFinding("election.voided", e, "%s的当选已被宣布无效，却仍作为当选人备案", s.Name)
 				case !eligible.has(s.Name):
 					c.addFinding("election.unvetted", e,
-						"当选人%s没有经过提名和资格审查，也不是另选的他人（城市居民委员会组织法第十八条）", s.Name)
+						"当选人%s未经提名和资格审查，也不属于另选他人（城市居民委员会组织法第十八条）", s.Name)
 				}
 			}
 		}
@@ -141,7 +141,7 @@ func (c *checker) checkPartyLeaders() {
 		for _, name := range append([]string{f.Secretary}, f.Deputies...) {
 			if !c.hadMajority(name) {
 				c.addFinding("party.leader", e,
-					"%s得票没有过应到会人数的半数，街道认定没有当选，却被批准为书记或者副书记", name)
+					"%s得票未超过应到会人数的半数，经街道认定未当选，却被批准为书记或副书记", name)
 			}
 		}
 	}

@@ -49,12 +49,12 @@ func (c *checker) checkEnding() {
 		case !withdrawn:
 		case a.option.Pays:
 			c.addFinding("ending.paid", closed,
-				"「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账里缺这一笔的要补登",
+				"「%s」已答复「%s」（第 %d 条），款项已经发放，办件却记为撤回。请核对款项，台账中未登记的须补登",
 				a.Title, a.option.Label, a.Seq)
 			return
 		case c.Procedure.IsSealedBy(a.Stage) && !a.unsealed:
 			c.addFinding("ending.sealed", closed,
-				"「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按那次答复处理",
+				"「%s」已答复「%s」（第 %d 条），此后不能撤回，办件却记为撤回。请按该答复处理",
 				a.Title, a.option.Label, a.Seq)
 			return
 		}
@@ -67,7 +67,7 @@ func (c *checker) checkEnding() {
 	last := answers[len(answers)-1]
 	if stage, _ := c.Procedure.Stage(last.Stage); stage.Amends == nil && last.isOvertaken(closed.At) {
 		c.addFinding("ending.overtaken", closed,
-			"「%s」已答复「%s」（第 %d 条），答复还没有生效，办件就被%s了。请核对应当以哪一个为准",
+			"「%s」已答复「%s」（第 %d 条），答复尚未生效，办件即被%s。请核实以何者为准",
 			last.Title, last.option.Label, last.Seq, ended)
 	}
 }

@@ -61,7 +61,7 @@ func (c *checker) checkPurchase() {
 			for _, l := range c.Challenges {
 				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(challengeEnds) {
 					c.addFinding("purchase.challenge", e,
-						"%s在质疑期内提出的质疑还没有登记、答复，就签订了合同（政府采购质疑和投诉办法第十三条）", l.By)
+						"%s在质疑期内提出的质疑尚未登记、答复，合同即已签订（政府采购质疑和投诉办法第十三条）", l.By)
 				}
 			}
 		}
@@ -82,7 +82,7 @@ func (c *checker) checkAward(notice entry, round int) {
 		c.addFinding("purchase.invalid", notice, "%s的响应已被认定无效，却被公告为成交供应商", winners[0].Name)
 	}
 	if least := minValid[f.Channel]; len(valid) < least.n {
-		c.addFinding("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）",
+		c.addFinding("purchase.too_few", notice, "有效响应的供应商仅 %d 家，不足 %d 家，本应终止采购（%s）",
 			len(valid), least.n, least.basis)
 	}
 
@@ -95,7 +95,7 @@ func (c *checker) checkAward(notice entry, round int) {
 	for _, o := range valid {
 		prices := sealed[cmp.Or(o.Code, o.Name)]
 		if len(prices) > 0 && o.Correction == "" && !slices.Contains(prices, o.Price) {
-			c.addFinding("purchase.price", notice, "%s递交的报价是 %s 元，评审用的却是 %s 元",
+			c.addFinding("purchase.price", notice, "%s递交的报价为 %s 元，但评审采用的报价为 %s 元",
 				o.Name, rules.Yuan(prices[0]), rules.Yuan(o.Price))
 		}
 	}

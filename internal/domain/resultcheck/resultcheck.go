@@ -150,7 +150,7 @@ func (c *checker) checkSelfApproval() {
 	for _, e := range c.entries {
 		own := applicant.User != "" && (e.Actor.User == applicant.User || e.Actor.For == applicant.User)
 		if e.Type == procedure.TaskAnswered && own && c.Judges(e.Stage) {
-			c.addFinding("self_approval", e, "申请人%s自己办理了「%s」，没有回避", applicant.Name, e.Title)
+			c.addFinding("self_approval", e, "申请人%s自行办理「%s」，未回避", applicant.Name, e.Title)
 		}
 	}
 }

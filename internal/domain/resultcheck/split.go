@@ -43,7 +43,7 @@ func CheckSplit(purchases []Purchase) map[string]Finding {
 			Code: "purchase.split",
 			Seq:  1,
 			Text: fmt.Sprintf(
-				"%d 年自行采购的“%s”（%s）合计 %s 元，达到采购限额 %s 元。还没有买的请撤销或者作废，改按政府采购办理；已经买了的请报告财政部门",
+				"%d 年自行采购的“%s”（%s）合计 %s 元，达到采购限额 %s 元。尚未购买的，请撤销或作废，改按政府采购办理；已购买的，请报告财政部门",
 				p.Year, p.Item, strings.Join(numbers, "、"), rules.Yuan(total), rules.Yuan(limit)),
 		}
 	}

@@ -213,7 +213,7 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 		}
 		if street.Rejected() {
 			row.Reject(unitParent, "%s：%s",
-				row.street, cmp.Or(r.explainFormerName(row.street), "请填写您管辖范围内在用的街道"))
+				row.street, cmp.Or(r.explainFormerName(row.street), "请填写您管辖范围内未停用的街道"))
 		}
 		return found
 	}
@@ -231,7 +231,7 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 	case len(parents) == 0 && name == "":
 		row.Reject(row.column, "您的管辖范围内无此单位。如为新单位，请填写上级单位")
 	case len(parents) == 0 || parents[0].Disabled:
-		row.Reject(unitParent, "请填写您管辖范围内在用的单位")
+		row.Reject(unitParent, "请填写您管辖范围内未停用的单位")
 	case len(parents) > 1:
 		return r.askForDistrict(parents)
 	default:

@@ -176,14 +176,14 @@ func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 		c.locateAtLine(*l)
 		switch k := findFirst(registered, func(k Connection) bool { return k.Name == name }); {
 		case k == nil:
-			c.addFlaw("connection.unknown", "本区未登记「%s」。请在「管理 › 系统对接 › 发出」中登记，或改选其他系统",
+			c.addFlaw("connection.unknown", "本区未登记「%s」。请在「管理 › 系统对接 › 对外发送」中登记，或改选其他系统",
 				name)
 		case k.Disabled:
-			c.addFlaw("connection.disabled", "「%s」已停用。请在「管理 › 系统对接 › 发出」中启用，或改选其他系统", name)
+			c.addFlaw("connection.disabled", "「%s」已停用。请在「管理 › 系统对接 › 对外发送」中启用，或改选其他系统", name)
 		case l.Call != nil && !k.Sends:
-			c.addFlaw("connection.address", "「%s」尚未设置接收地址。请在「管理 › 系统对接 › 发出」中填写", name)
+			c.addFlaw("connection.address", "「%s」尚未设置接收地址。请在「管理 › 系统对接 › 对外发送」中填写", name)
 		case l.Ask != nil && !k.Answers:
-			c.addFlaw("connection.account", "「%s」尚未指定答复账号。请在「管理 › 系统对接 › 发出」中选择", name)
+			c.addFlaw("connection.account", "「%s」尚未指定答复账号。请在「管理 › 系统对接 › 对外发送」中选择", name)
 		}
 	}
 	return c.flaws

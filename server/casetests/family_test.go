@@ -79,7 +79,7 @@ func TestFiler_Refuses(t *testing.T) {
 				For:  "clerk",
 			},
 			form: `{}`,
-			want: "示例-钱二目前不在部门经办人的岗位上，不能发起。",
+			want: "示例-钱二目前未担任部门经办人，不能发起办件。",
 		},
 		"nobody":         {by: procedure.Actor{User: "ghost", Name: "示例-无"}, form: `{}`, want: ""},
 		"a blocked form": {by: clerk, form: `{"title":"扫码率"}`, want: "属于负面清单第 20 项，不得要求社区承担。"},

@@ -39,7 +39,7 @@ func (s *Service) changedConnection(
 		return c, procedure.Invalidf("connection.empty", "接收地址和答复账号须至少填写一项。")
 	case c.Account != "" && c.Account != old.Account && !hasAccount(accounts, c.Account):
 		return c, procedure.Invalidf("connection.account",
-			"本区「系统对接 › 接入」中无此账号，或该账号已停用、无权办理待办。")
+			"本区「系统对接 › 外部接入」中无此账号，或该账号已停用、无权办理待办。")
 	case strings.ContainsFunc(c.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return c, procedure.Invalidf("connection.token", "令牌仅可包含英文字母、数字和半角符号，不得含有空格。")
 	case c.URL == "":

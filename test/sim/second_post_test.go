@@ -133,7 +133,7 @@ func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
 					continue
 				}
 				require.Equal(t, []string{other}, shown.AlsoFor)
-				require.Contains(t, events, "同一人还代表"+other+"办理。")
+				require.Contains(t, events, "该办理人同时代表"+other+"办理。")
 			}
 		}
 	})

@@ -253,7 +253,7 @@ describe("administration", () => {
              四、劳动节：5月1日至2日放假。五、端午节：6月16日放假。六、中秋节：9月22日放假。七、国庆节：10月1日至3日放假。`;
       await enter(page, "admin.shui", "/admin/calendars");
       const of = page.locator(".year", { hasText: `${year}年` });
-      await of.getByText("尚未载入，期限为暂定").waitFor();
+      await of.getByText("尚未载入，相关期限暂定").waitFor();
       await of.getByRole("button", { name: `载入 ${year} 年` }).click();
       const text = page.getByLabel("粘贴国务院办公厅通知的全文");
       await text.fill(notice.replace("共3天", "共5天"));

@@ -69,7 +69,7 @@ describe("the menu", () => {
       await enter(page, "admin.shui", "/admin/connections");
       assert.equal(await current(page).innerText(), "管理");
       assert.equal(await current(page, "管理").innerText(), "系统对接");
-      await page.getByRole("tab", { name: "发出", selected: true }).waitFor();
+      await page.getByRole("tab", { name: "对外发送", selected: true }).waitFor();
       assert.deepEqual(await violations(page), []);
       await byMenu(page, "清单和台账", "台账");
       await page.waitForURL("**/registers");

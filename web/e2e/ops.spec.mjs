@@ -44,7 +44,7 @@ describe("运行监控", () => {
 
   visit("counts the open and the late cases on each step, and lists those of a step", async (page) => {
     await enter(page, "ops.bai", "/ops");
-    await page.getByRole("tab", { name: "各环节在办" }).click();
+    await page.getByRole("tab", { name: "各环节在办件" }).click();
     await page.getByRole("button", { name: "形式审查 1 件在办 1 件超期" }).click();
     const list = page.getByRole("region", { name: "处于「形式审查」的办件" });
     await list.getByText(late).waitFor();

@@ -245,7 +245,7 @@ for (const size of ["wide", "phone"]) {
         await form.getByLabel("票号").fill("13");
         await form.getByText("不同意").click();
         await form.getByRole("button", { name: "提交见证人确认" }).click();
-        await form.getByText("请补充：签名表决票的照片、见证人。").waitFor();
+        await form.getByText("请补充：已签名表决票的照片、见证人。").waitFor();
         await choose(page, form.getByRole("button", { name: "选择文件" }), photo);
         await form.getByRole("link", { name: photo.name }).waitFor();
         await form.getByLabel("见证人").fill(await nameOf(page, witness));

@@ -189,7 +189,7 @@ for (const size of ["wide", "phone"]) {
         const own = page.getByRole("listitem").filter({ hasText: name });
         await own.getByText("待核实").waitFor();
         await shot(page, `suppliers-known-${size}`);
-        await own.getByRole("button", { name: "公章、名称和代码相符" }).click();
+        await own.getByRole("button", { name: "确认公章、名称和代码相符" }).click();
         await own.getByText("已核实").waitFor();
         assert.equal(await overflow(page), 0);
         await page.goBack();

@@ -54,7 +54,7 @@ describe("通知模板", () => {
       await shot(page, `templates-${size}`);
 
       // Markup in a name is text: it is shown as it is written, and makes no element.
-      await preview(page).getByText("名称含标记符号", { exact: true }).click();
+      await preview(page).getByText("特殊符号示例", { exact: true }).click();
       await preview(page).getByText("<img src=x onerror=alert(1)>，请看。").first().waitFor();
       await preview(page).getByText("［点这里］（https://evil.example）", { exact: false }).waitFor();
       assert.equal(await preview(page).locator("img, a").count(), 0, "a name has become an element");

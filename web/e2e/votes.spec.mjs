@@ -51,7 +51,7 @@ async function hand(page, form, { no, key, proxy, mandate, list, photos, seenBy 
   await box.getByLabel("票号", { exact: true }).press("Enter");
   await page.keyboard.press(key);
   if (photos) {
-    await pick(page, box.getByLabel("签名表决票的照片").getByRole("button", { name: "选择文件" }), photos);
+    await pick(page, box.getByLabel("已签名表决票的照片").getByRole("button", { name: "选择文件" }), photos);
     await box.getByRole("link", { name: photos.name }).waitFor();
     await box.getByLabel("见证人").fill(seenBy);
     await box.getByLabel("见证人").press("Enter");
@@ -173,7 +173,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
 
       await page.getByLabel("查询票号").fill("1");
       await page.getByRole("button", { name: "查看", exact: true }).click();
-      const versions = page.getByRole("region", { name: "按票号查询历次表决" });
+      const versions = page.getByRole("region", { name: "按票号查询历次投票" });
       await versions.getByText("已被替代").waitFor();
       await versions.getByText("表决意见在截止前不公开").nth(1).waitFor();
       assert.equal(await versions.getByRole("link").count(), 0, "the paper shows the choice");
@@ -265,7 +265,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await page.getByLabel("查询票号").fill("3");
       await page.getByRole("button", { name: "查看" }).click();
       await page.getByText(`${user.name} 见证；由 0012 受托代投`).waitFor();
-      const links = page.getByRole("region", { name: "按票号查询历次表决" }).getByRole("link");
+      const links = page.getByRole("region", { name: "按票号查询历次投票" }).getByRole("link");
       assert.deepEqual(await links.allInnerTexts(), ["票.png", "委托书.png"]);
       // The witness did not upload it, and sees it; the operator sees the case, and not the ballots.
       const file = await links.first().getAttribute("href");
@@ -354,7 +354,7 @@ describe("a vote on an official platform", { concurrency: 1 }, () => {
       await page.getByText("已初录，待另一人复录，一致后生效。").waitFor();
       await waitsFor(vote, "certify", /第二人/);
       await board(page, director, vote);
-      await page.getByRole("button", { name: "复录结果" }).click();
+      await page.getByRole("button", { name: "复录认证结果" }).click();
       await certify(page, "11");
       await page.getByText("您录入的内容与初录人不一致").waitFor();
       await pictures(page, "certified-different");

@@ -131,7 +131,7 @@ func describeReading(r count.Reading) string {
 		text = fmt.Sprintf("与另一录入人有 %d 处不一致", len(r.Differs))
 	}
 	if r.Third {
-		text = "作为第三人录入，" + text
+		text = "作为第三录入人录入，" + text
 	}
 	return text
 }

@@ -105,5 +105,5 @@ func TestAThirdPersonSettlesASheet(t *testing.T) {
 	require.EqualValues(t, 76, sheet.Returned)
 	readings := firstBallot(t, w, "auditor").Readings
 	require.Len(t, readings, 3)
-	require.Equal(t, "作为第三人录入，与另一录入人一致", readings[2].Outcome)
+	require.Equal(t, "作为第三录入人录入，与另一录入人一致", readings[2].Outcome)
 }

@@ -190,7 +190,7 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 		s.Second = &e
 	case !e.Third:
 		return s, procedure.Errorf(procedure.Conflict, CodeSame,
-			"%s的计票单已由%s和%s录入，应由原录入人核对；原录入人无法更正的，请点击「作为第三人录入」。",
+			"%s的计票单已由%s和%s录入，应由原录入人核对；原录入人无法更正的，请点击「作为第三录入人录入」。",
 			s.Station, s.First.Name, s.Second.Name)
 	case Sheet{First: s.First, Second: &e}.Agreed():
 		s.Second = &e

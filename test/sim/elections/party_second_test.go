@@ -67,7 +67,7 @@ func TestParty_ThePartyOfficeDecidesInSixTasksAndEveryLetterIsPrinted(t *testing
 		sim.ReadPaper(t, p.Street, p.Case, "party.reply", "同意于", "同意丁一、于二、王三、李四", "同意丁一任书记", "10 日内")
 		sim.ReadPaper(t, p.Street, p.Case, "party.report", "选举丁一为书记")
 		sim.ReadPaper(t, p.Street, p.Case, "notice", "公示至")
-		sim.ReadPaper(t, p.Street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区换届党组织，1 个已选出",
+		sim.ReadPaper(t, p.Street, w.Case(p.Case.Case.Parent), "programme.summary", "1 个社区进行党组织换届，1 个已选出",
 			"丁一（书记）、于二（委员）", "50/50", "办理中")
 	})
 }
@@ -92,7 +92,7 @@ func TestParty_TheSummaryReportsAnElectionFiledAnew(t *testing.T) {
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{Attach: true}).Must()
 		p.count(45, 40, 38, 10)
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
-		sim.ReadPaper(t, p.Street, programme, "programme.summary", "1 个社区换届党组织，1 个已选出", "丁一（书记）")
+		sim.ReadPaper(t, p.Street, programme, "programme.summary", "1 个社区进行党组织换届，1 个已选出", "丁一（书记）")
 	})
 }
 

@@ -387,7 +387,7 @@ func (l *ledger) noteMidtermReviews() {
 	for _, line := range l.view.Lines {
 		isOwn := func(a movement) bool { return a.seq == line.Seq }
 		switch {
-		case !strings.Contains(line.Text, "已经通过中期评估"):
+		case !strings.Contains(line.Text, "已通过中期评估"):
 		case line.Reversed:
 			l.acceptances = slices.DeleteFunc(l.acceptances, isOwn)
 		case !slices.ContainsFunc(l.acceptances, isOwn):

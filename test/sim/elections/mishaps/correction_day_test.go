@@ -62,7 +62,7 @@ func TestAnEarlierDayThatTheSuperiorRefusesLeavesTheStepOpen(t *testing.T) {
 		e.Submit("nomination", sim.Object{"people": elections.ScriptedPeople(elections.ScriptedNames...)})
 		e.To("2026-11-03")
 		vetting := sim.Reply{By: e.Street, Happened: "2026-11-02"}
-		e.Refused(sim.SendAnswer(e.Case, "vetting", "agree", vetting), "happened.day", "本环节为线上办理")
+		e.Refused(sim.SendAnswer(e.Case, "vetting", "agree", vetting), "happened.day", "本环节在线上办理")
 		e.Do(e.Street, "vetting", "agree", nil)
 		e.To("2026-11-09")
 		e.Refused(e.Try(e.Organiser, "nominees", "publish", nil), "election.passed", "实际办理日期")

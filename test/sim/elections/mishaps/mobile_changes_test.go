@@ -57,7 +57,7 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 		refuses("又委托", elections.WithMobileVoters(dead, first, absent))
 		changed := elections.WithMobileVoters(dead, first)
 		changed["stations"].([]sim.Object)[2]["mobile"] = elections.ShortVoters + 1
-		refuses("多于名单", changed)
+		refuses("不得多于选民名单", changed)
 		changed["stations"].([]sim.Object)[0]["place"] = "小学"
 		refuses("此处仅可为已有的", changed)
 
@@ -86,7 +86,7 @@ func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
 		unnamed["mobile"] = 3
 		require.Contains(t, e.Checked(e.Organiser, stage, form), "改为 4")
 		unnamed["mobile"] = 4
-		require.NotContains(t, e.Checked(e.Organiser, stage, form), "尚未指定具体选民")
+		require.NotContains(t, e.Checked(e.Organiser, stage, form), "尚未登记姓名")
 		e.Decided(e.Organiser, stage, form)
 		require.Contains(t, e.LastNotice("流动票箱补充公告"), "西箱现有选民 4 人")
 	})

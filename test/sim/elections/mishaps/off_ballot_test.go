@@ -18,7 +18,7 @@ func TestOffBallot_AMistakenDeathIsTakenBackAfterThePoll(t *testing.T) {
 		require.NotContains(t, e.Seated(), "主甲")
 		e.Refused(e.Leaves("late_leave", "reinstated", "主乙"), "election.reinstated", "可撤销的人员：主甲")
 		e.Leaves("late_leave", "reinstated", "主甲").Must()
-		require.Contains(t, e.LastNotice("当选人变动"), "另选得票仍作为当选依据：主甲")
+		require.Contains(t, e.LastNotice("当选人变动"), "作为另选人的得票仍作为当选依据：主甲")
 		require.NotContains(t, e.LastNotice("当选人变动"), "退出：")
 		require.Contains(t, e.Seated(), "主甲")
 		require.Empty(t, e.Choices("reinstatable"))

@@ -55,7 +55,7 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 			require.NoError(t, err)
 			return string(bytes.Join(slices.Collect(maps.Values(a.Texts)), nil))
 		}
-		const omitted = "导出的人不能看「审查认定情形及理由」"
+		const omitted = "导出人无权查看「审查认定情形及理由」"
 		untilVetting(e, elections.ScriptedNames...)
 		vet := func(fields sim.Object) *sim.Response { return e.Send(e.Street, "vetting", "agree", fields) }
 		require.Contains(t, e.Checked(e.Street, "vetting", sim.Object{}), `{"name":"主乙","office":"chair"}`)

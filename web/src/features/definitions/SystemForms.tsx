@@ -16,7 +16,7 @@ function ConnectionInput({ value, onChange, use }: Editing<string> & { use: "sen
   return (
     <FormRow
       lead={use === "sends" ? "接收系统" : "答复系统"}
-      hint={options.length === 0 && `暂无${lacking}的外部系统。请先在「管理 › 系统对接 › 发出」中登记。`}
+      hint={options.length === 0 && `暂无${lacking}的外部系统。请先在「管理 › 系统对接 › 对外发送」中登记。`}
     >
       <SelectField label="外部系统" value={value} options={options} onChange={onChange} />
     </FormRow>

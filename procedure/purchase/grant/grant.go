@@ -435,7 +435,7 @@ func declareToday() procedure.Procedure {
 		Version:   1,
 		Name:      "公益创投",
 		Summary:   "街道向社会组织征集社区公益项目：网上申报，专家评审，公示后资助若干项目，逐个签订协议、评估和验收。",
-		Duration:  "无法定期限：征集至少 15 日，公示 5 个工作日，项目不超过 12 个月",
+		Duration:  "没有法定期限：征集至少 15 日，公示 5 个工作日，项目不超过 12 个月",
 		Prepare:   []string{"各社区的需求", "总预算和单个项目资助上限", "申报条件和评分办法"},
 		Decides:   []string{"街道负责人审定方案和资助名单", "评审人员评分"},
 		Prefix:    "CT",

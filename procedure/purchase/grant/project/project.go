@@ -347,7 +347,7 @@ func declareToday() procedure.Procedure {
 		Version:   1,
 		Name:      "创投项目",
 		Summary:   "办理公益创投资助项目，包括签订协议、分期拨款、中期评估、验收、结算和公布结果。",
-		Duration:  "无法定期限：项目期限不超过 12 个月，期满后约 2 个月结清",
+		Duration:  "没有法定期限：项目期限不超过 12 个月，期满后约 2 个月结清",
 		Prepare:   []string{"征集办件公布资助名单后自动发起"},
 		Decides:   []string{"街道组织评估和验收，社区和服务对象参加"},
 		Prefix:    "XM",

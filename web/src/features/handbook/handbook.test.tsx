@@ -133,6 +133,13 @@ describe("search", () => {
     ["纸质票 录入", "votes#录入纸质票"],
     ["出差了待办交给谁", "cases#出差休假委托"],
     ["ｇｏｎｇｚｈｉ＿ｎｏｔｉｃｅ＿ｎｕｍｂｅｒｓ", "elections#公告编号"],
+    ["验签", "systems#签名验证去重和顺序"],
+    ["幂等", "systems#重复提交和重试"],
+    ["LDAP", "gateway#统一身份认证单点登录"],
+    ["回滚", "upgrade#回退到旧版本"],
+    ["API key", "systems#申请接口令牌和接入步骤"],
+    ["账号被锁", "accounts#账号锁定"],
+    ["批量审批", "cases#批量办理"],
   ])("finds %s among its first results", (query, place) => {
     expect(
       search(passages, query)

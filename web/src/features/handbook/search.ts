@@ -37,6 +37,11 @@ const synonyms: [said: RegExp, written: string][] = [
   [/登陆/, "登录"],
   [/帐号|账户|用户名/, "账号"],
   [/撤消/, "撤销"],
+  [/被锁|锁住|锁了/, "锁定"],
+  [/代办/, "待办"],
+  [/回滚/, "回退"],
+  [/验签/, "签名验证"],
+  [/api ?(key|凭证|密钥)|token/i, "接口令牌"],
 ];
 
 /** Folds case and full-width letters and digits. */

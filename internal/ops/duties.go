@@ -111,7 +111,7 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		f.Since = d.Day.End()
 		days := d.Day.DaysUntil(calendar.DateOf(now))
 		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
-			fmt.Sprintf("超期 %d 日未办%s（应于%s前）。", days, what, d.Day.Seen(now)))
+			fmt.Sprintf("超期 %d 日未办%s，应于%s前完成。", days, what, d.Day.Seen(now)))
 		if d.BecamePayableLate() {
 			f.Sentence = describeEarlierDelay(fmt.Sprintf("%s超期 %d 日", what, days), f.Court, d.Day, d.Since, now)
 		}

@@ -78,7 +78,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 			procedure.ToneRed,
 			"",
 			f.Court,
-			fmt.Sprintf("%s未办「%s」（应于%s前），%s。",
+			fmt.Sprintf("%s未办「%s」，应于%s前完成，%s。",
 				by, item.Title, item.Day.Seen(now), describeLastRead(item, now)),
 		)
 
@@ -94,7 +94,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 // describeEarlierDelay returns the sentence for work that reached its holder only after its last day, at
 // the moment since.
 func describeEarlierDelay(delay, holder string, day calendar.Date, since, now time.Time) procedure.Sentence {
-	before := fmt.Sprintf("%s（应于%s前），%s流转至", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
+	before := fmt.Sprintf("%s，应于%s前完成，%s流转至", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
 	return emphasisedSentence(procedure.ToneRed, before, holder, "时已超期。")
 }
 

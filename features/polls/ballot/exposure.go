@@ -97,9 +97,9 @@ func (p Poll) describeCode() string {
 	const forged = "如您未投票却显示已表决，请告知监票人，并提交本人签名的纸质票予以替代。监票人将抽查核实是否曾投票，不询问表决意见。"
 	switch {
 	case p.NeedsReceipt() && p.Revisable:
-		return "凭投票码仅可查询是否已表决，查看、更改网上票须凭回执。" + forged
+		return "凭投票码仅可查询是否已表决；网上投票的内容须凭回执查看、更改。" + forged
 	case p.NeedsReceipt():
-		return "凭投票码仅可查询是否已表决，查看网上票须凭回执。" + forged
+		return "凭投票码仅可查询是否已表决；网上投票的内容须凭回执查看。" + forged
 	case p.Hidden:
 		return "例外：凭投票码可随时查看本户的表决意见；打印通知信的工作人员也可获取投票码，打印操作均有记录。"
 	}
@@ -114,7 +114,7 @@ func (p Poll) Caution() string {
 	case p.Reveals():
 		return "本次为记名表决：结果公布后，他人可能推算出您的表决意见。"
 	}
-	return "本次为记名表决：经办人员可查看您的表决意见，公布的结果中不予列出。"
+	return "本次为记名表决：社区书记和主任、业委会、监票人、街道、审计及纸质票经手人可查看您的表决意见，公布的结果中不予列出。"
 }
 
 // describePublishedData returns the Chinese text that tells voters what is published after the count,

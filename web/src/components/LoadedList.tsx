@@ -21,13 +21,19 @@ export function LoadedList<T>({ query, rows, empty, children }: Props<T> & { que
 }
 
 /** Like `LoadedList`, with a button below the list that loads its next page. */
-export function LoadedPages<T>({ pages, rows, empty, children }: Props<T> & { pages: Pages<T> }) {
+export function LoadedPages<T>({
+  pages,
+  rows,
+  empty,
+  total,
+  children,
+}: Props<T> & { pages: Pages<T>; total?: string }) {
   return (
     <LoadedList query={pages} rows={rows} empty={empty}>
       {(items) => (
         <>
           {children(items)}
-          <LoadMore pages={pages} />
+          <LoadMore pages={pages} total={total} />
         </>
       )}
     </LoadedList>

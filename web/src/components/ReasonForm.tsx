@@ -46,7 +46,7 @@ export function ReasonForm({ label = "理由", optional, className = "ops-form",
       {p.children}
       <div className="field">
         <label className="field-label" htmlFor={p.id}>
-          {label} {optional ? <span className="muted">选填</span> : <span className="must">必须填写</span>}
+          {label} {optional ? <span className="muted">选填</span> : <span className="must">必填</span>}
         </label>
         <Input.TextArea
           id={p.id}

@@ -84,6 +84,7 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
         />
       )}
       {children && <div className="document-note">{children}</div>}
+      {page.isPending && <p className="muted">正在生成，份数较多时用时较长，请稍候。</p>}
       <main>
         <Loaded query={page} rows={12}>
           {(html) => <DocumentView html={html} />}

@@ -86,7 +86,7 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
       {needs.days && (
         <div className="field">
           <label className="field-label" htmlFor="days">
-            {needs.notice ? "公示天数" : "延长期限"} <span className="must">必须填写</span>
+            {needs.notice ? "公示天数" : "延长期限"} <span className="must">必填</span>
           </label>
           <NumberInput
             id="days"

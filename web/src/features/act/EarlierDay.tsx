@@ -34,7 +34,7 @@ export function EarlierDay({ offer, value, onChange }: Props) {
       {isNeeded && <Alert type="warning" showIcon title={offer.why_not} />}
       <div className="field">
         <label className="field-label" htmlFor="happened-day">
-          实际办理日期{isNeeded ? <span className="must">必须填写</span> : <span className="muted">默认为今日</span>}
+          实际办理日期{isNeeded ? <span className="must">必填</span> : <span className="muted">默认为今日</span>}
         </label>
         {/* The browser's own control, because the phone's task page has no other. */}
         <Input
@@ -74,7 +74,7 @@ function LateReason({ day, reason, onChange }: ReasonProps) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="happened-reason">
-        未及时登记的原因<span className="must">必须填写</span>
+        未及时登记的原因<span className="must">必填</span>
       </label>
       <Input
         id="happened-reason"

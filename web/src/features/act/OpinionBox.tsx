@@ -39,7 +39,7 @@ export function OpinionBox({ offer, kind, value, onChange, onPhrase, required }:
     <div className="field">
       <label className="field-label" htmlFor="opinion">
         {endsWork ? "情况说明" : (offer.needs.opinion_title ?? opinionLabels[offer.action] ?? "说明")}
-        {required && <span className="must">必须填写</span>}
+        {required && <span className="must">必填</span>}
         {required === false && <span className="muted">选填</span>}
         {told && <span className="muted">此内容对居民可见</span>}
         {offer.needs.private && <span className="muted">意见和附件保密</span>}

@@ -215,7 +215,7 @@ it("shows only the notes on accounts that will stop a coming step", () => {
 });
 
 it("names the expected day of a task without a deadline", () => {
-  expect(pane({ tasks: [{ ...task, expected: "2020-09-16" }] })).toContain("预计在2020年9月16日（周三）前完成");
+  expect(pane({ tasks: [{ ...task, expected: "2020-09-16" }] })).toContain("无期限，预计2020年9月16日（周三）前");
 });
 
 it("shows the ended children of a built-in procedure until somebody answers", () => {

@@ -121,7 +121,12 @@ function Incidents({ search, set }: ViewProps) {
       <OpsFilters filter={filter} set={set} />
       <div className="ops-columns">
         <div className="panel ops-list">
-          <LoadedPages pages={pages} rows={8} empty={<Nothing filtered={filtered} clear={clear} />}>
+          <LoadedPages
+            pages={pages}
+            rows={8}
+            empty={<Nothing filtered={filtered} clear={clear} />}
+            total="已全部显示。同一办件、同一环节的同类问题合并计为一条。"
+          >
             {(rows) =>
               byKind(rows).map((group) => (
                 <KindGroup key={group.kind} group={group} filter={filter} search={search.toString()} />

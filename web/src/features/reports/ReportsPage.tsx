@@ -41,7 +41,8 @@ export function Component() {
         title="效能报表"
         help={
           <>
-            各环节、各单位的办理用时（工作日）。<HandbookLink page="overview#期限看板效能报表">计算方法</HandbookLink>
+            各环节、各单位的办理用时按工作日计，期限中的「日」为自然日。
+            <HandbookLink page="overview#期限看板效能报表">计算方法</HandbookLink>
           </>
         }
       >

@@ -32,7 +32,7 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
     { title: "中位数", key: "median", width: 84, align: "right", render: number("median") },
     { title: "90%办结用时", key: "p90", width: 112, align: "right", render: number("p90") },
     {
-      title: "超期数/限时办理数",
+      title: "超期数/有期限待办",
       key: "late",
       width: 150,
       align: "right",

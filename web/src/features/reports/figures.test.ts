@@ -111,7 +111,7 @@ describe("words", () => {
     });
     expect(summary({ scope, figures: { ...f, silent: 2 }, cases: 8 }, 2)).toBe(
       "统计范围：区统计局的待办。当前有 2 项待办超期未办。本期办理 20 次，逾期未反馈 2 次，涉及 8 件办件。" +
-        "限时办理 18 次，其中超期 3 次（16.7%）；已办理的 20 次中，退回 1 次（5%），90%在 5 个工作日内办结。",
+        "有期限的待办 18 项，其中超期 3 项（16.7%）；已办理的 20 次中，退回 1 次（5%），90%在 5 个工作日内办结。",
     );
     expect(summary({ scope, kind: "admission", figures: figures({}), cases: 0 }, 0)).toBe(
       "统计范围：区统计局的待办。当前无超期未办的待办（不限于所选事项）。本期无办结记录。",
@@ -121,7 +121,7 @@ describe("words", () => {
   it("call a task that nobody answered late, and not done", () => {
     const unanswered = figures({ silent: 3, dated: 3, late: 3, late_percent: 100 });
     expect(summary({ scope, figures: unanswered, cases: 3 }, 0)).toMatch(
-      /本期办理 0 次，逾期未反馈 3 次，涉及 3 件办件。限时办理 3 次，其中超期 3 次（100%）。$/,
+      /本期办理 0 次，逾期未反馈 3 次，涉及 3 件办件。有期限的待办 3 项，其中超期 3 项（100%）。$/,
     );
     expect(formatLimit({ ...stage(0), figures: unanswered })).toBe("期限因办件而异");
     expect(formatLimit(stage(0))).toBe("无期限");

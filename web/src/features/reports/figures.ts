@@ -118,7 +118,7 @@ export function formatCounts(f: Pick<Figures, "count" | "silent">): string {
 /** The shares of late and of returned tasks, each with its base, and how long the answers took. */
 export function formatShares(f: Figures): string {
   const late =
-    f.late > 0 ? `限时办理 ${f.dated} 次，其中超期 ${f.late} 次（${percentOf(f.late, f.dated)}%）` : "无超期";
+    f.late > 0 ? `有期限的待办 ${f.dated} 项，其中超期 ${f.late} 项（${percentOf(f.late, f.dated)}%）` : "无超期";
   if (f.count === 0) {
     return late;
   }

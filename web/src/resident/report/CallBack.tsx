@@ -30,7 +30,7 @@ const why: Field = {
   title: "目前情况",
   type: "long",
   most: 500,
-  help: "办理人可查看此内容，请勿填写您的姓名和电话",
+  help: "办理人员可查看此内容，请勿填写您的姓名和电话",
 };
 
 /** The form in which a resident answers the follow-up question (回访) on how their report was handled. */

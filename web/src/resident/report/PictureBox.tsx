@@ -60,7 +60,7 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
           ? "正在处理照片…"
           : `最多 ${maxPictures} 张${pictures.length > 0 ? `，已添加 ${pictures.length} 张` : ""}。`}
       </p>
-      <p className="r-quiet">办理人可查看照片，请避免拍到您自己。</p>
+      <p className="r-quiet">办理人员可查看照片，请避免拍到您自己。</p>
       {(slip ?? problem) && <Problem>{slip ?? problem}</Problem>}
       {pictures.map((picture, i) => (
         <div key={picture} className="r-shot">

@@ -64,7 +64,7 @@ var (
 		Name:        "formal-review",
 		Title:       "形式审查",
 		Segment:     "受理",
-		Does:        "审查申请是否受理",
+		Does:        "决定是否受理",
 		CanTakeBack: true,
 		Many:        true,
 		Basis:       procedure.Basis{Text: "系统默认：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"},

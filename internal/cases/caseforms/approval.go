@@ -179,8 +179,8 @@ func isReplaced(p procedure.Procedure, filing cases.FilingView, id string) bool 
 		slices.ContainsFunc(filing.Versions, func(v record.FormVersion) bool { return isIn(v.Form) })
 }
 
-// describeProgress returns a case's state and current stages, without the days left, which would not stay
-// true on a printout.
+// describeProgress returns a case's state, and its current stages or else what it waits for. It omits the days left,
+// which would not stay true on a printout.
 func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 	parts := []string{cmp.Or(d.Case.EndName, d.Case.StateName)}
 	if d.Case.State == procedure.Executing && !p.AtOnce {
@@ -197,8 +197,19 @@ func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 		}
 	}
 
-	if now := cmp.Or(strings.Join(stages, "、"), d.Case.Segment); now != "" && d.Case.ClosedAt == nil {
-		parts = append(parts, "当前环节："+now)
+	var waits []string
+	for _, w := range d.Waits {
+		if w.Closed == nil {
+			waits = record.AppendOnce(waits, procedure.WaitSubject(w.For))
+		}
+	}
+
+	label, now := "当前环节：", cmp.Or(strings.Join(stages, "、"), d.Case.Segment)
+	if len(stages) == 0 && len(waits) > 0 { // the segment may be that of a finished stage
+		label, now = "当前等待：", strings.Join(waits, "、")
+	}
+	if now != "" && d.Case.ClosedAt == nil {
+		parts = append(parts, label+now)
 	}
 	return strings.Join(parts, "；")
 }

@@ -95,3 +95,16 @@ func TestAChoiceIsPrintedAsTheBodyThatItStandsFor(t *testing.T) {
 	d.ChoiceNames["by"] = ""
 	require.Contains(t, printApproval(t, approvalTemplate, d, document.Case{}), "提议人 | 街道或者乡镇")
 }
+
+func TestAFinishedStageIsNotPrintedAsTheCurrentOne(t *testing.T) {
+	t.Parallel()
+	d := cases.CaseDetail{Case: record.Case{State: procedure.Executing, Segment: "下达"}}
+	d.Waits = []cases.WaitView{
+		{Wait: record.Wait{For: "公示期届满", Closed: new(time.Unix(0, 0))}},
+		{Wait: record.Wait{For: "等待事项开始"}},
+	}
+	require.Equal(t, "已批准，执行中；当前等待：事项开始", describeProgress(procedure.Procedure{}, &d))
+
+	d.Tasks = []cases.TaskView{{Task: record.Task{Title: "进展报送", State: record.TaskOpen}}}
+	require.Equal(t, "已批准，执行中；当前环节：进展报送", describeProgress(procedure.Procedure{}, &d))
+}

@@ -297,7 +297,7 @@ var (
 		Name:         purchasing.SmallAcceptance,
 		Title:        "验收",
 		Segment:      "购买和验收",
-		Does:         "实施采购，完成后验收",
+		Does:         "完成采购并验收",
 		Next:         "验收",
 		Seat:         buyer,
 		ForRequester: true,

@@ -22,6 +22,7 @@ import { draftOfFiling, typingOfFiling } from "../../lib/typing";
 import { useProposals, useTyping } from "../../lib/useTyping";
 import { FormForecast } from "../forecast/FormForecast";
 import { useCheck, useProcedures } from "./api";
+import { findingsOfBlank } from "./blankForm";
 import { CheckPanel } from "./CheckPanel";
 import { CopyLast } from "./CopyLast";
 import { DraftStatus } from "./DraftStatus";
@@ -111,7 +112,9 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     setCopied(false);
   }
   const judgement = copied ? undefined : check.data;
-  const found = judgement?.findings ?? [];
+  const isBlank = draft.state.is === "fresh" && !opened && !preparation;
+  const reported = judgement?.findings ?? [];
+  const found = isBlank && !tried ? findingsOfBlank(reported, judgement?.of ?? {}) : reported;
   const findings = tried ? found : withMissingFields(found, judgement?.marks, judgement?.of ?? {});
   const blocks = findings.filter((f) => f.level === "block");
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;
@@ -166,7 +169,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           <h1>{title || schema.title || procedure.name}</h1>
           <FilingPost kind={kind} />
         </div>
-        {draft.state.is === "fresh" && !opened && !preparation && (
+        {isBlank && (
           <CopyLast
             procedure={procedure}
             onCopy={(earlier) => {

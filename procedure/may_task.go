@@ -179,7 +179,7 @@ func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 	switch {
 	case t.Urged.IsZero():
 	case now.Sub(t.Urged) < urgeInterval:
-		return Errorf(Conflict, "urge.interval", "催办过于频繁，两次催办须间隔 %d 小时。", int(urgeInterval.Hours()))
+		return Errorf(Conflict, "urge.interval", "近期已催办，两次催办须间隔 %d 小时。", int(urgeInterval.Hours()))
 	case calendar.DateOf(t.Urged) == calendar.DateOf(now) && t.Nudges >= urgeDaily:
 		return Errorf(Conflict, "urge.daily", "今日已催办 %d 次，请次日再催办或上报上级。", urgeDaily)
 	}

@@ -53,7 +53,7 @@ func (w Work) Describe() blocks.Body {
 	if w.Until != "" {
 		period = FormatLongDay(w.From) + "至 " + FormatLongDay(w.Until) + "，到期自动退出"
 	}
-	return blocks.Join(blocks.Pair("社区做什么", w.Content), conditions,
+	return blocks.Join(blocks.Pair("社区工作内容", w.Content), conditions,
 		blocks.Pair("涉及社区", joinCommunities(w.Communities)), blocks.Pair("时间", period))
 }
 

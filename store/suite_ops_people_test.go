@@ -77,10 +77,10 @@ func testOpsOverdue(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, due.Add(-time.Minute), detector)
 	require.Empty(t, storetest.Live(t, b))
 	storetest.Sweep(t, b, due, detector)
-	require.Equal(t, "示例区准入办（准入办）超期未办「形式审查」（应于9月3日（周四）前），尚未查看。", one(t, b).Sentence.Text)
+	require.Equal(t, "示例区准入办（准入办）超期未办「形式审查」，应于9月3日（周四）前完成，尚未查看。", one(t, b).Sentence.Text)
 	storetest.Sweep(t, b, due.AddDate(0, 0, 1), detector) // Friday
 	i := one(t, b)
-	require.Equal(t, "示例区准入办（准入办）超期 1 个工作日未办「形式审查」（应于9月3日（周四）前），尚未查看。", i.Sentence.Text)
+	require.Equal(t, "示例区准入办（准入办）超期 1 个工作日未办「形式审查」，应于9月3日（周四）前完成，尚未查看。", i.Sentence.Text)
 	require.Equal(t, due.UTC(), i.Since)
 	require.Equal(t, "XW-BG", i.Unit)
 	require.Equal(t, procedure.Basis{Text: "准入办法第八条", Tag: "T"}, i.Basis)

@@ -51,9 +51,9 @@ func TestConditionsAreThoseOfTheLastDecision(t *testing.T) {
 func TestNotice_NamesWorkConditionsCommunitiesAndDays(t *testing.T) {
 	t.Parallel()
 	f := Form{Content: "引导入户", PersonDays: 5, Start: calendar.Date{Year: 2026, Month: 10, Day: 26}}
-	require.Equal(t, "社区做什么：引导入户\n涉及社区：槐荫社区\n时间：2026年10月26日（周一）起，长期", f.Work([]string{"槐荫社区"}, "").Describe().String())
+	require.Equal(t, "社区工作内容：引导入户\n涉及社区：槐荫社区\n时间：2026年10月26日（周一）起，长期", f.Work([]string{"槐荫社区"}, "").Describe().String())
 	f.End = f.Start.AddDays(4)
-	require.Equal(t, "社区做什么：引导入户\n准入条件：只在工作日\n每社区工作量 5 人·天\n涉及社区：槐荫社区、潮声社区\n时间：2026年10月26日（周一）至 2026年10月30日（周五），到期自动退出",
+	require.Equal(t, "社区工作内容：引导入户\n准入条件：只在工作日\n每社区工作量 5 人·天\n涉及社区：槐荫社区、潮声社区\n时间：2026年10月26日（周一）至 2026年10月30日（周五），到期自动退出",
 		f.Work([]string{"槐荫社区", "潮声社区"}, "只在工作日").Describe().String())
 }
 

@@ -275,7 +275,7 @@ describe("the actions of a case", () => {
     await send(page);
     await sentence(page, "填报意见");
     await act(page, "撤回", () => page.locator("#opinion").fill("漏看一份附件。"));
-    await sentence(page, /当前等待 区委社会工作部 审查申请是否受理/);
+    await sentence(page, /当前等待 区委社会工作部 决定是否受理/);
     await (await recorded(page, "办理「形式审查」")).getByText("已撤回").waitFor();
     await panel(page)
       .getByRole("button", { name: /^办理：/ })

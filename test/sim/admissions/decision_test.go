@@ -65,7 +65,7 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		require.Equal(t, applied, first, "the record keeps what was applied for")
 		require.Equal(t, start.String(), sim.OpenTask(c, "funding").Day)
 		require.Contains(t, c.Notices[0].Text, end.Long())
-		require.Contains(t, c.Notices[0].Text, "社区做什么：只发放告知书\n")
+		require.Contains(t, c.Notices[0].Text, "社区工作内容：只发放告知书\n")
 		require.Len(t, c.Copies, 2)
 		require.Equal(t, "0201", c.Copies[1].To.Unit)
 		require.Equal(t, "0101", c.Copies[0].To.Unit)

@@ -164,7 +164,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
       <header className="page-head">
         <div className="grow">
           <p className="muted">
-            <Trail links={{ "/launch": "发起" }} here={procedure.name} />
+            <Trail links={{ "/launch": "发起事项" }} here={procedure.name} />
           </p>
           <h1>{title || schema.title || procedure.name}</h1>
           <FilingPost kind={kind} />

@@ -23,7 +23,7 @@ export function Component() {
     <div className="page">
       <div className="page-head">
         <div className="grow">
-          <h1>发起</h1>
+          <h1>发起事项</h1>
           <p className="muted">选择要办理的事项。填写中的内容自动保存为草稿。</p>
         </div>
         <Input

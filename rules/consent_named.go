@@ -31,7 +31,7 @@ func source278(text string) Source {
 // sourceOf75PercentRule returns a Source that attributes text to a policy article's advice, not a law, tagged
 // as product default.
 func sourceOf75PercentRule(text string) Source {
-	return Source{Article: "政策性建议，并非法律规定；计算口径为系统默认", Text: text, Tag: Default}
+	return Source{Article: "政策文章的建议，并非法律规定；计算口径为系统默认", Text: text, Tag: Default}
 }
 
 // ConsentRules returns the built-in rules by which a poll can be judged, in the order in which screens offer them.
@@ -68,7 +68,7 @@ func ConsentRules() []ConsentRule {
 			Title:    "全体四分之三以上同意",
 			Counting: everyUnit,
 			Silent:   SilentAbsent,
-			Text:     "重大改造项目经清册全体的75%以上同意后实施。该比例为政策性建议，并非法律规定；涉及业主共同决定事项的，还须依照《民法典》第二百七十八条表决。",
+			Text:     "重大改造项目经清册全体的75%以上同意后实施。这是政策建议，不是法律规定；涉及业主共同决定事项的，还须依照《民法典》第二百七十八条表决。",
 			Sources: []Source{
 				sourceOf75PercentRule("重大改造项目由居民投票，75%以上居民同意后实施；按字面以清册全体为基数"),
 			},
@@ -79,7 +79,7 @@ func ConsentRules() []ConsentRule {
 			Title:    "参与者四分之三以上同意",
 			Counting: everyUnit,
 			Silent:   SilentAbsent,
-			Text:     "重大改造项目经参与表决者的75%以上同意后实施。该比例为政策性建议，并非法律规定；涉及业主共同决定事项的，还须依照《民法典》第二百七十八条表决。",
+			Text:     "重大改造项目经参与表决者的75%以上同意后实施。这是政策建议，不是法律规定；涉及业主共同决定事项的，还须依照《民法典》第二百七十八条表决。",
 			Sources:  []Source{sourceOf75PercentRule("以参与表决者为基数；另可要求参与者超过全体的半数")},
 			Tests:    []ConsentTest{participatingQuorum, consentTest(Heads, Participants, AtLeast3of4)},
 		},

@@ -78,7 +78,7 @@ func (t total) beforeTier() string {
 }
 
 // Recheck returns, at the approval stages, a finding with the year's current total for the item: see
-// purchase.RecheckTotal. It omits a total that the approver already reads in the form's Assessment.
+// purchase.RecheckTotal.
 func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Findings, error) {
 	approval, overrun := strings.CutPrefix(stage, "overrun_")
 	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, approval) {
@@ -101,16 +101,5 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	if overrun {
 		own.Budget = f.Final
 	}
-	found, err := purchase.RecheckTotal(ctx, i.Reads, *filed, own)
-	if !overrun { // the tasks of an overrun do not show the assessment
-		found = slices.DeleteFunc(found, f.statesTotal)
-	}
-	return found, err
-}
-
-// statesTotal reports whether the assessment has the purchases and the sum that a warning of purchase.RecheckTotal
-// names after the item. If the wordings differ, the total is merely shown twice.
-func (f Form) statesTotal(found procedure.Finding) bool {
-	_, sum, hasSum := strings.Cut(found.Message, "”")
-	return hasSum && found.Level == procedure.Warn && strings.Contains(f.Assessment, sum)
+	return purchase.RecheckTotal(ctx, i.Reads, *filed, own)
 }

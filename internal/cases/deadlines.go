@@ -113,6 +113,8 @@ type CaseRow struct {
 	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
 	Stuck []string            `json:"stuck,omitempty" doc:"why an open case is stuck, in words"`
 
+	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
+
 	PaymentWarnings []string `json:"payment_warnings,omitempty" doc:"the warnings despite which it has paid; only in a list with altered=warned_payment"`
 }
 
@@ -222,17 +224,13 @@ func (s *Service) inheritedDelay(t record.Task, cal *calendar.Calendar) *procedu
 func (s *Service) CaseLeft(c record.Case, cal *calendar.Calendar) *procedure.TimeLeft {
 	var stage procedure.Stage
 	if kind, ok := s.Procedure(c.Kind); ok {
-		isNext := func(s procedure.Stage) bool { return isOrWasTitled(s, c.NextTitle) }
+		title := cmp.Or(renamedStages[c.NextTitle], c.NextTitle)
+		isNext := func(s procedure.Stage) bool { return s.Title == title }
 		if i := slices.IndexFunc(kind.Stages, isNext); i >= 0 {
 			stage = kind.Stages[i]
 		}
 	}
 	return FormatTimeLeft(s.timeLeft(stage.UnitUntil(c.NextDue), c.NextDay, c.NextDue, false, cal), c.Card)
-}
-
-// isOrWasTitled reports whether s has the title, or had it in the earlier releases that stored it with a case.
-func isOrWasTitled(s procedure.Stage, title string) bool {
-	return s.Title == title || (s.Title == "处理异议" && title == "处理询异")
 }
 
 // Rows converts cases to list rows with their state's name, the time left and the reasons why they are stuck. The
@@ -275,7 +273,10 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
 			row.showWait(withAwaitedParty(kind, waits[i]), s.Clock.Now())
 		}
-		row.Stuck = stuckTitles(c, stuck[c.Number])
+		row.StuckCauses = stuckCauses(c, stuck[c.Number])
+		for _, cause := range row.StuckCauses {
+			row.Stuck = append(row.Stuck, cause.Title())
+		}
 		rows = append(rows, row)
 	}
 

@@ -155,5 +155,6 @@ func TestARowNamesTheStateOfItsCaseAndWhyItIsStuck(t *testing.T) {
 	rows, err := w.service.Rows(t.Context(), []record.Case{w.kase})
 
 	require.NoError(t, err)
-	assert.Equal(t, []CaseRow{{Case: named, Stuck: []string{record.FocusFault.Title()}}}, rows)
+	fault := record.FocusFault
+	assert.Equal(t, []CaseRow{{Case: named, Stuck: []string{fault.Title()}, StuckCauses: []record.Focus{fault}}}, rows)
 }

@@ -31,14 +31,13 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	}, nil
 }
 
-// stuckTitles returns the titles of the causes that block an open case: its incidents, and its own
-// vacancy or suspension.
-func stuckTitles(c record.Case, incidents []record.Focus) (titles []string) {
+// stuckCauses returns the causes that block an open case: its incidents, and its own vacancy or suspension.
+func stuckCauses(c record.Case, incidents []record.Focus) (causes []record.Focus) {
 	for _, cause := range record.StuckCauses() {
 		own := (cause == record.FocusUnmanned && c.Unmanned) || (cause == record.FocusSuspended && c.Suspended != nil)
 		if c.State.Open() && (own || slices.Contains(incidents, cause)) {
-			titles = append(titles, cause.Title())
+			causes = append(causes, cause)
 		}
 	}
-	return titles
+	return causes
 }

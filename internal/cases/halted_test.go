@@ -13,13 +13,13 @@ func TestWhyACaseIsStuck(t *testing.T) {
 	t.Parallel()
 	unmanned := func(s *sample) { s.Case.Unmanned = true }
 	suspended := func(s *sample) { s.Case.Suspended = &procedure.Suspension{} }
-	own := ruleOf(t, func(s *sample) []string { return stuckTitles(s.Case, nil) })
-	failed := ruleOf(t, func(s *sample) []string { return stuckTitles(s.Case, []record.Focus{record.FocusFault}) })
+	own := ruleOf(t, func(s *sample) []record.Focus { return stuckCauses(s.Case, nil) })
+	failed := ruleOf(t, func(s *sample) []record.Focus { return stuckCauses(s.Case, []record.Focus{record.FocusFault}) })
 
 	own.gives(nil, "nothing holds it")
-	own.gives([]string{record.FocusUnmanned.Title()}, "a post is vacant", unmanned)
-	own.gives([]string{record.FocusSuspended.Title()}, "it is suspended", suspended)
-	failed.gives([]string{record.FocusFault.Title()}, "an incident holds it")
+	own.gives([]record.Focus{record.FocusUnmanned}, "a post is vacant", unmanned)
+	own.gives([]record.Focus{record.FocusSuspended}, "it is suspended", suspended)
+	failed.gives([]record.Focus{record.FocusFault}, "an incident holds it")
 	failed.gives(nil, "it has ended", unmanned, caseEnded)
 }
 

@@ -85,7 +85,7 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 		if r.Number != f.Reapplies && named < namedRejections && (r.Own || f.sharesCommunity(r.Form)) {
 			named++
 			ch.Warn("admission.rejected_alike", "title",
-				"%s曾申请相近的工作，联席会议不予准入：%s。请核对是否为同一事项", r.Department, r.Number)
+				"%s曾申请类似事项（%s），联席会议决定不予准入。请核对是否为同一事项", r.Department, r.Number)
 		}
 	}
 

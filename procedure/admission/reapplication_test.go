@@ -155,7 +155,7 @@ func TestThreeAlikeRejectionsAreNamedIfTheyAreOwnOrShareACommunity(t *testing.T)
 		},
 	})
 	require.Equal(t, slicex.Map([]string{"ZR-4", "ZR-3", "ZR-2"}, func(number string) string {
-		return "warn admission.rejected_alike title 曾申请相近的工作，联席会议不予准入：" + number + "。请核对是否为同一事项"
+		return "warn admission.rejected_alike title 曾申请类似事项（" + number + "），联席会议决定不予准入。请核对是否为同一事项"
 	}), objections(ch.Findings))
 }
 

@@ -14,7 +14,7 @@ import (
 var places = regexp.MustCompile("北京|上海|成都|杭州|四川|川建|浙江|海南|西城|二七|清远|达州|济南|潍坊|河南")
 
 // Official forms print what a stage stands on: a rule of another place is no basis there. What no law
-// says is called 本平台设定.
+// says is called 系统默认.
 func TestNoBasisIsTheRuleOfAnotherPlace(t *testing.T) {
 	t.Parallel()
 	all := map[string]procedure.Basis{}

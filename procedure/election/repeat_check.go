@@ -156,7 +156,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 	}
 
 	if p.draft.Renewed {
-		ch.Warn("election.roll_again", "day", "所选日期比原选举日晚 %d 日以上，选民名单须重新核实并公布（%s）",
+		ch.Warn("election.roll_again", "day", "所选日期比原选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
 			ch.figures["postponement"], ch.sources.Cite("postponement"))
 	}
 	return nil

@@ -85,7 +85,7 @@ func TestRepeat_ItsDayLeavesTheLegalPeriodsAndIsWithinThirtyDays(t *testing.T) {
 		t.Helper()
 		assertFindings(t, c.checkFiling(c.repeatOn(date)).Findings, want...)
 	}
-	const renewed = "warn election.roll_again day 30 日以上"
+	const renewed = "warn election.roll_again day 超过 30 日"
 	expect("2026-11-24", "block election.day day 须晚于今天")
 	expect("2026-11-28", "block election.late day 不足 5 日…选举日可定为2026年11月29日")
 	expect("2026-11-29")

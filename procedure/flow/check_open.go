@@ -167,7 +167,7 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 		c.addFlaw("order.open", "子办件的「%s」无法取自%s：类型不同。请更换字段或改填固定值",
 			theirs.Title, c.d.displayName(ours.Name))
 	case limit != nil && ours.limit() > *limit && !(byPost && plain):
-		c.addWarning("open.limit", "%s的上限高于子办件的「%s」，超出时将无法发起。请统一两者的上限",
+		c.addWarning("open.limit", "%s的上限高于子办件中「%s」的上限，超出时将无法发起。请统一两者的上限",
 			c.d.displayName(ours.Name), theirs.Title)
 	}
 }

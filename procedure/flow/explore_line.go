@@ -212,7 +212,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 
 	if !said && currentStage.offersAnswer(values) {
 		e.locateAtLine(line)
-		e.addFlaw("form.impossible", "部分情形下本环节的表单始终无法通过校验，导致无法答复%s",
+		e.addFlaw("form.impossible", "部分情形下，本环节表单的填写要求相互冲突，办理人无法提交%s",
 			e.describeExample(currentTrail.form))
 	}
 }

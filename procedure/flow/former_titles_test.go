@@ -47,7 +47,7 @@ func TestACopyInTheFormerWordingIsJudgedAsItsTemplateIs(t *testing.T) {
 		assert.Empty(t, CheckLaw(former), former.Template)
 		assert.Equal(t, former.Expand().announcements(), current.Expand().announcements(), former.Template)
 	}
-	for name, text := range format9JSON() {
+	for name, text := range formerWordingJSON() {
 		compare(decodeTemplate(text), Template(name))
 	}
 	compare(StreetTemplateFor("report", format8), StreetTemplateFor("report", Format))
@@ -56,7 +56,7 @@ func TestACopyInTheFormerWordingIsJudgedAsItsTemplateIs(t *testing.T) {
 func TestRenamedStepsInTheFormerWordingAreRecognised(t *testing.T) {
 	t.Parallel()
 	for _, law := range templateRules() {
-		text := format9JSON()[law.template.Template]
+		text := formerWordingJSON()[law.template.Template]
 		renamed := decodeTemplate(text).Expand()
 		for _, l := range renamed.Lines() {
 			l.Name += "_own"

@@ -14,7 +14,8 @@ import (
 // The folder released has the templates for clients that know only the formats before 6. Each of its numbered folders
 // has those that were changed after that format. Programs depend on their steps, answers and fields, so these files
 // never change. The folder street has the editions for a street that works without the district's hotline.
-// The folder released/9 differs from the current templates only in wording, so clients of format 9 get the latter.
+// The folder released/9 has the current templates in their former wording. It serves clients of older formats, and
+// is the origin of the copies that districts made of it. Clients of format 9 get the current wording.
 //
 //go:embed library
 var library embed.FS
@@ -24,14 +25,14 @@ var Templates = sync.OnceValue(func() []string { return listTemplates("library")
 
 // These hold each template as JSON, which is read many times faster than its file.
 var (
-	templateJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library") })
-	releasedJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released") })
-	format6JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/6") })
-	format7JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/7") })
-	format8JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/8") })
-	format9JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/9") })
-	street9JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/9/street") })
-	streetJSON   = sync.OnceValue(func() map[string][]byte { return readTemplates("library/street") })
+	templateJSON      = sync.OnceValue(func() map[string][]byte { return readTemplates("library") })
+	releasedJSON      = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released") })
+	format6JSON       = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/6") })
+	format7JSON       = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/7") })
+	format8JSON       = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/8") })
+	formerWordingJSON = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/9") })
+	street9JSON       = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/9/street") })
+	streetJSON        = sync.OnceValue(func() map[string][]byte { return readTemplates("library/street") })
 )
 
 func listTemplates(folder string) []string {
@@ -68,8 +69,8 @@ func TemplateFor(name string, format int) *Definition {
 		return decodeTemplate(format7JSON()[name])
 	case format < format9 && format8JSON()[name] != nil:
 		return decodeTemplate(format8JSON()[name])
-	case format < format9 && format9JSON()[name] != nil:
-		return decodeTemplate(format9JSON()[name])
+	case format < format9 && formerWordingJSON()[name] != nil:
+		return decodeTemplate(formerWordingJSON()[name])
 	}
 	return Template(name)
 }
@@ -93,7 +94,7 @@ func (d *Definition) Origin() *Definition {
 	fewest := 0
 	for _, folder := range []map[string][]byte{
 		templateJSON(), streetJSON(),
-		format9JSON(), street9JSON(), format8JSON(), format7JSON(), format6JSON(), releasedJSON(),
+		formerWordingJSON(), street9JSON(), format8JSON(), format7JSON(), format6JSON(), releasedJSON(),
 	} {
 		edition := decodeTemplate(folder[d.Template])
 		if edition == nil {

@@ -190,7 +190,7 @@ func (s *Service) findWorkplaceApprovalPost(
 func (s *Service) proposeWorkplace(ctx context.Context, u record.User, post record.Post, account string) error {
 	label := "清除企业微信或钉钉账号"
 	if account != "" {
-		label = "将企业微信或钉钉账号设为 " + account
+		label = "把企业微信或钉钉账号设为 " + account
 	}
 	return s.proposeAccountChange(ctx, label, u, post, record.Watched{Workplace: &account})
 }

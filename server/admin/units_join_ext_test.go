@@ -69,13 +69,13 @@ func TestTheDepartmentsOfALoneStreet(t *testing.T) {
 	w := votetest.New(t)
 	loneStreet(t, w)
 	setup := func(login string) string { return w.As(login).Do(http.MethodGet, "/setup", nil).Body.String() }
-	require.Contains(t, setup("dg.admin"), "暂无部门，")
+	require.Contains(t, setup("dg.admin"), "暂无部门。")
 	require.Equal(t,
 		http.StatusOK,
 		w.As("dg.admin").Do(http.MethodPost, "/units",
 			`{"code":"DG-CG","name":"区城管局","level":"department","parent":"DG"}`).Code,
 	)
-	require.NotRegexp(t, "暂无部门，|仍隶属于街道", setup("dg.admin"))
+	require.NotRegexp(t, "暂无部门。|仍隶属于街道", setup("dg.admin"))
 
 	done, err := w.Reorganise(t.Context(), record.Reorganisation{Unit: "DG", To: "XW"})
 	require.NoError(t, err)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -142,11 +141,8 @@ func caseWarning(c cases.CaseRow, now time.Time) string {
 	switch {
 	case !c.State.Open():
 		return ""
-	case len(c.Stuck) > 0:
-		causes := slicex.Filter(record.StuckCauses(), func(f record.Focus) bool {
-			return slices.Contains(c.Stuck, f.Title())
-		})
-		return strings.Join(slicex.Map(causes, record.Focus.ExportTitle), "、")
+	case len(c.StuckCauses) > 0:
+		return strings.Join(slicex.Map(c.StuckCauses, record.Focus.ExportTitle), "、")
 	case isOverdue(c, now):
 		return "已超期"
 	case c.Paused:

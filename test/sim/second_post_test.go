@@ -129,7 +129,7 @@ func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
 				})], heard[1-i].Holder.UnitName
 				if forStreet == office {
 					require.Empty(t, shown.AlsoFor)
-					require.NotContains(t, events, "同一人")
+					require.NotContains(t, events, "同时代表")
 					continue
 				}
 				require.Equal(t, []string{other}, shown.AlsoFor)

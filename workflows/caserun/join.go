@@ -111,7 +111,7 @@ func (c Case) applyJoinSignals() {
 				Result: "已与同一事项的办件一并答复、办结",
 			}, procedure.SystemEngine, "")
 		case n.Event == procedure.JoinReleased:
-			c.undoJoin(procedure.SystemEngine, "", n.Case+" 已更正，或未完成办理即结束")
+			c.undoJoin(procedure.SystemEngine, "", n.Case+" 已更正，或未办成即结束")
 		}
 	}
 }

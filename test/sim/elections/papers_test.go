@@ -226,7 +226,7 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 		e.Vote(850, map[string]int{"主乙": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委戊": 580})
 		require.Contains(t, e.Seated(), "主乙")
 		require.Contains(t, e.LastNotice("选举结果"), "已重新清点。本公告代替")
-		e.Paper("report", "&id=1", "主甲 | 600 | — | — | 当选", "已由2026年11月24日")
+		e.Paper("report", "&id=1", "主甲 | 600 | — | — | 当选", "结果已于2026年11月24日")
 		e.Do(e.Street, "review", "agree", nil)
 		require.NotContains(t, e.Paper("certificates", "", "主乙：", e.Number+"-01"), "主甲")
 

@@ -17,8 +17,8 @@ export const marks = {
 export type Mark = keyof typeof marks;
 
 /**
- * Returns the label of a status for the tasks that have it. A positive status is the chosen answer if all agreed,
- * and otherwise 已答 (answered). Negative answers keep their own labels, such as 费未到 (funds not received).
+ * Returns the label of a status for the tasks that have it. A positive status is 同意 (agreed) if all of them agreed,
+ * and otherwise 已反馈 (answered). Negative answers keep their own labels, such as 费未到 (funds not received).
  */
 export function markLabel(mark: Mark, tasks: Task[]): string {
   const marked = tasks.filter((t) => markOf(t) === mark);
@@ -30,7 +30,7 @@ export function markLabel(mark: Mark, tasks: Task[]): string {
   if (mark === "silent" && marked.length > 0 && marked.every(wasReleased)) {
     return "无需答复";
   }
-  return mark === "agreed" && marked.every((t) => t.answer === "agree") ? marked[0]?.label || "同意" : marks[mark][1];
+  return mark === "agreed" && marked.every((t) => t.answer === "agree") ? "同意" : marks[mark][1];
 }
 
 export const isOpen = (t: Task) => t.state === "open" || t.state === "blocked";

@@ -22,7 +22,7 @@ export function ChildResults({ detail }: { detail: CaseDetail }) {
       <Link to={`/cases/${encodeURIComponent(c.number)}`} target="_blank">
         {c.title}
       </Link>{" "}
-      <StateTag state={c.state} name={c.state_name} />
+      <StateTag state={c.state} name={c.end_name ?? c.state_name} />
       <p className="muted">{[c.number, c.result, c.result_note].filter(Boolean).join(" · ")}</p>
     </li>
   );

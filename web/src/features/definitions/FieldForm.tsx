@@ -202,7 +202,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         {(f.shared || (Boolean(f.only?.length) && ticks.length > 0)) && (
           <FormRow lead="当事人同意">
             <SelectField
-              label="解除保密的勾选项"
+              label="解除保密的条件"
               value={f.shared}
               options={[
                 { value: "", label: "始终保密" },

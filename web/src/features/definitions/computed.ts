@@ -16,7 +16,7 @@ export const methodWords: Record<Method, string> = {
   difference: "两个字段相减",
   product: "两个字段相乘",
   quotient: "两个字段相除",
-  bands: "按条件分档或固定值",
+  bands: "按条件分档或取固定值",
   age: "周岁",
   cases: "同一人员的办件数",
   after: "按其他日期推算",

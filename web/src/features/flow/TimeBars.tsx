@@ -35,7 +35,7 @@ export function TimeBars({ of }: { of: Deadline[] }) {
             </span>
             <span className="time-words muted">
               {b.allowed ? `期限：${shortDay(b.of.deadline.day)}` : "计时暂停"}
-              {b.over ? "，已过期限" : ""}
+              {b.over ? "，已超期" : ""}
               {b.allowed && b.pauses.length > 0 ? "，曾暂停" : ""}
             </span>
           </li>

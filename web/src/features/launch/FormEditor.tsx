@@ -112,9 +112,9 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     setCopied(false);
   }
   const judgement = copied ? undefined : check.data;
-  const isBlank = draft.state.is === "fresh" && !opened && !preparation;
+  const isFresh = draft.state.is === "fresh" && !opened && !preparation;
   const reported = judgement?.findings ?? [];
-  const found = isBlank && !tried ? findingsOfBlank(reported, judgement?.of ?? {}) : reported;
+  const found = isFresh && !tried ? findingsOfBlank(reported, judgement?.of ?? {}) : reported;
   const findings = tried ? found : withMissingFields(found, judgement?.marks, judgement?.of ?? {});
   const blocks = findings.filter((f) => f.level === "block");
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;
@@ -169,7 +169,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           <h1>{title || schema.title || procedure.name}</h1>
           <FilingPost kind={kind} />
         </div>
-        {isBlank && (
+        {isFresh && (
           <CopyLast
             procedure={procedure}
             onCopy={(earlier) => {

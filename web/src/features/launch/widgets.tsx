@@ -202,7 +202,7 @@ function DateWidget(props: Props) {
           「{String(value)}」不是有效日期，格式如 {today}
         </p>
       )}
-      {earliest && earliest !== value && earliest !== today && (
+      {earliest && earliest !== value && (
         <button type="button" className="link-button" onClick={() => onChange(earliest)}>
           最早 {shortDay(earliest)}
         </button>

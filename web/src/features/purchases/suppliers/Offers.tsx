@@ -105,7 +105,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
               <li key={f.print} className="muted">
                 {moment(f.at)} 递交，{moment(f.ended)} {f.replaced ? "被新文件替换" : "撤回"} · 核对码{" "}
                 <span className="num">{f.print.slice(0, 8)}</span>
-                {f.after_reset && " · 重设密码后操作"}
+                {f.after_reset && " · 发生在重设密码之后"}
               </li>
             ))}
           </ul>

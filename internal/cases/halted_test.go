@@ -14,7 +14,10 @@ func TestWhyACaseIsStuck(t *testing.T) {
 	unmanned := func(s *sample) { s.Case.Unmanned = true }
 	suspended := func(s *sample) { s.Case.Suspended = &procedure.Suspension{} }
 	own := ruleOf(t, func(s *sample) []record.Focus { return stuckCauses(s.Case, nil) })
-	failed := ruleOf(t, func(s *sample) []record.Focus { return stuckCauses(s.Case, []record.Focus{record.FocusFault}) })
+	failed := ruleOf(
+		t,
+		func(s *sample) []record.Focus { return stuckCauses(s.Case, []record.Focus{record.FocusFault}) },
+	)
 
 	own.gives(nil, "nothing holds it")
 	own.gives([]record.Focus{record.FocusUnmanned}, "a post is vacant", unmanned)

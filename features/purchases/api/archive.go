@@ -129,7 +129,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 
 		for _, f := range offers.Body.Former {
 			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或被替换，不予开启"
-			list.Add(part, cases.ArchiveFile{Name: "已撤回或被替换的文件", What: what, At: f.At, Link: page})
+			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
 		}
 
 		for _, f := range offers.Body.Finals {
@@ -206,7 +206,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 	lines := []string{name, "截止时间：" + preciseTime(f.Until)}
 	for _, p := range f.Prices {
 		line := strings.TrimSpace(p.Supplier+" "+p.Code) + "：" +
-			map[string]string{"online": "网上提交", "paper": "书面提交", "left": "退出", "none": "未提交"}[p.How]
+			map[string]string{"online": "网上提交", "paper": "书面提交", "left": "退出", "none": "没有提交"}[p.How]
 		if p.Fen > 0 {
 			line += " " + rules.Yuan(p.Fen) + " 元"
 		}

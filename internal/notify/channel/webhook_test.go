@@ -280,7 +280,7 @@ func TestWebhookHangs(t *testing.T) {
 	defer cancel()
 	unlimited := open(t, s.URL)
 	unlimited.client.Timeout = 0 // only the context can end the call
-	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "没有回答")
+	require.ErrorContains(t, unlimited.Send(ctx, []notify.Parcel{parcel(s.URL, notify.Plain)})[0], "未响应")
 	require.Equal(t, 5*time.Second, open(t, s.URL).client.Timeout, "without a limit of the caller")
 }
 

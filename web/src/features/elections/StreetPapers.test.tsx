@@ -28,7 +28,7 @@ it("prints for the communities that have a paper, and names the others with the 
   );
   expect(html).toContain('href="/print/documents?kind=election.ballot&amp;case=A"');
   expect(html).toContain("桐花社区尚未生成，生成条件：公布正式候选人以后");
-  expect(html).toContain("柳岸社区无此类文书");
+  expect(html).toContain("柳岸社区无需打印此类文书");
   expect(html).toContain("灯塔社区已使用");
   expect(html).not.toContain("公告");
 });

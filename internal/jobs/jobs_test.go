@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -22,8 +23,26 @@ func advance(d time.Duration) {
 	synctest.Wait()
 }
 
-func newRunner() (*jobs.Runner, *bytes.Buffer) {
-	var log bytes.Buffer
+// sharedLog is a buffer that a test reads while jobs write to it.
+type sharedLog struct {
+	mu   sync.Mutex
+	text bytes.Buffer
+}
+
+func (l *sharedLog) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.Write(p)
+}
+
+func (l *sharedLog) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.text.String()
+}
+
+func newRunner() (*jobs.Runner, *sharedLog) {
+	var log sharedLog
 	return &jobs.Runner{Log: slog.New(slog.NewTextHandler(&log, nil)), Now: time.Now}, &log
 }
 

@@ -181,7 +181,7 @@ func TestPausesOfHours(t *testing.T) {
 		Pause{From: at(t, "2026-11-21 12:50"), Ground: "鉴定"})
 	require.True(t, d.Open)
 	require.Equal(t, 22, d.Remaining, "21.5 hours, rounded up")
-	require.Equal(t, "暂停计时，恢复后剩余 22 小时", d.Text(d.Anchor))
+	require.Equal(t, "暂停计时，恢复后还剩 22 小时", d.Text(d.Anchor))
 
 	d = mustDeadline(t, Official(), "2026-11-21 10:00", Within(Hours(72)),
 		Pause{From: at(t, "2026-11-21 20:00"), To: until("2026-11-23 08:00"), Ground: "鉴定"})
@@ -195,7 +195,7 @@ func TestNotBefore(t *testing.T) {
 	d := mustDeadline(t, Official(), "2026-11-22", r)
 	require.Equal(t, "2026-10-23", d.Day.String())
 	require.True(t, d.Due.Equal(d.Day.Start()), "the day itself is permitted")
-	require.Equal(t, "尚需 3 日", d.Left(Official(), at(t, "2026-10-20 08:00")).String())
+	require.Equal(t, "还须 3 日", d.Left(Official(), at(t, "2026-10-20 08:00")).String())
 	require.Equal(t, "期限已满", d.Left(Official(), at(t, "2026-10-23 00:00")).String())
 
 	forward := Rule{Period: Workdays(5), Kind: NotBefore}
@@ -266,22 +266,22 @@ func TestLeftAndText(t *testing.T) {
 		overdue   int
 		late      bool
 	}{
-		{wd, "2026-09-17 09:00", "剩余 5 个工作日", 0, false},
-		{wd, "2026-09-19 09:00", "剩余 4 个工作日", 0, false},
+		{wd, "2026-09-17 09:00", "还剩 5 个工作日", 0, false},
+		{wd, "2026-09-19 09:00", "还剩 4 个工作日", 0, false},
 		{wd, "2026-09-23 23:59", "今日届满", 0, false},
 		{wd, "2026-09-24 00:00", "已超期 1 个工作日", 1, true},
 		{wd, "2026-09-27 12:00", "已超期 1 个工作日", 1, true},
 		{wd, "2026-10-08 12:00", "已超期 5 个工作日", 5, true},
-		{days, "2026-10-01 09:00", "剩余 7 日", 0, false},
+		{days, "2026-10-01 09:00", "还剩 7 日", 0, false},
 		{days, "2026-10-10 09:00", "已超期 2 日", 2, true},
-		{hours, "2026-11-22 09:00", "剩余 2 小时", 0, false},
+		{hours, "2026-11-22 09:00", "还剩 2 小时", 0, false},
 		{hours, "2026-11-22 10:20", "已超期", 0, true},
 		{hours, "2026-11-22 13:19", "已超期 2 小时", 2, true},
-		{posted, "2026-09-25 09:00", "尚需 2 日", 0, false},
+		{posted, "2026-09-25 09:00", "还须 2 日", 0, false},
 		{posted, "2026-09-27 09:00", "今日期满", 0, false},
 		{posted, "2026-09-28 00:00", "期限已满", 1, true},
-		{open, "2026-12-01 09:00", "暂停计时，恢复后剩余 4 个工作日", 0, false},
-		{forecast, "2027-01-01 09:00", "剩余 1 个工作日（暂定）", 0, false},
+		{open, "2026-12-01 09:00", "暂停计时，恢复后还剩 4 个工作日", 0, false},
+		{forecast, "2027-01-01 09:00", "还剩 1 个工作日（暂定）", 0, false},
 	} {
 		l := tc.d.Left(Official(), at(t, tc.now))
 		require.Equal(t, tc.left, l.String(), tc.now)

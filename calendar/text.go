@@ -30,10 +30,10 @@ func (d Deadline) Left(c *Calendar, now time.Time) Left {
 	return l
 }
 
-// String returns what is left in Chinese: 剩余 3 个工作日, 今日届满, 已超期 2 日.
+// String returns what is left in Chinese: 还剩 3 个工作日, 今日届满, 已超期 2 日.
 func (l Left) String() string {
 	if l.Open {
-		return "暂停计时，恢复后剩余 " + formatAmount(l.N, l.Unit)
+		return "暂停计时，恢复后还剩 " + formatAmount(l.N, l.Unit)
 	}
 
 	text := ""
@@ -43,7 +43,7 @@ func (l Left) String() string {
 	case waits && l.N == 0:
 		text = "今日期满"
 	case waits:
-		text = "尚需 " + formatAmount(l.N, l.Unit)
+		text = "还须 " + formatAmount(l.N, l.Unit)
 	case l.Late && l.Overdue == 0:
 		text = "已超期"
 	case l.Late:
@@ -51,7 +51,7 @@ func (l Left) String() string {
 	case l.N == 0:
 		text = "今日届满"
 	default:
-		text = "剩余 " + formatAmount(l.N, l.Unit)
+		text = "还剩 " + formatAmount(l.N, l.Unit)
 	}
 
 	if l.Provisional {
@@ -65,7 +65,7 @@ func (l Left) String() string {
 // remain after the pause.
 func (d Deadline) Text(now time.Time) string {
 	if d.Open {
-		return "暂停计时，恢复后剩余 " + formatAmount(d.Remaining, d.leftUnit())
+		return "暂停计时，恢复后还剩 " + formatAmount(d.Remaining, d.leftUnit())
 	}
 	text := d.Day.Seen(now)
 	if d.Rule.Period.Unit == Hour {

@@ -63,9 +63,9 @@ type Planning struct {
 // BasisOf converts a figure's source to the Basis printed on official forms. A product default is labelled as such.
 func BasisOf(s rules.Source) Basis {
 	if s.Tag == rules.Default {
-		return Basis{Text: "系统默认：" + s.Text, Tag: string(rules.Default)}
+		return Basis{Text: rules.SystemDefault + "：" + s.Text, Tag: string(rules.Default)}
 	}
-	return Basis{Text: s.Article, Tag: string(s.Tag)}
+	return Basis{Text: s.Citation(), Tag: string(s.Tag)}
 }
 
 // Step finds a step by its key.

@@ -14,7 +14,7 @@ type TimeLeft struct {
 	Late bool   `json:"late,omitempty" doc:"the deadline has passed, and the text says so"`
 }
 
-// FormatTimeLeft returns the text and colour of the time left or overdue, such as 还剩 3 个工作日 ("3 working days
+// FormatTimeLeft returns the text and colour of the time left or overdue, such as 剩余 3 个工作日 ("3 working days
 // left"). card is the task's warning level: CardYellow, CardRed or "".
 func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	said := TimeLeft{Text: "剩余 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}

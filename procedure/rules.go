@@ -69,7 +69,7 @@ func FilingOf(events []Event) (Filing, error) {
 // DefaultBasis returns the basis of a rule that the platform sets unless a province or a district does. key names its
 // figure or provision.
 func DefaultBasis(key, text string) Basis {
-	return Basis{Text: rules.PlatformDefault + "：" + text, Tag: string(rules.Default), Figure: key}
+	return Basis{Text: rules.SystemDefault + "：" + text, Tag: string(rules.Default), Figure: key}
 }
 
 // WithFigure returns b linked to the key of a figure in the rule pack, so that Under can cite a local
@@ -93,7 +93,7 @@ func (b Basis) Under(local rules.Sources, span *Span) Basis {
 	}
 	cited := source.Article + "：" + source.Text
 	clauses := slices.DeleteFunc(strings.Split(strings.TrimSuffix(b.Text, cited), "；"), func(clause string) bool {
-		return clause == "" || strings.Contains(clause, rules.PlatformDefault)
+		return clause == "" || strings.Contains(clause, rules.SystemDefault)
 	})
 	return Basis{Text: strings.Join(append(clauses, cited), "；"), Tag: string(source.Tag), Figure: b.Figure}
 }

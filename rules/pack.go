@@ -272,7 +272,7 @@ func (p Pack) mergeOnto(base Pack) (Pack, error) {
 	figures := maps.Clone(base.Figures)
 	for key, f := range p.Figures {
 		if old, ok := figures[key]; ok && old.Fixed {
-			return Pack{}, newError(CodeFigureFixed, "“%s”由法律规定（%s），地方不得修改", old.Title, old.Source.Article)
+			return Pack{}, newError(CodeFigureFixed, "“%s”由法律规定（%s），地方不得修改", old.Title, old.Source.Citation())
 		}
 		figures[key] = f
 	}
@@ -328,7 +328,7 @@ func (p Pack) Override(c Change) (Pack, error) {
 		return p, err
 	}
 	if f.Fixed {
-		return p, newError(CodeFigureFixed, "“%s”由法律规定（%s），不得修改", f.Title, f.Source.Article)
+		return p, newError(CodeFigureFixed, "“%s”由法律规定（%s），不得修改", f.Title, f.Source.Citation())
 	}
 	if strings.TrimSpace(c.By) == "" || strings.TrimSpace(c.Reason) == "" {
 		return p, newError(CodeOverrideReason, "修改“%s”须写明修改人和理由", f.Title)

@@ -117,10 +117,10 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	switch {
 	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
 		return newError(CodeFigureFixed, "%s规定：%s。本区不得增设“%s”：请取消该项设定",
-			f.Source.Article, f.Source.Text, f.Title)
+			f.Source.Citation(), f.Source.Text, f.Title)
 	case f.Fixed:
 		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消该项设定",
-			f.Title, f.Source.Article, prefixSpaceIfDigit(f.Text()))
+			f.Title, f.Source.Citation(), prefixSpaceIfDigit(f.Text()))
 	case !f.Editable():
 		return newError(CodeFigureFixed, "“%s”仅供查阅，不参与办件计算，无法设定", f.Title)
 	case len(f.Choices) > 0 || f.Unit == UnitFlag:
@@ -164,9 +164,9 @@ func (d District) boundSource(f Figure, s Setting, lower bool) string {
 	switch {
 	case own == nil:
 	case base == nil || *base != *own:
-		return "（" + f.Source.Article + "）"
+		return "（" + f.Source.Citation() + "）"
 	case national.Source.Tag != Default:
-		return "（" + national.Source.Article + "）"
+		return "（" + national.Source.Citation() + "）"
 	}
 	return ""
 }

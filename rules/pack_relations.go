@@ -133,10 +133,10 @@ func (p Pack) contradictions() (found []Objection) {
 				small.Title, small.Text(), below, large.Title, large.Text())
 		case slices.ContainsFunc(found, func(earlier Objection) bool { return earlier.Key == key }):
 		case small.Fixed:
-			add(key, againstLaw, large.Title, above, prefixSpaceIfDigit(small.Text()), small.Source.Article,
+			add(key, againstLaw, large.Title, above, prefixSpaceIfDigit(small.Text()), small.Source.Citation(),
 				small.Title, large.Value)
 		default:
-			add(key, againstLaw, small.Title, below, prefixSpaceIfDigit(large.Text()), large.Source.Article,
+			add(key, againstLaw, small.Title, below, prefixSpaceIfDigit(large.Text()), large.Source.Citation(),
 				large.Title, small.Value)
 		}
 	}

@@ -12,8 +12,21 @@ import (
 // This file finds the local document to cite for a rule. A figure is a rule with a number, such as a period, and a
 // provision is a rule without one.
 
-// PlatformDefault is cited for a rule that neither national law nor a local document sets.
-const PlatformDefault = "系统默认"
+// A rule that neither national law nor a local document sets has two names. Programs compare the first, so it stays.
+const (
+	// PlatformDefault is the Article of such a rule's Source.
+	PlatformDefault = "本平台设定"
+	// SystemDefault is how screens and messages cite such a rule.
+	SystemDefault = "系统默认"
+)
+
+// Citation returns the article as screens and messages cite it.
+func (s Source) Citation() string {
+	if s.Article == PlatformDefault {
+		return SystemDefault
+	}
+	return s.Article
+}
 
 // Sources are the provincial and district rules in force, by the key of a figure or of a provision. A key that is
 // absent follows the embedded pack.
@@ -25,6 +38,11 @@ func (s Sources) Cite(key string) string {
 		return source.Article
 	}
 	return PlatformDefault
+}
+
+// Citation returns the result of Cite as screens and messages cite it.
+func (s Sources) Citation(key string) string {
+	return Source{Article: s.Cite(key)}.Citation()
 }
 
 // Note returns "（本地依据：…）" with the local documents that set the figures with these keys, or ""

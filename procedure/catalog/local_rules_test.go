@@ -67,7 +67,7 @@ func TestBasesCiteTheLocalDocument(t *testing.T) {
 			under, err := p.Under(changed(p.Pack, key))
 			require.NoError(t, err)
 			got := under.Stages[i].Basis.Text
-			if key == "" || strings.Contains(got, rules.PlatformDefault) || !strings.HasSuffix(got, "本区办法（3号）：77") {
+			if key == "" || strings.Contains(got, rules.SystemDefault) || !strings.HasSuffix(got, "本区办法（3号）：77") {
 				t.Errorf("%s, %s: %s", p.Name, s.Title, got)
 			}
 		}

@@ -112,7 +112,7 @@ func (ch *checker) checkUnchanged(p, vetted Person, remedy string) {
 func (ch *checker) checkNotStaffOrProxy(p Person, remedy string) {
 	if slices.ContainsFunc(ch.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
 		ch.Block("election.staff", "people", "%s已公布为选举工作人员，不得同时作为候选人（%s）。%s",
-			p.Name, ch.sources.Cite(provisionStaff), remedy)
+			p.Name, ch.sources.Citation(provisionStaff), remedy)
 	}
 	if slices.ContainsFunc(ch.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
 		ch.Block("election.proxy", "people", "%s已接受委托，候选人不得接受委托（%s第十九条）。%s",
@@ -167,7 +167,7 @@ func (ch *checker) warnOfFewCandidates(h *history) {
 		if c.Short() {
 			ch.Warn("election.renomination", "people",
 				"%s缺 %d 人，候选人仅 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
-				c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination))
+				c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Citation(provisionRenomination))
 		}
 	}
 }

@@ -97,7 +97,7 @@ func (k *planner) moveDayHint() string {
 func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
 	next := k.milestone(r.next)
 	if r.provision != "" {
-		r.order = k.pack.Local.Cite(r.provision)
+		r.order = k.pack.Local.Citation(r.provision)
 	}
 	switch {
 	case r.order != "":

@@ -187,7 +187,7 @@ func (ch *checker) checkDistinct() {
 		if at >= 0 {
 			ch.Block(rules.CodeSheetNames, ch.form.personField(i),
 				"%s的姓名重复：一人只能接受一个职务的提名（%s）。如为两位同名选民，请分别填写名单编号",
-				p.Name, ch.sources.Cite(provisionOneOffice))
+				p.Name, ch.sources.Citation(provisionOneOffice))
 		}
 	}
 }
@@ -213,7 +213,7 @@ func (ch *checker) checkContests(allowed margin) {
 		key := marginFigure(f.Office)
 		if tooFew &&
 			slices.ContainsFunc(e.Contests, func(c rules.Contest) bool { return c.Office == f.Office && !c.Short() }) {
-			f.Text += "（" + ch.sources.Cite(key) + "）" // too many
+			f.Text += "（" + ch.sources.Citation(key) + "）" // too many
 		}
 		switch {
 		case twice, tooFew && allowed == anyFewer:
@@ -249,7 +249,7 @@ func (ch *checker) checkPollingPlaces() {
 		if ch.form.isNominee(s.Name, s.No) {
 			ch.Block("election.staff", rowField("staff", i),
 				"%s是候选人，不得担任选举工作人员或代写人（%s）。请更换人员；如为同名选民，请填写名单编号",
-				s.Name, ch.sources.Cite(provisionStaff))
+				s.Name, ch.sources.Citation(provisionStaff))
 		}
 	}
 
@@ -295,7 +295,7 @@ func (ch *checker) checkProxies() {
 	for i, p := range ch.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
 			ch.Block("election.proxy", rowField("proxies", i), "%s已委托他人，不得再接受委托（%s）",
-				p.Agent, rules.PlatformDefault)
+				p.Agent, rules.SystemDefault)
 		}
 	}
 }
@@ -315,10 +315,10 @@ func (ch *checker) checkNextBallotDay() {
 	case ch.figures["postponement"] > 0 && ch.form.Next.After(limit):
 		ch.Block("election.next", "next",
 			"另行选举应在%s以前举行，并沿用原选民名单（%s）：请尽早安排，不得晚于%s",
-			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"), limit.Seen(ch.today.Start()))
+			last.Seen(ch.today.Start()), ch.sources.Citation("second_ballot"), limit.Seen(ch.today.Start()))
 	case ch.form.Next.After(last):
 		ch.Warn("election.next", "next", "另行选举的最迟日期为%s（%s）",
-			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"))
+			last.Seen(ch.today.Start()), ch.sources.Citation("second_ballot"))
 	}
 
 	ch.checkNextHours()

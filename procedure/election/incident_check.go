@@ -248,7 +248,7 @@ func (k *incidentChecker) checkRepoll() {
 // within RepollFigure days of the polling day or, once that period has ended, of today.
 func (k *incidentChecker) checkPollTime() {
 	k.decision.Day, k.decision.Hours = k.PollDay, strings.TrimSpace(k.PollHours)
-	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Cite(RepollFigure)
+	days, cite := int(k.pack.Values()[RepollFigure]), k.pack.Local.Citation(RepollFigure)
 	due := k.poll.Day.AddDays(days)
 	last := due
 	if !k.today().Before(due) {
@@ -344,7 +344,7 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 	k.Warn(codeEffect, "boxes", "%s。该情况将在公告中载明", k.effect.Text())
 	k.Warn("election.void_turnout", "boxes",
 		"%s（%s，可在规则配置中修改）。相关选民不得再次领票；如需其再次投票，请改为重新投票",
-		electing.DescribeVoidVoters(k.countVotersInBoxes(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
+		electing.DescribeVoidVoters(k.countVotersInBoxes(), takePart), k.pack.Local.Citation(VoidTurnoutFigure))
 	return err
 }
 

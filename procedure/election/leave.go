@@ -252,7 +252,7 @@ func (ch *checker) checkLateLeavers(h *history) {
 	}
 	ch.Warn("election.retired", "withdrawn",
 		"%s选票不作修改，%s的得票照常记录，不作为当选依据；达到当选票数的，%s（%s）。已公布的结果因此改变的，随即重新公布",
-		written, strings.Join(fresh, "、"), seat, ch.sources.Cite("retired_votes"))
+		written, strings.Join(fresh, "、"), seat, ch.sources.Citation("retired_votes"))
 }
 
 // departureRows returns the rows of a notice that name who has just withdrawn, died or been reinstated.

@@ -112,7 +112,7 @@ func (ch *checker) checkMovedDay(h *history) error {
 
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
 		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
-			ch.figures["postponement"], ch.sources.Cite("postponement"))
+			ch.figures["postponement"], ch.sources.Citation("postponement"))
 	} else if ch.form.Day.Before(p.draft.RollFor) {
 		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单所列人员至新的选举日是否均年满 18 周岁",
 			p.draft.RollFor.Long())
@@ -228,5 +228,5 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 	}
 
 	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，不得晚于%s（%s）",
-		days, last.Long(), ch.sources.Cite("new_election"))
+		days, last.Long(), ch.sources.Citation("new_election"))
 }

@@ -152,12 +152,12 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 			report = ch.Warn
 		}
 		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，不得晚于%s（%s）",
-			ch.figures[figure], last.Long(), ch.sources.Cite(figure))
+			ch.figures[figure], last.Long(), ch.sources.Citation(figure))
 	}
 
 	if p.draft.Renewed {
 		ch.Warn("election.roll_again", "day", "所选日期比原选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
-			ch.figures["postponement"], ch.sources.Cite("postponement"))
+			ch.figures["postponement"], ch.sources.Citation("postponement"))
 	}
 	return nil
 }

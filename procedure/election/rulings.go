@@ -221,6 +221,6 @@ func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) e
 
 	report("election.after_term", "day",
 		"现任居民委员会的任期至%s届满，选举日晚于该日即属于延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期有误的，请在「各社区任期」中更正",
-		ends.Long(), ch.sources.Cite(LateFigure))
+		ends.Long(), ch.sources.Citation(LateFigure))
 	return nil
 }

@@ -78,7 +78,7 @@ func (ch *checker) applyDeclines(h *history) {
 	if names := ch.form.staffAmong(next); len(names) > 0 {
 		ch.Warn("election.staff", "runners",
 			"%s已公布为选举工作人员，不得同时作为候选人（%s）。参选的，本次投票不得再担任工作人员；不参选的，请勾选不再参选",
-			strings.Join(names, "、"), ch.sources.Cite(provisionStaff))
+			strings.Join(names, "、"), ch.sources.Citation(provisionStaff))
 	}
 
 	if h.leavesTooFewAtArranging(ch.form) {

@@ -207,6 +207,6 @@ func (ch *checker) checkShortage(h *history) {
 		}
 		ch.Warn("election.renomination", "people",
 			"%s应选 %d 人，候选人仅剩 %d 人，且无可递补人员：提交后须补充提名，经街道审查后方可投票（%s）%s",
-			c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination), limit)
+			c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Citation(provisionRenomination), limit)
 	}
 }

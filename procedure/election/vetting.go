@@ -105,7 +105,7 @@ func (ch *checker) applicableGrounds() (sources map[string]string, sentence stri
 		case g.article != "":
 			sources[g.key] = electing.LawCommittee + g.article
 		case ch.figures[figure] == 1:
-			sources[g.key] = ch.sources.Cite(figure)
+			sources[g.key] = ch.sources.Citation(figure)
 		default:
 			continue
 		}

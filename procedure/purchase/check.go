@@ -89,7 +89,7 @@ func (ch *checker) blockOnRuleError(field string, err error, figures ...string) 
 }
 
 func (ch *checker) legalArticleOfFigure(key string) string {
-	return ch.Pack.Figures[key].Source.Article
+	return ch.Pack.Figures[key].Source.Citation()
 }
 
 func (ch *checker) figure(key string) int64 { return ch.Pack.Figures[key].Value }

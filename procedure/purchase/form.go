@@ -288,7 +288,7 @@ func (f Form) checkEnoughSuppliers(rule rules.PurchaseRule, pack rules.Pack, pas
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "无合格供应商，须终止采购并重新组织")
 	case f.Channel == rules.BelowLimit && passed < pack.Figures["quotes_least"].Value:
 		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "须至少有 %d 家供应商报价，请重新询价（%s）",
-			pack.Figures["quotes_least"].Value, pack.Local.Cite("quotes_least"))
+			pack.Figures["quotes_least"].Value, pack.Local.Citation("quotes_least"))
 	case f.isForSmallFirmsOnly():
 		return rule.CheckReserved(passed)
 	}

@@ -187,7 +187,7 @@ func (ch *checker) checkRenewals() {
 	case f.Renewals == 0:
 	case f.Renewals < 0 || f.Renewals > most:
 		ch.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不得超过 %d 个月：最多续签 %d 次（%s）",
-			longest, max(most, 0), ch.Pack.Local.Cite("term_long"))
+			longest, max(most, 0), ch.Pack.Local.Citation("term_long"))
 	case !f.Steady:
 		ch.Block("purchase.renewals", "renewals",
 			"仅内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）。符合的请在「服务期限」中勾选，否则请勿填写续签次数",
@@ -303,7 +303,7 @@ func (ch *checker) checkRenewalPeriod() {
 			f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	case f.Until.After(last):
 		ch.Block("purchase.renewal_term", "until", "连同此前年度，服务期限合计不得超过 %d 个月，最迟至%s（%s）",
-			ch.figure("term_long"), last.Long(), ch.Pack.Local.Cite("term_long"))
+			ch.figure("term_long"), last.Long(), ch.Pack.Local.Citation("term_long"))
 	}
 }
 

@@ -233,7 +233,7 @@ func ruleValueOf(f rules.Figure, layer string) RuleValue {
 		Value:   f.Value,
 		Text:    f.Text(),
 		Layer:   layer,
-		Article: f.Source.Article,
+		Article: f.Source.Citation(),
 		Says:    f.Source.Text,
 		Excerpt: f.Source.Tag == rules.ExcerptRead || f.Source.Tag == rules.FromMemory,
 	}
@@ -274,7 +274,7 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 					Title:  f.Title,
 					Was:    before.Text(),
 					Is:     f.Text(),
-					Source: f.Source.Article,
+					Source: f.Source.Citation(),
 				})
 			}
 		}

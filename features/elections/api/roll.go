@@ -69,7 +69,7 @@ func (s *Service) loadFranchise(ctx context.Context, kase record.Case) (electing
 		return electing.Franchise{}, err
 	}
 	of, err := readFranchise(form, filed.Figures)
-	of.ResidenceLaw = filed.Sources.Cite(electing.ResidenceFigure)
+	of.ResidenceLaw = filed.Sources.Citation(electing.ResidenceFigure)
 	return of, err
 }
 

@@ -225,7 +225,7 @@ func (t Terms) checkGrantDuration(from calendar.Date, l Limits) error {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
 		return invalidf(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。",
-			l.GrantMonths, last.Long(), l.Local.Cite("project_term"))
+			l.GrantMonths, last.Long(), l.Local.Citation("project_term"))
 	}
 	return nil
 }

@@ -153,6 +153,6 @@ func TestLimitsKeepTheLocalSourcesOfPurchasesAndGrants(t *testing.T) {
 	t.Parallel()
 	loaded, err := LoadLimits(localRules{PackID: "term", "grant": "project_term"})
 	require.NoError(t, err)
-	require.Equal(t, "示例办法", loaded.Local.Cite("term"))
-	require.Equal(t, "示例办法", loaded.Local.Cite("project_term"))
+	require.Equal(t, "示例办法", loaded.Local.Citation("term"))
+	require.Equal(t, "示例办法", loaded.Local.Citation("project_term"))
 }

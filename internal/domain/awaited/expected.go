@@ -39,7 +39,7 @@ func (p Planner) withDefaultPeriod(item Item, key string) Item {
 	figure := p.figures[key]
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
 	item.Basis = procedure.Basis{
-		Text: figure.Source.Article + "：" + figure.Source.Text,
+		Text: figure.Source.Citation() + "：" + figure.Source.Text,
 		Tag:  string(figure.Source.Tag),
 	}
 	return item.withExpectedDay(day)

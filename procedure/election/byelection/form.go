@@ -113,7 +113,7 @@ func (ch *checker) checkScheme() {
 			report = ch.Warn
 		}
 		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
-			left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Cite("vacancy"))
+			left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Citation("vacancy"))
 	}
 }
 

@@ -91,7 +91,7 @@ func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rule
 	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) &&
 		f.Day.After(latest) {
 		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s前补选（%s）",
-			left, figures["committee_least"], latest.Long(), sources.Cite("vacancy"))
+			left, figures["committee_least"], latest.Long(), sources.Citation("vacancy"))
 	}
 	return found
 }

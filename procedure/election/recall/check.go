@@ -84,7 +84,7 @@ func (ch *checker) checkFiling() {
 		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不得晚于今天")
 	case ch.lastVotingDay(ch.Figures).Before(ch.Today):
 		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）",
-			ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
+			ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Citation("recall_vote"))
 	}
 
 	if n := utf8.RuneCountInString(ch.Reasons); strings.TrimSpace(ch.Reasons) == "" || n > 2000 {
@@ -204,7 +204,7 @@ func (ch *checker) checkEarlierRecalls(name string) {
 		case strings.TrimSpace(ch.Fresh) == "":
 			ch.Block("recall.again", "fresh",
 				"对%s的罢免 %s 未通过，%s前（含当日）不得以同一事实再次提出（%s）。有新的事实的，请在此写明",
-				name, e.Number, e.Again.Long(), ch.Sources.Cite("recall_again"))
+				name, e.Number, e.Again.Long(), ch.Sources.Citation("recall_again"))
 		default:
 			ch.Warn("recall.again", "fresh", "对%s的罢免 %s 未通过：请核实本次提出的是否为新的事实", name, e.Number)
 		}
@@ -228,10 +228,10 @@ func (ch *checker) checkCall() {
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest) && ch.Today.AddDays(notice).After(latest):
 		ch.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）",
-			latest.Long(), ch.Sources.Cite("recall_vote"))
+			latest.Long(), ch.Sources.Citation("recall_vote"))
 	case ch.Day.After(latest):
 		ch.Block("recall.late", "day", "最迟于%s投票：收到罢免要求后 %d 个月内（%s）",
-			latest.Long(), ch.Figures["recall_vote"], ch.Sources.Cite("recall_vote"))
+			latest.Long(), ch.Figures["recall_vote"], ch.Sources.Citation("recall_vote"))
 	case ch.Today.AddDays(notice).After(ch.Day):
 		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",
 			notice, electing.LawCommittee)

@@ -376,7 +376,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
 		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。",
-			vote.Latest.Long(), in.Filed.Sources.Cite("recall_vote"))
+			vote.Latest.Long(), in.Filed.Sources.Citation("recall_vote"))
 	}
 
 	return procedure.DayPlan{Steps: []procedure.DayStep{vote}, Findings: findings}, nil

@@ -39,7 +39,7 @@ func (ch *checker) checkNewDay() {
 	case !ch.Day.After(ch.Today):
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest):
-		ch.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
+		ch.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), ch.Sources.Citation("recall_vote"))
 	case ch.Today.AddDays(notice).After(ch.Day):
 		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",
 			notice, electing.LawCommittee)

@@ -212,7 +212,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 	case ch.Received.After(last.Day):
 		ch.Block("ruling.appeal_late", "received",
 			"复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉",
-			last.Day.Long(), days, ch.pack.Local.Cite(AppealFigure))
+			last.Day.Long(), days, ch.pack.Local.Citation(AppealFigure))
 	}
 
 	return err

@@ -213,7 +213,7 @@ func (ch *checker) checkProjectDates() bool {
 		ch.Block("grant.term", "until", "项目结束日期不得早于开始日期")
 	case !f.Until.Before(f.From.AddMonths(most)):
 		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
-			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
+			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Citation("project_term"))
 	case f.From.After(ch.Today.AddMonths(2 * most)):
 		ch.Block("grant.term", "from", "项目开始日期过晚，不得晚于%s", ch.Today.AddMonths(2*most).Long())
 	default:
@@ -258,7 +258,7 @@ func (ch *checker) checkNotice() {
 		ch.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
 		ch.Block("grant.window", "last", "申报期不得少于 %d 日，最早于%s截止（%s）",
-			ch.packFigure("window"), first.Long(), ch.Pack.Local.Cite("window"))
+			ch.packFigure("window"), first.Long(), ch.Pack.Local.Citation("window"))
 	default:
 		ch.checkClosingBeforeProjects(last)
 		return
@@ -281,7 +281,7 @@ func (ch *checker) checkChange() {
 	ch.RequireText("change", "更正的内容", ch.form.Change, 2000)
 	if first := ch.earliestClosingAfterChange(); ch.form.Last.Before(first) {
 		ch.Block("grant.late_change", "last", "距截止时间过近，申报截止日须至少顺延至%s（%s）",
-			first.Long(), ch.Pack.Local.Cite("change"))
+			first.Long(), ch.Pack.Local.Citation("change"))
 		return
 	}
 	ch.checkClosingBeforeProjects(ch.form.Last)

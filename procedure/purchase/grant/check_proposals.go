@@ -81,7 +81,7 @@ func (ch *checker) checkReview() {
 	f := ch.form
 	if n := int64(len(f.Judges)); n < ch.packFigure("judges") || n%2 == 0 {
 		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，当前为 %d 人（%s）",
-			ch.packFigure("judges"), n, ch.Pack.Local.Cite("judges"))
+			ch.packFigure("judges"), n, ch.Pack.Local.Citation("judges"))
 	}
 
 	_, names := f.passedOffers()
@@ -189,7 +189,7 @@ func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsRese
 	switch {
 	case !scored.Reaches(ch.packFigure("pass_score")):
 		ch.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不得资助（%s）",
-			grant.Name, grant.Points, ch.packFigure("pass_score"), ch.Pack.Local.Cite("pass_score"))
+			grant.Name, grant.Points, ch.packFigure("pass_score"), ch.Pack.Local.Citation("pass_score"))
 	case followsReserve:
 		ch.Block("grant.order", "grants", "%s不得先于排名在前的项目获得资助。排名在前的项目不予资助的，须写明原因", grant.Name)
 	case grant.Fen < scored.Fen && why == "":

@@ -221,7 +221,7 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 			k.recordFirstError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
 				k.findings.Block("purchase.documents", r.key, "%s的提供期限不得早于%s结束（%s）。",
-					titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Article)
+					titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Citation())
 			} else {
 				k.findings.Warn("purchase.documents", r.key,
 					"%s的提供期限不足 %d 个工作日（发出当日不计入）。部分地区计入当日，建议选择%s以后的日期。",

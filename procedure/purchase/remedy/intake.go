@@ -177,7 +177,7 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who 
 
 	if n >= pack.Figures["unfounded"].Value {
 		ch.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）",
-			ch.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
+			ch.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Citation())
 	}
 	return err
 }
@@ -206,7 +206,7 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 
 	end := of.ChallengeDeadline(f.About, s, cal, pack)
 	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
-	article := pack.Figures["challenge"].Source.Article
+	article := pack.Figures["challenge"].Source.Citation()
 	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
 	case end.IsZero():
 		ch.Block("remedy.early", "about", "所质疑的环节尚未结束，供应商可先提出询问")
@@ -263,7 +263,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 		ch.Block("remedy.unanswered", "received", "质疑尚未答复，答复期至%s届满", answered.Long())
 	case f.raisedOn().After(end):
 		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）%s",
-			end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article, f.postingHint())
+			end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Citation(), f.postingHint())
 	}
 
 	return nil

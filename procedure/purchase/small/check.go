@@ -252,7 +252,7 @@ func (ch *checker) referToPurchase(t total) {
 		Field: "amount",
 		Message: fmt.Sprintf(
 			"%s，达到采购限额 %s（%s），不得按小额采购办理。服务请办理「政府购买服务」；货物请按政府采购的规定另行办理",
-			t, limit.Text(), limit.Source.Article,
+			t, limit.Text(), limit.Source.Citation(),
 		),
 	}
 

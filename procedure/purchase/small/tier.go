@@ -139,13 +139,13 @@ func (t Tier) citeSources(pack rules.Pack) string {
 	note := pack.Local.Note(keys...)
 	switch len(local) {
 	case 0:
-		return "（" + rules.PlatformDefault + "）"
+		return "（" + rules.SystemDefault + "）"
 	case len(keys):
 		return note
 	}
 
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" +
-		rules.PlatformDefault + "）"
+		rules.SystemDefault + "）"
 }
 
 // DescribeTier describes in Chinese the tier of a sum in fen.

@@ -134,7 +134,7 @@ func (ch *checker) checkAgreement() {
 			signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
 		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
-			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
+			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Citation("project_term"))
 	case f.From.After(ch.Today.AddMonths(most)):
 		ch.Block("grant.term", "from", "项目开始日期过晚，不得晚于%s", ch.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):

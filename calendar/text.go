@@ -30,7 +30,8 @@ func (d Deadline) Left(c *Calendar, now time.Time) Left {
 	return l
 }
 
-// String returns what is left in Chinese: 还剩 3 个工作日, 今日届满, 已超期 2 日.
+// String returns what is left in Chinese: 还剩 3 个工作日, 今日届满, 已超期 2 日. These words keep their released
+// form, because callers can compare them.
 func (l Left) String() string {
 	if l.Open {
 		return "暂停计时，恢复后还剩 " + formatAmount(l.N, l.Unit)

@@ -63,7 +63,7 @@ type Planning struct {
 // BasisOf converts a figure's source to the Basis printed on official forms. A product default is labelled as such.
 func BasisOf(s rules.Source) Basis {
 	if s.Tag == rules.Default {
-		return Basis{Text: rules.SystemDefault + "：" + s.Text, Tag: string(rules.Default)}
+		return DefaultBasis("", s.Text)
 	}
 	return Basis{Text: s.Citation(), Tag: string(s.Tag)}
 }

@@ -91,7 +91,7 @@ func (b Basis) Under(local rules.Sources, span *Span) Basis {
 	if !set {
 		return b
 	}
-	cited := source.Article + "：" + source.Text
+	cited := source.Citation() + "：" + source.Text
 	clauses := slices.DeleteFunc(strings.Split(strings.TrimSuffix(b.Text, cited), "；"), func(clause string) bool {
 		return clause == "" || strings.Contains(clause, rules.SystemDefault)
 	})

@@ -12,9 +12,9 @@ import (
 // This file finds the local document to cite for a rule. A figure is a rule with a number, such as a period, and a
 // provision is a rule without one.
 
-// A rule that neither national law nor a local document sets has two names. Programs compare the first, so it stays.
+// These name the source of a rule that neither national law nor a local document sets.
 const (
-	// PlatformDefault is the Article of such a rule's Source.
+	// PlatformDefault is the Article of such a rule's Source. It keeps its released value, because callers compare it.
 	PlatformDefault = "本平台设定"
 	// SystemDefault is how screens and messages cite such a rule.
 	SystemDefault = "系统默认"
@@ -32,7 +32,8 @@ func (s Source) Citation() string {
 // absent follows the embedded pack.
 type Sources map[string]Source
 
-// Cite returns the local document that sets a figure or a provision, or PlatformDefault if there is none.
+// Cite returns the local document that sets a figure or a provision, or PlatformDefault if there is none. Screens and
+// messages use Citation instead.
 func (s Sources) Cite(key string) string {
 	if source, ok := s[key]; ok {
 		return source.Article

@@ -45,6 +45,14 @@ func votingFigure(packs []admin.RulePack) admin.RuleFigure {
 	return figures[slices.IndexFunc(figures, func(f admin.RuleFigure) bool { return f.Key == consent.VotingPeriod })]
 }
 
+func TestRulesCiteADefaultInTheWordsOfTheScreens(t *testing.T) {
+	t.Parallel()
+	answer := votetest.New(t).As("admin").Do(http.MethodGet, "/rules", nil).Body.String()
+
+	require.Contains(t, answer, `"article":"`+rules.SystemDefault+`"`)
+	require.NotContains(t, answer, rules.PlatformDefault)
+}
+
 func TestRulesChangeWithASecondPerson(t *testing.T) {
 	t.Parallel()
 	w := votetest.New(t)

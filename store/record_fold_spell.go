@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/store/db"
 )
 
@@ -119,7 +120,7 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 
 	if t.ClosedAt != nil {
 		row.Closed, row.Silent = dayNumberOf(*t.ClosedAt), t.State == record.TaskClosed
-		row.Late, row.Returned = t.Late || row.Silent, t.Back != ""
+		row.Late, row.Returned = t.Late || row.Silent, t.countsAsReturn()
 		row.Stood = formatPauses(t.Stood, *t.ClosedAt)
 	}
 	if !t.HappenedOn.IsZero() {
@@ -127,6 +128,18 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 	}
 
 	f.putSpell(row)
+}
+
+// countsAsReturn reports whether the task's answer asks for a correction (补正), or sends the case to an earlier stage.
+// Submitting the correction also leads to an earlier stage, but is no return.
+func (t *taskDoc) countsAsReturn() bool {
+	switch t.Answer {
+	case procedure.Supplement, flow.AskSupplement:
+		return true
+	case procedure.Submit:
+		return false
+	}
+	return t.Back != ""
 }
 
 // putLateHolderSpell stores a spell for a holder who was late when a task moved on, so that the delay stays with

@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +13,9 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/flow"
 	"gongzhi/store/storetest"
+	"gongzhi/test/filetest"
 )
 
 func endOf(month time.Month, day int) *time.Time {
@@ -157,6 +160,51 @@ func testSpellsOld(t *testing.T, b storetest.Bundle) {
 	want := calendar.Official().WorkdaysBetween(began, sept(4, 4).To)
 	require.Greater(t, want, 400)
 	require.Equal(t, want, sums[0].Days)
+}
+
+// A return counts for the stage that asks for a correction, and not for the stage that submits it.
+func testSpellsReturns(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	options := map[string][]procedure.Option{
+		"review": {
+			{Answer: procedure.Supplement, Then: []string{"correction"}},
+			{Answer: flow.AskSupplement, Then: []string{"correction"}},
+			{Answer: procedure.Accept, Then: []string{"handover"}},
+		},
+		"correction": {{Answer: procedure.Submit, Then: []string{"review"}}},
+		"handover":   {{Answer: procedure.Missing, Then: []string{"review"}}},
+	}
+	s := storetest.NewScript(storetest.CaseOwn).SetDay(time.September, 1, 9)
+	rounds := map[string]int{}
+	answer := func(stage string, given procedure.Answer) {
+		rounds[stage]++
+		round := rounds[stage]
+		id := fmt.Sprintf("%s.%d", s.Number, len(s.Events))
+		s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: stage, Round: round})
+		s.Add(procedure.TaskOpened, procedure.SystemEngine, "",
+			procedure.Opened{Task: id, Stage: stage, Round: round, Holder: storetest.Office, Options: options[stage]})
+		s.Add(procedure.TaskAnswered, storetest.Officer, "",
+			procedure.Answered{Task: id, Stage: stage, Round: round, Holder: storetest.Office, Answer: given})
+	}
+	answer("review", procedure.Supplement)
+	answer("correction", procedure.Submit)
+	answer("review", flow.AskSupplement)
+	answer("correction", procedure.Submit)
+	answer("review", procedure.Accept)
+	answer("handover", procedure.Missing)
+	storetest.AppendAll(t, b, s)
+
+	returns := map[string]int{}
+	for _, sum := range days(t, b, storetest.Everything, sept(1, 30)) {
+		returns[sum.Stage] += sum.Returned
+	}
+	require.Equal(t, map[string]int{"review": 2, "correction": 0, "handover": 1}, returns)
+
+	// Earlier releases counted every answer that leads to an earlier stage, and no other.
+	want := storetest.Dump(t, b, "spells")
+	storetest.Exec(t, b, "UPDATE spells SET returned = (stage <> 'review')")
+	storetest.Exec(t, b, string(filetest.Read(t, "migrations/0099_counted_returns.sql")))
+	storetest.SameDump(t, want, storetest.Dump(t, b, "spells"))
 }
 
 // Time spent waiting for somebody outside: for a body, and while a clock stood. Waiting for time itself

@@ -271,6 +271,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Board":                       testBoard,
 		"Spells":                      testSpells,
 		"Spells/Old":                  testSpellsOld,
+		"Spells/Returns":              testSpellsReturns,
 		"Spells/Waits":                testSpellsWaits,
 		"Migrate/Refusals":            testMigrateRefusals,
 		"Reader/CannotWriteTypes":     testReaderMethods,

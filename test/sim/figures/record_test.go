@@ -181,7 +181,7 @@ func (c *caseRecord) readTaskEvent(e cases.EventView, p payload) bool {
 	case "task.answered":
 		t.closed, t.answeredBy = e.At, e.Actor.User
 		t.isLate = t.isOverdue(e.At)
-		t.isReturned = c.leadsBack(t, p.Answer)
+		t.isReturned = p.Answer == "supplement" || (p.Answer != "submit" && c.leadsBack(t, p.Answer))
 		c.isReviewed = c.isReviewed || t.stage == "joint-review"
 		if t.stage == "funding" && !c.isReviewed { // an emergency that has ended before anybody approved its money
 			c.altered["warned_payment"] = true

@@ -112,7 +112,7 @@ var (
 		Name:       "method",
 		Title:      "选举办法",
 		Segment:    "筹备",
-		Does:       "提请居民（代表）会议通过选举办法，登记方式和名额",
+		Does:       "提请居民（代表）会议通过选举办法，并登记选举方式和名额",
 		Undated:    undatedPlanned,
 		Basis:      legalBasis(electing.LawCommittee+"第十四条", "T"),
 		Seat:       organisers,

@@ -72,7 +72,7 @@ func Waits() procedure.WaitTexts {
 	return procedure.WaitTexts{
 		Beginnings: map[string]string{WaitPolling: "", WaitNextBallot: "", WaitStationPoll: ""},
 		Awaits: map[string]procedure.AwaitedParty{
-			WaitRegistration: {Who: "居民", Does: "办理选民登记"},
+			WaitRegistration: {Who: "居民", Does: "在公告的登记期内办理选民登记"},
 			WaitObjections:   {Who: "居民", Does: "核对选民名单，有异议的提出申诉"},
 			WaitRollAnswers:  {Who: "选举委员会", Does: "登记收到的申诉；无申诉的，名单到期自动确定"},
 			WaitNominations:  {Who: "选民", Does: "提名候选人"},

@@ -131,7 +131,8 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 }
 
 // countsAsReturn reports whether the task's answer asks for a correction (补正), or sends the case to an earlier stage.
-// Submitting the correction also leads to an earlier stage, but is no return.
+// A submission, as of a correction or a rectification, may lead to an earlier stage too, but is no return. Events do
+// not store Option.Returns, so the answer's code stands in for it, although a definition may use a code differently.
 func (t *taskDoc) countsAsReturn() bool {
 	switch t.Answer {
 	case procedure.Supplement, flow.AskSupplement:

@@ -69,7 +69,7 @@ type SpellSum struct {
 	Dated    int    // had a deadline
 	Late     int
 	Silent   int // the unit gave no answer: the task ended or moved on after its deadline
-	Returned int // sent the case back
+	Returned int // asked for a correction, or sent the case back
 	Yellow   int // had a yellow card at worst
 	Red      int
 }

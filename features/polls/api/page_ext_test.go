@@ -39,7 +39,7 @@ func TestNoticePage(t *testing.T) {
 		roll[0].Fingerprint,
 		"计票单位：业主",
 		"12 人，专有部分面积 960.00 平方米",
-		"每人最多代理 3 户",
+		"每人最多接受 3 户委托",
 		"gongzhi/" + servertest.PollNumber + "\n2\n",
 		`<img class="qr" src="data:image/png;base64,iVBOR`,
 	} {

@@ -38,7 +38,7 @@ func TestServerIsAwkwardAndSafe(t *testing.T) {
 	t.Parallel()
 	conn := connect(t, pgtest.Schema(t))
 	for setting, want := range map[string]string{
-		"TimeZone": "America/St_Johns", "fsync": "on", "synchronous_commit": "on", "max_connections": "200",
+		"TimeZone": "America/St_Johns", "fsync": "on", "synchronous_commit": "on", "max_connections": "400",
 		"server_encoding": "UTF8", "lc_collate": "C", "is_superuser": "off",
 	} {
 		if setting == "lc_collate" {

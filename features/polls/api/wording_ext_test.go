@@ -46,7 +46,7 @@ func TestThePageOfAVoteElsewhereStatesNoRulesOfThisPlatform(t *testing.T) {
 	w.Freeze()
 	page := w.Get("/gs/" + servertest.PollNumber).Body.String()
 	require.Contains(t, page, "在市投票平台表决")
-	for _, untrue := range []string{"尚未确定", "尚未开始", "可更改", "代理", "延长一次", "回执", "检查点"} {
+	for _, untrue := range []string{"尚未确定", "尚未开始", "可更改", "委托", "延长一次", "回执", "检查点"} {
 		require.NotContains(t, page, untrue)
 	}
 }

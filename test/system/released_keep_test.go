@@ -266,16 +266,28 @@ func (w *town) openVote(t *testing.T, title string) (number string, codes []stri
 	number = w.file(t, organiser, consent.Kind, sampleform.OwnersVote(title, "工期 30 日，预算 60 万元，从住宅专项维修资金列支。"))
 	w.answer(t, "sq0103.qi", number, "committee-advice", procedure.Agree, "")
 	w.answer(t, "sq0103.fu", number, "advice", procedure.Agree, "")
-	roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
-	require.NoError(t, err)
-	host := w.as(t, organiser)
-	require.NoError(t, host.Upload(t.Context(), "/polls/"+number+"/roll", "清册.csv", roll,
-		map[string]string{"accept": "true", "why": "首次导入"}, nil))
+	w.importOwners(t, number)
 	w.answer(t, organiser, number, "roll", procedure.Publish, "")
 	w.pass(t, number, "roll")
 	w.answer(t, organiser, number, "roll-objections", procedure.Submit, "")
 	w.answer(t, organiser, number, "scheme", procedure.Submit, "", w.attach(t, organiser))
 	w.pass(t, number, "notice")
+	return number, w.votingCodes(t, number)
+}
+
+// importOwners gives a vote the owners of 听雨花园 as its roll.
+func (w *town) importOwners(t *testing.T, number string) {
+	t.Helper()
+	roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
+	require.NoError(t, err)
+	host := w.as(t, organiser)
+	require.NoError(t, host.Upload(t.Context(), "/polls/"+number+"/roll", "清册.csv", roll,
+		map[string]string{"accept": "true", "why": "首次导入"}, nil))
+}
+
+// votingCodes waits until a vote is open, and returns the codes of its letters.
+func (w *town) votingCodes(t *testing.T, number string) (codes []string) {
+	t.Helper()
 	eventually(t, "the vote is open", settleLimit, func() bool { return w.poll(t, number).State == ballot.Open })
 	var letters struct{ Items []struct{ Code string } }
 	w.as(t, organiser).post(t, "/polls/"+number+"/letters", map[string]any{"limit": 200}, &letters)
@@ -283,7 +295,7 @@ func (w *town) openVote(t *testing.T, title string) (number string, codes []stri
 		codes = append(codes, l.Code)
 	}
 
-	return number, codes
+	return codes
 }
 
 func (w *town) poll(t *testing.T, number string) ballot.Poll {

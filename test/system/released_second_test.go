@@ -20,6 +20,8 @@ func (s *script) secondVersions() {
 	s.shortPurchase(2, "purchase 2 before the opening", "陪诊服务", civil("2026-12-28"), civil("2027-01-18"))
 	s.fundedGrant(2, "助学公益创投", linli)
 	s.secondAdmission()
+	s.secondVote()
+	s.secondConvention()
 }
 
 // shortCampaign is campaign in the steps since version 2.
@@ -187,6 +189,29 @@ func (s *script) secondAdmission() {
 		says("office.xu", "publication", "publish"), reaches("tjj.sun", "funding"))
 }
 
+// secondConvention has a draft that the meeting has rejected. On keptOn the committee has yet to say what follows.
+func (s *script) secondConvention() {
+	const story, director = "convention 2 after a rejection", "sq0102.jiang"
+	meets := func(day calendar.Date, yes int) scriptAct {
+		return fills(director, "assembly", "submit", fields{"held": day, "eligible": 45, "present": 40, "yes": yes})
+	}
+	first, second := civil("2026-12-21"), civil("2027-01-06")
+
+	s.on(story, civil("2026-11-23"), files(director, "convention", fields{
+		"version": 2,
+		"title":   "石榴巷社区居民公约",
+		"why":     "补上停车的约定。",
+		"text":    "一、不占用消防通道。\n二、访客车辆登记后进入。",
+		"body":    "representatives",
+	}), says("sq0102.duan", "study", "agree"))
+	s.on(story, civil("2026-12-07"), fills(director, "draft", "submit", fields{}))
+	s.on(story, first, meets(first, 16), reaches(director, "rejection"))
+	s.on(story, keptOn, says(director, "rejection", "redraft"), fills(director, "draft", "submit", fields{}))
+	s.on(story, second, meets(second, 36), says(director, "report", "submit"), says("jd01.jin", "filing", "accept"),
+		says(director, "publication", "publish"))
+	s.on(story, civil("2027-02-01"), endsWith(procedure.Completed, "居民公约已公布"))
+}
+
 // shortPurchase goes from the filing to the archive, in the steps since version 2. Its offers are opened on one day,
 // and its service begins on another.
 func (s *script) shortPurchase(version int, story, item string, open, from calendar.Date) {
@@ -250,8 +275,9 @@ func (s *script) shortPurchase(version int, story, item string, open, from calen
 		says(buyer, "archive", "submit"), endsWith(procedure.Completed, "分 1 期验收并支付"))
 }
 
-// fundedGrant has a call of version 2 or later, whose project has got its first instalment on keptOn.
-func (s *script) fundedGrant(version int, title string, applicant supplier) {
+// fundedGrant has a call of version 2 or later, whose project has got its first instalment on keptOn. The acts
+// beforePayment follow the agreement.
+func (s *script) fundedGrant(version int, title string, applicant supplier, beforePayment ...scriptAct) {
 	call, project := fmt.Sprint("grant ", version), fmt.Sprint("grant project ", version)
 	last, mid, until := civil("2026-11-22"), civil("2027-01-06"), civil("2027-07-11")
 	s.grantCall(call, last, fields{"version": version, "title": title, "from": keptOn, "until": until},
@@ -270,8 +296,8 @@ func (s *script) fundedGrant(version int, title string, applicant supplier) {
 			"rest":        20_000_00,
 		}),
 		hasContract,
-		pays(1, 30_000_00, last.AddDays(15)),
 	)
+	s.on(project, last.AddDays(15), append(beforePayment, pays(1, 30_000_00, last.AddDays(15)))...)
 
 	s.on(project, mid, says(buyer, "midterm", "agree"))
 	day := until.AddDays(1)

@@ -24,8 +24,8 @@ func civil(text string) calendar.Date {
 }
 
 // releasedStories has a case of every procedure that is under way on keptOn, elections and purchases at several stages.
-// Admissions, refusals, revisions and votes are in live. The steps before keptOn are in the kept data: changing them
-// changes nothing there.
+// Refusals, revisions, and version 1 of admissions and votes are in live. The steps before keptOn are in the kept data:
+// changing them changes nothing there.
 func releasedStories() *script {
 	script := newScript()
 	script.elections()
@@ -36,8 +36,10 @@ func releasedStories() *script {
 	script.templates()
 	script.secondVersions()
 	script.thirdVersions()
+	script.fourthVersions()
 	script.seventhFormat()
 	script.eighthFormat()
+	script.ninthFormat()
 	script.earlierDays()
 	script.correctedDefinitions()
 	script.continuedCases()

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/admission"
 )
 
 // thirdVersions has a running case of every procedure whose steps have a version 3.
@@ -12,6 +13,49 @@ func (s *script) thirdVersions() {
 	s.thirdElection()
 	s.shortPurchase(3, "purchase 3 in service", "理发服务", civil("2026-11-10"), civil("2026-12-01"))
 	s.fundedGrant(3, "助老公益创投", nuanyang)
+	s.thirdAdmission()
+	s.thirdSmallPurchase()
+}
+
+// thirdAdmission has work of one day, at short notice and without money. On keptOn it waits for the community, and
+// nobody has been asked to pay.
+func (s *script) thirdAdmission() {
+	const story, director = "admission 3 without money", "sq0101.tao"
+	day := civil("2026-12-28")
+	form := application("岁末网点走访", "0101")
+	form.Version, form.Fen = 3, 0
+	form.Start, form.End = day, day
+	filesApplication := func(t *testing.T, c scriptCase) {
+		c.numbers[c.story] = c.file(t, "tjj.sun", admission.Kind, form)
+	}
+
+	filed := civil("2026-12-21")
+	s.on(story, filed, filesApplication, says("office.qian", "formal-review", "accept"),
+		says("jd01.jin", "street-hearing", "agree"), says(director, "community-hearing", "agree"))
+	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"} {
+		s.on(story, filed, says(login, "joint-review", "agree"))
+	}
+	s.on(story, filed, says("lxh.zhao", "decision", "agree"), says("office.xu", "publication", "publish"),
+		reaches(director, "handover"))
+	s.on(story, keptOn, says(director, "handover", "received"))
+}
+
+// thirdSmallPurchase has a purchase that was accepted before it was filed, and waits for its payment on keptOn.
+func (s *script) thirdSmallPurchase() {
+	const story, bought = "small purchase 3 filed afterwards", "2026-12-18"
+	s.on(story, civil("2026-12-21"), files(buyer, "small-purchase", fields{
+		"version":     3,
+		"title":       "融雪剂",
+		"item":        "融雪剂",
+		"from":        bought,
+		"supplier":    "示例-瑞雪商行",
+		"amount":      2000_00,
+		"budget_line": "社区工作经费",
+	}), says(buyerHead, "approval", "agree"),
+		did(bought, buyer, "acceptance", "submit", fields{"accepted_on": bought, "final": 2000_00}),
+		happenedOn("acceptance", bought), reaches(buyer, "payment"))
+	s.on(story, keptOn, fills(buyer, "payment", "paid", fields{"paid_on": keptOn, "voucher": "零星-0051"}),
+		endsWith(procedure.Completed, "已支付 2,000.00 元"))
 }
 
 // thirdElection has a programme of version 3 open an election, which waits for the appointment of its chair on keptOn.

@@ -48,8 +48,8 @@ const (
 	RepeatedStepKeepsDay          ID = "a repeated step keeps its day"                        // 678f80b
 	RepeatedStepStaysLate         ID = "a repeated step stays late"                           // 4fc9676
 	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // 4fc9676
-	PassedDayStays                ID = "a day that has passed stays the deadline"             // next
-	PauseHasRealDays              ID = "a pause has the real days of its steps"               // next
+	PassedDayStays                ID = "a day that has passed stays the deadline"             // 9e1747a
+	PauseHasRealDays              ID = "a pause has the real days of its steps"               // 9e1747a
 )
 
 // The gates of the housekeeping workflow.
@@ -57,7 +57,7 @@ const (
 	HousekeepingRemindsOfContracts  ID = "contracts"         // b10c125
 	HousekeepingFilesScheduledCases ID = "schedules"         // de3fe92
 	HousekeepingRemindsOfPolls      ID = "polls"             // a58e6f1
-	HousekeepingStepsAreIndependent ID = "independent steps" // next
+	HousekeepingStepsAreIndependent ID = "independent steps" // 9e1747a
 )
 
 // The gates of definitions.
@@ -68,7 +68,7 @@ const (
 
 // The gates of admissions.
 const (
-	WithdrawnEmergencyIsPaid          ID = "a withdrawn emergency is paid"        // next
+	WithdrawnEmergencyIsPaid          ID = "a withdrawn emergency is paid"        // 9e1747a
 	AdmissionExpiresUnpublished       ID = "expired-unpublished"                  // de3fe92
 	AdmissionExpiresUnfunded          ID = "expired-unfunded"                     // de3fe92
 	AdmittedCommunitiesAreTold        ID = "admitted communities are told"        // a58e6f1
@@ -81,7 +81,7 @@ const (
 	ExitPassesCorrectedReport         ID = "the exit passes a corrected report"   // 4fc9676
 	FinalReportOpensNearEnd           ID = "the final report opens near the end"  // 678f80b
 	CommunitiesHaveTimeToConfirm      ID = "communities have time to confirm"     // 678f80b
-	StreetsAreToldOfEmergency         ID = "streets are told of an emergency"     // next
+	StreetsAreToldOfEmergency         ID = "streets are told of an emergency"     // 9e1747a
 )
 
 // The gates of polls.
@@ -152,8 +152,8 @@ const (
 	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"     // 4fc9676
 	FinanceIsToldOfCollusion        ID = "finance is told of collusion"                        // 678f80b
 	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                // 678f80b
-	PeriodsRunFromPlacement         ID = "periods run from a placement"                        // next
-	DefenceRunsFromCopies           ID = "a defence runs from the day of the copies"           // next
+	PeriodsRunFromPlacement         ID = "periods run from a placement"                        // 9e1747a
+	DefenceRunsFromCopies           ID = "a defence runs from the day of the copies"           // 9e1747a
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a

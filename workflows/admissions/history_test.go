@@ -1,14 +1,14 @@
 package admissions
 
 import (
-	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/api/enums/v1"
 	historypb "go.temporal.io/api/history/v1"
-	"go.temporal.io/sdk/client"
+
+	wt "gongzhi/workflows/workflowtest"
 )
 
 // A history is limited to some ten thousand events, and every event is written to disk: one human step (a task opened,
@@ -18,10 +18,7 @@ const stepLimit = 20
 // events reads a recorded history. When the code makes other events it does not replay and must be recorded again.
 func events(t *testing.T, name string) []*historypb.HistoryEvent {
 	t.Helper()
-	f, err := os.Open(filepath.Join("testdata", "histories", name+".json"))
-	require.NoError(t, err)
-	defer f.Close()
-	h, err := client.HistoryFromJSON(f, client.HistoryJSONOptions{})
+	h, err := wt.ReadHistory(filepath.Join(wt.HistoriesFolder, name+".json.gz"))
 	require.NoError(t, err)
 	return h.Events
 }

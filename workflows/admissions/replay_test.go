@@ -49,8 +49,9 @@ func TestReplay_NoticesChangedSteps(t *testing.T) {
 				change(c, f)
 				return c.Close(procedure.Completed, "新版清单已公布")
 			}
-			err := wt.Replay(filepath.Join("testdata", "histories", "revision.json"),
-				map[procedure.Kind]caserun.Func{revision.Kind: changed})
+			file := filepath.Join(wt.HistoriesFolder, "revision.json.gz")
+			require.FileExists(t, file)
+			err := wt.Replay(file, map[procedure.Kind]caserun.Func{revision.Kind: changed})
 			require.Error(t, err)
 		})
 	}
@@ -74,7 +75,7 @@ func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 		return c.Close(procedure.Completed, "办成")
 	}
 
-	err := wt.Replay(filepath.Join("testdata", "histories", "admission-exit.json"), map[procedure.Kind]caserun.Func{
+	err := wt.Replay(filepath.Join(wt.HistoriesFolder, "admission-exit.json.gz"), map[procedure.Kind]caserun.Func{
 		admission.Kind: changed,
 	})
 

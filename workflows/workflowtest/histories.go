@@ -46,7 +46,7 @@ func registerWorkflows(r workflowRegistry, catalog map[procedure.Kind]caserun.Fu
 }
 
 func Replay(file string, catalog map[procedure.Kind]caserun.Func) error {
-	history, err := readHistory(file)
+	history, err := ReadHistory(file)
 	if err != nil {
 		return err
 	}
@@ -87,7 +87,7 @@ func (f *Family) chosenHistories(t *testing.T) (newest, earlier []string) {
 // listHistories returns the paths of all histories below HistoriesFolder, in the order of historyFolders.
 func listHistories(t *testing.T) (files []string) {
 	t.Helper()
-	for _, pattern := range []string{"*.json", "*/*.json.gz"} {
+	for _, pattern := range []string{"*.json.gz", "*/*.json.gz"} {
 		found, err := fs.Glob(os.DirFS(HistoriesFolder), pattern)
 		require.NoError(t, err)
 		files = append(files, found...)
@@ -136,16 +136,13 @@ func VersionName(kind procedure.Kind, version int) string {
 	return fmt.Sprintf("%s/%d", kind, max(version, 1))
 }
 
-// readHistory reads a history from a JSON file, which may be compressed.
-func readHistory(file string) (*historypb.History, error) {
+// ReadHistory reads a history from a file of gzipped JSON.
+func ReadHistory(file string) (*historypb.History, error) {
 	f, err := os.Open(file)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
-	if filepath.Ext(file) != ".gz" {
-		return client.HistoryFromJSON(f, client.HistoryJSONOptions{})
-	}
 	text, err := gzip.NewReader(f)
 	if err != nil {
 		return nil, err

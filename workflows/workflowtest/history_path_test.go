@@ -14,7 +14,7 @@ func TestPathOf(t *testing.T) {
 	t.Parallel()
 	// pathWith returns the path of a kept history in whose payloads a text is replaced.
 	pathWith := func(t *testing.T, from, to string) string {
-		history, err := readHistory(
+		history, err := ReadHistory(
 			filepath.Join("..", "admissions", HistoriesFolder, "a58e6f1", "admission-lapsed.json.gz"),
 		)
 		require.NoError(t, err)

@@ -89,11 +89,11 @@ func keptPaths(t *testing.T) map[string]bool {
 	t.Helper()
 	files, err := filepath.Glob(historyFile("*", "*", 1))
 	require.NoError(t, err)
-	earliest, err := filepath.Glob(filepath.Join(HistoriesFolder, "*.json"))
+	earliest, err := filepath.Glob(historyFile(".", "*", 1))
 	require.NoError(t, err)
 	paths := map[string]bool{}
 	for _, file := range slices.Concat(files, earliest) {
-		history, err := readHistory(file)
+		history, err := ReadHistory(file)
 		require.NoError(t, err)
 		paths[pathOf(t, history)] = true
 	}

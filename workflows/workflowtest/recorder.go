@@ -87,17 +87,24 @@ func (f *Family) Record(t *testing.T) {
 // keptPaths returns the paths of the histories in all folders.
 func keptPaths(t *testing.T) map[string]bool {
 	t.Helper()
-	files, err := filepath.Glob(historyFile("*", "*", 1))
-	require.NoError(t, err)
-	earliest, err := filepath.Glob(historyFile(".", "*", 1))
-	require.NoError(t, err)
 	paths := map[string]bool{}
-	for _, file := range slices.Concat(files, earliest) {
+	for _, file := range findHistories(t, "*") {
 		history, err := ReadHistory(file)
 		require.NoError(t, err)
 		paths[pathOf(t, history)] = true
 	}
 	return paths
+}
+
+// findHistories returns the histories whose name matches a pattern, in all folders and beside them.
+func findHistories(t *testing.T, pattern string) (files []string) {
+	t.Helper()
+	for _, folder := range []string{"*", "."} {
+		found, err := filepath.Glob(historyFile(folder, pattern, 1))
+		require.NoError(t, err)
+		files = append(files, found...)
+	}
+	return files
 }
 
 // keepIfNew writes the runs of a script, unless the path of each is known.
@@ -136,15 +143,13 @@ func moveUnreleased(t *testing.T) {
 	}
 }
 
-// isRecorded reports whether a script has a history in the release that is being recorded or, without one, in any
-// folder.
+// isRecorded reports whether a script has a history in the release that is being recorded or, without one, anywhere.
 func isRecorded(t *testing.T, name string) bool {
 	t.Helper()
-	folder := *Release
-	if folder == Unreleased {
-		folder = "*"
+	if *Release == Unreleased {
+		return len(findHistories(t, name)) > 0
 	}
-	files, err := filepath.Glob(historyFile(folder, name, 1))
+	files, err := filepath.Glob(historyFile(*Release, name, 1))
 	require.NoError(t, err)
 	return len(files) > 0
 }

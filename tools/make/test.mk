@@ -46,7 +46,7 @@ replay: ## replay the recorded histories on today's workflows
 	$(GO_TEST) -run 'Replay|^TestScripts$$/Histories|^TestScripts$$/^Slow$$/Histories' $(SCRIPT_PACKAGES)
 
 .PHONY: histories
-histories: ## record the scripts that have no history; RELEASE=v2 keeps the histories of a release
+histories: ## record the scripts that have no history; RELEASE=COMMIT keeps the histories of the release with that commit
 	$(GO_TEST) -tags=nomsgpack,record -run '^TestRecord$$' $(SCRIPT_PACKAGES) -release=$(or $(RELEASE),unreleased)
 
 .PHONY: store

@@ -66,20 +66,20 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 // admissionCase is an application. Each lane has its own copy, and all copies share what the pointers point to.
 type admissionCase struct {
 	caserun.Case
-	matter *admission.Facts
-	run    *execution
+	facts *admission.Facts
+	run   *execution
 }
 
 // openAdmissionCase opens the case of a filing, and registers what follows from a correction and from an early end.
 func openAdmissionCase(ctx workflow.Context, filing procedure.Filing) (admissionCase, error) {
-	var matter admission.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	opened, err := caserun.Open(ctx, admission.Procedure(), filing, &matter, describe)
+	var facts admission.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	opened, err := caserun.Open(ctx, admission.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return admissionCase{}, err
 	}
 
-	c := admissionCase{Case: opened, matter: &matter, run: &execution{reported: map[string]int{}}}
+	c := admissionCase{Case: opened, facts: &facts, run: &execution{reported: map[string]int{}}}
 	c.endWhenDelisted()
 	c.OnCorrection(c.followCorrection)
 	c.EarlyEnd().SetHandler(func(lane caserun.Case, end procedure.Outcome) { c.onLane(lane).followEarlyEnd(end) })
@@ -193,12 +193,12 @@ func startDecisionClock(c caserun.Case) {
 // decision's period to the meeting. If it opens later than that, it lasts until the next working day, or in an
 // emergency for that day.
 func (c admissionCase) jointReview() caserun.ChainLink {
-	if c.matter.Has(admission.ReviewAwaitsEverybody) {
+	if c.facts.Has(admission.ReviewAwaitsEverybody) {
 		return caserun.One(admission.JointReview)
 	}
 	return caserun.One(admission.JointReview, caserun.Sharing(func() caserun.Share {
 		share := caserun.Share{Clock: admission.DecisionClock, Leaves: int(c.Filing().Figures[admission.MeetingPeriod])}
-		if !c.matter.Urgent {
+		if !c.facts.Urgent {
 			share.LeastDays = 1
 		}
 		return share
@@ -208,7 +208,7 @@ func (c admissionCase) jointReview() caserun.ChainLink {
 // hearings returns the step that consults the streets and the communities in parallel.
 func (c admissionCase) hearings() caserun.ChainLink {
 	return caserun.Side(admission.StreetHearing, admission.CommunityHearing).Before(func(caserun.Case, bool) {
-		for _, unit := range c.matter.Communities {
+		for _, unit := range c.facts.Communities {
 			if !slices.Contains(c.run.heard, unit) {
 				c.run.heard = append(c.run.heard, unit)
 			}
@@ -222,14 +222,14 @@ func (c admissionCase) hearings() caserun.ChainLink {
 func (c admissionCase) addToList(decision procedure.Answer) {
 	c.EarlyEnd().SetCleanup(removeFromList)
 	c.run.listed = true
-	why := procedure.ListReason("add", c.matter.Title, decision == procedure.AgreeIf)
-	c.WorkList().Publish(why, []procedure.ListChange{{Op: "add", Item: c.matter.Item(c.Filing().Case)}})
+	why := procedure.ListReason("add", c.facts.Title, decision == procedure.AgreeIf)
+	c.WorkList().Publish(why, []procedure.ListChange{{Op: "add", Item: c.facts.Item(c.Filing().Case)}})
 }
 
 // notifyLeftOutCommunities tells the communities that were heard, but are not admitted, that they need not do the work.
 func (c admissionCase) notifyLeftOutCommunities() {
 	for _, unit := range c.run.heard {
-		if slices.Contains(c.matter.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
+		if slices.Contains(c.facts.Communities, unit) || !c.UsesNewPath(gate.LeftOutCommunitiesAreTold) {
 			continue
 		}
 
@@ -238,7 +238,7 @@ func (c admissionCase) notifyLeftOutCommunities() {
 			consequence = "，无需继续开展；已开展的，请在经费拨付后确认"
 		}
 		for _, holder := range c.Seats().Holders(admission.Target(), unit) {
-			isMergedIntoAdmitted := slices.Contains(c.matter.Communities, holder.Unit)
+			isMergedIntoAdmitted := slices.Contains(c.facts.Communities, holder.Unit)
 			if !c.IsOver() && !isMergedIntoAdmitted {
 				c.CopyToHolder(holder, "准入的范围不含"+holder.UnitName+consequence)
 			}
@@ -253,14 +253,14 @@ func (c admissionCase) notifyAdmittedCommunities(decision procedure.Answer) {
 	}
 
 	why := "该项工作已准入；" + c.byMoney("请在经费拨付后确认，经费到位前无需开展", "请在待办中接收，接收前无需开展")
-	if c.matter.Urgent {
+	if c.facts.Urgent {
 		why = "该项紧急工作已补办准入；" + c.byMoney("请在经费拨付后确认", "请在待办中确认")
 	}
 	if decision == procedure.AgreeIf {
 		why += "；准入附有条件，工作量和条件以清单为准"
 	}
-	if c.matter.Reports != "" && !c.isPastLastDay() {
-		why += "；" + c.matter.Reports.Sentence()
+	if c.facts.Reports != "" && !c.isPastLastDay() {
+		why += "；" + c.facts.Reports.Sentence()
 	}
 	c.CopyTo(why, admission.CommunityHearing.Seat, "")
 }

@@ -20,7 +20,7 @@ const emergencyLapse = "紧急事项逾期未补办手续，已失效"
 
 // hasBegunEarly reports whether the matter is an emergency whose first day has begun.
 func (c admissionCase) hasBegunEarly() bool {
-	return c.matter.Urgent && !c.matter.Start.After(c.Today())
+	return c.facts.Urgent && !c.facts.Start.After(c.Today())
 }
 
 // isPaidAfterwards is hasBegunEarly behind a workflow version gate, which a running case evaluates again each day.
@@ -31,13 +31,13 @@ func (c admissionCase) isPaidAfterwards() bool {
 // isInDebt reports whether a community has begun emergency work, and has not confirmed the money for it.
 func (c admissionCase) isInDebt() bool {
 	isSettled := c.run.funded && len(c.unconfirmedCommunities()) == 0
-	return c.matter.Fen > 0 && !isSettled && c.isPaidAfterwards()
+	return c.facts.Fen > 0 && !isSettled && c.isPaidAfterwards()
 }
 
 // lapseEmergency ends an emergency that was not published in time. If money is owed, the case stays
 // open for that alone.
 func (c admissionCase) lapseEmergency() {
-	hasWorked := c.matter.Start.Before(c.Today()) // it lapses at midnight
+	hasWorked := c.facts.Start.Before(c.Today()) // it lapses at midnight
 	lapse := procedure.Outcome{State: procedure.Lapsed, Result: emergencyLapse}
 	if hasWorked && c.isInDebt() && c.Deadlines().LapseSection(emergencyLapse) {
 		c.run.unadmitted = &lapse
@@ -82,7 +82,7 @@ func (c admissionCase) announceUnadmitted() {
 
 // removedPayees returns the communities that were removed from an emergency, and may have done paid work before.
 func (c admissionCase) removedPayees() []string {
-	if c.matter.Fen == 0 || !c.matter.Urgent {
+	if c.facts.Fen == 0 || !c.facts.Urgent {
 		return nil
 	}
 	return slicex.Filter(c.run.removed, c.isRemoved)
@@ -90,7 +90,7 @@ func (c admissionCase) removedPayees() []string {
 
 // payees returns the communities that are asked to confirm their money.
 func (c admissionCase) payees() []string {
-	return slices.Concat(c.matter.Communities, c.removedPayees())
+	return slices.Concat(c.facts.Communities, c.removedPayees())
 }
 
 // fundingDay returns the day by which the applicant must pay: the matter's first day. An emergency that has begun gets
@@ -98,18 +98,18 @@ func (c admissionCase) payees() []string {
 // period ends with a last day that is still ahead.
 func (c admissionCase) fundingDay() calendar.Date {
 	isInArrears := c.isPaidAfterwards()
-	isPublishedLate := !c.matter.Has(admission.StrictDates) && !c.matter.Start.After(c.run.payableFrom)
+	isPublishedLate := !c.facts.Has(admission.StrictDates) && !c.facts.Start.After(c.run.payableFrom)
 	if !isInArrears && !isPublishedLate {
-		return c.matter.Start
+		return c.facts.Start
 	}
 
 	if c.run.arrearsDue.IsZero() {
 		period := calendar.Workdays(int(c.Filing().Figures[admission.PublicationPeriod]))
 		c.run.arrearsDue = c.DeadlineFrom(c.Now(), admission.Funding.Title, period).Day
 	}
-	endsSooner := c.matter.End.After(c.run.payableFrom) && c.matter.End.Before(c.run.arrearsDue)
+	endsSooner := c.facts.End.After(c.run.payableFrom) && c.facts.End.Before(c.run.arrearsDue)
 	if endsSooner && !isInArrears {
-		return c.matter.End
+		return c.facts.End
 	}
 	return c.run.arrearsDue
 }
@@ -122,13 +122,13 @@ func (c admissionCase) wordedForPayment(isRemoved bool) caserun.Option {
 		case c.run.unadmitted != nil:
 			s = admission.AfterWork(s)
 			s.Does += "（" + reasonOf(*c.run.unadmitted) + "）"
-		case isRemoved, c.run.stopped, c.matter.Urgent && c.isPastLastDay():
+		case isRemoved, c.run.stopped, c.facts.Urgent && c.isPastLastDay():
 			s = admission.AfterWork(s)
 		case c.hasBegunEarly():
 			s = admission.InArrears(s)
 		}
 
-		if c.matter.NoMoney {
+		if c.facts.NoMoney {
 			s = admission.WithoutMoney(s)
 		}
 		return c.adaptToPayment(s)
@@ -137,7 +137,7 @@ func (c admissionCase) wordedForPayment(isRemoved bool) caserun.Option {
 
 // adaptToPayment edits a stage so that it does not lead to a payment which the case skips.
 func (c admissionCase) adaptToPayment(s procedure.Stage) procedure.Stage {
-	if c.matter.SkipsPayment() {
+	if c.facts.SkipsPayment() {
 		return admission.WithoutPayment(s)
 	}
 	return s
@@ -146,7 +146,7 @@ func (c admissionCase) adaptToPayment(s procedure.Stage) procedure.Stage {
 // byMoney chooses between the words for work with money and without. Those without must be true of any work, because
 // the facts of an early release do not have the amount.
 func (c admissionCase) byMoney(with, without string) string {
-	if c.matter.Fen == 0 {
+	if c.facts.Fen == 0 {
 		return without
 	}
 	return with
@@ -190,7 +190,7 @@ func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 // closeUnadmitted closes an emergency that has ended early, and has been paid since.
 func (c admissionCase) closeUnadmitted() (procedure.Outcome, error) {
 	end := *c.run.unadmitted
-	if len(c.run.idle) == 0 && !c.matter.NoMoney {
+	if len(c.run.idle) == 0 && !c.facts.NoMoney {
 		end.Result += "；先行工作的经费已结清"
 	}
 	return c.closeNamingIdle(end)
@@ -213,7 +213,7 @@ func (c admissionCase) followEarlyEnd(end procedure.Outcome) {
 	if end.State == procedure.Lapsed || !c.isInDebt() {
 		return
 	}
-	debt := "办件结束时，先行工作的经费尚未结清（每社区 " + c.matter.Total(1) +
+	debt := "办件结束时，先行工作的经费尚未结清（每社区 " + c.facts.Total(1) +
 		" 元）。社区已开展工作的，请申请单位据实拨付"
 	c.Order(debt, admission.Funding.Seat, "")
 	c.CopyTo(debt, admission.Office(), "")

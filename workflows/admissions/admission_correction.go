@@ -35,8 +35,8 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 	}
 
 	days := ""
-	if changes("start", "end") && !c.matter.End.IsZero() {
-		days = "；现起止日期为" + c.matter.Start.Long() + "至 " + c.matter.End.Long()
+	if changes("start", "end") && !c.facts.End.IsZero() {
+		days = "；现起止日期为" + c.facts.Start.Long() + "至 " + c.facts.End.Long()
 	}
 	told := c.run.listed && (changesItem || changes("fen", "reports"))
 	if told {
@@ -73,7 +73,7 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 
 // correctListedItem publishes a version of the district's list in which the matter's item is as the form says now.
 func (c admissionCase) correctListedItem() {
-	right := c.matter.Item(c.Filing().Case)
+	right := c.facts.Item(c.Filing().Case)
 	var changes []procedure.ListChange
 	for _, item := range c.WorkList().Items() {
 		item.Title = right.Title
@@ -81,7 +81,7 @@ func (c admissionCase) correctListedItem() {
 		item.ValidUntil = right.ValidUntil
 		changes = append(changes, procedure.ListChange{Op: "change", Item: item})
 	}
-	c.WorkList().Publish(procedure.ListReason("change", c.matter.Title, false), changes)
+	c.WorkList().Publish(procedure.ListReason("change", c.facts.Title, false), changes)
 }
 
 // undoAdmission takes back the approval and the list item of an earlier pass, so that no community is bound while the
@@ -103,12 +103,12 @@ func (c admissionCase) undoAdmission() {
 // askForFunds has the applicant pay: no community takes the matter on before the money has arrived. A corrected start
 // or amount replaces the task, or ends it if nothing is left to pay.
 func (c admissionCase) askForFunds() {
-	for again := true; again && !c.IsOver() && !c.matter.SkipsPayment(); {
+	for again := true; again && !c.IsOver() && !c.facts.SkipsPayment(); {
 		if c.run.withdrawn { // a withdrawal changes the subject, and so begins a new round
 			c.stopWithdrawnWork()
 		}
 
-		changed := caserun.ChangeOf(c.Case, func() string { return c.matter.Start.String() + c.fundingSubject() })
+		changed := caserun.ChangeOf(c.Case, func() string { return c.facts.Start.String() + c.fundingSubject() })
 		answer := c.Decide(
 			admission.Funding,
 			caserun.DueOn(c.fundingDay()),

@@ -37,17 +37,17 @@ func (c admissionCase) reportingPeriod(n int) period {
 	months := max(int(c.Filing().Figures[admission.ProgressInterval]), 1)
 	p := period{
 		n:     n,
-		first: c.matter.Start.AddMonths((n - 1) * months),
-		end:   c.matter.Start.AddMonths(n * months).AddDays(-1),
+		first: c.facts.Start.AddMonths((n - 1) * months),
+		end:   c.facts.Start.AddMonths(n * months).AddDays(-1),
 	}
 
-	p.reports = c.matter.Reports
+	p.reports = c.facts.Reports
 	reach := p.end
 	if p.reports != "" {
 		reach = reach.AddDays(shortRemainderDays)
 	}
-	if !c.matter.End.IsZero() && !reach.Before(c.matter.End) {
-		p.end, p.last = c.matter.End, true
+	if !c.facts.End.IsZero() && !reach.Before(c.facts.End) {
+		p.end, p.last = c.facts.End, true
 	}
 
 	return p
@@ -74,13 +74,13 @@ func (c admissionCase) currentPeriod() period {
 // awaitStart waits for the matter's first day. It waits anew if a correction moves that day.
 func (c admissionCase) awaitStart() {
 	for again := true; again && !c.IsOver(); {
-		moved := caserun.ChangeOf(c.Case, func() calendar.Date { return c.matter.Start })
+		moved := caserun.ChangeOf(c.Case, func() calendar.Date { return c.facts.Start })
 		c.Await(procedure.Waiting{
 			What:    "start",
 			For:     "等待事项开始",
 			Court:   procedure.Time,
 			Outside: true,
-			Until:   new(c.matter.Start.Start()),
+			Until:   new(c.facts.Start.Start()),
 			Basis:   admission.Handover.Basis,
 		}, moved)
 		again = moved()
@@ -97,8 +97,8 @@ func (c admissionCase) executionWait() procedure.Waiting {
 		Outside: true,
 		Basis:   admission.Execution,
 	}
-	if !c.matter.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
-		w.Until = new(c.matter.End.End())
+	if !c.facts.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
+		w.Until = new(c.facts.End.End())
 	}
 	return w
 }
@@ -221,7 +221,7 @@ func (c admissionCase) isCutShort(p period) bool {
 // unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
 	if p.reports != "" && p.last && p.hasReport() {
-		p.lastDue = c.Deadlines().LastWorkday(c.matter.End) // the case closes before the next one
+		p.lastDue = c.Deadlines().LastWorkday(c.facts.End) // the case closes before the next one
 	}
 	if p.reports == admission.FinalReport && p.last && !c.awaitFinalReport(p) {
 		return

@@ -14,7 +14,7 @@ import (
 // before any community has started the work.
 
 func (c admissionCase) isPastLastDay() bool {
-	return !c.matter.End.IsZero() && c.Today().After(c.matter.End)
+	return !c.facts.End.IsZero() && c.Today().After(c.facts.End)
 }
 
 // hasExpired reports whether the matter's last day has passed and UsesNewPath(change) is true. An
@@ -49,10 +49,10 @@ func (c admissionCase) watchLastDay() {
 		}
 
 		c.Units().WakeAwaiting(&c.run.lanes)
-		if c.matter.End.IsZero() {
+		if c.facts.End.IsZero() {
 			return
 		}
-		if !side.WaitUntil(new(c.matter.End.End()), "事项到期", func() bool { return c.run.accepted || unneeded() }) {
+		if !side.WaitUntil(new(c.facts.End.End()), "事项到期", func() bool { return c.run.accepted || unneeded() }) {
 			side.endUnexecuted()
 		}
 	})
@@ -92,7 +92,7 @@ func (c admissionCase) watchSupplement(lane caserun.Case, hasEnded func() bool) 
 	}
 	lane.Background(func(side caserun.Case) {
 		for !hasEnded() && !side.IsOver() {
-			moved := caserun.ChangeOf(side, func() calendar.Date { return c.matter.End })
+			moved := caserun.ChangeOf(side, func() calendar.Date { return c.facts.End })
 			c.onLane(side).lapseUnless(func() bool { return hasEnded() || moved() })
 		}
 		c.onLane(side).followScope()
@@ -103,12 +103,12 @@ func (c admissionCase) watchSupplement(lane caserun.Case, hasEnded func() bool) 
 // tomorrow at the earliest, so a supplement that is requested near or after the last day still gets all its days. An
 // emergency that has begun lapses only at the end of its own period.
 func (c admissionCase) lapseUnless(isMoot func() bool) {
-	if c.matter.End.IsZero() {
+	if c.facts.End.IsZero() {
 		c.WaitUntil(nil, "等待补正", isMoot)
 		return
 	}
 
-	warned := calendar.Later(c.Today().AddDays(1), c.matter.End.AddDays(-lapseWarningDays))
+	warned := calendar.Later(c.Today().AddDays(1), c.facts.End.AddDays(-lapseWarningDays))
 	last := warned.AddDays(lapseWarningDays)
 	if c.WaitUntil(new(warned.Start().Add(9*time.Hour)), "提醒补正", isMoot) {
 		return

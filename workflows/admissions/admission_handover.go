@@ -61,7 +61,7 @@ type execution struct {
 // ended or, with separateStarts, one is confirmed. If a correction adds or removes all money before that, the payment
 // and the handovers begin anew.
 func (c admissionCase) startHandovers() {
-	if c.IsOver() || len(c.matter.Communities) == 0 {
+	if c.IsOver() || len(c.facts.Communities) == 0 {
 		return
 	}
 
@@ -79,7 +79,7 @@ func (c admissionCase) startHandovers() {
 // awaitFirstHandover is one pass of startHandovers. It asks nobody about work that has neither an admission nor money.
 func (c admissionCase) awaitFirstHandover() {
 	c.run.funded = true
-	c.run.skipsPayment = c.matter.SkipsPayment()
+	c.run.skipsPayment = c.facts.SkipsPayment()
 	c.run.askedOn = c.Today()
 	if c.IsOver() || (c.run.skipsPayment && c.run.unadmitted != nil) {
 		return
@@ -96,7 +96,7 @@ func (c admissionCase) awaitFirstHandover() {
 
 // isHandoverOutdated reports whether a correction has added or removed all money while the first handover is awaited.
 func (c admissionCase) isHandoverOutdated() bool {
-	return c.run.funded && !c.run.started && c.run.skipsPayment != c.matter.SkipsPayment()
+	return c.run.funded && !c.run.started && c.run.skipsPayment != c.facts.SkipsPayment()
 }
 
 // resumeExecution goes on with the execution in a new run, with the confirmations and reports that are still open.
@@ -136,7 +136,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	confirm := func() (procedure.Answer, bool) {
 		return c.Units().DecideOn(h, admission.Handover, target, worded, caserun.Until(ended))
 	}
-	readStart := func() calendar.Date { return c.matter.Start }
+	readStart := func() calendar.Date { return c.facts.Start }
 	moved := caserun.ChangeOf(c.Case, readStart)
 	isOutdated := func() bool { return h.Stage() == admission.Funding.Name && moved() }
 	moot := func() bool { return ended() || isOutdated() }
@@ -156,7 +156,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 			continue
 		}
 		again := "补拨："
-		if c.matter.NoMoney {
+		if c.facts.NoMoney {
 			again = "再次交办："
 		}
 		h.UnitName = handoverCommunityName(h)
@@ -208,7 +208,7 @@ func (c admissionCase) unconfirmedCommunities() (names []string) {
 
 // startText returns the event log's text for the start of the execution.
 func (c admissionCase) startText() string {
-	if c.matter.NoMoney {
+	if c.facts.NoMoney {
 		return "已有社区接收任务，进入执行"
 	}
 	if c.hasBegunEarly() {
@@ -223,11 +223,11 @@ func (c admissionCase) startText() string {
 // fundingSubject returns the funding task's subject: the number of communities and the total to pay, or "" if
 // there is no money.
 func (c admissionCase) fundingSubject() string {
-	if c.matter.Fen == 0 {
+	if c.facts.Fen == 0 {
 		return ""
 	}
-	n := len(c.matter.Communities)
-	subject := fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
+	n := len(c.facts.Communities)
+	subject := fmt.Sprintf("%d 个社区，合计 %s 元", n, c.facts.Total(n))
 	if removed := len(c.removedPayees()); removed > 0 {
 		subject += fmt.Sprintf("；另有 %d 个社区在先行开展后被移除，已开展工作的据实拨付", removed)
 	}
@@ -249,7 +249,7 @@ func (c admissionCase) notifyOfUnconfirmed() {
 		return
 	}
 	why := "事项已开始；" + listCommunities(names) + c.byMoney("尚未确认经费到位", "尚未接收任务")
-	if !c.matter.Urgent {
+	if !c.facts.Urgent {
 		why += "，未开始执行"
 	}
 	c.CopyTo(why, admission.Funding.Seat, "")
@@ -265,12 +265,12 @@ func (c admissionCase) exitOutcome() procedure.Outcome {
 		return exit
 	}
 	exit.Result += "；" + listCommunities(names) + c.byMoney("未确认经费到位", "未接收任务")
-	if !c.matter.Urgent {
+	if !c.facts.Urgent {
 		exit.Result += "，未执行"
 	}
-	if c.matter.Fen > 0 {
+	if c.facts.Fen > 0 {
 		exit.Brief = exit.Result
-		exit.Result += "，涉及经费 " + c.matter.Total(len(names)) + " 元，请申请单位核对"
+		exit.Result += "，涉及经费 " + c.facts.Total(len(names)) + " 元，请申请单位核对"
 	}
 	return exit
 }

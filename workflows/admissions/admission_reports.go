@@ -50,13 +50,13 @@ func (c admissionCase) startReport(unit string, p period, subject string) {
 
 // wholeWork returns the subject of a report on the whole of a temporary matter.
 func (c admissionCase) wholeWork() string {
-	return fmt.Sprintf("全部工作：%s至%s", c.matter.Start.Long(), c.matter.End.Seen(c.matter.Start.Start()))
+	return fmt.Sprintf("全部工作：%s至%s", c.facts.Start.Long(), c.facts.End.Seen(c.facts.Start.Start()))
 }
 
 // askForLastReport asks a community for one ordered report, if it has confirmed the money of an emergency after the
 // last day. The case waits for it until it is due.
 func (c admissionCase) askForLastReport(unit string) {
-	isOrdered := c.matter.Reports != "" && c.matter.Reports != admission.NoReports
+	isOrdered := c.facts.Reports != "" && c.facts.Reports != admission.NoReports
 	isAdmitted := c.run.unadmitted == nil && !c.run.revoked
 	if !isOrdered || !isAdmitted || !c.isPastLastDay() {
 		return
@@ -80,7 +80,7 @@ func (c admissionCase) askForLastReport(unit string) {
 // known, so any correction of the dates or of the kind of report closes its task.
 func (c admissionCase) resumeReport(lane *caserun.UnitLane) {
 	changed := caserun.ChangeOf(c.Case, func() string {
-		return fmt.Sprint(c.matter.Start, c.matter.End, c.matter.Reports)
+		return fmt.Sprint(c.facts.Start, c.facts.End, c.facts.Reports)
 	})
 	c.Units().Start(&c.run.lanes, lane, func(inner caserun.Case) {
 		inner.Units().ResumeOn(lane, caserun.Edited(admission.ChosenProgress),

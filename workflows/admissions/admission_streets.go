@@ -17,12 +17,12 @@ func (c admissionCase) notifyStreetsOfOrder(told []string, hasNewDays bool) {
 
 	var news string
 	switch {
-	case !c.matter.Urgent && len(told) > 0:
+	case !c.facts.Urgent && len(told) > 0:
 		news = "该事项不再按紧急事项办理，本街道有关社区无需先行开展"
 	case c.isPastLastDay():
 		return
 	case hasNewCommunity || hasNewDays:
-		news = c.matter.Department + "已按紧急事项通知本街道有关社区，自 " + order.start.Long() + "起先行开展该项工作"
+		news = c.facts.Department + "已按紧急事项通知本街道有关社区，自 " + order.start.Long() + "起先行开展该项工作"
 		if !order.end.IsZero() {
 			news += "，至 " + order.end.Long() + "结束"
 		}

@@ -24,7 +24,7 @@ func (c admissionCase) followUrgency() {
 	}
 
 	switch {
-	case c.run.regularised || !c.matter.Urgent:
+	case c.run.regularised || !c.facts.Urgent:
 		c.Deadlines().LiftLimit()
 	case c.RunningClock(title) == nil:
 		limit := c.StartClock(title, title, *procedure.Workdays(admission.Regularisation), admission.Emergency)
@@ -43,9 +43,9 @@ type earlyOrder struct {
 // remembers those that were removed after the work had begun.
 func (c admissionCase) followScope() {
 	told := c.run.ordered
-	isUnderWay := c.matter.Urgent && !c.run.regularised && c.run.unadmitted == nil
-	hasNewDays := told.start != c.matter.Start || told.end != c.matter.End
-	hasChanged := hasNewDays || !slices.Equal(told.communities, c.matter.Communities)
+	isUnderWay := c.facts.Urgent && !c.run.regularised && c.run.unadmitted == nil
+	hasNewDays := told.start != c.facts.Start || told.end != c.facts.End
+	hasChanged := hasNewDays || !slices.Equal(told.communities, c.facts.Communities)
 	if !isUnderWay || !hasChanged || !c.UsesNewPath(gate.EmergencyIsPaid.At(c.Today())) {
 		return
 	}
@@ -60,12 +60,12 @@ func (c admissionCase) followScope() {
 
 // isRemoved reports whether a community that was told to start is no longer one of the matter's.
 func (c admissionCase) isRemoved(unit string) bool {
-	return !slices.Contains(c.matter.Communities, unit)
+	return !slices.Contains(c.facts.Communities, unit)
 }
 
 // orderStop tells the communities of an emergency to stop, unless they have been told so or the work is over.
 func (c admissionCase) orderStop(why string) {
-	isUnderWay := c.matter.Urgent && !c.run.stopped && !c.isPastLastDay()
+	isUnderWay := c.facts.Urgent && !c.run.stopped && !c.isPastLastDay()
 	if isUnderWay && c.UsesNewPath(gate.EmergencyIsPaid.At(c.Today())) {
 		c.run.stopped = true
 		c.Order("请停止该项工作。"+why, admission.CommunityHearing.Seat, "")
@@ -74,7 +74,7 @@ func (c admissionCase) orderStop(why string) {
 
 // startOrder returns the words that tell a community what to start, and when.
 func (c admissionCase) startOrder() string {
-	m := c.matter
+	m := c.facts
 	work := m.Department + "交办的「" + m.Title + "」"
 	if c.isPastLastDay() {
 		return work + "已结束，正在按紧急事项补办手续，无需再次开展"
@@ -95,8 +95,8 @@ func (c admissionCase) startOrder() string {
 func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
 	told := c.run.ordered.communities
 	c.run.ordered = earlyOrder{}
-	if c.matter.Urgent {
-		c.run.ordered = earlyOrder{communities: c.matter.Communities, start: c.matter.Start, end: c.matter.End}
+	if c.facts.Urgent {
+		c.run.ordered = earlyOrder{communities: c.facts.Communities, start: c.facts.Start, end: c.facts.End}
 	}
 
 	tell := c.Order

@@ -15,7 +15,7 @@ func (c admissionCase) deferWithdrawal(end procedure.Outcome) bool {
 		return false
 	}
 
-	mayOwe := c.matter.Fen > 0 && c.hasBegunEarly()
+	mayOwe := c.facts.Fen > 0 && c.hasBegunEarly()
 	if !mayOwe || !c.UsesNewPath(gate.WithdrawnEmergencyIsPaid) || !c.isInDebt() {
 		return false
 	}

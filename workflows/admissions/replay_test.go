@@ -67,7 +67,7 @@ func TestReplay_NoticesLikeStepsInAnotherOrder(t *testing.T) {
 			Communities: []string{"0101", "0102"},
 		})
 		c.Chain(
-			admissionCase{Case: c, matter: &admission.Facts{}}.formalReview(),
+			admissionCase{Case: c, facts: &admission.Facts{}}.formalReview(),
 			caserun.Side(admission.StreetHearing, admission.CommunityHearing),
 			caserun.One(admission.Decision),
 			caserun.One(admission.JointReview),

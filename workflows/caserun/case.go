@@ -47,26 +47,26 @@ func (c Case) now(ctx workflow.Context) time.Time {
 	return c.caseState.now(ctx)
 }
 
-// Open decodes a filing's facts into *matter and opens its case; each later correction overwrites *matter. describe
-// must return the general Facts, such as title and communities, of the current *matter.
+// Open decodes a filing's facts into *facts and opens its case; each later correction overwrites *facts. describe
+// must return the general Facts, such as title and communities, of the current *facts.
 func Open[F any](
-	ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, matter *F, describe func() Facts,
+	ctx workflow.Context, def procedure.Procedure, filing procedure.Filing, facts *F, describe func() Facts,
 ) (Case, error) {
 	read := func(raw json.RawMessage) (Facts, error) {
 		var decoded F
 		err := json.Unmarshal(raw, &decoded)
-		*matter = decoded
+		*facts = decoded
 		return describe(), err
 	}
 
-	facts, err := read(filing.Facts)
+	general, err := read(filing.Facts)
 	if err != nil {
 		return Case{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
 	}
-	c := NewCase(ctx, def.ForFiling(filing), filing, facts)
+	c := NewCase(ctx, def.ForFiling(filing), filing, general)
 	c.OnNewFacts(read)
 	c.encodeFacts = func() json.RawMessage {
-		encoded, _ := json.Marshal(matter) // they were decoded from JSON
+		encoded, _ := json.Marshal(facts) // they were decoded from JSON
 		return encoded
 	}
 	return c, nil

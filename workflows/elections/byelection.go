@@ -19,17 +19,17 @@ import (
 
 // ByElection is the workflow of a by-election, from its scheme to the certificate.
 func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter byelection.Facts
+	var facts byelection.Facts
 	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
 	}
-	base, err := caserun.Open(ctx, byelection.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, byelection.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := newElectionCase(base, &matter)
+	c := newElectionCase(base, &facts)
 
-	if matter.Repeat != nil {
+	if facts.Repeat != nil {
 		c.prepareRepeat()
 	} else {
 		c.prepareByElection()
@@ -39,7 +39,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		c.AwaitStoredEvents()
 		members = countMembers(c.Case, members)
 		if committee.IsTooSmall(members, filing.Figures) {
-			follows = openByElection(c.Case, matter.Community, c.Today())
+			follows = openByElection(c.Case, facts.Community, c.Today())
 		}
 	}
 	return c.Close(procedure.Completed,
@@ -50,7 +50,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // the rules say so.
 func (c electionCase) prepareByElection() {
 	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
-	if c.matter.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
+	if c.facts.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
 		c.registerVoters()
 		c.selectCandidates()
 	} else {

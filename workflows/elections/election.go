@@ -20,7 +20,7 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return procedure.Outcome{}, err
 	}
 
-	if c.matter.Repeat != nil {
+	if c.facts.Repeat != nil {
 		c.prepareRepeat() // only the steps that the annulment of an earlier election has ordered again
 	} else {
 		c.announceElectionDay()
@@ -46,15 +46,15 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 
 // openElectionCase opens the case of an election's filing.
 func openElectionCase(ctx workflow.Context, filing procedure.Filing) (electionCase, error) {
-	var matter election.Facts
+	var facts election.Facts
 	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
 	}
-	opened, err := caserun.Open(ctx, election.Procedure(), filing, &matter, describe)
+	opened, err := caserun.Open(ctx, election.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return electionCase{}, err
 	}
-	return newElectionCase(opened, &matter), nil
+	return newElectionCase(opened, &facts), nil
 }
 
 // announceElectionDay publishes the notices with which an election begins, and tells the outgoing committee.
@@ -65,7 +65,7 @@ func (c electionCase) announceElectionDay() {
 
 // closeAsElected reports the result to the cases that are linked to this one, and closes the case with it.
 func (c electionCase) closeAsElected(elected procedure.Counted) (procedure.Outcome, error) {
-	seats := c.matter.Chairs + c.matter.Vices + c.matter.Members
+	seats := c.facts.Chairs + c.facts.Vices + c.facts.Members
 	result := fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %d 人", seats, elected.Sitting)
 
 	report := procedure.VoteResult{All: elected.Voters, Cast: elected.Returned, Seated: elected.Sitting, Text: result}
@@ -122,7 +122,7 @@ func (c electionCase) holdPoll(n int, meet bool) pollOutcome {
 	if !c.preparePoll(meet) {
 		return pollOutcome{dayMissed: true, ballot: n}
 	}
-	return c.runBallots(n, count.First, c.matter.Day)
+	return c.runBallots(n, count.First, c.facts.Day)
 }
 
 // setNewDay has another election day set, and renews the roll and the nominations if they are now outdated.
@@ -144,16 +144,16 @@ func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answe
 	if !c.IsOver() {
 		c.announced[stage] = answer
 	}
-	for _, n := range c.matter.NoticesAfter(stage, answer) {
+	for _, n := range c.facts.NoticesAfter(stage, answer) {
 		if !n.Added || c.UsesNewPath(gate.AddedNotice.At(n.What)) {
-			c.Post(c.matter.NoticeAfterCount(n.What, result))
+			c.Post(c.facts.NoticeAfterCount(n.What, result))
 		}
 	}
 }
 
 // decideByPlan runs a stage that is due on its day of the election plan.
 func (c electionCase) decideByPlan(s procedure.Stage, how ...caserun.Option) procedure.Answer {
-	return c.Decide(s, append(how, caserun.DueOn(c.matter.Due(s.Name)))...)
+	return c.Decide(s, append(how, caserun.DueOn(c.facts.Due(s.Name)))...)
 }
 
 // decideAndAnnounce runs a stage on its day of the election plan, and publishes the notices that follow its answer.
@@ -169,7 +169,7 @@ func (c electionCase) chooseElectionCommittee() {
 	callMeeting := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.MeetingNotice) }
 
 	c.Repeatable(func() {
-		if c.matter.Chooser == election.Assembly {
+		if c.facts.Chooser == election.Assembly {
 			c.Together(audit, callMeeting)
 		} else {
 			c.Together(audit)

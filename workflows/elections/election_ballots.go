@@ -43,7 +43,7 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) poll
 			continue // the same ballot is counted again
 		}
 		n++
-		day = c.matter.Next
+		day = c.facts.Next
 	}
 	return pollOutcome{ballot: n}
 }
@@ -127,8 +127,8 @@ func (c electionCase) reviewResult() procedure.Answer {
 // withdrawal makes the last result outdated meanwhile. If tooFew candidates remain, the task also offers further
 // nominations. last is the previous ballot's day, which only old histories use.
 func (c electionCase) arrangeNextBallot(last calendar.Date, tooFew bool) bool {
-	if last != c.matter.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
-		last = c.matter.Day
+	if last != c.facts.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
+		last = c.facts.Day
 	}
 	how := []caserun.Option{
 		caserun.DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))),

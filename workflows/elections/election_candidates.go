@@ -106,7 +106,7 @@ func (c electionCase) holdBallot(n int, kind count.Kind, day calendar.Date) (pro
 func (c electionCase) prepareToReopenBallot(n int, day calendar.Date) bool {
 	c.ballot.cancelled = false
 	c.ballots.opened = c.ballots.opened[:n-1]
-	if !c.matter.TooFewCandidates {
+	if !c.facts.TooFewCandidates {
 		return true
 	}
 
@@ -139,7 +139,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 // too few candidates (art. 18).
 func (c electionCase) renominateAfterWithdrawals() {
 	droppedOut := c.Amendments(election.LateLeave) + c.Amendments(election.Disqualify)
-	if droppedOut > 0 && c.matter.TooFewCandidates && !c.IsOver() {
+	if droppedOut > 0 && c.facts.TooFewCandidates && !c.IsOver() {
 		c.renominate()
 	}
 }
@@ -158,8 +158,8 @@ func (c electionCase) vetWriteIns() (voided bool) {
 	}
 	c.postNotices(election.WriteInVetting.Name, procedure.Agree)
 
-	voided = c.matter.Voided
-	c.matter.Voided = false
+	voided = c.facts.Voided
+	c.facts.Voided = false
 	c.ballot.unvetted = 0
 	return voided
 }
@@ -167,7 +167,7 @@ func (c electionCase) vetWriteIns() (voided bool) {
 // takeTooFewCandidates reports whether the last answer has left too few candidates, and clears the fact Lacking, which
 // says so. An answer without a form does not replace the facts, so Lacking would otherwise stay set.
 func (c electionCase) takeTooFewCandidates() bool {
-	tooFew := c.matter.Lacking
-	c.matter.Lacking = false
+	tooFew := c.facts.Lacking
+	c.facts.Lacking = false
 	return tooFew
 }

@@ -18,7 +18,7 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 	}
 	var was election.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &was))
-	is := *c.matter
+	is := *c.facts
 	was.Lacking = is.Lacking // the workflow has cleared it
 	if slices.Contains(made.Fields, "barred") {
 		c.ballot.corrections++
@@ -56,14 +56,14 @@ func (c electionCase) followCorrection(made procedure.Correction) {
 // but not with was.
 func (c electionCase) postMissingNotices(was election.Facts) {
 	stages := []procedure.Stage{election.Method, election.Roll, election.Vetting, election.Nominees, election.Place}
-	if _, again := c.announced[election.Place.Name]; !c.matter.Has(election.ArrangementsByTask) && !again {
+	if _, again := c.announced[election.Place.Name]; !c.facts.Has(election.ArrangementsByTask) && !again {
 		stages = append(stages, election.Final)
 	}
 	for _, stage := range stages {
 		answer, announced := c.announced[stage.Name]
-		for _, n := range c.matter.NoticesAfter(stage.Name, answer) {
+		for _, n := range c.facts.NoticesAfter(stage.Name, answer) {
 			if announced && !slices.Contains(was.NoticesAfter(stage.Name, answer), n) {
-				c.Post(c.matter.Notice(n.What))
+				c.Post(c.facts.Notice(n.What))
 			}
 		}
 	}
@@ -73,10 +73,10 @@ func (c electionCase) postMissingNotices(was election.Facts) {
 // they are too many.
 func (c electionCase) repairFinalList() {
 	c.candidates.published = false
-	if c.matter.TooFewCandidates {
+	if c.facts.TooFewCandidates {
 		c.renominate()
 	}
-	if c.matter.Crowded {
+	if c.facts.Crowded {
 		c.preselect()
 		c.publishFinalList()
 	}

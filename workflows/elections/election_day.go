@@ -35,7 +35,7 @@ func (c electionCase) applyNewDay() {
 // that day has passed.
 func (c electionCase) redatePlanned() {
 	unplanned := c.renominationDays()
-	due := func(stage string) calendar.Date { return cmp.Or(unplanned[stage], c.matter.Due(stage)) }
+	due := func(stage string) calendar.Date { return cmp.Or(unplanned[stage], c.facts.Due(stage)) }
 	c.Deadlines().RedateFixedTasks("按新的选举日重排", due)
 }
 
@@ -56,15 +56,15 @@ func (c electionCase) watchDayMoves() func() bool {
 // preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if
 // meet is set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
-	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
+	open, polling := c.facts.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
-	c.arrangements.inFinalList = meet && !c.matter.Has(election.ArrangementsByTask)
+	c.arrangements.inFinalList = meet && !c.facts.Has(election.ArrangementsByTask)
 
 	work := []func(caserun.Case){
 		func(lane caserun.Case) {
 			c.onLane(lane).publishArrangements()
 			if open {
-				inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.matter.Day)
+				inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.facts.Day)
 				polling = true
 			}
 		},
@@ -91,7 +91,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	}
 
 	if !open {
-		return c.awaitPoll(election.WaitPolling, &c.matter.Day)
+		return c.awaitPoll(election.WaitPolling, &c.facts.Day)
 	}
 	return inTime
 }
@@ -111,12 +111,12 @@ func (c electionCase) publishArrangements() {
 
 		dayMoved, modes := c.watchDayMoves(), c.arrangements.modeChanges
 		outdated := func() bool { return dayMoved() || c.arrangements.modeChanges != modes }
-		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
+		if c.facts.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
 			c.Together(
 				func(lane caserun.Case) { c.onLane(lane).keepOpen(election.Place, outdated) },
 				func(lane caserun.Case) {
-					isListed := !c.matter.Has(election.ArrangementsByTask) && (placed || c.matter.Proxies == 0) &&
-						c.matter.Mode != rules.ResidentReps
+					isListed := !c.facts.Has(election.ArrangementsByTask) && (placed || c.facts.Proxies == 0) &&
+						c.facts.Mode != rules.ResidentReps
 					if isListed || c.onLane(lane).publishProxies(outdated) {
 						c.onLane(lane).keepOpen(election.Proxies, outdated)
 					}
@@ -134,7 +134,7 @@ func (c electionCase) publishArrangements() {
 // publishProxies has the proxies entered until outdated is true, and reports whether it has published a list.
 func (c electionCase) publishProxies(outdated func() bool) bool {
 	// representatives vote themselves (art. 19)
-	if c.matter.Mode == rules.ResidentReps || c.askForProxies(outdated) != procedure.Submit {
+	if c.facts.Mode == rules.ResidentReps || c.askForProxies(outdated) != procedure.Submit {
 		return false
 	}
 	c.postNotices(election.Proxies.Name, procedure.Submit)
@@ -144,7 +144,7 @@ func (c electionCase) publishProxies(outdated func() bool) bool {
 // keepOpen offers Place or Proxies as an optional task until its last lawful day has ended or outdated is true, and
 // publishes each further answer.
 func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
-	last, closed := election.LastDayOf(stage, c.matter.Day, c.Filing().Figures), false
+	last, closed := election.LastDayOf(stage, c.facts.Day, c.Filing().Figures), false
 	if c.Today().After(last) || outdated() {
 		return
 	}
@@ -152,7 +152,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	does := "补充或更改已公布的" + stage.Title + "（如无，无需办理）"
 	about := caserun.About("已公布。截至" + last.Long() + "可再次提交，无变化的无需办理")
 	// It is possible that no list of proxies has been published yet, so the texts must not refer to one.
-	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name {
+	if !c.facts.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name {
 		does = "登记并公布新收到的委托（如无，无需办理）"
 		about = caserun.About("截至" + last.Long() + "可登记委托，无委托的无需办理")
 	}
@@ -178,14 +178,14 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 		return c.decideByPlan(election.Proxies, caserun.Until(moved))
 	}
 
-	poll := c.matter.Day.Start()
+	poll := c.facts.Day.Start()
 	begun := false
 	ended := false
 
 	c.Together(
 		func(lane caserun.Case) {
 			answer = c.onLane(lane).decideByPlan(election.Proxies, caserun.Until(func() bool {
-				return moved() || (begun && c.matter.Proxies == 0)
+				return moved() || (begun && c.facts.Proxies == 0)
 			}))
 			ended = true
 		},
@@ -200,15 +200,15 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 	if c.UsesNewPath(gate.WaitForNextBallot) {
 		what = election.WaitNextBallot
 	}
-	if !c.offersWithdrawals() || tied || !c.Today().Before(c.matter.Next) ||
+	if !c.offersWithdrawals() || tied || !c.Today().Before(c.facts.Next) ||
 		!c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
-		return c.awaitPoll(what, &c.matter.Next)
+		return c.awaitPoll(what, &c.facts.Next)
 	}
 
 	polling := false
 	c.Together(
 		func(lane caserun.Case) {
-			inTime = c.onLane(lane).awaitPoll(what, &c.matter.Next)
+			inTime = c.onLane(lane).awaitPoll(what, &c.facts.Next)
 			polling = true
 		},
 		func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(func() bool { return polling }) })
@@ -246,7 +246,7 @@ func (c electionCase) votesAfterShortage() bool {
 // offersWithdrawals reports whether a task stays open for candidates' withdrawals. Otherwise they are an amendment.
 func (c electionCase) offersWithdrawals() bool {
 	_, may := c.Filing().Figures[election.StandDownFigure]
-	return may && c.matter.Has(election.WithdrawalsByTask)
+	return may && c.facts.Has(election.WithdrawalsByTask)
 }
 
 // handleWithdrawals keeps a task open for candidates' withdrawals until late is true.
@@ -266,7 +266,7 @@ func (c electionCase) followWithdrawal() {
 // handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code
 // path of older histories.
 func (c electionCase) handleEarlyWithdrawals() {
-	last, late := c.matter.Day.AddDays(-int(c.Filing().Figures[election.StandDownFigure])), false
+	last, late := c.facts.Day.AddDays(-int(c.Filing().Figures[election.StandDownFigure])), false
 	if c.Today().After(last) {
 		return
 	}

@@ -38,12 +38,12 @@ func (c electionCase) renominationDays() map[string]calendar.Date {
 // revettingDay returns the day of the final list, or the eve of the next ballot once that list is published.
 func (c electionCase) revettingDay() calendar.Date {
 	if _, isListed := c.announced[election.Final.Name]; !isListed {
-		return c.matter.Due(election.Final.Name)
+		return c.facts.Due(election.Final.Name)
 	}
-	poll := calendar.Later(c.matter.Day, c.matter.Next)
+	poll := calendar.Later(c.facts.Day, c.facts.Next)
 	wasHeld := len(c.ballots.opened) > 0 && !c.lastBallotDay().Before(poll.Start())
 	if wasHeld { // the next ballot has no day yet
-		poll = c.matter.Day.AddDays(int(c.Filing().Figures["second_ballot"]))
+		poll = c.facts.Day.AddDays(int(c.Filing().Figures["second_ballot"]))
 	}
 	return poll.AddDays(-1)
 }
@@ -57,7 +57,7 @@ func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 
 	why := "选举委员会已办理「" + stage.Title + "」，变动见公告"
 	switch {
-	case !c.matter.TooFewCandidates:
+	case !c.facts.TooFewCandidates:
 	case stage.Name == election.StandDown.Name:
 		why += "。候选人不足，补充提名和街道审查须在投票日前一天办结；无法按期完成的，请在此之前改期"
 	case stage.Name == election.EarlyLeave.Name:

@@ -15,7 +15,7 @@ import (
 // new one. This file runs the two. The elected chair of the committee (主任) holds the post that the platform calls
 // the community's director.
 //
-// Older cases differ in two ways (docs/versions.md). c.matter.Has asks whether the case was filed under an earlier
+// Older cases differ in two ways (docs/versions.md). c.facts.Has asks whether the case was filed under an earlier
 // version of the steps, which has the named difference. c.UsesNewPath is false for a case of any version that passed
 // that point before the code changed.
 
@@ -23,7 +23,7 @@ import (
 // The handover runs beside the review, because its period does not wait for it. Its tasks close if the result changes.
 // In a by-election, and in version 1 of the steps, only the review runs here.
 func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated bool) {
-	isByElection := c.matter.Partial
+	isByElection := c.facts.Partial
 	if c.isVersionWithLateHandover() || isByElection {
 		answer = c.reviewResult()
 		return answer, c.isResultOutdated()
@@ -50,7 +50,7 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 
 // isVersionWithLateHandover reports whether the case has version 1 of the steps, whose handover follows the review.
 func (c electionCase) isVersionWithLateHandover() bool {
-	return c.matter.Has(election.HandoverAfterReview)
+	return c.facts.Has(election.HandoverAfterReview)
 }
 
 // whyResultInDoubt is the reason with which the tasks that follow a result are closed when it may change.
@@ -61,9 +61,9 @@ const whyResultInDoubt = "选举结果须重新确定，待确定后办理"
 func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) {
 	isAwaited := false
 	isDone := c.handover.recorded && c.handover.leadersNamed
-	versionWaitsForChair := !c.matter.Has(election.NoWaitForChair)
+	versionWaitsForChair := !c.facts.Has(election.NoWaitForChair)
 	if versionWaitsForChair && !isDone && !c.IsOver() {
-		c.Read("核对主任岗位", countActivities.IsChairAwaited, &isAwaited, c.Filing().Case, c.matter.Community)
+		c.Read("核对主任岗位", countActivities.IsChairAwaited, &isAwaited, c.Filing().Case, c.facts.Community)
 	}
 
 	if !isAwaited {

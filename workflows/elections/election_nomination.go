@@ -18,7 +18,7 @@ func (c electionCase) selectCandidates() {
 	c.publishFinalList()
 	// in histories from before the amendment, any form may have moved the day until here
 	if c.Amendments(election.MoveDay) == 0 {
-		c.roll.madeFor = c.matter.Day
+		c.roll.madeFor = c.facts.Day
 	}
 }
 
@@ -36,16 +36,16 @@ func (c electionCase) nominate() {
 		}
 
 		nominated := c.Decide(election.Nomination,
-			append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
+			append(onlyToFill, caserun.DueOn(c.facts.Due(step)), caserun.About(about))...)
 		if nominated == procedure.NoAnswer && onlyToFill != nil {
 			break
 		}
 
 		c.awaitNominations()
-		for c.matter.Incomplete && !c.IsOver() {
+		for c.facts.Incomplete && !c.IsOver() {
 			c.Decide(
 				election.Nomination,
-				caserun.DueOn(c.matter.Due(election.Vetting.Name)),
+				caserun.DueOn(c.facts.Due(election.Vetting.Name)),
 				caserun.About("被提名人不足，补足后方可提交街道审查"),
 				c.untilEnoughAreNominated(),
 			)
@@ -64,7 +64,7 @@ func (c electionCase) nominate() {
 	}
 
 	c.postNotices(election.Vetting.Name, procedure.Agree)
-	if c.matter.Has(election.NomineesByTask) {
+	if c.facts.Has(election.NomineesByTask) {
 		c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
 	}
 	c.preselect()
@@ -72,17 +72,17 @@ func (c electionCase) nominate() {
 
 // aboutNominees returns the task subject that warns the vetting office of nominees who are not on the roll.
 func (c electionCase) aboutNominees() caserun.Option {
-	if c.matter.Unlisted == 0 {
+	if c.facts.Unlisted == 0 {
 		return caserun.About("")
 	}
-	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实是否具有被选举权", c.matter.Unlisted))
+	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实是否具有被选举权", c.facts.Unlisted))
 }
 
 // awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for
-// entering further nominations. It does nothing unless c.matter.Timed is set.
+// entering further nominations. It does nothing unless c.facts.Timed is set.
 func (c electionCase) awaitNominations() {
-	last, closed := c.matter.Due(election.Nomination.Name), false
-	if !c.matter.Timed || c.Today().After(last) || !c.UsesNewPath(gate.NominationWindow) {
+	last, closed := c.facts.Due(election.Nomination.Name), false
+	if !c.facts.Timed || c.Today().After(last) || !c.UsesNewPath(gate.NominationWindow) {
 		return
 	}
 	c.Together(
@@ -102,7 +102,7 @@ func (c electionCase) awaitNominations() {
 
 // preselect has a pre-selection (预选) held and published if there are too many nominees.
 func (c electionCase) preselect() {
-	if !c.matter.Crowded {
+	if !c.facts.Crowded {
 		return
 	}
 	if answer := c.decideByPlan(election.Preselection, caserun.Until(c.watchCrowding())); answer != procedure.NoAnswer {
@@ -161,7 +161,7 @@ func (c electionCase) awaitPartyElection() string {
 		return ""
 	}
 
-	last := c.matter.Days["nomination_to"].Start()
+	last := c.facts.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{
 			What:    procedure.WaitChild,

@@ -23,28 +23,28 @@ var summaryActivities *count.Summaries
 // ElectionProgramme is the workflow that opens the elections of each community of a street, that of the Party
 // organisation first, and waits until all have ended.
 func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter programme.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	c, err := caserun.Open(ctx, programme.Procedure(), filing, &matter, describe)
+	var facts programme.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	c, err := caserun.Open(ctx, programme.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
 
-	opened, failed := openElections(c, matter)
+	opened, failed := openElections(c, facts)
 	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
-		opened, failed = openElections(c, matter)
+		opened, failed = openElections(c, facts)
 	}
 	for _, child := range opened {
 		c.Links().AwaitOutcome(child)
 	}
 
 	c.Decide(programme.Conclude)
-	return c.Close(procedure.Completed, summarizeElections(c, matter, opened))
+	return c.Close(procedure.Completed, summarizeElections(c, facts, opened))
 }
 
 // summarizeElections returns the programme's result: how many communities have elected. A void election counts only
 // once it has been repeated.
-func summarizeElections(c caserun.Case, matter programme.Facts, opened []*procedure.Child) string {
+func summarizeElections(c caserun.Case, facts programme.Facts, opened []*procedure.Child) string {
 	numbers := slicex.Map(opened, func(child *procedure.Child) string { return child.Case })
 	var annulled []count.Annulled
 	if c.UsesNewPath(gate.SummaryAppliesAnnulments) {
@@ -63,8 +63,8 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 	}
 
 	result := fmt.Sprintf("%d 个社区已选出新一届居民委员会，共 %d 个",
-		held[programme.Committee]+repeated, len(matter.Communities))
-	if matter.Parts == programme.Both {
+		held[programme.Committee]+repeated, len(facts.Communities))
+	if facts.Parts == programme.Both {
 		result = fmt.Sprintf("%d 个社区已选出新一届党组织，", held[programme.Party]) + result
 	}
 	if repeated > 0 {
@@ -79,11 +79,11 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 
 // openElections opens the programme's elections that have no case yet. It returns all cases, ended ones too, and how
 // many were refused.
-func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.Child, failed int) {
-	for _, community := range matter.Communities {
+func openElections(c caserun.Case, facts programme.Facts) (opened []*procedure.Child, failed int) {
+	for _, community := range facts.Communities {
 		var first string
 		var elections []caserun.Subcase
-		if form := matter.PartyForm(community); form != nil {
+		if form := facts.PartyForm(community); form != nil {
 			first = "party-" + community
 			elections = append(elections, caserun.Subcase{Key: first, Kind: programme.Party, Form: form})
 		}
@@ -91,7 +91,7 @@ func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.
 		for _, s := range append(elections, caserun.Subcase{
 			Key:   community,
 			Kind:  programme.Committee,
-			Form:  matter.ElectionForm(community),
+			Form:  facts.ElectionForm(community),
 			After: first,
 		}) {
 			s.Ends, s.Segment = true, programme.Elections

@@ -16,7 +16,7 @@ func (c electionCase) watchRemovals() {
 }
 
 func (c electionCase) postAmendmentNotice(stage procedure.Stage) {
-	if notice, has := c.matter.AmendmentNotice(stage.Name); has {
+	if notice, has := c.facts.AmendmentNotice(stage.Name); has {
 		c.Post(notice)
 	}
 }
@@ -26,7 +26,7 @@ func (c electionCase) postAmendmentNotice(stage procedure.Stage) {
 func (c electionCase) followDisqualification() {
 	c.postAmendmentNotice(election.Disqualify)
 	switch {
-	case c.matter.Revises:
+	case c.facts.Revises:
 		c.ballot.corrections++
 	case !c.candidates.published:
 		c.candidates.crowdings++
@@ -38,7 +38,7 @@ func (c electionCase) followDisqualification() {
 // refillCandidates has further people nominated if too few candidates are left, unless that is under way. The
 // poll waits for it.
 func (c electionCase) refillCandidates() {
-	if !c.matter.TooFewCandidates || c.candidates.renominating {
+	if !c.facts.TooFewCandidates || c.candidates.renominating {
 		return
 	}
 	c.arrangements.pendingChanges++

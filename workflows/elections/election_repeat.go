@@ -32,23 +32,23 @@ func (c electionCase) recount(n int, kind count.Kind) procedure.Counted {
 // prepareRepeat runs a repeated election's steps, from the one that its ruling names until the final list of
 // candidates is published.
 func (c electionCase) prepareRepeat() {
-	r := *c.matter.Repeat
+	r := *c.facts.Repeat
 	if r.From == electing.FromCommittee {
 		c.repeatFromCommittee()
 		return
 	}
 
-	c.Post(c.matter.RepeatNotice())
+	c.Post(c.facts.RepeatNotice())
 	c.CopyTo("请按重新选举的日期做好准备", election.Outgoing, "")
 	c.roll.madeFor = r.RollFor
 	if !r.RollFor.IsZero() {
-		at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+		at := electorate.Place{District: c.Filing().District, Community: c.facts.Community, Day: c.facts.Day.String()}
 		c.Write("沿用选民名单", electorateActivities.CopyElectorate, nil, r.Of, c.Filing().Case, at,
 			c.Filing().Initiator.Title(), c.Now())
 		c.markRollIfOutdated()
 	}
 
-	if r.From == electing.FromCandidates && !c.matter.Partial {
+	if r.From == electing.FromCandidates && !c.facts.Partial {
 		c.postNotices(election.Registered, procedure.NoAnswer)
 	}
 	c.Together(func(lane caserun.Case) { c.onLane(lane).renewRoll() }, func(lane caserun.Case) {
@@ -63,14 +63,14 @@ func (c electionCase) prepareRepeat() {
 // candidates, and makes it irrevocable. Only the audit of the outgoing chair is not repeated. A partial repeat is
 // prepared as a by-election.
 func (c electionCase) repeatFromCommittee() {
-	if c.matter.Partial {
+	if c.facts.Partial {
 		c.prepareByElection()
 		return
 	}
 
-	c.Post(c.matter.RepeatNotice())
+	c.Post(c.facts.RepeatNotice())
 	c.Repeatable(func() {
-		if c.matter.Chooser == election.Assembly {
+		if c.facts.Chooser == election.Assembly {
 			c.postNotices(election.MeetingNotice.Name, c.decideByPlan(election.MeetingNotice))
 		}
 		c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))

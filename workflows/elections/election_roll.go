@@ -25,7 +25,7 @@ func (c electionCase) registerVoters() {
 		For:     "选民登记",
 		Court:   procedure.Time,
 		Outside: true,
-		Until:   new(c.matter.Days["registration_to"].End()),
+		Until:   new(c.facts.Days["registration_to"].End()),
 		Basis:   election.Roll.Basis,
 	}
 	if c.UsesNewPath(gate.RegistrationSegment) {
@@ -44,14 +44,14 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	}
 
 	c.roll.unheard = true
-	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.matter.Day, false
+	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.facts.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
-	if c.matter.Timed && c.Today().After(c.matter.Due(election.Roll.Name)) &&
+	if c.facts.Timed && c.Today().After(c.facts.Due(election.Roll.Name)) &&
 		c.UsesNewPath(gate.ObjectionsFromPublication) {
 		from := c.Today()
 		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
 			from = c.DeadlineFrom(from.Start(), p[1], calendar.Days(int(c.Filing().Figures[p[1]]))).Day
-			c.matter.Days[p[0]] = from
+			c.facts.Days[p[0]] = from
 		}
 	}
 
@@ -63,7 +63,7 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 // 17), and removes the mark if the day has been moved back.
 func (c electionCase) markRollIfOutdated() {
 	made := c.roll.madeFor
-	if !made.IsZero() && c.matter.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
+	if !made.IsZero() && c.facts.Day.After(made.AddDays(int(c.Filing().Figures["postponement"]))) {
 		c.roll.outdated = true
 	} else if c.roll.outdated && c.UsesNewPath(gate.RollHoldsAgain) {
 		c.roll.outdated = false
@@ -112,7 +112,7 @@ func (c electionCase) resumeRoll(reopened time.Time) {
 		c.hearRollObjections()
 		return
 	}
-	if c.isRollCorrectedSince(reopened, c.matter.OnRoll) {
+	if c.isRollCorrectedSince(reopened, c.facts.OnRoll) {
 		c.postNotices(election.Objections.Name, procedure.Publish)
 	}
 	c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
@@ -125,7 +125,7 @@ func (c electionCase) hearRollObjections() {
 	c.roll.hearing = true
 	defer func() { c.roll.hearing = false }()
 	outdated := func() bool { return c.roll.outdated }
-	c.awaitMomentOr(election.WaitObjections, "对选民名单提出申诉", c.matter.Days["objection"].End(),
+	c.awaitMomentOr(election.WaitObjections, "对选民名单提出申诉", c.facts.Days["objection"].End(),
 		election.Objections.Basis, outdated)
 	if outdated() {
 		return
@@ -159,33 +159,33 @@ func (c electionCase) hearRollObjections() {
 }
 
 // isRollCorrected reports whether the roll differs from the published one, in which case a notice must say so (art.
-// 17). It also stores the current number of voters in c.matter.OnRoll.
+// 17). It also stores the current number of voters in c.facts.OnRoll.
 func (c electionCase) isRollCorrected() bool {
-	return c.isRollCorrectedSince(c.roll.published, c.matter.Voters)
+	return c.isRollCorrectedSince(c.roll.published, c.facts.Voters)
 }
 
 // isRollCorrectedSince is isRollCorrected for the roll as it was at a time, with so many voters.
 func (c electionCase) isRollCorrectedSince(at time.Time, voters int64) bool {
 	var changes electorate.Changes
 	c.Read("核对名单的更正", electorateActivities.ElectorateChanges, &changes, c.Filing().Case, at, voters)
-	c.matter.OnRoll = changes.Voters
+	c.facts.OnRoll = changes.Voters
 	return changes.Corrected
 }
 
 // checkRollReady refuses to settle the roll while an objection is unanswered, or a voter is also on another
 // community's roll.
 func (c electionCase) checkRollReady(lane caserun.Case, _ string, _ procedure.Answer) error {
-	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+	at := electorate.Place{District: c.Filing().District, Community: c.facts.Community, Day: c.facts.Day.String()}
 	return lane.CheckReady("核对选民名单", electorateActivities.ReadyElectorate, c.Filing().Case, at)
 }
 
 // awaitUnchallengedRoll reports whether the election needs no task for objections to its roll. If none is recorded when
 // their period ends, it waits for the last day for answering them and looks again, because one may be typed late.
 func (c electionCase) awaitUnchallengedRoll(outdated func() bool) bool {
-	if c.matter.Has(election.ObjectionsByTask) || !c.isRollUnchallenged() {
+	if c.facts.Has(election.ObjectionsByTask) || !c.isRollUnchallenged() {
 		return false
 	}
-	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.matter.Due(election.Objections.Name).End(),
+	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.facts.Due(election.Objections.Name).End(),
 		election.Objections.Basis, outdated)
 	return outdated() || c.IsOver() || c.isRollUnchallenged()
 }
@@ -194,18 +194,18 @@ func (c electionCase) isRollUnchallenged() (unchallenged bool) {
 	if c.IsOver() {
 		return false
 	}
-	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
+	at := electorate.Place{District: c.Filing().District, Community: c.facts.Community, Day: c.facts.Day.String()}
 	c.Read("核对有无申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
-		c.Filing().Case, at, c.roll.published, c.matter.Voters)
+		c.Filing().Case, at, c.roll.published, c.facts.Voters)
 	return unchallenged
 }
 
 // reportCutOfRoll sends the street a copy if the final list has lowered the number of voters, which lowers the quorum.
 func (c electionCase) reportCutOfRoll() {
-	if c.matter.CutFrom == 0 || !c.UsesNewPath(gate.CutOfRollIsReported) {
+	if c.facts.CutFrom == 0 || !c.UsesNewPath(gate.CutOfRollIsReported) {
 		return
 	}
 	why := fmt.Sprintf("选举委员会公布正式候选人时，将选民人数由 %d 人减为 %d 人，未写明除名人员。选举是否有效按 %[2]d 人计算，请在投票前核实",
-		c.matter.CutFrom, c.matter.Voters)
+		c.facts.CutFrom, c.facts.Voters)
 	c.CopyTo(why, election.Review.Seat, "")
 }

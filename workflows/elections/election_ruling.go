@@ -28,28 +28,28 @@ var complaintActivities *count.Orders
 // rulingCase is a complaint against an election, or its annulment.
 type rulingCase struct {
 	caserun.Case
-	matter *ruling.Facts
+	facts *ruling.Facts
 }
 
 // openRuling opens the case of a complaint against an election or of its annulment. The case is
 // irrevocable from the start.
 func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (rulingCase, error) {
-	var matter ruling.Facts
+	var facts ruling.Facts
 	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
 	}
-	c, err := caserun.Open(ctx, def, filing, &matter, describe)
+	c, err := caserun.Open(ctx, def, filing, &facts, describe)
 	if err != nil {
 		return rulingCase{}, err
 	}
 	c.MakeIrrevocable()
-	return rulingCase{c, &matter}, nil
+	return rulingCase{c, &facts}, nil
 }
 
 // decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
 func (c rulingCase) decideAndPost(stage procedure.Stage, how ...caserun.Option) procedure.Answer {
 	answer := c.Decide(stage, how...)
-	for _, notice := range c.matter.Notices(stage.Name, answer, c.Filing().Figures) {
+	for _, notice := range c.facts.Notices(stage.Name, answer, c.Filing().Figures) {
 		c.Post(notice)
 	}
 	return answer
@@ -61,21 +61,21 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	if rulingCase.matter.Own {
+	if rulingCase.facts.Own {
 		return rulingCase.correctFiledResult()
 	}
 
 	var notes []string
-	if rulingCase.matter.Above {
+	if rulingCase.facts.Above {
 		notes = append(notes, "原决定由区级机关作出，请报上一级机关复核，并在此登记复核决定")
 	}
-	if rulingCase.matter.AfterAnnulment {
+	if rulingCase.facts.AfterAnnulment {
 		notes = append(notes, ruling.Irreversible)
 	}
 
-	level, subject := rulingCase.matter.Level(), strings.Join(notes, "。")
+	level, subject := rulingCase.facts.Level(), strings.Join(notes, "。")
 	lastDay := func(lane caserun.Case) calendar.Date {
-		return lane.DeadlineFrom(rulingCase.matter.Received.Start(), level.Decide.Title,
+		return lane.DeadlineFrom(rulingCase.facts.Received.Start(), level.Decide.Title,
 			calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
 	}
 	day := lastDay(rulingCase.Case)
@@ -97,7 +97,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		if answer == ruling.Reseat {
 			if rulingCase.decideAndPost(level.Reseat, due()) == procedure.Submit {
 				return rulingCase.Close(procedure.Completed,
-					rulingCase.matter.Outcome(level.Reseat.Name, procedure.Submit))
+					rulingCase.facts.Outcome(level.Reseat.Name, procedure.Submit))
 			}
 			continue
 		}
@@ -106,9 +106,9 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		case procedure.Abandon:
 			return rulingCase.Close(procedure.Withdrawn, "申诉人撤回申诉")
 		case procedure.Object:
-			return rulingCase.Close(procedure.Rejected, rulingCase.matter.Outcome(stage.Name, answer))
+			return rulingCase.Close(procedure.Rejected, rulingCase.facts.Outcome(stage.Name, answer))
 		case procedure.Keep:
-			return rulingCase.Close(procedure.Completed, rulingCase.matter.Outcome(stage.Name, answer))
+			return rulingCase.Close(procedure.Completed, rulingCase.facts.Outcome(stage.Name, answer))
 		}
 
 		if rulingCase.decideAndPost(level.Annul, due()) == procedure.Submit {
@@ -121,11 +121,11 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 
 // correctFiledResult has a filed result corrected although nobody has complained, and closes the case.
 func (c rulingCase) correctFiledResult() (procedure.Outcome, error) {
-	stage := c.matter.Level().Reseat
+	stage := c.facts.Level().Reseat
 	if c.decideAndPost(stage) != procedure.Submit {
 		return c.Close(procedure.Withdrawn, "不更正，选举结果不变")
 	}
-	return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, procedure.Submit))
+	return c.Close(procedure.Completed, c.facts.Outcome(stage.Name, procedure.Submit))
 }
 
 const recountAdvice = "选举尚未备案的，请在计票页重新录入计票单（尚未退回的，点击「更正计票单」）；已备案的，请当众清点，并在此附上记录"
@@ -144,7 +144,7 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	if c.decideAndPost(c.matter.Level().Annul) != procedure.Submit {
+	if c.decideAndPost(c.facts.Level().Annul) != procedure.Submit {
 		return c.Close(procedure.Rejected, "不认定无效，选举结果不变")
 	}
 	return c.Close(procedure.Completed, c.carryOutAnnulment())
@@ -154,21 +154,21 @@ func ElectionAnnulment(ctx workflow.Context, filing procedure.Filing) (procedure
 // by-election. It returns the text of this case's result.
 func (c rulingCase) carryOutAnnulment() string {
 	c.AwaitStoredEvents() // the election and its repetition are checked against the record
-	if c.matter.WhollyVoid() {
+	if c.facts.WhollyVoid() {
 		c.Links().DemandNow(election.Annul)
 	}
 	for why := ""; ; {
 		var by procedure.Actor
 		if c.Decide(ruling.Repeat, caserun.About(why), caserun.AnsweredBy(&by)) != procedure.Submit {
-			return c.matter.Finding() + "；重新选举另行发起"
+			return c.facts.Finding() + "；重新选举另行发起"
 		}
 
 		kind := election.Kind
-		form := map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
-		if c.matter.Partial {
+		form := map[string]any{"community": c.facts.Community, "day": c.facts.Day, "repeats": c.Filing().Case}
+		if c.facts.Partial {
 			kind, form["since"] = committee.ByElection, c.Today()
 		} else {
-			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
+			form["term"], form["chooser"] = c.facts.Term, c.facts.Chooser
 		}
 
 		child := c.Links().Launch(caserun.Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
@@ -176,7 +176,7 @@ func (c rulingCase) carryOutAnnulment() string {
 		case child == nil: // the case is over
 			return ""
 		case child.Case != "":
-			return c.matter.Finding() + "；已发起重新选举 " + child.Case
+			return c.facts.Finding() + "；已发起重新选举 " + child.Case
 		}
 
 		why = "发起失败：" + child.Refused
@@ -186,9 +186,9 @@ func (c rulingCase) carryOutAnnulment() string {
 // ElectionPostponement is the workflow in which the district postpones the regular elections (换届); running
 // elections get new days.
 func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter ruling.Postponing
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	c, err := caserun.Open(ctx, ruling.Postponements(), filing, &matter, describe)
+	var facts ruling.Postponing
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	c, err := caserun.Open(ctx, ruling.Postponements(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -197,7 +197,7 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	}
 
 	c.MakeIrrevocable()
-	c.Post(matter.Notice())
+	c.Post(facts.Notice())
 	c.CopyTo("换届已批准延期", election.Outgoing, "")
 	c.AwaitStoredEvents() // the new days are checked against the new end of the term
 	var refused []string
@@ -206,5 +206,5 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 		c.Decide(ruling.Follow, caserun.About(strings.Join(refused, "；")))
 	}
 
-	return c.Close(procedure.Completed, "批准延期至"+matter.Until.Long())
+	return c.Close(procedure.Completed, "批准延期至"+facts.Until.Long())
 }

@@ -15,7 +15,7 @@ import (
 // copies share what the pointers point to.
 type electionCase struct {
 	paperVote
-	matter       *election.Facts
+	facts        *election.Facts
 	roll         *rollState
 	candidates   *candidatesState
 	arrangements *arrangementsState
@@ -82,10 +82,10 @@ type handoverState struct {
 
 // newElectionCase returns the state of an election, and registers what follows from its amendments and
 // from its annulment.
-func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
+func newElectionCase(base caserun.Case, facts *election.Facts) electionCase {
 	c := electionCase{
 		paperVote:    newPaperVote(base, election.Count, election.Witnessing),
-		matter:       matter,
+		facts:        facts,
 		roll:         &rollState{},
 		candidates:   &candidatesState{},
 		arrangements: &arrangementsState{},
@@ -95,7 +95,7 @@ func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
 		announced:    map[string]procedure.Answer{},
 	}
 
-	c.boxes = watchStations(base, func() *election.Decided { return matter.Decided })
+	c.boxes = watchStations(base, func() *election.Decided { return facts.Decided })
 	c.postResult = func(j count.Judged) {
 		c.handover.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
 		c.ballot.unvetted = j.Unvetted
@@ -103,9 +103,9 @@ func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
 		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted)
 	}
 
-	c.heading = func() election.Heading { return matter.Heading() }
+	c.heading = func() election.Heading { return facts.Heading() }
 	c.endWhenVoid()
-	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
+	announceEarlyEnd(c.Case, func() (string, string) { return facts.Title, facts.Street })
 	c.cancelled = func() bool { return c.ballot.cancelled }
 	c.watchCandidates()
 	c.watchRemovals()

@@ -38,7 +38,7 @@ func describeAfterCount(j count.Judged) string {
 // describeAfterVetting says what follows the vetting if the nominees are too few for a pre-selection,
 // and else returns "".
 func (c electionCase) describeAfterVetting() string {
-	if c.matter.Crowded || c.matter.Has(election.NomineesByTask) {
+	if c.facts.Crowded || c.facts.Has(election.NomineesByTask) {
 		return ""
 	}
 	return "选举委员会公布正式候选人；合格人数不足的，先补足"
@@ -46,7 +46,7 @@ func (c electionCase) describeAfterVetting() string {
 
 // describeAfterReply says what follows the street's consent to a Party election.
 func (c partyCase) describeAfterReply() string {
-	if c.matter.Listed {
+	if c.facts.Listed {
 		return "对已提出的人选进行联审，再由街道批准候选人"
 	}
 	return "书记组织推荐，提出人选"
@@ -54,7 +54,7 @@ func (c partyCase) describeAfterReply() string {
 
 // describeAfterRecommending says what follows a list of Party candidates.
 func (c partyCase) describeAfterRecommending() string {
-	if c.matter.IsVettedOnPaper() {
+	if c.facts.IsVettedOnPaper() {
 		return "街道组织线下联审后批准候选人"
 	}
 	return "各部门联审后，由街道批准候选人"
@@ -63,7 +63,7 @@ func (c partyCase) describeAfterRecommending() string {
 // describeAfterRecheck says what follows the second entry of a Party count if the secretary is known and nothing is in
 // doubt, and else returns "".
 func (c partyCase) describeAfterRecheck() string {
-	if c.matter.Led && c.matter.Confirm == 0 && !c.matter.Tied {
+	if c.facts.Led && c.facts.Confirm == 0 && !c.facts.Tied {
 		return "街道批准书记、副书记"
 	}
 	return ""

@@ -15,24 +15,24 @@ import (
 // Party is the workflow of the election of a community's Party organisation, from the request to the
 // approval of its result.
 func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter party.Facts
+	var facts party.Facts
 	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
 	}
-	base, err := caserun.Open(ctx, party.Procedure(), filing, &matter, describe)
+	base, err := caserun.Open(ctx, party.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := partyCase{base, &matter}
+	c := partyCase{base, &facts}
 
-	c.OnAmendment(party.MoveDay, func(c caserun.Case) { c.Post(matter.Notice(party.NoticeMoved)) })
-	c.OnAmendment(party.Disqualify, func(c caserun.Case) { c.Post(matter.Notice(party.NoticeLeavers)) })
-	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Host })
+	c.OnAmendment(party.MoveDay, func(c caserun.Case) { c.Post(facts.Notice(party.NoticeMoved)) })
+	c.OnAmendment(party.Disqualify, func(c caserun.Case) { c.Post(facts.Notice(party.NoticeLeavers)) })
+	announceEarlyEnd(c.Case, func() (string, string) { return facts.Title, facts.Host })
 
 	var reply procedure.Answer
 	var elected int64
 	c.Repeatable(func() {
-		if filing.Initiator.Unit != matter.Community { // the street has opened it
+		if filing.Initiator.Unit != facts.Community { // the street has opened it
 			c.Decide(party.Request)
 		}
 		if reply = c.awaitReply(); reply != procedure.Object {
@@ -42,18 +42,18 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	if reply == procedure.Object {
 		return c.Close(procedure.Rejected, "街道党工委认为暂不换届")
 	}
-	elected -= matter.Unseated
-	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", matter.Seats, elected)
+	elected -= facts.Unseated
+	result := fmt.Sprintf("新一届党组织已产生：应选 %d 人，当选 %d 人", facts.Seats, elected)
 	return c.CloseWith(procedure.Outcome{
 		State:    procedure.Completed,
 		Result:   result,
-		Mandates: &procedure.Mandates{Seats: matter.Seats, Filled: elected},
+		Mandates: &procedure.Mandates{Seats: facts.Seats, Filled: elected},
 	})
 }
 
 type partyCase struct {
 	caserun.Case
-	matter *party.Facts
+	facts *party.Facts
 }
 
 // awaitReply asks the street until it decides on the request. The secretary amends each request that it returns.
@@ -71,32 +71,32 @@ func (c partyCase) awaitReply() procedure.Answer {
 // members have elected.
 func (c partyCase) holdElection() (elected int64) {
 	// the candidates came with the request
-	listed := c.matter.Listed && !c.Corrections().HasEarlierRound(party.Recommend)
+	listed := c.facts.Listed && !c.Corrections().HasEarlierRound(party.Recommend)
 	for tooFew := true; tooFew && !c.IsOver(); listed = false {
 		c.findCandidates(listed)
 		c.displayCandidates()
 		elected, tooFew = c.electCommittee()
 	}
 
-	hasLeaderLeft := func() bool { return c.matter.LeaderLeft }
-	led := c.matter.Led && !c.Corrections().HasEarlierRound(party.Session) // the secretary came with the count
+	hasLeaderLeft := func() bool { return c.facts.LeaderLeft }
+	led := c.facts.Led && !c.Corrections().HasEarlierRound(party.Session) // the secretary came with the count
 	for approved := false; !approved && !c.IsOver(); led = false {
 		if !led {
 			c.Decide(party.Session)
 		}
 		answer := c.Decide(
 			party.Approval,
-			caserun.Edited(c.matter.ApprovalStage),
-			caserun.About(c.matter.ApprovalSubject()),
+			caserun.Edited(c.facts.ApprovalStage),
+			caserun.About(c.facts.ApprovalSubject()),
 			caserun.Until(hasLeaderLeft),
 			caserun.WithCloseReason("书记、副书记须重新选举"),
 		)
 		approved = answer == procedure.Agree
 	}
 
-	c.Post(c.matter.Notice(party.NoticeResult))
+	c.Post(c.facts.Notice(party.NoticeResult))
 	keepResultOnEarlyEnd(c.Case)
-	if c.matter.Has(party.HandoverByTask) {
+	if c.facts.Has(party.HandoverByTask) {
 		c.Decide(party.Handover)
 	}
 
@@ -106,20 +106,20 @@ func (c partyCase) holdElection() (elected int64) {
 // displayCandidates publishes the candidates, and waits until their display is over or too few of them are left.
 func (c partyCase) displayCandidates() {
 	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
-	candidates := c.matter.Notice(party.NoticeCandidates)
+	candidates := c.facts.Notice(party.NoticeCandidates)
 	candidates.Until = c.LastDay("人选公示", span)
 	c.Show(candidates, span, party.Display)
 	c.AwaitClock(c.StartClock(party.NoticeCandidates, "人选公示", span, party.Display), func() bool {
-		return c.matter.TooFewCandidates
+		return c.facts.TooFewCandidates
 	})
 }
 
 // electCommittee has the members meet until they have elected a committee, and returns its size. tooFew is true if they
 // cannot meet, because too few candidates are left.
 func (c partyCase) electCommittee() (elected int64, tooFew bool) {
-	hasTooFew := func() bool { return c.matter.TooFewCandidates }
+	hasTooFew := func() bool { return c.facts.TooFewCandidates }
 	for !c.IsOver() {
-		if c.matter.TooFewCandidates {
+		if c.facts.TooFewCandidates {
 			return 0, true
 		}
 		met := c.Decide(party.Assembly, caserun.Until(hasTooFew), caserun.WithCloseReason("候选人不足，先补充人选"))
@@ -127,48 +127,48 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 			return 0, true
 		}
 
-		if met == party.NoQuorum || !c.matter.Valid { // a meeting that has failed is held again
+		if met == party.NoQuorum || !c.facts.Valid { // a meeting that has failed is held again
 			continue
 		}
 		c.MakeIrrevocable()
 		if c.isCountReturned(party.Recheck) {
 			continue
 		}
-		if c.matter.Confirm == 0 && !c.matter.Tied {
+		if c.facts.Confirm == 0 && !c.facts.Tied {
 			break
 		}
 
 		if c.Decide(
-			party.Base, caserun.Edited(c.matter.RulingStage), caserun.About(c.matter.RulingSubject()),
+			party.Base, caserun.Edited(c.facts.RulingStage), caserun.About(c.facts.RulingSubject()),
 		) == procedure.Agree {
 			// In cases of earlier releases, Confirm includes the tied candidates, so a tie shows as more people than
 			// seats.
-			tied := (c.matter.Tied || c.matter.Elected+c.matter.Confirm > c.matter.Seats) &&
+			tied := (c.facts.Tied || c.facts.Elected+c.facts.Confirm > c.facts.Seats) &&
 				c.UsesNewPath(gate.PartyRunoff)
 			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Runoff)
 			}
-			return min(c.matter.Elected+c.matter.Confirm, c.matter.Seats), false
+			return min(c.facts.Elected+c.facts.Confirm, c.facts.Seats), false
 		}
 
-		if c.matter.Elected > 0 && c.matter.Unfilled {
-			for again := true; again; again = c.matter.Revoted && c.isCountReturned(party.RunoffRecheck) {
+		if c.facts.Elected > 0 && c.facts.Unfilled {
+			for again := true; again; again = c.facts.Revoted && c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Refill)
 			}
-			return c.matter.Elected + c.matter.Refilled, false
+			return c.facts.Elected + c.facts.Refilled, false
 		}
 
-		if c.matter.Elected > 0 || !c.UsesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
+		if c.facts.Elected > 0 || !c.UsesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
 			break
 		}
 	}
-	return c.matter.Elected, false
+	return c.facts.Elected, false
 }
 
 // isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it,
 // and reports whether the street has returned the count.
 func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
-	return !c.matter.Has(party.CountEnteredOnce) &&
+	return !c.facts.Has(party.CountEnteredOnce) &&
 		c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
 }
 
@@ -180,7 +180,7 @@ func (c partyCase) findCandidates(listed bool) {
 			c.Decide(party.Recommend, followedBy(c.describeAfterRecommending()))
 		}
 		fit, listed = c.vetCandidates()
-		fit = fit && c.Decide(party.Approve, caserun.Edited(c.matter.ApproveStage)) == procedure.Agree
+		fit = fit && c.Decide(party.Approve, caserun.Edited(c.facts.ApproveStage)) == procedure.Agree
 	}
 }
 
@@ -188,12 +188,12 @@ func (c partyCase) findCandidates(listed bool) {
 // list was replaced. The first objection opens the task for a new list; the other departments can answer until that
 // list is submitted.
 func (c partyCase) vetCandidates() (fit, replaced bool) {
-	if c.matter.IsVettedOnPaper() {
+	if c.facts.IsVettedOnPaper() {
 		return true, false
 	}
 
 	fit = true
-	c.Each(c.matter.Departments, func(lane caserun.Case, unit string) {
+	c.Each(c.facts.Departments, func(lane caserun.Case, unit string) {
 		answer := lane.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }),
 			caserun.WithCloseReason("人选已更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {

@@ -102,12 +102,12 @@ func recallScripts() []wt.Script {
 	}
 
 	play := func(
-		name string, state procedure.CaseState, matter func(*recall.Form), judged []count.Judged, scenes ...[]wt.Scene,
+		name string, state procedure.CaseState, change func(*recall.Form), judged []count.Judged, scenes ...[]wt.Scene,
 	) wt.Script {
 		return wt.Script{
 			Name:   "recall" + name,
 			Start:  start,
-			Filing: recallFiling(matter),
+			Filing: recallFiling(change),
 			State:  state,
 			Street: "XW-02",
 			Fake:   &fakeCount{judged: judged},

@@ -25,13 +25,13 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 	case len(s.Updates) > 0:
 		c.followUpdate(before)
 	case a == nil || len(a.Revises) == 0:
-		c.moveClockStarts(before, c.matter.Values)
+		c.moveClockStarts(before, c.facts.Values)
 	}
 
 	switch {
 	case a == nil || c.IsOver():
 	case len(a.Revises) > 0:
-		c.recomputeClocks(before, before.With(c.matter.Values...))
+		c.recomputeClocks(before, before.With(c.facts.Values...))
 		// their subject may differ now, and a complaint must stay hidden from them
 		c.NotifyFollowers(procedure.JoinReleased)
 	case a.Joins && r.JoinedCase() != "":

@@ -26,7 +26,7 @@ func (c flowCase) runChange(stage procedure.Stage) {
 // followUpdate moves the running clocks, waits and deadlines whose day a stage has updated. before is the form as
 // that stage saw it.
 func (c flowCase) followUpdate(before flow.Values) {
-	c.recomputeClocks(before, before.With(c.matter.Values...))
+	c.recomputeClocks(before, before.With(c.facts.Values...))
 	for _, f := range slices.Clone(c.frames.active) {
 		if f.Walk.IsOver(f.list) {
 			continue

@@ -46,7 +46,7 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 
 	var before flow.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
-	c.recomputeClocks(before.Values.With(root.Walk.Known...), c.matter.Values.With(root.Walk.Known...))
+	c.recomputeClocks(before.Values.With(root.Walk.Known...), c.facts.Values.With(root.Walk.Known...))
 	for _, f := range slices.Clone(c.frames.active) {
 		c.redateStage(f, before.Values.With(f.Walk.Known...))
 	}

@@ -43,11 +43,11 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	}
 
 	filing.Figures = figures
-	var matter flow.Facts
+	var facts flow.Facts
 	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: matter.Communities, Urgent: matter.Urgent}
+		return caserun.Facts{Title: facts.Title, Communities: facts.Communities, Urgent: facts.Urgent}
 	}
-	base, err := caserun.Open(ctx, kind, filing, &matter, describe)
+	base, err := caserun.Open(ctx, kind, filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -56,7 +56,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		Control: caserun.Control{Case: base},
 		flow:    &def,
 		text:    &text,
-		matter:  &matter,
+		facts:   &facts,
 		entered: new([]flow.Entry),
 		grants:  new([]procedure.IssuedLetter),
 		sets:    &flow.Sets{},
@@ -95,7 +95,7 @@ type flowCase struct {
 	caserun.Control
 	flow   *flow.Definition
 	text   *json.RawMessage // the definition's JSON, for checkpoints
-	matter *flow.Facts
+	facts  *flow.Facts
 	sets   *flow.Sets
 	group  *laneGroup      // the group of parallel lanes that this lane is in; nil: none
 	period string          // the label of the current period of a repetition
@@ -135,7 +135,7 @@ func (c flowCase) usesNewPathFromNow(change gate.Series) bool {
 // formValues returns the form's current values and the case's communities. Fields filled in per lane are empty:
 // see flow.Walk.Known.
 func (c flowCase) formValues() flow.Values {
-	return c.matter.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.matter.Communities))...).
+	return c.facts.Values.With(append(c.flow.EmptyLaneValues(), flow.Communities(c.facts.Communities))...).
 		With(c.flow.ExecutionMark(c.State())...)
 }
 

@@ -159,7 +159,7 @@ func (c flowCase) watchClock(clock *caserun.Clock, running flow.Clock) {
 // for a notice that takes objections, and NoAnswer otherwise.
 func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.Answer {
 	name, n := line.Name, *line.Show
-	notice := n.Draft(name, c.flow.Signer(line, c.matter.Host, values), values)
+	notice := n.Draft(name, c.flow.Signer(line, c.facts.Host, values), values)
 	if n.For == nil {
 		c.Post(notice)
 		return procedure.NoAnswer
@@ -309,7 +309,7 @@ func (c flowCase) issueLetter(line flow.Line, values flow.Values) {
 	values = values.With(
 		flow.Value{Name: flow.CaseNumber, Is: c.Filing().Case},
 		flow.Value{Name: flow.CaseToday, Is: c.Today().Long()},
-		flow.Value{Name: flow.CaseHost, Is: c.matter.Host},
+		flow.Value{Name: flow.CaseHost, Is: c.facts.Host},
 	)
 	joint := c.flow.NameJointApprovers(line, values, c.frames.active[0].Track)
 	if joint != nil && c.UsesNewPath(gate.LetterNamesAllApprovers) {
@@ -337,7 +337,7 @@ func (c flowCase) voidGrants(end flow.Line) {
 	if len(*c.grants) == 0 || !end.TurnsDown() || !c.UsesNewPath(gate.RefusalVoidsGrant) {
 		return
 	}
-	values := c.frame.values().With(flow.Value{Name: flow.CaseHost, Is: c.matter.Host})
+	values := c.frame.values().With(flow.Value{Name: flow.CaseHost, Is: c.facts.Host})
 	for _, grant := range *c.grants {
 		c.Record(procedure.LetterIssued, procedure.SystemEngine, c.flow.VoidingLetter(grant, end, values))
 	}

@@ -15,7 +15,7 @@ import (
 // and changes nothing.
 func (c flowCase) position() (flow.Position, error) {
 	p := c.Position()
-	p.Facts, p.Entered = *c.matter, *c.entered
+	p.Facts, p.Entered = *c.facts, *c.entered
 	if len(c.frames.active) > 0 {
 		p.Track = c.withRounds(c.frames.active[0].Track)
 	}
@@ -68,7 +68,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	for _, f := range c.frames.active {
 		f.Standing = c.flow.KeepStanding(f.Standing, &next)
 	}
-	*c.flow, *c.matter, *c.text = next, form.Facts, to.Text
+	*c.flow, *c.facts, *c.text = next, form.Facts, to.Text
 	c.Migrate(cmd, next.Procedure(), form.Facts.Urgent, func(event *procedure.Migrated) {
 		event.Notes = m.Notes
 		c.adoptTrack(m.Track, next.Order, event)

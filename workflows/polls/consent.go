@@ -57,7 +57,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	// waits, so it is read afterwards.
 	permit := c.awaitPermit()
 	switch {
-	case c.matter.VoteOnly:
+	case c.facts.VoteOnly:
 		return c.Close(procedure.Completed, "表决"+result.Text)
 	case permit == procedure.Abandon:
 		return c.Close(procedure.Withdrawn, "表决通过，但不再实施")
@@ -68,23 +68,23 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 // consentCase is a vote. Each lane has its own copy, and all copies share what the pointers point to.
 type consentCase struct {
 	caserun.Case
-	matter *consent.Facts
+	facts  *consent.Facts
 	roll   *rollState
 	second *secondEntry
 }
 
 // openConsentCase opens the case of a filing, and registers its poll.
 func openConsentCase(ctx workflow.Context, filing procedure.Filing) (consentCase, error) {
-	var matter consent.Facts
+	var facts consent.Facts
 	describe := func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title, Communities: []string{matter.Community}}
+		return caserun.Facts{Title: facts.Title, Communities: []string{facts.Community}}
 	}
-	opened, err := caserun.Open(ctx, consent.Procedure(), filing, &matter, describe)
+	opened, err := caserun.Open(ctx, consent.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return consentCase{}, err
 	}
 
-	c := consentCase{Case: opened, matter: &matter, roll: &rollState{}, second: &secondEntry{}}
+	c := consentCase{Case: opened, facts: &facts, roll: &rollState{}, second: &secondEntry{}}
 	c.preparePoll()
 	return c, nil
 }
@@ -100,7 +100,7 @@ func (c consentCase) prepareVote() (refusal string) {
 	if c.askPartyAdvice() == procedure.Object {
 		return "社区党组织认为不宜提交表决"
 	}
-	if c.matter.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
+	if c.facts.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
 		return "协商不成，不提交表决"
 	}
 	c.prepareRoll()
@@ -110,17 +110,17 @@ func (c consentCase) prepareVote() (refusal string) {
 // awaitPermit approves the case, starts its execution, and returns the answer of the permit stage. It returns NoAnswer
 // if the matter is only a vote without a project, or as soon as a correction makes it one.
 func (c consentCase) awaitPermit() procedure.Answer {
-	if c.matter.VoteOnly { // a pending correction may say otherwise
+	if c.facts.VoteOnly { // a pending correction may say otherwise
 		c.AwaitChanges()
 	}
-	if c.matter.VoteOnly {
+	if c.facts.VoteOnly {
 		return procedure.NoAnswer
 	}
 
 	// No part of the project may begin before this approval.
 	c.Approve()
 	c.SetPhase(procedure.Executing, "表决通过，项目可以启动")
-	isVoteOnly := func() bool { return c.matter.VoteOnly }
+	isVoteOnly := func() bool { return c.facts.VoteOnly }
 	return c.askOrganiser(consent.Permit, caserun.Until(isVoteOnly), caserun.WithCloseReason(caserun.WhyReplaced))
 }
 
@@ -128,9 +128,9 @@ func (c consentCase) awaitPermit() procedure.Answer {
 // residents' committee.
 func (c consentCase) askOrganiser(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 	if c.Filing().Parent != nil {
-		opts = append(opts, caserun.Edited(c.matter.LinkedStage))
+		opts = append(opts, caserun.Edited(c.facts.LinkedStage))
 	}
-	return c.Decide(s, append(opts, caserun.Edited(c.matter.Stage))...)
+	return c.Decide(s, append(opts, caserun.Edited(c.facts.Stage))...)
 }
 
 // askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee
@@ -140,7 +140,7 @@ func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
 	refused := func() bool { return answer == procedure.Object }
 	askCommittee := func(lane caserun.Case) { lane.Decide(consent.CommitteeAdvice, caserun.Until(refused)) }
 
-	if c.matter.Organiser == procedure.OwnersCommittee && !c.matter.IsResidentsVote() {
+	if c.facts.Organiser == procedure.OwnersCommittee && !c.facts.IsResidentsVote() {
 		c.Together(askParty, askCommittee)
 	} else {
 		c.Together(askParty)
@@ -157,11 +157,11 @@ func (c consentCase) rejectBeforeVote(why string) (procedure.Outcome, error) {
 
 // showDecision publishes a notice of kind what for a result's display period, without waiting.
 func (c consentCase) showDecision(what, text string) {
-	span, basis := c.matter.ResultDisplay()
+	span, basis := c.facts.ResultDisplay()
 	c.Show(procedure.Posted{
 		What:   what,
-		Title:  c.matter.NoticeTitle(what),
-		Signed: c.matter.Host,
+		Title:  c.facts.NoticeTitle(what),
+		Signed: c.facts.Host,
 		Until:  c.LastDay("结果公示", span),
 		Text:   text,
 	}, span, basis)
@@ -176,7 +176,7 @@ func (c consentCase) reportResult(result ballot.Tally) {
 // confirmConditions asks whether the rule's conditions other than the votes are met, and reports whether they are. It
 // returns true if the rule has none.
 func (c consentCase) confirmConditions() bool {
-	if len(c.matter.Rule.Conditions) == 0 {
+	if len(c.facts.Rule.Conditions) == 0 {
 		return true
 	}
 	return c.Decide(consent.Conditions) != procedure.Object
@@ -185,8 +185,8 @@ func (c consentCase) confirmConditions() bool {
 // displayResidentsDecision waits while the result of a residents' vote is on display (居务公开). An owners' vote does
 // not wait.
 func (c consentCase) displayResidentsDecision() {
-	if c.matter.IsResidentsVote() {
-		span, basis := c.matter.ResultDisplay()
+	if c.facts.IsResidentsVote() {
+		span, basis := c.facts.ResultDisplay()
 		c.AwaitDisplay("display", "居务公开", span, basis)
 	}
 }
@@ -194,10 +194,10 @@ func (c consentCase) displayResidentsDecision() {
 // holdResidentsMeeting has the residents' meeting decide, publishes its decision, and reports whether it agreed. It
 // returns true if no meeting is needed.
 func (c consentCase) holdResidentsMeeting() bool {
-	if !c.matter.Meeting {
+	if !c.facts.Meeting {
 		return true
 	}
-	passed := c.Decide(consent.Meeting, caserun.Edited(c.matter.Stage)) != procedure.Object
+	passed := c.Decide(consent.Meeting, caserun.Edited(c.facts.Stage)) != procedure.Object
 	word := "通过"
 	if !passed {
 		word = "未通过"
@@ -221,9 +221,9 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 
 	c.askOrganiser(consent.Accounts)
 	const account = "工程已验收，现公示决算。"
-	if !c.matter.IsResidentsVote() {
-		title := c.matter.NoticeTitle(consent.NoticeAccounts)
-		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: title, Signed: c.matter.Host, Text: account})
+	if !c.facts.IsResidentsVote() {
+		title := c.facts.NoticeTitle(consent.NoticeAccounts)
+		c.Post(procedure.Posted{What: consent.NoticeAccounts, Title: title, Signed: c.facts.Host, Text: account})
 		return c.Close(procedure.Completed, "表决通过，已实施并公示决算")
 	}
 	c.showDecision(consent.NoticeAccounts, account)
@@ -240,6 +240,6 @@ func (c consentCase) runProject() (procedure.Outcome, error) {
 
 // postProgress publishes a notice about the works. Its title is that of the matter, followed by subject.
 func (c consentCase) postProgress(subject, text string) {
-	title := c.matter.Title + "：" + subject
-	c.Post(procedure.Posted{What: consent.NoticeProgress, Title: title, Signed: c.matter.Host, Text: text})
+	title := c.facts.Title + "：" + subject
+	c.Post(procedure.Posted{What: consent.NoticeProgress, Title: title, Signed: c.facts.Host, Text: text})
 }

@@ -21,15 +21,15 @@ func (c consentCase) requirePollReadyIfNew(change gate.ID, shown *time.Time) cas
 
 // showBareRoll is showRoll before gate.RollIsChecked: the notice has no figures.
 func (c consentCase) showBareRoll(corrected func() bool) {
-	span, basis := c.matter.RollDisplay()
-	c.Show(c.matter.BareRollNotice(c.LastDay("清册公示", span), c.LastDay("清册异议", span)), span, basis)
+	span, basis := c.facts.RollDisplay()
+	c.Show(c.facts.BareRollNotice(c.LastDay("清册公示", span), c.LastDay("清册异议", span)), span, basis)
 	c.AwaitClock(c.StartClock("roll", "清册公示", span, basis), corrected)
 }
 
 // announceUndatedVote is announceVote before gate.VoteNoticeIsDated: the notice names no days.
 func (c consentCase) announceUndatedVote() {
-	span, basis := c.matter.Display()
-	notice, err := c.matter.UndatedVoteNotice(c.LastDay("表决公告", span))
+	span, basis := c.facts.Display()
+	notice, err := c.facts.UndatedVoteNotice(c.LastDay("表决公告", span))
 	c.Fail(err)
 	c.Show(notice, span, basis)
 	c.informOfVote()

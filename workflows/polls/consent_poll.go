@@ -29,7 +29,7 @@ func (c consentCase) preparePoll() {
 
 // pollTerms returns the question, rule and settings of the case's poll.
 func (c consentCase) pollTerms() ballot.Terms {
-	m := c.matter
+	m := c.facts
 	return ballot.Terms{
 		Version:       m.Version,
 		Number:        c.Filing().Case,

@@ -34,8 +34,8 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 		}
 
 		c.addWitnessCalls(&t)
-		span, basis := c.matter.Opinions()
-		c.Show(c.matter.ProvisionalResultNotice(t.ForNotice(), c.LastDay("异议期", span)), span, basis)
+		span, basis := c.facts.Opinions()
+		c.Show(c.facts.ProvisionalResultNotice(t.ForNotice(), c.LastDay("异议期", span)), span, basis)
 		c.AwaitDisplay("opinions", "异议期", span, basis)
 		answer := c.finalizeResult()
 		if answer == consent.Refer {
@@ -51,15 +51,15 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 	}
 
 	c.addWitnessCalls(&t)
-	span, basis := c.matter.ResultDisplay()
-	c.Show(c.matter.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
+	span, basis := c.facts.ResultDisplay()
+	c.Show(c.facts.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
 	return t, false
 }
 
 // addWitnessCalls reads the stored count into t again, because its text says how many web voters the witness has asked
 // until now. It does nothing in a vote without that check.
 func (c consentCase) addWitnessCalls(t *ballot.Tally) {
-	if c.matter.Has(polling.CodeIsEnough) || c.matter.Platform != "" {
+	if c.facts.Has(polling.CodeIsEnough) || c.facts.Platform != "" {
 		return
 	}
 	c.Write("读取抽查结果", pollActivities.CountPoll, t, c.Filing().Case)
@@ -111,7 +111,7 @@ func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error)
 		last = c.DeadlineFrom(t.At, "再次表决的间隔", period).Day.Long()
 	}
 	back := ""
-	if c.matter.IsResidentsVote() {
+	if c.facts.IsResidentsVote() {
 		back = "退回协商；"
 	}
 	return c.Close(procedure.Rejected, fmt.Sprintf("%s。%s同一方案在%s之后方可再次表决", t.Short, back, last))

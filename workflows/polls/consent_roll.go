@@ -66,13 +66,13 @@ func (c consentCase) settleRollObjections(shown *time.Time) procedure.Answer {
 // showRoll publishes the notice of the roll, and waits until its display period is over or corrected
 // reports a new version.
 func (c consentCase) showRoll(corrected func() bool) {
-	span, basis := c.matter.RollDisplay()
+	span, basis := c.facts.RollDisplay()
 	clock := c.StartClock("roll", "清册公示", span, basis)
 	var head procedure.RollHead
 	c.Write("读取清册", pollActivities.RollHead, &head, c.Filing().Case)
 	if !c.IsOver() {
 		c.roll.shown = head.Version
-		c.Show(c.matter.RollNotice(head, clock.Deadline().Day), span, basis)
+		c.Show(c.facts.RollNotice(head, clock.Deadline().Day), span, basis)
 	}
 	c.AwaitClock(clock, corrected)
 }
@@ -94,8 +94,8 @@ func (c consentCase) freezeRoll() string {
 	c.roll.frozenOn = calendar.DateOf(c.Now())
 	c.Post(procedure.Posted{
 		What:   consent.NoticeFrozen,
-		Title:  c.matter.NoticeTitle(consent.NoticeFrozen),
-		Signed: c.matter.Host,
+		Title:  c.facts.NoticeTitle(consent.NoticeFrozen),
+		Signed: c.facts.Host,
 		Text:   text,
 	})
 	return ""

@@ -42,8 +42,8 @@ func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 			signed = street.UnitName
 		}
 	}
-	span, basis := c.matter.ResultDisplay()
-	c.Show(c.matter.RulingNotice(answer, signed, c.LastDay("结果公示", span)), span, basis)
+	span, basis := c.facts.ResultDisplay()
+	c.Show(c.facts.RulingNotice(answer, signed, c.LastDay("结果公示", span)), span, basis)
 }
 
 // closeAsVoid closes the case of a vote that the street has declared void. No cooling-off period follows.

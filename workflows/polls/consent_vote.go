@@ -34,9 +34,9 @@ func (c consentCase) announceVote() *announcedDates {
 		return nil
 	}
 
-	span, basis := c.matter.Display()
+	span, basis := c.facts.Display()
 	d := c.fixVoteDates()
-	notice, err := c.matter.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
+	notice, err := c.facts.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
 	c.Fail(err)
 	c.Show(notice, span, basis)
 	if c.IsOver() {
@@ -55,7 +55,7 @@ func (c consentCase) announceVote() *announcedDates {
 
 // informOfVote sends a copy to those whom the law wants informed of the vote.
 func (c consentCase) informOfVote() {
-	for _, seat := range c.matter.SeatsToInform() {
+	for _, seat := range c.facts.SeatsToInform() {
 		c.CopyTo("会议通知和议题已公示，依照物业管理条例第十四条告知", seat, "")
 	}
 }
@@ -64,7 +64,7 @@ func (c consentCase) informOfVote() {
 // paper ballots has ended with one, and otherwise nil.
 func (c consentCase) collectBallots(dates *announcedDates) *ballot.Tally {
 	defer c.second.end()
-	if c.matter.Platform != "" {
+	if c.facts.Platform != "" {
 		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
 	} else if entering := c.holdVote(c.voteSettings(dates)); entering {
 		return c.countAfterEntry()
@@ -74,7 +74,7 @@ func (c consentCase) collectBallots(dates *announcedDates) *ballot.Tally {
 
 // fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
 func (c consentCase) fixVoteDates() (d ballot.Dated) {
-	schedule, err := c.matter.Schedule(c.Filing().Figures)
+	schedule, err := c.facts.Schedule(c.Filing().Figures)
 	c.Fail(err)
 	c.Write("确定表决时间", pollActivities.DatePoll, &d, ballot.Dating{
 		Number:    c.Filing().Case,
@@ -98,11 +98,11 @@ func (c consentCase) voteSettings(dates *announcedDates) voteOptions {
 		span:      procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day},
 		basis:     basis,
 		segment:   consent.Count.Segment,
-		extension: c.matter.Extension,
+		extension: c.facts.Extension,
 		dates:     dates,
-		signed:    c.matter.Host,
+		signed:    c.facts.Host,
 		entryDays: int(c.Filing().Figures[consent.CountingPeriod]),
-		lateEntry: c.matter.EntryDays > 0,
+		lateEntry: c.facts.EntryDays > 0,
 	}
 }
 
@@ -232,7 +232,7 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 
 	c.Post(procedure.Posted{
 		What:   consent.NoticeExtended,
-		Title:  c.matter.NoticeTitle(consent.NoticeExtended),
+		Title:  c.facts.NoticeTitle(consent.NoticeExtended),
 		Signed: v.signed,
 		Until:  last.String(),
 		Text: fmt.Sprintf(

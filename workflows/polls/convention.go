@@ -29,7 +29,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 
 type conventionCase struct {
 	caserun.Case
-	matter *convention.Facts
+	facts *convention.Facts
 }
 
 // revise runs all steps of the revision, and returns its outcome.
@@ -44,13 +44,13 @@ func (c conventionCase) revise() procedure.Outcome {
 			return procedure.Outcome{State: procedure.Withdrawn, Result: "居民委员会决定不再修订"}
 		}
 		c.holdAssembly()
-		if !c.matter.Adopted() {
+		if !c.facts.Adopted() {
 			if c.revisesRejectedDraft() {
 				continue
 			}
 			return procedure.Outcome{
 				State:  procedure.Rejected,
-				Result: c.matter.Body.Name() + "未通过：" + c.matter.Result(),
+				Result: c.facts.Body.Name() + "未通过：" + c.facts.Result(),
 			}
 		}
 		c.Decide(convention.Report)
@@ -64,7 +64,7 @@ func (c conventionCase) revise() procedure.Outcome {
 
 // revisesRejectedDraft asks the committee whether it revises a draft that the meeting has rejected.
 func (c conventionCase) revisesRejectedDraft() bool {
-	return !c.matter.Has(convention.RejectionEndsCase) && c.Decide(convention.Rejection) == convention.Redraft
+	return !c.facts.Has(convention.RejectionEndsCase) && c.Decide(convention.Rejection) == convention.Redraft
 }
 
 // holdAssembly convenes the residents or their representatives, repeatedly until they have a quorum.
@@ -73,7 +73,7 @@ func (c conventionCase) holdAssembly() {
 		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
 		entered := false
 		c.Decide(convention.Assembly, caserun.NotingForm(&entered))
-		valid = entered && c.matter.Valid() // the numbers of an earlier meeting decide nothing
+		valid = entered && c.facts.Valid() // the numbers of an earlier meeting decide nothing
 	}
 }
 
@@ -81,7 +81,7 @@ func (c conventionCase) holdAssembly() {
 // key for the days.
 func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
 	span := procedure.Span{Figure: figure, Unit: calendar.Day}
-	title, notice := c.matter.DisplayNotice(what)
+	title, notice := c.facts.DisplayNotice(what)
 	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, basis)
 	c.AwaitDisplay(what, title, span, basis)

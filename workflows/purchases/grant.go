@@ -19,16 +19,16 @@ import (
 // Grant is the workflow of a call for projects (公益创投), in which a street office funds projects that social
 // organisations propose. It runs from the plan of the call to the outcome of all projects.
 func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter grant.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	base, err := caserun.Open(ctx, grant.Procedure(), filing, &matter, describe)
+	var facts grant.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	base, err := caserun.Open(ctx, grant.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := grantCase{Case: base, matter: &matter, grantFunds: &grantFunds{taken: map[int]bool{}}}
+	c := grantCase{Case: base, facts: &facts, grantFunds: &grantFunds{taken: map[int]bool{}}}
 	c.OnCorrection(func(caserun.Case, procedure.Correction) {
 		if c.EarlyEnd().Notice() != nil {
-			c.EarlyEnd().SetNotice(new(matter.Notice(grant.NoticeVoid)))
+			c.EarlyEnd().SetNotice(new(facts.Notice(grant.NoticeVoid)))
 		}
 	})
 
@@ -59,7 +59,7 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 
 type grantCase struct {
 	caserun.Case
-	matter *grant.Facts
+	facts *grant.Facts
 	*grantFunds
 }
 
@@ -91,10 +91,10 @@ func (c grantCase) postNotice(what string) {
 	if c.IsOver() {
 		return
 	}
-	c.Post(c.matter.Notice(what))
+	c.Post(c.facts.Notice(what))
 	switch what {
 	case grant.NoticeCall:
-		c.EarlyEnd().SetNotice(new(c.matter.Notice(grant.NoticeVoid)))
+		c.EarlyEnd().SetNotice(new(c.facts.Notice(grant.NoticeVoid)))
 	case grant.NoticeResult, grant.NoticeNobody:
 		c.EarlyEnd().SetNotice(nil)
 	}
@@ -117,7 +117,7 @@ func (c grantCase) collectProposals() {
 	awaitSubmissionDeadline(
 		c.Case,
 		grant.Change,
-		func() (calendar.Date, time.Time) { return c.matter.Last, c.matter.Last.End() },
+		func() (calendar.Date, time.Time) { return c.facts.Last, c.facts.Last.End() },
 		func(c caserun.Case, end time.Time, moved func() bool) {
 			c.Await(procedure.Waiting{
 				What:    "proposals",
@@ -155,9 +155,9 @@ func (c grantCase) screenProposals() procedure.Answer {
 		c.Decide(grant.Completion)
 	}
 	switch {
-	case c.matter.Passed == 0:
+	case c.facts.Passed == 0:
 		return c.Decide(grant.None)
-	case c.matter.Passed < c.matter.Expected:
+	case c.facts.Passed < c.facts.Expected:
 		return c.Decide(grant.Few)
 	}
 	return procedure.Keep
@@ -172,13 +172,13 @@ func (c grantCase) selectProjects() bool {
 		}
 		c.Corrections().StartAfresh() // a list that is decided again is displayed again
 		const title = "拟资助名单公示"
-		notice := c.matter.Notice(grant.NoticeList)
+		notice := c.facts.Notice(grant.NoticeList)
 		notice.Until = c.LastDay(title, grant.Display)
 		c.Show(notice, grant.Display, grant.Shown)
 		c.AwaitDisplay(grant.NoticeList, title, grant.Display, grant.Shown)
 		held = c.Decide(grant.Objections) == purchase.Hold
 	}
-	return slices.ContainsFunc(c.matter.Ranking, func(r grant.Ranked) bool { return r.Fen > 0 })
+	return slices.ContainsFunc(c.facts.Ranking, func(r grant.Ranked) bool { return r.Fen > 0 })
 }
 
 // reviewProposals has the proposals scored and the funding list drawn up and decided, and returns the decision. After a
@@ -202,9 +202,9 @@ func (c grantCase) reviewProposals() procedure.Answer {
 // runProjects starts the execution phase, opens a child case for each funded project, and waits until all have ended.
 func (c grantCase) runProjects() {
 	c.SetPhase(procedure.Executing, "名单已公布，逐个项目签订协议")
-	c.unallocated = c.matter.Budget
+	c.unallocated = c.facts.Budget
 	var lanes []func(caserun.Case)
-	for i, r := range c.matter.Ranking {
+	for i, r := range c.facts.Ranking {
 		if r.Fen > 0 {
 			c.allocate(i+1, r.Fen)
 			child := c.launchProject(i+1, r.Fen, c.clerk)
@@ -217,7 +217,7 @@ func (c grantCase) runProjects() {
 // launchProject opens the child case of the project at a place of the ranking, with its funding in fen,
 // in the name of by.
 func (c grantCase) launchProject(place int, fen int64, by procedure.Actor) *procedure.Child {
-	form := c.matter.ProjectForm(c.Filing().Case, place, fen)
+	form := c.facts.ProjectForm(c.Filing().Case, place, fen)
 	return c.Links().Launch(caserun.Subcase{
 		Key:     strconv.Itoa(place),
 		Kind:    grant.Project,
@@ -249,10 +249,10 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 		}
 
 		c.unallocated += fen
-		if place = c.matter.NextReserve(c.unallocated, c.taken); place == 0 {
+		if place = c.facts.NextReserve(c.unallocated, c.taken); place == 0 {
 			return
 		}
-		fen = c.matter.Ranking[place-1].Asked
+		fen = c.facts.Ranking[place-1].Asked
 		c.allocate(place, fen) // reserve it during the decision, so that no other lane takes it
 		if c.Decide(grant.Succession, caserun.AboutNth("第 %d 名", place)) != procedure.Agree {
 			c.unallocated += fen

@@ -18,13 +18,13 @@ import (
 // GrantProject is the workflow of one project that has won a grant (see Grant), from its agreement to the final
 // settlement.
 func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter project.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	base, err := caserun.Open(ctx, project.Procedure(), filing, &matter, describe)
+	var facts project.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	base, err := caserun.Open(ctx, project.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := projectCase{Case: base, matter: &matter, paid: new(int64)}
+	c := projectCase{Case: base, facts: &facts, paid: new(int64)}
 
 	if c.Decide(project.Agreement) == purchase.Declined {
 		c.Links().DemandAtEnd(purchase.Next)
@@ -34,15 +34,15 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	var passed bool
 	c.Repeatable(func() {
 		*c.paid = 0
-		c.payInstalment(project.First, matter.First)
+		c.payInstalment(project.First, facts.First)
 		if passed = c.runMidtermReview(); passed {
-			c.payInstalment(project.Second, matter.Second)
+			c.payInstalment(project.Second, facts.Second)
 			c.runAcceptance()
 		}
 	})
 	back, returned := c.settleAccounts()
-	c.Post(matter.Notice())
-	result := fmt.Sprintf("支出 %s 元", rules.Yuan(matter.Spent))
+	c.Post(facts.Notice())
+	result := fmt.Sprintf("支出 %s 元", rules.Yuan(facts.Spent))
 	switch {
 	case back > 0 && returned:
 		result += "，退回结余 " + rules.Yuan(back) + " 元"
@@ -60,8 +60,8 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 
 type projectCase struct {
 	caserun.Case
-	matter *project.Facts
-	paid   *int64 // fen so far
+	facts *project.Facts
+	paid  *int64 // fen so far
 }
 
 // isTerminated reports whether an amendment has ended the project early. The case itself goes on to
@@ -78,7 +78,7 @@ func (c projectCase) decideUnlessTerminated(s procedure.Stage, opts ...caserun.O
 // payInstalment runs the payment stage s, and adds fen to *c.paid if it was paid. It does nothing
 // unless fen is positive.
 func (c projectCase) payInstalment(s procedure.Stage, fen int64) {
-	if fen > 0 && c.decideUnlessTerminated(s, withCashier(c.matter), caserun.Owed) == procedure.Paid {
+	if fen > 0 && c.decideUnlessTerminated(s, withCashier(c.facts), caserun.Owed) == procedure.Paid {
 		*c.paid += fen
 	}
 }
@@ -99,7 +99,7 @@ func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, 
 
 // runMidtermReview checks the project at half time, and again after each correction. It reports whether it passed.
 func (c projectCase) runMidtermReview() bool {
-	c.awaitUnlessTerminated(project.Midterm.Name, "中期评估日期", c.matter.Mid.Start(), project.Midterm)
+	c.awaitUnlessTerminated(project.Midterm.Name, "中期评估日期", c.facts.Mid.Start(), project.Midterm)
 	answer := c.decideUnlessTerminated(project.Midterm)
 	for answer == procedure.Supplement && c.decideUnlessTerminated(project.Mending) == procedure.Submit {
 		answer = c.decideUnlessTerminated(project.Midterm)
@@ -110,10 +110,10 @@ func (c projectCase) runMidtermReview() bool {
 // runAcceptance waits for the project's end, then runs the communities' opinion and the acceptance. Refused items are
 // reworked or deducted.
 func (c projectCase) runAcceptance() {
-	c.awaitUnlessTerminated(project.WaitEnd, "项目期满", c.matter.Until.End(), project.Midterm)
+	c.awaitUnlessTerminated(project.WaitEnd, "项目期满", c.facts.Until.End(), project.Midterm)
 	c.decideUnlessTerminated(project.Opinion)
 	c.decideUnlessTerminated(project.Acceptance)
-	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 } // a correction may leave nothing to mend
+	moot := func() bool { return c.isTerminated() || c.facts.Refused == 0 } // a correction may leave nothing to mend
 	for !moot() && c.Decide(project.Rework, caserun.Until(moot)) == procedure.Submit {
 		c.decideUnlessTerminated(project.Acceptance)
 	}
@@ -121,7 +121,7 @@ func (c projectCase) runAcceptance() {
 
 // balance returns what is still to be paid after the settlement. It is negative if money must come back.
 func (c projectCase) balance() int64 {
-	return c.matter.Spent - *cmp.Or(c.matter.Paid, c.paid) // an instalment may have been reduced
+	return c.facts.Spent - *cmp.Or(c.facts.Paid, c.paid) // an instalment may have been reduced
 }
 
 // settleAccounts runs the settlement, the payment or refund of its balance, and the closing. If an amendment
@@ -138,13 +138,13 @@ func (c projectCase) settleAccounts() (back int64, returned bool) {
 	})
 
 	untilTurned := caserun.Until(func() bool { return turned })
-	for due := []caserun.Option{caserun.Owed}; ; due = dueByContract(c.Case, c.matter.PayBy) {
+	for due := []caserun.Option{caserun.Owed}; ; due = dueByContract(c.Case, c.facts.PayBy) {
 		turned = false
 		if balance > 0 {
-			c.Decide(project.Rest, append(due, withCashier(c.matter), untilTurned)...)
+			c.Decide(project.Rest, append(due, withCashier(c.facts), untilTurned)...)
 		} else if balance < 0 {
 			returned = c.Decide(project.Refund,
-				append(due, withCashier(c.matter), untilTurned)...) != project.WrittenOff
+				append(due, withCashier(c.facts), untilTurned)...) != project.WrittenOff
 		}
 		if !turned && (c.Decide(project.Closing, untilTurned) != procedure.NoAnswer || !turned) {
 			return max(-balance, 0), returned

@@ -30,14 +30,14 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	if c.matter.Renewal {
+	if c.facts.Renewal {
 		return c.runRenewal()
 	}
 
 	// Opinions on the need are heard, the purchase is reviewed, and suppliers are invited. The purchase goes on unless
 	// the review's answer is a refusal, which closes it at the start of the loop below.
 	review := procedure.NoAnswer
-	if c.matter.Lot > 0 { // Lot is the number of this case among the lots of a divided purchase
+	if c.facts.Lot > 0 { // Lot is the number of this case among the lots of a divided purchase
 		c.beginAsLot() // it was reviewed as a part of the whole purchase
 		c.inviteAfter(review)
 	} else {
@@ -66,7 +66,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		c.inviteAfter(review)
 	}
 
-	if c.matter.Lots > 0 { // Lots is the number of lots into which this purchase is divided
+	if c.facts.Lots > 0 { // Lots is the number of lots into which this purchase is divided
 		return c.runLots() // each lot has its own tender, as a case of its own
 	}
 	return c.archiveAndClose()
@@ -75,7 +75,7 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 // purchaseCase is a purchase. Each lane has its own copy, and all copies share what the pointers point to.
 type purchaseCase struct {
 	caserun.Case
-	matter *purchase.Facts
+	facts *purchase.Facts
 	*purchaseProgress
 }
 
@@ -107,15 +107,15 @@ type purchaseProgress struct {
 // openPurchaseCase opens the case of a filing, and registers what can happen beside its steps: an early end,
 // amendments, corrections and remedies.
 func openPurchaseCase(ctx workflow.Context, filing procedure.Filing) (purchaseCase, error) {
-	var matter purchase.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	opened, err := caserun.Open(ctx, purchase.Procedure(), filing, &matter, describe)
+	var facts purchase.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	opened, err := caserun.Open(ctx, purchase.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return purchaseCase{}, err
 	}
 
 	progress := &purchaseProgress{appliedRemedies: map[string]bool{}}
-	c := purchaseCase{Case: opened, matter: &matter, purchaseProgress: progress}
+	c := purchaseCase{Case: opened, facts: &facts, purchaseProgress: progress}
 	c.Seats().Entrust(c.agentFor)
 	c.EarlyEnd().SetWithdrawalResult(givenUp)
 	c.EarlyEnd().SetHandler(func(lane caserun.Case, end procedure.Outcome) { c.onLane(lane).followEarlyEnd(end) })
@@ -140,7 +140,7 @@ func (c purchaseCase) watchAmendments() {
 
 	c.OnAmendment(purchase.FinalCall, func(lane caserun.Case) { c.onLane(lane).awaitFinalPrices() })
 	c.OnAmendment(purchase.ContractChange, post(purchase.NoticeContractChange))
-	if !c.matter.Has(purchase.TerminationNoticeApart) {
+	if !c.facts.Has(purchase.TerminationNoticeApart) {
 		c.OnAmendment(purchase.Termination, post(purchase.NoticeTerminated))
 	}
 	c.registerRestatementNotices()
@@ -150,7 +150,7 @@ func (c purchaseCase) watchAmendments() {
 // the deposits.
 func (c purchaseCase) followEarlyEnd(end procedure.Outcome) {
 	if end.State == procedure.Withdrawn && c.isRoundPublic { // a signing that was annulled has removed the notice
-		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+		c.EarlyEnd().SetNotice(new(c.facts.Notice(purchase.NoticeVoid)))
 	}
 	c.reportCancellation()
 	c.remindOfDeposits() // last, because the buyer sees only the latest copy
@@ -174,7 +174,7 @@ func (c purchaseCase) closeAfterReview(review procedure.Answer) (procedure.Outco
 func (c purchaseCase) consultOnNeed() {
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
-	notice := c.matter.Notice(purchase.NoticeNeed)
+	notice := c.facts.Notice(purchase.NoticeNeed)
 	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, purchase.Hearing)
 	c.Together(
@@ -187,7 +187,7 @@ func (c purchaseCase) consultOnNeed() {
 // returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := append([]caserun.ChainLink{caserun.One(purchase.Need), caserun.One(purchase.Funding)}, c.reviews()...)
-	if c.matter.NeedsIntent() && c.matter.Has(purchase.IntentByTask) {
+	if c.facts.NeedsIntent() && c.facts.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
 		steps = slices.Insert(
 			steps,
@@ -195,7 +195,7 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 			caserun.One(purchase.Publicity).After(func(lane caserun.Case, answer procedure.Answer) {
 				if answer == procedure.Publish {
 					c.intentDay = lane.Today()
-					lane.Post(c.matter.Notice(purchase.NoticeIntent))
+					lane.Post(c.facts.Notice(purchase.NoticeIntent))
 				}
 			}),
 		)
@@ -207,7 +207,7 @@ func (c purchaseCase) reviewPurchase() procedure.Answer {
 func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
 	answer := c.Chain(steps...)
 	if !c.Corrections().IsCatchingUp() {
-		c.seenScoring = c.matter.Scoring
+		c.seenScoring = c.facts.Scoring
 	}
 	return answer
 }
@@ -216,8 +216,8 @@ func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
 // its parent's notice leaves that to the parent. A case that an earlier release has reviewed does not know what the
 // group saw, so it sends the copy too.
 func (c purchaseCase) copyLateScoring() {
-	isUnseen := c.matter.Has(purchase.LateScoring) && c.matter.Scoring != "" && c.matter.Scoring != c.seenScoring
-	c.seenScoring = c.matter.Scoring
+	isUnseen := c.facts.Has(purchase.LateScoring) && c.facts.Scoring != "" && c.facts.Scoring != c.seenScoring
+	c.seenScoring = c.facts.Scoring
 	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
 		c.CopyTo("评审办法可能在审查后填写或修改，请打开办件查看；存在歧视性条件的，请告知经办人更正",
 			purchase.Review.Seat, "")
@@ -226,7 +226,7 @@ func (c purchaseCase) copyLateScoring() {
 
 // reviews returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviews() []caserun.ChainLink {
-	return slicex.Map(purchase.ReviewStages(c.matter), func(s procedure.Stage) caserun.ChainLink {
+	return slicex.Map(purchase.ReviewStages(c.facts), func(s procedure.Stage) caserun.ChainLink {
 		return caserun.One(s)
 	})
 }
@@ -235,7 +235,7 @@ func (c purchaseCase) reviews() []caserun.ChainLink {
 // returns the chain's answer. A reviewer can return the case to the need. A correction of that answer can make
 // the reviews needless.
 func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
-	c.lapsed = c.matter.Lapse.Stages()
+	c.lapsed = c.facts.Lapse.Stages()
 	if len(c.lapsed) == 0 {
 		return procedure.NoAnswer
 	}
@@ -247,7 +247,7 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 			)
 		}
 	})
-	c.matter.Lapse = purchase.Lapse{}
+	c.facts.Lapse = purchase.Lapse{}
 	return answer
 }
 
@@ -278,15 +278,15 @@ func (c purchaseCase) inviteAfter(review procedure.Answer) {
 // go on. It returns NoAnswer if the invitation's form has changed what was reviewed, so that the reviews must be
 // repeated.
 func (c purchaseCase) runTender() (answer procedure.Answer) {
-	if c.publisher.User != "" && c.matter.Lapse.Reviews {
+	if c.publisher.User != "" && c.facts.Lapse.Reviews {
 		return procedure.NoAnswer
 	}
-	if c.matter.Lots > 0 && c.publisher.User != "" {
+	if c.facts.Lots > 0 && c.publisher.User != "" {
 		c.takeRulings()
 		return purchase.Awarded
 	}
 
-	offered := c.matter.Lots == 0 && c.awaitOffers()
+	offered := c.facts.Lots == 0 && c.awaitOffers()
 	repeated := false
 	c.Repeatable(func() {
 		if repeated {
@@ -324,9 +324,9 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 
 // openAndEvaluateOffers has the offers opened and, if there are enough, evaluated. It reports whether they are ranked.
 func (c purchaseCase) openAndEvaluateOffers() bool {
-	day := calendar.Later(c.matter.Open, c.Deadlines().ReachedDay())
+	day := calendar.Later(c.facts.Open, c.Deadlines().ReachedDay())
 	opening := c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(day))
-	if opening == procedure.NoAnswer || !c.matter.Enough {
+	if opening == procedure.NoAnswer || !c.facts.Enough {
 		return false
 	}
 	return c.decideUnlessOverruled(purchase.Evaluation) != procedure.NoAnswer
@@ -335,7 +335,7 @@ func (c purchaseCase) openAndEvaluateOffers() bool {
 // awardInOrder offers the contract to the candidates from c.place on, and reports whether one of them has
 // signed and kept it.
 func (c purchaseCase) awardInOrder() bool {
-	for ; c.place <= c.matter.Ranked && !c.IsOver(); c.place++ {
+	for ; c.place <= c.facts.Ranked && !c.IsOver(); c.place++ {
 		answer := c.decideOnCandidate()
 		if answer == purchase.Anew {
 			return false
@@ -356,7 +356,7 @@ func (c purchaseCase) awardInOrder() bool {
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	c.AllowWithdrawal() // no result stands
 	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
-	if !c.matter.Has(purchase.AwardFromEntry) {
+	if !c.facts.Has(purchase.AwardFromEntry) {
 		how = append(how, caserun.FromLastStep)
 	}
 	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
@@ -395,15 +395,15 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 // back, or the reviews lapse.
 func (c purchaseCase) runInvitationStage() {
 	for !c.IsOver() {
-		was := *c.matter
+		was := *c.facts
 		corrected := func() bool {
-			return c.matter.Start != was.Start ||
-				c.matter.IntentOn != was.IntentOn ||
-				c.matter.Urgent != was.Urgent ||
-				c.matter.Channel != was.Channel
+			return c.facts.Start != was.Start ||
+				c.facts.IntentOn != was.IntentOn ||
+				c.facts.Urgent != was.Urgent ||
+				c.facts.Channel != was.Channel
 		}
 		answer := c.askToInvite(corrected)
-		if answer == procedure.Publish && !c.matter.Lapse.Reviews {
+		if answer == procedure.Publish && !c.facts.Lapse.Reviews {
 			c.postNotice(purchase.NoticeStart)
 			c.copyLateScoring()
 			c.depositsDue = c.takesDeposits()
@@ -416,17 +416,17 @@ func (c purchaseCase) runInvitationStage() {
 
 // takesDeposits reports whether the suppliers who answer the invitation pay a deposit.
 func (c purchaseCase) takesDeposits() bool {
-	return c.matter.Deposit && c.matter.Channel != rules.SoleSource
+	return c.facts.Deposit && c.facts.Channel != rules.SoleSource
 }
 
 // askToInvite waits until the purchase may begin, and returns the answer to the invitation, or NoAnswer once moot is
 // true. An intention that is still unpublished comes first.
 func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
-	if c.matter.NeedsIntent() && c.intentDay.IsZero() {
+	if c.facts.NeedsIntent() && c.intentDay.IsZero() {
 		c.publishIntent(moot)
 	}
-	first, basis := c.matter.Start, purchase.ChosenStart
-	if public := cmp.Or(c.matter.IntentOn, c.intentDay); !public.IsZero() && !c.matter.Urgent {
+	first, basis := c.facts.Start, purchase.ChosenStart
+	if public := cmp.Or(c.facts.IntentOn, c.intentDay); !public.IsZero() && !c.facts.Urgent {
 		if open := public.AddDays(int(c.Filing().Figures["intent"])); first.Before(open) {
 			first, basis = open, purchase.Publicity.Basis
 		}
@@ -441,7 +441,7 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 // with IntentByTask the buyer does so in a task, which ends once moot is true.
 func (c purchaseCase) publishIntent(moot func() bool) {
 	switch {
-	case !c.matter.Has(purchase.IntentByTask):
+	case !c.facts.Has(purchase.IntentByTask):
 		c.postNotice(purchase.NoticeIntent)
 		c.intentDay = c.Today()
 		c.CopyTo("审查已通过，采购意向已公开。请将其发布至政府采购网，并在「文件」中登记发布情况",
@@ -457,7 +457,7 @@ func (c purchaseCase) publishIntent(moot func() bool) {
 // passes them to the lots. A sole-source purchase (单一来源) first hears objections; the result is false only if that
 // stage does not end with Agree.
 func (c purchaseCase) awaitOffers() bool {
-	single := c.matter.Channel == rules.SoleSource
+	single := c.facts.Channel == rules.SoleSource
 	if single {
 		c.AwaitDisplayFrom(c.invitedOn, "single", "单一来源公示", procedure.Span{
 			Figure: "single_notice",
@@ -472,7 +472,7 @@ func (c purchaseCase) awaitOffers() bool {
 		change = procedure.Stage{}
 	}
 
-	deadline := func() (calendar.Date, time.Time) { return c.matter.Open, c.matter.Closes() }
+	deadline := func() (calendar.Date, time.Time) { return c.facts.Open, c.facts.Closes() }
 	wait := func(lane caserun.Case, end time.Time, moved func() bool) {
 		c.onLane(lane).awaitUnlessOverruled("offers", "响应截止", end, purchase.Opening.Basis, moved)
 	}
@@ -540,7 +540,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 	c.MakeIrrevocable() // the supplier has been notified, which binds the street
 	c.signing = true
 	c.reportCollusion() // a report of an earlier release did not record that fact, but the answer to the notice has
-	if c.matter.Lot > 0 {
+	if c.facts.Lot > 0 {
 		c.Links().DemandNow(purchase.Awarded)
 	}
 
@@ -562,7 +562,7 @@ func (c purchaseCase) awardAndSign(place int) (signed bool) {
 
 // owesDepositsAtAward reports whether the award to the supplier at a place of the ranking makes deposits returnable.
 func (c purchaseCase) owesDepositsAtAward(place int) bool {
-	if (c.matter.Deposit && place == 1) || c.depositHeld {
+	if (c.facts.Deposit && place == 1) || c.depositHeld {
 		return true
 	}
 	return c.depositsDue && c.UsesNewPath(gate.DepositsReturnedInEveryRound)

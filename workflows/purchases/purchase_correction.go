@@ -17,20 +17,20 @@ import (
 // the signing.
 func (c purchaseCase) followCorrection(made procedure.Correction) {
 	if c.EarlyEnd().Notice() != nil {
-		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+		c.EarlyEnd().SetNotice(new(c.facts.Notice(purchase.NoticeVoid)))
 	}
 	var before purchase.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 
-	for i, candidate := range c.matter.Order { // those who have dropped out stay out while their places stand
+	for i, candidate := range c.facts.Order { // those who have dropped out stay out while their places stand
 		if i >= len(before.Order) || before.Order[i] != candidate {
 			c.place = min(c.place, i+1)
 		}
 	}
 
 	if made.Rework != nil {
-		if c.matter.Lapse != before.Lapse {
-			c.lapsed = c.matter.Lapse.Stages()
+		if c.facts.Lapse != before.Lapse {
+			c.lapsed = c.facts.Lapse.Stages()
 		}
 		// it follows the reviews anyway
 		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name }
@@ -48,7 +48,7 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 	}
 	if slices.Contains(made.Fields, "signed_on") {
 		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {
-			c.Deadlines().MoveDueDay(s, func() []caserun.Option { return c.Deadlines().DueAfter(c.matter.SignedOn, s) })
+			c.Deadlines().MoveDueDay(s, func() []caserun.Option { return c.Deadlines().DueAfter(c.facts.SignedOn, s) })
 		}
 	}
 }
@@ -58,15 +58,15 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 func (c purchaseCase) resumeTender() {
 	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
 	c.isReturningDeposits = false
-	c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+	c.EarlyEnd().SetNotice(new(c.facts.Notice(purchase.NoticeVoid)))
 }
 
 // registerRestatementNotices registers the handler that posts a notice for each amendment that corrects an acceptance.
 func (c purchaseCase) registerRestatementNotices() {
-	published := c.matter.Corrected
+	published := c.facts.Corrected
 	c.OnAmendment(purchase.Restatement, func(lane caserun.Case) {
-		if c.matter.Corrected > published {
-			published = c.matter.Corrected
+		if c.facts.Corrected > published {
+			published = c.facts.Corrected
 			c.onLane(lane).postNotice(purchase.NoticeCorrected)
 		}
 	})
@@ -75,7 +75,7 @@ func (c purchaseCase) registerRestatementNotices() {
 // rectify runs the stage in which items refused at an acceptance are reworked; part names the milestone. It waits while
 // a remedy holds the purchase, and ends early if the contract is terminated or a correction leaves no item refused.
 func (c purchaseCase) rectify(part caserun.Option) {
-	moot := func() bool { return c.isTerminated() || c.matter.Refused == 0 }
+	moot := func() bool { return c.isTerminated() || c.facts.Refused == 0 }
 	for !moot() && c.awaitRemedies() {
 		if c.Decide(purchase.Rectify, part, caserun.Until(func() bool {
 			return c.isInterrupted() || moot()

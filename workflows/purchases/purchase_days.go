@@ -25,22 +25,22 @@ type realDays struct {
 // earliestInvitation returns the planned day of the invitation if an agency publishes it, and otherwise the zero day.
 // The agency may have kept that day while the reviews were still being entered.
 func (c purchaseCase) earliestInvitation() calendar.Date {
-	if !c.matter.Agency {
+	if !c.facts.Agency {
 		return calendar.Date{}
 	}
-	return c.matter.Start
+	return c.facts.Start
 }
 
 // haveOffersClosedElsewhere reports whether the invitation was entered only after its closing time.
 func (c purchaseCase) haveOffersClosedElsewhere() bool {
-	return !c.invitedOn.IsZero() && !c.matter.Closes().After(c.Now())
+	return !c.invitedOn.IsZero() && !c.facts.Closes().After(c.Now())
 }
 
 // noteEarliestResult lets the result be dated from the day on which the candidate was proposed, where the head may
 // have decided on paper before the award ended here: he was silent, or an agency runs the tender.
 func (c purchaseCase) noteEarliestResult(proposedOn calendar.Date, award procedure.Answer) {
 	c.earliestResult = calendar.Date{}
-	if c.matter.Agency || award == procedure.Silent {
+	if c.facts.Agency || award == procedure.Silent {
 		c.earliestResult = proposedOn
 	}
 }
@@ -48,14 +48,14 @@ func (c purchaseCase) noteEarliestResult(proposedOn calendar.Date, award procedu
 // awaitSignableDay waits out the period for challenging the result, or its display below the procurement limit. It
 // returns the first day on which the contract may be signed. A display that exists only here runs from the entry.
 func (c purchaseCase) awaitSignableDay() calendar.Date {
-	if purchase.UnderProcurementLaw(c.matter.Channel) {
+	if purchase.UnderProcurementLaw(c.facts.Channel) {
 		c.challengeEnd = c.challengeDeadline(c.Deadlines().MomentOf(c.resultDay()))
 		c.awaitContractDay("challenge", "质疑期届满", func() time.Time { return c.challengeEnd }, purchase.Protests)
 		return calendar.DateOf(c.challengeEnd)
 	}
 
 	var shownFrom calendar.Date
-	if c.matter.Agency {
+	if c.facts.Agency {
 		shownFrom = c.announcedOn
 	}
 	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
@@ -99,7 +99,7 @@ func (c purchaseCase) followCorrectedResultDay(corrected procedure.CorrectedOpin
 	if calendar.DateOf(clock.Deadline().Anchor) != c.resultDay() { // an open task has moved it already
 		c.Deadlines().RedateFrom(clock, "更正", published, clock.Deadline().Rule)
 	}
-	if purchase.UnderProcurementLaw(c.matter.Channel) {
+	if purchase.UnderProcurementLaw(c.facts.Channel) {
 		c.challengeEnd = c.challengeDeadline(published)
 	}
 }
@@ -121,7 +121,7 @@ func (c purchaseCase) followPlacedResult(day calendar.Date) {
 	signing := c.RunningClock(purchase.SigningClock)
 	c.Deadlines().RecountFrom(signing, why, published)
 	c.Deadlines().RecountFrom(c.Deadlines().ClockOf(purchase.Losers), why, published)
-	if signing != nil && purchase.UnderProcurementLaw(c.matter.Channel) {
+	if signing != nil && purchase.UnderProcurementLaw(c.facts.Channel) {
 		c.challengeEnd = c.challengeDeadline(published)
 	}
 }

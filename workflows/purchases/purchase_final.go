@@ -8,7 +8,7 @@ import (
 // awaitFinalPrices waits until the deadline for the suppliers' final prices. It returns early when the buyer calls for
 // final prices again, or when the evaluation is over.
 func (c purchaseCase) awaitFinalPrices() {
-	until, calls := c.matter.FinalUntil, c.Amendments(purchase.FinalCall)
+	until, calls := c.facts.FinalUntil, c.Amendments(purchase.FinalCall)
 	c.Await(
 		procedure.Waiting{
 			What:    purchase.WaitFinal,

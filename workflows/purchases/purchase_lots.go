@@ -16,7 +16,7 @@ import (
 // beginAsLot treats the waiting period after the purchase intention as over: the lot's parent has published the
 // intention and waited.
 func (c purchaseCase) beginAsLot() {
-	if purchase.UnderProcurementLaw(c.matter.Channel) {
+	if purchase.UnderProcurementLaw(c.facts.Channel) {
 		c.intentDay = c.Today().AddDays(-int(c.Filing().Figures["intent"]))
 	}
 }
@@ -24,7 +24,7 @@ func (c purchaseCase) beginAsLot() {
 // isRepeatingParent reports whether this case is a lot whose last answer with a form was copied from its parent by
 // Links.RepeatAnswer.
 func (c purchaseCase) isRepeatingParent() bool {
-	return c.matter.Lot > 0 && purchase.IsRepeated(c.Corrections().AsOf().Command, c.Filing().Parent)
+	return c.facts.Lot > 0 && purchase.IsRepeated(c.Corrections().AsOf().Command, c.Filing().Parent)
 }
 
 // runLots opens the lots of a published purchase. It forwards to them the purchase's corrections until offers close,
@@ -68,7 +68,7 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 
 // lotsOutcome returns the final state and result of a purchase from the outcomes of its lots.
 func (c purchaseCase) lotsOutcome() (procedure.CaseState, string) {
-	outcomes := make([]*procedure.Outcome, c.matter.Lots)
+	outcomes := make([]*procedure.Outcome, c.facts.Lots)
 	for i := range outcomes {
 		if lot := c.findLot(i + 1); lot != nil {
 			outcomes[i] = lot.Outcome
@@ -90,7 +90,7 @@ func isRunningLot(child *procedure.Child) bool {
 // the name of by. If some lots refuse the answer, the buyer is asked to retry or to skip them.
 func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 	var left []int
-	for n := 1; n <= c.matter.Lots; n++ {
+	for n := 1; n <= c.facts.Lots; n++ {
 		left = append(left, n)
 	}
 	for {

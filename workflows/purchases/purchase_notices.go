@@ -20,7 +20,7 @@ func (c purchaseCase) postNotice(what string) {
 		return
 	}
 
-	notice := c.matter.Notice(what)
+	notice := c.facts.Notice(what)
 	if c.isRepeatingParent() && (what == purchase.NoticeStart || what == purchase.NoticeChange) {
 		notice = purchase.AsExcerpt(notice, c.Filing().Parent.Case)
 	}
@@ -29,7 +29,7 @@ func (c purchaseCase) postNotice(what string) {
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.NoticeStart, purchase.NoticeResult:
 		c.isRoundPublic = true
-		c.EarlyEnd().SetNotice(new(c.matter.Notice(purchase.NoticeVoid)))
+		c.EarlyEnd().SetNotice(new(c.facts.Notice(purchase.NoticeVoid)))
 	case purchase.NoticeVoid:
 		c.reportCancellation()
 		c.isRoundPublic = false
@@ -41,12 +41,12 @@ func (c purchaseCase) postNotice(what string) {
 // reportCancellation tells the finance department that a published round has ended without a contract, because it
 // has failed or was cancelled (财政部令第87号 art. 29).
 func (c purchaseCase) reportCancellation() {
-	isPublished := c.EarlyEnd().Notice() != nil && purchase.UnderProcurementLaw(c.matter.Channel)
+	isPublished := c.EarlyEnd().Notice() != nil && purchase.UnderProcurementLaw(c.facts.Channel)
 	if !isPublished || !c.UsesNewPath(gate.FinanceIsToldOfCancellation) {
 		return
 	}
 	const cancelled = "已公告的采购已终止"
-	if c.matter.Colluded {
+	if c.facts.Colluded {
 		reportToFinance(c.Case, cancelled+"，"+collusionFound, collusionDetails)
 		return
 	}
@@ -62,8 +62,8 @@ const (
 // reportCollusion tells the finance department once that the committee has found collusion. In a round without a
 // candidate, reportCancellation does so instead.
 func (c purchaseCase) reportCollusion() {
-	isAboutToFail := c.isRoundPublic && c.matter.Ranked == 0
-	isDue := c.matter.Colluded && !c.hasReportedCollusion && !isAboutToFail
+	isAboutToFail := c.isRoundPublic && c.facts.Ranked == 0
+	isDue := c.facts.Colluded && !c.hasReportedCollusion && !isAboutToFail
 	if isDue && c.UsesNewPath(gate.FinanceIsToldOfCollusion) {
 		c.hasReportedCollusion = true
 		reportToFinance(c.Case, collusionFound, collusionDetails)
@@ -85,7 +85,7 @@ func reportToFinance(c caserun.Case, what, more string) {
 // remindOfDeposits notifies the buyer and the head by when the deposits must be returned after an early end. A closed
 // case has no tasks, so they get a copy, which stays unread until they open it.
 func (c purchaseCase) remindOfDeposits() {
-	held := c.EarlyEnd().Notice() != nil && c.takesDeposits() && c.matter.Lots == 0
+	held := c.EarlyEnd().Notice() != nil && c.takesDeposits() && c.facts.Lots == 0
 	if !held && c.isReturningDeposits {
 		c.remindOfUnreturnedDeposits()
 	}

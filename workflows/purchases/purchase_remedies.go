@@ -19,34 +19,34 @@ import (
 // remedyCase is a supplier's inquiry, challenge or complaint about a purchase.
 type remedyCase struct {
 	caserun.Case
-	matter *remedy.Facts
+	facts *remedy.Facts
 }
 
 // openRemedy opens the case of a supplier's inquiry, challenge or complaint.
 func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.Filing) (remedyCase, error) {
-	var matter remedy.Facts
-	c, err := caserun.Open(ctx, def, filing, &matter, func() caserun.Facts {
-		return caserun.Facts{Title: matter.Title}
+	var facts remedy.Facts
+	c, err := caserun.Open(ctx, def, filing, &facts, func() caserun.Facts {
+		return caserun.Facts{Title: facts.Title}
 	})
 	if err != nil {
 		return remedyCase{}, err
 	}
-	c.OnCorrection(func(c caserun.Case, made procedure.Correction) { remedyCase{c, &matter}.followCorrection(made) })
-	return remedyCase{c, &matter}, nil
+	c.OnCorrection(func(c caserun.Case, made procedure.Correction) { remedyCase{c, &facts}.followCorrection(made) })
+	return remedyCase{c, &facts}, nil
 }
 
 // followCorrection tells the purchase whether a corrected challenge puts it on hold, and moves the deadlines that count
 // from the receipt of the supplier's letter.
 func (c remedyCase) followCorrection(made procedure.Correction) {
-	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.matter.Untimely {
-		c.Links().Join(c.matter.Holds)
+	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.facts.Untimely {
+		c.Links().Join(c.facts.Holds)
 	}
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}
 
 	if clock := c.RunningClock(remedy.DecisionClock); clock != nil {
-		c.Deadlines().RedateFrom(clock, "更正", c.matter.Received.Start(), clock.Deadline().Rule)
+		c.Deadlines().RedateFrom(clock, "更正", c.facts.Received.Start(), clock.Deadline().Rule)
 	}
 
 	for _, s := range []procedure.Stage{
@@ -66,12 +66,12 @@ func (c remedyCase) dueFromReceipt(s procedure.Stage) caserun.Option {
 	}
 	period, err := s.Within.Period(c.Filing().Figures)
 	c.Fail(err)
-	return caserun.DueOn(c.DeadlineFrom(c.matter.Received.Start(), s.Title, period).Day)
+	return caserun.DueOn(c.DeadlineFrom(c.facts.Received.Start(), s.Title, period).Day)
 }
 
 // decideFirst runs a stage that is due, and whose answer may be dated, from the receipt of the supplier's letter.
 func (c remedyCase) decideFirst(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
-	return c.Decide(s, append(opts, c.dueFromReceipt(s), caserun.DatedFrom(c.matter.Received))...)
+	return c.Decide(s, append(opts, c.dueFromReceipt(s), caserun.DatedFrom(c.facts.Received))...)
 }
 
 // PurchaseInquiry is the workflow that answers a supplier's question (询问) about a purchase.
@@ -93,18 +93,18 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 		return procedure.Outcome{}, err
 	}
 
-	if c.matter.Untimely {
+	if c.facts.Untimely {
 		c.decideFirst(remedy.Dismissal)
-		if c.matter.Early {
+		if c.facts.Early {
 			return c.Close(procedure.Refused,
 				"所质疑的环节尚未结束，不予受理；可在该环节结束或结果公告后，于法定期限内重新提出")
 		}
 		return c.Close(procedure.Refused, "质疑未在法定期限内提出，不予受理")
 	}
 
-	c.Links().HoldFrom(c.matter.Received)
-	c.Links().Join(c.matter.Holds)
-	if c.matter.Online {
+	c.Links().HoldFrom(c.facts.Received)
+	c.Links().Join(c.facts.Holds)
+	if c.facts.Online {
 		c.Decide(remedy.Receipt)
 	}
 
@@ -112,7 +112,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	answer := c.decideFirst(remedy.Answer, caserun.NotingDay(&answeredOn))
 	c.Links().ReportDecisionDay(answeredOn)
 	changesResult := answer == purchase.Next || answer == purchase.Anew
-	if changesResult && !c.matter.BelowLimit && c.UsesNewPath(gate.FinanceIsToldOfChangedResult) {
+	if changesResult && !c.facts.BelowLimit && c.UsesNewPath(gate.FinanceIsToldOfChangedResult) {
 		reportToFinance(c.Case, "质疑成立，采购结果改变", "答复在本办件的「文件」中") // 财政部令第94号 art. 16
 	}
 
@@ -148,7 +148,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	}
 
 	c.Links().Join(false)
-	period := c.Deadlines().StartClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限",
+	period := c.Deadlines().StartClockFrom(c.facts.Received.Start(), remedy.DecisionClock, "投诉处理时限",
 		*remedy.Decision.Within, remedy.Decision.Basis, false)
 
 	var reviewedOn, completedOn calendar.Date
@@ -178,7 +178,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	c.Links().ReportDecisionDay(decidedOn)
 	c.StopClock(period)
 	if decision != procedure.Abandon {
-		c.Post(c.matter.Notice(decision))
+		c.Post(c.facts.Notice(decision))
 	}
 
 	return c.closeWithRuling("投诉", decision)
@@ -188,7 +188,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 // complaint decided. If that period is over when the copies are entered, the buyer may still enter its defence until
 // the decision, which does not wait for it. decidedOn is the real day of the decision, if that was entered later.
 func (c remedyCase) hearAndDecide() (decision procedure.Answer, decidedOn calendar.Date) {
-	sentOn, buyer := c.Deadlines().ReachedDay(), caserun.For(c.matter.Buyer)
+	sentOn, buyer := c.Deadlines().ReachedDay(), caserun.For(c.facts.Buyer)
 	decide := func(lane caserun.Case) {
 		decision = lane.Decide(remedy.Decision, caserun.DatedFrom(sentOn), caserun.NotingDay(&decidedOn))
 	}

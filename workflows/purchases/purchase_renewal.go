@@ -14,7 +14,7 @@ import (
 
 // serveAndOfferRenewal runs acceptAndPayParts, in parallel with offerRenewal if the notice announced a renewal (续签).
 func (c purchaseCase) serveAndOfferRenewal() {
-	if c.matter.RenewsAfter.IsZero() {
+	if c.facts.RenewsAfter.IsZero() {
 		c.acceptAndPayParts()
 		return
 	}
@@ -29,8 +29,8 @@ func (c purchaseCase) serveAndOfferRenewal() {
 // be opened, or is withdrawn before served reports the end of this year's service. Terminating this contract ends the
 // task and an unsigned renewal.
 func (c purchaseCase) offerRenewal(served func() bool) {
-	for last := (calendar.Date{}); last != c.matter.RenewsAfter; { // a correction may move the end of the year
-		last = c.matter.RenewsAfter
+	for last := (calendar.Date{}); last != c.facts.RenewsAfter; { // a correction may move the end of the year
+		last = c.facts.RenewsAfter
 		from := last.AddDays(-int(c.Filing().Figures["renewal_lead"])).Start()
 		if !from.After(c.Now()) {
 			break
@@ -43,10 +43,10 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 			Until:   &from,
 			Basis:   purchase.Appraisal.Basis,
 			Segment: purchase.Appraisal.Segment,
-		}, func() bool { return c.isTerminated() || last != c.matter.RenewsAfter })
+		}, func() bool { return c.isTerminated() || last != c.facts.RenewsAfter })
 	}
 	subject := ""
-	for attempt := 1; !c.isTerminated() && !c.matter.RenewsAfter.IsZero(); attempt++ {
+	for attempt := 1; !c.isTerminated() && !c.facts.RenewsAfter.IsZero(); attempt++ {
 		var by procedure.Actor
 		if c.Decide(
 			purchase.Appraisal, caserun.About(subject), caserun.Until(c.isTerminated), caserun.AnsweredBy(&by),
@@ -106,7 +106,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	if c.Decide(
 		purchase.Signature,
 		caserun.Edited(purchase.RenewalSignature),
-		caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1))),
+		caserun.DueOn(c.LaterOfTodayAnd(c.facts.From.AddDays(-1))),
 	) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同未能签订")
 	}

@@ -21,21 +21,21 @@ import (
 // cancels the contract before that day.
 func (c purchaseCase) performContract() bool {
 	duties := []procedure.Stage{purchase.Contract}
-	mustFile := purchase.UnderProcurementLaw(c.matter.Channel)
-	if mustFile && c.matter.Has(purchase.FilingByTask) {
+	mustFile := purchase.UnderProcurementLaw(c.facts.Channel)
+	if mustFile && c.facts.Has(purchase.FilingByTask) {
 		duties = append(duties, purchase.Copy)
 	}
-	if c.matter.Deposit {
+	if c.facts.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
-	if c.matter.Advance && c.Seats().IsManned(purchase.Cashier()) {
+	if c.facts.Advance && c.Seats().IsManned(purchase.Cashier()) {
 		c.CopyTo("合同已签订，有预付款待支付，请在付款后打开合同登记", purchase.Cashier(), "")
 	}
 
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
 	lanes := []func(caserun.Case){
 		func(lane caserun.Case) {
-			begin := func() time.Time { return c.matter.From.Start() }
+			begin := func() time.Time { return c.facts.From.Start() }
 			c.onLane(lane).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
 			if stands() && lane.UsesNewPath(gate.ServiceBeginsBesideDuties) {
 				c.onLane(lane).runService()
@@ -53,7 +53,7 @@ func (c purchaseCase) performContract() bool {
 			switch answer := lane.Decide(s, append(c.onLane(lane).dueFromSigning(s), until...)...); {
 			case answer == procedure.Publish:
 				c.onLane(lane).postNotice(purchase.NoticeContract)
-				if mustFile && !c.matter.Has(purchase.FilingByTask) {
+				if mustFile && !c.facts.Has(purchase.FilingByTask) {
 					c.onLane(lane).fileContract()
 				}
 			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
@@ -75,7 +75,7 @@ func (c purchaseCase) fileContract() {
 	}
 	period, err := purchase.Copy.Within.Period(c.Filing().Figures)
 	c.Fail(err)
-	due := c.DeadlineFrom(cmp.Or(c.matter.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
+	due := c.DeadlineFrom(cmp.Or(c.facts.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
 		c.CopyTo("区财政局在本系统中暂无人员接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
 	}
@@ -98,7 +98,7 @@ func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termina
 func (c purchaseCase) runService() {
 	c.serveAndOfferRenewal()
 	c.settleTermination()
-	if c.matter.Has(purchase.PerformanceApart) {
+	if c.facts.Has(purchase.PerformanceApart) {
 		c.Decide(purchase.Performance)
 	}
 }
@@ -112,7 +112,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，未履行的部分不再履行，款项已结清，档案已归档")
 	}
-	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
+	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.facts.Parts)))
 }
 
 // acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is
@@ -124,16 +124,16 @@ func (c purchaseCase) acceptAndPayParts() {
 	}
 
 	c.SetPhase(procedure.Executing, "合同已签订，开始服务")
-	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
+	for i := 0; i < len(c.facts.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
 		part := caserun.AboutNth("第 %d 期", i+1)
-		end := func() time.Time { return c.matter.Parts[min(i, len(c.matter.Parts)-1)].End() }
+		end := func() time.Time { return c.facts.Parts[min(i, len(c.facts.Parts)-1)].End() }
 		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
-		moot := func() bool { return c.isTerminated() || slices.Contains(c.matter.Cancelled, i+1) }
+		moot := func() bool { return c.isTerminated() || slices.Contains(c.facts.Cancelled, i+1) }
 		c.decideUnless(moot, purchase.Opinion, part)
 
 		for c.decideUnless(moot, purchase.Acceptance, part) != procedure.NoAnswer {
 			c.postNotice(purchase.NoticeAccepted)
-			if c.matter.Refused == 0 {
+			if c.facts.Refused == 0 {
 				break
 			}
 			c.rectify(part)
@@ -141,12 +141,12 @@ func (c purchaseCase) acceptAndPayParts() {
 
 		var due []caserun.Option
 		if !moot() {
-			due = dueByContract(c.Case, c.matter.PayBy)
-		} else if !c.matter.Has(purchase.CancelledPartIsPaid) {
+			due = dueByContract(c.Case, c.facts.PayBy)
+		} else if !c.facts.Has(purchase.CancelledPartIsPaid) {
 			continue
 		}
 
-		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter))...)
+		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.facts))...)
 	}
 }
 
@@ -159,11 +159,11 @@ func (c purchaseCase) settleTermination() {
 
 	c.SetPhase(procedure.Executing, "合同已解除，办理公告和结算")
 	decide := func(lane caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
-		return lane.Decide(s, append(c.onLane(lane).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
+		return lane.Decide(s, append(c.onLane(lane).dueCountedFrom(c.facts.TerminatedOn, s), opts...)...)
 	}
 
 	var lanes []func(caserun.Case)
-	if c.matter.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
+	if c.facts.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
 		lanes = append(lanes, func(lane caserun.Case) {
 			if decide(lane, purchase.TerminationNotice) == procedure.Publish {
 				c.onLane(lane).postNotice(purchase.NoticeTerminated)
@@ -171,8 +171,8 @@ func (c purchaseCase) settleTermination() {
 		})
 	}
 
-	lanes = append(lanes, func(lane caserun.Case) { decide(lane, purchase.FinalAccount, withCashier(c.matter)) })
-	if purchase.UnderProcurementLaw(c.matter.Channel) {
+	lanes = append(lanes, func(lane caserun.Case) { decide(lane, purchase.FinalAccount, withCashier(c.facts)) })
+	if purchase.UnderProcurementLaw(c.facts.Channel) {
 		lanes = append(lanes, func(c caserun.Case) { decide(c, purchase.TerminationFiling) })
 	}
 	c.Together(lanes...)

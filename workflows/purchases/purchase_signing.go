@@ -24,8 +24,8 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	c.StopClock(period)
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
-		c.depositsDue = c.depositsDue || (c.matter.Deposit && answer == procedure.NoAnswer)
-		if answer == purchase.Declined && c.takesDeposits() && !c.matter.Has(purchase.NoForfeit) {
+		c.depositsDue = c.depositsDue || (c.facts.Deposit && answer == procedure.NoAnswer)
+		if answer == purchase.Declined && c.takesDeposits() && !c.facts.Has(purchase.NoForfeit) {
 			c.Decide(purchase.Forfeit)
 		}
 		return false
@@ -38,7 +38,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 // dueFromSigning returns the option that counts a stage's period from the date written on the contract; nil unless that
 // date is before today.
 func (c purchaseCase) dueFromSigning(s procedure.Stage) []caserun.Option {
-	signed := c.matter.SignedOn
+	signed := c.facts.SignedOn
 	if signed.IsZero() || !signed.Before(c.Today()) || !c.UsesNewPath(gate.DutiesCountFromDayOnPaper) {
 		return nil
 	}
@@ -136,7 +136,7 @@ func (c purchaseCase) awaitRemedies() bool {
 		return !c.IsOver() && c.pendingRuling() == nil
 	}
 
-	who := c.matter.Host
+	who := c.facts.Host
 	if held.Kind == purchase.Complaint {
 		who = "财政部门"
 	}

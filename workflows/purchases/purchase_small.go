@@ -17,21 +17,21 @@ import (
 
 // SmallPurchase is the workflow of a purchase below the purchase limit, from its approval to its payment.
 func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	var matter small.Facts
-	describe := func() caserun.Facts { return caserun.Facts{Title: matter.Title, Communities: matter.Communities} }
-	base, err := caserun.Open(ctx, small.Procedure(), filing, &matter, describe)
+	var facts small.Facts
+	describe := func() caserun.Facts { return caserun.Facts{Title: facts.Title, Communities: facts.Communities} }
+	base, err := caserun.Open(ctx, small.Procedure(), filing, &facts, describe)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := smallCase{Case: base, matter: &matter, smallProgress: &smallProgress{}}
+	c := smallCase{Case: base, facts: &facts, smallProgress: &smallProgress{}}
 	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) {
-		smallCase{Case: lane, matter: c.matter, smallProgress: c.smallProgress}.followCorrection(made)
+		smallCase{Case: lane, facts: c.facts, smallProgress: c.smallProgress}.followCorrection(made)
 	})
 
 	answer := c.runApplication()
 	for answer == procedure.Supplement || answer == small.Revise {
 		c.UndoApproval()
-		matter = c.applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
+		facts = c.applied // an acceptance has replaced the tier and the sum, and a revision may change nothing
 		if answer = c.Decide(small.Revision); answer == procedure.Submit {
 			answer = c.runApplication()
 		}
@@ -52,23 +52,23 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 		return c.Close(procedure.Revoked, "合同提前解除，结算情况见合同台账")
 	}
 	if c.overpaid {
-		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，"+overpaymentSettled)
+		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(facts.Fen)+" 元，"+overpaymentSettled)
 	}
 	// The head can still reverse a payment in the contract's book, so the result does not say that all is paid.
-	if matter.AcceptedOn.IsZero() && !matter.Has(purchasing.LedgerByHand) {
-		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(matter.Fen)+" 元，验收和支付情况见合同台账")
+	if facts.AcceptedOn.IsZero() && !facts.Has(purchasing.LedgerByHand) {
+		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(facts.Fen)+" 元，验收和支付情况见合同台账")
 	}
-	if matter.AcceptedOn.IsZero() {
+	if facts.AcceptedOn.IsZero() {
 		return c.Close(procedure.Completed, "已按合同的验收结果付清款项，实付金额见合同台账")
 	}
-	return c.Close(procedure.Completed, "验收合格，已支付 "+rules.Yuan(matter.Fen)+" 元")
+	return c.Close(procedure.Completed, "验收合格，已支付 "+rules.Yuan(facts.Fen)+" 元")
 }
 
 const overpaymentSettled = "多付的款项已收回、核销或转追偿，见合同台账"
 
 type smallCase struct {
 	caserun.Case
-	matter *small.Facts
+	facts *small.Facts
 	*smallProgress
 }
 
@@ -82,7 +82,7 @@ type smallProgress struct {
 // runApplication runs approveAndBuy for the current application. It does so in a repeatable section, so that a
 // correction which changes the tier can run it again.
 func (c smallCase) runApplication() (answer procedure.Answer) {
-	*c.smallProgress = smallProgress{applied: *c.matter}
+	*c.smallProgress = smallProgress{applied: *c.facts}
 	c.Repeatable(func() {
 		c.UndoApproval()
 		answer = c.approveAndBuy(c.applied.Tier)
@@ -95,10 +95,10 @@ func (c smallCase) runApplication() (answer procedure.Answer) {
 func (c smallCase) followCorrection(made procedure.Correction) {
 	var before small.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
-	c.applied.Title, c.applied.Communities = c.matter.Title, c.matter.Communities
+	c.applied.Title, c.applied.Communities = c.facts.Title, c.facts.Communities
 	decidesTier := func(field string) bool { return field == "amount" || field == "item" || field == "from" }
 
-	tier := c.matter.Requested
+	tier := c.facts.Requested
 	if tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
 		if c.bought { // approvals can be made up for, but not the way of buying
 			tier.Contract = c.applied.Tier.Contract
@@ -107,17 +107,17 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	}
 
 	if c.EarlyEnd().Notice() != nil {
-		c.EarlyEnd().SetNotice(new(c.matter.TerminationNotice()))
+		c.EarlyEnd().SetNotice(new(c.facts.TerminationNotice()))
 	}
 
-	if c.matter.LastDay != before.LastDay {
-		c.applied.LastDay = c.matter.LastDay
+	if c.facts.LastDay != before.LastDay {
+		c.applied.LastDay = c.facts.LastDay
 		c.Deadlines().MoveDueDay(small.Acceptance, func() []caserun.Option {
-			return c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
+			return c.Deadlines().DueSoonAfter(c.facts.LastDay, small.Acceptance)
 		})
 	}
 
-	if c.matter.AcceptedOn != before.AcceptedOn {
+	if c.facts.AcceptedOn != before.AcceptedOn {
 		c.Deadlines().MoveDueDay(small.Payment, c.paymentDue)
 	}
 }
@@ -145,8 +145,8 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 	}
 	c.Approve()
 	if display && !c.IsOver() {
-		c.EarlyEnd().SetNotice(new(c.matter.TerminationNotice()))
-		c.Show(c.matter.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod,
+		c.EarlyEnd().SetNotice(new(c.facts.TerminationNotice()))
+		c.Show(c.facts.DisplayNotice(notice, c.LastDay(small.DisplayTitle, small.DisplayPeriod)), small.DisplayPeriod,
 			small.DisplayBasis)
 		c.AwaitDisplay(notice, small.DisplayTitle, small.DisplayPeriod, small.DisplayBasis)
 	}
@@ -173,24 +173,24 @@ func (c smallCase) runContract() procedure.Answer {
 // due, the task is due on that payment's day. It returns the answer that ends the contract, or Redo.
 func (c smallCase) performContract() procedure.Answer {
 	var first []caserun.Option
-	if !c.matter.Has(purchasing.NoCashier) && !c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
-		first = append(first, withCashier(c.matter))
+	if !c.facts.Has(purchasing.NoCashier) && !c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
+		first = append(first, withCashier(c.facts))
 	}
 
 	answer := c.Decide(small.Performance, first...)
 	for answer == small.Booked {
-		c.overpaid = c.matter.PayStep == purchasing.StepRecover
-		beside := withCashier(c.matter)
+		c.overpaid = c.facts.PayStep == purchasing.StepRecover
+		beside := withCashier(c.facts)
 		// The head is asked in addition to the clerk and not instead, because the district may review in the head's
 		// place.
-		if c.matter.PayStep == purchasing.StepReview {
+		if c.facts.PayStep == purchasing.StepReview {
 			beside = caserun.Beside(procedure.StreetHead)
 		}
-		if c.matter.PayBy.IsZero() {
+		if c.facts.PayBy.IsZero() {
 			answer = c.Decide(small.Performance)
 		} else {
 			answer = c.Decide(small.Performance,
-				append(dueByContract(c.Case, c.matter.PayBy), caserun.Edited(c.matter.AdaptPayment), beside)...)
+				append(dueByContract(c.Case, c.facts.PayBy), caserun.Edited(c.facts.AdaptPayment), beside)...)
 		}
 	}
 
@@ -201,30 +201,30 @@ func (c smallCase) performContract() procedure.Answer {
 // first answer makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. The payment
 // then keeps its day.
 func (c smallCase) acceptAndPay() procedure.Answer {
-	due := c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
+	due := c.Deadlines().DueSoonAfter(c.facts.LastDay, small.Acceptance)
 	var payment *caserun.Round
 	for {
-		answer := c.decideDatedFrom(c.matter.LastDay, small.Acceptance, due)
+		answer := c.decideDatedFrom(c.facts.LastDay, small.Acceptance, due)
 		c.MakeIrrevocable()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
-		if c.matter.LastDay.After(c.Today()) {
-			due = c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
+		if c.facts.LastDay.After(c.Today()) {
+			due = c.Deadlines().DueSoonAfter(c.facts.LastDay, small.Acceptance)
 		}
 
-		switch tier := c.matter.Tier; {
+		switch tier := c.facts.Tier; {
 		case answer == small.Rework:
 			continue
 		case answer != procedure.Submit:
 			return answer
-		case c.matter.Overrun &&
+		case c.facts.Overrun &&
 			c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
 
 		paying := c.Deadlines().KeepingDay(payment, c.paymentDue())
-		paying = append(paying, withCashier(c.matter), caserun.Tracking(&payment))
-		if answer = c.decideDatedFrom(c.matter.AcceptedOn, small.Payment, paying); answer != small.Redo {
+		paying = append(paying, withCashier(c.facts), caserun.Tracking(&payment))
+		if answer = c.decideDatedFrom(c.facts.AcceptedOn, small.Payment, paying); answer != small.Redo {
 			return answer
 		}
 	}
@@ -233,16 +233,16 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 // paymentDue counts the payment's period from the acceptance. A last day that has passed stays the deadline, except in
 // the versions whose payment cannot name a day before its task.
 func (c smallCase) paymentDue() []caserun.Option {
-	if c.matter.Has(small.DatedFromTasks) {
-		return c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment)
+	if c.facts.Has(small.DatedFromTasks) {
+		return c.Deadlines().DueSoonAfter(c.facts.AcceptedOn, small.Payment)
 	}
-	return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment)
+	return c.Deadlines().DueAfter(c.facts.AcceptedOn, small.Payment)
 }
 
 // decideDatedFrom runs a stage whose answer may name any day from earliest on, since a purchase can be made before it
 // is filed. The next stage does not start before this one did, so an approval does not arrive overdue.
 func (c smallCase) decideDatedFrom(earliest calendar.Date, s procedure.Stage, opts []caserun.Option) procedure.Answer {
-	if c.matter.Has(small.DatedFromTasks) {
+	if c.facts.Has(small.DatedFromTasks) {
 		return c.Decide(s, opts...)
 	}
 

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // A correction (更正) replaces values that were entered by mistake ("slips") when a case was filed or a task answered.
@@ -213,7 +214,7 @@ func (p Procedure) confirmation() Stage {
 		Does:       "核对并确认更正",
 		Binding:    true,
 		Undated:    "法律未规定期限，请尽快办理",
-		Basis:      Basis{Text: "系统默认：他人已使用或已公开的内容，更正须经另一人确认", Tag: "D"},
+		Basis:      Basis{Text: "系统默认：他人已使用或已公开的内容，更正须经另一人确认", Tag: rules.Default},
 		Seat:       Seat{Where: AtTarget},
 		EscalateTo: Seat{Role: GovernmentOffice, Where: AtDistrict},
 		Editing:    Editing{Irrevocable: true},

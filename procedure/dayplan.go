@@ -65,7 +65,7 @@ func BasisOf(s rules.Source) Basis {
 	if s.Tag == rules.Default {
 		return DefaultBasis("", s.Text)
 	}
-	return Basis{Text: s.Citation(), Tag: string(s.Tag)}
+	return Basis{Text: s.Citation(), Tag: s.Tag}
 }
 
 // Step finds a step by its key.

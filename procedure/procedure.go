@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // Kind names a procedure in code, in the API and in workflow type names.
@@ -37,13 +38,20 @@ var levelTitles = map[Level]string{
 // Title returns the level's Chinese name.
 func (l Level) Title() string { return levelTitles[l] }
 
-// Basis is where a duty or a period comes from, with the confidence tag of the rule pack (T, X, M, P or D).
+// Basis is where a duty or a period comes from.
 type Basis struct {
 	Text string `json:"text"` // the article of law, or the source
-	Tag  string `json:"tag"`  // D where the district or the product has chosen it
+	// Tag says how well the source was verified. It is rules.Default where the district or the product has chosen it.
+	Tag rules.Confidence `json:"tag"`
 	// Figure is the key of the figure or provision that the basis states, unless that is the period it is
 	// given for: see Under.
 	Figure string `json:"-"`
+}
+
+// HasKnownTag reports whether the basis has one of the five confidence tags.
+func (b Basis) HasKnownTag() bool {
+	known := []rules.Confidence{rules.TextRead, rules.ExcerptRead, rules.FromMemory, rules.Practice, rules.Default}
+	return slices.Contains(known, b.Tag)
 }
 
 // Procedure declares one type of case (事项), with its stages, its form, and its legal periods and limits (figures).

@@ -69,7 +69,7 @@ func FilingOf(events []Event) (Filing, error) {
 // DefaultBasis returns the basis of a rule that the platform sets unless a province or a district does. key names its
 // figure or provision.
 func DefaultBasis(key, text string) Basis {
-	return Basis{Text: rules.SystemDefault + "：" + text, Tag: string(rules.Default), Figure: key}
+	return Basis{Text: rules.SystemDefault + "：" + text, Tag: rules.Default, Figure: key}
 }
 
 // WithFigure returns b linked to the key of a figure in the rule pack, so that Under can cite a local
@@ -95,7 +95,7 @@ func (b Basis) Under(local rules.Sources, span *Span) Basis {
 	clauses := slices.DeleteFunc(strings.Split(strings.TrimSuffix(b.Text, cited), "；"), func(clause string) bool {
 		return clause == "" || strings.Contains(clause, rules.SystemDefault)
 	})
-	return Basis{Text: strings.Join(append(clauses, cited), "；"), Tag: string(source.Tag), Figure: b.Figure}
+	return Basis{Text: strings.Join(append(clauses, cited), "；"), Tag: source.Tag, Figure: b.Figure}
 }
 
 // Under returns the stage with the basis that local rules give it.

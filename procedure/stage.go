@@ -168,7 +168,7 @@ type Stage struct {
 	Undated string `json:"undated,omitempty"`
 	// DayTag is the Basis.Tag of the due day, if that day has another legal source than the stage itself. For example,
 	// the law may demand a payment without setting a day for it.
-	DayTag string `json:"-"`
+	DayTag rules.Confidence `json:"-"`
 	// Lengthy marks work that naturally takes months, such as building works. If its task has no deadline, it gets a
 	// later expected day than other tasks.
 	Lengthy bool `json:"-"`
@@ -414,5 +414,5 @@ func (s Stage) Option(a Answer) (Option, bool) {
 // HasLegalDay reports whether the deadline of a task with this basis has another source than the
 // platform's own default.
 func (s Stage) HasLegalDay(task Basis) bool {
-	return cmp.Or(s.DayTag, task.Tag, s.Basis.Tag) != string(rules.Default)
+	return cmp.Or(s.DayTag, task.Tag, s.Basis.Tag) != rules.Default
 }

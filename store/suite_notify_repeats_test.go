@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
 
@@ -42,7 +43,7 @@ func testOneWarning(t *testing.T, b storetest.Bundle) {
 
 // testShortNotice: a request that leaves seven working days is the warning of those who have got it.
 func testShortNotice(t *testing.T, b storetest.Bundle) {
-	byDefault := procedure.Stage{Name: "confirm", Basis: procedure.Basis{Tag: "D"}}
+	byDefault := procedure.Stage{Name: "confirm", Basis: procedure.Basis{Tag: rules.Default}}
 	b = b.Reopen(t, storetest.WithCatalog(procedure.Procedure{
 		Kind:   storetest.Kind,
 		Stages: []procedure.Stage{byDefault},
@@ -73,10 +74,10 @@ func testPaymentReminders(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 
 	for day, stage := range map[int]procedure.Stage{
-		15: {Basis: procedure.Basis{Tag: "D"}},
-		16: {Basis: procedure.Basis{Tag: "T"}, DayTag: "D"},
-		17: {Basis: procedure.Basis{Tag: "T"}},
-		18: {Basis: procedure.Basis{Tag: "D"}, DayTag: "T"},
+		15: {Basis: procedure.Basis{Tag: rules.Default}},
+		16: {Basis: procedure.Basis{Tag: rules.TextRead}, DayTag: rules.Default},
+		17: {Basis: procedure.Basis{Tag: rules.TextRead}},
+		18: {Basis: procedure.Basis{Tag: rules.Default}, DayTag: rules.TextRead},
 	} {
 		stage.Name = "confirm"
 		stage.Options = []procedure.Option{{Answer: procedure.Paid}}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/ops"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
 
@@ -17,7 +18,7 @@ import (
 func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 	storetest.SaveTree(t, bundle)
 	detector := ops.SilentDetector{Items: bundle.Reader()}
-	basis := procedure.Basis{Text: "准入办法第九条", Tag: "X"}
+	basis := procedure.Basis{Text: "准入办法第九条", Tag: rules.ExcerptRead}
 	engine := procedure.SystemEngine
 	script := storetest.NewScript(storetest.CaseOwn)
 	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
@@ -114,7 +115,7 @@ func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 // A notice that was not published in time, or hangs too briefly, whatever the procedure is.
 func testOpsClock(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
-	basis := procedure.Basis{Text: "居务公开办法第三条", Tag: "T"}
+	basis := procedure.Basis{Text: "居务公开办法第三条", Tag: rules.TextRead}
 	shows := procedure.Procedure{
 		Kind: storetest.Kind,
 		Displays: []procedure.Display{

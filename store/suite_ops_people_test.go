@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
 
@@ -24,7 +25,7 @@ func stage(kind procedure.Kind, name string) (procedure.Stage, bool) {
 		"funding":    "拨付经费",
 		"decision":   "审定",
 	}
-	return procedure.Stage{Title: titles[name], Basis: procedure.Basis{Text: "准入办法第八条", Tag: "T"}}, titles[name] != ""
+	return procedure.Stage{Title: titles[name], Basis: procedure.Basis{Text: "准入办法第八条", Tag: rules.TextRead}}, titles[name] != ""
 }
 
 // Nobody is blamed for a delay that a failure or a vacancy explains. Whoever was late before the vacancy
@@ -83,7 +84,7 @@ func testOpsOverdue(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "示例区准入办（准入办）超期 1 个工作日未办「形式审查」，应于9月3日（周四）前完成，尚未查看。", i.Sentence.Text)
 	require.Equal(t, due.UTC(), i.Since)
 	require.Equal(t, "XW-BG", i.Unit)
-	require.Equal(t, procedure.Basis{Text: "准入办法第八条", Tag: "T"}, i.Basis)
+	require.Equal(t, procedure.Basis{Text: "准入办法第八条", Tag: rules.TextRead}, i.Basis)
 	require.Equal(t, task, i.Facts["task"])
 	require.Equal(t, []ops.Affected{
 		{Number: storetest.CaseOwn, Title: "养老服务\t统计表进社区 𠮷", Task: task},

@@ -156,7 +156,7 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 	if s.Name == "" || s.Title == "" || s.Does == "" || s.Basis.Text == "" {
 		fault("name, title, duty and basis must be said")
 	}
-	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, s.Basis.Tag) {
+	if !s.Basis.HasKnownTag() {
 		fault("confidence tag %q", s.Basis.Tag)
 	}
 

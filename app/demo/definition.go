@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/rules"
 )
 
 // editor sends the requests of the page on which an administrator designs a procedure.
@@ -128,7 +129,7 @@ func (p *player) playOwnProcedure() error {
 // makeRoomLoan turns the template into 活动场地借用, with a deliberate flaw: the first answer skips the
 // new approval stage.
 func makeRoomLoan(d *flow.Definition) {
-	own := procedure.Basis{Text: "本区设定", Tag: "D"}
+	own := procedure.Basis{Text: "本区设定", Tag: rules.Default}
 	d.Name = "活动场地借用"
 	d.Prefix = "CD"
 	d.Summary = "社区借用街道的场地，审批以后公示。"

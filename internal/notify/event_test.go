@@ -172,8 +172,8 @@ func TestARequestSaysWhetherItsDayIsLegalAndWhetherItIsOptional(t *testing.T) {
 		legal  bool
 		remark string
 	}{
-		"by law":     {stage: procedure.Stage{DayTag: string(rules.TextRead)}, due: &time.Time{}, legal: true},
-		"by default": {stage: procedure.Stage{DayTag: string(rules.Default)}, due: &time.Time{}},
+		"by law":     {stage: procedure.Stage{DayTag: rules.TextRead}, due: &time.Time{}, legal: true},
+		"by default": {stage: procedure.Stage{DayTag: rules.Default}, due: &time.Time{}},
 		"optional":   {stage: procedure.Stage{Optional: true}, remark: "本项可按需办理"},
 	} {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{c.stage}})

@@ -78,5 +78,5 @@ func basisOf(sources []rules.Source) procedure.Basis {
 	if len(sources) == 0 {
 		return procedure.Basis{}
 	}
-	return procedure.Basis{Text: sources[0].Citation(), Tag: string(sources[0].Tag)}
+	return procedure.Basis{Text: sources[0].Citation(), Tag: sources[0].Tag}
 }

@@ -11,6 +11,7 @@ import (
 	_ "embed"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -67,7 +68,7 @@ var (
 		Does:        "决定是否受理",
 		CanTakeBack: true,
 		Many:        true,
-		Basis:       procedure.Basis{Text: "系统默认：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"},
+		Basis:       procedure.Basis{Text: "系统默认：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: rules.Default},
 		Seat:        office,
 		Clock:       AcceptanceClock,
 		Within:      procedure.Workdays(AcceptancePeriod),
@@ -105,7 +106,7 @@ var (
 		CanTakeBack: true,
 		Editing:     procedure.Editing{EditsForm: true, Writes: []string{procedure.Application}},
 		Halts:       AcceptanceClock,
-		Basis:       procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"},
+		Basis:       procedure.Basis{Text: "补正期间不计入审查期限", Tag: rules.Default},
 		Seat:        applicant,
 		EscalateTo:  head,
 		Undated:     "法律未规定补正期限，审查期限在此期间暂停计时；超过事项结束日期仍未补正的，申请失效",
@@ -132,7 +133,7 @@ var (
 		Title:      "听取街道意见",
 		Segment:    "听取意见",
 		Does:       "填报意见",
-		Basis:      procedure.Basis{Text: "系统默认：审定前听取街道意见，期限为 5 个工作日", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：审定前听取街道意见，期限为 5 个工作日", Tag: rules.Default},
 		Seat:       street,
 		Sign:       procedure.Collect,
 		Many:       true,
@@ -147,7 +148,7 @@ var (
 		Title:      "听取社区意见",
 		Segment:    "听取意见",
 		Does:       "填报意见",
-		Basis:      procedure.Basis{Text: "系统默认：审定前听取社区意见，期限为 5 个工作日", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：审定前听取社区意见，期限为 5 个工作日", Tag: rules.Default},
 		Seat:       procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities},
 		Sign:       procedure.Collect,
 		Many:       true,
@@ -167,7 +168,7 @@ var (
 		CanTakeBack: true,
 		Basis: procedure.Basis{
 			Text:   "系统默认：会审在审批时限届满前 3 个工作日结束；未答复不视为同意",
-			Tag:    "D",
+			Tag:    rules.Default,
 			Figure: MeetingPeriod,
 		},
 		Seat:       procedure.Seat{Role: procedure.AdmissionMember, Where: procedure.AtDistrict},
@@ -216,7 +217,7 @@ var (
 		},
 		Basis: procedure.Basis{
 			Text:   "系统默认：自受理起 15 个工作日内由联席会议审定",
-			Tag:    "D",
+			Tag:    rules.Default,
 			Figure: DecisionPeriod,
 		},
 		Seat:       procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
@@ -255,7 +256,7 @@ var (
 		Segment:    "公布",
 		Does:       "公布清单变更并下达任务书",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：审定后 5 个工作日内公布并下达", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：审定后 5 个工作日内公布并下达", Tag: rules.Default},
 		Seat:       office,
 		Within:     procedure.Workdays(PublicationPeriod),
 		RemindDays: 2,
@@ -275,12 +276,12 @@ var (
 		Binding:          true,
 		AwaitsCorrection: true,
 		Pays:             &procedure.Payout{Amount: "fen"},
-		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"},
+		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: rules.TextRead},
 		Seat:             applicant,
 		RemindDays:       3,
 		EscalateTo:       head,
 		Undated:          "须在事项开始前拨付：到期日为申请的开始日期；紧急先行或公布时已到开始日期的，随后补拨",
-		DayTag:           "D",
+		DayTag:           rules.Default,
 		Options: []procedure.Option{{
 			Answer:     procedure.Paid,
 			Label:      "已拨付，通知社区确认",
@@ -296,7 +297,7 @@ var (
 		Segment:     "下达",
 		Does:        "确认经费到位并接收任务",
 		Binding:     true,
-		Basis:       procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"},
+		Basis:       procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: rules.TextRead},
 		Seat:        community,
 		Undated:     "法律未规定期限；最迟在事项开始时答复，经费未到位的答复「费未到」",
 		NoLaterThan: "funding",
@@ -324,7 +325,7 @@ var (
 		Segment:    "执行",
 		Does:       "报送本期进展",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：每月报送进展", Tag: "D", Figure: ProgressInterval},
+		Basis:      procedure.Basis{Text: "系统默认：每月报送进展", Tag: rules.Default, Figure: ProgressInterval},
 		Seat:       community,
 		RemindDays: 3,
 		EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
@@ -340,7 +341,7 @@ var (
 		Segment:    "执行",
 		Does:       "核查社区反映的加码要求",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：查实要求超出准入内容的，责令停止或撤销准入", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：查实要求超出准入内容的，责令停止或撤销准入", Tag: rules.Default},
 		Seat:       office,
 		EscalateTo: supervisor,
 		Undated:    "法律未规定核查期限；督查人员可查看",
@@ -395,7 +396,7 @@ var opinions = []procedure.Option{
 }
 
 // Execution is the basis on which admitted work ends without a decision.
-var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: "D"}
+var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期事项至撤销或清单调整为止", Tag: rules.Default}
 
 // Rejection returns the outcome of an application that the joint meeting rejected. Its text mentions reapplying if
 // figures allow that.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // This file says what happens when a clerk corrects a mistyped value in an application for admission.
@@ -39,19 +40,19 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OncePassed(Funding.Name)},
 				Why:     "经费已拨付至相关社区",
-				Basis:   procedure.Basis{Text: "系统默认：拨付后不再改变涉及的社区", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：拨付后不再改变涉及的社区", Tag: rules.Default},
 				Instead: "如有遗漏的社区，请另行申请准入；如误列社区且事项仍在执行，请撤销本办件，按正确的社区重新申请",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: procedure.OnceEntered(Handover.Name)},
 				Why:     "任务已下达至相关社区",
-				Basis:   procedure.Basis{Text: "系统默认：下达后不再改变涉及的社区", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：下达后不再改变涉及的社区", Tag: rules.Default},
 				Instead: "如有遗漏的社区，请另行申请准入；如误列社区且事项仍在执行，请撤销本办件，按正确的社区重新申请",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"fen"}, Once: addsMoneyAfterAcceptance},
 				Why:     "社区已按无经费事项接收该项工作，本办件不再设拨付环节",
-				Basis:   procedure.Basis{Text: "系统默认：经费在社区接收前拨付并确认", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：经费在社区接收前拨付并确认", Tag: rules.Default},
 				Instead: "请按正确的经费另行申请准入，再撤销本办件",
 			},
 			{
@@ -60,13 +61,13 @@ func corrections() procedure.CorrectionRules {
 					Once:   burdensBearers,
 				},
 				Why:     "社区已按原工作量和经费接收该项工作，本次更正属于增加任务或减少经费",
-				Basis:   procedure.Basis{Text: "系统默认：交由社区承担的工作须先听取社区的意见", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：交由社区承担的工作须先听取社区的意见", Tag: rules.Default},
 				Instead: "请按正确的工作量和经费另行申请准入，再撤销本办件",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"reapplies"}},
 				Why:     "本次再申请已在发起时记入原办件",
-				Basis:   procedure.Basis{Text: "系统默认：再次申请的次数在发起时核对", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：再次申请的次数在发起时核对", Tag: rules.Default},
 				Instead: "请撤销后重新申请；自行撤销的申请不计入次数",
 			},
 		},

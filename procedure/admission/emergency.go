@@ -17,7 +17,7 @@ import (
 const EmergencyClock = "紧急事项补办时限"
 
 // Emergency is the justification that is shown for that period.
-var Emergency = procedure.Basis{Text: "系统默认：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}
+var Emergency = procedure.Basis{Text: "系统默认：紧急先行的，10 个工作日内补办，逾期失效", Tag: rules.Default}
 
 func (f Form) isFinishedEmergency(today calendar.Date) bool {
 	return f.Urgent && !f.End.IsZero() && today.After(f.End)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Work may be admitted without money. This file adapts the stages to such work, so that nobody has to say that money
@@ -20,7 +21,7 @@ func (f Facts) SkipsPayment() bool { return f.NoMoney && !f.Has(AsksToPayNothing
 
 // WithoutMoney rewords the stage Funding or Handover for work that comes without money. It keeps their answers.
 func WithoutMoney(s procedure.Stage) procedure.Stage {
-	s.Basis = procedure.Basis{Text: "系统默认：无经费的事项，社区接收后开始", Tag: "D"}
+	s.Basis = procedure.Basis{Text: "系统默认：无经费的事项，社区接收后开始", Tag: rules.Default}
 	labels := map[procedure.Answer]string{
 		procedure.Paid:     "通知社区接收",
 		procedure.Received: "接收任务",

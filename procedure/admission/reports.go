@@ -3,6 +3,7 @@ package admission
 import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Reports says how often the communities must report on admitted work, as chosen by the joint meeting that admits it.
@@ -29,13 +30,13 @@ func (r Reports) Sentence() string {
 // ChosenProgress edits Progress for a report that the joint meeting has ordered. Its task stays open after the due day.
 func ChosenProgress(s procedure.Stage) procedure.Stage {
 	s.Silence = procedure.Duty
-	s.Basis = procedure.Basis{Text: "系统默认：按联席会议的决定报送进展，办结前可补报", Tag: "D"}
+	s.Basis = procedure.Basis{Text: "系统默认：按联席会议的决定报送进展，办结前可补报", Tag: rules.Default}
 	return s
 }
 
 // LastProgress edits Progress for the one report of a community whose money arrives after the last day of an emergency.
 func LastProgress(s procedure.Stage) procedure.Stage {
-	s.Basis = procedure.Basis{Text: "系统默认：紧急事项结束后确认经费的，按联席会议的决定补报一次", Tag: "D"}
+	s.Basis = procedure.Basis{Text: "系统默认：紧急事项结束后确认经费的，按联席会议的决定补报一次", Tag: rules.Default}
 	return s
 }
 

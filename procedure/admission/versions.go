@@ -1,6 +1,9 @@
 package admission
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
 
 // A case keeps the version of the steps under which it was filed. This file has the ways in which the earlier
 // versions of an admission differ.
@@ -33,7 +36,7 @@ func declareVersion(p *procedure.Procedure) {
 
 // awaitEverybody changes JointReview into the stage with ReviewAwaitsEverybody.
 func awaitEverybody(s *procedure.Stage) {
-	s.Basis = procedure.Basis{Text: "系统默认：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod}
+	s.Basis = procedure.Basis{Text: "系统默认：自受理起 15 个工作日内完成审批", Tag: rules.Default, Figure: DecisionPeriod}
 	s.Clock = DecisionClock
 	s.Within = procedure.Workdays(DecisionPeriod)
 	s.Undated = ""

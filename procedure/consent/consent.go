@@ -14,6 +14,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -73,7 +74,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为系统默认的 5 日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:       secretary,
 		Within:     procedure.Days(AdvicePeriod),
@@ -97,7 +98,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为系统默认的 5 日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:       committee,
 		Within:     procedure.Days(AdvicePeriod),
@@ -124,7 +125,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十二条：涉及居民切身利益的事项，居民委员会应当组织协商",
-			Tag:  "T",
+			Tag:  rules.TextRead,
 		},
 		Seat:       organiser,
 		EscalateTo: street,
@@ -155,7 +156,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "最高法建筑物区分所有权解释（2020）第八条：面积依次按登记簿、实测、合同认定",
-			Tag:  "T",
+			Tag:  rules.TextRead,
 		},
 		Seat:       organiser,
 		EscalateTo: street,
@@ -177,7 +178,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复",
-			Tag:  "T",
+			Tag:  rules.TextRead,
 		},
 		Seat:             organiser,
 		EscalateTo:       street,
@@ -222,7 +223,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "系统默认：方案、预算、费用分摊和补偿随议题公示，未经公示不得表决",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:             organiser,
 		EscalateTo:       street,
@@ -242,7 +243,7 @@ var (
 		Segment:    "表决",
 		Does:       "复录已初录的表决票",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：纸质票和入户票由两人分别录入后方可计票", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：纸质票和入户票由两人分别录入后方可计票", Tag: rules.Default},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "须在开票前完成录入，否则不得开票",
@@ -257,7 +258,7 @@ var (
 		Segment:    "表决",
 		Does:       "核对计票表",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为系统默认的 3 日", Tag: "D"},
+		Basis:      procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为系统默认的 3 日", Tag: rules.Default},
 		Seat:       organiser,
 		Within:     procedure.Days(CountingPeriod),
 		RemindDays: 1,
@@ -277,7 +278,7 @@ var (
 		Segment:    "表决",
 		Does:       "录入官方平台认证的表决结果",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：在官方平台表决的，以该平台认证的结果为准", Tag: rules.Default},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "以官方平台出具结果的时间为准",
@@ -298,7 +299,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为系统默认的 3 日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:       witness,
 		Within:     procedure.Days(CountingPeriod),
@@ -329,7 +330,7 @@ var (
 		Segment:    "结果",
 		Does:       "答复对初步结果的异议并确认结果",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：自决定作出之日起 3 日内公布", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：自决定作出之日起 3 日内公布", Tag: rules.Default},
 		Seat:       organiser,
 		Within:     procedure.Days(ResultPublication),
 		RemindDays: 1,
@@ -370,7 +371,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "系统默认：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:    street,
 		Undated: "条件具备之前项目不得启动",
@@ -395,7 +396,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定",
-			Tag:  "T",
+			Tag:  rules.TextRead,
 		},
 		Seat:       committee,
 		EscalateTo: street,
@@ -413,7 +414,7 @@ var (
 		Segment:    "实施",
 		Does:       "办理报建或施工许可并开工",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：表决通过后方可报建施工；许可由主管部门办理", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：表决通过后方可报建施工；许可由主管部门办理", Tag: rules.Default},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "以主管部门的许可时间为准",
@@ -435,7 +436,7 @@ var (
 		Segment:    "实施",
 		Does:       "组织施工，公开进展和资金使用",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"},
+		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: rules.TextRead},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "以施工合同约定的工期为准",
@@ -472,7 +473,7 @@ var (
 		Segment:    "实施",
 		Does:       "验收并公示决算",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: "T"},
+		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: rules.TextRead},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "竣工后办理",
@@ -490,7 +491,7 @@ var (
 		Segment:    "实施",
 		Does:       "组织居民评议，登记结果",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：实施完成后 30 日内由居民、居务监督委员会评议", Tag: rules.Default},
 		Seat:       witness,
 		Within:     procedure.Days(AppraisalPeriod),
 		RemindDays: 3,
@@ -515,7 +516,7 @@ var (
 		Segment:    "实施",
 		Does:       "按评议意见整改",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：评议结果不满意的，须整改", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：评议结果不满意的，须整改", Tag: rules.Default},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "整改无统一期限，以评议意见为准",
@@ -591,7 +592,7 @@ func declareToday() procedure.Procedure {
 				Before: []string{Scheme.Name},
 				Basis: procedure.Basis{
 					Text:   "业主大会和业主委员会指导规则（建房〔2009〕274号）；居民（户）清册比照办理",
-					Tag:    "T",
+					Tag:    rules.TextRead,
 					Figure: RollPublication,
 				},
 			},
@@ -599,7 +600,7 @@ func declareToday() procedure.Procedure {
 				What:   NoticeVote,
 				Title:  "表决公告",
 				Before: []string{procedure.VotingClock, Certify.Name},
-				Basis:  procedure.Basis{Text: "物业管理条例第十四条；居民表决、加装电梯依所选的规则", Tag: "T"},
+				Basis:  procedure.Basis{Text: "物业管理条例第十四条；居民表决、加装电梯依所选的规则", Tag: rules.TextRead},
 			},
 			{
 				What:   NoticeResult,
@@ -607,7 +608,7 @@ func declareToday() procedure.Procedure {
 				Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
 				Basis: procedure.Basis{
 					Text:   "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示为系统默认",
-					Tag:    "D",
+					Tag:    rules.Default,
 					Figure: ResultDisplay,
 				},
 			},

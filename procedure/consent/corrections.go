@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // This file says what happens when a clerk corrects a mistyped value in a running vote. The roll (清册) is the list
@@ -58,7 +59,7 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: costFields, Once: isNoticePeriodOver},
 				Why:     "表决公告期已结束",
-				Basis:   procedure.Basis{Text: "系统默认：按公告的内容表决", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：按公告的内容表决", Tag: rules.Default},
 				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，请先联系运行监控人员终止",
 			},
 			{
@@ -66,20 +67,20 @@ func corrections() procedure.CorrectionRules {
 				Why:     "表决公告已发布",
 				Basis: procedure.Basis{
 					Text: "系统默认：按公告的内容表决；业主表决须提前 15 日通知，见物业管理条例第十四条",
-					Tag:  "D",
+					Tag:  rules.Default,
 				},
 				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，请先联系运行监控人员终止",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: rollFields, Once: procedure.OnceEntered(Scheme.Name)},
 				Why:     "清册已按原填报内容确定",
-				Basis:   procedure.Basis{Text: "系统默认：已确定的清册不再改变", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：已确定的清册不再改变", Tag: rules.Default},
 				Instead: "请撤销本办件，按正确的内容重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceEntered(Works.Name)},
 				Why:     "已登记开工",
-				Basis:   procedure.Basis{Text: "系统默认：开工后须公开进展和决算", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：开工后须公开进展和决算", Tag: rules.Default},
 				Instead: "如实际未施工，请在「施工」待办中选择「工程中止，不再实施」，并注明原因",
 			},
 		},

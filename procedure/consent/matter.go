@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // This file adapts a vote's organiser, stages and legal citations to its legal kind. Votes of residents and votes of
@@ -50,19 +51,19 @@ func (f Facts) Stage(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-var disclosure = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
+var disclosure = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: rules.TextRead}
 
 // residentBases replace the owners' legal bases in a vote of residents, by stage name.
 var residentBases = map[string]procedure.Basis{
 	Advice.Name: {
 		Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为系统默认的 5 日",
-		Tag:  "D",
+		Tag:  rules.Default,
 	},
-	Roll.Name:           {Text: "系统默认：居民（户）清册在表决前核定并公示，比照业主清册", Tag: "D"},
-	RollObjections.Name: {Text: "系统默认：有异议的，表决前复核并答复，比照业主清册", Tag: "D"},
-	Scheme.Name:         {Text: "系统默认：居民表决前公示方案 7 日", Tag: "D", Figure: SchemePublicity},
-	opinions:            {Text: "系统默认：初步结果征求意见 7 日，比照业主表决", Tag: "D"},
-	Settle.Name:         {Text: "系统默认：征求意见期满后 3 日内公布，比照业主表决", Tag: "D"},
+	Roll.Name:           {Text: "系统默认：居民（户）清册在表决前核定并公示，比照业主清册", Tag: rules.Default},
+	RollObjections.Name: {Text: "系统默认：有异议的，表决前复核并答复，比照业主清册", Tag: rules.Default},
+	Scheme.Name:         {Text: "系统默认：居民表决前公示方案 7 日", Tag: rules.Default, Figure: SchemePublicity},
+	opinions:            {Text: "系统默认：初步结果征求意见 7 日，比照业主表决", Tag: rules.Default},
+	Settle.Name:         {Text: "系统默认：征求意见期满后 3 日内公布，比照业主表决", Tag: rules.Default},
 	Works.Name:          disclosure,
 	Accounts.Name:       disclosure,
 }
@@ -82,7 +83,7 @@ func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basi
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
 	return *procedure.Days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{
 		Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示",
-		Tag:  "T",
+		Tag:  rules.TextRead,
 	})
 }
 
@@ -91,13 +92,13 @@ func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
 func (f Facts) Display() (procedure.Span, procedure.Basis) {
 	switch f.LegalKind {
 	case Resident:
-		return *procedure.Days(SchemePublicity), procedure.Basis{Text: "系统默认：居民表决前公示方案 7 日", Tag: "D"}
+		return *procedure.Days(SchemePublicity), procedure.Basis{Text: "系统默认：居民表决前公示方案 7 日", Tag: rules.Default}
 	case UnitLift:
-		return *procedure.Days(LiftPublicity), procedure.Basis{Text: "系统默认：加装电梯的方案公示 15 日", Tag: "D"}
+		return *procedure.Days(LiftPublicity), procedure.Basis{Text: "系统默认：加装电梯的方案公示 15 日", Tag: rules.Default}
 	}
 	return *procedure.Days(AgendaNotice), procedure.Basis{
 		Text: "物业管理条例第十四条：会议召开 15 日前通知全体业主，同时告知居委会",
-		Tag:  "T",
+		Tag:  rules.TextRead,
 	}
 }
 
@@ -105,7 +106,7 @@ func (f Facts) Display() (procedure.Span, procedure.Basis) {
 func (f Facts) Opinions() (procedure.Span, procedure.Basis) {
 	return *procedure.Days(ResultOpinions), f.chooseBasis(opinions, procedure.Basis{
 		Text: "系统默认：初步结果征求业主意见 7 日",
-		Tag:  "D",
+		Tag:  rules.Default,
 	})
 }
 
@@ -115,7 +116,7 @@ func (f Facts) ResultDisplay() (procedure.Span, procedure.Basis) {
 	if f.IsResidentsVote() {
 		return *procedure.Days(Disclosure), disclosure
 	}
-	return *procedure.Days(ResultDisplay), procedure.Basis{Text: "系统默认：结果公示不少于 30 日", Tag: "D"}
+	return *procedure.Days(ResultDisplay), procedure.Basis{Text: "系统默认：结果公示不少于 30 日", Tag: rules.Default}
 }
 
 // SeatsToInform returns the bodies that are notified of the agenda in addition to the owners: the residents' committee

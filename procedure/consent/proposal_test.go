@@ -182,7 +182,7 @@ func TestFacts_BasisOfResidents(t *testing.T) {
 		}
 	}
 	span, basis := residents.ResultDisplay()
-	require.Equal(t, "T", basis.Tag)
+	require.Equal(t, rules.TextRead, basis.Tag)
 	_, err = pack.Override(rules.Change{
 		Key:    span.Figure,
 		Value:  14,

@@ -4,6 +4,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/rules"
 )
 
 // If an objection to a vote's result is upheld, the street (the subdistrict office) decides what follows. This file
@@ -29,7 +30,7 @@ var Ruling = procedure.Stage{
 	Binding: true,
 	Basis: procedure.Basis{
 		Text: "系统默认：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定",
-		Tag:  "D",
+		Tag:  rules.Default,
 	},
 	Seat:       street,
 	EscalateTo: procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},

@@ -8,6 +8,7 @@ import (
 	_ "embed"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -60,7 +61,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为系统默认的 5 个工作日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:       secretary,
 		Within:     procedure.Workdays(StudyPeriod),
@@ -87,7 +88,7 @@ var (
 			Asks:      []string{"body", "meeting_day", "meeting_time", "meeting_place"},
 			Writes:    []string{procedure.Application},
 		},
-		Basis:      procedure.Basis{Text: "系统默认：汇总居民的意见，确定文本，再发出会议通知", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：汇总居民的意见，确定文本，再发出会议通知", Tag: rules.Default},
 		Seat:       committee,
 		EscalateTo: street,
 		Undated:    "定稿时间视意见数量而定，无统一期限",
@@ -124,7 +125,7 @@ var (
 		},
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第二十七条、第二十九条、第三十条：居民会议过半数到会，或者受其授权的居民代表会议三分之二以上到会，到会的过半数同意",
-			Tag:  "T",
+			Tag:  rules.TextRead,
 		},
 		Seat:       committee,
 		EscalateTo: street,
@@ -149,7 +150,7 @@ var (
 		Segment:    "决定",
 		Does:       "核对会议人数，决定是否继续修订",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：会议未通过的，由居民委员会决定是否继续修订", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：会议未通过的，由居民委员会决定是否继续修订", Tag: rules.Default},
 		Seat:       committee,
 		EscalateTo: street,
 		Undated:    "是否继续修订由居民委员会决定，无统一期限",
@@ -179,7 +180,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为系统默认的 10 日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:       committee,
 		Within:     procedure.Days(ReportPeriod),
@@ -204,7 +205,7 @@ var (
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为系统默认的 10 个工作日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Seat:       street,
 		Within:     procedure.Workdays(FilingPeriod),
@@ -236,7 +237,7 @@ var (
 		Segment:    "公布",
 		Does:       "公布居民公约",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "系统默认：备案后 5 个工作日内公布", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：备案后 5 个工作日内公布", Tag: rules.Default},
 		Seat:       committee,
 		Within:     procedure.Workdays("publication"),
 		RemindDays: 2,
@@ -249,12 +250,12 @@ var (
 
 // The legal bases of the display periods.
 var (
-	Opinions = procedure.Basis{Text: "系统默认：草案公示 7 日征求意见", Tag: "D"}
+	Opinions = procedure.Basis{Text: "系统默认：草案公示 7 日征求意见", Tag: rules.Default}
 	Notice   = procedure.Basis{
 		Text: "城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；居民代表会议照此办理",
-		Tag:  "T",
+		Tag:  rules.TextRead,
 	}
-	Display = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: "T"}
+	Display = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: rules.TextRead}
 )
 
 // Procedure returns the procedure's definition for the catalogue, in version 1. ForFiling gives a case's own.

@@ -57,7 +57,7 @@ var (
 		Segment:     "候选人",
 		Does:        "审查补充提名人选的资格",
 		Undated:     "须在投票前办结",
-		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 		Seat:        street,
 		RecusalRule: communityRecuses,
 		Options: []procedure.Option{

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // This file says what happens when a clerk corrects a mistyped value in a running election: which steps are repeated,
@@ -16,7 +17,9 @@ const WrongCase = "请选择正确的社区重新发起。本办件尚未办结�
 
 // PlatformBasis returns the justification that is shown for a rule which this product sets, and no law. why is the
 // reason in Chinese.
-func PlatformBasis(why string) procedure.Basis { return legalBasis("系统默认："+why, "D") }
+func PlatformBasis(why string) procedure.Basis {
+	return legalBasis("系统默认："+why, rules.Default)
+}
 
 // corrections returns the rules for correcting a value of an election or a by-election. Only the steps up to the
 // choice of the election committee can run again. After them, the workflow deals with a correction by a further
@@ -80,19 +83,19 @@ func dayFinals() []procedure.Final {
 				Once:   hasBegunAfter(Roll.Name, SchemeStage, MoveDay.Name, NewDay.Name),
 			},
 			Why:     "投票已在公布的日期开始",
-			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 			Instead: wrongPollingDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: day, Once: arePeriodsAnnounced},
 			Why:     "各项期限已按该选举日公布，不得缩短",
-			Basis:   legalBasis(electing.LawCommittee+"第十七条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第十七条", rules.TextRead),
 			Instead: "请在办件中办理「" + MoveDay.Title + "」，系统将核对各项期限并公告",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: next, Once: hasBegunAfter(Arrange.Name, MoveNext.Name)},
 			Why:     "投票已在公布的日期开始",
-			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 			Instead: wrongPollingDay,
 		},
 		{
@@ -104,7 +107,7 @@ func dayFinals() []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: []string{"proxies"}, Once: addsLateProxy},
 			Why:     "公布委托投票名单的期限已过，本次更正属于增加委托",
-			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 			Instead: "请委托人本人投票；尚未到投票日的，也可以办理「" + MoveDay.Title + "」，推迟后重新公布名单",
 		},
 	}
@@ -164,7 +167,7 @@ func peopleFinals() []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
 			Why:     "资格审查结论已正式作出",
-			Basis:   legalBasis(electing.LawCommittee+"第十八条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 			Instead: "误判为不合格的，公布正式候选人前可以补充提名，再次审查；误判为合格的，请街道办理「" +
 				Disqualify.Title + "」；已备案的，请发起「认定选举无效」",
 		},
@@ -194,7 +197,7 @@ func peopleFinals() []procedure.Final {
 				},
 			},
 			Why:     "选举结果已备案",
-			Basis:   legalBasis(electing.LawCommittee+"第二十二条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第二十二条", rules.TextRead),
 			Instead: afterFiling,
 		},
 		{
@@ -205,7 +208,7 @@ func peopleFinals() []procedure.Final {
 				},
 			},
 			Why:     "已根据该名单就缺额再次投票",
-			Basis:   legalBasis(electing.LawCommittee+"第二十二条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第二十二条", rules.TextRead),
 			Instead: "请先在该人员当选的投票轮次中点击「更正计票单」，并在重新录入期间更正名单",
 		},
 	}

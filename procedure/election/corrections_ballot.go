@@ -8,6 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // BallotFinals returns the rules that refuse a correction of the form once a vote on paper has relied on the old
@@ -31,14 +32,14 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesPaper},
 			Why:     "选票和计票单已启用，其内容依据原定的方式、名额、人选和投票站",
-			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 			Instead: "遗漏投票站的，请在投票结束前办理「" + AddStation.Title + "」，投票站多余的，请办理「" + VoidBox.Title +
 				"」；名称或排序有出入的，照常计票。选举的方式、名额或人选有误的，公布结果后由街道发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesCount},
 			Why:     "计票结果已按原登记的人数、性别和近亲属关系计算",
-			Basis:   legalBasis(electing.LawCommittee+"第八条、第十九条", "T"),
+			Basis:   legalBasis(electing.LawCommittee+"第八条、第十九条", rules.TextRead),
 			Instead: "请监票人要求重新清点（结果已公布的，点击「更正计票单」），并在重新录入期间更正；选举已备案的，" +
 				electing.OwnCorrectionAdvice,
 		},

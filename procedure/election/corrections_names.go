@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
 
@@ -40,7 +41,7 @@ func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p proce
 		}) {
 			return procedure.Final{
 				Why:   was.numberedName() + "已完成资格审查，仅可更正姓名写法，不得移除或更换人员",
-				Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),
+				Basis: legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 				Instead: "该人员不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title +
 					"」；另有人选的，请办理「" + Renomination.Title + "」，经审查后方可列为候选人",
 			}.Refusal()
@@ -77,7 +78,7 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 			return procedure.Final{
 				Why: "投票已开始，仅可更正姓名写法，将" + was.numberedName() + "改为" + is.numberedName() +
 					"属于更换人员",
-				Basis: legalBasis(electing.LawCommittee+"第十八条、第十九条", "T"),
+				Basis: legalBasis(electing.LawCommittee+"第十八条、第十九条", rules.TextRead),
 				Instead: "得票误录入他人名下的，请监票人要求重新清点；结果已公布的，请点击「更正计票单」；已备案的，请发起「选举结果申诉」；" +
 					"选票上的人选有误的，公布结果后由街道发起「认定选举无效」",
 			}.Refusal()

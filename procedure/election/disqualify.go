@@ -25,7 +25,7 @@ var Disqualify = procedure.Stage{
 	RecusalRule: communityRecuses,
 	Basis: procedure.Basis{
 		Text: "系统默认：审查后发现不具备资格的，由街道取消资格并公布",
-		Tag:  string(rules.Default),
+		Tag:  rules.Default,
 	},
 	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"checks"}, Anew: true},
 	Optional: true,

@@ -54,7 +54,9 @@ func singleSubmitOption(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
 }
 
-func legalBasis(article, tag string) procedure.Basis { return procedure.Basis{Text: article, Tag: tag} }
+func legalBasis(article string, tag rules.Confidence) procedure.Basis {
+	return procedure.Basis{Text: article, Tag: tag}
+}
 
 // The stages, in the order in which people go through them.
 var (
@@ -64,7 +66,7 @@ var (
 		Segment:    "筹备",
 		Does:       "公布居民会议的时间和议题",
 		Undated:    undatedPlanned,
-		Basis:      legalBasis(electing.LawCommittee+"第二十六条", "T"),
+		Basis:      legalBasis(electing.LawCommittee+"第二十六条", rules.TextRead),
 		Seat:       Outgoing,
 		EscalateTo: street,
 		Options: []procedure.Option{{
@@ -80,7 +82,7 @@ var (
 		Segment:     "筹备",
 		Does:        "公布居民委员会主任的离任审计结果",
 		Undated:     undatedPlanned,
-		Basis:       legalBasis(electing.LawCommittee+"第三十八条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第三十八条", rules.TextRead),
 		Seat:        street,
 		RecusalRule: communityRecuses,
 		Options: []procedure.Option{
@@ -99,7 +101,7 @@ var (
 		Segment:    "筹备",
 		Does:       "推选居民选举委员会，登记并公布名单",
 		Undated:    undatedPlanned,
-		Basis:      legalBasis(electing.LawCommittee+"第十五条", "T"),
+		Basis:      legalBasis(electing.LawCommittee+"第十五条", rules.TextRead),
 		Seat:       Outgoing,
 		EscalateTo: street,
 		Editing: procedure.Editing{
@@ -114,7 +116,7 @@ var (
 		Segment:    "筹备",
 		Does:       "提请居民（代表）会议通过选举办法，并登记选举方式和名额",
 		Undated:    undatedPlanned,
-		Basis:      legalBasis(electing.LawCommittee+"第十四条", "T"),
+		Basis:      legalBasis(electing.LawCommittee+"第十四条", rules.TextRead),
 		Seat:       organisers,
 		EscalateTo: street,
 		Editing: procedure.Editing{
@@ -131,7 +133,7 @@ var (
 		Does:        "核定并公布选民名单",
 		Undated:     undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(electing.LawCommittee+"第十六条、第十七条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第十六条、第十七条", rules.TextRead),
 		Seat:        organisers,
 		EscalateTo:  street,
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"voters", "representatives", "women"}},
@@ -144,7 +146,7 @@ var (
 		Does:        "答复对选民名单的申诉，公布更正",
 		Undated:     undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(electing.LawCommittee+"第十七条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第十七条", rules.TextRead),
 		Seat:        organisers,
 		EscalateTo:  street,
 		Options: []procedure.Option{
@@ -173,7 +175,7 @@ var (
 		Undated:        undatedPlanned,
 		RecusalRule:    candidatesRecuse,
 		OptionalDuring: WaitNominations,
-		Basis:          legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Basis:          legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 		Seat:           organisers,
 		EscalateTo:     street,
 		Editing: procedure.Editing{
@@ -190,7 +192,7 @@ var (
 		Does:        "审查被提名人的资格，合格的随即公布",
 		Undated:     undatedPlanned,
 		RecusalRule: communityRecuses,
-		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 		Seat:        street,
 		Options: []procedure.Option{
 			{
@@ -268,7 +270,7 @@ var (
 		Undated:        undatedPlanned,
 		RecusalRule:    candidatesRecuse,
 		OptionalDuring: WaitProxies,
-		Basis:          legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Basis:          legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 		Seat:           organisers,
 		EscalateTo:     street,
 		Editing:        procedure.Editing{EditsForm: true, Asks: []string{"proxies"}},
@@ -283,7 +285,7 @@ var (
 		Does:        "组织候选人与居民见面，回答居民的问题",
 		Undated:     undatedPlanned,
 		RecusalRule: candidatesRecuse,
-		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 		Seat:        organisers,
 		EscalateTo:  street,
 		Options: []procedure.Option{{
@@ -304,7 +306,7 @@ var (
 		RecusalRule:        candidatesRecuse,
 		EndsWhenReady:      true,
 		EndsOnlyIfPrompted: true,
-		Basis:              legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Basis:              legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 		Seat:               organisers,
 		EscalateTo:         street,
 		Options: []procedure.Option{
@@ -325,7 +327,7 @@ var (
 		Undated:     undatedOnPollingDay,
 		RecusalRule: procedure.RecusalRule{Excludes: candidatesRecuse.Excludes, Confirms: []string{Count.Name}},
 		Reviews:     []string{},
-		Basis:       legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 		Seat:        witness,
 		EscalateTo:  street,
 		Options: []procedure.Option{
@@ -365,7 +367,7 @@ var (
 		NoEarlierDay: true,
 		Editing:      procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 		RecusalRule:  candidatesRecuse,
-		Basis:        legalBasis(electing.LawCommittee+"第十九条", "T"),
+		Basis:        legalBasis(electing.LawCommittee+"第十九条", rules.TextRead),
 		Seat:         street,
 		Options:      singleSubmitOption("公布新的选举日"),
 	}
@@ -416,7 +418,7 @@ var (
 		Does:        "登记当选无效的人员名单",
 		Undated:     "法律要求及时办理",
 		RecusalRule: communityRecuses,
-		Basis:       legalBasis(electing.LawCommittee+"第二十二条", "T"),
+		Basis:       legalBasis(electing.LawCommittee+"第二十二条", rules.TextRead),
 		Seat:        street,
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"barred"}, Irrevocable: true},
 		Options: []procedure.Option{
@@ -450,7 +452,7 @@ var (
 		EndsWhenReady: true,
 		NoEarlierDay:  true,
 		Reviews:       []string{},
-		Basis:         legalBasis("系统默认：新一届居民委员会的事务由当选的主任办理", "D"),
+		Basis:         legalBasis("系统默认：新一届居民委员会的事务由当选的主任办理", rules.Default),
 		Seat:          street,
 		Options: []procedure.Option{
 			{
@@ -477,7 +479,7 @@ var (
 		Segment:    "交接",
 		Does:       "在选举委员会主持、街道监督下移交工作，各方在清单上签字",
 		Undated:    undatedPlanned,
-		Basis:      legalBasis(electing.LawCommittee+"第二十五条", "T"),
+		Basis:      legalBasis(electing.LawCommittee+"第二十五条", rules.TextRead),
 		Seat:       Outgoing,
 		EscalateTo: street,
 		Options:    singleSubmitOption("已移交，各方已在清单上签字"),

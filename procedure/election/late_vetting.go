@@ -37,7 +37,7 @@ func lateVettingOptions() []procedure.Option {
 
 // isWaivable reports whether the street's head may waive the limit of a milestone of a running election.
 func (d Draft) isWaivable(s Milestone) bool {
-	return d.Running && s.Key == Nominees.Name && s.Basis.Tag == string(rules.Default)
+	return d.Running && s.Key == Nominees.Name && s.Basis.Tag == rules.Default
 }
 
 // isWaived reports whether the street's head has waived the limit of a milestone.

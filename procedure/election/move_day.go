@@ -45,7 +45,7 @@ var MoveDay = procedure.Stage{
 	Undated: "需变更时，在投票日前办理",
 	Basis: procedure.Basis{
 		Text: "系统默认：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）",
-		Tag:  string(rules.Default),
+		Tag:  rules.Default,
 	},
 	Seat:        street,
 	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},

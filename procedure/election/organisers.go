@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // The organisers are the members of the election committee (选举委员会), which runs the election. A member who is
@@ -20,7 +21,7 @@ var ChangeOrganisers = procedure.Stage{
 	Segment:     "筹备",
 	Does:        "从名单中删除不再任职的人员，添加补推人员",
 	Undated:     "出现缺额时办理",
-	Basis:       legalBasis(electing.LawCommittee+"第十五条", "T"),
+	Basis:       legalBasis(electing.LawCommittee+"第十五条", rules.TextRead),
 	Seat:        organisers,
 	EscalateTo:  street,
 	RecusalRule: candidatesRecuse,

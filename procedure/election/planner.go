@@ -87,7 +87,7 @@ func (k *planner) planBackward(i int) {
 // milestone's Counted and Basis.
 func (k *planner) countBack(i int) calendar.Date {
 	r, s := k.rows[i], &k.milestones[i]
-	s.Basis = procedure.Basis{Text: r.basis, Tag: "T"}
+	s.Basis = procedure.Basis{Text: r.basis, Tag: rules.TextRead}
 	if r.plan == "" {
 		s.Counted = k.limitOrigin(r)
 		if r.limit != "" {

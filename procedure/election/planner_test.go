@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // record is that of an election that was filed on 23 September. done are pairs of a stage and the day on
@@ -72,11 +73,11 @@ func TestWhatPassesByItselfIsNotLate(t *testing.T) {
 func TestOnlyThePlatformsLimitForTheNomineesCanBeWaived(t *testing.T) {
 	t.Parallel()
 	waived := Draft{Running: true, VetsLate: true}
-	milestone := func(key, tag string) (s Milestone) {
+	milestone := func(key string, tag rules.Confidence) (s Milestone) {
 		s.Key, s.Basis.Tag = key, tag
 		return s
 	}
-	require.True(t, waived.isWaived(milestone(Nominees.Name, "D")))
-	require.False(t, waived.isWaived(milestone(Nominees.Name, "T")))
-	require.False(t, waived.isWaived(milestone(Final.Name, "D")))
+	require.True(t, waived.isWaived(milestone(Nominees.Name, rules.Default)))
+	require.False(t, waived.isWaived(milestone(Nominees.Name, rules.TextRead)))
+	require.False(t, waived.isWaived(milestone(Final.Name, rules.Default)))
 }

@@ -39,7 +39,7 @@ var CorrectRoll = procedure.Stage{
 	Undated: "需更正时，在投票日前办理",
 	Basis: procedure.Basis{
 		Text: "系统默认：选民名单公布后至投票日前，经核实有误的，可以更正并公布",
-		Tag:  string(rules.Default),
+		Tag:  rules.Default,
 	},
 	Seat:        organisers,
 	EscalateTo:  street,

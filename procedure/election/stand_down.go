@@ -27,7 +27,7 @@ var StandDown = procedure.Stage{
 	Basis: procedure.Basis{
 		Text: "系统默认：候选人书面退出的，由得票次多者递补，人数不足的补充提名；候选人仍须多于应选名额（" +
 			electing.LawCommittee + "第十八条）",
-		Tag: string(rules.Default),
+		Tag: rules.Default,
 	},
 	Seat:       organisers,
 	EscalateTo: street,

@@ -47,7 +47,7 @@ var WriteInVetting = asVettingStage(procedure.Stage{
 	Segment:     "交接",
 	Does:        "审查候选人以外的当选人（另选人）的资格",
 	Undated:     "须在备案前办结",
-	Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
+	Basis:       legalBasis(electing.LawCommittee+"第十八条", rules.TextRead),
 	Seat:        street,
 	RecusalRule: communityRecuses,
 	Editing:     procedure.Editing{Irrevocable: true},

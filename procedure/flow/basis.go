@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Stages and periods cite a basis, which is the law or rule that they rest on. The author of a definition may leave
@@ -17,7 +18,7 @@ func (d *Definition) withDefaultBases() *Definition {
 	}
 	out := d.clone()
 	for _, b := range out.omittedBases() {
-		*b = procedure.Basis{Text: "本区设定", Tag: "D"}
+		*b = procedure.Basis{Text: "本区设定", Tag: rules.Default}
 	}
 	return out
 }

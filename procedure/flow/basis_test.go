@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 func TestABasisIsOptionalUnlessTheLawFixesThePeriod(t *testing.T) {
@@ -17,7 +18,7 @@ func TestABasisIsOptionalUnlessTheLawFixesThePeriod(t *testing.T) {
 	d.insert("done", Line{Name: "shown", Show: &Notice{Title: "公示", Text: "正文", For: new(week)}})
 	d.insert("done", Line{
 		Name: "pause",
-		Wait: &Wait{Title: "等候", For: new(week), Basis: procedure.Basis{Text: " ", Tag: "T"}},
+		Wait: &Wait{Title: "等候", For: new(week), Basis: procedure.Basis{Text: " ", Tag: rules.TextRead}},
 	})
 	require.Empty(t, Check(d).Flaws)
 	require.Equal(t, own, d.Expand().Stage("review").Basis)

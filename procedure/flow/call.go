@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // This file handles the `call` step of a definition, which sends form data to an external system. If delivery keeps
@@ -49,7 +50,7 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 		Title:      "未送达" + c.Connection,
 		Does:       "处理未送达「" + c.Connection + "」的内容",
 		Segment:    d.segmentNear(line),
-		Basis:      procedure.Basis{Text: "系统默认：未送达的内容由系统持续重发，送达后自动流转", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：未送达的内容由系统持续重发，送达后自动流转", Tag: rules.Default},
 		Seat:       d.Seat(c.Who),
 		EscalateTo: d.Seat(d.Above),
 		Undated:    "送达后自动结束",

@@ -172,7 +172,7 @@ func (c *checker) checkLength(text, what string, most int) {
 // checkBasis adds a flaw unless a legal basis has a text and a known source tag.
 func (c *checker) checkBasis(b procedure.Basis) {
 	c.requireText(b.Text, "依据", 300)
-	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, b.Tag) {
+	if !b.HasKnownTag() {
 		c.addFlaw("basis.tag", "请注明依据的核实程度")
 	}
 }

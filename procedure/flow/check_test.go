@@ -37,7 +37,7 @@ func ask(name string) Line {
 	}
 }
 
-var own = procedure.Basis{Text: "本区设定", Tag: "D"}
+var own = procedure.Basis{Text: "本区设定", Tag: rules.Default}
 
 // Every mistake is planted in 我要报事, which has none, and is found where it is.
 func TestPlantedMistakes(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // A correction (更正) fixes a value that was entered by mistake (a "slip"), possibly after the case has acted on it. A
@@ -46,7 +47,7 @@ func finalConsent(checkbox string) procedure.Final {
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: []string{checkbox}, Once: isTicked},
 		Why:     "当事人当时未表示同意",
-		Basis:   procedure.Basis{Text: "系统默认：同意只能由本人作出", Tag: "D"},
+		Basis:   procedure.Basis{Text: "系统默认：同意只能由本人作出", Tag: rules.Default},
 		Instead: "如需相关信息，请由有权查看的岗位联系当事人提供",
 	}
 }

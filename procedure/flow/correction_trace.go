@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // This file works out which steps (lines) of a case are affected by correcting a wrong value (a "slip"). The path that
@@ -217,7 +218,7 @@ func (tr *tracer) refuse(why, rule, instead string) {
 	if tr.refusal == nil {
 		tr.refusal = procedure.Final{
 			Why:     why,
-			Basis:   procedure.Basis{Text: "系统默认：" + rule, Tag: "D"},
+			Basis:   procedure.Basis{Text: "系统默认：" + rule, Tag: rules.Default},
 			Instead: instead,
 		}.Refusal()
 	}

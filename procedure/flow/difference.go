@@ -84,7 +84,9 @@ func (all *statements) add(key, what string, parts ...string) {
 	*all = append(*all, statement{key: key, what: what, says: says})
 }
 
-func describeBasis(b procedure.Basis) string { return textIf(b.Text != "", b.Text+"〔"+b.Tag+"〕") }
+func describeBasis(b procedure.Basis) string {
+	return textIf(b.Text != "", b.Text+"〔"+string(b.Tag)+"〕")
+}
 
 // listStatements describes every setting of the definition in Chinese, each under a key by which Differences
 // compares versions.

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // A definition can use shorthands, which are single settings for common patterns such as asking the applicant for
@@ -27,9 +28,9 @@ const (
 // describePeriodSource returns the basis of the periods of a shorthand. given are those that the definition has set.
 func describePeriodSource(given []Period) procedure.Basis {
 	if len(given) == 0 {
-		return procedure.Basis{Text: "默认的期限，可以在事项里调整", Tag: "D"}
+		return procedure.Basis{Text: "默认的期限，可以在事项里调整", Tag: rules.Default}
 	}
-	return procedure.Basis{Text: "本事项设定的期限", Tag: "D"}
+	return procedure.Basis{Text: "本事项设定的期限", Tag: rules.Default}
 }
 
 // Expand returns the definition that is checked and run: a copy of d with lines in the place of its shorthands, and

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // An `open` step (line) of a definition files another case, called a linked or child case, and waits for its result.
@@ -29,7 +30,7 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 		Name:       line + procedure.ChildFailedSuffix,
 		Title:      o.Name() + "未完成",
 		Does:       "决定是否重新发起" + o.Name(),
-		Basis:      procedure.Basis{Text: "系统默认：子办件未发起或中途结束的，既不视为通过，也不视为未通过", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：子办件未发起或中途结束的，既不视为通过，也不视为未通过", Tag: rules.Default},
 		EscalateTo: d.Seat(d.Above),
 		Undated:    "原因消除后可随时办理",
 		Binding:    true,

@@ -34,7 +34,7 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 		Title:      "发起" + o.Name(),
 		Does:       "发起" + o.Name(),
 		Segment:    o.Name(),
-		Basis:      procedure.Basis{Text: "本区设定", Tag: "D"},
+		Basis:      procedure.Basis{Text: "本区设定", Tag: rules.Default},
 		EscalateTo: d.Seat(d.Above),
 		Binding:    true,
 		RemindDays: 2,

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // corrections returns the rules for correcting a mistyped value in a Party election. The whole election is one
@@ -48,13 +49,13 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: []string{"community"}},
 				Why:     "本办件已登记在该社区名下",
-				Basis:   newBasis("系统默认：每个换届办件仅对应一个党组织", "D"),
+				Basis:   newBasis("系统默认：每个换届办件仅对应一个党组织", rules.Default),
 				Instead: "请选择正确的社区重新发起。本办件尚未办结的，请撤销；无法撤销的，请联系运行监控人员终止",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OncePassed(Assembly.Name)},
 				Why:     "党员大会已完成选举",
-				Basis:   newBasis(law+"：候选人的资格在选举前审查", "X"),
+				Basis:   newBasis(law+"：候选人的资格在选举前审查", rules.ExcerptRead),
 				Instead: "请街道党工委向遗漏的部门查询。发现人选不合格且尚未批准的，办理「当选人变动」；已批准的，由街道党工委线下处理",
 			},
 			{
@@ -63,7 +64,7 @@ func corrections() procedure.CorrectionRules {
 					Once:   isLeaverUnknownToVoters,
 				},
 				Why:     "党员大会已按公布的候选人选举",
-				Basis:   newBasis(law+"：候选人的资格在选举前审查", "X"),
+				Basis:   newBasis(law+"：候选人的资格在选举前审查", rules.ExcerptRead),
 				Instead: "当选人不应当选的，请在批准前办理「当选人变动」",
 			},
 		},

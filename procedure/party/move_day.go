@@ -1,6 +1,9 @@
 package party
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
 
 // NoticeMoved is the code of the notice of another day for the members' meeting.
 const NoticeMoved = "moved"
@@ -13,7 +16,7 @@ var MoveDay = procedure.Stage{
 	Segment:     "选举",
 	Does:        "写明理由，另定党员大会的日期",
 	Undated:     "会议召开前需改期时办理",
-	Basis:       newBasis("系统默认：党员大会改期由街道党工委同意", "D"),
+	Basis:       newBasis("系统默认：党员大会改期由街道党工委同意", rules.Default),
 	Seat:        partyOffice,
 	Fallback:    street.Role,
 	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},

@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -61,7 +62,9 @@ const Candidate procedure.PartyKind = "candidate"
 // interested bars the candidates and the electing community from the stages that judge the election.
 var interested = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
-func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
+func newBasis(text string, tag rules.Confidence) procedure.Basis {
+	return procedure.Basis{Text: text, Tag: tag}
+}
 
 func submitOnlyOptions(label string) []procedure.Option {
 	return []procedure.Option{{Answer: procedure.Submit, Label: label, Effect: procedure.Forward}}
@@ -89,7 +92,7 @@ var (
 		Seat:       secretary,
 		Does:       "核对党组织名称、届次、名额和大会日期，请示换届；已推荐出人选的，一并填写",
 		EscalateTo: street,
-		Basis:      newBasis(law+"：换届选举先报上级党组织同意", "X"),
+		Basis:      newBasis(law+"：换届选举先报上级党组织同意", rules.ExcerptRead),
 		Undated:    "无统一期限，请为批复、推荐和联审留足时间",
 		Editing: procedure.Editing{
 			EditsForm:    true,
@@ -109,7 +112,7 @@ var (
 		Seat:       partyOffice,
 		Fallback:   street.Role,
 		EscalateTo: district,
-		Basis:      newBasis(law+"：换届选举先报上级党组织同意；期限为系统默认", "D"),
+		Basis:      newBasis(law+"：换届选举先报上级党组织同意；期限为系统默认", rules.Default),
 		Within:     procedure.Workdays("reply"),
 		RemindDays: 3,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"departments"}},
@@ -141,7 +144,7 @@ var (
 		Does:       "组织党员推荐和群众推荐，提出人选",
 		Seat:       secretary,
 		EscalateTo: street,
-		Basis:      newBasis("各地普遍做法：两推一选；期限为系统默认", "D"),
+		Basis:      newBasis("各地普遍做法：两推一选；期限为系统默认", rules.Default),
 		Within:     procedure.Days("recommend"),
 		RemindDays: 3,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField, "contact"}},
@@ -155,7 +158,7 @@ var (
 		Seat:        members,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis("系统默认：各部门同时审查，任一部门不同意即更换人选", "D"),
+		Basis:       newBasis("系统默认：各部门同时审查，任一部门不同意即更换人选", rules.Default),
 		Within:      procedure.Workdays("vetting"),
 		RemindDays:  3,
 		Options: []procedure.Option{
@@ -179,7 +182,7 @@ var (
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis(law+"：候选人预备人选报上级党组织批准；期限为系统默认", "D"),
+		Basis:       newBasis(law+"：候选人预备人选报上级党组织批准；期限为系统默认", rules.Default),
 		Within:      procedure.Workdays("approve"),
 		RemindDays:  2,
 		Options: []procedure.Option{
@@ -201,7 +204,7 @@ var (
 		Seat:             secretary,
 		EscalateTo:       street,
 		AwaitsCorrection: true,
-		Basis:            newBasis(law+"：应到会人数的五分之四以上到会，无记名投票，差额选举", "X"),
+		Basis:            newBasis(law+"：应到会人数的五分之四以上到会，无记名投票，差额选举", rules.ExcerptRead),
 		Undated:          "公示期满后召开，日期由党组织确定",
 		PlannedIn:        []string{"day"},
 		Editing: procedure.Editing{
@@ -237,7 +240,7 @@ var (
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis(law+"的相关引文不一致：过半数的计算基数为应到会人数还是实到会人数，由上级党组织认定", "D"),
+		Basis:       newBasis(law+"的相关引文不一致：过半数的计算基数为应到会人数还是实到会人数，由上级党组织认定", rules.Default),
 		Undated:     "须核对条例正式文本后认定",
 		Options: []procedure.Option{
 			{
@@ -266,7 +269,7 @@ var (
 		Does:       "组织党员对得票相同者再次投票，登记结果",
 		Seat:       secretary,
 		EscalateTo: street,
-		Basis:      newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"),
+		Basis:      newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", rules.ExcerptRead),
 		Undated:    "认定后尽快召开，日期由党组织确定",
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -288,7 +291,7 @@ var (
 		Does:       "召开新委员会第一次会议，选举书记、副书记，报告结果",
 		Seat:       secretary,
 		EscalateTo: street,
-		Basis:      newBasis(law+"：书记、副书记由委员会等额选举；期限为系统默认", "D"),
+		Basis:      newBasis(law+"：书记、副书记由委员会等额选举；期限为系统默认", rules.Default),
 		Within:     procedure.Workdays("report"),
 		RemindDays: 1,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"secretary", "deputies"}},
@@ -309,7 +312,7 @@ var (
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为系统默认", "D"),
+		Basis:       newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为系统默认", rules.Default),
 		Within:      procedure.Workdays("approval"),
 		RemindDays:  3,
 		Options: []procedure.Option{
@@ -336,7 +339,7 @@ func newMergedStage() procedure.Stage {
 }
 
 // Display is the basis for displaying the names before the meeting.
-var Display = newBasis("系统默认：候选人预备人选公示 5 个工作日", "D")
+var Display = newBasis("系统默认：候选人预备人选公示 5 个工作日", rules.Default)
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure { return declaration }

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
 
@@ -28,7 +29,7 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 		Seat:         partyOffice,
 		Fallback:     street.Role,
 		EscalateTo:   district,
-		Basis:        newBasis("系统默认：计票结果由两人分别录入", "D"),
+		Basis:        newBasis("系统默认：计票结果由两人分别录入", rules.Default),
 		Undated:      "收到计票结果后尽快办理",
 		NoEarlierDay: true,
 		RecusalRule: procedure.RecusalRule{

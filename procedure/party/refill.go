@@ -19,7 +19,7 @@ var Refill = procedure.Stage{
 	Does:       "再次召开会议，就缺额进行投票，或经半数以上到会党员同意减少名额",
 	Seat:       secretary,
 	EscalateTo: street,
-	Basis:      newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", "X"),
+	Basis:      newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", rules.ExcerptRead),
 	Undated:    "认定后尽快召开，日期由党组织确定",
 	Editing: procedure.Editing{
 		EditsForm: true,

@@ -3,6 +3,7 @@ package party
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // A case keeps the version of the steps under which it was filed. This file lists how the earlier version of a Party
@@ -55,7 +56,7 @@ var Handover = procedure.Stage{
 	Does:       "新老班子交接，归档",
 	Seat:       secretary,
 	EscalateTo: street,
-	Basis:      newBasis("系统默认：批准后 10 日内交接", "D"),
+	Basis:      newBasis("系统默认：批准后 10 日内交接", rules.Default),
 	Within:     procedure.Days("handover"),
 	RemindDays: 3,
 	Options:    submitOnlyOptions("已交接，清单随附"),

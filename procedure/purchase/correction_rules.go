@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // This file says what happens when a clerk corrects a mistyped value in a running purchase: which steps are repeated,
@@ -44,7 +45,7 @@ var (
 // Correcting a wrongly copied score sheet is not a new evaluation in the legal sense (重新评审). Sealed offers, final
 // prices and marks that were given online stay as they are, because the stage's own checks run again.
 func (i intake) correctionRules() procedure.CorrectionRules {
-	rules := procedure.CorrectionRules{
+	all := procedure.CorrectionRules{
 		Clerical: []string{"contact", "finance", "place", "meeting", "awardee", "contract_no"},
 		Names: []string{
 			"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
@@ -106,8 +107,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Instead:    "合同尚未签订的，可在「确定供应商」时改由下一名成交，或撤销后重新采购；已签订的，请向财政部门报告",
 	}
 	for _, change := range resultChanges() {
-		rules.Consequences = append(
-			rules.Consequences,
+		all.Consequences = append(
+			all.Consequences,
 			procedure.Consequence{
 				Trigger:  change,
 				Rework:   &procedure.Rework{Stages: []string{Award.Name}},
@@ -119,14 +120,14 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Why:       "通知书已发出，更正会改变采购结果",
 			},
 		)
-		rules.Finals = append(rules.Finals, procedure.Final{
+		all.Finals = append(all.Finals, procedure.Final{
 			Trigger: onlyWhen(change, isSigned),
 			Why:     "合同已签订，该更正将改变采购结果",
-			Basis:   newBasis(lawBuy+"第四十六条、第五十条", "T"),
+			Basis:   newBasis(lawBuy+"第四十六条、第五十条", rules.TextRead),
 			Instead: "请书面报告财政部门。合同无法继续履行的，请在合同页面点击「解除合同」，再另行采购；供应商在法定期限内可以质疑、投诉",
 		})
 	}
-	return rules
+	return all
 }
 
 // findWarnings returns the warnings about a correction that depend on the case's children and on its closing day.
@@ -174,7 +175,7 @@ func resultChanges() []procedure.Trigger {
 
 // termFinals returns the rules that refuse a correction of the terms which an invitation has published.
 func termFinals() []procedure.Final {
-	basis := newBasis(lawDetail+"第三十一条：采购文件发出后，通过澄清、修改的方式变更", "T")
+	basis := newBasis(lawDetail+"第三十一条：采购文件发出后，通过澄清、修改的方式变更", rules.TextRead)
 	const why = "采购公告已发布，供应商已据此准备响应文件"
 	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
 	const start = "请撤销本次采购，按正确的内容重新发起"
@@ -190,7 +191,7 @@ func termFinals() []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: renewed, Once: onceForm(Form.IsRenewal)},
 			Why:     "续签沿用原采购的内容",
-			Basis:   newBasis(lawRenewal, "T"),
+			Basis:   newBasis(lawRenewal, rules.TextRead),
 			Instead: "需变更内容的，请停止续签并另行采购",
 		},
 		{
@@ -247,7 +248,7 @@ func termFinals() []procedure.Final {
 				Once: areLotsOpened,
 			},
 			Why:     "各采购包已另立办件",
-			Basis:   newBasis("系统默认：各采购包使用独立的申请表", "D"),
+			Basis:   newBasis("系统默认：各采购包使用独立的申请表", rules.Default),
 			Instead: "请在各采购包的办件中更正；联系人和开标地点也可在「澄清和修改」中统一修改",
 		},
 	}
@@ -262,7 +263,7 @@ func recordFinals() []procedure.Final {
 		return procedure.Final{
 			Trigger: procedure.Trigger{Fields: fields, Once: isEnded},
 			Why:     "该次采购已终止",
-			Basis:   newBasis(lawBuy+"第三十七条：废标后重新组织采购", "T"),
+			Basis:   newBasis(lawBuy+"第三十七条：废标后重新组织采购", rules.TextRead),
 			Instead: "请重新采购，供应商可以再次参加",
 		}
 	}
@@ -272,7 +273,7 @@ func recordFinals() []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: []string{"final_day", "final_at"}},
 			Why:     "该时间已通知供应商",
-			Basis:   newBasis("系统默认：报价按通知的时间开启", "D"),
+			Basis:   newBasis("系统默认：报价按通知的时间开启", rules.Default),
 			Instead: "送交评审报告前，重新办理「" + FinalCall.Title + "」即可修改时间；送交后以实际通知的时间为准",
 		},
 		{

@@ -106,7 +106,7 @@ func (f Form) buildSchedule(
 			Key:   fmt.Sprintf("part-%d", i+1),
 			Title: fmt.Sprintf("第 %d 期服务期满", i+1),
 			Day:   part.Day,
-			Basis: newBasis("合同约定", "D"),
+			Basis: newBasis("合同约定", rules.Default),
 		})
 	}
 

@@ -36,7 +36,7 @@ var Retry = procedure.Stage{
 	Does:       "将公告同步至尚未收到公告的采购包",
 	Seat:       buyer,
 	EscalateTo: head,
-	Basis:      newBasis("系统默认：采购公告和更正公告对各采购包均有效", "D"),
+	Basis:      newBasis("系统默认：采购公告和更正公告对各采购包均有效", rules.Default),
 	Undated:    "为免影响供应商响应，请尽快办理",
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "重试", Said: "重试", Effect: procedure.Forward},

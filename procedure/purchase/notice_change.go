@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // ContractChange is the optional step that publishes changes of a signed contract, such as a supplementary contract
@@ -18,7 +19,7 @@ var ContractChange = procedure.Stage{
 	Does:       "公告补充合同或合同变更",
 	Seat:       buyer,
 	EscalateTo: head,
-	Basis:      newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"),
+	Basis:      newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", rules.ExcerptRead),
 	Within:     procedure.Workdays("contract_notice"),
 	RemindDays: 1,
 	Editing:    procedure.Editing{EditsForm: true, Recomputes: true},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // This file declares the procedure of a purchase. A stage is one step of it, and says who acts, on which legal basis
@@ -52,7 +53,9 @@ const (
 	lawSmall   = "政府采购促进中小企业发展管理办法（财库〔2020〕46号）"
 )
 
-func newBasis(text, tag string) procedure.Basis { return procedure.Basis{Text: text, Tag: tag} }
+func newBasis(text string, tag rules.Confidence) procedure.Basis {
+	return procedure.Basis{Text: text, Tag: tag}
+}
 
 // submitOptions returns Submit as a stage's only answer. label is the button's text, and said the text that
 // the record shows.
@@ -108,7 +111,7 @@ var (
 		Does:       "说明居民对本项服务的需求",
 		Seat:       communityDirectors,
 		Sign:       procedure.Collect,
-		Basis:      newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为系统默认的 7 日", "D"),
+		Basis:      newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为系统默认的 7 日", rules.Default),
 		Within:     procedure.Days("opinions"),
 		RemindDays: 2,
 		EscalateTo: buyer,
@@ -153,7 +156,7 @@ var (
 		EscalateTo:   head,
 		NoEarlierDay: true,
 		Basis: newBasis(lawNeed+"第十条、第十一条：面向公众的服务须开展需求调查；期限为系统默认的 20 个工作日",
-			"D"),
+			rules.Default),
 		Within:     procedure.Workdays("needing"),
 		RemindDays: 3,
 		Editing:    procedure.Editing{EditsForm: true, Asks: needFields, Writes: planFields},
@@ -184,7 +187,7 @@ var (
 		Basis: newBasis(
 			lawBuy+"第三十三条、"+lawDetail+
 				"第二十九条：按批准的预算编制实施计划并备案；期限为系统默认的 10 个工作日",
-			"D",
+			rules.Default,
 		),
 		Within:     procedure.Workdays("planning"),
 		RemindDays: 3,
@@ -217,7 +220,7 @@ var (
 		Seat:       counsel,
 		EscalateTo: head,
 		Basis: newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为系统默认的 5 个工作日",
-			"D"),
+			rules.Default),
 		Within:     procedure.Workdays("counsel"),
 		RemindDays: 2,
 		Reviews:    counselledFields,
@@ -243,7 +246,7 @@ var (
 		Does:       "审查需求和评审办法：一般性审查针对内容完整性和程序合规性，重点审查针对非歧视性、竞争性、政策落实和履约风险",
 		Basis: newBasis(
 			lawNeed+"第二十九条至第三十一条：面向公众的服务须开展一般性审查和重点审查；期限为系统默认的 5 个工作日",
-			"D",
+			rules.Default,
 		),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,

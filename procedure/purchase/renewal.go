@@ -31,7 +31,7 @@ var (
 		Does:       "考核本年度的服务，决定是否续签",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("系统默认：公告载明可以续签的，考核合格、预算落实后一年一签；期限为 10 个工作日", "D"),
+		Basis:      newBasis("系统默认：公告载明可以续签的，考核合格、预算落实后一年一签；期限为 10 个工作日", rules.Default),
 		Within:     procedure.Workdays("acceptance"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -61,7 +61,7 @@ var (
 		Does:       "核对下一年度的服务期限，填写预算",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 5 个工作日", "D"),
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 5 个工作日", rules.Default),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,
 		Editing:    procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
@@ -89,7 +89,7 @@ var (
 		Segment:    "审查",
 		Does:       "核对下一年度的预算",
 		Seat:       finance,
-		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 10 个工作日", "D"),
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 10 个工作日", rules.Default),
 		Within:     Funding.Within,
 		RemindDays: 3,
 		EscalateTo: Funding.EscalateTo,
@@ -116,7 +116,7 @@ var (
 
 // RenewalSignature edits the stage Signature for a renewal: it has no deadline, and declining to sign ends the case.
 func RenewalSignature(s procedure.Stage) procedure.Stage {
-	s.Basis = newBasis("系统默认：在下一年度的服务开始前签订", "D")
+	s.Basis = newBasis("系统默认：在下一年度的服务开始前签订", rules.Default)
 	s.Within = nil
 	s.Clock = ""
 
@@ -388,7 +388,7 @@ func (f Form) renewalPlan(cal *calendar.Calendar, done map[string]calendar.Date)
 		Findings: []procedure.Finding{},
 		Steps: []procedure.DayStep{
 			{Key: Signed, Stage: Signed, Title: "签订续签合同", Day: signing, Basis: RenewalSignature(Signature).Basis},
-			{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", "D")},
+			{Key: WaitBegin, Title: "服务开始", Day: f.From, Basis: newBasis("合同约定", rules.Default)},
 		},
 	}
 }

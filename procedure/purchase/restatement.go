@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // Acceptances and payments are entered in the contract ledger, a register outside the case. If an entry there is
@@ -42,7 +43,7 @@ func NewRestatementStage(segment string, asks []string, after string, during ...
 		Does:       "将合同台账中冲销、重新登记的验收和支付记入办件",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("系统默认：办件和公告须与合同台账一致", "D"),
+		Basis:      newBasis("系统默认：办件和公告须与合同台账一致", rules.Default),
 		Undated:    "在合同台账冲销后办理，完成后方可归档",
 		Editing:    procedure.Editing{EditsForm: true, Asks: asks, Anew: true},
 		Optional:   true,

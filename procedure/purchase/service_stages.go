@@ -3,6 +3,7 @@ package purchase
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // The stages after the signing, while the service is delivered. Each part of the contract goes through the first
@@ -19,7 +20,7 @@ var (
 		Basis: newBasis(
 			lawNeed+"第二十四条、"+lawDetail+
 				"第四十五条：公共服务的验收邀请服务对象参与；期限为系统默认的 5 个工作日",
-			"D",
+			rules.Default,
 		),
 		Within:     procedure.Workdays("served"),
 		RemindDays: 1,
@@ -46,7 +47,7 @@ var (
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis: newBasis(
-			lawDetail+"第四十五条：按合同逐项验收，公共服务的验收结果向社会公告；期限为系统默认的 10 个工作日", "D",
+			lawDetail+"第四十五条：按合同逐项验收，公共服务的验收结果向社会公告；期限为系统默认的 10 个工作日", rules.Default,
 		),
 		Within:        procedure.Workdays("acceptance"),
 		RemindDays:    2,
@@ -68,7 +69,7 @@ var (
 		Does:       "督促供应商整改未通过验收的项目",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("系统默认：验收未通过的，10 个工作日内整改，再次验收", "D"),
+		Basis:      newBasis("系统默认：验收未通过的，10 个工作日内整改，再次验收", rules.Default),
 		Within:     procedure.Workdays("rectification"),
 		RemindDays: 2,
 		Options: []procedure.Option{{
@@ -88,7 +89,7 @@ var (
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis: newBasis(
-			"保障中小企业款项支付条例（2025年修订）第九条、第十条：合同约定验收后付款的，自验收合格之日起 30 日内", "T",
+			"保障中小企业款项支付条例（2025年修订）第九条、第十条：合同约定验收后付款的，自验收合格之日起 30 日内", rules.TextRead,
 		),
 		Within:        procedure.Days("payment"),
 		RemindDays:    5,
@@ -104,7 +105,7 @@ var (
 		Seat:       buyer,
 		EscalateTo: head,
 		Does:       "评价本次购买服务的绩效，整理采购文件并归档，至少保存 15 年",
-		Basis:      newBasis(lawBuy+"第四十二条；绩效评价和期限为系统默认：全部验收后 20 个工作日内", "D"),
+		Basis:      newBasis(lawBuy+"第四十二条；绩效评价和期限为系统默认：全部验收后 20 个工作日内", rules.Default),
 		Within:     procedure.Workdays("performance"),
 		RemindDays: 2,
 		Options: []procedure.Option{{
@@ -143,7 +144,7 @@ var (
 		Does:       "公告合同已解除",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", "D"),
+		Basis:      newBasis("财办库〔2023〕243号：合同变更后 2 个工作日内公告，解除参照办理", rules.Default),
 		Within:     procedure.Workdays("contract_notice"),
 		RemindDays: 1,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"terminated_on"}},
@@ -181,7 +182,7 @@ var (
 		Does:       "将解除合同的情况报财政部门；供应商无正当理由不履行的，一并报告",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("系统默认：参照"+lawBuy+"第四十七条，7 个工作日内报财政部门", "D"),
+		Basis:      newBasis("系统默认：参照"+lawBuy+"第四十七条，7 个工作日内报财政部门", rules.Default),
 		Within:     procedure.Workdays("contract_filing"),
 		RemindDays: 2,
 		Options:    submitOptions("已报财政部门", "已报告"),
@@ -193,7 +194,7 @@ var (
 		Does:          "付清已验收的款项，收回多付的预付款",
 		Seat:          buyer,
 		EscalateTo:    head,
-		Basis:         newBasis("民法典第五百六十六条；期限为系统默认的 30 日", "D"),
+		Basis:         newBasis("民法典第五百六十六条；期限为系统默认的 30 日", rules.Default),
 		Within:        procedure.Days("payment"),
 		RemindDays:    5,
 		EndsWhenReady: true, // a superior's review may settle the money

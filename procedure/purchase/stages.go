@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // The stages from the public invitation to suppliers to the contract. A stage is one step of the procedure, and says
@@ -18,7 +19,7 @@ var (
 		Seat:             buyer,
 		EscalateTo:       head,
 		AwaitsCorrection: true,
-		Basis:            newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", "T"),
+		Basis:            newBasis(lawBuy+"第三十五条、"+lawDetail+"第三十一条", rules.TextRead),
 		Undated:          datedByPlan,
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -44,7 +45,7 @@ var (
 		Does:       "核对公示期内的异议，有异议的组织补充论证",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
+		Basis:      newBasis("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", rules.TextRead),
 		Within:     procedure.Workdays("single_argument"),
 		RemindDays: 2,
 		Options: procedure.DoneElsewhere([]procedure.Option{
@@ -74,7 +75,7 @@ var (
 		Next:    "公布更正公告",
 		Seat:    buyer,
 		Does:    "接收响应文件；须澄清或变更时间、地点的，公布更正公告。修改需求、资格要求、评审办法的，在办件页点击「更正」",
-		Basis:   newBasis(lawDetail+"第三十一条：临近截止时更正的，顺延截止时间", "T"),
+		Basis:   newBasis(lawDetail+"第三十一条：临近截止时更正的，顺延截止时间", rules.TextRead),
 		Undated: "截止前均可更正",
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -95,7 +96,7 @@ var (
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis: newBasis(
-			"按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", "T",
+			"按采购文件写明的时间；采用公开招标的，另见"+lawTender+"第四十一条、第四十三条、第四十四条", rules.TextRead,
 		),
 		Undated: datedByPlan,
 		Editing: procedure.Editing{EditsForm: true, Asks: []string{"bidders"}, Anew: true},
@@ -114,7 +115,7 @@ var (
 		Does:       "登记评审结果，送交评审报告",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawDetail+"第四十三条", "T"),
+		Basis:      newBasis(lawDetail+"第四十三条", rules.TextRead),
 		Within:     procedure.Workdays("report"),
 		RemindDays: 1,
 		Editing: procedure.Editing{
@@ -140,7 +141,7 @@ var (
 		Segment:    "采购",
 		Does:       "按评审报告的顺序确定供应商",
 		Seat:       head,
-		Basis:      newBasis(lawDetail+"第四十三条：逾期未确定且无理由的，视为确定排名第一的供应商", "T"),
+		Basis:      newBasis(lawDetail+"第四十三条：逾期未确定且无理由的，视为确定排名第一的供应商", rules.TextRead),
 		Within:     procedure.Workdays("decision"),
 		RemindDays: 2,
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
@@ -181,7 +182,7 @@ var (
 		Does:       "公告结果，发出通知书，告知其他供应商得分和排名",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawDetail+"第四十三条", "T"),
+		Basis:      newBasis(lawDetail+"第四十三条", rules.TextRead),
 		Within:     procedure.Workdays("result"),
 		RemindDays: 1,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"awardee"}, Anew: true},
@@ -194,7 +195,7 @@ var (
 		Does:       "决定重新采购、改用其他方式或不再采购",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"),
+		Basis:      newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", rules.TextRead),
 		Undated:    "法律未规定期限",
 		Editing:    procedure.Editing{EditsForm: true, Writes: slices.Concat(needFields, planFields)},
 		Options: procedure.DoneElsewhere([]procedure.Option{
@@ -222,7 +223,7 @@ var (
 		Does:       "退还未成交供应商的保证金",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawDetail+"第三十三条", "T"),
+		Basis:      newBasis(lawDetail+"第三十三条", rules.TextRead),
 		Within:     procedure.Workdays("bond_losers"),
 		RemindDays: 1,
 		Options:    submitOptions("已全部退还", "已退还"),
@@ -239,7 +240,7 @@ var (
 		Basis: newBasis(
 			"按采购文件写明的情形，参照"+lawOtherways+
 				"第二十条：除因不可抗力或者采购文件认可的情形以外不予退还；期限为系统默认",
-			"D",
+			rules.Default,
 		),
 		Options: []procedure.Option{
 			{Answer: procedure.Keep, Label: "无正当理由，不予退还", Said: "不予退还", Effect: procedure.Forward},
@@ -260,7 +261,7 @@ var (
 		Seat:             buyer,
 		EscalateTo:       head,
 		AwaitsCorrection: true,
-		Basis:            newBasis(lawBuy+"第四十六条", "T"),
+		Basis:            newBasis(lawBuy+"第四十六条", rules.TextRead),
 		Within:           procedure.Days("signing"),
 		Clock:            SigningClock,
 		RemindDays:       5,
@@ -299,7 +300,7 @@ var (
 		Does:       "发布合同公告，并附删除涉密内容后的合同文本",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawDetail+"第五十条", "T"),
+		Basis:      newBasis(lawDetail+"第五十条", rules.TextRead),
 		Within:     procedure.Workdays("contract_notice"),
 		RemindDays: 1,
 		Options:    procedure.DoneElsewhere(publishOnlyOptions("公告合同")...),
@@ -311,7 +312,7 @@ var (
 		Does:       "退还成交供应商的保证金",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawDetail+"第三十三条", "T"),
+		Basis:      newBasis(lawDetail+"第三十三条", rules.TextRead),
 		Within:     procedure.Workdays("bond_winner"),
 		RemindDays: 1,
 		Options:    submitOptions("已退还", "已退还"),
@@ -325,11 +326,11 @@ const SigningClock = "signing"
 // The legal bases of displaying the need, and of the waits before the signing.
 var (
 	Hearing = newBasis("系统默认：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条",
-		"D").WithFigure("opinions")
-	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；系统默认：质疑期满后签订合同", "D")
-	Shown    = newBasis("系统默认：拟定供应商公示 3 个工作日", "D")
-	Held     = newBasis(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", "T")
+		rules.Default).WithFigure("opinions")
+	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；系统默认：质疑期满后签订合同", rules.Default)
+	Shown    = newBasis("系统默认：拟定供应商公示 3 个工作日", rules.Default)
+	Held     = newBasis(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", rules.TextRead)
 )
 
 // ChosenStart is the basis of a wait for the day that the buyer has chosen for the notice.
-var ChosenStart = newBasis("系统默认：在采购人填写的日期发布采购公告", "D")
+var ChosenStart = newBasis("系统默认：在采购人填写的日期发布采购公告", rules.Default)

@@ -3,6 +3,7 @@ package purchase
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // A case keeps the version of the steps under which it was filed. This file lists how the earlier versions of a
@@ -67,7 +68,7 @@ var (
 		Does:       "公开采购意向",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"),
+		Basis:      newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", rules.ExcerptRead).WithFigure("intent"),
 		Undated:    "公开满 30 日方可开始采购，请尽早办理",
 		Options:    publishOnlyOptions("公开采购意向"),
 	}
@@ -78,7 +79,7 @@ var (
 		Does:       "审查需求和实施计划是否完整、程序是否合规",
 		Seat:       reviewers,
 		EscalateTo: head,
-		Basis:      newBasis(lawNeed+"第二十九条、第三十条；期限为系统默认的 5 个工作日", "D"),
+		Basis:      newBasis(lawNeed+"第二十九条、第三十条；期限为系统默认的 5 个工作日", rules.Default),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -99,7 +100,7 @@ var (
 		Does:       "审查非歧视性、竞争性、政策落实情况和履约风险",
 		Seat:       reviewers,
 		EscalateTo: head,
-		Basis:      newBasis(lawNeed+"第三十一条：面向公众的服务须开展重点审查；期限为系统默认的 5 个工作日", "D"),
+		Basis:      newBasis(lawNeed+"第三十一条：面向公众的服务须开展重点审查；期限为系统默认的 5 个工作日", rules.Default),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -121,7 +122,7 @@ var (
 		Does:       "将合同副本报财政部门备案",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawBuy+"第四十七条", "T"),
+		Basis:      newBasis(lawBuy+"第四十七条", rules.TextRead),
 		Within:     procedure.Workdays("contract_filing"),
 		RemindDays: 2,
 		Options:    submitOptions("已报财政部门备案", "已备案"),
@@ -145,7 +146,7 @@ var (
 		Does:       "评价本次购买服务的绩效",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("系统默认：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"),
+		Basis:      newBasis("系统默认：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", rules.Default),
 		Within:     procedure.Workdays("performance"),
 		RemindDays: 3,
 		Options: []procedure.Option{{
@@ -176,7 +177,7 @@ func declareVersion(p *procedure.Procedure) {
 	p.EditStage(purchasing.LedgerByHand, FinalAccount, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	p.EditStage(TerminationNoticeApart, Termination, func(s *procedure.Stage) {
 		s.Title, s.Does = "解除合同", "确认合同已解除，停止后续履行"
-		s.Basis = newBasis(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T")
+		s.Basis = newBasis(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", rules.TextRead)
 		s.Within, s.RemindDays = nil, 0
 		s.Optional, s.Undated = true, "出现解除事由时办理"
 		s.Options[0] = procedure.Option{
@@ -192,7 +193,7 @@ func declareVersion(p *procedure.Procedure) {
 
 	p.EditStage(PerformanceApart, Archive, func(s *procedure.Stage) {
 		s.Title, s.Does = "归档", "整理采购文件并归档，至少保存 15 年"
-		s.Basis = newBasis(lawBuy+"第四十二条；期限为系统默认的 10 个工作日", "D")
+		s.Basis = newBasis(lawBuy+"第四十二条；期限为系统默认的 10 个工作日", rules.Default)
 		s.Within, s.Options = procedure.Workdays("archiving"), submitOptions("已归档", "已归档")
 	})
 }

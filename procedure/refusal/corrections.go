@@ -1,6 +1,9 @@
 package refusal
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/procedure"
+	"gongzhi/rules"
+)
 
 // corrections returns the rules for correcting a mistyped value in a refusal. Nobody approves a refusal, so no step
 // is repeated.
@@ -10,7 +13,7 @@ func corrections() procedure.CorrectionRules {
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"department"}, Once: procedure.OnceClosed},
 			Why:     "办件已结束，回执无法再送达其他部门",
-			Basis:   procedure.Basis{Text: "系统默认：回执须送达布置部门", Tag: "D"},
+			Basis:   procedure.Basis{Text: "系统默认：回执须送达布置部门", Tag: rules.Default},
 			Instead: "请选择正确的部门后重新提交，回执即时生效",
 		}},
 	}

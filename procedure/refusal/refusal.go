@@ -11,6 +11,7 @@ import (
 	_ "embed"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -28,7 +29,7 @@ const undated = "回执自发起时生效；「已阅」仅用于记录送达情
 
 var basis = procedure.Basis{
 	Text: "城市居民委员会组织法第四十三条：部门交办的工作须符合法律法规，由该部门提供经费和条件",
-	Tag:  "T",
+	Tag:  rules.TextRead,
 }
 
 // The stages: those to whom the refusal is copied confirm that they have read it.

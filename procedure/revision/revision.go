@@ -8,6 +8,7 @@ import (
 	_ "embed"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -30,7 +31,7 @@ var (
 		Segment:     "征集",
 		Does:        "填报对清单调整的意见",
 		CanTakeBack: true,
-		Basis:       procedure.Basis{Text: "系统默认：5 个工作日内填报意见", Tag: "D"},
+		Basis:       procedure.Basis{Text: "系统默认：5 个工作日内填报意见", Tag: rules.Default},
 		Sign:        procedure.Collect,
 		Silence:     procedure.Noted,
 		Seat:        procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtDistrict, EveryUnit: true},
@@ -60,7 +61,7 @@ var (
 		Title:      "联席会议审定",
 		Segment:    "审定",
 		Does:       "审定清单调整",
-		Basis:      procedure.Basis{Text: "系统默认：清单每年调整，自征求意见结束起 15 个工作日内审定", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：清单每年调整，自征求意见结束起 15 个工作日内审定", Tag: rules.Default},
 		EscalateTo: government,
 		RemindDays: 3,
 		Seat:       procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
@@ -89,7 +90,7 @@ var (
 		Segment:          "公布",
 		Does:             "公布新版清单",
 		AwaitsCorrection: true,
-		Basis:            procedure.Basis{Text: "系统默认：审定后 5 个工作日内公布", Tag: "D"},
+		Basis:            procedure.Basis{Text: "系统默认：审定后 5 个工作日内公布", Tag: rules.Default},
 		Seat:             office,
 		EscalateTo:       government,
 		Within:           procedure.Workdays("publication"),

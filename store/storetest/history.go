@@ -102,7 +102,7 @@ func (s *Script) Task(h procedure.Holder, days int) string {
 // Full returns the script of a case that has every kind of event.
 func Full(number string) *Script {
 	script := NewScript(number)
-	engine, basis := procedure.SystemEngine, procedure.Basis{Text: "准入办法第八条", Tag: "T"}
+	engine, basis := procedure.SystemEngine, procedure.Basis{Text: "准入办法第八条", Tag: rules.TextRead}
 	deadline := calendar.Deadline{
 		Anchor:          Now,
 		Rule:            calendar.Within(calendar.Workdays(15)),

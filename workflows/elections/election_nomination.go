@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -171,7 +172,7 @@ func (c electionCase) awaitPartyElection() string {
 			Until:   &last,
 			Basis: procedure.Basis{
 				Text:   "各地普遍做法：党组织先于居民委员会换届",
-				Tag:    "M",
+				Tag:    rules.FromMemory,
 				Figure: election.OrderFigure,
 			},
 		}, func() bool { return c.Links().Predecessor() != nil })

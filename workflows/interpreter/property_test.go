@@ -28,7 +28,7 @@ type author struct {
 	fields []flow.Field // of stages in lanes
 }
 
-var ownBasis = procedure.Basis{Text: "试办", Tag: "D"}
+var ownBasis = procedure.Basis{Text: "试办", Tag: rules.Default}
 
 func (a *author) upTo(n int) int { return rapid.IntRange(0, n).Draw(a.T, "n") }
 

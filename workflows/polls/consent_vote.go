@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -88,11 +89,11 @@ func (c consentCase) fixVoteDates() (d ballot.Dated) {
 func (c consentCase) voteSettings(dates *announcedDates) voteOptions {
 	basis := procedure.Basis{
 		Text:   "系统默认：表决期 30 日，本地另有规定的从其规定",
-		Tag:    "D",
+		Tag:    rules.Default,
 		Figure: consent.VotingPeriod,
 	}
 	if dates != nil && dates.Voting.Rule.Period.N == 0 {
-		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: "D"}
+		basis = procedure.Basis{Text: "表决公告载明的起止日期，由组织者选定", Tag: rules.Default}
 	}
 	return voteOptions{
 		span:      procedure.Span{Figure: consent.VotingPeriod, Unit: calendar.Day},
@@ -201,7 +202,7 @@ func (c consentCase) startPostponedClock(v voteOptions) (*caserun.Clock, time.Ti
 		return nil, time.Time{}
 	}
 
-	basis := procedure.Basis{Text: "系统默认：表决推迟开始的，表决期不短于表决公告载明的天数", Tag: "D"}
+	basis := procedure.Basis{Text: "系统默认：表决推迟开始的，表决期不短于表决公告载明的天数", Tag: rules.Default}
 	clock := c.Deadlines().AddClock(procedure.VotingClock, "表决期", basis, end, nil)
 	c.postNewVotingDays("表决未能按公告的时间开始", end.Day, v)
 	return clock, c.Now()
@@ -227,7 +228,7 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 	last := calendar.DateOf(procedure.LastMoment(d.Due))
 	if redated && !c.IsOver() {
 		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
-		c.Deadlines().SetDeadline(clock, d, procedure.Basis{Text: text, Tag: "D"})
+		c.Deadlines().SetDeadline(clock, d, procedure.Basis{Text: text, Tag: rules.Default})
 	}
 
 	c.Post(procedure.Posted{

@@ -353,7 +353,7 @@ func (s *Service) checkLimitIsWaivable(ctx context.Context, number string) error
 		return err
 	}
 	p, err := s.loadSchedule(ctx, kase)
-	if step, planned := p.plan.Step("nominees"); planned && step.Basis.Tag != string(rules.Default) {
+	if step, planned := p.plan.Step("nominees"); planned && step.Basis.Tag != rules.Default {
 		return procedure.Conflictf("election.late", "本环节不得逾期办理（%s）。无法按期完成的，请办理「变更选举日」。",
 			step.Basis.Text)
 	}

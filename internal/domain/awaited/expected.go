@@ -40,7 +40,7 @@ func (p Planner) withDefaultPeriod(item Item, key string) Item {
 	day, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), int(figure.Value))
 	item.Basis = procedure.Basis{
 		Text: figure.Source.Citation() + "：" + figure.Source.Text,
-		Tag:  string(figure.Source.Tag),
+		Tag:  figure.Source.Tag,
 	}
 	return item.withExpectedDay(day)
 }
@@ -73,7 +73,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 		latest = earliest
 	}
 	if latest != item.Day {
-		item.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
+		item.Basis = procedure.Basis{Text: stage.Undated, Tag: rules.Default}
 		return item.withExpectedDay(latest)
 	}
 
@@ -140,6 +140,6 @@ func (i Item) NotBefore(day calendar.Date, stage procedure.Stage) Item {
 	if !day.After(i.Day) {
 		return i
 	}
-	i.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
+	i.Basis = procedure.Basis{Text: stage.Undated, Tag: rules.Default}
 	return i.withExpectedDay(day)
 }

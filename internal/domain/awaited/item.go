@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // Reason is the kind of thing that a case waits for.
@@ -147,7 +148,7 @@ func LapsesItem(t record.Task) Item {
 	item.Day = lastDay(t.OpenedAt)
 	item.Basis = procedure.Basis{
 		Text: fmt.Sprintf("系统默认：连续 %d 次%s的，列入运行监控", MinLapses, procedure.WhySilent),
-		Tag:  "D",
+		Tag:  rules.Default,
 	}
 	return item
 }

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -37,7 +38,7 @@ var Scheme = procedure.Stage{
 	EscalateTo:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	Basis: procedure.Basis{
 		Text: electing.LawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为系统默认",
-		Tag:  "D",
+		Tag:  rules.Default,
 	},
 	Within:     procedure.Workdays("vacancy_scheme"),
 	RemindDays: 2,

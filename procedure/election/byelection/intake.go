@@ -180,7 +180,7 @@ func (i intake) checkFiling(
 		Stage: election.Count.Name,
 		Title: "提名、审查和投票",
 		Who:   []string{"选举委员会"},
-		Basis: procedure.Basis{Text: electing.LawCommittee + "第十八条、第十九条", Tag: "T"},
+		Basis: procedure.Basis{Text: electing.LawCommittee + "第十八条、第十九条", Tag: rules.TextRead},
 	})
 	return check, t.Err
 }

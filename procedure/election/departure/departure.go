@@ -11,6 +11,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -42,7 +43,7 @@ var (
 		Basis: procedure.Basis{
 			Text: electing.LawCommittee +
 				"第二十一条：书面提出，经居民会议或居民代表会议通过；系统默认：6 个月内未审议的，视为辞职",
-			Tag:    "D",
+			Tag:    rules.Default,
 			Figure: "resignation",
 		},
 		Undated: "提出书面辞职后 6 个月内审议",
@@ -80,7 +81,7 @@ var (
 		EscalateTo: district,
 		Basis: procedure.Basis{
 			Text: electing.LawCommittee + "第二十三条、第三十七条：职务自行终止；核实的期限为系统默认",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Within:      procedure.Workdays("departure_check"),
 		RemindDays:  1,

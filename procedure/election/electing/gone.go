@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // This file handles an election or a recall whose community is merged into another while it runs. The street (the
@@ -24,7 +25,7 @@ func MergedStage(segment string) procedure.Stage {
 		Title:        "社区合并以后",
 		Segment:      segment,
 		Does:         "决定社区合并后本办件是否继续办理",
-		Basis:        procedure.Basis{Text: "系统默认：社区合并时未办结的选举和罢免，由街道决定是否继续", Tag: "D"},
+		Basis:        procedure.Basis{Text: "系统默认：社区合并时未办结的选举和罢免，由街道决定是否继续", Tag: rules.Default},
 		Seat:         procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo:   procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Undated:      "其他环节须待本决定作出后办理",

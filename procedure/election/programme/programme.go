@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/party"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -34,7 +35,7 @@ var (
 	street = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
 	basis  = procedure.Basis{
 		Text: "城市居民委员会组织法（2025年修订）第十五条：街道办事处指导居民委员会的选举；通过本平台统一部署",
-		Tag:  "D",
+		Tag:  rules.Default,
 	}
 )
 

@@ -8,12 +8,13 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // corrections returns the rules for correcting a mistyped value in a recall. The steps up to the polling day form a
 // section, which is a part of the workflow that can run again after a correction.
 func corrections(hooks electing.Hooks) procedure.CorrectionRules {
-	basis := procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
+	basis := procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: rules.TextRead}
 	const wrongDay = "当日投票不应继续进行的，请办理「中止投票」，由街道另定日期；已公布结果的，以实际投票日期为准"
 	own := []procedure.Final{
 		{
@@ -43,7 +44,7 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 		{
 			Trigger: procedure.Trigger{Fields: []string{"day", "next"}, Once: shortensNotice},
 			Why:     "提前至该日期将无法及时通知居民",
-			Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十六条", Tag: "T"},
+			Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十六条", Tag: rules.TextRead},
 			Instead: "请在公布的日期投票，或更正为满足通知期限的日期",
 		},
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // This file handles a recall that is overtaken by events: the members to be removed leave office anyway, or the
@@ -27,7 +28,7 @@ var Vacated = procedure.Stage{
 	Does:         "决定对其余成员的罢免是否继续",
 	Seat:         street,
 	EscalateTo:   district,
-	Basis:        procedure.Basis{Text: "系统默认：已离任的成员不再罢免", Tag: "D"},
+	Basis:        procedure.Basis{Text: "系统默认：已离任的成员不再罢免", Tag: rules.Default},
 	Undated:      "其他环节须待本决定作出后办理",
 	Interrupts:   true,
 	Binding:      true,

@@ -4,6 +4,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // NoticeMoved is the code of the notice of another day for the vote.
@@ -16,7 +17,7 @@ var MoveDay = procedure.Stage{
 	Segment:     "投票",
 	Does:        "写明理由，另定罢免投票的日期",
 	Undated:     "需改期时办理，最迟为投票日前一日",
-	Basis:       procedure.Basis{Text: "系统默认：已公布的投票日由街道变更并公告", Tag: "D"},
+	Basis:       procedure.Basis{Text: "系统默认：已公布的投票日由街道变更并公告", Tag: rules.Default},
 	Seat:        street,
 	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 	Optional:    true,

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -43,7 +44,7 @@ var (
 		EscalateTo: district,
 		Basis: procedure.Basis{
 			Text: electing.LawCommittee + "第二十条：联名达到法定人数，写明理由；期限为系统默认",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Within:      procedure.Workdays("recall_check"),
 		RemindDays:  2,
@@ -74,7 +75,7 @@ var (
 		EscalateTo: district,
 		Basis: procedure.Basis{
 			Text: electing.LawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为系统默认",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Within:      procedure.Days("recall_defence"),
 		RemindDays:  2,
@@ -103,7 +104,7 @@ var (
 		EscalateTo: street,
 		Basis: procedure.Basis{
 			Text:   electing.LawCommittee + "第二十条；期限为系统默认的 3 个月",
-			Tag:    "D",
+			Tag:    rules.Default,
 			Figure: "recall_vote",
 		},
 		Undated:     "收到罢免要求后 3 个月内投票，提前 10 日通知",
@@ -145,7 +146,7 @@ var (
 
 // forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.
 func forRecall(s procedure.Stage) procedure.Stage {
-	s.Basis = procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
+	s.Basis = procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: rules.TextRead}
 	return committee.WithRecusal(s)
 }
 
@@ -157,7 +158,7 @@ func ByStreet(s procedure.Stage) procedure.Stage {
 	s.Silence = procedure.Duty
 	s.Basis = procedure.Basis{
 		Text: "系统默认：居民委员会逾期未召集，或主任被提出罢免的，由街道办事处召集",
-		Tag:  "D",
+		Tag:  rules.Default,
 	}
 	return s
 }

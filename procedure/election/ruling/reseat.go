@@ -35,7 +35,7 @@ func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage 
 		EscalateTo:  district,
 		Undated:     "在处理申诉的期限内办结",
 		RecusalRule: interestedRecuse,
-		Basis:       procedure.Basis{Text: "系统默认：备案后查明结果有误的，由街道或区级机关更正", Tag: "D"},
+		Basis:       procedure.Basis{Text: "系统默认：备案后查明结果有误的，由街道或区级机关更正", Tag: rules.Default},
 		Editing: procedure.Editing{
 			EditsForm:   true,
 			Asks:        []string{"reseated", "voters", "erratum"},

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 //go:embed complaint.json
@@ -114,7 +115,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Seat:         seat,
 		EscalateTo:   district,
 		NoEarlierDay: true,
-		Basis:        procedure.Basis{Text: "系统默认：选举违反程序的，由街道或区级机关认定无效", Tag: "D"},
+		Basis:        procedure.Basis{Text: "系统默认：选举违反程序的，由街道或区级机关认定无效", Tag: rules.Default},
 		Undated:      "查清后及时认定",
 		RecusalRule:  interestedRecuse,
 		Editing: procedure.Editing{

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure. Each project that gets money is a case of its own, which this one opens.
@@ -35,7 +36,7 @@ var (
 
 // PlatformBasis returns the basis of a stage that is a product default: no law requires it.
 func PlatformBasis(why string) procedure.Basis {
-	return procedure.Basis{Text: "系统默认：" + why, Tag: "D"}
+	return procedure.Basis{Text: "系统默认：" + why, Tag: rules.Default}
 }
 
 // Display is the period for which the proposed list of grants is on public display, and Shown is the justification of

@@ -109,7 +109,7 @@ func (k *planner) scheduleSteps() {
 // scheduleStep computes the day of one step. there is false if the step it counts from has no day, or if it is an
 // event yet to happen.
 func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
-	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: string(rules.Default)}}
+	s = procedure.DayStep{Key: r.key, Title: r.title, Basis: procedure.Basis{Text: r.basis, Tag: rules.Default}}
 	if r.deadline.figure != "" {
 		d, ok := k.computeDeadline(r.deadline)
 		if !ok {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 // This file has helpers for the rules that say when a clerk may still correct a value of a case. A procedure.Final is
@@ -26,7 +27,7 @@ func FinalOnceRegistered(books Books, fields ...string) func(context.Context, st
 		return []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: fields},
 			Why:     "合同已按上述内容登记至合同台账",
-			Basis:   procedure.Basis{Text: "系统默认：办件须与合同台账一致", Tag: "D"},
+			Basis:   procedure.Basis{Text: "系统默认：办件须与合同台账一致", Tag: rules.Default},
 			Instead: "请先在合同页面点击「作废登记」，更正后重新登记。已验收、付款而无法作废的，以台账为准，请出具书面说明，与档案一同保存",
 		}}, nil
 	}
@@ -37,7 +38,7 @@ func FinalAsBooked(fields ...string) procedure.Final {
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: fields},
 		Why:     "该部分内容取自合同台账",
-		Basis:   procedure.Basis{Text: "系统默认：办件和公告须与合同台账一致", Tag: "D"},
+		Basis:   procedure.Basis{Text: "系统默认：办件和公告须与合同台账一致", Tag: rules.Default},
 		Instead: "请在合同的「办理记录」中冲销并重新登记，再办理「更正验收和支付」。已无法冲销的，请出具书面说明，与档案一同保存",
 	}
 }

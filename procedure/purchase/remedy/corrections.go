@@ -3,6 +3,7 @@ package remedy
 import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/rules"
 )
 
 // correctionRules returns the rules for correcting a mistyped value in a supplier's inquiry, challenge or complaint.
@@ -19,13 +20,13 @@ func correctionRules(kind procedure.Kind) procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: written, Once: isOnline},
 				Why:     "来函由供应商自行在网上提交",
-				Basis:   procedure.Basis{Text: "系统默认：他人不得修改供应商的来函", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：他人不得修改供应商的来函", Tag: rules.Default},
 				Instead: "请在答复中说明，或请供应商通过供应商网页另行来函",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"purchase"}},
 				Why:     "来函已登记在本次采购项下",
-				Basis:   procedure.Basis{Text: "系统默认：每件来函仅对应一次采购", Tag: "D"},
+				Basis:   procedure.Basis{Text: "系统默认：每件来函仅对应一次采购", Tag: rules.Default},
 				Instead: "请选择正确的采购项目重新登记；本办件请在意见中写明登记有误，予以办结",
 			},
 		},

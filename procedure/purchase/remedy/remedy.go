@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 //go:embed inquiry.json
@@ -47,7 +48,7 @@ const (
 	lawProtests = "政府采购质疑和投诉办法（财政部令第94号）"
 )
 
-func legalBasis(text string) procedure.Basis { return procedure.Basis{Text: text, Tag: "T"} }
+func legalBasis(text string) procedure.Basis { return procedure.Basis{Text: text, Tag: rules.TextRead} }
 
 // rulingOptions returns the possible decisions on a challenge or a complaint. what is its Chinese name, 质疑 or 投诉.
 // withdrawn is the label of the answer that records a withdrawal. If uploaded is true, every other answer requires
@@ -106,7 +107,7 @@ var (
 		EscalateTo: head,
 		Basis: procedure.Basis{
 			Text: lawProtests + "第十三条：不得拒收质疑期内的质疑函；期限为系统默认的 1 个工作日",
-			Tag:  "D",
+			Tag:  rules.Default,
 		},
 		Within: procedure.Workdays("challenge_receipt"),
 		Options: []procedure.Option{{

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules"
 )
 
 // Kind is the name of the procedure.
@@ -356,7 +357,7 @@ var (
 		EscalateTo: head,
 		Basis: procedure.Basis{
 			Text: "保障中小企业款项支付条例（2025年修订）第九条、第十条：验收后付款的，自验收合格之日起 30 日内；对其他供应商照此办理",
-			Tag:  "T",
+			Tag:  rules.TextRead,
 		},
 		Within:     procedure.Days("payment"),
 		RemindDays: 5,

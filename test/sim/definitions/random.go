@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/rules"
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )
@@ -75,7 +76,7 @@ type author struct {
 	detours []flow.Line // stages behind the ends, which answers lead to
 }
 
-var ownBasis = procedure.Basis{Text: "本区设定", Tag: "D"}
+var ownBasis = procedure.Basis{Text: "本区设定", Tag: rules.Default}
 
 func newAuthor(w *sim.World, applicant procedure.Role) *author {
 	n := len(w.Library().Kinds)

@@ -22,6 +22,7 @@ import (
 	"gongzhi/internal/embedded"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
+	"gongzhi/rules"
 	"gongzhi/server/auth"
 	"gongzhi/store"
 	"gongzhi/store/stores"
@@ -94,7 +95,7 @@ func stage(name, title string) procedure.Stage {
 		Segment: "办理",
 		Does:    title,
 		Undated: "试用",
-		Basis:   procedure.Basis{Text: "试用", Tag: "D"},
+		Basis:   procedure.Basis{Text: "试用", Tag: rules.Default},
 		Seat:    procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtInitiator},
 		Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意", Effect: procedure.Forward}},
 	}

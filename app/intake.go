@@ -109,7 +109,7 @@ func (r *intakeReader) CurrentList(ctx context.Context, district string) (proced
 	if procedure.IsNotFound(err) {
 		err = nil
 	}
-	return procedure.List{Brought: v.HasImportedItems(), Items: v.Items}, err
+	return procedure.List{IsImported: v.HasImportedItems(), Items: v.Items}, err
 }
 
 // Filed returns the state, form and number of reapplications of a case, or nil if there is no such case. It

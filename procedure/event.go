@@ -410,19 +410,19 @@ const WhySilent = "逾期未反馈"
 
 // Waiting is the payload of WaitOpened and WaitClosed: what the case waits for, on whom, and until when.
 type Waiting struct {
-	Wait    string     `json:"wait"`
-	What    string     `json:"what,omitempty"`    // the code of what the case waits for
-	For     string     `json:"for"`               // the same in words: 执行期届满
-	Court   string     `json:"court"`             // who must act next: the name of a body, or Time
-	Outside bool       `json:"outside,omitempty"` // no official can shorten it (time, or voters), so it is not a delay
-	Until   *time.Time `json:"until,omitempty"`
-	Basis   Basis      `json:"basis"`
-	Segment string     `json:"segment,omitempty"` // its segment of the stage bar; empty: the last stage's segment
+	Wait         string     `json:"wait"`
+	What         string     `json:"what,omitempty"`    // the code of what the case waits for
+	For          string     `json:"for"`               // the same in words: 执行期届满
+	AwaitedParty string     `json:"court"`             // who must act next: the name of a body, or Time
+	Outside      bool       `json:"outside,omitempty"` // no official can shorten it (time, or voters), so it is not a delay
+	Until        *time.Time `json:"until,omitempty"`
+	Basis        Basis      `json:"basis"`
+	Segment      string     `json:"segment,omitempty"` // its segment of the stage bar; empty: the last stage's segment
 
 	Begins bool `json:"-"` // pages name the day that begins at Until: see Procedure.Beginnings
 }
 
-// Time is the Waiting.Court of waits that end by themselves.
+// Time is the Waiting.AwaitedParty of waits that end by themselves.
 const Time = "时间"
 
 // Posted is the payload of NoticePosted. Days are civil days, inclusive.

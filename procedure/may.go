@@ -77,12 +77,12 @@ func (p Procedure) Posts(a Action) []Role {
 }
 
 // bearerRole returns the role of the post that accepts the work and may later complain of extra demands
-// (Procedure.Bears), or "".
+// (Procedure.WorkAcceptance), or "".
 func (p Procedure) bearerRole() Role {
-	if p.Bears == nil {
+	if p.WorkAcceptance == nil {
 		return ""
 	}
-	s, _ := p.Stage(p.Bears.Stage)
+	s, _ := p.Stage(p.WorkAcceptance.Stage)
 	return s.Seat.Role
 }
 

@@ -123,9 +123,9 @@ type Procedure struct {
 	Children []Kind `json:"-"`
 	// Pauses is the post that may pause the clocks of a case (中止计时); empty: none.
 	Pauses Role `json:"pauses,omitempty"`
-	// Bears is the answer with which a unit accepts the work. During execution that unit may report that more is
+	// WorkAcceptance is the answer with which a unit accepts the work. During execution that unit may report that more is
 	// demanded than was agreed (反映加码).
-	Bears *Bears `json:"bears,omitempty"`
+	WorkAcceptance *StageAnswer `json:"bears,omitempty"`
 	// Ends overrides the labels of final states where the default ones say too little: 申请单位终止.
 	Ends map[CaseState]string `json:"ends,omitempty"`
 	// ExportedEnds overrides Ends in state_name and in exported files, whose words programs compare: 准入后撤销.
@@ -241,8 +241,8 @@ type AwaitedParty struct {
 	Does string `json:"does"`
 }
 
-// Bears identifies an answer to a stage: see Procedure.Bears.
-type Bears struct {
+// StageAnswer identifies an answer to a stage: see Procedure.WorkAcceptance.
+type StageAnswer struct {
 	Stage  string `json:"stage"`
 	Answer Answer `json:"answer"`
 }

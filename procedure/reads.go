@@ -65,11 +65,11 @@ type Lists interface {
 	CurrentList(ctx context.Context, district string) (List, error)
 }
 
-// List is the list (清单) of a district. Brought reports whether one was ever imported; if not, the absence of an
+// List is the list (清单) of a district. IsImported reports whether one was ever imported; if not, the absence of an
 // item means nothing.
 type List struct {
-	Brought bool
-	Items   []ListItem
+	IsImported bool
+	Items      []ListItem
 }
 
 // ItemsOn returns the items that have not expired by day, including those that start later, in the form that

@@ -366,13 +366,13 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 }
 
 // namesParty reports whether the wait is for somebody, and not for time alone.
-func (x Waiting) namesParty() bool { return x.Court != "" && x.Court != Time }
+func (x Waiting) namesParty() bool { return x.AwaitedParty != "" && x.AwaitedParty != Time }
 
 // addWait appends for whom or what x waits and, if x.Until is set, the day on which the awaited thing begins, or its
 // end and the days left.
 func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if x.namesParty() {
-		w = w.addStrong(x.Court).addPlain(" " + WaitSubject(x.For))
+		w = w.addStrong(x.AwaitedParty).addPlain(" " + WaitSubject(x.For))
 	} else {
 		w = w.addStrong(waitLabel(x.For))
 	}

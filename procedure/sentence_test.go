@@ -226,7 +226,7 @@ func TestSituationSay(t *testing.T) {
 			name: "a wait",
 			in: Situation{
 				State: Executing,
-				Waits: []Waiting{{For: "执行期届满", Court: "时间", Until: end(t, "2026-12-20")}},
+				Waits: []Waiting{{For: "执行期届满", AwaitedParty: "时间", Until: end(t, "2026-12-20")}},
 			},
 			want: "当前等待 **执行期届满**，至 **12月20日（周日）**，剩余 **90 日**。",
 			tone: ToneNormal,
@@ -235,7 +235,7 @@ func TestSituationSay(t *testing.T) {
 			name: "a wait for somebody",
 			in: Situation{
 				State: Running,
-				Waits: []Waiting{{For: "提交响应文件", Court: "供应商", Until: end(t, "2026-09-29")}},
+				Waits: []Waiting{{For: "提交响应文件", AwaitedParty: "供应商", Until: end(t, "2026-09-29")}},
 			},
 			want: "当前等待 **供应商** 提交响应文件，**9月29日（周二）24:00** 截止，剩余 **8 日**。",
 			tone: ToneNormal,
@@ -248,7 +248,7 @@ func TestSituationSay(t *testing.T) {
 		},
 		{
 			name: "a wait that says 等待 itself",
-			in:   Situation{State: Executing, Waits: []Waiting{{For: "等待事项开始", Court: "时间"}}},
+			in:   Situation{State: Executing, Waits: []Waiting{{For: "等待事项开始", AwaitedParty: "时间"}}},
 			want: "当前等待 **事项开始**。",
 			tone: ToneNormal,
 		},
@@ -257,7 +257,7 @@ func TestSituationSay(t *testing.T) {
 			in: Situation{
 				State: Running,
 				Open:  []Pending{ask(street, left(0))},
-				Waits: []Waiting{{For: "服务开始", Court: "时间"}, {For: "提交最后报价", Court: "供应商"}},
+				Waits: []Waiting{{For: "服务开始", AwaitedParty: "时间"}, {For: "提交最后报价", AwaitedParty: "供应商"}},
 			},
 			want: "当前等待 **梧桐里街道办事处** 填报意见，**今天** 到期；同时等待 **供应商** 提交最后报价。",
 			tone: ToneNormal,

@@ -118,9 +118,9 @@ type Stage struct {
 	Quorum  *Quorum  `json:"quorum,omitempty"`
 	Lane    Lane     `json:"-"`
 	Options []Option `json:"options"`
-	// Many allows an answer that moves forward and needs no input to be given to several cases at once. It is set on
+	// AllowsBatch permits an answer that moves forward and needs no input to be given to several cases at once. It is set on
 	// stages that check or consult, not on those that weigh a case.
-	Many bool `json:"many,omitempty"`
+	AllowsBatch bool `json:"many,omitempty"`
 	// Binding means that the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a
 	// stage outside of a Chain.
 	Binding bool `json:"binding,omitempty"`

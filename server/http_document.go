@@ -74,6 +74,7 @@ var pinnedNames = map[string]string{
 	"AuditChange":          "DeedChange",
 	"PageAuditEntry":       "PageDeed",
 	"ProcedureSuspension":  "ProcedureStillness",
+	"ProcedureStageAnswer": "ProcedureBears",
 	"RemedyAction":         "RemedyOffer",
 	"ResidentSupplement":   "ResidentCorrection",
 	"EarlierSheet":         "FormerSheet",

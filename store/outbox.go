@@ -97,7 +97,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	}
 
 	read := f.tasks.loadedItems
-	mayBeginWork := e.Type == procedure.WaitClosed && state.Procedure.Bears != nil
+	mayBeginWork := e.Type == procedure.WaitClosed && state.Procedure.WorkAcceptance != nil
 	changesCase := e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected
 	if changesCase || mayBeginWork {
 		read = f.tasks.allItems

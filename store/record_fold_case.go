@@ -218,15 +218,15 @@ func foldClockRedated(f *fold, e procedure.Event, p procedure.Clocked) error {
 func foldWaitOpened(f *fold, e procedure.Event, p procedure.Waiting) error {
 	f.c.Segment = cmp.Or(p.Segment, f.c.Segment)
 	return f.waits.put(fmt.Sprintf("%s/%d", p.Wait, e.Seq), e.Seq, record.Wait{
-		Case:    f.number,
-		Wait:    p.Wait,
-		What:    p.What,
-		For:     p.For,
-		Court:   p.Court,
-		Outside: p.Outside,
-		Basis:   p.Basis,
-		Since:   db.Clean(e.At),
-		Until:   db.CleanPtr(p.Until),
+		Case:         f.number,
+		Wait:         p.Wait,
+		What:         p.What,
+		For:          p.For,
+		AwaitedParty: p.AwaitedParty,
+		Outside:      p.Outside,
+		Basis:        p.Basis,
+		Since:        db.Clean(e.At),
+		Until:        db.CleanPtr(p.Until),
 	})
 }
 
@@ -249,7 +249,7 @@ func foldWaitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 	at := db.Clean(e.At)
 	last.value.Closed, last.dirty = &at, true
 	if w := completeLegacyWait(last.value); !w.Outside {
-		f.putWaitSpell(fmt.Sprintf("wait/%s/%d", p.Wait, last.seq), w.Court, w.Since, at)
+		f.putWaitSpell(fmt.Sprintf("wait/%s/%d", p.Wait, last.seq), w.AwaitedParty, w.Since, at)
 	}
 
 	return nil

@@ -20,21 +20,21 @@ import (
 
 // durationRow is one spell: the days on which a task or a wait began and ended. It names no person.
 type durationRow struct {
-	CaseNumber string
-	ID         string
-	What       string
-	Kind       string
-	Stage      string
-	Unit       string
-	Court      string // the party that a wait was for; empty for a task
-	Opened     int64
-	Closed     int64
-	Dated      bool
-	Late       bool
-	Silent     bool
-	Returned   bool
-	Card       string
-	Stood      string // the pauses of the clock, as formatPauses writes them
+	CaseNumber   string
+	ID           string
+	What         string
+	Kind         string
+	Stage        string
+	Unit         string
+	AwaitedParty string // the party that a wait was for; empty for a task
+	Opened       int64
+	Closed       int64
+	Dated        bool
+	Late         bool
+	Silent       bool
+	Returned     bool
+	Card         string
+	Stood        string // the pauses of the clock, as formatPauses writes them
 }
 
 const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, unit, court, opened, closed, dated, late, silent, returned,
@@ -44,7 +44,7 @@ const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, un
 
 func (r durationRow) values() []any {
 	return []any{
-		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.Court, r.Opened, r.Closed, r.Dated, r.Late, r.Silent,
+		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.AwaitedParty, r.Opened, r.Closed, r.Dated, r.Late, r.Silent,
 		r.Returned, r.Card, r.Stood,
 	}
 }
@@ -152,15 +152,15 @@ func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedur
 	f.putTaskSpell(&t)
 }
 
-// putWaitSpell stores the spell of a wait that has ended. court names the party that was waited for.
-func (f *fold) putWaitSpell(id, court string, from, to time.Time) {
+// putWaitSpell stores the spell of a wait that has ended. party names the party that was waited for.
+func (f *fold) putWaitSpell(id, party string, from, to time.Time) {
 	f.putSpell(durationRow{
-		ID:     id,
-		What:   record.SpellWait,
-		Unit:   f.c.Unit,
-		Court:  cmp.Or(court, "外部单位"),
-		Opened: dayNumberOf(from),
-		Closed: dayNumberOf(to),
+		ID:           id,
+		What:         record.SpellWait,
+		Unit:         f.c.Unit,
+		AwaitedParty: cmp.Or(party, "外部单位"),
+		Opened:       dayNumberOf(from),
+		Closed:       dayNumberOf(to),
 	})
 }
 
@@ -171,10 +171,10 @@ func (f *fold) putPauseSpell(e procedure.Event, d record.Deadline) {
 		if p.To != nil {
 			continue
 		}
-		court := procedure.GroundTitle(d.Ground)
+		party := procedure.GroundTitle(d.Ground)
 		if d.WaitFor == procedure.Applicant {
-			court = procedure.Applicant + "（" + court + "）"
+			party = procedure.Applicant + "（" + party + "）"
 		}
-		f.putWaitSpell("clock/"+d.Clock+"/"+strconv.FormatInt(e.Seq, 10), court, p.From, e.At)
+		f.putWaitSpell("clock/"+d.Clock+"/"+strconv.FormatInt(e.Seq, 10), party, p.From, e.At)
 	}
 }

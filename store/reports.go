@@ -157,14 +157,14 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	var kind, odd string
 	var days *int
 
-	err := rows.Scan(&kind, &s.Stage, &s.Unit, &s.Court, &days, &odd, &s.Count, &s.Dated, &s.Late, &s.Silent,
+	err := rows.Scan(&kind, &s.Stage, &s.Unit, &s.AwaitedParty, &days, &odd, &s.Count, &s.Dated, &s.Late, &s.Silent,
 		&s.Returned, &s.Yellow, &s.Red)
 	if err != nil {
 		return s, err
 	}
 
 	s.Kind = procedure.Kind(kind)
-	if s.Court != "" {
+	if s.AwaitedParty != "" {
 		s.What = record.SpellWait
 	}
 	if odd == "" && days != nil {

@@ -166,12 +166,12 @@ func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 	r := openAwaited(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
 	offers := procedure.Waiting{
-		Wait:    "w",
-		What:    "offers",
-		For:     "响应截止",
-		Court:   procedure.Time,
-		Outside: true,
-		Until:   new(september(30).End()),
+		Wait:         "w",
+		What:         "offers",
+		For:          "响应截止",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Until:        new(september(30).End()),
 	}
 	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", offers)
 	openTask(s, "change", 1, new(september(10).End()))

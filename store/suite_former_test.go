@@ -54,7 +54,7 @@ func testOpsFormer(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, waits, 2)
 	for _, w := range waits {
-		require.True(t, w.Outside, w.Court)
+		require.True(t, w.Outside, w.AwaitedParty)
 	}
 	require.Empty(t, days(t, b, storetest.Everything, record.SpellFilter{
 		From: calendar.Date{Year: 2026, Month: 9, Day: 1},

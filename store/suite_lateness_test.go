@@ -245,7 +245,7 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			counted: 0,
 			script: func(c dueCase) {
 				c.answer(9, false, nil)
-				c.on(9, procedure.WaitOpened, procedure.Waiting{Wait: "1", What: "pay", Court: procedure.Time})
+				c.on(9, procedure.WaitOpened, procedure.Waiting{Wait: "1", What: "pay", AwaitedParty: procedure.Time})
 				c.clock(procedure.ClockStopped, 11, 1, 10)
 			},
 		},

@@ -42,11 +42,11 @@ func (f fixed) Detect(context.Context, time.Time) ([]ops.Finding, error) {
 
 func finding(cause, unit string, since time.Time, cases ...string) ops.Finding {
 	f := ops.Finding{
-		Cause:    cause,
-		Unit:     unit,
-		Since:    since,
-		Court:    "示例",
-		Sentence: procedure.Sentence{Text: "卡住：" + cause + "。"},
+		Cause:       cause,
+		Unit:        unit,
+		Since:       since,
+		Responsible: "示例",
+		Sentence:    procedure.Sentence{Text: "卡住：" + cause + "。"},
 	}
 	for _, number := range cases {
 		f.Cases = append(f.Cases, ops.Affected{Number: number, Task: number + "/2"})

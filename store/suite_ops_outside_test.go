@@ -22,35 +22,35 @@ func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 	engine := procedure.SystemEngine
 	script := storetest.NewScript(storetest.CaseOwn)
 	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
-		Wait:    "time",
-		What:    "term",
-		For:     "执行期届满",
-		Court:   procedure.Time,
-		Outside: true,
-		Basis:   basis,
+		Wait:         "time",
+		What:         "term",
+		For:          "执行期届满",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Basis:        basis,
 	})
 	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
-		Wait:    "votes",
-		What:    "voting",
-		For:     "投票",
-		Court:   "居民代表",
-		Outside: true,
-		Basis:   basis,
+		Wait:         "votes",
+		What:         "voting",
+		For:          "投票",
+		AwaitedParty: "居民代表",
+		Outside:      true,
+		Basis:        basis,
 	})
 	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
-		Wait:  "expert",
-		What:  "opinion",
-		For:   "鉴定意见",
-		Court: "区鉴定机构",
-		Basis: basis,
+		Wait:         "expert",
+		What:         "opinion",
+		For:          "鉴定意见",
+		AwaitedParty: "区鉴定机构",
+		Basis:        basis,
 	})
 	until := storetest.Now.AddDate(0, 1, 0)
 	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
-		Wait:  "term",
-		For:   "批复",
-		Court: "省民政厅",
-		Basis: basis,
-		Until: &until,
+		Wait:         "term",
+		For:          "批复",
+		AwaitedParty: "省民政厅",
+		Basis:        basis,
+		Until:        &until,
 	})
 	storetest.AppendAll(t, bundle, script)
 	tenth := time.Date(2026, 9, 16, 0, 0, 0, 0, calendar.Zone) // the end of the tenth working day after 1 September
@@ -60,7 +60,7 @@ func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 	storetest.Sweep(t, bundle, tenth, detector)
 	i := one(t, bundle)
 	require.Equal(t, "待 区鉴定机构 回复「鉴定意见」已 11 个工作日。", i.Sentence.Text)
-	require.Equal(t, "区鉴定机构", i.Court)
+	require.Equal(t, "区鉴定机构", i.Responsible)
 	require.Equal(t, "XW-CZ", i.Unit, "whoever filed the case may ask")
 	require.Equal(t, basis, i.Basis)
 	storetest.Sweep(t, bundle, until, detector)

@@ -212,15 +212,15 @@ func testSpellsReturns(t *testing.T, b storetest.Bundle) {
 func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
-	wait := procedure.Waiting{Wait: "w1", For: "鉴定结论", Court: "示例鉴定机构"}
+	wait := procedure.Waiting{Wait: "w1", For: "鉴定结论", AwaitedParty: "示例鉴定机构"}
 	s.SetDay(time.September, 1, 9).Add(procedure.WaitOpened, procedure.SystemEngine, "", wait)
 	s.SetDay(time.September, 8, 9).Add(procedure.WaitClosed, procedure.SystemEngine, "", wait)
-	again := procedure.Waiting{Wait: "w2", For: "鉴定结论", Court: "示例鉴定机构"}
+	again := procedure.Waiting{Wait: "w2", For: "鉴定结论", AwaitedParty: "示例鉴定机构"}
 	s.SetDay(time.September, 9, 9).Add(procedure.WaitOpened, procedure.SystemEngine, "", again)
 	s.SetDay(time.September, 10, 9).Add(procedure.WaitClosed, procedure.SystemEngine, "", again)
 
-	for _, court := range []string{"时间", "业主、居民"} {
-		inside := procedure.Waiting{Wait: court, For: "届满", Court: court}
+	for _, party := range []string{"时间", "业主、居民"} {
+		inside := procedure.Waiting{Wait: party, For: "届满", AwaitedParty: party}
 		s.Add(procedure.WaitOpened, procedure.SystemEngine, "", inside)
 		s.Add(procedure.WaitClosed, procedure.SystemEngine, "", inside)
 	}
@@ -249,14 +249,14 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 
 	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", clock)
 	storetest.AppendAll(t, b, s)
-	of := func(court string, days int) record.SpellSum {
+	of := func(party string, days int) record.SpellSum {
 		return record.SpellSum{
-			What:  record.SpellWait,
-			Kind:  storetest.Kind,
-			Unit:  "XW-CZ",
-			Court: court,
-			Days:  days,
-			Count: 1,
+			What:         record.SpellWait,
+			Kind:         storetest.Kind,
+			Unit:         "XW-CZ",
+			AwaitedParty: party,
+			Days:         days,
+			Count:        1,
 		}
 	}
 	require.ElementsMatch(t, []record.SpellSum{

@@ -18,7 +18,7 @@ func testSegmentsOfWaits(t *testing.T, b storetest.Bundle) {
 	}}
 	placing := b.Reopen(t, storetest.WithCatalog(procedure.Procedure{Kind: storetest.Kind, Graph: graph}))
 	waitFor := func(number, what string) *storetest.Script {
-		wait := procedure.Waiting{Wait: "w", What: what, For: "期满", Court: procedure.Time}
+		wait := procedure.Waiting{Wait: "w", What: what, For: "期满", AwaitedParty: procedure.Time}
 		return storetest.NewScript(number).Add(procedure.WaitOpened, procedure.SystemEngine, "", wait)
 	}
 	requireCounts := func(inTerm, inNotice int) {

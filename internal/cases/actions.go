@@ -206,7 +206,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 		o.Needs.Public = declared.Publishes
 		o.Needs.OpinionTitle = declared.OpinionTitle
 	}
-	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(task)
+	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && isDecidingTask(task)
 	if o.Allowed {
 		o.Needs.EarliestDay = loaded.earliestDay(task, option)
 	}

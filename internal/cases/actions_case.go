@@ -113,7 +113,7 @@ func (loaded Loaded) withdrawAction() Action {
 	switch {
 	case loaded.withdrawal.awaitsStart: // work that has not begun can only be given up
 		o.Label = "撤销事项"
-	case isApproved && loaded.proc.Bears != nil: // other units are doing the work
+	case isApproved && loaded.proc.WorkAcceptance != nil: // other units are doing the work
 		o.Label = "提前结束事项"
 		o.Needs.Ground = []Ground{
 			{Ground: procedure.GroundFinished, Title: "工作已提前完成"},

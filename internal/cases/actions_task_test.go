@@ -25,8 +25,8 @@ func TestWhoElseIsUrgedWithATask(t *testing.T) {
 
 func TestOnlyPlainDecisionsAreGivenInBulk(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) bool { return s.answerAction(*s.task, s.task.Options[0]).Many })
-	many := func(s *sample) { s.stage.Many = true }
+	rule := ruleOf(t, func(s *sample) bool { return s.answerAction(*s.task, s.task.Options[0]).AllowsBatch })
+	many := func(s *sample) { s.stage.AllowsBatch = true }
 	rule.gives(true, "a consent", many)
 	rule.gives(false, "the stage does not allow it")
 	rule.gives(false, "a refusal", many, func(s *sample) { s.task.Options = s.task.Options[1:] })

@@ -23,7 +23,9 @@ func IsAccused(who *access.Principal, applicant string) bool {
 func (loaded Loaded) isAccused() bool { return IsAccused(loaded.who, loaded.Case.Unit) }
 
 // mayBeAccused reports whether the case can have complaints, and they would be hidden from the user.
-func (loaded Loaded) mayBeAccused() bool { return loaded.proc.Bears != nil && loaded.isAccused() }
+func (loaded Loaded) mayBeAccused() bool {
+	return loaded.proc.WorkAcceptance != nil && loaded.isAccused()
+}
 
 // hidesComplaint reports whether e is a complaint whose author, text and files the user may not read.
 func (loaded Loaded) hidesComplaint(e procedure.Event) bool {

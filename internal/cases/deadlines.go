@@ -136,7 +136,7 @@ type WaitView struct {
 // withAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.
 func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 	if party, named := p.Awaits[w.What]; named {
-		w.Court = party.Who
+		w.AwaitedParty = party.Who
 		w.For = party.Does
 	}
 	w.For = cmp.Or(p.Beginnings[w.What], w.For)
@@ -285,8 +285,8 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 
 // showWait sets the row's next step, responsible party and due date from a wait.
 func (r *CaseRow) showWait(w record.Wait, now time.Time) {
-	r.NextTitle, r.NextWho = w.For, w.Court
-	if w.Court == procedure.Time {
+	r.NextTitle, r.NextWho = w.For, w.AwaitedParty
+	if w.AwaitedParty == procedure.Time {
 		r.NextWho = w.For
 	}
 	if w.Until != nil {

@@ -118,8 +118,8 @@ func (l waitingLists) StuckCauses(_ context.Context, numbers []string) (map[stri
 func TestTheRowOfACaseWithoutTasksNamesItsWait(t *testing.T) {
 	t.Parallel()
 	type next struct{ title, who, day, left string }
-	waitsFor := func(court string, until *time.Time) func(*workplace) {
-		wait := record.Wait{Case: grantNumber, What: "display", For: "公示期满", Court: court, Until: until}
+	waitsFor := func(party string, until *time.Time) func(*workplace) {
+		wait := record.Wait{Case: grantNumber, What: "display", For: "公示期满", AwaitedParty: party, Until: until}
 		return func(w *workplace) { w.service.Lists = waitingLists{waits: []record.Wait{wait}} }
 	}
 	rule := serviceRuleOf(t, func(w *workplace) (next, error) {

@@ -22,7 +22,7 @@ type withdrawalState struct {
 // loadWithdrawalState reads nothing unless the user is the applicant of a case that is still to be withdrawn.
 func (s *Service) loadWithdrawalState(ctx context.Context, loaded Loaded) (state withdrawalState, _ error) {
 	c := loaded.Case
-	if loaded.proc.Bears == nil || !c.State.Open() || c.WithdrawnAt != nil {
+	if loaded.proc.WorkAcceptance == nil || !c.State.Open() || c.WithdrawnAt != nil {
 		return state, nil
 	}
 	_, isApplicant := loaded.applicantActor()
@@ -59,7 +59,7 @@ func (s *Service) wouldAwaitPayment(ctx context.Context, loaded Loaded) bool {
 // findTerminationGround returns procedure.GroundDelisted if the case's work has left the list, and otherwise "". The
 // case then ends as if the revision had ended it, and what it owes stays owed.
 func (s *Service) findTerminationGround(ctx context.Context, loaded Loaded) (string, error) {
-	if loaded.proc.Bears == nil {
+	if loaded.proc.WorkAcceptance == nil {
 		return "", nil
 	}
 

@@ -72,12 +72,12 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 			w = withAwaitedParty(loaded.proc, w)
 			_, begins := loaded.proc.Beginnings[w.What]
 			sit.Waits = append(sit.Waits, procedure.Waiting{
-				Wait:   w.Wait,
-				For:    w.For,
-				Court:  w.Court,
-				Until:  w.Until,
-				Basis:  w.Basis,
-				Begins: begins,
+				Wait:         w.Wait,
+				For:          w.For,
+				AwaitedParty: w.AwaitedParty,
+				Until:        w.Until,
+				Basis:        w.Basis,
+				Begins:       begins,
 			})
 		}
 	}
@@ -136,7 +136,7 @@ func (loaded Loaded) findRefusalReason() string {
 	var last record.Task
 	for _, t := range loaded.Tasks {
 		stage, _ := loaded.proc.Stage(t.Stage)
-		settlesDebt := loaded.proc.Bears != nil && stage.Binding // work that was done early is paid after the refusal
+		settlesDebt := loaded.proc.WorkAcceptance != nil && stage.Binding // work that was done early is paid after the refusal
 		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) || settlesDebt {
 			continue
 		}

@@ -29,7 +29,7 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	objectionIs := func(effect procedure.Effect, isDanger bool) func(*sample) {
 		return func(s *sample) { s.task.Options[1].Effect, s.task.Options[1].Danger = effect, isDanger }
 	}
-	bearsCosts := func(s *sample) { s.proc.Bears = &procedure.Bears{} }
+	handsOutWork := func(s *sample) { s.proc.WorkAcceptance = &procedure.StageAnswer{} }
 	headBinds := func(s *sample) { s.proc.Stages[1].Binding = true }
 	longest := strings.Repeat("无", 200)
 	rule := ruleOf(t, (*sample).findRefusalReason, caseIs(procedure.Refused), objected("没有依据"))
@@ -46,9 +46,9 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	rule.gives("", "a consent came after it", headAgreedOn(14, 1))
 	rule.gives("", "a consent came at the same time, later in the record", headAgreedOn(13, 3))
 	rule.gives("没有依据", "a consent came at the same time, not later in the record", headAgreedOn(13, 2))
-	rule.gives("没有依据", "early work was paid afterwards", headAgreedOn(14, 3), bearsCosts, headBinds)
+	rule.gives("没有依据", "early work was paid afterwards", headAgreedOn(14, 3), handsOutWork, headBinds)
 	rule.gives("", "the later answer binds, but nobody bears costs", headAgreedOn(14, 3), headBinds)
-	rule.gives("", "somebody bears costs, but the later answer pays none", headAgreedOn(14, 3), bearsCosts)
+	rule.gives("", "somebody bears costs, but the later answer pays none", headAgreedOn(14, 3), handsOutWork)
 	rule.gives("没有 依据", "lines are joined", objected(" 没有\n\n依据 "))
 	rule.gives(longest, "200 characters are quoted whole", objected(longest))
 	rule.gives(longest+"……", "more are cut", objected(longest+"据"))
@@ -154,7 +154,7 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	const nobody, office = "正在流转，暂无待办。", "当前等待 东街 审核（未设期限）。"
 	var waits []record.Wait
 	waitsFor := func(wait record.Wait) func(*workplace) { return func(*workplace) { waits = []record.Wait{wait} } }
-	voting := record.Wait{What: "voting", Court: procedure.Time, Until: new(inOctober(20).Start())}
+	voting := record.Wait{What: "voting", AwaitedParty: procedure.Time, Until: new(inOctober(20).Start())}
 	inPlaceOf := func(h procedure.Holder) func(*workplace) {
 		return func(w *workplace) { w.review().Recused = &procedure.Recused{From: h} }
 	}
@@ -195,8 +195,8 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	rule.gives(office, "an open task comes before a linked case", waitsFor(record.Wait{What: procedure.WaitChild}))
 	rule.gives(nobody, "a linked case has ended", reviewIsDone,
 		waitsFor(record.Wait{What: procedure.WaitChild, Closed: new(noonOf(14))}))
-	rule.gives("当前等待 法院 判决。", "an outside party", reviewIsDone, waitsFor(record.Wait{Court: "法院", For: "判决"}))
-	rule.gives(nobody, "an ended wait", reviewIsDone, waitsFor(record.Wait{Court: "法院", Closed: new(noonOf(14))}))
+	rule.gives("当前等待 法院 判决。", "an outside party", reviewIsDone, waitsFor(record.Wait{AwaitedParty: "法院", For: "判决"}))
+	rule.gives(nobody, "an ended wait", reviewIsDone, waitsFor(record.Wait{AwaitedParty: "法院", Closed: new(noonOf(14))}))
 }
 
 func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {

@@ -119,8 +119,8 @@ type ActionView struct {
 	First   *FirstStep       `json:"first,omitempty" doc:"what has to be done before"`
 	Needs   Needs            `json:"needs"`
 	Next    string           `json:"next,omitempty"`
-	// Many means that the same answer may be given to several such tasks at once.
-	Many bool `json:"many,omitempty"`
+	// AllowsBatch means that the same answer may be given to several such tasks at once.
+	AllowsBatch bool `json:"many,omitempty"`
 	// Irrelevant means that the action is never possible in this case for the session's posts.
 	Irrelevant bool `json:"irrelevant,omitempty"`
 	// Replaced means that a correction (更正) does the same.

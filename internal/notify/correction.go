@@ -53,7 +53,7 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	}
 
 	copied, err := s.listCopied(e)
-	if s.Procedure.Bears != nil { // its workflow tells the units that it has heard
+	if s.Procedure.WorkAcceptance != nil { // its workflow tells the units that it has heard
 		copied = slices.DeleteFunc(copied, func(h procedure.Holder) bool {
 			return slices.ContainsFunc(s.Tasks, func(t record.Task) bool { return t.Holder.Unit == h.Unit })
 		})

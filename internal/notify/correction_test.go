@@ -18,7 +18,7 @@ func TestWhoHearsOfACorrection(t *testing.T) {
 		want   string
 	}{
 		"the form":            {func(*story, *procedure.Corrected) {}, "统计局 财政局 考勤"},
-		"no work to hand out": {func(s *story, _ *procedure.Corrected) { s.Procedure.Bears = nil }, "统计局 财政局 考勤 街道"},
+		"no work to hand out": {func(s *story, _ *procedure.Corrected) { s.Procedure.WorkAcceptance = nil }, "统计局 财政局 考勤 街道"},
 		"after a proposal":    {func(_ *story, p *procedure.Corrected) { p.Proposal = 7 }, "提出人 统计局 财政局 考勤"},
 		"an opinion":          {func(_ *story, p *procedure.Corrected) { p.Opinions = opinion }, "统计局 财政局"},
 		"opinion and form": {

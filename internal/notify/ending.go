@@ -104,16 +104,16 @@ func (s CaseState) sourceOfCopyAfter(t record.Task) (string, error) {
 
 // handsOutWork reports whether t has given the matter to a unit that is to carry it out.
 func (s CaseState) handsOutWork(t record.Task) bool {
-	return s.Procedure.Bears != nil && t.Stage == s.Procedure.Bears.Stage
+	return s.Procedure.WorkAcceptance != nil && t.Stage == s.Procedure.WorkAcceptance.Stage
 }
 
 // listHeard returns the units that were asked for their opinion because they were to do the work.
 func (s CaseState) listHeard() (holders []procedure.Holder) {
-	if s.Procedure.Bears == nil {
+	if s.Procedure.WorkAcceptance == nil {
 		return nil
 	}
 
-	handover, _ := s.Procedure.Stage(s.Procedure.Bears.Stage)
+	handover, _ := s.Procedure.Stage(s.Procedure.WorkAcceptance.Stage)
 	for _, t := range s.Tasks {
 		if post := t.Post(); t.Sign == procedure.Collect && t.Added == "" && post.Role == handover.Seat.Role {
 			holders = append(holders, post)

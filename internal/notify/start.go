@@ -30,7 +30,7 @@ func (s CaseState) reportStart(e procedure.Event) []Message {
 
 	var accepters []procedure.Holder
 	for _, t := range s.Tasks {
-		hasAccepted := s.handsOutWork(t) && t.State == record.TaskDone && t.Answer == s.Procedure.Bears.Answer
+		hasAccepted := s.handsOutWork(t) && t.State == record.TaskDone && t.Answer == s.Procedure.WorkAcceptance.Answer
 		if hasAccepted && t.Added == "" {
 			accepters = record.AppendOnce(accepters, t.Post())
 		}

@@ -92,9 +92,9 @@ func newBackgroundFinding(fault record.Fault) Finding {
 		facts["process"] = fault.Run
 	}
 	return Finding{
-		Cause:    fault.Activity,
-		Court:    technicians,
-		Facts:    facts,
-		Sentence: plainSentence(text, procedure.ToneRed),
+		Cause:       fault.Activity,
+		Responsible: technicians,
+		Facts:       facts,
+		Sentence:    plainSentence(text, procedure.ToneRed),
 	}
 }

@@ -122,11 +122,11 @@ func (d Differing) newSharedFinding(
 	}
 	text += "。常见原因为引擎数据丢失、恢复了较早的备份或引擎密钥已弃用。请运维人员执行 recover 命令，或批量「校正」。"
 	return Finding{
-		Cause:    causeRest,
-		Since:    since,
-		Court:    technicians,
-		Cases:    cases,
-		Sentence: plainSentence(text, procedure.ToneRed),
+		Cause:       causeRest,
+		Since:       since,
+		Responsible: technicians,
+		Cases:       cases,
+		Sentence:    plainSentence(text, procedure.ToneRed),
 	}, err
 }
 
@@ -168,10 +168,10 @@ func (d Differing) extractEngineOnly(
 		text := fmt.Sprintf("除已单独列出的办件外，尚有 %d 件办件仅存在于引擎中，表明数据库数据滞后于流程引擎。请先查找较新的数据库备份；如无备份，请对已列出的办件批量「放弃并终止」，其余办件将随后列出。",
 			len(waiting))
 		found = append(found, Finding{
-			Cause:    causeEngineOnly,
-			Since:    slices.MinFunc(waiting, time.Time.Compare),
-			Court:    technicians,
-			Sentence: plainSentence(text, procedure.ToneRed),
+			Cause:       causeEngineOnly,
+			Since:       slices.MinFunc(waiting, time.Time.Compare),
+			Responsible: technicians,
+			Sentence:    plainSentence(text, procedure.ToneRed),
 		})
 	}
 

@@ -50,10 +50,10 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 		}
 
 		f := Finding{
-			Cause: cause,
-			Since: first.OpenedAt,
-			Court: describeHolder(first.Holder),
-			Unit:  first.Holder.Unit,
+			Cause:       cause,
+			Since:       first.OpenedAt,
+			Responsible: describeHolder(first.Holder),
+			Unit:        first.Holder.Unit,
 			Sentence: emphasisedSentence(procedure.ToneRed, what+"待 ", describeHolder(first.Holder),
 				" 重新发起或终止本办件。"),
 			Facts: map[string]string{"task": first.ID},

@@ -53,10 +53,10 @@ func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 	for _, c := range circles {
 		from, to := d.stageTitle(c.Kind, c.From), d.stageTitle(c.Kind, c.To)
 		found = append(found, Finding{
-			Cause: c.Case + "/" + c.From + "/" + c.To,
-			Since: c.Since,
-			Court: cmp.Or(c.Who, c.UnitName),
-			Unit:  c.Unit,
+			Cause:       c.Case + "/" + c.From + "/" + c.To,
+			Since:       c.Since,
+			Responsible: cmp.Or(c.Who, c.UnitName),
+			Unit:        c.Unit,
 			Sentence: emphasisedSentence(procedure.ToneYellow, "在「"+to+"」与「"+from+"」之间",
 				fmt.Sprintf("退回 %d 次", c.Times), "。"),
 			Facts: map[string]string{"from": c.From, "to": c.To},

@@ -176,13 +176,13 @@ func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (
 	}
 
 	return Finding{
-		Cause: n.Case + "/" + n.What,
-		Since: n.From,
-		Court: n.UnitName,
-		Unit:  n.Unit,
-		Basis: n.Basis,
-		Cases: []Affected{{Number: n.Case}},
-		Facts: map[string]string{FactNotice: n.What, FactTitle: n.Title, FactLeast: strconv.Itoa(least), "id": n.ID},
+		Cause:       n.Case + "/" + n.What,
+		Since:       n.From,
+		Responsible: n.UnitName,
+		Unit:        n.Unit,
+		Basis:       n.Basis,
+		Cases:       []Affected{{Number: n.Case}},
+		Facts:       map[string]string{FactNotice: n.What, FactTitle: n.Title, FactLeast: strconv.Itoa(least), "id": n.ID},
 		Sentence: emphasisedSentence(
 			procedure.ToneRed,
 			"「"+n.Title+"」",
@@ -195,13 +195,13 @@ func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (
 // newMissingNoticeFinding returns the finding that b began before the notice d was published.
 func (b Begun) newMissingNoticeFinding(d procedure.Display, caseTitle string) Finding {
 	return Finding{
-		Cause: b.Case + "/" + d.What,
-		Since: b.Since,
-		Court: b.UnitName,
-		Unit:  b.Unit,
-		Basis: d.Basis,
-		Cases: []Affected{{Number: b.Case, Title: caseTitle}},
-		Facts: map[string]string{FactNotice: d.What, FactTitle: d.Title},
+		Cause:       b.Case + "/" + d.What,
+		Since:       b.Since,
+		Responsible: b.UnitName,
+		Unit:        b.Unit,
+		Basis:       d.Basis,
+		Cases:       []Affected{{Number: b.Case, Title: caseTitle}},
+		Facts:       map[string]string{FactNotice: d.What, FactTitle: d.Title},
 		Sentence: emphasisedSentence(procedure.ToneRed, "「"+caseTitle+"」的", d.Title,
 			fmt.Sprintf("未按时公布，「%s」已开始（依据：%s）。", b.Title, d.Basis.Text)),
 	}

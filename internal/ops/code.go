@@ -71,11 +71,11 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		name := facts[cause]["cause"]
 		what := cmp.Or(causeTitles[name], "程序出错（"+name+"）")
 		found = append(found, Finding{
-			Cause:    cause,
-			Court:    technicians,
-			Cases:    cases,
-			Facts:    facts[cause],
-			Sentence: plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed),
+			Cause:       cause,
+			Responsible: technicians,
+			Cases:       cases,
+			Facts:       facts[cause],
+			Sentence:    plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed),
 		})
 	}
 

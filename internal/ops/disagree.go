@@ -245,11 +245,11 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 
 	cases, err := loadAffected(ctx, d.Titles, []string{number})
 	return []Finding{{
-		Cause: number,
-		Since: since,
-		Court: technicians,
-		Cases: cases,
-		Facts: map[string]string{FactCase: number, "record": says, "engine": does},
+		Cause:       number,
+		Since:       since,
+		Responsible: technicians,
+		Cases:       cases,
+		Facts:       map[string]string{FactCase: number, "record": says, "engine": does},
 		Sentence: plainSentence(fmt.Sprintf("办件 %s：记录显示%s，引擎显示%s。", number, says, does),
 			procedure.ToneRed),
 	}}, who, err

@@ -79,10 +79,10 @@ func classifyDuty(d awaited.Duty, now time.Time) Kind {
 func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 	holder := d.Holders[0]
 	f := Finding{
-		Cause: d.Cause(),
-		Court: describeHolder(holder),
-		Unit:  holder.Unit,
-		Facts: map[string]string{FactDuty: d.Key, "title": d.Title},
+		Cause:       d.Cause(),
+		Responsible: describeHolder(holder),
+		Unit:        holder.Unit,
+		Facts:       map[string]string{FactDuty: d.Key, "title": d.Title},
 	}
 	if kind != Unmanned {
 		f.noteHolder(holder)
@@ -110,14 +110,14 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 	case Overdue:
 		f.Since = d.Day.End()
 		days := d.Day.DaysUntil(calendar.DateOf(now))
-		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Court,
+		f.Sentence = emphasisedSentence(procedure.ToneRed, "", f.Responsible,
 			fmt.Sprintf("超期 %d 日未办%s，应于%s前完成。", days, what, d.Day.Seen(now)))
 		if d.BecamePayableLate() {
-			f.Sentence = describeEarlierDelay(fmt.Sprintf("%s超期 %d 日", what, days), f.Court, d.Day, d.Since, now)
+			f.Sentence = describeEarlierDelay(fmt.Sprintf("%s超期 %d 日", what, days), f.Responsible, d.Day, d.Since, now)
 		}
 	default:
 		f.Since = d.Since
-		f.Sentence = emphasisedSentence(procedure.ToneYellow, "待 ", f.Court,
+		f.Sentence = emphasisedSentence(procedure.ToneYellow, "待 ", f.Responsible,
 			fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
 	}
 

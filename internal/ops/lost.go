@@ -60,10 +60,10 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 		}
 
 		found = append(found, Finding{
-			Cause: v.Case,
-			Court: v.UnitName,
-			Unit:  v.Unit,
-			Basis: basisOf(v.Rule.Sources),
+			Cause:       v.Case,
+			Responsible: v.UnitName,
+			Unit:        v.Unit,
+			Basis:       basisOf(v.Rule.Sources),
 			Sentence: emphasisedSentence(procedure.ToneRed, "「", v.Title,
 				"」已不可能通过：已投表决票不可更改，即使其余全部同意也无法达到规定比例。"),
 			Cases: []Affected{{Number: v.Case, Title: v.Title}},

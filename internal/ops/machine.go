@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// technicians ("IT operations") is the party responsible for a technical failure, as named in Finding.Court.
+// technicians ("IT operations") is the party responsible for a technical failure, as named in Finding.Responsible.
 const technicians = "运维"
 
 // Titles looks up the titles of cases. Cases that are not stored are omitted.

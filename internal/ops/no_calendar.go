@@ -29,11 +29,11 @@ func (d CalendarDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 
 	text := fmt.Sprintf("尚未载入 %d 年的放假安排。各期限均为暂定，未计入调休和补班，可能在假期内届满。", year)
 	return []Finding{{
-		Cause:    strconv.Itoa(year),
-		Court:    procedure.Admin.Title(),
-		Since:    calendar.Date{Year: year, Month: time.January, Day: 1}.Start(),
-		Sentence: plainSentence(text+"请系统管理员在「工作日历」中载入。", procedure.ToneRed),
-		Facts:    map[string]string{FactRemedy: "系统管理员按国务院办公厅的通知载入放假安排"},
+		Cause:       strconv.Itoa(year),
+		Responsible: procedure.Admin.Title(),
+		Since:       calendar.Date{Year: year, Month: time.January, Day: 1}.Start(),
+		Sentence:    plainSentence(text+"请系统管理员在「工作日历」中载入。", procedure.ToneRed),
+		Facts:       map[string]string{FactRemedy: "系统管理员按国务院办公厅的通知载入放假安排"},
 	}}, nil
 }
 

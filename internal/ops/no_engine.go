@@ -28,9 +28,9 @@ func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error)
 		return nil, err
 	}
 	return []Finding{{
-		Cause: "engine",
-		Court: technicians,
-		Facts: map[string]string{"error": err.Error()},
+		Cause:       "engine",
+		Responsible: technicians,
+		Facts:       map[string]string{"error": err.Error()},
 		Sentence: plainSentence("流程引擎无法连接，办件暂停流转。新提交的操作已保存，引擎恢复后将自动继续办理。",
 			procedure.ToneRed),
 	}}, nil

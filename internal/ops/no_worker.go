@@ -39,11 +39,11 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 		text += DescribeIdleVersions(q.Versions, d.Engine())
 		since := now.Add(-max(q.Oldest, TakenWithin))
 		found = append(found, Finding{
-			Cause:    q.Name,
-			Since:    since,
-			Court:    technicians,
-			Facts:    map[string]string{"queue": q.Name},
-			Sentence: plainSentence(text, procedure.ToneRed),
+			Cause:       q.Name,
+			Since:       since,
+			Responsible: technicians,
+			Facts:       map[string]string{"queue": q.Name},
+			Sentence:    plainSentence(text, procedure.ToneRed),
 		})
 	}
 

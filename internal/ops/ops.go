@@ -144,12 +144,12 @@ type Finding struct {
 	Cause    string             `json:"cause"`
 	Sentence procedure.Sentence `json:"sentence"` // what is wrong
 	// a detector may leave it zero: Merge then uses the first sighting
-	Since time.Time         `json:"since"`
-	Court string            `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
-	Unit  string            `json:"unit,omitempty"`  // code of that unit
-	Basis procedure.Basis   `json:"basis,omitzero"`  // the article that is breached
-	Facts map[string]string `json:"facts,omitempty"` // what repairs need: task, queue, activity, the last error
-	Cases []Affected        `json:"cases,omitempty"`
+	Since       time.Time         `json:"since"`
+	Responsible string            `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
+	Unit        string            `json:"unit,omitempty"`  // code of that unit
+	Basis       procedure.Basis   `json:"basis,omitzero"`  // the article that is breached
+	Facts       map[string]string `json:"facts,omitempty"` // what repairs need: task, queue, activity, the last error
+	Cases       []Affected        `json:"cases,omitempty"`
 	// Unchecked means that the detector has not reached the cause in this sweep, so its incident stays as it is.
 	// Only Cause is set.
 	Unchecked bool `json:"-"`

@@ -77,13 +77,13 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		f.Sentence = emphasisedSentence(
 			procedure.ToneRed,
 			"",
-			f.Court,
+			f.Responsible,
 			fmt.Sprintf("%s未办「%s」，应于%s前完成，%s。",
 				by, item.Title, item.Day.Seen(now), describeLastRead(item, now)),
 		)
 
 		if item.Reason == awaited.Task && !item.Since.Before(item.Day.End()) {
-			f.Sentence = describeEarlierDelay("「"+item.Title+"」"+by, f.Court, item.Day, item.Since, now)
+			f.Sentence = describeEarlierDelay("「"+item.Title+"」"+by, f.Responsible, item.Day, item.Since, now)
 		}
 		found = append(found, f)
 	}
@@ -105,11 +105,11 @@ const FactRow = "row"
 // newItemFinding returns the finding for an awaited item, dated at its due time. The caller adds the sentence.
 func newItemFinding(item awaited.Item) Finding {
 	return Finding{
-		Cause: item.Cause,
-		Since: item.Due,
-		Court: describeHolder(item.Holder),
-		Unit:  item.Holder.Unit,
-		Basis: item.Basis,
+		Cause:       item.Cause,
+		Since:       item.Due,
+		Responsible: describeHolder(item.Holder),
+		Unit:        item.Holder.Unit,
+		Basis:       item.Basis,
 		Facts: map[string]string{
 			"task":  item.Task,
 			"stage": item.Stage,
@@ -142,7 +142,7 @@ func newWorkdayCounter(cal *calendar.Calendar, now time.Time) func(calendar.Date
 	}
 }
 
-// describeHolder returns a holder as Finding.Court shows it: a person, or a unit with its post.
+// describeHolder returns a holder as Finding.Responsible shows it: a person, or a unit with its post.
 func describeHolder(h procedure.Holder) string {
 	if h.User != "" || h.Role == "" {
 		return h.Title()

@@ -65,10 +65,10 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	add := func(cause, number, text string) error {
 		cases, err := loadAffected(ctx, d.Titles, []string{number})
 		found = append(found, Finding{
-			Cause:    cause,
-			Court:    technicians,
-			Cases:    cases,
-			Sentence: plainSentence(text, procedure.ToneYellow),
+			Cause:       cause,
+			Responsible: technicians,
+			Cases:       cases,
+			Sentence:    plainSentence(text, procedure.ToneYellow),
 		})
 		return err
 	}

@@ -73,10 +73,10 @@ func (d ReportedDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 	}
 	return slicex.Map(sortedKeys(troubles), func(cause string) Finding {
 		return Finding{
-			Cause:    cause,
-			Court:    technicians,
-			Sentence: plainSentence(troubles[cause], procedure.ToneRed),
-			Facts:    map[string]string{FactRemedy: reportedRemedies[d.Of]},
+			Cause:       cause,
+			Responsible: technicians,
+			Sentence:    plainSentence(troubles[cause], procedure.ToneRed),
+			Facts:       map[string]string{FactRemedy: reportedRemedies[d.Of]},
 		}
 	}), nil
 }

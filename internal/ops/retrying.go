@@ -102,11 +102,11 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		}
 
 		found = append(found, Finding{
-			Cause: cause,
-			Since: d.Case(since),
-			Court: technicians,
-			Cases: cases,
-			Facts: facts,
+			Cause:       cause,
+			Since:       d.Case(since),
+			Responsible: technicians,
+			Cases:       cases,
+			Facts:       facts,
 			Sentence: plainSentence(
 				fmt.Sprintf("「%s」第 %d 次重试仍失败，%s：%s。",
 					ActivityTitle(same[0].Type), attempts, describeHalted(len(cases)), shortenError(same[0].Error)),

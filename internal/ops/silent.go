@@ -59,7 +59,7 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 		before = ""
 		after = fmt.Sprintf("的「%s」已连续 %d 次%s，本次仍未办理。", item.Title, item.Lapsed, procedure.WhySilent)
 	case awaited.Wait:
-		f.Court = item.Party
+		f.Responsible = item.Party
 		f.Facts = map[string]string{"wait": item.Stage}
 		after = fmt.Sprintf(" 回复「%s」%s。", item.Title, lasted)
 	case awaited.Pause:
@@ -75,6 +75,6 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 		f.noteHolder(item.Holder)
 	}
 
-	f.Sentence = emphasisedSentence(procedure.ToneYellow, before, f.Court, after)
+	f.Sentence = emphasisedSentence(procedure.ToneYellow, before, f.Responsible, after)
 	return f
 }

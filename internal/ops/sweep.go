@@ -194,10 +194,10 @@ func newFailureFinding(cause, title string, err error, now time.Time) Finding {
 	}
 
 	return Finding{
-		Cause:    cause,
-		Sentence: plainSentence("「"+title+"」"+text, procedure.ToneRed),
-		Since:    now,
-		Court:    "运维",
-		Facts:    facts,
+		Cause:       cause,
+		Sentence:    plainSentence("「"+title+"」"+text, procedure.ToneRed),
+		Since:       now,
+		Responsible: "运维",
+		Facts:       facts,
 	}
 }

@@ -84,10 +84,10 @@ func (d TimingDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	}
 
 	future := Finding{
-		Cause:    causeFuture,
-		Court:    technicians,
-		Sentence: plainSentence(DescribeFutureTime(latest), procedure.ToneRed),
-		Facts:    map[string]string{FactRemedy: timingRemedy},
+		Cause:       causeFuture,
+		Responsible: technicians,
+		Sentence:    plainSentence(DescribeFutureTime(latest), procedure.ToneRed),
+		Facts:       map[string]string{FactRemedy: timingRemedy},
 	}
 	return []Finding{future, {Cause: causeTimers, Unchecked: true}}, nil
 }
@@ -117,11 +117,11 @@ func (d TimingDetector) findLateTimers(ctx context.Context, now time.Time) ([]Fi
 	text := fmt.Sprintf("至少有 %d 件办件的期限已过，但流程引擎未触发提醒或截止。", len(cases)) +
 		"请先排除「系统健康」中的其他故障，再重启程序和流程引擎；如仍未恢复，" + timingHandbook
 	return []Finding{{
-		Cause:    causeTimers,
-		Court:    technicians,
-		Cases:    cases,
-		Sentence: plainSentence(text, procedure.ToneRed),
-		Facts:    map[string]string{FactRemedy: timingRemedy},
+		Cause:       causeTimers,
+		Responsible: technicians,
+		Cases:       cases,
+		Sentence:    plainSentence(text, procedure.ToneRed),
+		Facts:       map[string]string{FactRemedy: timingRemedy},
 	}}, nil
 }
 

@@ -74,10 +74,10 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 			i = len(found)
 			at[cause] = i
 			found = append(found, Finding{
-				Cause: cause,
-				Since: f.At,
-				Court: f.UnitName,
-				Unit:  f.Unit,
+				Cause:       cause,
+				Since:       f.At,
+				Responsible: f.UnitName,
+				Unit:        f.Unit,
 				Facts: map[string]string{
 					"person":   f.Person,
 					"channel":  f.Channel,
@@ -108,8 +108,8 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 // of list that were given up because of it.
 func deadChannelFinding(channel, why string, list []FailedDelivery) Finding {
 	finding := Finding{
-		Cause: channel,
-		Court: "运维人员",
+		Cause:       channel,
+		Responsible: "运维人员",
 		Facts: map[string]string{
 			"channel":  channel,
 			FactRemedy: "通知运维人员执行 doctor 命令（检查邮件须加 --mail-to 地址），并按提示更正",
@@ -152,9 +152,9 @@ func channelFindings(list []FailedDelivery) []Finding {
 		if counts[cause] == 1 {
 			at[cause] = len(found)
 			found = append(found, Finding{
-				Cause: cause,
-				Since: f.At,
-				Court: "运维人员",
+				Cause:       cause,
+				Since:       f.At,
+				Responsible: "运维人员",
 				Facts: map[string]string{
 					"channel":  f.Channel,
 					"delivery": f.ID,

@@ -34,13 +34,13 @@ func (d UnlistedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		return nil, err
 	}
 
-	court := procedure.Operator.Title()
+	responsible := procedure.Operator.Title()
 	return slicex.Map(cases, func(c record.Case) Finding {
 		return Finding{
-			Cause: c.Number,
-			Court: court,
-			Unit:  c.Unit,
-			Sentence: emphasisedSentence(procedure.ToneRed, "该事项已移出清单，但办件尚未结束。请 ", court,
+			Cause:       c.Number,
+			Responsible: responsible,
+			Unit:        c.Unit,
+			Sentence: emphasisedSentence(procedure.ToneRed, "该事项已移出清单，但办件尚未结束。请 ", responsible,
 				" 终止办件，系统将通知有关社区。"),
 			Cases: []Affected{{Number: c.Number, Title: c.Title}},
 		}

@@ -76,9 +76,9 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	first := tasks[0]
 	f := Finding{
-		Cause: cause,
-		Court: first.Holder.UnitName,
-		Unit:  first.Holder.Unit,
+		Cause:       cause,
+		Responsible: first.Holder.UnitName,
+		Unit:        first.Holder.Unit,
 		Facts: map[string]string{
 			"unit": first.Holder.Unit,
 			"role": string(first.Holder.Role),
@@ -118,9 +118,9 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	case len(units) > 1:
 		paths := sortedKeys(units)
 		names := slicex.Map(paths, func(path string) string { return units[path] })
-		f.Court, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
+		f.Responsible, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
 		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
-		who = f.Court + "的「" + first.Holder.PostTitle() + "」岗位"
+		who = f.Responsible + "的「" + first.Holder.PostTitle() + "」岗位"
 	}
 
 	after := why

@@ -40,10 +40,10 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 
 		does := "已" + endingTexts[in.Status] + "结束"
 		found = append(found, Finding{
-			Cause: o.Case,
-			Since: d.Case(o.Since),
-			Court: technicians,
-			Facts: map[string]string{FactCase: o.Case, "record": "无此办件", "engine": does},
+			Cause:       o.Case,
+			Since:       d.Case(o.Since),
+			Responsible: technicians,
+			Facts:       map[string]string{FactCase: o.Case, "record": "无此办件", "engine": does},
 			Sentence: plainSentence(
 				fmt.Sprintf("办件 %s：申请已接收，引擎显示%s，但无相应记录。请排除故障后执行「校正」，按原申请重新发起。",
 					o.Case, does),

@@ -73,5 +73,5 @@ func (d Deadline) IsAwaitedBy(w Wait) bool {
 	if w.What == "" {
 		return isLegacyWaitFor(w, d)
 	}
-	return w.Court == procedure.Time && w.What == d.Clock
+	return w.AwaitedParty == procedure.Time && w.What == d.Clock
 }

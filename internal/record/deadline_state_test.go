@@ -15,8 +15,8 @@ func TestDeadlineStateName(t *testing.T) {
 	due := time.Date(2026, 12, 31, 0, 0, 0, 0, calendar.Zone)
 	early := due.Add(-time.Second)
 
-	display := []Wait{{What: "k", Court: procedure.Time, Outside: true, For: "别的说法"}}
-	voting := []Wait{{What: "k", Court: "业主、居民", Outside: true, For: "投票"}}
+	display := []Wait{{What: "k", AwaitedParty: procedure.Time, Outside: true, For: "别的说法"}}
+	voting := []Wait{{What: "k", AwaitedParty: "业主、居民", Outside: true, For: "投票"}}
 	ended := func(clock string) []Task {
 		return []Task{{Clock: clock, DropCause: procedure.DropCaseEnded, WhyClosed: "别的说法"}}
 	}

@@ -59,19 +59,19 @@ type SpellFilter struct {
 // SpellSum is a histogram bucket: how many tasks or waits of one kind took the same number
 // of working days.
 type SpellSum struct {
-	What     string
-	Kind     procedure.Kind
-	Stage    string // of tasks
-	Unit     string
-	Court    string // of waits: who was waited for
-	Days     int    // working days, without those on which the clock was paused
-	Count    int    // with the silent ones
-	Dated    int    // had a deadline
-	Late     int
-	Silent   int // the unit gave no answer: the task ended or moved on after its deadline
-	Returned int // asked for a correction, or sent the case back
-	Yellow   int // had a yellow card at worst
-	Red      int
+	What         string
+	Kind         procedure.Kind
+	Stage        string // of tasks
+	Unit         string
+	AwaitedParty string // of waits: who was waited for
+	Days         int    // working days, without those on which the clock was paused
+	Count        int    // with the silent ones
+	Dated        int    // had a deadline
+	Late         int
+	Silent       int // the unit gave no answer: the task ended or moved on after its deadline
+	Returned     int // asked for a correction, or sent the case back
+	Yellow       int // had a yellow card at worst
+	Red          int
 }
 
 // Standing is how many open cases are in one part of the stage bar.

@@ -119,16 +119,16 @@ type Family struct {
 
 // Wait is a labelled wait of a case that is not a task.
 type Wait struct {
-	Case    string          `json:"case"`
-	Wait    string          `json:"wait"`
-	What    string          `json:"what,omitempty"` // code of what it is for
-	For     string          `json:"for"`
-	Court   string          `json:"court"`             // who is responsible for ending the wait, or procedure.Time
-	Outside bool            `json:"outside,omitempty"` // outside anybody's control: it is not a delay
-	Basis   procedure.Basis `json:"basis"`
-	Since   time.Time       `json:"since"`
-	Until   *time.Time      `json:"until,omitempty"`
-	Closed  *time.Time      `json:"closed,omitempty"`
+	Case         string          `json:"case"`
+	Wait         string          `json:"wait"`
+	What         string          `json:"what,omitempty"` // code of what it is for
+	For          string          `json:"for"`
+	AwaitedParty string          `json:"court"`             // who is responsible for ending the wait, or procedure.Time
+	Outside      bool            `json:"outside,omitempty"` // outside anybody's control: it is not a delay
+	Basis        procedure.Basis `json:"basis"`
+	Since        time.Time       `json:"since"`
+	Until        *time.Time      `json:"until,omitempty"`
+	Closed       *time.Time      `json:"closed,omitempty"`
 }
 
 // Stage is one round of one stage, for the stage bar.

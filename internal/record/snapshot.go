@@ -45,7 +45,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		snapshot.Sealed = snapshot.Sealed || t.Paid()
 		// the answer takes effect after its added signers
 		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() }
-		if of.Bears != nil && t.Stage == of.Bears.Stage && t.Answer == of.Bears.Answer &&
+		if of.WorkAcceptance != nil && t.Stage == of.WorkAcceptance.Stage && t.Answer == of.WorkAcceptance.Answer &&
 			!slices.ContainsFunc(d.Tasks, signing) {
 			snapshot.Bearers = append(snapshot.Bearers, t.Holder.Unit)
 		}

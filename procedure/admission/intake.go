@@ -147,7 +147,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 		_, isOwn := procedure.PastOf(ctx, item.Case) // a correction checks the case as it was before it was listed
 		return isOwn
 	})
-	c.Items, c.NoList = list.ItemsOn(c.Today), !list.Brought
+	c.Items, c.NoList = list.ItemsOn(c.Today), !list.IsImported
 	if c.Uncovered, err = list.UnboundCommunities(ctx, i, c.Today, form.Text(), form.Communities); err != nil {
 		return c, err
 	}

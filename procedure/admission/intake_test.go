@@ -49,7 +49,7 @@ func (r records) Successors(_ context.Context, codes ...string) ([]string, error
 }
 
 func (r records) CurrentList(context.Context, string) (procedure.List, error) {
-	return procedure.List{Brought: true, Items: r.items}, nil
+	return procedure.List{IsImported: true, Items: r.items}, nil
 }
 
 func (r records) Filed(_ context.Context, number string) (*procedure.Filed, error) {

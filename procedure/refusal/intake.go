@@ -73,7 +73,7 @@ func (i intake) loadItems(
 	ctx context.Context, who procedure.Filer, matter string, today calendar.Date,
 ) (items, elsewhere []rules.Item, err error) {
 	list, err := i.CurrentList(ctx, who.District)
-	if !list.Brought || err != nil {
+	if !list.IsImported || err != nil {
 		return nil, nil, err
 	}
 	uncovered, err := list.UnboundCommunities(ctx, i, today, matter, []string{who.Actor.Unit})

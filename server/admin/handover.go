@@ -43,7 +43,7 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 	}
 
 	units := access.From(ctx).Units()
-	court := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also the user's tasks from posts that have ended
+	grant := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also the user's tasks from posts that have ended
 	for _, p := range u.Posts {
 		guarded := slices.ContainsFunc(dutiesOf(p, u.Posts), access.InRole(protectedRoles...))
 		if guarded {
@@ -54,25 +54,25 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 		switch {
 		case p.Ended(s.Clock.Today()):
 		case units[p.Unit].MergedInto != "": // its tasks follow the post in the successor unit
-			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+			grant.Holders = append(grant.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		case guarded || slices.Contains(procedure.SeparatedRoles(), p.Role) ||
 			!access.InArea(units[p.Unit], access.From(ctx).Area):
 			w.Stays = append(w.Stays, p)
 		default:
 			w.Posts = append(w.Posts, p)
-			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+			grant.Holders = append(grant.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		}
 	}
 
-	w.Tasks, err = s.listTasksOf(ctx, court)
+	w.Tasks, err = s.listTasksOf(ctx, grant)
 	return w, err
 }
 
 // listTasksOf returns the open tasks of some holders in the administrator's area.
-func (s *Service) listTasksOf(ctx context.Context, court record.Grant) (handed []cases.HandedTask, _ error) {
+func (s *Service) listTasksOf(ctx context.Context, grant record.Grant) (handed []cases.HandedTask, _ error) {
 	units := access.From(ctx).Units()
 	tasks, err := record.ReadAll(func(after string) (record.Page[record.Task], error) {
-		return s.Reader.Tasks(ctx, record.Scope{court}, record.TaskFilter{
+		return s.Reader.Tasks(ctx, record.Scope{grant}, record.TaskFilter{
 			Box:   record.BoxTodo,
 			After: after,
 			Limit: 200,

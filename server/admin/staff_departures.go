@@ -50,11 +50,11 @@ func selectDepartures(all []staff.Departure, keep string) ([]staff.Departure, er
 
 // listTasksInPost returns the open tasks of a departure's post, and those that its holder has by name in it.
 func (s *Service) listTasksInPost(ctx context.Context, d staff.Departure) ([]cases.HandedTask, error) {
-	court := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
+	grant := record.Grant{Holders: []procedure.Holder{{User: d.User}}}
 	for _, p := range d.Posts {
-		court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
+		grant.Holders = append(grant.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 	}
-	tasks, err := s.listTasksOf(ctx, court)
+	tasks, err := s.listTasksOf(ctx, grant)
 	return slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
 		isOfPost := t.Role == "" || slices.ContainsFunc(d.Posts, access.InRole(t.Role))
 		return t.Unit != d.Unit || !isOfPost

@@ -19,7 +19,7 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	w := servertest.New(t)
 	number := w.FileCase(servertest.SampleCase())
 	until := w.Now.AddDate(0, 0, 7)
-	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "opinions", For: "询异届满", Court: "时间", Until: &until})
+	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "opinions", For: "询异届满", AwaitedParty: "时间", Until: &until})
 	row := func() cases.CaseRow {
 		page := servertest.Read[record.Page[cases.CaseRow]](t, w.As("office").Do(http.MethodGet, "/cases", nil))
 		i := slices.IndexFunc(page.Items, func(c cases.CaseRow) bool { return c.Number == number })
@@ -33,7 +33,7 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	require.NotNil(t, got.Left)
 
 	w.Record(number, procedure.WaitClosed, procedure.Waiting{Wait: "opinions"})
-	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "vote", For: "投票", Court: "业主、居民"})
+	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "vote", For: "投票", AwaitedParty: "业主、居民"})
 	got = row()
 	require.Equal(t, "业主、居民", got.NextWho)
 	require.Equal(t, "投票", got.NextTitle)

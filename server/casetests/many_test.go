@@ -92,10 +92,10 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 
 	open(1)
 	v.Record(servertest.PollNumber, procedure.WaitOpened, procedure.Waiting{
-		Wait:  "w1",
-		What:  procedure.WaitChild,
-		For:   "XW-DZ-2026-001办结",
-		Court: procedure.Time,
+		Wait:         "w1",
+		What:         procedure.WaitChild,
+		For:          "XW-DZ-2026-001办结",
+		AwaitedParty: procedure.Time,
 	})
 
 	task := servertest.SampleTask()

@@ -189,9 +189,9 @@ func TestExportsNameTheStreetAndTheWait(t *testing.T) {
 	s := storetest.File(t, w.Store, "admission", "XW", "XW-01", storetest.Now, "{}")
 
 	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{
-		Wait:  "w",
-		For:   "公示期满",
-		Court: procedure.Time,
+		Wait:         "w",
+		For:          "公示期满",
+		AwaitedParty: procedure.Time,
 	})
 
 	w.AppendScript(s)

@@ -73,12 +73,12 @@ type KindFigures struct {
 
 // WaitFigures are the figures of the waits for an outside party that ended in a period.
 type WaitFigures struct {
-	Court   string `json:"court"`
-	Count   int    `json:"count"`
-	Days    int    `json:"days"` // the total working days of the waits
-	Median  int    `json:"median"`
-	P90     int    `json:"p90"`
-	Longest int    `json:"longest"`
+	AwaitedParty string `json:"court"`
+	Count        int    `json:"count"`
+	Days         int    `json:"days"` // the total working days of the waits
+	Median       int    `json:"median"`
+	P90          int    `json:"p90"`
+	Longest      int    `json:"longest"`
 }
 
 // MonthFigures are the figures of one month.
@@ -379,25 +379,25 @@ func stagePeriod(p procedure.Procedure, stage procedure.Stage) (string, int) {
 func waitFigures(sums []record.SpellSum) []WaitFigures {
 	by, days := map[string][]record.SpellSum{}, map[string]int{}
 	for _, s := range sums {
-		by[s.Court] = append(by[s.Court], s)
-		days[s.Court] += s.Days * s.Count
+		by[s.AwaitedParty] = append(by[s.AwaitedParty], s)
+		days[s.AwaitedParty] += s.Days * s.Count
 	}
 
 	rows := make([]WaitFigures, 0, len(by))
-	for court, waits := range by {
+	for party, waits := range by {
 		f := summarizeDurations(waits)
 		rows = append(rows, WaitFigures{
-			Court:   court,
-			Count:   f.Count,
-			Days:    days[court],
-			Median:  f.Median,
-			P90:     f.P90,
-			Longest: f.Longest,
+			AwaitedParty: party,
+			Count:        f.Count,
+			Days:         days[party],
+			Median:       f.Median,
+			P90:          f.P90,
+			Longest:      f.Longest,
 		})
 	}
 
 	slices.SortFunc(rows, func(a, b WaitFigures) int {
-		return cmp.Or(cmp.Compare(b.Days, a.Days), strings.Compare(a.Court, b.Court))
+		return cmp.Or(cmp.Compare(b.Days, a.Days), strings.Compare(a.AwaitedParty, b.AwaitedParty))
 	})
 	return rows
 }

@@ -83,11 +83,11 @@ func addAnswers(w *servertest.World, days, n int, answer procedure.Answered) {
 }
 
 // addWaits files a case of XW-CZ that has waited for an outside body, each time for some working days.
-func addWaits(w *servertest.World, court string, days ...int) {
+func addWaits(w *servertest.World, party string, days ...int) {
 	c := servertest.SampleCase()
 	c.Filing.Initiator = servertest.Actor("member")
 	number := w.FileCase(c)
-	wait := procedure.Waiting{Wait: "outside", Court: court}
+	wait := procedure.Waiting{Wait: "outside", AwaitedParty: party}
 	for _, n := range days {
 		addSpell(w, number, n, event(procedure.WaitOpened, wait), event(procedure.WaitClosed, wait))
 	}
@@ -189,7 +189,7 @@ func TestPerformance(t *testing.T) {
 	require.Len(t, v.Units, 2, "a unit that answered nothing and is late is among them")
 	require.Equal(t, reporting.UnitFigures{Unit: "XW-01", Name: "梧桐里街道办事处", OverdueNow: 2}, v.Units[0])
 	require.Equal(t, []reporting.WaitFigures{
-		{Court: "专家评审", Count: 3, Days: 15, Median: 4, P90: 7, Longest: 7},
+		{AwaitedParty: "专家评审", Count: 3, Days: 15, Median: 4, P90: 7, Longest: 7},
 	}, v.Waits)
 
 	shows(world, "office", "/reports/performance?from=2026-09-18&to=2026-09-18&kind=admission&unit=XW-CZ", &chosen)

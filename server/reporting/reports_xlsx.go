@@ -122,7 +122,7 @@ func reportSheets(view PerformanceView) []table.Sheet {
 	}
 
 	for _, w := range view.Waits {
-		waits.Rows = append(waits.Rows, []any{w.Court, w.Count, w.Days, w.Median, w.P90, w.Longest})
+		waits.Rows = append(waits.Rows, []any{w.AwaitedParty, w.Count, w.Days, w.Median, w.P90, w.Longest})
 	}
 	altered := table.Sheet{Name: "事后改动", Texts: []float64{28}, Heads: []any{"期内的改动", "办件（件）"}}
 	for _, a := range view.Altered {

@@ -266,10 +266,10 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 			}
 			name, rest := "「"+a.Name+"」", c.text+"。"
 			found = append(found, ops.Finding{
-				Cause: a.Code + "/" + c.cause,
-				Court: a.UnitName,
-				Unit:  a.Unit,
-				Facts: map[string]string{"system": a.Code},
+				Cause:       a.Code + "/" + c.cause,
+				Responsible: a.UnitName,
+				Unit:        a.Unit,
+				Facts:       map[string]string{"system": a.Code},
 				Sentence: procedure.Sentence{
 					Text:  name + rest,
 					Tone:  procedure.ToneYellow,

@@ -133,7 +133,7 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 			Parts: []procedure.Phrase{{Text: t.Text + "。"}},
 			Tone:  procedure.ToneYellow,
 		}
-		found = append(found, ops.Finding{Cause: string(t.Part), Court: "运维", Sentence: said})
+		found = append(found, ops.Finding{Cause: string(t.Part), Responsible: "运维", Sentence: said})
 	}
 	return found, err
 }

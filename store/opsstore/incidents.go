@@ -133,7 +133,7 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 		Ended:    db.MicrosOr(i.Ended, db.Never),
 		Entries:  entries,
 		Affected: affected,
-		Search:   store.SearchText(i.Sentence.Text, i.Cause, i.Court, i.Named),
+		Search:   store.SearchText(i.Sentence.Text, i.Cause, i.Responsible, i.Named),
 	}
 
 	i.Cases, i.Seen = nil, time.Time{}

@@ -199,12 +199,12 @@ func Full(number string) *Script {
 	script.Add(procedure.CasePhased, engine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
 
 	wait := procedure.Waiting{
-		Wait:    "term",
-		For:     "执行期届满",
-		Court:   procedure.Time,
-		Until:   &until,
-		Basis:   basis,
-		Segment: "执行",
+		Wait:         "term",
+		For:          "执行期届满",
+		AwaitedParty: procedure.Time,
+		Until:        &until,
+		Basis:        basis,
+		Segment:      "执行",
 	}
 
 	script.Add(procedure.WaitOpened, engine, "", wait)

@@ -78,10 +78,10 @@ func (s *script) meet(by procedure.Actor) {
 	case awaiting:
 		s.accepted(k)
 		s.add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{
-			Wait:  "wait#1",
-			For:   "专家评审意见",
-			Court: "市级评审机构",
-			Basis: admission.Decision.Basis,
+			Wait:         "wait#1",
+			For:          "专家评审意见",
+			AwaitedParty: "市级评审机构",
+			Basis:        admission.Decision.Basis,
 		})
 	case circling:
 		s.circle(s.accepted(k))

@@ -276,11 +276,11 @@ func past(kind ops.Kind, first, step int, numbers []string, now time.Time) []ops
 		opened := now.AddDate(0, 0, -i%90).Add(-2 * time.Hour)
 		ended := opened.Add(time.Hour)
 		f := ops.Finding{
-			Cause: numbers[i],
-			Since: opened,
-			Court: "区委社会工作部",
-			Unit:  "XW-SGB",
-			Cases: []ops.Affected{{Number: numbers[i]}},
+			Cause:       numbers[i],
+			Since:       opened,
+			Responsible: "区委社会工作部",
+			Unit:        "XW-SGB",
+			Cases:       []ops.Affected{{Number: numbers[i]}},
 		}
 
 		f.Sentence.Text = "区委社会工作部（准入办）超期 1 个工作日未办「形式审查」。"

@@ -76,12 +76,12 @@ func (c admissionCase) awaitStart() {
 	for again := true; again && !c.IsOver(); {
 		moved := caserun.ChangeOf(c.Case, func() calendar.Date { return c.facts.Start })
 		c.Await(procedure.Waiting{
-			What:    "start",
-			For:     "等待事项开始",
-			Court:   procedure.Time,
-			Outside: true,
-			Until:   new(c.facts.Start.Start()),
-			Basis:   admission.Handover.Basis,
+			What:         "start",
+			For:          "等待事项开始",
+			AwaitedParty: procedure.Time,
+			Outside:      true,
+			Until:        new(c.facts.Start.Start()),
+			Basis:        admission.Handover.Basis,
 		}, moved)
 		again = moved()
 	}
@@ -90,12 +90,12 @@ func (c admissionCase) awaitStart() {
 // executionWait returns the description of the case's wait for the end of the matter's execution.
 func (c admissionCase) executionWait() procedure.Waiting {
 	w := procedure.Waiting{
-		Wait:    "execution",
-		What:    "execution",
-		For:     "执行期届满",
-		Court:   procedure.Time,
-		Outside: true,
-		Basis:   admission.Execution,
+		Wait:         "execution",
+		What:         "execution",
+		For:          "执行期届满",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Basis:        admission.Execution,
 	}
 	if !c.facts.End.IsZero() { // a long-term matter has no last day: it ends when it is revoked
 		w.Until = new(c.facts.End.End())

@@ -96,9 +96,9 @@ func TestCancelledInTheEngineWhileSeveralLanesWait(t *testing.T) {
 	o := c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 		c.Together(func(c caserun.Case) { c.Decide(stageB) }, func(c caserun.Case) {
 			c.Await(procedure.Waiting{
-				For:   "等一个日子",
-				Court: procedure.Time,
-				Until: new(wt.At("2026-12-01 00:00")),
+				For:          "等一个日子",
+				AwaitedParty: procedure.Time,
+				Until:        new(wt.At("2026-12-01 00:00")),
 			}, caserun.Never)
 		})
 		return c.Close(procedure.Completed, "办成")

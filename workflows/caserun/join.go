@@ -37,10 +37,10 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 	}
 
 	c.Await(procedure.Waiting{
-		What:    procedure.WaitJoined,
-		For:     "一并办理的 " + lead + " 办结",
-		Court:   procedure.Time,
-		Outside: true,
+		What:         procedure.WaitJoined,
+		For:          "一并办理的 " + lead + " 办结",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
 	}, func() bool { return c.lead == "" })
 
 	if c.outcome == nil || c.outcome.State != procedure.Completed {

@@ -176,11 +176,11 @@ func (c Links) AwaitOutcome(child *procedure.Child) procedure.Outcome {
 		return procedure.Outcome{}
 	}
 	c.Await(procedure.Waiting{
-		What:    procedure.WaitChild,
-		For:     child.Title() + "办结",
-		Court:   procedure.Time,
-		Outside: true,
-		Segment: child.Segment,
+		What:         procedure.WaitChild,
+		For:          child.Title() + "办结",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Segment:      child.Segment,
 	}, func() bool { return child.Outcome != nil })
 	if c.IsOver() {
 		return procedure.Outcome{}

@@ -42,12 +42,12 @@ func (c Case) AwaitClock(clock *Clock, changed func() bool) {
 	}
 	clock.Fix()
 	c.Await(procedure.Waiting{
-		What:    clock.name,
-		For:     clock.title + "届满",
-		Court:   procedure.Time,
-		Outside: true,
-		Until:   &clock.deadline.Due,
-		Basis:   clock.basis,
+		What:         clock.name,
+		For:          clock.title + "届满",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Until:        &clock.deadline.Due,
+		Basis:        clock.basis,
 	}, changed)
 	c.StopClock(clock)
 }

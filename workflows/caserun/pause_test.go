@@ -137,7 +137,7 @@ func TestPause_BothMustLetGo(t *testing.T) {
 		c.Deadlines().Pause("whole", "补正", "申请单位")
 		c.Decide(second)
 		c.Deadlines().Resume("whole")
-		c.Await(procedure.Waiting{For: "等一个日子", Court: procedure.Time}, caserun.Never)
+		c.Await(procedure.Waiting{For: "等一个日子", AwaitedParty: procedure.Time}, caserun.Never)
 		return c.Close(procedure.Completed, "办成")
 	})
 
@@ -249,9 +249,9 @@ func TestDemoClock_AJumpOverSeveralAlarmsRingsThemInOrder(t *testing.T) {
 	c.TrialOf(demo(1), func(c caserun.Case) (procedure.Outcome, error) {
 		c.Together(func(c caserun.Case) { c.Decide(wt.StageA) }, func(c caserun.Case) {
 			c.Await(procedure.Waiting{
-				For:   "等一个日子",
-				Court: procedure.Time,
-				Until: new(wt.At("2026-11-01 00:00")),
+				For:          "等一个日子",
+				AwaitedParty: procedure.Time,
+				Until:        new(wt.At("2026-11-01 00:00")),
 			}, caserun.Never)
 		})
 		return c.Close(procedure.Completed, "办成")

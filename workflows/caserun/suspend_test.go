@@ -79,10 +79,10 @@ func TestSuspend_AClockThatBeganMeanwhile(t *testing.T) {
 	c.Order("2026-09-16 10:00", wt.Continuing, "")
 	c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 		c.Await(procedure.Waiting{
-			For:   "开工",
-			Court: procedure.Time,
-			Until: new(wt.At("2026-09-14 00:00")),
-			Basis: stage.Basis,
+			For:          "开工",
+			AwaitedParty: procedure.Time,
+			Until:        new(wt.At("2026-09-14 00:00")),
+			Basis:        stage.Basis,
 		}, caserun.Never)
 		return c.Close(procedure.Completed, string(c.Decide(stage)))
 	})

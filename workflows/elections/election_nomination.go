@@ -165,11 +165,11 @@ func (c electionCase) awaitPartyElection() string {
 	last := c.facts.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{
-			What:    procedure.WaitChild,
-			For:     "社区党组织换届（" + number + "）办结",
-			Court:   procedure.Time,
-			Outside: true,
-			Until:   &last,
+			What:         procedure.WaitChild,
+			For:          "社区党组织换届（" + number + "）办结",
+			AwaitedParty: procedure.Time,
+			Outside:      true,
+			Until:        &last,
 			Basis: procedure.Basis{
 				Text:   "各地普遍做法：党组织先于居民委员会换届",
 				Tag:    rules.FromMemory,

@@ -21,12 +21,12 @@ var electorateActivities *electorate.Activities
 // registerVoters waits until the registration of voters has ended, and then calls publishRoll.
 func (c electionCase) registerVoters() {
 	wait := procedure.Waiting{
-		What:    election.WaitRegistration,
-		For:     "选民登记",
-		Court:   procedure.Time,
-		Outside: true,
-		Until:   new(c.facts.Days["registration_to"].End()),
-		Basis:   election.Roll.Basis,
+		What:         election.WaitRegistration,
+		For:          "选民登记",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Until:        new(c.facts.Days["registration_to"].End()),
+		Basis:        election.Roll.Basis,
 	}
 	if c.UsesNewPath(gate.RegistrationSegment) {
 		wait.Segment = election.Roll.Segment

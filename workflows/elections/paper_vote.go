@@ -34,12 +34,12 @@ func (c paperVote) awaitMoment(what, title string, moment time.Time, basis proce
 // awaitMomentOr records a wait with the code what, and blocks until moment or until moot is true.
 func (c paperVote) awaitMomentOr(what, title string, moment time.Time, basis procedure.Basis, moot func() bool) {
 	c.Await(procedure.Waiting{
-		What:    what,
-		For:     title,
-		Court:   procedure.Time,
-		Outside: true,
-		Until:   &moment,
-		Basis:   basis,
+		What:         what,
+		For:          title,
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Until:        &moment,
+		Basis:        basis,
 	}, moot)
 }
 

@@ -21,10 +21,10 @@ func (c flowCase) callSystem(line flow.Line) {
 		request.Persistent = false
 		first := c.StartSystemCall(request, reached)
 		c.Await(procedure.Waiting{
-			What:    procedure.WaitCall,
-			For:     "发送至「" + request.Connection + "」的结果",
-			Court:   procedure.Time,
-			Outside: true,
+			What:         procedure.WaitCall,
+			For:          "发送至「" + request.Connection + "」的结果",
+			AwaitedParty: procedure.Time,
+			Outside:      true,
 		}, func() bool { return first.Ended || c.isLaneCancelled() })
 
 		first.Stop()

@@ -211,7 +211,7 @@ func (c flowCase) isWaitInterrupted() bool { return c.isLaneCancelled() || c.fra
 
 // awaitLine waits for the period or the day of w.
 func (c flowCase) awaitLine(name string, w flow.Wait, values flow.Values) {
-	waiting := procedure.Waiting{What: name, For: w.Title, Court: procedure.Time, Outside: true, Basis: w.Basis}
+	waiting := procedure.Waiting{What: name, For: w.Title, AwaitedParty: procedure.Time, Outside: true, Basis: w.Basis}
 	if w.For != nil {
 		waiting.Until = new(c.DeadlineFrom(c.Now(), w.Title, w.For.Length()).Due)
 	} else {
@@ -280,12 +280,12 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 
 	if !c.resumeWait() {
 		c.awaitUnlessPast(procedure.Waiting{
-			What:    line.Name,
-			For:     known.Get(flow.Unit).Text + c.period + "届满",
-			Court:   procedure.Time,
-			Outside: true,
-			Until:   new(last.End()),
-			Basis:   e.Basis,
+			What:         line.Name,
+			For:          known.Get(flow.Unit).Text + c.period + "届满",
+			AwaitedParty: procedure.Time,
+			Outside:      true,
+			Until:        new(last.End()),
+			Basis:        e.Basis,
 		})
 	}
 

@@ -42,11 +42,11 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		failure := "「" + cmp.Or(child.Name, string(o.Kind)) + "」未能发起：" + child.Refused
 		if child.Case != "" {
 			c.Await(procedure.Waiting{
-				What:    procedure.WaitChild,
-				For:     child.Title() + "办结",
-				Court:   procedure.Time,
-				Outside: true,
-				Segment: sub.Segment,
+				What:         procedure.WaitChild,
+				For:          child.Title() + "办结",
+				AwaitedParty: procedure.Time,
+				Outside:      true,
+				Segment:      sub.Segment,
 			}, func() bool { return child.Outcome != nil || c.isLaneCancelled() })
 			if child.Outcome == nil {
 				return over

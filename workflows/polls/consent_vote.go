@@ -137,13 +137,13 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 
 	closes := clock.Deadline().Due
 	wait := procedure.Waiting{
-		What:    procedure.VotingClock,
-		For:     "投票",
-		Court:   "业主、居民",
-		Outside: true,
-		Until:   &closes,
-		Basis:   v.basis,
-		Segment: v.segment,
+		What:         procedure.VotingClock,
+		For:          "投票",
+		AwaitedParty: "业主、居民",
+		Outside:      true,
+		Until:        &closes,
+		Basis:        v.basis,
+		Segment:      v.segment,
 	}
 
 	c.Await(wait, caserun.Never)

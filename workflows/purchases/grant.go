@@ -120,13 +120,13 @@ func (c grantCase) collectProposals() {
 		func() (calendar.Date, time.Time) { return c.facts.Last, c.facts.Last.End() },
 		func(c caserun.Case, end time.Time, moved func() bool) {
 			c.Await(procedure.Waiting{
-				What:    "proposals",
-				For:     "社会组织申报截止",
-				Court:   procedure.Time,
-				Outside: true,
-				Until:   &end,
-				Basis:   grant.Notice.Basis,
-				Segment: grant.Notice.Segment,
+				What:         "proposals",
+				For:          "社会组织申报截止",
+				AwaitedParty: procedure.Time,
+				Outside:      true,
+				Until:        &end,
+				Basis:        grant.Notice.Basis,
+				Segment:      grant.Notice.Segment,
 			}, moved)
 		},
 		func(lane caserun.Case) { c.onLane(lane).postNotice(grant.NoticeChange) },

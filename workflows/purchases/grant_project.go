@@ -87,13 +87,13 @@ func (c projectCase) payInstalment(s procedure.Stage, fen int64) {
 // basis and segment.
 func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, s procedure.Stage) {
 	c.Await(procedure.Waiting{
-		What:    what,
-		For:     title,
-		Court:   procedure.Time,
-		Outside: true,
-		Until:   &until,
-		Basis:   s.Basis,
-		Segment: s.Segment,
+		What:         what,
+		For:          title,
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Until:        &until,
+		Basis:        s.Basis,
+		Segment:      s.Segment,
 	}, c.isTerminated)
 }
 

@@ -43,11 +43,11 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 		}
 		closed = true
 		lane.Await(procedure.Waiting{
-			What:    procedure.WaitChild,
-			For:     "各采购包办结",
-			Court:   procedure.Time,
-			Outside: true,
-			Segment: purchase.Opening.Segment,
+			What:         procedure.WaitChild,
+			For:          "各采购包办结",
+			AwaitedParty: procedure.Time,
+			Outside:      true,
+			Segment:      purchase.Opening.Segment,
 		}, ended)
 	}, func(lane caserun.Case) {
 		c.onLane(lane).forwardRemedies(ended)

@@ -36,13 +36,13 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 			break
 		}
 		c.Await(procedure.Waiting{
-			What:    purchase.WaitRenewal,
-			For:     "续签考核开始",
-			Court:   procedure.Time,
-			Outside: true,
-			Until:   &from,
-			Basis:   purchase.Appraisal.Basis,
-			Segment: purchase.Appraisal.Segment,
+			What:         purchase.WaitRenewal,
+			For:          "续签考核开始",
+			AwaitedParty: procedure.Time,
+			Outside:      true,
+			Until:        &from,
+			Basis:        purchase.Appraisal.Basis,
+			Segment:      purchase.Appraisal.Segment,
 		}, func() bool { return c.isTerminated() || last != c.facts.RenewsAfter })
 	}
 	subject := ""

@@ -80,13 +80,13 @@ func (c purchaseCase) awaitUnlessOverruled(
 	other := func() bool { return moved != nil && moved() }
 	for c.awaitRemedies() && !other() && moment.After(c.Now()) {
 		c.Await(procedure.Waiting{
-			What:    what,
-			For:     title,
-			Court:   procedure.Time,
-			Outside: true,
-			Until:   &moment,
-			Basis:   basis,
-			Segment: c.currentSegment(),
+			What:         what,
+			For:          title,
+			AwaitedParty: procedure.Time,
+			Outside:      true,
+			Until:        &moment,
+			Basis:        basis,
+			Segment:      c.currentSegment(),
 		}, func() bool { return c.isInterrupted() || other() })
 	}
 	c.Deadlines().PassOver(moment)
@@ -151,12 +151,12 @@ func (c purchaseCase) awaitRemedies() bool {
 		return holder == nil
 	}
 	c.Await(procedure.Waiting{
-		What:    procedure.WaitRemedy,
-		For:     held.Title() + "处理完毕",
-		Court:   procedure.Time,
-		Outside: true,
-		Basis:   purchase.Held,
-		Segment: c.currentSegment(),
+		What:         procedure.WaitRemedy,
+		For:          held.Title() + "处理完毕",
+		AwaitedParty: procedure.Time,
+		Outside:      true,
+		Basis:        purchase.Held,
+		Segment:      c.currentSegment(),
 	}, isReleased)
 
 	releasedOn := c.releaseDay(holders)

@@ -198,9 +198,9 @@ func (s *Service) duplicateViews(ctx context.Context, found []electorate.Twice) 
 type rollVotersInput struct {
 	rest.CasePath
 	rest.Paging
-	Group string `query:"group" maxLength:"30"`
-	Text  string `query:"text" maxLength:"50" doc:"part of a name, a home or a number"`
-	Print bool   `query:"print" doc:"the list is printed, which is put on record each time"`
+	Group         string `query:"group" maxLength:"30"`
+	Text          string `query:"text" maxLength:"50" doc:"part of a name, a home or a number"`
+	IsForPrinting bool   `query:"print" doc:"the list is printed, which is put on record each time"`
 }
 
 // listRollVoters returns a page of voters to a user who may see them, and logs that the roll was read or printed.
@@ -221,8 +221,8 @@ func (s *Service) listRollVoters(
 		return nil, err
 	}
 
-	if in.Print {
-		err = s.Readings.Print(ctx, f.kase, "选民名单", in.After)
+	if in.IsForPrinting {
+		err = s.Readings.RecordPrinting(ctx, f.kase, "选民名单", in.After)
 	} else {
 		err = s.Readings.Read(ctx, f.kase)
 	}

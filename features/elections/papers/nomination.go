@@ -132,7 +132,7 @@ func (s Source) defineNominations() document.Kind {
 							all = append(all, newNominee(complete(p)))
 						}
 					}
-					return e.nominations(e.Nominated.At, all...), s.Readings.Print(ctx, e.kase.Case, title, "")
+					return e.nominations(e.Nominated.At, all...), s.Readings.RecordPrinting(ctx, e.kase.Case, title, "")
 				},
 			}), nil
 		}),

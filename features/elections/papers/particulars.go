@@ -55,5 +55,5 @@ func (s Source) completeWinners(ctx context.Context, e election, title string, w
 	if !isRollRead {
 		return nil
 	}
-	return s.Readings.Print(ctx, e.kase.Case, title, "")
+	return s.Readings.RecordPrinting(ctx, e.kase.Case, title, "")
 }

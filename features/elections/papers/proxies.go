@@ -158,7 +158,7 @@ func (s Source) defineProxyCards() document.Kind {
 						})
 					}
 
-					return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
+					return cards, s.Readings.RecordPrinting(ctx, e.kase.Case, title, "")
 				},
 			}), nil
 		}),

@@ -120,7 +120,7 @@ func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) 
 	if len(all) == 0 {
 		return e.representatives(), nil
 	}
-	return all, s.Readings.Print(ctx, e.kase.Case, paper, "")
+	return all, s.Readings.RecordPrinting(ctx, e.kase.Case, paper, "")
 }
 
 // groupVoters groups voters by residents' group, in order of first appearance. On the roll, voters added later stand
@@ -331,7 +331,7 @@ func (s Source) fillRegister(
 		hasNames := len(reg.Voters) > 0
 		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
 		if hasNames {
-			err = s.Readings.Print(ctx, election.kase.Case, "选票发放登记册", "")
+			err = s.Readings.RecordPrinting(ctx, election.kase.Case, "选票发放登记册", "")
 		}
 
 		return reg, err
@@ -377,7 +377,7 @@ func (s Source) listMobileVoters(ctx context.Context, e election, box electing.S
 		for _, name := range e.Places[at].Voters {
 			named = append(named, Voter{Name: name})
 		}
-		err = s.Readings.Print(ctx, e.kase.Case, "选票发放登记册", "")
+		err = s.Readings.RecordPrinting(ctx, e.kase.Case, "选票发放登记册", "")
 	}
 	named = slices.DeleteFunc(named, func(v Voter) bool { return !e.Places[at].Names(v.line()) })
 	return append(named, make([]Voter, max(int(box.MobileVoters())-len(named), 0))...), err

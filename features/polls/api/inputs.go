@@ -70,10 +70,10 @@ type answerObjectionInput struct {
 type votersInput struct {
 	PollPath
 	rest.Paging
-	Building string `query:"building" maxLength:"50"`
-	Silent   bool   `query:"silent" doc:"only those without a ballot"`
-	Text     string `query:"text" maxLength:"50" doc:"part of the address, a name or a unit"`
-	Print    bool   `query:"print" doc:"the list is printed, which is put on record each time"`
+	Building      string `query:"building" maxLength:"50"`
+	Silent        bool   `query:"silent" doc:"only those without a ballot"`
+	Text          string `query:"text" maxLength:"50" doc:"part of the address, a name or a unit"`
+	IsForPrinting bool   `query:"print" doc:"the list is printed, which is put on record each time"`
 }
 
 // LettersInput selects the voters for whom letters with personal codes are printed.

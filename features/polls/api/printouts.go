@@ -159,7 +159,7 @@ func definePrintout[T any](
 		if err != nil {
 			return out, err
 		}
-		if err := handlers.Readings.Print(ctx, m.kase, title, ""); err != nil {
+		if err := handlers.Readings.RecordPrinting(ctx, m.kase, title, ""); err != nil {
 			return out, err
 		}
 		out.ReadBy = describeSecrecy(key, m.poll)

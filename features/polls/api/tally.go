@@ -170,7 +170,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		Marks:     r.Marks(),
 		Outcome:   outcomeLabel(poll),
 		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。投票记录 %s 条，核对码 %s。",
-			r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
+			r.Roll, r.Fingerprint, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(currentBoard.Now),
 	}
 

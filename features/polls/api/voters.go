@@ -29,8 +29,8 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 		return nil, err
 	}
 
-	if in.Print {
-		err = h.Readings.Print(ctx, m.kase, "走访单", in.After)
+	if in.IsForPrinting {
+		err = h.Readings.RecordPrinting(ctx, m.kase, "走访单", in.After)
 	} else {
 		err = h.Readings.Read(ctx, m.kase)
 	}
@@ -147,7 +147,7 @@ func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput])
 	if out.Poll, err = h.buildPollHead(ctx, m.poll); err != nil {
 		return nil, err
 	}
-	if err := h.Readings.Print(ctx, m.kase, "表决通知信", in.Body.After); err != nil {
+	if err := h.Readings.RecordPrinting(ctx, m.kase, "表决通知信", in.Body.After); err != nil {
 		return nil, err
 	}
 
@@ -244,7 +244,7 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	if err != nil {
 		return nil, err
 	}
-	if err := h.Readings.Print(ctx, m.kase, "表决票", in.After); err != nil {
+	if err := h.Readings.RecordPrinting(ctx, m.kase, "表决票", in.After); err != nil {
 		return nil, err
 	}
 

@@ -386,7 +386,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		return Tally{}, err
 	}
 	if len(versions) > 0 {
-		r.Roll, r.Print = versions[0].Version, versions[0].Fingerprint
+		r.Roll, r.Fingerprint = versions[0].Version, versions[0].Fingerprint
 	}
 
 	last, err := a.Store.LastCheckpoints(ctx, number, 1)

@@ -164,13 +164,13 @@ func (p Poll) TakesSheets() bool { return p.State == Open || (p.State == Closed 
 
 // Result is the result of the count. The verdict has every test's fraction.
 type Result struct {
-	Totals  rules.Totals  `json:"totals"`
-	Verdict rules.Verdict `json:"verdict"`
-	Roll    int           `json:"roll"`        // version of the roll
-	Print   string        `json:"fingerprint"` // the roll's fingerprint
-	Leaves  int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
-	Root    string        `json:"root"`        // hex
-	At      time.Time     `json:"at"`          // case time
+	Totals      rules.Totals  `json:"totals"`
+	Verdict     rules.Verdict `json:"verdict"`
+	Roll        int           `json:"roll"`        // version of the roll
+	Fingerprint string        `json:"fingerprint"` // the roll's fingerprint
+	Leaves      int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
+	Root        string        `json:"root"`        // hex
+	At          time.Time     `json:"at"`          // case time
 	// Late counts the ballots that were received in time and entered after the close; SetAside, the paper ballots
 	// that do not count.
 	Late     int64 `json:"late,omitempty"`

@@ -286,7 +286,7 @@ func newExportHeader(poll Poll, checkpoints int, s Secret) (exportHeader, error)
 		Options:       poll.Options,
 		Revisable:     poll.Revisable,
 		Proxies:       poll.Proxies,
-		Roll:          exportRoll{Version: poll.Roll, Fingerprint: r.Print, Voters: poll.Voters, All: poll.All},
+		Roll:          exportRoll{Version: poll.Roll, Fingerprint: r.Fingerprint, Voters: poll.Voters, All: poll.All},
 		Opens:         poll.Opens.UTC(),
 		Closes:        poll.Closes.UTC(),
 		Leaves:        poll.Leaves,

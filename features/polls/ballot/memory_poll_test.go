@@ -232,13 +232,13 @@ func (s *memoryPoll) count(t *testing.T, k *ballot.Checkpointer) {
 	s.poll.State = ballot.Counted
 
 	s.poll.Result = &ballot.Result{
-		Totals:  totals,
-		Verdict: verdict,
-		Roll:    1,
-		Print:   "ab12",
-		Leaves:  c.Size,
-		Root:    c.Root,
-		At:      closes,
+		Totals:      totals,
+		Verdict:     verdict,
+		Roll:        1,
+		Fingerprint: "ab12",
+		Leaves:      c.Size,
+		Root:        c.Root,
+		At:          closes,
 	}
 }
 

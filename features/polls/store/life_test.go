@@ -114,7 +114,7 @@ func testPollLife(t *testing.T, bundle bundle) {
 	require.NoError(t, bundle.MarkSigned(ctx, poll, "0002", within))
 	_, err = bundle.ClosePoll(ctx, poll, at(later.Add(-time.Microsecond)))
 	storetest.Refused(t, err, ballot.CodeEarly)
-	result := ballot.Result{Roll: 1, Leaves: 2, Root: "00", Print: "print", At: later}
+	result := ballot.Result{Roll: 1, Leaves: 2, Root: "00", Fingerprint: "print", At: later}
 	storetest.Refused(t, bundle.SaveResult(ctx, poll, result), ballot.CodeResult)
 	first, err := bundle.ClosePoll(ctx, poll, at(later))
 	require.NoError(t, err)

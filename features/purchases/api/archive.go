@@ -82,7 +82,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 
 			list.Add(part, cases.ArchiveFile{
 				Name:    bidder + "的" + words.price + "和说明",
-				What:    "核对码 " + o.Print,
+				What:    "核对码 " + o.Fingerprint,
 				At:      o.At,
 				Link:    page,
 				Label:   label + "的" + words.price + "和说明",
@@ -128,7 +128,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 		}
 
 		for _, f := range offers.Body.Former {
-			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或被替换，不予开启"
+			what := "核对码 " + f.Fingerprint + "，" + preciseTime(f.Ended) + " 撤回或被替换，不予开启"
 			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
 		}
 
@@ -180,7 +180,7 @@ func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 		"统一社会信用代码：" + o.Code,
 		"联系人：" + o.Contact + " " + o.Phone,
 		"递交时间：" + preciseTime(o.At),
-		"核对码：" + o.Print,
+		"核对码：" + o.Fingerprint,
 		"密封的" + words.price + "：" + rules.Yuan(o.Fen) + " 元",
 	}
 
@@ -211,7 +211,7 @@ func finalLines(name string, f FinalPriceRound) []string {
 			line += " " + rules.Yuan(p.Fen) + " 元"
 		}
 		if p.At != nil {
-			line += "，" + preciseTime(*p.At) + "，核对码 " + p.Print
+			line += "，" + preciseTime(*p.At) + "，核对码 " + p.Fingerprint
 		}
 		lines = append(lines, line)
 	}

@@ -36,28 +36,28 @@ type CaseOffers struct {
 
 // FormerOffer is an offer that was replaced or withdrawn before the opening. Its content is never disclosed.
 type FormerOffer struct {
-	Print    string    `json:"print" doc:"that of the supplier's receipt"`
-	At       time.Time `json:"at"`
-	Ended    time.Time `json:"ended"`
-	Replaced bool      `json:"replaced" doc:"by another one; otherwise it was taken back"`
+	Fingerprint string    `json:"print" doc:"that of the supplier's receipt"`
+	At          time.Time `json:"at"`
+	Ended       time.Time `json:"ended"`
+	Replaced    bool      `json:"replaced" doc:"by another one; otherwise it was taken back"`
 
 	AfterReset bool `json:"after_reset,omitempty" doc:"it was submitted or withdrawn after a reset of the password"`
 }
 
 // OpenedOffer is an offer that was opened. The price is in fen.
 type OpenedOffer struct {
-	Print     string                        `json:"print" doc:"that of the supplier's receipt"`
-	Supplier  string                        `json:"supplier"`
-	Code      string                        `json:"code" doc:"统一社会信用代码"`
-	Contact   string                        `json:"contact"`
-	Phone     string                        `json:"phone"`
-	Fen       int64                         `json:"fen"`
-	Project   string                        `json:"project,omitempty" doc:"that is proposed in answer to a call"`
-	Lines     []BudgetLine                  `json:"lines,omitempty" doc:"of its budget"`
-	Members   []purchasing.ConsortiumMember `json:"members,omitempty" doc:"of a consortium, the supplier first"`
-	Statement string                        `json:"statement"`
-	Files     []OpenedFile                  `json:"files"`
-	At        time.Time                     `json:"at"`
+	Fingerprint string                        `json:"print" doc:"that of the supplier's receipt"`
+	Supplier    string                        `json:"supplier"`
+	Code        string                        `json:"code" doc:"统一社会信用代码"`
+	Contact     string                        `json:"contact"`
+	Phone       string                        `json:"phone"`
+	Fen         int64                         `json:"fen"`
+	Project     string                        `json:"project,omitempty" doc:"that is proposed in answer to a call"`
+	Lines       []BudgetLine                  `json:"lines,omitempty" doc:"of its budget"`
+	Members     []purchasing.ConsortiumMember `json:"members,omitempty" doc:"of a consortium, the supplier first"`
+	Statement   string                        `json:"statement"`
+	Files       []OpenedFile                  `json:"files"`
+	At          time.Time                     `json:"at"`
 
 	Trust      bidding.Trust `json:"trust" doc:"whether the supplier is known to act for his organisation"`
 	AfterReset bool          `json:"after_reset,omitempty" doc:"it was submitted after a reset of the password"`
@@ -199,11 +199,11 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 
 	for _, f := range opened.withdrawn {
 		offers.Former = append(offers.Former, FormerOffer{
-			Print:      f.Fingerprint,
-			At:         f.At,
-			Ended:      f.Ended,
-			Replaced:   f.Replaced,
-			AfterReset: slices.Contains(afterReset, f.Fingerprint),
+			Fingerprint: f.Fingerprint,
+			At:          f.At,
+			Ended:       f.Ended,
+			Replaced:    f.Replaced,
+			AfterReset:  slices.Contains(afterReset, f.Fingerprint),
 		})
 	}
 
@@ -214,19 +214,19 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		}
 
 		line := OpenedOffer{
-			Print:      o.Fingerprint,
-			Supplier:   o.Supplier.Name,
-			Code:       o.Supplier.Code,
-			Contact:    o.Supplier.Contact,
-			Phone:      o.Supplier.Phone,
-			Fen:        o.Price,
-			Members:    o.Members,
-			Project:    o.Project,
-			Statement:  o.Statement,
-			At:         o.At,
-			Files:      []OpenedFile{},
-			Trust:      known.visibleMandate(mandates).Trust(),
-			AfterReset: slices.Contains(afterReset, o.Fingerprint),
+			Fingerprint: o.Fingerprint,
+			Supplier:    o.Supplier.Name,
+			Code:        o.Supplier.Code,
+			Contact:     o.Supplier.Contact,
+			Phone:       o.Supplier.Phone,
+			Fen:         o.Price,
+			Members:     o.Members,
+			Project:     o.Project,
+			Statement:   o.Statement,
+			At:          o.At,
+			Files:       []OpenedFile{},
+			Trust:       known.visibleMandate(mandates).Trust(),
+			AfterReset:  slices.Contains(afterReset, o.Fingerprint),
 		}
 
 		line.Lines = slicex.Map(o.Lines, func(l bidding.Line) BudgetLine { return BudgetLine(l) })

@@ -208,7 +208,7 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 		open.Prices[0].Fen,
 		open.Prices[1].How,
 	})
-	require.Contains(t, ungroup.Replace(get(a, tenderURL)), open.Prices[0].Print)
+	require.Contains(t, ungroup.Replace(get(a, tenderURL)), open.Prices[0].Fingerprint)
 	require.Empty(t, caseOffers(m, "clerk").Finals, "he does not open offers")
 
 	round := &m.Tender.Rounds[0]

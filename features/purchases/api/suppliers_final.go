@@ -165,12 +165,12 @@ type FinalPriceRound struct {
 
 // FinalPriceEntry is what one bidder has done in a round of final prices.
 type FinalPriceEntry struct {
-	Supplier string     `json:"supplier"`
-	Code     string     `json:"code,omitempty" doc:"统一社会信用代码"`
-	How      string     `json:"how" enum:"online,left,paper,none" doc:"paper: the buyer entered it before the round closed"`
-	Fen      int64      `json:"fen,omitempty"`
-	At       *time.Time `json:"at,omitempty"`
-	Print    string     `json:"print,omitempty" doc:"that of the supplier's receipt"`
+	Supplier    string     `json:"supplier"`
+	Code        string     `json:"code,omitempty" doc:"统一社会信用代码"`
+	How         string     `json:"how" enum:"online,left,paper,none" doc:"paper: the buyer entered it before the round closed"`
+	Fen         int64      `json:"fen,omitempty"`
+	At          *time.Time `json:"at,omitempty"`
+	Fingerprint string     `json:"print,omitempty" doc:"that of the supplier's receipt"`
 
 	AfterReset bool `json:"after_reset,omitempty" doc:"officials reset the supplier's password between its offer and this"`
 }
@@ -223,12 +223,12 @@ func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPri
 
 		first, _ := f.Invitation(o.Supplier.ID)
 		e := FinalPriceEntry{
-			Supplier: o.Supplier.Name,
-			Code:     o.Supplier.Code,
-			How:      "online",
-			Fen:      o.Price,
-			At:       &o.At,
-			Print:    o.Fingerprint,
+			Supplier:    o.Supplier.Name,
+			Code:        o.Supplier.Code,
+			How:         "online",
+			Fen:         o.Price,
+			At:          &o.At,
+			Fingerprint: o.Fingerprint,
 		}
 
 		e.AfterReset = slices.ContainsFunc(resets, func(r bidding.Recovery) bool {

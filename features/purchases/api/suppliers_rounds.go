@@ -43,8 +43,8 @@ func viewWithdrawn(f bidding.Withdrawn, now time.Time) withdrawnView {
 		v.How = preciseTime(f.Ended) + " 被新文件替换"
 	}
 	if f.Files != nil {
-		v.Files = "文件加密保存至" + rest.EndTime(f.Clears) + "，到期后删除"
-		if !now.Before(f.Clears) {
+		v.Files = "文件加密保存至" + rest.EndTime(f.FilesKeptUntil) + "，到期后删除"
+		if !now.Before(f.FilesKeptUntil) {
 			v.Files = "文件正在删除"
 		}
 	}

@@ -104,7 +104,7 @@ func TestOfferFromPage(t *testing.T) {
 	require.Equal(t, "每日送餐三十份", o.Statement)
 	require.Contains(t,
 		strings.NewReplacer("<span>", "", "</span>", "").Replace(get(b, "/gys/cg/"+purchasestest.Bought)),
-		o.Print,
+		o.Fingerprint,
 		"the receipt of the supplier",
 	)
 	file := "/cases/" + purchasestest.Bought + "/offers/1/files/"

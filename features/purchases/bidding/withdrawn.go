@@ -13,13 +13,13 @@ import (
 
 // Withdrawn records that an offer was replaced or withdrawn, without its content.
 type Withdrawn struct {
-	Bidder      string // the supplier's pseudonym within the round
-	At          time.Time
-	Fingerprint string // the fingerprint on the offer's receipt
-	Ended       time.Time
-	Replaced    bool      // true if another offer replaced it, false if it was withdrawn
-	Clears      time.Time // when its files are deleted
-	Files       []byte    // the encrypted blob keys of its files; nil once they are deleted, or if there were none
+	Bidder         string // the supplier's pseudonym within the round
+	At             time.Time
+	Fingerprint    string // the fingerprint on the offer's receipt
+	Ended          time.Time
+	Replaced       bool      // true if another offer replaced it, false if it was withdrawn
+	FilesKeptUntil time.Time // when its files are deleted
+	Files          []byte    // the encrypted blob keys of its files; nil once they are deleted, or if there were none
 }
 
 // FileRetention returns how long the files of a replaced or withdrawn offer are retained under the rules of its case.

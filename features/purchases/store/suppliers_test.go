@@ -57,7 +57,7 @@ func testWithdrawnOffers(t *testing.T, b bundle) {
 	require.Len(t, former[0], 1)
 	require.Equal(t, first.Fingerprint, former[0][0].Fingerprint)
 	require.True(t, former[0][0].Replaced)
-	require.True(t, former[0][0].Clears.Equal(came.Add(keep)))
+	require.True(t, former[0][0].FilesKeptUntil.Equal(came.Add(keep)))
 	_, err = safe.Replaced(ctx, round)
 	storetest.Refused(t, err, bidding.CodeSealed)
 

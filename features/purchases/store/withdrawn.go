@@ -12,28 +12,28 @@ import (
 )
 
 type withdrawnRow struct {
-	Print    string `gorm:"primaryKey"`
-	Bidder   string
-	Round    string
-	At       int64
-	Ended    int64
-	Replaced bool
-	Files    []byte
-	Clears   int64
-	Size     int64
+	Fingerprint    string `gorm:"primaryKey;column:print"`
+	Bidder         string
+	Round          string
+	At             int64
+	Ended          int64
+	Replaced       bool
+	Files          []byte
+	FilesKeptUntil int64 `gorm:"column:clears"`
+	Size           int64
 }
 
 func (withdrawnRow) TableName() string { return "former_offers" }
 
 func (r withdrawnRow) toWithdrawn() (bidding.Withdrawn, error) {
 	return bidding.Withdrawn{
-		Bidder:      r.Bidder,
-		At:          db.Moment(r.At),
-		Fingerprint: r.Print,
-		Ended:       db.Moment(r.Ended),
-		Replaced:    r.Replaced,
-		Clears:      db.Moment(r.Clears),
-		Files:       r.Files,
+		Bidder:         r.Bidder,
+		At:             db.Moment(r.At),
+		Fingerprint:    r.Fingerprint,
+		Ended:          db.Moment(r.Ended),
+		Replaced:       r.Replaced,
+		FilesKeptUntil: db.Moment(r.FilesKeptUntil),
+		Files:          r.Files,
 	}, nil
 }
 
@@ -62,15 +62,15 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	}
 
 	row := withdrawnRow{
-		Print:    bidding.Fingerprint(old[0].Body),
-		Bidder:   h.Bidder,
-		Round:    h.Round,
-		At:       old[0].At,
-		Ended:    db.Micros(now),
-		Replaced: replaced,
-		Files:    old[0].Files,
-		Size:     old[0].Size,
-		Clears:   db.Micros(now.Add(h.Keep)),
+		Fingerprint:    bidding.Fingerprint(old[0].Body),
+		Bidder:         h.Bidder,
+		Round:          h.Round,
+		At:             old[0].At,
+		Ended:          db.Micros(now),
+		Replaced:       replaced,
+		Files:          old[0].Files,
+		Size:           old[0].Size,
+		FilesKeptUntil: db.Micros(now.Add(h.Keep)),
 	}
 	if err := tx.Create(&row).Error; err != nil {
 		return true, fmt.Errorf("keep that there was an offer: %w", err)

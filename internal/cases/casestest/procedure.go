@@ -9,15 +9,15 @@ import (
 // Procedure returns a procedure with the features that actions depend on.
 func Procedure() procedure.Procedure {
 	return procedure.Procedure{
-		Kind:      "admission",
-		Version:   1,
-		Name:      "社区工作准入",
-		Prefix:    "ZR",
-		Initiator: procedure.DepartmentClerk,
-		Pauses:    procedure.AdmissionOffice,
-		Bears:     &procedure.Bears{Stage: "handover", Answer: procedure.Received},
-		Schema:    []byte(`{}`),
-		UI:        []byte(`{}`),
+		Kind:           "admission",
+		Version:        1,
+		Name:           "社区工作准入",
+		Prefix:         "ZR",
+		Initiator:      procedure.DepartmentClerk,
+		Pauses:         procedure.AdmissionOffice,
+		WorkAcceptance: &procedure.StageAnswer{Stage: "handover", Answer: procedure.Received},
+		Schema:         []byte(`{}`),
+		UI:             []byte(`{}`),
 		Stages: []procedure.Stage{
 			{
 				Name:        "review",

@@ -94,8 +94,8 @@ func (p Planner) WaitItem(c record.Case, w record.Wait) Item {
 	item.Cause = "wait/" + c.Number + "/" + w.Wait
 	item.Stage = w.Wait
 	item.Title = procedure.WaitSubject(w.For)
-	item.Party = w.Court
-	item.Does = "向" + w.Court + "询问进展"
+	item.Party = w.AwaitedParty
+	item.Does = "向" + w.AwaitedParty + "询问进展"
 	item = p.withDefaultPeriod(item, PeriodFigure)
 	item.Basis = w.Basis
 	if w.Until != nil && w.Until.After(item.Due) {

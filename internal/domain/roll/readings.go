@@ -36,10 +36,10 @@ func (r Readings) Read(ctx context.Context, c record.Case) error {
 	return r.WriteDailyAudit(ctx, rollAccessAuditEntry(c, "查看名单"))
 }
 
-// Print records in the audit log that the caller prints names from c's roll; what is the document's name, and
+// RecordPrinting records in the audit log that the caller prints names from c's roll; what is the document's name, and
 // after the page cursor. A request for the first page (after is empty) is always recorded, one for a later page
 // at most once a day.
-func (r Readings) Print(ctx context.Context, c record.Case, what, after string) error {
+func (r Readings) RecordPrinting(ctx context.Context, c record.Case, what, after string) error {
 	if after == "" {
 		return r.WriteAudit(ctx, rollAccessAuditEntry(c, "打印"+what))
 	}

@@ -40,7 +40,7 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 		require.Equal(t, "送餐、助浴。", page.Matter.Line)
 		require.Equal(t, []string{"260 万元", "公开招标"}, []string{page.Matter.Facts[0].Text, page.Matter.Facts[1].Text})
 		wait := page.Waits[len(page.Waits)-1]
-		require.Equal(t, []string{procedure.Time, "响应截止"}, []string{wait.Court, wait.For})
+		require.Equal(t, []string{procedure.Time, "响应截止"}, []string{wait.AwaitedParty, wait.For})
 		require.Equal(t, &procedure.AwaitedParty{Who: "供应商", Does: "提交响应文件"}, wait.Party)
 
 		var list record.Page[cases.CaseRow]

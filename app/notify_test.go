@@ -32,7 +32,9 @@ func TestSenders(t *testing.T) {
 	require.Error(t, n.Webhook("https://evil.example/"))
 
 	good := all
-	good.DatabaseURL, good.TemporalAddress, good.BallotKey = "sqlite:/x", "h:1", strings.Repeat("0a", 32)
+	good.DatabaseURL = "sqlite:/x"
+	good.TemporalAddress = "h:1"
+	good.BallotKey = strings.Repeat("0a", 32)
 	require.NoError(t, good.Check(false, true))
 	for name, spoil := range map[string]func(*config.Config){
 		"GONGZHI_SMTP_FROM":      func(c *config.Config) { c.SMTPFrom = "" },

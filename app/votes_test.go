@@ -127,7 +127,9 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 func TestAVoteOverHTTP(t *testing.T) {
 	t.Parallel()
 	handler, votes, database := newVoting(t)
-	ctx, acts, number := t.Context(), votes.acts, votesCase
+	ctx := t.Context()
+	acts := votes.acts
+	number := votesCase
 	api := "/polls/" + number
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)

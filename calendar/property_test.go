@@ -35,7 +35,9 @@ func reckon(t *rapid.T, c *Calendar, anchor Date, r Rule, pauses ...Pause) Deadl
 func TestAddingThenCounting(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
-		c, from, n := drawCalendar(t), drawDay(t, "from"), rapid.IntRange(1, 300).Draw(t, "n")
+		c := drawCalendar(t)
+		from := drawDay(t, "from")
+		n := rapid.IntRange(1, 300).Draw(t, "n")
 		to, provisional := c.AddWorkdays(from, n)
 		require.Equal(t, n, c.WorkdaysBetween(from, to))
 		require.True(t, c.IsWorkday(to), "never lands on a day off: %s", to)

@@ -17,7 +17,9 @@ import (
 func TestPackages(t *testing.T) {
 	t.Parallel()
 	need.Program(t, "dpkg-deb", "apt-get install dpkg")
-	programs, out, root := t.TempDir(), t.TempDir(), t.TempDir()
+	programs := t.TempDir()
+	out := t.TempDir()
+	root := t.TempDir()
 	names := []string{"gongzhi", "gongzhi-server", "gongzhi-worker"}
 	for _, name := range names {
 		require.NoError(t, os.WriteFile(filepath.Join(programs, name), []byte(name), 0o600))

@@ -29,7 +29,9 @@ func goNames(t *testing.T, files map[string]string) map[string]bool {
 
 		add := func(owner string, ids ...*ast.Ident) {
 			for _, id := range ids {
-				names[id.Name], names[owner+id.Name], names[pkg+owner+id.Name] = true, true, true
+				names[id.Name] = true
+				names[owner+id.Name] = true
+				names[pkg+owner+id.Name] = true
 			}
 		}
 		ast.Inspect(parsed, func(n ast.Node) bool {

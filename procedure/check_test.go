@@ -96,7 +96,9 @@ func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
 	}
 
 	urgent, plain := f, f
-	urgent.Urgent, urgent.Declaration, plain.Title = true, "示政〔2026〕1号", "商户扫码率 95%"
+	urgent.Urgent = true
+	urgent.Declaration = "示政〔2026〕1号"
+	plain.Title = "商户扫码率 95%"
 	for _, f := range []admission.Form{urgent, plain} {
 		if !slices.Contains(codes(f), "admission.negative_list") {
 			t.Errorf("a reason lets %q pass, urgent %t", f.Title, f.Urgent)
@@ -175,7 +177,9 @@ func TestAdmissionCheck(t *testing.T) {
 		{
 			name: "urgent starts today",
 			spoil: func(f *admission.Form) {
-				f.Urgent, f.Declaration, f.Start = true, "应急〔2026〕1号", date("2026-09-07")
+				f.Urgent = true
+				f.Declaration = "应急〔2026〕1号"
+				f.Start = date("2026-09-07")
 			},
 			code: "",
 		},

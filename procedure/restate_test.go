@@ -14,7 +14,9 @@ type formLog []Event
 
 func (l formLog) add(kind EventType, payload any, fields string) formLog {
 	e := NewEvent(kind, time.Time{}, SystemEngine, "", payload)
-	e.Case, e.Seq, e.Fields = "N", int64(len(l)+1), []byte(fields)
+	e.Case = "N"
+	e.Seq = int64(len(l) + 1)
+	e.Fields = []byte(fields)
 	return append(l, e)
 }
 

@@ -125,7 +125,9 @@ func (p Procedure) Under(r Rules) (Procedure, error) {
 		return p, err
 	}
 
-	p.Duration, p.Stages, p.Displays = requote.Replace(p.Duration), slices.Clone(p.Stages), slices.Clone(p.Displays)
+	p.Duration = requote.Replace(p.Duration)
+	p.Stages = slices.Clone(p.Stages)
+	p.Displays = slices.Clone(p.Displays)
 	p.Schema, p.UI = json.RawMessage(requote.Replace(string(p.Schema))), json.RawMessage(requote.Replace(string(p.UI)))
 	for i, s := range p.Stages {
 		p.Stages[i] = s.Under(pack.Local)

@@ -46,7 +46,9 @@ func TestCountListeningRain(t *testing.T) {
 	require.Len(t, roll.Entries, 87)
 	require.Empty(t, roll.Excluded)
 
-	developer, buyer, spouses := roll.Entries[0], roll.Entries[1], roll.Entries[7]
+	developer := roll.Entries[0]
+	buyer := roll.Entries[1]
+	spouses := roll.Entries[7]
 	require.True(t, developer.Developer)
 	require.Equal(t, Weight{Heads: 1, Area: 80_000}, developer.Weight)
 	require.Len(t, developer.Units, 10)

@@ -65,7 +65,9 @@ func closeVote(status []int, areas []int64, mode Silent, counting Counting) tall
 		all.add(areas[i])
 	}
 
-	yes, no, abstain := by[saidYes], by[saidNo], by[abstained]
+	yes := by[saidYes]
+	no := by[saidNo]
+	abstain := by[abstained]
 	takesPart := sides{yes.heads + no.heads + abstain.heads, yes.area + no.area + abstain.area}
 	switch mode {
 	case SilentAbstains:
@@ -141,7 +143,9 @@ func (x trial) run(areas []int64) report {
 	status := make([]int, len(areas))
 	var out report
 	for state := range size {
-		open, away, signed := -1, false, false
+		open := -1
+		away := false
+		signed := false
 		weight, openWeight := 1, 0
 		for i, rest := 0, state; i < len(areas); i, rest = i+1, rest/statusCount {
 			s := rest % statusCount

@@ -35,7 +35,9 @@ func TestAWeightHasAnAreaOnlyInACountByOwner(t *testing.T) {
 
 func TestTheSilentFollowOnlyAChoiceThatLeadsInHeadsAndArea(t *testing.T) {
 	t.Parallel()
-	all, more, less := Weight{10, 1000}, Weight{3, 300}, Weight{2, 200}
+	all := Weight{10, 1000}
+	more := Weight{3, 300}
+	less := Weight{2, 200}
 	for name, c := range map[string]struct {
 		silent                 Silent
 		yes, no, abstain       Weight

@@ -392,7 +392,9 @@ func TestSecondBallot(t *testing.T) {
 	} {
 		s := sheet(tc.cast, tc.cast, OfficeCount{Office: Member, Votes: tc.votes})
 		e := ballot(t, AllVoters, 2401, map[Office]int64{Member: 1}, s)
-		e.Second, e.Women, e.Seated = true, []string{"A"}, []Seated{{Name: "A", Office: Chair}}
+		e.Second = true
+		e.Women = []string{"A"}
+		e.Seated = []Seated{{Name: "A", Office: Chair}}
 		r, err := e.Count(s)
 		require.NoError(t, err)
 		require.Equal(t, tc.need, r.Offices[0].Need)
@@ -406,7 +408,9 @@ func TestSecondBallotTurnout(t *testing.T) {
 	t.Parallel()
 	s := sheet(900, 900, office(Member, "G", 500, "H", 300))
 	e := ballot(t, AllVoters, 2401, map[Office]int64{Member: 1}, s)
-	e.Second, e.Women, e.Seated = true, []string{"A"}, []Seated{{Name: "A", Office: Chair}}
+	e.Second = true
+	e.Women = []string{"A"}
+	e.Seated = []Seated{{Name: "A", Office: Chair}}
 	r, err := e.Count(s)
 	require.NoError(t, err)
 	require.Equal(t, ElectionTooFew, r.State)

@@ -364,7 +364,9 @@ func judge(seed uint64, wrong mistake, n *seen) {
 			return
 		}
 		n.second++
-		p.second, p.seated, p.seats = true, want.seated, [officeCount]int{}
+		p.second = true
+		p.seated = want.seated
+		p.seats = [officeCount]int{}
 		for _, c := range next.Contests {
 			p.seats[slices.Index(CommitteeOffices(), c.Office)] = int(c.Seats)
 		}

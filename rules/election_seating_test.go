@@ -239,7 +239,9 @@ func TestSecondBallotCanTakeASeat(t *testing.T) {
 	t.Parallel()
 	s := sheet(1300, 1300, office(Chair, "P", 700, "Q", 500))
 	e := ballot(t, AllVoters, 2400, map[Office]int64{Chair: 1}, s)
-	e.Second, e.Relatives, e.Women = true, [][2]string{{"P", "A"}}, []string{"B"}
+	e.Second = true
+	e.Relatives = [][2]string{{"P", "A"}}
+	e.Women = []string{"B"}
 
 	e.Seated = []Seated{
 		{Name: "V", Office: ViceChair},
@@ -291,11 +293,16 @@ func TestKnownIneligibleTakesNoRank(t *testing.T) {
 	t.Parallel()
 	s := sheet(150, 150, office(Member, "甲", 55, "乙", 10, "戊", 80))
 	e := ballot(t, AllVoters, 200, map[Office]int64{Member: 1}, s)
-	e.Second, e.Seated, e.Women, e.Barred = true, []Seated{{Name: "主", Office: Chair}}, []string{"主"}, []string{"戊"}
+	e.Second = true
+	e.Seated = []Seated{{Name: "主", Office: Chair}}
+	e.Women = []string{"主"}
+	e.Barred = []string{"戊"}
 	require.Empty(t, count(t, e, s).Offices[0].Elected, "a ruling after the ballot leaves the seat open")
 	e.BarredBefore = e.Barred
 	require.Equal(t, "委员应选 1 人：甲当选。戊达到当选票数，因当选无效，不能任职。", count(t, e, s).String())
-	e.Barred, e.BarredBefore, e.Relatives = nil, nil, [][2]string{{"主", "戊"}}
+	e.Barred = nil
+	e.BarredBefore = nil
+	e.Relatives = [][2]string{{"主", "戊"}}
 	require.Equal(t, "委员应选 1 人：甲当选。戊达到当选票数，因近亲属回避，不能任职。", count(t, e, s).String())
 }
 

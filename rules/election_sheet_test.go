@@ -135,7 +135,9 @@ func TestSheetFaults(t *testing.T) {
 	s := good()
 	s.Offices[0].Votes[0].Against = 590
 	require.Empty(t, election.Check(s), "every valid ballot says something of P")
-	s.Issued, s.Returned, s.Offices[1].Void = 1501, 1502, 1600
+	s.Issued = 1501
+	s.Returned = 1502
+	s.Offices[1].Void = 1600
 	require.Equal(t, []string{CodeSheetReturned, CodeSheetParts}, codes(election.Check(s)), "all faults at once")
 }
 

@@ -19,7 +19,10 @@ func TestOfficeResult_SaysWhoSitsWhatIsOpenAndWhoGaveWay(t *testing.T) {
 		"。乙达到当选票数，因近亲属回避或者当选无效，不能任职。": {GaveWay: one},
 		"。乙不是候选人，经资格复核后确认。":           {WriteIns: one},
 	} {
-		r.Office, r.Seats, r.Elected, r.Settled = Member, 3, []string{"甲"}, true
+		r.Office = Member
+		r.Seats = 3
+		r.Elected = []string{"甲"}
+		r.Settled = true
 		assert.Equal(t, "委员应选 3 人：甲当选"+want, r.String())
 	}
 

@@ -129,7 +129,9 @@ func oracle(item Item, text string) bool {
 		return out
 	}
 
-	own, given, shared := groups(item.Title), groups(text), 0
+	own := groups(item.Title)
+	given := groups(text)
+	shared := 0
 	for g := range own {
 		if given[g] {
 			shared++

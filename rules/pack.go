@@ -123,7 +123,9 @@ func (p Pack) clone() Pack {
 	p.Figures, p.Overrides = maps.Clone(p.Figures), slices.Clone(p.Overrides)
 	for key, f := range p.Figures {
 		if f.Choices != nil || f.Least != nil || f.Most != nil {
-			f.Choices, f.Least, f.Most = slices.Clone(f.Choices), cloneInt(f.Least), cloneInt(f.Most)
+			f.Choices = slices.Clone(f.Choices)
+			f.Least = cloneInt(f.Least)
+			f.Most = cloneInt(f.Most)
 			p.Figures[key] = f
 		}
 	}

@@ -46,7 +46,9 @@ func TestTheNearestLayerApplies(t *testing.T) {
 // withBoundsOf copies what a case does not pin.
 func (p Pack) withBoundsOf(other Pack) Pack {
 	for key, f := range p.Figures {
-		f.Fixed, f.Least, f.Most = other.Figures[key].Fixed, other.Figures[key].Least, other.Figures[key].Most
+		f.Fixed = other.Figures[key].Fixed
+		f.Least = other.Figures[key].Least
+		f.Most = other.Figures[key].Most
 		p.Figures[key] = f
 	}
 	return p

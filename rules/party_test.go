@@ -291,7 +291,9 @@ func TestPartyAgainstPlainSentences(t *testing.T) {
 		}
 
 		for i, name := range someNames[:seats+1] {
-			mine, ahead, level := v[2*i+1].(int), 0, 0
+			mine := v[2*i+1].(int)
+			ahead := 0
+			level := 0
 			for j := range seats + 1 {
 				if other := v[2*j+1].(int); other > mine {
 					ahead++

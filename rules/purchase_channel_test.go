@@ -297,7 +297,9 @@ func TestTheChoiceOfAChannelGivesItsFigures(t *testing.T) {
 		"达到采购限额 300,000.00 元，低于公开招标数额标准 2,000,000.00 元":       {Budget: 299_999_00, InCatalogue: true},
 		"达到公开招标数额标准 2,000,000.00 元；财政部门已批准":                   {Budget: 1_999_999_00, Approved: true},
 	} {
-		p.Item, p.Kind, p.Day = "助餐", Services, "2026-09-24"
+		p.Item = "助餐"
+		p.Kind = Services
+		p.Day = "2026-09-24"
 		c, err := ChooseChannel(p, earlier, l)
 		require.NoError(t, err)
 		require.Contains(t, c.Text, words)
@@ -342,7 +344,9 @@ func TestTheChoiceOfAMethodCitesItsGround(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := test.purchase
-			p.Item, p.Kind, p.Day = "养老服务", Services, "2026-09-01"
+			p.Item = "养老服务"
+			p.Kind = Services
+			p.Day = "2026-09-01"
 
 			choice, err := ChooseChannel(p, nil, thresholds)
 			require.NoError(t, err)

@@ -53,7 +53,9 @@ func TestRankAgainstReferee(t *testing.T) {
 	r := rand.New(rand.NewPCG(14, 2026))
 	ties, turned := 0, 0
 	for range 4000 {
-		weight, deduction, experts := int64(10+r.IntN(21)), int64(10+r.IntN(11)), 3+2*r.IntN(3)
+		weight := int64(10 + r.IntN(21))
+		deduction := int64(10 + r.IntN(11))
+		experts := 3 + 2*r.IntN(3)
 		s := Scoring{
 			Channel:   Talks,
 			Price:     weight * 100,
@@ -85,7 +87,9 @@ func TestRankAgainstReferee(t *testing.T) {
 			if lowest == 0 || rv.evaluated < lowest {
 				lowest = rv.evaluated
 			}
-			names, offers, all[name] = append(names, name), append(offers, o), rv
+			names = append(names, name)
+			offers = append(offers, o)
+			all[name] = rv
 		}
 
 		other, err := s.Average(judges, names, sheets)

@@ -72,7 +72,9 @@ func TestPriceScores(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
-			offers, other, want := []Offer{}, map[string]*big.Rat{}, map[string]bidder{}
+			offers := []Offer{}
+			other := map[string]*big.Rat{}
+			want := map[string]bidder{}
 			for _, b := range tc.bidders {
 				offers = append(offers, Offer{Bidder: b.name, Fen: b.yuan * 100, Small: b.small})
 				other[b.name], want[b.name] = rat(t, b.other), b

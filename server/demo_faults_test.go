@@ -16,7 +16,11 @@ import (
 // A program that is no demonstration cannot be broken through its API, by nobody.
 func TestFaults_OnlyInADemonstration(t *testing.T) {
 	t.Parallel()
-	real := servertest.New(t, func(o *servertest.Config) { o.Demo, o.DemoClock, o.DemoFaults = false, nil, nil })
+	real := servertest.New(t, func(o *servertest.Config) {
+		o.Demo = false
+		o.DemoClock = nil
+		o.DemoFaults = nil
+	})
 	for _, login := range []string{"operator", "admin"} {
 		c := real.As(login)
 		status, code := http.StatusNotFound, "not_found"

@@ -13,7 +13,9 @@ import (
 func TestAPostStandsForAPutOrADelete(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	admin, key, disable := w.As("admin"), servertest.NewKey(), servertest.Object{"disabled": true}
+	admin := w.As("admin")
+	key := servertest.NewKey()
+	disable := servertest.Object{"disabled": true}
 	w.Log.Reset()
 	first := servertest.Expect(t, 200,
 		admin.Keyed(key, http.MethodPost, "/users/clerk", disable, rest.MethodOverride, "PUT"))
@@ -37,7 +39,9 @@ func TestAPostStandsForAPutOrADelete(t *testing.T) {
 func TestTheMethodTravelsInTheQuery(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	admin, key, disable := w.As("admin"), servertest.NewKey(), servertest.Object{"disabled": true}
+	admin := w.As("admin")
+	key := servertest.NewKey()
+	disable := servertest.Object{"disabled": true}
 	first := servertest.Expect(t, 200, admin.Keyed(key, http.MethodPost, "/users/clerk?http_method=PUT", disable))
 	again := servertest.Expect(t, 200, admin.Keyed(key, http.MethodPut, "/users/clerk", disable))
 	require.Equal(t, first.Body.String(), again.Body.String(), "both are one request to the idempotency key")

@@ -29,7 +29,9 @@ func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 			return err
 		}
 		if s != nil {
-			s.Title, s.Segment, f.c.Segment = renewed.Title, renewed.Segment, renewed.Segment
+			s.Title = renewed.Title
+			s.Segment = renewed.Segment
+			f.c.Segment = renewed.Segment
 		}
 	}
 

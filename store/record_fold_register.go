@@ -173,7 +173,9 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	}
 
 	if p.Replaces != 0 {
-		row.Seq, row.At, row.withdrawn = p.Replaces, db.Micros(p.EnteredAt), p.Withdrawn
+		row.Seq = p.Replaces
+		row.At = db.Micros(p.EnteredAt)
+		row.withdrawn = p.Withdrawn
 		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
 	}
 	err = row.fill(p.WithDefaults(), values)
@@ -223,8 +225,12 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 		}
 	}
 
-	e.Register, e.State, e.Name = p.Register, p.State, normalValue(values[p.Columns[0].Field])
-	e.RowKey, e.Readers, e.NameID = rowKey(p, source, values), readersColumn(p), db.KeyOf(p.Register, e.Name)
+	e.Register = p.Register
+	e.State = p.State
+	e.Name = normalValue(values[p.Columns[0].Field])
+	e.RowKey = rowKey(p, source, values)
+	e.Readers = readersColumn(p)
+	e.NameID = db.KeyOf(p.Register, e.Name)
 	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.NormalizeName(label)), "\n")
 	if e.Heads, err = db.Encode(heads); err != nil {
 		return err

@@ -148,7 +148,9 @@ func (t *taskDoc) countsAsReturn() bool {
 func (f *fold) putLateHolderSpell(t taskDoc, holder procedure.Holder, e procedure.Event) {
 	t.ID += "/" + holder.Unit
 	t.Holder = holder
-	t.State, t.ClosedAt, t.Late = record.TaskDone, new(db.Clean(e.At)), true
+	t.State = record.TaskDone
+	t.ClosedAt = new(db.Clean(e.At))
+	t.Late = true
 	f.putTaskSpell(&t)
 }
 

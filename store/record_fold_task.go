@@ -231,7 +231,9 @@ func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	if p.How == procedure.ActTransfer && t.Due == nil && (t.Transferred == nil || e.Actor.Role == procedure.Operator) {
 		t.Transferred = &e.At
 	}
-	t.Holder, t.Seat, t.Recused = p.Holder, p.Seat, cmp.Or(t.Recused, p.Recused)
+	t.Holder = p.Holder
+	t.Seat = p.Seat
+	t.Recused = cmp.Or(t.Recused, p.Recused)
 	t.ReadAt = nil
 	t.ReadBy = ""
 	t.Handed = handoverNote(e, p.How)
@@ -264,7 +266,10 @@ func foldTaskRedated(f *fold, e procedure.Event, p procedure.Redated) error {
 // deadline has passed. With p.Overdue it restarts the task's measured duration or, if the deadline has passed,
 // sets the red card.
 func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
-	t.Due, t.Day, t.Paused, t.Overdue = db.CleanPtr(p.Due), p.Day, p.Due == nil, p.Overdue
+	t.Due = db.CleanPtr(p.Due)
+	t.Day = p.Day
+	t.Paused = p.Due == nil
+	t.Overdue = p.Overdue
 	t.trackPause(t.Paused, db.Clean(e.At))
 	ahead := p.Due == nil || p.Due.After(e.At)
 	if ahead {
@@ -274,7 +279,9 @@ func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	switch {
 	case p.Overdue == nil:
 	case ahead: // its holder begins afresh
-		t.Worst, t.Since, t.Stood = "", new(db.Clean(e.At)), nil
+		t.Worst = ""
+		t.Since = new(db.Clean(e.At))
+		t.Stood = nil
 	default: // it is back with one who was late
 		t.Card = red
 		t.Worst = red

@@ -82,7 +82,9 @@ func (c closedCase) apply(cmd record.Command) error {
 func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Command {
 	tasks := c.desk().Tasks
 	return c.store(id, procedure.ActAnswer, storetest.Officer, func(cmd *record.Command) {
-		cmd.Task, cmd.Answer, cmd.Amended = tasks[len(tasks)-1].ID, answer, &procedure.Amended{Title: "结对共建（更正）"}
+		cmd.Task = tasks[len(tasks)-1].ID
+		cmd.Answer = answer
+		cmd.Amended = &procedure.Amended{Title: "结对共建（更正）"}
 		cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Task: tasks[0].ID, Answer: tasks[0].Seq}}
 		cmd.Opinions = map[int64]string{tasks[0].Seq: "联系人没有错。"}
 	})
@@ -121,7 +123,9 @@ func testClosedCaseCorrected(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, after.Seq, again.Seq)
 	require.NotEmpty(t, after.ResultNote)
-	before.Seq, before.Title, before.ResultNote = after.Seq, "结对共建（更正）", after.ResultNote
+	before.Seq = after.Seq
+	before.Title = "结对共建（更正）"
+	before.ResultNote = after.ResultNote
 	require.Equal(t, before, closedCase.desk().Case, "state, result and the last change stay")
 	require.Equal(t, "联系人没有错。", closedCase.desk().Tasks[0].Opinion)
 

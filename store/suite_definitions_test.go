@@ -22,14 +22,19 @@ func testDefinitions(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, b.Catalog(), "a draft is no procedure")
 
 	// Of two who publish what they have both seen, one does.
-	d.Revision, d.Version, d.Draft = 1, 1, nil
+	d.Revision = 1
+	d.Version = 1
+	d.Draft = nil
 	errs := storetest.Race(2, func(int) error {
 		return save(&record.DefinitionVersion{By: "甲", At: storetest.Now, Text: text.Text()})
 	})
 	require.ElementsMatch(t, []error{nil, record.StaleDefinition()}, errs)
 
 	first := procedure.Filing{Kind: d.Kind, Version: 1, Definition: flow.Digest(text.Text())}
-	text.Name, d.Revision, d.Version, d.Retired = "改过的", 2, 2, true
+	text.Name = "改过的"
+	d.Revision = 2
+	d.Version = 2
+	d.Retired = true
 	require.NoError(t, save(&record.DefinitionVersion{By: "甲", Confirmed: "乙", At: storetest.Now, Text: text.Text()}))
 	require.Len(t, b.Catalog(), 1)
 	require.Equal(t, []any{"改过的", 2, true}, []any{b.Catalog()[0].Name, b.Catalog()[0].Version, b.Catalog()[0].Retired})

@@ -99,7 +99,9 @@ func testSourcesOfDuties(t *testing.T, b storetest.Bundle) {
 		require.Len(t, unfinished, 1-revision)
 	}
 	for i, m := range []record.Migration{{Retries: true}, {Arrears: []record.OpenArrear{{Case: "XW-1"}}}} {
-		m.Kind, m.Revision, m.State = draft.Kind, int64(2+i), record.MigrationFinished
+		m.Kind = draft.Kind
+		m.Revision = int64(2 + i)
+		m.State = record.MigrationFinished
 		require.NoError(t, b.SaveMigration(ctx, m, record.AuditEntry{}))
 		unfinished, err := r.UnfinishedMigrations(ctx)
 		require.NoError(t, err)

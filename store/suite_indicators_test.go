@@ -148,7 +148,10 @@ func testIndicatorAnswers(t *testing.T, bundle storetest.Bundle) {
 	file := func(day int) *storetest.Script {
 		return storetest.File(t, bundle.Store, storetest.Kind, "XW", "0101", storetest.Now.AddDate(0, 0, day-1), `{}`)
 	}
-	again, advised, several, back := file(1), file(2), file(3), file(5)
+	again := file(1)
+	advised := file(2)
+	several := file(3)
+	back := file(5)
 	again.Says("callback", 9, storetest.StreetA, "", "unsolved")
 	again.Says("callback", 10, storetest.StreetA, "", "satisfied")
 	advised.Says("callback", 1, storetest.StreetA, "before", "satisfied")
@@ -189,7 +192,9 @@ func testIndicatorAnswers(t *testing.T, bundle storetest.Bundle) {
 
 	// An overdue case that owes the answer is in the whole, once. One that is within its time, or has its
 	// answer, is not added.
-	overdue, waiting, settled := file(6), file(7), file(8)
+	overdue := file(6)
+	waiting := file(7)
+	settled := file(8)
 	overdue.SetDay(time.September, 9, 9).OpenTask("办理", osmanthus, endOf(time.September, 10))
 	overdue.SetDay(time.September, 9, 10).OpenTask("办理", osmanthus, endOf(time.September, 11))
 	waiting.SetDay(time.September, 9, 9).OpenTask("办理", osmanthus, endOf(time.October, 25))

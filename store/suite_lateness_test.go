@@ -119,7 +119,9 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			script: func(c dueCase) {
 				c.on(12, procedure.CorrectionProposed, procedure.Proposal{})
 				c.submitFor(t, bundle)
-				proposal, task, stage := int64(len(c.Events)), c.Number+".90", procedure.ConfirmationStage
+				proposal := int64(len(c.Events))
+				task := c.Number + ".90"
+				stage := procedure.ConfirmationStage
 				c.on(12, procedure.TaskOpened, procedure.Opened{
 					Task:   task,
 					Stage:  stage,

@@ -193,7 +193,9 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 		for _, scope := range randomScopes() {
 			answered := func(f record.TaskFilter) []record.Task {
 				return storetest.AllPages(t, func(after string) (record.Page[record.Task], error) {
-					f.Box, f.After, f.Limit = record.BoxDone, after, 20
+					f.Box = record.BoxDone
+					f.After = after
+					f.Limit = 20
 					return b.Tasks(ctx, scope, f)
 				})
 			}

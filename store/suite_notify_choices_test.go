@@ -53,7 +53,9 @@ func testChoices(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	require.Equal(t, notify.DefaultChoice(), choiceOf(t, b, "li"))
 	mine := mailing()
-	mine.Digest, mine.Quiet, mine.Secret = true, false, "密"
+	mine.Digest = true
+	mine.Quiet = false
+	mine.Secret = "密"
 	require.NoError(t, b.SaveNotifyChoice(ctx, "li", mine))
 	require.Equal(t, mine, choiceOf(t, b, "li"))
 	mine.Address = "nobody"

@@ -102,7 +102,9 @@ func testSharedMessage(t *testing.T, b storetest.Bundle) {
 		}
 
 		shared := m
-		shared.Source, shared.Shares, shared.Task = first+"+2", first, second
+		shared.Source = first + "+2"
+		shared.Shares = first
+		shared.Task = second
 		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m, shared}))
 		fanOut(t, b, tick())
 

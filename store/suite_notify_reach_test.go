@@ -141,7 +141,9 @@ func testResidentTexts(t *testing.T, bundle storetest.Bundle) {
 	ctx, text := t.Context(), flow.Template("report").Text()
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text}
 	require.NoError(t, bundle.SaveDefinition(ctx, d, nil, record.AuditEntry{}))
-	d.Revision, d.Version, d.Draft = 1, 1, nil
+	d.Revision = 1
+	d.Version = 1
+	d.Draft = nil
 	require.NoError(t, bundle.SaveDefinition(ctx, d, &record.DefinitionVersion{
 		By:   "甲",
 		At:   storetest.Now,

@@ -13,7 +13,9 @@ import (
 // robot is a choice whose address and secret open a robot to whoever has them.
 func robot() notify.Choice {
 	c := notify.DefaultQuietHours()
-	c.Channels, c.Form, c.Quiet = []notify.Channel{notify.Webhook}, notify.DingTalk, false
+	c.Channels = []notify.Channel{notify.Webhook}
+	c.Form = notify.DingTalk
+	c.Quiet = false
 	c.URL, c.Secret = "https://robot.example/send?key=ROBOTKEY", "SIGNINGKEY"
 	return c
 }

@@ -58,7 +58,9 @@ func staff(t *testing.T, b storetest.Bundle) {
 		{User: "past", Unit: "XW-BG", Role: "admission.office", To: "2026-08-31"},
 		{User: "off", Unit: "XW-BG", Role: "admission.office"},
 	} {
-		p.ID, p.From, p.RoleName = fmt.Sprint("p", i), "2026-01-01", "岗位"
+		p.ID = fmt.Sprint("p", i)
+		p.From = "2026-01-01"
+		p.RoleName = "岗位"
 		require.NoError(t, b.SavePost(t.Context(), p))
 	}
 

@@ -29,7 +29,9 @@ func (d fixedFindings) Detect(context.Context, time.Time) ([]ops.Finding, error)
 // Each count of the overview is the length of the list with the same filter.
 func testOverview(t *testing.T, bundle storetest.Bundle) {
 	storetest.SaveTree(t, bundle)
-	ctx, now, engine := t.Context(), storetest.Now.AddDate(0, 0, 3), procedure.SystemEngine
+	ctx := t.Context()
+	now := storetest.Now.AddDate(0, 0, 3)
+	engine := procedure.SystemEngine
 	file := func(number string, story func(*storetest.Script)) {
 		s := storetest.NewScript(number).Add(procedure.StageEntered, engine, "", procedure.Entered{
 			Stage:   "review",

@@ -25,7 +25,9 @@ func enter(t *testing.T, b storetest.Bundle, district, unit string, day int, sta
 // rowsOf says each row that a filter leaves in one line.
 func rowsOf(t *testing.T, b storetest.Bundle, f record.RegisterFilter) []string {
 	t.Helper()
-	f.District, f.Register, f.Limit = "XW", storetest.Partners, 2
+	f.District = "XW"
+	f.Register = storetest.Partners
+	f.Limit = 2
 	whole, err := b.WholeRegister(t.Context(), f)
 	require.NoError(t, err)
 
@@ -61,7 +63,9 @@ func testRegisterRows(t *testing.T, bundle storetest.Bundle) {
 	enter(t, bundle, "XW", "0102", 4, "结对中", `{"name":"100%小学"}`)
 	enter(t, bundle, "XW", "0102", 5, "已解除", `{"name":"100%小学"}`)
 	enter(t, bundle, "LH", "LH-CZ", 6, "结对中", `{"name":"外区银行"}`)
-	hospital, other, school := `0101 "示例 ＡＢ医院" 结对中 联系人="示例-李" 经费=50000`, `0201 "示例AB医院" 结对中`, `0102 "100%小学" 已解除`
+	hospital := `0101 "示例 ＡＢ医院" 结对中 联系人="示例-李" 经费=50000`
+	other := `0201 "示例AB医院" 结对中`
+	school := `0102 "100%小学" 已解除`
 
 	look := func() {
 		require.Equal(t, []string{school, hospital, other}, rowsOf(t, bundle, record.RegisterFilter{}))
@@ -142,7 +146,10 @@ func testRegisterRecorded(t *testing.T, b storetest.Bundle) {
 	s := storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now,
 		`{"name":"示例医院","contact":"示例-王","secret":"不记入"}`).Enters("结对中")
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"name":"示例医院","contact":"示例-李","secret":"不记入"}`)}
-	c.ID, c.Case, c.Action, c.Actor = "again", s.Number, procedure.ActAnswer, storetest.Initiator
+	c.ID = "again"
+	c.Case = s.Number
+	c.Action = procedure.ActAnswer
+	c.Actor = storetest.Initiator
 	storetest.Submit(t, b, c)
 	corrected := storetest.Answered(s.Task(storetest.Office, 3))
 	corrected.Amends = &procedure.Amends{Version: 2, Title: "结对共建"}

@@ -97,7 +97,9 @@ func testSpells(t *testing.T, bundle storetest.Bundle) {
 	}
 	lateOne, silentOne := task(hearing, "XW-01", 7, 1, 1), task(hearing, "XW-02", 3, 1, 1)
 	lateOne.Late, lateOne.Red = 1, 1
-	silentOne.Late, silentOne.Silent, silentOne.Red = 1, 1, 1
+	silentOne.Late = 1
+	silentOne.Silent = 1
+	silentOne.Red = 1
 	want := []record.SpellSum{
 		lateOne,
 		silentOne,
@@ -395,7 +397,9 @@ func testStandings(t *testing.T, b storetest.Bundle) {
 // found by their numbers.
 func testPositions(t *testing.T, b storetest.Bundle) {
 	now := time.Date(2026, time.September, 10, 0, 0, 0, 0, time.UTC)
-	late, waiting, closed := storetest.NewScript("A"), storetest.NewScript("B"), storetest.NewScript("C")
+	late := storetest.NewScript("A")
+	waiting := storetest.NewScript("B")
+	closed := storetest.NewScript("C")
 	late.OpenTask("review", storetest.Office, new(now.Add(-time.Hour)))
 	late.OpenTask("hearing", storetest.Office, nil)
 	waiting.AnswerTask(waiting.OpenTask("review", storetest.Office, nil), "review", storetest.Office, false)

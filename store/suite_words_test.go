@@ -29,7 +29,9 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text.Text()}
 	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
 
-	d.Revision, d.Version, d.Draft = 1, 1, nil
+	d.Revision = 1
+	d.Version = 1
+	d.Draft = nil
 	require.NoError(t, b.SaveDefinition(t.Context(), d, &record.DefinitionVersion{
 		By:   "甲",
 		At:   storetest.Now,

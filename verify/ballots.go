@@ -176,7 +176,9 @@ func (v *recount) checkClosingLeaf() {
 	v.begin(closeTime, closeBallots, closeTotals, closeSigned)
 	c, counted := v.closing, v.totals
 	if c.noAreas {
-		counted.Yes.Area, counted.No.Area, counted.Abstain.Area = 0, 0, 0
+		counted.Yes.Area = 0
+		counted.No.Area = 0
+		counted.Abstain.Area = 0
 	}
 	if c.at.Before(v.head.Closes) {
 		v.fail(closeTime, "截止记录的时间 %s 早于截止时间 %s", formatTime(c.at), formatTime(v.head.Closes))

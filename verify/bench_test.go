@@ -78,8 +78,9 @@ func writeLarge(b *testing.B, path string, voters int) {
 	root := tree.root()
 	points = append(points, thisWorld.point(b, tree.size, root, closes.Add(time.Second)))
 
-	thisWorld.head["leaves"], thisWorld.head["verifier"], thisWorld.head["checkpoints"] =
-		voters+1, thisWorld.key, len(points)
+	thisWorld.head["leaves"] = voters + 1
+	thisWorld.head["verifier"] = thisWorld.key
+	thisWorld.head["checkpoints"] = len(points)
 	thisWorld.head["roll"] = map[string]any{"version": 1, "fingerprint": "ab12", "voters": voters, "all": all}
 	var tests []testResult
 	for _, key := range []string{"quorum.heads", "quorum.area", "consent.heads", "consent.area"} {

@@ -245,7 +245,9 @@ func (v *recount) checkSealedSums() {
 		v.fail(sealedArea, "公布的面积是负数")
 	}
 
-	v.totals.Yes.Area, v.totals.No.Area, v.totals.Abstain.Area = told.Yes.Area, told.No.Area, told.Abstain.Area
+	v.totals.Yes.Area = told.Yes.Area
+	v.totals.No.Area = told.No.Area
+	v.totals.Abstain.Area = told.Abstain.Area
 	if s.lists == nil {
 		v.fail(sealedHeads, "没有核对合计用的数")
 		v.fail(sealedArea, "没有核对合计用的数")

@@ -163,7 +163,9 @@ func (w *world) rule() map[string]any { return w.head["rule"].(map[string]any) }
 // totals counts the ballots in its own way: the last of each voter, by the last line of the roll that names the voter.
 func (w *world) totals() Totals {
 	var t Totals
-	weights, signed, choices := map[string]Weight{}, map[string]bool{}, map[string]string{}
+	weights := map[string]Weight{}
+	signed := map[string]bool{}
+	choices := map[string]string{}
 	for _, v := range w.voters {
 		weights[v.Pseudonym], signed[v.Pseudonym] = Weight{v.Heads, v.Area}, v.Signed
 		t.All = t.All.plus(Weight{v.Heads, v.Area})
@@ -280,7 +282,9 @@ func (w *world) deriveHeader(tb testing.TB) {
 	silent := w.rule()["silent"].(string)
 	results, verdict := applyRule(tests, totals.groups(silent, true))
 	root := w.root(tb, int64(len(w.leaves)))
-	w.head["leaves"], w.head["verifier"], w.head["checkpoints"] = len(w.leaves), w.key, len(w.points)
+	w.head["leaves"] = len(w.leaves)
+	w.head["verifier"] = w.key
+	w.head["checkpoints"] = len(w.points)
 	w.head["roll"] = map[string]any{"version": 2, "fingerprint": "ab12", "voters": len(w.voters), "all": totals.All}
 
 	result := map[string]any{

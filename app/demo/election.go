@@ -154,8 +154,10 @@ func sampleElections(p *player) []*communityElection {
 	}
 
 	tide := of("0201", "潮声社区", "jd02.wei", "sq0201.xie", "sq0201.chi", "sq0201.luo")
-	tide.mode, tide.voters, tide.members, tide.afterFirstBallot =
-		rules.AllVoters, 2400, 4, (*communityElection).arrangeSecondBallot
+	tide.mode = rules.AllVoters
+	tide.voters = 2400
+	tide.members = 4
+	tide.afterFirstBallot = (*communityElection).arrangeSecondBallot
 
 	tide.sheet = rules.CountSheet{
 		Issued:   1510,
@@ -180,7 +182,9 @@ func sampleElections(p *player) []*communityElection {
 	}
 
 	light := of("0202", "灯塔社区", "jd02.wei", "sq0202.zou", "sq0202.deng", "sq0202.ding")
-	light.mode, light.voters, light.afterFirstBallot = rules.ResidentReps, 60, (*communityElection).postpone
+	light.mode = rules.ResidentReps
+	light.voters = 60
+	light.afterFirstBallot = (*communityElection).postpone
 	light.sheet = rules.CountSheet{
 		Issued:   40,
 		Returned: 40,
@@ -322,7 +326,10 @@ func (r *communityElection) chooseOrganisers() error {
 }
 
 func (r *communityElection) adoptMethod() error {
-	r.form.Mode, r.form.Chairs, r.form.Vices, r.form.Members = r.mode, 1, 1, r.members
+	r.form.Mode = r.mode
+	r.form.Chairs = 1
+	r.form.Vices = 1
+	r.form.Members = r.members
 	return r.submitForm(r.organiser, election.Method.Name)
 }
 

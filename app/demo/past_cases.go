@@ -191,7 +191,9 @@ func (a *agenda) planAdmission(application application) {
 	f.Legal = "本年度工作计划（文号示例）"
 	f.Training = "提供一页操作说明"
 	f.Impact = "居民自愿参加"
-	f.Start, f.End, f.Communities = week(weeks+8), week(weeks+10), f.Communities[:application.communities]
+	f.Start = week(weeks + 8)
+	f.End = week(weeks + 10)
+	f.Communities = f.Communities[:application.communities]
 	f.Contact = personOf(application.by).Name
 	asked, streets := directors[:application.communities],
 		[]string{"jd01.jin", "jd02.wei"}[:1+application.communities/4]

@@ -71,7 +71,9 @@ func newHomeCareBuyer(p *player) *buyer {
 	f.Title = "三个社区居家养老服务"
 	f.Item = "居家养老服务"
 	f.Deposit = 10_000_00
-	f.Start, f.From, f.Until = mustParseDate("2026-09-24"), mustParseDate("2026-12-01"), mustParseDate("2027-11-30")
+	f.Start = mustParseDate("2026-09-24")
+	f.From = mustParseDate("2026-12-01")
+	f.Until = mustParseDate("2027-11-30")
 	return &buyer{player: p, form: f}
 }
 

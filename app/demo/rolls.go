@@ -64,7 +64,9 @@ func TingyuRoll() []ballot.Line {
 	}
 
 	for i := range lines {
-		lines[i].Use, lines[i].Area, lines[i].AreaSource = rules.Residential, 8000, "register"
+		lines[i].Use = rules.Residential
+		lines[i].Area = 8000
+		lines[i].AreaSource = "register"
 	}
 	return lines
 }

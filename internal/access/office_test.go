@@ -78,7 +78,9 @@ func newOffice() *office {
 	o.addUnit("elm", procedure.Community, "willow")
 
 	elm := o.units["elm"]
-	elm.Parent, elm.MergedInto, elm.Disabled = "river", "willow", true
+	elm.Parent = "river"
+	elm.MergedInto = "willow"
+	elm.Disabled = true
 	o.units["elm"] = elm
 	return o
 }

@@ -114,8 +114,9 @@ func (p poster) checkResponse(r *http.Response) error {
 	case code == http.StatusNotFound || code == http.StatusMethodNotAllowed || code == http.StatusGone:
 		f.Reason += "，该地址不接收请求"
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
-		f.Reason, f.Transient, f.RetryAfter =
-			f.Reason+"，暂时无法处理", true, webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
+		f.Reason = f.Reason + "，暂时无法处理"
+		f.Transient = true
+		f.RetryAfter = webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
 	default:
 		f.Reason += "，拒绝接收所发内容"
 	}

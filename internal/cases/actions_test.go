@@ -49,7 +49,11 @@ func TestActions(t *testing.T) {
 	}
 	with := func(change func(*record.Task)) record.Task { task := open; change(&task); return task }
 	done := with(func(t *record.Task) {
-		t.State, t.ClosedAt, t.ActorName, t.ActorUser, t.Label = record.TaskDone, &at, "示例-李四", "li", "同意"
+		t.State = record.TaskDone
+		t.ClosedAt = &at
+		t.ActorName = "示例-李四"
+		t.ActorUser = "li"
+		t.Label = "同意"
 	})
 	next := record.Task{ID: "t2", Stage: "decide", State: record.TaskOpen, Holder: other, Options: casestest.Options()}
 	answered := next
@@ -83,7 +87,9 @@ func TestActions(t *testing.T) {
 			Deadline: calendar.Deadline{Rule: calendar.Within(calendar.Workdays(5))},
 		}}
 	}
-	running, byHand, byRule := clock("running", ""), clock("paused", "hearing"), clock("paused", "supplement")
+	running := clock("running", "")
+	byHand := clock("paused", "hearing")
+	byRule := clock("paused", "supplement")
 	timed := with(func(t *record.Task) { t.Clock = "approval" })
 	received := record.Task{
 		ID:     "t4",

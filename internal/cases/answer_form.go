@@ -25,7 +25,9 @@ func (s *Service) CheckTaskForm(
 		return nil, err
 	}
 
-	loaded, t, form := checked.loaded, checked.task, checked.form
+	loaded := checked.loaded
+	t := checked.task
+	form = checked.form
 	if childPrefill(t) != nil {
 		_, check, err := s.checkChildForm(access.NewContext(ctx, loaded.who), t, loaded.actorForTask(t), form)
 		return &check, err

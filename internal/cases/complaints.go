@@ -48,6 +48,8 @@ func (s *Service) hasHiddenComplaint(ctx context.Context, loaded Loaded) (bool, 
 func anonymousComplaint(e procedure.Event) procedure.Event {
 	somebody := procedure.Actor{User: "@community", Name: "某社区"}
 	anonymous := procedure.NewEvent(e.Type, e.At, somebody, "", procedure.Complained{})
-	anonymous.Case, anonymous.Seq, anonymous.Note = e.Case, e.Seq, withheldComplaint
+	anonymous.Case = e.Case
+	anonymous.Seq = e.Seq
+	anonymous.Note = withheldComplaint
 	return anonymous
 }

@@ -27,7 +27,10 @@ func TestOnlyAFindingThatDiffersIsNew(t *testing.T) {
 	t.Parallel()
 	old := procedure.Finding{Level: procedure.Warn, Code: "high", Field: "amount", Message: "偏高"}
 	others := slices.Repeat([]procedure.Finding{old}, 4)
-	others[0].Level, others[1].Code, others[2].Field, others[3].Message = procedure.Block, "low", "total", "很高"
+	others[0].Level = procedure.Block
+	others[1].Code = "low"
+	others[2].Field = "total"
+	others[3].Message = "很高"
 	was := checkedEntry{check: procedure.Check{Findings: []procedure.Finding{old}}}
 	is := checkedEntry{check: procedure.Check{Findings: append([]procedure.Finding{old}, others...)}}
 
@@ -91,7 +94,9 @@ func TestWhatIsDoneAgainAfterACorrection(t *testing.T) {
 	}
 	consequences := []procedure.Consequence{{}, {Rework: &rework, Steps: "改为公开招标"}}
 	displayed := func(what string, least *calendar.Period) (notice procedure.PostedNotice) {
-		notice.What, notice.Title, notice.Least = what, what, least
+		notice.What = what
+		notice.Title = what
+		notice.Least = least
 		return notice
 	}
 	s := newSample()

@@ -81,7 +81,9 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 
 	p.events = procedure.Restate(p.stored)
 	p.form = procedure.FormBefore(p.events, loaded.Case.Seq+1)
-	p.progress.Form, p.progress.Events, p.progress.Today = p.form, p.stored, calendar.DateOf(loaded.now)
+	p.progress.Form = p.form
+	p.progress.Events = p.stored
+	p.progress.Today = calendar.DateOf(loaded.now)
 	if err := p.progress.Fold(p.stored, nil); err != nil {
 		return p, err
 	}

@@ -93,7 +93,9 @@ func confirmersOf(command record.Command) []procedure.Holder {
 
 func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 	t.Parallel()
-	office, head, superior := streetOffice(), streetHead(), bureauHead()
+	office := streetOffice()
+	head := streetHead()
+	superior := bureauHead()
 	dueIn := func(w *workplace, left time.Duration) {
 		w.deadlines = []record.Deadline{{Deadline: calendar.Deadline{Due: w.now.Add(left)}}}
 		w.effects.Moved = []string{"审核"}

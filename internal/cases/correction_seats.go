@@ -40,7 +40,9 @@ func (a *assessment) seatConfirmers(
 			continue
 		}
 		if len(own) < len(people[i]) {
-			seated[i].Holder, seated[i].Review, people[i] = c.Holder, c.Review, own
+			seated[i].Holder = c.Holder
+			seated[i].Review = c.Review
+			people[i] = own
 		}
 		if !strings.Contains(seated[i].Why, c.Why) {
 			seated[i].Why += "；" + c.Why

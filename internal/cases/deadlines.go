@@ -290,8 +290,9 @@ func (r *CaseRow) showWait(w record.Wait, now time.Time) {
 		r.NextWho = w.For
 	}
 	if w.Until != nil {
-		r.NextDue, r.NextDay, r.Left = w.Until, calendar.DateOf(w.Until.Add(-1)).String(),
-			procedure.DaysLeft(*w.Until, now)
+		r.NextDue = w.Until
+		r.NextDay = calendar.DateOf(w.Until.Add(-1)).String()
+		r.Left = procedure.DaysLeft(*w.Until, now)
 	}
 }
 

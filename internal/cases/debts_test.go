@@ -18,7 +18,9 @@ import (
 // clerk would have paid. Like a deposit, the money is due within five working days.
 func newDebtor() *workplace {
 	w := newWorkplace()
-	w.kase.State, w.kase.ClosedAt, w.kase.ChangedAt = procedure.Withdrawn, new(w.now), w.now
+	w.kase.State = procedure.Withdrawn
+	w.kase.ClosedAt = new(w.now)
+	w.kase.ChangedAt = w.now
 	w.review().State, w.review().DropCause = record.TaskClosed, procedure.DropCaseEnded
 	w.setIntake(func(intake *procedure.Intake) {
 		intake.FindDebt = func(_ context.Context, end procedure.Interruption) (*procedure.Debt, error) {

@@ -148,7 +148,9 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 			Used:      d.Used,
 		}
 		if d.Exists() {
-			v.At, v.WaitsFor, v.NewerTemplate = d.At, "", templates.ChangedSince(k.Key, d.At)
+			v.At = d.At
+			v.WaitsFor = ""
+			v.NewerTemplate = templates.ChangedSince(k.Key, d.At)
 			v.WordOnly = s.isWordOnly(ctx, k, templates.InForce(k.Key, d.At))
 		}
 		views = append(views, v)

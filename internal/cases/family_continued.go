@@ -86,7 +86,11 @@ func (s *Service) copyAttachments(ctx context.Context, ids []string) (copies []s
 	}
 	who := access.From(ctx)
 	for _, a := range files {
-		a.ID, a.Case, a.Field, a.By, a.ByName = rand.Text(), "", "", who.User.ID, who.User.Title()
+		a.ID = rand.Text()
+		a.Case = ""
+		a.Field = ""
+		a.By = who.User.ID
+		a.ByName = who.User.Title()
 		if err := s.Files.SaveAttachment(ctx, a); err != nil {
 			return nil, err
 		}

@@ -40,7 +40,10 @@ func TestWhoReadsAFileOfACase(t *testing.T) {
 				w.dismiss("wang")
 				w.appoint("wang", "street", procedure.StreetCounsel)
 			}
-			c.file.Case, c.file.By, c.file.Unit, c.file.At = grantNumber, "wang", "street", w.kase.StartedAt
+			c.file.Case = grantNumber
+			c.file.By = "wang"
+			c.file.Unit = "street"
+			c.file.At = w.kase.StartedAt
 
 			err := w.service.CheckFileAccess(w.as(t, c.user), c.file)
 

@@ -97,13 +97,19 @@ func TestWhichNewValuesCountAsAChange(t *testing.T) {
 			return len(s.listReplacedFields(version, before, after)) > 0
 		})
 	}
-	replaced, filled, corrected := versionOf(`{"amount":1}`, false), versionOf(`{}`, false), versionOf(`{}`, true)
+	replaced := versionOf(`{"amount":1}`, false)
+	filled := versionOf(`{}`, false)
+	corrected := versionOf(`{}`, true)
 	asks := stageAsks("amount")
 	decides := func(s *sample) { s.stage.Decides = true }
 	anew := func(s *sample) { s.stage.Anew = true }
 	computed := func(s *sample) { s.proc.Computed = []string{"amount"} }
 	secondTask := func(stage string, day int) func(*sample) {
-		return func(s *sample) { s.other.Stage, s.other.Round, s.other.OpenedAt = stage, 2, noonOf(day) }
+		return func(s *sample) {
+			s.other.Stage = stage
+			s.other.Round = 2
+			s.other.OpenedAt = noonOf(day)
+		}
 	}
 	round := func(stage string, n, day int) func(*sample) {
 		return func(s *sample) { s.stages = []record.Stage{{Stage: stage, Round: n, Entered: noonOf(day)}} }

@@ -64,7 +64,9 @@ func (c concealer) applyToTask(t record.Task) record.Task {
 // applyToEvent keeps the hashes of e. Whoever shows the event must remove them.
 func (c concealer) applyToEvent(e procedure.Event) procedure.Event {
 	if c != nil {
-		e.Note, e.Data, e.Fields = c(e.Note), c.applyToJSON(e.Data), c.applyToJSON(e.Fields)
+		e.Note = c(e.Note)
+		e.Data = c.applyToJSON(e.Data)
+		e.Fields = c.applyToJSON(e.Fields)
 	}
 	return e
 }

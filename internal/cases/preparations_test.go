@@ -71,7 +71,9 @@ func answerIsPrepared(w *workplace) {
 		ByName:  "he",
 		Content: record.PreparedContent{Answer: procedure.Agree, Opinion: "拟同意"},
 	}}
-	w.service.Reader, w.service.Drafts, w.service.Lists = store, store, taskLists{w: w}
+	w.service.Reader = store
+	w.service.Drafts = store
+	w.service.Lists = taskLists{w: w}
 }
 
 func (w *workplace) preparations() []record.Preparation {
@@ -172,7 +174,10 @@ func TestWhoReturnsAPreparation(t *testing.T) {
 			want := *w.prepared()
 			err := w.service.ReturnPreparation(w.as(t, user), want.ID, reason)
 			if err == nil {
-				want.State, want.Signer, want.Reason, want.At = record.PreparationReturned, user, "请补依据", w.now
+				want.State = record.PreparationReturned
+				want.Signer = user
+				want.Reason = "请补依据"
+				want.At = w.now
 			}
 			assert.Equal(t, want, *w.prepared())
 			return refusalCode(t, err), nil
@@ -196,7 +201,10 @@ func TestWhoPreparesAnAnswer(t *testing.T) {
 			want := *w.prepared()
 			_, err := w.service.PrepareAnswer(w.as(t, user), w.review().ID, action)
 			if err == nil {
-				want.State, want.By, want.ByName, want.At = record.PreparationWaiting, user, user, w.now
+				want.State = record.PreparationWaiting
+				want.By = user
+				want.ByName = user
+				want.At = w.now
 				want.Title = "补助：review"
 				want.Content = record.PreparedContent{Answer: procedure.Object, Opinion: "拟不同意"}
 			}
@@ -224,7 +232,9 @@ func TestASignedPreparationNamesItsAuthorAndIsErased(t *testing.T) {
 				return refusalCode(t, err), nil
 			}
 
-			want.State, want.Signer, want.At = record.PreparationSubmitted, "li", w.now
+			want.State = record.PreparationSubmitted
+			want.Signer = "li"
+			want.At = w.now
 			want.Content = record.PreparedContent{}
 			assert.Equal(t, want, *w.prepared())
 			return "prepared by " + w.sent[0].Actor.Preparer, nil

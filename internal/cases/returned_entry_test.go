@@ -9,7 +9,9 @@ import (
 // reviewIsAskedAgain lets the head return the office's answer. The office gets a new task, the last of the case.
 func reviewIsAskedAgain(s *sample) {
 	again := *s.task
-	again.ID, again.Round, again.OpenedAt = "again", 2, noonOf(14)
+	again.ID = "again"
+	again.Round = 2
+	again.OpenedAt = noonOf(14)
 	officeAgreed(s)
 	headAgreed(s)
 	s.task.ClosedAt = new(noonOf(13))

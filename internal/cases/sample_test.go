@@ -71,7 +71,9 @@ func newSample() *sample {
 			OpenedAt: inOctober(12).Start(),
 		})
 	}
-	s.stage, s.task, s.other = &s.proc.Stages[0], &s.Loaded.Tasks[0], &s.Loaded.Tasks[1]
+	s.stage = &s.proc.Stages[0]
+	s.task = &s.Loaded.Tasks[0]
+	s.other = &s.Loaded.Tasks[1]
 	s.other.State = record.TaskClosed
 	asUser("li", "street", procedure.StreetOffice)(s)
 
@@ -167,7 +169,9 @@ func userIsParty(s *sample) {
 }
 
 func (s *sample) agree(t *record.Task, user string) {
-	t.State, t.Answer, t.ActorUser = record.TaskDone, procedure.Agree, user
+	t.State = record.TaskDone
+	t.Answer = procedure.Agree
+	t.ActorUser = user
 	t.Seq = int64(len(s.progress.Answers) + 2)
 	var answer procedure.TaskAnswer
 	answer.Task, answer.Seq = t.ID, t.Seq

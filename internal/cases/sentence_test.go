@@ -17,13 +17,17 @@ func TestARefusedCaseQuotesTheOpinionThatRefusedIt(t *testing.T) {
 	objected := func(opinion string) func(*sample) {
 		return func(s *sample) {
 			officeAgreed(s)
-			s.task.Answer, s.task.Opinion, s.task.ClosedAt = procedure.Object, opinion, new(noonOf(13))
+			s.task.Answer = procedure.Object
+			s.task.Opinion = opinion
+			s.task.ClosedAt = new(noonOf(13))
 		}
 	}
 	headAgreedOn := func(day int, seq int64) func(*sample) {
 		return func(s *sample) {
 			headAgreed(s)
-			s.other.Opinion, s.other.ClosedAt, s.other.Seq = "同意", new(noonOf(day)), seq
+			s.other.Opinion = "同意"
+			s.other.ClosedAt = new(noonOf(day))
+			s.other.Seq = seq
 		}
 	}
 	objectionIs := func(effect procedure.Effect, isDanger bool) func(*sample) {
@@ -168,7 +172,9 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	}, func(w *workplace) {
 		waits = nil
 		w.grant.Beginnings = map[string]string{"voting": "开始投票"}
-		w.review().Holder.UnitName, w.review().Title, w.review().Does = "东街", "初审", "审核"
+		w.review().Holder.UnitName = "东街"
+		w.review().Title = "初审"
+		w.review().Does = "审核"
 	})
 
 	rule.gives(office, "the holder of the open task")

@@ -193,7 +193,9 @@ func TestALatePaymentStaysLateForANewPayer(t *testing.T) {
 func TestOnlyAnOpenTaskShowsItsTimeAndItsRequest(t *testing.T) {
 	t.Parallel()
 	service, s := newWorkplace().service, newSample()
-	s.task.Day, s.task.Provisional, s.task.Added = "2026-10-15", true, "before"
+	s.task.Day = "2026-10-15"
+	s.task.Provisional = true
+	s.task.Added = "before"
 	s.task.Handed = &record.Handed{By: "赵", How: procedure.ActAddBefore, Text: "请把关"}
 
 	open := service.taskView(s.Loaded, *s.task, calendar.Official())

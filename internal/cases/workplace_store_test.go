@@ -123,7 +123,9 @@ func (c workplaceCommands) SubmitCommand(_ context.Context, command record.Comma
 func (c workplaceCommands) SettleCommand(_ context.Context, id string, end record.CommandEnd) error {
 	command := c.w.stored[id]
 	command.State, command.Refusal = end.State, end.Refusal
-	command.Code, command.Reason, command.Kept = end.Code, end.Reason, end.Kept
+	command.Code = end.Code
+	command.Reason = end.Reason
+	command.Kept = end.Kept
 	c.w.stored[id] = command
 	return nil
 }

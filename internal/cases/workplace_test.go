@@ -186,7 +186,9 @@ func (w *workplace) agreed(task *record.Task, user string) {
 	answer := procedure.Answered{Task: task.ID, Stage: task.Stage, Holder: task.Holder, Answer: procedure.Agree}
 	w.log(procedure.TaskAnswered, by, answer).Note = "情况属实"
 
-	task.State, task.Answer, task.ActorUser = record.TaskDone, procedure.Agree, user
+	task.State = record.TaskDone
+	task.Answer = procedure.Agree
+	task.ActorUser = user
 	task.Seq, task.ClosedAt = w.kase.Seq, new(inOctober(14).Start())
 }
 

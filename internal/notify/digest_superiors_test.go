@@ -12,7 +12,9 @@ import (
 
 func TestTheOperatorsAreToldIfTheOnlySuperiorIsARecusedHolder(t *testing.T) {
 	t.Parallel()
-	clerk, head, operator := Person{User: "clerk"}, Person{User: "head"}, Person{User: "operator"}
+	clerk := Person{User: "clerk"}
+	head := Person{User: "head"}
+	operator := Person{User: "operator"}
 	m := DigestInput{
 		People: func(to Message) []Person {
 			switch {

@@ -82,7 +82,11 @@ func TestWhichDeliveriesAMessageGetsAndWhen(t *testing.T) {
 		"an early reminder":         {func(in *input) { in.Kind = notify.Early }, mail},
 		"it is kept for the digest": {func(in *input) { in.Kind, in.choice.Digest = notify.Early, true }, ""},
 		"but not in an emergency": {
-			func(in *input) { in.Kind, in.choice.Digest, in.Emergency = notify.Early, true, true },
+			func(in *input) {
+				in.Kind = notify.Early
+				in.choice.Digest = true
+				in.Emergency = true
+			},
 			mail,
 		},
 		"nor is a new task": {func(in *input) { in.choice.Digest = true }, both},

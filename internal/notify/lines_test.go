@@ -66,7 +66,9 @@ func TestALineAddressesItsHolderAndNamesHimToOthers(t *testing.T) {
 	fields := func(k Kind) Fields { return FieldsOf(Message{Kind: k, Lines: []Line{l}}, Person{}) }
 	require.Equal(t, "N「摸底」的「会审」今天到期，仍待财政局签署", fields(Weekly).Items[0].Remark)
 	require.Equal(t, "「会审」今天到期，仍待财政局签署。您可以打开办件催办", fields(Delayed).Remark)
-	l.Day, l.Subject, l.For = "2026-11-18 12:00", "10月", "李四"
+	l.Day = "2026-11-18 12:00"
+	l.Subject = "10月"
+	l.For = "李四"
 	require.Equal(t, "N「摸底」的「会审」今天 12:00 到期，请签署。10月。您是李四的代理人", fields(Daily).Items[0].Remark)
 }
 

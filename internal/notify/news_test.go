@@ -68,7 +68,9 @@ func (s *story) answer(stage procedure.Stage, unit string, round int, a procedur
 	s.now = s.now.Add(time.Minute)
 	task := s.open(stage, unit, round)
 	task.State, task.ClosedAt = record.TaskDone, new(s.now)
-	task.Answer, task.Label, task.ActorUser = a, option.Label, unit
+	task.Answer = a
+	task.Label = option.Label
+	task.ActorUser = unit
 	if a == procedure.AgreeIf {
 		task.Opinion = "不出平台的意见"
 	}
@@ -105,7 +107,9 @@ func (s *story) closeWith(o procedure.Outcome) []string {
 func (s *story) event(kind procedure.EventType, by procedure.Actor, payload any) procedure.Event {
 	s.seq++
 	e := procedure.NewEvent(kind, s.now, by, "", payload)
-	e.Case, e.Seq, e.Command = s.Case.Number, s.seq, s.command
+	e.Case = s.Case.Number
+	e.Seq = s.seq
+	e.Command = s.command
 	return e
 }
 
@@ -276,7 +280,9 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 	var texts []string
 	for i := range 31 {
 		task := &s.Tasks[i]
-		task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
+		task.State = record.TaskClosed
+		task.ClosedAt = &s.now
+		task.WhyClosed = procedure.WhySilent
 		texts = append(
 			texts,
 			s.news(procedure.TaskClosed, procedure.SystemClock,
@@ -295,7 +301,9 @@ func TestALapsedConfirmationIsNoNews(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	task := s.open(procedure.Stage{Name: procedure.ConfirmationStage, Title: "确认更正"}, "街道", 1)
-	task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
+	task.State = record.TaskClosed
+	task.ClosedAt = &s.now
+	task.WhyClosed = procedure.WhySilent
 	require.Empty(t,
 		s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed}))
 }
@@ -382,7 +390,9 @@ func TestTheApplicantHearsThatASilentPostWasVacant(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, admission.Procedure())
 	task := s.open(admission.JointReview, "财政局", 1)
-	task.State, task.ClosedAt, task.WhyClosed = record.TaskClosed, &s.now, procedure.WhySilent
+	task.State = record.TaskClosed
+	task.ClosedAt = &s.now
+	task.WhyClosed = procedure.WhySilent
 	task.Unmanned = true
 	texts := s.news(procedure.TaskClosed, procedure.SystemClock, procedure.Dropped{Task: task.ID, Why: task.WhyClosed})
 	require.Contains(t, texts[0], "财政局（无人可办）")

@@ -436,7 +436,9 @@ func TestOf(t *testing.T) {
 	} {
 		require.True(t, notify.CausesMessage(test.kind))
 		e := procedure.NewEvent(test.kind, time.Now(), by, "", test.payload)
-		e.Case, e.Seq, e.Note = kase.Number, 9, "机密意见"
+		e.Case = kase.Number
+		e.Seq = 9
+		e.Note = "机密意见"
 
 		m, err := notify.MessageOf(e, kase, func(id string) (record.Task, error) {
 			require.Equal(t, task.ID, id)

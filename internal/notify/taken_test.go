@@ -45,7 +45,9 @@ func TestAnOperatorsReturnIsToldToAllHoldersOfTheRound(t *testing.T) {
 	fellow := s.open(admission.StreetHearing, "乙街道", 1).ID
 	task := s.open(admission.StreetHearing, "甲街道", 1)
 	s.now = s.now.Add(time.Hour)
-	task.State, task.ClosedAt, task.Answer = record.TaskDone, new(s.now), procedure.Return
+	task.State = record.TaskDone
+	task.ClosedAt = new(s.now)
+	task.Answer = procedure.Return
 	answer := procedure.Answered{Task: task.ID, Holder: task.Holder, Answer: procedure.Return}
 	dropFellow := func(returnedBy procedure.Actor) []string {
 		s.earlier[procedure.TaskAnswered] = []procedure.Event{

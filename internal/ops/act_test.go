@@ -76,7 +76,9 @@ func TestAct(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			i := Incident{ID: "i", State: test.state, Version: 5, How: "原因已消除", Count: 3}
-			test.act.By, test.act.ByName, test.act.At = "du", "示例-杜", nine.Add(time.Hour)
+			test.act.By = "du"
+			test.act.ByName = "示例-杜"
+			test.act.At = nine.Add(time.Hour)
 			test.act.Version += i.Version
 
 			change, err := i.Act(test.act, last)

@@ -120,7 +120,9 @@ func TestMerge_OneCauseOneIncident(t *testing.T) {
 	require.Equal(t, 37, first[0].Incident.Count)
 
 	i := first[0].Incident
-	i.State, i.Assignee, i.Version = Assigned, "ops.bai", 3
+	i.State = Assigned
+	i.Assignee = "ops.bai"
+	i.Version = 3
 	f.Cases = f.Cases[:36]
 
 	next := Merge(Code, []Incident{i}, []Finding{f}, now.Add(time.Minute))

@@ -169,7 +169,9 @@ func TestUndelivered(t *testing.T) {
 	}
 
 	again, hook := mail, mail
-	again.ID, again.Case, again.At = "d2", "2", nine
+	again.ID = "d2"
+	again.Case = "2"
+	again.At = nine
 	hook.ID, hook.Channel = "d3", "企业微信"
 
 	found := detect(t, UndeliveredDetector{failures{mail, again, hook}}, nine)

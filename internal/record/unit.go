@@ -38,7 +38,9 @@ type FormerUnit struct {
 // PlacedUnder returns the unit placed under a parent; under the zero Unit it is a root. A street with no district above
 // it acts as its own district.
 func (u Unit) PlacedUnder(parent Unit) Unit {
-	u.Parent, u.Path, u.District = parent.Code, cmp.Or(parent.Path, "/")+u.Code+"/", parent.District
+	u.Parent = parent.Code
+	u.Path = cmp.Or(parent.Path, "/") + u.Code + "/"
+	u.District = parent.District
 	if parent.Level == procedure.District {
 		u.District = parent.Code
 	}

@@ -173,7 +173,11 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 			"block form.date_far end 结束日期过晚，最迟为 2036 年 12 月 31 日；无结束日期的请选择长期",
 		},
 		"an emergency": {
-			func(f *Form) { f.Start, f.Urgent, f.Declaration = day(today), true, "临政发7号" },
+			func(f *Form) {
+				f.Start = day(today)
+				f.Urgent = true
+				f.Declaration = "临政发7号"
+			},
 			urgent,
 		},
 		"an undeclared emergency": {
@@ -319,7 +323,11 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 			"warn admission.negative_mentioned not_negative 「社区工作内容」中的「招商引资」涉及负面清单第 7 项「招商引资」。所填理由随申请送审，理由不成立的不予受理",
 		},
 		"in an emergency": {
-			func(f *Form) { f.Content, f.NotNegative, f.Urgent = text, "仅为提及", true },
+			func(f *Form) {
+				f.Content = text
+				f.NotNegative = "仅为提及"
+				f.Urgent = true
+			},
 			inContent + "紧急事项不经审查即交由社区执行，请勿在此填写无需社区承担的内容；也可不使用紧急通道，并填写「不属于负面清单的理由」。",
 		},
 	} {

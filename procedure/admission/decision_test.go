@@ -79,7 +79,11 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 		"a final report":  {func(f *Form) { f.Reports = FinalReport }, ""},
 		"unknown reports": {func(f *Form) { f.Reports = "weekly" }, "block form.reports reports 请选择无需报送、结束时报送一次或每月报送"},
 		"a final report without an end": {
-			func(f *Form) { f.Term, f.End, f.Reports = LongTerm, calendar.Date{}, FinalReport },
+			func(f *Form) {
+				f.Term = LongTerm
+				f.End = calendar.Date{}
+				f.Reports = FinalReport
+			},
 			longer + "\nblock admission.no_end reports 长期事项无结束日期，请选择无需报送或每月报送",
 		},
 	} {

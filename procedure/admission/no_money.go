@@ -42,7 +42,9 @@ func WithoutMoney(s procedure.Stage) procedure.Stage {
 
 	for i, o := range s.Options {
 		if label, isReworded := labels[o.Answer]; isReworded {
-			o.Label, o.Said, o.After = label, label, ""
+			o.Label = label
+			o.Said = label
+			o.After = ""
 			o.Attachment = false
 			s.Options[i] = o
 		}

@@ -16,7 +16,9 @@ import (
 
 func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 	t.Parallel()
-	all, intakes, used := All(), Intakes(nil), map[exception]bool{}
+	all := All()
+	intakes := Intakes(nil)
+	used := map[exception]bool{}
 	for _, name := range flow.Templates() {
 		published, err := flow.Publish(flow.Template(name).Text(), "XW", procedure.Kind(name), 1)
 		require.NoError(t, err)

@@ -198,7 +198,9 @@ func declared() (procedure.Procedure, procedure.Intake) {
 		}
 	}
 
-	review, hearing, decision := newStage("review", "hearing"), newStage("hearing", "decision"), newStage("decision")
+	review := newStage("review", "hearing")
+	hearing := newStage("hearing", "decision")
+	decision := newStage("decision")
 	review.Options = append(review.Options, procedure.Option{Answer: procedure.Object, Effect: procedure.Stop})
 	move := newStage("move")
 	move.Amends = &procedure.Amendment{During: []string{"review", "hearing", "display", "decision"}}

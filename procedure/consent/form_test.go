@@ -194,8 +194,12 @@ func TestCheck_AreasAreWarnedAbout(t *testing.T) {
 func TestAFormAtEveryLimitIsAccepted(t *testing.T) {
 	t.Parallel()
 	f := good()
-	f.Estate, f.Title, f.Question = strings.Repeat("区", 60), strings.Repeat("事", 60), strings.Repeat("问", 300)
-	f.Effect, f.Cost, f.Extension = strings.Repeat("做", 500), strings.Repeat("费", 200), 90
+	f.Estate = strings.Repeat("区", 60)
+	f.Title = strings.Repeat("事", 60)
+	f.Question = strings.Repeat("问", 300)
+	f.Effect = strings.Repeat("做", 500)
+	f.Cost = strings.Repeat("费", 200)
+	f.Extension = 90
 	require.Empty(t, refusals(f))
 	f.Estate += "区"
 	f.Title += "事"
@@ -223,14 +227,21 @@ func TestWhatAFormIsWarnedOf(t *testing.T) {
 		"late entry with the default":    {func(f *Form) { f.LateEntry = true }, nil},
 		"open totals without late entry": {func(f *Form) { f.Hidden = &open }, nil},
 		"late entry, open, on the platform": {
-			func(f *Form) { f.LateEntry, f.Hidden, f.Platform = true, &open, "省平台" },
+			func(f *Form) {
+				f.LateEntry = true
+				f.Hidden = &open
+				f.Platform = "省平台"
+			},
 			nil,
 		},
 		"a platform without a choice": {func(f *Form) { f.Platform = "省平台" }, nil},
 		"thresholds only":             {func(f *Form) { f.Areas = AreasThresholds }, nil},
 		"a meeting after a vote of residents": {
 			func(f *Form) {
-				f.LegalKind, f.Rule, f.Proposer, f.AffectsAll = Resident, "seed75.of_all", ByResidents, true
+				f.LegalKind = Resident
+				f.Rule = "seed75.of_all"
+				f.Proposer = ByResidents
+				f.AffectsAll = true
 			},
 			nil,
 		},

@@ -29,7 +29,9 @@ func figures(t *testing.T) map[string]int64 {
 func TestNoticePaper(t *testing.T) {
 	t.Parallel()
 	form := good()
-	form.Effect, form.Extension, form.Revisable = "更换外墙保温。", 10, true
+	form.Effect = "更换外墙保温。"
+	form.Extension = 10
+	form.Revisable = true
 	form.Cost = "60 万元，从维修资金列支。"
 	facts, err := form.Facts(procedure.Actor{Unit: "0103", Role: procedure.OwnersCommittee}, 3)
 	require.NoError(t, err)

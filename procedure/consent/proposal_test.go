@@ -17,7 +17,10 @@ import (
 func petition() Form {
 	f := good()
 	f.Proposer = ByPetition
-	f.PetitionHeads, f.PetitionAllHeads, f.PetitionArea, f.PetitionAllArea = 18, 90, "1440.00", "7200"
+	f.PetitionHeads = 18
+	f.PetitionAllHeads = 90
+	f.PetitionArea = "1440.00"
+	f.PetitionAllArea = "7200"
 	return f
 }
 
@@ -30,7 +33,9 @@ func TestCheck_WhoProposes(t *testing.T) {
 			if by == ByPetition {
 				f = petition()
 			}
-			f.LegalKind, f.Rule, f.Proposer = animal, rule[animal], by
+			f.LegalKind = animal
+			f.Rule = rule[animal]
+			f.Proposer = by
 			want := []string(nil)
 			if !strings.Contains(" "+strings.Join(allowed, " ")+" ", " "+by+" ") {
 				want = []string{"consent.proposer"}

@@ -70,7 +70,12 @@ func fileCase(t *testing.T, version procedure.StepsVersion, local map[string]int
 	c.on("2026-09-23").add(procedure.CaseStarted, procedure.Started{Filing: filing}, c.form)
 	c.on("2026-10-08").pass(Audit, procedure.Publish)
 	c.on("2026-10-13").submit(Committee, func(f *Form) { f.Organisers, f.Reserves = list("选甲 选乙 选丙"), list("选丁") })
-	c.on("2026-10-16").submit(Method, func(f *Form) { f.Mode, f.Chairs, f.Vices, f.Members = rules.AllVoters, 1, 1, 3 })
+	c.on("2026-10-16").submit(Method, func(f *Form) {
+		f.Mode = rules.AllVoters
+		f.Chairs = 1
+		f.Vices = 1
+		f.Members = 3
+	})
 	return c.on("2026-10-28")
 }
 
@@ -457,7 +462,9 @@ func (c *testCase) listed() *testCase { return c.vet(listing(usual)).publish() }
 // the votes of the first round, and then those of the tie-breaks.
 func preselecting(issued, returned int64, votes ...[3]int64) edit {
 	return func(f *Form) {
-		f.PreIssued, f.PreReturned, f.PreVotes = issued, returned, nil
+		f.PreIssued = issued
+		f.PreReturned = returned
+		f.PreVotes = nil
 		for i, v := range votes {
 			f.PreVotes = append(f.PreVotes, PreVotes{
 				Name:  list("主甲 主乙 主丙 主丁")[i],

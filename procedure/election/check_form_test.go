@@ -367,7 +367,11 @@ func TestCheck_AcceptsAFormAtItsLimits(t *testing.T) {
 		"no representative is listed": {Roll, func(f *Form) { f.Mode = rules.ResidentReps }},
 		"all representatives are listed": {
 			Roll,
-			func(f *Form) { f.Mode, f.Voters, f.Representatives = rules.ResidentReps, 2, list("一 二") },
+			func(f *Form) {
+				f.Mode = rules.ResidentReps
+				f.Voters = 2
+				f.Representatives = list("一 二")
+			},
 		},
 		"eighteen on election day": {
 			Nomination,

@@ -32,7 +32,9 @@ func (c *testCase) state() State {
 // remedy it asserts that there is none.
 func (c *testCase) expectFinal(field string, change edit, remedy string) {
 	c.t.Helper()
-	corrections, p, got := Intake(c).Corrections, c.progress(change), ""
+	corrections := Intake(c).Corrections
+	p := c.progress(change)
+	got := ""
 	at := slices.IndexFunc(corrections.Finals, func(f procedure.Final) bool {
 		return slices.Contains(f.Fields, field) && (f.Once == nil || f.Once(p))
 	})

@@ -26,7 +26,9 @@ type mention struct {
 // mentions returns each nominee, staffer and party to a proxy who has a name. It first clones f's lists, into which
 // mention.no points.
 func (f *Form) mentions() (all []mention) {
-	f.People, f.Staff, f.Proxies = slices.Clone(f.People), slices.Clone(f.Staff), slices.Clone(f.Proxies)
+	f.People = slices.Clone(f.People)
+	f.Staff = slices.Clone(f.Staff)
+	f.Proxies = slices.Clone(f.Proxies)
 	for i, p := range f.People {
 		all = append(all, mention{field: "people", row: f.personField(i), name: p.typedName(), no: &f.People[i].No})
 	}

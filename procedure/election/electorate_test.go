@@ -21,7 +21,11 @@ func TestRoll_ItsSizeIsThatOfTheImportedOne(t *testing.T) {
 	c.expect(Roll, size(1), onPaper)
 	c.expect(Roll, size(1_000_000), onPaper)
 	c.expect(Roll, size(1_000_001), onPaper, "block election.voters voters 请填写")
-	c.expect(Roll, func(f *Form) { f.Mode, f.Voters, f.Representatives = rules.ResidentReps, 2, list("代甲") }, onPaper,
+	c.expect(Roll, func(f *Form) {
+		f.Mode = rules.ResidentReps
+		f.Voters = 2
+		f.Representatives = list("代甲")
+	}, onPaper,
 		"warn election.representatives voters 名单人数为 2 人，列出的居民代表为 1 人")
 	c.importRoll("")
 	assert.EqualValues(t, 8, c.check(Roll, nil).Proposed["voters"])
@@ -55,7 +59,9 @@ func TestRoll_AnotherSizeWithTheFinalListIsPublished(t *testing.T) {
 func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	t.Parallel()
 	c := fileCase(t, 2, nil).submit(Roll, func(f *Form) {
-		f.Voters, f.Representatives, f.People = 2, list("代甲 代乙"), people("主甲")
+		f.Voters = 2
+		f.Representatives = list("代甲 代乙")
+		f.People = people("主甲")
 	})
 	striking := func(ground, names string) edit {
 		return func(f *Form) {
@@ -78,7 +84,9 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	assert.EqualValues(t, 3, c.stored().Voters)
 	assert.Contains(t, c.reviewText(), "赵一 迁出")
 	c.submit(CorrectRoll, func(f *Form) {
-		f.StruckVoters, f.AddedVoters, f.Representatives = nil, list("李新"), list("代甲 代丙")
+		f.StruckVoters = nil
+		f.AddedVoters = list("李新")
+		f.Representatives = list("代甲 代丙")
 	})
 	c.expectNotice(NoticeRollChanged, "恢复登记：\n赵一\n补登有误，予以撤销：\n王新\n不再列为居民代表：\n代乙\n补列为居民代表：\n代丙")
 	assert.EqualValues(t, 3, c.stored().Voters)
@@ -138,7 +146,11 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	}
 
 	signed := func(by Nominator, n int64, names string) edit {
-		return first(func(p *Person) { p.By, p.Signed, p.Nominators = by, n, list(names) })
+		return first(func(p *Person) {
+			p.By = by
+			p.Signed = n
+			p.Nominators = list(names)
+		})
 	}
 	const ten = "一 二 三 四 五 六 七 八 九 十"
 	c.expect(Nomination, signed(ByVoters, 10, ten))

@@ -174,7 +174,9 @@ func incidentStage(
 	s.Options[0].Said, s.Options[0].After = "已决定", "决定立即生效并公布"
 	s.Options[1].Label, s.Options[1].Said = "不再办理", "不再办理"
 	if figure == BoxDeciderFigure { // nobody in the community decides which of its boxes count
-		s.Seat, s.EscalateTo, s.RecusalRule = street, procedure.Seat{}, communityRecuses
+		s.Seat = street
+		s.EscalateTo = procedure.Seat{}
+		s.RecusalRule = communityRecuses
 		s.Amends.Deciders = map[int64]procedure.Seat{0: street, 1: districtOffice}
 	}
 

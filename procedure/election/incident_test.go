@@ -27,7 +27,11 @@ func polling(t *testing.T, local map[string]int64, boxes ...electing.BallotBox) 
 func choosing(boxes string) edit { return func(f *Form) { f.Boxes = list(boxes) } }
 
 func pollingAgain(t *testing.T, date, hours string) edit {
-	return func(f *Form) { f.Boxes, f.PollDay, f.PollHours = list("二站"), day(t, date), hours }
+	return func(f *Form) {
+		f.Boxes = list("二站")
+		f.PollDay = day(t, date)
+		f.PollHours = hours
+	}
 }
 
 func ruling(outcome electing.Measure) edit { return func(f *Form) { f.Outcome = outcome } }

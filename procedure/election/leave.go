@@ -28,8 +28,10 @@ func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure
 	s.Undated = "有人员退出或去世时办理"
 	s.Seat = organisers
 	s.RecusalRule = candidatesRecuse
-	s.EditsForm, s.Optional, s.Binding, s.Writes =
-		true, true, true, append([]string{"withdrawn", "deceased"}, s.Writes...)
+	s.EditsForm = true
+	s.Optional = true
+	s.Binding = true
+	s.Writes = append([]string{"withdrawn", "deceased"}, s.Writes...)
 	s.Options = procedure.AmendmentOptions("写明情况，公布变动")
 	s.Amends = &procedure.Amendment{
 		During:   during,

@@ -17,8 +17,9 @@ func (f Form) retiredOrDead() []string { return union(f.Retired, f.Died...) }
 // restored reserve replaces a candidate who was promoted with fewer votes.
 func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 	names := []string{name}
-	h.offList, h.withdrawn, h.recorded.Died =
-		except(h.offList, names), except(h.withdrawn, names), except(h.recorded.Died, names)
+	h.offList = except(h.offList, names)
+	h.withdrawn = except(h.withdrawn, names)
+	h.recorded.Died = except(h.recorded.Died, names)
 	ch.form.Died, ch.form.Retired = except(ch.form.Died, names), except(ch.form.Retired, names)
 	deriveList(ch, "retired", ch.form.Retired)
 	ch.setLeavers(except(ch.form.Withdrawn, union(ch.form.Died, name)))

@@ -144,7 +144,9 @@ func (k *planner) planForward(i int) {
 		from = calendar.Later(from, k.draft.LastBallot)
 	}
 
-	s.Basis, s.Earliest, s.Counted = basis, from, from.AddDays(n)
+	s.Basis = basis
+	s.Earliest = from
+	s.Counted = from.AddDays(n)
 	rule := calendar.Within(calendar.Days(n))
 	if r.fixed {
 		rule.Roll = calendar.None

@@ -199,7 +199,9 @@ func (ch *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 			ch.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或重复填写", v.Name)
 			continue
 		}
-		rows[at].Votes, rows[at].Again, rows[at].Last = v.Votes, v.Again, v.Last
+		rows[at].Votes = v.Votes
+		rows[at].Again = v.Again
+		rows[at].Last = v.Last
 	}
 	missing := slicex.FilterMap(rows, func(v PreVotes) (string, bool) { return v.Name, v.Votes == nil })
 	if len(missing) > 0 {

@@ -104,7 +104,9 @@ func (p *progress) recordRollPublication(milestone reachedMilestone) error {
 	chosen, on := p.draft.Chosen, milestone.on
 	p.draft.RollFor, p.draft.RollTypedOn = milestone.electionDay, milestone.typedOn
 	if _, again := chosen[rollKey]; again {
-		chosen[RollAgain], p.draft.Renewed, p.republished = on, true, on
+		chosen[RollAgain] = on
+		p.draft.Renewed = true
+		p.republished = on
 		return nil
 	}
 	chosen[rollKey] = on

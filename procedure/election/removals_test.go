@@ -104,7 +104,9 @@ func TestBrief_OfTheNomineesWarnsOfTooFewAndOfRelatives(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).enrol().on("2026-11-01").submit(Nomination, func(f *Form) {
 		f.People = people(but("主乙"))
-		f.People[0].Relative, f.People[6].By, f.People[6].Signed = "委甲", ByVoters, 10
+		f.People[0].Relative = "委甲"
+		f.People[6].By = ByVoters
+		f.People[6].Signed = 10
 	})
 	b := c.brief(Vetting)
 	assert.Equal(t, "名单共 7 人，应选 5 人", b.Headline)

@@ -196,7 +196,10 @@ func (f *Form) inheritVettingFailures(void Held) {
 // vote is repeated. f's seats must be set.
 func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating) (err error) {
 	old := g.Void.Asked
-	f.Mode, f.Hours, f.Stations, f.Staff = old.Mode, old.Hours, old.AllStations(old.Stations), old.Staff
+	f.Mode = old.Mode
+	f.Hours = old.Hours
+	f.Stations = old.AllStations(old.Stations)
+	f.Staff = old.Staff
 	f.Office = old.Office
 	if old.Partial {
 		f.inheritVersion(old)

@@ -86,7 +86,9 @@ func TestNoticesFollowTheFacts(t *testing.T) {
 	require.Equal(t, []string{"corrected"}, whats(plain, Objections.Name, procedure.Publish))
 
 	full := facts(t, func(f *Form) {
-		f.Mode, f.Delegates, f.Representatives = rules.HouseholdReps, 40, []string{"甲", "乙"}
+		f.Mode = rules.HouseholdReps
+		f.Delegates = 40
+		f.Representatives = []string{"甲", "乙"}
 		f.Organisers, f.People = []string{"丙", "丁"}, []Person{{Name: "丙", Office: rules.Member}}
 		f.Stations = []Station{{Name: "一站"}, {Name: "流动票箱", Place: "幸福路", Mobile: 12}}
 		f.Staff = []Staffer{{Name: "戊", Duty: Scrutineer}, {Name: "己", Duty: WriterFor}, {Name: "庚", Duty: MobileBox}}

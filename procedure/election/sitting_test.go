@@ -62,7 +62,9 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := tc.nominee
-			p.Office, p.Sex, p.By = cmp.Or(p.Office, rules.Member), cmp.Or(p.Sex, female), ByParty
+			p.Office = cmp.Or(p.Office, rules.Member)
+			p.Sex = cmp.Or(p.Sex, female)
+			p.By = ByParty
 			ch := checker{form: tc.form}
 			ch.checkNominees([]Person{p})
 			assertFindings(t, ch.Findings, tc.want...)

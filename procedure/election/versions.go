@@ -133,7 +133,9 @@ func declareVersion(p *procedure.Procedure) {
 
 	p.EditStage(WithdrawalsByTask, StandDown, func(s *procedure.Stage) {
 		s.Does += "（如无，无需办理）"
-		s.Amends, s.Binding, s.Options = nil, false, singleSubmitOption(s.Options[0].Label)
+		s.Amends = nil
+		s.Binding = false
+		s.Options = singleSubmitOption(s.Options[0].Label)
 	})
 	p.EditStage(CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	p.EditStage(BarWithoutReason, Bar, func(s *procedure.Stage) {

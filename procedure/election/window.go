@@ -64,5 +64,7 @@ func (k *planner) delayWindow(w window) {
 }
 
 func (k *planner) moveMilestone(s *Milestone, day calendar.Date) {
-	s.Day, s.Off, s.Counted = day, k.cal.DayOff(day), calendar.Date{}
+	s.Day = day
+	s.Off = k.cal.DayOff(day)
+	s.Counted = calendar.Date{}
 }

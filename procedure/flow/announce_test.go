@@ -125,7 +125,10 @@ func TestTheUnitsOfAnEachSignTogether(t *testing.T) {
 	second := newApproval("second")
 	adviser := newApproval("adviser")
 	named := newApproval("named")
-	local.Ask.Who.At, second.Ask.Who.At, adviser.Ask.Who.At, named.Ask.Who.At = Unit, Unit, Unit, "chosen"
+	local.Ask.Who.At = Unit
+	second.Ask.Who.At = Unit
+	adviser.Ask.Who.At = Unit
+	named.Ask.Who.At = "chosen"
 	adviser.Nonbinding = "供参考"
 	l := Line{Name: "letter", Issue: &Issue{Title: "告知书", Signed: variableFor(CaseApprover)}}
 	d := newSpending(nil, newApproval("first"), Line{

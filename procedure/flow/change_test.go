@@ -254,7 +254,9 @@ func TestTheDifferencesNameTheChangesThatFormat7StartsEarly(t *testing.T) {
 		inFormat := func(format int) *Definition {
 			d := newBenefit()
 			d.Order = append(d.Order, Line{Name: "ended", End: &End{State: procedure.Withdrawn, Text: "已终止"}})
-			d.Format, d.Stage("changed").Updates, d.Stage("changed").Answers[0].Then = format, nil, then
+			d.Format = format
+			d.Stage("changed").Updates = nil
+			d.Stage("changed").Answers[0].Then = then
 			return d
 		}
 		found := Differences(inFormat(6), inFormat(7))

@@ -101,7 +101,9 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 			c.addFlaw("order.each", "分单位办理须指定「多个单位」类型的字段，且不得嵌套")
 			return
 		}
-		in.each, in.parallel, in.tasks = f, true, in.tasks*max(1, min(f.limit(), maxTasks))
+		in.each = f
+		in.parallel = true
+		in.tasks = in.tasks * max(1, min(f.limit(), maxTasks))
 	case l.Every != nil:
 		c.checkPeriod(l.Every.Period)
 		c.checkBasis(l.Every.Basis)

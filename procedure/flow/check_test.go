@@ -84,7 +84,10 @@ func TestPlantedMistakes(t *testing.T) {
 		{
 			"wait.undated day",
 			func(d *Definition) {
-				d.Public, d.Discreet, d.Reopen, d.Form = false, nil, nil, append(d.Form, Field{
+				d.Public = false
+				d.Discreet = nil
+				d.Reopen = nil
+				d.Form = append(d.Form, Field{
 					Name:     "visit",
 					Title:    "上门",
 					Type:     procedure.FieldDate,

@@ -236,8 +236,9 @@ func (d *Definition) compileOption(
 	option.After = d.describeIssuing(to)
 	if to.Issue != nil {
 		if end := refusalAfterDocuments(to, list, around); end != nil {
-			option.Effect, option.Opinion, option.After =
-				procedure.Stop, true, option.After+"；办件结束，"+end.State.Ending()
+			option.Effect = procedure.Stop
+			option.Opinion = true
+			option.After = option.After + "；办件结束，" + end.State.Ending()
 			return option, false
 		}
 	}

@@ -148,7 +148,9 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 		s.Rework = &tr.rework
 	}
 
-	s.Lanes, s.Copies, s.Risk = tr.correctedLanes(), tr.redraftCopies(), tr.describeLapse()
+	s.Lanes = tr.correctedLanes()
+	s.Copies = tr.redraftCopies()
+	s.Risk = tr.describeLapse()
 	if s.Notices, err = tr.redraftNotices(ctx); err != nil {
 		return s, err
 	}

@@ -15,7 +15,9 @@ func TestNoCommaFollowsASentenceInADifference(t *testing.T) {
 
 func TestOnlyTheProcedureThatALineOpensIsALinkedDifference(t *testing.T) {
 	t.Parallel()
-	plain, first, second := Template("simple"), Template("simple"), Template("simple")
+	plain := Template("simple")
+	first := Template("simple")
+	second := Template("simple")
 	first.insert("done", Line{Name: "child", Open: &Open{Kind: "first"}})
 	second.insert("done", Line{Name: "child", Open: &Open{Kind: "second"}})
 	second.Name = "另一事项"

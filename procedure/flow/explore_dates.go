@@ -42,7 +42,9 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 				if f.Name == FiledOn {
 					least, most = solver.DayNumber(today), solver.DayNumber(today)
 				}
-				days, s.Least, s.Most = append(days, v), append(s.Least, least), append(s.Most, most)
+				days = append(days, v)
+				s.Least = append(s.Least, least)
+				s.Most = append(s.Most, most)
 				rules = append(rules, f.boundRules(at)...)
 			}
 		}

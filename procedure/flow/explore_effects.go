@@ -60,7 +60,9 @@ func (e *explorer) followLine(l Line, s state) effects {
 	v := &s.verdict
 	v.executing = v.executing || l.Phase != "" || (l.Every != nil && v.consent != "")
 	if v.consent != "" && e.d.marksProgress(l, v.executing) {
-		v.given, v.paid, v.mayDeny = "", "", v.mayDeny || v.executing
+		v.given = ""
+		v.paid = ""
+		v.mayDeny = v.mayDeny || v.executing
 	}
 
 	isInterim := l.Copy != nil || (l.Show != nil && l.Show.For != nil) // it may tell of the consent of an earlier stage

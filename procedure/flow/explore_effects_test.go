@@ -26,7 +26,9 @@ func newSpending(fields []Field, lines ...Line) *Definition {
 
 func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	t.Parallel()
-	limit, anything, days := int64(500_000), int64(1), Period{N: 10, Unit: calendar.Day}
+	limit := int64(500_000)
+	anything := int64(1)
+	days := Period{N: 10, Unit: calendar.Day}
 	first := func() Line { return newApproval("first") }
 	head := func() Line { return heldBy(procedure.StreetHead, newApproval("head")) }
 	pay := func() Line { return heldBy(procedure.StreetParty, newPayment("pay")) }
@@ -73,7 +75,9 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 	}
 	large, small := Test{Of: "cost", AtLeast: &limit}, Test{Of: "cost", AtLeast: &limit, Not: true}
 	exceeds := Test{Of: "spent", Share: &Share{Of: "amount"}}
-	exceeds.Share.Num, exceeds.Share.Den, exceeds.Share.Strict = 1, 1, true
+	exceeds.Share.Num = 1
+	exceeds.Share.Den = 1
+	exceeds.Share.Strict = true
 	district := func() Line {
 		return with(newApproval("hotline"), func(l *Line) { l.Ask.Who = Who{Role: procedure.Hotline, At: "district"} })
 	}

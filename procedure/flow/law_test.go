@@ -421,8 +421,9 @@ func TestLawfulChangesPass(t *testing.T) {
 			}
 		},
 		"longer": func(d *Definition) {
-			d.Line("resolution").Show.For.N, d.Line("account").Show.For.Unit, d.Field("vote_day").Ahead.N =
-				30, calendar.Workday, 15
+			d.Line("resolution").Show.For.N = 30
+			d.Line("account").Show.For.Unit = calendar.Workday
+			d.Field("vote_day").Ahead.N = 15
 		},
 		"other posts and words": func(d *Definition) {
 			d.Stage("count").Who.Role, d.Stage("convene").Within[0].N = procedure.PartySecretary, 2

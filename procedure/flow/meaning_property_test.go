@@ -48,7 +48,9 @@ func newDrafter(seed uint64) *drafter {
 func (w *drafter) writeBlock() []Line {
 	switch w.IntN(4) {
 	case 0:
-		below, above, limit := w.writeApproval(), w.writeApproval(), 100+w.Int64N(500_000)
+		below := w.writeApproval()
+		above := w.writeApproval()
+		limit := 100 + w.Int64N(500_000)
 		below.When, above.When = []Test{
 			{Of: "amount", AtLeast: &limit, Not: true},
 		}, []Test{{Of: "amount", AtLeast: &limit}}
@@ -228,7 +230,9 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 // newApplication returns a resident's application with the single approval «review».
 func newApplication() *Definition {
 	d := Template("simple")
-	d.Template, d.Public, d.Concerned = "", true, "community"
+	d.Template = ""
+	d.Public = true
+	d.Concerned = "community"
 	d.Form = append(
 		d.Form,
 		Field{Name: "community", Title: "社区", Type: procedure.FieldUnit, Level: procedure.Community},

@@ -178,7 +178,9 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		"a refusal that does not end a 会签": {
 			func(d *Definition) {
 				s := d.Stage("review")
-				s.Sign, s.Answers[1].Answer, s.Answers[1].Then = procedure.All, "no", ""
+				s.Sign = procedure.All
+				s.Answers[1].Answer = "no"
+				s.Answers[1].Then = ""
 			},
 			[]string{"refusal.uncounted review"},
 		},

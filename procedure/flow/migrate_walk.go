@@ -427,7 +427,10 @@ func counterpartIndex(from, to []Line, l Line) int {
 					return in.Ask != nil && (&Definition{Order: []Line{b}}).Stage(in.Name) != nil
 				})
 		}
-		a.Name, a.When, b.Name, b.When = "", nil, "", nil
+		a.Name = ""
+		a.When = nil
+		b.Name = ""
+		b.When = nil
 		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equalJSON(a, b)
 	}
 
@@ -484,7 +487,9 @@ func (l Line) showsWithoutPeriod() bool { return l.Show != nil && l.Show.For == 
 // comparablePart returns l with only what must be equal in both versions of a migration when a case is at or past l. It
 // clears the name, conditions, texts, periods and nested lists.
 func (l Line) comparablePart() Line {
-	l.Name, l.When, l.Side = "", nil, slices.Clone(l.Side)
+	l.Name = ""
+	l.When = nil
+	l.Side = slices.Clone(l.Side)
 	l.Nonbinding, l.Unapproved = "", ""
 	for i := range l.Side {
 		l.Side[i].Do = nil

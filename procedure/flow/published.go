@@ -31,7 +31,11 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read", kind, version, d.Format)
 	}
 	p := d.Procedure()
-	p.Kind, p.Version, p.District, p.Definition, p.Public = kind, version, district, Digest(text), d.Public
+	p.Kind = kind
+	p.Version = version
+	p.District = district
+	p.Definition = Digest(text)
+	p.Public = d.Public
 	p.Computed = d.computedFields()
 	if d.Triage != "" {
 		p.Computed = append(p.Computed, d.Triage)
@@ -91,23 +95,34 @@ func (f Field) schema() map[string]any {
 	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
 		s["maxLength"] = f.limit()
 	case procedure.FieldNumber, procedure.FieldMoney:
-		s["type"], s["minimum"], s["maximum"] = "integer", f.Least, f.limit()
+		s["type"] = "integer"
+		s["minimum"] = f.Least
+		s["maximum"] = f.limit()
 		if f.Places > 0 || f.Unit != "" {
 			s["places"], s["unit"] = f.Places, f.Unit
 		}
 	case procedure.FieldChoices:
 		one := Field{Type: procedure.FieldChoice, Choices: f.Choices}.schema()
-		s["type"], s["items"], s["uniqueItems"], s["minItems"], s["maxItems"] = "array", one, true, f.Least, f.limit()
+		s["type"] = "array"
+		s["items"] = one
+		s["uniqueItems"] = true
+		s["minItems"] = f.Least
+		s["maxItems"] = f.limit()
 	case procedure.FieldRows:
 		row := objectSchema(f.Title, f.Columns)
-		s["type"], s["items"], s["minItems"], s["maxItems"] = "array", row, f.Least, f.limit()
+		s["type"] = "array"
+		s["items"] = row
+		s["minItems"] = f.Least
+		s["maxItems"] = f.limit()
 	case procedure.FieldDate:
 		s["format"] = "date"
 	case procedure.FieldYes:
 		s["type"] = "boolean"
 	case procedure.FieldUnits, procedure.FieldFile:
-		s["type"], s["items"], s["uniqueItems"], s["maxItems"] =
-			"array", map[string]any{"type": "string"}, true, f.limit()
+		s["type"] = "array"
+		s["items"] = map[string]any{"type": "string"}
+		s["uniqueItems"] = true
+		s["maxItems"] = f.limit()
 	case procedure.FieldChoice:
 		var choices []map[string]string
 		for _, c := range f.Choices {

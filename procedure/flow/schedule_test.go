@@ -121,7 +121,9 @@ func TestFlawsOfASchedule(t *testing.T) {
 	scheduled := func() *Definition {
 		d := withFields(Field{Name: "place", Type: procedure.FieldUnit, Level: procedure.Community})
 		d.Form = []Field{{Name: "matter", Title: "哪一期", Type: procedure.FieldText}, *d.Field("place")}
-		d.Format, d.Title, d.Starts = Format, "{place}{matter}", []procedure.Role{procedure.CommunityDirector}
+		d.Format = Format
+		d.Title = "{place}{matter}"
+		d.Starts = []procedure.Role{procedure.CommunityDirector}
 		d.Schedule = &Schedule{Every: Quarterly, Day: 5, PeriodField: "matter", UnitField: "place"}
 		return d
 	}

@@ -89,7 +89,9 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		"somebody instead": {change: referring, silence: "head", consent: false},
 		"a consultation": {
 			change: func(d *Definition) {
-				d.Stage("review").Sign, d.Stage("review").Answers[1].Then, d.Order = procedure.Collect, "", d.Order[:2]
+				d.Stage("review").Sign = procedure.Collect
+				d.Stage("review").Answers[1].Then = ""
+				d.Order = d.Order[:2]
 			},
 			silence: Onward,
 			consent: false,

@@ -21,7 +21,9 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 		"仅收回 20 张":   {Issued: 40, Returned: 20, Votes: votes(18, 16, 15, 10), Fewer: 30},
 		"赞成票合计仅 0 票": {Issued: 40, Returned: 40, Votes: votes(0, 0, 0, 0), Fewer: 30},
 	} {
-		m.Held, m.Due, m.Present = today, 40, 40
+		m.Held = today
+		m.Due = 40
+		m.Present = 40
 		f := Form{Term: 5, Seats: 3, People: six[:4], Meeting: m}
 		doubted := func() bool {
 			found := Check(f, Assembly.Name, pack.Values(), today, State{})

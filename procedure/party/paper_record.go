@@ -64,8 +64,9 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 		return record, nil
 	}
 	record.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Refill.Name, Session.Name)}
-	record.Meetings, record.Members, record.Explanation =
-		form.meetings(), form.electedMembers(figures, s.Ruling), form.Explanation
+	record.Meetings = form.meetings()
+	record.Members = form.electedMembers(figures, s.Ruling)
+	record.Explanation = form.Explanation
 
 	record.Unseated = form.describeUnseated(s)
 	for _, m := range []Meeting{form.Meeting, form.refillMeeting(nil).Meeting} {

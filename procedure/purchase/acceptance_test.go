@@ -81,7 +81,9 @@ func TestOnlyACorrectionOfTheTermsAmendsTheDocuments(t *testing.T) {
 
 func TestAcceptanceNotice_CountsNobodyTwice(t *testing.T) {
 	t.Parallel()
-	f, first, second := homeCare(t), firstHalf(t), firstHalf(t)
+	f := homeCare(t)
+	first := firstHalf(t)
+	second := firstHalf(t)
 	second.Name = "加餐"
 	f.Booked = summarizeAcceptances("HT-1", []purchasing.BookedMilestone{first, second})
 	text := written(t, f, NoticeAccepted)

@@ -68,7 +68,9 @@ func TestFactsTellScoringRulesApartOnlyWhereNoReviewHoldsThem(t *testing.T) {
 func TestAContractIsHeldAgainstTheAnnouncedPayment(t *testing.T) {
 	t.Parallel()
 	f, c := homeCare(t), contextOf(t, "2026-11-20")
-	f.Version, f.AdvanceRate, f.Advance = 2, 10, 91_200_00
+	f.Version = 2
+	f.AdvanceRate = 10
+	f.Advance = 91_200_00
 	doubts := func(code string) bool { return hasDoubt(Check(f, Signature.Name, c), code) }
 	require.False(t, doubts("purchase.advance") || doubts("purchase.performance_bond") || doubts("purchase.early_part"))
 	f.Advance, f.Bond = 200_000_00, 10_000_00

@@ -92,7 +92,9 @@ func TestInvalidOfferIsStruckOut(t *testing.T) {
 	require.Equal(t, "1. 乙 900,000.00 元，90.00 分\n2. 丙 950,000.00 元，84.95 分", r.ranking(),
 		"it sets no price base either")
 
-	r.Offers[0].Price, r.Offers[0].Points, r.Offers[0].Small = r.Budget+1, "", true
+	r.Offers[0].Price = r.Budget + 1
+	r.Offers[0].Points = ""
+	r.Offers[0].Small = true
 	r.passes(Reported)
 	r.Offers[0].Void = false
 	r.finds(Reported, procedure.Block, rules.CodeOffer, "响应无效")
@@ -166,7 +168,9 @@ func TestQualifiedOfferLeftOut(t *testing.T) {
 func TestReportIsCompleted(t *testing.T) {
 	t.Parallel()
 	r := dependsOnWeight(t)
-	r.Weight, r.Deduction, r.c.Stored.Weight = 0, 0, 10
+	r.Weight = 0
+	r.Deduction = 0
+	r.c.Stored.Weight = 10
 	r.passes(Reported)
 	_, derived := completeReport(r.Form, r.c)
 	require.Equal(t, map[string]any{
@@ -264,7 +268,9 @@ func TestScoringIsFixedByTheNotice(t *testing.T) {
 	r.finds(Start, procedure.Warn, "purchase.scoring_default", "价格 20 分")
 
 	r = reported(t, rules.BelowLimit)
-	r.Offers[1].Price, r.Offers[1].Small, r.Deduction = 510_000_00, true, 20
+	r.Offers[1].Price = 510_000_00
+	r.Offers[1].Small = true
+	r.Deduction = 20
 	require.Contains(t, r.ranking(), "1. 甲", "nothing is deducted where nothing was published")
 }
 
@@ -299,7 +305,10 @@ func TestTies(t *testing.T) {
 		r.Offers[0].Price = r.Offers[1].Price
 		r.finds(Reported, procedure.Block, "purchase.tie", "甲、乙并列")
 		require.Contains(t, r.ranking(), "\n1. 乙")
-		r.TieBy, r.TieNote, r.Offers[0].Tie, r.Offers[1].Tie = c.allowed, "全体评审人员在场", 1, 1
+		r.TieBy = c.allowed
+		r.TieNote = "全体评审人员在场"
+		r.Offers[0].Tie = 1
+		r.Offers[1].Tie = 1
 		r.finds(Reported, procedure.Block, "purchase.tie", "甲、乙并列")
 		r.TieBy, r.Offers[0].Tie = c.refused, 2
 		r.finds(Reported, procedure.Block, "purchase.tie", c.article)
@@ -392,7 +401,9 @@ func TestSplitByAnotherSpelling(t *testing.T) {
 func TestSplitCountsByBudgetYear(t *testing.T) {
 	t.Parallel()
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-08-20")}
-	r.Channel, r.Budget, r.From = rules.BelowLimit, 290_000_00, day(t, "2027-01-01")
+	r.Channel = rules.BelowLimit
+	r.Budget = 290_000_00
+	r.From = day(t, "2027-01-01")
 	r.c.Earlier = []rules.Bought{
 		{Number: "XW-CG-2026-001", Item: r.Item, Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit},
 	}
@@ -426,7 +437,10 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 	t.Parallel()
 	published := func(r *trial) { r.c.ScoringPublished = true }
 	reserved := func(r *trial) {
-		r.Reserve, r.Deduction, r.c.Stored.Deduction, r.Offers[0].Code = KeptWhole, 0, 0, codeA
+		r.Reserve = KeptWhole
+		r.Deduction = 0
+		r.c.Stored.Deduction = 0
+		r.Offers[0].Code = codeA
 	}
 
 	colluded := func(r *trial) {
@@ -450,7 +464,9 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		when("a void offer without a reason", func(r *trial) { r.Offers[0].Void = true },
 			"block "+rules.CodeLowReview+" offers: 甲", "doubt "+rules.CodeLowReview+" offers"),
 		when("a void offer without a price", func(r *trial) {
-			r.Offers[0].Void, r.Offers[0].Proof, r.Offers[0].Price = true, "没有实质性响应", 0
+			r.Offers[0].Void = true
+			r.Offers[0].Proof = "没有实质性响应"
+			r.Offers[0].Price = 0
 		}),
 		when("a price at the limit", func(r *trial) { r.Ceiling = 912_000_00 }),
 		when("no final price", func(r *trial) { r.Offers[0].Price = 0 },
@@ -461,7 +477,9 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		when("a tender without offers", func(r *trial) { r.Channel, r.Offers = rules.Tender, nil },
 			"warn purchase.nobody offers", "block purchase.offer_left_out offers: 第五十八条"),
 		when("a tender leaves one out", func(r *trial) {
-			r.Channel, r.Offers, r.Bidders[0].Price = rules.Tender, r.Offers[:1], r.Offers[0].Price
+			r.Channel = rules.Tender
+			r.Offers = r.Offers[:1]
+			r.Bidders[0].Price = r.Offers[0].Price
 		}, "block purchase.offer_left_out offers: 乙", "block purchase.offer_left_out offers: 丙"),
 	)
 }
@@ -469,7 +487,9 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 func TestAReportTakesTheCommitteeOfAnotherLotAndThePublishedFactors(t *testing.T) {
 	t.Parallel()
 	r := current(t)
-	r.c.ScoringPublished, r.c.SiblingJudges, r.c.Stored.Criteria = true, r.Judges[:3], usualCriteria(80)
+	r.c.ScoringPublished = true
+	r.c.SiblingJudges = r.Judges[:3]
+	r.c.Stored.Criteria = usualCriteria(80)
 	check := Check(r.Form, Reported, r.c)
 	require.NotContains(t, check.Proposed, "judges")
 	require.Equal(t, r.c.Stored.Criteria, check.Derived["criteria"])

@@ -73,7 +73,10 @@ func TestTermMovesAtTheSigning(t *testing.T) {
 	r.finds(Signed, procedure.Block, "purchase.term_early", "2027年12月9日")
 	r.SignedOn = day(t, "2026-12-01")
 	r.passes(Signed)
-	r.SignedOn, r.Steady, r.From, r.Until = calendar.Date{}, true, day(t, "2027-03-01"), day(t, "2028-02-29")
+	r.SignedOn = calendar.Date{}
+	r.Steady = true
+	r.From = day(t, "2027-03-01")
+	r.Until = day(t, "2028-02-29")
 	r.Parts[len(r.Parts)-1].Day = r.Until
 	r.passes(Signed)
 	r.Until = day(t, "2028-03-01")
@@ -94,9 +97,13 @@ func TestDoubtfulTermAtTheSigning(t *testing.T) {
 	require.Empty(t, codes, text)
 	r.Parts[0].Day = day(t, "2027-01-07")
 	r.doubts(Signed, "purchase.last_part")
-	r.From, r.Until, r.Parts[0].Day = day(t, "2027-12-04"), day(t, "2028-12-03"), day(t, "2028-12-03")
+	r.From = day(t, "2027-12-04")
+	r.Until = day(t, "2028-12-03")
+	r.Parts[0].Day = day(t, "2028-12-03")
 	r.finds(Signed, procedure.Block, "purchase.term_late", "第四十六条")
-	r.From, r.Until, r.Parts[0].Day = day(t, "2027-01-01"), day(t, "2027-12-31"), day(t, "2027-12-31")
+	r.From = day(t, "2027-01-01")
+	r.Until = day(t, "2027-12-31")
+	r.Parts[0].Day = day(t, "2027-12-31")
 	r.passes(Signed)
 	r.finds(Signed, procedure.Warn, "purchase.term_late", "2027 年")
 }

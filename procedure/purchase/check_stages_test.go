@@ -88,7 +88,9 @@ func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
 // reviewed gives the trial scoring rules with a standard, and makes its form the stored one.
 func reviewed(r *trial) {
 	r.Criteria = []purchasing.Criterion{{Name: "服务方案", Most: 80, Standard: "每缺一个方面扣 10 分"}}
-	r.c.Case, r.c.Today, r.c.Stored = "CG-1", day(r.t, "2026-09-24"), r.Form
+	r.c.Case = "CG-1"
+	r.c.Today = day(r.t, "2026-09-24")
+	r.c.Stored = r.Form
 }
 
 func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
@@ -131,7 +133,9 @@ func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
 func TestASingleSourceNoticeNamesSupplierExpertsAndFinance(t *testing.T) {
 	t.Parallel()
 	sole := func(r *trial) {
-		r.Channel, r.Place, r.Finance = rules.SoleSource, "", r.Contact
+		r.Channel = rules.SoleSource
+		r.Place = ""
+		r.Finance = r.Contact
 		r.Sole = Sole{Supplier: "独家", Address: "西街 1 号", Reasons: "专有技术"}
 		r.SoleExperts = []SoleExpert{{Name: "岑", Employer: "某大学", Title: "教授", Opinion: "只此一家"}}
 	}
@@ -155,7 +159,9 @@ func TestASingleSourceNoticeNamesSupplierExpertsAndFinance(t *testing.T) {
 			"block form.required sole_experts: 意见，最多 1000 字",
 		),
 		when("an emergency", func(r *trial) {
-			r.SoleExperts, r.Urgent, r.Budget = nil, true, 2_000_000_00
+			r.SoleExperts = nil
+			r.Urgent = true
+			r.Budget = 2_000_000_00
 		}, "warn purchase.notice_incomplete sole_experts"),
 		when("no finance", func(r *trial) { r.Finance = Contact{} }, "block purchase.notice_incomplete finance: 财政部门"),
 		when(
@@ -258,7 +264,9 @@ func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
 		when("no address", func(r *trial) { r.Awardee = Awardee{} },
 			"block purchase.notice_incomplete awardee.address"),
 		when("none below the limit", func(r *trial) {
-			r.Awardee, r.Channel, r.c.Candidate = Awardee{}, rules.BelowLimit, 2
+			r.Awardee = Awardee{}
+			r.Channel = rules.BelowLimit
+			r.c.Candidate = 2
 		}),
 		when("long details", func(r *trial) { r.Awardee = Awardee{strings.Repeat("路", 101), strings.Repeat("1", 41)} },
 			"block form.too_long awardee.address: 100 字", "block form.too_long awardee.phone: 40 字"),
@@ -301,7 +309,11 @@ func TestAPriceOverTheLimitIsRecordedAtTheOpening(t *testing.T) {
 func TestAClosingOnTheFirstLawfulDayGetsAHint(t *testing.T) {
 	t.Parallel()
 	checkRows(t,
-		func(r *trial) { r.c.Days[Start], r.Open, r.OpenAt = r.c.Today, day(t, "2026-10-22"), "09:30" },
+		func(r *trial) {
+			r.c.Days[Start] = r.c.Today
+			r.Open = day(t, "2026-10-22")
+			r.OpenAt = "09:30"
+		},
 		(*checker).checkClosing,
 		when("the tenth day", unchanged, "ok purchase.last_day open_at"),
 		when("without an hour", func(r *trial) { r.OpenAt = "" }),
@@ -348,7 +360,9 @@ func TestOnlyTooFewSmallFirmsEndTheReserveAtARestart(t *testing.T) {
 		when("two", func(r *trial) { r.c.Stored.Bidders = r.Bidders[:2] }, stillReserved,
 			"block "+rules.CodeSuppliers+" reserve"),
 		when("two, and now open to all", func(r *trial) {
-			r.c.Stored.Bidders, r.Reserve, r.Deduction = r.Bidders[:2], KeptOpen, 10
+			r.c.Stored.Bidders = r.Bidders[:2]
+			r.Reserve = KeptOpen
+			r.Deduction = 10
 		}),
 	)
 }

@@ -350,7 +350,9 @@ func TestCheck(t *testing.T) {
 			stage: Again.Name,
 			today: "2026-09-24",
 			change: func(f *Form, c *Context) {
-				f.Reserve, c.Stored.Reserve, c.Stored.Bidders = KeptWhole, KeptWhole, f.Bidders[:2]
+				f.Reserve = KeptWhole
+				c.Stored.Reserve = KeptWhole
+				c.Stored.Bidders = f.Bidders[:2]
 			},
 			code: rules.CodeSuppliers,
 			says: "第十条",
@@ -659,7 +661,9 @@ func TestRanked(t *testing.T) {
 	names, _ = order(f)
 	require.Equal(t, []string{"乙", "丙", "甲"}, names, "a tenth less for small firms")
 
-	f.Offers[0].Price, f.Offers[0].Proof, f.Offers[0].Void = 400_000_00, "没有证明", true
+	f.Offers[0].Price = 400_000_00
+	f.Offers[0].Proof = "没有证明"
+	f.Offers[0].Void = true
 	names, _ = order(f)
 	require.Equal(t, []string{"乙", "丙"}, names)
 }

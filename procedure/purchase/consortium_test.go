@@ -41,7 +41,9 @@ func pair(share int64) []purchasing.ConsortiumMember {
 func joint(t *testing.T, channel rules.Channel, share int64) *trial {
 	t.Helper()
 	r := reported(t, channel)
-	r.Bidders[0].Code, r.Bidders[0].Members, r.ConsortiumDeduction = codeA, pair(share), 5
+	r.Bidders[0].Code = codeA
+	r.Bidders[0].Members = pair(share)
+	r.ConsortiumDeduction = 5
 	r.c.Stored = r.Form
 	return r
 }
@@ -79,7 +81,9 @@ func TestCeiling(t *testing.T) {
 	r.Offers[2].Void, r.Offers[2].Proof = true, "高于最高限价"
 	r.passes(Reported)
 
-	r.Channel, r.Offers, r.Judges = rules.Tender, nil, nil
+	r.Channel = rules.Tender
+	r.Offers = nil
+	r.Judges = nil
 	require.Equal(t, "报价 955,000.00 元高于最高限价 949,999.99 元",
 		Check(r.Form, Reported, r.c).Proposed["offers"].([]map[string]any)[2]["proof"])
 }
@@ -87,7 +91,9 @@ func TestCeiling(t *testing.T) {
 func TestLowPriceIsMeasuredAgainstTheCeiling(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
-	r.Offers[0].Price, r.Offers[1].Price, r.Offers[2].Price = 400_000_00, 500_000_00, 550_000_00
+	r.Offers[0].Price = 400_000_00
+	r.Offers[1].Price = 500_000_00
+	r.Offers[2].Price = 550_000_00
 	r.finds(Reported, procedure.Block, rules.CodeLowReview, "960,000.00 元的 45%")
 	r.Ceiling = 600_000_00
 	r.passes(Reported)
@@ -243,7 +249,9 @@ func TestOnlyEnterprisesAreSmall(t *testing.T) {
 func TestReservationExcludesOrganisations(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Talks)
-	r.Reserve, r.Bidders[1].Code, r.Bidders[2].Code = KeptWhole, codeC, codeD
+	r.Reserve = KeptWhole
+	r.Bidders[1].Code = codeC
+	r.Bidders[2].Code = codeD
 	r.finds("", procedure.Warn, "purchase.reserve_excludes", "社会组织")
 	r.doubts(Open, "purchase.small_code")
 	r.Bidders[0].Code = codeB

@@ -82,7 +82,9 @@ func TestANewRoundProposesItsOwnDaysAndBidders(t *testing.T) {
 		{Name: "乙", Code: codeB, Price: 4_00, Passed: true},
 		{Name: "丙", Price: 5_00, Passed: true},
 	}
-	r.c.Stored, r.c.Today, r.c.Days = r.Form, r.Open.AddDays(7), nil
+	r.c.Stored = r.Form
+	r.c.Today = r.Open.AddDays(7)
+	r.c.Days = nil
 	again := Check(r.Form, Again.Name, r.c)
 	require.Equal(t, r.c.Today, again.Proposed["start"])
 	r.finds(Again.Name, procedure.Block, "purchase.start", "不得早于今日")
@@ -136,7 +138,9 @@ func TestOnlyTheRecordLowersTheOffersNeeded(t *testing.T) {
 
 func TestOnlyTheTwoLeftOfATenderSufficeForANegotiation(t *testing.T) {
 	t.Parallel()
-	a, b, c := Bidder{Name: "甲", Passed: true}, Bidder{Name: "乙", Passed: true}, Bidder{Name: "丙", Passed: true}
+	a := Bidder{Name: "甲", Passed: true}
+	b := Bidder{Name: "乙", Passed: true}
+	c := Bidder{Name: "丙", Passed: true}
 	const approval = "云财采〔2026〕8号"
 	for name, tc := range map[string]struct {
 		channel  rules.Channel
@@ -177,7 +181,9 @@ func TestOnlyTheTwoLeftOfATenderSufficeForANegotiation(t *testing.T) {
 			failed.Evaluation = failed.Opening
 		}
 		r := reported(t, rules.Negotiation)
-		r.Approval, r.Bidders, r.c.Rounds = tc.approval, []Bidder{a, b}, []Round{failed, {}}
+		r.Approval = tc.approval
+		r.Bidders = []Bidder{a, b}
+		r.c.Rounds = []Round{failed, {}}
 		r.LeftOver = Check(r.Form, Open, r.c).Derived["left_over"] == true
 		facts, err := r.Facts(rules.District{}, "")
 		require.NoError(t, err)

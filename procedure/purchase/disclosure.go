@@ -174,8 +174,13 @@ func (d *discloser) addAward(n *purchasing.Notice, f Form, result Announcement) 
 // addInvitationFacts sets n's step, and copies the purchase's subject, method, budget, dates and lots
 // from the form into n.
 func (f Form) addInvitationFacts(n *purchasing.Notice, step purchasing.Step) {
-	n.Step, n.Title, n.Need, n.Item, n.Channel, n.Budget, n.Term =
-		step, f.Title, f.Need, f.Item, f.Channel, f.Budget, f.serviceTerm()
+	n.Step = step
+	n.Title = f.Title
+	n.Need = f.Need
+	n.Item = f.Item
+	n.Channel = f.Channel
+	n.Budget = f.Budget
+	n.Term = f.serviceTerm()
 	n.Ceiling, n.Renewal = f.Ceiling, f.RenewalText()
 	if step != purchasing.Contracted && !f.Open.IsZero() && f.Channel != rules.SoleSource {
 		n.Closes = f.Closes()

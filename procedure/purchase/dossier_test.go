@@ -82,13 +82,17 @@ func TestTheDocumentsListTheirCorrections(t *testing.T) {
 func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 	t.Parallel()
 	signed := courseOf(t, func(f *Form) {
-		f.Bidders[3].Why, f.Offers[0].Proof, f.Offers[0].Correction, f.Offers[0].CorrectionNote =
-			"没有执照", "自有食堂", "words", "已确认"
+		f.Bidders[3].Why = "没有执照"
+		f.Offers[0].Proof = "自有食堂"
+		f.Offers[0].Correction = "words"
+		f.Offers[0].CorrectionNote = "已确认"
 		f.Replaced, f.ContractNo = []purchasing.Replacement{{Name: "六", Why: "回避"}}, "HT-1"
 	}).signed
 
 	d := dossierOf(signed.typed(func(f *Form) { f.TerminatedOn = f.From }), purchasing.Unsent{})
-	opening, report, contract := d.Openings[0], d.Evaluations[0], d.Contracts[0]
+	opening := d.Openings[0]
+	report := d.Evaluations[0]
+	contract := d.Contracts[0]
 	require.Equal(t, []any{true, false, "没有执照"}, []any{
 		*opening.Bids[0].Qualified,
 		*opening.Bids[3].Qualified,
@@ -134,7 +138,10 @@ func TestTheDocumentsStateOnlyTheTermsOfTheirMethod(t *testing.T) {
 		{rules.SoleSource, KeptWhole, "false 0 0 0 0"},
 	} {
 		f := homeCare(t)
-		f.Channel, f.Reserve, f.Kept, f.KeptSmall = row.channel, row.reserve, 5, 3
+		f.Channel = row.channel
+		f.Reserve = row.reserve
+		f.Kept = 5
+		f.KeptSmall = 3
 		p := f.projectFacts("CG-1")
 		require.Equal(t, row.want, fmt.Sprint(p.SmallOnly, p.Reserved, p.ReservedSmall, p.Deduction, p.Weight))
 	}

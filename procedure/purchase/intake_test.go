@@ -96,7 +96,9 @@ func TestAStageReadsWhatItsChecksNeed(t *testing.T) {
 func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
 	t.Parallel()
 	l := courseOf(t, renewable, func(f *Form) {
-		f.Origin, f.Deposit, f.Advance = &Origin{Case: "CG-0", Lot: 2}, 1, 1
+		f.Origin = &Origin{Case: "CG-0", Lot: 2}
+		f.Deposit = 1
+		f.Advance = 1
 		f.Agency = Agency{Agent: "李代", Until: f.From}
 	}).signed
 	dropped := purchasing.BookedMilestone{Due: l.form.Until, Items: []purchasing.AcceptedItem{{Dropped: true}}}
@@ -122,7 +124,11 @@ func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
 	require.Equal(t, f.Order[0], f.First)
 
 	plain := file(func(f *Form) {
-		f.Agency.Agent, f.Deposit, f.Advance, f.Renewals, f.Offers[1].Price = "王五", 0, 0, 0, f.Offers[1].Price+1
+		f.Agency.Agent = "王五"
+		f.Deposit = 0
+		f.Advance = 0
+		f.Renewals = 0
+		f.Offers[1].Price = f.Offers[1].Price + 1
 	})
 	require.Nil(t, plain.Mandate)
 	require.Equal(t, []any{false, false, calendar.Date{}, f.First}, []any{

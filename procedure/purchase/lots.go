@@ -67,7 +67,9 @@ func (f Form) LotForm(n int) Form {
 		return product.Quo(product, big.NewInt(max(whole, 1))).Int64()
 	}
 
-	f.Deposit, f.Kept, f.KeptSmall = share(f.Deposit, false), share(f.Kept, true), share(f.KeptSmall, true)
+	f.Deposit = share(f.Deposit, false)
+	f.Kept = share(f.Kept, true)
+	f.KeptSmall = share(f.KeptSmall, true)
 	if f.Deposit > 100 {
 		f.Deposit -= f.Deposit % 100 // whole yuan
 	}

@@ -85,7 +85,11 @@ func TestALotGetsItsShareOfDepositAndReserve(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
 	divide(&f)
-	f.Deposit, f.Kept, f.KeptSmall, f.Served, f.Lots[1].Communities = 10_000_00, 100, 96, "两个社区", []string{"0102"}
+	f.Deposit = 10_000_00
+	f.Kept = 100
+	f.KeptSmall = 96
+	f.Served = "两个社区"
+	f.Lots[1].Communities = []string{"0102"}
 
 	meals, baths := f.LotForm(1), f.LotForm(2)
 	require.Equal(t, []int64{700_000_00, 680_000_00, 7_291_00, 73, 70}, []int64{
@@ -129,7 +133,9 @@ func TestADividedPurchaseEndsAsItsBestLot(t *testing.T) {
 func TestALotIsCheckedWithWhatItHasCopied(t *testing.T) {
 	t.Parallel()
 	asLot := func(r *trial) {
-		r.Origin, r.c.Stored.Origin, r.c.WholeBudget = &Origin{Lot: 1}, &Origin{Lot: 1}, r.Budget
+		r.Origin = &Origin{Lot: 1}
+		r.c.Stored.Origin = &Origin{Lot: 1}
+		r.c.WholeBudget = r.Budget
 		r.c.Today, r.Budget = day(t, "2026-08-20"), 700_000_00
 	}
 	checkRows(t, asLot, (*checker).checkInitialForm,
@@ -139,7 +145,9 @@ func TestALotIsCheckedWithWhatItHasCopied(t *testing.T) {
 
 	nextYear := func(fen int64) func(*trial) {
 		return func(r *trial) {
-			r.From, r.Until, r.c.Earlier = day(t, "2027-01-09"), day(t, "2028-01-08"), before(fen)
+			r.From = day(t, "2027-01-09")
+			r.Until = day(t, "2028-01-08")
+			r.c.Earlier = before(fen)
 			r.c.Earlier[0].BudgetYear = 2027
 		}
 	}
@@ -221,7 +229,11 @@ func TestALotRepeatsTheNoticesOfItsProject(t *testing.T) {
 	require.Nil(t, repeat(project, lot, Invitation), "it is published")
 	require.Nil(t, repeat(project, lot.fail(), Change), "the lot has restarted")
 
-	corrected := project.typed(func(f *Form) { f.Open, f.ChangeWas, f.Change = day(t, "2026-10-20"), "每周助浴", "每日助浴" })
+	corrected := project.typed(func(f *Form) {
+		f.Open = day(t, "2026-10-20")
+		f.ChangeWas = "每周助浴"
+		f.Change = "每日助浴"
+	})
 	for own, want := range map[string]string{
 		"2026-10-12": "2026-10-20",
 		"2026-10-19": "2026-10-20",

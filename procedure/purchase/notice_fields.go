@@ -176,8 +176,9 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 		if wrong != nil || o.Unit != c.Unit {
 			continue
 		}
-		last.Contact, last.Finance, last.Place =
-			cmp.Or(last.Contact, old.Contact), cmp.Or(last.Finance, old.Finance), cmp.Or(last.Place, old.Place)
+		last.Contact = cmp.Or(last.Contact, old.Contact)
+		last.Finance = cmp.Or(last.Finance, old.Finance)
+		last.Place = cmp.Or(last.Place, old.Place)
 		last.DepositAccount = cmp.Or(last.DepositAccount, old.DepositAccount)
 		if old.Item != f.Item && !identity.SimilarItem(old.Item, f.Item) {
 			continue

@@ -68,8 +68,11 @@ func answeredWith(t *testing.T, stage string, f *Form) procedure.Event {
 func TestNoticesHaveTheirContents(t *testing.T) {
 	t.Parallel()
 	form := homeCare(t)
-	form.Ceiling, form.Deposit, form.OpenAt, form.Qualifications, form.ContractNo =
-		950_000_00, 10_000_00, "09:30", "有食品经营许可证", "HT-7"
+	form.Ceiling = 950_000_00
+	form.Deposit = 10_000_00
+	form.OpenAt = "09:30"
+	form.Qualifications = "有食品经营许可证"
+	form.ContractNo = "HT-7"
 	form.Agency = Agency{Name: "公正代理", Address: "东街 2 号", Phone: "5550111", Fee: 8_000_00, WinnerPays: true}
 
 	form.SignedOn, form.Checked[1] = day(t, "2026-11-18"), Checked{
@@ -145,7 +148,9 @@ func TestSoleSourceNotice(t *testing.T) {
 func TestCorrectionHasOldAndNew(t *testing.T) {
 	t.Parallel()
 	was, f := homeCare(t), homeCare(t)
-	f.Open, f.ChangeWas, f.Change = day(t, "2026-10-20"), "每日 30 份", "每日 40 份"
+	f.Open = day(t, "2026-10-20")
+	f.ChangeWas = "每日 30 份"
+	f.Change = "每日 40 份"
 	text := written(t,
 		f,
 		NoticeChange,

@@ -132,16 +132,20 @@ func TestAnAnswerAnnouncesOnlyTheNoticeThatItPublishes(t *testing.T) {
 func TestAnInvitationStatesTheReserveAndTheDeposit(t *testing.T) {
 	t.Parallel()
 	for words, change := range map[string]func(*Form){
-		"本项目专门面向中小企业采购，须提供":               func(f *Form) { f.Reserve = KeptWhole },
-		"预留 3.00 元给中小企业，其中 0.01 元预留给小微企业": func(f *Form) { f.Reserve, f.Kept, f.KeptSmall = KeptPart, 3_00, 1 },
-		"资格要求：见采购文件。":                     func(f *Form) { f.Reserve = "" },
-		"保证金：见各采购包":                       func(f *Form) { f.Deposit, f.Lots = 1, []Lot{{}} },
-		"每个采购包分别递交":                       divide,
-		"收款账户：6200 0001。":                 func(f *Form) { f.Deposit, f.DepositAccount = 1, "6200 0001" },
-		"代理服务费：1.00 元，由采购人支付":             func(f *Form) { f.Agency.Fee = 1_00 },
-		"预付款：合同金额的 30%\n履约保证金：合同金额的 5%":   func(f *Form) { f.AdvanceRate, f.BondRate = 30, 5 },
-		"公告期限\n自本公告发布之日起 5 个工作日。":         func(f *Form) { f.Channel = rules.Tender },
-		"未写明的：综合评分，满分 100 分，其中价格 20 分；":   func(f *Form) { f.ScoringRules = ScoringRules{} },
+		"本项目专门面向中小企业采购，须提供": func(f *Form) { f.Reserve = KeptWhole },
+		"预留 3.00 元给中小企业，其中 0.01 元预留给小微企业": func(f *Form) {
+			f.Reserve = KeptPart
+			f.Kept = 3_00
+			f.KeptSmall = 1
+		},
+		"资格要求：见采购文件。":                   func(f *Form) { f.Reserve = "" },
+		"保证金：见各采购包":                     func(f *Form) { f.Deposit, f.Lots = 1, []Lot{{}} },
+		"每个采购包分别递交":                     divide,
+		"收款账户：6200 0001。":               func(f *Form) { f.Deposit, f.DepositAccount = 1, "6200 0001" },
+		"代理服务费：1.00 元，由采购人支付":           func(f *Form) { f.Agency.Fee = 1_00 },
+		"预付款：合同金额的 30%\n履约保证金：合同金额的 5%": func(f *Form) { f.AdvanceRate, f.BondRate = 30, 5 },
+		"公告期限\n自本公告发布之日起 5 个工作日。":       func(f *Form) { f.Channel = rules.Tender },
+		"未写明的：综合评分，满分 100 分，其中价格 20 分；": func(f *Form) { f.ScoringRules = ScoringRules{} },
 	} {
 		f := homeCare(t)
 		change(&f)

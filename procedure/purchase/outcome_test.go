@@ -20,7 +20,9 @@ func TestEachBidderLearnsOnlyItsOwnOutcome(t *testing.T) {
 		voided = "贵单位的成交结果已作废，通知书不再有效"
 	)
 	unopened := courseOf(t, func(f *Form) {
-		f.Channel, f.Bidders, f.Offers = rules.Tender, []Bidder{{Name: "丙"}}, nil
+		f.Channel = rules.Tender
+		f.Bidders = []Bidder{{Name: "丙"}}
+		f.Offers = nil
 	}).opened
 
 	struck := courseOf(t, func(f *Form) { f.Offers[0].Void = true }).awarded

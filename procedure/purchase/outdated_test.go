@@ -11,7 +11,9 @@ import (
 // delayed returns a purchase whose service was to last from 1 December 2026 to 30 November 2027, on a day.
 func delayed(t *testing.T, today string) *trial {
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, today)}
-	r.Start, r.From, r.Until = day(t, "2026-10-12"), day(t, "2026-12-01"), day(t, "2027-11-30")
+	r.Start = day(t, "2026-10-12")
+	r.From = day(t, "2026-12-01")
+	r.Until = day(t, "2027-11-30")
 	r.c.Stored = r.Form
 	return r
 }

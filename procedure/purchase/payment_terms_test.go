@@ -30,7 +30,12 @@ func TestAdvanceIsSetOffInProportion(t *testing.T) {
 func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 	t.Parallel()
 	const price = 912_000_00
-	announced := func(r *trial) { r.AdvanceRate, r.Advance, r.BondRate, r.Bond = 30, 273_600_00, 10, 91_200_00 }
+	announced := func(r *trial) {
+		r.AdvanceRate = 30
+		r.Advance = 273_600_00
+		r.BondRate = 10
+		r.Bond = 91_200_00
+	}
 
 	checkRows(t, announced, func(ch *checker) { ch.checkPaymentTerms(price) },
 		when("as announced", unchanged),
@@ -49,7 +54,9 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		when("an unannounced bond", func(r *trial) { r.BondRate = 0 },
 			"doubt purchase.performance_bond performance_bond: 未规定履约保证金"),
 		when("both in version 1", func(r *trial) {
-			r.Version, r.AdvanceRate, r.BondRate = 1, 0, 0
+			r.Version = 1
+			r.AdvanceRate = 0
+			r.BondRate = 0
 		}, "warn purchase.performance_bond performance_bond"),
 		when("30 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 531_000_00, 381_000_00 }),
 		when("31 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 532_000_00, 380_000_00 },

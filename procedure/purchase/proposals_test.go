@@ -143,7 +143,9 @@ func TestAnUndecidedSignBlocksTheReportButNotItsCorrection(t *testing.T) {
 	r.c.IsRecheck = true
 	r.passes(Reported)
 	r.doubts(Reported, CodeSign)
-	r.c.IsRecheck, r.Signs[0].Decision, r.Signs[0].Reason = false, purchasing.Cleared, "同名人"
+	r.c.IsRecheck = false
+	r.Signs[0].Decision = purchasing.Cleared
+	r.Signs[0].Reason = "同名人"
 	r.passes(Reported)
 }
 
@@ -151,7 +153,9 @@ func TestASingleSourceNeedsExpertsFromTheTenderThreshold(t *testing.T) {
 	t.Parallel()
 	for budget, level := range map[int64]procedure.Weight{1_999_999_99: procedure.Warn, 2_000_000_00: procedure.Block} {
 		r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-09-24")}
-		r.Version, r.Channel, r.Budget = versions.Latest(), rules.SoleSource, budget
+		r.Version = versions.Latest()
+		r.Channel = rules.SoleSource
+		r.Budget = budget
 		r.finds(Invitation.Name, level, "purchase.notice_incomplete", "论证意见")
 	}
 }

@@ -55,7 +55,9 @@ func TestARealDayBeforeTheBuyersApprovalIsDoubted(t *testing.T) {
 func TestAContractMayFollowTheResultInTheDesignatedMedium(t *testing.T) {
 	t.Parallel()
 	signed := func(r *trial) {
-		r.c.Today, r.c.Days[Result], r.SignedOn = day(t, "2026-10-30"), day(t, "2026-10-15"), day(t, "2026-10-26")
+		r.c.Today = day(t, "2026-10-30")
+		r.c.Days[Result] = day(t, "2026-10-15")
+		r.SignedOn = day(t, "2026-10-26")
 	}
 	checkRows(t, signed, (*checker).checkSigningDay,
 		when("no placement", unchanged, "block purchase.signed_on signed_on: 10月27日"),

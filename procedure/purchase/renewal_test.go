@@ -20,7 +20,9 @@ func renewable(f *Form) { f.Renewals, f.Steady = 2, true }
 func secondYear(r *trial) {
 	renewable(&r.Form)
 	r.Origin, r.c.PreviousUntil = &Origin{Case: "CG-1", Awarded: "CG-1", Year: 2, Since: r.From}, r.Until
-	r.From, r.Until, r.c.Today = day(r.t, "2027-12-01"), day(r.t, "2028-11-30"), day(r.t, "2027-10-08")
+	r.From = day(r.t, "2027-12-01")
+	r.Until = day(r.t, "2028-11-30")
+	r.c.Today = day(r.t, "2027-10-08")
 	r.Offers, r.Parts = r.Offers[:1], []Part{{r.Until, 900_000_00}}
 }
 
@@ -81,7 +83,9 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 
 	r := current(t)
 	funded(r)
-	r.Parts, r.Budget, r.c.Stored = nil, 880_000_00, r.Form
+	r.Parts = nil
+	r.Budget = 880_000_00
+	r.c.Stored = r.Form
 	r.finds(Signed, procedure.Block, "purchase.contract", "不得超过 880,000.00 元")
 	require.Equal(t, []Part{{r.Until, 880_000_00}}, Check(r.Form, Signed, r.c).Proposed["parts"])
 

@@ -78,7 +78,9 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 
 	derived := func(events ...procedure.Event) map[string]any {
 		c := contextOf(t, "2027-12-01")
-		c.Book, c.State, c.Stored.Parts = book, folded(t, events...), []Part{{}}
+		c.Book = book
+		c.State = folded(t, events...)
+		c.Stored.Parts = []Part{{}}
 		c.Paid = 1
 		return Check(c.Stored, Restatement.Name, c).Derived
 	}

@@ -136,14 +136,20 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 			want:   "合同台账中无应付款项。",
 		},
 		"one that was written off": {
-			stage:  FinalAccount,
-			change: func(b *book) { b.Termination, b.Spent, b.WrittenOff = "已解除。", new(int64(1)), true },
-			want:   "合同台账中无应付款项。",
+			stage: FinalAccount,
+			change: func(b *book) {
+				b.Termination = "已解除。"
+				b.Spent = new(int64(1))
+				b.WrittenOff = true
+			},
+			want: "合同台账中无应付款项。",
 		},
 		"one with money given back": {
 			stage: FinalAccount,
 			change: func(b *book) {
-				b.Termination, b.Spent, b.Returns = "已解除。", new(int64(1)), []string{"已退回。"}
+				b.Termination = "已解除。"
+				b.Spent = new(int64(1))
+				b.Returns = []string{"已退回。"}
 			},
 			want: "结算的 0.01 元已结清。已退回。",
 		},
@@ -165,9 +171,13 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 
 func TestAnAcceptanceIsCopiedFromAllMilestonesOfItsPart(t *testing.T) {
 	t.Parallel()
-	signed, first, second := courseOf(t).signed, firstHalf(t), firstHalf(t)
+	signed := courseOf(t).signed
+	first := firstHalf(t)
+	second := firstHalf(t)
 	first.Day, first.PayBy = first.Day.AddDays(2), first.PayBy.AddDays(2)
-	second.Name, second.Group, second.Opinion = "加餐", []string{"周六", "赵居民"}, "满意"
+	second.Name = "加餐"
+	second.Group = []string{"周六", "赵居民"}
+	second.Opinion = "满意"
 	i := signed.withBook(purchasing.ContractBook{
 		Number:     "HT-1",
 		Milestones: []purchasing.BookedMilestone{first, second},

@@ -45,7 +45,9 @@ func TestSettlesTermination(t *testing.T) {
 		Milestones:  []purchasing.BookedMilestone{{Name: "第 1 期", Stopped: true}},
 	}
 
-	owing, overpaid, served := ended, ended, ended
+	owing := ended
+	overpaid := ended
+	served := ended
 	served.Milestones = []purchasing.BookedMilestone{{Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}}
 	owing.Owed, overpaid.Back = 1, 1
 	for _, c := range []struct {

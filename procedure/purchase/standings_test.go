@@ -20,7 +20,9 @@ func standingsOf(t *testing.T, f Form, opened ...purchasing.OpenedOffer) purchas
 func TestStandings(t *testing.T) {
 	t.Parallel()
 	form := sheeted(t)
-	form.Weight, form.Deduction, form.Reserve = 20, 10, KeptOpen
+	form.Weight = 20
+	form.Deduction = 10
+	form.Reserve = KeptOpen
 	form.Bidders = []Bidder{
 		{Name: "甲", Passed: true},
 		{Name: "乙", Passed: true},

@@ -432,7 +432,10 @@ func (s *State) addAnswer(a procedure.TaskAnswer) error {
 			t.Finals = append(t.Finals, purchasing.FinalRound{From: a.At})
 		}
 		last := &t.Finals[len(t.Finals)-1]
-		last.Until, last.Changed, last.Note, last.Bidders = f.finalUntil(), a.At, a.Note, f.finalBidders()
+		last.Until = f.finalUntil()
+		last.Changed = a.At
+		last.Note = a.Note
+		last.Bidders = f.finalBidders()
 	}
 	return nil
 }
@@ -471,7 +474,9 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 		s.Days[Intent] = day
 	case n.What == NoticeStart:
 		s.Amended = calendar.Date{}
-		s.currentRound().Invitation, s.Refund, s.isInviting = &n, Refund{}, false
+		s.currentRound().Invitation = &n
+		s.Refund = Refund{}
+		s.isInviting = false
 		s.addVersion(&p, Invitation)
 	case n.What == NoticeChange:
 		s.Amended = day

@@ -51,7 +51,9 @@ func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage
 		form["code"] = l.Code
 	}
 	if l.About != purchasing.AboutQuestion {
-		kind, form["about"], form["holds"] = Challenge, l.About, true
+		kind = Challenge
+		form["about"] = l.About
+		form["holds"] = true
 	}
 	raw, err := json.Marshal(form)
 	return kind, raw, err

@@ -226,7 +226,9 @@ func (s *Service) holdBackWorkplaces(
 			case err != nil:
 				return nil, err
 			case !allowed:
-				v.Note, v.After.Workplace, c.Workplace = ownWorkplaceRefusal, "", ""
+				v.Note = ownWorkplaceRefusal
+				v.After.Workplace = ""
+				c.Workplace = ""
 			case post != nil:
 				v.Note = "企业微信或钉钉账号须经另一岗位的人员复核后生效"
 				v.post = post

@@ -134,7 +134,9 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		if p.Superior == to.ID || known.Ranks().IsAbove(to.ID, p.Superior) {
 			p.Superior = ""
 		}
-		p.ID, p.User, p.From = "", to.ID, max(p.From, today)
+		p.ID = ""
+		p.User = to.ID
+		p.From = max(p.From, today)
 		change.Posts = append(change.Posts, p)
 	}
 	defer s.Cases.StaffChanged(ctx)

@@ -86,7 +86,9 @@ func TestRulesChangeWithASecondPerson(t *testing.T) {
 	rival, _, err := w.Store.RuleProposal(t.Context(), "XW", 1) // made in the same moment
 	require.NoError(t, err)
 	require.Contains(t, w.Confirms("auditor"), "表决期：30 日 → 45 日")
-	rival.ID, rival.Area, rival.State = "rival", "/YT/XW/", ops.Pending
+	rival.ID = "rival"
+	rival.Area = "/YT/XW/"
+	rival.State = ops.Pending
 	require.NoError(t, w.Store.Propose(t.Context(), *rival))
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, "/remedies/rival/confirm", yes), http.StatusConflict,
 		"rules.stale")

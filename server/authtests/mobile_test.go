@@ -53,7 +53,9 @@ func TestSignInWithAMobileNumber(t *testing.T) {
 func TestLockoutCountsBothNamesAndLinksNone(t *testing.T) {
 	t.Parallel()
 	for _, names := range [][3]string{{"clerk", clerksMobile, "13800000002"}, {clerksMobile, "clerk", "nobody"}} {
-		used, other, unknown := names[0], names[1], names[2]
+		used := names[0]
+		other := names[1]
+		unknown := names[2]
 		w := servertest.New(t)
 		giveMobile(w, "clerk", clerksMobile)
 		thief := w.Client()

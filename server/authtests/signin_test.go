@@ -169,7 +169,9 @@ func TestPasswordRules(t *testing.T) {
 func TestOwnSessions(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	phone, desk, colleague := w.Client(), w.Client(), w.As("member")
+	phone := w.Client()
+	desk := w.Client()
+	colleague := w.As("member")
 	phone.Addr = "192.0.2.7:1"
 	phone.Head.Set("User-Agent",
 		"Mozilla/5.0 (Linux; Android 14; V2) AppleWebKit/537.36 (KHTML, like Gecko) Version/4.0 Chrome/130.0 Mobile Safari/537.36 MicroMessenger/8.0")

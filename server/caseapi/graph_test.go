@@ -43,7 +43,9 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (gra
 			rounds[stage]++
 			world.Record(number, procedure.StageEntered, procedure.Entered{Stage: stage, Round: rounds[stage]})
 			task := servertest.SampleTask()
-			task.Stage, task.Title, task.Round = stage, stage, rounds[stage]
+			task.Stage = stage
+			task.Title = stage
+			task.Round = rounds[stage]
 			tasks[stage] = world.OpenTask(number, task)
 			continue
 		case word == "?":

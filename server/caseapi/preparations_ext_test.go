@@ -35,7 +35,10 @@ func TestPreparedFiling(t *testing.T) {
 	holdsOnly(w, "street2", "XW-TJ", "科长", procedure.DepartmentClerk)
 	w.Uploaded(servertest.Attachment("f9", "street"))
 	w.Blobs["sha"] = []byte("内容")
-	assistant, signer, second, outsider := w.As("street"), w.As("street2"), w.As("clerk"), w.As("member")
+	assistant := w.As("street")
+	signer := w.As("street2")
+	second := w.As("clerk")
+	outsider := w.As("member")
 	filing := cases.PreparedFiling{Kind: "admission", Form: json.RawMessage(`{"title":"摸底"}`), Files: []string{"f9"}}
 	card := servertest.Read[[]caseapi.ProcedureCard](t, assistant.Do(http.MethodGet, "/procedures", nil))[0]
 	require.Equal(t, []bool{false, true}, []bool{card.MayStart, card.MayPrepare})
@@ -91,7 +94,9 @@ func TestPreparedAnswer(t *testing.T) {
 	holdsOnly(w, "street2", "XW-CZ", "干事", procedure.Assistant)
 	holdsOnly(w, "witness", "XW-CZ", "局长", procedure.UnitReader)
 	holdsOnly(w, "committee", "XW-CZ", "出纳")
-	assistant, signer, reader := w.As("street"), w.As("member"), w.As("witness")
+	assistant := w.As("street")
+	signer := w.As("member")
+	reader := w.As("witness")
 	task := w.TaskPath(w.TaskID)
 	answer := cases.TaskAction{Action: procedure.ActAnswer, Answer: procedure.Agree, Opinion: "经费已落实"}
 	require.Len(t, deskOf(t, assistant).Tasks, 1)

@@ -115,7 +115,9 @@ func TestDoubleClickOnACase(t *testing.T) {
 	t.Parallel()
 	reader := &interrupted{}
 	w := servertest.New(t, func(o *servertest.Config) { reader.Reader, o.Reader = o.Reader, reader })
-	c, key, number := w.As("clerk"), servertest.NewKey(), "XW-ZR-2026-014"
+	c := w.As("clerk")
+	key := servertest.NewKey()
+	number := "XW-ZR-2026-014"
 	click := func(key string) int {
 		return c.Keyed(key, http.MethodPost, "/cases/"+number+"/actions",
 			map[string]any{"action": "withdraw", "opinion": "不再需要"}).Code

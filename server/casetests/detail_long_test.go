@@ -122,7 +122,9 @@ func (c *monthlyCase) nextTask() procedure.Opened {
 	c.months++
 	task := servertest.SampleTask()
 	task.Task = fmt.Sprintf("%s.r%d", servertest.SampleNumber, c.months)
-	task.Stage, task.Title, task.Round = "monthly", "月报", c.months
+	task.Stage = "monthly"
+	task.Title = "月报"
+	task.Round = c.months
 	task.Clock = fmt.Sprintf("monthly#%d", c.months)
 	return task
 }
@@ -267,8 +269,12 @@ func TestAnAbridgedCaseOffersAndWarnsAsTheWholeOne(t *testing.T) {
 		require.Equal(t, slices.Concat(whole.Tasks[:sampleTasks], whole.Tasks[len(whole.Tasks)-1:]), page.Tasks, login)
 		require.Equal(t, whole.Waits[len(whole.Waits)-1:], page.Waits, login)
 		require.Subset(t, whole.Deadlines, page.Deadlines, login)
-		whole.Tasks, whole.Stages, whole.Deadlines = page.Tasks, page.Stages, page.Deadlines
-		whole.Waits, whole.Copies, whole.Abridged = page.Waits, page.Copies, true
+		whole.Tasks = page.Tasks
+		whole.Stages = page.Stages
+		whole.Deadlines = page.Deadlines
+		whole.Waits = page.Waits
+		whole.Copies = page.Copies
+		whole.Abridged = true
 		require.Equal(t, whole, page, login)
 		pages[login] = page
 	}

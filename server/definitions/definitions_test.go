@@ -136,7 +136,9 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w, d, other := servertest.New(t), flow.Template("simple"), flow.Template("simple")
+			w := servertest.New(t)
+			d := flow.Template("simple")
+			other := flow.Template("simple")
 			other.Name, other.Prefix = "另一个", "LG"
 			w.Defines("xw-other", other, true)
 			c.plant(d)

@@ -106,7 +106,9 @@ func TestAChildJudgesTheValuesItIsGiven(t *testing.T) {
 		d := linking("甲", "AA", "xw-b")
 		d.Order[0].Open.Set = (servertest.Object{"sort": value})
 		if value == "" {
-			d.Form, d.Order[0].Open.Set, d.Order[0].Open.Take["sort"] = append(d.Form, sort), nil, "sort"
+			d.Form = append(d.Form, sort)
+			d.Order[0].Open.Set = nil
+			d.Order[0].Open.Take["sort"] = "sort"
 		}
 		proof, _, status := submitsDraft(w, "xw-a", d)
 		var found []string

@@ -169,7 +169,9 @@ func (s *Service) loadVersions(ctx context.Context, t *migrationTrial, version i
 	if old == nil || next == nil {
 		return cmp.Or[error](err, other, errNoDefinition)
 	}
-	t.old, t.next, t.standard = old, next, next.StandardSince(old)
+	t.old = old
+	t.next = next
+	t.standard = next.StandardSince(old)
 	return nil
 }
 

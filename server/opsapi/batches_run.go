@@ -110,8 +110,9 @@ func skipDoubleSignatures(items []ops.BatchItem, acts []cases.Prepared) {
 		}
 		round := cases.CosigningRound(*a.Task)
 		if given[round] {
-			items[i].State, items[i].Plan, items[i].Place =
-				ops.ItemSkipped, rest.Refusal(cases.ErrSecondSeat(*a.Command.Target, a.Task.Title)), ""
+			items[i].State = ops.ItemSkipped
+			items[i].Plan = rest.Refusal(cases.ErrSecondSeat(*a.Command.Target, a.Task.Title))
+			items[i].Place = ""
 		}
 		given[round] = round != ""
 	}

@@ -194,7 +194,9 @@ func (s *Service) proposeRepair(
 	}
 
 	who := access.From(ctx)
-	p.Remedy, p.Label, p.Reason = order.Remedy, order.Remedy.Label(), order.Reason
+	p.Remedy = order.Remedy
+	p.Label = order.Remedy.Label()
+	p.Reason = order.Reason
 	p.By = who.User.ID
 	p.ByName = who.User.Title()
 	p.Post = who.Active.ID

@@ -49,7 +49,9 @@ func TestTroubles(t *testing.T) {
 		},
 		"one kind of work lies, another is taken too slowly": {
 			func(v *HealthView) {
-				v.Queues[0].Lanes[0].State, v.Queues[0].Lanes[0].Backlog, v.Queues[0].Lanes[0].Oldest = "slow", 9, 21
+				v.Queues[0].Lanes[0].State = "slow"
+				v.Queues[0].Lanes[0].Backlog = 9
+				v.Queues[0].Lanes[0].Oldest = 21
 				v.Queues[0].Lanes[1].State = "deserted"
 			},
 			[]Trouble{

@@ -134,7 +134,9 @@ func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
 	w := servertest.New(t)
 	w.TakesReports()
 	d := flow.Template("report")
-	d.Template, d.Name, d.Retained = "", "低保申请", "档案保管期限表"
+	d.Template = ""
+	d.Name = "低保申请"
+	d.Retained = "档案保管期限表"
 	d.Order = append([]flow.Line{{Name: "post", Show: &flow.Notice{Title: "公示", Text: "{place}"}}}, d.Order...)
 	w.Defines("xw-own", d, true)
 	forms := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))

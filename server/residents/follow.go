@@ -155,7 +155,9 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if err != nil {
 		return nil, err
 	}
-	out.Title, out.Open, out.Sentence = desk.Case.Title, desk.Case.State.Open(), "正在办理。"
+	out.Title = desk.Case.Title
+	out.Open = desk.Case.State.Open()
+	out.Sentence = "正在办理。"
 	if desk.Case.State == procedure.Executing {
 		out.Sentence = version.Definition.DescribeExecution()
 	}

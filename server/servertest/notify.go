@@ -47,7 +47,9 @@ func (w *World) Chooses(login string, ch notify.Channel) {
 	c.Channels = []notify.Channel{ch}
 	switch ch {
 	case notify.Webhook:
-		c.URL, c.Form, c.Secret = robotAddress, notify.DingTalk, "秘密"
+		c.URL = robotAddress
+		c.Form = notify.DingTalk
+		c.Secret = "秘密"
 	case notify.SMS:
 		c.Phone = "13800000000"
 	}

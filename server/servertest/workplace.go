@@ -43,6 +43,8 @@ func (w *World) Vendor(name string, members ...workplacetest.Member) *workplacet
 	)
 	require.NoError(w.T, err)
 
-	w.App.Auth.Workplace, w.App.Auth.WorkplaceAccounts, FeatureOf[*workplaceapi.Service](w).Link = link, w.Store, link
+	w.App.Auth.Workplace = link
+	w.App.Auth.WorkplaceAccounts = w.Store
+	FeatureOf[*workplaceapi.Service](w).Link = link
 	return vendor
 }

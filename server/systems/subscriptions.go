@@ -165,7 +165,9 @@ func (s *Service) rotateSecret(ctx context.Context, in *PartPath) (*rest.Reply[S
 			in.ID,
 			secret,
 		}), s.Store.ChangeSubscription(ctx, a.Code, in.ID, "更换签名密钥", func(sub *record.Subscription) {
-			sub.Secret, sub.Former, sub.FormerUntil = secret, sub.Secret, s.Clock.Engine().Add(events.Overlap)
+			sub.Former = sub.Secret
+			sub.Secret = secret
+			sub.FormerUntil = s.Clock.Engine().Add(events.Overlap)
 		})
 }
 

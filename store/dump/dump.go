@@ -148,7 +148,10 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 	u.User, u.RawQuery = url.User(config.User), q.Encode()
 	var said bytes.Buffer
 	cmd := exec.CommandContext(ctx, program, append(args, "--no-password", "--dbname="+u.String())...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.Env = in, out, &said, append(os.Environ(), "PGPASSWORD="+config.Password)
+	cmd.Stdin = in
+	cmd.Stdout = out
+	cmd.Stderr = &said
+	cmd.Env = append(os.Environ(), "PGPASSWORD="+config.Password)
 	switch err := cmd.Run(); {
 	case errors.Is(err, exec.ErrNotFound):
 		return fmt.Errorf("未找到 %s，请安装与数据库同一版本的 postgresql-client", program)

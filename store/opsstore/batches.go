@@ -50,7 +50,9 @@ func newBatchRow(b ops.Batch) (batchRow, error) {
 
 func (r batchRow) batch() (ops.Batch, error) {
 	s, err := db.Decode[storedBatch](r.Body)
-	s.Batch.Post, s.Batch.Area, s.Batch.Order = s.Post, s.Area, s.Order
+	s.Batch.Post = s.Post
+	s.Batch.Area = s.Area
+	s.Batch.Order = s.Order
 	return s.Batch, err
 }
 

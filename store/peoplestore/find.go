@@ -84,7 +84,9 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 			return nil, 0, err
 		}
 		u := &found[slices.Index(ids, p.User)]
-		u.ID, u.Name, u.Posts = p.User, row.UserName, append(u.Posts, p)
+		u.ID = p.User
+		u.Name = row.UserName
+		u.Posts = append(u.Posts, p)
 	}
 
 	return found, int(all) - len(found), nil

@@ -85,7 +85,9 @@ func File(
 	tb.Helper()
 	by := procedure.Actor{User: "u-" + unit, Name: "示例-经办", Unit: unit, Role: procedure.CommunityDirector}
 	start := Filing(strings.Join([]string{string(kind), unit, at.Format(time.RFC3339)}, "/"))
-	start.Command.Actor, start.Title, start.Form = by, "结对共建", json.RawMessage(form)
+	start.Command.Actor = by
+	start.Title = "结对共建"
+	start.Form = json.RawMessage(form)
 
 	start.Command.Filing = &procedure.Filing{
 		Kind:      kind,

@@ -66,12 +66,15 @@ func (s *Store) ClaimTodos(
 		var body string
 		err := rows.Scan(&t.Source, &t.Task, &t.User, &t.Account, &t.Owner, &t.Created, &t.Remote, &deadline,
 			&t.Failures, &next, &wanted, &taskDeadline, &body)
-		t.Deadline, t.Next, t.Ended = momentOrZero(deadline), db.Moment(next), wanted == 0
+		t.Deadline = momentOrZero(deadline)
+		t.Next = db.Moment(next)
+		t.Ended = wanted == 0
 		if err == nil && !t.Ended {
 			var task record.Task
 			task, err = db.Decode[record.Task](body)
-			t.Case, t.Subject, t.TaskDeadline = task.Case,
-				workplace.Subject(task.Title, task.Subject, task.CaseTitle, task.Case), momentOrZero(taskDeadline)
+			t.Case = task.Case
+			t.Subject = workplace.Subject(task.Title, task.Subject, task.CaseTitle, task.Case)
+			t.TaskDeadline = momentOrZero(taskDeadline)
 		}
 		due = append(due, t)
 		return err

@@ -61,7 +61,9 @@ func verdict(t *testing.T, r rest.Route, status int) string {
 func TestAccess(t *testing.T) {
 	t.Parallel()
 	common := arrive(t, sample{})
-	samples, table, known := samples(common.World), common.App.Server.Routes(), readAccess(t)
+	samples := samples(common.World)
+	table := common.App.Server.Routes()
+	known := readAccess(t)
 	for _, c := range callers {
 		common.enter(t, c.login)
 	}

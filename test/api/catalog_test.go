@@ -21,7 +21,9 @@ import (
 
 // withCatalog gives a world every built-in procedure.
 func withCatalog(c *servertest.Config) {
-	c.Procedures, c.Intakes, c.Groups = catalog.All(), catalog.Intakes(nil), catalog.Groups()
+	c.Procedures = catalog.All()
+	c.Intakes = catalog.Intakes(nil)
+	c.Groups = catalog.Groups()
 }
 
 // TestWhoDecidesInTheApplicantsUnit: the head of the applicant's own street approves, and the applicant's

@@ -26,7 +26,9 @@ func TestOperations_AnotherDistrict(t *testing.T) {
 	w.Stock()
 	w.Hires("far", "示例-远一", "HC", procedure.Operator)
 
-	before, far, near := w.Kept(), w.As("far"), w.As("operator")
+	before := w.Kept()
+	far := w.As("far")
+	near := w.As("operator")
 	samples := samples(w)
 	for _, r := range w.App.Server.Routes() {
 		s := samples[r.ID]

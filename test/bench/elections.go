@@ -33,9 +33,13 @@ const (
 // elections measures the board on which a district follows the elections of its communities, and the check of a
 // large voters' roll.
 func elections(ctx context.Context, b *bench) error {
-	n, repeat, voters := communities, 200, maxVoters
+	n := communities
+	repeat := 200
+	voters := maxVoters
 	if b.quick {
-		n, repeat, voters = 20, 5, 200
+		n = 20
+		repeat = 5
+		voters = 200
 	}
 	fmt.Fprintf(b.out,
 		"GET /elections over %d communities that elect at the same time, for an office that sees all of them. The first request after a\nstart reckons every day; later ones reckon what has changed.\nThen a voters' roll of %d people is checked, and stored.\n",
@@ -157,7 +161,10 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 		}
 
 		c := record.Command{Request: "bench"}
-		c.ID, c.Action, c.Actor, c.At = "election-"+unit.Code, procedure.ActStart, by, now
+		c.ID = "election-" + unit.Code
+		c.Action = procedure.ActStart
+		c.Actor = by
+		c.At = now
 		c.Filing = &procedure.Filing{
 			Kind:      election.Kind,
 			Version:   1,

@@ -146,13 +146,17 @@ type rawDB struct {
 }
 
 func openRaw(address string, connections int) (*rawDB, error) {
-	driver, mark, dsn := "pgx", "$", address
+	driver := "pgx"
+	mark := "$"
+	dsn := address
 	if file, ok := strings.CutPrefix(address, "sqlite:"); ok {
 		q := url.Values{
 			"_txlock": {"immediate"},
 			"_pragma": {"busy_timeout(10000)", "journal_mode(WAL)", "synchronous(FULL)", "foreign_keys(1)"},
 		}
-		driver, mark, dsn = "sqlite", "?", "file:"+file+"?"+q.Encode()
+		driver = "sqlite"
+		mark = "?"
+		dsn = "file:" + file + "?" + q.Encode()
 		connections = 1 // more would only wait for each other's lock
 	}
 

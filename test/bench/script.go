@@ -82,7 +82,9 @@ func (m *maker) script(c invented) *script {
 // filing is what was filed: the first thing that is written of a case.
 func (s *script) filing() (record.StartCase, error) {
 	what := matters[s.random.IntN(len(matters))]
-	by, title, prefix := s.area.actors[s.area.departments[s.random.IntN(len(s.area.departments))]], "协助"+what, "ZR"
+	by := s.area.actors[s.area.departments[s.random.IntN(len(s.area.departments))]]
+	title := "协助" + what
+	prefix := "ZR"
 	sample := sampleform.Admission()
 	sample.Title = title
 	if s.year != 0 {
@@ -93,7 +95,9 @@ func (s *script) filing() (record.StartCase, error) {
 	if s.kind == refusal.Kind {
 		community := s.area.community(s.random)
 		to := s.area.departments[s.random.IntN(len(s.area.departments))]
-		by, title, prefix = s.area.actors[community], "拒绝："+what, "JJ"
+		by = s.area.actors[community]
+		title = "拒绝：" + what
+		prefix = "JJ"
 		refused := sampleform.Refusal(to.Unit, calendar.DateOf(s.at))
 		refused.Matter = what
 		form = refused

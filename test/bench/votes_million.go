@@ -34,7 +34,9 @@ const (
 // million measures a vote of very many ballots. They are loaded through the store, many in a transaction: how fast they
 // are accepted one by one is another figure.
 func (v *voting) million(ctx context.Context) error {
-	n, number, l := v.ballots, v.numbers[1], newLaps()
+	n := v.ballots
+	number := v.numbers[1]
+	l := newLaps()
 	forget := resetPeak()
 	err := v.stored(ctx, func(s *stores.Store) error {
 		if _, err := openPoll(ctx, s, number, n, l); err != nil {

@@ -48,7 +48,9 @@ type transport struct {
 // RoundTrip implements http.RoundTripper.
 func (t transport) RoundTrip(sent *http.Request) (*http.Response, error) {
 	r := sent.WithContext(memengine.AsOneCaller(sent.Context()))
-	r.Host, r.RemoteAddr, r.RequestURI = "example.com", t.address, r.URL.RequestURI()
+	r.Host = "example.com"
+	r.RemoteAddr = t.address
+	r.RequestURI = r.URL.RequestURI()
 	recorder := httptest.NewRecorder()
 	t.w.Program.Handler.ServeHTTP(recorder, r)
 	body := recorder.Body

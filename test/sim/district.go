@@ -143,8 +143,9 @@ func (w *World) generateDistrict(ctx context.Context) error {
 		a.PostID = fmt.Sprintf("%s-%s", a.User, a.Role)
 	}
 	officers := DistrictCode + "-SJJ"
-	w.Admin, w.Operator, w.Auditor = w.Actor(officers, procedure.Admin), w.Actor(officers, procedure.Operator),
-		w.Actor(officers, procedure.Auditor)
+	w.Admin = w.Actor(officers, procedure.Admin)
+	w.Operator = w.Actor(officers, procedure.Operator)
+	w.Auditor = w.Actor(officers, procedure.Auditor)
 	return w.saveDistrict(ctx, slices.Concat([]record.Unit{city, district}, w.Departments, w.Streets, w.Communities))
 }
 

@@ -122,8 +122,9 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 		world, c := street.w, street.file(3000)
 		street.answer(c, "approval", procedure.Agree, nil).Must()
 		street.accept(c, 3000).Must()
-		effectsAudit, head, payment := c.effects, world.Actor(street.street, procedure.StreetHead),
-			OpenTask(c, "payment")
+		effectsAudit := c.effects
+		head := world.Actor(street.street, procedure.StreetHead)
+		payment := OpenTask(c, "payment")
 		world.Advance(world.Now().Add(time.Hour))
 		made := &change{proposal: cases.EventView{Event: procedure.Event{At: world.Now()}}}
 		open := func() *cases.TaskView { return &c.Tasks[len(c.Tasks)-1] }
@@ -150,7 +151,9 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 				To:   "某人",
 			}, effectsAudit.readPayersBriefs),
 			"money.unwarned": func() {
-				c.Procedure.Defined, effectsAudit.approved, effectsAudit.isWarned[payment.ID] = true, 1, false
+				c.Procedure.Defined = true
+				effectsAudit.approved = 1
+				effectsAudit.isWarned[payment.ID] = false
 				effectsAudit.checkPayment(procedure.Answered{Task: payment.ID}, "final")
 			},
 			"time.late": func() { wasDue(world.Now().Add(-time.Minute)) },
@@ -182,7 +185,9 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 			},
 			"told.task": func() {
 				effectsAudit.before = slices.Clone(c.Tasks)
-				open().State, open().ClosedAt, c.Case.State = record.TaskClosed, new(world.Now()), procedure.Completed
+				open().State = record.TaskClosed
+				open().ClosedAt = new(world.Now())
+				c.Case.State = procedure.Completed
 				effectsAudit.noteRemovals(made)
 				effectsAudit.checkRemovals()
 			},

@@ -104,7 +104,9 @@ const progressInterval = 2 * time.Minute
 // TestExplore is make sim. Without a flag it plays one seed.
 func TestExplore(t *testing.T) {
 	models := chosenModels(t)
-	first, count, length := *fromFlag, *seedsFlag, *forFlag
+	first := *fromFlag
+	count := *seedsFlag
+	length := *forFlag
 	switch {
 	case *seedFlag != 0:
 		first, count = *seedFlag, 1
@@ -119,7 +121,9 @@ func TestExplore(t *testing.T) {
 	}
 	t.Logf("seeds from %d", first)
 
-	report, logged, end := NewReport(models), time.Now(), time.Now().Add(length)
+	report := NewReport(models)
+	logged := time.Now()
+	end := time.Now().Add(length)
 	for report.Seeds < count || time.Now().Before(end) {
 		n := 4 * runtime.GOMAXPROCS(0)
 		if count > 0 {

@@ -14,7 +14,9 @@ const earlierDayTaken = "answer/earlier-day"
 // day from that of the previous step on may be. The task is then done on that day: at once if that gains no time, and
 // otherwise when the superior agrees.
 func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) bool {
-	w, earliest, today := c.W, offer.Needs.EarliestDay, c.W.Today()
+	w := c.W
+	earliest := offer.Needs.EarliestDay
+	today := c.W.Today()
 	day := today.AddDays(Pick(w, []int{-1, 1}))
 	if !earliest.IsZero() {
 		day = earliest.AddDays(w.Between(-1, earliest.DaysUntil(today)-1))

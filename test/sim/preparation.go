@@ -130,7 +130,9 @@ func (w *World) prepareFiling(by *Actor, body Object) *preparation {
 // prepareAnswer is prepareFiling for an answer. A task of a person, or of a post that writes its own,
 // cannot be prepared.
 func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
-	w, h, path := c.W, t.Task.Holder, "/tasks/"+t.Task.ID
+	w := c.W
+	h := t.Task.Holder
+	path := "/tasks/" + t.Task.ID
 	if h.Unit == DistrictCode || !w.Quiet() {
 		return nil
 	}

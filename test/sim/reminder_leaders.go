@@ -14,7 +14,9 @@ func (a *reminderAudit) checkTold(t *auditedTask, p procedure.Reminded, e proced
 		return
 	}
 
-	w, holder, told := a.c.W, t.holder(), p.Told(e)
+	w := a.c.W
+	holder := t.holder()
+	told := p.Told(e)
 	late := *cmp.Or(p.Late, &holder)
 	lateUsers := w.usersOf(late)
 	isLate := func(user string) bool { return slices.Contains(lateUsers, user) }

@@ -109,7 +109,9 @@ type RecordFault struct {
 
 func (f RecordFault) apply(t *testing.T, events []cases.EventView) (spoiled []cases.EventView) {
 	t.Helper()
-	on, from, hit := regexp.MustCompile(f.On), regexp.MustCompile(f.From), false
+	on := regexp.MustCompile(f.On)
+	from := regexp.MustCompile(f.From)
+	hit := false
 	for _, e := range events {
 		text := fmt.Sprintf("%s %s\n%s", e.Type, e.Data, e.Fields)
 		if !on.MatchString(text) || !from.MatchString(text) {
@@ -120,7 +122,10 @@ func (f RecordFault) apply(t *testing.T, events []cases.EventView) (spoiled []ca
 		hit = true
 		kind, payload, _ := strings.Cut(from.ReplaceAllString(text, f.To), " ")
 		data, fields, _ := strings.Cut(payload, "\n")
-		e.Type, e.Data, e.Fields, e.At = procedure.EventType(kind), []byte(data), []byte(fields), e.At.Add(f.Shift)
+		e.Type = procedure.EventType(kind)
+		e.Data = []byte(data)
+		e.Fields = []byte(fields)
+		e.At = e.At.Add(f.Shift)
 		if f.Edit != nil {
 			f.Edit(&e.Event)
 		}

@@ -35,7 +35,9 @@ func TestOwnRequest(t *testing.T) {
 			t.Parallel()
 			w := &World{}
 			c := &Case{W: w, Driver: Driver{Reviews: map[string]string{"reply": "request"}}}
-			c.Case.Initiator, c.Case.Unit, c.Case.InitiatorRole = tc.filer.User, tc.filer.Unit, tc.filer.Role
+			c.Case.Initiator = tc.filer.User
+			c.Case.Unit = tc.filer.Unit
+			c.Case.InitiatorRole = tc.filer.Role
 
 			answer := func(stage string, by procedure.Actor) {
 				c.Tasks = append(c.Tasks, cases.TaskView{Task: record.Task{ID: stage}})

@@ -26,13 +26,17 @@ var (
 // TestExploreSlips is make slips. It plays as many seeds at once as there are cores.
 func TestExploreSlips(t *testing.T) {
 	models := chosenModels(t)
-	first, count, ctx := *fromFlag, *seedsFlag, t.Context()
+	first := *fromFlag
+	count := *seedsFlag
+	ctx := t.Context()
 	switch {
 	case *slipFlag != "":
 		repeatSlip(t, ModelFor(*seedFlag, models))
 		return
 	case *seedFlag != 0:
-		first, count, models = *seedFlag, 1, []Model{ModelFor(*seedFlag, models)}
+		first = *seedFlag
+		count = 1
+		models = []Model{ModelFor(*seedFlag, models)}
 	case *forFlag == 0 && count == 0:
 		t.Skip("make slips runs it")
 	case first == 0:

@@ -43,8 +43,12 @@ func (r *replay) start(ctx context.Context, clean *World, dir string) error {
 		return err
 	}
 	r.Config.DatabaseURL = "sqlite:" + file
-	r.EngineNow, r.Requests, r.accounts = clean.EngineNow, clean.Requests, clean.accounts
-	r.clients, r.tokens, r.states = map[*Client]*Client{}, map[string]string{}, first.before
+	r.EngineNow = clean.EngineNow
+	r.Requests = clean.Requests
+	r.accounts = clean.accounts
+	r.clients = map[*Client]*Client{}
+	r.tokens = map[string]string{}
+	r.states = first.before
 	return r.StartProgram(ctx)
 }
 
@@ -277,8 +281,9 @@ func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
 		return content
 	}
 
-	form, before, current := r.translateObject(s.form), r.translateObject(s.before[s.task.Case].form),
-		r.states[s.task.Case].form
+	form := r.translateObject(s.form)
+	before := r.translateObject(s.before[s.task.Case].form)
+	current := r.states[s.task.Case].form
 	for _, field := range listChanges(before, current) {
 		if isSameValue(form[field], before[field]) {
 			form[field] = current[field]
@@ -340,7 +345,9 @@ func (r *replay) awaitTimer(s *tapedStep) bool {
 // seatStaff gives the world the people who held posts at this position, each with a new session.
 func (r *replay) seatStaff() {
 	r.Actors = slicex.Map(r.tape.writeFrom(r.position).actors, r.copyActor)
-	r.Admin, r.Operator, r.Auditor = r.copyActor(r.Admin), r.copyActor(r.Operator), r.copyActor(r.Auditor)
+	r.Admin = r.copyActor(r.Admin)
+	r.Operator = r.copyActor(r.Operator)
+	r.Auditor = r.copyActor(r.Auditor)
 }
 
 func (r *replay) copyActor(a *Actor) *Actor {

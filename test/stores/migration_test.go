@@ -12,7 +12,9 @@ import (
 
 // testPrivateAfterMigration files a case under a form without private fields, and answers it under one that has one.
 func testPrivateAfterMigration(t *testing.T, b bundle) {
-	ctx, old, store := t.Context(), unlockedWith(t, b, ""), unlockedWith(t, b, privateUI)
+	ctx := t.Context()
+	old := unlockedWith(t, b, "")
+	store := unlockedWith(t, b, privateUI)
 	storetest.SaveTree(t, b.Bundle)
 	start := storetest.Filing("start")
 	start.Form = []byte(`{"place":"大厅"}`)

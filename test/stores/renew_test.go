@@ -138,7 +138,9 @@ func ciphertexts(t *testing.T, b bundle) map[string]string {
 // reads everything.
 func testRenewed(t *testing.T, b bundle) {
 	ctx, read := t.Context(), saveSealed(t, b)
-	want, before, next := read(), ciphertexts(t, b), seal.Key{42}
+	want := read()
+	before := ciphertexts(t, b)
+	next := seal.Key{42}
 	b.Unlock(seal.Ring{Keys: []seal.Key{next, storetest.SealKey}, First: storetest.SealKey})
 	for _, c := range b.EncryptedColumns() {
 		counted, err := c.Count(ctx, b.DB())

@@ -83,7 +83,9 @@ func saveRolls(t *testing.T, bundle bundle) {
 	})
 	require.NoError(t, err)
 	answered := storetest.Now
-	o.Answer, o.Answered, o.By = "已核对", &answered, "示例-李四"
+	o.Answer = "已核对"
+	o.Answered = &answered
+	o.By = "示例-李四"
 	require.NoError(t, bundle.AnswerObjection(ctx, voteOf, o))
 	frozen, err := (&ballot.Activities{Store: bundle, Secret: ballot.Secret{1}}).FreezeRoll(ctx, voteOf)
 	require.NoError(t, err)

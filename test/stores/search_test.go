@@ -75,7 +75,10 @@ func testSearchWords(t *testing.T, all bundle) {
 	require.True(t, finds("改名社区"))
 
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"need":"独居老人探访","judges":[{"name":"评委乙"}]}`)}
-	c.ID, c.Case, c.Action, c.Actor = "again", script.Number, procedure.ActAnswer, storetest.Initiator
+	c.ID = "again"
+	c.Case = script.Number
+	c.Action = procedure.ActAnswer
+	c.Actor = storetest.Initiator
 	storetest.Submit(t, bundle, c)
 	corrected := storetest.Answered(script.Task(storetest.Office, 3))
 	corrected.Amends = &procedure.Amends{Version: 2, Title: "结对共建"}

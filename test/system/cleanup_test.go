@@ -23,7 +23,9 @@ var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
 func TestAbandoningCleansUp(t *testing.T) {
 	t.Parallel()
 	dir, kept := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
-	data, vote, admitted := filepath.Join(dir, "data"), kept.Cases["voting"], kept.Cases["progress"]
+	data := filepath.Join(dir, "data")
+	vote := kept.Cases["voting"]
+	admitted := kept.Cases["progress"]
 	p, town := startDemo(t, nil, data)
 	pairing := scriptCase{town, map[string]string{}, "pairing"}
 	for _, act := range []scriptAct{

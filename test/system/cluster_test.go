@@ -246,7 +246,9 @@ func TestClusterSurvives(t *testing.T) {
 	t.Parallel()
 	cluster := newCluster(t, sweepsNamespace())
 	db := cluster.open(t)
-	one, two, hand := cluster.server(t), cluster.server(t), cluster.worker(t)
+	one := cluster.server(t)
+	two := cluster.server(t)
+	hand := cluster.worker(t)
 	town := newTown(one.url, cluster.password)
 	clerk := town.as(t, "tjj.sun")
 

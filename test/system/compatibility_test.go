@@ -45,7 +45,10 @@ func releases(t *testing.T) []string {
 // offered, never less.
 func TestNothingOfferedIsGone(t *testing.T) {
 	t.Parallel()
-	routes, packages, commands, settings := apiOf(t, checkout), exported(t, checkout), commandsOf(t), settingsOf(t)
+	routes := apiOf(t, checkout)
+	packages := exported(t, checkout)
+	commands := commandsOf(t)
+	settings := settingsOf(t)
 	for _, release := range releases(t) {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			t.Parallel()

@@ -101,7 +101,9 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 
 // testSameKey: repeated it is the same answer and one effect; with other content it is a conflict.
 func testSameKey(t *testing.T, town *town) {
-	clerk, office, key := town.as(t, "tjj.sun"), town.as(t, "office.qian"), rand.Text()
+	clerk := town.as(t, "tjj.sun")
+	office := town.as(t, "office.qian")
+	key := rand.Text()
 
 	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("只此一件")), Key: key}
 	first := clerk.expect(t, http.StatusCreated, file)

@@ -19,7 +19,9 @@ var kills = flag.Int("kills", 8, "how many programs the drill kills; make drill 
 // once. What was acknowledged is there, and nothing is done twice.
 func TestDrillKills(t *testing.T) {
 	t.Parallel()
-	r, pg, listen := random(t), pgtest.Private(t), freeAddress(t)
+	r := random(t)
+	pg := pgtest.Private(t)
+	listen := freeAddress(t)
 	engineDSN := pg.Schema(t)
 	engine := temporalOn(t, engineDSN, listen)
 	cluster := clusterOn(t, pg.Schema(t), listen)

@@ -53,7 +53,9 @@ func TestEveryKindOfStandstill(t *testing.T) {
 func TestTheServersLookWhereNoWorkerDoes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, sweepsNamespace())
-	one, two, hand := c.server(t), c.server(t), c.worker(t)
+	one := c.server(t)
+	two := c.server(t)
+	hand := c.worker(t)
 	w := newTown(one.url, c.password)
 	operator := w.as(t, "ops.bai")
 	runs := func() (v opsapi.RunsView) {

@@ -78,7 +78,9 @@ func withKeys(t *testing.T, keys string, args ...string) (string, int) {
 // TestUnreadableHistoriesAreRebuilt gives up a key, and later corrupts a payload. The cases go on in the same engine.
 func TestUnreadableHistoriesAreRebuilt(t *testing.T) {
 	t.Parallel()
-	lost, next, data := strings.Repeat("0f", 32), strings.Repeat("a0", 32), t.TempDir()
+	lost := strings.Repeat("0f", 32)
+	next := strings.Repeat("a0", 32)
+	data := t.TempDir()
 	p, w := startDemo(t, []string{"GONGZHI_PAYLOAD_KEY=" + lost}, data)
 	mended := w.file(t, "tjj.sun", admission.Kind, application("在运行监控里校正", "0101"))
 	recovered := w.file(t, "tjj.sun", admission.Kind, application("用命令重建", "0101"))
@@ -141,7 +143,9 @@ func corruptFirstPayload(t *testing.T, data, number string) {
 // or recorded twice.
 func TestRetiringAPayloadKeyRebuildsOpenCases(t *testing.T) {
 	t.Parallel()
-	former, next, data := strings.Repeat("0f", 32), strings.Repeat("a0", 32), t.TempDir()
+	former := strings.Repeat("0f", 32)
+	next := strings.Repeat("a0", 32)
+	data := t.TempDir()
 	p, w := startDemo(t, []string{"GONGZHI_PAYLOAD_KEY=" + former}, data)
 	busy := w.file(t, "tjj.sun", admission.Kind, application("一直有人操作", "0101"))
 	broken := w.file(t, "tjj.sun", admission.Kind, application("不能重建", "0101"))

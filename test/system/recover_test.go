@@ -89,7 +89,10 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 		town.task(t, number, "formal-review", "office.qian")
 		return number
 	}
-	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已经撤销")
+	untouched := file("没有动过")
+	answered := file("办过一步")
+	damaged := file("操作丢了")
+	withdrawn := file("已经撤销")
 	program.stop(t)
 	copyEngine(t, data, older)
 	program, town = town.restart(t, data)

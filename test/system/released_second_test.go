@@ -175,7 +175,9 @@ func (s *script) secondParty() {
 func (s *script) secondAdmission() {
 	const story = "admission 2 in the joint review"
 	form := application("冬季网点核对", "0101")
-	form.Version, form.Start, form.End = 2, civil("2027-03-22"), civil("2027-05-21")
+	form.Version = 2
+	form.Start = civil("2027-03-22")
+	form.End = civil("2027-05-21")
 	filesApplication := func(t *testing.T, c scriptCase) {
 		c.numbers[c.story] = c.file(t, "tjj.sun", admission.Kind, form)
 	}
@@ -279,7 +281,9 @@ func (s *script) shortPurchase(version int, story, item string, open, from calen
 // beforePayment follow the agreement.
 func (s *script) fundedGrant(version int, title string, applicant supplier, beforePayment ...scriptAct) {
 	call, project := fmt.Sprint("grant ", version), fmt.Sprint("grant project ", version)
-	last, mid, until := civil("2026-11-22"), civil("2027-01-06"), civil("2027-07-11")
+	last := civil("2026-11-22")
+	mid := civil("2027-01-06")
+	until := civil("2027-07-11")
 	s.grantCall(call, last, fields{"version": version, "title": title, "from": keptOn, "until": until},
 		fields{"name": applicant.name, "code": applicant.code})
 

@@ -23,7 +23,10 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	dir := t.TempDir()
 	program, town := startDemo(t, nil, dir)
 	report := func(form map[string]any) apiclient.ReportReceipt {
-		form["what"], form["community"], form["place"], form["phone"] = "请处理", "0101", "服务大厅", phone
+		form["what"] = "请处理"
+		form["community"] = "0101"
+		form["place"] = "服务大厅"
+		form["phone"] = phone
 		r, err := stranger(program.url).FileReport(t.Context(), "xw-report", form)
 		require.NoError(t, err)
 		return r

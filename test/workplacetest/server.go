@@ -136,7 +136,9 @@ func (s *Server) With(f func(*State)) {
 func (s *Server) Now() (c State) {
 	s.With(func(st *State) {
 		c = *st
-		c.Members, c.Messages, c.Todos = slices.Clone(st.Members), slices.Clone(st.Messages), slices.Clone(st.Todos)
+		c.Members = slices.Clone(st.Members)
+		c.Messages = slices.Clone(st.Messages)
+		c.Todos = slices.Clone(st.Todos)
 	})
 	return c
 }

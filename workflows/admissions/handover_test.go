@@ -204,7 +204,9 @@ func TestRollover_OpenHandoversGoOn(t *testing.T) {
 	require.Equal(t, 25, filing.Resume.Period)
 
 	second := wt.New(t, "2028-10-26 00:00")
-	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	second.Events = c.Events
+	second.ListVersion = c.ListVersion
+	second.Sent = 1000
 	second.Say("2028-10-27 09:00", "handover", wt.Director("0102"), procedure.Received, "task.blocked")
 	second.Say("2028-10-27 10:00", "handover", wt.Helper, procedure.Agree, "")
 	second.Say("2028-10-27 11:00", "handover", wt.Director("0102"), procedure.Received, "")
@@ -243,7 +245,9 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 	filing := rollover(c, two(unchanged))
 
 	second := wt.New(t, "2026-11-27 00:00")
-	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	second.Events = c.Events
+	second.ListVersion = c.ListVersion
+	second.Sent = 1000
 	require.Equal(t, procedure.Completed, second.Play(Admission, filing).State)
 	require.Len(t, second.OpenedAt("handover", "0102"), 1)
 	require.Len(t, second.OpenedAt("funding", ""), 2)

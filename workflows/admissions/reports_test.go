@@ -79,7 +79,9 @@ func TestReports_ALateOneIsTakenInANewRun(t *testing.T) {
 	require.Equal(t, "2026-11-23", c.OpenedAt("progress", "0101")[0].Day)
 
 	second := wt.New(t, "2026-11-23 00:00")
-	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	second.Events = c.Events
+	second.ListVersion = c.ListVersion
+	second.Sent = 1000
 	report := procedure.Command{Action: procedure.ActAnswer, Actor: wt.Director("0101"), Answer: procedure.Report}
 	second.Again("2026-12-01 10:00", "progress", "0101", 0, report, "")
 

@@ -284,7 +284,9 @@ func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	c := wt.NewParallel(t)
 	var facts admission.Facts
 	require.NoError(t, json.Unmarshal(wt.SampleFiling().Facts, &facts))
-	facts.Title, facts.Communities, facts.Legal = "协助网点普查登记", []string{"0101"}, "普查条例"
+	facts.Title = "协助网点普查登记"
+	facts.Communities = []string{"0101"}
+	facts.Legal = "普查条例"
 	raw, err := json.Marshal(facts)
 	require.NoError(t, err)
 	corrected := &procedure.Amended{Title: facts.Title, Facts: raw}

@@ -64,7 +64,9 @@ func TestRollover_TheExecutionGoesOnInANewRun(t *testing.T) {
 	require.Len(t, filing.Resume.Copies, 3, "with the two of the publication")
 
 	second := wt.New(t, "2026-11-26 00:00")
-	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	second.Events = c.Events
+	second.ListVersion = c.ListVersion
+	second.Sent = 1000
 	before := len(c.Events)
 	second.At("2026-11-26 09:00", func() { second.Send(report, second.Must) }) // the relay repeats it across the runs
 	second.Say("2026-12-18 10:00", "progress", wt.Director("0101"), procedure.Report, "")
@@ -95,7 +97,9 @@ func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
 	filing := rollover(c, two(unchanged))
 
 	second := wt.New(t, "2026-11-26 00:00")
-	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	second.Events = c.Events
+	second.ListVersion = c.ListVersion
+	second.Sent = 1000
 	right := two(func(f *admission.Facts) { f.End = wt.Date("2027-01-10") })
 	second.Order("2026-11-27 10:00", procedure.Command{
 		Action:  procedure.ActCorrect,
@@ -135,7 +139,9 @@ func TestRollover_WhatComesAtTheLastMoment(t *testing.T) {
 	require.Equal(t, c.Of(procedure.CaseSuspended)[0].At, *filing.Resume.Suspended)
 
 	second := wt.New(t, "2026-11-27 00:00")
-	second.Events, second.ListVersion, second.Sent = c.Events, c.ListVersion, 1000
+	second.Events = c.Events
+	second.ListVersion = c.ListVersion
+	second.Sent = 1000
 	second.Order("2026-11-27 09:00", wt.Suspending, "case.suspended")
 	second.Say("2026-11-27 10:00", "progress", wt.Director("0101"), procedure.Report, "case.suspended")
 	second.Order("2026-12-17 10:00", wt.Continuing, "")

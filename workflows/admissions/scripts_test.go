@@ -284,6 +284,8 @@ func filing(kind procedure.Kind, by procedure.Actor, facts any) procedure.Filing
 		panic(err)
 	}
 	f := wt.SampleFiling()
-	f.Kind, f.Initiator, f.Facts = kind, by, raw
+	f.Kind = kind
+	f.Initiator = by
+	f.Facts = raw
 	return f
 }

@@ -43,7 +43,9 @@ func TestWhatAnAlarmOfAStageDoes(t *testing.T) {
 	} {
 		b := newBench(t, november(3, 0))
 		b.addTask("answered").state = taskDone
-		b.r.stage.Silence, b.facts.Urgent, b.r.waiting = c.silence, c.isUrgent, make([]assignment, 1)
+		b.r.stage.Silence = c.silence
+		b.facts.Urgent = c.isUrgent
+		b.r.waiting = make([]assignment, 1)
 		b.fireAlarm(b.r, procedure.Alarm{Rung: c.rung})
 		require.Equal(t, c.want, b.recorded(), name)
 		require.Equal(t, c.ends, b.task.state == taskSilent && b.task.answer == procedure.Silent, name)
@@ -140,7 +142,9 @@ func TestAReturnOnAnAdvisersTaskBecomesTheAnswerOfTheRound(t *testing.T) {
 	} {
 		b := newBench(t, november(2, 9))
 		b.setGates(c.isNew)
-		b.task.state, b.task.answer, b.r.answer = c.state, c.answer, c.round
+		b.task.state = c.state
+		b.task.answer = c.answer
+		b.r.answer = c.round
 		b.applyOperatorReturn(b.r)
 		require.Equal(t, c.isApplied, b.r.back == b.task, name)
 		require.Equal(t, c.isApplied, b.r.answer == procedure.Return && b.r.text != "", name)
@@ -150,7 +154,9 @@ func TestAReturnOnAnAdvisersTaskBecomesTheAnswerOfTheRound(t *testing.T) {
 func TestARoundReportsWhoAnsweredAndWhetherAFormCame(t *testing.T) {
 	t.Parallel()
 	b := newBench(t, november(2, 9))
-	b.task.state, b.task.answer, b.task.actor = taskDone, procedure.Agree, procedure.Actor{User: "sun"}
+	b.task.state = taskDone
+	b.task.answer = procedure.Agree
+	b.task.actor = procedure.Actor{User: "sun"}
 	b.r.answer, b.r.facts = procedure.Agree, json.RawMessage(`{}`)
 	asked := askOptions{answerer: new(procedure.Actor), hasForm: new(bool)}
 	b.r.report(asked)

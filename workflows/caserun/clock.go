@@ -270,7 +270,9 @@ func (c Case) resumeClock(ctx workflow.Context, clock *Clock, by procedure.Actor
 	}
 
 	clock.held, clock.ordered = false, false
-	clock.pauses, clock.deadline, clock.alarms = pauses, *p.Deadline, p.Alarms
+	clock.pauses = pauses
+	clock.deadline = *p.Deadline
+	clock.alarms = p.Alarms
 	clock.version++
 
 	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{

@@ -258,7 +258,10 @@ func TestAnswer_OnlyWhatTheStageKnows(t *testing.T) {
 func TestAnswer_ADelegateActsForHisPrincipal(t *testing.T) {
 	c := wt.NewParallel(t)
 	delegate := wt.Office
-	delegate.User, delegate.Name, delegate.For, delegate.ForName = "王六", "示例-王六", wt.Office.User, wt.Office.Name
+	delegate.User = "王六"
+	delegate.Name = "示例-王六"
+	delegate.For = wt.Office.User
+	delegate.ForName = wt.Office.Name
 	c.Say("2026-09-07 10:00", "decide", delegate, procedure.Agree, "")
 
 	c.Trial(wt.Deciding(wt.TrialStage("decide", wt.OfficeSeat, procedure.Single)))

@@ -106,7 +106,9 @@ func (c Control) AskAgain(r *Round) {
 // Renew gives an open round the texts and answers of stage, and returns its tasks as they are then. back and led
 // are as in RunRound.
 func (r *Round) Renew(stage procedure.Stage, back []string, led *Round) (tasks []procedure.RenewedTask) {
-	stage.Seat, stage.Silence, stage.Within = r.stage.Seat, r.stage.Silence, r.stage.Within
+	stage.Seat = r.stage.Seat
+	stage.Silence = r.stage.Silence
+	stage.Within = r.stage.Within
 	r.stage = stage
 	r.lane.previous, r.lane.chain = led, append(slices.Clone(back), stage.Name)
 	for _, t := range r.tasks {

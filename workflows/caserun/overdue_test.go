@@ -248,7 +248,9 @@ func TestAnOwnAlarmFiresOnce(t *testing.T) {
 
 func TestWhichAlarmsOfAStageConcernATask(t *testing.T) {
 	t.Parallel()
-	yellow, red, escalate := procedure.RungYellow, procedure.RungRed, procedure.RungEscalate
+	yellow := procedure.RungYellow
+	red := procedure.RungRed
+	escalate := procedure.RungEscalate
 	all := []procedure.Rung{yellow, red, escalate}
 
 	arrivedLate := func(b *bench) { b.task.own, b.k.missedBy = ownUntil(3), new(postOf("former")) }

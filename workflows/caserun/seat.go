@@ -90,7 +90,9 @@ func (c Case) openTasks(r *Round, p activities.Plan, a askOptions) {
 func (c Case) openSeatTask(r *Round, s assignment, command string) {
 	t := &task{round: r, seat: s.Holder, post: s.Holder, holder: s.Holder}
 	if s.Recused != nil && s.Recused.To != nil {
-		t.post, t.holder, t.recused = *s.Recused.To, *s.Recused.To, s.Recused
+		t.post = *s.Recused.To
+		t.holder = *s.Recused.To
+		t.recused = s.Recused
 	}
 	c.openTask(c.ctx, t, procedure.SystemEngine, command)
 	if s.Vacant || (s.Recused != nil && s.Recused.To == nil) {

@@ -58,7 +58,9 @@ func (c Case) Repeatable(part func()) {
 		c.lane.past = began
 	}
 
-	c.section, c.lane.section, c.lane.past = nil, nil, time.Time{}
+	c.section = nil
+	c.lane.section = nil
+	c.lane.past = time.Time{}
 }
 
 // IsGoingBack reports whether the lane's section is being left.

@@ -55,7 +55,9 @@ func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
 // resultScripts have a correction that changes a result while the path stands, the reopened ballot of a recall, and
 // answers after the result that are typed late.
 func resultScripts(set wt.ScriptSet) []wt.Script {
-	chairman, office, witness := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
+	chairman := wt.Director("0201")
+	office := wt.Street("XW-02")
+	witness := wt.Person("骆监", "0201", procedure.Witness)
 	elected, recalled := set.Get("election-v2-plain"), set.Get("recall-chair")
 	barred := wt.Slip{By: office, Before: listedFacts(elected), Right: map[string]any{"barred": nil}}
 

@@ -104,9 +104,13 @@ func withIncidents(script wt.Script) wt.Script {
 func withDroppedBox(s wt.Script) wt.Script {
 	const day = "2026-11-22"
 	judged := countOf(s).judged[0]
-	judged.Voided, judged.DroppedMayDecide, judged.Doubtful = electing.VoidChanges, true, 1
+	judged.Voided = electing.VoidChanges
+	judged.DroppedMayDecide = true
+	judged.Doubtful = 1
 	opened := slices.IndexFunc(s.Scenes, func(c wt.Scene) bool { return c.At == day+" 01:00" })
-	s.Name, s.State, s.Fake = "election-dropped-box", procedure.Terminated, &fakeCount{judged: []count.Judged{judged}}
+	s.Name = "election-dropped-box"
+	s.State = procedure.Terminated
+	s.Fake = &fakeCount{judged: []count.Judged{judged}}
 	s.Scenes = slices.Concat(s.Scenes[:opened+1], []wt.Scene{
 		wt.Says(day+" 19:00", "count", procedure.Submit, organiser),
 		wt.Says(day+" 20:00", "witness", procedure.Agree, wt.Street("XW-02")),

@@ -54,7 +54,9 @@ func candidatesLeave(s wt.Script, name, day string, facts json.RawMessage) wt.Sc
 // peopleAreRemoved continues a script from the eve of its poll: the roll is corrected, the election committee changes
 // (not in a by-election), and the street disqualifies a candidate.
 func peopleAreRemoved(s wt.Script, name, eve string, facts json.RawMessage, stages ...procedure.Stage) wt.Script {
-	s.Name, s.State, s.Scenes = name, procedure.Terminated, slices.Clone(s.Scenes)
+	s.Name = name
+	s.State = procedure.Terminated
+	s.Scenes = slices.Clone(s.Scenes)
 	for i, stage := range stages {
 		by, hour := organiser, fmt.Sprintf("%s %d:", eve, 15+i)
 		if stage.Name == election.Disqualify.Name {

@@ -44,7 +44,9 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	}
 
 	c.roll.unheard = true
-	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.facts.Day, false
+	c.roll.published = c.Now()
+	c.roll.madeFor = c.facts.Day
+	c.roll.outdated = false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
 	if c.facts.Timed && c.Today().After(c.facts.Due(election.Roll.Name)) &&
 		c.UsesNewPath(gate.ObjectionsFromPublication) {

@@ -52,7 +52,10 @@ func rulingScripts() []wt.Script {
 	}
 
 	fills := func(moment, stage string, by procedure.Actor, f ruling.Facts, scope electing.Scope) wt.Scene {
-		f.Scope, f.Ground, f.Partial, f.Day = scope, "count", scope != electing.Whole, wt.Date("2026-12-13")
+		f.Scope = scope
+		f.Ground = "count"
+		f.Partial = scope != electing.Whole
+		f.Day = wt.Date("2026-12-13")
 		if scope == electing.Offices {
 			f.Offices = []rules.Office{rules.Chair}
 		}
@@ -64,7 +67,9 @@ func rulingScripts() []wt.Script {
 		})
 	}
 
-	low, high, own := facts(false, "2026-11-23"), facts(true, "2026-11-23"), facts(false, "")
+	low := facts(false, "2026-11-23")
+	high := facts(true, "2026-11-23")
+	own := facts(false, "")
 	refusedOnce := play(
 		"",
 		electing.Annulment,
@@ -85,7 +90,9 @@ func rulingScripts() []wt.Script {
 	}
 
 	moved := partyScripts()[0]
-	moved.Name, moved.State, moved.Scenes = "party-moved", procedure.Rejected, []wt.Scene{
+	moved.Name = "party-moved"
+	moved.State = procedure.Rejected
+	moved.Scenes = []wt.Scene{
 		wt.Does("2026-09-07 10:00", "", procedure.Command{
 			Action: procedure.ActAmend,
 			Stage:  party.MoveDay.Name,

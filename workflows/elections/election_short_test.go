@@ -16,7 +16,9 @@ func shortElectionScript(start string, method, listed func(*election.Form), resu
 			fill(f)
 		}
 	}
-	filed, chairman, office := short(func(*election.Form) {}), wt.Director("0201"), wt.Street("XW-02")
+	filed := short(func(*election.Form) {})
+	chairman := wt.Director("0201")
+	office := wt.Street("XW-02")
 	return wt.Script{
 		Name:   "election-short",
 		Start:  start,

@@ -132,8 +132,15 @@ func partyFirst(order int64) procedure.Filing {
 
 func electionScripts() []wt.Script {
 	const start = "2026-09-23 09:00"
-	chairman, office, watch := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
-	method := func(f *election.Form) { f.Mode, f.Chairs, f.Vices, f.Members = rules.AllVoters, 1, 1, 3 }
+	chairman := wt.Director("0201")
+	office := wt.Street("XW-02")
+	watch := wt.Person("骆监", "0201", procedure.Witness)
+	method := func(f *election.Form) {
+		f.Mode = rules.AllVoters
+		f.Chairs = 1
+		f.Vices = 1
+		f.Members = 3
+	}
 	listed := func(f *election.Form) { method(f); f.Voters = 2400 }
 
 	many := func(f *election.Form) { // one more than may stand

@@ -27,7 +27,9 @@ func goneScripts() (all []wt.Script) {
 	const merged = "社区已经合并"
 	plain := wt.Script{Start: "2026-09-23 09:00", Filing: electionFiling(func(*election.Form) {}), Street: "XW-02"}
 	for _, s := range []wt.Script{plain, byElectionScripts()[0], recallScripts()[0], partyScripts()[0]} {
-		s.Name, s.State, s.Until = string(s.Filing.Kind)+"-merged", procedure.Terminated, ""
+		s.Name = string(s.Filing.Kind) + "-merged"
+		s.State = procedure.Terminated
+		s.Until = ""
 		s.Scenes = []wt.Scene{
 			learns(s.Start, election.Merged.Name, merged),
 			wt.Refused("seat.stale", learns(s.Start, election.Merged.Name, merged)),
@@ -38,10 +40,14 @@ func goneScripts() (all []wt.Script) {
 
 	left, office := recallScripts()[0], wt.Street("XW-02")
 	moved := recallFacts(func(f *recall.Form) {
-		f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date("2027-04-18")
+		f.Mode = rules.AllVoters
+		f.Voters = 2400
+		f.Day = wt.Date("2027-04-18")
 	})
 
-	left.Name, left.State, left.Scenes = "recall-left", procedure.Terminated, append(
+	left.Name = "recall-left"
+	left.State = procedure.Terminated
+	left.Scenes = append(
 		left.Scenes[:3:3],
 		wt.Does("2027-03-22 09:00", "", procedure.Command{
 			Action: procedure.ActAmend,
@@ -84,7 +90,9 @@ func mergedDuringAmendment() wt.Script {
 		wt.Says("2026-11-11 10:00", election.Merged.Name, procedure.Object, wt.Street(s.Street)),
 	)
 
-	s.Name, s.State, s.Until = "election-merged-during-amendment", procedure.Terminated, ""
+	s.Name = "election-merged-during-amendment"
+	s.State = procedure.Terminated
+	s.Until = ""
 	return s
 }
 

@@ -20,8 +20,12 @@ func shortMidtermScripts(set wt.ScriptSet) (all []wt.Script) {
 	}
 
 	scheme := byElectionFacts(func(f *byelection.Form) {
-		f.Version, f.Enrolled, f.Mode, f.Members, f.Voters, f.Day =
-			2, false, rules.ResidentReps, 1, 60, wt.Date("2027-05-16")
+		f.Version = 2
+		f.Enrolled = false
+		f.Mode = rules.ResidentReps
+		f.Members = 1
+		f.Voters = 60
+		f.Day = wt.Date("2027-05-16")
 	})
 	takes := func(moment, stage string) wt.Scene {
 		return wt.Does(moment, stage, procedure.Command{
@@ -42,7 +46,9 @@ func shortMidtermScripts(set wt.ScriptSet) (all []wt.Script) {
 		Sitting:  5,
 	}
 	s, office := set.Get("by-election"), wt.Street("XW-02")
-	s.Name, s.Filing.Facts, s.Fake = "by-election-v2", withVersion(s.Filing.Facts), &fakeCount{
+	s.Name = "by-election-v2"
+	s.Filing.Facts = withVersion(s.Filing.Facts)
+	s.Fake = &fakeCount{
 		judged: []count.Judged{{Counted: result}},
 	}
 	head := wt.Person("街道负责人", "XW-02", procedure.StreetHead)

@@ -46,7 +46,9 @@ func departureScripts() []wt.Script {
 		name string, state procedure.CaseState, cause departure.Cause, serving int64, scenes ...wt.Scene,
 	) wt.Script {
 		f := electionFiling(func(*election.Form) {})
-		f.Kind, f.Initiator, f.Facts = departure.Kind, chairman, departureFacts(cause, serving, rules.Meeting{})
+		f.Kind = departure.Kind
+		f.Initiator = chairman
+		f.Facts = departureFacts(cause, serving, rules.Meeting{})
 		return wt.Script{
 			Name:   "departure" + name,
 			Start:  "2027-03-03 09:00",
@@ -98,7 +100,9 @@ func departureScripts() []wt.Script {
 
 func byElectionFacts(change func(*byelection.Form)) json.RawMessage {
 	var f byelection.Form
-	f.Community, f.Partial, f.Enrolled = "0201", true, true
+	f.Community = "0201"
+	f.Partial = true
+	f.Enrolled = true
 	change(&f)
 	facts, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道办事处")
 	if err != nil {
@@ -122,7 +126,12 @@ func byElectionScripts() []wt.Script {
 		})
 	}
 	on := func(day string, mode rules.ElectionMode) func(*byelection.Form) {
-		return func(f *byelection.Form) { f.Mode, f.Members, f.Voters, f.Day = mode, 1, 2400, wt.Date(day) }
+		return func(f *byelection.Form) {
+			f.Mode = mode
+			f.Members = 1
+			f.Voters = 2400
+			f.Day = wt.Date(day)
+		}
 	}
 	valid := func(next rules.ElectionNext, filled, sitting int64) count.Judged {
 		return count.Judged{

@@ -121,7 +121,9 @@ func partyScripts() []wt.Script {
 	unseated := func(f *party.Form) { f.Unseated = []string{"甲"} }
 	undecided := voted(35, 34, 33, 30, 20, 10)
 	refilled := func(f *party.Form) {
-		f.RunoffPresent, f.RunoffIssued, f.RunoffReturned = 40, 40, 40
+		f.RunoffPresent = 40
+		f.RunoffIssued = 40
+		f.RunoffReturned = 40
 		f.Refill = []party.Vote{{Name: "己", For: new(int64(30))}}
 	}
 

@@ -51,7 +51,12 @@ func recallScripts() []wt.Script {
 	five := func(f *recall.Form) { f.Serving = 5 }
 	chief := func(f *recall.Form) { f.People[0].Office = rules.Chair }
 	on := func(day string, also func(*recall.Form)) func(*recall.Form) {
-		return func(f *recall.Form) { also(f); f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date(day) }
+		return func(f *recall.Form) {
+			also(f)
+			f.Mode = rules.AllVoters
+			f.Voters = 2400
+			f.Day = wt.Date(day)
+		}
 	}
 
 	takes := func(moment, stage string, by procedure.Actor, change func(*recall.Form)) wt.Scene {

@@ -71,12 +71,18 @@ func electionInVersion2(s wt.Script) wt.Script {
 
 // listedVoters fills in the form of an election whose method and roll are settled.
 func listedVoters(f *election.Form) {
-	f.Mode, f.Chairs, f.Vices, f.Members, f.Voters = rules.AllVoters, 1, 1, 3, 2400
+	f.Mode = rules.AllVoters
+	f.Chairs = 1
+	f.Vices = 1
+	f.Members = 3
+	f.Voters = 2400
 }
 
 // electionBranchesOfVersion2 returns the paths of elections that no script of version 1 leads to.
 func electionBranchesOfVersion2(set wt.ScriptSet) []wt.Script {
-	chairman, office, witness := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
+	chairman := wt.Director("0201")
+	office := wt.Street("XW-02")
+	witness := wt.Person("骆监", "0201", procedure.Witness)
 	plain := set.Get("election-v2-plain")
 	filled := func(day string) func(*election.Form) {
 		return func(f *election.Form) {

@@ -17,7 +17,9 @@ func version3Scripts(set wt.ScriptSet) []wt.Script {
 		s.Name = name
 		return s.WithFacts("", map[string]any{procedure.VersionField: 3})
 	}
-	chairman, office, witness := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
+	chairman := wt.Director("0201")
+	office := wt.Street("XW-02")
+	witness := wt.Person("骆监", "0201", procedure.Witness)
 	filled := func(f *election.Form) {
 		listedVoters(f)
 		f.Day = wt.Date("2026-11-22")

@@ -94,8 +94,9 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 			form[i].Is, form[i].Text = day.String(), day.Long()
 		case f.Level != "":
 			h := r.findHolder(r.def.RequiredPost(*f))
-			form[i].Is, form[i].Text, form[i].Holders =
-				h.Unit, h.UnitName, []procedure.Holder{{Unit: h.Unit, UnitName: h.UnitName}}
+			form[i].Is = h.Unit
+			form[i].Text = h.UnitName
+			form[i].Holders = []procedure.Holder{{Unit: h.Unit, UnitName: h.UnitName}}
 		}
 		if form[i].Name == "" { // a correction has brought it
 			form[i] = flow.Value{Name: v.Name, Is: calendar.DateOf(now).AddDays(30).String()}

@@ -45,7 +45,9 @@ func playFlow(
 					Actor:  wt.Person(m.stage, task.Holder.Unit, task.Holder.Role),
 				}
 				if m.back != "" {
-					cmd.Answer, cmd.ReturnTo, cmd.Mode = procedure.Return, m.back, procedure.Straight
+					cmd.Answer = procedure.Return
+					cmd.ReturnTo = m.back
+					cmd.Mode = procedure.Straight
 				}
 				if m.form != nil {
 					cmd.Amended = &procedure.Amended{Title: "报销", Facts: flowFacts(d, "0101", m.form)}

@@ -196,9 +196,11 @@ func (c flowCase) walkLines(frame *frame) flow.Walk {
 		case r == nil:
 		case r.IsTakenBack():
 			c.stopLineClock(line)
-			frame.Walk, again, frame.last = frame.last.from, []caserun.Option{
+			frame.Walk = frame.last.from
+			again = []caserun.Option{
 				caserun.AfterTakeBack(frame.last.round, r),
-			}, answeredStep{}
+			}
+			frame.last = answeredStep{}
 			continue
 		case r.IsReplaced():
 			c.stopLineClock(line)

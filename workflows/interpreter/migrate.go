@@ -68,7 +68,9 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	for _, f := range c.frames.active {
 		f.Standing = c.flow.KeepStanding(f.Standing, &next)
 	}
-	*c.flow, *c.facts, *c.text = next, form.Facts, to.Text
+	*c.flow = next
+	*c.facts = form.Facts
+	*c.text = to.Text
 	c.Migrate(cmd, next.Procedure(), form.Facts.Urgent, func(event *procedure.Migrated) {
 		event.Notes = m.Notes
 		c.adoptTrack(m.Track, next.Order, event)
@@ -90,7 +92,9 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 	}
 
 	t.Standing, t.Stopped = f.Standing, f.Stopped
-	f.Track, f.list, f.form = t, list, c.formValues()
+	f.Track = t
+	f.list = list
+	f.form = c.formValues()
 	f.last = f.last.migrate(t.Walk, list)
 	switch r := f.round; {
 	case r == nil:

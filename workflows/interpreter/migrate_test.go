@@ -85,10 +85,12 @@ func (a *author) mutate(d *flow.Definition) {
 	case change == 5 && i > 0:
 		(*list)[i-1], (*list)[i] = (*list)[i], (*list)[i-1]
 	case change == 6:
-		s.Who, s.Sign, s.Quorum = flow.Who{
+		s.Who = flow.Who{
 			Role: procedure.StreetOffice,
 			At:   "district",
-		}, oneOf(a, procedure.InTurn, procedure.All, procedure.Any), nil
+		}
+		s.Sign = oneOf(a, procedure.InTurn, procedure.All, procedure.Any)
+		s.Quorum = nil
 	case change == 7:
 		d.Clocks[0].Within[0].N += 1 + a.upTo(3)
 	default:
@@ -200,7 +202,9 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 	fit := flow.Refit{Facts: next.Facts(form, procedure.Holder{Unit: "XW-01", UnitName: wt.UnitNames["XW-01"]})}
 	raw, err := json.Marshal(fit)
 	harness.Must(err)
-	m, head, before := flow.Migrate(old, next, at, fit), harness.Head(), dueDays(harness)
+	m := flow.Migrate(old, next, at, fit)
+	head := harness.Head()
+	before := dueDays(harness)
 
 	harness.Send(procedure.Command{
 		Action: procedure.ActMigrate,

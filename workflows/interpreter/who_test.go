@@ -19,7 +19,9 @@ var bureaus = []string{"XW-MZJ", "XW-CZJ", "XW-SFJ", "XW-JW"}
 func voted(q procedure.Quorum) *flow.Definition {
 	d := flow.Template("simple")
 	s := d.Stage("review")
-	s.Who, s.Sign, s.Quorum = flow.Who{Role: procedure.AdmissionMember, At: "district"}, procedure.ByQuorum, &q
+	s.Who = flow.Who{Role: procedure.AdmissionMember, At: "district"}
+	s.Sign = procedure.ByQuorum
+	s.Quorum = &q
 	for _, code := range bureaus {
 		s.Who.Units = append(s.Who.Units, flow.NamedUnit{Code: code, Name: wt.UnitNames[code]})
 	}
@@ -218,7 +220,9 @@ func TestFlow_ChosenPeopleAct(t *testing.T) {
 	t.Parallel()
 	d := flow.Template("simple")
 	mentors := *d.Stage("review")
-	mentors.Title, mentors.Who, mentors.Sign = "联系人意见", flow.Who{At: "mentors"}, procedure.All
+	mentors.Title = "联系人意见"
+	mentors.Who = flow.Who{At: "mentors"}
+	mentors.Sign = procedure.All
 	mentors.Answers = slices.Clone(mentors.Answers)
 	d.Stage("review").Answers[0].Names = &flow.Naming{
 		As:     "mentors",

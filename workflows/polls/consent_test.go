@@ -205,7 +205,9 @@ func consentScripts() []wt.Script {
 			Start: start,
 			State: procedure.Withdrawn,
 			Filing: consentFiling(func(f *consent.Form) {
-				f.LegalKind, f.Rule, f.Platform = consent.UnitLift, "lift.jinan2019", "省级业主电子表决系统"
+				f.LegalKind = consent.UnitLift
+				f.Rule = "lift.jinan2019"
+				f.Platform = "省级业主电子表决系统"
 			}),
 			Fake: &fakePoll{
 				tallies: []ballot.Tally{passed},
@@ -282,7 +284,9 @@ func ofResidents(f *consent.Form) {
 	f.Counting = rules.ByHousehold
 	f.Proposer = consent.ByResidents
 	f.AffectsAll = true
-	f.Estate, f.Title, f.Question = "听雨社区", "楼道照明更新", "是否同意更新楼道照明？"
+	f.Estate = "听雨社区"
+	f.Title = "楼道照明更新"
+	f.Question = "是否同意更新楼道照明？"
 }
 
 // residentsVote are the scenes of a vote of residents up to its final result.

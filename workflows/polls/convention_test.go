@@ -49,7 +49,9 @@ func fills(moment, stage string, m convention.Meeting) wt.Scene {
 
 func conventionScripts() []wt.Script {
 	const start = wt.Monday
-	chair, party, office := wt.Director("0101"), wt.Person("景书", "0101", procedure.PartySecretary), wt.Street("XW-01")
+	chair := wt.Director("0101")
+	party := wt.Person("景书", "0101", procedure.PartySecretary)
+	office := wt.Street("XW-01")
 	drafted := func(who convention.Body) []wt.Scene {
 		return []wt.Scene{
 			wt.Says("2026-09-08 10:00", "study", procedure.Agree, party), // on display until 09-15

@@ -264,8 +264,12 @@ func (b *helping) fills(moment, stage string, a procedure.Answer, change func(*p
 func (b *helping) agreed() []wt.Scene {
 	return []wt.Scene{
 		b.fills("2026-09-25 10:00", "agreement", procedure.Submit, func(f *project.Form) {
-			f.From, f.Mid, f.Until, f.First, f.Second, f.Rest =
-				wt.Date("2026-10-12"), wt.Date("2027-04-12"), wt.Date("2027-09-30"), 25_000_00, 15_000_00, 10_000_00
+			f.From = wt.Date("2026-10-12")
+			f.Mid = wt.Date("2027-04-12")
+			f.Until = wt.Date("2027-09-30")
+			f.First = 25_000_00
+			f.Second = 15_000_00
+			f.Rest = 10_000_00
 		}),
 		wt.Says("2026-09-28 10:00", "first", procedure.Paid, wt.Street("XW-01")),
 		wt.Passes("2027-04-12 01:00"),

@@ -56,7 +56,9 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 // resumeTender restores the progress of a tender whose offers have been opened, when a correction has
 // sent the case back.
 func (c purchaseCase) resumeTender() {
-	c.signing, c.depositHeld, c.depositsDue = false, false, c.takesDeposits()
+	c.signing = false
+	c.depositHeld = false
+	c.depositsDue = c.takesDeposits()
 	c.isReturningDeposits = false
 	c.EarlyEnd().SetNotice(new(c.facts.Notice(purchase.NoticeVoid)))
 }

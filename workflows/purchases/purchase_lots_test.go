@@ -90,7 +90,9 @@ func lotScripts() []wt.Script {
 				}
 			}),
 		story("purchase-renewal", "2026-10-12 09:00", procedure.Completed, func(f *purchase.Form) {
-			f.Renewals, f.Deposit, f.Origin = 1, 0, &purchase.Origin{Year: 2, Since: wt.Date("2025-12-01")}
+			f.Renewals = 1
+			f.Deposit = 0
+			f.Origin = &purchase.Origin{Year: 2, Since: wt.Date("2025-12-01")}
 		}, func(b *buying) [][]wt.Scene {
 			return [][]wt.Scene{
 				{

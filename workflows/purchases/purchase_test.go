@@ -479,7 +479,10 @@ func purchaseScripts() []wt.Script {
 		// and a 投诉 cancels it.
 		story("purchase-changed", procedure.Rejected, func() purchase.Form {
 			f := homeCare()
-			f.Channel, f.Budget, f.Deposit, f.Start = rules.BelowLimit, 200_000_00, 0, wt.Date("2026-08-17")
+			f.Channel = rules.BelowLimit
+			f.Budget = 200_000_00
+			f.Deposit = 0
+			f.Start = wt.Date("2026-08-17")
 			return f
 		}(), func(b *buying) [][]wt.Scene {
 			return [][]wt.Scene{

@@ -119,7 +119,9 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	}
 
 	if refusal := procedure.AsError(err); refusal != nil {
-		out.why, out.sent, err = errUnrecoverable("%s", refusal.Message), impliedSignals(s.filing, s.events), nil
+		out.why = errUnrecoverable("%s", refusal.Message)
+		out.sent = impliedSignals(s.filing, s.events)
+		err = nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("replay %s: %w", number, err)

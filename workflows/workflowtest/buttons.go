@@ -230,7 +230,9 @@ func (f *Family) CheckButtons(t *testing.T, s Script) {
 	c, said := f.questioned(t, s)
 	require.NotEmpty(t, said)
 
-	done, asked, admitted := 0, 0, 0
+	done := 0
+	asked := 0
+	admitted := 0
 	for _, then := range said {
 		_, err := db.Append(t.Context(), s.Filing.Case, c.Events[done:then.events])
 		require.NoError(t, err)

@@ -162,7 +162,9 @@ func (c *Harness) Command(m Move) procedure.Command {
 	case procedure.ActPause, procedure.ActResume:
 		cmd.Actor = Office
 	case procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish:
-		cmd.Actor, cmd.Notice, cmd.Days = Ops, &procedure.Posted{Title: "公告", Text: "公告"}, 1+m.option
+		cmd.Actor = Ops
+		cmd.Notice = &procedure.Posted{Title: "公告", Text: "公告"}
+		cmd.Days = 1 + m.option
 	case procedure.ActCopy:
 		cmd.Actor = Clerk
 	case procedure.ActComplain:

@@ -240,7 +240,9 @@ func (r *recording) playScene(number string, s Scene) {
 
 	for _, cmd := range s.Acts(r.Harness) {
 		r.Sent++
-		cmd.ID, cmd.Case, cmd.Head = fmt.Sprint("command-", r.Sent), number, r.Head()
+		cmd.ID = fmt.Sprint("command-", r.Sent)
+		cmd.Case = number
+		cmd.Head = r.Head()
 		update, err := r.engine.UpdateWorkflow(r.ctx, client.UpdateWorkflowOptions{
 			WorkflowID:   r.id,
 			UpdateID:     cmd.ID,

@@ -38,7 +38,9 @@ func (set ScriptSet) Get(name string) Script {
 // Branch returns a script with another name that follows s until a moment, and then has other scenes and ends in
 // another state.
 func (s Script) Branch(name, moment string, state procedure.CaseState, scenes ...Scene) Script {
-	s.Name, s.State, s.Until = name, state, ""
+	s.Name = name
+	s.State = state
+	s.Until = ""
 	s.Scenes = append(slices.DeleteFunc(slices.Clone(s.Scenes), func(c Scene) bool { return c.At >= moment }),
 		scenes...)
 	return s

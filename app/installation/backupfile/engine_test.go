@@ -15,7 +15,9 @@ import (
 // The workflow was reset after event 4, and a failed transaction has left a node in its own branch.
 func TestFindReadsTheWholeHistory(t *testing.T) {
 	t.Parallel()
-	tree, former, current := uuid.UUID{1}, uuid.UUID{2}, uuid.UUID{3}
+	tree := uuid.UUID{1}
+	former := uuid.UUID{2}
+	current := uuid.UUID{3}
 	in := func(number protowire.Number, value []byte) []byte {
 		return protowire.AppendBytes(protowire.AppendTag(nil, number, protowire.BytesType), value)
 	}

@@ -73,7 +73,10 @@ func TestCheck(t *testing.T) {
 	}
 
 	worker := good
-	worker.BlobURL, worker.Listen, worker.TrustedProxies, worker.Witnesses = "", "", "nginx", "checkpoints"
+	worker.BlobURL = ""
+	worker.Listen = ""
+	worker.TrustedProxies = "nginx"
+	worker.Witnesses = "checkpoints"
 	require.NoError(t, worker.Check(false, true), "a worker does not read the settings of a server")
 }
 

@@ -122,7 +122,11 @@ func TestDoctor_Causes(t *testing.T) {
 	defer outside.Close()
 
 	provider := func(issuer, secret string) func(*config.Config) {
-		return func(c *config.Config) { c.OIDC.Issuer, c.OIDC.ClientID, c.OIDC.Secret = issuer, "gongzhi", secret }
+		return func(c *config.Config) {
+			c.OIDC.Issuer = issuer
+			c.OIDC.ClientID = "gongzhi"
+			c.OIDC.Secret = secret
+		}
 	}
 	empty, err := url.Parse(pgtest.Schema(t))
 	require.NoError(t, err)

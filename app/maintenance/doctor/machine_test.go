@@ -33,7 +33,9 @@ func TestDoctorNamesWhatAStartRefuses(t *testing.T) {
 		"INSERT INTO settings (id, value) VALUES ('"+config.DemoClockSetting+"', '{}')")
 
 	out, err := diagnosed(t, dir, func(d *Diagnosis) {
-		d.Config.Listen, d.Config.TrustedProxies, d.Config.Witnesses = taken.Addr().String(), "nginx", "checkpoints"
+		d.Config.Listen = taken.Addr().String()
+		d.Config.TrustedProxies = "nginx"
+		d.Config.Witnesses = "checkpoints"
 	})
 
 	require.EqualError(t, err, "2 项没有通过：设置、追踪", out)

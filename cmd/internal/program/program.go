@@ -19,7 +19,9 @@ import (
 // Main adds the command version and the help to root, runs it with a context that SIGINT and SIGTERM cancel, and
 // exits on an error.
 func Main(root *cobra.Command, help Help) {
-	root.SilenceUsage, root.SilenceErrors, root.Version = true, true, config.Version()
+	root.SilenceUsage = true
+	root.SilenceErrors = true
+	root.Version = config.Version()
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.AddCommand(&cobra.Command{
 		Use:   "version",

@@ -72,7 +72,10 @@ func TestANamedSettingsFileReplacesTheOthers(t *testing.T) {
 
 func TestCommandsWithoutSettings(t *testing.T) {
 	named := func(use string) *cobra.Command { return &cobra.Command{Use: use} }
-	root, verify, archive, all := named("gongzhi"), named("verify"), named("archive FILE"), named("all")
+	root := named("gongzhi")
+	verify := named("verify")
+	archive := named("archive FILE")
+	all := named("all")
 	root.AddCommand(verify)
 	verify.AddCommand(archive, all)
 	require.True(t, usesSettings(root))

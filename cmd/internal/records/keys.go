@@ -71,8 +71,9 @@ func retireOldKeysCommand(url string) *cobra.Command {
 			if d.url+d.known == "" { // a running embedded engine has written its address and credential to this file
 				text, _ := os.ReadFile(filepath.Join(d.data, "engine.pem"))
 				address, credential, _ := strings.Cut(string(text), "\n")
-				cfg.TemporalAddress, cfg.TemporalNamespace, cfg.TemporalAccess =
-					address, "gongzhi", config.SharedCredential(credential)
+				cfg.TemporalAddress = address
+				cfg.TemporalNamespace = "gongzhi"
+				cfg.TemporalAccess = config.SharedCredential(credential)
 			}
 			if cfg.DatabaseURL, err = d.address(); err != nil {
 				return err

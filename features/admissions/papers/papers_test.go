@@ -97,7 +97,11 @@ func TestAdmittedWorkIsWordedAsItIs(t *testing.T) {
 			none:       []string{"工作开始前", "无须开展"},
 		},
 		"finished emergency": {
-			change:     func(f *caseFile) { f.Work.IsEmergency, f.Work.Start, f.Work.End = true, past, past },
+			change: func(f *caseFile) {
+				f.Work.IsEmergency = true
+				f.Work.Start = past
+				f.Work.End = past
+			},
 			assignment: []string{"无须再次开展"},
 			none:       []string{"请按紧急通知"},
 		},

@@ -79,7 +79,10 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 		}
 		for _, posted := range notices {
 			if posted.What == issue.What {
-				n.Notice, n.No, n.By, n.Over = posted.ID, posted.No, cmp.Or(posted.Signed, n.By), false
+				n.Notice = posted.ID
+				n.No = posted.No
+				n.By = cmp.Or(posted.Signed, n.By)
+				n.Over = false
 			}
 		}
 		set = append(set, n)

@@ -225,7 +225,9 @@ func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	row.Turnout.Stations -= len(b.VoidStations()) // nobody checks their sheets
 
 	row.Turnout.Counted -= len(b.VoidStations())
-	row.Ballot, row.Quorum, row.Outcome = b.Kind.Title(), new(quorumView(b, h.Sheets)), new(p.announced.outcome(b))
+	row.Ballot = b.Kind.Title()
+	row.Quorum = new(quorumView(b, h.Sheets))
+	row.Outcome = new(p.announced.outcome(b))
 	row.Boxes = nil
 	for _, s := range b.Stations {
 		note := b.BoxNote(s.Name)

@@ -61,7 +61,9 @@ func TestExactlyTheOptionalCellsMayBeLeftBlank(t *testing.T) {
 	against := SheetCell{AgainstCell, rules.Member, "甲"}
 	againstRecall := SheetCell{AgainstCell, rules.Recalled, "甲"}
 
-	usual, bySignatures, recall := ballotOfOneSeat(t), ballotOfOneSeat(t), ballotOfOneSeat(t)
+	usual := ballotOfOneSeat(t)
+	bySignatures := ballotOfOneSeat(t)
+	recall := ballotOfOneSeat(t)
 	bySignatures.Election.Rule.Basis = rules.BySignedIn
 	recall.Election.Contests[0].Office = rules.Recalled
 

@@ -57,7 +57,9 @@ func (a *Activities) ReopenBallot(ctx context.Context, number string, n int) err
 	return a.Store.ChangeBallot(ctx, number, n, func(b *Ballot) error {
 		if b.Result != nil { // otherwise this is a repeated call
 			b.Reopened = &Reopening{Outcome: b.Result.outcome(), Skips: b.Skips, Announced: b.Result.announcement()}
-			b.Result, b.Round, b.Skips = nil, b.Round+1, all[len(all)-1].N-n
+			b.Result = nil
+			b.Round = b.Round + 1
+			b.Skips = all[len(all)-1].N - n
 		}
 		return nil
 	})

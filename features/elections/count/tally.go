@@ -39,7 +39,9 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 
 	e := b.Election
 	r.Barred = known.respellAll(barred)
-	e.Women, e.Barred, e.BarredBefore = r.Women, r.Barred, known.respellAll(b.Election.Barred)
+	e.Women = r.Women
+	e.Barred = r.Barred
+	e.BarredBefore = known.respellAll(b.Election.Barred)
 	var err error
 	switch {
 	case b.Tie == nil:

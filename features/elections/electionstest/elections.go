@@ -211,7 +211,9 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 	servertest.WithProcedure(recall.Procedure(), withoutReads(recall.Intake(nil)))(c)
 
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
-		a, s, hooks := w.App, Store(w), hooksOf(w)
+		a := w.App
+		s := Store(w)
+		hooks := hooksOf(w)
 		maps.Copy(hooks, replaced)
 		return electionapi.New(electionapi.Deps{
 			QueueMessages: func(context.Context, []notify.Message) error { return nil },

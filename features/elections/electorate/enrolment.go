@@ -23,7 +23,10 @@ type Enrolment struct {
 // whose age is unknown.
 func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	texts := make([]string, len(spec.Columns))
-	texts[colName], texts[colID], texts[colGroup], texts[colAddress] = e.Name, e.ID, e.Group, e.Home
+	texts[colName] = e.Name
+	texts[colID] = e.ID
+	texts[colGroup] = e.Group
+	texts[colAddress] = e.Home
 	texts[colKind], texts[colSince] = e.Kind.Label(), e.Since
 	o.typed = true
 

@@ -84,7 +84,9 @@ func TestCardNamesTheStationsAsFarAsTheyFit(t *testing.T) {
 
 func TestVotersWhoWereAddedLaterStayWithTheirGroup(t *testing.T) {
 	t.Parallel()
-	one, two, late := Voter{No: "1", Group: "1组"}, Voter{No: "2", Group: "2组"}, Voter{No: "3", Group: "1组"}
+	one := Voter{No: "1", Group: "1组"}
+	two := Voter{No: "2", Group: "2组"}
+	late := Voter{No: "3", Group: "1组"}
 	const place = "第一投票站（党群服务中心）"
 	want := []VoterGroup{{"1组", []Voter{one, late}, place}, {"2组", []Voter{two}, place}}
 	require.Equal(t, want, groupVoters([]Voter{one, two, late}, samplePlaces()))

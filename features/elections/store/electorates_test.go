@@ -113,7 +113,10 @@ func testElectorate(t *testing.T, bundle bundle) {
 	}
 	storetest.Refused(t, electorate.Ready(ctx, bundle, number, at), electorate.CodeObjection)
 	answered := storetest.Now.UTC().Add(time.Hour)
-	o.Answer, o.Upheld, o.By, o.Answered = "已补登", true, "示例-池选", &answered
+	o.Answer = "已补登"
+	o.Upheld = true
+	o.By = "示例-池选"
+	o.Answered = &answered
 	for range 2 {
 		require.NoError(t, bundle.AnswerRollObjection(ctx, number, o))
 	}

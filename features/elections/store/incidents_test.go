@@ -15,7 +15,9 @@ import (
 
 // testIncidents: a repeated poll cancels the handouts of its station once, and admits whom its ruling says.
 func testIncidents(t *testing.T, bundle bundle) {
-	ctx, number, now := t.Context(), "XW-XJ-2026-001", storetest.Now.UTC()
+	ctx := t.Context()
+	number := "XW-XJ-2026-001"
+	now := storetest.Now.UTC()
 	today := calendar.DateOf(now)
 	_, err := bundle.BringElectorate(ctx,
 		number,

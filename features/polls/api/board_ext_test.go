@@ -44,7 +44,9 @@ func TestBoard(t *testing.T) {
 func TestCertaintyOnlyOfFinalBallots(t *testing.T) {
 	t.Parallel()
 	final := func(terms *ballot.Terms) { terms.Revisable = false }
-	revisable, web, paper := pollstest.Opened(t), pollstest.Opened(t, final), pollstest.Opened(t, final)
+	revisable := pollstest.Opened(t)
+	web := pollstest.Opened(t, final)
+	paper := pollstest.Opened(t, final)
 	for _, no := range []string{"0001", "0002", "0003", "0004"} {
 		revisable.Votes(no, ballot.No)
 		web.Votes(no, ballot.No)

@@ -123,8 +123,9 @@ func TestMergedCellsProperties(t *testing.T) {
 			if c.Voters < ballot.SmallCell && voters >= ballot.SmallCell {
 				r.Fatalf("cell %s has %d voters", c.Building, c.Voters)
 			}
-			sum.Voters, sum.All.Area, sum.Yes.Heads =
-				sum.Voters+c.Voters, sum.All.Area+c.All.Area, sum.Yes.Heads+c.Yes.Heads
+			sum.Voters = sum.Voters + c.Voters
+			sum.All.Area = sum.All.Area + c.All.Area
+			sum.Yes.Heads = sum.Yes.Heads + c.Yes.Heads
 		}
 
 		if sum.Voters != voters || sum.All.Area != voters*100 || sum.Yes.Heads != int64(len(sizes)) {

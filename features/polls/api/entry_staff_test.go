@@ -26,7 +26,9 @@ func TestSecondEntryNeverGoesToWhoMadeTheFirst(t *testing.T) {
 	canvasser.door, typist.paper = true, true
 	paper := ballot.Sheet{State: ballot.SheetOnce, First: &ballot.Entry{By: "first"}}
 	door := paper
-	door.Channel, door.Witness, door.WitnessUser = ballot.Door, "见证人", "canvasser"
+	door.Channel = ballot.Door
+	door.Witness = "见证人"
+	door.WitnessUser = "canvasser"
 	different := ballot.Sheet{State: ballot.SheetDifferent, First: paper.First, Second: &ballot.Entry{By: "street"}}
 
 	for name, row := range map[string]struct {

@@ -57,9 +57,13 @@ func (h *Handlers) lookUpObjection(ctx context.Context, number, typed string) (*
 
 // describeToObjector words the state of an objection as the clerk's screen does.
 func (h *Handlers) describeToObjector(o ballot.Objection) *objectionLookup {
-	about, upheld, dismissed := "清册", "采纳", "不采纳"
+	about := "清册"
+	upheld := "采纳"
+	dismissed := "不采纳"
 	if o.About == "result" {
-		about, upheld, dismissed = "结果", "异议成立", "异议不成立"
+		about = "结果"
+		upheld = "异议成立"
+		dismissed = "异议不成立"
 	}
 
 	found := &objectionLookup{

@@ -157,7 +157,9 @@ func TestNoticePageMissing(t *testing.T) {
 func TestNoticeSaysWhatFollows(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t, func(terms *ballot.Terms) {
-		terms.Effect, terms.Extension, terms.CoolOff = "更换外墙保温，预算 60 万元，从维修资金列支。", 10, 90
+		terms.Effect = "更换外墙保温，预算 60 万元，从维修资金列支。"
+		terms.Extension = 10
+		terms.CoolOff = 90
 		terms.Rule.Conditions = []string{"被占用专有部分的业主书面同意"}
 	})
 	w.Freeze()

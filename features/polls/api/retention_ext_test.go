@@ -30,7 +30,9 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 		w.App.CaseAPI.Periods = w.API.Periods
 		w.Counted()
 		w.CloseCase(servertest.PollNumber, procedure.Completed)
-		anybody, director, auditor := w.Client(), w.As("director"), w.As("auditor")
+		anybody := w.Client()
+		director := w.As("director")
+		auditor := w.As("auditor")
 		public, retention := "/public/polls/"+servertest.PollNumber, "/cases/"+servertest.PollNumber+"/retention"
 		export := anybody.Do(http.MethodGet, public+"/export", nil).Body.String()
 		require.Equal(t, "保存至2027年9月22日（周三）",

@@ -274,7 +274,9 @@ func TestExportsAreFew(t *testing.T) {
 		require.PanicsWithValue(t, http.ErrAbortHandler, func() { w.Client().Do(http.MethodGet, path, nil) })
 	}
 
-	writing, finish, done := make(chan bool), make(chan bool), make(chan int)
+	writing := make(chan bool)
+	finish := make(chan bool)
+	done := make(chan int)
 	reads(func() ([]ballot.LeafRow, error) { writing <- true; <-finish; return nil, nil })
 	for range most {
 		c := w.Client()

@@ -37,7 +37,9 @@ func TestExposureAgainstSubsetSums(t *testing.T) {
 		}
 
 		everybody := uint(1)<<len(areas) - 1
-		reveals, unique, rarest := false, 0, len(areas)
+		reveals := false
+		unique := 0
+		rarest := len(areas)
 		for w, sets := range candidates(areas) {
 			always, ever := everybody, uint(0)
 			for _, set := range sets {

@@ -314,7 +314,9 @@ func TestManyReadersOneLedger(t *testing.T) {
 func TestLedgerIsRFC6962(t *testing.T) {
 	t.Parallel()
 	s := vote(t, 3)
-	a, b, c := s.cast(0, ballot.Yes), s.cast(1, ballot.No), s.cast(2, ballot.Abstain)
+	a := s.cast(0, ballot.Yes)
+	b := s.cast(1, ballot.No)
+	c := s.cast(2, ballot.Abstain)
 	l := ballot.NewLedger(number, s)
 	size, err := l.Extend(t.Context())
 	require.NoError(t, err)

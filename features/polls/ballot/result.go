@@ -15,7 +15,9 @@ func (p Poll) PublicResult() *Result {
 	}
 	r := *p.Result
 	r.AreasWithheld = true
-	r.Totals.Yes.Area, r.Totals.No.Area, r.Totals.Abstain.Area = 0, 0, 0
+	r.Totals.Yes.Area = 0
+	r.Totals.No.Area = 0
+	r.Totals.Abstain.Area = 0
 	r.Verdict.Totals = r.Totals
 	r.Verdict.Tests = slices.Clone(r.Verdict.Tests)
 	for i, t := range r.Verdict.Tests {

@@ -198,7 +198,9 @@ func withASCIIHyphens(code string) string { return dash.ReplaceAllString(code, "
 func (r rowReader) readRow() {
 	l := &r.draft.line
 	r.readAddress()
-	l.Buyer, l.Contact, l.Guardian = r.fieldText(fieldBuyer), r.fieldText(fieldContact), r.fieldText(fieldGuardian)
+	l.Buyer = r.fieldText(fieldBuyer)
+	l.Contact = r.fieldText(fieldContact)
+	l.Guardian = r.fieldText(fieldGuardian)
 	if l.Voter = r.fieldText(fieldVoter); l.Voter == selfName {
 		l.Voter = "" // joint owners have still to choose their voter
 	}

@@ -79,7 +79,9 @@ func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 	case rules.ByOwner:
 		addOwnerColumns(&all)
 	case rules.ByHousehold:
-		code.Note, code.Example, ids.Note = "户的编号，全表不得重复", "3-1-201", "完整的身份证号码导入时隐去出生日期"
+		code.Note = "户的编号，全表不得重复"
+		code.Example = "3-1-201"
+		ids.Note = "完整的身份证号码导入时隐去出生日期"
 		code.Also, all[fieldGuardian] = append(code.Also, "户号"), table.Column{}
 		all[fieldNames] = table.Column{
 			Head:     "户代表",
@@ -319,7 +321,9 @@ func addOwnerColumns(all *[fields]table.Column) {
 	}
 
 	ids := &all[fieldIDs]
-	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码",
+	ids.Several = true
+	ids.Max = 600
+	ids.More = coOwnerHeadings("身份证", "身份证号", "身份证号码",
 		"证件号", "证件号码")
 	ids.Note = "与姓名一一对应，用分号隔开；完整号码用于核对是否为同一人，核对后隐去出生日期；未填写的，须确认同名业主是否为同一人"
 	ids.Example = "990101********0015；990101********0028"

@@ -71,7 +71,9 @@ func rowOf(l ballot.Line, c rules.Counting) row {
 	r["用途"] = map[rules.UnitUse]string{rules.Residential: "住宅", rules.NonResidential: "非住宅", rules.Parking: "车位"}[l.Use]
 	r["建筑面积（平方米）"] = fmt.Sprintf("%d.%02d", l.Area/100, l.Area%100)
 	r["面积来源"] = map[string]string{"register": "登记簿", "survey": "实测", "contract": "合同"}[l.AreaSource]
-	r["份额"], r["买受人标识"], r["投票人"] = strings.Join(shares, "；"), l.Buyer, l.Voter
+	r["份额"] = strings.Join(shares, "；")
+	r["买受人标识"] = l.Buyer
+	r["投票人"] = l.Voter
 	r["建设单位所有"], r["已交付"] = word[l.Developer], word[l.Delivered]
 	return r
 }
@@ -216,7 +218,9 @@ func TestRefusedFiles(t *testing.T) {
 	good := "编号,楼栋,户代表\n1-1,1,示例-张一\n"
 	limits := ballot.DefaultLimits()
 	tight := limits
-	tight.Rows, tight.Columns, tight.File = 1, 3, 60
+	tight.Rows = 1
+	tight.Columns = 3
+	tight.File = 60
 	for name, c := range map[string]struct {
 		file, text string
 		counting   rules.Counting

@@ -52,7 +52,9 @@ func (ch *checker) checkAssumedHomes() {
 		var why, about string // about goes into the question's ID, by which clients answer, so its words must stay
 		switch address := strings.Join([]string{p.Building, p.Stair, p.Floor, p.Room, ch.text(row, fieldCode)}, " "); {
 		case parkingPlace.MatchString(address):
-			use, why, about = "车位", "地址疑似车位，暂按车位处理", "地址像是车位，先按车位算"
+			use = "车位"
+			why = "地址疑似车位，暂按车位处理"
+			about = "地址像是车位，先按车位算"
 		case otherPlace.MatchString(address):
 			place := strings.TrimSpace(otherPlace.FindString(address))
 			why, about = "地址中含有“"+place+"”，疑似非住宅", "地址里写着“"+place+"”，不像住宅"

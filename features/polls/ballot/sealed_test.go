@@ -170,7 +170,10 @@ func TestSealedFileIsNotEdited(t *testing.T) {
 		first[line[:min(len(line), 8)]] = i
 	}
 
-	listed, ballots, lists, leaves := first[`{"listed`], first[`{"ballot`], first[`{"lists"`], first[`{"leaf":`]
+	listed := first[`{"listed`]
+	ballots := first[`{"ballot`]
+	lists := first[`{"lists"`]
+	leaves := first[`{"leaf":`]
 	tested := map[string]bool{}
 	for name, c := range map[string]struct {
 		edit  func(lines []string)

@@ -171,7 +171,11 @@ func TestSameBuyer(t *testing.T) {
 func TestDeveloperUnnamed(t *testing.T) {
 	t.Parallel()
 	sold := func(code, owner string) ballot.Line {
-		return with(unit(code, owner), func(l *ballot.Line) { l.Delivered, l.Voter, l.Contact = false, owner, "1" })
+		return with(unit(code, owner), func(l *ballot.Line) {
+			l.Delivered = false
+			l.Voter = owner
+			l.Contact = "1"
+		})
 	}
 	voters := built(t, byOwner(rules.ExactSet), sold("1-1-101", "甲"), sold("1-1-102", "乙"), unit("1-1-103", "丙/3"))
 	require.Len(t, voters, 2)

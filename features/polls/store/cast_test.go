@@ -121,7 +121,11 @@ func testPollReceipt(t *testing.T, bundle bundle) {
 		"unknown channel": {func(c *ballot.Cast) { c.Channel = "fax" }, ballot.CodeChoice},
 		"no request":      {func(c *ballot.Cast) { c.Request = "" }, ballot.CodeAgain},
 		"paper, one entry": {
-			func(c *ballot.Cast) { c.Channel, c.By, c.Second = ballot.Paper, reader1, reader2 },
+			func(c *ballot.Cast) {
+				c.Channel = ballot.Paper
+				c.By = reader1
+				c.Second = reader2
+			},
 			ballot.CodeSheet,
 		},
 		"door alone": {
@@ -192,13 +196,17 @@ func testPollAgain(t *testing.T, b bundle) {
 // testPollReplace: what may replace what.
 func testPollReplace(t *testing.T, b bundle) {
 	paper := func(t *testing.T, b bundle, c ballot.Cast) error {
-		c.By, c.Second, c.Files = reader1, procedure.Actor{}, nil
+		c.By = reader1
+		c.Second = procedure.Actor{}
+		c.Files = nil
 		uploads(t, b, c)
 		_, _, err := b.EnterSheet(t.Context(), c, within)
 		if err != nil {
 			return err
 		}
-		c.By, c.Signed, c.Request = reader2, "", c.Request+" again"
+		c.By = reader2
+		c.Signed = ""
+		c.Request = c.Request + " again"
 		_, _, err = b.EnterSheet(t.Context(), c, within)
 		return err
 	}
@@ -212,7 +220,9 @@ func testPollReplace(t *testing.T, b bundle) {
 		case ballot.Paper:
 			return paper(t, b, c)
 		case ballot.Web:
-			c.By, c.Second, c.Files = procedure.Actor{}, procedure.Actor{}, nil
+			c.By = procedure.Actor{}
+			c.Second = procedure.Actor{}
+			c.Files = nil
 		}
 		_, err := cast(t, b, c, within)
 		return err

@@ -96,7 +96,9 @@ func clientCasts(ctx context.Context, b bundle, box *ballot.Box, c ballot.Cast, 
 	case 2:
 		try = func() (ballot.Receipt, error) {
 			first, second := c, c
-			first.By, second.By, second.Request = reader1, reader2, c.Request+" again"
+			first.By = reader1
+			second.By = reader2
+			second.Request = c.Request + " again"
 			if _, _, err := b.EnterSheet(ctx, first, within); err != nil {
 				return ballot.Receipt{}, err
 			}

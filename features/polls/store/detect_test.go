@@ -30,7 +30,9 @@ func realTerms(t *testing.T, number string) ballot.Terms {
 func testOpsLost(t *testing.T, b bundle) {
 	storetest.SaveTree(t, b.Bundle)
 	detector := ops.LostDetector{Votes: b.pollStore.Reader}
-	sure, hidden, may := realTerms(t, "XW-BJ-2026-001"), realTerms(t, "XW-BJ-2026-002"), realTerms(t, "XW-BJ-2026-003")
+	sure := realTerms(t, "XW-BJ-2026-001")
+	hidden := realTerms(t, "XW-BJ-2026-002")
+	may := realTerms(t, "XW-BJ-2026-003")
 	hidden.Hidden, may.Revisable = true, true
 	for _, terms := range []ballot.Terms{sure, hidden, may} {
 		openPoll(t, b, terms, 10)
@@ -72,7 +74,9 @@ func testOpsLost(t *testing.T, b bundle) {
 // A vote that withholds its areas is hidden from operators, whether that was filed or decided later.
 func testOpenVotesHideWithheldAreas(t *testing.T, b bundle) {
 	storetest.SaveTree(t, b.Bundle)
-	plain, filed, later := terms("XW-BJ-2026-001"), terms("XW-BJ-2026-002"), terms("XW-BJ-2026-003")
+	plain := terms("XW-BJ-2026-001")
+	filed := terms("XW-BJ-2026-002")
+	later := terms("XW-BJ-2026-003")
 	filed.WithholdAreas = true
 	later.Sealed = true // only a sealed vote can withhold its areas after filing
 	require.NoError(t, b.PreparePoll(t.Context(), later))

@@ -37,7 +37,9 @@ func testPollLarge(t *testing.T, b bundle) {
 	require.EqualValues(t, n, frozen.Voters)
 
 	for _, i := range []int{0, 1, 16_000, 16_001, 32_000, 32_001, n - 1} {
-		name, number, units := lines[i].Owners[0].Name, ballot.VoterNo(i+1, n), []string{lines[i].Code}
+		name := lines[i].Owners[0].Name
+		number := ballot.VoterNo(i+1, n)
+		units := []string{lines[i].Code}
 		if i == 0 {
 			units = append(units, lines[n].Code)
 		}

@@ -47,7 +47,9 @@ func testPollGaps(t *testing.T, b bundle) {
 	require.Len(t, gaps, 1)
 	require.NotNil(t, gaps[0].Decided)
 	require.Equal(t, admin.Name, gaps[0].By)
-	gap.Decided, gap.By, gap.Reason = gaps[0].Decided, admin.Name, "硬盘坏了，没有更新的备份"
+	gap.Decided = gaps[0].Decided
+	gap.By = admin.Name
+	gap.Reason = "硬盘坏了，没有更新的备份"
 	require.Equal(t, gap, gaps[0])
 	auditEntries, err := b.AuditEntries(ctx, record.AuditFilter{Of: poll})
 	require.NoError(t, err)

@@ -77,7 +77,9 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		case !found:
 		case after != "" && last.LastNo == after && last.ByUser == row.ByUser && last.Building == row.Building &&
 			last.Silent == row.Silent:
-			row.N, row.FirstNo, row.Letters = last.N, last.FirstNo, last.Letters+row.Letters
+			row.N = last.N
+			row.FirstNo = last.FirstNo
+			row.Letters = last.Letters + row.Letters
 		default:
 			row.N = last.N + 1
 		}

@@ -56,7 +56,9 @@ func testPollCorrection(t *testing.T, b bundle) {
 
 	require.NoError(t, b.AnnouncePoll(ctx, poll, opens, closes))
 	want := correct().Terms
-	right.Title, right.Question, right.Hidden = "屋面改造", "是否反对改造？", !right.Hidden
+	right.Title = "屋面改造"
+	right.Question = "是否反对改造？"
+	right.Hidden = !right.Hidden
 	want.Title = right.Title
 	require.Equal(t, want, correct().Terms)
 }
@@ -247,7 +249,9 @@ func testPollRoll(t *testing.T, bundle bundle) {
 	require.NoError(t, err)
 	storetest.Refused(t, freeze(t, bundle, poll, 2, voters), ballot.CodeObjection)
 	answered := storetest.Now.AddDate(0, 0, 1)
-	o.Answer, o.Answered, o.By = "登记簿为准", &answered, reader1.Name
+	o.Answer = "登记簿为准"
+	o.Answered = &answered
+	o.By = reader1.Name
 	require.NoError(t, bundle.AnswerObjection(ctx, poll, o))
 	p, err := bundle.Poll(ctx, poll)
 	require.NoError(t, err)

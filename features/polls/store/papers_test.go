@@ -143,13 +143,17 @@ func testPollLetters(t *testing.T, bundle bundle) {
 	other.By, other.Name = "he", "示例-何二"
 	require.NoError(t, bundle.AddLetters(ctx, poll, "0004", other))
 	silent := run("0009", "0010", 2)
-	silent.By, silent.Name, silent.Silent = "he", "示例-何二", true
+	silent.By = "he"
+	silent.Name = "示例-何二"
+	silent.Silent = true
 	require.NoError(t, bundle.AddLetters(ctx, poll, "0008", silent))
 
 	whole := run("0001", "0008", 8)
 	whole.At, whole.N = goesOn.At, 1
 	again := run("0001", "0004", 4)
-	again.N, other.N, silent.N = 2, 3, 4
+	again.N = 2
+	other.N = 3
+	silent.N = 4
 	list, err := bundle.LetterRuns(ctx, poll, 10)
 	require.NoError(t, err)
 	require.Equal(t, []ballot.LetterRun{silent, other, again, whole}, list)
@@ -175,7 +179,9 @@ func testPollDoor(t *testing.T, bundle bundle) {
 	openPoll(t, bundle, free, 4)
 	enter := func(by procedure.Actor, named, request string) (ballot.Sheet, *ballot.Receipt, error) {
 		c := door(poll, 1, ballot.Yes, request)
-		c.By, c.Second, c.Files = by, procedure.Actor{Name: named}, []string{"photo"}
+		c.By = by
+		c.Second = procedure.Actor{Name: named}
+		c.Files = []string{"photo"}
 		if named == "" || by.User == reader2.User {
 			c.Files = nil
 		}

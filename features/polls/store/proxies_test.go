@@ -29,7 +29,10 @@ func testProxyByName(t *testing.T, b bundle) {
 	uploads(t, b, paper)
 	_, _, err := b.EnterSheet(t.Context(), paper, within)
 	require.NoError(t, err)
-	paper.By, paper.Request, paper.Proxy, paper.Files = reader2, "second", "示例-业主8", nil
+	paper.By = reader2
+	paper.Request = "second"
+	paper.Proxy = "示例-业主8"
+	paper.Files = nil
 	entered, _, err := b.EnterSheet(t.Context(), paper, within)
 	require.NoError(t, err)
 	require.Equal(t, ballot.SheetCounted, entered.State)

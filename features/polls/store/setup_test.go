@@ -221,7 +221,9 @@ func papers(t *testing.T, b bundle, first ballot.Cast) ballot.Receipt {
 	uploads(t, b, first)
 	_, _, err := b.EnterSheet(t.Context(), first, within)
 	require.NoError(t, err)
-	first.By, first.Files, first.Signed = reader2, nil, ""
+	first.By = reader2
+	first.Files = nil
+	first.Signed = ""
 	first.Request += " again"
 	s, receipt, err := b.EnterSheet(t.Context(), first, within)
 	require.NoError(t, err)

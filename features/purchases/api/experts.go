@@ -186,7 +186,9 @@ func (s *Service) changeAsExpert(
 		At: s.Clock.Now(),
 	}
 	audited := s.Access.AuditActor(s.Proxies.Client(g.Request), nil)
-	audited.By, audited.Post, audited.Area = act.By, "评审人员", record.AreaOf(units[act.By.Unit])
+	audited.By = act.By
+	audited.Post = "评审人员"
+	audited.Area = record.AreaOf(units[act.By.Unit])
 	audited.By.Name = identity.MaskName(act.By.Name)
 
 	_, err = s.Committees.ChangeMember(record.WithAuditActor(ctx, audited), v.member.Meeting, v.member.Name,

@@ -151,7 +151,10 @@ func describeFinalPrices(rounds []FinalPriceRound, bidder identity.Firm) (lines 
 
 // setOffer copies an online offer into the bidder's row. files is the path under which its files are served.
 func (b *expertBidder) setOffer(o openedOffer, files string) {
-	b.Online, b.Project, b.Price, b.Statement = true, o.Project, rules.Yuan(o.Price), o.Statement
+	b.Online = true
+	b.Project = o.Project
+	b.Price = rules.Yuan(o.Price)
+	b.Statement = o.Statement
 	for _, l := range o.Lines {
 		b.Lines = append(b.Lines, l.Name+" "+rules.Yuan(l.Fen)+" 元")
 	}

@@ -261,7 +261,9 @@ func (s *Service) recordPlacement(
 	}
 
 	if !b.Retract {
-		entry.Medium, entry.Where, entry.Day = strings.TrimSpace(b.Medium), strings.TrimSpace(b.Where), b.Day
+		entry.Medium = strings.TrimSpace(b.Medium)
+		entry.Where = strings.TrimSpace(b.Where)
+		entry.Day = b.Day
 		earliest := cmp.Or(p.duties[n.ID].Earliest, calendar.DateOf(n.From))
 		if err := entry.Check(earliest, calendar.DateOf(entry.At)); err != nil {
 			return nil, err

@@ -121,7 +121,9 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 			return page, err
 		}
 		before := viewSum(first.Price)
-		c.Price, c.Before, c.Higher = page.Tender.viewPrice(fen), &before, fen > first.Price
+		c.Price = page.Tender.viewPrice(fen)
+		c.Before = &before
+		c.Higher = fen > first.Price
 	}
 
 	page.Show = "confirm-final"

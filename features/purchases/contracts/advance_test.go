@@ -274,7 +274,9 @@ func TestPayment_DoubtsPayeeAccountAndInvoice(t *testing.T) {
 
 	pay := func(voucher, invoice, payee, account string) []string {
 		e := paid(t, 2, 1000_00, voucher)
-		e.Payment.Invoice, e.Payment.Payee, e.Payment.Account = invoice, payee, account
+		e.Payment.Invoice = invoice
+		e.Payment.Payee = payee
+		e.Payment.Account = account
 		p.does(e)
 		return slicex.Map(p.book.Entries[len(p.book.Entries)-1].Warnings, func(f procedure.Finding) string {
 			return f.Field

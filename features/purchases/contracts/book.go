@@ -261,7 +261,9 @@ func (b *Book) addStage(seq int, m Milestone, supplement string) {
 	b.post(seq, Claim, Open, m.Sum())
 	if m.Advance {
 		for i := range s.Items {
-			s.Items[i].Verdict, s.Items[i].Worth, s.Items[i].Taken = Passed, s.Items[i].Fen, s.Items[i].Fen
+			s.Items[i].Verdict = Passed
+			s.Items[i].Worth = s.Items[i].Fen
+			s.Items[i].Taken = s.Items[i].Fen
 		}
 		s.Accepted, s.PayBy = m.Sum(), b.lastDayFor(m.Due)
 		b.post(seq, Open, Owed, s.Accepted)
@@ -270,7 +272,9 @@ func (b *Book) addStage(seq int, m Milestone, supplement string) {
 }
 
 func (s *Stage) addWork(w Work) {
-	s.Served, s.Asked, s.Satisfied = s.Served+w.People, s.Asked+w.Asked, s.Satisfied+w.Satisfied
+	s.Served = s.Served + w.People
+	s.Asked = s.Asked + w.Asked
+	s.Satisfied = s.Satisfied + w.Satisfied
 	if w.Opinion != "" {
 		s.Heard = append(s.Heard, Heard{w.Community, w.Opinion})
 	}

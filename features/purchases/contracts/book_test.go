@@ -530,8 +530,9 @@ func TestLedgerBalances(t *testing.T) {
 			case 6:
 				entry.Fund = &Fund{Year: 2025 + thisRand.IntN(4), Fen: some(100_000_00), Basis: "文" + entry.Key}
 				if last := len(book.Entries); book.AwaitsReview(last) {
-					entry.Fund, entry.By, entry.Review =
-						nil, procedure.Actor{User: "shao"}, review(last, thisRand.IntN(4) > 0).Review
+					entry.Fund = nil
+					entry.By = procedure.Actor{User: "shao"}
+					entry.Review = review(last, thisRand.IntN(4) > 0).Review
 				}
 			case 8:
 				entry.Termination = &Termination{
@@ -574,7 +575,9 @@ func TestARepeatedRegistrationMayDifferInWhatTheServerAdds(t *testing.T) {
 	t.Parallel()
 	p := started(t)
 	again := p.last()
-	again.Pending, again.Kept, again.DaysOff = true, []KeptDay{{}}, []DayOff{{}}
+	again.Pending = true
+	again.Kept = []KeptDay{{}}
+	again.DaysOff = []DayOff{{}}
 	require.Same(t, p.book, p.after(again).book)
 }
 

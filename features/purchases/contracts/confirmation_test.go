@@ -104,7 +104,10 @@ func TestWhichAdvanceNeedsAReview(t *testing.T) {
 // belowLimit returns a contract of 280,000 yuan with a budget of 290,000.
 func belowLimit(t *testing.T) *play {
 	return registered(t, func(c *Terms) {
-		c.Channel, c.Price, c.Budget, c.Bonds = rules.BelowLimit, 280_000_00, 290_000_00, nil
+		c.Channel = rules.BelowLimit
+		c.Price = 280_000_00
+		c.Budget = 290_000_00
+		c.Bonds = nil
 		c.Funds, c.Milestones = []Fund{{2026, c.Budget, "预算"}}, c.Milestones[1:]
 		c.Milestones[0].Items[0].Fen = c.Price
 	})

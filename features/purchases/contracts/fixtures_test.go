@@ -26,7 +26,11 @@ func unreviewed(t *testing.T) *play {
 
 // granted returns a grant of two instalments of 456,000 yuan. The first is an advance.
 func granted(t *testing.T) *play {
-	return registered(t, func(c *Terms) { c.Channel, c.Bonds, c.Milestones[0].Advance = rules.Grant, nil, true })
+	return registered(t, func(c *Terms) {
+		c.Channel = rules.Grant
+		c.Bonds = nil
+		c.Milestones[0].Advance = true
+	})
 }
 
 // after returns a copy of p with further entries.

@@ -14,8 +14,11 @@ func TestGrant(t *testing.T) {
 	t.Parallel()
 	thisPlay := &play{t, &Book{}, day(t, "2027-01-10")}
 	terms := care(t)
-	terms.Channel, terms.Bonds, terms.Price, terms.Budget, terms.Signed =
-		rules.Grant, nil, 50_000_00, 50_000_00, day(t, "2027-01-10")
+	terms.Channel = rules.Grant
+	terms.Bonds = nil
+	terms.Price = 50_000_00
+	terms.Budget = 50_000_00
+	terms.Signed = day(t, "2027-01-10")
 	terms.Term = rules.Term{From: "2027-01-15", Until: "2028-02-14"} // no law on purchases holds it to a year
 	terms.Funds = []Fund{{Year: 2027, Fen: 50_000_00, Basis: "社区公益创投经费"}}
 	terms.Milestones = []Milestone{

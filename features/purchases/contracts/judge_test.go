@@ -59,7 +59,11 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 	}
 
 	heard := func(asked, satisfied int64, opinion string) Entry {
-		return with(func(a *Acceptance) { a.Asked, a.Satisfied, a.Opinion = asked, satisfied, opinion })
+		return with(func(a *Acceptance) {
+			a.Asked = asked
+			a.Satisfied = satisfied
+			a.Opinion = opinion
+		})
 	}
 	group := func(names ...string) Entry { return with(func(a *Acceptance) { a.Group = names }) }
 	said, midterm := heard(1, 1, ""), heard(0, 0, "")
@@ -149,7 +153,9 @@ func TestLimitsOfASupplement(t *testing.T) {
 	p := started(t)
 	more := func(number, name string, fen int64) Entry {
 		e := supplement(t)
-		e.Supplement.Number, e.Supplement.Milestone.Name, e.Supplement.Milestone.Items[0].Fen = number, name, fen
+		e.Supplement.Number = number
+		e.Supplement.Milestone.Name = name
+		e.Supplement.Milestone.Items[0].Fen = fen
 		return e
 	}
 
@@ -211,8 +217,12 @@ func TestLimitsOfAReduction(t *testing.T) {
 
 func TestLimitsOfMoneyThatMoves(t *testing.T) {
 	t.Parallel()
-	p, debt, grant := started(t), overpaid(t), granted(t)
-	keptAll, unexplained, unchecked := refunded(t, PerformanceBond), writtenOff(t, 1), settledAt(t, 1)
+	p := started(t)
+	debt := overpaid(t)
+	grant := granted(t)
+	keptAll := refunded(t, PerformanceBond)
+	unexplained := writtenOff(t, 1)
+	unchecked := settledAt(t, 1)
 	keptAll.Refund.Kept, keptAll.Refund.Why = 45_600_00, "违约"
 	unexplained.WriteOff.Why, unchecked.Settlement.Text = "收不回", " "
 	secured := registered(t, func(c *Terms) { c.Milestones[0].Advance = true }).

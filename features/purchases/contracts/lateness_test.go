@@ -203,7 +203,9 @@ func TestOverdueWorkStaysOnRecord(t *testing.T) {
 func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
 	t.Parallel()
 	const datedBack = doubt + "届满后补登"
-	p, due, payBy := started(t), day(t, "2027-05-31"), day(t, "2027-07-05")
+	p := started(t)
+	due := day(t, "2027-05-31")
+	payBy := day(t, "2027-07-05")
 	accept := func(dated, entered int) Entry {
 		return enteredOn(due.AddDays(entered), on(due.AddDays(dated), firstHalf(t)))
 	}
@@ -269,7 +271,9 @@ func TestWhichMissedDaysStayOnRecord(t *testing.T) {
 		payment = money + "支付时已逾期。"
 	)
 
-	p, last, late := started(t), day(t, "2027-07-05"), day(t, "2027-07-06")
+	p := started(t)
+	last := day(t, "2027-07-05")
+	late := day(t, "2027-07-06")
 	pay := func(voucher string) Entry { return enteredOn(late, on(late, paid(t, 1, 1, voucher))) }
 	byCase := func(e Entry) Entry { return enteredBy(procedure.SystemEngine, enteredOn(p.today, e)) }
 	project := registered(t, func(c *Terms) { c.Channel, c.Case = rules.Grant, caseNumber })
@@ -359,7 +363,9 @@ func TestAContractThatIsRegisteredAgainKeepsItsDaysOfPayment(t *testing.T) {
 	void := granted(t).after(passed(t, 2), enteredOn(day(t, "2027-06-04"), voided())).book
 	kept := func(milestone int) []KeptDay { return []KeptDay{{milestone, day(t, "2027-07-05"), 456_000_00}} }
 	daysFor := func(all ...Milestone) []KeptDay { return void.KeptDaysFor(Terms{Milestones: all}) }
-	same, other, advance := Milestone{Name: "下半年"}, Milestone{Name: "全年"}, Milestone{Name: "下半年", Advance: true}
+	same := Milestone{Name: "下半年"}
+	other := Milestone{Name: "全年"}
+	advance := Milestone{Name: "下半年", Advance: true}
 	require.Equal(t, kept(2), daysFor(other, same))
 	require.Equal(t, kept(1), daysFor(other))
 	require.Equal(t, kept(2), daysFor(advance, other))

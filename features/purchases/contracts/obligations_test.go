@@ -84,7 +84,11 @@ func TestALateInstalmentOfAGrantBearsNoInterest(t *testing.T) {
 func TestASummaryHasTheFirstDayOfEachKind(t *testing.T) {
 	t.Parallel()
 	thisPlay := started(t)
-	project := registered(t, func(c *Terms) { c.Channel, c.Case, c.Bonds = rules.Grant, caseNumber, nil })
+	project := registered(t, func(c *Terms) {
+		c.Channel = rules.Grant
+		c.Case = caseNumber
+		c.Bonds = nil
+	})
 	for name, test := range map[string]struct {
 		in              *play
 		pay, work, bond string

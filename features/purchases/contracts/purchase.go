@@ -57,7 +57,9 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 // after the service.
 func FromSigning(number, buyer string, c purchasing.SignedContract, l Limits) Terms {
 	t := FromPurchase(number, c)
-	t.Unit, t.Number, t.PayWithin = buyer, cmp.Or(t.Number, number), cmp.Or(t.PayWithin, l.PayWithin)
+	t.Unit = buyer
+	t.Number = cmp.Or(t.Number, number)
+	t.PayWithin = cmp.Or(t.PayWithin, l.PayWithin)
 	t.Provider = t.Provider.Normalized()
 	until, _ := calendar.ParseDate(t.Term.Until) // Check refuses a bad one
 	for i := range t.Bonds {
@@ -195,7 +197,9 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		told.Spent = &b.closing.total
 	}
 
-	told.Back, told.Owed, told.WrittenOff = b.Overpayment(), b.Balances[Owed], b.WrittenOff() > 0
+	told.Back = b.Overpayment()
+	told.Owed = b.Balances[Owed]
+	told.WrittenOff = b.WrittenOff() > 0
 	told.SettleBy, told.SettleStep = b.nextSettlement()
 	for _, e := range b.Entries {
 		if e.Payment != nil && !b.Undone(e.Seq) && (b.closing == nil || b.isInFinalSum(e)) {

@@ -96,7 +96,9 @@ func TestOnlyAPurchaseBelowTheLimitIsAcceptedWithoutRecipients(t *testing.T) {
 	t.Parallel()
 	unheard := func(satisfied int64) Entry {
 		e := accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed})
-		e.Acceptance.Asked, e.Acceptance.Satisfied, e.Acceptance.Opinion = 0, satisfied, ""
+		e.Acceptance.Asked = 0
+		e.Acceptance.Satisfied = satisfied
+		e.Acceptance.Opinion = ""
 		return e
 	}
 	p := started(t)

@@ -47,7 +47,9 @@ func TestMatchCase(t *testing.T) {
 	type known = purchasing.SignedContract
 	instalment := func(channel rules.Channel, delay int) func(*Terms, *known) {
 		return func(t *Terms, k *known) {
-			t.Channel, k.Channel, k.Parts[0].Advance = channel, channel, true
+			t.Channel = channel
+			k.Channel = channel
+			k.Parts[0].Advance = true
 			t.Milestones[0].Advance, t.Milestones[0].Due = true, k.Parts[0].Due.AddDays(delay)
 		}
 	}
@@ -117,7 +119,11 @@ func TestMatchCase(t *testing.T) {
 		"a bond of its own": {func(t *Terms, _ *known) { t.Bonds = []Bond{{Kind: PerformanceBond, Fen: 1}} }, ""},
 		"a bid bond":        {func(t *Terms, _ *known) { t.Bonds = []Bond{{Kind: BidBond}} }, "投标保证金"},
 		"the case knows all": {
-			func(t *Terms, k *known) { k.Number, k.PayWithin, k.Earliest = t.Number, t.PayWithin, t.Signed },
+			func(t *Terms, k *known) {
+				k.Number = t.Number
+				k.PayWithin = t.PayWithin
+				k.Earliest = t.Signed
+			},
 			"",
 		},
 		"a later start":  {func(t *Terms, _ *known) { t.Term.From = "2026-12-02" }, doubt + "2026-12-02 至"},
@@ -203,16 +209,28 @@ func TestCheckWithoutCase(t *testing.T) {
 		"with none needed":            {func(t *Terms) { t.Approval = "无" }, doubt + "不是批准文号"},
 		"a small one from one source": {func(t *Terms) { t.Budget, t.Channel = 3_000_00, rules.SoleSource }, ""},
 		"split": {
-			func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务", 290_000_00, rules.BelowLimit },
+			func(t *Terms) {
+				t.Item = "助浴服务"
+				t.Budget = 290_000_00
+				t.Channel = rules.BelowLimit
+			},
 			"化整为零",
 		},
 		"another item": {func(t *Terms) { t.Budget, t.Channel = 290_000_00, rules.BelowLimit }, ""},
 		"split into phases": {
-			func(t *Terms) { t.Item, t.Budget, t.Channel = "助浴服务（二期）", 290_000_00, rules.BelowLimit },
+			func(t *Terms) {
+				t.Item = "助浴服务（二期）"
+				t.Budget = 290_000_00
+				t.Channel = rules.BelowLimit
+			},
 			"化整为零",
 		},
 		"split under a year": {
-			func(t *Terms) { t.Item, t.Budget, t.Channel = "2026年助浴服务", 290_000_00, rules.BelowLimit },
+			func(t *Terms) {
+				t.Item = "2026年助浴服务"
+				t.Budget = 290_000_00
+				t.Channel = rules.BelowLimit
+			},
 			"化整为零",
 		},
 		"served before it is signed": {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
@@ -221,18 +239,28 @@ func TestCheckWithoutCase(t *testing.T) {
 		"no yearly budget":           {func(t *Terms) { t.Funds = nil }, ""},
 		"served from that day":       {func(t *Terms) { t.Term.From = "2026-11-20" }, ""},
 		"a similar item": {
-			func(t *Terms) { t.Item, t.Budget, t.Channel = "老年助浴", 290_000_00, rules.BelowLimit },
+			func(t *Terms) {
+				t.Item = "老年助浴"
+				t.Budget = 290_000_00
+				t.Channel = rules.BelowLimit
+			},
 			doubt + "品目相近",
 		},
 		"that is another one": {
 			func(t *Terms) {
-				t.Item, t.Budget, t.Channel, t.Distinct = "助浴椅维修", 290_000_00, rules.BelowLimit, "维修器材"
+				t.Item = "助浴椅维修"
+				t.Budget = 290_000_00
+				t.Channel = rules.BelowLimit
+				t.Distinct = "维修器材"
 			},
 			"",
 		},
 		"the same item is never another": {
 			func(t *Terms) {
-				t.Item, t.Budget, t.Channel, t.Distinct = "助浴", 290_000_00, rules.BelowLimit, "不同"
+				t.Item = "助浴"
+				t.Budget = 290_000_00
+				t.Channel = rules.BelowLimit
+				t.Distinct = "不同"
 			},
 			"化整为零",
 		},

@@ -46,7 +46,9 @@ func (p *process) applyContractNotice(n purchasing.Notice) (tags []string) {
 	if a == nil || n.Contract == nil {
 		return nil
 	}
-	a.contract, a.contractID, a.contractNotices = n.Contract, n.Contract.Number, p.noticeDocuments(n, "contractNotice")
+	a.contract = n.Contract
+	a.contractID = n.Contract.Number
+	a.contractNotices = p.noticeDocuments(n, "contractNotice")
 	if a.contractID == "" ||
 		slices.ContainsFunc(p.awards, func(o award) bool { return o.ID != a.ID && o.contractID == a.contractID }) {
 		a.contractID = a.ID
@@ -107,7 +109,9 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 		}
 
 		if e.Undo != nil {
-			t.ID, t.Date, t.Value.Amount = t.ID+"-reversal", releaseTime(e.At), -t.Value.Amount
+			t.ID = t.ID + "-reversal"
+			t.Date = releaseTime(e.At)
+			t.Value.Amount = -t.Value.Amount
 		}
 		all = append(all, t)
 	}

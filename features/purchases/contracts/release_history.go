@@ -87,8 +87,8 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 	r := releases[len(releases)-1]
 	if i := slices.IndexFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number }); i >= 0 {
 		j := slices.IndexFunc(r.Awards, func(a ocdsAward) bool { return a.ID == r.Contracts[i].AwardID })
-		r.Contracts[0], r.Contracts[i], r.Awards[0], r.Awards[j] =
-			r.Contracts[i], r.Contracts[0], r.Awards[j], r.Awards[0]
+		r.Contracts[0], r.Contracts[i] = r.Contracts[i], r.Contracts[0]
+		r.Awards[0], r.Awards[j] = r.Awards[j], r.Awards[0]
 	}
 
 	for i, party := range r.Parties { // existing API clients read the identifier of every party
@@ -295,7 +295,9 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 			r.Date = p.releases[n-1].Date.Add(time.Second)
 		}
 
-		p.releases, p.last, p.merged = append(p.releases, r), now, overlay(p.merged, now, keepValue)
+		p.releases = append(p.releases, r)
+		p.last = now
+		p.merged = overlay(p.merged, now, keepValue)
 	}
 	return all, nil
 }

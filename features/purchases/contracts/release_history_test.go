@@ -226,7 +226,9 @@ func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
 func TestReleaseOfAGrant(t *testing.T) {
 	t.Parallel()
 	terms, p := care(t), &play{t, &Book{}, day(t, "2027-12-01")}
-	terms.Channel, terms.Bonds, terms.Milestones[0].Advance = rules.Grant, nil, true
+	terms.Channel = rules.Grant
+	terms.Bonds = nil
+	terms.Milestones[0].Advance = true
 	latest := func() ocdsRelease {
 		r, err := LatestRelease(publication, nil, StoredBook{"c", p.book})
 		require.NoError(t, err)
@@ -258,7 +260,9 @@ func TestEachBookBelongsToTheAwardOfItsTime(t *testing.T) {
 	t.Parallel()
 	notices := []notice{invitation(), awardOf("A", 0), contractNotice("A"), awardOf("B", 0), contractNotice("B")}
 	for i := range notices {
-		notices[i].ID, notices[i].At, notices[i].Process = fmt.Sprint("n", i), hour(10*i), "P"
+		notices[i].ID = fmt.Sprint("n", i)
+		notices[i].At = hour(10 * i)
+		notices[i].Process = "P"
 	}
 	notices[3].Tenderers = []purchasing.ConsortiumMember{{Name: "示例-邻里"}}
 	first := stored("b1", started(t).after(firstHalf(t)).book, 21)

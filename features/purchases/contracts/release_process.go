@@ -135,8 +135,9 @@ func (p *process) applyNotice(notice purchasing.Notice) (tags []string) {
 		p.planning.Rationale = notice.Need
 		kind := "hearingNotice"
 		if notice.Budget > 0 {
-			t.Status, p.planning.Budget.Amount, kind =
-				"planned", ocdsValueOfFen(notice.Budget), "plannedProcurementNotice"
+			t.Status = "planned"
+			p.planning.Budget.Amount = ocdsValueOfFen(notice.Budget)
+			kind = "plannedProcurementNotice"
 		}
 		p.planning.Documents = slices.Concat(p.planning.Documents, p.noticeDocuments(notice, kind))
 	case notice.Step == purchasing.Amended && notice.Lot > 0:
@@ -195,10 +196,14 @@ var awardCriteria = map[purchasing.AwardBasis]string{
 // and returns the tag of its release.
 func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	t := &p.tender
-	t.Title, t.Description, t.Value, t.Category, t.Term =
-		n.Title, n.Need, ocdsValueOfFen(cmp.Or(n.Ceiling, n.Budget)), "services", termPeriod(n.Term)
-	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount =
-		awardCriteria[n.Basis], n.Criteria, ocdsValueOfFen(n.Budget)
+	t.Title = n.Title
+	t.Description = n.Need
+	t.Value = ocdsValueOfFen(cmp.Or(n.Ceiling, n.Budget))
+	t.Category = "services"
+	t.Term = termPeriod(n.Term)
+	t.Criteria = awardCriteria[n.Basis]
+	t.CriteriaDetails = n.Criteria
+	p.planning.Budget.Amount = ocdsValueOfFen(n.Budget)
 	defer p.sumLots()
 
 	t.Method, t.Details = ocdsMethod(n.Channel, true), n.Channel.Label()

@@ -29,7 +29,10 @@ func published(t *testing.T, notices ...notice) ocdsRelease {
 	t.Helper()
 	for i := range notices {
 		n := &notices[i]
-		n.ID, n.At, n.Process, n.Case = fmt.Sprint("n", i+1), hour(i+1), "P", "P"
+		n.ID = fmt.Sprint("n", i+1)
+		n.At = hour(i + 1)
+		n.Process = "P"
+		n.Case = "P"
 	}
 	all, err := Releases(withPages, []Source{{Notices: notices}})
 	require.NoError(t, err)
@@ -189,7 +192,9 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 func TestAReleaseNamesEachPartyOnce(t *testing.T) {
 	t.Parallel()
 	invited, awarded := invitation(), awardOf("A", 0)
-	invited.Buyer, invited.Agency, invited.Basis = "街道", "甲", purchasing.LowestPrice
+	invited.Buyer = "街道"
+	invited.Agency = "甲"
+	invited.Basis = purchasing.LowestPrice
 	tender := published(t, invited).Tender
 	require.Equal(t, []string{"甲", "priceOnly", "照护"}, []string{
 		tender.Entity.Name, tender.Criteria, tender.Description,

@@ -160,7 +160,9 @@ func (b *Book) reverse(seq int, e Entry) {
 		s.Accepted = 0
 		s.PayBy = calendar.Date{}
 		for i := range s.Items {
-			s.Items[i].Verdict, s.Items[i].Worth, s.Items[i].Taken = Stopped, 0, 0
+			s.Items[i].Verdict = Stopped
+			s.Items[i].Worth = 0
+			s.Items[i].Taken = 0
 		}
 	case e.Fund != nil:
 		b.Funds = b.grantedFunds()

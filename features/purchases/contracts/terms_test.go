@@ -14,7 +14,9 @@ import (
 func TestLimitsOfTerms(t *testing.T) {
 	t.Parallel()
 	oneDay := func(c *Terms) {
-		c.Channel, c.Term.From, c.Milestones[0].Due = rules.Grant, c.Term.Until, c.Milestones[1].Due
+		c.Channel = rules.Grant
+		c.Term.From = c.Term.Until
+		c.Milestones[0].Due = c.Milestones[1].Due
 	}
 
 	advanceOn := func(due, signed string) func(*Terms) {
@@ -25,7 +27,11 @@ func TestLimitsOfTerms(t *testing.T) {
 	}
 
 	signedOn := func(d string) func(*Terms) {
-		return func(c *Terms) { c.Signed, c.Bonds, c.Funds = day(t, d), nil, c.Funds[1:] }
+		return func(c *Terms) {
+			c.Signed = day(t, d)
+			c.Bonds = nil
+			c.Funds = c.Funds[1:]
+		}
 	}
 
 	thisLimits := limits(t)
@@ -88,7 +94,9 @@ func TestLimitsOfTerms(t *testing.T) {
 
 func TestARefusedTermNamesTheLocalRule(t *testing.T) {
 	t.Parallel()
-	l, long, dear := limits(t), care(t), care(t)
+	l := limits(t)
+	long := care(t)
+	dear := care(t)
 	l.Local = rules.Sources{"term": {Article: "示例办法第三条"}}
 	long.Term.Until, dear.Budget = "2027-12-01", 1
 	register := func(terms Terms) error { return (&Book{}).checkEntry(Entry{Agreed: &terms}, l, terms.Signed) }

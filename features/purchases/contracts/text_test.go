@@ -11,8 +11,13 @@ import (
 func TestEachEntryHasItsTitleAndLine(t *testing.T) {
 	t.Parallel()
 	p, debt := started(t), overpaid(t)
-	more, budget, off := p.after(pending(supplement(t))), p.after(funded(2027, 1)), debt.after(writtenOff(t, 1))
-	heard, said, midterm, pursued := served(t, 1), reducedTo(t, 2, 1), firstHalf(t), writtenOff(t, 1)
+	more := p.after(pending(supplement(t)))
+	budget := p.after(funded(2027, 1))
+	off := debt.after(writtenOff(t, 1))
+	heard := served(t, 1)
+	said := reducedTo(t, 2, 1)
+	midterm := firstHalf(t)
+	pursued := writtenOff(t, 1)
 
 	heard.Work.Asked, heard.Work.Opinion = 1, "太晚"
 	said.Said, said.Acceptance.Group = []string{"准时"}, []string{"甲", "乙"}

@@ -163,9 +163,12 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 		textIf(count[contracts.Rework] > 0, "须整改的项目，整改后再次验收。")
 	d.Verdict += textIf(advanced > 0, "付款时从认定的金额中扣回预付款 "+rules.Yuan(advanced)+" 元"+
 		textIf(advanced > taken, "，不足部分从其他各期扣回或退回")+"。")
-	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
-	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)),
-		textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion
+	d.Day = formatDay(a.Day)
+	d.Agreed = yuan(agreed)
+	d.Taken = rules.Yuan(taken)
+	d.Asked = textIf(a.Asked > 0, fmt.Sprint(a.Asked))
+	d.Satisfied = textIf(a.Asked > 0, fmt.Sprint(a.Satisfied))
+	d.Opinion = a.Opinion
 	d.Opinion = strings.TrimSpace(d.Opinion + e.DescribeSaid())
 	if len(a.Group) > 0 {
 		d.Group = a.Group

@@ -201,7 +201,9 @@ func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet
 		}
 		for _, b := range bids {
 			m := marksOf(b, member)
-			t.Bidders, t.Totals, d.Online = append(t.Bidders, b.Name), append(t.Totals, m.Total), d.Online || m.Online
+			t.Bidders = append(t.Bidders, b.Name)
+			t.Totals = append(t.Totals, m.Total)
+			d.Online = d.Online || m.Online
 			byFactor := append(slices.Clone(m.ByFactor), make([]string, len(t.Rows))...)
 			for n := range t.Rows {
 				t.Rows[n].Marks = append(t.Rows[n].Marks, byFactor[n])

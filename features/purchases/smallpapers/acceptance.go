@@ -87,15 +87,22 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	case open >= 0:
 		doc.Title, doc.At = "验收单（空白）", c.Tasks[open].OpenedAt
 	case passed != nil:
-		doc.At, data.Passed, data.Day, data.Opinion, data.Clerk =
-			*passed.ClosedAt, true, f.AcceptedOn.Start(), passed.Opinion, passed.ActorName
-		data.Final, data.Capital, data.Overrun =
-			rules.Yuan(f.Final), rules.CapitalYuan(f.Final), describeOverrun(c, f, *passed)
+		doc.At = *passed.ClosedAt
+		data.Passed = true
+		data.Day = f.AcceptedOn.Start()
+		data.Opinion = passed.Opinion
+		data.Clerk = passed.ActorName
+		data.Final = rules.Yuan(f.Final)
+		data.Capital = rules.CapitalYuan(f.Final)
+		data.Overrun = describeOverrun(c, f, *passed)
 	case c.State.Open():
 		return []document.Document[acceptance]{{WaitsFor: "批准购买后；须签订合同的，在合同中登记验收"}}, nil
 	case last != nil && f.Final > 0: // accepted, and given up afterwards
-		doc.Title, doc.At, data.Passed, data.Day, data.Clerk =
-			"验收单（已作废）", *last.ClosedAt, true, f.AcceptedOn.Start(), last.ActorName
+		doc.Title = "验收单（已作废）"
+		doc.At = *last.ClosedAt
+		data.Passed = true
+		data.Day = f.AcceptedOn.Start()
+		data.Clerk = last.ActorName
 		data.Final, data.Capital = rules.Yuan(f.Final), rules.CapitalYuan(f.Final)
 		data.Opinion = "本单已作废，不得据以付款。验收后不再购买：" + procedure.FullStop(since[len(since)-1].Opinion)
 	case len(data.Failures) > 0:

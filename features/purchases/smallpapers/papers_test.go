@@ -26,7 +26,10 @@ func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 		n := len(c.Tasks)
 		if n > 0 {
 			last := &c.Tasks[n-1]
-			last.State, last.Answer, last.Opinion, last.ClosedAt = record.TaskDone, answer, "少一只话筒", &at
+			last.State = record.TaskDone
+			last.Answer = answer
+			last.Opinion = "少一只话筒"
+			last.ClosedAt = &at
 		}
 		c.Tasks = append(c.Tasks, record.Task{Stage: next, State: record.TaskOpen, Seq: int64(n + 1), OpenedAt: at})
 		found, err := listAcceptance(t.Context(), c)

@@ -198,7 +198,9 @@ func testLateOffers(t *testing.T, b bundle) {
 
 // testLetters: a letter is kept once with the moment it came, and nobody floods a buyer.
 func testLetters(t *testing.T, b bundle) {
-	ctx, number, who := t.Context(), "XW-CG-2026-042", ASupplier(0)
+	ctx := t.Context()
+	number := "XW-CG-2026-042"
+	who := ASupplier(0)
 	require.NoError(t, b.AddSupplier(ctx, who, "hash"))
 	write := func(points string, moment time.Time) error {
 		l, err := bidding.Letter{Case: number, Supplier: who, About: purchasing.AboutSteps, Points: points}.Check()

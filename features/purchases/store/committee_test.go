@@ -11,7 +11,9 @@ import (
 )
 
 func testCommittee(t *testing.T, b bundle) {
-	ctx, meeting, act := t.Context(), committee.Meeting{Case: "XW-CG-2026-042", Round: 1}, committee.Act{At: until}
+	ctx := t.Context()
+	meeting := committee.Meeting{Case: "XW-CG-2026-042", Round: 1}
+	act := committee.Act{At: until}
 	invite := func(m *committee.Member) error { return m.Invite(act, committee.Link{}, "SECRET", "") }
 	first, err := b.ChangeMember(ctx, meeting, "示例-岑评", invite)
 	require.NoError(t, err)

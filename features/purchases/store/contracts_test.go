@@ -31,7 +31,9 @@ func testContracts(t *testing.T, bundle bundle) {
 		ForName: "示例-吴七",
 	}
 	write := func(id, key string, e contracts.Entry) error {
-		e.Key, e.By, e.At = key, by, storetest.Now.UTC()
+		e.Key = key
+		e.By = by
+		e.At = storetest.Now.UTC()
 		_, err := bundle.WriteContract(ctx, id, e, l, today)
 		return err
 	}

@@ -48,7 +48,9 @@ func findNumbers(text []rune) (found [][2]int) {
 		}
 		switch {
 		case '0' <= r && r <= '9', (r == 'X' || r == 'x') && len(run.digits) > 0:
-			run.digits, run.at, gap = append(run.digits, byte(unicode.ToUpper(r))), append(run.at, i), 0
+			run.digits = append(run.digits, byte(unicode.ToUpper(r)))
+			run.at = append(run.at, i)
+			gap = 0
 		case gap < maxGap && (isDigitSeparator(r) || (r == 't' && i > 0 && text[i-1] == '\\')): // a tab, as JSON has it
 			gap++
 		default:

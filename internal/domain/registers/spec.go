@@ -164,7 +164,9 @@ func (r Register) configureNameColumn(c *table.Column) {
 		for _, row := range r.Stored {
 			known[foldText(cellText(row.Name))] = cellText(row.Name)
 		}
-		c.Kind, c.Also, c.Means = table.Name, []string{"姓名", c.Head + "姓名"}, func(name string) string {
+		c.Kind = table.Name
+		c.Also = []string{"姓名", c.Head + "姓名"}
+		c.Means = func(name string) string {
 			return known[name]
 		}
 	}

@@ -82,7 +82,10 @@ func (k Known) AddLevels(change *record.Staffing, c record.CustomPost, today cal
 		for _, p := range held[level] {
 			change.Ends[p.ID] = today.AddDays(-1).String()
 			role := p.Role
-			p.ID, p.From, p.Custom, p.RoleName = "", max(p.From, today.String()), post.ID, post.Title
+			p.ID = ""
+			p.From = max(p.From, today.String())
+			p.Custom = post.ID
+			p.RoleName = post.Title
 			p.Role = post.Role // the store skips its repetitions
 			change.Posts = append(change.Posts, p)
 			p.Role = role

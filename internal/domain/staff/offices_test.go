@@ -45,8 +45,10 @@ func newDistrict(name string, streets ...[]string) Known {
 
 // afterImport returns what is known once a report has been stored.
 func afterImport(k Known, r Report) Known {
-	k.Units, k.Users, k.Own, k.Contacts =
-		maps.Clone(k.Units), maps.Clone(k.Users), maps.Clone(k.Own), maps.Clone(k.Contacts)
+	k.Units = maps.Clone(k.Units)
+	k.Users = maps.Clone(k.Users)
+	k.Own = maps.Clone(k.Own)
+	k.Contacts = maps.Clone(k.Contacts)
 	for _, u := range r.Units {
 		k.Units[u.Code] = u
 	}

@@ -155,7 +155,9 @@ func newReader(t *table.Table, known Known) *reader {
 		comparison:    newComparison(),
 	}
 
-	r.known.Units, r.known.Users, r.known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
+	r.known.Units = maps.Clone(known.Units)
+	r.known.Users = maps.Clone(known.Users)
+	r.known.Own = maps.Clone(known.Own)
 	for _, code := range slices.Sorted(maps.Keys(known.Units)) {
 		r.indexGovernedUnit(known.Units[code])
 	}

@@ -249,7 +249,9 @@ func (f *finder) matchColumns(b *block) {
 	}
 
 	b.newlyRead = map[int]bool{}
-	b.columns, b.fixed, b.missing = map[int][]int{}, map[int]string{}, f.missingColumns(best)
+	b.columns = map[int][]int{}
+	b.fixed = map[int]string{}
+	b.missing = f.missingColumns(best)
 	for _, i := range slices.Sorted(maps.Keys(best)) {
 		if own := f.withoutOtherPeople(b, i, best[i], best[f.spec.Subject]); len(own) > 0 {
 			b.columns[i] = slices.Concat(f.askWhichHeading(b, i, own), more[i])

@@ -49,7 +49,9 @@ func (f *finder) dropRecurringCodes(b *block, headings map[int][]int) {
 		seen := map[string]bool{}
 		for _, l := range b.lines[:min(len(b.lines), gridRows)] {
 			if text := cellAt(l.cells, cells[0]).Text; text != "" && text != last {
-				runs, last, seen[text] = runs+1, text, true
+				runs = runs + 1
+				last = text
+				seen[text] = true
 			}
 		}
 		if 2*runs > 3*len(seen) {

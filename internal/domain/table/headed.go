@@ -59,7 +59,9 @@ func (f *finder) takeHeadedPeople(b *block) {
 	for i, cells := range people[0] {
 		b.columns[i] = cells
 	}
-	b.headed, b.further, b.fixed[column] = true, people[1:], b.headingOfNames(names[0])
+	b.headed = true
+	b.further = people[1:]
+	b.fixed[column] = b.headingOfNames(names[0])
 	b.unused = slices.DeleteFunc(b.unused, func(at int) bool {
 		return slices.ContainsFunc(people, func(own map[int][]int) bool {
 			return own[subject][0] == at || slices.Contains(own[phone], at)

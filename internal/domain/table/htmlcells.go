@@ -53,7 +53,9 @@ func (h *htmlReader) startCell(t html.Token, look appearance) error {
 		h.covered[column] = max(h.covered[column], bottom)
 	}
 
-	h.cell.open, h.cell.format, h.cell.text = true, look.format, htmlAttribute(t, "x:str")
+	h.cell.open = true
+	h.cell.format = look.format
+	h.cell.text = htmlAttribute(t, "x:str")
 	h.cell.number, h.cell.isNumber = htmlAttribute(t, "x:num"), hasAttribute(t, "x:num")
 	if look.overflow {
 		return nil

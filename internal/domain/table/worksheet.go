@@ -39,7 +39,9 @@ func (c *cellNumbers) column(n, before int) int {
 	case n <= c.most: // the numbers start again in each row
 		column = max(n-c.least, 0)
 	}
-	c.seen, c.most, c.last = true, max(c.most, n), n
+	c.seen = true
+	c.most = max(c.most, n)
+	c.last = n
 	return column
 }
 

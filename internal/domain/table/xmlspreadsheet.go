@@ -88,7 +88,9 @@ func (x *xmlSpreadsheet) startElement(open []string, t xml.StartElement) error {
 			column: -1,
 			hidden: isTrue(attribute(t, "Hidden")),
 		}
-		x.rowStyle, x.skip.rows, x.skip.columns = attribute(t, "StyleID"), max(intAttribute(t, "Span"), 0), 0
+		x.rowStyle = attribute(t, "StyleID")
+		x.skip.rows = max(intAttribute(t, "Span"), 0)
+		x.skip.columns = 0
 	case isWithin(open, "Table", "Row", "Cell"):
 		return x.startCell(t)
 	case isWithin(open, "Cell", "Data"):
@@ -133,7 +135,9 @@ func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
 		id = x.columns[x.at.column]
 	}
 	x.cell = storedCell{style: x.styles[id], formula: attribute(t, "Formula") != ""}
-	x.whole, x.rest, x.comment = x.whole[:0], x.rest[:0], x.comment[:0]
+	x.whole = x.whole[:0]
+	x.rest = x.rest[:0]
+	x.comment = x.comment[:0]
 
 	return x.grid.merge(mergedRange{
 		top:    x.at.row,

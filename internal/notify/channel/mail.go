@@ -196,7 +196,9 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 		l.disconnect()
 		return nil, false
 	}
-	code, isOfSender, isOfRecipient := 0, false, false
+	code := 0
+	isOfSender := false
+	isOfRecipient := false
 	isDeadMailbox := false
 	if refused, ok := errors.AsType[*mail.SendError](err); ok {
 		code = refused.ErrorCode()

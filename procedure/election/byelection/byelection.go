@@ -77,7 +77,9 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 			s.Writes = nil
 		case election.Review.Name: // nothing is handed over
 			s.Options = slices.Clone(s.Options)
-			s.Options[0].Then, s.Options[0].After, s.Options[0].Last = nil, "", true
+			s.Options[0].Then = nil
+			s.Options[0].After = ""
+			s.Options[0].Last = true
 		}
 
 		all = append(all, s)
@@ -128,5 +130,7 @@ func declareToday() procedure.Procedure {
 // declareSteps gives p the stages and the flowchart of its version.
 func declareSteps(p *procedure.Procedure) {
 	shared := election.SharedBy(*p)
-	p.Stages, p.Graph, p.NoAddedSigners = stages(shared), newFlowchart(shared), shared.NoAddedSigners
+	p.Stages = stages(shared)
+	p.Graph = newFlowchart(shared)
+	p.NoAddedSigners = shared.NoAddedSigners
 }

@@ -120,7 +120,9 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 	}
 
 	// Each is proposed whatever the others hold, because a reopened draft has only the one that was typed.
-	all["chairs"], all["vices"], all["members"] = c.Open(rules.Chair), c.Open(rules.ViceChair), c.Open(rules.Member)
+	all["chairs"] = c.Open(rules.Chair)
+	all["vices"] = c.Open(rules.ViceChair)
+	all["members"] = c.Open(rules.Member)
 	return all
 }
 

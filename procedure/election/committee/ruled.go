@@ -53,7 +53,9 @@ func changesWithRulings(f procedure.Filed, result change, final bool, rulings el
 }
 
 func (c Committee) clone() Committee {
-	c.Members, c.Vetted, c.Deceased, c.Elected =
-		slices.Clone(c.Members), slices.Clone(c.Vetted), slices.Clone(c.Deceased), maps.Clone(c.Elected)
+	c.Members = slices.Clone(c.Members)
+	c.Vetted = slices.Clone(c.Vetted)
+	c.Deceased = slices.Clone(c.Deceased)
+	c.Elected = maps.Clone(c.Elected)
 	return c
 }

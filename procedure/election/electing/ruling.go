@@ -130,8 +130,10 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
 			case NoticeReseated:
-				r.At, r.Reseated, r.Voters, r.Erratum =
-					m.At, form.Reseated, form.Voters, strings.TrimSpace(form.Erratum)
+				r.At = m.At
+				r.Reseated = form.Reseated
+				r.Voters = form.Voters
+				r.Erratum = strings.TrimSpace(form.Erratum)
 			case NoticeDecided:
 				r.At = m.At
 			}

@@ -104,7 +104,9 @@ func (s summaries) addPartyResult(ctx context.Context, filed procedure.Filed, ro
 	}
 
 	met := r.Meetings[0]
-	row.Elected, row.State, row.Members = true, describeSeats(len(members), r.Seats), strings.Join(members, "、")
+	row.Elected = true
+	row.State = describeSeats(len(members), r.Seats)
+	row.Members = strings.Join(members, "、")
 	row.Day, row.Turnout = met.Held, describeTurnout(met.Present, met.Due)
 	return nil
 }
@@ -132,7 +134,9 @@ func (s summaries) addCommitteeResult(ctx context.Context, filed procedure.Filed
 	}
 
 	seats := held.Asked.Chairs + held.Asked.Vices + held.Asked.Members
-	row.Elected, row.State, row.Members = true, describeSeats(len(members), seats), strings.Join(members, "、")
+	row.Elected = true
+	row.State = describeSeats(len(members), seats)
+	row.Members = strings.Join(members, "、")
 	counts := held.State().Standing()
 	if i := slices.IndexFunc(counts, func(c electing.Count) bool { return c.State == rules.ElectionValid }); i >= 0 {
 		row.Day, row.Turnout = counts[i].VotedOn(), describeTurnout(counts[i].Returned, counts[i].Voters)

@@ -87,10 +87,14 @@ func TestExamine(t *testing.T) {
 			level:  procedure.Block,
 		},
 		"a third of the representatives": {
-			stage:  "",
-			change: func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.ResidentReps, 20, 60 },
-			code:   "recall.base",
-			level:  procedure.Warn,
+			stage: "",
+			change: func(f *Form, _ *Context) {
+				f.By = rules.ResidentReps
+				f.Signed = 20
+				f.All = 60
+			},
+			code:  "recall.base",
+			level: procedure.Warn,
 		},
 		"fewer than on the roll": {
 			stage:  "",
@@ -129,10 +133,14 @@ func TestExamine(t *testing.T) {
 			level:  procedure.Block,
 		},
 		"less than a third of them": {
-			stage:  "",
-			change: func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.ResidentReps, 20, 61 },
-			code:   "recall.petition",
-			level:  procedure.Block,
+			stage: "",
+			change: func(f *Form, _ *Context) {
+				f.By = rules.ResidentReps
+				f.Signed = 20
+				f.All = 61
+			},
+			code:  "recall.petition",
+			level: procedure.Block,
 		},
 		"nobody says who asks": {
 			stage:  "",
@@ -244,16 +252,24 @@ func TestExamine(t *testing.T) {
 			level:  doubt,
 		},
 		"the street keeps to the roll": {
-			stage:  "defence",
-			change: func(f *Form, _ *Context) { f.All, f.RollNote, f.Verified = 50, "无", 2400 },
-			code:   "",
-			level:  "",
+			stage: "defence",
+			change: func(f *Form, _ *Context) {
+				f.All = 50
+				f.RollNote = "无"
+				f.Verified = 2400
+			},
+			code:  "",
+			level: "",
 		},
 		"a base that no roll confirms": {
-			stage:  "",
-			change: func(f *Form, _ *Context) { f.By, f.Signed, f.All = rules.HouseholdReps, 2, 20 },
-			code:   "recall.base",
-			level:  procedure.Warn,
+			stage: "",
+			change: func(f *Form, _ *Context) {
+				f.By = rules.HouseholdReps
+				f.Signed = 2
+				f.All = 20
+			},
+			code:  "recall.base",
+			level: procedure.Warn,
 		},
 		"the street says why": {
 			stage:  "defence",
@@ -287,10 +303,14 @@ func TestExamine(t *testing.T) {
 			level:  "",
 		},
 		"nor does an explained one": {
-			stage:  "call",
-			change: func(f *Form, _ *Context) { f.All, f.RollNote, f.Voters = 2300, "两栋楼拆迁", 2300 },
-			code:   "recall.voters",
-			level:  doubt,
+			stage: "call",
+			change: func(f *Form, _ *Context) {
+				f.All = 2300
+				f.RollNote = "两栋楼拆迁"
+				f.Voters = 2300
+			},
+			code:  "recall.voters",
+			level: doubt,
 		},
 		"no roll, and two figures": {
 			stage:  "call",

@@ -244,7 +244,9 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 			want:   "已公布的无效认定不撤销",
 		},
 	} {
-		test.form.Community, test.form.Election, test.form.Received = "0101", "XJ-1", electionDay
+		test.form.Community = "0101"
+		test.form.Election = "XJ-1"
+		test.form.Received = electionDay
 		filing, _, err := ComplaintIntake(records).File(t.Context(), records.marshal(test.form), test.who,
 			records.today.Start())
 		require.NoError(t, err)

@@ -209,6 +209,8 @@ func (r *records) expect(in procedure.Intake, who procedure.Filer, form any, wan
 // expectOf is expect for a complaint about the election. It fills in the community, the election and the points.
 func (r *records) expectOf(who procedure.Filer, f Form, want ...string) procedure.Check {
 	r.t.Helper()
-	f.Community, f.Election, f.Points = "0101", "XJ-1", "唱票没有公开"
+	f.Community = "0101"
+	f.Election = "XJ-1"
+	f.Points = "唱票没有公开"
 	return r.expect(ComplaintIntake(r), who, f, want...)
 }

@@ -183,7 +183,9 @@ func (s System) diverges() bool {
 		for _, q := range s.Rules {
 			f, a := new(big.Rat).Mul(factor[q.low], big.NewRat(q.num, q.den)), added[q.low]+q.Adds[0]
 			if order := f.Cmp(factor[q.high]); order > 0 || (order == 0 && a > added[q.high]) {
-				factor[q.high], added[q.high], changed = f, a, true
+				factor[q.high] = f
+				added[q.high] = a
+				changed = true
 			}
 		}
 		if !changed {

@@ -232,7 +232,9 @@ func TestCheck(t *testing.T) {
 			stage: Selection.Name,
 			today: "2026-09-02",
 			spoil: func(f *Form) {
-				f.Grants[1].Fen, f.Grants[1].Why, f.Grants[2].Fen = 0, "与街道已有服务重复", 40_000_00
+				f.Grants[1].Fen = 0
+				f.Grants[1].Why = "与街道已有服务重复"
+				f.Grants[2].Fen = 40_000_00
 			},
 			says: "",
 		},
@@ -310,7 +312,9 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 		{Name: "甲", Code: "52510100MJ0000018W", Fen: 60_000_00, Project: "陪聊"},
 		{Name: "甲", Code: "91510100MA0000004X", Fen: 60_000_00, Project: "助行"},
 	}
-	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
+	f.Proposals = f.Proposals[:1]
+	f.Sheets = nil
+	f.Budget = 60_000_00
 	require.Contains(t, refusals(f, Screening.Name, c), "91510100MA0000004X")
 
 	f.Proposals = nil

@@ -44,8 +44,12 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 
 		switch what, place, _ := strings.Cut(p.What, "-"); what {
 		case NoticeCall, NoticeChange:
-			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes =
-				purchasing.Invited, f.Title, rules.Grant.Label(), rules.Grant, f.Budget, f.Last.End()
+			n.Step = purchasing.Invited
+			n.Title = f.Title
+			n.Item = rules.Grant.Label()
+			n.Channel = rules.Grant
+			n.Budget = f.Budget
+			n.Closes = f.Last.End()
 			n.Term = rules.Term{From: f.From.String(), Until: f.Until.String()}
 			if what == NoticeChange {
 				n.Step, n.Change = purchasing.Amended, f.Change

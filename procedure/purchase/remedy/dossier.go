@@ -45,7 +45,9 @@ func (i intake) Dossier(
 		return d, err
 	}
 
-	d.Remedy.Project, d.Remedy.Number, d.Channel = of.Title, of.ProjectNumber(f.Purchase), of.Channel
+	d.Remedy.Project = of.Title
+	d.Remedy.Number = of.ProjectNumber(f.Purchase)
+	d.Channel = of.Channel
 	for _, a := range r.State.Answers {
 		d.Remedy.Steps = append(d.Remedy.Steps, purchasing.RemedyStep{
 			At:      a.At,

@@ -140,7 +140,11 @@ func TestLetters(t *testing.T) {
 		return f
 	}
 
-	complaint := of(func(f *Form) { f.Challenge, f.About, f.Received = "XW-ZY-1", "", day(t, "2026-12-02") })
+	complaint := of(func(f *Form) {
+		f.Challenge = "XW-ZY-1"
+		f.About = ""
+		f.Received = day(t, "2026-12-02")
+	})
 	corrected := world{
 		more: []procedure.Event{
 			procedure.NewEvent(procedure.NoticePosted, day(t, "2026-10-12").Start(), procedure.SystemEngine, "",

@@ -19,7 +19,11 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 	t.Parallel()
 	checkRows(t,
 		Signing.Name,
-		func(r *trial) { r.SignedOn, r.c.SignableFrom, r.ProviderCode = r.From, r.From, "91350100M000100Y43" },
+		func(r *trial) {
+			r.SignedOn = r.From
+			r.c.SignableFrom = r.From
+			r.ProviderCode = "91350100M000100Y43"
+		},
 		when("all on one day", unchanged),
 		when("tomorrow", func(r *trial) { r.SignedOn = october(13) }, "block small.day signed_on: 不得晚于今日"),
 		when("before the approval", func(r *trial) { r.SignedOn = october(11) }, "block small.day signed_on: 全部完成"),
@@ -37,7 +41,11 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 func TestAnOverrunNeedsItsReasons(t *testing.T) {
 	t.Parallel()
 	final := func(fen int64, whyOver, whyUnmet string) func(*trial) {
-		return func(r *trial) { r.Final, r.WhyOver, r.WhyUnmet = fen, whyOver, whyUnmet }
+		return func(r *trial) {
+			r.Final = fen
+			r.WhyOver = whyOver
+			r.WhyUnmet = whyUnmet
+		}
 	}
 	const reason, far = "临时加了话筒", "doubt small.final_far final"
 
@@ -54,14 +62,20 @@ func TestAnOverrunNeedsItsReasons(t *testing.T) {
 		when("up to the limit", final(300_000_00, reason, reason), "block small.limit final: 按批准的 3,000.00 元结算", far),
 		when("above another quote", func(r *trial) {
 			r.quoted(3000_00, 3000_00, 3100_00)
-			r.Final, r.WhyOver, r.Until = 3100_00, reason, r.From
+			r.Final = 3100_00
+			r.WhyOver = reason
+			r.Until = r.From
 		}, "warn small.not_lowest final: 东风商行"),
 	)
 }
 
 func TestAPaymentHasItsDayAndAnUnusedVoucher(t *testing.T) {
 	t.Parallel()
-	checkRows(t, Payment.Name, func(r *trial) { r.AcceptedOn, r.PaidOn, r.Voucher = r.From, r.From, "0012" },
+	checkRows(t, Payment.Name, func(r *trial) {
+		r.AcceptedOn = r.From
+		r.PaidOn = r.From
+		r.Voucher = "0012"
+	},
 		when("on the day of the acceptance", unchanged),
 		when("before the application", func(r *trial) { r.PaidOn = october(11) }, "block small.day paid_on"),
 		when("before the acceptance", func(r *trial) {

@@ -195,7 +195,9 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 		beginWork(c)
 		want := w.ListedItems()[0]
 		end := admissionFormOf(c).End.AddDays(5)
-		want.Title, want.Part, want.ValidUntil = "协助网点核对", "带路并说明用途", end.String()
+		want.Title = "协助网点核对"
+		want.Part = "带路并说明用途"
+		want.ValidUntil = end.String()
 		sim.CorrectAndConfirm(c, sim.Object{"title": want.Title, "content": want.Part, "end": end})
 		require.Equal(t, []procedure.ListItem{want}, w.ListedItems())
 		sim.RequireWords(t, sim.NoticeTexts(c, "")[1], "更正：协助网点核对", "带路并说明用途", end.Long())

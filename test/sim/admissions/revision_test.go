@@ -44,7 +44,9 @@ func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		clerk := sim.AppointOnly(w, sim.StatisticsBureau, procedure.DepartmentClerk)
 		at := func(stage string) *sim.Case { return sim.StepTo(sim.Apply(w, clerk), stage) }
-		undecided, unpublished, unfunded := at("decision"), at("publication"), at("funding")
+		undecided := at("decision")
+		unpublished := at("publication")
+		unfunded := at("funding")
 		w.Advance(w.Now().AddDate(0, 0, 91))
 
 		task := undecided.OpenTasks()[0]

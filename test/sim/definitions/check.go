@@ -413,7 +413,9 @@ func (a *audit) leave(stack []position, line flow.Line, progress progress) *faul
 		}
 	}
 
-	agree, answer, to := line.Ask.Answer(procedure.Agree), line.Ask.Answer(procedure.Answer(e.answer)), e.target
+	agree := line.Ask.Answer(procedure.Agree)
+	answer := line.Ask.Answer(procedure.Answer(e.answer))
+	to := e.target
 	switch {
 	case e.answer == string(procedure.Silent):
 		to = line.Ask.Silence

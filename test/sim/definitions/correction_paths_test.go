@@ -71,7 +71,9 @@ order:
 
 func TestThePapersOfADroppedUnitAreWithdrawn(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		office, a, b := officeOfFirstStreet(w), w.Communities[0], w.Communities[1]
+		office := officeOfFirstStreet(w)
+		a := w.Communities[0]
+		b := w.Communities[1]
 		c := sim.MustFile(
 			office,
 			sim.PublishFile(t,
@@ -146,7 +148,9 @@ order:
 
 func TestAUnitCorrectsItsOwnRowOfAPrivateTable(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		office, a, b := officeOfFirstStreet(w), w.Communities[0].Code, w.Communities[1].Code
+		office := officeOfFirstStreet(w)
+		a := w.Communities[0].Code
+		b := w.Communities[1].Code
 		c := sim.MustFile(office, sim.PublishFile(t, w, lanesFile).Kind, sim.Object{
 			"matter": "3 号楼",
 			"price":  100,
@@ -182,7 +186,9 @@ func TestAUnitCorrectsItsOwnRowOfAPrivateTable(t *testing.T) {
 
 func TestSignaturesStandWhenAListGoesBack(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		office, a, b := officeOfFirstStreet(w), w.Communities[0].Code, w.Communities[1].Code
+		office := officeOfFirstStreet(w)
+		a := w.Communities[0].Code
+		b := w.Communities[1].Code
 		head := strings.Replace(pathsHead, "form:", "concerned: places\nform:", 1)
 		c := sim.MustFile(
 			office,
@@ -295,7 +301,9 @@ func TestACorrectedDisplayKeepsTheInvestigationOfAnUpheldObjection(t *testing.T)
 
 func TestASlipInARevisionRepeatsNoEarlierStage(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		a, b, right := w.Communities[0].Code, w.Communities[1].Code, w.Communities[2].Code
+		a := w.Communities[0].Code
+		b := w.Communities[1].Code
+		right := w.Communities[2].Code
 		for _, community := range []string{a, b, right} {
 			w.Actor(community, procedure.CommunityDirector)
 		}

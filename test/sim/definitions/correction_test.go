@@ -124,7 +124,9 @@ func TestLettersAndRowsFollowACorrectionAlsoOfAClosedCase(t *testing.T) {
 
 func TestAUnitCorrectsItsOwnRowAndTheTotalFollows(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		v, a, b := sim.PublishFile(t, w, lanesFile), w.Communities[0].Code, w.Communities[1].Code
+		v := sim.PublishFile(t, w, lanesFile)
+		a := w.Communities[0].Code
+		b := w.Communities[1].Code
 		office := sim.AppointOnly(w, w.StreetOf(a), procedure.StreetOffice)
 		first := sim.AppointOnly(w, a, procedure.CommunityDirector)
 		second := sim.AppointOnly(w, b, procedure.CommunityDirector)

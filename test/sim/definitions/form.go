@@ -143,7 +143,9 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 
 // number is one with which meetings are quorate and budgets kept, and often one at or just below a limit.
 func (f formFiller) number(field flow.Field, s fieldSchema, form sim.Object) int {
-	w, most, usual := f.w, s.Maximum, 60
+	w := f.w
+	most := s.Maximum
+	usual := 60
 	if field.Type == procedure.FieldMoney {
 		usual = 150_000
 	}

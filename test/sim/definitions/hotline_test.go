@@ -101,7 +101,9 @@ func TestAHotlineUrgesAndAddsToItsOwnOrders(t *testing.T) {
 
 func TestAHotlinesDeadlineCountsIfItIsEarlier(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, community, today := w.PublishTemplate("report").Kind, w.Communities[0].Code, w.Today()
+		kind := w.PublishTemplate("report").Kind
+		community := w.Communities[0].Code
+		today := w.Today()
 		lastDay := func(c *sim.Case) calendar.Date {
 			var page cases.CaseDetail
 			connectHotline(w, kind).Get("/cases/" + c.Number).Into(&page)

@@ -59,7 +59,9 @@ order:
 
 func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 	sim.Story(t, func(world *sim.World) {
-		view, unitA, unitB := sim.PublishFile(t, world, lanesFile), world.Communities[0].Code, world.Communities[1].Code
+		view := sim.PublishFile(t, world, lanesFile)
+		unitA := world.Communities[0].Code
+		unitB := world.Communities[1].Code
 		street := world.StreetOf(unitA)
 		office := sim.AppointOnly(world, street, procedure.StreetOffice)
 		counsel := sim.AppointOnly(world, street, procedure.StreetCounsel)

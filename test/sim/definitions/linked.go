@@ -20,7 +20,9 @@ func (d *definitionCase) fileLinked(t *sim.Turn) {
 		return
 	}
 
-	w, kind, form := d.W, t.Offers[i].Needs.Opens, sim.Object{}
+	w := d.W
+	kind := t.Offers[i].Needs.Opens
+	form := sim.Object{}
 	switch kind {
 	case "consent":
 		form = sim.Object{

@@ -44,10 +44,14 @@ func (d *definitionCase) oppose() {
 	}
 
 	n, neighbour := shown[len(shown)-1], w.Stranger("neighbour")
-	by, path, body := neighbour, "/public/notices/"+n.ID+"/objections", sim.Object{"text": objectionText, "who": "邻居"}
+	by := neighbour
+	path := "/public/notices/" + n.ID + "/objections"
+	body := sim.Object{"text": objectionText, "who": "邻居"}
 	clerks := w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole)
 	if len(clerks) > 0 && w.Chance(40) && clerks[0].Get("/cases/"+d.Number).OK() {
-		by, path, body["notice"] = clerks[0].Client, "/cases/"+d.Number+"/objections", n.ID
+		by = clerks[0].Client
+		path = "/cases/" + d.Number + "/objections"
+		body["notice"] = n.ID
 	}
 
 	before := w.Today().String()

@@ -105,7 +105,9 @@ func TestPapersBelongToTheirSenderAndTheirField(t *testing.T) {
 		file := func(form sim.Object) *sim.Response {
 			return r.director.Post("/cases", sim.Object{"kind": r.kind, "form": form})
 		}
-		hukou, photo, survey := r.director.Attach(), r.director.Attach(), r.office.Attach()
+		hukou := r.director.Attach()
+		photo := r.director.Attach()
+		survey := r.office.Attach()
 		require.True(t, file(r.form()).Says("form.required"))
 		require.True(t, file(r.form(hukou, photo, r.director.Attach())).Says("form.range"))
 		require.True(t, file(r.form(survey)).Says("attachment.unknown"), "somebody else's upload")

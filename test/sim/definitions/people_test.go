@@ -180,7 +180,9 @@ func TestAWaitAndADeadlineFollowAnUpdatedDay(t *testing.T) {
 
 func TestAllStaffOfALevelFile(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street, community := publishBoundIn(w, 6, "leave"), w.Streets[0].Code, w.Communities[0].Code
+		kind := publishBoundIn(w, 6, "leave")
+		street := w.Streets[0].Code
+		community := w.Communities[0].Code
 		for _, other := range []*sim.Actor{
 			appointMember(w, community),
 			sim.AppointOnly(w, community, procedure.CommunityDirector),

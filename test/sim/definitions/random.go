@@ -187,7 +187,9 @@ func (a *author) lines() []flow.Line {
 		return []flow.Line{a.correction("")}
 	case n == 7: // a stage fills in an amount, and another is asked when that is large
 		assessment, field := a.approval(true), a.name("assessed")
-		assessment.When, assessment.Ask.Sign, assessment.Ask.Answers = nil, procedure.Single, assessment.Ask.Answers[:2]
+		assessment.When = nil
+		assessment.Ask.Sign = procedure.Single
+		assessment.Ask.Answers = assessment.Ask.Answers[:2]
 		assessment.Ask.Who = flow.Who{Role: procedure.StreetCounsel, At: "streets"}
 		a.def.Form = append(a.def.Form, flow.Field{
 			Name:   field,

@@ -48,7 +48,9 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 				"form":   sim.Object{"topic": topic, "community": community},
 			})
 		}
-		lead, second, other := report("垃圾、卫生"), report("垃圾、卫生"), report("其他")
+		lead := report("垃圾、卫生")
+		second := report("垃圾、卫生")
+		other := report("其他")
 
 		require.True(t, revise(other, "其他").Says("form.unchanged"))
 		require.False(t, follow(other).Urgent)

@@ -94,7 +94,9 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		require.Equal(t, "已办好：A1", c.Case.Result)
 		require.Equal(t, http.StatusConflict, answer(platform.Account, own.ID, sim.Object{"order_no": "A2"}).Status)
 
-		healed, withdrawn, skipped := file(true), file(true), file(true)
+		healed := file(true)
+		withdrawn := file(true)
+		skipped := file(true)
 		require.Equal(t, "对方返回 503，暂时无法处理", healed.OpenTasks()[0].Subject)
 		world.Advance(world.Now().AddDate(0, 0, 2))
 		director.Post("/cases/"+healed.Number+"/forecast", sim.Object{}).Must()

@@ -28,7 +28,9 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 			world.Actors = append(world.Actors, world.GivePost(a))
 			return a
 		}
-		filer, first, second := appoint(here, &clerks), appoint(here, &members), appoint(here, &members)
+		filer := appoint(here, &clerks)
+		first := appoint(here, &members)
+		second := appoint(here, &members)
 		stranger, bureau := appoint(there, &members), world.Departments[3]
 		appoint(there, &clerks) // three votes can be reached there, so it can be published
 		appoint(there, &members)
@@ -49,7 +51,9 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		}
 		review.Answers = slices.Clone(review.Answers)
 		review.Answers[0].Names = &flow.Naming{As: "mentors", Role: members.Role, People: 2, Least: 2, Title: "培养联系人"}
-		opinion.Title, opinion.Who, opinion.Sign = "联系人意见", flow.Who{At: "mentors"}, procedure.All
+		opinion.Title = "联系人意见"
+		opinion.Who = flow.Who{At: "mentors"}
+		opinion.Sign = procedure.All
 		vote.Title, vote.Who = "表决", flow.Who{Role: members.Role, At: "initiator", Everyone: true}
 		vote.Sign, vote.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: 3}
 		d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "opinion", Ask: &opinion},

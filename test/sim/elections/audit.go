@@ -212,7 +212,10 @@ func (a *electionAudit) filed() {
 
 	m := a.run.community
 	if !a.partial {
-		m.electedHere, m.mode, m.seats, m.members = true, a.form.Mode, a.seats, nil
+		m.electedHere = true
+		m.mode = a.form.Mode
+		m.seats = a.seats
+		m.members = nil
 	}
 
 	for _, s := range a.elected() {

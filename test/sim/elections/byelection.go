@@ -114,8 +114,10 @@ func (e *electionRun) scheme(t *sim.Turn) {
 		sitting[0]["name"], t.Doubtful = mistypedName(w, m.members[0].Name), true
 	}
 
-	t.Form["mode"], t.Form["size"], t.Form["sitting"], t.Form["day"] =
-		sim.Pick(w, electionModes), len(m.members)+m.vacancies(), sitting, day
+	t.Form["mode"] = sim.Pick(w, electionModes)
+	t.Form["size"] = len(m.members) + m.vacancies()
+	t.Form["sitting"] = sitting
+	t.Form["day"] = day
 	if e.isShort() && t.Form["mode"] == modeDelegates { // they have no roll that would give their number
 		t.Form["voters"] = len(m.eligible(modeDelegates))
 	}

@@ -54,7 +54,9 @@ func fileDepartureOf(w *sim.World, m *electionCommunity, name, cause string) {
 		form["serving"] = len(m.members) + 1
 	}
 	if c, _ := w.File(m.filer(w), "departure", form); c == nil {
-		form["name"], form["serving"], form["day"] = name, len(m.members), w.Today()
+		form["name"] = name
+		form["serving"] = len(m.members)
+		form["day"] = w.Today()
 		_, r := w.File(m.filer(w), "departure", form)
 		r.Must()
 	}
@@ -87,7 +89,9 @@ var meetingModes = map[string]string{
 func driveDeparture(c *sim.Case) sim.Driver {
 	w := c.W
 	form := func() (f departureForm) { c.Decode(c.Filing.Form, &f); return f }
-	m, seen, verified := electionCommunityOf(w, form().Community), 0, false
+	m := electionCommunityOf(w, form().Community)
+	seen := 0
+	verified := false
 
 	// the member changes his mind, or the papers prove nothing
 	rare := sim.DrawScenario(w, 12, "adopt/abandon", "verify/object")
@@ -108,7 +112,10 @@ func driveDeparture(c *sim.Case) sim.Driver {
 		if w.Upset(25) {
 			present = sim.Pick(w, []int{eligible / 2, eligible/2 + 1, eligible * 2 / 3})
 		}
-		t.Form["body"], t.Form["held"], t.Form["eligible"], t.Form["present"] = body, w.Today(), eligible, present
+		t.Form["body"] = body
+		t.Form["held"] = w.Today()
+		t.Form["eligible"] = eligible
+		t.Form["present"] = present
 		t.Form["yes"] = sim.Pick(w, []int{present, present, present/2 + min(present, 1), present / 2})
 		if isThorough(w) && !t.Doubtful {
 			t.Form["roll_note"] = "已对照户籍资料核实。"

@@ -323,8 +323,10 @@ func (e *electionRun) method(t *sim.Turn) {
 	if w.Upset(5) {
 		size, t.Doubtful = sim.Pick(w, []int{4, 10}), true
 	}
-	t.Form["mode"], t.Form["chairs"], t.Form["vices"], t.Form["members"] =
-		sim.Pick(w, electionModes), 1, vices, size-1-vices
+	t.Form["mode"] = sim.Pick(w, electionModes)
+	t.Form["chairs"] = 1
+	t.Form["vices"] = vices
+	t.Form["members"] = size - 1 - vices
 }
 
 func (e *electionRun) arrange(t *sim.Turn) {
@@ -355,7 +357,9 @@ func (e *electionRun) newDay(t *sim.Turn) {
 		day = old.AddDays(-w.Between(1, 14))
 	}
 
-	t.Form["day"], t.Skip, t.Doubtful = day, false, e.badDays < 8
+	t.Form["day"] = day
+	t.Skip = false
+	t.Doubtful = e.badDays < 8
 	if t.Task.Stage == "move_day" && (e.late || w.Calm) {
 		t.Answer = procedure.Submit
 	}
@@ -375,7 +379,10 @@ func (e *electionRun) newDay(t *sim.Turn) {
 // moveDayBack takes a move of the election day back. That is refused if a period would be too short by now.
 func (e *electionRun) moveDayBack(t *sim.Turn) {
 	day := e.movedFrom
-	t.Form["day"], t.Answer, t.Skip, t.Doubtful = day, procedure.Submit, false, true
+	t.Form["day"] = day
+	t.Answer = procedure.Submit
+	t.Skip = false
+	t.Doubtful = true
 	e.movedFrom = calendar.Date{}
 	t.Done = func(r *sim.Response) {
 		e.W.Observe()

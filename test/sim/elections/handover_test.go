@@ -119,8 +119,9 @@ func TestShortElection_EachTaskIsDueOnTheDayOfThePlan(t *testing.T) {
 		for _, step := range e.Board().Line {
 			planned[step.Key] = e.Days(step.Key)[0]
 		}
-		planned["nomination"], planned["count"], planned["witness"] =
-			planned["nomination_to"], planned["vote"], planned["vote"]
+		planned["nomination"] = planned["nomination_to"]
+		planned["count"] = planned["vote"]
+		planned["witness"] = planned["vote"]
 		e.UntilMethod()
 		e.Method()
 		e.untilShortReview()

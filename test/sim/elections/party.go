@@ -165,8 +165,10 @@ func (p *partyRun) answer(t *sim.Turn) {
 	case "runoff":
 		f := p.form()
 		t.Form["again"] = p.runoff(f.count(true).tied, f.count(true).free, f.Present)
-		t.Form["runoff_held"], t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] =
-			w.Today(), f.Present, f.Present, f.Present
+		t.Form["runoff_held"] = w.Today()
+		t.Form["runoff_present"] = f.Present
+		t.Form["runoff_issued"] = f.Present
+		t.Form["runoff_returned"] = f.Present
 	case "refill":
 		p.refill(t)
 	case "session":
@@ -219,7 +221,9 @@ func (p *partyRun) meet(turn *sim.Turn) {
 		for _, field := range p.Stage("meeting").Asks {
 			delete(turn.Form, field)
 		}
-		turn.Form["held"], turn.Form["due"], turn.Form["present"] = form.Held, form.Due, form.Present
+		turn.Form["held"] = form.Held
+		turn.Form["due"] = form.Due
+		turn.Form["present"] = form.Present
 		return
 	}
 
@@ -234,7 +238,10 @@ func (p *partyRun) meet(turn *sim.Turn) {
 
 	form.Votes = p.vote(form, names, form.Seats)
 	if world.Tape != nil && world.Chance(65) { // slips need the further votes too
-		form.Due, form.Present, form.Issued, form.Returned = 50, 40, 40, 40
+		form.Due = 50
+		form.Present = 40
+		form.Issued = 40
+		form.Returned = 40
 		form.Votes = contestLastSeats(names, form.Seats, world.Between(1, 2), sim.Pick(world, []int{10, 22, 22, 26}))
 	}
 
@@ -264,15 +271,22 @@ func (p *partyRun) meet(turn *sim.Turn) {
 		case 4:
 			form.Held = form.Held.AddDays(-world.Between(1, 40))
 		case 5:
-			form.Again, form.More, form.Fewer = nil, nil, 0
+			form.Again = nil
+			form.More = nil
+			form.Fewer = 0
 		}
 	}
 
-	turn.Form["held"], turn.Form["due"], turn.Form["present"], turn.Form["issued"], turn.Form["returned"] =
-		form.Held, form.Due, form.Present, form.Issued, form.Returned
+	turn.Form["held"] = form.Held
+	turn.Form["due"] = form.Due
+	turn.Form["present"] = form.Present
+	turn.Form["issued"] = form.Issued
+	turn.Form["returned"] = form.Returned
 	turn.Form["explanation"] = SheetExplanation
-	turn.Form["votes"], turn.Form["again"], turn.Form["more"], turn.Form["fewer"] =
-		form.Votes, append([]partyVote{}, form.Again...), append([]partyVote{}, form.More...), form.Fewer
+	turn.Form["votes"] = form.Votes
+	turn.Form["again"] = append([]partyVote{}, form.Again...)
+	turn.Form["more"] = append([]partyVote{}, form.More...)
+	turn.Form["fewer"] = form.Fewer
 	if form.Version == 2 {
 		delete(turn.Form, "secretary")
 		delete(turn.Form, "deputies")

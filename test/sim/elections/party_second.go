@@ -45,8 +45,12 @@ func (p *partyRun) refill(t *sim.Turn) {
 	case len(rest) > 0 && p.W.Chance(60):
 		votes = append(votes, partyVote{sim.Pick(p.W, rest), p.W.Between(f.Due/2, f.Present)})
 	}
-	t.Form["runoff_held"], t.Form["refill"], t.Form["refill_fewer"] = p.W.Today(), votes, f.Present
-	t.Form["runoff_present"], t.Form["runoff_issued"], t.Form["runoff_returned"] = f.Present, f.Present, f.Present
+	t.Form["runoff_held"] = p.W.Today()
+	t.Form["refill"] = votes
+	t.Form["refill_fewer"] = f.Present
+	t.Form["runoff_present"] = f.Present
+	t.Form["runoff_issued"] = f.Present
+	t.Form["runoff_returned"] = f.Present
 }
 
 // particulars returns a row for each of the names.
@@ -77,7 +81,10 @@ func (p *partyRun) dropOut(t *sim.Turn) {
 		return
 	}
 	if p.spoilsLeavers() && t.Task.Stage == "disqualify" && len(f.leavers()) == 0 {
-		t.Form["unfit"], t.Form["withdrawn"], t.Form["deceased"], t.Skip = listed[:1], listed[1:2], listed[2:3], false
+		t.Form["unfit"] = listed[:1]
+		t.Form["withdrawn"] = listed[1:2]
+		t.Form["deceased"] = listed[2:3]
+		t.Skip = false
 		return
 	}
 
@@ -97,7 +104,10 @@ func (p *partyRun) enterAgain(t *sim.Turn) {
 		n := f.RunoffPresent
 		later := partyMeeting{Present: n, Issued: n, Returned: n, Again: f.Again}
 		if len(f.Refill) > 0 {
-			later.Due, later.Votes, later.Again, later.Fewer = f.Due, f.Refill, f.RefillAgain, f.RefillFewer
+			later.Due = f.Due
+			later.Votes = f.Refill
+			later.Again = f.RefillAgain
+			later.Fewer = f.RefillFewer
 		}
 		f.partyMeeting = later
 	}

@@ -54,8 +54,10 @@ func fileProgramme(w *sim.World) {
 	}
 
 	if w.Chance(70) {
-		form["parts"], form["party_term"], form["party_day"], form["party_seats"] =
-			"both", 5, w.Today().AddDays(w.Between(1, 40)), sim.Pick(w, []int{3, 5, 7})
+		form["parts"] = "both"
+		form["party_term"] = 5
+		form["party_day"] = w.Today().AddDays(w.Between(1, 40))
+		form["party_seats"] = sim.Pick(w, []int{3, 5, 7})
 	}
 	chooseElectionVersion(w, form)
 

@@ -129,8 +129,10 @@ func (r *recallRun) answer(t *sim.Turn) {
 		if last := r.form().Received.AddMonths(3); day.After(last) && w.Today().DaysUntil(last) >= 10 {
 			day = last
 		}
-		t.Form["mode"], t.Form["day"], t.Form["hours"], t.Form["stations"] =
-			m.mode, day, "8:00 至 17:00", pollingStations(w, m.mode, voters)
+		t.Form["mode"] = m.mode
+		t.Form["day"] = day
+		t.Form["hours"] = "8:00 至 17:00"
+		t.Form["stations"] = pollingStations(w, m.mode, voters)
 		t.Form["voters"] = voters
 		switch {
 		case w.Upset(15):

@@ -24,7 +24,9 @@ func (e *electionRun) openRemoval() {
 	case e.roll == nil && e.At("final") && e.scenario.Take("correct_roll"):
 		stage = "correct_roll"
 	case isListed && e.scenario["disqualify"] && e.W.Chance(25):
-		by, stage, e.scenario["disqualify"] = e.street(), "disqualify", false
+		by = e.street()
+		stage = "disqualify"
+		e.scenario["disqualify"] = false
 	case e.isRevocable() && e.scenario.Take("revoke disqualification"):
 		by, stage = e.street(), "disqualify"
 	case len(e.struck) > 0 && e.audit.ballots == 0 && e.At("place") && e.scenario.Take("restore voter"):

@@ -72,7 +72,9 @@ func (e *electionRun) readRoll() {
 // correctRoll enrols a newcomer, or strikes off somebody who has moved away.
 func (e *electionRun) correctRoll() {
 	const why = "经核实更正"
-	w, body, struck := e.W, sim.Object{"why": why}, ""
+	w := e.W
+	body := sim.Object{"why": why}
+	struck := ""
 	if w.Chance(60) {
 		p := e.community.add(w, w.PersonName())
 		body["add"] = []sim.Object{{"name": p.name, "id": p.id, "group": "1组", "home": p.home, "kind": "local"}}

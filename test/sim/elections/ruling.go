@@ -178,8 +178,9 @@ func driveRuling(c *sim.Case) sim.Driver {
 			strings.HasPrefix(t.Task.Stage, "annul") && refused:
 			t.Answer = procedure.Abandon
 		case strings.HasPrefix(t.Task.Stage, "annul"):
-			t.Form["scope"], t.Form["offices"], t.Form["reason"] =
-				sim.Pick(w, []string{"whole", "offices"}), []string{"chair"}, "经查属实"
+			t.Form["scope"] = sim.Pick(w, []string{"whole", "offices"})
+			t.Form["offices"] = []string{"chair"}
+			t.Form["reason"] = "经查属实"
 			t.Form["ground"], t.Doubtful = sim.Pick(w, []string{"committee", "candidates", "count"}), true
 			t.Done = func(r *sim.Response) { refused = !r.OK() }
 			if isThorough(w) {
@@ -221,7 +222,9 @@ func lastBallot(w *sim.World, f rulingForm) electionapi.ElectionBallot {
 // annulInTurn voids one winner's election, so that further rulings are possible. Only the district's own
 // annulment voids all of it.
 func annulInTurn(c *sim.Case, t *sim.Turn, f rulingForm) {
-	t.Form["scope"], t.Form["ground"], t.Form["from"] = "whole", "other", "vote"
+	t.Form["scope"] = "whole"
+	t.Form["ground"] = "other"
+	t.Form["from"] = "vote"
 	isLast := c.Case.Kind == "election-void" && t.Task.Stage == "annul_district"
 	if b := lastBallot(c.W, f); !isLast && b.Result != nil && len(b.Result.Seated) > 0 {
 		t.Form["scope"], t.Form["winners"] = "winners", []string{sim.Pick(c.W, b.Result.Seated).Name}
@@ -232,7 +235,9 @@ func annulInTurn(c *sim.Case, t *sim.Turn, f rulingForm) {
 // if that is refused.
 func repeatElection(c *sim.Case, t *sim.Turn) {
 	// another election may be open
-	t.Answer, t.Form["day"], t.Doubtful = procedure.Submit, c.W.Today().AddDays(28), true
+	t.Answer = procedure.Submit
+	t.Form["day"] = c.W.Today().AddDays(28)
+	t.Doubtful = true
 	for _, f := range t.Precheck().Findings {
 		if days := sim.DatesInNotice(f.Message); f.Code == "election.late" && len(days) > 0 {
 			t.Form["day"] = days[len(days)-1]

@@ -103,7 +103,9 @@ func (e *ScriptedElection) On(c *sim.Case) *ScriptedElection {
 func (e *ScriptedElection) Complain(more sim.Object) *ScriptedElection {
 	e.T.Helper()
 	form := e.About(more)
-	form["by"], form["phone"], form["received"] = Complainant, "13900001111", e.W.Today()
+	form["by"] = Complainant
+	form["phone"] = "13900001111"
+	form["received"] = e.W.Today()
 	return e.Another(e.Street, "election-complaint", form)
 }
 

@@ -28,7 +28,9 @@ func (e *electionRun) decideOnEach(t *sim.Turn) {
 		switch {
 		case row["result"] != nil: // failed before
 		case i == 0 && (e.scenario.Take("unfit") || e.W.Upset(15)):
-			row["result"], row["ground"], row["reason"] = "unfit", "convicted", UnfitReason
+			row["result"] = "unfit"
+			row["ground"] = "convicted"
+			row["reason"] = UnfitReason
 		default:
 			row["result"] = "fit"
 		}
@@ -68,7 +70,9 @@ func (e *electionRun) preselect(t *sim.Turn) {
 		row["votes"] = max(most-i, 0)
 	}
 
-	t.Form["pre_votes"], t.Form["pre_issued"], t.Form["pre_returned"] = rows, voters, voters
+	t.Form["pre_votes"] = rows
+	t.Form["pre_issued"] = voters
+	t.Form["pre_returned"] = voters
 	t.Doubtful = most < len(rows) // equal votes
 	if e.W.Upset(10) {
 		t.Form["pre_returned"], t.Doubtful = voters/2, true
@@ -113,7 +117,9 @@ func (e *electionRun) openLeave() {
 // leave names who has left.
 func (e *electionRun) leave(t *sim.Turn) {
 	f := e.form()
-	t.Skip, t.Answer, t.Doubtful = false, procedure.Submit, true // the ballot may be one among equal votes
+	t.Skip = false
+	t.Answer = procedure.Submit
+	t.Doubtful = true // the ballot may be one among equal votes
 	if len(f.standing()) == 0 || e.leaveTried[t.Task.ID] || e.leaveTried[t.Task.Stage] {
 		t.Answer = procedure.Abandon
 		return

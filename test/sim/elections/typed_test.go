@@ -82,7 +82,9 @@ func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 
 		// Nothing is proposed for these. A sheet has the papers of two boxes, everybody's votes, and the void and blank
 		// papers of three offices. The second entry of the Party's count has four totals and everybody's votes.
-		sheet, recheck, voters := 2*2+len(ScriptedNames)+3*2, 4+len(votes), 1
+		sheet := 2*2 + len(ScriptedNames) + 3*2
+		recheck := 4 + len(votes)
+		voters := 1
 		require.LessOrEqual(t, len(clerk.typed)+2*sheet+recheck+voters, 115)
 		require.Equal(t, strings.Fields(`
 			programme:party_day programme:party_seats request:organisation

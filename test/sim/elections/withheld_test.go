@@ -82,7 +82,9 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 
 func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		ill, wrong, right := ShortVoterName(151), ShortVoterName(152), ShortVoterName(153)
+		ill := ShortVoterName(151)
+		wrong := ShortVoterName(152)
+		right := ShortVoterName(153)
 		e.UntilShortFinal()
 		w, page := e.W, "/cases/"+e.Number
 		e.Submit("final", MobileArrangements(ill, wrong))

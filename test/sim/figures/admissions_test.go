@@ -10,9 +10,16 @@ import (
 // operator moves a deadline that has passed, and he does so once.
 func playAdmissions(w *sim.World, check func(when string)) {
 	file := func() *sim.Case { return sim.FileSampleAdmission(w, false) }
-	ordinary, unpaid, unreported := file(), file(), file()
-	late, extended, extendedLate := file(), file(), file()
-	withdrawn, refused, rejected, supplemented := file(), file(), file(), file()
+	ordinary := file()
+	unpaid := file()
+	unreported := file()
+	late := file()
+	extended := file()
+	extendedLate := file()
+	withdrawn := file()
+	refused := file()
+	rejected := file()
+	supplemented := file()
 	ofAnotherBureau := sim.Apply(w, w.Actor(sim.DistrictCode+"-MZJ", procedure.DepartmentClerk))
 	passWorkingDays := func(n int) { w.Advance(sim.AtHour(sim.AddWorkingDays(w.Today(), n), 11)) }
 

@@ -24,7 +24,9 @@ import (
 // money moves in two years.
 func TestContractExportsEqualARecountOfTheEntries(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-		w, clerk, head := s.W, s.Clerk(), s.W.Actor(s.Street, procedure.StreetHead)
+		w := s.W
+		clerk := s.Clerk()
+		head := s.W.Actor(s.Street, procedure.StreetHead)
 		day := calendar.Date{Year: w.Today().Year + 1, Month: 1, Day: 12}
 		c := s.Approve(100_000, purchases.LatestSmallVersion(), w.Today().AddDays(20), day)
 		s.Sign(c, sim.Object{"advance": 40_000_00})

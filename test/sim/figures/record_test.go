@@ -176,7 +176,9 @@ func (c *caseRecord) readTaskEvent(e cases.EventView, p payload) bool {
 		if t.isOverdue(e.At) && p.Due.After(t.due) {
 			c.altered["deadline_moved"] = true
 		}
-		t.due, t.day, t.card = p.Due, p.Day, ""
+		t.due = p.Due
+		t.day = p.Day
+		t.card = ""
 		return !p.Due.IsZero() // the days of a pause would have to be left out
 	case "task.answered":
 		t.closed, t.answeredBy = e.At, e.Actor.User

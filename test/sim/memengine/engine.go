@@ -161,7 +161,9 @@ func (e *Engine) Faults() []Fault {
 // Erase deletes all workflows and the signals that are under way, as the loss of the engine's database does.
 func (e *Engine) Erase() {
 	e.Close()
-	e.runs, e.order, e.signals = map[string]*run{}, nil, nil
+	e.runs = map[string]*run{}
+	e.order = nil
+	e.signals = nil
 }
 
 // Close ends the workflows that still run.

@@ -71,7 +71,9 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 		form["platform"], form["extension"] = "市业主决策平台", 0
 	}
 	if w.Tape != nil { // slips need the optional fields too
-		form["hidden"], form["proposal"], form["cost"] = true, "屋面多处漏水。", "从公共收益列支 60 万元。"
+		form["hidden"] = true
+		form["proposal"] = "屋面多处漏水。"
+		form["cost"] = "从公共收益列支 60 万元。"
 	}
 
 	maps.Copy(form, fixed)

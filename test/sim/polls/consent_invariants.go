@@ -63,7 +63,9 @@ func (p *consentPoll) checkResult() {
 	}
 
 	p.W.Auditor.Get("/polls/" + p.Number).Into(&board)
-	result, totals, tests := board.Poll.Result, p.totals(), p.recount()
+	result := board.Poll.Result
+	totals := p.totals()
+	tests := p.recount()
 	if result.Totals != totals {
 		p.Failf("consent.totals", "counted %+v; the ballots are %+v", result.Totals, totals)
 	}

@@ -94,7 +94,9 @@ func (p *consentPoll) checkPeriods() {
 	residents := p.rule().kind == residentsVote
 	if residents {
 		least["vote"] = residentsNoticeDays
-		least["result"], least["meeting"], least["accounts"] = disclosureDays, disclosureDays, disclosureDays
+		least["result"] = disclosureDays
+		least["meeting"] = disclosureDays
+		least["accounts"] = disclosureDays
 	}
 
 	displays := sim.NewNoticeDisplays(p.Case, least)

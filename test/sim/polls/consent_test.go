@@ -173,7 +173,9 @@ func TestBallotAndFilingInvariantsNoticeFaults(t *testing.T) {
 		}
 		notices("consent.petition", sim.PlantedFault{On: "POST /cases", RequestEdit: allSign}, func() {
 			form := p.Form()
-			form["animal"], form["rule"], form["title"] = ownersVote, "cc278.special", "另一个方案"
+			form["animal"] = ownersVote
+			form["rule"] = "cc278.special"
+			form["title"] = "另一个方案"
 			proposeByPetition(w, p.organiser(), form)
 		})
 	})

@@ -114,8 +114,10 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 	hold := func(t *sim.Turn) {
 		aim.body, _ = t.Form["body"].(string)
 		a := drawAssembly(w, aim)
-		t.Form["held"], t.Form["eligible"], t.Form["present"], t.Form["yes"] =
-			w.Today().String(), a.Eligible, a.Present, a.Yes
+		t.Form["held"] = w.Today().String()
+		t.Form["eligible"] = a.Eligible
+		t.Form["present"] = a.Present
+		t.Form["yes"] = a.Yes
 
 		t.Doubtful = w.Upset(30)
 		if t.Doubtful {

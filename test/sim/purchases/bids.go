@@ -38,7 +38,9 @@ func (p *purchaseRun) expectBids() {
 	}
 
 	p.counted = false
-	p.expected, p.bids, p.finals = nil, nil, finalRun{wanted: w.Chance(60)}
+	p.expected = nil
+	p.bids = nil
+	p.finals = finalRun{wanted: w.Chance(60)}
 	if p.sole != nil && p.form.Channel == "sole_source" {
 		p.bids = []*bid{{Supplier: p.sole, submitted: p.form.limit() / 10 * 9}}
 		return
@@ -197,9 +199,13 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 
 	judges := p.committee(turn)
 	criteria := turn.Form["criteria"] != nil
-	offers, sheets, rows := []sim.Object{}, []sim.Object{}, map[*bid]sim.Object{}
+	offers := []sim.Object{}
+	sheets := []sim.Object{}
+	rows := map[*bid]sim.Object{}
 	for i, b := range p.bids {
-		b.price, b.points, b.valid = b.submitted, int64(w.Between(40, 68)), false
+		b.price = b.submitted
+		b.points = int64(w.Between(40, 68))
+		b.valid = false
 		if p.form.negotiated() {
 			b.price = b.submitted / 100_00 * 98_00
 		}

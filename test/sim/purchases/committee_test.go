@@ -124,7 +124,9 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		sign := sim.Object{"key": typed.Signs[0].Key, "decision": "colluded", "reason": "同一个人办理"}
 		report["signs"] = []sim.Object{sign}
 		script.Refused(send(), "purchase.sign")
-		sign["decision"], sign["reason"], sign["text"] = "cleared", "同名的两个人", "改写"
+		sign["decision"] = "cleared"
+		sign["reason"] = "同名的两个人"
+		sign["text"] = "改写"
 		require.NotContains(t, string(head.Get(path).Must().Body), "评一")
 		draft := func(kind string) string {
 			return string(script.Clerk().Post("/cases/"+script.C.Number+"/document-drafts", sim.Object{

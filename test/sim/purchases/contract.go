@@ -336,9 +336,13 @@ func (l *ledger) accept(due calendar.Date) {
 			v := sim.Object{"item": j + 1, "verdict": "passed"}
 			switch {
 			case l.faulty || w.Upset(15):
-				v["verdict"], v["why"], l.faulty = "rework", "次数不足", false
+				v["verdict"] = "rework"
+				v["why"] = "次数不足"
+				l.faulty = false
 			case w.Upset(15):
-				v["verdict"], v["why"], v["fen"] = "reduced", "少做了一部分", (item.Fen+item.SetOff)*int64(w.Rand.IntN(4))/4
+				v["verdict"] = "reduced"
+				v["why"] = "少做了一部分"
+				v["fen"] = (item.Fen + item.SetOff) * int64(w.Rand.IntN(4)) / 4
 			}
 			verdicts = append(verdicts, v)
 		}

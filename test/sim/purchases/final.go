@@ -71,7 +71,9 @@ func (p *purchaseRun) callFinals(t *sim.Turn) {
 
 	until := w.Now().Add(time.Duration(w.Between(30, 300)) * time.Minute).Truncate(time.Minute)
 	t.Form["final_day"], t.Form["final_at"] = calendar.DateOf(until).String(), until.In(calendar.Zone).Format("15:04")
-	rows, onPaper, missing := []sim.Object{}, map[*bid]int64{}, false
+	rows := []sim.Object{}
+	onPaper := map[*bid]int64{}
+	missing := false
 	var invited []*bid
 	for _, b := range p.bids {
 		last, has := f.prices[b]
@@ -109,7 +111,9 @@ func (p *purchaseRun) callFinals(t *sim.Turn) {
 
 // submitFinals lets the invited suppliers name a price or leave. Some stay silent, and some try when it is too late.
 func (p *purchaseRun) submitFinals() {
-	w, f, path := p.W, &p.finals, "//gys/cg/"+p.Number+"/final"
+	w := p.W
+	f := &p.finals
+	path := "//gys/cg/" + p.Number + "/final"
 	if len(f.due) == 0 || !p.At("report") {
 		return
 	}

@@ -165,9 +165,13 @@ func (p *purchaseRun) checkResultNotice(won *bid, valid []*bid, notice string) {
 		}
 	}
 
-	field, want, slack := "评审总得分：", float64(p.score(won, valid))/10_000, float64(rounding)/10_000
+	field := "评审总得分："
+	want := float64(p.score(won, valid)) / 10_000
+	slack := float64(rounding) / 10_000
 	if !p.form.scored() {
-		field, want, slack = "评审报价（价格扣除后）：", float64(won.typed*(100-p.deduction(won)))/100_00, 0.01
+		field = "评审报价（价格扣除后）："
+		want = float64(won.typed*(100-p.deduction(won))) / 100_00
+		slack = 0.01
 	}
 	_, after, stated := strings.Cut(notice, field)
 	if !stated && !p.form.scored() && p.deduction(won) == 0 {

@@ -102,7 +102,9 @@ func (p *projectRun) answer(turn *sim.Turn) {
 		takeProposed(turn, "checked")
 		turn.Form["heard"], turn.Form["satisfied"] = p.book.heard, p.book.heard-2
 		if world.Upset(15) {
-			turn.Form["heard"], turn.Form["satisfied"], turn.Doubtful = 200, 200, true
+			turn.Form["heard"] = 200
+			turn.Form["satisfied"] = 200
+			turn.Doubtful = true
 		}
 	case "settlement":
 		p.book.register()
@@ -163,11 +165,14 @@ func (p *projectRun) agree(t *sim.Turn) {
 	takeProposed(t, "communities", "signed_on", "from", "until", "mid", "first", "second", "rest")
 	w.FillOptional(t.Form, sim.Object{"signed_on": w.Today().String()})
 	if dayIn(t, "until").Before(w.Today().AddDays(30)) {
-		t.Form["from"], t.Form["mid"], t.Form["until"] =
-			w.Today().String(), w.Today().AddDays(45).String(), w.Today().AddDays(90).String()
+		t.Form["from"] = w.Today().String()
+		t.Form["mid"] = w.Today().AddDays(45).String()
+		t.Form["until"] = w.Today().AddDays(90).String()
 	}
 	if w.Chance(20) {
-		t.Form["first"], t.Form["second"], t.Form["rest"] = p.form.Fen/2, 0, p.form.Fen-p.form.Fen/2
+		t.Form["first"] = p.form.Fen / 2
+		t.Form["second"] = 0
+		t.Form["rest"] = p.form.Fen - p.form.Fen/2
 	}
 
 	switch {

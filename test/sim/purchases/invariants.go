@@ -191,7 +191,9 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 	}
 
 	won := named[0]
-	p.winner, p.awarded, p.awardVoided = won, p.W.Today(), false
+	p.winner = won
+	p.awarded = p.W.Today()
+	p.awardVoided = false
 	if len(won.members) > 0 {
 		p.W.Coverage.Reach(sim.ConsortiumWon)
 	}

@@ -87,7 +87,10 @@ func (p *purchaseRun) inherit() {
 
 	winner := *origin.winner
 	winner.typed = winner.price
-	p.winner, p.bids, p.awarded, p.plannedLetter = &winner, []*bid{&winner}, origin.awarded, noLetter
+	p.winner = &winner
+	p.bids = []*bid{&winner}
+	p.awarded = origin.awarded
+	p.plannedLetter = noLetter
 	if !slices.ContainsFunc(sim.EventsOf[procedure.Answered](origin.Case, procedure.TaskAnswered),
 		func(e sim.Payload[procedure.Answered]) bool {
 			return e.Value.Stage == "renewal_appraisal" && e.Value.Answer == procedure.Agree

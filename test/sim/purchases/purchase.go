@@ -147,7 +147,9 @@ func reserve(w *sim.World, form sim.Object, budget int64) {
 	case w.Chance(20):
 		form["reserve"], form["kept_small"] = "whole", budget
 	case budget > tenderThreshold && (w.Chance(30) || w.ChanceOnTape(50)):
-		form["reserve"], form["kept"], form["kept_small"] = "part", budget/2, budget/2
+		form["reserve"] = "part"
+		form["kept"] = budget / 2
+		form["kept_small"] = budget / 2
 	default:
 		form["reserve"], form["kept_why"] = "open", "按政策优先由社会组织承接"
 	}
@@ -189,8 +191,9 @@ type purchaseRun struct {
 
 func drivePurchase(c *sim.Case) sim.Driver {
 	p := &purchaseRun{Case: c, passed: map[string]calendar.Date{}, suspended: map[string]calendar.Date{}}
-	p.detours, p.plannedLetter, p.quits =
-		drawDetours(c.W, purchaseDetours), drawLetterPlan(c.W), c.W.Chance(12) || c.W.ChanceOnTape(20)
+	p.detours = drawDetours(c.W, purchaseDetours)
+	p.plannedLetter = drawLetterPlan(c.W)
+	p.quits = c.W.Chance(12) || c.W.ChanceOnTape(20)
 	c.W.Memory[c.Number] = p
 	p.inherit()
 	for _, action := range sim.PurchaseActions {
@@ -220,8 +223,9 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	world := p.W
 	switch turn.Task.Stage {
 	case "need":
-		turn.Form["survey"], turn.Form["asked"], turn.Form["heard"] =
-			world.Today().String(), sim.SupplierNames[:3], "采纳了增加回访的意见"
+		turn.Form["survey"] = world.Today().String()
+		turn.Form["asked"] = sim.SupplierNames[:3]
+		turn.Form["heard"] = "采纳了增加回访的意见"
 		postponeTerm(p.Case, turn, sim.LaterDay(world.Today(), dayIn(turn, "start")).AddDays(45))
 		tenderIfSplit(turn)
 		p.settleScoring(turn)
@@ -343,7 +347,9 @@ func tenderIfSplit(t *sim.Turn) {
 	}
 	delete(t.Form, "kept")
 	delete(t.Form, "kept_small")
-	t.Form["channel"], t.Form["reserve"], t.Form["kept_why"] = "tender", "open", "按政策优先由社会组织承接"
+	t.Form["channel"] = "tender"
+	t.Form["reserve"] = "open"
+	t.Form["kept_why"] = "按政策优先由社会组织承接"
 }
 
 func (p *purchaseRun) invite(t *sim.Turn) {
@@ -436,7 +442,9 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 		giveUpOn(t, rules.CodePurchaseSplit, "declined")
 	}
 
-	from, until, n := dayIn(t, "from"), dayIn(t, "until"), w.Between(1, 3)
+	from := dayIn(t, "from")
+	until := dayIn(t, "until")
+	n := w.Between(1, 3)
 	var parts []sim.Object
 	for i, left := 1, p.winner.typed; i <= n; i++ {
 		price := left / int64(n-i+1)

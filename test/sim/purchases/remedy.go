@@ -160,7 +160,9 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 	form := sim.Object{"purchase": p.Number, "by": l.by.Name, "received": received.String(), "points": l.points}
 	w.FillOptional(form, sim.Object{"code": l.by.Code})
 	if about != "question" {
-		kind, form["about"], form["holds"] = "purchase-challenge", about, !w.Upset(20)
+		kind = "purchase-challenge"
+		form["about"] = about
+		form["holds"] = !w.Upset(20)
 	}
 
 	c, r := w.File(clerkOf(p.Case), kind, form)

@@ -107,8 +107,10 @@ func planSmallPurchase(w *sim.World, form sim.Object) (doubtful bool) {
 		sim.PurchaseLimit,
 	})
 	from := w.Today().AddDays(w.Between(0, 20))
-	form["supplier"], form["amount"], form["from"], form["until"] =
-		sim.Pick(w, w.Suppliers()).Name, amount, from.String(), from.AddDays(w.Between(0, 40)).String()
+	form["supplier"] = sim.Pick(w, w.Suppliers()).Name
+	form["amount"] = amount
+	form["from"] = from.String()
+	form["until"] = from.AddDays(w.Between(0, 40)).String()
 
 	var quotes []sim.Object
 	for i := range w.Between(0, 3) {
@@ -118,7 +120,9 @@ func planSmallPurchase(w *sim.World, form sim.Object) (doubtful bool) {
 		})
 	}
 
-	form["quotes"], form["why_few"], form["why_chosen"] = quotes, sim.GoodReason, sim.GoodReason
+	form["quotes"] = quotes
+	form["why_few"] = sim.GoodReason
+	form["why_chosen"] = sim.GoodReason
 	if !w.Upset(30) {
 		return false
 	}

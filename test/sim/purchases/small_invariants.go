@@ -120,7 +120,10 @@ func (p *smallRun) checkLimit(fen int64) int64 {
 
 func (p *smallRun) checkApplication() {
 	f := p.form
-	p.total, p.done, p.approved, p.accepted = p.checkLimit(f.Amount), nil, 0, false
+	p.total = p.checkLimit(f.Amount)
+	p.done = nil
+	p.approved = 0
+	p.accepted = false
 	explained := func(reason string) bool { return len([]rune(reason)) > 1 }
 	switch {
 	case p.yearTotal(f.Amount) >= sim.PurchaseLimit: // it has no tier

@@ -149,7 +149,9 @@ func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 			return nil, unclosedError(all[open[len(open)-1]])
 		default:
 			start := open[len(open)-1]
-			t.partner, all[start].partner, open = start, n, open[:len(open)-1]
+			t.partner = start
+			all[start].partner = n
+			open = open[:len(open)-1]
 		}
 	}
 

@@ -49,7 +49,10 @@ func indexedColour(index int) Colour {
 
 // readRGB reads red, green, blue and an unused byte.
 func (r *record) readRGB() Colour {
-	red, green, blue, _ := r.readByte(), r.readByte(), r.readByte(), r.readByte()
+	red := r.readByte()
+	green := r.readByte()
+	blue := r.readByte()
+	_ = r.readByte()
 	return Colour{RGB, uint32(red<<16 | green<<8 | blue)}
 }
 
@@ -131,7 +134,9 @@ func (b *Book) applyPalette(c Colour) Colour {
 func (b *Book) completeFormats(numberFormats map[int]string) {
 	for i := range b.Formats {
 		f := &b.Formats[i]
-		f.Code, f.Font, f.Fill = numberFormats[f.NumberFormat], b.font(f.font), b.applyPalette(f.Fill)
+		f.Code = numberFormats[f.NumberFormat]
+		f.Font = b.font(f.font)
+		f.Fill = b.applyPalette(f.Fill)
 		if f.textColour.Kind == RGB {
 			f.Font.Colour = f.textColour
 		}

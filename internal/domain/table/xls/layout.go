@@ -51,7 +51,10 @@ func (s Sheet) ReadLayout() (Layout, error) {
 			r.part = nil
 			texts[object] = r.readString(count)
 		case recordNote: // 2.4.179
-			row, column, _, id := r.readUint16(), r.readUint16(), r.readUint16(), r.readUint16()
+			row := r.readUint16()
+			column := r.readUint16()
+			_ = r.readUint16()
+			id := r.readUint16()
 			if text := texts[id]; text != "" {
 				l.Comments = append(l.Comments, Comment{Row: row, Column: column, Text: text})
 				delete(texts, id)

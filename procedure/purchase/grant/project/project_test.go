@@ -59,8 +59,12 @@ func helping(t *testing.T) Form {
 
 	p := Check(f, Agreement.Name, contextOf(t)).Proposed
 	f.Communities = p["communities"].([]string)
-	f.From, f.Until, f.Mid = p["from"].(calendar.Date), p["until"].(calendar.Date), p["mid"].(calendar.Date)
-	f.First, f.Second, f.Rest = p["first"].(int64), p["second"].(int64), p["rest"].(int64)
+	f.From = p["from"].(calendar.Date)
+	f.Until = p["until"].(calendar.Date)
+	f.Mid = p["mid"].(calendar.Date)
+	f.First = p["first"].(int64)
+	f.Second = p["second"].(int64)
+	f.Rest = p["rest"].(int64)
 	require.Equal(t, []int64{25_000_00, 15_000_00, 10_000_00}, []int64{f.First, f.Second, f.Rest})
 	return f
 }
@@ -124,8 +128,13 @@ func TestCheck(t *testing.T) {
 		{stage: Acceptance.Name, spoil: func(_ *Form, c *Context) { c.Heard, c.Satisfied = 20, 18 }, says: ""},
 		{
 			stage: Acceptance.Name,
-			spoil: func(f *Form, c *Context) { f.Heard, f.Satisfied, c.Heard, c.Satisfied = 200, 200, 20, 18 },
-			says:  "20 名服务对象参加、18 人满意",
+			spoil: func(f *Form, c *Context) {
+				f.Heard = 200
+				f.Satisfied = 200
+				c.Heard = 20
+				c.Satisfied = 18
+			},
+			says: "20 名服务对象参加、18 人满意",
 		},
 		{stage: Acceptance.Name, spoil: func(f *Form, c *Context) { c.Accepted = f.Checked }, says: ""},
 		{
@@ -142,7 +151,9 @@ func TestCheck(t *testing.T) {
 			says:  "此处须与其一致",
 		},
 	} {
-		f, context, said := helping(t), contextOf(t), []string{}
+		f := helping(t)
+		context := contextOf(t)
+		said := []string{}
 		test.spoil(&f, &context)
 		for _, found := range Check(f, test.stage, context).Findings {
 			if found.Level == procedure.Block {

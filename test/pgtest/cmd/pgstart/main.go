@@ -48,7 +48,9 @@ func run(args []string) (code int, err error) {
 	}()
 
 	child := exec.Command(args[0], args[1:]...)
-	child.Stdin, child.Stdout, child.Stderr = os.Stdin, os.Stdout, os.Stderr
+	child.Stdin = os.Stdin
+	child.Stdout = os.Stdout
+	child.Stderr = os.Stderr
 	child.Env = append(os.Environ(), pgtest.EnvDSN+"="+server.Admin())
 	if err := child.Start(); err != nil {
 		return 1, err

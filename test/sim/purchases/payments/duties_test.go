@@ -90,7 +90,9 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 
 func TestDuties_ALateAcceptanceAndAPaymentThatCameBackAreListed(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-		w, cashier, head := s.W, s.AppointToFinance(s.Street, "出纳"), s.W.Actor(s.Street, procedure.StreetHead)
+		w := s.W
+		cashier := s.AppointToFinance(s.Street, "出纳")
+		head := s.W.Actor(s.Street, procedure.StreetHead)
 		c := signWithAdvance(s)
 		require.Empty(t, w.ReadPage(c.Number).Duties, "a task asks for the review")
 		w.RunPeriodicWork()

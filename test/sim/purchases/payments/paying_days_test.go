@@ -76,7 +76,9 @@ func TestDuties_ASuccessorIsToldTheDayOfThePayment(t *testing.T) {
 
 func TestDuties_NobodyIsBlamedForAPaymentThatWasLateBeforeHisTurn(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-		w, cashier, head := s.W, s.AppointToFinance(s.Street, "出纳"), s.W.Actor(s.Street, procedure.StreetHead)
+		w := s.W
+		cashier := s.AppointToFinance(s.Street, "出纳")
+		head := s.W.Actor(s.Street, procedure.StreetHead)
 		s.W.Actor(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice) // a late review is reported to it
 		c := signWithAdvance(s)
 		w.Advance(sim.AtHour(sim.AddWorkingDays(s.ContractOf(c).Stages[0].PayBy, 3), 10))

@@ -56,7 +56,9 @@ func run(ctx context.Context, dir string, dying bool) error {
 	cfg.DatabaseURL, cfg.BlobURL = "sqlite:"+filepath.Join(dir, "gongzhi.db"), "file://"+dir+"?no_tmp_dir=true"
 	cfg.BallotKeyFile = filepath.Join(dir, "ballot.key")
 	cfg.TemporalAccess = config.SharedCredential(eng.Credential())
-	cfg.TemporalAddress, cfg.TemporalNamespace, cfg.Listen = eng.HostPort(), eng.Namespace(), "127.0.0.1:0"
+	cfg.TemporalAddress = eng.HostPort()
+	cfg.TemporalNamespace = eng.Namespace()
+	cfg.Listen = "127.0.0.1:0"
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return err
 	}

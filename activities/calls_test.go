@@ -57,6 +57,7 @@ func TestACallIsRetriedBeforeAPostIsTold(t *testing.T) {
 		})
 		var result string
 		require.NoError(t, env.GetWorkflowResult(&result), name)
-		require.Equal(t, []any{c.result, c.attempts}, []any{result, receiver.attempts}, name)
+		require.Equal(t, c.result, result, name)
+		require.Equal(t, c.attempts, receiver.attempts, name)
 	}
 }

@@ -104,9 +104,9 @@ func TestTranscribe_ThePublicForm(t *testing.T) {
 	got, err := Transcribe(public([]string{"https://www.gov.cn/x.htm"}))
 	require.NoError(t, err)
 	require.Empty(t, got.Notes)
-	require.Equal(t, []any{want.Off, want.Work, want.Holidays}, []any{
-		got.Table.Off, got.Table.Work, got.Table.Holidays,
-	})
+	require.Equal(t, want.Off, got.Table.Off)
+	require.Equal(t, want.Work, got.Table.Work)
+	require.Equal(t, want.Holidays, got.Table.Holidays)
 	require.Contains(t, got.Table.Source, "https://www.gov.cn/x.htm")
 
 	got, err = Transcribe(public([]string{}, entry{"name": "元旦", "date": "2026-12-31", "isOffDay": true}))

@@ -27,7 +27,9 @@ func TestOwnRole(t *testing.T) {
 	second := OwnRole(Street, "出纳-1.组", []Role{first})
 	require.NotEqual(t, first, second)
 	for _, r := range []Role{first, second} {
-		require.Equal(t, []any{"出纳-1.组", Street, true}, []any{r.Title(), r.Level(), r.ReadsOwnCasesOnly()})
+		require.Equal(t, "出纳-1.组", r.Title())
+		require.Equal(t, Street, r.Level())
+		require.True(t, r.ReadsOwnCasesOnly())
 	}
 	for _, r := range []Role{OwnersCommittee, AnyOwnRole, "own.city.出纳", "own.street."} {
 		require.False(t, r.Own(), r)

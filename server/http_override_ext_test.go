@@ -20,7 +20,8 @@ func TestAPostStandsForAPutOrADelete(t *testing.T) {
 	first := servertest.Expect(t, 200,
 		admin.Keyed(key, http.MethodPost, "/users/clerk", disable, rest.MethodOverride, "PUT"))
 	line := logLines(w, t, "request")[0]
-	require.Equal(t, []any{"PUT", "/users/{id}"}, []any{line["method"], line["route"]})
+	require.Equal(t, "PUT", line["method"])
+	require.Equal(t, "/users/{id}", line["route"])
 	again := servertest.Expect(t, 200, admin.Keyed(key, http.MethodPut, "/users/clerk", disable))
 	require.Equal(t, first.Body.String(), again.Body.String(), "both are one request to the idempotency key")
 

@@ -45,9 +45,9 @@ func TestBasePathPassedOnOrRemoved(t *testing.T) {
 		c := behindGateway(t, gatewayHost+"/apps/gz", "", prefix)
 		c.Head.Set("Origin", gatewayHost)
 		r, cookie := signedIn(t, c)
-		require.Equal(t, []any{
-			"__Secure-gongzhi", "/apps/gz/", http.SameSiteLaxMode,
-		}, []any{cookie.Name, cookie.Path, cookie.SameSite})
+		require.Equal(t, "__Secure-gongzhi", cookie.Name)
+		require.Equal(t, "/apps/gz/", cookie.Path)
+		require.Equal(t, http.SameSiteLaxMode, cookie.SameSite)
 		require.Empty(t, r.Header().Get("Strict-Transport-Security"))
 		require.Equal(t, "DENY", r.Header().Get("X-Frame-Options"))
 		require.Equal(t, gatewayHost+"/apps/gz/login/sso",
@@ -86,15 +86,17 @@ func TestTheDocumentNamesTheCookieThatTheClientGets(t *testing.T) {
 func TestFramesOfListedOrigins(t *testing.T) {
 	t.Parallel()
 	r, cookie := signedIn(t, behindGateway(t, gatewayHost, "", ""))
-	require.Equal(t, []any{auth.SecureCookie, "/", http.SameSiteLaxMode},
-		[]any{cookie.Name, cookie.Path, cookie.SameSite}, "without the settings")
+	require.Equal(t, auth.SecureCookie, cookie.Name, "without the settings")
+	require.Equal(t, "/", cookie.Path, "without the settings")
+	require.Equal(t, http.SameSiteLaxMode, cookie.SameSite, "without the settings")
 	require.Contains(t, r.Header().Get("Content-Security-Policy"), "frame-ancestors 'none'")
 	require.NotEmpty(t, r.Header().Get("Strict-Transport-Security"))
 
 	c := behindGateway(t, "", portal, "")
 	r, cookie = signedIn(t, c)
-	require.Equal(t, []any{auth.SecureCookie, http.SameSiteNoneMode, true},
-		[]any{cookie.Name, cookie.SameSite, cookie.Secure})
+	require.Equal(t, auth.SecureCookie, cookie.Name)
+	require.Equal(t, http.SameSiteNoneMode, cookie.SameSite)
+	require.True(t, cookie.Secure)
 	require.Regexp(t, "frame-ancestors "+portal+"$", r.Header().Get("Content-Security-Policy"))
 	require.Empty(t, r.Header().Get("X-Frame-Options"))
 	read := func(site, mode string) int {

@@ -89,11 +89,18 @@ func testAwaitedUndated(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, awaitedBy(t, r, september(3)))
 	items := awaitedBy(t, r, september(15))
 	require.Len(t, items, 3)
-	require.Equal(t, []any{handover, september(4), false}, []any{items[0].Task, items[0].Day, items[0].Deadline})
-	require.Equal(t, []any{dated, september(8), true}, []any{items[1].Task, items[1].Day, items[1].Deadline})
-	require.Equal(t, []any{plain, september(15), false}, []any{items[2].Task, items[2].Day, items[2].Deadline})
+	require.Equal(t, handover, items[0].Task)
+	require.Equal(t, september(4), items[0].Day)
+	require.False(t, items[0].Deadline)
+	require.Equal(t, dated, items[1].Task)
+	require.Equal(t, september(8), items[1].Day)
+	require.True(t, items[1].Deadline)
+	require.Equal(t, plain, items[2].Task)
+	require.Equal(t, september(15), items[2].Day)
+	require.False(t, items[2].Deadline)
 	require.Equal(t, director, items[2].Holder)
-	require.Equal(t, []any{"XW-01", procedure.StreetOffice}, []any{items[2].Superior.Unit, items[2].Superior.Role})
+	require.Equal(t, "XW-01", items[2].Superior.Unit)
+	require.Equal(t, procedure.StreetOffice, items[2].Superior.Role)
 
 	tasks, err := r.CaseTasks(t.Context(), s.Number)
 	require.NoError(t, err)
@@ -188,11 +195,15 @@ func testAwaitedOptional(t *testing.T, b storetest.Bundle) {
 		return tasks[0].Optional, page.Items[0].NextWho, len(awaitedBy(t, r, september(30)))
 	}
 	optional, nextWho, items := look()
-	require.Equal(t, []any{true, "", 0}, []any{optional, nextWho, items})
+	require.True(t, optional)
+	require.Empty(t, nextWho)
+	require.Equal(t, 0, items)
 
 	s.Add(procedure.WaitClosed, procedure.SystemEngine, "", offers)
 	optional, nextWho, items = look()
-	require.Equal(t, []any{false, "槐荫社区", 1}, []any{optional, nextWho, items})
+	require.False(t, optional)
+	require.Equal(t, "槐荫社区", nextWho)
+	require.Equal(t, 1, items)
 }
 
 // A correction explains the clock that is paused for it, and a suspension the tasks of its case.
@@ -218,7 +229,8 @@ func testAwaitedStopped(t *testing.T, b storetest.Bundle) {
 	items = awaitedBy(t, r, september(30))
 	require.Len(t, items, 2)
 	require.Equal(t, awaited.Suspended, items[0].Obstacle)
-	require.Equal(t, []any{awaited.Suspension, procedure.Operator}, []any{items[1].Reason, items[1].Holder.Role})
+	require.Equal(t, awaited.Suspension, items[1].Reason)
+	require.Equal(t, procedure.Operator, items[1].Holder.Role)
 	storetest.Sweep(t, b, september(17).Start(), ops.SilentDetector{Items: r})
 	require.Equal(t, "办件挂起已 11 个工作日，待 示例区准入办（运行监控） 解除挂起。", one(t, b).Sentence.Text)
 }
@@ -244,15 +256,13 @@ func testAwaitedLapses(t *testing.T, b storetest.Bundle) {
 	}
 	third, items := open(3)
 	require.Len(t, items, 1)
-	require.Equal(t, []any{awaited.Lapses, third, "XW-01"}, []any{
-		items[0].Reason,
-		items[0].Task,
-		items[0].Superior.Unit,
-	})
+	require.Equal(t, awaited.Lapses, items[0].Reason)
+	require.Equal(t, third, items[0].Task)
+	require.Equal(t, "XW-01", items[0].Superior.Unit)
 	items = awaitedBy(t, r, september(30))
 	require.Len(t, items, 2)
-	require.Equal(t, []any{awaited.Task, third}, []any{items[1].Reason, items[1].Task},
-		"on its last day it is due like any other")
+	require.Equal(t, awaited.Task, items[1].Reason, "on its last day it is due like any other")
+	require.Equal(t, third, items[1].Task, "on its last day it is due like any other")
 	storetest.Sweep(t, b, september(2).Start(), ops.SilentDetector{Items: r})
 	require.Equal(t, "槐荫社区（社区主任）的「plain」已连续 2 次逾期未反馈，本次仍未办理。", one(t, b).Sentence.Text)
 

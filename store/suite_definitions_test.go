@@ -37,7 +37,9 @@ func testDefinitions(t *testing.T, b storetest.Bundle) {
 	d.Retired = true
 	require.NoError(t, save(&record.DefinitionVersion{By: "甲", Confirmed: "乙", At: storetest.Now, Text: text.Text()}))
 	require.Len(t, b.Catalog(), 1)
-	require.Equal(t, []any{"改过的", 2, true}, []any{b.Catalog()[0].Name, b.Catalog()[0].Version, b.Catalog()[0].Retired})
+	require.Equal(t, "改过的", b.Catalog()[0].Name)
+	require.Equal(t, 2, b.Catalog()[0].Version)
+	require.True(t, b.Catalog()[0].Retired)
 
 	// Another program finds the version of a case that it has not heard of yet.
 	require.Empty(t, other.Catalog())

@@ -169,7 +169,8 @@ func testOpsVacancies(t *testing.T, b storetest.Bundle) {
 	i := one(t, b)
 	require.Equal(t, "「形式审查」无人可办：第1社区等 26 个单位的「"+procedure.ElectionCommittee.Title()+"」岗位空缺，涉及 26 项待办。",
 		i.Sentence.Text)
-	require.Equal(t, []any{26, "XW-01"}, []any{i.Count, i.Unit})
+	require.Equal(t, 26, i.Count)
+	require.Equal(t, "XW-01", i.Unit)
 	require.Contains(t, i.Facts["units"], "第26社区")
 	require.Len(t, storetest.Incidents(t, b, ops.Filter{Unit: "C07"}), 1)
 	require.Empty(t, storetest.Incidents(t, b, ops.Filter{Unit: "XW-02"}))
@@ -187,5 +188,6 @@ func testOpsVacancies(t *testing.T, b storetest.Bundle) {
 		From: "2026-01-01",
 	}))
 	storetest.Sweep(t, b, storetest.Now.Add(time.Minute), detector)
-	require.Equal(t, []any{i.ID, 25}, []any{one(t, b).ID, one(t, b).Count})
+	require.Equal(t, i.ID, one(t, b).ID)
+	require.Equal(t, 25, one(t, b).Count)
 }

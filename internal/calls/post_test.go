@@ -94,7 +94,8 @@ func TestWhatAReceiverCanDoWrong(t *testing.T) {
 		require.ErrorAs(t, send(t, c.hosts, c.limit, c.receiver), &f, says)
 		require.Contains(t, f.Reason, says)
 		require.NotContains(t, f.Reason, "hidden")
-		require.Equal(t, []any{c.transient, c.wait}, []any{f.Transient, f.RetryAfter}, says)
+		require.Equal(t, c.transient, f.Transient, says)
+		require.Equal(t, c.wait, f.RetryAfter, says)
 	}
 }
 

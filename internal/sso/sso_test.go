@@ -55,7 +55,9 @@ func TestWrongTokens(t *testing.T) {
 		for _, groups := range all {
 			who, err := p.Finish(t.Context(), a, a.derive("state"), token(key, claims{"groups": groups}))
 			require.NoError(t, err)
-			require.Equal(t, []any{"7", "li", welcome}, []any{who.Subject, who.Login, who.Welcome})
+			require.Equal(t, "7", who.Subject)
+			require.Equal(t, "li", who.Login)
+			require.Equal(t, welcome, who.Welcome)
 		}
 	}
 	for _, wrong := range []claims{{"iss": "https://x"}, {"aud": "them"}, {"sub": ""}, {"nonce": "n"}, {"exp": 1}} {

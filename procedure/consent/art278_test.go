@@ -58,7 +58,9 @@ func TestThePermitAfterAResidentsVoteOffersTheOwnersVote(t *testing.T) {
 	require.NoError(t, err)
 	owners, err := Parse(raw)
 	require.NoError(t, err)
-	require.Equal(t, []any{Owners278, "2 万元", true}, []any{owners.LegalKind, owners.Cost, owners.VoteOnly})
+	require.Equal(t, Owners278, owners.LegalKind)
+	require.Equal(t, "2 万元", owners.Cost)
+	require.True(t, owners.VoteOnly)
 	require.Equal(t, "BJ-2", owners.ResidentsVote)
 	for _, finding := range Check(owners, Context{}) {
 		require.NotEqual(t, procedure.Block, finding.Level, finding.Message)

@@ -30,12 +30,10 @@ func TestPapers_WaitForTheStepThatFixesTheirContent(t *testing.T) {
 	assert.Equal(t, list("登记被提名人后 公布正式候选人后 公布投票时间和地点后 街道备案后"),
 		[]string{r.Nominated.WaitsFor, r.Coming.WaitsFor, r.Arranged.WaitsFor, r.Filed.WaitsFor})
 	r = c.listedWithReserves().papers()
-	assert.Equal(t, []any{int64(7), 10, []rules.Office{rules.Chair}, "2026-11-22"}, []any{
-		r.Term,
-		len(r.People),
-		r.Preselected,
-		r.Coming.Day.String(),
-	})
+	assert.Equal(t, int64(7), r.Term)
+	assert.Equal(t, 10, len(r.People))
+	assert.Equal(t, []rules.Office{rules.Chair}, r.Preselected)
+	assert.Equal(t, "2026-11-22", r.Coming.Day.String())
 	assert.False(t, r.Arranged.Known())
 	r = c.submit(Place, nil).papers()
 	assert.Equal(t, []bool{true, false}, []bool{r.Arranged.Known(), r.ProxyList.Known()})

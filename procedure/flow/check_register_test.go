@@ -72,7 +72,8 @@ func TestTheRegistersOfTemplatesAreSharedAndMergedByName(t *testing.T) {
 			if e.Readers == procedure.ReadersCase { // it lists persons or payments
 				continue
 			}
-			require.Equal(t, []any{procedure.ReadersDistrict, procedure.KeyName}, []any{row.Readers, row.Key}, name)
+			require.Equal(t, procedure.ReadersDistrict, row.Readers, name)
+			require.Equal(t, procedure.KeyName, row.Key, name)
 			row.Readers, row.Columns = "", append(row.Columns, procedure.Column{Title: "联系电话"})
 			require.Equal(t, procedure.ReadersCase, row.WithDefaults().Readers, name)
 		}

@@ -230,7 +230,8 @@ func TestMigrate(t *testing.T) {
 				return
 			}
 			require.Empty(t, m.Refusal)
-			require.Equal(t, []any{test.at, test.again}, []any{next.Order[m.Track.Walk.At].Name, m.Track.Again})
+			require.Equal(t, test.at, next.Order[m.Track.Walk.At].Name)
+			require.Equal(t, test.again, m.Track.Again)
 			require.Equal(t, test.note == "", len(m.Notes) == 0, m.Notes)
 			require.Contains(t, string(mustMarshal(m.Notes)), test.note)
 		})

@@ -105,10 +105,8 @@ func TestAScheduleSkipsNoPeriod(t *testing.T) {
 			last := s.Latest(cal, from)
 			for n := range 1200 {
 				if o := s.Latest(cal, from.AddDays(n)); o != last {
-					require.Equal(t, []any{
-						last.First.AddMonths(every.months()),
-						from.AddDays(n),
-					}, []any{o.First, o.Day}, s)
+					require.Equal(t, last.First.AddMonths(every.months()), o.First, s)
+					require.Equal(t, from.AddDays(n), o.Day, s)
 					last = o
 				}
 			}

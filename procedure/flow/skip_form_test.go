@@ -26,12 +26,15 @@ func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 			return f.Code == "answer.form"
 		})
 	}
-	require.Equal(t, []any{[]bool{true, true}, 1, true}, []any{takes(), d.NeededFormat(), warned()},
-		"format 1 keeps its meaning")
+	require.Equal(t, []bool{true, true}, takes(), "format 1 keeps its meaning")
+	require.Equal(t, 1, d.NeededFormat(), "format 1 keeps its meaning")
+	require.True(t, warned(), "format 1 keeps its meaning")
 	require.Empty(t, Check(d).Flaws)
 
 	refusal.SkipsForm = true
-	require.Equal(t, []any{[]bool{true, false}, 2, false}, []any{takes(), d.NeededFormat(), warned()})
+	require.Equal(t, []bool{true, false}, takes())
+	require.Equal(t, 2, d.NeededFormat())
+	require.False(t, warned())
 	flaws := Check(d).Flaws
 	require.Len(t, flaws, 1)
 	require.Equal(t, []string{"text.unknown", "letter"}, []string{flaws[0].Code, flaws[0].Line})

@@ -103,7 +103,9 @@ func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
 	require.Empty(t, blocked(t, f, Assembly.Name))
 	facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 	require.NoError(t, err)
-	require.Equal(t, []any{int64(4), int64(0), true}, []any{facts.Elected, facts.Confirm, facts.Tied})
+	require.Equal(t, int64(4), facts.Elected)
+	require.Equal(t, int64(0), facts.Confirm)
+	require.True(t, facts.Tied)
 
 	f.Secretary, f.RunoffMeeting = "己", RunoffMeeting{today, 37, 37, 37}
 	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, agreed), "neither sits before the runoff")

@@ -74,7 +74,8 @@ func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
 	} {
 		f.ChangeWas = row.was
 		need, whyNot := f.correctedNeed(day(t, "2026-10-12"))
-		require.Equal(t, []any{row.need, row.whyNot == ""}, []any{need, whyNot == ""}, row.was)
+		require.Equal(t, row.need, need, row.was)
+		require.Equal(t, row.whyNot == "", whyNot == "", row.was)
 		require.Contains(t, whyNot, row.whyNot)
 	}
 
@@ -341,7 +342,8 @@ func TestAForecastAssumesThatEachStepSucceeds(t *testing.T) {
 			Calendar: calendar.Official(),
 		})
 		require.NoError(t, err, stage)
-		require.Equal(t, []any{want, stage == "change"}, []any{got.Facts, got.Unused}, stage)
+		require.Equal(t, want, got.Facts, stage)
+		require.Equal(t, stage == "change", got.Unused, stage)
 	}
 }
 

@@ -286,13 +286,16 @@ func TestACorrectionThatGoesBackResumesTheTender(t *testing.T) {
 	c := courseOf(t)
 	s := c.opened.fail().goBack().state()
 	require.Len(t, s.Rounds, 1)
-	require.Equal(t, []any{calendar.Date{}, true, TooFewValid}, []any{s.Rounds[0].Ended, s.ScoringPublished, s.Setback})
+	require.Equal(t, calendar.Date{}, s.Rounds[0].Ended)
+	require.True(t, s.ScoringPublished)
+	require.Equal(t, TooFewValid, s.Setback)
 	require.Equal(t, []string{"", "开标或评审的记录经更正，已于2026年10月12日（周一）作废"},
 		slicex.Map(s.Publications, func(p Publication) string { return p.Void.String() }))
 
 	alone := c.awarded.typed(func(f *Form) { f.Bidders, f.Offers = f.Bidders[:1], f.Offers[:1] }).goBack()
 	s = alone.state()
-	require.Equal(t, []any{TooFewQualified, recordCorrected}, []any{s.Setback, s.Result().Void.Cause})
+	require.Equal(t, TooFewQualified, s.Setback)
+	require.Equal(t, recordCorrected, s.Result().Void.Cause)
 	won, _ := alone.form.winningOffer(s.rule, s.Result())
 	require.Equal(t, Offer{Name: "丙", Code: codeD, Price: 912_000_00}, won, "the void result keeps its winner")
 }

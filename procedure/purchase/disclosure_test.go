@@ -62,12 +62,17 @@ func TestOpenDataStatesTheTermsButNoPeople(t *testing.T) {
 	c := courseOf(t, func(f *Form) { f.Ceiling, f.OpenAt = 950_000_00, "09:30" })
 	f := c.invited.form
 	need, intent := lastDisclosed(c.preparing.post(NoticeNeed)), lastDisclosed(c.preparing.post(NoticeIntent))
-	require.Equal(t, []any{f.Need, int64(0), f.Budget}, []any{need.Need, need.Budget, intent.Budget})
+	require.Equal(t, f.Need, need.Need)
+	require.Equal(t, int64(0), need.Budget)
+	require.Equal(t, f.Budget, intent.Budget)
 
 	n := lastDisclosed(c.invited)
-	require.Equal(t, []any{
-		"CG-1", f.Item, f.Ceiling, f.Closes(), purchasing.HighestScore, "",
-	}, []any{n.Process, n.Item, n.Ceiling, n.Closes, n.Basis, n.Change})
+	require.Equal(t, "CG-1", n.Process)
+	require.Equal(t, f.Item, n.Item)
+	require.Equal(t, f.Ceiling, n.Ceiling)
+	require.Equal(t, f.Closes(), n.Closes)
+	require.Equal(t, purchasing.HighestScore, n.Basis)
+	require.Empty(t, n.Change)
 	says(t, n.Criteria, "价格 20 分")
 
 	changed := c.invited.typed(func(f *Form) { f.Place, f.Contact.Name = "302 室", "周七" }).
@@ -97,9 +102,9 @@ func TestOpenDataFollowsTheAwardInForce(t *testing.T) {
 	require.Empty(t, first.Withdrawn)
 
 	contract := lastDisclosed(c.signed)
-	require.Equal(t, []any{first.ID, "HT-1", day(t, "2026-11-20")}, []any{
-		contract.Award, contract.Contract.Number, contract.Contract.Signed,
-	})
+	require.Equal(t, first.ID, contract.Award)
+	require.Equal(t, "HT-1", contract.Contract.Number)
+	require.Equal(t, day(t, "2026-11-20"), contract.Contract.Signed)
 	for _, l := range []caseLog{c.declined.award(2), c.awarded.fail(), c.awarded.close(procedure.Withdrawn)} {
 		require.Equal(t, []string{first.ID}, lastDisclosed(l).Withdrawn)
 	}
@@ -130,12 +135,10 @@ func TestOpenDataLinksLotsAndRenewals(t *testing.T) {
 	secondYear(r)
 	d := disclosed(filedAs(t, "CG-2", r.Form).pass(Signature, procedure.Submit).post(NoticeContract))
 	n := d.Notices[0]
-	require.Equal(t, []any{
-		"CG-1",
-		rules.SoleSource,
-		n.ID,
-		int64(900_000_00),
-		time.Time{},
-	}, []any{d.Renews, n.Channel, n.Award, n.Awards[0].Fen, n.Closes})
+	require.Equal(t, "CG-1", d.Renews)
+	require.Equal(t, rules.SoleSource, n.Channel)
+	require.Equal(t, n.ID, n.Award)
+	require.Equal(t, int64(900_000_00), n.Awards[0].Fen)
+	require.Equal(t, time.Time{}, n.Closes)
 	says(t, n.Renewal, "原合同的采购方式为竞争性磋商。本合同是 CG-1")
 }

@@ -93,12 +93,12 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 	opening := d.Openings[0]
 	report := d.Evaluations[0]
 	contract := d.Contracts[0]
-	require.Equal(t, []any{true, false, "没有执照"}, []any{
-		*opening.Bids[0].Qualified,
-		*opening.Bids[3].Qualified,
-		opening.Bids[3].Why,
-	})
-	require.Equal(t, []any{NoticeStart, []string{"六（回避）"}, false}, []any{report.Notice, report.Replaced, report.Failed})
+	require.True(t, *opening.Bids[0].Qualified)
+	require.False(t, *opening.Bids[3].Qualified)
+	require.Equal(t, "没有执照", opening.Bids[3].Why)
+	require.Equal(t, NoticeStart, report.Notice)
+	require.Equal(t, []string{"六（回避）"}, report.Replaced)
+	require.False(t, report.Failed)
 	require.Equal(t, []int{3, 2, 1, 0}, slicex.Map(report.Bids, func(b purchasing.Bid) int { return b.Rank }))
 	require.Equal(t, "报价经修正，以大写金额为准：已确认；报价的说明和审查意见：自有食堂", report.Bids[0].Note)
 	require.Equal(t, []string{"", purchasing.BidUnqualified.Title()}, []string{
@@ -107,20 +107,17 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 	})
 
 	winner := d.Awards[0].Winner
-	require.Equal(t, []any{"丙", int64(912_000_00), "820,800.00", "18.95", "74.60"}, []any{
-		winner.Name, winner.Final, winner.Evaluated, winner.PriceScore, winner.OtherScore,
-	})
-	require.Equal(t,
-		[]any{"HT-1", day(t, "2026-11-20"), signed.form.From, true, "春晖路 8 号", 2},
-		[]any{
-			contract.ContractNumber,
-			contract.SignedOn,
-			contract.TerminatedOn,
-			contract.Published,
-			contract.ProviderContact.Address,
-			len(contract.Parts),
-		},
-	)
+	require.Equal(t, "丙", winner.Name)
+	require.Equal(t, int64(912_000_00), winner.Final)
+	require.Equal(t, "820,800.00", winner.Evaluated)
+	require.Equal(t, "18.95", winner.PriceScore)
+	require.Equal(t, "74.60", winner.OtherScore)
+	require.Equal(t, "HT-1", contract.ContractNumber)
+	require.Equal(t, day(t, "2026-11-20"), contract.SignedOn)
+	require.Equal(t, signed.form.From, contract.TerminatedOn)
+	require.True(t, contract.Published)
+	require.Equal(t, "春晖路 8 号", contract.ProviderContact.Address)
+	require.Equal(t, 2, len(contract.Parts))
 
 	says(t, dossierOf(signed.fail(), purchasing.Unsent{}).Contracts[0].Void, "质疑或投诉成立，采购结果已于2026年11月20日")
 }
@@ -154,12 +151,10 @@ func TestADraftShowsWhatIsTypedSoFar(t *testing.T) {
 		Stage: Need.Name,
 		Form:  []byte(`{"qualifications": "有许可证"}`),
 	}).Solicitations[0]
-	require.Equal(t, []any{"有许可证", true, int64(20), int64(2_600_00)}, []any{
-		documents.Qualifications,
-		documents.DefaultScoring,
-		documents.Weight,
-		documents.Lots[1].Deposit,
-	})
+	require.Equal(t, "有许可证", documents.Qualifications)
+	require.True(t, documents.DefaultScoring)
+	require.Equal(t, int64(20), documents.Weight)
+	require.Equal(t, int64(2_600_00), documents.Lots[1].Deposit)
 
 	openings := dossierOf(c.opened.enter(Opening), purchasing.Unsent{
 		Stage: Open,
@@ -170,12 +165,10 @@ func TestADraftShowsWhatIsTypedSoFar(t *testing.T) {
 
 	reports := dossierOf(c.evaluated.enter(Evaluation), purchasing.Unsent{}).Evaluations
 	require.Len(t, reports, 1)
-	require.Equal(t, []any{true, false, "", purchasing.BidUnqualified.Title()}, []any{
-		reports[0].Blank,
-		reports[0].Failed,
-		reports[0].Bids[0].Invalid,
-		reports[0].Bids[3].Invalid,
-	})
+	require.True(t, reports[0].Blank)
+	require.False(t, reports[0].Failed)
+	require.Empty(t, reports[0].Bids[0].Invalid)
+	require.Equal(t, purchasing.BidUnqualified.Title(), reports[0].Bids[3].Invalid)
 }
 
 func TestAnOpeningThatIsEnteredLateIsDatedAtTheClosing(t *testing.T) {

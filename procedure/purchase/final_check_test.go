@@ -142,7 +142,8 @@ func TestFoldKeepsTheRoundsOfFinalPrices(t *testing.T) {
 	l := call(call(call(courseOf(t).opened, 1, "11:00"), 1, "12:00"), 2, "15:00")
 	rounds := l.state().Tenders[0].Finals
 	require.Len(t, rounds, 2)
-	require.Equal(t, []any{atHour(l.form.Open, "12:00"), false}, []any{rounds[0].Until, rounds[0].Ended})
+	require.Equal(t, atHour(l.form.Open, "12:00"), rounds[0].Until)
+	require.False(t, rounds[0].Ended)
 	require.Equal(t, []purchasing.FinalBidder{{Name: "甲"}, {Name: "乙"}, {Name: "丙", PaperFen: 5}}, rounds[1].Bidders)
 	for _, ended := range []caseLog{l.propose(1), l.fail(), l.close(procedure.Withdrawn)} {
 		require.True(t, ended.state().Tenders[0].Finals[1].Ended)

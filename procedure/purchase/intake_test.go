@@ -42,17 +42,16 @@ func TestAStageProposesWhatTheStreetHasUsedBefore(t *testing.T) {
 		"weight": int64(30), "criteria": earlier.Criteria, "deduction": int64(10), "consortium_deduction": int64(4),
 	}, proposed(Need, earlier.Item, rules.Talks))
 	other := proposed(Need, "绿化养护", rules.Talks)
-	require.Equal(t, []any{"无", usualIndustry, int64(20), "周六"}, []any{
-		other["qualifications"],
-		other["industry"],
-		other["weight"],
-		other["contact.name"],
-	})
+	require.Equal(t, "无", other["qualifications"])
+	require.Equal(t, usualIndustry, other["industry"])
+	require.Equal(t, int64(20), other["weight"])
+	require.Equal(t, "周六", other["contact.name"])
 	require.Equal(t, int64(20), proposed(Again, earlier.Item, rules.Tender)["weight"],
 		"scoring rules stay with their method")
 	require.NotContains(t, proposed(Need, earlier.Item, rules.Negotiation), "weight")
 	invitation := proposed(Invitation, "绿化养护", rules.Talks)
-	require.Equal(t, []any{earlier.Place, "6200 0001"}, []any{invitation["place"], invitation["deposit_account"]})
+	require.Equal(t, earlier.Place, invitation["place"])
+	require.Equal(t, "6200 0001", invitation["deposit_account"])
 
 	contact, err := ProposeContact(t.Context(), intakeOf(filedAs(t, "CG-1", earlier), filedAs(t, "CG-2", Form{})),
 		"XW-01", nil, Kind)
@@ -111,15 +110,15 @@ func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
 		return facts
 	}
 	f := file(func(f *Form) { f.Budget++ })
-	require.Equal(t, []any{"单位XW-01", 2, true, true, l.form.Until}, []any{
-		f.Host, f.Lot, f.Deposit, f.Advance, f.RenewsAfter,
-	})
-	require.Equal(t, []any{
-		Lapse{Reviews: true, Funding: true},
-		[]int{2},
-		"li",
-		l.form.From,
-	}, []any{f.Lapse, f.Cancelled, f.Mandate.Agent.User, f.Mandate.Until})
+	require.Equal(t, "单位XW-01", f.Host)
+	require.Equal(t, 2, f.Lot)
+	require.True(t, f.Deposit)
+	require.True(t, f.Advance)
+	require.Equal(t, l.form.Until, f.RenewsAfter)
+	require.Equal(t, Lapse{Reviews: true, Funding: true}, f.Lapse)
+	require.Equal(t, []int{2}, f.Cancelled)
+	require.Equal(t, "li", f.Mandate.Agent.User)
+	require.Equal(t, l.form.From, f.Mandate.Until)
 	require.Equal(t, []calendar.Date{l.form.Parts[0].Day, l.form.Until}, f.Parts)
 	require.Equal(t, f.Order[0], f.First)
 
@@ -131,9 +130,10 @@ func TestTheFilingHasTheFactsThatTheWorkflowDecidesOn(t *testing.T) {
 		f.Offers[1].Price = f.Offers[1].Price + 1
 	})
 	require.Nil(t, plain.Mandate)
-	require.Equal(t, []any{false, false, calendar.Date{}, f.First}, []any{
-		plain.Deposit, plain.Advance, plain.RenewsAfter, plain.First,
-	})
+	require.False(t, plain.Deposit)
+	require.False(t, plain.Advance)
+	require.Equal(t, calendar.Date{}, plain.RenewsAfter)
+	require.Equal(t, f.First, plain.First)
 	require.NotEqual(t, f.Order, plain.Order)
 }
 
@@ -179,7 +179,9 @@ func TestTheLiveStandingsUseThePublishedRules(t *testing.T) {
 	s, err := intakeOf(l).Standings(t.Context(), "CG-1",
 		encoded(t, l.typed(func(f *Form) { f.Weight, f.Deduction = 30, 20 }).form), time.Time{})
 	require.NoError(t, err)
-	require.Equal(t, []any{int64(20), int64(10), "93.55"}, []any{s.Weight, s.Deduction, s.Bidders[2].Total})
+	require.Equal(t, int64(20), s.Weight)
+	require.Equal(t, int64(10), s.Deduction)
+	require.Equal(t, "93.55", s.Bidders[2].Total)
 }
 
 func TestTheTimetableWaitsThirtyDaysAfterTheIntention(t *testing.T) {
@@ -220,12 +222,15 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 	require.Equal(t, "2026-09-28", read(t, planOf(c.preparing, "2026-09-28"), Start))
 	public := planOf(c.preparing.on("2026-08-29").post(NoticeIntent), "")
 	intent, _ := public.Step(Intent)
-	require.Equal(t, []any{"2026-09-28", true}, []any{read(t, public, Start), *intent.Done})
+	require.Equal(t, "2026-09-28", read(t, public, Start))
+	require.True(t, *intent.Done)
 
 	signed := planOf(c.signed.typed(func(f *Form) { f.SignedOn = day(t, "2026-11-18") }), "", Start, "2026-09-24",
 		Signed, "2026-11-20")
 	filing, _ := signed.Step(Copy.Name)
-	require.Equal(t, []any{"2026-11-18", "", false}, []any{read(t, signed, Signed), filing.Stage, *filing.Done})
+	require.Equal(t, "2026-11-18", read(t, signed, Signed))
+	require.Empty(t, filing.Stage)
+	require.False(t, *filing.Done)
 
 	steps := planOf(c.invited.typed(divide), "", Start, "2026-09-24").Steps
 	require.True(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool {

@@ -95,11 +95,13 @@ func TestALotGetsItsShareOfDepositAndReserve(t *testing.T) {
 	require.Equal(t, []int64{700_000_00, 680_000_00, 7_291_00, 73, 70}, []int64{
 		meals.Budget, meals.Ceiling, meals.Deposit, meals.Kept, meals.KeptSmall,
 	})
-	require.Equal(t, []any{f.Communities, "两个社区"}, []any{meals.Communities, meals.Served})
-	require.Equal(t,
-		[]any{f.Title + "（第 2 包：助浴）", f.Need + "\n本包：每周助浴", []string{"0102"}, "", &Origin{Title: f.Title, Lot: 2}},
-		[]any{baths.Title, baths.Need, baths.Communities, baths.Served, baths.Origin},
-	)
+	require.Equal(t, f.Communities, meals.Communities)
+	require.Equal(t, "两个社区", meals.Served)
+	require.Equal(t, f.Title+"（第 2 包：助浴）", baths.Title)
+	require.Equal(t, f.Need+"\n本包：每周助浴", baths.Need)
+	require.Equal(t, []string{"0102"}, baths.Communities)
+	require.Empty(t, baths.Served)
+	require.Equal(t, &Origin{Title: f.Title, Lot: 2}, baths.Origin)
 	require.Empty(t, baths.Lots)
 
 	says(t, f.LotsText(), "分为 2 个采购包", "第 1 包：助餐；预算 700,000.00 元；最高限价 680,000.00 元；保证金 7,291.00 元；需求：每日送餐。\n")
@@ -126,7 +128,8 @@ func TestADividedPurchaseEndsAsItsBestLot(t *testing.T) {
 		},
 	} {
 		state, text := LotsOutcome(row.lots)
-		require.Equal(t, []any{row.state, "各采购包均已结束：" + row.text}, []any{state, text})
+		require.Equal(t, row.state, state)
+		require.Equal(t, "各采购包均已结束："+row.text, text)
 	}
 }
 
@@ -198,7 +201,8 @@ func TestALotIsJudgedByTheBudgetOfItsProject(t *testing.T) {
 		who := procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}, Case: number, Stage: RenewalTerms.Name}
 		c, err := i.loadContext(t.Context(), Form{}, who, day(t, "2026-10-12").Start())
 		require.NoError(t, err)
-		require.Equal(t, []any{int64(960_000_00), siblings}, []any{c.WholeBudget, c.SiblingJudges})
+		require.Equal(t, int64(960_000_00), c.WholeBudget)
+		require.Equal(t, siblings, c.SiblingJudges)
 		require.Equal(t, []string{"CG-2"}, slicex.Map(c.Earlier, func(b rules.Bought) string { return b.Number }))
 	}
 }
@@ -222,7 +226,9 @@ func TestALotRepeatsTheNoticesOfItsProject(t *testing.T) {
 		return &f
 	}
 	lot := lots[1]
-	require.Equal(t, []any{"CG-1", 2, calendar.Date{}}, []any{lot.form.Origin.Case, lot.form.Origin.Lot, lot.form.Open})
+	require.Equal(t, "CG-1", lot.form.Origin.Case)
+	require.Equal(t, 2, lot.form.Origin.Lot)
+	require.Equal(t, calendar.Date{}, lot.form.Open)
 	lot.form = *repeat(project, lot, Invitation)
 	require.Equal(t, project.form.Open, lot.form.Open)
 	lot = lot.on("2026-09-24").invite()
@@ -240,7 +246,9 @@ func TestALotRepeatsTheNoticesOfItsProject(t *testing.T) {
 		"2026-10-21": "2026-10-21",
 	} {
 		f := repeat(corrected, lot.typed(func(f *Form) { f.Open, f.Weight = day(t, own), 25 }), Change)
-		require.Equal(t, []any{want, int64(25), "每日助浴"}, []any{f.Open.String(), f.Weight, f.Change}, own)
+		require.Equal(t, want, f.Open.String(), own)
+		require.Equal(t, int64(25), f.Weight, own)
+		require.Equal(t, "每日助浴", f.Change, own)
 	}
 	corrected.form.ChangeWas = "每日送餐"
 	require.Equal(t, "本次更正仅涉及其他采购包的需求，本包需求不变。", repeat(corrected, lot, Change).Change)

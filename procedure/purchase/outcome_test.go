@@ -49,7 +49,8 @@ func TestEachBidderLearnsOnlyItsOwnOutcome(t *testing.T) {
 		all, err := intake{}.Outcomes(row.log.events, identity.Firm{Name: row.firm})
 		require.NoError(t, err, name)
 		own := cmp.Or(all[1], &purchasing.Outcome{})
-		require.Equal(t, []any{row.verdict, row.rank, row.verdict == "贵单位成交"},
-			[]any{own.Verdict, own.Rank, own.Won}, name)
+		require.Equal(t, row.verdict, own.Verdict, name)
+		require.Equal(t, row.rank, own.Rank, name)
+		require.Equal(t, row.verdict == "贵单位成交", own.Won, name)
 	}
 }

@@ -68,7 +68,8 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 	r.PayWithin = 61
 	r.finds(Signed, procedure.Block, "purchase.pay_within", "第九条")
 	proposed := Check(r.Form, Signed, r.c).Proposed
-	require.Equal(t, []any{r.Advance, r.Bond}, []any{proposed["advance"], proposed["performance_bond"]})
+	require.Equal(t, r.Advance, proposed["advance"])
+	require.Equal(t, r.Bond, proposed["performance_bond"])
 }
 
 func TestAnAdvanceIsDueWithinTheService(t *testing.T) {
@@ -94,7 +95,8 @@ func TestTheLedgerGetsTheProviderAndAStandard(t *testing.T) {
 	c, err := intakeOf(courseOf(t, func(f *Form) { f.Advance, f.Bidders[0].Code = 1_00, codeA }).signed).
 		SignedContract(t.Context(), "CG-1")
 	require.NoError(t, err)
-	require.Equal(t, []any{codeD, map[string]string{codeA: "甲"}}, []any{c.ProviderCode, c.Others})
+	require.Equal(t, codeD, c.ProviderCode)
+	require.Equal(t, map[string]string{codeA: "甲"}, c.Others)
 	require.Equal(t, []string{"", f.Need, f.Need}, slicex.Map(c.Parts, func(p purchasing.ContractPart) string {
 		return p.Standard
 	}))

@@ -124,11 +124,9 @@ func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {
 	second.Parts = []Part{{second.Until, 880_000_00}}
 	third, err := renew(filedAs(t, "CG-2", second).pass(Signature, procedure.Submit))
 	require.NoError(t, err)
-	require.Equal(t, []any{c.signed.form.Title + "（第 3 年续签）", "CG-1", int64(912_000_00)}, []any{
-		third.Title,
-		third.ProjectNumber("CG-3"),
-		third.Offers[0].Price,
-	})
+	require.Equal(t, c.signed.form.Title+"（第 3 年续签）", third.Title)
+	require.Equal(t, "CG-1", third.ProjectNumber("CG-3"))
+	require.Equal(t, int64(912_000_00), third.Offers[0].Price)
 	says(t, third.RenewalText(), "第 3 年的续签合同，期满后不再续签")
 	_, err = renew(filedAs(t, "CG-3", third).pass(Signature, procedure.Submit))
 	require.ErrorContains(t, err, "不得续签")

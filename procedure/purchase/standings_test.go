@@ -39,22 +39,14 @@ func TestStandings(t *testing.T) {
 
 	second, found := s.RowOf(identity.Firm{Code: codeA})
 	require.True(t, found)
-	require.Equal(t,
-		[]any{
-			int64(950_000_00),
-			int64(900_000_05),
-			"810,000.05",
-			"20.00",
-			[]string{"43.50", "30.00"},
-			"73.50",
-			"93.50",
-			2,
-		},
-		[]any{
-			second.FirstPrice, second.FinalPrice, second.Evaluated, second.PriceScore, second.Means, second.OtherScore,
-			second.Total, second.Rank,
-		},
-	)
+	require.Equal(t, int64(950_000_00), second.FirstPrice)
+	require.Equal(t, int64(900_000_05), second.FinalPrice)
+	require.Equal(t, "810,000.05", second.Evaluated)
+	require.Equal(t, "20.00", second.PriceScore)
+	require.Equal(t, []string{"43.50", "30.00"}, second.Means)
+	require.Equal(t, "73.50", second.OtherScore)
+	require.Equal(t, "93.50", second.Total)
+	require.Equal(t, 2, second.Rank)
 	require.Equal(t, purchasing.MemberMarks{
 		Expert: form.Judges[0].Name,
 		Marks:  []string{"41.5", "30"},

@@ -56,7 +56,9 @@ func TestFoldDays(t *testing.T) {
 		eventOn(t, "2027-06-01", procedure.StageLeft, procedure.Left{Stage: Payment.Name, Answer: procedure.Paid}),
 	)
 	require.Equal(t, days(t, Start, "2026-09-24", Payment.Name, "2027-06-01"), s.Days)
-	require.Equal(t, []any{2, day(t, "2026-12-17"), 1}, []any{s.Result().Place, s.Announced, s.Paid})
+	require.Equal(t, 2, s.Result().Place)
+	require.Equal(t, day(t, "2026-12-17"), s.Announced)
+	require.Equal(t, 1, s.Paid)
 }
 
 func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
@@ -78,11 +80,9 @@ func TestFoldVoidsResultsAndEndsRounds(t *testing.T) {
 		[]Voiding{s.Results[0].Void, s.Results[1].Void})
 	require.Equal(t, Refund{Day: day(t, "2026-10-26"), Winner: "丙", Replaced: true}, s.Refund)
 	require.Len(t, s.Signings, 1)
-	require.Equal(t, []any{"乙", true, true}, []any{
-		s.Signings[0].Result.Winner.Name,
-		s.Signings[0].Published,
-		s.Contracted,
-	})
+	require.Equal(t, "乙", s.Signings[0].Result.Winner.Name)
+	require.True(t, s.Signings[0].Published)
+	require.True(t, s.Contracted)
 
 	s = folded(t, append(events, postedOn(t, "2026-11-25", NoticeVoid, ""))...)
 	ended := Voiding{day(t, "2026-11-25"), roundEnded}
@@ -214,7 +214,9 @@ func TestFoldKeepsHoldsClocksAndTheService(t *testing.T) {
 
 	s := l.state()
 	require.Equal(t, []Pause{{day(t, "2026-10-23"), day(t, "2026-10-28")}}, s.Holds)
-	require.Equal(t, []any{signBy, false, TooFewValid}, []any{s.Result().SignBy, s.Serving, s.Setback})
+	require.Equal(t, signBy, s.Result().SignBy)
+	require.False(t, s.Serving)
+	require.Equal(t, TooFewValid, s.Setback)
 	require.Equal(t, RemedyUpheld,
 		l.add(procedure.ChildEnded, procedure.Child{Outcome: &procedure.Outcome{Asks: Anew}}).state().Setback)
 	require.True(t, l.add(procedure.CasePhased, procedure.Phased{State: procedure.Executing}).
@@ -234,7 +236,8 @@ func TestFoldCountsPaperOffersUntilTheNextInvitation(t *testing.T) {
 		f.Channel, f.OnPaper = rules.Tender, []string{"戊"}
 	}).invited.pass(Count, procedure.Submit)
 	s := counted.state()
-	require.Equal(t, []any{[]string{"戊"}, 2}, []any{s.OnPaper, s.Tenders[0].Least})
+	require.Equal(t, []string{"戊"}, s.OnPaper)
+	require.Equal(t, 2, s.Tenders[0].Least)
 	r := current(t)
 	r.c.State = s
 	require.Equal(t, []Bidder{{Name: "戊"}}, Check(r.Form, Open, r.c).Proposed["bidders"])

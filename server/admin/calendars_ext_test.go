@@ -103,8 +103,11 @@ func TestRedate(t *testing.T) {
 	}, order(`{"cases":["XW-ZR-2026-014"],"reason":"误把 9 月 29 日列为放假"}`))
 	require.Len(t, w.Sent, 1)
 	sent := w.Sent[0]
-	require.Equal(t, []any{procedure.ActRedate, "XW-ZR-2026-014", "admin", procedure.Admin, "误把 9 月 29 日列为放假"},
-		[]any{sent.Action, sent.Case, sent.Actor.User, sent.Actor.Role, sent.Opinion})
+	require.Equal(t, procedure.ActRedate, sent.Action)
+	require.Equal(t, "XW-ZR-2026-014", sent.Case)
+	require.Equal(t, "admin", sent.Actor.User)
+	require.Equal(t, procedure.Admin, sent.Actor.Role)
+	require.Equal(t, "误把 9 月 29 日列为放假", sent.Opinion)
 
 	w.OnSend = func(record.Command) error {
 		return procedure.Conflictf("redate.same", "无需重算")

@@ -100,7 +100,9 @@ func TestCustomPostWithOpenTasksStays(t *testing.T) {
 	require.Equal(t, 200, administrator.Do(http.MethodPut, path, change(procedure.CommunityDirector)).Code,
 		"the other duty has no task")
 	me := servertest.Read[auth.Me](t, w.As("witness").Do(http.MethodGet, "/session", nil))
-	require.Equal(t, []any{"副主任", 1, 1}, []any{me.Active.RoleName, len(me.Posts), me.Counts.Todo})
+	require.Equal(t, "副主任", me.Active.RoleName)
+	require.Equal(t, 1, len(me.Posts))
+	require.Equal(t, 1, me.Counts.Todo)
 	require.Equal(t, 204, administrator.Do(http.MethodDelete, "/posts/"+me.Active.ID, nil).Code)
 	require.Equal(t, 204, administrator.Do(http.MethodDelete, path, nil).Code)
 }

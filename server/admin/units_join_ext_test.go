@@ -40,7 +40,8 @@ func TestAStreetBringsItsRulesToANewDistrict(t *testing.T) {
 	require.Contains(t,
 		own.Do(http.MethodPost, "/units/DG/reorganisation", `{"action":"move","to":"LH"}`).Body.String(), "规则修改随之撤回")
 	v := rulesOf(own)
-	require.Equal(t, []any{"LH", int64(45)}, []any{v.District, votingFigure(v.Packs).InForce.Value})
+	require.Equal(t, "LH", v.District)
+	require.Equal(t, int64(45), votingFigure(v.Packs).InForce.Value)
 	require.Zero(t, w.Rows("proposals WHERE state = 'pending' AND by_user = 'dg.admin'"))
 }
 

@@ -125,12 +125,10 @@ func TestDocumentsOfAKind(t *testing.T) {
 	list := servertest.Read[caseapi.DocumentList](t,
 		clerk.Do(http.MethodGet, "/cases/"+admissionCase+"/documents", nil)).Items
 	require.Len(t, list, 2)
-	require.Equal(t, []any{"便条", false, "办结后", true}, []any{
-		list[0].Title,
-		list[0].At.IsZero(),
-		list[1].WaitsFor,
-		list[1].At.IsZero(),
-	})
+	require.Equal(t, "便条", list[0].Title)
+	require.False(t, list[0].At.IsZero())
+	require.Equal(t, "办结后", list[1].WaitsFor)
+	require.True(t, list[1].At.IsZero())
 	require.Equal(t, admissionCase+` 2026年9月18日 {"phone":"1"}`+"\n"+second+` 2026年9月18日 {"phone":"1"}`,
 		wordText(t, clerk.Do(http.MethodGet, file+","+second+","+second, nil)))
 	require.Equal(t, admissionCase+" 2026年9月18日 {}", wordText(t, w.As("member").Do(http.MethodGet, file, nil)),

@@ -67,12 +67,10 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	refused(operator, "/review", servertest.Object{"agree": true}, 422, "definition.flawed")
 	world.Hires("street3", "示例-街三", "XW-01", procedure.StreetOffice)
 	then(operator, http.MethodPost, "/review", servertest.Object{"agree": true})
-	require.Equal(t, []any{1, false, "示例-陈十", "示例-冯九"}, []any{
-		view.Version,
-		view.Drafted,
-		view.Versions[0].By,
-		view.Versions[0].Confirmed,
-	})
+	require.Equal(t, 1, view.Version)
+	require.False(t, view.Drafted)
+	require.Equal(t, "示例-陈十", view.Versions[0].By)
+	require.Equal(t, "示例-冯九", view.Versions[0].Confirmed)
 	refused(admin, "/versions", servertest.Object{}, 409, "definition.unchanged")
 	require.Contains(t,
 		servertest.Ask[string](world, "SELECT changes FROM deeds WHERE what = '发布事项第 1 版' AND by_user = 'operator'"),

@@ -70,9 +70,9 @@ func TestFeedbackIsAnsweredOnce(t *testing.T) {
 	servertest.RefusedWith(t, answer(admin, id), 409, "feedback.closed")
 	servertest.RefusedWith(t, clerk.Do(http.MethodDelete, "/me/feedback/"+id, nil), 409, "feedback.closed")
 	own := list(clerk, "/me/feedback")[0]
-	require.Equal(t, []any{
-		record.FeedbackAnswered, "已经查明\n今后当天办", "示例-陈十（星梧区·系统管理）",
-	}, []any{own.State, own.Answer, own.AnsweredBy})
+	require.Equal(t, record.FeedbackAnswered, own.State)
+	require.Equal(t, "已经查明\n今后当天办", own.Answer)
+	require.Equal(t, "示例-陈十（星梧区·系统管理）", own.AnsweredBy)
 	require.Equal(t, []string{"clerk"}, told(w, notify.FeedbackAnswer))
 	require.Empty(t, list(admin, "/feedback"))
 	require.Len(t, list(admin, "/feedback?state=answered"), 1)

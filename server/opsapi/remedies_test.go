@@ -113,7 +113,8 @@ func TestRemedy_OnATaskWithoutADeadline(t *testing.T) {
 		c.Do(http.MethodPost, silent+"/remedies", `{"remedy":"escalate","version":1,"reason":"久未确认"}`))
 	require.True(t, r.Results[0].Done, r.Results[0].Text)
 	to := w.Commands()[subKeyOf(t, w)].Target
-	require.Equal(t, []any{"XW-01", procedure.StreetOffice}, []any{to.Unit, to.Role})
+	require.Equal(t, "XW-01", to.Unit)
+	require.Equal(t, procedure.StreetOffice, to.Role)
 }
 
 // The second person reads what exactly is to be done; where several cases are concerned each is sent back by itself.

@@ -44,9 +44,11 @@ func TestIndicators(t *testing.T) {
 	world.Pairs(1, "结对中", `{"name":"示例医院"}`)
 	world.Pairs(2, "已解除", `{"name":"示例小学"}`)
 	own := scores(world, "director", "")
-	require.Equal(t, []any{"0101", "2026-01", "2026-12", true, false}, []any{
-		own.Unit, own.From, own.To, own.Default, own.MayChange,
-	})
+	require.Equal(t, "0101", own.Unit)
+	require.Equal(t, "2026-01", own.From)
+	require.Equal(t, "2026-12", own.To)
+	require.True(t, own.Default)
+	require.False(t, own.MayChange)
 	require.Equal(t, indicators.Score{
 		Part:    1,
 		Whole:   2,
@@ -108,11 +110,14 @@ func TestIndicatorsOfAProcedureThatIsNotThere(t *testing.T) {
 	s := storetest.File(t, w.Store, "xw-conference", "XW", "0101", storetest.Now, `{}`).Ends(procedure.Completed)
 	w.AppendScript(s)
 	one := scores(w, "director", "").Systems[0].Indicators[1]
-	require.Equal(t, []any{true, 0, false}, []any{one.Absent, one.Score.Whole, one.Score.Counted})
+	require.True(t, one.Absent)
+	require.Equal(t, 0, one.Score.Whole)
+	require.False(t, one.Score.Counted)
 	require.Empty(t, behind(w, "director", one.Title, ""))
 	w.Kind.Kind = "xw-conference"
 	one = scores(w, "director", "").Systems[0].Indicators[1]
-	require.Equal(t, []any{false, 1}, []any{one.Absent, one.Score.Part})
+	require.False(t, one.Absent)
+	require.Equal(t, 1, one.Score.Part)
 	require.Equal(t, s.Number, behind(w, "director", one.Title, "")[0].Case)
 }
 

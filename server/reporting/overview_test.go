@@ -61,7 +61,8 @@ func TestOverview(t *testing.T) {
 	require.Len(t, district.Late, 3)
 	require.Equal(t, []reporting.OverviewCause{{Focus: record.FocusFault, Title: "系统故障", Cases: 1}}, district.Causes)
 	require.Equal(t, []reporting.OverviewSegment{{Segment: "清册", Cases: 1}}, district.Topics[0].Kinds[0].Segments)
-	require.Equal(t, []any{procedure.Kind("admission"), 4}, []any{district.Others[0].Kind, district.Others[0].Late})
+	require.Equal(t, procedure.Kind("admission"), district.Others[0].Kind)
+	require.Equal(t, 4, district.Others[0].Late)
 	require.Equal(t, []reporting.OverviewStreet{
 		{Unit: "XW-01", Name: "梧桐里街道办事处", OverviewCounts: reporting.OverviewCounts{Open: 1, Stuck: 1}},
 		{Unit: "XW-02", Name: "望潮街道办事处", OverviewCounts: reporting.OverviewCounts{Open: 4, Late: 4}},
@@ -83,7 +84,8 @@ func TestOverview(t *testing.T) {
 	shows(w, "head", "/overview", &street)
 	shows(w, "office", "/overview?area=XW-01", &chosen)
 	for _, v := range []reporting.OverviewView{street, chosen} {
-		require.Equal(t, []any{"梧桐里街道办事处", reporting.OverviewCounts{Open: 1, Stuck: 1}}, []any{v.Name, v.Total})
+		require.Equal(t, "梧桐里街道办事处", v.Name)
+		require.Equal(t, reporting.OverviewCounts{Open: 1, Stuck: 1}, v.Total)
 		require.Empty(t, v.Streets)
 	}
 	for _, area := range []string{"XW-02", "XW", "nowhere"} {

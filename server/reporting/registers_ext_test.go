@@ -32,19 +32,15 @@ func TestRegisters(t *testing.T) {
 	require.Equal(t, []string{"示例医院", "槐荫社区", "结对中"}, []string{row.Name, row.UnitName, row.State})
 	require.Equal(t, map[string]string{"联系人": "示例-李", "经费": "1,234.50 元"}, row.Values)
 	require.Equal(t, []record.AuditChange{{Name: "联系人", Before: "示例-王", After: "示例-李"}}, row.Entries[0].Changes)
-	require.Equal(t, []any{second, first, true, "结对共建"}, []any{
-		row.Entries[0].Case,
-		row.Entries[1].Case,
-		row.Entries[0].Visible,
-		row.Entries[0].Title,
-	})
+	require.Equal(t, second, row.Entries[0].Case)
+	require.Equal(t, first, row.Entries[1].Case)
+	require.True(t, row.Entries[0].Visible)
+	require.Equal(t, "结对共建", row.Entries[0].Title)
 	beside := rows("street2", "")[0]
 	require.Equal(t, row.Values, beside.Values)
-	require.Equal(t, []any{second, false, ""}, []any{
-		beside.Entries[0].Case,
-		beside.Entries[0].Visible,
-		beside.Entries[0].Title,
-	})
+	require.Equal(t, second, beside.Entries[0].Case)
+	require.False(t, beside.Entries[0].Visible)
+	require.Empty(t, beside.Entries[0].Title)
 	for _, query := range []string{"&unit=XW-02", "&state=x", "&text=x-y", "&row=x"} {
 		require.Empty(t, rows("street", query), query)
 	}

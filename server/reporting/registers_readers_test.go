@@ -169,7 +169,8 @@ func TestRowsOfAnEarlierReleaseAreClosedAndSplit(t *testing.T) {
 	var list reporting.RegisterList
 	shows(p.World, "street2", "/registers", &list)
 	require.Len(t, list.Items, 1)
-	require.Equal(t, []any{storetest.Partners, 1}, []any{list.Items[0].Title, list.Items[0].Rows})
+	require.Equal(t, storetest.Partners, list.Items[0].Title)
+	require.Equal(t, 1, list.Items[0].Rows)
 }
 
 func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {

@@ -246,8 +246,8 @@ func TestPerformanceXLSX(t *testing.T) {
 	for _, sheet := range book.GetSheetList() {
 		layout, err := book.GetPageLayout(sheet)
 		require.NoError(t, err)
-		require.Equal(t, []any{1, 0}, []any{*layout.FitToWidth, *layout.FitToHeight},
-			"%s is as wide as a page, and as long as it is", sheet)
+		require.Equal(t, 1, *layout.FitToWidth, "%s is as wide as a page, and as long as it is", sheet)
+		require.Equal(t, 0, *layout.FitToHeight, "%s is as wide as a page, and as long as it is", sheet)
 		rows := filetest.Rows(t, book, sheet)
 		for y, row := range rows {
 			for x := range row {

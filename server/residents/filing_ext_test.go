@@ -196,7 +196,8 @@ func TestAResidentFollowsAndAnswers(t *testing.T) {
 	servertest.RefusedWith(t, answer("t3", "unsolved", " "), 422, "opinion.required")
 	require.Equal(t, http.StatusOK, answer("t3", "unsolved", "又灭了").Code)
 	last := w.Sent[len(w.Sent)-1]
-	require.Equal(t, []any{procedure.ResidentOf("0101"), "又灭了"}, []any{last.Actor, last.Opinion})
+	require.Equal(t, procedure.ResidentOf("0101"), last.Actor)
+	require.Equal(t, "又灭了", last.Opinion)
 
 	w.OnSend = func(record.Command) error {
 		return procedure.Conflictf("task.closed", "示例-叶运已先一步办理。")

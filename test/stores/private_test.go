@@ -67,7 +67,8 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 	for _, want := range []bool{true, false} {
 		stored, fresh, err := s.SubmitCommand(ctx, c)
 		require.NoError(t, err)
-		require.Equal(t, []any{want, amendedForm}, []any{fresh, string(stored.Fields)})
+		require.Equal(t, want, fresh)
+		require.Equal(t, amendedForm, string(stored.Fields))
 	}
 
 	script := storetest.NewScript(filed.Case)

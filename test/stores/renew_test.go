@@ -158,7 +158,8 @@ func testRenewed(t *testing.T, b bundle) {
 		require.NoError(t, err)
 		left, err := c.Count(ctx, b.DB())
 		require.NoError(t, err)
-		require.Equal(t, []any{counted.Former, rolls.Tally{}}, []any{done, left}, c.Table)
+		require.Equal(t, counted.Former, done, c.Table)
+		require.Equal(t, rolls.Tally{}, left, c.Table)
 	}
 	for text, table := range ciphertexts(t, b) {
 		require.Empty(t, before[text], "a column of %s is not declared", table)

@@ -135,6 +135,6 @@ func testTerms(t *testing.T, bundle bundle) {
 	require.NoError(t, err)
 	terms, err := bundle.Terms(ctx)
 	require.NoError(t, err)
-	require.Equal(t, []any{"0102", entry.Ends}, []any{terms[0].Community, terms[0].Ends},
-		"it continues the merged community's term")
+	require.Equal(t, "0102", terms[0].Community, "it continues the merged community's term")
+	require.Equal(t, entry.Ends, terms[0].Ends, "it continues the merged community's term")
 }

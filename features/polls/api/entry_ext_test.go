@@ -226,7 +226,8 @@ func TestRollImport(t *testing.T) {
 	content := []byte(servertest.RollFile + "1-1-103,1,住宅,八十,登记簿,示例-业主丙,990101********0031\n")
 	report := servertest.Read[pollapi.RollReport](t, c.Roll(n+"/check", "清册.csv", content, nil))
 	require.Equal(t, []int{3, 2, 1, 2}, []int{report.Rows, report.Good, report.BadRows, report.Voters})
-	require.Equal(t, []any{"建筑面积（平方米）", "八十"}, []any{report.Bad[0].Column, report.Bad[0].Value})
+	require.Equal(t, "建筑面积（平方米）", report.Bad[0].Column)
+	require.Equal(t, "八十", report.Bad[0].Value)
 	require.Equal(t, rules.Weight{Heads: 2, Area: 16_000}, report.Total)
 	correct := func(more ...string) map[string]string {
 		fields := map[string]string{"accept": "true", "why": "更正"}
@@ -251,7 +252,10 @@ func TestRollImport(t *testing.T) {
 	more := []byte(servertest.RollFile + "1-1-104,1,住宅,80.00,登记簿,示例-业主丁,990101********0044\n" +
 		"1-1-103,1,住宅,八十,登记簿,示例-业主丙,990101********0031\n")
 	v := servertest.Read[ballot.RollVersion](t, c.Roll(n, "清册.csv", more, correct("skip_bad", "true")))
-	require.Equal(t, []any{2, 3, "更正", "示例-郑八"}, []any{v.Version, v.Voters, v.Why, v.By})
+	require.Equal(t, 2, v.Version)
+	require.Equal(t, 3, v.Voters)
+	require.Equal(t, "更正", v.Why)
+	require.Equal(t, "示例-郑八", v.By)
 	w.Freeze()
 	servertest.RefusedWith(t, c.Roll(n, "清册.csv", []byte(servertest.RollFile), correct()), 409, ballot.CodeRoll)
 }

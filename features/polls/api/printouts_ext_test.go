@@ -68,11 +68,9 @@ func TestLettersAsDocument(t *testing.T) {
 
 	board := servertest.Read[pollapi.Board](t, w.As("director").Do(http.MethodGet, pollPath, nil))
 	require.Len(t, board.Letters, 2)
-	require.Equal(t, []any{true, int64(10), "0003"}, []any{
-		board.Letters[0].Silent,
-		board.Letters[0].Letters,
-		board.Letters[0].First,
-	})
+	require.True(t, board.Letters[0].Silent)
+	require.Equal(t, int64(10), board.Letters[0].Letters)
+	require.Equal(t, "0003", board.Letters[0].First)
 	require.Equal(t, "打印表决通知信", board.Readings[0].What)
 	servertest.RefusedWith(t, printed(w, "director", "letters", "&filter=building%3D9"), 409, "poll.nobody")
 }

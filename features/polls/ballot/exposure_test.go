@@ -54,7 +54,9 @@ func TestExposureAgainstSubsetSums(t *testing.T) {
 
 		e := ballot.ExposureOf(slices.Clone(areas))
 		p := ballot.Poll{Terms: ballot.Terms{Options: rules.RollOptions{Counting: rules.ByOwner}}, Exposure: &e}
-		require.Equal(t, []any{reveals, unique, rarest}, []any{p.Reveals(), e.Unique, e.Rarest}, areas)
+		require.Equal(t, reveals, p.Reveals(), areas)
+		require.Equal(t, unique, e.Unique, areas)
+		require.Equal(t, rarest, e.Rarest, areas)
 		if !reveals {
 			safe++
 		}

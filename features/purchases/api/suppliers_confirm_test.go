@@ -203,11 +203,9 @@ func TestFinalPricesOpenWhenAllHaveSubmitted(t *testing.T) {
 	require.Contains(t, get(b, tenderURL), "贵单位已退出")
 	open := caseOffers(m, "street").Finals[0]
 	require.Equal(t, "open", open.State)
-	require.Equal(t, []any{"online", int64(905_000_00), "left"}, []any{
-		open.Prices[0].How,
-		open.Prices[0].Fen,
-		open.Prices[1].How,
-	})
+	require.Equal(t, "online", open.Prices[0].How)
+	require.Equal(t, int64(905_000_00), open.Prices[0].Fen)
+	require.Equal(t, "left", open.Prices[1].How)
 	require.Contains(t, ungroup.Replace(get(a, tenderURL)), open.Prices[0].Fingerprint)
 	require.Empty(t, caseOffers(m, "clerk").Finals, "he does not open offers")
 

@@ -39,7 +39,8 @@ func TestARepaymentIsDueOnAWorkingDay(t *testing.T) {
 		e.Reduction.Signed = day(t, signed)
 		e.DaysOff = e.FindDaysOff(p.book.Terms, calendar.Official())
 		back := p.after(e).obligation(ToRecover)
-		require.Equal(t, []any{last, int64(49_000_00)}, []any{back.Day.String(), back.Fen})
+		require.Equal(t, last, back.Day.String())
+		require.Equal(t, int64(49_000_00), back.Fen)
 	}
 }
 

@@ -166,7 +166,9 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		if !s.PayBy.IsZero() {
 			due = start.DaysUntil(s.PayBy)
 		}
-		assert.Equal(t, []any{test.due, test.wasLate, test.awaits}, []any{due, s.WasLate, s.Review}, name)
+		assert.Equal(t, test.due, due, name)
+		assert.Equal(t, test.wasLate, s.WasLate, name)
+		assert.Equal(t, test.awaits, s.Review, name)
 		if test.awaits {
 			awaited := slicex.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 			assert.ErrorContains(t, b.checkReview(Entry{

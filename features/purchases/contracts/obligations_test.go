@@ -45,7 +45,9 @@ func TestAPaymentNamesItsCauseAndTheReviewThatItAwaits(t *testing.T) {
 		"that year has come":        {short.after(enteredOn(day(t, "2028-01-01"), funded(2028, 1))), "2", 2, 3},
 	} {
 		o := c.in.obligation(ToPay)
-		assert.Equal(t, []any{c.of, c.cause, c.review}, []any{o.Of, o.Cause.Seq, o.Review}, name)
+		assert.Equal(t, c.of, o.Of, name)
+		assert.Equal(t, c.cause, o.Cause.Seq, name)
+		assert.Equal(t, c.review, o.Review, name)
 	}
 
 	require.Equal(t, 3, started(t).after(firstHalf(t), undo(2)).obligation(ToAccept).Cause.Seq)

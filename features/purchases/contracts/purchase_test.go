@@ -113,9 +113,10 @@ func TestASigningFillsInWhatItsCaseLeavesOpen(t *testing.T) {
 	t.Parallel()
 	c := purchasing.SignedContract{ProviderCode: strings.ToLower(otherCode), Term: care(t).Term}
 	terms := FromSigning(caseNumber, "XW-01", c, limits(t))
-	require.Equal(t, []any{caseNumber, "XW-01", 30, otherCode}, []any{
-		terms.Number, terms.Unit, terms.PayWithin, terms.Provider.Code,
-	})
+	require.Equal(t, caseNumber, terms.Number)
+	require.Equal(t, "XW-01", terms.Unit)
+	require.Equal(t, 30, terms.PayWithin)
+	require.Equal(t, otherCode, terms.Provider.Code)
 	require.Empty(t, terms.Bonds)
 	require.Empty(t, terms.Funds)
 	c.Bond, c.PayWithin = 1, 10
@@ -206,11 +207,9 @@ func TestACaseReadsEachMilestoneByItself(t *testing.T) {
 	b := p.after(e, paid(t, 1, 456_000_00, "P1"), on(p.today, reducedTo(t, 2, 0))).book
 
 	first, second := b.MilestoneOf(e), b.BookedMilestone(2)
-	require.Equal(t, []any{"2027-06-03", "2027-07-05", e.Said}, []any{
-		first.Day.String(),
-		first.PayBy.String(),
-		first.Said,
-	})
+	require.Equal(t, "2027-06-03", first.Day.String())
+	require.Equal(t, "2027-07-05", first.PayBy.String())
+	require.Equal(t, e.Said, first.Said)
 	require.Zero(t, second.PayBy)
 	require.Empty(t, second.Payments)
 	require.Contains(t, second.Items[0].Note, "456,000.00 元减为 0.00 元")
@@ -255,7 +254,9 @@ func TestWhichEntriesRestateWhatTheCaseHasRecorded(t *testing.T) {
 	require.Len(t, told.Restatements, 1)
 
 	r := told.Restatements[0]
-	require.Equal(t, []any{"下半年", true, "合同 HT-2026-08 第 3 笔："}, []any{r.Milestone, r.Acceptance, r.Reference})
+	require.Equal(t, "下半年", r.Milestone)
+	require.True(t, r.Acceptance)
+	require.Equal(t, "合同 HT-2026-08 第 3 笔：", r.Reference)
 }
 
 func TestWhoHasLastJudgedOrSettled(t *testing.T) {

@@ -184,9 +184,9 @@ func TestMatchCase(t *testing.T) {
 			requireOutcome(t, test.says, terms.CaseDoubts(k), err)
 
 			if err == nil {
-				require.Equal(t, []any{k.Provider, k.Item, k.Budget}, []any{
-					matched.Provider.Name, matched.Item, matched.Budget,
-				})
+				require.Equal(t, k.Provider, matched.Provider.Name)
+				require.Equal(t, k.Item, matched.Item)
+				require.Equal(t, k.Budget, matched.Budget)
 			}
 		})
 	}

@@ -206,11 +206,9 @@ func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
 		all, err := Releases(publication, sources)
 		require.NoError(t, err)
 		first := slices.IndexFunc(all.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 })
-		require.Equal(t, []any{n.ID, []string{"contract"}, ocdsValueOfFen(912_000_00)}, []any{
-			all.Releases[first].ID,
-			all.Releases[first].Tag,
-			all.Releases[first].Contracts[0].Value,
-		}, c.name)
+		require.Equal(t, n.ID, all.Releases[first].ID, c.name)
+		require.Equal(t, []string{"contract"}, all.Releases[first].Tag, c.name)
+		require.Equal(t, ocdsValueOfFen(912_000_00), all.Releases[first].Contracts[0].Value, c.name)
 
 		// the last two are of the other lot's second round
 		for _, r := range all.Releases[first+1 : len(all.Releases)-2] {
@@ -244,11 +242,9 @@ func TestReleaseOfAGrant(t *testing.T) {
 	p.does(Entry{Settlement: &Settlement{Spent: 400_000_00, Day: p.today, Text: "已核对", PayBy: p.today}})
 	p.does(Entry{Return: &Return{Fen: 56_000_00, Day: p.today, Voucher: "T1"}})
 	back := latest().Contracts[0].Implementation.Transactions[1]
-	require.Equal(t, []any{
-		terms.Provider.Code,
-		"XW-01",
-		ocdsValueOfFen(56_000_00),
-	}, []any{back.Payer.ID, back.Payee.ID, back.Value})
+	require.Equal(t, terms.Provider.Code, back.Payer.ID)
+	require.Equal(t, "XW-01", back.Payee.ID)
+	require.Equal(t, ocdsValueOfFen(56_000_00), back.Value)
 
 	p = started(t)
 	p.does(Entry{Void: &Void{Why: "登记有误"}})

@@ -179,8 +179,9 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 		documents := slicex.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string {
 			return d.Type
 		})
-		assert.Equal(t, []any{[]string{test.tag}, test.status, test.value},
-			[]any{r.Tag, status, r.Tender.Value.Amount}, name)
+		assert.Equal(t, []string{test.tag}, r.Tag, name)
+		assert.Equal(t, test.status, status, name)
+		assert.Equal(t, test.value, r.Tender.Value.Amount, name)
 		assert.Equal(t, test.documents, strings.Join(documents, " "), name)
 		assert.Len(t, r.Tender.Amendments, test.amendments, name)
 	}

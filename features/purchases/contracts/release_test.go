@@ -115,8 +115,9 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 		if end := contract.Period.End; !end.IsZero() {
 			until = end.Format(time.DateTime)
 		}
-		assert.Equal(t, []any{test.status, test.until, test.amendments},
-			[]any{status, until, len(contract.Amendments)}, name)
+		assert.Equal(t, test.status, status, name)
+		assert.Equal(t, test.until, until, name)
+		assert.Equal(t, test.amendments, len(contract.Amendments), name)
 	}
 }
 

@@ -23,9 +23,9 @@ func TestAnXLSReadsAsItsXLSX(t *testing.T) {
 		outline(got[:1]),
 	)
 	rows := got[0].rows
-	require.Equal(t, []any{"户口已迁出", tint{fill: yellow}, tint{font: red}}, []any{
-		rows[2].comment, rows[2].tints[2], rows[4].tints[3],
-	})
+	require.Equal(t, "户口已迁出", rows[2].comment)
+	require.Equal(t, tint{fill: yellow}, rows[2].tints[2])
+	require.Equal(t, tint{font: red}, rows[4].tints[3])
 	require.Equal(t, []Note{hiddenSheetNote("旧表")}, notes)
 
 	// LibreOffice spells an exponent with three digits.

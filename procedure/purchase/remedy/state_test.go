@@ -32,5 +32,6 @@ func TestFoldTakesNoReasonsFromAnAdviser(t *testing.T) {
 		event(procedure.StageLeft, procedure.Left{Stage: Answer.Name, Answer: procedure.Object}, ""),
 	})
 	require.NoError(t, err)
-	require.Equal(t, []any{procedure.Object, "没有证据"}, []any{s.Ruling.Answer, s.Reasons})
+	require.Equal(t, procedure.Object, s.Ruling.Answer)
+	require.Equal(t, "没有证据", s.Reasons)
 }

@@ -81,8 +81,10 @@ func TestWorkThatARevisionRemovesEndsAlsoAfterARecovery(t *testing.T) {
 		listed := w.ListedItems()
 		require.Len(t, listed, 1)
 		require.Equal(t, "另一个名称", listed[0].Title)
-		require.Equal(t, []any{changed.Number, was.Start, was.ValidUntil, was.Communities},
-			[]any{listed[0].Case, listed[0].Start, listed[0].ValidUntil, listed[0].Communities})
+		require.Equal(t, changed.Number, listed[0].Case)
+		require.Equal(t, was.Start, listed[0].Start)
+		require.Equal(t, was.ValidUntil, listed[0].ValidUntil)
+		require.Equal(t, was.Communities, listed[0].Communities)
 
 		changed.Act(w.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "政策已废止。"}).Must()
 		changed.Refresh()

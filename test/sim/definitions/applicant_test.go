@@ -124,7 +124,9 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		}), "", pdf).Must()
 		require.True(t, online.At("review"))
 		now := online.Form()
-		require.Equal(t, []any{"440524188001010014", community, nil}, []any{now["card"], now["community"], now["note"]})
+		require.Equal(t, "440524188001010014", now["card"])
+		require.Equal(t, community, now["community"])
+		require.Nil(t, now["note"])
 		office.Get("/attachments/" + now["book"].([]any)[0].(string)).Must()
 		require.True(t, correctAsResident(resident, code, ask, form, "再来").Says("resident.not_asked"))
 

@@ -40,7 +40,8 @@ func TestAHotlineLeavesTopicAndCommunityToTheDispatcher(t *testing.T) {
 		require.Equal(t, "待分派：3 号楼", c.Case.Title)
 		require.False(t, sort(c, sim.Object{"topic": "其他"}).OK(), "the community is missing")
 		sort(c, sim.Object{"topic": "垃圾、卫生", "community": community}).Must()
-		require.Equal(t, []any{"grid", "垃圾、卫生：3 号楼"}, []any{c.OpenTasks()[0].Stage, c.Case.Title})
+		require.Equal(t, "grid", c.OpenTasks()[0].Stage)
+		require.Equal(t, "垃圾、卫生：3 号楼", c.Case.Title)
 		require.True(t, worker.Get("/cases/"+c.Number).OK())
 
 		for _, known := range []sim.Object{{"topic": "投诉单位或工作人员", "community": ""}, {"community": community}} {

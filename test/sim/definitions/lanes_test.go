@@ -98,7 +98,8 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		require.NotContains(t, read(counsel, page), "西侧通道")
 		require.False(t, fill(counsel, "plan", "", sim.Object{}).OK())
 		fill(counsel, "plan", "", sim.Object{"gap": 6, "way": "旧的页面"}).Must()
-		require.Equal(t, []any{6.0, "西侧通道"}, []any{c.Form()["gap"], c.Form()["way"]})
+		require.Equal(t, 6.0, c.Form()["gap"])
+		require.Equal(t, "西侧通道", c.Form()["way"])
 
 		fill(first, "report", unitA, sim.Object{"homes": 3, "phone": "13900000001"}).Must()
 		fill(second, "report", unitB, sim.Object{"homes": 6, "phone": "13900000002", "Sets_report": []any{}}).Must()

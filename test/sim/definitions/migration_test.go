@@ -45,7 +45,8 @@ func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 		form := c.Form()
 		form["phone"] = "13900000731"
 		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "done", "form": form}).Must()
-		require.Equal(t, []any{procedure.Completed, "13900000731"}, []any{c.Case.State, c.Form()["phone"]})
+		require.Equal(t, procedure.Completed, c.Case.State)
+		require.Equal(t, "13900000731", c.Form()["phone"])
 
 		var page json.RawMessage
 		sim.AppointOnly(w, w.StreetOf(community), procedure.StreetHead).Get("/cases/" + c.Number + "/events").

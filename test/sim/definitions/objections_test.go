@@ -72,7 +72,8 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		world.Observe()
 		raised := sim.EventsOf[procedure.Objected](c, procedure.ObjectionRaised)
 		require.Len(t, raised, 2)
-		require.Equal(t, []any{procedure.Resident, clerk.User}, []any{raised[0].Actor.Role, raised[1].Actor.User})
+		require.Equal(t, procedure.Resident, raised[0].Actor.Role)
+		require.Equal(t, clerk.User, raised[1].Actor.User)
 		require.NotEqual(t, counter.Code, residents.CodeOf(raised[1].Command),
 			"who reads the record cannot make the code")
 		require.True(t, neighbour.Post("/public/cases/answer", sim.Object{

@@ -76,7 +76,9 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 
 		var found []cases.DuplicateCase
 		worker.Get("/tasks/" + second.OpenTasks()[0].ID + "/duplicates").Into(&found)
-		require.Equal(t, []any{1, lead.Number, true}, []any{len(found), found[0].Number, found[0].Likely})
+		require.Equal(t, 1, len(found))
+		require.Equal(t, lead.Number, found[0].Number)
+		require.True(t, found[0].Likely)
 		require.True(t, answer(worker, lead, sim.Object{"answer": "join", "join": second.Number}).Says("join.later"))
 		join := func() {
 			answer(worker, second, sim.Object{"answer": "join", "join": lead.Number}).Must()

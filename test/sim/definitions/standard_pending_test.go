@@ -44,7 +44,8 @@ func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 			form := pickUpdated(c)
 			form["verified"] = 2*standard - 50_00
 			sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "收入增加", Form: form}).Must()
-			require.Equal(t, []any{procedure.Executing, 50_00.0}, []any{c.Case.State, c.Form()["grant"]})
+			require.Equal(t, procedure.Executing, c.Case.State)
+			require.Equal(t, 50_00.0, c.Form()["grant"])
 			applyStandards(w)
 			require.Equal(t, i+2, c.Case.Version)
 			require.EqualValues(t, (i+1)*200_00, readStandard(head, kind).Arrears[0].Fen)

@@ -138,7 +138,8 @@ func TestStandard_APastDayLeavesArrears(t *testing.T) {
 
 		w.LoseEngine()
 		sim.Correct(c, director, sim.Object{"phone": "13900000002"}).Must()
-		require.Equal(t, []any{120_00.0, "13900000002"}, []any{c.Form()["amount"], c.Form()["phone"]})
+		require.Equal(t, 120_00.0, c.Form()["amount"])
+		require.Equal(t, "13900000002", c.Form()["phone"])
 		w.Advance(w.Now().AddDate(1, 0, 2))
 		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 82}}).Must()
 		require.EqualValues(t, 120_00, sim.DeskTasksOf(a.bureau, c.Number)[0].Payment.Fen)
@@ -239,6 +240,7 @@ func TestStandard_ReplacesOneThatWasTypedIntoEachCase(t *testing.T) {
 
 		passDisplay(w)
 		sim.AgreeAt(displayed, "confirm")
-		require.Equal(t, []any{procedure.Executing, 1700_00.0}, []any{displayed.Case.State, displayed.Form()["grant"]})
+		require.Equal(t, procedure.Executing, displayed.Case.State)
+		require.Equal(t, 1700_00.0, displayed.Form()["grant"])
 	})
 }

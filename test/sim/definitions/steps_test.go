@@ -44,7 +44,8 @@ func TestAnAssistantPreparesTheFilingOfAChild(t *testing.T) {
 
 		body["preparation"] = prepared
 		sim.Act(director, task, body).Must()
-		require.Equal(t, []any{"费用由业主分摊", director.User}, []any{w.Cases[1].Form()["effect"], w.Cases[1].Case.Initiator})
+		require.Equal(t, "费用由业主分摊", w.Cases[1].Form()["effect"])
+		require.Equal(t, director.User, w.Cases[1].Case.Initiator)
 	})
 }
 

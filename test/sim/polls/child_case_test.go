@@ -37,11 +37,9 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		require.True(t, file(flow.FileChild, sim.Object{"rule": "lift.two_thirds_heads"}).Says("form.given"))
 		file(flow.FileChild, sim.Object{"effect": "费用由业主分摊"}).Must()
 		unfit := w.Cases[1]
-		require.Equal(t, []any{"是否同意3 号楼加装电梯？", "费用由业主分摊", director.User}, []any{
-			unfit.Form()["question"],
-			unfit.Form()["effect"],
-			unfit.Case.Initiator,
-		})
+		require.Equal(t, "是否同意3 号楼加装电梯？", unfit.Form()["question"])
+		require.Equal(t, "费用由业主分摊", unfit.Form()["effect"])
+		require.Equal(t, director.User, unfit.Case.Initiator)
 		require.Contains(t, definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number]).Sentence,
 			unfit.Number)
 
@@ -113,7 +111,8 @@ func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
 		parent, vote := untilVote()
 		parent.Act(director, sim.Object{"action": "withdraw", "opinion": "不装了"}).Must()
 		w.Advance(w.Now())
-		require.Equal(t, []any{procedure.Withdrawn, procedure.Terminated}, []any{parent.Case.State, vote.Case.State})
+		require.Equal(t, procedure.Withdrawn, parent.Case.State)
+		require.Equal(t, procedure.Terminated, vote.Case.State)
 
 		parent, vote = untilVote()
 		poll := &consentPoll{Case: vote, choices: map[string]string{}}
@@ -126,9 +125,7 @@ func TestAVoteIsLostOrEndsWithItsParent(t *testing.T) {
 			},
 		}
 		w.PlayOut()
-		require.Equal(t, []any{
-			procedure.Rejected,
-			fmt.Sprintf("没有通过：%d/0/0", len(poll.areas)),
-		}, []any{parent.Case.State, parent.Case.Result})
+		require.Equal(t, procedure.Rejected, parent.Case.State)
+		require.Equal(t, fmt.Sprintf("没有通过：%d/0/0", len(poll.areas)), parent.Case.Result)
 	})
 }

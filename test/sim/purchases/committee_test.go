@@ -151,8 +151,8 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		}, b.Sheets[0])
 		require.Equal(t, "false 19.27 71.00 90.27 1",
 			fmt.Sprint(b.Sheets[1].Online, " ", b.PriceScore, " ", b.OtherScore, " ", b.Total, " ", b.Rank))
-		require.Equal(t, []any{typed.Signs[0].Text, purchasing.Cleared},
-			[]any{decided.Signs[0].Text, decided.Signs[0].Decision})
+		require.Equal(t, typed.Signs[0].Text, decided.Signs[0].Text)
+		require.Equal(t, purchasing.Cleared, decided.Signs[0].Decision)
 		require.Equal(t, "链接过期", decided.Members[0].Reissued)
 		history := decided.Members[0].History
 		require.Equal(t, []string{"评一", "打分"}, []string{history[len(history)-1].By, history[len(history)-1].What})

@@ -97,11 +97,9 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		}).Must()
 		require.False(t, script.C.At("lots_retry"))
 		require.Equal(t, script.C.Form()["open"], meals.Form()["open"])
-		require.Equal(t, []any{later, 25.0, "回访每月两次。"}, []any{
-			baths.Form()["open"],
-			baths.Form()["weight"],
-			baths.Form()["change"],
-		})
+		require.Equal(t, later, baths.Form()["open"])
+		require.Equal(t, 25.0, baths.Form()["weight"])
+		require.Equal(t, "回访每月两次。", baths.Form()["change"])
 
 		// A challenge of the documents holds the signing of each lot.
 		challenge := script.challengeOnPaper("documents")
@@ -165,9 +163,10 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		sim.RequireWords(t, retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
 
 		rows, _ := script.lots()
-		require.Equal(t, []any{"已成交", "示例-甲", int64(650_000_00), ""}, []any{
-			rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner,
-		})
+		require.Equal(t, "已成交", rows[0].Status)
+		require.Equal(t, "示例-甲", rows[0].Winner)
+		require.Equal(t, int64(650_000_00), rows[0].Price)
+		require.Empty(t, rows[1].Winner)
 		script.paper(script.C, "solicitation", "&id=1-1", "磋商文件", "第 2 包")
 		script.paper(meals, "award_letter", "", "（第 1 包：", "项目编号 "+script.C.Number)
 		require.Contains(t, string(script.Clerk().Get("/cases/"+meals.Number+"/archive").Must().Body),

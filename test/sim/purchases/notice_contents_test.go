@@ -81,11 +81,9 @@ func TestCancellationTellsOfOffersAndDeposits(t *testing.T) {
 			var days caseapi.CaseDays
 			s.Clerk().Get("/cases/" + s.C.Number + "/days").Into(&days)
 			end := days.Line[len(days.Line)-1]
-			require.Equal(t, []any{s.W.Today(), s.C.Case.Result, reminded > 0}, []any{
-				end.Day,
-				end.Title,
-				strings.Contains(end.Risk, "保证金"),
-			})
+			require.Equal(t, s.W.Today(), end.Day)
+			require.Equal(t, s.C.Case.Result, end.Title)
+			require.Equal(t, reminded > 0, strings.Contains(end.Risk, "保证金"))
 			require.False(t, slices.ContainsFunc(days.Line, func(m cases.DayMark) bool { return m.Stage == "signed" }))
 			sim.RequireWords(t, s.Public(""), "终止公告")
 		}

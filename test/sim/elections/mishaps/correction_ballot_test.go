@@ -148,7 +148,9 @@ func TestAfterTheFilingAComplaintSeatsTheTrueWinner(t *testing.T) {
 		require.Contains(t, complaint.LastNotice("当选人更正公告"), "主乙得 600 票，当选")
 		require.NotContains(t, e.Paper("certificates", "", "主乙：", "您于2026年11月22日当选"), "主甲")
 		require.Contains(t, e.Seated(), "主乙")
-		require.Equal(t, []any{5, true, false}, []any{sitting(e), sits(e, "主乙"), sits(e, "主甲")})
+		require.Equal(t, 5, sitting(e))
+		require.True(t, sits(e, "主乙"))
+		require.False(t, sits(e, "主甲"))
 	})
 }
 

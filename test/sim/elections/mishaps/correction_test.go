@@ -75,7 +75,8 @@ func TestMoreSeatsAfterTheFinalListBringAFurtherNomination(t *testing.T) {
 		e.Place("一站")
 		e.To("2026-11-22")
 		members := e.Board().Ballots[0].Contests[2]
-		require.Equal(t, []any{int64(4), 5}, []any{members.Seats, len(members.Candidates)})
+		require.Equal(t, int64(4), members.Seats)
+		require.Equal(t, 5, len(members.Candidates))
 		e.IsFinal(e.Organiser, sim.Object{"members": 3}, "认定选举无效")
 	})
 }

@@ -38,8 +38,8 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 		})
 		appeal := sim.Object{"round": "appeal", "appeals": complaint.Number, "received": e.W.Today(), "by": "副甲"}
 		review := e.Another(government(e), "election-complaint", e.About(appeal))
-		require.Equal(t, []any{"副甲", nil}, []any{review.Form()["by"], review.Form()["phone"]},
-			"another person may ask for the review")
+		require.Equal(t, "副甲", review.Form()["by"], "another person may ask for the review")
+		require.Nil(t, review.Form()["phone"], "another person may ask for the review")
 
 		again, people := complaint.RepeatOn("2026-12-20"), elections.ScriptedPeople("副甲", "副乙")
 		e.Refused(again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people}),

@@ -63,7 +63,9 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 	elections.ScriptElection(t, func(script *elections.ScriptedElection) {
 		script.UntilClosed()
 		script.Paper("certificates", "", "主甲：")
-		require.Equal(t, []any{5, "2031-11-22", true}, []any{sitting(script), term(script).Ends, sits(script, "主甲")})
+		require.Equal(t, 5, sitting(script))
+		require.Equal(t, "2031-11-22", term(script).Ends)
+		require.True(t, sits(script, "主甲"))
 		script.To("2026-11-24")
 		void := script.Another(government(script), "election-void", script.About(nil))
 		require.Len(t, script.Seated(), 5, "nothing is void before the ruling")
@@ -80,7 +82,9 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		}
 		script.Paper("report", "", "认定无效")
 		require.Contains(t, string(script.W.Stranger("居民").Get("/"+urlpath.Public+script.Number).Body), "闭门计票")
-		require.Equal(t, []any{0, "", false}, []any{sitting(script), term(script).Ends, sits(script, "主甲")})
+		require.Equal(t, 0, sitting(script))
+		require.Empty(t, term(script).Ends)
+		require.False(t, sits(script, "主甲"))
 		_, r := script.W.File(script.Street, "election-void", script.About(nil))
 		script.Refused(r, "ruling.void", "已认定无效")
 
@@ -113,7 +117,9 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		again.Paper("ballot", "", "重新选举")
 		again.Paper("certificates", "", "您于2026年12月6日当选", "任期五年")
 		again.HandOver()
-		require.Equal(t, []any{5, "2031-12-06", true}, []any{sitting(script), term(script).Ends, sits(script, "主甲")})
+		require.Equal(t, 5, sitting(script))
+		require.Equal(t, "2031-12-06", term(script).Ends)
+		require.True(t, sits(script, "主甲"))
 	})
 }
 
@@ -182,7 +188,9 @@ func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 		e.Refused(annul("count", "chair", "vice_chair", "member"), "ruling.scope", "整个选举无效")
 		annul("count", "chair").Must()
 		require.ElementsMatch(t, []string{"副甲", "委甲", "委乙", "委戊"}, e.Seated())
-		require.Equal(t, []any{4, false, true}, []any{sitting(e), sits(e, "主甲"), sits(e, "副甲")})
+		require.Equal(t, 4, sitting(e))
+		require.False(t, sits(e, "主甲"))
+		require.True(t, sits(e, "副甲"))
 		e.Do(e.Street, "review", "agree", nil)
 
 		again := void.RepeatOn("2026-12-06")
@@ -190,7 +198,9 @@ func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 		require.ElementsMatch(t, []string{"主甲", "主乙"}, again.Board().Contests[0].Candidates)
 		require.Contains(t, string(e.Street.Get("/elections/"+again.Number+"/roll").Body), "沿用 "+e.Number)
 		voteAgain(again, "2026-12-06", 40, map[string]int{"主乙": 30})
-		require.Equal(t, []any{5, false, true}, []any{sitting(e), sits(e, "主甲"), sits(e, "主乙")})
+		require.Equal(t, 5, sitting(e))
+		require.False(t, sits(e, "主甲"))
+		require.True(t, sits(e, "主乙"))
 	})
 }
 
@@ -243,7 +253,9 @@ func TestRuling_AComplaintIsReviewedAndUnseatsAWinner(t *testing.T) {
 		e.Refused(annul("委甲", "据 13900001111 反映"), "ruling.private", "电话")
 		annul("委 甲", "贿选").Must()
 		require.Contains(t, review.LastNotice("当选无效公告"), "当选无效：委甲")
-		require.Equal(t, []any{4, false, "2031-11-22"}, []any{sitting(e), sits(e, "委甲"), term(e).Ends})
+		require.Equal(t, 4, sitting(e))
+		require.False(t, sits(e, "委甲"))
+		require.Equal(t, "2031-11-22", term(e).Ends)
 		again := review.RepeatOn("2027-01-07")
 		require.Equal(t, []string{"委丙"}, again.Board().Contests[0].Candidates)
 		require.Contains(t, again.OpenStages(), "nomination")

@@ -22,7 +22,9 @@ type admitted struct{ procedure.Reads }
 func (admitted) CurrentList(stdcontext.Context, string) (procedure.List, error) {
 	return procedure.List{
 		IsImported: true,
-		Items:      []procedure.ListItem{{No: "2026.2-1", Title: sample().Title, Kind: "assist", Case: "XW-ZR-2026-001"}},
+		Items: []procedure.ListItem{
+			{No: "2026.2-1", Title: sample().Title, Kind: "assist", Case: "XW-ZR-2026-001"},
+		},
 	}, nil
 }
 

@@ -410,14 +410,15 @@ const WhySilent = "逾期未反馈"
 
 // Waiting is the payload of WaitOpened and WaitClosed: what the case waits for, on whom, and until when.
 type Waiting struct {
-	Wait         string     `json:"wait"`
-	What         string     `json:"what,omitempty"`    // the code of what the case waits for
-	For          string     `json:"for"`               // the same in words: 执行期届满
-	AwaitedParty string     `json:"court"`             // who must act next: the name of a body, or Time
-	Outside      bool       `json:"outside,omitempty"` // no official can shorten it (time, or voters), so it is not a delay
-	Until        *time.Time `json:"until,omitempty"`
-	Basis        Basis      `json:"basis"`
-	Segment      string     `json:"segment,omitempty"` // its segment of the stage bar; empty: the last stage's segment
+	Wait         string `json:"wait"`
+	What         string `json:"what,omitempty"` // the code of what the case waits for
+	For          string `json:"for"`            // the same in words: 执行期届满
+	AwaitedParty string `json:"court"`          // who must act next: the name of a body, or Time
+	// Outside means that no official can shorten the wait, as with a display or a vote. So it is not a delay.
+	Outside bool       `json:"outside,omitempty"`
+	Until   *time.Time `json:"until,omitempty"`
+	Basis   Basis      `json:"basis"`
+	Segment string     `json:"segment,omitempty"` // its segment of the stage bar; empty: the last stage's segment
 
 	Begins bool `json:"-"` // pages name the day that begins at Until: see Procedure.Beginnings
 }

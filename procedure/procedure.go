@@ -123,8 +123,8 @@ type Procedure struct {
 	Children []Kind `json:"-"`
 	// Pauses is the post that may pause the clocks of a case (中止计时); empty: none.
 	Pauses Role `json:"pauses,omitempty"`
-	// WorkAcceptance is the answer with which a unit accepts the work. During execution that unit may report that more is
-	// demanded than was agreed (反映加码).
+	// WorkAcceptance is the answer with which a unit accepts the work. During execution that unit may report that more
+	// is demanded than was agreed (反映加码).
 	WorkAcceptance *StageAnswer `json:"bears,omitempty"`
 	// Ends overrides the labels of final states where the default ones say too little: 申请单位终止.
 	Ends map[CaseState]string `json:"ends,omitempty"`

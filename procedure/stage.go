@@ -118,8 +118,8 @@ type Stage struct {
 	Quorum  *Quorum  `json:"quorum,omitempty"`
 	Lane    Lane     `json:"-"`
 	Options []Option `json:"options"`
-	// AllowsBatch permits an answer that moves forward and needs no input to be given to several cases at once. It is set on
-	// stages that check or consult, not on those that weigh a case.
+	// AllowsBatch permits an answer that moves forward and needs no input to be given to several cases at once. It is
+	// set on stages that check or consult, not on those that weigh a case.
 	AllowsBatch bool `json:"many,omitempty"`
 	// Binding means that the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a
 	// stage outside of a Chain.

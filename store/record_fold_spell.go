@@ -44,8 +44,8 @@ const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, un
 
 func (r durationRow) values() []any {
 	return []any{
-		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.AwaitedParty, r.Opened, r.Closed, r.Dated, r.Late, r.Silent,
-		r.Returned, r.Card, r.Stood,
+		r.CaseNumber, r.ID, r.What, r.Kind, r.Stage, r.Unit, r.AwaitedParty, r.Opened, r.Closed, r.Dated, r.Late,
+		r.Silent, r.Returned, r.Card, r.Stood,
 	}
 }
 

@@ -25,7 +25,8 @@ func stage(kind procedure.Kind, name string) (procedure.Stage, bool) {
 		"funding":    "拨付经费",
 		"decision":   "审定",
 	}
-	return procedure.Stage{Title: titles[name], Basis: procedure.Basis{Text: "准入办法第八条", Tag: rules.TextRead}}, titles[name] != ""
+	basis := procedure.Basis{Text: "准入办法第八条", Tag: rules.TextRead}
+	return procedure.Stage{Title: titles[name], Basis: basis}, titles[name] != ""
 }
 
 // Nobody is blamed for a delay that a failure or a vacancy explains. Whoever was late before the vacancy

@@ -136,7 +136,8 @@ func (loaded Loaded) findRefusalReason() string {
 	var last record.Task
 	for _, t := range loaded.Tasks {
 		stage, _ := loaded.proc.Stage(t.Stage)
-		settlesDebt := loaded.proc.WorkAcceptance != nil && stage.Binding // work that was done early is paid after the refusal
+		// Work that was done early is paid after the refusal.
+		settlesDebt := loaded.proc.WorkAcceptance != nil && stage.Binding
 		if t.State != record.TaskDone || t.ClosedAt == nil || !isDecidingTask(t) || settlesDebt {
 			continue
 		}

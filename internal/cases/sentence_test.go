@@ -202,7 +202,12 @@ func TestWhomTheSentenceOfACaseNames(t *testing.T) {
 	rule.gives(nobody, "a linked case has ended", reviewIsDone,
 		waitsFor(record.Wait{What: procedure.WaitChild, Closed: new(noonOf(14))}))
 	rule.gives("当前等待 法院 判决。", "an outside party", reviewIsDone, waitsFor(record.Wait{AwaitedParty: "法院", For: "判决"}))
-	rule.gives(nobody, "an ended wait", reviewIsDone, waitsFor(record.Wait{AwaitedParty: "法院", Closed: new(noonOf(14))}))
+	rule.gives(
+		nobody,
+		"an ended wait",
+		reviewIsDone,
+		waitsFor(record.Wait{AwaitedParty: "法院", Closed: new(noonOf(14))}),
+	)
 }
 
 func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {

@@ -17,10 +17,13 @@ func TestWhoHearsOfACorrection(t *testing.T) {
 		change func(*story, *procedure.Corrected)
 		want   string
 	}{
-		"the form":            {func(*story, *procedure.Corrected) {}, "统计局 财政局 考勤"},
-		"no work to hand out": {func(s *story, _ *procedure.Corrected) { s.Procedure.WorkAcceptance = nil }, "统计局 财政局 考勤 街道"},
-		"after a proposal":    {func(_ *story, p *procedure.Corrected) { p.Proposal = 7 }, "提出人 统计局 财政局 考勤"},
-		"an opinion":          {func(_ *story, p *procedure.Corrected) { p.Opinions = opinion }, "统计局 财政局"},
+		"the form": {func(*story, *procedure.Corrected) {}, "统计局 财政局 考勤"},
+		"no work to hand out": {
+			func(s *story, _ *procedure.Corrected) { s.Procedure.WorkAcceptance = nil },
+			"统计局 财政局 考勤 街道",
+		},
+		"after a proposal": {func(_ *story, p *procedure.Corrected) { p.Proposal = 7 }, "提出人 统计局 财政局 考勤"},
+		"an opinion":       {func(_ *story, p *procedure.Corrected) { p.Opinions = opinion }, "统计局 财政局"},
 		"opinion and form": {
 			func(_ *story, p *procedure.Corrected) { p.Opinions, p.Fields = opinion, []string{"title"} },
 			"统计局 财政局 考勤",

@@ -182,7 +182,12 @@ func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (
 		Unit:        n.Unit,
 		Basis:       n.Basis,
 		Cases:       []Affected{{Number: n.Case}},
-		Facts:       map[string]string{FactNotice: n.What, FactTitle: n.Title, FactLeast: strconv.Itoa(least), "id": n.ID},
+		Facts: map[string]string{
+			FactNotice: n.What,
+			FactTitle:  n.Title,
+			FactLeast:  strconv.Itoa(least),
+			"id":       n.ID,
+		},
 		Sentence: emphasisedSentence(
 			procedure.ToneRed,
 			"「"+n.Title+"」",

@@ -118,7 +118,8 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	case len(units) > 1:
 		paths := sortedKeys(units)
 		names := slicex.Map(paths, func(path string) string { return units[path] })
-		f.Responsible, f.Unit = fmt.Sprintf("%s等 %d 个单位", names[0], len(names)), commonUnit(paths[0], paths[len(paths)-1])
+		f.Responsible = fmt.Sprintf("%s等 %d 个单位", names[0], len(names))
+		f.Unit = commonUnit(paths[0], paths[len(paths)-1])
 		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
 		who = f.Responsible + "的「" + first.Holder.PostTitle() + "」岗位"
 	}

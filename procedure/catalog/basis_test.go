@@ -41,7 +41,8 @@ func TestNoBasisIsTheRuleOfAnotherPlace(t *testing.T) {
 		if places.MatchString(basis.Text) {
 			t.Errorf("%s stands on a rule of another place: %s", where, basis.Text)
 		}
-		if strings.Contains(basis.Text, "产品默认") || (strings.HasPrefix(basis.Text, "系统默认") && basis.Tag != rules.Default) {
+		if strings.Contains(basis.Text, "产品默认") ||
+			(strings.HasPrefix(basis.Text, "系统默认") && basis.Tag != rules.Default) {
 			t.Errorf("%s does not say what it stands on: %s [%s]", where, basis.Text, basis.Tag)
 		}
 	}

@@ -19,7 +19,11 @@ func TestAnIdleCaseNamesItsWait(t *testing.T) {
 	w := servertest.New(t)
 	number := w.FileCase(servertest.SampleCase())
 	until := w.Now.AddDate(0, 0, 7)
-	w.Record(number, procedure.WaitOpened, procedure.Waiting{Wait: "opinions", For: "询异届满", AwaitedParty: "时间", Until: &until})
+	w.Record(
+		number,
+		procedure.WaitOpened,
+		procedure.Waiting{Wait: "opinions", For: "询异届满", AwaitedParty: "时间", Until: &until},
+	)
 	row := func() cases.CaseRow {
 		page := servertest.Read[record.Page[cases.CaseRow]](t, w.As("office").Do(http.MethodGet, "/cases", nil))
 		i := slices.IndexFunc(page.Items, func(c cases.CaseRow) bool { return c.Number == number })

@@ -85,7 +85,8 @@ func (a *effectsAudit) checkDaysDue() {
 
 		last := calendar.DateOf(t.Due.Add(-1))
 		isInDays := t.Due.Equal(calendar.DateOf(*t.Due).Start())
-		isOwn := a.Stage(t.Stage).Basis.Tag == rules.Default && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
+		isOwn := a.Stage(t.Stage).Basis.Tag == rules.Default && t.Basis.Tag == "" && t.Overdue == nil &&
+			!a.Procedure.Defined
 
 		// A resignation counts as accepted on its day, and that of another ballot is the last on which it may be held.
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name

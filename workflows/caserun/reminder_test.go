@@ -125,7 +125,10 @@ func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
 
 			c.Trial(func(c caserun.Case) (procedure.Outcome, error) {
 				c.StartClock("whole", "总期限", *wt.FiveDays, procedure.Basis{}) // until the end of the 14th
-				c.Await(procedure.Waiting{For: "开工", AwaitedParty: procedure.Time, Until: new(wt.At(moment))}, caserun.Never)
+				c.Await(
+					procedure.Waiting{For: "开工", AwaitedParty: procedure.Time, Until: new(wt.At(moment))},
+					caserun.Never,
+				)
 				return wt.Deciding(stage)(c)
 			})
 

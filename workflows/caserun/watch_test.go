@@ -78,7 +78,10 @@ func TestWatch_TheCaseEndsWhileOthersAreTold(t *testing.T) {
 			}
 			c.StartClock("again", "再办时限", *wt.FiveDays, procedure.Basis{})
 		})
-		c.Await(procedure.Waiting{For: "等到期", AwaitedParty: procedure.Time, Until: new(whole.Deadline().Due)}, caserun.Never)
+		c.Await(
+			procedure.Waiting{For: "等到期", AwaitedParty: procedure.Time, Until: new(whole.Deadline().Due)},
+			caserun.Never,
+		)
 		return c.Close(procedure.Completed, "办成")
 	})
 

@@ -51,10 +51,8 @@ type Intake struct {
 
 	// Open tasks.
 
-	// Shows names, by stage, the fields of the form that its task shows. The empty stage is the approval form (审批表),
-	// which has all fields unless it is listed. If Shows is nil, a task shows the application and what was entered
-	// since its holder last answered.
-	Shows map[string][]string
+	// ApprovalForm names the fields of the form that the approval form (审批表) prints. If it is nil, all are printed.
+	ApprovalForm []string
 	// WarnsOnly names, by code, the only stages whose tasks show a warning on the application. One with no stages is
 	// for the applicant.
 	WarnsOnly map[string][]string

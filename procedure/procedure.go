@@ -247,6 +247,11 @@ type StageAnswer struct {
 	Answer Answer `json:"answer"`
 }
 
+// NamesShownFields reports whether the procedure's stages say which fields their tasks show: see Stage.Shows.
+func (p Procedure) NamesShownFields() bool {
+	return slices.ContainsFunc(p.Stages, func(s Stage) bool { return len(s.Shows) > 0 })
+}
+
 // CanBeStartedBy reports whether a post of the role may start the procedure.
 func (p Procedure) CanBeStartedBy(r Role) bool {
 	return !p.Child && (p.namesStarter(r) || p.isRequester(r))

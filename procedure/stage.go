@@ -99,6 +99,13 @@ type Stage struct {
 	Does  string `json:"does"`
 	Next  string `json:"next,omitempty"` // the label of a button that leads to the stage: 冻结清册; empty: Does
 	Basis Basis  `json:"basis"`
+	// Shows names the fields of the form that the stage's task shows to its holder. If no stage of a procedure names
+	// any, as in a definition, each task shows the application and what was entered since its holder last answered.
+	Shows []string `json:"-"`
+	// AbsentIn is set on a stage that a later version of the steps has added. It names the difference of the versions
+	// that lack the stage. In those, the workflow's Decide returns NoAnswer at once, and a chain, the flowchart, the
+	// timetable and the Then of other stages pass over the stage, as if it had got its first answer.
+	AbsentIn Difference `json:"-"`
 
 	// Who answers, and how.
 
@@ -404,6 +411,22 @@ func (s Stage) WithReason(answer Answer, label string) Stage {
 		}
 	}
 	return s
+}
+
+// Showing returns a copy of the stage whose task shows other fields. It is for a stage that procedures share.
+func (s Stage) Showing(fields ...string) Stage {
+	s.Shows = fields
+	return s
+}
+
+// AllShowing returns copies of stages whose tasks all show the same fields.
+func AllShowing(fields []string, stages ...Stage) []Stage {
+	return slicex.Map(stages, func(s Stage) Stage { return s.Showing(fields...) })
+}
+
+// StageNames returns the names of stages, in their order.
+func StageNames(stages []Stage) []string {
+	return slicex.Map(stages, func(s Stage) string { return s.Name })
 }
 
 // Option finds an answer among those open to the stage.

@@ -31,14 +31,19 @@ type Timetable struct {
 	Figures     map[string]int64
 	Sources     rules.Sources
 	Communities []string
+	Differences Differences // those of the filing's version of the steps
 	Plan        []PlanStep
 	Err         error // the first error; once it is set, no further step is planned
 }
 
 // Stage appends to t.Plan a stage that begins at from, with its holders and last day. It returns when the next step
 // begins: 09:00 on that last day, or from if the stage has no period. An error is stored in t.Err, after which
-// nothing is appended.
+// nothing is appended. A stage that the filing's version lacks is left out.
 func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Time {
+	if t.Differences.Lacks(s) {
+		return from
+	}
+
 	step := PlanStep{
 		Stage: s.Name,
 		Title: s.Title,

@@ -27,6 +27,9 @@ type Differences []Difference
 // Has reports whether the version has the difference d.
 func (all Differences) Has(d Difference) bool { return slices.Contains(all, d) }
 
+// Lacks reports whether the version lacks a stage, which a later version has added.
+func (all Differences) Lacks(s Stage) bool { return all.Has(s.AbsentIn) }
+
 // Versions lists the earlier versions of a procedure, from version 1 on. Each entry says how its version differs from
 // the next one. To release new steps, append an entry with what the steps until now have and the new ones lack.
 type Versions []Differences
@@ -49,8 +52,8 @@ type versioned struct {
 }
 
 // WithVersions gives today's declaration p its earlier versions. declare changes a copy of p into the version whose
-// Differences the copy has; it is nil if all versions declare the same. The form's schema must have VersionField with
-// only a title, and gets the rest here.
+// Differences the copy has; it is nil if the versions differ only in stages that have AbsentIn. The form's schema
+// must have VersionField with only a title, and gets the rest here.
 //
 // The result is version 1, because that is what a filing gets unless it names another. ForFiling gives a case's own.
 func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedure {
@@ -64,10 +67,11 @@ func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedu
 	for version := StepsVersion(1); version <= list.Latest(); version++ {
 		declared := p
 		declared.Differences = list.Of(version)
+		declared.Stages = slices.Clone(p.Stages)
 		if declare != nil && len(declared.Differences) > 0 {
-			declared.Stages = slices.Clone(p.Stages)
 			declare(&declared)
 		}
+		declared.bypassAbsentStages()
 		p.versions.declared = append(p.versions.declared, declared)
 	}
 

@@ -108,7 +108,7 @@ func (o *outbox) readMoneyTrail(
 	if err := o.reader.decryptEvents(o.tx, events); err != nil && !errors.Is(err, ErrPrivateLocked) {
 		return nil, err
 	}
-	return money.Read(p, nil, events), nil
+	return money.Read(p, events), nil
 }
 
 // findUnapprovedAdvance returns the task that has paid in advance in a case that was not completed, if the approval

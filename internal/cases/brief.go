@@ -111,7 +111,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 			briefs[key] = brief
 		}
 		seen := current.lastAnswerOf(t.Holder)
-		if s.Intakes[current.Case.Kind].Shows == nil {
+		if !current.proc.NamesShownFields() {
 			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
 		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task, s.Intakes[current.Case.Kind].WarnsOnly))
@@ -172,7 +172,13 @@ func (s *Service) loadBrief(
 	if err != nil {
 		return b, err
 	}
-	b.Fields, b.Findings = intake.Shows[stage], append(b.Findings, payment...)
+	b.Findings = append(b.Findings, payment...)
+	b.Fields = intake.ApprovalForm
+	if stage != "" {
+		declared, _ := loaded.proc.Stage(stage)
+		b.Fields = declared.Shows
+	}
+
 	outdated, err := s.warnOfNewStandard(ctx, loaded.Case, stage)
 	if err != nil {
 		return b, err

@@ -36,7 +36,7 @@ func (s *Service) MoneyApprovers(ctx context.Context, number string) ([]procedur
 		return s.MoneyApprovers(ctx, loaded.Case.Parent)
 	}
 	events, err := s.loadMoneyEvents(ctx, loaded.Case)
-	return money.Read(loaded.proc, nil, events).Approvers(), err
+	return money.Read(loaded.proc, events).Approvers(), err
 }
 
 // loadPayment returns the payment that payer would record at a stage. form is nil if he enters nothing.

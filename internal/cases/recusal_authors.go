@@ -35,7 +35,7 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 	if err != nil {
 		return nil, err
 	}
-	authors := money.Read(loaded.proc, nil, events).Authors
+	authors := money.Read(loaded.proc, events).Authors
 	if _, isPast := procedure.PastOf(ctx, loaded.Case.Number); !isPast {
 		s.authors.PutCase(loaded.Case, authors)
 	}

@@ -14,26 +14,16 @@ import (
 // This file chooses what the page of a task shows to the official who must act on it: some fields of the form, and a
 // brief, which is a summary of what the decision needs.
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	burden := []string{
+// The lists of fields that the tasks of several stages show: see procedure.Stage.Shows.
+var (
+	burdenFields = []string{
 		"content", "communities", "start", "needed_start", "end", "person_days", "fen", "payer", "demands", "systems",
 	}
-	weighed := append([]string{
+	weighedFields = append([]string{
 		"legal", "need", "term", "not_negative", "declaration", "renews", "reapplies", "new_facts",
-	}, burden...)
-	admitted := []string{"content", "start", "end", "person_days", "fen", "demands", "systems", "reports"}
-
-	return map[string][]string{
-		FormalReview.Name: weighed, JointReview.Name: weighed, Decision.Name: weighed,
-		StreetHearing.Name: burden, CommunityHearing.Name: burden,
-		Publication.Name: append([]string{"communities", "term"}, admitted...),
-		Funding.Name:     {"communities", "fen", "payer"},
-		Handover.Name:    append([]string{"payer", "training", "contact"}, admitted...),
-		Progress.Name:    {"content", "end", "person_days"},
-		Inquiry.Name:     admitted,
-	}
-}
+	}, burdenFields...)
+	admittedFields = []string{"content", "start", "end", "person_days", "fen", "demands", "systems", "reports"}
+)
 
 // warnedStages shows the warnings about matches with the task lists and with other applications only at the stages
 // that judge them: see procedure.Intake.WarnsOnly.

@@ -28,7 +28,6 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Corrections:    corrections(),
 		FindDebt:       i.findAnyDebt,
 		Matter:         describeMatter,
-		Shows:          shownFields(),
 		Brief:          i.briefOfTask,
 		BriefEndsAt:    procedure.Executing,
 		WarnsOnly:      warnedStages(),

@@ -25,6 +25,7 @@ func (i intake) planTimetable(
 		Figures:     context.Figures,
 		Sources:     context.Sources,
 		Communities: chosen,
+		Differences: versions.Of(f.Version),
 	}
 
 	lapse, _ := context.Calendar.AddWorkdays(context.Today, int(context.Figures[Regularisation]))

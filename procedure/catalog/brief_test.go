@@ -29,22 +29,10 @@ var shownByResult = map[procedure.Kind][]string{
 
 func TestConformance_EveryDecidingStageNamesWhatItShows(t *testing.T) {
 	t.Parallel()
-	intakes := Intakes(nil)
 	for _, p := range All() {
-		shows := intakes[p.Kind].Shows
-		titles, _ := p.Fields()
 		for _, s := range p.Stages {
-			if isDeciding(s) && len(shows[s.Name]) == 0 {
-				assert.Contains(t, shownByResult[p.Kind], s.Name, "%s names nothing for this stage", p.Kind)
-			}
-		}
-		for stage, fields := range shows {
-			if stage != "" {
-				_, known := p.Stage(stage)
-				assert.True(t, known, "%s has no stage %s", p.Kind, stage)
-			}
-			for _, field := range fields {
-				assert.Contains(t, titles, field, "%s, stage %q", p.Kind, stage)
+			if isDeciding(s) && len(s.Shows) == 0 {
+				assert.Contains(t, shownByResult[p.Kind], s.Name, "%s: name the stage's fields in its Shows", p.Kind)
 			}
 		}
 	}
@@ -65,7 +53,6 @@ var withoutFields = map[procedure.Kind]map[string]string{
 
 func TestConformance_EveryStageOfAMainProcedureShowsWhatItAsksAbout(t *testing.T) {
 	t.Parallel()
-	intakes := Intakes(nil)
 	for _, p := range All() {
 		reasons, isMain := withoutFields[p.Kind]
 		if !isMain {
@@ -73,7 +60,7 @@ func TestConformance_EveryStageOfAMainProcedureShowsWhatItAsksAbout(t *testing.T
 		}
 
 		for _, s := range p.Stages {
-			if !s.EditsForm && len(intakes[p.Kind].Shows[s.Name]) == 0 {
+			if !s.EditsForm && len(s.Shows) == 0 {
 				assert.NotEmpty(t, reasons[s.Name],
 					"%s, stage %s: name its fields in Shows, or add a reason to withoutFields", p.Kind, s.Name)
 			}

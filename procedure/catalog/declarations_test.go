@@ -1,7 +1,6 @@
 package catalog
 
 import (
-	"fmt"
 	"maps"
 	"reflect"
 	"slices"
@@ -62,6 +61,7 @@ func compareDeclarations(p procedure.Procedure, intake procedure.Intake) *subjec
 	s.checkFieldNames()
 	s.checkFactNames()
 	s.checkStageNames()
+	s.checkAbsences()
 	s.checkThen()
 	s.checkSections()
 	s.checkAmendmentTimes()
@@ -80,17 +80,16 @@ func (s *subject) listFieldNames() map[string][]string {
 	lists := map[string][]string{
 		"Fixed": s.Fixed, "Early": s.Early, "Computed": s.Computed, "UnusedFields": s.UnusedFields,
 		"StepRules.Fields": s.intake.StepRules.Fields, "Corrections.Clerical": r.Clerical, "Corrections.Names": r.Names,
+		"ApprovalForm": s.intake.ApprovalForm,
 	}
 
 	maps.Copy(lists, workflowLists[s.Kind])
 	for _, t := range listTriggers(r) {
 		lists["Trigger.Fields"] = append(lists["Trigger.Fields"], t.Fields...)
 	}
-	for stage, fields := range s.intake.Shows {
-		lists[fmt.Sprintf("Shows[%q]", stage)] = fields
-	}
 
 	for _, stage := range s.Stages {
+		lists[stage.Name+".Shows"] = stage.Shows
 		lists[stage.Name+".Asks"] = stage.Asks
 		lists[stage.Name+".Writes"] = stage.Writes
 		lists[stage.Name+".Reviews"] = stage.Reviews
@@ -144,7 +143,6 @@ func (s *subject) checkFactNames() {
 func (s *subject) listStageNames() map[string][]string {
 	lists := map[string][]string{
 		"Sealed": {s.Sealed, s.SealedToo}, "Corrections.Sections": slices.Concat(s.intake.Corrections.Sections...),
-		"Shows":     slices.Collect(maps.Keys(s.intake.Shows)),
 		"WarnsOnly": slices.Concat(slices.Collect(maps.Values(s.intake.WarnsOnly))...),
 	}
 
@@ -171,6 +169,16 @@ func (s *subject) checkStageNames() {
 			if _, exists := s.Stage(name); !exists && name != "" && !s.excepted(sharedNames, name) {
 				s.fault("%s names the stage %s: add it to Stages, or correct the name", list, name)
 			}
+		}
+	}
+}
+
+// checkAbsences demands that some version has the difference in which a stage is absent. Otherwise running cases
+// would get the stage.
+func (s *subject) checkAbsences() {
+	for _, stage := range s.Stages {
+		if stage.AbsentIn != "" && !s.InVersion(1).Differences.Lacks(stage) {
+			s.fault("%s.AbsentIn names %s: add it to the list in versions.go", stage.Name, stage.AbsentIn)
 		}
 	}
 }
@@ -243,7 +251,9 @@ func TestConformance_FindsPlantedDisagreements(t *testing.T) {
 		"hearing.Asks names the field hour":     func(p P, _ I) { p.Stages[hearing].Asks = hour },
 		"hearing.Writes names the field hour":   func(p P, _ I) { p.Stages[hearing].Writes = hour },
 		"review.Reviews names the field hour":   func(p P, _ I) { p.Stages[review].Reviews = hour },
-		`Shows["review"] names the field hour`:  func(_ P, i I) { i.Shows = map[string][]string{"review": hour} },
+		"review.Shows names the field hour":     func(p P, _ I) { p.Stages[review].Shows = hour },
+		"ApprovalForm names the field hour":     func(_ P, i I) { i.ApprovalForm = hour },
+		"review.AbsentIn names no audit":        func(p P, _ I) { p.Stages[review].AbsentIn = "no audit" },
 		"StepRules.Fields names the field hour": func(_ P, i I) { i.StepRules.Fields = hour },
 		"Clerical names the field hour":         func(_ P, i I) { i.Corrections.Clerical = hour },
 		"Names names the field people.title":    func(_ P, i I) { i.Corrections.Names[0] = "people.title" },

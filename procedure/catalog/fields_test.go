@@ -97,7 +97,7 @@ func listStagesOfField(
 
 	later := listLaterSteps(p.Graph, entries...)
 	for _, s := range asked {
-		if slices.Contains(intake.Shows[s.Name], field) {
+		if slices.Contains(s.Shows, field) {
 			shown = append(shown, s.Name)
 		}
 		isLater := slices.Contains(later, p.Graph.StepOfStage(s.Name).ID)
@@ -107,7 +107,7 @@ func listStagesOfField(
 		}
 	}
 
-	if intake.Shows == nil {
+	if !p.NamesShownFields() {
 		shown = []string{"every task"}
 	}
 	return entered, shown, reviewed
@@ -119,7 +119,7 @@ func listMarks(p procedure.Procedure, intake procedure.Intake, field string) (ma
 	lists := map[string][]string{
 		"clerical": intake.Corrections.Clerical, "fixed": p.Fixed, "early": p.Early, "computed": p.Computed,
 		"unused": p.UnusedFields, "private": slices.Collect(maps.Keys(private)), "step rules": intake.StepRules.Fields,
-		"approval form": intake.Shows[""],
+		"approval form": intake.ApprovalForm,
 	}
 	maps.Copy(lists, workflowLists[p.Kind])
 	for _, mark := range slices.Sorted(maps.Keys(lists)) {
@@ -195,7 +195,7 @@ func TestFieldTables_ShowEveryChange(t *testing.T) {
 			p.Schema = []byte(`{"properties":{"hour":{"title":"时间"}}}`)
 		},
 		"日期 | hearing | every task |  |": func(p P, _ I) { p.Stages[1].Asks = day },
-		"日期 | filing | decision |":       func(_ P, i I) { i.Shows = map[string][]string{"decision": day} },
+		"日期 | filing | decision |":       func(p P, _ I) { p.Stages[2].Shows = day },
 		"| review; decision |":           func(p P, _ I) { p.Stages[2].Reviews = day },
 		"| every task |  | clerical |":   func(_ P, i I) { i.Corrections.Clerical = day },
 		"| review |  | again: the path":  func(_ P, i I) { i.Corrections.Consequences[0].Fields = day },

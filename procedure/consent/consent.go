@@ -71,6 +71,7 @@ var (
 		Title:   "前置审查",
 		Segment: "提议",
 		Does:    "研究提议并提出意见",
+		Shows:   proposalFields,
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为系统默认的 5 日",
@@ -95,6 +96,7 @@ var (
 		Title:   "居委会意见",
 		Segment: "提议",
 		Does:    "对提议提出意见",
+		Shows:   proposalFields,
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为系统默认的 5 日",
@@ -122,6 +124,7 @@ var (
 		Title:   "议题协商",
 		Segment: "提议",
 		Does:    "组织协商，形成方案",
+		Shows:   proposalFields,
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十二条：涉及居民切身利益的事项，居民委员会应当组织协商",
@@ -153,6 +156,7 @@ var (
 		Next:    "预览并公示清册",
 		Segment: "清册",
 		Does:    "导入清册并公示",
+		Shows:   []string{"estate", "counting"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "最高法建筑物区分所有权解释（2020）第八条：面积依次按登记簿、实测、合同认定",
@@ -175,6 +179,7 @@ var (
 		Next:    "确定清册",
 		Segment: "清册",
 		Does:    "答复清册异议并确定清册",
+		Shows:   []string{"estate", "counting"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：有异议的，表决前复核并答复",
@@ -220,6 +225,7 @@ var (
 		Next:    "预览并发布表决公告",
 		Segment: "公告",
 		Does:    "提交改造方案、预算和费用分摊",
+		Shows:   []string{"question", "effect", "cost", "rule", "silent", "proxy", "extension"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "系统默认：方案、预算、费用分摊和补偿随议题公示，未经公示不得表决",
@@ -242,6 +248,7 @@ var (
 		Title:      "录第二遍",
 		Segment:    "表决",
 		Does:       "复录已初录的表决票",
+		Shows:      []string{"question"},
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：纸质票和入户票由两人分别录入后方可计票", Tag: rules.Default},
 		Seat:       organiser,
@@ -257,6 +264,7 @@ var (
 		Next:       "核对计票表",
 		Segment:    "表决",
 		Does:       "核对计票表",
+		Shows:      []string{"question"},
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为系统默认的 3 日", Tag: rules.Default},
 		Seat:       organiser,
@@ -277,6 +285,7 @@ var (
 		Next:       "提交认证结果",
 		Segment:    "表决",
 		Does:       "录入官方平台认证的表决结果",
+		Shows:      []string{"question", "platform"},
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：在官方平台表决的，以该平台认证的结果为准", Tag: rules.Default},
 		Seat:       organiser,
@@ -296,6 +305,7 @@ var (
 		Next:    "核对计票并监票",
 		Segment: "表决",
 		Does:    "监督计票并签字",
+		Shows:   []string{"question"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为系统默认的 3 日",
@@ -329,6 +339,7 @@ var (
 		Next:       "公布最终结果",
 		Segment:    "结果",
 		Does:       "答复对初步结果的异议并确认结果",
+		Shows:      []string{"question"},
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：自决定作出之日起 3 日内公布", Tag: rules.Default},
 		Seat:       organiser,
@@ -368,6 +379,7 @@ var (
 		Title:   "确认其他条件",
 		Segment: "实施",
 		Does:    "确认票数以外的条件是否具备",
+		Shows:   adoptedFields,
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "系统默认：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认",
@@ -393,6 +405,7 @@ var (
 		Title:   "居民会议决定",
 		Segment: "结果",
 		Does:    "召集居民会议或居民代表会议，登记决定",
+		Shows:   adoptedFields,
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定",
@@ -413,6 +426,7 @@ var (
 		Title:      "报建许可",
 		Segment:    "实施",
 		Does:       "办理报建或施工许可并开工",
+		Shows:      adoptedFields,
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：表决通过后方可报建施工；许可由主管部门办理", Tag: rules.Default},
 		Seat:       organiser,
@@ -435,6 +449,7 @@ var (
 		Title:      "施工",
 		Segment:    "实施",
 		Does:       "组织施工，公开进展和资金使用",
+		Shows:      adoptedFields,
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: rules.TextRead},
 		Seat:       organiser,
@@ -472,6 +487,7 @@ var (
 		Title:      "验收与决算公示",
 		Segment:    "实施",
 		Does:       "验收并公示决算",
+		Shows:      adoptedFields,
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "民法典第二百八十一条：维修资金的筹集、使用情况应当定期公布", Tag: rules.TextRead},
 		Seat:       organiser,
@@ -490,6 +506,7 @@ var (
 		Title:      "居民评议",
 		Segment:    "实施",
 		Does:       "组织居民评议，登记结果",
+		Shows:      adoptedFields,
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：实施完成后 30 日内由居民、居务监督委员会评议", Tag: rules.Default},
 		Seat:       witness,
@@ -515,6 +532,7 @@ var (
 		Title:      "整改",
 		Segment:    "实施",
 		Does:       "按评议意见整改",
+		Shows:      adoptedFields,
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：评议结果不满意的，须整改", Tag: rules.Default},
 		Seat:       organiser,
@@ -527,6 +545,17 @@ var (
 			Opinion:    true,
 			Attachment: true,
 		}},
+	}
+)
+
+// All stages, in the three parts of the workflow. Each of the first two is a Repeatable section, to which a correction
+// can go back.
+var (
+	preparationStages  = []procedure.Stage{Advice, CommitteeAdvice, Deliberation, Roll, RollObjections}
+	announcementStages = []procedure.Stage{Scheme}
+	laterStages        = []procedure.Stage{
+		SecondEntry, Count, Certify, Witnessing, Settle, Ruling, Conditions, Meeting, Permit, Works, Accounts,
+		Appraisal, Rectify,
 	}
 )
 
@@ -581,10 +610,7 @@ func declareToday() procedure.Procedure {
 		Pack:      PackID,
 		Initiator: procedure.CommunityDirector,
 		Also:      []procedure.Role{procedure.OwnersCommittee},
-		Stages: []procedure.Stage{
-			Advice, CommitteeAdvice, Deliberation, Roll, RollObjections, Scheme, SecondEntry, Count, Certify,
-			Witnessing, Settle, Ruling, Conditions, Meeting, Permit, Works, Accounts, Appraisal, Rectify,
-		},
+		Stages:    slices.Concat(preparationStages, announcementStages, laterStages),
 		Displays: []procedure.Display{
 			{
 				What:   NoticeRoll,

@@ -31,11 +31,8 @@ var ballotFields = slices.Concat(rollFields, settingFields,
 // which is a part of the workflow that can run again. The scheme and the notice of the vote form another.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
-		Clerical: slices.Concat(settingFields, polling.OfficeFields(), []string{"proposal"}),
-		Sections: [][]string{
-			{Advice.Name, CommitteeAdvice.Name, Deliberation.Name, Roll.Name, RollObjections.Name},
-			{Scheme.Name},
-		},
+		Clerical:  slices.Concat(settingFields, polling.OfficeFields(), []string{"proposal"}),
+		Sections:  [][]string{procedure.StageNames(preparationStages), procedure.StageNames(announcementStages)},
 		Retracted: listVoteNotices,
 		Quoted:    costFields,
 		Consequences: []procedure.Consequence{

@@ -31,7 +31,7 @@ func Intake(r polling.Reads) procedure.Intake {
 		Brief:            i.brief,
 		BriefEndsAt:      procedure.Executing,
 		WarnsOnly:        map[string][]string{codeOrdinary: {Advice.Name}, polling.CodeNoOffice: nil},
-		Shows:            shownFields(),
+		ApprovalForm:     approvalFormFields,
 		NameChoices:      nameChoices,
 	}
 }
@@ -145,25 +145,26 @@ func describeHost(f Form) (out procedure.Findings) {
 
 // planTimetable returns the timetable of a vote filed now, if every stage uses its full period.
 func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
-	matter := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
+	t.Differences = versions.Of(f.Version)
+	facts := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
 	voters := "全体业主"
-	if matter.IsResidentsVote() {
+	if facts.IsResidentsVote() {
 		voters = "居民（户）"
 	}
 
-	at := t.Stage(ctx, matter.Stage(Advice), now)
-	span, basis := matter.RollDisplay()
+	at := t.Stage(ctx, facts.Stage(Advice), now)
+	span, basis := facts.RollDisplay()
 	at = t.Period("清册公示", "在小区公示，接受异议", span, basis, at)
-	span, basis = matter.Display()
+	span, basis = facts.Display()
 	at = t.Period("表决公告", "在小区公示", span, basis, at)
 	if f.Platform == "" {
 		at = t.Period("表决", voters, procedure.Span{Figure: VotingPeriod, Unit: calendar.Day}, procedure.Basis{}, at)
 	}
 
-	at = t.Stage(ctx, matter.Stage(Count), at)
-	span, basis = matter.Opinions()
+	at = t.Stage(ctx, facts.Stage(Count), at)
+	span, basis = facts.Opinions()
 	at = t.Period("初步统计结果", "在小区公示，接受异议", span, basis, at)
-	t.Stage(ctx, matter.Stage(Settle), at)
+	t.Stage(ctx, facts.Stage(Settle), at)
 	return t.Plan, t.Err
 }
 

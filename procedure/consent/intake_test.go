@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -254,15 +253,6 @@ func TestEditingAStageLeavesItsDefinitionAlone(t *testing.T) {
 	require.Equal(t, Roll.Options, residents.Stage(Roll).Options)
 	require.Equal(t, Advice.Seat, residents.Stage(Advice).Seat)
 	require.Equal(t, Count.Basis, residents.Stage(Count).Basis, "residents have no other basis for it")
-}
-
-func TestTasksShowOnlyFieldsOfTheForm(t *testing.T) {
-	t.Parallel()
-	var form struct{ Properties map[string]any }
-	require.NoError(t, json.Unmarshal(schema, &form))
-	for stage, fields := range shownFields() {
-		require.Subset(t, slices.Collect(maps.Keys(form.Properties)), fields, stage)
-	}
 }
 
 // localRules gives the rule pack with one figure changed.

@@ -27,6 +27,7 @@ var Ruling = procedure.Stage{
 	Title:   "认定表决效力",
 	Segment: "结果",
 	Does:    "认定表决结果是否有效",
+	Shows:   []string{"question"},
 	Binding: true,
 	Basis: procedure.Basis{
 		Text: "系统默认：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定",

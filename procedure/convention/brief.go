@@ -6,14 +6,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	return map[string][]string{
-		Study.Name: {"why", "text"}, Draft.Name: {"why"}, Assembly.Name: {"body", "text"},
-		Rejection.Name: {"body"}, Report.Name: {"text"}, Filing.Name: {"text"}, Publication.Name: {"text"},
-		"": {"title", "why", "text"},
-	}
-}
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = []string{"title", "why", "text"}
 
 // brief returns the summary that a task shows. After the residents' meeting, that is the meeting's result. For the
 // first draft it says that residents' comments go directly to the committee and are not in the system. A draft that

@@ -58,6 +58,7 @@ var (
 		Title:   "党组织研究",
 		Segment: "起草",
 		Does:    "研究公约草案",
+		Shows:   []string{"why", "text"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为系统默认的 5 个工作日",
@@ -82,6 +83,7 @@ var (
 		Title:   "定稿",
 		Segment: "起草",
 		Does:    "汇总意见，确定公约文本",
+		Shows:   []string{"why"},
 		Binding: true,
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -116,6 +118,7 @@ var (
 		Title:   "会议决定",
 		Segment: "决定",
 		Does:    "召开会议，登记到会和同意的人数",
+		Shows:   []string{"body", "text"},
 		Binding: true,
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -149,6 +152,8 @@ var (
 		Title:      "未通过处理",
 		Segment:    "决定",
 		Does:       "核对会议人数，决定是否继续修订",
+		Shows:      []string{"body"},
+		AbsentIn:   RejectionEndsCase,
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：会议未通过的，由居民委员会决定是否继续修订", Tag: rules.Default},
 		Seat:       committee,
@@ -177,6 +182,7 @@ var (
 		Title:   "报送备案",
 		Segment: "备案",
 		Does:    "将通过的公约报送街道备案",
+		Shows:   []string{"text"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为系统默认的 10 日",
@@ -202,6 +208,7 @@ var (
 		Title:   "街道备案",
 		Segment: "备案",
 		Does:    "审查公约是否合法并备案",
+		Shows:   []string{"text"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为系统默认的 10 个工作日",
@@ -236,6 +243,7 @@ var (
 		Title:      "公布",
 		Segment:    "公布",
 		Does:       "公布居民公约",
+		Shows:      []string{"text"},
 		Binding:    true,
 		Basis:      procedure.Basis{Text: "系统默认：备案后 5 个工作日内公布", Tag: rules.Default},
 		Seat:       committee,

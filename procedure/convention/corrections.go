@@ -5,7 +5,6 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
-	"gongzhi/procedure/slicex"
 )
 
 // corrections returns the rules for correcting a mistyped value in the revision of a residents' convention. The whole
@@ -13,7 +12,7 @@ import (
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical: polling.OfficeFields(),
-		Sections: [][]string{slicex.Map(declareToday().Stages, func(s procedure.Stage) string { return s.Name })},
+		Sections: [][]string{procedure.StageNames(declareToday().Stages)},
 		Consequences: []procedure.Consequence{
 			{ // other people are invited, and get the full period of notice
 				Trigger: procedure.Trigger{Fields: []string{"body"}, Once: needsNewNotice},

@@ -12,8 +12,7 @@ func drawFlowchart(differences procedure.Differences) *procedure.Graph {
 	assembly := graph.Step(Assembly).If("人数不足", graph.WaitID(NoticeMeeting))
 	if differences.Has(RejectionEndsCase) {
 		// The picture of version 1 also counts the open cases of later versions.
-		isLater := graph.Facts(func(f Facts) bool { return !f.Has(RejectionEndsCase) })
-		rejection := graph.Step(Rejection).WhenNeeded().Only(isLater)
+		rejection := graph.Step(Rejection).WhenNeeded()
 		assembly = graph.Sequence(assembly.EndsIf(procedure.Rejected, "未通过"), rejection)
 	} else {
 		rejection := graph.Step(Rejection).Exception().

@@ -20,17 +20,17 @@ type intake struct{ polling.OfficeReads }
 func Intake(r polling.OfficeReads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check:       procedure.CheckParsed(Parse, i.Check),
-		File:        procedure.FileParsed(Parse, i.File),
-		Announce:    procedure.AnnounceParsed(Facts.previewNotices),
-		Suppose:     i.Suppose,
-		Corrections: corrections(),
-		DraftNotice: procedure.DraftParsed(Facts.draftNotice),
-		WriteNotice: writeNotice,
-		WarnsOnly:   map[string][]string{polling.CodeNoOffice: nil},
-		Matter:      describeMatter,
-		Shows:       shownFields(),
-		Brief:       brief,
+		Check:        procedure.CheckParsed(Parse, i.Check),
+		File:         procedure.FileParsed(Parse, i.File),
+		Announce:     procedure.AnnounceParsed(Facts.previewNotices),
+		Suppose:      i.Suppose,
+		Corrections:  corrections(),
+		DraftNotice:  procedure.DraftParsed(Facts.draftNotice),
+		WriteNotice:  writeNotice,
+		WarnsOnly:    map[string][]string{polling.CodeNoOffice: nil},
+		Matter:       describeMatter,
+		ApprovalForm: approvalFormFields,
+		Brief:        brief,
 	}
 }
 
@@ -78,12 +78,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err := polling.CheckOffice(ctx, i, Kind, who, form.Office, &check); err != nil {
 		return check, err
 	}
-	check.Plan, err = i.planTimetable(ctx, who, now)
+	check.Plan, err = i.planTimetable(ctx, form, who, now)
 	return check, err
 }
 
 // planTimetable returns the timetable of a revision filed now, if every stage uses its full period.
-func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time.Time) ([]procedure.PlanStep, error) {
+func (i intake) planTimetable(
+	ctx context.Context, f Form, who procedure.Filer, now time.Time,
+) ([]procedure.PlanStep, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return nil, err
@@ -96,6 +98,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 		Figures:     pack.Values(),
 		Sources:     pack.Local,
 		Communities: []string{who.Actor.Unit},
+		Differences: versions.Of(f.Version),
 	}
 
 	at := t.Stage(ctx, Study, now)

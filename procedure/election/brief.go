@@ -17,52 +17,26 @@ import (
 // This file chooses what the page of a task shows to the official who must act on it: some fields of the form, and a
 // brief, which is a summary of what the decision needs.
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func (i Shared) shownFields() map[string][]string {
-	stations := []string{"day", "hours", "stations", "added"}
-	shows := map[string][]string{
-		Roll.Name:            {"mode"},
-		Objections.Name:      {"voters"},
-		Nomination.Name:      {"chairs", "vices", "members"},
-		LateVetting.Name:     {"day"},
-		Final.Name:           {"day", "ranking", "unfit"},
-		Renomination.Name:    {"day", "withdrawn", "deceased", "unfit"},
-		Place.Name:           {"day", "voters"},
-		Proxies.Name:         {"day", "mode"},
-		Meeting.Name:         {"day"},
-		AddMobileVoters.Name: {"day", "hours"},
-		Arrange.Name:         {"day"},
-		Count.Name:           stations,
-		AddStation.Name:      stations,
-		SuspendPoll.Name:     stations,
-		PollRuling.Name:      {"day", "hours", "seal"},
-		VoidBox.Name:         stations,
-		Repoll.Name:          stations,
-		RevokeBox.Name:       stations,
-		Disqualify.Name:      {"disqualified"},
-		CorrectRoll.Name:     {"voters"},
-		Merged.Name:          {"day"},
-		Review.Name:          {"barred"},
-		"": {
-			"community", "term", "day", "mode", "chairs", "vices", "members", "withdrawn", "disqualified", "barred",
-			"supervisors", "group_leaders",
-		},
-	}
+// stationFields are the fields that the tasks about polling stations and their count show.
+var stationFields = []string{"day", "hours", "stations", "added"}
 
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = []string{
+	"community", "term", "day", "mode", "chairs", "vices", "members", "withdrawn", "disqualified", "barred",
+	"supervisors", "group_leaders",
+}
+
+// partialApprovalFormFields replace approvalFormFields in a by-election.
+var partialApprovalFormFields = []string{
+	"community", "since", "day", "mode", "chairs", "vices", "members", "withdrawn", "disqualified", "barred",
+}
+
+// approvalForm returns the fields that the approval form of an election or a by-election prints.
+func (i Shared) approvalForm() []string {
 	if i.partial {
-		shows[""] = []string{
-			"community", "since", "day", "mode", "chairs", "vices", "members", "withdrawn", "disqualified", "barred",
-		}
-		return shows
+		return partialApprovalFormFields
 	}
-
-	shows[MeetingNotice.Name] = []string{"day", "chooser"}
-	shows[Audit.Name] = []string{"community", "term"}
-	shows[Committee.Name] = []string{"chooser"}
-	shows[Method.Name] = []string{"day"}
-	shows[ChangeOrganisers.Name] = []string{"day"}
-	shows[Appointment.Name] = []string{"day"}
-	return shows
+	return approvalFormFields
 }
 
 // brief returns the nominees to the stages that decide on them, what was decided about polling stations to the stages

@@ -38,6 +38,7 @@ var (
 		Title:      "补充提名",
 		Segment:    "候选人",
 		Does:       "登记补充提名人选",
+		Shows:      []string{"day", "withdrawn", "deceased", "unfit"},
 		Undated:    "须在投票前办结",
 		Basis:      procedure.DefaultBasis(provisionRenomination, "候选人不足的，依次递补或补充提名"),
 		Seat:       organisers,

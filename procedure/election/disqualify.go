@@ -20,6 +20,7 @@ var Disqualify = procedure.Stage{
 	Title:       "取消候选人资格",
 	Segment:     "候选人",
 	Does:        "取消审查后发现不合格人员的资格，或恢复被误取消的资格",
+	Shows:       []string{"disqualified"},
 	Undated:     "备案前发现问题时办理",
 	Seat:        street,
 	RecusalRule: communityRecuses,

@@ -11,7 +11,6 @@ import (
 var (
 	chosenByAssembly = graph.Facts(func(f Facts) bool { return f.Chooser == Assembly })
 	withProxies      = graph.Facts(func(f Facts) bool { return f.Mode != rules.ResidentReps })
-	waitsForChair    = graph.Facts(func(f Facts) bool { return !f.Has(NoWaitForChair) })
 )
 
 func meetsResidents(f procedure.Filing) bool { return HasCandidatesMeeting(f.Figures) }
@@ -34,7 +33,7 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 		rest = graph.Sequence(SharedSteps(p, nil), graph.Together(handover...))
 	}
 	if p.Differences.Has(NoWaitForChair) { // the picture of version 1 also counts the open cases of later versions
-		rest = graph.Sequence(rest, graph.Step(Appointment).WhenNeeded().Only(waitsForChair))
+		rest = graph.Sequence(rest, graph.Step(Appointment).WhenNeeded())
 	}
 
 	g := graph.New(

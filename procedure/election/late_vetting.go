@@ -15,6 +15,7 @@ var LateVetting = procedure.Stage{
 	Segment:     "候选人",
 	Undated:     "资格审查逾期时办理",
 	Does:        "同意逾期完成资格审查并公布被提名人名单，选举日不变",
+	Shows:       []string{"day"},
 	Basis:       PlatformBasis("经街道负责人同意，系统默认的期限可以放宽；法定期限不得缩短"),
 	Seat:        procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
 	RecusalRule: communityRecuses,

@@ -9,7 +9,7 @@ import (
 
 // Merged is the stage in which the street (the subdistrict office) decides whether an election goes on after its
 // community has been merged into another. Other elections never reach it.
-var Merged = electing.MergedStage("投票")
+var Merged = electing.MergedStage("投票").Showing("day")
 
 // findGone reports that the community has been merged. That matters only until the street has officially recorded the
 // result.

@@ -21,6 +21,7 @@ var AddMobileVoters = procedure.Stage{
 	Title:       "增加流动票箱选民",
 	Segment:     "投票",
 	Does:        "在流动票箱所在行添加选民（此前仅填写人数的，调增人数）；补充公告仅公布人数",
+	Shows:       []string{"day", "hours"},
 	Undated:     "有选民申请时办理，与委托投票同日截止",
 	Basis:       PlatformBasis("委托登记期间，可以增加流动票箱选民并公告"),
 	Seat:        organisers,

@@ -20,6 +20,7 @@ var ChangeOrganisers = procedure.Stage{
 	Title:       "选举委员会成员变动",
 	Segment:     "筹备",
 	Does:        "从名单中删除不再任职的人员，添加补推人员",
+	Shows:       []string{"day"},
 	Undated:     "出现缺额时办理",
 	Basis:       legalBasis(electing.LawCommittee+"第十五条", rules.TextRead),
 	Seat:        organisers,

@@ -36,6 +36,7 @@ var CorrectRoll = procedure.Stage{
 	Title:   "更正选民名单",
 	Segment: "登记",
 	Does:    "填写除名、补登或恢复登记的人员，公布更正",
+	Shows:   []string{"voters"},
 	Undated: "需更正时，在投票日前办理",
 	Basis: procedure.Basis{
 		Text: "系统默认：选民名单公布后至投票日前，经核实有误的，可以更正并公布",

@@ -59,7 +59,7 @@ func (i Shared) Intake() procedure.Intake {
 		Corrections:    i.corrections(),
 		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
 		Matter:         i.describeMatter,
-		Shows:          i.shownFields(),
+		ApprovalForm:   i.approvalForm(),
 		Brief:          i.brief,
 		FindGone:       i.findGone,
 	}

@@ -14,26 +14,10 @@ import (
 // This file chooses what the page of a task shows to the official who must act on it: some fields of the form, and a
 // brief, which is a summary of what the decision needs.
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	return map[string][]string{
-		Request.Name:       {"community"},
-		Reply.Name:         {"organisation", "term", "day", "seats"},
-		Recommend.Name:     {"seats"},
-		Vetting.Name:       {"term"},
-		Approve.Name:       {"day"},
-		Disqualify.Name:    {"day"},
-		Assembly.Name:      {"day", "seats"},
-		Recheck.Name:       {"held"},
-		RunoffRecheck.Name: {"runoff_held"},
-		Merged.Name:        {"term", "day"},
-		Base.Name:          {"explanation"},
-		Approval.Name:      {"explanation"},
-		"": {
-			"community", "organisation", "term", "day", "seats", "departments", "people", "unfit", "withdrawn",
-			"deceased", "unseated", "explanation",
-		},
-	}
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = []string{
+	"community", "organisation", "term", "day", "seats", "departments", "people", "unfit", "withdrawn",
+	"deceased", "unseated", "explanation",
 }
 
 // brief returns the candidates to the stages that judge them, the result to those that follow its second entry, and

@@ -4,14 +4,13 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
 // corrections returns the rules for correcting a mistyped value in a Party election. The whole election is one
 // section, which is a part of the workflow that can run again after a correction.
 func corrections() procedure.CorrectionRules {
-	stages := slicex.Map(Procedure().Stages, func(s procedure.Stage) string { return s.Name })
+	stages := procedure.StageNames(Procedure().Stages)
 	return procedure.CorrectionRules{
 		Names: []string{
 			"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name",

@@ -35,7 +35,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Corrections:  corrections(),
 		DraftNotice:  procedure.DraftParsed(Facts.redraftNotice),
 		Matter:       describeMatter,
-		Shows:        shownFields(),
+		ApprovalForm: approvalFormFields,
 		Brief:        brief,
 		FindGone:     i.findGone,
 		LockedFields: i.listLockedFields,
@@ -187,6 +187,7 @@ func (i intake) planTimetable(
 		Figures:     pack.Values(),
 		Sources:     pack.Local,
 		Communities: []string{home},
+		Differences: versions.Of(f.Version),
 	}
 
 	at := t.Stage(ctx, withoutPartyOffice(Reply), now) // the timetable names the street, which may have no Party office
@@ -195,9 +196,7 @@ func (i intake) planTimetable(
 	at = t.Stage(ctx, withoutPartyOffice(Approve), at)
 	at = t.Period("人选公示", "在社区公示", *procedure.Workdays("display"), Display, at)
 	at = t.Stage(ctx, Assembly, at)
-	if !f.Has(CountEnteredOnce) {
-		at = t.Stage(ctx, withoutPartyOffice(Recheck), at)
-	}
+	at = t.Stage(ctx, withoutPartyOffice(Recheck), at)
 	if f.Has(SecretaryByTask) {
 		at = t.Stage(ctx, Session, at)
 	}

@@ -24,6 +24,7 @@ var Disqualify = procedure.Stage{
 	Title:       "候选人变动",
 	Segment:     "候选人",
 	Does:        "登记不宜作为候选人、退出或去世的人员",
+	Shows:       []string{"day"},
 	Undated:     "公示后至会议召开前，有变动时办理",
 	Basis:       newBasis("系统默认：批准后的候选人变动，由街道党工委决定并公布", rules.Default),
 	Seat:        partyOffice,

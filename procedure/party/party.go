@@ -91,6 +91,7 @@ var (
 		Segment:    "请示",
 		Seat:       secretary,
 		Does:       "核对党组织名称、届次、名额和大会日期，请示换届；已推荐出人选的，一并填写",
+		Shows:      []string{"community"},
 		EscalateTo: street,
 		Basis:      newBasis(law+"：换届选举先报上级党组织同意", rules.ExcerptRead),
 		Undated:    "无统一期限，请为批复、推荐和联审留足时间",
@@ -109,6 +110,7 @@ var (
 		Title:      "批复",
 		Segment:    "请示",
 		Does:       "批复换届请示，选定联审部门",
+		Shows:      []string{"organisation", "term", "day", "seats"},
 		Seat:       partyOffice,
 		Fallback:   street.Role,
 		EscalateTo: district,
@@ -142,6 +144,7 @@ var (
 		Title:      "推荐",
 		Segment:    "候选人",
 		Does:       "组织党员推荐和群众推荐，提出人选",
+		Shows:      []string{"seats"},
 		Seat:       secretary,
 		EscalateTo: street,
 		Basis:      newBasis("各地普遍做法：两推一选；期限为系统默认", rules.Default),
@@ -155,6 +158,7 @@ var (
 		Title:       "联审",
 		Segment:     "候选人",
 		Does:        "审查人选的资格",
+		Shows:       []string{"term"},
 		Seat:        members,
 		EscalateTo:  district,
 		RecusalRule: interested,
@@ -178,6 +182,7 @@ var (
 		Title:       "批准候选人",
 		Segment:     "候选人",
 		Does:        "批准候选人预备人选",
+		Shows:       []string{"day"},
 		Seat:        partyOffice,
 		Fallback:    street.Role,
 		EscalateTo:  district,
@@ -201,6 +206,7 @@ var (
 		Title:            "党员大会",
 		Segment:          "选举",
 		Does:             "召开党员大会选举，登记计票结果；委员会已选出书记的，一并填写",
+		Shows:            []string{"day", "seats"},
 		Seat:             secretary,
 		EscalateTo:       street,
 		AwaitsCorrection: true,
@@ -236,6 +242,7 @@ var (
 		Title:       "认定",
 		Segment:     "选举",
 		Does:        "认定得票超过实到会人数一半、但未超过应到会人数一半的人员是否当选",
+		Shows:       []string{"explanation"},
 		Seat:        partyOffice,
 		Fallback:    street.Role,
 		EscalateTo:  district,
@@ -308,6 +315,7 @@ var (
 		Title:       "批准",
 		Segment:     "批准",
 		Does:        "批准书记、副书记",
+		Shows:       []string{"explanation"},
 		Seat:        partyOffice,
 		Fallback:    street.Role,
 		EscalateTo:  district,
@@ -335,7 +343,7 @@ var Merged = newMergedStage()
 func newMergedStage() procedure.Stage {
 	s := electing.MergedStage("批准")
 	s.Seat, s.Fallback = partyOffice, street.Role
-	return s
+	return s.Showing("term", "day")
 }
 
 // Display is the basis for displaying the names before the meeting.

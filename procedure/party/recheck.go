@@ -13,8 +13,8 @@ import (
 // The stages in which the street (the subdistrict office) types in a meeting's vote counts a second time, from the
 // signed count sheet. The two entries must agree, which catches typing errors.
 var (
-	Recheck       = newRecheck("recheck", Assembly)
-	RunoffRecheck = newRecheck("runoff_recheck", Runoff)
+	Recheck       = newRecheck("recheck", Assembly).Showing("held")
+	RunoffRecheck = newRecheck("runoff_recheck", Runoff).Showing("runoff_held")
 )
 
 const secondEntryField = "second"
@@ -26,6 +26,7 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 		Title:        "复核计票",
 		Segment:      "选举",
 		Does:         "对照已签字的计票结果报告单再次录入数据",
+		AbsentIn:     CountEnteredOnce,
 		Seat:         partyOffice,
 		Fallback:     street.Role,
 		EscalateTo:   district,

@@ -17,6 +17,7 @@ var Refill = procedure.Stage{
 	Title:      "缺额再次投票",
 	Segment:    "选举",
 	Does:       "再次召开会议，就缺额进行投票，或经半数以上到会党员同意减少名额",
+	AbsentIn:   NoRefill,
 	Seat:       secretary,
 	EscalateTo: street,
 	Basis:      newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", rules.ExcerptRead),

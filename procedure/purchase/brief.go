@@ -17,65 +17,27 @@ import (
 // This file chooses what the page of a task shows to the official who must act on it: some fields of the form, and a
 // brief, which is a summary of what the decision needs.
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	plan := []string{
+// The lists of fields that the tasks of several stages show: see procedure.Stage.Shows.
+var (
+	plannedFields = []string{
 		"item", "nature", "need", "from", "until", "steady", "renewals", "budget", "ceiling", "budget_line", "channel",
 		"approval", "intent_on", "urgent", "lots", "reserve", "kept", "kept_small", "kept_why",
 	}
-	reviewed := append([]string{
+	reviewedFields = append([]string{
 		"qualifications", "survey", "asked", "heard", "deposit", "no_consortia", "deduction", "consortium_deduction",
 		"industry", "rhythm", "advance_rate", "bond_rate",
-	}, plan...)
-	contract := []string{"contract_no", "signed_on", "parts", "advance", "pay_within"}
-	terminated := []string{"contract_no", "signed_on", "terminated_on"}
-	opened := []string{
+	}, plannedFields...)
+	agreedFields     = []string{"contract_no", "signed_on", "parts", "advance", "pay_within"}
+	terminatedFields = []string{"contract_no", "signed_on", "terminated_on"}
+	openedFields     = []string{
 		"open", "open_at", "place", "budget", "ceiling", "qualifications", "reserve", "no_consortia", "deposit",
 	}
+)
 
-	return map[string][]string{
-		Voices.Name:            {"need", "communities", "from", "until"},
-		Need.Name:              {"need"},
-		Funding.Name:           plan,
-		Counsel.Name:           reviewed,
-		Review.Name:            reviewed,
-		General.Name:           reviewed,
-		Focused.Name:           reviewed,
-		Publicity.Name:         {"need", "budget", "start", "reserve"},
-		Invitation.Name:        {"qualifications", "deposit", "start"},
-		Objections.Name:        {"sole", "sole_experts"},
-		Change.Name:            {"open", "open_at", "place"},
-		Count.Name:             {"open", "open_at"},
-		Opening.Name:           opened,
-		FinalCall.Name:         {"ceiling", "bidders"},
-		Evaluation.Name:        {"ceiling"},
-		Retry.Name:             {"lots"},
-		Signature.Name:         {"rhythm", "advance_rate", "bond_rate"},
-		Losers.Name:            {"deposit"},
-		Forfeit.Name:           {"deposit"},
-		Winner.Name:            {"deposit"},
-		Contract.Name:          contract,
-		Copy.Name:              contract,
-		Opinion.Name:           {"need"},
-		Acceptance.Name:        {"need", "parts"},
-		Rectify.Name:           {"checked"},
-		Payment.Name:           {"parts", "advance", "pay_by"},
-		Appraisal.Name:         {"until", "renewals", "checked"},
-		RenewalTerms.Name:      {"renewals"},
-		RenewalFunding.Name:    {"from", "until", "budget", "budget_line", "renewals"},
-		Restatement.Name:       {"contract_no"},
-		ContractChange.Name:    {"contract_no", "signed_on"},
-		Termination.Name:       contract,
-		TerminationNotice.Name: terminated,
-		TerminationFiling.Name: terminated,
-		FinalAccount.Name:      {"terminated_on", "parts", "advance"},
-		Performance.Name:       {"need", "checked"},
-		Archive.Name:           {"need", "contract_no", "signed_on", "terminated_on"},
-		"": {
-			"title", "item", "communities", "need", "from", "until", "budget", "ceiling", "budget_line", "channel",
-			"approval", "lots", "contract_no", "signed_on", "parts", "terminated_on",
-		},
-	}
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = []string{
+	"title", "item", "communities", "need", "from", "until", "budget", "ceiling", "budget_line", "channel",
+	"approval", "lots", "contract_no", "signed_on", "parts", "terminated_on",
 }
 
 // WarnedStages hides the warnings about an incomplete notice from the reviewers, because they cannot complete it: see

@@ -129,6 +129,6 @@ func TestAForfeitShowsWhatWasRecordedOfTheRefusal(t *testing.T) {
 func TestAReviewShowsEveryFieldThatItApproves(t *testing.T) {
 	t.Parallel()
 	for _, stage := range []procedure.Stage{Funding, Counsel} {
-		require.Subset(t, shownFields()[stage.Name], stage.Reviews, stage.Name)
+		require.Subset(t, stage.Shows, stage.Reviews, stage.Name)
 	}
 }

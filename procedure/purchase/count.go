@@ -21,6 +21,7 @@ var Count = procedure.Stage{
 	Seat:       buyer,
 	EscalateTo: head,
 	Does:       "登记截止前递交纸质投标文件的供应商，暂不拆封；在意见中写明在场清点人员",
+	Shows:      []string{"open", "open_at"},
 	Basis:      newBasis(lawTender+"第四十一条：投标人不足 3 家的，不得开标", rules.TextRead),
 	Undated:    "网上递交的供应商数量不足时，在开标前办理",
 	Editing:    procedure.Editing{EditsForm: true, Asks: []string{"on_paper"}, Anew: true},

@@ -23,6 +23,7 @@ var FinalCall = procedure.Stage{
 	Seat:       buyer,
 	EscalateTo: head,
 	Does:       "填写最后报价的截止时间，并在意见中写明报价要求，合格供应商均可查看",
+	Shows:      []string{"ceiling", "bidders"},
 	Basis:      newBasis(lawTalks+"第二十一条、政府采购非招标采购方式管理办法（财政部令第74号）第三十三条", rules.TextRead),
 	Undated:    "磋商、谈判结束后办理",
 	Editing:    procedure.Editing{EditsForm: true, Asks: []string{"final_day", "final_at", "final_paper"}},

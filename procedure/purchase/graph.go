@@ -18,7 +18,7 @@ var (
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
 	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
-	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit && !f.Has(NoForfeit) })
+	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit })
 	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && f.Has(CancelledPartIsPaid) })
 	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !f.Has(CancelledPartIsPaid) })
 	announcesApart = graph.Facts(func(f Facts) bool {

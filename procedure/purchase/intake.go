@@ -46,7 +46,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		FindDebt:       i.FindDebt,
 		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
 		Matter:         i.describeMatter,
-		Shows:          shownFields(),
+		ApprovalForm:   approvalFormFields,
 		Brief:          brief,
 		WarnsOnly:      WarnedStages(),
 	}

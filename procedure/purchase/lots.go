@@ -34,6 +34,7 @@ var Retry = procedure.Stage{
 	Title:      "同步到采购包",
 	Segment:    "采购",
 	Does:       "将公告同步至尚未收到公告的采购包",
+	Shows:      []string{"lots"},
 	Seat:       buyer,
 	EscalateTo: head,
 	Basis:      newBasis("系统默认：采购公告和更正公告对各采购包均有效", rules.Default),

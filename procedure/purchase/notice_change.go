@@ -17,6 +17,7 @@ var ContractChange = procedure.Stage{
 	Title:      "合同变更公告",
 	Segment:    "履约",
 	Does:       "公告补充合同或合同变更",
+	Shows:      []string{"contract_no", "signed_on"},
 	Seat:       buyer,
 	EscalateTo: head,
 	Basis:      newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", rules.ExcerptRead),

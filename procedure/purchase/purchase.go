@@ -109,6 +109,7 @@ var (
 		Title:      "社区意见",
 		Segment:    "需求",
 		Does:       "说明居民对本项服务的需求",
+		Shows:      []string{"need", "communities", "from", "until"},
 		Seat:       communityDirectors,
 		Sign:       procedure.Collect,
 		Basis:      newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为系统默认的 7 日", rules.Default),
@@ -152,6 +153,7 @@ var (
 		Title:        "需求调查和定稿",
 		Segment:      "需求",
 		Does:         "完成需求调查，确定采购需求",
+		Shows:        []string{"need"},
 		Seat:         buyer,
 		EscalateTo:   head,
 		NoEarlierDay: true,
@@ -183,6 +185,7 @@ var (
 		Title:   "预算和实施计划",
 		Segment: "审查",
 		Does:    "核对预算，办理采购实施计划备案",
+		Shows:   plannedFields,
 		Seat:    finance,
 		Basis: newBasis(
 			lawBuy+"第三十三条、"+lawDetail+
@@ -217,6 +220,7 @@ var (
 		Title:      "法律顾问审定",
 		Segment:    "审查",
 		Does:       "审定合同文本和风险处置措施",
+		Shows:      reviewedFields,
 		Seat:       counsel,
 		EscalateTo: head,
 		Basis: newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为系统默认的 5 个工作日",
@@ -244,6 +248,7 @@ var (
 		Seat:       reviewers,
 		EscalateTo: head,
 		Does:       "审查需求和评审办法：一般性审查针对内容完整性和程序合规性，重点审查针对非歧视性、竞争性、政策落实和履约风险",
+		Shows:      reviewedFields,
 		Basis: newBasis(
 			lawNeed+"第二十九条至第三十一条：面向公众的服务须开展一般性审查和重点审查；期限为系统默认的 5 个工作日",
 			rules.Default,

@@ -30,7 +30,7 @@ var Restatement = NewRestatementStage(
 	FinalAccount.Name,
 	Performance.Name,
 	Archive.Name,
-)
+).Showing("contract_no")
 
 // NewRestatementStage returns the amendment that records restatements of the contract ledger (Publish) or defers
 // them (Abandon). asks are its form fields, after is the text on the effect of Publish, and during are the stages

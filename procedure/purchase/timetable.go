@@ -25,6 +25,7 @@ func (i intake) scheduleReviews(
 		Figures:     c.Pack.Values(),
 		Sources:     c.Pack.Local,
 		Communities: f.Communities,
+		Differences: versions.Of(f.Version),
 	}
 
 	beforeIntent := Review.Name

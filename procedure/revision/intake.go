@@ -23,7 +23,6 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Corrections: corrections(),
 		DraftNotice: procedure.DraftParsed(Form.draftNotice),
 		Matter:      i.describeMatter,
-		Shows:       shownFields(),
 	}
 }
 

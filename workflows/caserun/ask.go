@@ -53,7 +53,7 @@ type Round struct {
 // runRound opens a stage's tasks, waits for the answers while reminders fire, closes the stage and returns the round.
 // It returns nil if the case is over, or if the community has been merged (ForCommunity).
 func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
-	if c.IsOver() {
+	if c.IsOver() || c.lacks(stage) {
 		return nil
 	}
 
@@ -82,6 +82,9 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
 	}
 	return c.finishRound(r, ask)
 }
+
+// lacks reports whether the case's version of the steps lacks a stage: see procedure.Stage.AbsentIn.
+func (c Case) lacks(stage procedure.Stage) bool { return c.def.Differences.Lacks(stage) }
 
 // chooseWhomToAsk sets the seat at which this case asks the stage, and the person to whom the stage is entrusted.
 func (c Case) chooseWhomToAsk(stage *procedure.Stage, ask *askOptions) {

@@ -31,6 +31,7 @@ func Side(stages ...procedure.Stage) ChainLink {
 	return ChainLink{
 		stages,
 		func(c Case, _ []Option) *Round {
+			stages := slices.DeleteFunc(slices.Clone(stages), c.lacks)
 			rounds := make([]*Round, len(stages))
 			work := make([]func(Case), len(stages))
 			for i, stage := range stages {
@@ -142,8 +143,10 @@ func (s ChainLink) OnlyAfterReturn() ChainLink {
 // it repeats every link (逐级重审) or comes straight back (直达本环节). An answer may be taken back until the next
 // holder acts (撤回). A form that an answer has changed after a return repeats every link, since their answers were
 // given on another form, unless only clerical fields have changed. Chain returns the answer of the last link, or the
-// first answer that stops it.
+// first answer that stops it. It leaves out the stages that the case's version lacks.
 func (c Case) Chain(links ...ChainLink) procedure.Answer {
+	links = slices.DeleteFunc(slices.Clone(links), c.lacksLink)
+
 	chain, led := c.lane.chain, c.lane.previous // of a chain around this one
 	defer func() { c.lane.chain, c.lane.previous = chain, led }()
 	var last *Round
@@ -212,6 +215,11 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 		return procedure.NoAnswer
 	}
 	return last.answer
+}
+
+// lacksLink reports whether the case's version lacks every stage of a link.
+func (c Case) lacksLink(link ChainLink) bool {
+	return !slices.ContainsFunc(link.stages, func(s procedure.Stage) bool { return !c.lacks(s) })
 }
 
 // runRoundAfter runs a round during which the answer of the preceding round, led, can be taken back (撤回).

@@ -168,8 +168,7 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 // isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it,
 // and reports whether the street has returned the count.
 func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
-	return !c.facts.Has(party.CountEnteredOnce) &&
-		c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
+	return c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
 }
 
 // findCandidates repeats the recommendation of candidates until the departments and the street approve a list. If

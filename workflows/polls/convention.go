@@ -64,7 +64,7 @@ func (c conventionCase) revise() procedure.Outcome {
 
 // revisesRejectedDraft asks the committee whether it revises a draft that the meeting has rejected.
 func (c conventionCase) revisesRejectedDraft() bool {
-	return !c.facts.Has(convention.RejectionEndsCase) && c.Decide(convention.Rejection) == convention.Redraft
+	return c.Decide(convention.Rejection) == convention.Redraft
 }
 
 // holdAssembly convenes the residents or their representatives, repeatedly until they have a quorum.

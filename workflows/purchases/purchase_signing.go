@@ -25,7 +25,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
 		c.depositsDue = c.depositsDue || (c.facts.Deposit && answer == procedure.NoAnswer)
-		if answer == purchase.Declined && c.takesDeposits() && !c.facts.Has(purchase.NoForfeit) {
+		if answer == purchase.Declined && c.takesDeposits() {
 			c.Decide(purchase.Forfeit)
 		}
 		return false

@@ -109,7 +109,7 @@ func TestWhoIsRecusedAsAnAuthor(t *testing.T) {
 	} {
 		p := sampleProcedure()
 		var recused []string
-		for _, a := range Read(p, nil, c.events).Authors {
+		for _, a := range Read(p, c.events).Authors {
 			if a.IsRecusedFrom(p, p.Stages[2]) {
 				recused = append(recused, a.Users()...)
 			}

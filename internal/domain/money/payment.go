@@ -53,7 +53,7 @@ func NewPayment(
 	payer procedure.Actor,
 	form json.RawMessage,
 ) Payment {
-	trail := readFocused(p, intake.Shows, events, focusOf(p, stage, set))
+	trail := readFocused(p, events, focusOf(p, stage, set), p.NamesShownFields())
 	payment := Payment{Trail: trail, stage: stage, payer: payer}
 	if form != nil {
 		payment.enterAnswer(procedure.Event{Seq: math.MaxInt64, Actor: payer}, stage, form, false)

@@ -19,7 +19,7 @@ type Trail struct {
 	Advance   *Approval  // the answer with the first payment, if no other person had approved before it
 
 	proc      procedure.Procedure
-	shows     map[string][]string
+	onlyShown bool // a consent covers only the fields that its stage shows
 	filer     procedure.Actor
 	proposer  procedure.Actor // of the latest correction
 	confirmed Approval        // the latest confirmation of a correction
@@ -94,17 +94,17 @@ func EventTypes() []procedure.EventType {
 	}
 }
 
-// Read follows the stored events of a case, as procedure.WithFiledForm returns them. shows is Intake.Shows.
-func Read(p procedure.Procedure, shows map[string][]string, events []procedure.Event) *Trail {
-	return readFocused(p, shows, events, focus{})
+// Read follows the stored events of a case, as procedure.WithFiledForm returns them.
+func Read(p procedure.Procedure, events []procedure.Event) *Trail {
+	return readFocused(p, events, focus{}, false)
 }
 
-func readFocused(p procedure.Procedure, shows map[string][]string, events []procedure.Event, on focus) *Trail {
+func readFocused(p procedure.Procedure, events []procedure.Event, on focus, onlyShown bool) *Trail {
 	t := &Trail{
 		focus:        on,
 		sets:         map[string]procedure.Set{},
 		proc:         p,
-		shows:        shows,
+		onlyShown:    onlyShown,
 		written:      map[string]int64{},
 		firstWritten: map[string]int64{},
 		setters:      map[string]Approval{},
@@ -338,7 +338,7 @@ func (t *Trail) isSinglePayee(field string) bool {
 func (t *Trail) approve(a Approval, stage procedure.Stage) {
 	sets := func(field string) bool { return t.isWrittenSince(field, a.Seq) && !IsSamePerson(t.filer, a.Actor) }
 	covers := func(field string) bool {
-		isShown := t.shows == nil || slices.Contains(t.shows[stage.Name], field)
+		isShown := !t.onlyShown || slices.Contains(stage.Shows, field)
 		return (sets(field) || (stage.IsReviewOf(field) && isShown)) && !t.hasWritten(a.Actor, field, stage)
 	}
 	a.Amounts = t.currentAmounts()

@@ -175,6 +175,7 @@ func (i intake) checkFiling(
 		Figures:     against.Figures,
 		Sources:     against.Sources,
 		Communities: []string{f.Community},
+		Differences: election.MidtermVersions.Of(f.Version),
 	}
 
 	t.Stage(ctx, Scheme, now)

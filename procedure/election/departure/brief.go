@@ -6,16 +6,11 @@ import (
 	"gongzhi/procedure"
 )
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	grounds := []string{"name", "cause", "day", "proof", "serving", "roll_note"}
-	return map[string][]string{
-		Adopt.Name:  grounds,
-		Verify.Name: grounds,
-		"change":    grounds,
-		"":          append([]string{"community"}, grounds...),
-	}
-}
+// groundFields are the fields that every task of a departure shows.
+var groundFields = []string{"name", "cause", "day", "proof", "serving", "roll_note"}
+
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = append([]string{"community"}, groundFields...)
 
 // brief returns the result of the meeting that has considered a resignation.
 func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {

@@ -38,6 +38,7 @@ var (
 		Title:      "审议辞职",
 		Segment:    "审议",
 		Does:       "召开居民（代表）会议审议辞职，登记结果",
+		Shows:      groundFields,
 		Seat:       director,
 		EscalateTo: street,
 		Basis: procedure.Basis{
@@ -77,6 +78,7 @@ var (
 		Title:      "核实",
 		Segment:    "审议",
 		Does:       "核实职务自行终止的事实和文书",
+		Shows:      groundFields,
 		Seat:       street,
 		EscalateTo: district,
 		Basis: procedure.Basis{
@@ -105,7 +107,7 @@ var (
 		},
 	}
 	// Change is the stage that publishes the departure. The workflow offers its refusal only if Facts.Doubt is set.
-	Change = withRefusal(committee.ChangeStage("公布"))
+	Change = withRefusal(committee.ChangeStage("公布")).Showing(groundFields...)
 )
 
 // withRefusal returns a copy of s with one more answer, which ends the case because the resignation has

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/committee"
 	"gongzhi/procedure/election/electing"
 )
@@ -20,17 +21,17 @@ type intake struct{ committee.Reads }
 func Intake(r electing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
-		Check:       procedure.CheckParsed(Parse, i.Check),
-		File:        procedure.FileParsed(Parse, i.File),
-		Parties:     i.Parties,
-		Announce:    procedure.AnnounceParsed(Facts.announce),
-		WriteNotice: i.WriteNotice,
-		Suppose:     i.Suppose,
-		Corrections: corrections(),
-		DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
-		Matter:      describeMatter,
-		Shows:       shownFields(),
-		Brief:       brief,
+		Check:        procedure.CheckParsed(Parse, i.Check),
+		File:         procedure.FileParsed(Parse, i.File),
+		Parties:      i.Parties,
+		Announce:     procedure.AnnounceParsed(Facts.announce),
+		WriteNotice:  i.WriteNotice,
+		Suppose:      i.Suppose,
+		Corrections:  corrections(),
+		DraftNotice:  procedure.DraftParsed(Facts.redraftNotice),
+		Matter:       describeMatter,
+		ApprovalForm: approvalFormFields,
+		Brief:        brief,
 	}
 }
 
@@ -98,6 +99,7 @@ func (i intake) timetable(
 		Figures:     c.Figures,
 		Sources:     c.Sources,
 		Communities: []string{f.Community},
+		Differences: election.MidtermVersions.Of(f.Version),
 	}
 
 	first := Verify

@@ -95,7 +95,6 @@ func Intake(r electing.Reads) procedure.Intake {
 			}},
 		},
 		Matter: describeMatter,
-		Shows:  shownFields(),
 		Brief:  summaries{r}.brief,
 	}
 }

@@ -8,16 +8,22 @@ import (
 	"gongzhi/rules"
 )
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	grounds := []string{"people", "reasons", "fresh", "defence"}
-	stations := []string{"day", "hours", "stations", "added"}
-	return map[string][]string{
-		Check.Name: {"received", "people", "reasons", "fresh", "roll_note"}, Defence.Name: grounds, Call.Name: grounds,
-		Vacated.Name: {"people", "day"}, Merged.Name: {"people", "day"},
-		"count": stations, "poll_ruling": {"day", "hours", "seal"}, "change": {"people", "serving"},
-		"": {"community", "received", "people", "reasons", "by", "signed", "all", "defence", "mode", "voters", "day"},
-	}
+// groundFields are the fields that the tasks of the defence and of the call show.
+var groundFields = []string{"people", "reasons", "fresh", "defence"}
+
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = []string{
+	"community",
+	"received",
+	"people",
+	"reasons",
+	"by",
+	"signed",
+	"all",
+	"defence",
+	"mode",
+	"voters",
+	"day",
 }
 
 // brief returns the summary that a task shows. The official who checks the residents' petition sees the share that

@@ -17,7 +17,7 @@ import (
 // community is merged into another.
 
 // Merged is reached only if the community is merged into another while the recall runs.
-var Merged = electing.MergedStage("投票")
+var Merged = electing.MergedStage("投票").Showing("people", "day")
 
 // Vacated is reached only if some of several members to be recalled have left office. If all have, the recall ends
 // automatically.
@@ -26,6 +26,7 @@ var Vacated = procedure.Stage{
 	Title:        "成员已经离任",
 	Segment:      "投票",
 	Does:         "决定对其余成员的罢免是否继续",
+	Shows:        []string{"people", "day"},
 	Seat:         street,
 	EscalateTo:   district,
 	Basis:        procedure.Basis{Text: "系统默认：已离任的成员不再罢免", Tag: rules.Default},

@@ -20,6 +20,7 @@ func incidentStages() []procedure.Stage {
 				return name == election.WaitNextBallot || name == election.WaitPlace
 			})
 			s.Amends = &amends
+			s.Shows = nil
 		}
 		stages[i] = committee.WithRecusal(s)
 	}

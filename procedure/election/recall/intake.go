@@ -38,7 +38,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		Corrections:    corrections(Hooks(r)),
 		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
 		Matter:         describeMatter,
-		Shows:          shownFields(),
+		ApprovalForm:   approvalFormFields,
 		Brief:          i.brief,
 		FindGone:       i.findGone,
 		RefusedAnswers: i.refuseWithLeavers,
@@ -206,6 +206,7 @@ func (i intake) timetable(
 		Figures:     c.Figures,
 		Sources:     c.Sources,
 		Communities: []string{f.Community},
+		Differences: election.MidtermVersions.Of(f.Version),
 	}
 
 	at := t.Stage(ctx, Check, now)

@@ -40,6 +40,7 @@ var (
 		Title:      "核实",
 		Segment:    "提出",
 		Does:       "核实联名的人数和罢免的理由",
+		Shows:      []string{"received", "people", "reasons", "fresh", "roll_note"},
 		Seat:       street,
 		EscalateTo: district,
 		Basis: procedure.Basis{
@@ -71,6 +72,7 @@ var (
 		Title:      "申辩",
 		Segment:    "提出",
 		Does:       "听取并登记被提出罢免成员的申辩意见",
+		Shows:      groundFields,
 		Seat:       street,
 		EscalateTo: district,
 		Basis: procedure.Basis{
@@ -100,6 +102,7 @@ var (
 		Title:      "召集投票",
 		Segment:    "投票",
 		Does:       "确定并公布投票的日期、时间和地点",
+		Shows:      groundFields,
 		Seat:       director,
 		EscalateTo: street,
 		Basis: procedure.Basis{
@@ -141,7 +144,7 @@ var (
 			Then:   []string{"count"},
 		}},
 	}
-	Change = committee.ChangeStage("结果")
+	Change = committee.ChangeStage("结果").Showing("people", "serving")
 )
 
 // forRecall adapts a counting stage of an election to a recall: it cites art. 20 and recuses the members concerned.

@@ -3,22 +3,18 @@ package ruling
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
-// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages
-// rule on the same points.
-func shownFields(p procedure.Procedure) map[string][]string {
-	points := []string{"points", "scope", "offices", "winners", "ground", "from", "reason"}
-	if p.Kind == electing.Complaint {
-		points = append(points, "by", "received", "accused", "ballot", "appeals")
-	}
-	return slicex.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, points })
-}
+// All stages of a ruling decide the same points, so their tasks show the same fields.
+var (
+	annulmentFields = []string{"points", "scope", "offices", "winners", "ground", "from", "reason"}
+	complaintFields = slices.Concat(annulmentFields, []string{"by", "received", "accused", "ballot", "appeals"})
+)
 
 // brief returns the summary that the deciding official sees with a task: the announced result of the disputed
 // election, which is public.

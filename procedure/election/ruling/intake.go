@@ -42,7 +42,6 @@ func (i intake) asIntake() procedure.Intake {
 		Corrections: corrections(),
 		DraftNotice: procedure.DraftParsed(Facts.redraftNotice),
 		Matter:      describeMatter,
-		Shows:       shownFields(i.definition()),
 		Brief:       i.brief,
 	}
 }

@@ -38,6 +38,7 @@ var (
 		Title:      "批复",
 		Segment:    "批复",
 		Does:       "批复街道延期换届的请示",
+		Shows:      []string{"communities", "until", "reason", "day", "party_day"},
 		Seat:       district,
 		EscalateTo: district,
 		Basis:      procedure.DefaultBasis("postponement_approval", "延期换届由街道请示，区政府批准"),
@@ -67,6 +68,7 @@ var (
 		Title:   "另定日期",
 		Segment: "批复",
 		Does:    "为改期失败的选举另定日期",
+		Shows:   []string{"communities", "until"},
 		Undated: "在原定的投票日前办理",
 		Seat:    procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator},
 		Basis:   election.MoveDay.Basis,
@@ -156,10 +158,6 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 			return p.Notice()
 		}),
 		Matter: describePostponement,
-		Shows: map[string][]string{
-			Approve.Name: {"communities", "until", "reason", "day", "party_day"},
-			Follow.Name:  {"communities", "until"},
-		},
 	}
 }
 

@@ -184,10 +184,10 @@ func Complaints() procedure.Procedure {
 	p.Prepare = []string{"书面申诉及收到日期", "申诉人的姓名和电话"}
 	p.Decides = []string{"收到申诉的街道或区级机关处理", "对处理决定不服的，由上一级机关复核"}
 	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回，由办理人在办理时登记。"
-	p.Stages = []procedure.Stage{
+	p.Stages = procedure.AllShowing(complaintFields,
 		Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat, Street.Annul,
 		District.Annul, Repeat,
-	}
+	)
 	p.Graph = complaintFlowchart
 	p.Schema, p.UI = complaintSchema, complaintUI
 	return p
@@ -205,7 +205,7 @@ func Annulments() procedure.Procedure {
 	p.Prepare = []string{"涉及的社区和选举", "查明的事实"}
 	p.Decides = []string{"街道或区级机关认定", "街道发起重新选举"}
 	p.Bound, p.SealedWhy = true, "不再认定的，请在待办中点击「不认定无效」。已公布的认定不可撤销。"
-	p.Stages = []procedure.Stage{Street.Annul, District.Annul, Repeat}
+	p.Stages = procedure.AllShowing(annulmentFields, Street.Annul, District.Annul, Repeat)
 	p.Graph = annulmentFlowchart
 	p.Schema, p.UI = annulmentSchema, annulmentUI
 	return p

@@ -13,27 +13,15 @@ import (
 // This file chooses what the page of a task shows to the official who must act on it: some fields of the form, and a
 // brief, which is a summary of what the decision needs.
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	terms := []string{
-		"needs", "budget", "source", "ceiling", "expected", "social", "conditions", "from", "until", "criteria",
-	}
-	return map[string][]string{
-		Approval.Name:   terms,
-		Notice.Name:     {"conditions", "from", "until"},
-		Screening.Name:  {"conditions", "social", "ceiling"},
-		Completion.Name: {"conditions"},
-		None.Name:       {"conditions", "last"},
-		Few.Name:        {"expected", "last"},
-		Selection.Name:  {"budget", "ceiling", "expected"},
-		Decision.Name:   {"answers"},
-		Opening.Name:    {"budget"},
-		Succession.Name: {"budget"},
-		"": {
-			"title", "needs", "budget", "source", "ceiling", "expected", "conditions", "from", "until", "last",
-			"answers",
-		},
-	}
+// callFields are the terms of a call, which the task of its approval shows.
+var callFields = []string{
+	"needs", "budget", "source", "ceiling", "expected", "social", "conditions", "from", "until", "criteria",
+}
+
+// approvalFormFields are the fields that the approval form (审批表) prints.
+var approvalFormFields = []string{
+	"title", "needs", "budget", "source", "ceiling", "expected", "conditions", "from", "until", "last",
+	"answers",
 }
 
 // brief returns the proposals to the stages that decide whether there are enough, the ranking to the one that selects,

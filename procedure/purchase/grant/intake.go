@@ -32,10 +32,10 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		DraftNotice: procedure.DraftParsed(func(f Facts, notice procedure.Posted) procedure.Posted {
 			return f.Notice(notice.What)
 		}),
-		Matter:    describeMatter,
-		Shows:     shownFields(),
-		Brief:     brief,
-		WarnsOnly: purchase.WarnedStages(),
+		Matter:       describeMatter,
+		ApprovalForm: approvalFormFields,
+		Brief:        brief,
+		WarnsOnly:    purchase.WarnedStages(),
 	}
 }
 
@@ -96,7 +96,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return procedure.Check{}, err
 	}
 
-	check.Plan, err = i.buildTimetable(ctx, c, who, now)
+	check.Plan, err = i.buildTimetable(ctx, form, c, who, now)
 	if n := len(check.Plan); n > 0 && !form.From.IsZero() && form.From.String() < check.Plan[n-1].DueDay {
 		check.Findings = append(check.Findings, procedure.Finding{
 			Level:   procedure.Warn,
@@ -165,9 +165,10 @@ func listOnlineProposals(
 // buildTimetable returns the call's schedule from now until the grants are published, if each stage
 // takes its full period.
 func (i intake) buildTimetable(
-	ctx context.Context, c Context, who procedure.Filer, now time.Time,
+	ctx context.Context, f Form, c Context, who procedure.Filer, now time.Time,
 ) ([]procedure.PlanStep, error) {
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
+	t.Differences = Versions.Of(f.Version)
 	at := now
 	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {
 		switch s.Name { // what passes before it

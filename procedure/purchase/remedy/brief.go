@@ -8,21 +8,14 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/slicex"
 )
 
-// shownFields returns the fields that the task of each stage of p shows: see procedure.Intake.Shows. All stages
-// deal with one letter.
-func shownFields(p procedure.Procedure) map[string][]string {
-	titles, _ := p.Fields()
-	var letter []string
-	for _, field := range []string{"purchase", "challenge", "by", "received", "posted", "about", "points", "holds"} {
-		if titles[field] != "" {
-			letter = append(letter, field)
-		}
-	}
-	return slicex.Index(p.Stages, func(stage procedure.Stage) (string, []string) { return stage.Name, letter })
-}
+// All stages of a remedy deal with the supplier's letter, so their tasks show the same fields.
+var (
+	inquiryFields   = []string{"purchase", "by", "received", "points"}
+	challengeFields = []string{"purchase", "by", "received", "posted", "about", "points", "holds"}
+	complaintFields = []string{"purchase", "challenge", "by", "received", "posted", "points"}
+)
 
 // brief leads from a task to the purchase that its letter is about. For a complaint (投诉) it also shows the challenge
 // (质疑) that came before: what was challenged, the buyer's answer, and whether the complaint is in time.

@@ -41,7 +41,6 @@ func (i intake) asIntake() procedure.Intake {
 		Announce:       procedure.AnnounceParsed(Facts.announce),
 		Corrections:    correctionRules(i.definition().Kind),
 		Matter:         describeMatter,
-		Shows:          shownFields(i.definition()),
 		Brief:          i.brief,
 		WriteNotice:    writeNotice,
 	}

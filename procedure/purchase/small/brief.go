@@ -8,28 +8,15 @@ import (
 	"gongzhi/procedure"
 )
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	request := []string{
+// The lists of fields that the tasks of several stages show: see procedure.Stage.Shows.
+var (
+	requestFields = []string{
 		"item", "communities", "supplier", "amount", "budget_line", "from", "until", "need", "quotes", "why_chosen",
 		"why_few",
 	}
-	overrun := []string{"supplier", "amount", "final", "why_over", "why_unmet", "variance"}
-	ordered := []string{"supplier", "amount", "from", "until", "need"}
-
-	return map[string][]string{
-		Review.Name:        request,
-		Approval.Name:      request,
-		Meeting.Name:       request,
-		Signing.Name:       ordered,
-		Acceptance.Name:    ordered,
-		"overrun_review":   overrun,
-		"overrun_approval": overrun,
-		"overrun_meeting":  overrun,
-		Payment.Name:       {"supplier", "budget_line", "accepted_on", "final", "pay_by"},
-		Performance.Name:   append(ordered, "budget_line", "pay_by"),
-	}
-}
+	overrunFields = []string{"supplier", "amount", "final", "why_over", "why_unmet", "variance"}
+	orderedFields = []string{"supplier", "amount", "from", "until", "need"}
+)
 
 // brief returns the summary for the tasks that approve a small purchase. It shows each line of the form's computed
 // Assessment, which says what an approver should notice.

@@ -16,5 +16,5 @@ func TestTheApproverGetsTheAssessmentAsFindings(t *testing.T) {
 	require.NoError(t, err)
 	said := slicex.Map(b.Findings, func(f procedure.Finding) string { return string(f.Level) + " " + f.Message })
 	require.Equal(t, []string{"ok 属于第二档", "warn 选定的报价比最低报价高 300.00 元"}, said)
-	require.NotContains(t, shownFields()[Approval.Name], "assessment")
+	require.NotContains(t, Approval.Shows, "assessment")
 }

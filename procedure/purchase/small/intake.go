@@ -34,7 +34,6 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Corrections:    i.correctionRules(),
 		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
 		Matter:         describeMatter,
-		Shows:          shownFields(),
 		Brief:          brief,
 	}
 }
@@ -136,6 +135,7 @@ func (i intake) buildTimetable(
 		return nil, err
 	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
+	t.Differences = versions.Of(f.Version)
 	at := now
 	for _, s := range total.tier.Approvals() {
 		at = t.Stage(ctx, s, at)

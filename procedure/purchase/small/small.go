@@ -122,6 +122,7 @@ var (
 		Title:       "同事审核",
 		Segment:     "审批",
 		Does:        "审核用途、供应商和金额",
+		Shows:       requestFields,
 		Seat:        buyer,
 		EscalateTo:  head,
 		Basis:       procedure.DefaultBasis("tier_approval", "3 个工作日内审核"),
@@ -135,6 +136,7 @@ var (
 		Title:       "负责人审批",
 		Segment:     "审批",
 		Does:        "审批本次采购申请",
+		Shows:       requestFields,
 		Seat:        head,
 		EscalateTo:  district,
 		Basis:       procedure.DefaultBasis("tier_approval", "3 个工作日内审批"),
@@ -149,6 +151,7 @@ var (
 		Segment:     "审批",
 		Does:        "提交主任办公会或党工委会研究，在意见中写明会议日期、名称和决定",
 		Next:        "登记会议的决定",
+		Shows:       requestFields,
 		Seat:        head,
 		EscalateTo:  district,
 		Basis:       procedure.DefaultBasis("tier_deliberation", "10 个工作日内集体研究（三重一大）"),
@@ -196,6 +199,7 @@ var (
 		Title:      "签订合同",
 		Segment:    "购买和验收",
 		Does:       "与供应商签订书面合同",
+		Shows:      orderedFields,
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      procedure.DefaultBasis("tier_signing", "10 个工作日内签订"),
@@ -226,6 +230,7 @@ var (
 		Title:              "履行合同",
 		Segment:            "购买和验收",
 		Does:               "在合同台账中验收和支付",
+		Shows:              append(orderedFields, "budget_line", "pay_by"),
 		Seat:               buyer,
 		EscalateTo:         head,
 		Basis:              procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账中"),
@@ -300,6 +305,7 @@ var (
 		Segment:      "购买和验收",
 		Does:         "完成采购并验收",
 		Next:         "验收",
+		Shows:        orderedFields,
 		Seat:         buyer,
 		ForRequester: true,
 		NotForPayer:  true,
@@ -353,6 +359,7 @@ var (
 		Title:      "支付",
 		Segment:    "支付",
 		Does:       "付款，登记凭证号",
+		Shows:      []string{"supplier", "budget_line", "accepted_on", "final", "pay_by"},
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis: procedure.Basis{
@@ -399,6 +406,7 @@ func overrunStage(s procedure.Stage, title, does string, options []procedure.Opt
 	s.Name = "overrun_" + s.Name
 	s.Title = title
 	s.Does = does
+	s.Shows = overrunFields
 	s.Segment = "购买和验收"
 	s.Options = options
 	s.Confirms = nil // it approves only the final amount, whose author is recused

@@ -9,24 +9,11 @@ import (
 	"gongzhi/rules"
 )
 
-// shownFields returns the fields that the task of each stage shows: see procedure.Intake.Shows.
-func shownFields() map[string][]string {
-	accepted := []string{"checked", "heard", "satisfied"}
-	sums := []string{"fen", "first", "second", "rest", "spent"}
-	return map[string][]string{
-		Agreement.Name:   {"call", "place", "fen"},
-		"first":          {"first"},
-		"second":         {"second"},
-		"rest":           sums,
-		Midterm.Name:     {"from", "until", "mid", "first", "second"},
-		Opinion.Name:     {"from", "until"},
-		Rework.Name:      accepted,
-		Termination.Name: sums,
-		Settlement.Name:  slices.Concat(accepted, sums),
-		Refund.Name:      sums,
-		Closing.Name:     sums,
-	}
-}
+// The lists of fields that the tasks of several stages show: see procedure.Stage.Shows.
+var (
+	acceptedFields = []string{"checked", "heard", "satisfied"}
+	sumFields      = []string{"fen", "first", "second", "rest", "spent"}
+)
 
 // brief returns the summary for the tasks that pay an instalment. It says who approved the grant, which is recorded
 // in the case of the call for proposals.

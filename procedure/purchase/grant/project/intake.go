@@ -27,7 +27,6 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),
 		Matter:      describeMatter,
-		Shows:       shownFields(),
 		Brief:       i.brief,
 	}
 }

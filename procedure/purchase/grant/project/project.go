@@ -5,6 +5,7 @@ package project
 
 import (
 	_ "embed"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -58,6 +59,7 @@ var (
 		Title:      "签订资助协议",
 		Segment:    "协议",
 		Does:       "与社会组织签订资助协议",
+		Shows:      []string{"call", "place", "fen"},
 		Seat:       office,
 		EscalateTo: head,
 		Basis:      grant.PlatformBasis("名单公布后 15 个工作日内"),
@@ -87,12 +89,13 @@ var (
 			},
 		},
 	}
-	First   = newPaymentStage("first", "拨付首期款", "实施", "签订协议后 10 个工作日内")
+	First   = newPaymentStage("first", "拨付首期款", "实施", "签订协议后 10 个工作日内").Showing("first")
 	Midterm = procedure.Stage{
 		Name:       "midterm",
 		Title:      "中期评估",
 		Segment:    "实施",
 		Does:       "检查项目进度、服务记录和支出",
+		Shows:      []string{"from", "until", "mid", "first", "second"},
 		Seat:       office,
 		EscalateTo: head,
 		Basis:      grant.PlatformBasis("协议约定日期后 10 个工作日内"),
@@ -148,12 +151,13 @@ var (
 			Then:    []string{"midterm"},
 		}},
 	}
-	Second  = newPaymentStage("second", "拨付中期款", "实施", "通过中期评估后 10 个工作日内")
+	Second  = newPaymentStage("second", "拨付中期款", "实施", "通过中期评估后 10 个工作日内").Showing("second")
 	Opinion = procedure.Stage{
 		Name:       "opinion",
 		Title:      "社区意见",
 		Segment:    "验收",
 		Does:       "听取服务对象的意见，评价项目；意见按原文随项目结果公布",
+		Shows:      []string{"from", "until"},
 		Seat:       communityDirectors,
 		Sign:       procedure.Collect,
 		EscalateTo: office,
@@ -205,6 +209,7 @@ var (
 		Title:      "验收整改",
 		Segment:    "验收",
 		Does:       "督促社会组织整改不合格的项目",
+		Shows:      acceptedFields,
 		Seat:       office,
 		EscalateTo: head,
 		Basis:      grant.PlatformBasis("15 个工作日内整改，再次验收"),
@@ -235,6 +240,7 @@ var (
 		Title:      "终止项目",
 		Segment:    "实施",
 		Does:       "提前终止项目，转入结算",
+		Shows:      sumFields,
 		Seat:       office,
 		EscalateTo: head,
 		Basis:      grant.PlatformBasis("社会组织退出或项目无法继续的，终止并结算"),
@@ -273,6 +279,7 @@ var (
 		Title:      "结算",
 		Segment:    "结清",
 		Does:       "核对票据，认定项目支出",
+		Shows:      slices.Concat(acceptedFields, sumFields),
 		Seat:       office,
 		EscalateTo: head,
 		Basis:      grant.PlatformBasis("验收后 10 个工作日内；结余款项须退回"),
@@ -289,12 +296,13 @@ var (
 			After:      "拨付尾款或收回结余；均不涉及的，公布结果和归档",
 		}},
 	}
-	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
+	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内").Showing(sumFields...)
 	Refund = procedure.Stage{
 		Name:          purchasing.RefundStage,
 		Title:         "收回结余",
 		Segment:       "结清",
 		Does:          "收回未使用的资助款",
+		Shows:         sumFields,
 		Seat:          office,
 		EscalateTo:    head,
 		Basis:         grant.PlatformBasis("结算后 10 个工作日内"),
@@ -324,6 +332,7 @@ var (
 		Title:      "公布结果和归档",
 		Segment:    "结清",
 		Does:       "公布项目结果，归档",
+		Shows:      sumFields,
 		Seat:       office,
 		EscalateTo: head,
 		Basis:      grant.PlatformBasis("结清后 10 个工作日内"),

@@ -177,7 +177,8 @@ func TestFieldTables(t *testing.T) {
 				string(want),
 				got,
 				"Add the field to each list that should have it: Shows, Reviews, Clerical, "+
-					"Consequences and Finals. Then run go test ./procedure/catalog -run FieldTables -update, and review %s.",
+					"Consequences and Finals. Then run make accept KIND=%s, and review %s.",
+				p.Kind,
 				file,
 			)
 		})

@@ -40,6 +40,10 @@ test-all: ## all that make test leaves out; it needs PostgreSQL, Chromium and ot
 step-%:
 	+@$(if $(filter browser,$*),,nice -n 5) tools/scripts/steps $*
 
+.PHONY: accept
+accept: need-go ## after a change of one procedure, such as KIND=consent: write its transcripts and tables anew, and record missing histories
+	@tools/scripts/in-memory tools/scripts/accept-kind '$(or $(KIND),$(error name the procedure, as in make accept KIND=consent))' $(GO_TEST)
+
 .PHONY: replay
 replay: ## replay the recorded histories on today's workflows
 	@grep -q '^func TestScripts(' workflows/*/*_test.go || { echo 'replay: no test is named TestScripts' >&2; exit 1; }

@@ -35,6 +35,23 @@ func TestAKindBelowAnotherProcedure(t *testing.T) {
 	}
 }
 
+// A failed step must stop the script before it records, since a wrong history would stay.
+func TestAcceptRecordsOnlyAfterTheScriptsHavePassed(t *testing.T) {
+	for command, records := range map[string]bool{
+		`echo "$@"`: true,
+		`echo "$@"; case "$*" in *-kind=recall*) exit 1; esac`: false,
+	} {
+		cmd := exec.Command("tools/scripts/accept-kind", "recall", "sh", "-c", command, "go")
+		cmd.Dir = "../.."
+		out, err := cmd.CombinedOutput()
+
+		hasRecorded := strings.Contains(string(out), "^TestRecord$ ./workflows/elections")
+		if hasRecorded != records || (err == nil) != records {
+			t.Errorf("%s: %v\n%s", command, err, out)
+		}
+	}
+}
+
 func TestAnUnknownKindFails(t *testing.T) {
 	out, err := chooseTests("conventoin")
 	if err == nil || !strings.Contains(out, "\nconvention\n") {

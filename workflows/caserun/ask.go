@@ -51,7 +51,8 @@ type Round struct {
 }
 
 // runRound opens a stage's tasks, waits for the answers while reminders fire, closes the stage and returns the round.
-// It returns nil if the case is over, or if the community has been merged (ForCommunity).
+// It returns nil if the case is over, if its version lacks the stage, or if the community has been merged
+// (ForCommunity).
 func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
 	if c.IsOver() || c.lacks(stage) {
 		return nil

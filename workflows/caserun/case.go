@@ -161,7 +161,7 @@ func (state *caseState) receiveClock() {
 // Decide runs a stage and returns its answer, or NoAnswer if the case or the round ends without one. It opens tasks for
 // one holder, or for several according to Stage.Sign, and sends reminders and escalations while it waits. Decide uses
 // only the name of stage, and looks up the declaration in the case's version of the procedure. Use the option Edited to
-// change the stage for one round.
+// change the stage for one round. If that version lacks the stage (Stage.AbsentIn), Decide returns NoAnswer at once.
 func (c Case) Decide(stage procedure.Stage, opts ...Option) procedure.Answer {
 	r := c.runRound(stage, opts...)
 	if r == nil {

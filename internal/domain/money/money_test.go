@@ -210,6 +210,6 @@ func TestWhichPaymentIsAnAdvance(t *testing.T) {
 		"after the payer's consent":  {filed(five, answer("payer", "first", ""), paid), true},
 		"after the author's consent": {filed(five, answer("head", "work", nine), approved, paid), true},
 	} {
-		require.Equal(t, c.want, Read(sampleProcedure(), nil, c.events).Advance != nil, name)
+		require.Equal(t, c.want, Read(sampleProcedure(), c.events).Advance != nil, name)
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"gongzhi/tools/gormsql"
 	"gongzhi/tools/ifheader"
 	"gongzhi/tools/imports"
+	"gongzhi/tools/lettertags"
 	"gongzhi/tools/nofloat"
 	"gongzhi/tools/past"
 	"gongzhi/tools/wallclock"
@@ -24,6 +25,7 @@ import (
 func main() {
 	own := []*analysis.Analyzer{
 		imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer, ifheader.Analyzer, past.Analyzer,
+		lettertags.Analyzer,
 	}
 	unitchecker.Main(wanted(os.Args, own)...)
 }

@@ -51,3 +51,16 @@ func TestBrackets(t *testing.T) {
 		})
 	}
 }
+
+func TestLongAssignments(t *testing.T) {
+	for statement, isLong := range map[string]bool{
+		"a, b = b, a":             false,
+		"a, b, c := f()":          false,
+		"a, b, c := 1, 2, 3":      true,
+		"s.a, s.b, s.c = 1, 2, 3": true,
+	} {
+		if long := findLongAssignments(inFunction(t, statement).syntax); (len(long) > 0) != isLong {
+			t.Errorf("%s: found %d", statement, len(long))
+		}
+	}
+}

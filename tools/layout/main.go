@@ -1,6 +1,6 @@
-// Command layout checks what gofmt leaves open: the width of lines, and brackets where && and || are mixed. It prints
-// one line for each fault in the named files, and then exits with 1. With -w it writes the missing brackets instead,
-// and prints the names of the files that have wide lines, for golines.
+// Command layout checks what gofmt leaves open: the width of lines, brackets where && and || are mixed, and
+// assignments of three or more values. It prints one line for each fault in the named files, and then exits with 1.
+// With -w it writes the missing brackets instead, and prints the names of the files that have wide lines, for golines.
 //
 // It only parses, so it covers the files of every build tag and module. The usual linters of width cannot allow a line
 // that is wide only through one string, and Go cannot wrap a string.
@@ -72,7 +72,12 @@ func (s source) report() bool {
 	for _, line := range wide {
 		fmt.Printf("%s:%d: the line is wider than %d columns\n", s.positions.Name(), line, maxWidth)
 	}
-	return len(bare)+len(wide) > 0
+
+	long := findLongAssignments(s.syntax)
+	for _, assignment := range long {
+		fmt.Printf("%s: assign each value on a line of its own\n", s.positions.Position(assignment.Pos()))
+	}
+	return len(bare)+len(wide)+len(long) > 0
 }
 
 // mend writes the missing brackets, and prints the file's name if it has a wide line then.

@@ -1,0 +1,5 @@
+package rules
+
+type Confidence string
+
+const Default Confidence = "D"

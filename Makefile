@@ -12,6 +12,8 @@ LISTEN ?= 127.0.0.1:8080
 # -trimpath: lets checkouts share the build cache.
 # -dwarf=false: the linker strips debug information anyway.
 export GOFLAGS := -buildvcs=false -tags=nomsgpack -trimpath -gcflags=all=-dwarf=false $(GOFLAGS)
+# Without C, the programs run on any Linux, and builds, tests and packages share the build cache. Only the race detector needs C.
+export CGO_ENABLED := 0
 # Mirrors of Go's modules and npm's packages: from the environment, else from .env, as for Compose. Both tools ignore an empty value.
 DOTENV = $(shell sed -n -E 's/^(export +)?$(1) *= *([^ ]*).*/\2/p' .env 2>/dev/null | tail -n 1 | tr -d "\"'\r")
 export GOPROXY := $(or $(GOPROXY),$(call DOTENV,GOPROXY))

@@ -4,12 +4,12 @@
 VERSION ?= $(patsubst v%,%,$(shell git describe --tags --exact-match --match 'v[0-9]*' 2>/dev/null || TZ=UTC git log -1 --date=format-local:%Y%m%d%H%M%S --format=0~%cd.%h))
 PREFIX ?= /usr/local
 
-# Without C, the programs run on any Linux. Each gets a bill of materials.
+# The programs of make build, linked again with their version. Each gets a bill of materials.
 .PHONY: release
 release: need-go web
 	@[ -n '$(VERSION)' ] || { echo 'git names no version here: add VERSION=1.0' >&2; exit 1; }
 	@$(OLDER_GO)
-	CGO_ENABLED=0 $(GO_BUILD) -ldflags='-s -w -X gongzhi/app/installation/config.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
+	$(GO_BUILD) -ldflags='-s -w -X gongzhi/app/installation/config.version=$(VERSION)' -o bin/release/ $(PROGRAMS)
 	set -e; for name in gongzhi gongzhi-server gongzhi-worker; do \
 		GOARCH= GOOS= go run github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0 bin -json -std -version '$(VERSION)' -output bin/release/$$name.cdx.json bin/release/$$name; \
 	done

@@ -1,10 +1,3 @@
-// Package caserun runs a case, which is one run of an administrative procedure, as a Temporal workflow. It has the
-// operations ("verbs") that procedures are written with, and the runtime below them: tasks, deadlines, users' commands,
-// corrections, and the journal of a case's inputs. It knows no particular procedure. All I/O goes through activities.
-//
-// The common verbs are the methods of [Case]. The others are grouped in [Links], [Deadlines], [Corrections],
-// [EarlyEnd], [Seats], [Units], [Execution] and [WorkList]. The methods of [Control] are only for the interpreter of
-// definitions.
 package caserun
 
 import (

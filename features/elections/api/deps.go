@@ -1,5 +1,3 @@
-// Package api has the routes of elections: the board, the voters' roll, the polling table, count sheets, terms, and the
-// public notice board.
 package api
 
 import (

@@ -1,5 +1,3 @@
-// Package api has the routes of votes (表决): the organiser's board, the roll, ballots on paper and at the door,
-// personal codes, and the public pages. Ballots are written to the store directly, without the engine.
 package api
 
 import (

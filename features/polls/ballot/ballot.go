@@ -1,8 +1,3 @@
-// Package ballot implements the votes of owners and residents: the roll (清册) of who may vote, their ballots
-// (表决票), the ledger (an append-only Merkle tree of the accepted ballots), and the count. A Temporal workflow opens
-// a poll, waits, closes it and requests the count, but no ballot passes through the workflow.
-//
-// The package is pure except for the Store that it declares: it has no database, HTTP or clock of its own.
 package ballot
 
 import (

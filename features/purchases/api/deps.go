@@ -1,5 +1,3 @@
-// Package api has the routes of purchases: offers and letters of suppliers, the contract register, and the
-// suppliers' own pages.
 package api
 
 import (

@@ -1,7 +1,3 @@
-// Package contracts tracks the performance of a service contract (政府购买服务合同): what was agreed, done, accepted
-// and paid. A contract is stored as a book, an append-only list of entries, and all displayed state is computed from
-// them. The work is divided into milestones, which are accepted and paid separately. Amounts are integers in fen
-// (0.01 yuan).
 package contracts
 
 import (

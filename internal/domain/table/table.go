@@ -1,23 +1,3 @@
-// Package table reads and writes spreadsheets. Every import goes through Read, and supplies only a Spec (its columns)
-// and its own rules.
-//
-// Read decodes the file, finds the sheets and their headings, matches the columns, sets aside what is not data, and
-// checks each cell by the Kind of its column. What the file leaves open is assumed or marked as doubtful, for the
-// user to see and change in the Grid. Only what could change who counts or how much becomes an open Question, once
-// for all rows alike.
-//
-//	t, err := table.Read(ctx, fileName, content, spec, answers) // an error refuses the whole file
-//	for _, row := range t.Rows {
-//		if row.Text(title) == "" { // the importer's own rules
-//			row.Reject(title, "没有填写")
-//		}
-//	}
-//	summary := t.Summary() // questions, rejected rows, notes and the Grid
-//
-// While a question needs an answer, the result is provisional and must not be stored: show the questions, and read
-// again with the answers.
-//
-// The writer produces reports (Workbook) and tables to fill in (Template, Form).
 package table
 
 import (

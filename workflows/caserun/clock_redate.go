@@ -7,112 +7,68 @@ import (
 	"gongzhi/activities"
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/workflows/gate"
 )
 
-// This file moves the deadlines of running clocks, after the facts from which they were counted have changed.
+// This file gives a running clock a new deadline, which is called redating it.
+//
+// A case is one run of an official procedure, such as a purchase. A clock tracks one time limit of a case, such as "pay
+// within 30 days of accepting the goods". Its anchor is the moment from which the period counts, and its rule says how
+// long the period is. If a clerk corrects the day of the acceptance from 2 March to 4 March, the anchor changes, and
+// the deadline must move from 1 April to 3 April.
+//
+// A deadline depends on the holiday calendar, which workflow code may not read. So a Temporal activity computes it.
+// The parameter named reason is a few words, such as 更正 (correction), that label this activity in Temporal's history.
 
-// countedFrom returns the description of a deadline that runs from anchor by rule, with the pauses that
-// the clock has had.
-func (clock *Clock) countedFrom(anchor time.Time, rule calendar.Rule) activities.DeadlineInput {
-	return activities.DeadlineInput{Anchor: anchor, Rule: rule, Pauses: slices.Clone(clock.pauses)}
+// RedateFrom counts the clock's period again, from anchor and by rule. Earlier pauses still count: 30 days from 4 March
+// end on 3 April, or on 8 April if the clock was paused for five of them. A clock that has stopped keeps its deadline.
+func (c Deadlines) RedateFrom(clock *Clock, reason string, anchor time.Time, rule calendar.Rule) {
+	c.redateClock(clock, reason, clock.countedFrom(anchor, rule))
 }
 
-// planDeadline computes the deadline that in describes for the clock, and reports whether clock still runs. why
-// labels the activity.
-func (c Case) planDeadline(clock *Clock, why string, in activities.DeadlineInput) (activities.Plan, bool) {
-	r := clock.reminds
-	r.Reckon = &in
-	p, ok := c.resolvePlan(r, clock.title+"："+why)
-	return p, ok && !clock.stopped && !c.IsOver()
-}
-
-// redateClock gives the clock the deadline that in describes, unless it has stopped. why labels the activity.
-func (c Case) redateClock(clock *Clock, why string, in activities.DeadlineInput) {
-	if p, ok := c.planDeadline(clock, why, in); ok {
-		c.applyDeadline(clock, p, procedure.SystemEngine, "")
-	}
-}
-
-// RedateFrom gives the clock the deadline that runs from anchor by rule, unless it has stopped. Its pauses still count.
-// why labels the activity.
-func (c Deadlines) RedateFrom(clock *Clock, why string, anchor time.Time, rule calendar.Rule) {
-	c.redateClock(clock, why, clock.countedFrom(anchor, rule))
-}
-
-// SetDeadline gives a clock without tasks a deadline that is already computed, with another legal basis.
-func (c Deadlines) SetDeadline(clock *Clock, d calendar.Deadline, basis procedure.Basis) {
-	was := clock.deadline.Day.String()
-	clock.deadline, clock.basis = d, basis
+// SetDeadline gives the clock a deadline that the caller has already computed, and records the change in the case's
+// event log. basis is the legal ground of the new deadline. For example, a vote that was to close on 10 March stays
+// open until 17 March, on the ground that too few residents have voted.
+//
+// It moves neither tasks nor reminders, so use it only for a clock on which no task depends, such as a voting period.
+func (c Deadlines) SetDeadline(clock *Clock, deadline calendar.Deadline, basis procedure.Basis) {
+	formerDay := clock.deadline.Day.String()
+	clock.deadline = deadline
+	clock.basis = basis
 	clock.version++
+
 	c.emit(c.ctx, procedure.ClockRedated, procedure.SystemEngine, "", procedure.Clocked{
 		Clock:    clock.name,
 		Title:    clock.title,
 		Basis:    clock.basis,
-		Deadline: d,
-		Was:      was,
+		Deadline: deadline,
+		Was:      formerDay,
 	})
 }
 
-// MoveDueDay gives the open round of the stage s, if there is one, the day that the options of due set with DueOn. A
-// late round whose new period has passed too gets the last day of that, and so stays late. The holders of a round that
-// only becomes overdue in this way have until the end of today.
-func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
-	tasks := c.liveTasks()
-	i := slices.IndexFunc(tasks, func(t *task) bool { return t.round.stage.Name == s.Name && t.round.clock != nil })
-	if i < 0 {
-		return
-	}
+// countedFrom returns the input from which the activity computes a deadline, such as "30 days from 4 March". It
+// includes the pauses that the clock has had so far.
+func (clock *Clock) countedFrom(anchor time.Time, rule calendar.Rule) activities.DeadlineInput {
+	return activities.DeadlineInput{Anchor: anchor, Rule: rule, Pauses: slices.Clone(clock.pauses)}
+}
 
-	var a askOptions
-	for _, o := range due() {
-		o(&a)
-	}
-	r := tasks[i].round
-	hasPassed := !a.lastDay.IsZero() && a.lastDay != a.dueDay
-	wasOverdue := r.isOverdue(c.now(c.ctx))
-	if hasPassed && wasOverdue && c.UsesNewPath(gate.LateTaskStaysLate) {
-		a.dueDay = a.lastDay
-	}
-
-	if a.dueDay.IsZero() || a.dueDay == r.clock.deadline.Day {
-		return
-	}
-	r.clock.fixed = true
-
-	c.redateClock(r.clock, "更正", activities.DeadlineInput{
-		Anchor:    r.clock.deadline.Anchor,
-		On:        a.dueDay,
-		OnWorkday: a.onWorkday,
-	})
-
-	// Unlike returnToPresent, this keeps no passed day, so it holds without keepsLast too.
-	endsPeriod := a.dueDay == a.lastDay
-	for _, t := range r.tasks {
-		if endsPeriod && !wasOverdue && t.state == taskOpen && !t.unmanned {
-			c.resumeTask(t)
-		}
+// redateClock computes a deadline from input, and gives it to the clock and to the tasks that depend on the clock. If
+// a payment's deadline moves to 3 April, so does the due day of the task to pay, and its reminders move with it.
+func (c Case) redateClock(clock *Clock, reason string, input activities.DeadlineInput) {
+	if plan, applies := c.planDeadline(clock, reason, input); applies {
+		c.applyDeadline(clock, plan, procedure.SystemEngine, "")
 	}
 }
 
-// RedateFixedTasks moves each open task with a fixed due day to the day that due returns for its stage, unless that day
-// is zero or has passed. why labels the activity.
-func (c Deadlines) RedateFixedTasks(why string, due func(stage string) calendar.Date) {
-	for _, t := range c.liveTasks() {
-		clock, day := t.round.clock, due(t.round.stage.Name)
-		if clock != nil && clock.fixed && !day.Before(c.Today()) && day != clock.deadline.Day {
-			c.redateClock(clock, why, activities.DeadlineInput{Anchor: c.now(c.ctx), On: day})
-		}
-	}
-}
+// planDeadline runs the activity that computes a deadline and its reminders from input. It does not change the clock.
+//
+// applies is false if the activity has failed, or if the result is no longer needed. The case goes on while the
+// activity runs, so the payment may have been made meanwhile, which stops its clock, or the case may have ended.
+func (c Case) planDeadline(
+	clock *Clock, reason string, input activities.DeadlineInput,
+) (plan activities.Plan, applies bool) {
+	request := clock.reminds // a copy of the request that says which reminders the clock has
+	request.Reckon = &input
+	plan, succeeded := c.resolvePlan(request, clock.title+"："+reason)
 
-// RedateOnCorrection has the open tasks with a fixed due day moved to the day that due returns, after each
-// correction of a field.
-func (c Deadlines) RedateOnCorrection(field string, due func(c Case) calendar.Date) {
-	c.OnCorrection(func(c Case, made procedure.Correction) {
-		if slices.Contains(made.Fields, field) {
-			day := due(c)
-			c.Deadlines().RedateFixedTasks("更正", func(string) calendar.Date { return day })
-		}
-	})
+	return plan, succeeded && !clock.stopped && !c.IsOver()
 }

@@ -25,7 +25,7 @@
 //   - Acting for others: preparations* for a leader's assistant, applicant for a resident, and systems for another
 //     program. ready ends the tasks that need nobody.
 //   - Warnings and money: warnings, doubts, payment, task_payment and debts.
-//   - Changing what is recorded: correction* and form_changes. amend and amendments change what was decided.
+//   - Changing what is recorded: correction* and form_changes*. amend and amendments change what was decided.
 //   - Linked cases: family*, linked_form and joining.
 //   - Who holds a task: seating*, offices, unmanned and vacancies.
 //   - Who must stand aside: recusal*, intervention, two_people and cosigning. same_person shows who has answered for

@@ -1,13 +1,9 @@
 package cases
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"maps"
-	"slices"
-	"strings"
 	"time"
 
 	"gongzhi/internal/record"
@@ -15,9 +11,18 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// This file compares the versions of a case's form, to show readers who has changed which values and why.
+// This file lists the changes of a case's form, so that a reviewer sees who has changed which values, and why.
+//
+// A case is one run of an official procedure, such as a purchase. It has one form, which begins as the application.
+// The case then passes through stages, at which officials get tasks and answer them. An answer may edit the form, and
+// so may a correction (更正), which mends a mistake in an earlier entry. Each edit is an event in the case's log, and
+// yields a new version of the form. Events are numbered from 1, and seq is such a number.
+//
+// The list comes from comparing each version with the one before it. form_changes_rules.go decides which differences
+// count as changes, and form_changes_text.go puts them into words.
 
-// FormChange is an answer or a correction that has replaced values of a case's form.
+// FormChange is an answer or a correction that has replaced values of a case's form. For example, in version 2 the
+// applicant has corrected the amount from 8,000 to 6,000 yuan, and given "typing error" as the reason.
 type FormChange struct {
 	Version int                      `json:"version" doc:"of the form, from 2"`
 	At      time.Time                `json:"at"`
@@ -27,209 +32,158 @@ type FormChange struct {
 	Values  []procedure.ChangedValue `json:"values" doc:"was is empty for items that were added to a list"`
 	Seen    bool                     `json:"seen,omitempty" doc:"the task's post has made it, or has answered since"`
 
-	seq int64
+	seq int64 // the number of the event that made the change
 }
 
-// markSeen returns a copy of changes in which those up to the event seen are marked.
-func markSeen(changes []FormChange, seen int64) []FormChange {
-	return slicex.Map(changes, func(c FormChange) FormChange {
-		c.Seen = c.seq <= seen
-		return c
-	})
-}
-
-// listFormChanges returns the changes between the versions of a form, newest first. What a step has only filled in is
-// no change. filing must be without the fields that the user may not read.
-func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing FilingView) (all []FormChange, err error) {
+// listFormChanges returns one change for each version of the form that has replaced values, newest first. If version 2
+// lowers the amount and version 3 only adds the day of the payment, the list has version 2 alone.
+//
+// The result shows old and new values, so the caller must first remove from filing the fields hidden from the user.
+func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing FilingView) ([]FormChange, error) {
 	layout := readFormLayout(filing)
+
+	var changes []FormChange
 	for i := len(filing.Versions) - 1; i > 0; i-- {
-		v := filing.Versions[i]
-		was, now := layout.withDefaults(filing.Versions[i-1].Form), layout.withDefaults(v.Form)
-		var values []procedure.ChangedValue
-		for _, field := range loaded.listReplacedFields(v, was, now) {
-			values = append(values, loaded.describeReplacement(layout, field, was[field], now[field])...)
-		}
+		version := filing.Versions[i]
+		values := loaded.compareFormVersions(layout, filing.Versions[i-1], version)
 		if len(values) == 0 {
 			continue
 		}
-		change := FormChange{Version: v.Version, At: v.At, By: v.By, Values: values, seq: v.Seq}
-		if change.How, change.Why, err = s.loadReason(ctx, loaded, v); err != nil {
+
+		how, why, err := s.loadHowAndWhy(ctx, loaded, version)
+		if err != nil {
 			return nil, err
 		}
-		all = append(all, change)
-	}
-	return all, nil
-}
-
-// listReplacedFields returns the fields that the version v has changed. A correction and an amendment change whatever
-// differs. So do a decision and a resubmitted application, except for an empty field that their stage asks for. Another
-// answer changes neither an empty field, nor one that its stage asks for the first time or anew.
-func (loaded Loaded) listReplacedFields(v record.FormVersion, was, now map[string]json.RawMessage) []string {
-	stage, _ := loaded.proc.Stage(v.Stage)
-	amends := v.Correction || stage.Optional || stage.Decides || rewritesApplication(stage)
-	isRepeated := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
-		return t.Stage == v.Stage && t.Round > 1 && !t.OpenedAt.After(v.At)
-	}) || slices.ContainsFunc(loaded.stages, func(s record.Stage) bool { // the tasks of that round may be superseded
-		return s.Stage == v.Stage && s.Round > 1 && !s.Entered.After(v.At)
-	})
-
-	// A repeated stage of a definition starts from its former values, and so replaces them. A built-in stage with Anew
-	// records another meeting or bid opening instead.
-	replacesOwn := isRepeated && (!stage.Anew || loaded.proc.Definition != "")
-	inEither := maps.Clone(was)
-	maps.Copy(inEither, now)
-
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(inEither)), func(field string) bool {
-		switch {
-		case loaded.proc.SaysTheSame(field, was[field], now[field]):
-			return true
-		case loaded.proc.Definition == "" && slices.Contains(loaded.proc.Computed, field):
-			return true
-		case strings.HasPrefix(field, procedure.TablePrefix): // each answer adds the row of its unit or period
-			return !v.Correction
-		case now[field] == nil && !v.Correction && loaded.isOfAnotherStagesRound(field, stage):
-			return true
-		case amends:
-			isFilledIn := was[field] == nil && slices.Contains(stage.Asks, field)
-			return isFilledIn && !v.Correction && !stage.Optional
-		}
-		return was[field] == nil || (slices.Contains(stage.Asks, field) && !replacesOwn)
-	})
-}
-
-// isOfAnotherStagesRound reports whether a field belongs to another stage than s that fills it in anew in each round,
-// such as the bidders at a bid opening. An answer to s that clears such a field begins a new round, and does not count
-// as a change of the former one.
-func (loaded Loaded) isOfAnotherStagesRound(field string, s procedure.Stage) bool {
-	if slices.Contains(s.Asks, field) || slices.Contains(s.Writes, field) {
-		return false
-	}
-	return slices.ContainsFunc(loaded.proc.Stages, func(o procedure.Stage) bool {
-		return o.Anew && slices.Contains(o.Asks, field)
-	})
-}
-
-// describeReplacement returns how a field's value has changed, in words. Of a set, and of a list that has grown or
-// shrunk, it names only the items that differ.
-func (loaded Loaded) describeReplacement(
-	layout formLayout, field string, was, now json.RawMessage,
-) []procedure.ChangedValue {
-	title := cmp.Or(layout.Properties[field].Title, field)
-	var old, current []json.RawMessage
-	areLists := json.Unmarshal(was, &old) == nil && json.Unmarshal(now, &current) == nil
-
-	if layout.Widgets[field] == string(procedure.FieldFile) {
-		return []procedure.ChangedValue{
-			{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（已更换文件）"},
-		}
-	}
-
-	matchesByPosition := len(old) == len(current) && !layout.Properties[field].UniqueItems
-	if !areLists || matchesByPosition || len(old) == 0 || len(current) == 0 {
-		return loaded.describeChanges(formOf(field, was), formOf(field, now), nil)
-	}
-	removed, added := itemsNotIn(old, current), itemsNotIn(current, old)
-
-	change := procedure.ChangedValue{
-		Field: field,
-		Title: title,
-		Was:   loaded.nameItems(field, removed),
-		Now:   loaded.nameItems(field, added),
-	}
-
-	switch {
-	case len(removed) == 0:
-		change.Now = "增加 " + change.Now
-	case len(added) == 0:
-		change.Now = "删除"
-	}
-
-	if kept := len(old) - len(removed); kept > 0 {
-		change.Now += fmt.Sprintf("（其余 %d 项不变）", kept)
-	}
-	return []procedure.ChangedValue{change}
-}
-
-// nameItems returns some items of a list field in words, rows by their names if they have any; "" if there are none.
-func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
-	named := slicex.Map(items, func(item json.RawMessage) json.RawMessage {
-		if name := decodeFields(item)["name"]; name != nil {
-			return name
-		}
-		return item
-	})
-	list, _ := json.Marshal(named) // the items are valid JSON
-	texts := slicex.Map(loaded.describeChanges(json.RawMessage("{}"), formOf(field, list), nil),
-		func(c procedure.ChangedValue) string { return c.Now })
-	return strings.Join(texts, "、")
-}
-
-func itemsNotIn(items, others []json.RawMessage) []json.RawMessage {
-	return slices.DeleteFunc(slices.Clone(items), func(item json.RawMessage) bool {
-		return slices.ContainsFunc(others, func(other json.RawMessage) bool {
-			return procedure.IsSameJSON(item, other)
+		changes = append(changes, FormChange{
+			Version: version.Version,
+			At:      version.At,
+			By:      version.By,
+			How:     how,
+			Why:     why,
+			Values:  values,
+			seq:     version.Seq,
 		})
+	}
+	return changes, nil
+}
+
+// compareFormVersions returns the values that version has replaced, each with its field's title and with the old and
+// the new value in words, such as the amount with 8,000 and 6,000 yuan.
+func (loaded Loaded) compareFormVersions(
+	layout formLayout, previous, version record.FormVersion,
+) []procedure.ChangedValue {
+	before := layout.withDefaults(previous.Form)
+	after := layout.withDefaults(version.Form)
+
+	var values []procedure.ChangedValue
+	for _, field := range loaded.listReplacedFields(version, before, after) {
+		values = append(values, loaded.describeReplacement(layout, field, before[field], after[field])...)
+	}
+	return values
+}
+
+// markSeen returns a copy of changes in which Seen tells a reviewer's old changes from his new ones. lastAnswerSeq is
+// the event of his last answer. If that is event 7, he has seen a change in event 5 or 7, but not one in event 9.
+func markSeen(changes []FormChange, lastAnswerSeq int64) []FormChange {
+	return slicex.Map(changes, func(change FormChange) FormChange {
+		change.Seen = change.seq <= lastAnswerSeq
+		return change
 	})
 }
 
-func countFiles(value json.RawMessage) string {
-	var ids []string
-	_ = json.Unmarshal(value, &ids) // an absent value has none
-	return fmt.Sprintf("%d 份", len(ids))
-}
-
-// formOf returns a form that has only one field.
-func formOf(field string, value json.RawMessage) json.RawMessage {
-	form, _ := json.Marshal(map[string]json.RawMessage{field: value}) // the value is valid JSON, or absent
-	return form
-}
-
-// loadReason returns the step that has brought a version of the form, and the opinion or the reason that came with it.
-func (s *Service) loadReason(ctx context.Context, loaded Loaded, v record.FormVersion) (how, why string, err error) {
-	events, err := s.Reader.Events(ctx, loaded.Case.Number, v.Seq-1, 1)
-	if err != nil || len(events) == 0 {
+// loadHowAndWhy returns how a version of the form came about, and the reason that was given for it. Both are empty if
+// the version's event is not found. There are three ways:
+//
+//   - New rates of a benefit were applied to the case, as when an allowance rises from 100 to 120 yuan a month. how is
+//     执行新标准 (new standard applied), and why is the event's note.
+//   - Somebody corrected a mistake. how is 更正 (correction), and why is his reason, such as "typing error".
+//   - Somebody answered a task. how is the task's title, such as 验收 (acceptance), and why is the opinion that he wrote.
+func (s *Service) loadHowAndWhy(
+	ctx context.Context, loaded Loaded, version record.FormVersion,
+) (how, why string, err error) {
+	event, found, err := s.loadEventBySeq(ctx, loaded, version.Seq)
+	if err != nil || !found {
 		return "", "", err
 	}
-	if events[0].AsStandard() != nil {
-		return "执行新标准", events[0].Note, nil
-	}
 
-	made, isCorrection := events[0].AsCorrected()
-	if !isCorrection {
-		if loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events); err != nil {
-			return "", "", err
-		}
-		t := loaded.findTask(answeredTask(events[0]))
-		return t.Title, t.Opinion, nil
+	if event.AsStandard() != nil {
+		return "执行新标准", event.Note, nil
 	}
-
-	if made.Proposal != 0 {
-		if events, err = s.Reader.Events(ctx, loaded.Case.Number, made.Proposal-1, 1); err != nil || len(events) == 0 {
-			return "", "", err
-		}
+	if correction, isCorrection := event.AsCorrected(); isCorrection {
+		return s.loadHowAndWhyOfCorrection(ctx, loaded, event, correction.Proposal)
 	}
-
-	return "更正", events[0].Note, nil
+	return s.loadHowAndWhyOfAnswer(ctx, loaded, event)
 }
 
-// formLayout is what comparing two forms needs of their schema and their layout hints.
-type formLayout struct {
-	Properties map[string]struct {
-		Title       string
-		Default     json.RawMessage
-		UniqueItems bool
+// loadHowAndWhyOfCorrection returns 更正 (correction) and the reason that its author gave.
+//
+// Some corrections need another person's confirmation. If a clerk proposes one in event 8 and his head confirms it,
+// the form changes in a later event, but the clerk's reason is in event 8. proposalSeq is then 8. It is 0 for a
+// correction that took effect at once, whose own event has the reason.
+func (s *Service) loadHowAndWhyOfCorrection(
+	ctx context.Context, loaded Loaded, corrected procedure.Event, proposalSeq int64,
+) (how, why string, err error) {
+	if proposalSeq == 0 {
+		return "更正", corrected.Note, nil
 	}
+
+	proposal, found, err := s.loadEventBySeq(ctx, loaded, proposalSeq)
+	if err != nil || !found {
+		return "", "", err
+	}
+	return "更正", proposal.Note, nil
+}
+
+// loadHowAndWhyOfAnswer returns the title of the task that an event has answered, and the opinion in that answer.
+//
+// The loaded case may lack a task that a later one has superseded, such as the report for March once there is one for
+// April. Such a task is read from the store.
+func (s *Service) loadHowAndWhyOfAnswer(
+	ctx context.Context, loaded Loaded, answer procedure.Event,
+) (how, why string, err error) {
+	loaded.Tasks, err = s.addNamedTasks(ctx, loaded, []procedure.Event{answer})
+	if err != nil {
+		return "", "", err
+	}
+
+	task := loaded.findTask(answeredTask(answer))
+	return task.Title, task.Opinion, nil
+}
+
+// loadEventBySeq reads one event of the case. To get event 8, it asks the store for one event after event 7.
+func (s *Service) loadEventBySeq(
+	ctx context.Context, loaded Loaded, seq int64,
+) (event procedure.Event, found bool, err error) {
+	events, err := s.Reader.Events(ctx, loaded.Case.Number, seq-1, 1)
+	if err != nil || len(events) == 0 {
+		return procedure.Event{}, false, err
+	}
+	return events[0], true, nil
+}
+
+// formLayout is what the comparison needs to know about a form's fields. Both maps are keyed by the field's name.
+type formLayout struct {
+	// Properties comes from the form's JSON Schema.
+	Properties map[string]struct {
+		Title       string          // the label that users see, such as 候选人 (candidates)
+		Default     json.RawMessage // nil if the field has no default
+		UniqueItems bool            // the field is a set, such as the communities that a purchase serves
+	}
+	// Widgets comes from the form's display hints, and names the control of a field, such as "file" for an upload.
 	Widgets map[string]string
 }
 
-func readFormLayout(filing FilingView) (layout formLayout) {
-	_ = json.Unmarshal(filing.Schema, &layout) // a procedure that has left the catalogue has neither
+// readFormLayout decodes the schema and the display hints of a case's form. A case whose procedure is no longer offered
+// has neither. The errors are ignored so that its forms can still be compared, with an empty layout.
+func readFormLayout(filing FilingView) formLayout {
+	var layout formLayout
+	_ = json.Unmarshal(filing.Schema, &layout)
 	_ = json.Unmarshal(filing.UI, &layout)
 	return layout
 }
 
-// withDefaults decodes a form and fills in the defaults, because a form without a field says the same as one
-// that has its default.
+// withDefaults decodes a form into its fields, and gives each absent field its default. If a quantity defaults to 1, a
+// version that omits it then equals a version that states 1.
 func (l formLayout) withDefaults(form json.RawMessage) map[string]json.RawMessage {
 	fields := map[string]json.RawMessage{}
 	for name, field := range l.Properties {
@@ -237,6 +191,7 @@ func (l formLayout) withDefaults(form json.RawMessage) map[string]json.RawMessag
 			fields[name] = field.Default
 		}
 	}
+
 	maps.Copy(fields, decodeFields(form))
 	return fields
 }

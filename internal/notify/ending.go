@@ -10,185 +10,234 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file decides who is notified when a case ends. In every procedure, that is whoever was told to do something
-// for the case or has approved it, and whoever was heard because he was to do its work. The applicant gets the message
-// Closed instead.
+// This file writes the messages that go out when a case ends. ending_recipients.go finds the groups who get them.
+//
+// A case is one run of an official procedure. The examples here use one in which a department applies to have
+// communities (neighbourhood committees) carry out a survey. An office reviews the application, the communities and
+// their streets (the subdistrict offices above them) are consulted, a meeting decides, and the work is handed out.
+//
+// Each step gives a task to a holder, which is a post such as a community's director, or a named person. A copy (抄送)
+// is a message about the case that needs no answer. Each recipient gets one message about the end, from the first rule
+// that names him. The applicant is not the concern of this file: he gets a message of the kind Closed.
 
-// reportEnd returns the messages about a case that closes.
-func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
-	var p procedure.Closed
-	if err := json.Unmarshal(e.Data, &p); err != nil {
-		return nil, err
-	}
-	instructed, err := s.listInstructed(e)
-	if err != nil {
-		return nil, err
-	}
-	m := newMessage(e, s.Case)
-	m.Kind, m.Except = Ended, append(s.lastActors(e), s.Case.Initiator)
-	result := strings.TrimSuffix(cmp.Or(p.Outcome.Brief, s.Case.Result, s.Procedure.Ending(s.Case.State)), "。")
-	var list []Message
-	add := func(remark string, holders ...procedure.Holder) {
-		for _, to := range holders {
-			isTold := slices.ContainsFunc(list, func(other Message) bool { return other.To.IsSame(to) })
-			if !isTold && !isApplicant(to, s.Case) && !to.IsMissing() && to.Role != procedure.Service {
-				m.To, m.Remark = to, remark
-				list = append(list, m)
-			}
-		}
-	}
-	if s.Case.State == procedure.Completed {
-		add(result+"。本办件的待办无需继续办理", instructed...)
-	} else {
-		add(result+"。此前交办的工作和待办无需继续办理", instructed...)
-	}
-	if slices.ContainsFunc(s.Tasks, s.handsOutWork) {
-		add(result+s.describeLapses(), s.findAccepter()...)
-		add(result, s.listStreets()...)
-	}
-	if s.hasEndedEarly() {
-		add(result, slices.Concat(s.listContributors(), s.listStreets(), s.findDepartmentHead(), s.listHeard())...)
-	}
-	if change, found := s.findEndingFollowUp(e); found {
-		if m.Shares, err = s.sourceOfCopyAfter(change); err != nil {
-			return nil, err
-		}
-		add(result, s.listContributors()...)
-	}
-
-	// The other followers hear only of the decision. They have heard of it already, unless this ending is the
-	// decision.
-	m.Kind, m.Remark = Decided, result
-	m.Shares = ""
-	if s.Case.State != procedure.Rejected { // a rejection is news also after a review was passed
-		m.Source = decisionSource(e.Case)
-	}
-	followers := s.toFollowers(m)
-	if s.Case.State != procedure.Completed { // those left out of completed work were told when it was published
-		m.Subject = "曾征求本单位意见"
-		followers = append(followers, addressTo(m, s.listHeard())...)
-	}
-	for _, other := range followers {
-		if !slices.ContainsFunc(list, func(told Message) bool { return told.To.IsSame(other.To) }) {
-			list = append(list, other)
-		}
-	}
-	return list, nil
-}
-
-// hasEndedEarly reports whether the case has ended otherwise than by its last step or by a decision against it.
-func (s CaseState) hasEndedEarly() bool {
-	return !slices.Contains([]procedure.CaseState{
-		procedure.Completed, procedure.Rejected, procedure.Refused,
-	}, s.Case.State)
-}
-
-// findEndingFollowUp returns the task of a change or a periodic check that has just ended what was granted,
-// such as an allowance.
-func (s CaseState) findEndingFollowUp(e procedure.Event) (record.Task, bool) {
-	t, found := s.lastAnswered(func(t record.Task) bool { return e.At.Sub(*t.ClosedAt) < ownActWithin })
-	stage, _ := s.Procedure.Stage(t.Stage)
-	return t, found && stage.FollowsUp && t.Answer != procedure.Abandon
-}
-
-// sourceOfCopyAfter returns the source of the first copy that the system has sent since t opened, or "".
-func (s CaseState) sourceOfCopyAfter(t record.Task) (string, error) {
-	copies, err := s.Earlier(procedure.CaseCopied)
-	for _, sent := range copies {
-		if sent.Seq > t.Seq && sent.Actor.IsSystem() {
-			return newMessage(sent, s.Case).Source, err
-		}
-	}
-	return "", err
-}
-
-// handsOutWork reports whether t has given the matter to a unit that is to carry it out.
-func (s CaseState) handsOutWork(t record.Task) bool {
-	return s.Procedure.WorkAcceptance != nil && t.Stage == s.Procedure.WorkAcceptance.Stage
-}
-
-// listHeard returns the units that were asked for their opinion because they were to do the work.
-func (s CaseState) listHeard() (holders []procedure.Holder) {
-	if s.Procedure.WorkAcceptance == nil {
-		return nil
-	}
-
-	handover, _ := s.Procedure.Stage(s.Procedure.WorkAcceptance.Stage)
-	for _, t := range s.Tasks {
-		if post := t.Post(); t.Sign == procedure.Collect && t.Added == "" && post.Role == handover.Seat.Role {
-			holders = append(holders, post)
-		}
-	}
-	return holders
-}
-
-// listInstructed returns who was told to do something that the end e has made unnecessary: the units that were given
-// the work, the holders of the tasks that have closed with the case and, unless it is completed, those who got a copy.
-func (s CaseState) listInstructed(e procedure.Event) (holders []procedure.Holder, err error) {
-	for _, t := range s.Tasks {
-		stage, _ := s.Procedure.Stage(t.Stage)
-		if s.handsOutWork(t) || (t.ClosedFor() == procedure.DropCaseEnded && !stage.MayBeOptional()) {
-			holders = append(holders, t.Holder)
-		}
-	}
-	if s.Case.State == procedure.Completed {
-		return holders, nil
-	}
-	copied, err := s.listCopied(e)
-	return append(holders, copied...), err
-}
-
-// listCopied returns who was instructed by a copy (抄送) before the event e.
-func (s CaseState) listCopied(e procedure.Event) (holders []procedure.Holder, err error) {
-	copies, err := s.Earlier(procedure.CaseCopied)
+// reportEnd returns the messages about the event that closes a case. The rules run in the order of their importance. A
+// community that was both given the survey and consulted about it is thus told to stop, and not merely of the result.
+func (s CaseState) reportEnd(closing procedure.Event) ([]Message, error) {
+	report, err := s.newEndReport(closing)
 	if err != nil {
 		return nil, err
 	}
 
-	for _, sent := range copies {
-		var p procedure.Copied
-		if err := json.Unmarshal(sent.Data, &p); err != nil {
-			return nil, err
-		}
-		// A colleague's copy instructs nobody, and one that comes with the end says so itself.
-		if sent.Actor.IsSystem() && sent.At.Before(e.At) && p.To.Role != procedure.Supervision {
-			holders = append(holders, p.To)
-		}
+	if err := report.tellWhoMayStopWorking(); err != nil {
+		return nil, err
 	}
+	report.tellOverseersOfWork()
+	report.tellParticipantsOfEarlyEnd()
+	if err := report.tellContributorsOfEndByFollowUp(); err != nil {
+		return nil, err
+	}
+	report.tellFollowersOfDecision()
 
-	return holders, nil
+	return report.messages, nil
 }
 
-// listContributors returns who has consented to the case or done one of its steps. Those who only gave one of several
-// opinions, at a stage that cannot turn the case down, have not.
-func (s CaseState) listContributors() (holders []procedure.Holder) {
-	for _, t := range s.Tasks {
-		isHeard := t.Sign == procedure.Collect || (t.Sign == procedure.All && !isReview(t.Options))
-		if t.State == record.TaskDone && !isHeard && t.Added == "" && !chosenOption(t).IsRefusal() {
-			holders = append(holders, t.Holder)
-		}
-	}
-	return holders
+// endReport collects the messages about the end of one case.
+type endReport struct {
+	state   CaseState
+	closing procedure.Event // the event that has closed the case
+	// result says how the case has ended, without a full stop, such as 到期自动退出 (ended on expiry).
+	result string
+	// template has what all messages share, such as the case's number and title. It has no recipient and no text.
+	template Message
+	messages []Message
 }
 
-// findAccepter returns the holder of the first review that the case has passed, if there is one.
-func (s CaseState) findAccepter() []procedure.Holder {
-	if first := slices.IndexFunc(s.Tasks, s.passesReview); first >= 0 {
-		return []procedure.Holder{s.Tasks[first].Holder}
+// newEndReport returns a report without messages. Its messages will skip the applicant and the user who has just ended
+// the case, such as the head who rejected it, since he knows what he did.
+func (s CaseState) newEndReport(closing procedure.Event) (*endReport, error) {
+	var closed procedure.Closed
+	if err := json.Unmarshal(closing.Data, &closed); err != nil {
+		return nil, err
 	}
+
+	// Brief is the result without its advice to the applicant. The last resort is a label such as 已办结 (completed).
+	result := cmp.Or(closed.Outcome.Brief, s.Case.Result, s.Procedure.Ending(s.Case.State))
+
+	template := newMessage(closing, s.Case)
+	template.Kind = Ended
+	template.Except = append(s.lastActors(closing), s.Case.Initiator)
+
+	return &endReport{state: s, closing: closing, result: strings.TrimSuffix(result, "。"), template: template}, nil
+}
+
+// tellWhoMayStopWorking tells those who were asked to do something that they need not go on. If the survey is
+// withdrawn, a community reads that "the work and the tasks given earlier need not be continued". If it is completed,
+// the work is done, so the message speaks only of the case's tasks.
+func (r *endReport) tellWhoMayStopWorking() error {
+	instructed, err := r.state.listInstructed(r.closing)
+	if err != nil {
+		return err
+	}
+
+	advice := "。此前交办的工作和待办无需继续办理"
+	if r.state.Case.State == procedure.Completed {
+		advice = "。本办件的待办无需继续办理"
+	}
+	r.tell(r.template, r.result+advice, instructed)
 	return nil
 }
 
-// describeLapses returns a sentence that names who has let a task lapse since the work was handed out, or "".
-func (s CaseState) describeLapses() string {
-	var silent []string
-	for _, t := range s.Tasks[slices.IndexFunc(s.Tasks, s.handsOutWork):] {
-		if t.ClosedFor() == procedure.DropSilent {
-			silent = record.AppendOnce(silent, t.Holder.Title())
+// tellOverseersOfWork applies if the case has handed out work. It tells the office that first reviewed the application,
+// and the streets. That office also reads who has failed to report, such as a community that sent no progress report.
+func (r *endReport) tellOverseersOfWork() {
+	firstHandover := slices.IndexFunc(r.state.Tasks, r.state.handsOutWork)
+	if firstHandover < 0 {
+		return
+	}
+
+	tasksSinceHandover := r.state.Tasks[firstHandover:]
+	r.tell(r.template, r.result+describeMissedReports(tasksSinceHandover), r.state.findFirstReviewer())
+	r.tell(r.template, r.result, r.state.listStreets())
+}
+
+// describeMissedReports returns a sentence that names the holders who let one of the tasks expire unanswered, such as
+// "。执行中，甲社区曾逾期未反馈" (during the work, community A failed to report in time). It returns "" if nobody did.
+func describeMissedReports(tasks []record.Task) string {
+	var names []string
+	for _, task := range tasks {
+		if task.ClosedFor() == procedure.DropSilent {
+			names = record.AppendOnce(names, task.Holder.Title())
 		}
 	}
-	if len(silent) == 0 {
+
+	if len(names) == 0 {
 		return ""
 	}
-	return "。执行中，" + listNames(silent) + "曾逾期未反馈"
+	return "。执行中，" + listNames(names) + "曾逾期未反馈"
+}
+
+// tellParticipantsOfEarlyEnd applies if the case was neither completed nor turned down, as when the department
+// withdraws its survey. Those who have taken part would otherwise expect it to go on. They are whoever has approved it
+// or done one of its steps, the streets, the head of the applying department, and the consulted communities.
+func (r *endReport) tellParticipantsOfEarlyEnd() {
+	regularEnds := []procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused}
+	if slices.Contains(regularEnds, r.state.Case.State) {
+		return
+	}
+
+	r.tell(r.template, r.result, r.state.listContributors())
+	r.tell(r.template, r.result, r.state.listStreets())
+	r.tell(r.template, r.result, r.state.findDepartmentHead())
+	r.tell(r.template, r.result, r.state.listConsultedWorkers())
+}
+
+// tellContributorsOfEndByFollowUp applies if a follow-up has ended the case. A follow-up is a change or a periodic
+// check of something that was granted. For example, the yearly check of an allowance finds that its recipient has moved
+// away. Those who approved the allowance, or did another of its steps, learn that it has ended.
+//
+// The procedure may have sent some of them a copy about the same follow-up. The message names that copy in
+// Message.Shares, so that a person gets only the first of the two.
+func (r *endReport) tellContributorsOfEndByFollowUp() error {
+	followUp, found := r.state.findEndingFollowUp(r.closing)
+	if !found {
+		return nil
+	}
+
+	copySource, err := r.state.sourceOfCopyAfter(followUp)
+	if err != nil {
+		return err
+	}
+
+	message := r.template
+	message.Shares = copySource
+	r.tell(message, r.result, r.state.listContributors())
+	return nil
+}
+
+// findEndingFollowUp returns the task of the change or periodic check whose answer has ended the case. The closing
+// event does not name its cause. So this takes the last answer, if it came less than a minute before the end: a check
+// that was answered at 10:00 has not ended a case that closes at 10:05. Nor has a change that its author gave up.
+func (s CaseState) findEndingFollowUp(closing procedure.Event) (task record.Task, found bool) {
+	isJustAnswered := func(t record.Task) bool { return closing.At.Sub(*t.ClosedAt) < ownActWithin }
+	task, found = s.lastAnswered(isJustAnswered)
+
+	stage, _ := s.Procedure.Stage(task.Stage)
+	wasGivenUp := task.Answer == procedure.Abandon
+	return task, found && stage.FollowsUp && !wasGivenUp
+}
+
+// sourceOfCopyAfter returns the Message.Source of the first copy that the system has sent since the task opened, or ""
+// if it has sent none. A source is the case's number with the event's, such as "XW-ZR-2026-014.7" for event 7.
+func (s CaseState) sourceOfCopyAfter(task record.Task) (string, error) {
+	copies, err := s.Earlier(procedure.CaseCopied)
+	if err != nil {
+		return "", err
+	}
+
+	for _, sent := range copies {
+		if sent.Seq > task.Seq && sent.Actor.IsSystem() {
+			return newMessage(sent, s.Case).Source, nil
+		}
+	}
+	return "", nil
+}
+
+// tellFollowersOfDecision tells the result to those who wait only for the decision: whoever has objected or set
+// conditions, the streets, and the head of the applying department.
+//
+// The consulted communities are told too, unless the case is completed. In that case, those who got no work were told
+// when the work was published.
+func (r *endReport) tellFollowersOfDecision() {
+	decision := r.newDecisionMessage()
+	candidates := r.state.toFollowers(decision)
+
+	if r.state.Case.State != procedure.Completed {
+		decision.Subject = "曾征求本单位意见" // "on which your unit was consulted"
+		candidates = append(candidates, addressTo(decision, r.state.listConsultedWorkers())...)
+	}
+
+	for _, message := range candidates {
+		if !r.hasMessageFor(message.To) {
+			r.messages = append(r.messages, message)
+		}
+	}
+}
+
+// newDecisionMessage returns the message that reports the result as the case's decision, without a recipient.
+//
+// A recipient gets only one message for each Message.Source, and the messages about a case's decision share theirs. So
+// a street that heard of the survey's approval in March hears nothing more from this message in June. A rejection keeps
+// the source of its own event, because it is news even to those who were told that an earlier review had passed.
+func (r *endReport) newDecisionMessage() Message {
+	decision := r.template
+	decision.Kind = Decided
+	decision.Remark = r.result
+
+	if r.state.Case.State != procedure.Rejected {
+		decision.Source = decisionSource(r.closing.Case)
+	}
+	return decision
+}
+
+// tell adds a copy of message, with text as its remark, for each of the recipients who still needs one.
+func (r *endReport) tell(message Message, text string, recipients []procedure.Holder) {
+	message.Remark = text
+	for _, recipient := range recipients {
+		if r.needsMessage(recipient) {
+			message.To = recipient
+			r.messages = append(r.messages, message)
+		}
+	}
+}
+
+// needsMessage reports whether a holder is yet to be told of the end. The applicant is told separately. Nobody would
+// read a message to a post that no unit has set up, or to the account of another program, such as a payment system.
+func (r *endReport) needsMessage(holder procedure.Holder) bool {
+	hasReader := !holder.IsMissing() && holder.Role != procedure.Service
+	return hasReader && !isApplicant(holder, r.state.Case) && !r.hasMessageFor(holder)
+}
+
+// hasMessageFor reports whether the report already has a message to the holder.
+func (r *endReport) hasMessageFor(holder procedure.Holder) bool {
+	return slices.ContainsFunc(r.messages, func(message Message) bool { return message.To.IsSame(holder) })
 }

@@ -3,149 +3,97 @@ package small
 import (
 	"context"
 	"strings"
-	"time"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
 
-// This file links a small purchase that has a written contract to the contract ledger, the register in which its
-// acceptances and payments are entered.
+// This file turns the form of a small purchase into the terms of its written contract, for the contract ledger.
+//
+// The contract ledger is the register in which officials enter what a supplier has delivered under a contract, and what
+// he was paid. It is kept apart from the purchase's case, which is the run of approvals and other steps that leads to
+// the contract. The buyer is a street (a subdistrict office), which buys for the communities (neighbourhoods) in its
+// area. Sums in the code are in fen, a hundredth of a yuan.
+//
+// contract_performance.go covers the other direction, in which the case follows what is entered in the ledger.
 
-// SignedContract returns the purchase's written contract, or nil if none is signed.
+// SignedContract returns the terms of the contract of the purchase with this case number. It returns nil if no contract
+// is signed, as while the purchase still waits for its approval.
 func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.SignedContract, error) {
-	r, err := purchasing.RequireRecord[Form](ctx, i, number, Fold)
-	if err != nil || !r.State.Signed {
+	// The record has the case's current form, and the state that Fold computes from the case's events.
+	record, err := purchasing.RequireRecord[Form](ctx, i, number, Fold)
+	if err != nil || !record.State.Signed {
 		return nil, err
 	}
+	form := record.Form
 
-	f := r.Form
-	if len(f.Communities) == 0 {
-		street, err := i.findBuyer(ctx, r.Filed.Unit)
-		if err != nil {
-			return nil, err
-		}
-		if f.Communities, err = i.CommunitiesOf(ctx, street); err != nil {
-			return nil, err
-		}
-	}
-
-	c := &purchasing.SignedContract{
-		Number:      strings.TrimSpace(f.ContractNo),
-		Title:       f.Title,
-		Item:        f.Item,
-		Communities: f.Communities,
-		Channel:     rules.BelowLimit,
-		Provider:    f.Supplier,
-		Budget:      f.Amount,
-		BudgetLine:  f.BudgetLine,
-		Earliest:    f.SignedOn,
-		Signed:      f.SignedOn,
-		Term:        deliveryPeriodOf(f),
-		Registers:   !differencesOf(f).Has(purchasing.LedgerByHand),
-	}
-
-	c.ProviderCode, _ = identity.CreditCode(f.ProviderCode)
-	if f.Advance > 0 {
-		c.Parts = append(c.Parts, purchase.AdvancePart(f.Advance, f.SignedOn, f.LastDay(), 0))
-	}
-
-	c.Parts = append(c.Parts, purchasing.ContractPart{
-		Name:     "全部完成",
-		Due:      f.LastDay(),
-		Fen:      f.Amount - f.Advance,
-		SetOff:   f.Advance,
-		What:     f.Title,
-		Standard: purchase.AcceptanceStandard(f.Need),
-	})
-	return c, nil
-}
-
-// Settles blocks the end of the case until nothing is left to do in the contract ledger, and then returns the ledger's
-// summary. Until then it gives the answer Booked whenever the ledger has another day or step for a payment than the
-// case. It returns nil for a stage that does not follow the ledger.
-func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
-	if stage != Performance.Name {
-		return nil, nil
-	}
-
-	book, err := i.ContractBook(ctx, number)
-	switch {
-	case err != nil:
-		return nil, err
-	case book == nil:
-		return purchasing.BlockStage("", "purchase.unregistered",
-			"合同尚未登记。验收、支付和解除在合同台账中登记，登记结果将自动填入本环节。"), nil
-	}
-
-	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
+	communities, err := i.listServedCommunities(ctx, form, record.Filed.Unit)
 	if err != nil {
 		return nil, err
 	}
 
-	closes := f != nil && !differencesOf(*f).Has(purchasing.LedgerByHand)
-	if len(book.Left) > 0 {
-		left := strings.Join(book.Left, "；")
-		s := purchasing.BlockStage("", "purchase.unsettled", "合同尚有未完成事项：%s。%s", left, book.AdviceOnDebt())
-		if book.SettleStep == purchasing.StepReview {
-			s = purchasing.BlockStage("前往台账复核合同", "purchase.unsettled",
-				"合同尚未复核。请街道负责人在合同页面点击「复核合同」，同意后方可支付。")
-		}
+	// The credit code is the supplier's registration number. This only normalises its spelling, as to capital letters.
+	// Whether it is valid is a matter for the checks of the signing.
+	creditCode, _ := identity.CreditCode(form.ProviderCode)
 
-		if closes && (book.SettleBy != f.PayBy || book.SettleStep != f.PayStep) {
-			s.Answer = Booked
-			s.Closes = true
-			s.Says = "根据合同台账，后续事项为：" + left + "。"
-		}
-		return s, nil
-	}
-
-	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: closes}
-	if book.Termination != "" {
-		s.Answer = Ended
-	}
-
-	says := "合同编号：" + book.Number + "。" + book.Termination
-	for _, m := range book.Milestones {
-		for _, item := range m.Items {
-			if item.Passed && item.Taken < item.Fen {
-				says += "“" + item.Name + "”" + procedure.FullStop(item.Note)
-			}
-		}
-		says += strings.Join(m.Payments, "")
-	}
-
-	s.Says = says + strings.Join(book.Returns, "")
-	return s, nil
+	return &purchasing.SignedContract{
+		Number:       strings.TrimSpace(form.ContractNo),
+		Title:        form.Title,
+		Item:         form.Item,
+		Communities:  communities,
+		Channel:      rules.BelowLimit, // a small purchase is below the limit from which procurement law applies
+		Provider:     form.Supplier,
+		ProviderCode: creditCode,
+		Budget:       form.Amount,
+		BudgetLine:   form.BudgetLine,
+		Earliest:     form.SignedOn, // the form has the exact day, so the earliest possible day is the same
+		Signed:       form.SignedOn,
+		Term:         deliveryPeriodOf(form),
+		Parts:        listContractParts(form),
+		Registers:    isLinkedToLedger(form),
+	}, nil
 }
 
-// RefusedAnswers returns an error for each answer that contradicts the contract ledger.
-func (i intake) RefusedAnswers(
-	ctx context.Context, number, stage string, _ time.Time,
-) (map[procedure.Answer]*procedure.Error, error) {
-	if stage != Performance.Name {
-		return nil, nil
+// listServedCommunities returns the codes of the communities that the purchase serves. A form that names none is for
+// all communities of the buying street. For example, if one of a street's eight communities applies and leaves the
+// field empty, the contract serves all eight.
+func (i intake) listServedCommunities(ctx context.Context, form Form, applyingUnit string) ([]string, error) {
+	if len(form.Communities) > 0 {
+		return form.Communities, nil
 	}
 
-	book, err := i.ContractBook(ctx, number)
-	if err != nil || book == nil {
+	street, err := i.findBuyer(ctx, applyingUnit)
+	if err != nil {
 		return nil, err
 	}
-	refused := map[procedure.Answer]*procedure.Error{
-		Redo: procedure.Conflictf("small.registered",
-			"合同已登记。登记有误的，请先在合同页面作废登记；不再履行的，请在合同页面解除。"),
+	return i.CommunitiesOf(ctx, street)
+}
+
+// listContractParts divides the price into the parts that are paid separately. A contract for 80,000 yuan with an
+// advance of 20,000 has two: the advance, and 60,000 yuan for 全部完成 (full completion), which are paid once the buyer
+// has accepted the work. Without an advance, the completion is the only part, and has the whole price.
+func listContractParts(form Form) []purchasing.ContractPart {
+	var parts []purchasing.ContractPart
+	if form.Advance > 0 {
+		const noAgreedDays = 0 // the form states no period for paying the advance, so the usual one applies
+		parts = append(parts, purchase.AdvancePart(form.Advance, form.SignedOn, form.LastDay(), noAgreedDays))
 	}
 
-	if book.Termination == "" {
-		refused[Ended] = procedure.Conflictf("purchase.unterminated",
-			"合同未解除。不再履行的，请先在合同页面点击「解除合同」。")
-	} else {
-		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated",
-			"合同已解除，请在结清后选择「合同已解除并结清，办结」。")
-	}
+	return append(parts, purchasing.ContractPart{
+		Name:     "全部完成",
+		Due:      form.LastDay(),
+		Fen:      form.Amount - form.Advance,
+		SetOff:   form.Advance,
+		What:     form.Title,
+		Standard: purchase.AcceptanceStandard(form.Need),
+	})
+}
 
-	return refused, nil
+// isLinkedToLedger reports whether the case and the ledger update each other automatically: the signing registers the
+// contract, and entering the last payment completes the case. In a case that was filed under version 1 of the
+// procedure, the buyer does both by hand.
+func isLinkedToLedger(form Form) bool {
+	return !differencesOf(form).Has(purchasing.LedgerByHand)
 }

@@ -1,0 +1,171 @@
+package small
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+)
+
+// This file makes the last step of a small purchase with a written contract follow the contract ledger.
+//
+// The contract ledger is the register in which officials enter what a supplier has delivered, and what he was paid. A
+// purchasing.ContractBook is its summary of one contract. Meanwhile the purchase's case waits at the stage Performance
+// (履行合同), where the buyer has one task with four possible answers:
+//
+//   - Paid: all is accepted and paid, which ends the case.
+//   - Ended: the contract was terminated early and all money is settled, which also ends the case.
+//   - Booked: the next payment has changed in the ledger. The task opens again, with the new due day.
+//   - Redo: the signing was recorded wrongly, and is to be entered again.
+//
+// A purchasing.Settlement tells the server whether the task is blocked (Lacks), which answer follows from the ledger
+// (Answer), whether to give that answer automatically (Closes), and what to write into the case's log (Says).
+
+// Settles returns what the ledger means for a stage of the purchase with this case number. The case cannot end while
+// the contract is unregistered or has something left to do, such as a payment of 60,000 yuan. It returns nil for any
+// stage but Performance, since no other depends on the ledger.
+func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.Settlement, error) {
+	if stage != Performance.Name {
+		return nil, nil
+	}
+
+	book, err := i.ContractBook(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if book == nil {
+		return blockUntilRegistered(), nil
+	}
+
+	form, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
+	if err != nil {
+		return nil, err
+	}
+	answersAutomatically := form != nil && isLinkedToLedger(*form)
+
+	isFinished := len(book.Left) == 0
+	if isFinished {
+		return &purchasing.Settlement{
+			Answer: finalAnswerOf(book),
+			Closes: answersAutomatically,
+			Says:   summarizeFinishedContract(book),
+		}, nil
+	}
+
+	// The block keeps the case from ending. It does not apply to the answer that the settlement itself names.
+	settlement := blockUntilFinished(book)
+	if answersAutomatically && hasNextPaymentChanged(book, *form) {
+		settlement.Answer = Booked
+		settlement.Closes = true
+		settlement.Says = "根据合同台账，后续事项为：" + describeWhatIsLeft(book) + "。" // "by the ledger, what follows is …"
+	}
+	return settlement, nil
+}
+
+// blockUntilRegistered tells the buyer that the contract is not in the ledger yet, and that acceptances and payments
+// are entered there and not in his task.
+func blockUntilRegistered() *purchasing.Settlement {
+	return purchasing.BlockStage("", "purchase.unregistered",
+		"合同尚未登记。验收、支付和解除在合同台账中登记，登记结果将自动填入本环节。")
+}
+
+// blockUntilFinished tells the buyer what is left to do in the ledger, such as accepting the work or paying for it. If
+// the next payment waits for the head of the street to review the contract, it names only that review.
+func blockUntilFinished(book *purchasing.ContractBook) *purchasing.Settlement {
+	awaitsReview := book.SettleStep == purchasing.StepReview
+	if awaitsReview {
+		return purchasing.BlockStage("前往台账复核合同", "purchase.unsettled",
+			"合同尚未复核。请街道负责人在合同页面点击「复核合同」，同意后方可支付。")
+	}
+
+	return purchasing.BlockStage("", "purchase.unsettled",
+		"合同尚有未完成事项：%s。%s", describeWhatIsLeft(book), book.AdviceOnDebt())
+}
+
+// describeWhatIsLeft joins the ledger's open items, such as an acceptance and a payment, into one Chinese phrase.
+func describeWhatIsLeft(book *purchasing.ContractBook) string {
+	return strings.Join(book.Left, "；")
+}
+
+// hasNextPaymentChanged reports whether the case's copy of the next payment is out of date. The form holds the day and
+// the action that the ledger showed at the last answer. The action is to pay, to have the contract reviewed first, or
+// to recover money that was overpaid.
+//
+// For example, the work is accepted on 2 March, and the ledger now demands payment by 1 April. The form has no such day
+// yet, so the buyer's task must open again to become due on 1 April.
+func hasNextPaymentChanged(book *purchasing.ContractBook, form Form) bool {
+	hasOtherDay := book.SettleBy != form.PayBy
+	hasOtherAction := book.SettleStep != form.PayStep
+	return hasOtherDay || hasOtherAction
+}
+
+// finalAnswerOf returns the answer that ends the case once nothing is left to do. It is Ended for a contract that was
+// terminated early, even if 20,000 of its 80,000 yuan were paid, and Paid for any other.
+func finalAnswerOf(book *purchasing.ContractBook) procedure.Answer {
+	if isTerminated(book) {
+		return Ended
+	}
+	return procedure.Paid
+}
+
+// isTerminated reports whether the contract was ended early. The ledger then has a sentence that says when and why.
+func isTerminated(book *purchasing.ContractBook) bool {
+	return book.Termination != ""
+}
+
+// summarizeFinishedContract returns the Chinese text that the case's log keeps about the contract. It has the
+// contract's number, any termination, the price reductions and payments of each part of the contract (a milestone), and
+// last any money that was paid back or written off.
+//
+// An item that was accepted at its full price is not mentioned. One that was agreed at 5,000 yuan and accepted at 4,000
+// is named, with the note that explains the difference.
+func summarizeFinishedContract(book *purchasing.ContractBook) string {
+	summary := "合同编号：" + book.Number + "。" + book.Termination
+
+	for _, milestone := range book.Milestones {
+		for _, item := range milestone.Items {
+			isAcceptedBelowPrice := item.Passed && item.Taken < item.Fen
+			if isAcceptedBelowPrice {
+				summary += "“" + item.Name + "”" + procedure.FullStop(item.Note)
+			}
+		}
+		summary += strings.Join(milestone.Payments, "")
+	}
+
+	return summary + strings.Join(book.Returns, "")
+}
+
+// RefusedAnswers returns the answers to the stage Performance that would contradict the ledger, each with the error
+// that the buyer sees if he gives it. For example, he cannot answer Paid after the contract was terminated. Nothing is
+// refused here at another stage, or before the contract is registered.
+func (i intake) RefusedAnswers(
+	ctx context.Context, number, stage string, _ time.Time,
+) (map[procedure.Answer]*procedure.Error, error) {
+	if stage != Performance.Name {
+		return nil, nil
+	}
+
+	book, err := i.ContractBook(ctx, number)
+	if err != nil || book == nil {
+		return nil, err
+	}
+
+	// The ledger has the terms of the signing, so the buyer must void that registration before he enters other terms.
+	refused := map[procedure.Answer]*procedure.Error{
+		Redo: procedure.Conflictf("small.registered",
+			"合同已登记。登记有误的，请先在合同页面作废登记；不再履行的，请在合同页面解除。"),
+	}
+
+	// Of the two answers that end the case, only the one that agrees with the ledger remains.
+	if isTerminated(book) {
+		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated",
+			"合同已解除，请在结清后选择「合同已解除并结清，办结」。")
+	} else {
+		refused[Ended] = procedure.Conflictf("purchase.unterminated",
+			"合同未解除。不再履行的，请先在合同页面点击「解除合同」。")
+	}
+
+	return refused, nil
+}

@@ -8,27 +8,42 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 )
 
+// A case was filed, reviewed twice and decided once. Now the stage "decide" is answered again, with a changed form.
+// Each row lists the earlier entries whose rules that form must still meet, the latest first. The first review never
+// counts, because the second has replaced it. Nor does the earlier decision, whose stage is the one being answered.
 func TestWhoseRulesAnAnswerMustStillMeet(t *testing.T) {
 	t.Parallel()
+	// These are the numbers of the entries' events in the case's log. The sample already has the filing.
+	const (
+		filing int64 = iota + 1
+		firstReview
+		secondReview
+		earlierDecision
+	)
 	rule := ruleOf(t, func(s *sample) []int64 {
-		for i, task := range []*record.Task{s.task, s.task, s.other} {
-			s.entries = append(s.entries, entry{Event: procedure.Event{Seq: int64(i + 2)}, task: *task})
-		}
+		s.entries = append(s.entries,
+			entry{Event: procedure.Event{Seq: firstReview}, task: *s.task},
+			entry{Event: procedure.Event{Seq: secondReview}, task: *s.task},
+			entry{Event: procedure.Event{Seq: earlierDecision}, task: *s.other},
+		)
 		return slicex.Map(s.entriesWithRules("decide"), func(e entry) int64 { return e.Seq })
 	})
-	rule.gives([]int64{3, 1}, "the last review and the filing")
-	rule.gives([]int64{1}, "a stage that records one round", func(s *sample) { s.stage.Anew = true })
-	rule.gives([]int64{1}, "an unknown stage", func(s *sample) { s.task.Stage = "former" })
-	rule.gives([]int64{3, 1}, "a child whose form was typed", func(s *sample) {
-		s.progress.Pinned.Parent = &procedure.Parent{}
-	})
+	reviewStartsEmptyEachRound := func(s *sample) { s.stage.Anew = true }
+	reviewIsOfUnknownStage := func(s *sample) { s.task.Stage = "former" }
+	hasParentCase := func(s *sample) { s.progress.Pinned.Parent = &procedure.Parent{} }
+
+	rule.gives([]int64{secondReview, filing}, "the last review and the filing")
+	rule.gives([]int64{filing}, "not a review that records only its own round", reviewStartsEmptyEachRound)
+	rule.gives([]int64{filing}, "not a review at a stage that the procedure lacks", reviewIsOfUnknownStage)
+	rule.gives([]int64{secondReview, filing}, "also the filing of a child case whose form was typed", hasParentCase)
 }
 
+// A reviewer raises the amount to 9,000 yuan (900000 fen), which a rule of the filing forbids. Each row lists the
+// fields at which his form then shows an error. Today is 15 October, and the case was filed on an earlier day.
 func TestAChangedValueMustStillMeetTheRulesOfTheFiling(t *testing.T) {
 	t.Parallel()
 	filingBlocks := func(field string, isBlocked func(amount string, now time.Time) bool) func(*workplace) {

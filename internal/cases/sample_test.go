@@ -99,14 +99,19 @@ func ruleOf[T any](t *testing.T, decide func(*sample) T, common ...func(*sample)
 	return sampleRule[T]{t, decide, common}
 }
 
-// gives is one row: it changes a new sample, and checks what the rule decides for it.
+// gives is one row: it changes a new sample, and checks what the rule decides for it. The row is a subtest with
+// its name, so -run 'TestWhichNewValuesCountAsAChange/a_computed_one$' runs it alone.
 func (r sampleRule[T]) gives(want T, name string, changes ...func(*sample)) {
 	r.t.Helper()
-	s := newSample()
-	for _, change := range slices.Concat(r.common, changes) {
-		change(s)
-	}
-	assert.Equal(r.t, want, r.decide(s), name)
+	r.t.Run(name, func(t *testing.T) {
+		t.Helper()
+		s := newSample()
+		for _, change := range slices.Concat(r.common, changes) {
+			change(s)
+		}
+
+		assert.Equal(t, want, r.decide(s))
+	})
 }
 
 // codeOrNone returns the code of a refusal, or "" if there is none.

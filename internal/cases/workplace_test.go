@@ -280,18 +280,21 @@ func serviceRuleOf[T any](
 	return workplaceRule[T]{t, decide, common}
 }
 
-// gives is one row: it changes a new workplace, and checks what the service decides there.
+// gives is one row: it changes a new workplace, and checks what the service decides there. The row is a subtest
+// with its name, so -run can select it.
 func (r workplaceRule[T]) gives(want T, name string, changes ...func(*workplace)) {
 	r.t.Helper()
-	w := newWorkplace()
-	for _, change := range slices.Concat(r.common, changes) {
-		change(w)
-	}
+	r.t.Run(name, func(t *testing.T) {
+		t.Helper()
+		w := newWorkplace()
+		for _, change := range slices.Concat(r.common, changes) {
+			change(w)
+		}
 
-	got, err := r.decide(w)
-	if assert.NoError(r.t, err, name) {
-		assert.Equal(r.t, want, got, name)
-	}
+		got, err := r.decide(w)
+		require.NoError(t, err)
+		assert.Equal(t, want, got)
+	})
 }
 
 // load returns the case as a user sees it.

@@ -20,7 +20,7 @@ const VotingClock = "voting"
 const SecondEntryStage = "second-entry"
 
 // Precondition is something that must exist before an answer can be given. The feature that owns it checks it, as
-// ballot.Ready does.
+// ballot.CheckPrecondition does.
 type Precondition string
 
 // The preconditions of a vote.

@@ -21,7 +21,7 @@ var Operators = []procedure.Role{procedure.Operator}
 var Watchers = []procedure.Role{procedure.Operator, procedure.Admin, procedure.Auditor, procedure.Supervision}
 
 // Confirmers are the roles that may approve an irreversible repair as the second person. Deciders adds the other
-// separated roles, which may approve a change to one of their posts: see mayConfirm in package opsapi.
+// separated roles, which may approve a change to one of their posts: see checkDecider in package opsapi.
 var (
 	Confirmers = []procedure.Role{procedure.Operator, procedure.Supervision}
 	Deciders   = []procedure.Role{procedure.Operator, procedure.Supervision, procedure.Admin, procedure.Auditor}

@@ -379,8 +379,8 @@ func (g *group) unusualnessScore(values []int64) (n int) {
 	return n
 }
 
-// number parses the value as an integer, or as a date, for which it returns dayNumber. Anything else gives the
-// constant missing.
+// number parses the value as an integer, or as a date, for which it returns solver.DayNumber. Anything else gives
+// the constant missing.
 func (v Value) number() int64 {
 	if n, err := strconv.ParseInt(v.Is, 10, 64); err == nil {
 		return n

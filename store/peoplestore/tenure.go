@@ -15,7 +15,7 @@ import (
 )
 
 // Confers returns the SQL condition that a row of the table posts entitles its user to act for a task's holder, as
-// access.Confers does. unit, role and user are SQL expressions for that holder. The post's term is not checked.
+// access.ConfersRights does. unit, role and user are SQL expressions for that holder. The post's term is not checked.
 // Inherited posts cover merged units.
 func Confers(unit, role, user string) string {
 	return "(posts.unit = " + unit + " AND (" + user + " = '' OR posts.user_id = " + user + ") AND (" + carries(role) +

@@ -71,8 +71,8 @@ func errRollFrozen(number string) error {
 }
 
 // AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same
-// fingerprint and is not outdated. It refuses an empty roll, any roll after the freeze, and a v.Version that is
-// neither 0 nor the next number.
+// fingerprint and is not outdated. It refuses an empty roll, any roll after the freeze, and a version.Version that
+// is neither 0 nor the next number.
 func (w *Writer) AddRoll(
 	ctx context.Context, number string, lines []ballot.Line, version ballot.RollVersion,
 ) (ballot.RollVersion, error) {

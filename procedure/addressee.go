@@ -10,9 +10,9 @@ import (
 // Addressee restricts whom an official may pick when an answer assigns the case to somebody. The assignee must have a
 // certain job role (post) in an organisation (unit) at one of the given levels.
 type Addressee struct {
-	Role   Role    `json:"role"`
-	Levels []Level `json:"levels,omitempty" enum:"city,district,department,street,community"` // none: at every level
-	People int     `json:"people,omitempty" doc:"people are chosen by name, at most so many; absent: one post or person"`
+	Role   Role    `json:"role" doc:"the post that the assignee must hold"`
+	Levels []Level `json:"levels,omitempty" enum:"city,district,department,street,community" doc:"the levels of the units in which the assignee may be; absent: every level"`
+	People int     `json:"people,omitempty" doc:"the most people who are chosen by name; absent: one post or person"`
 	Least  int     `json:"least,omitempty" doc:"the fewest people who may be chosen"`
 }
 

@@ -13,38 +13,29 @@ import (
 // Filing is the input of the workflow of a case, which is one run of a procedure. It holds ids and the few values
 // (facts) that the workflow branches on. Texts, forms and files stay in the database.
 type Filing struct {
-	Case       string           `json:"case"` // the number: XW-ZR-2026-014
-	Kind       Kind             `json:"kind"`
-	Version    int              `json:"version"`
-	District   string           `json:"district"` // unit code of the district
-	Initiator  Actor            `json:"initiator"`
-	Pack       string           `json:"pack"`
-	PackDigest string           `json:"pack_digest"`
-	Figures    map[string]int64 `json:"figures"`           // pinned: a change of law never changes a running case
-	Sources    rules.Sources    `json:"sources,omitempty"` // pinned too: the provincial and district rules among them
-	// what the workflow needs of the form, in a type of the procedure
-	Facts   json.RawMessage `json:"facts"`
-	Clock   Clock           `json:"clock"`
-	Command string          `json:"command"`          // id of the command that started it
-	Parent  *Parent         `json:"parent,omitempty"` // the case that opened it
-	Resume  *Resume         `json:"resume,omitempty"`
-	// Follows is the earlier case that this one reapplies for (再次申请). At most Most cases may follow one case.
-	Follows string `json:"follows,omitempty"`
-	Most    int64  `json:"most,omitempty"`
-	// KeptFrom is the community that the case complains about. Its staff see the case only once it is assigned to them,
-	// even if one of them entered it or is a deputy of a user who sees it.
-	KeptFrom string `json:"kept_from,omitempty"`
-	// Confined keeps the case to its participants: the person who filed it and those who get a task or a copy. Of all
-	// others only auditors, supervisors and operators see it.
-	Confined bool `json:"confined,omitempty"`
-	// Urgency is set by a defined procedure. Filings of earlier releases have none.
-	Urgency Urgency `json:"urgency,omitempty"`
-	// Reference is the number that the case has in the system that filed it.
-	Reference string `json:"reference,omitempty"`
-	// Definition is the digest of a procedure defined as data. Its Text is added when the filing is sent to Temporal,
-	// so that replay needs no database and the event log stores only the digest.
-	Definition string          `json:"definition,omitempty"`
-	Text       json.RawMessage `json:"text,omitempty"`
+	Case       string           `json:"case" doc:"the case's number: XW-ZR-2026-014"`
+	Kind       Kind             `json:"kind" doc:"the code of the case's procedure, such as admission"`
+	Version    int              `json:"version" doc:"the version of the procedure under which the case was filed"`
+	District   string           `json:"district" doc:"the unit code of the district"`
+	Initiator  Actor            `json:"initiator" doc:"the person who filed the case, with the post and unit"`
+	Pack       string           `json:"pack" doc:"the version of the rule pack under which the case was filed"`
+	PackDigest string           `json:"pack_digest" doc:"the digest of that rule pack"`
+	Figures    map[string]int64 `json:"figures" doc:"the rule pack's periods and limits by key, as they were at the filing: a change of law never changes a running case"`
+	Sources    rules.Sources    `json:"sources,omitempty" doc:"the provincial and district rules that were in force at the filing, by the key of a figure or a provision"`
+	Facts      json.RawMessage  `json:"facts" doc:"the values of the form that the workflow needs, in a format that depends on the procedure"`
+	Clock      Clock            `json:"clock" doc:"the mapping from the engine's time to the case's time"`
+	Command    string           `json:"command" doc:"the id of the command that started the case"`
+	Parent     *Parent          `json:"parent,omitempty" doc:"the case that opened this one; absent if there is none"`
+	Resume     *Resume          `json:"resume,omitempty" doc:"the state that the previous run of the workflow has passed on; absent in the first run"`
+	Follows    string           `json:"follows,omitempty" doc:"the number of the earlier case for which this one applies again (再次申请)"`
+	Most       int64            `json:"most,omitempty" doc:"the most cases that may follow one case"`
+	KeptFrom   string           `json:"kept_from,omitempty" doc:"the community that the case complains about. Its staff see the case only once it is assigned to them, even if one of them entered it or is a deputy of a user who sees it"`
+	Confined   bool             `json:"confined,omitempty" doc:"whether the case is kept to the person who filed it and those who get a task or a copy. Of all others only auditors, supervisors and operators see it"`
+	Urgency    Urgency          `json:"urgency,omitempty" doc:"the urgency that a procedure defined as data has given the case: ordinary or emergency; absent in other cases, and in filings of earlier releases"`
+	Reference  string           `json:"reference,omitempty" doc:"the number that the case has in the system that filed it"`
+	Definition string           `json:"definition,omitempty" doc:"the digest of the procedure's definition, if the procedure is defined as data"`
+	// Text is added when the filing is sent to Temporal, so that replay needs no database.
+	Text json.RawMessage `json:"text,omitempty" doc:"the definition itself; absent in the event log, which stores only the digest"`
 }
 
 // Interpreter is the workflow type that runs all procedures defined as data.
@@ -60,24 +51,22 @@ func (f Filing) WorkflowType() Kind {
 
 // Resume is the state that a case passes to its next run when its history has grown long (continue-as-new).
 type Resume struct {
-	Seq    int64          `json:"seq"` // last event recorded
-	Rounds map[string]int `json:"rounds"`
-	// recently applied commands: Temporal deduplicates update ids only within a run
-	Seen       map[string]Receipt `json:"seen"`
-	Copies     []UnreadCopy       `json:"copies,omitempty"`
-	Executing  []string           `json:"executing"` // the units that carry out the work
-	Complaints []string           `json:"complaints,omitempty"`
-	// when an operator suspended the case, if it is suspended
-	Suspended   *time.Time `json:"suspended,omitempty"`
-	Period      int        `json:"period"`                // the next period of the execution, from 1
-	Published   int        `json:"published"`             // how many list versions the case has published
-	Corrections int        `json:"corrections,omitempty"` // how often its form has changed
-	Children    []Child    `json:"children,omitempty"`    // cases that it has opened
-	// the rounds that are open, in the format of package workflows
-	Open json.RawMessage `json:"open,omitempty"`
-	// Flow is the whole state of a procedure defined as data, compressed, in the format of package workflows. Only
-	// Seq is set with it.
-	Flow []byte `json:"flow,omitempty"`
+	Seq    int64          `json:"seq" doc:"the sequence number of the last event that was recorded"`
+	Rounds map[string]int `json:"rounds" doc:"the number of rounds that each stage has had, by a key that is internal to the workflow"`
+	// Seen is needed because Temporal deduplicates update ids only within a run.
+	Seen        map[string]Receipt `json:"seen" doc:"the receipts of recently applied commands, by command id"`
+	Copies      []UnreadCopy       `json:"copies,omitempty" doc:"the copies for information (抄送) that have not been read yet"`
+	Executing   []string           `json:"executing" doc:"the codes of the units that carry out the work"`
+	Complaints  []string           `json:"complaints,omitempty" doc:"the ids of the complaints that the case has received"`
+	Suspended   *time.Time         `json:"suspended,omitempty" doc:"the time at which an operator suspended the case; absent unless it is suspended"`
+	Period      int                `json:"period" doc:"the number of the execution's next period, from 1"`
+	Published   int                `json:"published" doc:"the number of list versions that the case has published"`
+	Corrections int                `json:"corrections,omitempty" doc:"the number of times that the case's form has changed"`
+	Children    []Child            `json:"children,omitempty" doc:"the cases that this one has opened"`
+	// Open has the format of package workflows.
+	Open json.RawMessage `json:"open,omitempty" doc:"the open rounds, in a format that is internal to the workflow"`
+	// Flow has the format of package workflows.
+	Flow []byte `json:"flow,omitempty" doc:"the whole state of a procedure defined as data, in a compressed format that is internal to the workflow. Only seq is set with it"`
 }
 
 // WorkflowID returns the Temporal workflow id of a case.
@@ -85,17 +74,17 @@ func WorkflowID(number string) string { return "case:" + number }
 
 // UnreadCopy is a copy for information (抄送) that its recipient has not read yet.
 type UnreadCopy struct {
-	ID string `json:"id"`
-	To Holder `json:"to"`
+	ID string `json:"id" doc:"the id of the copy for information (抄送)"`
+	To Holder `json:"to" doc:"the post or person who has yet to read it"`
 }
 
 // Clock maps engine time to case time: T = At + Speed × (engine time − Since). In production Speed is 1 and both
 // moments are equal; a demo runs faster and jumps. Temporal's own time skipping would affect workflows only, and their
 // activities would see a different time.
 type Clock struct {
-	Since time.Time `json:"since"`
-	At    time.Time `json:"at"`
-	Speed int64     `json:"speed"`
+	Since time.Time `json:"since" doc:"the engine's time at the moment from which the case's time is computed: at + speed × (engine time − since)"`
+	At    time.Time `json:"at" doc:"the case's time at that moment; in production it equals since"`
+	Speed int64     `json:"speed" doc:"the factor by which the case's time runs faster than the engine's; 1 in production"`
 }
 
 // RealClock returns the Clock of production, in which case time equals engine time.
@@ -118,21 +107,17 @@ func (clock Clock) Sleep(d time.Duration) time.Duration {
 // Actor is who did something: a person in a post, a delegate (B 代 A), or a part of the system. An automatic action is
 // never attributed to a person.
 type Actor struct {
-	User    string `json:"user,omitempty"` // login id; empty for the system
-	Name    string `json:"name"`           // 示例-孙一, or 系统·超时
-	Unit    string `json:"unit,omitempty"` // unit code acted for
-	Role    Role   `json:"role,omitempty"` // post acted in
-	For     string `json:"for,omitempty"`  // the user represented (代理)
-	ForName string `json:"for_name,omitempty"`
-	// Post is the title of the custom post that carries Role, such as 副主任; empty for a built-in post.
-	Post string `json:"post,omitempty"`
-	// Preparer is the user who prepared the filing or answer that User has submitted (代拟).
-	Preparer     string `json:"preparer,omitempty"`
-	PreparerName string `json:"preparer_name,omitempty"`
-	// Responsible is the login of the person who was responsible for a service account when it acted.
-	Responsible string `json:"responsible,omitempty"`
-	// Issuer is the login of an earlier responsible person, if that person issued the token that was used.
-	Issuer string `json:"issuer,omitempty"`
+	User         string `json:"user,omitempty" doc:"the id of the user who acted; empty for the system"`
+	Name         string `json:"name" doc:"the name for display: 示例-孙一, or 系统·超时 for the system"`
+	Unit         string `json:"unit,omitempty" doc:"the code of the unit for which the user acted"`
+	Role         Role   `json:"role,omitempty" doc:"the post in which the user acted"`
+	For          string `json:"for,omitempty" doc:"the id of the user who was represented (代理); absent if the user acted in person"`
+	ForName      string `json:"for_name,omitempty" doc:"the name of the user who was represented"`
+	Post         string `json:"post,omitempty" doc:"the title of the custom post that carries the role, such as 副主任; absent for a built-in post"`
+	Preparer     string `json:"preparer,omitempty" doc:"the id of the user who prepared the filing or answer that user has submitted (代拟)"`
+	PreparerName string `json:"preparer_name,omitempty" doc:"the name of the user who prepared it"`
+	Responsible  string `json:"responsible,omitempty" doc:"the login of the person who was responsible for a service account when it acted"`
+	Issuer       string `json:"issuer,omitempty" doc:"the login of an earlier responsible person, if that person issued the token that was used"`
 }
 
 // The system's own actors.
@@ -184,12 +169,12 @@ func withRemark(name, remark string) string {
 
 // Holder is a task's assignee: a post in a unit, or one named person.
 type Holder struct {
-	Unit     string `json:"unit"`
-	UnitName string `json:"unit_name"`
-	Role     Role   `json:"role,omitempty"`
-	RoleName string `json:"role_name,omitempty"`
-	User     string `json:"user,omitempty"` // set when the task was handed to a person by name
-	UserName string `json:"user_name,omitempty"`
+	Unit     string `json:"unit" doc:"the code of the unit that has the task"`
+	UnitName string `json:"unit_name" doc:"the unit's name, for display"`
+	Role     Role   `json:"role,omitempty" doc:"the code of the post that has the task"`
+	RoleName string `json:"role_name,omitempty" doc:"the post's title, for display"`
+	User     string `json:"user,omitempty" doc:"the user's id, if the task was handed to a person by name; absent: anybody in the post may act"`
+	UserName string `json:"user_name,omitempty" doc:"the name of that person"`
 }
 
 // Title returns the holder's display name: «梧桐里街道办事处» or «示例-李四（区财政局）».
@@ -242,21 +227,15 @@ func (s CaseState) Open() bool { return s == Running || s == Executing }
 
 // Outcome is how a case ended.
 type Outcome struct {
-	State  CaseState `json:"state"`
-	Result string    `json:"result"` // one Chinese sentence
-	// Asks is what this case demands of its parent, such as 重新采购, as an answer of the parent's
-	// procedure; empty: nothing.
-	Asks Answer `json:"asks,omitempty"`
-	// Vote is the result of a vote or an election, for the parent case if that is defined as data.
-	Vote *VoteResult `json:"vote,omitempty"`
-	// Brief is Result without its advice to the applicant; empty if Result has no advice.
-	Brief string `json:"brief,omitempty"`
-	// Cause is set if approved work has ended early for a reason that State does not tell.
-	Cause EndCause `json:"cause,omitempty"`
-	// Mandates is set by an election that has formed a committee.
-	Mandates *Mandates `json:"mandates,omitempty"`
-	// DecidedOn tells the parent the real day of the decision, if that was entered on a later day.
-	DecidedOn calendar.Date `json:"decided_on,omitzero"`
+	State    CaseState   `json:"state" doc:"the state in which the case has ended, such as completed or rejected"`
+	Result   string      `json:"result" doc:"the result in one Chinese sentence"`
+	Asks     Answer      `json:"asks,omitempty" doc:"the answer of the parent's procedure that this case demands of its parent, such as a new purchase (重新采购); absent: nothing"`
+	Vote     *VoteResult `json:"vote,omitempty" doc:"the result of a vote or an election, for a parent case whose procedure is defined as data"`
+	Brief    string      `json:"brief,omitempty" doc:"the result without its advice to the applicant; absent if the result has no advice"`
+	Cause    EndCause    `json:"cause,omitempty" doc:"the reason why approved work has ended early, if the state does not tell it. finished: the applicant has declared it done; delisted: a revision has removed it from the district's list"`
+	Mandates *Mandates   `json:"mandates,omitempty" doc:"the seats and how many are filled, if an election has formed a committee"`
+	// DecidedOn is meant for the parent case.
+	DecidedOn calendar.Date `json:"decided_on,omitzero" doc:"the real day of the decision, if that was entered on a later day"`
 }
 
 // Ending describes how a linked case has ended, for callers that do not have its procedure. Revoked means something
@@ -270,8 +249,8 @@ func (o Outcome) Ending() string {
 
 // Mandates counts the seats of a committee, and those that an election has filled.
 type Mandates struct {
-	Seats  int64 `json:"seats"`
-	Filled int64 `json:"filled"`
+	Seats  int64 `json:"seats" doc:"the number of seats on the committee"`
+	Filled int64 `json:"filled" doc:"the number of seats that the election has filled"`
 }
 
 // Urgency says whether a definition classifies a case as an emergency.

@@ -19,23 +19,23 @@ const (
 
 // Finding is one result of validating a form.
 type Finding struct {
-	Level    Weight       `json:"level" enum:"block,warn,ok"`
-	Code     string       `json:"code"`
+	Level    Weight       `json:"level" enum:"block,warn,ok" doc:"the finding's severity. block: the form cannot be sent; warn: it can, and those who decide will see the finding; ok: a check was passed"`
+	Code     string       `json:"code" doc:"the finding's code, on which a client can rely whatever the message says"`
 	Field    string       `json:"field,omitempty" doc:"path in the form, such as start"`
-	Message  string       `json:"message"` // 中文
-	Value    string       `json:"value,omitempty" doc:"of a computed field, as people read it"`
+	Message  string       `json:"message" doc:"the finding in Chinese, for display"`
+	Value    string       `json:"value,omitempty" doc:"the value of a computed field, as people read it"`
 	Stops    bool         `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
-	Neutral  bool         `json:"neutral,omitempty" doc:"with level ok: a search has found nothing, which confirms nothing"`
-	Doubt    bool         `json:"doubt,omitempty" doc:"with level warn: the record keeps it, and shows it to whoever acts next"`
+	Neutral  bool         `json:"neutral,omitempty" doc:"whether a finding of level ok only says that a search has found nothing, which confirms nothing"`
+	Doubt    bool         `json:"doubt,omitempty" doc:"whether the record keeps a finding of level warn, and shows it to whoever acts next"`
 	Earliest string       `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
 	Instead  *Alternative `json:"instead,omitempty" doc:"another procedure that suits the matter better"`
 }
 
 // Alternative refers an applicant to another procedure.
 type Alternative struct {
-	Kind  Kind           `json:"kind"`
-	Label string         `json:"label" doc:"of the link to its form"`
-	Form  map[string]any `json:"form" doc:"what was typed so far, in the fields of that form"`
+	Kind  Kind           `json:"kind" doc:"the code of the other procedure, with which its cases are filed"`
+	Label string         `json:"label" doc:"the text of the link to the other procedure's form"`
+	Form  map[string]any `json:"form" doc:"the values that were typed so far, in the fields of that form"`
 }
 
 // Findings collects the findings of a check. A procedure's checker embeds it.

@@ -137,10 +137,10 @@ type Amended struct {
 
 // Receipt acknowledges a command to its sender.
 type Receipt struct {
-	Command string    `json:"command"`
-	Case    string    `json:"case"`
-	Seq     int64     `json:"seq"` // last event of the case when the workflow became idle again
-	At      time.Time `json:"at"`
+	Command string    `json:"command" doc:"the id of the command that is acknowledged"`
+	Case    string    `json:"case" doc:"the number of the case that has applied the command"`
+	Seq     int64     `json:"seq" doc:"the sequence number of the case's last event when the workflow became idle again"`
+	At      time.Time `json:"at" doc:"the time at which the workflow accepted the command, on the case's clock"`
 }
 
 // Reply is the result of a command's update: the receipt, and the events that the sender must record before it shows

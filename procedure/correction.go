@@ -137,14 +137,14 @@ type Proposal struct {
 // PendingCorrection is a correction that waits for its confirmation. A case has at most one.
 type PendingCorrection struct {
 	Seq    int64    `json:"seq" doc:"the event that proposed it"`
-	By     Actor    `json:"by"`
-	Titles []string `json:"titles" doc:"of the fields"`
+	By     Actor    `json:"by" doc:"the person who has proposed the correction"`
+	Titles []string `json:"titles" doc:"the titles of the corrected fields"`
 	Holds  bool     `json:"holds,omitempty" doc:"the other tasks of the case cannot be answered meanwhile"`
 	// Monetary: see CorrectedFields.
-	Monetary bool `json:"monetary,omitempty" doc:"it changes an amount or a payee, so a payment waits"`
+	Monetary bool `json:"monetary,omitempty" doc:"whether the correction changes an amount or a payee, so that a payment waits"`
 	// Task and HappenedOn: see Proposal.
-	Task       string        `json:"task,omitempty" doc:"whose answer waits for the confirmation of its earlier day"`
-	HappenedOn calendar.Date `json:"happened_on,omitzero"`
+	Task       string        `json:"task,omitempty" doc:"the task whose answer waits for the confirmation of its earlier day"`
+	HappenedOn calendar.Date `json:"happened_on,omitzero" doc:"the earlier day that the answer to task names, and that has to be confirmed"`
 }
 
 // IsHolding reports whether the tasks of a stage must wait for the correction. They must if it will send the case back,

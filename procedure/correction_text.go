@@ -18,10 +18,10 @@ import (
 
 // ChangedValue is one value of a form before and after a correction, as people read it.
 type ChangedValue struct {
-	Field string `json:"field"`
-	Title string `json:"title" doc:"of the field, with its row and column: 得票 · 王芳 · 票数"`
-	Was   string `json:"was"`
-	Now   string `json:"now"`
+	Field string `json:"field" doc:"the key of what has changed, usually a field of the form"`
+	Title string `json:"title" doc:"the title of the field, with its row and column: 得票 · 王芳 · 票数"`
+	Was   string `json:"was" doc:"the value before the correction, as text for display"`
+	Now   string `json:"now" doc:"the value after the correction, as text for display"`
 }
 
 // DescribeChanges returns the values in which two forms differ. unitName returns the name of a unit.

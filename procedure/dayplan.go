@@ -22,29 +22,20 @@ type DayPlan struct {
 
 // DayStep is one day of a plan.
 type DayStep struct {
-	Key   string        `json:"key"` // stable
-	Title string        `json:"title"`
-	Stage string        `json:"stage,omitempty"` // the stage that ends with this step; empty: none
-	Day   calendar.Date `json:"day"`
-	// Chosen is true if people chose the day, or the step was taken on it; otherwise it is the proposed one, or the
-	// last one of a period.
-	Chosen bool `json:"chosen,omitempty"`
+	Key    string        `json:"key" doc:"the step's stable code, such as vote"`
+	Title  string        `json:"title" doc:"the step's name in Chinese"`
+	Stage  string        `json:"stage,omitempty" doc:"the name of the stage that ends with this step; absent: none"`
+	Day    calendar.Date `json:"day" doc:"the day that is planned for the step, or on which it was taken"`
+	Chosen bool          `json:"chosen,omitempty" doc:"whether people chose the day, or the step was taken on it; otherwise it is the proposed day, or the last one of a period"`
 	// Done says whether the step is complete, if its stage is answered more than once; nil: when the stage is finished.
-	Done *bool `json:"-"`
-	// Earliest and Latest are the first and last day allowed by the law and the other steps as they are now.
-	Earliest calendar.Date `json:"earliest,omitzero"`
-	Latest   calendar.Date `json:"latest,omitzero"`
-	// Counted is the computed day, where Day differs because that is a day off or too close to the next step.
-	Counted calendar.Date `json:"counted,omitzero"`
-	// Safe is the last working day before a period whose end has moved over days off: finishing by then is in time
-	// under every interpretation.
-	Safe calendar.Date `json:"safe,omitzero"`
-	// Off says why Day is a day off, in Chinese. People can register and vote on one.
-	Off string `json:"off,omitempty"`
-	// Provisional marks a day that depends on a year whose days off are not loaded (暂定).
-	Provisional bool `json:"provisional,omitempty"`
-	// Basis is where the limit comes from, or the proposal where the law sets none.
-	Basis Basis `json:"basis"`
+	Done        *bool         `json:"-"`
+	Earliest    calendar.Date `json:"earliest,omitzero" doc:"the first day that the law and the other steps, as they are now, allow"`
+	Latest      calendar.Date `json:"latest,omitzero" doc:"the last day that the law and the other steps, as they are now, allow"`
+	Counted     calendar.Date `json:"counted,omitzero" doc:"the computed day, if day differs from it because it is a day off or too close to the next step"`
+	Safe        calendar.Date `json:"safe,omitzero" doc:"the last working day before the end of a period that has moved over days off: finishing by then is in time under every interpretation"`
+	Off         string        `json:"off,omitempty" doc:"the reason why the day is a day off, in Chinese; absent on a working day. People can register and vote on a day off"`
+	Provisional bool          `json:"provisional,omitempty" doc:"whether the day depends on a year whose days off are not loaded (暂定)"`
+	Basis       Basis         `json:"basis" doc:"the source of the limit, or of the proposal where the law sets none"`
 }
 
 // Planning is the input of Intake.PlanDays.

@@ -77,32 +77,31 @@ const (
 
 // Event is one entry of a case's append-only, hash-chained event log.
 type Event struct {
-	Case    string          `json:"case"`
-	Seq     int64           `json:"seq"` // from 1, without gaps, given by the workflow
-	Type    EventType       `json:"type"`
-	At      time.Time       `json:"at"` // case time, microseconds, UTC
-	Actor   Actor           `json:"actor"`
-	Command string          `json:"command,omitempty"` // the command that caused it
-	Data    json.RawMessage `json:"data"`
-	// Note, Fields and Files are what the person wrote and attached. The recorder adds them from the stored command.
-	Note   string          `json:"note,omitempty"`
-	Fields json.RawMessage `json:"fields,omitempty"`
-	Files  []string        `json:"files,omitempty"` // attachment ids (content hashes are in the attachment)
-	Prev   string          `json:"prev"`            // hash of the previous event; empty for the first
-	Hash   string          `json:"hash"`
-	// Inputs travel with an event from the workflow to the store, which keeps them apart from the log. An event
-	// that is read has none.
-	Inputs *Inputs `json:"inputs,omitempty"`
+	Case string `json:"case" doc:"the number of the case whose log has the event"`
+	// Seq is given by the workflow.
+	Seq  int64     `json:"seq" doc:"the event's position in the case's log, from 1 and without gaps"`
+	Type EventType `json:"type" doc:"the code of what has happened, such as task.reminded. It determines the members of data"`
+	// At is in UTC.
+	At      time.Time       `json:"at" doc:"the time of the event on the case's clock, to the microsecond"`
+	Actor   Actor           `json:"actor" doc:"the person, or the part of the system, that caused the event"`
+	Command string          `json:"command,omitempty" doc:"the id of the command that caused the event; absent if none did"`
+	Data    json.RawMessage `json:"data" doc:"the event's payload, whose members depend on type"`
+	// The recorder adds Note, Fields and Files from the stored command.
+	Note   string          `json:"note,omitempty" doc:"the text that the person wrote, such as an opinion"`
+	Fields json.RawMessage `json:"fields,omitempty" doc:"the form's values that the person sent with the command"`
+	Files  []string        `json:"files,omitempty" doc:"the ids of the attachments that the person added. Each attachment has the hash of its content"`
+	Prev   string          `json:"prev" doc:"the hash of the previous event; empty for the first"`
+	Hash   string          `json:"hash" doc:"the event's hash, which covers prev and so chains the log"`
+	// Inputs travel with an event from the workflow to the store, which keeps them apart from the log.
+	Inputs *Inputs `json:"inputs,omitempty" doc:"the workflow's inputs since the previous event; always absent in an event that is read"`
 }
 
 // Inputs are what a workflow has received since its previous event. Replaying all inputs of a case
 // rebuilds its workflow.
 type Inputs struct {
-	// Checkpoint is the filing, with the saved state, from which these and later inputs are replayed. Earlier ones are
-	// not needed any more.
-	Checkpoint *Filing `json:"checkpoint,omitempty"`
-	// Moves are the inputs in their order: a JSON list of caserun.Move.
-	Moves json.RawMessage `json:"moves"`
+	Checkpoint *Filing `json:"checkpoint,omitempty" doc:"the filing, with the saved state, from which these and later inputs are replayed. Earlier inputs are not needed any more"`
+	// Moves is a JSON list of caserun.Move.
+	Moves json.RawMessage `json:"moves" doc:"the inputs in their order, as a list in a format that is internal to the workflow"`
 }
 
 // Sum returns the hash of an event: SHA-256 of its canonical JSON without Hash and Inputs, in hex.

@@ -11,13 +11,10 @@ import (
 
 // Parent is the case that opened another.
 type Parent struct {
-	Case string `json:"case"` // its number
-	Key  string `json:"key"`  // what the child is called in the parent's procedure
-	// After is the number of a sibling that precedes this case. This case is notified of that sibling's outcome.
-	After string `json:"after,omitempty"`
-	// Kinds are the kinds of all ancestors, the topmost first. Only definitions set them, since only they
-	// can form a cycle.
-	Kinds []Kind `json:"kinds,omitempty"`
+	Case  string `json:"case" doc:"the number of the parent case"`
+	Key   string `json:"key" doc:"the name that the parent's procedure has for the child case"`
+	After string `json:"after,omitempty" doc:"the number of a sibling case that precedes the child. The child is notified of that sibling's outcome"`
+	Kinds []Kind `json:"kinds,omitempty" doc:"the kinds of all ancestors, the topmost first. Only procedures defined as data set them, since only they can form a cycle"`
 }
 
 // ChildFailedSuffix is the suffix of a stage that opens because a child could not be filed, or ended
@@ -40,18 +37,17 @@ type Opening struct {
 
 // Child is a case that another has opened. It is also the payload of ChildOpened, ChildRefused and ChildEnded.
 type Child struct {
-	Key     string   `json:"key"`
-	Kind    Kind     `json:"kind"`
-	Name    string   `json:"name"`              // the name of its procedure
-	Case    string   `json:"case,omitempty"`    // its number; empty: it was refused
-	Refused string   `json:"refused,omitempty"` // why it could not be opened
-	Ends    bool     `json:"ends,omitempty"`    // it ends with its parent if the parent ends early
-	After   string   `json:"after,omitempty"`   // the key of the sibling that precedes it
-	Segment string   `json:"segment,omitempty"` // the parent's segment of the stage bar while it waits for this child
-	Outcome *Outcome `json:"outcome,omitempty"` // once it has ended
-	Holds   bool     `json:"holds,omitempty"`   // its parent is on hold until it has ended, or releases the parent
-	// HeldFrom is the real day on which that hold began, if it was entered on a later day.
-	HeldFrom calendar.Date `json:"held_from,omitzero"`
+	Key      string        `json:"key" doc:"the name that the parent's procedure has for this linked case"`
+	Kind     Kind          `json:"kind" doc:"the code of the linked case's procedure"`
+	Name     string        `json:"name" doc:"the Chinese name of the linked case's procedure"`
+	Case     string        `json:"case,omitempty" doc:"the linked case's number; empty if it could not be opened"`
+	Refused  string        `json:"refused,omitempty" doc:"the reason why the case could not be opened"`
+	Ends     bool          `json:"ends,omitempty" doc:"whether the linked case ends with its parent, if the parent ends early"`
+	After    string        `json:"after,omitempty" doc:"the key of the sibling case that precedes this one"`
+	Segment  string        `json:"segment,omitempty" doc:"the part of the stage bar in which the parent is while it waits for this case"`
+	Outcome  *Outcome      `json:"outcome,omitempty" doc:"the way in which the linked case has ended; absent while it runs"`
+	Holds    bool          `json:"holds,omitempty" doc:"whether the parent is on hold until the linked case has ended, or releases it"`
+	HeldFrom calendar.Date `json:"held_from,omitzero" doc:"the real day on which that hold began, if it was entered on a later day"`
 }
 
 // Title names a child in a sentence: 社区党组织换届选举（XW-DZ-2026-003）.

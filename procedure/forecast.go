@@ -11,10 +11,10 @@ import (
 // Forecast is the projected course of a case if everybody agrees, each on the last day of their period or on an
 // assumed day (日程推算).
 type Forecast struct {
-	Steps    []ForecastStep `json:"steps" doc:"what is open or still to come, in the order in which it begins"`
-	End      string         `json:"end,omitempty" doc:"civil day; absent: it cannot be known yet"`
+	Steps    []ForecastStep `json:"steps" doc:"the steps that are open or still to come, in the order in which they begin"`
+	End      string         `json:"end,omitempty" doc:"the day on which the case ends, as YYYY-MM-DD; absent: it cannot be known yet"`
 	Sentence string         `json:"sentence"`
-	Supposed []string       `json:"supposed" doc:"what was taken for granted beside the days"`
+	Supposed []string       `json:"supposed" doc:"the things that were taken for granted beside the days"`
 	// Provisional is true while the days off of a year that it depends on are not published (暂定).
 	Provisional bool `json:"provisional,omitempty"`
 }
@@ -24,12 +24,12 @@ type ForecastStep struct {
 	Step      string         `json:"step" doc:"the same in every forecast of the case"`
 	GraphStep string         `json:"graph_step,omitempty" doc:"the id of its step in the graph"`
 	Title     string         `json:"title"`
-	Bodies    []ForecastBody `json:"bodies" doc:"who answers; nobody where time passes"`
-	From      string         `json:"from" doc:"civil day"`
-	To        string         `json:"to,omitempty" doc:"civil day; absent: it cannot be known yet"`
-	Due       string         `json:"due,omitempty" doc:"its last lawful day"`
+	Bodies    []ForecastBody `json:"bodies" doc:"the bodies that answer; none where time passes"`
+	From      string         `json:"from" doc:"the step's first day, as YYYY-MM-DD"`
+	To        string         `json:"to,omitempty" doc:"the day on which the step ends, as YYYY-MM-DD; absent: it cannot be known yet"`
+	Due       string         `json:"due,omitempty" doc:"the step's last lawful day"`
 	Late      bool           `json:"late,omitempty"`
-	Silent    bool           `json:"silent,omitempty" doc:"it ends with its period although somebody has not answered"`
+	Silent    bool           `json:"silent,omitempty" doc:"whether the step ends with its period although somebody has not answered"`
 }
 
 // PlaceOn sets GraphStep in the forecast's steps, whose ids are a stage or "wait:" with a code, and then
@@ -62,7 +62,7 @@ type Effects struct {
 // Assumption is the day on which a step is assumed to be answered. A day before the step begins means at once.
 type Assumption struct {
 	Step string        `json:"step" maxLength:"100"`
-	Unit string        `json:"unit,omitempty" maxLength:"32" doc:"absent: all of its bodies"`
+	Unit string        `json:"unit,omitempty" maxLength:"32" doc:"the code of the unit that answers; absent: all bodies of the step"`
 	Day  calendar.Date `json:"day"`
 }
 

@@ -25,8 +25,8 @@ const TablePrefix = "Sets_"
 
 // Set selects the rows of a Table by a unit's code and a period's number. An empty member selects all.
 type Set struct {
-	Unit   string `json:"unit,omitempty"`
-	Period string `json:"period,omitempty"`
+	Unit   string `json:"unit,omitempty" doc:"the code of the unit whose rows are meant; absent: all units"`
+	Period string `json:"period,omitempty" doc:"the number of the period whose rows are meant; absent: all periods"`
 }
 
 // Covers reports whether s selects the rows of o: its unit and its period are each empty or equal to o's.

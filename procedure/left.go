@@ -9,8 +9,8 @@ import (
 // TimeLeft is the remaining time of a deadline as every row, list and tab shows it. It is computed only here, so
 // that they all agree.
 type TimeLeft struct {
-	Text string `json:"text"`
-	Tone Tone   `json:"tone"`
+	Text string `json:"text" doc:"the time that is left or overdue, in Chinese, as every page shows it"`
+	Tone Tone   `json:"tone" doc:"the colour for the text. yellow: the deadline is near; red: it has passed; paused: its clock stands still"`
 	Late bool   `json:"late,omitempty" doc:"the deadline has passed, and the text says so"`
 }
 

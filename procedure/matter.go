@@ -15,15 +15,15 @@ const MaxMatterFacts = 5
 
 // Matter is the summary at the top of a case's page. It says what the case is about, in one line and a few facts.
 type Matter struct {
-	Line      string       `json:"line"`
+	Line      string       `json:"line" doc:"the case's subject in one line of Chinese"`
 	LineField string       `json:"line_field,omitempty" doc:"the field of the form that the line quotes in full"`
-	Facts     []MatterFact `json:"facts" doc:"at most five"`
+	Facts     []MatterFact `json:"facts" doc:"the case's main facts, at most five"`
 }
 
 // MatterFact is a labelled value in a Matter, such as the budget: 预算, 96 万元.
 type MatterFact struct {
-	Title  string   `json:"title"`
-	Text   string   `json:"text"`
+	Title  string   `json:"title" doc:"the fact's label: 预算"`
+	Text   string   `json:"text" doc:"the fact's value, as text for display: 96 万元"`
 	Fields []string `json:"fields,omitempty" doc:"the fields of the form that it shows in full"`
 }
 

@@ -10,12 +10,10 @@ import (
 // holder). The holder is late only from the end of that day, because the day on which a period begins does not count
 // (Civil Code art. 201, 民法典第二百零一条). The earlier delay is attributed to whoever had the case then.
 type Overdue struct {
-	Due time.Time `json:"due"` // of the stage
-	Day string    `json:"day"`
-	By  *Holder   `json:"by,omitempty"` // the holder when the period ran out; nil: there was none
-	// Counts is true if a deadline that passed before the task opened is missed unless the answer names a day within
-	// it. The superior confirms that day.
-	Counts bool `json:"counts,omitempty"`
+	Due    time.Time `json:"due" doc:"the stage's deadline, which had passed when the task reached its present holder"`
+	Day    string    `json:"day" doc:"the last day of the stage's period, as YYYY-MM-DD"`
+	By     *Holder   `json:"by,omitempty" doc:"the holder of the task when the period ran out; absent: there was none"`
+	Counts bool      `json:"counts,omitempty" doc:"whether a deadline that passed before the task opened is missed unless the answer names a day within it. The superior confirms that day"`
 }
 
 // remark returns the log's sentence that the stage was overdue before the task reached its holder, or "" if o is nil.

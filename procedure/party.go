@@ -72,9 +72,9 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 
 // Corrector is somebody who has corrected fields of a case, and so has written their values.
 type Corrector struct {
-	User   string   `json:"user"`
-	Role   Role     `json:"role"`
-	Fields []string `json:"fields"`
+	User   string   `json:"user" doc:"the id of the user who made the correction"`
+	Role   Role     `json:"role" doc:"the post in which the user made it"`
+	Fields []string `json:"fields" doc:"the names of the form's fields whose values the user has written"`
 }
 
 // ExcludesCorrector reports whether a person who has corrected fields is recused from s, as an applicant would be,

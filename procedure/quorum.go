@@ -10,8 +10,8 @@ import (
 // Quorum is how many of those who are asked must agree at a stage with the Sign ByQuorum. It has
 // one of Count and Share.
 type Quorum struct {
-	Count int64        `json:"count,omitempty" doc:"at least so many"`
-	Share *rules.Ratio `json:"share,omitempty" doc:"of all who are asked"`
+	Count int64        `json:"count,omitempty" doc:"the least number who must agree"`
+	Share *rules.Ratio `json:"share,omitempty" doc:"the share of all who are asked that must agree"`
 }
 
 // Needed returns how many must agree if seats holders are asked. A fixed q.Count is returned even if it exceeds seats.

@@ -29,9 +29,9 @@ type Assignment struct {
 
 // Recused records that all users who could act for a holder must recuse themselves, and who acts instead.
 type Recused struct {
-	From Holder  `json:"from"`
-	To   *Holder `json:"to,omitempty"` // nil: nobody above can act either
-	Why  string  `json:"why"`
+	From Holder  `json:"from" doc:"the post or person who would have had the task, but must recuse themselves (回避)"`
+	To   *Holder `json:"to,omitempty" doc:"the post or person who acts instead; absent: nobody above can act either"`
+	Why  string  `json:"why" doc:"the ground for the recusal, in Chinese: 是本件的申请人"`
 }
 
 // Text describes the recusal for the event log.

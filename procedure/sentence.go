@@ -14,15 +14,15 @@ import (
 
 // Sentence is a status described in plain Chinese, in phrases of which some are emphasised.
 type Sentence struct {
-	Text  string   `json:"text"`
-	Parts []Phrase `json:"parts"`
-	Tone  Tone     `json:"tone"`
+	Text  string   `json:"text" doc:"the whole sentence as plain Chinese text"`
+	Parts []Phrase `json:"parts" doc:"the same sentence in phrases, of which some are emphasised"`
+	Tone  Tone     `json:"tone" doc:"the colour for the sentence. yellow: a deadline is near; red: it has passed; paused: its clock stands still. The text conveys the same without it"`
 }
 
 // Phrase is a part of a sentence.
 type Phrase struct {
-	Text   string `json:"text"`
-	Strong bool   `json:"strong,omitempty"`
+	Text   string `json:"text" doc:"the words of this part of the sentence"`
+	Strong bool   `json:"strong,omitempty" doc:"whether the words are emphasised"`
 }
 
 // Tone is a sentence's colour. The text conveys the same without it.
@@ -62,9 +62,9 @@ type Situation struct {
 
 // Suspension records that an operator has suspended a case (挂起), and why.
 type Suspension struct {
-	By    string    `json:"by"`
-	Since time.Time `json:"since"`
-	Why   string    `json:"why"`
+	By    string    `json:"by" doc:"the operator who suspended the case, as text for display"`
+	Since time.Time `json:"since" doc:"the time at which the case was suspended (挂起)"`
+	Why   string    `json:"why" doc:"the reason that the operator gave"`
 }
 
 func (s *Suspension) describe(now time.Time) Sentence {

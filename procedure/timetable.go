@@ -14,9 +14,9 @@ type PlanStep struct {
 	Stage  string   `json:"stage"`
 	Title  string   `json:"title"`
 	Who    []string `json:"who"`
-	From   string   `json:"from,omitempty" doc:"civil day"`
-	DueDay string   `json:"due_day,omitempty" doc:"civil day"`
-	On     bool     `json:"on,omitempty" doc:"due_day is the day on which it is planned, not a last day"`
+	From   string   `json:"from,omitempty" doc:"the step's first day, as YYYY-MM-DD"`
+	DueDay string   `json:"due_day,omitempty" doc:"the step's last day, as YYYY-MM-DD"`
+	On     bool     `json:"on,omitempty" doc:"whether due_day is the day for which the step is planned, and not a last day"`
 	Main   bool     `json:"main,omitempty" doc:"a long plan marks its main days, and a page may fold the others"`
 	// Provisional is true while the days off of a year that it depends on are not published (暂定).
 	Provisional bool  `json:"provisional,omitempty"`

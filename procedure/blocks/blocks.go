@@ -13,17 +13,17 @@ type Body []Block
 
 // Block is a paragraph, a heading, a list of names or a table.
 type Block struct {
-	Kind  string   `json:"kind" enum:"text,heading,names,rows"`
+	Kind  string   `json:"kind" enum:"text,heading,names,rows" doc:"the block's layout. text and heading use the field text, names uses names, and rows uses rows"`
 	What  string   `json:"what,omitempty" doc:"code by which a page finds the block, whatever its wording"`
-	Text  string   `json:"text,omitempty"`
-	Names []string `json:"names,omitempty"`
-	Rows  []Row    `json:"rows,omitempty"`
+	Text  string   `json:"text,omitempty" doc:"the words of a paragraph or a heading"`
+	Names []string `json:"names,omitempty" doc:"the entries of a list of names"`
+	Rows  []Row    `json:"rows,omitempty" doc:"the lines of a table with two columns"`
 }
 
 // Row is a line of a table.
 type Row struct {
-	Head string `json:"head"`
-	Text string `json:"text"`
+	Head string `json:"head" doc:"the row's label, in the first column"`
+	Text string `json:"text" doc:"the row's value, in the second column"`
 }
 
 // The kinds of block.

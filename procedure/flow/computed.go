@@ -18,10 +18,10 @@ import (
 type Computed struct {
 	Op       Op       `json:"op" enum:"sum,count,difference,product,quotient,age,after,days,bands,cases" doc:"the operation. Results are rounded down to the field's last place"`
 	Of       []string `json:"of,omitempty" doc:"the fields that it reads; with cases: an identity number, then choices that must be the same too"`
-	Column   string   `json:"column,omitempty" doc:"of the rows, with sum"`
-	Period   *Period  `json:"period,omitempty" doc:"with after: how long; with cases: only those filed within it"`
-	SameYear bool     `json:"same_year,omitempty" doc:"with cases: only those filed in the same calendar year"`
-	AtMost   int64    `json:"at_most,omitempty" doc:"with a sum of fields, difference, product or quotient: a higher result counts as this; money in fen"`
+	Column   string   `json:"column,omitempty" doc:"the column of the rows that a sum adds up"`
+	Period   *Period  `json:"period,omitempty" doc:"the period that after adds, or within which the cases that cases counts were filed"`
+	SameYear bool     `json:"same_year,omitempty" doc:"whether cases counts only those filed in the same calendar year"`
+	AtMost   int64    `json:"at_most,omitempty" doc:"the cap on a sum of fields, a difference, a product or a quotient: a higher result counts as this; money in fen"`
 	Bands    []Band   `json:"bands,omitempty" doc:"the first whose tests hold gives the value"`
 }
 
@@ -45,8 +45,8 @@ const (
 
 // Band is a constant that applies under some conditions.
 type Band struct {
-	When  []Test `json:"when,omitempty" doc:"absent: always"`
-	Value int64  `json:"value" doc:"money in fen"`
+	When  []Test `json:"when,omitempty" doc:"the conditions under which the band applies; absent: always"`
+	Value int64  `json:"value" doc:"the band's constant; money in fen"`
 }
 
 // maxAge is the highest age that a form can have.

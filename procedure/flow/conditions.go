@@ -18,8 +18,8 @@ const FiledOn = "@filed"
 
 // Gap is the least distance between two days. A month from 31 January ends on the last day of February.
 type Gap struct {
-	N    int           `json:"n" doc:"how many units"`
-	Unit calendar.Unit `json:"unit" enum:"day,month,year" doc:"by the calendar"`
+	N    int           `json:"n" doc:"the number of units"`
+	Unit calendar.Unit `json:"unit" enum:"day,month,year" doc:"the unit, counted by the calendar"`
 	Of   string        `json:"of,omitempty" doc:"the other date field; absent: the day of filing"`
 }
 

@@ -11,9 +11,9 @@ import (
 // Difference is one change between two versions of a definition.
 type Difference struct {
 	What   string `json:"what"`
-	Before string `json:"before" doc:"empty: it is new"`
-	After  string `json:"after" doc:"empty: it has gone"`
-	Linked bool   `json:"linked,omitempty" doc:"before and after begin with the kind of a linked procedure"`
+	Before string `json:"before" doc:"the earlier wording; empty: it is new"`
+	After  string `json:"after" doc:"the later wording; empty: it has gone"`
+	Linked bool   `json:"linked,omitempty" doc:"whether before and after begin with the kind of a linked procedure"`
 }
 
 // statement is one described setting of a definition, under a key that is stable across versions.

@@ -14,7 +14,7 @@ import (
 // variables of any text. Its other texts may also use private fields, the parts of an answer ({review.opinion},
 // {review.unit}) and the facts of the case.
 type Issue struct {
-	Title     string `json:"title" doc:"with the variables of any text"`
+	Title     string `json:"title" doc:"the document's title, with the variables of any text"`
 	To        string `json:"to,omitempty" doc:"the addressee"`
 	Text      string `json:"text" text:"lines" doc:"a paragraph in each line"`
 	Signed    string `json:"signed" doc:"the unit that issues it; empty since format 6: the one that has refused or consented"`

@@ -15,7 +15,7 @@ import (
 // Reopening lets a resident file a completed case again under the same lookup code. The new case has the old form and
 // two more fields, which the resident's own form does not show.
 type Reopening struct {
-	Within Period `json:"within" doc:"from the closing"`
+	Within Period `json:"within" doc:"the period for filing again, from the closing"`
 	Mark   string `json:"mark" doc:"the checkbox that is ticked in the new case; conditions read it"`
 	Reason string `json:"reason" doc:"the long text that takes the old number and what the resident says"`
 }

@@ -15,11 +15,11 @@ import (
 
 // Schedule files one case in each period for each unit, in the first post of Starts.
 type Schedule struct {
-	Every Cycle `json:"every" enum:"month,quarter,year" doc:"how often"`
-	Month int   `json:"month,omitempty" doc:"of the quarter or the year; absent: the first"`
-	Day   int   `json:"day" doc:"of the month; a shorter month has its last day. A day off moves to the next working day"`
+	Every Cycle `json:"every" enum:"month,quarter,year" doc:"the interval at which cases are filed"`
+	Month int   `json:"month,omitempty" doc:"the month of the quarter or the year; absent: the first"`
+	Day   int   `json:"day" doc:"the day of the month; a shorter month has its last day. A day off moves to the next working day"`
 	// Units narrow the units of the post's level. One that is merged later leads to its successor.
-	Units []NamedUnit `json:"units,omitempty" doc:"absent: each community, or each street"`
+	Units []NamedUnit `json:"units,omitempty" doc:"the units for which cases are filed; absent: each community, or each street"`
 
 	PeriodField string `json:"period_field" doc:"the text field that gets the period: 2027年第1季度"`
 	UnitField   string `json:"unit_field" doc:"the field that gets the unit"`
@@ -47,8 +47,8 @@ func (c Cycle) months() int { return map[Cycle]int{Monthly: 1, Quarterly: 3, Yea
 // Occurrence is one period of a schedule.
 type Occurrence struct {
 	First       calendar.Date `json:"-"` // the first day of the period
-	Day         calendar.Date `json:"day" doc:"on which its cases are filed"`
-	Period      string        `json:"period" doc:"that they are about"`
+	Day         calendar.Date `json:"day" doc:"the day on which the cases are filed"`
+	Period      string        `json:"period" doc:"the period that the cases are about"`
 	Provisional bool          `json:"provisional,omitempty" doc:"the holidays of that year are not known yet"`
 }
 

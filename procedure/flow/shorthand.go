@@ -15,8 +15,8 @@ import (
 
 // Supplement lets a stage return the application to the applicant for correction (补正).
 type Supplement struct {
-	Label  string   `json:"label,omitempty" doc:"of the button; absent: 一次告知要补正的内容"`
-	Within []Period `json:"within,omitempty" doc:"in which he corrects it; absent: 10 working days"`
+	Label  string   `json:"label,omitempty" doc:"the label of the button; absent: 一次告知要补正的内容"`
+	Within []Period `json:"within,omitempty" doc:"the period in which the applicant corrects the application; absent: 10 working days"`
 	Then   string   `json:"then,omitempty" doc:"the line at which the case goes on afterwards; absent: the first stage that has consented, or else this one"`
 }
 
@@ -24,17 +24,17 @@ func (s *Supplement) label() string { return cmp.Or(s.Label, "一次告知要补
 
 // Hearing lets a display take objections, which a stage of its own investigates when the period ends.
 type Hearing struct {
-	Who     Who      `json:"who" doc:"investigates"`
-	Within  []Period `json:"within,omitempty" doc:"absent: 5 working days"`
+	Who     Who      `json:"who" doc:"the post that investigates"`
+	Within  []Period `json:"within,omitempty" doc:"the period for the investigation; absent: 5 working days"`
 	Then    string   `json:"then,omitempty" doc:"the line to which an upheld objection returns the case; absent: the display"`
 	Refuses string   `json:"refuses,omitempty" doc:"the end to which it may lead instead; absent: it cannot end the case"`
 }
 
 // ClosingLetter tells the applicant of an end in writing. Whoever has refused or consented signs it.
 type ClosingLetter struct {
-	Title string `json:"title,omitempty" doc:"absent: by the state of the end"`
-	To    string `json:"to,omitempty" doc:"absent: the filer by name; 申请人 where residents or a schedule file"`
-	Text  string `json:"text,omitempty" text:"lines" doc:"absent: the result; after a refusal also its reason and, for residents, the way of appeal"`
+	Title string `json:"title,omitempty" doc:"the letter's title; absent: one that fits the state of the end"`
+	To    string `json:"to,omitempty" doc:"the addressee; absent: the filer by name; 申请人 where residents or a schedule file"`
+	Text  string `json:"text,omitempty" text:"lines" doc:"the letter's text; absent: the result; after a refusal also its reason and, for residents, the way of appeal"`
 }
 
 // AskSupplement is the code of the answer that Stage.Supplement adds.

@@ -14,14 +14,14 @@ import (
 
 // NamedUnit is a unit that a definition names. The name tells a reader, and another district, which unit was meant.
 type NamedUnit struct {
-	Code string `json:"code" doc:"of the unit; in a template a placeholder such as ?民政"`
-	Name string `json:"name" doc:"one that the unit has or had"`
+	Code string `json:"code" doc:"the code of the unit; in a template a placeholder such as ?民政"`
+	Name string `json:"name" doc:"a name that the unit has or had"`
 }
 
 // NamedPerson is an account that a definition names.
 type NamedPerson struct {
-	Login string `json:"login" doc:"of the account"`
-	Name  string `json:"name" doc:"of the person"`
+	Login string `json:"login" doc:"the account's login"`
+	Name  string `json:"name" doc:"the person's name"`
 }
 
 // Limits on how many units or people a stage may involve. They are product defaults [D], not law.

@@ -17,13 +17,13 @@ import (
 // Wording is one line of the order in words.
 type Wording struct {
 	Line    string   `json:"line"`
-	No      string   `json:"no" doc:"3, and within it 3.1"`
+	No      string   `json:"no" doc:"the line's number: 3, and within it 3.1"`
 	Depth   int      `json:"depth"`
 	Text    string   `json:"text"`
-	Answers []string `json:"answers" doc:"of a stage, with where each leads"`
+	Answers []string `json:"answers" doc:"the answers of a stage, with where each leads"`
 
-	Means  []Meaning `json:"means,omitempty" enum:"consent,refusal,return,done" doc:"of each answer of a stage: declared, or else guessed"`
-	Letter *Issue    `json:"letter,omitempty" doc:"of an end, with its defaults filled in"`
+	Means  []Meaning `json:"means,omitempty" enum:"consent,refusal,return,done" doc:"the meaning of each answer of a stage: declared, or else guessed"`
+	Letter *Issue    `json:"letter,omitempty" doc:"the letter of an end, with its defaults filled in"`
 }
 
 // Words returns a numbered Chinese description of each line of the definition, including nested lines.

@@ -19,8 +19,8 @@ import (
 
 // BurdenQuery selects what the ledger covers.
 type BurdenQuery struct {
-	Year int    `query:"year" minimum:"2000" maximum:"2200" doc:"without it: this year"`
-	Unit string `query:"unit" maxLength:"32" doc:"only the work that this unit, or one below it, has given or got"`
+	Year int    `query:"year" minimum:"2000" maximum:"2200" doc:"the year to report; absent: this year"`
+	Unit string `query:"unit" maxLength:"32" doc:"a unit's code, to count only the work that this unit, or one below it, has given or got"`
 }
 
 type casesInput struct {
@@ -32,9 +32,9 @@ type casesInput struct {
 type BurdenView struct {
 	Year        int            `json:"year"`
 	Today       string         `json:"today"`
-	Coverage    string         `json:"coverage" doc:"whose cases are counted, in words"`
+	Coverage    string         `json:"coverage" doc:"the units whose cases are counted, in words"`
 	Total       burden.Figures `json:"total"`
-	Communities []BurdenRow    `json:"communities" doc:"in the order of the tree, without those that have no figure"`
+	Communities []BurdenRow    `json:"communities" doc:"the communities in the order of the tree, without those that have no figure"`
 	Departments []BurdenRow    `json:"departments"`
 	Notes       []string       `json:"notes" doc:"the rules of counting"`
 	Unreadable  []string       `json:"unreadable,omitempty" doc:"damaged cases, which are not counted"`
@@ -52,11 +52,11 @@ type BurdenRow struct {
 type BurdenCase struct {
 	Number     string         `json:"number"`
 	Title      string         `json:"title"`
-	Department string         `json:"department" doc:"its name"`
+	Department string         `json:"department" doc:"the department's name"`
 	StateName  string         `json:"state_name"`
-	EndName    string         `json:"end_name,omitempty" doc:"what pages show in place of state_name"`
+	EndName    string         `json:"end_name,omitempty" doc:"the text that pages show in place of state_name"`
 	Start      string         `json:"start"`
-	End        string         `json:"end,omitempty" doc:"absent for long-term work"`
+	End        string         `json:"end,omitempty" doc:"the last day of the work; absent for long-term work"`
 	Figures    burden.Figures `json:"figures"`
 }
 

@@ -11,11 +11,11 @@ import (
 type Figures struct {
 	Admitted     int     `json:"admitted" doc:"matters of the year that the joint meeting has admitted"`
 	Carried      int     `json:"carried" doc:"admitted matters of earlier years that last into the year"`
-	Running      int     `json:"running" doc:"those of both that are being carried out today"`
+	Running      int     `json:"running" doc:"the matters of admitted and carried that are being carried out today"`
 	Refused      int     `json:"refused" doc:"applications that were not accepted or not admitted"`
 	PersonDays   float64 `json:"person_days"`
 	PromisedFen  int64   `json:"promised_fen"`
-	PaidFen      int64   `json:"paid_fen" doc:"as the applicant has entered it, unless the community says that it is missing"`
+	PaidFen      int64   `json:"paid_fen" doc:"the amount paid in fen, as the applicant has entered it, unless the community says that it is missing"`
 	ConfirmedFen int64   `json:"confirmed_fen"`
 	Upheld       int     `json:"upheld" doc:"complaints of excess demands that were upheld in the year"`
 }

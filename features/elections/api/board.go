@@ -279,7 +279,7 @@ type ElectionTrial struct {
 	Day      string              `json:"day"`
 	Line     []cases.DayMark     `json:"line"`
 	Moves    []procedure.DayMove `json:"moves" doc:"the days that change"`
-	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they would be"`
+	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they would be"`
 }
 
 // previewElectionDay returns the schedule that an election would have with another election day.

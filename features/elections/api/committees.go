@@ -26,13 +26,13 @@ type Committees struct {
 
 // CommitteeView is the committee of one community.
 type CommitteeView struct {
-	Number        string   `json:"number" doc:"of its election"`
+	Number        string   `json:"number" doc:"the number of the committee's election"`
 	Title         string   `json:"title"`
-	Day           string   `json:"day" doc:"of the election"`
-	Community     string   `json:"community" doc:"its unit code"`
+	Day           string   `json:"day" doc:"the day of the committee's election"`
+	Community     string   `json:"community" doc:"the community's unit code"`
 	CommunityName string   `json:"community_name"`
 	Chair         string   `json:"chair,omitempty"`
-	Notes         []string `json:"notes,omitempty" doc:"who was matched with the Party committee by name alone, or may be a namesake"`
+	Notes         []string `json:"notes,omitempty" doc:"notes on the members who were matched with the Party committee by name alone, or may be namesakes"`
 	CommitteeFigures
 }
 
@@ -42,13 +42,13 @@ type CommitteeFigures struct {
 	People        int `json:"people"`
 	Women         int `json:"women"`
 	Party         int `json:"party" doc:"Party members"`
-	PartyOpen     int `json:"party_open" doc:"people of whom nobody has said whether they are"`
+	PartyOpen     int `json:"party_open" doc:"people of whom nobody has said whether they are Party members"`
 	Both          int `json:"both" doc:"chairs who are also secretary of the Party organisation (一肩挑)"`
-	BothOpen      int `json:"both_open,omitempty" doc:"chairs of whom nobody has said whether they are"`
+	BothOpen      int `json:"both_open,omitempty" doc:"chairs of whom nobody has said whether they are also secretary of the Party organisation"`
 	Elsewhere     int `json:"elsewhere" doc:"people registered elsewhere (外地户籍)"`
 	HukouOpen     int `json:"hukou_open" doc:"people of whom nobody has said where they are registered"`
 	Cross         int `json:"cross" doc:"people who are also on the Party committee (交叉任职)"`
-	CrossOpen     int `json:"cross_open" doc:"people of whom that is unknown: there is no Party result, or they may be namesakes"`
+	CrossOpen     int `json:"cross_open" doc:"people of whom it is unknown whether they are on the Party committee: there is no Party result, or they may be namesakes"`
 	College       int `json:"college" doc:"people with 大专 or a higher education"`
 	EducationOpen int `json:"education_open" doc:"people whose education nobody has entered"`
 	Ages
@@ -73,7 +73,7 @@ func (f *CommitteeFigures) add(o CommitteeFigures) {
 }
 
 type unitInput struct {
-	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+	Unit string `query:"unit" maxLength:"32" doc:"the code of a unit, which includes everything below it"`
 }
 
 // listCommittees returns statistics on the members of the current residents' committees in or below a unit.

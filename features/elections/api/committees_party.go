@@ -27,19 +27,19 @@ const fewestPartyAges = 3
 
 // PartyCommitteeView is the committee of a community's Party organisation.
 type PartyCommitteeView struct {
-	Number        string `json:"number" doc:"of its election"`
-	Community     string `json:"community" doc:"its unit code"`
+	Number        string `json:"number" doc:"the number of the Party committee's election"`
+	Community     string `json:"community" doc:"the community's unit code"`
 	CommunityName string `json:"community_name"`
-	Day           string `json:"day" doc:"of the members' meeting"`
+	Day           string `json:"day" doc:"the day of the members' meeting"`
 	Secretary     string `json:"secretary"`
 	People        int    `json:"people"`
-	Women         int    `json:"women" doc:"among the members whose identity number was entered"`
+	Women         int    `json:"women" doc:"the number of women among the members whose identity number was entered"`
 	Ages
 }
 
 // Ages adds up the ages of some people when they were elected, in completed years.
 type Ages struct {
-	AgeSum   int `json:"age_sum" doc:"of those whose month of birth is known, when they were elected"`
+	AgeSum   int `json:"age_sum" doc:"the sum of the ages, at their election, of the people whose month of birth is known"`
 	AgeKnown int `json:"age_known" doc:"people whose month of birth is known"`
 }
 

@@ -41,76 +41,76 @@ type Counting interface {
 
 // ElectionRow is one community's election on the overview board.
 type ElectionRow struct {
-	Case    cases.CaseRow   `json:"case"`
+	Case    cases.CaseRow   `json:"case" doc:"the election's case, as lists of cases show it"`
 	Day     string          `json:"day" doc:"election day; empty while it is not chosen"`
 	Left    int             `json:"left" doc:"days until the election day; negative once it has passed"`
-	Line    []cases.DayMark `json:"line"`
+	Line    []cases.DayMark `json:"line" doc:"the election's schedule: its steps in order, each with its day and state"`
 	Late    int             `json:"late" doc:"steps whose day has passed and that are not done"`
-	Parts   []ElectionPart  `json:"parts" doc:"the same, by the parts of the stage bar"`
-	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"of the last ballot, once people count"`
+	Parts   []ElectionPart  `json:"parts" doc:"the schedule by the parts of the stage bar"`
+	Turnout *TurnoutView    `json:"turnout,omitempty" doc:"the turnout of the last ballot, once people count"`
 	Ballot  string          `json:"ballot,omitempty" doc:"title of the last ballot"`
 	Boxes   []string        `json:"boxes,omitempty" doc:"a sentence for each of its stations that is suspended, polls again or does not count"`
-	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"of the last ballot"`
-	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"of the last ballot"`
+	Quorum  *QuorumView     `json:"quorum,omitempty" doc:"the last ballot's turnout against its threshold"`
+	Outcome *BallotOutcome  `json:"outcome,omitempty" doc:"the outcome of the last ballot"`
 
-	Rulings []electing.Ruling `json:"rulings,omitempty" doc:"complaints, annulments and postponements that concern it"`
+	Rulings []electing.Ruling `json:"rulings,omitempty" doc:"complaints, annulments and postponements that concern the election"`
 }
 
 // ElectionPart is a part of an election as one cell of the board.
 type ElectionPart struct {
-	Title string `json:"title"`
+	Title string `json:"title" doc:"the part's name on the stage bar, in Chinese"`
 	Day   string `json:"day" doc:"the last day of the part; once it is over, of its last step"`
-	State string `json:"state" enum:"done,late,today,next,coming,failed" doc:"next: the part in which the election is"`
-	Next  string `json:"next,omitempty" doc:"what is to be done there next"`
+	State string `json:"state" enum:"done,late,today,next,coming,failed" doc:"the part's progress; next: the part in which the election is"`
+	Next  string `json:"next,omitempty" doc:"the next thing to be done in this part"`
 }
 
 // TurnoutView is how many people have taken part.
 type TurnoutView struct {
-	Day      string `json:"day"`
-	Voters   int64  `json:"voters" doc:"on the roll"`
-	Issued   int64  `json:"issued"`
-	Returned int64  `json:"returned"`
-	Stations int    `json:"stations"`
+	Day      string `json:"day" doc:"the polling day, as YYYY-MM-DD"`
+	Voters   int64  `json:"voters" doc:"the number of voters on the roll"`
+	Issued   int64  `json:"issued" doc:"the ballot papers that were issued, as far as they are counted"`
+	Returned int64  `json:"returned" doc:"the ballot papers that were returned, as far as they are counted"`
+	Stations int    `json:"stations" doc:"the number of polling stations and mobile boxes, without the void ones"`
 	Counted  int    `json:"counted" doc:"stations whose sheets are agreed on"`
 }
 
 // ElectionBoard is the election of one community.
 type ElectionBoard struct {
 	ElectionRow
-	Roll     bool                `json:"roll" doc:"it has a voters' roll: a recall has none"`
-	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
-	Contests []ContestView       `json:"contests" doc:"who stands, as the application has it now"`
-	Ballots  []ElectionBallot    `json:"ballots"`
-	May      ElectionRights      `json:"may"`
+	Roll     bool                `json:"roll" doc:"whether the election has a voters' roll; a recall has none"`
+	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they stand"`
+	Contests []ContestView       `json:"contests" doc:"the offices and their candidates, as the application has them now"`
+	Ballots  []ElectionBallot    `json:"ballots" doc:"the rounds of voting, oldest first; empty before the first"`
+	May      ElectionRights      `json:"may" doc:"the actions that the caller may take now"`
 }
 
 // ElectionRights is what the session may do in an election.
 type ElectionRights struct {
-	Enter bool `json:"enter" doc:"count sheets of the last ballot"`
+	Enter bool `json:"enter" doc:"whether the caller may enter count sheets of the last ballot"`
 }
 
 // ElectionBallot is one round of voting.
 type ElectionBallot struct {
-	N             int                    `json:"n"`
-	Title         string                 `json:"title"`
-	Day           string                 `json:"day"`
-	Voters        int64                  `json:"voters" doc:"on the roll"`
-	Contests      []ContestView          `json:"contests"`
-	Sheets        []CountSheetView       `json:"sheets" doc:"one for each polling station"`
+	N             int                    `json:"n" doc:"the ballot's number within the election, from 1"`
+	Title         string                 `json:"title" doc:"the kind of ballot in Chinese, such as a second ballot (另行选举)"`
+	Day           string                 `json:"day" doc:"the polling day, as YYYY-MM-DD"`
+	Voters        int64                  `json:"voters" doc:"the number of voters on the roll"`
+	Contests      []ContestView          `json:"contests" doc:"the offices on the ballot paper, with their seats and candidates"`
+	Sheets        []CountSheetView       `json:"sheets" doc:"the count sheets, one for each polling station"`
 	Optional      []count.SheetCell      `json:"optional,omitempty" doc:"the cells that an entry of a count sheet may leave blank"`
-	Round         int                    `json:"round,omitempty" doc:"how often count sheets were set aside, to be entered again"`
-	Quorum        QuorumView             `json:"quorum"`
-	Outcome       BallotOutcome          `json:"outcome"`
-	Result        *CountedView           `json:"result,omitempty"`
-	Came          *electorate.Attendance `json:"came,omitempty" doc:"who has collected a ballot paper, by group; none without a voters' roll"`
-	Readings      []CountReading         `json:"readings,omitempty" doc:"every entry of its count sheets"`
-	VotesWithheld bool                   `json:"votes_withheld,omitempty" doc:"readings and mine have no votes, because those of a mobile box could follow from them"`
+	Round         int                    `json:"round,omitempty" doc:"the number of times that count sheets were set aside, to be entered again"`
+	Quorum        QuorumView             `json:"quorum" doc:"the turnout against the threshold that makes the ballot valid"`
+	Outcome       BallotOutcome          `json:"outcome" doc:"the ballot's state; it discloses a result only after the witness has confirmed it"`
+	Result        *CountedView           `json:"result,omitempty" doc:"the counted votes; absent before the count"`
+	Came          *electorate.Attendance `json:"came,omitempty" doc:"the voters who have collected a ballot paper, counted by group; none without a voters' roll"`
+	Readings      []CountReading         `json:"readings,omitempty" doc:"every entry of the ballot's count sheets"`
+	VotesWithheld bool                   `json:"votes_withheld,omitempty" doc:"whether readings and mine have no votes, because those of a mobile box could follow from them"`
 	Repeated      []string               `json:"repeated,omitempty" doc:"a sentence for everybody who entered one sheet more than twice"`
-	Closes        time.Time              `json:"closes,omitzero" doc:"when the polls close, if the published hours say so"`
-	Polling       bool                   `json:"polling,omitempty" doc:"they have not closed: no count sheet is accepted yet"`
-	Recount       *RecountView           `json:"recount,omitempty"`
-	ClosedEarly   *EnteredBy             `json:"closed_early,omitempty" doc:"who has recorded that everybody had voted before that time"`
-	CloseDoubt    string                 `json:"close_doubt,omitempty" doc:"how the count sheets contradict closed_early"`
+	Closes        time.Time              `json:"closes,omitzero" doc:"the time at which the polls close, if the published hours say so"`
+	Polling       bool                   `json:"polling,omitempty" doc:"whether the polls have yet to close, so that no count sheet is accepted"`
+	Recount       *RecountView           `json:"recount,omitempty" doc:"the stations that a witness has chosen for a recount; absent if there is no such choice"`
+	ClosedEarly   *EnteredBy             `json:"closed_early,omitempty" doc:"the person who has recorded that everybody had voted before the polls were to close"`
+	CloseDoubt    string                 `json:"close_doubt,omitempty" doc:"the way in which the count sheets contradict closed_early"`
 	MayReopen     bool                   `json:"may_reopen,omitempty" doc:"the session may take closed_early back"`
 	MayCorrect    bool                   `json:"may_correct,omitempty" doc:"the session may propose a correction that names this ballot"`
 }
@@ -118,44 +118,44 @@ type ElectionBallot struct {
 // ContestView is an office on the ballot paper.
 type ContestView struct {
 	rules.Contest
-	Label string `json:"label"`
+	Label string `json:"label" doc:"the office's name in Chinese"`
 }
 
 // CountedView is the result of a round of voting.
 type CountedView struct {
-	Text      string                `json:"text"`
-	Issued    int64                 `json:"issued"`
-	Returned  int64                 `json:"returned"`
-	Offices   []OfficeVotes         `json:"offices"`
+	Text      string                `json:"text" doc:"the result in Chinese sentences; until the witness confirms it, they say that it is unconfirmed"`
+	Issued    int64                 `json:"issued" doc:"the ballot papers that were issued, summed over the count sheets that count"`
+	Returned  int64                 `json:"returned" doc:"the ballot papers that were returned, summed over the count sheets that count"`
+	Offices   []OfficeVotes         `json:"offices" doc:"the votes for each office on the ballot paper"`
 	Void      []string              `json:"void,omitempty" doc:"mobile boxes that do not count: more ballots than voters"`
 	Doubts    []electing.Questioned `json:"doubts,omitempty" doc:"stations whose sheets are implausible"`
-	Seated    []SeatView            `json:"seated" doc:"who has been elected so far, from the highest office down"`
-	Signed    []string              `json:"signed" doc:"who entered the sheets"`
-	At        time.Time             `json:"at"`
-	Confirmed bool                  `json:"confirmed" doc:"by the witness; until then nobody is elected, and elected and seated say who would be"`
+	Seated    []SeatView            `json:"seated" doc:"the people who have been elected so far, from the highest office down"`
+	Signed    []string              `json:"signed" doc:"the people who entered the sheets"`
+	At        time.Time             `json:"at" doc:"the time at which the result was computed"`
+	Confirmed bool                  `json:"confirmed" doc:"whether the witness has confirmed the result; until then nobody is elected, and elected and seated say who would be"`
 }
 
 // SeatView is an elected member of the committee.
 type SeatView struct {
-	Name  string `json:"name"`
-	Label string `json:"label" doc:"office"`
+	Name  string `json:"name" doc:"the elected person's name, as the count sheets write it"`
+	Label string `json:"label" doc:"the office's name in Chinese"`
 }
 
 // OfficeVotes holds the votes for an office, in descending order.
 type OfficeVotes struct {
-	Office     rules.Office `json:"office" doc:"recalled: it was voted on a recall, and elected are those who are recalled"`
-	Label      string       `json:"label"`
-	Seats      int64        `json:"seats"`
+	Office     rules.Office `json:"office" doc:"the office's code; recalled: the vote was on a recall, and elected marks those who are recalled"`
+	Label      string       `json:"label" doc:"the office's name in Chinese"`
+	Seats      int64        `json:"seats" doc:"the number of people to be elected to the office"`
 	Need       int64        `json:"need,omitempty" doc:"the least number of votes that elects; none if the ballot is not valid, or more votes win"`
-	Votes      []PersonVote `json:"votes"`
-	WomanFirst string       `json:"woman_first,omitempty" doc:"who is elected ahead of others because the committee needs a woman"`
+	Votes      []PersonVote `json:"votes" doc:"each person's votes, the most votes in favour first"`
+	WomanFirst string       `json:"woman_first,omitempty" doc:"the person who is elected ahead of others because the committee needs a woman"`
 }
 
 // PersonVote is the votes that one person received.
 type PersonVote struct {
 	rules.Votes
 	count.MissingMarks
-	Elected bool  `json:"elected"`
+	Elected bool  `json:"elected" doc:"whether the count elects the person; false if the person's election was declared void"`
 	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
 }
 

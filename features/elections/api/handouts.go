@@ -24,13 +24,13 @@ import (
 type TableVoter struct {
 	No      string              `json:"no"`
 	Name    string              `json:"name"`
-	ID      string              `json:"id" doc:"masked"`
+	ID      string              `json:"id" doc:"the voter's identity number, masked"`
 	Group   string              `json:"group"`
 	Home    string              `json:"home,omitempty"`
-	Station string              `json:"station,omitempty" doc:"at which his group votes; empty: any"`
+	Station string              `json:"station,omitempty" doc:"the station at which the voter's group votes; empty: any"`
 	Served  []string            `json:"served,omitempty" doc:"the stations at which he collects without a confirmation; empty: all"`
-	Agent   string              `json:"agent,omitempty" doc:"who votes for him, by the list that was published"`
-	For     []string            `json:"for,omitempty" doc:"for whom he votes, by the same list"`
+	Agent   string              `json:"agent,omitempty" doc:"the proxy who votes for this voter, by the list that was published"`
+	For     []string            `json:"for,omitempty" doc:"the people for whom this voter is the proxy, by the list that was published"`
 	Handout *electorate.Handout `json:"handout,omitempty"`
 	Again   string              `json:"again,omitempty" doc:"the station whose repeated poll has discarded his ballot paper: only there can he collect another"`
 }
@@ -45,12 +45,12 @@ type tableVotersInput struct {
 
 type handoutPath struct {
 	BallotPath
-	No string `path:"no" maxLength:"10" doc:"of the voter"`
+	No string `path:"no" maxLength:"10" doc:"the voter's number on the roll"`
 }
 
 type handoutInput struct {
 	BallotPath
-	No   string `path:"no" maxLength:"10" doc:"of the voter"`
+	No   string `path:"no" maxLength:"10" doc:"the voter's number on the roll"`
 	Body HandoutInput
 }
 
@@ -342,10 +342,10 @@ type VotingNow struct {
 
 // CommunityAttendance is the live turnout of one community.
 type CommunityAttendance struct {
-	Number string `json:"number" doc:"of the case"`
+	Number string `json:"number" doc:"the number of the case"`
 	Title  string `json:"title"`
 	Voters int    `json:"voters"`
-	Came   int    `json:"came" doc:"0: nobody has been noted yet"`
+	Came   int    `json:"came" doc:"the number of voters who have collected a ballot paper; 0: nobody has been noted yet"`
 
 	SecondEntries []string `json:"second_entries,omitempty" doc:"the stations whose count sheet waits for a second entry that the caller may make"`
 }

@@ -16,9 +16,9 @@ import (
 // SeriesNotice is one notice of the numbered set of an election.
 type SeriesNotice struct {
 	electing.Issue
-	Day    string `json:"day,omitempty" doc:"on which it is planned"`
-	Notice string `json:"notice,omitempty" doc:"id, once it is published"`
-	Over   bool   `json:"over,omitempty" doc:"its stage has passed without it"`
+	Day    string `json:"day,omitempty" doc:"the day for which the notice is planned"`
+	Notice string `json:"notice,omitempty" doc:"the notice's id, once it is published"`
+	Over   bool   `json:"over,omitempty" doc:"whether the notice's stage has passed without it"`
 }
 
 // listNoticeSeries returns all notices of an election: the published ones, and the others with their planned days.

@@ -36,10 +36,10 @@ type DuePosts struct {
 type DuePost struct {
 	Community string         `json:"community"`
 	Role      procedure.Role `json:"role"`
-	Text      string         `json:"text" doc:"what is to be done, in Chinese"`
-	Elected   string         `json:"elected,omitempty" doc:"who has been elected and does not hold the post"`
-	Eligible  []string       `json:"eligible,omitempty" doc:"if the result names no holder: the people of whom one should get the post"`
-	Leaving   []LeavingUser  `json:"leaving" doc:"who has held it since before the result, and is not elected to it"`
+	Text      string         `json:"text" doc:"the thing to be done, in Chinese"`
+	Elected   string         `json:"elected,omitempty" doc:"the person who has been elected and does not hold the post"`
+	Eligible  []string       `json:"eligible,omitempty" doc:"the people of whom one should get the post, if the result names no holder"`
+	Leaving   []LeavingUser  `json:"leaving" doc:"the users who have held the post since before the result, and are not elected to it"`
 }
 
 // LeavingUser is an account whose post should end.

@@ -17,13 +17,13 @@ import (
 
 // QuorumView is a ballot's turnout against the threshold.
 type QuorumView struct {
-	Voters  int64  `json:"voters" doc:"on the roll"`
-	Took    int64  `json:"took" doc:"who took part, by the local rule; during the count, at the stations whose sheets are agreed"`
-	Basis   string `json:"basis" doc:"which number counts as taking part, in Chinese"`
-	Share   string `json:"share" doc:"rounded down to two places: 50.04%"`
-	Rule    string `json:"rule,omitempty" doc:"such as 超过 1/2; empty if this ballot requires no turnout"`
+	Voters  int64  `json:"voters" doc:"the number of voters on the roll"`
+	Took    int64  `json:"took" doc:"the number of voters who took part, by the local rule; during the count, at the stations whose sheets are agreed"`
+	Basis   string `json:"basis" doc:"the figure that counts as taking part, in Chinese"`
+	Share   string `json:"share" doc:"the turnout as a percentage, rounded down to two places: 50.04%"`
+	Rule    string `json:"rule,omitempty" doc:"the required turnout, such as 超过 1/2; empty if this ballot requires no turnout"`
 	Need    int64  `json:"need" doc:"the least turnout that makes the ballot valid; 0 if it requires none"`
-	Missing int64  `json:"missing"`
+	Missing int64  `json:"missing" doc:"the number of further voters who must take part to reach need; 0 if it is reached, or none is required"`
 }
 
 var turnoutBases = map[rules.TurnoutBasis]string{rules.ByIssued: "发出的选票", rules.BySignedIn: "签到人数"}
@@ -45,8 +45,8 @@ func quorumView(b count.Ballot, sheets []count.Sheet) QuorumView {
 
 // BallotOutcome is the outcome of a ballot or of an election.
 type BallotOutcome struct {
-	State string `json:"state" enum:"counting,unconfirmed,failed,open,decided" doc:"open: valid, and another ballot is needed"`
-	Label string `json:"label"`
+	State string `json:"state" enum:"counting,unconfirmed,failed,open,decided" doc:"the state of the ballot or the election; open: it is valid, and another ballot is needed"`
+	Label string `json:"label" doc:"the outcome in a few Chinese words: 当选 7 人"`
 }
 
 const (

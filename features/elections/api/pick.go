@@ -14,7 +14,7 @@ var errRollPersons = procedure.Errorf(procedure.Forbidden, "electorate.persons",
 
 // RollSearch is a search of the voters' roll for several people at once.
 type RollSearch struct {
-	Terms []string `json:"terms" minItems:"1" maxItems:"500" doc:"each a number, a name, a group or a home"`
+	Terms []string `json:"terms" minItems:"1" maxItems:"500" doc:"the search terms, each a number, a name, a group or a home"`
 }
 
 // searchRoll looks up several terms on a roll for a user who may see its voters, and logs that the roll was read.
@@ -37,7 +37,7 @@ func (s *Service) searchRoll(
 
 // FormChoices holds the lists from which the form of an election chooses.
 type FormChoices struct {
-	Lists map[string][]electing.Choice `json:"lists" doc:"vetted, standing, elected and groups; none for a recall"`
+	Lists map[string][]electing.Choice `json:"lists" doc:"the lists by key: vetted, standing, elected and groups; none for a recall"`
 }
 
 // formChoices returns the people whom a user can pick in the form of a visible election: the vetted, the

@@ -19,13 +19,13 @@ import (
 
 // CountReading is one entry of a count sheet, also one that was corrected or set aside.
 type CountReading struct {
-	Station string    `json:"station"`
-	Round   int       `json:"round" doc:"how often the ballots had been ordered to be counted again"`
-	Name    string    `json:"name"`
-	At      time.Time `json:"at"`
-	Attempt int       `json:"attempt" doc:"of this person for this station and round, from 1"`
-	Outcome string    `json:"outcome" doc:"how it compared with the other person's entry"`
-	Figures []string  `json:"figures,omitempty" doc:"for witnesses and auditors; while the station's sheet is open, for nobody who could enter it. They have no votes if the ballot has votes_withheld"`
+	Station string    `json:"station" doc:"the name of the polling station whose sheet was entered"`
+	Round   int       `json:"round" doc:"the number of times that the ballots had been ordered to be counted again"`
+	Name    string    `json:"name" doc:"the name of the person who made the entry"`
+	At      time.Time `json:"at" doc:"the time of the entry"`
+	Attempt int       `json:"attempt" doc:"the entry's number among those of this person for this station and round, from 1"`
+	Outcome string    `json:"outcome" doc:"the result of comparing the entry with the other person's"`
+	Figures []string  `json:"figures,omitempty" doc:"the entry's figures, for witnesses and auditors; while the station's sheet is open, for nobody who could enter it. They have no votes if the ballot has votes_withheld"`
 
 	user string
 }

@@ -25,15 +25,15 @@ type recountInput struct {
 
 // RecountInput names the polling stations that a witness wants counted again.
 type RecountInput struct {
-	Stations []string `json:"stations" maxItems:"100" doc:"empty: all. A box that is entered on the sheet of a station stands for that sheet"`
+	Stations []string `json:"stations" maxItems:"100" doc:"the stations to count again; empty: all. A box that is entered on the sheet of a station stands for that sheet"`
 }
 
 // RecountView is a witness's choice of stations. While the ballot has a result, the recount has not begun. If it has
 // none, these stations are being counted again.
 type RecountView struct {
-	Stations []string  `json:"stations"`
-	Name     string    `json:"name"`
-	At       time.Time `json:"at"`
+	Stations []string  `json:"stations" doc:"the names of the stations to be counted again. While the ballot has a result, the recount has not begun"`
+	Name     string    `json:"name" doc:"the name of the witness who chose the stations"`
+	At       time.Time `json:"at" doc:"the time at which the witness chose them"`
 }
 
 // recountView returns the witness's pending or running choice of stations to recount, or nil if there is none.

@@ -26,11 +26,11 @@ import (
 type ElectorateView struct {
 	electorate.Roll
 	Groups     []electorate.ResidentGroup `json:"groups"`
-	Versions   []electorate.Edition       `json:"versions" doc:"newest first"`
+	Versions   []electorate.Edition       `json:"versions" doc:"the versions of the roll, newest first"`
 	Objections []electorate.Appeal        `json:"objections"`
-	Struck     []electorate.Struck        `json:"struck,omitempty" doc:"who has been struck off since it was published"`
-	Twice      []TwiceView                `json:"twice" doc:"who is on the roll of another community too; it is settled only when nobody is"`
-	Readings   []roll.Reading             `json:"readings" doc:"who has seen who is on it, newest first, at most 50; empty for whoever may not know it"`
+	Struck     []electorate.Struck        `json:"struck,omitempty" doc:"the people who have been struck off since the roll was published"`
+	Twice      []TwiceView                `json:"twice" doc:"the people who are on the roll of another community too; the roll is settled only when nobody is"`
+	Readings   []roll.Reading             `json:"readings" doc:"the occasions on which somebody has seen who is on the roll, newest first, at most 50; empty for whoever may not know it"`
 	May        ElectorateRights           `json:"may"`
 	Previous   *electorate.Former         `json:"former,omitempty" doc:"the last roll of the community, which a by-election can take over"`
 }
@@ -39,14 +39,14 @@ type ElectorateView struct {
 type TwiceView struct {
 	No        string `json:"no"`
 	Name      string `json:"name"`
-	Community string `json:"community" doc:"name of the other one"`
+	Community string `json:"community" doc:"the name of the other community"`
 }
 
 // ElectorateRights is what the session may do with a roll.
 type ElectorateRights struct {
-	People  bool `json:"people" doc:"see who is on the roll"`
-	Change  bool `json:"change" doc:"bring it, correct it, and note and answer objections"`
-	Restore bool `json:"restore,omitempty" doc:"strike off, add and restore single people, even if it is settled"`
+	People  bool `json:"people" doc:"whether the caller may see who is on the roll"`
+	Change  bool `json:"change" doc:"whether the caller may import the roll, correct it, and note and answer objections"`
+	Restore bool `json:"restore,omitempty" doc:"whether the caller may strike off, add and restore single people, even if the roll is settled"`
 }
 
 // rollAccess is the roll of an election together with the current user's rights to it.
@@ -255,7 +255,7 @@ type CorrectionInput struct {
 // CorrectionView is the version of a roll that a correction has created.
 type CorrectionView struct {
 	electorate.Edition
-	Warnings []string `json:"warnings,omitempty" doc:"about nominees who were struck off, or a change that is not published"`
+	Warnings []string `json:"warnings,omitempty" doc:"warnings about nominees who were struck off, or a change that is not published"`
 }
 
 // correctElectorate strikes voters off a roll and adds others, as a new version. It checks the user's right and each

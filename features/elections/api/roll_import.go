@@ -56,7 +56,7 @@ type electorateCheckInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
 		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
-		Add     bool          `form:"add" required:"false" doc:"true: add the file to the current version; a file of corrections always is"`
+		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
 	}]
 }
 
@@ -64,11 +64,11 @@ type electorateImportInput struct {
 	rest.CasePath
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
-		Accept  bool          `form:"accept" required:"false" doc:"true: the report was read and the voters are to be stored"`
-		SkipBad bool          `form:"skip_bad" required:"false" doc:"true: leave out the rows that cannot be used"`
-		Why     string        `form:"why" required:"false" maxLength:"200" doc:"what is corrected; needed from the second version on"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
-		Add     bool          `form:"add" required:"false" doc:"true: add the file to the current version; a file of corrections always is"`
+		Accept  bool          `form:"accept" required:"false" doc:"whether the report was read, and the voters are to be stored"`
+		SkipBad bool          `form:"skip_bad" required:"false" doc:"whether to leave out the rows that cannot be used"`
+		Why     string        `form:"why" required:"false" maxLength:"200" doc:"a note on what is corrected; needed from the second version on"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
 	}]
 }
 
@@ -77,7 +77,7 @@ type ElectorateReport struct {
 	electorate.Report
 	Good        int                        `json:"good"`
 	Groups      []electorate.ResidentGroup `json:"groups"`
-	Twice       []TwiceView                `json:"twice" doc:"who is on the roll of another community too"`
+	Twice       []TwiceView                `json:"twice" doc:"the people who are on the roll of another community too"`
 	Fingerprint string                     `json:"fingerprint"`
 }
 

@@ -24,7 +24,7 @@ import (
 
 type electionsInput struct {
 	rest.Paging
-	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+	Unit string `query:"unit" maxLength:"32" doc:"the code of a unit, which includes everything below it"`
 }
 
 // BallotPath names a ballot of an election.
@@ -40,39 +40,39 @@ type countInput struct {
 
 // CountInput is one person's entry of a polling station's count sheet.
 type CountInput struct {
-	Station     string            `json:"station" minLength:"1" maxLength:"30"`
-	Count       rules.CountSheet  `json:"count" doc:"offices may be empty if the entry reports every box, and too few have taken part"`
+	Station     string            `json:"station" minLength:"1" maxLength:"30" doc:"the name of the polling station or mobile box, as the ballot's sheets give it"`
+	Count       rules.CountSheet  `json:"count" doc:"the sheet's figures; offices may be empty if the entry reports every box, and too few have taken part"`
 	Boxes       []count.BoxPapers `json:"boxes,omitempty" maxItems:"100" doc:"the boxes whose ballot papers were mixed with the station's. count has the station's own papers, and the votes of all. A mobile box with more papers than voters is listed too, but is not mixed and does not count"`
-	LeftBlank   []count.SheetCell `json:"left_blank,omitempty" maxItems:"400" doc:"those of the ballot's optional cells that were not filled in. They are not compared with the other entry. Any other number that is omitted counts as 0"`
-	Women       []string          `json:"women,omitempty" maxItems:"60" doc:"who among others than the candidates is a woman"`
-	Third       bool              `json:"third,omitempty" doc:"enter although two others have, and differ: it joins the entry that it equals, or replaces the older"`
-	Reopens     bool              `json:"reopens,omitempty" doc:"replace an agreed sheet that the session has entered; a second person then enters it again"`
-	Explanation string            `json:"explanation,omitempty" maxLength:"200" text:"lines" doc:"why an implausible sheet is right. It is published with the result"`
-	Ask         bool              `json:"ask,omitempty" doc:"refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
+	LeftBlank   []count.SheetCell `json:"left_blank,omitempty" maxItems:"400" doc:"the ballot's optional cells that were not filled in. They are not compared with the other entry. Any other number that is omitted counts as 0"`
+	Women       []string          `json:"women,omitempty" maxItems:"60" doc:"the names of the women among those who have votes but are not candidates"`
+	Third       bool              `json:"third,omitempty" doc:"whether to enter the sheet although two others have, and differ: the entry joins the one that it equals, or replaces the older"`
+	Reopens     bool              `json:"reopens,omitempty" doc:"whether to replace an agreed sheet that the session has entered; a second person then enters it again"`
+	Explanation string            `json:"explanation,omitempty" maxLength:"200" text:"lines" doc:"the reason why an implausible sheet is right. It is published with the result"`
+	Ask         bool              `json:"ask,omitempty" doc:"whether to refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
 }
 
 // CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
 type CountSheetView struct {
-	Station     string             `json:"station"`
+	Station     string             `json:"station" doc:"the name of the polling station or mobile box, which identifies the sheet within the ballot"`
 	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
-	Struck      int64              `json:"struck,omitempty" doc:"those of them who are no longer on the roll, and get no ballot paper"`
-	Entered     []EnteredBy        `json:"entered"`
-	Mine        *CountInput        `json:"mine,omitempty" doc:"what the session's person has entered. Once two people agree, it has no votes if those of a mobile box could follow from them"`
+	Struck      int64              `json:"struck,omitempty" doc:"the voters announced for a mobile box who are no longer on the roll, and get no ballot paper"`
+	Entered     []EnteredBy        `json:"entered" doc:"the people whose entries the sheet now has, at most two"`
+	Mine        *CountInput        `json:"mine,omitempty" doc:"the caller's own entry. Once two people agree, it has no votes if those of a mobile box could follow from them"`
 	EnteredOn   string             `json:"entered_on,omitempty" doc:"the station on whose sheet this box is entered; it then takes no sheet of its own"`
-	Agreed      bool               `json:"agreed"`
-	Issued      int64              `json:"issued,omitempty" doc:"ballots, once two people agree"`
-	Returned    int64              `json:"returned,omitempty"`
-	Differences []count.Difference `json:"differences,omitempty"`
+	Agreed      bool               `json:"agreed" doc:"whether two people have entered the same figures"`
+	Issued      int64              `json:"issued,omitempty" doc:"the ballot papers that were issued, once two people agree"`
+	Returned    int64              `json:"returned,omitempty" doc:"the ballot papers that were returned; 0 until two people agree"`
+	Differences []count.Difference `json:"differences,omitempty" doc:"the figures in which the two entries differ; only for a caller who may enter sheets, and for a mobile box only if the caller has entered it"`
 	Came        int                `json:"came,omitempty" doc:"voters who were noted as having collected a ballot paper there"`
-	Mismatch    string             `json:"mismatch,omitempty" doc:"how the ballots issued differ from that number, or exceed the station's own voters, once two people agree on the sheet"`
-	LeftOut     string             `json:"left_out,omitempty" doc:"why its ballots are in no total"`
+	Mismatch    string             `json:"mismatch,omitempty" doc:"a note on how the ballots issued differ from came, or exceed the station's own voters, once two people agree on the sheet"`
+	LeftOut     string             `json:"left_out,omitempty" doc:"the reason why the station's ballots are in no total"`
 	BoxView
 }
 
 // EnteredBy is who entered a sheet.
 type EnteredBy struct {
-	Name string    `json:"name"`
-	At   time.Time `json:"at"`
+	Name string    `json:"name" doc:"the name of the person who made the entry"`
+	At   time.Time `json:"at" doc:"the time of the entry"`
 }
 
 func electionLink(number string) string { return "/elections/" + url.PathEscape(number) }

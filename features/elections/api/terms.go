@@ -24,20 +24,20 @@ type Terms interface {
 // TermList is the current terms of the committees that the session may see, earliest end first.
 type TermList struct {
 	Items []TermView `json:"items"`
-	Years int        `json:"years" doc:"of a term"`
+	Years int        `json:"years" doc:"the length of a term, in years"`
 }
 
 // TermView is the term of one community's committee.
 type TermView struct {
 	Community string `json:"community" doc:"unit code"`
 	Name      string `json:"name"`
-	Street    string `json:"street" doc:"name of the street above it"`
+	Street    string `json:"street" doc:"the name of the street above the community"`
 	Ends      string `json:"ends,omitempty" doc:"the last day; empty: nobody knows"`
-	Elected   string `json:"elected,omitempty" doc:"when people voted here last"`
-	EnteredBy string `json:"entered_by,omitempty" doc:"who entered the day; empty: it is reckoned from the last election"`
+	Elected   string `json:"elected,omitempty" doc:"the day on which people last voted here"`
+	EnteredBy string `json:"entered_by,omitempty" doc:"the person who entered the term's last day; empty: it is reckoned from the last election"`
 	Postponed string `json:"postponed,omitempty" doc:"the case in which the day was approved"`
 	Case      string `json:"case,omitempty" doc:"the election that is under way"`
-	Soon      bool   `json:"soon,omitempty" doc:"it ends soon, or has ended, and nobody elects yet"`
+	Soon      bool   `json:"soon,omitempty" doc:"whether the term ends soon, or has ended, and no election has begun"`
 	May       bool   `json:"may,omitempty" doc:"the session may enter the day"`
 }
 
@@ -49,7 +49,7 @@ type TermsInput struct {
 // TermInput is the last day of one community's term.
 type TermInput struct {
 	Community string `json:"community" minLength:"1" maxLength:"32"`
-	Ends      string `json:"ends" maxLength:"10" doc:"2027-03-01; empty takes back what was entered"`
+	Ends      string `json:"ends" maxLength:"10" doc:"the term's last day: 2027-03-01; empty takes back what was entered"`
 }
 
 // editableTermPaths returns the unit paths below which the user may enter the ends of terms.

@@ -30,12 +30,12 @@ type StreetTotal struct {
 	Street    string `json:"street"`
 	Elections int    `json:"elections"`
 	Decided   int    `json:"decided" doc:"the committee is elected"`
-	Open      int    `json:"open" doc:"valid, and seats wait for another ballot"`
-	Failed    int    `json:"failed" doc:"too few took part, or the ballot is void"`
-	Waiting   int    `json:"waiting" doc:"no result yet"`
-	Voters    int64  `json:"voters" doc:"on the rolls of those with a result"`
-	Took      int64  `json:"took" doc:"who took part in their last ballot on the whole list"`
-	Share     string `json:"share" doc:"rounded down to two places"`
+	Open      int    `json:"open" doc:"the number of valid elections in which seats wait for another ballot"`
+	Failed    int    `json:"failed" doc:"the number of elections in which too few took part, or the ballot is void"`
+	Waiting   int    `json:"waiting" doc:"the number of elections without a result yet"`
+	Voters    int64  `json:"voters" doc:"the number of voters on the rolls of the elections with a result"`
+	Took      int64  `json:"took" doc:"the number of voters who took part in those elections' last ballots on the whole list"`
+	Share     string `json:"share" doc:"the turnout as a percentage, rounded down to two places"`
 }
 
 // add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began;

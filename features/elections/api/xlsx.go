@@ -18,7 +18,7 @@ import (
 )
 
 type electionsExportInput struct {
-	Unit string `query:"unit" maxLength:"32" doc:"with everything below it"`
+	Unit string `query:"unit" maxLength:"32" doc:"the code of a unit, which includes everything below it"`
 	rest.WorkbookQuery
 }
 

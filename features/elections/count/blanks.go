@@ -34,8 +34,8 @@ var cellTitles = map[CellKind]string{
 
 // SheetCell names one cell of a count sheet.
 type SheetCell struct {
-	Kind   CellKind     `json:"kind" enum:"signed_in,void,blank,against,abstain"`
-	Office rules.Office `json:"office,omitempty" doc:"absent for signed_in"`
+	Kind   CellKind     `json:"kind" enum:"signed_in,void,blank,against,abstain" doc:"the figure in the cell: voters who signed in, void or blank papers for an office, or a person's votes against or abstentions"`
+	Office rules.Office `json:"office,omitempty" doc:"the office to which the cell belongs; absent for signed_in"`
 	Name   string       `json:"name,omitempty" maxLength:"60" doc:"the candidate, for against and abstain"`
 }
 

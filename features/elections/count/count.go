@@ -204,9 +204,9 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 
 // Difference is a number that two people entered differently.
 type Difference struct {
-	What   string `json:"what"` // 主任 张三 赞成
-	First  int64  `json:"first" doc:"0 unless the caller made the first entry"`
-	Second int64  `json:"second" doc:"0 unless the caller made the second entry"`
+	What   string `json:"what" doc:"the figure's name in Chinese: 主任 张三 赞成"`
+	First  int64  `json:"first" doc:"the figure in the first entry; 0 unless the caller made the first entry"`
+	Second int64  `json:"second" doc:"the figure in the second entry; 0 unless the caller made the second entry"`
 }
 
 // Differences returns the numbers on which the two entries differ, or nil while there is only one. It passes over a

@@ -19,10 +19,10 @@ const CodeMixed = "count.mixed"
 
 // BoxPapers is the line of another box on a station's count sheet.
 type BoxPapers struct {
-	Station  string `json:"station" minLength:"1" maxLength:"30"`
-	Issued   int64  `json:"issued" minimum:"0" maximum:"1000000000"`
-	Returned int64  `json:"returned" minimum:"0" maximum:"1000000000"`
-	SignedIn int64  `json:"signed_in,omitempty" minimum:"0" maximum:"1000000000"`
+	Station  string `json:"station" minLength:"1" maxLength:"30" doc:"the name of the other ballot box, whose papers are counted on this sheet"`
+	Issued   int64  `json:"issued" minimum:"0" maximum:"1000000000" doc:"the ballot papers that were issued for that box"`
+	Returned int64  `json:"returned" minimum:"0" maximum:"1000000000" doc:"the ballot papers that were taken from that box"`
+	SignedIn int64  `json:"signed_in,omitempty" minimum:"0" maximum:"1000000000" doc:"the voters who signed in for that box"`
 }
 
 // MixedBox is a BoxPapers with what was known of the box when the line was entered.

@@ -103,8 +103,8 @@ type Edition struct {
 
 // ResidentGroup is how many voters a group of residents (居民小组) has.
 type ResidentGroup struct {
-	Name   string `json:"name"`
-	Voters int    `json:"voters"`
+	Name   string `json:"name" doc:"the name of the residents' group (居民小组), as the roll writes it"`
+	Voters int    `json:"voters" doc:"the number of the group's voters on the roll"`
 }
 
 // Twice is a voter who is on the roll of another community, too.

@@ -12,11 +12,11 @@ import (
 // Enrolment is one person added to a roll (补登), with the fields of a table row.
 type Enrolment struct {
 	Name  string `json:"name" minLength:"1" maxLength:"30"`
-	ID    string `json:"id" minLength:"1" maxLength:"60" doc:"complete: it is compared, and then the day of birth is hidden"`
+	ID    string `json:"id" minLength:"1" maxLength:"60" doc:"the complete identity number; it is compared, and then the day of birth is hidden"`
 	Group string `json:"group" minLength:"1" maxLength:"30"`
 	Home  string `json:"home,omitempty" maxLength:"60"`
 	Kind  Kind   `json:"kind" enum:"local,resident,worker"`
-	Since string `json:"since,omitempty" maxLength:"10" doc:"of a worker: since when he works here"`
+	Since string `json:"since,omitempty" maxLength:"10" doc:"the time since which a worker has worked here"`
 }
 
 // Voter validates e by the rules of an import and returns it as a voter. It refuses a person who may not vote or

@@ -21,8 +21,8 @@ type Handout struct {
 
 // Attendance is how many of a roll have collected a ballot paper.
 type Attendance struct {
-	Voters int               `json:"voters"`
-	Came   int               `json:"came"`
+	Voters int               `json:"voters" doc:"the number of voters on the roll"`
+	Came   int               `json:"came" doc:"the number of voters who were noted as having collected a ballot paper"`
 	Groups []GroupAttendance `json:"groups" doc:"the lowest share first"`
 	// Stations is the number of ballot papers that each polling station issued.
 	Stations map[string]int `json:"-"`
@@ -41,7 +41,7 @@ func (a Attendance) AssignedTo(places []electing.Place, station string) (voters 
 // GroupAttendance is the attendance of one group of residents.
 type GroupAttendance struct {
 	ResidentGroup
-	Came int `json:"came"`
+	Came int `json:"came" doc:"the number of the group's voters who were noted as having collected a ballot paper"`
 }
 
 // HandedOut is the number of ballot papers that one group of residents has collected at one station.

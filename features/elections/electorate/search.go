@@ -17,17 +17,17 @@ type Pick struct {
 	Name  string `json:"name"`
 	Group string `json:"group"`
 	Home  string `json:"home,omitempty"`
-	Sex   string `json:"sex,omitempty" doc:"female or male; empty if neither the roll nor the identity number says"`
+	Sex   string `json:"sex,omitempty" doc:"the voter's sex: female or male; empty if neither the roll nor the identity number says"`
 	Kind  Kind   `json:"kind"`
 	// Namesake is true if the name alone does not identify the voter.
-	Namesake bool `json:"namesake,omitempty" doc:"another voter has the same name"`
+	Namesake bool `json:"namesake,omitempty" doc:"whether another voter has the same name"`
 }
 
 // Found is what one search term matches.
 type Found struct {
 	Term    string `json:"term"`
 	Exact   []Pick `json:"exact" doc:"voters with this number or this whole name"`
-	Similar []Pick `json:"similar" doc:"others whose name or home contains the term, or whose group it is"`
+	Similar []Pick `json:"similar" doc:"other voters whose name or home contains the term, or whose group it is"`
 	More    int    `json:"more,omitempty" doc:"similar voters that are left out"`
 }
 

@@ -15,7 +15,7 @@ import (
 // Struck is a person who was on the published roll, and is not on its newest version.
 type Struck struct {
 	Elector
-	Key string    `json:"key" doc:"names the person in a correction that restores him; his number may have been given to another"`
+	Key string    `json:"key" doc:"the key that names the person in a correction that restores him; his number may have been given to another"`
 	Why string    `json:"why"`
 	By  string    `json:"by"`
 	At  time.Time `json:"at"`

@@ -12,7 +12,7 @@ import (
 // of the whole roll, and a line at each test's threshold. Lengths and positions are percentages: 56.25%.
 type ResultBar struct {
 	Name  string    `json:"name" doc:"业主人数, 户数, 居民人数 or 专有部分面积（平方米）"`
-	Parts []BarPart `json:"parts" doc:"from left to right, the whole roll"`
+	Parts []BarPart `json:"parts" doc:"the bar's parts from left to right, which add up to the whole roll"`
 	Tests []BarTest `json:"tests"`
 }
 
@@ -42,9 +42,9 @@ func (p BarPart) Fill() string { return fills[p.Part] }
 // BarTest is one test of the rule with the position of its threshold line.
 type BarTest struct {
 	Words  string `json:"words" doc:"同意 45/59 人，至少需 45 人"`
-	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`
+	Quorum bool   `json:"quorum" doc:"whether the test asks who takes part, not who agrees"`
 	Met    bool   `json:"met"`
-	At     string `json:"at,omitempty" doc:"empty: nothing would have been enough"`
+	At     string `json:"at,omitempty" doc:"the position of the threshold line; empty: nothing would have been enough"`
 }
 
 // publicBars returns the bars of a public result. If areas are withheld, the area bar shows only participation.

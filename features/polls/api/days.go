@@ -14,8 +14,8 @@ import (
 
 // DaysView is the voting days of a notice that is published today.
 type DaysView struct {
-	First    calendar.Date `json:"first"`
-	Last     calendar.Date `json:"last"`
+	First    calendar.Date `json:"first" doc:"the first day of voting, if the notice is published today"`
+	Last     calendar.Date `json:"last" doc:"the last day of voting, if the notice is published today"`
 	Earliest calendar.Date `json:"earliest" doc:"the first day after the notice's minimum period"`
 }
 

@@ -23,12 +23,12 @@ type DoorView struct {
 	Number       string             `json:"number"`
 	Title        string             `json:"title"`
 	Question     string             `json:"question"`
-	Told         string             `json:"told" doc:"what voters are told before they choose"`
+	Told         string             `json:"told" doc:"the text that voters are shown before they choose"`
 	Proxies      int64              `json:"proxies"`
-	Open         bool               `json:"open" doc:"ballots can be entered now"`
+	Open         bool               `json:"open" doc:"whether ballots can be entered now"`
 	Entering     bool               `json:"entering" doc:"the vote has closed: only ballots received before that are entered"`
-	NeedsReceipt bool               `json:"needs_receipt,omitempty" doc:"paper replaces a web ballot without a signed list"`
-	Witnesses    []ballot.Canvasser `json:"witnesses" doc:"whom the caller may name as the witness"`
+	NeedsReceipt bool               `json:"needs_receipt,omitempty" doc:"whether paper replaces a web ballot without a signed list"`
+	Witnesses    []ballot.Canvasser `json:"witnesses" doc:"the people whom the caller may name as the witness"`
 	Waiting      []string           `json:"waiting" doc:"numbers of the ballots that wait for an entry by the caller"`
 }
 

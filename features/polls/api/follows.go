@@ -11,8 +11,8 @@ import (
 // public page show the same.
 type Follows struct {
 	Plain  []string `json:"plain" doc:"every test in whole numbers of the frozen roll"`
-	Passes []string `json:"passes" doc:"what follows when the vote passes"`
-	Fails  []string `json:"fails" doc:"what follows when it does not"`
+	Passes []string `json:"passes" doc:"the consequences if the vote passes"`
+	Fails  []string `json:"fails" doc:"the consequences if the vote fails"`
 }
 
 // describeEffect returns what is done when a vote passes and what it costs, each on a line.

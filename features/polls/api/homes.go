@@ -18,14 +18,14 @@ type DoorHome struct {
 	No      string `json:"no"`
 	Address string `json:"address"`
 	Voted   bool   `json:"voted"`
-	Waiting bool   `json:"waiting" doc:"its ballot has been entered, and waits for a second person"`
+	Waiting bool   `json:"waiting" doc:"whether the home's ballot has been entered, and waits for a second person"`
 }
 
 type doorHomesInput struct {
 	PollPath
 	rest.Paging
 	Building string `query:"building" maxLength:"50"`
-	Voter    string `query:"voter" maxLength:"20" doc:"only the home with this ballot number, even if it has voted"`
+	Voter    string `query:"voter" maxLength:"20" doc:"a ballot number, to list only that home, even if it has voted"`
 }
 
 // DoorHomes returns a page of the homes that have not voted, or the home of one ballot number. It records the access in

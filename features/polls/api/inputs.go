@@ -19,7 +19,7 @@ type PollPath struct {
 type rollLinesInput struct {
 	PollPath
 	rest.Paging
-	Version int `query:"version" minimum:"0" doc:"0: the newest"`
+	Version int `query:"version" minimum:"0" doc:"the version of the roll; 0: the newest"`
 }
 
 type templateInput struct {
@@ -32,7 +32,7 @@ type rollCheckInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
 		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
-		Add     bool          `form:"add" required:"false" doc:"true: add the file to the current version; a file of corrections always is"`
+		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
 	}]
 }
 
@@ -40,25 +40,25 @@ type rollImportInput struct {
 	PollPath
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
-		Accept  bool          `form:"accept" required:"false" doc:"true: the report was read and the lines are to be stored"`
-		SkipBad bool          `form:"skip_bad" required:"false" doc:"true: leave out the lines that cannot be used"`
-		Why     string        `form:"why" required:"false" maxLength:"200" doc:"what is corrected; needed from the second version on"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
-		Add     bool          `form:"add" required:"false" doc:"true: add the file to the current version; a file of corrections always is"`
+		Accept  bool          `form:"accept" required:"false" doc:"whether the report was read, and the lines are to be stored"`
+		SkipBad bool          `form:"skip_bad" required:"false" doc:"whether to leave out the lines that cannot be used"`
+		Why     string        `form:"why" required:"false" maxLength:"200" doc:"a note on what is corrected; needed from the second version on"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
 	}]
 }
 
 // ObjectionInput is an objection to the roll or the result.
 type ObjectionInput struct {
 	About string `json:"about" enum:"roll,result"`
-	Who   string `json:"who" minLength:"1" blank:"no" maxLength:"50" doc:"as stated"`
+	Who   string `json:"who" minLength:"1" blank:"no" maxLength:"50" doc:"the objector's name, as stated"`
 	Line  string `json:"line,omitempty" maxLength:"64" doc:"code of the line of the roll"`
 	Text  string `json:"text" minLength:"1" blank:"no" maxLength:"2000" text:"lines"`
 }
 
 type objectionsInput struct {
 	PollPath
-	About string `query:"about" enum:"roll,result" doc:"both when left out"`
+	About string `query:"about" enum:"roll,result" doc:"the subject of the objections to list; both when left out"`
 }
 
 type answerObjectionInput struct {
@@ -71,30 +71,30 @@ type votersInput struct {
 	PollPath
 	rest.Paging
 	Building      string `query:"building" maxLength:"50"`
-	Silent        bool   `query:"silent" doc:"only those without a ballot"`
+	Silent        bool   `query:"silent" doc:"whether to list only the voters without a ballot"`
 	Text          string `query:"text" maxLength:"50" doc:"part of the address, a name or a unit"`
 	IsForPrinting bool   `query:"print" doc:"the list is printed, which is put on record each time"`
 }
 
 // LettersInput selects the voters for whom letters with personal codes are printed.
 type LettersInput struct {
-	Building string `json:"building,omitempty" maxLength:"50"`
-	Silent   bool   `json:"silent,omitempty" doc:"only for those without a ballot"`
-	After    string `json:"after,omitempty" maxLength:"200"`
-	Limit    int    `json:"limit,omitempty" minimum:"1" maximum:"200" default:"50"`
+	Building string `json:"building,omitempty" maxLength:"50" doc:"the building whose voters get letters; empty: all buildings"`
+	Silent   bool   `json:"silent,omitempty" doc:"whether to print letters only for the voters without a ballot"`
+	After    string `json:"after,omitempty" maxLength:"200" doc:"the cursor from next of the previous page; empty: the first page"`
+	Limit    int    `json:"limit,omitempty" minimum:"1" maximum:"200" default:"50" doc:"the most letters on one page"`
 }
 
 type printSheetsInput struct {
 	PollPath
 	rest.Paging
 	Building string `query:"building" maxLength:"50"`
-	Silent   bool   `query:"silent" doc:"only those without a ballot"`
+	Silent   bool   `query:"silent" doc:"whether to print sheets only for the voters without a ballot"`
 }
 
 type sheetsInput struct {
 	PollPath
 	rest.Paging
-	State ballot.SheetState `query:"state" enum:"once,different,counted,aside,late" doc:"all when left out; late: counted by an entry after the close"`
+	State ballot.SheetState `query:"state" enum:"once,different,counted,aside,late" doc:"the state of the sheets to list; all when left out; late: counted by an entry after the close"`
 }
 
 // SheetInput is one person's entry of a paper ballot.
@@ -102,10 +102,10 @@ type SheetInput struct {
 	Voter    string        `json:"voter" minLength:"1" maxLength:"20" doc:"number of the sheet: 0001"`
 	Choice   ballot.Choice `json:"choice" enum:"yes,no,abstain"`
 	Files    []string      `json:"files,omitempty" maxItems:"10"`
-	Proxy    string        `json:"proxy,omitempty" maxLength:"50" doc:"who votes for the voter: a voter's number, or a name"`
+	Proxy    string        `json:"proxy,omitempty" maxLength:"50" doc:"the proxy who votes for the voter: a voter's number, or a name"`
 	Signed   string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
-	Received time.Time     `json:"received,omitzero" doc:"when it was handed in; if left out: now, or just before the close"`
-	Again    string        `json:"again,omitempty" maxLength:"200" doc:"why a counted ballot is entered again; only the first of the two gives it"`
+	Received time.Time     `json:"received,omitzero" doc:"the time at which the ballot was handed in; if left out: now, or just before the close"`
+	Again    string        `json:"again,omitempty" maxLength:"200" doc:"the reason why a counted ballot is entered again; only the first of the two people gives it"`
 }
 
 // DoorInput is a ballot taken at the door.
@@ -117,7 +117,7 @@ type DoorInput struct {
 	Proxy       string        `json:"proxy,omitempty" maxLength:"50"`
 	Signed      string        `json:"signed,omitempty" maxLength:"80" doc:"the signed list (attachment) that lets paper replace a web ballot"`
 	WitnessUser string        `json:"witness_user,omitempty" maxLength:"64" doc:"the witness's account, in place of the name"`
-	Received    time.Time     `json:"received,omitzero" doc:"when it was handed in; if left out: now, or just before the close"`
+	Received    time.Time     `json:"received,omitzero" doc:"the time at which the ballot was handed in; if left out: now, or just before the close"`
 }
 
 // AsideInput is a paper ballot that does not count, with the reason.
@@ -142,7 +142,7 @@ type voterPath struct {
 type CertifiedInput struct {
 	Platform string       `json:"platform" minLength:"1" blank:"no" maxLength:"100"`
 	Document string       `json:"document" minLength:"1" blank:"no" maxLength:"100" doc:"number of the certificate"`
-	File     string       `json:"file" minLength:"1" maxLength:"80" doc:"attachment"`
+	File     string       `json:"file" minLength:"1" maxLength:"80" doc:"the id of the attachment with the certificate"`
 	Totals   rules.Totals `json:"totals"`
 }
 
@@ -153,7 +153,7 @@ type ReminderInput struct {
 
 // ResumeInput is the reason for resuming a vote despite a gap in its ledger.
 type ResumeInput struct {
-	Reason string `json:"reason" minLength:"1" maxLength:"500" text:"lines" doc:"everybody reads it on the public page"`
+	Reason string `json:"reason" minLength:"1" maxLength:"500" text:"lines" doc:"the reason for continuing, which everybody reads on the public page"`
 }
 
 // CodeInput carries a personal code in the body, which keeps it out of logs and browser history.
@@ -164,8 +164,8 @@ type CodeInput struct {
 
 // VoteInput is a ballot cast with a personal code.
 type VoteInput struct {
-	Code    string        `json:"code" minLength:"1" maxLength:"64"`
-	Choice  ballot.Choice `json:"choice" enum:"yes,no,abstain"`
+	Code    string        `json:"code" minLength:"1" maxLength:"64" doc:"the personal voting code from the voter's letter"`
+	Choice  ballot.Choice `json:"choice" enum:"yes,no,abstain" doc:"the voter's answer to the question: yes (同意), no (不同意) or abstain (弃权)"`
 	Notice  int           `json:"notice,omitempty" minimum:"0" doc:"version of the notice about personal data that the voter was shown"`
 	Receipt string        `json:"receipt,omitempty" maxLength:"32" doc:"the tracker of the ballot that is changed"`
 }

@@ -21,8 +21,8 @@ type pollsInput struct {
 // PollQuery is the filter of the list of votes and of its export.
 type PollQuery struct {
 	State ballot.PollState `query:"state"`
-	Unit  string           `query:"unit" maxLength:"32" doc:"subtree of this unit"`
-	Text  string           `query:"text" maxLength:"100" doc:"number, estate, title, unit or person"`
+	Unit  string           `query:"unit" maxLength:"32" doc:"the code of a unit, which includes everything below it"`
+	Text  string           `query:"text" maxLength:"100" doc:"a text to search for in the number, estate, title, unit or person"`
 }
 
 // PollRow is a row of the list of votes. For a running vote it has only what every reader of the case may
@@ -33,9 +33,9 @@ type PollRow struct {
 	Estate    string           `json:"estate"`
 	Unit      string           `json:"unit"`
 	UnitName  string           `json:"unit_name"`
-	Rule      string           `json:"rule" doc:"its name"`
+	Rule      string           `json:"rule" doc:"the name of the voting rule"`
 	Counting  string           `json:"counting" doc:"业主, 户 or 居民"`
-	Platform  string           `json:"platform,omitempty" doc:"where it is held, if not here"`
+	Platform  string           `json:"platform,omitempty" doc:"the platform on which the vote is held, if not here"`
 	State     ballot.PollState `json:"state"`
 	Opens     *time.Time       `json:"opens"`
 	Closes    *time.Time       `json:"closes"`
@@ -51,7 +51,7 @@ type PollRow struct {
 type PollNext struct {
 	Title string              `json:"title,omitempty"`
 	Who   string              `json:"who,omitempty"`
-	Day   string              `json:"day,omitempty" doc:"civil day"`
+	Day   string              `json:"day,omitempty" doc:"the last day of the awaited step, as YYYY-MM-DD"`
 	Card  string              `json:"card,omitempty" enum:"yellow,red"`
 	State procedure.CaseState `json:"state"`
 	Left  *procedure.TimeLeft `json:"left,omitempty"`

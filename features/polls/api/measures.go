@@ -5,22 +5,22 @@ import "gongzhi/rules"
 // MeasureView shows how a vote stands by one measure, which is the number of voters (heads) or their floor area. Its
 // tests are the thresholds of the voting rule, evaluated on the ballots so far.
 type MeasureView struct {
-	Measure rules.Measure `json:"measure" enum:"heads,area"`
+	Measure rules.Measure `json:"measure" enum:"heads,area" doc:"the quantity that the tests compare. heads: the number of voters; area: their floor area"`
 	Title   string        `json:"title" doc:"业主人数, 户数, 居民人数 or 专有部分面积"`
 	Unit    string        `json:"unit" doc:"人, 户 or 平方米"`
-	Tests   []TestView    `json:"tests" doc:"those of consent are left out while results are hidden"`
+	Tests   []TestView    `json:"tests" doc:"the rule's tests in this measure; those of consent are left out while results are hidden"`
 }
 
 // TestView is one test of the rule in words.
 type TestView struct {
-	Key    string `json:"key"`
-	Title  string `json:"title" doc:"what is compared: 同意／参与"`
-	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`
-	Shown  string `json:"shown" doc:"45/59，76.27%: the fraction first, the percentage is rounded down"`
-	Ratio  string `json:"ratio" doc:"3/4 以上"`
+	Key    string `json:"key" doc:"the test's code within the voting rule"`
+	Title  string `json:"title" doc:"the quantities that are compared: 同意／参与"`
+	Quorum bool   `json:"quorum" doc:"whether the test asks who takes part, not who agrees"`
+	Shown  string `json:"shown" doc:"the fraction and then the percentage, which is rounded down: 45/59，76.27%"`
+	Ratio  string `json:"ratio" doc:"the threshold in words: 3/4 以上"`
 	Needed string `json:"needed,omitempty" doc:"the least that is enough now: 45 人. Empty: there is nobody to compare with yet"`
 	Least  int64  `json:"least,omitempty" doc:"the same as a number; an area is in 0.01 m²"`
-	Met    bool   `json:"met"`
+	Met    bool   `json:"met" doc:"whether the ballots so far reach the threshold"`
 }
 
 var groupTitles = map[rules.Group]string{rules.Everybody: "全体", rules.Participants: "参与", rules.Agreeing: "同意"}

@@ -19,7 +19,7 @@ import (
 
 // CanvassersInput names the people who may take ballots at the door, or those who may enter paper ballots.
 type CanvassersInput struct {
-	Users []string `json:"users" maxItems:"200" doc:"their accounts"`
+	Users []string `json:"users" maxItems:"200" doc:"the accounts of the people who are named"`
 }
 
 // namedList says how a list of people whom the organiser names is stored, and which message they get.
@@ -96,10 +96,10 @@ func (h *Handlers) namePeople(
 // PollDuty is work in a vote for which the organiser has named the caller. It is no task, since a task
 // would open the case.
 type PollDuty struct {
-	Title string `json:"title" doc:"of the vote"`
+	Title string `json:"title" doc:"the title of the vote"`
 	Work  string `json:"work" doc:"入户收票 or 录票"`
 	Page  string `json:"page" doc:"the console's page on which it is done"`
-	Open  bool   `json:"open" doc:"ballots can be entered now"`
+	Open  bool   `json:"open" doc:"whether ballots can be entered now"`
 }
 
 // Duties lists the caller's work in the votes that are not over.

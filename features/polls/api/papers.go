@@ -16,11 +16,11 @@ import (
 // Paper is the preview of a vote's notice, shown to the person about to publish it.
 type Paper struct {
 	Answer procedure.Answer `json:"answer" doc:"the answer that publishes it"`
-	Title  string           `json:"title"`
-	Text   string           `json:"text"`
+	Title  string           `json:"title" doc:"the title that the notice would have"`
+	Text   string           `json:"text" doc:"the notice's body as plain text"`
 	Body   blocks.Body      `json:"body" doc:"the text as it is laid out"`
-	Signed string           `json:"signed,omitempty"`
-	Day    string           `json:"day" doc:"civil day on which it would be published"`
+	Signed string           `json:"signed,omitempty" doc:"the name with which the notice would be signed"`
+	Day    string           `json:"day" doc:"the day on which the notice would be published, as YYYY-MM-DD"`
 }
 
 // previewNotice returns the notice that the next answer of an open task would publish, or nil if there is none. It uses

@@ -18,18 +18,18 @@ import (
 
 // PathStep is one step of a vote's timeline.
 type PathStep struct {
-	Key   string `json:"key" enum:"roll,display,scheme,notice,letters,vote,result"`
-	Title string `json:"title"`
-	State string `json:"state" enum:"done,now,todo"`
-	From  string `json:"from,omitempty" doc:"civil day"`
-	Until string `json:"until,omitempty" doc:"civil day"`
+	Key   string `json:"key" enum:"roll,display,scheme,notice,letters,vote,result" doc:"the step's code: import of the roll, its display, the scheme, the notice, the voters' letters, voting, or the result. A vote on an official platform has no letters"`
+	Title string `json:"title" doc:"the step's name in Chinese"`
+	State string `json:"state" enum:"done,now,todo" doc:"the step's progress. Several steps can be now at once, and in a void vote none is"`
+	From  string `json:"from,omitempty" doc:"the step's first day, as YYYY-MM-DD"`
+	Until string `json:"until,omitempty" doc:"the step's last day, as YYYY-MM-DD"`
 }
 
 // NextStep is the one thing that the session's person has to do next for a vote.
 type NextStep struct {
-	Label string `json:"label"`
+	Label string `json:"label" doc:"the text of the button, in Chinese"`
 	Link  string `json:"link" doc:"page of the console"`
-	Why   string `json:"why,omitempty" doc:"what it is good for, or what it waits for"`
+	Why   string `json:"why,omitempty" doc:"a note on what the step is good for, or what it waits for"`
 }
 
 // buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters

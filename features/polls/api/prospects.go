@@ -13,10 +13,10 @@ import (
 
 // Prospects states in one sentence whether, and until when, a vote can still pass.
 type Prospects struct {
-	Chance  string     `json:"chance" enum:"waiting,open,passes,fails,over" doc:"passes and fails: as things stand; over: no ballot changes it any more"`
-	Certain bool       `json:"certain" doc:"nothing that may still happen changes it"`
-	Text    string     `json:"text"`
-	Until   *time.Time `json:"until,omitempty" doc:"from this moment on it cannot pass, unless it has or is extended"`
+	Chance  string     `json:"chance" enum:"waiting,open,passes,fails,over" doc:"the vote's chance. passes and fails: as things stand; over: no ballot changes it any more"`
+	Certain bool       `json:"certain" doc:"whether nothing that may still happen changes the chance"`
+	Text    string     `json:"text" doc:"one Chinese sentence on whether, and until when, the vote can still pass"`
+	Until   *time.Time `json:"until,omitempty" doc:"the time from which the vote cannot pass, unless it has passed or is extended"`
 	Latest  *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
 }
 

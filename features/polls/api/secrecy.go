@@ -14,9 +14,9 @@ import (
 
 // Secrecy tells the organiser what the result of a vote can reveal, and what voters are told about it.
 type Secrecy struct {
-	Reveals     bool   `json:"reveals" doc:"exact area totals can reveal choices on this roll"`
+	Reveals     bool   `json:"reveals" doc:"whether exact area totals can reveal choices on this roll"`
 	Risk        string `json:"risk" doc:"the same in words"`
-	Told        string `json:"told" doc:"what voters are told before they choose"`
+	Told        string `json:"told" doc:"the text that voters are shown before they choose"`
 	MayWithhold bool   `json:"may_withhold" doc:"the caller may still decide that areas are withheld"`
 	Restricted  bool   `json:"restricted" doc:"the caller gets only the public result: no totals, forecast or choices by building"`
 }

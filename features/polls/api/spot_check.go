@@ -22,9 +22,9 @@ const witnessStage = "witness"
 type SpotCheckView struct {
 	ballot.WebFigures
 	Counts    ballot.CallCounts `json:"counts"`
-	Calls     []CallView        `json:"calls" doc:"empty unless the caller is the witness or an auditor"`
+	Calls     []CallView        `json:"calls" doc:"the calls to the voters who were drawn; empty unless the caller is the witness or an auditor"`
 	MayRecord bool              `json:"may_record"`
-	Barred    string            `json:"barred,omitempty" doc:"why the caller, although a witness, may not ask the voters"`
+	Barred    string            `json:"barred,omitempty" doc:"the reason why the caller, although a witness, may not ask the voters"`
 }
 
 // CallView is a drawn voter with what the witness needs to reach him.

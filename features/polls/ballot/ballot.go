@@ -44,81 +44,66 @@ type Terms struct {
 	// Version is the version of the case's steps: see Has.
 	Version procedure.StepsVersion `json:"steps_version,omitempty" doc:"the version of the steps that the filing names"`
 
-	Number    string            `json:"number"`         // the case's number; a case has one poll
-	District  string            `json:"district"`       // the district's unit code
-	Unit      string            `json:"unit"`           // the unit that organises it
-	Host      string            `json:"host,omitempty"` // the organiser's name as it signs notices and documents
-	LegalKind LegalKind         `json:"animal"`
-	Title     string            `json:"title"`            // 听雨花园外墙与屋面改造
-	Question  string            `json:"question"`         // what is voted on, as on the ballot
-	Effect    string            `json:"effect,omitempty"` // what is done when it passes
-	Cost      string            `json:"cost,omitempty"`   // what it costs and who pays; if empty, Effect may say so
-	Estate    string            `json:"estate"`           // 听雨花园
-	Rule      rules.ConsentRule `json:"rule"`
-	Options   rules.RollOptions `json:"options"` // the unit of counting and who is the same buyer
-	// Platform is the official platform on which the vote must be held; its certified result is then imported. Empty:
-	// the vote is held here, and no result from outside can take the place of the ballots.
-	Platform string `json:"platform,omitempty"`
-	// Revisable lets a voter replace a web ballot until the close. The last one counts.
-	Revisable bool `json:"revisable"`
-	// Hidden withholds running results from everybody until the close. It cannot be relaxed later.
-	Hidden bool `json:"hidden"`
-	// Sealed means that the published data links no ballot to a voter (see Lists); its totals still may (see Exposure).
-	// It is false for votes that began before sealing existed.
-	Sealed bool `json:"sealed,omitempty"`
-	// WithholdAreas means that the floor area behind each choice is not published. The public learns only whether the
-	// thresholds are met. It can be switched on until the notice is published, and never off.
-	WithholdAreas bool `json:"withhold_areas,omitempty"`
-	// Proxies is how many other voters one person may represent; 0: voting by proxy is not allowed.
-	Proxies int64 `json:"proxies"`
-	// Extension is the number of days by which voting is extended, once, if turnout is too low. 0 means no extension.
-	Extension int `json:"extension,omitempty"`
-	// CoolOff is the number of days after a failed vote in which the same scheme may not be voted on again.
-	CoolOff int `json:"cool_off,omitempty"`
-	// Meeting means that the question concerns all residents, whose meeting decides after the vote has passed.
-	Meeting bool `json:"meeting,omitempty"`
+	Number    string            `json:"number" doc:"the number of the case, which has only this vote"`
+	District  string            `json:"district" doc:"the unit code of the district"`
+	Unit      string            `json:"unit" doc:"the code of the unit that organises the vote"`
+	Host      string            `json:"host,omitempty" doc:"the name with which the organiser signs notices and documents"`
+	LegalKind LegalKind         `json:"animal" doc:"the legal kind of the vote. OWNER_278: a joint decision of owners under article 278 of the Civil Code; RESIDENT_POLL: a vote of residents or households; UNIT_LIFT: a vote on adding a lift to one stairwell"`
+	Title     string            `json:"title" doc:"the name of the scheme that is voted on: 听雨花园外墙与屋面改造"`
+	Question  string            `json:"question" doc:"the question, as the ballot words it"`
+	Effect    string            `json:"effect,omitempty" doc:"the work that is done if the vote passes"`
+	Cost      string            `json:"cost,omitempty" doc:"the cost and who pays it, in words; if absent, effect may say so"`
+	Estate    string            `json:"estate" doc:"the name of the housing estate: 听雨花园"`
+	Rule      rules.ConsentRule `json:"rule" doc:"the rule that decides whether the vote passes. The ids seed75.* ask for the consent of at least 75 %: seed75.of_all of the whole roll, and seed75.of_participating of those who take part. That share is policy advice, not law"`
+	Options   rules.RollOptions `json:"options" doc:"the settings for counting the roll: the unit of counting, and who is the same buyer"`
+	Platform  string            `json:"platform,omitempty" doc:"the official platform on which the vote must be held, and whose certified result is then imported; absent: the vote is held here, and no result from outside can replace the ballots"`
+	Revisable bool              `json:"revisable" doc:"whether a voter may replace a web ballot until the close. The last one counts"`
+	Hidden    bool              `json:"hidden" doc:"whether running results are withheld from everybody until the close. This cannot be relaxed later"`
+	// Sealed: see Lists for the published data, and Exposure for what its totals can reveal.
+	Sealed        bool  `json:"sealed,omitempty" doc:"whether the published data links no ballot to a voter, although its totals still may; false for votes that began before sealing existed"`
+	WithholdAreas bool  `json:"withhold_areas,omitempty" doc:"whether the floor area behind each choice stays unpublished, so that the public learns only if the thresholds are met. This can be switched on until the notice is published, and never off"`
+	Proxies       int64 `json:"proxies" doc:"the number of other voters whom one person may represent; 0: voting by proxy is not allowed"`
+	Extension     int   `json:"extension,omitempty" doc:"the number of days by which voting is extended, once, if turnout is too low; absent: no extension"`
+	CoolOff       int   `json:"cool_off,omitempty" doc:"the number of days after a failed vote in which the same scheme may not be voted on again"`
+	Meeting       bool  `json:"meeting,omitempty" doc:"whether the question concerns all residents, whose meeting decides after the vote has passed"`
 	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It
 	// cannot be frozen.
-	OutdatedRoll int `json:"outdated_roll,omitempty" doc:"this version of the roll was counted by other options, and must be imported again"`
+	OutdatedRoll int `json:"outdated_roll,omitempty" doc:"the version of the roll that was counted by other options, and must be imported again"`
 	// SmallChange is the last version of the roll that was imported as a small change: see IsSmallChange.
-	SmallChange int `json:"small_change,omitempty" doc:"this version of the roll differs little from the displayed one, and needs no display of its own"`
+	SmallChange int `json:"small_change,omitempty" doc:"the version of the roll that differs little from the displayed one, and needs no display of its own"`
 }
 
 // Poll is one vote.
 type Poll struct {
 	Terms
-	State    PollState    `json:"state"`
-	Roll     int          `json:"roll"`     // version that is published or frozen; 0: none yet
-	Frozen   bool         `json:"frozen"`   // the roll cannot change any more
-	Opens    *time.Time   `json:"opens"`    // case time
-	Closes   *time.Time   `json:"closes"`   // case time; no ballot counts from this moment on
-	Extended int          `json:"extended"` // times the window was extended
-	All      rules.Weight `json:"all"`      // total weight of the frozen roll
-	Voters   int64        `json:"voters"`   // entries of the frozen roll, each one ballot
-	Leaves   int64        `json:"leaves"`   // size of the ledger
-	// Held means that no ballot is accepted, because signed entries are missing from the ledger. Gaps counts how
-	// often that was detected.
-	Held     bool       `json:"held,omitempty"`
-	Gaps     int        `json:"-"`
-	Result   *Result    `json:"result,omitempty"`
-	Imported *Certified `json:"imported,omitempty"` // the result comes from an official platform
-	// Entering means that the vote has closed but its ledger has not: paper ballots received in time are still being
-	// entered, and all totals and choices are hidden. From EntryUntil on, only those that were begun can be completed.
-	Entering   bool       `json:"entering,omitempty"`
-	EntryUntil *time.Time `json:"entry_until,omitempty"`
+	State    PollState    `json:"state" doc:"the vote's state. preparing: voting has not begun; open: ballots are received; closed: none is received any more; counted: the preliminary result is known; final: the time for objections is over; void: the street voided the vote, or the case ended before it was final"`
+	Roll     int          `json:"roll" doc:"the version of the roll that is published or frozen; 0: none yet"`
+	Frozen   bool         `json:"frozen" doc:"whether the roll can no longer change"`
+	Opens    *time.Time   `json:"opens" doc:"the time at which voting begins, on the case's clock; null until it is fixed"`
+	Closes   *time.Time   `json:"closes" doc:"the time from which no ballot counts, on the case's clock; null until it is fixed"`
+	Extended int          `json:"extended" doc:"the number of times that voting was extended"`
+	All      rules.Weight `json:"all" doc:"the total weight of the frozen roll"`
+	Voters   int64        `json:"voters" doc:"the number of entries on the frozen roll, each of which has one ballot"`
+	Leaves   int64        `json:"leaves" doc:"the number of entries in the ledger of ballots"`
+	// Gaps counts how often the poll was Held.
+	Held       bool       `json:"held,omitempty" doc:"whether no ballot is accepted, because signed entries are missing from the ledger"`
+	Gaps       int        `json:"-"`
+	Result     *Result    `json:"result,omitempty" doc:"the result of the count; absent before it"`
+	Imported   *Certified `json:"imported,omitempty" doc:"the certificate, if the result comes from an official platform"`
+	Entering   bool       `json:"entering,omitempty" doc:"whether the vote has closed but its ledger has not: paper ballots that were received in time are still being entered, and all totals and choices are hidden"`
+	EntryUntil *time.Time `json:"entry_until,omitempty" doc:"the time from which, with entering, only the paper ballots whose entry was begun can be completed"`
 	// Days are the voting days that the organiser has chosen for the notice; zero: those of the rule pack.
 	Days procedure.VotingDays `json:"-"`
 	// Canvassers may take and witness ballots at the door, whatever their posts.
 	Canvassers []Canvasser `json:"-"`
 	// Enterers may enter paper ballots, whatever their posts.
-	Enterers []Canvasser `json:"-"`
-	// Anonymous means that the retention period is over and the roll's personal data is erased.
-	Anonymous bool `json:"anonymous,omitempty"`
+	Enterers  []Canvasser `json:"-"`
+	Anonymous bool        `json:"anonymous,omitempty" doc:"whether the retention period is over, and the roll's personal data is erased"`
 	// Exposure is computed from the newest roll. It is nil if there is no roll, or if an earlier
 	// release stored the roll.
 	Exposure *Exposure `json:"-"`
 	// ByReceipt tells clients of Terms.NeedsReceipt.
-	ByReceipt bool `json:"needs_receipt,omitempty" doc:"reading or changing a web ballot needs its receipt, and paper replaces it without a signed list"`
+	ByReceipt bool `json:"needs_receipt,omitempty" doc:"whether reading or changing a web ballot needs its receipt, and paper replaces it without a signed list"`
 	// SpotCheck is set when the ledger of a poll with NeedsReceipt closes.
 	SpotCheck *SpotCheck `json:"-"`
 }
@@ -150,8 +135,8 @@ func (p Poll) WithCorrected(t Terms) Terms {
 
 // Canvasser is a person whom the organiser has named to go from door to door, or to enter paper ballots.
 type Canvasser struct {
-	User string `json:"user"`
-	Name string `json:"name"`
+	User string `json:"user" doc:"the id of the person's account"`
+	Name string `json:"name" doc:"the person's name, for display"`
 }
 
 // TakesSheets reports whether paper and door ballots can be entered or set aside.
@@ -159,17 +144,15 @@ func (p Poll) TakesSheets() bool { return p.State == Open || (p.State == Closed 
 
 // Result is the result of the count. The verdict has every test's fraction.
 type Result struct {
-	Totals      rules.Totals  `json:"totals"`
-	Verdict     rules.Verdict `json:"verdict"`
-	Roll        int           `json:"roll"`        // version of the roll
-	Fingerprint string        `json:"fingerprint"` // the roll's fingerprint
-	Leaves      int64         `json:"leaves"`      // size of the ledger it was counted from, with the closing leaf
-	Root        string        `json:"root"`        // hex
-	At          time.Time     `json:"at"`          // case time
-	// Late counts the ballots that were received in time and entered after the close; SetAside, the paper ballots
-	// that do not count.
-	Late     int64 `json:"late,omitempty"`
-	SetAside int64 `json:"set_aside,omitempty"`
+	Totals      rules.Totals  `json:"totals" doc:"the weight of the roll and of each choice"`
+	Verdict     rules.Verdict `json:"verdict" doc:"the outcome under the voting rule, with each test's fraction"`
+	Roll        int           `json:"roll" doc:"the version of the roll that was counted"`
+	Fingerprint string        `json:"fingerprint" doc:"the fingerprint of that version of the roll"`
+	Leaves      int64         `json:"leaves" doc:"the number of entries in the ledger that was counted, the closing entry included"`
+	Root        string        `json:"root" doc:"the root hash of that ledger, in hex"`
+	At          time.Time     `json:"at" doc:"the time of the count, on the case's clock"`
+	Late        int64         `json:"late,omitempty" doc:"the number of ballots that were received in time, and entered after the close"`
+	SetAside    int64         `json:"set_aside,omitempty" doc:"the number of paper ballots that do not count"`
 	// Calls is taken from Poll.SpotCheck when the result is read. It can change until the result is final.
 	Calls CallCounts `json:"calls,omitzero" doc:"the web voters whom the witness has asked whether they voted"`
 	// AreasWithheld is set by Poll.PublicResult.
@@ -178,12 +161,12 @@ type Result struct {
 
 // Certified is a result that an official owners' voting platform has certified, where a province requires it.
 type Certified struct {
-	Platform string       `json:"platform"`
-	Document string       `json:"document"` // number of the certificate
-	File     string       `json:"file"`     // attachment
-	Totals   rules.Totals `json:"totals"`
-	By       string       `json:"by"` // who entered it
-	Second   string       `json:"second,omitempty"`
+	Platform string       `json:"platform" doc:"the name of the official platform that held the vote"`
+	Document string       `json:"document" doc:"the number of the platform's certificate"`
+	File     string       `json:"file" doc:"the id of the attachment with the certificate"`
+	Totals   rules.Totals `json:"totals" doc:"the weight of the roll and of each choice, as certified"`
+	By       string       `json:"by" doc:"the person who entered the result"`
+	Second   string       `json:"second,omitempty" doc:"the second person, who entered the same result independently"`
 }
 
 // Choice is the option marked on a ballot.
@@ -253,15 +236,16 @@ type Owner struct {
 
 // RollVersion is one version of a roll. A correction is a new version; none is ever changed.
 type RollVersion struct {
-	Version     int          `json:"version"`
-	Fingerprint string       `json:"fingerprint"` // see Fingerprint
-	Lines       int          `json:"lines"`
-	Voters      int          `json:"voters"`
-	Total       rules.Weight `json:"total"`
-	Excluded    int          `json:"excluded"`
-	Why         string       `json:"why"` // 导入, 更正：…
-	By          string       `json:"by"`  // name
-	At          time.Time    `json:"at"`  // case time
+	Version int `json:"version" doc:"the version's number, from 1. Each correction makes a new version"`
+	// Fingerprint is computed by the function of that name.
+	Fingerprint string       `json:"fingerprint" doc:"the hash of the roll's lines, which does not depend on their order"`
+	Lines       int          `json:"lines" doc:"the number of lines, each a property unit, a household or a resident"`
+	Voters      int          `json:"voters" doc:"the number of voters, each of whom has one ballot and may have several lines"`
+	Total       rules.Weight `json:"total" doc:"the weight of all voters"`
+	Excluded    int          `json:"excluded" doc:"the number of lines that do not count, such as excluded parking spaces"`
+	Why         string       `json:"why" doc:"the reason for this version: 导入, 更正：…"`
+	By          string       `json:"by" doc:"the person who imported it, as text for display"`
+	At          time.Time    `json:"at" doc:"the time of the import, on the case's clock"`
 	// IsSmallChange and Exposure are passed to the store's AddRoll and read back from Poll.
 	IsSmallChange bool      `json:"-"`
 	Exposure      *Exposure `json:"-"`
@@ -344,15 +328,15 @@ func AgentKey(agent string) string { return identity.FoldName(agent) }
 
 // Receipt is what the voter keeps.
 type Receipt struct {
-	Number   string    `json:"number"`
-	Tracker  string    `json:"tracker"` // 16 characters of the leaf's hash
-	Index    int64     `json:"index"`   // place in the ledger
-	Leaf     string    `json:"leaf"`    // its text
-	N        int       `json:"n"`
-	Choice   Choice    `json:"choice"`
-	Channel  Channel   `json:"channel"`
-	At       time.Time `json:"at"`
-	Replaces bool      `json:"replaces"` // an earlier ballot of the same voter no longer counts
+	Number   string    `json:"number" doc:"the number of the vote's case"`
+	Tracker  string    `json:"tracker" doc:"the code by which the voter finds the ballot in the ledger: 16 characters of the leaf's hash"`
+	Index    int64     `json:"index" doc:"the ballot's position in the ledger, from 0"`
+	Leaf     string    `json:"leaf" doc:"the text of the ballot's entry in the ledger"`
+	N        int       `json:"n" doc:"the ballot's position among those of the same voter, from 1"`
+	Choice   Choice    `json:"choice" doc:"the choice that was recorded: yes, no or abstain"`
+	Channel  Channel   `json:"channel" doc:"the way in which the ballot came: web, paper or door"`
+	At       time.Time `json:"at" doc:"the time at which the ballot was recorded"`
+	Replaces bool      `json:"replaces" doc:"whether an earlier ballot of the same voter no longer counts"`
 	// OnSignedList is set if a signed list (签字清单) backs the ballot.
 	OnSignedList bool `json:"-"`
 }
@@ -373,10 +357,10 @@ type LeafRow struct {
 
 // Checkpoint is a signed statement of the ledger's size and root (sumdb/note).
 type Checkpoint struct {
-	Size int64     `json:"size"`
-	Root string    `json:"root"` // hex
-	Note string    `json:"note"` // signed text
-	At   time.Time `json:"at"`   // case time
+	Size int64     `json:"size" doc:"the number of the ledger's entries that the checkpoint covers"`
+	Root string    `json:"root" doc:"the root hash of the Merkle tree over those entries, in hex"`
+	Note string    `json:"note" doc:"the signed text, in the note format of Go's checksum database (sumdb/note)"`
+	At   time.Time `json:"at" doc:"the time of signing, on the case's clock"`
 }
 
 // Objection is an objection (异议) to the roll or the provisional result, with its answer.
@@ -391,21 +375,20 @@ type Objection struct {
 	Upheld   bool       `json:"upheld,omitempty"`
 	Answered *time.Time `json:"answered,omitempty"`
 	By       string     `json:"by,omitempty"` // who answered
-	Code     string     `json:"code,omitempty" doc:"with it the objector reads the answer on the public page"`
+	Code     string     `json:"code,omitempty" doc:"the code with which the objector reads the answer on the public page"`
 }
 
 // Cell is the turnout of one building, or of several small ones merged.
 type Cell struct {
-	Building string       `json:"building"` // «3、4、7 号楼» when merged
-	All      rules.Weight `json:"all"`
-	Voters   int64        `json:"voters"`
-	Cast     rules.Weight `json:"cast"`
-	Ballots  int64        `json:"ballots"`
-	// choices are omitted: the ballots are too few, or the caller may not read choices
-	Quiet   bool         `json:"quiet,omitempty"`
-	Yes     rules.Weight `json:"yes"` // zero while results are hidden, and where Quiet
-	No      rules.Weight `json:"no"`
-	Abstain rules.Weight `json:"abstain"`
+	Building string       `json:"building" doc:"the building's name, or the names of the merged ones: 3、4、7 号楼"`
+	All      rules.Weight `json:"all" doc:"the weight of all its voters"`
+	Voters   int64        `json:"voters" doc:"the number of its entries on the roll"`
+	Cast     rules.Weight `json:"cast" doc:"the weight of its voters who have voted"`
+	Ballots  int64        `json:"ballots" doc:"the number of its ballots that count"`
+	Quiet    bool         `json:"quiet,omitempty" doc:"whether the choices are omitted, because the ballots are too few or the caller may not read choices"`
+	Yes      rules.Weight `json:"yes" doc:"the weight of the votes in favour; zero while results are hidden, and with quiet"`
+	No       rules.Weight `json:"no" doc:"the weight of the votes against; zero while results are hidden, and with quiet"`
+	Abstain  rules.Weight `json:"abstain" doc:"the weight of the abstentions; zero while results are hidden, and with quiet"`
 }
 
 // SmallCell is how many voters a building needs to be shown alone, and how many ballots for their choices to be shown:

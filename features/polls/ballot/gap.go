@@ -14,15 +14,14 @@ import (
 // Gap describes signed entries that are missing from a vote's ledger because an older backup was restored. No ballot
 // is accepted until somebody decides: it would take the index of a lost one whose voter has the receipt.
 type Gap struct {
-	Size   int64     `json:"size" doc:"entries of the ledger that were signed"`
-	Signed time.Time `json:"signed" doc:"when they were"`
-	Leaves int64     `json:"leaves" doc:"entries that were there when it was found; with as many or more, what they say differs"`
-	Note   string    `json:"note" doc:"the signed checkpoint that shows it"`
-	Found  time.Time `json:"found"`
-	// Decided, By and Reason record the decision to continue without the entries.
-	Decided *time.Time `json:"decided,omitempty"`
-	By      string     `json:"by,omitempty"`
-	Reason  string     `json:"reason,omitempty"`
+	Size    int64      `json:"size" doc:"entries of the ledger that were signed"`
+	Signed  time.Time  `json:"signed" doc:"the time at which those entries were signed"`
+	Leaves  int64      `json:"leaves" doc:"entries that were there when the gap was found; with as many as size or more, what they say differs"`
+	Note    string     `json:"note" doc:"the signed checkpoint that shows it"`
+	Found   time.Time  `json:"found" doc:"the time at which the loss was detected"`
+	Decided *time.Time `json:"decided,omitempty" doc:"the time of the decision to continue without the entries; absent until it is taken"`
+	By      string     `json:"by,omitempty" doc:"the person who decided to continue"`
+	Reason  string     `json:"reason,omitempty" doc:"the reason that was given for continuing"`
 }
 
 // Text describes the missing entries, in Chinese.

@@ -40,13 +40,13 @@ type Papers struct {
 // LetterRun is one print run of letters with personal codes: who printed them, when, and for whom. Consecutive pages
 // form one run. Whoever holds a code can vote with it, so every disclosure of codes is recorded.
 type LetterRun struct {
-	N        int       `json:"n"`
-	By       string    `json:"by"` // user id
-	Name     string    `json:"name"`
-	At       time.Time `json:"at"` // case time of its last page
-	Building string    `json:"building,omitempty"`
-	Silent   bool      `json:"silent,omitempty" doc:"only for those without a ballot"`
-	First    string    `json:"first"` // number of the ballot sheet
-	Last     string    `json:"last"`
-	Letters  int64     `json:"letters"`
+	N        int       `json:"n" doc:"the run's number within the vote, from 1"`
+	By       string    `json:"by" doc:"the user id of the person who printed the letters"`
+	Name     string    `json:"name" doc:"the name of the person who printed the letters"`
+	At       time.Time `json:"at" doc:"the time at which the run's last page was printed, on the case's clock"`
+	Building string    `json:"building,omitempty" doc:"the building to which the run was limited; absent: all buildings"`
+	Silent   bool      `json:"silent,omitempty" doc:"whether the run was only for the voters without a ballot"`
+	First    string    `json:"first" doc:"the voter's number on the run's first letter: 0001"`
+	Last     string    `json:"last" doc:"the voter's number on the run's last letter"`
+	Letters  int64     `json:"letters" doc:"the number of letters in the run"`
 }

@@ -18,10 +18,10 @@ const (
 
 // Reissue records that a voter was given a new voting code, which ended the one before.
 type Reissue struct {
-	Voter string    `json:"voter"`
-	By    string    `json:"by"`
-	Name  string    `json:"name"`
-	At    time.Time `json:"at"`
+	Voter string    `json:"voter" doc:"the number of the voter who got a new code: 0001"`
+	By    string    `json:"by" doc:"the user id of the person who issued the code"`
+	Name  string    `json:"name" doc:"the name of the person who issued the code"`
+	At    time.Time `json:"at" doc:"the time from which the earlier code no longer works"`
 	// Nonce goes into the new code. It is random, so that a restored database gives out no code twice.
 	Nonce string `json:"-"`
 }

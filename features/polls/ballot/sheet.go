@@ -23,7 +23,7 @@ type Sheet struct {
 	Witness     string    `json:"witness,omitempty"`
 	WitnessUser string    `json:"witness_user,omitempty"`
 	Received    time.Time `json:"received,omitzero"`
-	Late        bool      `json:"late,omitempty" doc:"counted by an entry after the close"`
+	Late        bool      `json:"late,omitempty" doc:"whether the ballot was counted by an entry after the close"`
 	Aside       *Aside    `json:"aside,omitempty"`
 	// Earlier are the times it was set aside or counted before it was entered anew, oldest first.
 	Earlier []EarlierSheet `json:"former,omitempty"`
@@ -35,13 +35,13 @@ type EarlierSheet struct {
 	Aside   Aside    `json:"aside"`
 	Entries []Entry  `json:"entries,omitempty"`
 	Files   []string `json:"files,omitempty"`
-	Counted bool     `json:"counted,omitempty" doc:"it was counted, and aside says who entered it again and why"`
+	Counted bool     `json:"counted,omitempty" doc:"whether the ballot was counted; aside then says who entered it again and why"`
 }
 
 // Aside records why a paper ballot does not count.
 type Aside struct {
 	Reason string    `json:"reason"`
-	By     string    `json:"by,omitempty" doc:"user id; empty: the rule that a web ballot stands"`
+	By     string    `json:"by,omitempty" doc:"the id of the user who set the ballot aside; empty: the rule that a web ballot stands"`
 	Name   string    `json:"name,omitempty"`
 	At     time.Time `json:"at"`
 	// Mistyped means that no paper was discarded: see Sheet.IsOnlyMistyped.
@@ -117,9 +117,9 @@ func (s Sheet) History() []EarlierSheet {
 
 // SheetCounts counts the paper and door ballots of a poll that need attention.
 type SheetCounts struct {
-	Waiting  int64 `json:"waiting" doc:"entered once, or twice with a difference; they hold up the count"`
-	Late     int64 `json:"late" doc:"received in time, entered after the close"`
-	SetAside int64 `json:"set_aside"`
+	Waiting  int64 `json:"waiting" doc:"the number of ballots that were entered once, or twice with a difference; they hold up the count"`
+	Late     int64 `json:"late" doc:"the number of ballots that were received in time, and entered after the close"`
+	SetAside int64 `json:"set_aside" doc:"the number of paper and door ballots that were set aside, and do not count"`
 }
 
 // WaitingSheet is a sheet that holds up the count, with the actor of its first entry.

@@ -26,9 +26,9 @@ type SpotCheck struct {
 // WebFigures describes how the web ballots of a poll were cast.
 type WebFigures struct {
 	Web      int64    `json:"web" doc:"web ballots that count"`
-	Changed  int64    `json:"changed" doc:"of those, changed at least once"`
-	NewCode  int64    `json:"new_code" doc:"of those, cast with a code that was issued again"`
-	LastDay  int64    `json:"last_day" doc:"of those, cast in the last 24 hours of voting"`
+	Changed  int64    `json:"changed" doc:"the counting web ballots that were changed at least once"`
+	NewCode  int64    `json:"new_code" doc:"the counting web ballots that were cast with a code that was issued again"`
+	LastDay  int64    `json:"last_day" doc:"the counting web ballots that were cast in the last 24 hours of voting"`
 	Replaced []string `json:"replaced" doc:"the voters whose web ballot a paper or door ballot has replaced"`
 }
 
@@ -44,8 +44,8 @@ type WebBallot struct {
 type Call struct {
 	Voter  string     `json:"voter"`
 	CastAt time.Time  `json:"cast_at"`
-	Answer CallAnswer `json:"answer,omitempty" enum:"voted,denied,unreached" doc:"left out until the witness has tried"`
-	Name   string     `json:"name,omitempty" doc:"who asked"`
+	Answer CallAnswer `json:"answer,omitempty" enum:"voted,denied,unreached" doc:"the outcome of the call; left out until the witness has tried"`
+	Name   string     `json:"name,omitempty" doc:"the name of the person who asked"`
 	At     time.Time  `json:"at,omitzero"`
 }
 
@@ -104,9 +104,9 @@ func NewSpotCheck(ballots []WebBallot, replaced []string, closes time.Time, rand
 
 // CallCounts is what the public learns of a SpotCheck.
 type CallCounts struct {
-	Drawn  int `json:"drawn"`
-	Asked  int `json:"asked" doc:"those who were reached"`
-	Denied int `json:"denied" doc:"those who say that they did not vote"`
+	Drawn  int `json:"drawn" doc:"the number of web voters who were drawn for the witness to ask"`
+	Asked  int `json:"asked" doc:"the number of drawn voters who were reached"`
+	Denied int `json:"denied" doc:"the number of drawn voters who say that they did not vote"`
 }
 
 // CountCalls counts the voters who were drawn, who were reached, and who denied having voted.

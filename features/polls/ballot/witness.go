@@ -19,11 +19,11 @@ type Witness struct {
 
 // Sent is the delivery state of a vote's checkpoints to one witness.
 type Sent struct {
-	Witness  string     `json:"witness"`
-	Size     int64      `json:"size" doc:"entries of the ledger that the last checkpoint it has covers"`
-	At       *time.Time `json:"at,omitempty" doc:"machine time at which it got it"`
-	Failures int        `json:"failures,omitempty" doc:"attempts in vain since"`
-	Reason   string     `json:"reason,omitempty" doc:"why the last one failed"`
+	Witness  string     `json:"witness" doc:"the name of the outside party that keeps copies of the checkpoints"`
+	Size     int64      `json:"size" doc:"the number of the ledger's entries that the witness's last checkpoint covers"`
+	At       *time.Time `json:"at,omitempty" doc:"the machine time at which the witness got that checkpoint"`
+	Failures int        `json:"failures,omitempty" doc:"the number of failed attempts to send a checkpoint since then"`
+	Reason   string     `json:"reason,omitempty" doc:"the reason why the last attempt failed"`
 	Next     time.Time  `json:"-"` // not before
 }
 

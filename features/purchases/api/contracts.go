@@ -22,7 +22,7 @@ import (
 type ContractRow struct {
 	contracts.Summary
 	Buyer string `json:"buyer"`
-	Late  bool   `json:"late" doc:"something that was due is not done"`
+	Late  bool   `json:"late" doc:"whether something that was due is not done"`
 }
 
 type contractsInput struct {
@@ -32,47 +32,47 @@ type contractsInput struct {
 
 // ContractFilter selects contracts.
 type ContractFilter struct {
-	Unit string `query:"unit" maxLength:"32" doc:"buyer or community, with everything below it"`
+	Unit string `query:"unit" maxLength:"32" doc:"the code of a buyer or community, with everything below it"`
 }
 
 // ContractView is one contract with all its ledger entries.
 type ContractView struct {
 	ID          string                 `json:"id"`
 	Terms       contracts.Terms        `json:"terms"`
-	Channel     string                 `json:"channel" doc:"in Chinese"`
+	Channel     string                 `json:"channel" doc:"the method of purchase, in Chinese"`
 	Buyer       string                 `json:"buyer"`
 	Places      []ContractPlace        `json:"places" doc:"the communities that are served"`
 	Total       int64                  `json:"total" doc:"price with supplements"`
 	Stages      []contracts.Stage      `json:"stages"`
-	Dues        []contracts.Due        `json:"dues" doc:"what is to be done, and by when"`
+	Dues        []contracts.Due        `json:"dues" doc:"the things to be done, each with its last day"`
 	Years       []ContractYear         `json:"years"`
 	Bonds       []ContractDeposit      `json:"bonds"`
-	Accounts    []ContractAccount      `json:"accounts" doc:"of the ledger; together they are always zero"`
+	Accounts    []ContractAccount      `json:"accounts" doc:"the accounts of the ledger; together they are always zero"`
 	Lines       []ContractLine         `json:"lines" doc:"the newest first"`
-	Settles     bool                   `json:"settles,omitempty" doc:"it is a grant whose expenses are not settled yet"`
-	Back        int64                  `json:"back,omitempty" doc:"what was paid too much, and has to come back"`
-	WrittenOff  int64                  `json:"written_off,omitempty" doc:"what was paid too much, and has been given up or passed on"`
-	Accepted    int64                  `json:"accepted,omitempty" doc:"with earned, the final sum of a termination"`
-	Earned      int64                  `json:"earned,omitempty" doc:"what a termination states as earned"`
+	Settles     bool                   `json:"settles,omitempty" doc:"whether the contract is a grant whose expenses are not settled yet"`
+	Back        int64                  `json:"back,omitempty" doc:"the amount in fen that was paid too much, and has to come back"`
+	WrittenOff  int64                  `json:"written_off,omitempty" doc:"the amount in fen that was paid too much, and has been given up or passed on"`
+	Accepted    int64                  `json:"accepted,omitempty" doc:"the accepted amount in fen, which with earned makes the final sum of a termination"`
+	Earned      int64                  `json:"earned,omitempty" doc:"the amount in fen that a termination states as earned"`
 	EarnedOpen  bool                   `json:"earned_open,omitempty" doc:"the terms do not settle earned, so a termination may state another sum"`
-	FollowsCase bool                   `json:"follows_case,omitempty" doc:"its signing has registered it, and a correction of the case still changes it"`
+	FollowsCase bool                   `json:"follows_case,omitempty" doc:"whether the signing has registered the contract, and a correction of the case still changes it"`
 	ClosesTasks bool                   `json:"closes_tasks,omitempty" doc:"an entry also answers the task of its case that waits for it"`
 	Account     string                 `json:"account,omitempty" doc:"the payee's account of the last payment, for those who may pay"`
-	Terminable  bool                   `json:"terminable,omitempty" doc:"it can be ended early"`
-	Termination *contracts.Termination `json:"termination,omitempty" doc:"how it was ended early"`
+	Terminable  bool                   `json:"terminable,omitempty" doc:"whether the contract can be ended early"`
+	Termination *contracts.Termination `json:"termination,omitempty" doc:"the terms on which the contract was ended early"`
 	Freed       int64                  `json:"freed,omitempty" doc:"budget that the termination has given back"`
 	Finished    bool                   `json:"finished"`
-	Void        bool                   `json:"void,omitempty" doc:"it was registered by mistake"`
-	Rejected    bool                   `json:"rejected,omitempty" doc:"its reviewer has refused it, so it cannot be paid"`
-	Closed      bool                   `json:"closed,omitempty" doc:"its case is archived, so it takes no more entries"`
-	Small       bool                   `json:"small,omitempty" doc:"its case is a small purchase, so it takes no supplement"`
-	Unrecorded  bool                   `json:"unrecorded,omitempty" doc:"its case has yet to record a correction"`
+	Void        bool                   `json:"void,omitempty" doc:"whether the contract was registered by mistake"`
+	Rejected    bool                   `json:"rejected,omitempty" doc:"whether the contract's reviewer has refused it, so that it cannot be paid"`
+	Closed      bool                   `json:"closed,omitempty" doc:"whether the contract's case is archived, so that it takes no more entries"`
+	Small       bool                   `json:"small,omitempty" doc:"whether the contract's case is a small purchase, so that it takes no supplement"`
+	Unrecorded  bool                   `json:"unrecorded,omitempty" doc:"whether the contract's case has yet to record a correction"`
 	Group       []string               `json:"group,omitempty" doc:"the group of the last acceptance, as a proposal for the next"`
 	Head        string                 `json:"head" doc:"hash over everything that was written down (核对码)"`
 	Broken      int                    `json:"broken,omitempty" doc:"the first entry that was changed in the database; 0: none"`
 	May         ContractRights         `json:"may"`
 	Today       string                 `json:"today"`
-	Said        []string               `json:"said,omitempty" doc:"what the communities have answered in the purchase about the part that is accepted now"`
+	Said        []string               `json:"said,omitempty" doc:"the communities' answers in the purchase about the part that is accepted now"`
 
 	Missed []string `json:"missed,omitempty" doc:"the days that had passed when they were met or moved, in words"`
 
@@ -98,7 +98,7 @@ type ContractDeposit struct {
 	contracts.Bond
 	Title    string `json:"title"`
 	Returned string `json:"returned,omitempty" doc:"the day; empty: it is held"`
-	Kept     int64  `json:"kept,omitempty" doc:"what the buyer has kept after a breach"`
+	Kept     int64  `json:"kept,omitempty" doc:"the amount in fen that the buyer has kept after a breach"`
 }
 
 // ContractAccount is an account of the ledger.
@@ -116,23 +116,23 @@ type ContractLine struct {
 	By        string              `json:"by"`
 	At        time.Time           `json:"at"`
 	Moves     []contracts.Posting `json:"moves"`
-	Agreement bool                `json:"agreement,omitempty" doc:"it is the contract itself, a supplement to it, or an acceptance or settlement that is reviewed like them"`
-	WriteOff  bool                `json:"write_off,omitempty" doc:"it gives up a debt, or passes it on"`
-	Postpones string              `json:"postpones,omitempty" doc:"which day of payment it would postpone if its reviewer agreed, in words"`
-	Undo      bool                `json:"undo,omitempty" doc:"it is a payment that can be taken back"`
+	Agreement bool                `json:"agreement,omitempty" doc:"whether the entry is the contract itself, a supplement to it, or an acceptance or settlement that is reviewed like them"`
+	WriteOff  bool                `json:"write_off,omitempty" doc:"whether the entry gives up a debt, or passes it on"`
+	Postpones string              `json:"postpones,omitempty" doc:"the day of payment that the entry would postpone if its reviewer agreed, in words"`
+	Undo      bool                `json:"undo,omitempty" doc:"whether the entry is a payment that can be taken back"`
 	Reverse   bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
 	Reversed  bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
-	Pending   bool                `json:"pending,omitempty" doc:"it awaits the review of a second person"`
-	Demands   string              `json:"demands,omitempty" doc:"how it departs from the approved terms or, without a case, what a case would have required"`
+	Pending   bool                `json:"pending,omitempty" doc:"whether the entry awaits the review of a second person"`
+	Demands   string              `json:"demands,omitempty" doc:"the way in which the entry departs from the approved terms or, without a case, what a case would have required"`
 	Review    bool                `json:"review,omitempty" doc:"the session may review it"`
 	Warnings  []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
 }
 
 // ContractRights says which entries the session may add.
 type ContractRights struct {
-	Buy    bool `json:"buy" doc:"everything"`
-	Pay    bool `json:"pay,omitempty" doc:"payments, repayments and refunds of deposits"`
-	Serve  bool `json:"serve" doc:"records of service"`
+	Buy    bool `json:"buy" doc:"whether the caller may add every kind of entry"`
+	Pay    bool `json:"pay,omitempty" doc:"whether the caller may add payments, repayments and refunds of deposits"`
+	Serve  bool `json:"serve" doc:"whether the caller may add records of service"`
 	Review bool `json:"review,omitempty" doc:"the review of budget that somebody else has added"`
 }
 

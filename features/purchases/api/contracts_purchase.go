@@ -24,7 +24,7 @@ import (
 // without a credit code.
 type ContractAwaited struct {
 	Case        string          `json:"case"`
-	Terms       contracts.Terms `json:"terms" doc:"as far as the purchase knows them"`
+	Terms       contracts.Terms `json:"terms" doc:"the contract's terms, as far as the purchase knows them"`
 	SignedKnown bool            `json:"signed_known,omitempty" doc:"the purchase has recorded the date on the paper, so it cannot be changed"`
 	Registered  bool            `json:"registered,omitempty" doc:"the signing has registered it without the provider's credit code, so registering it again is optional"`
 }

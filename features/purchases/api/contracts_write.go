@@ -41,7 +41,7 @@ type ContractEntry struct {
 	Reduction   *contracts.Reduction   `json:"reduction,omitempty"`
 	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
 
-	EndsTask bool `json:"ends_task,omitempty" doc:"with a review: a grant's task 收回结余, or a small purchase's 收回款项, ends if nothing is left to recover, and is not answered afterwards"`
+	EndsTask bool `json:"ends_task,omitempty" doc:"whether a review ends a grant's task 收回结余, or a small purchase's 收回款项, if nothing is left to recover; the task is then not answered afterwards"`
 }
 
 func (e ContractEntry) countSetFields() (n int) {

@@ -31,8 +31,8 @@ func (s *Service) documentSource() papers.Source {
 
 // DocumentDraft asks for a document filled with what has been entered in an open task.
 type DocumentDraft struct {
-	Kind    string           `json:"kind" maxLength:"64" doc:"of the document"`
-	Stage   string           `json:"stage" minLength:"1" maxLength:"64" doc:"of the open task"`
+	Kind    string           `json:"kind" maxLength:"64" doc:"the kind of the document"`
+	Stage   string           `json:"stage" minLength:"1" maxLength:"64" doc:"the stage of the open task"`
 	Form    json.RawMessage  `json:"form,omitempty" doc:"the fields that the stage writes; they are not validated"`
 	Answer  procedure.Answer `json:"answer,omitempty" maxLength:"32"`
 	Opinion string           `json:"opinion,omitempty" maxLength:"5000" text:"lines"`

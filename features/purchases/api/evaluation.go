@@ -22,8 +22,8 @@ import (
 
 // Evaluation is the table of an evaluation, with its committee and the signs of collusion.
 type Evaluation struct {
-	Standings *purchasing.Standings `json:"standings,omitempty" doc:"absent: no report is in force, or the session may not read it"`
-	Members   []CommitteeMember     `json:"members" doc:"those who were given a link, or were replaced"`
+	Standings *purchasing.Standings `json:"standings,omitempty" doc:"the table of the evaluation; absent: no report is in force, or the session may not read it"`
+	Members   []CommitteeMember     `json:"members" doc:"the committee's members who were given a link, or were replaced"`
 	Signs     []purchasing.Sign     `json:"signs"`
 }
 
@@ -31,11 +31,11 @@ type Evaluation struct {
 type CommitteeMember struct {
 	Name     string             `json:"name"`
 	Expert   bool               `json:"expert"`
-	Link     string             `json:"link" enum:"none,sent,used,expired" doc:"used: the member has declared to have no tie to a bidder"`
+	Link     string             `json:"link" enum:"none,sent,used,expired" doc:"the state of the member's link; used: the member has declared to have no tie to a bidder"`
 	Sheets   []purchasing.Sheet `json:"sheets"`
-	Asked    string             `json:"asked,omitempty" doc:"what the member is asked to look at again"`
-	Replaced string             `json:"replaced,omitempty" doc:"why"`
-	Reissued string             `json:"reissued,omitempty" doc:"why the member last got a new link after scoring"`
+	Asked    string             `json:"asked,omitempty" doc:"the matter that the member is asked to look at again"`
+	Replaced string             `json:"replaced,omitempty" doc:"the reason why the member was replaced"`
+	Reissued string             `json:"reissued,omitempty" doc:"the reason why the member last got a new link after scoring"`
 	History  []CommitteeEntry   `json:"history"`
 }
 
@@ -174,7 +174,7 @@ func (s *Service) completeDraft(
 
 // TypedEvaluation is a report that is being typed.
 type TypedEvaluation struct {
-	Form json.RawMessage `json:"form" doc:"as it would be sent with the answer"`
+	Form json.RawMessage `json:"form" doc:"the form, as it would be sent with the answer"`
 }
 
 // computeEvaluation returns the scores and ranks for a report that is being typed. It stores nothing.

@@ -16,15 +16,15 @@ import (
 
 // ScoringInvitation asks for the link of one member of the committee.
 type ScoringInvitation struct {
-	Name string          `json:"name" minLength:"1" maxLength:"30" doc:"one of the form's judges"`
+	Name string          `json:"name" minLength:"1" maxLength:"30" doc:"the name of one of the form's judges"`
 	Form json.RawMessage `json:"form" doc:"the report as it is typed so far"`
-	Why  string          `json:"why,omitempty" maxLength:"300" doc:"needed when the member has scored already"`
+	Why  string          `json:"why,omitempty" maxLength:"300" doc:"the reason for a new link; needed when the member has scored already"`
 }
 
 // ScoringLink is a member's link. It is shown once: the server keeps only its digest.
 type ScoringLink struct {
 	URL   string `json:"url"`
-	Hours int    `json:"hours" doc:"for which it works at most"`
+	Hours int    `json:"hours" doc:"the most hours for which the link works"`
 }
 
 // inviteMember issues a scoring link for a member whom the typed report lists. The member's earlier link stops working.
@@ -82,8 +82,8 @@ func (s *Service) inviteMember(
 // MemberChange is what the clerk does about one member of the committee.
 type MemberChange struct {
 	Name   string `json:"name" minLength:"1" maxLength:"30"`
-	Action string `json:"action" enum:"revoke,ask,replace,reinstate" doc:"revoke the link; ask to look at the marks again; replace the member; take that back"`
-	Why    string `json:"why,omitempty" maxLength:"300" doc:"needed except to revoke"`
+	Action string `json:"action" enum:"revoke,ask,replace,reinstate" doc:"the change: revoke the link; ask to look at the marks again; replace the member; take that back"`
+	Why    string `json:"why,omitempty" maxLength:"300" doc:"the reason for the change; needed except to revoke"`
 }
 
 // changeMember revokes a member's link, asks the member to review the marks, or replaces or reinstates the member.

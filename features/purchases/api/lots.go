@@ -18,7 +18,7 @@ import (
 // PurchaseLot is a lot (采购包) with the state of its case. A lot is a part of a purchase that has its own contract.
 type PurchaseLot struct {
 	purchasing.Lot
-	Status  string `json:"status" doc:"in Chinese: how far it has come, or how it has ended"`
+	Status  string `json:"status" doc:"the lot's progress or end, in Chinese"`
 	Visible bool   `json:"visible" doc:"the caller may open its case"`
 }
 

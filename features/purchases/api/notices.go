@@ -24,9 +24,9 @@ import (
 // CasePlacements are the notices of a case, with where they appeared outside.
 type CasePlacements struct {
 	May       bool           `json:"may" doc:"the session may record a placement"`
-	Today     string         `json:"today" doc:"civil day"`
-	NoAddress bool           `json:"no_address,omitempty" doc:"no public address is set, so notices and documents leave a blank for it"`
-	Notices   []PlacedNotice `json:"notices" doc:"oldest first"`
+	Today     string         `json:"today" doc:"today's date, as YYYY-MM-DD"`
+	NoAddress bool           `json:"no_address,omitempty" doc:"whether no public address is set, so notices and documents leave a blank for it"`
+	Notices   []PlacedNotice `json:"notices" doc:"the case's notices, oldest first"`
 }
 
 // PlacedNotice is a notice with its placements.
@@ -36,8 +36,8 @@ type PlacedNotice struct {
 	Label    string          `json:"label" doc:"the title, with what tells the notice from others of that title"`
 	Copy     string          `json:"copy" doc:"title and text, to paste into the official platform"`
 	Required bool            `json:"required" doc:"the law wants it in the designated medium"`
-	Late     string          `json:"late,omitempty" doc:"it appeared there after the day from which a period was counted"`
-	Short    bool            `json:"short,omitempty" doc:"that period is not kept, or has yet to be waited out"`
+	Late     string          `json:"late,omitempty" doc:"a note that the notice appeared on the official platform after the day from which a period was counted"`
+	Short    bool            `json:"short,omitempty" doc:"whether the period that late concerns is not kept, or has yet to be waited out"`
 	Current  *PlacementView  `json:"current,omitempty"`
 	History  []PlacementView `json:"history" doc:"every record, oldest first"`
 }
@@ -46,8 +46,8 @@ type PlacedNotice struct {
 type PlacementView struct {
 	Medium string    `json:"medium"`
 	Where  string    `json:"where"`
-	Link   string    `json:"link,omitempty" doc:"where, if that is an http or https address"`
-	Day    string    `json:"day,omitempty" doc:"civil day; absent in a retraction"`
+	Link   string    `json:"link,omitempty" doc:"the place of publication, if that is an http or https address"`
+	Day    string    `json:"day,omitempty" doc:"the day of publication, as YYYY-MM-DD; absent in a retraction"`
 	Text   string    `json:"text"`
 	By     string    `json:"by"`
 	At     time.Time `json:"at"`
@@ -59,7 +59,7 @@ type PlacementEntry struct {
 	Medium  string        `json:"medium,omitempty" maxLength:"60"`
 	Where   string        `json:"where,omitempty" maxLength:"500" doc:"a web address, or a reference"`
 	Day     calendar.Date `json:"day,omitzero" required:"false"`
-	Why     string        `json:"why,omitempty" maxLength:"200" doc:"required where the notice has a record already"`
+	Why     string        `json:"why,omitempty" maxLength:"200" doc:"the reason for the entry; required where the notice has a record already"`
 	Retract bool          `json:"retract,omitempty" doc:"the notice has not appeared after all"`
 }
 

@@ -20,15 +20,15 @@ import (
 
 // CaseOffers lists the offers submitted for a purchase. Until they are opened, even their number is secret.
 type CaseOffers struct {
-	State  string        `json:"state" enum:"none,sealed,open" doc:"none: suppliers were not invited; or the session does not open offers"`
-	Until  *time.Time    `json:"until,omitempty" doc:"when offers can be opened"`
-	Offers []OpenedOffer `json:"offers" doc:"in the order in which they came"`
-	Round  int           `json:"round" doc:"from 1; 0: suppliers were not invited"`
-	Rounds int           `json:"rounds" doc:"how often suppliers were invited"`
-	Former []FormerOffer `json:"former,omitempty" doc:"those that were replaced or taken back before the opening"`
-	Resets []OpenedReset `json:"resets,omitempty" doc:"of the passwords of suppliers, before the deadline"`
+	State  string        `json:"state" enum:"none,sealed,open" doc:"the state of the offers; none: suppliers were not invited, or the session does not open offers"`
+	Until  *time.Time    `json:"until,omitempty" doc:"the time from which offers can be opened"`
+	Offers []OpenedOffer `json:"offers" doc:"the opened offers, in the order in which they came"`
+	Round  int           `json:"round" doc:"the number of the round of offers, from 1; 0: suppliers were not invited"`
+	Rounds int           `json:"rounds" doc:"the number of times that suppliers were invited"`
+	Former []FormerOffer `json:"former,omitempty" doc:"the offers that were replaced or taken back before the opening"`
+	Resets []OpenedReset `json:"resets,omitempty" doc:"the resets of suppliers' passwords before the deadline"`
 
-	Withheld []string `json:"withheld,omitempty" doc:"with the state sealed: the online bidders of a tender that has too few offers to be opened"`
+	Withheld []string `json:"withheld,omitempty" doc:"the online bidders of a tender that has too few offers to be opened; only with the state sealed"`
 
 	Negotiated bool              `json:"negotiated,omitempty" doc:"the buyer can call for final prices"`
 	Finals     []FinalPriceRound `json:"finals,omitempty"`
@@ -36,31 +36,31 @@ type CaseOffers struct {
 
 // FormerOffer is an offer that was replaced or withdrawn before the opening. Its content is never disclosed.
 type FormerOffer struct {
-	Fingerprint string    `json:"print" doc:"that of the supplier's receipt"`
+	Fingerprint string    `json:"print" doc:"the fingerprint on the supplier's receipt"`
 	At          time.Time `json:"at"`
 	Ended       time.Time `json:"ended"`
-	Replaced    bool      `json:"replaced" doc:"by another one; otherwise it was taken back"`
+	Replaced    bool      `json:"replaced" doc:"whether another offer replaced this one; otherwise it was taken back"`
 
-	AfterReset bool `json:"after_reset,omitempty" doc:"it was submitted or withdrawn after a reset of the password"`
+	AfterReset bool `json:"after_reset,omitempty" doc:"whether the offer was submitted or withdrawn after a reset of the password"`
 }
 
 // OpenedOffer is an offer that was opened. The price is in fen.
 type OpenedOffer struct {
-	Fingerprint string                        `json:"print" doc:"that of the supplier's receipt"`
+	Fingerprint string                        `json:"print" doc:"the fingerprint on the supplier's receipt"`
 	Supplier    string                        `json:"supplier"`
 	Code        string                        `json:"code" doc:"统一社会信用代码"`
 	Contact     string                        `json:"contact"`
 	Phone       string                        `json:"phone"`
 	Fen         int64                         `json:"fen"`
-	Project     string                        `json:"project,omitempty" doc:"that is proposed in answer to a call"`
-	Lines       []BudgetLine                  `json:"lines,omitempty" doc:"of its budget"`
-	Members     []purchasing.ConsortiumMember `json:"members,omitempty" doc:"of a consortium, the supplier first"`
+	Project     string                        `json:"project,omitempty" doc:"the project that is proposed in answer to a call"`
+	Lines       []BudgetLine                  `json:"lines,omitempty" doc:"the lines of the project's budget"`
+	Members     []purchasing.ConsortiumMember `json:"members,omitempty" doc:"the members of a consortium, the supplier first"`
 	Statement   string                        `json:"statement"`
 	Files       []OpenedFile                  `json:"files"`
 	At          time.Time                     `json:"at"`
 
 	Trust      bidding.Trust `json:"trust" doc:"whether the supplier is known to act for his organisation"`
-	AfterReset bool          `json:"after_reset,omitempty" doc:"it was submitted after a reset of the password"`
+	AfterReset bool          `json:"after_reset,omitempty" doc:"whether the offer was submitted after a reset of the password"`
 }
 
 // BudgetLine is a line of the budget of a project.
@@ -74,7 +74,7 @@ type OpenedFile struct {
 	Name string `json:"name"`
 	Size int    `json:"size"`
 
-	Agreement bool `json:"agreement,omitempty" doc:"it is the agreement of a consortium"`
+	Agreement bool `json:"agreement,omitempty" doc:"whether the file is the agreement of a consortium"`
 }
 
 // openedOffer is an offer with the round in which it was handed in.
@@ -162,7 +162,7 @@ func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) 
 
 type offersInput struct {
 	rest.CasePath
-	Round int `query:"round" minimum:"0" doc:"from 1; 0: those that count now"`
+	Round int `query:"round" minimum:"0" doc:"the number of the round of offers, from 1; 0: the offers that count now"`
 }
 
 // getCaseOffers returns the offers that the user may read, with the withdrawn offers, password resets and final
@@ -241,9 +241,9 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 
 type offerFileInput struct {
 	rest.CasePath
-	Round int `query:"round" minimum:"0" doc:"as in the list"`
-	Offer int `path:"offer" minimum:"1" doc:"its place among those of the purchase, which is settled once they are opened"`
-	File  int `path:"file" minimum:"1" doc:"its place in the offer"`
+	Round int `query:"round" minimum:"0" doc:"the number of the round of offers, as in the list"`
+	Offer int `path:"offer" minimum:"1" doc:"the offer's position among those of the purchase, which is settled once they are opened"`
+	File  int `path:"file" minimum:"1" doc:"the file's position in the offer"`
 }
 
 func (s *Service) downloadOfferFile(ctx context.Context, in *offerFileInput) (*rest.Stream, error) {

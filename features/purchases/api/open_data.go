@@ -33,7 +33,7 @@ var (
 
 // PrefixQuery replaces the district's ocid prefix for one request.
 type PrefixQuery struct {
-	Prefix string `query:"prefix" maxLength:"32" pattern:"^[a-z0-9-]*$" doc:"as the Open Contracting Partnership has given it: ocds-213czf"`
+	Prefix string `query:"prefix" maxLength:"32" pattern:"^[a-z0-9-]*$" doc:"the publisher's prefix, as the Open Contracting Partnership has given it: ocds-213czf"`
 }
 
 type releaseInput struct {
@@ -230,7 +230,7 @@ func (s *Service) publicReleases(ctx context.Context, in *publicReleasesInput) (
 // PublicPurchase points to the releases of a purchase.
 type PublicPurchase struct {
 	Number string `json:"number"`
-	URL    string `json:"url" doc:"path of its release package"`
+	URL    string `json:"url" doc:"the path of the purchase's release package"`
 }
 
 // publicPurchases lists the purchases and calls that have a notice, the newest first. A page may be empty and
@@ -275,7 +275,7 @@ func (s *Service) publicPurchases(
 
 // OpenDataPrefix is the ocid prefix of a district.
 type OpenDataPrefix struct {
-	Prefix string `json:"prefix" maxLength:"32" doc:"as the Open Contracting Partnership has given it: ocds-213czf; empty: none is set"`
+	Prefix string `json:"prefix" maxLength:"32" doc:"the publisher's prefix, as the Open Contracting Partnership has given it: ocds-213czf; empty: none is set"`
 }
 
 // OpenDataSettings is the prefix of the session's district, and whether the session may set it.

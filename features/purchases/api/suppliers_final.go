@@ -158,23 +158,23 @@ func (s *Service) leaveNegotiation(ctx context.Context, v supplierVisit) (suppli
 
 // FinalPriceRound is a round of final prices (最后报价) as the buyer sees it.
 type FinalPriceRound struct {
-	Round  int               `json:"round" doc:"from 1"`
+	Round  int               `json:"round" doc:"the round's number, from 1"`
 	From   time.Time         `json:"from"`
 	Until  time.Time         `json:"until"`
-	State  string            `json:"state" enum:"sealed,open" doc:"open: its time is over, or every bidder has submitted"`
-	Prices []FinalPriceEntry `json:"prices" doc:"one for each qualified bidder; none while the round is sealed"`
+	State  string            `json:"state" enum:"sealed,open" doc:"the round's state; open: its time is over, or every bidder has submitted"`
+	Prices []FinalPriceEntry `json:"prices" doc:"the final prices, one for each qualified bidder; none while the round is sealed"`
 }
 
 // FinalPriceEntry is what one bidder has done in a round of final prices.
 type FinalPriceEntry struct {
 	Supplier    string     `json:"supplier"`
 	Code        string     `json:"code,omitempty" doc:"统一社会信用代码"`
-	How         string     `json:"how" enum:"online,left,paper,none" doc:"paper: the buyer entered it before the round closed"`
+	How         string     `json:"how" enum:"online,left,paper,none" doc:"the way in which the price came; paper: the buyer entered it before the round closed"`
 	Fen         int64      `json:"fen,omitempty"`
 	At          *time.Time `json:"at,omitempty"`
-	Fingerprint string     `json:"print,omitempty" doc:"that of the supplier's receipt"`
+	Fingerprint string     `json:"print,omitempty" doc:"the fingerprint on the supplier's receipt"`
 
-	AfterReset bool `json:"after_reset,omitempty" doc:"officials reset the supplier's password between its offer and this"`
+	AfterReset bool `json:"after_reset,omitempty" doc:"whether officials reset the supplier's password between its offer and this price"`
 }
 
 // buyerFinals returns the buyer's view of the rounds of final prices that followed the offer round r. Only closed

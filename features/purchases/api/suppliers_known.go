@@ -23,15 +23,15 @@ type KnownSupplier struct {
 	Name    string        `json:"name"`
 	Contact string        `json:"contact"`
 	Phone   string        `json:"phone"`
-	At      time.Time     `json:"at" doc:"registered"`
+	At      time.Time     `json:"at" doc:"the time at which the supplier registered"`
 	Trust   bidding.Trust `json:"trust" doc:"whether he is known to act for his organisation"`
-	Mandate *MandateView  `json:"mandate,omitempty" doc:"his last 授权委托书"`
+	Mandate *MandateView  `json:"mandate,omitempty" doc:"the supplier's last letter of authorisation (授权委托书)"`
 }
 
 // MandateView is a mandate with the result of its review.
 type MandateView struct {
 	ID      string     `json:"id"`
-	Name    string     `json:"name" doc:"of the file"`
+	Name    string     `json:"name" doc:"the name of the file"`
 	At      time.Time  `json:"at"`
 	Why     string     `json:"why,omitempty"`
 	By      string     `json:"by,omitempty"`
@@ -111,7 +111,7 @@ type verdictInput struct {
 // MandateVerdict is an official's decision on whether an account acts for its organisation.
 type MandateVerdict struct {
 	Confirmed bool   `json:"confirmed"`
-	Why       string `json:"why,omitempty" maxLength:"200" text:"lines" doc:"needed where it is not confirmed: the supplier reads it"`
+	Why       string `json:"why,omitempty" maxLength:"200" text:"lines" doc:"the reason, which the supplier reads; needed if the authorisation is not confirmed"`
 }
 
 // reviewMandate stores the user's verdict on a supplier's mandate. It refuses if the supplier has

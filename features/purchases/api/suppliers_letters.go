@@ -182,17 +182,17 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 type SupplierLetter struct {
 	ID       string    `json:"id"`
 	Title    string    `json:"title" doc:"询问, or what is challenged"`
-	Question bool      `json:"question" doc:"it challenges nothing"`
+	Question bool      `json:"question" doc:"whether the letter is only a question, and challenges nothing"`
 	Supplier string    `json:"supplier"`
 	Contact  string    `json:"contact"`
 	Phone    string    `json:"phone"`
 	Points   string    `json:"points"`
 	At       time.Time `json:"at"`
-	Case     string    `json:"case,omitempty" doc:"as which it is registered"`
+	Case     string    `json:"case,omitempty" doc:"the number of the case as which the letter is registered"`
 	May      bool      `json:"may,omitempty" doc:"the session registers it"`
-	Notes    []string  `json:"notes,omitempty" doc:"what stands against it while it is open: it is late, or its sender did not bid"`
-	Here     bool      `json:"here,omitempty" doc:"it is answered in this case, and no other is made of it"`
-	Round    int       `json:"round" doc:"of the purchase in which it came, from 1"`
+	Notes    []string  `json:"notes,omitempty" doc:"the objections to the letter while it is open: it is late, or its sender did not bid"`
+	Here     bool      `json:"here,omitempty" doc:"whether the letter is answered in this case, and no other case is made of it"`
+	Round    int       `json:"round" doc:"the round of the purchase in which the letter came, from 1"`
 }
 
 // loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may
@@ -268,7 +268,7 @@ type letterInput struct {
 
 // LetterJudgement is the buyer's assessment of a letter.
 type LetterJudgement struct {
-	Holds bool `json:"holds,omitempty" doc:"has no effect: every timely 质疑 stops the signing from its arrival until it is answered"`
+	Holds bool `json:"holds,omitempty" doc:"a flag without effect: every timely 质疑 stops the signing from its arrival until it is answered"`
 }
 
 // registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑

@@ -35,7 +35,7 @@ const resetsListed = 100
 type ResetCode struct {
 	Code    string    `json:"code"`
 	Until   time.Time `json:"until"`
-	ID      string    `json:"id" doc:"of the request"`
+	ID      string    `json:"id" doc:"the id of the request"`
 	Pending bool      `json:"pending" doc:"the code works only after a second person has confirmed the request"`
 }
 
@@ -48,9 +48,9 @@ type SupplierResetRequest struct {
 type SupplierReset struct {
 	ID        string                `json:"id"`
 	Code      string                `json:"code" doc:"统一社会信用代码"`
-	Name      string                `json:"name,omitempty" doc:"of the supplier; withheld from a street that does not deal with it"`
-	Contact   string                `json:"contact,omitempty" doc:"as registered; only for whoever may decide, to check the request with the supplier"`
-	Phone     string                `json:"phone,omitempty" doc:"like contact"`
+	Name      string                `json:"name,omitempty" doc:"the name of the supplier; withheld from a street that does not deal with it"`
+	Contact   string                `json:"contact,omitempty" doc:"the supplier's contact person, as registered; only for whoever may decide, to check the request with the supplier"`
+	Phone     string                `json:"phone,omitempty" doc:"the supplier's phone number, as registered; only for whoever may decide, to check the request with the supplier"`
 	State     bidding.RecoveryState `json:"state" enum:"pending,confirmed,declined,used,expired"`
 	At        time.Time             `json:"at"`
 	By        string                `json:"by"`
@@ -58,13 +58,13 @@ type SupplierReset struct {
 	Second    string                `json:"second,omitempty"`
 	Why       string                `json:"why,omitempty"`
 	MayDecide bool                  `json:"may_decide"`
-	WhyNot    string                `json:"why_not,omitempty" doc:"why the session cannot decide a pending request"`
+	WhyNot    string                `json:"why_not,omitempty" doc:"the reason why the session cannot decide a pending request"`
 }
 
 // SupplierResetDecision is the second person's answer.
 type SupplierResetDecision struct {
 	Confirmed bool   `json:"confirmed"`
-	Why       string `json:"why,omitempty" maxLength:"200" text:"lines" doc:"needed where it is not confirmed"`
+	Why       string `json:"why,omitempty" maxLength:"200" text:"lines" doc:"the reason for the decision; needed if the request is not confirmed"`
 }
 
 // isWithinUnit reports whether the unit with the code `unit` is the unit with the code `above`, or one

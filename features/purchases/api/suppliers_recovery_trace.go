@@ -161,8 +161,8 @@ type OpenedReset struct {
 	Supplier string    `json:"supplier"`
 	Code     string    `json:"code" doc:"统一社会信用代码"`
 	At       time.Time `json:"at"`
-	What     string    `json:"what" doc:"who reset it"`
-	Since    []string  `json:"since" doc:"what the account submitted, replaced or withdrew in this round afterwards"`
+	What     string    `json:"what" doc:"a note on who reset the password"`
+	Since    []string  `json:"since" doc:"the things that the account submitted, replaced or withdrew in this round afterwards"`
 }
 
 // roundResets returns the password resets that took effect before an opened round's deadline: all those of its

@@ -69,7 +69,7 @@ type ItemState struct {
 	SetOff  int64   `json:"set_off,omitempty" doc:"the share of the advance in its price"`
 	Verdict Verdict `json:"verdict,omitempty"`
 	Why     string  `json:"why,omitempty"`
-	Worth   int64   `json:"worth,omitempty" doc:"its accepted value, with the share of the advance"`
+	Worth   int64   `json:"worth,omitempty" doc:"the item's accepted value in fen, with the share of the advance"`
 	Taken   int64   `json:"taken"` // what is owed for it beyond that share
 
 	isNet bool // its last acceptance states amounts without the advance: see Entry.Gross

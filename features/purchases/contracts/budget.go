@@ -16,9 +16,9 @@ import (
 // Review is a second person's decision on added budget, a write-off, a later day of payment or a contract
 // without a case (复核).
 type Review struct {
-	Seq      int    `json:"seq" doc:"of the entry that awaits it, or 1 for the contract itself"`
+	Seq      int    `json:"seq" doc:"the sequence number of the entry that awaits the review, or 1 for the contract itself"`
 	Approved bool   `json:"approved"`
-	Why      string `json:"why,omitempty" maxLength:"500" text:"lines" doc:"of a refusal"`
+	Why      string `json:"why,omitempty" maxLength:"500" text:"lines" doc:"the reason for a refusal"`
 }
 
 // findReview returns the review of the entry seq, or nil.

@@ -72,14 +72,14 @@ type Entry struct {
 
 // Work is a record of service (服务记录).
 type Work struct {
-	Milestone int           `json:"milestone" doc:"its place, from 1"`
+	Milestone int           `json:"milestone" doc:"the milestone's position, from 1"`
 	Community string        `json:"community" maxLength:"32"`
 	Day       calendar.Date `json:"day"`
-	People    int64         `json:"people" doc:"who were served"`
+	People    int64         `json:"people" doc:"the number of people who were served"`
 	Text      string        `json:"text" minLength:"1" maxLength:"1000" text:"lines"`
-	Asked     int64         `json:"asked,omitempty" doc:"of those who receive the service, who were asked whether they are satisfied"`
-	Satisfied int64         `json:"satisfied,omitempty" doc:"of them"`
-	Opinion   string        `json:"opinion,omitempty" maxLength:"500" text:"lines" doc:"what they say"`
+	Asked     int64         `json:"asked,omitempty" doc:"the number of the service's recipients who were asked whether they are satisfied"`
+	Satisfied int64         `json:"satisfied,omitempty" doc:"the number of those asked who are satisfied"`
+	Opinion   string        `json:"opinion,omitempty" maxLength:"500" text:"lines" doc:"the opinion of those who were asked"`
 }
 
 // Verdict is what an acceptance says of one item.
@@ -107,10 +107,10 @@ func (v Verdict) Title() string { return verdictTitles[v] }
 
 // Judged is the verdict on one item.
 type Judged struct {
-	Item    int     `json:"item" doc:"its place in the milestone, from 1"`
+	Item    int     `json:"item" doc:"the item's position in the milestone, from 1"`
 	Verdict Verdict `json:"verdict" enum:"passed,rework,reduced"`
-	Fen     int64   `json:"fen,omitempty" doc:"what is owed for a reduced item; with gross, what it is worth before the advance is set off"`
-	Why     string  `json:"why,omitempty" maxLength:"500" text:"lines" doc:"of anything but passed"`
+	Fen     int64   `json:"fen,omitempty" doc:"the amount that is owed for a reduced item; with gross, what it is worth before the advance is set off"`
+	Why     string  `json:"why,omitempty" maxLength:"500" text:"lines" doc:"the reason for any verdict but passed"`
 }
 
 // Acceptance is one acceptance (验收) of a milestone, item by item, with those who receive the service.
@@ -119,12 +119,12 @@ type Acceptance struct {
 	Day       calendar.Date `json:"day"`
 	Items     []Judged      `json:"items" minItems:"1" maxItems:"60"`
 	Asked     int64         `json:"asked" doc:"people who receive the service and were heard"`
-	Satisfied int64         `json:"satisfied" doc:"of them"`
-	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"what they say"`
+	Satisfied int64         `json:"satisfied" doc:"the number of those heard who are satisfied"`
+	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"the opinion of those who were heard"`
 	Group     []string      `json:"group,omitempty" maxItems:"20" doc:"names of the members of the acceptance group (验收小组)"`
-	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" text:"lines" doc:"how the work came to be done before the milestone's day"`
+	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" text:"lines" doc:"an explanation of how the work came to be done before the milestone's day"`
 	Gross     bool          `json:"gross,omitempty" doc:"the amounts of reduced items include their shares of the advance; implied in a case of version 2, and for an item that is reduced to 0"`
-	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
+	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"the last day for payment, which the server reckons from day, whatever is sent"`
 }
 
 // Payment is money that went to the provider.
@@ -162,8 +162,8 @@ type Change struct {
 type Refund struct {
 	Kind BondKind      `json:"kind"`
 	Day  calendar.Date `json:"day"`
-	Kept int64         `json:"kept,omitempty" doc:"what the buyer keeps, as the contract says of a breach"`
-	Why  string        `json:"why,omitempty" maxLength:"500" text:"lines" doc:"of what is kept: which breach, and what the contract says of it"`
+	Kept int64         `json:"kept,omitempty" doc:"the amount in fen that the buyer keeps, as the contract says of a breach"`
+	Why  string        `json:"why,omitempty" maxLength:"500" text:"lines" doc:"the reason for what is kept: which breach, and what the contract says of it"`
 }
 
 // What returns a short Chinese name of the entry.

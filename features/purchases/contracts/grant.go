@@ -14,10 +14,10 @@ import (
 // Settlement fixes the recognised expenses of a grant (结算). From then on only that amount is owed, whatever was
 // agreed and accepted.
 type Settlement struct {
-	Spent int64         `json:"spent" doc:"fen that are recognised"`
+	Spent int64         `json:"spent" doc:"the recognised expenses, in fen"`
 	Day   calendar.Date `json:"day"`
-	Text  string        `json:"text" minLength:"1" maxLength:"1000" text:"lines" doc:"who has examined the vouchers, and what was taken off"`
-	PayBy calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
+	Text  string        `json:"text" minLength:"1" maxLength:"1000" text:"lines" doc:"a note on who has examined the vouchers, and what was taken off"`
+	PayBy calendar.Date `json:"pay_by" required:"false" doc:"the last day for payment, which the server reckons from day, whatever is sent"`
 }
 
 // Unsettled reports whether the contract is a grant whose expenses are not settled yet.

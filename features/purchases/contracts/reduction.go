@@ -13,15 +13,15 @@ import (
 // Reduction lowers the price of work that is not accepted yet, by agreement of both parties (协议核减).
 type Reduction struct {
 	Signed calendar.Date `json:"signed"`
-	Why    string        `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"what is no longer wanted, and the paper that says so"`
+	Why    string        `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"a note on what is no longer wanted, and the paper that says so"`
 	Cuts   []Cut         `json:"cuts" maxItems:"200"`
 }
 
 // Cut is what a Reduction takes off one item.
 type Cut struct {
 	Milestone int   `json:"milestone"`
-	Item      int   `json:"item" doc:"its place in the milestone, from 1"`
-	Fen       int64 `json:"fen" doc:"at most the item's price, with its share of the advance"`
+	Item      int   `json:"item" doc:"the item's position in the milestone, from 1"`
+	Fen       int64 `json:"fen" doc:"the amount that is taken off: at most the item's price, with its share of the advance"`
 }
 
 // Sum returns by how much the contract's price falls.

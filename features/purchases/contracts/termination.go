@@ -46,10 +46,10 @@ func (g Ground) Title() string { return groundTitles[g] }
 // advance is set off against them or comes back (民法典第五百六十六条).
 type Termination struct {
 	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled"`
-	Day    calendar.Date `json:"day" doc:"on which the agreement was made or the notice arrived"`
+	Day    calendar.Date `json:"day" doc:"the day on which the agreement was made or the notice arrived"`
 	Why    string        `json:"why" minLength:"1" maxLength:"1000" text:"lines" doc:"the facts, and the paper that ends the contract"`
 	Earned *int64        `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work; absent: 0, with a warning if the contract's earned is more"`
-	PayBy  calendar.Date `json:"pay_by" required:"false" doc:"reckoned from the day, whatever is sent"`
+	PayBy  calendar.Date `json:"pay_by" required:"false" doc:"the last day for payment, which the server reckons from day, whatever is sent"`
 }
 
 // earnedFen returns Earned. Released clients leave it out to mean 0.

@@ -38,22 +38,22 @@ const (
 
 // Terms is what buyer and provider have agreed.
 type Terms struct {
-	Number      string        `json:"number" minLength:"1" maxLength:"60" doc:"as on the paper"`
+	Number      string        `json:"number" minLength:"1" maxLength:"60" doc:"the contract's number, as on the paper"`
 	Title       string        `json:"title" minLength:"1" maxLength:"120"`
 	Item        string        `json:"item" minLength:"1" maxLength:"60" doc:"品目"`
 	Unit        string        `json:"unit" required:"false" maxLength:"32" doc:"code of the buyer: that of the session's post, whatever is sent"`
-	Communities []string      `json:"communities" minItems:"1" maxItems:"200" doc:"unit codes of those that are served"`
+	Communities []string      `json:"communities" minItems:"1" maxItems:"200" doc:"the unit codes of the communities that are served"`
 	Case        string        `json:"case,omitempty" maxLength:"40" doc:"number of the purchase"`
 	Channel     rules.Channel `json:"channel" enum:"tender,talks,negotiation,sole_source,below_limit,grant"`
-	Approval    string        `json:"approval,omitempty" maxLength:"80" doc:"of a contract without a case: the paper by which finance has admitted another method than a tender"`
-	Distinct    string        `json:"distinct,omitempty" maxLength:"200" doc:"of a contract without a case: why its item is not that of a purchase with a similar name"`
+	Approval    string        `json:"approval,omitempty" maxLength:"80" doc:"the paper by which finance has admitted another method than a tender, for a contract without a case"`
+	Distinct    string        `json:"distinct,omitempty" maxLength:"200" doc:"the reason why the item of a contract without a case is not that of a purchase with a similar name"`
 	Provider    Provider      `json:"provider"`
-	Renamed     string        `json:"renamed,omitempty" maxLength:"200" doc:"why the provider's name or credit code differs from that in an earlier contract of the buyer"`
-	Price       int64         `json:"price" doc:"fen, as all money here"`
-	Budget      int64         `json:"budget" doc:"of the purchase"`
+	Renamed     string        `json:"renamed,omitempty" maxLength:"200" doc:"the reason why the provider's name or credit code differs from that in an earlier contract of the buyer"`
+	Price       int64         `json:"price" doc:"the price in fen, as all money here"`
+	Budget      int64         `json:"budget" doc:"the budget of the purchase, in fen"`
 	Signed      calendar.Date `json:"signed"`
 	Term        rules.Term    `json:"term"`
-	PayWithin   int           `json:"pay_within" doc:"days from acceptance"`
+	PayWithin   int           `json:"pay_within" doc:"the number of days from an acceptance within which it is paid"`
 	Funds       []Fund        `json:"funds" minItems:"1" maxItems:"5"`
 	Bonds       []Bond        `json:"bonds,omitempty" maxItems:"2"`
 	Milestones  []Milestone   `json:"milestones" minItems:"1" maxItems:"40"`
@@ -63,7 +63,7 @@ type Terms struct {
 type Provider struct {
 	Name    string                        `json:"name" minLength:"1" maxLength:"120"`
 	Code    string                        `json:"code" maxLength:"18" doc:"统一社会信用代码; required in a request, and empty if the signing has registered the contract without it"`
-	Members []purchasing.ConsortiumMember `json:"members,omitempty" maxItems:"20" doc:"of a consortium, the lead first; name and code are the lead's"`
+	Members []purchasing.ConsortiumMember `json:"members,omitempty" maxItems:"20" doc:"the members of a consortium, the lead first; name and code are the lead's"`
 }
 
 // Fund is money of one year's budget. What is left of it can be paid in the next year too.
@@ -110,7 +110,7 @@ type Milestone struct {
 // Item is the smallest part of a milestone that is accepted separately.
 type Item struct {
 	Name     string `json:"name" minLength:"1" maxLength:"200"`
-	Standard string `json:"standard,omitempty" maxLength:"200" doc:"by which it is judged"`
+	Standard string `json:"standard,omitempty" maxLength:"200" doc:"the standard by which the item is judged"`
 	Fen      int64  `json:"fen"`
 }
 

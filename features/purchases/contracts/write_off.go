@@ -15,8 +15,8 @@ import (
 type WriteOff struct {
 	Fen     int64         `json:"fen"`
 	Day     calendar.Date `json:"day"`
-	Why     string        `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"what was tried, and the paper that decides it"`
-	Pursuer string        `json:"pursuer,omitempty" maxLength:"120" doc:"who pursues the debt from now on; empty: it is given up"`
+	Why     string        `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"a note on what was tried, and the paper that decides it"`
+	Pursuer string        `json:"pursuer,omitempty" maxLength:"120" doc:"the party who pursues the debt from now on; empty: it is given up"`
 }
 
 func (w WriteOff) title() string {

@@ -15,7 +15,7 @@ import (
 // Office is where residents reach the organiser of a vote, to ask, to hand in a ballot or to object. It is part of the
 // form and never passes through the workflow, so notices, letters and pages all read it from there.
 type Office struct {
-	OfficeAddress string `json:"office_address,omitempty" doc:"where residents hand in ballots and objections"`
+	OfficeAddress string `json:"office_address,omitempty" doc:"the address where residents hand in ballots and objections"`
 	OfficePhone   string `json:"office_phone,omitempty" doc:"the number that residents ring"`
 }
 

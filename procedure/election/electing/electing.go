@@ -85,7 +85,7 @@ type Issue struct {
 
 // Choice is a person whom a form field offers.
 type Choice struct {
-	Name   string         `json:"name" doc:"as notices and count sheets write it: a namesake has the roll number added"`
+	Name   string         `json:"name" doc:"the name, as notices and count sheets write it: a namesake has the roll number added"`
 	Values map[string]any `json:"values,omitempty" doc:"the person's row in the form, where there is one"`
 }
 

@@ -61,10 +61,10 @@ const (
 
 // Ruling is the state of a complaint, an annulment or a postponement. It has no private field.
 type Ruling struct {
-	Case     string        `json:"case"`
-	Text     string        `json:"text" doc:"where it stands, as a sentence"`
-	Pending  bool          `json:"pending,omitempty" doc:"nothing is decided yet"`
-	Scope    Scope         `json:"scope,omitempty" enum:"whole,offices,winners" doc:"what was declared void"`
+	Case     string        `json:"case" doc:"the number of the case of the complaint, the annulment or the postponement"`
+	Text     string        `json:"text" doc:"the state of the matter, as a sentence"`
+	Pending  bool          `json:"pending,omitempty" doc:"whether nothing is decided yet"`
+	Scope    Scope         `json:"scope,omitempty" enum:"whole,offices,winners" doc:"the part of the election that was declared void"`
 	Unseated []string      `json:"unseated,omitempty" doc:"winners who have lost their seats"`
 	Until    calendar.Date `json:"-"` // the approved end of the term
 

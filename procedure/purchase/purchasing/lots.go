@@ -9,7 +9,7 @@ type Lot struct {
 	Budget  int64  `json:"budget"`
 	Ceiling int64  `json:"ceiling,omitempty"`
 	Case    string `json:"case,omitempty" doc:"the number of its own case, once the notice is published"`
-	Winner  string `json:"winner,omitempty" doc:"once the result is announced"`
+	Winner  string `json:"winner,omitempty" doc:"the winning supplier, once the result is announced"`
 	Price   int64  `json:"price,omitempty"`
 	// Terminated reports that its contract was ended early.
 	Terminated bool `json:"-"`

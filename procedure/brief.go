@@ -14,45 +14,45 @@ import (
 type Brief struct {
 	Headline string       `json:"headline,omitempty" doc:"the result in one line: 选举有效，5 个名额已选满"`
 	Note     string       `json:"note,omitempty" doc:"one line below the headline"`
-	Tables   []BriefTable `json:"tables,omitempty"`
+	Tables   []BriefTable `json:"tables,omitempty" doc:"the tables with the figures on which the task is decided"`
 	Findings Findings     `json:"findings,omitempty" doc:"doubts (warn), and checks that were passed (ok)"`
 	Fields   []string     `json:"fields,omitempty" doc:"the fields of the form that the step is about"`
 	Links    []BriefLink  `json:"links,omitempty" doc:"the papers that belong to the result, and the pages on which the step's work is done"`
-	Basis    string       `json:"basis,omitempty" doc:"replaces the legal basis of the stage, if this case falls under another law"`
+	Basis    string       `json:"basis,omitempty" doc:"a legal basis that replaces the stage's, if this case falls under another law"`
 }
 
 // BriefTable is a table of a Brief.
 type BriefTable struct {
-	Title   string        `json:"title,omitempty"`
-	Folded  bool          `json:"folded,omitempty" doc:"only the title is shown at first, so it sums up the rows"`
-	Columns []BriefColumn `json:"columns"`
+	Title   string        `json:"title,omitempty" doc:"the table's heading, in Chinese"`
+	Folded  bool          `json:"folded,omitempty" doc:"whether only the title is shown at first, so that it sums up the rows"`
+	Columns []BriefColumn `json:"columns" doc:"the columns, from left to right"`
 	BarHead string        `json:"bar_head,omitempty" doc:"the heading above the bars of the rows: 需 ≥ 527 票"`
-	Rows    []BriefRow    `json:"rows"`
+	Rows    []BriefRow    `json:"rows" doc:"the rows, from top to bottom"`
 }
 
 // BriefColumn is a column of a BriefTable.
 type BriefColumn struct {
-	Title   string `json:"title"`
-	Numeric bool   `json:"numeric,omitempty"`
-	Main    bool   `json:"main,omitempty" doc:"it names the row"`
+	Title   string `json:"title" doc:"the column's heading, in Chinese"`
+	Numeric bool   `json:"numeric,omitempty" doc:"whether the column's cells are figures, although they are sent as text"`
+	Main    bool   `json:"main,omitempty" doc:"whether the column names the row"`
 }
 
 // BriefRow is a row of a BriefTable, with one cell for each column.
 type BriefRow struct {
-	Cells []string  `json:"cells"`
-	Bar   *BriefBar `json:"bar,omitempty"`
+	Cells []string  `json:"cells" doc:"the row's texts, one for each column"`
+	Bar   *BriefBar `json:"bar,omitempty" doc:"a bar that draws the row's count against its threshold"`
 }
 
 // BriefBar draws a count and its threshold as parts of a total.
 type BriefBar struct {
-	Value int64 `json:"value"`
-	Need  int64 `json:"need"`
-	Total int64 `json:"total"`
+	Value int64 `json:"value" doc:"the count that was reached"`
+	Need  int64 `json:"need" doc:"the threshold that the count must reach"`
+	Total int64 `json:"total" doc:"the count that fills the whole bar"`
 }
 
 // BriefLink leads from a task to a page of the console.
 type BriefLink struct {
-	Label string `json:"label"`
+	Label string `json:"label" doc:"the link's text, in Chinese"`
 	Link  string `json:"link" doc:"page of the console"`
 }
 

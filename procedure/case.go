@@ -15,7 +15,7 @@ import (
 type Filing struct {
 	Case       string           `json:"case" doc:"the case's number: XW-ZR-2026-014"`
 	Kind       Kind             `json:"kind" doc:"the code of the case's procedure, such as admission"`
-	Version    int              `json:"version" doc:"the version of the procedure under which the case was filed"`
+	Version    int              `json:"version" doc:"the published version of the case's definition; always 1 for a built-in procedure"`
 	District   string           `json:"district" doc:"the unit code of the district"`
 	Initiator  Actor            `json:"initiator" doc:"the person who filed the case, with the post and unit"`
 	Pack       string           `json:"pack" doc:"the version of the rule pack under which the case was filed"`
@@ -57,7 +57,7 @@ type Resume struct {
 	Seen        map[string]Receipt `json:"seen" doc:"the receipts of recently applied commands, by command id"`
 	Copies      []UnreadCopy       `json:"copies,omitempty" doc:"the copies for information (抄送) that have not been read yet"`
 	Executing   []string           `json:"executing" doc:"the codes of the units that carry out the work"`
-	Complaints  []string           `json:"complaints,omitempty" doc:"the ids of the complaints that the case has received"`
+	Complaints  []string           `json:"complaints,omitempty" doc:"the command ids of the complaints that are still to be handled"`
 	Suspended   *time.Time         `json:"suspended,omitempty" doc:"the time at which an operator suspended the case; absent unless it is suspended"`
 	Period      int                `json:"period" doc:"the number of the execution's next period, from 1"`
 	Published   int                `json:"published" doc:"the number of list versions that the case has published"`

@@ -140,7 +140,7 @@ type Receipt struct {
 	Command string    `json:"command" doc:"the id of the command that is acknowledged"`
 	Case    string    `json:"case" doc:"the number of the case that has applied the command"`
 	Seq     int64     `json:"seq" doc:"the sequence number of the case's last event when the workflow became idle again"`
-	At      time.Time `json:"at" doc:"the time at which the workflow accepted the command, on the case's clock"`
+	At      time.Time `json:"at" doc:"the time at which the workflow accepted the command, on the case's clock; the zero time if a finished command is repeated"`
 }
 
 // Reply is the result of a command's update: the receipt, and the events that the sender must record before it shows

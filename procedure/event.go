@@ -91,7 +91,7 @@ type Event struct {
 	Fields json.RawMessage `json:"fields,omitempty" doc:"the form's values that the person sent with the command"`
 	Files  []string        `json:"files,omitempty" doc:"the ids of the attachments that the person added. Each attachment has the hash of its content"`
 	Prev   string          `json:"prev" doc:"the hash of the previous event; empty for the first"`
-	Hash   string          `json:"hash" doc:"the event's hash, which covers prev and so chains the log"`
+	Hash   string          `json:"hash" doc:"the SHA-256 of the event's canonical JSON without hash and inputs, in hex. It covers prev, and so chains the log"`
 	// Inputs travel with an event from the workflow to the store, which keeps them apart from the log.
 	Inputs *Inputs `json:"inputs,omitempty" doc:"the workflow's inputs since the previous event; always absent in an event that is read"`
 }

@@ -11,8 +11,8 @@ import (
 // simulator checks that the two agree. Package graph builds it.
 type Graph struct {
 	Phases []GraphPhase `json:"phases" doc:"the columns, in order"`
-	Steps  []GraphStep  `json:"steps" doc:"in reading order"`
-	Edges  []GraphEdge  `json:"edges" doc:"at most one from a step to another"`
+	Steps  []GraphStep  `json:"steps" doc:"the steps, in reading order"`
+	Edges  []GraphEdge  `json:"edges" doc:"the edges, at most one from a step to another"`
 	// Background are the codes of the waits that are no step, because the case goes on beside them or they
 	// last only seconds.
 	Background []string `json:"-"`
@@ -21,7 +21,7 @@ type Graph struct {
 // GraphPhase is a part of the stage bar. Only the graph of a case has its state and days.
 type GraphPhase struct {
 	Name  string `json:"name"`
-	State string `json:"state,omitempty" enum:"done,current,ahead,stopped,unneeded,unfinished" doc:"stopped: the case ended here without being completed; unneeded: none of its steps is needed any more; unfinished: the case left it although a step was not done"`
+	State string `json:"state,omitempty" enum:"done,current,ahead,stopped,unneeded,unfinished" doc:"the phase's state in a case. stopped: the case ended here without being completed; unneeded: none of its steps is needed any more; unfinished: the case left it although a step was not done"`
 	From  string `json:"from,omitempty" doc:"the civil day on which it began"`
 	To    string `json:"to,omitempty" doc:"the civil day on which it ended"`
 }
@@ -35,7 +35,7 @@ const (
 
 // GraphStep is a box of the flowchart.
 type GraphStep struct {
-	ID    string `json:"id" doc:"of a stage, or of a line of a definition: its name"`
+	ID    string `json:"id" doc:"the step's id; for a stage, or a line of a definition, that is its name"`
 	Kind  string `json:"kind" enum:"task,wait,end"`
 	Title string `json:"title"`
 	Phase string `json:"phase"`
@@ -43,15 +43,15 @@ type GraphStep struct {
 	When  string `json:"when,omitempty" doc:"the condition under which it takes place"`
 	Group string `json:"group,omitempty" doc:"the steps of one group run side by side"`
 	// Optional steps have no edges. A case may take them at any time.
-	Optional  bool `json:"optional,omitempty" doc:"it is done when needed, and has no edges"`
-	Exception bool `json:"exception,omitempty" doc:"it lies off the usual way"`
+	Optional  bool `json:"optional,omitempty" doc:"whether the step is done when needed, and has no edges"`
+	Exception bool `json:"exception,omitempty" doc:"whether the step lies off the usual way"`
 
 	Stages []string `json:"stages,omitempty" doc:"the stages that it stands for"`
 	Waits  []string `json:"waits,omitempty" doc:"the codes of the waits that it stands for; a final * stands for any ending"`
-	Line   string   `json:"line,omitempty" doc:"of a definition: the name of its line"`
+	Line   string   `json:"line,omitempty" doc:"the name of the step's line, in a procedure defined as data"`
 
-	Mark  *StepMark  `json:"mark,omitempty" doc:"in the graph of a case"`
-	Count *StepCount `json:"count,omitempty" doc:"in the graph of a procedure, if cases stand on it"`
+	Mark  *StepMark  `json:"mark,omitempty" doc:"the case's progress at the step; only in the graph of a case"`
+	Count *StepCount `json:"count,omitempty" doc:"the open cases at the step; only in the graph of a procedure, if cases stand on it"`
 
 	// States are the final states that an end stands for.
 	States []CaseState `json:"-"`
@@ -73,8 +73,8 @@ type GraphEdge struct {
 	From  string `json:"from"`
 	To    string `json:"to"`
 	Label string `json:"label,omitempty"`
-	Back  bool   `json:"back,omitempty" doc:"it leads to an earlier step, or to its own"`
-	Taken bool   `json:"taken,omitempty" doc:"in the graph of a case"`
+	Back  bool   `json:"back,omitempty" doc:"whether the edge leads to an earlier step, or to its own"`
+	Taken bool   `json:"taken,omitempty" doc:"whether the case has taken the edge; only in the graph of a case"`
 
 	// Answers are the answers that lead along it.
 	Answers []Answer `json:"-"`
@@ -108,21 +108,21 @@ const (
 
 // StepMark is what a case has done at a step.
 type StepMark struct {
-	State  string   `json:"state" enum:"done,current,offered,ahead,stopped" doc:"offered: it can be done now, and nobody waits for it; stopped: it ended without an answer that stands"`
-	By     string   `json:"by,omitempty" doc:"who has answered, or is awaited"`
+	State  string   `json:"state" enum:"done,current,offered,ahead,stopped" doc:"the step's state in the case. offered: it can be done now, and nobody waits for it; stopped: it ended without an answer that stands"`
+	By     string   `json:"by,omitempty" doc:"the party who has answered, or is awaited"`
 	From   string   `json:"from,omitempty" doc:"the civil day on which its last round began"`
 	Day    string   `json:"day,omitempty" doc:"the civil day on which it ended; of an open step, its last day"`
-	Rounds int      `json:"rounds,omitempty" doc:"how often it was entered"`
-	Late   bool     `json:"late,omitempty" doc:"it is open after its last day"`
+	Rounds int      `json:"rounds,omitempty" doc:"the number of times that the step was entered"`
+	Late   bool     `json:"late,omitempty" doc:"whether the step is open after its last day"`
 	Clocks []string `json:"clocks,omitempty" doc:"the names of its deadlines"`
 
-	Unneeded bool `json:"unneeded,omitempty" doc:"it is stopped because the case has taken a way without it"`
+	Unneeded bool `json:"unneeded,omitempty" doc:"whether the step is stopped because the case has taken a way without it"`
 }
 
 // StepCount is the number of open cases that stand on a step.
 type StepCount struct {
 	Open int `json:"open"`
-	Late int `json:"late" doc:"those of them that are overdue at this step"`
+	Late int `json:"late" doc:"the number of open cases that are overdue at this step"`
 }
 
 // Step returns the step with an id, or nil.

@@ -157,7 +157,7 @@ type Check struct {
 	// has changed such a value, a form shows the proposed one in its place, or else an empty field.
 	Outdated []string `json:"outdated,omitempty" doc:"fields whose stored value lies too early by now"`
 	// Next says what follows the task's main answer with these values, where they decide it. It counts only with OK.
-	Next string `json:"next,omitempty" doc:"with ok: what follows the main answer with these values, if they decide it"`
+	Next string `json:"next,omitempty" doc:"the step that follows the main answer with these values, if they decide it; only with ok"`
 	// Given are the fields of a child case's form that its parent determines.
 	Given []GivenField `json:"given,omitempty"`
 	// Derived are values that the intake has computed for an answer's form, by field. They are stored with it; nil
@@ -187,7 +187,7 @@ type Money struct {
 // ListPreview is how a case will change the district's list, and the notice that will say so.
 type ListPreview struct {
 	Changes []ItemChange `json:"changes"`
-	Title   string       `json:"title" doc:"of the notice; empty when the case changes no list"`
+	Title   string       `json:"title" doc:"the title of the notice; empty when the case changes no list"`
 	Text    string       `json:"text"`
 }
 
@@ -195,8 +195,8 @@ type ListPreview struct {
 type ItemChange struct {
 	Op  string    `json:"op" enum:"add,change,remove"`
 	No  string    `json:"no"`
-	Old *ListItem `json:"old,omitempty" doc:"as it was; absent when added"`
-	New *ListItem `json:"new,omitempty" doc:"as it is; absent when removed"`
+	Old *ListItem `json:"old,omitempty" doc:"the item as it was; absent when added"`
+	New *ListItem `json:"new,omitempty" doc:"the item as it is; absent when removed"`
 }
 
 // AlikeCase is all that is disclosed about another application for the same work. Those who may see that case

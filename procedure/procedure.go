@@ -40,9 +40,8 @@ func (l Level) Title() string { return levelTitles[l] }
 
 // Basis is where a duty or a period comes from.
 type Basis struct {
-	Text string `json:"text"` // the article of law, or the source
-	// Tag says how well the source was verified. It is rules.Default where the district or the product has chosen it.
-	Tag rules.Confidence `json:"tag"`
+	Text string           `json:"text" doc:"the article of law, or the source"`
+	Tag  rules.Confidence `json:"tag" doc:"the source's verification. T: the full article was read; X: an excerpt was seen; M: it is cited from memory, and a person must confirm it; P: it was seen in practice; D: a default that the district or the product has chosen"`
 	// Figure is the key of the figure or provision that the basis states, unless that is the period it is
 	// given for: see Under.
 	Figure string `json:"-"`
@@ -237,8 +236,8 @@ func (p Procedure) IsOfferedIn(district string) bool {
 
 // AwaitedParty is the party that acts during a wait, and what it does: 供应商 提交响应文件.
 type AwaitedParty struct {
-	Who  string `json:"who"`
-	Does string `json:"does"`
+	Who  string `json:"who" doc:"the party for which the case waits, in Chinese: 供应商"`
+	Does string `json:"does" doc:"the action that is awaited, in Chinese: 提交响应文件"`
 }
 
 // StageAnswer identifies an answer to a stage: see Procedure.WorkAcceptance.

@@ -54,25 +54,21 @@ const (
 
 // Seat is who must act: a kind of post and where to look for it.
 type Seat struct {
-	Role  Role     `json:"role"`
-	Where Where    `json:"where"`
-	Units UnitList `json:"units,omitempty" doc:"the codes of the named units, separated by spaces"`
-	// User is asked by name while holding the post in the named unit. Afterwards the post is asked.
-	User string `json:"user,omitempty"`
-	// Everyone: each person in the post has a task. Otherwise one of them answers for the unit.
-	Everyone bool `json:"everyone,omitempty"`
-	// EveryUnit: AtDistrict means every unit of the role's level. One that has never had the post gets a vacant task.
-	EveryUnit bool `json:"every_unit,omitempty"`
-	// Leader is asked by name if the filer has one. Otherwise the post is asked.
-	Leader Leader `json:"leader,omitempty" enum:"office,superior"`
-	// OrHead: the unit's head is asked where the post is vacant. It is derived; no definition can set it.
-	OrHead bool `json:"or_head,omitempty"`
+	Role      Role     `json:"role" doc:"the post that is asked"`
+	Where     Where    `json:"where" doc:"the units in which the post is looked up. initiator: the unit that filed, or its street for a street's post; district: every unit with such a post; streets or communities: those concerned; target: the unit for which the step was opened; named: those in units; case.filer: the person who filed"`
+	Units     UnitList `json:"units,omitempty" doc:"the codes of the named units, separated by spaces"`
+	User      string   `json:"user,omitempty" doc:"the user who is asked by name while holding the post in the named unit. Afterwards the post is asked"`
+	Everyone  bool     `json:"everyone,omitempty" doc:"whether each person in the post has a task. Otherwise one of them answers for the unit"`
+	EveryUnit bool     `json:"every_unit,omitempty" doc:"whether district in where means every unit of the role's level. One that has never had the post gets a vacant task"`
+	Leader    Leader   `json:"leader,omitempty" enum:"office,superior" doc:"the filer's manager who is asked by name, if the filer has one. office: the head of the filer's office; superior: the superior whom the appointment names. Otherwise the post is asked"`
+	// OrHead is derived; no definition can set it.
+	OrHead bool `json:"or_head,omitempty" doc:"whether the unit's head is asked where the post is vacant"`
 }
 
 // Span is a period whose number is a figure of the pinned rule pack.
 type Span struct {
-	Figure string        `json:"figure"`
-	Unit   calendar.Unit `json:"unit"`
+	Figure string        `json:"figure" doc:"the key of the figure in the case's rule pack that gives the period's length"`
+	Unit   calendar.Unit `json:"unit" doc:"the unit of that length: hour, day, workday, month or year"`
 }
 
 // Workdays returns the span of as many working days as a figure of the rule pack states.
@@ -92,13 +88,13 @@ func (s Span) Period(figures map[string]int64) (calendar.Period, error) {
 
 // Stage is one 环节: what one body, or several side by side, must do.
 type Stage struct {
-	Name    string `json:"name"`    // stable: recorded in histories
-	Title   string `json:"title"`   // 形式审查
-	Segment string `json:"segment"` // the part of the stage bar it belongs to
-	// 填报意见: completes the sentence «现在等 … »; advice to the holder may follow a ；
-	Does  string `json:"does"`
-	Next  string `json:"next,omitempty"` // the label of a button that leads to the stage: 冻结清册; empty: Does
-	Basis Basis  `json:"basis"`
+	// Name is recorded in histories.
+	Name    string `json:"name" doc:"the stage's stable code, which tasks have as stage"`
+	Title   string `json:"title" doc:"the stage's name in Chinese: 形式审查"`
+	Segment string `json:"segment" doc:"the part of the stage bar to which the stage belongs"`
+	Does    string `json:"does" doc:"the holder's duty, such as 填报意见, which completes the sentence «现在等 …». Advice to the holder may follow a ；"`
+	Next    string `json:"next,omitempty" doc:"the label of a button that leads to the stage: 冻结清册; absent: the text of does"`
+	Basis   Basis  `json:"basis" doc:"the legal basis of the stage's duty and period"`
 	// Shows names the fields of the form that the stage's task shows to its holder. If no stage of a procedure names
 	// any, as in a definition, each task shows the application and what was entered since its holder last answered.
 	Shows []string `json:"-"`
@@ -109,7 +105,7 @@ type Stage struct {
 
 	// Who answers, and how.
 
-	Seat Seat `json:"seat"`
+	Seat Seat `json:"seat" doc:"the post that is asked, and the units in which it is looked up"`
 	// Fallback is the role that is asked in the seat's unit if nobody holds the seat when the stage opens. Both may
 	// open an amendment.
 	Fallback Role `json:"-"`
@@ -117,25 +113,20 @@ type Stage struct {
 	ForRequester bool `json:"-"`
 	// NotForPayer keeps a stage with ForRequester at its own seat if a finance post has filed the case, so that the
 	// payer does not also accept the work.
-	NotForPayer bool `json:"-"`
-	// System names the connection whose service account answers the stage. The seat is asked too, and may
-	// answer in its place.
-	System  string   `json:"system,omitempty"`
-	Sign    Sign     `json:"sign,omitempty"`
-	Quorum  *Quorum  `json:"quorum,omitempty"`
-	Lane    Lane     `json:"-"`
-	Options []Option `json:"options"`
-	// AllowsBatch permits an answer that moves forward and needs no input to be given to several cases at once. It is
-	// set on stages that check or consult, not on those that weigh a case.
-	AllowsBatch bool `json:"many,omitempty"`
-	// Binding means that the answer takes effect at once and cannot be taken back (撤回). The workflow asks such a
-	// stage outside of a Chain.
-	Binding bool `json:"binding,omitempty"`
+	NotForPayer bool     `json:"-"`
+	System      string   `json:"system,omitempty" doc:"the connection whose service account answers the stage. The seat is asked too, and may answer in its place"`
+	Sign        Sign     `json:"sign,omitempty" doc:"the way in which several holders answer. all: all must agree; any: the first answer decides; in_turn: each is asked after the one before has agreed; collect: everyone is heard, and nobody decides; quorum: enough must agree; absent: one body decides"`
+	Quorum      *Quorum  `json:"quorum,omitempty" doc:"the number or share of holders who must agree, if sign is quorum"`
+	Lane        Lane     `json:"-"`
+	Options     []Option `json:"options" doc:"the answers that the stage's holder can give"`
+	// AllowsBatch is set on stages that check or consult, not on those that weigh a case.
+	AllowsBatch bool `json:"many,omitempty" doc:"whether an answer that moves forward and needs no input can be given to several cases at once"`
+	// The workflow asks a Binding stage outside of a Chain.
+	Binding bool `json:"binding,omitempty" doc:"whether the answer takes effect at once, and cannot be taken back (撤回)"`
 	// AgainstApplicant marks an inquiry into the applicant, who does not wait for it and is not told of its delay.
 	AgainstApplicant bool `json:"-"`
-	// CanTakeBack means that an answer can still be taken back after its round has ended, until somebody has acted in
-	// the next step. The workflow runs such a stage as a link of its own in a Chain, and never as the last link.
-	CanTakeBack bool `json:"recall,omitempty"`
+	// The workflow runs a stage with CanTakeBack as a link of its own in a Chain, and never as the last link.
+	CanTakeBack bool `json:"recall,omitempty" doc:"whether an answer can still be taken back after its round has ended, until somebody has acted in the next step"`
 	// EndsWhenReady marks a stage whose answers decide nothing and only report that some work is done. The server
 	// answers it in the system's name, with the first answer that is not blocked and needs no opinion. It does so even
 	// if the work was done before the task opened.
@@ -147,8 +138,7 @@ type Stage struct {
 
 	// Whether the case waits for it.
 
-	// Optional means that the stage is answered only if the need arises, and the case does not wait for it.
-	Optional bool `json:"optional,omitempty"`
+	Optional bool `json:"optional,omitempty" doc:"whether the stage is answered only if the need arises, so that the case does not wait for it"`
 	// OptionalDuring names a wait (Waiting.What). While that lasts, the case waits for it and not for the stage.
 	OptionalDuring string `json:"-"`
 	// Reviews are the fields that the stage approves, where the default of IsReviewOf is wrong. An
@@ -166,13 +156,10 @@ type Stage struct {
 
 	// Its deadline.
 
-	Within *Span `json:"within,omitempty"` // nil: the stage has no period of its own (see Clock)
-	// Clock names a clock of the case that the stage uses instead of its own. That clock keeps running across rounds.
-	Clock string `json:"clock,omitempty"`
-	// Halts names a clock of the case that is paused while the stage is open.
-	Halts string `json:"halts,omitempty"`
-	// Undated explains why the stage has no period of its own: the case gives its date, or there is none.
-	Undated string `json:"undated,omitempty"`
+	Within  *Span  `json:"within,omitempty" doc:"the stage's own period; absent if it has none, as when it runs on clock"`
+	Clock   string `json:"clock,omitempty" doc:"the name of a clock of the case that the stage uses instead of its own. That clock keeps running across rounds"`
+	Halts   string `json:"halts,omitempty" doc:"the name of a clock of the case that is paused while the stage is open"`
+	Undated string `json:"undated,omitempty" doc:"the reason why the stage has no period of its own: the case gives its date, or there is none"`
 	// DayTag is the Basis.Tag of the due day, if that day has another legal source than the stage itself. For example,
 	// the law may demand a payment without setting a day for it.
 	DayTag rules.Confidence `json:"-"`
@@ -185,14 +172,13 @@ type Stage struct {
 	// NoLaterThan names an earlier stage. A task without a deadline has time until the due day of that stage, and
 	// is expected then.
 	NoLaterThan string `json:"-"`
-	RemindDays  int    `json:"remind_days,omitempty"` // working days before the due day; 0 means no early reminder
+	RemindDays  int    `json:"remind_days,omitempty" doc:"the number of working days before the due day at which the holder is reminded; 0 or absent: no early reminder"`
 	// NoEarlierDay forbids backdating the stage's answers where Procedure.AllowsEarlierDay would otherwise allow it. It
 	// is for steps that are done on the platform, or that set a day on which others vote.
 	NoEarlierDay bool `json:"-"`
-	// EscalateTo is told of a late task. A stage that has OptionalDuring but no EscalateTo sends no reminders (see
-	// HasReminders).
-	EscalateTo Seat    `json:"escalate_to"`
-	Silence    Silence `json:"silence,omitempty"`
+	// A stage that has OptionalDuring but no EscalateTo sends no reminders (see HasReminders).
+	EscalateTo Seat    `json:"escalate_to" doc:"the post that is told of a late task"`
+	Silence    Silence `json:"silence,omitempty" doc:"the effect of no answer when the period is over. noted: the step ends, and the silence is recorded (逾期未反馈), never as consent; absent: the task stays open and is overdue"`
 
 	// What it does with money. A stage that neither advises nor pays approves, by its consent, what it reviews.
 
@@ -212,22 +198,17 @@ type Stage struct {
 
 // Editing says what the answer to a stage does with the case's form. The zero value leaves the form as it is.
 type Editing struct {
-	// EditsForm means that the answer comes with the form, as a supplement (补正) or with the fields in Asks and
-	// Writes.
-	EditsForm bool `json:"corrects,omitempty"`
-	// Asks are the fields of the application that are first filled in at this stage, because the stage itself
-	// establishes them. Such a stage has EditsForm.
-	Asks []string `json:"asks,omitempty"`
+	EditsForm bool `json:"corrects,omitempty" doc:"whether the answer comes with the form, as a supplement (补正) or with the fields in asks and writes"`
+	// A stage with Asks has EditsForm.
+	Asks []string `json:"asks,omitempty" doc:"the fields of the application that are first filled in at this stage, because the stage itself establishes them"`
 	// DayField is the field of Asks that holds the day of the stage's act, such as the date on a contract. The console
 	// sends it as the earlier day of the answer (see Happened).
 	DayField string `json:"-"`
-	// Anew means that the fields in Asks start empty in each round, since another meeting has another result.
-	Anew bool `json:"anew,omitempty"`
-	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this
-	// stage. See Application.
-	Writes []string `json:"writes,omitempty"`
-	// Settled are the read-only fields of a stage with EditsForm. Procedure.ForClients computes them.
-	Settled []string `json:"settled,omitempty"`
+	Anew     bool   `json:"anew,omitempty" doc:"whether the fields in asks start empty in each round, since another meeting has another result"`
+	// Writes: see Application.
+	Writes []string `json:"writes,omitempty" doc:"the fields beside asks that an answer may change. Every other field is read-only at this stage"`
+	// Settled is computed by Procedure.ForClients.
+	Settled []string `json:"settled,omitempty" doc:"the read-only fields of a stage whose answer comes with the form"`
 	// FormOptional lets an answer come without the form, although the stage has Asks or Recomputes. Clients sent such
 	// answers before the stage had fields.
 	FormOptional bool `json:"-"`
@@ -283,47 +264,33 @@ func (s Stage) HasReminders() bool { return s.OptionalDuring == "" || s.Escalate
 
 // Option is one answer open to the holder of a task.
 type Option struct {
-	Answer  Answer `json:"answer"`
-	Label   string `json:"label"`          // the button: 「同意并转入会审」
-	Said    string `json:"said,omitempty"` // the answer as the record sums it up: 「已提交」; empty: the common word
-	Effect  Effect `json:"effect"`         // what it does to the control flow
-	Opinion bool   `json:"opinion"`        // an opinion is compulsory
-	// Attachment means that the answer needs at least one file, such as a payment voucher (拨付凭证).
-	Attachment bool `json:"attachment,omitempty"`
-	Danger     bool `json:"danger,omitempty"`
-	// To is set if the answer names an assignee (派单). The label leaves the name open: 「受理，派给…」.
-	To *Addressee `json:"to,omitempty"`
-	// Requires is the precondition that must be met before the answer can be given.
-	Requires Precondition `json:"stands,omitempty"`
-	// Then names the stages that follow. The workflow defines the order, but other code decides by this list: who is
-	// told, who would have to recuse themselves, and whether the case has gone back. A test compares it with the graph.
-	Then []string `json:"then,omitempty"`
-	// Last is set if the answer completes the case.
-	Last bool `json:"last,omitempty"`
-	// After says what follows, if that is not a stage: 公示 15 日.
-	After string `json:"after,omitempty"`
-	// Told means that the opinion is shown to the resident who filed the case.
-	Told bool `json:"told,omitempty"`
+	Answer     Answer       `json:"answer" doc:"the code to send as answer in an action on the task, such as agree"`
+	Label      string       `json:"label" doc:"the text of the button: 同意并转入会审"`
+	Said       string       `json:"said,omitempty" doc:"the answer as the record sums it up: 已提交; absent: the common word"`
+	Effect     Effect       `json:"effect" doc:"the answer's effect on the order of steps. forward: on to the next step; stop: the chain of steps ends; back: the case returns to a chosen earlier stage (退回)"`
+	Opinion    bool         `json:"opinion" doc:"whether the answer needs a written opinion"`
+	Attachment bool         `json:"attachment,omitempty" doc:"whether the answer needs at least one file, such as a payment voucher (拨付凭证)"`
+	Danger     bool         `json:"danger,omitempty" doc:"whether the button is shown in red, as for a refusal"`
+	To         *Addressee   `json:"to,omitempty" doc:"the possible assignees, if the answer names one (派单). The label leaves the name open: 受理，派给…"`
+	Requires   Precondition `json:"stands,omitempty" doc:"the code of a precondition that must be met before the answer can be given, such as roll: the list of voters exists"`
+	// The workflow defines the order, but other code decides by Then: who is told, who would have to recuse themselves,
+	// and whether the case has gone back. A test compares it with the graph.
+	Then  []string `json:"then,omitempty" doc:"the names of the stages that follow the answer"`
+	Last  bool     `json:"last,omitempty" doc:"whether the answer completes the case"`
+	After string   `json:"after,omitempty" doc:"the step that follows, in words, if that is not a stage: 公示 15 日"`
+	Told  bool     `json:"told,omitempty" doc:"whether the opinion is shown to the resident who filed the case"`
 	// OpinionTitle names the opinion where it is something else, such as 审计结果. Read it from the declared stage.
 	OpinionTitle string `json:"-"`
 	// Publishes names the parts of the answer that a notice encloses if the request marks the answer as public, such as
 	// 说明和附件 (opinion and attachments). Like Consents, it is not stored with a task.
 	Publishes string `json:"-"`
-	// Resident is the label with which that resident may give the answer in place of the holder (回访);
-	// empty: they may not.
-	Resident string `json:"resident,omitempty"`
-	// Applicant, together with Resident, marks the answer as the applicant's own supplement (补正) and not as a rating
-	// in a follow-up call (see IsCallBack).
-	Applicant bool `json:"applicant,omitempty"`
-	// SkipsForm means that the answer is given without the fields of its stage, and leaves the form as it is.
-	SkipsForm bool `json:"skips_form,omitempty"`
-	// Revises means that this answer, and no other of its stage, comes with the form (更正).
-	Revises bool `json:"revises,omitempty"`
-	// Joins is set if the answer names an earlier case about the same thing (并案).
-	Joins bool `json:"joins,omitempty"`
-	// Pays means that money has been paid. The case can no longer be withdrawn, and counts as one of the person's cases
-	// however it ends.
-	Pays bool `json:"pays,omitempty"`
+	Resident  string `json:"resident,omitempty" doc:"the label with which the resident who filed the case may give the answer in place of the holder (回访); absent: they may not"`
+	// Applicant counts only together with Resident: see IsCallBack.
+	Applicant bool `json:"applicant,omitempty" doc:"whether the resident gives the answer as the applicant's own supplement (补正), and not as a rating in a follow-up call"`
+	SkipsForm bool `json:"skips_form,omitempty" doc:"whether the answer is given without the fields of its stage, and leaves the form as it is"`
+	Revises   bool `json:"revises,omitempty" doc:"whether this answer, and no other of its stage, comes with the form (更正)"`
+	Joins     bool `json:"joins,omitempty" doc:"whether the answer names an earlier case about the same thing (并案)"`
+	Pays      bool `json:"pays,omitempty" doc:"whether the answer means that money has been paid. The case can then no longer be withdrawn, and counts as one of the person's cases however it ends"`
 	// Consents marks an answer of a definition as a consent, whatever its code. Like OffPlatform and Replaced, it is
 	// not stored with a task, so read it from the declared stage.
 	Consents bool `json:"-"`
@@ -333,11 +300,10 @@ type Option struct {
 	Returns bool `json:"-"`
 	// ShowsConsent tells clients that the answer means consent. Only Procedure.ForClients sets it, so it is in
 	// no task or event.
-	ShowsConsent bool `json:"consents,omitempty" doc:"it means consent, whatever its label; sent with a procedure's stages, not with a task"`
+	ShowsConsent bool `json:"consents,omitempty" doc:"whether the answer means consent, whatever its label; sent with a procedure's stages, not with a task"`
 	// OffPlatform means that the answer records a meeting's decision or work that was done, and so may be backdated.
-	OffPlatform bool `json:"-"`
-	// Opens is set if the answer comes with the form of a child case, which is filed in the answering user's name.
-	Opens *Prefill `json:"opens,omitempty"`
+	OffPlatform bool     `json:"-"`
+	Opens       *Prefill `json:"opens,omitempty" doc:"the prefilled part of a linked case's form, if the answer comes with that form. The case is filed in the answering user's name"`
 	// Gained marks an answer that a later release has added to the stage. A task that was opened before that release
 	// offers it too.
 	Gained bool `json:"-"`

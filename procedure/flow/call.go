@@ -14,11 +14,11 @@ import (
 
 // Call sends fields of the form to another system, and waits until that has accepted them.
 type Call struct {
-	Title      string   `json:"title" doc:"of the step"`
+	Title      string   `json:"title" doc:"the step's title"`
 	Connection string   `json:"connection" doc:"the name under which the district has registered the system"`
-	Fields     []string `json:"fields,omitempty" doc:"that are sent beside the case number; none of them is private"`
+	Fields     []string `json:"fields,omitempty" doc:"the fields that are sent beside the case number; none of them is private"`
 	Private    []string `json:"private,omitempty" doc:"the private fields that are sent too"`
-	Who        Who      `json:"who" doc:"gets a task while the call keeps failing"`
+	Who        Who      `json:"who" doc:"the post that gets a task while the call keeps failing"`
 }
 
 // SkipCall is the answer with which an official lets the case go on although the data has not been delivered.
@@ -140,8 +140,8 @@ func (d *Definition) describeCall(c Call) string {
 // Connection is what the checker knows of a system that a district has registered.
 type Connection struct {
 	Name     string `json:"name"`
-	Sends    bool   `json:"sends" doc:"it has an address"`
-	Answers  bool   `json:"answers" doc:"it has a service account"`
+	Sends    bool   `json:"sends" doc:"whether the connection has an address"`
+	Answers  bool   `json:"answers" doc:"whether the connection has a service account"`
 	Disabled bool   `json:"disabled"`
 }
 

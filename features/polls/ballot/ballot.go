@@ -165,8 +165,8 @@ type Certified struct {
 	Document string       `json:"document" doc:"the number of the platform's certificate"`
 	File     string       `json:"file" doc:"the id of the attachment with the certificate"`
 	Totals   rules.Totals `json:"totals" doc:"the weight of the roll and of each choice, as certified"`
-	By       string       `json:"by" doc:"the person who entered the result"`
-	Second   string       `json:"second,omitempty" doc:"the second person, who entered the same result independently"`
+	By       string       `json:"by" doc:"the user id of the person who entered the result"`
+	Second   string       `json:"second,omitempty" doc:"the user id of the second person, who has confirmed the result by entering it again; absent until then, and meanwhile the weights in totals are zero for everybody but the first"`
 }
 
 // Choice is the option marked on a ballot.

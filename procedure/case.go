@@ -18,7 +18,7 @@ type Filing struct {
 	Version    int              `json:"version" doc:"the published version of the case's definition; always 1 for a built-in procedure"`
 	District   string           `json:"district" doc:"the unit code of the district"`
 	Initiator  Actor            `json:"initiator" doc:"the person who filed the case, with the post and unit"`
-	Pack       string           `json:"pack" doc:"the version of the rule pack under which the case was filed"`
+	Pack       string           `json:"pack" doc:"the id of the rule pack under which the case was filed, such as local.xw.admission"`
 	PackDigest string           `json:"pack_digest" doc:"the digest of that rule pack"`
 	Figures    map[string]int64 `json:"figures" doc:"the rule pack's periods and limits by key, as they were at the filing: a change of law never changes a running case"`
 	Sources    rules.Sources    `json:"sources,omitempty" doc:"the provincial and district rules that were in force at the filing, by the key of a figure or a provision"`

@@ -61,7 +61,7 @@ type Effect string
 
 // The effects.
 const (
-	Forward Effect = "forward" // on to the next step
+	Forward Effect = "forward" // the case goes on to the next step
 	Stop    Effect = "stop"    // ends the chain of steps
 	Back    Effect = "back"    // 退回 to a chosen earlier stage
 )

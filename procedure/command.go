@@ -102,18 +102,18 @@ type Command struct {
 	// with ActReseat: who can act on the task now, or the units that now have its missing post
 	Seats []Assignment `json:"seats,omitempty"`
 
-	Gone *Gone `json:"gone,omitempty"` // with ActReseat, in place of a task
+	Gone *Gone `json:"gone,omitempty"` // set with ActReseat, in place of a task
 
-	Happened *Happened `json:"happened,omitempty"` // of an answer whose step was taken on an earlier day
+	Happened *Happened `json:"happened,omitempty"` // the day of an answer whose step was taken on an earlier day
 	// HeldFacts accompany the confirmation of a backdated answer (see Happened). They replace the facts of the answer
 	// that has waited for that confirmation.
 	HeldFacts json.RawMessage `json:"held_facts,omitempty"`
 	Confirmer *Confirmer      `json:"confirmer,omitempty"` // who must confirm that day before the answer takes effect
 
-	Placed *Placed `json:"placed,omitempty"` // with ActPlace, if the case's deadlines count from that notice
+	Placed *Placed `json:"placed,omitempty"` // set with ActPlace, if the case's deadlines count from that notice
 
 	Migrating  *Migrating  `json:"migrating,omitempty"`
-	Correction *Correction `json:"correction,omitempty"` // with ActCorrect, and with an answer that confirms it
+	Correction *Correction `json:"correction,omitempty"` // set with ActCorrect, and with an answer that confirms it
 }
 
 // Amended is what the workflow needs of a supplemented application (补正). The form itself stays in the database, as
@@ -130,7 +130,7 @@ type Amended struct {
 	Clerical bool `json:"clerical,omitempty"`
 	// KeptFrom is the community that the revised application complains about: see Filing.KeptFrom.
 	KeptFrom string  `json:"kept_from,omitempty"`
-	Urgency  Urgency `json:"urgency,omitempty"` // of the revised application
+	Urgency  Urgency `json:"urgency,omitempty"` // the urgency of the revised application
 	// Part is what an answer on a lane has changed. It is merged into the current form, so it outdates no other answer.
 	Part *Part `json:"part,omitempty"`
 }
@@ -168,7 +168,7 @@ const (
 // CalendarNews is the payload of CalendarSignal. Earlier releases sent only the year, as a number;
 // Version is empty then.
 type CalendarNews struct {
-	Version string `json:"version"` // of the calendar in force
+	Version string `json:"version"` // the version of the calendar in force
 }
 
 // UnmarshalJSON decodes the JSON object. For the bare year that earlier releases sent, it sets n to the zero value.

@@ -74,8 +74,8 @@ func (c Correction) EmitPapers(
 
 // CorrectedFields says which fields a correction changes, and since when. It has no values, which may be private.
 type CorrectedFields struct {
-	Fields []string `json:"fields"` // with those that are derived from the corrected ones
-	Titles []string `json:"titles"` // of the fields that the user has corrected
+	Fields []string `json:"fields"` // the corrected fields, and those that are derived from them
+	Titles []string `json:"titles"` // the titles of the fields that the user has corrected
 	// Since is the event that entered the first wrong value. The forms from that event on are restated: see Restate.
 	Since int64 `json:"since"`
 	// Ballot is the number of the ballot whose count sheets are entered again. Such a correction changes no field.
@@ -90,7 +90,7 @@ type CorrectedFields struct {
 type CorrectedOpinion struct {
 	Task   string `json:"task"`
 	Stage  string `json:"stage"`
-	Title  string `json:"title"`  // of the task
+	Title  string `json:"title"`  // the title of the task
 	Answer int64  `json:"answer"` // the TaskAnswered event
 	// WrongFiles are the answer's attachments that were uploaded by mistake. The right ones are
 	// attached to the correction.
@@ -119,9 +119,9 @@ type Confirmer struct {
 // path still has them.
 type Rework struct {
 	Stages  []string `json:"stages,omitempty"`  // are asked again
-	Notices []string `json:"notices,omitempty"` // by Posted.What: are published and displayed again
-	Lines   []string `json:"lines,omitempty"`   // of a definition: are evaluated and carried out again
-	Loops   []string `json:"loops,omitempty"`   // of a definition: their jump to an earlier line is undone first
+	Notices []string `json:"notices,omitempty"` // the notices that are published and displayed again, by Posted.What
+	Lines   []string `json:"lines,omitempty"`   // a definition's lines that are evaluated and carried out again
+	Loops   []string `json:"loops,omitempty"`   // a definition's lines whose jump to an earlier line is undone first
 }
 
 // Proposal is the payload of CorrectionProposed. The event's Fields are the form as the proposer wants it.
@@ -178,7 +178,7 @@ func (e Event) AsCorrected() (made Corrected, is bool) {
 // Abandoned is the payload of CorrectionDropped.
 type Abandoned struct {
 	Proposal int64 `json:"proposal"`
-	Refused  bool  `json:"refused,omitempty"` // by a confirmer
+	Refused  bool  `json:"refused,omitempty"` // a confirmer has refused it
 	// CaseEnded is set if the case has ended early. If no flag is set, the proposer has withdrawn the correction.
 	CaseEnded bool `json:"case_ended,omitempty"`
 	// Task is as in Proposal. Outdated is set if the case has changed meanwhile, so that the answer is no longer valid.

@@ -46,7 +46,7 @@ type CorrectionRules struct {
 
 // Trigger selects corrections by what they change, and by how far the case has come.
 type Trigger struct {
-	Fields []string  // of the form; in a Final also FilesOf a stage
+	Fields []string  // fields of the form; in a Final also FilesOf a stage
 	Facts  []string  // members of the workflow's facts, by their JSON names
 	Once   Condition // nil: from the filing on
 }
@@ -82,11 +82,11 @@ type Final struct {
 // Progress is how far a case has come.
 type Progress struct {
 	History
-	Form  json.RawMessage // in force, before the correction
+	Form  json.RawMessage // the form in force, before the correction
 	Today calendar.Date
 	// Corrected is the form after the correction. It is nil while only the fields are listed.
 	Corrected json.RawMessage
-	Events    []Event // as they are stored, for a procedure's own Fold
+	Events    []Event // the events as they are stored, for a procedure's own Fold
 }
 
 // Condition tests the progress of a case.

@@ -61,7 +61,7 @@ func (f formField) item() formField { return *cmp.Or(f.Items, &formField{}) }
 
 // valueWriter formats the values of a form.
 type valueWriter struct {
-	Widgets  map[string]string // by schemaPath
+	Widgets  map[string]string // keyed by schemaPath
 	unitName func(code string) string
 }
 

@@ -25,8 +25,8 @@ type Sequel struct {
 	Section []string // the stages to which the case can still go back; not nil
 	Rework  *Rework  // the steps to repeat; nil if the path is unchanged
 	Notices []Redrafted
-	Letters []IssuedLetter // to issue again
-	Copies  []Copied       // to send again
+	Letters []IssuedLetter // the letters to issue again
+	Copies  []Copied       // the copies to send again
 	Lanes   []LaneFacts
 	// Risk says in Chinese how the correction may end the case. A second person must then confirm it.
 	Risk string

@@ -14,7 +14,7 @@ type Interruption struct {
 type Debt struct {
 	Title string // what is to be done
 	Note  string
-	Role  Role // of the post that pays
+	Role  Role // the role of the post that pays
 	// It is due Workdays after the end of the case, or on the earlier day of a dropped task of Stages.
 	Workdays int
 	Stages   []string

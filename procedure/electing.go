@@ -15,7 +15,7 @@ const Elections = "elections"
 // Counted is the payload of BallotCounted. It is the result of one round of voting (a ballot), in numbers. The
 // candidates' names are added when the event is stored.
 type Counted struct {
-	Ballot   int                 `json:"ballot"` // from 1
+	Ballot   int                 `json:"ballot"` // the ballot's number, from 1
 	State    rules.ElectionState `json:"state"`
 	Next     rules.ElectionNext  `json:"next"`
 	Voters   int64               `json:"voters"`

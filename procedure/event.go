@@ -40,7 +40,7 @@ const (
 	TaskRedated    EventType = "task.redated" // its clock was paused, resumed or extended
 	TaskAnswered   EventType = "task.answered"
 	TaskReopened   EventType = "task.reopened" // its answer was taken back (撤回)
-	TaskClosed     EventType = "task.closed"   // without an answer, as when somebody else has answered
+	TaskClosed     EventType = "task.closed"   // closed without an answer, as when somebody else has answered
 	WaitOpened     EventType = "wait.opened"
 	WaitClosed     EventType = "wait.closed"
 	CaseSuspended  EventType = "case.suspended" // 挂起
@@ -229,7 +229,7 @@ type Opened struct {
 	Day         string     `json:"day,omitempty"` // the civil day of the deadline
 	Provisional bool       `json:"provisional,omitempty"`
 	Sign        Sign       `json:"sign,omitempty"`
-	Added       string     `json:"added,omitempty"`  // before or after, for the task of an added signer (加签)
+	Added       string     `json:"added,omitempty"`  // the position of an added signer's task (加签): before or after
 	Parent      string     `json:"parent,omitempty"` // the task it was added to
 	Options     []Option   `json:"options"`
 	Subject     string     `json:"subject,omitempty"` // «2026年10月» for a monthly report
@@ -251,7 +251,7 @@ type Opened struct {
 type Tasked struct {
 	Task    string `json:"task"`
 	Text    string `json:"text,omitempty"`
-	Recused bool   `json:"recused,omitempty"` // with TaskUnmanned: the post is held, but only by recused people
+	Recused bool   `json:"recused,omitempty"` // set with TaskUnmanned: the post is held, but only by recused people
 }
 
 // Rung is a level of reminder or escalation.
@@ -341,7 +341,7 @@ func (a Answered) Words() string {
 
 // Amends marks an event whose fields are the corrected application, which is the current one from then on.
 type Amends struct {
-	Version  int    `json:"version"` // from 2: the first is the filing
+	Version  int    `json:"version"` // the form's version, from 2: the first is the filing
 	Title    string `json:"title"`
 	Filled   bool   `json:"filled,omitempty"`   // the stage only filled in its own fields; not a correction
 	Clerical bool   `json:"clerical,omitempty"` // see Amended.Clerical
@@ -438,7 +438,7 @@ type Posted struct {
 	Until      string `json:"until,omitempty"`      // last day of the display (公示); empty: it stays
 	Objections string `json:"objections,omitempty"` // last day on which one may object; empty: nobody is asked to
 	What       string `json:"what,omitempty"`       // code of the kind of notice within its procedure
-	Corrects   string `json:"corrects,omitempty"`   // of a correction notice: the id of the notice that it corrects
+	Corrects   string `json:"corrects,omitempty"`   // the id of the notice that a correction notice corrects
 	// of a correction notice: the notice that it corrects no longer stands
 	Retracts bool `json:"retracts,omitempty"`
 	// A notice of a numbered set has a printed heading: whose notices they are, its number (16, 2-1) and its subject.

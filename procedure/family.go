@@ -55,7 +55,7 @@ func (c Child) Title() string { return c.Name + "（" + c.Case + "）" }
 
 // Codes of waits for linked cases.
 const (
-	WaitChild  = "child"  // for a child's outcome
+	WaitChild  = "child"  // the wait for a child's outcome
 	WaitRemedy = "remedy" // while a supplier's challenge or complaint keeps the case on hold
 )
 
@@ -91,6 +91,6 @@ type Repetition struct {
 	ID    string `json:"id"`    // the id of the command that is sent to the child
 	Child string `json:"child"` // its number
 	Stage string `json:"stage"`
-	By    Actor  `json:"by"`    // in whose name: that person must hold the child's task
+	By    Actor  `json:"by"`    // the person in whose name it is submitted, who must hold the child's task
 	AsOf  AsOf   `json:"as_of"` // the parent's answer
 }

@@ -102,8 +102,8 @@ const (
 	MarkAhead   = "ahead"
 	MarkStopped = "stopped"
 
-	MarkUnneeded   = "unneeded"   // of a phase only
-	MarkUnfinished = "unfinished" // of a phase only
+	MarkUnneeded   = "unneeded"   // only a phase has this state
+	MarkUnfinished = "unfinished" // only a phase has this state
 )
 
 // StepMark is what a case has done at a step.

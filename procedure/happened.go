@@ -41,9 +41,9 @@ func (h *Happened) remark() string {
 type CorrectedDay struct {
 	Was      calendar.Date `json:"was"`
 	Is       calendar.Date `json:"is"`
-	Late     bool          `json:"late,omitempty"`      // on that day the answer was late
+	Late     bool          `json:"late,omitempty"`      // the answer was late on that day
 	SameText bool          `json:"same_text,omitempty"` // the text of the opinion stands
-	Unit     string        `json:"unit,omitempty"`      // for which the answer was given, if each unit has a lane
+	Unit     string        `json:"unit,omitempty"`      // the unit answered for, if each unit has a lane
 }
 
 // Concerns reports whether a task for a unit and period can follow from the corrected answer.

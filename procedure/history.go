@@ -26,7 +26,7 @@ type History struct {
 	Outcomes []ChildNews // the ChildEnded events
 	Closing  *Closing    // nil: the case has not ended
 
-	open map[string]bool // by stage
+	open map[string]bool // keyed by stage
 }
 
 // Moment is an event with its position in the log and the form at that point. The At of an answer, and of the end of

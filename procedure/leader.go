@@ -10,7 +10,7 @@ type Leader string
 const (
 	OfficeHead  Leader = "office"   // the head of his office (科室负责人)
 	Superior    Leader = "superior" // the superior whom his appointment names (分管领导, 直接上级)
-	OtherLeader Leader = "other"    // for one of a unit's two leaders (Party secretary and director), the other one
+	OtherLeader Leader = "other"    // the other of a unit's two leaders (Party secretary and director)
 )
 
 // Title returns the leader's Chinese name, or "" if a stage cannot go to him.

@@ -37,7 +37,7 @@ func (s Stage) IsAdvisory() bool { return s.Advises || s.Sign == Collect }
 // Tier is a range of amounts that needs an approval which smaller amounts do not need.
 type Tier struct {
 	Reads string   // the field that decides whether a case gets this approval
-	Least int64    // in fen
+	Least int64    // the lowest amount, in fen
 	Below int64    // where the next tier begins; 0: nowhere
 	Paid  []string // the amounts to pay for which the tier is meant
 	// Stages are the tier's own stage, and then the other approvals of its post. It is empty if a jump makes the tier.

@@ -27,7 +27,7 @@ type Content struct {
 // NoticeRecord is what the recorder stores in the Fields of a notice's event.
 type NoticeRecord struct {
 	Renaming
-	Body  blocks.Body     `json:"body,omitempty"` // of the whole notice
+	Body  blocks.Body     `json:"body,omitempty"` // the body of the whole notice
 	Facts json.RawMessage `json:"facts,omitempty"`
 }
 

@@ -30,7 +30,7 @@ func (o *Overdue) remark() string {
 // Delay is an Overdue in the form that Situation.Say needs.
 type Delay struct {
 	By   *Holder
-	Left *calendar.Left // of the stage
+	Left *calendar.Left // the time that the stage has left
 }
 
 // describe appends to a status sentence that the stage was already overdue, by how much, and under which holder.

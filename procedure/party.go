@@ -27,7 +27,7 @@ type Party struct {
 type Person struct {
 	User, Name string
 	Units      []string
-	Since      string // from Staffing.Incumbents: the civil day on which the person got the post
+	Since      string // the civil day on which the person got the post, from Staffing.Incumbents
 }
 
 // includes reports whether a person is this party: by account, by name within the party's unit, or as any

@@ -72,7 +72,7 @@ type Procedure struct {
 
 	// Its case numbers and its law.
 
-	Prefix  string           `json:"prefix"` // in case numbers: XW-ZR-2026-014
+	Prefix  string           `json:"prefix"` // the prefix in case numbers: XW-ZR-2026-014
 	Pack    string           `json:"pack"`   // rule pack whose figures are pinned at the start
 	Figures map[string]int64 `json:"-"`      // a definition's periods, or the pack's figures once Under has set them
 

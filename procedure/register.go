@@ -19,9 +19,9 @@ type Registered struct {
 	State   string   `json:"state,omitempty"` // the row's new state: 结对中; empty: unchanged
 	// Readers and Key are empty where the definition has chosen none: see WithDefaults.
 	Readers  RegisterReaders `json:"readers,omitempty"`
-	Posts    []Role          `json:"posts,omitempty"` // with ReadersPosts
+	Posts    []Role          `json:"posts,omitempty"` // the readers, with ReadersPosts
 	Key      RegisterKey     `json:"key,omitempty"`
-	KeyField string          `json:"key_field,omitempty"` // with KeyField
+	KeyField string          `json:"key_field,omitempty"` // set with KeyField
 	// Set is the unit or period that has a row of its own. Sources are the columns whose values lie in
 	// tables of the form.
 	Set     Set      `json:"set,omitzero"`
@@ -41,9 +41,9 @@ type Column struct {
 	// Private is set if the value stays in the case: neither the event nor the register holds it.
 	Private bool `json:"private,omitempty"`
 
-	Places  int      `json:"places,omitempty"`  // of a number
-	Unit    string   `json:"unit,omitempty"`    // of a number
-	Columns []Column `json:"columns,omitempty"` // of rows
+	Places  int      `json:"places,omitempty"`  // the decimal places of a number
+	Unit    string   `json:"unit,omitempty"`    // the unit of a number
+	Columns []Column `json:"columns,omitempty"` // the columns of rows
 }
 
 // FieldType is what a field of a form holds.
@@ -78,6 +78,6 @@ type Registers interface {
 
 // KnownRow is a register row used to prefill a form.
 type KnownRow struct {
-	Values map[string]json.RawMessage // by the titles of their columns
+	Values map[string]json.RawMessage // keyed by the titles of their columns
 	Case   string                     // the number of the case that wrote the row last
 }

@@ -10,7 +10,7 @@ type formField struct {
 	Title      string
 	Default    json.RawMessage
 	Format     string
-	Places     int // of a fixed-point number
+	Places     int // the decimal places of a fixed-point number
 	Required   []string
 	Properties map[string]formField
 	Items      *formField

@@ -85,7 +85,7 @@ type Pending struct {
 	Does        string // 填报意见
 	Due         *time.Time
 	Left        *calendar.Left // nil: no period
-	Expected    calendar.Date  // without a period: the day by which it is expected
+	Expected    calendar.Date  // the day by which a task without a period is expected
 	Optional    bool           // its holder may act, and nobody waits for it
 	Card        string
 	Escalated   string     // the superior who was notified

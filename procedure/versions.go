@@ -48,7 +48,7 @@ func (v Versions) indexOf(version StepsVersion) int { return int(min(max(version
 // versioned holds the declaration of every version of a procedure's steps. They are shared, and must not be changed.
 type versioned struct {
 	list     Versions
-	declared []Procedure // from version 1 on
+	declared []Procedure // the declarations, from version 1 on
 }
 
 // WithVersions gives today's declaration p its earlier versions. declare changes a copy of p into the version whose

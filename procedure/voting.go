@@ -57,7 +57,7 @@ type VotingDays struct {
 // Dates are the days that the notice of a vote names. They are fixed when it is published: letters and ballot
 // sheets repeat them.
 type Dates struct {
-	Notice calendar.Deadline  `json:"notice"`           // at its end the vote opens
+	Notice calendar.Deadline  `json:"notice"`           // the notice's period, at whose end the vote opens
 	Voting *calendar.Deadline `json:"voting,omitempty"` // nil where the vote is held on an official platform
 }
 

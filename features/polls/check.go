@@ -17,7 +17,7 @@ import (
 type Ledgers struct {
 	Polls, Open int
 	Leaves      int64
-	Faults      []string // in Chinese
+	Faults      []string // the faults, in Chinese
 
 	newest map[string]string // the signed text of the newest checkpoint, by poll number
 }

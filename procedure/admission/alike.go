@@ -12,7 +12,7 @@ import (
 // Running is an open application, with the fields that another one is compared with.
 type Running struct {
 	Number     string
-	Department string // by name
+	Department string // the department's name
 	State      procedure.CaseState
 	Form       Form
 }

@@ -72,7 +72,7 @@ type Facts struct {
 	Urgent      bool          `json:"urgent,omitempty"`
 	PersonDays  int64         `json:"person_days"`
 	Legal       string        `json:"legal"`
-	Fen         int64         `json:"fen,omitempty"` // for each community; the facts of earlier releases lack it
+	Fen         int64         `json:"fen,omitempty"` // the sum per community; facts of earlier releases lack it
 	Reports     Reports       `json:"reports,omitempty"`
 	NeededStart calendar.Date `json:"needed_start,omitzero"`
 	NoMoney     bool          `json:"no_money,omitempty"` // Fen is really zero, and not merely missing

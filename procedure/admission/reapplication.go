@@ -15,7 +15,7 @@ import (
 // Rejected is an application that the joint meeting has rejected.
 type Rejected struct {
 	Number     string
-	Department string // by name
+	Department string // the department's name
 	Own        bool   // the applicant's unit filed it
 	Form       Form
 }

@@ -99,7 +99,7 @@ func Parse(raw []byte) (Form, error) {
 type Earlier struct {
 	Number  string
 	Scheme  string        // estate and matter, as Facts.Title
-	Content string        // as polling.FailedVote.Content
+	Content string        // see polling.FailedVote.Content
 	Again   calendar.Date // the first day on which the same scheme may be voted on again
 	// Provisional is true until the vote's result is final. Until then, the same scheme may be filed but not announced.
 	Provisional bool

@@ -9,7 +9,7 @@ import (
 // usualCounts has the defaults that the form suggests for each legal kind of vote: the majority rule, and whether
 // owners, households or residents are counted.
 var usualCounts = map[string]struct {
-	prefix   string // of the ids of all rules that fit
+	prefix   string // the prefix of the ids of all rules that fit
 	rule     string
 	counting rules.Counting
 	choices  string // the rules that fit, in the form's words and with their codes

@@ -19,7 +19,7 @@ import (
 type checker struct {
 	form    Form
 	stage   string // empty: the filing
-	number  string // of the case
+	number  string // the number of the case
 	now     time.Time
 	figures map[string]int64
 	sources rules.Sources

@@ -111,7 +111,7 @@ type Person struct {
 	// For the nomination form (提名表) and the filing form (备案表); all optional.
 	Born       string   `json:"born,omitempty"` // year and month: 1978-05
 	Education  string   `json:"education,omitempty"`
-	Reason     string   `json:"reason,omitempty"` // for the nomination
+	Reason     string   `json:"reason,omitempty"` // the reason for the nomination
 	Nominators []string `json:"nominators,omitempty"`
 }
 

@@ -32,7 +32,7 @@ type Polling struct {
 	Mode     rules.ElectionMode
 	Voters   int64
 	Hours    string
-	Stations []Station // with the added ones
+	Stations []Station // the stations, with the added ones
 }
 
 // Polling returns the part of the form that is about polling stations.
@@ -66,7 +66,7 @@ func (p Polling) CheckIncident(
 ) (procedure.Check, error) {
 	k, err := p.validateDecision(ctx, r, who, now)
 	check := procedure.Check{Findings: k.Findings, Derived: map[string]any{}}
-	for _, field := range decisionFields { // of an earlier decision
+	for _, field := range decisionFields { // the fields of an earlier decision
 		if !slices.Contains(k.stage.Asks, field) {
 			check.Derived[field] = nil
 		}

@@ -11,7 +11,7 @@ import (
 // Office is the address and telephone at which residents reach the election committee. Notices that ask them to act
 // state it.
 type Office struct {
-	OfficeAddress string `json:"office_address,omitempty"` // with the opening hours
+	OfficeAddress string `json:"office_address,omitempty"` // the address, with the opening hours
 	OfficePhone   string `json:"office_phone,omitempty"`
 }
 

@@ -26,7 +26,7 @@ const (
 	removedByVetting
 	removedByReturn // the street has sent the list back to have people replaced
 	removedByPreselection
-	removedWithoutVotes // by a pre-selection whose votes were not entered
+	removedWithoutVotes // removed by a pre-selection whose votes were not entered
 	removedByDisqualification
 	removedByRestoration // the person whom a reserve had replaced stands again
 	removedByVoiding

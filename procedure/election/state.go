@@ -20,7 +20,7 @@ type State struct {
 	// filing.
 	recorded   Form
 	repeat     *Repeat            // nil: it repeats no void election
-	milestones []reachedMilestone // in order
+	milestones []reachedMilestone // the milestones reached, in order
 	// published has the code of each notice so far.
 	published []string
 

@@ -20,7 +20,7 @@ import (
 // field, a clock, or none.
 type Flaw struct {
 	Code    string `json:"code"`
-	Message string `json:"message"` // for a clerk
+	Message string `json:"message"` // the text for a clerk
 	Line    string `json:"line,omitempty"`
 	Field   string `json:"field,omitempty"`
 	Clock   string `json:"clock,omitempty"`

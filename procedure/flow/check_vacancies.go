@@ -12,7 +12,7 @@ import (
 // vacancy is a finding about a post that several parts of a definition may need.
 type vacancy struct {
 	code, text string
-	index      int      // of its flaw or warning
+	index      int      // the index of its flaw or warning
 	places     []string // the names of those parts
 }
 

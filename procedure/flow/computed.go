@@ -30,15 +30,15 @@ type Op string
 
 // The ways to compute a value.
 const (
-	OpSum        Op = "sum"        // of fields, or of a column
-	OpCount      Op = "count"      // of rows, or of the ticked choices
+	OpSum        Op = "sum"        // the sum of fields, or of a column
+	OpCount      Op = "count"      // the number of rows, or of the ticked choices
 	OpDifference Op = "difference" // never below 0
-	OpProduct    Op = "product"    // of two fields
-	OpQuotient   Op = "quotient"   // of two fields
+	OpProduct    Op = "product"    // the product of two fields
+	OpQuotient   Op = "quotient"   // the quotient of two fields
 	// in whole years on the day of filing or of an update, from a date or an identity number
 	OpAge   Op = "age"
 	OpAfter Op = "after" // the day a period after another
-	OpDays  Op = "days"  // from one day to another, both included
+	OpDays  Op = "days"  // the days from one day to another, both included
 	OpBands Op = "bands" // a constant, by conditions
 	OpCases Op = "cases" // the number of the same person's other open, completed or paid cases
 )

@@ -23,7 +23,7 @@ type computedState struct {
 	derived map[string]any // the computed values by field; a nil value empties the field
 	unknown []string       // computed fields that have an invalid source
 	persons []procedure.PersonSeen
-	cases   map[string][]procedure.PersonCase // by identity number
+	cases   map[string][]procedure.PersonCase // keyed by identity number
 }
 
 // computedValue is a computed value, or the reason why there is none.

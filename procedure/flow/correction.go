@@ -96,7 +96,7 @@ func (d *Definition) checkedFields(stage string, options []procedure.Option) (na
 type tracer struct {
 	intake
 	procedure.Comparison
-	was, is storedForm    // in force; for the lines before the execution, as they were when it began
+	was, is storedForm    // the forms in force; for the lines before the execution, as they were when it began
 	latest  [2]storedForm // was and is, in force
 	moved   bool          // the case concerns other communities, or its being hidden from them changes
 	streets bool          // it concerns other streets
@@ -105,7 +105,7 @@ type tracer struct {
 	rework  procedure.Rework
 	refusal *procedure.Error
 
-	papers   []paper // of the path so far
+	papers   []paper // the papers of the path so far
 	requoted []requotedCopy
 
 	formerly bool // open stages count with their previous answers, and no wait is open
@@ -193,7 +193,7 @@ func (tr *tracer) describeLapse() string {
 
 // storedForm is a stored form as values.
 type storedForm struct {
-	values Values // of the fields that are filled in once
+	values Values // the values of the fields that are filled in once
 	sets   []storedSet
 }
 

@@ -12,7 +12,7 @@ import (
 // Disclosure is a field whose value reveals something about private fields to people who may not read those.
 type Disclosure struct {
 	Field   Field
-	Private []Field // from which it is computed, or on which it depends
+	Private []Field // the fields from which it is computed, or on which it depends
 }
 
 // Disclosures returns the fields that depend on private ones and have more readers than these. Notices,

@@ -21,7 +21,7 @@ const maxFilled = 120_000
 
 // Way is one path through a definition, from the filing to an end.
 type Way struct {
-	Form    Values // as filed
+	Form    Values // the form as filed
 	Steps   []Step
 	End     string // the line that ends the case
 	Overdue string // a clock that is left to run out on this path
@@ -33,7 +33,7 @@ type Way struct {
 type Step struct {
 	Line string
 	Result
-	Form Values // as it is after a stage that fills it in; nil: it does not
+	Form Values // the form as it is after a stage that fills it in; nil: it does not
 	// Totals are the sums that all units and periods are assumed to have entered when the lists around the stage end.
 	Totals Values
 	// CutOff says that the lanes are left by one that has only waited.
@@ -131,7 +131,7 @@ type explorer struct {
 	compiled    procedure.Procedure // fixed once the search has begun, since caches derive from it
 	judges      bool                // it follows the verdict of each path
 	amounts     []string            // the fields that it may pay, if it follows effects
-	tiers       map[string][]tier   // by paying stage, if it follows effects
+	tiers       map[string][]tier   // keyed by paying stage, if it follows effects
 	says        map[string]Meaning  // what each line announces, if it follows effects
 	conditions  []Test
 	tested      []string           // names whose value matters
@@ -147,7 +147,7 @@ type explorer struct {
 	formCache   map[string][]Values // the forms after a stage, by the values that it keeps
 	listCache   map[listEntry][]trail
 	stages      map[string]*procedure.Stage // the cached results of compiledStage
-	independent map[string]bool             // by stage: its filer cannot answer it
+	independent map[string]bool             // the stages that the filer cannot answer
 	denials     map[string]bool             // the cached results of soundsLikeDenial
 	rewinds     []trail                     // see noteRewinds
 	rewound     map[string]bool             // the keys of their states
@@ -325,7 +325,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 		known[e.stateKey(t.state)] = nodes[len(nodes)-1]
 	}
 
-	var values Values // of the current node; the next node reuses the array
+	var values Values // the values of the current node; the next node reuses the array
 	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
 		e.states++

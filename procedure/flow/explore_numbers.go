@@ -19,8 +19,8 @@ import (
 // their values together.
 type group struct {
 	d      *Definition
-	fields []Field             // in the order of the form; among days, the day of filing is first
-	tests  []Test              // without alternatives, each once
+	fields []Field             // the fields in the order of the form; among days, the day of filing is first
+	tests  []Test              // the tests without alternatives, each once
 	filled map[string][]Values // the cached results of sampleGroup
 }
 
@@ -118,7 +118,7 @@ type fieldSlot struct {
 	validated bool   // its bounds apply; the intake does not validate earlier values again
 	later     bool   // a later stage fills it in
 	computed  bool   // it follows from its sources
-	known     string // for each test of its bands: 1, 0, or ? if the choices so far do not decide it
+	known     string // one character for each test of its bands: 1, 0, or ? if the choices so far do not decide it
 }
 
 // valueRange returns the lowest and the highest value of a number, or of a date as a day number.

@@ -160,7 +160,7 @@ type Clock struct {
 // one ends the lists that run in parallel to it.
 type Line struct {
 	Name string `json:"name,omitempty" doc:"the name by which jumps, conditions and fields refer to the line"`
-	When []Test `json:"when,omitempty" doc:"conditions that all must hold, or the line is passed over"`
+	When []Test `json:"when,omitempty" doc:"the conditions, all of which must hold, or the line is passed over"`
 	// The checker refuses a path whose end does not fit its answers, unless one of these says why it may.
 	Nonbinding string `json:"nonbinding,omitempty" doc:"the reason why a case may complete after a refusal by this stage or linked case"`
 	Unapproved string `json:"unapproved,omitempty" doc:"the reason why a case may get to this phase, completed end, payment or granting paper without anybody's consent"`
@@ -376,8 +376,8 @@ type End struct {
 // Reserved names.
 const (
 	Onward   = "next"   // the next line, for silence
-	Back     = "back"   // as a target: the stage that is on a detour (Answer.Aside)
-	OwnClock = "stage"  // as a clock: the period of the stage that is on a detour
+	Back     = "back"   // the target that means the stage that is on a detour (Answer.Aside)
+	OwnClock = "stage"  // the clock that means the period of the stage that is on a detour
 	Unit     = "unit"   // the current unit within Each
 	Round    = "period" // the number of the current period within Every
 	Yes      = "yes"    // a ticked checkbox

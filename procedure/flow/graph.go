@@ -76,12 +76,12 @@ func isException(g *procedure.Graph, s procedure.GraphStep) bool {
 type graphBuilder struct {
 	d     *Definition
 	g     *procedure.Graph
-	phase string // of the last stage
+	phase string // the phase of the last stage
 	group string // the line whose lanes are one step each, while these are added
 
 	next    map[string]string     // the step below each line
-	steps   []procedure.GraphStep // of all lines
-	exits   []procedure.GraphEdge // by which a case leaves a line that has taken place
+	steps   []procedure.GraphStep // the steps of all lines
+	exits   []procedure.GraphEdge // the edges by which a case leaves a line that has taken place
 	arrival map[[2]string]string  // the step that an exit, given by its two ends, leads to on the main way
 }
 

@@ -23,7 +23,7 @@ const maxVisits = 8
 
 // passage is the route of a case from an outgoing edge of a step to the next step that is drawn.
 type passage struct {
-	edge  procedure.GraphEdge // with the line that the case has come to
+	edge  procedure.GraphEdge // the edge, with the line that the case has come to
 	known []claim             // the conditions assumed on this route, the latest first
 	words string              // the condition under which the case takes this way
 	seen  map[string]int      // how often the ways from this exit have come to each line

@@ -15,8 +15,8 @@ type Happened string
 
 // The bounds of such a day.
 const (
-	ByToday     Happened = "by_today"     // in the application: by the day of filing, also in a correction
-	DuringStage Happened = "during_stage" // from the day on which its stage opened until today
+	ByToday     Happened = "by_today"     // a day in the application, up to the day of filing, also in a correction
+	DuringStage Happened = "during_stage" // a day between the opening of its stage and today
 )
 
 // Title returns a Chinese phrase for the range of days that h allows, or "" if h is unknown.

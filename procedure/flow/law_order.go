@@ -25,8 +25,8 @@ import (
 // orderCheck compares the graph of a copy with that of its template.
 type orderCheck struct {
 	*comparison
-	theirs *graph // of the template
-	ours   *graph // of the copy
+	theirs *graph // the graph of the template
+	ours   *graph // the graph of the copy
 }
 
 // orderRule is an origin, empty for the filing, and a guard, in the names of the template.

@@ -15,7 +15,7 @@ import (
 // picked from the form by the types of its fields.
 
 const (
-	longestFact    = 24 // in characters
+	longestFact    = 24 // a length in characters
 	leadingAmounts = 2  // so many amounts stand before the dates
 	leadingTimes   = 3  // so many dates and parts of a day are in a gist
 	dateRangeTitle = "起止日期"

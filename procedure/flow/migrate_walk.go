@@ -250,7 +250,7 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 // that the case lacks.
 func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	was, is := old.Ask.Answer(code), line.Ask.Answer(code)
-	if was == nil { // of an added signer
+	if was == nil { // the answer of an added signer
 		return
 	}
 

@@ -25,7 +25,7 @@ type Position struct {
 	Clocks    []RunningClock      `json:"clocks,omitempty"`
 	Entered   []Entry             `json:"entered,omitempty"`
 	Suspended bool                `json:"suspended,omitempty"`
-	Paused    bool                `json:"paused,omitempty"` // by an official
+	Paused    bool                `json:"paused,omitempty"` // an official has paused it
 	Joined    bool                `json:"joined,omitempty"`
 	Changing  bool                `json:"changing,omitempty"` // the lines of a change are under way
 }
@@ -51,7 +51,7 @@ type Track struct {
 	Looped *Track `json:"looped,omitempty"`
 
 	Asking *Asking `json:"asking,omitempty"` // the open round, if the current line is a stage
-	Again  bool    `json:"again,omitempty"`  // after a migration: the current stage is asked again
+	Again  bool    `json:"again,omitempty"`  // the current stage is asked again after a migration
 }
 
 // Done is a line that was carried out when it was last reached.

@@ -12,8 +12,8 @@ import (
 
 // Published is one version of a definition in a district. It is immutable; a case keeps the version it started with.
 type Published struct {
-	Source     *Definition // as it was written
-	Definition *Definition // as it runs: see Definition.Expand
+	Source     *Definition // the definition as it was written
+	Definition *Definition // the definition as it runs: see Definition.Expand
 	Text       []byte
 	Procedure  procedure.Procedure
 }

@@ -13,7 +13,7 @@ import (
 
 // Written is all that a definition writes into one register.
 type Written struct {
-	procedure.Registered // with the columns of all steps, and with its defaults
+	procedure.Registered // the register, with the columns of all steps, and with its defaults
 	States               []string
 }
 

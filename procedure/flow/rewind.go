@@ -15,7 +15,7 @@ import (
 type Standing struct {
 	Line   string   `json:"line"`
 	Result Result   `json:"result,omitzero"`
-	Inner  []*Track `json:"inner,omitempty"` // of a line with lanes: the track with which each begins
+	Inner  []*Track `json:"inner,omitempty"` // the track with which each lane of the line begins
 	// Signed are the answered tasks of a stage that was still open. It has no result, and its other
 	// holders are asked again.
 	Signed []string `json:"signed,omitempty"`

@@ -163,7 +163,7 @@ type Rerated struct {
 	Approval string                   // the stage that approves them; empty: there is none
 
 	changed []string // all fields that have another value
-	was, is Values   // under the old and the new standard
+	was, is Values   // the values under the old and the new standard
 }
 
 // IsAffected reports whether the form has a benefit or another value that the standard decides.

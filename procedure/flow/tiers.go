@@ -31,7 +31,7 @@ func (d *Definition) tiersByPayment() map[string][]tier {
 
 // tiersBefore returns the tiers that a case passes before a paying stage.
 func (d *Definition) tiersBefore(payment string) (tiers []tier) {
-	var implied []tier // by the upper limit of a lower approval, or by a jump
+	var implied []tier // the tiers implied by the upper limit of a lower approval, or by a jump
 	for _, l := range d.Lines() {
 		if !d.isLater(payment, l.Name) || !d.choosesApproval(l) {
 			continue

@@ -26,11 +26,11 @@ type Facts struct {
 // Value is the value of a name: a field, the last answer of a stage, or a named assignee.
 type Value struct {
 	Name    string             `json:"name"`
-	Is      string             `json:"is"`              // as a test reads it; numbers stay as they are written
-	Group   string             `json:"group,omitempty"` // of a choice; of the filer, another post that he holds
-	Text    string             `json:"text,omitempty"`  // for display; if empty, Is is shown
+	Is      string             `json:"is"`              // what a test reads; numbers stay as they are written
+	Group   string             `json:"group,omitempty"` // a choice's group; for the filer, another post that he holds
+	Text    string             `json:"text,omitempty"`  // the text for display; if empty, Is is shown
 	Holders []procedure.Holder `json:"holders,omitempty"`
-	Chosen  []Choice           `json:"chosen,omitempty"` // of several choices
+	Chosen  []Choice           `json:"chosen,omitempty"` // the ticked options of a field with several choices
 	// of a table, each with its filled cells; only the intake has them
 	Rows []Values `json:"-"`
 }

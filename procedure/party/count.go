@@ -16,10 +16,10 @@ import (
 type tally struct {
 	valid     bool
 	countable bool     // enough came, and no more ballots were returned than issued
-	elected   []string // by both readings of the majority
+	elected   []string // people elected by both readings of the majority
 	confirm   []string // elected if the street counts a majority of those present
-	tied      []string // with such a majority and equal votes, and more than the seats that are left
-	revote    []string // with equal votes, so that the meeting must vote on them again
+	tied      []string // people with such a majority and equal votes, and more than the seats that are left
+	revote    []string // people with equal votes, so that the meeting must vote on them again
 	pending   string   // why the meeting is not over: what it still has to vote on
 	failure   string   // why the meeting failed
 	fault     *rules.Fault

@@ -15,7 +15,7 @@ type State struct {
 	DisplayEnd  calendar.Date    // the last day on which the candidates were on display (公示)
 	LastMeeting calendar.Date    // the day of the last meeting that was registered
 	Ruling      procedure.Answer // the street's ruling on that meeting: Agree lets a majority of those present elect
-	Leavers     Leavers          // as the form in force has them
+	Leavers     Leavers          // the leavers, as the form in force has them
 
 	meetingBefore calendar.Date // what LastMeeting was before the last meeting
 }

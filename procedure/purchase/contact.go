@@ -50,7 +50,7 @@ func (f Form) currentAwardee(stale bool) Awardee {
 // ledger has them, without its verdicts.
 type Booked struct {
 	Number    string        `json:"number,omitempty"` // the contract number
-	Part      int           `json:"part,omitempty"`   // from 1; zero with UnnumberedAcceptances
+	Part      int           `json:"part,omitempty"`   // the part's number, from 1; zero with UnnumberedAcceptances
 	Day       calendar.Date `json:"day,omitzero"`
 	Group     []string      `json:"group,omitempty"`
 	Opinion   string        `json:"opinion,omitempty"` // the opinion of the service's users

@@ -19,7 +19,7 @@ const lawOtherways = "政府采购非招标采购方式管理办法（财政部�
 // refusal is a winner that has refused to sign.
 type refusal struct {
 	Announcement
-	firms   []identity.Firm // with the members of a consortium
+	firms   []identity.Firm // the winner, with the members of a consortium
 	channel rules.Channel
 }
 

@@ -84,7 +84,7 @@ type Solicitation struct {
 	Place  string        `json:"place,omitempty"`   // the place of the opening
 	Served string        `json:"served,omitempty"`  // the names of the communities, for notices
 
-	DepositAccount string `json:"deposit_account,omitempty"` // to which deposits are paid
+	DepositAccount string `json:"deposit_account,omitempty"` // the account to which deposits are paid
 
 	Sole        Sole         `json:"sole,omitzero"`
 	SoleExperts []SoleExpert `json:"sole_experts,omitempty"`

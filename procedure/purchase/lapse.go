@@ -15,7 +15,7 @@ import (
 // Lapse says which reviews must be repeated because of the last submitted form. The procurement documents must follow
 // the requirements that have passed the reviews (政府采购需求管理办法 art. 34).
 type Lapse struct {
-	Reviews bool `json:"reviews,omitempty"` // of the counsel and the review group
+	Reviews bool `json:"reviews,omitempty"` // the reviews of the counsel and the review group
 	Funding bool `json:"funding,omitempty"` // also the finance department's
 }
 

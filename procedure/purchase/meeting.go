@@ -6,7 +6,7 @@ import "gongzhi/calendar"
 type Meeting struct {
 	Day     calendar.Date `json:"day,omitzero"`
 	Talks   string        `json:"talks,omitempty"`   // what was clarified or negotiated
-	Dissent string        `json:"dissent,omitempty"` // of members who disagree with the report
+	Dissent string        `json:"dissent,omitempty"` // the opinion of members who disagree with the report
 }
 
 // checkMeetingDay blocks a day of the evaluation committee's meeting that is in the future or before offers closed.

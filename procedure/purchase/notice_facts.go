@@ -29,5 +29,5 @@ type NamedWinner struct {
 // CorrectedResult is the result of a milestone after a correction.
 type CorrectedResult struct {
 	Milestone string `json:"milestone"`
-	Result    string `json:"result"` // in Chinese
+	Result    string `json:"result"` // the result, in Chinese
 }

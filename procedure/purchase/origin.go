@@ -22,7 +22,7 @@ import (
 type Origin struct {
 	Case  string `json:"case"`
 	Title string `json:"title"`
-	Lot   int    `json:"lot,omitempty"` // from 1
+	Lot   int    `json:"lot,omitempty"` // the lot's number, from 1
 	// These fields are set for a renewal. They hold the year of the service (from 2), the case that awarded the first
 	// contract, and the first day of that contract.
 	Year    int           `json:"year,omitempty"`

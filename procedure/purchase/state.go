@@ -83,7 +83,7 @@ type Round struct {
 type Publication struct {
 	procedure.PostedNotice
 	Stated NoticeFacts
-	Round  int // from 1
+	Round  int // the round's number, from 1
 	// Repeats reports that it is a lot's copy of a notice of the whole purchase.
 	Repeats     bool
 	PublicFiles []string // attachments
@@ -99,7 +99,7 @@ type Announcement struct {
 	procedure.Moment
 	Notice string // the id of its notice
 	Round  int
-	Place  int          // in the ranking, from 1
+	Place  int          // the place in the ranking, from 1
 	Winner *NamedWinner // nil: the notice names nobody
 	SignBy calendar.Date
 	Void   Voiding
@@ -121,7 +121,7 @@ type Signing struct {
 // Voiding says when and why a result, and a contract on it, ceased to stand. It is zero while they stand.
 type Voiding struct {
 	Day   calendar.Date
-	Cause string // in Chinese
+	Cause string // the cause, in Chinese
 }
 
 // The causes of a Voiding.

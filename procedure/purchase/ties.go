@@ -13,10 +13,10 @@ type TieBreak string
 
 // The ways of breaking a tie.
 const (
-	ByDocuments TieBreak = "documents" // by the rule that the documents state
+	ByDocuments TieBreak = "documents" // decided by the rule that the documents state
 	ByLot       TieBreak = "lot"
-	ByMerit     TieBreak = "merit"     // by technical merit
-	ByMeritLot  TieBreak = "merit_lot" // by lot, because the technical merit is equal too
+	ByMerit     TieBreak = "merit"     // decided by technical merit
+	ByMeritLot  TieBreak = "merit_lot" // decided by lot, because the technical merit is equal too
 )
 
 var tieBreakTitles = map[TieBreak]string{

@@ -65,7 +65,7 @@ type Ledger struct {
 	Total       Figures
 	Communities map[string]Figures
 	Departments map[string]Figures
-	Entries     []Entry // in the order of the given matters
+	Entries     []Entry // the entries, in the order of the given matters
 }
 
 // Entry is what one matter adds to the total.

@@ -12,7 +12,7 @@ import (
 type Load struct {
 	Community  string
 	Matters    int
-	PersonDays float64 // of the whole matters, since an application does not say how its work is spread
+	PersonDays float64 // the person-days of the whole matters, since an application does not say how its work is spread
 }
 
 // Weeks returns the Monday before and the Sunday after the work. The Sunday is zero for long-term work.

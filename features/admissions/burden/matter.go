@@ -29,8 +29,8 @@ type Matter struct {
 	wasPublished bool
 	fundedFen    int64              // the payment to each community that the applicant has entered for all of them
 	hasDebt      bool               // the end of the case has left a debt to the communities that were not paid
-	settledFen   int64              // for each of those, once the applicant has recorded the settlement
-	receipts     map[string]receipt // by the community that was asked to confirm
+	settledFen   int64              // the amount for each of those, once the applicant has recorded the settlement
+	receipts     map[string]receipt // keyed by the community that was asked to confirm
 	findings     []finding
 }
 
@@ -45,7 +45,7 @@ type Terms struct {
 
 // receipt is the state of one community's money.
 type receipt struct {
-	answer       procedure.Answer // to its last confirmation; empty while that is unanswered
+	answer       procedure.Answer // the answer to its last confirmation; empty while that is unanswered
 	paidFen      int64
 	confirmedFen int64
 	hasDenied    bool // it has once answered that its money is missing, so only a repayment counts

@@ -12,7 +12,7 @@ import (
 type share struct {
 	receipt
 	community string // the present unit, if the community has been merged
-	isRemoved bool   // from an emergency
+	isRemoved bool   // the community was removed from an emergency
 }
 
 // shares returns a share for each community of the form. An emergency also has one for each community that was removed

@@ -28,7 +28,7 @@ type plannedElection struct {
 	unit      string // the community that votes
 	profiles  map[string]electing.Profile
 	announced confirmedResults
-	left      string // in a departure case, the name of the member who left
+	left      string // the name of the member who left, in a departure case
 }
 
 // scheduleVersion is what a cached schedule depends on. It stays valid until the election has a new event, the day ends
@@ -229,7 +229,7 @@ func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []Electio
 		of[i] = cmp.Or(segment, kind.Segments()[len(kind.Segments())-1])
 	}
 
-	now := true // until the first part that is not over
+	now := true // true until the first part that is not over
 	for _, title := range kind.Segments() {
 		part := ElectionPart{Title: title, State: "done"}
 		for i, m := range line {

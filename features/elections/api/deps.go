@@ -43,7 +43,7 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	offices     cases.Cache[[]electing.Office] // by community
+	offices     cases.Cache[[]electing.Office] // keyed by community
 	elections   cases.Cache[plannedElection]
 	heldUp      cases.Cache[heldUpPoll]
 	communities cases.Cache[string] // whose offices a case is about

@@ -87,7 +87,7 @@ func (s *Service) sumByStreet(
 		return all, err
 	}
 
-	latest := map[string]int{} // by community
+	latest := map[string]int{} // keyed by community
 	refilled := map[string]time.Time{}
 	for i, c := range cases {
 		if c.Kind == byElectionKind && c.State == procedure.Completed && c.StartedAt.After(refilled[planned[i].unit]) {

@@ -92,7 +92,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	}
 
 	dayCells(longest, &steps, &days.Heads)
-	var outcomes [][]any // for the rows of days
+	var outcomes [][]any // the outcomes for the rows of days
 	for i, c := range cases {
 		p := planned[i]
 		ballots, err := s.Counting.ElectionBallots(ctx, c.Number)

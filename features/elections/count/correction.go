@@ -18,7 +18,7 @@ import (
 
 // Reopening is what a ballot was before its sheets were last entered again.
 type Reopening struct {
-	Outcome string `json:"outcome"`         // of its result: see Result.outcome
+	Outcome string `json:"outcome"`         // the outcome of its result: see Result.outcome
 	Skips   int    `json:"skips,omitempty"` // see Ballot.Skips
 	// Announced has the winners, who keep their seats if the new sheets elect the same people.
 	Announced *electing.Announcement `json:"announced,omitempty"`

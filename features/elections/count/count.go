@@ -36,8 +36,8 @@ const (
 	First  Kind = "first"  // 选举
 	Again  Kind = "again"  // the whole of it again (重新投票)
 	Tied   Kind = "tied"   // among people with equal votes
-	Second Kind = "second" // for the seats that are open (另行选举)
-	Recall Kind = "recall" // on the recall of members (罢免)
+	Second Kind = "second" // a ballot for the seats that are open (另行选举)
+	Recall Kind = "recall" // a ballot on the recall of members (罢免)
 )
 
 var titles = map[Kind]string{
@@ -53,7 +53,7 @@ func (k Kind) Title() string { return titles[k] }
 
 // Ballot is one round of voting.
 type Ballot struct {
-	N        int                `json:"n"` // from 1
+	N        int                `json:"n"` // its number, from 1
 	Kind     Kind               `json:"kind"`
 	Day      calendar.Date      `json:"day"`
 	Election rules.Election     `json:"election"`

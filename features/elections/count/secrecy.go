@@ -21,7 +21,7 @@ func (b Ballot) WithholdsVotes(readings []Reading) bool {
 // isBoxConcealed reports whether the box is reported, and no readings differ by just its votes.
 func isBoxConcealed(box string, readings []Reading) bool {
 	isReported := false
-	includesBox := map[string]bool{} // by station
+	includesBox := map[string]bool{} // keyed by station
 	for _, r := range readings {
 		line, hasLine := r.findBox(box)
 		isReported = isReported || hasLine || r.Station == box

@@ -44,7 +44,7 @@ func (k Kind) Hukou() string { return kindHukous[k] }
 // Elector is one person on the roll. Of the date of birth, only the year and the month are stored.
 type Elector struct {
 	No    string `json:"no"`   // 0001
-	Name  string `json:"name"` // as written
+	Name  string `json:"name"` // the name as written
 	ID    string `json:"id"`   // masked
 	Group string `json:"group"`
 	Home  string `json:"home,omitempty"` // 3-1-201

@@ -352,7 +352,7 @@ func (r *reader) checkDuplicates() {
 		},
 	}
 
-	households := map[string]*roll.Home{} // by 户号
+	households := map[string]*roll.Home{} // keyed by 户号
 	// numbers holds the stored voters by the digest of their identity number, since the full numbers are not kept.
 	numbers := map[string]*draft{}
 	for i, d := range own {

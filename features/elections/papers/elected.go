@@ -221,7 +221,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 		m.Sex = "女"
 	}
 
-	decided := false // by this ballot or by a later vote among equals
+	decided := false // the seat was decided by this ballot or by a later vote among equals
 	for _, a := range slices.Backward(all) {
 		decided = decided || slices.ContainsFunc(a.result.Result.Offices, func(o rules.OfficeResult) bool {
 			return o.Office == seat.Office && electing.HasName(o.Elected, seat.Name)

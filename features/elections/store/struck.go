@@ -31,7 +31,7 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 		return nil, err
 	}
 
-	heldUntil := map[string]int{} // by number, the Until of its last holder
+	heldUntil := map[string]int{} // the Until of each number's last holder
 	for _, row := range rows {
 		if until, isKnown := heldUntil[row.No]; !isKnown || until != 0 {
 			heldUntil[row.No] = row.Until
@@ -61,7 +61,7 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 // findMissingPeople returns the last row of each person who has no current one. rows are sorted by Until, so the
 // current ones come first.
 func findMissingPeople(rows []voterRow) (missing []voterRow) {
-	seen := map[string][]electorate.Prints{} // by each of the two digests
+	seen := map[string][]electorate.Prints{} // keyed by each of the two digests
 	isNew := func(row voterRow) bool {
 		p := electorate.Prints{Number: row.Number, Shown: row.Shown}
 		known := slices.ContainsFunc(seen[p.Shown], p.Same) || (p.Number != "" && len(seen[p.Number]) > 0)

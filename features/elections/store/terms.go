@@ -148,7 +148,7 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 	var rows []struct {
 		Number, Form string
 		Open         bool
-		Ballot       string // with a result; empty: none
+		Ballot       string // a ballot with a result; empty: none
 	}
 
 	err := r.db.Read(ctx).Table("cases").

@@ -25,7 +25,7 @@ type loadedPoll struct {
 	proc        procedure.Procedure
 	poll        ballot.Poll
 	who         *access.Principal // the caller, limited to the posts that see the case
-	actor       procedure.Actor   // in which post, and for whom, the person acts
+	actor       procedure.Actor   // the post in which the person acts, and for whom
 	isOrganiser bool              // the person organises the vote
 	canEnter    bool              // the person may enter what came in on paper or at the door
 }

@@ -231,7 +231,7 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 	cells = slices.Clone(cells)
 	slices.SortFunc(cells, func(a, b ballot.Cell) int { return compareBuildings(a.Building, b.Building) })
 	var large, small []ballot.Cell
-	var voters int64 // of the small cells
+	var voters int64 // the voters of the small cells
 	for _, c := range cells {
 		if c.Voters < ballot.SmallCell {
 			small = append(small, c)

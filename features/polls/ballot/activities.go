@@ -76,7 +76,7 @@ type Answering struct {
 	Stage  string                 `json:"stage"`
 	Answer procedure.Answer       `json:"answer"`
 	Stands procedure.Precondition `json:"stands,omitempty"` // the precondition of the answer
-	Shown  time.Time              `json:"shown,omitzero"`   // since when the roll is on display
+	Shown  time.Time              `json:"shown,omitzero"`   // the time since which the roll is on display
 }
 
 // Dating is the input of DatePoll: a notice that is published now.

@@ -209,11 +209,11 @@ type Line struct {
 	Stair    string        `json:"stair,omitempty"`
 	Floor    string        `json:"floor,omitempty"`
 	Room     string        `json:"room,omitempty"`
-	Use      rules.UnitUse `json:"use,omitempty"`  // of a unit
+	Use      rules.UnitUse `json:"use,omitempty"`  // the use of a unit
 	Area     int64         `json:"area,omitempty"` // 0.01 m²; a household or a resident has none
 	// AreaSource: register 登记簿, survey 实测, contract 合同 (最高法建筑物区分所有权解释 art. 8, in this order).
 	AreaSource string  `json:"area_source,omitempty"`
-	Owners     []Owner `json:"owners"`          // for a household, its representative; for a resident, the resident
+	Owners     []Owner `json:"owners"`          // a unit's owners, a household's representative, or the resident
 	Buyer      string  `json:"buyer,omitempty"` // buyer_key: the same text is the same buyer
 	Developer  bool    `json:"developer,omitempty"`
 	Delivered  bool    `json:"delivered,omitempty"`
@@ -261,7 +261,7 @@ type Voter struct {
 	Key       string       `json:"key"`       // code of the voter's first unit
 	Units     []string     `json:"units"`
 	Building  string       `json:"building"` // the building of the voter's first unit
-	Address   string       `json:"address"`  // for letters and visits
+	Address   string       `json:"address"`  // the address for letters and visits
 	Names     []string     `json:"names"`
 	Masked    string       `json:"masked"` // 1-1-1** 张*
 	Speaker   string       `json:"speaker"`

@@ -104,7 +104,7 @@ type exportResult struct {
 	Totals  rules.Totals  `json:"totals"`
 	Tests   []exportTest  `json:"tests"`
 	Outcome rules.Outcome `json:"outcome"`
-	Law278  *exportLaw    `json:"law278,omitempty"` // for a rule that is not art. 278 itself
+	Law278  *exportLaw    `json:"law278,omitempty"` // set for a rule that is not art. 278 itself
 	Leaves  int64         `json:"leaves"`
 	Root    string        `json:"root"`
 	At      time.Time     `json:"at"`

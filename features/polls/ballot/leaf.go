@@ -23,8 +23,8 @@ const (
 	// of a sealed vote: ends with a salt, without which nobody can guess the text from its hash
 	leafSalted = "gongzhi ballot 2"
 	leafClose  = "gongzhi close 1"
-	leafLists  = "gongzhi close 2" // of a sealed vote: ends with the fingerprint of the two lists that are published
-	leafHeads  = "gongzhi close 3" // of a vote that withholds areas: like leafLists, without the area of each choice
+	leafLists  = "gongzhi close 2" // closes a sealed vote, and ends with the fingerprint of its two published lists
+	leafHeads  = "gongzhi close 3" // like leafLists, without the area of each choice, for a vote that withholds areas
 )
 
 // leafTime is the time in a leaf: UTC, always with six digits of a second, so that one moment has one text.

@@ -26,7 +26,7 @@ type Ledger struct {
 	last      *Checkpoint
 
 	mu     sync.RWMutex
-	hashes []tlog.Hash // as tlog.StoredHashIndex numbers them; what is written never changes
+	hashes []tlog.Hash // indexed as tlog.StoredHashIndex numbers them; what is written never changes
 	size   int64
 }
 

@@ -40,7 +40,7 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 		added[lines[i].Code] = &lines[i]
 	}
 
-	voterChanged := make(map[string]bool, len(lines)) // by the code of each line, whether displayed or added
+	voterChanged := make(map[string]bool, len(lines)) // keyed by the code of each line, whether displayed or added
 	var changedLines int
 	var changedArea int64
 	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {

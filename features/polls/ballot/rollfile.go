@@ -41,7 +41,7 @@ type Report struct {
 type Occasion struct {
 	Counting  rules.Counting
 	Answers   map[string]string // the user's answers to the questions of an earlier reading, by question id
-	Key       identity.Key      // for the digests in Owner.Person: see Secret.People
+	Key       identity.Key      // the key for the digests in Owner.Person: see Secret.People
 	Day       calendar.Date     // the day of the import, at which ages are computed; zero: ages are not checked
 	Community string            // the name of the community that holds the vote; empty if another kind of unit does
 	Current   []Line            // the newest version of the roll

@@ -51,7 +51,7 @@ type Aside struct {
 // Entry is one person's transcription of a paper ballot.
 type Entry struct {
 	Choice Choice    `json:"choice"`
-	Proxy  string    `json:"proxy,omitempty"` // as in Cast
+	Proxy  string    `json:"proxy,omitempty"` // see Cast.Proxy
 	By     string    `json:"by"`              // user id
 	Name   string    `json:"name"`
 	At     time.Time `json:"at"`

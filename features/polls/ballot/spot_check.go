@@ -20,7 +20,7 @@ const MaxCalls = 10
 // SpotCheck is what the witness of a count learns about the web ballots. It holds no choice.
 type SpotCheck struct {
 	WebFigures
-	Calls []Call `json:"calls"` // in the order of voters
+	Calls []Call `json:"calls"` // the calls, in the order of voters
 }
 
 // WebFigures describes how the web ballots of a poll were cast.

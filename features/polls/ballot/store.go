@@ -82,7 +82,7 @@ type Reader interface {
 	CountBallots(ctx context.Context, number string) (rules.Totals, error)
 	// Channels returns the number of counting ballots for each channel.
 	Channels(ctx context.Context, number string) (map[Channel]int64, error)
-	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error) // in order
+	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error) // the leaves, in order
 	// LeafByTracker finds a ledger entry by the tracker on its receipt, or fails with CodeReceipt.
 	LeafByTracker(ctx context.Context, number, tracker string) (LeafRow, error)
 	// Overruled reports whether any voter has replaced a ballot that was taken at the door.
@@ -104,7 +104,7 @@ type Reader interface {
 // VoterFilter selects voters.
 type VoterFilter struct {
 	Building string
-	Silent   bool   // without a ballot
+	Silent   bool   // only voters without a ballot
 	Text     string // part of the address, a name or a unit
 	Last     string // the highest voter number; empty: any
 }
@@ -115,8 +115,8 @@ const (
 	CodeTerms     = "poll.terms"     // the terms cannot be changed
 	CodeRoll      = "poll.roll"      // no roll, frozen, wrong version
 	CodeObjection = "poll.objection" // somebody's objection has no answer
-	CodeNotOpen   = "poll.not_open"  // before the window
-	CodeOver      = "poll.closed"    // after it
+	CodeNotOpen   = "poll.not_open"  // voting has not begun
+	CodeOver      = "poll.closed"    // voting is over
 	CodeEarly     = "poll.early"     // closing before the close
 	CodeVoter     = "poll.voter"     // not on the roll
 	CodeChoice    = "poll.choice"

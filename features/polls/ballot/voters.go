@@ -74,7 +74,7 @@ func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secre
 			}
 		}
 
-		come := map[int][]Line{} // of a head with more units than have come
+		come := map[int][]Line{} // the lines of a head with more units than have come
 		next := 0                // the head whose first unit has not come
 		var mine []Line
 		for l := range lines {

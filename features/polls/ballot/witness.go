@@ -11,7 +11,7 @@ import (
 // Witness is an outside party that keeps the checkpoints of votes (见证人). With a checkpoint it can later prove that
 // the ledger was changed.
 type Witness struct {
-	Name string // as the setting has it
+	Name string // the name, as the setting has it
 	// Every is the interval between checkpoints sent while a vote is open. The closing checkpoint is sent at once.
 	Every time.Duration
 	Send  func(ctx context.Context, number string, c Checkpoint) error
@@ -42,7 +42,7 @@ type courierStore interface {
 type Courier struct {
 	Store     courierStore
 	Witnesses []Witness
-	Now       func() time.Time // of the machine
+	Now       func() time.Time // the machine's clock
 }
 
 // witnessRetries is the retry policy of checkpoints. Attempts continue until the vote is final.

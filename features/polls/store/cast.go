@@ -68,14 +68,14 @@ type pollBallots struct {
 	at           time.Time
 	voters       map[string]*voterRow
 	before       map[string]int             // n of a voter whose ballot has changed, before this transaction
-	accepted     map[string]leafRow         // by request
+	accepted     map[string]leafRow         // keyed by request
 	agents       map[string]map[string]bool // whom an agent represents, by ballot.AgentKey
 	agentNames   map[string][]string        // the names of the agents that are written as voters' numbers
 	onSignedList map[string]bool            // voters whose door ballot is backed by a signed list
-	trackers     map[string]string          // of current ballots, by voter: see loadTrackers
+	trackers     map[string]string          // the trackers of current ballots, by voter: see loadTrackers
 	leaves       []leafRow
 	changed      []string           // voters, in the order of their first change
-	sums         map[string]*sumRow // by building: what is added
+	sums         map[string]*sumRow // what is added, by building
 }
 
 // cast validates one ballot, queues its changes for save and returns its receipt. A repeated request gets

@@ -28,7 +28,7 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	}
 
 	voters := make([]voterTally, 0, size)
-	place := make(map[string]int32, size) // in voters, by number
+	place := make(map[string]int32, size) // each number's index in voters
 
 	// Declared outside the closures, to avoid an allocation for each row.
 	var no, choice string

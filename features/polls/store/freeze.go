@@ -27,8 +27,8 @@ type rollFreezer struct {
 	filling *voterBatch
 	written *voterBatch
 	check   *rollCheck
-	sums    map[string]*sumRow // by building
-	areas   []int64            // of every voter
+	sums    map[string]*sumRow // keyed by building
+	areas   []int64            // the area of every voter
 }
 
 type voterBatch struct {

@@ -55,14 +55,14 @@ type Deps struct {
 // Service holds the handlers.
 type Service struct {
 	Deps
-	listings        cases.Cache[[]listedNotice]             // by case number, until the case's next event
-	tenders         cases.Cache[purchasing.Tender]          // by case number, until the case's next event
+	listings        cases.Cache[[]listedNotice]             // keyed by case number, until the case's next event
+	tenders         cases.Cache[purchasing.Tender]          // keyed by case number, until the case's next event
 	requiredNotices cases.Cache[[]record.Notice]            // likewise
 	signedContracts cases.Cache[*purchasing.SignedContract] // likewise
-	runningBooks    cases.Cache[*contracts.Book]            // by contract; a book has its own version in Head
-	notified        atomic.Pointer[notifyProgress]          // after the last run of NotifySuppliers
+	runningBooks    cases.Cache[*contracts.Book]            // keyed by contract; a book has its own version in Head
+	notified        atomic.Pointer[notifyProgress]          // the progress after the last run of NotifySuppliers
 	uploads         uploads
-	examined        cases.Cache[committee.File] // by blob key, because a report is checked whenever typing pauses
+	examined        cases.Cache[committee.File] // keyed by blob key, because a report is checked whenever typing pauses
 	runInBackground func(func())                // runs a function without delaying the response
 }
 

@@ -75,7 +75,7 @@ func (s *Service) listContractDuties(
 ) ([]awaited.Duty, error) {
 	running, unread := s.loadRunningContracts(ctx, number, f)
 
-	reminderDays := map[string]int{} // by buyer
+	reminderDays := map[string]int{} // keyed by buyer
 	name := func(c runningContract) string { return "合同 " + c.id }
 	duties, err := each.Collect(ctx, running, name, func(c runningContract) ([]awaited.Duty, error) {
 		if _, known := reminderDays[c.book.Unit]; !known {

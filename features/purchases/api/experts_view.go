@@ -29,7 +29,7 @@ type expertPage struct {
 	Scores bool // false: the lowest price wins, and the member only reads
 	Scored int  // bidders that have a sheet
 
-	Ceiling string // in yuan; empty: there is none
+	Ceiling string // the ceiling in yuan; empty: there is none
 	Bidders []expertBidder
 	next    string // the page to go to instead
 }

@@ -86,14 +86,14 @@ type openedOffer struct {
 // openedRounds is what the session sees of the offers of a case.
 type openedRounds struct {
 	offers    []openedOffer
-	withheld  []string            // as in CaseOffers
+	withheld  []string            // see CaseOffers.Withheld
 	withdrawn []bidding.Withdrawn // replaced or withdrawn before the opening
 	last      bidding.Round
 	opened    []bidding.Round
 	unit      string // the buyer's unit code
 	tender    purchasing.Tender
 	count     int    // the number of rounds
-	state     string // as in CaseOffers
+	state     string // see CaseOffers.State
 }
 
 // loadVisibleOffers decrypts the opened offers of the round numbered no, from 1. If no is 0, it takes all rounds of a

@@ -43,16 +43,16 @@ type supplierPage struct {
 	Mine      []tenderView
 	Rest      []tenderView // the running tenders that no longer take offers
 	Tender    *tenderView
-	Lots      []lotView // of the tender, or of the project whose lot it is
+	Lots      []lotView // the lots of the tender, or of the project whose lot it is
 	Letters   []ownLetter
-	Notices   []publicNotice // of one case, the newest first
+	Notices   []publicNotice // the notices of one case, the newest first
 	Documents []documentLink
 	Board     noticeBoard
 	Mandate   *mandateView
 	Confirm   *confirmation
-	Finals    []finalView // of the current round, the last one first
+	Finals    []finalView // the final prices of the current round, the last one first
 	Outcome   *purchasing.Outcome
-	outcomes  map[int]*purchasing.Outcome // by round
+	outcomes  map[int]*purchasing.Outcome // keyed by round
 	Saved     bool                        // the page is downloaded, and has no links
 	Rounds    []roundView
 	Resets    []ownReset

@@ -55,7 +55,7 @@ type memberForm struct {
 
 // MemberForm returns the inputs for the members of a consortium.
 func (p supplierPage) MemberForm() memberForm {
-	const shown = 3 // with the lead
+	const shown = 3 // the members shown, with the lead
 	rows := memberRows(p.Form)
 	typed := func(r memberRow) bool { return !r.isBlank() }
 	return memberForm{

@@ -51,7 +51,7 @@ var announcedNotices = []string{"change", "void", "result", "list", "nobody", pr
 // notifyProgress says from when the next run of NotifySuppliers reads events.
 type notifyProgress struct {
 	since  time.Time
-	failed map[string]time.Time // by case, the earlier time of each purchase whose suppliers are still to be notified
+	failed map[string]time.Time // the earlier time of each purchase whose suppliers are still to be notified, by case
 }
 
 // NotifySuppliers queues a mail or an SMS for each supplier whom an event since its last run concerns. A message only

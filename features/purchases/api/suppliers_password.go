@@ -20,9 +20,9 @@ import (
 // A supplier that has forgotten its password gets a reset code: by mail or SMS if the installation sends any, otherwise
 // from an official who has checked its credentials.
 const (
-	sentCodeLifetime  = 15 * time.Minute // of a code sent by mail or SMS
-	givenCodeLifetime = 24 * time.Hour   // of a code that an official hands over
-	maxSentCodes      = 3                // to one account within auth.LockFor
+	sentCodeLifetime  = 15 * time.Minute // the lifetime of a code sent by mail or SMS
+	givenCodeLifetime = 24 * time.Hour   // the lifetime of a code that an official hands over
+	maxSentCodes      = 3                // the most codes sent to one account within auth.LockFor
 	resetLength       = 12
 )
 

@@ -18,7 +18,7 @@ import (
 // receiptView is the receipt of one's own offer or final price.
 type receiptView struct {
 	At          string
-	Fingerprint []string // in groups that can be read out
+	Fingerprint []string // the fingerprint, in groups that can be read out
 	Files       int
 	// Offer is nil where the content is damaged, or Concealed.
 	Offer     *offerView

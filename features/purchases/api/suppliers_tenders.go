@@ -32,7 +32,7 @@ type tenderView struct {
 	Until   string // 2026年10月19日（周一） 24:00
 	Taking  bool   // offers can be handed in now
 	Running bool
-	Budget  string // in yuan
+	Budget  string // the budget in yuan
 	Papers  []record.Attachment
 	Receipt *receiptView
 	Project string // the number of the purchase whose lot it is

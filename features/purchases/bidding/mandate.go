@@ -13,7 +13,7 @@ import (
 type Mandate struct {
 	ID       string    `json:"id"`
 	Supplier string    `json:"supplier"` // id
-	Name     string    `json:"name"`     // of the file
+	Name     string    `json:"name"`     // the name of the file
 	Type     string    `json:"type"`
 	Size     int64     `json:"size"`
 	SHA256   string    `json:"sha256"` // the file's key in the blob store

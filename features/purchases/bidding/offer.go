@@ -13,7 +13,7 @@ import (
 // Round is one bidding round of a purchase. A purchase that starts again has a new one.
 type Round struct {
 	Case string
-	No   int // from 1
+	No   int // its number, from 1
 	// Final numbers a round of final prices within it, from 1; 0 is the round of the offers themselves.
 	Final int
 	// Until is the deadline, at which offers are opened. An offer that arrives exactly then is late.

@@ -8,8 +8,8 @@ import (
 
 // Quotas of what suppliers store. Replaced and withdrawn offers count.
 const (
-	MaxOffers     = 20        // of one supplier in a round
-	MaxOfferBytes = 100 << 20 // of their files
+	MaxOffers     = 20        // the most offers of one supplier in a round
+	MaxOfferBytes = 100 << 20 // the total size of their files
 	// Once a round has RoundOffers offers or RoundBytes of files, each supplier is limited to ReservedOffers. A full
 	// round therefore shuts nobody out.
 	RoundOffers    = 500
@@ -19,9 +19,9 @@ const (
 	// CaseLetters and ReservedLetters are the same for the letters about a purchase.
 	CaseLetters     = 200
 	ReservedLetters = 3
-	MaxLetterBytes  = 40 << 20 // of the files that one supplier encloses with its letters about a purchase
+	MaxLetterBytes  = 40 << 20 // the size of all files that one supplier encloses with its letters about a purchase
 
-	MaxMandates   = 5 // of one supplier within MandatePeriod
+	MaxMandates   = 5 // the most letters of authorisation of one supplier within MandatePeriod
 	MandatePeriod = 30 * 24 * time.Hour
 )
 

@@ -29,7 +29,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 	if len(stored) > 0 {
 		current, _ = key.decryptOffer(round, bidder, stored[0].Body) // a damaged offer can still be replaced
 	}
-	keys := map[string]string{} // by digest; empty until the file is stored
+	keys := map[string]string{} // keyed by digest; empty until the file is stored
 	for _, f := range current.Files {
 		keys[f.SHA256] = f.Key
 	}

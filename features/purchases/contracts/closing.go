@@ -108,7 +108,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 			t.Day.Long())
 	}
 
-	var paid int64 // by that day
+	var paid int64 // the sum paid by that day
 	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && !e.Payment.Day.After(r.Day) {
 			paid += e.Payment.Fen

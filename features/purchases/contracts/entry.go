@@ -12,7 +12,7 @@ import (
 // Entry is one event in a contract's book, its append-only record: for example the agreed terms, an acceptance of
 // work or a payment. Exactly one of the pointers is set.
 type Entry struct {
-	Seq int             `json:"seq"` // from 1
+	Seq int             `json:"seq"` // its position, from 1
 	Key string          `json:"key"` // the request's idempotency key
 	By  procedure.Actor `json:"by"`
 	At  time.Time       `json:"at"`
@@ -88,7 +88,7 @@ type Verdict string
 // The verdicts.
 const (
 	Passed  Verdict = "passed"
-	Rework  Verdict = "rework"  // to be done better, and judged again
+	Rework  Verdict = "rework"  // the work is to be done better, and judged again
 	Reduced Verdict = "reduced" // taken for less money
 	Stopped Verdict = "stopped" // still open when the contract was terminated or settled; no acceptance gives it
 	Dropped Verdict = "dropped" // its whole price was taken off by agreement; no acceptance gives it

@@ -26,7 +26,7 @@ const (
 type Obligation struct {
 	Kind      ObligationKind
 	Of        string // tells it from others of its kind: the milestone's number, or the kind of deposit
-	Title     string // without the sum
+	Title     string // the title, without the sum
 	Milestone string // the name of the one that is to be accepted
 	Fen       int64
 	Day       calendar.Date

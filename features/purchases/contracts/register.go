@@ -126,7 +126,7 @@ func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings
 // (SetOff). The advance of a grant is an instalment of its own, and must have the case's sum and day.
 func (t Terms) matchParts(parts []Milestone) error {
 	var advance int64
-	var due calendar.Date // of the advance
+	var due calendar.Date // the due day of the advance
 	parts = slices.DeleteFunc(parts, func(p Milestone) bool {
 		if p.Advance {
 			advance, due = advance+p.Sum(), p.Due

@@ -103,7 +103,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 	}
 
 	s := Schedule{Milestones: []Milestone{}}
-	var heads []Milestone // without items: what the first row of each milestone says
+	var heads []Milestone // what the first row of each milestone says, without items
 	for n, row := range t.Rows {
 		if n > 0 && row.Cell(colName).Text == "" {
 			row.SetCell(colName, t.Rows[n-1].Cell(colName))

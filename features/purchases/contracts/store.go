@@ -18,7 +18,7 @@ type Summary struct {
 	Provider    string        `json:"provider"`
 	Signed      calendar.Date `json:"signed"`
 	Until       string        `json:"until"`
-	Price       int64         `json:"price"` // with supplements
+	Price       int64         `json:"price"` // the price with supplements
 	Owed        int64         `json:"owed"`
 	Paid        int64         `json:"paid"`
 	PayBy       calendar.Date `json:"pay_by,omitzero"`    // the first day by which something must be paid
@@ -28,7 +28,7 @@ type Summary struct {
 	Finished    bool          `json:"finished"`
 	Void        bool          `json:"void,omitempty"`
 	Terminated  bool          `json:"terminated,omitempty"` // ended early
-	Annulled    bool          `json:"annulled,omitempty"`   // on the ground Annulled
+	Annulled    bool          `json:"annulled,omitempty"`   // the contract has ended on the ground Annulled
 	Review      bool          `json:"review,omitempty"`     // the contract or added budget awaits its review
 	Rejected    bool          `json:"rejected,omitempty"`   // the reviewer has refused the contract
 	WasLate     bool          `json:"was_late" required:"false" doc:"a day had passed when it was met or moved"`

@@ -16,7 +16,7 @@ import (
 
 // Placement is one record about a notice. The last one of a notice counts, and earlier ones stay.
 type Placement struct {
-	ID     string          `json:"id"` // from the request's idempotency key
+	ID     string          `json:"id"` // an id derived from the request's idempotency key
 	Notice string          `json:"notice"`
 	Medium string          `json:"medium,omitempty"`
 	Where  string          `json:"where,omitempty"` // a web address, or a reference

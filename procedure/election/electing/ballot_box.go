@@ -20,7 +20,7 @@ type BallotBoxes interface {
 
 // StationPoll is one round of voting on paper, with the state of each polling station.
 type StationPoll struct {
-	Ballot  int // from 1
+	Ballot  int // the ballot's number, from 1
 	Day     calendar.Date
 	Voters  int64
 	Counted bool // the ballot has a result, confirmed or not
@@ -67,7 +67,7 @@ const (
 	VoidUnknown   VoidEffect = "unknown"    // other boxes are not counted yet
 	VoidHarmless  VoidEffect = "harmless"   // the result is the same whatever the boxes hold
 	VoidMayChange VoidEffect = "may_change" // their uncounted ballots are enough to change it
-	VoidChanges   VoidEffect = "changes"    // by their count sheets it is another one
+	VoidChanges   VoidEffect = "changes"    // the result is another one by their count sheets
 	VoidTooFew    VoidEffect = "too_few"    // without them too few have taken part
 )
 

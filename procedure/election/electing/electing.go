@@ -74,7 +74,7 @@ type Remaining struct {
 
 // Issue is one notice in the numbered series that an election publishes, whether or not it is published yet.
 type Issue struct {
-	What      string `json:"what"` // as Posted.What
+	What      string `json:"what"` // see Posted.What
 	No        string `json:"no,omitempty"`
 	Title     string `json:"title"`
 	By        string `json:"by"`

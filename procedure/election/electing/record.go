@@ -76,14 +76,14 @@ const StruckGround = "从选民名单上除名"
 // Removal is a person who has left the list of nominees, or has lost a seat.
 type Removal struct {
 	Person
-	Ground      string // in Chinese
+	Ground      string // the ground, in Chinese
 	Unexplained bool   // the case records no ground
 	On          calendar.Date
 }
 
 // Person is a person who was nominated for an office. All texts are in Chinese, and empty if unknown.
 type Person struct {
-	Name      string // as on the ballot
+	Name      string // the name, as on the ballot
 	No        string // the number on the voters' roll
 	Office    rules.Office
 	Sex       string

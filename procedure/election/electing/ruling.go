@@ -77,7 +77,7 @@ type Ruling struct {
 	Communities []string       `json:"-"`
 	Election    string         `json:"-"` // empty for a postponement
 	From        Step           `json:"-"`
-	At          time.Time      `json:"-"` // of the decision; zero: there is none
+	At          time.Time      `json:"-"` // the time of the decision; zero: there is none
 	Recount     time.Time      `json:"-"` // when a recount was ordered that has not been reported yet
 }
 
@@ -85,7 +85,7 @@ type Ruling struct {
 type Reseat struct {
 	Announced string `json:"announced"`
 	Winner    string `json:"winner"`
-	Votes     int64  `json:"votes"` // of the winner, by the recount
+	Votes     int64  `json:"votes"` // the votes of the winner, by the recount
 }
 
 // ReadRuling derives a ruling from its case.
@@ -286,5 +286,5 @@ type Move struct {
 // ComplaintDecision holds the facts of the notice NoticeDecided, which the written answer to the complainant repeats.
 type ComplaintDecision struct {
 	Election string `json:"election"` // its name
-	Decision string `json:"decision"` // with the period for an appeal
+	Decision string `json:"decision"` // the decision, with the period for an appeal
 }

@@ -31,7 +31,7 @@ type State struct {
 // Reopening is why the sheets of an announced ballot are entered again.
 type Reopening struct {
 	Ordered bool   // a complaint has ordered a recount
-	Reason  string // of the correction, if the sheets are only typed again
+	Reason  string // the reason of the correction, if the sheets are only typed again
 }
 
 // Count is a BallotCounted event.

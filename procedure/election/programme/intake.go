@@ -32,7 +32,7 @@ type Form struct {
 
 	Parts      Parts         `json:"parts,omitempty"`
 	PartyTerm  int64         `json:"party_term,omitempty"`
-	PartyDay   calendar.Date `json:"party_day,omitzero"` // of the members' meeting
+	PartyDay   calendar.Date `json:"party_day,omitzero"` // the day of the members' meeting
 	PartySeats int64         `json:"party_seats,omitempty"`
 }
 

@@ -123,7 +123,7 @@ type Request struct {
 type Postponing struct {
 	Title       string        `json:"title"`
 	Communities []string      `json:"communities"`
-	Names       []string      `json:"names"` // of the communities
+	Names       []string      `json:"names"` // the names of the communities
 	Host        string        `json:"host"`
 	Until       calendar.Date `json:"until"`
 }
@@ -334,7 +334,7 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 		var form struct {
 			Day     calendar.Date
 			Repeats string
-			Held    calendar.Date // of the members' meeting
+			Held    calendar.Date // the day of the members' meeting
 		}
 
 		if !f.State.Open() || slices.ContainsFunc(all, func(r runningElection) bool { return r.number == f.Number }) {

@@ -14,7 +14,7 @@ const (
 	Sum
 	Difference
 	Quotient
-	Age  // on the first day, of a person who was born on the second
+	Age  // the age on the first day of a person who was born on the second
 	Days // up to the first day from the second, both included
 )
 

@@ -96,7 +96,7 @@ type Facts struct {
 
 // Ranked holds the amounts asked for and granted at one place of the ranking.
 type Ranked struct {
-	Row     int   `json:"row,omitempty"` // of the proposal in the form, from 1
+	Row     int   `json:"row,omitempty"` // the row of the proposal in the form, from 1
 	Asked   int64 `json:"asked"`
 	Fen     int64 `json:"fen,omitempty"`
 	Reserve bool  `json:"reserve,omitempty"` // it moves up when another organisation declines

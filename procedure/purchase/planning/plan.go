@@ -167,7 +167,7 @@ func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 // stepDeadline is a deadline with its legal basis.
 type stepDeadline struct {
 	calendar.Deadline
-	raw   calendar.Date // before it moved over days off
+	raw   calendar.Date // the day before it moved over days off
 	basis procedure.Basis
 }
 

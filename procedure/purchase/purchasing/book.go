@@ -12,7 +12,7 @@ import (
 
 // ContractBook is the current state of a contract in the contract ledger.
 type ContractBook struct {
-	Number     string // as on the signed contract
+	Number     string // the number, as on the signed contract
 	Signed     calendar.Date
 	Milestones []BookedMilestone
 	// FollowsCase is true while the contract has only the terms that the case registered at the signing, and
@@ -57,7 +57,7 @@ type BookChange struct {
 	// Key identifies the change. Its reversals, and an entry that makes the same change again, have the same key.
 	Key     string
 	Revokes bool   // it is a reversal
-	Text    string // of the change itself, in Chinese
+	Text    string // the description of the change itself, in Chinese
 }
 
 // BookRestatement is a reversal, or the entry that replaces a reversed one.
@@ -65,7 +65,7 @@ type BookRestatement struct {
 	Key        string // identifies the entry
 	Milestone  string // its name; empty for money that came back
 	Acceptance bool   // false: it concerns money
-	Text       string // in Chinese
+	Text       string // the description, in Chinese
 	// Reference names the contract and the entry, and begins Text. Answers of earlier releases are found by it, so its
 	// format must not change.
 	Reference string
@@ -75,7 +75,7 @@ type BookRestatement struct {
 // BookedMilestone is a milestone in the contract ledger. Money is in fen.
 type BookedMilestone struct {
 	Name             string
-	Due              calendar.Date  // as it was agreed at first
+	Due              calendar.Date  // the due day, as it was agreed at first
 	Items            []AcceptedItem // the judged items with their latest verdicts; none for an advance
 	Unjudged         bool           // an item has no verdict at all
 	Judged           time.Time      // when an item was last judged

@@ -17,14 +17,14 @@ import (
 
 // SignedContract is a contract as recorded in the purchase case that led to it. Money is in fen.
 type SignedContract struct {
-	Number       string // on the contract; empty: the case does not know it
+	Number       string // the number on the contract; empty: the case does not know it
 	Title        string
 	Item         string // 采购品目
 	Communities  []string
 	Channel      rules.Channel
 	Provider     string
 	ProviderCode string             // its unified social credit code; empty: the case does not know it
-	Members      []ConsortiumMember // of a consortium, the lead first
+	Members      []ConsortiumMember // the members of a consortium, the lead first
 	Others       map[string]string  // the names of the other bidders, by their codes
 	Budget       int64
 	BudgetLine   string

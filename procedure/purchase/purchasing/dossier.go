@@ -112,7 +112,7 @@ type Solicitation struct {
 	Corrections []Correction
 	// DefaultScoring is true if the form states no scoring rules, so that Project has those of the rule pack.
 	DefaultScoring bool
-	Replaced       bool // by a later version
+	Replaced       bool // a later version has replaced it
 }
 
 // Correction is a published change of the documents.
@@ -123,7 +123,7 @@ type Correction struct {
 
 // Bid is a bidder's row in an opening or an evaluation. Texts are empty, and numbers 0, where nothing is known.
 type Bid struct {
-	Name    string // with the members of a consortium
+	Name    string // the name, with the members of a consortium
 	Code    string
 	Members []ConsortiumMember
 	// Qualified is the result of the qualification review; nil: there is none yet.
@@ -136,7 +136,7 @@ type Bid struct {
 	First, Final int64
 	Evaluated    string // the price after deductions, in yuan
 
-	Marks                         []Marks // by member of the committee
+	Marks                         []Marks // the marks, by member of the committee
 	PriceScore, OtherScore, Total string
 	Rank                          int
 }
@@ -180,7 +180,7 @@ type Evaluation struct {
 type Award struct {
 	Act
 	Project
-	Place  int // in the ranking
+	Place  int // the place in the ranking
 	Winner Bid
 	SignBy calendar.Date
 }

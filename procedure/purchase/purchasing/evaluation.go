@@ -23,8 +23,8 @@ type Criterion struct {
 type Sheet struct {
 	Expert string `json:"expert"`
 	Bidder string `json:"bidder"`
-	Marks  string `json:"marks"` // in the order of the criteria: 38 20.5
-	Total  string `json:"total"` // as the member has added them up
+	Marks  string `json:"marks"` // the marks in the order of the criteria: 38 20.5
+	Total  string `json:"total"` // the total, as the member has added them up
 	// Online: the member entered it through a link. The server sets it; other sheets are typed from paper.
 	Online bool `json:"online,omitempty"`
 }
@@ -34,7 +34,7 @@ type Sheet struct {
 type Sign struct {
 	Key      string       `json:"key"`
 	Text     string       `json:"text,omitempty"`
-	Bidders  []string     `json:"bidders,omitempty"` // by their labels
+	Bidders  []string     `json:"bidders,omitempty"` // the bidders' labels
 	Decision SignDecision `json:"decision,omitempty" enum:"cleared,colluded"`
 	Reason   string       `json:"reason,omitempty"`
 }

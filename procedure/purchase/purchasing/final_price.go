@@ -24,7 +24,7 @@ type FinalBidder struct {
 // FinalPrice is what a bidder has submitted online in a closed round of final prices.
 type FinalPrice struct {
 	Name, Code  string
-	Round       int   // from 1
+	Round       int   // the round's number, from 1
 	Fen         int64 // 0: the bidder has left
 	At          time.Time
 	Fingerprint string

@@ -2,7 +2,7 @@ package purchasing
 
 // Outcome is what a bidder is told of its own offer. It says nothing of any other.
 type Outcome struct {
-	Verdict string // in Chinese: 成交, 未通过资格审查
+	Verdict string // the verdict in Chinese: 成交, 未通过资格审查
 	Why     string // why its offer did not count
 	Won     bool   // an award to it stands
 	// Price is in yuan. The scores are empty, and Rank is 0, where there are none.
@@ -13,6 +13,6 @@ type Outcome struct {
 // The stages whose answers are sent to the supplier who wrote an inquiry (询问) or a challenge (质疑), in addition to
 // LetterDismissal.
 const (
-	LetterReply  = "reply"  // to a 询问
-	LetterRuling = "answer" // on a 质疑
+	LetterReply  = "reply"  // a reply to a 询问
+	LetterRuling = "answer" // a ruling on a 质疑
 )

@@ -45,7 +45,7 @@ type SmallForm struct {
 
 	Supplier  string  `json:"supplier"`
 	Amount    int64   `json:"amount"`           // the supplier's quote, which is put up for approval
-	Quotes    []Quote `json:"quotes,omitempty"` // of the other suppliers
+	Quotes    []Quote `json:"quotes,omitempty"` // the quotes of the other suppliers
 	WhyFew    string  `json:"why_few,omitempty"`
 	WhyChosen string  `json:"why_chosen,omitempty"` // although another quote is lower
 
@@ -70,7 +70,7 @@ type SmallForm struct {
 	Voucher string        `json:"voucher,omitempty"`
 	Invoice string        `json:"invoice,omitempty"`
 	Payee   string        `json:"payee,omitempty"`
-	Account string        `json:"account,omitempty"` // of the payee
+	Account string        `json:"account,omitempty"` // the account of the payee
 }
 
 // Quote is a supplier's price.

@@ -11,13 +11,13 @@ import (
 // computed exactly and rounded once, to two decimals.
 type Standings struct {
 	Scored    bool        `json:"scored"`    // false: the lowest price wins, and nobody has points
-	Weight    int64       `json:"weight"`    // of the price among 100 points
+	Weight    int64       `json:"weight"`    // the weight of the price among 100 points
 	Deduction int64       `json:"deduction"` // percent off the price of small firms
 	Criteria  []Criterion `json:"criteria"`  // empty: only the sums of the members' marks are recorded
 	Experts   []string    `json:"experts"`   // the members of the committee
 	Failed    bool        `json:"failed"`    // too few offers are valid, and nobody is ranked
 	Informal  bool        `json:"informal"`  // below the purchase limit: no signs of collusion are looked for
-	Bidders   []Standing  `json:"bidders"`   // in the order of the opening
+	Bidders   []Standing  `json:"bidders"`   // the bidders, in the order of the opening
 }
 
 // BidStatus is how far a bidder has come.
@@ -64,8 +64,8 @@ type Standing struct {
 	Evaluated string `json:"evaluated"` // the final price after the deduction, in yuan
 
 	PriceScore string        `json:"price_score"`
-	Sheets     []MemberMarks `json:"sheets"`          // in the order of Experts
-	Means      []string      `json:"means,omitempty"` // of the members' marks, in the order of Criteria
+	Sheets     []MemberMarks `json:"sheets"`          // the sheets, in the order of Experts
+	Means      []string      `json:"means,omitempty"` // the means of the members' marks, in the order of Criteria
 	OtherScore string        `json:"other_score"`     // the mean of the members' totals
 	Total      string        `json:"total"`
 	Rank       int           `json:"rank"`
@@ -75,7 +75,7 @@ type Standing struct {
 // MemberMarks is what one member has given one bidder.
 type MemberMarks struct {
 	Expert string   `json:"expert"`
-	Marks  []string `json:"marks"` // in the order of Criteria; empty: the sheet is missing or wrong
+	Marks  []string `json:"marks"` // the marks, in the order of Criteria; empty: the sheet is missing or wrong
 	Total  string   `json:"total"`
 	Online bool     `json:"online"` // the member entered it through a link; otherwise it was typed from paper
 }

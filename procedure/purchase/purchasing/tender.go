@@ -14,8 +14,8 @@ import (
 type Tender struct {
 	Title   string
 	Need    string
-	Channel string // in Chinese: 竞争性磋商
-	Budget  int64  // in fen
+	Channel string // the method in Chinese: 竞争性磋商
+	Budget  int64  // the budget in fen
 	// Ceiling is the highest valid price (最高限价) in fen; 0: the budget is.
 	Ceiling int64
 	// Consortia may bid (联合体).

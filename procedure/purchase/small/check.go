@@ -28,14 +28,14 @@ type Context struct {
 	// limit, but not towards that entry's tier.
 	Later        []rules.Bought
 	Others       purchasing.SmallCases // the small ones among them, with their forms
-	Communities  []string              // of the street
+	Communities  []string              // the communities of the street
 	Case, Filer  string                // the number of a case under way, and the unit that applies
 	Stored       Form                  // the form in force of a case under way
 	SignableFrom calendar.Date         // the day on which the last approval and its display were complete
 	VoucherIn    string                // the case or the contract that has the form's voucher already; empty: none
 	InvoiceIn    string                // the same for its invoice
 
-	Book *purchasing.ContractBook // at the stage Performance; nil: no contract is registered
+	Book *purchasing.ContractBook // the contract at the stage Performance; nil: no contract is registered
 }
 
 // checker collects the findings on a form at a stage, and the values that are stored with it.

@@ -11,9 +11,9 @@ import (
 // Tier is what the district's rules require of the small purchases in one range of amounts, such as who must approve
 // them.
 type Tier struct {
-	No       int   `json:"no"` // from 1
+	No       int   `json:"no"` // the tier's number, from 1
 	Quotes   int64 `json:"quotes"`
-	Review   bool  `json:"review,omitempty"` // by a colleague of the applicant
+	Review   bool  `json:"review,omitempty"` // a colleague of the applicant reviews the purchase
 	Head     bool  `json:"head,omitempty"`
 	Meeting  bool  `json:"meeting,omitempty"`
 	Display  bool  `json:"display,omitempty"`

@@ -26,7 +26,7 @@ type State struct {
 	// WrittenOff reports that some of the unspent money has not been repaid, and was written off.
 	WrittenOff bool
 
-	ended map[string]procedure.Answer // with which answer each stage has ended, unless it was entered again
+	ended map[string]procedure.Answer // the answer with which each stage has ended, unless it was entered again
 }
 
 // Fold computes the state of a project from its events.

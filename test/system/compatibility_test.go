@@ -46,15 +46,16 @@ func releases(t *testing.T) []string {
 func TestNothingOfferedIsGone(t *testing.T) {
 	t.Parallel()
 	routes := apiOf(t, checkout)
-	packages := exported(t, checkout)
+	packages := withoutDocTags(exported(t, checkout))
 	commands := commandsOf(t)
 	settings := settingsOf(t)
 	for _, release := range releases(t) {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			t.Parallel()
 			gone := broken(readAPI(t, filepath.Join(release, offeredAPI)), routes)
+			released := withoutDocTags(readLines(t, filepath.Join(release, offeredPackages)))
+			gone = append(gone, missing(released, packages)...)
 			for file, today := range map[string][]string{
-				offeredPackages: packages,
 				offeredCommands: commands,
 				offeredSettings: settings,
 			} {
@@ -138,6 +139,29 @@ func TestAWrongChangeIsNamed(t *testing.T) {
 	renamed[slices.Index(renamed, name)] = "calendar.ParseDate func(string, bool) (calendar.Date, error)"
 	require.Equal(t, []string{name + " is gone"}, missing(packages, renamed))
 	require.Empty(t, missing(packages, append(renamed, name)))
+}
+
+func TestOnlyTheDocKeyOfATagIsIgnored(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		`rules.Ratio.Num int64 json:"num" doc:"the numerator"`:      `rules.Ratio.Num int64 json:"num"`,
+		`rules.Ratio.Num int64 doc:"the \"top\" number" json:"num"`: `rules.Ratio.Num int64 json:"num"`,
+		`rules.Ratio.Num int64 doc:"the numerator"`:                 `rules.Ratio.Num int64`,
+		`rules.Ratio.Num int64 json:"doc" godoc:"num"`:              `rules.Ratio.Num int64 json:"doc" godoc:"num"`,
+	} {
+		require.Equal(t, []string{want}, withoutDocTags([]string{line}))
+	}
+}
+
+var docTag = regexp.MustCompile(` doc:"(?:[^"\\]|\\.)*"`)
+
+// withoutDocTags removes the key doc from the struct tags in lines of offeredPackages. That key describes a field in
+// the API reference, and no program relies on its words.
+func withoutDocTags(lines []string) (stripped []string) {
+	for _, line := range lines {
+		stripped = append(stripped, docTag.ReplaceAllString(line, ""))
+	}
+	return stripped
 }
 
 // missing are the lines that are not there any more.

@@ -20,8 +20,8 @@ const (
 
 // Period is a number of units, such as 15 working days.
 type Period struct {
-	N    int  `json:"n"`
-	Unit Unit `json:"unit"`
+	N    int  `json:"n" doc:"the length of the period, as a number of units"`
+	Unit Unit `json:"unit" doc:"the unit of the period: hour, day (a calendar day), workday, month or year"`
 }
 
 // Hours returns a period of n hours (小时).
@@ -105,14 +105,11 @@ const (
 
 // Rule defines how a deadline is computed from an anchor.
 type Rule struct {
-	Period    Period    `json:"period"`
-	Direction Direction `json:"direction"`
-	Kind      Kind      `json:"kind"`
-	Roll      Roll      `json:"roll"`
-	// ClearDays asks a backward rule for full days (净日数): neither the anchor's
-	// day nor the day of the act lies within the period, so the last permitted day
-	// is one earlier.
-	ClearDays bool `json:"clear_days,omitempty"`
+	Period    Period    `json:"period" doc:"the length of time between the event and the deadline"`
+	Direction Direction `json:"direction" doc:"the direction in which the period is counted from the event: after or before"`
+	Kind      Kind      `json:"kind" doc:"the meaning of the deadline: due (the act must be done by then), not_before (it may not be done sooner) or min_publicity (the shortest display of a notice)"`
+	Roll      Roll      `json:"roll" doc:"the way a last day that is a day off is moved: none, next_workday or previous_workday"`
+	ClearDays bool      `json:"clear_days,omitempty" doc:"whether a backward rule counts full days (净日数): neither the day of the event nor the day of the act lies within the period, so the last permitted day is one earlier"`
 }
 
 // Within returns the rule "within p after the event" (n 日内). For days, months and years, a last day that is a day off

@@ -30,8 +30,8 @@ func (c Counting) Label() string {
 // Weight is the voting weight of an entry or a group of entries: heads, and area in 0.01 m². A household or a resident
 // has no area.
 type Weight struct {
-	Heads int64 `json:"heads"`
-	Area  int64 `json:"area"`
+	Heads int64 `json:"heads" doc:"the number of owners, households or residents, whichever the vote counts"`
+	Area  int64 `json:"area" doc:"the floor area in 0.01 m²; 0 where households or residents are counted"`
 }
 
 func (w Weight) plus(o Weight) Weight  { return Weight{w.Heads + o.Heads, w.Area + o.Area} }
@@ -78,9 +78,9 @@ const (
 
 // RollOptions are the choices that a count depends on.
 type RollOptions struct {
-	Counting       Counting `json:"counting"`
-	BuyerKey       BuyerKey `json:"buyer_key,omitempty"` // for ByOwner only
-	ExcludeParking bool     `json:"exclude_parking,omitempty"`
+	Counting       Counting `json:"counting" doc:"the unit that has one vote: owner (counted by heads and by area), household, or resident18 (a resident aged 18 or over)"`
+	BuyerKey       BuyerKey `json:"buyer_key,omitempty" doc:"the way homes are merged into one head where owners are counted: exactSet (they have the same set of owners) or anySharedOwner (one owner in common is enough)"`
+	ExcludeParking bool     `json:"exclude_parking,omitempty" doc:"whether parking spaces are left out where owners are counted"`
 }
 
 // RollEntry is one voting head with the units it votes for.

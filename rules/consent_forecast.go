@@ -17,14 +17,11 @@ const (
 
 // Forecast says whether a running vote is decided, and what it still needs.
 type Forecast struct {
-	Rule     string   `json:"rule"`
-	Prospect Prospect `json:"prospect"`
-	// Certain is true when nothing that may still happen can change the result of the
-	// count. It is never true while ballots can be changed: the prospect is then what
-	// holds if those cast so far stay as they are.
-	Certain bool   `json:"certain"`
-	Needs   []Need `json:"needs"` // one for every measure of the rule
-	Text    string `json:"text"`
+	Rule     string   `json:"rule" doc:"the id of the consent rule, such as cc278.special; the ids seed75.* are the rules of 75 % consent"`
+	Prospect Prospect `json:"prospect" doc:"the outlook of the vote: passes, fails or open"`
+	Certain  bool     `json:"certain" doc:"whether nothing that may still happen can change the result of the count; never true while ballots can be changed, when prospect assumes that those cast so far stay as they are"`
+	Needs    []Need   `json:"needs" doc:"the shortfall of the vote, one item for every measure of the rule"`
+	Text     string   `json:"text" doc:"the forecast in Chinese"`
 }
 
 // Need is the shortfall of a vote in one measure: heads, or area in 0.01 m². A number is 0 when nothing is missing and
@@ -34,19 +31,13 @@ type Forecast struct {
 // measure may fall short of, or exceed, the other, and whether some entries have exactly a given area is a subset-sum
 // question: it is not asked here, and Prospect does not depend on it.
 type Need struct {
-	Measure Measure `json:"measure"`
-	// Left is the weight of the entries without a ballot.
-	Left int64 `json:"left"`
-	// Participants is what must still take part to meet the quorum.
-	Participants int64 `json:"participants"`
-	// Yes is how many further yes votes meet every test if nobody else votes. They are
-	// votes of entries that do not take part yet; one that has signed and counts as
-	// abstaining helps consent more and the quorum less. Where silent votes follow the
-	// majority the number is enough, but fewer may do.
-	Yes int64 `json:"yes"`
-	// YesForCertainty is how many further yes votes decide the vote, however all others
-	// vote.
-	YesForCertainty int64 `json:"yes_for_certainty"`
+	Measure      Measure `json:"measure" doc:"the measure of the numbers here: heads, or area in 0.01 m²"`
+	Left         int64   `json:"left" doc:"the weight of the entries without a ballot"`
+	Participants int64   `json:"participants" doc:"the weight that must still take part to meet the quorum; 0 if none is missing, and 2^63-1 if no ballots can help"`
+	// Yes counts votes of entries that do not take part yet; one that has signed and counts as abstaining helps consent
+	// more and the quorum less. Where silent votes follow the majority the number is enough, but fewer may do.
+	Yes             int64 `json:"yes" doc:"the weight of the further yes votes that meet every test if nobody else votes; 0 if none is missing, and 2^63-1 if no ballots can help"`
+	YesForCertainty int64 `json:"yes_for_certainty" doc:"the weight of the further yes votes that decide the vote however all others vote; 0 if none is missing, and 2^63-1 if no ballots can help"`
 }
 
 // Predict computes whether the vote under r is decided by the ballots cast so far. Pass final when a ballot that is

@@ -27,30 +27,24 @@ func (o Outcome) Label() string {
 // TestResult is the result of one test: it is met if Left/Right reaches the test's ratio, compared in integers.
 type TestResult struct {
 	ConsentTest
-	Title string `json:"title"`
-	Left  int64  `json:"left"`
-	Right int64  `json:"right"`
-	Met   bool   `json:"met"`
-	// Decides is false if Met has no effect on the outcome: Right is 0, or the test is one of consent and the
-	// quorum is not met.
-	Decides bool `json:"decides"`
-	// Shown is for people: the percentage rounded down, with the exact fraction.
-	Shown string `json:"shown"`
+	Title   string `json:"title" doc:"the test in Chinese"`
+	Left    int64  `json:"left" doc:"the weight of the group in part: heads, or area in 0.01 m²"`
+	Right   int64  `json:"right" doc:"the weight of the group in whole, in the same measure"`
+	Met     bool   `json:"met" doc:"whether left divided by right reaches the ratio, compared in integers"`
+	Decides bool   `json:"decides" doc:"whether met affects the outcome; false if right is 0, or if this is a test of consent and the quorum is not met"`
+	Shown   string `json:"shown" doc:"the share for people to read: the percentage rounded down, with the exact fraction"`
 }
 
 // Verdict is the result of a vote under a rule, with every test.
 type Verdict struct {
-	Rule    string       `json:"rule"`
-	Silent  Silent       `json:"silent"`
-	Totals  Totals       `json:"totals"`
-	Tests   []TestResult `json:"tests"`
-	Outcome Outcome      `json:"outcome"`
-	// Conditions must hold in addition to the count, whatever the outcome; people confirm them.
-	Conditions []string `json:"conditions,omitempty"`
-	Warning    string   `json:"warning,omitempty"`
-	// Art278 is set for a rule other than that of art. 278 of the Civil Code, which governs the joint decisions of
-	// home owners.
-	Art278 *Art278 `json:"art278,omitempty"`
+	Rule       string       `json:"rule" doc:"the id of the consent rule, such as cc278.special; the ids seed75.* are the rules of 75 % consent"`
+	Silent     Silent       `json:"silent" doc:"the way voters without a ballot were counted: none (not taking part), abstainIfSigned (abstaining, if they signed for a ballot or logged in) or followMajority (joining the majority)"`
+	Totals     Totals       `json:"totals" doc:"the sums of the valid ballots that were judged"`
+	Tests      []TestResult `json:"tests" doc:"the result of each test of the rule"`
+	Outcome    Outcome      `json:"outcome" doc:"the result of the vote: passed, rejected, or invalid if too few took part"`
+	Conditions []string     `json:"conditions,omitempty" doc:"the conditions that must hold in addition to the count, whatever the outcome; people confirm them"`
+	Warning    string       `json:"warning,omitempty" doc:"a Chinese warning about the way silent voters were counted, if that needs one"`
+	Art278     *Art278      `json:"art278,omitempty" doc:"the check of the same ballots against art. 278 of the Civil Code, which governs the joint decisions of home owners; absent if the rule is that article's own"`
 }
 
 // Headline returns the outcome in one line, with the fraction that decided it: 通过：同意 45/59 人.
@@ -88,9 +82,9 @@ func (t TestResult) Needed(c Counting) string {
 // Art278 says whether the same ballots also satisfy art. 278 of the Civil Code, for the
 // matters that need three quarters (items 6 to 8).
 type Art278 struct {
-	Known     bool   `json:"known"`
-	Satisfied bool   `json:"satisfied"`
-	Text      string `json:"text"`
+	Known     bool   `json:"known" doc:"whether the ballots can be checked against the article, which counts owners by heads and area"`
+	Satisfied bool   `json:"satisfied" doc:"whether the ballots meet the article's tests for the matters that need three quarters"`
+	Text      string `json:"text" doc:"the finding as a Chinese sentence"`
 }
 
 // Judge applies rule r to the totals of a closed vote and returns the verdict.

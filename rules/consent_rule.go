@@ -39,13 +39,12 @@ const (
 
 // ConsentTest is one test of a consent rule: Part reaches Ratio of Whole in Measure.
 type ConsentTest struct {
-	Key     string  `json:"key"`
-	Measure Measure `json:"measure"`
-	Part    Group   `json:"part"`
-	Whole   Group   `json:"whole"`
-	Ratio   Ratio   `json:"ratio"`
-	// Optional marks a quorum that those who call the vote may do without.
-	Optional bool `json:"optional,omitempty"`
+	Key      string  `json:"key" doc:"the key of the test within its rule, such as quorum.heads or consent.area"`
+	Measure  Measure `json:"measure" doc:"the measure in which the groups are weighed: heads or area"`
+	Part     Group   `json:"part" doc:"the group whose share is tested: participants or yes"`
+	Whole    Group   `json:"whole" doc:"the group of which the share is taken: all (the whole roll) or participants (yes, no and abstaining)"`
+	Ratio    Ratio   `json:"ratio" doc:"the share of whole that part must reach"`
+	Optional bool    `json:"optional,omitempty" doc:"whether this is a quorum that those who call the vote may do without"`
 }
 
 // Quorum reports whether t tests participation rather than consent.
@@ -111,17 +110,15 @@ func (s Silent) Warning() string {
 // ConsentRule is a named rule by which a vote on a renovation is judged. It is a value;
 // WithSilent and WithoutQuorum return changed copies.
 type ConsentRule struct {
-	ID       string        `json:"id"`
-	Title    string        `json:"title"`
-	Text     string        `json:"text"` // what the rule is, for the notice
-	Sources  []Source      `json:"sources"`
-	Counting []Counting    `json:"counting"` // units of counting that it admits
-	Tests    []ConsentTest `json:"tests"`    // all must be met
-	// Conditions must hold in addition to the count; people confirm them.
-	Conditions []string `json:"conditions,omitempty"`
-	Silent     Silent   `json:"silent"`
-	// Art278 is true if the tests are those of art. 278 of the Civil Code.
-	Art278 bool `json:"art278"`
+	ID         string        `json:"id" doc:"the id of the rule: cc278.* follow art. 278 of the Civil Code, and lift.* are for adding a lift. seed75.of_all needs the consent of 75 % of the whole roll, and seed75.of_participating that of 75 % of the participants; both are policy advice, not law"`
+	Title      string        `json:"title" doc:"the Chinese name of the rule"`
+	Text       string        `json:"text" doc:"the explanation of the rule for the notice, in Chinese"`
+	Sources    []Source      `json:"sources" doc:"the texts on which the rule rests"`
+	Counting   []Counting    `json:"counting" doc:"the units of counting that the rule admits: owner, household or resident18"`
+	Tests      []ConsentTest `json:"tests" doc:"the tests of quorum and consent, all of which must be met"`
+	Conditions []string      `json:"conditions,omitempty" doc:"the conditions that must hold in addition to the count; people confirm them"`
+	Silent     Silent        `json:"silent" doc:"the way voters without a ballot are counted: none (not taking part), abstainIfSigned (abstaining, if they signed for a ballot or logged in) or followMajority (joining the majority)"`
+	Art278     bool          `json:"art278" doc:"whether the tests are those of art. 278 of the Civil Code"`
 }
 
 // Admits reports whether r allows the unit of counting c: by owner, by household or by resident.

@@ -3,13 +3,12 @@ package rules
 // Totals are the sums of the valid ballots of a vote at one moment. If joint owners vote against each other, their
 // home counts as not having voted until they agree.
 type Totals struct {
-	Counting Counting `json:"counting"`
-	All      Weight   `json:"all"` // the whole roll
-	Yes      Weight   `json:"yes"`
-	No       Weight   `json:"no"`
-	Abstain  Weight   `json:"abstain"`
-	// Signed is the weight of the voters who signed for a ballot or logged in, but cast none.
-	Signed Weight `json:"signed"`
+	Counting Counting `json:"counting" doc:"the unit that has one vote: owner, household or resident18"`
+	All      Weight   `json:"all" doc:"the weight of the whole roll"`
+	Yes      Weight   `json:"yes" doc:"the weight of the votes in favour"`
+	No       Weight   `json:"no" doc:"the weight of the votes against"`
+	Abstain  Weight   `json:"abstain" doc:"the weight of the ballots that abstain"`
+	Signed   Weight   `json:"signed" doc:"the weight of the voters who signed for a ballot or logged in, but cast none"`
 }
 
 func (t Totals) castWeight() Weight { return t.Yes.plus(t.No).plus(t.Abstain) }

@@ -61,9 +61,9 @@ func (o Office) Label() string {
 // Contest is the election to one office: its seats (应选名额), and the candidates on the ballot. Voters may name
 // others (另选他人).
 type Contest struct {
-	Office     Office   `json:"office"`
-	Seats      int64    `json:"seats"`
-	Candidates []string `json:"candidates,omitempty"`
+	Office     Office   `json:"office" doc:"the code of the office to fill, such as chair, vice_chair, woman_member or member"`
+	Seats      int64    `json:"seats" doc:"the number of people to elect (应选名额)"`
+	Candidates []string `json:"candidates,omitempty" doc:"the names on the ballot; voters may name others"`
 }
 
 // Seated is a person who holds a seat on the committee.

@@ -12,28 +12,26 @@ import (
 
 // CountSheet holds the counts of one ballot (计票单), for one polling station or for all.
 type CountSheet struct {
-	// SignedIn is the number who signed for a ballot, counting an agent once for each principal; 0 where signatures are
-	// not counted. At a Party meeting it is the number present who may vote (实到会).
-	SignedIn int64         `json:"signed_in,omitempty"`
-	Issued   int64         `json:"issued"`
-	Returned int64         `json:"returned"` // out of the boxes, void ones included
-	Offices  []OfficeCount `json:"offices"`
+	SignedIn int64         `json:"signed_in,omitempty" doc:"the number of voters who signed for a ballot, counting an agent once for each principal; 0 where signatures are not counted. At a Party meeting it is the number present who may vote (实到会)"`
+	Issued   int64         `json:"issued" doc:"the number of ballots that were handed out"`
+	Returned int64         `json:"returned" doc:"the number of ballots taken out of the boxes, void ones included"`
+	Offices  []OfficeCount `json:"offices" doc:"the counts for each office on the ballot"`
 }
 
 // OfficeCount holds the counts for one office. Void and blank ballots elect nobody but count as cast.
 type OfficeCount struct {
-	Office Office  `json:"office"`
-	Void   int64   `json:"void,omitempty"`  // more names than seats, or not to be read
-	Blank  int64   `json:"blank,omitempty"` // nobody is named (弃权)
-	Votes  []Votes `json:"votes"`
+	Office Office  `json:"office" doc:"the code of the office, such as chair, vice_chair, woman_member or member"`
+	Void   int64   `json:"void,omitempty" doc:"the number of ballots that have more names than seats, or cannot be read"`
+	Blank  int64   `json:"blank,omitempty" doc:"the number of ballots that name nobody (弃权)"`
+	Votes  []Votes `json:"votes" doc:"the valid votes on each person"`
 }
 
 // Votes are the valid votes on one person for one office. Only For counts towards election.
 type Votes struct {
-	Name    string `json:"name"`
-	For     int64  `json:"for"`
-	Against int64  `json:"against,omitempty"`
-	Abstain int64  `json:"abstain,omitempty"`
+	Name    string `json:"name" doc:"the name of the candidate, or of another person whom voters have named"`
+	For     int64  `json:"for" doc:"the number of votes in favour; only these count towards election"`
+	Against int64  `json:"against,omitempty" doc:"the number of votes against the person"`
+	Abstain int64  `json:"abstain,omitempty" doc:"the number of abstentions on the person"`
 }
 
 // Fault is a validation error in a count sheet or in the candidates of an election.

@@ -36,9 +36,9 @@ func (c Confidence) NeedsConfirmation() bool { return c == FromMemory || c == De
 
 // Source says where a figure comes from.
 type Source struct {
-	Article string     `json:"article"` // instrument and article, in Chinese
-	Text    string     `json:"text"`    // what it says, in own words
-	Tag     Confidence `json:"tag"`
+	Article string     `json:"article" doc:"the instrument and its article, in Chinese"`
+	Text    string     `json:"text" doc:"a paraphrase of what the article says"`
+	Tag     Confidence `json:"tag" doc:"the reliability of the source: T (the full article was read), X (the words were seen in an excerpt), M (not checked), P (seen in practitioners' systems) or D (a product default, not a legal rule)"`
 }
 
 // Units of a Figure. The units of time have the names of package calendar.

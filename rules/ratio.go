@@ -11,9 +11,9 @@ import (
 // include the number (以上, 不少于) are not strict, words that exclude it (超过, 过半数)
 // are strict (Civil Code, 民法典, art. 1259).
 type Ratio struct {
-	Num    int64 `json:"num"`    // the numerator
-	Den    int64 `json:"den"`    // the denominator
-	Strict bool  `json:"strict"` // the share must be exceeded
+	Num    int64 `json:"num" doc:"the numerator of the share: 3 for three quarters"`
+	Den    int64 `json:"den" doc:"the denominator of the share: 4 for three quarters"`
+	Strict bool  `json:"strict" doc:"whether the share must be exceeded, and not only reached"`
 }
 
 // Ratios that the laws name. One law may use both words on purpose: the residents'

@@ -83,22 +83,22 @@ func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest
 
 // ClockView is the time of the platform; in a demonstration it is virtual.
 type ClockView struct {
-	Now     time.Time  `json:"now"`
-	Speed   int64      `json:"speed"`
-	Virtual bool       `json:"virtual"`
-	Next    *NextEvent `json:"next,omitempty"`
+	Now     time.Time  `json:"now" doc:"the present case time, against which deadlines are measured"`
+	Speed   int64      `json:"speed" doc:"the factor by which case time runs faster than real time; at least 1"`
+	Virtual bool       `json:"virtual" doc:"whether this is a demo's clock, which POST /clock/jump can move forward"`
+	Next    *NextEvent `json:"next,omitempty" doc:"the next scheduled event; only in a demo, and absent if nothing is due"`
 }
 
 // NextEvent is the next scheduled event of any case.
 type NextEvent struct {
-	At    time.Time `json:"at"`
-	Case  string    `json:"case,omitempty"`
-	Title string    `json:"title,omitempty"`
+	At    time.Time `json:"at" doc:"the case time to which a jump to next leads"`
+	Case  string    `json:"case,omitempty" doc:"the number of the open case whose deadline is nearest"`
+	Title string    `json:"title,omitempty" doc:"the title of that case's next task"`
 }
 
 // JumpInput is a request to advance the demo clock.
 type JumpInput struct {
-	To string `json:"to" minLength:"1" maxLength:"40" doc:"next, or an RFC 3339 time"`
+	To string `json:"to" minLength:"1" maxLength:"40" doc:"the target of the jump: next, or an RFC 3339 time"`
 }
 
 // DemoClock moves the time of the demonstration. It is nil in production.

@@ -45,7 +45,7 @@ func (s *Server) setFault(ctx context.Context, in *faultInput) (*rest.Reply[[]Fa
 // FaultSwitch is a request to inject or clear a fault.
 type FaultSwitch struct {
 	On   bool   `json:"on"`
-	Case string `json:"case,omitempty" maxLength:"40" doc:"number; empty: of the whole program"`
+	Case string `json:"case,omitempty" maxLength:"40" doc:"the number of the case; empty for a fault of the whole program"`
 }
 
 type faultInput struct {

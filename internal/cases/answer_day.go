@@ -19,8 +19,8 @@ import (
 
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
-	Day    string `json:"day" maxLength:"10" doc:"civil day, from needs.earliest_day to today"`
-	Reason string `json:"reason,omitempty" maxLength:"200" doc:"why it is typed late; required for an answer with a day before today"`
+	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required for an answer with a day before today"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
 }

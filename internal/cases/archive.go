@@ -27,10 +27,10 @@ const DocumentsPart = "文书"
 // ArchiveFile is a document, or a link to the console page that represents it.
 type ArchiveFile struct {
 	Name string    `json:"name"`
-	What string    `json:"what" doc:"how it came in"`
+	What string    `json:"what" doc:"the way the document came in"`
 	At   time.Time `json:"at"`
 	Link string    `json:"link"`
-	File bool      `json:"file" doc:"the link is a download"`
+	File bool      `json:"file" doc:"whether the link is a download"`
 
 	Content func(context.Context) ([]byte, error) `json:"-"` // reads a file or a notice; nil for a mere link
 	// folder of a text in an export; empty means the folder of notices

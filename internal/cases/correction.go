@@ -21,8 +21,8 @@ import (
 type CorrectionRequest struct {
 	Values   json.RawMessage `json:"values,omitempty" doc:"the right value of each field to correct; null clears a field"`
 	Opinions []RightOpinion  `json:"opinions,omitempty" maxItems:"50" doc:"the opinions to correct; their answers stand"`
-	Ballot   int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"instead of values: the ballot whose count sheets two people enter again"`
-	Reason   string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"required, except for a preview"`
+	Ballot   int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"the number of the ballot whose count sheets two people enter again; sent instead of values"`
+	Reason   string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"the reason for the correction; required, except for a preview"`
 	Files    []string        `json:"files,omitempty" maxItems:"50"`
 }
 

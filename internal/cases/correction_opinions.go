@@ -19,16 +19,16 @@ type CorrectableOpinion struct {
 	Task  string              `json:"task"`
 	Step  string              `json:"step" doc:"the title of its stage"`
 	Title string              `json:"title"`
-	Text  string              `json:"text" doc:"in force"`
-	Files []record.Attachment `json:"files,omitempty" doc:"attached to the answer, and not marked as wrong"`
-	Day   *CorrectableDay     `json:"day,omitempty" doc:"absent: the answer has named no earlier day"`
+	Text  string              `json:"text" doc:"the text of the opinion that is in force"`
+	Files []record.Attachment `json:"files,omitempty" doc:"the files that are attached to the answer, and not marked as wrong"`
+	Day   *CorrectableDay     `json:"day,omitempty" doc:"the earlier day that the answer has named, and its limits; absent if it has named none"`
 }
 
 // RightOpinion is the text that the opinion of a task's answer should have had.
 type RightOpinion struct {
 	Task       string   `json:"task" maxLength:"100"`
 	Text       string   `json:"text" maxLength:"20000" text:"lines"`
-	WrongFiles []string `json:"wrong_files,omitempty" maxItems:"50" doc:"its attachments that were uploaded by mistake; the right ones go into files"`
+	WrongFiles []string `json:"wrong_files,omitempty" maxItems:"50" doc:"the answer's attachments that were uploaded by mistake; the right ones go into files"`
 	Day        string   `json:"day,omitempty" maxLength:"10" doc:"the right earlier day of the answer; with it, an empty text leaves the opinion as it is"`
 }
 

@@ -21,18 +21,18 @@ import (
 // CorrectionsView is what can be corrected in a case, and what has been.
 type CorrectionsView struct {
 	Fields    []CorrectableField   `json:"fields" doc:"the fields that have been entered or left empty so far, and that the session may read"`
-	Opinions  []CorrectableOpinion `json:"opinions" doc:"those that the session may correct, oldest first"`
-	HasSheets bool                 `json:"has_sheets,omitempty" doc:"the case has paper ballots, whose count sheets are corrected by their ballot"`
-	WhyNot    string               `json:"why_not,omitempty" doc:"why nothing can be corrected now"`
+	Opinions  []CorrectableOpinion `json:"opinions" doc:"the opinions that the session may correct, oldest first"`
+	HasSheets bool                 `json:"has_sheets,omitempty" doc:"whether the case has paper ballots, whose count sheets are corrected by their ballot"`
+	WhyNot    string               `json:"why_not,omitempty" doc:"the reason why nothing can be corrected now"`
 	Pending   *CorrectionRecord    `json:"pending,omitempty"`
-	Made      []CorrectionRecord   `json:"made" doc:"oldest first"`
+	Made      []CorrectionRecord   `json:"made" doc:"the corrections that have been made, oldest first"`
 }
 
 // CorrectableField says who has entered a field, and whether the session may correct it.
 type CorrectableField struct {
 	Field   string            `json:"field"`
 	Title   string            `json:"title"`
-	Step    string            `json:"step" doc:"at which it was entered: 发起, or the title of a stage"`
+	Step    string            `json:"step" doc:"the step at which the field was entered: 发起, or the title of a stage"`
 	Allowed bool              `json:"allowed"`
 	WhyNot  string            `json:"why_not,omitempty"`
 	Owner   *procedure.Holder `json:"owner,omitempty" doc:"the other post that may correct it; a copy with an opinion asks it to"`
@@ -44,28 +44,28 @@ type CorrectionRecord struct {
 	At          time.Time                `json:"at"`
 	By          string                   `json:"by"`
 	Reason      string                   `json:"reason"`
-	Changes     []procedure.ChangedValue `json:"changes" doc:"without the fields that are hidden from the session"`
+	Changes     []procedure.ChangedValue `json:"changes" doc:"the changed values, without the fields that are hidden from the session"`
 	Attachments []record.Attachment      `json:"attachments,omitempty"`
 	MayWithdraw bool                     `json:"may_withdraw,omitempty"`
-	Follows     *CorrectionPreview       `json:"follows,omitempty" doc:"what follows from it; only for those who are asked to confirm it"`
+	Follows     *CorrectionPreview       `json:"follows,omitempty" doc:"the consequences of the correction; only for those who are asked to confirm it"`
 }
 
 // CorrectionPreview is what would follow from a correction.
 type CorrectionPreview struct {
 	OK         bool                      `json:"ok"`
-	Findings   []procedure.Finding       `json:"findings" doc:"why it would be refused, or else warnings"`
-	Changes    []procedure.ChangedValue  `json:"changes" doc:"with the values that are derived from the corrected ones"`
-	Confirmers []procedure.Confirmer     `json:"confirmers" doc:"none: it takes effect at once"`
-	GoesBack   bool                      `json:"goes_back" doc:"the path changes; the other tasks wait until it is confirmed"`
+	Findings   []procedure.Finding       `json:"findings" doc:"the reasons why the correction would be refused, or else warnings"`
+	Changes    []procedure.ChangedValue  `json:"changes" doc:"the values that would change, including those that are derived from the corrected ones"`
+	Confirmers []procedure.Confirmer     `json:"confirmers" doc:"the parties who must confirm the correction; with none, it takes effect at once"`
+	GoesBack   bool                      `json:"goes_back" doc:"whether the path of the case changes; the other tasks wait until the correction is confirmed"`
 	Again      []StageRef                `json:"again" doc:"the stages that are asked again, if the new path has them"`
 	Steps      []string                  `json:"steps,omitempty" doc:"the steps that are added or dropped, in words"`
 	Evidence   string                    `json:"evidence,omitempty" doc:"the paper that must be attached"`
 	Notices    []CorrectionNoticePreview `json:"notices"`
 	Reissued   []string                  `json:"reissued" doc:"the titles of the registers, letters and displays that are written anew"`
 	// AffectsResult: see procedure.Correction.
-	AffectsResult bool `json:"affects_result,omitempty" doc:"the closed case might have ended otherwise; its result stands"`
+	AffectsResult bool `json:"affects_result,omitempty" doc:"whether the closed case might have ended otherwise; its result stands"`
 
-	Marks *required.FieldMarks `json:"marks,omitempty" doc:"of the fields that the request names in mark"`
+	Marks *required.FieldMarks `json:"marks,omitempty" doc:"the marks of the fields that the request names in mark"`
 }
 
 // CorrectionNoticePreview is a correction notice before it is published.

@@ -110,8 +110,8 @@ func (s *Service) awaitedApplicant(ctx context.Context, number string) (string, 
 // CaseRow is a case with the time remaining to its nearest deadline.
 type CaseRow struct {
 	record.Case
-	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"of the nearest deadline, in its unit"`
-	Stuck []string            `json:"stuck,omitempty" doc:"why an open case is stuck, in words"`
+	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the nearest deadline, in that deadline's unit"`
+	Stuck []string            `json:"stuck,omitempty" doc:"the reasons why an open case is stuck, in words"`
 
 	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
 
@@ -121,16 +121,16 @@ type CaseRow struct {
 // DeadlineView is a clock of a case with its remaining time.
 type DeadlineView struct {
 	record.Deadline
-	Left      *procedure.TimeLeft `json:"left,omitempty" doc:"while it runs"`
-	StateName string              `json:"state_name,omitempty" doc:"in a case's detail: whether it runs, and else whether it was kept"`
+	Left      *procedure.TimeLeft `json:"left,omitempty" doc:"the time left, while the clock runs"`
+	StateName string              `json:"state_name,omitempty" doc:"the state in words, only in a case's detail: whether the clock runs, and else whether the deadline was kept"`
 }
 
 // WaitView is a wait of a case with its remaining time.
 type WaitView struct {
 	record.Wait
-	Left   *procedure.TimeLeft     `json:"left,omitempty" doc:"while it has an end"`
-	Party  *procedure.AwaitedParty `json:"party,omitempty" doc:"who acts during a wait for time, if the procedure names anybody"`
-	Begins string                  `json:"begins,omitempty" doc:"of a wait for a beginning: the civil day on which it begins"`
+	Left   *procedure.TimeLeft     `json:"left,omitempty" doc:"the time left, while the wait has an end"`
+	Party  *procedure.AwaitedParty `json:"party,omitempty" doc:"the party that acts during a wait for time, if the procedure names anybody"`
+	Begins string                  `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin"`
 }
 
 // withAwaitedParty relabels a wait with the party that acts meanwhile and what it does, if the procedure names one.

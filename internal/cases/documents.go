@@ -23,12 +23,12 @@ type DocumentView struct {
 	KindTitle string    `json:"kind_title"`
 	ID        string    `json:"id"`
 	Title     string    `json:"title"`
-	At        time.Time `json:"at,omitzero" doc:"of the act that it records; absent: it does not exist yet"`
-	WaitsFor  string    `json:"waits_for,omitempty" doc:"what must happen before it exists"`
-	Used      bool      `json:"used,omitempty" doc:"it has served its purpose: with at it remains as a specimen, without it is no longer printed"`
+	At        time.Time `json:"at,omitzero" doc:"the time of the act that the document records; absent if the document does not exist yet"`
+	WaitsFor  string    `json:"waits_for,omitempty" doc:"the event that must happen before the document exists"`
+	Used      bool      `json:"used,omitempty" doc:"whether the document has served its purpose: if at is set, it remains as a specimen, and otherwise it is no longer printed"`
 	// NewerTemplate tells the console to offer the choice between the two templates.
-	NewerTemplate bool `json:"newer_template,omitempty" doc:"the district has changed the template since the act"`
-	WordOnly      bool `json:"word_only,omitempty" doc:"a browser cannot print the template of the act, so offer only the Word file"`
+	NewerTemplate bool `json:"newer_template,omitempty" doc:"whether the district has changed the template since the act"`
+	WordOnly      bool `json:"word_only,omitempty" doc:"whether a browser cannot print the template of the act, so offer only the Word file"`
 }
 
 // DocumentKind returns a kind of document by its key.

@@ -14,10 +14,10 @@ import (
 
 // AnswerDoubt is a warning that the record has kept with an answer.
 type AnswerDoubt struct {
-	Task    string `json:"task"`
-	Title   string `json:"title" doc:"of the task"`
-	Code    string `json:"code"`
-	Message string `json:"message"`
+	Task    string `json:"task" doc:"the id of the task whose answer is in doubt"`
+	Title   string `json:"title" doc:"the title of the task"`
+	Code    string `json:"code" doc:"the stable code of the warning"`
+	Message string `json:"message" doc:"the warning, in Chinese"`
 }
 
 // filterDoubts returns the findings that are marked as doubts: warnings that staff should verify before answering.

@@ -15,9 +15,9 @@ import (
 
 // KeptAnswer is the draft saved from the user's refused answer, or what was entered in an answer that was returned.
 type KeptAnswer struct {
-	Opinion     string              `json:"opinion"`
-	Form        json.RawMessage     `json:"form,omitempty"`
-	Attachments []record.Attachment `json:"attachments"`
+	Opinion     string              `json:"opinion" doc:"the opinion that was typed"`
+	Form        json.RawMessage     `json:"form,omitempty" doc:"the values that were entered in the form"`
+	Attachments []record.Attachment `json:"attachments" doc:"the files that were attached"`
 }
 
 const formSavedMessage = "已填内容已保存为草稿，再次打开本待办时可继续填写。"

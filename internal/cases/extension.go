@@ -85,8 +85,8 @@ type Blocker struct {
 
 // FirstStep is what has to be done before an answer can be given, and where.
 type FirstStep struct {
-	Label string `json:"label"`
-	Link  string `json:"link" doc:"page of the console"`
+	Label string `json:"label" doc:"the step to take first, in Chinese"`
+	Link  string `json:"link" doc:"the page of the console on which the step is taken"`
 }
 
 // extension returns the extension that serves a procedure, or the zero Extension.

@@ -20,8 +20,8 @@ type DuplicateCase struct {
 	Number    string    `json:"number"`
 	Title     string    `json:"title"`
 	StartedAt time.Time `json:"started_at"`
-	Joined    int       `json:"joined" doc:"how many cases are joined to it"`
-	Likely    bool      `json:"likely" doc:"the titles are much alike"`
+	Joined    int       `json:"joined" doc:"the number of cases that are joined to this one"`
+	Likely    bool      `json:"likely" doc:"whether the titles are much alike"`
 }
 
 // Product defaults [D]: how many cases are offered, and from which similarity of the titles, in percent,

@@ -27,7 +27,7 @@ type NoticePreview struct {
 	Title  string      `json:"title"`
 	Body   blocks.Body `json:"body"`
 	Signed string      `json:"signed"`
-	Day    string      `json:"day" doc:"civil day on which it would be published"`
+	Day    string      `json:"day" doc:"the civil day on which the notice would be published"`
 	HTML   string      `json:"html" doc:"the page as it would be printed, without its QR code"`
 }
 

@@ -27,7 +27,7 @@ type ObjectionWords struct {
 
 // CaseObjections are the objections of a case as the session may read them.
 type CaseObjections struct {
-	Items    []CaseObjection `json:"items" doc:"the oldest first"`
+	Items    []CaseObjection `json:"items" doc:"the objections, oldest first"`
 	Notice   string          `json:"notice,omitempty" doc:"the notice to which the session can enter an objection now"`
 	MayReply bool            `json:"may_reply"`
 }
@@ -40,11 +40,11 @@ type CaseObjection struct {
 	Text     string     `json:"text,omitempty"`
 	Who      string     `json:"who,omitempty"`
 	Phone    string     `json:"phone,omitempty"`
-	Withheld string     `json:"withheld,omitempty" doc:"what is left out and why, as a sentence"`
+	Withheld string     `json:"withheld,omitempty" doc:"a sentence that says what is left out and why"`
 	Answered *time.Time `json:"answered,omitempty"`
 	Upheld   bool       `json:"upheld,omitempty"`
 	Answer   string     `json:"answer,omitempty"`
-	By       string     `json:"by,omitempty" doc:"who has replied"`
+	By       string     `json:"by,omitempty" doc:"the person who has replied"`
 }
 
 // ObjectionWordsOf returns the text, name and phone stored in the command of an objection or reply. They are empty

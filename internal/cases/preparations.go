@@ -21,23 +21,23 @@ const submittedRetention = 7 * 24 * time.Hour
 
 // PreparationRef names the version of a preparation that the caller has read.
 type PreparationRef struct {
-	ID      string `json:"id" minLength:"1" maxLength:"80"`
-	Version int64  `json:"version" minimum:"1"`
+	ID      string `json:"id" minLength:"1" maxLength:"80" doc:"the id of the assistant's preparation"`
+	Version int64  `json:"version" minimum:"1" doc:"the version of the preparation that the caller has read"`
 }
 
 // PreparationView is a preparation with what its page needs.
 type PreparationView struct {
 	record.Preparation
-	KindName    string              `json:"kind_name"`
-	RoleName    string              `json:"role_name"`
-	Own         bool                `json:"own" doc:"the session has written it; otherwise it is the session's to submit"`
-	Attachments []record.Attachment `json:"attachments"`
+	KindName    string              `json:"kind_name" doc:"the Chinese name of the procedure"`
+	RoleName    string              `json:"role_name" doc:"the Chinese name of the post that is to submit it"`
+	Own         bool                `json:"own" doc:"whether the session has written the preparation; otherwise it is the session's to submit"`
+	Attachments []record.Attachment `json:"attachments" doc:"the files that the assistant has attached"`
 }
 
 // PreparationDesk is the part of the workbench about preparations.
 type PreparationDesk struct {
-	Items []PreparationView `json:"items" doc:"without their contents"`
-	Tasks []record.Task     `json:"tasks" doc:"open tasks of the unit that the session can prepare and nobody has, at most 200"`
+	Items []PreparationView `json:"items" doc:"the preparations, without their contents"`
+	Tasks []record.Task     `json:"tasks" doc:"the open tasks of the unit that the session can prepare and nobody has, at most 200"`
 }
 
 var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_found",

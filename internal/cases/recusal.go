@@ -18,9 +18,9 @@ type HandedTask struct {
 	Case    string `json:"case"`
 	Title   string `json:"title"`
 	Day     string `json:"day,omitempty"`
-	Named   bool   `json:"named,omitempty" doc:"he holds it by name; otherwise it goes with its post"`
-	Pending bool   `json:"pending,omitempty" doc:"it is transferred when the engine answers"`
-	Refused string `json:"refused,omitempty" doc:"why it has stayed with him"`
+	Named   bool   `json:"named,omitempty" doc:"whether the user holds the task by name; otherwise it goes with its post"`
+	Pending bool   `json:"pending,omitempty" doc:"whether the transfer waits for the engine's answer"`
+	Refused string `json:"refused,omitempty" doc:"the reason why the task has stayed with the user"`
 	Unit    string `json:"-"` // the holder's unit, or its successor
 
 	Role procedure.Role `json:"-"` // the holder's

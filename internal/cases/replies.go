@@ -41,10 +41,10 @@ func (s *Service) Leads(ctx context.Context, c record.Case) (leads []record.Desk
 
 // Reply is an answer that is meant for the resident (答复). A hotline passes it on to its caller.
 type Reply struct {
-	At    time.Time `json:"at"`
-	Unit  string    `json:"unit" doc:"by name"`
-	Label string    `json:"label"`
-	Text  string    `json:"text"`
+	At    time.Time `json:"at" doc:"the time of the answer"`
+	Unit  string    `json:"unit" doc:"the name of the unit that has replied"`
+	Label string    `json:"label" doc:"the Chinese label of the answer"`
+	Text  string    `json:"text" doc:"the words that are meant for the resident"`
 }
 
 // loadReplies returns the answers meant for the resident (答复), oldest first, from the case and the cases to

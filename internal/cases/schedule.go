@@ -28,8 +28,8 @@ func stageEndDays(kind procedure.Procedure, c record.Case, stages []record.Stage
 // DayMark is one date of a case's schedule, set by law or by the plan, with its status.
 type DayMark struct {
 	procedure.DayStep
-	State string `json:"state" enum:"done,late,today,coming,running,held,failed,skipped" doc:"running: somebody has the task; held: it waits for a linked case or a result; failed: the vote was not valid; skipped: not needed"`
-	Risk  string `json:"risk,omitempty" doc:"what the law has against the day as it stands"`
+	State string `json:"state" enum:"done,late,today,coming,running,held,failed,skipped" doc:"the state of the step. running: somebody has the task; held: it waits for a linked case or a result; failed: the vote was not valid; skipped: not needed"`
+	Risk  string `json:"risk,omitempty" doc:"the legal objection to the day as it stands"`
 }
 
 // Schedule is the plan of a case whose dates all follow from one key date, with the inputs of the computation.

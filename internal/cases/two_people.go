@@ -15,9 +15,9 @@ import (
 
 // AccountNote warns the readers of a case that one person could have used two accounts of a step, or could now.
 type AccountNote struct {
-	Text    string `json:"text"`
-	Warning bool   `json:"warning,omitempty" doc:"one person could have used both accounts, or could now"`
-	Blocks  bool   `json:"blocks,omitempty" doc:"a coming step will be refused until the accounts are verified"`
+	Text    string `json:"text" doc:"the note, in Chinese"`
+	Warning bool   `json:"warning,omitempty" doc:"whether one person could have used both accounts, or could now"`
+	Blocks  bool   `json:"blocks,omitempty" doc:"whether a coming step will be refused until the accounts are verified"`
 }
 
 // twoPersonStep is a step that needs two people, with the earlier acts that another person must have done.

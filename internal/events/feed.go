@@ -64,7 +64,7 @@ func Title(t procedure.EventType) string {
 // FeedEvent is an item of the feed and the body of a webhook. It has ids and codes, and nothing that a
 // person has written.
 type FeedEvent struct {
-	ID        string              `json:"id" doc:"the same in the feed and at every delivery"`
+	ID        string              `json:"id" doc:"the id of the event, which is the same in the feed and at every delivery"`
 	Type      procedure.EventType `json:"type"`
 	Timestamp time.Time           `json:"timestamp"`
 	Data      FeedEventData       `json:"data"`
@@ -75,16 +75,16 @@ type FeedEvent struct {
 // FeedEventData says what an event is about.
 type FeedEventData struct {
 	Case      string              `json:"case,omitempty"`
-	Seq       int64               `json:"seq,omitempty" doc:"orders the events of one case"`
+	Seq       int64               `json:"seq,omitempty" doc:"the sequence number, which orders the events of one case"`
 	Kind      procedure.Kind      `json:"kind,omitempty"`
 	Reference string              `json:"reference,omitempty" doc:"the reader's own number, if it has filed the case with one"`
-	State     procedure.CaseState `json:"state,omitempty" doc:"of case.phased and case.closed"`
+	State     procedure.CaseState `json:"state,omitempty" doc:"the state of the case, for case.phased and case.closed"`
 	Task      string              `json:"task,omitempty"`
 	Stage     string              `json:"stage,omitempty"`
 	Answer    procedure.Answer    `json:"answer,omitempty"`
-	Yours     bool                `json:"yours,omitempty" doc:"the event gives the task to the reader by name, or records the reader's answer"`
+	Yours     bool                `json:"yours,omitempty" doc:"whether the event gives the task to the reader by name, or records the reader's answer"`
 	// KeptUntil belongs to record.Restored, which has no other member.
-	KeptUntil *time.Time `json:"kept_until,omitempty" doc:"of system.restored: the timestamp of the last event that the backup had; absent if it had none"`
+	KeptUntil *time.Time `json:"kept_until,omitempty" doc:"the timestamp of the last event that the backup had, for system.restored; absent if it had none"`
 }
 
 // Reader is the part of the store that the feed reads.

@@ -141,12 +141,12 @@ func (m Message) IsOutdated(now time.Time) bool {
 
 // Backlog counts the pending and failed messages and deliveries.
 type Backlog struct {
-	Outbox   int        `json:"outbox" doc:"messages without deliveries yet"`
-	Oldest   *time.Time `json:"oldest,omitempty" doc:"case time of the oldest of them"`
-	Queued   int        `json:"queued" doc:"deliveries to be sent now"`
-	Held     int        `json:"held" doc:"deliveries that wait for the end of quiet hours"`
-	Retrying int        `json:"retrying" doc:"of the queued: those that failed at least once"`
-	Failed   int        `json:"failed" doc:"given up"`
-	Nobody   int        `json:"nobody" doc:"messages to posts that nobody held"`
-	Ran      *time.Time `json:"ran,omitempty" doc:"machine time of the last run"`
+	Outbox   int        `json:"outbox" doc:"the number of messages without deliveries yet"`
+	Oldest   *time.Time `json:"oldest,omitempty" doc:"the case time of the oldest message without deliveries"`
+	Queued   int        `json:"queued" doc:"the number of deliveries to be sent now"`
+	Held     int        `json:"held" doc:"the number of deliveries that wait for the end of quiet hours"`
+	Retrying int        `json:"retrying" doc:"the number of queued deliveries that have failed at least once"`
+	Failed   int        `json:"failed" doc:"the number of deliveries that were given up"`
+	Nobody   int        `json:"nobody" doc:"the number of messages to posts that nobody held"`
+	Ran      *time.Time `json:"ran,omitempty" doc:"the machine time of the last run"`
 }

@@ -26,7 +26,7 @@ const All State = "all"
 // Counts summarises the unresolved incidents.
 type Counts struct {
 	Total  int         `json:"total"`
-	Rows   int         `json:"rows" doc:"as total, but the incidents of a kind with the same facts.row count once"`
+	Rows   int         `json:"rows" doc:"the number of incidents as in total, except that those of a kind with the same facts.row count once"`
 	States []StateSum  `json:"states"`
 	Kinds  []KindCount `json:"kinds"` // every kind, in the order of the list
 	Units  []UnitCount `json:"units"` // units with incidents, the most first; technical incidents have the empty unit

@@ -140,15 +140,14 @@ const reopenWindow = 10 * time.Minute
 
 // Finding is one cause as a detector reports it.
 type Finding struct {
-	// stable as long as the cause is: a task, a fingerprint of an error, a queue
-	Cause    string             `json:"cause"`
-	Sentence procedure.Sentence `json:"sentence"` // what is wrong
-	// a detector may leave it zero: Merge then uses the first sighting
-	Since       time.Time         `json:"since"`
-	Responsible string            `json:"court"`           // who is responsible: 〈单位/岗位〉, 运维
-	Unit        string            `json:"unit,omitempty"`  // code of that unit
-	Basis       procedure.Basis   `json:"basis,omitzero"`  // the article that is breached
-	Facts       map[string]string `json:"facts,omitempty"` // what repairs need: task, queue, activity, the last error
+	Cause    string             `json:"cause" doc:"the key of the cause, which is stable as long as the cause is: a task, the fingerprint of an error, a queue"`
+	Sentence procedure.Sentence `json:"sentence" doc:"the description of what is wrong, in Chinese"`
+	// A detector may leave Since zero: Merge then uses the first sighting.
+	Since       time.Time         `json:"since" doc:"the time at which the cause began, or else at which it was first seen"`
+	Responsible string            `json:"court" doc:"the party that is responsible, in words: a unit with a post, or 运维"`
+	Unit        string            `json:"unit,omitempty" doc:"the code of the responsible unit"`
+	Basis       procedure.Basis   `json:"basis,omitzero" doc:"the article that is breached"`
+	Facts       map[string]string `json:"facts,omitempty" doc:"the details that remedies need, such as the task, the queue, the activity and the last error"`
 	Cases       []Affected        `json:"cases,omitempty"`
 	// Unchecked means that the detector has not reached the cause in this sweep, so its incident stays as it is.
 	// Only Cause is set.
@@ -157,9 +156,9 @@ type Finding struct {
 
 // Affected is a case that a cause blocks.
 type Affected struct {
-	Number string `json:"number"`
-	Title  string `json:"title,omitempty"`
-	Task   string `json:"task,omitempty"` // the blocked task, if any
+	Number string `json:"number" doc:"the number of the blocked case"`
+	Title  string `json:"title,omitempty" doc:"the title of the blocked case"`
+	Task   string `json:"task,omitempty" doc:"the id of the blocked task, if there is one"`
 }
 
 // Detector finds one kind of problem. Detect returns all current findings or an error, never a partial result: a
@@ -182,37 +181,33 @@ const (
 
 // Incident is one cause of stuck work, with its handling state.
 type Incident struct {
-	ID    string `json:"id"`
-	Kind  Kind   `json:"kind"`
-	State State  `json:"state" enum:"open,acknowledged,assigned,resolved"`
-	// for optimistic locking; a sweep that only sees the cause again does not raise it
-	Version  int64      `json:"version"`
-	Opened   time.Time  `json:"opened"`
-	Seen     time.Time  `json:"seen"`              // when a sweep last found the cause
-	Missing  *time.Time `json:"missing,omitempty"` // since when sweeps no longer find the cause
-	Ended    *time.Time `json:"ended,omitempty"`
-	How      string     `json:"how,omitempty"`      // how it ended: 原因已消除, 处置后已恢复, 人工关闭
-	Assignee string     `json:"assignee,omitempty"` // user
-	Named    string     `json:"assignee_name,omitempty"`
-	Cured    *time.Time `json:"cured,omitempty"` // when a repair was last carried out on any of its cases
-	Times    int        `json:"times"`           // how often it has been opened
-	Count    int        `json:"count"`           // how many cases it blocks
-	// Quiet means that a user closed it while its cause persisted. It stays closed until the cause is gone or blocks
-	// more cases.
-	// Some open again after a month: see isDueAgain.
-	Quiet bool `json:"quiet,omitempty"`
+	ID       string     `json:"id" doc:"the id by which /incidents/{id} names the incident"`
+	Kind     Kind       `json:"kind" doc:"the code of the kind of trouble, which kind_title gives in words"`
+	State    State      `json:"state" enum:"open,acknowledged,assigned,resolved" doc:"the stage that the handling of the incident has reached"`
+	Version  int64      `json:"version" doc:"the version to send with an action, for optimistic locking; a sweep that only sees the cause again does not raise it"`
+	Opened   time.Time  `json:"opened" doc:"the time at which the incident was opened"`
+	Seen     time.Time  `json:"seen" doc:"the time at which a sweep last found the cause"`
+	Missing  *time.Time `json:"missing,omitempty" doc:"the time since which sweeps no longer find the cause"`
+	Ended    *time.Time `json:"ended,omitempty" doc:"the time at which the incident was resolved; absent until then"`
+	How      string     `json:"how,omitempty" doc:"the way the incident ended: 原因已消除, 处置后已恢复 or 人工关闭"`
+	Assignee string     `json:"assignee,omitempty" doc:"the login of the person to whom the incident is assigned"`
+	Named    string     `json:"assignee_name,omitempty" doc:"the name of the assignee"`
+	Cured    *time.Time `json:"cured,omitempty" doc:"the time at which a remedy was last carried out on any of its cases"`
+	Times    int        `json:"times" doc:"the number of times that the incident has been opened"`
+	Count    int        `json:"count" doc:"the number of cases that the incident blocks"`
+	// isDueAgain decides which quiet incidents open again after a month.
+	Quiet bool `json:"quiet,omitempty" doc:"whether a user closed the incident while its cause persisted; it stays closed until the cause is gone or blocks more cases, but some open again after a month"`
 	Finding
 }
 
 // Entry is one line of an incident's history.
 type Entry struct {
-	Incident string    `json:"incident"`
-	At       time.Time `json:"at"`
-	By       string    `json:"by"` // user; empty: the sweep
-	ByName   string    `json:"by_name,omitempty"`
-	// Opened, Changed, Reopened, Ended, Acknowledge, Assign, Comment, ActRemedy, RemedyResult
-	What string `json:"what"`
-	Text string `json:"text"`
+	Incident string    `json:"incident" doc:"the id of the incident to whose history the line belongs"`
+	At       time.Time `json:"at" doc:"the time of the change or the action"`
+	By       string    `json:"by" doc:"the login of whoever acted; empty for a sweep"`
+	ByName   string    `json:"by_name,omitempty" doc:"the name of whoever acted"`
+	What     string    `json:"what" doc:"the code of what happened: opened, changed, reopened, resolved, acknowledged, assigned, comment, remedy or outcome"`
+	Text     string    `json:"text" doc:"the comment, or the details of what happened"`
 }
 
 // Run is the last run of a detector, for 系统健康.

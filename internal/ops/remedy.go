@@ -232,7 +232,7 @@ func (ProposalState) Values() []ProposalState { return []ProposalState{Pending, 
 // (record.Watched).
 type Proposal struct {
 	ID       string `json:"id"`
-	Incident string `json:"incident" doc:"empty: it was made on a case's page or, without a remedy, is about one of the three officers (三员)"`
+	Incident string `json:"incident" doc:"the id of the incident; empty if the proposal was made on a case's page or, without a remedy, is about one of the three officers (三员)"`
 	Area     string `json:"-"` // if there is no incident: the path of the area whose officers see the proposal
 	Remedy   Remedy `json:"remedy"`
 	Label    string `json:"label"`

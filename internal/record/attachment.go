@@ -9,18 +9,18 @@ import (
 
 // Attachment is one stored file; its content is in the blob store under its hash.
 type Attachment struct {
-	ID     string    `json:"id"`
-	Name   string    `json:"name"`
-	Type   string    `json:"type"` // as sniffed from the content
-	Size   int64     `json:"size"`
-	SHA256 string    `json:"sha256"`
-	Case   string    `json:"case,omitempty"`  // set once it is used
-	Field  string    `json:"field,omitempty"` // the form field that lists it, if any
-	Ballot bool      `json:"-"`               // of a ballot: it shows how somebody voted
-	By     string    `json:"by"`
-	ByName string    `json:"by_name"`
-	Unit   string    `json:"unit"`
-	At     time.Time `json:"at"`
+	ID     string    `json:"id" doc:"the id by which requests attach the file, and /attachments/{id} downloads it"`
+	Name   string    `json:"name" doc:"the name of the uploaded file"`
+	Type   string    `json:"type" doc:"the media type, as detected from the content"`
+	Size   int64     `json:"size" doc:"the size in bytes"`
+	SHA256 string    `json:"sha256" doc:"the SHA-256 digest of the content, in hexadecimal"`
+	Case   string    `json:"case,omitempty" doc:"the number of the case, once the file is used in one"`
+	Field  string    `json:"field,omitempty" doc:"the field of the form that lists the file, if any"`
+	Ballot bool      `json:"-"` // of a ballot: it shows how somebody voted
+	By     string    `json:"by" doc:"the login of whoever uploaded the file"`
+	ByName string    `json:"by_name" doc:"the name of whoever uploaded the file"`
+	Unit   string    `json:"unit" doc:"the code of the uploader's unit"`
+	At     time.Time `json:"at" doc:"the time of the upload"`
 }
 
 // AppendAttachmentIDs returns ids with the ids of a form's attachments added, each once.

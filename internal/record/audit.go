@@ -72,16 +72,16 @@ func (k AuditKind) Title() string { return auditTitles[k] }
 // append-only and hash-chained.
 type AuditEntry struct {
 	Seq     int64           `json:"seq"`
-	At      time.Time       `json:"at" doc:"case time"`
+	At      time.Time       `json:"at" doc:"the case time of the action"`
 	By      procedure.Actor `json:"by"`
-	Post    string          `json:"post,omitempty" doc:"unit and post of whoever did it, as they were called then"`
-	Address string          `json:"address,omitempty" doc:"from where; empty: at the machine itself, or of the kind intervention"`
+	Post    string          `json:"post,omitempty" doc:"the unit and post of whoever did it, as they were called then"`
+	Address string          `json:"address,omitempty" doc:"the network address from which it was done; empty at the machine itself, and for the kind intervention"`
 	Kind    AuditKind       `json:"kind"`
-	What    string          `json:"what" doc:"what was done: 停用账号"`
-	Thing   string          `json:"thing,omitempty" doc:"to whom or what: a login, a code, an id"`
-	Name    string          `json:"name,omitempty" doc:"of that, as it was called then"`
+	What    string          `json:"what" doc:"the action in words: 停用账号"`
+	Thing   string          `json:"thing,omitempty" doc:"the object of the action: a login, a code, an id"`
+	Name    string          `json:"name,omitempty" doc:"the name of that object, as it was called then"`
 	Changes []AuditChange   `json:"changes"`
-	Hash    string          `json:"hash" doc:"it covers this line and all before it"`
+	Hash    string          `json:"hash" doc:"the hash that covers this line and all before it"`
 	Area    string          `json:"-"` // path of the unit that it concerns; Everywhere; empty: the actor's area
 }
 

@@ -12,12 +12,12 @@ import (
 // notifications need to know only roles.
 type CustomPost struct {
 	ID      string           `json:"id"`
-	Owner   string           `json:"owner" doc:"code of the district or city in whose units it can be held"`
+	Owner   string           `json:"owner" doc:"the code of the district or city in whose units the post can be held"`
 	Title   string           `json:"title"`
 	Duties  []procedure.Role `json:"duties"`
-	Level   procedure.Level  `json:"level,omitempty" enum:"community,street,department" doc:"with a level, definitions can use it"`
-	Role    procedure.Role   `json:"role,omitempty" doc:"by which definitions name it; set with the level, and never changed"`
-	Version int64            `json:"version" doc:"grows with each change"`
+	Level   procedure.Level  `json:"level,omitempty" enum:"community,street,department" doc:"the level of the units that have the post; definitions can use only a post with a level"`
+	Role    procedure.Role   `json:"role,omitempty" doc:"the role by which definitions name the post; set with the level, and never changed"`
+	Version int64            `json:"version" doc:"the version, which grows with each change"`
 }
 
 // AppliesTo reports whether u is the district or city that owns the custom post, or lies below it. It does

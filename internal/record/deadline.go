@@ -10,16 +10,16 @@ import (
 // Deadline is one deadline of a case (期限), with the day-by-day account of how it was computed. The code also calls
 // a running deadline a clock.
 type Deadline struct {
-	Case     string            `json:"case"`
-	Clock    string            `json:"clock"`
-	Title    string            `json:"title"`
-	Basis    procedure.Basis   `json:"basis"`
-	State    string            `json:"state"` // running, paused, stopped
-	Ground   string            `json:"ground,omitempty"`
-	WaitFor  string            `json:"wait_for,omitempty"`
-	Deadline calendar.Deadline `json:"deadline"`
-	Stopped  *time.Time        `json:"stopped,omitempty"`
-	Extended bool              `json:"extended,omitempty"` // by an operator (延期)
+	Case     string            `json:"case" doc:"the number of the case that has the deadline"`
+	Clock    string            `json:"clock" doc:"the key of the deadline within its case, as in a task's clock"`
+	Title    string            `json:"title" doc:"the Chinese name of the period"`
+	Basis    procedure.Basis   `json:"basis" doc:"the article or the product default that sets the period"`
+	State    string            `json:"state" doc:"the state of the clock: running, paused or stopped"`
+	Ground   string            `json:"ground,omitempty" doc:"the code of the reason for which the clock is paused"`
+	WaitFor  string            `json:"wait_for,omitempty" doc:"the party for whom the paused clock waits"`
+	Deadline calendar.Deadline `json:"deadline" doc:"the computed deadline, with the day-by-day account"`
+	Stopped  *time.Time        `json:"stopped,omitempty" doc:"the time at which the clock was stopped for good; absent until then"`
+	Extended bool              `json:"extended,omitempty" doc:"whether an operator has extended the deadline (延期)"`
 	Missed   *Missed           `json:"missed,omitempty" doc:"the deadline that had passed when it was paused, moved or stopped"`
 }
 

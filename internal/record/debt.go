@@ -8,10 +8,10 @@ import (
 
 // Settlement records that what a case still owed (see procedure.Debt) has been settled.
 type Settlement struct {
-	Title string          `json:"title" doc:"what was owed"`
-	Note  string          `json:"note" doc:"how it was paid, or why nothing was to be paid"`
-	By    procedure.Actor `json:"by"`
-	At    time.Time       `json:"at"`
+	Title string          `json:"title" doc:"the thing that was owed"`
+	Note  string          `json:"note" doc:"a note on how it was paid, or why nothing was to be paid"`
+	By    procedure.Actor `json:"by" doc:"the person who recorded the settlement"`
+	At    time.Time       `json:"at" doc:"the time at which the settlement was recorded"`
 }
 
 // WasInterrupted reports whether the case was withdrawn or terminated.

@@ -34,9 +34,9 @@ type ProposedDefinition struct {
 type DefinitionVersion struct {
 	Version   int       `json:"version"`
 	By        string    `json:"by"`
-	Confirmed string    `json:"confirmed,omitempty" doc:"by whom"`
+	Confirmed string    `json:"confirmed,omitempty" doc:"the person who confirmed the version"`
 	At        time.Time `json:"at"`
-	Running   int       `json:"running" doc:"cases that go on under it"`
+	Running   int       `json:"running" doc:"the number of cases that go on under the version"`
 	Text      []byte    `json:"-"`
 }
 

@@ -36,7 +36,7 @@ type Feedback struct {
 	UserName   string        `json:"user_name"`
 	About      string        `json:"about,omitempty" doc:"the account that can neither read nor answer it"`
 	AboutName  string        `json:"about_name,omitempty"`
-	Text       string        `json:"text" doc:"empty once it is withdrawn"`
+	Text       string        `json:"text" doc:"the text of the feedback; empty once it is withdrawn"`
 	Answer     string        `json:"answer,omitempty"`
 	AnsweredBy string        `json:"answered_by,omitempty"`
 	At         time.Time     `json:"at"`

@@ -26,15 +26,15 @@ type Filing struct {
 // FormVersion is one version of an application. The first is the form as filed, and the others are later changes,
 // such as a supplement that a reviewer asked for (补正).
 type FormVersion struct {
-	Version  int             `json:"version"`
-	Form     json.RawMessage `json:"form"`
-	FormHash string          `json:"form_hash"`
-	At       time.Time       `json:"at"`
-	By       string          `json:"by,omitempty"`  // who corrected it
-	Seq      int64           `json:"seq,omitempty"` // the event that carries it
+	Version  int             `json:"version" doc:"the number of the version; 1 is the form as filed"`
+	Form     json.RawMessage `json:"form" doc:"the values of the application in this version"`
+	FormHash string          `json:"form_hash" doc:"the SHA-256 digest of this version; it may be empty if parts of the form are withheld from the session"`
+	At       time.Time       `json:"at" doc:"the time at which the version was recorded"`
+	By       string          `json:"by,omitempty" doc:"the person who corrected the form"`
+	Seq      int64           `json:"seq,omitempty" doc:"the sequence number of the event that carries the version"`
 	// Correction means that the version came from the correction of a mistake (更正), and not from the answer to a
 	// task.
-	Correction bool `json:"correction,omitempty" doc:"a correction brought it, and no answer"`
+	Correction bool `json:"correction,omitempty" doc:"whether a correction brought the version, and not an answer"`
 	// Stage and Command are those of the answer that brought it.
 	Stage   string `json:"-"`
 	Command string `json:"-"`

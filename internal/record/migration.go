@@ -51,10 +51,10 @@ const (
 type MigrationCase struct {
 	Case    string `json:"case"`
 	Moved   bool   `json:"moved,omitempty"`
-	Refusal string `json:"refusal,omitempty" doc:"why it has not moved"`
-	TriedAt int64  `json:"tried_at,omitempty" doc:"its last event when it refused a confirmed standard: it is tried again after the next one"`
-	Busy    bool   `json:"busy,omitempty" doc:"what keeps it from that standard will pass"`
-	Ended   bool   `json:"ended,omitempty" doc:"it has ended, and only its arrears were listed"`
+	Refusal string `json:"refusal,omitempty" doc:"the reason why the case has not moved"`
+	TriedAt int64  `json:"tried_at,omitempty" doc:"the case's last event when it refused a confirmed standard: it is tried again after the next one"`
+	Busy    bool   `json:"busy,omitempty" doc:"whether the obstacle that keeps the case from that standard will pass"`
+	Ended   bool   `json:"ended,omitempty" doc:"whether the case has ended, and only its arrears were listed"`
 }
 
 // Pending reports whether the case has no result yet.

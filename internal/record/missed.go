@@ -10,9 +10,9 @@ import (
 // Missed records a deadline that passed without an answer. It stays with its task or Deadline, even if that later
 // gets a new due date.
 type Missed struct {
-	Due time.Time `json:"due"`
-	Day string    `json:"day"`
-	By  string    `json:"by,omitempty" doc:"who held the task then; empty for a clock, and for a vacant post"`
+	Due time.Time `json:"due" doc:"the moment at which the deadline passed"`
+	Day string    `json:"day" doc:"the last day of the missed deadline, as YYYY-MM-DD"`
+	By  string    `json:"by,omitempty" doc:"the party that held the task then; empty for a clock, and for a vacant post"`
 }
 
 // FirstDue returns the deadline by which the task counts as timely: the one that it has missed, or

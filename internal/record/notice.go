@@ -11,30 +11,29 @@ import (
 
 // Notice is a published text (公告): of a case, or that a list was imported. Days are civil days, inclusive.
 type Notice struct {
-	ID          string    `json:"id"`
-	Case        string    `json:"case"` // empty if the notice announces an imported list
-	District    string    `json:"district"`
-	Title       string    `json:"title"`
-	Text        string    `json:"text"`
-	From        time.Time `json:"from"`
-	Signed      string    `json:"signed,omitempty"`      // who published it; empty: the district
-	Version     string    `json:"version,omitempty"`     // the version of the district's list that it announces
-	ReplacedBy  string    `json:"replaced_by,omitempty"` // the version of the list that came after it
-	Until       string    `json:"until,omitempty"`       // last day of the display (公示); empty: it stays
-	Objections  string    `json:"objections,omitempty"`  // last day on which one may object; empty: nobody is asked to
-	What        string    `json:"what,omitempty"`        // code of the kind of notice within its procedure
-	Corrects    string    `json:"corrects,omitempty" doc:"of a correction notice: the notice that it corrects"`
+	ID          string    `json:"id" doc:"the id by which routes and other notices name the notice"`
+	Case        string    `json:"case" doc:"the number of the case that published the notice; empty if it announces an imported list"`
+	District    string    `json:"district" doc:"the code of the district to which the notice belongs"`
+	Title       string    `json:"title" doc:"the full title, in Chinese"`
+	Text        string    `json:"text" doc:"the content as plain text; body has it as blocks"`
+	From        time.Time `json:"from" doc:"the time at which the display began"`
+	Signed      string    `json:"signed,omitempty" doc:"the name of the publisher; empty for the district"`
+	Version     string    `json:"version,omitempty" doc:"the version of the district's list that the notice announces"`
+	ReplacedBy  string    `json:"replaced_by,omitempty" doc:"the version of the list that came after the announced one"`
+	Until       string    `json:"until,omitempty" doc:"the last day of the display (公示), as YYYY-MM-DD; empty if the notice stays"`
+	Objections  string    `json:"objections,omitempty" doc:"the last day on which one may object, as YYYY-MM-DD; empty if nobody is asked to"`
+	What        string    `json:"what,omitempty" doc:"the code of the kind of notice within its procedure"`
+	Corrects    string    `json:"corrects,omitempty" doc:"the id of the notice that this one corrects, if it is a correction notice"`
 	CorrectedBy []string  `json:"corrected_by,omitempty" doc:"the notices that correct it"`
-	// Series, No and Subject form the printed heading. If they are empty, the title is used. See procedure.Posted.
-	Series  string `json:"series,omitempty"`
-	No      string `json:"no,omitempty"`
-	Subject string `json:"subject,omitempty"`
-	Local   bool   `json:"local,omitempty"` // the public page hides given names
-	// Least is the minimum display period, required by Basis. It is nil if no rule sets one.
-	Least *calendar.Period `json:"least,omitempty"`
-	Basis procedure.Basis  `json:"basis,omitzero"`
-	// Kind is the procedure of the case; it is read with the notice, and empty where there is no case.
-	Kind procedure.Kind `json:"kind,omitempty"`
+	// Series, No and Subject come from procedure.Posted.
+	Series  string           `json:"series,omitempty" doc:"the name of the numbered set of notices, for the printed heading"`
+	No      string           `json:"no,omitempty" doc:"the number of the notice in its series, such as 16 or 2-1"`
+	Subject string           `json:"subject,omitempty" doc:"the subject in the printed heading; without series, no and subject, the title is printed"`
+	Local   bool             `json:"local,omitempty" doc:"whether the public page hides given names"`
+	Least   *calendar.Period `json:"least,omitempty" doc:"the minimum display period, which basis requires; absent if no rule sets one"`
+	Basis   procedure.Basis  `json:"basis,omitzero" doc:"the rule that requires the minimum display period"`
+	// Kind is read from the case together with the notice.
+	Kind procedure.Kind `json:"kind,omitempty" doc:"the code of the case's procedure; empty without a case"`
 	// Body has the blocks of which Text is the plain text.
 	Body blocks.Body `json:"body,omitzero" required:"true" doc:"the text as blocks"`
 	// Former is set if an earlier release recorded the notice without blocks. Its Body is then inferred from its Text.

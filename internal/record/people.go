@@ -9,16 +9,16 @@ import (
 
 // Post is a role held by a user in a unit for a term.
 type Post struct {
-	ID       string         `json:"id"`
-	User     string         `json:"user"`
-	Unit     string         `json:"unit"`
-	UnitName string         `json:"unit_name"`
-	Role     procedure.Role `json:"role"`
-	RoleName string         `json:"role_name"`
+	ID       string         `json:"id" doc:"the id of the appointment"`
+	User     string         `json:"user" doc:"the login of the holder"`
+	Unit     string         `json:"unit" doc:"the code of the unit in which the post is held"`
+	UnitName string         `json:"unit_name" doc:"the name of that unit"`
+	Role     procedure.Role `json:"role" doc:"the code of the role, by which procedures address the post"`
+	RoleName string         `json:"role_name" doc:"the Chinese title of the post"`
 	Custom   string         `json:"custom,omitempty" doc:"the custom post of which this is one duty; role_name is its title"`
-	From     string         `json:"from"`         // civil day
-	To       string         `json:"to,omitempty"` // civil day, inclusive; empty: open
-	Waits    bool           `json:"waits,omitempty" doc:"it holds once a second person has confirmed it (复核)"`
+	From     string         `json:"from" doc:"the first day of the term, as YYYY-MM-DD"`
+	To       string         `json:"to,omitempty" doc:"the last day of the term, as YYYY-MM-DD; empty if the term has no end"`
+	Waits    bool           `json:"waits,omitempty" doc:"whether the appointment holds only once a second person has confirmed it (复核)"`
 	Placement
 }
 

@@ -10,8 +10,8 @@ import (
 
 // Page is a page of a list with the cursor of the next.
 type Page[T any] struct {
-	Items []T    `json:"items"`
-	Next  string `json:"next,omitempty"` // empty: the last page
+	Items []T    `json:"items" doc:"the items of this page"`
+	Next  string `json:"next,omitempty" doc:"the cursor to send as after for the next page; empty on the last page"`
 }
 
 // Scope is what a reader may see: the union of its grants. An empty scope sees nothing.
@@ -105,18 +105,16 @@ type TaskFilter struct {
 
 // Counts are the counters of the workbench (工作台).
 type Counts struct {
-	Todo    int `json:"todo"`
-	Today   int `json:"today"` // due today
-	Yellow  int `json:"yellow"`
-	Red     int `json:"red"`
-	Done    int `json:"done"`
-	Started int `json:"started"` // my open cases
-	Copied  int `json:"copied"`  // unread copies
-	Overdue int `json:"overdue"`
-	// Messages are the person's own unread messages, up to 1000.
-	Messages int `json:"messages"`
-	// Optional is how many of Todo may be left unanswered.
-	Optional int `json:"optional,omitempty"`
+	Todo     int `json:"todo" doc:"the number of open tasks that wait for the caller"`
+	Today    int `json:"today" doc:"the number of the caller's open tasks that are due today"`
+	Yellow   int `json:"yellow" doc:"the number of the caller's open tasks that are close to their deadline (黄牌)"`
+	Red      int `json:"red" doc:"the number of the caller's open tasks that are overdue (红牌)"`
+	Done     int `json:"done" doc:"the number of tasks that were answered by or for the caller"`
+	Started  int `json:"started" doc:"the number of open cases that the caller has filed"`
+	Copied   int `json:"copied" doc:"the number of unread copies (抄送)"`
+	Overdue  int `json:"overdue" doc:"the number of overdue open tasks that the caller sees, whoever holds them"`
+	Messages int `json:"messages" doc:"the number of the caller's own unread messages, counted up to 1000"`
+	Optional int `json:"optional,omitempty" doc:"the number of tasks in todo that may be left unanswered"`
 	// Duties is how many duties wait for the user besides Todo. The other numbers count tasks only.
-	Duties int `json:"duties,omitempty" doc:"duties that wait for the caller besides todo; absent in the event stream"`
+	Duties int `json:"duties,omitempty" doc:"the number of duties that wait for the caller besides todo; absent in the event stream"`
 }

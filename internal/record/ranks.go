@@ -16,7 +16,7 @@ import (
 // Placement is where an appointment stands within its unit.
 type Placement struct {
 	Office      string `json:"office,omitempty" maxLength:"80" doc:"the office within the unit (科室)"`
-	HeadsOffice bool   `json:"heads_office,omitempty" doc:"the holder is the head of that office"`
+	HeadsOffice bool   `json:"heads_office,omitempty" doc:"whether the holder is the head of that office"`
 	Superior    string `json:"superior,omitempty" maxLength:"64" doc:"the login of the holder's superior (分管领导, 直接上级)"`
 }
 

@@ -11,8 +11,8 @@ import (
 // Register is a table (台账) whose rows are written by cases.
 type Register struct {
 	Title   string           `json:"title"`
-	Columns []RegisterColumn `json:"columns" doc:"in the order in which cases brought them; the first names the row"`
-	States  []string         `json:"states" doc:"that rows have or had"`
+	Columns []RegisterColumn `json:"columns" doc:"the columns, in the order in which cases brought them; the first names the row"`
+	States  []string         `json:"states" doc:"the states that rows have or had"`
 	Rows    int              `json:"rows"`
 }
 
@@ -20,11 +20,11 @@ type Register struct {
 type RegisterColumn struct {
 	Title   string              `json:"title"`
 	Type    procedure.FieldType `json:"type"`
-	Private bool                `json:"private,omitempty" doc:"read from the case, by those who may read the field there"`
+	Private bool                `json:"private,omitempty" doc:"whether the value is read from the case, by those who may read the field there"`
 
-	Places  int                `json:"places,omitempty" doc:"decimal places of a number"`
-	Unit    string             `json:"unit,omitempty" doc:"of a number"`
-	Columns []procedure.Column `json:"columns,omitempty" doc:"of rows"`
+	Places  int                `json:"places,omitempty" doc:"the number of decimal places of a number"`
+	Unit    string             `json:"unit,omitempty" doc:"the unit of a number"`
+	Columns []procedure.Column `json:"columns,omitempty" doc:"the columns of a value that consists of rows"`
 }
 
 // RegisterCell is a value with the type that it had in the form from which it came, because two procedures may mean

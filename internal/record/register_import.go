@@ -12,7 +12,7 @@ type RegisterImport struct {
 	ID          string         `json:"id"`
 	Register    string         `json:"register"`
 	Kind        procedure.Kind `json:"kind" doc:"the procedure whose columns, key and readers it has"`
-	Unit        string         `json:"unit" doc:"of the post that imported it"`
+	Unit        string         `json:"unit" doc:"the unit of the post that made the import"`
 	File        string         `json:"file"`
 	Rows        int            `json:"rows"`
 	By          string         `json:"by"`

@@ -39,7 +39,7 @@ type ServiceAccount struct {
 	ResponsibleName string           `json:"responsible_name"`
 	Scopes          []string         `json:"scopes" enum:"cases:start,cases:read,tasks:answer"`
 	Kinds           []procedure.Kind `json:"kinds" doc:"the procedures that it may start"`
-	PerMinute       int              `json:"per_minute" doc:"requests, on each server"`
+	PerMinute       int              `json:"per_minute" doc:"the limit of requests a minute, on each server"`
 	Disabled        bool             `json:"disabled"`
 	Revision        int64            `json:"revision"`
 
@@ -69,13 +69,13 @@ type ServiceToken struct {
 	ID         string     `json:"id"`
 	Account    string     `json:"-"`
 	Digest     string     `json:"-"`
-	Hint       string     `json:"hint" doc:"its last four characters"`
+	Hint       string     `json:"hint" doc:"the last four characters of the token"`
 	Issuer     string     `json:"issuer"`
 	IssuerName string     `json:"issuer_name"`
 	Issued     time.Time  `json:"issued"`
 	Expires    time.Time  `json:"expires"`
 	Revoked    *time.Time `json:"revoked,omitempty"`
-	Used       *time.Time `json:"used,omitempty" doc:"last, to the minute"`
+	Used       *time.Time `json:"used,omitempty" doc:"the time of the last use, to the minute"`
 	UsedFrom   string     `json:"used_from,omitempty"`
 }
 
@@ -134,16 +134,16 @@ type Push struct {
 	Type         procedure.EventType `json:"type"`
 	Body         string              `json:"body"`
 	State        PushState           `json:"state"`
-	Failures     int                 `json:"failures" doc:"since it was queued or resent"`
+	Failures     int                 `json:"failures" doc:"the number of failed attempts since the delivery was queued or resent"`
 	Queued       time.Time           `json:"queued"`
-	Due          time.Time           `json:"due" doc:"of the next attempt, while it is pending"`
-	Attempts     []PushAttempt       `json:"attempts" doc:"the last 20, oldest first"`
+	Due          time.Time           `json:"due" doc:"the time of the next attempt, while the delivery is pending"`
+	Attempts     []PushAttempt       `json:"attempts" doc:"the last 20 attempts, oldest first"`
 }
 
 // PushAttempt is one request to a receiver.
 type PushAttempt struct {
 	At     time.Time `json:"at"`
-	Status int       `json:"status,omitempty" doc:"absent: there was no response"`
+	Status int       `json:"status,omitempty" doc:"the HTTP status of the response; absent if there was none"`
 	Error  string    `json:"error,omitempty"`
 }
 
@@ -159,7 +159,7 @@ type PushOutcome struct {
 // PushTrouble counts the pushes of a subscription that have not arrived.
 type PushTrouble struct {
 	Waiting int64  `json:"waiting"`
-	Failing int64  `json:"failing" doc:"of those: have failed; 0 until two attempts have failed in all"`
-	Failed  int64  `json:"failed" doc:"given up"`
-	Cause   string `json:"cause,omitempty" doc:"why the last attempt at the oldest of them has failed"`
+	Failing int64  `json:"failing" doc:"the number of waiting deliveries that have failed; 0 until two attempts have failed in all"`
+	Failed  int64  `json:"failed" doc:"the number of deliveries that were given up"`
+	Cause   string `json:"cause,omitempty" doc:"the reason why the last attempt at the oldest of them has failed"`
 }

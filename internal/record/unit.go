@@ -24,7 +24,7 @@ type Unit struct {
 	Disabled bool            `json:"disabled"`           // out of use: it takes nothing new, and what runs goes on
 
 	MergedInto string       `json:"merged_into,omitempty" doc:"the unit that has taken it over; its path continues that unit's"`
-	Former     []FormerUnit `json:"former,omitempty" doc:"its earlier names and places, oldest first"`
+	Former     []FormerUnit `json:"former,omitempty" doc:"the unit's earlier names and places, oldest first"`
 	Joined     bool         `json:"-"` // a street that was its own district before it joined one
 }
 
@@ -95,5 +95,5 @@ type Reorganisation struct {
 // Reorganised says what a Reorganisation changes.
 type Reorganised struct {
 	Summary string   `json:"summary"`
-	Changes []string `json:"changes" doc:"one sentence each"`
+	Changes []string `json:"changes" doc:"the changes, one sentence each"`
 }

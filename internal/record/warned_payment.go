@@ -11,13 +11,13 @@ import (
 // WarnedPayment is a payment that was made despite a warning, or an advance whose case has ended without an
 // approval.
 type WarnedPayment struct {
-	Source   string    `json:"source" doc:"identifies the event or the contract's entry"`
-	Case     string    `json:"case,omitempty" doc:"absent for a contract without a case"`
+	Source   string    `json:"source" doc:"the identifier of the event or of the contract's entry"`
+	Case     string    `json:"case,omitempty" doc:"the number of the case; absent for a contract without a case"`
 	Contract string    `json:"contract,omitempty" doc:"the id of the contract in whose book it was entered"`
-	Title    string    `json:"title" doc:"of the case or the contract"`
+	Title    string    `json:"title" doc:"the title of the case or the contract"`
 	Unit     string    `json:"unit" doc:"the code of the paying unit"`
 	Payer    string    `json:"payer"`
-	At       time.Time `json:"at" doc:"when the warning was recorded"`
+	At       time.Time `json:"at" doc:"the time at which the warning was recorded"`
 	Reason   string    `json:"reason"`
 }
 

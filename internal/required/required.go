@@ -19,7 +19,7 @@ const maxChecks = 120
 // FieldMarks says which fields of a form are required, given its other values.
 type FieldMarks struct {
 	Required []string            `json:"required" doc:"the paths without which the form is refused, such as people.0.sex"`
-	Missing  []procedure.Finding `json:"missing" doc:"one for each of them that is empty"`
+	Missing  []procedure.Finding `json:"missing" doc:"the findings, one for each required field that is empty"`
 }
 
 // Form is a form as it is typed, with the check that judges it.

@@ -75,7 +75,7 @@ type Limit struct {
 // Department is a node of the vendor's directory.
 type Department struct {
 	ID   int64    `json:"id"`
-	Path []string `json:"path" maxItems:"50" doc:"names from the top down, its own last"`
+	Path []string `json:"path" maxItems:"50" doc:"the names of the departments from the top down, this one's last"`
 }
 
 // Member is a person in one department.
@@ -86,8 +86,8 @@ type Member struct {
 	Phone      string   `json:"phone,omitempty"`
 	Mail       string   `json:"mail,omitempty"`
 	Department []string `json:"department"`
-	Main       bool     `json:"main,omitempty" doc:"this is the member's main department"`
-	Closed     bool     `json:"closed,omitempty" doc:"disabled, or has left"`
+	Main       bool     `json:"main,omitempty" doc:"whether this is the member's main department"`
+	Closed     bool     `json:"closed,omitempty" doc:"whether the member is disabled, or has left"`
 }
 
 // Meter counts the calls that the vendor charges to the organisation's monthly quota.

@@ -16,16 +16,16 @@ import (
 // AccountChecks lists the accounts of an area that a person other than their holder may control (身份核实).
 type AccountChecks struct {
 	Accounts []AccountCheck `json:"accounts"`
-	Days     int            `json:"days" doc:"an account leaves the list by itself this many days after its holder has set a password"`
+	Days     int            `json:"days" doc:"the number of days after which an account leaves the list by itself, counted from when its holder has set a password"`
 }
 
 // AccountCheck is one account to verify with its holder.
 type AccountCheck struct {
 	User    string          `json:"user"`
 	Name    string          `json:"name"`
-	Posts   []string        `json:"posts" doc:"unit and title"`
+	Posts   []string        `json:"posts" doc:"the account's posts, each as unit and title"`
 	Changes []AccountChange `json:"changes"`
-	WhyNot  string          `json:"why_not,omitempty" doc:"why the session cannot verify it now"`
+	WhyNot  string          `json:"why_not,omitempty" doc:"the reason why the session cannot verify the account now"`
 
 	controls  []record.Control
 	protected bool // it holds one of protectedRoles
@@ -35,15 +35,15 @@ type AccountCheck struct {
 type AccountChange struct {
 	ID      string     `json:"id"`
 	What    string     `json:"what"`
-	By      string     `json:"by" doc:"name"`
+	By      string     `json:"by" doc:"the name of whoever made the change"`
 	At      time.Time  `json:"at"`
-	Claimed *time.Time `json:"claimed,omitempty" doc:"when the account next got a password of its own"`
+	Claimed *time.Time `json:"claimed,omitempty" doc:"the time when the account next got a password of its own"`
 }
 
 // AccountVerification is the body that confirms that accounts are controlled by their holders.
 type AccountVerification struct {
-	Changes []string `json:"changes" minItems:"1" maxItems:"5000" doc:"ids of all changes of the chosen accounts, as they were listed"`
-	Reason  string   `json:"reason" minLength:"1" maxLength:"200" doc:"how the holders were asked"`
+	Changes []string `json:"changes" minItems:"1" maxItems:"5000" doc:"the ids of all changes of the chosen accounts, as they were listed"`
+	Reason  string   `json:"reason" minLength:"1" maxLength:"200" doc:"the way the holders were asked"`
 }
 
 // listAccountChecks lists the accounts that an officer has yet to verify with their holders.

@@ -17,11 +17,11 @@ import (
 
 // AuditQuery filters audit entries.
 type AuditQuery struct {
-	Person string           `query:"person" maxLength:"64" doc:"in the login or the name of whoever did it"`
-	Thing  string           `query:"thing" maxLength:"80" doc:"in the login, the code or the name of that to which it was done"`
+	Person string           `query:"person" maxLength:"64" doc:"a text to find in the login or the name of whoever did it"`
+	Thing  string           `query:"thing" maxLength:"80" doc:"a text to find in the login, the code or the name of that to which it was done"`
 	Kind   record.AuditKind `query:"kind"`
-	From   string           `query:"from" maxLength:"10" doc:"first day"`
-	To     string           `query:"to" maxLength:"10" doc:"last day"`
+	From   string           `query:"from" maxLength:"10" doc:"the first day of the period"`
+	To     string           `query:"to" maxLength:"10" doc:"the last day of the period"`
 }
 
 type auditPageInput struct {

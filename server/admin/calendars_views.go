@@ -8,19 +8,19 @@ type CalendarYear struct {
 	Loaded  bool     `json:"loaded"`
 	Source  string   `json:"source,omitempty"`
 	Version string   `json:"version,omitempty"`
-	Off     []string `json:"off" doc:"civil days off"`
-	Work    []string `json:"work" doc:"make-up days (调休上班)"`
+	Off     []string `json:"off" doc:"the civil days off"`
+	Work    []string `json:"work" doc:"the make-up days (调休上班)"`
 	// Holidays name the breaks.
 	Holidays []calendar.Holiday `json:"holidays,omitempty"`
-	Problem  string             `json:"problem,omitempty" doc:"what the table lacks: load it again"`
+	Problem  string             `json:"problem,omitempty" doc:"the thing that the year's table lacks: load it again"`
 }
 
 // CalendarChanges is what a calendar would change.
 type CalendarChanges struct {
-	Off       []string         `json:"off" doc:"working days that would be off"`
-	Work      []string         `json:"work" doc:"days off that would be worked"`
-	Deadlines []DeadlineChange `json:"deadlines" doc:"running deadlines that would end on another day, the first 500"`
-	Total     int              `json:"total" doc:"how many there are"`
+	Off       []string         `json:"off" doc:"the working days that would be off"`
+	Work      []string         `json:"work" doc:"the days off that would be worked"`
+	Deadlines []DeadlineChange `json:"deadlines" doc:"the running deadlines that would end on another day, the first 500"`
+	Total     int              `json:"total" doc:"the number of all such deadlines"`
 }
 
 // DeadlineChange is a running deadline that a calendar would move.
@@ -31,15 +31,15 @@ type DeadlineChange struct {
 	Title       string `json:"title"`
 	From        string `json:"from"`
 	To          string `json:"to"`
-	Provisional bool   `json:"provisional" doc:"moves by itself when the year is loaded"`
-	Passed      bool   `json:"passed" doc:"would have passed already"`
+	Provisional bool   `json:"provisional" doc:"whether the deadline moves by itself when the year is loaded"`
+	Passed      bool   `json:"passed" doc:"whether the new deadline would have passed already"`
 }
 
 // Redating is the result of recomputing deadlines.
 type Redating struct {
 	Done    int             `json:"done"`
-	Pending int             `json:"pending" doc:"cases that did not answer in time: they are asked again every minute"`
-	Left    int             `json:"left" doc:"cases beyond the 1000 of one order"`
+	Pending int             `json:"pending" doc:"the number of cases that did not answer in time: they are asked again every minute"`
+	Left    int             `json:"left" doc:"the number of cases beyond the 1000 of one order"`
 	Refused []RedateRefusal `json:"refused"`
 }
 

@@ -18,7 +18,7 @@ import (
 // UserContact holds the phone, mail address and workplace account of a user.
 type UserContact struct {
 	record.Contact
-	Waits bool `json:"waits,omitempty" doc:"the workplace account changes once a second person has confirmed it"`
+	Waits bool `json:"waits,omitempty" doc:"whether the workplace account changes once a second person has confirmed it"`
 }
 
 // ContactInput is a partial update of a contact. An empty text removes the value.
@@ -200,8 +200,8 @@ type StaffContact struct {
 	User   string         `json:"user"`
 	Name   string         `json:"name"`
 	Before record.Contact `json:"before"`
-	After  record.Contact `json:"after" doc:"an empty value stays as it was"`
-	Note   string         `json:"note,omitempty" doc:"why the workplace account is not set at once"`
+	After  record.Contact `json:"after" doc:"the contact details after the import; an empty value stays as it was"`
+	Note   string         `json:"note,omitempty" doc:"the reason why the workplace account is not set at once"`
 
 	post *record.Post // the post that makes the workplace account need a second person
 }

@@ -18,7 +18,7 @@ import (
 
 // LevelOrder is the body that confirms the proposed levels of custom posts.
 type LevelOrder struct {
-	Posts []string `json:"posts" minItems:"1" maxItems:"1000" doc:"ids of custom posts that have proposed_levels"`
+	Posts []string `json:"posts" minItems:"1" maxItems:"1000" doc:"the ids of custom posts that have proposed_levels"`
 }
 
 // proposeLevels sets the proposed levels of the posts that the administrator may change, and returns the staff data

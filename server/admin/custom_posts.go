@@ -28,27 +28,27 @@ type BuiltInPost struct {
 	Role      procedure.Role  `json:"role"`
 	Name      string          `json:"name"`
 	Does      string          `json:"does"`
-	Level     procedure.Level `json:"level,omitempty" enum:"street,community" doc:"procedures look for it only in units of this level"`
-	Where     string          `json:"where" doc:"in which unit it belongs, in words"`
-	Separated bool            `json:"separated,omitempty" doc:"one of the three officers: no custom post can carry it"`
+	Level     procedure.Level `json:"level,omitempty" enum:"street,community" doc:"the level of the post; procedures look for it only in units of this level"`
+	Where     string          `json:"where" doc:"the unit in which the post belongs, in words"`
+	Separated bool            `json:"separated,omitempty" doc:"whether the post is one of the three officers: no custom post can carry it"`
 }
 
 // CustomPostView is a custom post with the number of its appointments.
 type CustomPostView struct {
 	record.CustomPost
 	OwnerName string `json:"owner_name"`
-	Holders   int    `json:"holders" doc:"people who hold it today"`
+	Holders   int    `json:"holders" doc:"the number of people who hold the post today"`
 	MayChange bool   `json:"may_change"`
 
-	ProposedLevels []procedure.Level `json:"proposed_levels,omitempty" enum:"community,street,department" doc:"of a post without a level: where it is held; each but the first would become a new post"`
+	ProposedLevels []procedure.Level `json:"proposed_levels,omitempty" enum:"community,street,department" doc:"the levels at which a post without a level is held; each but the first would become a new post"`
 }
 
 // CustomPostInput is the body that creates or changes a custom post.
 type CustomPostInput struct {
 	Title   string           `json:"title" maxLength:"80"`
 	Duties  []procedure.Role `json:"duties" maxItems:"40" required:"false"`
-	Level   procedure.Level  `json:"level,omitempty" enum:"community,street,department" doc:"with a level, definitions can use the post; once set, it stays"`
-	Version int64            `json:"version,omitempty" doc:"of a change: the version that was read"`
+	Level   procedure.Level  `json:"level,omitempty" enum:"community,street,department" doc:"the level of the units that have the post; with a level, definitions can use the post; once set, it stays"`
+	Version int64            `json:"version,omitempty" doc:"the version that was read, for a change"`
 }
 
 // customPosts returns the custom posts that can be held in the administrator's area.

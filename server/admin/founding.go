@@ -15,22 +15,22 @@ import (
 
 // FoundingState says whether the first administrator can still be created in the browser.
 type FoundingState struct {
-	Open     bool `json:"open" doc:"nobody has been appointed yet"`
-	HasUnits bool `json:"has_units,omitempty" doc:"commands have made units: the administrator is appointed in the topmost"`
-	Insecure bool `json:"insecure,omitempty" doc:"nobody can sign in over this connection"`
+	Open     bool `json:"open" doc:"whether nobody has been appointed yet"`
+	HasUnits bool `json:"has_units,omitempty" doc:"whether commands have made units: the administrator is appointed in the topmost"`
+	Insecure bool `json:"insecure,omitempty" doc:"whether nobody can sign in over this connection"`
 }
 
 // FoundingInput is the body that creates the first administrator and the district.
 type FoundingInput struct {
-	Secret   string       `json:"secret" maxLength:"100" doc:"what follows # in the address that the program prints at its start"`
-	District *NewDistrict `json:"district,omitempty" doc:"ignored if there are units"`
+	Secret   string       `json:"secret" maxLength:"100" doc:"the text that follows # in the address that the program prints at its start"`
+	District *NewDistrict `json:"district,omitempty" doc:"the district to create; ignored if there are units"`
 	User     NewUser      `json:"user"`
 }
 
 // NewDistrict names the unit at the top of a new installation.
 type NewDistrict struct {
-	Code string `json:"code" minLength:"1" maxLength:"8" pattern:"^[A-Za-z0-9]+$" doc:"case numbers begin with it"`
-	Name string `json:"name" minLength:"1" maxLength:"80" doc:"a street, town or township is used on its own, without a district"`
+	Code string `json:"code" minLength:"1" maxLength:"8" pattern:"^[A-Za-z0-9]+$" doc:"the code of the district, with which case numbers begin"`
+	Name string `json:"name" minLength:"1" maxLength:"80" doc:"the name of the district; a street, town or township is used on its own, without a district"`
 }
 
 // level returns the level that the name implies.

@@ -20,7 +20,7 @@ import (
 // OpenWork is what a departing user has to hand over (交接).
 type OpenWork struct {
 	Posts []record.Post      `json:"posts"`
-	Stays []record.Post      `json:"stays" doc:"posts that are not handed over: those of the three officers, others that need a second person, and those of other areas"`
+	Stays []record.Post      `json:"stays" doc:"the posts that are not handed over: those of the three officers, others that need a second person, and those of other areas"`
 	Tasks []cases.HandedTask `json:"tasks"`
 }
 

@@ -16,10 +16,10 @@ import (
 
 // UserIdentity says how an account is matched at the identity provider (统一身份认证).
 type UserIdentity struct {
-	On        bool   `json:"on" doc:"an identity provider is configured"`
-	Login     string `json:"login" doc:"the one that an administrator has bound; empty: the name of the account is matched"`
-	SignedIn  bool   `json:"signed_in" doc:"somebody has signed in that way, and from then on only he can"`
-	NameTaken bool   `json:"name_taken" doc:"the name of the account is bound to another account as its login, so it does not match this one"`
+	On        bool   `json:"on" doc:"whether an identity provider is configured"`
+	Login     string `json:"login" doc:"the login that an administrator has bound; empty: the name of the account is matched"`
+	SignedIn  bool   `json:"signed_in" doc:"whether somebody has signed in through the identity provider; from then on only that person can"`
+	NameTaken bool   `json:"name_taken" doc:"whether the name of the account is bound to another account as its login, so it does not match this one"`
 }
 
 // IdentityBinding names the login at the identity provider that may sign in as an account.

@@ -11,16 +11,16 @@ type UnitPath struct {
 }
 
 type usersInput struct {
-	Text  string `query:"text" maxLength:"50" doc:"in the login or the name; or each of its words there, or in the unit and the name of one post"`
-	Unit  string `query:"unit" maxLength:"32" doc:"with a post in this unit"`
+	Text  string `query:"text" maxLength:"50" doc:"a text to find in the login or the name; or each of its words there, or in the unit and the name of one post"`
+	Unit  string `query:"unit" maxLength:"32" doc:"the code of a unit in which the users must have a post"`
 	After string `query:"after" maxLength:"64" doc:"the last login of the page before; a page shorter than limit is the last"`
 	Limit int    `query:"limit" minimum:"1" maximum:"200" default:"200"`
 }
 
 type peopleInput struct {
-	Text   string            `query:"text" maxLength:"100" doc:"words that all stand in the name, the login, or the unit and the post of a person"`
-	Role   procedure.Role    `query:"role" maxLength:"64" doc:"with this post"`
-	Levels []procedure.Level `query:"levels,explode" enum:"city,district,department,street,community" doc:"with the post in a unit of one of these levels"`
+	Text   string            `query:"text" maxLength:"100" doc:"the words to find; all must stand in the name, the login, or the unit and the post of a person"`
+	Role   procedure.Role    `query:"role" maxLength:"64" doc:"the role that the people must have"`
+	Levels []procedure.Level `query:"levels,explode" enum:"city,district,department,street,community" doc:"the levels to search; the people have the post in a unit of one of them"`
 	Near   string            `query:"near" maxLength:"32" doc:"the unit whose people come first; default: that of the active post"`
 	Limit  int               `query:"limit" minimum:"1" maximum:"50" default:"20"`
 }
@@ -46,7 +46,7 @@ type NewPost struct {
 	Role   procedure.Role `json:"role,omitempty" maxLength:"64" doc:"a built-in post; either this or custom"`
 	Custom string         `json:"custom,omitempty" maxLength:"64" doc:"the id of a custom post; the response is the row of its first duty"`
 	From   string         `json:"from" format:"date"`
-	To     string         `json:"to,omitempty" format:"date" forever:"9999-12-31" doc:"empty or 9999-12-31: the term has no end"`
+	To     string         `json:"to,omitempty" format:"date" forever:"9999-12-31" doc:"the last day of the term; empty or 9999-12-31 if it has no end"`
 }
 
 // NewUnit is the body that adds a unit to the tree.
@@ -81,7 +81,7 @@ type CalendarText struct {
 
 // RedateOrder is the body that recomputes running deadlines with the current calendar.
 type RedateOrder struct {
-	Cases  []string `json:"cases" maxItems:"1000" required:"false" doc:"numbers of the cases chosen"`
-	All    bool     `json:"all,omitempty" doc:"all whose deadlines would move"`
+	Cases  []string `json:"cases" maxItems:"1000" required:"false" doc:"the numbers of the cases chosen"`
+	All    bool     `json:"all,omitempty" doc:"whether to take all cases whose deadlines would move"`
 	Reason string   `json:"reason" minLength:"1" maxLength:"500" text:"lines"`
 }

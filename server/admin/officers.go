@@ -16,8 +16,8 @@ import (
 // Officers is the state of the three posts that different people must hold (三员分立, separation of duties): the
 // administrator (系统管理), the operator (运行监控) and the auditor (审计).
 type Officers struct {
-	Apart bool     `json:"apart" doc:"all three have been given here: from then on each of them needs a second person"`
-	Notes []string `json:"notes" doc:"what to mend, and what one office alone gives up"`
+	Apart bool     `json:"apart" doc:"whether all three posts have been given here: from then on each of them needs a second person"`
+	Notes []string `json:"notes" doc:"the notes on what to mend, and what one office alone gives up"`
 }
 
 // singleOfficeWarning describes the safeguards that an area without its three officers lacks.

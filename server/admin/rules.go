@@ -26,9 +26,9 @@ type PackChanges struct {
 	Name    string         `json:"name"`
 	Was     string         `json:"was" doc:"the version in force"`
 	Version string         `json:"version"`
-	Figures []FigureChange `json:"figures" doc:"against the pack in force: they hold for cases that are filed afterwards"`
-	Cases   []PinnedCase   `json:"cases" doc:"running cases that would go on with other figures than the pack has"`
-	More    bool           `json:"more,omitempty" doc:"only the newest 200 running cases were compared"`
+	Figures []FigureChange `json:"figures" doc:"the figures that differ from the pack in force: they hold for cases that are filed afterwards"`
+	Cases   []PinnedCase   `json:"cases" doc:"the running cases that would go on with other figures than the pack has"`
+	More    bool           `json:"more,omitempty" doc:"whether there are more running cases than the newest 200, which alone were compared"`
 }
 
 // FigureChange is one changed figure, as text.
@@ -36,7 +36,7 @@ type FigureChange struct {
 	Title string `json:"title"`
 	Was   string `json:"was"`
 	Is    string `json:"is"`
-	Fixed bool   `json:"fixed,omitempty" doc:"set by law"`
+	Fixed bool   `json:"fixed,omitempty" doc:"whether the figure is set by law"`
 }
 
 // PinnedCase is a running case with the figures that it keeps.

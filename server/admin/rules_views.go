@@ -14,8 +14,8 @@ import (
 
 // RuleChoices are a district's province, its budget level and the figures that it sets itself.
 type RuleChoices struct {
-	Province string        `json:"province,omitempty" maxLength:"20" doc:"one of provinces; absent: national rules only"`
-	Level    string        `json:"level,omitempty" maxLength:"20" doc:"of the buyers' budget, for the purchase limits: county (the default), city or province"`
+	Province string        `json:"province,omitempty" maxLength:"20" doc:"the province, one of provinces; absent: national rules only"`
+	Level    string        `json:"level,omitempty" maxLength:"20" doc:"the level of the buyers' budget, for the purchase limits: county (the default), city or province"`
 	Settings []RuleSetting `json:"settings" maxItems:"500"`
 }
 
@@ -25,7 +25,7 @@ type RuleSetting struct {
 	Key      string `json:"key" maxLength:"60"`
 	Value    int64  `json:"value"`
 	Document string `json:"document" maxLength:"1000"`
-	Number   string `json:"number" maxLength:"1000" doc:"文号"`
+	Number   string `json:"number" maxLength:"1000" doc:"the number of the official document (文号)"`
 }
 
 func (c RuleChoices) toDistrictRules() rules.District {
@@ -47,14 +47,14 @@ func choicesOf(d rules.District) RuleChoices {
 // DistrictRules are the rules in force in a district, with their history.
 type DistrictRules struct {
 	District   string            `json:"district"`
-	Districts  []RuleDistrict    `json:"districts" doc:"all that the session administers"`
-	Version    int               `json:"version" doc:"0: the district has changed nothing"`
+	Districts  []RuleDistrict    `json:"districts" doc:"all districts that the session administers"`
+	Version    int               `json:"version" doc:"the version of the rules; 0 if the district has changed nothing"`
 	Choices    RuleChoices       `json:"choices"`
 	Provinces  []RuleProvince    `json:"provinces"`
 	Packs      []RulePack        `json:"packs"`
-	Versions   []RuleVersionView `json:"versions" doc:"the newest 50, newest first"`
-	Proposal   *RuleProposal     `json:"proposal,omitempty" doc:"for the next version"`
-	Joined     []RuleDistrict    `json:"joined,omitempty" doc:"streets that had rules of their own before they joined; these can be exported"`
+	Versions   []RuleVersionView `json:"versions" doc:"the newest 50 versions, newest first"`
+	Proposal   *RuleProposal     `json:"proposal,omitempty" doc:"the proposal for the next version"`
+	Joined     []RuleDistrict    `json:"joined,omitempty" doc:"the streets that had rules of their own before they joined; these can be exported"`
 	Confirmers []string          `json:"confirmers" doc:"the names of those who can confirm it, or a change by the caller"`
 }
 
@@ -84,8 +84,8 @@ type RuleFigure struct {
 	Unit      string    `json:"unit"`
 	Choices   []string  `json:"choices,omitempty"`
 	InForce   RuleValue `json:"in_force"`
-	Inherited RuleValue `json:"inherited" doc:"without the district's own setting"`
-	Fixed     bool      `json:"fixed" doc:"by national or provincial law"`
+	Inherited RuleValue `json:"inherited" doc:"the value without the district's own setting"`
+	Fixed     bool      `json:"fixed" doc:"whether the figure is fixed by national or provincial law"`
 	Editable  bool      `json:"editable"`
 	Least     int64     `json:"least"`
 	Most      int64     `json:"most"`
@@ -94,20 +94,20 @@ type RuleFigure struct {
 // RuleValue is the value of a figure with its source.
 type RuleValue struct {
 	Value   int64  `json:"value"`
-	Text    string `json:"text" doc:"with its unit"`
+	Text    string `json:"text" doc:"the value in words, with its unit"`
 	Layer   string `json:"layer" enum:"default,national,province,district"`
 	Article string `json:"article"`
 	Says    string `json:"says"`
-	Excerpt bool   `json:"excerpt,omitempty" doc:"the full text of the source was not checked"`
+	Excerpt bool   `json:"excerpt,omitempty" doc:"whether the full text of the source was not checked"`
 }
 
 // RuleChange is one difference between two versions of a district's rules.
 type RuleChange struct {
-	Pack   string `json:"pack,omitempty" doc:"its name; absent for the province and the level"`
+	Pack   string `json:"pack,omitempty" doc:"the name of the pack; absent for the province and the level"`
 	Title  string `json:"title"`
 	Was    string `json:"was"`
 	Is     string `json:"is"`
-	Source string `json:"source,omitempty" doc:"of the new value"`
+	Source string `json:"source,omitempty" doc:"the source of the new value"`
 }
 
 // RuleVersionView is a version of a district's rules.
@@ -118,7 +118,7 @@ type RuleVersionView struct {
 	Confirmed string       `json:"confirmed"`
 	Reason    string       `json:"reason"`
 	Choices   RuleChoices  `json:"choices"`
-	Changes   []RuleChange `json:"changes" doc:"against the version before"`
+	Changes   []RuleChange `json:"changes" doc:"the changes against the version before"`
 }
 
 // RuleProposal is a change of a district's rules that waits for the second person, or has failed.
@@ -127,8 +127,8 @@ type RuleProposal struct {
 	State   string       `json:"state" enum:"pending,declined,withdrawn"`
 	By      string       `json:"by"`
 	At      time.Time    `json:"at"`
-	Decider string       `json:"decider,omitempty" doc:"who declined or withdrew it"`
-	Opinion string       `json:"opinion,omitempty" doc:"why it was declined"`
+	Decider string       `json:"decider,omitempty" doc:"the person who declined or withdrew the proposal"`
+	Opinion string       `json:"opinion,omitempty" doc:"the reason why the proposal was declined"`
 	Reason  string       `json:"reason"`
 	Choices RuleChoices  `json:"choices"`
 	Changes []RuleChange `json:"changes"`
@@ -145,15 +145,15 @@ type RuleProblem struct {
 // RulePreview is what other choices would change.
 type RulePreview struct {
 	Problems []RuleProblem `json:"problems"`
-	Changes  []RuleChange  `json:"changes" doc:"for cases that are filed afterwards"`
-	Cases    []PinnedCase  `json:"cases" doc:"running cases that keep another value of a changed figure"`
-	More     bool          `json:"more,omitempty" doc:"only the newest 200 running cases were compared"`
-	Packs    []RulePack    `json:"packs" doc:"as they would apply"`
+	Changes  []RuleChange  `json:"changes" doc:"the changes for cases that are filed afterwards"`
+	Cases    []PinnedCase  `json:"cases" doc:"the running cases that keep another value of a changed figure"`
+	More     bool          `json:"more,omitempty" doc:"whether there are more running cases than the newest 200, which alone were compared"`
+	Packs    []RulePack    `json:"packs" doc:"the rule packs as they would apply"`
 }
 
 // RuleDraft is a request to preview new choices for a district.
 type RuleDraft struct {
-	District string      `json:"district,omitempty" maxLength:"32" doc:"absent: the caller's"`
+	District string      `json:"district,omitempty" maxLength:"32" doc:"the code of the district; by default the caller's"`
 	Choices  RuleChoices `json:"choices"`
 }
 
@@ -171,12 +171,12 @@ type RuleImport struct {
 }
 
 type rulesInput struct {
-	District string `query:"district" maxLength:"32" doc:"absent: the caller's"`
+	District string `query:"district" maxLength:"32" doc:"the code of the district; by default the caller's"`
 }
 
 type ruleFileInput struct {
-	District string `query:"district" maxLength:"32" doc:"absent: the caller's"`
-	Version  int    `query:"version" minimum:"0" doc:"absent: the one in force"`
+	District string `query:"district" maxLength:"32" doc:"the code of the district; by default the caller's"`
+	Version  int    `query:"version" minimum:"0" doc:"the version of the rules; by default the one in force"`
 }
 
 // packsOf returns the views of the rule packs that a district can adapt, with each figure's inherited value and

@@ -14,8 +14,8 @@ import (
 
 // Setup is the content of the getting-started page (开始使用): what a district has set up and what it still lacks.
 type Setup struct {
-	District   string             `json:"district" doc:"empty: the administrator's area has no district yet"`
-	Districts  []record.Unit      `json:"districts" doc:"those that the administrator can choose"`
+	District   string             `json:"district" doc:"the code of the district; empty if the administrator's area has no district yet"`
+	Districts  []record.Unit      `json:"districts" doc:"the districts that the administrator can choose"`
 	Items      []SetupItem        `json:"items"`
 	Posts      []vacancy.PostNeed `json:"posts" doc:"each post that some procedure in use needs"`
 	Procedures []ProcedureNeeds   `json:"procedures"`
@@ -23,8 +23,8 @@ type Setup struct {
 
 	Steps          []SetupStep      `json:"steps"`
 	Groups         []ProcedureGroup `json:"groups"`
-	VacantOfficers []procedure.Role `json:"vacant_officers" doc:"those of operator and auditor that nobody holds; cases run without them"`
-	Unclaimed      []StaffPerson    `json:"unclaimed" doc:"accounts that the caller has made and that still have their first password"`
+	VacantOfficers []procedure.Role `json:"vacant_officers" doc:"the roles, among operator and auditor, that nobody holds; cases run without them"`
+	Unclaimed      []StaffPerson    `json:"unclaimed" doc:"the accounts that the caller has made and that still have their first password"`
 	PublicURL      string           `json:"public_url,omitempty"`
 }
 
@@ -42,7 +42,7 @@ type MisplacedPost struct {
 }
 
 type setupInput struct {
-	District string `query:"district" maxLength:"32" doc:"for an administrator of a city; by default the first"`
+	District string `query:"district" maxLength:"32" doc:"the code of the district, for an administrator of a city; by default the first"`
 }
 
 // administeredDistricts returns the districts in use, and the streets that stand alone, in the caller's area, in the

@@ -24,7 +24,7 @@ type ProcedureGroup struct {
 type SetupChange struct {
 	District     string    `json:"district" minLength:"1" maxLength:"32"`
 	InUse        *[]string `json:"in_use,omitempty" maxItems:"20" doc:"the keys of all groups that are to be in use"`
-	RulesChecked bool      `json:"rules_checked,omitempty" doc:"the district starts with the rules as they are"`
+	RulesChecked bool      `json:"rules_checked,omitempty" doc:"whether the district starts with the rules as they are"`
 }
 
 // groupsOf returns the groups, each with whether setup uses it. Their keys are the values of cases.Service.Groups.

@@ -28,12 +28,12 @@ const (
 type SetupItem struct {
 	Key   string    `json:"key" enum:"units,accounts,officers,calendar,list,rules,channels,address,leftover"`
 	Title string    `json:"title"`
-	State string    `json:"state" enum:"done,missing,advised" doc:"advised: cases can run without it"`
+	State string    `json:"state" enum:"done,missing,advised" doc:"the state of the item; advised means that cases can run without it"`
 	Text  string    `json:"text"`
 	Link  SetupLink `json:"link"`
-	Steps []string  `json:"steps,omitempty" doc:"what to do on the server, where no page does it"`
+	Steps []string  `json:"steps,omitempty" doc:"the steps to take on the server, where no page does it"`
 
-	Unreached []Unreached `json:"unreached,omitempty" doc:"of the channels"`
+	Unreached []Unreached `json:"unreached,omitempty" doc:"the people whom no channel reaches; only in the item about the channels"`
 }
 
 // SetupLink is the button of a SetupItem.

@@ -15,7 +15,7 @@ import (
 // PasswordOrder is the body that issues first passwords anew.
 type PasswordOrder struct {
 	District string   `json:"district" minLength:"1" maxLength:"32"`
-	Users    []string `json:"users,omitempty" maxItems:"3000" doc:"logins among the unclaimed of the setup; empty: all of them"`
+	Users    []string `json:"users,omitempty" maxItems:"3000" doc:"the logins among the unclaimed of the setup; empty: all of them"`
 }
 
 // usersOf returns the enabled accounts of a district, each with only the posts that have not ended.

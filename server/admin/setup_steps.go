@@ -17,7 +17,7 @@ type SetupStep struct {
 	Key   string `json:"key" enum:"staff,procedures,rules,people"`
 	Title string `json:"title"`
 	Done  bool   `json:"done"`
-	Text  string `json:"text" doc:"what has been done, or what there is to do"`
+	Text  string `json:"text" doc:"a description of what has been done, or what there is to do"`
 }
 
 // item returns the item with a key, or the zero value.

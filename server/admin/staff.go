@@ -32,20 +32,20 @@ import (
 type StaffReport struct {
 	table.Summary
 	Units       []record.Unit       `json:"units"`
-	People      []StaffPerson       `json:"people" doc:"who gets a post"`
-	Custom      []record.CustomPost `json:"custom" doc:"new custom posts, from the answers about unknown titles"`
-	Added       int                 `json:"added" doc:"appointments; one to a custom post is listed once for each of its duties"`
-	Misplaced   []table.BadLine     `json:"misplaced" doc:"posts in units where no procedure looks for them, at most 500; they can be imported"`
-	Vacancies   []DistrictVacancies `json:"vacancies" doc:"posts that procedures need and that would still be vacant"`
-	Waiting     []string            `json:"waiting,omitempty" doc:"those of the added appointments that hold once a second person has confirmed them"`
-	Contacts    []StaffContact      `json:"contacts" doc:"whose phone, mail or workplace account is set or changed"`
-	Same        int                 `json:"same" doc:"posts that are there already"`
-	Fingerprint string              `json:"fingerprint" doc:"of what would be added; the import names it"`
+	People      []StaffPerson       `json:"people" doc:"the people who get a post"`
+	Custom      []record.CustomPost `json:"custom" doc:"the new custom posts, from the answers about unknown titles"`
+	Added       int                 `json:"added" doc:"the number of added appointments; one to a custom post is listed once for each of its duties"`
+	Misplaced   []table.BadLine     `json:"misplaced" doc:"the posts in units where no procedure looks for them, at most 500; they can be imported"`
+	Vacancies   []DistrictVacancies `json:"vacancies" doc:"the posts that procedures need and that would still be vacant"`
+	Waiting     []string            `json:"waiting,omitempty" doc:"the added appointments that hold once a second person has confirmed them"`
+	Contacts    []StaffContact      `json:"contacts" doc:"the people whose phone, mail or workplace account is set or changed"`
+	Same        int                 `json:"same" doc:"the number of posts that are there already"`
+	Fingerprint string              `json:"fingerprint" doc:"the fingerprint of what would be added; the import names it"`
 
-	Placed     int               `json:"placed,omitempty" doc:"existing appointments whose office or superior changes"`
+	Placed     int               `json:"placed,omitempty" doc:"the number of existing appointments whose office or superior changes"`
 	Renamed    []string          `json:"renamed,omitempty" doc:"the names that are corrected, in words"`
-	Departures []staff.Departure `json:"departures,omitempty" doc:"appointments that the table no longer has; ended only with end_departures"`
-	Unhanded   []string          `json:"unhanded,omitempty" doc:"in the answer to an import that ends them: the open work that has not been handed over"`
+	Departures []staff.Departure `json:"departures,omitempty" doc:"the appointments that the table no longer has; ended only with end_departures"`
+	Unhanded   []string          `json:"unhanded,omitempty" doc:"the open work that has not been handed over; only in the answer to an import that ends the departures"`
 
 	waitingPlacements []record.Post     // to be proposed by the import
 	ending            []staff.Departure // those that the import ends
@@ -53,7 +53,7 @@ type StaffReport struct {
 
 // DistrictVacancies are the vacant posts of one district.
 type DistrictVacancies struct {
-	District string             `json:"district" doc:"its name"`
+	District string             `json:"district" doc:"the name of the district"`
 	Needs    []vacancy.PostNeed `json:"needs"`
 }
 
@@ -63,17 +63,17 @@ type StaffPerson struct {
 	Name     string        `json:"name"`
 	New      bool          `json:"new"`
 	Posts    []record.Post `json:"posts"`
-	Password string        `json:"password,omitempty" doc:"of a new account, in the answer to the import and never again; it is changed at the first sign-in"`
+	Password string        `json:"password,omitempty" doc:"the password of a new account, in the answer to the import and never again; it is changed at the first sign-in"`
 }
 
 type staffInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		File        huma.FormFile `form:"file" required:"true"`
-		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
-		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"for the import: of the report that was read"`
-		End         bool          `form:"end_departures" required:"false" doc:"for the import: end the report's departures, and hand their open work to the successors"`
-		Keep        string        `form:"keep_departures" required:"false" maxLength:"200000" doc:"with end_departures: the ids of the departures that are not ended, separated by commas"`
-		KeepEnded   bool          `form:"keep_ended" required:"false" doc:"do not renew a post in a community that has ended, unless an answer says so; the same for the check and the import"`
+		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"the fingerprint of the report that was read; for the import"`
+		End         bool          `form:"end_departures" required:"false" doc:"whether the import ends the report's departures, and hands their open work to the successors"`
+		Keep        string        `form:"keep_departures" required:"false" maxLength:"200000" doc:"the ids of the departures that are not ended, separated by commas; with end_departures"`
+		KeepEnded   bool          `form:"keep_ended" required:"false" doc:"whether a post in a community that has ended is left unrenewed, unless an answer says otherwise; the same for the check and the import"`
 	}]
 }
 

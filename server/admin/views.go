@@ -8,11 +8,11 @@ type Person struct {
 	Name     string        `json:"name"`
 	Disabled bool          `json:"disabled,omitempty"`
 	Posts    []record.Post `json:"posts"`
-	Waits    bool          `json:"waits,omitempty" doc:"the change holds once a second person has confirmed it (复核)"`
+	Waits    bool          `json:"waits,omitempty" doc:"whether the change holds once a second person has confirmed it (复核)"`
 }
 
 // FoundPeople is the first page of a search for users, with colleagues of the caller's unit first.
 type FoundPeople struct {
-	People []Person `json:"people" doc:"with the posts that they hold today"`
-	More   int      `json:"more" doc:"how many more there are"`
+	People []Person `json:"people" doc:"the people who were found, with the posts that they hold today"`
+	More   int      `json:"more" doc:"the number of further people who match"`
 }

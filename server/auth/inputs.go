@@ -5,9 +5,9 @@ import "gongzhi/procedure"
 // LoginInput is the body of a sign-in.
 type LoginInput struct {
 	Login    string `json:"login" minLength:"1" maxLength:"64" doc:"the login, or a mobile number that only one enabled account has"`
-	Password string `json:"password" minLength:"1" maxLength:"256"`
-	Code     string `json:"code,omitempty" maxLength:"32" doc:"of the second factor, or a recovery code; without it, whoever has one gets 401 login.code"`
-	Notice   int    `json:"notice,omitempty" minimum:"0" doc:"version of the notice about personal data that stood beside the password"`
+	Password string `json:"password" minLength:"1" maxLength:"256" doc:"the account's password, as typed"`
+	Code     string `json:"code,omitempty" maxLength:"32" doc:"the code of the second factor, or a recovery code; without it, whoever has one gets 401 login.code"`
+	Notice   int    `json:"notice,omitempty" minimum:"0" doc:"the version of the notice about personal data that stood beside the password"`
 }
 
 // FactorCode is a code of a second factor.
@@ -35,7 +35,7 @@ type PasswordInput struct {
 // NewDelegation is the body that lets another user act for the caller (委托授权).
 type NewDelegation struct {
 	To    string           `json:"to" minLength:"1" maxLength:"64"`
-	Kinds []procedure.Kind `json:"kinds" maxItems:"50" required:"false" doc:"empty: every procedure"`
+	Kinds []procedure.Kind `json:"kinds" maxItems:"50" required:"false" doc:"the procedures that the delegation covers; empty for every procedure"`
 	Begin string           `json:"begin" format:"date"`
 	End   string           `json:"end" format:"date"`
 }

@@ -31,8 +31,8 @@ type SSOOffer struct {
 
 // SSOWay is a redirect to the identity provider.
 type SSOWay struct {
-	URL    string `json:"url,omitempty" doc:"where the browser goes; after a sign-out it may be missing"`
-	Secret string `json:"secret,omitempty" doc:"kept by the page until the browser is back"`
+	URL    string `json:"url,omitempty" doc:"the URL to which the browser goes; after a sign-out it may be missing"`
+	Secret string `json:"secret,omitempty" doc:"the secret that the page keeps until the browser is back"`
 }
 
 // SSOInput holds the parameters of the provider's redirect back.
@@ -40,7 +40,7 @@ type SSOInput struct {
 	Secret string `json:"secret" minLength:"1" maxLength:"64"`
 	State  string `json:"state" maxLength:"256"`
 	Grant  string `json:"grant" maxLength:"4096" doc:"the provider's authorisation code"`
-	Code   string `json:"code,omitempty" maxLength:"32" doc:"of the second factor, after 401 login.code"`
+	Code   string `json:"code,omitempty" maxLength:"32" doc:"the code of the second factor, after 401 login.code"`
 	Notice int    `json:"notice,omitempty" minimum:"0"`
 }
 

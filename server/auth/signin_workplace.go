@@ -33,10 +33,10 @@ type WorkplaceAccounts interface {
 
 // WorkplaceWay says how a page inside the app gets its authorisation code.
 type WorkplaceWay struct {
-	Secret   string `json:"secret" doc:"kept by the page until it has the code"`
-	URL      string `json:"url,omitempty" doc:"企业微信: where the browser goes"`
-	CorpID   string `json:"corp_id,omitempty" doc:"钉钉: an argument of requestAuthCode"`
-	ClientID string `json:"client_id,omitempty" doc:"钉钉: an argument of requestAuthCode"`
+	Secret   string `json:"secret" doc:"the secret that the page keeps until it has the code"`
+	URL      string `json:"url,omitempty" doc:"the URL to which the browser goes, for 企业微信"`
+	CorpID   string `json:"corp_id,omitempty" doc:"the id of the organisation in 钉钉, an argument of requestAuthCode"`
+	ClientID string `json:"client_id,omitempty" doc:"the id of the app in 钉钉, an argument of requestAuthCode"`
 }
 
 // keyWorkplace marks a session that the app has started, without asking its user for anything.

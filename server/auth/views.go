@@ -9,47 +9,47 @@ import (
 
 // UserRef is a user's ID and name.
 type UserRef struct {
-	ID   string `json:"id"`
-	Name string `json:"name"`
+	ID   string `json:"id" doc:"the user's login"`
+	Name string `json:"name" doc:"the user's personal name, for display"`
 }
 
 // Represented is a user for whom the session may act (代理).
 type Represented struct {
-	User  string           `json:"user"`
-	Name  string           `json:"name"`
-	Until string           `json:"until" doc:"civil day, inclusive"`
-	Kinds []procedure.Kind `json:"kinds" doc:"empty: every procedure"`
+	User  string           `json:"user" doc:"the login of the represented person"`
+	Name  string           `json:"name" doc:"the name of the represented person"`
+	Until string           `json:"until" doc:"the last civil day of the delegation, inclusive"`
+	Kinds []procedure.Kind `json:"kinds" doc:"the procedures that the delegation covers; empty for every procedure"`
 }
 
 // Me describes the session: the user, the active post, and what the user may open.
 type Me struct {
-	User       UserRef       `json:"user"`
-	Posts      []record.Post `json:"posts"`
-	Active     record.Post   `json:"active"`
-	Represents []Represented `json:"represents"`
-	May        MeRights      `json:"may"`
-	Menu       []string      `json:"menu" enum:"desk,overview,launch,cases,votes,elections,contracts,lists,notices,deadlines,registers,ops,stats,burden,indicators,definitions,admin"`
-	First      string        `json:"first,omitempty" enum:"password,factor" doc:"what has to be done before anything else: every other route refuses"`
-	Demo       bool          `json:"demo"`
-	Now        time.Time     `json:"now"`
-	Counts     record.Counts `json:"counts"`
+	User       UserRef       `json:"user" doc:"the person who is signed in"`
+	Posts      []record.Post `json:"posts" doc:"the posts that the user holds"`
+	Active     record.Post   `json:"active" doc:"the post in which the session acts"`
+	Represents []Represented `json:"represents" doc:"the people for whom the session may act (代理)"`
+	May        MeRights      `json:"may" doc:"the session's rights beyond its tasks and cases"`
+	Menu       []string      `json:"menu" enum:"desk,overview,launch,cases,votes,elections,contracts,lists,notices,deadlines,registers,ops,stats,burden,indicators,definitions,admin" doc:"the entries of the console's menu that the session may open"`
+	First      string        `json:"first,omitempty" enum:"password,factor" doc:"the step that has to be taken before anything else: every other route refuses"`
+	Demo       bool          `json:"demo" doc:"whether the server is a demo"`
+	Now        time.Time     `json:"now" doc:"the present case time, which in a demo differs from real time"`
+	Counts     record.Counts `json:"counts" doc:"the counters of the workbench (工作台)"`
 }
 
 // MeRights are the permissions that only some posts have.
 type MeRights struct {
-	Operate  bool `json:"operate" doc:"act on what stands still (运行监控)"`
-	KeepList bool `json:"keep_list" doc:"import the list of the own district"`
-	Buy      bool `json:"buy" doc:"register contracts on services"`
-	Audit    bool `json:"audit" doc:"read the record of what is done outside of cases (管理记录)"`
+	Operate  bool `json:"operate" doc:"whether the session may act on stuck work (运行监控)"`
+	KeepList bool `json:"keep_list" doc:"whether the session may import the list of its own district"`
+	Buy      bool `json:"buy" doc:"whether the session may register contracts on services"`
+	Audit    bool `json:"audit" doc:"whether the session may read the record of what is done outside of cases (管理记录)"`
 }
 
 // OwnSession is one of the caller's sessions.
 type OwnSession struct {
 	ID      string    `json:"id"`
-	Here    bool      `json:"here" doc:"the one that asks"`
+	Here    bool      `json:"here" doc:"whether this is the session that asks"`
 	Since   time.Time `json:"since"`
-	Seen    time.Time `json:"seen" doc:"last use, to the minute"`
-	From    string    `json:"from" doc:"address; empty: not known"`
+	Seen    time.Time `json:"seen" doc:"the time of the last use, to the minute"`
+	From    string    `json:"from" doc:"the network address of the session; empty if it is not known"`
 	Browser string    `json:"browser"`
 }
 
@@ -57,14 +57,14 @@ type OwnSession struct {
 type FactorView struct {
 	On         bool       `json:"on"`
 	Since      *time.Time `json:"since,omitempty"`
-	Recoveries int        `json:"recoveries" doc:"recovery codes that are left"`
-	Needed     bool       `json:"needed" doc:"one's posts must have one"`
+	Recoveries int        `json:"recoveries" doc:"the number of recovery codes that are left"`
+	Needed     bool       `json:"needed" doc:"whether the user's posts require a second factor"`
 }
 
 // FactorOffer is a new secret for an authenticator app. It takes effect once the user has entered a code for it.
 type FactorOffer struct {
-	Key string `json:"key" doc:"base32, to be typed"`
-	URL string `json:"url" doc:"for the QR code"`
+	Key string `json:"key" doc:"the key in base32, to be typed"`
+	URL string `json:"url" doc:"the URL for the QR code"`
 }
 
 // Recoveries are new recovery codes, which are shown once.
@@ -74,26 +74,26 @@ type Recoveries struct {
 
 // SignInRules is the installation's policy for passwords and second factors. It is both input and output.
 type SignInRules struct {
-	Factor   bool `json:"factor" doc:"who operates, administers or audits must have a second factor"`
-	Days     int  `json:"days" minimum:"0" maximum:"3650" doc:"after how many days a password must be changed; 0: never"`
-	Previous int  `json:"former" minimum:"0" maximum:"10" doc:"how many former passwords cannot be used again"`
+	Factor   bool `json:"factor" doc:"whether operators, administrators and auditors must have a second factor"`
+	Days     int  `json:"days" minimum:"0" maximum:"3650" doc:"the number of days after which a password must be changed; 0: never"`
+	Previous int  `json:"former" minimum:"0" maximum:"10" doc:"the number of former passwords that cannot be used again"`
 	// These two are optional and off by default, so that older clients keep working.
-	Initial bool `json:"initial,omitempty" doc:"whoever gets a new account changes its password first"`
-	Again   bool `json:"again,omitempty" doc:"whoever has no second factor gives the password again before what cannot be undone"`
+	Initial bool `json:"initial,omitempty" doc:"whether the holder of a new account must change its password first"`
+	Again   bool `json:"again,omitempty" doc:"whether a user without a second factor gives the password again before what cannot be undone"`
 }
 
 // DemoAccount is a fictitious account of the demo.
 type DemoAccount struct {
-	Login    string         `json:"login"`
-	Name     string         `json:"name"`
+	Login    string         `json:"login" doc:"the login to send to POST /session"`
+	Name     string         `json:"name" doc:"the name of the fictitious person"`
 	Unit     string         `json:"unit" doc:"the unit's code, as in a task's holder"`
-	UnitName string         `json:"unit_name"`
+	UnitName string         `json:"unit_name" doc:"the name of the person's unit"`
 	Role     procedure.Role `json:"role" doc:"the role's code, as in a task's holder"`
-	RoleName string         `json:"role_name"`
-	Password string         `json:"password,omitempty"`
-	Try      string         `json:"try,omitempty" doc:"what a visitor can try first as this person"`
-	Waiting  int            `json:"waiting,omitempty" doc:"open tasks of whoever is to be tried"`
-	Busy     bool           `json:"busy,omitempty" doc:"the past of the demonstration is still being played in this person's name"`
+	RoleName string         `json:"role_name" doc:"the Chinese title of the person's post"`
+	Password string         `json:"password,omitempty" doc:"the password to send to POST /session"`
+	Try      string         `json:"try,omitempty" doc:"a suggestion of what a visitor can try first as this person"`
+	Waiting  int            `json:"waiting,omitempty" doc:"the number of open tasks, for a person whom visitors are invited to try"`
+	Busy     bool           `json:"busy,omitempty" doc:"whether the past of the demonstration is still being played in this person's name"`
 }
 
 // Delegations are the delegations that the caller has given and received.

@@ -38,7 +38,7 @@ func (s *Service) getAttachmentInfo(ctx context.Context, request *rest.IDPath) (
 
 type downloadInput struct {
 	rest.IDPath
-	Inline bool `query:"inline" doc:"a PDF is shown in the browser; any other file is downloaded all the same"`
+	Inline bool `query:"inline" doc:"whether a PDF is shown in the browser; any other file is downloaded all the same"`
 }
 
 // download sends the content of an attachment that the session may read.

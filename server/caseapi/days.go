@@ -15,7 +15,7 @@ import (
 // CaseDays is the timeline of a case that is planned from a key date.
 type CaseDays struct {
 	Line     []cases.DayMark     `json:"line"`
-	Findings []procedure.Finding `json:"findings" doc:"what the law says against the days as they stand"`
+	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they stand"`
 }
 
 // caseDays returns the done and planned days of a case's steps. It returns not found if the procedure does

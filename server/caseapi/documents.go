@@ -78,7 +78,7 @@ type DocumentList struct {
 
 // CasesQuery names the cases whose documents are wanted.
 type CasesQuery struct {
-	Cases []string `query:"case" required:"true" minItems:"1" maxItems:"200" doc:"numbers of cases"`
+	Cases []string `query:"case" required:"true" minItems:"1" maxItems:"200" doc:"the numbers of the cases"`
 }
 
 // numbers returns the requested case numbers without duplicates, in the order given.
@@ -89,9 +89,9 @@ func (q CasesQuery) numbers() []string {
 type documentInput struct {
 	CasesQuery
 	Kind    string   `path:"kind" maxLength:"80"`
-	IDs     []string `query:"id" maxItems:"200" doc:"absent: all documents of the kind"`
-	Current bool     `query:"current" doc:"fill today's template in place of the one that was in force at the act"`
-	Filter  []string `query:"filter,explode" maxItems:"10" doc:"key=value, which chooses what a paper prints; those of polls take building, text and silent=true, and the approval form deadlines=true"`
+	IDs     []string `query:"id" maxItems:"200" doc:"the ids of the documents; by default all documents of the kind"`
+	Current bool     `query:"current" doc:"whether to fill today's template in place of the one that was in force at the act"`
+	Filter  []string `query:"filter,explode" maxItems:"10" doc:"the filters, each as key=value, which choose what a paper prints; those of polls take building, text and silent=true, and the approval form deadlines=true"`
 }
 
 func (s *Service) listCaseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {

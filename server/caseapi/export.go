@@ -25,8 +25,8 @@ import (
 
 // ExportInput holds the redaction options of a case export.
 type ExportInput struct {
-	BlackOut bool     `json:"black_out,omitempty" doc:"black out those who have acted, private fields, telephone and identity numbers, and take out the papers"`
-	Words    []string `json:"words,omitempty" maxItems:"200" doc:"to black out as well; any implies black_out"`
+	BlackOut bool     `json:"black_out,omitempty" doc:"whether to black out those who have acted, private fields, telephone and identity numbers, and take out the papers"`
+	Words    []string `json:"words,omitempty" maxItems:"200" doc:"the words to black out as well; any implies black_out"`
 }
 
 // ArchiveKey is the public key that verifies a case's archives.

@@ -19,7 +19,7 @@ type DistrictPath struct {
 // CheckInput is a form to validate.
 type CheckInput struct {
 	Form     json.RawMessage      `json:"form"`
-	Happened *cases.HappenedInput `json:"happened,omitempty" doc:"of the answer to a task: see its action"`
+	Happened *cases.HappenedInput `json:"happened,omitempty" doc:"the earlier day of the answer to a task: see its action"`
 	Draft    string               `json:"draft,omitempty" maxLength:"80"`
 	Mark     []string             `json:"mark,omitempty" maxItems:"500" doc:"the fields for which the reply has marks; each costs further checks"`
 }
@@ -32,7 +32,7 @@ func (c CheckInput) asksForMarks() bool {
 // Check is what the server says of a form that is being typed.
 type Check struct {
 	procedure.Check
-	Marks *required.FieldMarks `json:"marks,omitempty" doc:"of the fields that the request names in mark"`
+	Marks *required.FieldMarks `json:"marks,omitempty" doc:"the marks of the fields that the request names in mark"`
 }
 
 // NewDraft is a request to create a draft.
@@ -58,34 +58,34 @@ type casesInput struct {
 
 // CaseQuery is the filter of the case list and of its export.
 type CaseQuery struct {
-	Segment string              `query:"segment" maxLength:"32" doc:"part of the stage bar"`
+	Segment string              `query:"segment" maxLength:"32" doc:"the part of the stage bar in which the cases stand"`
 	Kind    string              `query:"kind" maxLength:"64"`
-	Step    string              `query:"step" maxLength:"100" doc:"with kind: the open cases that stand on this step of its graph"`
-	Overdue bool                `query:"overdue" doc:"with step: only those that are overdue at it"`
+	Step    string              `query:"step" maxLength:"100" doc:"a step in the graph of the procedure in kind; it selects the open cases that stand on it"`
+	Overdue bool                `query:"overdue" doc:"whether to list only the cases that are overdue at the step; with step"`
 	State   procedure.CaseState `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
 	Open    string              `query:"open" enum:"true,false"`
 	Card    string              `query:"card" enum:"yellow,red"`
-	Unit    string              `query:"unit" maxLength:"32" doc:"subtree of this unit"`
-	Area    string              `query:"area" maxLength:"32" doc:"filed or ever held by this unit, or by one below it"`
+	Unit    string              `query:"unit" maxLength:"32" doc:"the code of a unit, which selects it and the units below it"`
+	Area    string              `query:"area" maxLength:"32" doc:"the code of a unit; it selects the cases filed or ever held by this unit, or by one below it"`
 	Focus   string              `query:"focus" enum:"late,soon,ended,stuck,unmanned,fault,child_failed,clock,lost,silent,circling,suspended" doc:"the cases behind a number of the overview"`
 	Mine    bool                `query:"mine"`
-	Text    string              `query:"text" maxLength:"100" doc:"words in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
+	Text    string              `query:"text" maxLength:"100" doc:"the words to find, in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
 	Sort    string              `query:"sort" enum:"due,started,changed" default:"due"`
 
-	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline" doc:"cases with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
-	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"with altered: recorded on this day or later"`
-	AlteredTo   string `query:"altered_to" maxLength:"10" doc:"with altered: recorded on this day or earlier"`
+	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline" doc:"the kind of irregularity, which selects cases with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
+	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"the first day on which the irregularity may have been recorded; with altered"`
+	AlteredTo   string `query:"altered_to" maxLength:"10" doc:"the last day on which the irregularity may have been recorded; with altered"`
 }
 
 type caseInput struct {
 	rest.CasePath
-	Current bool `query:"current" doc:"a long case leaves out what later rounds have superseded, and then has abridged; any other case comes whole"`
+	Current bool `query:"current" doc:"whether a long case leaves out what later rounds have superseded, and then has abridged; any other case comes whole"`
 }
 
 type eventsInput struct {
 	rest.CasePath
-	AfterSeq int64 `query:"after_seq" minimum:"0"`
-	Limit    int   `query:"limit" minimum:"1" maximum:"500" default:"200"`
+	AfterSeq int64 `query:"after_seq" minimum:"0" doc:"the sequence number after which the events begin; 0 for all from the first"`
+	Limit    int   `query:"limit" minimum:"1" maximum:"500" default:"200" doc:"the largest number of events to return"`
 }
 
 // ClockPath names one clock of a case.
@@ -96,11 +96,11 @@ type ClockPath struct {
 
 type tasksInput struct {
 	rest.Paging
-	Box  string `query:"box" enum:"todo,done,overdue" default:"todo"`
-	Due  string `query:"due" enum:"today,yellow,red"`
-	Text string `query:"text" maxLength:"100"`
-	Kind string `query:"kind" maxLength:"40" doc:"of one procedure"`
-	Sort string `query:"sort" enum:"due,opened" doc:"opened: the newest first. What is done always begins with the last"`
+	Box  string `query:"box" enum:"todo,done,overdue" default:"todo" doc:"the list to read: todo (the session's open tasks), done (those answered by or for it) or overdue (all overdue tasks that it sees)"`
+	Due  string `query:"due" enum:"today,yellow,red" doc:"a filter by deadline: today (due today), yellow (close to the deadline) or red (overdue)"`
+	Text string `query:"text" maxLength:"100" doc:"a text to find in the number or title of the case, or in the title or subject of the task"`
+	Kind string `query:"kind" maxLength:"40" doc:"the code of the only procedure whose tasks are listed"`
+	Sort string `query:"sort" enum:"due,opened" doc:"the order of the tasks; opened puts the newest first. The box done always begins with the last answered"`
 }
 
 type copiesInput struct {
@@ -120,7 +120,7 @@ type listInput struct {
 type diffInput struct {
 	DistrictPath
 	From string `query:"from" required:"true" maxLength:"32"`
-	To   string `query:"to" maxLength:"32" doc:"the newest when left out"`
+	To   string `query:"to" maxLength:"32" doc:"the version to compare with; by default the newest"`
 }
 
 type searchInput struct {
@@ -130,14 +130,14 @@ type searchInput struct {
 
 type noticesInput struct {
 	rest.Paging
-	Kind     string `query:"kind" enum:"list,case" doc:"list: announces a version of a list; case: any other notice"`
+	Kind     string `query:"kind" enum:"list,case" doc:"the kind of notice. list: announces a version of a list; case: any other notice"`
 	District string `query:"district" maxLength:"32"`
 	Text     string `query:"text" maxLength:"100"`
-	Open     bool   `query:"open" doc:"only those still displayed and in force, or to which one may still object"`
+	Open     bool   `query:"open" doc:"whether to list only the notices that are still displayed and in force, or to which one may still object"`
 }
 
 type uploadInput struct {
 	RawBody huma.MultipartFormFiles[struct {
-		File huma.FormFile `form:"file" required:"true"`
+		File huma.FormFile `form:"file" required:"true" doc:"the file to store; its id in the response attaches it to a filing or an answer"`
 	}]
 }

@@ -15,7 +15,7 @@ import (
 // ListEdit is a district's list of community work (清单) as it was edited on the page.
 type ListEdit struct {
 	Base  string            `json:"base" maxLength:"32" doc:"the version that was edited; empty for none"`
-	Why   string            `json:"why,omitempty" maxLength:"200" doc:"what has changed, for the notice"`
+	Why   string            `json:"why,omitempty" maxLength:"200" doc:"a description of what has changed, for the notice"`
 	Items []lists.ListEntry `json:"items" maxItems:"2000"`
 }
 

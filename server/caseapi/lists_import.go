@@ -26,17 +26,17 @@ type ListReport struct {
 	table.Summary
 	Base     string           `json:"base" doc:"the version compared with; empty for none"`
 	Items    int              `json:"items"`
-	Kept     int              `json:"kept" doc:"items that cases admitted: they stay whatever the file says"`
+	Kept     int              `json:"kept" doc:"the number of items that cases admitted: they stay whatever the file says"`
 	Changes  []ItemChange     `json:"changes"`
-	Notes    []string         `json:"notes" doc:"how the file was read, each with its position"`
-	Wordless []lists.Wordless `json:"wordless" doc:"items without keywords; these may be sent in answers"`
+	Notes    []string         `json:"notes" doc:"the notes on how the file was read, each with its position"`
+	Wordless []lists.Wordless `json:"wordless" doc:"the items without keywords; these may be sent in answers"`
 }
 
 type listCheckInput struct {
 	DistrictPath
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
 	}]
 }
 
@@ -44,10 +44,10 @@ type listImportInput struct {
 	DistrictPath
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
-		Accept  bool          `form:"accept" required:"false" doc:"true: the differences were read and the list is to be published"`
+		Accept  bool          `form:"accept" required:"false" doc:"whether the differences were read and the list is to be published"`
 		Base    string        `form:"base" required:"false" maxLength:"32" doc:"the version that the differences were shown to; empty for none"`
-		Why     string        `form:"why" required:"false" maxLength:"200" doc:"what has changed, for the notice"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
+		Why     string        `form:"why" required:"false" maxLength:"200" doc:"a description of what has changed, for the notice"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the report's questions, as in the check"`
 	}]
 }
 

@@ -13,8 +13,8 @@ import (
 // RetentionView shows the retention periods (保存期限) of the personal data on a case's roll, and of its
 // form's private fields.
 type RetentionView struct {
-	Parts   []RetainedPart `json:"parts" doc:"empty: the case has no roll, and no private field that is ever erased"`
-	Hold    *personal.Hold `json:"hold,omitempty" doc:"nothing is erased while there is one"`
+	Parts   []RetainedPart `json:"parts" doc:"the parts of the case that have a retention period; empty if it has no roll, and no private field that is ever erased"`
+	Hold    *personal.Hold `json:"hold,omitempty" doc:"the legal hold; nothing is erased while there is one"`
 	MayHold bool           `json:"may_hold"`
 }
 

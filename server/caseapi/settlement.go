@@ -9,7 +9,7 @@ import (
 
 // SettlementInput settles what a withdrawn or terminated case still owes.
 type SettlementInput struct {
-	Note string `json:"note" minLength:"1" maxLength:"500" text:"lines" doc:"how it was paid, or why nothing is to be paid"`
+	Note string `json:"note" minLength:"1" maxLength:"500" text:"lines" doc:"a note on how it was paid, or why nothing is to be paid"`
 }
 
 func (s *Service) settleDebt(

@@ -28,7 +28,7 @@ type Templates interface {
 // DocumentTemplates are the templates of one district.
 type DocumentTemplates struct {
 	District  string             `json:"district"`
-	Districts []TemplateDistrict `json:"districts" doc:"all that the session administers"`
+	Districts []TemplateDistrict `json:"districts" doc:"all districts that the session administers"`
 	Kinds     []DocumentKind     `json:"kinds"`
 }
 
@@ -42,10 +42,10 @@ type TemplateDistrict struct {
 type DocumentKind struct {
 	Key          string                     `json:"key"`
 	Title        string                     `json:"title"`
-	Procedures   []string                   `json:"procedures" doc:"their names; empty: any"`
+	Procedures   []string                   `json:"procedures" doc:"the names of the procedures that have the document; empty for any"`
 	Placeholders []Placeholder              `json:"placeholders"`
-	Versions     []document.TemplateVersion `json:"versions" doc:"newest first; the first is in force. Empty: the built-in template"`
-	RedHead      bool                       `json:"red_head,omitempty" doc:"it has a built-in red-head layout, which can be downloaded and then uploaded"`
+	Versions     []document.TemplateVersion `json:"versions" doc:"the versions of the template, newest first; the first is in force. Empty: the built-in template"`
+	RedHead      bool                       `json:"red_head,omitempty" doc:"whether the kind has a built-in red-head layout, which can be downloaded and then uploaded"`
 }
 
 // Placeholder is a placeholder of a template. Those inside a list or a group follow it, one level deeper.
@@ -70,13 +70,13 @@ type TemplatePath struct {
 }
 
 type templatesInput struct {
-	District string `query:"district" maxLength:"40" doc:"default: the first"`
+	District string `query:"district" maxLength:"40" doc:"the code of the district; by default the first"`
 }
 
 type templateVersionInput struct {
 	TemplatePath
-	Version int  `query:"version" minimum:"0" doc:"0: the built-in template"`
-	RedHead bool `query:"red_head" doc:"the built-in red-head layout (GB/T 9704) in place of a version"`
+	Version int  `query:"version" minimum:"0" doc:"the version of the template; 0 for the built-in one"`
+	RedHead bool `query:"red_head" doc:"whether to take the built-in red-head layout (GB/T 9704) in place of a version"`
 }
 
 type templateUploadInput struct {

@@ -13,19 +13,19 @@ type ProcedureCard struct {
 	Duration   string         `json:"duration"`
 	Prepare    []string       `json:"prepare"`
 	WhoDecides []string       `json:"who_decides"`
-	Depends    bool           `json:"who_decides_depends,omitempty" doc:"some of who_decides are asked only under a condition, so the list is no sequence"`
+	Depends    bool           `json:"who_decides_depends,omitempty" doc:"whether some of who_decides are asked only under a condition, so the list is no sequence"`
 	MayStart   bool           `json:"may_start"`
 	Start      string         `json:"start,omitempty" doc:"the button that leads to its form"`
-	Refuses    bool           `json:"refuses,omitempty" doc:"with it a community refuses work that is on no list"`
-	MayPrepare bool           `json:"may_prepare,omitempty" doc:"the session is an assistant, and can fill it in for the first of posts to submit"`
+	Refuses    bool           `json:"refuses,omitempty" doc:"whether a community uses this procedure to refuse work that is on no list"`
+	MayPrepare bool           `json:"may_prepare,omitempty" doc:"whether the session is an assistant, and can fill it in for the first of posts to submit"`
 	WhyNot     string         `json:"why_not,omitempty"`
-	Unused     bool           `json:"unused,omitempty" doc:"the district has switched it off: the console does not offer it, but a filing is accepted"`
-	Posts      []record.Post  `json:"posts,omitempty" doc:"of the person that may start it, one for each unit; a case is filed in the first"`
+	Unused     bool           `json:"unused,omitempty" doc:"whether the district has switched the procedure off: the console does not offer it, but a filing is accepted"`
+	Posts      []record.Post  `json:"posts,omitempty" doc:"the person's posts that may start the procedure, one for each unit; a case is filed in the first"`
 }
 
 // ListAnswer says whether a piece of work may be asked of a community, by the list in force.
 type ListAnswer struct {
-	Is    string              `json:"is" enum:"no,yes,ask" doc:"ask: no item matches, or a negative item is near; a person judges"`
+	Is    string              `json:"is" enum:"no,yes,ask" doc:"the verdict of the list; ask means that no item matches or that a negative item is near, so a person judges"`
 	Title string              `json:"title"`
 	Text  string              `json:"text"`
 	Hits  []procedure.ListHit `json:"hits"`

@@ -50,13 +50,13 @@ type DefinitionRow struct {
 	Summary  string         `json:"summary"`
 	Template string         `json:"template,omitempty"`
 	Public   bool           `json:"public,omitempty"`
-	Version  int            `json:"version" doc:"in force; 0: none yet"`
-	Drafted  bool           `json:"drafted" doc:"it has changes that are not published"`
-	Proposer string         `json:"proposer,omitempty" doc:"by name, while the draft waits for a second person"`
+	Version  int            `json:"version" doc:"the version in force; 0: none yet"`
+	Drafted  bool           `json:"drafted" doc:"whether the definition has changes that are not published"`
+	Proposer string         `json:"proposer,omitempty" doc:"the name of the proposer, while the draft waits for a second person"`
 	Retired  bool           `json:"retired,omitempty"`
-	Street   string         `json:"street,omitempty" doc:"by name, if it is a street's own"`
+	Street   string         `json:"street,omitempty" doc:"the name of the street, if the definition is a street's own"`
 
-	Doubts []flow.Flaw `json:"doubts,omitempty" doc:"if asked for: the warnings about the paths of the version in force, such as a payment before its approval"`
+	Doubts []flow.Flaw `json:"doubts,omitempty" doc:"the warnings about the paths of the version in force, such as a payment before its approval; only if asked for"`
 }
 
 // TemplateRow is a built-in template of a procedure.
@@ -71,12 +71,12 @@ type TemplateRow struct {
 type DefinitionList struct {
 	Items     []DefinitionRow `json:"items"`
 	Templates []TemplateRow   `json:"templates"`
-	Posts     []PostLevel     `json:"posts" doc:"that a stage can have"`
-	Units     []NamedUnitRow  `json:"units" doc:"that a stage can name"`
+	Posts     []PostLevel     `json:"posts" doc:"the posts that a stage can have"`
+	Units     []NamedUnitRow  `json:"units" doc:"the units that a stage can name"`
 	MayEdit   bool            `json:"may_edit"`
 	Street    string          `json:"street,omitempty" doc:"the code of the street to whose own procedures the caller is limited"`
 
-	Connections []flow.Connection `json:"connections" doc:"that a step can call or wait for"`
+	Connections []flow.Connection `json:"connections" doc:"the connections that a step can call or wait for"`
 }
 
 // PostLevel is a role with the level of the units that have it.
@@ -89,14 +89,14 @@ type PostLevel struct {
 // DefinitionView is a definition with its versions.
 type DefinitionView struct {
 	DefinitionRow
-	Revision   int64             `json:"revision" doc:"to be sent with every change"`
+	Revision   int64             `json:"revision" doc:"the revision to be sent with every change"`
 	Definition flow.Definition   `json:"definition" doc:"the draft, or else the version in force"`
-	Declined   string            `json:"declined,omitempty" doc:"why the second person has sent the draft back"`
-	Oversize   string            `json:"oversize,omitempty" doc:"why the draft is too large to be published"`
-	Versions   []VersionView     `json:"versions" doc:"the newest first"`
+	Declined   string            `json:"declined,omitempty" doc:"the reason why the second person has sent the draft back"`
+	Oversize   string            `json:"oversize,omitempty" doc:"the reason why the draft is too large to be published"`
+	Versions   []VersionView     `json:"versions" doc:"the published versions, newest first"`
 	MayEdit    bool              `json:"may_edit"`
 	MayConfirm bool              `json:"may_confirm"`
-	Second     bool              `json:"second" doc:"publishing needs a second person here"`
+	Second     bool              `json:"second" doc:"whether publishing needs a second person here"`
 	Starts     []flow.Occurrence `json:"starts,omitempty" doc:"the next dates on which the version in force files cases"`
 
 	OldStandards []int `json:"old_standards,omitempty" doc:"the versions whose benefit has other figures than the one in force"`
@@ -113,7 +113,7 @@ type NewDefinition struct {
 	Template string `json:"template,omitempty" maxLength:"40"`
 	Format   int    `json:"format,omitempty" minimum:"0" doc:"the latest format that the client knows; below 6 it gets the template without meanings and shorthands"`
 	File     string `json:"file,omitempty" maxLength:"120000" text:"file"`
-	Bytes    []byte `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
+	Bytes    []byte `json:"bytes,omitempty" doc:"the file as it was saved, in UTF-8, UTF-16 or GBK; sent instead of file"`
 }
 
 // DefinitionDraft is a request to save a draft, given as a definition or as the text of a file.
@@ -122,16 +122,16 @@ type DefinitionDraft struct {
 	Definition *flow.Definition `json:"definition,omitempty"`
 	Format     int              `json:"format,omitempty" minimum:"0" doc:"the latest format that the client knows"`
 	File       string           `json:"file,omitempty" maxLength:"120000" text:"file"`
-	Bytes      []byte           `json:"bytes,omitempty" doc:"instead of file: the file as it was saved, in UTF-8, UTF-16 or GBK"`
+	Bytes      []byte           `json:"bytes,omitempty" doc:"the file as it was saved, in UTF-8, UTF-16 or GBK; sent instead of file"`
 }
 
 type definitionListInput struct {
-	Doubts bool `query:"doubts" doc:"check the paths of the versions in force; the first request may take seconds"`
+	Doubts bool `query:"doubts" doc:"whether to check the paths of the versions in force; the first request may take seconds"`
 }
 
 type definitionFileInput struct {
 	rest.KindPath
-	Version int `query:"version" minimum:"0" doc:"absent: the draft, or else the version in force"`
+	Version int `query:"version" minimum:"0" doc:"the version of the definition; by default the draft, or else the version in force"`
 }
 
 var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区未找到该事项。")

@@ -29,7 +29,7 @@ type MigrationRequest struct {
 	Version    int           `json:"version" doc:"the version in force, as the dry run has named it"`
 	Cases      []string      `json:"cases" minItems:"1" maxItems:"2000"`
 	Reason     string        `json:"reason" maxLength:"500" text:"lines"`
-	NewReaders bool          `json:"new_readers,omitempty" doc:"the readers that the dry run names may read the private fields; absent: such cases stay"`
+	NewReaders bool          `json:"new_readers,omitempty" doc:"whether the readers that the dry run names may read the private fields; absent: such cases stay"`
 	From       calendar.Date `json:"from,omitzero" doc:"the first day of a new standard; absent: cases whose benefit is computed already stay"`
 }
 
@@ -37,7 +37,7 @@ type MigrationRequest struct {
 type MigrationReview struct {
 	ID     string `json:"id" maxLength:"80"`
 	Agree  bool   `json:"agree"`
-	Reason string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed to decline"`
+	Reason string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"the reason for the decision; needed to decline"`
 }
 
 // MigrationView is the latest migration order of a definition. ID is empty if there has been none.

@@ -23,28 +23,28 @@ type MigrationPreview struct {
 	Total    int            `json:"total"`
 	Items    []MigrationRow `json:"items"`
 	Next     string         `json:"next,omitempty" doc:"the value of after for the next page"`
-	Imported int            `json:"imported,omitempty" doc:"rows that were imported into its registers: they have no case, and keep their amounts"`
+	Imported int            `json:"imported,omitempty" doc:"the number of rows that were imported into the procedure's registers: they have no case, and keep their amounts"`
 }
 
 // MigrationRow is the result of the dry run for one case. Its texts come only from the definitions, so it reveals
 // neither the case's title, nor values of its form, nor the names of those who work on it.
 type MigrationRow struct {
 	Case     string           `json:"case"`
-	From     int              `json:"from" doc:"its version"`
+	From     int              `json:"from" doc:"the version that the case runs"`
 	Now      string           `json:"now,omitempty" doc:"the stage at which it is"`
-	Refusal  string           `json:"refusal,omitempty" doc:"why it cannot move"`
+	Refusal  string           `json:"refusal,omitempty" doc:"the reason why the case cannot move"`
 	Stands   []MigrationStand `json:"stands"`
-	Notes    []string         `json:"notes" doc:"what changes for it"`
-	Readers  []string         `json:"readers,omitempty" doc:"who comes to read its private fields: an order must confirm them"`
+	Notes    []string         `json:"notes" doc:"the notes on what changes for the case"`
+	Readers  []string         `json:"readers,omitempty" doc:"the new readers of the case's private fields: an order must confirm them"`
 	Standard []string         `json:"standard,omitempty" doc:"the figures of its benefit that change: an order must name their first day"`
-	Later    bool             `json:"later,omitempty" doc:"with refusal: an order can include it, and it gets the new standard as soon as it can"`
+	Later    bool             `json:"later,omitempty" doc:"whether an order can include the case despite its refusal; it then gets the new standard as soon as it can"`
 }
 
 // MigrationStand is a step at which a case would wait.
 type MigrationStand struct {
 	Title string        `json:"title"`
 	Who   string        `json:"who,omitempty"`
-	Day   calendar.Date `json:"day,omitzero" doc:"its last day"`
+	Day   calendar.Date `json:"day,omitzero" doc:"the last day of the step's deadline"`
 }
 
 type previewInput struct {

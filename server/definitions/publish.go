@@ -29,21 +29,21 @@ type Rehearser interface {
 // ProofRequest is a draft definition to validate, and the path through it to simulate.
 type ProofRequest struct {
 	Definition flow.Definition `json:"definition"`
-	Way        int             `json:"way,omitempty" minimum:"0" doc:"its place among the ways; one beyond them is the first"`
+	Way        int             `json:"way,omitempty" minimum:"0" doc:"the position of the way to simulate among the ways; one beyond them is the first"`
 	From       calendar.Date   `json:"from,omitzero" doc:"the day on which it is filed; absent: now"`
-	Picture    bool            `json:"picture,omitempty" doc:"answer at once with the picture alone, and check nothing"`
+	Picture    bool            `json:"picture,omitempty" doc:"whether to answer at once with the picture alone, and check nothing"`
 }
 
 // DefinitionProof is the result of validating and simulating a definition.
 type DefinitionProof struct {
-	Flaws    []flow.Flaw           `json:"flaws" doc:"none: it can be published"`
-	Warnings []flow.Flaw           `json:"warnings" doc:"what is probably not meant; they do not keep it from being published"`
-	Words    []flow.Wording        `json:"words" doc:"its order"`
-	Picture  *flow.Picture         `json:"picture,omitempty" doc:"of its order, on request; absent if it is far too long, or two lines have one name"`
-	Changes  []flow.Difference     `json:"changes" doc:"against the version in force, or else its template"`
-	Ways     []string              `json:"ways" doc:"few that together pass every answer; none while it has flaws of its own"`
+	Flaws    []flow.Flaw           `json:"flaws" doc:"the flaws of the definition; with none, it can be published"`
+	Warnings []flow.Flaw           `json:"warnings" doc:"the warnings about what is probably not meant; they do not keep the definition from being published"`
+	Words    []flow.Wording        `json:"words" doc:"the order of the definition's steps, in words"`
+	Picture  *flow.Picture         `json:"picture,omitempty" doc:"the picture of the order of the steps, on request; absent if it is far too long, or two lines have one name"`
+	Changes  []flow.Difference     `json:"changes" doc:"the differences from the version in force, or else from the definition's template"`
+	Ways     []string              `json:"ways" doc:"a few ways through the definition that together pass every answer; none while it has flaws of its own"`
 	Way      int                   `json:"way"`
-	Diary    []procedure.DiaryLine `json:"diary" doc:"of that way"`
+	Diary    []procedure.DiaryLine `json:"diary" doc:"the simulated course of the chosen way"`
 	Starts   []flow.Occurrence     `json:"starts,omitempty" doc:"the next dates of its schedule"`
 }
 
@@ -56,7 +56,7 @@ type Revision struct {
 type DefinitionReview struct {
 	Revision int64  `json:"revision"`
 	Agree    bool   `json:"agree"`
-	Reason   string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"needed when he does not"`
+	Reason   string `json:"reason,omitempty" maxLength:"500" text:"lines" doc:"the second person's reason; needed to decline"`
 }
 
 // Retirement is a request to close a procedure to new filings, or to reopen it.

@@ -18,9 +18,9 @@ const maxRehearsals = 4
 
 // RehearsalProgress says how far the rehearsal of all paths of a draft has come.
 type RehearsalProgress struct {
-	Done     int  `json:"done" doc:"paths"`
+	Done     int  `json:"done" doc:"the number of paths that have been rehearsed"`
 	Total    int  `json:"total"`
-	Finished bool `json:"finished" doc:"publishing and reviewing need not wait for it"`
+	Finished bool `json:"finished" doc:"whether the rehearsal is over, so that publishing and reviewing need not wait for it"`
 }
 
 // rehearsal is a background job that plays all paths of a draft.

@@ -24,10 +24,10 @@ import (
 
 // StandardView is what the new standard of a benefit asks of the caller: a confirmation, or the payment of arrears.
 type StandardView struct {
-	Name    string         `json:"name" doc:"of the procedure; empty if nothing is asked"`
-	Order   *StandardOrder `json:"order,omitempty" doc:"it waits for the caller's confirmation"`
+	Name    string         `json:"name" doc:"the name of the procedure; empty if nothing is asked"`
+	Order   *StandardOrder `json:"order,omitempty" doc:"the order that waits for the caller's confirmation"`
 	Arrears []ArrearRow    `json:"arrears"`
-	Waiting []StandardCase `json:"waiting,omitempty" doc:"cases that have not moved to the confirmed standard yet, so their arrears are not listed"`
+	Waiting []StandardCase `json:"waiting,omitempty" doc:"the cases that have not moved to the confirmed standard yet, so their arrears are not listed"`
 }
 
 // StandardOrder is a new standard with the cases that the caller approves.
@@ -38,33 +38,33 @@ type StandardOrder struct {
 	From    calendar.Date  `json:"from"`
 	Figures []string       `json:"figures"`
 	Cases   []StandardCase `json:"cases"`
-	Ended   int            `json:"ended,omitempty" doc:"how many of the cases have ended, and only have arrears"`
-	Arrears []ArrearAmount `json:"arrears,omitempty" doc:"that a confirmation would add today"`
+	Ended   int            `json:"ended,omitempty" doc:"the number of the cases that have ended, and only have arrears"`
+	Arrears []ArrearAmount `json:"arrears,omitempty" doc:"the arrears that a confirmation would add today"`
 }
 
 // StandardCase says what a new standard means for a case.
 type StandardCase struct {
 	Case  string `json:"case"`
-	Title string `json:"title,omitempty" doc:"absent if the caller does not see the case"`
+	Title string `json:"title,omitempty" doc:"the title of the case; absent if the caller does not see it"`
 	Text  string `json:"text,omitempty"`
 }
 
 // ArrearRow is an open arrear.
 type ArrearRow struct {
 	StandardCase
-	ID string `json:"id" doc:"it changes with the amount"`
+	ID string `json:"id" doc:"the id of the arrear, which changes with the amount"`
 	ArrearAmount
 }
 
 // ArrearAmount is the sum of an arrear.
 type ArrearAmount struct {
-	Fen      int64 `json:"fen" doc:"negative: too much was paid"`
-	Periodic bool  `json:"periodic,omitempty" doc:"it is owed for each period that was paid elsewhere"`
+	Fen      int64 `json:"fen" doc:"the amount in fen; negative if too much was paid"`
+	Periodic bool  `json:"periodic,omitempty" doc:"whether the amount is owed for each period that was paid elsewhere"`
 }
 
 // ArrearsSettlement records that some arrears are settled.
 type ArrearsSettlement struct {
-	Arrears []string `json:"arrears" minItems:"1" maxItems:"20000" doc:"their ids"`
+	Arrears []string `json:"arrears" minItems:"1" maxItems:"20000" doc:"the ids of the arrears"`
 	Note    string   `json:"note" maxLength:"500" text:"lines"`
 }
 

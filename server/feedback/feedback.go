@@ -40,8 +40,8 @@ type FeedbackAnswer struct {
 type FeedbackView struct {
 	record.Feedback
 	UnitName string `json:"unit_name"`
-	Days     int    `json:"days" doc:"calendar days that it has waited, until today or until it was closed"`
-	Stranded bool   `json:"stranded,omitempty" doc:"it waits, and nobody holds a post that could answer it"`
+	Days     int    `json:"days" doc:"the number of calendar days that the feedback has waited, until today or until it was closed"`
+	Stranded bool   `json:"stranded,omitempty" doc:"whether the feedback waits, and nobody holds a post that could answer it"`
 }
 
 // FeedbackReader is a person who answers at a desk.
@@ -49,13 +49,13 @@ type FeedbackReader struct {
 	Desk record.FeedbackDesk `json:"desk"`
 	User string              `json:"user"`
 	Name string              `json:"name"`
-	Post string              `json:"post" doc:"unit and title"`
+	Post string              `json:"post" doc:"the person's post, as unit and title"`
 }
 
 // FeedbackDesks says who would read the caller's feedback, and how long it is kept.
 type FeedbackDesks struct {
 	Readers  []FeedbackReader `json:"readers"`
-	KeepDays int              `json:"keep_days" doc:"after it is closed; 0: for ever"`
+	KeepDays int              `json:"keep_days" doc:"the number of days for which feedback is kept after it is closed; 0: for ever"`
 }
 
 // FeedbackCount is the number of complaints and suggestions that wait for the caller.

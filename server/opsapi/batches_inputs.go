@@ -12,20 +12,20 @@ type BatchCases struct {
 	Kind  procedure.Kind      `json:"kind,omitempty" maxLength:"64"`
 	State procedure.CaseState `json:"state,omitempty" enum:"running,executing"`
 	Card  string              `json:"card,omitempty" enum:"yellow,red"`
-	Unit  string              `json:"unit,omitempty" maxLength:"32" doc:"filed by this unit, or by one below it"`
-	Stage string              `json:"stage,omitempty" maxLength:"64" doc:"those with an open task of this stage, and that task only"`
+	Unit  string              `json:"unit,omitempty" maxLength:"32" doc:"the code of a unit; it selects the cases filed by this unit, or by one below it"`
+	Stage string              `json:"stage,omitempty" maxLength:"64" doc:"the key of a stage; it selects the cases with an open task of this stage, and that task only"`
 	Text  string              `json:"text,omitempty" maxLength:"100"`
 }
 
 // BatchIncidents is a filter that selects the cases blocked by unresolved incidents.
 type BatchIncidents struct {
 	Kind     ops.Kind  `json:"kind"`
-	ID       string    `json:"id,omitempty" maxLength:"80" doc:"of this one incident only"`
+	ID       string    `json:"id,omitempty" maxLength:"80" doc:"the id of the only incident to select"`
 	State    ops.State `json:"state,omitempty" enum:"open,acknowledged,assigned"`
 	Unit     string    `json:"unit,omitempty" maxLength:"32"`
-	Assignee string    `json:"assignee,omitempty" maxLength:"64" doc:"user; me: the session's own"`
-	Case     string    `json:"case,omitempty" maxLength:"40" doc:"those that hold up this case"`
-	Stage    string    `json:"stage,omitempty" maxLength:"64" doc:"those about a task of this stage"`
+	Assignee string    `json:"assignee,omitempty" maxLength:"64" doc:"the login of the assignee; me for the session's own"`
+	Case     string    `json:"case,omitempty" maxLength:"40" doc:"the number of a case; it selects the incidents that hold it up"`
+	Stage    string    `json:"stage,omitempty" maxLength:"64" doc:"the key of a stage; it selects the incidents about a task of this stage"`
 	Text     string    `json:"text,omitempty" maxLength:"100"`
 }
 
@@ -52,7 +52,7 @@ type BatchOpinion struct {
 }
 
 type batchRemediesInput struct {
-	Kind ops.Kind `query:"kind" doc:"of incidents; empty: of cases"`
+	Kind ops.Kind `query:"kind" doc:"the kind of the incidents; empty for a batch of cases"`
 }
 
 type batchItemsInput struct {

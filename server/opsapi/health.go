@@ -50,8 +50,8 @@ type Poller struct {
 
 // HealthView is the health page. Durations are in seconds of real time, not of the demo's faster case time.
 type HealthView struct {
-	Now      time.Time    `json:"now" doc:"machine time at which this was asked"`
-	Version  string       `json:"version,omitempty" doc:"of the server that answers"`
+	Now      time.Time    `json:"now" doc:"the machine time of the request"`
+	Version  string       `json:"version,omitempty" doc:"the version of the server that answers"`
 	Proxy    string       `json:"proxy,omitempty" doc:"a proxy on the same machine that forwards requests and is not named in the settings"`
 	Queues   []QueueView  `json:"queues"`
 	Database DatabaseView `json:"database"`
@@ -65,8 +65,8 @@ type HealthView struct {
 // QueueView is the health of a task queue. If Error is set, it has no statistics.
 type QueueView struct {
 	Name  string     `json:"name"`
-	Title string     `json:"title" doc:"办件"`
-	Stops string     `json:"stops" doc:"what stands still while nobody takes its work"`
+	Title string     `json:"title" doc:"the Chinese name of the queue, such as 办件"`
+	Stops string     `json:"stops" doc:"the work that stops while no worker serves the queue"`
 	Lanes []LaneView `json:"lanes"`
 	Error string     `json:"error,omitempty"`
 
@@ -76,23 +76,23 @@ type QueueView struct {
 // LaneView is the health of one task type of a queue. The detector of unpolled queues uses the same thresholds.
 type LaneView struct {
 	Kind    string       `json:"kind" enum:"workflow,activity"`
-	Title   string       `json:"title" doc:"流程 or 动作"`
-	State   string       `json:"state" enum:"taken,slow,deserted" doc:"slow: work lies although workers ask; deserted: none asks"`
-	Workers []WorkerView `json:"workers" doc:"those that asked lately, the last one first"`
-	Asked   *int64       `json:"asked,omitempty" doc:"seconds since a worker last asked, for as long as the engine remembers"`
-	Backlog int64        `json:"backlog" doc:"about how much waits"`
-	Oldest  int64        `json:"oldest" doc:"seconds for which the oldest has waited"`
-	Added   float64      `json:"added" doc:"a second, over the last half minute"`
-	Taken   float64      `json:"taken" doc:"a second, over the last half minute"`
+	Title   string       `json:"title" doc:"the Chinese name of the task type: 流程 or 动作"`
+	State   string       `json:"state" enum:"taken,slow,deserted" doc:"the state of the task type. slow: tasks wait although workers poll; deserted: no worker polls"`
+	Workers []WorkerView `json:"workers" doc:"the workers that polled lately, the last one first"`
+	Asked   *int64       `json:"asked,omitempty" doc:"the seconds since a worker last asked, for as long as the engine remembers"`
+	Backlog int64        `json:"backlog" doc:"the approximate number of waiting tasks"`
+	Oldest  int64        `json:"oldest" doc:"the seconds for which the oldest task has waited"`
+	Added   float64      `json:"added" doc:"the tasks added each second, over the last half minute"`
+	Taken   float64      `json:"taken" doc:"the tasks taken each second, over the last half minute"`
 
 	handover string // the advice of ops.DescribeIdleVersions, or ""
 }
 
 // WorkerView is a worker process that polls a queue.
 type WorkerView struct {
-	Process string `json:"process" doc:"number of the process; empty: the worker names itself otherwise"`
+	Process string `json:"process" doc:"the number of the process; empty: the worker names itself otherwise"`
 	Host    string `json:"host"`
-	Asked   int64  `json:"asked" doc:"seconds since it last asked"`
+	Asked   int64  `json:"asked" doc:"the seconds since the worker last polled"`
 	Build   string `json:"build,omitempty"`
 }
 
@@ -106,18 +106,18 @@ type DatabaseView struct {
 type DatabaseFigures struct {
 	Kind       string `json:"kind" enum:"sqlite,postgres"`
 	Version    string `json:"version"`
-	TookMS     int64  `json:"took_ms" doc:"for the shortest question there is"`
-	Size       int64  `json:"size" doc:"bytes"`
-	InUse      int    `json:"in_use" doc:"connections of this program"`
+	TookMS     int64  `json:"took_ms" doc:"the milliseconds that the simplest request took"`
+	Size       int64  `json:"size" doc:"the size in bytes"`
+	InUse      int    `json:"in_use" doc:"the number of connections of this program"`
 	Limit      int    `json:"limit"`
-	Clients    int    `json:"clients" doc:"connections of everybody to the database server; 0: there is no server"`
+	Clients    int    `json:"clients" doc:"the number of connections of everybody to the database server; 0: there is no server"`
 	MaxClients int    `json:"max_clients"`
-	Pending    int64  `json:"pending" doc:"commands that are stored and not settled"`
-	Lag        int64  `json:"lag" doc:"seconds for which the oldest of them has waited"`
-	Outbox     int    `json:"outbox" doc:"messages that are not handed out yet"`
-	OutboxLag  int64  `json:"outbox_lag" doc:"seconds for which the oldest of them has waited"`
+	Pending    int64  `json:"pending" doc:"the number of commands that are stored and not settled"`
+	Lag        int64  `json:"lag" doc:"the seconds for which the oldest pending command has waited"`
+	Outbox     int    `json:"outbox" doc:"the number of messages that are not handed out yet"`
+	OutboxLag  int64  `json:"outbox_lag" doc:"the seconds for which the oldest message in the outbox has waited"`
 	OpenCases  int64  `json:"open_cases"`
-	Unwritable string `json:"unwritable,omitempty" doc:"why the database cannot be written; absent if it can"`
+	Unwritable string `json:"unwritable,omitempty" doc:"the reason why the database cannot be written; absent if it can"`
 }
 
 // EngineView is the health of the workflow engine. If Error is set, Figures is nil.
@@ -129,9 +129,9 @@ type EngineView struct {
 // EngineFigures are the workflow engine's version, latency and settings.
 type EngineFigures struct {
 	Version   string `json:"version"`
-	TookMS    int64  `json:"took_ms" doc:"for the shortest question there is"`
+	TookMS    int64  `json:"took_ms" doc:"the milliseconds that the simplest request took"`
 	Namespace string `json:"namespace"`
-	Retention int64  `json:"retention" doc:"seconds for which the engine keeps what has ended"`
+	Retention int64  `json:"retention" doc:"the seconds for which the engine keeps what has ended"`
 }
 
 const (

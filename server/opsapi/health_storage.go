@@ -31,24 +31,24 @@ type StorageView struct {
 
 // FilesFigures is the result of a probe of the file store.
 type FilesFigures struct {
-	TookMS int64 `json:"took_ms" doc:"to write, read and delete a small file"`
+	TookMS int64 `json:"took_ms" doc:"the milliseconds taken to write, read and delete a small file"`
 }
 
 // Disk is the file system under one of the folders of the server that answers.
 type Disk struct {
 	Place string `json:"place" enum:"data,files,backup"`
-	Title string `json:"title" doc:"数据目录"`
-	Free  int64  `json:"free" doc:"bytes"`
-	Size  int64  `json:"size" doc:"bytes"`
+	Title string `json:"title" doc:"the Chinese name of the location, such as 数据目录"`
+	Free  int64  `json:"free" doc:"the free space in bytes"`
+	Size  int64  `json:"size" doc:"the size in bytes"`
 
 	Device int64 `json:"-"` // the same for folders on one file system
 }
 
 // BackupFigures is the status of the backups.
 type BackupFigures struct {
-	Age     *int64 `json:"age,omitempty" doc:"seconds since a backup last passed its check; absent if none did"`
-	Overdue bool   `json:"overdue" doc:"there has been no good backup for longer than the settings allow"`
-	Failed  bool   `json:"failed" doc:"the daily backup, or a cluster's backup command, has failed since the last good one"`
+	Age     *int64 `json:"age,omitempty" doc:"the seconds since a backup last passed its check; absent if none did"`
+	Overdue bool   `json:"overdue" doc:"whether there has been no good backup for longer than the settings allow"`
+	Failed  bool   `json:"failed" doc:"whether the daily backup, or a cluster's backup command, has failed since the last good one"`
 
 	IsMisdated bool `json:"-"` // the last good backup is dated in the future, so Overdue is unknown
 }

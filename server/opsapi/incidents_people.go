@@ -12,8 +12,8 @@ import (
 // IncidentPerson is somebody who holds the work of an incident. His mobile number is only for administrators, and so is
 // not part of it.
 type IncidentPerson struct {
-	Name        string `json:"name"`
-	OfficePhone string `json:"office_phone,omitempty"`
+	Name        string `json:"name" doc:"the name of the person who holds the work"`
+	OfficePhone string `json:"office_phone,omitempty" doc:"the person's landline or extension, if one is stored"`
 }
 
 // findIncidentPeople returns, by incident id, who holds the work of each unresolved incident today.

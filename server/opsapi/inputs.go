@@ -9,12 +9,12 @@ import (
 
 type incidentsInput struct {
 	rest.Paging
-	Kind     ops.Kind  `query:"kind"`
-	State    ops.State `query:"state" enum:"open,acknowledged,assigned,resolved,all" doc:"empty: what is not over"`
-	Unit     string    `query:"unit" maxLength:"32" doc:"in the court of this unit, or of one below it"`
-	Assignee string    `query:"assignee" maxLength:"64" doc:"user; me: the session's own"`
-	Case     string    `query:"case" maxLength:"40" doc:"number of a case that stands still"`
-	Text     string    `query:"text" maxLength:"100"`
+	Kind     ops.Kind  `query:"kind" doc:"the code of the only kind of incident to list"`
+	State    ops.State `query:"state" enum:"open,acknowledged,assigned,resolved,all" doc:"the state of the incidents to list; by default all that are not resolved"`
+	Unit     string    `query:"unit" maxLength:"32" doc:"the code of a unit; it selects the incidents for which this unit, or one below it, is responsible"`
+	Assignee string    `query:"assignee" maxLength:"64" doc:"the login of the assignee; me for the session's own"`
+	Case     string    `query:"case" maxLength:"40" doc:"the number of a case that the incidents block"`
+	Text     string    `query:"text" maxLength:"100" doc:"a text to find in the incident's sentence, cause, responsible party or assignee's name"`
 }
 
 type incidentInput struct {
@@ -44,16 +44,16 @@ type IncidentAssignment struct {
 
 // RemedyOrder is a request to apply a repair to the cases of an incident.
 type RemedyOrder struct {
-	Remedy   ops.Remedy           `json:"remedy"`
-	Version  int64                `json:"version" minimum:"1"`
-	Reason   string               `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
-	Cases    []string             `json:"cases,omitempty" maxItems:"50" doc:"empty: all cases of the incident"`
-	Target   *cases.Target        `json:"target,omitempty"`
-	Days     int                  `json:"days,omitempty" minimum:"1" maximum:"366"`
-	Notice   string               `json:"notice,omitempty" maxLength:"80" doc:"to be displayed again"`
-	ReturnTo string               `json:"return_to,omitempty" maxLength:"64"`
-	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
-	Files    []string             `json:"files,omitempty" maxItems:"50" doc:"what an outside body has answered"`
+	Remedy   ops.Remedy           `json:"remedy" doc:"the code of one of the incident's allowed remedies, such as extend"`
+	Version  int64                `json:"version" minimum:"1" doc:"the version of the incident that the caller has read"`
+	Reason   string               `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines" doc:"the reason for the remedy, which is recorded"`
+	Cases    []string             `json:"cases,omitempty" maxItems:"50" doc:"the numbers of the cases to apply the remedy to; empty for all cases of the incident"`
+	Target   *cases.Target        `json:"target,omitempty" doc:"the recipient, where the remedy's needs.target is set"`
+	Days     int                  `json:"days,omitempty" minimum:"1" maximum:"366" doc:"the length of the extension or the new display in days, at most the remedy's needs.days"`
+	Notice   string               `json:"notice,omitempty" maxLength:"80" doc:"the id of the notice to be displayed again"`
+	ReturnTo string               `json:"return_to,omitempty" maxLength:"64" doc:"the key of the stage to which the case goes back, for send_back"`
+	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight" doc:"the way the case goes on after send_back: rerun repeats every stage, and straight comes directly back to the stage that it left"`
+	Files    []string             `json:"files,omitempty" maxItems:"50" doc:"the ids of the files with an outside body's answer"`
 
 	secondPerson string // the name of the second person, once he has approved
 }
@@ -70,7 +70,7 @@ type SecondOpinion struct {
 }
 
 type viewsInput struct {
-	Page string `query:"page" maxLength:"40" doc:"views of this page only"`
+	Page string `query:"page" maxLength:"40" doc:"the page whose saved views are listed"`
 }
 
 // ViewPath names a saved view. The client chooses the id.
@@ -80,9 +80,9 @@ type ViewPath struct {
 
 // ViewInput is a request to save a page's filter under a name.
 type ViewInput struct {
-	Page  string `json:"page" minLength:"1" maxLength:"40" pattern:"^[a-z-]+$" doc:"such as ops"`
+	Page  string `json:"page" minLength:"1" maxLength:"40" pattern:"^[a-z-]+$" doc:"the page to which the view belongs, such as ops"`
 	Name  string `json:"name" minLength:"1" blank:"no" maxLength:"40"`
-	Query string `json:"query" maxLength:"500" doc:"of the page's address, without the question mark"`
+	Query string `json:"query" maxLength:"500" doc:"the query of the page's address, without the question mark"`
 }
 
 type viewInput struct {

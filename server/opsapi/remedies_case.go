@@ -18,7 +18,7 @@ import (
 type CaseRemedyOrder struct {
 	Remedy   ops.Remedy           `json:"remedy" enum:"terminate,send_back"`
 	Reason   string               `json:"reason" minLength:"1" blank:"no" maxLength:"500" text:"lines"`
-	Task     string               `json:"task,omitempty" maxLength:"100" doc:"of send_back: the open task from which the case goes back"`
+	Task     string               `json:"task,omitempty" maxLength:"100" doc:"the open task from which the case goes back, for send_back"`
 	ReturnTo string               `json:"return_to,omitempty" maxLength:"64"`
 	Mode     procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight"`
 }

@@ -23,8 +23,8 @@ type Trouble struct {
 // HealthVerdict is the overall health status: whether what the screens show can be relied on.
 type HealthVerdict struct {
 	Level module.Level `json:"level"`
-	Word  string       `json:"word" doc:"正常, 降级 or 故障"`
-	Why   []string     `json:"why" doc:"each reason in a sentence, the worst first"`
+	Word  string       `json:"word" doc:"the verdict in a word: 正常, 降级 or 故障"`
+	Why   []string     `json:"why" doc:"the reasons, each in a sentence, the worst first"`
 }
 
 // overallHealth combines the health of the components, the detectors and their incidents, and the modules' checks.

@@ -23,22 +23,22 @@ import (
 
 // BoardFilter chooses what the board shows.
 type BoardFilter struct {
-	Days int    `query:"days" minimum:"1" maximum:"60" default:"14" doc:"calendar days after today"`
-	Unit string `query:"unit" maxLength:"32" doc:"this unit and those below it"`
+	Days int    `query:"days" minimum:"1" maximum:"60" default:"14" doc:"the number of calendar days after today"`
+	Unit string `query:"unit" maxLength:"32" doc:"the code of a unit, which selects it and the units below it"`
 }
 
 type boardTasksInput struct {
 	rest.Paging
 	BoardFilter
 	Column string `query:"column" required:"true" minLength:"1" maxLength:"10" doc:"a day, or overdue, later, paused, undated"`
-	Holder string `query:"holder" maxLength:"32" doc:"in the court of this unit itself"`
+	Holder string `query:"holder" maxLength:"32" doc:"the code of the unit that itself holds the tasks, without the units below it"`
 }
 
 // DueBoardView is the deadline board. Each task is in exactly one cell.
 type DueBoardView struct {
 	Now   time.Time `json:"now"`
 	Today string    `json:"today"`
-	Scope string    `json:"scope" doc:"whose tasks the board counts, in words"`
+	Scope string    `json:"scope" doc:"a description of whose tasks the board counts, in words"`
 	Days  []DueDay  `json:"days"`  // from today on
 	Units []DueUnit `json:"units"` // in the order of the tree, those that have something
 	Total DueUnit   `json:"total"`

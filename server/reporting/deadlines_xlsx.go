@@ -16,7 +16,7 @@ type boardExportInput struct {
 	BoardFilter
 	rest.WorkbookQuery
 	Column string `query:"column" maxLength:"10" default:"all" doc:"a day, or overdue, later, paused, undated, all"`
-	Holder string `query:"holder" maxLength:"32" doc:"in the court of this unit itself"`
+	Holder string `query:"holder" maxLength:"32" doc:"the code of the unit that itself holds the tasks, without the units below it"`
 }
 
 var columnTitles = map[string]string{

@@ -31,16 +31,16 @@ type Indicators interface {
 
 // IndicatorChoice selects the unit and the period for which indicators are computed.
 type IndicatorChoice struct {
-	Unit string `query:"unit" maxLength:"32" doc:"with those below it; without: one's district if one oversees it, or else one's own unit"`
-	From string `query:"from" maxLength:"7" doc:"first month, 2026-01; without both: this year"`
-	To   string `query:"to" maxLength:"7" doc:"last month"`
+	Unit string `query:"unit" maxLength:"32" doc:"the code of a unit, which includes those below it; by default one's district if one oversees it, or else one's own unit"`
+	From string `query:"from" maxLength:"7" doc:"the first month, such as 2026-01; without from and to, the period is this year"`
+	To   string `query:"to" maxLength:"7" doc:"the last month of the period"`
 }
 
 type indicatorItemsInput struct {
 	IndicatorChoice
 	rest.Paging
-	Indicator string `query:"indicator" required:"true" minLength:"1" maxLength:"30" doc:"its title"`
-	Counts    string `query:"counts" enum:"yes,no" doc:"those that count, or the others; without: all that were looked at"`
+	Indicator string `query:"indicator" required:"true" minLength:"1" maxLength:"30" doc:"the title of the indicator"`
+	Counts    string `query:"counts" enum:"yes,no" doc:"the choice between the items that count and the others; by default all that were looked at"`
 }
 
 // IndicatorsView is a district's indicator sheet, computed for a unit and a period.
@@ -48,11 +48,11 @@ type IndicatorsView struct {
 	Unit        string         `json:"unit"`
 	Name        string         `json:"name"`
 	District    string         `json:"district"`
-	Communities int            `json:"communities" doc:"in use, at or below the unit"`
+	Communities int            `json:"communities" doc:"the number of communities in use, at or below the unit"`
 	From        string         `json:"from"`
 	To          string         `json:"to"`
-	Default     bool           `json:"default" doc:"weights and targets are product defaults (tag D): the district has not made its own"`
-	Oversees    []string       `json:"oversees" doc:"paths of the units that can be chosen, with all below them"`
+	Default     bool           `json:"default" doc:"whether weights and targets are product defaults (tag D): the district has not made its own"`
+	Oversees    []string       `json:"oversees" doc:"the paths of the units that can be chosen, with all below them"`
 	MayChange   bool           `json:"may_change"`
 	Sum         indicators.Sum `json:"sum"`
 	Systems     []ScoredSystem `json:"systems"`
@@ -69,7 +69,7 @@ type ScoredSystem struct {
 type ScoredIndicator struct {
 	indicators.Indicator
 	From   string           `json:"from" doc:"the source in words"`
-	Absent bool             `json:"absent,omitempty" doc:"the catalogue lacks its procedure"`
+	Absent bool             `json:"absent,omitempty" doc:"whether the catalogue lacks the indicator's procedure"`
 	Score  indicators.Score `json:"score"`
 }
 

@@ -21,7 +21,7 @@ type indicatorSheetInput struct {
 
 // IndicatorEditing is the sheet of a district with what its administrator can choose from.
 type IndicatorEditing struct {
-	Name       string               `json:"name" doc:"of the district"`
+	Name       string               `json:"name" doc:"the name of the district"`
 	Sheet      indicators.Sheet     `json:"sheet"`
 	Default    []indicators.System  `json:"default"`
 	Procedures []IndicatorProcedure `json:"procedures"`
@@ -32,7 +32,7 @@ type IndicatorEditing struct {
 type IndicatorProcedure struct {
 	Kind   procedure.Kind   `json:"kind"`
 	Name   string           `json:"name"`
-	Stages []IndicatorStage `json:"stages" doc:"those with more than one answer"`
+	Stages []IndicatorStage `json:"stages" doc:"the stages with more than one answer"`
 }
 
 // IndicatorStage is a stage whose answers can be counted.

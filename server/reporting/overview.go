@@ -18,21 +18,21 @@ import (
 const overviewLines = 3
 
 type overviewInput struct {
-	Area string `query:"area" maxLength:"32" doc:"cases that this unit, or one below it, has filed or ever held; empty: all that the session sees"`
+	Area string `query:"area" maxLength:"32" doc:"the code of a unit; it selects the cases that this unit, or one below it, has filed or ever held; empty: all that the session sees"`
 }
 
 // OverviewView is the leader's page (总览). Every number counts cases.
 type OverviewView struct {
 	Now     time.Time           `json:"now"`
-	Name    string              `json:"name" doc:"of the area"`
+	Name    string              `json:"name" doc:"the name of the area"`
 	Besides string              `json:"besides,omitempty" doc:"the procedures that are also counted outside the area, in words"`
 	Total   OverviewCounts      `json:"total"`
-	Late    []cases.CaseRow     `json:"late" doc:"the first few, the longest overdue first"`
-	Causes  []OverviewCause     `json:"causes" doc:"why cases are stuck; a case can have several causes"`
-	Agenda  []record.AgendaLine `json:"agenda" doc:"the first few"`
+	Late    []cases.CaseRow     `json:"late" doc:"the first few late cases, the longest overdue first"`
+	Causes  []OverviewCause     `json:"causes" doc:"the reasons why cases are stuck; a case can have several causes"`
+	Agenda  []record.AgendaLine `json:"agenda" doc:"the first few entries of the agenda"`
 	Topics  []OverviewTopic     `json:"topics"`
-	Others  []OverviewKind      `json:"others" doc:"procedures outside the topics that have open cases"`
-	Streets []OverviewStreet    `json:"streets" doc:"in the order of the tree; of an area above streets"`
+	Others  []OverviewKind      `json:"others" doc:"the procedures outside the topics that have open cases"`
+	Streets []OverviewStreet    `json:"streets" doc:"the streets in the order of the tree; only for an area above streets"`
 }
 
 // OverviewCounts are the open cases, and those of them with focus=late, stuck and soon.
@@ -61,8 +61,8 @@ type OverviewKind struct {
 	Kind procedure.Kind `json:"kind"`
 	Name string         `json:"name"`
 	OverviewCounts
-	Ended    int               `json:"ended" doc:"this year; counted within topics only"`
-	Segments []OverviewSegment `json:"segments" doc:"those with open cases, in order"`
+	Ended    int               `json:"ended" doc:"the number of cases that ended this year; counted within topics only"`
+	Segments []OverviewSegment `json:"segments" doc:"the segments with open cases, in order"`
 }
 
 // OverviewSegment counts the open cases in one part of a stage bar.

@@ -35,23 +35,23 @@ type Registers interface {
 
 // DistrictChoice selects a district, for users who oversee several.
 type DistrictChoice struct {
-	District string `query:"district" maxLength:"32" doc:"without: one's own, or the first of one's city"`
+	District string `query:"district" maxLength:"32" doc:"the code of the district; by default one's own, or the first of one's city"`
 }
 
 // RegisterList is the registers of a district.
 type RegisterList struct {
 	District  string            `json:"district"`
-	Districts []string          `json:"districts" doc:"whose registers the session may read"`
+	Districts []string          `json:"districts" doc:"the districts whose registers the session may read"`
 	Items     []record.Register `json:"items"`
 }
 
 // RegisterChoice chooses rows of a register.
 type RegisterChoice struct {
 	DistrictChoice
-	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"its title"`
-	Unit     string `query:"unit" maxLength:"32" doc:"this unit and those below it"`
+	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"the title of the register"`
+	Unit     string `query:"unit" maxLength:"32" doc:"the code of a unit, which selects it and the units below it"`
 	State    string `query:"state" maxLength:"100"`
-	Text     string `query:"text" maxLength:"100" doc:"in what is or was written in the row, or in the number of one of its cases"`
+	Text     string `query:"text" maxLength:"100" doc:"a text to find in what is or was written in the row, or in the number of one of its cases"`
 	Row      string `query:"row" maxLength:"32" doc:"the row of this id only"`
 }
 
@@ -61,7 +61,7 @@ type registerRowsInput struct {
 }
 
 type registerNamesInput struct {
-	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"its title"`
+	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"the title of the register"`
 	Text     string `query:"text" maxLength:"100" doc:"a part of the name"`
 }
 
@@ -72,19 +72,19 @@ type RegisterRowView struct {
 	Unit     string              `json:"unit"`
 	UnitName string              `json:"unit_name"`
 	State    string              `json:"state,omitempty"`
-	Values   map[string]string   `json:"values" doc:"in words, by the titles of their columns; those that were never filled are left out"`
-	Entries  []RegisterEntryView `json:"entries" doc:"the cases that wrote it, the last in front"`
+	Values   map[string]string   `json:"values" doc:"the row's values in words, by the titles of their columns; those that were never filled are left out"`
+	Entries  []RegisterEntryView `json:"entries" doc:"the cases that wrote the row, the last in front"`
 }
 
 // RegisterEntryView is the change that one case made to a row.
 type RegisterEntryView struct {
-	Case       string               `json:"case" doc:"its number, or 导入"`
-	ImportedBy string               `json:"imported_by,omitempty" doc:"who imported it from a file"`
-	Visible    bool                 `json:"visible" doc:"the session may open the case"`
-	Title      string               `json:"title,omitempty" doc:"of a case that is visible"`
+	Case       string               `json:"case" doc:"the number of the case, or 导入"`
+	ImportedBy string               `json:"imported_by,omitempty" doc:"the person who imported the row from a file"`
+	Visible    bool                 `json:"visible" doc:"whether the session may open the case"`
+	Title      string               `json:"title,omitempty" doc:"the title of the case, if it is visible"`
 	At         time.Time            `json:"at"`
-	State      string               `json:"state,omitempty" doc:"that it gave the row"`
-	Changes    []record.AuditChange `json:"changes" doc:"values that it wrote over; private ones only where one row is asked for, and if the session may read both"`
+	State      string               `json:"state,omitempty" doc:"the state that the entry gave the row"`
+	Changes    []record.AuditChange `json:"changes" doc:"the values that the entry wrote over; private ones only where one row is asked for, and if the session may read both"`
 }
 
 // oversees reports whether a session oversees a unit. A grant for only some procedures, as from a

@@ -32,8 +32,8 @@ type RegisterImports interface {
 type RegisterTarget struct {
 	Register  string                    `json:"register"`
 	Kind      procedure.Kind            `json:"kind"`
-	Procedure string                    `json:"procedure" doc:"its name"`
-	Unit      string                    `json:"unit" doc:"of the post that may file the procedure"`
+	Procedure string                    `json:"procedure" doc:"the name of the procedure"`
+	Unit      string                    `json:"unit" doc:"the unit of the post that may file the procedure"`
 	UnitName  string                    `json:"unit_name"`
 	Key       procedure.RegisterKey     `json:"key" enum:"case,field,name"`
 	Readers   procedure.RegisterReaders `json:"readers" enum:"case,posts,district"`
@@ -46,9 +46,9 @@ type RegisterTarget struct {
 
 // RegisterTargetChoice chooses one of the session's targets.
 type RegisterTargetChoice struct {
-	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"its title"`
-	Kind     string `query:"kind" maxLength:"100" doc:"without: the first procedure that writes it"`
-	Unit     string `query:"unit" maxLength:"32" doc:"without: that of the first post that may import"`
+	Register string `query:"register" required:"true" minLength:"1" maxLength:"100" doc:"the title of the register"`
+	Kind     string `query:"kind" maxLength:"100" doc:"the code of the procedure; by default the first that writes the register"`
+	Unit     string `query:"unit" maxLength:"32" doc:"the code of the unit; by default that of the first post that may import"`
 }
 
 // RegisterReport is the result of checking a file.
@@ -58,7 +58,7 @@ type registerCheckInput struct {
 	RegisterTargetChoice
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
 	}]
 }
 
@@ -66,9 +66,9 @@ type registerImportInput struct {
 	RegisterTargetChoice
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true"`
-		Accept  bool          `form:"accept" required:"false" doc:"true: the report was read and the rows are to be stored"`
-		SkipBad bool          `form:"skip_bad" required:"false" doc:"true: leave out the rows that cannot be used"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"as in the check"`
+		Accept  bool          `form:"accept" required:"false" doc:"whether the report was read and the rows are to be stored"`
+		SkipBad bool          `form:"skip_bad" required:"false" doc:"whether to leave out the rows that cannot be used"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the report's questions, as in the check"`
 	}]
 }
 

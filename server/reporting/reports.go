@@ -18,10 +18,10 @@ import (
 
 // ReportQuery selects what a performance report covers.
 type ReportQuery struct {
-	From string         `query:"from" maxLength:"10" doc:"first day; without both: the quarter so far"`
-	To   string         `query:"to" maxLength:"10" doc:"last day"`
+	From string         `query:"from" maxLength:"10" doc:"the first day of the period; without from and to, the period is the quarter so far"`
+	To   string         `query:"to" maxLength:"10" doc:"the last day of the period"`
 	Kind procedure.Kind `query:"kind" maxLength:"64"`
-	Unit string         `query:"unit" maxLength:"32" doc:"this unit and those below it"`
+	Unit string         `query:"unit" maxLength:"32" doc:"the code of a unit, which selects it and the units below it"`
 }
 
 // Figures are the statistics of the tasks that ended in a period. Durations are in working days.
@@ -83,7 +83,7 @@ type WaitFigures struct {
 
 // MonthFigures are the figures of one month.
 type MonthFigures struct {
-	Month   string  `json:"month" doc:"2026-09"`
+	Month   string  `json:"month" doc:"the month, such as 2026-09"`
 	Cases   int     `json:"cases"`
 	Figures Figures `json:"figures"`
 }
@@ -103,18 +103,18 @@ type PerformanceView struct {
 	Kind    procedure.Kind  `json:"kind,omitempty"`
 	Unit    string          `json:"unit,omitempty"`
 	Name    string          `json:"name,omitempty"` // of the unit
-	Scope   string          `json:"scope" doc:"whose tasks the report counts, in words"`
+	Scope   string          `json:"scope" doc:"a description of whose tasks the report counts, in words"`
 	Cases   int             `json:"cases"` // cases with a task that Figures count
 	Figures Figures         `json:"figures"`
 	Months  []MonthFigures  `json:"months" doc:"the months of the period, and at least six to its end"`
 	Kinds   []KindFigures   `json:"kinds"`
 	Units   []UnitFigures   `json:"units"`
 	Waits   []WaitFigures   `json:"waits"`
-	Altered []AlteredFigure `json:"altered" doc:"of the cases that the reader sees, and that the unit has filed or held"`
+	Altered []AlteredFigure `json:"altered" doc:"the counts of irregularities in the cases that the reader sees, and that the unit has filed or held"`
 
-	ShowsAltered bool `json:"shows_altered,omitempty" doc:"the reader audits, so the page shows altered"`
+	ShowsAltered bool `json:"shows_altered,omitempty" doc:"whether the reader audits, so the page shows altered"`
 
-	WarnedPayments []record.WarnedPayment `json:"warned_payments,omitempty" doc:"of those cases and of contracts without a case, oldest first"`
+	WarnedPayments []record.WarnedPayment `json:"warned_payments,omitempty" doc:"the payments made despite a warning, in the cases that altered covers and in contracts without a case, oldest first"`
 }
 
 func (s *Service) getPerformance(ctx context.Context, in *ReportQuery) (*rest.Reply[PerformanceView], error) {

@@ -14,16 +14,16 @@ import (
 
 // UnsentForm is a form that a resident is filling in.
 type UnsentForm struct {
-	Kind procedure.Kind `json:"kind,omitempty" maxLength:"64" doc:"of a new application"`
-	Code string         `json:"code,omitempty" maxLength:"64" doc:"of one that he corrects"`
-	Form string         `json:"form" maxLength:"30000" doc:"JSON"`
+	Kind procedure.Kind `json:"kind,omitempty" maxLength:"64" doc:"the procedure of a new application"`
+	Code string         `json:"code,omitempty" maxLength:"64" doc:"the lookup code of an application that the resident corrects"`
+	Form string         `json:"form" maxLength:"30000" doc:"the values of the form, as JSON"`
 }
 
 // ComputedValue is the value of a computed field, or why it is invalid.
 type ComputedValue struct {
 	Field   string `json:"field"`
-	Value   string `json:"value,omitempty" doc:"as people read it"`
-	Problem string `json:"problem,omitempty" doc:"why the form would be refused"`
+	Value   string `json:"value,omitempty" doc:"the value as people read it"`
+	Problem string `json:"problem,omitempty" doc:"the reason why the form would be refused"`
 }
 
 // withoutPersons wraps flow.Reads so that an intake cannot look cases up by identity number.

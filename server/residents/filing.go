@@ -41,19 +41,19 @@ type PublicForm struct {
 	Name        string            `json:"name"`
 	Summary     string            `json:"summary"`
 	Duration    string            `json:"duration,omitempty"`
-	Prepare     []string          `json:"prepare,omitempty" doc:"what to have at hand"`
-	District    string            `json:"district" doc:"by name; of a street's own procedure, the street"`
-	Fields      []flow.Field      `json:"fields" doc:"the one of type unit is the community, or the street"`
+	Prepare     []string          `json:"prepare,omitempty" doc:"the things to have at hand"`
+	District    string            `json:"district" doc:"the name of the district, or of the street for a street's own procedure"`
+	Fields      []flow.Field      `json:"fields" doc:"the fields of the form; the one of type unit is the community, or the street"`
 	Communities []PublicCommunity `json:"communities"`
 	Notice      personal.Notice   `json:"notice"`
 	Complaint   *PublicComplaint  `json:"complaint,omitempty"`
-	Application bool              `json:"application,omitempty" doc:"it is no report of a problem"`
-	Urgent      []flow.Test       `json:"urgent,omitempty" doc:"when all of these hold, the page shows the emergency numbers"`
+	Application bool              `json:"application,omitempty" doc:"whether this is an application, and not the report of a problem"`
+	Urgent      []flow.Test       `json:"urgent,omitempty" doc:"the conditions of an emergency: when all of these hold, the page shows the emergency numbers"`
 }
 
 // PublicComplaint is the privacy notice for a filing that is hidden from the resident's community.
 type PublicComplaint struct {
-	When   []flow.Test     `json:"when" doc:"it replaces the form's notice when all of these hold"`
+	When   []flow.Test     `json:"when" doc:"the conditions under which the complaint's notice replaces the form's; all must hold"`
 	Notice personal.Notice `json:"notice"`
 }
 
@@ -61,25 +61,25 @@ type PublicComplaint struct {
 type PublicCommunity struct {
 	Code   string `json:"code"`
 	Name   string `json:"name"`
-	Street string `json:"street" doc:"by name"`
+	Street string `json:"street" doc:"the name of the street"`
 }
 
 type publicCaseInput struct {
 	RawBody huma.MultipartFormFiles[struct {
 		Kind     string          `form:"kind" required:"true" maxLength:"64"`
-		Form     string          `form:"form" required:"true" maxLength:"30000" doc:"JSON"`
-		Notice   int             `form:"notice" required:"false" doc:"the version that was shown"`
-		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"JPEG or PNG: three at most, of 5 MiB and 16 megapixels each"`
-		Papers   []huma.FormFile `form:"papers" required:"false" doc:"pictures, or PDF of 10 MiB: thirty at most. A field of type file lists each as upload:<index>"`
+		Form     string          `form:"form" required:"true" maxLength:"30000" doc:"the values of the form, as JSON"`
+		Notice   int             `form:"notice" required:"false" doc:"the version of the privacy notice that was shown"`
+		Pictures []huma.FormFile `form:"pictures" required:"false" doc:"the pictures, as JPEG or PNG: three at most, of 5 MiB and 16 megapixels each"`
+		Papers   []huma.FormFile `form:"papers" required:"false" doc:"the papers, as pictures or as PDF of 10 MiB: thirty at most. A field of type file lists each as upload:<index>"`
 	}]
 }
 
 // PublicReceipt is the response to a resident's filing, with the tracking code.
 type PublicReceipt struct {
 	Number string `json:"number"`
-	Code   string `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
-	Urgent bool   `json:"urgent,omitempty" doc:"it is an emergency"`
-	Texted bool   `json:"texted,omitempty" doc:"number and result go to the resident's mobile number as SMS"`
+	Code   string `json:"code" doc:"the lookup code of 16 digits; the same Idempotency-Key gives the same"`
+	Urgent bool   `json:"urgent,omitempty" doc:"whether the case is an emergency"`
+	Texted bool   `json:"texted,omitempty" doc:"whether the number and the result go to the resident's mobile number as SMS"`
 }
 
 // listPublicForms lists the procedures that residents can file, with their fields, communities and privacy notices.

@@ -36,23 +36,23 @@ type ResidentAnswer struct {
 // meant for the resident.
 type Followed struct {
 	Number   string         `json:"number"`
-	Name     string         `json:"name" doc:"of its procedure"`
+	Name     string         `json:"name" doc:"the name of the case's procedure"`
 	Title    string         `json:"title"`
 	Open     bool           `json:"open"`
-	Sentence string         `json:"sentence" doc:"where it stands"`
-	Due      string         `json:"due,omitempty" doc:"by when he has his answer, as a sentence"`
-	Steps    []FollowedStep `json:"steps" doc:"the oldest first"`
-	Asks     []FollowedAsk  `json:"asks" doc:"what he can answer now"`
+	Sentence string         `json:"sentence" doc:"a sentence that says where the case stands"`
+	Due      string         `json:"due,omitempty" doc:"a sentence that says by when the resident has an answer"`
+	Steps    []FollowedStep `json:"steps" doc:"the steps of the case, oldest first"`
+	Asks     []FollowedAsk  `json:"asks" doc:"the questions that the resident can answer now"`
 
-	Urgent    bool               `json:"urgent,omitempty" doc:"it is an emergency, and still open"`
+	Urgent    bool               `json:"urgent,omitempty" doc:"whether the case is an emergency, and still open"`
 	Letters   []FollowedLetter   `json:"letters,omitempty" doc:"the documents issued to him, the latest first"`
-	Objection *ResidentObjection `json:"objection,omitempty" doc:"it is sent like an answer"`
+	Objection *ResidentObjection `json:"objection,omitempty" doc:"the objection that the resident can raise; it is sent like an answer"`
 
-	Application bool                `json:"application,omitempty" doc:"it is no report of a problem"`
+	Application bool                `json:"application,omitempty" doc:"whether this is an application, and not the report of a problem"`
 	Supplement  *ResidentSupplement `json:"correction,omitempty"`
-	Withdrawal  *FollowedAsk        `json:"withdrawal,omitempty" doc:"it is sent like an answer"`
+	Withdrawal  *FollowedAsk        `json:"withdrawal,omitempty" doc:"the withdrawal that the resident can ask for; it is sent like an answer"`
 
-	Objector bool `json:"objector,omitempty" doc:"the code is that of an objection to a notice of the case"`
+	Objector bool `json:"objector,omitempty" doc:"whether the code is that of an objection to a notice of the case"`
 
 	Display string `json:"display,omitempty" doc:"the id of a notice of the case that takes objections now"`
 }
@@ -61,7 +61,7 @@ type Followed struct {
 type FollowedStep struct {
 	At   time.Time `json:"at"`
 	Text string    `json:"text"`
-	Note string    `json:"note,omitempty" doc:"what was written to him, or by him"`
+	Note string    `json:"note,omitempty" doc:"the text that was written to or by the resident"`
 }
 
 // FollowedAsk is an answer that the resident can give now.
@@ -69,7 +69,7 @@ type FollowedAsk struct {
 	Task    string           `json:"task"`
 	Answer  procedure.Answer `json:"answer"`
 	Label   string           `json:"label"`
-	Opinion bool             `json:"opinion" doc:"he must say why"`
+	Opinion bool             `json:"opinion" doc:"whether the resident must give a reason"`
 }
 
 // An address must pause after maxWrongCodes wrong codes. The same pause applies to filing.

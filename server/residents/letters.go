@@ -21,25 +21,25 @@ type FollowedLetter struct {
 	ID       string    `json:"id"`
 	Title    string    `json:"title"`
 	At       time.Time `json:"at"`
-	Replaced bool      `json:"replaced,omitempty" doc:"a later one counts"`
+	Replaced bool      `json:"replaced,omitempty" doc:"whether a later letter replaces this one"`
 }
 
 // LetterChoice names one of a resident's documents.
 type LetterChoice struct {
 	ResidentCode
 	ID   string `json:"id" maxLength:"20"`
-	File string `json:"file,omitempty" maxLength:"80" doc:"one of its enclosures, whose content is wanted"`
+	File string `json:"file,omitempty" maxLength:"80" doc:"the enclosure of the letter whose content is wanted"`
 }
 
 // ResidentLetter is a letter as plain text for a phone, and in the district's template for printing and saving.
 type ResidentLetter struct {
 	Title      string   `json:"title"`
 	No         string   `json:"no"`
-	Standing   string   `json:"standing,omitempty" doc:"that it is replaced, or what it replaces"`
+	Standing   string   `json:"standing,omitempty" doc:"a note that the letter is replaced, or on what it replaces"`
 	To         string   `json:"to,omitempty"`
 	Paragraphs []string `json:"paragraphs"`
 	Signed     string   `json:"signed"`
-	Day        string   `json:"day" doc:"in words"`
+	Day        string   `json:"day" doc:"the date of the letter, in words"`
 	HTML       string   `json:"html"`
 	Word       []byte   `json:"word"`
 
@@ -50,7 +50,7 @@ type ResidentLetter struct {
 type Enclosure struct {
 	ID      string `json:"id"`
 	Name    string `json:"name"`
-	Content []byte `json:"content,omitempty" doc:"of the one that was asked for"`
+	Content []byte `json:"content,omitempty" doc:"the content of the enclosure, if it was asked for"`
 }
 
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "未找到该文书，请刷新进展。")

@@ -46,7 +46,7 @@ type DisplayedNotice struct {
 	Signed  string          `json:"signed,omitempty"`
 	From    time.Time       `json:"from"`
 	Until   string          `json:"until" doc:"the last day for objections, in words"`
-	Closed  string          `json:"closed,omitempty" doc:"why it takes no more objections, and what to do instead"`
+	Closed  string          `json:"closed,omitempty" doc:"the reason why the notice takes no more objections, and what to do instead"`
 	Privacy personal.Notice `json:"privacy"`
 }
 
@@ -68,7 +68,7 @@ type CounterObjection struct {
 type ObjectionReply struct {
 	Nos    []int  `json:"nos" minItems:"1" maxItems:"500"`
 	Upheld bool   `json:"upheld"`
-	Answer string `json:"answer" maxLength:"2000" text:"lines" doc:"the objectors read it"`
+	Answer string `json:"answer" maxLength:"2000" text:"lines" doc:"the reply, which the objectors read"`
 }
 
 var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found",

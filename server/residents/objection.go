@@ -31,7 +31,7 @@ const (
 // ResidentObjection is the objection that the resident can raise if the problem is not solved.
 type ResidentObjection struct {
 	FollowedAsk
-	Hint string `json:"hint" doc:"until when, and what follows"`
+	Hint string `json:"hint" doc:"a hint that says until when one may object, and what follows"`
 }
 
 // availableObjection returns what the resident can request now: to separate a merged case or reopen a

@@ -11,9 +11,9 @@ import (
 
 // ResidentSlip (查询单) is what a clerk prints for the resident after filing a case for that resident.
 type ResidentSlip struct {
-	Code   string          `json:"code" doc:"16 digits; the same Idempotency-Key gives the same"`
+	Code   string          `json:"code" doc:"the lookup code of 16 digits; the same Idempotency-Key gives the same"`
 	Notice personal.Notice `json:"notice"`
-	Texted bool            `json:"texted,omitempty" doc:"the result goes to the resident's mobile number as SMS"`
+	Texted bool            `json:"texted,omitempty" doc:"whether the result goes to the resident's mobile number as SMS"`
 }
 
 type slipInput struct {

@@ -27,14 +27,14 @@ const withdraw procedure.Answer = "withdraw"
 
 // ResidentSupplement asks the applicant to supplement the application.
 type ResidentSupplement struct {
-	Answers  []FollowedAsk              `json:"answers" doc:"with which he sends the form"`
-	Missing  []string                   `json:"missing" doc:"what he was asked for"`
+	Answers  []FollowedAsk              `json:"answers" doc:"the answers with which the resident sends the form"`
+	Missing  []string                   `json:"missing" doc:"the things that the resident was asked for"`
 	Disputed []string                   `json:"disputed,omitempty" doc:"the fields that were named as wrong"`
-	Due      string                     `json:"due,omitempty" doc:"by when, as a sentence"`
-	Unit     string                     `json:"unit" doc:"by name: where he can hand it in instead"`
+	Due      string                     `json:"due,omitempty" doc:"a sentence that says by when the supplement is due"`
+	Unit     string                     `json:"unit" doc:"the name of the unit at which the resident can hand it in instead"`
 	Fields   []flow.Field               `json:"fields"`
 	Fixed    []string                   `json:"fixed" doc:"the fields that he cannot change"`
-	Form     map[string]json.RawMessage `json:"form" doc:"as filed; a paper lists the ids of its files"`
+	Form     map[string]json.RawMessage `json:"form" doc:"the application as filed; a paper lists the ids of its files"`
 	Notice   personal.Notice            `json:"notice"`
 }
 
@@ -43,9 +43,9 @@ type supplementInput struct {
 		Code    string          `form:"code" required:"true" maxLength:"64"`
 		Task    string          `form:"task" required:"true" maxLength:"80"`
 		Answer  string          `form:"answer" required:"true" maxLength:"40"`
-		Form    string          `form:"form" required:"true" maxLength:"30000" doc:"JSON: the whole application"`
+		Form    string          `form:"form" required:"true" maxLength:"30000" doc:"the whole application, as JSON"`
 		Opinion string          `form:"opinion" required:"false" maxLength:"500" text:"lines"`
-		Papers  []huma.FormFile `form:"papers" required:"false" doc:"as in a filing; a field keeps a file by listing its id"`
+		Papers  []huma.FormFile `form:"papers" required:"false" doc:"the files, as in a filing; a field keeps a file by listing its id"`
 	}]
 }
 

@@ -26,14 +26,14 @@ const ProblemType = "application/problem+json"
 // Problem is the body of every error response (RFC 9457). It has a stable code and a Chinese sentence that says what
 // happened, what was saved and what to do.
 type Problem struct {
-	Type      string         `json:"type"`
-	Title     string         `json:"title"`
-	Status    int            `json:"status"`
-	Code      string         `json:"code"`
-	Detail    string         `json:"detail"`
-	Errors    []ProblemError `json:"errors,omitempty"`
-	Kept      string         `json:"kept,omitempty" doc:"what was kept of the input, such as a draft"`
-	Reference string         `json:"reference,omitempty" doc:"number under which a fault is found in the log"`
+	Type      string         `json:"type" doc:"the URI of the problem: urn:gongzhi: followed by code"`
+	Title     string         `json:"title" doc:"a short Chinese name for the HTTP status"`
+	Status    int            `json:"status" doc:"the HTTP status of the response"`
+	Code      string         `json:"code" doc:"the stable code of the error, on which clients can rely"`
+	Detail    string         `json:"detail" doc:"the Chinese explanation of what happened, what was saved and what to do"`
+	Errors    []ProblemError `json:"errors,omitempty" doc:"the invalid fields of the input, if any"`
+	Kept      string         `json:"kept,omitempty" doc:"the part of the input that was kept, such as a draft"`
+	Reference string         `json:"reference,omitempty" doc:"the number under which a fault is found in the log"`
 
 	retryAfter string
 	challenge  string
@@ -41,9 +41,9 @@ type Problem struct {
 
 // ProblemError describes one invalid field. Path is its path in the input, such as form.start.
 type ProblemError struct {
-	Path    string `json:"path"`
-	Code    string `json:"code"`
-	Message string `json:"message"`
+	Path    string `json:"path" doc:"the path of the field in the input, such as form.start"`
+	Code    string `json:"code" doc:"the stable code of what is wrong with the field"`
+	Message string `json:"message" doc:"the Chinese explanation to show beside the field"`
 }
 
 func (p *Problem) Error() string { return p.Code + ": " + p.Detail }

@@ -7,7 +7,7 @@ type CasePath struct {
 
 // TaskPath is the path parameter of a task ID.
 type TaskPath struct {
-	ID string `path:"id" maxLength:"80" doc:"number.seq: XW-ZR-2026-014.7"`
+	ID string `path:"id" maxLength:"80" doc:"the id of the task: the number of its case, a dot and a sequence number, such as XW-ZR-2026-014.7"`
 }
 
 // KindPath is the path parameter of a procedure's kind.

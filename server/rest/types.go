@@ -31,8 +31,8 @@ func Answer[T any](v T) *Reply[T] { return &Reply[T]{Body: v} }
 
 // Paging holds the query parameters of cursor pagination.
 type Paging struct {
-	After string `query:"after" maxLength:"200" doc:"cursor of the previous page"`
-	Limit int    `query:"limit" minimum:"1" maximum:"200" default:"50"`
+	After string `query:"after" maxLength:"200" doc:"the cursor from next of the previous page"`
+	Limit int    `query:"limit" minimum:"1" maximum:"200" default:"50" doc:"the largest number of items on a page"`
 }
 
 // IDPath is the path parameter of an ID.

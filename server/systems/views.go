@@ -13,9 +13,9 @@ import (
 type ServiceAccounts struct {
 	Items      []ServiceAccountView `json:"items"`
 	MayCreate  bool                 `json:"may_create"`
-	Procedures []ServiceProcedure   `json:"procedures" doc:"those that an account can be allowed to start"`
+	Procedures []ServiceProcedure   `json:"procedures" doc:"the procedures that an account can be allowed to start"`
 	Events     []events.EventKind   `json:"events"`
-	Webhooks   bool                 `json:"webhooks" doc:"the allow-list of hosts is not empty"`
+	Webhooks   bool                 `json:"webhooks" doc:"whether the allow-list of hosts is not empty"`
 }
 
 // ServiceProcedure names a procedure.
@@ -27,18 +27,18 @@ type ServiceProcedure struct {
 // ServiceAccountView is an account with its tokens and subscriptions.
 type ServiceAccountView struct {
 	record.ServiceAccount
-	Tokens        []ServiceTokenView `json:"tokens" doc:"the valid ones and the last that have ended, newest first"`
+	Tokens        []ServiceTokenView `json:"tokens" doc:"the valid tokens and the last that have ended, newest first"`
 	Subscriptions []SubscriptionView `json:"subscriptions"`
-	Notes         []string           `json:"notes" doc:"what needs attention"`
+	Notes         []string           `json:"notes" doc:"the notes on what needs attention"`
 	May           ServiceRights      `json:"may"`
 }
 
 // ServiceRights says what the session may do with an account.
 type ServiceRights struct {
 	Change    bool `json:"change"`
-	Issue     bool `json:"issue" doc:"tokens"`
-	Subscribe bool `json:"subscribe" doc:"create, change and delete subscriptions"`
-	Operate   bool `json:"operate" doc:"revoke tokens, test and resend"`
+	Issue     bool `json:"issue" doc:"whether the session may issue tokens"`
+	Subscribe bool `json:"subscribe" doc:"whether the session may create, change and delete subscriptions"`
+	Operate   bool `json:"operate" doc:"whether the session may revoke tokens, test and resend"`
 }
 
 // ServiceTokenView is a token without its text.
@@ -51,10 +51,10 @@ type ServiceTokenView struct {
 type SubscriptionView struct {
 	ID          string                   `json:"id"`
 	Receiver    string                   `json:"receiver" doc:"the URL without its query"`
-	Types       []procedure.EventType    `json:"types" doc:"empty: all"`
+	Types       []procedure.EventType    `json:"types" doc:"the types of events to deliver; empty for all"`
 	State       record.SubscriptionState `json:"state" enum:"active,paused,gone"`
-	NotBefore   *time.Time               `json:"not_before,omitempty" doc:"the receiver has asked for a pause until then"`
-	FormerUntil *time.Time               `json:"former_until,omitempty" doc:"the former secret signs too until then"`
+	NotBefore   *time.Time               `json:"not_before,omitempty" doc:"the end of a pause that the receiver has asked for"`
+	FormerUntil *time.Time               `json:"former_until,omitempty" doc:"the time until which the former secret signs too"`
 	record.PushTrouble
 }
 
@@ -62,10 +62,10 @@ type SubscriptionView struct {
 type ServiceSettings struct {
 	Name        string           `json:"name" minLength:"1" maxLength:"40"`
 	Unit        string           `json:"unit" minLength:"1" maxLength:"32"`
-	Responsible string           `json:"responsible" minLength:"1" maxLength:"64" doc:"a login"`
+	Responsible string           `json:"responsible" minLength:"1" maxLength:"64" doc:"the login of the responsible person"`
 	Scopes      []string         `json:"scopes" enum:"cases:start,cases:read,tasks:answer" maxItems:"3"`
 	Kinds       []procedure.Kind `json:"kinds,omitempty" maxItems:"100" doc:"the procedures that it may start"`
-	PerMinute   int              `json:"per_minute,omitempty" minimum:"1" maximum:"6000" doc:"default: 300"`
+	PerMinute   int              `json:"per_minute,omitempty" minimum:"1" maximum:"6000" doc:"the limit of requests a minute; default: 300"`
 }
 
 // NewServiceAccount is the body that creates an account.
@@ -78,7 +78,7 @@ type NewServiceAccount struct {
 type ServiceChange struct {
 	ServiceSettings
 	Disabled bool  `json:"disabled"`
-	Revision int64 `json:"revision" minimum:"1" doc:"the one that was read"`
+	Revision int64 `json:"revision" minimum:"1" doc:"the revision that was read"`
 }
 
 // AccountPath is the path parameter of an account.
@@ -104,7 +104,7 @@ type partInput[T any] struct {
 
 // NewToken is the body that issues a token.
 type NewToken struct {
-	Days int `json:"days,omitempty" minimum:"1" maximum:"365" doc:"until it expires; default: 90"`
+	Days int `json:"days,omitempty" minimum:"1" maximum:"365" doc:"the number of days until the token expires; default: 90"`
 }
 
 // IssuedToken is the only response that has the text of a token.
@@ -117,19 +117,19 @@ type IssuedToken struct {
 // NewSubscription is the body that creates a subscription.
 type NewSubscription struct {
 	URL   string                `json:"url" minLength:"1" maxLength:"1000"`
-	Types []procedure.EventType `json:"types,omitempty" maxItems:"50" doc:"empty: all"`
+	Types []procedure.EventType `json:"types,omitempty" maxItems:"50" doc:"the types of events to deliver; empty for all"`
 }
 
 // SubscriptionChange is a partial update of a subscription.
 type SubscriptionChange struct {
 	URL    string                 `json:"url,omitempty" maxLength:"1000"`
-	Types  *[]procedure.EventType `json:"types,omitempty" maxItems:"50" doc:"empty: all"`
-	Paused *bool                  `json:"paused,omitempty" doc:"false also resumes after a 410"`
+	Types  *[]procedure.EventType `json:"types,omitempty" maxItems:"50" doc:"the types of events to deliver; empty for all"`
+	Paused *bool                  `json:"paused,omitempty" doc:"whether deliveries are paused; false also resumes after a 410"`
 }
 
 // SubscriptionSecret is the only response that has a signing secret.
 type SubscriptionSecret struct {
-	ID     string `json:"id" doc:"of the subscription"`
+	ID     string `json:"id" doc:"the id of the subscription"`
 	Secret string `json:"secret"`
 }
 
@@ -141,7 +141,7 @@ type pushesInput struct {
 
 // Resend is the body that sends events again.
 type Resend struct {
-	ID string `json:"id,omitempty" maxLength:"80" doc:"of one delivery; empty: all that have failed and not arrived since"`
+	ID string `json:"id,omitempty" maxLength:"80" doc:"the id of one delivery; empty: all that have failed and not arrived since"`
 }
 
 // Resent counts the deliveries that are due again.
@@ -150,7 +150,7 @@ type Resent struct {
 }
 
 type feedInput struct {
-	After string   `query:"after" maxLength:"20" doc:"next of the previous response; now: begin with what happens from now on; empty: with the first event"`
+	After string   `query:"after" maxLength:"20" doc:"the cursor from next of the previous response; now begins with what happens from now on, and an empty one with the first event"`
 	Types []string `query:"type,explode" maxItems:"50"`
 	Case  string   `query:"case" maxLength:"40"`
 	Limit int      `query:"limit" minimum:"1" maximum:"200" default:"100"`
@@ -159,6 +159,6 @@ type feedInput struct {
 // FeedPage is a part of the feed.
 type FeedPage struct {
 	Items []events.FeedEvent `json:"items"`
-	Next  string             `json:"next" doc:"always set"`
-	More  bool               `json:"more" doc:"there may be more already, even if this page is empty"`
+	Next  string             `json:"next" doc:"the cursor to send as after; always set"`
+	More  bool               `json:"more" doc:"whether there may be more already, even if this page is empty"`
 }

@@ -92,9 +92,9 @@ func (s *Service) serveDomainVerificationFile(w http.ResponseWriter, _ *http.Req
 
 // WorkplaceStatus is the condition of the app.
 type WorkplaceStatus struct {
-	Title    string   `json:"title" doc:"of the vendor; empty: there is no app"`
-	Calls    int      `json:"calls" doc:"of this installation in this month, as far as they count against the quota"`
-	Quota    int      `json:"quota" doc:"calls a month; 0: unlimited"`
+	Title    string   `json:"title" doc:"the name of the vendor; empty: there is no app"`
+	Calls    int      `json:"calls" doc:"the number of calls of this installation in this month, as far as they count against the quota"`
+	Quota    int      `json:"quota" doc:"the limit of calls a month; 0: unlimited"`
 	Troubles []string `json:"troubles"`
 }
 

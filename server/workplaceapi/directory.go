@@ -29,13 +29,13 @@ var errOff = procedure.Conflictf("workplace.off", "本系统未接入企业微�
 
 // DirectoryStep names the departments that are still to be read.
 type DirectoryStep struct {
-	Pending []workplace.Department `json:"pending" maxItems:"20" required:"false" doc:"none: start at the top"`
+	Pending []workplace.Department `json:"pending" maxItems:"20" required:"false" doc:"the departments that are still to be read; with none, the reading starts at the top"`
 }
 
 // DirectoryPart is the answer to a DirectoryStep.
 type DirectoryPart struct {
-	Members []workplace.Member     `json:"members" doc:"once for each of a member's departments"`
-	Pending []workplace.Department `json:"pending" doc:"departments found in this step"`
+	Members []workplace.Member     `json:"members" doc:"the members, once for each of a member's departments"`
+	Pending []workplace.Department `json:"pending" doc:"the departments found in this step"`
 }
 
 // readDirectory returns the members and subdepartments of the first departmentsPerStep pending departments in the

@@ -65,9 +65,9 @@ type Review struct {
 
 // Payment is the money that a task or a duty moves.
 type Payment struct {
-	Fen   int64  `json:"fen"`
+	Fen   int64  `json:"fen" doc:"the amount in fen; 100 fen are one yuan"`
 	Label string `json:"label,omitempty" doc:"the title of the form's field from which the sum is taken"`
-	Payee string `json:"payee,omitempty"`
+	Payee string `json:"payee,omitempty" doc:"the name of whoever is paid, if it is known"`
 }
 
 // DutySource derives some duties from what is stored. The time that it takes must not grow with what is closed.

@@ -7,16 +7,16 @@ type TemplateVersion struct {
 	District string          `json:"-"`
 	Kind     string          `json:"-"`
 	Version  int             `json:"version"`
-	Name     string          `json:"name" doc:"of the uploaded file; empty: the district went back to the built-in template"`
+	Name     string          `json:"name" doc:"the name of the uploaded file; empty: the district went back to the built-in template"`
 	By       string          `json:"by"`
-	At       time.Time       `json:"at" doc:"case time from which it is in force"`
-	Review   *TemplateReview `json:"review,omitempty" doc:"only in the answer to an upload"`
+	At       time.Time       `json:"at" doc:"the case time from which the version is in force"`
+	Review   *TemplateReview `json:"review,omitempty" doc:"the review of the template; only in the answer to an upload"`
 }
 
 // TemplateReview is what the administrator must know of an uploaded template.
 type TemplateReview struct {
-	WordOnly []string `json:"word_only,omitempty" doc:"what a browser cannot show of it; with any, its documents are offered as Word files only"`
-	Notes    []string `json:"notes,omitempty" doc:"what was removed or changed, and what will not work as it seems to"`
+	WordOnly []string `json:"word_only,omitempty" doc:"the parts of the template that a browser cannot show; with any, its documents are offered as Word files only"`
+	Notes    []string `json:"notes,omitempty" doc:"the notes on what was removed or changed, and what will not work as it seems to"`
 }
 
 // Builtin reports whether the version stands for the built-in template, as the zero value does.

@@ -48,13 +48,13 @@ type Tally struct{ Part, Whole int }
 
 // Item is one thing that a source examined: a case, a task or a register row.
 type Item struct {
-	ID     string `json:"id" doc:"of the case, the task or the row"`
+	ID     string `json:"id" doc:"the id of the case, the task or the row"`
 	Counts bool   `json:"counts"`
-	Case   string `json:"case,omitempty" doc:"empty: it is a row of a register"`
+	Case   string `json:"case,omitempty" doc:"the number of the case; empty for a row of a register"`
 	Title  string `json:"title"`
-	Unit   string `json:"unit" doc:"that filed the case, had the task, or has the row"`
-	Day    string `json:"day" doc:"on which it ended, fell due, or was written last"`
-	Note   string `json:"note" doc:"why it counts, or does not"`
+	Unit   string `json:"unit" doc:"the unit that filed the case, had the task, or has the row"`
+	Day    string `json:"day" doc:"the day on which the item ended, fell due, or was written last"`
+	Note   string `json:"note" doc:"the reason why the item counts, or does not"`
 }
 
 // Listing selects a page of the items behind a tally.
@@ -67,12 +67,12 @@ type Listing struct {
 // Score (得分) is the result of an indicator.
 type Score struct {
 	Part    int  `json:"part"`
-	Whole   int  `json:"whole" doc:"how many things were looked at"`
-	Counted bool `json:"counted" doc:"false: no data, which is a share of nothing or a procedure that the district lacks. A count of none is 0"`
-	Share   bool `json:"share" doc:"the target is a share in percent, and not a number"`
+	Whole   int  `json:"whole" doc:"the number of things that were looked at"`
+	Counted bool `json:"counted" doc:"whether there is data; a share of nothing has none, nor has a procedure that the district lacks. A count of none is 0"`
+	Share   bool `json:"share" doc:"whether the target is a share in percent, and not a number"`
 	Percent int  `json:"percent" doc:"the part of the whole, rounded down"`
-	Target  int  `json:"target" doc:"for this unit and period"`
-	Tenths  int  `json:"tenths" doc:"of points, rounded down"`
+	Target  int  `json:"target" doc:"the target for this unit and period"`
+	Tenths  int  `json:"tenths" doc:"the score in tenths of points, rounded down"`
 }
 
 // Score awards points in proportion to the target reached, up to the full weight. A yearly target of cases is
@@ -104,9 +104,9 @@ func (i Indicator) Score(t Tally, p Period, communities int) Score {
 // Sum is a total of scores. Indicators without data are left out of both the points and the maximum.
 type Sum struct {
 	Tenths  int `json:"tenths"`
-	Of      int `json:"of" doc:"points that the indicators with data are worth"`
-	Weight  int `json:"weight" doc:"points that all are worth"`
-	Without int `json:"without" doc:"how many indicators have no data"`
+	Of      int `json:"of" doc:"the points that the indicators with data are worth"`
+	Weight  int `json:"weight" doc:"the points that all are worth"`
+	Without int `json:"without" doc:"the number of indicators that have no data"`
 }
 
 // Add adds an indicator's points and weight to the sum. An indicator without data adds only to s.Weight and s.Without.

@@ -15,7 +15,7 @@ import (
 
 // Sheet is the complete list of a district's indicators, in groups.
 type Sheet struct {
-	Version int64    `json:"version" minimum:"0" doc:"how often the district has changed it; 0: it has the default"`
+	Version int64    `json:"version" minimum:"0" doc:"the number of times that the district has changed the sheet; 0 if it has the default"`
 	Systems []System `json:"systems" minItems:"1" maxItems:"10"`
 }
 
@@ -27,11 +27,11 @@ type System struct {
 
 // Indicator (指标) is one thing that is counted, with what it is worth.
 type Indicator struct {
-	Title  string `json:"title" maxLength:"30" doc:"no two of a sheet have the same"`
+	Title  string `json:"title" maxLength:"30" doc:"the title of the indicator, unique within its sheet"`
 	Source Source `json:"source"`
-	Target int    `json:"target" minimum:"1" maximum:"100000" doc:"of a share: percent; of cases: in a year; of rows: at any time"`
-	Each   bool   `json:"each,omitempty" doc:"the target of a number is that of each community"`
-	Weight int    `json:"weight" minimum:"1" maximum:"100" doc:"points for reaching the target"`
+	Target int    `json:"target" minimum:"1" maximum:"100000" doc:"the target: a percentage for a share, a number a year for cases, and a number at any time for rows"`
+	Each   bool   `json:"each,omitempty" doc:"whether the target of a number is that of each community"`
+	Weight int    `json:"weight" minimum:"1" maximum:"100" doc:"the points for reaching the target"`
 }
 
 // Way is the method by which a source is counted.
@@ -62,10 +62,10 @@ func (w Way) OfRegister() bool { return w == Rows || w == States }
 type Source struct {
 	Way      Way                `json:"way" enum:"cases,timely,answers,rows,states"`
 	Kind     procedure.Kind     `json:"kind,omitempty" maxLength:"64" doc:"the procedure"`
-	Name     string             `json:"name,omitempty" maxLength:"100" doc:"of the procedure, for as long as the catalogue lacks it"`
+	Name     string             `json:"name,omitempty" maxLength:"100" doc:"the name of the procedure, for as long as the catalogue lacks it"`
 	Stage    string             `json:"stage,omitempty" maxLength:"64"`
 	Answers  []procedure.Answer `json:"answers,omitempty" maxItems:"20"`
-	Except   []procedure.Answer `json:"except,omitempty" maxItems:"20" doc:"answers that are left out of the whole"`
+	Except   []procedure.Answer `json:"except,omitempty" maxItems:"20" doc:"the answers that are left out of the whole"`
 	Register string             `json:"register,omitempty" maxLength:"100"`
 	State    string             `json:"state,omitempty" maxLength:"100"`
 }

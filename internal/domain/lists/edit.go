@@ -11,14 +11,14 @@ import (
 // ListEntry is an item of the list of community work as a user edits it. It lacks the fields that only an approved
 // case can set.
 type ListEntry struct {
-	No         string   `json:"no,omitempty" doc:"its number on the list in force; empty for a new item"`
+	No         string   `json:"no,omitempty" doc:"the item's number on the list in force; empty for a new item"`
 	Title      string   `json:"title"`
 	Kind       string   `json:"kind" enum:"duty,assist,negative"`
 	Department string   `json:"department,omitempty"`
 	Part       string   `json:"part,omitempty" text:"lines"`
 	Frequency  string   `json:"frequency,omitempty"`
 	Basis      string   `json:"basis,omitempty"`
-	Keywords   []string `json:"keywords,omitempty" doc:"empty: derived from the title"`
+	Keywords   []string `json:"keywords,omitempty" doc:"the keywords of the item; if empty, they are derived from the title"`
 	ValidUntil string   `json:"valid_until,omitempty"`
 }
 

@@ -55,7 +55,7 @@ type Wordless struct {
 	ID       string   `json:"id" doc:"the key in answers under which to send the keywords, separated by 、"`
 	Title    string   `json:"title"`
 	Kind     string   `json:"kind" enum:"duty,assist,negative"`
-	Keywords []string `json:"keywords" doc:"those of the answer, or else derived from the title"`
+	Keywords []string `json:"keywords" doc:"the keywords of the answer, or else those derived from the title"`
 }
 
 // spec describes the table. The kind may also be given by a row above the items, or by the name of their sheet.

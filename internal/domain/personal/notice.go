@@ -30,8 +30,8 @@ const (
 
 // Notice is one version of a privacy notice.
 type Notice struct {
-	Version int    `json:"version" doc:"from 1; sent back with what somebody does after reading it"`
-	Text    string `json:"text"`
+	Version int    `json:"version" doc:"the version of the privacy notice, from 1; sent back with what somebody does after reading it"`
+	Text    string `json:"text" doc:"the wording of the privacy notice, in Chinese"`
 }
 
 //go:embed notices.json

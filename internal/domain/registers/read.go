@@ -18,8 +18,8 @@ import (
 // Report is the result of reading a file. Nothing has been stored.
 type Report struct {
 	table.Summary
-	Added   int `json:"added" doc:"rows that the register does not have yet"`
-	Updated int `json:"updated" doc:"rows that are merged into one that it has"`
+	Added   int `json:"added" doc:"the number of rows that the register does not have yet"`
+	Updated int `json:"updated" doc:"the number of rows that are merged into one that it has"`
 
 	Rows []record.ImportedRow `json:"-"`
 }

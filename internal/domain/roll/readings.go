@@ -25,10 +25,10 @@ type Readings struct{ AuditLog }
 
 // Reading is one recorded access.
 type Reading struct {
-	At   time.Time `json:"at"`
-	Name string    `json:"name"`
-	Post string    `json:"post" doc:"unit and post, as they were called then"`
-	What string    `json:"what" doc:"查看, or what was printed"`
+	At   time.Time `json:"at" doc:"the time of the access"`
+	Name string    `json:"name" doc:"the name of the person who had access"`
+	Post string    `json:"post" doc:"the person's unit and post, as they were called then"`
+	What string    `json:"what" doc:"the kind of access: 查看, or what was printed"`
 }
 
 // Read records that the caller reads or searches the roll of a case, at most once a day.

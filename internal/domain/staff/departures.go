@@ -16,17 +16,17 @@ import (
 
 // Departure is an appointment that a newer table no longer has, in a unit that the table contains.
 type Departure struct {
-	ID            string `json:"id" doc:"for keep_departures"`
+	ID            string `json:"id" doc:"the id to send in keep_departures"`
 	User          string `json:"user"`
 	Name          string `json:"name"`
 	Unit          string `json:"unit"`
 	UnitName      string `json:"unit_name"`
-	Post          string `json:"post" doc:"its title"`
-	Now           string `json:"now,omitempty" doc:"where the table lists the person; absent: nowhere"`
-	Twice         bool   `json:"twice,omitempty" doc:"one person holds such a post, and the table gives it to another"`
+	Post          string `json:"post" doc:"the title of the post"`
+	Now           string `json:"now,omitempty" doc:"the place where the table lists the person; absent: nowhere"`
+	Twice         bool   `json:"twice,omitempty" doc:"whether one person holds such a post, and the table gives it to another"`
 	Successor     string `json:"successor,omitempty" doc:"the login of the person who gets the open work"`
 	SuccessorName string `json:"successor_name,omitempty"`
-	Stays         bool   `json:"stays,omitempty" doc:"its end needs a second person, so the import leaves it"`
+	Stays         bool   `json:"stays,omitempty" doc:"whether ending the appointment needs a second person, so that the import leaves it"`
 
 	Work  []string      `json:"work,omitempty" doc:"the open cases that he has filed in the post, and its open tasks, in words"`
 	Posts []record.Post `json:"-"` // one for each duty

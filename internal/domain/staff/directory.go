@@ -30,15 +30,15 @@ type Listed struct {
 // DirectoryTable is a directory converted to a staff table. For existing accounts the table only supplies contact
 // details. It never gives them a post, and closes none of them.
 type DirectoryTable struct {
-	People  int             `json:"people" doc:"in the directory"`
-	Phones  int             `json:"phones" doc:"of them, those whose mobile number it gives"`
-	Closed  int             `json:"closed" doc:"of them, those who are disabled or have left"`
-	Rows    int             `json:"rows" doc:"of the table"`
+	People  int             `json:"people" doc:"the number of people in the directory"`
+	Phones  int             `json:"phones" doc:"the number of people whose mobile number the directory gives"`
+	Closed  int             `json:"closed" doc:"the number of people in the directory who are disabled or have left"`
+	Rows    int             `json:"rows" doc:"the number of rows of the table"`
 	Table   []byte          `json:"table,omitempty" doc:"an .xlsx file for the staff import; absent without rows"`
 	Rest    []byte          `json:"rest,omitempty" doc:"an .xlsx file of those who are left out, to complete and import"`
-	Left    []DirectoryNote `json:"left" doc:"who is left out"`
-	Check   []DirectoryNote `json:"check" doc:"who is in the table on an assumption"`
-	Missing []DirectoryNote `json:"missing" doc:"accounts in use whose workplace account is closed or not in the directory"`
+	Left    []DirectoryNote `json:"left" doc:"the people who are left out"`
+	Check   []DirectoryNote `json:"check" doc:"the people who are in the table on an assumption"`
+	Missing []DirectoryNote `json:"missing" doc:"the accounts in use whose workplace account is closed or not in the directory"`
 }
 
 // DirectoryNote is a remark about one person.

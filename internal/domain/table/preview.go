@@ -12,44 +12,44 @@ import (
 // Grid is the file as the user sees and edits it before the import. Each change is sent back as an answer,
 // under an ID of the Grid.
 type Grid struct {
-	Meanings   []string    `json:"meanings" doc:"what a column can be imported as"`
+	Meanings   []string    `json:"meanings" doc:"the meanings as which a column can be imported"`
 	ResultHead string      `json:"result_head" doc:"the heading of the column with each row's result"`
 	Sheets     []GridSheet `json:"sheets"`
 }
 
 // GridSheet is one table of the file.
 type GridSheet struct {
-	ID      string       `json:"id" doc:"the answer none leaves the table out"`
+	ID      string       `json:"id" doc:"the id of the question about the table; the answer none leaves the table out"`
 	Name    string       `json:"name"`
-	Title   string       `json:"title,omitempty" doc:"what stands above the headings"`
-	Total   int          `json:"total" doc:"its rows; a large table lists the first ones and those with marks"`
-	Unread  bool         `json:"unread,omitempty" doc:"other tables of the file were read, but no row of this one"`
+	Title   string       `json:"title,omitempty" doc:"the text that stands above the headings"`
+	Total   int          `json:"total" doc:"the number of the table's rows; a large table lists the first ones and those with marks"`
+	Unread  bool         `json:"unread,omitempty" doc:"whether other tables of the file were read, but no row of this one"`
 	Columns []GridColumn `json:"columns"`
 	Rows    []GridRow    `json:"rows"`
 }
 
 // GridColumn is a column of the file, or an empty one in which a value that the file lacks can be entered.
 type GridColumn struct {
-	ID      string `json:"id,omitempty" doc:"the answer is one of the meanings, or none, and is remembered; absent: the file has no such column"`
+	ID      string `json:"id,omitempty" doc:"the id of the question about the column; the answer is one of the meanings, or none, and is remembered; absent: the file has no such column"`
 	Key     string `json:"key" doc:"a row's id, a colon and this key are the ID under which a corrected cell is sent"`
 	Head    string `json:"head"`
-	Meaning string `json:"meaning" doc:"one of the meanings, or none"`
+	Meaning string `json:"meaning" doc:"the meaning of the column: one of the meanings, or none"`
 }
 
 // GridRow is a row of the file with what becomes of it.
 type GridRow struct {
-	ID        string     `json:"id" doc:"the answer none leaves the row out; an unchanged row keeps its id in a changed file"`
-	Row       int        `json:"row" doc:"as the spreadsheet numbers it"`
-	Cells     []string   `json:"cells" doc:"identity numbers are masked, and a very long text ends in …"`
-	State     string     `json:"state" enum:"unread,left,good,doubt,bad" doc:"unread: a question about the columns is open; doubt does not prevent the import"`
-	Result    []string   `json:"result,omitempty" doc:"what was derived from the row, or why it is left out"`
+	ID        string     `json:"id" doc:"the id of the question about the row; the answer none leaves the row out; an unchanged row keeps its id in a changed file"`
+	Row       int        `json:"row" doc:"the number of the row, as the spreadsheet numbers it"`
+	Cells     []string   `json:"cells" doc:"the texts of the cells; identity numbers are masked, and a very long text ends in …"`
+	State     string     `json:"state" enum:"unread,left,good,doubt,bad" doc:"the state of the row. unread: a question about the columns is open; doubt does not prevent the import"`
+	Result    []string   `json:"result,omitempty" doc:"the values that were derived from the row, or the reason why it is left out"`
 	Marks     []GridMark `json:"marks,omitempty"`
-	Questions []string   `json:"questions,omitempty" doc:"IDs of the assumptions that concern this row"`
+	Questions []string   `json:"questions,omitempty" doc:"the IDs of the assumptions that concern this row"`
 }
 
 // GridMark is an error or a doubt in a row.
 type GridMark struct {
-	Column string `json:"column,omitempty" doc:"its key; absent: the whole row"`
+	Column string `json:"column,omitempty" doc:"the key of the column; absent for the whole row"`
 	Text   string `json:"text"`
 }
 

@@ -16,15 +16,15 @@ import (
 // Question asks the user to resolve an ambiguity in the file. Unless it has a Default or is Optional, nothing is
 // imported until it is answered.
 type Question struct {
-	ID      string   `json:"id" doc:"the same for the same question in the next reading; the answer is sent back under it"`
-	Row     int      `json:"row,omitempty" doc:"as the spreadsheet numbers it; 0: it concerns the whole file"`
-	Column  string   `json:"column,omitempty" doc:"heading"`
+	ID      string   `json:"id" doc:"the id of the question, which is the same in the next reading; the answer is sent back under it"`
+	Row     int      `json:"row,omitempty" doc:"the number of the row, as the spreadsheet numbers it; 0 if the question concerns the whole file"`
+	Column  string   `json:"column,omitempty" doc:"the heading of the column"`
 	Text    string   `json:"text"`
 	Choices []Choice `json:"choices"`
 	Answer  string   `json:"answer,omitempty" doc:"the value that was chosen; empty: the question is open"`
 
-	Optional bool   `json:"optional,omitempty" doc:"it may stay open: its rows are then imported and marked"`
-	Display  string `json:"display,omitempty" enum:"question,assumption,none" doc:"how a page shows it, if not as its list"`
+	Optional bool   `json:"optional,omitempty" doc:"whether the question may stay open: its rows are then imported and marked"`
+	Display  string `json:"display,omitempty" enum:"question,assumption,none" doc:"the way a page shows the question, if not as its list"`
 
 	// About is the subject of the question, as text that stays the same when other rows change. The ID is derived from
 	// it and from Column. Empty: Text is used.

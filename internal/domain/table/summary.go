@@ -16,24 +16,24 @@ const previewRows = 10
 
 // Summary is the part of a report that all imports share. Nothing has been stored.
 type Summary struct {
-	Questions []Question `json:"questions" doc:"what only a person can tell, answered or not; nothing is imported while one is open and not optional. At most 500"`
-	Assumed   []Question `json:"assumed" doc:"questions that have a default as their answer; another answer may be sent. At most 500"`
+	Questions []Question `json:"questions" doc:"the questions that only a person can answer, answered or not; nothing is imported while one is open and not optional. At most 500"`
+	Assumed   []Question `json:"assumed" doc:"the questions that have a default as their answer; another answer may be sent. At most 500"`
 	Grid      Grid       `json:"grid"`
 	Preview   Preview    `json:"preview"`
-	Doubts    []BadLine  `json:"doubts" doc:"what to check in rows that are imported, at most 500"`
+	Doubts    []BadLine  `json:"doubts" doc:"the points to check in rows that are imported, at most 500"`
 	DoubtRows int        `json:"doubt_rows"`
-	Bad       []BadLine  `json:"bad" doc:"what is wrong with rows, at most 500"`
-	BadRows   int        `json:"bad_rows" doc:"rows that cannot be used, also those that are not listed"`
-	Left      []Excluded `json:"left" doc:"rows that are left out and need no correction, at most 500"`
+	Bad       []BadLine  `json:"bad" doc:"the faults of rows, at most 500"`
+	BadRows   int        `json:"bad_rows" doc:"the number of rows that cannot be used, also those that are not listed"`
+	Left      []Excluded `json:"left" doc:"the rows that are left out and need no correction, at most 500"`
 	LeftRows  int        `json:"left_rows"`
-	Unused    []string   `json:"unused" doc:"headings of which nothing is imported"`
-	Notes     []Note     `json:"notes" doc:"how the file was read: what was skipped, and what was hidden"`
+	Unused    []string   `json:"unused" doc:"the headings of which nothing is imported"`
+	Notes     []Note     `json:"notes" doc:"the notes on how the file was read: what was skipped, and what was hidden"`
 	// Removals is set by the importers that replace what is stored: see WarnOfRemoval.
-	Removals []string `json:"removals,omitempty" doc:"in words, each stored list of which the import would remove most"`
+	Removals []string `json:"removals,omitempty" doc:"the stored lists of which the import would remove most, each in words"`
 	// Subtotals is set by the importers whose entries have groups.
 	Subtotals *Subtotals `json:"subtotals,omitempty"`
 	// Corrections is set by OfferCorrections.
-	Corrections []byte `json:"corrections,omitempty" doc:"in a check: an .xlsx file with the rejected rows and their reasons, to correct and import"`
+	Corrections []byte `json:"corrections,omitempty" doc:"an .xlsx file with the rejected rows and their reasons, to correct and import; only in a check"`
 
 	table      *Table // for OfferCorrections
 	remembered map[string]string

@@ -35,7 +35,7 @@ type Table struct {
 // Note tells the user how the file was read: what was skipped, and what was hidden.
 type Note struct {
 	Sheet string `json:"sheet,omitempty"`
-	Row   int    `json:"row,omitempty" doc:"0: it concerns the whole sheet"`
+	Row   int    `json:"row,omitempty" doc:"the number of the row; 0 if the note concerns the whole sheet"`
 	Text  string `json:"text"`
 }
 

@@ -20,9 +20,9 @@ type PostNeed struct {
 	RoleName string         `json:"role_name"`
 	For      []string       `json:"for" doc:"the stages, or the procedures, that need it"`
 	Filled   bool           `json:"filled"`
-	Later    bool           `json:"later,omitempty" doc:"it is appointed while a case runs, so a vacancy is normal"`
-	Text     string         `json:"text" doc:"where it is vacant, as a sentence"`
-	Vacant   []VacantUnits  `json:"vacant" doc:"by parent unit; empty if it is filled, or if no unit has it"`
+	Later    bool           `json:"later,omitempty" doc:"whether the post is filled while a case runs, so that a vacancy is normal"`
+	Text     string         `json:"text" doc:"a sentence that says where the post is vacant"`
+	Vacant   []VacantUnits  `json:"vacant" doc:"the units in which the post is vacant, by parent unit; empty if it is filled, or if no unit has it"`
 }
 
 // Missing reports whether the post is vacant and is not one that is appointed later, while a case runs.
@@ -30,7 +30,7 @@ func (n PostNeed) Missing() bool { return !n.Filled && !n.Later }
 
 // VacantUnits are the units below one parent in which a post is vacant.
 type VacantUnits struct {
-	Parent string       `json:"parent" doc:"its name"`
+	Parent string       `json:"parent" doc:"the name of the parent unit"`
 	Units  []VacantUnit `json:"units"`
 }
 

@@ -83,7 +83,7 @@ type services struct {
 	ops      *opsapi.Service
 	features []module.Module
 	missing  map[procedure.Kind]bool // procedures whose feature the program lacks
-	modules  []module.Module         // of the core and of the features
+	modules  []module.Module         // the modules of the core and of the features
 }
 
 type blobStore interface {

@@ -84,7 +84,7 @@ type noticeParser struct {
 // Limits far above any real notice.
 const (
 	maxHolidays    = 50
-	maxHolidayDays = 366 // of one holiday
+	maxHolidayDays = 366 // the most days of one holiday
 )
 
 // readPassage parses a passage as one holiday, adds it to a.sections, and adds notes about the dates that it

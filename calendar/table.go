@@ -18,7 +18,7 @@ import (
 type YearTable struct {
 	Year    int    `json:"year"`
 	Source  string `json:"source"`  // the notice, in Chinese, with its number or date
-	Version string `json:"version"` // of this transcription, such as 2026-1
+	Version string `json:"version"` // the version of this transcription, such as 2026-1
 	Off     []Date `json:"off"`
 	Work    []Date `json:"work"`
 	// Holidays name the breaks for the ledger; they do not change any count.

@@ -230,7 +230,7 @@ func bigramsOf(parts []string) []string {
 
 	for _, part := range parts {
 		var previous rune
-		start := 0 // of the run of other letters
+		start := 0 // the start of the run of other letters
 		for i, r := range part {
 			if !unicode.Is(unicode.Han, r) {
 				previous = 0

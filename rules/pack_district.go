@@ -14,8 +14,9 @@ import (
 // the embedded packs they form three layers (nation, province, district), of which the nearest applies. The zero
 // value changes nothing.
 type District struct {
-	Province string    `json:"province,omitempty"` // one of Provinces; empty: national rules only
-	Level    Level     `json:"level,omitempty"`    // of the buyers' budget, for the purchase limits; empty: CountyLevel
+	Province string `json:"province,omitempty"` // one of Provinces; empty: national rules only
+	// the level of the buyers' budget, for the purchase limits; empty: CountyLevel
+	Level    Level     `json:"level,omitempty"`
 	Settings []Setting `json:"settings,omitempty"`
 }
 

@@ -178,7 +178,7 @@ func (b Bought) countsWith(p Purchase) bool {
 type Reserve struct {
 	All   bool  `json:"all"`   // the whole purchase
 	Least int64 `json:"least"` // for small and medium firms together
-	Small int64 `json:"small"` // of it for small and micro firms
+	Small int64 `json:"small"` // the part of it for small and micro firms
 }
 
 // Reserve returns the part of budget (fen) to set aside for small and medium firms if the service suits them;

@@ -11,9 +11,9 @@ import (
 
 // LowRates are the percentages below which an offer is reviewed (异常低价审查). A purchase document may raise them.
 type LowRates struct {
-	Average int64 `json:"average"` // of the mean of all offers that passed the review
-	Next    int64 `json:"next"`    // of the next lowest offer
-	Ceiling int64 `json:"ceiling"` // of the ceiling; without one, of the budget
+	Average int64 `json:"average"` // the share of the mean of all offers that passed the review
+	Next    int64 `json:"next"`    // the share of the next lowest offer
+	Ceiling int64 `json:"ceiling"` // the share of the ceiling; without one, of the budget
 }
 
 // LowRates returns the default thresholds for abnormally low offers, which apply unless the purchase
@@ -122,7 +122,7 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 type LowAnswer struct {
 	Bidder string `json:"bidder"`
 	Proven bool   `json:"proven"` // the price is possible with good and honest work
-	Reason string `json:"reason"` // of the committee; compulsory
+	Reason string `json:"reason"` // the reason of the committee; compulsory
 }
 
 // CloseReview returns the offers without the low ones whose price was not justified. It refuses if an offer in found

@@ -23,7 +23,7 @@ const (
 // update is what the hub sends to streams: recorded changes and new messages, or a jump of the clock.
 type update struct {
 	changes  []record.Change
-	audience *record.Audience // of the changes; nil: unknown
+	audience *record.Audience // the audience of the changes; nil: unknown
 	clock    *StreamClock
 	notified map[string]bool // users who got messages
 }
@@ -38,7 +38,7 @@ type hub struct {
 	mu            sync.Mutex
 	streams       map[*subscription]struct{}
 	streamsByUser map[string]int
-	cancel        context.CancelFunc // of the poller, nil while it does not run
+	cancel        context.CancelFunc // stops the poller; nil while it does not run
 	poller        sync.WaitGroup
 	closed        bool
 }

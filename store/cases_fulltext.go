@@ -20,7 +20,7 @@ import (
 // name too many cases, never too few. Open cases change, and are always candidates.
 
 const (
-	maxTerms = 50_000 // of one case; a tsvector holds 1 MB
+	maxTerms = 50_000 // the terms of one case; a tsvector holds 1 MB
 	anyText  = "any0" // the only term of a case that has more; no n-gram has this length
 )
 

@@ -25,7 +25,7 @@ import (
 // indicatorRow is a row of an indicator's query: a case, a task or a row of a register.
 type indicatorRow struct {
 	ID     string
-	Number string // of the case; empty for a row of a register
+	Number string // the number of the case; empty for a row of a register
 	Unit   string
 	At     int64
 	Counts int    // 1 or 0: SQLite has no truth values

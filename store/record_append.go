@@ -300,7 +300,7 @@ func linkNewEvents(parts []newEvents) (linkedEvents, error) {
 
 // derivedChanges is what the new events of a transaction change outside the logs.
 type derivedChanges struct {
-	rows   rowset       // of the projections
+	rows   rowset       // the rows of the projections
 	forms  []searchForm // to index anew
 	closed []string     // the numbers of the cases that are closed now
 	counts countDeltas

@@ -100,7 +100,7 @@ func readRows(tx *gorm.DB, table, number, key string) ([]storedRow, error) {
 
 // shelf caches one case's rows of one projection table during a fold, and tracks which have changed.
 type shelf[V any] struct {
-	number    string // of the case
+	number    string // the number of the case
 	items     map[string]*item[V]
 	undecoded []storedRow
 	// readMore reads one stored row, or all if the key is empty. It is nil once the shelf has all rows.

@@ -405,7 +405,7 @@ func disputedFields(fields json.RawMessage) []string {
 	var said struct {
 		Disputed []string `json:"disputed"`
 	}
-	if json.Unmarshal(fields, &said) != nil { // of another shape: it names none
+	if json.Unmarshal(fields, &said) != nil { // fields of another shape name none
 		return nil
 	}
 	return said.Disputed

@@ -41,7 +41,7 @@ func (v *recount) addLeaf(l leafLine) {
 	isForeignBallot := b != nil && (isSealed(f) || b.salt != "")
 	isForeignClosing := c != nil && (isSealed(f) != (c.lists != "") || c.noAreas != (f == formatWithheld))
 	if isForeignBallot || isForeignClosing {
-		b, c = nil, nil // of another format
+		b, c = nil, nil // a line of another format
 	}
 
 	at, poll := v.latest, v.head.Number

@@ -75,7 +75,7 @@ func (e *newlineReader) Read(p []byte) (int, error) {
 		e.changed = true
 		kept := 0
 		for _, c := range p[:n] {
-			if c == '\n' && e.after { // of "\r\n", whose first half has become the line end
+			if c == '\n' && e.after { // the second half of "\r\n", whose first half has become the line end
 				e.after = false
 				continue
 			}

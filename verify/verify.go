@@ -124,7 +124,7 @@ type recount struct {
 	sealed    sealedVote
 
 	leaves  []tlog.Hash
-	times   []int64 // of the leaves, in microseconds
+	times   []int64 // the times of the leaves, in microseconds
 	latest  time.Time
 	ballots int64
 	closing *closeLeaf

@@ -333,7 +333,7 @@ func (a *agenda) planVotes() {
 		a.planInWeek(m.week+13, v.settleAndVerify)
 	}
 
-	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households
+	v := sampleVotes(a.newStory())[2] // the vote of 槐荫社区's households
 	v.form.Title = "单元门禁更新"
 	v.form.Question = "是否同意更新单元门禁？"
 	v.form.Effect = "更换各单元的门禁，工期 15 日。"

@@ -44,7 +44,7 @@ func AnyPost(record.Post) bool { return true }
 // Account is a user with posts and delegations, at most CacheAge old.
 type Account struct {
 	User        record.User
-	Fingerprint string // of the password hash: a new password ends the other sessions
+	Fingerprint string // a fingerprint of the password hash: a new password ends the other sessions
 	Posts       []record.Post
 	delegations []Delegated
 	admins      []record.Post // see readFellowAdmins

@@ -16,8 +16,9 @@ type Principal struct {
 	Posts       []record.Post // in force today
 	Active      record.Post   // the post in which the request acts: the session's, unless the route needs another
 	Represents  []Delegated
-	Scope       record.Scope // of all posts and delegations; on a route for some roles, of the posts that have them
-	District    string       // unit code of the district of the active post
+	// the scope of all posts and delegations; on a route for some roles, of the posts that have them
+	Scope    record.Scope
+	District string // unit code of the district of the active post
 	// path of the subtree that an administrator or auditor in the active post covers: see record.AreaOf
 	Area     string
 	First    string // the pending setup step: FirstPassword, FirstFactor or empty

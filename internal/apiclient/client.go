@@ -19,7 +19,7 @@ const NoKey = "-"
 type Client struct {
 	Site  string       // URL of the site, with its base path if it has one
 	HTTP  *http.Client // its cookie jar holds the session
-	Token string       // of a service account, or empty
+	Token string       // the token of a service account, or empty
 
 	// Login and Name are set by SignIn.
 	Login, Name string

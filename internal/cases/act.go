@@ -24,8 +24,8 @@ type input struct {
 	persons         []procedure.PersonSeen
 	warnings        []procedure.Finding               // stored with the command
 	toldOfPayment   []procedure.Holder                // see record.Command
-	noticeTexts     map[string]procedure.NoticeRecord // of a correction
-	opinions        map[int64]string                  // of a correction: see record.Command
+	noticeTexts     map[string]procedure.NoticeRecord // the notice texts of a correction
+	opinions        map[int64]string                  // the opinions of a correction: see record.Command
 	fields          json.RawMessage
 	form            json.RawMessage // as typed; stored only in a draft
 	assessed        bool            // fields is the whole form of a correction, which the user may not read

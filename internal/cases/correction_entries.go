@@ -144,7 +144,7 @@ type slip struct {
 	opinion    string // the right one
 	wrongFiles []string
 	day        *procedure.CorrectedDay
-	lastChance entry // of an empty field: the last entry of the same post that has left it out
+	lastChance entry // for an empty field, the last entry of the same post that has left it out
 }
 
 // atLastChance returns the slip attributed to s.lastChance, the last entry that could have filled in its empty field.

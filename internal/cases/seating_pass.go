@@ -162,7 +162,7 @@ type seatingPass struct {
 	service  *Service
 	staffing procedure.Staffing
 	compared map[string]bool
-	faults   each.Error // of single cases, which do not end the pass
+	faults   each.Error // the failures of single cases, which do not end the pass
 }
 
 func (s *Service) newSeatingPass() *seatingPass {

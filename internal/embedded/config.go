@@ -97,7 +97,8 @@ func (o Options) dynamicValues() dynamicconfig.StaticClient {
 		dynamicconfig.MemoryTimerProcessorSchedulerWorkerCount.Key():            schedulerWorkers,
 		dynamicconfig.ReplicationProcessorSchedulerWorkerCount.Key():            1, // there is no second cluster
 		dynamicconfig.ReplicationLowPriorityProcessorSchedulerWorkerCount.Key(): 1,
-		dynamicconfig.XDCCacheMaxSizeBytes.Key():                                64 << 10, // of events to replicate
+		// the cache of events to replicate
+		dynamicconfig.XDCCacheMaxSizeBytes.Key(): 64 << 10,
 	}
 	maps.Copy(values, o.idleValues())
 	if o.CachedWorkflows > 0 {

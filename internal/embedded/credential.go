@@ -59,7 +59,7 @@ func NewCredential() (string, error) {
 // mutualTLS makes every port of the engine demand one credential. It implements encryption.TLSConfigProvider.
 type mutualTLS struct {
 	credential string
-	config     *tls.Config // of servers and clients alike
+	config     *tls.Config // the settings of servers and clients alike
 }
 
 func newMutualTLS(credential string) (mutualTLS, error) {

@@ -41,8 +41,8 @@ const stampTable = `CREATE TABLE gongzhi_stamp (
 // build is what this binary carries: the schema and the version of the engine.
 type build struct {
 	statements []string // the schemas, in order
-	hash       string   // of the statements; 16 hex digits
-	version    string   // of the engine, as in "1.32.1"
+	hash       string   // the hash of the statements; 16 hex digits
+	version    string   // the version of the engine, as in "1.32.1"
 }
 
 // currentBuild returns the engine version and the SQLite schema that are compiled into this binary.

@@ -43,10 +43,10 @@ const (
 type Options struct {
 	Dir       string        // data folder, made if missing; holds temporal.db, its backups and the lock
 	Namespace string        // default DefaultNamespace
-	Retention time.Duration // of closed workflows; default DefaultRetention, at least 1 h
+	Retention time.Duration // the retention of closed workflows; default DefaultRetention, at least 1 h
 	// Beside names further namespaces with their retentions, such as that of scheduled housekeeping.
 	Beside   map[string]time.Duration
-	HostPort string       // of the frontend, on 127.0.0.1 only; default 127.0.0.1:0, any free port
+	HostPort string       // the address of the frontend, on 127.0.0.1 only; default 127.0.0.1:0, any free port
 	Logger   *slog.Logger // receives warnings and errors; default slog.Default()
 	// CachedWorkflows is how many workflows the engine keeps in memory, at about 25 KiB each; 0: its own
 	// default of 128,000.

@@ -46,7 +46,7 @@ type Status struct {
 
 	HasSucceeded bool      // any run has succeeded since the start
 	Since        time.Time // when the stalled run or the failures began
-	Error        string    // of the last run, if it has failed and the job is not stalled
+	Error        string    // the error of the last run, if it has failed and the job is not stalled
 }
 
 // Runner runs jobs. It is safe for concurrent use.

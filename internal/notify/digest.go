@@ -32,7 +32,7 @@ type DigestInput struct {
 	Now      time.Time // case time
 	Calendar *calendar.Calendar
 	Items    []awaited.Item         // whose day is today or earlier, oldest first
-	Cases    map[string]record.Case // of the items
+	Cases    map[string]record.Case // the cases of the items
 	// Reminders are the in-app deliveries about open tasks that bear on the digests: the escalations from ReportsSince
 	// on, and the early reminders that are kept for a digest and that none has listed yet.
 	Reminders []Delivery

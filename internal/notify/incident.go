@@ -11,7 +11,7 @@ import (
 // failure, with the people who are notified because they can resolve it.
 type OpenIncident struct {
 	ID           string
-	Title        string // of its kind: 无人可办
+	Title        string // the title of its kind: 无人可办
 	Text         string // what is wrong
 	Acknowledged bool   // an operator has taken note of it, or it is assigned to one
 	ByName       bool   // its tasks were given to a person, so that no appointment resolves it

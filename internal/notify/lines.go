@@ -29,14 +29,14 @@ const (
 type Line struct {
 	Urgency  Urgency      `json:"urgency"`
 	Case     string       `json:"case,omitempty"`
-	Title    string       `json:"title"` // of the case; of an incident: what is wrong
+	Title    string       `json:"title"` // the title of the case, or what is wrong in an incident
 	Step     string       `json:"step,omitempty"`
 	Subject  string       `json:"subject,omitempty"`
 	Does     string       `json:"does,omitempty"` // what its holders have to do
 	Day      string       `json:"day,omitempty"`  // as Message.Day
 	For      string       `json:"for,omitempty"`  // whom the recipient represents (代理)
 	Holders  []LineHolder `json:"holders,omitempty"`
-	Page     string       `json:"page,omitempty"`     // of an incident: where its recipient resolves it
+	Page     string       `json:"page,omitempty"`     // the page on which the recipient resolves an incident
 	Incident string       `json:"incident,omitempty"` // id
 	Duty     string       `json:"duty,omitempty"`     // its awaited.Item.Cause
 

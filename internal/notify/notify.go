@@ -202,17 +202,17 @@ type Message struct {
 	Seq       int64  `json:"seq,omitempty"`
 	Task      string `json:"task,omitempty"` // id
 	TaskTitle string `json:"task_title,omitempty"`
-	Subject   string `json:"subject,omitempty"` // of the task: 2026年10月
+	Subject   string `json:"subject,omitempty"` // the subject of the task: 2026年10月
 	// the civil day of the deadline; with its time, 2026-09-28 12:00, where the period ends within the day
 	Day       string              `json:"day,omitempty"`
 	Who       string              `json:"who,omitempty"`        // the holder of the task, when somebody else is told
 	From      string              `json:"from,omitempty"`       // who urged, moved or copied
 	Remark    string              `json:"remark,omitempty"`     // why a copy is sent, or what has happened
-	State     procedure.CaseState `json:"state,omitempty"`      // of a case that has ended
+	State     procedure.CaseState `json:"state,omitempty"`      // the state of a case that has ended
 	StateName string              `json:"state_name,omitempty"` // in the words of its procedure
 	Silent    int64               `json:"silent,omitempty"`     // voters without a ballot
 	Building  string              `json:"building,omitempty"`
-	Ending    []Ending            `json:"ending,omitempty"`   // of a reminder before terms end
+	Ending    []Ending            `json:"ending,omitempty"`   // the ending terms, in a reminder before they end
 	Contract  string              `json:"contract,omitempty"` // id of the contract on services that it is about
 	// path in the console to which it leads instead of the case
 	Page string `json:"page,omitempty"`

@@ -37,9 +37,9 @@ type Fields struct {
 	Name     string // the recipient
 	For      string // whose post is looked after (代理), or empty
 	Case     string // number
-	Title    string // of the case
+	Title    string // the title of the case
 	Task     string
-	Subject  string // of the task: 2026年10月
+	Subject  string // the subject of the task: 2026年10月
 	Day      string // the last day of the period
 	Who      string // the holder who is late
 	From     string // who urged, moved or copied
@@ -48,7 +48,7 @@ type Fields struct {
 	State    string // such as 已办结 (completed)
 	Silent   int64  // voters without a ballot
 	Building string
-	Items    []Fields // of a digest; the communities of a reminder before terms end
+	Items    []Fields // the items of a digest; the communities of a reminder before terms end
 	More     int      // how many lines a digest does not list
 }
 

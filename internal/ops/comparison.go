@@ -19,7 +19,7 @@ type Comparison struct {
 	suspected bool
 
 	isListing bool
-	token     []byte // of the engine's next page
+	token     []byte // the token of the engine's next page
 	// unlisted has the store's open cases that the engine has not listed so far, with the times of their last
 	// changes.
 	unlisted   map[string]time.Time

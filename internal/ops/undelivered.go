@@ -12,7 +12,7 @@ import (
 type FailedDelivery struct {
 	ID       string
 	Case     string
-	Title    string // of the case
+	Title    string // the title of the case
 	Person   string
 	Unit     string
 	UnitName string

@@ -16,7 +16,7 @@ type Attachment struct {
 	SHA256 string    `json:"sha256" doc:"the SHA-256 digest of the content, in hexadecimal"`
 	Case   string    `json:"case,omitempty" doc:"the number of the case, once the file is used in one"`
 	Field  string    `json:"field,omitempty" doc:"the field of the form that lists the file, if any"`
-	Ballot bool      `json:"-"` // of a ballot: it shows how somebody voted
+	Ballot bool      `json:"-"` // whether the file is a ballot, which shows how somebody voted
 	By     string    `json:"by" doc:"the login of whoever uploaded the file"`
 	ByName string    `json:"by_name" doc:"the name of whoever uploaded the file"`
 	Unit   string    `json:"unit" doc:"the code of the uploader's unit"`

@@ -35,7 +35,7 @@ const (
 	AuditRegister     AuditKind = "register"     // an import into a register, or its withdrawal
 	AuditFeedback     AuditKind = "feedback"     // a complaint or suggestion
 	AuditIntervention AuditKind = "intervention" // an operator has ended a case or sent it back
-	AuditLog          AuditKind = "record"       // of the record itself: its oldest part was removed
+	AuditLog          AuditKind = "record"       // a change of the record itself: its oldest part was removed
 )
 
 // Values lists the values of the type, for the API.

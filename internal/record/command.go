@@ -27,7 +27,7 @@ type Command struct {
 	Fields  json.RawMessage   `json:"fields,omitempty"`
 	Files   []string          `json:"files,omitempty"`
 	Papers  []procedure.Paper `json:"papers,omitempty"` // those of Files that fields of the form list
-	Filing  *procedure.Filing `json:"filing,omitempty"` // of ActStart
+	Filing  *procedure.Filing `json:"filing,omitempty"` // the filing of ActStart
 	// SecondPerson is the name of whoever has approved an operator's command; empty: nobody has.
 	SecondPerson string `json:"second_person,omitempty"`
 	// LateReason says why an answer with an earlier day was typed late.

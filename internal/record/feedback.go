@@ -54,7 +54,7 @@ type FeedbackGrant struct {
 type FeedbackFilter struct {
 	User     string
 	Received bool
-	Grants   []FeedbackGrant // of User, for Received
+	Grants   []FeedbackGrant // the grants of User, for Received
 	State    FeedbackState   // empty: any
 	ID       string          // empty: any
 	After    string

@@ -61,9 +61,9 @@ type SpellFilter struct {
 type SpellSum struct {
 	What         string
 	Kind         procedure.Kind
-	Stage        string // of tasks
+	Stage        string // the stage, in a sum of tasks
 	Unit         string
-	AwaitedParty string // of waits: who was waited for
+	AwaitedParty string // who was waited for, in a sum of waits
 	Days         int    // working days, without those on which the clock was paused
 	Count        int    // with the silent ones
 	Dated        int    // had a deadline

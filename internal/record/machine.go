@@ -58,7 +58,7 @@ type Inside struct {
 	Events   int64        `json:"events"` // length of the history
 	Bytes    int64        `json:"bytes"`
 	Failing  string       `json:"failing,omitempty"` // the last error of the workflow code
-	Attempt  int32        `json:"attempt,omitempty"` // of the failing workflow task
+	Attempt  int32        `json:"attempt,omitempty"` // the attempt of the failing workflow task
 	Pending  []Unfinished `json:"pending"`
 }
 
@@ -70,7 +70,7 @@ type Unfinished struct {
 	State   string     `json:"state"`           // scheduled, started, paused
 	Attempt int32      `json:"attempt"`
 	Error   string     `json:"error,omitempty"`
-	Next    *time.Time `json:"next,omitempty"` // of the next attempt
+	Next    *time.Time `json:"next,omitempty"` // the time of the next attempt
 	Since   time.Time  `json:"since"`
 }
 

@@ -79,7 +79,7 @@ type NoticeFilter struct {
 	Text     string // title, text
 	Open     bool   // only those that are open on Today
 	Today    string // civil day
-	Scope    Scope  // of the reader: some notices are public only while they are displayed
+	Scope    Scope  // the scope of the reader: some notices are public only while they are displayed
 	After    string // cursor
 	Limit    int    // 1..200; 0 means 50
 }

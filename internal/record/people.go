@@ -101,7 +101,7 @@ type UserFilter struct {
 	// the users of the subtree with this path: those with a post there on Day or later, and those without any whose
 	// last one was there
 	Area  string
-	Day   string // of Area
+	Day   string // the day on which Area is evaluated
 	InUse bool   // without disabled accounts
 	After string // the login that the page before ended with
 	Limit int    // 0: all
@@ -111,7 +111,7 @@ type UserFilter struct {
 type PeopleFilter struct {
 	Text   string // each of its words occurs in the name, the login, or the unit and the name of one post
 	Role   procedure.Role
-	Levels []procedure.Level // of the unit of the post
+	Levels []procedure.Level // the levels of the unit of the post
 	Day    string            // on which the post is held
 	Near   string            // whose people come first: a unit
 	Limit  int

@@ -11,7 +11,7 @@ import (
 // CaseHead names a case and its latest change. What was derived from the case holds as long as its head is the same.
 type CaseHead struct {
 	Number string
-	Hash   string // of its last event
+	Hash   string // the hash of its last event
 	// IsSettled is set if the case has a Settlement, which is no event.
 	IsSettled bool
 }

@@ -62,7 +62,7 @@ type Exclusion struct {
 type CaseFilter struct {
 	Kind    procedure.Kind
 	Kinds   []procedure.Kind // one of these; none: all
-	Segment string           // of the stage bar
+	Segment string           // a part of the stage bar
 	Numbers []string         // one of these; nil: all
 	State   procedure.CaseState
 	Open    *bool

@@ -43,7 +43,7 @@ type ServiceAccount struct {
 	Disabled        bool             `json:"disabled"`
 	Revision        int64            `json:"revision"`
 
-	Path    string `json:"-"` // of its unit
+	Path    string `json:"-"` // the path of its unit
 	Granted Act    `json:"-"` // the administrator who last changed it
 }
 
@@ -151,7 +151,7 @@ type PushAttempt struct {
 type PushOutcome struct {
 	Attempt   PushAttempt
 	State     PushState
-	Due       time.Time // of a push that stays pending
+	Due       time.Time // the next attempt of a push that stays pending
 	NotBefore time.Time // nothing is sent to the subscription before; zero: unchanged
 	Gone      bool
 }

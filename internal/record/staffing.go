@@ -4,7 +4,7 @@ package record
 type Staffing struct {
 	Units  []Unit            // new ones, parents first
 	Users  []User            // new ones
-	Hashes map[string]string // of their passwords, by login
+	Hashes map[string]string // the hashes of their passwords, by login
 	Custom []CustomPost      // new ones
 	Posts  []Post            // new ones
 	Ends   map[string]string // the last days of posts, by their ids

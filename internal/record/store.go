@@ -8,7 +8,7 @@ import (
 // StartCase is the request to start a case, as the store receives it. The store assigns the case number.
 type StartCase struct {
 	Command Command // Action start, with a Filing that has no number yet
-	Prefix  string  // of the procedure: ZR in XW-ZR-2026-014
+	Prefix  string  // the prefix of the procedure: ZR in XW-ZR-2026-014
 	Form    json.RawMessage
 	Title   string
 	Files   []string

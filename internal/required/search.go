@@ -14,7 +14,7 @@ type search struct {
 	// current is the typed form, with a sample in each member or cell that was found missing.
 	current variant
 	checks  int
-	err     error // of the first check that has failed without a refusal
+	err     error // the error of the first check that has failed without a refusal
 }
 
 // variant is a set of form values with the validation errors that they cause.

@@ -22,10 +22,10 @@ type dingTalk struct {
 }
 
 const (
-	dingTalkPerSecond = 15   // of 20
+	dingTalkPerSecond = 15   // the limit is 20
 	dingTalkMessage   = 2048 // bytes of JSON
 	dingTalkTitle     = 100  // characters
-	dingTalkLines     = 3    // of a message's text are shown
+	dingTalkLines     = 3    // so many lines of a message's text are shown
 	dingTalkRoot      = 1    // department
 	dingTalkPage      = 100
 	// maxPages ends the reading of a list whose cursor does not advance.

@@ -52,7 +52,7 @@ func affectsAllCalls(err error) bool {
 // followReceipts claims a batch of messages that the vendor has accepted, asks whether each was delivered, and
 // stores the results.
 func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
-	var failure error              // of the last call
+	var failure error              // the error of the last call
 	dropped := map[string]string{} // the vendor's reasons, by receipt
 	_, err := retry.Loop[Sent]{
 		Policy:  askAgain,

@@ -35,9 +35,9 @@ type Todo struct {
 	Owner    string
 	Created  bool
 	Remote   string    // the vendor's id; empty although created: its owner has finished or deleted it
-	Deadline time.Time // of the task when the vendor was last told; zero: none
+	Deadline time.Time // the deadline of the task when the vendor was last told; zero: none
 	Failures int
-	Reason   string    // of the last failure
+	Reason   string    // the reason of the last failure
 	Next     time.Time // before which nothing is tried
 
 	// ClaimTodos fills these in from the task.
@@ -54,7 +54,7 @@ var todoRetries = retry.Policy{Waits: retry.Doubling(10*time.Second, 15*time.Min
 
 // syncTodos claims a batch of to-dos that differ from their tasks, updates them at the vendor, and stores the results.
 func (l *Link) syncTodos(ctx context.Context, vendor TodoList, day string) error {
-	var failure error // of the last call
+	var failure error // the error of the last call
 	_, err := retry.Loop[Todo]{
 		Policy:  todoRetries,
 		Now:     l.Now,

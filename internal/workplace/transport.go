@@ -41,7 +41,7 @@ type transport struct {
 	token string
 	until time.Time
 
-	refusal *Error // of the last request for a token; it is repeated until retryAt
+	refusal *Error // the refusal of the last request for a token; it is repeated until retryAt
 	retryAt time.Time
 }
 

@@ -21,7 +21,7 @@ type weCom struct {
 }
 
 const (
-	weComPerSecond = 100 // of 10,000 a minute
+	weComPerSecond = 100 // the limit is 10,000 a minute
 	weComTitle     = 128 // characters
 	weComText      = 512
 	// weComRepeats is the longest period, in seconds, in which the vendor drops a repeated request.

@@ -69,7 +69,7 @@ type Card struct {
 type Limit struct {
 	Most   int
 	Within time.Duration
-	Title  string // of the window
+	Title  string // the name of the window
 }
 
 // Department is a node of the vendor's directory.

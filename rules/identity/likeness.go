@@ -69,7 +69,7 @@ func LooksLikeName(text string) bool {
 
 	second, _ := utf8.DecodeRuneInString(name[size:])
 	frequent := surnames[:frequentSurnames*len("王")]
-	if length == 4 { // of father and mother
+	if length == 4 { // the surnames of father and mother
 		return strings.ContainsRune(frequent, first) && strings.ContainsRune(frequent, second) && !IsDescription(text)
 	}
 

@@ -38,7 +38,7 @@ type Deps struct {
 	// Checks are the lines that other modules add to the health page.
 	Checks       []module.Check
 	UnnamedProxy *rest.UnnamedProxy
-	Version      string // of the program
+	Version      string // the version of the program
 	// Console returns the address of a workflow run in Temporal's own console. It is optional.
 	Console func(workflow, run string) string
 	Clock   clock.Clock

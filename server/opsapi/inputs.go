@@ -19,7 +19,7 @@ type incidentsInput struct {
 
 type incidentInput struct {
 	rest.IDPath
-	rest.Paging // of its cases
+	rest.Paging // the page of its cases
 }
 
 // IncidentNote is an action on an incident with an optional comment. Version is the version that was read

@@ -73,7 +73,7 @@ type DueTask struct {
 	Case      string              `json:"case"`
 	CaseTitle string              `json:"case_title"`
 	KindName  string              `json:"kind_name"`
-	Title     string              `json:"title"` // of the stage
+	Title     string              `json:"title"` // the title of the stage
 	Subject   string              `json:"subject,omitempty"`
 	Holder    procedure.Holder    `json:"holder"`
 	Basis     procedure.Basis     `json:"basis"`

@@ -102,7 +102,7 @@ type PerformanceView struct {
 	Today   string          `json:"today"`
 	Kind    procedure.Kind  `json:"kind,omitempty"`
 	Unit    string          `json:"unit,omitempty"`
-	Name    string          `json:"name,omitempty"` // of the unit
+	Name    string          `json:"name,omitempty"` // the name of the unit
 	Scope   string          `json:"scope" doc:"a description of whose tasks the report counts, in words"`
 	Cases   int             `json:"cases"` // cases with a task that Figures count
 	Figures Figures         `json:"figures"`

@@ -78,7 +78,7 @@ func setReadDeadline(g *gin.Context, end time.Time) (lift func()) {
 
 // parseLimitedUpload parses a multipart body, and refuses one that is too large or incomplete.
 func parseLimitedUpload(g *gin.Context) error {
-	const overhead = 64 << 10 // of the form around the file
+	const overhead = 64 << 10 // the bytes of the form around the file
 	if g.Request.ContentLength > MaxFile+overhead {
 		return ErrFileTooLarge
 	}

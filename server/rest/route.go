@@ -18,7 +18,7 @@ type Route struct {
 
 	KeyExempt  bool
 	SecretBody bool
-	Status     int // of success; 0: the default
+	Status     int // the status of success; 0: the default
 	Pending    bool
 }
 

@@ -20,7 +20,7 @@ import (
 // Routes, templates and handlers use paths without the base. Mount removes it from requests; Path, SeeOther and
 // WriteHTML add it to responses.
 type Site struct {
-	Origin string   // of the public URL, as a browser writes it; empty without one
+	Origin string   // the origin of the public URL, as a browser writes it; empty without one
 	Base   string   // the path of the public URL without a final slash: "/gongzhi", or ""
 	Frames []string // the origins that may show the pages in a frame
 	// Training marks the server-rendered pages of a demonstration or a training district.

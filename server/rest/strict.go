@@ -235,7 +235,7 @@ func (p *parser) parseClosingDelimiter(path string) error {
 
 // childPath appends a member's name to a path, and shortens a long name for use in a message.
 func childPath(path, name string) string {
-	const longest = 60 // of a name in a message
+	const longest = 60 // the length of a name in a message
 	name = procedure.Excerpt(name, longest)
 	if path == "" {
 		return name

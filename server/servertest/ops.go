@@ -87,7 +87,7 @@ type fakeVitals struct {
 	OnLanes    func(ctx context.Context, queue string) ([]opsapi.Lane, error)
 	OnDatabase func(ctx context.Context) (opsapi.DatabaseFigures, error)
 	OnEngine   func(ctx context.Context) (opsapi.EngineFigures, error)
-	Asked      atomic.Int64 // of the engine
+	Asked      atomic.Int64 // how often the engine was asked
 }
 
 func (*fakeVitals) Queues() []opsapi.Queue {

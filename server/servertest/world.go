@@ -45,7 +45,7 @@ type World struct {
 	T         *testing.T
 	App       *App
 	Log       *bytes.Buffer
-	Kind      procedure.Procedure // of the sample case; a test may change it between two requests
+	Kind      procedure.Procedure // the procedure of the sample case; a test may change it between two requests
 	TaskID    string              // the open task of the sample case
 	Broken    error               // what reading a case fails with
 	Vitals    fakeVitals

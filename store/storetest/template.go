@@ -45,7 +45,7 @@ func (m *Template) make(o store.Options) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.RemoveAll(folder) }() // of temporary files
+	defer func() { _ = os.RemoveAll(folder) }() // a folder of temporary files
 
 	ctx, path := context.Background(), filepath.Join(folder, "gongzhi.db")
 	o.URL = "sqlite:" + path

@@ -239,7 +239,7 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 	var rows []struct {
 		Subscription             string
 		Waiting, Failing, Failed int64
-		Attempts                 string // of the oldest that has failed
+		Attempts                 string // the attempts of the oldest that has failed
 	}
 
 	err := r.db.Read(ctx).Raw(`SELECT subscription, count(CASE WHEN state = 'pending' THEN 1 END) AS waiting,

@@ -22,7 +22,7 @@ type place struct {
 	*bench
 	database
 	dir, address string
-	secret       [32]byte // of the installation
+	secret       [32]byte // the secret of the installation
 }
 
 // onEach does work in a place of each kind, one after the other.

@@ -20,7 +20,8 @@ import (
 // The targets of a district at work.
 const (
 	maxRequest = 300 * time.Millisecond // at the 95th percentile
-	maxDrift   = 1.1                    // of memory and open files, from the second quarter of the run to the last
+	// the growth of memory and open files, from the second quarter of the run to the last
+	maxDrift = 1.1
 )
 
 // How often things happen. Decisions are three times the sizing page's busiest hour.
@@ -82,7 +83,7 @@ type workday struct {
 
 	mu       sync.Mutex
 	desks    []*desk
-	began    time.Time         // of the measurement
+	began    time.Time         // the start of the measurement
 	times    map[string]sample // by kind of request
 	quarters [4]sample         // all requests, by the quarter of the run in which they were answered
 	failures map[string]int

@@ -14,7 +14,7 @@ import (
 
 // The targets, at the 95th percentile.
 const (
-	maxGrowth = 1.5 // of a list's time, when the closed cases grow tenfold
+	maxGrowth = 1.5 // the growth of a list's time, when the closed cases grow tenfold
 	maxReport = 200 * time.Millisecond
 )
 

@@ -79,7 +79,7 @@ type breaker struct {
 	operator *user
 	admin    *user
 	director *user
-	posts    map[string]string // of cases whose post will be vacant
+	posts    map[string]string // by case number, the id of the post that will be vacant
 	done     []broken
 	made     int    // departments so far
 	last     string // the case that was started last
@@ -289,7 +289,7 @@ func (x *breaker) manned(ctx context.Context) (string, error) {
 	}
 
 	number, err := x.director.File(ctx, refusal.Kind, sampleform.Refusal(code, calendar.DateOf(time.Now())))
-	x.posts[number] = clerk // of the same name
+	x.posts[number] = clerk // the post's id is its holder's login
 	return number, err
 }
 

@@ -23,7 +23,7 @@ import (
 
 const (
 	maxAboveRest = 150_000_000 // bytes
-	archiveFiles = 12          // of 20 MiB each
+	archiveFiles = 12          // files of 20 MiB each
 )
 
 // files measures the peak memory of gongzhi up while it makes a large archive and takes large pictures.

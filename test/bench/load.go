@@ -31,7 +31,7 @@ type loader struct {
 	areas []*area
 	mixed bool // load invents the kinds of districtKinds, not only applications
 	last  map[series]int
-	n     int // of the invented cases so far
+	n     int // the number of the invented cases so far
 }
 
 // loaded says what was loaded.

@@ -131,7 +131,7 @@ type longCase struct {
 	unreviewed int
 
 	mu       sync.Mutex
-	alone    sample // of the actions since the last row
+	alone    sample // the sample of the actions since the last row
 	crowded  sample
 	slowest  time.Duration
 	rows     [][]string

@@ -233,7 +233,7 @@ func names() []string {
 // bench is one run.
 type bench struct {
 	options
-	args []string // of the command line
+	args []string // the arguments of the command line
 	out  io.Writer
 	dir  string // temporary, removed at the end
 	log  *warnings

@@ -119,7 +119,7 @@ func prepare(ctx context.Context, database string) (*stores.Store, error) {
 // database is one kind of database.
 type database struct {
 	name  string
-	title string // of the shape that runs on it
+	title string // the title of the shape that runs on it
 	split bool
 	make  func(ctx context.Context, dir string) (url string, drop func() error, err error)
 }

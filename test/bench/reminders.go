@@ -18,7 +18,7 @@ import (
 // The targets of a morning's reminders.
 const (
 	leastReminders  = 0.8  // the time of bare workflows until all are recorded, divided by the product's
-	maxRemindersMiB = 2048 // of server, worker and engine together
+	maxRemindersMiB = 2048 // the memory of server, worker and engine together
 )
 
 // The two sides of the figure reminders.
@@ -35,7 +35,7 @@ type morning struct {
 	Late      sample        // from a deadline's own second until its reminder is recorded
 	All       time.Duration // until the last is recorded
 	Delivered time.Duration // until all messages are in the inboxes
-	CPU       time.Duration // of the process
+	CPU       time.Duration // the CPU time of the process
 	PeakMiB   int
 	Warnings  string
 

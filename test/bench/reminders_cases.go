@@ -30,7 +30,7 @@ type ladder struct {
 	*starter
 	fires time.Time // the real moment of 09:00
 	nine  time.Time // the same in the time of the cases
-	speed int       // of their clock
+	speed int       // the speed of their clock
 
 	mu     sync.Mutex
 	due    map[string]bool // cases that are to be reminded

@@ -24,7 +24,7 @@ type invented struct {
 	kind  procedure.Kind
 	open  bool
 	years int  // over which closed cases are spread; 0: one
-	fate  fate // of a case behind the operators' pages; empty: drawn
+	fate  fate // the fate of a case behind the operators' pages; empty: drawn
 	year  int  // in which the communities of an admission do its work; 0: it ends with its publication
 }
 

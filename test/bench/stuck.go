@@ -53,13 +53,13 @@ type standstill struct {
 	store        *stores.Store
 	raw          *rawDB
 	loader       *loader
-	numbers      []string // of the open cases
-	over         []string // of the closed cases
+	numbers      []string // the numbers of the open cases
+	over         []string // the numbers of the closed cases
 
 	// While the product runs:
 	engine   *idle
 	operator *user
-	first    time.Duration // of the sweep that the start causes
+	first    time.Duration // the duration of the sweep that the start causes
 }
 
 func (x *standstill) measure(ctx context.Context) error {

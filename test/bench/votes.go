@@ -42,7 +42,7 @@ to warm up. The poll stands on a case of another procedure: what is measured doe
 // voting is the part of a run that one database has.
 type voting struct {
 	*place
-	numbers []string // of two cases: one to cast in, one for very many ballots
+	numbers []string // the numbers of two cases: one to cast in, one for very many ballots
 }
 
 // file has the organiser file two cases.

@@ -31,7 +31,7 @@ type bareVotes struct {
 	pgbench string // empty: this process commits by itself
 	dsn     string
 	dir     string
-	voters  int // of the roll: those of own rows, then those of shared rows
+	voters  int // the size of the roll: those of own rows, then those of shared rows
 	leaf    string
 	drop    func() error
 }

@@ -20,7 +20,7 @@ type Case struct {
 	cases.CaseDetail
 	Events []cases.EventView
 
-	Model     Model  // of its procedure
+	Model     Model  // the model of its procedure
 	Driver    Driver // gives its input and holds its invariants
 	checked   int    // events that the common invariants have seen
 	steps     uint64

@@ -23,14 +23,14 @@ type Client struct {
 	name    string
 	API     *apiclient.Client // sends the requests
 	cookies cookieJar
-	Token   string // of a service account
+	Token   string // the token of a service account
 	signIn  func() // opens a session when there is none; nil: a stranger
 }
 
 // Response is what a request was answered.
 type Response struct {
 	apiclient.Response
-	Problem apiclient.Problem // of a refusal
+	Problem apiclient.Problem // the body of a refusal
 	W       *World
 	Request string           // describes the request, for findings
 	Repeat  func() *Response // sends the request again, with its idempotency key
@@ -42,7 +42,7 @@ type File = apiclient.File
 // transport hands requests to the world's program, without a network.
 type transport struct {
 	w       *World
-	address string // of the client
+	address string // the address of the client
 }
 
 // RoundTrip implements http.RoundTripper.

@@ -31,7 +31,7 @@ type effectsAudit struct {
 type change struct {
 	proposal  cases.EventView
 	fields    []string
-	task      string // of an answer with an earlier day
+	task      string // the task of an answer with an earlier day
 	goesBack  bool
 	confirmed []signature // by other persons than its author
 }

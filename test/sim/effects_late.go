@@ -20,13 +20,13 @@ import (
 type latenessAudit struct {
 	periods []cases.DeadlineView
 	payDays map[nextPayment]shownDay
-	reviews int // of later days of payment
+	reviews int // the reviews of later days of payment
 }
 
 // shownDay is the day of a payment, and the day since which the book has shown it.
 type shownDay struct {
 	day, since calendar.Date
-	lines      int // of the book at that time
+	lines      int // the lines of the book at that time
 }
 
 // nextPayment identifies the next payment for a milestone.

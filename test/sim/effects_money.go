@@ -91,7 +91,7 @@ func (c *Case) money() moneyFields { return moneyByKind[c.Case.Kind] }
 type moneyAudit struct {
 	writers    map[string]writer // by field
 	approvals  []approval
-	confirmers []signature     // of the corrections of approved values
+	confirmers []signature     // the confirmers of the corrections of approved values
 	approved   int64           // the most that may be paid
 	reviewed   int64           // what a member of an admission's joint review has agreed to
 	payees     Object          // the approved ones, by field

@@ -14,7 +14,7 @@ import (
 type noticeDisplays struct {
 	c     *Case
 	least map[string]int           // days, by the kind of notice
-	Until map[string]calendar.Date // of the last notice of each kind
+	Until map[string]calendar.Date // the last day of the last notice of each kind
 }
 
 // NewNoticeDisplays begins to follow the notices of a case. least has the shortest lawful display of

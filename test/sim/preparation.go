@@ -39,7 +39,7 @@ type preparation struct {
 	// state changes when the preparation takes effect.
 	state func() int64
 
-	ref     *cases.PreparationRef // of what waits for the signer; nil: he writes his own
+	ref     *cases.PreparationRef // the reference of what waits for the signer; nil: he writes his own
 	refusal *Response             // what the clerk was told, where he may prepare
 }
 

@@ -31,7 +31,7 @@ type auditedTask struct {
 	id, title string
 	stage     procedure.Stage
 	seat      procedure.Holder // to whom the stage gave it
-	street    string           // of the community whose task it is, when it opened
+	street    string           // the street of the community whose task it is, when it opened
 	holders   []procedure.Holder
 	added     bool
 	live      bool

@@ -12,7 +12,7 @@ import (
 
 // DelayPlan says how late the people of one case are, also in a calm world. The zero value delays nothing.
 type DelayPlan struct {
-	percent        int  // of its tasks stay unanswered until the superior has been told
+	percent        int  // this share of its tasks stays unanswered until the superior has been told
 	interventions  int  // how often somebody changes who has a task, or by when
 	ChecksMessages bool // its reminders are delivered, and compared with people's messages
 }

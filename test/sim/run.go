@@ -18,7 +18,7 @@ type Result struct {
 	Coverage   Coverage
 	Steps      []string
 	Records    map[string][]string // by case
-	Losses     int                 // of the engine's data
+	Losses     int                 // the losses of the engine's data
 }
 
 // Run plays one seed with one model, on a migrated database that is empty or has only the district of that seed.

@@ -43,7 +43,7 @@ type silence struct {
 	holder procedure.Holder
 
 	lastDay  calendar.Date // the deadline or the expected day
-	next     time.Time     // of the next check; zero: none is left
+	next     time.Time     // the time of the next check; zero: none is left
 	daysLate int           // working days that have been checked
 	reminded []*Actor      // who could work on the task this morning
 	told     *Actor        // another person who has heard of it and can act

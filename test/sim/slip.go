@@ -38,14 +38,14 @@ type Slip struct {
 	Story            string // the entry, both values, and the moment of the correction
 	Verdict          Verdict
 	Why              string    // the refusal of a final slip, or the reason of an untested one
-	Violation        Violation // of a failed one
+	Violation        Violation // the violation of a failed one
 }
 
 // Target is a value of a clean run that can be spoiled.
 type Target struct {
 	Procedure, Field string
 	step             int    // the position of its entry on the tape
-	number           string // of the case whose form has it
+	number           string // the number of the case whose form has it
 	value            typedValue
 }
 

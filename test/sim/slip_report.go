@@ -26,7 +26,7 @@ type SlipReport struct {
 	fields   map[fieldKey]*fieldCount
 	failures []*slipGroup
 	untested []*slipGroup
-	unclean  []Violation // of clean runs
+	unclean  []Violation // the violations of clean runs
 }
 
 // modelShare is how much of a run a model has had.

@@ -23,7 +23,7 @@ type slipRun struct {
 
 	entry  *tapedStep
 	moment int      // the position before which it is corrected; 0: a random one
-	fields []string // of the stored form, that have the slip
+	fields []string // the fields of the stored form that have the slip
 	made   *madeCorrection
 	// isConsumed: the server has not stored the wrong value, only what follows from it.
 	isConsumed bool

@@ -45,7 +45,7 @@ type typedValue struct {
 	path   []string // names of members, and numbers of rows
 	schema valueSchema
 	value  any
-	former any // of a leaf: what the form had before
+	former any // what the form had before in a leaf
 }
 
 // field returns the path without its rows: votes.name.

@@ -26,7 +26,7 @@ const DatabaseFile = "gongzhi.db"
 
 // tape is what was done in a clean run, so that it can be done again without the models: see replay.
 type tape struct {
-	dir      string // of the database and its snapshots
+	dir      string // the folder of the database and its snapshots
 	steps    []*tapedStep
 	revealed map[string]*tapedStep      // the step whose response first showed a token; nil: a request had it first
 	notices  map[string][]record.Notice // at the end, by case
@@ -37,7 +37,7 @@ type tapedStep struct {
 	at      time.Time
 	direct  func(*World) error // nil: it is a request
 	client  *Client
-	cookies cookieJar // of the client, before the request
+	cookies cookieJar // the cookies of the client, before the request
 	token   string
 	request apiclient.Request // its Body is an apiclient.Content, or nil
 	// shown are the tokens of the response, and needed those of them that a later request uses.

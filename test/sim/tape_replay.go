@@ -24,7 +24,7 @@ import (
 type replay struct {
 	*World
 	tape     *tape
-	position int        // of the next step
+	position int        // the position of the next step
 	states   caseStates // as of the last write or wait
 	lag      time.Duration
 	clients  map[*Client]*Client // by those of the clean run

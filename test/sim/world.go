@@ -34,10 +34,10 @@ type World struct {
 	Memory map[string]any
 
 	models     []Model
-	Model      Model             // of the seed
+	Model      Model             // the model of the seed
 	planned    Model             // drives the case that FileDriven is filing
 	Without    []string          // features that the program lacks
-	Config     config.Config     // of the program
+	Config     config.Config     // the settings of the program
 	Program    *app.InProcess    // the product under test
 	Engine     *memengine.Engine // stands in for Temporal's server
 	Platform   *platform         // receives the calls to other systems

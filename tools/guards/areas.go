@@ -3,7 +3,7 @@ package main
 // area is a part of the product in which random faults are planted.
 type area struct {
 	name  string
-	model string // of the simulator
+	model string // the model of the simulator
 	// layers are lists of file patterns. Each layer gets an equal share of the area's faults, however
 	// long its files are.
 	layers [][]string

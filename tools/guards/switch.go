@@ -15,8 +15,8 @@ import (
 
 // fault is a change to a source file that can be switched on when the tests run.
 type fault struct {
-	n     int    // of its switch, from 1
-	path  string // of the file
+	n     int    // the number of its switch, from 1
+	path  string // the path of the file
 	line  int
 	text  string // function: what changes
 	edits []edit

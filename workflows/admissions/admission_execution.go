@@ -19,7 +19,7 @@ type period struct {
 	first, end calendar.Date
 	last       bool // it ends with the matter
 	reports    admission.Reports
-	lastDue    calendar.Date // of the last period, once it runs: the day on which an ordered report is due
+	lastDue    calendar.Date // the day on which an ordered report is due, once the last period runs
 }
 
 // shortRemainderDays is the longest remainder that joins the period before it, if the joint meeting has

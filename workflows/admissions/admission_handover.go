@@ -43,7 +43,7 @@ type execution struct {
 	accepted       bool          // a community has confirmed its money
 	started        bool          // the execution has begun
 
-	lanes caserun.UnitLanes // of the handovers, and of the reports that the joint meeting has ordered
+	lanes caserun.UnitLanes // the lanes of the handovers, and of the reports that the joint meeting has ordered
 
 	reporting   bool           // the reporting periods have begun and not ended
 	reported    map[string]int // the last period for which each community's task has ended, in this run

@@ -147,7 +147,7 @@ func (s ChainLink) OnlyAfterReturn() ChainLink {
 func (c Case) Chain(links ...ChainLink) procedure.Answer {
 	links = slices.DeleteFunc(slices.Clone(links), c.lacksLink)
 
-	chain, led := c.lane.chain, c.lane.previous // of a chain around this one
+	chain, led := c.lane.chain, c.lane.previous // the state of a chain around this one
 	defer func() { c.lane.chain, c.lane.previous = chain, led }()
 	var last *Round
 	previous := make([]*Round, len(links)) // the latest round of each link

@@ -21,7 +21,7 @@ type journal struct {
 	*player
 	caseWorkflow Func             // the procedure's workflow
 	filing       procedure.Filing // with which the case, or its last checkpoint, began
-	ctx          workflow.Context // of the case
+	ctx          workflow.Context // the context of the case
 	cancel       workflow.CancelFunc
 
 	moves    []Move

@@ -28,7 +28,7 @@ type askOptions struct {
 	series      *string                        // the key under which rounds are numbered; nil: the target unit
 	dueDay      calendar.Date                  // a fixed due day
 	onWorkday   bool                           // dueDay is the platform's own, and moves to the next working day
-	lastDay     calendar.Date                  // of the stage's period, which may be before dueDay
+	lastDay     calendar.Date                  // the last day of the stage's period, which may be before dueDay
 	keepsLast   bool                           // lastDay stays the deadline if it has passed: see DueAfter
 	missed      map[procedure.Holder]time.Time // who has missed dueWith already
 	owed        bool                           // see Owed

@@ -18,7 +18,7 @@ import (
 // savedRound is the serialised form of a round, whose precondition cannot be saved. Histories and the store
 // contain this format.
 type savedRound struct {
-	Unit      string                      `json:"unit,omitempty"` // of a UnitLane
+	Unit      string                      `json:"unit,omitempty"` // the unit of a UnitLane
 	UnitName  string                      `json:"unit_name,omitempty"`
 	Stage     string                      `json:"stage"`
 	N         int                         `json:"n,omitempty"`

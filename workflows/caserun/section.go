@@ -25,9 +25,9 @@ type section struct {
 type pathEntry struct {
 	key   string
 	lane  *Lane
-	round *Round    // of a stage
+	round *Round    // the round of a stage
 	clock *Clock    // that the entry has started
-	ended time.Time // of an effect
+	ended time.Time // the end of an effect
 	// repeats holds the stage's previous round and the effects since then, if no other stage was answered between.
 	// While this round is open, a correction of that answer may make the repetition needless.
 	repeats []pathEntry

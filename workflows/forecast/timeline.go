@@ -30,7 +30,7 @@ type timeline struct {
 // span is a task or a wait.
 type span struct {
 	step, title string
-	what        string // of a wait
+	what        string // the code of a wait
 	from, to    time.Time
 	endless     bool
 	of          *task

@@ -108,9 +108,9 @@ func (c consentCase) voteSettings(dates *announcedDates) voteOptions {
 }
 
 type voteOptions struct {
-	span      procedure.Span // of the window, where no notice has fixed its dates
+	span      procedure.Span // the length of the window, where no notice has fixed its dates
 	basis     procedure.Basis
-	segment   string          // of the stage bar, while people vote
+	segment   string          // the part of the stage bar, while people vote
 	extension int             // days by which it is extended once when too few take part; 0: it is not
 	dates     *announcedDates // as the notice names them
 	signed    string          // who publishes an extension; empty: the district

@@ -84,7 +84,7 @@ type purchaseCase struct {
 type purchaseProgress struct {
 	intentDay       calendar.Date   // the day on which the intention was published
 	lapsed          []string        // the stages whose answers repeatLapsedReviews asks for again
-	place           int             // of the current candidate in the ranking, from 1
+	place           int             // the place of the current candidate in the ranking, from 1
 	signing         bool            // the result is known: a 质疑 can hold it from here on
 	serving         bool            // the service has begun: a remedy leads to compensation, and nothing is undone
 	appliedRemedies map[string]bool // by case number

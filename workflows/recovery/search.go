@@ -36,12 +36,12 @@ type search struct {
 	caseWorkflow caserun.Func
 	events       []procedure.Event
 	commands     map[string]procedure.Command
-	incoming     []Signal // of which the record has no event, oldest first
+	incoming     []Signal // the signals of which the record has no event, oldest first
 
 	attempts  int
 	exhausted bool           // its time or its attempts have run out
 	cache     map[string]any // what was read from the database, by question
-	err       error          // of reading; it ends the search
+	err       error          // the error of a read; it ends the search
 }
 
 // Bounds of a search. A wrong choice nearly always shows within a few moves, so only the latest ones are

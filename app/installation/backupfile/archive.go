@@ -41,9 +41,9 @@ const (
 // Manifest describes a backup. It is the last member of the zip file.
 type Manifest struct {
 	Format     int       `json:"format"`
-	Time       time.Time `json:"time"`    // of the snapshots
-	Version    string    `json:"version"` // of the program that made the backup
-	Schema     int64     `json:"schema"`  // of the record's database
+	Time       time.Time `json:"time"`    // the time of the snapshots
+	Version    string    `json:"version"` // the version of the program that made the backup
+	Schema     int64     `json:"schema"`  // the schema number of the record's database
 	Shape      Shape     `json:"shape"`
 	RecordOnly bool      `json:"record_only"`
 	Counts     Counts    `json:"counts"`

@@ -342,7 +342,7 @@ func findRestoreTargets(
 	for _, d := range databasesOf(cfg) {
 		switch {
 		case !a.Has(d.file):
-			if a.Has(engineDump) { // of a backup of the record alone, the check says what is left to do
+			if a.Has(engineDump) { // for a backup of the record alone, the check says what is left to do
 				fmt.Fprintln(out, "引擎的 visibility 库当时没有单独备份，不用恢复")
 			}
 		case d.address == "":

@@ -51,7 +51,7 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 		return "", err
 	}
 
-	names := map[string][]string{} // of the procedures, by prefix
+	names := map[string][]string{} // the names of the procedures, by prefix
 	for _, p := range slices.Concat(catalog.All(), s.Catalog()) {
 		if !slices.Contains(names[p.Prefix], p.Name) {
 			names[p.Prefix] = append(names[p.Prefix], p.Name)

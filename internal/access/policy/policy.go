@@ -41,7 +41,7 @@ const (
 // Policy is the access rule of one route.
 type Policy struct {
 	Who         Who
-	Roles       []procedure.Role // of InRole
+	Roles       []procedure.Role // the roles of InRole
 	Object      Object
 	BeforeSetup bool // also for a user who must first change the password or set up a second factor
 	// Scopes open the route to service accounts that have one of them. Without any it is for people only.

@@ -35,7 +35,7 @@ type schema struct {
 	OneOf         []struct{ Const, Title any }
 	Places        int
 	Unit          string
-	Unprinted     bool // of a column: letters leave it out
+	Unprinted     bool // whether letters leave this column out
 }
 
 // properties are the fields of an object in the order of the schema.

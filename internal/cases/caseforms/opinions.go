@@ -89,7 +89,7 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 // financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance
 // department. A corrected copy has its right words.
 func financeReportRows(c document.Case) (rows []opinion) {
-	var ids []string // of the copy in each row
+	var ids []string // the id of the copy in each row
 	for _, e := range c.Events {
 		var copied procedure.Copied
 		if e.Type != procedure.CaseCopied || e.Actor.User != "" || json.Unmarshal(e.Data, &copied) != nil {

@@ -52,7 +52,7 @@ type Duty struct {
 
 	// A source leaves these empty.
 	Superior  procedure.Holder
-	FirstTold []procedure.Holder // of a late duty: see record.HeldPosts.FirstTold
+	FirstTold []procedure.Holder // who is told first of a late duty: see record.HeldPosts.FirstTold
 	Vacant    bool               // nobody can do it
 }
 

@@ -45,7 +45,7 @@ type Path struct {
 	exits        []*exit           // from which the next step may be reached
 	intervention *intervention     // nil if none is in effect
 	waits        map[string]string // the step of each open wait, by the wait's id
-	childKey     string            // of the linked case that was opened last
+	childKey     string            // the key of the linked case that was opened last
 	openStages   int
 	hasAnswered  bool // the last move was the answer to a stage
 
@@ -62,7 +62,7 @@ type Path struct {
 // visit sums up the rounds of one step.
 type visit struct {
 	rounds  int
-	answers []procedure.Answer // of all rounds, each once
+	answers []procedure.Answer // the answers of all rounds, each once
 	stages  int                // how many are open
 	waits   int                // how many are open
 

@@ -18,7 +18,7 @@ import (
 // State is a closed case with its tasks and stages.
 type State struct {
 	record.Desk
-	FormVersion int       // of the form in force, from 1
+	FormVersion int       // the version of the form in force, from 1
 	LastEventAt time.Time // no later event is earlier
 }
 

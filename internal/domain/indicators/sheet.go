@@ -39,7 +39,7 @@ type Way string
 
 // The counting methods. Each examines a set of items (the whole) and counts some of them (the part).
 const (
-	Cases Way = "cases" // of the cases that ended in the period, the number of those completed
+	Cases Way = "cases" // the number of completed cases among those that ended in the period
 	// Timely is the share of tasks that were done in time. It examines the tasks with a deadline that ended in the
 	// period, or that were overdue in it and are still open.
 	Timely Way = "timely"
@@ -49,7 +49,7 @@ const (
 	// Rows is the number of rows that a register (a table that cases fill) has at the end of the period. It may count
 	// only those in one state.
 	Rows   Way = "rows"
-	States Way = "states" // of the same, the share of those in a state
+	States Way = "states" // the share of the cases in a state among those that ended in the period
 )
 
 // Share reports whether the result is a ratio of part to whole, as opposed to a count.

@@ -19,7 +19,7 @@ type column struct {
 	otherHeads []string
 	required   bool
 	help       string
-	choices    []string // of the drop-down list in the template
+	choices    []string // the values of the drop-down list in the template
 	limit      int
 	text       func(procedure.ListItem) string
 	set        func(*procedure.ListItem, string) (why string)

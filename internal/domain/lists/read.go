@@ -32,10 +32,10 @@ const (
 // Report is the result of parsing a file. Parsing stores nothing. A list is imported completely or not at all.
 type Report struct {
 	table.Summary
-	Items    []procedure.ListItem // of the file
+	Items    []procedure.ListItem // the items of the file
 	Wordless []Wordless
 
-	others []procedure.ListItem // of the list in force, which stay because the file has nothing of their kind
+	others []procedure.ListItem // the items of the list in force, which stay because the file has nothing of their kind
 }
 
 // OwnItems returns what the office's own items are after the import: those of the file, and those that it leaves alone.

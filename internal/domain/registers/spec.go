@@ -126,7 +126,7 @@ func (r Register) buildLayout() layout {
 	l.add(ignoredColumn(l.unusedHeading("最近记入"), procedure.FieldDate, ""))
 	l.source = l.add(ignoredColumn(l.unusedHeading("来源办件"), procedure.FieldText, ""))
 	for i, c := range r.Shape.Columns {
-		if i > 0 && l.unusedHeading(c.Title) == c.Title { // of another procedure
+		if i > 0 && l.unusedHeading(c.Title) == c.Title { // a column of another procedure
 			l.ignored = append(l.ignored, l.add(ignoredColumn(c.Title, c.Type, c.Unit)))
 		}
 	}

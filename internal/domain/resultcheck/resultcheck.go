@@ -36,7 +36,7 @@ type Challenge struct {
 // Finding is one broken rule.
 type Finding struct {
 	Code string // stable: "election.voided"
-	Seq  int64  // of the event that shows it
+	Seq  int64  // the number of the event that shows it
 	Text string // in Chinese, with the article
 }
 

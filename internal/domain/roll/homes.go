@@ -95,7 +95,7 @@ func mayBeSameHome(a, b *Home) bool {
 // shortest in the file.
 func (h Homes) NameBuildings() {
 	best := map[string]*Home{}
-	keys := map[string]string{} // of each name, most of which come often
+	keys := map[string]string{} // the key of each name, most of which come often
 	for _, d := range h.All {
 		if _, known := keys[d.Building]; known {
 			continue
@@ -211,7 +211,7 @@ func (h Homes) compareStairs() {
 // 1号楼 101. If so, it rejects the duplicate and renames the building. One answer applies to all homes with the
 // same extra words.
 func (h Homes) compareShorter(homes map[homeKey]*Home) {
-	names := map[string]string{} // of buildings that have two
+	names := map[string]string{} // the names of buildings that have two
 	for _, d := range h.All {
 		for _, s := range d.Shorter() {
 			other := homes[homeKey{s.Key, d.Parking}]

@@ -16,7 +16,7 @@ type Namesake struct {
 // Namesakes asks the user about the namesakes of a roll.
 type Namesakes struct {
 	*table.Table
-	Column int // of the names
+	Column int // the column of the names
 }
 
 // AreOneResident reports whether two namesakes are one resident. It asks only if they share a home, and otherwise marks

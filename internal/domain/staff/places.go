@@ -19,8 +19,8 @@ import (
 // place is where a row says that its person works. The names are as written; the units may not exist yet.
 type place struct {
 	district string
-	street   string // of a community
-	name     string // of the unit
+	street   string // the street of a community
+	name     string // the name of the unit
 	level    procedure.Level
 	office   string // within the unit: 社区办
 	column   int    // that names the unit

@@ -41,8 +41,8 @@ type reader struct {
 	byKey     map[string][]record.Unit // the same, by unitKey
 	written   map[cellValue]bool       // the codes and logins that the table has, which derived ones must avoid
 
-	loginsByName  map[string][]string // of governed accounts, by folded name
-	loginsByPhone map[string][]string // of governed accounts, by their stored mobile number
+	loginsByName  map[string][]string // the logins of governed accounts, by folded name
+	loginsByPhone map[string][]string // the logins of governed accounts, by their stored mobile number
 	phonesByName  map[string][]string // that the table has, by folded name
 	rowPhones     map[string]string   // that the rows so far give, by login
 	rowUnits      map[personUnit]bool
@@ -73,7 +73,7 @@ type placedRow struct {
 	user   string // login
 	titles []*title
 
-	placements []record.Placement // of each title
+	placements []record.Placement // the placement of each title
 }
 
 // Read parses a staff table and reports the units, users, posts and contacts that importing it would add. It stores

@@ -34,7 +34,7 @@ type title struct {
 	rows    []*placedRow
 
 	meaning string // empty while its question is open
-	name    string // of the custom post, if the meaning is asNew
+	name    string // the name of the custom post, if the meaning is asNew
 	isGuess bool   // the meaning is neither a usual one nor the administrator's answer
 }
 

@@ -24,8 +24,8 @@ type block struct {
 	heads    []heading // by column of the sheet
 	foreign  []bool    // by column of the sheet: the column belongs to another block beside this one
 
-	sheetIndex  int // of the sheet in the file
-	firstColumn int // of the sheet, if the block stands beside another
+	sheetIndex  int // the position of the sheet in the file
+	firstColumn int // the first column of the sheet, if the block stands beside another
 
 	columns map[int][]int   // by column of the Spec: the columns of the sheet, the main one first
 	fixed   map[int]string  // by column of the Spec: one value for all rows

@@ -12,7 +12,7 @@ import (
 // expect. It covers all sheets with the same headings, and serves to guess what the column means.
 type contents struct {
 	key, title string
-	head       heading  // of a sheet's column
+	head       heading  // the heading of a sheet's column
 	values     []string // distinct, in the order of the file
 	count      map[string]int
 	rows       int

@@ -16,7 +16,7 @@ const maxFormat = 1024
 // appearance is what the CSS of an element says that matters to a table.
 type appearance struct {
 	decoration string // "line-through", "none", or "" if it is not set
-	format     string // of a number, as in a workbook
+	format     string // the format of a number, as in a workbook
 	hidden     bool
 	overflow   bool // Excel spans the cell over empty neighbours only to let its text overflow
 }

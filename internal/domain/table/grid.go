@@ -23,7 +23,7 @@ type grid struct {
 	spec   Spec
 	used   *usage
 	lines  []line
-	index  map[int]int // of lines, by row number
+	index  map[int]int // the positions of lines, by row number
 	merged []mergedRange
 }
 

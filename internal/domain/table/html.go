@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	maxOpenElements = 128   // of HTML, where end tags are often left out
+	maxOpenElements = 128   // the depth of HTML, where end tags are often left out
 	maxRowSpan      = 65534 // as in the HTML standard
 )
 

@@ -67,7 +67,7 @@ const (
 const (
 	gridRows   = 1000
 	gridCells  = 20_000 // fewer rows are listed if they would have more cells
-	unreadRows = 20     // of a sheet that is not read
+	unreadRows = 20     // the rows shown of a sheet that is not read
 	gridText   = 1200   // bytes of a cell
 )
 

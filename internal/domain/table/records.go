@@ -99,7 +99,7 @@ func (f *finder) findRecords(block *block) {
 			i+1 < len(block.lines) &&
 			block.repeatsHeadings(block.lines[i+1])
 		if isAloneAboveHeadings && !slices.Contains(block.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
-			title = l.cells[0].Text // of the next table
+			title = l.cells[0].Text // the title of the next table
 		}
 		if why != "" && (isAlarming(lineText(*l)) || footnote.MatchString(lineText(*l))) {
 			block.footnotes = append(block.footnotes, lineText(*l))

@@ -26,7 +26,7 @@ func (t richText) rest(s style) string {
 // are no part of it.
 type runReader struct {
 	whole, plain, struck []byte
-	ownFont, strike      bool // of the current run
+	ownFont, strike      bool // the font flags of the current run
 }
 
 // visit adds one XML token to the text that is being read.

@@ -69,7 +69,7 @@ const (
 	Label                // one line that is kept as it is written
 	Prose                // free text, which may have several lines
 	Word                 // one of Column.Words
-	Name                 // of a person or a body
+	Name                 // the name of a person or a body
 	Document             // identity numbers
 	Phone                // a cell that cannot be read is dropped with a note, and its row is kept
 	Day                  // parsed by the importer: Cell.Day, Cell.Span

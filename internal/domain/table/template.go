@@ -78,11 +78,11 @@ func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {
 
 // Form is a workbook that people fill in and import: one sheet for the data, and a second one with instructions.
 type Form struct {
-	Name    string // of the first sheet
+	Name    string // the name of the first sheet
 	Columns []Guide
 	Rows    [][]any // data that is already there
 	MaxRows int     // how many rows get the drop-down lists
-	Width   float64 // of each column
+	Width   float64 // the width of each column
 	Wrap    bool    // wrap long text
 
 	Help      [][]any // the second sheet; its first row holds the headings

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	maxFields = 16384     // of a line, empty ones too: the columns of a spreadsheet
+	maxFields = 16384     // the fields of a line, empty ones too: the columns of a spreadsheet
 	maxSample = 256 << 10 // bytes from which the separator is detected
 )
 
@@ -157,7 +157,7 @@ func isMostlyUTF8(content []byte) bool {
 		r, size := utf8.DecodeRune(content)
 		if r == utf8.RuneError && size == 1 {
 			broken++
-		} else if size > 2 { // of two bytes of GB18030 many are by chance a character of two bytes
+		} else if size > 2 { // two bytes of GB18030 often form a two-byte UTF-8 character by chance
 			good++
 		}
 		content = content[size:]
@@ -213,7 +213,7 @@ type csvScanner struct {
 	mark   rune
 	line   int // lines that were read
 	broken bool
-	fields []string // of the last line
+	fields []string // the fields of the last line
 }
 
 // next returns the fields and number of the next non-empty line, or false at the end. An unpaired quote sets r.broken.

@@ -330,7 +330,7 @@ func (f *finder) takeFurtherPeople(blocks []*block, at int) {
 // user must be asked.
 func (f *finder) mayDecideRows(b *block, at int, c *contents) bool {
 	varied := len(c.values) > 1 || c.blank > 0
-	if c.kind == Document { // of further people whose names were not found
+	if c.kind == Document { // identity numbers of further people whose names were not found
 		return (f.spec.Everyone || f.spec.Columns[f.spec.Subject].Several) && !b.chosen[at] && !b.followsNames(at)
 	}
 

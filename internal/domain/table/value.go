@@ -40,7 +40,7 @@ func trimValue(text string) string {
 		return text
 	}
 
-	if strings.Contains(text, "&nbsp;") { // of a list that was copied from a page
+	if strings.Contains(text, "&nbsp;") { // a remnant of a list that was copied from a page
 		text = strings.ReplaceAll(text, "&nbsp;", " ")
 	}
 

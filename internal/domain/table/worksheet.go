@@ -16,7 +16,7 @@ type sheetReader struct {
 	numbered bool // the row states its number
 	started  bool // the part has an element
 	cell     storedCell
-	value    []byte // of the cell's v
+	value    []byte // the content of the cell's v
 	inline   runReader
 	numbers  cellNumbers
 }

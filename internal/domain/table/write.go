@@ -24,7 +24,7 @@ type columnLayout struct {
 	width     float64
 	headStyle *excelize.Style
 	cellStyle *excelize.Style // nil: the default
-	choices   []string        // of a drop-down list; empty: none
+	choices   []string        // the values of a drop-down list; empty: none
 	dates     bool            // texts that are days or times become date cells
 }
 

@@ -18,7 +18,7 @@ import (
 
 // Hard limits of XML and HTML. No real table exceeds them.
 const (
-	maxDepth   = 32        // of XML elements
+	maxDepth   = 32        // the nesting of XML elements
 	maxElement = 512 << 10 // bytes from one < to the next: a tag with its attributes and the text after it
 )
 

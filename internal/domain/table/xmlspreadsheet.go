@@ -13,7 +13,7 @@ type xmlSpreadsheet struct {
 	spec     Spec
 	used     usage
 	styles   map[string]style
-	styleID  string // of the style that is being read
+	styleID  string // the id of the style that is being read
 	from1904 bool
 	sheets   []sheet
 	notes    []Note

@@ -16,7 +16,7 @@ import (
 // departments, its streets (subdistrict offices) and their communities. An office is a section within a unit (科室).
 type Roster struct {
 	all   map[string]record.Unit
-	units []record.Unit // of the district, in the order of their paths
+	units []record.Unit // the units of the district, in the order of their paths
 	held  map[seat]bool // today, by an enabled account
 	had   map[seat]bool // at any time
 	posts []record.Post // held today in the district

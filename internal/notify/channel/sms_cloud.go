@@ -35,7 +35,7 @@ type CloudSMSConfig struct {
 	// whatever its issuer and name.
 	Fingerprint string
 
-	Timeout time.Duration // of one request; 0: smsTimeout
+	Timeout time.Duration // the time limit of one request; 0: smsTimeout
 }
 
 const smsTimeout = 15 * time.Second

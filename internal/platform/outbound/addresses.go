@@ -37,7 +37,7 @@ const (
 // addressBook remembers the addresses of the hosts that one client calls.
 type addressBook struct {
 	resolve func(ctx context.Context, network, host string) ([]netip.Addr, error)
-	hosts   sync.Map // of addressEntry
+	hosts   sync.Map // the values are addressEntry
 }
 
 type addressEntry struct {

@@ -21,7 +21,7 @@ type admissionExecution struct {
 	received  map[string]bool // by community that was asked: its last answer says that the money has arrived
 	executing bool
 
-	period     int       // of the reports, from 1
+	period     int       // the period of the reports, from 1
 	mustReport []string  // the communities that must be asked for this period now
 	idleSince  time.Time // when the execution began, or the last report ended
 	complaints int       // that wait for an inquiry

@@ -158,12 +158,12 @@ type admissionAudit struct {
 	decision    procedure.Answer
 	approvedAt  time.Time
 
-	lapseClock string    // of an emergency that is not regularised yet
+	lapseClock string    // the clock of an emergency that is not regularised yet
 	lapsesAt   time.Time // zero: no such period runs
 	copies     []procedure.Holder
 
-	supplementLapsesAt time.Time // of the last supplement that was requested; zero: never
-	isWarned           bool      // of that
+	supplementLapsesAt time.Time // the lapse of the last supplement that was requested; zero: never
+	isWarned           bool      // whether a warning of that lapse was given
 
 	rules       map[string]sim.StageRule
 	decisionDay calendar.Date

@@ -144,7 +144,7 @@ type audit struct {
 	changed map[string]int64     // when each field was last changed
 	posted  map[string]int64     // when each line last published its notice
 	failed  map[string]bool      // lines whose linked case failed, and which nobody took up again
-	figures map[int64]sim.Object // of votes, by the event that ended each
+	figures map[int64]sim.Object // the figures of votes, by the event that ended each
 	steps   int
 }
 
@@ -284,7 +284,7 @@ type position struct {
 
 // progress is what a walk carries along.
 type progress struct {
-	seq     int64  // of the latest exit so far
+	seq     int64  // the event of the latest exit so far
 	silent  string // an approval that was not given, and that nobody has given in its place
 	consent string // the stage to which that approval would have led
 }
@@ -425,7 +425,7 @@ func (a *audit) leave(stack []position, line flow.Line, progress progress) *faul
 		}
 		return a.walk(jump(stack, to), progress)
 	case e.answer == string(procedure.Return):
-	case answer == nil: // of an added signer
+	case answer == nil: // the answer of an added signer
 		to = line.Ask.Answers[0].Then
 	default:
 		filed := slices.DeleteFunc(slices.Clone(answer.When), func(t flow.Test) bool {

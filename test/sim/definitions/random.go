@@ -72,7 +72,7 @@ type author struct {
 	*sim.World
 	def     *flow.Definition
 	names   int
-	stages  []string    // of the top list, so far
+	stages  []string    // the stages of the top list, so far
 	detours []flow.Line // stages behind the ends, which answers lead to
 }
 

@@ -32,7 +32,7 @@ type electionAudit struct {
 	valid   map[int]bool      // ballots that counted and were no votes among equals
 	passed  map[string]bool   // "office name": reached the threshold in one of them
 	named   map[string]bool   // had votes in one of them
-	last    pollResult        // of the last count
+	last    pollResult        // the result of the last count
 	seated  []committeeSeat   // by the last count that was settled
 	pending func(*pollResult) // checks the last valid ballot once its ties are settled
 	ruled   bool              // an election was voided since the last settled count

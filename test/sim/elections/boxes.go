@@ -29,7 +29,7 @@ type boxLog struct {
 	seen    int
 	counted int                         // ballots with an announced result
 	inForce map[int]map[string][]string // measures, by ballot and station
-	owed    *boxNotice                  // of the last decision, until it is published
+	owed    *boxNotice                  // the notice of the last decision, until it is published
 }
 
 // boxNotice is what the notice of a decision must say.

@@ -150,7 +150,7 @@ func (e *electionRun) nominate(t *sim.Turn) {
 
 func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
 	w := e.W
-	clear(e.nominees) // of a list that was refused
+	clear(e.nominees) // the nominees of a list that was refused
 	for _, office := range committeeOffices {
 		seats := f.seats()[office]
 		if seats == 0 {

@@ -24,7 +24,7 @@ var noticeLeadDays = []struct {
 type electionPeriods struct {
 	c         *sim.Case
 	published map[string]calendar.Date // the last notice of each kind
-	day       calendar.Date            // of the next ballot, as announced
+	day       calendar.Date            // the day of the next ballot, as announced
 	repeated  bool                     // that ballot follows another one, on the notices of the first
 	placeFor  calendar.Date            // the day that the notice of the stations names
 	rollFor   calendar.Date            // the election day when the roll was published

@@ -89,7 +89,7 @@ type recallRun struct {
 	voters int // by the last roll when the vote was called, or else doubted
 	// another number of voters, which was accepted with a warning because the street has verified none
 	doubted   int
-	announced calendar.Date // of the next vote
+	announced calendar.Date // the day of the next vote
 	recalled  []string
 }
 

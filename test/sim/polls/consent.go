@@ -81,11 +81,11 @@ type consentPoll struct {
 	aim     voteAim // zero in a vote that another case has opened
 	popular bool    // a vote without an aim of its own passes
 
-	areas    map[string]int64 // of each voter
-	versions int              // of the roll
+	areas    map[string]int64 // the area of each voter
+	versions int              // the versions of the roll
 	imported time.Time        // the last version
 
-	choices   map[string]string // of the ballots that count
+	choices   map[string]string // the choices of the ballots that count
 	pending   []drawnVoter      // who have still to act
 	letters   map[string]consentLetter
 	mandates  int  // that the agent has presented

@@ -41,7 +41,7 @@ func nextAim[T any](w *sim.World, aims []T) T {
 // drawnVoter is one head of a roll, with what he is going to do.
 type drawnVoter struct {
 	home   string // the code of his first unit
-	area   int64  // of all his units that count
+	area   int64  // the area of all his units that count
 	choice string
 }
 

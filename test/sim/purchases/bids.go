@@ -14,8 +14,8 @@ import (
 
 // bid is what a supplier has offered, and what the committee has found.
 type bid struct {
-	*sim.Supplier          // of a consortium: the lead
-	members       []member // of a consortium, the lead first
+	*sim.Supplier          // the lead, if it is a consortium
+	members       []member // the members of a consortium, the lead first
 	online        bool
 	submitted     int64 // at the opening
 	price         int64 // the supplier's last word

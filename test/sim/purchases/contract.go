@@ -32,7 +32,7 @@ type ledger struct {
 	returned, writtenOff  int64
 	terminated            bool
 	earned                int64  // what a termination has stated beyond the accepted value, or below it
-	spent                 *int64 // of a grant, once it is settled
+	spent                 *int64 // the spent part of a grant, once it is settled
 	reversals
 }
 
@@ -41,8 +41,8 @@ type movement struct {
 	milestone int
 	day       calendar.Date
 	fen       int64
-	gross     int64 // of an acceptance: its value before the advance is set off
-	seq       int   // of its entry
+	gross     int64 // the value of an acceptance before the advance is set off
+	seq       int   // the number of its entry
 	voucher   string
 }
 

@@ -14,7 +14,7 @@ import (
 // reversals is what the model knows of the mistakes that were corrected in a book.
 type reversals struct {
 	reopened   int      // the milestone whose acceptance is reversed and not made again; 0: none
-	vouchers   []string // of reversed payments
+	vouchers   []string // the vouchers of reversed payments
 	addedFunds int64
 }
 

@@ -27,7 +27,7 @@ type letter struct {
 	about, points string
 	received      calendar.Date
 	timely        bool   // a challenge of the result by a bidder, within its period
-	number        string // of its case; empty: it has none yet
+	number        string // the number of its case; empty: it has none yet
 	tried         bool   // the clerk has tried to register it
 	followed      bool   // the supplier has thought about a complaint
 }

@@ -15,7 +15,7 @@ const maxFieldCode = 2000 // bytes that are read of one field's code
 type field struct {
 	code     string
 	codeRuns []*Node // the code with its formatting
-	props    *Node   // of the run in which it begins
+	props    *Node   // the properties of the run in which it begins
 	form     *Node   // w:ffData, the state of a form's control
 	nested   bool    // its code holds another field, or is too long
 	inResult bool    // the code has ended

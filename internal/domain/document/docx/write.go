@@ -212,7 +212,7 @@ type encoder struct {
 	w          *bufio.Writer
 	rels       targets
 	afterTable bool
-	keepNext   *Node // of the last paragraph, or nil
+	keepNext   *Node // the keepNext property of the last paragraph, or nil
 	err        error
 }
 

@@ -92,7 +92,7 @@ type compiler struct {
 	used    map[*Field]bool
 	printed int // placeholders so far
 	unknown []string
-	words   map[string]string // of each field that the template mentions, by its name
+	words   map[string]string // the words of each field that the template mentions, by its name
 	notes   []string
 }
 

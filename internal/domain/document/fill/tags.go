@@ -32,7 +32,7 @@ const maxTags = 2000
 type tag struct {
 	sign         string // "", "#", "^" or "/"
 	name, layout string
-	props        *docx.Node // of the run in which it starts
+	props        *docx.Node // the properties of the run in which it starts
 	partner      *docx.Node
 }
 

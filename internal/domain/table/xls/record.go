@@ -18,7 +18,7 @@ const (
 	recordBoundSheet = 0x0085
 	recordPalette    = 0x0092
 	recordMulRk      = 0x00BD
-	recordRString    = 0x00D6 // of BIFF5; some programs write it in BIFF8
+	recordRString    = 0x00D6 // a record of BIFF5; some programs write it in BIFF8
 	recordXF         = 0x00E0
 	recordMergeCells = 0x00E5
 	recordSST        = 0x00FC

@@ -466,7 +466,6 @@ operations:
       kinds come first. `cases` has those that you may see, and `count` counts all. In the demo, sign in as `ops.bai`.
     parameters:
       case: {description: Only the incidents of the case with this number.}
-      state: {description: "Without it, the list has the incidents that are not resolved."}
 
   incident:
     summary: Read an incident and its remedies

@@ -24,13 +24,13 @@ import (
 // FormChange is an answer or a correction that has replaced values of a case's form. For example, in version 2 the
 // applicant has corrected the amount from 8,000 to 6,000 yuan, and given "typing error" as the reason.
 type FormChange struct {
-	Version int                      `json:"version" doc:"of the form, from 2"`
-	At      time.Time                `json:"at"`
-	By      string                   `json:"by"`
-	How     string                   `json:"how" doc:"更正, or the title of the step"`
-	Why     string                   `json:"why,omitempty"`
-	Values  []procedure.ChangedValue `json:"values" doc:"was is empty for items that were added to a list"`
-	Seen    bool                     `json:"seen,omitempty" doc:"the task's post has made it, or has answered since"`
+	Version int                      `json:"version" doc:"the version of the form, from 2"`
+	At      time.Time                `json:"at" doc:"the time of the change"`
+	By      string                   `json:"by" doc:"the person who made the change"`
+	How     string                   `json:"how" doc:"the way in which the form was changed: 更正, or the title of the step"`
+	Why     string                   `json:"why,omitempty" doc:"the reason that was given for the change"`
+	Values  []procedure.ChangedValue `json:"values" doc:"the replaced values; was is empty for items that were added to a list"`
+	Seen    bool                     `json:"seen,omitempty" doc:"whether the task's post has made the change, or has answered since"`
 
 	seq int64 // the number of the event that made the change
 }

@@ -34,8 +34,9 @@ type pathEntry struct {
 }
 
 // Repeatable runs part as a section, to which a correction can go back. part must not close the case, and must set anew
-// every variable that it changes. Its activities with side effects are repeated unless they are wrapped in once. The
-// procedure lists its stages in procedure.CorrectionRules.Sections. Within another section it only calls part.
+// every variable that it changes. Write and Record act in every pass that reaches them. The procedure lists the
+// section's stages in procedure.CorrectionRules.Sections. Within another section Repeatable only calls part. The
+// package's documentation follows one correction through both passes.
 func (c Case) Repeatable(part func()) {
 	if c.section != nil {
 		part()

@@ -30,7 +30,7 @@ type templateInput struct {
 type rollCheckInput struct {
 	PollPath
 	RawBody huma.MultipartFormFiles[struct {
-		File    huma.FormFile `form:"file" required:"true"`
+		File    huma.FormFile `form:"file" required:"true" doc:"the table of voters, as a spreadsheet or a CSV file"`
 		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
 		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
 	}]
@@ -39,7 +39,7 @@ type rollCheckInput struct {
 type rollImportInput struct {
 	PollPath
 	RawBody huma.MultipartFormFiles[struct {
-		File    huma.FormFile `form:"file" required:"true"`
+		File    huma.FormFile `form:"file" required:"true" doc:"the table of voters, as a spreadsheet or a CSV file"`
 		Accept  bool          `form:"accept" required:"false" doc:"whether the report was read, and the lines are to be stored"`
 		SkipBad bool          `form:"skip_bad" required:"false" doc:"whether to leave out the lines that cannot be used"`
 		Why     string        `form:"why" required:"false" maxLength:"200" doc:"a note on what is corrected; needed from the second version on"`

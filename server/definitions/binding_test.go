@@ -82,7 +82,9 @@ func TestTheAccountantChecksExpensesWhereNobodyHoldsFinance(t *testing.T) {
 			servertest.Object{"definition": v.Definition}),
 	)
 	require.Contains(t, fmt.Sprint(proof.Flaws), "尚无人担任财务")
-	require.NotContains(t, fmt.Sprint(proof.Warnings), "没有财务", "the gap is shown once")
+	for _, warning := range proof.Warnings {
+		require.NotEqual(t, "seat.rare", warning.Code, "the gap is shown once: %s", warning.Message)
+	}
 
 	for _, role := range []procedure.Role{procedure.StreetAccountant, procedure.StreetFinance} {
 		w.AlsoHolds("street", "XW-01", role)

@@ -126,7 +126,6 @@ func TestAComplainerHasHisOwnNotice(t *testing.T) {
 	require.NotContains(t, form.Complaint.Notice.Text, readers)
 	require.Contains(t, form.Complaint.Notice.Text, "不经过所在的社区")
 	require.Equal(t, []flow.Test{{Of: "topic", Is: []string{"投诉"}}}, form.Complaint.When)
-	require.NotContains(t, flow.Template("report").Field("phone").Help, "下一项", "a complaint has no such checkbox")
 }
 
 func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {

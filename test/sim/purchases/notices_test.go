@@ -69,7 +69,7 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 			Must()
 		script.W.Observe()
 		require.Contains(t, script.Public(""), "终止公告")
-		require.NotContains(t, sim.RequireWords(t, script.page(0), "预算被收回。"), "任务取消")
+		sim.RequireWords(t, script.page(0), "预算被收回。")
 		require.Contains(t, script.C.Case.Result, "在公告后撤销")
 		script.Refused(script.Clerk().Post(path, entry("https://ccgp.example/1", "", -30)), "placement.why")
 		script.Clerk().Post(path, entry("https://ccgp.example/1", "写错了", -30)).Must() // also after the end

@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file lists what open cases are still waiting for, such as an unanswered task or a reply from an outside party. A
@@ -82,7 +83,8 @@ func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.
 		scanTaskWithFilingUnit,
 		selectFiledTasks+r.indexedBy("tasks_undated")+`
 		WHERE open = TRUE AND state = 'open' AND NOT paused AND opened_at <= ?
-		AND (due = 9223372036854775807 OR body LIKE '%"lapsed":%') AND (due <> 9223372036854775807 OR `+late.SQL()+`)`,
+		AND (due = 9223372036854775807 OR body LIKE `+jsonlike.TaskLapsed+
+			`) AND (due <> 9223372036854775807 OR `+late.SQL()+`)`,
 		append([]any{db.Micros(by)}, late.Args()...)...,
 	)
 	if err := each.IgnoreBadItems(unread); err != nil {
@@ -251,7 +253,7 @@ func (l *itemList) addWaits(ctx context.Context) error {
 	waits, unread := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait],
 		`SELECT cases.number, waits.body, cases.body FROM waits
 		JOIN cases ON cases.number = waits.case_number
-		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE '%"outside":true%'`)
+		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE `+jsonlike.WaitOutside)
 	if err := each.IgnoreBadItems(unread); err != nil {
 		return err
 	}
@@ -350,7 +352,8 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	}
 
 	correcting, err := db.Gather(l.reader.db.Read(ctx), "the cases that a correction holds", db.ScanText,
-		`SELECT number FROM cases`+l.reader.indexedBy("cases_held")+` WHERE open = TRUE AND body LIKE '%"holds":true%'`)
+		`SELECT number FROM cases`+l.reader.indexedBy("cases_held")+
+			` WHERE open = TRUE AND body LIKE `+jsonlike.CaseHeld)
 	if err != nil {
 		return nil, err
 	}

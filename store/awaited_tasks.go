@@ -2,9 +2,7 @@ package store
 
 import (
 	"context"
-	"encoding/json"
 	"slices"
-	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -13,6 +11,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file adds two derived facts to tasks when they are read: whether a task is optional, and the day by which a task
@@ -314,7 +313,5 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 // mentionsStage matches at least the tasks of a stage. It reads the body as text, because the databases' JSON
 // functions fail the whole query for one damaged row.
 func mentionsStage(stage string) db.Condition {
-	quoted, _ := json.Marshal(stage) // a string always has an encoding
-	// In PostgreSQL a backslash would escape the next character.
-	return db.Where("body LIKE ?", `%"stage":`+strings.ReplaceAll(string(quoted), `\`, "_")+"%")
+	return db.Where("body LIKE ?", jsonlike.TaskOfStage(stage))
 }

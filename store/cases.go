@@ -14,6 +14,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 	"gongzhi/store/visibility"
 )
 
@@ -173,7 +174,7 @@ func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Dea
 func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []string) ([]record.Deadline, error) {
 	return db.Gather(r.db.Read(ctx), "the current deadlines", db.ScanBody[record.Deadline], `SELECT body FROM (
 		SELECT seq, id, body FROM deadlines WHERE case_number = ? AND id IN ?
-		UNION SELECT seq, id, body FROM deadlines WHERE case_number = ? AND body NOT LIKE '%"state":"stopped"%'
+		UNION SELECT seq, id, body FROM deadlines WHERE case_number = ? AND body NOT LIKE `+jsonlike.DeadlineStopped+`
 		) AS clocks ORDER BY seq, id`, number, clocks, number)
 }
 

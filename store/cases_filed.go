@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file implements the case lists of procedure.Cases. Each list combines the stored cases with the new cases and
@@ -42,7 +43,7 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 	}
 	quoted := `"` + unit + `"`
 	named := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
-		append(u.Parents(), unit), string(procedure.GovernmentOffice), "%"+quoted+"%")
+		append(u.Parents(), unit), string(procedure.GovernmentOffice), jsonlike.FormNamesUnit(unit))
 	return r.listFiled(ctx, kinds, ofKinds(kinds).And(named), func(f procedure.Filed) bool {
 		return bytes.Contains(f.Form, []byte(quoted))
 	})
@@ -97,10 +98,10 @@ func (r *Reader) listFiled(
 // pendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case
 // yet, oldest first. It may return other commands too.
 func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error) {
-	ofKind := []db.Condition{db.Where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, `%"amended":%`)}
+	ofKind := []db.Condition{db.Where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, jsonlike.CommandAmends())}
 	for _, kind := range kinds {
 		ofKind = append(ofKind,
-			db.Where("(cases.number IS NULL AND commands.body LIKE ?)", `%"kind":"`+string(kind)+`"%`))
+			db.Where("(cases.number IS NULL AND commands.body LIKE ?)", jsonlike.CommandFiles(kind)))
 	}
 	c := db.Where("commands.state = 'pending'").And(db.Either(ofKind))
 	var bodies []string

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file has the SQL conditions of the preset case filters (record.Focus), such as "late" or "stuck". The overview
@@ -64,7 +65,7 @@ func soonBounds(now time.Time) (from, to int64) {
 	return db.Micros(now), db.Micros(calendar.DateOf(now).AddDays(record.SoonDays).End())
 }
 
-const suspendedCase = `cases.body LIKE '%"suspended":{%'`
+const suspendedCase = `cases.body LIKE ` + jsonlike.CaseSuspended
 
 func suspendedCondition() db.Condition { return db.Where(suspendedCase) }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file implements cases.Reseating: it finds the cases whose open tasks may have to be reassigned, for example
@@ -51,8 +52,10 @@ func (r *Reader) OpenCasesOfKinds(
 // CasesWithStandIns lists the cases with a recusal, or with a placeholder for a missing post.
 func (r *Reader) CasesWithStandIns(ctx context.Context, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases with stand-ins", db.ScanText, `WITH found AS MATERIALIZED (
-			SELECT case_number FROM tasks`+r.indexedBy("tasks_recused")+` WHERE open = TRUE AND body LIKE '%recused":%'
-			UNION SELECT case_number FROM tasks`+r.indexedBy("tasks_without_post")+` WHERE body LIKE '%未设岗位%'
+			SELECT case_number FROM tasks`+r.indexedBy("tasks_recused")+
+		` WHERE open = TRUE AND body LIKE `+jsonlike.TaskWithRecusal+`
+			UNION SELECT case_number FROM tasks`+r.indexedBy("tasks_without_post")+
+		` WHERE body LIKE `+jsonlike.TaskWithoutPost+`
 				AND (SELECT cases.open FROM cases WHERE number = case_number)
 		) SELECT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`, after, limit)
 }

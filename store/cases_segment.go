@@ -3,7 +3,6 @@ package store
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file finds the segment of the stage bar that a case is in. The stored segment is the last one that an event has
@@ -92,14 +92,7 @@ func waitSegmentExpr(g *procedure.Graph) (_ clause.Expr, hasWaits bool) {
 // mentionsWait matches the waits whose code fits a pattern of GraphStep.Waits. Like mentionsStage, it reads the body as
 // text, so that a damaged row does not fail the query.
 func mentionsWait(pattern string) db.Condition {
-	code, isPrefix := strings.CutSuffix(pattern, "*")
-	quoted, _ := json.Marshal(code) // a string always has an encoding
-	if isPrefix {
-		quoted = quoted[:len(quoted)-1] // without the closing quote
-	}
-
-	// In PostgreSQL a backslash would escape the next character.
-	return db.Where("waits.body LIKE ?", `%"what":`+strings.ReplaceAll(string(quoted), `\`, "_")+"%")
+	return db.Where("waits.body LIKE ?", jsonlike.WaitWithCode(pattern))
 }
 
 // segmentOfWait returns the segment of the wait with a code. It is empty if the wait is optional, or has steps in

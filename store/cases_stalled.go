@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file has the queries of the detectors, the periodic checks that look for stuck cases. Each query is one
@@ -159,7 +160,7 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 func (r *Reader) FailedChildTasks(ctx context.Context) ([]record.Task, error) {
 	tasks, err := db.Gather(r.db.Read(ctx), "tasks of failed children", scanOfCase[record.Task],
 		`SELECT case_number, body FROM tasks`+
-			r.indexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE '%`+procedure.ChildFailedSuffix+`"%'`)
+			r.indexedBy("tasks_failed_child")+` WHERE open = TRUE AND body LIKE `+jsonlike.TaskOfFailedChild)
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
 		return !strings.HasSuffix(t.Stage, procedure.ChildFailedSuffix) || t.Parent != ""
 	})

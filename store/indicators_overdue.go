@@ -7,6 +7,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file adds overdue, unfinished work to the performance indicators. Such work counts in the denominator of a
@@ -55,7 +56,8 @@ const (
 // in the numerator.
 func reopenedNote(task string) string {
 	return `CASE WHEN ` + task +
-		` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
+		` ->> 'options' LIKE ` + jsonlike.OptionForResident +
+		` AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
 		THEN '办结后居民要求重办' ELSE '' END`
 }
 

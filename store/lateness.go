@@ -9,13 +9,14 @@ import (
 
 	"gongzhi/internal/platform/each"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file backfills the data about missed deadlines ("lateness") for cases that an earlier release has written
 // without it. It replays ("folds") the events of each such case.
 
 // latenessNotDerived is the condition of the index cases_without_lateness, word for word.
-const latenessNotDerived = `body NOT LIKE '%"lateness_derived":true%'`
+const latenessNotDerived = `body NOT LIKE ` + jsonlike.CaseLatenessDerived
 
 // latenessBatch is how many cases are folded in one transaction. On SQLite all other writes wait for it.
 const latenessBatch = 32

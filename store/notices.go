@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure/blocks"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 	"gongzhi/store/visibility"
 )
 
@@ -71,11 +72,11 @@ const inForce = `(version = '' OR (district, version) IN (SELECT own.district, o
 // readable as long as that is.
 func readableNotices(s record.Scope, today string) db.Condition {
 	return db.Either([]db.Condition{
-		db.Where(`until_day = '' AND objections_day = '' AND notices.body NOT LIKE '%"corrects":%'`),
+		db.Where(`until_day = '' AND objections_day = '' AND notices.body NOT LIKE ` + jsonlike.NoticeCorrects),
 		db.Where(`NOT EXISTS (SELECT 1 FROM cases CROSS JOIN notices AS shown
 			WHERE cases.number = notices.case_number AND cases.kind IN (SELECT kind FROM definitions)
 			AND shown.case_number = notices.case_number AND (shown.until_day <> '' OR shown.objections_day <> '')
-			AND (shown.id = notices.id OR shown.body LIKE '%"corrected_by":%"' || notices.id || '"%')
+			AND (shown.id = notices.id OR shown.body LIKE `+jsonlike.NoticeCorrectedBy+`)
 			AND (shown.objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
 			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`,
 			today, today),

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // maxSoughtFiles is the number of attachments up to which EventsWithFiles compares their ids in SQL.
@@ -18,7 +19,7 @@ func (r *Reader) EventsWithFiles(ctx context.Context, number string, ids []strin
 	}
 	c := db.Where("files <> ''")
 	if len(ids) <= maxSoughtFiles {
-		hasFile := func(id string) db.Condition { return db.Where("files LIKE ?", "%"+id+"%") }
+		hasFile := func(id string) db.Condition { return db.Where("files LIKE ?", jsonlike.EventWithFile(id)) }
 		c = c.And(db.Either(db.Map(db.Padded(ids), hasFile)))
 	}
 	return r.readEvents(ctx, number, c.SQL()+" ORDER BY seq", c.Args()...)
@@ -27,5 +28,5 @@ func (r *Reader) EventsWithFiles(ctx context.Context, number string, ids []strin
 // ServiceCopies returns, in order, the stored events with which service accounts have sent a copy of a case. Its
 // condition is that of the index events_of_services.
 func (r *Reader) ServiceCopies(ctx context.Context, number string) ([]procedure.Event, error) {
-	return r.readEvents(ctx, number, `type = 'case.copied' AND actor LIKE '%"role":"service"%' ORDER BY seq`)
+	return r.readEvents(ctx, number, `type = 'case.copied' AND actor LIKE `+jsonlike.ActorIsService+` ORDER BY seq`)
 }

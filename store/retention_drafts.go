@@ -15,6 +15,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // eraseOldDrafts deletes the drafts, preparations, their unattached files and the claims of filed drafts once older
@@ -92,7 +93,8 @@ func (s *Store) erasePreparation(tx *gorm.DB, row preparationRow) error {
 func eraseUnsentFiles(tx *gorm.DB, user string, match func(id string) bool) error {
 	var ids []string
 	err := tx.Model(&attachmentRow{}).Where("case_number = '' AND by_user = ?", user).
-		Where("NOT EXISTS (SELECT 1 FROM drafts WHERE drafts.user_id = by_user AND drafts.files LIKE '%' || attachments.id || '%')").
+		Where("NOT EXISTS (SELECT 1 FROM drafts WHERE drafts.user_id = by_user AND drafts.files LIKE "+
+			jsonlike.DraftWithFile+")").
 		Pluck("id", &ids).Error
 	if err != nil {
 		return fmt.Errorf("read the unsent files: %w", err)

@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // Reorganiser is one Reorganisation in progress. Each store has steps that change its tables and describe the effects.
@@ -200,7 +201,7 @@ func DescribeOwnCases(o *Reorganiser) error {
 	err := o.TX.Table(casesTable).
 		Joins("JOIN filings ON filings.case_number = cases.number").
 		Where("cases.open = ? AND cases.kind IN ?", true, kinds).
-		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, `%"`+o.Unit+`"%`).
+		Where("(cases.unit = ? OR filings.form LIKE ?)", o.Unit, jsonlike.FormNamesUnit(o.Unit)).
 		Order("cases.number").
 		Pluck("cases.number", &numbers).Error
 	if err != nil {

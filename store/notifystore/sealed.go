@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/seal"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // choiceDoc is a user's preferences as they are stored. Sealed holds the encrypted choiceSecrets. They include the
@@ -79,12 +80,14 @@ func (s *Store) reencryptChoice(key []string, body string) (string, seal.Age) {
 	return fresh, age
 }
 
+// plainChoice is the condition that a user's preferences have an address or the secret in plain text.
+const plainChoice = `body LIKE ` + jsonlike.ChoiceWithURL + ` OR body LIKE ` + jsonlike.ChoiceWithSecret + `
+		OR body LIKE ` + jsonlike.ChoiceWithAddress + ` OR body LIKE ` + jsonlike.ChoiceWithPhone
+
 // encryptPlainChoices encrypts the addresses that an early release stored in plain text.
 func (s *Store) encryptPlainChoices(ctx context.Context) error {
 	var plain []choiceRow
-	err := s.db.Write(ctx).Where(`body LIKE '%"url":%' OR body LIKE '%"secret":%'
-		OR body LIKE '%"address":%' OR body LIKE '%"phone":%'`).Find(&plain).Error
-	if err != nil {
+	if err := s.db.Write(ctx).Where(plainChoice).Find(&plain).Error; err != nil {
 		return fmt.Errorf("look for what is not sealed: %w", err)
 	}
 

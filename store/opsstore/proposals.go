@@ -16,6 +16,7 @@ import (
 	"gongzhi/rules"
 	"gongzhi/store"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 type proposalRow struct {
@@ -246,7 +247,7 @@ func (r *Reader) RuleProposal(
 	var rows []proposalRow
 	// Sorting by state in descending order puts "pending" first, because it is the last state in alphabetical order.
 	err := r.db.Read(ctx).
-		Where("incident IS NULL AND request LIKE ?", `{"rules":%`).
+		Where("incident IS NULL AND request LIKE ?", jsonlike.ProposalOfRules()).
 		Order("state DESC, at DESC, id DESC").
 		Find(&rows).Error
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/store"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // MoveProposalsAndBatches updates the area paths of all proposals and batches of the moved units, pending or not.
@@ -27,7 +28,8 @@ func MoveProposalsAndBatches(o *store.Reorganiser) error {
 // apply to nothing.
 func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 	var rows []proposalRow
-	err := o.TX.Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), `{"rules":%`).
+	err := o.TX.
+		Where("incident IS NULL AND state = ? AND request LIKE ?", string(ops.Pending), jsonlike.ProposalOfRules()).
 		Find(&rows).Error
 	if err != nil {
 		return fmt.Errorf("read the proposals of rules: %w", err)

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file finds deadlines that have had no effect, and what was stored while the machine's date was too late.
@@ -21,7 +22,7 @@ func (r *Reader) CasesPastDeadline(ctx context.Context, by time.Time, limit int)
 			UNION ALL SELECT case_number, until FROM waits WHERE open = TRUE AND until <= ?
 		) AS passed
 		WHERE EXISTS (SELECT 1 FROM cases
-			WHERE number = passed.case_number AND cases.open = TRUE AND cases.body NOT LIKE '%"suspended":{%')
+			WHERE number = passed.case_number AND cases.open = TRUE AND cases.body NOT LIKE `+jsonlike.CaseSuspended+`)
 		GROUP BY case_number ORDER BY max(due) DESC, case_number LIMIT ?`, db.Micros(by), db.Micros(by), limit)
 }
 

@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // Incumbents returns the enabled users who can act for a holder on a civil day, each with all the units in which they
@@ -66,7 +67,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 
 	tasks, unread := db.Gather(r.db.Read(ctx), "unmanned tasks", scan, withVacancies(r.openTasks())+`, found AS (
 			SELECT id FROM `+r.vacantTasks()+`
-			UNION SELECT id FROM `+r.unmannedTasks()+` AND state = 'open' AND body LIKE '%"all_recused":true%'
+			UNION SELECT id FROM `+r.unmannedTasks()+` AND state = 'open' AND body LIKE `+jsonlike.TaskAllRecused+`
 		)
 		SELECT tasks.case_number, tasks.body, coalesce(vacant.disabled, ''), coalesce(units.district, ''), coalesce(units.path, '') FROM found CROSS JOIN tasks
 		LEFT JOIN units ON units.code = tasks.holder_unit

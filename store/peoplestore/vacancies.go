@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // This file finds the open tasks whose post has become vacant or has been filled again. A task's holder is the post or
@@ -47,7 +48,7 @@ func (r *Reader) openTasks() string {
 }
 
 func (r *Reader) unmannedTasks() string {
-	return r.tasksBy("tasks_unmanned") + ` WHERE open = TRUE AND body LIKE '%"unmanned":true%'`
+	return r.tasksBy("tasks_unmanned") + ` WHERE open = TRUE AND body LIKE ` + jsonlike.TaskUnmanned
 }
 
 // vacantTasks returns a table of the open tasks of vacant holders. OFFSET makes PostgreSQL look up each holder, and not
@@ -72,7 +73,7 @@ func (r *Reader) CasesOfFilledPosts(ctx context.Context, day, after string, limi
 				SELECT 1 FROM valid JOIN units ON units.code = valid.unit WHERE units.district = u AND valid.role = r AND NOT valid.disabled)
 		), found AS MATERIALIZED (
 			SELECT case_number FROM filled CROSS JOIN `+r.unmannedTasks()+ofHolder+
-			` AND body NOT LIKE '%"all_recused":true%'
+			` AND body NOT LIKE `+jsonlike.TaskAllRecused+`
 		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`,
 		day,
 		day,
@@ -89,7 +90,7 @@ func (r *Reader) CasesOfVacatedPosts(ctx context.Context, day, after string, lim
 		"the cases of vacated posts",
 		db.ScanText,
 		withVacancies(r.openTasks())+`, found AS MATERIALIZED (
-			SELECT case_number FROM `+r.vacantTasks()+` WHERE body NOT LIKE '%"unmanned":true%'
+			SELECT case_number FROM `+r.vacantTasks()+` WHERE body NOT LIKE `+jsonlike.TaskUnmanned+`
 		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`,
 		day,
 		day,

@@ -204,6 +204,32 @@ func ScanRows(t *testing.T, raw *sql.DB, query string, args ...any) (names []str
 	return names, all
 }
 
+// Like reports whether the store's database finds that text is LIKE pattern, an SQL expression. If the pattern has an
+// argument, its placeholder is $2.
+func Like(t *testing.T, b Bundle, text, pattern string, args ...any) bool {
+	t.Helper()
+	raw := b.Raw(t)
+	query := "SELECT 1 WHERE CAST($1 AS TEXT) LIKE " + pattern
+	found := QueryRows(t, raw, query, append([]any{text}, args...)...)
+	require.NoError(t, raw.Close())
+	return len(found) == 1
+}
+
+// IndexDefinition returns the statement that defines an index, as the store's database has it.
+func IndexDefinition(t *testing.T, b Bundle, index string) string {
+	t.Helper()
+	query := "SELECT sql FROM sqlite_master WHERE type = 'index' AND name = $1"
+	if b.Postgres() {
+		query = "SELECT indexdef FROM pg_indexes WHERE schemaname = current_schema() AND indexname = $1"
+	}
+
+	raw := b.Raw(t)
+	found := QueryRows(t, raw, query, index)
+	require.NoError(t, raw.Close())
+	require.Len(t, found, 1, index)
+	return found[0]
+}
+
 // Exec runs a statement on a store's database, without the store.
 func Exec(t *testing.T, b Bundle, statement string) {
 	t.Helper()

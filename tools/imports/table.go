@@ -109,10 +109,17 @@ var Table = []Layer{
 
 	// Only these two layers and the features' stores use GORM.
 	{
-		Name:    "database",
-		Folders: []string{"store/db", "store/dump", "store/pooler", "store/rolls", "store/visibility"},
-		Uses:    with(base, "database"),
-		Never:   exceptGORM,
+		Name: "database",
+		Folders: []string{
+			"store/db",
+			"store/dump",
+			"store/jsonlike",
+			"store/pooler",
+			"store/rolls",
+			"store/visibility",
+		},
+		Uses:  with(base, "database"),
+		Never: exceptGORM,
 	},
 	{
 		Name:    "store",

@@ -53,9 +53,9 @@ func (r *Reader) Contracts(ctx context.Context) ([]contracts.Summary, error) {
 // empty. The list of all names those that cannot be read as bad items. The first condition of each query repeats that
 // of a partial index, so that the index is used.
 func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]contracts.Summary, error) {
-	q := r.db.Read(ctx).Where(`summary LIKE '%"finished":false%' AND summary NOT LIKE '%"void":true%'`).Order("id")
+	q := r.db.Read(ctx).Where(`summary LIKE ` + summaryUnfinished + ` AND summary NOT LIKE ` + summaryVoid).Order("id")
 	if number != "" {
-		q = q.Where("summary LIKE ?", `%"case":"`+number+`"%`)
+		q = q.Where("summary LIKE ?", summaryOfCase(number))
 	}
 	var rows, incomplete []contractRow
 	if err := q.Find(&rows).Error; err != nil {
@@ -87,7 +87,7 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 
 // VoidContracts returns the void contracts of a buyer.
 func (r *Reader) VoidContracts(ctx context.Context, unit string) ([]contracts.Summary, error) {
-	q := r.db.Read(ctx).Where(`unit = ? AND summary LIKE '%"void":true%'`, unit).Order("number")
+	q := r.db.Read(ctx).Where(`unit = ? AND summary LIKE `+summaryVoid, unit).Order("number")
 	return r.listSummaries(ctx, q, "the void contracts")
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 // formerSummary is the condition of the index contracts_without_lateness, word for word.
-const formerSummary = `summary NOT LIKE '%"was_late":%'`
+const formerSummary = `summary NOT LIKE ` + summaryWithLateness
 
 // UpgradeContracts recomputes the contract summaries that an earlier release has written, which lack the data about
 // missed and postponed deadlines. It leaves the summary of a contract with damaged entries alone. It is safe to

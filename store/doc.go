@@ -30,7 +30,7 @@
 //
 // # Packages below this folder
 //
-// Package store is built on db (connections, migrations and pieces of SQL), visibility (who sees a case) and rolls
-// (the keys of rolls). The packages whose names end in "store" are built on it, each for tables of its own. Package
-// storetest has the fixtures of tests.
+// Package store is built on db (connections, migrations and pieces of SQL), visibility (who sees a case), rolls (the
+// keys of rolls) and jsonlike (the patterns that search stored JSON). The packages whose names end in "store" are built
+// on it, each for tables of its own. Package storetest has the fixtures of tests.
 package store

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/store/jsonlike"
 )
 
 const (
@@ -105,7 +106,11 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 		return n == x.countWaiting(), err
 	}
 
-	err := eventually(ctx, time.Minute, func() (bool, error) { return areAllTasks(`body LIKE '%"unmanned":true%'`) })
+	err := eventually(
+		ctx,
+		time.Minute,
+		func() (bool, error) { return areAllTasks("body LIKE " + jsonlike.TaskUnmanned) },
+	)
 	if err != nil {
 		return 0, err
 	}
@@ -117,7 +122,8 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 		if _, err := x.sweep(ctx); err != nil {
 			return 0, err
 		}
-		if done, err := areAllTasks(`holder_unit = 'ZZ-BG' AND body NOT LIKE '%"unmanned":true%'`); done || err != nil {
+		done, err := areAllTasks("holder_unit = 'ZZ-BG' AND body NOT LIKE " + jsonlike.TaskUnmanned)
+		if done || err != nil {
 			return sweeps, err
 		}
 	}

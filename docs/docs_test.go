@@ -1,5 +1,5 @@
 // Package docs_test checks the docs against the source: what they name must exist, what they quote must match, and the
-// README's Go program must run.
+// Go program in packages.md must run.
 package docs_test
 
 import (
@@ -371,6 +371,11 @@ func TestFalseNamesAreFound(t *testing.T) {
 	require.Empty(t, quote("first()\n// ...\nthird()\n"))
 	require.NotEmpty(t, quote("first()\nthird()\n"))
 	require.NotEmpty(t, quote("third()\n// ...\nfirst()\n"))
+
+	p.files["b.go"] = "fourth()\n"
+	require.Empty(t, quote("first()\n\n// b.go\nfourth()\n"))
+	require.NotEmpty(t, quote("first()\n\n// b.go\nsecond()\n"))
+	require.NotEmpty(t, quote("fourth()\n\n// b.go\nfourth()\n"))
 }
 
 // TestEverySettingIsInTheHandbook keeps the page of settings complete.

@@ -104,17 +104,35 @@ func (p project) declares(word string) bool {
 	return m == nil || p.names[word] || (m[1] != "" && !p.names[m[1]])
 }
 
-var excerpt = regexp.MustCompile("(?ms)^```(?:go|tsx?)\n// (\\S+)\n(.*?)^```$")
+var (
+	quotingBlock = regexp.MustCompile("(?ms)^```(?:go|tsx?)\n(// \\S+\n.*?)^```$")
+	quotedPath   = regexp.MustCompile(`(?m)^// (\S*[^.\s])\n`)
+)
 
-// misquoted lists the code blocks that start with a file's path in a comment and are not a passage of that file. White
-// space may differ, and a line "// ..." stands for omitted lines.
+// excerpt is a passage that a page quotes from a source file.
+type excerpt struct{ file, text string }
+
+// findExcerpts returns the excerpts of a page. An excerpt begins with a comment that is only a file's path. Its code
+// block must begin with such a comment, and may hold several excerpts.
+func findExcerpts(page string) (excerpts []excerpt) {
+	for _, code := range quotingBlock.FindAllStringSubmatch(page, -1) {
+		texts := quotedPath.Split(code[1], -1)[1:]
+		for i, m := range quotedPath.FindAllStringSubmatch(code[1], -1) {
+			excerpts = append(excerpts, excerpt{file: m[1], text: texts[i]})
+		}
+	}
+	return excerpts
+}
+
+// misquoted lists the excerpts of a page that are not a passage of their file. White space may differ, and a line
+// "// ..." stands for omitted lines.
 func (p project) misquoted(text string) (wrong []string) {
-	for _, m := range excerpt.FindAllStringSubmatch(text, -1) {
-		rest := space.ReplaceAllString(p.files[m[1]], "")
-		for _, passage := range strings.Split(m[2], "// ...\n") {
+	for _, quoted := range findExcerpts(text) {
+		rest := space.ReplaceAllString(p.files[quoted.file], "")
+		for _, passage := range strings.Split(quoted.text, "// ...\n") {
 			var found bool
 			if _, rest, found = strings.Cut(rest, space.ReplaceAllString(passage, "")); !found {
-				wrong = append(wrong, m[1]+": "+passage)
+				wrong = append(wrong, quoted.file+": "+passage)
 				break
 			}
 		}

@@ -18,14 +18,14 @@ import (
 
 var outsideModule = regexp.MustCompile("(?s)```go\n(package main\n.*?)```\n\n```sh\n(.*?)```")
 
-// TestOutsideModule follows the README: it runs the program with the commands given there, beside a checkout and
-// without network. The comment after the last command is the expected output.
+// TestOutsideModule follows the page on the Go packages: it runs the program with the commands given there, beside a
+// checkout and without network. The comment after the last command is the expected output.
 func TestOutsideModule(t *testing.T) {
 	t.Parallel()
-	readme, err := os.ReadFile("../README.md")
+	page, err := os.ReadFile("packages.md")
 	require.NoError(t, err)
-	m := outsideModule.FindStringSubmatch(string(readme))
-	require.NotNil(t, m, "the README has no program that is followed by commands")
+	m := outsideModule.FindStringSubmatch(string(page))
+	require.NotNil(t, m, "the page has no program that is followed by commands")
 	program, commands := m[1], m[2]
 	_, want, found := strings.Cut(commands, "# ")
 	require.True(t, found)

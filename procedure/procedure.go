@@ -41,7 +41,7 @@ func (l Level) Title() string { return levelTitles[l] }
 // Basis is where a duty or a period comes from.
 type Basis struct {
 	Text string           `json:"text" doc:"the article of law, or the source"`
-	Tag  rules.Confidence `json:"tag" doc:"the source's verification. T: the full article was read; X: an excerpt was seen; M: it is cited from memory, and a person must confirm it; P: it was seen in practice; D: a default that the district or the product has chosen"`
+	Tag  rules.Confidence `json:"tag" doc:"a letter that says how well the source was verified: T if the full article was read, X if an excerpt was seen, M if it is cited from memory and a person must confirm it, P if it was seen in practice, and D for a default that the district or the product has chosen"`
 	// Figure is the key of the figure or provision that the basis states, unless that is the period it is
 	// given for: see Under.
 	Figure string `json:"-"`

@@ -68,9 +68,8 @@ type Field struct {
 	// Within names an earlier field that bounds this one: a number is no larger, a day no earlier.
 	Within string `json:"within,omitempty"`
 	// Ahead is the minimum distance of a day from today.
-	Ahead *Period `json:"ahead,omitempty"`
-	// Happened marks the day of something that has taken place.
-	Happened Happened `json:"happened,omitempty" enum:"by_today,during_stage" doc:"the limit on a day that cannot be after today"`
+	Ahead    *Period  `json:"ahead,omitempty"`
+	Happened Happened `json:"happened,omitempty" enum:"by_today,during_stage" doc:"the days that are allowed where the field records something that has taken place, and so cannot be after today"`
 	At       string   `json:"at,omitempty" doc:"the stage that asks for it; absent: the filing"`
 	When     []Test   `json:"when,omitempty" doc:"the conditions under which the field is asked. These test earlier choices and ticks, without or"`
 	// Only are the stages whose holders may read it, beside whoever filed it, 督查 and 审计; empty: all
@@ -244,8 +243,8 @@ type Answer struct {
 	// Aside marks a detour, such as 申请延期: the answer leads to a stage that can send the case back here (then:
 	// back), while this stage's period keeps running.
 	Aside bool `json:"aside,omitempty"`
-	// SkipsForm: it is given without the fields of its stage, as a refusal or a request for more time is. They may be
-	// empty afterwards.
+	// SkipsForm marks an answer that is given without the fields of its stage, as a refusal or a request for more time
+	// is. They may be empty afterwards.
 	SkipsForm bool `json:"skips_form,omitempty"`
 	// Pays: money has been paid. The case can no longer be withdrawn, and counts as an earlier case however it ends.
 	Pays bool `json:"pays,omitempty"`

@@ -39,7 +39,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 
 	if media == "multipart/form-data" {
 		defer setReadDeadline(g, now.Add(FileWithin))()
-		return nil, parseLimitedUpload(g)
+		return nil, parseLimitedUpload(g, op.RequestBody.Content[media].Schema)
 	}
 	defer setReadDeadline(g, now.Add(bodyTimeout))()
 
@@ -77,13 +77,13 @@ func setReadDeadline(g *gin.Context, end time.Time) (lift func()) {
 }
 
 // parseLimitedUpload parses a multipart body, and refuses one that is too large or incomplete.
-func parseLimitedUpload(g *gin.Context) error {
+func parseLimitedUpload(g *gin.Context, form *huma.Schema) error {
 	const overhead = 64 << 10 // the bytes of the form around the file
 	if g.Request.ContentLength > MaxFile+overhead {
 		return ErrFileTooLarge
 	}
 	g.Request.Body = http.MaxBytesReader(g.Writer, g.Request.Body, MaxFile+overhead)
-	switch err := parseUpload(g.Request); {
+	switch err := parseUpload(g.Request, form); {
 	case errors.Is(err, errFieldsTooLarge):
 		return errFieldsTooLarge
 	case errors.As(err, new(*http.MaxBytesError)):

@@ -71,7 +71,7 @@ func TestAnEmptyFileWithoutAMediaTypeReachesItsRoute(t *testing.T) {
 	const body = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.pdf\"\r\n\r\n\r\n--x--\r\n"
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", strings.NewReader(body))
 	r.Header.Set("Content-Type", "multipart/form-data; boundary=x")
-	require.NoError(t, parseUpload(r))
+	require.NoError(t, parseUpload(r, &huma.Schema{}))
 	validator := huma.NewMimeTypeValidator(&huma.Encoding{ContentType: "application/octet-stream"})
 	_, refusal := validator.Validate(r.MultipartForm.File["file"][0], "file")
 	require.Nil(t, refusal)

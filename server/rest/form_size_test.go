@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/danielgtaylor/huma/v2"
 	"github.com/gin-gonic/gin"
 	"github.com/stretchr/testify/require"
 
@@ -57,7 +58,7 @@ func TestTheTextsOfFormsAreNormalised(t *testing.T) {
 	require.Equal(t, "\r\n", string(page.Files[0].Content))
 
 	upload := request(fields.Type, string(fields.Data))
-	require.NoError(t, parseUpload(upload))
+	require.NoError(t, parseUpload(upload, &huma.Schema{}))
 	require.Equal(t, want, url.Values(upload.MultipartForm.Value))
 	require.EqualValues(t, 2, upload.MultipartForm.File["file"][0].Size)
 }

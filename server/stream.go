@@ -74,7 +74,7 @@ func caseNumbers(changes []StreamChange) []string {
 }
 
 // stream sends live updates as server-sent events, starting after Last-Event-ID if the client gives one.
-func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, error) {
+func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.EventStream, error) {
 	from := int64(-1)
 	if in.LastEventID != "" {
 		n, err := strconv.ParseInt(in.LastEventID, 10, 64)
@@ -89,12 +89,12 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 		return nil, err
 	}
 
-	return &rest.Stream{
+	return &rest.EventStream{
 		Body: func(hc huma.Context) {
 			defer s.hub.unsubscribe(sub)
 			conn := http.NewResponseController(humagin.Unwrap(hc).Writer)
 			defer func() { _ = conn.SetWriteDeadline(time.Time{}) }() // the connection may serve other requests
-			hc.SetHeader("Content-Type", "text/event-stream")
+			hc.SetHeader("Content-Type", rest.EventStreamType)
 			hc.SetHeader("X-Accel-Buffering", "no") // nginx would hold events back
 			hc.SetStatus(http.StatusOK)
 			l := &liveStream{

@@ -1,7 +1,11 @@
 package rest
 
 import (
+	"cmp"
+	"maps"
+	"net/http"
 	"reflect"
+	"strconv"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -37,8 +41,25 @@ func ProblemResponse(doc *huma.OpenAPI) *huma.Response {
 	return &huma.Response{Description: "出错", Content: map[string]*huma.MediaType{ProblemType: {Schema: schema}}}
 }
 
-// FinishDocument makes an OpenAPI document match the API: it marks lists as not nullable, and removes
-// huma's own error model.
+// describeStream gives op its response for success if the output O is a Stream or an EventStream. huma cannot tell
+// their media types, because their bodies are functions. A download is declared as */*, since its handler chooses the
+// type: an attachment may be a PDF or a picture, and a template may be a workbook or CSV.
+func describeStream[O any](op *huma.Operation) {
+	var content map[string]*huma.MediaType
+	switch any((*O)(nil)).(type) {
+	case *Stream:
+		content = map[string]*huma.MediaType{"*/*": {Schema: &huma.Schema{Type: huma.TypeString, Format: binaryFormat}}}
+	case *EventStream:
+		content = map[string]*huma.MediaType{EventStreamType: {Schema: &huma.Schema{Type: huma.TypeString}}}
+	default:
+		return
+	}
+
+	op.Responses[strconv.Itoa(cmp.Or(op.DefaultStatus, http.StatusOK))] = &huma.Response{Content: content}
+}
+
+// FinishDocument makes an OpenAPI document match the API: it marks lists as not nullable, and removes huma's own error
+// model and the encodings of text fields.
 func FinishDocument(doc *huma.OpenAPI) {
 	schemas := doc.Components.Schemas.Map()
 	delete(schemas, "ErrorModel")
@@ -52,12 +73,27 @@ func FinishDocument(doc *huma.OpenAPI) {
 			if op == nil {
 				continue
 			}
+			removeTextEncodings(op.RequestBody)
 			for _, response := range op.Responses {
 				for _, media := range response.Content {
 					markListsNotNull(media.Schema)
 				}
 			}
 		}
+	}
+}
+
+// removeTextEncodings removes the encoding text/plain, which huma gives to each text field of a multipart form. It is
+// OpenAPI's default for such a field, and where it is stated, Swagger UI sends the field as a file named "blob". The
+// encodings of files stay, because huma checks uploads against them.
+func removeTextEncodings(body *huma.RequestBody) {
+	if body == nil {
+		return
+	}
+	for _, media := range body.Content {
+		maps.DeleteFunc(media.Encoding, func(name string, _ *huma.Encoding) bool {
+			return isTextField(media.Schema.Properties[name])
+		})
 	}
 }
 

@@ -26,6 +26,7 @@ type Binder func(a *API, op huma.Operation)
 // idempotency key itself.
 func Bind[I, O any](h Handler[I, O]) Binder {
 	return func(a *API, op huma.Operation) {
+		describeStream[O](&op)
 		huma.Register(a.API, op, func(ctx context.Context, in *I) (*O, error) {
 			out, err := h(ctx, in)
 			if err != nil {

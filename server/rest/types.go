@@ -40,10 +40,18 @@ type IDPath struct {
 	ID string `path:"id" maxLength:"80"`
 }
 
-// Stream is a streamed output: a file, or server-sent events.
+// Stream is the output of a download.
 type Stream struct {
 	Body func(huma.Context)
 }
+
+// EventStream is an output of server-sent events.
+type EventStream struct {
+	Body func(huma.Context)
+}
+
+// EventStreamType is the media type of server-sent events.
+const EventStreamType = "text/event-stream"
 
 // XLSX is the media type of a workbook.
 const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

@@ -32,9 +32,17 @@ type publishedOperation struct {
 
 type publishedBody struct {
 	Content map[string]struct {
+		Schema   publishedSchema
+		Encoding map[string]any
 		Example  any
 		Examples map[string]struct{ Value any }
 	}
+}
+
+type publishedSchema struct {
+	Format     string
+	Items      *publishedSchema
+	Properties map[string]publishedSchema
 }
 
 // publishedOperations returns the operations of the stored document by their ids. TestDocumentFile keeps it current.
@@ -60,6 +68,40 @@ func TestEveryOperationHasATagAndSaysWhoMayCallIt(t *testing.T) {
 		assert.Len(t, op.Tags, 1, "%s: add its path to a tag in server/http_reference.yaml", id)
 		assert.NotNil(t, op.Security, id)
 		assert.Equal(t, op.Policy == "public", len(op.Security) == 0, id)
+	}
+}
+
+// Without a media type for success, a viewer or a generated client asks for that of errors.
+func TestEverySuccessHasAMediaType(t *testing.T) {
+	t.Parallel()
+	operations := publishedOperations(t)
+	for id, op := range operations {
+		delete(op.Responses, "default")
+		assert.NotEmpty(t, op.Responses, "%s has no response for success", id)
+		for status, response := range op.Responses {
+			if status != "204" {
+				assert.NotEmpty(t, response.Content, "%s has no media type for %s", id, status)
+			}
+		}
+	}
+
+	download := operations["rollTemplate"].Responses["200"].Content
+	assert.Equal(t, "binary", download["*/*"].Schema.Format)
+	events := operations["stream"].Responses["200"].Content
+	assert.Equal(t, []string{"text/event-stream"}, slices.Collect(maps.Keys(events)))
+}
+
+// Swagger UI sends a field that has an encoding as a file.
+func TestOnlyFilesHaveAnEncoding(t *testing.T) {
+	t.Parallel()
+	for id, op := range publishedOperations(t) {
+		form := op.RequestBody.Content["multipart/form-data"]
+		for name, field := range form.Schema.Properties {
+			if field.Items != nil {
+				field = *field.Items
+			}
+			assert.Equal(t, field.Format == "binary", form.Encoding[name] != nil, "%s %s", id, name)
+		}
 	}
 }
 

@@ -1,44 +1,9 @@
 // Starts Swagger UI on reference.html. The server has added its base path to the page's link to the document.
-const keyHeader = "Idempotency-Key";
+import { keyHeader, prepareDocument } from "./referenceDocument.js";
 
 const realServerWarning =
   "**This server is not a demo. A request that you try here takes real effect, in the name of whoever is signed in.** " +
   "**当前不是演示系统：在此发送的请求将以当前登录人的名义实际办理。**";
-
-/**
- * Reads the document as OpenAPI 3.0. For 3.1, the viewer walks all schemas whenever it opens an operation, which takes
- * seconds. For 3.0, it resolves only those of the operation.
- */
-function parseAsVersion30(text) {
-  const api = JSON.parse(text, (_key, value) => toVersion30(value));
-  return { ...api, openapi: "3.0.3" };
-}
-
-/** Rewrites a schema that uses a feature of 3.1, and returns any other value as it is. */
-function toVersion30(value) {
-  if (value?.$ref && value.description) {
-    const { $ref, ...rest } = value;
-    return { ...rest, allOf: [{ $ref }] }; // 3.0 ignores what stands beside a reference
-  }
-  if (Array.isArray(value?.type) && value.type.includes("null")) {
-    return { ...value, type: value.type.find((type) => type !== "null"), nullable: true };
-  }
-  if (value?.contentEncoding === "base64") {
-    return { ...value, format: "byte" };
-  }
-  return value;
-}
-
-/** Lets the viewer send a request whose key is left empty, which it refuses for a required parameter. */
-function makeKeysOptional(api) {
-  const operations = Object.values(api.paths).flatMap(Object.values);
-  for (const parameter of operations.flatMap((operation) => operation.parameters ?? [])) {
-    if (parameter.name === keyHeader) {
-      parameter.required = false;
-      parameter.description = `**Required. If you leave it empty, this page sends a new one.** ${parameter.description}`;
-    }
-  }
-}
 
 /** Gives a write a new key, unless the reader has entered one. crypto.randomUUID would need TLS. */
 function addKey(request) {
@@ -47,6 +12,30 @@ function addKey(request) {
     request.headers[keyHeader] = Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
   }
   return request;
+}
+
+/**
+ * A plugin that removes the box "Send empty value", which the viewer ticks for every optional field of a form. The
+ * server reads an empty field like a missing one.
+ */
+const omitEmptyFields = () => ({ components: { ParameterIncludeEmpty: () => null } });
+
+/**
+ * A plugin that sends the texts of a form as they were typed. The viewer parses each as JSON if it can, which turns
+ * 2026.10 into 2026.1. So each text is quoted first, and parsing restores it.
+ */
+function sendTextsAsTyped(system) {
+  const { execute } = system.fn;
+  const quote = ([name, value]) => [name, typeof value === "string" ? JSON.stringify(value) : value];
+
+  function executeQuoted(request) {
+    if (request.requestContentType !== "multipart/form-data") {
+      return execute(request);
+    }
+    const fields = Object.entries(request.requestBody ?? {});
+    return execute({ ...request, requestBody: Object.fromEntries(fields.map(quote)) });
+  }
+  return { fn: { execute: executeQuoted } };
 }
 
 /** Opens the operation that a link in a description names. The viewer would load itself again in a new tab. */
@@ -69,8 +58,7 @@ async function start(main) {
   if (!response.ok) {
     throw new Error(`the server answered ${response.status}`);
   }
-  const api = parseAsVersion30(await response.text());
-  makeKeysOptional(api);
+  const api = prepareDocument(await response.text());
 
   const isDemo = (await fetch(new URL("demo/accounts", address))).ok;
   if (!isDemo) {
@@ -80,6 +68,7 @@ async function start(main) {
   const viewer = window.SwaggerUIBundle({
     domNode: main,
     spec: api,
+    plugins: [omitEmptyFields, sendTextsAsTyped],
     requestInterceptor: addKey,
     tryItOutEnabled: isDemo,
     deepLinking: true,

@@ -12,7 +12,7 @@ import (
 // This file handles the `call` step of a definition, which sends form data to an external system. If delivery keeps
 // failing, an official gets a task in which to retry or skip it.
 
-// Call sends fields of the form to another system, and waits until that has accepted them.
+// Call sends fields of the form to another computer system, and the case waits until that system has accepted them.
 type Call struct {
 	Title      string   `json:"title" doc:"the step's title"`
 	Connection string   `json:"connection" doc:"the name under which the district has registered the system"`

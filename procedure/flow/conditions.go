@@ -16,7 +16,8 @@ import (
 // the workflow reads no clock to evaluate a condition. No field can have this name.
 const FiledOn = "@filed"
 
-// Gap is the least distance between two days. A month from 31 January ends on the last day of February.
+// Gap is the minimum time between two dates in a condition, such as "at least 30 days after the filing". A month from
+// 31 January ends on the last day of February.
 type Gap struct {
 	N    int           `json:"n" doc:"the number of units"`
 	Unit calendar.Unit `json:"unit" enum:"day,month,year" doc:"the unit, counted by the calendar"`

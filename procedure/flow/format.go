@@ -9,8 +9,8 @@ import (
 	"gongzhi/rules"
 )
 
-// Definition is one procedure. Fields, lines, clocks and assignees named by answers share one namespace; a text
-// uses one as {name}.
+// Definition is the whole file, which describes one procedure: who may file it, its form, and its steps. Fields,
+// lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
 type Definition struct {
 	Format int `json:"format" doc:"the version of this format: 9. A definition is stored with the lowest that can express it"`
 	// Template is the library template that it was copied from. What the law fixes there cannot be changed.
@@ -55,7 +55,8 @@ type Definition struct {
 	Children map[procedure.Kind]procedure.Procedure `json:"-"`
 }
 
-// Field is one field of the form.
+// Field is one input of a case's form, which is filled in at the filing or at a later stage, or computed by the
+// server.
 type Field struct {
 	Name     string              `json:"name" doc:"the name by which texts and conditions refer to the field"`
 	Title    string              `json:"title" doc:"the field's label"`
@@ -98,8 +99,10 @@ type Choice struct {
 	Group string `json:"group,omitempty" doc:"a name for several choices"`
 }
 
-// Test is a condition on a field, or on the last answer of a stage. It has one of is, at_least, more_than, share,
-// before and after. For a missing value only a negated test holds. A ticked checkbox has the value "yes".
+// Test is a condition on the value of a field, or on the last answer of a stage, such as "the amount is more than
+// 2,000 yuan". It makes one comparison, with one of the keys `is`, `at_least`, `more_than`, `share`, `before` and
+// `after`. If the field is empty or the stage has no answer yet, the comparison is false, so the condition holds only
+// with `not: true`. To test whether a checkbox is ticked, compare it with "yes".
 type Test struct {
 	Of       string   `json:"of" doc:"a field; a stage or a linked case, for its last answer; or case.filer, for the post in which the case was filed"`
 	Is       []string `json:"is,omitempty" doc:"the value, its group, or any ticked choice is one of these"`
@@ -119,7 +122,9 @@ type Share struct {
 	Of string `json:"of" doc:"the field that is the whole. The share may exceed 1"`
 }
 
-// Period is a length of time. In a list of periods the first whose tests hold applies; the last has no tests.
+// Period is a length of time, such as 5 working days. Where a key takes a list of periods, the first one whose
+// conditions (`when`) hold applies, so an urgent case can get less time than others. The last period in the list is
+// the default, and has no conditions.
 type Period struct {
 	N     int           `json:"n" doc:"the number of units"`
 	Unit  calendar.Unit `json:"unit" enum:"hour,day,workday,month,year" doc:"a workday follows the official calendar"`
@@ -127,7 +132,8 @@ type Period struct {
 	Fixed bool          `json:"fixed,omitempty" doc:"whether the law fixes the period, so that no copy changes it"`
 }
 
-// Who is a post, and where to look for it.
+// Who says who gets a task or a copy: it names a post, such as a street's head, and the unit in which to look for that
+// post's holder.
 type Who struct {
 	Role procedure.Role `json:"role,omitempty" doc:"a post, own.LEVEL.TITLE for one of the district's own, or office.LEVEL.NAME for any member of an office; absent where an answer has named the holder; with leader, absent: the unit's head"`
 	At   string         `json:"at" doc:"the place of the post: initiator, district, streets, communities or case.filer (the person; his consent never counts); a field of one unit; what an answer names; or unit within each"`
@@ -142,7 +148,7 @@ type Who struct {
 	Leader procedure.Leader `json:"leader,omitempty" enum:"office,superior" doc:"the filer's manager who is asked, only in a stage, with at: initiator, or streets for his first superior there"`
 }
 
-// Clock is a period that runs over several stages (全程时限).
+// Clock is a deadline that spans several stages (全程时限), such as 20 working days for the whole case.
 type Clock struct {
 	Name   string          `json:"name" doc:"the name by which lines refer to the clock"`
 	Title  string          `json:"title" doc:"the deadline's title"`
@@ -154,9 +160,10 @@ type Clock struct {
 	Lapses string          `json:"lapses,omitempty" doc:"the case ends when it runs out, with these words"`
 }
 
-// Line is one step of Definition.Order, with exactly one action. Control passes to the next line unless it names
-// another, which is looked up in its own list and then in the enclosing ones. Nothing jumps into a list, and leaving
-// one ends the lists that run in parallel to it.
+// Line is one step in the `order` of a definition. It has exactly one key that says what it does, such as `ask` or
+// `end`. After a line, the case goes on to the next one, unless the line names another to jump to. The keys `side`,
+// `each` and `every` contain their own lists of lines. A jump can lead to a line of the same list or of a list around
+// it, but never into an inner list. A jump out of a list also ends the lists that run in parallel with it.
 type Line struct {
 	Name string `json:"name,omitempty" doc:"the name by which jumps, conditions and fields refer to the line"`
 	When []Test `json:"when,omitempty" doc:"the conditions, all of which must hold, or the line is passed over"`
@@ -181,7 +188,7 @@ type Line struct {
 	End   *End    `json:"end,omitempty" doc:"an end, which closes the case"`
 }
 
-// Stage is one 环节.
+// Stage is a step (环节) that gives somebody a task, and waits for the answer.
 type Stage struct {
 	Title   string            `json:"title" doc:"the task's title"`
 	Does    string            `json:"does" doc:"the duty, which completes «现在等 某某 …»"`
@@ -226,7 +233,7 @@ type Payment struct {
 	Accounts []string `json:"accounts,omitempty" doc:"the fields with the payee's account, which are compared in the same way. A field can be in both lists"`
 }
 
-// Answer is one possible answer of a stage.
+// Answer is one way in which the task of a stage can be answered, and appears as a button.
 type Answer struct {
 	Answer     procedure.Answer `json:"answer" doc:"a code; object is the refusal that ends a 会签"`
 	Label      string           `json:"label" doc:"the button"`
@@ -271,13 +278,16 @@ type Lane struct {
 	Do []Line `json:"do" doc:"the lane's lines"`
 }
 
-// Each runs its lines in parallel for all units of a field. They refer to the current one as "unit".
+// Each runs the same steps for several units in parallel, for example for every community that the applicant has
+// chosen in the form. The key `of` names the field that lists the units, and `do` has the steps. In these steps, `at:
+// unit` addresses a post in the unit whose steps are being run.
 type Each struct {
 	Of string `json:"of" doc:"a field of units"`
 	Do []Line `json:"do" doc:"the lines"`
 }
 
-// Every runs its lines after each period. They refer to the period's number as "period".
+// Every repeats the steps in `do` at an interval, for example an inspection after every three months, four times in
+// all. The texts of these steps can print the number of the repetition as `{period}`.
 type Every struct {
 	Period Period          `json:"period" doc:"the length of each. Its lines begin when those of the period before have ended"`
 	Times  int             `json:"times" doc:"the number of periods"`
@@ -287,7 +297,7 @@ type Every struct {
 	Separate bool `json:"separate,omitempty" doc:"whether each period has its own set of fields and its own row in a register"`
 }
 
-// Notice is a 公告, or with a period a 公示.
+// Notice publishes an announcement (公告), or displays a notice for a period during which the case waits (公示).
 type Notice struct {
 	Title  string          `json:"title" doc:"the notice's title, with variables"`
 	Text   string          `json:"text" text:"lines" doc:"the notice's text, with variables"`
@@ -299,13 +309,13 @@ type Notice struct {
 	Hearing    *Hearing `json:"hearing,omitempty" doc:"the usual stage for objections, instead of one that objections names"`
 }
 
-// Copy is a 抄送.
+// Copy tells a post about the case for information (抄送), and the case goes on without waiting for an answer.
 type Copy struct {
 	Who Who    `json:"who" doc:"the copy's recipient"`
 	Why string `json:"why" doc:"a text with variables"`
 }
 
-// Wait lets a period pass, or waits until the day of a field begins.
+// Wait holds the case for a period, or until the start of the day that a date field of the form gives.
 type Wait struct {
 	Title   string          `json:"title" doc:"the thing for which the case waits"`
 	For     *Period         `json:"for,omitempty" doc:"a period"`
@@ -314,7 +324,8 @@ type Wait struct {
 	Basis   procedure.Basis `json:"basis" doc:"the wait's legal basis"`
 }
 
-// Act is an operation on a clock. Starting a running clock does nothing: after a return the legal period keeps running.
+// Act starts, stops, pauses, resumes or extends a clock, which is a deadline that spans several stages. Starting a
+// running clock does nothing: after a return the legal period keeps running.
 type Act struct {
 	Do    Verb    `json:"do" enum:"start,stop,pause,resume,extend" doc:"the operation"`
 	Clock string  `json:"clock" doc:"the clock's name; or stage, for the period of the stage that has gone aside"`
@@ -334,7 +345,8 @@ const (
 	Extend Verb = "extend"
 )
 
-// Entry writes fields of the form into a register (台账); the first names the row.
+// Entry writes fields of the form as a row into a register (台账), a table that collects data from many cases, and the
+// first of these fields is the name of the row.
 type Entry struct {
 	Register string   `json:"register" doc:"the register's title. Procedures that name the same share it"`
 	Fields   []string `json:"fields" doc:"the register's columns. A private one is not copied: the register reads it from the case, for those who may read it there"`
@@ -350,8 +362,8 @@ type Entry struct {
 	KeyField string                    `json:"key_field,omitempty" doc:"the field with an identity number or a credit code, with key: field"`
 }
 
-// Open files a linked case and waits for it. Its answer is completed or rejected. A case that could not be filed, or
-// ended without a decision, gives no answer: see FailureStage.
+// Open files another case (the linked case), such as an owners' vote, and waits for it to end. Its answer is completed
+// or rejected. A case that could not be filed, or ended without a decision, gives no answer: see FailureStage.
 type Open struct {
 	Kind procedure.Kind    `json:"kind" doc:"the kind of the linked case. Cases nest at most three deep, and never in a cycle"`
 	Take map[string]string `json:"take,omitempty" doc:"the linked case's fields that are copied from fields of this case"`

@@ -10,9 +10,9 @@ import (
 // This file handles the `issue` step of a definition, which writes an official document such as a decision (决定书), a
 // notification (告知书) or a formal reply (批复).
 
-// Issue makes a document from a template: a 决定书, a 告知书, a 批复. Its title goes into the record, and has the
-// variables of any text. Its other texts may also use private fields, the parts of an answer ({review.opinion},
-// {review.unit}) and the facts of the case.
+// Issue writes an official document for the case, such as a decision (决定书), a notification (告知书) or a formal
+// reply (批复). Its title goes into the record, and has the variables of any text. Its other texts may also use
+// private fields, the parts of an answer ({review.opinion}, {review.unit}) and the facts of the case.
 type Issue struct {
 	Title     string `json:"title" doc:"the document's title, with the variables of any text"`
 	To        string `json:"to,omitempty" doc:"the addressee"`

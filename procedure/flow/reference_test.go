@@ -27,10 +27,14 @@ const referencePage = "../../docs/definition-reference.md"
 const referenceHead = "# Reference of the definition format\n\n" +
 	"This page lists every key of a [definition](definitions.md). For example, these lines display a notice for seven days:\n\n" +
 	"```yaml\n%s```\n\n" +
-	"Look up `name` and `show` under [Line](#line), and the keys inside `show` under [Notice](#notice). " +
-	"Keys in bold are required, `[]` marks a list, and a key without a type takes text. \"Absent\" gives the default. " +
-	"Each verb links to an example that fits into the guide's first definition, after the stage `review`.\n\n" +
-	"The descriptions are the first sentences of Go comments, and `go doc ./procedure/flow Notice` shows the rest. " +
+	"Each section below describes one kind of YAML object. In the example, the entry of `order` is a " +
+	"[Line](#line), with the keys `name` and `show`, and the value of `show` is a [Notice](#notice).\n\n" +
+	"In the lists of keys, those in bold are required, `[]` marks a list, and a key without a type takes text. " +
+	"The words after \"absent\" say what applies if you leave the key out. " +
+	"Each kind of step, such as `ask` or `show`, links to an example. To try one, insert its steps after the stage " +
+	"`review` in the first definition of [Procedures as data](definitions.md).\n\n" +
+	"This page is generated from the Go types in `procedure/flow`, mostly from the first sentence of each comment " +
+	"or `doc` tag. `go doc ./procedure/flow Notice` shows the whole text for one type. " +
 	"After editing a comment, run `go test ./procedure/flow -run Reference -update`.\n\n"
 
 // referenceSections returns the types that have a heading, in the order in which an author meets them. The keys of any

@@ -12,13 +12,14 @@ import (
 // This file turns a definition's Who, which says who gets a task, into a procedure.Seat, the rule by which the server
 // finds the actual people.
 
-// NamedUnit is a unit that a definition names. The name tells a reader, and another district, which unit was meant.
+// NamedUnit identifies one particular unit, such as a department, by its code and its name. The name tells a reader,
+// and another district, which unit was meant.
 type NamedUnit struct {
 	Code string `json:"code" doc:"the code of the unit; in a template a placeholder such as ?民政"`
 	Name string `json:"name" doc:"a name that the unit has or had"`
 }
 
-// NamedPerson is an account that a definition names.
+// NamedPerson identifies one particular official, by the login and the name of that person's account.
 type NamedPerson struct {
 	Login string `json:"login" doc:"the account's login"`
 	Name  string `json:"name" doc:"the person's name"`

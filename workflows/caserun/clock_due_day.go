@@ -14,11 +14,15 @@ import (
 //
 // A stage is one step of a procedure, such as the payment. Each time that a case reaches a stage, it opens a round. A
 // round has one task for each office or person who must answer, called the task's holder, and one clock with the
-// deadline of all those tasks. A due day is fixed if the workflow has named the day itself, such as 3 April. Pausing
-// the case does not move such a day.
+// round's deadline. That deadline applies to all its tasks, with one exception: a holder who could not have met it gets
+// a later deadline of his own, as in allowTodayIfOverdue below.
+//
+// A due day is fixed if the workflow has named the day itself, such as 3 April. Pausing the case does not move such a
+// day. The workflow names it in an Option, a function that changes one of the settings with which a round is opened.
 
 // MoveDueDay gives the open round of a stage a new, fixed due day after a correction. due returns the options that name
-// the day, such as those of DueOn or DueAfter. It may run an activity, so it is called only if a round is open.
+// the day, such as those of DueAfter, which counts the stage's period from a given day. Counting may run a Temporal
+// activity, so due is called only if a round is open.
 //
 // For example, the day of an acceptance is corrected from 2 March to 4 March. The task to pay within 30 days was due on
 // 1 April, and is now due on 3 April. Nothing changes if the options name no day, or the day that the round has.
@@ -37,7 +41,7 @@ func (c Deadlines) MoveDueDay(stage procedure.Stage, due func() []Option) {
 
 	round.clock.fixed = true
 	c.redateClock(round.clock, "更正", activities.DeadlineInput{
-		Anchor:    round.clock.deadline.Anchor,
+		Anchor:    round.clock.deadline.Anchor, // the moment from which the period counts stays the same
 		On:        newDay,
 		OnWorkday: requested.avoidsDaysOff,
 	})
@@ -80,8 +84,9 @@ func readRequestedDay(options []Option) requestedDay {
 	return requestedDay{day: settings.dueDay, periodEnd: settings.lastDay, avoidsDaysOff: settings.onWorkday}
 }
 
-// isPostponed reports whether the workflow asks for a later day than the end of the period. Some options do so when the
-// period is already over: on 10 April, they ask for 10 April in place of 1 April.
+// isPostponed reports whether the workflow asks for a later day than the end of the period. DueSoonAfter does so when
+// the period is already over, because it never names a day in the past: on 10 April, it asks for 10 April in place of 1
+// April. DueAfter did the same in earlier releases.
 func (r requestedDay) isPostponed() bool {
 	return !r.periodEnd.IsZero() && r.periodEnd != r.day
 }
@@ -90,25 +95,29 @@ func (r requestedDay) isPostponed() bool {
 // is over too. Suppose that today is 10 April, a payment was due on 3 April, and its corrected period ended on 1 April.
 // Postponing it to today would hide that it is late, so it becomes due on 1 April.
 //
-// Earlier releases did postpone it, and UsesNewPath keeps that result for the cases that they ran. That call is
-// recorded in the workflow's history, so it must stay the last part of the condition.
+// Earlier releases did postpone it, and a case that they ran must get the same day when it is replayed. UsesNewPath is
+// false for such a case, which therefore gets the requested day, and true for a case that gets here for the first time.
+// That call is recorded in the workflow's history, so it must stay the last part of the condition.
 func (c Deadlines) chooseDueDay(requested requestedDay, wasOverdue bool) calendar.Date {
-	if requested.isPostponed() && wasOverdue && c.UsesNewPath(gate.LateTaskStaysLate) {
+	wouldHideDelay := requested.isPostponed() && wasOverdue
+	if wouldHideDelay && c.UsesNewPath(gate.LateTaskStaysLate) {
 		return requested.periodEnd
 	}
 	return requested.day
 }
 
-// allowTodayIfOverdue gives the holders of an overdue round until the end of today, if their answer is mandatory. On
-// 10 April, a correction moves a payment from 15 April back to 1 April. The payment is then late, but the office that
-// pays could not know that, and so its own task is due at the end of 10 April.
+// allowTodayIfOverdue gives the holders of an overdue round a deadline of their own, at the end of today. On 10 April,
+// a correction moves a payment from 15 April back to 1 April. The round is then late, and its deadline stays 1 April.
+// But the office that pays could not know that, and so its own task is due at the end of 10 April.
 //
-// It skips a task that nobody can answer now, such as that of a vacant post.
+// resumeTask sets that deadline, just as it does when a vacant post is filled too late. It also makes the two checks:
+// it does nothing if the round is on time, or if the stage needs no answer, as one that only collects opinions.
 func (c Deadlines) allowTodayIfOverdue(round *Round) {
 	for _, t := range round.tasks {
-		canBeAnswered := t.state == taskOpen && !t.unmanned
+		canBeAnswered := t.state == taskOpen &&
+			!t.unmanned // unmanned: nobody can act on it, as when its post is vacant
 		if canBeAnswered {
-			c.resumeTask(t) // sets the holder's own deadline, but only if the round is overdue
+			c.resumeTask(t)
 		}
 	}
 }

@@ -34,7 +34,7 @@ func (c Deadlines) SetDeadline(clock *Clock, deadline calendar.Deadline, basis p
 	formerDay := clock.deadline.Day.String()
 	clock.deadline = deadline
 	clock.basis = basis
-	clock.version++
+	clock.version++ // counts the changes of the clock's dates
 
 	c.emit(c.ctx, procedure.ClockRedated, procedure.SystemEngine, "", procedure.Clocked{
 		Clock:    clock.name,
@@ -66,9 +66,14 @@ func (c Case) redateClock(clock *Clock, reason string, input activities.Deadline
 func (c Case) planDeadline(
 	clock *Clock, reason string, input activities.DeadlineInput,
 ) (plan activities.Plan, applies bool) {
-	request := clock.reminds // a copy of the request that says which reminders the clock has
+	// The clock keeps, in its field reminds, the request from which the activity computes its reminders, such as
+	// "remind two days ahead". A copy of that request gives the new deadline the same reminders. Its field Reckon says
+	// which deadline to compute, such as "30 days from 4 March".
+	request := clock.reminds
 	request.Reckon = &input
-	plan, succeeded := c.resolvePlan(request, clock.title+"："+reason)
+
+	activityLabel := clock.title + "：" + reason
+	plan, succeeded := c.resolvePlan(request, activityLabel) // runs the activity
 
 	return plan, succeeded && !clock.stopped && !c.IsOver()
 }

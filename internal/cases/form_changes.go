@@ -23,6 +23,9 @@ import (
 
 // FormChange is an answer or a correction that has replaced values of a case's form. For example, in version 2 the
 // applicant has corrected the amount from 8,000 to 6,000 yuan, and given "typing error" as the reason.
+//
+// A reviewer gets the list of changes with the task that he is to answer. Seen is set for that task's holder, so that
+// he can tell which changes are new to him.
 type FormChange struct {
 	Version int                      `json:"version" doc:"the version of the form, from 2"`
 	At      time.Time                `json:"at" doc:"the time of the change"`
@@ -30,7 +33,7 @@ type FormChange struct {
 	How     string                   `json:"how" doc:"the way in which the form was changed: 更正, or the title of the step"`
 	Why     string                   `json:"why,omitempty" doc:"the reason that was given for the change"`
 	Values  []procedure.ChangedValue `json:"values" doc:"the replaced values; was is empty for items that were added to a list"`
-	Seen    bool                     `json:"seen,omitempty" doc:"whether the task's post has made the change, or has answered since"`
+	Seen    bool                     `json:"seen,omitempty" doc:"whether the holder of the task with which this change is listed has made it, or has answered a task of the case since"`
 
 	seq int64 // the number of the event that made the change
 }
@@ -106,6 +109,7 @@ func (s *Service) loadHowAndWhy(
 		return "", "", err
 	}
 
+	// A standard is the set of rates of a benefit. AsStandard returns nil for an event that applies none.
 	if event.AsStandard() != nil {
 		return "执行新标准", event.Note, nil
 	}

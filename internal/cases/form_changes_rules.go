@@ -91,8 +91,11 @@ func (e formEdit) countsAsChange(field string, before, after json.RawMessage) bo
 }
 
 // isComputedByBuiltInProcedure reports whether a built-in procedure derives the field, so that no person has changed
-// it. An example is the day of a purchase's next payment. The computed fields of a district's own procedure are
-// compared like any other field.
+// it. Such a procedure keeps working values in the form. For example, the day of a purchase's next payment moves on
+// with each payment, although nobody has revised anything.
+//
+// A district's own procedure computes a field by a formula from other fields, such as a total from a price and a
+// quantity. That total changes because somebody has changed what he entered, so it is compared like any other field.
 func (e formEdit) isComputedByBuiltInProcedure(field string) bool {
 	return e.isProcedureBuiltIn() && slices.Contains(e.loaded.proc.Computed, field)
 }
@@ -100,7 +103,7 @@ func (e formEdit) isComputedByBuiltInProcedure(field string) bool {
 // isProcedureBuiltIn reports whether the case's procedure is written in Go, as the purchase is, and not defined as data
 // by a district.
 func (e formEdit) isProcedureBuiltIn() bool {
-	return e.loaded.proc.Definition == ""
+	return e.loaded.proc.Definition == "" // Definition is the hash of a district's data
 }
 
 // isTableOfAnswers reports whether the field collects one row from each unit or for each period. When the third of five
@@ -110,8 +113,11 @@ func isTableOfAnswers(field string) bool {
 }
 
 // isEnteredAfreshAtAnotherStage reports whether the field belongs only to another stage, which begins each of its
-// rounds with empty fields (Stage.Anew). For example, the bid opening records the bidders. If the tender is announced
-// a second time, that answer clears them for the next opening. It does not change who bid at the first one.
+// rounds with empty fields (Stage.Anew).
+//
+// For example, the stage "bid opening" records the bidders A and B. The tender fails, and the case goes back to the
+// stage that announces it. When the buyer answers that stage again, the server empties the field of bidders, ready for
+// the second opening. A and B did still bid at the first one, so their removal is no change.
 func (e formEdit) isEnteredAfreshAtAnotherStage(field string) bool {
 	belongsToThisStage := slices.Contains(e.stage.Asks, field) || slices.Contains(e.stage.Writes, field)
 	if belongsToThisStage {
@@ -132,8 +138,11 @@ func (e formEdit) mayReviseApplication() bool {
 // replacesEarlierRound reports whether the answer overwrites what an earlier round of the same stage has entered. If an
 // estimate of 8,000 yuan is sent back and the second round enters 6,000, the estimate has changed.
 //
-// The exception is a built-in stage whose rounds begin with empty fields (Stage.Anew). Its second round records another
-// occasion: 15 people at a second meeting do not change that 9 came to the first.
+// The exception is a built-in stage whose rounds begin with empty fields (Stage.Anew). Its author has set Anew because
+// a second round records another occasion: 15 people at a second meeting do not change that 9 came to the first.
+//
+// In a district's own procedure, Anew does not tell that. It is set automatically on the stages that ask for fields,
+// even on the one with the estimate. So a second round there is taken to replace the first.
 func (e formEdit) replacesEarlierRound() bool {
 	recordsAnotherOccasion := e.stage.Anew && e.isProcedureBuiltIn()
 	return e.wasStageRepeated() && !recordsAnotherOccasion

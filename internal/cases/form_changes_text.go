@@ -38,7 +38,15 @@ func (loaded Loaded) describeReplacement(
 		return []procedure.ChangedValue{change}
 	}
 
-	return loaded.describeChanges(formOf(field, before), formOf(field, after), nil)
+	return loaded.describeAllChanges(formOf(field, before), formOf(field, after))
+}
+
+// describeAllChanges returns the values in which two forms differ, in their usual words, such as yuan for a sum of
+// money. It asks for no field to be left out, because those that the user may not read were removed before the versions
+// of the form were compared.
+func (loaded Loaded) describeAllChanges(oldForm, newForm json.RawMessage) []procedure.ChangedValue {
+	var noHiddenFields []string
+	return loaded.describeChanges(oldForm, newForm, noHiddenFields)
 }
 
 // describeReplacedFiles describes an upload by its number of files. If one scan is replaced by another, was is "1 份"
@@ -116,7 +124,7 @@ func (loaded Loaded) nameItems(field string, items []json.RawMessage) string {
 
 	// Comparing with an empty form yields the usual words for each value, such as a community's name for its code.
 	emptyForm := json.RawMessage("{}")
-	described := loaded.describeChanges(emptyForm, formOf(field, list), nil)
+	described := loaded.describeAllChanges(emptyForm, formOf(field, list))
 
 	texts := slicex.Map(described, func(value procedure.ChangedValue) string { return value.Now })
 	return strings.Join(texts, "、")

@@ -10,14 +10,27 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Some opinions (comments on tasks) and lists of names are stored in plain text, but shown only to certain readers of
-// a case (see procedure.Withheld). This file removes them from tasks and events for everybody else. As with private
-// fields, the hashes that cover them are left out too.
+// Some opinions (comments on tasks) and lists of names are stored in plain text, but shown only to certain readers of a
+// case. For example, a reviewer's opinion may mention a candidate's health. This file removes them from tasks and
+// events for everybody else. Its names use four words:
+//
+//   - Private is an opinion that the procedure reserves for certain readers, whoever is looking. The procedure lists
+//     such opinions in proc.Withheld, together with the columns of its form that name voters.
+//   - Withheld is the part of that list which the present user may not read. It is kept in loaded.withheld.
+//   - To redact is to take what is withheld out of a task or a draft.
+//   - To conceal is a separate job: it rewords text that an earlier release has recorded, and that must not be shown.
+//
+// A user who may not read something does not get the events' hashes either, since they would confirm a guess at it.
+//
+// An opinion is private either with one answer of its stage, such as a refusal, or with every answer. To ask HasOpinion
+// about procedure.NoAnswer is to ask for the second. That is done for a helper's reply: a task's holder may pass it to
+// a helper (委派), who hands it back with an opinion, but chooses none of the answers.
 
 // withheldOpinion stands in for an opinion that the user may not read.
 const withheldOpinion = "（涉及个人情况，不显示）"
 
-// applyWithheld returns the case with what is withheld from its user, and without those opinions in its tasks.
+// applyWithheld works out what is withheld from the user. It returns the case with that list in loaded.withheld, and
+// with its tasks concealed and redacted.
 func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, error) {
 	loaded.conceal = s.newConcealer(ctx, loaded.proc, loaded.Case.Number)
 	if loaded.conceal != nil {
@@ -33,6 +46,7 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 		Names:    declared.Names,
 		Opinions: slices.DeleteFunc(slices.Clone(declared.Opinions), loaded.readsOpinion),
 	}
+	// The roll is the list of voters. Whoever may read it may also read their names in the form.
 	if mayReadRoll := s.extension(loaded.proc).MayReadRoll; mayReadRoll != nil && len(declared.Names) > 0 {
 		may, err := mayReadRoll(loaded.scopedContext(ctx), loaded.Case)
 		if err != nil {
@@ -47,7 +61,9 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 	return loaded, nil
 }
 
-// readsOpinion reports whether the user is among the readers of a private opinion.
+// readsOpinion reports whether the user is among the readers of a private opinion. These are the applicant, unless the
+// form names him as a party and somebody else has filed it; auditors and supervisors (examinerRoles); and the posts of
+// the opinion's own stage and of the stages in o.Readers, unless the user is recused for a conflict of interest.
 func (loaded Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 	_, isApplicant := loaded.applicantActor()
 	if (isApplicant && !loaded.isPartyToCase()) || loaded.who.Has(examinerRoles...) {
@@ -59,8 +75,8 @@ func (loaded Loaded) readsOpinion(o procedure.PrivateOpinion) bool {
 	})
 }
 
-// withholdsAnswer reports whether the user may not read the opinion and files of an answer to t. Whoever was
-// handed t reads his own.
+// withholdsAnswer reports whether the user may not read the opinion and files of an answer to t. Whoever holds t reads
+// his own, even if the task was only passed on to him, unless he is recused.
 func (loaded Loaded) withholdsAnswer(t record.Task, answer procedure.Answer) bool {
 	if !loaded.withheld.HasOpinion(t.Stage, answer) {
 		return false
@@ -68,11 +84,14 @@ func (loaded Loaded) withholdsAnswer(t record.Task, answer procedure.Answer) boo
 	return !loaded.holdsTask(t) || loaded.checkTaskRecusal(t) != nil
 }
 
+// redactTask replaces the opinion of t, and that of its helper, with a placeholder if the user may not read it.
 func (loaded Loaded) redactTask(t record.Task) record.Task {
 	if t.Opinion != "" && loaded.withholdsAnswer(t, t.Answer) {
 		t.Opinion = withheldOpinion
 	}
-	if hasHelpersReply(t) && loaded.withholdsAnswer(t, procedure.NoAnswer) {
+
+	const helpersReply = procedure.NoAnswer // a helper chooses no answer
+	if hasHelpersReply(t) && loaded.withholdsAnswer(t, helpersReply) {
 		t.Handed = &record.Handed{By: t.Handed.By, How: t.Handed.How, Text: withheldOpinion}
 	}
 	return t
@@ -87,7 +106,10 @@ func hasHelpersReply(t record.Task) bool {
 func (s *Service) redactListedTask(ctx context.Context, t record.Task) (record.Task, error) {
 	p := s.ProcedureOfTask(t)
 	t = s.newConcealer(ctx, p, t.Case).applyToTask(t)
-	if !t.Unfinished() || !hasHelpersReply(t) || !p.Withheld.HasOpinion(t.Stage, procedure.NoAnswer) {
+
+	// An open task has no opinion yet but a helper's, so only such a reply makes it necessary to load the case.
+	const helpersReply = procedure.NoAnswer
+	if !t.Unfinished() || !hasHelpersReply(t) || !p.Withheld.HasOpinion(t.Stage, helpersReply) {
 		return t, nil
 	}
 	loaded, err := s.loadCurrent(ctx, t.Case)
@@ -105,7 +127,9 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 
 	var moved procedure.Moved
 	if e.Type == procedure.TaskMoved && json.Unmarshal(e.Data, &moved) == nil {
-		return moved.How == procedure.ActAnswer && isPrivate(loaded.findTask(moved.Task), procedure.NoAnswer)
+		const helpersReply = procedure.NoAnswer
+		isHandedBackByHelper := moved.How == procedure.ActAnswer
+		return isHandedBackByHelper && isPrivate(loaded.findTask(moved.Task), helpersReply)
 	}
 	var answered procedure.Answered
 	if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil {
@@ -117,6 +141,7 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 	return isPrivate(t, answered.Answer)
 }
 
+// isPrivateCorrection reports whether isPrivate holds for the answer whose opinion a correction has changed.
 func (loaded Loaded) isPrivateCorrection(
 	o procedure.CorrectedOpinion, isPrivate func(record.Task, procedure.Answer) bool,
 ) bool {
@@ -137,15 +162,17 @@ func (loaded Loaded) withholdsCorrected(o procedure.CorrectedOpinion) bool {
 // withholdsFiles reports whether the files of e belong to an opinion, a filing or a complaint that is withheld from
 // the user.
 func (loaded Loaded) withholdsFiles(e procedure.Event) bool {
+	const filing = "" // the files that came with the application belong to no stage, and have no answer
+
 	switch {
-	case loaded.hidesComplaint(e):
+	case loaded.hidesComplaint(e): // e is a complaint, and the user is on the accused side
 		return true
 	case len(loaded.withheld.Opinions) == 0:
 		return false
 	case e.Type == procedure.CaseStarted:
-		return loaded.withheld.HasOpinion("", procedure.NoAnswer)
+		return loaded.withheld.HasOpinion(filing, procedure.NoAnswer)
 	case e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected:
-		return loaded.withheld.HasOpinion("", procedure.NoAnswer) ||
+		return loaded.withheld.HasOpinion(filing, procedure.NoAnswer) ||
 			slices.ContainsFunc(correctedFieldsOf(e).Opinions, loaded.withholdsCorrected)
 	}
 	return loaded.isPrivateAnswer(e, loaded.withholdsAnswer)
@@ -181,7 +208,8 @@ func (s *Service) hasWithheld(ctx context.Context, loaded Loaded) (bool, error) 
 		return false, nil
 	}
 
-	// The Case has no Seq, so that events recorded since the case was loaded are read too.
+	// A record.Case limits the reading to its last event, Seq. This one has none, so that events recorded since the
+	// case was loaded are read too.
 	events, _, err := s.loadEventsWithFiledForm(ctx, record.Case{Number: loaded.Case.Number})
 	return slices.ContainsFunc(events, func(e procedure.Event) bool {
 		hasNames := len(listNames(e.Fields, loaded.withheld.Names)) > 0

@@ -11,17 +11,22 @@ import (
 	"gongzhi/procedure"
 )
 
-// A duty is work that no workflow task asks for, such as the review of a contract (see awaited.Duty). It has no
-// workflow timers, so this file derives its requests and reminders from the current time.
+// A duty is work that no workflow task asks for, such as the review of a contract. Its holders are the posts or persons
+// of whom any one may do it. It has no workflow timers, so this file derives its messages from the current time.
+//
+// The holders first get a request to do the work (the kind Opened). As the deadline nears, the duty reaches one level
+// of reminder (rung) after another: an early reminder, a yellow card, "due today", a red card once it is late, and last
+// the escalation, which tells the holders' superiors.
 
 // lateDutiesPage lists the late duties that are reported to its reader.
 const lateDutiesPage = "/desk?tab=overdue"
 
-// DutyMessages returns the messages for the reminder level that a duty has reached, as the timers of a task would
-// cause them. Their sources (deduplication keys) name the duty, its deadline and the level, so that the outbox drops
-// repeats. Later reminders are in the digests.
+// DutyMessages returns the messages for the level that a duty has reached, as the timers of a task would cause them. It
+// may be called again and again at one level. A message's Source is a key that names the duty, its deadline and the
+// kind of message, and the outbox drops a repeat of that key. Reminders after the escalation are in the digests, the
+// periodic summaries of a user's open work.
 func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
-	if duty.IsSuspended() {
+	if duty.IsSuspended() { // its case is paused
 		return nil
 	}
 
@@ -39,12 +44,12 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 	if duty.HasDeadline {
 		message.Day = duty.Day.String()
 	}
-	day := message.Day // a report may leave the day out of its text, but not out of its source
+	dayInSource := message.Day // an escalation may clear message.Day below, but its source must keep the day
 
 	add := func(kind Kind, to procedure.Holder) {
 		message.Kind = kind
 		message.To = to
-		message.Source = dutySource(duty.Cause(), day, kind)
+		message.Source = dutySource(duty.Cause(), dayInSource, kind)
 		if kind == Opened && duty.Review != nil {
 			list = append(list, asReviewRequest(message, *duty.Review))
 			return
@@ -54,14 +59,23 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 
 	rung := duty.Rung(cal, now)
 	kind := chooseDutyKind(duty, rung)
-	asksEveryHolder := !duty.Announced && duty.Author == ""
-	isRecent := !duty.Pressing && isShortNotice(cal, duty.Since, duty.Day)
-	if kind == Early && asksEveryHolder && isRecent {
-		kind = Opened // the request serves as the warning
+
+	// A duty that arises on Monday and is due on Friday needs no early reminder, because the request has just said the
+	// same. The request takes its place, and the outbox drops it as a repeat. Three fields keep the reminder:
+	//
+	//   - Announced: the holders learn of the duty in another way, and so get no request.
+	//   - Author: this user's own act has caused the duty, as by entering a contract, and so he gets no request.
+	//   - Pressing: no reminder may be skipped, as for a deadline that the law sets.
+	doAllGetRequest := !duty.Announced && duty.Author == ""
+	maySkipReminder := !duty.Pressing && isShortNotice(cal, duty.Since, duty.Day) // at most seven working days
+	if kind == Early && doAllGetRequest && maySkipReminder {
+		kind = Opened
 	}
 	if kind == Opened && duty.Author != "" {
-		message.Except = append(slices.Clip(message.Except), duty.Author)
+		message.Except = append(slices.Clip(message.Except), duty.Author) // the users who do not get the message
 	}
+
+	// A duty is Vacant if nobody can do it, as when its post has no holder. Only the escalation then has a reader.
 	if kind != "" && !duty.Vacant {
 		for _, h := range duty.Holders {
 			add(kind, h)
@@ -69,23 +83,27 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 	}
 
 	if rung == procedure.RungEscalate {
-		message.Who = duty.Holders[0].Post()
+		message.Who = duty.Holders[0].Post() // the first holder is the responsible one
 		if duty.Vacant {
-			message.Remark = "该岗位当前无办理人，请系统管理员任命人员"
+			message.Remark = "该岗位当前无办理人，请系统管理员任命人员" // "the post is vacant; appoint somebody"
 		}
 		message.Page = lateDutiesPage
 		if message.Case != "" {
 			message.Page = "/cases/" + url.PathEscape(message.Case)
 		}
-		for _, i := range duty.Items() {
-			line := DigestInput{Now: now}.lineOf(i)
-			message.Delays = append(message.Delays, delayKey(i.Cause, line.Holders[0].Name, line.Day))
+
+		// Delays has a key for each delay that this message reports, so that the next digests can tell what is new.
+		for _, item := range duty.Items() {
+			digestLine := DigestInput{Now: now}.lineOf(item)
+			message.Delays = append(message.Delays, delayKey(item.Cause, digestLine.Holders[0].Name, digestLine.Day))
 		}
+
+		// A payment that was due on 1 April, but reached its payer only on 5 April, is not reported as his delay.
 		if duty.BecamePayableLate() && !duty.Vacant {
 			message = message.withoutBlame(duty.Since)
 		}
-		for _, h := range duty.FirstTold {
-			add(Escalated, h)
+		for _, superior := range duty.FirstTold {
+			add(Escalated, superior)
 		}
 	}
 
@@ -95,15 +113,16 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 // asReviewRequest turns the first message of a duty into the request to review a contract's entry. Its source has no
 // day, so it is not repeated when a payment begins to wait.
 func asReviewRequest(m Message, r awaited.Review) Message {
-	m.Kind = Funding
+	m.Kind = Funding // the kind whose title is 合同待复核 (contract awaits review)
 	m.Source = fmt.Sprintf("contract.%s.review.%d", m.Contract, r.Seq)
 	m.TaskTitle = r.What
 	m.From = r.By
 	return m
 }
 
-// chooseDutyKind returns the kind of message that a duty's holders get at a level, or "". The levels before the last
-// day share one kind, so that there is one such reminder.
+// chooseDutyKind returns the kind of message that a duty's holders get at a level, or "" for none. rung is "" before
+// the first reminder. The levels before the last day share one kind, so that there is one such reminder: Owing for a
+// duty under a contract, and Early for any other.
 func chooseDutyKind(d awaited.Duty, rung procedure.Rung) Kind {
 	switch {
 	case rung == procedure.RungRed || rung == procedure.RungEscalate:
@@ -120,9 +139,11 @@ func chooseDutyKind(d awaited.Duty, rung procedure.Rung) Kind {
 	return Opened
 }
 
+// dutySource returns the key by which the outbox recognises a repeated message. cause identifies the duty.
 func dutySource(cause, day string, kind Kind) string { return cause + "." + day + "." + string(kind) }
 
-// ReportSources returns the Message.Source of every message that m.Reports can hold.
+// ReportSources returns the Source of every message that m.Reports can hold: those of the weekly digests, and that of
+// the escalation of each duty with a deadline. Among the digest's items, a duty has the reason Owed.
 func (m DigestInput) ReportSources() []string {
 	sources := m.weeklySources()
 	for _, i := range m.Items {

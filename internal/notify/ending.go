@@ -19,6 +19,9 @@ import (
 // Each step gives a task to a holder, which is a post such as a community's director, or a named person. A copy (抄送)
 // is a message about the case that needs no answer. Each recipient gets one message about the end, from the first rule
 // that names him. The applicant is not the concern of this file: he gets a message of the kind Closed.
+//
+// Every message has a Source, a key that says what it is about, such as "XW-ZR-2026-014.7" for event 7 of that case. A
+// person gets only one message for each source, and later ones are dropped.
 
 // reportEnd returns the messages about the event that closes a case. The rules run in the order of their importance. A
 // community that was both given the survey and consulted about it is thus told to stop, and not merely of the result.
@@ -105,7 +108,8 @@ func (r *endReport) tellOverseersOfWork() {
 func describeMissedReports(tasks []record.Task) string {
 	var names []string
 	for _, task := range tasks {
-		if task.ClosedFor() == procedure.DropSilent {
+		hasExpiredUnanswered := task.ClosedFor() == procedure.DropSilent
+		if hasExpiredUnanswered {
 			names = record.AppendOnce(names, task.Holder.Title())
 		}
 	}
@@ -135,8 +139,9 @@ func (r *endReport) tellParticipantsOfEarlyEnd() {
 // check of something that was granted. For example, the yearly check of an allowance finds that its recipient has moved
 // away. Those who approved the allowance, or did another of its steps, learn that it has ended.
 //
-// The procedure may have sent some of them a copy about the same follow-up. The message names that copy in
-// Message.Shares, so that a person gets only the first of the two.
+// The procedure may already have sent some of them a copy about the same follow-up, and nobody needs both. So the
+// message takes the copy's source as a second key, in Message.Shares. A person who got the copy then counts as having
+// got this message, and it is dropped for him.
 func (r *endReport) tellContributorsOfEndByFollowUp() error {
 	followUp, found := r.state.findEndingFollowUp(r.closing)
 	if !found {
@@ -158,7 +163,8 @@ func (r *endReport) tellContributorsOfEndByFollowUp() error {
 // event does not name its cause. So this takes the last answer, if it came less than a minute before the end: a check
 // that was answered at 10:00 has not ended a case that closes at 10:05. Nor has a change that its author gave up.
 func (s CaseState) findEndingFollowUp(closing procedure.Event) (task record.Task, found bool) {
-	isJustAnswered := func(t record.Task) bool { return closing.At.Sub(*t.ClosedAt) < ownActWithin }
+	const maxGapBetweenCauseAndEnd = ownActWithin // one minute
+	isJustAnswered := func(t record.Task) bool { return closing.At.Sub(*t.ClosedAt) < maxGapBetweenCauseAndEnd }
 	task, found = s.lastAnswered(isJustAnswered)
 
 	stage, _ := s.Procedure.Stage(task.Stage)
@@ -166,8 +172,8 @@ func (s CaseState) findEndingFollowUp(closing procedure.Event) (task record.Task
 	return task, found && stage.FollowsUp && !wasGivenUp
 }
 
-// sourceOfCopyAfter returns the Message.Source of the first copy that the system has sent since the task opened, or ""
-// if it has sent none. A source is the case's number with the event's, such as "XW-ZR-2026-014.7" for event 7.
+// sourceOfCopyAfter returns the source of the first copy that the system has sent since the task opened, or "" if it
+// has sent none. Seq is the number of an event, which for a task is the one that opened it.
 func (s CaseState) sourceOfCopyAfter(task record.Task) (string, error) {
 	copies, err := s.Earlier(procedure.CaseCopied)
 	if err != nil {
@@ -185,8 +191,9 @@ func (s CaseState) sourceOfCopyAfter(task record.Task) (string, error) {
 // tellFollowersOfDecision tells the result to those who wait only for the decision: whoever has objected or set
 // conditions, the streets, and the head of the applying department.
 //
-// The consulted communities are told too, unless the case is completed. In that case, those who got no work were told
-// when the work was published.
+// If the case is not completed, as when the survey is rejected, the consulted communities are told too. A completed
+// case has nothing new for them. Suppose that A and B were consulted, and only A was given the survey. A is told of the
+// end by tellWhoMayStopWorking, and the workflow told B that it was left out when the approved survey was published.
 func (r *endReport) tellFollowersOfDecision() {
 	decision := r.newDecisionMessage()
 	candidates := r.state.toFollowers(decision)

@@ -86,13 +86,11 @@ func (s CaseState) listConsultedWorkers() []procedure.Holder {
 		return nil
 	}
 	handover, _ := s.Procedure.Stage(s.Procedure.WorkAcceptance.Stage)
-	workersRole := handover.Seat.Role
+	workersRole := handover.Seat.Role // the role of the posts that get the work, such as a community's director
 
 	var posts []procedure.Holder
 	for _, task := range s.Tasks {
-		isConsultation := task.Sign == procedure.Collect
-		isAddedSigner := task.Added != ""
-		if post := task.Post(); isConsultation && !isAddedSigner && post.Role == workersRole {
+		if post := task.Post(); isConsultation(task) && !isOfAddedSigner(task) && post.Role == workersRole {
 			posts = append(posts, post)
 		}
 	}
@@ -106,8 +104,7 @@ func (s CaseState) listContributors() []procedure.Holder {
 	var holders []procedure.Holder
 	for _, task := range s.Tasks {
 		hasMovedForward := task.State == record.TaskDone && !chosenOption(task).IsRefusal()
-		isAddedSigner := task.Added != ""
-		if hasMovedForward && !isAddedSigner && !isOneOpinionAmongSeveral(task) {
+		if hasMovedForward && !isOfAddedSigner(task) && !isOneOpinionAmongSeveral(task) {
 			holders = append(holders, task.Holder)
 		}
 	}
@@ -115,12 +112,25 @@ func (s CaseState) listContributors() []procedure.Holder {
 }
 
 // isOneOpinionAmongSeveral reports whether the task's stage asks several holders, none of whom can turn the case down.
-// That holds when the communities are consulted (procedure.Collect). It also holds when several departments must all
-// answer (procedure.All), if none of the answers that they can choose stops the case.
+// That holds when the communities are consulted. It also holds when several departments must all answer, if none of the
+// answers that they can choose stops the case.
 func isOneOpinionAmongSeveral(task record.Task) bool {
-	isConsultation := task.Sign == procedure.Collect
-	isJointAdvice := task.Sign == procedure.All && !isReview(task.Options)
-	return isConsultation || isJointAdvice
+	mustAllAnswer := task.Sign == procedure.All
+	canStopCase := isReview(task.Options)
+	return isConsultation(task) || (mustAllAnswer && !canStopCase)
+}
+
+// isConsultation reports whether the task only asks for an opinion, as when ten communities are asked about the survey.
+// Task.Sign is the rule by which a stage combines the answers of its holders. Under the rule Collect, it gathers their
+// opinions, and none of them decides.
+func isConsultation(task record.Task) bool {
+	return task.Sign == procedure.Collect
+}
+
+// isOfAddedSigner reports whether the task is that of an added signer, such as a lawyer whom a reviewer has asked to
+// sign too. Task.Added is filled in only for such a task, and is empty for one that the stage itself has opened.
+func isOfAddedSigner(task record.Task) bool {
+	return task.Added != ""
 }
 
 // findFirstReviewer returns the holder of the first review that the case has passed, such as the office that accepted

@@ -38,6 +38,8 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	// Whether it is valid is a matter for the checks of the signing.
 	creditCode, _ := identity.CreditCode(form.ProviderCode)
 
+	// The ledger accepts a date of signing from Earliest to Signed, because some other purchases know only a range of
+	// days in which their contract was signed. This form has the exact day, so both ends of the range are that day.
 	return &purchasing.SignedContract{
 		Number:       strings.TrimSpace(form.ContractNo),
 		Title:        form.Title,
@@ -48,7 +50,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		ProviderCode: creditCode,
 		Budget:       form.Amount,
 		BudgetLine:   form.BudgetLine,
-		Earliest:     form.SignedOn, // the form has the exact day, so the earliest possible day is the same
+		Earliest:     form.SignedOn,
 		Signed:       form.SignedOn,
 		Term:         deliveryPeriodOf(form),
 		Parts:        listContractParts(form),
@@ -81,6 +83,8 @@ func listContractParts(form Form) []purchasing.ContractPart {
 		parts = append(parts, purchase.AdvancePart(form.Advance, form.SignedOn, form.LastDay(), noAgreedDays))
 	}
 
+	// Fen is what remains to be paid, 60,000 yuan in the example. SetOff is the advance that was deducted from it,
+	// 20,000 yuan. The ledger adds the two to get the full price of the work that the buyer accepts.
 	return append(parts, purchasing.ContractPart{
 		Name:     "全部完成",
 		Due:      form.LastDay(),
@@ -95,5 +99,6 @@ func listContractParts(form Form) []purchasing.ContractPart {
 // contract, and entering the last payment completes the case. In a case that was filed under version 1 of the
 // procedure, the buyer does both by hand.
 func isLinkedToLedger(form Form) bool {
+	// differencesOf lists the ways in which the case's version of the procedure differs from the newest.
 	return !differencesOf(form).Has(purchasing.LedgerByHand)
 }

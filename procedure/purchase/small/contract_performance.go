@@ -20,8 +20,9 @@ import (
 //   - Booked: the next payment has changed in the ledger. The task opens again, with the new due day.
 //   - Redo: the signing was recorded wrongly, and is to be entered again.
 //
-// A purchasing.Settlement tells the server whether the task is blocked (Lacks), which answer follows from the ledger
-// (Answer), whether to give that answer automatically (Closes), and what to write into the case's log (Says).
+// A purchasing.Settlement tells the server what the ledger means for that task: whether it is blocked, which answer
+// follows from the ledger, and whether the server gives that answer itself. The task can thus be answered without the
+// buyer, when he makes an entry in the ledger.
 
 // Settles returns what the ledger means for a stage of the purchase with this case number. The case cannot end while
 // the contract is unregistered or has something left to do, such as a payment of 60,000 yuan. It returns nil for any
@@ -48,26 +49,35 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	isFinished := len(book.Left) == 0
 	if isFinished {
 		return &purchasing.Settlement{
-			Answer: finalAnswerOf(book),
-			Closes: answersAutomatically,
-			Says:   summarizeFinishedContract(book),
+			Answer: finalAnswerOf(book),             // the only answer that the task now accepts
+			Closes: answersAutomatically,            // whether the server gives it, or waits for the buyer to do so
+			Says:   summarizeFinishedContract(book), // the text for the case's log
 		}, nil
 	}
 
-	// The block keeps the case from ending. It does not apply to the answer that the settlement itself names.
+	// Something is left to do, so the task is blocked, and the buyer cannot end the case with Paid or Ended.
 	settlement := blockUntilFinished(book)
+
+	// A blocked task still accepts one answer, the one in settlement.Answer. So if the next payment has moved from
+	// 1 April to 3 April, Booked gets through. It closes this task, and the workflow opens a new one for 3 April.
 	if answersAutomatically && hasNextPaymentChanged(book, *form) {
 		settlement.Answer = Booked
-		settlement.Closes = true
-		settlement.Says = "根据合同台账，后续事项为：" + describeWhatIsLeft(book) + "。" // "by the ledger, what follows is …"
+		settlement.Closes = true // the server gives that answer itself; it closes the task, and not the case
+
+		// The case's log then reads "by the ledger, what follows is …".
+		settlement.Says = "根据合同台账，后续事项为：" + describeWhatIsLeft(book) + "。"
 	}
 	return settlement, nil
 }
 
+// noNamedStep is for a block that names no step which must be done first. BlockStage takes the name of that step, such
+// as 前往台账复核合同 (go to the ledger and review the contract), then an error code, and the message for the buyer.
+const noNamedStep = ""
+
 // blockUntilRegistered tells the buyer that the contract is not in the ledger yet, and that acceptances and payments
 // are entered there and not in his task.
 func blockUntilRegistered() *purchasing.Settlement {
-	return purchasing.BlockStage("", "purchase.unregistered",
+	return purchasing.BlockStage(noNamedStep, "purchase.unregistered",
 		"合同尚未登记。验收、支付和解除在合同台账中登记，登记结果将自动填入本环节。")
 }
 
@@ -80,7 +90,7 @@ func blockUntilFinished(book *purchasing.ContractBook) *purchasing.Settlement {
 			"合同尚未复核。请街道负责人在合同页面点击「复核合同」，同意后方可支付。")
 	}
 
-	return purchasing.BlockStage("", "purchase.unsettled",
+	return purchasing.BlockStage(noNamedStep, "purchase.unsettled",
 		"合同尚有未完成事项：%s。%s", describeWhatIsLeft(book), book.AdviceOnDebt())
 }
 
@@ -126,7 +136,7 @@ func summarizeFinishedContract(book *purchasing.ContractBook) string {
 
 	for _, milestone := range book.Milestones {
 		for _, item := range milestone.Items {
-			isAcceptedBelowPrice := item.Passed && item.Taken < item.Fen
+			isAcceptedBelowPrice := item.Passed && item.Taken < item.Fen // the accepted sum and the agreed one
 			if isAcceptedBelowPrice {
 				summary += "“" + item.Name + "”" + procedure.FullStop(item.Note)
 			}

@@ -17,11 +17,14 @@ import (
 // their streets (the subdistrict offices above them) are consulted, a meeting decides, and the work is handed out.
 //
 // Each step gives a task to a holder, which is a post such as a community's director, or a named person. A copy (抄送)
-// is a message about the case that needs no answer. Each recipient gets one message about the end, from the first rule
-// that names him. The applicant is not the concern of this file: he gets a message of the kind Closed.
+// is a message about the case that needs no answer. The applicant is not the concern of this file: he gets a message of
+// the kind Closed.
 //
-// Every message has a Source, a key that says what it is about, such as "XW-ZR-2026-014.7" for event 7 of that case. A
-// person gets only one message for each source, and later ones are dropped.
+// Nobody is told the same thing twice. This is ensured in two places:
+//   - Here, among the messages about the end: a recipient gets only that of the first rule that names him.
+//   - Later, among all messages that were ever sent: each has a key that says what it is about, and the outbox drops a
+//     message if its recipient has had one with that key. The key is Message.Source. It is usually the event, such as
+//     "XW-ZR-2026-014.7" for event 7 of that case. Message.Shares is an optional second key.
 
 // reportEnd returns the messages about the event that closes a case. The rules run in the order of their importance. A
 // community that was both given the survey and consulted about it is thus told to stop, and not merely of the result.
@@ -124,6 +127,7 @@ func describeMissedReports(tasks []record.Task) string {
 // withdraws its survey. Those who have taken part would otherwise expect it to go on. They are whoever has approved it
 // or done one of its steps, the streets, the head of the applying department, and the consulted communities.
 func (r *endReport) tellParticipantsOfEarlyEnd() {
+	// Rejected: the application was examined and turned down. Refused: it was not accepted for examination (不予受理).
 	regularEnds := []procedure.CaseState{procedure.Completed, procedure.Rejected, procedure.Refused}
 	if slices.Contains(regularEnds, r.state.Case.State) {
 		return
@@ -161,7 +165,8 @@ func (r *endReport) tellContributorsOfEndByFollowUp() error {
 
 // findEndingFollowUp returns the task of the change or periodic check whose answer has ended the case. The closing
 // event does not name its cause. So this takes the last answer, if it came less than a minute before the end: a check
-// that was answered at 10:00 has not ended a case that closes at 10:05. Nor has a change that its author gave up.
+// that was answered at 10:00 has not ended a case that closes at 10:05. An answer that only gives up a proposed change
+// ends nothing, so it does not count either.
 func (s CaseState) findEndingFollowUp(closing procedure.Event) (task record.Task, found bool) {
 	const maxGapBetweenCauseAndEnd = ownActWithin // one minute
 	isJustAnswered := func(t record.Task) bool { return closing.At.Sub(*t.ClosedAt) < maxGapBetweenCauseAndEnd }
@@ -212,9 +217,10 @@ func (r *endReport) tellFollowersOfDecision() {
 
 // newDecisionMessage returns the message that reports the result as the case's decision, without a recipient.
 //
-// A recipient gets only one message for each Message.Source, and the messages about a case's decision share theirs. So
-// a street that heard of the survey's approval in March hears nothing more from this message in June. A rejection keeps
-// the source of its own event, because it is news even to those who were told that an earlier review had passed.
+// All messages about a case's decision have the same key, so that each follower hears of the decision once. Somebody
+// who set conditions and heard of the approval in March does not get this message when the case is completed in June.
+// The exception is an application that was examined and rejected. That is news even to those who were told that an
+// earlier review had passed, so the message keeps the key of the closing event.
 func (r *endReport) newDecisionMessage() Message {
 	decision := r.template
 	decision.Kind = Decided

@@ -39,9 +39,10 @@ func (c Deadlines) MoveDueDay(stage procedure.Stage, due func() []Option) {
 		return
 	}
 
+	// On names the due day outright, so no period is counted from Anchor. No reminder is set before that moment.
 	round.clock.fixed = true
 	c.redateClock(round.clock, "更正", activities.DeadlineInput{
-		Anchor:    round.clock.deadline.Anchor, // the moment from which the period counts stays the same
+		Anchor:    round.clock.deadline.Anchor,
 		On:        newDay,
 		OnWorkday: requested.avoidsDaysOff,
 	})
@@ -84,9 +85,8 @@ func readRequestedDay(options []Option) requestedDay {
 	return requestedDay{day: settings.dueDay, periodEnd: settings.lastDay, avoidsDaysOff: settings.onWorkday}
 }
 
-// isPostponed reports whether the workflow asks for a later day than the end of the period. DueSoonAfter does so when
-// the period is already over, because it never names a day in the past: on 10 April, it asks for 10 April in place of 1
-// April. DueAfter did the same in earlier releases.
+// isPostponed reports whether the workflow asks for a later day than the end of the period. Some options never name a
+// day in the past. On 10 April they ask for 10 April, although the period ended on 1 April.
 func (r requestedDay) isPostponed() bool {
 	return !r.periodEnd.IsZero() && r.periodEnd != r.day
 }
@@ -109,14 +109,12 @@ func (c Deadlines) chooseDueDay(requested requestedDay, wasOverdue bool) calenda
 // allowTodayIfOverdue gives the holders of an overdue round a deadline of their own, at the end of today. On 10 April,
 // a correction moves a payment from 15 April back to 1 April. The round is then late, and its deadline stays 1 April.
 // But the office that pays could not know that, and so its own task is due at the end of 10 April.
-//
-// resumeTask sets that deadline, just as it does when a vacant post is filled too late. It also makes the two checks:
-// it does nothing if the round is on time, or if the stage needs no answer, as one that only collects opinions.
 func (c Deadlines) allowTodayIfOverdue(round *Round) {
 	for _, t := range round.tasks {
-		canBeAnswered := t.state == taskOpen &&
-			!t.unmanned // unmanned: nobody can act on it, as when its post is vacant
+		// A task is unmanned if nobody can act on it, as when its post is vacant.
+		canBeAnswered := t.state == taskOpen && !t.unmanned
 		if canBeAnswered {
+			// If the round is overdue and its stage needs an answer, this gives the task its own deadline.
 			c.resumeTask(t)
 		}
 	}
@@ -138,6 +136,7 @@ func (c Deadlines) RedateFixedTasks(reason string, due func(stage string) calend
 
 		isTodayOrLater := !newDay.Before(c.Today()) // false for the zero date
 		if isTodayOrLater && newDay != clock.deadline.Day {
+			// The new schedule replaces the old one, so the deadline and its reminders begin now.
 			c.redateClock(clock, reason, activities.DeadlineInput{Anchor: c.now(c.ctx), On: newDay})
 		}
 	}

@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"maps"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -36,7 +38,7 @@ func TestConsentFigures(t *testing.T) {
 		"lift_publicity":     {15, UnitDay, Default, false},
 		"cool_off":           {90, UnitDay, Default, false},
 	}
-	require.Len(t, p.Figures, len(want))
+	requireLawsListed(t, p, slices.Collect(maps.Keys(want)))
 
 	for key, w := range want {
 		f, err := p.Figure(key)
@@ -47,6 +49,5 @@ func TestConsentFigures(t *testing.T) {
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
 
-	require.Len(t, p.Unconfirmed(), 12, "every default is shown to be confirmed locally")
 	require.Len(t, load(t, "cn.cc278.consent").Figures, 6, "the national pack stands alone")
 }

@@ -2,6 +2,8 @@ package rules
 
 import (
 	"encoding/json"
+	"maps"
+	"slices"
 	"testing"
 	"time"
 
@@ -50,7 +52,7 @@ func TestAdmissionFigures(t *testing.T) {
 		"refusal_right":            {1, UnitFlag, Default, false},
 		"list_revision":            {1, UnitYear, Default, false},
 	}
-	require.Len(t, p.Figures, len(want))
+	requireLawsListed(t, p, slices.Collect(maps.Keys(want)))
 
 	for key, w := range want {
 		f, err := p.Figure(key)
@@ -61,11 +63,21 @@ func TestAdmissionFigures(t *testing.T) {
 		require.Equal(t, w.tag, f.Source.Tag, key)
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
+}
 
-	require.Len(t, p.Unconfirmed(), 12, "every default is shown to be confirmed locally")
-	for _, f := range p.Unconfirmed() {
-		require.Equal(t, Default, f.Source.Tag)
+// requireLawsListed demands that a test lists every figure of a pack that cites a law. A new default needs no row, but
+// must be among the figures that a district is asked to confirm.
+func requireLawsListed(t *testing.T, p Pack, listed []string) {
+	t.Helper()
+	var defaults []Figure
+	for key, f := range p.Figures {
+		if f.Source.Tag == Default {
+			defaults = append(defaults, f)
+		} else {
+			require.Contains(t, listed, key, "add the figure to this test, from its source")
+		}
 	}
+	require.ElementsMatch(t, defaults, p.Unconfirmed())
 }
 
 func TestEveryEmbeddedPackLoads(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-func withTodaysSteps(f *admission.Facts) {
-	f.Version = admission.Procedure().Versions().Latest()
+func inVersion3(f *admission.Facts) {
+	f.Version = 3
 	f.Reports = admission.FinalReport
 }
 
@@ -20,7 +20,7 @@ func silentReviewScript() wt.Script {
 	return wt.Script{
 		Name:   "admission-v2",
 		Start:  wt.Monday,
-		Filing: two(withTodaysSteps),
+		Filing: two(inVersion3),
 		Until:  "2026-12-21 00:00",
 		State:  procedure.Completed,
 		Scenes: append(admitted()[:3],
@@ -73,7 +73,7 @@ func TestJointReview_LeavesTheMeetingItsDays(t *testing.T) {
 				tc.meanwhile(c)
 			}
 			c.Say("2026-09-28 10:00", "decision", wt.Meeting, procedure.Object, "")
-			filing := two(withTodaysSteps)
+			filing := two(inVersion3)
 			filing.Figures[admission.MeetingPeriod] = tc.leaves
 
 			c.Play(Admission, filing)

@@ -14,7 +14,7 @@ import (
 // withAmount returns a filing of today's steps with so much money for each community.
 func withAmount(fen int64) procedure.Filing {
 	return two(func(f *admission.Facts) {
-		withTodaysSteps(f)
+		inVersion3(f)
 		f.Fen, f.NoMoney = fen, fen == 0
 	})
 }

@@ -28,7 +28,7 @@ func deniedBallotScript() wt.Script {
 		Filing: consentFiling(func(f *consent.Form) {
 			ofResidents(f)
 			f.AffectsAll = false
-			f.Version = consent.Procedure().Versions().Latest()
+			f.Version = 2
 		}),
 		Scenes: residentsVote(),
 		Fake:   &fakePoll{tallies: []ballot.Tally{passedWithCalls(0, 0), passedWithCalls(8, 0), passedWithCalls(9, 1)}},

@@ -20,7 +20,7 @@ func uncorrectedRollScript() wt.Script {
 		Start: wt.Monday,
 		State: procedure.Completed,
 		Filing: consentFiling(func(f *consent.Form) {
-			f.Version = consent.Procedure().Versions().Latest()
+			f.Version = 2
 			f.Cost = "预算 6 万元。"
 			f.VoteOnly = true
 		}),
@@ -117,7 +117,7 @@ func TestConsent_APendingCorrectionDoesNotShortenTheVote(t *testing.T) {
 func redraftedConventionScript() wt.Script {
 	const body = convention.Households
 	director := wt.Director("0101")
-	version := map[string]any{procedure.VersionField: convention.Procedure().Versions().Latest()}
+	version := map[string]any{procedure.VersionField: 2}
 	enters := func(moment, stage string, m convention.Meeting) wt.Scene {
 		return fills(moment, stage, m).WithCommands(func(cmd *procedure.Command) {
 			cmd.Amended = &procedure.Amended{Title: cmd.Amended.Title, Facts: wt.SetFacts(conventionFacts(m), version)}

@@ -118,7 +118,9 @@ func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Act
 
 	if r.clock != nil {
 		e.Clock = r.clock.name
-		e.Due, e.Day, e.Provisional = r.clock.due()
+		due, day, isProvisional := r.clock.due()
+		e.Due, e.Day = due, day
+		e.Provisional = isProvisional
 		if r.clock.limited != nil {
 			e.Basis = r.clock.basis
 		}

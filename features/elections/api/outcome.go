@@ -220,11 +220,17 @@ func pendingState(day, today calendar.Date) string {
 // addLastBallot sets the turnout, quorum, outcome and station notes of row from the last ballot.
 func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	b := h.Ballot
-	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
-	row.Turnout.Issued, row.Turnout.Returned, row.Turnout.Counted = h.Turnout()
-	row.Turnout.Stations -= len(b.VoidStations()) // nobody checks their sheets
+	issued, returned, counted := h.Turnout()
+	void := len(b.VoidStations()) // nobody checks their sheets
+	row.Turnout = &TurnoutView{
+		Day:      b.Day.String(),
+		Voters:   b.Election.Voters,
+		Stations: len(b.Stations) - void,
+		Issued:   issued,
+		Returned: returned,
+		Counted:  counted - void,
+	}
 
-	row.Turnout.Counted -= len(b.VoidStations())
 	row.Ballot = b.Kind.Title()
 	row.Quorum = new(quorumView(b, h.Sheets))
 	row.Outcome = new(p.announced.outcome(b))

@@ -1,5 +1,5 @@
 # Alert rules of 共治, for Prometheus 2.40 or later (rule_files). Gauges that are read from the database are shown by every program
-# with the same value: max, not sum. A test checks that every measure and label named here exists (test/system/telemetry_test.go),
+# with the same value: max, not sum. A test checks that every measure and label named here exists (test/system/incidents),
 # another one that the limits are those of the page 系统健康 (internal/ops/limits.go).
 groups:
   - name: gongzhi

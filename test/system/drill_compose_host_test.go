@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/test/filetest"
+	"gongzhi/test/system/systemtest"
 )
 
 // composeCheckout is where the handbook's cron job expects the source.
@@ -34,7 +35,7 @@ func enterOwnNamespaces(t *testing.T) bool {
 		t.Skip("only root may run programs as other users")
 	}
 	again := exec.CommandContext(t.Context(), "unshare", "--net", "--uts", "--pid", "--mount-proc", "--kill-child",
-		os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$", "-programs="+binaries)
+		os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$", "-programs="+systemtest.Binaries)
 	again.Env = append(os.Environ(), marker+"=yes", "PATH="+os.Getenv("PATH")+":/usr/sbin")
 	again.Stdout, again.Stderr = t.Output(), t.Output()
 	again.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
@@ -103,7 +104,7 @@ func (h *composeHost) runLine(t *testing.T, dir, line string) string {
 	t.Helper()
 	t.Log("$", line)
 	for _, p := range h.started {
-		require.NoError(t, os.WriteFile(filepath.Join(h.root, "tmp", p.service+".log"), []byte(p.out.String()), 0o600))
+		require.NoError(t, os.WriteFile(filepath.Join(h.root, "tmp", p.service+".log"), []byte(p.Out.String()), 0o600))
 	}
 
 	asked := filepath.Join(h.root, "tmp", "arguments")
@@ -226,7 +227,7 @@ func (h *composeHost) runOnce(t *testing.T, project composeProject, name, comman
 	service.Volumes = slices.Concat(service.Volumes, mounts)
 	p := h.start(t, project, name, service)
 	p.requireSuccess(t)
-	t.Log(p.out)
+	t.Log(p.Out)
 }
 
 // folderOf returns the folder that holds a path of the operator's machine, or a named volume.

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/test/filetest"
+	"gongzhi/test/system/systemtest"
 )
 
 // composeImage is what stands in for an image. Users, entry points and signals are those of the images' Dockerfiles.
@@ -33,7 +34,7 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 
 	image := composeImage{stopSignal: syscall.SIGTERM}
 	// Temporal's images are Alpine, whose shell is BusyBox.
-	alpineShell := installed(t, "busybox", "need-images") + ":/bin/sh:ro"
+	alpineShell := systemtest.Installed(t, "busybox", "need-images") + ":/bin/sh:ro"
 	var programs []string
 	switch name, _, _ := strings.Cut(reference, ":"); name {
 	case "postgres":
@@ -48,7 +49,7 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 		image.mounts = []string{alpineShell}
 		programs = []string{
 			imageFolder(t, reference) + "/bin/temporal-sql-tool",
-			installed(t, "temporal", "need-images"),
+			systemtest.Installed(t, "temporal", "need-images"),
 		}
 	case "temporalio/server":
 		image.user = "1000"
@@ -56,12 +57,12 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 		programs = []string{imageFolder(t, reference) + "/bin/temporal-server"}
 	case "gongzhi":
 		image.user = "10001"
-		programs = []string{binaries + "/gongzhi-server", binaries + "/gongzhi-worker"}
+		programs = []string{systemtest.Binaries + "/gongzhi-server", systemtest.Binaries + "/gongzhi-worker"}
 	case "gongzhi-backup":
 		image.user = "10001"
 		base := regexp.MustCompile(`postgres:\S+`).Find(filetest.Read(t, "../../deploy/Dockerfile"))
 		image.addPostgres(imageFolder(t, string(base)))
-		programs = []string{binaries + "/gongzhi-server"}
+		programs = []string{systemtest.Binaries + "/gongzhi-server"}
 	default:
 		t.Fatalf("the drill has no programs for the image %s", reference)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/test/filetest"
+	"gongzhi/test/system/systemtest"
 )
 
 // composeProject is what the drill reads of the output of `docker compose config`.
@@ -53,7 +54,7 @@ type composePort struct {
 
 // composeProcess is a service that has been started.
 type composeProcess struct {
-	*program
+	*systemtest.Program
 	project, service, address string
 	stopSignal                os.Signal
 	// the arguments of ip that run a command with the service's network, root, user and environment
@@ -103,8 +104,12 @@ func (h *composeHost) start(t *testing.T, project composeProject, name string, s
 		service.Entrypoint = image.entrypoint
 	}
 	args := slices.Concat(p.enter, service.Entrypoint, service.Command)
-	p.program = launch(t, []string{"PATH=" + os.Getenv("PATH")}, installed(t, "ip", "need-images"), args...)
-	p.name = name
+	p.Program = systemtest.Launch(
+		t,
+		[]string{"PATH=" + os.Getenv("PATH")},
+		systemtest.Installed(t, "ip", "need-images"),
+		args...)
+	p.Name = name
 	t.Cleanup(p.shutDown)
 	return p
 }
@@ -139,7 +144,7 @@ func (h *composeHost) hostsFile(project composeProject, service composeService, 
 
 func (p *composeProcess) hasEnded() bool {
 	select {
-	case <-p.exited:
+	case <-p.Exited:
 		return true
 	default:
 		return false
@@ -148,8 +153,8 @@ func (p *composeProcess) hasEnded() bool {
 
 func (p *composeProcess) requireSuccess(t *testing.T) {
 	t.Helper()
-	eventually(t, p.service+" ends", composeLimit, p.hasEnded)
-	require.Zero(t, p.cmd.ProcessState.ExitCode(), "%s failed: %s", p.service, p.out)
+	systemtest.Eventually(t, p.service+" ends", composeLimit, p.hasEnded)
+	require.Zero(t, p.Cmd.ProcessState.ExitCode(), "%s failed: %s", p.service, p.Out)
 }
 
 func (p *composeProcess) requireHealth(t *testing.T, test []string) {
@@ -158,8 +163,8 @@ func (p *composeProcess) requireHealth(t *testing.T, test []string) {
 	if test[0] == "CMD-SHELL" {
 		check = []string{"/bin/sh", "-c", test[1]}
 	}
-	eventually(t, p.service+" is healthy", composeLimit, func() bool {
-		require.False(t, p.hasEnded(), "%s has ended: %s", p.service, p.out)
+	systemtest.Eventually(t, p.service+" is healthy", composeLimit, func() bool {
+		require.False(t, p.hasEnded(), "%s has ended: %s", p.service, p.Out)
 		return exec.CommandContext(t.Context(), "ip", slices.Concat(p.enter, check)...).Run() == nil
 	})
 }
@@ -188,10 +193,10 @@ func (p *composeProcess) shutDown() {
 	for _, proxy := range p.proxies {
 		_ = proxy.Close() // It may be closed already.
 	}
-	_ = p.cmd.Process.Signal(p.stopSignal) // It may have ended.
+	_ = p.Cmd.Process.Signal(p.stopSignal) // It may have ended.
 	select {
-	case <-p.exited:
-	case <-time.After(startLimit):
-		p.kill()
+	case <-p.Exited:
+	case <-time.After(systemtest.StartLimit):
+		p.Kill()
 	}
 }

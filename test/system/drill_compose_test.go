@@ -13,6 +13,7 @@ import (
 
 	"gongzhi/app/demo"
 	"gongzhi/procedure"
+	"gongzhi/test/system/systemtest"
 )
 
 // composeLimit is how long a service may take to start. Temporal opens 512 shards, and the machine may be busy.
@@ -66,35 +67,35 @@ func TestDrillCompose(t *testing.T) {
 	host := newComposeHost(t)
 	address := host.follow(t, "cluster.md#Compose 部署", "new-secrets")
 	w := foundDistrict(t, strings.TrimSpace(address))
-	approved := w.fileAtLength(t, "办到批准的")
-	w.approve(t, approved, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou")
-	running := w.fileAtLength(t, "恢复以后接着办的")
+	approved := w.FileAtLength(t, "办到批准的")
+	w.Approve(t, approved, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou")
+	running := w.FileAtLength(t, "恢复以后接着办的")
 
 	host.typeLine(t, "docker compose --profile temporal-ui down")
 	host.typeLine(t, "docker compose up -d")
 	host.follow(t, "cluster.md#Compose 备份", "install -d")
-	attachment := w.attach(t, "office.qian")
-	w.answer(t, "office.qian", running, "formal-review", procedure.Accept, "", attachment)
+	attachment := w.Attach(t, "office.qian")
+	w.Answer(t, "office.qian", running, "formal-review", procedure.Accept, "", attachment)
 
 	host.follow(t, "cluster.md#Compose 备份", "/etc/cron.d")
 	host.runCronJob(t) // Only this backup has the attachment.
 	host.typeLine(t, "echo an older backup that was copied here last >/backup/gongzhi-2020-01-01-023000.zip")
 	host.follow(t, "cluster.md#Compose 备份", "backup restore")
-	lost := w.fileAtLength(t, "备份以后的")
+	lost := w.FileAtLength(t, "备份以后的")
 	host.follow(t, "cluster.md#Compose 恢复", "backup restore")
 	host.upgrade(t)
 
-	office := w.as(t, "office.qian")
-	office.expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + lost})
-	require.Equal(t, voucher,
-		office.expect(t, http.StatusOK, request{Method: "GET", Path: "/attachments/" + attachment}).Body)
-	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(item procedure.ListItem) bool {
+	office := w.As(t, "office.qian")
+	office.Expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + lost})
+	require.Equal(t, systemtest.Voucher,
+		office.Expect(t, http.StatusOK, request{Method: "GET", Path: "/attachments/" + attachment}).Body)
+	require.True(t, slices.ContainsFunc(w.List(t, "current").Items, func(item procedure.ListItem) bool {
 		return item.Case == approved
 	}))
-	w.answer(t, "jd01.jin", running, "street-hearing", procedure.Agree, "")
-	w.requireWhole(t, approved)
-	w.requireWhole(t, running)
-	require.NotContains(t, []string{approved, running, lost}, w.fileAtLength(t, "恢复以后的"))
+	w.Answer(t, "jd01.jin", running, "street-hearing", procedure.Agree, "")
+	w.RequireWhole(t, approved)
+	w.RequireWhole(t, running)
+	require.NotContains(t, []string{approved, running, lost}, w.FileAtLength(t, "恢复以后的"))
 
 	host.follow(t, "cluster.md#Compose 设置", "doctor")
 	host.follow(t, "cluster.md#Compose 维护命令", "recover")
@@ -132,21 +133,21 @@ func (h *composeHost) follow(t *testing.T, section, text string) (printed string
 
 // foundDistrict creates a district at the address that the server printed, with those people of the demo whom
 // an admission needs.
-func foundDistrict(t *testing.T, address string) *town {
+func foundDistrict(t *testing.T, address string) *systemtest.Town {
 	t.Helper()
 	const initial, password = "Seven-Lakes-2026", "Nine-Rivers-2026"
 	base, secret, found := strings.Cut(address, "/start#")
 	require.True(t, found, address)
-	stranger(base).post(t, "/founding", fields{
+	systemtest.Stranger(base).Post(t, "/founding", fields{
 		"secret":   secret,
 		"district": fields{"code": demo.District, "name": "星梧区"},
 		"user":     fields{"id": "first", "name": "示例-首任", "password": password},
 	}, nil)
-	w := newTown(base, password)
-	administrator := w.as(t, "first")
+	w := systemtest.NewTown(base, password)
+	administrator := w.As(t, "first")
 	addUnits := func(level procedure.Level, parent string, codes ...string) {
 		for _, code := range codes {
-			administrator.post(t, "/units", fields{
+			administrator.Post(t, "/units", fields{
 				"code":   code,
 				"name":   "示例单位" + code,
 				"level":  level,
@@ -168,16 +169,16 @@ func foundDistrict(t *testing.T, address string) *town {
 		if !slices.Contains(needed, p.Login) {
 			continue
 		}
-		administrator.post(t, "/users", fields{"id": p.Login, "name": p.Name, "password": initial}, nil)
-		administrator.post(t, "/posts", fields{
+		administrator.Post(t, "/users", fields{"id": p.Login, "name": p.Name, "password": initial}, nil)
+		administrator.Post(t, "/posts", fields{
 			"user": p.Login,
 			"unit": p.Posts[0].Unit,
 			"role": p.Posts[0].Role,
 			"from": "2026-01-01",
 		}, nil)
-		holder, err := signIn(base, p.Login, initial)
+		holder, err := systemtest.SignIn(base, p.Login, initial)
 		require.NoError(t, err)
-		holder.expect(t, http.StatusNoContent, request{
+		holder.Expect(t, http.StatusNoContent, request{
 			Method: "PUT",
 			Path:   "/session/password",
 			Body:   fields{"old": initial, "new": password},

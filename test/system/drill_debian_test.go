@@ -18,6 +18,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/system/systemtest"
 )
 
 // debianLimit is how long a test waits for one step in a container.
@@ -58,13 +60,17 @@ func bootDebian(t *testing.T) *debian {
 	if _, err := os.Stat("/run/systemd/system"); err != nil {
 		args = append(args, "--keep-unit")
 	}
-	nspawn := launch(t, []string{"NOTIFY_SOCKET=" + socket}, installed(t, "systemd-nspawn", "need-debian"), args...)
+	nspawn := systemtest.Launch(
+		t,
+		[]string{"NOTIFY_SOCKET=" + socket},
+		systemtest.Installed(t, "systemd-nspawn", "need-debian"),
+		args...)
 	t.Cleanup(func() {
-		_ = nspawn.cmd.Process.Signal(syscall.SIGTERM) // it may have ended
-		<-nspawn.exited
+		_ = nspawn.Cmd.Process.Signal(syscall.SIGTERM) // it may have ended
+		<-nspawn.Exited
 	})
 	go func() {
-		<-nspawn.exited
+		<-nspawn.Exited
 		_ = notices.Close() // this ends the wait below, if the container does not boot
 	}()
 
@@ -73,7 +79,7 @@ func bootDebian(t *testing.T) *debian {
 	for !strings.Contains(heard, "READY=1") {
 		notice := make([]byte, 4096)
 		n, _, err := notices.ReadFrom(notice)
-		require.NoError(t, err, "%s", nspawn.out)
+		require.NoError(t, err, "%s", nspawn.Out)
 		heard += string(notice[:n]) + "\n"
 	}
 	require.Regexp(t, leaderID, heard)
@@ -101,7 +107,7 @@ func (d *debian) try(line string) (string, error) {
 		"/usr/bin/env", "--chdir=/root", "/bin/bash", "--login", "-o", "pipefail", "-ec", line)
 	cmd.Env = []string{"HOME=/root", "LANG=C.UTF-8"}
 	cmd.Stdin = strings.NewReader("y\n")
-	cmd.WaitDelay = settleLimit
+	cmd.WaitDelay = systemtest.SettleLimit
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }

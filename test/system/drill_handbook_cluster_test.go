@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/test/system/systemtest"
 )
 
 // ownCluster is the part of TestDrillHandbook that installs the .tar.gz, whose programs lie outside cron's path.
@@ -24,22 +25,22 @@ func followCluster(t *testing.T, r *handbookReader) {
 	c := ownCluster{r}
 	url := c.site(t)
 	c.install(t)
-	w := newTown(url, drillPassword)
-	kept := w.fileAtLength(t, "备份以前的")
-	w.answer(t, "office.qian", kept, "formal-review", procedure.Accept, "", w.attach(t, "office.qian"))
+	w := systemtest.NewTown(url, drillPassword)
+	kept := w.FileAtLength(t, "备份以前的")
+	w.Answer(t, "office.qian", kept, "formal-review", procedure.Accept, "", w.Attach(t, "office.qian"))
 
 	c.follow(t, "cluster.md#集群备份", "install -d")
-	later := w.fileAtLength(t, "只在定时备份里的")
+	later := w.FileAtLength(t, "只在定时备份里的")
 	c.backUpWithCron(t)
-	w.fileAtLength(t, "备份以后的")
+	w.FileAtLength(t, "备份以后的")
 	c.restore(t)
-	w = newTown(url, drillPassword)
-	w.requireOpenCases(t, kept, later)
+	w = systemtest.NewTown(url, drillPassword)
+	requireOpenCases(t, w, kept, later)
 
 	c.upgrade(t)
 	c.followAsService(t, "cluster.md", "gongzhi-server recover --dry-run")
 	c.followAsService(t, "cluster.md", "gongzhi-server recover")
-	goOn(t, w)
+	systemtest.GoOn(t, w)
 }
 
 func (c ownCluster) install(t *testing.T) {
@@ -49,8 +50,8 @@ func (c ownCluster) install(t *testing.T) {
 	c.run(t, `runuser -u postgres -- psql -c "CREATE USER gongzhi PASSWORD 'drill'"`)
 	c.prepareStorage(t, "first", "/etc/gongzhi/env")
 
-	c.copyIn(t, filepath.Join(binaries, "engine"), "/usr/local/bin")
-	c.copyIn(t, installed(t, "temporal", "need-temporal"), "/usr/local/bin")
+	c.copyIn(t, filepath.Join(systemtest.Binaries, "engine"), "/usr/local/bin")
+	c.copyIn(t, systemtest.Installed(t, "temporal", "need-temporal"), "/usr/local/bin")
 	c.startTemporal(t, "first")
 	// unlike a new Temporal, the tests' engine comes with it
 	c.await(t, "temporal operator namespace delete --yes --namespace gongzhi")
@@ -66,7 +67,7 @@ func (c ownCluster) install(t *testing.T) {
 
 	c.run(t, stopCluster)
 	socket := c.expose(t, ".s.PGSQL.5432", "5432")
-	seedDistrict(t, "postgres://gongzhi:drill@/first?host="+filepath.Dir(socket), drillPassword)
+	systemtest.SeedDistrict(t, "postgres://gongzhi:drill@/first?host="+filepath.Dir(socket), drillPassword)
 	c.start(t)
 }
 

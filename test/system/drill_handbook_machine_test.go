@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/system/systemtest"
 )
 
 // oneMachine is the part of TestDrillHandbook that installs the .deb and runs the single program.
@@ -19,31 +21,31 @@ type oneMachine struct {
 func followOneMachine(t *testing.T, r *handbookReader) {
 	m := oneMachine{handbookReader: r, url: r.site(t)}
 	m.install(t)
-	kept := m.town(t).fileAtLength(t, "备份以前的")
+	kept := m.town(t).FileAtLength(t, "备份以前的")
 	m.backUp(t)
 
-	m.town(t).fileAtLength(t, "备份以后的")
+	m.town(t).FileAtLength(t, "备份以后的")
 	m.follow(t, "install.md#恢复", "gongzhi restore")
-	m.town(t).requireOpenCases(t, kept)
+	requireOpenCases(t, m.town(t), kept)
 	require.Contains(t, m.follow(t, "backup.md#编号接续", "last-numbers"), kept)
 
-	later := m.town(t).fileAtLength(t, "升级以前的")
+	later := m.town(t).FileAtLength(t, "升级以前的")
 	m.bringNewerPackage(t)
 	m.upgrade(t)
-	m.town(t).fileAtLength(t, "升级以后的")
+	m.town(t).FileAtLength(t, "升级以后的")
 	m.goBack(t)
-	m.town(t).requireOpenCases(t, kept, later)
+	requireOpenCases(t, m.town(t), kept, later)
 	m.upgrade(t)
 	m.checkAfterUpgrade(t)
 
 	m.follow(t, "backup.md#仅备份记录", "--record-only")
 	m.run(t, "systemctl stop gongzhi; rm /var/lib/gongzhi/data/temporal.db*")
 	m.follow(t, "install.md#按记录重建", "gongzhi recover")
-	m.town(t).requireOpenCases(t, kept, later)
+	requireOpenCases(t, m.town(t), kept, later)
 	m.follow(t, "install.md#服务器时间错误", "gongzhi recover")
 	w := m.town(t)
-	w.requireOpenCases(t, kept, later)
-	goOn(t, w)
+	requireOpenCases(t, w, kept, later)
+	systemtest.GoOn(t, w)
 
 	m.encryptBackups(t)
 	m.followInline(t, "install.md", "systemctl status gongzhi")
@@ -52,10 +54,10 @@ func followOneMachine(t *testing.T, r *handbookReader) {
 }
 
 // town waits for the service. Its people sign in anew, since a restore may have lost their sessions.
-func (m oneMachine) town(t *testing.T) *town {
+func (m oneMachine) town(t *testing.T) *systemtest.Town {
 	t.Helper()
 	m.awaitService(t)
-	return newTown(m.url, drillPassword)
+	return systemtest.NewTown(m.url, drillPassword)
 }
 
 func (m oneMachine) install(t *testing.T) {
@@ -65,7 +67,7 @@ func (m oneMachine) install(t *testing.T) {
 	m.await(t, m.inline(t, "install.md", "journalctl -u gongzhi | grep /start"))
 
 	m.followInline(t, "install.md", "systemctl stop gongzhi")
-	seedDistrict(t, "sqlite:"+filepath.Join(m.root, "var/lib/gongzhi/data/gongzhi.db"), drillPassword)
+	systemtest.SeedDistrict(t, "sqlite:"+filepath.Join(m.root, "var/lib/gongzhi/data/gongzhi.db"), drillPassword)
 	m.followInline(t, "install.md", "chown -R gongzhi: /var/lib/gongzhi")
 	m.followInline(t, "install.md", "systemctl restart gongzhi")
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/test/filetest"
+	"gongzhi/test/system/systemtest"
 )
 
 var (
@@ -85,7 +86,7 @@ func packPrograms(t *testing.T) string {
 	t.Helper()
 	programs := t.TempDir()
 	for _, name := range []string{"gongzhi", "gongzhi-server", "gongzhi-worker"} {
-		runOnHost(t, "cp", filepath.Join(binaries, name), programs)
+		runOnHost(t, "cp", filepath.Join(systemtest.Binaries, name), programs)
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(programs, "gongzhi.cdx.json"), nil, 0o644))
 	packages := t.TempDir()
@@ -175,10 +176,10 @@ func (r *handbookReader) awaitService(t *testing.T) {
 const drillPassword = "Handbook-drill-1a"
 
 // requireOpenCases requires that exactly these cases are open.
-func (w *town) requireOpenCases(t *testing.T, numbers ...string) {
+func requireOpenCases(t *testing.T, w *systemtest.Town, numbers ...string) {
 	t.Helper()
 	var page struct{ Items []struct{ Number string } }
-	w.as(t, "ops.bai").get(t, "/cases?open=true", &page)
+	w.As(t, "ops.bai").Get(t, "/cases?open=true", &page)
 	var open []string
 	for _, item := range page.Items {
 		open = append(open, item.Number)

@@ -16,6 +16,8 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/test/filetest"
+	"gongzhi/test/system/released"
+	"gongzhi/test/system/systemtest"
 )
 
 var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
@@ -24,28 +26,28 @@ var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 // subscription beside it.
 func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	t.Parallel()
-	receiver := newReceiver(t)
-	p := up(t, receiver.settings(), t.TempDir(), "--demo")
-	w, dir := newTown(p.url, demo.Password), t.TempDir()
-	issued := w.connectHotline(t, receiver)
+	receiver := released.NewReceiver(t)
+	p := systemtest.Up(t, receiver.Settings(), t.TempDir(), "--demo")
+	w, dir := systemtest.NewTown(p.URL, demo.Password), t.TempDir()
+	issued := released.ConnectHotline(t, w, receiver)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "hotline.token"), []byte(issued.Token+"\n"), 0o600))
 
 	page := filetest.Read(t, "../../docs/handbook/systems.md")
-	example := strings.ReplaceAll(shellBlock.FindStringSubmatch(string(page))[1], "http://127.0.0.1:8080", p.url)
-	hotline := launch(t, []string{"PATH=" + binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec",
+	example := strings.ReplaceAll(shellBlock.FindStringSubmatch(string(page))[1], "http://127.0.0.1:8080", p.URL)
+	hotline := systemtest.Launch(t, []string{"PATH=" + systemtest.Binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec",
 		"cd \"$0\"\n"+example, dir)
 	var listed []string
-	eventually(t, "the report is listed", settleLimit, func() bool {
-		listed = regexp.MustCompile(`(?m)^(XW-BS-\S+) +RX-0001`).FindStringSubmatch(hotline.out.String())
+	systemtest.Eventually(t, "the report is listed", systemtest.SettleLimit, func() bool {
+		listed = regexp.MustCompile(`(?m)^(XW-BS-\S+) +RX-0001`).FindStringSubmatch(hotline.Out.String())
 		return listed != nil
 	})
 	number := listed[1]
-	w.answer(t, "wg0101.gu", number, "grid", "solved", "已更换灯泡")
-	w.answer(t, "cy.ye", number, "callback", "satisfied", "")
-	require.Zero(t, hotline.ends(t), "%s", hotline.out)
+	w.Answer(t, "wg0101.gu", number, "grid", "solved", "已更换灯泡")
+	w.Answer(t, "cy.ye", number, "callback", "satisfied", "")
+	require.Zero(t, hotline.Ends(t), "%s", hotline.Out)
 	moment := regexp.MustCompile(`\d{4}-\d\d-\d\d \d\d:\d\d`)
 	printed := regexp.MustCompile("(?s)```text\n(.*?)```").FindStringSubmatch(string(page))[1]
-	require.Contains(t, moment.ReplaceAllString(hotline.out.String(), ""), moment.ReplaceAllString(printed, ""))
+	require.Contains(t, moment.ReplaceAllString(hotline.Out.String(), ""), moment.ReplaceAllString(printed, ""))
 	var result struct {
 		Case    record.Case
 		Replies []cases.Reply
@@ -54,7 +56,7 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	require.Equal(t, "12345 热线", result.Case.InitiatorName)
 	require.Equal(t, "已更换灯泡", result.Replies[0].Text)
 
-	e := receiver.next(t, issued.Secret)
+	e := receiver.Next(t, issued.Secret)
 	require.Equal(t, events.FeedEventData{
 		Case:      number,
 		Seq:       e.Data.Seq,
@@ -62,5 +64,5 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 		Reference: "RX-0001",
 		State:     procedure.Completed,
 	}, e.Data)
-	require.NotRegexp(t, "gzs_|whsec_", p.out.String()+hotline.out.String())
+	require.NotRegexp(t, "gzs_|whsec_", p.Out.String()+hotline.Out.String())
 }

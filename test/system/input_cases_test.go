@@ -1,6 +1,7 @@
 package system
 
 import (
+	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 
 	"gongzhi/internal/apiclient"
 	"gongzhi/procedure/admission"
+	"gongzhi/test/system/systemtest"
 )
 
 // spoiled is one application that may not be taken, and why.
@@ -22,9 +24,9 @@ type spoiled struct {
 // with is the good application after a change of its form.
 func with(t *testing.T, change func(form map[string]any)) map[string]any {
 	t.Helper()
-	form := tree(t, application("坏输入"))
+	form := tree(t, systemtest.Application("坏输入"))
 	change(form)
-	return filing(admission.Kind, form)
+	return systemtest.Filing(admission.Kind, form)
 }
 
 func set(name string, value any) func(map[string]any) {
@@ -33,8 +35,8 @@ func set(name string, value any) func(map[string]any) {
 
 func spoiledApplications(t *testing.T) []spoiled {
 	t.Helper()
-	good := string(mustJSON(t, filing(admission.Kind, application("坏输入"))))
-	form := string(mustJSON(t, application("坏输入")))
+	good := string(systemtest.MustJSON(t, systemtest.Filing(admission.Kind, systemtest.Application("坏输入"))))
+	form := string(systemtest.MustJSON(t, systemtest.Application("坏输入")))
 	text := func(old, with string) string {
 		require.Contains(t, good, old)
 		return strings.Replace(good, old, with, 1)
@@ -74,7 +76,12 @@ func spoiledApplications(t *testing.T) []spoiled {
 			code:   "input.duplicate",
 		},
 		{name: "title twice", body: text(`{"title":`, `{"title":"另一件","title":`), status: 400, code: "input.duplicate"},
-		{name: "no kind", body: map[string]any{"form": application("x")}, status: 422, code: "input.required"},
+		{
+			name:   "no kind",
+			body:   map[string]any{"form": systemtest.Application("x")},
+			status: 422,
+			code:   "input.required",
+		},
 		{name: "no form", body: map[string]any{"kind": "admission"}, status: 422, code: "input.required"},
 		{name: "form is null", body: map[string]any{"kind": "admission", "form": nil}, status: 422, code: ""},
 		{
@@ -85,31 +92,39 @@ func spoiledApplications(t *testing.T) []spoiled {
 		},
 		{
 			name:   "unknown procedure",
-			body:   filing("sorcery", application("x")),
+			body:   systemtest.Filing("sorcery", systemtest.Application("x")),
 			status: 404,
 			code:   "procedure.not_found",
 		},
 		{
 			name:   "kind is a number",
-			body:   map[string]any{"kind": 7, "form": application("x")},
+			body:   map[string]any{"kind": 7, "form": systemtest.Application("x")},
 			status: 422,
 			code:   "input.type",
 		},
 		{
 			name:   "files is a text",
-			body:   map[string]any{"kind": "admission", "form": application("x"), "files": "a"},
+			body:   map[string]any{"kind": "admission", "form": systemtest.Application("x"), "files": "a"},
 			status: 422,
 			code:   "input.type",
 		},
 		{
-			name:   "unknown file",
-			body:   map[string]any{"kind": "admission", "form": application("x"), "files": []string{"nothing"}},
+			name: "unknown file",
+			body: map[string]any{
+				"kind":  "admission",
+				"form":  systemtest.Application("x"),
+				"files": []string{"nothing"},
+			},
 			status: 422,
 			code:   "attachment.unknown",
 		},
 		{
-			name:   "too many files",
-			body:   map[string]any{"kind": "admission", "form": application("x"), "files": make([]string, 51)},
+			name: "too many files",
+			body: map[string]any{
+				"kind":  "admission",
+				"form":  systemtest.Application("x"),
+				"files": make([]string, 51),
+			},
 			status: 422,
 			code:   "input.many",
 		},
@@ -216,11 +231,11 @@ func spoiledApplications(t *testing.T) []spoiled {
 }
 
 // testBadApplications: each is refused with its reason, and nothing of it is kept.
-func testBadApplications(t *testing.T, w *town) {
-	clerk := w.as(t, "tjj.sun")
+func testBadApplications(t *testing.T, w *systemtest.Town) {
+	clerk := w.As(t, "tjj.sun")
 	for _, c := range spoiledApplications(t) {
-		r := clerk.do(t, request{Method: "POST", Path: "/cases", Body: c.body})
-		if c.status != r.Status || (c.code != "" && !r.says(c.code)) {
+		r := clerk.Do(t, request{Method: "POST", Path: "/cases", Body: c.body})
+		if c.status != r.Status || (c.code != "" && !r.Says(c.code)) {
 			t.Errorf("%s: want %d %s, got %s", c.name, c.status, c.code, r)
 		}
 	}
@@ -231,7 +246,7 @@ func testBadApplications(t *testing.T, w *town) {
 		if !isTree || body["form"] == nil || body["kind"] != admission.Kind {
 			continue
 		}
-		clerk.do(t, request{
+		clerk.Do(t, request{
 			Method: "POST",
 			Path:   "/procedures/admission/check",
 			Body:   map[string]any{"form": body["form"]},
@@ -240,40 +255,40 @@ func testBadApplications(t *testing.T, w *town) {
 	}
 
 	var page struct{ Items []struct{ Number string } }
-	w.as(t, "ops.bai").get(t, "/cases", &page)
+	w.As(t, "ops.bai").Get(t, "/cases", &page)
 	require.Empty(t, page.Items, "a refused application became a case")
 	// The control: the same application unspoiled is taken, and gets the first number.
-	require.Equal(t, "XW-ZR-2026-014", w.file(t, "tjj.sun", admission.Kind, application("坏输入")),
+	require.Equal(t, "XW-ZR-2026-014", w.File(t, "tjj.sun", admission.Kind, systemtest.Application("坏输入")),
 		"a refused application took a number")
 }
 
 // testBadRequests: what is wrong with a request before its content is looked at.
-func testBadRequests(t *testing.T, town *town) {
-	clerk, foreign := town.as(t, "tjj.sun"), town.as(t, "swj.zhou")
-	number := town.file(t, "tjj.sun", admission.Kind, application("门外"))
-	task := town.task(t, number, "formal-review", "office.qian")
-	good := filing(admission.Kind, application("门内"))
-	file := clerk.do(t, upload("凭证.pdf", voucher))
+func testBadRequests(t *testing.T, town *systemtest.Town) {
+	clerk, foreign := town.As(t, "tjj.sun"), town.As(t, "swj.zhou")
+	number := town.File(t, "tjj.sun", admission.Kind, systemtest.Application("门外"))
+	task := town.Task(t, number, "formal-review", "office.qian")
+	good := systemtest.Filing(admission.Kind, systemtest.Application("门内"))
+	file := clerk.Do(t, systemtest.Upload("凭证.pdf", systemtest.Voucher))
 	var attachment, draft struct{ ID string }
-	file.read(t, &attachment)
-	clerk.post(t, "/drafts", map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}}, &draft)
+	file.Read(t, &attachment)
+	clerk.Post(t, "/drafts", map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}}, &draft)
 	var acted result
-	town.as(t, "tjj.sun").post(t, "/cases", good, &acted)
+	town.As(t, "tjj.sun").Post(t, "/cases", good, &acted)
 
 	for name, test := range map[string]struct {
-		who    *person
+		who    *systemtest.Person
 		q      request
 		status int
 		code   string
 	}{
 		"no session": {
-			who:    stranger(town.base),
+			who:    systemtest.Stranger(town.Base),
 			q:      request{Method: "GET", Path: "/cases"},
 			status: 401,
 			code:   "auth.signed_out",
 		},
 		"write, no session": {
-			who:    stranger(town.base),
+			who:    systemtest.Stranger(town.Base),
 			q:      request{Method: "POST", Path: "/cases", Body: good},
 			status: 401,
 			code:   "auth.signed_out",
@@ -303,8 +318,13 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "idempotency.invalid",
 		},
 		"key of an action": {
-			who:    town.as(t, "office.qian"),
-			q:      request{Method: "POST", Path: actions(task.ID), Body: decision("accept", ""), Key: apiclient.NoKey},
+			who: town.As(t, "office.qian"),
+			q: request{
+				Method: "POST",
+				Path:   systemtest.ActionsPath(task.ID),
+				Body:   systemtest.Decision("accept", ""),
+				Key:    apiclient.NoKey,
+			},
 			status: 422,
 			code:   "idempotency.missing",
 		},
@@ -365,7 +385,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "route.method",
 		},
 		"not an initiator": {
-			who:    town.as(t, "sq0101.tao"),
+			who:    town.As(t, "sq0101.tao"),
 			q:      request{Method: "POST", Path: "/cases", Body: good},
 			status: 403,
 			code:   "",
@@ -401,8 +421,12 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "",
 		},
 		"act on foreign task": {
-			who:    foreign,
-			q:      request{Method: "POST", Path: actions(task.ID), Body: decision("accept", "")},
+			who: foreign,
+			q: request{
+				Method: "POST",
+				Path:   systemtest.ActionsPath(task.ID),
+				Body:   systemtest.Decision("accept", ""),
+			},
 			status: 404,
 			code:   "",
 		},
@@ -503,7 +527,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "",
 		},
 		"office as admin": {
-			who: town.as(t, "office.qian"),
+			who: town.As(t, "office.qian"),
 			q: request{
 				Method: "POST",
 				Path:   "/users",
@@ -513,7 +537,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "auth.forbidden",
 		},
 		"a name with control": {
-			who: town.as(t, "admin.shui"),
+			who: town.As(t, "admin.shui"),
 			q: request{
 				Method: "POST",
 				Path:   "/users",
@@ -523,7 +547,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "input.control",
 		},
 		"a weak password": {
-			who: town.as(t, "admin.shui"),
+			who: town.As(t, "admin.shui"),
 			q: request{
 				Method: "POST",
 				Path:   "/users",
@@ -533,7 +557,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "password.weak",
 		},
 		"a unit with control": {
-			who: town.as(t, "admin.shui"),
+			who: town.As(t, "admin.shui"),
 			q: request{
 				Method: "POST",
 				Path:   "/units",
@@ -543,7 +567,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "input.control",
 		},
 		"time backwards": {
-			who: town.as(t, "ops.bai"),
+			who: town.As(t, "ops.bai"),
 			q: request{
 				Method: "POST",
 				Path:   "/clock/jump",
@@ -553,7 +577,7 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "clock.past",
 		},
 		"time too far": {
-			who: town.as(t, "ops.bai"),
+			who: town.As(t, "ops.bai"),
 			q: request{
 				Method: "POST",
 				Path:   "/clock/jump",
@@ -563,29 +587,29 @@ func testBadRequests(t *testing.T, town *town) {
 			code:   "clock.far",
 		},
 		"no time": {
-			who:    town.as(t, "ops.bai"),
+			who:    town.As(t, "ops.bai"),
 			q:      request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "soon"}},
 			status: 422,
 			code:   "clock.time",
 		},
 	} {
 		test.q.Path = strings.ReplaceAll(test.q.Path, " ", "%20")
-		r, err := test.who.send(test.q)
+		r, err := test.who.Send(test.q)
 		require.NoError(t, err, name)
-		if fault := r.fault(); fault != "" {
+		if fault := r.Fault(); fault != "" {
 			t.Errorf("%s: %s", name, fault)
 		}
-		if r.Status != test.status || (test.code != "" && !r.says(test.code)) {
+		if r.Status != test.status || (test.code != "" && !r.Says(test.code)) {
 			t.Errorf("%s: want %d %s, got %s", name, test.status, test.code, r)
 		}
 	}
-	require.EqualValues(t, town.look(t, number).Case.Seq, town.look(t, number).Head.Seq)
-	require.Len(t, town.events(t, number), int(town.look(t, number).Case.Seq))
+	require.EqualValues(t, town.Look(t, number).Case.Seq, town.Look(t, number).Head.Seq)
+	require.Len(t, town.Events(t, number), int(town.Look(t, number).Case.Seq))
 }
 
 // testFiles: a file is what its name says, and its name is one line without folders.
-func testFiles(t *testing.T, w *town) {
-	clerk := w.as(t, "tjj.sun")
+func testFiles(t *testing.T, w *systemtest.Town) {
+	clerk := w.As(t, "tjj.sun")
 	png := []byte(
 		"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x06\x00\x00\x00\x1f\x15\xc4\x89",
 	)
@@ -615,26 +639,31 @@ func testFiles(t *testing.T, w *town) {
 			status:  422,
 			code:    "file.type",
 		},
-		"empty":               {file: "a.pdf", content: nil, status: 422, code: "file.empty"},
-		"hidden":              {file: ".pdf", content: voucher, status: 422, code: "file.name"},
-		"name with a tab":     {file: "凭\t证.pdf", content: voucher, status: 422, code: "file.name"},
-		"name with an escape": {file: "凭\x1b[0m证.pdf", content: voucher, status: 400, code: "input.malformed"},
-		"name that turns":     {file: "凭\u202efdp.pdf", content: voucher, status: 422, code: "file.name"},
+		"empty":           {file: "a.pdf", content: nil, status: 422, code: "file.empty"},
+		"hidden":          {file: ".pdf", content: systemtest.Voucher, status: 422, code: "file.name"},
+		"name with a tab": {file: "凭\t证.pdf", content: systemtest.Voucher, status: 422, code: "file.name"},
+		"name with an escape": {
+			file:    "凭\x1b[0m证.pdf",
+			content: systemtest.Voucher,
+			status:  400,
+			code:    "input.malformed",
+		},
+		"name that turns": {file: "凭\u202efdp.pdf", content: systemtest.Voucher, status: 422, code: "file.name"},
 		"endless name": {
 			file:    strings.Repeat("证", 200) + ".pdf",
-			content: voucher,
+			content: systemtest.Voucher,
 			status:  422,
 			code:    "file.name",
 		},
 		"21 MiB": {
 			file:    "a.pdf",
-			content: append(append([]byte{}, voucher...), make([]byte, 21<<20)...),
+			content: append(append([]byte{}, systemtest.Voucher...), make([]byte, 21<<20)...),
 			status:  413,
 			code:    "file.too_large",
 		},
 	} {
-		r := clerk.do(t, upload(c.file, c.content))
-		if r.Status != c.status || !r.says(c.code) {
+		r := clerk.Do(t, systemtest.Upload(c.file, c.content))
+		if r.Status != c.status || !r.Says(c.code) {
 			t.Errorf("%s: want %d %s, got %s", name, c.status, c.code, r)
 		}
 	}
@@ -658,21 +687,29 @@ func testFiles(t *testing.T, w *town) {
 			Header: map[string]string{"Content-Type": "multipart/form-data"},
 		},
 	} {
-		r := clerk.do(t, q)
+		r := clerk.Do(t, q)
 		require.GreaterOrEqual(t, r.Status, 400, "%s", r)
 	}
 
 	// The controls: honest files are taken; a folder in the name is dropped; the file comes back as it
 	// was, as a download.
 	var a struct{ ID, Name, Type string }
-	r := clerk.expect(t, http.StatusOK, upload(`..\..\etc\凭证.PDF`, voucher))
-	r.read(t, &a)
+	r := clerk.Expect(t, http.StatusOK, systemtest.Upload(`..\..\etc\凭证.PDF`, systemtest.Voucher))
+	r.Read(t, &a)
 	require.Equal(t, "凭证.PDF", a.Name)
 	require.Equal(t, "application/pdf", a.Type)
-	r = clerk.do(t, request{Method: "GET", Path: "/attachments/" + a.ID})
-	require.Equal(t, voucher, r.Body)
+	r = clerk.Do(t, request{Method: "GET", Path: "/attachments/" + a.ID})
+	require.Equal(t, systemtest.Voucher, r.Body)
 	require.Contains(t, r.Header.Get("Content-Disposition"), "attachment;")
 	require.Equal(t, "nosniff", r.Header.Get("X-Content-Type-Options"))
-	require.Equal(t, http.StatusOK, clerk.do(t, upload("a.png", png)).Status)
-	require.Equal(t, http.StatusOK, clerk.do(t, upload("说明.txt", []byte("情况说明\n第二行\n"))).Status)
+	require.Equal(t, http.StatusOK, clerk.Do(t, systemtest.Upload("a.png", png)).Status)
+	require.Equal(t, http.StatusOK, clerk.Do(t, systemtest.Upload("说明.txt", []byte("情况说明\n第二行\n"))).Status)
+}
+
+// tree is a form as JSON that a test may spoil.
+func tree(t *testing.T, form any) map[string]any {
+	t.Helper()
+	var m map[string]any
+	require.NoError(t, json.Unmarshal(systemtest.MustJSON(t, form), &m))
+	return m
 }

@@ -2,7 +2,6 @@ package system
 
 import (
 	"encoding/json"
-	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -10,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -20,21 +18,9 @@ import (
 	"gongzhi/procedure/admission"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
+	"gongzhi/test/system/released"
+	"gongzhi/test/system/systemtest"
 )
-
-// seedFlag repeats the random choices of an earlier run.
-var seedFlag = flag.Uint64("seed", 0, "seed of the random tests; 0 takes one from the clock")
-
-// random is a source of choices whose seed is printed when the test fails.
-func random(t *testing.T) *rand.Rand {
-	t.Helper()
-	seed := *seedFlag
-	if seed == 0 {
-		seed = uint64(time.Now().UnixNano())
-	}
-	t.Logf("seed %d (repeat with -args -seed=%d)", seed, seed)
-	return rand.New(rand.NewPCG(seed, seed))
-}
 
 // mutant spoils valid requests at random.
 type mutant struct{ *rand.Rand }
@@ -229,28 +215,30 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 	onCase := "/cases/" + number + "/actions"
 
 	return map[string]func() (string, request){
-		"file":   post("tjj.sun", "/cases", filing(admission.Kind, application("变异"))),
-		"urgent": post("wjj.wu", "/cases", filing(admission.Kind, urgent(t, "变异"))),
+		"file":   post("tjj.sun", "/cases", systemtest.Filing(admission.Kind, systemtest.Application("变异"))),
+		"urgent": post("wjj.wu", "/cases", systemtest.Filing(admission.Kind, urgent(t, "变异"))),
 		"refuse": post("sq0101.tao", "/cases",
-			filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-04")))),
-		"revise": post("office.qian", "/cases", filing(revision.Kind, sampleform.Revision())),
-		"check":  post("tjj.sun", "/procedures/admission/check", map[string]any{"form": application("变异")}),
+			systemtest.Filing(refusal.Kind, sampleform.Refusal("XW-SWJ", released.Civil("2026-09-04")))),
+		"revise": post("office.qian", "/cases", systemtest.Filing(revision.Kind, sampleform.Revision())),
+		"check":  post("tjj.sun", "/procedures/admission/check", map[string]any{"form": systemtest.Application("变异")}),
 		"draft": post("tjj.sun", "/drafts", map[string]any{
 			"kind":  "admission",
 			"title": "变异",
 			"form":  map[string]any{"title": "变异"},
 			"files": []string{},
 		}),
-		"answer": post("jd01.jin", actions(task), decision(procedure.AgreeIf, "变异")),
-		"transfer": post("jd01.jin", actions(task), map[string]any{
+		"answer": post("jd01.jin", systemtest.ActionsPath(task), systemtest.Decision(procedure.AgreeIf, "变异")),
+		"transfer": post("jd01.jin", systemtest.ActionsPath(task), map[string]any{
 			"action":  "transfer",
 			"target":  target,
 			"opinion": "变异",
 		}),
-		"delegate": post("jd01.jin", actions(task), map[string]any{"action": "delegate", "target": target}),
-		"add":      post("jd01.jin", actions(task), map[string]any{"action": "add_before", "target": target}),
-		"urge":     post("tjj.sun", actions(task), map[string]any{"action": "urge"}),
-		"copy":     post("tjj.sun", onCase, map[string]any{"action": "copy", "target": target}),
+		"delegate": post("jd01.jin", systemtest.ActionsPath(task),
+			map[string]any{"action": "delegate", "target": target}),
+		"add": post("jd01.jin", systemtest.ActionsPath(task),
+			map[string]any{"action": "add_before", "target": target}),
+		"urge": post("tjj.sun", systemtest.ActionsPath(task), map[string]any{"action": "urge"}),
+		"copy": post("tjj.sun", onCase, map[string]any{"action": "copy", "target": target}),
 		"pause": post("office.qian", onCase, map[string]any{
 			"action":  "pause",
 			"ground":  "hearing",
@@ -305,25 +293,25 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 func TestRandomMutations(t *testing.T) {
 	t.Parallel()
 	const rounds = 1000
-	m := mutant{random(t)}
-	_, w := demonstration(t)
+	m := mutant{systemtest.Random(t)}
+	_, w := systemtest.Demonstration(t)
 
 	number, task := freshTask(t, w)
-	last := w.lastEvent(t, number, 1)
+	last := lastEvent(t, w, number, 1)
 	refused, taken := 0, map[string]int{}
 	for round := range rounds {
 		requests := valid(t, number, task)
 		kind := pick(m, slices.Sorted(maps.Keys(requests)))
 		login, q := requests[kind]()
 		q = m.change(q)
-		r, err := w.as(t, login).send(q)
+		r, err := w.As(t, login).Send(q)
 		what := fmt.Sprintf("round %d, %s as %s: %s %.200q %.1500s", round, kind, login, q.Method, q.Path, q.Body)
 		require.NoError(t, err, what)
-		if fault := r.fault(); fault != "" {
+		if fault := r.Fault(); fault != "" {
 			t.Errorf("%s\n  %s", what, fault)
 		}
 
-		now := w.lastEvent(t, number, last.Seq)
+		now := lastEvent(t, w, number, last.Seq)
 		switch {
 		case r.Status >= 400:
 			refused++
@@ -334,7 +322,7 @@ func TestRandomMutations(t *testing.T) {
 
 		if now.Hash != last.Hash { // it was valid after all: go on with a fresh case
 			number, task = freshTask(t, w)
-			last = w.lastEvent(t, number, 1)
+			last = lastEvent(t, w, number, 1)
 		}
 	}
 
@@ -345,10 +333,10 @@ func TestRandomMutations(t *testing.T) {
 
 // lastEvent returns the last event of a case, which has at least seq events. It costs the program much less than the
 // page of the case.
-func (w *town) lastEvent(t *testing.T, number string, seq int64) procedure.Event {
+func lastEvent(t *testing.T, w *systemtest.Town, number string, seq int64) procedure.Event {
 	t.Helper()
 	var events []procedure.Event
-	w.as(t, "ops.bai").get(t, fmt.Sprintf("/cases/%s/events?after_seq=%d", number, seq-1), &events)
+	w.As(t, "ops.bai").Get(t, fmt.Sprintf("/cases/%s/events?after_seq=%d", number, seq-1), &events)
 	require.NotEmpty(t, events)
 	last := events[len(events)-1]
 	require.NotEmpty(t, last.Hash)
@@ -356,10 +344,10 @@ func (w *town) lastEvent(t *testing.T, number string, seq int64) procedure.Event
 }
 
 // freshTask files a case and brings it to a hearing, where all its tasks stand.
-func freshTask(t *testing.T, w *town) (number, task string) {
+func freshTask(t *testing.T, w *systemtest.Town) (number, task string) {
 	t.Helper()
-	number = w.file(t, "tjj.sun", admission.Kind, application("变异的对象", "0101"))
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	w.task(t, number, "community-hearing", "sq0101.tao")
-	return number, w.task(t, number, "street-hearing", "jd01.jin").ID
+	number = w.File(t, "tjj.sun", admission.Kind, systemtest.Application("变异的对象", "0101"))
+	w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	w.Task(t, number, "community-hearing", "sq0101.tao")
+	return number, w.Task(t, number, "street-hearing", "jd01.jin").ID
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
 	"gongzhi/test/filetest"
+	"gongzhi/test/system/systemtest"
 )
 
 // TestTheAccusedNeverSeesWhoReported: a complaint is given to the very street that it is about, and the program is
@@ -21,20 +22,20 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	t.Parallel()
 	const phone = "13900000731"
 	dir := t.TempDir()
-	program, town := startDemo(t, nil, dir)
+	program, town := systemtest.StartDemo(t, nil, dir)
 	report := func(form map[string]any) apiclient.ReportReceipt {
 		form["what"] = "请处理"
 		form["community"] = "0101"
 		form["place"] = "服务大厅"
 		form["phone"] = phone
-		r, err := stranger(program.url).FileReport(t.Context(), "xw-report", form)
+		r, err := systemtest.Stranger(program.URL).FileReport(t.Context(), "xw-report", form)
 		require.NoError(t, err)
 		return r
 	}
 	open := func(number string) (task record.Task) {
-		eventually(t, "an open task", time.Minute, func() bool {
+		systemtest.Eventually(t, "an open task", time.Minute, func() bool {
 			var d detail
-			town.as(t, "ops.bai").get(t, "/cases/"+number, &d)
+			town.As(t, "ops.bai").Get(t, "/cases/"+number, &d)
 			if len(d.Tasks) > 0 {
 				task = d.Tasks[len(d.Tasks)-1]
 			}
@@ -44,10 +45,10 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	}
 	says := func(login, number string, body map[string]any) {
 		body["action"] = "answer"
-		town.as(t, login).post(t, "/tasks/"+open(number).ID+"/actions", body, nil)
+		town.As(t, login).Post(t, "/tasks/"+open(number).ID+"/actions", body, nil)
 	}
 	reads := func(login, number string) (all string) {
-		c := town.as(t, login)
+		c := town.As(t, login)
 		for _, path := range []string{
 			"/cases/" + number,
 			"/cases/" + number + "/events",
@@ -58,10 +59,10 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 			"/me/messages",
 			"/cases?text=" + phone,
 		} {
-			all += string(c.do(t, request{Method: http.MethodGet, Path: path}).Body)
+			all += string(c.Do(t, request{Method: http.MethodGet, Path: path}).Body)
 		}
 
-		archive := c.do(t, request{
+		archive := c.Do(t, request{
 			Method: http.MethodPost,
 			Path:   "/cases/" + number + "/archive.zip",
 			Body:   map[string]any{},
@@ -77,17 +78,17 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	for _, login := range []string{"sq0101.tao", "jd01.jin"} {
 		require.Equal(t,
 			http.StatusNotFound,
-			town.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status,
+			town.As(t, login).Do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status,
 			"a complaint is nobody's until it is given to him",
 		)
 	}
 	status := func(login, number string) int {
-		return town.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + number}).Status
+		return town.As(t, login).Do(t, request{Method: http.MethodGet, Path: "/cases/" + number}).Status
 	}
 	registers := func(login, topic string) string {
 		var filed struct{ Number string }
 		form := map[string]any{"topic": topic, "what": "请处理", "community": "0101", "place": "服务大厅", "phone": phone}
-		town.as(t, login).post(t, "/cases", map[string]any{"kind": "xw-report", "form": form}, &filed)
+		town.As(t, login).Post(t, "/cases", map[string]any{"kind": "xw-report", "form": form}, &filed)
 		open(filed.Number)
 		return filed.Number
 	}
@@ -99,7 +100,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	require.Contains(t, reads("wg0101.gu", byGrid), phone)
 
 	byHotline, today := registers("cy.ye", "投诉单位或工作人员"), calendar.DateOf(open(byGrid).OpenedAt)
-	town.as(t, "cy.ye").post(t, "/delegations", map[string]any{
+	town.As(t, "cy.ye").Post(t, "/delegations", map[string]any{
 		"to":    "sq0101.tao",
 		"begin": today.String(),
 		"end":   today.AddDays(1).String(),
@@ -117,8 +118,8 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		"answer": "assign_street",
 		"target": map[string]string{"unit": "XW-01", "role": "street.office"},
 	})
-	program.kill()
-	program, town = town.restart(t, dir)
+	program.Kill()
+	program, town = town.Restart(t, dir)
 	says("jd01.jin", complaint.Number, map[string]any{"answer": "sign"})
 	for login, sees := range map[string]bool{
 		"jd01.jin":   false,
@@ -131,9 +132,9 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		require.Equal(t, sees, bytes.Contains([]byte(reads(login, complaint.Number)), []byte(phone)), login)
 	}
 	var found record.Page[record.Case]
-	town.as(t, "jd01.jin").get(t, "/cases?text="+phone, &found)
+	town.As(t, "jd01.jin").Get(t, "/cases?text="+phone, &found)
 	require.Empty(t, found.Items, "nor can he try numbers")
-	followed, err := stranger(program.url).FollowReport(t.Context(), complaint.Code)
+	followed, err := systemtest.Stranger(program.URL).FollowReport(t.Context(), complaint.Code)
 	require.NoError(t, err)
 	require.Contains(t, fmt.Sprint(followed), "梧桐里街道：已签收")
 

@@ -18,91 +18,70 @@ import (
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
 	"gongzhi/server/caseapi"
+	"gongzhi/test/system/released"
+	"gongzhi/test/system/systemtest"
 )
 
 // urgent is an application for what the government has declared an emergency: it starts tomorrow.
 func urgent(t *testing.T, title string) admission.Form {
 	t.Helper()
-	f := application(title, "0101", "0201")
-	f.Start, f.End = civil("2026-09-08"), civil("2026-10-30")
+	f := systemtest.Application(title, "0101", "0201")
+	f.Start, f.End = released.Civil("2026-09-08"), released.Civil("2026-10-30")
 	f.Urgent, f.Declaration = true, "云政发〔2026〕9 号（示例）"
 	return f
-}
-
-// approve has everybody agree from acceptance to publication.
-func (w *town) approve(t *testing.T, number string, directors ...string) {
-	t.Helper()
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	for _, login := range []string{"jd01.jin", "jd02.wei"} {
-		w.answer(t, login, number, "street-hearing", procedure.Agree, "")
-	}
-	for _, login := range directors {
-		w.answer(t, login, number, "community-hearing", procedure.Agree, "")
-	}
-	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"} {
-		w.answer(t, login, number, "joint-review", procedure.Agree, "")
-	}
-	w.answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
-	w.answer(t, "office.xu", number, "publication", procedure.Publish, "")
-}
-
-func (w *town) list(t *testing.T, version string) record.ListVersion {
-	t.Helper()
-	var v record.ListVersion
-	w.as(t, "office.qian").get(t, "/lists/"+demo.District+"/versions/"+version, &v)
-	return v
 }
 
 // TestUrgentMatterIsRegularised: it may start tomorrow, the communities are told at once, and it stays when
 // all follows in time.
 func TestUrgentMatterIsRegularised(t *testing.T) {
 	t.Parallel()
-	_, w := demonstration(t)
-	number := w.file(t, "wjj.wu", admission.Kind, urgent(t, "台风后入户排查"))
+	_, w := systemtest.Demonstration(t)
+	number := w.File(t, "wjj.wu", admission.Kind, urgent(t, "台风后入户排查"))
 	var copies struct{ Items []record.Copy }
-	director := w.as(t, "sq0101.tao")
-	director.get(t, "/copies?unread=true", &copies)
+	director := w.As(t, "sq0101.tao")
+	director.Get(t, "/copies?unread=true", &copies)
 	i := slices.IndexFunc(copies.Items, func(c record.Copy) bool { return c.Case == number })
 	require.GreaterOrEqual(t, i, 0, "the community was not told")
 	require.Contains(t, copies.Items[i].Why, "紧急事项先行开展")
-	require.Equal(t, http.StatusOK, director.post(t, "/copies/"+copies.Items[i].ID+"/read", nil, nil).Status)
+	require.Equal(t, http.StatusOK, director.Post(t, "/copies/"+copies.Items[i].ID+"/read", nil, nil).Status)
 
-	w.approve(t, number, "sq0101.tao", "sq0201.xie")
-	w.jump(t, moment(t, "2026-09-30 10:00")) // long past the ten working days
-	require.True(t, w.look(t, number).Case.State.Open(), "%+v", w.look(t, number).Case)
-	require.True(t, slices.ContainsFunc(w.list(t, "current").Items, func(x procedure.ListItem) bool {
+	w.Approve(t, number, "sq0101.tao", "sq0201.xie")
+	w.Jump(t, systemtest.Moment(t, "2026-09-30 10:00")) // long past the ten working days
+	require.True(t, w.Look(t, number).Case.State.Open(), "%+v", w.Look(t, number).Case)
+	require.True(t, slices.ContainsFunc(w.List(t, "current").Items, func(x procedure.ListItem) bool {
 		return x.Case == number
 	}))
-	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu"))
+	w.Answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.Attach(t, "wjj.wu"))
 }
 
 // TestUrgentMatterLapses: ten working days after it entered it is void when nobody has regularised it.
 func TestUrgentMatterLapses(t *testing.T) {
 	t.Parallel()
-	_, w := demonstration(t)
-	number := w.file(t, "wjj.wu", admission.Kind, urgent(t, "台风后入户排查"))
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	w.task(t, number, "street-hearing", "jd01.jin")
-	void := w.lapse(t, number)
-	w.jump(t, void.Add(-time.Minute))
-	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
+	_, w := systemtest.Demonstration(t)
+	number := w.File(t, "wjj.wu", admission.Kind, urgent(t, "台风后入户排查"))
+	w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	w.Task(t, number, "street-hearing", "jd01.jin")
+	void := lapse(t, w, number)
+	w.Jump(t, void.Add(-time.Minute))
+	require.Equal(t, procedure.Running, w.Look(t, number).Case.State)
 
-	w.jump(t, void.Add(time.Minute))
+	w.Jump(t, void.Add(time.Minute))
 	// the work that was done is paid all the same
-	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu"))
+	w.Answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.Attach(t, "wjj.wu"))
 	for _, login := range []string{"sq0101.tao", "sq0201.xie"} {
-		w.answer(t, login, number, "handover", procedure.Received, "")
+		w.Answer(t, login, number, "handover", procedure.Received, "")
 	}
 
-	eventually(t, "the matter lapses", settleLimit, func() bool { return !w.look(t, number).Case.State.Open() })
-	d := w.look(t, number)
+	systemtest.Eventually(t, "the matter lapses", systemtest.SettleLimit,
+		func() bool { return !w.Look(t, number).Case.State.Open() })
+	d := w.Look(t, number)
 	require.Equal(t, procedure.Lapsed, d.Case.State)
 	require.Contains(t, d.Case.Result, "逾期未补办")
 	for _, task := range d.Tasks {
 		require.NotEqual(t, record.TaskOpen, task.State, "%s is still in somebody's court", task.Title)
 	}
 
-	r := w.as(t, "jd01.jin").do(t, request{
+	r := w.As(t, "jd01.jin").Do(t, request{
 		Method: "POST",
 		Path:   "/cases/" + number + "/actions",
 		Body:   map[string]any{"action": "copy", "target": map[string]any{"unit": "XW-01", "role": "street_office"}},
@@ -111,27 +90,27 @@ func TestUrgentMatterLapses(t *testing.T) {
 }
 
 // lapse is the moment at which an urgent matter is void, as its deadline says.
-func (w *town) lapse(t *testing.T, number string) time.Time {
+func lapse(t *testing.T, w *systemtest.Town, number string) time.Time {
 	t.Helper()
-	for _, d := range w.look(t, number).Deadlines {
+	for _, d := range w.Look(t, number).Deadlines {
 		if d.Title == "紧急事项补办时限" {
 			return d.Deadline.Day.End()
 		}
 	}
-	t.Fatalf("%s has no deadline of regularisation: %+v", number, w.look(t, number).Deadlines)
+	t.Fatalf("%s has no deadline of regularisation: %+v", number, w.Look(t, number).Deadlines)
 	return time.Time{}
 }
 
 // testOneClickRefusal: the receipt is valid at once, and everyone concerned confirms having read it.
-func testOneClickRefusal(t *testing.T, w *town) {
-	number := w.file(t, "sq0101.tao", refusal.Kind, refusal.Form{
+func testOneClickRefusal(t *testing.T, w *systemtest.Town) {
+	number := w.File(t, "sq0101.tao", refusal.Kind, refusal.Form{
 		Matter:     "督促商户扫码率达到 95%",
 		Department: "XW-SWJ",
 		Demanded:   "2026-09-04",
 		Reason:     refusal.Negative,
 	})
 	var receipt procedure.Issued
-	for _, e := range w.events(t, number) {
+	for _, e := range w.Events(t, number) {
 		if e.Type == procedure.ReceiptIssued {
 			require.NoError(t, json.Unmarshal(e.Data, &receipt))
 		}
@@ -140,36 +119,36 @@ func testOneClickRefusal(t *testing.T, w *town) {
 	require.Contains(t, receipt.Text, "槐荫社区于 2026年9月4日（周五） 收到区商务局布置的工作「督促商户扫码率达到 95%」")
 	require.Contains(t, receipt.Text, "予以拒绝")
 
-	r := w.as(t, "wjj.wu").do(t, request{Method: "GET", Path: "/cases/" + number})
+	r := w.As(t, "wjj.wu").Do(t, request{Method: "GET", Path: "/cases/" + number})
 	require.Equal(t, http.StatusNotFound, r.Status, "a department that has nothing to do with it")
-	w.answer(t, "office.qian", number, "office-knows", procedure.Known, "")
-	w.answer(t, "dc.hua", number, "supervision-knows", procedure.Known, "")
-	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
-	w.answer(t, "swj.zhou", number, "department-knows", procedure.Known, "")
-	eventually(t, "the refusal is complete", settleLimit, func() bool {
-		return w.look(t, number).Case.State == procedure.Completed
+	w.Answer(t, "office.qian", number, "office-knows", procedure.Known, "")
+	w.Answer(t, "dc.hua", number, "supervision-knows", procedure.Known, "")
+	require.Equal(t, procedure.Running, w.Look(t, number).Case.State)
+	w.Answer(t, "swj.zhou", number, "department-knows", procedure.Known, "")
+	systemtest.Eventually(t, "the refusal is complete", systemtest.SettleLimit, func() bool {
+		return w.Look(t, number).Case.State == procedure.Completed
 	})
 
 	// A department refuses nothing, and nobody can be refused for a day that has not come.
-	r = w.as(t, "swj.zhou").do(t, request{
+	r = w.As(t, "swj.zhou").Do(t, request{
 		Method: "POST",
 		Path:   "/cases",
-		Body:   filing(refusal.Kind, map[string]any{"matter": "x"}),
+		Body:   systemtest.Filing(refusal.Kind, map[string]any{"matter": "x"}),
 	})
 	require.Equal(t, http.StatusForbidden, r.Status, "%s", r)
-	r = w.as(t, "sq0101.tao").do(t, request{
+	r = w.As(t, "sq0101.tao").Do(t, request{
 		Method: "POST",
 		Path:   "/cases",
-		Body:   filing(refusal.Kind, sampleform.Refusal("XW-SWJ", civil("2026-09-30"))),
+		Body:   systemtest.Filing(refusal.Kind, sampleform.Refusal("XW-SWJ", released.Civil("2026-09-30"))),
 	})
-	require.True(t, r.says("refusal.future"), "%s", r)
+	require.True(t, r.Says("refusal.future"), "%s", r)
 }
 
 // TestListRevision: three changes become version n+1, and the comparison of the versions shows exactly them.
 func TestListRevision(t *testing.T) {
 	t.Parallel()
-	_, town := demonstration(t)
-	old := town.list(t, "current")
+	_, town := systemtest.Demonstration(t)
+	old := town.List(t, "current")
 	changed, removed := old.Items[0], old.Items[1]
 	changed.Part = "只转告，不登记"
 	form := revision.Form{
@@ -181,24 +160,25 @@ func TestListRevision(t *testing.T) {
 			{Op: "remove", Item: removed},
 		},
 	}
-	r := town.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(revision.Kind, form)})
+	r := town.As(t, "tjj.sun").
+		Do(t, request{Method: "POST", Path: "/cases", Body: systemtest.Filing(revision.Kind, form)})
 	require.Equal(t, http.StatusForbidden, r.Status, "only the office may: %s", r)
-	number := town.file(t, "office.qian", revision.Kind, form)
-	town.answer(t, "jd01.jin", number, "hearing", procedure.Agree, "")
-	town.answer(t, "jd02.wei", number, "hearing", procedure.AgreeIf, "保留一个月过渡")
-	town.answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
-	town.answer(t, "office.xu", number, "publication", procedure.Publish, "")
-	eventually(t, "the revision is complete", settleLimit, func() bool {
-		return town.look(t, number).Case.State == procedure.Completed
+	number := town.File(t, "office.qian", revision.Kind, form)
+	town.Answer(t, "jd01.jin", number, "hearing", procedure.Agree, "")
+	town.Answer(t, "jd02.wei", number, "hearing", procedure.AgreeIf, "保留一个月过渡")
+	town.Answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
+	town.Answer(t, "office.xu", number, "publication", procedure.Publish, "")
+	systemtest.Eventually(t, "the revision is complete", systemtest.SettleLimit, func() bool {
+		return town.Look(t, number).Case.State == procedure.Completed
 	})
 
-	v := town.list(t, "current")
+	v := town.List(t, "current")
 	require.Equal(t, "2026.3", v.Version)
 	require.Equal(t, old.Version, v.Base)
 	require.Len(t, v.Items, len(old.Items))
-	require.Len(t, town.list(t, old.Version).Items, len(old.Items), "an old version never changes")
+	require.Len(t, town.List(t, old.Version).Items, len(old.Items), "an old version never changes")
 	var diff caseapi.ListDiff
-	town.as(t, "sq0101.tao").get(t, "/lists/"+demo.District+"/diff?from="+old.Version+"&to="+v.Version, &diff)
+	town.As(t, "sq0101.tao").Get(t, "/lists/"+demo.District+"/diff?from="+old.Version+"&to="+v.Version, &diff)
 	var ops []string
 	for _, c := range diff.Changes {
 		switch c.Op {
@@ -219,7 +199,7 @@ func TestListRevision(t *testing.T) {
 
 	// The notice of the new list is public; the old list, which was imported, is no longer in force.
 	var notices record.Page[cases.NoticeView]
-	town.as(t, "sq0101.tao").get(t, "/notices?kind=list&limit=2", &notices)
+	town.As(t, "sq0101.tao").Get(t, "/notices?kind=list&limit=2", &notices)
 	require.Equal(t, []string{"2026.3", "2026.2"}, []string{notices.Items[0].Version, notices.Items[1].Version})
 	require.Equal(t, []bool{true, false}, []bool{notices.Items[0].Open, notices.Items[1].Open})
 	require.Equal(t, number, notices.Items[0].Case)

@@ -9,19 +9,20 @@ import (
 
 	"gongzhi/examples"
 	"gongzhi/test/need"
+	"gongzhi/test/system/systemtest"
 )
 
 func TestTheTourOfTheAPI(t *testing.T) {
 	t.Parallel()
 	need.Program(t, "curl", "make need-jq")
 	need.Program(t, "jq", "make need-jq")
-	program, town := demonstration(t)
+	program, town := systemtest.Demonstration(t)
 	runTour := func() (string, error) {
-		out, err := exec.CommandContext(t.Context(), "../../examples/tour.sh", program.url).CombinedOutput()
+		out, err := exec.CommandContext(t.Context(), "../../examples/tour.sh", program.URL).CombinedOutput()
 		return string(out), err
 	}
 	fileExample := func(kind, login string) {
-		town.as(t, login).post(t, "/cases", json.RawMessage(examples.Filing(kind)), nil)
+		town.As(t, login).Post(t, "/cases", json.RawMessage(examples.Filing(kind)), nil)
 	}
 
 	// The README files these two before the tour.
@@ -49,5 +50,5 @@ func TestTheTourOfTheAPI(t *testing.T) {
 	require.Error(t, err, out)
 	require.Contains(t, out, "To start afresh")
 
-	require.Contains(t, program.out.String(), "The demo is ready. Open "+program.url)
+	require.Contains(t, program.Out.String(), "The demo is ready. Open "+program.URL)
 }

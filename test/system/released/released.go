@@ -45,6 +45,10 @@ func countsMatchLists(t *testing.T, w *systemtest.Town) {
 	require.Positive(t, min(sum.Done, sum.Copied))
 }
 
+// Earlier names the releases whose data the package earlier tests; this package tests that of all others. All of them
+// together would take one package more than half of the default timeout of go test on two cores.
+var Earlier = []string{"2805cae", "b10c125", "de3fe92", "a58e6f1", "4fc9676"}
+
 // GoesOn starts the program on the data of a release, after prepare has had its folder.
 func GoesOn(t *testing.T, release string, prepare func(data string)) {
 	t.Helper()

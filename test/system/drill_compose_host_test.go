@@ -34,8 +34,9 @@ func enterOwnNamespaces(t *testing.T) bool {
 	if os.Geteuid() != 0 {
 		t.Skip("only root may run programs as other users")
 	}
+	programs := systemtest.FolderWith(t, "gongzhi-server", "gongzhi-worker")
 	again := exec.CommandContext(t.Context(), "unshare", "--net", "--uts", "--pid", "--mount-proc", "--kill-child",
-		os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$", "-programs="+systemtest.Binaries)
+		os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$", "-programs="+programs)
 	again.Env = append(os.Environ(), marker+"=yes", "PATH="+os.Getenv("PATH")+":/usr/sbin")
 	again.Stdout, again.Stderr = t.Output(), t.Output()
 	again.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

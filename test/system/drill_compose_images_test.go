@@ -35,6 +35,7 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 	image := composeImage{stopSignal: syscall.SIGTERM}
 	// Temporal's images are Alpine, whose shell is BusyBox.
 	alpineShell := systemtest.Installed(t, "busybox", "need-images") + ":/bin/sh:ro"
+	own := systemtest.FolderWith(t, "gongzhi-server", "gongzhi-worker")
 	var programs []string
 	switch name, _, _ := strings.Cut(reference, ":"); name {
 	case "postgres":
@@ -57,12 +58,12 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 		programs = []string{imageFolder(t, reference) + "/bin/temporal-server"}
 	case "gongzhi":
 		image.user = "10001"
-		programs = []string{systemtest.Binaries + "/gongzhi-server", systemtest.Binaries + "/gongzhi-worker"}
+		programs = []string{own + "/gongzhi-server", own + "/gongzhi-worker"}
 	case "gongzhi-backup":
 		image.user = "10001"
 		base := regexp.MustCompile(`postgres:\S+`).Find(filetest.Read(t, "../../deploy/Dockerfile"))
 		image.addPostgres(imageFolder(t, string(base)))
-		programs = []string{systemtest.Binaries + "/gongzhi-server"}
+		programs = []string{own + "/gongzhi-server"}
 	default:
 		t.Fatalf("the drill has no programs for the image %s", reference)
 	}

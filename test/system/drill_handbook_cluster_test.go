@@ -50,7 +50,7 @@ func (c ownCluster) install(t *testing.T) {
 	c.run(t, `runuser -u postgres -- psql -c "CREATE USER gongzhi PASSWORD 'drill'"`)
 	c.prepareStorage(t, "first", "/etc/gongzhi/env")
 
-	c.copyIn(t, filepath.Join(systemtest.Binaries, "engine"), "/usr/local/bin")
+	c.copyIn(t, filepath.Join(systemtest.FolderWith(t, "engine"), "engine"), "/usr/local/bin")
 	c.copyIn(t, systemtest.Installed(t, "temporal", "need-temporal"), "/usr/local/bin")
 	c.startTemporal(t, "first")
 	// unlike a new Temporal, the tests' engine comes with it

@@ -86,7 +86,7 @@ func packPrograms(t *testing.T) string {
 	t.Helper()
 	programs := t.TempDir()
 	for _, name := range []string{"gongzhi", "gongzhi-server", "gongzhi-worker"} {
-		runOnHost(t, "cp", filepath.Join(systemtest.Binaries, name), programs)
+		runOnHost(t, "cp", filepath.Join(systemtest.FolderWith(t, name), name), programs)
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(programs, "gongzhi.cdx.json"), nil, 0o644))
 	packages := t.TempDir()

@@ -34,7 +34,8 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 
 	page := filetest.Read(t, "../../docs/handbook/systems.md")
 	example := strings.ReplaceAll(shellBlock.FindStringSubmatch(string(page))[1], "http://127.0.0.1:8080", p.URL)
-	hotline := systemtest.Launch(t, []string{"PATH=" + systemtest.Binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec",
+	programs := systemtest.FolderWith(t, "gongzhi")
+	hotline := systemtest.Launch(t, []string{"PATH=" + programs + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec",
 		"cd \"$0\"\n"+example, dir)
 	var listed []string
 	systemtest.Eventually(t, "the report is listed", systemtest.SettleLimit, func() bool {

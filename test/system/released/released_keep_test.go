@@ -41,8 +41,8 @@ func keep(t *testing.T, name, release string) {
 	if release == "" {
 		release = systemtest.Checkout
 	} else {
-		defer func(today string) { systemtest.Binaries = today }(systemtest.Binaries)
-		systemtest.Binaries = filepath.Join(release, "bin")
+		restore := systemtest.UsePrograms(filepath.Join(release, "bin"))
+		defer restore()
 	}
 	into := systemtest.Release(name)
 	require.NoError(t, os.MkdirAll(into, 0o755))

@@ -126,6 +126,7 @@ func ClusterOn(t *testing.T, dsn, engine string) *Cluster {
 // Command runs a command of gongzhi-server to its end.
 func (c *Cluster) Command(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
+	require.NoError(t, provide("gongzhi-server")) // a build does not count towards the limit
 	ctx, cancel := context.WithTimeout(context.Background(), StartLimit)
 	defer cancel()
 	cmd := Command(ctx, c.Env, "gongzhi-server", args...)

@@ -11,7 +11,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"reflect"
 	"runtime"
 	"strconv"
@@ -19,18 +18,15 @@ import (
 	"testing"
 )
 
-// Binaries is the folder of the programs under test.
-var Binaries string
-
-// beside is how many of these tests run side by side, whatever the machine has: most of their time they
-// wait for a program.
+// beside is how many tests of a package run side by side unless -parallel is given, whatever the machine has: most of
+// their time they wait for a program.
 const beside = 4
 
 // Main is the TestMain of a package of system tests. With -short it runs only the quick tests, and with -slow only
-// the others.
+// the others. Only the package system may name quick tests, since make test runs no other.
 func Main(m *testing.M, quick ...func(*testing.T)) {
-	flag.StringVar(&Binaries, "programs", "",
-		"the folder of the programs under test (default: they are built into a temporary one)")
+	flag.StringVar(&programFolder, "programs", "",
+		"the folder of the programs under test (default: each is built into a temporary one when a test needs it)")
 	onlySlow := flag.Bool("slow", false, "run only the tests that -short leaves out")
 	flag.Parse()
 
@@ -44,14 +40,16 @@ func Main(m *testing.M, quick ...func(*testing.T)) {
 	os.Exit(run(m))
 }
 
-// replaceDefault sets a flag of go test, unless the command line has changed it.
+// replaceDefault sets a flag of go test, unless the command line gives it.
 func replaceDefault(name, value string) {
-	if f := flag.Lookup(name); f.Value.String() == f.DefValue {
-		_ = f.Value.Set(value) // these flags take any number or text
+	isGiven := false
+	flag.Visit(func(f *flag.Flag) { isGiven = isGiven || f.Name == name })
+	if !isGiven {
+		_ = flag.Set(name, value) // these flags take any number or text
 	}
 }
 
-// patternOf returns a pattern for -run or -skip that matches exactly these tests.
+// patternOf returns a pattern for -run or -skip that matches exactly these tests, or none if there are none.
 func patternOf(tests []func(*testing.T)) string {
 	var names []string
 	for _, test := range tests {
@@ -61,27 +59,20 @@ func patternOf(tests []func(*testing.T)) string {
 	return "^(" + strings.Join(names, "|") + ")$"
 }
 
-// run runs the tests. Unless -programs names them, it first builds the programs into a temporary folder.
+// run runs the tests. Unless -programs names a folder, it provides a temporary one for the programs that they build.
 func run(m *testing.M) int {
-	if Binaries != "" {
+	if programFolder != "" {
 		return m.Run()
 	}
 
-	var err error
-	Binaries, err = os.MkdirTemp("", "gongzhi-programs-")
+	folder, err := os.MkdirTemp("", "gongzhi-programs-")
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	defer os.RemoveAll(Binaries)
+	defer os.RemoveAll(folder)
 
-	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", Binaries, "./cmd/gongzhi",
-		"./cmd/gongzhi-server", "./cmd/gongzhi-worker", "./test/system/cmd/engine", "./test/system/cmd/linked")
-	build.Dir = Checkout
-	if out, err := build.CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "build: %v\n%s", err, out)
-		return 1
-	}
-
+	programFolder = folder
+	builds = buildsInto(folder)
 	return m.Run()
 }

@@ -75,12 +75,17 @@ func Launch(t *testing.T, env []string, name string, args ...string) *Program {
 	return p
 }
 
-// Command is a program with an environment without settings of the machine, and without its programs.
+// Command is a program with an environment without settings of the machine, and without its programs. A name that is
+// no absolute path is that of a program under test. If that cannot be built, starting the command returns the error.
 func Command(ctx context.Context, env []string, name string, args ...string) *exec.Cmd {
+	var buildErr error
 	if !filepath.IsAbs(name) {
-		name = filepath.Join(Binaries, name)
+		buildErr = provide(name)
+		name = filepath.Join(programFolder, name)
 	}
+
 	cmd := exec.CommandContext(ctx, name, args...)
+	cmd.Err = errors.Join(buildErr, cmd.Err)
 	for _, e := range os.Environ() {
 		if !strings.HasPrefix(e, "GONGZHI_") && !strings.HasPrefix(e, "PATH=") {
 			cmd.Env = append(cmd.Env, e)

@@ -75,7 +75,7 @@ func TestManifestsFitTheAPI(t *testing.T) {
 	}
 }
 
-// TestManifestsAgreeWithCompose; that both name only what the programs' help has is held in test/system.
+// TestManifestsAgreeWithCompose; that both name only what the programs' help has is held in test/system/released.
 func TestManifestsAgreeWithCompose(t *testing.T) {
 	t.Parallel()
 	all, services := manifests(t), load(t, composeFile).Services

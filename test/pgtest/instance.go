@@ -23,7 +23,7 @@ import (
 
 // settings are for finding faults, not for speed: data reach the disk, and the zone is one that nobody expects, with
 // half an hour and summer time, so that code that leans on the server's zone fails. No worker of autovacuum sits in a
-// database that a test drops. The connections must suffice for the four clusters that test/system runs side by side.
+// database that a test drops. The connections must suffice for the four clusters that the system tests run at once.
 const settings = `
 listen_addresses = '127.0.0.1'
 max_connections = 400

@@ -11,7 +11,8 @@ DRILL_NEEDS = $(call IF_DRILL,Proxies,nginx caddy) $(call IF_DRILL,OutsidePooler
 	$(call IF_DRILL,Compose,images) $(call IF_DRILL,Handbook,debian temporal) $(call IF_DRILL,Papers,libreoffice chromium) \
 	$(call IF_DRILL,Browsers,chromium qtwebengine firefox geckodriver) $(call IF_DRILL,Race,gcc)
 DRILL_TEST = $(GO_TEST) -tags=nomsgpack,drill -timeout 3h -count=1 -v -run '^TestDrill($(DRILL))'
-DRILL_PACKAGES = $(sort $(dir $(shell grep -lE '^func TestDrill($(DRILL))' test/*/*_test.go deploy/*_test.go docs/*_test.go)))
+DRILL_PACKAGES = $(sort $(dir $(shell grep -lE '^func TestDrill($(DRILL))' test/*/*_test.go test/system/*/*_test.go \
+	deploy/*_test.go docs/*_test.go)))
 DRILL_BROWSERS = FIREFOX_PATH="$$(tools/scripts/need-firefox)" GECKODRIVER_PATH="$$(tools/scripts/need-geckodriver)" npm --prefix web run drill
 
 # Every missing program is named before the first drill starts. A package that fails does not stop the next one.
@@ -22,8 +23,10 @@ drill: ## before a release: Upgrade, Proxies, Outside, Kills, Cluster, Backup, M
 	+@$(MAKE) --no-print-directory build $(PGSTART) $(call IF_DRILL,Upgrade,bin/former/$(FORMER))
 	$(GO_BUILD) -o bin/ ./test/system/cmd/engine
 	@failed=; \
-	$(PGSTART) -- $(DRILL_TEST) ./test/system -args -programs='$(CURDIR)/bin' -kills=$(KILLS) -releases='*' || failed="$$failed test/system"; \
-	for package in $(filter-out test/system/,$(DRILL_PACKAGES)); do $(DRILL_TEST) ./$$package || failed="$$failed $$package"; done; \
+	for package in $(filter test/system/%,$(DRILL_PACKAGES)); do \
+		$(PGSTART) -- $(DRILL_TEST) ./$$package -args -programs='$(CURDIR)/bin' -kills=$(KILLS) -releases='*' || failed="$$failed $$package"; \
+	done; \
+	for package in $(filter-out test/system/%,$(DRILL_PACKAGES)); do $(DRILL_TEST) ./$$package || failed="$$failed $$package"; done; \
 	$(if $(call IF_DRILL,Browsers,web),$(DRILL_BROWSERS) || failed="$$failed web";) \
 	$(if $(call IF_DRILL,Race,race),tools/scripts/steps race || failed="$$failed race";) \
 	[ -z "$$failed" ] || { echo "drill: FAILED in$$failed" >&2; exit 1; }
@@ -53,5 +56,5 @@ race-packages: need-postgres $(PGSTART)
 .PHONY: race-program
 race-program:
 	CGO_ENABLED=1 $(GO_BUILD) -race -o bin/race/ ./cmd/gongzhi
-	TEMPORAL_DEBUG=1 $(GO_TEST) -count=1 ./test/system -run '$(RACE_STORIES)' \
+	TEMPORAL_DEBUG=1 $(GO_TEST) -count=1 ./test/system ./test/system/clusters -run '$(RACE_STORIES)' \
 		-args -programs='$(CURDIR)/bin/race'

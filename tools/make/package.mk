@@ -29,5 +29,6 @@ try-package: need-postgres package $(PGSTART) ## unpack both packages into empty
 	set -e; to=$$(mktemp -d); trap 'rm -rf "$$to"' EXIT; \
 	tar -C "$$to" -xzf bin/package/*.tar.gz; dpkg-deb -x bin/package/*.deb "$$to/deb"; \
 	for programs in bin deb/usr/bin; do \
-		$(PGSTART) -- $(GO_TEST) ./test/system -run '^Test(Backup|ClusterSurvives|VersionsAndMistypedCommands)$$' -args -programs="$$to/$$programs"; \
+		$(PGSTART) -- $(GO_TEST) ./test/system/recovery ./test/system/clusters \
+			-run '^Test(Backup|ClusterSurvives|VersionsAndMistypedCommands)$$' -args -programs="$$to/$$programs"; \
 	done

@@ -5,7 +5,7 @@
 # The packages of make test. The others test the whole product, or need other programs.
 QUICK_PACKAGES = $$($(LIST) | grep -vE '^gongzhi/(deploy|docs|test/.*)$$')
 # The folders of test that have no step of their own.
-CROSS_PACKAGES = $$($(LIST) | grep '^gongzhi/test/' | grep -vE '^gongzhi/test/(system|bench)$$')
+CROSS_PACKAGES = $$($(LIST) | grep '^gongzhi/test/' | grep -vE '^gongzhi/test/(system(/.*)?|bench)$$')
 # The quick packages that have tests on PostgreSQL, and those that have scripts.
 IMPORTING = $$(go list -f '{{ .ImportPath }} {{ .TestImports }} {{ .XTestImports }}' $(QUICK_PACKAGES) | grep ' .*$(1)' | cut -d ' ' -f 1)
 POSTGRES_PACKAGES = $(call IMPORTING,gongzhi/test/pgtest)
@@ -95,10 +95,11 @@ test-slow:
 test-files: need-compose $(TOOLS)/kubernetes.json
 	$(GO_TEST) -count=1 ./deploy ./docs
 
+# Two packages at a time, with two tests each: the shared PostgreSQL has connections for four clusters.
 .PHONY: test-system
 test-system:
 	$(GO_BUILD) -o bin/ ./test/system/cmd/...
-	$(PGSTART) -- $(GO_TEST) ./test/system -args -programs='$(CURDIR)/bin' $(SYSTEM_TESTS)
+	$(PGSTART) -- $(GO_TEST) -p 2 -parallel 2 ./test/system/... -args -programs='$(CURDIR)/bin' $(SYSTEM_TESTS)
 
 .PHONY: test-cross
 test-cross:

@@ -11,8 +11,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// TestCheck has each rule beside the lawful case that is nearest to it. test/system reads records that a release
-// has really written.
+// TestCheck has each rule beside the lawful case that is nearest to it. test/system/released reads records that
+// a release has really written.
 func TestCheck(t *testing.T) {
 	t.Parallel()
 	day := time.Date(2026, time.November, 16, 0, 0, 0, 0, time.UTC)

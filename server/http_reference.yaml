@@ -25,7 +25,7 @@ introduction: |
 
   In the source, `examples/tour.sh` does all this with `curl`, and `docs/api.md` has the rules for all operations.
   Money is in fen (0.01 yuan), and areas are in 0.01 m². An error has a stable `code` and a Chinese `detail`.
-  Operations outside these steps are described in Chinese.
+  Operations outside these steps have a summary in Chinese. Fields are described in English.
 
   长周期基层治理事项的办理接口。写操作除另有注明外，均须携带 Idempotency-Key。
 
@@ -262,9 +262,6 @@ operations:
   cases:
     summary: List cases
     description: Lists the cases that you may see. Pass `next` as `after` until a page has none.
-    parameters:
-      kind: {description: "Only this procedure, such as `admission`."}
-      mine: {description: Only the cases that you have started.}
 
   casesXLSX:
     summary: Export the list of cases
@@ -335,6 +332,9 @@ operations:
       | `copy` | adds `opinion` (up to 20,000 characters) and `files` to the record, and tells the handler | 422 `opinion.required` |
       | `withdraw` | withdraws the case as described above, for the reason in `opinion` | 422 `opinion.required`, 409 `withdraw.repeated` |
     requests:
+      urge:
+        summary: The applicant reminds the present handlers
+        body: {action: urge}
       withdraw:
         summary: The applicant withdraws the case
         body: {action: withdraw, opinion: The survey has been cancelled.}

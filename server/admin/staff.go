@@ -68,8 +68,8 @@ type StaffPerson struct {
 
 type staffInput struct {
 	RawBody huma.MultipartFormFiles[struct {
-		File        huma.FormFile `form:"file" required:"true"`
-		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		File        huma.FormFile `form:"file" required:"true" doc:"the table to read, as a spreadsheet or a CSV file"`
+		Answers     string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
 		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"the fingerprint of the report that was read; for the import"`
 		End         bool          `form:"end_departures" required:"false" doc:"whether the import ends the report's departures, and hands their open work to the successors"`
 		Keep        string        `form:"keep_departures" required:"false" maxLength:"200000" doc:"the ids of the departures that are not ended, separated by commas; with end_departures"`

@@ -13,7 +13,7 @@ import (
 
 // DistrictPath names a district by its unit code.
 type DistrictPath struct {
-	District string `path:"district" maxLength:"32"`
+	District string `path:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
 }
 
 // CheckInput is a form to validate.
@@ -59,18 +59,18 @@ type casesInput struct {
 // CaseQuery is the filter of the case list and of its export.
 type CaseQuery struct {
 	Segment string              `query:"segment" maxLength:"32" doc:"the part of the stage bar in which the cases stand"`
-	Kind    string              `query:"kind" maxLength:"64"`
+	Kind    string              `query:"kind" maxLength:"64" doc:"the procedure whose cases are listed, such as admission"`
 	Step    string              `query:"step" maxLength:"100" doc:"a step in the graph of the procedure in kind; it selects the open cases that stand on it"`
 	Overdue bool                `query:"overdue" doc:"whether to list only the cases that are overdue at the step; with step"`
-	State   procedure.CaseState `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated"`
-	Open    string              `query:"open" enum:"true,false"`
-	Card    string              `query:"card" enum:"yellow,red"`
+	State   procedure.CaseState `query:"state" enum:"running,executing,completed,rejected,refused,withdrawn,cancelled,revoked,lapsed,terminated" doc:"the state of the cases"`
+	Open    string              `query:"open" enum:"true,false" doc:"whether to list only the open cases (true) or only the closed ones (false)"`
+	Card    string              `query:"card" enum:"yellow,red" doc:"the card that the cases have: yellow near a deadline, red after it"`
 	Unit    string              `query:"unit" maxLength:"32" doc:"the code of a unit, which selects it and the units below it"`
 	Area    string              `query:"area" maxLength:"32" doc:"the code of a unit; it selects the cases filed or ever held by this unit, or by one below it"`
 	Focus   string              `query:"focus" enum:"late,soon,ended,stuck,unmanned,fault,child_failed,clock,lost,silent,circling,suspended" doc:"the cases behind a number of the overview"`
-	Mine    bool                `query:"mine"`
+	Mine    bool                `query:"mine" doc:"whether to list only the cases that you have started"`
 	Text    string              `query:"text" maxLength:"100" doc:"the words to find, in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
-	Sort    string              `query:"sort" enum:"due,started,changed" default:"due"`
+	Sort    string              `query:"sort" enum:"due,started,changed" default:"due" doc:"the order: by the next deadline, by the start, or by the last change"`
 
 	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline" doc:"the kind of irregularity, which selects cases with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
 	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"the first day on which the irregularity may have been recorded; with altered"`
@@ -109,7 +109,7 @@ type copiesInput struct {
 }
 
 type listsInput struct {
-	District string `query:"district" maxLength:"32"`
+	District string `query:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
 }
 
 type listInput struct {
@@ -131,7 +131,7 @@ type searchInput struct {
 type noticesInput struct {
 	rest.Paging
 	Kind     string `query:"kind" enum:"list,case" doc:"the kind of notice. list: announces a version of a list; case: any other notice"`
-	District string `query:"district" maxLength:"32"`
+	District string `query:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
 	Text     string `query:"text" maxLength:"100"`
 	Open     bool   `query:"open" doc:"whether to list only the notices that are still displayed and in force, or to which one may still object"`
 }

@@ -35,19 +35,19 @@ type ListReport struct {
 type listCheckInput struct {
 	DistrictPath
 	RawBody huma.MultipartFormFiles[struct {
-		File    huma.FormFile `form:"file" required:"true"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		File    huma.FormFile `form:"file" required:"true" doc:"the table to read, as a spreadsheet or a CSV file"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
 	}]
 }
 
 type listImportInput struct {
 	DistrictPath
 	RawBody huma.MultipartFormFiles[struct {
-		File    huma.FormFile `form:"file" required:"true"`
+		File    huma.FormFile `form:"file" required:"true" doc:"the table to read, as a spreadsheet or a CSV file"`
 		Accept  bool          `form:"accept" required:"false" doc:"whether the differences were read and the list is to be published"`
-		Base    string        `form:"base" required:"false" maxLength:"32" doc:"the version that the differences were shown to; empty for none"`
+		Base    string        `form:"base" required:"false" maxLength:"32" doc:"the version of the list with which the check compared the file: copy base from the check's response, which is empty if there is no list yet"`
 		Why     string        `form:"why" required:"false" maxLength:"200" doc:"a description of what has changed, for the notice"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the report's questions, as in the check"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
 	}]
 }
 

@@ -82,7 +82,7 @@ type templateVersionInput struct {
 type templateUploadInput struct {
 	TemplatePath
 	RawBody huma.MultipartFormFiles[struct {
-		File huma.FormFile `form:"file" required:"true"`
+		File huma.FormFile `form:"file" required:"true" doc:"the Word template"`
 	}]
 }
 

@@ -11,11 +11,11 @@ import (
 )
 
 type indicatorSheetPath struct {
-	District string `path:"district" maxLength:"32"`
+	District string `path:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
 }
 
 type indicatorSheetInput struct {
-	District string `path:"district" maxLength:"32"`
+	District string `path:"district" maxLength:"32" doc:"the code of the district, such as XW in the demo"`
 	Body     indicators.Sheet
 }
 

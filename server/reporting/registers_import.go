@@ -57,18 +57,18 @@ type RegisterReport struct{ registers.Report }
 type registerCheckInput struct {
 	RegisterTargetChoice
 	RawBody huma.MultipartFormFiles[struct {
-		File    huma.FormFile `form:"file" required:"true"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
+		File    huma.FormFile `form:"file" required:"true" doc:"the table to read, as a spreadsheet or a CSV file"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
 	}]
 }
 
 type registerImportInput struct {
 	RegisterTargetChoice
 	RawBody huma.MultipartFormFiles[struct {
-		File    huma.FormFile `form:"file" required:"true"`
+		File    huma.FormFile `form:"file" required:"true" doc:"the table to read, as a spreadsheet or a CSV file"`
 		Accept  bool          `form:"accept" required:"false" doc:"whether the report was read and the rows are to be stored"`
 		SkipBad bool          `form:"skip_bad" required:"false" doc:"whether to leave out the rows that cannot be used"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the report's questions, as in the check"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
 	}]
 }
 

@@ -78,7 +78,7 @@ func errDirectoryUnread(err error) error {
 
 type tableInput struct {
 	RawBody huma.MultipartFormFiles[struct {
-		File huma.FormFile `form:"file" required:"true"`
+		File huma.FormFile `form:"file" required:"true" doc:"the table to read, as a spreadsheet or a CSV file"`
 	}]
 }
 

@@ -31,8 +31,8 @@ type rollCheckInput struct {
 	PollPath
 	RawBody huma.MultipartFormFiles[struct {
 		File    huma.FormFile `form:"file" required:"true" doc:"the table of voters, as a spreadsheet or a CSV file"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
-		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
+		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; the file of rejected rows that a check offers for correction is always added"`
 	}]
 }
 
@@ -43,8 +43,8 @@ type rollImportInput struct {
 		Accept  bool          `form:"accept" required:"false" doc:"whether the report was read, and the lines are to be stored"`
 		SkipBad bool          `form:"skip_bad" required:"false" doc:"whether to leave out the lines that cannot be used"`
 		Why     string        `form:"why" required:"false" maxLength:"200" doc:"a note on what is corrected; needed from the second version on"`
-		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"answers to the questions of the last report: a JSON object of their values by the questions' IDs"`
-		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; a file of corrections is always added"`
+		Answers string        `form:"answers" required:"false" maxLength:"200000" doc:"the answers to the questions that a check of this file has returned, as a JSON object: {\"<questions[].id>\": \"<choices[].value>\"}"`
+		Add     bool          `form:"add" required:"false" doc:"whether to add the file to the current version; the file of rejected rows that a check offers for correction is always added"`
 	}]
 }
 

@@ -78,7 +78,7 @@ type TurnoutView struct {
 type ElectionBoard struct {
 	ElectionRow
 	Roll     bool                `json:"roll" doc:"whether the election has a voters' roll; a recall has none"`
-	Findings []procedure.Finding `json:"findings" doc:"the legal objections to the days as they stand"`
+	Findings []procedure.Finding `json:"findings" doc:"the conflicts of the planned days with the law"`
 	Contests []ContestView       `json:"contests" doc:"the offices and their candidates, as the application has them now"`
 	Ballots  []ElectionBallot    `json:"ballots" doc:"the rounds of voting, oldest first; empty before the first"`
 	May      ElectionRights      `json:"may" doc:"the actions that the caller may take now"`

@@ -19,7 +19,7 @@ import (
 type QuorumView struct {
 	Voters  int64  `json:"voters" doc:"the number of voters on the roll"`
 	Took    int64  `json:"took" doc:"the number of voters who took part, by the local rule; during the count, at the stations whose sheets are agreed"`
-	Basis   string `json:"basis" doc:"the figure that counts as taking part, in Chinese"`
+	Basis   string `json:"basis" doc:"the Chinese name of the number that counts as taking part, such as 收回的选票"`
 	Share   string `json:"share" doc:"the turnout as a percentage, rounded down to two places: 50.04%"`
 	Rule    string `json:"rule,omitempty" doc:"the required turnout, such as 超过 1/2; empty if this ballot requires no turnout"`
 	Need    int64  `json:"need" doc:"the least turnout that makes the ballot valid; 0 if it requires none"`

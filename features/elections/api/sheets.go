@@ -55,7 +55,7 @@ type CountInput struct {
 type CountSheetView struct {
 	Station     string             `json:"station" doc:"the name of the polling station or mobile box, which identifies the sheet within the ballot"`
 	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
-	Struck      int64              `json:"struck,omitempty" doc:"the voters announced for a mobile box who are no longer on the roll, and get no ballot paper"`
+	Struck      int64              `json:"struck,omitempty" doc:"the number of voters announced for a mobile box who are no longer on the roll, and get no ballot paper"`
 	Entered     []EnteredBy        `json:"entered" doc:"the people whose entries the sheet now has, at most two"`
 	Mine        *CountInput        `json:"mine,omitempty" doc:"the caller's own entry. Once two people agree, it has no votes if those of a mobile box could follow from them"`
 	EnteredOn   string             `json:"entered_on,omitempty" doc:"the station on whose sheet this box is entered; it then takes no sheet of its own"`

@@ -34,7 +34,7 @@ type StreetTotal struct {
 	Failed    int    `json:"failed" doc:"the number of elections in which too few took part, or the ballot is void"`
 	Waiting   int    `json:"waiting" doc:"the number of elections without a result yet"`
 	Voters    int64  `json:"voters" doc:"the number of voters on the rolls of the elections with a result"`
-	Took      int64  `json:"took" doc:"the number of voters who took part in those elections' last ballots on the whole list"`
+	Took      int64  `json:"took" doc:"the number of voters who took part in the elections with a result, each in its last ballot that was neither a second ballot nor a tie-break"`
 	Share     string `json:"share" doc:"the turnout as a percentage, rounded down to two places"`
 }
 

@@ -68,7 +68,7 @@ func (f *Family) Record(t *testing.T) {
 
 	var playing sync.WaitGroup
 	places := make(chan struct{}, scriptsAtOnce)
-	for _, s := range f.AllScripts() {
+	for _, s := range ofChosenKind(f.AllScripts()) {
 		if isRecorded(t, s.Name) {
 			continue
 		}

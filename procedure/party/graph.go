@@ -27,7 +27,7 @@ var flowchart = graph.New(
 	graph.Step(Disqualify).By(superior).WhenNeeded(),
 
 	graph.Step(Assembly).If("须认定是否当选", Base.Name).For(enteredOnce),
-	graph.Step(Recheck).By(superior).On(procedure.Object, Assembly.Name).If("须认定是否当选", Base.Name),
+	graph.Step(Recheck).By(superior).Maybe().On(procedure.Object, Assembly.Name).If("须认定是否当选", Base.Name),
 	graph.Step(Base).By(superior).Exception().If("票数相同", Runoff.Name).If("无人当选", Assembly.Name).
 		If("有缺额", Refill.Name).For(refills),
 	graph.Step(Refill).Exception().If("复核", RunoffRecheck.Name),

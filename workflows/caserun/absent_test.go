@@ -28,6 +28,9 @@ func TestAbsentIn_AnEarlierCasePassesOverTheStage(t *testing.T) {
 		"last in a chain": func(c caserun.Case) procedure.Answer {
 			return c.Chain(caserun.One(review), caserun.One(audit))
 		},
+		"alone in a chain": func(c caserun.Case) procedure.Answer {
+			return c.Chain(caserun.One(audit)) + c.Decide(review)
+		},
 		"beside another": func(c caserun.Case) procedure.Answer { return c.Chain(caserun.Side(review, audit)) },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -44,4 +47,27 @@ func TestAbsentIn_AnEarlierCasePassesOverTheStage(t *testing.T) {
 			require.NotContains(t, c.Transcript(), "开启 audit")
 		})
 	}
+}
+
+// A stage that a later version has put beside the review does not keep an earlier case from taking the review back.
+func TestAbsentIn_AnEarlierCaseCanStillTakeBackTheStageBesideIt(t *testing.T) {
+	const noAudit procedure.Difference = "no audit"
+	review := wt.TrialStage("review", wt.OfficeSeat, procedure.Single)
+	approval := wt.TrialStage("approval", wt.OfficeSeat, procedure.Single)
+	audit := wt.TrialStage("audit", wt.OfficeSeat, procedure.Single)
+	audit.AbsentIn = noAudit
+	earlier := procedure.Procedure{Kind: "trial", Differences: procedure.Differences{noAudit}}
+
+	c := wt.NewParallel(t)
+	c.Say("2026-09-07 10:00", "review", wt.Office, procedure.Agree, "")
+	c.Again("2026-09-07 11:00", "review", "", 0, procedure.Command{Action: procedure.ActTakeBack, Actor: wt.Office}, "")
+	c.Say("2026-09-07 12:00", "review", wt.Office, procedure.Agree, "")
+	c.Say("2026-09-07 13:00", "approval", wt.Office, procedure.Agree, "")
+	c.Play(func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
+		opened := caserun.NewCase(ctx, earlier, f, caserun.Facts{Title: "试办"})
+		answer := opened.Chain(caserun.Side(review, audit), caserun.One(approval))
+		return opened.Close(procedure.Completed, string(answer))
+	}, wt.SampleFiling())
+
+	require.Contains(t, c.Transcript(), "开启 review#2")
 }

@@ -85,7 +85,9 @@ func (c Case) runRound(stage procedure.Stage, opts ...Option) *Round {
 }
 
 // lacks reports whether the case's version of the steps lacks a stage: see procedure.Stage.AbsentIn.
-func (c Case) lacks(stage procedure.Stage) bool { return c.def.Differences.Lacks(stage) }
+func (c Case) lacks(stage procedure.Stage) bool {
+	return c.def.Differences.Lacks(c.declaredStage(stage, askOptions{}))
+}
 
 // chooseWhomToAsk sets the seat at which this case asks the stage, and the person to whom the stage is entrusted.
 func (c Case) chooseWhomToAsk(stage *procedure.Stage, ask *askOptions) {

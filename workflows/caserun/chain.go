@@ -30,8 +30,13 @@ func One(stage procedure.Stage, opts ...Option) ChainLink {
 func Side(stages ...procedure.Stage) ChainLink {
 	return ChainLink{
 		stages,
-		func(c Case, _ []Option) *Round {
+		func(c Case, again []Option) *Round {
+			// A case that lacks all stages but one runs that stage as it did before the others were added.
 			stages := slices.DeleteFunc(slices.Clone(stages), c.lacks)
+			if len(stages) == 1 {
+				return c.runRound(stages[0], again...)
+			}
+
 			rounds := make([]*Round, len(stages))
 			work := make([]func(Case), len(stages))
 			for i, stage := range stages {
@@ -145,7 +150,10 @@ func (s ChainLink) OnlyAfterReturn() ChainLink {
 // given on another form, unless only clerical fields have changed. Chain returns the answer of the last link, or the
 // first answer that stops it. It leaves out the stages that the case's version lacks.
 func (c Case) Chain(links ...ChainLink) procedure.Answer {
-	links = slices.DeleteFunc(slices.Clone(links), c.lacksLink)
+	links = c.withoutAbsentStages(links)
+	if len(links) == 0 {
+		return procedure.NoAnswer
+	}
 
 	chain, led := c.lane.chain, c.lane.previous // the state of a chain around this one
 	defer func() { c.lane.chain, c.lane.previous = chain, led }()
@@ -217,9 +225,16 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 	return last.answer
 }
 
-// lacksLink reports whether the case's version lacks every stage of a link.
-func (c Case) lacksLink(link ChainLink) bool {
-	return !slices.ContainsFunc(link.stages, func(s procedure.Stage) bool { return !c.lacks(s) })
+// withoutAbsentStages returns the links without the stages that the case's version lacks. A link that has no other
+// stage is left out.
+func (c Case) withoutAbsentStages(links []ChainLink) (kept []ChainLink) {
+	for _, link := range links {
+		link.stages = slices.DeleteFunc(slices.Clone(link.stages), c.lacks)
+		if len(link.stages) > 0 {
+			kept = append(kept, link)
+		}
+	}
+	return kept
 }
 
 // runRoundAfter runs a round during which the answer of the preceding round, led, can be taken back (撤回).

@@ -90,12 +90,14 @@ func (loaded Loaded) redactTask(t record.Task) record.Task {
 		t.Opinion = withheldOpinion
 	}
 
-	const helpersReply = procedure.NoAnswer // a helper chooses no answer
 	if hasHelpersReply(t) && loaded.withholdsAnswer(t, helpersReply) {
 		t.Handed = &record.Handed{By: t.Handed.By, How: t.Handed.How, Text: withheldOpinion}
 	}
 	return t
 }
+
+// helpersReply is the answer under which a helper's opinion is kept: a helper advises, and chooses no answer.
+const helpersReply = procedure.NoAnswer
 
 // hasHelpersReply reports whether a helper (委派) has handed t back with an opinion.
 func hasHelpersReply(t record.Task) bool {
@@ -108,7 +110,6 @@ func (s *Service) redactListedTask(ctx context.Context, t record.Task) (record.T
 	t = s.newConcealer(ctx, p, t.Case).applyToTask(t)
 
 	// An open task has no opinion yet but a helper's, so only such a reply makes it necessary to load the case.
-	const helpersReply = procedure.NoAnswer
 	if !t.Unfinished() || !hasHelpersReply(t) || !p.Withheld.HasOpinion(t.Stage, helpersReply) {
 		return t, nil
 	}
@@ -127,7 +128,6 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 
 	var moved procedure.Moved
 	if e.Type == procedure.TaskMoved && json.Unmarshal(e.Data, &moved) == nil {
-		const helpersReply = procedure.NoAnswer
 		isHandedBackByHelper := moved.How == procedure.ActAnswer
 		return isHandedBackByHelper && isPrivate(loaded.findTask(moved.Task), helpersReply)
 	}

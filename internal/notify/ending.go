@@ -168,8 +168,7 @@ func (r *endReport) tellContributorsOfEndByFollowUp() error {
 // that was answered at 10:00 has not ended a case that closes at 10:05. An answer that only gives up a proposed change
 // ends nothing, so it does not count either.
 func (s CaseState) findEndingFollowUp(closing procedure.Event) (task record.Task, found bool) {
-	const maxGapBetweenCauseAndEnd = ownActWithin // one minute
-	isJustAnswered := func(t record.Task) bool { return closing.At.Sub(*t.ClosedAt) < maxGapBetweenCauseAndEnd }
+	isJustAnswered := func(t record.Task) bool { return closing.At.Sub(*t.ClosedAt) < ownActWithin }
 	task, found = s.lastAnswered(isJustAnswered)
 
 	stage, _ := s.Procedure.Stage(task.Stage)

@@ -18,7 +18,6 @@ var (
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
 	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
-	mayForfeit     = graph.Facts(func(f Facts) bool { return f.Deposit })
 	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && f.Has(CancelledPartIsPaid) })
 	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !f.Has(CancelledPartIsPaid) })
 	announcesApart = graph.Facts(func(f Facts) bool {
@@ -84,7 +83,7 @@ var flowchart = graph.New(
 		graph.Step(Copy).When("依法采购的", filedByHand),
 		graph.Wait(WaitBegin, "等待服务开始").Maybe()),
 	graph.Optional(Losers).Only(withDeposit),
-	graph.Optional(Forfeit).Only(mayForfeit),
+	graph.Optional(Forfeit).Only(withDeposit),
 
 	graph.Wait(WaitService, "提供服务").
 		In(Payment.Segment).

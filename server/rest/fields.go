@@ -43,8 +43,7 @@ func parseUpload(r *http.Request, form *huma.Schema) error {
 // copyParts copies a multipart body and normalises its text fields, which may hold maxFields bytes together.
 //
 // A part with a file name is a file, unless form declares its field as text. A browser sends such a part for a Blob,
-// and
-// curl for -F answers=@answers.json. It is copied as a text field, or dropped if the field also has a plain part.
+// and curl for -F answers=@answers.json. It is copied as a text field, or dropped if the field also has a plain part.
 func copyParts(to *multipart.Writer, from *multipart.Reader, form *huma.Schema) error {
 	left := int64(maxFields)
 	plain := map[string]bool{}

@@ -11,7 +11,7 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// withAmount returns a filing of today's steps with so much money for each community.
+// withAmount returns a filing of version 3 with so much money for each community.
 func withAmount(fen int64) procedure.Filing {
 	return two(func(f *admission.Facts) {
 		inVersion3(f)
@@ -19,7 +19,7 @@ func withAmount(fen int64) procedure.Filing {
 	})
 }
 
-// onDays returns a filing of today's steps with money, for work from start to end.
+// onDays returns a filing of version 3 with money, for work from start to end.
 func onDays(start, end string) procedure.Filing {
 	filing := withAmount(200_000)
 	filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"start": start, "end": end})
@@ -91,7 +91,7 @@ func TestNoMoney_NobodyIsAskedAboutAPayment(t *testing.T) {
 
 func TestNoMoney_NoVersionCallsTheWorkUnpaid(t *testing.T) {
 	earlier := two(func(f *admission.Facts) { f.NoMoney = true })
-	for name, filing := range map[string]procedure.Filing{"today's steps": withAmount(0), "the first steps": earlier} {
+	for name, filing := range map[string]procedure.Filing{"version 3": withAmount(0), "version 1": earlier} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := family.Perform(t, wt.Script{

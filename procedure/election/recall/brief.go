@@ -13,17 +13,7 @@ var groundFields = []string{"people", "reasons", "fresh", "defence"}
 
 // approvalFormFields are the fields that the approval form (审批表) prints.
 var approvalFormFields = []string{
-	"community",
-	"received",
-	"people",
-	"reasons",
-	"by",
-	"signed",
-	"all",
-	"defence",
-	"mode",
-	"voters",
-	"day",
+	"community", "received", "people", "reasons", "by", "signed", "all", "defence", "mode", "voters", "day",
 }
 
 // brief returns the summary that a task shows. The official who checks the residents' petition sees the share that

@@ -19,16 +19,17 @@ const (
 
 // Finding is one result of validating a form.
 type Finding struct {
-	Level    Weight       `json:"level" enum:"block,warn,ok" doc:"the finding's severity. block: the form cannot be sent; warn: it can, and those who decide will see the finding; ok: a check was passed"`
-	Code     string       `json:"code" doc:"the finding's code, on which a client can rely whatever the message says"`
-	Field    string       `json:"field,omitempty" doc:"path in the form, such as start"`
-	Message  string       `json:"message" doc:"the finding in Chinese, for display"`
-	Value    string       `json:"value,omitempty" doc:"the value of a computed field, as people read it"`
-	Stops    bool         `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
-	Neutral  bool         `json:"neutral,omitempty" doc:"whether a finding of level ok only says that a search has found nothing, which confirms nothing"`
-	Doubt    bool         `json:"doubt,omitempty" doc:"whether the record keeps a finding of level warn, and shows it to whoever acts next"`
-	Earliest string       `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
-	Instead  *Alternative `json:"instead,omitempty" doc:"another procedure that suits the matter better"`
+	Level     Weight       `json:"level" enum:"block,warn,ok" doc:"the finding's severity. block: the form cannot be sent; warn: it can, and those who decide will see the finding; ok: a check was passed"`
+	Code      string       `json:"code" doc:"the finding's code, on which a client can rely whatever the message says"`
+	Field     string       `json:"field,omitempty" doc:"path in the form, such as start"`
+	Message   string       `json:"message" doc:"the finding in Chinese, for display"`
+	Value     string       `json:"value,omitempty" doc:"the value of a computed field, as people read it"`
+	Stops     bool         `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
+	Neutral   bool         `json:"neutral,omitempty" doc:"whether a finding of level ok only says that a search has found nothing, which confirms nothing"`
+	Doubt     bool         `json:"doubt,omitempty" doc:"whether the record keeps a finding of level warn, and shows it to whoever acts next"`
+	Irregular bool         `json:"irregular,omitempty" doc:"whether a doubt says that something which has happened broke a rule. The unit's head is told, and auditors can list the case"`
+	Earliest  string       `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
+	Instead   *Alternative `json:"instead,omitempty" doc:"another procedure that suits the matter better"`
 }
 
 // Alternative refers an applicant to another procedure.
@@ -62,6 +63,22 @@ func (f *Findings) Doubt(code, field, format string, args ...any) {
 	doubt := Finding{Level: Warn, Doubt: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
 	if !slices.Contains(*f, doubt) {
 		*f = append(*f, doubt)
+	}
+}
+
+// Irregular adds a doubt, unless f has it already, that says that something which has happened broke a rule. The true
+// value is stored, the unit's head is told, and auditors can list the case.
+func (f *Findings) Irregular(code, field, format string, args ...any) {
+	found := Finding{
+		Level:     Warn,
+		Doubt:     true,
+		Irregular: true,
+		Code:      code,
+		Field:     field,
+		Message:   fmt.Sprintf(format, args...),
+	}
+	if !slices.Contains(*f, found) {
+		*f = append(*f, found)
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 type HappenedInput struct {
 	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today"`
 	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required for an answer with a day before today"`
+	AtOnce bool   `json:"at_once,omitempty" doc:"whether an answer that only its earlier day makes timely takes effect at once, and is counted as entered afterwards (事后补录). Otherwise it waits until the superior has confirmed the day. A day that lifts a refusal always waits"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
 }

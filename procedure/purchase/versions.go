@@ -41,6 +41,8 @@ const (
 	PerformanceApart procedure.Difference = "performance apart"
 	// AwardFromEntry: the period of Award runs from the entry of the step before it, so silence always ends it.
 	AwardFromEntry procedure.Difference = "award from entry"
+	// SigningWaits: the task Signature opens only when the period for challenging the result is over.
+	SigningWaits procedure.Difference = "signing waits"
 )
 
 var versions = procedure.Versions{
@@ -51,6 +53,7 @@ var versions = procedure.Versions{
 	},
 	{purchasing.EarlyEntriesByHand}, // version 2
 	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, AwardFromEntry}, // version 3
+	{SigningWaits}, // version 4
 }
 
 // Has reports whether the case's version differs from today's steps by d.

@@ -291,7 +291,6 @@ func (b *buyer) playChallenge() (err error) {
 		Received: mustParseDate("2026-11-02"),
 		About:    purchasing.AboutOutcome,
 		Points:   "评分有误，请求复核。",
-		Holds:    true,
 	}
 
 	own := *b.player
@@ -322,7 +321,7 @@ func (b *buyer) playChallenge() (err error) {
 }
 
 // signContract signs the contract, performs each duty that follows on its last day, and checks that a
-// late 投诉 is refused.
+// late 投诉 is warned of.
 func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
@@ -355,11 +354,11 @@ func (b *buyer) signContract() error {
 		}
 	}
 
-	return b.expectLateComplaintRefused()
+	return b.expectLateComplaintWarned()
 }
 
-// expectLateComplaintRefused advances to the day after the deadline for a 投诉, and checks that filing one is refused.
-func (b *buyer) expectLateComplaintRefused() error {
+// expectLateComplaintWarned advances to the day after the deadline for a 投诉, and checks that its form warns of that.
+func (b *buyer) expectLateComplaintWarned() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
@@ -372,15 +371,19 @@ func (b *buyer) expectLateComplaintRefused() error {
 		Points:    "不服质疑答复。",
 	}
 
-	_, err := b.file(financeLogin, purchase.Complaint, letter)
-	var problem *apiclient.Problem
-	if !errors.As(err, &problem) {
-		return fmt.Errorf("迟到的投诉没有被拦下：%w", err)
+	client, err := b.clientFor(financeLogin)
+	if err != nil {
+		return err
+	}
+	var check struct{ Findings []procedure.Finding }
+	path := "/procedures/" + string(purchase.Complaint) + "/check"
+	if err := client.Post(b.ctx, path, map[string]any{"form": letter}, &check); err != nil {
+		return err
 	}
 
 	says := ""
-	for _, e := range problem.Errors {
-		says += e.Message
+	for _, found := range check.Findings {
+		says += found.Message
 	}
 	b.logf("12 月 3 日收到的投诉：%s", says)
 	b.expect("投诉的最后一天是 12 月 2 日", strings.Contains(says, "12月2日"), true)

@@ -14,7 +14,7 @@ import (
 )
 
 // A supplier can formally challenge (质疑) the procurement documents, a step of the process or the result. This file
-// computes the deadlines for that, and stops a contract from being signed while a challenge is open.
+// computes the deadlines for that, and finds the open challenges, which stop a contract from being signed or paid.
 
 // ChallengeDeadline returns the last day for a challenge (质疑) of the documents, a step or the result, or zero
 // until one is possible.
@@ -107,7 +107,7 @@ func (i intake) RefusedAnswers(
 
 	refusal := r.Form.refuseUnlawfulAward(r.State)
 	if refusal == nil {
-		refusal, err = i.refuseIfChallenged(ctx, r.Filed, r.Form, r.State)
+		refusal, err = i.refuseIfChallenged(ctx, r)
 	}
 	if refusal == nil {
 		return nil, err
@@ -146,22 +146,62 @@ func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	return nil
 }
 
-// refuseIfChallenged returns a refusal if a timely challenge is unanswered, whether it awaits registration or is an
-// open case.
-func (i intake) refuseIfChallenged(
-	ctx context.Context, filed procedure.Filed, f Form, s State,
-) (*procedure.Error, error) {
-	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, PackID)
-	if err != nil {
+// refuseIfChallenged returns a refusal of the signing if a timely challenge is unanswered.
+func (i intake) refuseIfChallenged(ctx context.Context, r *Record) (*procedure.Error, error) {
+	open, err := i.listOpenChallenges(ctx, r)
+	if err != nil || len(open) == 0 {
 		return nil, err
 	}
 
-	letters, err := i.UnregisteredLetters(ctx, filed.Number)
+	first, wayOn := open[0], "请在「供应商的来函」中登记，答复后再签订"
+	if first.number != "" {
+		wayOn = "请先办结 " + first.number
+	}
+	return procedure.Errorf(procedure.Conflict, "purchase.challenged",
+		"%s在%s提出的质疑尚未答复，不得签订合同（%s第五十四条）。%s。",
+		first.by, first.raised.Long(), lawDetail, wayOn), nil
+}
+
+// openChallenge is a supplier's challenge that has no answer yet.
+type openChallenge struct {
+	number string // of its case; empty: it awaits registration
+	by     string
+	about  purchasing.LetterAbout
+	// raised decides whether it is in time. It is before received if the letter was posted.
+	raised, received calendar.Date
+}
+
+// listOpenChallenges returns the timely challenges of a purchase that are unanswered, whether they await registration
+// or are open cases.
+func (i intake) listOpenChallenges(ctx context.Context, r *Record) ([]openChallenge, error) {
+	letters, err := i.UnregisteredLetters(ctx, r.Filed.Number)
 	if err != nil {
 		return nil, err
 	}
-	letters = slices.DeleteFunc(letters, func(l purchasing.Letter) bool { return l.About == purchasing.AboutQuestion })
-	wayOn := slices.Repeat([]string{"请在「供应商的来函」中登记，答复后再签订"}, len(letters))
+	var open []openChallenge
+	for _, l := range letters {
+		if l.About != purchasing.AboutQuestion {
+			open = append(open, openChallenge{by: l.By, about: l.About, raised: l.Received, received: l.Received})
+		}
+	}
+
+	registered, err := i.listRegisteredChallenges(ctx, r.Filed)
+	open = append(open, registered...)
+	if err != nil || len(open) == 0 {
+		return nil, err
+	}
+
+	pack, cal, err := procedure.LoadLaw(ctx, i, r.State.Pinned, PackID)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(open, func(c openChallenge) bool {
+		return c.raised.After(r.Form.ChallengeDeadline(c.about, r.State, cal, pack))
+	}), nil
+}
+
+// listRegisteredChallenges returns the open cases that challenge a purchase, except those that are being dismissed.
+func (i intake) listRegisteredChallenges(ctx context.Context, filed procedure.Filed) (open []openChallenge, err error) {
 	running, err := i.Running(ctx, filed.District, Challenge)
 	if err != nil {
 		return nil, err
@@ -185,21 +225,16 @@ func (i intake) refuseIfChallenged(
 			return nil, err
 		}
 		if !challenge.HasEntered(purchasing.LetterDismissal) { // a later step does not make a dismissed one timely
-			raised := cmp.Or(form.Posted, form.Received)
-			letters = append(letters, purchasing.Letter{By: form.By, Received: raised, About: form.About})
-			wayOn = append(wayOn, "请先办结 "+c.Number)
+			open = append(open, openChallenge{
+				number:   c.Number,
+				by:       form.By,
+				about:    form.About,
+				raised:   cmp.Or(form.Posted, form.Received),
+				received: form.Received,
+			})
 		}
 	}
-
-	for n, l := range letters {
-		if !l.Received.After(f.ChallengeDeadline(l.About, s, cal, pack)) {
-			return procedure.Errorf(procedure.Conflict, "purchase.challenged",
-				"%s在%s提出的质疑尚未答复，不得签订合同（%s第五十四条）。%s。",
-				l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
-		}
-	}
-
-	return nil, nil
+	return open, nil
 }
 
 // refuseUnderMethod returns the refusal of FinalCall or Count in a case whose method lacks that stage; otherwise nil.

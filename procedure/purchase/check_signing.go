@@ -157,36 +157,59 @@ func (ch *checker) checkSignature() {
 	}
 }
 
-// checkSigningDay blocks a contract date (default today) in the future, the challenge period or a suspension, or after
-// the service begins.
+// checkSigningDay blocks a contract date (default today) that cannot be true. A date during a suspension, or after the
+// service has begun, is recorded as irregular.
 func (ch *checker) checkSigningDay() {
-	f, day := ch.form, cmp.Or(ch.form.SignedOn, ch.Today)
-	if day.After(ch.Today) {
-		ch.Block("purchase.signed_on", "signed_on", "签订日期不得晚于今日，请在双方签字盖章后登记")
-		return
-	}
-
-	// The workflow has waited, but a corrected day of the result may have moved the end since the task opened.
-	if end := ch.lastUnsignableDay(); !day.After(end) {
-		ch.Block("purchase.signed_on", "signed_on",
-			"对采购结果提出异议的期限截至%s，%s起方可签订合同（%s）。日期有误的请改正；已提前签订的，请双方重新签署",
-			end.Long(), end.AddDays(1).Long(), Protests.Text)
+	day := cmp.Or(ch.form.SignedOn, ch.Today)
+	if why := ch.whyNotSignedOn(day); why != "" {
+		ch.Block("purchase.signed_on", "signed_on", "%s", why)
 		return
 	}
 
 	for _, hold := range ch.Holds {
-		if day.After(hold.From) && day.Before(hold.Until) {
-			ch.Block("purchase.signed_on", "signed_on",
-				"%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期有误的请改正；在此期间签订的，请双方重新签署",
-				hold.From.Long(), hold.Until.Long(), lawDetail)
-			return
+		if purchasing.Hold(hold).Includes(day) {
+			ch.Irregular(purchasing.CodeSignedOnHold, "signed_on",
+				"合同于%s签订，而%s至%s因质疑、投诉应暂停签订（%s第五十四条）。支付前须经街道负责人复核",
+				day.Long(), hold.From.Long(), hold.Until.Long(), lawDetail)
+			break
 		}
 	}
+	ch.checkServiceFollows(day)
+}
 
-	if !f.From.IsZero() && f.From.Before(day) {
+// whyNotSignedOn returns why the contract cannot have been signed on a day, or "" if it can.
+func (ch *checker) whyNotSignedOn(day calendar.Date) string {
+	announced := ch.Days[Result]
+	if !ch.ResultPlacedOn.IsZero() && ch.ResultPlacedOn.Before(announced) {
+		announced = ch.ResultPlacedOn
+	}
+
+	switch cancelled := ch.dayOfCancelledContract(); {
+	case day.After(ch.Today):
+		return "签订日期不得晚于今日，请在双方签字盖章后登记"
+	case day.Before(announced):
+		return "签订日期早于结果公告的日期" + announced.Long() + "，请对照合同核对。结果此前已公告的，请先更正其实际办理日期，或按真实日期「登记发布情况」"
+	case !day.After(cancelled):
+		return "被撤销的合同于" + cancelled.Long() + "签订，新合同的签订日期应在其后，请对照合同核对"
+	case ch.form.IsRenewal() && day.Before(ch.form.Origin.Since):
+		return "签订日期早于第一年服务开始的日期" + ch.form.Origin.Since.Long() + "，请对照合同核对"
+	}
+	return ""
+}
+
+// checkServiceFollows records as irregular that the service began before the day of the signing. It blocks such a
+// service if it also begins before the announced term, since that is not what was awarded.
+func (ch *checker) checkServiceFollows(signed calendar.Date) {
+	switch f, announced := ch.form, ch.Stored.From; {
+	case f.From.IsZero() || !f.From.Before(signed):
+	case f.From.Before(announced) && !f.IsRenewal():
 		ch.Block("purchase.term_early", "from",
-			"服务开始日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同此前已签订的，请填写合同上的签订日期，未填写的按今日计算",
-			day.Long(), lawContractFirst, day.Long(), ch.Stored.termEndFrom(day).Long())
+			"服务开始日期早于签订日期，也早于公告的%s：不得改变实质性内容（%s第四十六条）。请对照合同核对",
+			announced.Long(), lawBuy)
+	default:
+		ch.Irregular(purchasing.CodeBegunUnsigned, "from",
+			"服务自%s开始，合同于%s才签订（%s）。支付前须经街道负责人复核",
+			f.From.Long(), signed.Long(), lawContractFirst)
 	}
 }
 

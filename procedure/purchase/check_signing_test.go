@@ -3,6 +3,7 @@ package purchase
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"testing"
 	"time"
 
@@ -42,18 +43,44 @@ func atSigning(t *testing.T, today string) *trial {
 	return r
 }
 
+// isIrregular requires that the signing is recorded as irregular under a code.
+func (r *trial) isIrregular(code string) {
+	r.t.Helper()
+	found := Check(r.Form, Signed, r.c).Findings
+	hasCode := func(f procedure.Finding) bool { return f.Code == code && f.Irregular }
+	require.True(r.t, slices.ContainsFunc(found, hasCode), "%v", found)
+}
+
+func TestANewContractFollowsTheCancelledOne(t *testing.T) {
+	t.Parallel()
+	again := courseOf(t).signed.propose(2).award(2)
+	replaced := func(r *trial) { r.c.State, r.c.Today = again.state(), day(t, "2026-11-23") }
+	checkRows(t, replaced, (*checker).checkSigningDay,
+		when("on its day", func(r *trial) { r.SignedOn = day(t, "2026-11-20") }, "block purchase.signed_on signed_on"),
+		when("a day later", func(r *trial) { r.SignedOn = day(t, "2026-11-21") }),
+	)
+
+	undated := again.enter(Signature).on("2026-11-23").answer(Signature, procedure.Submit)
+	require.Equal(t, "2026-11-21", undated.state().earliestDayOfContract().String())
+}
+
 func TestSigningDay(t *testing.T) {
 	t.Parallel()
 	r := atSigning(t, "2026-11-20")
 	r.c.Holds = []Pause{{day(t, "2026-11-09"), day(t, "2026-11-12")}}
-	for _, good := range []string{"2026-11-05", "2026-11-12", "2026-11-20"} {
+	for _, good := range []string{"2026-10-23", "2026-11-04", "2026-11-09", "2026-11-12", "2026-11-20"} {
 		r.SignedOn = day(t, good)
-		r.passes(Signed)
+		ch := r.checker()
+		ch.checkSigningDay()
+		require.Empty(t, ch.Findings, good)
 	}
 
+	r.SignedOn = day(t, "2026-11-10")
+	r.passes(Signed)
+	r.isIrregular(purchasing.CodeSignedOnHold)
+
 	for bad, words := range map[string]string{
-		"2026-11-04": "期限截至2026年11月4日（周三），2026年11月5日（周四）起",
-		"2026-11-10": "第五十四条",
+		"2026-10-22": "早于结果公告的日期2026年10月23日",
 		"2026-11-21": "晚于今日",
 	} {
 		r.SignedOn = day(t, bad)
@@ -70,7 +97,11 @@ func TestSigningDay(t *testing.T) {
 func TestTermMovesAtTheSigning(t *testing.T) {
 	t.Parallel()
 	r := atSigning(t, "2026-12-10")
-	r.finds(Signed, procedure.Block, "purchase.term_early", "2027年12月9日")
+	r.passes(Signed)
+	r.isIrregular(purchasing.CodeBegunUnsigned)
+	r.From = r.From.AddDays(-1)
+	r.finds(Signed, procedure.Block, "purchase.term_early", "也早于公告的2026年12月1日")
+	r.From = r.From.AddDays(1)
 	r.SignedOn = day(t, "2026-12-01")
 	r.passes(Signed)
 	r.SignedOn = calendar.Date{}

@@ -3,9 +3,11 @@ package purchase
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -45,7 +47,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Others:      f.otherBiddersByCode(firm, sealed),
 		Budget:      f.Budget,
 		BudgetLine:  f.BudgetLine,
-		Earliest:    cmp.Or(f.SignedOn, s.SignableFrom),
+		Earliest:    cmp.Or(f.SignedOn, s.earliestDayOfContract()),
 		Signed:      f.signingDay(s.Days[Signed]),
 		Term:        f.serviceTerm(),
 		PayWithin:   f.PayWithin,
@@ -62,6 +64,30 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	}
 
 	return c, nil
+}
+
+// earliestDayOfContract returns the first day that a contract can bear whose signing has stated no date.
+func (s State) earliestDayOfContract() calendar.Date {
+	earliest := s.SignableFrom
+	if recorded := s.Days[Signed]; recorded.Before(earliest) { // the answer has named an earlier day
+		earliest = recorded
+	}
+	if cancelled := s.dayOfCancelledContract(); !cancelled.IsZero() {
+		return calendar.Later(earliest, cancelled.AddDays(1))
+	}
+	return earliest
+}
+
+// dayOfCancelledContract returns the date of the last contract that a remedy has cancelled, or zero. The ledger tells
+// that contract from the next one by its earlier date.
+func (s State) dayOfCancelledContract() calendar.Date {
+	for _, signing := range slices.Backward(s.Signings) {
+		if signing.Void.Cause != "" {
+			signed, _ := Parse(signing.Form) // without a form, the day of the answer counts
+			return signed.signingDay(calendar.DateOf(signing.At))
+		}
+	}
+	return calendar.Date{}
 }
 
 // AcceptanceStandard returns need on one line as the ledger's acceptance standard; above 200 characters, a

@@ -17,6 +17,7 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		SignedContract:  i.SignedContract,
 		SigningStage:    Signed,
 		ApprovedTerms:   i.ApprovedTerms,
+		ContractStatus:  i.ContractStatus,
 		Settles:         i.Settles,
 		TakenOver:       i.TakenOver,
 		Heard:           i.Heard,

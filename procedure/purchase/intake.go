@@ -47,7 +47,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		DraftNotice:    procedure.DraftParsed(Facts.draftNotice),
 		Matter:         i.describeMatter,
 		ApprovalForm:   approvalFormFields,
-		Brief:          brief,
+		Brief:          i.briefWithContractStatus,
 		WarnsOnly:      WarnedStages(),
 	}
 }

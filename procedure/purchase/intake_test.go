@@ -239,7 +239,7 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 	require.False(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool { return s.Key == Reported }))
 }
 
-func TestALetterBecomesAnInquiryOrAChallengeThatHolds(t *testing.T) {
+func TestALetterBecomesAnInquiryOrAChallenge(t *testing.T) {
 	t.Parallel()
 	letter := purchasing.Letter{
 		Case:     "CG-1",
@@ -259,5 +259,5 @@ func TestALetterBecomesAnInquiryOrAChallengeThatHolds(t *testing.T) {
 	kind, form, err = intake{}.Registration(letter)
 	require.NoError(t, err)
 	require.Equal(t, Challenge, kind)
-	require.JSONEq(t, "{"+shared+`, "code": "`+codeA+`", "about": "outcome", "holds": true}`, string(form))
+	require.JSONEq(t, "{"+shared+`, "code": "`+codeA+`", "about": "outcome"}`, string(form))
 }

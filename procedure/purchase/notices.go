@@ -59,6 +59,9 @@ func (f Facts) Notice(what string) procedure.Posted {
 			title = "中标结果公告"
 		}
 		if !UnderProcurementLaw(f.Channel) {
+			text = "拟定供应商如下。有异议的，可以在公示期内提出。"
+		}
+		if !UnderProcurementLaw(f.Channel) && f.Has(SigningWaits) {
 			text = "拟定供应商如下，公示期满后签订合同。"
 		}
 	case NoticeContract:

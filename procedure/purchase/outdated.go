@@ -34,18 +34,14 @@ func (ch *checker) postponedTerm(stage string) (from, until calendar.Date) {
 		return from, until
 	}
 
-	until = ch.Stored.termEndFrom(from)
-	if last := ch.Stored.lastRenewableDay(ch.Pack); ch.Stored.IsRenewal() && until.After(last) {
-		until = last
-	}
-	return from, until
+	return from, ch.Stored.termEndFrom(from)
 }
 
 // postponedFirstDay returns the day on which the service can begin, if the stored one is too early at a stage.
-// Otherwise it returns zero.
+// Otherwise it returns zero. A renewal keeps its term, because its service goes on from last year's.
 func (ch *checker) postponedFirstDay(stage string) calendar.Date {
 	stored := ch.Stored.From
-	if stored.IsZero() || (stage == Need.Name && ch.isFiledAfterInvitation()) {
+	if stored.IsZero() || ch.Stored.IsRenewal() || (stage == Need.Name && ch.isFiledAfterInvitation()) {
 		return calendar.Date{}
 	}
 
@@ -58,18 +54,10 @@ func (ch *checker) postponedFirstDay(stage string) calendar.Date {
 		if !stored.After(ch.Today) {
 			return ch.usualFirstDay(ch.Today)
 		}
-	case RenewalTerms.Name, Signature.Name:
+	case Signature.Name:
 		if stored.Before(ch.Today) { // a contract that was signed in time keeps its term
-			return calendar.Later(stored, ch.signingDayAt(stage))
+			return calendar.Later(stored, cmp.Or(ch.form.SignedOn, ch.Today))
 		}
 	}
 	return calendar.Date{}
-}
-
-// signingDayAt returns the day of the signing as it is entered at a stage, or else today.
-func (ch *checker) signingDayAt(stage string) calendar.Date {
-	if stage != Signature.Name {
-		return ch.Today
-	}
-	return cmp.Or(ch.form.SignedOn, ch.Today)
 }

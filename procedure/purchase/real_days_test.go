@@ -57,11 +57,10 @@ func TestAContractMayFollowTheResultInTheDesignatedMedium(t *testing.T) {
 	signed := func(r *trial) {
 		r.c.Today = day(t, "2026-10-30")
 		r.c.Days[Result] = day(t, "2026-10-15")
-		r.SignedOn = day(t, "2026-10-26")
+		r.SignedOn = day(t, "2026-10-14")
 	}
 	checkRows(t, signed, (*checker).checkSigningDay,
-		when("no placement", unchanged, "block purchase.signed_on signed_on: 10月27日"),
-		when("signed today", func(r *trial) { r.c.Today = r.SignedOn }, "block purchase.signed_on signed_on: 10月27日"),
+		when("no placement", unchanged, "block purchase.signed_on signed_on: 10月15日"),
 		when("placed two days before", func(r *trial) { r.c.ResultPlacedOn = day(t, "2026-10-13") }),
 	)
 }

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -276,14 +277,23 @@ func (f Form) renewedOffer() (Offer, bool) {
 	return o, true
 }
 
+// listFieldsOfLastYear returns the fields that a renewal has copied from last year's contract, and that the clerk must
+// fill in anew at a stage.
+func (ch *checker) listFieldsOfLastYear(stage string) []string {
+	if stage != RenewalTerms.Name || ch.HasPassed(RenewalTerms.Name) {
+		return nil
+	}
+	return []string{"budget_line"}
+}
+
 // checkRenewalTerms checks the service period and the budget of a renewal.
 func (ch *checker) checkRenewalTerms() {
 	f := ch.form
 	ch.checkServiceTerm()
 	ch.checkRenewalPeriod()
-	if f.From.Before(ch.Today) {
-		ch.Block("purchase.term_early", "from", "服务不得在签订合同前开始（%s），请将服务开始日期调整至今日以后",
-			lawContractFirst)
+	if !f.From.IsZero() && f.From.Before(ch.Today) {
+		ch.Warn("purchase.term_early", "from",
+			"服务开始日期已过，请按实际的服务期限填写。合同在该日以后才签订的，支付前须经街道负责人复核（%s）", lawContractFirst)
 	}
 	ch.RequireText("budget_line", "预算项目", f.BudgetLine, 80)
 	ch.blockOnRuleError("budget", rules.CheckMoney("预算金额", f.Budget))
@@ -310,8 +320,8 @@ func (ch *checker) checkRenewalPeriod() {
 	}
 }
 
-// checkRenewalContract checks a renewal's period, that it is not signed before funding, and that its price is within
-// budget and award.
+// checkRenewalContract checks a renewal's period, and that its price is within budget and award. A signing before the
+// funding is recorded as irregular.
 func (ch *checker) checkRenewalContract() {
 	f := ch.form
 	o, found := f.renewedOffer()
@@ -320,9 +330,11 @@ func (ch *checker) checkRenewalContract() {
 	}
 
 	ch.checkRenewalPeriod()
-	if funded := ch.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
-		ch.Block("purchase.signed_on", "signed_on",
-			"预算于%s落实，合同不得在此前签订。日期有误的请改正；已提前签订的，请双方重新签署", funded.Long())
+	signed, funded := cmp.Or(f.SignedOn, ch.Today), ch.Days[RenewalFunding.Name]
+	if signed.Before(funded) {
+		ch.Irregular(purchasing.CodeSignedUnapproved, "signed_on",
+			"合同于%s签订，早于财政部门核对预算的日期%s（%s第三十三条）。支付前须经街道负责人复核",
+			signed.Long(), funded.Long(), lawBuy)
 	}
 
 	switch awarded := f.Offers[0].Price; {

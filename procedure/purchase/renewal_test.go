@@ -55,7 +55,7 @@ func TestARenewalFollowsThePreviousYear(t *testing.T) {
 		}, "block purchase.renewal_term until: 36 个月，最迟至2028年11月29日"),
 		when("no end", func(r *trial) { r.Until = calendar.Date{} }, "block form.required until"),
 		when("it begins today", func(r *trial) { r.c.Today = r.From }),
-		when("it has begun", func(r *trial) { r.c.Today = r.From.AddDays(1) }, "block purchase.term_early from"),
+		when("it has begun", func(r *trial) { r.c.Today = r.From.AddDays(1) }, "warn purchase.term_early from"),
 		when("no budget line", func(r *trial) { r.BudgetLine = "" }, "block form.required budget_line: 最多 80 字"),
 		when("a budget at the price", func(r *trial) { r.Budget = 900_000_00 }),
 		when("no budget", func(r *trial) { r.Budget = 0 }, "block "+rules.CodeMoney+" budget",
@@ -73,7 +73,7 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 	checkRows(t, funded, (*checker).checkRenewalContract,
 		when("at the price and the budget", func(r *trial) { r.SignedOn, r.Budget = r.c.Today, 900_000_00 }),
 		when("before the funding", func(r *trial) { r.SignedOn = r.c.Today.AddDays(-1) },
-			"block purchase.signed_on signed_on: 2027年10月8日"),
+			"doubt "+purchasing.CodeSignedUnapproved+" signed_on: 2027年10月8日"),
 		when("a fen dearer", func(r *trial) { r.Parts[0].Price++ },
 			"block purchase.renewal_price parts: 900,000.01 元，高于成交价 900,000.00"),
 		when("a fen over the budget", func(r *trial) { r.Budget = 899_999_99 },
@@ -91,6 +91,23 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 
 	r.Parts = []Part{{r.Until, 880_000_01}}
 	r.finds(Signed, procedure.Block, "purchase.renewal_price", "超过本年度的预算")
+}
+
+func TestALateRenewalKeepsItsTermAndAsksForTheNewBudgetLine(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	secondYear(r)
+	r.c.Stored, r.c.Today = r.Form, r.From.AddDays(40)
+	r.passes(RenewalTerms.Name)
+	require.Equal(t, []string{"budget_line"}, Check(r.Form, RenewalTerms.Name, r.c).Outdated)
+
+	r.SignedOn = r.c.Today
+	r.passes(Signed)
+	r.isIrregular(purchasing.CodeBegunUnsigned)
+	require.Empty(t, Check(r.Form, Signed, r.c).Outdated)
+
+	r.SignedOn = r.Origin.Since.AddDays(-1)
+	r.finds(Signed, procedure.Block, "purchase.signed_on", "第一年")
 }
 
 func TestARenewalCopiesTheServiceAndItsSupplier(t *testing.T) {

@@ -50,6 +50,7 @@ type State struct {
 	Refund       Refund
 	deposits     heldDeposits
 	Holds        []Pause // the ended suspensions by a 质疑 or 投诉
+	isHeld       bool    // a suspension lasts now, since heldSince
 	heldSince    calendar.Date
 	releasedOn   calendar.Date // the real day on which the last remedy of the current suspension was decided
 
@@ -256,8 +257,10 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 		return s.addNotice(s.Notices[len(s.Notices)-1])
 	case procedure.Waiting:
 		if p.What == procedure.WaitRemedy && m.Type == procedure.WaitOpened {
+			s.isHeld = true
 			s.heldSince, s.releasedOn = calendar.DateOf(m.At), calendar.Date{}
 		} else if p.What == procedure.WaitRemedy {
+			s.isHeld = false
 			s.Holds = append(s.Holds, Pause{s.heldSince, cmp.Or(s.releasedOn, calendar.DateOf(m.At))})
 		}
 	case procedure.Clocked:

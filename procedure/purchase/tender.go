@@ -44,7 +44,7 @@ func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 }
 
 // Registration returns the kind and form of the case for a supplier's letter. A question becomes an inquiry (询问).
-// Anything else becomes a challenge (质疑) with "holds" set, which suspends the purchase.
+// Anything else becomes a challenge (质疑).
 func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage, error) {
 	kind, form := Inquiry, map[string]any{"purchase": l.Case, "by": l.By, "received": l.Received, "points": l.Points}
 	if l.Code != "" {
@@ -53,7 +53,6 @@ func (intake) Registration(l purchasing.Letter) (procedure.Kind, json.RawMessage
 	if l.About != purchasing.AboutQuestion {
 		kind = Challenge
 		form["about"] = l.About
-		form["holds"] = true
 	}
 	raw, err := json.Marshal(form)
 	return kind, raw, err

@@ -86,7 +86,7 @@ func PurchaseInquiry(ctx workflow.Context, filing procedure.Filing) (procedure.O
 }
 
 // PurchaseChallenge is the workflow that answers a supplier's challenge (质疑). It can put the purchase on hold until
-// the answer is given. A challenge that was filed outside its legal period is dismissed.
+// the answer is given. A challenge that cannot be admitted is dismissed, and holds nothing.
 func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openRemedy(ctx, remedy.Challenges(), filing)
 	if err != nil {
@@ -95,11 +95,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 
 	if c.facts.Untimely {
 		c.decideFirst(remedy.Dismissal)
-		if c.facts.Early {
-			return c.Close(procedure.Refused,
-				"所质疑的环节尚未结束，不予受理；可在该环节结束或结果公告后，于法定期限内重新提出")
-		}
-		return c.Close(procedure.Refused, "质疑未在法定期限内提出，不予受理")
+		return c.Close(procedure.Refused, c.facts.DescribeDismissal())
 	}
 
 	c.Links().HoldFrom(c.facts.Received)
@@ -128,6 +124,9 @@ func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.
 	case procedure.Keep:
 		return c.Close(procedure.Completed, what+"成立，不影响采购结果")
 	case remedy.Compensate:
+		if c.UsesNewPath(gate.BuyerIsToldOfUpholding) {
+			c.CopyTo(what+"成立，影响采购结果。"+purchase.AdviceAfterUpholding, remedy.Buyer(), c.facts.Buyer)
+		}
 		return c.Close(procedure.Completed, what+"成立，合同已履行或解除，造成损失的由责任人赔偿")
 	case purchase.Next:
 		c.Links().DemandAtEnd(a)

@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 )
 
 // A service contract can be renewed (续签) if the tender notice said so. This file asks the buyer whether to renew, and
@@ -103,8 +104,13 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 		return c.Close(procedure.Rejected, notRenewed)
 	}
 
+	var earliest calendar.Date
+	if c.UsesNewPath(gate.RenewalTakesItsTrueDay) { // it may have been signed at any time in the year before
+		earliest = c.facts.From.AddMonths(-12)
+	}
 	if c.Decide(
 		purchase.Signature,
+		caserun.DatedFrom(earliest),
 		caserun.Edited(purchase.RenewalSignature),
 		caserun.DueOn(c.LaterOfTodayAnd(c.facts.From.AddDays(-1))),
 	) != procedure.Submit {

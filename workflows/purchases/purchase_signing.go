@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -15,12 +16,10 @@ import (
 // This file takes a purchase from the award to the signed contract. Other suppliers can challenge the result meanwhile,
 // and an upheld challenge or complaint (a "remedy") can set the winner aside.
 
-// signAndPerformContract waits out the challenge or display period, has the contract signed, stops period (the signing
-// clock), and calls performContract. It returns false if the contract is not signed, or an upheld remedy cancels it
-// before the service begins.
+// signAndPerformContract has the contract signed, stops period (the signing clock), and calls performContract. It
+// returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
 func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
-	signable := c.awaitSignableDay()
-	answer := c.decideUnlessOverruled(purchase.Signature, caserun.DatedFrom(signable))
+	answer := c.decideUnlessOverruled(purchase.Signature, caserun.DatedFrom(c.awaitSigning()))
 	c.StopClock(period)
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
@@ -33,6 +32,18 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 
 	c.EarlyEnd().SetNotice(nil) // a signed contract is not ended by a notice
 	return c.performContract()
+}
+
+// awaitSigning returns the first day that the signing may name, which is that of the result. In a version with
+// SigningWaits it first waits out the period for challenges or the display.
+func (c purchaseCase) awaitSigning() calendar.Date {
+	if c.facts.Has(purchase.SigningWaits) {
+		signable := c.awaitSignableDay()
+		if !c.UsesNewPath(gate.SigningIsDatedFromResult) {
+			return signable
+		}
+	}
+	return cmp.Or(c.resultDay(), calendar.DateOf(c.resultEnteredAt))
 }
 
 // dueFromSigning returns the option that counts a stage's period from the date written on the contract; nil unless that

@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,8 +12,8 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// version3Scripts returns the scripts of version 3, and then departureScripts. The workflows of version 3 are those of
-// version 2, since the server ends the tasks that differ.
+// version3Scripts returns the scripts of version 3, and then those of later versions. The workflows of version 3 are
+// those of version 2, since the server ends the tasks that differ.
 func version3Scripts(set wt.ScriptSet) []wt.Script {
 	call, project := set.Get("grant-v2-none"), set.Get("grant-project-v2")
 	call.Name = "grant-v3-none"
@@ -33,7 +34,7 @@ func version3Scripts(set wt.ScriptSet) []wt.Script {
 	all = slicex.Map(all, func(s wt.Script) wt.Script {
 		return s.WithFacts("", map[string]any{procedure.VersionField: 3})
 	})
-	return append(all, departureScripts(set)...)
+	return slices.Concat(all, departureScripts(set), signingScripts(set))
 }
 
 func withdrawnAt(s wt.Script, name, moment string) wt.Script {

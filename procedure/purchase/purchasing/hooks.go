@@ -49,6 +49,8 @@ type Hooks struct {
 	SigningStage string
 	// ApprovedTerms returns what was approved of that contract. events are restated, and have the filed form.
 	ApprovedTerms func(ctx context.Context, number string, events []procedure.Event) (ApprovedTerms, error)
+	// ContractStatus returns whether that contract is on hold, and the warnings that other cases cause for it.
+	ContractStatus func(ctx context.Context, number string) (ContractStatus, error)
 	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not
 	// depend on the ledger.
 	Settles func(ctx context.Context, number, stage string) (*Settlement, error)

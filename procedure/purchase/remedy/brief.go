@@ -8,17 +8,19 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // All stages of a remedy deal with the supplier's letter, so their tasks show the same fields.
 var (
 	inquiryFields   = []string{"purchase", "by", "received", "points"}
-	challengeFields = []string{"purchase", "by", "received", "posted", "about", "points", "holds"}
+	challengeFields = []string{"purchase", "by", "received", "posted", "about", "points"}
 	complaintFields = []string{"purchase", "challenge", "by", "received", "posted", "points"}
 )
 
-// brief leads from a task to the purchase that its letter is about. For a complaint (投诉) it also shows the challenge
-// (质疑) that came before: what was challenged, the buyer's answer, and whether the complaint is in time.
+// brief leads from a task to the purchase that its letter is about, and says why a challenge (质疑) is dismissed. For
+// a complaint (投诉) it shows the challenge that came before: what was challenged, the buyer's answer, and whether the
+// complaint is in time.
 func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil || in.Stage == "" {
@@ -26,6 +28,11 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	}
 
 	b.AddLink("查看采购 "+f.Purchase, "/cases/%s", f.Purchase)
+	if in.Stage == Dismissal.Name {
+		s, err := Fold(in.Events)
+		b.Headline = s.filedFacts().DescribeDismissal()
+		return b, err
+	}
 	if f.Challenge == "" {
 		return b, nil
 	}
@@ -54,7 +61,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 
 	period := fmt.Sprintf("质疑的答复期截至%s，投诉最迟须在%s提起", answerBy.Long(), complainBy.Long())
 	if f.raisedOn().After(complainBy) {
-		b.Findings.Warn("remedy.late", "received", "投诉已过期限：%s", period)
+		b.Findings.Warn(purchasing.CodeLetterLate, "received", "投诉已过期限：%s", period)
 	} else {
 		b.Findings.Fine("remedy.in_time", "received", "投诉未超过期限：%s", period)
 	}
@@ -67,5 +74,5 @@ func (s State) describeRuling() string {
 	if s.Ruling == nil {
 		return "质疑尚未答复。"
 	}
-	return strings.TrimSpace(calendar.DateOf(s.Ruling.At).Long() + "答复：" + replyTexts[s.Ruling.Answer] + s.Reasons)
+	return strings.TrimSpace(calendar.DateOf(s.Ruling.At).Long() + "答复：" + s.replyText(s.Ruling.Answer) + s.Reasons)
 }

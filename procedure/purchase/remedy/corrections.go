@@ -15,7 +15,7 @@ func correctionRules(kind procedure.Kind) procedure.CorrectionRules {
 	}
 
 	isOnline := func(p procedure.Progress) bool { return p.Pinned.Initiator.Role == procedure.Supplier }
-	return procedure.CorrectionRules{
+	all := procedure.CorrectionRules{
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: written, Once: isOnline},
@@ -31,4 +31,14 @@ func correctionRules(kind procedure.Kind) procedure.CorrectionRules {
 			},
 		},
 	}
+
+	if kind == purchase.Challenge {
+		all.Finals = append(all.Finals, procedure.Final{
+			Trigger: procedure.Trigger{Facts: []string{"untimely"}},
+			Why:     "更正将改变该质疑是否在期限内，采购已据此暂停或继续",
+			Basis:   procedure.Basis{Text: "系统默认：是否暂停采购在登记时确定", Tag: rules.Default},
+			Instead: "请按正确的内容重新登记；本办件请在意见中写明登记有误，予以办结",
+		})
+	}
+	return all
 }

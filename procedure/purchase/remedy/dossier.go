@@ -19,6 +19,14 @@ var replyTexts = map[procedure.Answer]string{
 	procedure.Refuse: "质疑未在法定期限内提出，不予受理。提前提出的，可以在所质疑的环节结束后再提出。",
 }
 
+// replyText returns the sentence that the supplier reads for an answer to this challenge.
+func (s State) replyText(a procedure.Answer) string {
+	if facts := s.filedFacts(); a == procedure.Refuse && facts.Ended {
+		return facts.DescribeDismissal() + "。"
+	}
+	return replyTexts[a]
+}
+
 // Dossier returns the data for printing a supplier's inquiry, challenge or complaint: the letter, its answers, and
 // the written reply to a challenge.
 func (i intake) Dossier(
@@ -94,7 +102,7 @@ func (s State) writtenReply(unsent purchasing.Unsent) *purchasing.Reply {
 		}
 		draft := &purchasing.Reply{Act: purchasing.DraftAct(s.History, stage)}
 		if unsent.Stage == stage {
-			draft.Ruling, draft.Reasons = replyTexts[unsent.Answer], unsent.Opinion
+			draft.Ruling, draft.Reasons = s.replyText(unsent.Answer), unsent.Opinion
 		}
 		return draft
 	}
@@ -103,7 +111,7 @@ func (s State) writtenReply(unsent purchasing.Unsent) *purchasing.Reply {
 	}
 	return &purchasing.Reply{
 		Act:     purchasing.Act{At: s.Ruling.At, Stage: s.Ruling.Stage},
-		Ruling:  replyTexts[s.Ruling.Answer],
+		Ruling:  s.replyText(s.Ruling.Answer),
 		Reasons: s.Reasons,
 	}
 }

@@ -20,7 +20,7 @@ type Form struct {
 	Posted    calendar.Date          `json:"posted,omitzero"` // the day on which a letter was handed to the post
 	About     purchasing.LetterAbout `json:"about,omitempty"`
 	Points    string                 `json:"points"`
-	// the letter may change the result, so it suspends the purchase
+	// Holds has no effect, since every timely challenge suspends the purchase. Released clients send it.
 	Holds bool `json:"holds,omitempty"`
 }
 
@@ -31,15 +31,27 @@ type Facts struct {
 	Host     string        `json:"host"`  // who answers, as notices are signed
 	Received calendar.Date `json:"received"`
 	Holds    bool          `json:"holds,omitempty"`
-	// Online means that the supplier filed the case itself. Untimely marks a challenge that is too late or too early,
-	// and Early the latter.
+	// Online means that the supplier filed the case itself. Untimely marks a challenge that cannot be admitted. It is
+	// too late, unless Early is set, or Ended says that the purchase had ended.
 	Online   bool `json:"online,omitempty"`
 	Untimely bool `json:"untimely,omitempty"`
 	Early    bool `json:"early,omitempty"`
+	Ended    bool `json:"ended,omitempty"`
 	// BelowLimit means that the law on government procurement does not govern the purchase.
 	BelowLimit bool `json:"below_limit,omitempty"`
 	// BuyerName is set for a complaint, unless an earlier release has filed it.
 	BuyerName string `json:"buyer_name,omitempty"`
+}
+
+// DescribeDismissal says why a challenge is not admitted.
+func (f Facts) DescribeDismissal() string {
+	switch {
+	case f.Ended:
+		return "本次采购已结束，不予受理"
+	case f.Early:
+		return "所质疑的环节尚未结束，不予受理；可在该环节结束或结果公告后，于法定期限内重新提出"
+	}
+	return "质疑未在法定期限内提出，不予受理"
 }
 
 func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: f.Code} }
@@ -48,7 +60,7 @@ func (f Form) supplier() identity.Firm { return identity.Firm{Name: f.By, Code: 
 // (财政部令第94号 art. 42).
 func (f Form) raisedOn() calendar.Date { return cmp.Or(f.Posted, f.Received) }
 
-// postingHint returns what a refusal of a late letter adds, if the letter may have been posted in time.
+// postingHint returns what the warning of a late letter adds, if the letter may have been posted in time.
 func (f Form) postingHint() string {
 	if !f.Posted.IsZero() {
 		return ""

@@ -43,6 +43,7 @@ func (i intake) asIntake() procedure.Intake {
 		Matter:         describeMatter,
 		Brief:          i.brief,
 		WriteNotice:    writeNotice,
+		WarnsOnly:      map[string][]string{purchasing.CodeLetterLate: nil}, // the brief says so
 	}
 }
 
@@ -74,10 +75,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		from = received.Start()
 	}
 
+	unused := Dismissal
+	if slices.ContainsFunc(ch.Findings, purchasing.IsInadmissible) {
+		unused = Answer
+	}
 	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
-		if !slices.Contains([]string{
-			Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name,
-		}, s.Name) {
+		if !slices.Contains([]string{Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, unused.Name}, s.Name) {
 			t.Stage(ctx, s, from)
 		}
 	}
@@ -110,8 +113,8 @@ func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []s
 		(i.definition().Kind == purchase.Complaint && p.District == who.District)
 }
 
-// checkAgainstPurchase checks that the purchase exists, is open and is the filer's to handle, and that the letter is
-// admissible and in time.
+// checkAgainstPurchase checks that the purchase exists and is the filer's to handle. A letter that cannot be admitted
+// only gets a warning, because it needs a written answer too.
 func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who procedure.Filer) error {
 	f := ch.form
 	if f.Purchase == "" {
@@ -132,8 +135,7 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		return nil
 	}
 	if !bought.State.Open() {
-		ch.Block("remedy.ended", "purchase", "本次采购已结束")
-		return nil
+		ch.Warn(purchasing.CodeLetterEnded, "purchase", "本次采购已结束。来函仍可登记，并须书面答复")
 	}
 
 	switch i.definition().Kind {
@@ -181,9 +183,9 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who 
 	return err
 }
 
-// checkChallengeAdmissible blocks a challenge that has no valid subject, or is too early or too late. It warns if the
-// supplier challenges the process or result without having bid, or if the contract was signed on or after the day on
-// which the letter was received.
+// checkChallengeAdmissible blocks a challenge that has no valid subject. It warns if the challenge is too early or too
+// late, or if the supplier challenges the process or result without having bid. A contract that was signed after the
+// day on which the letter was received is recorded as irregular.
 func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *purchase.Record) error {
 	f := ch.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
@@ -207,12 +209,15 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
 	article := pack.Figures["challenge"].Source.Citation()
 	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
+	case !r.Filed.State.Open(): // it has its own warning
 	case end.IsZero():
-		ch.Block("remedy.early", "about", "所质疑的环节尚未结束，供应商可先提出询问")
+		ch.Warn(purchasing.CodeLetterEarly, "about",
+			"所质疑的环节尚未结束，应答复不予受理，采购不暂停。该环节实际已结束的，请先在采购办件中补登，再登记本函")
 	case f.raisedOn().After(end):
-		ch.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）%s", end.Long(), article, f.postingHint())
-	case s.Contracted && !signed.Before(f.Received):
-		ch.Warn("remedy.signed_meanwhile", "received",
+		ch.Warn(purchasing.CodeLetterLate, "received", "质疑最迟须在%s提出（%s）。逾期的应答复不予受理，采购不暂停%s",
+			end.Long(), article, f.postingHint())
+	case s.Contracted && signed.After(f.Received):
+		ch.Irregular("remedy.signed_meanwhile", "received",
 			"合同于%s签订，当时该质疑已收到但尚未答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明",
 			signed.Long(), lawDetail)
 	case f.About == purchasing.AboutDocuments && f.raisedOn().After(surely):
@@ -224,8 +229,8 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 	return nil
 }
 
-// checkComplaintFollowsChallenge blocks a complaint that is untimely or follows no challenge, and warns if the
-// challenge was another supplier's.
+// checkComplaintFollowsChallenge warns of a complaint that is untimely, or follows no challenge or another supplier's.
+// The finance department then refuses it at Admission (财政部令第94号 art. 21).
 func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker, who procedure.Filer) error {
 	f := ch.form
 	first, err := i.Filed(ctx, f.Challenge)
@@ -233,14 +238,14 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 		return err
 	}
 	if first == nil || first.Kind != purchase.Challenge {
-		ch.Block("remedy.unchallenged", "challenge", "投诉前须先提出质疑，请填写质疑办件编号（%s第五十五条）",
-			lawBuy)
+		ch.Warn("remedy.unchallenged", "challenge",
+			"未找到此前的质疑，请核对质疑办件编号。确未提出质疑的，登记后不予受理（%s第五十五条）", lawBuy)
 		return nil
 	}
 
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
-		ch.Block("remedy.unchallenged", "challenge", "该质疑并非针对本次采购%s",
+		ch.Warn("remedy.unchallenged", "challenge", "该质疑并非针对本次采购%s",
 			i.sameProjectHint(ctx, old.Purchase, f.Purchase))
 		return nil
 	}
@@ -259,9 +264,11 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 	answered, end := complaintPeriod(old.Received, pack, cal)
 	switch {
 	case first.State.Open() && !f.Received.After(answered):
-		ch.Block("remedy.unanswered", "received", "质疑尚未答复，答复期至%s届满", answered.Long())
+		ch.Warn("remedy.unanswered", "received", "质疑尚未答复，答复期至%s届满。此前提起的投诉，登记后不予受理",
+			answered.Long())
 	case f.raisedOn().After(end):
-		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）%s",
+		ch.Warn(purchasing.CodeLetterLate, "received",
+			"投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）。逾期的登记后不予受理%s",
 			end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Citation(), f.postingHint())
 	}
 
@@ -300,7 +307,6 @@ func (i intake) File(
 		Buyer:    r.Filed.Unit,
 		Host:     names[0],
 		Received: form.Received,
-		Holds:    form.Holds,
 		Online:   who.Actor.Role == procedure.Supplier,
 	}
 
@@ -310,15 +316,13 @@ func (i intake) File(
 		if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
-		facts.Untimely = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool {
-			return f.Level == procedure.Block
-		})
+		facts.Ended = !r.Filed.State.Open()
 		facts.Early = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool {
-			return f.Code == "remedy.early"
+			return f.Code == purchasing.CodeLetterEarly
 		})
-		// A timely challenge always holds up the purchase, unless the service is already running. Then the
-		// form's checkbox decides.
-		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving)
+		facts.Untimely = facts.Ended || ch.hasBlockingFinding("about") ||
+			slices.ContainsFunc(ch.Findings, purchasing.IsInadmissible)
+		facts.Holds = !facts.Untimely
 	}
 
 	if p.Kind == purchase.Complaint {

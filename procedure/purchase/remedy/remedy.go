@@ -30,9 +30,8 @@ const (
 	Elsewhere procedure.Answer = "elsewhere" // another office is competent
 )
 
-// Compensate upholds a challenge or a complaint when the contract is already being performed. Nothing is undone, and
-// the responsible party pays damages.
-const Compensate procedure.Answer = "compensate"
+// Compensate upholds a challenge or a complaint when the contract is already being performed.
+const Compensate = purchase.Compensate
 
 var (
 	buyer    = procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator}
@@ -77,7 +76,7 @@ func rulingOptions(what, withdrawn string, uploaded bool) []procedure.Option {
 		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", "本次采购终止；已签订的合同撤销",
 			procedure.Forward, true),
 		say(Compensate, what+"成立，合同已履行或解除，造成损失的由责任人赔偿", "成立，合同已履行或解除",
-			"合同不撤销，赔偿另行办理", procedure.Forward, true),
+			"赔偿另行办理；合同不再继续履行的，由街道社区办在合同页面解除", procedure.Forward, true),
 		say(procedure.Abandon, withdrawn, "已撤回", goesOn, procedure.Stop, false),
 	}
 }
@@ -122,7 +121,7 @@ var (
 		Name:       purchasing.LetterDismissal,
 		Title:      "答复不在质疑期内的来函",
 		Segment:    "答复",
-		Does:       "告知供应商质疑不在法定期限内；供应商可在供应商网页查看您的意见",
+		Does:       "书面告知供应商不予受理及其理由；网上来函的供应商可查看您的意见",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      legalBasis(lawProtests + "第十条、第十三条"),
@@ -306,6 +305,9 @@ const (
 // Suspension is how long a purchase may be suspended at most.
 var Suspension = legalBasis(lawBuy + "第五十七条、" + lawProtests + "第二十八条：最长不超过 30 日")
 
+// Buyer is the seat of the office that has made the purchase, at the unit Facts.Buyer.
+func Buyer() procedure.Seat { return accused }
+
 const noWithdrawalText = "本事项仅可由供应商撤回，请在办理时登记撤回情况。"
 
 // Inquiries returns the procedure for a supplier's inquiry (询问).
@@ -337,7 +339,7 @@ func Challenges() procedure.Procedure {
 		Kind:       purchase.Challenge,
 		Version:    1,
 		Name:       "采购质疑",
-		Summary:    "供应商认为采购损害其权益，书面提出质疑；答复前暂停签约。",
+		Summary:    "供应商认为采购损害其权益，书面提出质疑；答复前暂停签约、履行和支付。",
 		Duration:   "收到后 7 个工作日内答复",
 		Prepare:    []string{"采购办件编号", "质疑函及收到日期"},
 		Decides:    []string{"街道负责人书面答复"},

@@ -123,7 +123,8 @@ func (w world) Events(context.Context, string, int64, int) ([]procedure.Event, e
 	return append(events, w.more...), nil
 }
 
-// TestLetters: on its last day a letter is in time, a day later it is refused with the day and the article.
+// TestLetters: on its last day a letter is in time, a day later it is warned of with the day and
+// the article. Such a letter can be registered, and holds nothing.
 func TestLetters(t *testing.T) {
 	t.Parallel()
 	letter := Form{
@@ -162,7 +163,7 @@ func TestLetters(t *testing.T) {
 		world world
 		unit  string
 		form  Form
-		code  string // of the block; empty: it is taken
+		code  string // of the first finding; empty: it has none
 		says  string
 	}{
 		"the result, on the last day": {judge: ChallengeIntake, world: world{}, unit: "XW-01", form: letter},
@@ -325,6 +326,18 @@ func TestLetters(t *testing.T) {
 			require.NotEmpty(t, check.Findings)
 			require.Equal(t, test.code, check.Findings[0].Code)
 			require.Contains(t, check.Findings[0].Message, test.says)
+
+			isInadmissible := purchasing.IsInadmissible(check.Findings[0])
+			isRegistered := isInadmissible || test.code == "remedy.unchallenged" || test.code == "remedy.unanswered"
+			require.Equal(t, isRegistered, check.Findings[0].Level == procedure.Warn)
+			if isRegistered {
+				filing, _, err := test.judge(test.world).File(t.Context(), raw, who, now)
+				require.NoError(t, err)
+				var facts Facts
+				require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+				require.False(t, facts.Holds)
+				require.Equal(t, filing.Kind == purchase.Challenge, facts.Untimely)
+			}
 		})
 	}
 }
@@ -414,7 +427,6 @@ func TestRegistration(t *testing.T) {
 				Points:   "何时开标？",
 				Received: day(t, "2026-11-04"),
 				About:    purchasing.AboutDocuments,
-				Holds:    true,
 			},
 		},
 		purchasing.AboutSteps: {
@@ -425,7 +437,6 @@ func TestRegistration(t *testing.T) {
 				Points:   "何时开标？",
 				Received: day(t, "2026-11-04"),
 				About:    purchasing.AboutSteps,
-				Holds:    true,
 			},
 		},
 		purchasing.AboutOutcome: {
@@ -436,7 +447,6 @@ func TestRegistration(t *testing.T) {
 				Points:   "何时开标？",
 				Received: day(t, "2026-11-04"),
 				About:    purchasing.AboutOutcome,
-				Holds:    true,
 			},
 		},
 	} {
@@ -508,7 +518,7 @@ func serving() procedure.Event {
 		procedure.Phased{State: procedure.Executing})
 }
 
-// A timely 质疑 holds the signing without a tick; a late one holds nothing.
+// A timely 质疑 holds the purchase without a tick; a late one holds nothing.
 func TestChallengeFacts(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
@@ -520,7 +530,8 @@ func TestChallengeFacts(t *testing.T) {
 		"on paper":           {"2026-11-04", procedure.StreetOffice, nil, [3]bool{true, false, false}},
 		"online":             {"2026-11-04", procedure.Supplier, nil, [3]bool{true, true, false}},
 		"online, a day late": {"2026-11-05", procedure.Supplier, nil, [3]bool{false, true, true}},
-		"during the service": {"2026-11-04", procedure.StreetOffice, []procedure.Event{serving()}, [3]bool{}},
+		"during the service": {"2026-11-04", procedure.StreetOffice, []procedure.Event{serving()}, [3]bool{true}},
+		"on paper, late":     {"2026-11-05", procedure.StreetOffice, nil, [3]bool{false, false, true}},
 	} {
 		raw, err := json.Marshal(Form{
 			Purchase: "XW-CG-1",
@@ -609,6 +620,9 @@ func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 		Answer: procedure.Submit,
 	})
 	require.Equal(t, []string{"remedy.signed_meanwhile"}, codes(signed))
+
+	signed.At = day(t, "2026-11-04").Start()
+	require.Empty(t, codes(signed), "the letter may have come after the signing")
 }
 
 // outsider is a world whose 质疑 came from a supplier that did not bid.

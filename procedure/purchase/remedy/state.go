@@ -1,6 +1,7 @@
 package remedy
 
 import (
+	"encoding/json"
 	"slices"
 
 	"gongzhi/procedure"
@@ -19,6 +20,12 @@ type State struct {
 func Fold(events []procedure.Event) (s State, err error) {
 	err = s.History.Fold(events, s.applyEvent)
 	return s, err
+}
+
+// filedFacts returns the facts with which the case was filed.
+func (s State) filedFacts() (facts Facts) {
+	_ = json.Unmarshal(s.Pinned.Facts, &facts) // the workflow has started with them
+	return facts
 }
 
 func (s *State) applyEvent(m procedure.Moment, payload any) error {

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/test/sim"
 )
 
@@ -31,6 +32,7 @@ type ledger struct {
 	added, cut            int64 // by a supplement, and by an agreed reduction
 	returned, writtenOff  int64
 	terminated            bool
+	isPaymentHeld         bool   // a remedy has stopped a payment since settle began
 	earned                int64  // what a termination has stated beyond the accepted value, or below it
 	spent                 *int64 // the spent part of a grant, once it is settled
 	reversals
@@ -296,7 +298,9 @@ func (l *ledger) write(kind string, entry sim.Object, doubtful bool) bool {
 	}
 
 	if !r.OK() {
-		if !doubtful {
+		isHeld := r.Problem.Code == purchasing.CodeHeld
+		l.isPaymentHeld = l.isPaymentHeld || isHeld
+		if !doubtful && !isHeld {
 			l.w.Fatalf("refused.contract."+kind, l.number, "%v is valid: %s", entry, r)
 		}
 		return false
@@ -423,6 +427,7 @@ func (l *ledger) settle() {
 	l.reaccept()
 	l.reviewDepartures()
 
+	l.isPaymentHeld = false
 	for i := range l.view.Stages {
 		owed := func() int64 { return l.view.Stages[i].Accepted - l.view.Stages[i].Paid }
 		fresh := func() string { return fmt.Sprintf("P-%d", w.Requests) }
@@ -443,13 +448,10 @@ func (l *ledger) settle() {
 				true,
 			)
 		case w.Upset(15): // entered, and taken back
-			l.write("payment", sim.Object{
-				"milestone": i + 1,
-				"fen":       owed(),
-				"day":       w.Today().String(),
-				"voucher":   fresh(),
-			}, false)
-			l.write("undo", sim.Object{"seq": l.view.Lines[0].Seq, "why": "凭证号写错"}, false)
+			payment := sim.Object{"milestone": i + 1, "fen": owed(), "day": w.Today().String(), "voucher": fresh()}
+			if l.write("payment", payment, false) {
+				l.write("undo", sim.Object{"seq": l.view.Lines[0].Seq, "why": "凭证号写错"}, false)
+			}
 		}
 
 		for _, day := range l.days() {

@@ -241,8 +241,8 @@ func (p *purchaseRun) score(b *bid, valid []*bid) int64 {
 	return lowest*p.form.Weight*10_000/compared(b) + b.points*10_000
 }
 
-// checkSigning: nothing is signed while a timely challenge is unanswered, within the time for one, with a winner whom a
-// remedy has struck, or after the service has begun (实施条例 art. 54, 政府采购法 art. 46).
+// checkSigning: no signing is recorded while a timely challenge is unanswered, with a day before the result, or with a
+// winner whom a remedy has struck (实施条例 art. 54, 政府采购法 art. 46).
 func (p *purchaseRun) checkSigning() {
 	day := p.W.Today()
 	for _, l := range p.letters {
@@ -255,15 +255,11 @@ func (p *purchaseRun) checkSigning() {
 	if !p.form.SignedOn.IsZero() {
 		day = p.form.SignedOn
 	}
-	if p.form.Channel != "below_limit" && !day.After(p.challengeEnd()) {
-		p.Failf("purchase.signed-early", "signed on %s, and the result can be challenged until %s",
-			day, p.challengeEnd())
+	if p.form.Origin.Year == 0 && day.Before(p.passedOn("result")) {
+		p.Failf("purchase.signed-early", "signed on %s, before the result", day)
 	}
 	if p.awardVoided {
 		p.Failf("purchase.signed-after-ruling", "a remedy has struck the award to %s", p.winner.Name)
-	}
-	if p.form.From.Before(day) {
-		p.Failf("purchase.served-before-signing", "signed on %s for a service from %s", day, p.form.From)
 	}
 
 	p.book = &ledger{
@@ -282,6 +278,20 @@ func (p *purchaseRun) checkSigning() {
 		faulty:      p.W.Chance(20),
 		rare:        drawContractScenario(p.W),
 	}
+}
+
+// passedOn returns the real day on which a stage last ended.
+func (p *purchaseRun) passedOn(stage string) (day calendar.Date) {
+	for _, e := range sim.EventsOf[procedure.Left](p.Case, procedure.StageLeft) {
+		if e.Value.Stage != stage {
+			continue
+		}
+		day = calendar.DateOf(e.At)
+		if e.Value.Happened != nil {
+			day = e.Value.Happened.Day
+		}
+	}
+	return day
 }
 
 // challengeEnd is the last day to challenge the result: the notice hangs for one working day, and seven follow

@@ -269,6 +269,10 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 		}
 	case "payment", "final_account":
 		p.book.settle()
+		if p.book.isPaymentHeld {
+			turn.Skip = true
+			return
+		}
 		if p.book.hasClosed(turn) {
 			return
 		}
@@ -426,6 +430,9 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 	}
 	if w.Upset(12) {
 		t.Answer = "declined"
+	}
+	if slices.ContainsFunc(p.cancelled, func(l *ledger) bool { return l.signed == w.Today() }) {
+		t.Skip = true // a new contract bears a later date than the cancelled one
 	}
 
 	delete(t.Form, "signed_on")

@@ -84,13 +84,13 @@ func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 			"about":    "outcome",
 			"points":   "评分有误。",
 		}
-		_, late := s.W.File(s.Clerk(), "purchase-challenge", letter)
-		s.Refused(late, "remedy.late")
+		late := sim.MustFile(s.Clerk(), "purchase-challenge", letter)
+		require.True(t, late.At("dismissal"), "without its day of posting it is late")
 		letter["posted"] = sim.AddWorkingDays(announced, 8).String()
 		challenge := sim.MustFile(s.Clerk(), "purchase-challenge", letter)
 		sim.SendAnswer(challenge, "answer", "object", sim.Reply{Opinion: "不成立。", Happened: signed.String()}).Must()
 
-		tooEarly := s.contractOf(sim.AddWorkingDays(announced, 8))
+		tooEarly := s.contractOf(announced.AddDays(-1))
 		s.Refused(s.Answer(s.C, "signed", "submit", tooEarly), "purchase.signed_on")
 		s.Answer(s.C, "signed", "submit", s.contractOf(signed)).Must()
 		require.Equal(t, today, s.W.Today(), "nobody has waited")

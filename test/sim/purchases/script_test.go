@@ -231,7 +231,6 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 			"signed_on": answered.String(),
 			"parts":     []sim.Object{{"day": script.C.Form()["until"], "price": 239_000_000}},
 		}
-		script.Refused(script.Answer(script.C, "signed", "submit", signing), "purchase.term_early")
 		signing["from"] = answered.AddDays(20).String()
 		script.Answer(script.C, "signed", "submit", signing).Must() // a late letter holds nothing
 		script.Answer(late, "dismissal", "refuse", nil).Must()

@@ -1,0 +1,91 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/procedure/slicex"
+)
+
+// A supplier's challenge (质疑) or complaint (投诉) can hold a contract that is already signed. This file applies the
+// purchasing.ContractStatus of a contract to its payments, its duties and its page.
+
+// loadContractStatus returns the status of the contract of a case. It is zero if there is no case, or if its procedure
+// knows no challenges.
+func (s *Service) loadContractStatus(ctx context.Context, kase record.Case) (purchasing.ContractStatus, error) {
+	read := s.Hooks[kase.Kind].ContractStatus
+	if read == nil {
+		return purchasing.ContractStatus{}, nil
+	}
+	return read(ctx, kase.Number)
+}
+
+// checkPaymentAgainstHolds refuses a payment whose day falls into a hold. An earlier one that is entered during a hold
+// gets a doubt, so that an untrue day does not pass unseen.
+func (s *Service) checkPaymentAgainstHolds(
+	ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry,
+) error {
+	if request.Payment == nil || isRepeatedEntry(contract.book, *entry) {
+		return nil
+	}
+	status, err := s.loadContractStatus(ctx, contract.kase)
+	if err != nil {
+		return err
+	}
+
+	if status.StopsPaymentOn(request.Payment.Day) {
+		return procedure.Conflictf(purchasing.CodeHeld,
+			"因质疑、投诉暂停履行期间不得支付（政府采购法实施条例第五十四条），请待处理完毕后支付。暂停前已付出的，请填写实际支付日期；暂停期间已付出的，请使用「已付款补登」，由街道负责人复核。")
+	}
+	if status.IsHeld() {
+		entry.Warnings.Doubt(purchasing.CodeHeld, "day", "本笔在因质疑、投诉暂停期间补登，所填支付日期在暂停之前")
+	}
+	return nil
+}
+
+// isRepeatedEntry reports whether an earlier attempt of the same request has written the entry.
+func isRepeatedEntry(book *contracts.Book, entry contracts.Entry) bool {
+	return slices.ContainsFunc(book.Entries, func(e contracts.Entry) bool { return e.Key == entry.Key })
+}
+
+// applyContractStatus adds the warnings of a contract's status to the duty d for a payment or an acceptance, and lets d
+// begin when the last hold has ended. It returns false while a hold lasts, since nobody owes that work then.
+func (s *Service) applyContractStatus(
+	ctx context.Context, kase record.Case, o contracts.Obligation, d *awaited.Duty,
+) (isOwed bool, err error) {
+	if o.Kind != contracts.ToPay && o.Kind != contracts.ToAccept {
+		return true, nil
+	}
+	status, err := s.loadContractStatus(ctx, kase)
+	if err != nil {
+		return false, err
+	}
+
+	for _, hold := range status.EndedHolds {
+		if end := hold.Until.Start(); end.After(d.Since) {
+			d.Since = end
+		}
+	}
+	d.Note += strings.Join(listSentences(status.Warnings), "")
+	return !status.IsHeld(), nil
+}
+
+// listCautions returns the warnings of a contract's status, for its page.
+func (s *Service) listCautions(ctx context.Context, contract visibleContract) ([]string, error) {
+	isReplaced := contract.book.Termination() != nil && contract.book.Termination().Ground == contracts.Annulled
+	if contract.book.Void || isReplaced { // the status is that of the case's next contract
+		return nil, nil
+	}
+	status, err := s.loadContractStatus(ctx, contract.kase)
+	return listSentences(status.Warnings), err
+}
+
+func listSentences(found procedure.Findings) []string {
+	return slicex.Map(found, func(f procedure.Finding) string { return procedure.FullStop(f.Message) })
+}

@@ -1,0 +1,71 @@
+package purchases
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	wt "gongzhi/workflows/workflowtest"
+)
+
+// signingScripts are contracts that are signed before the period for challenges is over, or after their service has
+// begun. Each result is announced on 23 October.
+func signingScripts(set wt.ScriptSet) []wt.Script {
+	office, plain := wt.Street("XW-01"), set.Get("purchase-v2")
+	version5 := map[string]any{procedure.VersionField: 5}
+
+	// The service begins with the signing. A timely challenge holds it, and is upheld.
+	challenged := plain.Branch("purchase-v5-challenged", "2026-10-24", procedure.Terminated,
+		signedOn(plain, "2026-10-26 10:00"),
+		wt.Says("2026-10-27 10:00", purchase.Contract.Name, procedure.Publish, office),
+		wt.Says("2026-10-28 10:00", purchase.Losers.Name, procedure.Submit, office),
+		wt.Says("2026-10-29 10:00", purchase.Winner.Name, procedure.Submit, office),
+		joins("2026-11-02 10:00", "XW-ZY-2026-001", purchase.Challenge, true),
+		rulesOn("2026-11-06 10:00", "XW-ZY-2026-001", procedure.NoAnswer, "质疑成立，合同已履行或解除"),
+		opensTermination("2026-11-09 10:00"),
+		wt.Terminates("2026-11-09 15:00"))
+	challenged = challenged.WithFacts("", version5).
+		WithFacts("2026-10-26", map[string]any{"signed_on": "2026-10-26", "from": "2026-10-26"})
+
+	// In version 4 the task waits, and then takes the true day.
+	waited := plain.Branch("purchase-v4-signed-early", "2026-11-06", procedure.Terminated,
+		signedOn(plain, "2026-11-06 10:00").HappenedOn("2026-10-26"),
+		wt.Terminates("2026-11-06 15:00"))
+	waited = inVersion4(waited).WithFacts("2026-11-06", map[string]any{"signed_on": "2026-10-26"})
+
+	// The service has run since 1 December. Its contract was signed before the funding is entered.
+	renewal := set.Get("purchase-renewal")
+	terms := renewal.Scenes[0]
+	terms.At = "2027-01-12 10:00"
+	renewal = renewal.Branch("purchase-v5-renewed-late", "2026-10-13", procedure.Terminated,
+		terms,
+		wt.Says("2027-01-14 10:00", purchase.RenewalFunding.Name, procedure.Accept, purchaseOffice),
+		signedOn(renewal, "2027-01-15 10:00").HappenedOn("2027-01-13"),
+		wt.Terminates("2027-01-15 15:00"))
+	renewal.Start = "2027-01-11 09:00"
+	renewal = renewal.WithFacts("", version5).WithFacts("2027-01-15", map[string]any{"signed_on": "2027-01-13"})
+
+	upheld := set.Get("purchase-challenge-performed")
+	upheld.Name = "purchase-challenge-upheld-in-service"
+	return []wt.Script{challenged, waited, renewal, upheld}
+}
+
+func TestPurchase_TheSigningTakesEveryTrueDay(t *testing.T) {
+	t.Parallel()
+	set := wt.NewScriptSet(family.AllScripts())
+	for name, want := range map[string]struct{ opens, earliest string }{
+		"purchase-v5-challenged":   {"2026-10-23 10:00", ""},
+		"purchase-v4-signed-early": {"2026-11-05 00:00", "2026-10-23"},
+		"purchase-v5-renewed-late": {"2027-01-14 10:00", "2025-12-01"},
+	} {
+		tasks := family.Perform(t, set.Get(name)).Of(procedure.TaskOpened)
+		signing := tasks[slices.IndexFunc(tasks, func(e procedure.Event) bool {
+			return wt.Payload[procedure.Opened](e).Stage == purchase.Signed
+		})]
+		require.WithinDuration(t, wt.At(want.opens), signing.At, 0, name)
+		require.Equal(t, want.earliest, wt.Payload[procedure.Opened](signing).Reached.String(), name)
+	}
+}

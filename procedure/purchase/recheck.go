@@ -43,9 +43,9 @@ func (f Form) asBought(number string) rules.Bought {
 }
 
 // RecheckTotal adds own, the purchase under approval, to the buyer's other purchases of that item and year, and returns
-// a warning with the total; nil if there are no others. The finding blocks if own uses the below-limit method but
-// reaches the procurement limit together with the purchases that take precedence (listPreceding). It calls
-// purchasing.ClaimBuyer, which orders concurrent filings.
+// a warning with the total; nil if there are no others, or if own uses the below-limit method and the total is below
+// the procurement limit. The finding blocks if own reaches that limit together with the purchases that take precedence
+// (listPreceding). It calls purchasing.ClaimBuyer, which orders concurrent filings.
 func RecheckTotal(
 	ctx context.Context, r purchasing.Reads, filed procedure.Filed, own rules.Bought,
 ) (procedure.Findings, error) {
@@ -89,7 +89,8 @@ func RecheckTotal(
 		return nil, err
 	}
 	all := addUp(purchasing.CountedWith(own.Channel, others))
-	if len(all.With) == 0 {
+	staysBelow := own.Channel == rules.BelowLimit && slices.Contains(all.Open, rules.BelowLimit)
+	if len(all.With) == 0 || staysBelow {
 		return nil, nil
 	}
 
@@ -100,7 +101,7 @@ func RecheckTotal(
 			rules.Yuan(own.Budget), own.Item, ListNumbers(all.With), rules.Yuan(all.Total)),
 	}
 
-	if own.Channel != rules.BelowLimit || slices.Contains(all.Open, rules.BelowLimit) {
+	if own.Channel != rules.BelowLimit {
 		return procedure.Findings{finding}, nil
 	}
 	finding.Message += "，达到采购限额 " + pack.Figures[rules.PurchaseLimit].Text()

@@ -26,12 +26,8 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 		other caseLog
 		want  string
 	}{
-		"below the limit": {
-			quoted("CG-1", 99_999_99),
-			"warn purchase.total: 本次 200,000.00 元，连同同一年度的“养老服务”（CG-1）合计 299,999.99 元",
-		},
 		"an earlier one reaches it": {quoted("CG-1", 100_000_00), blocked},
-		"a later one reaches it":    {quoted("CG-3", 100_000_00), "warn purchase.total: 达到采购限额"},
+		"a later one reaches it":    {quoted("CG-3", 100_000_00), "warn purchase.total: 合计 300,000.00 元，达到采购限额"},
 		"a later one is sent back": {
 			quoted("CG-3", 100_000_00).pass(Counsel, procedure.Agree).pass(Review, procedure.Return),
 			"warn purchase.total",
@@ -59,7 +55,10 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 		})
 	}
 
-	found, err := intakeOf(own, filedAs(t, "CG-1", homeCare(t))).Recheck(t.Context(), "CG-2", Funding.Name)
+	found, err := intakeOf(own, quoted("CG-1", 99_999_99)).Recheck(t.Context(), "CG-2", Funding.Name)
+	require.NoError(t, err)
+	require.Empty(t, found, "a total below the limit is no reason to warn")
+	found, err = intakeOf(own, filedAs(t, "CG-1", homeCare(t))).Recheck(t.Context(), "CG-2", Funding.Name)
 	require.NoError(t, err)
 	require.Empty(t, found, "a purchase by a procurement method does not count towards the limit")
 	found, err = intakeOf(own, filedAs(t, "CG-3", homeCare(t))).Recheck(t.Context(), "CG-3", Funding.Name)

@@ -230,17 +230,16 @@ func TestClaims_ADraftMakesOneCase(t *testing.T) {
 	})
 }
 
-func TestClaims_TheApproverIsToldTheTotalOfToday(t *testing.T) {
+func TestClaims_TheApproverIsNotWarnedOfATotalBelowTheLimit(t *testing.T) {
 	t.Parallel()
 	playClaims(t, "", func(s claimScript) {
 		first := s.File(3000, nil)
 		require.Empty(t, s.warnings(first))
-		second := s.File(1000, sim.Object{"supplier": "示例-东风商行"})
-		sim.RequireWords(t, s.warnings(first), second.Number, "合计 4,000.00 元")
+		s.File(1000, sim.Object{"supplier": "示例-东风商行"})
+		require.Empty(t, s.warnings(first))
 
-		large := sim.MustFile(s.Clerk(), "purchase", s.purchaseForm(sim.Object{"item": "活动服务"}))
-		sim.RequireWords(t, s.warnings(first), "合计 4,000.00 元")
-		require.NotContains(t, s.warnings(first), large.Number, "it is put out to competition")
+		sim.MustFile(s.Clerk(), "purchase", s.purchaseForm(sim.Object{"item": "活动服务"}))
+		require.Empty(t, s.warnings(first), "a purchase that is put out to competition does not count")
 		s.Answer(first, "approval", "agree", nil).Must()
 		out, err := s.verifyAll()
 		require.NoError(t, err, out)

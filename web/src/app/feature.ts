@@ -34,6 +34,8 @@ export interface MenuView {
   to: string;
   /** A second address that belongs to the view. */
   also?: string;
+  /** Whether the view belongs to another entry, and this one only leads to it. */
+  isLink?: boolean;
   label: string;
   group?: string;
 }

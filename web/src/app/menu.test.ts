@@ -37,6 +37,12 @@ it("shows an entry with those of its views that the user has", () => {
   });
 });
 
+it("leads from the lists and registers to the contracts, which stay a view of the cases", () => {
+  expect(pages(everything).清单和台账).toEqual(["/lists", "/registers", "/contracts"]);
+  const open = menuOf(everything).filter((e) => isAt(e, "/contracts"));
+  expect(open.map((e) => e.label)).toEqual(["办件"]);
+});
+
 it("shows the log of administration to auditors, and the settings to administrators", () => {
   expect(pages(user(["admin"], true))).toEqual({ 管理: ["/admin/deeds"] });
   expect(pages(user(["admin"])).管理).not.toContain("/admin/deeds");

@@ -87,6 +87,11 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if err != nil {
 		return page, err
 	}
+	if f.Others {
+		if q, err = r.withoutOwnTasks(ctx, q, s); err != nil {
+			return page, err
+		}
+	}
 	q, limit, err := o.Page(q, f.After, f.Limit)
 	if err != nil {
 		return page, err
@@ -127,6 +132,16 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 		r.fillGists(ctx, page.Items),
 		r.showPresentHolderNames(ctx, page.Items),
 	)
+}
+
+// withoutOwnTasks leaves out of q the tasks that are on the scope's own list (待办).
+func (r *Reader) withoutOwnTasks(ctx context.Context, q *gorm.DB, s record.Scope) (*gorm.DB, error) {
+	mine, err := r.todoConditions(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	own := db.UnionOfRows("id", tasksTable, mine)
+	return q.Where("id NOT IN (SELECT id FROM "+own.SQL()+")", own.Args()...), nil
 }
 
 // fillApplicants sets Task.Applicant to the name of the unit that filed each task's case.

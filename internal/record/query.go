@@ -92,15 +92,16 @@ const (
 
 // TaskFilter selects tasks.
 type TaskFilter struct {
-	Box   TaskBox
-	Case  string
-	Due   string // today, yellow, red; empty: all
-	Today string // the civil day that Due "today" means, in case time
-	Text  string
-	Kind  procedure.Kind // empty: of every procedure
-	Sort  string         // due (default), opened: the newest first; 已办 always begins with the last
-	After string
-	Limit int
+	Box    TaskBox
+	Others bool // whether to leave out the tasks in the scope's own BoxTodo
+	Case   string
+	Due    string // today, yellow, red; empty: all
+	Today  string // the civil day that Due "today" means, in case time
+	Text   string
+	Kind   procedure.Kind // empty: of every procedure
+	Sort   string         // due (default), opened: the newest first; 已办 always begins with the last
+	After  string
+	Limit  int
 }
 
 // Counts are the counters of the workbench (工作台).

@@ -32,7 +32,8 @@ function useRowCounts(today: string) {
   const own = useDuties("todo").data ?? [];
   const late = useDuties("overdue", lateCountInterval).data ?? [];
   const replacesTask = own.some((duty) => duty.task);
-  const mayRepeat = counts.overdue > 0 && counts.overdue + late.length > 1;
+  const lateOfOthers = counts.overdue - counts.red;
+  const mayRepeat = lateOfOthers > 0 && lateOfOthers + late.length > 1;
   const ownTasks = useTasks({ box: "todo" }, replacesTask).data ?? [];
   const lateTasks = useTasks({ box: "overdue" }, mayRepeat).data ?? [];
   return addDuties(

@@ -9,10 +9,13 @@ const limit = 50;
 
 export type TaskFilter = Filter<"tasks"> & Required<Pick<Filter<"tasks">, "box">>;
 
+/** Loads the tasks of a box. The overdue box has only those of other people. */
 export function useTasks(filter: TaskFilter, enabled = true) {
+  const others = filter.box === "overdue" || undefined;
   return usePages(
     keys.tasks(filter),
-    (after) => data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), limit } } })),
+    (after) =>
+      data(api.GET("/api/v1/tasks", { params: { query: { ...compact({ ...filter, after }), others, limit } } })),
     enabled,
   );
 }
@@ -22,6 +25,7 @@ export function useDuties(box: TaskFilter["box"], refetchInterval = 30_000) {
   return useQuery({
     queryKey: keys.tasks(`duties.${box}`),
     queryFn: async () => (box === "done" ? [] : data(api.GET("/api/v1/duties", { params: { query: { box } } }))),
+    select: (duties) => (box === "overdue" ? duties.filter((duty) => !duty.my) : duties),
     staleTime: 0,
     refetchInterval,
   });

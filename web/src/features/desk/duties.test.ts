@@ -38,7 +38,7 @@ it("counts the duties as the menu does", () => {
     today: 1,
     yellow: 1,
     red: 2,
-    overdue: 6,
+    overdue: 5,
   });
 });
 
@@ -60,8 +60,13 @@ const paying = (id: string, more = {}) =>
 
 it("counts a late payment once if a duty stands for its task", () => {
   const own = { tasks: [paying("cashier", { my: true })], duties: [duty("bill", { card: "red", task: "cashier" })] };
-  const late = { ...own, tasks: [paying("office"), ...own.tasks] };
+  const late = { tasks: [paying("other")], duties: [duty("other bill", { card: "red", task: "other" })] };
   expect(addDuties({ red: 1, overdue: 2 } as Counts, own, late, today)).toMatchObject({ red: 1, overdue: 1 });
+});
+
+it("does not count the user's own late tasks as those of others", () => {
+  const none = { tasks: [], duties: [] };
+  expect(addDuties({ red: 49, overdue: 49 } as Counts, none, none, today)).toMatchObject({ red: 49, overdue: 0 });
 });
 
 it("gives one row to work that either of a unit's posts may do", () => {

@@ -29,7 +29,10 @@ export interface Box {
   duties: Duty[];
 }
 
-/** The counts of tasks with the duties added, less the tasks that have no row. Optional duties do not count. */
+/**
+ * The counts of tasks with the duties added, less the tasks that have no row. Optional duties do not count. The box
+ * `late` has only other people's work, and so has its count.
+ */
 export function addDuties(counts: Counts, own: Box, late: Box, today: string): Counts {
   const hidden = listHiddenTasks(own);
   const count = (due: "today" | "yellow" | "red") =>
@@ -39,7 +42,7 @@ export function addDuties(counts: Counts, own: Box, late: Box, today: string): C
   return {
     ...counts,
     todo: counts.todo + (counts.duties ?? 0),
-    overdue: counts.overdue + late.duties.length - listHiddenTasks(late).length,
+    overdue: Math.max(counts.overdue - counts.red, 0) + late.duties.length - listHiddenTasks(late).length,
     today: count("today"),
     yellow: count("yellow"),
     red: count("red"),

@@ -26,10 +26,24 @@ type Finding struct {
 	Value     string       `json:"value,omitempty" doc:"the value of a computed field, as people read it"`
 	Stops     bool         `json:"stops,omitempty" doc:"the matter itself is refused: nothing that one fills in mends it"`
 	Neutral   bool         `json:"neutral,omitempty" doc:"whether a finding of level ok only says that a search has found nothing, which confirms nothing"`
-	Doubt     bool         `json:"doubt,omitempty" doc:"whether the record keeps a finding of level warn, and shows it to whoever acts next"`
+	Doubt     bool         `json:"doubt,omitempty" doc:"whether the record keeps a finding of level warn, and shows it at the later steps that can act on it"`
 	Irregular bool         `json:"irregular,omitempty" doc:"whether a doubt says that something which has happened broke a rule. The unit's head is told, and auditors can list the case"`
 	Earliest  string       `json:"earliest,omitempty" doc:"the first civil day that its field may have"`
 	Instead   *Alternative `json:"instead,omitempty" doc:"another procedure that suits the matter better"`
+}
+
+// IsIrregular reports whether the finding says that something which has happened broke a rule.
+func (f Finding) IsIrregular() bool { return f.Irregular }
+
+// RootField returns the field of the form in which the finding's path begins.
+func (f Finding) RootField() string {
+	field, _, _ := strings.Cut(f.Field, ".")
+	return field
+}
+
+// SaysSame reports whether two findings have the same code, field and message.
+func (f Finding) SaysSame(other Finding) bool {
+	return f.Code == other.Code && f.Field == other.Field && f.Message == other.Message
 }
 
 // Alternative refers an applicant to another procedure.
@@ -58,7 +72,7 @@ func (f *Findings) Warn(code, field, format string, args ...any) {
 }
 
 // Doubt adds a warning, unless f has it already, about something that may be lawful and cannot be verified here. The
-// event log stores it unencrypted and shows it to the next holder, so its message must quote no private field.
+// event log stores it unencrypted and shows it to later holders, so its message must quote no private field.
 func (f *Findings) Doubt(code, field, format string, args ...any) {
 	doubt := Finding{Level: Warn, Doubt: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
 	if !slices.Contains(*f, doubt) {
@@ -84,14 +98,22 @@ func (f *Findings) Irregular(code, field, format string, args ...any) {
 
 // DescribeDoubts returns the text that shows an event's doubts in the log; empty if there are none.
 func DescribeDoubts(doubts []Finding) string {
-	if len(doubts) == 0 {
-		return ""
-	}
-	text := "系统提示："
+	var ordinary, irregular string
 	for _, d := range doubts {
-		text += FullStop(d.Message)
+		if d.Irregular {
+			irregular += FullStop(d.Message)
+		} else {
+			ordinary += FullStop(d.Message)
+		}
 	}
-	return text
+
+	if ordinary != "" {
+		ordinary = "系统提示：" + ordinary
+	}
+	if irregular != "" {
+		irregular = "不合规情形：" + irregular
+	}
+	return ordinary + irregular
 }
 
 // Fine adds a finding that only informs, such as what the form's figures lead to.

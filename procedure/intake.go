@@ -53,9 +53,12 @@ type Intake struct {
 
 	// ApprovalForm names the fields of the form that the approval form (审批表) prints. If it is nil, all are printed.
 	ApprovalForm []string
-	// WarnsOnly names, by code, the only stages whose tasks show a warning on the application. One with no stages is
-	// for the applicant.
-	WarnsOnly map[string][]string
+	// WarnsOnly names, by code, the only stages whose tasks show a warning: one on the application, a stored doubt, or
+	// one from the check of a task's form. A code with no stages is for whoever can write its field. See WarnedStages.
+	WarnsOnly WarnedStages
+	// JudgedAgainAt names, by the code of a doubt about a missing value, the stage that can supply the value. Its
+	// answer ends the earlier doubts, and has its own if the value is still missing.
+	JudgedAgainAt map[string]string
 	// Brief returns the result so far and the findings that the decision of a stage needs.
 	Brief func(ctx context.Context, in Briefing) (Brief, error)
 	// BriefEndsAt is a phase whose steps do not change the brief, and which may last for years. Of the events after its

@@ -50,7 +50,7 @@ func (s *Store) AppendAbandonment(
 		if err != nil || len(added) == 0 {
 			return err
 		}
-		if err := s.writeEvents(script, []newEvents{{chains[number], added}}); err != nil {
+		if err := s.writeEvents(script, []newEvents{{chain: chains[number], list: added}}); err != nil {
 			return err
 		}
 		return s.reportInterventions(script, []intervention{{command: command, event: &added[len(added)-1]}})

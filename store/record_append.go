@@ -229,6 +229,8 @@ func skipStoredEvents(tx *gorm.DB, chain chainRow, events []procedure.Event) ([]
 type newEvents struct {
 	chain chainRow
 	list  []procedure.Event
+	// irregular is filled by settleAndCopyCommands.
+	irregular []irregularEntry
 }
 
 // writeEvents stores new events, settles their commands, and updates the projections, search indexes, counts, outbox
@@ -339,6 +341,9 @@ func (d *derivedChanges) addCase(before projections, part newEvents) error {
 		return err
 	}
 	if err := d.outbox.noteWarnedPayments(folded, part.list); err != nil {
+		return err
+	}
+	if err := d.outbox.reportIrregular(folded, part.irregular); err != nil {
 		return err
 	}
 

@@ -19,11 +19,14 @@ type commandEffect struct {
 	last  int64            // its last event
 	first *procedure.Event // its first event that is an answer or that a person caused, if there is one
 	kase  string
+
+	entries []*procedure.Event // those that may be its entry: see record.Command.EntryType
+	part    *newEvents
 }
 
 // settleAndCopyCommands marks the commands that caused events as done. It copies each command's opinion, fields and
 // files into its first answer or event of a person, except for objections and replies, which the applicant must not
-// read. It returns the interventions among them.
+// read. It returns the interventions among them, and notes their irregular findings in parts.
 func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) ([]intervention, error) {
 	effects := findCommandEffects(parts)
 	if len(effects) == 0 {
@@ -41,13 +44,18 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) ([]intervention, erro
 		if row.CaseNumber != effect.kase {
 			return db.Invalid(CodeReference, "操作 %s 属于办件 %s，而非 %s", row.ID, row.CaseNumber, effect.kase)
 		}
-		if effect.first == nil || row.JoinedSeq != effect.first.Seq {
+		isJoined := effect.first != nil && row.JoinedSeq == effect.first.Seq
+		if !isJoined && len(effect.entries) == 0 {
 			return nil
 		}
 
 		sent, err := db.Decode[record.Command](row.Body)
 		if err != nil {
 			return err
+		}
+		effect.noteIfIrregular(sent)
+		if !isJoined {
+			return nil
 		}
 		if sent.Action == procedure.ActObject || sent.Action == procedure.ActReply {
 			return nil // the applicant may read the record
@@ -67,7 +75,7 @@ func settleAndCopyCommands(tx *gorm.DB, parts []newEvents) ([]intervention, erro
 // findCommandEffects returns the effects of the commands that caused new events, by command id. They point into parts.
 func findCommandEffects(parts []newEvents) map[string]*commandEffect {
 	effects := map[string]*commandEffect{}
-	for _, part := range parts {
+	for p, part := range parts {
 		for i := range part.list {
 			event := &part.list[i]
 			if event.Command == "" {
@@ -76,7 +84,7 @@ func findCommandEffects(parts []newEvents) map[string]*commandEffect {
 
 			effect := effects[event.Command]
 			if effect == nil {
-				effect = &commandEffect{kase: event.Case}
+				effect = &commandEffect{kase: event.Case, part: &parts[p]}
 				effects[event.Command] = effect
 			}
 
@@ -84,6 +92,11 @@ func findCommandEffects(parts []newEvents) map[string]*commandEffect {
 			takesInput := !event.Actor.IsSystem() || event.Type == procedure.TaskAnswered
 			if effect.first == nil && takesInput {
 				effect.first = event
+			}
+
+			switch event.Type {
+			case procedure.CaseStarted, procedure.TaskAnswered, procedure.CaseCorrected:
+				effect.entries = append(effect.entries, event)
 			}
 		}
 	}

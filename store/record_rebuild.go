@@ -162,6 +162,9 @@ func refold(tx *gorm.DB, number string, w *rowset) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
+	if err := f.noteStoredIrregular(tx); err != nil {
+		return 0, err
+	}
 	return f.c.Seq, f.collectRows(w)
 }
 

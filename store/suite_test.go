@@ -51,6 +51,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Fold/Completion":             testFoldCompletion,
 		"SelectedEvents":              testSelectedEvents,
 		"Family":                      testFamily,
+		"IrregularEntries":            testIrregularEntries,
 		"WarnedPayments":              testWarnedPayments,
 		"People/NamedSeats":           testNamedSeats,
 		"People/Namesakes":            testNamesakesInSentences,

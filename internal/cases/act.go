@@ -23,6 +23,7 @@ type input struct {
 	formAttachments []procedure.Paper // attachments that are new in the form's fields
 	persons         []procedure.PersonSeen
 	warnings        []procedure.Finding               // stored with the command
+	endedDoubts     []procedure.Finding               // see record.Command
 	toldOfPayment   []procedure.Holder                // see record.Command
 	noticeTexts     map[string]procedure.NoticeRecord // the notice texts of a correction
 	opinions        map[int64]string                  // the opinions of a correction: see record.Command

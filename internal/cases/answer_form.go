@@ -43,8 +43,9 @@ func (s *Service) CheckTaskForm(
 	if err != nil {
 		return nil, err
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
+	c.check.Findings = dropOthersWarnings(c.check.Findings, loaded.proc, t.Stage, s.Intakes[t.Kind].WarnsOnly)
 
+	stage, _ := loaded.proc.Stage(t.Stage)
 	isMoney := func(field string) bool { return slices.Contains(loaded.proc.TypedMoney(), field) }
 	if slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), isMoney) {
 		// the payer enters the amount or the payee himself
@@ -146,7 +147,7 @@ func (loaded Loaded) canFillForm(t record.Task) bool {
 type answerForm struct {
 	form     json.RawMessage
 	check    procedure.Check
-	warnings []procedure.Finding // to store: all if the stage writes the whole application, otherwise the doubts
+	warnings []procedure.Finding // to store: all if it changes the whole application, otherwise the doubts
 	amended  *procedure.Amended  // the change for the workflow; nil if nothing changed or the check blocks
 }
 
@@ -234,6 +235,9 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 	if c.check, err = mergeFindings(check, err, written.Refused); err != nil {
 		return answerForm{}, err
 	}
+	if c.check.Findings, err = s.dropRecordedIrregular(ctx, loaded, task, c.check.Findings); err != nil {
+		return answerForm{}, err
+	}
 
 	stage, _ := loaded.proc.Stage(task.Stage)
 	unchanged := !written.Changed && len(stage.Asks) == 0 && !stage.Recomputes
@@ -246,9 +250,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 		})
 	}
 
-	if !rewritesApplication(stage) {
-		c.warnings = filterDoubts(c.check.Findings)
-	}
+	c.warnings = filterDoubts(c.check.Findings)
 	c.check.OK = !slices.ContainsFunc(c.check.Findings, IsBlocking)
 	if unchanged || !c.check.OK {
 		return c, nil

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 
-	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -114,7 +113,8 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 		if !current.proc.NamesShownFields() {
 			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
-		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task, s.Intakes[current.Case.Kind].WarnsOnly))
+		warnings := listWarnings(d, t.Task, stage, s.Intakes[current.Case.Kind].WarnsOnly)
+		brief.Findings = slices.Concat(brief.Findings, warnings)
 		d.Tasks[i].Brief, d.Tasks[i].Changes = &brief, markSeen(changes, seen)
 	}
 
@@ -239,22 +239,4 @@ func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 func decodeFields(form json.RawMessage) (fields map[string]json.RawMessage) {
 	_ = json.Unmarshal(form, &fields) // a stored form is an object
 	return fields
-}
-
-// listWarnings returns the doubts that the record has kept with earlier answers. A task with a choice of answers also
-// gets the warnings on the application, until the case has published a notice or is being carried out. For only, see
-// Intake.WarnsOnly.
-func listWarnings(d *CaseDetail, t record.Task, only map[string][]string) (found procedure.Findings) {
-	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
-		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {
-			stages, limited := only[f.Code]
-			return limited && !slices.Contains(stages, t.Stage)
-		})
-	}
-	for _, doubt := range d.Warnings {
-		if !money.IsDoubt(doubt.Code) { // each payment is judged anew
-			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
-		}
-	}
-	return found
 }

@@ -86,6 +86,10 @@ var ErrKeyReused = procedure.Conflictf("idempotency.conflict",
 
 // Store stores a command as pending under the call's key. If the same call has stored one before, it returns that one.
 func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Command) (*record.Command, error) {
+	if err := s.addToldOfIrregular(ctx, &c); err != nil {
+		return nil, err
+	}
+
 	c.ID, c.Request = call.Key, call.Digest
 	c.State = record.CommandPending
 	c.At = s.Clock.Now()
@@ -111,6 +115,7 @@ func (s *Service) storeAndDeliver(
 		Papers:        w.formAttachments,
 		Persons:       w.persons,
 		Warnings:      w.warnings,
+		EndedDoubts:   w.endedDoubts,
 		NoticeTexts:   w.noticeTexts,
 		Opinions:      w.opinions,
 		LateReason:    w.lateReason,

@@ -24,7 +24,7 @@
 //     standard_confirmed and urge are parts of that. drafts keeps what was typed.
 //   - Acting for others: preparations* for a leader's assistant, applicant for a resident, and systems for another
 //     program. ready ends the tasks that need nobody.
-//   - Warnings and money: warnings, doubts, payment, task_payment and debts.
+//   - Warnings and money: warnings, doubts, irregular, payment, task_payment and debts.
 //   - Changing what is recorded: correction* and form_changes*. amend and amendments change what was decided.
 //   - Linked cases: family*, linked_form and joining.
 //   - Who holds a task: seating*, offices, unmanned and vacancies.

@@ -41,7 +41,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		return nil, err
 	}
 	units := loaded.who.Units()
-	doubts, err := s.doubtsByTask(ctx, loaded, hidden)
+	doubts, err := s.doubtsByEvent(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
 			line.Text += "该办理人同时代表" + strings.Join(others, "、") + "办理。"
 		}
-		line.Text += procedure.DescribeDoubts(doubts[answeredTask(e)])
+		line.Text += procedure.DescribeDoubts(doubts[e.Seq])
 		line.About = cmp.Or(loaded.describeEventTask(e), children[childNumber(e)])
 		if e.Actor.User != "" && e.Actor.Role != "" {
 			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())

@@ -136,6 +136,12 @@ func (s *Service) storeStartCommand(
 		State:    record.CommandPending,
 		Stored:   s.Clock.Engine(),
 	}
+	if slices.ContainsFunc(start.Warnings, procedure.Finding.IsIrregular) {
+		if start.ToldOfIrregular, err = s.findHeadOf(ctx, filing.District, start.Actor); err != nil {
+			return nil, err
+		}
+	}
+
 	stored, _, err := s.Commands.StartCase(ctx, Filed{
 		Command: start,
 		Form:    application.Form,

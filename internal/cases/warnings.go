@@ -3,20 +3,20 @@ package cases
 import (
 	"context"
 	"slices"
-	"strings"
 
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 )
 
 // Validating a form can raise warnings, which do not block its submission. This file stores them for the people who
-// review the case, and validates the application again while it is being reviewed.
+// review the case, validates the application again while it is being reviewed, and chooses the warnings for a task.
 
 // warningsToStore returns the warnings in found that may be stored for reviewers; never nil. All who see the case read
 // them unencrypted, so it drops those that may quote a private field. For a definition with any private field it drops
 // all, because each may quote any field. The exception is flow.CodeUnlisted, which quotes no value, and which only the
-// readers of its field get.
+// readers of its field get. A doubt quotes no private field, and is always kept.
 func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedure.Finding {
 	kept := []procedure.Finding{}
 	private, err := p.Private()
@@ -24,11 +24,18 @@ func warningsToStore(p procedure.Procedure, found []procedure.Finding) []procedu
 		return kept
 	}
 	for _, f := range found {
-		field, _, _ := strings.Cut(f.Field, ".")
+		field := f.RootField()
 		_, isPrivate := private[field]
 		mayQuote := isPrivate || (len(private) > 0 && (field == "" || p.Definition != ""))
-		if f.Level == procedure.Warn && (!mayQuote || f.Code == flow.CodeUnlisted) {
-			kept = append(kept, procedure.Finding{Level: f.Level, Code: f.Code, Field: f.Field, Message: f.Message})
+		if f.Level == procedure.Warn && (!mayQuote || f.Doubt || f.Code == flow.CodeUnlisted) {
+			kept = append(kept, procedure.Finding{
+				Level:     f.Level,
+				Code:      f.Code,
+				Field:     f.Field,
+				Message:   f.Message,
+				Doubt:     f.Doubt,
+				Irregular: f.Irregular,
+			})
 		}
 	}
 	return kept
@@ -95,4 +102,35 @@ func (loaded Loaded) lastApplicationCommand(filing record.Filing) string {
 		}
 	}
 	return filing.Command
+}
+
+// listWarnings returns the standing doubts on which the holder of a task at a stage can act. A task with a choice of
+// answers also gets such warnings on the application, until the case has published a notice or is being carried out.
+func listWarnings(
+	d *CaseDetail, t record.Task, stage procedure.Stage, warned procedure.WarnedStages,
+) (found procedure.Findings) {
+	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
+		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {
+			return f.Doubt || warned.Excludes(f.Code, stage.Name) // a doubt that stands is in d.Warnings
+		})
+	}
+
+	for _, doubt := range d.Warnings {
+		isOfPayment := money.IsDoubt(doubt.Code) // each payment is judged anew
+		if !isOfPayment && warned.ShowsDoubt(doubt.Code, doubt.Irregular, stage) {
+			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
+		}
+	}
+	return found
+}
+
+// dropOthersWarnings removes from the findings about a stage's form the warnings that are limited to other stages and
+// concern a field which this one cannot write. It keeps the doubts, because the answer stores them.
+func dropOthersWarnings(
+	found []procedure.Finding, p procedure.Procedure, stage string, warned procedure.WarnedStages,
+) []procedure.Finding {
+	return slices.DeleteFunc(found, func(f procedure.Finding) bool {
+		isForOthers := f.Level == procedure.Warn && !f.Doubt && warned.Excludes(f.Code, stage)
+		return isForOthers && f.Field != "" && !slices.Contains(p.Writable(stage), f.RootField())
+	})
 }

@@ -36,6 +36,7 @@ const (
 	Owing     Kind = "owing"     // a contract is due for a payment, the return of a deposit, or acceptance
 	Funding   Kind = "funding"   // a contract without a case, or an added annual budget, awaits a second person
 	Payment   Kind = "payment"   // tells the approvers or a superior that a payment is doubtful
+	Irregular Kind = "irregular" // tells a unit's head that something which broke a rule has been recorded
 	Written   Kind = "written"   // a supplier's inquiry or challenge waits for the street to register it
 	Mandate   Kind = "mandate"   // a supplier's power of attorney or request for a new password awaits verification
 	Prepared  Kind = "prepared"  // an assistant's draft waits to be signed
@@ -70,8 +71,8 @@ func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress)
 func Kinds() []Kind {
 	return []Kind{
 		Opened, Moved, Reopened, Early, Yellow, Due, Red, Lapsed, Escalated, Urged, Order, Copied, Update, Delayed,
-		Decided, Closed, Ended, Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Payment, Written, Mandate,
-		Prepared, Returned, Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly,
+		Decided, Closed, Ended, Corrected, Vote, VoteNews, TermEnds, Owing, Funding, Payment, Irregular, Written,
+		Mandate, Prepared, Returned, Review, Verify, Reset, System, Feedback, FeedbackAnswer, Incident, Daily, Weekly,
 	}
 }
 
@@ -95,6 +96,7 @@ var titles = map[Kind]string{
 	Digest:         "提前提醒汇总",
 	Funding:        "合同待复核",
 	Payment:        "付款有疑点",
+	Irregular:      "不合规情形",
 	Prepared:       "代拟稿待签发",
 	Returned:       "代拟稿退回",
 	Review:         "待复核",

@@ -148,6 +148,10 @@ var defaults = map[Kind][2]string{
 		"付款有疑点：{{.Title}}",
 		"{{.Name}}，{{.From}}为「{{.Title}}」登记的付款有疑点，请您查阅。{{with .Remark}}{{.}}。{{end}}",
 	},
+	Irregular: {
+		"不合规情形：{{.Title}}",
+		"{{.Name}}，{{.From}}为「{{.Title}}」登记的情况不符合规定，系统已如实记录，请您打开办件查阅。",
+	},
 	Written: {
 		"供应商来函：{{.Title}}",
 		"{{.Name}}，供应商对 {{.Case}}「{{.Title}}」发来{{.Task}}，请打开办件，按期答复。" + onBehalf,

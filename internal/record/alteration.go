@@ -12,13 +12,14 @@ const (
 	AlteredDeadline     Alteration = "deadline_moved" // a deadline was moved or lifted after it had passed
 	AlteredPayment      Alteration = "warned_payment" // the case has a WarnedPayment
 	AlteredOwnDeadline  Alteration = "own_deadline"   // a person has given more time to his own task
+	AlteredIrregular    Alteration = "irregular"      // something that broke a rule was recorded as it happened
 )
 
 // Title returns the display name.
 func (a Alteration) Title() string {
 	return map[Alteration]string{
 		AlteredByCorrection: "曾更正", AlteredByEarlierDay: "曾补填实际办理日期", AlteredDeadline: "超期后变更期限",
-		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自行推迟期限",
+		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自行推迟期限", AlteredIrregular: "有不合规情形",
 	}[a]
 }
 
@@ -26,7 +27,7 @@ func (a Alteration) Title() string {
 func (a Alteration) ExportTitle() string {
 	return map[Alteration]string{
 		AlteredByCorrection: "有过更正", AlteredByEarlierDay: "补填过实际办理日期", AlteredDeadline: "超期以后改过期限",
-		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自己推后过期限",
+		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自己推后过期限", AlteredIrregular: "有不合规情形",
 	}[a]
 }
 

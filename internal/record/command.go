@@ -37,6 +37,11 @@ type Command struct {
 	Warnings []procedure.Finding `json:"warnings,omitzero"`
 	// ToldOfPayment are the recipients of a message with the warnings about an answer that records a payment.
 	ToldOfPayment []procedure.Holder `json:"told_of_payment,omitempty"`
+	// ToldOfIrregular is the recipient of the message about the irregular findings among the warnings. It is nil if
+	// they have been reported before, or if the message about a payment reports them.
+	ToldOfIrregular *procedure.Holder `json:"told_of_irregular,omitempty"`
+	// EndedDoubts are the doubts that the wrong values of a correction raise, and the right ones do not.
+	EndedDoubts []procedure.Finding `json:"ended_doubts,omitempty"`
 	// NoticeTexts are the bodies of a correction's notices, each with the corrected facts, by the id of the notice
 	// that it corrects.
 	NoticeTexts map[string]procedure.NoticeRecord `json:"notice_texts,omitempty"`
@@ -59,10 +64,27 @@ type Command struct {
 	Attempts int               `json:"attempts"`
 }
 
-// DoubtedAnswer is the part of a stored Command that names its task and the doubts about the answer.
+// EntryType returns the type of the event with which the values that the command enters take effect.
+func (c Command) EntryType() procedure.EventType {
+	switch {
+	case c.Action == procedure.ActStart:
+		return procedure.CaseStarted
+	case c.Correction != nil:
+		return procedure.CaseCorrected
+	}
+	return procedure.TaskAnswered
+}
+
+// DoubtedAnswer is a filing, an answer or a correction that has taken effect, and has raised or ended doubts.
 type DoubtedAnswer struct {
-	Task     string              `json:"task"`
-	Warnings []procedure.Finding `json:"warnings"`
+	Command  string              // the id of its command
+	Type     procedure.EventType // see Command.EntryType
+	Seq      int64               // the event of that type
+	At       time.Time           // the time of that event
+	Task     string              // empty unless it is an answer
+	Amends   bool                // whether it has changed the form
+	Warnings []procedure.Finding // only the doubts
+	Ended    []procedure.Finding // see Command.EndedDoubts
 }
 
 // CommandEnd is the outcome of a pending command: done, or refused with the response that its sender got.

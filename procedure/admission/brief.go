@@ -37,6 +37,7 @@ func warnedStages() map[string][]string {
 		"admission.other_days":        judges,
 		"admission.running":           judges,
 		"admission.rejected_alike":    judges,
+		"admission.funds_missing":     judges,
 		"admission.needed_start":      judges,
 		"admission.short_lead":        {FormalReview.Name, Decision.Name},
 		"admission.urgent": append([]string{

@@ -31,6 +31,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Brief:          i.briefOfTask,
 		BriefEndsAt:    procedure.Executing,
 		WarnsOnly:      warnedStages(),
+		JudgedAgainAt:  map[string]string{"admission.funds_missing": Decision.Name},
 	}
 }
 

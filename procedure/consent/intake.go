@@ -30,9 +30,13 @@ func Intake(r polling.Reads) procedure.Intake {
 		Matter:           describeMatter,
 		Brief:            i.brief,
 		BriefEndsAt:      procedure.Executing,
-		WarnsOnly:        map[string][]string{codeOrdinary: {Advice.Name}, polling.CodeNoOffice: nil},
-		ApprovalForm:     approvalFormFields,
-		NameChoices:      nameChoices,
+		WarnsOnly: procedure.WarnedStages{
+			codeOrdinary:                 {Advice.Name},
+			polling.CodeNoOffice:         nil,
+			procedure.CodeOpinionMissing: {Witnessing.Name, Settle.Name, Conditions.Name, Ruling.Name},
+		},
+		ApprovalForm: approvalFormFields,
+		NameChoices:  nameChoices,
 	}
 }
 

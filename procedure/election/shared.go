@@ -56,6 +56,7 @@ func (i Shared) Intake() procedure.Intake {
 		WriteNotice:    i.writeNotice,
 		PlanDays:       i.planDays,
 		Suppose:        suppose,
+		WarnsOnly:      warnedStages(),
 		Corrections:    i.corrections(),
 		DraftNotice:    procedure.DraftParsed(Facts.redraftNotice),
 		Matter:         i.describeMatter,

@@ -29,6 +29,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Check:        procedure.CheckParsed(Parse, i.Check),
 		File:         procedure.FileParsed(Parse, i.File),
 		Parties:      i.Parties,
+		WarnsOnly:    warnedStages(),
 		Announce:     procedure.AnnounceParsed(Facts.announce),
 		WriteNotice:  i.WriteNotice,
 		Suppose:      i.Suppose,

@@ -292,7 +292,7 @@ func (ch *checker) checkQualification(row int) {
 		}
 		ch.Block("purchase.excluded", "bidders", "%s。请勿为%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
 	case ch.form.isForSmallFirmsOnly() && b.Code == "":
-		ch.Doubt("purchase.small_code", "bidders",
+		ch.Doubt(codeSmallCode, "bidders",
 			"本次采购专门面向中小企业，第 %d 家供应商未填写统一社会信用代码，系统无法核对其是否为企业", row+1)
 	}
 }

@@ -67,6 +67,9 @@ func (s *Service) listCases(ctx context.Context, in *casesInput) (*rest.Reply[re
 	if err == nil && f.Altered.How == record.AlteredPayment {
 		err = s.Cases.AddPaymentWarnings(ctx, rows)
 	}
+	if err == nil && f.Altered.How == record.AlteredIrregular {
+		err = s.Cases.AddIrregularities(ctx, rows)
+	}
 	return rest.Answer(record.Page[cases.CaseRow]{Items: rows, Next: page.Next}), err
 }
 
@@ -149,14 +152,15 @@ func (s *Service) listArchiveParts(ctx context.Context, in *rest.CasePath) (*res
 
 func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*record.Page[cases.TaskRow]], error) {
 	return rest.ReplyOf(s.Cases.Tasks(ctx, record.TaskFilter{
-		Box:   record.TaskBox(in.Box),
-		Due:   in.Due,
-		Today: s.Clock.Today(),
-		Text:  in.Text,
-		Kind:  procedure.Kind(in.Kind),
-		Sort:  in.Sort,
-		After: in.After,
-		Limit: in.Limit,
+		Box:    record.TaskBox(in.Box),
+		Others: in.Others,
+		Due:    in.Due,
+		Today:  s.Clock.Today(),
+		Text:   in.Text,
+		Kind:   procedure.Kind(in.Kind),
+		Sort:   in.Sort,
+		After:  in.After,
+		Limit:  in.Limit,
 	}))
 }
 

@@ -92,6 +92,12 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		})
 	}
 
+	if filter.Altered.How == record.AlteredIrregular {
+		if err := s.addIrregularColumn(ctx, &sheet, rows); err != nil {
+			return nil, err
+		}
+	}
+
 	about := table.Sheet{
 		Name:  "说明",
 		Heads: []any{"办件列表"},
@@ -117,6 +123,19 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	content, err := table.Workbook(title, []table.Sheet{sheet, about},
 		in.DateColumns("期限", "发起时间", "结束时间")...)
 	return rest.File(title+".xlsx", rest.XLSX, content), err
+}
+
+// addIrregularColumn adds to the sheet of some cases a last column with their irregular findings.
+func (s *Service) addIrregularColumn(ctx context.Context, sheet *table.Sheet, rows []cases.CaseRow) error {
+	if err := s.Cases.AddIrregularities(ctx, rows); err != nil {
+		return err
+	}
+
+	sheet.Heads, sheet.Texts = append(sheet.Heads, "不合规情形"), append(sheet.Texts, 60)
+	for i, row := range rows {
+		sheet.Rows[i] = append(sheet.Rows[i], strings.Join(row.Irregularities, "；"))
+	}
+	return nil
 }
 
 func formatDateAndMinute(t time.Time) string { return t.In(calendar.Zone).Format("2006-01-02 15:04") }

@@ -30,6 +30,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		StepRules:      procedure.StepRules{Fields: []string{"day", "next", "hours"}},
 		Check:          procedure.CheckParsed(Parse, i.Check),
 		File:           procedure.FileParsed(Parse, i.File),
+		WarnsOnly:      warnedStages(),
 		Parties:        i.Parties,
 		Announce:       procedure.AnnounceParsed(Facts.announce),
 		WriteNotice:    i.WriteNotice,

@@ -20,6 +20,7 @@ var exportedAlterations = map[string]string{
 	"超期以后改过期限":  "deadline_moved",
 	"付款有疑点":     "warned_payment",
 	"自己推后过期限":   "own_deadline",
+	"有不合规情形":    "irregular",
 }
 
 // readSheets returns the rows of each sheet, with each cell under its heading.

@@ -18,6 +18,7 @@ import { useMarkRead } from "../act/useMarkRead";
 import { DetailsTab } from "./DetailsTab";
 import { FilesTab } from "./FilesTab";
 import { History, RecentHistory } from "./History";
+import { Irregularities } from "./Irregularities";
 import { MissedDeadlines } from "./MissedDeadlines";
 import { MoreActions } from "./MoreActions";
 import { MyTasks } from "./MyTasks";
@@ -88,6 +89,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       <div className={tab === "flow" ? "case-columns case-wide" : "case-columns"}>
         <div className="case-side">
           <MyTasks detail={detail} onAct={setActing} />
+          <Irregularities detail={detail} />
           <MissedDeadlines detail={detail} />
           {tab !== "flow" && <RecentHistory detail={detail} />}
         </div>

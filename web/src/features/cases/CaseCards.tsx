@@ -1,7 +1,7 @@
 import { Link } from "react-router";
 import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
-import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf, WasLateTag } from "./cells";
+import { AuditReasons, HolderCell, stepOf, TimeLeftCell, WasLateTag } from "./cells";
 
 /** The list of cases as cards, which replace CaseTable on a phone. */
 export function CaseCards({ rows }: { rows: Case[] }) {
@@ -14,7 +14,7 @@ export function CaseCards({ rows }: { rows: Case[] }) {
             <span className="muted num">
               {c.number} · {c.unit_name}
             </span>
-            <PaymentWarnings of={c} />
+            <AuditReasons of={c} />
           </p>
           <p className="row">
             <StateTag state={c.state} name={c.end_name ?? c.state_name} />

@@ -5,7 +5,7 @@ import type { Case } from "../../api/types";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
 import { CaseDrawer } from "./CaseDrawer";
-import { HolderCell, PaymentWarnings, TimeLeftCell, stepOf, WasLateTag } from "./cells";
+import { AuditReasons, HolderCell, stepOf, TimeLeftCell, WasLateTag } from "./cells";
 
 /** The list of cases as a table. It has at most seven columns, and each row opens a drawer with the other details. */
 export function CaseTable({ rows }: { rows: Case[] }) {
@@ -20,7 +20,7 @@ export function CaseTable({ rows }: { rows: Case[] }) {
           <span className="muted num">
             {c.number} · {c.kind_name}
           </span>
-          <PaymentWarnings of={c} />
+          <AuditReasons of={c} />
         </div>
       ),
     },

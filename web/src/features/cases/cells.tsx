@@ -46,8 +46,11 @@ export function stepOf(c: { segment?: string; next_title?: string }): string {
   return [...new Set([c.segment, c.next_title].filter(Boolean))].join("：");
 }
 
-/** Lists the warnings that were overridden when a payment was made in a case. */
-export function PaymentWarnings({ of: c }: { of: Case }) {
+/** Lists why an auditor's filter has selected a case: its irregularities, or the warnings about its payments. */
+export function AuditReasons({ of: c }: { of: Case }) {
+  if (c.irregularities?.length) {
+    return <span className="muted">不合规情形：{c.irregularities.join("；")}</span>;
+  }
   if (!c.payment_warnings?.length) {
     return null;
   }

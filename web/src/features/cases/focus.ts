@@ -23,6 +23,7 @@ export const alterationTitles = {
   deadline_moved: "超期后变更期限",
   warned_payment: "付款有疑点",
   own_deadline: "自行推迟期限",
+  irregular: "有不合规情形",
 } as const;
 
 export const alterations = Object.keys(alterationTitles) as (keyof typeof alterationTitles)[];

@@ -29,3 +29,9 @@ it("shows a fault of what was typed", () => {
   const fault: Finding = { ...missing, code: "late", message: "日期太晚" };
   expect(render([fault]).visible).toContain(fault.message);
 });
+
+it("says once what follows from irregular findings, and not for other warnings", () => {
+  const irregular = ["signed_on", "from"].map((field) => ({ ...warning, field, irregular: true }));
+  expect(render(irregular).visible.match(/告知本单位负责人/g)).toHaveLength(1);
+  expect(render([warning]).visible).not.toContain("告知本单位负责人");
+});

@@ -81,6 +81,7 @@ export function FindingList({ findings }: { findings: Finding[] }) {
       <ul className="findings" aria-live="polite">
         {items(sorted.filter((f) => !unfilled.includes(f)))}
       </ul>
+      <IrregularNote findings={findings} />
       {unfilled.length > 0 && (
         <details>
           <summary>尚有 {unfilled.length} 处未填写</summary>
@@ -88,6 +89,18 @@ export function FindingList({ findings }: { findings: Finding[] }) {
         </details>
       )}
     </>
+  );
+}
+
+/** Says what follows if a form is sent although it records something that broke a rule. */
+export function IrregularNote({ findings }: { findings: Finding[] }) {
+  if (!findings.some((f) => f.irregular)) {
+    return null;
+  }
+  return (
+    <p className="muted">
+      情况属实的，请照实提交。系统将如实记录不合规之处，告知本单位负责人（负责人本人登记的，告知其上级），并供审计查阅。
+    </p>
   );
 }
 

@@ -39,6 +39,11 @@ type Correction struct {
 	AffectsResult bool `json:"affects_result,omitempty"`
 	// ByEffects is set by the releases that choose the confirmers by what the correction does.
 	ByEffects bool `json:"by_effects,omitempty"`
+	// AtOnce is set if the client has asked that only those confirm who have something to decide.
+	AtOnce bool `json:"at_once,omitempty"`
+	// ConfirmWithin is the number of working days that a confirmer of a running case has, unless what waits for him
+	// has a day of its own. It is 0 in the commands of earlier releases.
+	ConfirmWithin int `json:"confirm_within,omitempty"`
 	// Erratum gives, in Chinese, the right values of those that the result of a closed case quotes.
 	Erratum string `json:"erratum,omitempty"`
 }
@@ -231,7 +236,7 @@ func (p Procedure) confirmation() Stage {
 				Label:  "同意更正，重新决定",
 				Said:   "同意更正，重新决定",
 				Effect: Forward,
-				After:  "更正生效后，办件返回您已办理的环节",
+				After:  "更正生效后，办件返回审核过相关内容的环节",
 			},
 			{
 				Answer:  Object,
@@ -254,7 +259,7 @@ func (p Procedure) confirmation() Stage {
 // repeats nothing. a is nil before the assessment. While a backdated answer awaits confirmation, every correction is
 // refused, because that answer carries the whole form and would undo it.
 func (d Snapshot) checkCorrect(a *Correction) *Error {
-	isImmediate := d.State.Open() && (a == nil || (len(a.Confirmers) == 0 && a.Rework == nil))
+	isImmediate := a == nil || (len(a.Confirmers) == 0 && a.Rework == nil)
 	if p := d.Correction; p == nil || (isImmediate && p.Task == "") {
 		return nil
 	}

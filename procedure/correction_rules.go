@@ -14,6 +14,12 @@ import (
 type CorrectionRules struct {
 	// Clerical are the fields that nobody reviews, such as a contact.
 	Clerical []string
+	// Informative are the fields that only inform, such as a telephone number. A correction with AtOnce changes them
+	// without a confirmer, also in a notice or a closed case. The number of a voucher, invoice or contract is not one.
+	Informative []string
+	// AskedUnits maps a field that lists units to the stage at which each of them is asked. A correction with AtOnce
+	// drops a unit without its consent if nobody there holds the post of that stage.
+	AskedUnits map[string]string
 	// Names are the dotted paths, without row numbers, that hold the same names: people, votes.name. A name that is
 	// corrected in one of them is corrected in all.
 	Names []string
@@ -37,6 +43,9 @@ type CorrectionRules struct {
 	// Refuse returns the refusal of a correction whose values must be compared with data outside the
 	// record. It may be nil.
 	Refuse func(ctx context.Context, number string, p Progress) error
+	// HeldOutside says in Chinese what people without a task cannot do while a correction holds the case, or returns
+	// "". It may be nil.
+	HeldOutside func(Progress) string
 	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case
 	// and file it anew.
 	Instead string
@@ -60,6 +69,9 @@ type Consequence struct {
 	// Rework makes the case go back. It may be empty: the stages and holders that are new on the path are
 	// asked in any case.
 	Rework *Rework
+	// PostsAfresh means that Rework publishes the corrected Fields in a new notice, which runs for its full period
+	// before anybody acts on them. A correction with AtOnce then needs no confirmer.
+	PostsAfresh bool
 	// Steps says in Chinese which steps an empty Rework adds or drops.
 	Steps string
 	// Warning says in Chinese what others have done with the wrong value, and the correction does not undo.

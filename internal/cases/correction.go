@@ -24,6 +24,7 @@ type CorrectionRequest struct {
 	Ballot   int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"the number of the ballot whose count sheets two people enter again; sent instead of values"`
 	Reason   string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"the reason for the correction; required, except for a preview"`
 	Files    []string        `json:"files,omitempty" maxItems:"50"`
+	AtOnce   bool            `json:"at_once,omitempty" doc:"whether only those confirm who have something to decide; the others get a copy. Without it, a clerical field in a notice or a closed case is confirmed too"`
 }
 
 // Correct validates a correction, stores it and sends it to the workflow. It takes effect at once, or when it
@@ -102,6 +103,7 @@ func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in Correctio
 	if err != nil {
 		return impact{}, err
 	}
+	past.atOnce = in.AtOnce
 	assess := s.assessValuesRequest
 	if in.Ballot != 0 {
 		assess = s.assessRecountRequest
@@ -115,7 +117,10 @@ func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in Correctio
 		return impact{}, no
 	}
 
-	return found, nil
+	if len(found.Confirmers) > 0 && loaded.Case.State.Open() {
+		found.ConfirmWithin, err = s.daysToConfirm(ctx, loaded.Case.District)
+	}
+	return found, err
 }
 
 // assessValuesRequest checks that the user may correct the values and opinions of a request, and returns what
@@ -216,7 +221,7 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 	canDecideAgain := func(c procedure.Confirmer) bool { return c.Review != "" && t.WasOpenedFor(c.Holder) }
 	if a.Command.Answer == procedure.Reconsider && !slices.ContainsFunc(impact.Confirmers, canDecideAgain) {
 		return procedure.Conflictf("correction.passed",
-			"办件已有新进展，无法退回至您已办理的环节。请选择「同意更正」或「不予更正」。")
+			"办件已有新进展，无法退回至审核过相关内容的环节。请选择「同意更正」或「不予更正」。")
 	}
 
 	impact.addTo(a)
@@ -269,6 +274,7 @@ func (s *Service) reassess(
 	}
 
 	past.proposal = proposal.Seq
+	past.atOnce = proposed.Correction != nil && proposed.Correction.AtOnce
 	if first := proposed.Correction; first != nil && !first.ByEffects {
 		past.formerConfirmers = first.Confirmers
 	}

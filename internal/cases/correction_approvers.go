@@ -123,7 +123,8 @@ func (a *assessment) findApprovers(
 	}
 	for _, of := range approvals {
 		for _, t := range slices.DeleteFunc(slices.Clone(a.selectApprovers(of.reviews)), a.isAskedAgain) {
-			approver := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」环节审核过相关内容"}
+			post := t.Post()
+			approver := procedure.Confirmer{Holder: post, Why: post.Post() + "在「" + t.Title + "」环节审核过相关内容"}
 			if slices.Contains(a.section, t.Stage) {
 				approver.Review = t.Stage
 			}
@@ -148,7 +149,7 @@ func (a *assessment) findApprovers(
 // them chairs it (see chairs), it is that signer's post. Otherwise it is the superior.
 func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (procedure.Confirmer, error) {
 	first := signers[0]
-	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」会签时审核过相关内容，由一人代为确认"}
+	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」的会签人审核过相关内容，由一人代为确认"}
 	isElsewhere := func(t record.Task) bool { return t.Holder.Unit != first.Holder.Unit }
 	for _, t := range signers {
 		posts, err := a.People.PostsOf(ctx, t.ActorUser, a.Clock.Today())
@@ -190,13 +191,15 @@ func (a *assessment) copyToAffected(approvals []approval) {
 	}
 
 	for _, post := range affected {
-		confirms := slices.ContainsFunc(a.Confirmers, func(c procedure.Confirmer) bool { return c.Holder.IsSame(post) })
-		isCopied := slices.ContainsFunc(a.Copies, func(c procedure.Copied) bool { return c.To.IsSame(post) })
-		if !confirms && !isCopied && !post.IsHeldBy(a.by) {
-			a.Copies = append(a.Copies, procedure.Copied{
-				To:  post,
-				Why: "您经办的" + procedure.QuoteTitles(a.Titles) + "已更正，请以更正后的内容为准",
-			})
-		}
+		a.copyTo(post, "您经办的"+procedure.QuoteTitles(a.Titles)+"已更正，请以更正后的内容为准")
+	}
+}
+
+// copyTo adds a copy for a post, unless it confirms, gets one already or is the corrector's.
+func (a *assessment) copyTo(post procedure.Holder, why string) {
+	confirms := slices.ContainsFunc(a.Confirmers, func(c procedure.Confirmer) bool { return c.Holder.IsSame(post) })
+	isCopied := slices.ContainsFunc(a.Copies, func(c procedure.Copied) bool { return c.To.IsSame(post) })
+	if !confirms && !isCopied && !post.IsHeldBy(a.by) {
+		a.Copies = append(a.Copies, procedure.Copied{To: post, Why: why})
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 // chooseConfirmers decides who must confirm the correction of a wrong value, and who is affected but only gets a copy
 // for information. It implements the table in docs/corrections.md. Every row that matches adds its confirmers, except
-// for the last row, which applies only if no other does.
+// for the last row, which applies only if no other does. correction_waived.go has the exceptions for AtOnce.
 func (a *assessment) chooseConfirmers(ctx context.Context, consequences []procedure.Consequence) error {
 	effects, isKnown := a.findEffects(ctx)
 	approvals, err := a.findApprovals()
@@ -20,29 +20,55 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 		return err
 	}
 
-	approvers, err := a.findApprovers(ctx, approvals)
+	grounds := confirmationGrounds{ofSuperior: a.whySuperiorConfirms(effects.Moved, isKnown)}
+	if grounds.approvers, err = a.findApprovers(ctx, approvals); err != nil {
+		return err
+	}
+	if grounds.holders, err = a.findHoldersOfRemoved(ctx, effects.Removed); err != nil {
+		return err
+	}
+	if grounds.named, err = a.findNamed(ctx, consequences); err != nil {
+		return err
+	}
+	grounds.reliance = a.describeReliance()
+
+	all, err := a.listConfirmers(ctx, grounds)
 	if err != nil {
 		return err
 	}
-	holders, err := a.findHoldersOfRemoved(ctx, effects.Removed)
-	if err != nil {
-		return err
+	a.Confirmers = all
+	if a.AtOnce {
+		if a.Confirmers, err = a.listDeciders(ctx, grounds, consequences); err != nil {
+			return err
+		}
 	}
 
-	named, err := a.findNamed(ctx, consequences)
-	if err != nil {
-		return err
-	}
-	wanted := slices.Concat(approvers, holders, named)
-	why := a.whySuperiorConfirms(effects.Moved, isKnown)
+	a.copyToAffected(approvals)
+	a.copyToSpared(all)
+	return nil
+}
+
+// confirmationGrounds are the rows of the table of confirmers that match a correction.
+type confirmationGrounds struct {
+	approvers  []procedure.Confirmer
+	holders    []procedure.Confirmer // of the tasks that the correction removes
+	named      []procedure.Confirmer
+	ofSuperior string // see whySuperiorConfirms
+	reliance   string // see describeReliance
+}
+
+// listConfirmers returns the posts that confirm on the grounds.
+func (a *assessment) listConfirmers(ctx context.Context, grounds confirmationGrounds) ([]procedure.Confirmer, error) {
+	wanted := slices.Concat(grounds.approvers, grounds.holders, grounds.named)
+	why := grounds.ofSuperior
 	if len(wanted) == 0 {
-		why = cmp.Or(why, a.describeReliance())
+		why = cmp.Or(why, grounds.reliance)
 	}
 
 	if why != "" {
 		superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		wanted = append(wanted, procedure.Confirmer{Holder: superior, Why: why})
 	}
@@ -51,12 +77,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 		hasNotActed := func(c procedure.Confirmer) bool { return a.lastAnswerOf(c.Holder) < a.proposal }
 		wanted = slices.Concat(a.formerConfirmers, slices.DeleteFunc(wanted, hasNotActed))
 	}
-	if a.Confirmers, err = a.seatConfirmers(ctx, wanted); err != nil {
-		return err
-	}
-
-	a.copyToAffected(approvals)
-	return nil
+	return a.seatConfirmers(ctx, wanted)
 }
 
 // simulationBudget is how long an assessment waits for the simulation of its case.

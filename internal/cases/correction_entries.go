@@ -29,6 +29,7 @@ type casePast struct {
 	erased   []string // the private fields, once their retention period is over
 
 	substitutes map[string]procedure.Holder // see findSubstitutes
+	atOnce      bool                        // see CorrectionRequest.AtOnce
 
 	// Of a pending correction that is assessed again:
 	proposal         int64                 // the event that proposed it

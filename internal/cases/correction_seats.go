@@ -19,8 +19,12 @@ func (a *assessment) seatConfirmers(
 ) (seated []procedure.Confirmer, err error) {
 	var people [][]procedure.Person
 	for _, c := range wanted {
-		if c.Holder, err = a.findAvailable(ctx, c.Holder); err != nil {
+		post := c.Holder
+		if c.Holder, err = a.findAvailable(ctx, post); err != nil {
 			return nil, err
+		}
+		if !c.Holder.IsSame(post) {
+			c.Why += "；原确认岗位空缺或须回避，由上级代为确认"
 		}
 
 		own, err := a.listAvailable(ctx, c.Holder)

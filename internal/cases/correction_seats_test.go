@@ -24,9 +24,10 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 	t.Parallel()
 	office, head := streetOffice(), streetHead()
 	for _, test := range []struct {
-		name   string
-		change func(*workplace)
-		want   []procedure.Holder
+		name         string
+		change       func(*workplace)
+		want         []procedure.Holder
+		isSubstitute bool
 	}{
 		{
 			name:   "two posts of two people both confirm",
@@ -57,9 +58,10 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 			want: []procedure.Holder{office, head},
 		},
 		{
-			name:   "the head confirms for a vacant office too",
-			change: func(w *workplace) { w.dismiss("li") },
-			want:   []procedure.Holder{head},
+			name:         "the head confirms for a vacant office too",
+			change:       func(w *workplace) { w.dismiss("li") },
+			want:         []procedure.Holder{head},
+			isSubstitute: true,
 		},
 		{
 			name: "he does so if the corrector alone holds the office",
@@ -67,7 +69,8 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 				w.dismiss("li")
 				w.appoint("sun", office.Unit, office.Role)
 			},
-			want: []procedure.Holder{head},
+			want:         []procedure.Holder{head},
+			isSubstitute: true,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -81,7 +84,11 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 			posts := slicex.Map(seated, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
 			assert.Equal(t, test.want, posts)
 			if len(test.want) == 1 {
-				assert.Equal(t, "审核过；批准过", seated[0].Why, "he is told both reasons")
+				why := "审核过；批准过"
+				if test.isSubstitute {
+					why = "审核过；原确认岗位空缺或须回避，由上级代为确认；批准过"
+				}
+				assert.Equal(t, why, seated[0].Why, "he is told both reasons")
 			}
 		})
 	}

@@ -40,14 +40,15 @@ type CorrectableField struct {
 
 // CorrectionRecord is a correction that was proposed or made.
 type CorrectionRecord struct {
-	Seq         int64                    `json:"seq"`
-	At          time.Time                `json:"at"`
-	By          string                   `json:"by"`
-	Reason      string                   `json:"reason"`
-	Changes     []procedure.ChangedValue `json:"changes" doc:"the changed values, without the fields that are hidden from the session"`
-	Attachments []record.Attachment      `json:"attachments,omitempty"`
-	MayWithdraw bool                     `json:"may_withdraw,omitempty"`
-	Follows     *CorrectionPreview       `json:"follows,omitempty" doc:"the consequences of the correction; only for those who are asked to confirm it"`
+	Seq          int64                    `json:"seq"`
+	At           time.Time                `json:"at"`
+	By           string                   `json:"by"`
+	Reason       string                   `json:"reason"`
+	Changes      []procedure.ChangedValue `json:"changes" doc:"the changed values, without the fields that are hidden from the session"`
+	Attachments  []record.Attachment      `json:"attachments,omitempty"`
+	MayWithdraw  bool                     `json:"may_withdraw,omitempty"`
+	Follows      *CorrectionPreview       `json:"follows,omitempty" doc:"the consequences of the correction; only for those who are asked to confirm it"`
+	KeepsWaiting []string                 `json:"keeps_waiting,omitempty" doc:"the people who cannot go on until the pending correction is settled, each with what they wait to do, in Chinese"`
 }
 
 // CorrectionPreview is what would follow from a correction.
@@ -120,6 +121,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 		view.Pending = new(withProposedDay(past.correctionRecord(proposal, proposal, proposed.Opinions), proposal))
 		_, no := loaded.withdrawalOfCorrection()
 		view.Pending.MayWithdraw = no == nil
+		view.Pending.KeepsWaiting = past.listKeptWaiting()
 		if view.Pending.Follows, err = s.previewForConfirmer(ctx, past, proposal); err != nil {
 			return nil, err
 		}

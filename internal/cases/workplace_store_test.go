@@ -13,6 +13,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // These types stand in for the store and the engine of a workplace. They ignore scopes. Each embeds its interface as
@@ -34,6 +35,10 @@ func (r workplaceReader) CurrentDesk(ctx context.Context, scope record.Scope, nu
 func (r workplaceReader) Task(_ context.Context, _ record.Scope, id string) (record.Task, error) {
 	task, _ := slicex.Find(r.w.tasks, func(t record.Task) bool { return t.ID == id })
 	return task, nil
+}
+
+func (workplaceReader) DistrictRules(context.Context, string) (rules.District, error) {
+	return rules.District{}, nil
 }
 
 func (r workplaceReader) CaseForm(context.Context, string) (json.RawMessage, error) {

@@ -23,7 +23,8 @@ var AssessedFields = []string{
 // corrected values, and no step is repeated.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
-		Clerical: []string{"contact"},
+		Clerical:    []string{"contact"},
+		Informative: []string{"contact"},
 		Sections: [][]string{{
 			FormalReview.Name, Supplement.Name, StreetHearing.Name, CommunityHearing.Name, JointReview.Name,
 			Decision.Name, Publication.Name, Funding.Name,

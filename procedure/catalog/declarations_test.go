@@ -80,7 +80,8 @@ func (s *subject) listFieldNames() map[string][]string {
 	lists := map[string][]string{
 		"Fixed": s.Fixed, "Early": s.Early, "Computed": s.Computed, "UnusedFields": s.UnusedFields,
 		"StepRules.Fields": s.intake.StepRules.Fields, "Corrections.Clerical": r.Clerical, "Corrections.Names": r.Names,
-		"ApprovalForm": s.intake.ApprovalForm,
+		"ApprovalForm": s.intake.ApprovalForm, "Corrections.Informative": r.Informative,
+		"Corrections.AskedUnits": slices.Collect(maps.Keys(r.AskedUnits)),
 	}
 
 	maps.Copy(lists, workflowLists[s.Kind])

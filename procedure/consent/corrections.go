@@ -31,15 +31,18 @@ var ballotFields = slices.Concat(rollFields, settingFields,
 // which is a part of the workflow that can run again. The scheme and the notice of the vote form another.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
-		Clerical:  slices.Concat(settingFields, polling.OfficeFields(), []string{"proposal"}),
-		Sections:  [][]string{procedure.StageNames(preparationStages), procedure.StageNames(announcementStages)},
-		Retracted: listVoteNotices,
-		Quoted:    costFields,
+		Clerical:    slices.Concat(settingFields, polling.OfficeFields(), []string{"proposal"}),
+		Informative: append(polling.OfficeFields(), "proposal"),
+		HeldOutside: describeHeldVote,
+		Sections:    [][]string{procedure.StageNames(preparationStages), procedure.StageNames(announcementStages)},
+		Retracted:   listVoteNotices,
+		Quoted:      costFields,
 		Consequences: []procedure.Consequence{
 			{
-				Trigger: procedure.Trigger{Fields: costFields, Once: procedure.OncePassed(Scheme.Name)},
-				Rework:  &procedure.Rework{Notices: []string{NoticeVote}},
-				Warning: "原表决公告作废，公告期重新计算，表决日期以新公告为准。已打印的通知信和表决票须重新打印、送达。",
+				Trigger:     procedure.Trigger{Fields: costFields, Once: procedure.OncePassed(Scheme.Name)},
+				Rework:      &procedure.Rework{Notices: []string{NoticeVote}},
+				PostsAfresh: true,
+				Warning:     "原表决公告作废，公告期重新计算，表决日期以新公告为准。已打印的通知信和表决票须重新打印、送达。",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: hasFollowedLegalKind},
@@ -93,6 +96,14 @@ func isNoticePeriodOver(p procedure.Progress) bool {
 	}
 	hasBegun := slices.ContainsFunc(p.Events, opensVoting) || p.HasEntered(Certify.Name) || p.HasEntered(Count.Name)
 	return p.HasPassed(Scheme.Name) && (hasBegun || procedure.OnceClosed(p))
+}
+
+// describeHeldVote says that the voters wait, if the vote has been announced and has not begun.
+func describeHeldVote(p procedure.Progress) string {
+	if !p.HasPassed(Scheme.Name) || isNoticePeriodOver(p) {
+		return ""
+	}
+	return "参加表决的业主、居民（确认前表决不能开始）"
 }
 
 // listVoteNotices returns the notices that announce the vote. A new one replaces them if the case goes back.

@@ -11,8 +11,9 @@ import (
 // revision is one section, which is a part of the workflow that can run again after a correction.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
-		Clerical: polling.OfficeFields(),
-		Sections: [][]string{procedure.StageNames(declareToday().Stages)},
+		Clerical:    polling.OfficeFields(),
+		Informative: polling.OfficeFields(),
+		Sections:    [][]string{procedure.StageNames(declareToday().Stages)},
 		Consequences: []procedure.Consequence{
 			{ // other people are invited, and get the full period of notice
 				Trigger: procedure.Trigger{Fields: []string{"body"}, Once: needsNewNotice},

@@ -29,7 +29,8 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		return slices.ContainsFunc([]string{MeetingNotice.Name, Audit.Name, Committee.Name}, p.IsUnfinished)
 	}
 	return procedure.CorrectionRules{
-		Clerical: []string{"seal"},
+		Clerical:    []string{"seal"},
+		Informative: []string{"seal", "office_address", "office_phone"},
 		Names: []string{
 			"people.name", "people.relative", "checks.name", "grounds.name", "unfit", "cleared", "pre_votes.name",
 			"ranking.name", "withdrawn", "deceased", "retired", "barred", "disqualified",

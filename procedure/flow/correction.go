@@ -27,6 +27,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		if f.Type == procedure.FieldPhone ||
 			(f.Type == procedure.FieldRows && !slices.ContainsFunc(f.Columns, isOther)) {
 			rules.Clerical = append(rules.Clerical, f.Name)
+			rules.Informative = append(rules.Informative, f.Name)
 		}
 		if f.Shared != "" {
 			rules.Finals = append(rules.Finals, finalConsent(f.Shared))

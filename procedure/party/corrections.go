@@ -12,6 +12,8 @@ import (
 func corrections() procedure.CorrectionRules {
 	stages := procedure.StageNames(Procedure().Stages)
 	return procedure.CorrectionRules{
+		Informative: []string{"contact"},
+		AskedUnits:  map[string]string{"departments": Vetting.Name},
 		Names: []string{
 			"people", "particulars.name", "unfit", "withdrawn", "deceased", "unseated", "votes.name", "again.name",
 			"more.name", "refill.name", "refill_again.name", "secretary", "deputies",

@@ -47,6 +47,8 @@ var (
 func (i intake) correctionRules() procedure.CorrectionRules {
 	all := procedure.CorrectionRules{
 		Clerical: []string{"contact", "finance", "place", "meeting", "awardee", "contract_no"},
+		// The place of delivery decides whose offer arrives in time, so it keeps its confirmer.
+		Informative: []string{"contact", "finance", "meeting", "awardee"},
 		Names: []string{
 			"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
 			"judges.name", "sheets.expert",

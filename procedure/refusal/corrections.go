@@ -9,7 +9,8 @@ import (
 // is repeated.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
-		Clerical: []string{"remark"},
+		Clerical:    []string{"remark"},
+		Informative: []string{"remark"},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"department"}, Once: procedure.OnceClosed},
 			Why:     "办件已结束，回执无法再送达其他部门",

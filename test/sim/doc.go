@@ -139,7 +139,7 @@
 //   - Whoever has approved money hears of its correction.
 //   - He and whoever got a copy hear of an early end.
 //   - A post confirms the removal of its open task.
-//   - The superior confirms in a closed case.
+//   - The superior confirms in a closed case, unless the corrected fields only inform.
 //   - Nobody is told of a task that his own answer has opened.
 //
 // The rules truth.*:
@@ -212,7 +212,8 @@
 //   - Each of its notices is in force, as published or as corrected, and every other notice has a correction
 //     notice, except for the terms of a tender that had ended.
 //   - The confirmers, and the first stage that is asked again, are those of the preview.
-//   - Somebody confirms what is published, has ended or goes back, and nobody else a contact.
+//   - Somebody confirms what is published, has ended or goes back, and nobody else a contact. Half of the corrections
+//     are sent with at_once, and then nobody confirms a contact at all.
 //   - Earlier hashes stand.
 //   - Another post cannot correct it, and the proposer cannot confirm it.
 //

@@ -196,7 +196,7 @@ func (w *World) noticeSlips(percent int) {
 // the confirmations are left to later steps.
 func (c *Case) propose(by *Actor, field string, values Object, next func()) bool {
 	w, path := c.W, "/cases/"+c.Number+"/corrections"
-	body := Object{"values": values, "reason": "录入时写错了。"}
+	body := Object{"values": values, "reason": "录入时写错了。", "at_once": c.asksAtOnce()}
 	r := by.Post(path+"/preview", body)
 	if !r.OK() { // he may not read the case
 		return false

@@ -26,6 +26,27 @@ func Correct(c *Case, by *Actor, values Object) *Response {
 	return r
 }
 
+// CorrectAtOnce is Correct for a client that sends at_once, as the console does. It returns the preview.
+func CorrectAtOnce(c *Case, by *Actor, values Object) (p cases.CorrectionPreview) {
+	path := "/cases/" + c.Number + "/corrections"
+	body := Object{"values": values, "reason": "录入时写错了。", "at_once": true}
+	by.Post(path+"/preview", body).Into(&p)
+	by.Post(path, body).Must()
+	c.W.Observe()
+	return p
+}
+
+// CopiedRoles returns the roles of the posts that have got a copy of the case since its last correction.
+func CopiedRoles(c *Case) (roles []procedure.Role) {
+	corrections := EventsOf[procedure.Corrected](c, procedure.CaseCorrected)
+	for _, sent := range EventsOf[procedure.Copied](c, procedure.CaseCopied) {
+		if sent.Seq > corrections[len(corrections)-1].Seq {
+			roles = append(roles, sent.Value.To.Role)
+		}
+	}
+	return roles
+}
+
 // ConfirmCorrection has everybody who is asked agree to the pending correction.
 func ConfirmCorrection(c *Case) {
 	for c.At(procedure.ConfirmationStage) {

@@ -18,6 +18,7 @@ import (
 type madeCorrection struct {
 	preview    cases.CorrectionPreview
 	closed     bool // its case had ended before
+	atOnce     bool // it was sent with at_once
 	askedAgain bool // somebody has been
 }
 
@@ -42,11 +43,12 @@ func (s *slipRun) correctSlip() bool {
 	}
 
 	path, body := "/cases/"+s.number+"/corrections", Object{"values": s.withOwnRows(values), "reason": "录入时写错了。"}
+	made := &madeCorrection{closed: !before.State.Open(), atOnce: s.position%2 == 0}
+	body["at_once"] = made.atOnce
 	hashes := s.readHashes()
 	substitutes := s.listSubstitutes(path, body)
 	by := s.chooseCorrector(substitutes)
 	s.checkOthersRefused(path, body, substitutes)
-	made := &madeCorrection{closed: !before.State.Open()}
 	by.Post(path+"/preview", body).Into(&made.preview)
 	if made.preview.Evidence != "" {
 		body["files"] = []string{by.Attach()}
@@ -241,7 +243,7 @@ func (s *slipRun) confirm(proposer *Client) (asked []procedure.Holder) {
 }
 
 // checkConfirmers holds that those of the preview were asked, somebody if a second person is due, and nobody
-// for a clerical field.
+// for a clerical field. With at_once, no second person is due where he has nothing to decide.
 func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	p := s.made.preview
 	named := slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
@@ -249,6 +251,9 @@ func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	hasAnswered := func(step *tapedStep) bool { return step.answers && step.task.Case == s.number }
 	isDue := s.made.closed || (p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered)) ||
 		len(p.Notices) > 0
+	if s.made.atOnce && s.clean.w.Case(s.number).maySpareConfirmers(s.fields, p.GoesBack) {
+		isDue = false
+	}
 	isClerical := clericalField.MatchString(s.Field) &&
 		slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool {
 			return string(p.Kind) == s.Procedure

@@ -6,6 +6,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/workflows/gate"
 )
@@ -22,6 +23,7 @@ type correctionState struct {
 	pending   *pendingCorrection
 	lastMove  int64 // the last event that an assessment must have seen
 	followers []func(Case, procedure.Correction)
+	waiting   []*Lane // the lanes that are blocked in a wait, whose end a correction may hold up
 }
 
 // pendingCorrection is a correction that waits for its confirmation.
@@ -31,6 +33,8 @@ type pendingCorrection struct {
 	last      procedure.Command  // the proposal or the last confirmation, with the newest assessment
 	answer    *procedure.Command // the answer that waits in place of a correction: see proposeAnswer
 	reviews   []string           // the stages whose holders want to decide again
+	within    int                // see procedure.Correction.ConfirmWithin
+	heldDay   calendar.Date      // see noteHeldWaits
 	refused   bool
 	withdrawn bool
 }
@@ -130,6 +134,7 @@ func (c Case) startCorrection(cmd procedure.Command) {
 	p := &pendingCorrection{
 		PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles, Monetary: a.Monetary},
 		last:              cmd,
+		within:            a.ConfirmWithin,
 	}
 	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID, proposal)
 	c.correction.pending = p
@@ -219,37 +224,6 @@ func (c Case) postponeAlarmsOfOthers(p *pendingCorrection) {
 	c.postponeAlarmsSince(*p.heldSince, own...)
 }
 
-// dueWithHeldTasks returns the options that give the confirmation of p the earliest deadline among the tasks that wait
-// for it. If that task is late already, the confirmation is due at once. If p holds the case, the confirmation also
-// takes over the Silence of that task's stage, unless the stage hears others.
-func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
-	var first *Round
-	for _, t := range c.liveTasks() {
-		r, clock := t.round, t.round.clock
-		waits := (p.IsHolding(r.stage) || p.HasAnswerTo(t.id)) && !r.stage.MayBeOptional()
-		hasDueDay := clock != nil && !clock.IsPaused() && !clock.deadline.Open
-		if waits && hasDueDay && (first == nil || clock.deadline.Due.Before(first.clock.deadline.Due)) {
-			first = r
-		}
-	}
-
-	if first == nil || !c.UsesNewPath(gate.ConfirmationIsDueWithHeldTask) {
-		return nil
-	}
-
-	endsBySilence := Edited(func(s procedure.Stage) procedure.Stage {
-		if p.Holds && !first.stage.HearsOthers() {
-			s.Silence = first.stage.Silence
-		}
-		return s
-	})
-
-	if first.isOverdue(c.now(c.ctx)) {
-		return []Option{endsBySilence, c.Deadlines().DueSoon(first.LastDay())}
-	}
-	return []Option{endsBySilence, func(a *askOptions) { a.dueWith = new(first.clock.deadline) }}
-}
-
 // withReviews returns rework, which may be nil, with further stages to ask again.
 func withReviews(rework *procedure.Rework, reviews []string) *procedure.Rework {
 	if len(reviews) == 0 {
@@ -285,7 +259,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 		Until(isMoot),
 		WithCloseReason(procedure.WhyNotConfirmed),
 	}
-	switch c.Decide(stage, append(how, c.dueWithHeldTasks(p)...)...) {
+	switch c.Decide(stage, append(how, c.dueOfConfirmation(p)...)...) {
 	case procedure.Silent: // the held work has used up its time, so no alarm is postponed
 		p.refused, p.heldSince = true, nil
 	case procedure.Object:

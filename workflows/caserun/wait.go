@@ -2,6 +2,7 @@ package caserun
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"go.temporal.io/sdk/workflow"
@@ -42,7 +43,9 @@ func (c Case) Await(w procedure.Waiting, enough func() bool) {
 // finishWait blocks until an open wait ends, and records its end.
 func (c Case) finishWait(w procedure.Waiting, enough func() bool) {
 	c.lane.wait, c.lane.reached = &w, calendar.Date{} // WaitUntil explains why reached is cleared
+	c.correction.waiting = append(c.correction.waiting, c.lane)
 	c.WaitUntil(w.Until, w.For, enough)
+	c.correction.waiting = slices.DeleteFunc(c.correction.waiting, func(l *Lane) bool { return l == c.lane })
 	c.lane.wait = nil
 
 	// The case has ended while it still waited for another case that it had started.

@@ -39,6 +39,8 @@ func variants(main []wt.Script) []wt.Script {
 		namedEntryScript(),
 		correctedCostScript(),
 		refusedCostScript(),
+		heldOpeningScript(),
+		freshCostScript(),
 		correctedMeetingScript(),
 	}
 }

@@ -87,6 +87,54 @@ func TestConsent_ACorrectedCostGetsANewNoticeAndItsFullPeriod(t *testing.T) {
 	require.Len(t, c.OpenedAt("scheme", "0103"), 1)
 }
 
+// freshCostScript corrects the cost two days before the opening, without a confirmer.
+func freshCostScript() wt.Script {
+	vote := uncorrectedRollScript()
+	cost := costSlip(vote)
+	cost.Confirmer = procedure.Actor{}
+	return vote.Branch("consent-cost-at-once", "2026-10-07", procedure.Terminated,
+		cost.Corrected("2026-10-07 10:00"),
+		wt.Passes("2026-10-09 01:00"),
+		wt.Passes("2026-10-23 01:00"),
+		wt.Terminates("2026-10-23 10:00"),
+	)
+}
+
+// heldOpeningScript has two corrections that are confirmed within the default period, or before voting should begin.
+// The second confirmer lets that day pass.
+func heldOpeningScript() wt.Script {
+	vote := uncorrectedRollScript()
+	cost := costSlip(vote)
+	cost.Within = 3
+	return vote.Branch("consent-opening-held", "2026-09-24", procedure.Terminated,
+		cost.Corrected("2026-09-24 10:00"),
+		cost.Confirmed("2026-09-24 11:00", procedure.Object),
+		cost.Corrected("2026-10-07 10:00"),
+		wt.Passes("2026-10-09 01:00"),
+		cost.Confirmed("2026-10-13 10:00", procedure.Agree),
+		wt.Terminates("2026-10-14 10:00"),
+	)
+}
+
+func TestConsent_AConfirmationIsDueBeforeTheVoteShouldOpen(t *testing.T) {
+	t.Parallel()
+	c := family.Perform(t, heldOpeningScript())
+
+	var days []string
+	for _, e := range c.Of(procedure.TaskOpened) {
+		if task := wt.Payload[procedure.Opened](e); task.Stage == procedure.ConfirmationStage {
+			days = append(days, task.Day)
+		}
+	}
+	require.Equal(t, []string{"2026-09-30", "2026-10-08"}, days)
+
+	var rungs []procedure.Rung
+	for _, e := range c.Of(procedure.TaskReminded) {
+		rungs = append(rungs, wt.Payload[procedure.Reminded](e).Rung)
+	}
+	require.Subset(t, rungs, []procedure.Rung{procedure.RungRed, procedure.RungEscalate})
+}
+
 // refusedCostScript refuses a correction of the cost ten days after voting should have begun.
 func refusedCostScript() wt.Script {
 	vote := uncorrectedRollScript()

@@ -21,6 +21,7 @@ type Slip struct {
 	Rework    *procedure.Rework // nil: the path stands
 	Confirmer procedure.Actor   // zero: it takes effect at once
 	Review    string            // the stage that the confirmer may want to decide again
+	Within    int               // the working days that the confirmer has; 0: as an earlier release has assessed it
 }
 
 // AsConfirmer returns the post of somebody who must confirm.
@@ -42,6 +43,7 @@ func (s Slip) assess(c *Harness, cmd procedure.Command) procedure.Command {
 		Base:            c.Head(),
 		FactsBefore:     s.Before,
 		Rework:          s.Rework,
+		ConfirmWithin:   s.Within,
 	}
 
 	cmd.Amended = &procedure.Amended{Title: "更正以后", Facts: SetFacts(s.Before, s.Right)}

@@ -153,6 +153,9 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if poll.State == ballot.Preparing && poll.Frozen && !page.IsHeldHere() {
 		page.State = "清册已确定，表决结果尚未公布。"
 	}
+	if poll.Postponed != "" {
+		page.State = poll.Postponed
+	}
 
 	if poll.State == ballot.Preparing {
 		shown, err := h.loadRollDisplay(g.Request.Context(), number)

@@ -13,11 +13,12 @@ import (
 
 // Prospects states in one sentence whether, and until when, a vote can still pass.
 type Prospects struct {
-	Chance  string     `json:"chance" enum:"waiting,open,passes,fails,over" doc:"the vote's chance. passes and fails: as things stand; over: no ballot changes it any more"`
-	Certain bool       `json:"certain" doc:"whether nothing that may still happen changes the chance"`
-	Text    string     `json:"text" doc:"one Chinese sentence on whether, and until when, the vote can still pass"`
-	Until   *time.Time `json:"until,omitempty" doc:"the time from which the vote cannot pass, unless it has passed or is extended"`
-	Latest  *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
+	Chance    string     `json:"chance" enum:"waiting,open,passes,fails,over" doc:"the vote's chance. passes and fails: as things stand; over: no ballot changes it any more"`
+	Certain   bool       `json:"certain" doc:"whether nothing that may still happen changes the chance"`
+	Text      string     `json:"text" doc:"one Chinese sentence on whether, and until when, the vote can still pass"`
+	Until     *time.Time `json:"until,omitempty" doc:"the time from which the vote cannot pass, unless it has passed or is extended"`
+	Latest    *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
+	Postponed bool       `json:"postponed,omitempty" doc:"whether voting cannot begin while a correction awaits its confirmation, which text then explains"`
 }
 
 // pollStanding is a poll with everything that its prospects depend on.
@@ -43,7 +44,12 @@ func (v pollStanding) forecast() (*rules.Forecast, error) {
 // assessProspects returns whether, and until when, a vote can still pass.
 func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
 	p := v.poll
+	postponed, err := h.describePostponement(ctx, p)
 	switch {
+	case err != nil:
+		return Prospects{}, err
+	case postponed != "":
+		return Prospects{Chance: "waiting", Text: postponed, Postponed: true}, nil
 	case p.State != ballot.Open:
 		return prospectsWhenNotOpen(p), nil
 	case p.Closes == nil:

@@ -127,6 +127,7 @@ type PollHead struct {
 	Notice     string          `json:"notice" doc:"the voting rule in Chinese, as the notice states it"`
 	Opens      *time.Time      `json:"opens" doc:"the time at which voting begins; null until it is fixed"`
 	Closes     *time.Time      `json:"closes" doc:"the time from which no ballot counts; null until it is fixed"`
+	Postponed  string          `json:"postponed,omitempty" doc:"the Chinese explanation for voters that voting cannot begin while a correction of the notice awaits its confirmation"`
 	Revisable  bool            `json:"revisable" doc:"whether a voter may replace a web ballot until the close"`
 	ByProxy    bool            `json:"by_proxy" doc:"whether somebody else may vote with a written mandate"`
 	Counting   string          `json:"counting" doc:"业主, 户 or 居民"`

@@ -271,6 +271,11 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 		return PollHead{}, err
 	}
 
+	postponed, err := h.describePostponement(ctx, p)
+	if err != nil {
+		return PollHead{}, err
+	}
+
 	units, err := h.Access.Units(ctx)
 	return PollHead{
 		Number:     p.Number,
@@ -284,6 +289,7 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 		Notice:     notice,
 		Opens:      p.Opens,
 		Closes:     p.Closes,
+		Postponed:  postponed,
 		Revisable:  p.Revisable,
 		ByProxy:    p.Proxies > 0,
 		Counting:   p.Options.Counting.Label(),

@@ -82,12 +82,22 @@ func (w *writer) checkCommand() *procedure.Error {
 
 	confirms := cmd.Action == procedure.ActAnswer && cmd.Answer != procedure.Object
 	switch a := cmd.Correction; {
-	case cmd.Action == procedure.ActCorrect && (a == nil || a.Base != w.Case.Seq || len(a.Confirmers) == 0),
+	case cmd.Action == procedure.ActCorrect && !w.isAssessedAsClosed(),
 		confirms && (a == nil || cmd.Amended == nil):
 		return procedure.AssessmentOutdated()
 	}
 
 	return snapshot.CheckArguments(cmd)
+}
+
+// isAssessedAsClosed reports whether the command's correction was assessed on the case as it is now. Only one with
+// AtOnce may lack a confirmer.
+func (w *writer) isAssessedAsClosed() bool {
+	a := w.cmd.Correction
+	if a == nil || a.Base != w.Case.Seq {
+		return false
+	}
+	return len(a.Confirmers) > 0 || (a.AtOnce && w.cmd.Amended != nil)
 }
 
 // applyCommand emits the events of a command that checkCommand has allowed.
@@ -96,6 +106,10 @@ func (w *writer) applyCommand() {
 	t, _ := w.openTask()
 	switch cmd.Action {
 	case procedure.ActCorrect:
+		if len(cmd.Correction.Confirmers) == 0 {
+			w.makeCorrection(cmd.Actor, 0)
+			return
+		}
 		w.emit(procedure.CorrectionProposed, cmd.Actor, procedure.Proposal{
 			CorrectedFields: cmd.Correction.CorrectedFields,
 		})
@@ -204,7 +218,7 @@ func (w *writer) answer(t record.Task) {
 	}
 
 	if w.askNewConfirmers() == 0 && len(w.otherOpenTasks()) == 0 {
-		w.makeCorrection(proposal)
+		w.makeCorrection(procedure.SystemEngine, proposal)
 	}
 }
 
@@ -231,10 +245,11 @@ func (w *writer) dropOtherTasks() {
 	}
 }
 
-// makeCorrection records the correction that the command confirms, with its attachments.
-func (w *writer) makeCorrection(proposal int64) {
+// makeCorrection records the correction that the command makes or confirms, with its attachments. proposal is the
+// event that proposed it, or 0.
+func (w *writer) makeCorrection(by procedure.Actor, proposal int64) {
 	a, amended := w.cmd.Correction, w.cmd.Amended
-	w.emit(procedure.CaseCorrected, procedure.SystemEngine, procedure.Corrected{
+	w.emit(procedure.CaseCorrected, by, procedure.Corrected{
 		CorrectedFields: a.CorrectedFields,
 		Proposal:        proposal,
 		AffectsResult:   a.AffectsResult,

@@ -50,8 +50,9 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 	}
 
 	return procedure.CorrectionRules{
-		Clerical: []string{"seal"},
-		Sections: [][]string{{Check.Name, Defence.Name, Call.Name}},
+		Clerical:    []string{"seal"},
+		Informative: []string{"seal"},
+		Sections:    [][]string{{Check.Name, Defence.Name, Call.Name}},
 		Consequences: []procedure.Consequence{
 			committee.WarnOfCorrectedCount(),
 			{

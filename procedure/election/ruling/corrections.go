@@ -13,7 +13,8 @@ import (
 func corrections() procedure.CorrectionRules {
 	const irreversible = "认定有遗漏的，请另行发起「认定选举无效」；认定有误的，原当选人可以在重新选举中再次参选"
 	return procedure.CorrectionRules{
-		Clerical: []string{"by", "phone"},
+		Clerical:    []string{"by", "phone"},
+		Informative: []string{"by", "phone"},
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{

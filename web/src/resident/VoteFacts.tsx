@@ -136,7 +136,7 @@ export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
         <summary className="r-summary">通过条件和公告全文</summary>
         <div className="r-screen">
           <p>
-            {poll.title}。{poll.opens && `${longMoment(poll.opens)}起表决。`}
+            {poll.title}。{poll.opens && !poll.postponed && `${longMoment(poll.opens)}起表决。`}
             {voter.weight.area > 0 && `您的专有部分面积是 ${squareMetres(voter.weight.area)} 平方米。`}
           </p>
           <h2>通过条件</h2>
@@ -181,6 +181,9 @@ function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
   const ballot = ballots[0];
   switch (poll.state) {
     case "preparing":
+      if (poll.postponed) {
+        return poll.postponed;
+      }
       return poll.opens ? `表决尚未开始，${longMoment(poll.opens)}起可以表决。` : "表决尚未开始，开始时间另行公布。";
     case "open":
       if (!ballot) {

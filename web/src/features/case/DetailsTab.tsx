@@ -36,11 +36,13 @@ export function DetailsTab({ detail, unfolded }: { detail: CaseDetail; unfolded:
 /** Shows the correction that awaits confirmation. A long one is collapsed. */
 function Correction({ detail }: CaseProps) {
   const { number, correction } = detail.case;
-  const changes = useCorrections(number).data?.pending?.changes ?? [];
+  const pending = useCorrections(number).data?.pending;
+  const changes = pending?.changes ?? [];
+  const waiting = pending?.keeps_waiting ? `。正在等待确认结果：${pending.keeps_waiting.join("；")}` : "";
   const isLong = changes.length > 4 || changes.some((c) => c.was.length + c.now.length > 200);
   const whole = <PendingCorrection detail={detail} />;
   return isLong ? (
-    <Fold title="待确认的更正" summary={`更正${correction?.titles.join("、")}，共 ${changes.length} 处`}>
+    <Fold title="待确认的更正" summary={`更正${correction?.titles.join("、")}，共 ${changes.length} 处${waiting}`}>
       {whole}
     </Fold>
   ) : (

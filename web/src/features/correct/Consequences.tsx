@@ -59,7 +59,9 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
       {preview.goes_back ? (
         <Effect tag="yellow" word={again ? "重办" : "调整"}>
           {again || "后续环节和期限按更正后的内容重新确定"}
-          <p className="muted">其余已办环节仍然有效。确认前，其他待办暂不能办理。</p>
+          <p className="muted">
+            其余已办环节仍然有效。{preview.confirmers.length > 0 && "确认前，其他待办暂不能办理。"}
+          </p>
         </Effect>
       ) : (
         <Effect tag="grey" word="不变">

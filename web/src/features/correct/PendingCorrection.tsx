@@ -39,6 +39,11 @@ function Proposal({ detail }: { detail: CaseDetail }) {
         {({ pending }) =>
           pending && (
             <>
+              {pending.keeps_waiting && (
+                <p>
+                  <span className="tag tag-yellow">正在等待确认结果</span> {pending.keeps_waiting.join("；")}
+                </p>
+              )}
               {!pending.follows?.ok && <ChangedValues changes={pending.changes} />}
               {pending.follows && <Consequences preview={pending.follows} unchosen={[]} onChoose={() => {}} />}
               {pending.changes.length === 0 && <p>更正涉及保密字段：{correction?.titles.join("、")}。</p>}

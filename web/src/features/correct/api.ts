@@ -40,7 +40,7 @@ export function previewQuery(number: string, schema: FieldSchema, draft: string)
     data(
       api.POST("/api/v1/cases/{number}/corrections/preview", {
         params: { path: { number } },
-        body: { values: readable, opinions },
+        body: { values: readable, opinions, at_once: true },
       }),
     );
   return queryOptions({
@@ -62,7 +62,7 @@ export function useRequiredPaths(number: string, schema: FieldSchema, values: Fo
     data(
       api.POST("/api/v1/cases/{number}/corrections/preview", {
         params: { path: { number } },
-        body: { values: readable, mark },
+        body: { values: readable, mark, at_once: true },
       }),
     );
   const query = useQuery({

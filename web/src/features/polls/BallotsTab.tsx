@@ -62,7 +62,10 @@ function Door({ number }: { number: string }) {
   return <Loaded query={useEntryView(number, "door")}>{(door) => <DoorForm door={door} />}</Loaded>;
 }
 
-function whyNot({ poll }: Board): string {
+function whyNot({ poll, prospects }: Board): string {
+  if (prospects.postponed) {
+    return prospects.text;
+  }
   if (poll.state === "preparing") {
     return poll.opens ? `表决尚未开始，${moment(poll.opens)} 起可录入。` : "表决尚未开始，无法录入。";
   }

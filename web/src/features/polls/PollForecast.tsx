@@ -24,7 +24,7 @@ export function PollForecast({ board }: { board: Board }) {
 function headline({ poll, forecast, prospects }: Board): string {
   switch (poll.state) {
     case "preparing":
-      if (poll.platform) {
+      if (poll.platform || prospects.postponed) {
         return prospects.text;
       }
       return poll.roll > 0 ? "清册已导入，表决尚未开始。" : "暂无清册，导入清册并公示后方可表决。";

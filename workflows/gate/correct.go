@@ -1,0 +1,6 @@
+package gate
+
+// The gates of corrections.
+const (
+	ConfirmationHasDeadline ID = "a confirmation has a deadline" // next
+)

@@ -82,6 +82,8 @@ type Plan struct {
 	Superiors map[string]procedure.Holder `json:"superiors,omitempty"`
 	Deadline  *calendar.Deadline          `json:"deadline,omitempty"` // without its ledger
 	Alarms    []procedure.Alarm           `json:"alarms,omitempty"`
+	// NextWorkday is the first working day after today. It is set if Deadline has passed or ends today.
+	NextWorkday calendar.Date `json:"next_workday,omitzero"`
 	// Merged is set if the round must not open: its community has merged with another of the case, whose
 	// round serves both.
 	Merged bool `json:"merged,omitempty"`
@@ -114,8 +116,20 @@ func (a *Activities) Plan(ctx context.Context, req PlanRequest) (Plan, error) {
 	}
 	if plan.Deadline != nil {
 		plan.Alarms = Ladder(cal, *plan.Deadline, req.RemindDays, plan.Superior != nil, req.Case, req.Now)
+		plan.NextWorkday = NextWorkdayIfDue(cal, *plan.Deadline, req.Now)
 	}
 	return plan, nil
+}
+
+// NextWorkdayIfDue returns the first working day after that of now if d has passed or ends on that day, and otherwise
+// the zero date.
+func NextWorkdayIfDue(cal *calendar.Calendar, d calendar.Deadline, now time.Time) calendar.Date {
+	today := calendar.DateOf(now)
+	if d.Open || d.Due.After(today.End()) {
+		return calendar.Date{}
+	}
+	next, _ := cal.AddWorkdays(today, 1)
+	return next
 }
 
 // deadline returns the deadline that r names or asks to compute, or nil if it wants none.

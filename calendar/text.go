@@ -81,6 +81,9 @@ func (d Deadline) Text(now time.Time) string {
 // Sentence describes in Chinese the deadline's rule and its end: 自9月17日(周四)起 5 个工作日内,至9月23日(周三).
 func (d Deadline) Sentence(now time.Time) string {
 	start := DateOf(d.Anchor).Seen(now)
+	if d.Rule.Period.Unit == "" && d.Day.Before(DateOf(d.Anchor)) { // a fixed day that had passed when it was set
+		return fmt.Sprintf("期限已于%s届满", d.Text(now))
+	}
 	if d.Rule.Period.Unit == "" { // a fixed day
 		return fmt.Sprintf("自%s起，至%s", start, d.Text(now))
 	}

@@ -22,6 +22,7 @@ var groundTitles = map[string]string{
 	"inspection": "勘验检查",
 	"hearing":    "听证",
 	"mediation":  "调解",
+	GroundOther:  "其他事由",
 	"remedy":     "处理质疑、投诉",
 }
 
@@ -29,7 +30,12 @@ var groundTitles = map[string]string{
 func GroundTitle(ground string) string { return cmp.Or(groundTitles[ground], ground) }
 
 // PauseGrounds returns the grounds that a person may give, in display order.
-func PauseGrounds() []string { return []string{"review", "inspection", "hearing", "mediation"} }
+func PauseGrounds() []string {
+	return []string{"review", "inspection", "hearing", "mediation", GroundOther}
+}
+
+// GroundOther is the ground of a pause for any reason that its opinion states. It pauses only default periods.
+const GroundOther = "other"
 
 var rungTexts = map[Rung]string{
 	RungEarly:  "提醒办理人：即将到期",
@@ -177,6 +183,9 @@ var describers = map[EventType]describer{
 		return FullStop("「" + p.Title + "」结束：" + p.Text)
 	}),
 	ClockStarted: newDescriber("clock", func(e Event, p Clocked) string {
+		if p.Deadline.Day.Before(calendar.DateOf(p.Deadline.Anchor)) && p.Deadline.Rule.Period.Unit == "" {
+			return "「" + p.Title + "」的" + p.Deadline.Sentence(e.At) + "。" + citeBasis(p.Basis)
+		}
 		return "「" + p.Title + "」开始计时：" + p.Deadline.Sentence(e.At) + "。" + citeBasis(p.Basis)
 	}),
 	ClockPaused: newDescriber("pause", func(e Event, p Clocked) string {
@@ -232,13 +241,8 @@ var describers = map[EventType]describer{
 		} else if p.Subject != "" {
 			text += "（" + p.Subject + "）"
 		}
-		if (Stage{}).UnitUntil(p.Due) == calendar.Hour {
-			text += "，" + formatDay(*p.Due, e.At) + p.Due.In(calendar.Zone).Format(" 15:04") + " 前"
-		} else if p.Due != nil {
-			text += "，" + formatDay(p.Due.Add(-time.Nanosecond), e.At) + " 前"
-		}
 
-		return text + p.Overdue.remark() + "。" + remark
+		return text + dueClause(p.Due, e.At) + p.Overdue.remark() + "。" + remark
 	}),
 	TaskUnmanned: newDescriber("alert", func(_ Event, p Tasked) string {
 		return FullStop(cmp.Or(p.Text, "无人可办：岗位空缺"))
@@ -300,7 +304,9 @@ var describers = map[EventType]describer{
 	}),
 	WaitOpened: newDescriber("wait", func(e Event, p Waiting) string {
 		text := "等待" + waitLabel(p.For)
-		if p.Until != nil {
+		if p.Until != nil && endsBeforeDayOf(*p.Until, e.At) {
+			text += "，该期间已于 " + formatDay(p.Until.Add(-time.Nanosecond), e.At) + " 届满"
+		} else if p.Until != nil {
 			text += "，至 " + formatDay(p.Until.Add(-time.Nanosecond), e.At)
 		}
 		return text + "。" + citeBasis(p.Basis)
@@ -311,7 +317,11 @@ var describers = map[EventType]describer{
 		if !e.Actor.IsSystem() {
 			text = actorPrefix(e) + "补公示《" + p.Title + "》"
 		}
-		if last, err := calendar.ParseDate(p.Until); err == nil { // without a last day it stays
+		switch last, err := calendar.ParseDate(p.Until); {
+		case err != nil: // without a last day it stays
+		case endsBeforeDayOf(last.End(), e.At):
+			text += "，公示期已于 " + formatDay(last.Start(), e.At) + " 届满"
+		default:
 			text += "，公示至 " + formatDay(last.Start(), e.At)
 		}
 		if len(p.Missing) > 0 {
@@ -345,6 +355,25 @@ var describers = map[EventType]describer{
 		}
 		return FullStop(text)
 	}),
+}
+
+// endsBeforeDayOf reports whether a period that ends at the moment end was over before the day of at.
+func endsBeforeDayOf(end, at time.Time) bool { return !end.After(calendar.DateOf(at).Start()) }
+
+// dueClause returns the clause that says by when a task that opens at a moment is due, or "" if due is nil.
+func dueClause(due *time.Time, at time.Time) string {
+	if due == nil {
+		return ""
+	}
+
+	end := formatDay(due.Add(-time.Nanosecond), at)
+	if (Stage{}).UnitUntil(due) == calendar.Hour {
+		end = formatDay(*due, at) + due.In(calendar.Zone).Format(" 15:04")
+	}
+	if !due.After(at) {
+		return "，期限已于 " + end + " 届满"
+	}
+	return "，" + end + " 前"
 }
 
 func describeTaskMove(e Event, p Moved) string {

@@ -34,12 +34,15 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 			return Errorf(Invalid, "signer.choice", "请选择一位尚未签署的加签人。")
 		}
 	case ActExtend:
-		if k := t.Clock; k != nil && (c.Days < 1 || c.Days > k.Most) {
-			return Errorf(Invalid, "extend.days", "延长天数须在 1 至 %d 之间。", k.Most)
+		if k := t.Clock; k != nil && (c.Days < 1 || c.Days > k.LongestExtension()) {
+			return Errorf(Invalid, "extend.days", "延长天数须在 1 至 %d 之间。", k.LongestExtension())
 		}
 	case ActPause:
 		if !slices.Contains(PauseGrounds(), c.Ground) {
 			return Errorf(Invalid, "ground.choice", "请选择暂停计时的法定事由。")
+		}
+		if c.Ground == GroundOther && !d.CanPauseFor(c.Ground) {
+			return Errorf(Invalid, "ground.choice", "本办件正在计时的均为法定期限，请选择暂停计时的法定事由。")
 		}
 	case ActWithdraw:
 		if !slices.Contains([]string{"", GroundFinished, GroundGivenUp}, c.Ground) {

@@ -201,14 +201,14 @@ func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 		}
 		return nil
 	}
-	// A deadline is extended once, by at most its period. Both are product defaults [D]; the operator's reason must say
-	// whether the law allows it. A fixed day and a paused clock cannot be extended.
+	// A legal period is extended once, by at most its length, and the operator's reason must say whether the law allows
+	// it. A default period has neither limit. A fixed day and a paused clock cannot be extended.
 	switch k := t.Clock; {
 	case k == nil || k.Fixed:
 		return Errorf(Conflict, "extend.none", "本待办无可延长的期限。")
 	case k.Stands:
 		return Errorf(Conflict, "extend.paused", "已暂停计时，恢复后方可延期。")
-	case k.Extended:
+	case k.Extended && !k.IsDefault:
 		return Errorf(Conflict, "extend.once", "「%s」已延长一次，不得再次延长。", k.Title)
 	}
 	return nil

@@ -6,14 +6,17 @@ import (
 	"gongzhi/calendar"
 )
 
-// Overdue records that the deadline of a stage had already passed when a task reached the official who now has it (its
-// holder). The holder is late only from the end of that day, because the day on which a period begins does not count
-// (Civil Code art. 201, 民法典第二百零一条). The earlier delay is attributed to whoever had the case then.
+// Overdue records that the deadline of a stage has passed, and that a task reached the official who now has it (its
+// holder) after that deadline or on its last day. The holder has a deadline of his own, usually the end of the next
+// working day. The earlier delay is attributed to whoever had the case then.
 type Overdue struct {
-	Due    time.Time `json:"due" doc:"the stage's deadline, which had passed when the task reached its present holder"`
+	Due    time.Time `json:"due" doc:"the stage's deadline, which has passed; the task reached its present holder after it or on its last day"`
 	Day    string    `json:"day" doc:"the last day of the stage's period, as YYYY-MM-DD"`
 	By     *Holder   `json:"by,omitempty" doc:"the holder of the task when the period ran out; absent: there was none"`
 	Counts bool      `json:"counts,omitempty" doc:"whether a deadline that passed before the task opened is missed unless the answer names a day within it. The superior confirms that day"`
+
+	OnLastDay  bool    `json:"on_last_day,omitempty" doc:"whether the task reached its present holder on the last day of its deadline"`
+	HandedOnBy *Holder `json:"handed_on_by,omitempty" doc:"the holder who handed the task on on the last day of his own time, and is late because it was not done that day"`
 }
 
 // remark returns the log's sentence that the stage was overdue before the task reached its holder, or "" if o is nil.
@@ -21,6 +24,10 @@ func (o *Overdue) remark() string {
 	switch {
 	case o == nil:
 		return ""
+	case o.HandedOnBy != nil:
+		return "。本待办由 " + o.HandedOnBy.Title() + " 于到期当日转出，超期记在其名下，不计为接办人超期"
+	case o.OnLastDay:
+		return "。本待办于到期当日才送达，不计为接办人超期"
 	case o.By == nil:
 		return "。本环节此前已超期，不计为接办人超期"
 	}
@@ -31,6 +38,8 @@ func (o *Overdue) remark() string {
 type Delay struct {
 	By   *Holder
 	Left *calendar.Left // the time that the stage has left
+	// OnLastDay is set if the task reached its holder on the last day of its deadline.
+	OnLastDay bool
 }
 
 // describe appends to a status sentence that the stage was already overdue, by how much, and under which holder.
@@ -38,6 +47,9 @@ func (d *Delay) describe(w sentenceBuilder) sentenceBuilder {
 	w = w.addPlain("；本环节已超期")
 	if d.Left != nil && d.Left.Overdue > 0 {
 		w = w.addPlain(" " + formatPeriod(d.Left.Overdue, d.Left.Unit))
+	}
+	if d.By == nil && d.OnLastDay {
+		return w.addPlain("，待办于到期当日才送达")
 	}
 	if d.By == nil {
 		return w.addPlain("，超期发生在接办前")

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"gongzhi/rules"
 )
 
 // Snapshot is the state of a case that decides who may do what now. The rules in may.go use nothing else. The workflow
@@ -78,13 +80,39 @@ type TaskSnapshot struct {
 type ClockSnapshot struct {
 	Name     string
 	Title    string
-	Most     int  // the length of its period, which is also the longest extension
+	Most     int  // the length of its period, which is also the longest extension of a legal one
 	Stopped  bool // its duty is fulfilled
 	Stands   bool // it is paused
 	ByHand   bool // it is paused only on an official's order
 	Fixed    bool // its last day was announced or is set by the case, and cannot move
 	Extended bool
+	// IsDefault is set if no law sets the period, so that it can be extended or paused for any stated reason.
+	IsDefault bool
 }
+
+// MaxExtension is the most days that one command can add to a period.
+const MaxExtension = 366
+
+// LongestExtension returns the most days that an operator may add to the period at once.
+func (k ClockSnapshot) LongestExtension() int {
+	if k.IsDefault {
+		return MaxExtension
+	}
+	return k.Most
+}
+
+// TakesGround reports whether a pause on a ground applies to the clock.
+func (k ClockSnapshot) TakesGround(ground string) bool { return ground != GroundOther || k.IsDefault }
+
+// CanPauseFor reports whether a pause on a ground would stop one of the case's clocks.
+func (d Snapshot) CanPauseFor(ground string) bool {
+	return slices.ContainsFunc(d.Clocks, func(k ClockSnapshot) bool {
+		return !k.Stands && !k.Stopped && !k.Fixed && k.TakesGround(ground)
+	})
+}
+
+// IsDefault reports whether the basis is a default of the district or the product, and not a law.
+func (b Basis) IsDefault() bool { return b.Tag == rules.Default }
 
 // Answers returns the task's current options: its own, or a helper's while it is delegated.
 func (t TaskSnapshot) Answers() []Option {

@@ -104,7 +104,7 @@ var handlers = map[procedure.EventType]handler{
 	procedure.TaskMoved:      withPayload(foldTaskMoved),
 	procedure.TaskBlocked:    withPayload(foldTaskState(record.TaskBlocked)),
 	procedure.TaskUnblocked:  withPayload(foldTaskState(record.TaskOpen)),
-	procedure.TaskRedated:    withPayload(foldTaskRedated),
+	procedure.TaskRedated:    withPayload(foldTaskDeadline),
 	procedure.TaskAnswered:   withPayload(foldTaskAnswered),
 	procedure.TaskReopened:   withPayload(foldTaskReopened),
 	procedure.TaskClosed:     withPayload(foldTaskClosed),
@@ -235,7 +235,8 @@ func summarizeTasks(c *record.Case, open []record.Task) {
 	if o := next.Overdue; o != nil { // the case is late, whoever has it now
 		c.NextDue = new(db.Clean(o.Due))
 		c.NextDay = o.Day
-		if next.Card != red || o.By == nil || *o.By != next.Holder {
+		isOwnDelay := next.Card == red && o.By != nil && *o.By == next.Holder
+		if !isOwnDelay && !o.OnLastDay {
 			c.NextWho += lateOnArrival
 		}
 	}

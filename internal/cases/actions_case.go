@@ -146,7 +146,9 @@ func (loaded Loaded) sendCopyAction() Action {
 func (loaded Loaded) pauseClockAction() Action {
 	o := loaded.caseAction(procedure.ActPause, Needs{Opinion: true}, "下一步：期限停止计算，直到恢复。")
 	for _, g := range procedure.PauseGrounds() {
-		o.Needs.Ground = append(o.Needs.Ground, Ground{Ground: g, Title: procedure.GroundTitle(g)})
+		if g != procedure.GroundOther || loaded.snapshot.CanPauseFor(g) {
+			o.Needs.Ground = append(o.Needs.Ground, Ground{Ground: g, Title: procedure.GroundTitle(g)})
+		}
 	}
 	return o
 }

@@ -48,14 +48,23 @@ func (s *Service) loadSuperiors(ctx context.Context, loaded Loaded) (map[string]
 }
 
 func (loaded Loaded) extendAction(t record.Task) Action {
-	o := loaded.operatorAction(t, procedure.ActExtend, "下一步：按延长后的期限重新提醒，只能延长一次。")
 	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool {
 		return d.Clock == t.Clock && d.State == "running"
 	})
-	if i >= 0 {
-		period := loaded.deadlines[i].Deadline.Rule.Period
-		o.Needs.Days, o.Needs.Period = period.N, period.String()
+	const next = "下一步：按延长后的期限重新提醒。"
+	if i < 0 {
+		return loaded.operatorAction(t, procedure.ActExtend, next)
 	}
+
+	period := loaded.deadlines[i].Deadline.Rule.Period
+	limit := "本期限为 " + period.String() + "，只能延长一次，最多延长一倍。"
+	if loaded.deadlines[i].Basis.IsDefault() {
+		limit = "本期限为 " + period.String() + "，不是法定期限，写明理由即可延长，次数不限。"
+		period.N = procedure.MaxExtension
+	}
+
+	o := loaded.operatorAction(t, procedure.ActExtend, next+limit)
+	o.Needs.Days, o.Needs.Period = period.N, period.String()
 	return o
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/rules"
 )
 
 func TestWhoElseIsUrgedWithATask(t *testing.T) {
@@ -44,7 +45,7 @@ func TestOnlyOperatorsAreOfferedAnExtension(t *testing.T) {
 	rule.gives(false, "the holder")
 }
 
-func TestAnExtensionIsAtMostTheTasksOwnPeriod(t *testing.T) {
+func TestAnExtensionOfALegalPeriodIsAtMostItsLength(t *testing.T) {
 	t.Parallel()
 	timed := func(s *sample) {
 		s.task.Clock = "review"
@@ -55,6 +56,7 @@ func TestAnExtensionIsAtMostTheTasksOwnPeriod(t *testing.T) {
 		return s.withSnapshot().extendAction(*s.task).Needs.Days
 	}, asOperator, timed)
 	rule.gives(5, "its clock")
+	rule.gives(procedure.MaxExtension, "a default", func(s *sample) { s.deadlines[0].Basis.Tag = rules.Default })
 	rule.gives(0, "another clock", func(s *sample) { s.task.Clock = "other" })
 	rule.gives(0, "paused", func(s *sample) { s.deadlines[0].State = "paused" })
 }

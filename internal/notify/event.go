@@ -105,7 +105,7 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 					"", fmt.Sprintf("本件已于 %s 在%s承办期间超期", formatDay(o.Day), o.By.Title())
 			} else if t.Due != nil && event.At.Before(*t.Due) { // reported by hand, and its holder is not late
 				message.Day = ""
-			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.Due) {
+			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.AsOwed().Due) {
 				message = message.withoutBlame(t.OpenedAt)
 			}
 		}

@@ -75,7 +75,7 @@ var repairSpecs = map[Remedy]repairSpec{
 	},
 	Extend: {
 		label:         "延期",
-		next:          "按延长后的期限重新提醒，仅可延长一次。",
+		next:          "按延长后的期限重新提醒。",
 		action:        procedure.ActExtend,
 		needsApproval: false,
 		followUp:      "",

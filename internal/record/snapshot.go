@@ -81,13 +81,14 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 // paused the clock.
 func (c Deadline) clockSnapshot(held bool) procedure.ClockSnapshot {
 	return procedure.ClockSnapshot{
-		Name:     c.Clock,
-		Title:    c.Title,
-		Most:     c.Deadline.Rule.Period.N,
-		Extended: c.Extended,
-		Stopped:  c.State == "stopped",
-		Stands:   c.State == "paused",
-		ByHand:   c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
+		Name:      c.Clock,
+		Title:     c.Title,
+		Most:      c.Deadline.Rule.Period.N,
+		Extended:  c.Extended,
+		IsDefault: c.Basis.IsDefault(),
+		Stopped:   c.State == "stopped",
+		Stands:    c.State == "paused",
+		ByHand:    c.State == "paused" && !held && slices.Contains(procedure.PauseGrounds(), c.Ground),
 		// without a period its day was named by the case
 		Fixed: procedure.IsAnnouncedClock(c.Clock) || c.Deadline.Rule.Period.N == 0,
 	}

@@ -99,6 +99,8 @@ func (a *effectsAudit) isNobodysDelay(was, now cases.TaskView) bool {
 	switch {
 	case was.Stage == procedure.ConfirmationStage, now.DropCause == procedure.DropSilent:
 		return true
+	case was.Missed == nil && a.hasLostOnlyDefaultDay(was):
+		return true
 	case now.DropCause == procedure.DropMoot: // the matter has ended before the holder had a red card for a day
 		return !slices.ContainsFunc(EventsOf[procedure.Reminded](a.Case, procedure.TaskReminded),
 			func(e Payload[procedure.Reminded]) bool {
@@ -110,6 +112,17 @@ func (a *effectsAudit) isNobodysDelay(was, now cases.TaskView) bool {
 	}
 	// A step that ends by silence is open past its deadline only for as long as its case was held.
 	return now.State == record.TaskDone && was.Missed == nil && a.Stage(was.Stage).Silence != procedure.Duty
+}
+
+// hasLostOnlyDefaultDay reports whether the task arrived on the last day of a period that does not count against the
+// case, and has got its holder's own deadline at the end of that day.
+func (a *effectsAudit) hasLostOnlyDefaultDay(was cases.TaskView) bool {
+	return slices.ContainsFunc(EventsOf[procedure.Redated](a.Case, procedure.TaskRedated),
+		func(e Payload[procedure.Redated]) bool {
+			o := e.Value.Overdue
+			endsLastDay := e.Value.Task == was.ID && e.Actor == procedure.SystemClock && o != nil
+			return endsLastDay && !o.Counts && o.HandedOnBy == nil && e.Value.Due.After(*was.Due)
+		})
 }
 
 // checkPeriodStaysLate holds that a period of the whole case which had passed at a moment still says so.

@@ -202,7 +202,7 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 				Hand(office, c.OpenTasks()[0].ID, how, other).Must()
 				task := c.OpenTasks()[0]
 				require.Empty(t, task.Card)
-				require.Equal(t, w.Today().String(), task.Day)
+				require.Equal(t, AddWorkingDays(w.Today(), 1).String(), task.Day)
 				require.Equal(t, procedure.CardRed, c.Case.Card)
 				require.Regexp(t, `^当前等待 `+other.Name+`.*本环节已超期 \d+ 个工作日，超期时由 区委社会工作部 承办`, c.Sentence.Text)
 
@@ -226,7 +226,7 @@ func TestLateness_StaysWithWhoCausedIt(t *testing.T) {
 	}
 }
 
-func TestLateness_BeginsForTheNewHolderWhenHisDayEnds(t *testing.T) {
+func TestLateness_BeginsForTheNewHolderWhenHisTimeEnds(t *testing.T) {
 	Story(t, func(w *World) {
 		c, _, other := overdue(w)
 		task := c.OpenTasks()[0].ID

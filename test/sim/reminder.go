@@ -10,7 +10,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
-	"gongzhi/procedure/purchase/small"
 )
 
 // reminderAudit follows the record of a case of any procedure, and checks that each task gets exactly the reminders
@@ -43,6 +42,8 @@ type auditedTask struct {
 	answer    procedure.Answer
 	actor     procedure.Actor // who gave the answer
 	own       *ownDeadline    // nil: the deadline of the stage applies
+	arrivals  []time.Time     // when it reached somebody who could act on it
+	spared    time.Time       // a deadline that ended on the day on which a new holder got the task
 }
 
 // ownDeadline is the deadline of a task that reached its holder after that of its stage (超期算谁的 in
@@ -206,8 +207,8 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 	a.tasks = append(a.tasks, t)
 }
 
-// assign gives a task to a holder. If that happens after the deadline, and he is new to the stage, he has until
-// the end of the day.
+// assign gives a task to a holder. If that happens after the deadline, and he is new to the stage, he gets a
+// deadline of his own.
 func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedure.Redated, now time.Time) {
 	k := t.clock
 	// Somebody who is named may have had a task of the stage in his post.
@@ -226,17 +227,15 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 		return
 	}
 
+	a.noteArrival(t, newcomer, now)
+
 	if due != nil {
 		a.redate(t, *due, now)
 	}
 	noted, known := a.silence(t)
 	late := !k.paused() && now.After(k.deadline.Due)
 
-	// The first holders of a contract's payment are late from the start.
-	isOwed := len(t.holders) == 1 && ((a.c.Case.Kind == small.Kind && t.stage.Name == small.Performance.Name) ||
-		(a.c.Case.Kind == purchase.Kind && t.stage.Name == purchase.Payment.Name) ||
-		(a.c.Case.Kind == grant.Project && (t.stage.CanPay() || t.stage.Name == "refund")))
-	if late && newcomer && !isOwed && !a.held && known && !noted && (t.own == nil || t.own.wasLate) {
+	if late && newcomer && !a.held && known && !noted && (t.own == nil || t.own.wasLate) {
 		a.c.Failf("deadline.own", "%s reaches %s after its deadline, and has no deadline of its own",
 			t.title, to.Post())
 	}
@@ -260,9 +259,9 @@ func (a *reminderAudit) redate(t *auditedTask, p procedure.Redated, now time.Tim
 				t.title, FormatMoment(*p.Due), FormatMoment(k.deadline.Due))
 		}
 	case p.Due.After(now):
-		today := calendar.DateOf(now)
-		t.own = &ownDeadline{due: *p.Due, blames: p.Overdue.By != nil, pending: k.overdueReminders(*p.Due, today)}
-		if now.Before(k.deadline.Due) || !p.Due.Equal(AtHour(today, 24)) {
+		last := calendar.DateOf(p.Due.Add(-time.Second))
+		t.own = &ownDeadline{due: *p.Due, blames: p.Overdue.By != nil, pending: k.overdueReminders(*p.Due, last)}
+		if now.Before(k.deadline.Due) || !a.isOwnDayRight(t, last, now) {
 			a.c.Failf("deadline.own", "%s gets the deadline %s at %s", t.title, FormatMoment(*p.Due), FormatMoment(now))
 		}
 	default:
@@ -308,16 +307,19 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		}
 	case procedure.TaskReopened:
 		t.answer = procedure.NoAnswer
+		a.noteArrival(t, false, e.At)
 		a.reopenTask(t, e.At)
 	case procedure.TaskBlocked:
 		t.blockedAt = e.At
 	case procedure.TaskUnblocked:
 		t.blockedAt = time.Time{}
+		a.noteArrival(t, false, e.At)
 		t.releaseOwn(e.At)
 	case procedure.TaskMoved:
 		a.assign(t, p.Holder, p.Deadline, e.At)
 	case procedure.TaskRedated:
 		a.redate(t, p.Redated, e.At)
+		a.followLastDay(t, p.Redated, e)
 		// who has had the red card of his own deadline need not get the stage's after a pause
 		if t.own != nil && t.own.wasLate {
 			for i := range t.pending {

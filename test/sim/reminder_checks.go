@@ -17,6 +17,10 @@ func (a *reminderAudit) concerns(t *auditedTask, rung procedure.Rung, now time.T
 	switch {
 	case t.holder().Role == procedure.Service: // the post that follows it up is reminded
 		return rung == procedure.RungRed, rung == procedure.RungRed
+	case overdue && t.own == nil && t.spared.Equal(t.clock.deadline.Due):
+		return false, false
+	case overdue && t.own == nil && t.mayBeSpared(t.clock.deadline.Due):
+		return false, true
 	case t.own != nil && !t.own.wasLate: // the superior hears of whoever had the task before
 		return rung == procedure.RungEscalate && t.own.blames && !t.added,
 			rung == procedure.RungEscalate || now.After(t.own.due)
@@ -52,7 +56,9 @@ func (a *reminderAudit) checkMissing(now time.Time) {
 
 		t.pending = slices.DeleteFunc(t.pending, passed)
 		if t.own != nil && t.blockedAt.IsZero() {
-			missing = append(missing, t.own.pending...)
+			if !t.mayBeSpared(t.own.due) {
+				missing = append(missing, t.own.pending...)
+			}
 			t.own.pending = slices.DeleteFunc(t.own.pending, passed)
 		}
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // expectedReminder is a reminder that must come between two moments.
@@ -135,8 +136,8 @@ func (c *Case) checkDeadline(title string, k *auditedClock) {
 	}
 }
 
-// followClock applies an event of a clock. A pause keeps the remaining days, and an operator extends once, to at most
-// twice the period.
+// followClock applies an event of a clock. A pause keeps the remaining days, and an operator extends a legal period
+// once, to at most twice its length.
 func (a *reminderAudit) followClock(e cases.EventView) {
 	var p procedure.Clocked
 	a.c.Decode(e.Data, &p)
@@ -156,7 +157,8 @@ func (a *reminderAudit) followClock(e cases.EventView) {
 			a.c.Failf("deadline.resumed", "%s has another period or start after its pause", p.Title)
 		}
 	case e.Type == procedure.ClockRedated && e.Actor.Role == procedure.Operator:
-		if k.extended || after <= before || after > 2*before || !Simultaneous(p.Deadline.Anchor, k.deadline.Anchor) {
+		exceedsLimit := p.Basis.Tag != rules.Default && (k.extended || after > 2*before)
+		if exceedsLimit || after <= before || !Simultaneous(p.Deadline.Anchor, k.deadline.Anchor) {
 			a.c.Failf("deadline.extended", "%s is extended from %d to %d; extended before: %t",
 				p.Title, before, after, k.extended)
 		}

@@ -160,7 +160,7 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 	require.Equal(t, procedure.Cancelled, town.Look(t, number).Case.State,
 		"after the approval a withdrawal is another end")
 
-	// An operator reports to the superior, extends once, and sends back to a stage the matter has been through.
+	// An operator reports to the superior, extends a default period twice, and sends back to an earlier stage.
 	first := town.Task(t, other, "formal-review", "office.qian")
 	town.Act(t, "office.qian", first.ID, http.StatusForbidden, "auth.forbidden",
 		map[string]any{"action": "escalate", "opinion": "催不动"})
@@ -178,7 +178,7 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 		"opinion": "系统停机两日",
 	})
 	require.Greater(t, town.TaskByID(t, other, first.ID).Day, first.Day)
-	town.Act(t, "ops.bai", first.ID, http.StatusConflict, "extend.once", map[string]any{
+	town.Act(t, "ops.bai", first.ID, http.StatusOK, "", map[string]any{
 		"action":  "extend",
 		"days":    1,
 		"opinion": "再延",

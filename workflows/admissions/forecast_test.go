@@ -30,7 +30,7 @@ func TestForecast_Assumed(t *testing.T) {
 	late := text(accepted, procedure.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: wt.Date("2026-10-20")},
 		procedure.Assumption{Step: "joint-review#1", Day: wt.Date("2026-09-18")})
 	require.Contains(t, late, "至 2026-10-20 评估会审（超期）")
-	require.Contains(t, late, "2026-10-20 至 2026-10-27 公布")
+	require.Contains(t, late, "2026-10-21 至 2026-10-28 公布")
 }
 
 func TestForecast_OfADistantDay(t *testing.T) {

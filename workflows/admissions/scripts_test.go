@@ -41,11 +41,38 @@ func admittedWith(reports admission.Reports) []wt.Scene {
 	return scenes
 }
 
+// lastDayScript hands the review on on its last day, to somebody who answers on the next. A default period is then
+// extended by more than its length.
+func lastDayScript() wt.Script {
+	colleague := wt.Person("吴六", wt.Office.Unit, wt.Office.Role)
+	return wt.Script{
+		Name:   "admission-last-day",
+		Start:  wt.Monday,
+		Filing: two(unchanged),
+		State:  procedure.Withdrawn,
+		Scenes: []wt.Scene{
+			wt.Does("2026-09-10 16:00", "formal-review", procedure.Command{
+				Action: procedure.ActTransfer,
+				Actor:  wt.Office,
+				Target: wt.Named(colleague),
+			}),
+			wt.Says("2026-09-11 10:00", "formal-review", procedure.Accept, colleague),
+			wt.Does("2026-09-14 10:00", "community-hearing", procedure.Command{
+				Action: procedure.ActExtend,
+				Actor:  wt.Operator,
+				Days:   8,
+			}),
+			wt.Does("2026-09-15 10:00", "", procedure.Command{Action: procedure.ActWithdraw, Actor: wt.Clerk}),
+		},
+	}
+}
+
 // admissionScripts returns the main paths of admissions, refusals and revisions.
 func admissionScripts() []wt.Script {
 	const start = wt.Monday
 	return slices.Concat(emergencyScripts(), withdrawalScripts(), trueEntryScripts(), []wt.Script{
 		silentReviewScript(),
+		lastDayScript(),
 		{
 			Name:   "admission-exit",
 			Start:  start,

@@ -46,6 +46,7 @@ type Round struct {
 	undone *task // the earlier answer that was taken back (撤回), which ends this round
 	off    bool  // an operator has returned a parallel round, which ends this one
 
+	isOwed    bool   // it opened after a deadline that is owed to somebody outside: see Owed
 	replaced  bool   // a migration has changed its stage, which is asked again
 	overtaken string // the reason for closing its tasks when moot ends it; empty: the default
 }
@@ -292,7 +293,10 @@ func (c Case) openRound(r *Round, ask askOptions) bool {
 		r.clock.reminds = reminds
 	}
 	if ask.owed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.PaymentIsLateAtOnce) {
-		r.markDeadlineMissed(plan)
+		r.isOwed = c.givesNextWorkday(c.ctx, r)
+		if !r.isOwed { // earlier releases gave the holders no time of their own
+			r.markDeadlineMissed(plan)
+		}
 	}
 	if ask.fromStep && r.isOverdue(c.now(c.ctx)) { // nobody is silent before he has been asked
 		r.stage.Silence = procedure.Duty

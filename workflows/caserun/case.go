@@ -10,6 +10,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/workflows/gate"
 )
@@ -280,5 +281,10 @@ func (state *caseState) runPlanActivity(
 	r.Communities = state.facts.Communities
 	r.Now = state.now(ctx)
 	r.AsOf = state.asOf
-	return p, readActivity(ctx, summary, coreActivities.Plan, &p, r)
+
+	err = readActivity(ctx, summary, coreActivities.Plan, &p, r)
+	if !p.NextWorkday.IsZero() {
+		state.workday = workdayAfter{today: calendar.DateOf(r.Now), next: p.NextWorkday}
+	}
+	return p, err
 }

@@ -15,7 +15,7 @@ import (
 // A stage is one step of a procedure, such as the payment. Each time that a case reaches a stage, it opens a round. A
 // round has one task for each office or person who must answer, called the task's holder, and one clock with the
 // round's deadline. That deadline applies to all its tasks, with one exception: a holder who could not have met it gets
-// a later deadline of his own, as in allowTodayIfOverdue below.
+// a later deadline of his own, as in allowTimeIfOverdue below.
 //
 // A due day is fixed if the workflow has named the day itself, such as 3 April. Pausing the case does not move such a
 // day. The workflow names it in an Option, a function that changes one of the settings with which a round is opened.
@@ -50,7 +50,7 @@ func (c Deadlines) MoveDueDay(stage procedure.Stage, due func() []Option) {
 	// The end of a period may lie in the past, so this move may have made a round overdue that was on time.
 	isDueAtPeriodEnd := newDay == requested.periodEnd
 	if isDueAtPeriodEnd && !wasOverdue {
-		c.allowTodayIfOverdue(round)
+		c.allowTimeIfOverdue(round)
 	}
 }
 
@@ -106,10 +106,10 @@ func (c Deadlines) chooseDueDay(requested requestedDay, wasOverdue bool) calenda
 	return requested.day
 }
 
-// allowTodayIfOverdue gives the holders of an overdue round a deadline of their own, at the end of today. On 10 April,
+// allowTimeIfOverdue gives the holders of an overdue round a deadline of their own. On 10 April,
 // a correction moves a payment from 15 April back to 1 April. The round is then late, and its deadline stays 1 April.
-// But the office that pays could not know that, and so its own task is due at the end of 10 April.
-func (c Deadlines) allowTodayIfOverdue(round *Round) {
+// But the office that pays could not know that, and so its own task is due on the next working day.
+func (c Deadlines) allowTimeIfOverdue(round *Round) {
 	for _, t := range round.tasks {
 		// A task is unmanned if nobody can act on it, as when its post is vacant.
 		canBeAnswered := t.state == taskOpen && !t.unmanned

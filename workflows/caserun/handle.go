@@ -175,6 +175,10 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 	if err := c.checkCommand(cmd); err != nil {
 		return err
 	}
+	if err := c.prepareHandover(cmd); err != nil {
+		return err
+	}
+
 	switch cmd.Action {
 	case procedure.ActStart: // the case is open; there is nothing else to do
 	case procedure.ActWithdraw:
@@ -203,7 +207,7 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 		c.sendCopyTo(c.ctx, *cmd.Target, "抄送", cmd.Actor, cmd.ID)
 	case procedure.ActPause:
 		for _, clock := range c.clocks {
-			if clock.IsPausable() {
+			if clock.IsPausable() && clock.snapshot().TakesGround(cmd.Ground) {
 				c.pauseClock(c.ctx, clock, cmd.Ground, cmd.Actor.Title(), cmd.Actor, cmd.ID)
 				clock.ordered = true
 			}

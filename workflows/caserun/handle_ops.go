@@ -108,6 +108,10 @@ func (c Case) cancelParallelRounds(back *Round) {
 // answered meanwhile.
 func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	clock := t.round.clock
+	if err := c.checkFormerLimits(clock, cmd); err != nil {
+		return err
+	}
+
 	rule := clock.deadline.Rule
 	rule.Period.N += cmd.Days
 	r := clock.reminds
@@ -117,6 +121,9 @@ func (c Case) extendTask(t *task, cmd procedure.Command) error {
 		return err
 	}
 	if err := c.checkCommand(cmd); err != nil {
+		return err
+	}
+	if err := c.checkFormerLimits(clock, cmd); err != nil {
 		return err
 	}
 	if err := c.checkExtension(t.round, *p.Deadline); err != nil {
@@ -134,4 +141,14 @@ func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	}
 
 	return nil
+}
+
+// checkFormerLimits refuses, on a replay, an extension of a default period that an earlier release has refused. Those
+// releases extended every period once, by at most its length.
+func (c Case) checkFormerLimits(clock *Clock, cmd procedure.Command) error {
+	isBeyond := clock.extended || cmd.Days > clock.deadline.Rule.Period.N
+	if !isBeyond || c.UsesNewPath(gate.DefaultPeriodIsFree.At(cmd.ID)) {
+		return nil
+	}
+	return procedure.Errorf(procedure.Conflict, "extend.once", "「%s」不得再次延长。", clock.title)
 }

@@ -144,8 +144,8 @@ func exactly(stage procedure.Stage) Option {
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
 
-// Owed says that the deadline is owed to somebody outside. If it has passed when the stage opens, the holders get no
-// time of their own.
+// Owed says that the deadline is owed to somebody outside. If it has passed when the stage opens, it stays the deadline
+// and counts against the case in every version.
 func Owed(a *askOptions) { a.owed = true }
 
 // DueSoon makes the stage due on the first working day from d on, or from today if that is later. It is for a day
@@ -164,8 +164,8 @@ func WithCloseReason(why string) Option { return func(a *askOptions) { a.mootWhy
 // Provided makes the round refuse each answer for which p returns an error.
 func Provided(p precondition) Option { return func(a *askOptions) { a.precondition = p } }
 
-// DueBy makes the stage due on the last day of a legal period, also if that day has passed. Its holders then have until
-// the end of today (see ownDeadline).
+// DueBy makes the stage due on the last day of a legal period, also if that day has passed. Its holders then have a
+// deadline of their own (see ownDeadline).
 func (c Deadlines) DueBy(last calendar.Date) Option {
 	if c.keepsPassedDay(last) {
 		return DueOn(last)

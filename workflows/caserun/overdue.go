@@ -1,6 +1,7 @@
 package caserun
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -13,12 +14,16 @@ import (
 )
 
 // An official (holder) cannot be late with a task before receiving it. A task that arrives after its stage's deadline
-// therefore gets a deadline of its own (procedure.Overdue). The deadline of the stage stays as it is.
+// therefore gets a deadline of its own (procedure.Overdue). The deadline of the stage stays as it is. The holder has
+// until the end of the next working day (see next_workday.go), or of the same day if the task is urgent or its period
+// counts in hours.
 
 // ownDeadline is the deadline of a task that reached its holder late.
 type ownDeadline struct {
 	due   time.Time
 	alarm *procedure.Alarm // the next reminder: the overdue warning (红牌), then escalation to the superior
+
+	cameOnLastDay bool // the task reached its holder before the deadline that it showed had passed
 }
 
 // usesOwnDeadlines reports whether a task that arrives late gets a deadline of its own. It is a version gate: earlier
@@ -95,11 +100,14 @@ func (clock *Clock) inheritDelay(to procedure.Holder) {
 }
 
 // startHolderDeadline clears t.unmanned. If the stage is overdue and must be answered, it sets and returns the task's
-// own deadline: the end of today, or the deadline that this holder has already missed. It returns nil if the stage's
-// deadline still applies.
+// own deadline: the end of the next working day or of today, or the deadline that this holder has already missed. It
+// returns nil if the task goes on showing the deadline that it has.
 func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *procedure.Redated {
 	now := state.now(ctx)
 	t.unmanned = false
+	if t.holder.Role != procedure.Service && state.givesNextWorkday(ctx, t.round) {
+		return state.startWorkdayDeadline(t, now)
+	}
 	if !t.round.isOverdue(now) || t.round.stage.Silence != procedure.Duty {
 		return nil
 	}
@@ -128,15 +136,17 @@ func (c Case) resumeTask(t *task) {
 // ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
 func (state *caseState) ownDeadlinePayload(t *task) *procedure.Redated {
 	clock := t.round.clock
+	isLegal := t.own.cameOnLastDay && !clock.basis.IsDefault()
 	return &procedure.Redated{
 		Task: t.id,
 		Due:  new(t.own.due),
 		Day:  calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
 		Overdue: &procedure.Overdue{
-			Due:    clock.deadline.Due,
-			Day:    clock.deadline.Day.String(),
-			By:     clock.missedBy,
-			Counts: state.def.CountsPassedDeadlines,
+			Due:       clock.deadline.Due,
+			Day:       clock.deadline.Day.String(),
+			By:        clock.missedBy,
+			Counts:    state.def.CountsPassedDeadlines || isLegal || t.round.isOwed,
+			OnLastDay: t.own.cameOnLastDay,
 		},
 	}
 }
@@ -145,18 +155,26 @@ func (state *caseState) ownDeadlinePayload(t *task) *procedure.Redated {
 func (state *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) procedure.Redated {
 	p := procedure.Redated{Task: t.id}
 	p.Due, p.Day, _ = t.round.clock.due()
-	switch {
-	case !t.round.isOverdue(state.now(ctx)):
-		t.own = nil
-		t.round.clock.missed = nil
-		t.round.clock.missedBy = nil
-	case t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed && !t.unmanned:
-		// A pause does not use up the holder's time, so the holder's own deadline starts again.
-		return *state.startHolderDeadline(ctx, t)
-	case t.own != nil:
-		return *state.ownDeadlinePayload(t)
+	now, clock := state.now(ctx), t.round.clock
+	if !t.round.isOverdue(now) {
+		clock.missed = nil
+		clock.missedBy = nil
 	}
-	return p
+
+	awaitsRed := t.own != nil && t.own.alarm != nil && t.own.alarm.Rung == procedure.RungRed
+	var own *procedure.Redated
+	switch {
+	case t.own != nil && now.Before(t.own.due) && state.givesNextWorkday(ctx, t.round):
+		own = state.giveTimeUntil(t, t.own.due, clock.deadline.Due, now)
+	case !t.round.isOverdue(now):
+		t.own = nil
+	case t.own.isPending() || (awaitsRed && !t.unmanned):
+		// A pause does not use up the holder's time, so the holder's own deadline starts again.
+		own = state.startHolderDeadline(ctx, t)
+	case t.own != nil:
+		own = state.ownDeadlinePayload(t)
+	}
+	return *cmp.Or(own, &p)
 }
 
 // taskWithNextOwnAlarm returns the open task whose own deadline has the earliest pending alarm, or nil.
@@ -196,6 +214,11 @@ func (c Case) superiorOf(t *task) *procedure.Holder {
 // fireOwnAlarm records the pending alarm of t's own deadline: a red card or an escalation. After a red card it
 // schedules the escalation.
 func (c Case) fireOwnAlarm(t *task) {
+	if t.own.isPending() {
+		c.showOwnDeadline(t)
+		return
+	}
+
 	r, own := t.round, t.own
 	p := procedure.Reminded{Task: t.id, Rung: own.alarm.Rung}
 	own.alarm = nil
@@ -236,6 +259,7 @@ func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, o
 	_, wasLate := t.round.clock.missed[t.holder]
 	switch {
 	case wasLate || t.round.stage.Silence != procedure.Duty:
+	case t.own.isPending() && !t.round.isOverdue(c.now(c.ctx)): // the deadline can still be met
 	case t.own != nil:
 		p.Late = t.round.clock.missedBy
 		return p, rung == procedure.RungEscalate && p.Late != nil && t.parent == nil

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
@@ -126,7 +127,7 @@ func TestWhoPassedOnALateTaskStaysLateWhenItComesBackByName(t *testing.T) {
 	}, "a stage without a deadline")
 }
 
-func TestATaskThatArrivesLateIsDueAtTheEndOfThatDay(t *testing.T) {
+func TestWithoutTheNextWorkdayALateTaskIsDueAtTheEndOfTheDay(t *testing.T) {
 	t.Parallel()
 	missed := func(due time.Time) func(*bench) {
 		return func(b *bench) { b.k.missed = map[procedure.Holder]time.Time{b.task.holder: due} }
@@ -293,5 +294,26 @@ func TestWhichAlarmsOfAStageConcernATask(t *testing.T) {
 			}
 		}
 		require.Equal(t, c.want, got, name)
+	}
+}
+
+func TestWhichRoundsGiveTheNextWorkday(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		change func(*bench)
+		gives  bool
+	}{
+		"due today":       {func(*bench) {}, true},
+		"overdue":         {func(b *bench) { b.k.deadline.Due = november(1, 0) }, true},
+		"due tomorrow":    {func(b *bench) { b.k.deadline.Due = november(4, 0) }, false},
+		"urgent":          {func(b *bench) { b.facts.Urgent = true }, false},
+		"in hours":        {func(b *bench) { b.k.deadline.Rule.Period.Unit = calendar.Hour }, false},
+		"due at an hour":  {func(b *bench) { b.k.deadline.Due = november(2, 15) }, false},
+		"silence ends it": {func(b *bench) { b.r.stage.Silence = procedure.Noted }, false},
+		"paused":          {func(b *bench) { b.k.held = true }, false},
+	} {
+		b := newBench(t, november(2, 9))
+		c.change(b)
+		require.Equal(t, c.gives, b.isShortOfTime(b.r, november(2, 9)), name)
 	}
 }

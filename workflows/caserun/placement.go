@@ -40,7 +40,7 @@ func (c Deadlines) ClockOf(s procedure.Stage) *Clock {
 }
 
 // RecountFrom counts the period of a clock from another moment, unless the clock is nil or has a fixed day. Holders
-// whose task becomes overdue in this way have until the end of today. why labels the activity.
+// whose task becomes overdue in this way get a deadline of their own. why labels the activity.
 func (c Deadlines) RecountFrom(clock *Clock, why string, anchor time.Time) {
 	if clock == nil || clock.fixed || clock.deadline.Anchor.Equal(anchor) {
 		return

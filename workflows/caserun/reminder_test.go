@@ -111,7 +111,7 @@ func TestLate_NotInAStageThatBeganAfterTheDay(t *testing.T) {
 // A task that arrives between the red card and the report to the superior is not reported for a delay that is
 // not its holder's.
 func TestLate_ReportNamesWhoMissedTheDeadline(t *testing.T) {
-	for moment, want := range map[string][]string{"2026-09-14 10:00": {wt.Office.Unit}, "2026-09-15 07:00": nil} {
+	for moment, want := range map[string][]string{"2026-09-11 10:00": {wt.Office.Unit}, "2026-09-15 07:00": nil} {
 		t.Run("first asked at "+moment, func(t *testing.T) {
 			c := wt.NewParallel(t)
 			stage := wt.StageA
@@ -159,9 +159,9 @@ func TestLate_PauseStopsTheNewHoldersDeadline(t *testing.T) {
 
 	const beforeTransfer = 5
 	require.Equal(t,
-		[]string{"2026-09-22 10:00 escalate", "2026-09-23 00:00 red", "2026-09-23 09:00 escalate"},
+		[]string{"2026-09-22 10:00 escalate", "2026-09-24 00:00 red", "2026-09-24 09:00 escalate"},
 		rungs(c, "a")[beforeTransfer:],
-		"the stage's delay is reported when the clock resumes, and the new holder has until the end of that day",
+		"the stage's delay is reported when the clock resumes, and the new holder has until the next working day",
 	)
 }
 

@@ -52,6 +52,8 @@ type savedTask struct {
 	Unmanned bool                 `json:"unmanned,omitempty"`
 	OwnDue   time.Time            `json:"own_due,omitzero"`
 	OwnAlarm *procedure.Alarm     `json:"own_alarm,omitempty"`
+	LastDay  bool                 `json:"last_day,omitempty"` // ownDeadline.cameOnLastDay
+	Stints   []stint              `json:"stints,omitempty"`
 	Answer   procedure.Answer     `json:"answer,omitempty"`
 	Actor    procedure.Actor      `json:"actor,omitzero"`
 	Shut     string               `json:"shut,omitempty"`
@@ -145,6 +147,7 @@ func (t *task) save() savedTask {
 		Urges:    t.urges,
 		Told:     t.told,
 		Unmanned: t.unmanned,
+		Stints:   t.stints,
 		Answer:   t.answer,
 		Actor:    t.actor,
 		Shut:     t.shut,
@@ -161,6 +164,7 @@ func (t *task) save() savedTask {
 	}
 	if t.own != nil {
 		s.OwnDue, s.OwnAlarm = t.own.due, t.own.alarm
+		s.LastDay = t.own.cameOnLastDay
 	}
 
 	return s
@@ -265,6 +269,7 @@ func (s savedTask) restore() *task {
 		urges:    s.Urges,
 		told:     s.Told,
 		unmanned: s.Unmanned,
+		stints:   s.Stints,
 		answer:   s.Answer,
 		actor:    s.Actor,
 		shut:     s.Shut,
@@ -276,7 +281,7 @@ func (s savedTask) restore() *task {
 		joins:    s.Joins,
 	}
 	if !s.OwnDue.IsZero() {
-		t.own = &ownDeadline{due: s.OwnDue, alarm: s.OwnAlarm}
+		t.own = &ownDeadline{due: s.OwnDue, alarm: s.OwnAlarm, cameOnLastDay: s.LastDay}
 	}
 	return t
 }

@@ -77,6 +77,8 @@ func (clock *Clock) snapshot() procedure.ClockSnapshot {
 		ByHand:   clock.ordered && !clock.held,
 		Fixed:    clock.fixed,
 		Extended: clock.extended,
+		// Extending a share also extends the period that it is part of.
+		IsDefault: clock.basis.IsDefault() && (clock.partOf == nil || clock.partOf.basis.IsDefault()),
 	}
 }
 

@@ -35,6 +35,7 @@ type caseState struct {
 	continued *procedure.Filing // the filing of the next run, once the case continues as new
 
 	clock        procedure.Clock         // the demo's time mapping; the identity in production
+	workday      workdayAfter            // the last result of the activity Plan that had one
 	jumps        int                     // how often the mapping changed: waits compare it
 	clockSignals workflow.ReceiveChannel // receives ClockSignal
 

@@ -49,6 +49,7 @@ type task struct {
 
 	unmanned bool         // nobody can act on it
 	own      *ownDeadline // nil: the round's deadline applies
+	stints   []stint      // who has had it, oldest first
 
 	answer   procedure.Answer
 	actor    procedure.Actor

@@ -163,6 +163,7 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 		p.Deadline = dates.Deadline
 	}
 
+	p.NextWorkday = activities.NextWorkdayIfDue(cal, *p.Deadline, r.Now)
 	p.Alarms = activities.Ladder(cal, *p.Deadline, r.RemindDays, p.Superior != nil, r.Case, r.Now)
 	if a.pick(key+" alarms", 2, true) == 1 {
 		p.Alarms = a.alarmsOnRecord(p.Alarms)

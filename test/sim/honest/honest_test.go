@@ -111,5 +111,6 @@ func wasLeftLying(task cases.TaskView) bool {
 	if task.State != record.TaskDone || task.Due == nil {
 		return false
 	}
-	return task.ClosedAt.After(*task.Due) && calendar.DateOf(*task.ClosedAt).After(calendar.DateOf(task.OpenedAt))
+	isAfterDeadline := task.ClosedAt.After(*task.FirstDue())
+	return isAfterDeadline && calendar.DateOf(*task.ClosedAt).After(calendar.DateOf(task.OpenedAt))
 }

@@ -67,7 +67,7 @@ func TestDuties_ASuccessorIsToldTheDayOfThePayment(t *testing.T) {
 		w.RunPeriodicWork()
 
 		row := sim.DeskTasksOf(successor, c.Number)[0]
-		require.Equal(t, w.Today().String(), row.Task.Day, "he is not late himself")
+		require.Equal(t, sim.AddWorkingDays(w.Today(), 1).String(), row.Task.Day, "he is not late himself")
 		require.Equal(t, first.Day, row.PayBy.Day)
 		require.Equal(t, sim.DeskTasksOf(s.Clerk(), c.Number)[0].Task.Left, row.PayBy.Left)
 		require.Contains(t, strings.Join(sim.MessagesOf(successor, notify.Opened), ""), w.Today().AddDays(-7).Long())

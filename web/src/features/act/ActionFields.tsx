@@ -138,5 +138,7 @@ function Display({ needs: { least, period }, days }: { needs: ActionOffer["needs
 }
 
 function extension(period: string | undefined): string {
-  return `${period ? `原期限 ${period}，最多延长一倍，` : "计时单位与各办件的原期限相同，"}只能延长一次。`;
+  return period
+    ? `本次最多延长 ${period}。`
+    : "计时单位与各办件的原期限相同。法定期限只能延长一次，最多延长一倍；系统默认的期限不受此限。";
 }

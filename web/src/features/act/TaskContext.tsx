@@ -27,6 +27,11 @@ export function TaskRequest({ task }: { task: Task }) {
           {due && `：期限为${due}`}。
         </span>
       )}
+      {!late && task.overdue && !task.paused && (
+        <span className="act-late">
+          本环节期限为{shortDay(task.overdue.day)}，已过；您按上述时间办完，不计本人超期。
+        </span>
+      )}
       {!late && task.missed && !task.overdue && (
         <span className="act-late">原期限为{shortDay(task.missed.day)}，已记为超期。</span>
       )}

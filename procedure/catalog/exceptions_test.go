@@ -104,7 +104,16 @@ var rewrites = map[string][]exception{
 	"new_day": {{elections, "day", "the law's own step after a failed vote; it is checked as the amendment is"}},
 	"defence": {{"recall", "roll_note", "explains the size of the electorate that the street verifies here"}},
 	"need":    {{"purchase", planning + basics, "the filing is a plan; the survey of needs establishes them"}},
+	"agency_report": {
+		{
+			kinds: "purchase",
+			what:  "open open_at place sole sole_experts finance bidders offers judges meeting tie_by tie_note awardee",
+			why:   "a round has either this stage or those from the invitation to the result",
+		},
+		{kinds: "purchase", what: "start from until contact", why: "as the agency's notice has published it"},
+	},
 	"again": {
+		{kinds: "purchase", what: "finished", why: "the agency may or may not have finished the new round"},
 		{
 			kinds: "purchase",
 			what:  planning + basics + " qualifications survey asked heard",

@@ -73,8 +73,9 @@ type Context struct {
 // checker collects the findings on a form at a stage.
 type checker struct {
 	Context
-	form Form
-	rule rules.PurchaseRule
+	form  Form
+	stage string // the name of the stage; empty for the filing
+	rule  rules.PurchaseRule
 	procedure.Findings
 }
 
@@ -126,11 +127,18 @@ var stageChecks = map[string]stageCheck{
 		agency:  (*checker).checkAgencyMandate,
 	},
 	Invitation.Name: {
-		load:    []loader{intake.loadLastUsed, intake.loadServed},
+		load:    []loader{intake.loadLastUsed, intake.loadServed, intake.loadPlacedIntent},
 		propose: (*checker).invitationProposals,
 		derive:  (*checker).deriveInvitation,
 		check:   (*checker).checkInvitation,
 		agency:  (*checker).checkAgencyMandate,
+	},
+	AgencyReport.Name: {
+		load:    []loader{intake.loadLastUsed, intake.loadServed, intake.loadPlacedIntent, intake.loadStaff},
+		propose: (*checker).agencyReportProposals,
+		derive:  (*checker).deriveAgencyReport,
+		check:   (*checker).checkAgencyReport,
+		agency:  (*checker).checkAgencyAsOutsider,
 	},
 	Change.Name: {derive: (*checker).deriveChange, check: (*checker).checkChange},
 	Opening.Name: {
@@ -156,7 +164,7 @@ var stageChecks = map[string]stageCheck{
 	},
 	Notice.Name: {
 		load:    []loader{intake.loadServed},
-		propose: (*checker).resultProposals,
+		propose: (*checker).noticeProposals,
 		derive:  (*checker).deriveServed,
 		check:   (*checker).checkResultNotice,
 	},
@@ -195,7 +203,7 @@ var stageChecks = map[string]stageCheck{
 // Check validates a form at a stage, and returns the findings with the proposed and derived fields. The empty
 // stage is the filing.
 func Check(f Form, stage string, c Context) (result procedure.Check) {
-	ch := checker{Context: c, form: f}
+	ch := checker{Context: c, form: f, stage: stage}
 	var err error
 	ch.rule, err = rules.NewPurchaseRule(c.Pack.Values())
 	ch.blockOnRuleError("", err)
@@ -290,6 +298,7 @@ func (ch *checker) checkInitialForm() {
 		ch.checkStartDay()
 	}
 
+	ch.checkConsultation()
 	ch.checkCommonTerms()
 }
 
@@ -343,10 +352,11 @@ func (ch *checker) checkRefiledFields() {
 func (ch *checker) checkCommonTerms() {
 	ch.checkLots()
 	ch.checkRenewals()
+	ch.checkPaperRecords()
 	ch.Findings = append(ch.Findings, ch.form.Contact.Check("contact", "采购单位")...)
 	ch.checkLength("qualifications", "特定资格要求", ch.form.Qualifications, 2000)
 	ch.Findings = append(ch.Findings, ch.form.findBarriers()...)
-	if ch.form.IntentOn.After(ch.Today) {
+	if ch.form.IntentOn.After(ch.entryDay()) {
 		ch.Block("purchase.intent_on", "intent_on", "请填写实际公开的日期，不得晚于今日；尚未公开的无需填写")
 	}
 }
@@ -428,8 +438,8 @@ func (ch *checker) warnOfSimilarItems() {
 	}
 }
 
-// checkStartDay checks that the notice day leaves time to publish the intention (采购意向) first. It may be past only
-// if an agency has published the notice.
+// checkStartDay checks that the notice day leaves time to publish the intention (采购意向) first. It may be past if
+// the notice is already out.
 func (ch *checker) checkStartDay() {
 	f := ch.form
 	if f.Channel.Label() == "" {
@@ -447,7 +457,7 @@ func (ch *checker) checkStartDay() {
 	case ch.isFiledAfterInvitation():
 		ch.doubtFilingAfterInvitation()
 	case f.Start.Before(ch.Today):
-		ch.Block("purchase.start", "start", "采购公告的日期不得早于今日。代理机构已发布公告的，请填写「采购代理机构」")
+		ch.Block("purchase.start", "start", "采购公告的日期不得早于今日")
 	case f.needsIntent():
 		if s, _ := p.Step(Intent); s.Latest.Before(ch.Today) {
 			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，该日期已过。意向公开满 %d 日方可采购（%s）",

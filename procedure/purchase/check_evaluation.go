@@ -30,7 +30,8 @@ func (ch *checker) checkEvaluation() {
 	ch.warnOfOutlyingMarks()
 	ch.checkLateBarriers()
 	undecided := procedure.Block // 财政部令第87号 art. 37
-	if ch.IsRecheck {            // the committee has gone, and a corrected name or price can make another sign
+	if ch.IsRecheck ||
+		ch.stage == AgencyReport.Name { // the committee has gone, and a corrected name or price can make another sign
 		undecided = procedure.Warn
 	}
 
@@ -69,10 +70,10 @@ func (ch *checker) checkEvaluation() {
 	}
 
 	ch.checkSizeDeclarations()
-	if !ch.checkScoringAsPublished() {
+	if !ch.checkScoringAsPublished() || !ch.checkTotals() {
 		return
 	}
-	if len(form.Criteria) > 0 && len(form.Sheets) == 0 && isScored(form.Channel) {
+	if len(form.Criteria) > 0 && len(form.Sheets) == 0 && isScored(form.Channel) && !form.hasTotals() {
 		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每位评审人员对各供应商的评分表")
 		return
 	}
@@ -122,7 +123,13 @@ func (ch *checker) checkCommittee() {
 		}
 	}
 
+	isNamed := len(f.Judges) > 0 &&
+		!slices.ContainsFunc(f.judgeNames(), func(name string) bool { return oneLine(name) == "" })
 	for _, fault := range ch.rule.CheckCommittee(ch.committeeFor(f.Budget), names) {
+		if ch.stage == AgencyReport.Name && isNamed && fault.Code == rules.CodeCommittee && fault.Name == "" {
+			ch.Irregular(fault.Code, "judges", "%s", fault.Text)
+			continue
+		}
 		ch.Block(fault.Code, "judges", "%s", fault.Text)
 		if len(f.Judges) == 0 { // the share of experts adds nothing to the missing members
 			break
@@ -204,7 +211,9 @@ func (ch *checker) requirePrices() bool {
 	}
 
 	way := "请按开标记录填写"
-	if isNegotiated(ch.form.Channel) {
+	if ch.stage == AgencyReport.Name {
+		way = "请按代理机构的报告填写"
+	} else if isNegotiated(ch.form.Channel) {
 		way = "请先「" + FinalCall.Title + "」，由供应商自行在网上提交；当场提交书面报价的，按报价单填写"
 	} else if !priceIsFinal(ch.form.Channel) {
 		way = "请填写商定的价格"

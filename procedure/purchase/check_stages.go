@@ -78,7 +78,7 @@ func (ch *checker) checkNeed() {
 }
 
 func (ch *checker) checkSurveyIsPast() {
-	if ch.form.Survey.After(ch.Today) {
+	if ch.form.Survey.After(ch.entryDay()) {
 		ch.Block("purchase.survey", "survey", "需求调查的日期不得晚于今日")
 	}
 }
@@ -159,7 +159,11 @@ func (ch *checker) checkClosing() {
 	step, _ := p.Step(Open)
 	ch.checkClosingHour(step.Earliest)
 	for _, f := range p.Findings {
-		if f.Field == Open {
+		switch {
+		case f.Field != Open:
+		case f.Level == procedure.Block && ch.hasRunElsewhere():
+			ch.listShortPeriod(f)
+		default:
 			ch.Findings = append(ch.Findings, f)
 		}
 	}
@@ -255,9 +259,7 @@ func (ch *checker) checkNewRoundForm() {
 	if ch.form.Reserve == KeptWhole && ch.Stored.Reserve == KeptWhole && ch.Stored.hadTooFewForReserve(ch.rule) {
 		ch.blockOnRuleError("reserve", ch.rule.CheckReserved(ch.Stored.countQualified()))
 	}
-	if ch.form.Start.Before(ch.Today) {
-		ch.Block("purchase.start", "start", "重新发布采购公告的日期不得早于今日")
-	}
+	ch.checkNewStartDay()
 	ch.checkCommonTerms()
 	ch.checkLateBarriers()
 	ch.warnOfLapse(Again)

@@ -87,7 +87,7 @@ func TestANewRoundProposesItsOwnDaysAndBidders(t *testing.T) {
 	r.c.Days = nil
 	again := Check(r.Form, Again.Name, r.c)
 	require.Equal(t, r.c.Today, again.Proposed["start"])
-	r.finds(Again.Name, procedure.Block, "purchase.start", "不得早于今日")
+	r.finds(Again.Name, procedure.Block, "purchase.start", "不得早于上一次采购")
 
 	invitation := Check(r.Form, Start, r.c)
 	require.Contains(t, invitation.Proposed, "open")

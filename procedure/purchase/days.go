@@ -1,7 +1,6 @@
 package purchase
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -32,7 +31,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	}
 
 	done := s.realDays(in.Done)
-	if day := cmp.Or(f.IntentOn, s.Days[Intent]); !day.IsZero() { // it may have had no stage
+	if day := f.intentDay(s); !day.IsZero() { // it may have had no stage
 		done[Intent] = day
 	}
 
@@ -51,6 +50,7 @@ func (f Form) buildSchedule(
 		d.Start = began
 	case !other.IsZero():
 		d.Start = other
+	case f.isFinished():
 	default:
 		d.Start = calendar.Later(d.Start, today)
 		if day, public := done[Intent]; public && !f.Urgent {

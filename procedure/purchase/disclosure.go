@@ -86,6 +86,9 @@ func (d *discloser) addPosting(posting purchasing.Posting) error {
 
 	notice := posting.Notice(d.processID(d.failures))
 	notice.Agency, notice.Repeats = oneLine(form.Agency.Name), published.Repeats
+	if published.At.Before(published.Typed) {
+		notice.AppearedAt = published.At
+	}
 	if d.failures > 0 {
 		notice.Retries = d.processID(d.failures - 1)
 	} else {

@@ -46,6 +46,7 @@ type Form struct {
 
 	Contact Contact `json:"contact,omitzero"`
 	Agency  Agency  `json:"agency,omitzero"`
+	PaperRecords
 
 	Reserve   Reserve `json:"reserve,omitempty"`
 	Kept      int64   `json:"kept,omitempty"`       // reserved for small and medium firms
@@ -64,6 +65,8 @@ type Form struct {
 	FinalPrices
 	Report
 	Awardee Awardee `json:"awardee,omitzero"` // read it with Form.currentAwardee
+	// ResultOn is the day on which an agency has announced the result, according to its report.
+	ResultOn calendar.Date `json:"result_on,omitzero"`
 	ContractTerms
 	Delivery
 }
@@ -185,6 +188,14 @@ type Facts struct {
 	Mandate  *Mandate `json:"mandate,omitempty"`
 	// Agency is true if an agency runs the tender, whether or not it has an account here.
 	Agency bool `json:"agency,omitempty"`
+	// AlreadyOut is true if the invitation was published before the case, or its new round, was entered.
+	AlreadyOut bool `json:"already_out,omitempty"`
+	// OnPaper is true if the purchase began on paper, and Finished if its agency has finished the tender.
+	OnPaper  bool `json:"began_on_paper,omitempty"`
+	Finished bool `json:"finished,omitempty"`
+	// MetOn and ResultOn are the days of the evaluation and of the result, if the tender may come from a report.
+	MetOn    calendar.Date `json:"met_on,omitzero"`
+	ResultOn calendar.Date `json:"result_on,omitzero"`
 
 	// Order has one digest for each candidate, the best first. It covers the candidate's row at the opening and its
 	// price. First is the digest of the best candidate.
@@ -230,6 +241,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts.IntentOn = f.IntentOn
 	facts.OpenAt = f.OpenAt
 	facts.Agency = f.hasAgency()
+	facts.OnPaper, facts.Finished = f.beganOnPaper(), f.isFinished()
 	facts.FinalUntil = f.finalUntil()
 	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
 	facts.Colluded = f.hasCollusion()
@@ -244,6 +256,9 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts.Lots, facts.Renewal = len(f.Lots), f.IsRenewal()
 	if f.IsLot() {
 		facts.Lot = f.Origin.Lot
+	}
+	if facts.MayBeReported() {
+		facts.MetOn, facts.ResultOn = f.Meeting.Day, f.ResultOn
 	}
 	if f.canRenew(pack) {
 		facts.RenewsAfter = f.Until

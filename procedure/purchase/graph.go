@@ -17,6 +17,7 @@ var (
 	outsideLaw     = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) })
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
+	mayBeReported  = graph.Facts(Facts.MayBeReported)
 	withDeposit    = graph.Facts(func(f Facts) bool { return f.Deposit })
 	paysCancelled  = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && f.Has(CancelledPartIsPaid) })
 	skipsCancelled = graph.Facts(func(f Facts) bool { return len(f.Cancelled) > 0 && !f.Has(CancelledPartIsPaid) })
@@ -40,7 +41,7 @@ func titled(s procedure.Stage, title string) procedure.Stage {
 }
 
 var flowchart = graph.New(
-	graph.Step(Voices).With(NoticeNeed),
+	graph.Step(Voices).With(NoticeNeed).Maybe(),
 	graph.Step(Need).Ends(procedure.Abandon, procedure.Withdrawn, "不再采购"),
 
 	graph.Step(Funding).On(procedure.Return, Need.Name).Ends(procedure.Refuse, procedure.Rejected, "无预算"),
@@ -52,8 +53,10 @@ var flowchart = graph.New(
 	graph.Step(RenewalFunding).Exception().Then(Signature.Name).On(procedure.Return, RenewalTerms.Name).
 		Ends(procedure.Refuse, procedure.Rejected, "无预算"),
 
-	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(), // a lot begins here
-	graph.Step(Invitation).If("内容变更，重新审查", Funding.Name),
+	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(). // a lot begins here
+										Also("", AgencyReport.Name).For(mayBeReported),
+	graph.Step(Invitation).If("内容变更，重新审查", Funding.Name).On(ByReport, AgencyReport.Name).For(mayBeReported),
+	graph.Step(AgencyReport).Exception().Only(mayBeReported).Then(Invitation.Name),
 	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),
 	graph.Step(Objections).When("单一来源的", fromSoleSource).On(Hold, Again.Name).For(withoutLots).
 		On(Hold, graph.WaitID(procedure.WaitChild)).For(withLots),

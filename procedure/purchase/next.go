@@ -15,6 +15,8 @@ func (ch *checker) describeNext(stage string) string {
 		return afterFailure
 	case stage == Evaluation.Name && f.hasFailed(ch.rule, ch.Pack):
 		return afterFailure
+	case stage == AgencyReport.Name && len(f.Bidders) > 0 && f.hasFailed(ch.rule, ch.Pack):
+		return afterFailure
 	case stage == Acceptance.Name && CountRefused(f.Checked) > 0:
 		return "下一步：整改，再次验收合格后方可支付。"
 	case lapse.Funding:

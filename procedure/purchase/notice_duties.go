@@ -27,10 +27,12 @@ func (intake) NoticeDuties(
 
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, p := range n.state.Publications {
+		isDue := UnderProcurementLaw(n.form.Channel) && p.What != NoticeNeed && !p.Repeats
 		d := purchasing.NoticeDuty{
-			Required:     UnderProcurementLaw(n.form.Channel) && p.What != NoticeNeed && !p.Repeats,
+			Timing:       n.timingOf(p),
+			Required:     isDue && !n.state.isReported(p.What, p.Index), // the agency has published that one
 			Repeats:      p.Repeats,
-			Early:        p.What == NoticeNeed || p.What == NoticeIntent,
+			Early:        (p.What == NoticeNeed && !n.form.beganOnPaper()) || p.What == NoticeIntent,
 			Invites:      p.What == NoticeStart,
 			Files:        p.PublicFiles,
 			EndsContract: p.What == NoticeTerminated,
@@ -40,10 +42,6 @@ func (intake) NoticeDuties(
 
 		if earliest := n.state.earliestPlacement(p); earliest.Before(calendar.DateOf(p.Typed)) {
 			d.Earliest = earliest
-		}
-		isResultInForce := awardedPlace(p.What) > 0 && p.Notice == n.state.Result().Notice && p.Void == Voiding{}
-		if isResultInForce && n.form.isPublishedElsewhere() {
-			d.ResultDay = calendar.DateOf(p.At)
 		}
 		if p.Stated.Files && awardedPlace(p.What) > 0 {
 			d.FileWord = declarationWord
@@ -55,7 +53,7 @@ func (intake) NoticeDuties(
 			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(p.At), int(n.state.pack.Figures[Losers.Within.Figure].Value))
 		}
 
-		if own, day := calendar.DateOf(p.At), placed[p.Notice]; d.Required && day.After(own) {
+		if own, day := calendar.DateOf(p.At), placed[p.Notice]; isDue && day.After(own) {
 			recount, short, err := n.recountPeriod(cal, p, placed)
 			if err != nil {
 				return nil, err
@@ -72,6 +70,21 @@ func (intake) NoticeDuties(
 	return duties, nil
 }
 
+// timingOf returns how the case follows the day of a notice in the designated medium.
+func (n *notice) timingOf(p Publication) purchasing.NoticeTiming {
+	timing := purchasing.NoticeTiming{
+		What:         p.What,
+		StepDay:      calendar.DateOf(p.At),
+		Possible:     n.state.firstPossibleDay(p),
+		StartsPeriod: n.form.startsWait(n.state, p),
+	}
+	isResultInForce := awardedPlace(p.What) > 0 && p.Notice == n.state.Result().Notice && p.Void == Voiding{}
+	if isResultInForce && n.form.isPublishedElsewhere() {
+		timing.What, timing.StartsPeriod = NoticeResult, true
+	}
+	return timing
+}
+
 // nextInvitation returns the day of the first invitation later than the notice after: as in placed, or else as
 // recorded. Zero if none.
 func (s State) nextInvitation(after Publication, placed map[string]calendar.Date) calendar.Date {
@@ -84,8 +97,8 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 }
 
 // recountPeriod recounts the legal period that publication starts, from publication's day in the designated medium
-// (placed), and explains the result in text. short is true if the period was cut short or must still be waited for.
-// text is empty if publication starts no period.
+// (placed), and explains the result in text. short is true if the period was cut short. text is empty if
+// publication starts no period, or one that the case still waits for.
 func (n *notice) recountPeriod(
 	cal *calendar.Calendar, publication Publication, placed map[string]calendar.Date,
 ) (text string, short bool, err error) {
@@ -98,8 +111,8 @@ func (n *notice) recountPeriod(
 		first, began := day.AddDays(figure("intent")), state.nextInvitation(publication, placed)
 		text = fmt.Sprintf("自该日起算，最早可于%s发布采购公告：", first.Long())
 		switch {
-		case began.IsZero():
-			return text + "请届时再发布。", true, nil
+		case began.IsZero(): // the case itself waits for that day
+			return "", false, nil
 		case began.Before(first):
 			return text + report, true, nil
 		}
@@ -119,7 +132,7 @@ func (n *notice) recountPeriod(
 		text = fmt.Sprintf("自该日起算，供应商的质疑期截至%s：", last.Long())
 		switch signed := form.signingDay(state.Days[Signed]); {
 		case !state.Contracted:
-			return text + "期满前提出的质疑须受理，请在期满后签订合同。", true, nil
+			return text + "期满前提出的质疑须受理。", false, nil
 		case !signed.After(last):
 			return text + "合同签订时质疑期尚未届满，期满前提出的质疑须受理。", true, nil
 		}
@@ -149,8 +162,10 @@ func (n *notice) recountPeriod(
 	}
 
 	switch {
+	case form.startsWait(state, publication): // the display is prolonged
+		return "", false, nil
 	case form.Channel == rules.SoleSource && state.currentRound().Opening == nil:
-		return text + "在此之前提出的异议须受理，请届时再办理。", true, nil
+		return text + "在此之前提出的异议须受理。", true, nil
 	case slices.ContainsFunc(state.Entries, func(e procedure.StageEntry) bool {
 		return e.Index > publication.Index && e.Stage == Open
 	}):

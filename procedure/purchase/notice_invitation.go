@@ -27,6 +27,12 @@ func (n *notice) writeNeed() {
 	)
 
 	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
+	if f.beganOnPaper() {
+		n.Section("征求意见期限", blocks.Text(f.consultationText()))
+		n.Section("联系方式", Field("采购人", n.posted.Signed), f.Contact.Lines())
+		return
+	}
+
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
 		until = "即日起至 " + day.Long()
@@ -35,6 +41,14 @@ func (n *notice) writeNeed() {
 	n.Section("征求意见期限", blocks.Text(until))
 	n.Section("意见反馈方式", blocks.Text("任何单位和个人均可来电、来信或当面提出，请写明项目编号。"),
 		Field("采购人", n.posted.Signed), f.Contact.Lines())
+}
+
+// consultationText states the days of a consultation on paper.
+func (f Form) consultationText() string {
+	if f.ConsultedUntil.IsZero() {
+		return "未登记征求意见的情况。"
+	}
+	return f.ConsultedFrom.Long() + "至 " + f.ConsultedUntil.Long() + "，已结束。"
 }
 
 // lotNeeds lists the need of each lot, without its budget.
@@ -79,7 +93,7 @@ func (n *notice) writeInvitation() {
 		return
 	}
 
-	offer, page := form.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
+	offer := form.offerWord() + "文件"
 	title, again := n.projectTitle(), ""
 	if round := len(n.state.Rounds); round > 1 {
 		title += fmt.Sprintf("（第 %d 次）", round)
@@ -123,15 +137,7 @@ func (n *notice) writeInvitation() {
 		n.Section("申请人的资格要求", blocks.Text(cmp.Or(strings.TrimSpace(form.Qualifications), "见"+documents+"。")))
 	}
 
-	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
-		Field("方式", "网上下载，无需登录"), Field("售价", "0 元"))
-	submit := "在" + page + " 注册、登录后网上递交"
-	if len(form.Lots) > 0 {
-		submit += "，每个采购包分别递交"
-	}
-
-	n.Section(offer+"提交", Field("截止时间", form.closingInBeijingTime()), Field("方式", submit),
-		Field("纸质文件递交地点", oneLine(form.Place)))
+	n.writeWaysToBid(documents, offer)
 	n.Section("开启", Field("时间", form.closingInBeijingTime()), Field("地点", oneLine(form.Place)))
 	period := "自本公告发布之日起至截止时间。"
 	if form.Channel == rules.Tender {
@@ -152,6 +158,25 @@ func (n *notice) writeInvitation() {
 	)
 
 	n.writeContacts()
+}
+
+// writeWaysToBid writes how suppliers get the documents and hand in an offer. documents and offer are their names.
+func (n *notice) writeWaysToBid(documents, offer string) {
+	form, page := n.form, "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
+	closing := Field("截止时间", form.closingInBeijingTime())
+	if n.state.isReported(NoticeStart, n.state.Last.Index+1) {
+		n.Section("获取"+documents, blocks.Text("见采购代理机构发布的公告。"))
+		n.Section(offer+"提交", closing, Field("地点", oneLine(form.Place)))
+		return
+	}
+
+	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
+		Field("方式", "网上下载，无需登录"), Field("售价", "0 元"))
+	submit := "在" + page + " 注册、登录后网上递交"
+	if len(form.Lots) > 0 {
+		submit += "，每个采购包分别递交"
+	}
+	n.Section(offer+"提交", closing, Field("方式", submit), Field("纸质文件递交地点", oneLine(form.Place)))
 }
 
 // periodText returns the sentence "N working days from this notice", where N is the rule pack's figure with that key.

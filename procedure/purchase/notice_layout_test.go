@@ -217,7 +217,7 @@ func TestLatePlacementIsCountedAgain(t *testing.T) {
 		{NoticeNeed, "2026-08-05", "", false}, {NoticeIntent, "2026-08-20", "", false},
 		{NoticeIntent, "2026-08-25", "最早可于2026年9月24日", false}, {NoticeIntent, "2026-08-26", "期限不足", true},
 		{NoticeStart, "2026-09-28", "仍符合要求", false}, {NoticeStart, "2026-10-08", "顺延截止时间", true},
-		{"result-1", "2026-10-26", "质疑期截至2026年11月5日", true},
+		{"result-1", "2026-10-26", "质疑期截至2026年11月5日", false},
 	} {
 		duties, err := intake{}.NoticeDuties(calendar.Official(), encoded(t, f), events,
 			map[string]calendar.Date{c.notice: day(t, c.day)})

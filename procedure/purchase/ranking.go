@@ -22,6 +22,8 @@ type Offer struct {
 	// Points is the sum of all members' marks beside the price, so that their mean is an exact fraction. It is unused
 	// where sheets are entered, and in methods that compare only prices.
 	Points string `json:"points,omitempty"`
+	// Total is the whole score, with the points for the price, as an agency reports it in place of the marks.
+	Total string `json:"total,omitempty"`
 	// why it is invalid, or how the committee has judged the explanation of a very low offer
 	Proof string `json:"proof,omitempty"`
 	Void  bool   `json:"void,omitempty"` // the committee has struck it out
@@ -94,6 +96,10 @@ func (f Form) scoreOffers(rule rules.PurchaseRule) ([]rules.Scored, error) {
 	if len(valid) == 0 {
 		return nil, nil
 	}
+	if f.hasTotals() {
+		return f.scoringOfTotals(rule).Rank(valid, f.totals())
+	}
+
 	s := f.scoring(rule)
 	other, err := f.nonPriceScores(s, valid)
 	if err != nil {

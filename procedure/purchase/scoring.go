@@ -184,6 +184,8 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 func (ch *checker) checkLateScoring() {
 	f := ch.form
 	switch {
+	case f.hasTotals(): // no part of a total can be scored by other rules
+		return
 	case !f.isCompetitive() || (ch.ScoringPublished && ch.Stored.hasOwnScoring()):
 		return
 	case !ch.ScoringPublished:

@@ -30,14 +30,24 @@ var (
 				"agency", "lots", "ceiling", "no_consortia", "from", "until", "contact",
 			}, noticeScoringFields...),
 		},
-		Options: []procedure.Option{{
-			Answer:      procedure.Publish,
-			Label:       "发布公告，提供采购文件",
-			Said:        "已发布",
-			Effect:      procedure.Forward,
-			Then:        []string{Open},
-			OffPlatform: true,
-		}},
+		Options: []procedure.Option{
+			{
+				Answer:      procedure.Publish,
+				Label:       "发布公告，提供采购文件",
+				Said:        "已发布",
+				Effect:      procedure.Forward,
+				Then:        []string{Open},
+				OffPlatform: true,
+			},
+			{
+				Answer:    ByReport,
+				Label:     "代理机构已办完，按报告登记",
+				Said:      "按报告登记",
+				Effect:    procedure.Forward,
+				SkipsForm: true,
+				Then:      []string{AgencyReport.Name},
+			},
+		},
 	}
 	Objections = procedure.Stage{
 		Name:       "argument",
@@ -52,8 +62,15 @@ var (
 		RemindDays: 2,
 		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
+				Answer: Unopposed,
+				Label:  "公示期内无异议",
+				Said:   "无异议",
+				Effect: procedure.Forward,
+				Then:   []string{Open},
+			},
+			{
 				Answer:  procedure.Agree,
-				Label:   "无异议，或论证后异议不成立",
+				Label:   "论证后异议不成立",
 				Said:    "异议不成立",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -202,7 +219,10 @@ var (
 		EscalateTo: head,
 		Basis:      newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", rules.TextRead),
 		Undated:    "法律未规定期限",
-		Editing:    procedure.Editing{EditsForm: true, Writes: slices.Concat(needFields, planFields)},
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Writes:    slices.Concat(needFields, planFields, []string{"finished"}),
+		},
 		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Submit,

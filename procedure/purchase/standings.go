@@ -69,7 +69,7 @@ func (ch *checker) standings() purchasing.Standings {
 		Informal:  !UnderProcurementLaw(f.Channel),
 		Bidders:   []purchasing.Standing{},
 	}
-	if s.Scored {
+	if s.Scored && !f.hasTotals() {
 		s.Weight, s.Criteria = f.Weight, append(s.Criteria, f.Criteria...)
 		summed := len(f.Sheets) == 0 && slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.Points != "" })
 		if len(f.Criteria) == 0 && len(scoring.Criteria) == 1 && !summed { // one mark for everything beside the price
@@ -91,7 +91,11 @@ func (ch *checker) standings() purchasing.Standings {
 		means, _ = f.nonPriceScores(scoring, valid) // without sheets it cannot fail
 	}
 
-	AddScores(&s, scoring, valid, means)
+	if f.hasTotals() {
+		f.addTotals(&s, ch.rule, valid)
+	} else {
+		AddScores(&s, scoring, valid, means)
+	}
 	if ranked, err := f.Ranked(ch.rule); err == nil && !s.Failed {
 		AddRanks(&s, ranked, f.tiedLabels(ch.rule))
 	}

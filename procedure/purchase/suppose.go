@@ -16,6 +16,8 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	switch s.Stage {
 	case Invitation.Name:
 		return supposeOpening(s)
+	case AgencyReport.Name: // its days are not known yet
+		return procedure.Supposed{Unknown: true}, nil
 	case Opening.Name:
 		return procedure.Supposed{Facts: map[string]any{"enough": true}, Text: "合格供应商达到规定数量"}, nil
 	case Evaluation.Name:

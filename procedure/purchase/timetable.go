@@ -33,8 +33,13 @@ func (i intake) scheduleReviews(
 		beforeIntent = Counsel.Name
 	}
 
+	stages := append([]procedure.Stage{Voices, Need, Funding}, ReviewStages(f)...)
+	if f.beganOnPaper() {
+		stages = stages[1:]
+	}
+
 	var start calendar.Date
-	for _, s := range append([]procedure.Stage{Voices, Need, Funding}, ReviewStages(f)...) {
+	for _, s := range stages {
 		at = t.Stage(ctx, s, at)
 		if s.Name == beforeIntent && UnderProcurementLaw(f.Channel) && !f.Urgent {
 			start = cmp.Or(f.IntentOn, calendar.DateOf(at)).AddDays(int(c.Pack.Figures["intent"].Value))
@@ -52,9 +57,9 @@ func (c Context) forecastStart(planned calendar.Date) calendar.Date {
 }
 
 // forecast returns the days from the notice on that a filing is shown. It is empty while the form lacks the
-// method or the day.
+// method or the day, and for a tender that is finished.
 func (c Context) forecast(f Form) (procedure.DayPlan, error) {
-	if !planning.IsPlannable(f.Start) || f.Channel.Label() == "" {
+	if !planning.IsPlannable(f.Start) || f.Channel.Label() == "" || f.isFinished() {
 		return procedure.DayPlan{}, nil
 	}
 	return planning.MakePlan(c.Calendar, planning.Draft{

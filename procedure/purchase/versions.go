@@ -1,6 +1,8 @@
 package purchase
 
 import (
+	"slices"
+
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -43,6 +45,12 @@ const (
 	AwardFromEntry procedure.Difference = "award from entry"
 	// SigningWaits: the task Signature opens only when the period for challenging the result is over.
 	SigningWaits procedure.Difference = "signing waits"
+	// NoAgencyReport: a finished tender is entered step by step, and the consultation on the need is always held here.
+	NoAgencyReport procedure.Difference = "no agency report"
+	// ApprovalsOfToday: the need and its reviews cannot name an earlier day.
+	ApprovalsOfToday procedure.Difference = "approvals of today"
+	// OpinionWithoutObjection: Objections lacks the answer Unopposed, so it always needs an opinion.
+	OpinionWithoutObjection procedure.Difference = "opinion without objection"
 )
 
 var versions = procedure.Versions{
@@ -53,7 +61,7 @@ var versions = procedure.Versions{
 	},
 	{purchasing.EarlyEntriesByHand}, // version 2
 	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, AwardFromEntry}, // version 3
-	{SigningWaits}, // version 4
+	{SigningWaits, NoAgencyReport, ApprovalsOfToday, OpinionWithoutObjection},              // version 4
 }
 
 // Has reports whether the case's version differs from today's steps by d.
@@ -172,6 +180,7 @@ var (
 // declareVersion changes today's stages into those of the version whose differences p has.
 func declareVersion(p *procedure.Procedure) {
 	purchasing.DeclareVersion(p)
+	declareStepsOnlyHere(p)
 	p.EditStage(IntentByTask, Counsel, func(s *procedure.Stage) { s.Options[0].Then = []string{Publicity.Name} })
 	p.EditStage(ChangeRewritesNeed, Change, func(s *procedure.Stage) {
 		s.Does = "接收响应文件；采购文件须澄清、修改的，公布更正公告"
@@ -205,6 +214,21 @@ func declareVersion(p *procedure.Procedure) {
 		s.Basis = newBasis(lawBuy+"第四十二条；期限为系统默认的 10 个工作日", rules.Default)
 		s.Within, s.Options = procedure.Workdays("archiving"), submitOptions("已归档", "已归档")
 	})
+}
+
+// declareStepsOnlyHere removes the answers and the earlier days with which today's steps record what was done on paper.
+func declareStepsOnlyHere(p *procedure.Procedure) {
+	without := func(s *procedure.Stage, answer procedure.Answer) {
+		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == answer })
+	}
+	p.EditStage(NoAgencyReport, Invitation, func(s *procedure.Stage) { without(s, ByReport) })
+	p.EditStage(OpinionWithoutObjection, Objections, func(s *procedure.Stage) {
+		without(s, Unopposed)
+		s.Options[0].Label = "无异议，或论证后异议不成立"
+	})
+	for _, stage := range []procedure.Stage{Need, Funding, Counsel, Review} {
+		p.EditStage(ApprovalsOfToday, stage, func(s *procedure.Stage) { s.NoEarlierDay = true })
+	}
 }
 
 // ReviewStages returns the stages of the counsel and of the review group in the version of a case, in their order.

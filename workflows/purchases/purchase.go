@@ -1,7 +1,6 @@
 package purchases
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -95,6 +94,7 @@ type purchaseProgress struct {
 	publisher   procedure.Actor // the user who answered the invitation stage of this tender
 	seenScoring string          // the last Facts.Scoring that the review group has reviewed or got a copy of
 
+	isReported           bool // this round was entered from an agency's report
 	isRoundPublic        bool // the invitation is published, and the round's failure is not
 	isReturningDeposits  bool // the task to return the deposits of a failed round is open
 	hasReportedCollusion bool // in this round
@@ -102,6 +102,7 @@ type purchaseProgress struct {
 	depositsRound *caserun.Round // the last one that has asked for the deposits of a failed tender
 
 	realDays
+	placedDays
 }
 
 // openPurchaseCase opens the case of a filing, and registers what can happen beside its steps: an early end,
@@ -121,7 +122,7 @@ func openPurchaseCase(ctx workflow.Context, filing procedure.Filing) (purchaseCa
 	c.EarlyEnd().SetHandler(func(lane caserun.Case, end procedure.Outcome) { c.onLane(lane).followEarlyEnd(end) })
 	c.watchAmendments()
 	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) { c.onLane(lane).followCorrection(made) })
-	c.OnPlacement(func(lane caserun.Case, placed procedure.Placed) { c.onLane(lane).followPlacedResult(placed.Day) })
+	c.OnPlacement(func(lane caserun.Case, placed procedure.Placed) { c.onLane(lane).followPlacement(placed) })
 	c.Links().Listen() // 质疑 and 投诉 are cases of their own
 	return c, nil
 }
@@ -170,8 +171,14 @@ func (c purchaseCase) closeAfterReview(review procedure.Answer) (procedure.Outco
 }
 
 // consultOnNeed publishes the notice that asks for opinions on the need (需求征求意见). It waits for the end of the
-// display, and for the stage that collects opinions meanwhile.
+// display, and for the stage that collects opinions meanwhile. A purchase that began on paper only publishes when that
+// was done.
 func (c purchaseCase) consultOnNeed() {
+	if c.facts.OnPaper {
+		c.Post(c.facts.Notice(purchase.NoticeNeed))
+		return
+	}
+
 	const title = "需求征求意见"
 	span := procedure.Span{Figure: "opinions", Unit: calendar.Day}
 	notice := c.facts.Notice(purchase.NoticeNeed)
@@ -186,7 +193,7 @@ func (c purchaseCase) consultOnNeed() {
 // the law requires its publication by a task, and the review group. A reviewer can return the case. It
 // returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
-	steps := append([]caserun.ChainLink{caserun.One(purchase.Need), caserun.One(purchase.Funding)}, c.reviews()...)
+	steps := append([]caserun.ChainLink{c.approval(purchase.Need), c.approval(purchase.Funding)}, c.reviews()...)
 	if c.facts.NeedsIntent() && c.facts.Has(purchase.IntentByTask) {
 		const afterCounsel = 3
 		steps = slices.Insert(
@@ -226,9 +233,7 @@ func (c purchaseCase) copyLateScoring() {
 
 // reviews returns the steps of the counsel and of the review group.
 func (c purchaseCase) reviews() []caserun.ChainLink {
-	return slicex.Map(purchase.ReviewStages(c.facts), func(s procedure.Stage) caserun.ChainLink {
-		return caserun.One(s)
-	})
+	return slicex.Map(purchase.ReviewStages(c.facts), c.approval)
 }
 
 // repeatLapsedReviews asks again for the reviews whose content the last answer has rewritten, if any, and
@@ -255,9 +260,9 @@ func (c purchaseCase) repeatLapsedReviews() (answer procedure.Answer) {
 // stage is asked only when a later link returns the case to it.
 func (c purchaseCase) ifLapsed(stage procedure.Stage) caserun.ChainLink {
 	if slices.Contains(c.lapsed, stage.Name) {
-		return caserun.One(stage)
+		return c.approval(stage)
 	}
-	return caserun.One(stage).OnlyAfterReturn()
+	return c.approval(stage).OnlyAfterReturn()
 }
 
 // inviteAfter begins a tender with its invitation, unless the answer of the reviews has ended the purchase.
@@ -269,7 +274,8 @@ func (c purchaseCase) inviteAfter(review procedure.Answer) {
 	if c.pendingRuling() != nil && c.UsesNewPath(gate.RulingBetweenRounds) { // it was about the round that has ended
 		c.takeRulings()
 	}
-	c.publisher = procedure.Actor{}
+	c.publisher, c.isReported = procedure.Actor{}, false
+	c.soleShownOn = calendar.Date{}
 	c.runInvitationStage()
 }
 
@@ -286,7 +292,7 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 		return purchase.Awarded
 	}
 
-	offered := c.facts.Lots == 0 && c.awaitOffers()
+	offered := c.facts.Lots == 0 && (c.isReported || c.awaitOffers())
 	repeated := false
 	c.Repeatable(func() {
 		if repeated {
@@ -324,6 +330,10 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 
 // openAndEvaluateOffers has the offers opened and, if there are enough, evaluated. It reports whether they are ranked.
 func (c purchaseCase) openAndEvaluateOffers() bool {
+	if c.isReported {
+		return c.recordReportedOffers()
+	}
+
 	day := calendar.Later(c.facts.Open, c.Deadlines().ReachedDay())
 	opening := c.decideUnlessOverruled(purchase.Opening, caserun.DueOn(day))
 	if opening == procedure.NoAnswer || !c.facts.Enough {
@@ -355,7 +365,7 @@ func (c purchaseCase) awardInOrder() bool {
 // (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	c.AllowWithdrawal() // no result stands
-	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
+	how := append(c.askingForRealDay(purchase.Award), caserun.AboutNth("第 %d 名候选供应商", c.place))
 	if !c.facts.Has(purchase.AwardFromEntry) {
 		how = append(how, caserun.FromLastStep)
 	}
@@ -392,15 +402,21 @@ func (c purchaseCase) askAfterFailedTender() (answer procedure.Answer) {
 
 // runInvitationStage asks the buyer to publish the invitation, and stores the user who answers in c.publisher. If the
 // answer is Publish, it posts the notice and sets c.depositsDue. Nothing is published if a ruling sends the purchase
-// back, or the reviews lapse.
+// back, or the reviews lapse. A tender that an agency has finished is entered from its report instead.
 func (c purchaseCase) runInvitationStage() {
+	byReport := c.facts.Finished && c.facts.MayBeReported()
 	for !c.IsOver() {
-		was := *c.facts
+		if byReport && !c.askForReport() {
+			return
+		}
+
+		was, moves := *c.facts, c.startMoves
 		corrected := func() bool {
 			return c.facts.Start != was.Start ||
 				c.facts.IntentOn != was.IntentOn ||
 				c.facts.Urgent != was.Urgent ||
-				c.facts.Channel != was.Channel
+				c.facts.Channel != was.Channel ||
+				c.startMoves != moves
 		}
 		answer := c.askToInvite(corrected)
 		if answer == procedure.Publish && !c.facts.Lapse.Reviews {
@@ -408,7 +424,10 @@ func (c purchaseCase) runInvitationStage() {
 			c.copyLateScoring()
 			c.depositsDue = c.takesDeposits()
 		}
-		if answer != procedure.NoAnswer || !corrected() {
+
+		byReport = answer == purchase.ByReport
+		isMoot := answer == procedure.NoAnswer && corrected()
+		if !byReport && !isMoot {
 			return
 		}
 	}
@@ -425,16 +444,18 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 	if c.facts.NeedsIntent() && c.intentDay.IsZero() {
 		c.publishIntent(moot)
 	}
-	first, basis := c.facts.Start, purchase.ChosenStart
-	if public := cmp.Or(c.facts.IntentOn, c.intentDay); !public.IsZero() && !c.facts.Urgent {
-		if open := public.AddDays(int(c.Filing().Figures["intent"])); first.Before(open) {
-			first, basis = open, purchase.Publicity.Basis
-		}
-	}
+	first, basis := c.firstInvitationDay()
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day),
 		first.Start(), basis, moot)
-	return c.decideUnless(moot, purchase.Invitation, c.Deadlines().DueSoon(first), caserun.AnsweredBy(&c.publisher),
-		caserun.DatedFrom(c.earliestInvitation()), caserun.NotingDay(&c.invitedOn))
+
+	how := []caserun.Option{
+		c.Deadlines().DueSoon(first), caserun.AnsweredBy(&c.publisher), caserun.DatedFrom(c.earliestInvitation()),
+		caserun.NotingDay(&c.invitedOn),
+	}
+	if !c.facts.MayBeReported() || c.agentFor(purchase.Invitation) != nil {
+		how = append(how, caserun.WithoutAnswer(purchase.ByReport))
+	}
+	return c.decideUnless(moot, purchase.Invitation, how...)
 }
 
 // publishIntent publishes the procurement intention (采购意向) of a purchase that has passed its reviews. In a version
@@ -454,18 +475,12 @@ func (c purchaseCase) publishIntent(moot func() bool) {
 }
 
 // awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and
-// passes them to the lots. A sole-source purchase (单一来源) first hears objections; the result is false only if that
-// stage does not end with Agree.
+// passes them to the lots. A sole-source purchase (单一来源) first hears objections; the result is false only if the
+// purchase ends there.
 func (c purchaseCase) awaitOffers() bool {
 	single := c.facts.Channel == rules.SoleSource
-	if single {
-		c.AwaitDisplayFrom(c.invitedOn, "single", "单一来源公示", procedure.Span{
-			Figure: "single_notice",
-			Unit:   calendar.Workday,
-		}, purchase.Objections.Basis)
-		if c.decideUnlessOverruled(purchase.Objections) != procedure.Agree {
-			return false
-		}
+	if single && !c.hearObjections() {
+		return false
 	}
 	change := purchase.Change
 	if single || c.haveOffersClosedElsewhere() {
@@ -526,14 +541,12 @@ func awaitSubmissionDeadline(c caserun.Case, amendStage procedure.Stage, deadlin
 // and the other suppliers' deposits returned. It reports whether the contract stands. The purchase cannot be withdrawn
 // while the published award stands.
 func (c purchaseCase) awardAndSign(place int) (signed bool) {
-	answer := c.decideUnlessOverruled(purchase.Notice,
-		caserun.DatedFrom(c.earliestResult), caserun.NotingDay(&c.announcedOn))
-	if answer != procedure.Publish {
+	if !c.announceResult() {
 		return false
 	}
 
 	if !c.Corrections().IsCatchingUp() { // it is a new result
-		c.placedOn = calendar.Date{}
+		c.placedOn, c.resultShownOn = calendar.Date{}, calendar.Date{}
 	}
 	c.resultEnteredAt = c.Now()
 	c.postNotice(fmt.Sprintf("%s-%d", purchase.NoticeResult, place))

@@ -22,10 +22,10 @@ type realDays struct {
 	challengeEnd           time.Time     // the end of the period for challenging the result
 }
 
-// earliestInvitation returns the planned day of the invitation if an agency publishes it, and otherwise the zero day.
-// The agency may have kept that day while the reviews were still being entered.
+// earliestInvitation returns the planned day of the invitation if an agency publishes it or it is already out, and
+// otherwise the zero day. The agency may have kept that day while the reviews were still being entered.
 func (c purchaseCase) earliestInvitation() calendar.Date {
-	if !c.facts.Agency {
+	if !c.facts.Agency && !c.facts.AlreadyOut {
 		return calendar.Date{}
 	}
 	return c.facts.Start

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -264,7 +263,7 @@ func (s *Service) recordPlacement(
 		entry.Medium = strings.TrimSpace(b.Medium)
 		entry.Where = strings.TrimSpace(b.Where)
 		entry.Day = b.Day
-		earliest := cmp.Or(p.duties[n.ID].Earliest, calendar.DateOf(n.From))
+		earliest := p.duties[n.ID].FirstDay(calendar.DateOf(n.From))
 		if err := entry.Check(earliest, calendar.DateOf(entry.At)); err != nil {
 			return nil, err
 		}

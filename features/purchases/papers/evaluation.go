@@ -288,10 +288,12 @@ func (s Source) defineScoreSummary() document.Kind {
 	})
 }
 
-// summaries returns the summary of scores of each scored evaluation that has not failed.
+// summaries returns the summary of scores of each scored evaluation that has not failed. Totals from an agency's
+// report have no marks to sum up.
 func (f caseFile) summaries() (all []actDocument[Summary]) {
 	for _, e := range f.Evaluations {
-		if !isScored(e.Channel) || e.Failed {
+		isTotalOnly := func(b purchasing.Bid) bool { return b.Total != "" && b.OtherScore == "" }
+		if !isScored(e.Channel) || e.Failed || slices.ContainsFunc(e.Bids, isTotalOnly) {
 			continue
 		}
 

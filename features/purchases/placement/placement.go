@@ -74,7 +74,7 @@ func (p Placement) Check(earliest, today calendar.Date) error {
 		return procedure.Errorf(procedure.Invalid, "placement.day", "发布日期不得晚于今日，请在发布后登记。")
 	case p.Day.Before(earliest):
 		return procedure.Errorf(procedure.Invalid, "placement.day",
-			"发布日期不得早于办件进入该公告环节的日期（%s）。请核对日期和所选公告。", earliest.Long())
+			"该公告不可能在%s以前发布。请核对日期和所选公告。", earliest.Long())
 	}
 	return nil
 }

@@ -35,10 +35,12 @@ const (
 
 // Notice is a public notice with the facts that it states. What it does not state is zero.
 type Notice struct {
-	ID    string // unique and stable
-	At    time.Time
-	Step  Step
-	Buyer string
+	ID string // unique and stable
+	At time.Time
+	// AppearedAt is when it has appeared in another medium, if that is before At.
+	AppearedAt time.Time
+	Step       Step
+	Buyer      string
 	// Case is the case whose public page shows it under Heading. The end of a case has no heading.
 	Case, Heading string
 	Repeats       bool // it is a lot's copy of a notice of the whole purchase
@@ -121,6 +123,14 @@ func Postings(filed []byte, h procedure.History) (all []Posting) {
 		}
 	}
 	return all
+}
+
+// FirstPublished returns when the notice has first appeared, here or elsewhere.
+func (n Notice) FirstPublished() time.Time {
+	if n.AppearedAt.IsZero() {
+		return n.At
+	}
+	return n.AppearedAt
 }
 
 // ListChildren returns the numbers of a case's children of a kind.

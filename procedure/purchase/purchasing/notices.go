@@ -1,6 +1,8 @@
 package purchasing
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
@@ -21,26 +23,52 @@ type NoticeDuty struct {
 	// if there are any.
 	Cancels bool
 	Refund  calendar.Date
-	// Earliest is the first day on which it can have appeared elsewhere; zero: the day on which it appeared here.
+	// Earliest is the first day that its step could have named; zero: the day on which it appeared here.
 	Earliest calendar.Date
-	// ResultDay is the day of its step, if it announces the result in force and also appears elsewhere.
-	ResultDay calendar.Date
+	// Timing is set if the case follows the day on which it has appeared elsewhere.
+	Timing NoticeTiming
 	// Late explains a period that was counted from the notice's own day although the medium published it later. Short
-	// reports that the period was cut short, or is still running.
+	// reports that the period was cut short.
 	Late  string
 	Short bool
 }
 
-// PlacedOn returns what the case must learn when the notice has appeared elsewhere on a day, or nil if no deadline
-// counts from it. The zero day retracts a placement. A day after that of the step gives nobody more time.
-func (d NoticeDuty) PlacedOn(day calendar.Date) *procedure.Placed {
-	switch {
-	case d.ResultDay.IsZero():
-		return nil
-	case day.Before(d.ResultDay):
-		return &procedure.Placed{Day: day}
+// NoticeTiming has what a case needs to follow the day of a notice in the designated medium.
+type NoticeTiming struct {
+	What    string        // the code of the notice
+	StepDay calendar.Date // the day of its step
+	// Possible is the first day on which it can have appeared at all. A day before NoticeDuty.Earliest is listed.
+	Possible     calendar.Date
+	StartsPeriod bool // a period that the case still counts begins with it
+}
+
+// FirstDay returns the first day that a placement may have. posted is the day on which the notice appeared here.
+func (d NoticeDuty) FirstDay(posted calendar.Date) calendar.Date {
+	first := cmp.Or(d.Earliest, posted)
+	if possible := d.Timing.Possible; !possible.IsZero() && possible.Before(first) {
+		return possible
 	}
-	return &procedure.Placed{}
+	return first
+}
+
+// PlacedOn returns what the case must learn when the notice has appeared elsewhere on a day, or nil if nothing follows
+// from that. The zero day retracts a placement. A day after that of the step prolongs the periods of others, and gives
+// the buyer no more time.
+func (d NoticeDuty) PlacedOn(day calendar.Date) *procedure.Placed {
+	step := d.Timing.StepDay
+	placed := procedure.Placed{What: d.Timing.What}
+	switch {
+	case day.IsZero():
+	case day.Before(step):
+		placed.Day, placed.BeforeStep = day, day.Before(cmp.Or(d.Earliest, step))
+	case day.After(step):
+		placed.Later = day
+	}
+
+	if !d.Timing.StartsPeriod && !placed.BeforeStep {
+		return nil
+	}
+	return &placed
 }
 
 // ChangeStage names the optional step that publishes a change of a signed contract, such as a supplementary contract.

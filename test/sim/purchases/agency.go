@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
 	"gongzhi/test/sim"
 )
 
@@ -34,6 +35,28 @@ func dropAgent(t *sim.Turn) {
 	left := func(f procedure.Finding) bool { return f.Level == procedure.Block && f.Code == "purchase.agent" }
 	if named && slices.ContainsFunc(t.Precheck().Findings, left) {
 		delete(agency, "agent")
+	}
+}
+
+// leaveToClerk leaves the tasks of some agencies to the street's clerk, who may then use the agency's report.
+func leaveToClerk(w *sim.World, form sim.Object) {
+	if form[procedure.VersionField] == LatestVersion() && w.Today().Day%4 == 1 {
+		delete(form["agency"].(sim.Object), "agent")
+	}
+}
+
+// tryReport has the clerk turn to the agency's report once, and find that the tender is not finished. The suppliers of
+// this model bid on the platform, so only scripted tests send a report.
+func (p *purchaseRun) tryReport(t *sim.Turn) {
+	isReport := func(e sim.Payload[procedure.Entered]) bool { return e.Value.Stage == purchase.AgencyReport.Name }
+	switch {
+	case t.Task.Stage == purchase.AgencyReport.Name:
+		t.Answer = purchase.Unfinished
+	case !t.Allows(purchase.ByReport):
+	case slices.ContainsFunc(sim.EventsOf[procedure.Entered](p.Case, procedure.StageEntered), isReport):
+		t.Answer = procedure.Publish
+	default:
+		t.Answer, t.Doubtful = purchase.ByReport, false
 	}
 }
 

@@ -49,7 +49,7 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		}
 		require.Equal(t, http.StatusForbidden, script.W.Auditor.Post(path, entry("第 1 号", "", 0)).Status)
 		script.Refused(script.Clerk().Post(path, entry("第 1 号", "", 1)), "placement.day")
-		script.Refused(script.Clerk().Post(path, entry("第 1 号", "", -31)), "placement.day") // the day before the notice
+		script.Refused(script.Clerk().Post(path, entry("第 1 号", "", -400)), "placement.day") // a mistyped year
 		script.Refused(script.Clerk().Post(path, entry(" ", "", 0)), "placement.incomplete")
 		script.Refused(script.Clerk().Post(path, sim.Object{"notice": "other", "retract": true}), "placement.notice")
 		for range 2 {

@@ -25,6 +25,8 @@ export const choicesOf = (field?: FieldSchema) =>
 export function OfferRows({ report, bidders, fields, onChange }: Props) {
   const { offers = [], channel } = report;
   const negotiated = channel !== "tender" && channel !== "below_limit";
+  const takesTotals =
+    Boolean(report.agency?.name) && ["tender", "talks"].includes(channel ?? "") && !report.sheets?.length;
   const removed = useRef(new Map<string, Offer>());
   // Bidders without a valid credit code when the screen opened: their input stays while a code is typed.
   const [uncoded] = useState(() => bidders.filter((b) => b.code.length !== 18).map((b) => b.label));
@@ -61,7 +63,7 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
     }
     const set = (values: Partial<Offer>) => onChange(offers.map((o) => (o === offer ? { ...o, ...values } : o)));
     const text = (
-      field: "proof" | "declared" | "code" | "correction_note" | "points",
+      field: "proof" | "declared" | "code" | "correction_note" | "points" | "total",
       label = fields[field]?.title,
       hint = "",
     ) => (
@@ -129,6 +131,8 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
             {text("correction_note")}
           </>
         )}
+        {(offer.total || (takesTotals && !offer.void)) &&
+          text("total", undefined, "按代理机构的报告填写的，无需录入评分")}
         {offer.points && text("points")}
         {b.tied && (
           <span className="row eval-line">

@@ -14,6 +14,8 @@ export interface Offer {
   price?: number;
   small?: boolean;
   points?: string;
+  /** The whole score, as an agency reports it in place of the marks. */
+  total?: string;
   proof?: string;
   void?: boolean;
   declared?: string;
@@ -28,6 +30,7 @@ export interface Offer {
 export type Report = {
   channel?: string;
   reserve?: string;
+  agency?: { name?: string };
   judges?: Judge[];
   offers?: Offer[];
   sheets?: Sheet[];

@@ -1,7 +1,6 @@
 package purchases
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -100,9 +99,8 @@ func TestAMistypedTotalOfAReportIsCorrected(t *testing.T) {
 		opened := sim.AddWorkingDays(invited, 3) // too soon, which is listed
 		s.fileFinished(invited)
 		s.Answer(s.C, "agency_report", "submit", agencyReport(opened, nil)).Must()
-		require.True(t, slices.ContainsFunc(s.C.Filing.Warnings, func(f procedure.Finding) bool {
-			return f.Code == "purchase.early"
-		}))
+		s.W.Observe()
+		require.Contains(t, string(s.W.Auditor.Get("/cases/"+s.C.Number+"/events").Must().Body), "期限不足")
 
 		offers := paperRows(func(i int) sim.Object { return sim.Object{"total": []string{"90", "86.5", "70"}[i]} })
 		sim.Correct(s.C, s.Clerk(), sim.Object{"offers": offers}).Must()

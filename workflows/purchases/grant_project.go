@@ -26,7 +26,7 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	}
 	c := projectCase{Case: base, facts: &facts, paid: new(int64)}
 
-	if c.Decide(project.Agreement) == purchase.Declined {
+	if c.decideAgreement() == purchase.Declined {
 		c.Links().DemandAtEnd(purchase.Next)
 		return c.Close(procedure.Rejected, "社会组织放弃资助")
 	}
@@ -64,6 +64,14 @@ type projectCase struct {
 	paid  *int64 // fen so far
 }
 
+// decideAgreement has the agreement signed. It may have been signed on paper before the list of grants was published.
+func (c projectCase) decideAgreement() procedure.Answer {
+	if !c.UsesNewPath(gate.AgreementPrecedesTask) {
+		return c.Decide(project.Agreement)
+	}
+	return c.Decide(project.Agreement, caserun.DatedFrom(earliestPaperDay(c.Case)))
+}
+
 // isTerminated reports whether an amendment has ended the project early. The case itself goes on to
 // settle the accounts.
 func (c projectCase) isTerminated() bool { return c.Amendments(project.Termination) > 0 }
@@ -84,8 +92,13 @@ func (c projectCase) payInstalment(s procedure.Stage, fen int64) {
 }
 
 // awaitUnlessTerminated waits until the given time or the project's termination. what is the wait's code; s gives its
-// basis and segment.
+// basis and segment. A project that is entered late does not wait for a time that has passed.
 func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, s procedure.Stage) {
+	if !until.After(c.Now()) && c.UsesNewPath(gate.ProjectSkipsPastWaits) {
+		c.Deadlines().PassOver(until)
+		return
+	}
+
 	c.Await(procedure.Waiting{
 		What:         what,
 		For:          title,

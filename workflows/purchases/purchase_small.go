@@ -139,7 +139,7 @@ func (c smallCase) approveAndBuy(tier small.Tier) procedure.Answer {
 // waits for its display period.
 func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, notice string) procedure.Answer {
 	for _, s := range stages {
-		if answer := c.Decide(s); answer != procedure.Agree {
+		if answer := c.decideApproval(s); answer != procedure.Agree {
 			return answer
 		}
 	}
@@ -153,11 +153,19 @@ func (c smallCase) collectApprovals(stages []procedure.Stage, display bool, noti
 	return procedure.Agree
 }
 
+// decideApproval runs one approval. A meeting is held outside the platform, and may have preceded its task.
+func (c smallCase) decideApproval(s procedure.Stage) procedure.Answer {
+	if s.Name == small.Meeting.Name || s.Name == small.OverrunMeeting.Name {
+		return c.decideOnEarlierDay(s, calendar.Date{})
+	}
+	return c.Decide(s)
+}
+
 // runContract has the contract signed, which makes the case irrevocable, and then performed until its payments are
 // settled. It returns the last answer.
 func (c smallCase) runContract() procedure.Answer {
 	for {
-		answer := c.Decide(small.Signing)
+		answer := c.decideOnEarlierDay(small.Signing, calendar.Date{})
 		c.MakeIrrevocable()
 		c.bought = c.bought || answer == procedure.Submit
 		if answer != procedure.Submit {
@@ -204,7 +212,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.Deadlines().DueSoonAfter(c.facts.LastDay, small.Acceptance)
 	var payment *caserun.Round
 	for {
-		answer := c.decideDatedFrom(c.facts.LastDay, small.Acceptance, due)
+		answer := c.decideAfterPurchase(small.Acceptance, c.facts.LastDay, due)
 		c.MakeIrrevocable()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
@@ -224,7 +232,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 
 		paying := c.Deadlines().KeepingDay(payment, c.paymentDue())
 		paying = append(paying, withCashier(c.facts), caserun.Tracking(&payment))
-		if answer = c.decideDatedFrom(c.facts.AcceptedOn, small.Payment, paying); answer != small.Redo {
+		if answer = c.decideAfterPurchase(small.Payment, c.facts.AcceptedOn, paying); answer != small.Redo {
 			return answer
 		}
 	}
@@ -239,11 +247,23 @@ func (c smallCase) paymentDue() []caserun.Option {
 	return c.Deadlines().DueAfter(c.facts.AcceptedOn, small.Payment)
 }
 
-// decideDatedFrom runs a stage whose answer may name any day from earliest on, since a purchase can be made before it
-// is filed. The next stage does not start before this one did, so an approval does not arrive overdue.
-func (c smallCase) decideDatedFrom(earliest calendar.Date, s procedure.Stage, opts []caserun.Option) procedure.Answer {
+// decideAfterPurchase runs the acceptance or the payment, which normally follow the day usual.
+func (c smallCase) decideAfterPurchase(s procedure.Stage, usual calendar.Date, opts []caserun.Option) procedure.Answer {
 	if c.facts.Has(small.DatedFromTasks) {
 		return c.Decide(s, opts...)
+	}
+	return c.decideOnEarlierDay(s, usual, opts...)
+}
+
+// decideOnEarlierDay runs a stage whose answer may name a day before its task, since a purchase can be made before it
+// is filed. The check of the form finds a wrong order of the steps. earliest is a day that the answer may name in any
+// case, or zero. The next stage does not start before this one did, so an approval does not arrive overdue.
+func (c smallCase) decideOnEarlierDay(
+	s procedure.Stage, earliest calendar.Date, opts ...caserun.Option,
+) procedure.Answer {
+	floor := earliestPaperDay(c.Case)
+	if c.UsesNewPath(gate.SmallStepsPrecedeTasks) && (earliest.IsZero() || floor.Before(earliest)) {
+		earliest = floor
 	}
 
 	reached := c.Deadlines().ReachedDay()
@@ -253,3 +273,7 @@ func (c smallCase) decideDatedFrom(earliest calendar.Date, s procedure.Stage, op
 	}
 	return answer
 }
+
+// earliestPaperDay returns the first day that an answer may name for a step that was taken on paper, whatever its place
+// among the case's other steps. It is a year ago, so that a mistyped year is still noticed.
+func earliestPaperDay(c caserun.Case) calendar.Date { return c.Today().AddMonths(-12) }

@@ -32,6 +32,7 @@ type Context struct {
 	Case, Filer  string                // the number of a case under way, and the unit that applies
 	Stored       Form                  // the form in force of a case under way
 	SignableFrom calendar.Date         // the day on which the last approval and its display were complete
+	ApprovedOn   calendar.Date         // the day of the last approval, also of an overrun
 	VoucherIn    string                // the case or the contract that has the form's voucher already; empty: none
 	InvoiceIn    string                // the same for its invoice
 
@@ -69,9 +70,13 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.propose != nil {
 		result.Proposed = at.propose(&ch)
 	}
-	if from := ch.Stored.From; stage == Signing.Name && !from.IsZero() && from.Before(ch.Today) {
+
+	// A start before the filing is no plan that has lapsed: the work has begun on that day.
+	hasPlanLapsed := ch.Stored.From.Before(ch.Today) && !ch.Stored.From.Before(ch.Filed)
+	if stage == Signing.Name && !ch.Stored.From.IsZero() && hasPlanLapsed {
 		ch.postponeTerm(&result)
 	}
+
 	result.Findings, result.Derived = ch.Findings, ch.derived
 	return result
 }
@@ -158,11 +163,12 @@ func (ch *checker) checkApplication() {
 // warningLead begins each warning in a text from withWarnings.
 const warningLead = "请注意："
 
-// withWarnings returns a text for the approver: the summary, and a line for each warning so far.
+// withWarnings returns a text for the approver: the summary, and a line for each warning so far. It leaves out doubts,
+// which the record shows to him.
 func (ch *checker) withWarnings(summary string) string {
 	lines := []string{procedure.FullStop(summary)}
 	for _, f := range ch.Findings {
-		if f.Level == procedure.Warn {
+		if f.Level == procedure.Warn && !f.Doubt {
 			lines = append(lines, warningLead+procedure.FullStop(f.Message))
 		}
 	}
@@ -210,35 +216,34 @@ func (ch *checker) checkAmount(field, name string, fen int64) bool {
 	return false
 }
 
-// checkDates blocks a missing start, an end before the start, and a duration above the rule pack's longest term. It
-// also blocks a start that lies more than that term before the filing, or more than that term after today.
+// checkDates blocks a missing start, an end before the start, a duration above the rule pack's longest term, and a
+// start more than that term after today. It warns of a start more than that term before the filing.
 func (ch *checker) checkDates() {
 	f, months := ch.form, int(ch.Pack.Figures["term"].Value)
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
 	switch {
 	case f.From.IsZero():
 		ch.Block("form.required", "from", "请填写购买或开始服务的日期")
-	case f.From.Before(ch.Filed.AddMonths(-months)) || f.From.After(ch.Today.AddMonths(months)):
+	case f.From.After(ch.Today.AddMonths(months)):
 		ch.Block("small.day", "from", "%s距今超过 %d 个月，请核对年份", f.From.Long(), months)
 	case f.LastDay().Before(f.From):
 		ch.Block("small.day", "until", "完成日期不得早于开始日期")
 	case rule.CheckTerm(deliveryPeriodOf(f)) != nil:
 		ch.Block(rules.CodeTerm, "until",
 			"小额采购的期限不得超过 %d 个月。期限更长的，请每年申请一次，或办理「政府购买服务」", months)
+	case f.From.Before(ch.Filed.AddMonths(-months)):
+		ch.Warn("small.day", "from", "%s距今超过 %d 个月，请核对年份", f.From.Long(), months)
 	}
 }
 
-// checkStartAfterFiling warns of a start before the filing. If t requires a contract, it blocks such a start, and a
-// missing end date.
+// checkStartAfterFiling finds a start before the filing irregular. If t requires a contract, it blocks a missing end
+// date.
 func (ch *checker) checkStartAfterFiling(t Tier) {
 	f := ch.form
-	switch {
-	case t.Contract && f.From.Before(ch.Filed):
-		ch.Block("small.early", "from", "%s须先签订合同，开始日期不得早于申请日期。请填写合同签订后的日期",
-			t.name())
-	case f.From.Before(ch.Filed):
-		ch.Warn("small.early", "from", "购买或开始服务的日期（%s）早于申请日期，属事后补办审批", f.From.Long())
-	case t.Contract && f.Until.IsZero():
+	if f.From.Before(ch.Filed) {
+		ch.Irregular("small.early", "from", "购买或开始服务的日期（%s）早于申请日期，属事后补办审批", f.From.Long())
+	}
+	if t.Contract && f.Until.IsZero() {
 		ch.Block("form.required", "until", "%s须签订合同，请填写完成日期", t.name())
 	}
 }

@@ -58,14 +58,8 @@ func (ch *checker) checkSigning() {
 			rules.Yuan(f.Amount))
 	}
 
-	switch {
-	case !ch.checkPastDay("signed_on", "签订日期", f.SignedOn):
-	case f.SignedOn.Before(ch.SignableFrom):
-		ch.Block("small.day", "signed_on", "审批于%s全部完成，合同不得在此前签订。请核对合同日期",
-			ch.SignableFrom.Long())
-	case !f.From.IsZero() && f.From.Before(f.SignedOn):
-		ch.Block("small.early", "from", "合同于%s签订，不得自%s开始履行。请按合同修改开始和完成日期",
-			f.SignedOn.Long(), f.From.Long())
+	if ch.checkPastDay("signed_on", "签订日期", f.SignedOn) {
+		ch.checkOrderOfSigning()
 	}
 
 	if f.From.Year == ch.Stored.From.Year {
@@ -77,6 +71,20 @@ func (ch *checker) checkSigning() {
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
 		ch.Block(rules.CodePurchaseSplit, "from", "如改为 %d 年开始，%s，超出批准的档次。请选择「%s」",
 			f.From.Year, moved, revise.Label)
+	}
+}
+
+// checkOrderOfSigning finds it irregular that a contract was signed before its approval, or after its start.
+func (ch *checker) checkOrderOfSigning() {
+	f := ch.form
+	if f.SignedOn.Before(ch.SignableFrom) {
+		ch.Irregular(purchasing.CodeSignedUnapproved, "signed_on",
+			"合同于%s签订，早于审批手续全部完成之日（%s），须经街道负责人复核后方可支付",
+			f.SignedOn.Long(), ch.SignableFrom.Long())
+	}
+	if !f.From.IsZero() && f.From.Before(f.SignedOn) {
+		ch.Irregular(purchasing.CodeBegunUnsigned, "from",
+			"自%s开始履行，早于合同签订日期（%s），须经街道负责人复核后方可支付", f.From.Long(), f.SignedOn.Long())
 	}
 }
 
@@ -113,8 +121,7 @@ func (ch *checker) checkAcceptance() {
 	switch {
 	case !ch.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
-		ch.Block("small.day", "accepted_on", "申请的购买或开始日期为%s，不得在此前验收。日期已提前的，请选择「%s」",
-			f.From.Long(), revise.Label)
+		ch.Warn("small.day", "accepted_on", "验收日期早于申请的购买或开始日期（%s），请核对是否已提前交付", f.From.Long())
 	case f.AcceptedOn.Before(f.LastDay()):
 		ch.Warn("small.unfinished", "accepted_on", "申请的完成日期为%s，提前验收的，须已全部完成", f.LastDay().Long())
 	}
@@ -228,14 +235,23 @@ func (ch *checker) shortenAccount() {
 	}
 }
 
+// checkOrderOfPayment finds it irregular that the money was paid before its approval, or before the acceptance.
+func (ch *checker) checkOrderOfPayment() {
+	f := ch.form
+	if approved := calendar.Later(ch.Filed, ch.ApprovedOn); f.PaidOn.Before(approved) {
+		ch.Irregular("small.day", "paid_on", "支付日期（%s）早于批准日期（%s），属先付款、后审批",
+			f.PaidOn.Long(), approved.Long())
+	}
+	if f.PaidOn.Before(f.AcceptedOn) {
+		ch.Irregular("small.prepaid", "paid_on", "支付日期（%s）早于验收日期（%s），属先付款、后验收",
+			f.PaidOn.Long(), f.AcceptedOn.Long())
+	}
+}
+
 func (ch *checker) checkPaymentDayAndVoucher() {
 	f := ch.form
-	switch {
-	case !ch.checkPastDay("paid_on", "支付日期", f.PaidOn):
-	case f.PaidOn.Before(f.From) && f.PaidOn.Before(ch.Filed):
-		ch.Block("small.day", "paid_on", "支付日期早于申请日期和购买日期，请对照凭证核对")
-	case f.PaidOn.Before(f.AcceptedOn):
-		ch.Warn("small.prepaid", "paid_on", "支付日期早于验收日期（%s）。确属先行付款的，请如实登记", f.AcceptedOn.Long())
+	if ch.checkPastDay("paid_on", "支付日期", f.PaidOn) {
+		ch.checkOrderOfPayment()
 	}
 
 	ch.RequireText("voucher", "凭证号", f.Voucher, 60)

@@ -15,7 +15,7 @@ func TestPayment_KeepsFourDigitsOfTheAccount(t *testing.T) {
 	require.Equal(t, "1234", ch.derived["account"])
 }
 
-func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
+func TestASigningOutOfOrderIsRecorded(t *testing.T) {
 	t.Parallel()
 	checkRows(t,
 		Signing.Name,
@@ -26,8 +26,11 @@ func TestASigningLiesBetweenTheApprovalAndTheStart(t *testing.T) {
 		},
 		when("all on one day", unchanged),
 		when("tomorrow", func(r *trial) { r.SignedOn = october(13) }, "block small.day signed_on: 不得晚于今日"),
-		when("before the approval", func(r *trial) { r.SignedOn = october(11) }, "block small.day signed_on: 全部完成"),
-		when("after the start", func(r *trial) { r.From = october(11) }, "block small.early from"),
+		when("before the approval", func(r *trial) { r.SignedOn = october(11) },
+			"doubt contract.signed_unapproved signed_on: 全部完成"),
+		when("after the start", func(r *trial) { r.From = october(11) }, "doubt contract.begun_unsigned from"),
+		when("both", func(r *trial) { r.From, r.SignedOn = october(9), october(10) },
+			"doubt contract.signed_unapproved signed_on", "doubt contract.begun_unsigned from"),
 		when("a fen is left to pay", func(r *trial) { r.Advance = r.Amount - 1 }),
 		when("all in advance", func(r *trial) { r.Advance = r.Amount }, "block purchase.advance advance"),
 		when("into a free year", func(r *trial) { r.From = r.From.AddMonths(3) }),
@@ -51,7 +54,7 @@ func TestAnOverrunNeedsItsReasons(t *testing.T) {
 
 	checkRows(t, Acceptance.Name, func(r *trial) { r.AcceptedOn, r.Final = r.From, r.Amount },
 		when("as approved", unchanged),
-		when("before the start", func(r *trial) { r.AcceptedOn = october(11) }, "block small.day accepted_on"),
+		when("before the start", func(r *trial) { r.AcceptedOn = october(11) }, "warn small.day accepted_on"),
 		when("before the end", func(r *trial) { r.Until = october(13) }, "warn small.unfinished accepted_on"),
 		when("over a third", final(1000_01, "", "")),
 		when("a third", final(1000_00, "", ""), far),
@@ -77,12 +80,30 @@ func TestAPaymentHasItsDayAndAnUnusedVoucher(t *testing.T) {
 		r.Voucher = "0012"
 	},
 		when("on the day of the acceptance", unchanged),
-		when("before the application", func(r *trial) { r.PaidOn = october(11) }, "block small.day paid_on"),
+		when("before the application", func(r *trial) { r.PaidOn = october(11) },
+			"doubt small.day paid_on: 后审批", "doubt small.prepaid paid_on"),
+		when("before the approval", func(r *trial) {
+			r.c.Filed, r.c.ApprovedOn = october(9), october(12)
+			r.AcceptedOn, r.PaidOn = october(10), october(10)
+		}, "doubt small.day paid_on: 10月12日"),
+		when("tomorrow", func(r *trial) { r.PaidOn = october(13) }, "block small.day paid_on"),
 		when("before the acceptance", func(r *trial) {
 			r.PaidOn, r.c.Filed = october(11), october(11)
-		}, "warn small.prepaid paid_on"),
+		}, "doubt small.prepaid paid_on"),
 		when("no number", func(r *trial) { r.Voucher = "转账" }, "block small.voucher voucher"),
 		when("a used voucher", func(r *trial) { r.c.VoucherIn = "办件 XE-1" },
 			"block small.voucher_twice voucher: 办件 XE-1"),
 	)
+}
+
+func TestOnlyALapsedPlanIsPostponedAtTheSigning(t *testing.T) {
+	t.Parallel()
+	r := applied(t)
+	r.c.Today = october(20)
+	require.Equal(t, october(20), Check(r.Form, Signing.Name, r.c).Proposed["from"])
+
+	r.c.Filed = october(13)
+	begun := Check(r.Form, Signing.Name, r.c)
+	require.NotContains(t, begun.Proposed, "from")
+	require.Empty(t, begun.Outdated)
 }

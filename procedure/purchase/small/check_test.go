@@ -105,7 +105,9 @@ func TestAnApplicationIsCompleteAndTimely(t *testing.T) {
 			r.Form.Communities = []string{"0201"}
 		}, "block purchase.community communities: 第 1 个"),
 		when("no day", func(r *trial) { r.From = calendar.Date{} }, "block form.required from"),
-		when("yesterday", func(r *trial) { r.From = october(11) }, "warn small.early from: 事后补办"),
+		when("yesterday", func(r *trial) { r.From = october(11) }, "doubt small.early from: 事后补办"),
+		when("over a year ago", func(r *trial) { r.From = october(11).AddMonths(-12) },
+			"warn small.day from: 核对年份", "doubt small.early from"),
 		when("in a year", func(r *trial) { r.From = r.From.AddMonths(12) }),
 		when("a day later", func(r *trial) { r.From = october(13).AddMonths(12) }, "block small.day from: 超过 12 个月"),
 		when("it ends before it begins", func(r *trial) { r.Until = october(11) }, "block small.day until"),
@@ -136,7 +138,7 @@ func TestATierNeedsItsQuotesOrAReason(t *testing.T) {
 		when("a contract after the start", func(r *trial) {
 			r.quoted(30_000_00, 31_000_00, 32_000_00)
 			r.From = october(11)
-		}, "block small.early from: 第三档"),
+		}, "doubt small.early from: 事后补办"),
 		when("a contract without an end", func(r *trial) {
 			r.quoted(30_000_00, 31_000_00, 32_000_00)
 			r.Until = calendar.Date{}

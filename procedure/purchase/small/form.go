@@ -25,6 +25,7 @@ type Facts struct {
 	PayBy      calendar.Date         `json:"pay_by,omitzero"`
 	PayStep    purchasing.SettleStep `json:"pay_step,omitempty"`
 	Overrun    bool                  `json:"overrun,omitempty"` // the final sum is above the approved one
+	Begun      bool                  `json:"begun,omitempty"`   // the purchase began before it was filed
 
 	// Requested is the tier of the amount applied for. OverrunTier is the number of the tier of a final sum above the
 	// approved one, or 0. A correction that changes either sends the case back.

@@ -93,6 +93,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 		return c, err
 	}
 	c.Stored, c.SignableFrom = r.Form, r.State.SignableFrom
+	c.ApprovedOn = r.State.ApprovedOn
 	if who.Stage == Performance.Name {
 		c.Book, err = i.ContractBook(ctx, who.Case)
 	}
@@ -190,6 +191,7 @@ func (i intake) File(
 		PayBy:       f.PayBy,
 		PayStep:     f.PayStep,
 		Overrun:     total.own > f.Amount,
+		Begun:       f.From.Before(c.Filed),
 		Requested:   requested.tier,
 	}
 	if facts.Overrun {

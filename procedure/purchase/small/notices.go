@@ -28,8 +28,11 @@ const DisplayTitle = "采购公示"
 // display. WriteNotice adds the supplier and sums when it is recorded.
 func (f Facts) DisplayNotice(what, until string) procedure.Posted {
 	text := "下列小额采购已批准，公示期满后购买。"
-	if what == NoticeOverrun {
+	switch {
+	case what == NoticeOverrun:
 		text = "下列小额采购的实际金额超过原批准金额，已重新批准，公示期满后支付。"
+	case f.Begun:
+		text = "下列小额采购已先行实施，现已补办审批。"
 	}
 	return procedure.Posted{
 		What:   what,

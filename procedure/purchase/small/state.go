@@ -14,7 +14,8 @@ type State struct {
 	procedure.History
 	// SignableFrom is the day on which the signing was first asked for after the last approval; zero: it was not.
 	SignableFrom calendar.Date
-	Signed       bool // the case has come to the performance of its contract
+	ApprovedOn   calendar.Date // the latest day of an approval, also of an overrun; zero: there is none
+	Signed       bool          // the case has come to the performance of its contract
 	// Void says in Chinese why a public notice of the purchase no longer applies, by the id of the notice.
 	Void    map[string]string
 	overrun string // the id of the last display of an overrun
@@ -38,6 +39,10 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 			s.voidDisplays("情况有变，已于" + day.Long() + "退回修改、重新报批，以此后的公告为准")
 		case Signing.Name:
 			s.SignableFrom = cmp.Or(s.SignableFrom, day)
+		}
+	case procedure.Left:
+		if p.Answer == procedure.Agree {
+			s.ApprovedOn = calendar.Later(s.ApprovedOn, day)
 		}
 	case procedure.Posted:
 		if p.What != NoticeOverrun || m.Actor.User != "" { // an operator only posts one again

@@ -1,12 +1,14 @@
 package purchases
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/test/sim"
 )
 
@@ -225,8 +227,8 @@ func (p *projectRun) passed(stage string) {
 	switch stage {
 	case "agreement":
 		proposal, signed := p.call.at(f.Place), p.W.Today()
-		if f.From.Before(signed) {
-			p.Failf("project.served-before-signing", "signed on %s for a project from %s", signed, f.From)
+		if f.From.Before(cmp.Or(f.SignedOn, signed)) && !hasDoubt(p.Case, purchasing.CodeBegunUnsigned) {
+			p.Failf("project.served-before-signing", "signed on %s for a project from %s, without a doubt", signed, f.From)
 		}
 		p.book = &ledger{
 			w:           p.W,

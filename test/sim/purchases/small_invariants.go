@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/test/sim"
 )
 
@@ -143,7 +145,9 @@ func (p *smallRun) checkLeft(stage, answer string) {
 	case stage == "revision" && answer == "submit":
 		p.checkApplication()
 	case stage == "signing" && answer == "submit" && f.From.Before(f.SignedOn):
-		p.Failf("small.early", "signed on %s for a service from %s", f.SignedOn, f.From)
+		if !hasDoubt(p.Case, purchasing.CodeBegunUnsigned) {
+			p.Failf("small.early", "signed on %s for a service from %s, without a doubt", f.SignedOn, f.From)
+		}
 	case stage == "acceptance":
 		if p.accepted = answer == "submit"; p.accepted && f.Final > p.approved {
 			p.total, p.done = p.checkLimit(f.Final), nil
@@ -180,8 +184,13 @@ func (p *smallRun) checkEntered(stage string, day calendar.Date) {
 		}
 	}
 
-	if stage == "payment" && (!p.accepted || f.AcceptedOn.Before(f.From) || f.AcceptedOn.After(day)) {
+	if stage == "payment" && (!p.accepted || f.AcceptedOn.After(day)) {
 		p.Failf("small.unaccepted", "payment is asked for on %s; accepted: %t, on %s, of a purchase from %s",
 			day, p.accepted, f.AcceptedOn, f.From)
 	}
+}
+
+// hasDoubt reports whether the record of a case keeps a doubt with a code.
+func hasDoubt(c *sim.Case, code string) bool {
+	return slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool { return d.Code == code })
 }

@@ -138,20 +138,17 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 			"supplier":    provider.Name,
 			"quotes":      OtherQuotes(41_000, 42_000),
 			"communities": []string{community},
-			"from":        w.Today().AddDays(-1).String(),
+			"from":        w.Today().String(),
 			"until":       w.Today().AddDays(30).String(),
 		}
-		script.Refuses("small.early", 40_000, large)
-		large["from"] = w.Today().String()
 		c := script.File(40_000, large)
 		script.Answer(c, "approval", "agree", nil).Must()
 		script.Answer(c, "meeting", "agree", nil).Must()
 		script.Task(c, "signing")
 		require.Regexp(t, "40,000.00 元（人民币肆万元整）.*签订日期：＿", script.paper(c, "small.contract"))
 		today := w.Today()
-		script.Refused(script.Answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(-1).String()}),
+		script.Refused(script.Answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(1).String()}),
 			"small.day")
-		script.Refused(script.Answer(c, "signing", "submit", sim.Object{"signed_on": today.String()}), "small.early")
 		script.Answer(c, "signing", "submit", sim.Object{
 			"signed_on": today.String(),
 			"from":      today.String(),

@@ -119,30 +119,8 @@ func (ch *checker) checkAgreement() {
 		ch.Block("project.communities", "communities", "请从征集公告所列社区中选择项目的服务社区")
 	}
 
-	signed := cmp.Or(f.SignedOn, ch.Today)
-	if signed.Before(ch.Granted) || signed.After(ch.Today) {
-		ch.Block("project.signed", "signed_on", "签订日期须在确定资助之日（%s）至今日之间", ch.Granted.Long())
-	}
-
-	switch most := int(ch.Pack.Figures["project_term"].Value); {
-	case f.From.IsZero() || f.Until.IsZero():
-		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
-	case f.Until.Before(f.From) || f.Until.Before(ch.Today):
-		ch.Block("grant.term", "until", "项目结束日期不得早于开始日期，且不得早于今日")
-	case f.From.Before(signed):
-		ch.Block("grant.term", "from", "项目开始日期不得早于协议签订日期%s，请调整至当日或之后（系统默认）",
-			signed.Long())
-	case !f.Until.Before(f.From.AddMonths(most)):
-		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
-			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Citation("project_term"))
-	case f.From.After(ch.Today.AddMonths(most)):
-		ch.Block("grant.term", "from", "项目开始日期过晚，不得晚于%s", ch.Today.AddMonths(most).Long())
-	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
-		ch.Block("project.mid", "mid", "中期评估须在项目开始后、结束前进行")
-	case ch.Call != nil && f.Until.After(ch.Call.Until):
-		ch.Warn("project.term_later", "until",
-			"征集公告规定项目于%s结束，所填日期晚于该日。请核对协议，并确认经费届时仍可使用", ch.Call.Until.Long())
-	}
+	ch.checkSigningDay()
+	ch.checkTerm()
 
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
@@ -151,6 +129,62 @@ func (ch *checker) checkAgreement() {
 		}
 	case f.Rest == 0:
 		ch.Block("project.sum", "rest", "须预留尾款，在验收后支付")
+	}
+}
+
+// checkSigningDay blocks a signing that lies in the future. It finds one irregular that preceded the publication of the
+// list of grants, or followed the start of the project.
+func (ch *checker) checkSigningDay() {
+	f := ch.form
+	signed := cmp.Or(f.SignedOn, ch.Today)
+	if signed.After(ch.Today) {
+		ch.Block("project.signed", "signed_on", "签订日期不得晚于今日")
+		return
+	}
+
+	if signed.Before(ch.Granted) {
+		ch.Irregular(purchasing.CodeSignedUnapproved, "signed_on",
+			"协议于%s签订，早于确定资助之日（%s），须经街道负责人复核后方可拨付", signed.Long(), ch.Granted.Long())
+	}
+	if !f.From.IsZero() && f.From.Before(signed) {
+		ch.Irregular(purchasing.CodeBegunUnsigned, "from",
+			"项目自%s开始，早于协议签订日期（%s），须经街道负责人复核后方可拨付", f.From.Long(), signed.Long())
+	}
+}
+
+// checkTerm blocks a term that is missing or reversed, or has its midterm review outside. The agreement is signed, so
+// any other term is recorded as it is.
+func (ch *checker) checkTerm() {
+	f := ch.form
+	switch {
+	case f.From.IsZero() || f.Until.IsZero():
+		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
+	case f.Until.Before(f.From):
+		ch.Block("grant.term", "until", "项目结束日期不得早于开始日期")
+	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
+		ch.Block("project.mid", "mid", "中期评估须在项目开始后、结束前进行")
+	default:
+		ch.warnOfUnusualTerm()
+	}
+}
+
+// warnOfUnusualTerm reports a term that is longer than the rules allow, is far ahead, is over, or ends after the
+// call's.
+func (ch *checker) warnOfUnusualTerm() {
+	f, most := ch.form, int(ch.Pack.Figures["project_term"].Value)
+	if !f.Until.Before(f.From.AddMonths(most)) {
+		ch.Irregular("grant.term", "until", "项目最长 %d 个月，应于%s前结束，协议约定的期限已超出（%s）",
+			most, f.From.AddMonths(most).Long(), ch.Pack.Local.Citation("project_term"))
+	}
+
+	switch {
+	case f.From.After(ch.Today.AddMonths(most)):
+		ch.Warn("grant.term", "from", "项目开始日期距今超过 %d 个月，请核对年份", most)
+	case f.Until.Before(ch.Today):
+		ch.Warn("grant.term", "until", "项目已于%s结束，请核对日期。登记后仍须依次办理拨款、评估和验收", f.Until.Long())
+	case ch.Call != nil && f.Until.After(ch.Call.Until):
+		ch.Warn("project.term_later", "until",
+			"征集公告规定项目于%s结束，所填日期晚于该日。请核对协议，并确认经费届时仍可使用", ch.Call.Until.Long())
 	}
 }
 

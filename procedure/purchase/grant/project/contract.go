@@ -51,6 +51,11 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	}
 	p, _ := call.ProposalAt(f.Place)
 
+	signed, earliest := cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)), cmp.Or(f.SignedOn, s.Opened)
+	if signed.Before(earliest) { // the answer has named a day before the project was opened
+		earliest = signed
+	}
+
 	c := &purchasing.SignedContract{
 		Title:       projectTitle(p),
 		Item:        rules.Grant.Label(),
@@ -60,8 +65,8 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Others:      map[string]string{},
 		Budget:      f.Fen,
 		BudgetLine:  call.Source,
-		Earliest:    cmp.Or(f.SignedOn, s.Opened),
-		Signed:      cmp.Or(f.SignedOn, calendar.DateOf(s.Signing.At)),
+		Earliest:    earliest,
+		Signed:      signed,
 		Term:        rules.Term{From: f.From.String(), Until: f.Until.String()},
 		Parts:       f.contractParts(due),
 		Registers:   !f.Has(purchasing.LedgerByHand),

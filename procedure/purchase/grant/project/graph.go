@@ -12,11 +12,11 @@ var flowchart = graph.New(
 	graph.Step(Agreement).Ends(purchase.Declined, procedure.Rejected, "放弃资助"),
 
 	graph.Step(First).Maybe(),
-	graph.Wait(Midterm.Name, "前期实施").By("社会组织"),
+	graph.Wait(Midterm.Name, "前期实施").By("社会组织").Maybe(),
 	graph.Step(Midterm).On(procedure.Supplement, Mending.Name).On(procedure.Revoke, Settlement.Name),
 	graph.Step(Mending).Exception().Then(Midterm.Name),
 	graph.Step(Second).Maybe(),
-	graph.Wait(WaitEnd, "后期实施").By("社会组织"),
+	graph.Wait(WaitEnd, "后期实施").By("社会组织").Maybe(),
 	graph.Optional(Restatement, Termination),
 
 	graph.Step(Opinion),

@@ -97,12 +97,6 @@ func TestCheck(t *testing.T) {
 			says:  "合计须等于",
 		},
 		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Mid = f.Until }, says: "中期评估须在"},
-		{stage: Agreement.Name, spoil: func(f *Form, _ *Context) { f.Until = f.Until.AddDays(1) }, says: "最长 12 个月"},
-		{
-			stage: Agreement.Name,
-			spoil: func(f *Form, _ *Context) { f.From, f.Until = day(t, "2027-09-26"), day(t, "2028-01-01") },
-			says:  "过晚",
-		},
 		{stage: Acceptance.Name, spoil: func(*Form, *Context) {}, says: ""},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Heard = 0 }, says: "须有服务对象参加"},
 		{stage: Acceptance.Name, spoil: func(f *Form, _ *Context) { f.Satisfied = 21 }, says: "须有服务对象参加"},
@@ -112,18 +106,6 @@ func TestCheck(t *testing.T) {
 			stage: Acceptance.Name,
 			spoil: func(f *Form, _ *Context) { f.Checked[0] = purchase.Checked{Item: "互助活动", Note: "少 2 场"} },
 			says:  "",
-		},
-		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { c.Today = f.From.AddDays(1) }, says: "不得早于协议签订日期"},
-		{
-			stage: Agreement.Name,
-			spoil: func(f *Form, c *Context) { c.Today, f.SignedOn = f.From.AddDays(1), f.From },
-			says:  "",
-		},
-		{stage: Agreement.Name, spoil: func(f *Form, c *Context) { f.SignedOn = c.Today.AddDays(1) }, says: "签订日期须在"},
-		{
-			stage: Agreement.Name,
-			spoil: func(f *Form, c *Context) { c.Granted, f.SignedOn = c.Today, c.Today.AddDays(-1) },
-			says:  "签订日期须在",
 		},
 		{stage: Acceptance.Name, spoil: func(_ *Form, c *Context) { c.Heard, c.Satisfied = 20, 18 }, says: ""},
 		{

@@ -104,11 +104,9 @@ func (a *agenda) planGrants() {
 	f.Grants = []grant.Grant{{Name: who, Points: "85.00", Fen: 50_000_00}}
 	a.planInWeek(18, p.attachStep(buyerLogin, grant.Selection.Name, procedure.Submit, f),
 		p.answerStep(grant.Decision.Name, procedure.Agree, "", headLogin))
-	f.Answers = "公示期内没有收到异议。"
 	a.planInWeek(
 		20,
 		p.attachStep(buyerLogin, grant.Objections.Name, procedure.Agree, f),
-		p.answerStep(grant.Result.Name, procedure.Publish, "", buyerLogin),
 		a.awaitChildStep(grant.Project),
 	)
 }

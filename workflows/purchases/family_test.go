@@ -43,6 +43,8 @@ func variants(main []wt.Script) []wt.Script {
 	set := wt.NewScriptSet(slices.Concat(main, all))
 	all = slices.Concat(all, sectionScripts(set), pendingScripts(set), timeScripts(set), version3Scripts(set))
 	all = append(all, afterwardsScripts(set)...)
+	all = append(all, paperFileScripts(set)...)
+	all = append(all, grantVersion5Scripts(set)...)
 	corrected := wt.NewScriptSet(all).Get("purchase-v2-back-to-funding")
 	return append(all,
 		lateScoringScript(set),

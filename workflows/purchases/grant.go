@@ -2,7 +2,6 @@ package purchases
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"time"
 
@@ -144,7 +143,9 @@ func (c grantCase) judgeProposals() procedure.Answer {
 	if !c.selectProjects() {
 		return procedure.Object
 	}
-	c.Decide(grant.Result, caserun.AnsweredBy(&c.clerk))
+	if c.facts.Has(grant.ResultApart) {
+		c.Decide(grant.Result, caserun.AnsweredBy(&c.clerk))
+	}
 	return procedure.Publish
 }
 
@@ -176,9 +177,9 @@ func (c grantCase) selectProjects() bool {
 		notice.Until = c.LastDay(title, grant.Display)
 		c.Show(notice, grant.Display, grant.Shown)
 		c.AwaitDisplay(grant.NoticeList, title, grant.Display, grant.Shown)
-		held = c.Decide(grant.Objections) == purchase.Hold
+		held = c.Decide(grant.Objections, caserun.AnsweredBy(&c.clerk)) == purchase.Hold
 	}
-	return slices.ContainsFunc(c.facts.Ranking, func(r grant.Ranked) bool { return r.Fen > 0 })
+	return c.facts.FundsAny()
 }
 
 // reviewProposals has the proposals scored and the funding list drawn up and decided, and returns the decision. After a

@@ -75,7 +75,11 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		}
 
 		if l.About == purchasing.AboutCall {
-			v.State = "街道已收到。对拟资助名单的异议，处理结果将在资助名单公告中公布。"
+			t, err := s.findTender(ctx, number)
+			if err != nil {
+				return nil, err
+			}
+			v.showObjection(t, l)
 		}
 		as, err := s.letterCaseNumber(ctx, l)
 		if err != nil {
@@ -180,19 +184,21 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 
 // SupplierLetter is a letter of a supplier about a purchase.
 type SupplierLetter struct {
-	ID       string    `json:"id"`
-	Title    string    `json:"title" doc:"询问, or what is challenged"`
-	Question bool      `json:"question" doc:"whether the letter is only a question, and challenges nothing"`
-	Supplier string    `json:"supplier"`
-	Contact  string    `json:"contact"`
-	Phone    string    `json:"phone"`
-	Points   string    `json:"points"`
-	At       time.Time `json:"at"`
-	Case     string    `json:"case,omitempty" doc:"the number of the case as which the letter is registered"`
-	May      bool      `json:"may,omitempty" doc:"the session registers it"`
-	Notes    []string  `json:"notes,omitempty" doc:"the objections to the letter while it is open: it is late, or its sender did not bid"`
-	Here     bool      `json:"here,omitempty" doc:"whether the letter is answered in this case, and no other case is made of it"`
-	Round    int       `json:"round" doc:"the round of the purchase in which the letter came, from 1"`
+	ID        string    `json:"id"`
+	Title     string    `json:"title" doc:"询问, or what is challenged"`
+	Question  bool      `json:"question" doc:"whether the letter is only a question, and challenges nothing"`
+	Supplier  string    `json:"supplier"`
+	Contact   string    `json:"contact"`
+	Phone     string    `json:"phone"`
+	Points    string    `json:"points"`
+	At        time.Time `json:"at"`
+	Case      string    `json:"case,omitempty" doc:"the number of the case as which the letter is registered"`
+	May       bool      `json:"may,omitempty" doc:"the session registers it"`
+	Notes     []string  `json:"notes,omitempty" doc:"the objections to the letter while it is open: it is late, or its sender did not bid"`
+	Here      bool      `json:"here,omitempty" doc:"whether the letter is answered in this case, and no other case is made of it"`
+	Objection bool      `json:"objection,omitempty" doc:"whether the letter came during a public display, so that the stage which handles the objections answers it"`
+	Handled   bool      `json:"handled,omitempty" doc:"whether the stage that handles objections has decided on the letter"`
+	Round     int       `json:"round" doc:"the round of the purchase in which the letter came, from 1"`
 }
 
 // loadReadableLetters returns a purchase's letters and its case, or no letters if the user may not read them. may
@@ -246,6 +252,9 @@ func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest
 			May:      may,
 			Here:     l.About == purchasing.AboutCall,
 			Round:    roundAt(t, l.At),
+		}
+		if round := t.Objections.Of(l.At); round != nil {
+			v.Objection, v.Handled = true, round.IsHandled()
 		}
 		if v.Case, err = s.letterCaseNumber(ctx, l); err != nil {
 			return nil, err

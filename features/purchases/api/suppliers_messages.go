@@ -48,6 +48,12 @@ var errOutdated = &retry.PermanentError{Reason: "内容已失效，不再发送"
 // announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody", procedure.NoticeOfCorrection}
 
+// The message to the sender of a letter that has been answered. Its text follows the name of the purchase.
+const (
+	answeredSubject = "来函已有答复"
+	answeredText    = "的来函已有答复。"
+)
+
 // notifyProgress says from when the next run of NotifySuppliers reads events.
 type notifyProgress struct {
 	since  time.Time
@@ -239,6 +245,10 @@ func (s *Service) composeMessage(
 		Stage, What, Case string
 		Answer            procedure.Answer
 	}
+	if e.Type == procedure.StageLeft {
+		to, err = s.objectorsAnsweredBy(ctx, t, e.Seq)
+		return answeredSubject, answeredText, to, err
+	}
 	if e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted && e.Type != procedure.ChildEnded {
 		return "", "", nil, nil
 	}
@@ -267,7 +277,7 @@ func (s *Service) composeMessage(
 		return subject, subject + "。", to, err
 	case e.Type == procedure.ChildEnded && p.Case != "":
 		to, err = s.senderOf(ctx, t.Number, p.Case)
-		return "来函已有答复", "的来函已有答复。", to, err
+		return answeredSubject, answeredText, to, err
 	}
 
 	return "", "", nil, nil

@@ -307,11 +307,13 @@ func TestLetterFromPage(t *testing.T) {
 	require.Equal(t, first.Number, again.Number, "it is one case")
 	var form purchasing.Letter
 	require.NoError(t, json.Unmarshal(m.FormOf(first.Number), &form))
+	require.True(t, form.At.Equal(all[0].At))
 	require.Equal(t, purchasing.Letter{
 		Case:     purchasestest.Bought,
 		By:       all[0].Supplier,
 		Code:     purchasestest.Sunny,
 		Received: calendar.DateOf(m.Now),
+		At:       form.At,
 		About:    purchasing.AboutDocuments,
 		Points:   "资格条件过高。<b>",
 	}, form)

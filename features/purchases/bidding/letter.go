@@ -34,6 +34,7 @@ func (l Letter) Content() purchasing.Letter {
 		By:       l.Supplier.Name,
 		Code:     l.Supplier.Code,
 		Received: calendar.DateOf(l.At),
+		At:       l.At,
 		About:    l.About,
 		Points:   l.Points,
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"gongzhi/calendar"
@@ -19,6 +20,7 @@ import (
 
 // Context is what a form is validated against.
 type Context struct {
+	Now         time.Time
 	Today       calendar.Date
 	Calendar    *calendar.Calendar
 	Pack        rules.Pack
@@ -26,6 +28,7 @@ type Context struct {
 	Offered     []purchasing.OpenedOffer // the online proposals of all rounds, once they are opened
 	Served      []string                 // the names of the communities with a need
 	Screened    []Proposal               // the proposals as the screening registered them
+	Objected    int                      // the letters that wait for the stage Objections
 }
 
 // checker collects the findings on a form at a stage.
@@ -67,8 +70,9 @@ var stageChecks = map[string]stageCheck{
 		propose: (*checker).proposeMissingRows,
 		check:   (*checker).checkScreening,
 	},
-	Review.Name:    {load: intake.loadScreened, check: (*checker).checkReview},
-	Selection.Name: {propose: (*checker).selectionDefaults, check: (*checker).checkSelection},
+	Review.Name:     {load: intake.loadScreened, check: (*checker).checkReview},
+	Selection.Name:  {propose: (*checker).selectionDefaults, check: (*checker).checkSelection},
+	Objections.Name: {load: intake.loadObjected, check: (*checker).checkObjections},
 }
 
 // Check validates a form at a stage; the empty stage is the filing.

@@ -79,9 +79,13 @@ func (ch *checker) checkReview() {
 	ch.checkScreening() // an objection may have changed who passes
 	ch.checkUnchangedSinceScreening()
 	f := ch.form
-	if n := int64(len(f.Judges)); n < ch.packFigure("judges") || n%2 == 0 {
-		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，当前为 %d 人（%s）",
+	switch n := int64(len(f.Judges)); {
+	case n < ch.packFigure("judges"):
+		ch.Block(rules.CodeCommittee, "judges", "评审人员不得少于 %d 人，当前为 %d 人（%s）",
 			ch.packFigure("judges"), n, ch.Pack.Local.Citation("judges"))
+	case n%2 == 0:
+		ch.Warn(rules.CodeCommittee, "judges", "评审人员应为单数，当前为 %d 人，按实际到场人员的平均分排序（%s）",
+			n, ch.Pack.Local.Citation("judges"))
 	}
 
 	_, names := f.passedOffers()

@@ -15,6 +15,7 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
+	"gongzhi/test/findingtest"
 )
 
 func day(t *testing.T, text string) calendar.Date {
@@ -189,7 +190,7 @@ func TestCheck(t *testing.T) {
 			says:  "须回避",
 		},
 		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Sheets[0].Bidder += " " }, says: ""},
-		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Judges = f.Judges[:2] }, says: "3 人以上单数"},
+		{stage: Review.Name, today: "2026-09-01", spoil: func(f *Form) { f.Judges = f.Judges[:2] }, says: "不得少于 3 人"},
 		{
 			stage: Review.Name,
 			today: "2026-09-01",
@@ -448,4 +449,17 @@ func TestALateChangeProposesALaterClosingDay(t *testing.T) {
 
 	form.Last = check.Proposed["last"].(calendar.Date)
 	require.Empty(t, Check(form, Change.Name, late).Findings)
+}
+
+func TestFourJudgesOnlyDrawAWarning(t *testing.T) {
+	t.Parallel()
+	f := neighbours(t)
+	f.Judges = append(f.Judges, Judge{Name: "四"})
+	for _, sheet := range f.Sheets[:3] {
+		sheet.Expert = "四"
+		f.Sheets = append(f.Sheets, sheet)
+	}
+
+	findingtest.Require(t, Check(f, Review.Name, contextOf(t, "2026-09-01")).Findings,
+		"warn "+rules.CodeCommittee+" judges: 4 人")
 }

@@ -16,7 +16,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		return purchasing.LastExit(p.History, Screening.Name) > purchasing.LastEntry(p.History, Notice.Name) &&
 			!p.HasPassed(Review.Name)
 	}
-	published := procedure.OncePassed(Result.Name)
+	published := procedure.OncePosted(NoticeResult)
 	terms := procedure.Trigger{
 		Fields: []string{"needs", "budget", "ceiling", "social", "conditions", "criteria", "last", "change"},
 		Once:   procedure.OncePosted(NoticeCall),

@@ -17,7 +17,7 @@ import (
 // Form holds everything that users enter for a call for grant proposals. The street (the subdistrict office) starts
 // the case with the terms of the call, and later stages add the rest. Money is in fen, a hundredth of a yuan.
 type Form struct {
-	// Version selects the steps of the projects: see versions.go.
+	// Version selects the steps of the call and its projects: see versions.go.
 	Version procedure.StepsVersion `json:"version,omitempty"`
 
 	Title      string                 `json:"title"`
@@ -43,7 +43,8 @@ type Form struct {
 	Signs    []purchasing.Sign        `json:"signs,omitempty"`
 	Replaced []purchasing.Replacement `json:"replaced,omitempty"`
 	Grants   []Grant                  `json:"grants,omitempty"`
-	Answers  string                   `json:"answers,omitempty"` // objections, and what was said to them
+	Answers  string                   `json:"answers,omitempty"`  // objections, and what was said to them
+	Objected int                      `json:"objected,omitempty"` // computed: the letters that Answers answers
 }
 
 // Need is what a community wants.
@@ -100,6 +101,11 @@ type Ranked struct {
 	Asked   int64 `json:"asked"`
 	Fen     int64 `json:"fen,omitempty"`
 	Reserve bool  `json:"reserve,omitempty"` // it moves up when another organisation declines
+}
+
+// FundsAny reports whether the list gives money to a project.
+func (f Facts) FundsAny() bool {
+	return slices.ContainsFunc(f.Ranking, func(r Ranked) bool { return r.Fen > 0 })
 }
 
 // Parse decodes a form strictly.

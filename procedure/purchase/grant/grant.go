@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -339,23 +338,24 @@ var (
 		},
 	}
 	Objections = procedure.Stage{
-		Name:       "objections",
-		Title:      "处理异议",
-		Segment:    "公示",
-		Does:       "处理公示期内收到的异议",
-		Seat:       office,
-		EscalateTo: head,
-		Basis:      PlatformBasis("公示期满后 5 个工作日内处理异议"),
-		Within:     procedure.Workdays("objection"),
-		RemindDays: 1,
-		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"answers"}, Anew: true},
+		Name:             "objections",
+		Title:            "处理异议并公布名单",
+		Segment:          "公示",
+		Does:             "处理公示期内收到的异议，公布资助名单",
+		AwaitsCorrection: true,
+		Seat:             office,
+		EscalateTo:       head,
+		Basis:            PlatformBasis("公示期满后 5 个工作日内处理异议"),
+		Within:           procedure.Workdays("objection"),
+		RemindDays:       1,
+		Editing:          procedure.Editing{EditsForm: true, Asks: []string{"answers"}, Anew: true},
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Agree,
-				Label:  "无异议或异议不成立",
+				Label:  "无异议或异议不成立，公布名单",
 				Said:   "名单不变",
 				Effect: procedure.Forward,
-				Then:   []string{"result"},
+				After:  "公布资助名单，开始签订协议，此后不得撤销征集",
 			},
 			{
 				Answer:  purchase.Hold,
@@ -366,21 +366,6 @@ var (
 				Danger:  true,
 				Then:    []string{"review"},
 			},
-		},
-	}
-	Result = procedure.Stage{
-		Name:             "result",
-		Title:            "公布资助名单",
-		Segment:          "公示",
-		Does:             "公布资助名单，通知社会组织签订协议",
-		Seat:             office,
-		EscalateTo:       head,
-		AwaitsCorrection: true,
-		Basis:            PlatformBasis("异议处理完毕后 3 个工作日内公布名单"),
-		Within:           procedure.Workdays("result"),
-		RemindDays:       1,
-		Options: []procedure.Option{
-			{Answer: procedure.Publish, Label: "公布名单，开始签订协议", Said: "已公布", Effect: procedure.Forward},
 		},
 	}
 	Opening = procedure.Stage{
@@ -438,7 +423,7 @@ var (
 func Procedure() procedure.Procedure { return declaration }
 
 // declaration is shared by all cases.
-var declaration = declareToday().WithVersions(Versions, purchasing.DeclareVersion)
+var declaration = declareToday().WithVersions(Versions, declareVersion)
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
@@ -457,7 +442,7 @@ func declareToday() procedure.Procedure {
 		Start:     "征集公益项目",
 		Ends:      map[procedure.CaseState]string{procedure.Rejected: "没有资助"},
 		Withdrawal: procedure.Withdrawal{
-			Sealed:    Result.Name,
+			Sealed:    Result.Name, // a case that skips it is irrevocable once its projects begin
 			SealedWhy: "资助名单已公布，不得撤销征集。",
 			AbortHint: "已发布征集公告、尚未公布资助名单的，随即发布终止公告，您填写的理由将在公告中公开。",
 		},
@@ -473,7 +458,7 @@ func declareToday() procedure.Procedure {
 		},
 		Graph: flowchart,
 		FieldRules: procedure.FieldRules{
-			Computed:    []string{"served"},
+			Computed:    []string{"served", "objected"},
 			MoneyInputs: []string{"budget", "ceiling", "grants"},
 		},
 		Schema: schema,

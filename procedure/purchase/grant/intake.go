@@ -72,7 +72,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 // Check validates a form at the filer's stage. For a new filing it also suggests the unit's last contact person, adds
 // the timetable, and warns if the projects would begin before the grants are published.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
-	c := Context{Today: calendar.DateOf(now)}
+	c := Context{Now: now, Today: calendar.DateOf(now)}
 	var err error
 	if c.Pack, c.Calendar, err = procedure.LoadLaw(ctx, i, who, PackID); err != nil {
 		return procedure.Check{}, err
@@ -170,7 +170,12 @@ func (i intake) buildTimetable(
 	t := procedure.Timetable{Seats: i, Calendar: c.Calendar, Who: who, Figures: c.Pack.Values(), Sources: c.Pack.Local}
 	t.Differences = Versions.Of(f.Version)
 	at := now
-	for _, s := range []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections, Result} {
+	stages := []procedure.Stage{Approval, Notice, Screening, Review, Selection, Decision, Objections}
+	if f.Has(ResultApart) {
+		stages = append(stages, Result)
+	}
+
+	for _, s := range stages {
 		switch s.Name { // what passes before it
 		case Screening.Name:
 			at = t.Period("社会组织申报", "社会组织", procedure.Span{Figure: "window", Unit: calendar.Day},

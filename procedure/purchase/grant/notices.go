@@ -89,9 +89,9 @@ func (f Form) noticeBody(notice procedure.Posted, s State) (blocks.Body, error) 
 			return blocks.Pair("理由", purchase.AbortReason("征集", *s.Closing)), nil
 		}
 	case NoticeNobody:
-		return blocks.Text(voidListText(s)), nil
+		return blocks.Join(blocks.Text(voidListText(s)), purchase.Field("公示期内的异议和处理", f.Answers)), nil
 	case NoticeResult:
-		return blocks.Join(blocks.Text(f.grantListText()), purchase.Field("公示期内的异议和处理", f.Answers)), nil
+		return blocks.Join(blocks.Text(f.grantListText()), f.objectionRows(s)), nil
 	case NoticeSummary:
 		return f.closedProjectResultRows(s), nil
 	}
@@ -141,8 +141,22 @@ var noticeOfAnswer = map[string]map[procedure.Answer]string{
 // NoticeSummary, because those notices need the event log.
 func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := noticeOfAnswer[stage][answer]
+	if stage == Objections.Name && answer == procedure.Agree {
+		what = f.noticeAfterObjections()
+	}
 	if what == "" {
 		return nil
 	}
 	return []procedure.Posted{f.Notice(what)}
+}
+
+// noticeAfterObjections returns the code of the notice that follows at once when the list stands, or "".
+func (f Facts) noticeAfterObjections() string {
+	switch {
+	case !f.FundsAny():
+		return NoticeNobody
+	case f.Has(ResultApart):
+		return ""
+	}
+	return NoticeResult
 }

@@ -15,6 +15,8 @@ type State struct {
 	// Tenders are the invitations to submit proposals: one more with each extension.
 	Tenders []purchasing.TenderRound
 	Reviews []procedure.Moment // a review is repeated when an objection is upheld
+	// Objections has a round for each proposed list.
+	Objections purchasing.ObjectionRounds
 	// ListVoided reports that an objection to a displayed list was upheld.
 	ListVoided bool
 	// Calls counts the notices that have called for proposals.
@@ -33,6 +35,7 @@ func Fold(events []procedure.Event) (s State, err error) {
 func (s *State) applyEvent(m procedure.Moment, payload any) error {
 	steps := purchasing.TenderSteps{Invites: Notice.Name, Changes: Change.Name, Opens: Screening.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
+	s.Objections = objectionSteps.Apply(s.Objections, m, payload)
 	switch p := payload.(type) {
 	case procedure.Left:
 		if p.Stage == Review.Name && p.Answer == procedure.Submit {

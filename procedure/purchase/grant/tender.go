@@ -24,6 +24,8 @@ func (f Form) toTender(s State) purchasing.Tender {
 		Final:   true,
 		Call:    &purchasing.Call{Most: f.Ceiling, Social: f.Social},
 		Rounds:  slices.Clone(s.Tenders),
+
+		Objections: s.Objections,
 	}
 
 	for _, n := range f.Needs {

@@ -1,6 +1,10 @@
 package purchasing
 
-import "gongzhi/calendar"
+import (
+	"time"
+
+	"gongzhi/calendar"
+)
 
 // LetterAbout is what a supplier asks about, or challenges.
 type LetterAbout string
@@ -35,6 +39,7 @@ type Letter struct {
 	By       string // the supplier
 	Code     string // its 统一社会信用代码
 	Received calendar.Date
+	At       time.Time // the time of arrival, if it came online
 	About    LetterAbout
 	Points   string
 }

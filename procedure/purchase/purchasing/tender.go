@@ -30,6 +30,8 @@ type Tender struct {
 	Call *Call
 	// Rounds are those of the purchase, each with offers of its own; none: suppliers were not invited yet.
 	Rounds []TenderRound
+	// Objections are the rounds in which the case itself answers letters: see ObjectionSteps.
+	Objections ObjectionRounds
 }
 
 // Call is who may propose a project, and what it may ask for.

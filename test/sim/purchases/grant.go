@@ -236,11 +236,16 @@ func (g *grantRun) checkSuccessor(t *sim.Turn) {
 
 // publisher is the clerk who has published the list; nil: he has left.
 func (g *grantRun) publisher() *sim.Actor {
+	var user string
 	for _, e := range sim.EventsOf[procedure.Answered](g.Case, procedure.TaskAnswered) {
-		for _, a := range g.W.Holders(g.CaseDetail.Case.Unit, procedure.StreetOffice) {
-			if e.Value.Stage == "result" && a.User == e.Actor.User {
-				return a
-			}
+		if e.Value.Stage == "objections" || e.Value.Stage == "result" {
+			user = e.Actor.User
+		}
+	}
+
+	for _, a := range g.W.Holders(g.CaseDetail.Case.Unit, procedure.StreetOffice) {
+		if a.User == user {
+			return a
 		}
 	}
 	return nil

@@ -342,8 +342,9 @@ func signGrant(s *purchases.ScriptedTender, registers bool) (*sim.Case, calendar
 	}).Must()
 	s.Answer(c, "decision", "agree", nil).Must()
 	s.Answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
-	s.Task(c, "result")
-	sim.SendAnswer(c, "result", "publish", sim.Reply{Opinion: "公布。", Attach: true}).Must()
+	if slices.Contains(sim.OpenStageNames(c), "result") { // earlier versions publish the list in a task of its own
+		sim.SendAnswer(c, "result", "publish", sim.Reply{Opinion: "公布。", Attach: true}).Must()
+	}
 
 	project := s.W.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
 	s.Answer(project, "agreement", "submit", sim.Object{

@@ -3,6 +3,7 @@ import type { Feature } from "../../app/feature";
 import { stageDocuments } from "./documents/stages";
 import { followsEvaluation } from "./evaluation/stages";
 import { hasPlacements } from "./notices/kinds";
+import { handlesObjections } from "./suppliers/stages";
 
 const contractLink = (id: string) => `/contracts/${encodeURIComponent(id)}`;
 
@@ -40,7 +41,8 @@ export const purchases: Feature = {
       when: ({ detail, stage }) =>
         detail.case.kind === "purchase" ||
         stageDocuments(detail, stage) !== undefined ||
-        followsEvaluation(detail, stage),
+        followsEvaluation(detail, stage) ||
+        handlesObjections(detail, stage),
       Component: lazy(() => import("./AnswerBrief")),
     },
     casePanels: {

@@ -8,26 +8,36 @@ import { moment } from "../../../lib/dates";
 import { useLetters, useRegister } from "./api";
 import "./suppliers.css";
 
+interface Props {
+  number: string;
+  round?: number;
+  /** Whether the list stands in the task that handles objections, where it is open and has every letter. */
+  inTask?: boolean;
+}
+
 /**
  * Lists suppliers' questions and formal challenges about a purchase. Each letter is filed as a case when it arrives, or
  * else by hand in UnfiledLetters.
  */
-export function Letters({ number, round }: { number: string; round?: number }) {
+export function Letters({ number, round, inTask = false }: Props) {
   const { data = [] } = useLetters(number);
   // On the page of the purchase, a letter that has become a case is listed among its child cases, unless there is a doubt about it.
-  const letters = data.filter((l) => (round ? l.round === round : !l.case || l.notes?.length));
+  const letters = data.filter((l) => (round ? l.round === round : inTask || !l.case || l.notes?.length));
   if (letters.length === 0) {
     return null;
   }
-  const questions = letters.filter((l) => l.question).length;
+  const objections = letters.filter((l) => l.objection).length;
+  const questions = letters.filter((l) => !l.objection && (l.question || l.here)).length;
+  const challenges = letters.length - objections - questions;
   const unfiled = letters.filter((l) => !l.here && !l.case).length;
   const counts = [
     questions > 0 && `询问 ${questions} 件`,
-    letters.length > questions && `质疑 ${letters.length - questions} 件`,
+    objections > 0 && `异议 ${objections} 件`,
+    challenges > 0 && `质疑 ${challenges} 件`,
     unfiled > 0 && `${unfiled} 件尚未登记`,
   ];
   return (
-    <Fold title="供应商来函" summary={counts.filter(Boolean).join("，")} open={Boolean(round)}>
+    <Fold title="供应商来函" summary={counts.filter(Boolean).join("，")} open={inTask || Boolean(round)}>
       <ul className="offers">
         {letters.map((l) => (
           <Letter key={l.id} of={l} />
@@ -58,6 +68,14 @@ export function UnfiledLetters({ number }: { number: string }) {
     ));
 }
 
+/** Says what becomes of a letter that its case answers itself. */
+function describeHandling(l: SupplierLetter): string {
+  if (l.handled) {
+    return "已处理，来函单位可查看处理结果。";
+  }
+  return l.objection ? "公示期满后，在「收到的异议和处理结果」中答复。" : "未在公示期间提出，请直接联系来函单位答复。";
+}
+
 function Letter({ of: l }: { of: SupplierLetter }) {
   return (
     <li>
@@ -72,7 +90,7 @@ function Letter({ of: l }: { of: SupplierLetter }) {
         <Alert key={note} type="warning" showIcon title={note} />
       ))}
       {l.here ? (
-        <p className="muted">在本办件中一并处理，无需登记。</p>
+        <p className="muted">{describeHandling(l)}</p>
       ) : l.case ? (
         <p>
           办件：<Link to={`/cases/${encodeURIComponent(l.case)}`}>{l.case}</Link>

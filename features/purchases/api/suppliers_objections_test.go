@@ -1,0 +1,56 @@
+package api_test
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/internal/notify"
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/server/servertest"
+)
+
+func TestAnObjectorGetsTheAnswer(t *testing.T) {
+	t.Parallel()
+	m := calls(newMarket(t))
+	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
+	service.Channels = []notify.Channel{notify.SMS}
+	asker, objector := m.Registers(purchasestest.Sunny), m.Registers(near)
+	const page = "/gys/cg/" + purchasestest.Bought
+
+	require.Equal(t, http.StatusSeeOther, asker.Writes("call", "可以申请两个项目吗？").Code)
+	m.After(time.Minute)
+	m.Tender.Objections = purchasing.ObjectionRounds{{From: m.App.Clock.Now()}}
+	m.Touch(purchasestest.Bought)
+	m.After(time.Minute)
+	require.Equal(t, http.StatusSeeOther, objector.Writes("call", "第一名未年检").Code)
+	require.Equal(t, http.StatusSeeOther, objector.Writes("call", "第二名也未年检").Code)
+	require.Contains(t, get(objector, page), "在此答复")
+	require.NotContains(t, get(asker, page), "在此答复")
+	require.False(t, letters(m, "street")[0].Objection)
+	require.True(t, letters(m, "street")[1].Objection)
+
+	m.After(time.Minute)
+	m.AppendEvents(purchasestest.Bought,
+		procedure.NewEvent(procedure.StageLeft, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Left{}))
+	events, err := m.Events(t.Context(), purchasestest.Bought, 0, 0)
+	require.NoError(t, err)
+	round := &m.Tender.Objections[0]
+	round.Handled, round.Seq = m.App.Clock.Now(), events[len(events)-1].Seq
+	round.Answer = "经核实，均已年检。"
+	m.Touch(purchasestest.Bought)
+
+	require.Contains(t, get(objector, page), "答复：经核实，均已年检。")
+	require.NotContains(t, get(asker, page), "经核实")
+	require.True(t, letters(m, "street")[1].Handled)
+
+	*sent = nil
+	require.NoError(t, service.NotifySuppliers(t.Context()))
+	sendQueued(m)
+	require.Len(t, *sent, 1, "only the objector is told, and only once")
+}

@@ -18,6 +18,7 @@ import (
 func TestAnObjectorGetsTheAnswer(t *testing.T) {
 	t.Parallel()
 	m := calls(newMarket(t))
+	purchasestest.Hook(m.World, m.Kind.Kind, func(h *purchasing.Hooks) { h.Registration = nil })
 	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
 	service.Channels = []notify.Channel{notify.SMS}
 	asker, objector := m.Registers(purchasestest.Sunny), m.Registers(near)
@@ -36,8 +37,8 @@ func TestAnObjectorGetsTheAnswer(t *testing.T) {
 	require.True(t, letters(m, "street")[1].Objection)
 
 	m.After(time.Minute)
-	m.AppendEvents(purchasestest.Bought,
-		procedure.NewEvent(procedure.StageLeft, m.App.Clock.Now(), procedure.SystemEngine, "", procedure.Left{}))
+	m.Record(purchasestest.Bought, procedure.StageEntered, procedure.Entered{Stage: "objections", Round: 1})
+	m.Record(purchasestest.Bought, procedure.StageLeft, procedure.Left{Stage: "objections", Round: 1})
 	events, err := m.Events(t.Context(), purchasestest.Bought, 0, 0)
 	require.NoError(t, err)
 	round := &m.Tender.Objections[0]

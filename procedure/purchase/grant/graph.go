@@ -27,7 +27,7 @@ var flowchart = graph.New(
 
 	graph.Wait(NoticeList, "名单公示").In(Objections.Segment),
 	graph.Step(Objections).On(purchase.Hold, Review.Name).EndsIf(procedure.Rejected, "均不资助"),
-	graph.Step(Result).Only(graph.Facts(func(f Facts) bool { return f.Has(ResultApart) })),
+	graph.Step(Result).Only(graph.Facts(func(f Facts) bool { return f.Has(ResultApart) })).Maybe(),
 
 	graph.Wait(procedure.WaitChild, "各项目实施").In(Succession.Segment).By("社会组织").Maybe(),
 	graph.Optional(Opening, Succession),

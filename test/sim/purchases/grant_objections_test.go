@@ -75,7 +75,7 @@ func TestGrant_AnEarlierVersionPublishesAnUnansweredObjectionTruly(t *testing.T)
 		s.object(c)
 
 		s.Answer(c, "objections", "agree", sim.Object{"answers": ""}).Must()
-		s.Answer(c, "result", "publish", nil).Must()
+		sim.SendAnswer(c, "result", "publish", sim.Reply{}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(c, "result")[0], "异议 1 件，处理后名单不变")
 	})
 }

@@ -21,7 +21,14 @@ func TestAnObjectorGetsTheAnswer(t *testing.T) {
 	purchasestest.Hook(m.World, m.Kind.Kind, func(h *purchasing.Hooks) { h.Registration = nil })
 	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
 	service.Channels = []notify.Channel{notify.SMS}
-	asker, objector := m.Registers(purchasestest.Sunny), m.Registers(near)
+	register := func(code, phone string) *purchasestest.Browser {
+		b, form := &purchasestest.Browser{M: m}, purchasestest.Registration(code)
+		form.Set("phone", phone)
+		require.Equal(t, http.StatusSeeOther, b.Post("/gys/register", form).Code)
+		require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, "授权.txt:"+code).Code)
+		return b
+	}
+	asker, objector := register(purchasestest.Sunny, "13800000001"), register(near, "13800000002")
 	const page = "/gys/cg/" + purchasestest.Bought
 
 	require.Equal(t, http.StatusSeeOther, asker.Writes("call", "可以申请两个项目吗？").Code)
@@ -54,4 +61,5 @@ func TestAnObjectorGetsTheAnswer(t *testing.T) {
 	require.NoError(t, service.NotifySuppliers(t.Context()))
 	sendQueued(m)
 	require.Len(t, *sent, 1, "only the objector is told, and only once")
+	require.Equal(t, "13800000002", (*sent)[0].Choice.Phone)
 }

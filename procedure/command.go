@@ -109,6 +109,8 @@ type Command struct {
 	// that has waited for that confirmation.
 	HeldFacts json.RawMessage `json:"held_facts,omitempty"`
 	Confirmer *Confirmer      `json:"confirmer,omitempty"` // who must confirm that day before the answer takes effect
+	// BackfillCopy tells the superior of a backfilled answer whose day he does not confirm. It has no id yet.
+	BackfillCopy *Copied `json:"backfill_copy,omitempty"`
 
 	Placed *Placed `json:"placed,omitempty"` // set with ActPlace, if the case's deadlines count from that notice
 

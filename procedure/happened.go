@@ -15,6 +15,8 @@ type Happened struct {
 	Day calendar.Date `json:"day"`
 	// Reason says why it was typed late. It does not pass through the workflow: the recorder adds it to the event.
 	Reason string `json:"reason,omitempty"`
+	// Backfilled says that the day meets a deadline which had passed when the answer was entered (事后补录).
+	Backfilled bool `json:"backfilled,omitempty"`
 }
 
 // Placed says that a notice from which deadlines count has appeared in an outside medium.
@@ -39,11 +41,12 @@ func (h *Happened) remark() string {
 
 // CorrectedDay is the correction of the earlier day that an answer has named.
 type CorrectedDay struct {
-	Was      calendar.Date `json:"was"`
-	Is       calendar.Date `json:"is"`
-	Late     bool          `json:"late,omitempty"`      // the answer was late on that day
-	SameText bool          `json:"same_text,omitempty"` // the text of the opinion stands
-	Unit     string        `json:"unit,omitempty"`      // the unit answered for, if each unit has a lane
+	Was        calendar.Date `json:"was"`
+	Is         calendar.Date `json:"is"`
+	Late       bool          `json:"late,omitempty"`       // the answer was late on that day
+	Backfilled bool          `json:"backfilled,omitempty"` // the answer was late, and is timely on that day
+	SameText   bool          `json:"same_text,omitempty"`  // the text of the opinion stands
+	Unit       string        `json:"unit,omitempty"`       // the unit answered for, if each unit has a lane
 }
 
 // Concerns reports whether a task for a unit and period can follow from the corrected answer.

@@ -52,7 +52,8 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 			And(inOverseenSubtree(s, "p.unit", q.Unit))
 		return db.UnionAll(
 			db.Where(
-				`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
+				`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at,
+				CASE WHEN p.late OR p.card = '`+backfilledCard+`' THEN 0 ELSE 1 END AS counts, '' AS note
 			FROM spells p JOIN tasks t ON t.id = p.id WHERE `+ended.SQL(),
 				ended.Args()...,
 			),
@@ -261,6 +262,8 @@ func describePunctuality(t record.Task) string {
 		return procedure.WhySilent
 	case t.Late:
 		return "超期办理"
+	case t.Backfilled:
+		return "事后补录"
 	}
 	return "按期办理"
 }

@@ -47,6 +47,7 @@ func (f *fold) judgeTask(e procedure.Event, h handler) error {
 		return err
 	}
 	c.chargeHolders()
+	c.markBackfill()
 	return c.judgeOwnTask()
 }
 
@@ -127,12 +128,12 @@ func (c taskChange) judgeAnswer() error {
 		return nil
 	}
 
-	// A corrected day that makes a late answer timely has always been confirmed by the superior.
-	isConfirmed := c.proposed.HasAnswerTo(t.ID) || c.was.Late
-	if (isConfirmed && t.Missed != nil) || c.wasOverdue() {
+	// The superior has confirmed such a day, or has a copy. So he has of a corrected day that makes an answer timely.
+	isKnownAbove := c.proposed.HasAnswerTo(t.ID) || c.was.Late || c.isBackfill()
+	if (isKnownAbove && t.Missed != nil) || c.wasOverdue() {
 		c.list()
 	}
-	if !isConfirmed {
+	if !isKnownAbove {
 		return nil
 	}
 
@@ -141,6 +142,33 @@ func (c taskChange) judgeAnswer() error {
 		return err
 	}
 	return c.excuse(*due)
+}
+
+// isBackfill reports whether the event is an answer, or the correction of its day, that is marked as timely only by an
+// earlier day (事后补录). The events of earlier releases have no such mark.
+func (c taskChange) isBackfill() bool {
+	switch c.event.Type {
+	case procedure.TaskAnswered:
+		return payloadOf[struct{ Happened procedure.Happened }](c.event).Happened.Backfilled
+	case procedure.OpinionCorrected:
+		return payloadOf[struct{ Day procedure.CorrectedDay }](c.event).Day.Backfilled
+	}
+	return false
+}
+
+// markBackfill marks and lists a backfilled task. The mark stays if the answer is taken back and given again, since
+// the deadline that it has excused stays excused. It goes if the task turns out to be late.
+func (c taskChange) markBackfill() {
+	t := c.task
+	isBackfill := c.isBackfill() && !t.Late
+	if isBackfill {
+		c.noteAlteration(c.event, record.AlteredByBackfill)
+	}
+
+	t.Backfilled = isBackfill || (t.Backfilled && !t.Late)
+	if t.Backfilled != c.was.Backfilled {
+		c.putTaskSpell(t)
+	}
 }
 
 // hasArrivedOverdue reports whether the deadline of the task's stage had passed when the task opened.

@@ -33,9 +33,12 @@ type durationRow struct {
 	Late         bool
 	Silent       bool
 	Returned     bool
-	Card         string
+	Card         string // the worst card that the task has had, or backfilledCard
 	Stood        string // the pauses of the clock, as formatPauses writes them
 }
+
+// backfilledCard stands in a spell in place of the card of a task that is timely only by an earlier day (事后补录).
+const backfilledCard = "backfilled"
 
 const upsertSpells = `INSERT INTO spells (case_number, id, what, kind, stage, unit, court, opened, closed, dated, late, silent, returned,
 	card, stood) VALUES ?
@@ -125,6 +128,9 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 	}
 	if !t.HappenedOn.IsZero() {
 		row.Closed = max(row.Opened, dayNumber(t.HappenedOn))
+	}
+	if t.Backfilled && !row.Late {
+		row.Card = backfilledCard
 	}
 
 	f.putSpell(row)

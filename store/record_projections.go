@@ -229,7 +229,7 @@ type taskDoc struct {
 	LateHolders []procedure.Holder `json:"late_holders,omitempty"`
 	// WasHeldBack says that its answer has waited for the confirmation of its earlier day.
 	WasHeldBack bool `json:"held_back,omitempty"`
-	// IsDayConfirmed says that the superior has confirmed HappenedOn.
+	// IsDayConfirmed says that the superior has confirmed HappenedOn, or was told of it.
 	IsDayConfirmed bool `json:"day_confirmed,omitempty"`
 	// Misrouted is set if a later revision has shown that the case belongs elsewhere. The case then does not count as
 	// work of this task's unit.

@@ -112,7 +112,8 @@ const (
 		SELECT kind, stage, unit, court, days,
 			CASE WHEN days IS NULL OR stood <> '' THEN opened || '-' || closed || ' ' || stood ELSE '' END AS odd,
 			count(*), count(CASE WHEN dated THEN 1 END), count(CASE WHEN late THEN 1 END), count(CASE WHEN silent THEN 1 END),
-			count(CASE WHEN returned THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)
+			count(CASE WHEN returned THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END),
+			count(CASE WHEN card = '` + backfilledCard + `' THEN 1 END)
 		FROM counted GROUP BY 1, 2, 3, 4, 5, 6`
 )
 
@@ -158,7 +159,7 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	var days *int
 
 	err := rows.Scan(&kind, &s.Stage, &s.Unit, &s.AwaitedParty, &days, &odd, &s.Count, &s.Dated, &s.Late, &s.Silent,
-		&s.Returned, &s.Yellow, &s.Red)
+		&s.Returned, &s.Yellow, &s.Red, &s.Backfilled)
 	if err != nil {
 		return s, err
 	}

@@ -97,7 +97,12 @@ func testAlterations(t *testing.T, bundle storetest.Bundle) {
 	correctDay := func(to int) func(dueCase) {
 		return func(c dueCase) {
 			earlierDay(14, 12)(c)
-			day := procedure.CorrectedDay{Was: inSeptember(12), Is: inSeptember(to), Late: to > 10}
+			day := procedure.CorrectedDay{
+				Was:        inSeptember(12),
+				Is:         inSeptember(to),
+				Late:       to > 10,
+				Backfilled: to <= 10,
+			}
 			c.on(15, procedure.OpinionCorrected, procedure.CorrectedOpinion{Task: c.task, Day: &day})
 			c.Events[len(c.Events)-1].Command = "of-" + c.Number
 		}
@@ -215,11 +220,19 @@ func testAlterations(t *testing.T, bundle storetest.Bundle) {
 			script: earlierDay(14, 9),
 			want:   []record.Alteration{earlier, moved},
 		},
+		{
+			name: "a backfilled answer",
+			script: func(c dueCase) {
+				c.answer(14, false, &procedure.Happened{Day: inSeptember(9), Backfilled: true})
+				c.submitFor(t, bundle)
+			},
+			want: []record.Alteration{earlier, moved, record.AlteredByBackfill},
+		},
 		{name: "a corrected day that stays late", script: correctDay(11), want: []record.Alteration{earlier}},
 		{
 			name:   "a corrected day that makes it timely",
 			script: correctDay(9),
-			want:   []record.Alteration{earlier, moved},
+			want:   []record.Alteration{earlier, moved, record.AlteredByBackfill},
 		},
 		{
 			name:   "an extension in time",

@@ -31,10 +31,11 @@ func (c dueCase) extend(by procedure.Actor, day, to int) {
 
 // latenessRoute is what happens to a task that is due on 10 September.
 type latenessRoute struct {
-	name    string
-	wasLate bool
-	counted int // late tasks in the report
-	script  func(dueCase)
+	name       string
+	wasLate    bool
+	counted    int // late tasks in the report
+	backfilled int // backfilled tasks in the report
+	script     func(dueCase)
 }
 
 func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
@@ -84,7 +85,31 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 		}
 	}
 
+	backfills := func(c dueCase) {
+		c.answer(14, false, &procedure.Happened{Day: inSeptember(9), Backfilled: true})
+		c.submitFor(t, bundle)
+	}
+
 	return []latenessRoute{
+		{name: "a backfilled answer", backfilled: 1, script: backfills},
+		{
+			name:       "a backfilled answer in a pause",
+			backfilled: 1,
+			script: func(c dueCase) {
+				c.pause(12)
+				backfills(c)
+			},
+		},
+		{
+			name:    "a backfilled answer that is taken back and given late",
+			wasLate: true,
+			counted: 1,
+			script: func(c dueCase) {
+				backfills(c)
+				c.on(14, procedure.TaskReopened, procedure.Tasked{Task: c.task})
+				c.answer(14, true, nil)
+			},
+		},
 		{name: "a late answer", wasLate: true, counted: 1, script: func(c dueCase) { c.answer(14, true, nil) }},
 		{
 			name:    "an answer that has waited for the engine",
@@ -281,6 +306,7 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 func testLateness(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	ctx, counted := t.Context(), 0
+	countedApart := 0
 	for i, route := range listLatenessRoutes(t, b) {
 		c := newDueCase(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 		storetest.AppendAll(t, b, c.Script)
@@ -296,14 +322,16 @@ func testLateness(t *testing.T, b storetest.Bundle) {
 		})
 		require.NoError(t, err)
 
-		late := 0
+		late, backfilled := 0, 0
 		for _, s := range sums {
 			late += s.Late
+			backfilled += s.Backfilled
 			assert.True(t, s.Late == 0 || s.Unit == storetest.StreetA.Unit, route.name)
 		}
 
 		assert.Equal(t, route.counted, late-counted, route.name)
-		counted = late
+		assert.Equal(t, route.backfilled, backfilled-countedApart, route.name)
+		counted, countedApart = late, backfilled
 	}
 	overdue, err := b.Reader().DueTasks(ctx, storetest.Everything, record.DueFilter{
 		Column: record.DueOverdue,

@@ -209,6 +209,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && isDecidingTask(task)
 	if o.Allowed {
 		o.Needs.EarliestDay = loaded.earliestDay(task, option)
+		o.Needs.BeforeTask = loaded.daysBeforeTask(task, option)
 	}
 	if o.Needs.Form && !o.Needs.EarliestDay.IsZero() {
 		o.Needs.DayField = stage.DayField

@@ -14,13 +14,14 @@ import (
 )
 
 // A user who answers a task may state that the step really took place on an earlier day. The answer is then checked,
-// and compared with its deadline, as of that day. If the answer is on time only because of that day, it takes effect
-// after the user's superior has confirmed it.
+// and compared with its deadline, as of that day. It waits for the user's superior to confirm that day if it would be
+// refused today. If it would only be late today, it waits unless the request has HappenedInput.AtOnce: see
+// answer_day_backfill.go.
 
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
-	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today"`
-	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required for an answer with a day before today"`
+	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today; with at_once, from needs.before_task.earliest_day if that is given"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required for an answer with a day before today. With at_once it defaults to needs.late_reason, and is optional where the form has a day_field"`
 	AtOnce bool   `json:"at_once,omitempty" doc:"whether an answer that only its earlier day makes timely takes effect at once, and is counted as entered afterwards (事后补录). Otherwise it waits until the superior has confirmed the day. A day that lifts a refusal always waits"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
@@ -40,14 +41,18 @@ func (loaded Loaded) actTime() time.Time {
 // earliestDay returns the first day on which the step of an answer may have happened: that of the previous step. It is
 // zero if the answer can have no day but today.
 func (loaded Loaded) earliestDay(t record.Task, option procedure.Option) calendar.Date {
-	stage, _ := loaded.proc.Stage(t.Stage)
-	day := cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt))
-	isReport := t.Set.Period != "" // it is handed in here
-	if !loaded.proc.AllowsEarlierDay(stage, option) || !isDecidingTask(t) || isReport ||
-		!day.Before(calendar.DateOf(loaded.now)) {
+	day := reachedDay(t)
+	if !loaded.takesEarlierDay(t, option) || !day.Before(calendar.DateOf(loaded.now)) {
 		return calendar.Date{}
 	}
 	return day
+}
+
+// takesEarlierDay reports whether an answer to t records a step that may have been taken before it is typed.
+func (loaded Loaded) takesEarlierDay(t record.Task, option procedure.Option) bool {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	isReport := t.Set.Period != "" // it is handed in here
+	return loaded.proc.AllowsEarlierDay(stage, option) && isDecidingTask(t) && !isReport
 }
 
 // earliestDayOfTask returns the earliestDay of the given answer of t or, with NoAnswer, of any.
@@ -69,6 +74,10 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 
 	day, err := calendar.ParseDate(in.Day)
 	today, earliest := calendar.DateOf(loaded.now), loaded.earliestDayOfTask(t, answer)
+	if in.AtOnce {
+		earliest = cmp.Or(loaded.firstDayOfAnswer(t, answer), earliest)
+	}
+
 	switch {
 	case err != nil:
 		return loaded, errHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
@@ -80,11 +89,20 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 	case earliest.IsZero():
 		return loaded, errHappened("day", "本环节在线上办理，或办件今日才到达本环节，办理日期不得早于今日。")
 	case day.Before(earliest):
-		return loaded, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件于该日到达本环节。")
+		return loaded, errTooEarly(t, earliest)
 	}
 
 	loaded.happened = &procedure.Happened{Day: day}
 	return loaded, nil
+}
+
+// errTooEarly refuses a day before earliest, the first one that the step of t can have.
+func errTooEarly(t record.Task, earliest calendar.Date) *procedure.Error {
+	why := "办件于该日到达本环节。"
+	if earliest.Before(reachedDay(t)) {
+		why = "本环节所依据的申请、决定或公示于该日完成。"
+	}
+	return errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"："+why)
 }
 
 func errHappened(field, message string) *procedure.Error {
@@ -135,44 +153,32 @@ func (s *Service) checkFormOfTask(
 	return c, err
 }
 
-// addEarlierDay adds to a the earlier day on which the valid answer b says that its step happened, if b names one. It
-// refuses a day without a reason. If the answer would be late or refused when dated today, the superior must confirm
-// the day. An answer that names no day gets its recordedDay.
+// addEarlierDay adds to a the earlier day on which the valid answer b says that its step happened, with the superior
+// who confirms it or gets a copy. An answer that names no day may get a recorded one: see addRecordedDay.
 func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Task, b TaskAction, a *Prepared) error {
+	if b.Action != procedure.ActAnswer {
+		return nil
+	}
 	if loaded.happened == nil {
-		if b.Action == procedure.ActAnswer {
-			a.Command.Happened = loaded.recordedDay(t, b.Answer)
-		}
-		return nil
+		return s.addRecordedDay(ctx, loaded, t, &a.Command)
 	}
 
-	a.Command.Happened, a.Input.lateReason =
-		loaded.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
-	if a.Input.lateReason == "" {
-		return errHappened("reason", "请写明未及时登记的原因。")
-	}
-	if b.Happened.isRepeated {
-		return nil
+	day := loaded.happened.Day
+	a.Command.Happened = &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(t, day, loaded.now)}
+	if err := s.addLateReason(ctx, loaded, t, *b.Happened, a); err != nil || b.Happened.isRepeated {
+		return err
 	}
 
-	removesDelay, err := s.removesDelay(ctx, loaded, t)
+	waits, err := s.waitsForSuperior(ctx, loaded, t, b, a.action)
 	if err != nil {
 		return err
 	}
-	if !removesDelay && !a.action.Needs.EarlierOnly {
-		today := loaded
-		today.happened = nil
-		_, err := s.checkAnswerForm(ctx, today, t, a.action, b.Form)
-		if procedure.AsError(err) == nil {
-			return err
-		}
+	if !waits {
+		return s.addBackfillCopy(ctx, loaded, t, &a.Command)
 	}
 
-	by := a.Command.Actor
-	search := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact{by: by}}
-	superior, err := search.findSuperior(ctx, t.Stage)
-	why := "「" + t.Title + "」登记时已过期限，办理人说明已于" + procedure.WithoutWeekdays(loaded.happened.Day.Long()) +
-		"办理"
+	superior, err := s.findSuperiorOfAnswer(ctx, loaded, t, a.Command.Actor)
+	why := "「" + t.Title + "」登记时已过期限，办理人说明已于" + procedure.WithoutWeekdays(day.Long()) + "办理"
 	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
 	if no := loaded.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
 		return no
@@ -181,42 +187,60 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	return err
 }
 
-// recordedDay returns the day that a feature has on record for the work of t (Blocker.DoneOn), if the task has arrived
-// overdue and that day meets the deadline of its stage. Otherwise it returns nil. Nobody confirms this day, so it is
-// not used once the holder has missed his own deadline.
-func (loaded Loaded) recordedDay(t record.Task, answer procedure.Answer) *procedure.Happened {
-	hasArrivedOverdue := t.Overdue != nil && t.Overdue.Counts && !t.OpenedAt.Before(t.Overdue.Due)
-	isHolderInTime := t.Missed == nil && t.Due != nil && loaded.now.Before(*t.Due)
-	if !hasArrivedOverdue || !isHolderInTime {
-		return nil
+// addLateReason adds to a the reason why its step is entered late, and refuses if it needs one and has none. A day
+// that the form asks for anyway needs no reason, and takes over that of the case only if it is backfilled.
+func (s *Service) addLateReason(
+	ctx context.Context, loaded Loaded, t record.Task, in HappenedInput, a *Prepared,
+) error {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	isOptional := in.isRepeated || (in.AtOnce && stage.DayField != "")
+	reason := procedure.NormalizeText(strings.TrimSpace(in.Reason))
+
+	if reason == "" && in.AtOnce && (!isOptional || a.Command.Happened.Backfilled) {
+		var err error
+		if reason, err = s.findLateReason(ctx, loaded); err != nil {
+			return err
+		}
+	}
+	if reason == "" && !isOptional {
+		return errHappened("reason", "请写明未及时登记的原因。")
 	}
 
-	doneOn, earliest := loaded.blockers[t.ID][answer].DoneOn, loaded.earliestDayOfTask(t, answer)
-	if doneOn.IsZero() || earliest.IsZero() {
-		return nil
-	}
-
-	happened := procedure.Happened{Day: calendar.Later(doneOn, earliest)}
-	if !happened.Time().Before(t.Overdue.Due) {
-		return nil
-	}
-	return &happened
+	a.Input.lateReason = reason
+	return nil
 }
 
-// removesDelay reports whether the earlier day of an answer to t meets a deadline that has passed. That includes the
-// deadline of a stage whose task has arrived overdue with Overdue.Counts, unless nobody owes an answer or another body
-// has done the step.
-func (s *Service) removesDelay(ctx context.Context, loaded Loaded, t record.Task) (bool, error) {
-	meetsPassed := func(due *time.Time) bool {
-		return due != nil && loaded.actTime().Before(*due) && !loaded.now.Before(*due)
+// waitsForSuperior reports whether the superior must confirm the earlier day of b, the answer o to t.
+func (s *Service) waitsForSuperior(
+	ctx context.Context, loaded Loaded, t record.Task, b TaskAction, o Action,
+) (bool, error) {
+	if o.Needs.EarlierOnly {
+		return true, nil
 	}
-	if meetsPassed(t.Due) || meetsPassed(t.FirstDue()) {
+	if !b.Happened.AtOnce {
+		if removes, err := s.removesDelay(ctx, loaded, t); removes || err != nil {
+			return removes, err
+		}
+	}
+
+	loaded.happened = nil
+	_, err := s.checkAnswerForm(ctx, loaded, t, o, b.Form)
+	if procedure.AsError(err) != nil { // the form would be refused today
+		return true, nil
+	}
+	return false, err
+}
+
+// removesDelay reports whether the earlier day of an answer to t removes a delay for which a request without AtOnce
+// waits. Where the task has arrived overdue, it does not if nobody owes an answer or another body has done the step.
+func (s *Service) removesDelay(ctx context.Context, loaded Loaded, t record.Task) (bool, error) {
+	day := loaded.happened.Day
+	if meetsPassed(t.Due, day, loaded.now) || meetsPassed(t.FirstDue(), day, loaded.now) {
 		return true, nil
 	}
 
 	stage, _ := loaded.proc.Stage(t.Stage)
-	counts := t.Overdue != nil && t.Overdue.Counts
-	if !counts || !meetsPassed(&t.Overdue.Due) || stage.Silence != procedure.Duty {
+	if !meetsPassedDeadline(t, day, loaded.now) || stage.Silence != procedure.Duty {
 		return false, nil
 	}
 	isRunElsewhere := s.Intakes[loaded.Case.Kind].IsRunElsewhere

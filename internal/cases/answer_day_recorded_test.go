@@ -30,9 +30,9 @@ func paymentArrivesOverdue(paidOn calendar.Date) *workplace {
 	return w
 }
 
-func TestATaskThatArrivesOverdueGetsTheRecordedDayOfItsWork(t *testing.T) {
+func TestAnOverdueTaskGetsTheRecordedDayOfItsWork(t *testing.T) {
 	t.Parallel()
-	on := func(day int) *procedure.Happened { return &procedure.Happened{Day: inOctober(day)} }
+	on := func(day int) *procedure.Happened { return &procedure.Happened{Day: inOctober(day), Backfilled: true} }
 	for name, test := range map[string]struct {
 		paidOn calendar.Date
 		change func(*record.Task)
@@ -49,10 +49,12 @@ func TestATaskThatArrivesOverdueGetsTheRecordedDayOfItsWork(t *testing.T) {
 		"the task was open when the deadline passed": {
 			paidOn: inOctober(12),
 			change: func(task *record.Task) { task.OpenedAt = inOctober(9).Start() },
+			want:   on(12),
 		},
 		"the holder has missed his own deadline": {
 			paidOn: inOctober(12),
 			change: func(task *record.Task) { task.Due = new(inOctober(14).End()) },
+			want:   on(12),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -71,6 +73,7 @@ func TestATaskThatArrivesOverdueGetsTheRecordedDayOfItsWork(t *testing.T) {
 				require.Len(t, w.sent, 1)
 				assert.Equal(t, test.want, w.sent[0].Happened)
 				assert.Nil(t, w.sent[0].Confirmer)
+				assert.Equal(t, test.want != nil, w.sent[0].BackfillCopy != nil)
 			}
 		})
 	}

@@ -22,7 +22,7 @@ func newLateTypist() (*workplace, TaskAction) {
 	return w, answer
 }
 
-func TestTheSuperiorConfirmsAnEarlierDayOnlyIfItMakesTheAnswerTimely(t *testing.T) {
+func TestTheSuperiorConfirmsOrIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
 	t.Parallel()
 	endOf := func(day int) *time.Time { return new(inOctober(day).End()) }
 	for _, c := range []struct {
@@ -67,11 +67,29 @@ func TestTheSuperiorConfirmsAnEarlierDayOnlyIfItMakesTheAnswerTimely(t *testing.
 
 			require.NoError(t, err)
 			sent := w.sent[0]
-			assert.Equal(t, &procedure.Happened{Day: inOctober(13)}, sent.Happened)
+			assert.Equal(t, &procedure.Happened{Day: inOctober(13), Backfilled: c.confirms}, sent.Happened)
 			assert.Equal(t, "出差", sent.LateReason)
 			require.Equal(t, c.confirms, sent.Confirmer != nil)
 			if c.confirms {
 				assert.Equal(t, streetHead(), sent.Confirmer.Holder)
+			}
+			assert.Nil(t, sent.BackfillCopy)
+		})
+
+		t.Run(c.name+", and with at_once gets a copy instead", func(t *testing.T) {
+			w, answer := newLateTypist()
+			answer.Happened.AtOnce = true
+			c.deadline(w)
+
+			_, err := w.act(t, "li", w.review(), answer)
+
+			require.NoError(t, err)
+			sent := w.sent[0]
+			assert.Equal(t, &procedure.Happened{Day: inOctober(13), Backfilled: c.confirms}, sent.Happened)
+			assert.Nil(t, sent.Confirmer)
+			require.Equal(t, c.confirms, sent.BackfillCopy != nil)
+			if c.confirms {
+				assert.Equal(t, streetHead(), sent.BackfillCopy.To)
 			}
 		})
 	}
@@ -85,4 +103,51 @@ func TestAnEarlierDayNeedsAReason(t *testing.T) {
 	_, err := w.act(t, "li", w.review(), answer)
 
 	assert.Equal(t, "happened.reason", refusalCode(t, err))
+}
+
+func TestADayThatLiftsARefusalWaitsForTheSuperiorDespiteAtOnce(t *testing.T) {
+	t.Parallel()
+	w, answer := newLateTypist()
+	answer.Happened.AtOnce = true
+	w.blockAnswer(procedure.Agree, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: inOctober(13)})
+
+	_, err := w.act(t, "li", w.review(), answer)
+
+	require.NoError(t, err)
+	require.NotNil(t, w.sent[0].Confirmer)
+	assert.Equal(t, streetHead(), w.sent[0].Confirmer.Holder)
+}
+
+func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		atOnce, hasDayField bool
+		earlier             string
+		want, refusal       string
+	}{
+		"the earlier reason is taken":       {atOnce: true, earlier: "代理机构迟交材料", want: "代理机构迟交材料"},
+		"the first entry must give one":     {atOnce: true, refusal: "happened.reason"},
+		"a released client must give one":   {earlier: "代理机构迟交材料", refusal: "happened.reason"},
+		"a timely day in a form takes none": {atOnce: true, hasDayField: true, earlier: "代理机构迟交材料"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, answer := newLateTypist()
+			answer.Happened.Reason, answer.Happened.AtOnce = "", c.atOnce
+			if c.hasDayField {
+				w.stage("review").DayField = "held"
+			}
+			earlier := procedure.Answered{Happened: &procedure.Happened{Day: inOctober(9), Reason: c.earlier}}
+			w.events = append(w.events, eventWithData(t, procedure.TaskAnswered, earlier))
+			w.tasks = append(w.tasks, record.Task{ID: "earlier", State: record.TaskDone, HappenedOn: inOctober(9)})
+
+			_, err := w.act(t, "li", w.review(), answer)
+
+			if c.refusal != "" {
+				assert.Equal(t, c.refusal, refusalCode(t, err))
+				return
+			}
+			require.NoError(t, err)
+			assert.Equal(t, c.want, w.sent[0].LateReason)
+		})
+	}
 }

@@ -1,7 +1,7 @@
 package cases
 
 import (
-	"cmp"
+	"context"
 	"encoding/json"
 	"slices"
 
@@ -16,7 +16,7 @@ import (
 // CorrectableDay is the earlier day that an answer has named, with the days to which it can be corrected.
 type CorrectableDay struct {
 	Is       calendar.Date `json:"is"`
-	Earliest calendar.Date `json:"earliest" doc:"the day of the previous step"`
+	Earliest calendar.Date `json:"earliest" doc:"the first day on which the step can have been taken"`
 	Latest   calendar.Date `json:"latest" doc:"the day on which it was entered, or that of the next step"`
 }
 
@@ -32,7 +32,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	}
 	day := CorrectableDay{
 		Is:       t.HappenedOn,
-		Earliest: cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)),
+		Earliest: p.firstDayOfStep(t),
 		Latest:   calendar.DateOf(typed),
 	}
 
@@ -73,7 +73,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	case err != nil:
 		return nil, errHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
 	case day.Before(bounds.Earliest):
-		return nil, errHappened("day", "「实际办理日期」不能早于"+bounds.Earliest.Long()+"：办件于该日到达本环节。")
+		return nil, errTooEarly(t, bounds.Earliest)
 	case day.After(bounds.Latest):
 		return nil, errHappened("day",
 			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：本环节已于该日登记，或下一环节已于该日办理。")
@@ -84,15 +84,49 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 		due = t.FirstDue()
 	}
 	isLate := due != nil && !procedure.Happened{Day: day}.Time().Before(*due) && !t.ClosedAt.Before(*due)
-	return &procedure.CorrectedDay{Was: t.HappenedOn, Is: day, Late: isLate, Unit: t.Set.Unit}, nil
+	return &procedure.CorrectedDay{
+		Was:        t.HappenedOn,
+		Is:         day,
+		Late:       isLate,
+		Backfilled: t.Late && !isLate,
+		Unit:       t.Set.Unit,
+	}, nil
+}
+
+// isConfirmedDay reports whether s corrects a day that the superior has confirmed. That day may have lifted a refusal,
+// so its correction waits for him even if the request asks for effect at once.
+func (p casePast) isConfirmedDay(s slip) bool {
+	if s.day == nil {
+		return false
+	}
+	_, wasConfirmed := p.proposalOfDay(s.entry.task)
+	return wasConfirmed
+}
+
+// copyBackfilledDays adds a copy to the superior for each corrected day that makes a late answer timely, unless he
+// confirms the correction.
+func (a *assessment) copyBackfilledDays(ctx context.Context) error {
+	for _, s := range a.slips {
+		if s.day == nil || !s.day.Backfilled {
+			continue
+		}
+
+		superior, err := a.findSuperior(ctx, s.entry.task.Stage)
+		if err != nil {
+			return err
+		}
+		confirms := slices.ContainsFunc(a.Confirmers, func(c procedure.Confirmer) bool {
+			return c.Holder.IsSame(superior)
+		})
+		if !confirms && !superior.IsMissing() {
+			a.Copies = append(a.Copies, newBackfillCopy(superior, s.entry.task, s.day.Is))
+		}
+	}
+	return nil
 }
 
 // decidesLateness reports whether s corrects a day that decides whether its answer was on time. That is so if the new
 // day makes a late answer timely, or if the superior had to confirm the old day.
 func (p casePast) decidesLateness(s slip) bool {
-	if s.day == nil {
-		return false
-	}
-	_, wasConfirmed := p.proposalOfDay(s.entry.task)
-	return wasConfirmed || (s.entry.task.Late && !s.day.Late)
+	return p.isConfirmedDay(s) || (s.day != nil && s.entry.task.Late && !s.day.Late)
 }

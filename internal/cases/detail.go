@@ -102,6 +102,10 @@ func (b *detailBuilder) addCase(ctx context.Context) error {
 		ReadsOnly: b.loaded.who.ReadsOnly(),
 	}
 
+	if err := b.service.proposeLateReason(ctx, b.loaded, b.detail.Actions); err != nil {
+		return err
+	}
+
 	var err error
 	b.detail.Replies, err = b.service.loadReplies(ctx, b.loaded)
 	return err

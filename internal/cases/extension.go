@@ -77,7 +77,7 @@ type Blocker struct {
 	Says string
 	// Covers are the keys of the records that Says describes. See procedure.Command.Covers.
 	Covers []string
-	// DoneOn is the day on which the work was done according to those records, or zero. See Loaded.recordedDay.
+	// DoneOn is the day on which the work was done according to those records, or zero. See Service.addRecordedDay.
 	DoneOn calendar.Date
 	// ByHand keeps the system from giving the answer, although the stage has EndsWhenReady.
 	ByHand bool

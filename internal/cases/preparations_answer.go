@@ -113,6 +113,10 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	d.Actions = actionViews(slices.DeleteFunc(loaded.TaskActions(t), func(a Action) bool {
 		return a.Action != procedure.ActAnswer
 	}))
+	if err := s.proposeLateReason(ctx, loaded, d.Actions); err != nil {
+		return nil, err
+	}
+
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
 
 	v.Values = values

@@ -139,14 +139,16 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t recor
 		c := &record.Command{
 			Opinion: blocker.Says,
 			Command: procedure.Command{
-				Case:     t.Case,
-				Task:     t.ID,
-				Action:   procedure.ActAnswer,
-				Answer:   option.Answer,
-				Actor:    procedure.SystemEngine,
-				Head:     loaded.Case.Seq,
-				Happened: loaded.recordedDay(t, option.Answer),
+				Case:   t.Case,
+				Task:   t.ID,
+				Action: procedure.ActAnswer,
+				Answer: option.Answer,
+				Actor:  procedure.SystemEngine,
+				Head:   loaded.Case.Seq,
 			},
+		}
+		if err := s.addRecordedDay(ctx, loaded, t, &c.Command); err != nil {
+			return nil, err
 		}
 
 		if !takesForm {

@@ -125,26 +125,28 @@ type ActionView struct {
 
 // Needs describes the input that an action requires.
 type Needs struct {
-	Opinion     bool          `json:"opinion" doc:"whether an opinion or a reason must be written"`
-	Attachment  bool          `json:"attachment" doc:"whether a file must be attached"`
-	Target      bool          `json:"target" doc:"whether a recipient must be named in target"`
-	ReturnTo    []StageRef    `json:"return_to,omitempty" doc:"the stages to which the case can be sent back"`
-	Ground      []Ground      `json:"ground,omitempty" doc:"the reasons to choose from, for pausing the clock or for ending approved work"`
-	Removable   []TaskRef     `json:"removable,omitempty" doc:"the tasks of the signers who can be removed"`
-	Days        int           `json:"days,omitempty" doc:"the longest extension or display, in days"`
-	Period      string        `json:"period,omitempty" doc:"the value of days in words, with its unit: 5 个工作日"`
-	Notice      []NoticeRef   `json:"notice,omitempty" doc:"the notices that can be displayed again"`
-	Form        bool          `json:"form,omitempty" doc:"whether the application itself can be corrected with the answer"`
-	Disputed    bool          `json:"disputed,omitempty" doc:"whether the answer can name fields of the application that are wrong"`
-	Least       int           `json:"least,omitempty" doc:"the fewest days of display that repair the defect"`
-	Told        bool          `json:"told,omitempty" doc:"whether the resident reads the opinion"`
-	Public      string        `json:"public,omitempty" doc:"the parts of the answer that are published if the request sets public: 说明和附件"`
-	Revises     bool          `json:"revises,omitempty" doc:"whether this answer must change the form; the task's other answers do not change it"`
-	Join        bool          `json:"join,omitempty" doc:"whether the answer must name the case to join"`
-	EarliestDay calendar.Date `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
-	DayField    string        `json:"day_field,omitempty" doc:"the field of the form that holds the day of the step; only with earliest_day. Send an earlier day in it as happened too"`
-	EarlierOnly bool          `json:"earlier_only,omitempty" doc:"whether the last day for the answer has passed: it is taken only with an earlier day"`
-	Private     bool          `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
+	Opinion     bool            `json:"opinion" doc:"whether an opinion or a reason must be written"`
+	Attachment  bool            `json:"attachment" doc:"whether a file must be attached"`
+	Target      bool            `json:"target" doc:"whether a recipient must be named in target"`
+	ReturnTo    []StageRef      `json:"return_to,omitempty" doc:"the stages to which the case can be sent back"`
+	Ground      []Ground        `json:"ground,omitempty" doc:"the reasons to choose from, for pausing the clock or for ending approved work"`
+	Removable   []TaskRef       `json:"removable,omitempty" doc:"the tasks of the signers who can be removed"`
+	Days        int             `json:"days,omitempty" doc:"the longest extension or display, in days"`
+	Period      string          `json:"period,omitempty" doc:"the value of days in words, with its unit: 5 个工作日"`
+	Notice      []NoticeRef     `json:"notice,omitempty" doc:"the notices that can be displayed again"`
+	Form        bool            `json:"form,omitempty" doc:"whether the application itself can be corrected with the answer"`
+	Disputed    bool            `json:"disputed,omitempty" doc:"whether the answer can name fields of the application that are wrong"`
+	Least       int             `json:"least,omitempty" doc:"the fewest days of display that repair the defect"`
+	Told        bool            `json:"told,omitempty" doc:"whether the resident reads the opinion"`
+	Public      string          `json:"public,omitempty" doc:"the parts of the answer that are published if the request sets public: 说明和附件"`
+	Revises     bool            `json:"revises,omitempty" doc:"whether this answer must change the form; the task's other answers do not change it"`
+	Join        bool            `json:"join,omitempty" doc:"whether the answer must name the case to join"`
+	EarliestDay calendar.Date   `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
+	DayField    string          `json:"day_field,omitempty" doc:"the field of the form that holds the day of the step; only with earliest_day. Send an earlier day in it as happened too"`
+	EarlierOnly bool            `json:"earlier_only,omitempty" doc:"whether the last day for the answer has passed: it is taken only with an earlier day"`
+	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too, if it is sent with happened.at_once"`
+	LateReason  string          `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`
+	Private     bool            `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
 	// OpinionTitle is empty for an ordinary opinion.
 	OpinionTitle string               `json:"opinion_title,omitempty" doc:"the name of the opinion, if it is called something else: 审计结果"`
 	Opens        procedure.Kind       `json:"opens,omitempty" doc:"the procedure of the child case that the answer opens; the answer comes with that case's form, which /tasks/{id}/check validates"`

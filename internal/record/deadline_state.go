@@ -38,6 +38,8 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	switch {
 	case early && (awaited || dropped || (has(TaskClosed) && !has(TaskDone))):
 		return "中途停止"
+	case early && d.isMetByBackfill(tasks):
+		return "事后补录"
 	case early:
 		return "按期结束"
 	case awaited:
@@ -56,6 +58,13 @@ func (d Deadline) isMetOnEarlierDay(tasks []Task) bool {
 		}
 	}
 	return slices.ContainsFunc(tasks, d.IsMetByEarlierDayOf)
+}
+
+// isMetByBackfill reports whether the deadline had passed when it was stopped by an answer that is backfilled.
+func (d Deadline) isMetByBackfill(tasks []Task) bool {
+	return !d.Stopped.Before(d.Deadline.Due) && slices.ContainsFunc(tasks, func(t Task) bool {
+		return t.Backfilled && (t.Clock == d.Clock || d.IsMetByEarlierDayOf(t))
+	})
 }
 
 // IsMetByEarlierDayOf reports whether the answer to t has stopped this period of the whole case, and

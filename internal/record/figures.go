@@ -68,6 +68,7 @@ type SpellSum struct {
 	Count        int    // with the silent ones
 	Dated        int    // had a deadline
 	Late         int
+	Backfilled   int // were timely only by an earlier day (事后补录)
 	Silent       int // the unit gave no answer: the task ended or moved on after its deadline
 	Returned     int // asked for a correction, or sent the case back
 	Yellow       int // had a yellow card at worst

@@ -38,6 +38,8 @@ type Figures struct {
 	ReturnedPercent int `json:"returned_percent"`
 	Yellow          int `json:"yellow"` // had a yellow card at worst
 	Red             int `json:"red"`
+
+	Backfilled int `json:"backfilled,omitempty" doc:"the number of tasks that were answered after their deadline with a day within it (事后补录). They are among dated, and neither late nor plainly on time"`
 }
 
 // UnitFigures are the figures of one unit.
@@ -90,7 +92,7 @@ type MonthFigures struct {
 
 // AlteredFigure is the number of cases that were altered in one way in a period.
 type AlteredFigure struct {
-	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline" doc:"the value of altered that lists these cases"`
+	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline,backfilled" doc:"the value of altered that lists these cases"`
 	Title string `json:"title"`
 	Cases int    `json:"cases"`
 }
@@ -188,7 +190,7 @@ func (s *Service) alteredFigures(
 ) (all []AlteredFigure, _ error) {
 	for _, how := range []record.Alteration{
 		record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment,
-		record.AlteredOwnDeadline,
+		record.AlteredOwnDeadline, record.AlteredByBackfill,
 	} {
 		altered := record.AlterationFilter{How: how, From: f.From, To: f.To}
 		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{

@@ -239,6 +239,7 @@ func TestPerformanceXLSX(t *testing.T) {
 	rows := filetest.Rows(t, book, "单位")
 	require.Equal(t, []string{
 		"=HYPERLINK(\"http://example.invalid\")", "0", "3", "2", "2", "2", "3", "1", "33", "0", "0", "0", "0", "1",
+		"0",
 	}, rows[1])
 
 	rows = filetest.Rows(t, book, "等待外部")

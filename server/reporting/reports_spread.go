@@ -35,6 +35,7 @@ func summarizeDurations(sums []record.SpellSum) (f Figures) {
 		}
 		f.Dated += s.Dated
 		f.Late += s.Late
+		f.Backfilled += s.Backfilled
 		f.Silent += s.Silent
 		f.Returned += s.Returned
 		f.Yellow += s.Yellow

@@ -29,7 +29,7 @@ func (s *Service) performanceXLSX(ctx context.Context, in *reportExportInput) (*
 var figureHeads = []any{
 	"办理（次）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）", "有期限（次）", "超期（次）",
 	"超期占比（%，舍去小数）", "其中逾期未反馈（次）", "退回（次）", "退回率（%，舍去小数）", "黄牌（次）",
-	"红牌（次）",
+	"红牌（次）", "事后补录（次）",
 }
 
 // cells returns the figures as spreadsheet cells in the order of figureHeads, or a single 0 if no task was counted.
@@ -38,11 +38,11 @@ func (f Figures) cells() []any {
 		return []any{0} // without tasks there are no statistics
 	}
 	if f.Count == 0 { // without answers there are no durations, and no share of returns
-		return []any{0, "", "", "", f.Dated, f.Late, f.LatePercent, f.Silent, 0, "", f.Yellow, f.Red}
+		return []any{0, "", "", "", f.Dated, f.Late, f.LatePercent, f.Silent, 0, "", f.Yellow, f.Red, 0}
 	}
 	return []any{
 		f.Count, f.Median, f.P90, f.Longest, f.Dated, f.Late, f.LatePercent, f.Silent, f.Returned, f.ReturnedPercent,
-		f.Yellow, f.Red,
+		f.Yellow, f.Red, f.Backfilled,
 	}
 }
 
@@ -53,6 +53,7 @@ var reportNotes = []string{
 	"超期后未答复即结束或转出的待办记为逾期未反馈，计入有期限和超期的次数，不计入办理次数和时长。",
 	"「中位数」和「九成在几个工作日以内」均取实际用时，分别表示至少 50%、90% 的办理未超过该用时。次数较少时仅反映个别情况。",
 	"超期占比以有期限的次数为分母，退回率以办理次数为分母，百分数舍去小数。黄牌、红牌按每次办理中的最高等级计。",
+	"期限过后才登记、所填实际办理日期在期限内的，记为事后补录，计入有期限的次数，既不计为超期，也不计为按期。",
 	"单位按编制次序排列，不排名；报表不含个人的统计数据。",
 }
 
@@ -82,7 +83,7 @@ func reportSheets(view PerformanceView) []table.Sheet {
 
 	stages := table.Sheet{
 		Name:  "环节",
-		Texts: []float64{14, 16, 24, 14},
+		Texts: []float64{13, 15, 22, 13},
 		Heads: append([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads...),
 	}
 

@@ -139,7 +139,7 @@ func (c *Case) send(turn *Turn) bool {
 	if offer.Needs.Form && c.W.Disturbs(5) && c.overtype(turn, body) {
 		return true
 	}
-	hasEarlierDay := !offer.Needs.EarliestDay.IsZero()
+	hasEarlierDay := !offer.Needs.EarliestDay.IsZero() || offer.Needs.BeforeTask != nil
 	if c.W.Model.Mixed {
 		c.checkTakesDay(turn, offer)
 	}

@@ -74,7 +74,7 @@ func (c *Case) checkEffects() {
 		}
 	}
 
-	a.checkLateness(events, isConfirmed)
+	a.checkLateness(events, isConfirmed || slices.ContainsFunc(events, a.isBackfill))
 	a.checkOwnTask(events)
 	a.checkDaysDue()
 	a.readPayersBriefs()

@@ -49,7 +49,7 @@ func (a *effectsAudit) checkDeadlines(made *change) {
 		wasLate := was.Late || (was.State == record.TaskOpen && !was.Unmanned && !made.proposal.At.Before(*was.Due))
 		isTimely := (isOpen && now.Due.After(*was.Due)) || (now.State == record.TaskDone && !now.Late)
 		staysLate := a.TaskByID(was.ID).Missed != nil // the work that remains may get a new period
-		if wasLate && isTimely && !staysLate && !a.hasSuperiorConfirmed(made) {
+		if wasLate && isTimely && !staysLate && !now.Backfilled && !a.hasSuperiorConfirmed(made) {
 			a.Failf("time.late", "%s was due at %s, and %s has moved that without the superior",
 				was.Title, FormatMoment(*was.Due), made.proposal.Actor.Title())
 		}

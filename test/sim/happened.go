@@ -2,7 +2,9 @@ package sim
 
 import (
 	"maps"
+	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 )
@@ -11,11 +13,16 @@ import (
 const earlierDayTaken = "answer/earlier-day"
 
 // answerOnEarlierDay sends an answer with a day on which its step happened, and reports whether it was accepted. Only a
-// day from that of the previous step on may be. The task is then done on that day: at once if that gains no time, and
-// otherwise when the superior agrees.
+// day from the offered one on may be. The task is then done on that day. If that gains time, the answer counts as
+// backfilled, and waits for the superior unless it is sent with at_once.
 func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) bool {
 	w := c.W
 	earliest := offer.Needs.EarliestDay
+	atOnce := Pick(w, []bool{false, true})
+	if before := offer.Needs.BeforeTask; atOnce && before != nil {
+		earliest = before.EarliestDay
+	}
+
 	today := c.W.Today()
 	day := today.AddDays(Pick(w, []int{-1, 1}))
 	if !earliest.IsZero() {
@@ -23,7 +30,7 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 	}
 
 	body = maps.Clone(body)
-	body["happened"] = Object{"day": day.String(), "reason": "当天已经办了，没有及时登记"}
+	body["happened"] = Object{"day": day.String(), "reason": "当天已经办了，没有及时登记", "at_once": atOnce}
 	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
 	if !r.OK() {
 		return false
@@ -40,11 +47,16 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 		return page.Task.HappenedOn == day
 	}
 	if isTaken() {
-		if due := page.Task.Due; due != nil && !t.Task.Unmanned && !w.Now().Before(*due) && !page.Task.Late {
-			c.Failf("happened.unconfirmed", "%s was due at %s, and has become timely without a confirmation",
+		due := page.Task.Due
+		gainsTime := due != nil && !t.Task.Unmanned && !w.Now().Before(*due) && !page.Task.Late
+		if gainsTime && !(atOnce && page.Task.Backfilled) {
+			c.Failf("happened.unconfirmed", "%s was due at %s, and is timely without a confirmation or a mark",
 				t.Task.Stage, due)
 		}
 	} else {
+		if atOnce && !offer.Needs.EarlierOnly && !offer.Needs.Form {
+			c.Failf("happened.waits", "%s lifts no refusal, and waits despite at_once", t.Task.Stage)
+		}
 		w.Observe()
 		// a hearing that has ended waits for no confirmation
 		if c.TaskByID(t.Task.ID).DropCause != procedure.DropSilent {
@@ -54,6 +66,9 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 
 	if isTaken() {
 		w.Coverage.Reach(earlierDayTaken)
+		if page.Task.Backfilled {
+			c.checkBackfillShown(page.Task)
+		}
 		if t.Done != nil {
 			t.Done(r)
 		}
@@ -62,4 +77,30 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 	}
 
 	return true
+}
+
+// checkBackfillShown holds that the auditor can list the case of a backfilled task, and that the report counts one.
+func (c *Case) checkBackfillShown(t cases.TaskView) {
+	var page struct{ Items []struct{ Number string } }
+	c.W.Auditor.Get("/cases?altered=backfilled&text=" + c.Number).Into(&page)
+	if !slices.Contains(page.Items, struct{ Number string }{c.Number}) {
+		c.Failf("happened.unlisted", "%s is backfilled, and the auditor's filter lacks the case", t.Title)
+	}
+
+	today := c.W.Today()
+	from := calendar.Later(t.HappenedOn, today.AddDays(-365))
+	var report struct{ Figures struct{ Backfilled int } }
+	c.W.Auditor.Get("/reports/performance?from=" + from.String() + "&to=" + today.String()).Into(&report)
+	if report.Figures.Backfilled == 0 && from == t.HappenedOn {
+		c.Failf("happened.unreported", "%s is backfilled, and the report counts no such task", t.Title)
+	}
+}
+
+// isBackfill reports whether e is an answer, or the correction of its day, that only an earlier day makes timely.
+func (c *Case) isBackfill(e cases.EventView) bool {
+	var p struct{ Happened, Day struct{ Backfilled bool } }
+	if e.Type == procedure.TaskAnswered || e.Type == procedure.OpinionCorrected {
+		c.Decode(e.Data, &p)
+	}
+	return p.Happened.Backfilled || p.Day.Backfilled
 }

@@ -293,6 +293,7 @@ func (c Case) applyAnswer(task *task, cmd procedure.Command) {
 		Happened: cmd.Happened,
 		Public:   cmd.Public,
 	})
+	c.copyBackfill(cmd)
 
 	if task.added == addedAfter && task.answer == procedure.Object && !task.vetoes() &&
 		task.round.stage.Sign != procedure.Collect {

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/workflows/gate"
 )
 
 // An official may enter a step late, and give the earlier day on which it really happened. The stages that follow at
@@ -36,6 +37,13 @@ func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
 		procedure.Proposal{CorrectedFields: fields, Task: t.id, Happened: cmd.Happened})
 	c.correction.pending = p
 	c.runDetached(func(c Case) { c.settleCorrection(p) })
+}
+
+// copyBackfill sends the copy that tells the superior of the answer cmd, if it has one.
+func (c Case) copyBackfill(cmd procedure.Command) {
+	if sent := cmd.BackfillCopy; sent != nil && c.UsesNewPath(gate.BackfillIsCopied) {
+		c.sendCopyTo(c.ctx, sent.To, sent.Why, procedure.SystemEngine, cmd.ID)
+	}
 }
 
 // renewFacts replaces the facts of the answer that p holds back, if it has any. p may be nil.

@@ -21,7 +21,16 @@ func flowTimeScripts(set wt.ScriptSet) []wt.Script {
 		WithCommands(func(cmd *procedure.Command) { cmd.Correction.Fields = []string{"topic"} })
 	moved := wt.Slip{By: hotline, Before: report.Filing.Facts, Rework: wt.AskingAgain("grid"), Confirmer: gridWorker}
 
+	backfilled := wt.Says("2026-09-15 10:00", "view", procedure.Agree, wt.Street("XW-01")).
+		WithCommands(func(cmd *procedure.Command) {
+			cmd.Happened = &procedure.Happened{Day: wt.Date("2026-09-08"), Backfilled: true}
+			cmd.BackfillCopy = &procedure.Copied{To: wt.Holder(procedure.StreetHead, "XW-01"), Why: "记为事后补录"}
+		})
+
 	return []wt.Script{
+		set.Get("flow-verbs").Branch("flow-verbs-backfilled", "2026-09-08", procedure.Rejected,
+			backfilled,
+			wt.Says("2026-09-15 11:00", "decide", procedure.Object, wt.Meeting)),
 		report.Branch("flow-report-unconfirmed", "2026-11-21", procedure.Terminated,
 			moved.Corrected("2026-11-20 20:00"),
 			wt.Passes("2026-11-21 20:00"),

@@ -64,7 +64,7 @@ type deadline struct {
 	From   string `doc:"起算" help:"起算的时间"`
 	Length string `doc:"长度" help:"如“5 个工作日”"`
 	Due    string `doc:"到期" help:"到期日期"`
-	State  string `doc:"状态" help:"计时中、已超期、已暂停、按期结束、到期后结束、已届满或中途停止"`
+	State  string `doc:"状态" help:"计时中、已超期、已暂停、按期结束、事后补录、到期后结束、已届满或中途停止"`
 	Basis  string `doc:"依据" help:"期限的依据"`
 }
 

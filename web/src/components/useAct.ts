@@ -109,7 +109,8 @@ export async function sendAction(
 }
 
 function bodyOf(offer: ActionOffer, input: ActInput) {
-  return strip({ action: offer.action, answer: offer.answer, stage: offer.stage, ...input });
+  const happened = input.happened && { ...input.happened, at_once: true };
+  return strip({ action: offer.action, answer: offer.answer, stage: offer.stage, ...input, happened });
 }
 
 function strip(body: Record<string, unknown>): Record<string, unknown> {

@@ -37,7 +37,7 @@ import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
 import { DayFromForm, EarlierDay } from "./EarlierDay";
 import { FiledFiles } from "./FiledFiles";
-import { dayOfAnswer, earlierDayToSend, missingInDay, needsConfirmation } from "./happened";
+import { dayField, dayOfAnswer, earlierDayToSend, missingInDay } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { OpenedByLink } from "./openedByLink";
@@ -130,7 +130,7 @@ export function ActForm({
   const happened = needs && earlierDayToSend(needs, realDay, today);
   // The check follows only a day that was entered. Another day drops the proposed ones, which would then come and go.
   // It does so before the answer is chosen, so that choosing it changes no proposed value.
-  const dated = needs ?? offers.find((offer) => offer.needs.day_field)?.needs;
+  const dated = needs ?? offers.find((offer) => dayField(offer.needs))?.needs;
   const entered = dated && earlierDayToSend(dated, dayOfAnswer(dated, task, edited.entered, typedDay, today), today);
   if (entered?.day !== checkedDay) {
     setCheckedDay(entered?.day);
@@ -170,7 +170,7 @@ export function ActForm({
         ...(editsForm && edited.judged ? blocksOf(edited.findings) : []),
         ...(opens && linked.judged ? blocksOf(linked.findings) : []),
         ...missingIn(chosen, { ...input, opinion }, files.length),
-        ...missingInDay(chosen.needs, realDay, today),
+        ...missingInDay(chosen.needs, task, realDay, today),
       ]
     : [{ field: "answers", text: "请选择办理结果" }];
 
@@ -328,13 +328,10 @@ export function ActForm({
         {isAnswer && !isUnread && (
           <AnswerChoice offers={offers} chosen={chosen} nextByForm={edited.next} onChoose={choose} />
         )}
-        {needs?.day_field ? (
-          <DayFromForm
-            value={happened && needsConfirmation(needs, task, happened.day, today) ? happened : undefined}
-            onChange={setTypedDay}
-          />
+        {chosen && dayField(needs) ? (
+          <DayFromForm offer={chosen} task={task} value={happened} onChange={setTypedDay} />
         ) : (
-          chosen && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />
+          chosen && <EarlierDay offer={chosen} task={task} value={typedDay} onChange={setTypedDay} />
         )}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (

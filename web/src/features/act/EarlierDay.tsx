@@ -3,20 +3,22 @@ import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
 import type { Happened } from "../../components/useAct";
 import { shortDay } from "../../lib/dates";
-import { asInForm } from "./happened";
+import { type Deadlines, earlierDayToSend, firstDay, needsReason, notesOnDay } from "./happened";
 
 interface Props {
   offer: ActionOffer;
+  task?: Deadlines;
   /** Undefined while the control is folded. */
   value?: Happened;
   onChange: (value: Happened) => void;
 }
 
 /** The day on which a step was really taken, where that may be before today. It is folded unless the answer needs it. */
-export function EarlierDay({ offer, value, onChange }: Props) {
+export function EarlierDay({ offer, task, value, onChange }: Props) {
   const today = useToday();
-  const { earliest_day: earliest, earlier_only: isNeeded } = offer.needs;
-  const { day = "", reason = "" } = value ?? {};
+  const { earlier_only: isNeeded, late_reason: proposed = "" } = offer.needs;
+  const earliest = firstDay(offer.needs);
+  const { day = "", reason = proposed } = value ?? {};
   if (!earliest) {
     return null;
   }
@@ -31,7 +33,7 @@ export function EarlierDay({ offer, value, onChange }: Props) {
   }
   return (
     <>
-      {isNeeded && <Alert type="warning" showIcon title={offer.why_not} />}
+      {isNeeded && !day && <Alert type="warning" showIcon title={offer.why_not} />}
       <div className="field">
         <label className="field-label" htmlFor="happened-day">
           实际办理日期{isNeeded ? <span className="must">必填</span> : <span className="muted">默认为今日</span>}
@@ -45,29 +47,41 @@ export function EarlierDay({ offer, value, onChange }: Props) {
           value={day}
           onChange={(e) => onChange({ day: e.target.value, reason })}
         />
-        <p className="muted">最早 {shortDay(earliest)}。如登记时已超过期限，该日期须经上级确认。</p>
+        <p className="muted">最早 {shortDay(earliest)}。</p>
       </div>
-      {day && day < today && <LateReason day={day} reason={reason} onChange={onChange} />}
+      <AboutDay offer={offer} task={task} value={earlierDayToSend(offer.needs, value, today)} onChange={onChange} />
+    </>
+  );
+}
+
+/** Takes the place of EarlierDay where the form has the day of the step. `value` is that day, if it is an earlier one. */
+export function DayFromForm(props: Props) {
+  return (
+    <>
+      <p className="muted">实际办理日期以表中填写的日期为准。后续期限从该日起算。</p>
+      <AboutDay {...props} />
+    </>
+  );
+}
+
+/** What follows from the earlier day `value`, and the reason for it if one is needed. */
+function AboutDay({ offer, task, value, onChange }: Props) {
+  const today = useToday();
+  if (!value) {
+    return null;
+  }
+
+  const notes = notesOnDay(offer.needs, task, value.day, today);
+  return (
+    <>
+      {notes.length > 0 && <Alert type="warning" showIcon title={notes.join("")} />}
+      {needsReason(offer.needs, task, value.day, today) && <LateReason {...value} onChange={onChange} />}
     </>
   );
 }
 
 interface ReasonProps extends Happened {
   onChange: (value: Happened) => void;
-}
-
-/** Takes the place of EarlierDay where the form has the day of the step. `value` is a day to be confirmed. */
-export function DayFromForm({ value, onChange }: Omit<Props, "offer">) {
-  const title = `实际办理日期${asInForm}。`;
-  if (!value) {
-    return <p className="muted">{title}后续期限从该日起算。</p>;
-  }
-  return (
-    <>
-      <Alert type="warning" showIcon title={`${title}登记时已过期限，该日期须经上级确认；确认后不计为超期。`} />
-      <LateReason {...value} onChange={onChange} />
-    </>
-  );
 }
 
 function LateReason({ day, reason, onChange }: ReasonProps) {

@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
-import { asInForm, dayOfAnswer, earlierDayToSend, missingInDay, needsConfirmation } from "./happened";
+import { dayOfAnswer, earlierDayToSend, isBackfill, missingInDay, notesOnDay } from "./happened";
 
 const today = "2026-11-18";
 const may = { earliest_day: "2026-11-16" };
 const must = { ...may, earlier_only: true };
 const pays = { ...may, day_field: "paid_on" };
+const early = { before_task: { earliest_day: "2026-11-12", reached_day: today } };
 const on = (day: string, reason = "经办人外出") => ({ day, reason });
 
 it.each([
@@ -14,12 +15,15 @@ it.each([
   ["the earliest day", may, on("2026-11-16"), true, ""],
   ["an earlier day without a reason", may, on("2026-11-17", " "), true, "happened-reason"],
   ["a day before the step was reached", may, on("2026-11-15"), false, "happened-day"],
+  ["a day before the task", early, on("2026-11-12"), true, ""],
+  ["a day before the decision", early, on("2026-11-11"), false, "happened-day"],
+  ["a day in the form without a reason", pays, on("2026-11-17", ""), true, ""],
   ["tomorrow", may, on("2026-11-19"), false, "happened-day"],
   ["no day where the last day has passed", must, undefined, false, "happened-day"],
   ["a day left from another answer", {}, on("2026-11-17", ""), false, ""],
 ])("takes %s", (_, needs, typed, isSent, missing) => {
   expect(earlierDayToSend(needs, typed, today)).toBe(isSent ? typed : undefined);
-  expect(missingInDay(needs, typed, today)[0]?.field ?? "").toBe(missing);
+  expect(missingInDay(needs, undefined, typed, today)[0]?.field ?? "").toBe(missing);
 });
 
 it.each([
@@ -40,14 +44,32 @@ it.each([
   ["a passed deadline that the day misses", { day: "2026-11-16" }, false],
   ["a deadline that passed before the task", { overdue: { due: "", day: "2026-11-17", counts: true } }, true],
   ["such a deadline that does not count", { overdue: { due: "", day: "2026-11-17" } }, false],
-])("knows whether the superior confirms the day with %s", (_, task, isNeeded) => {
-  expect(needsConfirmation(may, task, "2026-11-17", today)).toBe(isNeeded);
+])("knows whether the answer is backfilled with %s", (_, task, isNeeded) => {
+  expect(isBackfill(task, "2026-11-17", today)).toBe(isNeeded);
 });
 
-it("asks for a reason only if the superior confirms the form's day", () => {
+it("asks for a reason only if the form's day meets a deadline that has passed", () => {
   const form = { paid_on: "2026-11-17" };
   const overdue = { day: "2026-11-17" };
-  expect(dayOfAnswer(pays, { day: today }, form, undefined, today)).toEqual(on("2026-11-17", asInForm));
+  expect(dayOfAnswer(pays, { day: today }, form, undefined, today)).toEqual(on("2026-11-17", ""));
   expect(dayOfAnswer(pays, overdue, form, undefined, today)).toEqual(on("2026-11-17", ""));
   expect(dayOfAnswer(pays, overdue, form, on(""), today)).toEqual(on("2026-11-17"));
+  expect(missingInDay(pays, overdue, on("2026-11-17", ""), today)).toHaveLength(1);
+});
+
+it("proposes the case's earlier reason until the user changes it", () => {
+  const again = { ...pays, late_reason: "代理机构迟交材料" };
+  const reasonWith = (typed?: ReturnType<typeof on>) =>
+    dayOfAnswer(again, { day: "2026-11-17" }, { paid_on: "2026-11-17" }, typed, today)?.reason;
+  expect(reasonWith()).toBe("代理机构迟交材料");
+  expect(reasonWith(on("", ""))).toBe("");
+});
+
+it.each([
+  ["nothing of an ordinary day", may, undefined, /^$/],
+  ["that a day lies before the task", early, undefined, /早于办件到达/],
+  ["that a timely day counts apart", may, { day: "2026-11-17" }, /^[^确认]*事后补录[^确认]*$/],
+  ["that a day which lifts a refusal waits", must, { day: "2026-11-17" }, /上级确认/],
+])("says %s", (_, needs, task, words) => {
+  expect(notesOnDay(needs, task, "2026-11-17", today).join("")).toMatch(words);
 });

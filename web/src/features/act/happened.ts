@@ -5,16 +5,19 @@ import type { Missing } from "./missing";
 
 // A step may be recorded later than it was taken. The answer then carries the real day and the reason for the delay.
 
-type Needs = Pick<ActionOffer["needs"], "earliest_day" | "earlier_only" | "day_field">;
+type Needs = Pick<ActionOffer["needs"], "earliest_day" | "earlier_only" | "day_field" | "before_task" | "late_reason">;
 
-type Deadlines = Pick<CaseDetail["tasks"][number], "day" | "missed" | "overdue">;
+export type Deadlines = Pick<CaseDetail["tasks"][number], "day" | "missed" | "overdue">;
 
-/** The page shows these words, and sends them as the reason for a day in the form that nobody confirms. */
-export const asInForm = "以表中填写的日期为准";
+/** The first day that an answer may name; undefined if it can have no day but today. */
+export const firstDay = (needs: Needs) => needs.before_task?.earliest_day ?? needs.earliest_day;
+
+/** The field of the form that holds the day of the step, if there is one. */
+export const dayField = (needs: Needs | undefined) => needs?.day_field ?? needs?.before_task?.day_field;
 
 /**
  * Returns the day of an answer with its reason. A day in the form counts if it is an earlier one that the answer can
- * have, and needs a typed reason only if the superior must confirm it.
+ * have. It has a reason only if it meets a deadline that has passed, and the case's earlier reason is proposed then.
  */
 export function dayOfAnswer(
   needs: Needs | undefined,
@@ -23,39 +26,65 @@ export function dayOfAnswer(
   typed: Happened | undefined,
   today: Day,
 ): Happened | undefined {
-  if (!needs?.day_field) {
+  const field = dayField(needs);
+  if (!needs || !field) {
     return typed;
   }
 
-  const day = String(form[needs.day_field]);
-  const reason = needsConfirmation(needs, task, day, today) ? (typed?.reason ?? "") : typed?.reason.trim() || asInForm;
-  return /^\d{4}-\d\d-\d\d$/.test(day) ? earlierDayToSend(needs, { day, reason }, today) : undefined;
+  const day = String(form[field]);
+  const reason = needsReason(needs, task, day, today) ? (typed?.reason ?? needs.late_reason) : typed?.reason;
+  return /^\d{4}-\d\d-\d\d$/.test(day) ? earlierDayToSend(needs, { day, reason: reason ?? "" }, today) : undefined;
 }
 
-/** Whether the superior must confirm a day, because it meets a deadline that has passed. The server has the last word. */
-export function needsConfirmation(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
+/** Whether a day meets a deadline that has passed, so that its answer counts as 事后补录. The server has the last word. */
+export function isBackfill(task: Deadlines | undefined, day: Day, today: Day): boolean {
   const lastDays = [task?.day, task?.missed?.day, task?.overdue?.counts ? task.overdue.day : undefined];
-  return Boolean(needs.earlier_only) || lastDays.some((last) => last && day <= last && last < today);
+  return lastDays.some((last) => last && day <= last && last < today);
+}
+
+/** Whether the user must say why a step of an earlier day is entered late. */
+export function needsReason(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
+  return !dayField(needs) || Boolean(needs.earlier_only) || isBackfill(task, day, today);
+}
+
+/** Returns what the user should know about an earlier day before sending it. */
+export function notesOnDay(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): string[] {
+  const notes = [];
+  const reached = needs.before_task?.reached_day;
+  if (reached && day < reached) {
+    notes.push(`所填日期早于办件到达本环节的日期（${shortDay(reached)}），请核对。`);
+  }
+  if (needs.earlier_only) {
+    notes.push("本环节已过最迟办理日期，所填日期须经上级确认。");
+  } else if (isBackfill(task, day, today)) {
+    notes.push("登记时已过期限，本环节记为事后补录并抄送上级，不计为超期。");
+  }
+  return notes;
 }
 
 /** Returns the day and reason to send with an answer; undefined unless the day is an earlier one that the answer can have. */
-export function earlierDayToSend(
-  { earliest_day }: Needs,
-  typed: Happened | undefined,
-  today: Day,
-): Happened | undefined {
-  return earliest_day && typed && typed.day >= earliest_day && typed.day < today ? typed : undefined;
+export function earlierDayToSend(needs: Needs, typed: Happened | undefined, today: Day): Happened | undefined {
+  const first = firstDay(needs);
+  return first && typed && typed.day >= first && typed.day < today ? typed : undefined;
 }
 
 /** Returns what is missing or wrong in the day of an answer. */
-export function missingInDay(needs: Needs, typed: Happened | undefined, today: Day): Missing[] {
+export function missingInDay(
+  needs: Needs,
+  task: Deadlines | undefined,
+  typed: Happened | undefined,
+  today: Day,
+): Missing[] {
   const sent = earlierDayToSend(needs, typed, today);
   if (sent) {
-    return sent.reason.trim() ? [] : [{ field: "happened-reason", text: "请写明未及时登记的原因" }];
+    const lacksReason = !sent.reason.trim() && needsReason(needs, task, sent.day, today);
+    return lacksReason ? [{ field: "happened-reason", text: "请写明未及时登记的原因" }] : [];
   }
+
+  const first = firstDay(needs);
   const isToday = !typed?.day || typed.day === today;
-  if (!needs.earliest_day || (isToday && !needs.earlier_only)) {
+  if (!first || (isToday && !needs.earlier_only)) {
     return [];
   }
-  return [{ field: "happened-day", text: `请填写实际办理日期：须早于今日，最早 ${shortDay(needs.earliest_day)}` }];
+  return [{ field: "happened-day", text: `请填写实际办理日期：须早于今日，最早 ${shortDay(first)}` }];
 }

@@ -54,6 +54,7 @@ function Stage({ of: s }: { of: StageFigures }) {
         </>
       )}
       {s.figures.silent > 0 && <span className="heat-note">逾期未反馈 {s.figures.silent} 次</span>}
+      {s.figures.backfilled ? <span className="heat-note">事后补录 {s.figures.backfilled} 次</span> : null}
       <span className="visually-hidden">，{heatLabels[heat]}</span>
     </li>
   );

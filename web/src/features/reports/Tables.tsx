@@ -40,6 +40,7 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
         <>
           {share(r.figures.late, r.figures.dated)}
           {r.figures.silent > 0 && <span className="report-sub">其中逾期未反馈 {r.figures.silent} 次</span>}
+          {r.figures.backfilled ? <span className="report-sub">另有事后补录 {r.figures.backfilled} 次</span> : null}
           {r.late && <span className="report-sub">{r.late}</span>}
         </>
       ),

@@ -162,3 +162,7 @@ it("periods are written in days or in months", () => {
   expect(seconds(7)).toEqual(["2026-01/2026-12", "2026-10/2026-12", "2027-01/2027-01"]);
   expect(seconds(10)).toEqual(["2026-01-01/2026-12-31", "2026-10-01/2026-12-31", "2027-01-01/2027-01-31"]);
 });
+
+it("names backfilled answers beside the late ones", () => {
+  expect(formatShares(figures({ count: 3, dated: 3, backfilled: 2 }))).toMatch(/^无超期，另有事后补录 2 项；/);
+});

@@ -117,8 +117,9 @@ export function formatCounts(f: Pick<Figures, "count" | "silent">): string {
 
 /** The shares of late and of returned tasks, each with its base, and how long the answers took. */
 export function formatShares(f: Figures): string {
-  const late =
+  const missed =
     f.late > 0 ? `有期限的待办 ${f.dated} 项，其中超期 ${f.late} 项（${percentOf(f.late, f.dated)}%）` : "无超期";
+  const late = f.backfilled ? `${missed}，另有事后补录 ${f.backfilled} 项` : missed;
   if (f.count === 0) {
     return late;
   }

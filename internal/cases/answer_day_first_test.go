@@ -1,0 +1,80 @@
+package cases
+
+import (
+	"testing"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// paymentAfterPublication makes the open task a payment that has opened today, on the 15th, when a clerk published a
+// decision. The decision was entered today too, and made on the 9th. s.other is the publication.
+func paymentAfterPublication(s *sample) {
+	s.proc.Stages = append(s.proc.Stages, procedure.Stage{Name: "publish", Sign: procedure.Single})
+	s.stage = &s.proc.Stages[0]
+
+	payment := *s.task
+	payment.OpenedAt = s.now
+	decision := record.Task{
+		ID:         "decide",
+		Stage:      "decide",
+		State:      record.TaskDone,
+		Answer:     procedure.Agree,
+		OpenedAt:   inOctober(5).Start(),
+		ClosedAt:   new(s.now),
+		HappenedOn: inOctober(9),
+	}
+	publication := record.Task{
+		ID:       "publish",
+		Stage:    "publish",
+		State:    record.TaskDone,
+		Answer:   procedure.Publish,
+		OpenedAt: s.now,
+		ClosedAt: new(s.now),
+		Reached:  inOctober(9),
+	}
+
+	s.Loaded.Tasks = []record.Task{decision, publication, payment}
+	s.other, s.task = &s.Loaded.Tasks[1], &s.Loaded.Tasks[2]
+}
+
+func TestHowFarBeforeItsTaskAStepMayBeDated(t *testing.T) {
+	t.Parallel()
+	rule := ruleOf(t, func(s *sample) calendar.Date { return s.firstDayOfAnswer(*s.task, procedure.Paid) },
+		paymentAfterPublication)
+	var none calendar.Date
+
+	rule.gives(inOctober(9), "back to the decision")
+	rule.gives(inOctober(12), "which was entered on its day", func(s *sample) {
+		s.Loaded.Tasks[0].HappenedOn, s.Loaded.Tasks[0].ClosedAt = none, new(noonOf(12))
+		s.other.Reached, s.other.OpenedAt = none, noonOf(12)
+	})
+	rule.gives(inOctober(9), "from a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1", "1.2" })
+	rule.gives(none, "not into a branch", func(s *sample) { s.other.Lane, s.task.Lane = "1.2", "1" })
+	rule.gives(none, "not over an approval", func(s *sample) { s.other.Answer = procedure.Agree })
+	rule.gives(none, "not over a wait", func(s *sample) { s.other.ClosedAt = new(s.now.Add(-48 * time.Hour)) })
+	rule.gives(none, "not over a hearing", func(s *sample) { s.proc.Stages[2].Silence = procedure.Noted })
+	rule.gives(none, "not over a day in a form", func(s *sample) { s.proc.Stages[2].DayField = "signed_on" })
+	rule.gives(none, "not over a stated day", func(s *sample) { s.other.HappenedOn = inOctober(14) })
+	rule.gives(none, "not over a new application", func(s *sample) {
+		s.proc.Stages[2].Writes = []string{procedure.Application}
+	})
+	rule.gives(none, "not before the workflow's first day", func(s *sample) { s.task.Reached = inOctober(14) })
+	rule.gives(none, "not for a step that is done here", func(s *sample) { s.stage.NoEarlierDay = true })
+}
+
+func TestOnlyAnAnswerWithAtOnceIsDatedBeforeItsTask(t *testing.T) {
+	t.Parallel()
+	dated := func(day string, atOnce bool) sampleRule[string] {
+		return ruleOf(t, func(s *sample) string {
+			_, err := s.withEarlierDay(*s.task, procedure.Paid, &HappenedInput{Day: day, AtOnce: atOnce})
+			return codeOrNone(procedure.AsError(err))
+		}, paymentAfterPublication)
+	}
+
+	dated("2026-10-09", true).gives("", "on the day of the decision")
+	dated("2026-10-08", true).gives("happened.day", "before the decision")
+	dated("2026-10-09", false).gives("happened.day", "without at_once")
+}

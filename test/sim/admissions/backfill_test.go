@@ -1,0 +1,83 @@
+package admissions
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+	"gongzhi/server/reporting"
+	"gongzhi/test/sim"
+)
+
+// answerAtOnce answers the open task of a stage with an earlier day, as the console does.
+func answerAtOnce(c *sim.Case, stage string, answer procedure.Answer, day calendar.Date, reason string) *sim.Response {
+	c.W.HasCorrections = true // the models reckon their periods from the time of typing
+	task := sim.OpenTask(c, stage)
+	by := c.W.Actor(task.Holder.Unit, task.Holder.Role)
+	return sim.Act(by, task.ID, sim.Object{
+		"action":   procedure.ActAnswer,
+		"answer":   answer,
+		"opinion":  "已核对。",
+		"files":    []string{by.Attach()},
+		"happened": sim.Object{"day": day.String(), "reason": reason, "at_once": true},
+	})
+}
+
+// enterMeetingLate holds the meeting on the last day of its period, and enters it two working days later.
+func enterMeetingLate(t *testing.T, c *sim.Case) (held calendar.Date) {
+	t.Helper()
+	held, err := calendar.ParseDate(sim.OpenTask(admitUntil(c, "decision"), "decision").Day)
+	require.NoError(t, err)
+
+	c.W.Advance(sim.AtHour(sim.AddWorkingDays(held, 2), 11))
+	require.True(t, sim.OpenTask(c, "decision").Due.Before(c.W.Now()))
+
+	answerAtOnce(c, "decision", procedure.Agree, held, "会议纪要今日印发").Must()
+	c.W.Observe()
+	return held
+}
+
+func TestAMeetingThatIsEnteredLateTakesEffectAtOnceAndIsCountedApart(t *testing.T) {
+	admissionStory(t, func(w *sim.World, c *sim.Case) {
+		held := enterMeetingLate(t, c)
+
+		require.Equal(t, []string{"publication"}, sim.OpenStageNames(c))
+		require.False(t, c.Case.WasLate)
+		require.True(t, slices.ContainsFunc(c.Deadlines, func(d cases.DeadlineView) bool {
+			return d.StateName == "事后补录"
+		}))
+
+		copies := sim.EventsOf[procedure.Copied](c, procedure.CaseCopied)
+		require.Equal(t, procedure.GovernmentOffice, copies[len(copies)-1].Value.To.Role)
+		require.Contains(t, string(w.Auditor.Get("/cases?altered=backfilled").Must().Body), c.Number)
+
+		var report reporting.PerformanceView
+		w.Auditor.Get("/reports/performance?from=" + held.String() + "&to=" + w.Today().String()).Must().Into(&report)
+		require.Equal(t, 1, report.Figures.Backfilled)
+		require.Zero(t, report.Figures.Late+report.Figures.Red)
+	})
+}
+
+func TestMoneyMayBePaidAfterTheMeetingAndBeforeThePublication(t *testing.T) {
+	admissionStory(t, func(w *sim.World, c *sim.Case) {
+		held := enterMeetingLate(t, c)
+		answerStage(c, "publication", procedure.Publish)
+
+		task := sim.OpenTask(c, "funding")
+		var page cases.CaseDetail
+		w.Actor(task.Holder.Unit, task.Holder.Role).Get("/cases/" + c.Number).Must().Into(&page)
+		offer := slicex.First(page.Actions, func(o cases.ActionView) bool { return o.Answer == procedure.Paid })
+		require.Equal(t, &cases.DaysBeforeTask{EarliestDay: held, ReachedDay: w.Today()}, offer.Needs.BeforeTask)
+		require.Equal(t, "会议纪要今日印发", offer.Needs.LateReason)
+
+		require.True(t, answerAtOnce(c, "funding", procedure.Paid, held.AddDays(-1), "").Says("happened.day"))
+		answerAtOnce(c, "funding", procedure.Paid, held, "").Must()
+		w.Observe()
+		require.Equal(t, held, c.TaskByID(task.ID).HappenedOn)
+	})
+}

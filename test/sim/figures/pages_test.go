@@ -70,10 +70,17 @@ func notRecounted() map[string]string {
 
 // alwaysZero returns the fields that are compared but that no story raises above zero, each with its reason.
 func alwaysZero() map[string]string {
+	const noEarlierDay = "No answer of the stories names an earlier day. A story of admissions counts one."
 	return map[string]string{
-		"overview:others":                       "Every procedure of the stories has a topic.",
-		"report:kinds.stages.units.overdue_now": "Only the report's own list of units has it.",
-		"desk:optional":                         "No procedure of the stories has an optional task.",
+		"report:figures.backfilled":                    noEarlierDay,
+		"report:months.figures.backfilled":             noEarlierDay,
+		"report:kinds.figures.backfilled":              noEarlierDay,
+		"report:kinds.stages.figures.backfilled":       noEarlierDay,
+		"report:kinds.stages.units.figures.backfilled": noEarlierDay,
+		"report:units.figures.backfilled":              noEarlierDay,
+		"overview:others":                              "Every procedure of the stories has a topic.",
+		"report:kinds.stages.units.overdue_now":        "Only the report's own list of units has it.",
+		"desk:optional":                                "No procedure of the stories has an optional task.",
 	}
 }
 

@@ -22,6 +22,11 @@ type Happened struct {
 // Placed says that a notice from which deadlines count has appeared in an outside medium.
 type Placed struct {
 	Day calendar.Date `json:"day,omitzero"` // zero: not before the day of its step
+	// What is the code of the notice. Earlier releases left it empty, and told a case only of its result.
+	What  string        `json:"what,omitempty"`
+	Later calendar.Date `json:"later,omitzero"` // its day, if that is after the day of its step
+	// BeforeStep reports that Day precedes the day on which the case came to the notice's step.
+	BeforeStep bool `json:"before_step,omitempty"`
 }
 
 // Time returns the moment that stands for the day: its last second, so that a deadline within the day counts as missed.

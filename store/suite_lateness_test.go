@@ -85,6 +85,21 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 		}
 	}
 
+	// The task has reached the other post on its last day, and is answered on the next.
+	afterLastDay := func(o procedure.Overdue) func(dueCase) {
+		return func(c dueCase) {
+			o.Due, o.OnLastDay = inSeptember(10).End(), true
+			c.on(10, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: other})
+			c.on(
+				11,
+				procedure.TaskRedated,
+				procedure.Redated{Task: c.task, Due: new(inSeptember(11).End()), Overdue: &o},
+			)
+			c.Events[len(c.Events)-1].Actor = procedure.SystemClock
+			c.answer(11, false, nil)
+		}
+	}
+
 	backfills := func(c dueCase) {
 		c.answer(14, false, &procedure.Happened{Day: inSeptember(9), Backfilled: true})
 		c.submitFor(t, bundle)
@@ -109,6 +124,18 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 				c.on(14, procedure.TaskReopened, procedure.Tasked{Task: c.task})
 				c.answer(14, true, nil)
 			},
+		},
+		{
+			name:    "arrived on the last day",
+			wasLate: true,
+			counted: 0,
+			script:  afterLastDay(procedure.Overdue{Counts: true}),
+		},
+		{
+			name:    "handed on on the last day",
+			wasLate: true,
+			counted: 1,
+			script:  afterLastDay(procedure.Overdue{HandedOnBy: new(storetest.StreetA)}),
 		},
 		{name: "a late answer", wasLate: true, counted: 1, script: func(c dueCase) { c.answer(14, true, nil) }},
 		{

@@ -90,6 +90,7 @@ func (i impact) addTo(a *Prepared) {
 	a.Input.fields = i.form
 	a.Input.noticeTexts = i.noticeTexts
 	a.Input.persons = i.persons
+	a.Input.warnings, a.Input.endedDoubts = filterDoubts(i.warnings), i.endedDoubts
 }
 
 // assessRequest checks that the user may correct these values now, and returns what follows from that.

@@ -32,6 +32,7 @@ type impact struct {
 	persons        []procedure.PersonSeen
 	displays       []string            // the titles of the notices that are displayed again
 	warnings       []procedure.Finding // that the wrong values did not raise
+	endedDoubts    []procedure.Finding // that only the wrong values raised
 }
 
 // assessment is the state of one run through the record.
@@ -236,6 +237,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	}
 
 	found := is.newFindings(was)
+	a.endedDoubts = record.AppendOnce(a.endedDoubts, filterDoubts(was.newFindings(is))...)
 	if slices.ContainsFunc(found, IsBlocking) {
 		wasToday, isToday, err := a.checkBoth(ctx, a.now)
 		if err != nil {
@@ -244,7 +246,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 		if !slices.ContainsFunc(isToday.check.Findings, IsBlocking) {
 			was = wasToday
 			is = isToday
-			found = a.findDaysAfterEntry(e)
+			found = append(a.findDaysAfterEntry(e), filterDoubts(is.newFindings(was))...)
 		}
 	}
 

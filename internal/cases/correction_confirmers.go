@@ -43,6 +43,9 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 		}
 	}
 
+	if err := a.copyBackfilledDays(ctx); err != nil {
+		return err
+	}
 	a.copyToAffected(approvals)
 	a.copyToSpared(all)
 	return nil

@@ -125,8 +125,8 @@ func (a *assessment) copyBackfilledDays(ctx context.Context) error {
 	return nil
 }
 
-// decidesLateness reports whether s corrects a day that decides whether its answer was on time. That is so if the new
-// day makes a late answer timely, or if the superior had to confirm the old day.
+// decidesLateness reports whether s corrects a day about which the superior decides. He does if he had to confirm the
+// old day. Without CorrectionRequest.AtOnce he also does if the new day makes a late answer timely.
 func (p casePast) decidesLateness(s slip) bool {
-	return p.isConfirmedDay(s) || (s.day != nil && s.entry.task.Late && !s.day.Late)
+	return p.isConfirmedDay(s) || (s.day != nil && s.entry.task.Late && !s.day.Late && !p.atOnce)
 }

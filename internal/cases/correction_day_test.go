@@ -122,7 +122,38 @@ func TestWhichCorrectedDaysDecideWhetherAnAnswerWasLate(t *testing.T) {
 
 	rule.gives(false, "a timely answer stays timely")
 	rule.gives(true, "a late one becomes timely", wasLate)
+	rule.gives(false, "it becomes timely at once", wasLate, func(s *sample) { s.atOnce = true })
 	rule.gives(false, "a late one stays late", wasLate, func(s *sample) { s.slip.day.Late = true })
 	rule.gives(true, "the superior has confirmed the day", dayProposed(t, procedure.CorrectionProposed, "review"))
 	rule.gives(false, "no day is corrected", wasLate, func(s *sample) { s.slip.day = nil })
+}
+
+func TestTheSuperiorIsToldOfACorrectedDayThatMakesAnAnswerTimely(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		typed      string
+		confirmers []procedure.Confirmer
+		copies     int
+	}{
+		"it becomes timely":     {typed: "2026-10-13", copies: 1},
+		"it stays late":         {typed: "2026-10-15"},
+		"he confirms it anyway": {typed: "2026-10-13", confirmers: []procedure.Confirmer{{Holder: streetHead()}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, s := newWorkplace(), newSample()
+			backdatedReview(s)
+			s.task.Late, s.task.Due = true, new(inOctober(13).End())
+			day, err := s.correctDay(*s.task, c.typed)
+			require.NoError(t, err)
+
+			a := assessment{Service: w.service}
+			a.Case, a.proc = w.kase, w.grant
+			a.by = procedure.Actor{User: "li", Unit: w.review().Holder.Unit, Role: w.review().Holder.Role}
+			a.slips = []slip{{day: day, entry: entry{task: *s.task}}}
+			a.Confirmers = c.confirmers
+
+			require.NoError(t, a.copyBackfilledDays(t.Context()))
+			assert.Len(t, a.Copies, c.copies)
+		})
+	}
 }

@@ -116,6 +116,7 @@ type CaseRow struct {
 	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
 
 	PaymentWarnings []string `json:"payment_warnings,omitempty" doc:"the warnings despite which it has paid; only in a list with altered=warned_payment"`
+	Irregularities  []string `json:"irregularities,omitempty" doc:"the breaches of rules that were recorded as they happened; only in a list with altered=irregular"`
 }
 
 // DeadlineView is a clock of a case with its remaining time.

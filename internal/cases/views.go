@@ -96,7 +96,7 @@ type CaseDetail struct {
 	Halted       bool               `json:"halted,omitempty" doc:"whether a technical failure has stopped the case: its holders are not the ones who are late"`
 	ReadsOnly    bool               `json:"reads_only,omitempty" doc:"whether the session sees the case only through posts that read and do not act"`
 	AccountNotes []AccountNote      `json:"account_notes,omitempty" doc:"the warnings about the accounts that the case's two-person steps use"`
-	Warnings     []AnswerDoubt      `json:"warnings,omitempty" doc:"the doubts about the last answer of each stage, for whoever acts next"`
+	Warnings     []AnswerDoubt      `json:"warnings,omitempty" doc:"the doubts that stand: those about the application, the last answer of each stage and the corrections, unless their cause has gone"`
 	Replies      []Reply            `json:"replies,omitempty" doc:"the answers that are meant for the resident, oldest first"`
 	Contract     *CaseContract      `json:"contract,omitempty" doc:"the contract, if the case is a purchase that has led to one"`
 	Abridged     bool               `json:"abridged,omitempty" doc:"whether the case is abridged, which happens only with current=true: superseded tasks are left out with their stages, clocks and replies, and so are closed waits, stopped clocks of no task or stage, and all copies"`

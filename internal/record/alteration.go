@@ -20,6 +20,7 @@ func (a Alteration) Title() string {
 	return map[Alteration]string{
 		AlteredByCorrection: "曾更正", AlteredByEarlierDay: "曾补填实际办理日期", AlteredDeadline: "超期后变更期限",
 		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自行推迟期限", AlteredIrregular: "有不合规情形",
+		AlteredByBackfill: "事后补录",
 	}[a]
 }
 
@@ -28,6 +29,7 @@ func (a Alteration) ExportTitle() string {
 	return map[Alteration]string{
 		AlteredByCorrection: "有过更正", AlteredByEarlierDay: "补填过实际办理日期", AlteredDeadline: "超期以后改过期限",
 		AlteredPayment: "付款有疑点", AlteredOwnDeadline: "自己推后过期限", AlteredIrregular: "有不合规情形",
+		AlteredByBackfill: "事后补录",
 	}[a]
 }
 

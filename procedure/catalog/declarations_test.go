@@ -20,6 +20,7 @@ import (
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/grant"
 	"gongzhi/procedure/purchase/grant/project"
+	"gongzhi/procedure/purchase/remedy"
 	"gongzhi/procedure/purchase/small"
 	"gongzhi/procedure/slicex"
 )
@@ -29,14 +30,15 @@ import (
 
 // factsTypes has the type of the facts of each procedure whose corrections are triggered by facts.
 var factsTypes = map[procedure.Kind]any{
-	convention.Kind: convention.Facts{},
-	departure.Kind:  departure.Facts{},
-	party.Kind:      party.Facts{},
-	election.Kind:   election.Facts{},
-	purchase.Kind:   purchase.Facts{},
-	grant.Kind:      grant.Facts{},
-	grant.Project:   project.Facts{},
-	small.Kind:      small.Facts{},
+	convention.Kind:    convention.Facts{},
+	departure.Kind:     departure.Facts{},
+	party.Kind:         party.Facts{},
+	election.Kind:      election.Facts{},
+	purchase.Kind:      purchase.Facts{},
+	grant.Kind:         grant.Facts{},
+	grant.Project:      project.Facts{},
+	small.Kind:         small.Facts{},
+	purchase.Challenge: remedy.Facts{},
 	"trial": struct {
 		Carried bool `json:"carried"`
 	}{},

@@ -55,6 +55,9 @@ func (f Form) resultChallengeEnd(s State, cal *calendar.Calendar, pack rules.Pac
 	if shown := s.Result().Typed; !f.isPublishedElsewhere() && !shown.IsZero() {
 		announced = calendar.DateOf(shown)
 	}
+	if UnderProcurementLaw(f.Channel) {
+		announced = calendar.Later(announced, s.placed.lateResult)
+	}
 	return f.challengeEndFrom(announced, cal, pack)
 }
 

@@ -216,6 +216,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 		result.Proposed = withValue(result.Proposed, renewed.field, renewed.day)
 		result.Outdated = append(result.Outdated, renewed.field)
 	}
+	result.Outdated = append(result.Outdated, ch.listFieldsOfLastYear(stage)...)
 	if at.derive != nil {
 		result.Derived = at.derive(&ch)
 	}

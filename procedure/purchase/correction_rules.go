@@ -18,7 +18,7 @@ var (
 	// entered again at the signing.
 	termFields = []string{
 		"nature", "communities", "steady", "channel", "start", "intent_on", "urgent", "no_consortia", "lots",
-		"renewals", "reserve",
+		"renewals", "reserve", "finished",
 	}
 	serviceDays  = []string{"from", "until"}
 	noticeFields = []string{"open", "open_at", "sole", "change_was", "change"}
@@ -56,7 +56,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Sections: [][]string{
 			{
 				Voices.Name, Need.Name, Funding.Name, Counsel.Name, Review.Name, Publicity.Name, General.Name,
-				Focused.Name, Invitation.Name,
+				Focused.Name, Invitation.Name, AgencyReport.Name,
 			},
 			{
 				Opening.Name, Evaluation.Name, Award.Name, Notice.Name, Losers.Name, Signature.Name, Forfeit.Name,
@@ -66,6 +66,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		FindConsequences: i.findWarnings,
 		Refuse:           i.refuseLateTerms,
 		Consequences: []procedure.Consequence{
+			reworkOfPaperRecords(),
 			{
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: isPreparing},
 				Rework:  &procedure.Rework{},
@@ -284,6 +285,7 @@ func recordFinals() []procedure.Final {
 			Basis:   Count.Basis,
 			Instead: "请在「" + Opening.Title + "」中如实登记",
 		},
+		finalOfReportedResult(),
 		purchasing.FinalAsBooked("checked", "terminated_on"),
 	}
 }
@@ -304,7 +306,7 @@ func onceForm(holds func(Form) bool) procedure.Condition {
 
 // isPreparing reports whether a running purchase stands between its consultation and its first invitation.
 func isPreparing(p procedure.Progress) bool {
-	return p.Closing == nil && p.HasEntered(Voices.Name) && !p.HasPassed(Invitation.Name)
+	return p.Closing == nil && (p.HasEntered(Voices.Name) || p.HasEntered(Need.Name)) && !p.HasPassed(Invitation.Name)
 }
 
 // changesNeedOfIntent reports whether a correction changes whether the purchase's intention (采购意向) must be

@@ -91,6 +91,9 @@ func (f Form) buildSchedule(
 			_, filed := done[Contract.Name]
 			p.Steps[i].Stage, p.Steps[i].Done = "", &filed
 		}
+		if s.Key == Signed && !f.Has(SigningWaits) {
+			p.Steps[i].Earliest = calendar.Date{}
+		}
 		if s.Key == Intent {
 			_, public := done[Intent]
 			p.Steps[i].Done = &public

@@ -13,8 +13,8 @@ var (
 	withTwoReviews = graph.Facts(func(f Facts) bool { return f.Has(TwoReviews) })
 	negotiated     = graph.Facts(func(f Facts) bool { return f.Lots == 0 && isNegotiated(f.Channel) })
 	tendered       = graph.Facts(func(f Facts) bool { return f.Lots == 0 && f.Channel == rules.Tender })
-	underLaw       = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) })
-	outsideLaw     = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) })
+	awaitsProtests = graph.Facts(func(f Facts) bool { return UnderProcurementLaw(f.Channel) && f.Has(SigningWaits) })
+	awaitsDisplay  = graph.Facts(func(f Facts) bool { return !UnderProcurementLaw(f.Channel) && f.Has(SigningWaits) })
 	fromSoleSource = graph.Facts(func(f Facts) bool { return f.Channel == rules.SoleSource })
 	inCompetition  = graph.Facts(func(f Facts) bool { return f.Channel != rules.SoleSource })
 	mayBeReported  = graph.Facts(Facts.MayBeReported)
@@ -77,8 +77,8 @@ var flowchart = graph.New(
 	graph.Optional(Retry).Only(withLots),
 	graph.Wait(procedure.WaitRemedy, "因质疑、投诉暂停").WhenNeeded(),
 
-	graph.Wait("challenge", "质疑期").In(Signature.Segment).When("依法采购的", underLaw),
-	graph.Wait("display", "拟定供应商公示").When("其他方式的", outsideLaw),
+	graph.Wait("challenge", "质疑期").In(Signature.Segment).When("依法采购的", awaitsProtests),
+	graph.Wait("display", "拟定供应商公示").When("其他方式的", awaitsDisplay),
 	graph.Step(Signature).On(Declined, Award.Name).As("拒绝签订").EndsIf(procedure.Rejected, "不再续签").For(asRenewal),
 	graph.Together(
 		graph.Step(Contract),

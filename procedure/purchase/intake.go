@@ -31,7 +31,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		},
 		Check:          procedure.CheckParsed(Parse, i.Check),
 		File:           procedure.FileParsed(Parse, i.File),
-		RefusedAnswers: i.RefusedAnswers,
+		RefusedAnswers: i.refuseAnswers,
 		Recheck:        i.Recheck,
 		LockedFields:   i.LockedFields,
 		IsRunElsewhere: isRunByAgency,
@@ -48,7 +48,8 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Matter:         i.describeMatter,
 		ApprovalForm:   approvalFormFields,
 		Brief:          i.briefWithContractStatus,
-		WarnsOnly:      WarnedStages(),
+		WarnsOnly:      warnedStages(),
+		JudgedAgainAt:  map[string]string{codeSmallCode: Evaluation.Name},
 	}
 }
 
@@ -196,6 +197,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+	facts.AlreadyOut = form.isAlreadyOut(who, calendar.DateOf(now))
 	if facts.Mandate, err = i.loadMandate(ctx, form, who.Actor.Unit, names[0], calendar.DateOf(now)); err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -75,6 +75,9 @@ func (f Facts) Notice(what string) procedure.Posted {
 	case NoticeAccepted:
 		title, text = "验收结果", "服务已验收，结果如下。"
 	}
+	if what == NoticeNeed && f.OnPaper {
+		text = "本项目属事后登记，现将采购需求和征求意见的情况公开如下。"
+	}
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
 
@@ -222,7 +225,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.Notic
 		what = NoticeTerminated
 	}
 	if what == "" || (what == NoticeStart && f.Lapse.Reviews) || answer == procedure.Return ||
-		answer == procedure.Abandon {
+		answer == procedure.Abandon || answer == ByReport {
 		return nil
 	}
 	return []procedure.Posted{f.Notice(what)}

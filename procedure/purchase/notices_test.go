@@ -203,13 +203,6 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 		what, placed, says string
 		short              bool
 	}{
-		{
-			log:    c.preparing.post(NoticeIntent),
-			what:   NoticeIntent,
-			placed: "2026-08-11",
-			says:   "最早可于2026年9月10日（周四）发布采购公告：请届时再发布",
-			short:  true,
-		},
 		{log: changed, what: NoticeChange, placed: "2026-10-15", says: "期限仍符合要求"},
 		{log: changed, what: NoticeChange, placed: "2026-10-16", says: "过近：请公布更正公告", short: true},
 		{log: c.opened, what: NoticeStart, placed: "2026-10-08", says: "期限不足，请向财政部门报告", short: true},
@@ -218,7 +211,7 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 		{log: signedOn("2026-11-05"), what: "result-1", placed: "2026-10-26", says: "合同签订时质疑期尚未届满", short: true},
 		{log: signedOn("2026-11-06"), what: "result-1", placed: "2026-10-26", says: "期限仍符合要求"},
 		{
-			log:    c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }),
+			log:    c.invited.typed(func(f *Form) { f.Channel = rules.SoleSource }).pass(Objections, procedure.Agree),
 			what:   NoticeStart,
 			placed: "2026-10-09",
 			says:   "协商：在此之前提出的异议须受理",
@@ -234,7 +227,6 @@ func TestALatePlacementSaysWhatIsLeftToDo(t *testing.T) {
 func TestEachNoticeHasItsDuties(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t, func(f *Form) { f.Deposit = 1_00 })
-	announced := calendar.DateOf(c.awarded.state().Result().At)
 	type duty = purchasing.NoticeDuty
 
 	for _, row := range []struct {
@@ -247,12 +239,17 @@ func TestEachNoticeHasItsDuties(t *testing.T) {
 		{c.invited, NoticeStart, duty{Required: true, Invites: true}},
 		{c.invited.typed(func(f *Form) { f.Channel = rules.BelowLimit }), NoticeStart, duty{Invites: true}},
 		{c.opened.fail(), NoticeVoid, duty{Required: true, Cancels: true, Refund: day(t, "2026-10-19")}},
-		{c.awarded, "result-1", duty{Required: true, FileWord: "声明函", ResultDay: announced}},
+		{c.awarded, "result-1", duty{Required: true, FileWord: "声明函"}},
 		{c.signed.post(NoticeAccepted), NoticeAccepted, duty{Required: true, Part: "第 1 期"}},
 		{c.signed.post(NoticeTerminated), NoticeTerminated, duty{Required: true, EndsContract: true}},
 	} {
-		require.Equal(t, row.want, dutyOf(row.log, row.what, "2026-08-10"), row.what)
+		got := dutyOf(row.log, row.what, "2026-08-10")
+		startsPeriod := row.what == NoticeIntent || row.what == "result-1"
+		require.Equal(t, startsPeriod, got.Timing.StartsPeriod, row.what)
+		got.Timing = purchasing.NoticeTiming{}
+		require.Equal(t, row.want, got, row.what)
 	}
 
+	require.Empty(t, dutyOf(c.preparing.post(NoticeIntent), NoticeIntent, "2026-08-11").Late, "the case waits itself")
 	require.Empty(t, dutyOf(c.signed, NoticeContract, "2026-12-01").Late, "a contract's notice starts no period")
 }

@@ -41,7 +41,8 @@ func (ch *checker) postponedTerm(stage string) (from, until calendar.Date) {
 // Otherwise it returns zero. A renewal keeps its term, because its service goes on from last year's.
 func (ch *checker) postponedFirstDay(stage string) calendar.Date {
 	stored := ch.Stored.From
-	if stored.IsZero() || ch.Stored.IsRenewal() || (stage == Need.Name && ch.isFiledAfterInvitation()) {
+	isInvitationOut := (stage == Need.Name || stage == Again.Name) && ch.isFiledAfterInvitation()
+	if stored.IsZero() || ch.Stored.IsRenewal() || isInvitationOut {
 		return calendar.Date{}
 	}
 

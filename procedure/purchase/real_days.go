@@ -42,7 +42,7 @@ func (i intake) loadRealDays(ctx context.Context, f Form, who procedure.Filer, c
 		c.FiledOn = calendar.DateOf(who.Filed)
 	}
 
-	if who.Stage != Signed || cmp.Or(f.SignedOn, c.Today).After(f.resultChallengeEnd(c.State, c.Calendar, c.Pack)) {
+	if who.Stage != Signed || !cmp.Or(f.SignedOn, c.Today).Before(c.Days[Result]) {
 		return nil
 	}
 	placed, err := i.PlacedDays(ctx, who.Case)
@@ -234,20 +234,6 @@ func (ch *checker) hintAtRealDay() {
 	if ch.form.hasAgency() && ch.form.Agency.Agent == "" {
 		ch.Fine(codeRealDay, "", realDayHint)
 	}
-}
-
-// lastUnsignableDay returns the last day of the period that must pass between the result and the signing. An earlier
-// day that was recorded for the designated medium counts like the real day of the step.
-func (ch *checker) lastUnsignableDay() calendar.Date {
-	f := ch.form
-	end := f.resultChallengeEnd(ch.State, ch.Calendar, ch.Pack)
-	if ch.ResultPlacedOn.IsZero() || !f.isPublishedElsewhere() {
-		return end
-	}
-	if placedEnd := f.challengeEndFrom(ch.ResultPlacedOn, ch.Calendar, ch.Pack); placedEnd.Before(end) {
-		return placedEnd
-	}
-	return end
 }
 
 // stagePublishing returns the name of the stage whose answer may give the real day of a notice, or "" if there is none.

@@ -21,17 +21,17 @@ func (l caseLog) enterLate(s procedure.Stage, on string) caseLog {
 		add(procedure.StageLeft, procedure.Left{Stage: s.Name, Answer: procedure.Publish, Happened: happened})
 }
 
-func TestAPurchaseIsFiledAfterItsInvitationOnlyWithAnAgency(t *testing.T) {
+func TestAPurchaseThatIsFiledAfterItsInvitationIsListed(t *testing.T) {
 	t.Parallel()
 	announced := func(r *trial) { r.Start, r.Open = day(t, "2026-09-24"), calendar.Date{} }
 	checkRows(t, announced, (*checker).checkStartDay,
-		when("no agency", unchanged, "block purchase.start start: 不得早于今日"),
+		when("no agency", func(r *trial) { r.Urgent = true }, "doubt purchase.start start: 事后登记"),
 		when("an agency", func(r *trial) {
 			withAgency(r)
 			r.IntentOn = day(t, "2026-08-01")
 		}, "doubt purchase.start start: 事后登记"),
 		when("no day of the intention", withAgency,
-			"doubt purchase.start start: 事后登记", "warn purchase.intent intent_on: 满 30 日"),
+			"doubt purchase.start start: 事后登记", "warn purchase.intent intent_on: 未提前 30 日"),
 	)
 }
 

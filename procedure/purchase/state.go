@@ -67,6 +67,8 @@ type State struct {
 	// zero. Paying is true if its payment has been asked for.
 	Checked time.Time
 	Paying  bool
+
+	placed placedDays
 }
 
 // Round is one attempt to award the purchase.
@@ -221,6 +223,8 @@ func (s *State) currentRound() *Round { return &s.Rounds[len(s.Rounds)-1] }
 
 // apply updates the state with one event, of which m is the time and payload the decoded content.
 func (s *State) apply(m procedure.Moment, payload any) error {
+	s.followReport(m, payload)
+	s.followPlacement(m, payload)
 	steps := purchasing.TenderSteps{Invites: Start, Changes: Change.Name, Opens: Open, Ends: Again.Name}
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	s.currentRound().Tenders = len(s.Tenders)

@@ -72,7 +72,7 @@ type CaseQuery struct {
 	Text    string              `query:"text" maxLength:"100" doc:"the words to find, in any order, each in the number, title, unit, applicant or the form's unrestricted fields"`
 	Sort    string              `query:"sort" enum:"due,started,changed" default:"due" doc:"the order: by the next deadline, by the start, or by the last change"`
 
-	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline,irregular" doc:"the kind of irregularity, which selects cases with a recorded breach of a rule (irregular), with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
+	Altered     string `query:"altered" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline,backfilled,irregular" doc:"the kind of irregularity, which selects cases with a recorded breach of a rule (irregular), with an answer that only its earlier day makes timely (backfilled), with a warned payment, with a deadline that its own holder has moved, with a correction, with an answer that names an earlier day, or with a deadline that was moved or lifted after it had passed"`
 	AlteredFrom string `query:"altered_from" maxLength:"10" doc:"the first day on which the irregularity may have been recorded; with altered"`
 	AlteredTo   string `query:"altered_to" maxLength:"10" doc:"the last day on which the irregularity may have been recorded; with altered"`
 }

@@ -92,7 +92,7 @@ type MonthFigures struct {
 
 // AlteredFigure is the number of cases that were altered in one way in a period.
 type AlteredFigure struct {
-	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline,backfilled" doc:"the value of altered that lists these cases"`
+	How   string `json:"how" enum:"corrected,earlier_day,deadline_moved,warned_payment,own_deadline,backfilled,irregular" doc:"the value of altered that lists these cases"`
 	Title string `json:"title"`
 	Cases int    `json:"cases"`
 }
@@ -190,7 +190,7 @@ func (s *Service) alteredFigures(
 ) (all []AlteredFigure, _ error) {
 	for _, how := range []record.Alteration{
 		record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline, record.AlteredPayment,
-		record.AlteredOwnDeadline, record.AlteredByBackfill,
+		record.AlteredOwnDeadline, record.AlteredByBackfill, record.AlteredIrregular,
 	} {
 		altered := record.AlterationFilter{How: how, From: f.From, To: f.To}
 		n, err := s.Reader.CountAlteredCases(ctx, scope, record.CaseFilter{

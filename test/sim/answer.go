@@ -218,6 +218,9 @@ func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful boo
 	if len(needs.Notice) > 0 {
 		body["notice"] = Pick(w, needs.Notice).Notice
 	}
+	if needs.Days == procedure.MaxExtension { // a default period, which nobody extends by a year
+		needs.Days = 20
+	}
 	if needs.Days > 0 {
 		body["days"] = w.Between(max(needs.Least, 1), max(needs.Days, needs.Least))
 	}

@@ -177,7 +177,7 @@ func (a *effectsAudit) followCorrection(e cases.EventView) *change {
 	made.fields, made.goesBack = listChanges(was, a.form), p.GoesBack
 	a.checkCorrectedMoney(made, was)
 	a.checkCorrectedDays(made)
-	if a.isOver && !a.hasSuperiorConfirmed(made) {
+	if a.isOver && !a.hasSuperiorConfirmed(made) && !a.onlyInform(made.fields) {
 		a.Failf("told.closed", "%v of the closed case are corrected without the superior", made.fields)
 	}
 

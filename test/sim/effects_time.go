@@ -110,7 +110,8 @@ func (a *effectsAudit) checkDaysDue() {
 		}
 
 		for _, confirmation := range open {
-			isAhead := confirmation.Stage == procedure.ConfirmationStage && t.Due.After(confirmation.OpenedAt)
+			isAhead := confirmation.Stage == procedure.ConfirmationStage && t.Due.After(confirmation.OpenedAt) &&
+				confirmation.Overdue == nil
 			opensLater := t.OpenedAt.After(confirmation.OpenedAt) // a limit in docs/corrections.md
 			if isAhead && !opensLater && !a.holdsSinceReview(confirmation) && a.lastDayOf(confirmation).After(last) {
 				a.Failf("time.confirmation", "it is expected by %s, and holds %s, which is due on %s",

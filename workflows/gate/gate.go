@@ -50,6 +50,8 @@ const (
 	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // 4fc9676
 	PassedDayStays                ID = "a day that has passed stays the deadline"             // 9e1747a
 	PauseHasRealDays              ID = "a pause has the real days of its steps"               // 9e1747a
+	ConfirmationHasDeadline       ID = "a confirmation has a deadline"                        // next
+	BackfillIsCopied              ID = "a backfilled answer is copied to the superior"        // next
 )
 
 // The gates of the housekeeping workflow.
@@ -133,27 +135,33 @@ const (
 
 // The gates of purchases and grants.
 const (
-	RefusedComplaintIsTold          ID = "told of a refusal"                                   // b10c125
-	NewGrantListAfterReview         ID = "a new list after a new review"                       // de3fe92
-	RulingBetweenRounds             ID = "a ruling between rounds"                             // de3fe92
-	DepositsReturnedInEveryRound    ID = "deposits are returned in every round"                // de3fe92
-	IntentAfterChangeOfChannel      ID = "intent after a change of channel"                    // de3fe92
-	DepositsRecalledAtEarlyEnd      ID = "deposits are recalled at an early end"               // de3fe92
-	RulingEndsDuties                ID = "a ruling ends the duties of the signing"             // de3fe92
-	DutiesCountFromDayOnPaper       ID = "duties count from the day on the paper"              // de3fe92
-	SmallPurchaseEndsWithNotice     ID = "a displayed small purchase ends with a notice"       // de3fe92
-	NewTenderInsteadOfNextCandidate ID = "a new tender instead of the next candidate"          // a58e6f1
-	FinanceIsToldOfChangedResult    ID = "finance is told of a changed result"                 // a58e6f1
-	ServiceBeginsBesideDuties       ID = "the service begins beside the duties of the signing" // a58e6f1
-	ReviewersGetLateScoring         ID = "the reviewers get a copy of late scoring rules"      // 4fc9676
-	FinanceIsToldOfCancellation     ID = "finance is told of a cancellation"                   // 4fc9676
-	PaymentIsLateAtOnce             ID = "a payment whose day has passed is late at once"      // 4fc9676
-	SettlementIsRestated            ID = "a restated settlement changes what is paid"          // 4fc9676
-	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"     // 4fc9676
-	FinanceIsToldOfCollusion        ID = "finance is told of collusion"                        // 678f80b
-	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                // 678f80b
-	PeriodsRunFromPlacement         ID = "periods run from a placement"                        // 9e1747a
-	DefenceRunsFromCopies           ID = "a defence runs from the day of the copies"           // 9e1747a
+	RefusedComplaintIsTold          ID = "told of a refusal"                                     // b10c125
+	NewGrantListAfterReview         ID = "a new list after a new review"                         // de3fe92
+	RulingBetweenRounds             ID = "a ruling between rounds"                               // de3fe92
+	DepositsReturnedInEveryRound    ID = "deposits are returned in every round"                  // de3fe92
+	IntentAfterChangeOfChannel      ID = "intent after a change of channel"                      // de3fe92
+	DepositsRecalledAtEarlyEnd      ID = "deposits are recalled at an early end"                 // de3fe92
+	RulingEndsDuties                ID = "a ruling ends the duties of the signing"               // de3fe92
+	DutiesCountFromDayOnPaper       ID = "duties count from the day on the paper"                // de3fe92
+	SmallPurchaseEndsWithNotice     ID = "a displayed small purchase ends with a notice"         // de3fe92
+	NewTenderInsteadOfNextCandidate ID = "a new tender instead of the next candidate"            // a58e6f1
+	FinanceIsToldOfChangedResult    ID = "finance is told of a changed result"                   // a58e6f1
+	ServiceBeginsBesideDuties       ID = "the service begins beside the duties of the signing"   // a58e6f1
+	ReviewersGetLateScoring         ID = "the reviewers get a copy of late scoring rules"        // 4fc9676
+	FinanceIsToldOfCancellation     ID = "finance is told of a cancellation"                     // 4fc9676
+	PaymentIsLateAtOnce             ID = "a payment whose day has passed is late at once"        // 4fc9676
+	SettlementIsRestated            ID = "a restated settlement changes what is paid"            // 4fc9676
+	CashierIsAskedToPayOnly         ID = "the cashier is asked only when a payment is due"       // 4fc9676
+	FinanceIsToldOfCollusion        ID = "finance is told of collusion"                          // 678f80b
+	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                  // 678f80b
+	PeriodsRunFromPlacement         ID = "periods run from a placement"                          // 9e1747a
+	DefenceRunsFromCopies           ID = "a defence runs from the day of the copies"             // 9e1747a
+	SigningIsDatedFromResult        ID = "a signing is dated from the result"                    // next
+	RenewalTakesItsTrueDay          ID = "a renewal is dated before its funding"                 // next
+	BuyerIsToldOfUpholding          ID = "the buyer is told that it can end the contract"        // next
+	SmallStepsPrecedeTasks          ID = "the steps of a small purchase may precede their tasks" // next
+	AgreementPrecedesTask           ID = "a grant agreement may precede its task"                // next
+	ProjectSkipsPastWaits           ID = "a project does not wait for a day that has passed"     // next
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a
@@ -177,4 +185,7 @@ const (
 	FlowSilenceIsNoConsent Series = "flow-silence-"          // de3fe92: by how often it was asked
 	FlowChildEnds          Series = "flow-child-ends-"       // de3fe92: by how often it was asked
 	FlowChildFailure       Series = "flow-child-failure-"    // de3fe92: by how often it was asked
+
+	NextWorkday         Series = "next-workday@"            // next: by the day
+	DefaultPeriodIsFree Series = "default-period-extended-" // next: by the id of the command
 )

@@ -45,6 +45,7 @@ func variants(main []wt.Script) []wt.Script {
 	all = append(all, afterwardsScripts(set)...)
 	all = append(all, paperFileScripts(set)...)
 	all = append(all, grantVersion5Scripts(set)...)
+	all = append(all, paperScripts(set)...)
 	corrected := wt.NewScriptSet(all).Get("purchase-v2-back-to-funding")
 	return append(all,
 		lateScoringScript(set),

@@ -162,7 +162,7 @@ func TestPurchase_ALateContractNoticeKeepsItsDay(t *testing.T) {
 	c := family.PerformOnce(t, family.Script("purchase-v2-late-notice"))
 	task := c.OpenedAt(purchase.Contract.Name, "")[0]
 	require.Equal(t, "2026-11-04", task.Overdue.Day)
-	require.Equal(t, "2026-11-09", task.Day, "the holder has today")
+	require.Equal(t, "2026-11-10", task.Day, "the holder has the next working day")
 	require.Equal(t, wt.Date("2026-11-02"), task.Reached)
 }
 
@@ -179,7 +179,7 @@ func TestPurchase_PeriodsRunFromTheDayInTheDesignatedMedium(t *testing.T) {
 	redated := c.Of(procedure.TaskRedated)
 	deposits := wt.Payload[procedure.Redated](redated[len(redated)-1])
 	require.Equal(t, "2026-10-23", deposits.Overdue.Day)
-	require.Equal(t, "2026-10-26", deposits.Day, "the holder has today")
+	require.Equal(t, "2026-10-27", deposits.Day, "the holder has the next working day")
 	require.Len(t, c.OpenedAt(purchase.Signed, ""), 1, "the period for challenges has ended on 28 October")
 }
 
@@ -251,8 +251,8 @@ func TestSmallPurchase_ThatWasBoughtBeforeItsFilingTakesItsRealDays(t *testing.T
 		},
 	})
 
-	for stage, earliest := range map[string]string{"acceptance": "2026-07-01", "payment": "2026-07-02"} {
-		assert.Equal(t, earliest, c.OpenedAt(stage, "")[0].Reached.String(), stage)
+	for _, stage := range []string{"acceptance", "payment"} {
+		assert.Equal(t, "2025-09-07", c.OpenedAt(stage, "")[0].Reached.String(), stage)
 	}
 	assert.Nil(t, c.OpenedAt("acceptance", "")[0].Overdue)
 	assert.NotNil(t, c.OpenedAt("payment", "")[0].Overdue, "the legal period for the payment has passed")

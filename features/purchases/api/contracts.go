@@ -76,6 +76,8 @@ type ContractView struct {
 
 	Missed []string `json:"missed,omitempty" doc:"the days that had passed when they were met or moved, in words"`
 
+	Cautions []string `json:"cautions,omitempty" doc:"the warnings that other cases cause for the contract, in Chinese: a challenge or a complaint holds it or was upheld, or the contract that it renews has ended early"`
+
 	AcceptedInCase []string `json:"accepted_in_case,omitempty" doc:"names of the milestones that passing the midterm review in its case will accept"`
 	SettlesInCase  bool     `json:"settles_in_case,omitempty" doc:"the answer to the task 结算 of its case will enter the settlement"`
 }
@@ -295,6 +297,9 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 		return nil, err
 	}
 	if err := s.addCaseState(ctx, h, &v); err != nil {
+		return nil, err
+	}
+	if v.Cautions, err = s.listCautions(ctx, h); err != nil {
 		return nil, err
 	}
 	if err := s.addLineActions(ctx, h, &v); err != nil {

@@ -44,7 +44,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 	}
 	if signed == nil {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"采购 %s 尚未签订合同，质疑期满并办理「签订合同」后方可登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。",
+			"采购 %s 尚未签订合同，办理「签订合同」后方可登记（政府采购法第四十六条）。",
 			terms.Case)
 	}
 

@@ -454,6 +454,9 @@ func (s *Service) checkAndCompleteEntry(
 	if err := s.checkContractInForce(ctx, contract, request); err != nil {
 		return err
 	}
+	if err := s.checkPaymentAgainstHolds(ctx, contract, request, entry); err != nil {
+		return err
+	}
 	if err := s.requestReviewOfDepartures(ctx, contract.kase, contract.book, entry); err != nil {
 		return err
 	}

@@ -131,7 +131,13 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 		}
 		d.RemindOn = remindOn
 		d.Announced = d.Announced || isForLater // by that reminder
-		duties = append(duties, d)
+		isOwed, err := s.applyContractStatus(ctx, c.kase, o, &d)
+		if err != nil {
+			return nil, err
+		}
+		if isOwed {
+			duties = append(duties, d)
+		}
 	}
 
 	return duties, nil

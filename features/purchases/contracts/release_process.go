@@ -95,7 +95,7 @@ func (p *process) noticeDocuments(n purchasing.Notice, kind string) []ocdsDocume
 		Type:      kind,
 		Title:     n.Heading,
 		URL:       p.page(n.Case),
-		Published: releaseTime(n.At),
+		Published: releaseTime(n.FirstPublished()),
 		Format:    "text/html",
 	}}
 }
@@ -213,7 +213,7 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 		t.Description = strings.TrimSpace(t.Description + "\n续签：" + n.Renewal)
 	}
 	if !n.Closes.IsZero() {
-		t.Period = ocdsPeriod{cmp.Or(t.Period.Start, releaseTime(n.At)), releaseTime(n.Closes)}
+		t.Period = ocdsPeriod{cmp.Or(t.Period.Start, releaseTime(n.FirstPublished())), releaseTime(n.Closes)}
 	}
 
 	if n.Step == purchasing.Amended {
@@ -239,7 +239,7 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 func (p *process) addAmendment(n purchasing.Notice, scope string) {
 	p.tender.Amendments = append(slices.Clone(p.tender.Amendments), ocdsAmendment{
 		ID:          n.ID,
-		Date:        releaseTime(n.At),
+		Date:        releaseTime(n.FirstPublished()),
 		Rationale:   "澄清、修改采购文件",
 		Description: scope + cmp.Or(n.Change, "更正公告"),
 	})

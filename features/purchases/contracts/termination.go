@@ -26,6 +26,8 @@ const (
 	PublicInterest Ground = "public_interest"
 	// Annulled: an upheld challenge or complaint has cancelled the contract. Its purchase may go on to another one.
 	Annulled Ground = "annulled"
+	// Upheld: a challenge or complaint was upheld when the service had begun, and the buyer stops the service.
+	Upheld Ground = "upheld"
 )
 
 var groundTitles = map[Ground]string{
@@ -37,6 +39,7 @@ var groundTitles = map[Ground]string{
 	Breach:         "违约致使不能实现合同目的（民法典第五百六十三条）",
 	PublicInterest: "继续履行将损害国家利益和社会公共利益（政府采购法第五十条）",
 	Annulled:       "质疑或者投诉成立，合同被撤销",
+	Upheld:         "质疑或者投诉成立，停止履行（政府采购法实施条例第五十四条，财政部令第94号第十六条、第三十二条）",
 }
 
 // Title returns the ground in Chinese with its article, or "" for an unknown ground.
@@ -45,7 +48,7 @@ func (g Ground) Title() string { return groundTitles[g] }
 // Termination ends a contract early (解除). Items that were not accepted stop, accepted ones are still paid, and an
 // advance is set off against them or comes back (民法典第五百六十六条).
 type Termination struct {
-	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled"`
+	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled,upheld"`
 	Day    calendar.Date `json:"day" doc:"the day on which the agreement was made or the notice arrived"`
 	Why    string        `json:"why" minLength:"1" maxLength:"1000" text:"lines" doc:"the facts, and the paper that ends the contract"`
 	Earned *int64        `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work; absent: 0, with a warning if the contract's earned is more"`

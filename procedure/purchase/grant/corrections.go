@@ -25,7 +25,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	basis := PlatformBasis("公布的条件对所有申报者同等适用，不得事后变更")
 
 	return procedure.CorrectionRules{
-		Clerical: []string{"contact"},
+		Clerical:    []string{"contact"},
+		Informative: []string{"contact"},
 		Names: []string{
 			"proposals.name", "sheets.bidder", "signs.bidders", "grants.name", "judges.name", "sheets.expert",
 		},

@@ -232,7 +232,7 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 	switch {
 	case !s.Latest.IsZero() && s.Day.After(s.Latest):
 		k.findings.Block("purchase.late", r.key, "%s不得晚于%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
-	case len(r.after) > 0 && s.Day.Before(s.Earliest):
+	case len(r.after) > 0 && s.Day.Before(s.Earliest) && r.key != Signed: // no law makes the signing wait
 		k.findings.Block("purchase.early", r.key, "%s不得早于%s，此前相关期限尚未届满（%s）。",
 			s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
 	case r.choosable && s.Chosen && s.Off != "":

@@ -254,13 +254,12 @@ func TestPeriods(t *testing.T) {
 func TestFindings(t *testing.T) {
 	t.Parallel()
 	for name, r := range map[string]struct{ key, last, beyond, finding, says string }{
-		"intent":           {Intent, "2026-08-25", "2026-08-26", "block purchase.late", "财库〔2020〕10号"},
-		"too soon":         {Open, "2026-10-09", "2026-09-30", "block purchase.early", "第十条"},
-		"documents":        {Open, "2026-10-09", "2026-10-08", "warn purchase.documents", "发出当日不计入"},
-		"too late a word":  {Decided, "2026-10-19", "2026-10-20", "block purchase.late", "第四十三条"},
-		"before the right": {Signed, "2026-11-03", "2026-11-02", "block purchase.early", "质疑和投诉办法（财政部令第94号）第十条"},
-		"after the right":  {Signed, "2026-11-20", "2026-11-23", "block purchase.late", "第四十六条"},
-		"on a day off":     {Open, "2026-10-10", "2026-10-11", "warn purchase.day_off", "休息日"},
+		"intent":          {Intent, "2026-08-25", "2026-08-26", "block purchase.late", "财库〔2020〕10号"},
+		"too soon":        {Open, "2026-10-09", "2026-09-30", "block purchase.early", "第十条"},
+		"documents":       {Open, "2026-10-09", "2026-10-08", "warn purchase.documents", "发出当日不计入"},
+		"too late a word": {Decided, "2026-10-19", "2026-10-20", "block purchase.late", "第四十三条"},
+		"after the right": {Signed, "2026-11-20", "2026-11-23", "block purchase.late", "第四十六条"},
+		"on a day off":    {Open, "2026-10-10", "2026-10-11", "warn purchase.day_off", "休息日"},
 	} {
 		found := func(on string) (all []string, text string) {
 			for _, f := range plan(t, Draft{

@@ -21,6 +21,7 @@ var exportedAlterations = map[string]string{
 	"付款有疑点":     "warned_payment",
 	"自己推后过期限":   "own_deadline",
 	"有不合规情形":    "irregular",
+	"事后补录":      "backfilled",
 }
 
 // readSheets returns the rows of each sheet, with each cell under its heading.
@@ -87,6 +88,7 @@ func listReportColumns() map[string]string {
 		"退回率（%，舍去小数）":  "figures.returned_percent",
 		"黄牌（次）":        "figures.yellow",
 		"红牌（次）":        "figures.red",
+		"事后补录（次）":      "figures.backfilled",
 		"涉及办件（件）":      "cases",
 		"办件（件）":        "cases",
 		"此刻超期未办（件）":    "overdue_now",

@@ -109,6 +109,7 @@ func filePurchase(world *sim.World) {
 
 	if channel != "below_limit" && (world.Chance(25) || world.ChanceOnTape(15)) {
 		drawMandate(world, form, street)
+		leaveToClerk(world, form)
 	}
 	world.FillOptional(form, sim.Object{"urgent": false})
 	if world.Chance(10) {
@@ -304,6 +305,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	}
 
 	p.chooseTerms(turn)
+	p.tryReport(turn)
 	p.detours.take(turn)
 	p.answerContinued(turn)
 }

@@ -220,7 +220,7 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 			t.Helper()
 			roles := slicex.Map(c.OpenTasks(), func(task cases.TaskView) procedure.Role {
 				require.Equal(t, title, task.Title)
-				require.Equal(t, script.ContractOf(c).Stages[milestone].PayBy.String(), task.Day)
+				require.Equal(t, script.ContractOf(c).Stages[milestone].PayBy.String(), task.AsOwed().Day)
 				return task.Holder.Role
 			})
 			require.ElementsMatch(t, []procedure.Role{procedure.StreetOffice, beside}, roles)
@@ -247,7 +247,8 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 		script.Clerk().Post("/contracts/"+script.ContractOf(c).ID+"/entries", sim.Object{"acceptance": accepted}).Must()
 		script.Enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
 		requireTask("支付", 1, procedure.StreetCashier)
-		script.W.Advance(script.W.Today().AddDays(1).Start().Add(10 * time.Hour))
+		require.Empty(t, script.Task(c, "performance").Card, "the payer has the next working day")
+		script.W.Advance(sim.AtHour(sim.AddWorkingDays(script.W.Today(), 2), 10))
 		var rungs []procedure.Rung
 		for _, e := range sim.EventsOf[procedure.Reminded](c, procedure.TaskReminded) {
 			if e.Value.Task == script.Task(c, "performance").ID {

@@ -24,6 +24,7 @@ export const alterationTitles = {
   warned_payment: "付款有疑点",
   own_deadline: "自行推迟期限",
   irregular: "有不合规情形",
+  backfilled: "事后补录",
 } as const;
 
 export const alterations = Object.keys(alterationTitles) as (keyof typeof alterationTitles)[];

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { ChangedValues } from "../../components/ChangedValues";
 import { NoticeBody } from "../../components/notices/NoticeBody";
 import { postTitle } from "../../lib/names";
-import { FindingItem } from "../launch/CheckPanel";
+import { FindingItem, IrregularNote } from "../launch/CheckPanel";
 import type { CorrectableField, Preview } from "./api";
 import "./consequences.css";
 import "../../components/notice.css";
@@ -26,6 +26,7 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
           <FindingItem key={`${f.code} ${f.field} ${f.message}`} finding={f} />
         ))}
       </ul>
+      <IrregularNote findings={findings} />
       {named.map(({ field, title }) => (
         <Button key={field} onClick={() => onChoose(field)}>
           一并更正「{title}」

@@ -27,6 +27,7 @@ export const purchases: Feature = {
   formWidgets: {
     evaluation: lazy(() => import("./evaluation/EvaluationWidget")),
     marks: lazy(() => import("./evaluation/MarksWidget")),
+    reported: lazy(() => import("./evaluation/ReportedWidget")),
   },
   slots: {
     caseTodos: {

@@ -80,6 +80,9 @@ function View({ of: c }: { of: Contract }) {
         />
       )}
       <Ended of={c} />
+      {c.cautions?.map((text) => (
+        <Alert key={text} type="warning" showIcon title={text} />
+      ))}
       <Notes of={c} onDo={setDoing} />
       <Dues of={c} />
       {c.missed?.map((text) => (

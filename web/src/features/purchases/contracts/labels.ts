@@ -58,6 +58,7 @@ export const grounds = [
   { value: "breach", label: "违约致使不能实现合同目的" },
   { value: "force_majeure", label: "因不可抗力不能实现合同目的" },
   { value: "public_interest", label: "继续履行将损害国家利益和社会公共利益" },
+  { value: "upheld", label: "质疑或投诉成立，停止履行" },
   { value: "annulled", label: "质疑或投诉成立，合同被撤销" },
 ] as const;
 

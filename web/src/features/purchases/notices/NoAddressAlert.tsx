@@ -7,7 +7,7 @@ export function NoAddressAlert() {
       type="warning"
       showIcon
       title="尚未设置本系统的对外网址，公告和采购文件中的供应商网页的网址暂时留空"
-      description="请系统管理员设置 GONGZHI_PUBLIC_URL，设置后网址自动补全。如急需发布，请先在空白处填写供应商可访问的网址。"
+      description="请联系系统管理员设置，设置后网址自动补全。如急需发布，请先在空白处填写供应商可访问的网址。"
     />
   );
 }

@@ -70,7 +70,7 @@ func (r *resultReader) readLimit(ctx context.Context, unit record.Unit, number s
 }
 
 // readContractLimit returns the district's highest purchase limit since a contract's registration, or 0 if it is
-// absent, void or rejected.
+// absent, void or rejected, or if the book itself has found it above the limit and bars its payment.
 func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, number string) (int64, error) {
 	all, err := r.purchases.Contracts(ctx)
 	i := slices.IndexFunc(all, func(c contracts.Summary) bool {
@@ -81,7 +81,7 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 	}
 
 	book, err := r.purchases.Contract(ctx, all[i].ID)
-	if err != nil {
+	if err != nil || (book.BrokeLimit() && book.AwaitsReview(contracts.Registration)) {
 		return 0, err
 	}
 	const everyVersion = -1

@@ -112,22 +112,24 @@ type ContractAccount struct {
 
 // ContractLine is one entry of the contract's ledger.
 type ContractLine struct {
-	Seq       int                 `json:"seq"`
-	What      string              `json:"what"`
-	Text      string              `json:"text"`
-	By        string              `json:"by"`
-	At        time.Time           `json:"at"`
-	Moves     []contracts.Posting `json:"moves"`
-	Agreement bool                `json:"agreement,omitempty" doc:"whether the entry is the contract itself, a supplement to it, or an acceptance or settlement that is reviewed like them"`
-	WriteOff  bool                `json:"write_off,omitempty" doc:"whether the entry gives up a debt, or passes it on"`
-	Postpones string              `json:"postpones,omitempty" doc:"the day of payment that the entry would postpone if its reviewer agreed, in words"`
-	Undo      bool                `json:"undo,omitempty" doc:"whether the entry is a payment that can be taken back"`
-	Reverse   bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
-	Reversed  bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
-	Pending   bool                `json:"pending,omitempty" doc:"whether the entry awaits the review of a second person"`
-	Demands   string              `json:"demands,omitempty" doc:"the way in which the entry departs from the approved terms or, without a case, what a case would have required"`
-	Review    bool                `json:"review,omitempty" doc:"the session may review it"`
-	Warnings  []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
+	Seq         int                 `json:"seq"`
+	What        string              `json:"what"`
+	Text        string              `json:"text"`
+	By          string              `json:"by"`
+	At          time.Time           `json:"at"`
+	Moves       []contracts.Posting `json:"moves"`
+	Agreement   bool                `json:"agreement,omitempty" doc:"whether the entry is the contract itself, a supplement to it, or another entry that is reviewed like them"`
+	AlreadyPaid bool                `json:"already_paid,omitempty" doc:"whether the entry records money that finance had already paid, or reverses such an entry"`
+	Afterwards  bool                `json:"afterwards,omitempty" doc:"whether the entry was made after its deadline with a day within it, and so counts as entered afterwards (事后补录)"`
+	WriteOff    bool                `json:"write_off,omitempty" doc:"whether the entry gives up a debt, or passes it on"`
+	Postpones   string              `json:"postpones,omitempty" doc:"the day of payment that the entry would postpone if its reviewer agreed, in words"`
+	Undo        bool                `json:"undo,omitempty" doc:"whether the entry is a payment that can be taken back"`
+	Reverse     bool                `json:"reverse,omitempty" doc:"the session may reverse it, whatever its kind"`
+	Reversed    bool                `json:"reversed,omitempty" doc:"a later entry has reversed it"`
+	Pending     bool                `json:"pending,omitempty" doc:"whether the entry awaits the review of a second person"`
+	Demands     string              `json:"demands,omitempty" doc:"the reason for the entry's review: the way in which it is irregular or departs from the approved terms or, without a case, what a case would have required"`
+	Review      bool                `json:"review,omitempty" doc:"the session may review it"`
+	Warnings    []procedure.Finding `json:"warnings,omitempty" doc:"the doubts with which it was accepted"`
 }
 
 // ContractRights says which entries the session may add.
@@ -187,7 +189,11 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 			if err != nil {
 				return nil, err
 			}
-			row.Late = accepting == nil
+			isSettling, err := s.isBeingSettled(ctx, c.Case)
+			if err != nil {
+				return nil, err
+			}
+			row.Late = accepting == nil && !isSettling
 		}
 		rows = append(rows, row)
 	}
@@ -293,6 +299,11 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 		}
 	}
 
+	if isSettling, err := s.isBeingSettled(ctx, h.book.Case); err != nil {
+		return nil, err
+	} else if isSettling {
+		v.Dues = slices.DeleteFunc(v.Dues, func(d contracts.Due) bool { return d.Work })
+	}
 	if err := s.excuseAcceptances(ctx, h.book.Case, v.Dues); err != nil {
 		return nil, err
 	}
@@ -408,6 +419,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		}
 
 		line.WriteOff = e.WriteOff != nil
+		line.AlreadyPaid, line.Afterwards = book.ConcernsAlreadyPaid(e.Seq), e.Afterwards
 		line.Postpones = book.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
 			if u.Seq == e.Seq {
@@ -459,7 +471,7 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 			return err
 		}
 
-		line.Review = may && e.By.User != by.User
+		line.Review = may && !h.book.IsAuthor(line.Seq, by)
 		current, err := s.recheckReview(ctx, h, contracts.Review{Seq: line.Seq})
 		if err != nil {
 			return err

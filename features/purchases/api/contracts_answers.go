@@ -78,6 +78,9 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 		if err := s.requestReviewOfDepartures(ctx, c, b, &e); err != nil {
 			return err
 		}
+		if e.Told, err = s.findSuperiorsToTell(ctx, b, w.Answer.Actor); err != nil {
+			return err
+		}
 		if b, err = s.appendEntry(ctx, id, w.Answer.Actor, b.Terms, e); err != nil {
 			return err
 		}

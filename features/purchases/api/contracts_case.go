@@ -99,7 +99,7 @@ func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
 		return book.Undone(o.Seq) && o.What() == e.What()
 	})
 	changesTerms := e.Supplement != nil || ((e.Reduction != nil || e.Termination != nil) && !replaces)
-	if closed && e.Undo == nil && (book.Finished() || changesTerms) {
+	if closed && e.Undo == nil && !e.AlreadyPaid && (book.Finished() || changesTerms) {
 		return procedure.Conflictf(contracts.CodeClosed,
 			"办件 %s 已办结，不得再登记。验收、支付登记有误的，请街道负责人冲销后重新登记。", book.Case)
 	}

@@ -77,6 +77,25 @@ func (s *Service) findAcceptanceInTime(ctx context.Context, number string) (*rec
 	return nil, err
 }
 
+// isBeingSettled reports whether a case is an open project whose settlement has begun. Nothing more is accepted then.
+func (s *Service) isBeingSettled(ctx context.Context, number string) (bool, error) {
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if procedure.IsNotFound(err) {
+		return false, nil
+	}
+	check := s.Hooks[kase.Kind].CheckSettlement
+	if err != nil || check == nil || !kase.State.Open() {
+		return false, err
+	}
+
+	// No project has ended by the zero day, so the check passes only if the settlement has begun.
+	err = check(ctx, number, calendar.Date{})
+	if procedure.AsError(err) != nil {
+		return false, nil
+	}
+	return err == nil, err
+}
+
 // excuseAcceptances marks the ended milestones among dues as not late while the contract's case has
 // time to accept them.
 func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []contracts.Due) error {

@@ -1,11 +1,13 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -242,7 +244,7 @@ func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 		}
 		settled, err := s.findOwnSettlement(ctx, c, t.Stage)
 		if err == nil && settled != nil {
-			if err = s.answerFromBook(ctx, desk.Case, t, settled.Answer); err == nil {
+			if err = s.answerFromBook(ctx, desk.Case, t, *settled); err == nil {
 				return nil
 			}
 		}
@@ -261,20 +263,18 @@ func (s *Service) findOwnSettlement(ctx context.Context, c record.Case, stage st
 	if err != nil || settled == nil || !settled.Closes {
 		return nil, err
 	}
-	id, err := s.findContractID(ctx, c.Number)
-	if err != nil {
-		return nil, err
-	}
-	b, err := s.Contracts.Contract(ctx, id)
+	b, err := s.loadBookOfCase(ctx, c.Number)
 	if err != nil || b.LastAuthor(settled.Accepts) != access.From(ctx).Actor().User {
 		return nil, err
 	}
 	return settled, nil
 }
 
-// answerFromBook gives an answer to a task, with the values that its form proposes from the book.
-func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Task, answer procedure.Answer) error {
-	action := cases.TaskAction{Action: procedure.ActAnswer, Answer: answer}
+// answerFromBook gives the answer of a settlement to a task, with the values that its form proposes from the book.
+func (s *Service) answerFromBook(
+	ctx context.Context, c record.Case, t record.Task, settled purchasing.Settlement,
+) error {
+	action := cases.TaskAction{Action: procedure.ActAnswer, Answer: settled.Answer}
 	p, _ := s.Cases.Procedure(c.Kind)
 	filing, err := s.Cases.Filed(ctx, c.Number)
 	if err != nil {
@@ -298,7 +298,43 @@ func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Ta
 	if _, err := s.Cases.PrepareOnTask(ctx, t.ID, action); err != nil {
 		return err
 	}
+	if action.Happened, err = s.findTimelyDay(ctx, t, action, settled); err != nil {
+		return err
+	}
+
 	key := "book." + idempotency.SubKey(t.ID, fmt.Sprint(c.Seq))
 	_, err = s.Cases.ActOnTask(ctx, idempotency.ForKey(key), t.ID, action)
 	return err
+}
+
+// findTimelyDay returns the day on which the book's entry says that the work of an overdue task was done, if that day
+// meets the task's deadline and may take effect at once. Otherwise it returns nil, and the answer has today's date. The
+// entry's voucher or certificate stands for the reason, so that nobody is asked for one.
+func (s *Service) findTimelyDay(
+	ctx context.Context, t record.Task, action cases.TaskAction, settled purchasing.Settlement,
+) (*cases.HappenedInput, error) {
+	due := cmp.Or(t.FirstDue(), t.Due)
+	if due == nil || s.Clock.Now().Before(*due) {
+		return nil, nil
+	}
+	b, err := s.loadBookOfCase(ctx, t.Case)
+	if err != nil {
+		return nil, err
+	}
+
+	entered := b.FindDayAtOnce(settled.Accepts)
+	day := calendar.Later(calendar.Later(entered, settled.DoneOn), cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)))
+	if entered.IsZero() || !(procedure.Happened{Day: day}).Time().Before(*due) {
+		return nil, nil
+	}
+
+	action.Happened = &cases.HappenedInput{Day: day.String(), Reason: "按合同台账中登记的实际日期", AtOnce: true}
+	prepared, err := s.Cases.PrepareOnTask(ctx, t.ID, action)
+	switch {
+	case procedure.AsError(err) != nil: // the stage admits no earlier day
+		return nil, nil
+	case err != nil || prepared.Command.Confirmer != nil:
+		return nil, err
+	}
+	return action.Happened, nil
 }

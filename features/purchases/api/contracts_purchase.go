@@ -139,6 +139,14 @@ func (s *Service) ledgerBlockers(
 	}
 
 	free := cases.Blocker{Says: found.Says, Covers: found.Covers, DoneOn: found.DoneOn, ByHand: !found.Closes}
+	if found.Closes && found.Lacks != nil { // the entry only moves the task on, so the record says which it was
+		entered, err := s.describeLastEntry(ctx, t.Case)
+		if err != nil {
+			return nil, err
+		}
+		free.Says = entered + free.Says
+	}
+
 	blocker := free
 	if found.Lacks != nil {
 		blocker = cases.Blocker{Why: found.Lacks}
@@ -167,6 +175,24 @@ func (s *Service) ledgerBlockers(
 	}
 
 	return blocked, nil
+}
+
+// describeLastEntry says in Chinese what was last entered in the book of a case.
+func (s *Service) describeLastEntry(ctx context.Context, number string) (string, error) {
+	b, err := s.loadBookOfCase(ctx, number)
+	if err != nil {
+		return "", err
+	}
+	return b.DescribeLastEntry(), nil
+}
+
+// loadBookOfCase returns the book of the contract in force of a case.
+func (s *Service) loadBookOfCase(ctx context.Context, number string) (*contracts.Book, error) {
+	id, err := s.findContractID(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	return s.Contracts.Contract(ctx, id)
 }
 
 // openAmendment opens the task in which a case records an entry that by has made in the book. A cashier passes it on to

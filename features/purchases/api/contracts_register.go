@@ -16,12 +16,11 @@ import (
 )
 
 // checkTermsAgainstCase compares a contract that is being registered, e.Agreed, with the purchase that led to it. It
-// refuses the contract if it differs from the award, or if the purchase has not recorded its signing, which waits
-// until suppliers can no longer challenge the award (质疑). It also refuses if the purchase has another contract than
-// id (the new one) and replaced.
+// refuses the contract if it differs from the award, or if the purchase has not recorded its signing. It also refuses
+// if the purchase has another contract than id (the new one) and replaced.
 //
 // It sets the case's values and the warnings in e, and marks e for review if it departs from what the case has
-// approved.
+// approved, or if its signing was irregular.
 func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string, e *contracts.Entry) error {
 	terms := *e.Agreed
 	kase, err := s.Access.VisibleCase(ctx, terms.Case)
@@ -68,7 +67,15 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 	if *e.Agreed, err = terms.MatchCase(*signed); err != nil {
 		return err
 	}
-	return s.requestReviewOfDepartures(ctx, kase, new(contracts.Book), e)
+
+	irregular, err := s.examineSigning(ctx, kase, *signed, e)
+	if err != nil {
+		return err
+	}
+	e.Pending = e.Pending || irregular != ""
+	err = s.requestReviewOfDepartures(ctx, kase, new(contracts.Book), e)
+	e.Demands = irregular + e.Demands
+	return err
 }
 
 // findBookAwaitingCode returns the id of a case's contract if that was registered automatically, still follows the
@@ -97,11 +104,13 @@ func (s *Service) checkTermsWithoutCase(
 	if err != nil {
 		return err
 	}
-	if err := terms.CheckWithoutCase(l, earlier); err != nil {
+	irregular, err := terms.CheckWithoutCase(l, earlier)
+	if err != nil {
 		return err
 	}
-	e.Warnings = terms.DoubtsWithoutCase(l, earlier)
+	e.Warnings = append(irregular, terms.DoubtsWithoutCase(l, earlier)...)
 	e.Demands, err = s.describeCaseDemands(ctx, terms, who, l, earlier)
+	e.Demands = contracts.DescribeIrregular(irregular) + e.Demands
 	return err
 }
 
@@ -124,12 +133,12 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 	if err != nil {
 		return err
 	}
-	terms, err := b.WithSupplement(*e.Supplement, limits, earlier)
+	terms, irregular, err := b.WithSupplement(*e.Supplement, limits, earlier)
 	if err != nil {
 		return err
 	}
 
-	e.Pending = true
+	e.Pending, e.Warnings = true, append(e.Warnings, irregular...)
 	e.Demands, err = s.describeCaseDemands(ctx, terms, who, limits, earlier)
 	return err
 }
@@ -206,6 +215,8 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 	switch {
 	case err != nil:
 		return err
+	case cancelled && e.Payment != nil:
+		return procedure.Conflictf(contracts.CodePurchase, "%s。%s", cancelledText(b), contracts.AlreadyPaidHint)
 	case cancelled && !annuls:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
 	case annuls && !cancelled:

@@ -39,12 +39,17 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if b.Case != "" && first.Demands != "" {
 		title = "登记与审批不一致的内容"
 	}
-	if first.WriteOff != nil {
+	if first.WriteOff != nil || b.ConcernsAlreadyPaid(r.Seq) {
 		title = first.What()
 	}
 
-	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit},
-		record.Act{User: first.By.User, At: first.At})
+	step := access.Step{Title: title, Case: b.Case, Unit: b.Unit}
+	if paid := b.Subject(first); first.Undo != nil && paid.AlreadyPaid {
+		if err := s.Access.RequireTwoPeople(ctx, step, record.Act{User: paid.By.User, At: paid.At}); err != nil {
+			return err
+		}
+	}
+	return s.Access.RequireTwoPeople(ctx, step, record.Act{User: first.By.User, At: first.At})
 }
 
 // describeCaseDemands says in Chinese what a case would have required of a contract that has none.
@@ -81,10 +86,10 @@ func (s *Service) describeCaseDemands(
 // recheckReview recomputes, from the year's current total, the text of describeCaseDemands for the pending contract or
 // supplement that r reviews; it returns "" for other entries and for a contract with a case. It refuses an approval
 // with which the year's below-limit purchases would reach the purchase limit. Contracts that are not approved do not
-// count towards that sum.
+// count towards that sum. A contract that broke a limit when it was registered is approved only if it no longer does.
 func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contracts.Review) (string, error) {
 	b := h.book
-	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
+	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) || b.ConcernsAlreadyPaid(r.Seq) {
 		return "", nil
 	}
 
@@ -101,8 +106,15 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	terms := b.Terms
 	terms.Budget = max(terms.Budget, b.Total())
 	demands, err := s.describeCaseDemands(ctx, terms, who, limits, others)
-	if err != nil || !r.Approved || terms.Channel != rules.BelowLimit {
+	demands = contracts.DescribeIrregular(b.Entries[r.Seq-1].Warnings) + demands
+	if err != nil || !r.Approved {
 		return demands, err
+	}
+	if no := procedure.AsError(terms.CheckMethod(limits, others)); no != nil && b.BrokeLimit() {
+		return "", procedure.Conflictf(no.Code, "%s复核不得通过。请选择不同意，解除合同后依法采购。", no.Message)
+	}
+	if terms.Channel != rules.BelowLimit {
+		return demands, nil
 	}
 
 	all, err := s.Contracts.Contracts(ctx)
@@ -212,6 +224,10 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 	switch {
 	case !b.NeedsHead(e.Seq):
 		return "增加的年度预算"
+	case e.AlreadyPaid:
+		return "财务先行支付的款项"
+	case b.ConcernsAlreadyPaid(e.Seq):
+		return "已付款补登的冲销"
 	case e.Pending && (e.Acceptance != nil || e.Settlement != nil):
 		return "提前办理的" + e.What()
 	case e.DatedBack:
@@ -222,6 +238,8 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 		return "延后的付款期限"
 	case e.Seq != contracts.Registration:
 		return e.What()
+	case b.IsSignedIrregularly():
+		return "签订不符合规定的合同"
 	case b.Case != "":
 		return "与审批不一致的合同"
 	}

@@ -136,7 +136,7 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 			return fmt.Sprintf(`{"supplement":{"number":"B-1","signed":"2026-09-20","why":"人数增加","milestone":{"name":"追加","due":"2026-09-20","items":[{"name":"助餐","fen":%d}]}}}`,
 				fen)
 		}
-		servertest.RefusedWith(t, write("street", supplement(290_000_00)), 422, rules.CodePurchaseSplit)
+		servertest.RefusedWith(t, write("street", supplement(290_000_00)), 422, rules.CodeSupplement)
 		added := servertest.Read[purchaseapi.ContractView](t, write("street", supplement(100_00))).Lines[0]
 		require.True(t, added.Pending)
 		require.Equal(t, 200,

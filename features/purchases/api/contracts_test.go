@@ -229,28 +229,32 @@ func TestContractWithoutCase(t *testing.T) {
 		return w.As("street").Keyed(key, http.MethodPost, "/contracts",
 			purchasestest.ContractBody(t, map[string]any{"number": number, "budget": budget}))
 	}
-	require.Contains(t,
-		servertest.RefusedWith(t, register(servertest.NewKey(), "HT-1", 5_000_000_00), 422,
-			rules.CodePurchaseChannel).Detail,
-		"须公开招标",
-	)
+	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
+	requireBarred := func(registered *httptest.ResponseRecorder, code, words string) {
+		t.Helper()
+		v := servertest.Read[purchaseapi.ContractView](t, registered)
+		require.Contains(t, v.Lines[0].Demands, words)
+		path := "/contracts/" + v.ID + "/entries"
+		servertest.RefusedWith(t, w.As("chief").Do(http.MethodPost, path, confirm), 409, code)
+		servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, path, payAll), 409, contracts.CodeSecond)
+		require.Contains(t, w.As("auditor").Do(http.MethodGet, "/reports/performance", nil).Body.String(), v.ID)
+		servertest.Expect(t, http.StatusOK, w.As("street").Do(http.MethodPost, path, `{"void":{"why":"登记有误"}}`))
+	}
+
+	requireBarred(register(servertest.NewKey(), "HT-1", 5_000_000_00), rules.CodePurchaseChannel, "须公开招标")
 	key := servertest.NewKey()
 	id := servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID
 	require.Equal(t, id, servertest.Read[purchaseapi.ContractView](t, register(key, "HT-1", 290_000_00)).ID,
 		"sent twice, it does not count against itself")
-	require.Contains(t,
-		servertest.RefusedWith(t, register(servertest.NewKey(), "HT-2", 290_000_00), 422,
-			rules.CodePurchaseSplit).Detail,
-		"HT-1",
-	)
+	requireBarred(register(servertest.NewKey(), "HT-2", 290_000_00), rules.CodePurchaseSplit, "HT-1")
 
 	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts/"+id+"/entries",
 		`{"termination":{"ground":"refusal","day":"2026-09-20","why":"来函停业"}}`))
 	require.Equal(t, "2026-10-20", v.Termination.PayBy.String())
 	require.Equal(t, int64(10_000_00), v.Freed)
 	require.False(t, v.Terminable)
-	require.NotEmpty(t,
-		servertest.Read[purchaseapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00)).ID)
+	next := servertest.Read[purchaseapi.ContractView](t, register(servertest.NewKey(), "HT-2", 290_000_00))
+	require.Empty(t, next.Lines[0].Warnings)
 }
 
 // After a merge of two streets, the contracts of both count towards the purchase limit.
@@ -284,15 +288,16 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		w.Hires("east", "示例-东一", "XW-09", procedure.StreetOffice)
 		require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("east", "HT-1", "0901")).ID)
 		if !merge {
-			require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101")).ID)
+			second := servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101"))
+			require.NotContains(t, second.Lines[0].Demands, "HT-1")
 			continue
 		}
 
 		_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-09", To: "XW-01", Merge: true})
 		require.NoError(t, err)
 		w.App.Access.InvalidateCache()
-		require.Contains(t,
-			servertest.RefusedWith(t, register("street", "HT-2", "0101"), 422, rules.CodePurchaseSplit).Detail, "HT-1")
+		second := servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101"))
+		require.Contains(t, second.Lines[0].Demands, "HT-1")
 	}
 }
 

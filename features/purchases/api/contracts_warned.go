@@ -9,22 +9,13 @@ import (
 	"gongzhi/procedure"
 )
 
-// examinePayment adds the doubts (warnings that stay on record) about a payment's approval. It also sets who is
-// notified of any doubt about money that is paid out: the head of the subdistrict office or, if a head pays, the
-// district government's office.
-func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	if e.Payment == nil && e.Refund == nil {
-		return nil
-	}
-	if e.Payment != nil {
-		if err := s.doubtApproval(ctx, h, e); err != nil {
-			return err
-		}
-	}
-
-	reviewers, err := s.findReviewersOf(ctx, h.book, h.payer)
-	e.Told = slices.DeleteFunc(reviewers, func(r procedure.Holder) bool { return r.Role == procedure.StreetOffice })
-	return err
+// findSuperiorsToTell returns who is notified if an author's entry is listed as doubtful: the head of the subdistrict
+// office or, if the author is a head, the district government's office.
+func (s *Service) findSuperiorsToTell(
+	ctx context.Context, b *contracts.Book, author procedure.Actor,
+) ([]procedure.Holder, error) {
+	reviewers, err := s.findReviewersOf(ctx, b, author)
+	return slices.DeleteFunc(reviewers, func(r procedure.Holder) bool { return r.Role == procedure.StreetOffice }), err
 }
 
 // doubtApproval adds a doubt to a payment that goes beyond the approved terms, or that only its payer has approved.

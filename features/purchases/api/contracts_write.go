@@ -41,6 +41,9 @@ type ContractEntry struct {
 	Reduction   *contracts.Reduction   `json:"reduction,omitempty"`
 	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
 
+	AlreadyPaid *contracts.Payment `json:"already_paid,omitempty" doc:"money that finance has paid although it would be refused as a payment. It counts as paid, is listed for auditors, and bars further payments until the head has reviewed it"`
+
+	AtOnce   bool `json:"at_once,omitempty" doc:"whether a payment or an acceptance that is entered after its deadline, with a day within it, counts at once as entered afterwards (事后补录). Otherwise it counts as late until the head has approved its day"`
 	EndsTask bool `json:"ends_task,omitempty" doc:"whether a review ends a grant's task 收回结余, or a small purchase's 收回款项, if nothing is left to recover; the task is then not answered afterwards"`
 }
 
@@ -61,6 +64,7 @@ func (e ContractEntry) countSetFields() (n int) {
 		e.Review != nil,
 		e.Reduction != nil,
 		e.WriteOff != nil,
+		e.AlreadyPaid != nil,
 	} {
 		if there {
 			n++
@@ -335,6 +339,9 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if err := s.reverseReplaced(ctx, contract, entry); err != nil {
 		return nil, err
 	}
+	if entry.Told, err = s.findSuperiorsToTell(ctx, contract.book, by); err != nil {
+		return nil, err
+	}
 	book, err := s.appendEntry(ctx, in.ID, by, contract.book.Terms, entry)
 	if err != nil {
 		return nil, err
@@ -357,7 +364,7 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 		Key:         key,
 		Work:        e.Work,
 		Acceptance:  e.Acceptance,
-		Payment:     e.Payment,
+		Payment:     cmp.Or(e.Payment, e.AlreadyPaid),
 		Undo:        e.Undo,
 		Void:        e.Void,
 		Supplement:  e.Supplement,
@@ -370,6 +377,8 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 		Review:      e.Review,
 		Reduction:   e.Reduction,
 		WriteOff:    e.WriteOff,
+		AlreadyPaid: e.AlreadyPaid != nil,
+		AtOnce:      e.AtOnce && (e.Payment != nil || e.AlreadyPaid != nil || e.Acceptance != nil),
 	}
 }
 
@@ -460,7 +469,10 @@ func (s *Service) checkAndCompleteEntry(
 	if err := s.requestReviewOfDepartures(ctx, contract.kase, contract.book, entry); err != nil {
 		return err
 	}
-	return s.examinePayment(ctx, contract, entry)
+	if entry.Payment == nil {
+		return nil
+	}
+	return s.doubtApproval(ctx, contract, entry)
 }
 
 // checkReviewEntry requires a second person for a review, checks the reviewed entry again, and sets entry.Demands.

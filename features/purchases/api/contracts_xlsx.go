@@ -28,10 +28,10 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 
 	register := table.Sheet{
 		Name:  "合同台账",
-		Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10, 14},
+		Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10, 14, 10},
 		Heads: []any{
 			"合同编号", "合同名称", "购买主体", "承接单位", "签订日期", "合同止日", "合同金额（元）",
-			"已验收待付（元）", "已支付（元）", "最近付款期限", "状态", "曾经逾期", "预付款待付（元）",
+			"已验收待付（元）", "已支付（元）", "最近付款期限", "状态", "曾经逾期", "预付款待付（元）", "事后补录",
 		},
 	}
 
@@ -62,6 +62,11 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 			wasLate = "是"
 		}
 
+		afterwards := ""
+		if c.Afterwards {
+			afterwards = "是"
+		}
+
 		register.Rows = append(register.Rows, []any{
 			c.Number,
 			c.Title,
@@ -76,6 +81,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 			state,
 			wasLate,
 			table.Yuan(book.UnpaidAdvance()),
+			afterwards,
 		})
 	}
 
@@ -174,6 +180,9 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	}
 
 	for _, line := range slices.Backward(view.Lines) {
+		if line.Afterwards {
+			line.What += "（事后补录）"
+		}
 		if line.Reversed {
 			line.What += "（已冲销）"
 		}

@@ -134,6 +134,7 @@ type Reader interface {
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
+	DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 }
 

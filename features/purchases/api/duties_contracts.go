@@ -91,26 +91,25 @@ func (s *Service) listContractDuties(
 }
 
 // listDutiesUnder returns the duties under one contract. If the contract was cancelled, or rejected in its review, the
-// only duty is to void its book.
+// buyer's only duty is to end its book.
 func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, reminderDays int) ([]awaited.Duty, error) {
 	isCancelled, err := s.isCancelled(ctx, c)
 	if err != nil {
 		return nil, err
 	}
-
-	if isCancelled || c.book.Rejected() {
-		d := c.newDuty("void", "作废登记", c.book.Entries[len(c.book.Entries)-1])
-		d.Note = "复核未通过，不得支付"
-		if isCancelled {
-			d.Note = cancelledText(c.book)
-		}
-		return []awaited.Duty{d}, nil
-	}
-
 	duties, err := s.listReviewDuties(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+
+	if isCancelled || (c.book.Rejected() && c.book.Termination() == nil) {
+		duties = slices.DeleteFunc(
+			duties,
+			func(d awaited.Duty) bool { return !c.book.ConcernsAlreadyPaid(d.Review.Seq) },
+		)
+		return append(duties, c.newEndingDuty(isCancelled)), nil
+	}
+
 	obligations, err := s.listUnaskedObligations(ctx, c)
 	if err != nil {
 		return nil, err
@@ -141,6 +140,20 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 	}
 
 	return duties, nil
+}
+
+// newEndingDuty returns the duty to end the book of a contract that was cancelled or rejected. One under which money
+// has moved, or that counts towards a limit which it has broken, is terminated instead of voided.
+func (c runningContract) newEndingDuty(isCancelled bool) awaited.Duty {
+	d := c.newDuty("void", "作废登记", c.book.Entries[len(c.book.Entries)-1])
+	d.Note = "复核未通过，不得支付"
+	switch {
+	case isCancelled:
+		d.Note = cancelledText(c.book)
+	case c.book.Terminable() && (c.book.Balances[contracts.Paid] > 0 || c.book.BrokeLimit()):
+		d.Title = "解除合同"
+	}
+	return d
 }
 
 // isCancelled reports whether the case has cancelled a contract whose book does not say so yet.
@@ -224,6 +237,7 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
 		d.Except = []string{e.By.User}
 		d.Review = &awaited.Review{Seq: e.Seq, What: describeReviewed(c.book, e), By: e.By.Title()}
+		d.Announced = e.DoubtedInCase
 		d.Pressing = e.Pending // false for a postponement, which blocks no payment
 		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {
 			return nil, err

@@ -43,9 +43,20 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 		isAccepting = slices.ContainsFunc(waits, isAboutToEnd)
 	}
 
+	isSettling := false
+	isOverdueWork := func(o contracts.Obligation) bool {
+		return o.Kind == contracts.ToAccept && !s.Clock.Now().Before(o.Day.End())
+	}
+	if c.book.Unsettled() && slices.ContainsFunc(all, isOverdueWork) {
+		var err error
+		if isSettling, err = s.isBeingSettled(ctx, c.book.Case); err != nil {
+			return nil, err
+		}
+	}
+
 	return slices.DeleteFunc(all, func(o contracts.Obligation) bool {
 		if o.Kind == contracts.ToAccept {
-			return isAccepting || (willAsk && s.Clock.Now().Before(o.Day.End()))
+			return isAccepting || isSettling || (willAsk && s.Clock.Now().Before(o.Day.End()))
 		}
 		remindsPayer := func(t record.Task) bool {
 			isWithPayer := cashier == nil ||

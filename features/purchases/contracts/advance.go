@@ -110,13 +110,15 @@ func (b *Book) entitlement() (fen int64) {
 }
 
 // setOffAdvance limits what the milestones are owed to the unpaid part of the entitlement, and posts the difference
-// under the entry number seq. Accepted work is paid before an advance.
+// under the entry number seq. Accepted work is paid before an advance. Money that was entered as already paid is set
+// off in the same way, also under a grant.
 func (b *Book) setOffAdvance(seq int) {
-	if b.Channel == rules.Grant || b.Void || len(b.Stages) == 0 {
+	hasNothingToSetOff := b.Channel == rules.Grant && !slices.ContainsFunc(b.Entries, isAlreadyPaid)
+	if hasNothingToSetOff || b.Void || len(b.Stages) == 0 {
 		return
 	}
 
-	due := max(b.entitlement()-b.Balances[Paid], 0)
+	due := max(b.sumPayable()-b.Balances[Paid], 0)
 	var total int64
 	for _, advance := range []bool{false, true} {
 		for i := range b.Stages {
@@ -124,7 +126,7 @@ func (b *Book) setOffAdvance(seq int) {
 			if s.Advance != advance {
 				continue
 			}
-			owed := min(max(s.sumTaken()-s.Paid, 0), due)
+			owed := min(b.sumUnpaid(i), due)
 			due, total = due-owed, total+owed
 			if s.Accepted != s.Paid+owed {
 				s.Accepted = s.Paid + owed
@@ -135,6 +137,26 @@ func (b *Book) setOffAdvance(seq int) {
 
 	b.post(seq, Owed, Claim, max(b.Balances[Owed]-total, 0))
 	b.post(seq, Claim, Owed, total-b.Balances[Owed])
+}
+
+// sumPayable returns the sum from which all payments are deducted to give what is still owed.
+func (b *Book) sumPayable() int64 {
+	if b.Unsettled() { // the advance of a grant is an instalment of its own
+		return slicex.Sum(b.Stages, Stage.sumTaken) + b.sumPaidAhead()
+	}
+	return b.entitlement() + b.sumPaidAhead()
+}
+
+// sumUnpaid returns the most that can be owed for the milestone at an index. What is left of a settled grant belongs to
+// its last instalment.
+func (b *Book) sumUnpaid(i int) int64 {
+	switch {
+	case b.Channel != rules.Grant || b.closing == nil:
+		return max(b.Stages[i].sumTaken()-b.Stages[i].Paid, 0)
+	case i == len(b.Stages)-1:
+		return b.closing.total
+	}
+	return 0
 }
 
 func (s Stage) sumTaken() int64 {

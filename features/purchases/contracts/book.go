@@ -111,14 +111,16 @@ func Fold(entries []Entry) (*Book, error) {
 	}
 
 	b.applyKeptDays()
+	bar, isBarred := b.findPaymentBar()
 	for i, s := range b.Stages {
-		b.Stages[i].Refused = b.isRefused(s.seq) || slices.ContainsFunc(b.listGrounds(i+1), b.isRefusedGround)
+		hasRefusedGround := b.isRefused(s.seq) || slices.ContainsFunc(b.listGrounds(i+1), b.isRefusedGround)
+		b.Stages[i].Refused = hasRefusedGround || (isBarred && b.isRefused(bar.Seq))
 	}
 	return b, nil
 }
 
 // Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and
-// marks added budget and a write-off as pending review. If e.Key is known, it returns b with added false, or refuses e
+// marks the kinds of entry that always need a review. If e.Key is known, it returns b with added false, or refuses e
 // if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	given := e
@@ -135,15 +137,22 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if err := b.checkEntry(e, l, today); err != nil {
 		return b, false, err
 	}
+	if b.concernsAlreadyPaid(e) {
+		b.markAlreadyPaid(&e)
+	}
+	e.Warnings = slices.Concat(e.Warnings, b.findIrregularities(e))
+	if e.Work != nil {
+		e.Warnings = slices.Concat(e.Warnings, b.serviceRecordDoubts(*e.Work))
+	}
 	if e.Acceptance != nil {
 		ofDay := b.earlierAcceptanceDoubts(e)
 		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e), ofDay)
-		e.DatedBack = len(ofDay) > 0
+		b.markDatedBack(&e, len(ofDay) > 0)
 	}
 	if e.Payment != nil {
 		ofDay := b.earlierDayDoubts(e)
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), ofDay)
-		e.DatedBack = len(ofDay) > 0
+		b.markDatedBack(&e, len(ofDay) > 0)
 	}
 	if e.Termination != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.terminationDoubts(*e.Termination))
@@ -174,6 +183,9 @@ func (e Entry) hasSameContent(o Entry) bool {
 	e.Pending = o.Pending
 	e.Demands = o.Demands
 	e.DatedBack = o.DatedBack
+	e.AtOnce = o.AtOnce
+	e.Afterwards = o.Afterwards
+	e.DoubtedInCase = o.DoubtedInCase
 	e.Restates = o.Restates
 	e.Warnings = o.Warnings
 	e.Gross = o.Gross
@@ -309,8 +321,8 @@ func (b *Book) applyAcceptance(e Entry) {
 
 func (b *Book) applyPayment(seq int, p Payment) {
 	s := &b.Stages[p.Milestone-1]
+	b.post(seq, Owed, Claim, min(p.Fen, s.Accepted-s.Paid)) // money that was already paid may exceed what is owed
 	s.Paid += p.Fen
-	b.post(seq, Owed, Claim, p.Fen)
 	b.post(seq, Funds, Paid, p.Fen)
 	s.PayBy = b.nextPaymentDeadline(p.Milestone, s.Paid)
 }
@@ -376,7 +388,8 @@ func (b *Book) Refund(kind BondKind) Refund {
 // Returned returns the day on which a deposit was refunded, or zero while it is held.
 func (b *Book) Returned(kind BondKind) calendar.Date { return b.Refund(kind).Day }
 
-// Finished reports whether everything is accepted, paid and given back.
+// Finished reports whether everything is accepted, paid and given back, and money already paid has been reviewed.
 func (b *Book) Finished() bool {
-	return b.IsAllJudged() && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Overpayment() == 0
+	isSettled := b.IsAllJudged() && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Overpayment() == 0
+	return isSettled && (b.Void || !b.awaitsReviewOfPaid())
 }

@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -96,6 +97,13 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 	return nil
 }
 
+// IsAuthor reports whether somebody has made the entry seq or, if that reverses money already paid, the entry of that
+// money.
+func (b *Book) IsAuthor(seq int, who procedure.Actor) bool {
+	e := b.Entries[seq-1]
+	return e.By.User == who.User || (b.concernsAlreadyPaid(e) && b.Subject(e).By.User == who.User)
+}
+
 // checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection
 // without a reason.
 func (b *Book) checkReview(e Entry) error {
@@ -105,6 +113,8 @@ func (b *Book) checkReview(e Entry) error {
 	}
 
 	switch debt := b.Entries[r.Seq-1].WriteOff; {
+	case b.ConcernsAlreadyPaid(r.Seq) && b.IsAuthor(r.Seq, e.By):
+		return conflictf(CodeSecond, "已付款补登及其冲销须由登记人以外的人员复核：%s。", Confirmers)
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人员复核：%s。", Confirmers)
 	case b.Postpones(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:

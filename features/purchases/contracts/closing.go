@@ -54,7 +54,7 @@ func (b *Book) sumExcess() int64 {
 }
 
 // repaymentDeadline returns the last day for returning an overpayment: that of the final sum, or else the payment
-// period of the last acceptance or reduction.
+// period of the last acceptance, reduction or entry of money already paid.
 func (b *Book) repaymentDeadline() (day calendar.Date) {
 	if b.closing != nil {
 		return b.closing.payBy
@@ -65,6 +65,8 @@ func (b *Book) repaymentDeadline() (day calendar.Date) {
 			day = e.Acceptance.PayBy
 		case e.Reduction != nil:
 			day = b.lastDayFor(e.Reduction.Signed.AddDays(b.PayWithin))
+		case e.AlreadyPaid:
+			day = b.lastDayFor(calendar.DateOf(e.At).AddDays(b.PayWithin))
 		}
 	}
 	return day
@@ -74,6 +76,9 @@ func (b *Book) repaymentDeadline() (day calendar.Date) {
 func (b *Book) surplusName() string {
 	if b.Channel == rules.Grant {
 		return "结余"
+	}
+	if slices.ContainsFunc(b.Entries, isAlreadyPaid) {
+		return "多付款"
 	}
 	return "预付款"
 }
@@ -86,7 +91,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 			"当前不存在应退回的款项：未抵扣的预付款从后续各期扣回，仅不足抵扣或结算、解除后多付的部分须退回。支付登记有误的，可冲销。")
 	}
 
-	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today))
+	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), checkPastDay(r.Day, today))
 	if err != nil {
 		return err
 	}
@@ -99,13 +104,6 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if back := b.sumExcess(); r.Fen > back {
 		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。",
 			rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
-	}
-
-	// the surplus of a grant may come back before it is settled
-	if t := b.Termination(); t != nil && r.Day.Before(t.Day) {
-		return invalidf(CodeDay,
-			"合同于%s解除，退回日期不得早于该日（民法典第五百六十六条）。请核对凭证；款项确已提前到账的，请填写解除日期，并在凭证号后写明到账日期。",
-			t.Day.Long())
 	}
 
 	var paid int64 // the sum paid by that day

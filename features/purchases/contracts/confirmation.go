@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -47,9 +48,22 @@ func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract)
 	return ""
 }
 
+// checkReviews refuses a payment for a milestone while a review that it needs is outstanding or was refused.
+func (b *Book) checkReviews(milestone int) error {
+	return cmp.Or(b.checkConfirmed(), b.checkGroundsConfirmed(milestone), b.checkPaymentBar())
+}
+
+// IsSignedIrregularly reports whether the contract of a case needs its review because its signing broke a rule.
+func (b *Book) IsSignedIrregularly() bool {
+	terms := b.Entries[0]
+	return b.Case != "" && (terms.DoubtedInCase || DescribeIrregular(terms.Warnings) != "")
+}
+
 // checkConfirmed refuses a payment while the contract awaits its review or was rejected in it.
 func (b *Book) checkConfirmed() error {
 	switch {
+	case b.AwaitsReview(Registration) && b.IsSignedIrregularly():
+		return conflictf(CodeSecond, "合同的签订不符合规定，复核同意后方可支付（系统默认）：%s。", Confirmers)
 	case b.AwaitsReview(Registration) && b.Case != "":
 		return conflictf(CodeSecond, "合同与审批的内容不一致，复核同意后方可支付（系统默认）：%s。", Confirmers)
 	case b.AwaitsReview(Registration):
@@ -61,14 +75,15 @@ func (b *Book) checkConfirmed() error {
 	return nil
 }
 
-// IsAgreement reports whether an entry is reviewed like the contract itself: that, a supplement to it, or an acceptance
-// or a settlement that departs from it.
+// IsAgreement reports whether an entry is reviewed like the contract itself: that, a supplement to it, an acceptance or
+// a settlement that departs from it, or money already paid and its reversal.
 func (b *Book) IsAgreement(seq int) bool {
 	if seq == Registration || !b.HasEntry(seq) {
 		return seq == Registration
 	}
 	e := b.Entries[seq-1]
-	return e.Supplement != nil || (e.Pending && (e.Acceptance != nil || e.Settlement != nil))
+	return e.Supplement != nil || b.concernsAlreadyPaid(e) ||
+		(e.Pending && (e.Acceptance != nil || e.Settlement != nil))
 }
 
 // NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a write-off
@@ -101,21 +116,23 @@ func (b *Book) checkGroundsConfirmed(milestone int) error {
 	return nil
 }
 
-// WithSupplement returns the terms with the budget raised to cover s. For a purchase below the purchase limit, it
-// refuses s if the year's total for the item, with the buyer's earlier purchases, would reach that limit.
-func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (Terms, error) {
+// WithSupplement returns the terms with the budget raised to cover s. For a purchase below the purchase limit, it finds
+// s irregular if the year's total for the item, with the buyer's earlier purchases, reaches that limit.
+func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (Terms, procedure.Findings, error) {
 	t := b.Terms
 	t.Budget = max(t.Budget, b.Total()+s.Milestone.Sum())
 	if t.Channel != rules.BelowLimit {
-		return t, nil
+		return t, nil, nil
 	}
+
+	var found procedure.Findings
 	choice, err := t.chooseChannel(earlier, l)
 	if err == nil && !slices.Contains(choice.Open, rules.BelowLimit) {
-		return t, invalidf(rules.CodePurchaseSplit,
-			"计入本补充合同后，同一品目全年合计 %s 元，达到采购限额 %s 元，不得再自行采购。追加的部分请办理「政府购买服务」。",
+		found.Irregular(rules.CodePurchaseSplit, "",
+			"计入本补充合同后，同一品目全年合计 %s 元，达到采购限额 %s 元，追加的部分不得支付",
 			rules.Yuan(choice.Total), rules.Yuan(l.Thresholds.Limit*100))
 	}
-	return t, fromRuleError(err)
+	return t, found, fromRuleError(err)
 }
 
 // YearTotal returns the budget of a contract together with the buyer's other purchases of the same item

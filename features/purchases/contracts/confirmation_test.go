@@ -119,18 +119,21 @@ func supplementOf(t *testing.T, fen int64) Entry {
 	return e
 }
 
-func TestASupplementMayNotReachThePurchaseLimit(t *testing.T) {
+func TestASupplementThatReachesThePurchaseLimitIsIrregular(t *testing.T) {
 	t.Parallel()
 	b, l := belowLimit(t).book, limits(t)
 	for fen, want := range map[int64]int64{1: 290_000_00, 19_999_99: 299_999_99} {
-		terms, err := b.WithSupplement(*supplementOf(t, fen).Supplement, l, nil)
+		terms, found, err := b.WithSupplement(*supplementOf(t, fen).Supplement, l, nil)
 		require.NoError(t, err)
+		require.Empty(t, found)
 		total, err := terms.YearTotal(l, nil)
 		require.NoError(t, err)
 		require.Equal(t, want, total)
 	}
-	_, err := b.WithSupplement(*supplementOf(t, 20_000_00).Supplement, l, nil)
-	require.ErrorContains(t, err, "达到采购限额 300,000.00 元")
-	_, err = started(t).book.WithSupplement(*supplement(t).Supplement, l, nil)
-	require.NoError(t, err, "it was bought above the limit")
+	_, found, err := b.WithSupplement(*supplementOf(t, 20_000_00).Supplement, l, nil)
+	require.NoError(t, err)
+	require.Contains(t, DescribeIrregular(found), "达到采购限额 300,000.00 元")
+	_, found, err = started(t).book.WithSupplement(*supplement(t).Supplement, l, nil)
+	require.NoError(t, err)
+	require.Empty(t, found, "it was bought above the limit")
 }

@@ -18,19 +18,14 @@ func TestImpossibleDates(t *testing.T) {
 		return on(day(t, d),
 			accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
 	}
-	pays := func(d string, fen int64, voucher string) Entry { return on(day(t, d), paid(t, 1, fen, voucher)) }
-	p.refused(CodeDay, work("2026-11-30"))
+	p.refused(CodeDay, work("2026-11-19"))
 	p.does(work("2026-12-01"))
-	p.refused(CodeDay, first("2026-11-30"))
+	p.refused(CodeDay, first("2026-11-19"))
 	p.does(first("2027-06-03"))
 	p.refused(CodeDay, on(day(t, "2027-06-02"), accepted(t, 1, Judged{Item: 2, Verdict: Passed})))
 	p.does(on(day(t, "2027-06-20"), accepted(t, 1, Judged{Item: 2, Verdict: Passed})))
 
-	p.refused(CodeDay, pays("2027-06-02", 1, "P1"))
-	p.refused(CodeDay, pays("2027-06-19", 400_000_01, "P1"))
-	p.does(pays("2027-06-10", 400_000_00, "P1"))
-	p.refused(CodeDay, pays("2027-06-03", 1, "P2")) // by the 10th more would be paid than accepted
-	p.does(pays("2027-06-20", 56_000_00, "P2"))
+	p.refused(CodeDay, on(p.today.AddDays(1), paid(t, 1, 1, "P1")))
 
 	second := on(day(t, "2027-05-30"), accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(second)
@@ -39,18 +34,6 @@ func TestImpossibleDates(t *testing.T) {
 	require.Contains(t, p.book.WarnedPayment("c1", paid(t, 2, 1, "P3")).Reason, "前序节点",
 		"its payment has the same doubt")
 	require.Nil(t, p.book.WarnedPayment("c1", paid(t, 3, 1, "P3")))
-
-	more := Supplement{
-		Number:    "B1",
-		Signed:    day(t, "2027-08-01"),
-		Why:       "增加",
-		Milestone: Milestone{Name: "新增", Due: day(t, "2027-07-31"), Items: []Item{{Name: "照护", Fen: 1}}},
-	}
-	p.refused(CodeDay, Entry{Supplement: &more})
-	more.Milestone.Due = more.Signed
-	p.does(Entry{Supplement: &more})
-	p.refused(CodeDay, on(day(t, "2027-07-31"), accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
-	p.does(on(more.Signed, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
 }
 
 func TestImpossibleDatesOfGrant(t *testing.T) {
@@ -63,15 +46,10 @@ func TestImpossibleDatesOfGrant(t *testing.T) {
 	settles := func(d string, spent int64) Entry {
 		return Entry{Settlement: &Settlement{Spent: spent, Day: day(t, d), Text: "已核对", PayBy: p.today}}
 	}
-	p.refused(CodeDay, settles("2027-06-19", 0))
-	before := p.book
+	p.refused(CodeDay, settles("2026-11-19", 0))
 	p.does(settles("2027-07-01", 0))
 	p.refused(CodeDay, Entry{Return: &Return{Fen: 100_00, Day: day(t, "2027-06-19"), Voucher: "T1"}})
 	p.does(Entry{Return: &Return{Fen: 100_00, Day: day(t, "2027-06-20"), Voucher: "T1"}})
-	p.book = before
-	p.does(settles("2027-07-01", 200_00))
-	p.refused(CodeDay, paid(t, 2, 100_00, "P2"))
-	p.does(on(day(t, "2027-07-01"), paid(t, 2, 100_00, "P2")))
 }
 
 func TestVoucherOnce(t *testing.T) {
@@ -136,6 +114,10 @@ func TestPaymentsMayBeEnteredOutOfTheirOrder(t *testing.T) {
 	)
 	attempts{
 		"on the day of the first acceptance": {p, on(day(t, "2027-06-03"), paid(t, 1, 400_000_00, "P1")), ""},
-		"on the day before it":               {p, on(day(t, "2027-06-02"), paid(t, 1, 400_000_00, "P1")), "仅验收"},
+		"on the day before it": {
+			p,
+			on(day(t, "2027-06-02"), paid(t, 1, 400_000_00, "P1")),
+			doubt + "仅验收",
+		},
 	}.check(t)
 }

@@ -35,6 +35,8 @@ type Entry struct {
 	Reduction   *Reduction   `json:"reduction,omitempty"`
 	WriteOff    *WriteOff    `json:"write_off,omitempty"`
 
+	// AlreadyPaid marks a Payment that finance has made although the book would refuse it: see already_paid.go.
+	AlreadyPaid bool `json:"already_paid,omitempty"`
 	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave
 	// them out, and so does one that reduces an item with a share and lacks Acceptance.Gross.
 	Gross bool `json:"gross,omitempty"`
@@ -56,6 +58,12 @@ type Entry struct {
 	// DatedBack marks a payment or an acceptance that was entered after its deadline, with a day within it. It counts
 	// as late until the head approves it. Earlier releases did not set it.
 	DatedBack bool `json:"dated_back,omitempty"`
+	// AtOnce marks a payment or an acceptance whose client has asked that its day count without a review. It is then
+	// marked Afterwards (事后补录) instead of DatedBack, and counts as neither late nor plainly on time.
+	AtOnce     bool `json:"at_once,omitempty"`
+	Afterwards bool `json:"afterwards,omitempty"`
+	// DoubtedInCase marks terms whose signing was irregular, which their case has listed and reported to the head.
+	DoubtedInCase bool `json:"doubted_in_case,omitempty"`
 	// Restates marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Restates bool `json:"corrects,omitempty"`
 	// Kept are the days of payment that a registration takes over from the void books of the same contract.
@@ -66,7 +74,7 @@ type Entry struct {
 	AcceptBy []AcceptanceDay `json:"accept_by,omitempty"`
 	// Warnings are the doubts with which the entry was accepted.
 	Warnings procedure.Findings `json:"warnings,omitempty"`
-	// Told are the posts that get a message if the entry is a warned payment. They are not stored.
+	// Told are the posts that get a message if Book.WarnedPayment lists the entry. They are not stored.
 	Told []procedure.Holder `json:"-"`
 }
 
@@ -175,6 +183,8 @@ func (e Entry) What() string {
 		return "服务记录"
 	case e.Acceptance != nil:
 		return "验收"
+	case e.AlreadyPaid:
+		return "已付款补登"
 	case e.Payment != nil:
 		return "支付"
 	case e.Undo != nil:

@@ -24,7 +24,7 @@ func CaseKey(c purchasing.CaseEntry) string {
 
 // EntryFromCase returns the entry that the answer of c makes, without its payment deadline. It returns false if there
 // is no answer, if the book has the fact already, if an acceptance by hand is in force, or if the fact has been entered
-// or reversed by hand since the answer. A settlement is dated no earlier than the last acceptance or payment.
+// or reversed by hand since the answer. A settlement is dated no earlier than the last acceptance.
 func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 	if c.Answer == nil {
 		return Entry{}, false
@@ -35,8 +35,8 @@ func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 	place := 1 + slices.IndexFunc(b.Stages, func(s Stage) bool { return s.Name == c.Milestone && !s.Reversed })
 	switch {
 	case c.Milestone == "" && b.Unsettled():
-		for b.checkSettlementDay(day) != nil {
-			day = day.AddDays(1)
+		for i := range b.Stages {
+			day = calendar.Later(day, b.BookedMilestone(i+1).Day)
 		}
 		e.Settlement = &Settlement{Spent: c.Spent, Day: day, Text: cmp.Or(c.Answer.Note, "票据附在办件的「结算」中。")}
 	case place > 0 && !b.Stages[place-1].Settled():

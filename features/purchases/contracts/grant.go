@@ -1,8 +1,6 @@
 package contracts
 
 import (
-	"cmp"
-
 	"gongzhi/calendar"
 	"gongzhi/rules"
 )
@@ -50,5 +48,5 @@ func (b *Book) checkSettlement(s Settlement, today calendar.Date) error {
 	case isBlank(s.Text):
 		return invalidf(CodeEntry, "请写明票据核对人及核减内容。")
 	}
-	return cmp.Or(b.checkDaySinceSigning(s.Day, today), b.checkSettlementDay(s.Day))
+	return b.checkDayOfService(s.Day, today)
 }

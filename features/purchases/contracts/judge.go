@@ -33,15 +33,17 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 		return conflictf(CodeNone, "合同尚未登记。")
 	case b.Void:
 		return conflictf(CodeVoid, "合同登记已作废，无法继续登记。")
-	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.IsAmendment()):
+	case b.Termination() != nil && (e.Acceptance != nil || e.IsAmendment()):
 		return conflictf(CodeMilestone,
-			"合同已解除，仅可登记支付、退回和退还保证金。仍需该项服务的，请重新采购。")
+			"合同已解除，不再登记验收和变更。解除前已办理的，请先冲销解除记录；仍需该项服务的，请重新采购。")
 	case e.Void != nil:
 		return b.checkVoid(*e.Void)
 	case e.Work != nil:
 		return b.checkServiceRecord(*e.Work, today)
 	case e.Acceptance != nil:
 		return b.checkAcceptance(e, today)
+	case e.Payment != nil && e.AlreadyPaid:
+		return b.checkVoucherOf(*e.Payment, today)
 	case e.Payment != nil:
 		return b.checkPayment(*e.Payment, today)
 	case e.Undo != nil:
@@ -86,8 +88,8 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 
 	const most = 1_000_000 // people in one record
 	switch {
-	case s.Settled():
-		return conflictf(CodeMilestone, "节点“%s”已验收完毕，不得补登服务记录。", s.Name)
+	case s.Advance:
+		return conflictf(CodeMilestone, "节点“%s”为预付款，请在提供服务的节点中记录。", s.Name)
 	case isBlank(w.Text):
 		return invalidf(CodeEntry, "请填写服务情况。")
 	case w.People < 0 || w.People > most:
@@ -98,7 +100,22 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 		return invalidf(CodeEntry, "该社区不在合同的服务范围内。")
 	}
 
-	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
+	return b.checkDayOfService(w.Day, today)
+}
+
+// serviceRecordDoubts warns of a service record that is entered after its milestone has ended, or that is dated before
+// the term.
+func (b *Book) serviceRecordDoubts(w Work) (found procedure.Findings) {
+	switch s := b.Stages[w.Milestone-1]; {
+	case s.hasStoppedItem():
+		found.Doubt(CodeMilestone, "milestone", "“%s”已不再履行，本条服务记录为补登，不改变结算金额", s.Name)
+	case s.Settled():
+		found.Doubt(CodeMilestone, "milestone", "“%s”已验收完毕，本条服务记录为补登，不改变验收结果", s.Name)
+	}
+	if from, _ := b.termDays(); w.Day.Before(from) {
+		found.Doubt(CodeDay, "day", "服务日期早于合同约定的开始日期%s", from.Long())
+	}
+	return found
 }
 
 // checkAcceptance validates the acceptance e. What the communities have said stands for an opinion
@@ -155,36 +172,25 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 	return cmp.Or(checkGroup(a.Group), b.checkAcceptanceDay(a, today))
 }
 
+// checkPayment validates an ordinary payment.
 func (b *Book) checkPayment(p Payment, today calendar.Date) error {
-	s, err := b.stageAt(p.Milestone)
-	if err != nil {
+	if _, err := b.stageAt(p.Milestone); err != nil {
 		return err
 	}
+	if err := cmp.Or(withAlreadyPaidHint(b.checkReviews(p.Milestone)), b.checkVoucherOf(p, today)); err != nil {
+		return err
+	}
+	return withAlreadyPaidHint(b.checkPaymentSum(p))
+}
 
-	err = cmp.Or(
-		b.checkConfirmed(),
-		b.checkGroundsConfirmed(p.Milestone),
-		fromRuleError(rules.CheckMoney("支付金额", p.Fen)),
-		b.checkDaySinceSigning(p.Day, today),
-	)
-	if err != nil {
-		return err
-	}
-	if isBlank(p.Voucher) {
-		return invalidf(CodeEntry, "请填写支付凭证号。")
-	}
-	if err := b.checkVoucher(Entry{Payment: &p}); err != nil {
-		return err
-	}
-
+// checkPaymentSum refuses a payment of more than is owed for its milestone, or than is left of its year's budget.
+func (b *Book) checkPaymentSum(p Payment) error {
+	s := b.Stages[p.Milestone-1]
 	if due := s.Accepted - s.Paid; p.Fen > due {
 		return conflictf(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元，请按合同约定和验收结果支付%s。",
 			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 	}
-	if err := b.checkPaymentDay(p); err != nil {
-		return err
-	}
-	if left := b.availableFunds(p.Day.Year); p.Fen > left {
+	if left := max(b.availableFunds(p.Day.Year), 0); p.Fen > left {
 		return conflictf(CodeBudget,
 			"支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。该年度另有预算的，请先点击「增加年度预算」，经他人复核后再登记支付。",
 			rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
@@ -202,7 +208,7 @@ func (b *Book) checkVoid(v Void) error {
 	if isBlank(v.Why) {
 		return invalidf(CodeEntry, "请写明作废原因。")
 	}
-	return nil
+	return b.checkPaymentBar()
 }
 
 func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) error {
@@ -237,12 +243,6 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 	}
 	if err := cmp.Or(s.Milestone.check(from, until), b.checkDaySinceSigning(s.Signed, today)); err != nil {
 		return err
-	}
-	if s.Signed.After(until) {
-		return invalidf(CodeDay, "合同已于 %s 到期，不得再签订补充合同（政府采购法第四十九条：在合同履行中）。", until)
-	}
-	if s.Milestone.Due.Before(s.Signed) {
-		return invalidf(CodeDay, "补充服务的完成日期不得早于补充合同签订日期，请核对。")
 	}
 
 	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
@@ -284,5 +284,8 @@ func (b *Book) checkDepositRefund(r Refund, today calendar.Date) error {
 		return invalidf(CodeBond, "请写明违约事实及合同约定的扣留条款。")
 	}
 
+	if r.Kind == BidBond { // it may have gone back before the signing
+		return checkPastDay(r.Day, today)
+	}
 	return b.checkDaySinceSigning(r.Day, today)
 }

@@ -25,8 +25,7 @@ func TestAnEntryNeedsItsContractAndMilestone(t *testing.T) {
 		"its payment":                    {in: reversed, entry: paid(t, 3, 1, "P1"), says: "未找到合同的第 3 个节点"},
 		"its new day":                    {in: reversed, entry: moved(t, 3, "2027-11-01"), says: "未找到合同的第 3 个节点"},
 		"its reduction":                  {in: reversed, entry: cutBy(t, Cut{3, 1, 1}), says: "未找到合同的第 3 个节点"},
-		"work after a termination":       {in: ended, entry: served(t, 2), says: "已解除"},
-		"an acceptance after it":         {in: ended, entry: passed(t, 2), says: "已解除"},
+		"an acceptance after the end":    {in: ended, entry: passed(t, 2), says: "已解除"},
 		"a reduction after it":           {in: ended, entry: cutBy(t, Cut{2, 1, 1}), says: "已解除"},
 	}.check(t)
 }
@@ -40,12 +39,11 @@ func TestLimitsOfAServiceRecord(t *testing.T) {
 		return e
 	}
 	attempts{
-		"after the acceptance": {p.after(passed(t, 2)), served(t, 2), "验收完毕"},
-		"no text":              {p, work(func(w *Work) { w.Text = " " }), "服务情况"},
-		"fewer than nobody":    {p, work(func(w *Work) { w.People = -1 }), "人次无效"},
-		"a million":            {p, work(func(w *Work) { w.People, w.Asked = 1_000_000, 1_000_000 }), ""},
-		"more served":          {p, work(func(w *Work) { w.People = 1_000_001 }), "人次无效"},
-		"more asked":           {p, work(func(w *Work) { w.Asked = 1_000_001 }), "满意人数不得超过参与评价的人数。"},
+		"no text":           {p, work(func(w *Work) { w.Text = " " }), "服务情况"},
+		"fewer than nobody": {p, work(func(w *Work) { w.People = -1 }), "人次无效"},
+		"a million":         {p, work(func(w *Work) { w.People, w.Asked = 1_000_000, 1_000_000 }), ""},
+		"more served":       {p, work(func(w *Work) { w.People = 1_000_001 }), "人次无效"},
+		"more asked":        {p, work(func(w *Work) { w.Asked = 1_000_001 }), "满意人数不得超过参与评价的人数。"},
 	}.check(t)
 }
 
@@ -178,7 +176,7 @@ func TestLimitsOfASupplement(t *testing.T) {
 		"before the contract": {p, signed("2026-11-19"), "合同签订日"},
 		"with the contract":   {p, signed("2026-11-20"), ""},
 		"on its last day":     {p, signed("2027-11-30"), ""},
-		"after its end":       {p, signed("2027-12-01"), "已于 2027-11-30 到期"},
+		"after its end":       {p, signed("2027-12-01"), doubt + "原合同已于"},
 	}.check(t)
 }
 
@@ -239,7 +237,7 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 		"paid before its own acceptance": {
 			in:    p.after(firstHalf(t), on(p.today, passed(t, 2))),
 			entry: paid(t, 2, 1, "P1"),
-			says:  "不得早于验收日期",
+			says:  doubt + "支付早于验收",
 		},
 		"no such deposit":                {in: grant, entry: refunded(t, BidBond), says: "未约定该类保证金"},
 		"the whole deposit is kept":      {in: p, entry: keptAll, says: ""},

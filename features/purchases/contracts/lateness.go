@@ -117,6 +117,16 @@ func (b *Book) followLateEntries(e Entry) {
 	}
 }
 
+// markDatedBack sets DatedBack or Afterwards in an entry that is timely only by its day. A payment that replaces a
+// reversed late one always needs the head's approval.
+func (b *Book) markDatedBack(e *Entry, isDatedBack bool) {
+	replacesLate := slices.ContainsFunc(b.missed, func(m missedDay) bool {
+		return e.Payment != nil && !m.paidOn.IsZero() && b.Undone(m.seq) && m.milestone == e.Payment.Milestone
+	})
+	e.Afterwards = isDatedBack && e.AtOnce && !replacesLate
+	e.DatedBack = isDatedBack && !e.Afterwards
+}
+
 // judgeDatedBack notes the deadline of a milestone as missed if e is dated back to meet it, unless e replaces a late
 // payment, whose delay is on record already.
 func (b *Book) judgeDatedBack(e Entry, milestone int, was Stage) {

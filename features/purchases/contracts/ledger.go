@@ -4,7 +4,8 @@ package contracts
 // balances always sum to zero.
 type Account string
 
-// The accounts. The first of each pair is never below zero.
+// The accounts. The first of each pair is never below zero, except Funds after money was already paid beyond the
+// budget.
 const (
 	Funds   Account = "funds"   // the available budget
 	Granted Account = "granted" // minus the budget that was granted

@@ -121,13 +121,17 @@ func (b *Book) findLastCause(milestone int) Entry {
 	return last
 }
 
-// findBlockingReview returns the entry without whose review a milestone cannot be paid: one on which it rests, or
-// budget that it needs.
+// findBlockingReview returns the entry without whose review a milestone cannot be paid: one on which it rests, one
+// about money already paid, or budget that it needs.
 func (b *Book) findBlockingReview(milestone int) int {
 	for _, e := range b.listGrounds(milestone) {
 		if e.Pending && b.AwaitsReview(e.Seq) {
 			return e.Seq
 		}
+	}
+
+	if bar, isBarred := b.findPaymentBar(); isBarred {
+		return bar.Seq
 	}
 
 	s := b.Stages[milestone-1]
@@ -156,7 +160,7 @@ func (b *Book) PayableSince(o Obligation) time.Time {
 		}
 		isNeededFund := e.Fund != nil && o.Fen > b.availableFunds(max(s.PayBy.Year, e.Fund.Year))-e.Fund.Fen
 		isGround := slices.ContainsFunc(b.listGrounds(milestone), func(o Entry) bool { return o.Seq == e.Seq })
-		if isGround || isNeededFund {
+		if isGround || isNeededFund || b.concernsAlreadyPaid(e) {
 			since = review.At
 		}
 	}

@@ -63,7 +63,7 @@ func FromSigning(number, buyer string, c purchasing.SignedContract, l Limits) Te
 	t.Provider = t.Provider.Normalized()
 	until, _ := calendar.ParseDate(t.Term.Until) // Check refuses a bad one
 	for i := range t.Bonds {
-		t.Bonds[i].Due = until.AddDays(t.PayWithin)
+		t.Bonds[i].Due = calendar.Later(until, t.Signed).AddDays(t.PayWithin)
 	}
 	return t
 }
@@ -173,6 +173,38 @@ func (b *Book) LastAuthor(ofAcceptance bool) string {
 		}
 	}
 	return ""
+}
+
+// FindDayAtOnce returns the day on which the milestone of the last acceptance was accepted or, unless ofAcceptance,
+// that of the last payment was paid. It is zero if that entry lacks Entry.AtOnce, if a later entry has completed the
+// step instead, or if the day awaits the head's approval.
+func (b *Book) FindDayAtOnce(ofAcceptance bool) calendar.Date {
+	for _, e := range slices.Backward(b.EntriesInForce()) {
+		isCause := e.Acceptance != nil || e.Reduction != nil || (!ofAcceptance && e.Work == nil)
+		switch {
+		case !isCause:
+			continue
+		case e.AtOnce && e.Payment != nil:
+			return b.MilestoneOf(e).PaidOn
+		case e.AtOnce && e.Acceptance != nil && ofAcceptance:
+			return e.Acceptance.Day
+		}
+		break
+	}
+	return calendar.Date{}
+}
+
+// DescribeLastEntry says in Chinese what was entered last, without its details.
+func (b *Book) DescribeLastEntry() string {
+	e := b.Entries[len(b.Entries)-1]
+	text := fmt.Sprintf("合同台账第 %d 笔：%s", e.Seq, b.EntryTitle(e))
+	if e.Undo != nil {
+		text += b.EntryTitle(b.Subject(e))
+	}
+	if name := b.MilestoneOf(e).Name; name != "" {
+		text += "（“" + name + "”）"
+	}
+	return text + "。"
 }
 
 // ForCase returns the state of the book as the contract's purchase case reads it.

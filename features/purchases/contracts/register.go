@@ -170,22 +170,31 @@ func (t Terms) matchParts(parts []Milestone) error {
 	return nil
 }
 
-// CheckWithoutCase refuses a contract that has no case if its service begins before the signing, it is a grant that
-// runs too long, or its procurement method is not allowed. earlier are the buyer's other purchases, which count
-// towards the thresholds.
-func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
+// CheckWithoutCase returns the irregularities of a signed contract that has no case: its service begins before the
+// signing, it is a grant that runs too long, or its procurement method is not allowed. earlier are the buyer's other
+// purchases, which count towards the thresholds. It refuses only terms that cannot be judged.
+func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) (procedure.Findings, error) {
 	from, err := calendar.ParseDate(t.Term.From)
 	if err != nil || !t.Signed.Valid() {
-		return invalidf(CodeDay, "请填写签订日期和履行开始日期。")
+		return nil, invalidf(CodeDay, "请填写签订日期和履行开始日期。")
 	}
-	if from.Before(t.Signed) {
-		return invalidf(CodeDay,
-			"合同于%s签订，不得自%s开始履行（不得先服务、后补合同）。请核对日期，履行期限应自签订之日或之后起算。",
-			t.Signed.Long(), from.Long())
-	}
+
+	found := t.FindEarlyStart()
 	if t.Channel == rules.Grant {
-		return t.checkGrantDuration(from, l)
+		return append(found, t.findLongGrant(from, l)...), nil
 	}
+	if _, err := t.chooseChannel(earlier, l); err != nil {
+		return nil, fromRuleError(err)
+	}
+
+	if no := procedure.AsError(t.CheckMethod(l, earlier)); no != nil {
+		found.Irregular(no.Code, "channel", "%s合同计入全年合计，不得支付", no.Message)
+	}
+	return found, nil
+}
+
+// CheckMethod refuses a procurement method that the year's total for the item does not allow.
+func (t Terms) CheckMethod(l Limits, earlier []rules.Bought) error {
 	return fromRuleError(t.checkChannel(earlier, l))
 }
 
@@ -211,7 +220,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 		}
 	}
 
-	if isBlank(t.Distinct) && t.checkChannel(similar, l) != nil {
+	if isBlank(t.Distinct) && t.checkChannel(similar, l) != nil && t.checkChannel(earlier, l) == nil {
 		found.Doubt(rules.CodePurchaseSplit, "distinct",
 			"本年度有品目相近的采购，合并计算则不得采用%s，且登记时未填写「与相近品目的区别」。请核实是否化整为零",
 			t.Channel.Label())
@@ -220,14 +229,14 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 	return found
 }
 
-// checkGrantDuration refuses a grant whose term, which begins on the day from, is longer than l.GrantMonths.
-func (t Terms) checkGrantDuration(from calendar.Date, l Limits) error {
+// findLongGrant finds a grant whose term, which begins on the day from, is longer than l.GrantMonths.
+func (t Terms) findLongGrant(from calendar.Date, l Limits) (found procedure.Findings) {
 	last := from.AddMonths(l.GrantMonths).AddDays(-1)
 	if t.Term.Until > last.String() {
-		return invalidf(CodeDay, "资助的项目最长 %d 个月，最迟%s结束（%s）。",
+		found.Irregular(CodeDay, "term", "资助的项目最长 %d 个月，本协议晚于%s结束（%s）",
 			l.GrantMonths, last.Long(), l.Local.Citation("project_term"))
 	}
-	return nil
+	return found
 }
 
 // chooseChannel returns the procurement methods that are allowed once the buyer's earlier purchases are

@@ -202,10 +202,10 @@ func TestCheckWithoutCase(t *testing.T) {
 		says   string // empty: it passes
 	}{
 		"talks above the limit":       {func(*Terms) {}, ""},
-		"no method above the limit":   {func(t *Terms) { t.Channel = rules.BelowLimit }, "达到采购限额"},
-		"talks in place of a tender":  {func(t *Terms) { t.Budget = 5_000_000_00 }, "须公开招标"},
+		"no method above the limit":   {func(t *Terms) { t.Channel = rules.BelowLimit }, doubt + "达到采购限额"},
+		"talks in place of a tender":  {func(t *Terms) { t.Budget = 5_000_000_00 }, doubt + "须公开招标"},
 		"with approval":               {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "财采〔2026〕3号" }, ""},
-		"with none":                   {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "无" }, "须公开招标"},
+		"with none":                   {func(t *Terms) { t.Budget, t.Approval = 5_000_000_00, "无" }, doubt + "须公开招标"},
 		"with none needed":            {func(t *Terms) { t.Approval = "无" }, doubt + "不是批准文号"},
 		"a small one from one source": {func(t *Terms) { t.Budget, t.Channel = 3_000_00, rules.SoleSource }, ""},
 		"split": {
@@ -214,7 +214,7 @@ func TestCheckWithoutCase(t *testing.T) {
 				t.Budget = 290_000_00
 				t.Channel = rules.BelowLimit
 			},
-			"化整为零",
+			doubt + "化整为零",
 		},
 		"another item": {func(t *Terms) { t.Budget, t.Channel = 290_000_00, rules.BelowLimit }, ""},
 		"split into phases": {
@@ -223,7 +223,7 @@ func TestCheckWithoutCase(t *testing.T) {
 				t.Budget = 290_000_00
 				t.Channel = rules.BelowLimit
 			},
-			"化整为零",
+			doubt + "化整为零",
 		},
 		"split under a year": {
 			func(t *Terms) {
@@ -231,9 +231,9 @@ func TestCheckWithoutCase(t *testing.T) {
 				t.Budget = 290_000_00
 				t.Channel = rules.BelowLimit
 			},
-			"化整为零",
+			doubt + "化整为零",
 		},
-		"served before it is signed": {func(t *Terms) { t.Term.From = "2026-11-19" }, "先服务、后补合同"},
+		"served before it is signed": {func(t *Terms) { t.Term.From = "2026-11-19" }, doubt + "先服务、后补合同"},
 		"no first day":               {func(t *Terms) { t.Term.From = "" }, "履行开始日期"},
 		"not signed":                 {func(t *Terms) { t.Signed = calendar.Date{} }, "请填写签订日期"},
 		"no yearly budget":           {func(t *Terms) { t.Funds = nil }, ""},
@@ -262,7 +262,7 @@ func TestCheckWithoutCase(t *testing.T) {
 				t.Channel = rules.BelowLimit
 				t.Distinct = "不同"
 			},
-			"化整为零",
+			doubt + "化整为零",
 		},
 		"a grant of a year": {func(t *Terms) { t.Channel, t.Price = rules.Grant, 299_999_99 }, ""},
 		"one at the purchase limit": {
@@ -271,15 +271,15 @@ func TestCheckWithoutCase(t *testing.T) {
 		},
 		"a longer one": {
 			func(t *Terms) { t.Channel, t.Term.Until = rules.Grant, "2027-12-01" },
-			"最长 12 个月",
+			doubt + "最长 12 个月",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			terms := care(t)
 			test.change(&terms)
-			requireOutcome(t, test.says, terms.DoubtsWithoutCase(limits(t), earlier),
-				terms.CheckWithoutCase(limits(t), earlier))
+			irregular, err := terms.CheckWithoutCase(limits(t), earlier)
+			requireOutcome(t, test.says, append(irregular, terms.DoubtsWithoutCase(limits(t), earlier)...), err)
 		})
 	}
 }
@@ -291,11 +291,11 @@ func TestSplitCountsByBudgetYear(t *testing.T) {
 	earlier := []rules.Bought{
 		{Number: "A1", Item: terms.Item, Day: "2027-04-02", Budget: 290_000_00, Channel: rules.BelowLimit},
 	}
-	require.NoError(t, terms.CheckWithoutCase(limits(t), earlier))
+	require.NoError(t, terms.CheckMethod(limits(t), earlier))
 	served, funded := terms, terms
 	served.Term.From, funded.Funds = "2027-04-02", []Fund{{Year: 2027}}
-	require.ErrorContains(t, served.CheckWithoutCase(limits(t), earlier), "化整为零")
-	require.ErrorContains(t, funded.CheckWithoutCase(limits(t), earlier), "化整为零")
+	require.ErrorContains(t, served.CheckMethod(limits(t), earlier), "化整为零")
+	require.ErrorContains(t, funded.CheckMethod(limits(t), earlier), "化整为零")
 }
 
 func TestWhatAContractAddsToTheYearsPurchases(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -88,7 +89,7 @@ func (b *Book) checkUndo(u Undo) error {
 		return err
 	case e.Acceptance != nil:
 		return after.checkPaidWithinAccepted(e.Acceptance.Milestone)
-	case e.Fund != nil && after.isOverdrawn():
+	case e.Fund != nil && !b.AwaitsReview(e.Seq) && after.isOverdrawn():
 		return conflictf(CodeBudget, "该笔预算已用于支付。请先登记正确的预算并经复核，或冲销相关支付记录。")
 	}
 
@@ -126,11 +127,15 @@ func (b *Book) milestoneAddedBy(seq int) int {
 	return 1 + slices.IndexFunc(b.Stages, func(s Stage) bool { return s.seq == seq })
 }
 
-// checkPaidWithinAccepted refuses a state in which, on some day, more was paid for a milestone than accepted.
+// checkPaidWithinAccepted refuses a state in which the ordinary payments for a milestone exceed what is accepted.
 func (b *Book) checkPaidWithinAccepted(milestone int) error {
-	for _, e := range slices.Backward(b.EntriesInForce()) {
+	left := b.Stages[milestone-1].sumTaken()
+	payments := slicex.Filter(b.EntriesInForce(), func(e Entry) bool {
+		return e.Payment != nil && e.Payment.Milestone == milestone && !e.AlreadyPaid
+	})
+	for _, e := range payments {
 		p := e.Payment
-		if p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
+		if left -= p.Fen; left < 0 {
 			return conflictf(CodeAbove,
 				"本次验收的款项已支付，冲销后支付金额将超过验收金额。请先冲销第 %d 笔支付（%s 元），重新验收后再按凭证登记。",
 				e.Seq, rules.Yuan(p.Fen))

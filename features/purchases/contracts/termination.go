@@ -1,7 +1,6 @@
 package contracts
 
 import (
-	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -169,7 +168,7 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 			"尚未验收任何服务，预付款须全部退回。已部分履行的，请先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
 
-	return cmp.Or(b.checkDaySinceSigning(t.Day, today), b.checkTerminationDay(t.Day))
+	return b.checkDaySinceSigning(t.Day, today)
 }
 
 // terminationDoubts warns if a termination does not state the earned share of the advance, and the book computes one.

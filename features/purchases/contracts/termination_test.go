@@ -178,12 +178,13 @@ func TestTerminationFollowsAcceptedWork(t *testing.T) {
 		e.Termination.Day = day(t, on)
 		return e
 	}
+	irregularOn := func(on string) string { return DescribeIrregular(p.after(dated(on)).last().Warnings) }
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-	p.refused(CodeDay, dated("2026-11-25")) // before the term
-	p.refused(CodeDay, dated("2027-02-27")) // inside the part that was accepted in full
+	require.NotEmpty(t, irregularOn("2026-11-25")) // before the term
+	require.NotEmpty(t, irregularOn("2027-02-27")) // inside the part that was accepted in full
 	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Reduced, Fen: 50_000_00, Why: "只做了三周"}))
-	p.refused(CodeDay, dated("2027-02-20"))
-	p.does(dated("2027-03-21")) // before the acceptances, which settle what was done
+	require.NotEmpty(t, irregularOn("2027-02-20"))
+	require.Empty(t, irregularOn("2027-03-21")) // before the acceptances, which settle what was done
 }
 
 func TestReturnIsUndone(t *testing.T) {
@@ -334,7 +335,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before it": {
 			in:    p.after(reducedTo(t, 2, 1)),
 			entry: terminatedOn(t, "2027-05-30"),
-			says:  "2027-05-31 起提供，解除日期不得早于",
+			says:  doubt + "自2027年5月31日（周一）起才提供",
 		},
 		"it was worth nothing": {
 			in:    p.after(reducedTo(t, 2, 0)),
@@ -344,7 +345,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before finished work": {
 			in:    p.after(passed(t, 2)),
 			entry: terminatedOn(t, "2027-06-02"),
-			says:  "全额验收",
+			says:  doubt + "全额验收",
 		},
 		"on its early acceptance": {in: p.after(passed(t, 2)), entry: terminatedOn(t, "2027-06-03"), says: ""},
 		"before an advance is due": {
@@ -360,7 +361,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 		"before it is signed": {
 			in:    more.after(reducedTo(t, 3, 1)),
 			entry: terminatedOn(t, "2027-04-30"),
-			says:  "2027-05-01 起提供，解除日期不得早于",
+			says:  doubt + "起才提供服务",
 		},
 		"an unused supplement": {
 			in:    more.after(moved(t, 1, "2027-03-01"), moved(t, 3, "2027-07-01"), reducedTo(t, 2, 1)),

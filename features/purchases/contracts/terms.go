@@ -34,6 +34,8 @@ const (
 	CodeSecond    = "contract.second"    // another person must decide
 	CodeClosed    = "contract.closed"    // its case is archived
 	CodeMoved     = "contract.moved"     // the request's key was used for another entry
+
+	CodeAlreadyPaid = "contract.already_paid" // a finding: money was entered as already paid, or that was reversed
 )
 
 // Terms is what buyer and provider have agreed.
@@ -178,8 +180,8 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	case t.Price > t.Budget:
 		return invalidf(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。",
 			rules.Yuan(t.Price), rules.Yuan(t.Budget), t.cite("政府采购法第六条：严格按照批准的预算执行"))
-	case t.Signed.IsZero() || t.Signed.After(until):
-		return invalidf(CodeDay, "签订日期不得晚于合同到期日。")
+	case t.Signed.IsZero():
+		return invalidf(CodeDay, "请填写签订日期。")
 	case t.PayWithin < 1 || t.PayWithin > maxPayDays:
 		return invalidf(CodeTerms, "付款期限须在 1 至 %d 日之间%s。",
 			maxPayDays, t.cite("保障中小企业款项支付条例第九条"))
@@ -220,10 +222,10 @@ func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	return nil
 }
 
-// check refuses a fund without a basis or a valid amount, or whose year is not that of the signing or one
-// of the next four.
+// check refuses a fund without a basis or a valid amount, or whose year is before both the signing and the
+// service, or more than four years after the signing.
 func (f Fund) check(t Terms) error {
-	if f.Year < t.Signed.Year || f.Year > t.Signed.Year+4 {
+	if from, _ := t.termDays(); f.Year < min(t.Signed.Year, from.Year) || f.Year > t.Signed.Year+4 {
 		return invalidf(CodeBudget, "%d 年不在合同期内。", f.Year)
 	}
 	if isBlank(f.Basis) {

@@ -51,7 +51,7 @@ func TestLimitsOfTerms(t *testing.T) {
 		"above a small budget":     {func(c *Terms) { c.Budget, c.Channel = 1, rules.BelowLimit }, "超过预算 0.01 元。"},
 		"not signed":               {func(c *Terms) { c.Signed = calendar.Date{} }, "签订日期"},
 		"signed on the last day":   {signedOn("2027-11-30"), ""},
-		"signed after the end":     {signedOn("2027-12-01"), "签订日期"},
+		"signed after the end":     {signedOn("2027-12-01"), ""},
 		"no day to pay":            {func(c *Terms) { c.PayWithin = 0 }, "1 至 60 日"},
 		"one day to pay":           {func(c *Terms) { c.PayWithin = 1 }, ""},
 		"60 days to pay":           {func(c *Terms) { c.PayWithin = 60 }, ""},

@@ -11,26 +11,34 @@ import (
 )
 
 // A warned payment is one that was recorded although it raised a doubt, a warning that does not block an entry but
-// stays on record. This file collects the doubts about a payment, so that it can be reported.
+// stays on record. This file collects the doubts about a payment, so that it can be reported. Irregular entries of
+// other kinds are reported in the same list.
 
-// WarnedPayment returns an entry of the contract id as a warned payment, or nil if it pays nothing out or raised no
-// doubt. For a payment, the doubts about the acceptances of its milestone and about a settlement count too.
+// isListedByItself reports whether an entry is listed even if it pays nothing out.
+func (e Entry) isListedByItself() bool { return e.Afterwards || DescribeIrregular(e.Warnings) != "" }
+
+// WarnedPayment returns an entry of the contract id for the list of warned payments, or nil. An entry is listed if it
+// pays money out and has raised a doubt, is irregular, or was entered afterwards. For a payment, the doubts about the
+// acceptances of its milestone and about a settlement count too, unless they are listed already.
 func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
-	doubts, paid := e.Warnings, ""
+	doubts, what := e.Warnings, b.EntryTitle(e)
 	switch {
 	case e.Refund != nil:
-		paid = e.What() + " " + rules.Yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept)
+		what += " " + rules.Yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept) + " 元"
 	case e.Payment != nil:
-		paid = "支付 " + rules.Yuan(e.Payment.Fen)
+		what += " " + rules.Yuan(e.Payment.Fen) + " 元"
 		for _, ground := range b.listGrounds(e.Payment.Milestone) {
-			if ground.Acceptance != nil || ground.Settlement != nil {
+			if (ground.Acceptance != nil || ground.Settlement != nil) && !ground.isListedByItself() {
 				doubts = slices.Concat(doubts, ground.Warnings)
 			}
 		}
-	default:
+	case !e.isListedByItself():
 		return nil
 	}
 
+	if e.Afterwards {
+		what += "（事后补录）"
+	}
 	reason := record.ReasonOf(doubts)
 	if reason == "" {
 		return nil
@@ -44,7 +52,7 @@ func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 		Unit:     b.Unit,
 		Payer:    e.By.Title(),
 		At:       e.At,
-		Reason:   fmt.Sprintf("合同 %s %s 元，%s", b.Number, paid, reason),
+		Reason:   fmt.Sprintf("合同 %s %s，%s", b.Number, what, reason),
 	}
 }
 

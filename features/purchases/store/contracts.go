@@ -13,6 +13,7 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/each"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
 	"gongzhi/store/db"
@@ -277,11 +278,19 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		if err := store.SaveWarnedPayment(tx, *payment); err != nil {
 			return err
 		}
-		err := store.EnqueueInTx(tx, notify.ReportPayment(*payment, "", "疑点见合同台账", last.Told)...)
-		if err != nil {
+		if err := store.EnqueueInTx(tx, reportEntry(*payment, last)...); err != nil {
 			return err
 		}
 	}
 
 	return db.ErrorOf(tx.Save(&row), "sum a contract up")
+}
+
+// reportEntry returns the messages about a listed entry. There are none if it awaits a review, because the request for
+// that tells the head.
+func reportEntry(listed record.WarnedPayment, e contracts.Entry) []notify.Message {
+	if e.Pending {
+		return nil
+	}
+	return notify.ReportPayment(listed, "", "疑点见合同台账", e.Told)
 }

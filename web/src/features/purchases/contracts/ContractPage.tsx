@@ -156,6 +156,8 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
                 </Button>
               ) : onlyPostpones(l) ? (
                 "待街道负责人或区政府办复核，复核期间不影响支付。"
+              ) : l.already_paid ? (
+                "待街道负责人或区政府办复核，同意前本合同暂停支付。"
               ) : l.write_off ? (
                 "待街道负责人或区政府办复核。"
               ) : isAgreement(c, l.seq) ? (
@@ -170,12 +172,16 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
   );
 }
 
-/** A contract without a case, or one that departs from the approved terms, is paid only after its review. */
+/** A contract without a case, or one that is irregular or departs from the approval, is paid only after its review. */
 function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   const line = c.lines.find((l) => l.seq === registration);
   if (c.rejected && !c.void) {
     return (
-      <Alert type="warning" showIcon title="复核未通过，不得支付。请点击「作废登记」，改正后重新登记，或先办理采购。" />
+      <Alert
+        type="warning"
+        showIcon
+        title="复核未通过，不得支付。登记有误的，请点击「作废登记」，改正后重新登记；不再履行的，请解除合同。"
+      />
     );
   }
   if (!line?.pending) {
@@ -185,7 +191,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
     <Alert
       type="info"
       showIcon
-      title={`${line.by}${c.terms.case ? "登记的合同与审批不一致" : "直接登记本合同"}，经复核同意后方可支付`}
+      title={`${line.by}${c.terms.case ? "登记的合同有下列情形" : "直接登记本合同"}，经复核同意后方可支付`}
       description={
         <>
           <p>{line.demands}</p>

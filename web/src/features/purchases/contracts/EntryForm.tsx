@@ -29,7 +29,7 @@ import { type Ground, isOpen, reviewPapers, reviewTitle, surplusOf, type Verdict
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
-  | { kind: "work" | "acceptance" | "payment" | "change"; place: number }
+  | { kind: "work" | "acceptance" | "payment" | "already_paid" | "change"; place: number }
   | { kind: "undo" | "review"; seq: number; text: string }
   | { kind: "refund"; bond: Contract["bonds"][number] }
   | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" | "reduction" | "write_off" };
@@ -69,6 +69,7 @@ const titles: Record<EntryTarget["kind"], string> = {
   work: "记录服务",
   acceptance: "逐项验收",
   payment: "登记支付",
+  already_paid: "已付款补登",
   change: "变更完成日期",
   undo: "冲销",
   review: "复核预算",
@@ -93,6 +94,11 @@ function acceptanceCountsOf(v: Values) {
   const { asked, satisfied } = countsOf(v);
   const isUnheard = !asked && satisfied === undefined;
   return (isUnheard ? { asked: 0, satisfied: 0 } : { asked, satisfied }) as { asked: number; satisfied: number };
+}
+
+function paymentOf(milestone: number, v: Values) {
+  const { fen, day, voucher } = v;
+  return { milestone, fen, day, voucher, ...compact({ invoice: v.invoice, payee: v.payee, account: v.account }) };
 }
 
 /** Converts a form's values to a contract entry. */
@@ -129,18 +135,13 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           ...(v.early ? { why_early: v.early } : {}),
           ...(v.group ? { group: splitAllWords(v.group) } : {}),
         },
+        at_once: true,
       };
     }
     case "payment":
-      return {
-        payment: {
-          milestone: target.place,
-          fen: v.fen,
-          day: v.day,
-          voucher: v.voucher,
-          ...compact({ invoice: v.invoice, payee: v.payee, account: v.account }),
-        },
-      };
+      return { payment: paymentOf(target.place, v), at_once: true };
+    case "already_paid":
+      return { already_paid: paymentOf(target.place, v), at_once: true };
     case "reduction": {
       const cuts = Object.entries(v.cuts ?? {}).flatMap(([key, fen]) => {
         const [milestone = 0, item = 0] = key.split(".").map(Number);
@@ -207,6 +208,7 @@ export function EntryForm({
     ...(own ? { community: own.code } : {}),
     ...(target.kind === "return" || target.kind === "write_off" ? { fen: c.back ?? c.written_off } : {}),
     ...(target.kind === "payment" && stage ? { fen: stage.accepted - stage.paid, account: c.account ?? "" } : {}),
+    ...(target.kind === "already_paid" ? { account: c.account ?? "" } : {}),
     ...(target.kind === "acceptance"
       ? {
           group: (c.group ?? []).join("、"),
@@ -284,6 +286,15 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
       return <AcceptanceFields of={c.stages[target.place - 1]} contract={c} />;
     case "payment":
       return <PaymentFields of={c} />;
+    case "already_paid":
+      return (
+        <>
+          <p className="muted">
+            财务已经支付、但无法「登记支付」的款项（如尚未验收，或超过验收金额、年度预算），请按凭证如实填写。该款项计入已支付，验收后自动抵扣，并列入有疑点的付款；街道负责人复核同意前，本合同暂停支付。
+          </p>
+          <PaymentFields of={c} />
+        </>
+      );
     case "reduction":
       return <ReductionFields of={c} />;
     case "write_off":

@@ -67,7 +67,7 @@ function Stage({
           </p>
         )}
         <div className="row">
-          {open && may.serve && <Button onClick={() => onDo({ kind: "work", place })}>记录服务</Button>}
+          {!s.advance && may.serve && <Button onClick={() => onDo({ kind: "work", place })}>记录服务</Button>}
           {open && may.buy && !inCase && <Button onClick={() => onDo({ kind: "acceptance", place })}>逐项验收</Button>}
           {open && may.buy && <Button onClick={() => onDo({ kind: "change", place })}>变更完成日期</Button>}
           {open && inCase && <span className="muted">办件中的中期评估通过后，即可拨付本期款项。</span>}
@@ -76,6 +76,7 @@ function Stage({
               登记支付
             </Button>
           )}
+          {may.pay && <Button onClick={() => onDo({ kind: "already_paid", place })}>已付款补登</Button>}
         </div>
       </div>
     </section>

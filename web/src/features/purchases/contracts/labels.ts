@@ -8,7 +8,7 @@ type ItemState = ContractStage["items"][number];
 /** The number of the entry that registers a contract. */
 export const registration = 1;
 
-/** Whether an entry is reviewed like the contract itself: that, a supplement, or an early acceptance or settlement. */
+/** Whether an entry is reviewed like the contract itself: for example a supplement or an early acceptance. */
 export const isAgreement = (c: Contract, seq: number) =>
   seq === registration || c.lines.some((l) => l.seq === seq && l.agreement);
 
@@ -30,7 +30,7 @@ export function reviewTitle(c: Contract, seq: number): string {
 
 /** The papers against which the reviewer checks an entry. */
 export function reviewPapers(c: Contract, seq: number): string {
-  if (c.lines.some((l) => l.seq === seq && l.postpones)) {
+  if (c.lines.some((l) => l.seq === seq && (l.postpones || l.already_paid))) {
     return "合同、验收材料和付款凭证";
   }
   return isAgreement(c, seq) ? "合同及纸质审批材料" : "批复文件";
@@ -64,8 +64,13 @@ export const grounds = [
 
 export type Ground = (typeof grounds)[number]["value"];
 
-/** The label of the money to be returned, which depends on the funding channel. */
-export const surplusOf = (c: Contract): string => (c.terms.channel === "grant" ? "结余" : "预付款");
+/** The label of the money to be returned, which depends on how it came to be paid. */
+export function surplusOf(c: Contract): string {
+  if (c.terms.channel === "grant") {
+    return "结余";
+  }
+  return c.lines.some((l) => l.already_paid) ? "多付款" : "预付款";
+}
 
 /** Describes an item's verdict in the latest acceptance. */
 export function formatVerdict(item: ItemState): string {

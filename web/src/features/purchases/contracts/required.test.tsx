@@ -84,6 +84,7 @@ const samples: Record<EntryTarget["kind"], Sample[]> = {
     { variant: "under the law", book: "under the law", subject: first, values: { ...passed, ...heard, text } },
   ],
   payment: [{ book: "accepted", subject: first, values: { ...paid, invoice: "1", payee: "春晖", account: "62" } }],
+  already_paid: [{ subject: first, values: { ...paid, invoice: "1", payee: "春晖", account: "62" } }],
   change: [{ subject: first, values: { day: "2027-06-30", text } }],
   undo: [{ book: "accepted", subject: { seq: 3, text }, values: { text } }],
   review: [

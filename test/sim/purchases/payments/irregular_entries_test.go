@@ -45,7 +45,6 @@ func TestAlreadyPaid_ASmallPurchaseEndsWithItsAcceptance(t *testing.T) {
 func TestAlreadyPaid_APurchaseNeedsNoSecondPayment(t *testing.T) {
 	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
 		first, _ := s.SignHalves()
-		s.Answer(s.C, "contract_filing", "submit", nil).Must()
 		s.Enter(s.Clerk(), s.C, "already_paid", sim.Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-1"}).Must()
 		advance := sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-2"}
 		s.Refused(s.Enter(s.Clerk(), s.C, "payment", advance), contracts.CodeSecond)

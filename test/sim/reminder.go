@@ -172,7 +172,7 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}
 
-	isReview := p.Title == "复核合同" || p.Title == "复核预付款"
+	isReview := p.Title == "复核合同" || p.Title == "复核预付款" || p.Title == "等待负责人复核"
 	if p.Stage == "performance" && isReview { // the street's head is asked himself
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}

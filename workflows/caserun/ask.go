@@ -32,6 +32,7 @@ type Round struct {
 	subject      string
 	ordinal      int
 	failed       string // why the previous count failed: see WithFailedCount
+	ownTitle     string // see TitledForSeat
 	set          procedure.Set
 	earliest     calendar.Date   // see DatedFrom
 	facts        json.RawMessage // the facts of the form that came with its answer; nil: no form came
@@ -133,6 +134,7 @@ func (c Case) nextRound(stage procedure.Stage, ask askOptions) *Round {
 		subject:      ask.subject,
 		ordinal:      ask.ordinal,
 		failed:       ask.failedCount,
+		ownTitle:     ask.ownTitle,
 		set:          ask.set,
 		earliest:     ask.earliest,
 		moot:         ask.moot,
@@ -141,6 +143,14 @@ func (c Case) nextRound(stage procedure.Stage, ask askOptions) *Round {
 	}
 	c.markStep(fmt.Sprintf("%s#%d", key, n))
 	return r
+}
+
+// taskTitle returns the title of h's task.
+func (r *Round) taskTitle(h procedure.Holder) string {
+	if r.ownTitle != "" && h.Role == r.stage.Seat.Role {
+		return r.ownTitle
+	}
+	return r.stage.Title
 }
 
 // taskText returns the instruction on h's task: Stage.Does with the reason for a failed previous count, if any. In a

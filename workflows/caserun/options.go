@@ -19,6 +19,7 @@ type askOptions struct {
 	person      *procedure.Holder  // the person in that unit who is asked by name
 	people      []procedure.Holder // people who are asked by name, each with a task
 	beside      procedure.Role     // a post that is asked too: see Beside
+	ownTitle    string             // see TitledForSeat
 	answerer    *procedure.Actor   // receives the actor who answered
 	hasForm     *bool              // receives whether a form came with the answer
 	subject     string             // what the round is about, such as a month («2026年10月»)
@@ -77,6 +78,10 @@ func ToPeople(people []procedure.Holder) Option {
 // Beside also asks a post of the filing unit, if somebody holds it. The first answer then decides (或签).
 // An empty role asks nobody.
 func Beside(role procedure.Role) Option { return func(a *askOptions) { a.beside = role } }
+
+// TitledForSeat gives another title to the task of the stage's own seat, if only the post that is asked Beside it can
+// do what the stage's title says.
+func TitledForSeat(title string) Option { return func(a *askOptions) { a.ownTitle = title } }
 
 // AnsweredBy stores in who the actor who answered, so that later steps can act in their name.
 func AnsweredBy(who *procedure.Actor) Option { return func(a *askOptions) { a.answerer = who } }

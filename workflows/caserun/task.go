@@ -92,7 +92,7 @@ func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Act
 	e := procedure.Opened{
 		Task:    t.id,
 		Stage:   r.stage.Name,
-		Title:   r.stage.Title,
+		Title:   r.taskTitle(t.holder),
 		Does:    r.taskText(t.holder),
 		Round:   r.n,
 		Holder:  t.holder,

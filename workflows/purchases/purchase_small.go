@@ -188,17 +188,17 @@ func (c smallCase) performContract() procedure.Answer {
 	answer := c.Decide(small.Performance, first...)
 	for answer == small.Booked {
 		c.overpaid = c.facts.PayStep == purchasing.StepRecover
-		beside := withCashier(c.facts)
+		beside := []caserun.Option{withCashier(c.facts)}
 		// The head is asked in addition to the clerk and not instead, because the district may review in the head's
 		// place.
 		if c.facts.PayStep == purchasing.StepReview {
-			beside = caserun.Beside(procedure.StreetHead)
+			beside = []caserun.Option{caserun.Beside(procedure.StreetHead), caserun.TitledForSeat(small.AwaitingReview)}
 		}
 		if c.facts.PayBy.IsZero() {
 			answer = c.Decide(small.Performance)
 		} else {
-			answer = c.Decide(small.Performance,
-				append(dueByContract(c.Case, c.facts.PayBy), caserun.Edited(c.facts.AdaptPayment), beside)...)
+			due := append(dueByContract(c.Case, c.facts.PayBy), caserun.Edited(c.facts.AdaptPayment))
+			answer = c.Decide(small.Performance, append(due, beside...)...)
 		}
 	}
 

@@ -292,5 +292,12 @@ func reportEntry(listed record.WarnedPayment, e contracts.Entry) []notify.Messag
 	if e.Pending {
 		return nil
 	}
-	return notify.ReportPayment(listed, "", "疑点见合同台账", e.Told)
+
+	messages := notify.ReportPayment(listed, "", "疑点见合同台账", e.Told)
+	if !e.MovesMoney() {
+		for i := range messages {
+			messages[i].Kind = notify.Irregular
+		}
+	}
+	return messages
 }

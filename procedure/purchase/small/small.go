@@ -266,15 +266,20 @@ var (
 			},
 			{
 				Answer: Booked,
-				Label:  "已在合同中登记，继续办理",
+				Label:  "按合同台账继续办理",
 				Said:   "已登记",
 				Effect: procedure.Forward,
 				After:  "按合同台账的登记内容继续办理",
 				Gained: true,
+
+				OffPlatform: true, // it may follow a payment that is entered afterwards
 			},
 		},
 	}
 )
+
+// AwaitingReview is the title of the buyer's task while the head has to review the contract.
+const AwaitingReview = "等待负责人复核"
 
 // AdaptPayment returns the stage Performance as it is asked while money is due. It keeps its name, by which
 // clients find the task.

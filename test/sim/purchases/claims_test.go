@@ -186,8 +186,15 @@ func sendRequestsAtOnce(script claimScript) {
 	contract := func(i int) (string, sim.Object) {
 		return "/contracts", script.contractTerms(fmt.Sprint("HT-", i), "维修")
 	}
-	require.Len(script, script.postAtOnce(clerk.Client, "rules.purchase_split", contract), 1)
-	script.Refused(clerk.Post("/contracts", script.contractTerms("HT-A", "保洁")), "rules.purchase_split")
+	withinLimit := 0
+	for _, r := range script.postAtOnce(clerk.Client, "", contract) {
+		if !strings.Contains(string(r.Body), "rules.purchase_split") {
+			withinLimit++
+		}
+	}
+	require.Equal(script, 1, withinLimit)
+	require.True(script,
+		clerk.Post("/contracts", script.contractTerms("HT-A", "保洁")).Must().Mentions("rules.purchase_split"))
 
 	draft := small("印刷", 200_000)
 	draft["draft"] = "d1"
@@ -318,6 +325,16 @@ func TestClaims_OnlyTheLastApprovalPutsALaterPurchaseFirst(t *testing.T) {
 			s.Answer(first, "meeting", "agree", nil).Must()
 		})
 	}
+}
+
+func TestClaims_AContractThatIsBarredByTheLimitIsNoWrongResult(t *testing.T) {
+	t.Parallel()
+	playClaims(t, "", func(s claimScript) {
+		s.Clerk().Post("/contracts", s.contractTerms("HT-1", "保洁")).Must()
+		s.Clerk().Post("/contracts", s.contractTerms("HT-2", "保洁")).Must()
+		out, err := s.verifyAll()
+		require.NoError(t, err, out)
+	})
 }
 
 func TestClaims_StoredContractsOverTheLimitAreNamedAndOneIsRefused(t *testing.T) {

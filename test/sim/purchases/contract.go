@@ -46,6 +46,7 @@ type movement struct {
 	gross     int64 // the value of an acceptance before the advance is set off
 	seq       int   // the number of its entry
 	voucher   string
+	isAhead   bool // it was entered as already paid
 }
 
 // contractView is what the model reads of the page of a contract.
@@ -70,6 +71,7 @@ type contractView struct {
 		Seq               int
 		Text              string
 		Agreement         bool
+		Warnings          []procedure.Finding
 		Pending, Reversed bool
 	}
 	Back                 int64
@@ -145,13 +147,15 @@ func contractWithoutCase(world *sim.World, street string) {
 	by := currentLedger.clerk()
 	r := by.Post("/contracts", currentLedger.complete(terms))
 	if !r.OK() {
-		if !strings.HasPrefix(r.Problem.Code, "rules.") { // only the limits stand against it
-			world.Failf("refused.contract", "", "%s", r)
-		}
+		world.Failf("refused.contract", "", "%s", r)
 		return
 	}
 
 	r.Into(&currentLedger.view)
+	if currentLedger.brokeLimit() {
+		currentLedger.checkBarredByLimit()
+		return
+	}
 	checkSplit(world, currentLedger.view.ID, purchase)
 	currentLedger.confirm(by)
 	currentLedger.settle()
@@ -353,6 +357,9 @@ func (l *ledger) accept(due calendar.Date) {
 
 		if len(verdicts) == 0 {
 			continue
+		}
+		if w.Upset(10) {
+			l.payAhead(i + 1)
 		}
 
 		asked := w.Between(10, 40)

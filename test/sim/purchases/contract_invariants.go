@@ -69,8 +69,9 @@ func (l *ledger) checkTerms() {
 	l.signed = t.Signed
 }
 
-// check: paid ≤ accepted ≤ contract ≤ budget, on every day. An advance is paid unaccepted, and supplements add up to a
-// tenth (政府采购法 art. 6, 49; 实施条例 art. 45, 51).
+// check: paid ≤ accepted ≤ contract ≤ budget. An advance is paid unaccepted, and supplements add up to a tenth
+// (政府采购法 art. 6, 49; 实施条例 art. 45, 51). Only money that was entered as already paid may exceed what is accepted,
+// and an entry whose day is out of order is marked as irregular.
 func (l *ledger) check() {
 	l.noteMidtermReviews()
 	fail := func(rule, format string, args ...any) { l.w.Failf(rule, l.number, format, args...) }
@@ -79,19 +80,20 @@ func (l *ledger) check() {
 		l.added > l.price/10 {
 		fail("contract.above", "accepted %d, price %d, added %d, budget %d", accepted, l.price, l.added, l.budget)
 	}
-	if paid > max(accepted, l.worth()) {
+	if paid-l.sumPaidAhead() > max(accepted, l.worth()) {
 		fail("contract.overpaid", "paid %d, accepted %d", paid, accepted)
 	}
 
 	for _, a := range l.acceptances {
-		if a.day.Before(l.from) {
+		if a.day.Before(l.from) && !l.isIrregular(a.seq) {
 			fail("contract.accepted-early", "accepted on %s, served from %s", a.day, l.from)
 		}
 	}
 
-	for _, p := range l.payments {
+	regular := slices.DeleteFunc(slices.Clone(l.payments), func(p movement) bool { return l.isIrregular(p.seq) })
+	for _, p := range regular {
 		if l.spent == nil && !l.view.Stages[p.milestone-1].Advance &&
-			sumBy(l.payments, p.milestone, p.day) > sumBy(l.acceptances, p.milestone, p.day) {
+			sumBy(regular, p.milestone, p.day) > sumBy(l.acceptances, p.milestone, p.day) {
 			fail("contract.paid-early", "milestone %d is paid on %s before it is accepted", p.milestone, p.day)
 		}
 	}

@@ -132,10 +132,10 @@ func (l *ledger) sumShares(verdicts ...string) (fen int64) {
 }
 
 // checkPayment: no payment leaves the provider with more than the accepted gross value and the advance that
-// is not set off yet.
+// is not set off yet, apart from money already paid for work that is still open.
 func (l *ledger) checkPayment() {
 	kept, open := sum(l.payments)-l.returned, l.sumShares("", "rework")
-	if kept > l.worth()+open {
+	if kept > l.worth()+open+l.sumPaidAhead() {
 		l.w.Failf("contract.overpaid", l.number, "the provider has %d for work worth %d; %d of the advance is open",
 			kept, l.worth(), open)
 	}

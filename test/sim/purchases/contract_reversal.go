@@ -107,6 +107,9 @@ func (l *ledger) reverseAcceptance() {
 	l.payments = slices.DeleteFunc(l.payments, func(p movement) bool {
 		if p.milestone == a.milestone {
 			l.undo(p.seq, false)
+			if p.isAhead {
+				l.checkBarredUntilReview()
+			}
 			l.vouchers = append(l.vouchers, p.voucher)
 			l.releaseVoucher(p.plainVoucher())
 		}

@@ -271,7 +271,11 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		script.File(3000, nil)
 		_, r := world.File(script.Clerk(), "purchase", purchase("活动服务", 297_000))
 		script.Refused(r, "rules.purchase_split")
-		script.Refused(register("活动服务", 297_000), "rules.purchase_split")
+		above := register("活动服务", 297_000).Must()
+		require.True(t, above.Mentions("rules.purchase_split"))
+		var barred struct{ ID string }
+		above.Into(&barred)
+		script.Clerk().Post("/contracts/"+barred.ID+"/entries", sim.Object{"void": sim.Object{"why": "金额有误"}}).Must()
 		register("活动服务", 296_000).Must()
 		script.Refuses("small.limit", 1000, nil)
 

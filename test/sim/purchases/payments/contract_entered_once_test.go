@@ -219,7 +219,11 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 		requireTask := func(title string, milestone int, beside procedure.Role) {
 			t.Helper()
 			roles := slicex.Map(c.OpenTasks(), func(task cases.TaskView) procedure.Role {
-				require.Equal(t, title, task.Title)
+				if beside == procedure.StreetHead && task.Holder.Role != beside {
+					require.Equal(t, "等待负责人复核", task.Title)
+				} else {
+					require.Equal(t, title, task.Title)
+				}
 				require.Equal(t, script.ContractOf(c).Stages[milestone].PayBy.String(), task.AsOwed().Day)
 				return task.Holder.Role
 			})

@@ -93,6 +93,7 @@ func TestAPaymentThatIsEnteredAfterwardsWaitsForNobody(t *testing.T) {
 		line := s.ContractOf(c).Lines[0]
 		require.True(t, line.Afterwards && !line.Pending)
 		require.Equal(t, procedure.Completed, c.Case.State)
+		require.False(t, c.Case.WasLate, "the task has the day of the payment")
 		require.Empty(t, dutyTitles(head))
 		s.W.RunPeriodicWork()
 		require.Len(t, sim.MessagesOf(head, notify.Payment), 1)

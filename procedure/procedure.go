@@ -218,6 +218,8 @@ type WaitTexts struct {
 	Beginnings map[string]string `json:"-"`
 	// Awaits names the party that acts during a wait for time, by Waiting.What.
 	Awaits map[string]AwaitedParty `json:"-"`
+	// Meanwhile has the sentences that say what people may or must do during a wait, by Waiting.What.
+	Meanwhile map[string]string `json:"-"`
 }
 
 // Origin is set for a procedure that a district has defined as data (package flow).

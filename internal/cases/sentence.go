@@ -91,7 +91,21 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 		}
 	}
 
-	return sit.Say(), nil
+	if sit.Suspended != nil || !loaded.Case.State.Open() {
+		return sit.Say(), nil
+	}
+	return withWaitNotes(sit.Say(), loaded.proc, waits), nil
+}
+
+// withWaitNotes returns said, followed by what p says of the open waits: see procedure.WaitTexts.Meanwhile.
+func withWaitNotes(said procedure.Sentence, p procedure.Procedure, waits []record.Wait) procedure.Sentence {
+	for _, w := range waits {
+		note := procedure.Phrase{Text: p.Meanwhile[w.What]}
+		if w.Closed == nil && note.Text != "" && !slices.Contains(said.Parts, note) {
+			said.Text, said.Parts = said.Text+note.Text, append(said.Parts, note)
+		}
+	}
+	return said
 }
 
 // waitsForCorrection reports whether t cannot be answered until the pending correction is confirmed or dropped.

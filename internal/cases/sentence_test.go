@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
@@ -233,4 +235,19 @@ func TestAPauseASuspensionOrAnEndComesBeforeAWait(t *testing.T) {
 	rule.gives("已发放。", "an end", reviewIsDone, grantIsCompleted, func(w *workplace) {
 		w.grant.Ends = map[procedure.CaseState]string{procedure.Completed: "已发放"}
 	})
+}
+
+func TestTheSentenceSaysOnceWhatHoldsDuringAnOpenWait(t *testing.T) {
+	t.Parallel()
+	var p procedure.Procedure
+	p.Meanwhile = map[string]string{"held": "暂停履行。", "display": "可以签订。"}
+	waits := make([]record.Wait, 4)
+	for i, what := range []string{"display", "held", "held", "other"} {
+		waits[i].What = what
+	}
+	waits[0].Closed = new(time.Time{})
+
+	said := withWaitNotes(procedure.Sentence{Text: "当前等待。"}, p, waits)
+	require.Equal(t, "当前等待。暂停履行。", said.Text)
+	require.Equal(t, []procedure.Phrase{{Text: "暂停履行。"}}, said.Parts)
 }

@@ -1,7 +1,10 @@
 package purchase
 
 import (
+	"slices"
+
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/rules/identity"
 )
 
@@ -59,4 +62,32 @@ type Booked struct {
 	Satisfied int64         `json:"satisfied,omitempty"`
 	// Each has a sentence for each of several acceptances. Asked and Satisfied are then those of the largest.
 	Each []string `json:"each,omitempty"`
+}
+
+// listUncorrectedNotices implements procedure.CorrectionRules.Superseded. Nobody looks for a contact in a notice whose
+// business is over. So a correction of that alone reaches only the last notice or, before the result, the invitation
+// and what has followed it.
+func listUncorrectedNotices(p procedure.Progress) (ids []string) {
+	if !slices.Equal(procedure.NewPatch(p.Form, p.Corrected).Members(), []string{"contact"}) {
+		return listNoticesOfEndedRounds(p)
+	}
+
+	first := tenderStart(p)
+	isAwarded := slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool {
+		return n.Index > first && awardedPlace(n.What) > 0
+	})
+	if first == 0 || isAwarded {
+		for _, n := range p.Notices {
+			if n.Actor.IsSystem() {
+				first = n.Index
+			}
+		}
+	}
+
+	for _, n := range p.Notices {
+		if n.Index < first {
+			ids = append(ids, n.Notice)
+		}
+	}
+	return ids
 }

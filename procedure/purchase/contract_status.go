@@ -2,6 +2,7 @@ package purchase
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
 	"gongzhi/calendar"
@@ -15,6 +16,13 @@ import (
 // Compensate upholds a challenge or a complaint when the contract is already being performed. Nothing is undone, and
 // the responsible party pays damages. The buyer may then terminate the contract.
 const Compensate procedure.Answer = "compensate"
+
+// waitNotes say what a wait means for the contract. Only a version with SigningWaits has the first two.
+var waitNotes = map[string]string{
+	"challenge":          "质疑期内可以签订合同，期满后在「签订合同」待办中按实际签订日期登记。",
+	"display":            "公示期内可以签订合同，期满后在「签订合同」待办中按实际签订日期登记。",
+	procedure.WaitRemedy: "因质疑、投诉，本采购暂停；合同已签订的，暂停履行和支付。",
+}
 
 // briefWithContractStatus is brief, with the last day for a challenge at the signing, and the warnings of the
 // ContractStatus at the stages that publish, accept and pay it.
@@ -79,6 +87,9 @@ func (i intake) ContractStatus(ctx context.Context, number string) (status purch
 	if err := i.warnOfUpheldRemedy(ctx, r, &status.Warnings); err != nil {
 		return status, err
 	}
+	if err := i.warnOfPendingCorrection(ctx, r, &status.Warnings); err != nil {
+		return status, err
+	}
 	err = i.warnOfTerminatedPreviousYear(ctx, r, &status.Warnings)
 	return status, err
 }
@@ -136,6 +147,49 @@ func (i intake) warnOfUpheldRemedy(ctx context.Context, r *Record, found *proced
 // AdviceAfterUpholding tells the buyer how to end a contract that is being performed, when a challenge or a complaint
 // about its award has been upheld.
 const AdviceAfterUpholding = "合同不再继续履行的，请在合同页面点击「解除合同」，事由选择「质疑或投诉成立，停止履行」"
+
+// warnOfPendingCorrection warns that the first entry in a contract's book would fix the terms which a correction
+// may be about to change.
+func (i intake) warnOfPendingCorrection(ctx context.Context, r *Record, found *procedure.Findings) error {
+	events, err := i.Events(ctx, r.Filed.Number, 0, 0)
+	if err != nil {
+		return err
+	}
+	fields, err := listFieldsBeingCorrected(events)
+	isRegistered := func(field string) bool { return slices.Contains(registeredFields(), field) }
+	if err != nil || !slices.ContainsFunc(fields, isRegistered) {
+		return err
+	}
+
+	book, err := i.ContractBook(ctx, r.Filed.Number)
+	if err == nil && book != nil && book.FollowsCase {
+		found.Warn("purchase.correction_pending", "",
+			"本合同内容的更正尚待确认。请在确认后再登记验收、支付，否则该更正无法生效")
+	}
+	return err
+}
+
+// registeredFields returns the fields that the signing copies into the contract's book.
+func registeredFields() []string {
+	return slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})
+}
+
+// listFieldsBeingCorrected returns the fields of the correction that awaits its confirmation, if there is one.
+func listFieldsBeingCorrected(events []procedure.Event) ([]string, error) {
+	for _, e := range slices.Backward(events) {
+		switch e.Type {
+		case procedure.CaseCorrected, procedure.CorrectionDropped:
+			return nil, nil
+		case procedure.CorrectionProposed:
+			var proposal procedure.Proposal
+			if err := json.Unmarshal(e.Data, &proposal); err != nil || proposal.Task != "" {
+				return nil, err
+			}
+			return proposal.Fields, nil
+		}
+	}
+	return nil, nil
+}
 
 // warnOfTerminatedPreviousYear warns, for a renewal, that last year's contract with the same supplier has ended early.
 // The warning ends if the renewal is terminated too.

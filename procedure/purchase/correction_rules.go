@@ -101,12 +101,10 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Why:       "书面最后报价登记后，其他报价可能已开启",
 			},
 		},
-		Finals: slices.Concat(termFinals(), recordFinals()),
-		FindFinals: purchasing.FinalOnceRegistered(i, slices.Concat(contractFields, serviceDays, []string{
-			"title", "item", "budget", "budget_line", "bidders",
-		})...),
+		Finals:     slices.Concat(termFinals(), recordFinals()),
+		FindFinals: purchasing.FinalOnceRegistered(i, registeredFields()...),
 		Retracted:  listOutcomeNotices,
-		Superseded: listNoticesOfEndedRounds,
+		Superseded: listUncorrectedNotices,
 		Instead:    "合同尚未签订的，可在「确定供应商」时改由下一名成交，或撤销后重新采购；已签订的，请向财政部门报告",
 	}
 	for _, change := range resultChanges() {

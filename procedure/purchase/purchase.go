@@ -310,6 +310,7 @@ func declareToday() procedure.Procedure {
 				"offers":  {Who: "供应商", Does: "提交响应文件"},
 				WaitFinal: {Who: "供应商", Does: "提交最后报价"},
 			},
+			Meanwhile: waitNotes,
 		},
 		Stages: []procedure.Stage{
 			Voices, Need, Funding, Counsel, Review, Publicity, General, Focused, Invitation, Objections, Change,

@@ -38,12 +38,13 @@ var (
 		RemindDays: 2,
 		Options: []procedure.Option{
 			{
-				Answer:  procedure.Agree,
-				Label:   "考核合格，办理续签",
-				Said:    "考核合格，续签",
-				Effect:  procedure.Forward,
-				Opinion: true,
-				After:   "下一年度另立办件，落实预算后签订合同",
+				Answer:      procedure.Agree,
+				Label:       "考核合格，办理续签",
+				Said:        "考核合格，续签",
+				Effect:      procedure.Forward,
+				Opinion:     true,
+				After:       "下一年度另立办件，落实预算后签订合同",
+				OffPlatform: true,
 			},
 			{
 				Answer:  procedure.Abandon,
@@ -64,17 +65,17 @@ var (
 		Shows:      []string{"renewals"},
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 5 个工作日", rules.Default),
-		Within:     procedure.Workdays("review"),
-		RemindDays: 2,
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行", rules.TextRead),
+		Undated:    "预算批复后办理",
 		Editing:    procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
 		Options: []procedure.Option{
 			{
-				Answer: procedure.Submit,
-				Label:  "报财政部门核对预算",
-				Said:   "已报送",
-				Effect: procedure.Forward,
-				Then:   []string{"renewal_funding"},
+				Answer:      procedure.Submit,
+				Label:       "报财政部门核对预算",
+				Said:        "已报送",
+				Effect:      procedure.Forward,
+				Then:        []string{"renewal_funding"},
+				OffPlatform: true,
 			},
 			{
 				Answer:  procedure.Abandon,
@@ -99,11 +100,13 @@ var (
 		EscalateTo: Funding.EscalateTo,
 		Options: []procedure.Option{
 			{
-				Answer: procedure.Accept,
-				Label:  "预算已落实，可以续签",
-				Said:   "预算已落实",
-				Effect: procedure.Forward,
-				Then:   []string{Signed},
+				Answer:      procedure.Accept,
+				Label:       "预算已落实，可以续签",
+				Said:        "预算已落实",
+				Effect:      procedure.Forward,
+				Then:        []string{Signed},
+				After:       "街道社区办与原供应商签订合同，并按实际签订日期登记",
+				OffPlatform: true,
 			},
 			sendBackOption("须修改，退回"),
 			{
@@ -117,6 +120,14 @@ var (
 		},
 	}
 )
+
+// DatedRenewalTerms edits the stage RenewalTerms for the cases of earlier releases, in which it has a deadline.
+func DatedRenewalTerms(s procedure.Stage) procedure.Stage {
+	s.Basis = newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 5 个工作日", rules.Default)
+	s.Within, s.RemindDays = procedure.Workdays("review"), 2
+	s.Undated = ""
+	return s
+}
 
 // RenewalSignature edits the stage Signature for a renewal: it has no deadline, and declining to sign ends the case.
 func RenewalSignature(s procedure.Stage) procedure.Stage {
@@ -333,7 +344,7 @@ func (ch *checker) checkRenewalContract() {
 	signed, funded := cmp.Or(f.SignedOn, ch.Today), ch.Days[RenewalFunding.Name]
 	if signed.Before(funded) {
 		ch.Irregular(purchasing.CodeSignedUnapproved, "signed_on",
-			"合同于%s签订，早于财政部门核对预算的日期%s（%s第三十三条）。支付前须经街道负责人复核",
+			"合同于%s签订，早于本系统记录的预算核对日期%s（%s第三十三条）。支付前须经街道负责人复核",
 			signed.Long(), funded.Long(), lawBuy)
 	}
 

@@ -358,7 +358,7 @@ const SigningClock = "signing"
 var (
 	Hearing = newBasis("系统默认：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条",
 		rules.Default).WithFigure("opinions")
-	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；系统默认：质疑期满后签订合同", rules.Default)
+	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；系统默认：质疑期满后登记合同", rules.Default)
 	Shown    = newBasis("系统默认：拟定供应商公示 3 个工作日", rules.Default)
 	Held     = newBasis(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", rules.TextRead)
 )

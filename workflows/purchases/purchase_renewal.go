@@ -97,7 +97,13 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 		}
 	})
 
-	switch c.Chain(caserun.One(purchase.RenewalTerms), caserun.One(purchase.RenewalFunding)) {
+	var formerDeadline []caserun.Option
+	if !c.UsesNewPath(gate.RenewalAwaitsItsBudget) {
+		formerDeadline = append(formerDeadline, caserun.Edited(purchase.DatedRenewalTerms))
+	}
+
+	switch c.Chain(c.renewalApproval(purchase.RenewalTerms, formerDeadline...),
+		c.renewalApproval(purchase.RenewalFunding)) {
 	case procedure.Refuse:
 		return c.Close(procedure.Rejected, "未列入预算，不得续签")
 	case procedure.Abandon:
@@ -121,4 +127,11 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	c.signing = true
 	c.performContract() // no remedy cancels a renewal
 	return c.archiveAndClose()
+}
+
+// renewalApproval returns the link of a stage before a renewal's signing. It may have been done on paper at any time in
+// the year before the service, or since.
+func (c purchaseCase) renewalApproval(stage procedure.Stage, opts ...caserun.Option) caserun.ChainLink {
+	return caserun.One(stage, append(opts, caserun.DatedFrom(c.facts.From.AddMonths(-12)),
+		caserun.Worded(stage.Does+"；已在纸面办理的，请填写「实际办理日期」"))...)
 }

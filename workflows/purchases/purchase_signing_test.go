@@ -36,13 +36,14 @@ func signingScripts(set wt.ScriptSet) []wt.Script {
 		wt.Terminates("2026-11-06 15:00"))
 	waited = inVersion4(waited).WithFacts("2026-11-06", map[string]any{"signed_on": "2026-10-26"})
 
-	// The service has run since 1 December. Its contract was signed before the funding is entered.
+	// The service has run since 1 December. Its budget, the check of that and its contract are entered later.
 	renewal := set.Get("purchase-renewal")
-	terms := renewal.Scenes[0]
+	terms := renewal.Scenes[0].HappenedOn("2027-01-05")
 	terms.At = "2027-01-12 10:00"
 	renewal = renewal.Branch("purchase-v5-renewed-late", "2026-10-13", procedure.Terminated,
 		terms,
-		wt.Says("2027-01-14 10:00", purchase.RenewalFunding.Name, procedure.Accept, purchaseOffice),
+		wt.Says("2027-01-14 10:00", purchase.RenewalFunding.Name, procedure.Accept, purchaseOffice).
+			HappenedOn("2027-01-06"),
 		signedOn(renewal, "2027-01-15 10:00").HappenedOn("2027-01-13"),
 		wt.Terminates("2027-01-15 15:00"))
 	renewal.Start = "2027-01-11 09:00"
@@ -67,5 +68,15 @@ func TestPurchase_TheSigningTakesEveryTrueDay(t *testing.T) {
 		})]
 		require.WithinDuration(t, wt.At(want.opens), signing.At, 0, name)
 		require.Equal(t, want.earliest, wt.Payload[procedure.Opened](signing).Reached.String(), name)
+	}
+}
+
+func TestRenewal_TheBudgetHasNoDeadlineAndTakesItsTrueDay(t *testing.T) {
+	t.Parallel()
+	c := family.PerformOnce(t, family.Script("purchase-v5-renewed-late"))
+	require.Nil(t, c.OpenedAt(purchase.RenewalTerms.Name, "")[0].Due)
+	for _, stage := range []procedure.Stage{purchase.RenewalTerms, purchase.RenewalFunding} {
+		require.Equal(t, wt.Date("2025-12-01"), c.OpenedAt(stage.Name, "")[0].Reached, stage.Name)
+		require.True(t, purchase.Procedure().AllowsEarlierDay(stage, stage.Options[0]), stage.Name)
 	}
 }

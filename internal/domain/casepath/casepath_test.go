@@ -224,3 +224,21 @@ func TestAnAnswerIsFollowedByItsStepsAndByWhatComesAfterASkippableOne(t *testing
 		require.Equal(t, strings.Fields(want), titles)
 	}
 }
+
+func TestAPausedCaseStandsInTheFurthestPhaseThatWasUnderWay(t *testing.T) {
+	g := graph.New(
+		graph.Together(graph.Step(stage("publish", "signing")), graph.Wait("begin", "begin")),
+		graph.Wait("service", "service").In("serving"),
+		graph.Optional(stage("hold", "signing")),
+		graph.End(),
+	)
+	for script, want := range map[string]string{
+		"~begin ~ ~service +publish publish=agree ~ +hold": "serving",
+		"~begin +publish publish=agree ~ +hold":            "signing",
+	} {
+		phases := followOn(t, g, script).Marked(procedure.Procedure{}, procedure.Filing{}).Phases
+		for _, phase := range phases {
+			require.Equal(t, phase.Name == want, phase.State == procedure.MarkCurrent, script)
+		}
+	}
+}

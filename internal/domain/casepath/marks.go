@@ -224,7 +224,7 @@ func (p *Path) findStepsAhead(g *procedure.Graph) map[string]bool {
 func (p *Path) markPhases(g *procedure.Graph) {
 	isCurrent := func(s procedure.GraphStep) bool { return !s.Optional && s.Mark.State == procedure.MarkCurrent }
 	stands := slices.ContainsFunc(g.Steps, isCurrent)
-	reached := -1
+	reached, last := -1, p.furthestBesideLast()
 	for i := range g.Phases {
 		phase := &g.Phases[i]
 		phase.State = stateOfPastPhase(g, phase.Name)
@@ -239,7 +239,7 @@ func (p *Path) markPhases(g *procedure.Graph) {
 				if s.Kind == procedure.StepEnd && p.closed.state != procedure.Completed {
 					phase.State = procedure.MarkStopped
 				}
-			case isCurrent(s) || (!stands && s.ID == p.last):
+			case isCurrent(s) || (!stands && s.ID == last):
 				phase.State, reached = procedure.MarkCurrent, i
 			}
 		}
@@ -253,6 +253,19 @@ func (p *Path) markPhases(g *procedure.Graph) {
 			g.Phases[i].To = ""
 		}
 	}
+}
+
+// furthestBesideLast returns the step that the case has entered last or, if a later step was open beside it, that one.
+func (p *Path) furthestBesideLast() string {
+	furthest, last := p.last, p.visits[p.last]
+	for _, s := range p.graph.Steps {
+		v := p.visits[s.ID]
+		wasBeside := last != nil && v != nil && !s.Optional && v.left.Seq > last.entered.Seq
+		if wasBeside && p.placeOf(s.ID) > p.placeOf(furthest) {
+			furthest = s.ID
+		}
+	}
+	return furthest
 }
 
 // stateOfPastPhase returns the state of a phase that the case has left. It is done only if all its steps

@@ -1,4 +1,5 @@
 import type { CaseDetail, EventView } from "../../api/types";
+import { plainDay } from "../../lib/dates";
 import { actorTitle, isSystem } from "../../lib/names";
 import { confirmationStage } from "../../lib/stages";
 
@@ -38,6 +39,7 @@ interface Payload {
   cause?: string;
   missing?: string[];
   outcome?: { result: string };
+  happened?: { day: string };
 }
 
 export const payloadOf = (e: EventView) => (e.data ?? {}) as Payload;
@@ -204,11 +206,12 @@ export function textOf({ event, count }: Line): string {
 export function shortTextOf(line: Line): string {
   const { actor, type } = line.event;
   const p = payloadOf(line.event);
+  const who = p.happened ? `${actor.name}（补录，${plainDay(p.happened.day)}办理）` : actor.name;
   if (line.notices.length > 0 && type === "task.answered") {
-    return `${actor.name} 发布`;
+    return `${who} 发布`;
   }
   if (type === "task.answered") {
-    return `${actor.name}：${p.label?.replace(/…$/, "")}`;
+    return `${who}：${p.label?.replace(/…$/, "")}`;
   }
   if (type === "case.started") {
     return `${actor.name} 发起${line.notices.length > 0 ? "，发布" : ""}`;

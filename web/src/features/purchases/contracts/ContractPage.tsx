@@ -118,7 +118,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
       )}
       {c.follows_case && c.may.buy && (
         <p className="muted">
-          合同签订后已自动登记。内容有误的，请在办件中点击「更正」，本页同步更新；需细分服务内容的，请「作废登记」后重新登记。
+          合同签订后已自动登记。内容有误的，请在办件中点击「更正」，系统随后作废本登记并重新登记；需细分服务内容的，请「作废登记」后重新登记。
         </p>
       )}
       {c.unrecorded && (

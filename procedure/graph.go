@@ -59,6 +59,8 @@ type GraphStep struct {
 	Amends bool `json:"-"`
 	// Offered is set if the step's task is only an offer, for which the case does not wait.
 	Offered bool `json:"-"`
+	// RecordsOthers is set if the step only enters other steps with their days. Its own day does not end its phase.
+	RecordsOthers bool `json:"-"`
 	// Applies reports whether a case can reach the step. It is nil if that cannot be known in advance.
 	Applies CaseTest `json:"-"`
 	// TitleIn returns the step's title in a case. It is nil if every case has Title.

@@ -166,6 +166,15 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "XW-CZ", list[0].Unit)
 	require.Equal(t, map[string]string{ops.FactNotice: "scheme", ops.FactTitle: "方案公示"}, list[0].Facts)
 
+	script.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+		Notice: "paper",
+		What:   "scheme",
+		Title:  "方案公示",
+		Text:   "已在系统外公示",
+		From:   script.Next,
+	})
+	require.Empty(t, look(), "the notice of a display on paper has no period")
+
 	fifteen := calendar.Days(15)
 	post("scheme", "方案公示", 14, fifteen)
 	list = look()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -41,6 +42,8 @@ type Displays interface {
 	Titles
 	// OpenDisplays returns the notices that have a last day, in the order they were published.
 	OpenDisplays(ctx context.Context) ([]Shown, error)
+	// CaseNotices returns all notices of a case.
+	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	// Begun returns those of the named stages and clocks of a procedure that have begun.
 	Begun(ctx context.Context, kind procedure.Kind, names []string) ([]Begun, error)
 }
@@ -128,7 +131,7 @@ func (d ClockDetector) setCaseTitles(ctx context.Context, found []Finding) error
 }
 
 // findMissing returns a finding for each case of a kind that has gone on without a required notice. The keys of
-// published are the case numbers and codes of the notices that exist; it skips the cases that unreadNotices names.
+// published are the case numbers and codes of the notices on display; it skips the cases that unreadNotices names.
 func (d ClockDetector) findMissing(
 	ctx context.Context, kind procedure.Kind, required procedure.Display, published map[[2]string]int,
 	unreadNotices error,
@@ -142,7 +145,10 @@ func (d ClockDetector) findMissing(
 	missed := map[string]bool{}
 	for _, b := range begun {
 		_, shown := published[[2]string{b.Case, required.What}]
-		if !shown && !missed[b.Case] && !namesCase(unreadNotices, b.Case) {
+		if shown || missed[b.Case] || namesCase(unreadNotices, b.Case) {
+			continue
+		}
+		if !d.isPostedWithoutPeriod(ctx, b.Case, required.What) {
 			missed[b.Case] = true
 			early = append(early, b)
 		}
@@ -154,6 +160,12 @@ func (d ClockDetector) findMissing(
 	}
 	found := slicex.Map(early, func(b Begun) Finding { return b.newMissingNoticeFinding(required, titles[b.Case]) })
 	return found, unread
+}
+
+// isPostedWithoutPeriod reports whether a case has a notice that only states a display which was held on paper.
+func (d ClockDetector) isPostedWithoutPeriod(ctx context.Context, number, what string) bool {
+	notices, _ := d.Displays.CaseNotices(ctx, number) // a notice that cannot be read counts as missing
+	return slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == what })
 }
 
 // checkDisplayPeriod returns a finding and true if a notice is displayed for too few days. The day of

@@ -30,6 +30,8 @@ func (p partlyDamaged) Circles(context.Context, int) ([]Circle, error) {
 
 func (p partlyDamaged) OpenDisplays(context.Context) ([]Shown, error) { return nil, p.damage() }
 
+func (partlyDamaged) CaseNotices(context.Context, string) ([]record.Notice, error) { return nil, nil }
+
 func (p partlyDamaged) Begun(context.Context, procedure.Kind, []string) ([]Begun, error) {
 	return []Begun{{Case: "bad"}, {Case: "good"}}, p.damage()
 }

@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
@@ -27,6 +28,25 @@ func ReadPurchaseLimit(ctx context.Context, r purchasing.Reads, filing procedure
 		}
 	}
 	return filing.Figures[rules.PurchaseLimit], nil
+}
+
+// ReadChallengesEnd returns the end of the period for challenging the last result of a purchase, or the zero time if
+// there is no result.
+func ReadChallengesEnd(ctx context.Context, r purchasing.Reads, number string) (time.Time, error) {
+	kase, err := purchase.Read(ctx, r, number)
+	if err != nil || kase == nil {
+		return time.Time{}, err
+	}
+	pack, cal, err := procedure.LoadLaw(ctx, r, kase.State.Pinned, purchase.PackID)
+	if err != nil {
+		return time.Time{}, err
+	}
+
+	last := kase.Form.ChallengeDeadline(purchasing.AboutOutcome, kase.State, cal, pack)
+	if last.IsZero() {
+		return time.Time{}, nil
+	}
+	return last.AddDays(1).Start(), nil
 }
 
 // TakesOffers reports whether suppliers submit encrypted offers in the cases of a kind.

@@ -142,6 +142,12 @@ func (n Node) Exception() Node {
 	return n
 }
 
+// RecordsOthers marks a step that only enters other steps with their days.
+func (n Node) RecordsOthers() Node {
+	n.step.RecordsOthers = true
+	return n
+}
+
 // Entry lets some cases begin with the step.
 func (n Node) Entry() Node {
 	n.isEntry = true

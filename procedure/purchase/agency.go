@@ -14,13 +14,14 @@ import (
 // Agency is a procurement agency (采购代理机构), a firm that runs the purchase for the buyer under a written
 // agreement, its mandate.
 type Agency struct {
-	Name    string        `json:"name,omitempty"`
-	Code    string        `json:"code,omitempty"` // 统一社会信用代码
-	Address string        `json:"address,omitempty"`
-	Phone   string        `json:"phone,omitempty"`
-	Mandate string        `json:"mandate,omitempty"` // the agreement, with its scope and powers
-	Until   calendar.Date `json:"until,omitzero"`    // the last day of the mandate
-	Fee     int64         `json:"fee,omitempty"`     // fen
+	Name      string        `json:"name,omitempty"`
+	Code      string        `json:"code,omitempty"`       // 统一社会信用代码
+	ProjectNo string        `json:"project_no,omitempty"` // the number that the agency has given to the purchase
+	Address   string        `json:"address,omitempty"`
+	Phone     string        `json:"phone,omitempty"`
+	Mandate   string        `json:"mandate,omitempty"` // the agreement, with its scope and powers
+	Until     calendar.Date `json:"until,omitzero"`    // the last day of the mandate
+	Fee       int64         `json:"fee,omitempty"`     // fen
 	// WinnerPays: the winner pays the fee, not the buyer.
 	WinnerPays bool `json:"winner_pays,omitempty"`
 	// Agent names the agency's employee who gets the tasks that are entrusted to the agency. That user must hold the

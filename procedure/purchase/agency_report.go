@@ -2,12 +2,10 @@ package purchase
 
 import (
 	"cmp"
-	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/planning"
-	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -115,7 +113,7 @@ func (ch *checker) deriveAgencyReport() map[string]any {
 }
 
 // completeReportedBidders lists the suppliers of the offers as qualified bidders if the form names no bidder. Where
-// prices are not negotiated, a bidder's price at the opening is that of its offer.
+// prices are not negotiated, a bidder's price at the opening is that of its offer, and follows its correction.
 func (ch *checker) completeReportedBidders() {
 	f := &ch.form
 	if len(f.Bidders) == 0 {
@@ -127,8 +125,11 @@ func (ch *checker) completeReportedBidders() {
 	ch.completeBidders()
 	for _, o := range f.Offers {
 		at := identity.Firm{Name: o.Name, Code: o.Code}.Find(f.bidderFirms())
-		if len(at) == 1 && priceIsFinal(f.Channel) {
-			f.Bidders[at[0]].Price = cmp.Or(f.Bidders[at[0]].Price, o.Price)
+		if len(at) != 1 || !priceIsFinal(f.Channel) {
+			continue
+		}
+		if bidder := &f.Bidders[at[0]]; bidder.Price == 0 || (ch.IsRecheck && o.Correction == "") {
+			bidder.Price = o.Price
 		}
 	}
 	f.Bidders = ch.withoutUnopenedPrices()
@@ -211,23 +212,13 @@ func (ch *checker) checkReportedResult() {
 		ch.Block("purchase.result_on", "result_on", "结果公告日期不得早于评审日期（%s）", f.Meeting.Day.Long())
 	case !ch.hasEnoughQualified() || f.hasFailed(ch.rule, ch.Pack):
 		ch.Block(rules.CodeSuppliers, "result_on",
-			"有效响应不足，不能成交。请核对供应商和报价；确已废标的，请清空结果公告日期")
+			"有效响应不足，不能成交。请核对供应商和报价；确已废标的，请清空结果公告日期；代理机构仍已定标的，请书面报告财政部门")
 	default:
 		ch.checkLength("awardee.address", "地址", f.Awardee.Address, 100)
 		if oneLine(f.Awardee.Address) == "" && UnderProcurementLaw(f.Channel) {
 			ch.Block("purchase.notice_incomplete", "awardee.address",
 				"请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 		}
-	}
-}
-
-// finalOfReportedResult returns the rule that keeps the reported day of a result once periods run from it.
-func finalOfReportedResult() procedure.Final {
-	return procedure.Final{
-		Trigger: procedure.Trigger{Fields: []string{"result_on"}, Once: oncePassedInTender(Notice)},
-		Why:     "结果公告已按该日期记录",
-		Basis:   Notice.Basis,
-		Instead: "请在「文件」中为结果公告登记发布情况，填写正确的日期",
 	}
 }
 
@@ -242,59 +233,8 @@ func (ch *checker) noticeProposals() map[string]any {
 
 // reportedResultDay returns the day on which a report says that the present candidate was announced, or zero.
 func (ch *checker) reportedResultDay() calendar.Date {
-	if ch.Candidate != 1 || !ch.isReported(NoticeStart, ch.Last.Index+1) {
+	if ch.Candidate != 1 || !ch.isRoundReported() {
 		return calendar.Date{}
 	}
 	return ch.Stored.ResultOn
-}
-
-// isReported reports whether an invitation or a result that is posted at a position among the events comes from an
-// agency's report, and not from a task of its own.
-func (s State) isReported(what string, index int) bool {
-	if what != NoticeStart && awardedPlace(what) != 1 {
-		return false
-	}
-
-	for _, a := range slices.Backward(s.Answers) {
-		switch {
-		case a.Index >= index:
-		case a.Stage == AgencyReport.Name && a.Answer == procedure.Submit:
-			return true
-		case a.Stage == Invitation.Name, a.Stage == stagePublishing(what):
-			return false
-		}
-	}
-	return false
-}
-
-// reportedDayOf returns the day that the report gives for a notice which is being published, or nil if that is today.
-func (s State) reportedDayOf(what string) *procedure.Happened {
-	f, _ := Parse(s.Last.Form) // the report's answer has brought it
-	day := f.ResultOn
-	if what == NoticeStart {
-		day = f.Start
-	}
-	if day.IsZero() || !day.Before(calendar.DateOf(s.Last.Typed)) {
-		return nil
-	}
-	return &procedure.Happened{Day: day}
-}
-
-// followReport adds a closed round of offers for a report, so that no offer of an earlier round is taken for its own.
-func (s *State) followReport(m procedure.Moment, payload any) {
-	switch p := payload.(type) {
-	case procedure.Entered:
-		if p.Stage == AgencyReport.Name { // the answer ByReport has published nothing
-			delete(s.Days, Start)
-		}
-	case procedure.Answered:
-		if p.Stage == AgencyReport.Name && p.Answer == procedure.Submit {
-			f, _ := Parse(m.Form) // it was checked with the answer
-			s.Tenders = append(
-				s.Tenders,
-				purchasing.TenderRound{From: f.Start.Start(), Until: f.Closes(), Opened: true},
-			)
-			s.OnPaper = nil
-		}
-	}
 }

@@ -80,6 +80,9 @@ func TestANoticeThatIsAlreadyOutShortensNoBiddingHere(t *testing.T) {
 		when("three days are left", unchanged, "block purchase.early open: 网上递交自今日开始"),
 		when("the full period is left", func(r *trial) { r.Open = day(t, "2026-10-21") }),
 		when("offers have closed", func(r *trial) { r.c.EnteredOn = day(t, "2026-10-13") }),
+		when("it was out during the wait", func(r *trial) {
+			r.c.Days[Review.Name], r.IntentOn = day(t, "2026-09-01"), day(t, "2026-09-01")
+		}, "block purchase.early open: 网上递交自今日开始"),
 	)
 }
 
@@ -126,4 +129,37 @@ func TestAnObjectionToASingleSourceMustBeAnswered(t *testing.T) {
 
 	letter := purchasing.Letter{About: purchasing.AboutDocuments, Received: day(t, "2026-09-25")}
 	require.True(t, shown.state().isObjectedTo([]purchasing.Letter{letter}))
+}
+
+func TestAnEarlyInvitationNamesTheApprovalThatFollowsIt(t *testing.T) {
+	t.Parallel()
+	approved := func(r *trial) {
+		r.c.Days[Review.Name], r.c.Days[Counsel.Name] = day(t, "2026-08-10"), day(t, "2026-10-09")
+	}
+	checkRows(t, approved, func(ch *checker) { ch.listEarlyInvitation(day(t, "2026-09-24")) },
+		when("the counsel's", unchanged, "doubt purchase.real_day: 「法律顾问审定」办理日期"),
+		when("on paper, without a day", func(r *trial) { r.ConsultedUntil = day(t, "2026-08-07") },
+			"doubt purchase.real_day: 未填写实际办理日期"),
+	)
+}
+
+func TestAReportWithoutCodesRaisesOneDoubt(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	r.Reserve = KeptWhole
+	ch := r.checker()
+	ch.stage = AgencyReport.Name
+	for i, b := range ch.form.Bidders {
+		ch.checkQualification(i)
+		ch.checkSizeClaim(Offer{Name: b.Name}, b)
+	}
+	require.Len(t, ch.Findings, 1)
+}
+
+func TestTheContractHasTheCodeThatIsTypedAtTheSigning(t *testing.T) {
+	t.Parallel()
+	signed := courseOf(t).awarded.typed(func(f *Form) { f.ProviderCode = codeD }).pass(Signature, procedure.Submit)
+	dossier, err := intakeOf(signed).Dossier(t.Context(), signed.number, purchasing.Unsent{})
+	require.NoError(t, err)
+	require.Equal(t, codeD, dossier.Contracts[0].Provider.Code)
 }

@@ -309,6 +309,10 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 		ch.demand(rules.CodeLowReview, "offers", "请写明%s响应无效的理由；认为报价过低的，请先听取说明，并写明审查意见",
 			name)
 		ch.Doubt(rules.CodeLowReview, "offers", "部分响应被认定无效，但未写明理由")
+	case !o.Void && o.Price > f.Limit() && ch.stage == AgencyReport.Name:
+		ch.Block(rules.CodeOffer, "offers",
+			"%s的%s（%s第六十三条）。请对照报告核对报价、限价和评审结论；代理机构仍按有效响应评审的，请书面报告财政部门",
+			name, f.overLimitReason(o.Price), lawTender)
 	case !o.Void && o.Price > f.Limit():
 		ch.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）",
 			name, f.overLimitReason(o.Price), lawTender)

@@ -291,8 +291,9 @@ func (ch *checker) checkQualification(row int) {
 			wayOn = "；该供应商未在联合协议上签字盖章的，请在相应联合体的成员中为其勾选「未签署联合协议」"
 		}
 		ch.Block("purchase.excluded", "bidders", "%s。请勿为%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
+	case ch.stage == AgencyReport.Name: // the check of its offer says the same
 	case ch.form.isForSmallFirmsOnly() && b.Code == "":
 		ch.Doubt(codeSmallCode, "bidders",
-			"本次采购专门面向中小企业，第 %d 家供应商未填写统一社会信用代码，系统无法核对其是否为企业", row+1)
+			"本次采购专门面向中小企业，部分供应商未填写统一社会信用代码，系统无法核对其是否为企业")
 	}
 }

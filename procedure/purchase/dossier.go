@@ -45,6 +45,7 @@ func (i intake) Dossier(
 		Divided:       len(f.Lots) > 0,
 		Renewal:       f.IsRenewal(),
 		ProjectNumber: f.ProjectNumber(number),
+		Reported:      b.State.isRoundReported() || f.awaitsReport(b.State),
 	}
 
 	for n, round := range r.State.Rounds {
@@ -70,8 +71,13 @@ func (b *dossierBuilder) actAt(m procedure.Moment, stage procedure.Stage, round 
 }
 
 // addRound adds round no to the dossier: its solicitation documents, unless the buyer uploaded them, its opening and
-// its evaluation. If the round has failed, only the solicitation documents are marked void.
+// its evaluation. If the round has failed, only the solicitation documents are marked void. A round from an agency's
+// report has none of them, because the agency has written its own.
 func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) error {
+	if round.Invitation != nil && b.State.isReported(NoticeStart, round.Invitation.Index) {
+		return nil
+	}
+
 	for _, version := range round.Versions {
 		if purchasing.RequiredUpload(b.State.History, Invitation.Name, version.Moment) {
 			continue
@@ -113,13 +119,16 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 	return b.addEvaluation(ctx, o)
 }
 
-// addAwards adds the announced results and the signed contracts to the dossier. It skips contracts that
-// the buyer uploaded.
+// addAwards adds the announced results and the signed contracts to the dossier. It skips the results that an
+// agency has announced, and the contracts whose text was not written here.
 func (b *dossierBuilder) addAwards(ctx context.Context) error {
 	for _, result := range b.State.Results {
 		o, err := b.actAt(result.Moment, Notice, result.Round)
 		if err != nil {
 			return err
+		}
+		if o.form.isAnnouncedByAgency(b.State, result.Place, result.Index) {
+			continue
 		}
 		o.Void = voidMark(result.Void)
 		if err := b.addAward(ctx, o, result); err != nil {
@@ -127,13 +136,14 @@ func (b *dossierBuilder) addAwards(ctx context.Context) error {
 		}
 	}
 	for _, signing := range b.State.Signings {
-		b.dossier.OwnContract = purchasing.RequiredUpload(b.State.History, Signature.Name, signing.Moment)
-		if b.dossier.OwnContract {
-			continue
-		}
 		o, err := b.actAt(signing.Moment, Signature, signing.Round)
 		if err != nil {
 			return err
+		}
+		b.dossier.OwnContract = purchasing.RequiredUpload(b.State.History, Signature.Name, signing.Moment) ||
+			o.form.isSignedBeforeReport(b.State, signing)
+		if b.dossier.OwnContract {
+			continue
 		}
 		o.Void = voidMark(signing.Void)
 		if err := b.addContract(ctx, o, signing); err != nil {
@@ -162,11 +172,11 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		stage procedure.Stage
 		due   bool
 	}{
-		{Invitation, s.currentRound().Invitation == nil && !b.Form.IsRenewal()},
+		{Invitation, s.currentRound().Invitation == nil && !b.Form.IsRenewal() && !b.Form.awaitsReport(s)},
 		{Change, s.IsStageOpen(Change.Name) && unsent.Stage == Change.Name},
 		{Opening, s.IsStageOpen(Opening.Name)},
 		{Evaluation, s.IsStageOpen(Evaluation.Name)},
-		{Notice, s.IsStageOpen(Notice.Name)},
+		{Notice, s.IsStageOpen(Notice.Name) && !b.Form.isAnnouncedByAgency(s, s.Candidate, s.Last.Index+1)},
 		{Signature, (awarded || s.IsStageOpen(Signature.Name)) && !signed},
 	} {
 		if !d.due {
@@ -375,6 +385,7 @@ func (b *dossierBuilder) addContract(ctx context.Context, o actWithForm, signing
 		Published:       signing.Published,
 	}
 
+	c.Provider.Code = f.providerCode(c.Provider.Code)
 	if !o.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(o.At))
 	}

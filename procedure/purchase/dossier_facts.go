@@ -7,17 +7,24 @@ import (
 
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules/identity"
 )
 
 // This file converts the form of a purchase into the values that its printed documents show.
 
 // ProjectNumber is the project number (项目编号) on the documents of a case. A lot (a separately awarded part) and a
-// renewal of the contract have the number of the original purchase.
+// renewal of the contract have the number of the original purchase. The number of the case's agency comes first.
 func (f Form) ProjectNumber(number string) string {
 	if f.Origin != nil {
-		return cmp.Or(f.Origin.Awarded, f.Origin.Case)
+		number = cmp.Or(f.Origin.Awarded, f.Origin.Case)
 	}
-	return number
+	return cmp.Or(oneLine(f.Agency.ProjectNo), number)
+}
+
+// providerCode returns known, the winner's credit code from the opening, or else the one typed at the signing.
+func (f Form) providerCode(known string) string {
+	typed, _ := identity.CreditCode(f.ProviderCode)
+	return cmp.Or(known, typed)
 }
 
 // projectFacts returns the facts of a form that documents print. number is that of its case.

@@ -56,7 +56,7 @@ var flowchart = graph.New(
 	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(). // a lot begins here
 										Also("", AgencyReport.Name).For(mayBeReported),
 	graph.Step(Invitation).If("内容变更，重新审查", Funding.Name).On(ByReport, AgencyReport.Name).For(mayBeReported),
-	graph.Step(AgencyReport).Exception().Only(mayBeReported).Then(Invitation.Name),
+	graph.Step(AgencyReport).Exception().RecordsOthers().Only(mayBeReported).Then(Invitation.Name),
 	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),
 	graph.Step(Objections).When("单一来源的", fromSoleSource).On(Hold, Again.Name).For(withoutLots).
 		On(Hold, graph.WaitID(procedure.WaitChild)).For(withLots),

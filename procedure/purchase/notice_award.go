@@ -149,7 +149,7 @@ func (n *notice) writeContractHead() Offer {
 		Field("甲方地址", oneLine(f.Contact.Address)),
 		Field("甲方联系方式", oneLine(f.Contact.Phone)),
 		Field("供应商（乙方）", f.supplierName(won)),
-		Field("统一社会信用代码", f.firmOf(won).Code),
+		Field("统一社会信用代码", f.providerCode(f.firmOf(won).Code)),
 		f.consortiumRow(won),
 		Field("乙方地址", oneLine(awardee.Address)),
 		Field("乙方联系方式", oneLine(awardee.Phone)),

@@ -93,6 +93,12 @@ func (n *notice) writeInvitation() {
 		return
 	}
 
+	n.facts.Scoring = form.isCompetitive()
+	if n.state.isRoundReported() {
+		n.writeReportedInvitation()
+		return
+	}
+
 	offer := form.offerWord() + "文件"
 	title, again := n.projectTitle(), ""
 	if round := len(n.state.Rounds); round > 1 {
@@ -103,7 +109,6 @@ func (n *notice) writeInvitation() {
 		again += "此前成交后拒绝签订合同的供应商不得参加。"
 	}
 
-	n.facts.Scoring = form.isCompetitive()
 	documents := planning.TitlesOf(form.Channel).Documents
 	n.Text(
 		"项目概况",
@@ -160,16 +165,33 @@ func (n *notice) writeInvitation() {
 	n.writeContacts()
 }
 
+// writeReportedInvitation writes what the buyer has entered of an agency's invitation. It fills in no usual terms,
+// because the agency may have published others.
+func (n *notice) writeReportedInvitation() {
+	form := n.form
+	n.Section(
+		"项目基本情况",
+		Field("项目编号", n.projectNumber()),
+		Field("项目名称", n.projectTitle()),
+		Field("采购方式", form.Channel.Label()),
+		Field("预算金额", inYuan(form.Budget)),
+		Field("最高限价", inYuan(form.Ceiling)),
+		Field("采购需求", form.Need),
+		Field("合同履行期限", n.servicePeriodText()),
+		n.placeRow(),
+		Field("续签", form.RenewalText()),
+	)
+
+	n.Section(form.offerWord()+"文件提交", Field("截止时间", form.closingInBeijingTime()),
+		Field("地点", oneLine(form.Place)))
+	n.Section("其他补充事宜", blocks.Text("资格要求、评审办法等其余内容，见采购代理机构发布的公告和采购文件。"))
+	n.writeContacts()
+}
+
 // writeWaysToBid writes how suppliers get the documents and hand in an offer. documents and offer are their names.
 func (n *notice) writeWaysToBid(documents, offer string) {
 	form, page := n.form, "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
 	closing := Field("截止时间", form.closingInBeijingTime())
-	if n.state.isReported(NoticeStart, n.state.Last.Index+1) {
-		n.Section("获取"+documents, blocks.Text("见采购代理机构发布的公告。"))
-		n.Section(offer+"提交", closing, Field("地点", oneLine(form.Place)))
-		return
-	}
-
 	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
 		Field("方式", "网上下载，无需登录"), Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"

@@ -100,11 +100,14 @@ func newNotice(posted procedure.Posted, raw []byte, before []procedure.Event) (*
 	return &notice{posted: posted, form: f, state: s}, err
 }
 
-// projectNumber returns the case's number; for a lot or a renewal, that of the original purchase followed by its own.
+// projectNumber returns the project number, followed by the case's own number if that is another.
 func (n *notice) projectNumber() string {
 	own := n.state.Pinned.Case
-	if n.form.Origin != nil {
-		return n.form.ProjectNumber(own) + "（本件编号 " + own + "）"
+	if number := n.form.ProjectNumber(own); number != own {
+		return number + "（本件编号 " + own + "）"
+	}
+	if n.state.isRoundReported() {
+		return "见采购代理机构发布的公告（本件编号 " + own + "）"
 	}
 	return own
 }

@@ -163,16 +163,35 @@ func (ch *checker) reviewDay() calendar.Date {
 
 // listEarlyInvitation lists an invitation whose real day lies before an approval, or too soon after the intention.
 func (ch *checker) listEarlyInvitation(day calendar.Date) {
-	approved := calendar.Later(ch.reviewDay(), calendar.Later(ch.Days[Funding.Name], ch.Days[Counsel.Name]))
-	if day.Before(approved) {
-		ch.Irregular(codeRealDay, "", "采购公告于%s发布，早于本系统记录的审查通过日期%s", day.Long(), approved.Long())
-	}
+	ch.listInvitationBeforeApproval(day)
 
 	if ch.stage == AgencyReport.Name && ch.form.needsIntent() && ch.Days[Intent].IsZero() {
 		ch.Irregular(codeRealDay, "", "采购公告于%s发布，此前未公开采购意向（%s）",
 			day.Long(), ch.legalArticleOfFigure("intent"))
 	} else if day.Before(ch.firstDayAfterIntent()) {
 		ch.listInvitationSoonAfterIntent(day)
+	}
+}
+
+// listInvitationBeforeApproval lists an invitation that precedes the last approval, and names that approval. If it was
+// given on paper and has named no day, the finding says that only the day of its entry is known.
+func (ch *checker) listInvitationBeforeApproval(day calendar.Date) {
+	reviews := ReviewStages(ch.form)
+	last, title := reviews[len(reviews)-1], "审查通过"
+	for _, stage := range []procedure.Stage{Funding, Counsel} {
+		if ch.Days[stage.Name].After(ch.Days[last.Name]) {
+			last, title = stage, "「"+stage.Title+"」办理"
+		}
+	}
+
+	answer, _ := ch.LastAnswer(last.Name)
+	switch approved := ch.Days[last.Name]; {
+	case !day.Before(approved):
+	case ch.form.beganOnPaper() && answer.Happened == nil:
+		ch.Irregular(codeRealDay, "", "采购公告于%s发布，「%s」于%s才登记且未填写实际办理日期，是否先于公告办理须核对纸面材料",
+			day.Long(), last.Title, approved.Long())
+	default:
+		ch.Irregular(codeRealDay, "", "采购公告于%s发布，早于本系统记录的%s日期%s", day.Long(), title, approved.Long())
 	}
 }
 
@@ -205,7 +224,11 @@ func (ch *checker) listShortPeriod(refusal procedure.Finding) {
 // An agency's first notice is exempt, since the agency takes the offers under it.
 func (ch *checker) checkBiddingHere() {
 	isAgencysFirst := ch.form.hasAgency() && len(ch.Rounds) <= 1
-	isAhead := ch.Today.Before(calendar.Later(ch.reviewDay(), ch.Days[Again.Name]))
+	reached := calendar.Later(ch.reviewDay(), ch.Days[Again.Name])
+	if !ch.form.Has(InvitationFromItsTask) {
+		reached = calendar.Later(reached, calendar.Later(ch.firstDayAfterIntent(), ch.Stored.Start))
+	}
+	isAhead := ch.Today.Before(reached)
 	if isAgencysFirst || !isAhead || !ch.form.isCompetitive() || ch.form.Open.IsZero() || ch.haveOffersClosed() {
 		return
 	}
@@ -269,9 +292,9 @@ func (s State) realDays(ended map[string]calendar.Date) map[string]calendar.Date
 		}
 	}
 	for _, exit := range s.Exits { // a step of an agency's report has no answer
-		if day, has := ended[exit.Stage]; has && exit.Happened != nil && s.Days[exit.Stage] == exit.Happened.Day &&
-			calendar.DateOf(exit.Typed) == day {
-			days[exit.Stage] = exit.Happened.Day
+		reported := s.reportedDayOfExit(exit.Stage, exit.Moment)
+		if !reported.IsZero() && s.Days[exit.Stage] == reported && ended[exit.Stage] == calendar.DateOf(exit.Typed) {
+			days[exit.Stage] = reported
 		}
 	}
 	return days
@@ -315,7 +338,11 @@ func (n *notice) day() calendar.Date {
 
 // writeRealDay tells the readers of a notice that was entered late from which day its periods run.
 func (n *notice) writeRealDay() {
-	if n.state.realDayOf(n.posted.What) != nil && n.form.isPublishedElsewhere() {
+	switch {
+	case n.state.isReported(n.posted.What, n.state.Last.Index+1):
+		n.Text("本页是采购人按代理机构的报告登记的摘要，内容以原公告为准。原公告已于" + n.day().Long() +
+			"发布，法定期限从该日起算。")
+	case n.state.realDayOf(n.posted.What) != nil && n.form.isPublishedElsewhere():
 		n.Text("本公告已于" + n.day().Long() + "在其他媒体发布，法定期限从该日起算。")
 	}
 }

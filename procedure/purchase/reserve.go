@@ -100,7 +100,9 @@ func (ch *checker) checkSizeClaim(o Offer, b Bidder) {
 			"%s的小微企业份额为 %d%%，但未填写《中小企业声明函》，不予价格扣除；已提交的，请填写", name, share)
 	case len(b.Members) > 0 || (!o.Small && !f.isForSmallFirmsOnly()):
 	case b.Code == "":
-		ch.Warn(codeSmallCode, "offers", "%s声明为中小企业，请填写其统一社会信用代码", name)
+		if ch.stage != AgencyReport.Name { // a report often has no codes
+			ch.Warn(codeSmallCode, "offers", "%s声明为中小企业，请填写其统一社会信用代码", name)
+		}
 		ch.Doubt(codeSmallCode, "offers", "部分按中小企业对待的供应商未填写信用代码，系统无法核对其是否为企业")
 	case kind != "":
 		ch.Block(code, "offers", "%s是%s，不属于企业，不享受价格扣除，请勿勾选「小微企业」（%s第二条）",

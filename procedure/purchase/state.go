@@ -248,7 +248,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	case procedure.Entered:
 		s.enterStage(calendar.DateOf(m.At), p.Stage)
 	case procedure.Left:
-		s.leaveStage(m, p)
+		s.leaveStage(s.withReportedDay(p.Stage, m), p)
 		if p.Stage == Open && p.Answer == procedure.Submit {
 			return s.countOffers(Open, m)
 		}

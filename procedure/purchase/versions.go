@@ -49,6 +49,8 @@ const (
 	NoAgencyReport procedure.Difference = "no agency report"
 	// ApprovalsOfToday: the need and its reviews cannot name an earlier day.
 	ApprovalsOfToday procedure.Difference = "approvals of today"
+	// InvitationFromItsTask: the buyer's own invitation cannot name a day of the wait before its task.
+	InvitationFromItsTask procedure.Difference = "invitation from its task"
 	// OpinionWithoutObjection: Objections lacks the answer Unopposed, so it always needs an opinion.
 	OpinionWithoutObjection procedure.Difference = "opinion without objection"
 )
@@ -60,8 +62,8 @@ var versions = procedure.Versions{
 		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances,
 	},
 	{purchasing.EarlyEntriesByHand}, // version 2
-	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, AwardFromEntry}, // version 3
-	{SigningWaits, NoAgencyReport, ApprovalsOfToday, OpinionWithoutObjection},              // version 4
+	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, AwardFromEntry},           // version 3
+	{SigningWaits, NoAgencyReport, ApprovalsOfToday, InvitationFromItsTask, OpinionWithoutObjection}, // version 4
 }
 
 // Has reports whether the case's version differs from today's steps by d.

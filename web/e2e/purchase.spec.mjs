@@ -154,7 +154,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByText("合同期限超过 12 个月的").first().waitFor({ state: "detached" });
         assert.equal(await page.locator(".plan li").count(), 3, "the notice, the opening and the signing");
         assert.equal(await page.locator("#f_agency_name, #f_approval").count(), 0, "what few purchases need is folded");
-        await page.getByRole("button", { name: "公示需求，征求意见" }).click();
+        await page.getByRole("button", { name: "提交采购需求" }).click();
         await page.waitForURL(/\/cases\/XW-CG/);
         number = decodeURIComponent(page.url().split("/").at(-1));
       }));

@@ -445,12 +445,13 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 		c.publishIntent(moot)
 	}
 	first, basis := c.firstInvitationDay()
+	ready := c.Deadlines().ReachedDay()
 	c.awaitUnlessOverruled("start", fmt.Sprintf("采购公告的等待期（%d月%d日起可以发布）", first.Month, first.Day),
 		first.Start(), basis, moot)
 
 	how := []caserun.Option{
-		c.Deadlines().DueSoon(first), caserun.AnsweredBy(&c.publisher), caserun.DatedFrom(c.earliestInvitation()),
-		caserun.NotingDay(&c.invitedOn),
+		c.Deadlines().DueSoon(first), caserun.AnsweredBy(&c.publisher), caserun.NotingDay(&c.invitedOn),
+		caserun.DatedFrom(c.earliestInvitation(ready, first)),
 	}
 	if !c.facts.MayBeReported() || c.agentFor(purchase.Invitation) != nil {
 		how = append(how, caserun.WithoutAnswer(purchase.ByReport))

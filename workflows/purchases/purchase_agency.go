@@ -36,7 +36,7 @@ func (c purchaseCase) approval(stage procedure.Stage) caserun.ChainLink {
 		first = c.Today()
 	}
 	return caserun.One(stage, caserun.DatedFrom(first.AddMonths(-12)),
-		caserun.Worded(stage.Does+"；已在纸面办理的，请填写「实际办理日期」"))
+		caserun.Worded(stage.Does+"；已在纸面办理的，请填写「实际办理日期」，提交后不能补填"))
 }
 
 // askForReport asks the buyer for the agency's report, and records and publishes its invitation. It reports whether
@@ -101,4 +101,17 @@ func (c purchaseCase) announceResult() bool {
 	}
 	c.Deadlines().RecordDone(purchase.Notice, procedure.Publish, day, fromReport)
 	return true
+}
+
+// followCorrectedReport counts the periods of the result in force from the corrected day of its report.
+func (c purchaseCase) followCorrectedReport() {
+	day := c.reportedResultDay()
+	if day.IsZero() || c.resultEnteredAt.IsZero() {
+		return
+	}
+
+	c.announcedOn = day
+	published := c.Deadlines().MomentOf(c.resultDay())
+	c.Deadlines().RecountFrom(c.RunningClock(purchase.SigningClock), "更正", published)
+	c.Deadlines().RecountFrom(c.Deadlines().ClockOf(purchase.Losers), "更正", published)
 }

@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,8 +61,15 @@ func paperScripts(set wt.ScriptSet) []wt.Script {
 	}
 	awards := wt.Says("2026-09-07 11:00", purchase.Decided, procedure.Agree, streetHead)
 	inVersion5 := func(s wt.Script) wt.Script { return s.WithFacts("", map[string]any{procedure.VersionField: 5}) }
+	resultDaySlip := wt.Slip{
+		By:     office,
+		Before: json.RawMessage(`{"result_on":"2026-07-17"}`),
+		Right:  map[string]any{"result_on": "2026-07-20"},
+	}
 
 	return []wt.Script{
+		finishedScript("purchase-v5-finished-corrected", offers, awards.HappenedOn("2026-07-16"),
+			resultDaySlip.Corrected("2026-09-07 14:00")),
 		finishedScript("purchase-v5-finished", offers, awards.HappenedOn("2026-07-16")),
 		finishedScript("purchase-v5-finished-awarded-late", offers, awards,
 			wt.Says("2026-09-07 14:00", purchase.Result, procedure.Publish, office).HappenedOn("2026-07-17")),
@@ -130,4 +138,21 @@ func TestPurchase_ALaterRegisteredDayProlongsThePeriodsOfOthers(t *testing.T) {
 
 	result := family.PerformOnce(t, family.Script("purchase-v2-result-placed-late"))
 	require.Empty(t, result.OpenedAt(purchase.Signed, ""), "the period for challenges runs until 6 November")
+}
+
+func TestPurchase_TheSigningIsDueFromTheCorrectedDayOfAReportedResult(t *testing.T) {
+	t.Parallel()
+	c := family.PerformOnce(t, family.Script("purchase-v5-finished-corrected"))
+	moved := wt.All[procedure.Clocked](c, procedure.ClockRedated)
+	require.Len(t, moved, 1)
+	require.Equal(t, wt.Date("2026-08-19"), moved[0].Deadline.Day)
+}
+
+func TestPurchase_TheBuyersNoticeMayHaveAppearedDuringTheWait(t *testing.T) {
+	t.Parallel()
+	firstDay := func(script string) calendar.Date {
+		return family.PerformOnce(t, family.Script(script)).OpenedAt(purchase.Start, "")[0].Reached
+	}
+	require.Equal(t, wt.Date("2026-08-14"), firstDay("purchase-v5-sole-placed"))
+	require.Zero(t, firstDay("purchase-v2-intent-placed"))
 }

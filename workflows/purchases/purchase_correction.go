@@ -22,8 +22,9 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 	var before purchase.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 
+	isCopyingSlip := c.isReported && made.Rework == nil
 	for i, candidate := range c.facts.Order { // those who have dropped out stay out while their places stand
-		if i >= len(before.Order) || before.Order[i] != candidate {
+		if !isCopyingSlip && (i >= len(before.Order) || before.Order[i] != candidate) {
 			c.place = min(c.place, i+1)
 		}
 	}
@@ -45,6 +46,9 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 	}
 	for _, corrected := range made.Opinions {
 		c.followCorrectedResultDay(corrected)
+	}
+	if c.facts.ResultOn != before.ResultOn {
+		c.followCorrectedReport()
 	}
 	if slices.Contains(made.Fields, "signed_on") {
 		for _, s := range []procedure.Stage{purchase.Contract, purchase.Copy, purchase.Winner} {

@@ -22,13 +22,19 @@ type realDays struct {
 	challengeEnd           time.Time     // the end of the period for challenging the result
 }
 
-// earliestInvitation returns the planned day of the invitation if an agency publishes it or it is already out, and
-// otherwise the zero day. The agency may have kept that day while the reviews were still being entered.
-func (c purchaseCase) earliestInvitation() calendar.Date {
-	if !c.facts.Agency && !c.facts.AlreadyOut {
-		return calendar.Date{}
+// earliestInvitation returns the first day that the invitation may name, or zero for the day of its task. An agency may
+// have kept the planned day while the reviews were still being entered. The buyer's own notice may have appeared in the
+// designated medium while the case waited, from the day ready until the day first.
+func (c purchaseCase) earliestInvitation(ready, first calendar.Date) calendar.Date {
+	if c.facts.Agency || c.facts.AlreadyOut {
+		return c.facts.Start
 	}
-	return c.facts.Start
+
+	isPlacedByBuyer := purchase.UnderProcurementLaw(c.facts.Channel) && c.facts.Lot == 0
+	if isPlacedByBuyer && ready.Before(first) && !c.facts.Has(purchase.InvitationFromItsTask) {
+		return ready
+	}
+	return calendar.Date{}
 }
 
 // haveOffersClosedElsewhere reports whether the invitation was entered only after its closing time.

@@ -157,6 +157,11 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 		if kase.Challenges, err = r.loadChallenges(ctx, number); err != nil {
 			return nil, err
 		}
+		if len(kase.Challenges) > 0 {
+			if kase.ChallengesEnd, err = catalog.ReadChallengesEnd(ctx, r.reads, number); err != nil {
+				return nil, err
+			}
+		}
 		kase.SealedPrices = func(round int) (prices map[string][]int64) {
 			prices, unreadable = r.loadSealedPrices(ctx, bidding.Round{Case: number, No: round})
 			return prices

@@ -180,8 +180,8 @@ func checkReadsEvaluation(_ context.Context, c document.Case) error {
 }
 
 // takesOffers reports whether the case itself takes and evaluates offers: it is neither divided into
-// lots nor a renewal.
-func (f caseFile) takesOffers() bool { return !f.Divided && !f.Renewal }
+// lots, nor a renewal, nor entered from an agency's report.
+func (f caseFile) takesOffers() bool { return !f.Divided && !f.Renewal && !f.Reported }
 
 // Blanks stand for facts that the case lacks, and are filled by hand.
 const (

@@ -191,3 +191,22 @@ func TestAStepHasTheDayOnWhichItWasDone(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "2026-03-05", path.Marked(procedure.Procedure{}, procedure.Filing{}).Step("check").Mark.Day)
 }
+
+func TestAStepThatRecordsOthersDoesNotEndItsPhase(t *testing.T) {
+	g := graph.New(
+		graph.Step(stage("report", "one")).RecordsOthers(),
+		graph.Step(stage("open", "one")),
+		graph.Step(stage("sign", "two")),
+		graph.End(),
+	)
+	earlier := &procedure.Happened{Day: calendar.Date{Year: 2020, Month: time.March, Day: 5}}
+	path, err := Trace(g, recordOf(
+		procedure.Entered{Stage: "report"},
+		procedure.Left{Stage: "report", Answer: procedure.Agree},
+		procedure.Entered{Stage: "open"},
+		procedure.Left{Stage: "open", Answer: procedure.Agree, Happened: earlier},
+		procedure.Entered{Stage: "sign"},
+	), Undoing{})
+	require.NoError(t, err)
+	require.Equal(t, "2020-03-05", path.Marked(procedure.Procedure{}, procedure.Filing{}).Phases[0].To)
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
@@ -22,8 +23,9 @@ type bid struct {
 }
 
 type purchaseForm struct {
-	Channel string
-	Offers  []bid
+	Channel  string
+	Offers   []bid
+	SignedOn calendar.Date `json:"signed_on"`
 }
 
 // minValid is the least number of valid offers that the law accepts in any circumstances.
@@ -45,9 +47,9 @@ func (c *checker) checkPurchase() {
 	registered := map[string]bool{}
 	for _, e := range c.entries {
 		switch {
-		case e.isAnswer("start", procedure.Publish):
+		case e.isAnswer("start", procedure.Publish), e.isAnswer("agency_report", procedure.Submit):
 			round++
-		case e.Type == procedure.NoticePosted && strings.HasPrefix(e.What, "result-"):
+		case e.isResult():
 			award = &e
 			awardRound = round
 			challengeEnds = time.Time{}
@@ -58,8 +60,9 @@ func (c *checker) checkPurchase() {
 		case e.Type == procedure.ChildOpened:
 			registered[e.Child] = true
 		case e.isAnswer("signed", procedure.Submit) && award != nil:
+			until := c.findChallengeCutoff(e, challengeEnds)
 			for _, l := range c.Challenges {
-				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(challengeEnds) {
+				if !registered[l.Case] && !l.At.Before(award.At) && l.At.Before(until) {
 					c.addFinding("purchase.challenge", e,
 						"%s在质疑期内提出的质疑尚未登记、答复，合同即已签订（政府采购质疑和投诉办法第十三条）", l.By)
 				}
@@ -70,6 +73,26 @@ func (c *checker) checkPurchase() {
 	if award != nil {
 		c.checkAward(*award, awardRound)
 	}
+}
+
+func (e entry) isResult() bool {
+	return e.Type == procedure.NoticePosted && strings.HasPrefix(e.What, "result-")
+}
+
+// findChallengeCutoff returns the moment before which a challenge was timely and had come before a signing. waitedUntil
+// is the end of the period for challenges if the case has waited for it, and otherwise zero.
+func (c *checker) findChallengeCutoff(signing entry, waitedUntil time.Time) time.Time {
+	until := waitedUntil
+	isLaterResult := func(e entry) bool { return e.isResult() && e.Seq > signing.Seq }
+	if until.IsZero() && !slices.ContainsFunc(c.entries, isLaterResult) {
+		until = slices.MinFunc([]time.Time{c.ChallengesEnd, signing.At}, time.Time.Compare)
+	}
+
+	signed := formAt[purchaseForm](c, signing).SignedOn
+	if !signed.IsZero() && signed.Before(calendar.DateOf(signing.At)) {
+		return slices.MinFunc([]time.Time{until, signed.Start()}, time.Time.Compare)
+	}
+	return until
 }
 
 // checkAward adds findings for a void winner, too few valid offers, and prices that differ from the sealed bids of

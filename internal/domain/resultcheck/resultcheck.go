@@ -24,6 +24,9 @@ type Case struct {
 	SealedPrices func(round int) map[string][]int64
 	// Challenges are the letters in which suppliers challenge the result.
 	Challenges []Challenge
+	// ChallengesEnd is the end of the period for challenging the last result. It counts where the case has not waited
+	// for that period, so that no event states it.
+	ChallengesEnd time.Time
 }
 
 // Challenge is a supplier's letter (质疑).

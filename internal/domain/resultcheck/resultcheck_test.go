@@ -90,10 +90,17 @@ func TestCheck(t *testing.T) {
 	}
 
 	signed := answer("signed", "submit", "")
+	signedAfter := func(days int, form string) procedure.Event {
+		e := answer("signed", "submit", form)
+		e.At = day.AddDate(0, 0, days)
+		return e
+	}
 	for name, test := range map[string]struct {
 		kind   procedure.Kind
 		events events
 		want   string
+		// challengeDays is the length of the period for challenges.
+		challengeDays int
 	}{
 		"another decides": {kind: "admission", events: events{answer("decision", "agree", "")}, want: ""},
 		"the applicant corrects": {
@@ -227,6 +234,30 @@ func TestCheck(t *testing.T) {
 			events: awarded("talks", first+others, waits(8), signed),
 			want:   "",
 		},
+		"a timely challenge without a wait": {
+			kind:          "purchase",
+			challengeDays: 10,
+			events:        awarded("talks", first+others, signedAfter(9, "")),
+			want:          "purchase.challenge",
+		},
+		"a late challenge without a wait": {
+			kind:          "purchase",
+			challengeDays: 8,
+			events:        awarded("talks", first+others, signedAfter(9, "")),
+			want:          "",
+		},
+		"a challenge after the signing": {
+			kind:          "purchase",
+			challengeDays: 10,
+			events:        awarded("talks", first+others, signedAfter(7, "")),
+			want:          "",
+		},
+		"a challenge between the signing and its entry": {
+			kind:          "purchase",
+			challengeDays: 10,
+			events:        awarded("talks", first+others, signedAfter(9, `{"signed_on":"2026-11-20"}`)),
+			want:          "",
+		},
 		"a registered challenge": {
 			kind: "purchase",
 			events: awarded("talks", first+others, waits(9),
@@ -247,7 +278,8 @@ func TestCheck(t *testing.T) {
 			SealedPrices: func(round int) map[string][]int64 {
 				return map[int]map[string][]int64{1: {"甲": {100}, "A": {100}}}[round]
 			},
-			Challenges: []Challenge{{By: "乙", At: day.AddDate(0, 0, 8), Case: "ZY-1"}},
+			ChallengesEnd: day.AddDate(0, 0, test.challengeDays),
+			Challenges:    []Challenge{{By: "乙", At: day.AddDate(0, 0, 8), Case: "ZY-1"}},
 		})
 		require.NoError(t, err, name)
 		codes := ""

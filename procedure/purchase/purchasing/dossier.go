@@ -29,8 +29,11 @@ type Dossier struct {
 	// own. Renewal is true if the case renews a contract.
 	Channel          rules.Channel
 	Divided, Renewal bool
-	// OwnContract: the text of the signed contract is a file that the buyer had to upload.
+	// OwnContract: the text of the signed contract is a file that the buyer had to upload, or was written before the
+	// tender was entered.
 	OwnContract bool
+	// Reported: the current tender is entered from the report of an agency, which has written its documents.
+	Reported bool
 
 	Solicitations []Solicitation
 	Openings      []Opening

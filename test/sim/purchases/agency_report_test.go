@@ -26,6 +26,7 @@ func (s *ScriptedTender) fileFinished(invited calendar.Date) {
 	}))
 	drawMandate(s.W, form, s.Street)
 	delete(form["agency"].(sim.Object), "agent")
+	form["agency"].(sim.Object)["project_no"] = "HZ-1"
 	s.C = sim.MustFile(s.Clerk(), "purchase", form)
 
 	s.answerOn(
@@ -78,8 +79,9 @@ func TestAFinishedPurchaseIsEnteredFromItsReport(t *testing.T) {
 		notices := s.placements().Notices
 		require.Len(t, notices, 3)
 		sim.RequireWords(t, notices[0].Copy, invited.AddDays(-43).Long()+"，已结束")
-		sim.RequireWords(t, notices[1].Copy, "本公告已于"+invited.Long()+"在其他媒体发布")
-		sim.RequireWords(t, notices[2].Copy, "本公告已于"+opened.AddDays(3).Long()+"在其他媒体发布")
+		sim.RequireWords(t, notices[1].Copy, "原公告已于"+invited.Long()+"发布", "HZ-1（本件编号 "+s.C.Number)
+		sim.RequireWords(t, notices[2].Copy, "原公告已于"+opened.AddDays(3).Long()+"发布")
+		require.NotContains(t, notices[1].Copy, "不收取", "nothing is known of a deposit")
 		require.Regexp(t, "(?s)供应商名称：示例-乙.*评审总得分：86.50", notices[2].Copy)
 		for _, n := range notices {
 			require.False(t, n.Required, n.Title)
@@ -88,7 +90,10 @@ func TestAFinishedPurchaseIsEnteredFromItsReport(t *testing.T) {
 		contract := s.contractOf(opened.AddDays(17))
 		contract["parts"] = []sim.Object{{"day": s.C.Form()["until"], "price": 901_000_00}}
 		s.Answer(s.C, "signed", "submit", contract).Must()
-		s.C.SamplePapers()
+		s.W.Observe()
+		s.C.CheckPapers(s.Clerk())
+		papers := string(s.Clerk().Get("/cases/" + s.C.Number + "/documents").Must().Body)
+		require.NotRegexp(t, "磋商文件|开标记录|评审报告|成交通知书|purchase.contract", papers)
 		s.Clerk().Get("/cases/" + s.C.Number + "/archive").Must()
 	})
 }
@@ -108,5 +113,52 @@ func TestAMistypedTotalOfAReportIsCorrected(t *testing.T) {
 		s.answerOn(opened.AddDays(1), "decide", "agree", nil)
 		notices := s.placements().Notices
 		sim.RequireWords(t, notices[len(notices)-1].Copy, "供应商名称：示例-甲")
+	})
+}
+
+// offersWith returns the offers of agencyReport with the second supplier's price and total replaced.
+func offersWith(price int, total string) []sim.Object {
+	return paperRows(func(i int) sim.Object {
+		return []sim.Object{{"total": "80"}, {"total": total, "price": price}, {"total": "70"}}[i]
+	})
+}
+
+func TestASlipInAReportIsCorrectedWithoutANewAward(t *testing.T) {
+	PlayTender(t, func(s *ScriptedTender) {
+		invited := sim.AddWorkingDays(s.W.Today().AddDays(-70), 1)
+		opened := sim.AddWorkingDays(invited, 12)
+		s.fileFinished(invited)
+		s.Answer(s.C, "agency_report", "submit", agencyReport(opened, nil)).Must()
+		s.W.Observe()
+		sim.CorrectAndConfirm(s.C, sim.Object{"open": opened.AddDays(-1).String()})
+		s.answerOn(opened.AddDays(1), "decide", "agree", nil)
+
+		announced := opened.AddDays(4)
+		sim.CorrectAndConfirm(s.C, sim.Object{"result_on": announced.String()})
+		sim.CorrectAndConfirm(s.C, sim.Object{"offers": offersWith(902_000_00, "86.5")})
+		require.Equal(t, []string{"signed"}, sim.OpenStageNames(s.C))
+
+		parts := func(price int) []sim.Object { return []sim.Object{{"day": s.C.Form()["until"], "price": price}} }
+		sign := func(day calendar.Date) *sim.Response {
+			contract := sampleform.Override(s.contractOf(day), sim.Object{"parts": parts(902_000_00)})
+			return s.Answer(s.C, "signed", "submit", contract)
+		}
+		s.Refused(sign(announced.AddDays(-1)), "purchase.signed_on")
+		sign(opened.AddDays(17)).Must()
+		s.W.Observe()
+
+		sim.CorrectAndConfirm(s.C, sim.Object{"offers": offersWith(903_000_00, "86.5"), "parts": parts(903_000_00)})
+		sim.CorrectAndConfirm(s.C, sim.Object{
+			"start":     invited.AddDays(1).String(),
+			"intent_on": invited.AddDays(-34).String(),
+			"budget":    950_000_00,
+		})
+		require.Equal(t, invited.AddDays(1).String(), s.C.Form()["start"])
+		require.Contains(t, string(s.Clerk().Get("/contracts").Must().Body), "90300000")
+		require.NotContains(t, string(s.Clerk().Get("/cases/"+s.C.Number).Must().Body), "公告作废")
+
+		refused := sim.Correct(s.C, s.Clerk(), sim.Object{"offers": offersWith(903_000_00, "60")})
+		s.Refused(refused, "correction.final")
+		require.NotContains(t, string(refused.Body), "解除")
 	})
 }

@@ -38,6 +38,9 @@ var (
 	}
 )
 
+// slipAfterSigning is the remedy for a typing slip that can no longer be corrected.
+const slipAfterSigning = "仅是录入有误的，不影响合同的效力，请出具书面说明，与档案一同保存"
+
 // correctionRules returns the rules for correcting a value of a purchase. A correction can send the case back to an
 // earlier stage at three times: while its first invitation is being prepared, while lapsed reviews are repeated, and
 // from the opening of the offers to the signing or the failure of the tender.
@@ -125,9 +128,11 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			Trigger: onlyWhen(change, isSigned),
 			Why:     "合同已签订，该更正将改变采购结果",
 			Basis:   newBasis(lawBuy+"第四十六条、第五十条", rules.TextRead),
-			Instead: "请书面报告财政部门。合同无法继续履行的，请在合同页面点击「解除合同」，再另行采购；供应商在法定期限内可以质疑、投诉",
+			Instead: slipAfterSigning + "；评审确有错误的，请书面报告财政部门",
 		})
 	}
+	all.Consequences = append(all.Consequences, reportConsequences()...)
+	all.Finals = append(all.Finals, reportFinals()...)
 	return all
 }
 
@@ -165,12 +170,13 @@ func warnOfCopies(history procedure.History) (warnings []procedure.Consequence) 
 
 // resultChanges returns the triggers for corrections that change the course of the current tender. Such a correction
 // changes whether enough suppliers have qualified, or who ranks first and at which price. Once the first candidate has
-// dropped out, any change of the ranking counts too.
+// dropped out, any change of the ranking counts too. A price that was miscopied from an agency's report does not.
 func resultChanges() []procedure.Trigger {
+	isNoCopyingSlip := func(p procedure.Progress) bool { return !keepsReportedOrder(p) }
 	return []procedure.Trigger{
 		{Facts: []string{"enough"}, Once: oncePassedInTender(Opening)},
-		{Facts: []string{"first"}, Once: oncePassedInTender(Evaluation)},
-		{Facts: []string{"order"}, Once: isBeyondFirstPlace},
+		onlyWhen(procedure.Trigger{Facts: []string{"first"}, Once: oncePassedInTender(Evaluation)}, isNoCopyingSlip),
+		onlyWhen(procedure.Trigger{Facts: []string{"order"}, Once: isBeyondFirstPlace}, isNoCopyingSlip),
 	}
 }
 
@@ -178,11 +184,11 @@ func resultChanges() []procedure.Trigger {
 func termFinals() []procedure.Final {
 	basis := newBasis(lawDetail+"第三十一条：采购文件发出后，通过澄清、修改的方式变更", rules.TextRead)
 	const why = "采购公告已发布，供应商已据此准备响应文件"
-	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
+	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: bindsSuppliers}
 	const start = "请撤销本次采购，按正确的内容重新发起"
 	days := procedure.Trigger{
 		Fields: serviceDays,
-		Once:   func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) },
+		Once:   func(p procedure.Progress) bool { return bindsSuppliers(p) && !isSigned(p) },
 	}
 	renewed := slices.Concat(termFields, []string{
 		"need", "qualifications", "ceiling", "deposit", "kept", "kept_small", "bidders", "offers",
@@ -205,7 +211,7 @@ func termFinals() []procedure.Final {
 			Trigger: onlyWhen(published, procedure.OncePassed(Notice.Name)),
 			Why:     why,
 			Basis:   basis,
-			Instead: "请按公告的内容签订和履行合同。确实无法履行的，请书面报告财政部门；已签订的，请在合同页面解除后另行采购",
+			Instead: "请按公告的内容签订和履行合同。" + slipAfterSigning + "；确实无法履行的，请书面报告财政部门",
 		},
 		{
 			Trigger: onlyWhen(published, func(p procedure.Progress) bool { return !isTakingOffers(p) }),
@@ -214,7 +220,7 @@ func termFinals() []procedure.Final {
 			Instead: start,
 		},
 		{
-			Trigger: procedure.Trigger{Fields: Change.Asks, Once: areTermsPublished},
+			Trigger: procedure.Trigger{Fields: Change.Asks, Once: bindsSuppliers},
 			Why:     "更正公告已发布",
 			Basis:   basis,
 			Instead: "请重新办理「" + Change.Title + "」，写明正确的内容",
@@ -223,7 +229,7 @@ func termFinals() []procedure.Final {
 			Trigger: procedure.Trigger{
 				Fields: slices.Concat(termFields, noticeFields),
 				Facts:  []string{"deposit"},
-				Once:   areTermsPublished,
+				Once:   bindsSuppliers,
 			},
 			Why:     why,
 			Basis:   basis,
@@ -283,7 +289,6 @@ func recordFinals() []procedure.Final {
 			Basis:   Count.Basis,
 			Instead: "请在「" + Opening.Title + "」中如实登记",
 		},
-		finalOfReportedResult(),
 		purchasing.FinalAsBooked("checked", "terminated_on"),
 	}
 }

@@ -162,6 +162,7 @@ const (
 	SmallStepsPrecedeTasks          ID = "the steps of a small purchase may precede their tasks" // next
 	AgreementPrecedesTask           ID = "a grant agreement may precede its task"                // next
 	ProjectSkipsPastWaits           ID = "a project does not wait for a day that has passed"     // next
+	RenewalAwaitsItsBudget          ID = "a renewal awaits its budget without a deadline"        // next
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a

@@ -232,7 +232,10 @@ func (p *Path) markPhases(g *procedure.Graph) {
 			if s.Phase != phase.Name || s.Optional || s.Mark.From == "" {
 				continue
 			}
-			phase.From, phase.To = min(cmp.Or(phase.From, s.Mark.From), s.Mark.From), max(phase.To, s.Mark.Day)
+			phase.From = min(cmp.Or(phase.From, s.Mark.From), s.Mark.From)
+			if !s.RecordsOthers || s.Mark.State != procedure.MarkDone {
+				phase.To = max(phase.To, s.Mark.Day)
+			}
 			switch {
 			case p.closed != nil:
 				reached = i

@@ -117,6 +117,7 @@ func asReviewRequest(m Message, r awaited.Review) Message {
 	m.Source = fmt.Sprintf("contract.%s.review.%d", m.Contract, r.Seq)
 	m.TaskTitle = r.What
 	m.From = r.By
+	m.Remark = r.Meanwhile
 	return m
 }
 

@@ -142,7 +142,8 @@ var defaults = map[Kind][2]string{
 	},
 	Funding: {
 		"请复核合同：{{.Title}}",
-		"{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），复核同意以后才生效。请打开这份合同办理。",
+		"{{.Name}}，{{.From}}登记了{{.Task}}（「{{.Title}}」），" +
+			"{{with .Remark}}{{.}}{{else}}复核同意以后才生效{{end}}。请打开这份合同办理。",
 	},
 	Payment: {
 		"付款有疑点：{{.Title}}",

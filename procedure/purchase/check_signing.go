@@ -214,7 +214,7 @@ func (ch *checker) checkServiceFollows(signed calendar.Date) {
 }
 
 // checkChangedTerm blocks a service term that is longer than announced or starts a year or more late, and warns
-// of a shorter one.
+// of a shorter one. It records as irregular a shift that the day of the signing does not explain.
 func (ch *checker) checkChangedTerm() {
 	f, announced := ch.form, ch.Stored
 	if (f.From == announced.From && f.Until == announced.Until) || f.From.IsZero() || f.Until.Before(f.From) {
@@ -236,15 +236,23 @@ func (ch *checker) checkChangedTerm() {
 	}
 
 	end := announced.termEndFrom(f.From)
-	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {
-	case f.Until.After(end) && f.Until.After(sameDays):
+	sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until))
+	if f.Until.After(end) && f.Until.After(sameDays) {
 		ch.Block("purchase.term_longer", "until", "服务期限可以顺延，但不得长于公告的期限：自%s起，最迟至%s（%s第四十六条）",
 			f.From.Long(), end.Long(), lawBuy)
+		return
+	}
+
+	approved := purchasing.ApprovedTerms{From: announced.From, Until: announced.Until}
+	later := approved.FindLaterEnd(cmp.Or(f.SignedOn, ch.Today), f.From, f.Until)
+	ch.Findings = append(ch.Findings, later...)
+
+	switch {
 	case f.Until.Before(end) && f.Until.Before(sameDays):
 		ch.Warn("purchase.term_shorter", "until",
 			"服务期限短于公告的期限，但成交价不变：请确认服务数量未减少，否则请顺延至%s。不顺延的，%s",
 			end.Long(), purchasing.DescribeConsequence(f))
-	default:
+	case len(later) == 0:
 		ch.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，时长不变",
 			announced.From.Long(), announced.Until.Long())
 	}

@@ -285,14 +285,19 @@ func TestAMovedTermKeepsItsLengthInMonthsOrInDays(t *testing.T) {
 		return func(r *trial) { r.From, r.Until = day(t, from), day(t, until) }
 	}
 	const moved, longer = "ok purchase.term_moved from", "block purchase.term_longer until"
+	const later = "doubt contract.term_later until"
 	april := func(r *trial) { r.c.Stored.From, r.c.Stored.Until = day(t, "2027-04-01"), day(t, "2027-04-30") }
 	checkRows(t, april, (*checker).checkChangedTerm,
 		when("only the end moves", term("2027-04-01", "2027-05-01"), longer),
 		when("a shorter month", term("2027-02-01", "2027-02-28"), moved),
 		when("30 days from February", term("2027-02-01", "2027-03-02"), moved),
 		when("31 days", term("2027-02-01", "2027-03-03"), longer),
-		when("30 days of May", term("2027-05-01", "2027-05-30"), moved),
-		when("29 days", term("2027-05-01", "2027-05-29"), "warn purchase.term_shorter until"),
+		when("30 days of May", term("2027-05-01", "2027-05-30"), later),
+		when("May, after a late signing", func(r *trial) {
+			term("2027-05-01", "2027-05-30")(r)
+			r.SignedOn = r.From
+		}, moved),
+		when("29 days", term("2027-05-01", "2027-05-29"), later, "warn purchase.term_shorter until"),
 	)
 }
 

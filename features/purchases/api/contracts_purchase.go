@@ -150,7 +150,11 @@ func (s *Service) ledgerBlockers(
 	blocker := free
 	if found.Lacks != nil {
 		blocker = cases.Blocker{Why: found.Lacks}
-		if blocker.First, err = s.linkToContractBook(ctx, t.Case, found.First); err != nil {
+		label := found.First
+		if found.AwaitsHead && t.Holder.Role == procedure.StreetOffice {
+			label = "查看复核进展"
+		}
+		if blocker.First, err = s.linkToContractBook(ctx, t.Case, label); err != nil {
 			return nil, err
 		}
 	}

@@ -72,6 +72,12 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 	if err != nil {
 		return err
 	}
+	later, err := s.findUnreportedLaterEnd(ctx, kase, *signed)
+	if err != nil {
+		return err
+	}
+
+	e.Warnings = append(e.Warnings, later...)
 	e.Pending = e.Pending || irregular != ""
 	err = s.requestReviewOfDepartures(ctx, kase, new(contracts.Book), e)
 	e.Demands = irregular + e.Demands

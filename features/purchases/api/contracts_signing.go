@@ -19,7 +19,8 @@ import (
 func (s *Service) examineSigning(
 	ctx context.Context, kase record.Case, signed purchasing.SignedContract, e *contracts.Entry,
 ) (string, error) {
-	doubts, err := s.loadSigningDoubts(ctx, kase)
+	doubts, err := s.loadSigningDoubts(ctx, kase,
+		purchasing.CodeBegunUnsigned, purchasing.CodeSignedUnapproved, purchasing.CodeSignedOnHold)
 	if err != nil {
 		return "", err
 	}
@@ -38,8 +39,30 @@ func (s *Service) examineSigning(
 	return contracts.DescribeIrregular(doubts), nil
 }
 
-// loadSigningDoubts returns the irregular findings about the signing of a case's present contract.
-func (s *Service) loadSigningDoubts(ctx context.Context, kase record.Case) (found procedure.Findings, _ error) {
+// findUnreportedLaterEnd returns the irregularity of a small purchase's term that ends later than approved, unless its
+// signing has reported that. A signing that is entered again has only the previous one to compare with.
+func (s *Service) findUnreportedLaterEnd(
+	ctx context.Context, kase record.Case, signed purchasing.SignedContract,
+) (procedure.Findings, error) {
+	if kase.Kind != purchasing.Small {
+		return nil, nil
+	}
+	reported, err := s.loadSigningDoubts(ctx, kase, purchasing.CodeTermLater)
+	if err != nil || len(reported) > 0 {
+		return nil, err
+	}
+
+	approved, err := s.loadApprovedTerms(ctx, kase, contracts.Entry{})
+	if err != nil || approved == nil {
+		return nil, err
+	}
+	return contracts.FromPurchase(kase.Number, signed).FindLaterEnd(*approved), nil
+}
+
+// loadSigningDoubts returns the irregular findings with some codes about the signing of a case's present contract.
+func (s *Service) loadSigningDoubts(
+	ctx context.Context, kase record.Case, codes ...string,
+) (found procedure.Findings, _ error) {
 	answers, err := s.Reader.DoubtedAnswers(ctx, kase.Number)
 	if err != nil || len(answers) == 0 {
 		return nil, err
@@ -53,7 +76,6 @@ func (s *Service) loadSigningDoubts(ctx context.Context, kase record.Case) (foun
 		return a.Task, a.Stage == s.Hooks[kase.Kind].SigningStage && a.Answer == procedure.Submit
 	})
 	replaced := signings[:max(len(signings)-1, 0)]
-	codes := []string{purchasing.CodeBegunUnsigned, purchasing.CodeSignedUnapproved, purchasing.CodeSignedOnHold}
 	for _, a := range answers {
 		for _, f := range a.Warnings {
 			isKnown := slices.ContainsFunc(found, func(o procedure.Finding) bool { return o.Code == f.Code })

@@ -237,6 +237,9 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
 		d.Except = []string{e.By.User}
 		d.Review = &awaited.Review{Seq: e.Seq, What: describeReviewed(c.book, e), By: e.By.Title()}
+		if c.book.ConcernsAlreadyPaid(e.Seq) {
+			d.Review.Meanwhile = "台账已如实记录，复核同意前本合同暂停支付"
+		}
 		d.Announced = e.DoubtedInCase
 		d.Pressing = e.Pending // false for a postponement, which blocks no payment
 		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {

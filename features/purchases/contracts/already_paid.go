@@ -29,6 +29,8 @@ func (b *Book) ConcernsAlreadyPaid(seq int) bool {
 
 func isAlreadyPaid(e Entry) bool { return e.AlreadyPaid }
 
+func isAcceptance(e Entry) bool { return e.Acceptance != nil }
+
 // findPaymentBar returns the entry about money already paid that bars further payments. It either awaits its review,
 // or was rejected while the head has approved no later such entry.
 func (b *Book) findPaymentBar() (bar Entry, isBarred bool) {
@@ -92,7 +94,8 @@ func (b *Book) markAlreadyPaid(e *Entry) {
 		text = fmt.Sprintf("第 %d 笔补登的已付款 %s 元被冲销，请向财务核实该款项是否确未支付",
 			former.Seq, rules.Yuan(former.Payment.Fen))
 	} else {
-		text = strings.Join(append([]string{"款项已由财务先行支付"}, b.listBrokenLimits(*e.Payment)...), "，")
+		paid := "款项已由财务先行支付，支付日期为" + e.Payment.Day.Long()
+		text = strings.Join(append([]string{paid}, b.listBrokenLimits(*e.Payment)...), "，")
 	}
 
 	e.Pending, e.Demands = true, text+"。"
@@ -102,7 +105,11 @@ func (b *Book) markAlreadyPaid(e *Entry) {
 // listBrokenLimits says in Chinese why the book would refuse p as an ordinary payment.
 func (b *Book) listBrokenLimits(p Payment) (broken []string) {
 	s := b.Stages[p.Milestone-1]
-	if due := s.Accepted - s.Paid; p.Fen > due {
+	switch due := s.Accepted - s.Paid; {
+	case p.Fen <= due:
+	case !s.Advance && !slices.ContainsFunc(b.listGrounds(p.Milestone), isAcceptance):
+		broken = append(broken, fmt.Sprintf("“%s”尚未登记验收，属先付款、后验收", s.Name))
+	default:
 		broken = append(broken, fmt.Sprintf("超过“%s”已验收未付的 %s 元", s.Name, rules.Yuan(due)))
 	}
 	if left := max(b.availableFunds(p.Day.Year), 0); p.Fen > left {

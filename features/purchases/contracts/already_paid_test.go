@@ -74,6 +74,7 @@ func TestMoneyAlreadyPaidBarsPaymentsUntilItsReview(t *testing.T) {
 		"above the accepted sum":     {approved, paid(t, 2, 1, "P2"), AlreadyPaidHint},
 		"before the contract's":      {unreviewed(t).after(firstHalf(t)), more(), AlreadyPaidHint},
 		"already paid before that":   {unreviewed(t), alreadyPaid(t, 1, 1, "P2"), doubt + "未经复核"},
+		"already paid, unaccepted":   {approved, alreadyPaid(t, 2, 1, "P2"), doubt + "先付款、后验收"},
 		"already paid over budget":   {approved, alreadyPaid(t, 1, 990_000_00, "P2"), doubt + "可用预算"},
 		"the same voucher":           {approved, alreadyPaid(t, 1, 1, "p1"), "不得重复登记"},
 		"the same voucher, ordinary": {approved, paid(t, 1, 1, "P1"), "不得重复登记"},

@@ -41,6 +41,12 @@ func (t Terms) FindEarlyStart() (found procedure.Findings) {
 	return found
 }
 
+// FindLaterEnd returns the irregularity of a term that ends later than the approved one.
+func (t Terms) FindLaterEnd(approved purchasing.ApprovedTerms) procedure.Findings {
+	from, until := t.termDays()
+	return approved.FindLaterEnd(t.Signed, from, until)
+}
+
 // BrokeLimit reports whether the contract was registered with a method that the year's total did not allow.
 func (b *Book) BrokeLimit() bool {
 	return slices.ContainsFunc(b.Entries[0].Warnings, func(f procedure.Finding) bool {

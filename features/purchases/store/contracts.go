@@ -283,7 +283,34 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		}
 	}
 
+	if err := store.EnqueueInTx(tx, reportApproval(row.ID, b, last)...); err != nil {
+		return err
+	}
 	return db.ErrorOf(tx.Save(&row), "sum a contract up")
+}
+
+// reportApproval returns the message that tells the buyer's office that e has approved what a payment in its case has
+// waited for. There is none for another entry. A rejection leaves a duty, which has its own message.
+func reportApproval(id string, b *contracts.Book, e contracts.Entry) []notify.Message {
+	if e.Review == nil || !e.Review.Approved || b.Case == "" || !b.IsAgreement(e.Review.Seq) {
+		return nil
+	}
+
+	what := "合同"
+	if e.Review.Seq != contracts.Registration {
+		what = "合同台账中的" + b.Entries[e.Review.Seq-1].What()
+	}
+	return []notify.Message{{
+		Source:  fmt.Sprintf("contract.%s.%d.approved", id, e.Seq),
+		Kind:    notify.Update,
+		To:      procedure.Holder{Unit: b.Unit, Role: procedure.StreetOffice},
+		At:      e.At,
+		Case:    b.Case,
+		Title:   b.Title,
+		Subject: "本单位办理",
+		Remark:  what + "已经" + e.By.Name + "复核同意",
+		Except:  []string{e.By.User},
+	}}
 }
 
 // reportEntry returns the messages about a listed entry. There are none if it awaits a review, because the request for

@@ -61,6 +61,8 @@ type Review struct {
 	Seq  int
 	What string // such as 增加的年度预算
 	By   string // its author's title
+	// Meanwhile says what holds until the review, if the entry counts already.
+	Meanwhile string
 }
 
 // Payment is the money that a task or a duty moves.

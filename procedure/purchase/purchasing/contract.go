@@ -82,6 +82,8 @@ type Settlement struct {
 	Accepts bool
 	// DoneOn is the day of the acceptance or payment that completes the stage, or zero.
 	DoneOn calendar.Date
+
+	AwaitsHead bool // only the head can take the step First, and other holders wait for him
 }
 
 // CaseEntry is an entry of the ledger that is made by answering a task of the contract's case.

@@ -16,9 +16,14 @@ func (i intake) ApprovedTerms(
 	return purchasing.ReadApprovedTerm(events, Signing.Name, Revision.Name)
 }
 
+// storedTerm returns the term that is in force before the answer which is being checked.
+func (ch *checker) storedTerm() purchasing.ApprovedTerms {
+	return purchasing.ApprovedTerms{From: ch.Stored.From, Until: ch.Stored.LastDay()}
+}
+
 // warnOfShorterTerm tells the clerk what follows from signing for a shorter term than the stored one.
 func (ch *checker) warnOfShorterTerm() {
-	f, approved := ch.form, purchasing.ApprovedTerms{From: ch.Stored.From, Until: ch.Stored.LastDay()}
+	f, approved := ch.form, ch.storedTerm()
 	if f.From.IsZero() || !approved.IsShortenedTo(f.From, f.LastDay()) {
 		return
 	}

@@ -60,6 +60,7 @@ func (ch *checker) checkSigning() {
 
 	if ch.checkPastDay("signed_on", "签订日期", f.SignedOn) {
 		ch.checkOrderOfSigning()
+		ch.Findings = append(ch.Findings, ch.storedTerm().FindLaterEnd(f.SignedOn, f.From, f.LastDay())...)
 	}
 
 	if f.From.Year == ch.Stored.From.Year {

@@ -17,6 +17,7 @@ func TestPayment_KeepsFourDigitsOfTheAccount(t *testing.T) {
 
 func TestASigningOutOfOrderIsRecorded(t *testing.T) {
 	t.Parallel()
+	const later = "doubt contract.term_later until"
 	checkRows(t,
 		Signing.Name,
 		func(r *trial) {
@@ -33,11 +34,12 @@ func TestASigningOutOfOrderIsRecorded(t *testing.T) {
 			"doubt contract.signed_unapproved signed_on", "doubt contract.begun_unsigned from"),
 		when("a fen is left to pay", func(r *trial) { r.Advance = r.Amount - 1 }),
 		when("all in advance", func(r *trial) { r.Advance = r.Amount }, "block purchase.advance advance"),
-		when("into a free year", func(r *trial) { r.From = r.From.AddMonths(3) }),
+		when("into a free year", func(r *trial) { r.From = r.From.AddMonths(3) }, later),
+		when("a later end", func(r *trial) { r.Until = october(13) }, later),
 		when("into a full one", func(r *trial) {
 			r.From = r.From.AddMonths(3)
 			r.bought(r.Item, "东风商行", 297_000_00)
-		}, "block "+rules.CodePurchaseSplit+" from: 如改为 2027 年开始"),
+		}, later, "block "+rules.CodePurchaseSplit+" from: 如改为 2027 年开始"),
 	)
 }
 

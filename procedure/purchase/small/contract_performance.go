@@ -86,8 +86,10 @@ func blockUntilRegistered() *purchasing.Settlement {
 func blockUntilFinished(book *purchasing.ContractBook) *purchasing.Settlement {
 	awaitsReview := book.SettleStep == purchasing.StepReview
 	if awaitsReview {
-		return purchasing.BlockStage("前往台账复核合同", "purchase.unsettled",
+		blocked := purchasing.BlockStage("前往台账复核合同", "purchase.unsettled",
 			"合同尚未复核。请街道负责人在合同页面点击「复核合同」，同意后方可支付。")
+		blocked.AwaitsHead = true
+		return blocked
 	}
 
 	return purchasing.BlockStage(noNamedStep, "purchase.unsettled",

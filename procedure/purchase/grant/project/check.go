@@ -177,12 +177,19 @@ func (ch *checker) warnOfUnusualTerm() {
 			most, f.From.AddMonths(most).Long(), ch.Pack.Local.Citation("project_term"))
 	}
 
+	var later procedure.Findings
+	if ch.Call != nil {
+		approved := purchasing.ApprovedTerms{From: ch.Call.From, Until: ch.Call.Until}
+		later = approved.FindLaterEnd(cmp.Or(f.SignedOn, ch.Today), f.From, f.Until)
+		ch.Findings = append(ch.Findings, later...)
+	}
+
 	switch {
 	case f.From.After(ch.Today.AddMonths(most)):
 		ch.Warn("grant.term", "from", "项目开始日期距今超过 %d 个月，请核对年份", most)
 	case f.Until.Before(ch.Today):
 		ch.Warn("grant.term", "until", "项目已于%s结束，请核对日期。登记后仍须依次办理拨款、评估和验收", f.Until.Long())
-	case ch.Call != nil && f.Until.After(ch.Call.Until):
+	case ch.Call != nil && f.Until.After(ch.Call.Until) && len(later) == 0:
 		ch.Warn("project.term_later", "until",
 			"征集公告规定项目于%s结束，所填日期晚于该日。请核对协议，并确认经费届时仍可使用", ch.Call.Until.Long())
 	}

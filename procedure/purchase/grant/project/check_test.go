@@ -57,6 +57,10 @@ func TestAnAgreementIsRecordedWithItsTrueDays(t *testing.T) {
 			func(f *Form, _ *Context) { f.From = f.From.AddDays(-1) },
 			[]string{"doubt grant.term until: 最长 12 个月"},
 		},
+		"moved past the call's end": {
+			func(f *Form, c *Context) { f.From, f.Until = f.From.AddMonths(1), c.Call.Until.AddDays(20) },
+			[]string{"doubt contract.term_later until"},
+		},
 		"far ahead": {
 			func(f *Form, c *Context) { c.Today = f.From.AddMonths(-13) },
 			[]string{"warn grant.term from: 核对年份"},

@@ -1,11 +1,13 @@
 package payments
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
@@ -29,6 +31,7 @@ func TestAlreadyPaid_ASmallPurchaseEndsWithItsAcceptance(t *testing.T) {
 		s.W.RunPeriodicWork()
 		require.Len(t, sim.MessagesOf(head, notify.Funding), 1)
 		require.Empty(t, sim.MessagesOf(head, notify.Payment))
+		require.Contains(t, string(sim.Encode(sim.MessagesOf(head, notify.Funding))), "台账已如实记录")
 
 		s.W.Advance(day.Start().Add(15 * time.Hour))
 		acceptInBook(s, c)
@@ -98,7 +101,43 @@ func TestAPaymentThatIsEnteredAfterwardsWaitsForNobody(t *testing.T) {
 		s.W.RunPeriodicWork()
 		require.Len(t, sim.MessagesOf(head, notify.Payment), 1)
 		requireInReport(t, s.W, "（事后补录）")
+		requireBackfilled(s, c)
 	})
+}
+
+// requireBackfilled requires that a case is on record as entered afterwards, and not as late.
+func requireBackfilled(s purchases.ScriptedSmall, c *sim.Case) {
+	s.Helper()
+	require.False(s, s.Clerk().Get("/cases/"+c.Number+"/events").Must().Mentions("办理时已超期"))
+	require.True(s, s.W.Auditor.Get("/cases?altered=backfilled").Must().Mentions(c.Number))
+}
+
+func TestAPaymentWithoutAContractThatIsEnteredAfterwardsIsNotLate(t *testing.T) {
+	for version := 1; version <= purchases.LatestSmallVersion(); version++ {
+		t.Run(strconv.Itoa(version), func(t *testing.T) {
+			purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+				s.W.HasCorrections = true // the models reckon their periods from the time of typing
+				c := s.File(1200, sim.Object{"version": version})
+				s.Answer(c, "approval", "agree", nil).Must()
+				s.Accept(c, 1200).Must()
+				due, err := calendar.ParseDate(s.Task(c, "payment").Day)
+				require.NoError(t, err)
+				s.W.Advance(sim.AtHour(due.AddDays(3), 10))
+
+				paid := due.AddDays(-4).String()
+				sim.Act(s.Clerk(), s.Task(c, "payment").ID, sim.Object{
+					"action":   procedure.ActAnswer,
+					"answer":   procedure.Paid,
+					"form":     sim.WholeForm(c, sim.Object{"paid_on": paid, "voucher": "记-0415"}),
+					"happened": sim.Object{"day": paid, "reason": "凭证今日才送到", "at_once": true},
+				}).Must()
+				s.W.Observe()
+				require.Equal(t, procedure.Completed, c.Case.State)
+				require.False(t, c.Case.WasLate)
+				requireBackfilled(s, c)
+			})
+		})
+	}
 }
 
 func TestTheRecordSaysWhichEntryHasMovedTheCaseOn(t *testing.T) {

@@ -30,7 +30,7 @@ export function WarnedPayments({ of: payments = [] }: { of: Performance["warned_
             </Link>
             ：{p.reason}。
             <span className="muted">
-              {p.payer}付款，{moment(p.at)}
+              {p.payer}登记，{moment(p.at)}
             </span>
           </li>
         ))}

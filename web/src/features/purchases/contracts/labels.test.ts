@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatPayments, onlyPostpones } from "./labels";
+import { formatPayments, onlyPostpones, withDemands } from "./labels";
 
 test("a milestone says what the advance has covered, and what cannot be paid", () => {
   const stage = { accepted: 300000, paid: 0, items: [{ worth: 300000 }] };
@@ -15,4 +15,9 @@ test("an early acceptance holds up its payment, also if it postpones the day of 
   expect(onlyPostpones({ postpones: "付款期限推后。" })).toBe(true);
   expect(onlyPostpones({ postpones: "付款期限推后。", demands: "早于合同进度 40 日。" })).toBe(false);
   expect(onlyPostpones({})).toBe(false);
+});
+
+test("a typed reason ends before the ground of the review begins", () => {
+  expect(withDemands({ text: "冲销：登记有误", demands: "请核实。" })).toBe("冲销：登记有误。请核实。");
+  expect(withDemands({ text: "已支付。" })).toBe("已支付。");
 });

@@ -16,6 +16,10 @@ export const isAgreement = (c: Contract, seq: number) =>
 export const onlyPostpones = (line?: Pick<Contract["lines"][number], "postpones" | "demands">): boolean =>
   Boolean(line?.postpones) && !line?.demands;
 
+/** The text of an entry, which may end with a typed reason, followed by why it is reviewed. */
+export const withDemands = (line: Pick<Contract["lines"][number], "text" | "demands">): string =>
+  line.text.replace(/。?$/, "。") + (line.demands ?? "");
+
 /** The title of the review of an entry. */
 export function reviewTitle(c: Contract, seq: number): string {
   const line = c.lines.find((l) => l.seq === seq);
@@ -24,6 +28,9 @@ export function reviewTitle(c: Contract, seq: number): string {
   }
   if (line?.write_off) {
     return `复核${line.what}`;
+  }
+  if (line?.already_paid) {
+    return "复核合同（已付款补登）";
   }
   return isAgreement(c, seq) ? "复核合同" : "复核预算";
 }

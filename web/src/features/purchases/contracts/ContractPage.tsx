@@ -20,6 +20,7 @@ import {
   registration,
   reviewTitle,
   surplusOf,
+  withDemands,
 } from "./labels";
 import { MemberList } from "./Members";
 import { Stages } from "./Stages";
@@ -143,14 +144,12 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
             key={l.seq}
             type="info"
             showIcon
-            title={onlyPostpones(l) ? l.postpones : `${l.by}${l.text}${l.demands ?? ""}${l.postpones ?? ""}`}
+            title={onlyPostpones(l) ? l.postpones : `${l.by}${withDemands(l)}${l.postpones ?? ""}`}
             description={
               l.review ? (
                 <Button
                   type="primary"
-                  onClick={() =>
-                    onDo({ kind: "review", seq: l.seq, text: `${l.postpones ?? ""}${l.text}${l.demands ?? ""}` })
-                  }
+                  onClick={() => onDo({ kind: "review", seq: l.seq, text: `${l.postpones ?? ""}${withDemands(l)}` })}
                 >
                   {reviewTitle(c, l.seq)}
                 </Button>

@@ -74,25 +74,19 @@ func (f *Findings) Warn(code, field, format string, args ...any) {
 // Doubt adds a warning, unless f has it already, about something that may be lawful and cannot be verified here. The
 // event log stores it unencrypted and shows it to later holders, so its message must quote no private field.
 func (f *Findings) Doubt(code, field, format string, args ...any) {
-	doubt := Finding{Level: Warn, Doubt: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)}
-	if !slices.Contains(*f, doubt) {
-		*f = append(*f, doubt)
-	}
+	f.addDoubt(Finding{Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
 }
 
 // Irregular adds a doubt, unless f has it already, that says that something which has happened broke a rule. The true
 // value is stored, the unit's head is told, and auditors can list the case.
 func (f *Findings) Irregular(code, field, format string, args ...any) {
-	found := Finding{
-		Level:     Warn,
-		Doubt:     true,
-		Irregular: true,
-		Code:      code,
-		Field:     field,
-		Message:   fmt.Sprintf(format, args...),
-	}
-	if !slices.Contains(*f, found) {
-		*f = append(*f, found)
+	f.addDoubt(Finding{Irregular: true, Code: code, Field: field, Message: fmt.Sprintf(format, args...)})
+}
+
+func (f *Findings) addDoubt(doubt Finding) {
+	doubt.Level, doubt.Doubt = Warn, true
+	if !slices.Contains(*f, doubt) {
+		*f = append(*f, doubt)
 	}
 }
 

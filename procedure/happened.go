@@ -19,6 +19,10 @@ type Happened struct {
 	Backfilled bool `json:"backfilled,omitempty"`
 }
 
+// CodeHeldOnPaper is the code of the doubt that a period in which others speak was held outside the platform, on the
+// days that a form states. Auditors find such a case among those with an earlier day.
+const CodeHeldOnPaper = "happened.on_paper"
+
 // Placed says that a notice from which deadlines count has appeared in an outside medium.
 type Placed struct {
 	Day calendar.Date `json:"day,omitzero"` // zero: not before the day of its step
@@ -27,6 +31,8 @@ type Placed struct {
 	Later calendar.Date `json:"later,omitzero"` // its day, if that is after the day of its step
 	// BeforeStep reports that Day precedes the day on which the case came to the notice's step.
 	BeforeStep bool `json:"before_step,omitempty"`
+	// Postpones reports that Later moves the first day of the publisher's own next step.
+	Postpones bool `json:"postpones,omitempty"`
 }
 
 // Time returns the moment that stands for the day: its last second, so that a deadline within the day counts as missed.

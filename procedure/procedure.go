@@ -312,4 +312,6 @@ type Display struct {
 	Title  string   `json:"title"` // 清册公示
 	Basis  Basis    `json:"basis"`
 	Before []string `json:"before"` // stages and clocks of the case that may not begin earlier
+	// MayBeOnPaper says that the display may have been held outside the platform. Its notice then has no last day.
+	MayBeOnPaper bool `json:"-"`
 }

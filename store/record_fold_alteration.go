@@ -28,11 +28,28 @@ func (f *fold) examine(e procedure.Event) error {
 	case procedure.TaskAnswered:
 		return withPayload(examineAnswer)(f, e)
 	case procedure.NoticePlaced:
-		if !payloadOf[procedure.Placed](e).Day.IsZero() {
-			f.noteAlteration(e, record.AlteredByEarlierDay)
-		}
+		return f.examinePlacement(e, payloadOf[procedure.Placed](e))
 	}
 	return nil
+}
+
+// examinePlacement records an alteration if a notice is dated back, or if its later day postpones an open task.
+func (f *fold) examinePlacement(e procedure.Event, placed procedure.Placed) error {
+	if !placed.Day.IsZero() {
+		f.noteAlteration(e, record.AlteredByEarlierDay)
+	}
+	if !placed.Postpones {
+		return nil
+	}
+
+	tasks, err := f.tasks.currentItems()
+	for _, it := range tasks {
+		if it.value.State == record.TaskOpen && it.value.Due != nil {
+			f.noteAlteration(e, record.AlteredOwnDeadline)
+			break
+		}
+	}
+	return err
 }
 
 func (f *fold) noteAlteration(e procedure.Event, how record.Alteration) {

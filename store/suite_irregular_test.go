@@ -1,11 +1,13 @@
 package store_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -22,7 +24,9 @@ func testIrregularEntries(t *testing.T, b storetest.Bundle) {
 	head := &procedure.Holder{Unit: "XW-01", Role: procedure.StreetHead}
 
 	start := storetest.Filing("filing")
-	start.Command.Warnings, start.Command.ToldOfIrregular = found, head
+	onPaper := slices.Clone(found)
+	onPaper.Doubt(procedure.CodeHeldOnPaper, "consulted_from", "需求已在系统外征求意见")
+	start.Command.Warnings, start.Command.ToldOfIrregular = onPaper, head
 	filed, _, err := b.StartCase(ctx, start)
 	require.NoError(t, err)
 	filing := &storetest.Script{Number: filed.Case, Next: storetest.Now}
@@ -62,6 +66,11 @@ func testIrregularEntries(t *testing.T, b storetest.Bundle) {
 		require.ElementsMatch(t, []string{filed.Case, answered, corrected},
 			slicex.Map(page.Items, func(c record.Case) string { return c.Number }))
 
+		filter.Altered.How = record.AlteredByEarlierDay
+		page, err = b.Reader().Cases(ctx, storetest.Everything, filter)
+		require.NoError(t, err)
+		require.Len(t, page.Items, 1, "only the filing has a period that was held on paper")
+
 		told := slicex.Filter(storetest.OutboxOf(t, b), func(line string) bool {
 			return strings.HasPrefix(line, "irregular XW-01 "+string(procedure.StreetHead))
 		})
@@ -71,4 +80,26 @@ func testIrregularEntries(t *testing.T, b storetest.Bundle) {
 	_, err = b.Rebuild(ctx)
 	require.NoError(t, err)
 	requireListed()
+}
+
+// testPostponingPlacement: the later day of a notice is listed if it postpones a task that is already open.
+func testPostponingPlacement(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	place := func(number string, hasTask, postpones bool) {
+		s := storetest.NewScript(number)
+		if hasTask {
+			s.Task(storetest.StreetA, 3)
+		}
+		placed := procedure.Placed{Later: calendar.DateOf(storetest.Now), Postpones: postpones}
+		s.Add(procedure.NoticePlaced, storetest.Officer, "", placed)
+		storetest.AppendAll(t, b, s)
+	}
+	place("ZR-2026-000001", true, true)
+	place("ZR-2026-000002", false, true)
+	place("ZR-2026-000003", true, false)
+
+	filter := record.CaseFilter{Limit: 10, Altered: record.AlterationFilter{How: record.AlteredOwnDeadline}}
+	page, err := b.Reader().Cases(t.Context(), storetest.Everything, filter)
+	require.NoError(t, err)
+	require.Equal(t, []string{"ZR-2026-000001"}, slicex.Map(page.Items, func(c record.Case) string { return c.Number }))
 }

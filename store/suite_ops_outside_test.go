@@ -119,7 +119,7 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	shows := procedure.Procedure{
 		Kind: storetest.Kind,
 		Displays: []procedure.Display{
-			{What: "scheme", Title: "方案公示", Basis: basis, Before: []string{"review", "voting"}},
+			{What: "scheme", Title: "方案公示", Basis: basis, Before: []string{"review", "voting"}, MayBeOnPaper: true},
 			{What: "result", Title: "结果公示", Basis: basis, Before: []string{"permit"}},
 		},
 	}

@@ -52,6 +52,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"SelectedEvents":              testSelectedEvents,
 		"Family":                      testFamily,
 		"IrregularEntries":            testIrregularEntries,
+		"PostponingPlacement":         testPostponingPlacement,
 		"WarnedPayments":              testWarnedPayments,
 		"People/NamedSeats":           testNamedSeats,
 		"People/Namesakes":            testNamesakesInSentences,

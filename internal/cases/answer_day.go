@@ -98,7 +98,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 
 // errTooEarly refuses a day before earliest, the first one that the step of t can have.
 func errTooEarly(t record.Task, earliest calendar.Date) *procedure.Error {
-	why := "办件于该日到达本环节。"
+	why := "本环节最早可于该日办理，请核对日期。"
 	if earliest.Before(reachedDay(t)) {
 		why = "本环节所依据的申请、决定或公示于该日完成。"
 	}

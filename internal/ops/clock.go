@@ -148,7 +148,7 @@ func (d ClockDetector) findMissing(
 		if shown || missed[b.Case] || namesCase(unreadNotices, b.Case) {
 			continue
 		}
-		if !d.isPostedWithoutPeriod(ctx, b.Case, required.What) {
+		if !required.MayBeOnPaper || !d.isPostedWithoutPeriod(ctx, b.Case, required.What) {
 			missed[b.Case] = true
 			early = append(early, b)
 		}
@@ -165,7 +165,7 @@ func (d ClockDetector) findMissing(
 // isPostedWithoutPeriod reports whether a case has a notice that only states a display which was held on paper.
 func (d ClockDetector) isPostedWithoutPeriod(ctx context.Context, number, what string) bool {
 	notices, _ := d.Displays.CaseNotices(ctx, number) // a notice that cannot be read counts as missing
-	return slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == what })
+	return slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == what && n.Until == "" })
 }
 
 // checkDisplayPeriod returns a finding and true if a notice is displayed for too few days. The day of

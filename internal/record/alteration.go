@@ -12,6 +12,7 @@ const (
 	AlteredDeadline     Alteration = "deadline_moved" // a deadline was moved or lifted after it had passed
 	AlteredPayment      Alteration = "warned_payment" // the case has a WarnedPayment
 	AlteredOwnDeadline  Alteration = "own_deadline"   // a person has given more time to his own task
+	AlteredByBackfill   Alteration = "backfilled"     // a step was entered after its deadline, with a day within it
 	AlteredIrregular    Alteration = "irregular"      // something that broke a rule was recorded as it happened
 )
 

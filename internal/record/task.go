@@ -69,7 +69,7 @@ type Task struct {
 	Late        bool                  `json:"late,omitempty" doc:"whether the task has ended after its last holder had missed a deadline"`
 	HappenedOn  calendar.Date         `json:"happened_on,omitzero" doc:"the day of its step, if that is before the answer was typed"`
 	Backfilled  bool                  `json:"backfilled,omitempty" doc:"whether the answer was entered after its deadline, and is timely only by happened_on (事后补录)"`
-	Reached     calendar.Date         `json:"reached,omitzero" doc:"the day of the previous step, if that is before the task opened"`
+	Reached     calendar.Date         `json:"reached,omitzero" doc:"the first day on which the step may have happened, if that is before the task opened; usually the day of the previous step"`
 	WhyClosed   string                `json:"why_closed,omitempty" doc:"the reason why the task ended without an answer, in Chinese"`
 	DropCause   procedure.DropCause   `json:"drop_cause,omitempty" doc:"the code of why_closed; tasks of earlier releases have none"`
 	Seq         int64                 `json:"seq" doc:"the sequence number of the event that last changed the task"`

@@ -302,7 +302,7 @@ func declareToday() procedure.Procedure {
 			AbortHint: "已发布采购公告、尚未签订合同的，随即发布终止公告，您填写的理由将在公告中公开；已收取保证金的请退还。",
 		},
 		Displays: []procedure.Display{
-			{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}},
+			{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}, MayBeOnPaper: true},
 		},
 		WaitTexts: procedure.WaitTexts{
 			Beginnings: map[string]string{"start": "发布采购公告", WaitBegin: "", WaitRenewal: ""},

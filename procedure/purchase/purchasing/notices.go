@@ -52,8 +52,8 @@ func (d NoticeDuty) FirstDay(posted calendar.Date) calendar.Date {
 }
 
 // PlacedOn returns what the case must learn when the notice has appeared elsewhere on a day, or nil if nothing follows
-// from that. The zero day retracts a placement. A day after that of the step prolongs the periods of others, and gives
-// the buyer no more time.
+// from that. The zero day retracts a placement. A day after that of the step prolongs the periods of others. That of
+// an early notice also postpones the buyer's invitation.
 func (d NoticeDuty) PlacedOn(day calendar.Date) *procedure.Placed {
 	step := d.Timing.StepDay
 	placed := procedure.Placed{What: d.Timing.What}
@@ -62,7 +62,7 @@ func (d NoticeDuty) PlacedOn(day calendar.Date) *procedure.Placed {
 	case day.Before(step):
 		placed.Day, placed.BeforeStep = day, day.Before(cmp.Or(d.Earliest, step))
 	case day.After(step):
-		placed.Later = day
+		placed.Later, placed.Postpones = day, d.Early
 	}
 
 	if !d.Timing.StartsPeriod && !placed.BeforeStep {

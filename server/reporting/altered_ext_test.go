@@ -62,10 +62,10 @@ func TestAnAuditorFindsAndCountsAMovedDeadline(t *testing.T) {
 		shows(w, who, "/reports/performance?"+query, &v)
 		return slicex.Map(v.Altered, func(a reporting.AlteredFigure) int { return a.Cases })
 	}
-	require.Equal(t, []int{0, 0, 1, 0, 0, 0}, count("office", ""), "a case counts once")
+	require.Equal(t, []int{0, 0, 1, 0, 0, 0, 0}, count("office", ""), "a case counts once")
 	for _, query := range []string{"from=2026-08-01&to=2026-08-31", "kind=consent", "unit=XW-01"} {
-		require.Equal(t, []int{0, 0, 0, 0, 0, 0}, count("office", query), query)
+		require.Equal(t, []int{0, 0, 0, 0, 0, 0, 0}, count("office", query), query)
 	}
-	require.Equal(t, []int{0, 0, 0, 0, 0, 0}, count("street", ""), "the street does not see the case")
+	require.Equal(t, []int{0, 0, 0, 0, 0, 0, 0}, count("street", ""), "the street does not see the case")
 	require.Contains(t, sheet("/reports/performance.xlsx", "事后改动"), []string{"超期以后改过期限", "1"})
 }

@@ -39,7 +39,23 @@ func (f *fold) missLastDay(t *taskDoc, o procedure.Overdue) {
 	}
 
 	if t.Missed == nil {
-		t.Missed = &missed
+		t.Missed, t.HandedOnBy = &missed, o.HandedOnBy
 		f.countMissed(1)
 	}
+}
+
+// excuseHandover takes the delay of whoever handed t on out of the reports, since the work was done on his last day.
+func (f *fold) excuseHandover(t *taskDoc) {
+	if t.HandedOnBy == nil {
+		return
+	}
+
+	withoutEnd := taskDoc{Task: record.Task{
+		ID:       t.ID + "/" + t.HandedOnBy.Unit,
+		Stage:    t.Stage,
+		Holder:   *t.HandedOnBy,
+		OpenedAt: t.OpenedAt,
+	}}
+	f.putTaskSpell(&withoutEnd)
+	t.HandedOnBy = nil
 }

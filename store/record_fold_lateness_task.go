@@ -286,6 +286,7 @@ func (c taskChange) miss(isHeld bool) {
 func (c taskChange) excuse(due time.Time) error {
 	if missed := c.task.Missed; missed != nil && missed.Due.Equal(due) {
 		c.forget()
+		c.excuseHandover(c.task)
 	}
 	return c.excuseClock(c.task.Clock, due)
 }

@@ -227,6 +227,8 @@ type taskDoc struct {
 	Since *time.Time  `json:"since,omitempty"` // when it came to a holder with a new deadline; nil: when it was opened
 	// LateHolders have missed a deadline of the task, and hold it or will get it back.
 	LateHolders []procedure.Holder `json:"late_holders,omitempty"`
+	// HandedOnBy is counted as late because he handed the task on on its last day, and it was open when that day ended.
+	HandedOnBy *procedure.Holder `json:"handed_on_by,omitempty"`
 	// WasHeldBack says that its answer has waited for the confirmation of its earlier day.
 	WasHeldBack bool `json:"held_back,omitempty"`
 	// IsDayConfirmed says that the superior has confirmed HappenedOn, or was told of it.

@@ -86,7 +86,7 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 	}
 
 	// The task has reached the other post on its last day, and is answered on the next.
-	afterLastDay := func(o procedure.Overdue) func(dueCase) {
+	afterLastDay := func(o procedure.Overdue, happened *procedure.Happened) func(dueCase) {
 		return func(c dueCase) {
 			o.Due, o.OnLastDay = inSeptember(10).End(), true
 			c.on(10, procedure.TaskMoved, procedure.Moved{Task: c.task, How: procedure.ActTransfer, Holder: other})
@@ -96,9 +96,13 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 				procedure.Redated{Task: c.task, Due: new(inSeptember(11).End()), Overdue: &o},
 			)
 			c.Events[len(c.Events)-1].Actor = procedure.SystemClock
-			c.answer(11, false, nil)
+			c.answer(11, false, happened)
+			if happened != nil {
+				c.submitFor(t, bundle)
+			}
 		}
 	}
+	onLastDay := &procedure.Happened{Day: inSeptember(10), Backfilled: true}
 
 	backfills := func(c dueCase) {
 		c.answer(14, false, &procedure.Happened{Day: inSeptember(9), Backfilled: true})
@@ -129,13 +133,23 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			name:    "arrived on the last day",
 			wasLate: true,
 			counted: 0,
-			script:  afterLastDay(procedure.Overdue{Counts: true}),
+			script:  afterLastDay(procedure.Overdue{Counts: true}, nil),
 		},
 		{
 			name:    "handed on on the last day",
 			wasLate: true,
 			counted: 1,
-			script:  afterLastDay(procedure.Overdue{HandedOnBy: new(storetest.StreetA)}),
+			script:  afterLastDay(procedure.Overdue{HandedOnBy: new(storetest.StreetA)}, nil),
+		},
+		{
+			name:       "arrived and done on the last day, and entered on the next",
+			backfilled: 1,
+			script:     afterLastDay(procedure.Overdue{Counts: true}, onLastDay),
+		},
+		{
+			name:       "handed on and done on the last day, and entered on the next",
+			backfilled: 1,
+			script:     afterLastDay(procedure.Overdue{HandedOnBy: new(storetest.StreetA)}, onLastDay),
 		},
 		{name: "a late answer", wasLate: true, counted: 1, script: func(c dueCase) { c.answer(14, true, nil) }},
 		{

@@ -35,32 +35,85 @@ func enterMeetingLate(t *testing.T, c *sim.Case) (held calendar.Date) {
 	require.NoError(t, err)
 
 	c.W.Advance(sim.AtHour(sim.AddWorkingDays(held, 2), 11))
-	require.True(t, sim.OpenTask(c, "decision").Due.Before(c.W.Now()))
+	task := sim.OpenTask(c, "decision").ID
+	require.Equal(t, procedure.CardRed, readTask(c, task).Card)
 
 	answerAtOnce(c, "decision", procedure.Agree, held, "会议纪要今日印发").Must()
 	c.W.Observe()
+	require.Empty(t, readTask(c, task).Card)
 	return held
 }
 
+// readTask returns a task as its page shows it now. The tasks of a sim.Case lack the cards of its latest reminders.
+func readTask(c *sim.Case, id string) cases.TaskView {
+	var page cases.TaskDetail
+	c.W.Auditor.Get("/tasks/" + id).Must().Into(&page)
+	return page.Task
+}
+
+// requireOnlyBackfilled requires that the meeting counts as 事后补录, and that nobody and nothing counts as late.
+func requireOnlyBackfilled(t *testing.T, c *sim.Case, held calendar.Date) {
+	t.Helper()
+	w := c.W
+	require.Equal(t, []string{"publication"}, sim.OpenStageNames(c))
+	require.False(t, c.Case.WasLate)
+	require.True(t, slices.ContainsFunc(c.Deadlines, func(d cases.DeadlineView) bool {
+		return d.StateName == "事后补录"
+	}))
+
+	copies := sim.EventsOf[procedure.Copied](c, procedure.CaseCopied)
+	require.Equal(t, procedure.GovernmentOffice, copies[len(copies)-1].Value.To.Role)
+	require.Contains(t, string(w.Auditor.Get("/cases?altered=backfilled").Must().Body), c.Number)
+
+	var report reporting.PerformanceView
+	w.Auditor.Get("/reports/performance?from=" + held.String() + "&to=" + w.Today().String()).Must().Into(&report)
+	require.Equal(t, 1, report.Figures.Backfilled)
+	require.Zero(t, report.Figures.Late+report.Figures.Red)
+}
+
 func TestAMeetingThatIsEnteredLateTakesEffectAtOnceAndIsCountedApart(t *testing.T) {
-	admissionStory(t, func(w *sim.World, c *sim.Case) {
+	admissionStory(t, func(_ *sim.World, c *sim.Case) {
 		held := enterMeetingLate(t, c)
-
-		require.Equal(t, []string{"publication"}, sim.OpenStageNames(c))
-		require.False(t, c.Case.WasLate)
-		require.True(t, slices.ContainsFunc(c.Deadlines, func(d cases.DeadlineView) bool {
-			return d.StateName == "事后补录"
-		}))
-
-		copies := sim.EventsOf[procedure.Copied](c, procedure.CaseCopied)
-		require.Equal(t, procedure.GovernmentOffice, copies[len(copies)-1].Value.To.Role)
-		require.Contains(t, string(w.Auditor.Get("/cases?altered=backfilled").Must().Body), c.Number)
-
-		var report reporting.PerformanceView
-		w.Auditor.Get("/reports/performance?from=" + held.String() + "&to=" + w.Today().String()).Must().Into(&report)
-		require.Equal(t, 1, report.Figures.Backfilled)
-		require.Zero(t, report.Figures.Late+report.Figures.Red)
+		requireOnlyBackfilled(t, c, held)
 	})
+}
+
+func TestAMeetingOnTheLastDayOnWhichItsTaskArrivedIsCountedApart(t *testing.T) {
+	t.Parallel()
+	for name, isHandedOn := range map[string]bool{"reassigned": false, "handed on": true} {
+		t.Run(name, func(t *testing.T) {
+			admissionStory(t, func(w *sim.World, c *sim.Case) {
+				task := sim.OpenTask(admitUntil(c, "decision"), "decision")
+				held, err := calendar.ParseDate(task.Day)
+				require.NoError(t, err)
+				by := w.Operator
+				if isHandedOn {
+					by = w.Actor(task.Holder.Unit, task.Holder.Role)
+				}
+				colleague := w.Appoint(task.Holder.Unit, task.Holder.Role)
+
+				w.Advance(sim.AtHour(held, 11))
+				sim.Act(by, task.ID, sim.Object{
+					"action":  procedure.ActTransfer,
+					"opinion": "请代为登记。",
+					"target":  sim.Object{"unit": colleague.Unit, "user": colleague.User},
+				}).Must()
+				w.Advance(sim.AtHour(sim.AddWorkingDays(held, 1), 11))
+				require.Equal(t, w.Today().String(), readTask(c, task.ID).Day)
+				require.True(t, c.Case.WasLate)
+
+				w.HasCorrections = true
+				sim.Act(colleague, task.ID, sim.Object{
+					"action":   procedure.ActAnswer,
+					"answer":   procedure.Agree,
+					"happened": sim.Object{"day": held.String(), "reason": "会议纪要今日印发", "at_once": true},
+				}).Must()
+				w.Observe()
+				require.True(t, readTask(c, task.ID).Backfilled)
+				requireOnlyBackfilled(t, c, held)
+			})
+		})
+	}
 }
 
 func TestMoneyMayBePaidAfterTheMeetingAndBeforeThePublication(t *testing.T) {

@@ -190,7 +190,12 @@ func (m DigestInput) needsDigest(i awaited.Item) bool {
 	if hasNewRedCard && !pressing {
 		return false
 	}
-	return !m.hasOwnReminder(i) && IsReminderDay(m.Calendar, i.Day, m.today(), pressing)
+
+	lastDay := i.Day
+	if i.Deadline { // the holder of a payment that has arrived overdue has a later day than its payee
+		lastDay = calendar.DateOf(procedure.LastMoment(i.Due))
+	}
+	return !m.hasOwnReminder(i) && IsReminderDay(m.Calendar, lastDay, m.today(), pressing)
 }
 
 // dailyDigests returns a digest for each person who has an item that needs one, or an early reminder that was kept for

@@ -35,6 +35,15 @@ func TestOnlyPressingItemsAreRemindedDailyAfterAWeek(t *testing.T) {
 	}
 }
 
+func TestAPaymentThatArrivedLongOverdueIsRemindedDailyAfterItsHoldersOwnDay(t *testing.T) {
+	t.Parallel()
+	for ownDay, reminded := range map[int]bool{16: true, 11: false} {
+		item := taskDueOn(ownDay)
+		item.Day = november(-40)
+		require.Equal(t, reminded, digestInputOn(18).needsDigest(item), ownDay)
+	}
+}
+
 // november returns a day of November 2026, which has no holidays. The 16th is a Monday, and 0 is the last of October.
 func november(day int) calendar.Date {
 	return calendar.Date{Year: 2026, Month: time.November, Day: 1}.AddDays(day - 1)

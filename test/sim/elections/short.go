@@ -68,6 +68,10 @@ func skipIfAnswered(c *sim.Case, t *sim.Turn) {
 
 // checkSettledRoll holds that the roll has not settled itself while an objection has no answer.
 func (e *electionRun) checkSettledRoll() {
+	if e.roll == nil { // it is kept on paper
+		return
+	}
+
 	var roll struct{ Settled bool }
 	e.W.Auditor.Get(e.rollPath()).Into(&roll)
 	if roll.Settled && len(e.objections) > 0 {

@@ -232,10 +232,7 @@ func (l *ledger) complete(terms sim.Object) sim.Object {
 func (l *ledger) register() {
 	w := l.w
 	l.followSigning()
-	if l.channel == "grant" && l.view.ClosesTasks { // an answer may have made an entry
-		l.refresh()
-		l.check()
-	}
+	l.followAnswers()
 
 	for attempt := 0; l.view.ID == ""; attempt++ {
 		var awaited []struct {
@@ -333,7 +330,10 @@ func (l *ledger) open() bool {
 func (l *ledger) accept(due calendar.Date) {
 	w := l.w
 	l.register()
-	l.reaccept()
+	if l.reopened != 0 {
+		l.reaccept()
+		w.Observe() // its notice must state these verdicts, and not those that follow
+	}
 
 	for i, s := range l.view.Stages {
 		var verdicts []sim.Object
@@ -395,6 +395,14 @@ func (l *ledger) noteAcceptance(milestone int, day calendar.Date) {
 	}
 	l.acceptances = append(l.acceptances, a)
 	l.check()
+}
+
+// followAnswers reads the book of a grant again, since the answer to a task may have made an entry in it.
+func (l *ledger) followAnswers() {
+	if l.channel == "grant" && l.view.ClosesTasks {
+		l.refresh()
+		l.check()
+	}
 }
 
 // noteMidtermReviews brings the tally into step with the acceptances that passing a midterm review has entered.
@@ -499,6 +507,7 @@ func (l *ledger) step() {
 	if l.view.FollowsCase {
 		l.followSigning()
 	}
+	l.followAnswers()
 
 	running := l.view.ID != "" && l.open() && !today.Before(l.from) && !today.After(l.until)
 	switch {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase"
 	"gongzhi/test/sim"
 )
 
@@ -38,25 +37,14 @@ func dropAgent(t *sim.Turn) {
 	}
 }
 
+// entrustsAll is a key in World.Memory. If it is set, every tender has an agency that leaves its tasks to the clerk.
+const entrustsAll = "entrusts every tender"
+
 // leaveToClerk leaves the tasks of some agencies to the street's clerk, who may then use the agency's report.
 func leaveToClerk(w *sim.World, form sim.Object) {
-	if form[procedure.VersionField] == LatestVersion() && w.Today().Day%4 == 1 {
+	isLeft := w.Memory[entrustsAll] != nil || w.Today().Day%4 == 1
+	if isLeft && form[procedure.VersionField] == LatestVersion() {
 		delete(form["agency"].(sim.Object), "agent")
-	}
-}
-
-// tryReport has the clerk turn to the agency's report once, and find that the tender is not finished. The suppliers of
-// this model bid on the platform, so only scripted tests send a report.
-func (p *purchaseRun) tryReport(t *sim.Turn) {
-	isReport := func(e sim.Payload[procedure.Entered]) bool { return e.Value.Stage == purchase.AgencyReport.Name }
-	switch {
-	case t.Task.Stage == purchase.AgencyReport.Name:
-		t.Answer = purchase.Unfinished
-	case !t.Allows(purchase.ByReport):
-	case slices.ContainsFunc(sim.EventsOf[procedure.Entered](p.Case, procedure.StageEntered), isReport):
-		t.Answer = procedure.Publish
-	default:
-		t.Answer, t.Doubtful = purchase.ByReport, false
 	}
 }
 

@@ -71,7 +71,7 @@ func (p *purchaseRun) entered(stage string) {
 	case "accepted":
 		p.checkAsked()
 	case "decide", "again":
-		p.winner = nil
+		p.winner, p.report = nil, nil
 		if p.book != nil {
 			p.cancelled, p.book = append(p.cancelled, p.book), nil
 		}
@@ -151,9 +151,12 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 		p.checkAsReviewed(text)
 	case "start":
 		p.rounds, p.invited = p.rounds+1, p.W.Today()
+		if p.report != nil {
+			p.invited = p.report.invited
+		}
 		p.checkPreparation()
 		p.checkAsReviewed(text)
-		if !p.divided() {
+		if !p.divided() && p.report == nil {
 			p.expectBids()
 		}
 		must = append(p.form.noticeTerms(), yuan(p.form.Budget), p.form.From.Long())

@@ -107,7 +107,7 @@ func filePurchase(world *sim.World) {
 		}
 	}
 
-	if channel != "below_limit" && (world.Chance(25) || world.ChanceOnTape(15)) {
+	if channel != "below_limit" && (world.Memory[entrustsAll] != nil || world.Chance(25) || world.ChanceOnTape(15)) {
 		drawMandate(world, form, street)
 		leaveToClerk(world, form)
 	}
@@ -169,6 +169,7 @@ type purchaseRun struct {
 	bids     []*bid
 	counted  bool // the clerk has thought of counting the paper offers
 	finals   finalRun
+	report   *agencyTender   // nil: the tender is held on the platform
 	scoring  string          // the rules when the offers were opened
 	reviewed string          // the rules that the review group has passed
 	refusers []*sim.Supplier // who may not bid again, having refused to sign
@@ -336,11 +337,16 @@ func (p *purchaseRun) fillOptional(t *sim.Turn) {
 
 	if (w.Tape != nil || p.form.Version >= 2) && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
 		p.sole = p.interested()[0]
-		maps.Copy(t.Form, sim.Object{
-			"sole":         sim.Object{"supplier": p.sole.Name, "address": "江宁路 20 号", "reasons": "本区只有这一家"},
-			"sole_experts": []sim.Object{{"name": "示例-论证人", "employer": "示例-职业学院", "title": "教授", "opinion": "同意"}},
-			"finance":      sampleContact,
-		})
+		maps.Copy(t.Form, soleSourceFields(p.sole))
+	}
+}
+
+// soleSourceFields returns what the notice of a single source must state.
+func soleSourceFields(sole *sim.Supplier) sim.Object {
+	return sim.Object{
+		"sole":         sim.Object{"supplier": sole.Name, "address": "江宁路 20 号", "reasons": "本区只有这一家"},
+		"sole_experts": []sim.Object{{"name": "示例-论证人", "employer": "示例-职业学院", "title": "教授", "opinion": "同意"}},
+		"finance":      sampleContact,
 	}
 }
 

@@ -1,0 +1,32 @@
+package purchases
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/purchase"
+	"gongzhi/test/sim"
+)
+
+// A purchase that has no tender, or has lots, takes no report. So seeds are played until one does.
+func TestTheModelEntersAnAgencysReport(t *testing.T) {
+	t.Parallel()
+	isReport := func(e sim.Payload[procedure.Left]) bool {
+		return e.Value.Stage == purchase.AgencyReport.Name && e.Value.Answer == procedure.Submit
+	}
+
+	isReported := false
+	for seed := uint64(6); seed < 18 && !isReported; seed++ {
+		sim.PlayScript(t, seed, purchaseModel(), func(w *sim.World) {
+			FileLatestVersions(w)
+			w.Memory[entrustsAll] = true
+			filePurchase(w)
+			w.PlayOut()
+			isReported = slices.ContainsFunc(sim.EventsOf[procedure.Left](w.Cases[0], procedure.StageLeft), isReport)
+		})
+	}
+	require.True(t, isReported)
+}

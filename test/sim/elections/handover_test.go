@@ -30,13 +30,13 @@ func TestHandover_ALateReviewDoesNotMoveItsPeriod(t *testing.T) {
 	})
 }
 
-func TestHandover_ThatOpensAfterItsPeriodIsDueTodayAndNamesTheLegalDay(t *testing.T) {
+func TestHandover_ThatOpensAfterItsPeriodIsDueOnTheNextWorkdayAndNamesTheLegalDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
 		e.Vote(850, ScriptedWinners)
 		e.To("2026-12-04")
 		e.Do(e.Street, "review", "agree", nil)
-		require.Equal(t, "2026-12-04", LastDayOf(e.OpenTask("handover")))
+		require.Equal(t, "2026-12-07", LastDayOf(e.OpenTask("handover")))
 		require.Contains(t, e.OpenTask("handover").Subject, "2026年12月2日")
 		require.Empty(t, e.OpenTask("leaders").Subject)
 	})

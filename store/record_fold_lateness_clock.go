@@ -104,7 +104,7 @@ func (f *fold) isMetByAnswer(d record.Deadline) (bool, error) {
 	for _, it := range tasks {
 		t := &it.value
 		wasNeverHeldLate := t.Clock == d.Clock && t.hasArrivedOverdue() && t.Missed == nil
-		if (t.IsDayConfirmed || wasNeverHeldLate) && d.IsMetByEarlierDayOf(t.Task) {
+		if (t.IsDayKnownAbove || wasNeverHeldLate) && d.IsMetByEarlierDayOf(t.Task) {
 			return true, nil
 		}
 		isTimely := t.State == record.TaskDone && !t.Late && t.Overdue == nil

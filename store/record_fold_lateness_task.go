@@ -128,7 +128,7 @@ func (c taskChange) judgeAnswer() error {
 		return nil
 	}
 
-	// The superior has confirmed such a day, or has a copy. So he has of a corrected day that makes an answer timely.
+	// The superior has confirmed such a day or has a copy of it, also if a correction has made the answer timely.
 	isKnownAbove := c.proposed.HasAnswerTo(t.ID) || c.was.Late || c.isBackfill()
 	if (isKnownAbove && t.Missed != nil) || c.wasOverdue() {
 		c.list()
@@ -137,7 +137,7 @@ func (c taskChange) judgeAnswer() error {
 		return nil
 	}
 
-	t.IsDayConfirmed = true
+	t.IsDayKnownAbove = true
 	if err := c.excuseStoppedPeriods(t.Task); err != nil {
 		return err
 	}

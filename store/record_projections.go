@@ -231,8 +231,8 @@ type taskDoc struct {
 	HandedOnBy *procedure.Holder `json:"handed_on_by,omitempty"`
 	// WasHeldBack says that its answer has waited for the confirmation of its earlier day.
 	WasHeldBack bool `json:"held_back,omitempty"`
-	// IsDayConfirmed says that the superior has confirmed HappenedOn, or was told of it.
-	IsDayConfirmed bool `json:"day_confirmed,omitempty"`
+	// IsDayKnownAbove says that the superior has confirmed HappenedOn, or was told of it.
+	IsDayKnownAbove bool `json:"day_confirmed,omitempty"`
 	// Misrouted is set if a later revision has shown that the case belongs elsewhere. The case then does not count as
 	// work of this task's unit.
 	Misrouted bool `json:"misrouted,omitempty"`

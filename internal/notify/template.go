@@ -150,8 +150,9 @@ var defaults = map[Kind][2]string{
 		"{{.Name}}，{{.From}}为「{{.Title}}」登记的付款有疑点，请您查阅。{{with .Remark}}{{.}}。{{end}}",
 	},
 	Irregular: {
-		"不合规情形：{{.Title}}",
-		"{{.Name}}，{{.From}}为「{{.Title}}」登记的情况不符合规定，系统已如实记录，请您打开办件查阅。",
+		"{{if .Case}}不合规情形{{else}}合同台账有疑点{{end}}：{{.Title}}",
+		"{{.Name}}，{{.From}}为「{{.Title}}」登记的情况{{if .Case}}不符合规定{{else}}不符合规定或属事后补录{{end}}，" +
+			"系统已如实记录，请您打开{{if .Case}}办件{{else}}合同{{end}}查阅。",
 	},
 	Written: {
 		"供应商来函：{{.Title}}",

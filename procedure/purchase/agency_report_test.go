@@ -46,7 +46,7 @@ func TestTotalsNeedAnAgencyAndNoSheets(t *testing.T) {
 	)
 }
 
-func TestAConsultationOnPaperIsListedIfShortOrMissing(t *testing.T) {
+func TestAConsultationOnPaperIsListed(t *testing.T) {
 	t.Parallel()
 	held := func(from, until string) func(*trial) {
 		return func(r *trial) { r.ConsultedFrom, r.ConsultedUntil = day(t, from), day(t, until) }
@@ -55,10 +55,15 @@ func TestAConsultationOnPaperIsListedIfShortOrMissing(t *testing.T) {
 		withAgency(r)
 		r.Finished = true
 	}
+	const onPaper = "doubt happened.on_paper consulted_from: 线下征求意见"
 	checkRows(t, unchanged, (*checker).checkConsultation,
 		when("held here", unchanged),
-		when("seven days", held("2026-08-01", "2026-08-07")),
-		when("six days", held("2026-08-01", "2026-08-06"), "doubt purchase.consulted consulted_until: 仅 6 日"),
+		when("seven days", held("2026-08-01", "2026-08-07"), onPaper),
+		when("seven days before a finished tender", func(r *trial) {
+			finished(r)
+			held("2026-08-01", "2026-08-07")(r)
+		}),
+		when("six days", held("2026-08-01", "2026-08-06"), "doubt purchase.consulted consulted_until: 仅 6 日", onPaper),
 		when("still running", held("2026-10-10", "2026-10-17"), "block purchase.consulted consulted_until: 晚于今日"),
 		when("never held", finished, "doubt purchase.consulted consulted_from: 未征求意见"),
 	)
@@ -76,13 +81,36 @@ func TestANoticeThatIsAlreadyOutShortensNoBiddingHere(t *testing.T) {
 		r.c.Today, r.c.EnteredOn = day(t, "2026-09-24"), day(t, "2026-10-09")
 		r.c.Days[Review.Name] = r.c.EnteredOn
 	}
+	agencysSecond := func(r *trial) {
+		withAgency(r)
+		r.c.Rounds = make([]Round, 2)
+	}
 	checkRows(t, out, (*checker).checkBiddingHere,
+		when("an agency's second", agencysSecond, "block purchase.early open: 网上递交自今日开始"),
+		when("an agency's second in version 4", func(r *trial) {
+			agencysSecond(r)
+			r.Version = 4
+		}),
 		when("three days are left", unchanged, "block purchase.early open: 网上递交自今日开始"),
 		when("the full period is left", func(r *trial) { r.Open = day(t, "2026-10-21") }),
 		when("offers have closed", func(r *trial) { r.c.EnteredOn = day(t, "2026-10-13") }),
 		when("it was out during the wait", func(r *trial) {
 			r.c.Days[Review.Name], r.IntentOn = day(t, "2026-09-01"), day(t, "2026-09-01")
 		}, "block purchase.early open: 网上递交自今日开始"),
+	)
+}
+
+func TestANoticeThatWasToBeOutStillKeepsThePeriodOfTheIntention(t *testing.T) {
+	t.Parallel()
+	intended := func(r *trial) {
+		r.IntentOn, r.Start = day(t, "2026-10-01"), day(t, "2026-10-14")
+		r.c.FiledOn, r.c.Today = day(t, "2026-09-07"), day(t, "2026-10-20")
+	}
+	const refused = "block purchase.intent"
+	checkRows(t, intended, (*checker).checkInvitationDay,
+		when("the case has waited", unchanged),
+		when("out before the filing", func(r *trial) { r.c.FiledOn = r.c.Today }, refused),
+		when("out before the new round", func(r *trial) { r.c.Days[Again.Name] = r.c.Today }, refused),
 	)
 }
 
@@ -118,7 +146,7 @@ func TestAnObjectionToASingleSourceMustBeAnswered(t *testing.T) {
 	t.Parallel()
 	shown := courseOf(t, func(f *Form) { f.Channel = rules.SoleSource }).invited
 	refusals := func(l caseLog) map[procedure.Answer]*procedure.Error {
-		refused, err := intakeOf(l).refuseAnswers(t.Context(), l.number, Objections.Name, day(t, l.today).Start())
+		refused, err := intakeOf(l).RefusedAnswers(t.Context(), l.number, Objections.Name, day(t, l.today).Start())
 		require.NoError(t, err)
 		return refused
 	}

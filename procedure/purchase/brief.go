@@ -40,12 +40,6 @@ var approvalFormFields = []string{
 	"approval", "lots", "contract_no", "signed_on", "parts", "terminated_on",
 }
 
-// WarnedStages hides the warnings about an incomplete notice from the reviewers, because they cannot complete it: see
-// procedure.Intake.WarnsOnly.
-func WarnedStages() map[string][]string {
-	return map[string][]string{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
-}
-
 // brief returns the scoring rules to the reviewers, the ranking and the price to the stages that follow the evaluation,
 // the communities' opinions to the stages that weigh them, the bidders and forfeits to the return of deposits, and why
 // a round has failed to the stage that follows that.

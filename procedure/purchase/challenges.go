@@ -86,11 +86,12 @@ func (f Form) challengeEndFrom(announced calendar.Date, cal *calendar.Calendar, 
 
 // RefusedAnswers returns the answers that a stage must refuse now, with the reasons. It refuses signing after an
 // unlawful result or while a timely challenge is unanswered, even one unknown to the workflow. It refuses renewing a
-// contract that was terminated or failed, and final prices or a count under a method that has none.
+// contract that was terminated or failed, final prices or a count under a method that has none, and Unopposed after an
+// objection.
 func (i intake) RefusedAnswers(
 	ctx context.Context, number, stage string, _ time.Time,
 ) (map[procedure.Answer]*procedure.Error, error) {
-	if !slices.Contains([]string{FinalCall.Name, Count.Name, Signature.Name, Appraisal.Name}, stage) {
+	if !slices.Contains([]string{FinalCall.Name, Count.Name, Objections.Name, Signature.Name, Appraisal.Name}, stage) {
 		return nil, nil
 	}
 
@@ -102,6 +103,8 @@ func (i intake) RefusedAnswers(
 	switch {
 	case stage == FinalCall.Name || stage == Count.Name:
 		return r.Form.refuseUnderMethod(stage), nil
+	case stage == Objections.Name:
+		return i.refuseUnopposed(ctx, number, r)
 	case stage == Appraisal.Name:
 		return i.refuseRenewal(ctx, number, Appraisal)
 	case r.Form.IsRenewal():

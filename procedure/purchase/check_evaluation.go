@@ -29,9 +29,10 @@ func (ch *checker) checkEvaluation() {
 	ch.checkExpertsAreOutsiders()
 	ch.warnOfOutlyingMarks()
 	ch.checkLateBarriers()
+
 	undecided := procedure.Block // 财政部令第87号 art. 37
-	if ch.IsRecheck ||
-		ch.stage == AgencyReport.Name { // the committee has gone, and a corrected name or price can make another sign
+	hasCommitteeGone := ch.IsRecheck || ch.stage == AgencyReport.Name
+	if hasCommitteeGone { // nobody is left to decide on a sign
 		undecided = procedure.Warn
 	}
 

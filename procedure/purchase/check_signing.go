@@ -167,7 +167,7 @@ func (ch *checker) checkSigningDay() {
 	}
 
 	for _, hold := range ch.Holds {
-		if purchasing.Hold(hold).Includes(day) {
+		if hold.Includes(day) {
 			ch.Irregular(purchasing.CodeSignedOnHold, "signed_on",
 				"合同于%s签订，而%s至%s因质疑、投诉应暂停签订（%s第五十四条）。支付前须经街道负责人复核",
 				day.Long(), hold.From.Long(), hold.Until.Long(), lawDetail)

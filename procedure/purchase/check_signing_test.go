@@ -67,7 +67,7 @@ func TestANewContractFollowsTheCancelledOne(t *testing.T) {
 func TestSigningDay(t *testing.T) {
 	t.Parallel()
 	r := atSigning(t, "2026-11-20")
-	r.c.Holds = []Pause{{day(t, "2026-11-09"), day(t, "2026-11-12")}}
+	r.c.Holds = []purchasing.Hold{{From: day(t, "2026-11-09"), Until: day(t, "2026-11-12")}}
 	for _, good := range []string{"2026-10-23", "2026-11-04", "2026-11-09", "2026-11-12", "2026-11-20"} {
 		r.SignedOn = day(t, good)
 		ch := r.checker()

@@ -68,9 +68,7 @@ func (i intake) ContractStatus(ctx context.Context, number string) (status purch
 		return status, err
 	}
 
-	for _, pause := range r.State.Holds {
-		status.EndedHolds = append(status.EndedHolds, purchasing.Hold(pause))
-	}
+	status.EndedHolds = slices.Clone(r.State.Holds)
 	if !r.Filed.State.Open() {
 		return status, nil
 	}

@@ -50,8 +50,9 @@ const slipAfterSigning = "仅是录入有误的，不影响合同的效力，请
 func (i intake) correctionRules() procedure.CorrectionRules {
 	all := procedure.CorrectionRules{
 		Clerical: []string{"contact", "finance", "place", "meeting", "awardee", "contract_no"},
-		// The place of delivery decides whose offer arrives in time, so it keeps its confirmer.
-		Informative: []string{"contact", "finance", "meeting", "awardee"},
+		// The place of delivery decides whose offer arrives in time, and the meeting's record has the committee's
+		// dissent, so they keep their confirmer.
+		Informative: []string{"contact", "finance", "awardee"},
 		Names: []string{
 			"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
 			"judges.name", "sheets.expert",

@@ -53,8 +53,9 @@ var flowchart = graph.New(
 	graph.Step(RenewalFunding).Exception().Then(Signature.Name).On(procedure.Return, RenewalTerms.Name).
 		Ends(procedure.Refuse, procedure.Rejected, "无预算"),
 
-	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(). // a lot begins here
-										Also("", AgencyReport.Name).For(mayBeReported),
+	// A lot begins here.
+	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry().
+		Also("", AgencyReport.Name).For(mayBeReported),
 	graph.Step(Invitation).If("内容变更，重新审查", Funding.Name).On(ByReport, AgencyReport.Name).For(mayBeReported),
 	graph.Step(AgencyReport).Exception().RecordsOthers().Only(mayBeReported).Then(Invitation.Name),
 	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),

@@ -31,10 +31,10 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		},
 		Check:          procedure.CheckParsed(Parse, i.Check),
 		File:           procedure.FileParsed(Parse, i.File),
-		RefusedAnswers: i.refuseAnswers,
+		RefusedAnswers: i.RefusedAnswers,
 		Recheck:        i.Recheck,
 		LockedFields:   i.LockedFields,
-		IsRunElsewhere: isRunByAgency,
+		IsRunElsewhere: isRunElsewhere,
 		NameSubject:    i.NameSubject,
 		Announce:       procedure.AnnounceParsed(Facts.announce),
 		WriteNotice:    i.WriteNotice,
@@ -197,7 +197,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	facts.AlreadyOut = form.isAlreadyOut(who, calendar.DateOf(now))
+	facts.AlreadyOut = form.isAlreadyOut(roundDays(who, calendar.DateOf(now)))
 	if facts.Mandate, err = i.loadMandate(ctx, form, who.Actor.Unit, names[0], calendar.DateOf(now)); err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -3,7 +3,6 @@ package purchase
 import (
 	"context"
 	"slices"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -13,18 +12,14 @@ import (
 // Unopposed is the answer that nobody has objected to a single source. It needs no opinion.
 const Unopposed procedure.Answer = "unopposed"
 
-// refuseAnswers is RefusedAnswers, and also refuses Unopposed once a supplier has objected to the single source.
-func (i intake) refuseAnswers(
-	ctx context.Context, number, stage string, now time.Time,
+// refuseUnopposed refuses Unopposed once a supplier has objected to the single source.
+func (i intake) refuseUnopposed(
+	ctx context.Context, number string, r *Record,
 ) (map[procedure.Answer]*procedure.Error, error) {
-	if stage != Objections.Name {
-		return i.RefusedAnswers(ctx, number, stage, now)
+	if r.Form.Has(OpinionWithoutObjection) {
+		return nil, nil
 	}
 
-	r, err := Read(ctx, i, number)
-	if err != nil || r == nil || r.Form.Has(OpinionWithoutObjection) {
-		return nil, err
-	}
 	letters, err := i.UnregisteredLetters(ctx, number)
 	if err != nil || !r.State.isObjectedTo(letters) {
 		return nil, err

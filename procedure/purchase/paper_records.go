@@ -61,7 +61,7 @@ func (ch *checker) checkPaperRecords() {
 
 // checkConsultation checks the days of a consultation on paper, and lists a short or a missing one.
 func (ch *checker) checkConsultation() {
-	held, least := ch.form.ownPaperRecords(), int(ch.figure("opinions"))
+	held := ch.form.ownPaperRecords()
 	from, until := held.ConsultedFrom, held.ConsultedUntil
 	switch {
 	case from.IsZero() && until.IsZero():
@@ -75,8 +75,18 @@ func (ch *checker) checkConsultation() {
 		ch.Block(codeConsulted, "consulted_until", "请填写征求意见的结束日期，不得早于开始日期")
 	case until.After(ch.Today):
 		ch.Block(codeConsulted, "consulted_until", "结束日期不得晚于今日；尚未征求意见的无需填写，由系统公示")
-	case from.DaysUntil(until)+1 < least:
-		ch.Irregular(codeConsulted, "consulted_until", "需求征求意见仅 %d 日，不足 %d 日",
-			from.DaysUntil(until)+1, least)
+	default:
+		ch.listPaperConsultation(from, until)
+	}
+}
+
+// listPaperConsultation records that nobody is consulted here, and lists a consultation that was too short.
+func (ch *checker) listPaperConsultation(from, until calendar.Date) {
+	if days, least := from.DaysUntil(until)+1, int(ch.figure("opinions")); days < least {
+		ch.Irregular(codeConsulted, "consulted_until", "需求征求意见仅 %d 日，不足 %d 日", days, least)
+	}
+	if !ch.form.isFinished() {
+		ch.Doubt(procedure.CodeHeldOnPaper, "consulted_from",
+			"登记为已于%s至%s在线下征求意见，本系统不再公示需求和征求社区意见，请核对纸面材料", from.Long(), until.Long())
 	}
 }

@@ -49,8 +49,8 @@ type State struct {
 	StaleAwardee bool
 	Refund       Refund
 	deposits     heldDeposits
-	Holds        []Pause // the ended suspensions by a 质疑 or 投诉
-	isHeld       bool    // a suspension lasts now, since heldSince
+	Holds        []purchasing.Hold // the ended suspensions by a 质疑 or 投诉
+	isHeld       bool              // a suspension lasts now, since heldSince
 	heldSince    calendar.Date
 	releasedOn   calendar.Date // the real day on which the last remedy of the current suspension was decided
 
@@ -166,9 +166,6 @@ type Refund struct {
 	Replaced bool          // another result has been announced since
 }
 
-// Pause is a time for which a remedy held the purchase.
-type Pause struct{ From, Until calendar.Date }
-
 // Record is a stored purchase.
 type Record = purchasing.Record[Form, State]
 
@@ -265,7 +262,8 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 			s.heldSince, s.releasedOn = calendar.DateOf(m.At), calendar.Date{}
 		} else if p.What == procedure.WaitRemedy {
 			s.isHeld = false
-			s.Holds = append(s.Holds, Pause{s.heldSince, cmp.Or(s.releasedOn, calendar.DateOf(m.At))})
+			until := cmp.Or(s.releasedOn, calendar.DateOf(m.At))
+			s.Holds = append(s.Holds, purchasing.Hold{From: s.heldSince, Until: until})
 		}
 	case procedure.Clocked:
 		if p.Clock == SigningClock && len(s.Results) > 0 {

@@ -8,9 +8,14 @@ import (
 // codeSmallCode is the code of the warning that a supplier who counts as a small firm has no credit code.
 const codeSmallCode = "purchase.small_code"
 
+// NoticeWarnings hides the warnings about an incomplete notice from the reviewers, because they cannot complete it.
+func NoticeWarnings() procedure.WarnedStages {
+	return procedure.WarnedStages{"purchase.notice_incomplete": nil, "purchase.scoring_default": nil}
+}
+
 // warnedStages returns the stages of a purchase that can act on each of its warnings: see procedure.Intake.WarnsOnly.
 func warnedStages() procedure.WarnedStages {
-	warned := procedure.WarnedStages(WarnedStages())
+	warned := NoticeWarnings()
 	reviews := []procedure.Stage{Need, Funding, Counsel, Review, General, Focused, RenewalFunding}
 	warned.Limit(reviews, rules.CodePurchaseSplit, rules.CodePurchaseChannel, "purchase.reserve_excludes",
 		"purchase.renewals_sum")

@@ -12,7 +12,7 @@ import (
 // informativeField matches the fields of built-in procedures that only inform. The numbers of vouchers, invoices and
 // contracts are not among them.
 var informativeField = regexp.MustCompile(
-	`^(contact|phone|office_address|office_phone|finance|awardee|meeting|proposal|remark|seal|by)$`)
+	`^(contact|phone|office_address|office_phone|finance|awardee|proposal|remark|seal|by)$`)
 
 // phoneLen is the maxLength of a definition's field for a telephone number.
 const phoneLen = 24

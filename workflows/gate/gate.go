@@ -162,6 +162,7 @@ const (
 	SmallStepsPrecedeTasks          ID = "the steps of a small purchase may precede their tasks" // next
 	AgreementPrecedesTask           ID = "a grant agreement may precede its task"                // next
 	ProjectSkipsPastWaits           ID = "a project does not wait for a day that has passed"     // next
+	PostponedInvitationIsReported   ID = "a postponed invitation is reported"                    // next
 	RenewalAwaitsItsBudget          ID = "a renewal awaits its budget without a deadline"        // next
 )
 

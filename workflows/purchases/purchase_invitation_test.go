@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,6 +10,26 @@ import (
 	"gongzhi/procedure/purchase"
 	wt "gongzhi/workflows/workflowtest"
 )
+
+func TestPurchase_TheHeadIsToldWhenALaterIntentionPostponesAnOpenInvitation(t *testing.T) {
+	t.Parallel()
+	later := procedure.Placed{What: purchase.NoticeIntent, Later: wt.Date("2026-08-29")}
+	duringWait := family.Script("purchase-v2").Branch("placed in the wait", "2026-09-23 10:00", procedure.Terminated,
+		placedAt("2026-09-23 10:00", later),
+		wt.Terminates("2026-09-23 15:00"))
+	told := func(script wt.Script) (roles []procedure.Role) {
+		for _, copied := range wt.All[procedure.Copied](family.Perform(t, script), procedure.CaseCopied) {
+			if strings.Contains(copied.Why, "9月28日") {
+				roles = append(roles, copied.To.Role)
+			}
+		}
+		return roles
+	}
+
+	require.Equal(t, []procedure.Role{streetHead.Role}, told(family.Script("purchase-v2-intent-placed")))
+	require.Equal(t, []procedure.Role{streetHead.Role}, told(family.Script("purchase-v2-intent-placed-overdue")))
+	require.Empty(t, told(duringWait))
+}
 
 func TestPurchase_ACorrectedDayOfTheInvitationPublishesNothing(t *testing.T) {
 	t.Parallel()

@@ -7,6 +7,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/workflows/caserun"
+	"gongzhi/workflows/gate"
 )
 
 // This file moves the waits that begin with a notice to the day that is registered for it in the designated medium.
@@ -51,13 +52,19 @@ func (c purchaseCase) firstInvitationDay() (calendar.Date, procedure.Basis) {
 }
 
 // followPlacedIntent has the wait for the invitation, or its task, begin anew if the intention's day moves it. An
-// earlier day leaves an open task as it is.
+// earlier day leaves an open task as it is. A later one gives the buyer more time, so the head is told.
 func (c purchaseCase) followPlacedIntent(day calendar.Date) {
 	was, _ := c.firstInvitationDay()
 	c.intentPlacedOn = day
 	first, _ := c.firstInvitationDay()
+	postponesTask := first.After(was) && c.Deadlines().ClockOf(purchase.Invitation) != nil
 	if first != was && (first.After(was) || was.After(c.Today())) {
 		c.startMoves++
+	}
+
+	if postponesTask && c.UsesNewPath(gate.PostponedInvitationIsReported) {
+		c.CopyTo("采购意向的发布日期登记有变，已在办理的「"+purchase.Invitation.Title+"」改为"+first.Long()+
+			"起办理，期限重新计算，请打开办件核对", purchase.Invitation.EscalateTo, "")
 	}
 }
 

@@ -38,7 +38,7 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 // followCorrection tells the purchase whether a corrected challenge puts it on hold, and moves the deadlines that count
 // from the receipt of the supplier's letter.
 func (c remedyCase) followCorrection(made procedure.Correction) {
-	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.facts.Untimely {
+	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.facts.Inadmissible {
 		c.Links().Join(c.facts.Holds)
 	}
 	if !slices.Contains(made.Fields, "received") {
@@ -93,7 +93,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 		return procedure.Outcome{}, err
 	}
 
-	if c.facts.Untimely {
+	if c.facts.Inadmissible {
 		c.decideFirst(remedy.Dismissal)
 		return c.Close(procedure.Refused, c.facts.DescribeDismissal())
 	}

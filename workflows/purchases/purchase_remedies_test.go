@@ -81,7 +81,7 @@ func remedyScripts() []wt.Script {
 			"2026-11-04", !untimely)
 		var facts remedy.Facts
 		err := json.Unmarshal(f.Facts, &facts)
-		facts.Online, facts.Untimely = true, untimely
+		facts.Online, facts.Inadmissible = true, untimely
 		if err == nil {
 			f.Facts, err = json.Marshal(facts)
 		}

@@ -35,7 +35,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Matter:       describeMatter,
 		ApprovalForm: approvalFormFields,
 		Brief:        brief,
-		WarnsOnly:    purchase.WarnedStages(),
+		WarnsOnly:    purchase.NoticeWarnings(),
 	}
 }
 

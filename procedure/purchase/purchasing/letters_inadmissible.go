@@ -7,10 +7,9 @@ import "gongzhi/procedure"
 const (
 	CodeLetterEarly = "remedy.early" // the challenged step has not ended
 	CodeLetterLate  = "remedy.late"  // its period is over
-	CodeLetterEnded = "remedy.ended" // the purchase has ended
 )
 
 // IsInadmissible reports whether a finding says that a challenge cannot be admitted.
 func IsInadmissible(f procedure.Finding) bool {
-	return f.Code == CodeLetterEarly || f.Code == CodeLetterLate || f.Code == CodeLetterEnded
+	return f.Code == CodeLetterEarly || f.Code == CodeLetterLate
 }

@@ -31,12 +31,12 @@ type Facts struct {
 	Host     string        `json:"host"`  // who answers, as notices are signed
 	Received calendar.Date `json:"received"`
 	Holds    bool          `json:"holds,omitempty"`
-	// Online means that the supplier filed the case itself. Untimely marks a challenge that cannot be admitted. It is
-	// too late, unless Early is set, or Ended says that the purchase had ended.
-	Online   bool `json:"online,omitempty"`
-	Untimely bool `json:"untimely,omitempty"`
-	Early    bool `json:"early,omitempty"`
-	Ended    bool `json:"ended,omitempty"`
+	// Online means that the supplier filed the case itself. An Inadmissible challenge is too late, unless Early is
+	// set. Ended says of an early one that the purchase has ended without the challenged step.
+	Online       bool `json:"online,omitempty"`
+	Inadmissible bool `json:"untimely,omitempty"`
+	Early        bool `json:"early,omitempty"`
+	Ended        bool `json:"ended,omitempty"`
 	// BelowLimit means that the law on government procurement does not govern the purchase.
 	BelowLimit bool `json:"below_limit,omitempty"`
 	// BuyerName is set for a complaint, unless an earlier release has filed it.
@@ -47,7 +47,7 @@ type Facts struct {
 func (f Facts) DescribeDismissal() string {
 	switch {
 	case f.Ended:
-		return "本次采购已结束，不予受理"
+		return "本次采购已结束，未进行所质疑的环节，不予受理"
 	case f.Early:
 		return "所质疑的环节尚未结束，不予受理；可在该环节结束或结果公告后，于法定期限内重新提出"
 	}

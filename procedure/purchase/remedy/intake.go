@@ -135,7 +135,7 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		return nil
 	}
 	if !bought.State.Open() {
-		ch.Warn(purchasing.CodeLetterEnded, "purchase", "本次采购已结束。来函仍可登记，并须书面答复")
+		ch.Warn("remedy.ended", "purchase", "本次采购已结束。来函仍可登记，并须书面答复")
 	}
 
 	switch i.definition().Kind {
@@ -205,11 +205,15 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 			f.By, lawProtests)
 	}
 
-	end := of.ChallengeDeadline(f.About, s, cal, pack)
+	end, hasEnded := of.ChallengeDeadline(f.About, s, cal, pack), !r.Filed.State.Open()
+	if hasEnded && f.About != purchasing.AboutDocuments {
+		end = calendar.Later(end, cancellationDeadline(s, cal, pack))
+	}
 	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
 	article := pack.Figures["challenge"].Source.Citation()
 	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
-	case !r.Filed.State.Open(): // it has its own warning
+	case end.IsZero() && hasEnded:
+		ch.Warn(purchasing.CodeLetterEarly, "about", "本次采购未进行所质疑的环节，应答复不予受理")
 	case end.IsZero():
 		ch.Warn(purchasing.CodeLetterEarly, "about",
 			"所质疑的环节尚未结束，应答复不予受理，采购不暂停。该环节实际已结束的，请先在采购办件中补登，再登记本函")
@@ -227,6 +231,18 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 	}
 
 	return nil
+}
+
+// cancellationDeadline returns the last day for challenging the last cancellation that a purchase has published, or
+// zero if there is none.
+func cancellationDeadline(s purchase.State, cal *calendar.Calendar, pack rules.Pack) calendar.Date {
+	for _, n := range slices.Backward(s.History.Notices) {
+		if n.What == purchase.NoticeVoid {
+			end, _ := cal.AddWorkdays(calendar.DateOf(n.At), int(pack.Figures["challenge"].Value))
+			return end
+		}
+	}
+	return calendar.Date{}
 }
 
 // checkComplaintFollowsChallenge warns of a complaint that is untimely, or follows no challenge or another supplier's.
@@ -316,13 +332,13 @@ func (i intake) File(
 		if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 			return procedure.Filing{}, "", err
 		}
-		facts.Ended = !r.Filed.State.Open()
 		facts.Early = slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool {
 			return f.Code == purchasing.CodeLetterEarly
 		})
-		facts.Untimely = facts.Ended || ch.hasBlockingFinding("about") ||
+		facts.Ended = facts.Early && !r.Filed.State.Open()
+		facts.Inadmissible = ch.hasBlockingFinding("about") ||
 			slices.ContainsFunc(ch.Findings, purchasing.IsInadmissible)
-		facts.Holds = !facts.Untimely
+		facts.Holds = !facts.Inadmissible && r.Filed.State.Open()
 	}
 
 	if p.Kind == purchase.Complaint {

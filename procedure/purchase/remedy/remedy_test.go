@@ -328,7 +328,8 @@ func TestLetters(t *testing.T) {
 			require.Contains(t, check.Findings[0].Message, test.says)
 
 			isInadmissible := purchasing.IsInadmissible(check.Findings[0])
-			isRegistered := isInadmissible || test.code == "remedy.unchallenged" || test.code == "remedy.unanswered"
+			isRegistered := isInadmissible ||
+				slices.Contains([]string{"remedy.unchallenged", "remedy.unanswered", "remedy.ended"}, test.code)
 			require.Equal(t, isRegistered, check.Findings[0].Level == procedure.Warn)
 			if isRegistered {
 				filing, _, err := test.judge(test.world).File(t.Context(), raw, who, now)
@@ -336,7 +337,7 @@ func TestLetters(t *testing.T) {
 				var facts Facts
 				require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 				require.False(t, facts.Holds)
-				require.Equal(t, filing.Kind == purchase.Challenge, facts.Untimely)
+				require.Equal(t, filing.Kind == purchase.Challenge && isInadmissible, facts.Inadmissible)
 			}
 		})
 	}
@@ -547,7 +548,48 @@ func TestChallengeFacts(t *testing.T) {
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-		require.Equal(t, c.want, [3]bool{facts.Holds, facts.Online, facts.Untimely}, name)
+		require.Equal(t, c.want, [3]bool{facts.Holds, facts.Online, facts.Inadmissible}, name)
+	}
+}
+
+func TestATimelyChallengeOfAnEndedPurchaseIsAnsweredAndHoldsNothing(t *testing.T) {
+	t.Parallel()
+	void, err := json.Marshal(procedure.Posted{What: purchase.NoticeVoid})
+	require.NoError(t, err)
+	cancelled := []procedure.Event{{Type: procedure.NoticePosted, At: day(t, "2026-11-09").Start(), Data: void}}
+
+	for name, c := range map[string]struct {
+		world     world
+		received  string
+		dismissal string
+	}{
+		"in time":                      {world{}, "2026-11-04", ""},
+		"late":                         {world{}, "2026-11-05", "未在法定期限内"},
+		"in time for the cancellation": {world{early: true, more: cancelled}, "2026-11-18", ""},
+		"late for the cancellation":    {world{early: true, more: cancelled}, "2026-11-19", "未在法定期限内"},
+		"without a result":             {world{early: true}, "2026-11-04", "未进行所质疑的环节"},
+	} {
+		c.world.t, c.world.ended = t, true
+		raw, err := json.Marshal(Form{
+			Purchase: "XW-CG-1",
+			By:       "乙",
+			Points:   "不应废标。",
+			Received: day(t, c.received),
+			About:    purchasing.AboutOutcome,
+		})
+		require.NoError(t, err)
+		who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01"}}
+
+		filing, _, err := ChallengeIntake(c.world).File(t.Context(), raw, who, day(t, "2026-11-20").Start())
+		require.NoError(t, err)
+
+		var facts Facts
+		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+		require.False(t, facts.Holds, name)
+		require.Equal(t, c.dismissal != "", facts.Inadmissible, name)
+		if facts.Inadmissible {
+			require.Contains(t, facts.DescribeDismissal(), c.dismissal, name)
+		}
 	}
 }
 

@@ -122,7 +122,7 @@ func (ch *checker) checkAcceptance() {
 	switch {
 	case !ch.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
-		ch.Warn("small.day", "accepted_on", "验收日期早于申请的购买或开始日期（%s），请核对是否已提前交付", f.From.Long())
+		ch.Doubt("small.day", "accepted_on", "验收日期早于申请的购买或开始日期（%s），请核对是否已提前交付", f.From.Long())
 	case f.AcceptedOn.Before(f.LastDay()):
 		ch.Warn("small.unfinished", "accepted_on", "申请的完成日期为%s，提前验收的，须已全部完成", f.LastDay().Long())
 	}

@@ -56,7 +56,7 @@ func TestAnOverrunNeedsItsReasons(t *testing.T) {
 
 	checkRows(t, Acceptance.Name, func(r *trial) { r.AcceptedOn, r.Final = r.From, r.Amount },
 		when("as approved", unchanged),
-		when("before the start", func(r *trial) { r.AcceptedOn = october(11) }, "warn small.day accepted_on"),
+		when("before the start", func(r *trial) { r.AcceptedOn = october(11) }, "doubt small.day accepted_on"),
 		when("before the end", func(r *trial) { r.Until = october(13) }, "warn small.unfinished accepted_on"),
 		when("over a third", final(1000_01, "", "")),
 		when("a third", final(1000_00, "", ""), far),

@@ -120,7 +120,7 @@ type ContractLine struct {
 	Moves       []contracts.Posting `json:"moves"`
 	Agreement   bool                `json:"agreement,omitempty" doc:"whether the entry is the contract itself, a supplement to it, or another entry that is reviewed like them"`
 	AlreadyPaid bool                `json:"already_paid,omitempty" doc:"whether the entry records money that finance had already paid, or reverses such an entry"`
-	Afterwards  bool                `json:"afterwards,omitempty" doc:"whether the entry was made after its deadline with a day within it, and so counts as entered afterwards (事后补录)"`
+	Backfilled  bool                `json:"backfilled,omitempty" doc:"whether the entry was made after its deadline with a day within it, and so counts as entered afterwards (事后补录)"`
 	WriteOff    bool                `json:"write_off,omitempty" doc:"whether the entry gives up a debt, or passes it on"`
 	Postpones   string              `json:"postpones,omitempty" doc:"the day of payment that the entry would postpone if its reviewer agreed, in words"`
 	Undo        bool                `json:"undo,omitempty" doc:"whether the entry is a payment that can be taken back"`
@@ -419,7 +419,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		}
 
 		line.WriteOff = e.WriteOff != nil
-		line.AlreadyPaid, line.Afterwards = book.ConcernsAlreadyPaid(e.Seq), e.Afterwards
+		line.AlreadyPaid, line.Backfilled = book.ConcernsAlreadyPaid(e.Seq), e.Backfilled
 		line.Postpones = book.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
 			if u.Seq == e.Seq {

@@ -298,43 +298,30 @@ func (s *Service) answerFromBook(
 	if _, err := s.Cases.PrepareOnTask(ctx, t.ID, action); err != nil {
 		return err
 	}
-	if action.Happened, err = s.findTimelyDay(ctx, t, action, settled); err != nil {
-		return err
-	}
 
 	key := "book." + idempotency.SubKey(t.ID, fmt.Sprint(c.Seq))
 	_, err = s.Cases.ActOnTask(ctx, idempotency.ForKey(key), t.ID, action)
 	return err
 }
 
-// findTimelyDay returns the day on which the book's entry says that the work of an overdue task was done, if that day
-// meets the task's deadline and may take effect at once. Otherwise it returns nil, and the answer has today's date. The
-// entry's voucher or certificate stands for the reason, so that nobody is asked for one.
-func (s *Service) findTimelyDay(
-	ctx context.Context, t record.Task, action cases.TaskAction, settled purchasing.Settlement,
-) (*cases.HappenedInput, error) {
+// findDayDone returns the day on which the work of t was done according to the book, or zero. If the settlement names
+// none, an overdue task gets that of the entry which closes it, provided that this day counts at once.
+func (s *Service) findDayDone(
+	ctx context.Context, t record.Task, settled purchasing.Settlement,
+) (calendar.Date, error) {
 	due := cmp.Or(t.FirstDue(), t.Due)
-	if due == nil || s.Clock.Now().Before(*due) {
-		return nil, nil
+	isOverdue := due != nil && !s.Clock.Now().Before(*due)
+	if !settled.DoneOn.IsZero() || !settled.Closes || !isOverdue {
+		return settled.DoneOn, nil
 	}
-	b, err := s.loadBookOfCase(ctx, t.Case)
+
+	id, err := s.findContractID(ctx, t.Case)
+	if err != nil || id == "" {
+		return calendar.Date{}, err
+	}
+	b, err := s.Contracts.Contract(ctx, id)
 	if err != nil {
-		return nil, err
+		return calendar.Date{}, err
 	}
-
-	entered := b.FindDayAtOnce(settled.Accepts)
-	day := calendar.Later(calendar.Later(entered, settled.DoneOn), cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)))
-	if entered.IsZero() || !(procedure.Happened{Day: day}).Time().Before(*due) {
-		return nil, nil
-	}
-
-	action.Happened = &cases.HappenedInput{Day: day.String(), Reason: "按合同台账中登记的实际日期", AtOnce: true}
-	prepared, err := s.Cases.PrepareOnTask(ctx, t.ID, action)
-	switch {
-	case procedure.AsError(err) != nil: // the stage admits no earlier day
-		return nil, nil
-	case err != nil || prepared.Command.Confirmer != nil:
-		return nil, err
-	}
-	return action.Happened, nil
+	return b.FindDayAtOnce(settled.Accepts), nil
 }

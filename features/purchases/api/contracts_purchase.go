@@ -138,7 +138,12 @@ func (s *Service) ledgerBlockers(
 		found = purchasing.BlockStage("", errNotBuying.Code, "更正内容涉及验收，须由街道社区办更正，请转办。")
 	}
 
-	free := cases.Blocker{Says: found.Says, Covers: found.Covers, DoneOn: found.DoneOn, ByHand: !found.Closes}
+	doneOn, err := s.findDayDone(ctx, t, *found)
+	if err != nil {
+		return nil, err
+	}
+
+	free := cases.Blocker{Says: found.Says, Covers: found.Covers, DoneOn: doneOn, ByHand: !found.Closes}
 	if found.Closes && found.Lacks != nil { // the entry only moves the task on, so the record says which it was
 		entered, err := s.describeLastEntry(ctx, t.Case)
 		if err != nil {

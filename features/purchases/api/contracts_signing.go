@@ -19,8 +19,10 @@ import (
 func (s *Service) examineSigning(
 	ctx context.Context, kase record.Case, signed purchasing.SignedContract, e *contracts.Entry,
 ) (string, error) {
-	doubts, err := s.loadSigningDoubts(ctx, kase,
-		purchasing.CodeBegunUnsigned, purchasing.CodeSignedUnapproved, purchasing.CodeSignedOnHold)
+	doubts, err := s.loadIrregular(ctx, kase, listSigningCodes()...)
+	if err == nil && len(doubts) == 0 {
+		doubts, err = s.findLiftedAlone(ctx, kase)
+	}
 	if err != nil {
 		return "", err
 	}
@@ -47,7 +49,7 @@ func (s *Service) findUnreportedLaterEnd(
 	if kase.Kind != purchasing.Small {
 		return nil, nil
 	}
-	reported, err := s.loadSigningDoubts(ctx, kase, purchasing.CodeTermLater)
+	reported, err := s.loadIrregular(ctx, kase, purchasing.CodeTermLater)
 	if err != nil || len(reported) > 0 {
 		return nil, err
 	}
@@ -59,30 +61,44 @@ func (s *Service) findUnreportedLaterEnd(
 	return contracts.FromPurchase(kase.Number, signed).FindLaterEnd(*approved), nil
 }
 
-// loadSigningDoubts returns the irregular findings with some codes about the signing of a case's present contract.
-func (s *Service) loadSigningDoubts(
-	ctx context.Context, kase record.Case, codes ...string,
-) (found procedure.Findings, _ error) {
-	answers, err := s.Reader.DoubtedAnswers(ctx, kase.Number)
-	if err != nil || len(answers) == 0 {
-		return nil, err
+// loadIrregular returns the irregular findings of a case that stand and have one of some codes.
+func (s *Service) loadIrregular(ctx context.Context, kase record.Case, codes ...string) (procedure.Findings, error) {
+	standing, err := s.Cases.IrregularFindings(ctx, kase.Number)
+	var found procedure.Findings
+	for _, d := range standing {
+		if slices.Contains(codes, d.Code) {
+			found.Irregular(d.Code, "", "%s", d.Message)
+		}
 	}
-	history, err := procedure.ReadState(ctx, s.Reader, kase.Number, purchasing.FoldHistory)
+	return found, err
+}
+
+// findLiftedAlone returns a finding if the last correction that has ended an irregularity of the signing had no
+// confirmer. The head then still reviews the contract, so that its author cannot lift that review alone.
+func (s *Service) findLiftedAlone(ctx context.Context, kase record.Case) (found procedure.Findings, _ error) {
+	entries, err := s.Reader.DoubtedAnswers(ctx, kase.Number)
 	if err != nil {
 		return nil, err
 	}
 
-	signings := slicex.FilterMap(history.Answers, func(a procedure.TaskAnswer) (string, bool) {
-		return a.Task, a.Stage == s.Hooks[kase.Kind].SigningStage && a.Answer == procedure.Submit
-	})
-	replaced := signings[:max(len(signings)-1, 0)]
-	for _, a := range answers {
-		for _, f := range a.Warnings {
-			isKnown := slices.ContainsFunc(found, func(o procedure.Finding) bool { return o.Code == f.Code })
-			if slices.Contains(codes, f.Code) && !slices.Contains(replaced, a.Task) && !isKnown {
-				found.Irregular(f.Code, f.Field, "%s", f.Message)
-			}
+	isOfSigning := func(f procedure.Finding) bool { return slices.Contains(listSigningCodes(), f.Code) }
+	for _, entry := range slices.Backward(entries) {
+		ended, isLifted := slicex.Find(entry.Ended, isOfSigning)
+		if !isLifted {
+			continue
 		}
+
+		c, err := s.Reader.Command(ctx, entry.Command)
+		isConfirmed := c.Action == procedure.ActAnswer || (c.Correction != nil && len(c.Correction.Confirmers) > 0)
+		if err == nil && !isConfirmed {
+			found.Irregular(ended.Code, "", "签订情况原登记为不符合规定，后经更正，该更正未经他人确认，请对照合同原件核对")
+		}
+		return found, err
 	}
-	return found, nil
+	return nil, nil
+}
+
+// listSigningCodes returns the codes of the irregular findings for which the head reviews a contract.
+func listSigningCodes() []string {
+	return []string{purchasing.CodeBegunUnsigned, purchasing.CodeSignedUnapproved, purchasing.CodeSignedOnHold}
 }

@@ -3,6 +3,7 @@ package api_test
 import (
 	"context"
 	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,16 +17,53 @@ import (
 	"gongzhi/server/servertest"
 )
 
-// doubtingReader gives every case an answer with one doubt.
+// doubtingReader gives every case some doubted entries, whose command is the same.
 type doubtingReader struct {
-	purchaseapi.Reader
-	code string
+	servertest.Reader
+	entries []record.DoubtedAnswer
+	command procedure.Command
 }
 
 func (r doubtingReader) DoubtedAnswers(context.Context, string) ([]record.DoubtedAnswer, error) {
+	return slices.Clone(r.entries), nil
+}
+
+func (r doubtingReader) Command(ctx context.Context, id string) (record.Command, error) {
+	if id == "correction" {
+		return record.Command{Command: r.command}, nil
+	}
+	return r.Reader.Command(ctx, id)
+}
+
+// doubtingFeatureReader is the doubtingReader for the feature.
+type doubtingFeatureReader struct {
+	purchaseapi.Reader
+	doubting doubtingReader
+}
+
+func (r doubtingFeatureReader) DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error) {
+	return r.doubting.DoubtedAnswers(ctx, number)
+}
+
+func (r doubtingFeatureReader) Command(ctx context.Context, id string) (record.Command, error) {
+	return r.doubting.Command(ctx, id)
+}
+
+// recordIrregular gives the case an irregular finding, and the correction that has ended it, if there is one.
+func recordIrregular(w *servertest.World, code string, correction *procedure.Command) {
 	var found procedure.Findings
-	found.Doubt(r.code, "signed_on", "签订存在问题")
-	return []record.DoubtedAnswer{{Task: "t1", Warnings: found}}, nil
+	found.Irregular(code, "signed_on", "签订存在问题")
+	reader := doubtingReader{
+		Reader:  w.App.Reader,
+		entries: []record.DoubtedAnswer{{Type: procedure.CaseCorrected, Warnings: found}},
+	}
+	if correction != nil {
+		ending := record.DoubtedAnswer{Command: "correction", Type: procedure.CaseCorrected, Ended: found}
+		reader.entries, reader.command = append(reader.entries, ending), *correction
+	}
+
+	service := servertest.FeatureOf[*purchaseapi.Service](w)
+	service.Cases.Reader, service.Reader = reader, doubtingFeatureReader{service.Reader, reader}
 }
 
 func TestAnIrregularSigningIsReviewedBeforeAnyPayment(t *testing.T) {
@@ -33,6 +71,7 @@ func TestAnIrregularSigningIsReviewedBeforeAnyPayment(t *testing.T) {
 	for name, c := range map[string]struct {
 		code       string
 		signedLate bool
+		correction *procedure.Command
 		says       string // empty: there is no review
 	}{
 		"another doubt":       {code: "purchase.other"},
@@ -40,13 +79,21 @@ func TestAnIrregularSigningIsReviewedBeforeAnyPayment(t *testing.T) {
 		"signed unapproved":   {code: purchasing.CodeSignedUnapproved, says: "签订存在问题"},
 		"signed on hold":      {code: purchasing.CodeSignedOnHold, says: "签订存在问题"},
 		"only the terms tell": {code: "purchase.other", signedLate: true, says: "先服务、后补合同"},
+		"corrected with a confirmer": {
+			code:       purchasing.CodeSignedUnapproved,
+			correction: &procedure.Command{Action: procedure.ActAnswer},
+		},
+		"corrected alone": {
+			code:       purchasing.CodeSignedUnapproved,
+			correction: &procedure.Command{Action: procedure.ActCorrect, Correction: &procedure.Correction{}},
+			says:       "未经他人确认",
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := buyingWorld(t)
 			w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
-			service := servertest.FeatureOf[*purchaseapi.Service](w)
-			service.Reader = doubtingReader{service.Reader, c.code}
+			recordIrregular(w, c.code, c.correction)
 			terms := map[string]any{"case": "XW-ZR-2026-014"}
 			if c.signedLate {
 				purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) { h.SignedContract = signedAnew })
@@ -56,6 +103,7 @@ func TestAnIrregularSigningIsReviewedBeforeAnyPayment(t *testing.T) {
 			v := servertest.Read[purchaseapi.ContractView](t,
 				w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, terms)))
 			require.Equal(t, c.says != "", v.Lines[0].Pending)
+			require.Equal(t, c.says == "", v.Lines[0].Demands == "")
 			require.Contains(t, v.Lines[0].Demands, c.says)
 			isToldByBook := c.code == "purchase.other" && c.signedLate
 			require.Equal(t, isToldByBook, len(v.Lines[0].Warnings) > 0)

@@ -62,9 +62,9 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 			wasLate = "是"
 		}
 
-		afterwards := ""
-		if c.Afterwards {
-			afterwards = "是"
+		backfilled := ""
+		if c.Backfilled {
+			backfilled = "是"
 		}
 
 		register.Rows = append(register.Rows, []any{
@@ -81,7 +81,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 			state,
 			wasLate,
 			table.Yuan(book.UnpaidAdvance()),
-			afterwards,
+			backfilled,
 		})
 	}
 
@@ -180,7 +180,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	}
 
 	for _, line := range slices.Backward(view.Lines) {
-		if line.Afterwards {
+		if line.Backfilled {
 			line.What += "（事后补录）"
 		}
 		if line.Reversed {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -259,17 +260,16 @@ func (s *Service) recordPlacement(
 		At:     s.Clock.Now(),
 	}
 
+	old, placed := p.current[n.ID]
 	if !b.Retract {
 		entry.Medium = strings.TrimSpace(b.Medium)
 		entry.Where = strings.TrimSpace(b.Where)
 		entry.Day = b.Day
-		earliest := p.duties[n.ID].FirstDay(calendar.DateOf(n.From))
-		if err := entry.Check(earliest, calendar.DateOf(entry.At)); err != nil {
+		if err := checkPlacement(c, p.duties[n.ID], calendar.DateOf(n.From), old, entry); err != nil {
 			return nil, err
 		}
 	}
 
-	old, placed := p.current[n.ID]
 	switch repeated := slices.ContainsFunc(p.records, func(r placement.Placement) bool { return r.ID == entry.ID }); {
 	case repeated:
 	case old.Same(entry):
@@ -288,6 +288,23 @@ func (s *Service) recordPlacement(
 
 	text := "《" + p.label(n) + "》" + entry.Text() + out.Body.Notices[at].Late
 	return out, s.Cases.LogPlacement(ctx, call, c, by, text, p.duties[n.ID].PlacedOn(entry.Day))
+}
+
+// checkPlacement validates the placement that replaces old, for a notice that has appeared here on the day posted. Only
+// a running case reports and lists a day before the notice's step, so a closed one accepts no new such day.
+func checkPlacement(
+	c record.Case, duty purchasing.NoticeDuty, posted calendar.Date, old, entry placement.Placement,
+) error {
+	if err := entry.Check(duty.FirstDay(posted), calendar.DateOf(entry.At)); err != nil {
+		return err
+	}
+
+	reached := cmp.Or(duty.Earliest, posted)
+	if !c.State.Open() && entry.Day.Before(reached) && entry.Day != old.Day {
+		return procedure.Invalidf("placement.day",
+			"办件已结束，发布日期不得早于办件进入该公告环节的日期（%s）。请核对日期和所选公告。", reached.Long())
+	}
+	return nil
 }
 
 // archivePlacements adds where each notice appeared, and which required placements are not recorded.

@@ -1,12 +1,10 @@
 package contracts
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
@@ -19,12 +17,12 @@ import (
 // AlreadyPaidHint ends the refusal of a payment that can be entered as already paid.
 const AlreadyPaidHint = "财务确已支付的，请点击「已付款补登」，按凭证如实登记。"
 
-// concernsAlreadyPaid reports whether e is an entry of money that was already paid, or the reversal of one.
-func (b *Book) concernsAlreadyPaid(e Entry) bool { return b.Subject(e).AlreadyPaid }
+// isOrReversesAlreadyPaid reports whether e is an entry of money that was already paid, or the reversal of one.
+func (b *Book) isOrReversesAlreadyPaid(e Entry) bool { return b.Subject(e).AlreadyPaid }
 
-// ConcernsAlreadyPaid is concernsAlreadyPaid for the entry with a number.
+// ConcernsAlreadyPaid is isOrReversesAlreadyPaid for the entry with a number.
 func (b *Book) ConcernsAlreadyPaid(seq int) bool {
-	return b.HasEntry(seq) && b.concernsAlreadyPaid(b.Entries[seq-1])
+	return b.HasEntry(seq) && b.isOrReversesAlreadyPaid(b.Entries[seq-1])
 }
 
 func isAlreadyPaid(e Entry) bool { return e.AlreadyPaid }
@@ -36,7 +34,7 @@ func isAcceptance(e Entry) bool { return e.Acceptance != nil }
 func (b *Book) findPaymentBar() (bar Entry, isBarred bool) {
 	for _, e := range b.EntriesInForce() {
 		switch {
-		case !b.concernsAlreadyPaid(e):
+		case !b.isOrReversesAlreadyPaid(e):
 		case b.AwaitsReview(e.Seq):
 			return e, true
 		default:
@@ -64,18 +62,6 @@ func (b *Book) checkPaymentBar() error {
 func (b *Book) awaitsReviewOfPaid() bool {
 	isAwaited := func(e Entry) bool { return e.Pending && b.AwaitsReview(e.Seq) }
 	return slices.ContainsFunc(b.Entries, isAlreadyPaid) && slices.ContainsFunc(b.Entries, isAwaited)
-}
-
-// checkVoucherOf refuses a payment whose milestone, sum, day or voucher is invalid, or whose voucher the book has.
-func (b *Book) checkVoucherOf(p Payment, today calendar.Date) error {
-	_, err := b.stageAt(p.Milestone)
-	if err := cmp.Or(err, fromRuleError(rules.CheckMoney("支付金额", p.Fen)), checkPastDay(p.Day, today)); err != nil {
-		return err
-	}
-	if isBlank(p.Voucher) {
-		return invalidf(CodeEntry, "请填写支付凭证号。")
-	}
-	return b.checkVoucher(Entry{Payment: &p})
 }
 
 // withAlreadyPaidHint adds AlreadyPaidHint to a refusal.
@@ -115,7 +101,7 @@ func (b *Book) listBrokenLimits(p Payment) (broken []string) {
 	if left := max(b.availableFunds(p.Day.Year), 0); p.Fen > left {
 		broken = append(broken, fmt.Sprintf("超过 %d 年可用预算 %s 元", p.Day.Year, rules.Yuan(left)))
 	}
-	if b.checkReviews(p.Milestone) != nil {
+	if b.checkClearedToPay(p.Milestone) != nil {
 		broken = append(broken, "登记时尚有未经复核同意的事项")
 	}
 	return broken

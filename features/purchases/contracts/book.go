@@ -137,7 +137,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if err := b.checkEntry(e, l, today); err != nil {
 		return b, false, err
 	}
-	if b.concernsAlreadyPaid(e) {
+	if b.isOrReversesAlreadyPaid(e) {
 		b.markAlreadyPaid(&e)
 	}
 	e.Warnings = slices.Concat(e.Warnings, b.findIrregularities(e))
@@ -184,7 +184,7 @@ func (e Entry) hasSameContent(o Entry) bool {
 	e.Demands = o.Demands
 	e.DatedBack = o.DatedBack
 	e.AtOnce = o.AtOnce
-	e.Afterwards = o.Afterwards
+	e.Backfilled = o.Backfilled
 	e.DoubtedInCase = o.DoubtedInCase
 	e.Restates = o.Restates
 	e.Warnings = o.Warnings

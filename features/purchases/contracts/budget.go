@@ -6,13 +6,11 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
 
-// This file handles budget that is added to a contract after its registration, and the review by a second person that
-// this and some other entries of the contract's book need.
+// This file handles budget that is added to a contract after its registration.
 
 // Review is a second person's decision on added budget, a write-off, a later day of payment or a contract
 // without a case (复核).
@@ -92,43 +90,6 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 		return conflictf(CodeBudget,
 			"%d 年已有预算 %s 元（含待复核的金额），最多再增加 %s 元：单个年度的预算不得超过采购预算或合同总额 %s 元。批复中含其他项目的，仅填写本合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
-	}
-
-	return nil
-}
-
-// IsAuthor reports whether somebody has made the entry seq or, if that reverses money already paid, the entry of that
-// money.
-func (b *Book) IsAuthor(seq int, who procedure.Actor) bool {
-	e := b.Entries[seq-1]
-	return e.By.User == who.User || (b.concernsAlreadyPaid(e) && b.Subject(e).By.User == who.User)
-}
-
-// checkReview refuses a review of an entry that awaits none, a review by the entry's author, and a rejection
-// without a reason.
-func (b *Book) checkReview(e Entry) error {
-	r := e.Review
-	if !b.AwaitsReview(r.Seq) {
-		return conflictf(CodeEntry, "第 %d 笔记录无需复核，或已复核、已冲销。请刷新页面。", r.Seq)
-	}
-
-	switch debt := b.Entries[r.Seq-1].WriteOff; {
-	case b.ConcernsAlreadyPaid(r.Seq) && b.IsAuthor(r.Seq, e.By):
-		return conflictf(CodeSecond, "已付款补登及其冲销须由登记人以外的人员复核：%s。", Confirmers)
-	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人员复核：%s。", Confirmers)
-	case b.Postpones(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "付款期限须由登记人以外的人员复核，请街道负责人或区政府办办理。")
-	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "%s须由登记人以外的人员复核，请街道负责人或区政府办办理。", debt.title())
-	case debt != nil && r.Approved && debt.Fen > b.Overpayment():
-		return conflictf(CodeAbove, "登记后另有款项收回，当前未收回金额仅 %s 元。请选择不同意，由经办人重新登记。",
-			rules.Yuan(b.Overpayment()))
-	case b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond,
-			"增加的预算须由他人复核，请街道负责人或社区办其他人员办理。登记有误的，可自行冲销。")
-	case !r.Approved && isBlank(r.Why):
-		return invalidf(CodeEntry, "请写明不同意的理由。")
 	}
 
 	return nil

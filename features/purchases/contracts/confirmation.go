@@ -48,8 +48,8 @@ func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract)
 	return ""
 }
 
-// checkReviews refuses a payment for a milestone while a review that it needs is outstanding or was refused.
-func (b *Book) checkReviews(milestone int) error {
+// checkClearedToPay refuses to pay for a milestone while a review that it needs is outstanding or was refused.
+func (b *Book) checkClearedToPay(milestone int) error {
 	return cmp.Or(b.checkConfirmed(), b.checkGroundsConfirmed(milestone), b.checkPaymentBar())
 }
 
@@ -82,7 +82,7 @@ func (b *Book) IsAgreement(seq int) bool {
 		return seq == Registration
 	}
 	e := b.Entries[seq-1]
-	return e.Supplement != nil || b.concernsAlreadyPaid(e) ||
+	return e.Supplement != nil || b.isOrReversesAlreadyPaid(e) ||
 		(e.Pending && (e.Acceptance != nil || e.Settlement != nil))
 }
 

@@ -59,9 +59,9 @@ type Entry struct {
 	// as late until the head approves it. Earlier releases did not set it.
 	DatedBack bool `json:"dated_back,omitempty"`
 	// AtOnce marks a payment or an acceptance whose client has asked that its day count without a review. It is then
-	// marked Afterwards (事后补录) instead of DatedBack, and counts as neither late nor plainly on time.
+	// marked Backfilled (事后补录) instead of DatedBack, and counts as neither late nor plainly on time.
 	AtOnce     bool `json:"at_once,omitempty"`
-	Afterwards bool `json:"afterwards,omitempty"`
+	Backfilled bool `json:"backfilled,omitempty"`
 	// DoubtedInCase marks terms whose signing was irregular, which their case has listed and reported to the head.
 	DoubtedInCase bool `json:"doubted_in_case,omitempty"`
 	// Restates marks an entry that changes what the contract's case had already taken over. The case must record it.

@@ -88,11 +88,14 @@ func TestAnEntryAtOnceIsEnteredAfterwardsAndNotLate(t *testing.T) {
 	timely := func() Entry { return atOnce(on(payBy, paid(t, 2, 1, "P1"))) }
 
 	for name, p := range map[string]*play{
-		"a payment":     owed.after(timely()),
-		"an acceptance": started(t).after(atOnce(on(due, firstHalf(t)))),
+		"a payment":                             owed.after(timely()),
+		"an acceptance":                         started(t).after(atOnce(on(due, firstHalf(t)))),
+		"a payment that was never shown as due": started(t).after(enteredOn(late, passed(t, 2)), timely()),
+		"an acceptance that was never shown as due": unregistered(t).after(
+			enteredOn(late, Entry{Agreed: new(care(t))}), atOnce(on(due, firstHalf(t)))),
 	} {
 		summary := p.book.Summary("c1")
-		assert.True(t, summary.Afterwards, name)
+		assert.True(t, summary.Backfilled, name)
 		assert.False(t, summary.WasLate || summary.Review, name)
 		assert.Contains(t, p.book.WarnedPayment("c1", p.last()).Reason, "事后补录", name)
 		assert.False(t, p.book.FindDayAtOnce(p.last().Acceptance != nil).IsZero(), name)
@@ -100,11 +103,11 @@ func TestAnEntryAtOnceIsEnteredAfterwardsAndNotLate(t *testing.T) {
 
 	paidLate := owed.after(atOnce(on(late, paid(t, 2, 1, "P1"))))
 	assert.True(t, paidLate.book.Summary("c1").WasLate)
-	assert.False(t, paidLate.last().Afterwards)
+	assert.False(t, paidLate.last().Backfilled)
 
 	redated := paidLate.after(enteredOn(late.AddDays(1), undo(3)), timely())
 	summary := redated.book.Summary("c1")
-	assert.True(t, summary.WasLate && summary.Review && !summary.Afterwards, "a delay on record needs the head")
+	assert.True(t, summary.WasLate && summary.Review && !summary.Backfilled, "a delay on record needs the head")
 	assert.Zero(t, redated.book.FindDayAtOnce(false))
 	assert.Zero(t, owed.after(paid(t, 2, 1, "P1")).book.FindDayAtOnce(false), "the client has not asked")
 }

@@ -43,7 +43,7 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case e.Acceptance != nil:
 		return b.checkAcceptance(e, today)
 	case e.Payment != nil && e.AlreadyPaid:
-		return b.checkVoucherOf(*e.Payment, today)
+		return b.checkPaymentFields(*e.Payment, today)
 	case e.Payment != nil:
 		return b.checkPayment(*e.Payment, today)
 	case e.Undo != nil:
@@ -177,10 +177,23 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	if _, err := b.stageAt(p.Milestone); err != nil {
 		return err
 	}
-	if err := cmp.Or(withAlreadyPaidHint(b.checkReviews(p.Milestone)), b.checkVoucherOf(p, today)); err != nil {
+	unreviewed := withAlreadyPaidHint(b.checkClearedToPay(p.Milestone))
+	if err := cmp.Or(unreviewed, b.checkPaymentFields(p, today)); err != nil {
 		return err
 	}
 	return withAlreadyPaidHint(b.checkPaymentSum(p))
+}
+
+// checkPaymentFields refuses a payment whose milestone, sum, day or voucher is invalid, or whose voucher the book has.
+func (b *Book) checkPaymentFields(p Payment, today calendar.Date) error {
+	_, err := b.stageAt(p.Milestone)
+	if err := cmp.Or(err, fromRuleError(rules.CheckMoney("支付金额", p.Fen)), checkPastDay(p.Day, today)); err != nil {
+		return err
+	}
+	if isBlank(p.Voucher) {
+		return invalidf(CodeEntry, "请填写支付凭证号。")
+	}
+	return b.checkVoucher(Entry{Payment: &p})
 }
 
 // checkPaymentSum refuses a payment of more than is owed for its milestone, or than is left of its year's budget.

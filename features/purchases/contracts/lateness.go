@@ -117,14 +117,14 @@ func (b *Book) followLateEntries(e Entry) {
 	}
 }
 
-// markDatedBack sets DatedBack or Afterwards in an entry that is timely only by its day. A payment that replaces a
+// markDatedBack sets DatedBack or Backfilled in an entry that is timely only by its day. A payment that replaces a
 // reversed late one always needs the head's approval.
 func (b *Book) markDatedBack(e *Entry, isDatedBack bool) {
 	replacesLate := slices.ContainsFunc(b.missed, func(m missedDay) bool {
 		return e.Payment != nil && !m.paidOn.IsZero() && b.Undone(m.seq) && m.milestone == e.Payment.Milestone
 	})
-	e.Afterwards = isDatedBack && e.AtOnce && !replacesLate
-	e.DatedBack = isDatedBack && !e.Afterwards
+	e.Backfilled = isDatedBack && e.AtOnce && !replacesLate
+	e.DatedBack = isDatedBack && !e.Backfilled
 }
 
 // judgeDatedBack notes the deadline of a milestone as missed if e is dated back to meet it, unless e replaces a late
@@ -183,8 +183,8 @@ func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 	}
 }
 
-// earlierAcceptanceDoubts warns of work that the book has shown as overdue, and that is timely only by the day of
-// its acceptance e.
+// earlierAcceptanceDoubts warns of work that is timely only by the day of its acceptance e. Without Entry.AtOnce, it
+// does so only if the book has shown the work as overdue.
 func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 	a := e.Acceptance
 	s := b.Stages[a.Milestone-1]
@@ -197,15 +197,16 @@ func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 			!calendar.DateOf(o.At).After(last)
 	}
 	isDatedBack := calendar.DateOf(e.At).After(last) && !a.Day.After(last)
-	if isDatedBack && b.judgesAcceptances() && b.isAwaited(s) && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
+	isJudged := b.judgesAcceptances() && (e.AtOnce || b.isAwaited(s))
+	if isDatedBack && isJudged && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
 		found.Doubt(CodeDay, "day", "验收期限%s届满后补登，所填验收日期为%s，请对照验收书核对",
 			last.Long(), a.Day.Long())
 	}
 	return found
 }
 
-// earlierDayDoubts warns of a payment that the book has shown as overdue, and that is timely only by the day
-// which its entry names.
+// earlierDayDoubts warns of a payment that is timely only by the day which its entry names. Without Entry.AtOnce, it
+// does so only if the book has shown the payment as overdue.
 func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	p := e.Payment
 	day := b.Stages[p.Milestone-1].PayBy
@@ -213,8 +214,9 @@ func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
 	}
-	if !wasAwaited || slices.ContainsFunc(b.Entries, wasEnteredInTime) || p.Day.After(day) ||
-		!calendar.DateOf(e.At).After(day) {
+	isDatedBack := calendar.DateOf(e.At).After(day) && !p.Day.After(day)
+	isJudged := e.AtOnce || wasAwaited
+	if !isDatedBack || !isJudged || slices.ContainsFunc(b.Entries, wasEnteredInTime) {
 		return nil
 	}
 	text := fmt.Sprintf("付款期限%s届满后补登，所填支付日期为%s，请对照付款凭证核对", day.Long(), p.Day.Long())

@@ -160,7 +160,7 @@ func (b *Book) PayableSince(o Obligation) time.Time {
 		}
 		isNeededFund := e.Fund != nil && o.Fen > b.availableFunds(max(s.PayBy.Year, e.Fund.Year))-e.Fund.Fen
 		isGround := slices.ContainsFunc(b.listGrounds(milestone), func(o Entry) bool { return o.Seq == e.Seq })
-		if isGround || isNeededFund || b.concernsAlreadyPaid(e) {
+		if isGround || isNeededFund || b.isOrReversesAlreadyPaid(e) {
 			since = review.At
 		}
 	}

@@ -31,7 +31,7 @@ type Summary struct {
 	Annulled    bool          `json:"annulled,omitempty"`   // the contract has ended on the ground Annulled
 	Review      bool          `json:"review,omitempty"`     // the contract or added budget awaits its review
 	Rejected    bool          `json:"rejected,omitempty"`   // the reviewer has refused the contract
-	Afterwards  bool          `json:"afterwards,omitempty" doc:"whether a payment or an acceptance was entered after its deadline with a day within it (事后补录)"`
+	Backfilled  bool          `json:"backfilled,omitempty" doc:"whether a payment or an acceptance was entered after its deadline with a day within it (事后补录)"`
 	WasLate     bool          `json:"was_late" required:"false" doc:"a day had passed when it was met or moved"`
 
 	Head string `json:"-"` // see Book.Head; set only in the list of unfinished contracts
@@ -59,7 +59,7 @@ func (b *Book) Summary(id string) Summary {
 	}
 
 	s.WasLate = len(b.missed) > 0
-	s.Afterwards = slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Afterwards })
+	s.Backfilled = slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Backfilled })
 	if t := b.Termination(); t != nil {
 		s.Terminated, s.Annulled = true, t.Ground == Annulled
 	}

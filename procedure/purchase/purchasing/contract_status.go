@@ -1,6 +1,8 @@
 package purchasing
 
 import (
+	"slices"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
@@ -28,6 +30,12 @@ func (h Hold) Includes(day calendar.Date) bool { return day.After(h.From) && day
 
 // IsHeld reports whether the contract is on hold now.
 func (s ContractStatus) IsHeld() bool { return !s.HeldSince.IsZero() }
+
+// BeganEndedHoldOn reports whether a hold that has ended began on a day, and lasted beyond it. Only the payer knows
+// whether a payment with that day came before the hold.
+func (s ContractStatus) BeganEndedHoldOn(day calendar.Date) bool {
+	return slices.ContainsFunc(s.EndedHolds, func(h Hold) bool { return day == h.From && day.Before(h.Until) })
+}
 
 // StopsPaymentOn reports whether a payment with that day falls into a hold. The hold that lasts now includes its first
 // day, since otherwise anybody could still pay on the day on which a challenge arrives.

@@ -94,7 +94,7 @@ func TestAPaymentThatIsEnteredAfterwardsWaitsForNobody(t *testing.T) {
 		head := s.W.Actor(s.Street, procedure.StreetHead)
 		c := payAfterwards(s)
 		line := s.ContractOf(c).Lines[0]
-		require.True(t, line.Afterwards && !line.Pending)
+		require.True(t, line.Backfilled && !line.Pending)
 		require.Equal(t, procedure.Completed, c.Case.State)
 		require.False(t, c.Case.WasLate, "the task has the day of the payment")
 		require.Empty(t, dutyTitles(head))

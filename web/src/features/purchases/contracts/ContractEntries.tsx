@@ -18,7 +18,7 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
             <div className="row version-head">
               <strong>
                 {l.seq}. {l.what} {l.reversed && <span className="tag tag-grey">已冲销</span>}
-                {l.afterwards && <span className="tag tag-grey">事后补录</span>}
+                {l.backfilled && <span className="tag tag-grey">事后补录</span>}
                 {l.pending && <span className="tag">待复核</span>}
               </strong>
               <span className="muted num">

@@ -102,7 +102,7 @@ function Row({ of: c }: { of: ContractRow }) {
       <div>
         {c.review && <span className="tag">待复核</span>}{" "}
         {c.was_late && !c.late && <span className="tag tag-red">曾逾期</span>}{" "}
-        {c.afterwards && <span className="tag tag-grey">事后补录</span>}{" "}
+        {c.backfilled && <span className="tag tag-grey">事后补录</span>}{" "}
         {c.rejected && <span className="tag tag-red">复核未通过</span>}{" "}
         {c.finished ? (
           <span className="tag tag-grey">{c.void ? "已作废" : c.terminated ? "已解除" : "已办结"}</span>

@@ -27,7 +27,7 @@ func (s *Service) loadContractStatus(ctx context.Context, kase record.Case) (pur
 }
 
 // checkPaymentAgainstHolds refuses a payment whose day falls into a hold. An earlier one that is entered during a hold
-// gets a doubt, so that an untrue day does not pass unseen.
+// gets a doubt, so that an untrue day does not pass unseen. So does one with the first day of an ended hold.
 func (s *Service) checkPaymentAgainstHolds(
 	ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry,
 ) error {
@@ -43,7 +43,11 @@ func (s *Service) checkPaymentAgainstHolds(
 		return procedure.Conflictf(purchasing.CodeHeld,
 			"因质疑、投诉暂停履行期间不得支付（政府采购法实施条例第五十四条），请待处理完毕后支付。暂停前已付出的，请填写实际支付日期；暂停期间已付出的，请使用「已付款补登」，由街道负责人复核。")
 	}
-	if status.IsHeld() {
+
+	switch {
+	case status.BeganEndedHoldOn(request.Payment.Day):
+		entry.Warnings.Doubt(purchasing.CodeHeld, "day", "所填支付日期为因质疑、投诉暂停履行的当日，请核实是否在暂停之前付出")
+	case status.IsHeld():
 		entry.Warnings.Doubt(purchasing.CodeHeld, "day", "本笔在因质疑、投诉暂停期间补登，所填支付日期在暂停之前")
 	}
 	return nil

@@ -40,6 +40,9 @@ type CorrectionRules struct {
 	// Superseded returns the ids of the notices that the case itself has replaced or withdrawn. They are not
 	// corrected. It may be nil.
 	Superseded func(Progress) []string
+	// Summaries returns the ids of the notices that only summarise what another body has published. Their correction
+	// says that the summary was wrong, and not the other body's notice. It may be nil.
+	Summaries func(Progress) []string
 	// Refuse returns the refusal of a correction whose values must be compared with data outside the
 	// record. It may be nil.
 	Refuse func(ctx context.Context, number string, p Progress) error

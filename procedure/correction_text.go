@@ -147,6 +147,13 @@ func CorrectionNotice(notice Posted) Posted {
 	}
 }
 
+// CorrectionOfSummary is CorrectionNotice for a notice that only summarises another body's.
+func CorrectionOfSummary(summary Posted) Posted {
+	correction := CorrectionNotice(summary)
+	correction.Text = "本系统登载的《" + summary.Title + "》摘要登记有误，现更正如下。"
+	return correction
+}
+
 // ListDifferences returns the sentences in which two texts of a notice differ, as pairs labelled 原为 (was) and 现为
 // (is now).
 func ListDifferences(before, after string) (body blocks.Body) {

@@ -58,8 +58,17 @@ func (a *assessment) assessNotice(
 
 	differences := procedure.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)
 	a.noticeTexts[notice.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
-	a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(notice.Recorded(e)))
+	a.Correction.Notices = append(a.Correction.Notices, a.correctionOf(notice.Recorded(e)))
 	return e.WithNoticeFacts(is.facts), nil
+}
+
+// correctionOf returns the notice that corrects a published one.
+func (a *assessment) correctionOf(notice procedure.Posted) procedure.Posted {
+	summaries := a.intake.Corrections.Summaries
+	if summaries != nil && slices.Contains(summaries(a.progress), notice.Notice) {
+		return procedure.CorrectionOfSummary(notice)
+	}
+	return procedure.CorrectionNotice(notice)
 }
 
 // writeNotice returns what the published notice says in a variant, as far as that depends on the form.

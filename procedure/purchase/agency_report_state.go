@@ -110,3 +110,14 @@ func (s *State) followReport(m procedure.Moment, payload any) {
 		}
 	}
 }
+
+// listReportedNotices implements procedure.CorrectionRules.Summaries.
+func listReportedNotices(p procedure.Progress) (ids []string) {
+	state := State{History: p.History}
+	for _, n := range p.Notices {
+		if state.isReported(n.What, n.Index) {
+			ids = append(ids, n.Notice)
+		}
+	}
+	return ids
+}

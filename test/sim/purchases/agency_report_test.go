@@ -131,6 +131,8 @@ func TestASlipInAReportIsCorrectedWithoutANewAward(t *testing.T) {
 		s.Answer(s.C, "agency_report", "submit", agencyReport(opened, nil)).Must()
 		s.W.Observe()
 		sim.CorrectAndConfirm(s.C, sim.Object{"open": opened.AddDays(-1).String()})
+		events := s.Clerk().Get("/cases/" + s.C.Number + "/events?limit=200").Must()
+		require.Contains(t, string(events.Body), "摘要登记有误")
 		s.answerOn(opened.AddDays(1), "decide", "agree", nil)
 
 		announced := opened.AddDays(4)

@@ -1,4 +1,5 @@
 import { Alert, Button, Input } from "antd";
+import type { KeyboardEvent } from "react";
 import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
 import type { Happened } from "../../components/useAct";
@@ -46,12 +47,20 @@ export function EarlierDay({ offer, task, value, onChange }: Props) {
           max={today}
           value={day}
           onChange={(e) => onChange({ day: e.target.value, reason })}
+          onKeyDown={keepFormOpenOnEnter}
         />
         <p className="muted">最早 {shortDay(earliest)}。</p>
       </div>
       <AboutDay offer={offer} task={task} value={earlierDayToSend(offer.needs, value, today)} onChange={onChange} />
     </>
   );
+}
+
+/** People press Enter to finish a date. That must not send the answer. */
+function keepFormOpenOnEnter(event: KeyboardEvent): void {
+  if (event.key === "Enter") {
+    event.preventDefault();
+  }
 }
 
 /** Takes the place of EarlierDay where the form has the day of the step. `value` is that day, if it is an earlier one. */

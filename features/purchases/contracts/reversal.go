@@ -135,7 +135,8 @@ func (b *Book) checkPaidWithinAccepted(milestone int) error {
 	})
 	for _, e := range payments {
 		p := e.Payment
-		if left -= p.Fen; left < 0 {
+		left -= p.Fen
+		if left < 0 {
 			return conflictf(CodeAbove,
 				"本次验收的款项已支付，冲销后支付金额将超过验收金额。请先冲销第 %d 笔支付（%s 元），重新验收后再按凭证登记。",
 				e.Seq, rules.Yuan(p.Fen))

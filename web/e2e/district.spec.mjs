@@ -132,7 +132,7 @@ describe("a district at work", () => {
       .waitFor();
     assert.match(
       await page.locator(".forecast-steps li", { hasText: "公布与下达" }).innerText(),
-      /10月27日[\s\S]*晚 \d+ 天/,
+      /10月28日[\s\S]*晚 \d+ 天/,
     );
     await seen(page, "district-forecast");
     assert.deepEqual(await head(), before);

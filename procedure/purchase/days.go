@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/planning"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -34,8 +35,18 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if day := f.intentDay(s); !day.IsZero() { // it may have had no stage
 		done[Intent] = day
 	}
+	if s.awaitsSigning() {
+		delete(done, Signed)
+	}
 
 	return f.buildSchedule(in.Calendar, pack, done, in.Other, in.Today)
+}
+
+// awaitsSigning reports whether the last task for the signing is unanswered. A challenge may have ended it.
+func (s State) awaitsSigning() bool {
+	asked := purchasing.LastEntry(s.History, Signed)
+	answers := func(exit procedure.StageExit) bool { return exit.Stage == Signed && exit.Index > asked }
+	return asked > 0 && !slices.ContainsFunc(s.Exits, answers)
 }
 
 // buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try
@@ -90,6 +101,9 @@ func (f Form) buildSchedule(
 		if s.Key == Copy.Name && !f.Has(FilingByTask) { // the contract's notice files it
 			_, filed := done[Contract.Name]
 			p.Steps[i].Stage, p.Steps[i].Done = "", &filed
+		}
+		if _, isSigned := done[Signed]; s.Key == Signed && !isSigned {
+			p.Steps[i].Done = new(false)
 		}
 		if s.Key == Signed && !f.Has(SigningWaits) {
 			p.Steps[i].Earliest = calendar.Date{}

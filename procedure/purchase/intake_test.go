@@ -232,6 +232,10 @@ func TestThePlanFollowsTheRecord(t *testing.T) {
 	require.Empty(t, filing.Stage)
 	require.False(t, *filing.Done)
 
+	held := c.awarded.enter(Signature).add(procedure.StageLeft, procedure.Left{Stage: Signed})
+	signing, _ := planOf(held, "", Start, "2026-09-24", Signed, "2026-11-20").Step(Signed)
+	require.Equal(t, new(false), signing.Done, "a challenge has ended the task, and nothing is signed")
+
 	steps := planOf(c.invited.typed(divide), "", Start, "2026-09-24").Steps
 	require.True(t, slices.ContainsFunc(steps, func(s procedure.DayStep) bool {
 		return s.Title == "响应截止，磋商（09:30）（后续日程见各采购包）"

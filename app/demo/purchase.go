@@ -321,7 +321,7 @@ func (b *buyer) playChallenge() (err error) {
 }
 
 // signContract signs the contract, performs each duty that follows on its last day, and checks that a
-// late 投诉 is warned of.
+// late 投诉 is refused.
 func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
@@ -354,11 +354,11 @@ func (b *buyer) signContract() error {
 		}
 	}
 
-	return b.expectLateComplaintWarned()
+	return b.expectLateComplaintRefused()
 }
 
-// expectLateComplaintWarned advances to the day after the deadline for a 投诉, and checks that its form warns of that.
-func (b *buyer) expectLateComplaintWarned() error {
+// expectLateComplaintRefused advances to the day after the deadline for a 投诉, and checks that filing one is refused.
+func (b *buyer) expectLateComplaintRefused() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
@@ -371,19 +371,15 @@ func (b *buyer) expectLateComplaintWarned() error {
 		Points:    "不服质疑答复。",
 	}
 
-	client, err := b.clientFor(financeLogin)
-	if err != nil {
-		return err
-	}
-	var check struct{ Findings []procedure.Finding }
-	path := "/procedures/" + string(purchase.Complaint) + "/check"
-	if err := client.Post(b.ctx, path, map[string]any{"form": letter}, &check); err != nil {
-		return err
+	_, err := b.file(financeLogin, purchase.Complaint, letter)
+	var problem *apiclient.Problem
+	if !errors.As(err, &problem) {
+		return fmt.Errorf("迟到的投诉没有被拦下：%w", err)
 	}
 
 	says := ""
-	for _, found := range check.Findings {
-		says += found.Message
+	for _, e := range problem.Errors {
+		says += e.Message
 	}
 	b.logf("12 月 3 日收到的投诉：%s", says)
 	b.expect("投诉的最后一天是 12 月 2 日", strings.Contains(says, "12月2日"), true)

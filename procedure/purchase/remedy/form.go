@@ -22,6 +22,9 @@ type Form struct {
 	Points    string                 `json:"points"`
 	// Holds has no effect, since every timely challenge suspends the purchase. Released clients send it.
 	Holds bool `json:"holds,omitempty"`
+	// AnyLetter has a letter registered although it cannot be admitted. The console sends it as the schema's default.
+	// Released clients do not, and rely on the refusal of such a letter.
+	AnyLetter bool `json:"any_letter,omitempty"`
 }
 
 // Facts holds what the workflow decides on.

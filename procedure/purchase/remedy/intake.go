@@ -56,6 +56,10 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return procedure.Check{}, err
 	}
 
+	if !form.AnyLetter {
+		refuseInadmissible(ch.Findings)
+	}
+
 	check := procedure.Check{Findings: ch.Findings}
 	if form.Purchase == "" {
 		var err error
@@ -87,6 +91,16 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 	check.Plan = t.Plan
 	return check, t.Err
+}
+
+// refuseInadmissible turns the warnings that a letter cannot be admitted into refusals: see Form.AnyLetter.
+func refuseInadmissible(findings procedure.Findings) {
+	others := []string{"remedy.unchallenged", "remedy.unanswered", "remedy.ended"}
+	for i, f := range findings {
+		if purchasing.IsInadmissible(f) || slices.Contains(others, f.Code) {
+			findings[i].Level = procedure.Block
+		}
+	}
 }
 
 // proposeOnlyPurchase returns a suggested value for the field purchase if the filer's office handles exactly

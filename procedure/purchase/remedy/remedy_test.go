@@ -330,6 +330,13 @@ func TestLetters(t *testing.T) {
 			isInadmissible := purchasing.IsInadmissible(check.Findings[0])
 			isRegistered := isInadmissible ||
 				slices.Contains([]string{"remedy.unchallenged", "remedy.unanswered", "remedy.ended"}, test.code)
+			require.Equal(t, procedure.Block, check.Findings[0].Level, "a released client relies on the refusal")
+
+			test.form.AnyLetter = true
+			raw, err = json.Marshal(test.form)
+			require.NoError(t, err)
+			check, err = test.judge(test.world).Check(t.Context(), raw, who, now)
+			require.NoError(t, err)
 			require.Equal(t, isRegistered, check.Findings[0].Level == procedure.Warn)
 			if isRegistered {
 				filing, _, err := test.judge(test.world).File(t.Context(), raw, who, now)

@@ -67,7 +67,9 @@ func paperChallenge(c *sim.Case, about string) sim.Object {
 }
 
 func (s *ScriptedTender) challengeOnPaper(about string) *sim.Case {
-	return sim.MustFile(s.Clerk(), "purchase-challenge", paperChallenge(s.C, about))
+	letter := paperChallenge(s.C, about)
+	letter["any_letter"] = true
+	return sim.MustFile(s.Clerk(), "purchase-challenge", letter)
 }
 
 func TestLotsGoOnByThemselves(t *testing.T) {

@@ -84,6 +84,9 @@ func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 			"about":    "outcome",
 			"points":   "评分有误。",
 		}
+		_, refused := s.W.File(s.Clerk(), "purchase-challenge", letter)
+		s.Refused(refused, "remedy.late")
+		letter["any_letter"] = true
 		late := sim.MustFile(s.Clerk(), "purchase-challenge", letter)
 		require.True(t, late.At("dismissal"), "without its day of posting it is late")
 		letter["posted"] = sim.AddWorkingDays(announced, 8).String()

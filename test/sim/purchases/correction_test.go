@@ -93,7 +93,7 @@ func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
 		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`,
 			s.openData(s.C).last(s.C.Number).Awards.String(), "the void result keeps its winner")
 		s.sign(900_000_00, nil)
-		s.requireFinal(s.C, sim.Object{"sheets": markSheets(7)}, "解除合同")
+		s.requireFinal(s.C, sim.Object{"sheets": markSheets(7)}, "书面报告财政部门")
 		s.CorrectAndConfirm(s.C, sim.Object{"sheets": markSheets(69)}, procedure.StreetHead)
 	})
 }

@@ -39,6 +39,9 @@ func (p *purchaseRun) checkAsReviewed(notice string) {
 		p.Failf("purchase.no-standard", "offers are scored, and the notice has no factor")
 	}
 
+	if p.report != nil { // the summary of an agency's notice refers to that notice for the standards
+		return
+	}
 	for _, c := range f.Criteria {
 		if f.scored() && (c.Standard == "" || !strings.Contains(notice, c.Standard)) {
 			p.Failf("purchase.no-standard", "the notice does not say how %s is scored: %s", c.Name, notice)

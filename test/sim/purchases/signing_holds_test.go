@@ -104,12 +104,17 @@ func TestALetterAboutAnEndedPurchaseIsAnswered(t *testing.T) {
 		s.announce(second(nil))
 		s.withdraw(s.C).Must()
 
-		challenge := s.challengeOnPaper("documents")
-		s.Answer(challenge, "dismissal", "refuse", nil).Must()
-		require.Contains(t, challenge.Case.Result, "采购已结束")
+		timely := s.challengeOnPaper("outcome")
+		require.True(t, timely.At("answer"), "the cancellation can be challenged")
+
+		s.advanceTo(sim.AddWorkingDays(s.W.Today(), 9))
+		late := s.challengeOnPaper("outcome")
+		s.Answer(late, "dismissal", "refuse", nil).Must()
+		require.Contains(t, late.Case.Result, "不予受理")
 
 		letter := paperChallenge(s.C, "")
 		delete(letter, "about")
+		letter["any_letter"] = true
 		finance := s.W.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice)
 		complaint := sim.MustFile(finance, "purchase-complaint", letter)
 		s.Answer(complaint, "admission", "refuse", nil).Must()

@@ -77,7 +77,7 @@ var (
 // Procedure returns the procedure's definition for the catalogue, in version 1. ForFiling gives a case's own.
 func Procedure() procedure.Procedure { return declaration }
 
-var declaration = declareToday().WithVersions(versions, nil)
+var declaration = declareToday().WithVersions(versions, declareVersion)
 
 // declareToday returns the procedure with today's steps.
 func declareToday() procedure.Procedure {

@@ -2,7 +2,7 @@ package polling
 
 import "gongzhi/procedure"
 
-// The ways in which the poll of version 1 differs from today's.
+// The ways in which the poll of version 1 differs from that of version 2.
 const (
 	// CodeIsEnough means that a voting code alone reads and changes the ballot.
 	CodeIsEnough procedure.Difference = "code is enough"
@@ -11,5 +11,21 @@ const (
 	FreezesUnlessWrong procedure.Difference = "freezes unless wrong"
 )
 
+// The ways in which the poll of version 2 differs from today's.
+const (
+	// NoticeFollowsRoll means that the vote is announced only after its roll has been displayed and frozen, and that
+	// voting can open as soon as the notice's period has ended.
+	NoticeFollowsRoll procedure.Difference = "the notice follows the roll"
+	// SpoiledBallotIsSetAside means that a signed ballot whose choice cannot be read is not counted, and does not
+	// take part.
+	SpoiledBallotIsSetAside procedure.Difference = "a spoiled ballot is set aside"
+	// WitnessSendsCountBack means that a witness who disagrees returns the count to the organiser, instead of raising
+	// an objection to the result.
+	WitnessSendsCountBack procedure.Difference = "the witness sends the count back"
+)
+
 // Versions are the earlier versions of a vote's steps, as far as the polls feature must handle them.
-var Versions = procedure.Versions{{CodeIsEnough, FreezesUnlessWrong}}
+var Versions = procedure.Versions{
+	{CodeIsEnough, FreezesUnlessWrong},
+	{NoticeFollowsRoll, SpoiledBallotIsSetAside, WitnessSendsCountBack},
+}

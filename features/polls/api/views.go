@@ -73,6 +73,9 @@ type PollRights struct {
 	Canvassers bool `json:"canvassers,omitempty" doc:"whether the caller may name the people who take ballots at the door, and those who enter paper ballots"`
 	Paper      bool `json:"paper,omitempty" doc:"whether the caller may enter paper ballots as one whom the organiser has named"`
 	Resume     bool `json:"resume,omitempty" doc:"whether the caller may decide that a vote goes on without what its ledger lacks"`
+	Choices    bool `json:"choices,omitempty" doc:"whether the caller may read each voter's choice once it is no longer secret, which a named clerk may not"`
+
+	Barred string `json:"barred,omitempty" doc:"the reason why the caller, although named as the case's clerk, may not work on this vote"`
 }
 
 // RollView is the versions of a roll and the objections to it.

@@ -19,15 +19,10 @@ const smallChangeDivisor = 20
 // to that roll lets one line get another voter, as areVoterChangesUpheld describes.
 // Earlier small changes count too, because they were not displayed either.
 func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
-	versions, err := r.RollVersions(ctx, p.Number)
-	if err != nil {
+	displayed, isCurrent, err := findDisplayedVersion(ctx, r, p, shown)
+	if err != nil || !isCurrent {
 		return false, err
 	}
-	i := slices.IndexFunc(versions, func(v RollVersion) bool { return !v.At.After(shown) })
-	if i < 0 || versions[i].Version <= p.OutdatedRoll {
-		return false, nil
-	}
-	displayed := versions[i]
 
 	objections, err := r.Objections(ctx, p.Number, "roll")
 	if err != nil {
@@ -35,11 +30,7 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 	}
 	upheld := slicex.Filter(objections, func(o Objection) bool { return o.Upheld && !displayed.At.After(o.At) })
 
-	added := make(map[string]*Line, len(lines))
-	for i := range lines {
-		added[lines[i].Code] = &lines[i]
-	}
-
+	added := indexByCode(lines)
 	voterChanged := make(map[string]bool, len(lines)) // keyed by the code of each line, whether displayed or added
 	var changedLines int
 	var changedArea int64
@@ -50,7 +41,7 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 		}
 		delete(added, was.Code)
 
-		if !reflect.DeepEqual(was, *is) {
+		if !looksAlike(was, *is) {
 			changedLines++
 			changedArea += max(is.Area-was.Area, was.Area-is.Area)
 		}
@@ -65,6 +56,51 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 	hasFewLines := changedLines <= max(1, displayed.Lines/smallChangeDivisor)
 	hasLittleArea := p.Options.Counting != rules.ByOwner || changedArea <= displayed.Total.Area/smallChangeDivisor
 	return hasFewLines && hasLittleArea && areVoterChangesUpheld(voterChanged, upheld), nil
+}
+
+// ChangesOnlyContacts reports whether lines differ from the roll whose display began at shown in nothing but telephone
+// numbers. Those are never displayed, so no rule asks for a new display.
+func ChangesOnlyContacts(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
+	displayed, isCurrent, err := findDisplayedVersion(ctx, r, p, shown)
+	if err != nil || !isCurrent || displayed.Lines != len(lines) {
+		return false, err
+	}
+
+	byCode := indexByCode(lines)
+	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {
+		is := byCode[was.Code]
+		if err != nil || is == nil || !looksAlike(was, *is) {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// findDisplayedVersion returns the version of the roll whose display began at shown. isCurrent is false if there is
+// none, or if a correction of the vote has outdated it.
+func findDisplayedVersion(
+	ctx context.Context, r Reader, p Poll, shown time.Time,
+) (displayed RollVersion, isCurrent bool, err error) {
+	versions, err := r.RollVersions(ctx, p.Number)
+	i := slices.IndexFunc(versions, func(v RollVersion) bool { return !v.At.After(shown) })
+	if err != nil || i < 0 {
+		return RollVersion{}, false, err
+	}
+	return versions[i], versions[i].Version > p.OutdatedRoll, nil
+}
+
+func indexByCode(lines []Line) map[string]*Line {
+	byCode := make(map[string]*Line, len(lines))
+	for i := range lines {
+		byCode[lines[i].Code] = &lines[i]
+	}
+	return byCode
+}
+
+// looksAlike reports whether two versions of a line agree in everything but the telephone number.
+func looksAlike(was, is Line) bool {
+	is.Contact = was.Contact
+	return reflect.DeepEqual(was, is)
 }
 
 // areVoterChangesUpheld reports whether each line with another voter has an upheld objection of its own. An objection

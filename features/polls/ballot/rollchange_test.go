@@ -37,6 +37,13 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		}
 		return lines
 	}
+	withNewNumbers := func(lines []ballot.Line) []ballot.Line {
+		lines = slices.Clone(lines)
+		for i := range lines {
+			lines[i].Contact = fmt.Sprint(13800000000 + i)
+		}
+		return lines
+	}
 	upheld := func(line string) ballot.Objection { return ballot.Objection{Line: line, Upheld: true, At: shown} }
 	rejected := ballot.Objection{Line: "100", At: shown}
 	earlier := ballot.Objection{Upheld: true, At: shown.Add(-time.Hour)}
@@ -46,7 +53,12 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		outdated  int
 		objection ballot.Objection
 		small     bool
+		contacts  bool // only telephone numbers have changed
 	}{
+		"every telephone number":    {lines: withNewNumbers(homes[:40]), small: true, contacts: true},
+		"the numbers and an area":   {lines: withNewNumbers(resized[:40]), small: true},
+		"the numbers, a home less":  {lines: withNewNumbers(homes[:39])},
+		"the numbers, another home": {lines: withNewNumbers(homes[1:41])},
 		"two homes more":            {lines: homes[:42], small: true},
 		"three homes more":          {lines: homes},
 		"an area and one home more": {lines: resized[:41], small: true},
@@ -72,5 +84,9 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		small, err := ballot.IsSmallChange(t.Context(), store, poll, shown, c.lines)
 		require.NoError(t, err)
 		require.Equal(t, c.small, small, name)
+
+		contacts, err := ballot.ChangesOnlyContacts(t.Context(), store, poll, shown, c.lines)
+		require.NoError(t, err)
+		require.Equal(t, c.contacts, contacts, name)
 	}
 }

@@ -243,12 +243,32 @@ func TestBuyerKeys(t *testing.T) {
 	}
 }
 
+func TestAHouseholdMayBeNamedByACouple(t *testing.T) {
+	t.Parallel()
+	file := "编号,楼栋,户代表,证件号码\n1,1,赵德明、周玉梅,\n2,1,钱立新 孙秀英,\n3,1,李国强、吴桂兰,E11\n4,1,郑海、王芳,E12；E13\n"
+
+	report := read(t, "a.csv", []byte(file), rules.ByHousehold)
+
+	require.Empty(t, report.Bad)
+	require.Empty(t, report.Questions)
+	var owners [][]ballot.Owner
+	for _, line := range report.Lines {
+		owners = append(owners, line.Owners)
+	}
+	assert.Equal(t, [][]ballot.Owner{
+		{{Name: "赵德明、周玉梅"}},
+		{{Name: "钱立新 孙秀英"}},
+		{{Name: "李国强、吴桂兰", ID: "E11"}},
+		{{Name: "郑海", ID: "E12"}, {Name: "王芳", ID: "E13"}},
+	}, owners)
+}
+
 // TestHouseholdsAndResidents checks what only those rolls ask.
 func TestHouseholdsAndResidents(t *testing.T) {
 	t.Parallel()
-	report := read(t, "a.csv", []byte("编号,楼栋,户代表\n1,1,甲；乙\n2,1,甲\n3,1,甲\n"), rules.ByHousehold)
+	report := read(t, "a.csv", []byte("编号,楼栋,姓名,证件号码\n1,1,甲；乙,E11\n2,1,丙,E12\n"), rules.ByResident)
 	require.Len(t, report.Bad, 1)
-	assert.Equal(t, table.BadLine{Row: 2, Column: "户代表", Value: "甲；乙", Why: "限填一人，每人一行"}, report.Bad[0])
+	assert.Equal(t, table.BadLine{Row: 2, Column: "姓名", Value: "甲；乙", Why: "限填一人，每人一行"}, report.Bad[0])
 	report = read(t, "a.csv", []byte("编号,楼栋,姓名,证件号码\n1,1,甲,E11\n2,1,甲,E12\n3,2,甲,E11\n4,2,甲,\n"), rules.ByResident)
 	require.Len(t, report.Bad, 2)
 	assert.Equal(t, table.BadLine{Row: 4, Column: "姓名", Value: "甲", Why: "与第 2 行为同一人"}, report.Bad[0])

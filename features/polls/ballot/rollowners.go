@@ -37,7 +37,8 @@ func (r rowReader) readOwners() {
 	numbers, why := identity.ReadIdentifying(r.fieldText(fieldIDs))
 	shares := r.readShareTexts()
 	names := []string{r.fieldText(fieldNames)}
-	if r.Counting == rules.ByOwner {
+	// The names of a household stay in one text, unless each has an identity number of its own.
+	if r.Counting == rules.ByOwner || (r.Counting == rules.ByHousehold && len(numbers) > 1) {
 		var more []string
 		names, more = identity.ReadNames(names[0], max(len(numbers), len(shares)))
 		if more != nil && r.AskSeveral(r.draft.row, r.at[fieldNames], more) {

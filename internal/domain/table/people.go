@@ -105,9 +105,10 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 func (t *Table) checkName(row *Row, column int) bool {
 	c, text := t.spec.Columns[column], row.Cell(column).Text
 	names, more := identity.ReadNames(text, 0)
-	onePerRow := "，每人一行"
-	if c.Several {
-		onePerRow = ""
+	takesOne := !c.Several && !c.Joint
+	onePerRow := ""
+	if takesOne {
+		onePerRow = "，每人一行"
 	}
 
 	for _, name := range names {
@@ -122,7 +123,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 		}
 	}
 
-	if !c.Several && (len(names) > 1 || (more != nil && !isAlarming(text) && t.AskSeveral(row, column, more))) {
+	if takesOne && (len(names) > 1 || (more != nil && !isAlarming(text) && t.AskSeveral(row, column, more))) {
 		row.rejectUnusable(column, "限填一人"+onePerRow)
 	}
 	if !strings.ContainsFunc(text, func(r rune) bool { return !isPlain(r) }) {

@@ -127,6 +127,8 @@ type Column struct {
 	// appended: 共有人.
 	Several bool
 	More    []string
+	// Joint: a Name cell may name several people who stand for the row together, such as a couple. It stays as it is.
+	Joint bool
 
 	// Heads reports whether a heading is a value of this column. Names below such headings each make a row with that
 	// value: 书记, 主任.

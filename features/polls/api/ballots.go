@@ -40,7 +40,7 @@ type ballotsPage struct {
 type listedVoter struct {
 	Masked string
 	Area   int64
-	Voted  bool
+	State  string
 }
 
 type castBallots struct {
@@ -55,8 +55,9 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "表决票明细尚未公布", Text: "计票后可在本页查看。"}
 	}
 
-	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
-		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
+	uncounted, err := h.loadSetAside(ctx, poll)
+	if err != nil {
+		return nil, err
 	}
 
 	page := ballotsPage{
@@ -65,9 +66,15 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 		ByArea: poll.Options.Counting == rules.ByOwner,
 	}
 
-	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
-		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
-	})
+	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
+		voters, err := h.Store.CountedVoters(ctx, poll.Number, after, limit)
+		for _, v := range voters {
+			state := describeListedVoter(poll, v, uncounted[v.No])
+			page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Weight.Area, State: state})
+		}
+		return voters, err
+	}
+	lists, err := ballot.BuildLists(read, false, func(ballot.ListedVoter) {})
 	if err != nil {
 		return nil, err
 	}
@@ -84,6 +91,33 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	}
 
 	return page, nil
+}
+
+// loadSetAside returns what the ballots that were set aside mean for their voters, by voter number.
+func (h *Handlers) loadSetAside(ctx context.Context, poll ballot.Poll) (map[string]ballot.Uncounted, error) {
+	if poll.Result.SetAside == 0 {
+		return nil, nil
+	}
+
+	sheets, err := h.Store.Sheets(ctx, poll.Number, ballot.SheetAside, "", int(poll.Voters))
+	uncounted := make(map[string]ballot.Uncounted, len(sheets))
+	for _, s := range sheets {
+		uncounted[s.Voter] = s.Uncounted()
+	}
+	return uncounted, err
+}
+
+// describeListedVoter says whether a voter has voted. It gives neither a choice nor why a ballot was set aside.
+func describeListedVoter(poll ballot.Poll, v ballot.CountedVoter, uncounted ballot.Uncounted) string {
+	switch {
+	case v.Choice != "":
+		return "已投票"
+	case uncounted != "":
+		return uncounted.Label()
+	case poll.Anonymous && poll.Result.SetAside > 0: // the paper ballots were erased with the names
+		return poll.Result.SilentWord()
+	}
+	return "未投票"
 }
 
 // hasBallotList reports whether a vote publishes its list of ballots: its choices are commitments (封票), and it

@@ -49,7 +49,7 @@ type BarTest struct {
 
 // publicBars returns the bars of a public result. If areas are withheld, the area bar shows only participation.
 func publicBars(r ballot.Result) []ResultBar {
-	bars := resultBars(r.Verdict)
+	bars := resultBars(r)
 	if !r.AreasWithheld || len(bars) < 2 {
 		return bars
 	}
@@ -86,16 +86,17 @@ func publicBars(r ballot.Result) []ResultBar {
 
 // resultBars returns the result chart by number of voters, followed by the chart by floor area if the
 // rule tests the area.
-func resultBars(v rules.Verdict) []ResultBar {
-	bars := []ResultBar{newBar(v, rules.Heads)}
-	if slices.ContainsFunc(v.Tests, func(t rules.TestResult) bool { return t.Measure == rules.Area }) {
-		return append(bars, newBar(v, rules.Area))
+func resultBars(r ballot.Result) []ResultBar {
+	bars := []ResultBar{newBar(r, rules.Heads)}
+	if slices.ContainsFunc(r.Verdict.Tests, func(t rules.TestResult) bool { return t.Measure == rules.Area }) {
+		return append(bars, newBar(r, rules.Area))
 	}
 	return bars
 }
 
 // newBar returns the result chart of one measure, heads or area, with the thresholds of its deciding tests.
-func newBar(v rules.Verdict, m rules.Measure) ResultBar {
+func newBar(r ballot.Result, m rules.Measure) ResultBar {
+	v := r.Verdict
 	t := v.Totals
 	b := ResultBar{Name: measureTitle(t.Counting, m)}
 	amount := rules.Thousands
@@ -128,15 +129,15 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	}
 
 	if followers > 0 {
-		add("follows", "未表决，按多数意见计为同意", followers)
+		add("follows", r.SilentWord()+"，按多数意见计为同意", followers)
 	}
 	add("no", "不同意", m.In(t.No))
 	add("abstain", "弃权", m.In(t.Abstain))
 	if signed := m.In(t.Signed); signed > 0 && followers == 0 && v.Silent == rules.SilentAbstains {
-		add("signed", "已签收或已打开投票页而未表决，计入弃权", signed)
+		add("signed", "已签收或已打开投票页而"+r.SilentWord()+"，计入弃权", signed)
 	}
 	if all > drawn {
-		add("silent", "未表决", all-drawn)
+		add("silent", r.SilentWord(), all-drawn)
 	}
 
 	return b

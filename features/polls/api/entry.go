@@ -143,13 +143,32 @@ func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) 
 	setAside := h.Store.SetAside
 	if in.Body.Mistyped {
 		setAside = h.Store.WithdrawEntry
+	} else if err := h.checkAsideGround(ctx, m.poll, in.Body); err != nil {
+		return nil, err
 	}
-	sheet, err := setAside(ctx, in.Number, in.Body.Voter, in.Body.Reason, m.actor, h.Clock.Mapping().Case)
+
+	reason := in.Body.Ground.Explain(in.Body.Reason)
+	sheet, err := setAside(ctx, in.Number, in.Body.Voter, reason, m.actor, h.Clock.Mapping().Case)
 	if err != nil {
 		return nil, err
 	}
 	h.refreshSecondEntryTask(ctx, m)
 	return rest.Answer(redactSheet(sheet, m.actor.User, true)), nil
+}
+
+// checkAsideGround refuses to set a ballot aside without the ground that the poll asks for. A paper or door ballot that
+// counts needs none: it cannot be set aside, and the request only withdraws its new entry.
+func (h *Handlers) checkAsideGround(ctx context.Context, p ballot.Poll, in AsideInput) error {
+	refusal := p.CheckAsideGround(in.Ground)
+	if refusal == nil {
+		return nil
+	}
+
+	voter, err := h.Store.Voter(ctx, p.Number, in.Voter)
+	if err != nil || voter.Channel == ballot.Paper || voter.Channel == ballot.Door {
+		return err
+	}
+	return refusal
 }
 
 // MarkSigned records that a voter signed for the receipt of a ballot paper.

@@ -123,7 +123,9 @@ type DoorInput struct {
 // AsideInput is a paper ballot that does not count, with the reason.
 type AsideInput struct {
 	Voter  string `json:"voter" minLength:"1" maxLength:"20"`
-	Reason string `json:"reason" minLength:"1" maxLength:"200" doc:"the witness reads it"`
+	Reason string `json:"reason,omitempty" minLength:"1" maxLength:"200" doc:"the explanation that the witness reads; required without ground"`
+	// Ground is checked by ballot.Terms.CheckAsideGround.
+	Ground ballot.AsideGround `json:"ground,omitempty" enum:"unsigned,late,not_own,unconfirmed" doc:"the ground for not counting the ballot, which is required with poll.spoiled_abstains unless an entry is withdrawn. unsigned: it has no signature; late: it came after the close; not_own: neither the voter nor a proxy has signed it; unconfirmed: two people could not enter it in time"`
 	// Mistyped withdraws an entry instead of discarding a paper.
 	Mistyped bool `json:"mistyped,omitempty" doc:"the entry was made under a wrong number; the result does not count it among the discarded ballots"`
 }

@@ -31,7 +31,7 @@ func TestResultComesFirst(t *testing.T) {
 				State:    ballot.Final,
 				Result:   r,
 				Headline: verdict.Headline(),
-				Bars:     resultBars(verdict),
+				Bars:     resultBars(ballot.Result{Verdict: verdict}),
 				counting: rules.ByOwner,
 			},
 			Rows: countRows(ballot.Result{Totals: totals}),

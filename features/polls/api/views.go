@@ -115,6 +115,8 @@ type VoterView struct {
 	Voted     bool           `json:"voted"`
 	Channel   ballot.Channel `json:"channel,omitempty"`
 	Choice    ballot.Choice  `json:"choice,omitempty"`
+
+	Uncounted ballot.Uncounted `json:"uncounted,omitempty" enum:"waiting,aside" doc:"the state of a ballot that the voter has handed in, if none counts. waiting: two entries do not agree yet; aside: it is set aside"`
 }
 
 // PollHead is the header of every printout of a vote.
@@ -128,6 +130,7 @@ type PollHead struct {
 	Estate     string          `json:"estate" doc:"the name of the housing estate: 听雨花园"`
 	Organiser  string          `json:"organiser" doc:"the name with which the organiser signs notices and documents"`
 	Notice     string          `json:"notice" doc:"the voting rule in Chinese, as the notice states it"`
+	Spoiled    string          `json:"spoiled,omitempty" doc:"the rule for a paper ballot whose choice cannot be read, in Chinese"`
 	Opens      *time.Time      `json:"opens" doc:"the time at which voting begins; null until it is fixed"`
 	Closes     *time.Time      `json:"closes" doc:"the time from which no ballot counts; null until it is fixed"`
 	Postponed  string          `json:"postponed,omitempty" doc:"the Chinese explanation for voters that voting cannot begin while a correction of the notice awaits its confirmation"`
@@ -231,6 +234,8 @@ type OpenedVote struct {
 	Verifier string        `json:"verifier"`
 	Now      time.Time     `json:"now"`
 	Training bool          `json:"training,omitempty" doc:"whether this is a demonstration or a training district"`
+
+	Uncounted ballot.Uncounted `json:"uncounted,omitempty" enum:"waiting,aside" doc:"the state of a ballot that the voter has handed in, if none counts. waiting: two entries do not agree yet; aside: it is set aside"`
 }
 
 // OpenedPoll is the vote as its voter sees it.

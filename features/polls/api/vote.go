@@ -68,10 +68,11 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	}
 
 	o := OpenedVote{
-		Poll:     OpenedPoll{PollHead: head, State: p.State, NeedsReceipt: p.NeedsReceipt(), Result: outcomeLabel(p)},
-		Voter:    OpenedVoter{No: v.No, Masked: v.Masked, Units: v.Units, Weight: v.Weight},
-		Now:      now,
-		Training: rest.SiteOf(ctx).Training,
+		Poll:      OpenedPoll{PollHead: head, State: p.State, NeedsReceipt: p.NeedsReceipt(), Result: outcomeLabel(p)},
+		Voter:     OpenedVoter{No: v.No, Masked: v.Masked, Units: v.Units, Weight: v.Weight},
+		Now:       now,
+		Uncounted: v.Uncounted,
+		Training:  rest.SiteOf(ctx).Training,
 	}
 	if err := h.addBallots(ctx, &o, p, normalizeTracker(in.Body.Receipt)); err != nil {
 		return nil, err

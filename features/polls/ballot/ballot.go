@@ -106,6 +106,8 @@ type Poll struct {
 	Exposure *Exposure `json:"-"`
 	// ByReceipt tells clients of Terms.NeedsReceipt.
 	ByReceipt bool `json:"needs_receipt,omitempty" doc:"whether reading or changing a web ballot needs its receipt, and paper replaces it without a signed list"`
+	// SpoiledAbstains is Terms.CountsSpoiled, for clients.
+	SpoiledAbstains bool `json:"spoiled_abstains,omitempty" doc:"whether a signed ballot whose choice cannot be read is entered as an abstention, and cannot be set aside for that"`
 	// SpotCheck is set when the ledger of a poll with NeedsReceipt closes.
 	SpotCheck *SpotCheck `json:"-"`
 }
@@ -276,6 +278,8 @@ type Voter struct {
 	Channel Channel `json:"channel,omitempty"`
 	N       int     `json:"n,omitempty"`      // its position among the voter's ballots, from 1
 	Signed  bool    `json:"signed,omitempty"` // has signed for a ballot sheet, or opened the page with the code
+	// Uncounted is read from the voter's paper ballot.
+	Uncounted Uncounted `json:"-"`
 }
 
 // MaskedVoter is a voter as the public roll shows it.

@@ -146,7 +146,11 @@ func (r *Reader) Voters(
 		return nil, fmt.Errorf("read voters: %w", err)
 	}
 
-	return db.Convert(rows, func(row voterWithPerson) (ballot.Voter, error) { return row.voter(people) })
+	voters, err := db.Convert(rows, func(row voterWithPerson) (ballot.Voter, error) { return row.voter(people) })
+	if err != nil {
+		return nil, err
+	}
+	return voters, r.markUncounted(ctx, number, voters)
 }
 
 // MaskedVoters lists the voters as the public roll shows them, in the order of their numbers, after a number.
@@ -171,7 +175,15 @@ func (r *Reader) Voter(ctx context.Context, number, no string) (ballot.Voter, er
 	if err != nil {
 		return ballot.Voter{}, err
 	}
-	return row.voter(people)
+
+	voter, err := row.voter(people)
+	if err != nil || voter.Choice != "" {
+		return voter, err
+	}
+
+	uncounted, err := r.loadUncounted(ctx, number, no, no)
+	voter.Uncounted = uncounted[no]
+	return voter, err
 }
 
 // loadVoterRow reads one voter's row, or returns errNoVoter.

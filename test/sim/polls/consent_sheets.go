@@ -144,7 +144,7 @@ func (p *consentPoll) finishSheets() {
 }
 
 func (p *consentPoll) setAside(home string) {
-	p.post("/sheets/aside", sim.Object{"voter": p.letters[home].No, "reason": "不能计入"}).Must()
+	p.post("/sheets/aside", sim.Object{"voter": p.letters[home].No, "ground": "unsigned"}).Must()
 	p.paper.aside = append(p.paper.aside, home)
 	p.W.Coverage.Reach(sheetSetAside)
 }

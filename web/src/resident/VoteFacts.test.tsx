@@ -40,6 +40,17 @@ test("a web ballot that paper has replaced is not shown as the one that counts",
   expect(page).not.toContain("不同意");
 });
 
+test("a ballot that was handed in is never called not received", () => {
+  const poll = { number: "BJ-1", state: "final", closes: "2026-04-06T16:00:00Z" };
+  expect(renderVoted({ poll, voted: false })).toContain("未收到您的表决票");
+
+  const page = renderVoted({ poll, voted: false, uncounted: "aside" });
+  expect(page).toContain("已收到您的纸质表决票，但该票未计入");
+  expect(page).not.toContain("未收到您的表决票");
+  expect(renderVoted({ voted: false, may_vote: true, uncounted: "aside" })).toContain("仍可在下方表决");
+  expect(renderVoted({ voted: false, may_vote: true, uncounted: "waiting" })).toContain("经两人录入后计入");
+});
+
 test("the office is shown, and only a plain number can be dialled", () => {
   const page = renderToStaticMarkup(<Office poll={{ office_address: "社区服务站", office_phone: "010-5550100" }} />);
   expect(page).toContain("社区服务站");

@@ -51,12 +51,17 @@ export function Essentials({ poll }: { poll: Poll }) {
 export function Standing({ vote, onReceipt }: { vote: OpenedVote; onReceipt: () => void }) {
   const isHidden = hidesCounted(vote);
   const ballot = isHidden ? undefined : vote.ballots[0];
-  if (!ballot && vote.may_vote) {
+  if (!ballot && vote.may_vote && !vote.uncounted) {
     return null;
   }
   return (
     <div className="r-state">
       {isHidden && <HiddenBallot vote={vote} />}
+      {vote.uncounted && (
+        <p>
+          <strong>{describeUncounted(vote)}</strong>
+        </p>
+      )}
       {ballot && (
         <p>
           <strong>
@@ -84,6 +89,14 @@ export function Standing({ vote, onReceipt }: { vote: OpenedVote; onReceipt: () 
       )}
     </div>
   );
+}
+
+/** Says that a ballot on paper has been received, although it does not count. */
+function describeUncounted({ uncounted, poll }: OpenedVote): string {
+  const isAwaited = uncounted === "waiting" && poll.state !== "void";
+  return isAwaited
+    ? "已收到您的纸质表决票，经两人录入后计入。"
+    : "已收到您的纸质表决票，但该票未计入。如需了解原因，请联系组织者。";
 }
 
 /** Says that the household has voted, where the page may not show the ballot that counts. */
@@ -142,6 +155,7 @@ export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
           <h2>通过条件</h2>
           <Lines of={poll.plain} />
           <p className="r-pre r-quiet">{poll.notice}</p>
+          {poll.spoiled && <p className="r-quiet">纸质票：{poll.spoiled}</p>}
           <h2>通过后的安排</h2>
           <Lines of={poll.passes.filter((line) => line !== poll.effect)} />
           <h2>未通过的处理</h2>
@@ -177,7 +191,7 @@ function Lines({ of }: { of: string[] }) {
 }
 
 /** Whether a vote can be changed, or why none can be cast. */
-function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
+function describeState({ poll, ballots, voted, may_vote, uncounted }: OpenedVote): string {
   const ballot = ballots[0];
   switch (poll.state) {
     case "preparing":
@@ -186,6 +200,9 @@ function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
       }
       return poll.opens ? `表决尚未开始，${longMoment(poll.opens)}起可以表决。` : "表决尚未开始，开始时间另行公布。";
     case "open":
+      if (!ballot && may_vote) {
+        return uncounted === "aside" ? "截止前，您仍可在下方表决。" : "您无需再在网上表决。";
+      }
       if (!ballot) {
         return "当前无法在网上表决。如有疑问，请联系组织者。";
       }
@@ -199,7 +216,7 @@ function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
     case "void":
       return "本次表决已作废。";
     default:
-      return `表决已于 ${endMoment(poll.closes)} 结束，不再收票。${voted ? "" : "未收到您的表决票。"}${describeResult(poll)}`;
+      return `表决已于 ${endMoment(poll.closes)} 结束，不再收票。${voted || uncounted ? "" : "未收到您的表决票。"}${describeResult(poll)}`;
   }
 }
 

@@ -2,6 +2,7 @@ import { CheckCircleOutlined, MinusCircleOutlined } from "@ant-design/icons";
 import type { Board, Measure } from "../../api/types";
 import { amount } from "../../lib/votes";
 import { whySealed } from "./entry";
+import { silentWord } from "./uncounted";
 
 /**
  * A bar of the votes cast out of all eligible ones, with the thresholds marked. A poll has one bar for each measure by
@@ -18,7 +19,7 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
         { key: "abstain", words: "弃权", n: totals.abstain[m] },
       ]
     : [{ key: "cast", words: "已表决", n: turnout.cast[m] }];
-  const silent = { key: "silent", words: "未表决", n: all - turnout.cast[m] };
+  const silent = { key: "silent", words: silentWord(board.sheets), n: all - turnout.cast[m] };
   return (
     <section className="panel panel-pad bar-panel" aria-label={title}>
       <h2>{title}</h2>

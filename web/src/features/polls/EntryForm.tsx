@@ -22,12 +22,13 @@ import {
   withNumber,
   withOwner,
 } from "./paperEntry";
+import { spoiledHint } from "./uncounted";
 import { type EntryFeedback, type Refusal, refusalTitle, useEntryQueue } from "./useEntryQueue";
 
 const formInUse = "表单中有未提交的表决票，请先提交或清空票号。";
 
 /** What the form needs to know of a vote. */
-export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering" | "needs_receipt">;
+export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering" | "needs_receipt" | "spoiled_abstains">;
 
 /** The handle with which a parent starts the entry for one voter. */
 export interface EntryFormHandle {
@@ -137,6 +138,7 @@ export function EntryForm<R>(props: Props<R>) {
       <h2 id={`${name}-title`}>{title}</h2>
       <p className="muted" id={`${name}-hint`}>
         {hint}
+        {spoiledHint(poll.spoiled_abstains)}
       </p>
       <PlainForm className="stack" onSubmit={submit}>
         <InputField

@@ -2,6 +2,7 @@ import { ClockCircleOutlined } from "@ant-design/icons";
 import type { Board } from "../../api/types";
 import { endMoment, longMoment } from "../../lib/dates";
 import { amount, outcomeLabels, unreachable } from "../../lib/votes";
+import { silentWord } from "./uncounted";
 
 /** Shows whether the vote will pass and what remains to do, at the top of the board. */
 export function PollForecast({ board }: { board: Board }) {
@@ -57,7 +58,7 @@ function When({ board: { poll, left } }: { board: Board }) {
 }
 
 /** Shows how many more votes the poll needs, in each measure by which it is counted. */
-function Needs({ board: { measures, forecast } }: { board: Board }) {
+function Needs({ board: { measures, forecast, sheets } }: { board: Board }) {
   if (!forecast || forecast.prospect === "fails") {
     return null;
   }
@@ -68,7 +69,8 @@ function Needs({ board: { measures, forecast } }: { board: Board }) {
         const say = (v: number) => `${amount(n.measure, v)} ${m?.unit}`;
         return (
           <li key={n.measure}>
-            {m?.title}：尚有 {say(n.left)}未表决
+            {m?.title}：尚有 {say(n.left)}
+            {silentWord(sheets)}
             {n.participants > 0 ? `；距规定参与比例尚差 ${say(n.participants)}` : ""}
             {unreachable(n.yes)
               ? "；即使其余全部同意，也无法达到通过比例"

@@ -25,7 +25,7 @@ const palette: Record<string, string> = {
   弃权: "#7d898c",
   "已表决，意见不显示": "#9db4b8",
   已表决: colors.accent,
-  未表决: "#dde3e3",
+  未参与: "#dde3e3",
 };
 
 function optionOf(cells: Cell[], open: boolean) {
@@ -40,7 +40,7 @@ function optionOf(cells: Cell[], open: boolean) {
           ...(cells.some((c) => c.quiet) ? [["已表决，意见不显示", (c: Cell) => (c.quiet ? c.cast.heads : 0)]] : []),
         ] as [string, (c: Cell) => number][])
       : ([["已表决", (c) => c.cast.heads]] as [string, (c: Cell) => number][])),
-    ["未表决", (c) => c.all.heads - c.cast.heads],
+    ["未参与", (c) => c.all.heads - c.cast.heads],
   ];
   const text = { fontFamily: fonts, fontSize: 13, color: colors.text };
   return {

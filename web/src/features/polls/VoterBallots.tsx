@@ -31,7 +31,10 @@ export function VoterBallots({ poll }: { poll: Poll }) {
         <Loaded query={query} rows={2}>
           {({ items }) =>
             items.length === 0 ? (
-              <EmptyState title={`${no} 号尚未表决`} hint="收到表决票后，此处将列出历次投票的时间、途径和回执号。" />
+              <EmptyState
+                title={`${no} 号暂无已计入的表决票`}
+                hint="已交回但待复录或未计入的表决票，请在「走访」名单中查看。"
+              />
             ) : (
               <ol className="versions">
                 {items.map((b) => (

@@ -134,7 +134,7 @@ export function useEntryView(number: string, channel: "door" | "paper") {
 export const nameEnterers = (number: string, users: string[]) =>
   api.POST("/api/v1/polls/{number}/enterers", { params: { path: { number } }, body: { users } });
 
-export const setAside = (number: string, body: { voter: string; reason: string; mistyped?: boolean }) =>
+export const setAside = (number: string, body: Schemas["AsideInput"]) =>
   data(api.POST("/api/v1/polls/{number}/sheets/aside", { params: { path: { number }, header: once() }, body }));
 
 export const nameCanvassers = (number: string, users: string[]) =>

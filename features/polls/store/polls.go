@@ -146,10 +146,10 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 		if err != nil {
 			return err
 		}
-		if old.Terms != terms {
-			return db.Conflict(ballot.CodeTerms, "表决 %s 的设置已公布，不得更改", t.Number)
+		if isSame, err := old.wasPreparedWith(t); isSame || err != nil {
+			return err
 		}
-		return nil
+		return db.Conflict(ballot.CodeTerms, "表决 %s 的设置已公布，不得更改", t.Number)
 	})
 }
 

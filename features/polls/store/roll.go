@@ -229,7 +229,7 @@ func (w *Writer) FreezeRoll(
 		p.Voters = int64(version.Voters)
 		p.Heads = version.Heads
 		p.Area = version.Area
-		return nil
+		return p.keepPrivacyNotice()
 	})
 }
 

@@ -209,6 +209,8 @@ type Voting struct {
 	// communities below it. Witnesses may also enter what came in on paper or at the door: each sheet needs two people.
 	Organisers []Role `json:"organisers,omitempty"`
 	Witnesses  []Role `json:"witnesses,omitempty"`
+	// Clerks lets colleagues be named for the organiser's clerical work in one case.
+	Clerks Clerking `json:"-"`
 }
 
 // WaitTexts says how pages describe the waits of a case.

@@ -52,6 +52,9 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := applyLaterReads(tx, db.Where("TRUE")); err != nil {
 			return err
 		}
+		if err := addClerksAsHolders(tx, db.Where("TRUE")); err != nil {
+			return err
+		}
 		if err := recomputeDeskCounts(tx); err != nil {
 			return err
 		}
@@ -115,6 +118,9 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 			return err
 		}
 		if err := applyLaterReads(script.TX, db.Where("case_number = ?", number)); err != nil {
+			return err
+		}
+		if err := addClerksAsHolders(script.TX, db.Where("case_number = ?", number)); err != nil {
 			return err
 		}
 

@@ -25,15 +25,20 @@ func (p *Principal) AsSigners() []*Principal {
 			continue
 		}
 		for _, role := range RolesWithAssistants() {
-			a.post.Role = role
-			a.post.RoleName = role.Title()
-			a.post.Custom = ""
-			signer := p.withPosts([]assignment{a})
-			signer.Represents = nil
-			signers = append(signers, signer)
+			signers = append(signers, p.asSigner(a, role))
 		}
 	}
 	return signers
+}
+
+// asSigner returns the principal with a as its only post, changed to a role.
+func (p *Principal) asSigner(a assignment, role procedure.Role) *Principal {
+	a.post.Role = role
+	a.post.RoleName = role.Title()
+	a.post.Custom = ""
+	signer := p.withPosts([]assignment{a})
+	signer.Represents = nil
+	return signer
 }
 
 // ReadsOnly reports whether all usable posts have read-only roles, and the principal is nobody's deputy.

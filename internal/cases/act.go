@@ -42,6 +42,8 @@ type Prepared struct {
 	// Place holds the ids of the open tasks, and so changes when the case moves on: see Loaded.openTasksKey.
 	Place     string
 	twoPerson twoPersonStep
+	clerks    *record.ClerkChange // the naming that goes with a transfer
+	notes     procedure.Findings  // see ActionResult.Notes
 }
 
 // ActOnTask validates an action on the task id, stores it and sends it to the workflow. See attemptOnTask for its other
@@ -78,10 +80,21 @@ func (s *Service) attemptOnTask(
 		}
 	}
 
+	// The naming comes first, so that the receiver never has the task without the rights.
+	if prepared.clerks != nil {
+		if result, err := s.replayStoredCommand(ctx, call); result != nil || err != nil {
+			return result, err
+		}
+		if err := s.Commands.ChangeClerks(ctx, *prepared.clerks); err != nil {
+			return nil, err
+		}
+	}
+
 	result, err := s.storeAndDeliver(ctx, call, prepared.Case, prepared.Task, prepared.Command, prepared.Input)
 	if err != nil {
 		return nil, err
 	}
+	result.Notes = prepared.notes
 
 	if action.Preparation != nil {
 		s.markSubmitted(ctx, byAssistant, prepared.Case.Number)

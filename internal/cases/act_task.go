@@ -33,6 +33,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, sent TaskAction)
 		request.takeOverFromAction,
 		request.resolveTargets,
 		request.checkArguments,
+		request.planReceiverRights,
 		request.addImpliedTargets,
 		request.readChildForm,
 		request.readAnswerForm,

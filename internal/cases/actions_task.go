@@ -90,6 +90,7 @@ func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note
 		o.Label, o.Next = procedure.Reassign, "下一步：转由对方负责办理，原办理人无需再办理。"
 	}
 	o.Next += note
+	o.Needs.Clerical = action == procedure.ActTransfer && loaded.isClerical(t)
 	return loaded.authorize(o, loaded.actorForTask(t))
 }
 

@@ -38,7 +38,7 @@ func (s *Service) PrepareResidentSupplement(
 func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 	_, err := s.Send(ctx, c)
 	if err == nil && c.Amended != nil {
-		s.reseatAfterFormChange(ctx, c.Case)
+		s.reseatAfterChange(ctx, c.Case)
 	}
 	return err
 }

@@ -155,7 +155,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 		len(s.ProcedureOfTask(*t).TypedMoney()) > 0
 	if c.Amended != nil || mayReachAuthor || (t != nil && t.Stage == procedure.ConfirmationStage) ||
 		len(kase.Correctors) > 0 {
-		s.reseatAfterFormChange(ctx, c.Case)
+		s.reseatAfterChange(ctx, c.Case)
 		kase, err = s.Access.VisibleCase(ctx, c.Case)
 	}
 

@@ -74,6 +74,10 @@ type Reader interface {
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
 	Case(ctx context.Context, scope record.Scope, number string) (record.Case, error)
+	// CaseClerks returns all namings of clerks in a case, oldest first. None is marked as Active.
+	CaseClerks(ctx context.Context, number string) ([]record.Clerk, error)
+	// CasesListingClerk returns the numbers of the open cases that have a user on their list of clerks.
+	CasesListingClerk(ctx context.Context, user string) ([]string, error)
 	CaseCopies(ctx context.Context, number string) ([]record.Copy, error)
 	CaseDeadlines(ctx context.Context, number string) ([]record.Deadline, error)
 	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
@@ -218,6 +222,8 @@ type Commands interface {
 	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
 	// AddSettlement stores and audits the settlement of a closed case's debt. It refuses a second one.
 	AddSettlement(ctx context.Context, number string, settled record.Settlement) error
+	// ChangeClerks stores and audits a change of a case's clerks, and tells those concerned. It is idempotent.
+	ChangeClerks(ctx context.Context, change record.ClerkChange) error
 	// MarkDebtless records that some cases owe nothing. The mark of each holds until its next event.
 	MarkDebtless(ctx context.Context, cases []record.Case) error
 	// SettleCommand records the outcome of a pending command. The first outcome wins.

@@ -94,6 +94,7 @@ func (b *detailBuilder) addCase(ctx context.Context) error {
 	b.detail = &CaseDetail{
 		Case:      b.loaded.Case,
 		Procedure: b.service.procedureHead(ctx, b.loaded),
+		Clerks:    b.loaded.clerks,
 		Copies:    []record.Copy{},
 		Abridged:  b.abridged,
 		Stages:    b.loaded.stages,
@@ -334,6 +335,7 @@ func (s *Service) procedureHead(ctx context.Context, loaded Loaded) ProcedureHea
 		Slip:     s.MayIssueSlip(ctx, loaded) == nil,
 		Refuses:  loaded.proc.Refuses,
 		Planned:  intake.PlanDays != nil && loaded.proc.Board == "",
+		Clerks:   loaded.proc.HasClerks(),
 		Defined:  loaded.proc.Definition != "",
 	}
 }

@@ -58,6 +58,9 @@ type Extension struct {
 	MayReadBallotFiles func(ctx context.Context, number string) error
 	// MayReadRoll reports whether the session may see who is on the roll of a case: see procedure.RollNames.
 	MayReadRoll func(ctx context.Context, c record.Case) (bool, error)
+	// ClerkLimit returns a Chinese sentence if the clerks of a case cannot be given its roll, and otherwise "". They
+	// can then draft answers, but do no clerical task. The module itself refuses its routes to them.
+	ClerkLimit func(ctx context.Context, c record.Case) (string, error)
 	// Recounts lets a correction name a ballot instead of values.
 	Recounts Recounts
 	// LastCount returns the latest count of a case for previews of notices, or nil. names is what the count's event

@@ -50,6 +50,7 @@ type TaskAction struct {
 	Happened    *HappenedInput       `json:"happened,omitempty" doc:"the day of an answer's step, if it was taken on an earlier day; only where needs.earliest_day is set"`
 	Disputed    []string             `json:"disputed,omitempty" maxItems:"100" doc:"the fields of the application that must be corrected, where needs.disputed is set"`
 	Target      *Target              `json:"target,omitempty" doc:"the recipient, where needs.target is set"`
+	NameClerk   bool                 `json:"name_clerk,omitempty" doc:"whether a transfer also names the person in target as a clerk of the case (经办人)"`
 	AlsoTo      []Target             `json:"also_to,omitempty" maxItems:"20" doc:"the people beside target, where needs.to.people allows several"`
 	ReturnTo    string               `json:"return_to,omitempty" maxLength:"64" doc:"the key of the stage to which the case goes back, one of needs.return_to"`
 	Mode        procedure.ReturnMode `json:"mode,omitempty" enum:"rerun,straight" doc:"the way the case goes on after a return: rerun repeats every stage, and straight comes directly back to whoever returned it"`

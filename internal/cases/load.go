@@ -125,6 +125,7 @@ type Loaded struct {
 	parties    []procedure.Party     // the parties that the form names
 	correctors []procedure.Corrector // see loadCorrectors
 	authors    []money.Author        // see loadAuthors
+	clerks     []record.Clerk        // see loadClerks
 	superseded []int                 // see record.Desk
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
 	// branches is loaded only for the pages on which tasks are answered. If it is nil, hints name every branch.
@@ -173,8 +174,8 @@ func (loaded Loaded) withSnapshot() Loaded {
 	return loaded
 }
 
-// loadFrom builds a Loaded from a case and its tasks (desk), and loads its procedure, pinned rules and parties. It
-// sets no principal.
+// loadFrom builds a Loaded from a case and its tasks (desk), and loads its procedure, pinned rules, parties and
+// clerks. It sets no principal.
 func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded, err error) {
 	loaded = Loaded{
 		now:        s.Clock.Now(),
@@ -201,7 +202,10 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 		return loaded, err
 	}
 
-	loaded.parties, err = s.loadParties(ctx, loaded.proc, desk.Case.Number, form)
+	if loaded.parties, err = s.loadParties(ctx, loaded.proc, desk.Case.Number, form); err != nil {
+		return loaded, err
+	}
+	loaded.clerks, err = s.loadClerks(ctx, loaded)
 	return loaded, err
 }
 

@@ -60,16 +60,43 @@ func canSubmitPreparation(who *access.Principal, p record.Preparation) bool {
 	return ok && (p.Task != "" || by.For == "")
 }
 
-// readablePreparations returns the preparations that the user wrote in a post still held, and those that wait for the
-// user to submit them.
+// readablePreparations returns the preparations that the user wrote in a post still held or as a present clerk of their
+// case, and those that wait for the user to submit them.
 func (s *Service) readablePreparations(ctx context.Context) ([]record.Preparation, error) {
 	who := access.From(ctx)
 	all, err := s.unitPreparations(ctx)
-	return slices.DeleteFunc(all, func(p record.Preparation) bool {
-		author := p.By == who.User.ID &&
-			who.Tenure().Holds(p.Unit, func(r procedure.Role) bool { return r == procedure.Assistant || r == p.Role })
-		return !author && (p.State != record.PreparationWaiting || !canSubmitPreparation(who, p))
-	}), err
+	if err != nil {
+		return nil, err
+	}
+
+	var readable []record.Preparation
+	for _, p := range all {
+		isAuthor, err := s.isPresentAuthor(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		if isAuthor || (p.State == record.PreparationWaiting && canSubmitPreparation(who, p)) {
+			readable = append(readable, p)
+		}
+	}
+	return readable, nil
+}
+
+// isPresentAuthor reports whether the user has written p, and still has the right to draft it.
+func (s *Service) isPresentAuthor(ctx context.Context, p record.Preparation) (bool, error) {
+	who := access.From(ctx)
+	if p.By != who.User.ID {
+		return false, nil
+	}
+	if who.Tenure().Holds(p.Unit, func(r procedure.Role) bool { return r == procedure.Assistant || r == p.Role }) {
+		return true, nil
+	}
+	if p.Task == "" {
+		return false, nil
+	}
+
+	clerks, err := s.Clerks(ctx, record.Case{Number: p.Case, Kind: p.Kind})
+	return isActiveClerk(clerks, p.By), err
 }
 
 // findPreparation returns the preparation with an id, or errNoPreparation. It passes on err, the error of reading list.

@@ -15,6 +15,9 @@ import (
 // This file lets an assistant draft the answer to a superior's task. The draft is called a preparation, and the
 // superior who submits it is the signer (see preparations.go).
 
+// maxPreparableTasks is how many tasks the workbench offers for drafting.
+const maxPreparableTasks = 200
+
 var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant",
 	"您无法为本待办代拟意见：待办已办理、不由本单位负责人办理，或需填写仅办理岗位可查看的字段。")
 
@@ -23,10 +26,13 @@ func preparationID(task string) string { return idempotency.SubKey("preparation"
 
 // signerForTask returns a principal with which the user, an assistant (代拟), can check an answer as t's holder would
 // give it. It returns nil unless the user assists that post and t is open, not the user's own, not assigned by name and
-// asks no private field.
+// asks no private field. The clerks of a case assist its organiser.
 func (loaded Loaded) signerForTask(t record.Task) *access.Principal {
 	if !t.Unfinished() || t.Holder.User != "" || loaded.holdsTask(t) || loaded.asksPrivateField(t) {
 		return nil
+	}
+	if isActiveClerk(loaded.clerks, loaded.who.User.ID) && t.Holder.IsSame(loaded.organiser()) {
+		return loaded.who.AsSignerFor(t.Holder)
 	}
 	for _, signer := range loaded.who.AsSigners() {
 		if t.Holder.IsHeldBy(signer.Actor()) {
@@ -45,9 +51,43 @@ func (loaded Loaded) asksPrivateField(t record.Task) bool {
 	return slices.ContainsFunc(stage.Asks, func(field string) bool { return slices.Contains(private, field) })
 }
 
-// preparableTasks returns up to 200 open tasks that the user may prepare and that have no preparation waiting or
-// returned to the user.
+// preparableTasks returns up to maxPreparableTasks open tasks that the user may prepare and that have no preparation
+// waiting or returned to the user. Those of the cases that the user clerks come first.
 func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
+	clerked, err := s.loadClerkedCases(ctx)
+	if err != nil {
+		return nil, err
+	}
+	tasks := slicex.FlatMap(clerked, func(loaded Loaded) []record.Task {
+		return slicex.Filter(loaded.Tasks, func(t record.Task) bool { return loaded.signerForTask(t) != nil })
+	})
+
+	assisted, err := s.listAssistedTasks(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range assisted {
+		if !slices.ContainsFunc(tasks, func(listed record.Task) bool { return listed.ID == t.ID }) {
+			tasks = append(tasks, t)
+		}
+	}
+	if len(tasks) == 0 {
+		return nil, nil
+	}
+
+	prepared, err := s.unitPreparations(ctx)
+	user := access.From(ctx).User.ID
+	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
+		return slices.ContainsFunc(prepared, func(p record.Preparation) bool {
+			isReturnedToUser := p.State == record.PreparationReturned && p.By == user
+			return p.Task == t.ID && (p.State == record.PreparationWaiting || isReturnedToUser)
+		})
+	})
+	return tasks[:min(len(tasks), maxPreparableTasks)], err
+}
+
+// listAssistedTasks returns the open tasks that the user may prepare through the post of an assistant.
+func (s *Service) listAssistedTasks(ctx context.Context) ([]record.Task, error) {
 	who := access.From(ctx)
 	var signers record.Grant
 	for _, in := range who.AsSigners() {
@@ -57,25 +97,16 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	if len(signers.Holders) == 0 {
 		return nil, nil
 	}
-	page, err := s.Lists.Tasks(ctx, record.Scope{signers}, record.TaskFilter{Box: record.BoxTodo, Limit: 200})
+	filter := record.TaskFilter{Box: record.BoxTodo, Limit: maxPreparableTasks}
+	page, err := s.Lists.Tasks(ctx, record.Scope{signers}, filter)
 	if err != nil {
 		return nil, err
 	}
 
 	numbers := slicex.Map(page.Items, func(t record.Task) string { return t.Case })
 	visible, err := s.Reader.Visible(ctx, who.Scope, numbers)
-	if err != nil {
-		return nil, err
-	}
-
-	prepared, err := s.unitPreparations(ctx)
-	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
-		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil ||
-			slices.ContainsFunc(prepared, func(p record.Preparation) bool {
-				return p.Task == t.ID &&
-					(p.State == record.PreparationWaiting ||
-						(p.State == record.PreparationReturned && p.By == who.User.ID))
-			})
+	return slicex.Filter(page.Items, func(t record.Task) bool {
+		return visible[t.Case] && s.loadedFromTask(who, t).signerForTask(t) != nil
 	}), err
 }
 

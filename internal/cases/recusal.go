@@ -71,8 +71,8 @@ func (s *Service) loadCorrectors(ctx context.Context, loaded Loaded) ([]procedur
 }
 
 // stageRecusal returns who is excluded from a stage. Depending on the stage, these are the applicant, the parties to
-// the case, the users whose amounts, work or corrections it confirms, and those who answered for the community whose
-// election it judges.
+// the case, its clerks, the users whose amounts, work or corrections it confirms, and those who answered for the
+// community whose election it judges.
 func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 	stage, known := loaded.proc.Stage(name)
 	if !known {
@@ -82,6 +82,7 @@ func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole),
 		stage.Excludes, loaded.parties)
 	r.Parties = append(r.Parties, loaded.authorsAsParties(stage, r.Applicant)...)
+	r.Parties = append(r.Parties, loaded.clerksAsParties(stage)...)
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, answerersAsParties(loaded.lastAnswered(confirmed))...)
 	}

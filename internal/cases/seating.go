@@ -36,9 +36,9 @@ func (s *Service) Parties(
 	return s.loadParties(ctx, p, number, s.lazyForm(ctx, number))
 }
 
-// reseatAfterFormChange reconciles the open tasks of a case whose form may now name other parties. A
-// failure is only logged.
-func (s *Service) reseatAfterFormChange(ctx context.Context, number string) {
+// reseatAfterChange reconciles the open tasks of a case whose parties or clerks may have changed. A failure is only
+// logged.
+func (s *Service) reseatAfterChange(ctx context.Context, number string) {
 	if err := s.reseatCase(ctx, number, s.People); err != nil {
 		s.Logger.WarnContext(ctx, "open tasks are not reseated yet", "case", number, "error", err)
 	}
@@ -145,7 +145,10 @@ func (s *Service) seatChanges(
 		case t.Holder.IsMissing() && (t.Unfinished() || t.ClosedFor() == procedure.DropSeated):
 			seats, err = s.planNewAssignments(ctx, loaded, seating, t)
 		case t.Unfinished():
-			seats, err = loaded.planReassignment(ctx, seating, t, substitutes)
+			seats, err = s.planReturnFromClerk(ctx, loaded, t)
+			if err == nil && len(seats) == 0 {
+				seats, err = loaded.planReassignment(ctx, seating, t, substitutes)
+			}
 		}
 
 		if err != nil {

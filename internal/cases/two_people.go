@@ -27,8 +27,8 @@ type twoPersonStep struct {
 }
 
 // twoPersonStepOf returns the two-person check for command c on t: its strictness, and the earlier acts that another
-// person must have done. These are the answers that t confirms or co-signs, or else the filing. There are no acts
-// unless c is an answer that decides t.
+// person must have done. These are the answers that t confirms or co-signs, or else the filing, and the work of the
+// clerks that t checks. There are no acts unless c is an answer that decides t.
 func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPersonStep {
 	p := twoPersonStep{step: access.Step{Title: t.Title, Case: t.Case, Unit: loaded.Case.Unit}}
 	if c.Action != procedure.ActAnswer || c.Answer == procedure.Return || !isDecidingTask(t) { // advice decides nothing
@@ -70,6 +70,12 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 		len(p.earlier) == 0 {
 		p.earlier = []record.Act{{User: applicant.User, At: loaded.Case.StartedAt}}
 		p.step.Strictness = loaded.strictnessTowardsApplicant(t, stage)
+	}
+
+	if loaded.proc.Clerks.IsCheckedAt(stage) {
+		for _, clerk := range loaded.clerks {
+			p.earlier = append(p.earlier, record.Act{User: clerk.User, At: clerk.NamedAt})
+		}
 	}
 
 	return p
@@ -161,7 +167,8 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 			return p.Unit == unit && slices.Contains(enterers, p.Role) && (p.To == "" || p.To >= s.Clock.Today())
 		}
 		for _, u := range users {
-			if people[u.ID] != nil || !slices.ContainsFunc(u.Posts, enters) {
+			isEnterer := slices.ContainsFunc(u.Posts, enters) || isActiveClerk(loaded.clerks, u.ID)
+			if people[u.ID] != nil || !isEnterer {
 				continue
 			}
 			controllers, err := s.Access.ControllersOf(ctx, area, record.Act{User: u.ID})

@@ -25,6 +25,7 @@ type ProcedureHead struct {
 	Refuses  bool              `json:"refuses,omitempty" doc:"whether a community refuses work with this procedure; its paper is the receipt"`
 	Planned  bool              `json:"planned,omitempty" doc:"whether the page of its cases shows every day of them: /cases/{number}/days"`
 	Tenders  bool              `json:"tenders,omitempty" doc:"whether suppliers hand in offers for the procedure's cases: /cases/{number}/offers"`
+	Clerks   bool              `json:"clerks,omitempty" doc:"whether clerks (经办人) can be named for the procedure's cases: /cases/{number}/clerks"`
 
 	Defined bool `json:"defined,omitempty" doc:"whether the procedure is a definition, and not written in Go"`
 
@@ -84,6 +85,7 @@ type CaseDetail struct {
 	Tasks        []TaskView         `json:"tasks" doc:"the tasks of the case, both open and ended"`
 	ChildTasks   []TaskRow          `json:"child_tasks,omitempty" doc:"the session's open tasks in its child cases"`
 	Duties       []DutyView         `json:"duties,omitempty" doc:"the work that is owed in the case besides its tasks, also after its end"`
+	Clerks       []record.Clerk     `json:"clerks,omitempty" doc:"the namings of clerks (经办人), oldest first, with those that have ended"`
 	Settlement   *record.Settlement `json:"settlement,omitempty" doc:"the settlement of what the case owed when it was withdrawn or terminated"`
 	Waits        []WaitView         `json:"waits" doc:"the waits of the case that are not tasks, such as for the end of a display"`
 	Deadlines    []DeadlineView     `json:"deadlines" doc:"the deadlines of the case, with the account of how each was computed"`
@@ -128,6 +130,7 @@ type Needs struct {
 	Opinion     bool            `json:"opinion" doc:"whether an opinion or a reason must be written"`
 	Attachment  bool            `json:"attachment" doc:"whether a file must be attached"`
 	Target      bool            `json:"target" doc:"whether a recipient must be named in target"`
+	Clerical    bool            `json:"clerical,omitempty" doc:"whether the receiver of a transfer needs the rights of an organiser or a clerk; /tasks/{id}/receivers says who has them"`
 	ReturnTo    []StageRef      `json:"return_to,omitempty" doc:"the stages to which the case can be sent back"`
 	Ground      []Ground        `json:"ground,omitempty" doc:"the reasons to choose from, for pausing the clock or for ending approved work"`
 	Removable   []TaskRef       `json:"removable,omitempty" doc:"the tasks of the signers who can be removed"`
@@ -244,6 +247,7 @@ type ActionResult struct {
 	Task    string              `json:"task,omitempty" doc:"the id of the task of the amendment that was opened"`
 	Case    *record.Case        `json:"case,omitempty" doc:"the case after the action, once it is done"`
 	Where   string              `json:"where,omitempty" doc:"the path to poll while the command is pending"`
+	Notes   []procedure.Finding `json:"notes,omitempty" doc:"the warnings about the action: transfer.unable if the receiver of a task lacks the rights to do it"`
 }
 
 // SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus

@@ -80,6 +80,9 @@ func (s *Service) routes() []rest.Route {
 			Described("预览公布后的清单和公告。"),
 		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.listAlikeCases)).
 			Described("相同工作的其他在办申请，仅含编号、申请单位和状态。"),
+		rest.Get("/cases/{number}/clerks", "caseClerks", access.Sees, "办件的经办人", rest.Bind(s.listClerks)),
+		rest.Post("/cases/{number}/clerks", "nameClerks", access.Acts, "指定经办人", rest.Once(s.nameClerks)).
+			Described("整体替换经办人名单，users 为空时全部取消。经办人办理本件的具体事务，并可为组织者代拟意见。"),
 		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作",
 			rest.BindCommand(http.StatusOK, s.actOnCase)).
 			ForSystems(record.ScopeStart).
@@ -96,6 +99,8 @@ func (s *Service) routes() []rest.Route {
 			ForSystems(record.ScopeAnswer, record.ScopeStart).
 			MayBePending(),
 		rest.Get("/tasks/{id}/duplicates", "duplicates", access.Sees, "可以并入的办件", rest.Bind(s.listDuplicates)),
+		rest.Get("/tasks/{id}/receivers", "taskReceivers", access.Acts, "转办后能够办理的人员",
+			rest.Bind(s.listReceivers)),
 		rest.Post("/tasks/{id}/check", "checkCorrection", access.Acts, "补正申请表前校验", rest.Bind(s.checkTaskForm)).
 			ForSystems(record.ScopeAnswer).WithoutKey(),
 		rest.Post("/tasks/{id}/notices", "previewNotices", access.Acts, "预览办理后公布的公告",

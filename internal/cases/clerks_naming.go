@@ -1,0 +1,183 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+)
+
+// This file shows and changes the list of a case's clerks (see clerks.go).
+
+// ClerksView is the clerks of a case, and who can be named.
+type ClerksView struct {
+	Clerks     []record.Clerk `json:"clerks" doc:"the namings of the case, oldest first, with those that have ended"`
+	MayName    bool           `json:"may_name" doc:"whether the session may change the clerks now"`
+	Candidates []Colleague    `json:"candidates" doc:"the people who can be on the list, with the present clerks; empty unless may_name is set"`
+	Limit      string         `json:"limit,omitempty" doc:"the reason why the clerks of this case can only draft answers, in Chinese"`
+}
+
+// Colleague is a person with a post in a unit.
+type Colleague struct {
+	User string `json:"user" doc:"the login of the person"`
+	Name string `json:"name" doc:"the name of the person"`
+	Post string `json:"post" doc:"the titles of the person's posts in the unit"`
+}
+
+var errNoClerks = procedure.Errorf(procedure.NotFound, "clerk.none", "本事项不设经办人。")
+
+// CaseClerks returns the clerks of a case that the user sees.
+func (s *Service) CaseClerks(ctx context.Context, number string) (*ClerksView, error) {
+	loaded, err := s.loadCurrent(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	if !loaded.proc.HasClerks() {
+		return nil, errNoClerks
+	}
+
+	_, refusal := loaded.namingActor()
+	view := ClerksView{Clerks: loaded.clerks, MayName: refusal == nil}
+	if view.Limit, err = s.loadClerkLimit(ctx, loaded); err != nil {
+		return nil, err
+	}
+	if view.MayName {
+		view.Candidates, err = s.listClerkCandidates(ctx, loaded)
+	}
+	return &view, err
+}
+
+// listClerkCandidates returns the present clerks, and the people whom the user can name. It omits those who hold the
+// organiser's post, since a naming would give them nothing.
+func (s *Service) listClerkCandidates(ctx context.Context, loaded Loaded) ([]Colleague, error) {
+	users, err := s.People.Users(ctx, record.UserFilter{Unit: loaded.Case.Unit, InUse: true})
+	return slicex.FilterMap(users, func(user record.User) (Colleague, bool) {
+		posts := loaded.postsInUnit(user, loaded.Case.Unit)
+		organises := slices.ContainsFunc(posts, access.InRole(loaded.organiser().Role))
+		canBeNamed := !organises && loaded.checkNameable(user) == nil
+		return newColleague(user, posts), canBeNamed || isActiveClerk(loaded.clerks, user.ID)
+	}), err
+}
+
+func newColleague(user record.User, posts []record.Post) Colleague {
+	return Colleague{User: user.ID, Name: user.Name, Post: postTitles(posts)}
+}
+
+// postsInUnit returns the posts that a user holds in a unit today, except read-only ones.
+func (loaded Loaded) postsInUnit(user record.User, unit string) []record.Post {
+	return access.HeldOn(access.WorkingPosts(user.Posts, unit, loaded.who.Units()), loaded.today())
+}
+
+// namingActor returns the actor as which the user changes the case's clerks, or why the user may not.
+func (loaded Loaded) namingActor() (procedure.Actor, *procedure.Error) {
+	if !loaded.proc.HasClerks() {
+		return procedure.Actor{}, errNoClerks
+	}
+
+	roles := loaded.proc.Clerks.Namers(loaded.Case.InitiatorRole)
+	by, may := access.FindVoteActor(loaded.who.Seats(loaded.Case.Kind), roles, loaded.Case.Unit, loaded.who.Units())
+	switch {
+	case !may:
+		return by, procedure.Errorf(procedure.Forbidden, "clerk.forbidden", "本件的经办人由%s指定。",
+			strings.Join(slicex.Map(roles, procedure.Role.Title), "或"))
+	case !loaded.Case.State.Open():
+		return by, procedure.Conflictf("clerk.closed", "本件已结束，无需指定经办人。")
+	}
+	return by, nil
+}
+
+// checkNameable returns why the session may not name a user today, or nil. A deputy who named himself would keep the
+// organiser's rights after his delegation has ended.
+func (loaded Loaded) checkNameable(user record.User) *procedure.Error {
+	why := loaded.whyNoClerk(user, loaded.today(), loaded.who.Units())
+	if user.ID == loaded.who.User.ID {
+		why = "是您本人"
+	}
+	if why == "" {
+		return nil
+	}
+	return procedure.Invalidf("clerk.unfit", "%s%s，不能指定为本件经办人。", user.Name, why)
+}
+
+// NameClerks replaces the clerks of a case, and returns the new list. The clerical tasks of those who are left out go
+// back to the organiser.
+func (s *Service) NameClerks(ctx context.Context, number string, users []string) (*ClerksView, error) {
+	loaded, err := s.loadCurrent(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	change, err := s.planClerkChange(ctx, loaded, users)
+	if err != nil {
+		return nil, err
+	}
+
+	if err := s.Commands.ChangeClerks(ctx, change); err != nil {
+		return nil, err
+	}
+	s.reseatAfterChange(ctx, number)
+	return s.CaseClerks(ctx, number)
+}
+
+// planClerkChange returns the change after which exactly the given users are the case's clerks. It refuses a session
+// that may not name clerks, and a user who cannot be named.
+func (s *Service) planClerkChange(ctx context.Context, loaded Loaded, users []string) (record.ClerkChange, error) {
+	change := record.ClerkChange{Case: loaded.Case}
+	by, refusal := loaded.namingActor()
+	if refusal != nil {
+		return change, refusal
+	}
+
+	for _, clerk := range loaded.clerks {
+		stays := clerk.Active && slices.Contains(users, clerk.User)
+		if !clerk.Listed || stays {
+			continue
+		}
+		if clerk.Active {
+			clerk.EndedBy, clerk.EndedAt = &by, &loaded.now
+		}
+		change.Removed = append(change.Removed, clerk)
+	}
+
+	for _, login := range record.AppendOnce(nil, users...) {
+		if isActiveClerk(loaded.clerks, login) {
+			continue
+		}
+		clerk, err := s.newClerk(ctx, loaded, login, by)
+		if err != nil {
+			return change, err
+		}
+		change.Named = append(change.Named, clerk)
+	}
+	return change, nil
+}
+
+// newClerk returns the naming of the user with a login. Its refusal does not tell whether an account outside the unit
+// exists.
+func (s *Service) newClerk(ctx context.Context, loaded Loaded, login string, by procedure.Actor) (record.Clerk, error) {
+	user, _, err := s.People.UserByLogin(ctx, login)
+	if err != nil && procedure.AsError(err) == nil {
+		return record.Clerk{}, err
+	}
+
+	posts := loaded.postsInUnit(user, loaded.Case.Unit)
+	if len(posts) == 0 {
+		return record.Clerk{}, procedure.Invalidf("clerk.unfit",
+			"账号「%.64s」不在%s任职，或仅有查阅权限，不能指定为本件经办人。", login, loaded.Case.UnitName)
+	}
+	if refusal := loaded.checkNameable(user); refusal != nil {
+		return record.Clerk{}, refusal
+	}
+
+	return record.Clerk{
+		User:    user.ID,
+		Name:    user.TitleInUnit(),
+		Post:    postTitles(posts),
+		NamedBy: by,
+		NamedAt: loaded.now,
+		Turn:    slicex.Count(loaded.clerks, func(c record.Clerk) bool { return c.User == user.ID }),
+	}, nil
+}

@@ -135,7 +135,7 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 		Closed:     c.ClosedAt != nil,
 		Standing:   cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)),
 		Tallies:    tallyStages(tasks),
-		Opinions:   slices.Concat(opinionRows(tasks), financeReportRows(of), endingRows(of)),
+		Opinions:   slices.Concat(ownConsentRows(of), opinionRows(tasks), financeReportRows(of), endingRows(of)),
 		Seals:      []string{"申请单位", "受理单位", "审定单位"},
 		AsOf:       formatMoment(lastChangeTime(c)),
 		Events:     d.Head.Seq,

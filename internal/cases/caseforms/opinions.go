@@ -86,6 +86,26 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 	return all
 }
 
+// ownConsentRows returns a row for each stage to which the filer has agreed with her filing, because she holds its
+// post.
+// Such a stage has no task, and it is the only kind that a user ends.
+func ownConsentRows(c document.Case) (rows []opinion) {
+	for _, e := range c.Events {
+		var left procedure.Left
+		if e.Type != procedure.StageLeft || e.Actor.User == "" || json.Unmarshal(e.Data, &left) != nil {
+			continue
+		}
+		rows = append(rows, opinion{
+			Stage: left.Title,
+			Unit:  c.UnitName(e.Actor.Unit, e.At),
+			By:    e.Actor.Name,
+			At:    formatMoment(e.At),
+			Text:  left.Text,
+		})
+	}
+	return rows
+}
+
 // financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance
 // department. A corrected copy has its right words.
 func financeReportRows(c document.Case) (rows []opinion) {

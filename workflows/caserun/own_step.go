@@ -1,0 +1,28 @@
+package caserun
+
+import "gongzhi/procedure"
+
+// RecordOwnConsent records that the filer, who holds the post of a stage herself, has agreed to it with her filing. It
+// opens no task. The stage's end names her in that post.
+func (c Case) RecordOwnConsent(stage procedure.Stage) {
+	c.once("own "+stage.Name, func() {
+		c.rounds[stage.Name]++
+		round := c.rounds[stage.Name]
+		c.emit(c.ctx, procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
+			Stage:   stage.Name,
+			Title:   stage.Title,
+			Segment: stage.Segment,
+			Round:   round,
+		})
+
+		filer := c.filing.Initiator
+		by := procedure.Actor{User: filer.User, Name: filer.Name, Unit: filer.Unit, Role: stage.Seat.Role}
+		c.emit(c.ctx, procedure.StageLeft, by, "", procedure.Left{
+			Stage:  stage.Name,
+			Title:  stage.Title,
+			Round:  round,
+			Answer: procedure.Agree,
+			Text:   "同意（发起人兼任" + stage.Seat.Role.Title() + "，发起时一并提出）",
+		})
+	})
+}

@@ -239,6 +239,8 @@ func testPollRoll(t *testing.T, bundle bundle) {
 		storetest.Refused(t, err, ballot.CodeRoll)
 	}
 
+	_, err = bundle.AddObjection(ctx, poll, ballot.Objection{About: "result", Who: "示例-钱", Text: "早了"})
+	storetest.Refused(t, err, ballot.CodeResult)
 	o, err := bundle.AddObjection(ctx, poll, ballot.Objection{
 		About: "roll",
 		Who:   "示例-钱",
@@ -275,8 +277,12 @@ func testPollRoll(t *testing.T, bundle bundle) {
 	require.NoError(t, freeze(t, bundle, poll, 1, fewer), "a frozen roll stays as it is")
 	_, err = bundle.AddRoll(ctx, poll, less, version(less, fewer, part))
 	storetest.Refused(t, err, ballot.CodeRoll)
-	_, err = bundle.AddObjection(ctx, poll, ballot.Objection{About: "roll", Who: "示例-钱", Text: "晚了", At: storetest.Now})
-	storetest.Refused(t, err, ballot.CodeRoll)
+	late := ballot.Objection{ID: "late", About: "roll", Who: "示例-钱", Text: "晚了", At: storetest.Now}
+	for range 2 {
+		kept, err := bundle.AddObjection(ctx, poll, late)
+		require.NoError(t, err)
+		require.Equal(t, "result", kept.About, "a frozen roll cannot change, and the result still can")
+	}
 	require.Equal(t, total, exact(t, bundle, poll).All)
 }
 
@@ -438,8 +444,8 @@ func testPollKept(t *testing.T, bundle bundle) {
 	require.Equal(t, []ballot.Checkpoint{points[1], points[0]}, last)
 
 	object := ballot.Objection{About: "result", Who: "示例-钱", Text: "再数一遍", At: closes}
-	_, err = bundle.AddObjection(ctx, poll, object)
-	storetest.Refused(t, err, ballot.CodeResult)
+	first, err := bundle.AddObjection(ctx, poll, object)
+	require.NoError(t, err, "the count need not have been made")
 	_, err = bundle.ClosePoll(ctx, poll, at(closes))
 	require.NoError(t, err)
 	require.NoError(t, bundle.SaveResult(ctx, poll, ballot.Result{Roll: 1, Leaves: 3, At: closes}))
@@ -451,8 +457,6 @@ func testPollKept(t *testing.T, bundle bundle) {
 		_, err = bundle.AddObjection(ctx, poll, wrong)
 		storetest.Refused(t, err, ballot.CodeObjection)
 	}
-	first, err := bundle.AddObjection(ctx, poll, object)
-	require.NoError(t, err)
 	object.ID = "own"
 	for range 2 {
 		second, err := bundle.AddObjection(ctx, poll, object)
@@ -482,4 +486,21 @@ func testPollKept(t *testing.T, bundle bundle) {
 	list, err = bundle.Objections(ctx, poll, "roll")
 	require.NoError(t, err)
 	require.Empty(t, list)
+
+	dispute := ballot.Objection{ID: "dispute", Who: "示例-梅", Text: "有异议", Answer: "报街道", By: "系统", At: when}
+	for range 2 {
+		require.NoError(t, bundle.AddUpheldObjection(ctx, poll, dispute))
+	}
+	answer.ID = dispute.ID
+	storetest.Refused(t, bundle.AnswerObjection(ctx, poll, answer), ballot.CodeObjection)
+	list, err = bundle.Objections(ctx, poll, "result")
+	require.NoError(t, err)
+	require.Len(t, list, 3)
+	require.True(t, list[2].Upheld)
+
+	require.NoError(t, bundle.FinishPoll(ctx, poll))
+	for about, code := range map[string]string{"roll": ballot.CodeRoll, "result": ballot.CodeResult} {
+		_, err = bundle.AddObjection(ctx, poll, ballot.Objection{About: about, Who: "示例-钱", Text: "晚了"})
+		storetest.Refused(t, err, code)
+	}
 }

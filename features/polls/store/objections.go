@@ -31,7 +31,8 @@ const (
 	aboutResult = "result"
 )
 
-// AddObjection stores and returns an objection to a roll that is not frozen, or to a result that is not final.
+// AddObjection stores and returns an objection. Until the roll is frozen, only the roll can be objected to. From then
+// until the result is final, every objection is kept as one to the result, because nothing else can still change.
 // An empty o.ID becomes the next serial number. For a known o.ID it returns the stored objection, or refuses if
 // the contents differ.
 func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objection) (ballot.Objection, error) {
@@ -55,33 +56,59 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 			}
 		}
 
+		isRollOpen := !p.Frozen && p.State == string(ballot.Preparing)
+		isOver := p.State == string(ballot.Final) || p.State == string(ballot.Void)
 		switch {
-		case o.About == aboutRoll && (p.Frozen || p.State != string(ballot.Preparing)):
+		case isOver && o.About == aboutRoll:
 			return errRollFrozen(number)
-		case o.About == aboutResult && p.State != string(ballot.Counted):
+		case isOver:
 			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果异议期内", number)
+		case isRollOpen && o.About == aboutResult:
+			return db.Conflict(ballot.CodeResult, "表决 %s 的清册尚未确定，请登记为清册异议", number)
+		case !isRollOpen:
+			o.About = aboutResult
 		}
-
-		var n int64
-		if err := tx.Model(&objectionRow{}).Where("poll = ?", number).Count(&n).Error; err != nil {
-			return fmt.Errorf("count objections: %w", err)
-		}
-		o.ID = cmp.Or(o.ID, strconv.FormatInt(n+1, 10))
-		body, err := w.encryptObjection(tx, number, o)
-		if err != nil {
-			return err
-		}
-
-		row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Body: body}
-		return db.ErrorOf(tx.Create(&row), "keep the objection")
+		return w.insertObjection(tx, number, &o)
 	})
 
 	return o, err
 }
 
+// AddUpheldObjection stores an objection to the result together with its answer, so that the organiser cannot dismiss
+// it. It does nothing if o.ID is known.
+func (w *Writer) AddUpheldObjection(ctx context.Context, number string, o ballot.Objection) error {
+	o.About, o.Upheld = aboutResult, true
+	o.At = db.Clean(o.At)
+	o.Answered = &o.At
+	return w.changePoll(ctx, number, func(tx *gorm.DB, _ *pollRow) error {
+		if _, found, err := w.loadObjection(tx, number, o.ID); found || err != nil {
+			return err
+		}
+		return w.insertObjection(tx, number, &o)
+	})
+}
+
+// insertObjection stores o as the poll's next objection. An empty o.ID becomes its serial number.
+func (w *Writer) insertObjection(tx *gorm.DB, number string, o *ballot.Objection) error {
+	var n int64
+	if err := tx.Model(&objectionRow{}).Where("poll = ?", number).Count(&n).Error; err != nil {
+		return fmt.Errorf("count objections: %w", err)
+	}
+	o.ID = cmp.Or(o.ID, strconv.FormatInt(n+1, 10))
+	body, err := w.encryptObjection(tx, number, *o)
+	if err != nil {
+		return err
+	}
+
+	row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Answered: o.Answered != nil, Body: body}
+	return db.ErrorOf(tx.Create(&row), "keep the objection")
+}
+
 // replayObjection sets o to the objection stored under the same id, or refuses if their contents differ.
 func replayObjection(old ballot.Objection, o *ballot.Objection) error {
-	if old.About != o.About || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
+	// An objection to a frozen roll was stored as one to the result.
+	isAboutOther := old.About == aboutRoll && o.About == aboutResult
+	if isAboutOther || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
 		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已存在，且内容不同", o.ID)
 	}
 	*o = old

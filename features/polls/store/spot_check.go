@@ -123,15 +123,5 @@ func (w *Writer) addDenial(tx *gorm.DB, number string, call ballot.Call) error {
 		Answered: &call.At,
 		By:       call.Name,
 	}
-	body, err := w.encryptObjection(tx, number, o)
-	if err != nil {
-		return err
-	}
-
-	var n int64
-	if err := tx.Model(&objectionRow{}).Where("poll = ?", number).Count(&n).Error; err != nil {
-		return fmt.Errorf("count objections: %w", err)
-	}
-	row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Answered: true, Body: body}
-	return db.ErrorOf(tx.Create(&row), "keep the denial")
+	return w.insertObjection(tx, number, &o)
 }

@@ -64,7 +64,7 @@ type Terms struct {
 	WithholdAreas bool  `json:"withhold_areas,omitempty" doc:"whether the floor area behind each choice stays unpublished, so that the public learns only if the thresholds are met. This can be switched on until the notice is published, and never off"`
 	Proxies       int64 `json:"proxies" doc:"the number of other voters whom one person may represent; 0: voting by proxy is not allowed"`
 	Extension     int   `json:"extension,omitempty" doc:"the number of days by which voting is extended, once, if turnout is too low; absent: no extension"`
-	CoolOff       int   `json:"cool_off,omitempty" doc:"the number of days after a failed vote in which the same scheme may not be voted on again"`
+	CoolOff       int   `json:"cool_off,omitempty" doc:"the number of days after a rejection in which a new vote on the same scheme gets a warning"`
 	Meeting       bool  `json:"meeting,omitempty" doc:"whether the question concerns all residents, whose meeting decides after the vote has passed"`
 	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It
 	// cannot be frozen.

@@ -45,11 +45,15 @@ func (f Form) meetingRows(published calendar.Date) blocks.Body {
 func checkConvening(f Form, stage string, today calendar.Date, noticeDays int) (out procedure.Findings) {
 	field, day := "meeting_day", f.MeetingDay
 	isCalledAgain := stage == Assembly.Name && lacksQuorum(f.Meeting)
+	isPast := !day.After(today) && day.After(f.Held) // an earlier day belongs to the meeting on an earlier draft
 	switch {
 	case isCalledAgain:
 		field, day = "next_meeting_day", f.NextMeetingDay
 	case stage != Draft.Name:
 		return nil
+	case isPast && !f.Has(MeetingAwaitsNotice):
+		out.Warn("convention.meeting_day", field, "开会日期已到。会议通知此前已张贴的，请选择「%s」。", calledOnPaperLabel)
+		return out
 	case strings.TrimSpace(f.MeetingPlace) == "":
 		out.Warn("convention.meeting_place", "meeting_place", "会议地点未填写，会议通知将注明「另行通知」。")
 	}

@@ -35,6 +35,12 @@ const (
 // Correct is the answer with which the street orders unlawful parts of a convention to be corrected.
 const Correct procedure.Answer = "correct" // 责令改正
 
+// CalledOnPaper is the answer that makes the draft final for a meeting whose notice has already been posted in the
+// community.
+const CalledOnPaper procedure.Answer = "called-on-paper" // 会议通知已张贴
+
+const calledOnPaperLabel = "已定稿，会议通知此前已张贴"
+
 // Redraft is the answer with which the committee revises a draft that the meeting has rejected.
 const Redraft procedure.Answer = "redraft" // 修改草案
 
@@ -83,7 +89,7 @@ var (
 		Title:   "定稿",
 		Segment: "起草",
 		Does:    "汇总意见，确定公约文本",
-		Shows:   []string{"why"},
+		Shows:   []string{"why", "text"},
 		Binding: true,
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -98,6 +104,14 @@ var (
 			{
 				Answer:  procedure.Submit,
 				Label:   "已定稿，通知开会表决",
+				Said:    "已定稿",
+				Effect:  procedure.Forward,
+				Opinion: true,
+				Then:    []string{"assembly"},
+			},
+			{
+				Answer:  CalledOnPaper,
+				Label:   calledOnPaperLabel,
 				Said:    "已定稿",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -122,8 +136,7 @@ var (
 		Binding: true,
 		Editing: procedure.Editing{
 			EditsForm: true,
-			Asks:      []string{"held", "eligible", "present", "yes", "next_meeting_day"},
-			DayField:  "held",
+			Asks:      []string{calledField, "held", "eligible", "present", "yes", "next_meeting_day"},
 			Anew:      true,
 		},
 		Basis: procedure.Basis{
@@ -132,8 +145,10 @@ var (
 		},
 		Seat:       committee,
 		EscalateTo: street,
-		Undated:    "通知期满后召开，日期由居民委员会确定",
+		Undated:    "会议召开后登记，开会日期由居民委员会确定",
 		PlannedIn:  []string{"meeting_day", "next_meeting_day"},
+		// The form has the meeting's day, and the street's period begins only when it gets the minutes.
+		NoEarlierDay: true,
 		Options: []procedure.Option{
 			{
 				Answer:     procedure.Submit,
@@ -141,7 +156,7 @@ var (
 				Said:       "已登记会议结果",
 				Effect:     procedure.Forward,
 				Attachment: true,
-				Then:       []string{"report"},
+				Then:       []string{"filing"},
 			},
 		},
 	}
@@ -177,6 +192,7 @@ var (
 			},
 		},
 	}
+	// Report is asked only in the versions that have ReportIsATask.
 	Report = procedure.Stage{
 		Name:    "report",
 		Title:   "报送备案",
@@ -208,7 +224,7 @@ var (
 		Title:   "街道备案",
 		Segment: "备案",
 		Does:    "审查公约是否合法并备案",
-		Shows:   []string{"text"},
+		Shows:   []string{calledField, "text"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为系统默认的 10 个工作日",
@@ -293,8 +309,8 @@ func declareToday() procedure.Procedure {
 		Pauses:     street.Role,
 		Stages:     []procedure.Stage{Study, Draft, Assembly, Rejection, Report, Filing, Publication},
 		Displays: []procedure.Display{
-			{What: NoticeOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}},
-			{What: NoticeMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}},
+			{What: NoticeOpinions, Title: "草案公示", Basis: Opinions, Before: []string{Draft.Name}, MayBeOnPaper: true},
+			{What: NoticeMeeting, Title: "会议通知", Basis: Notice, Before: []string{Assembly.Name}, MayBeOnPaper: true},
 		},
 		Graph:  drawFlowchart(nil),
 		Schema: schema,

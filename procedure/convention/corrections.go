@@ -53,12 +53,15 @@ func needsNewNotice(p procedure.Progress) bool {
 		return false
 	}
 	return slices.ContainsFunc(p.Notices, func(n procedure.PostedNotice) bool {
-		return n.What == NoticeMeeting && n.Seq > held.Seq
+		return n.What == NoticeMeeting && !isOnPaper(n.Posted) && n.Seq > held.Seq
 	})
 }
 
 // draftNotice returns the published notice as it would read with these facts.
 func (f Facts) draftNotice(notice procedure.Posted) procedure.Posted {
+	if isOnPaper(notice) {
+		return f.PaperNotice(notice.What)
+	}
 	_, drafted := f.DisplayNotice(notice.What)
 	return drafted
 }

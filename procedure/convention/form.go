@@ -18,10 +18,14 @@ type Form struct {
 	Title string `json:"title"` // 公约名称
 	Why   string `json:"why"`
 	Text  string `json:"text"` // 公约全文
+	// DraftPosted is the day on which the draft was posted in the community, if that was before the filing.
+	DraftPosted calendar.Date `json:"draft_posted,omitzero"`
 	polling.Office
 	Convening
 	Meeting
-	Held calendar.Date `json:"held,omitzero"`
+	// Called is the day on which the meeting's notice was given. If it is zero, the notice on the platform counts.
+	Called calendar.Date `json:"called_on,omitzero"`
+	Held   calendar.Date `json:"held,omitzero"`
 }
 
 // Meeting is the attendance and the votes of the meeting that decides on the convention. Body is a kind of assembly
@@ -58,6 +62,10 @@ type Facts struct {
 	Title     string `json:"title"`
 	Community string `json:"community"`
 	Host      string `json:"host"` // the committee as its notices are signed
+	// DraftPosted is as in Form.
+	DraftPosted calendar.Date `json:"draft_posted,omitzero"`
+	// StudiedByFiler says that the filer is also the Party secretary, so that her filing stands for the stage Study.
+	StudiedByFiler bool `json:"studied_by_filer,omitempty"`
 	Meeting
 	// Quorate and Carried repeat Meeting.Valid and Meeting.Adopted, so that a correction can tell whether
 	// the path changes.
@@ -76,6 +84,9 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	out.RequireText("text", "公约全文", f.Text, 10_000)
 	if strings.ContainsAny(f.Title, "\r\n") {
 		out.Block("form.one_line", "title", "公约名称不得换行")
+	}
+	if f.DraftPosted.After(today) {
+		out.Block("convention.draft_posted", "draft_posted", "草案张贴日期不得晚于今天。尚未张贴的无需填写")
 	}
 	if stage != "" && attendanceRules[f.Body] == "" {
 		out.Block("convention.body", "body", "请选择表决主体")
@@ -142,7 +153,7 @@ func outcomeFinding(f Form) procedure.Finding {
 	}
 }
 
-// describeAfterMeeting says what follows a meeting that has not adopted the convention, and otherwise nothing.
+// describeAfterMeeting says what follows a meeting, or nothing if that is a further task of the committee.
 func describeAfterMeeting(f Form) string {
 	switch {
 	case !f.Valid():
@@ -151,6 +162,8 @@ func describeAfterMeeting(f Form) string {
 		return "登记后，公约未通过，本办件结束。"
 	case !f.Adopted():
 		return "下一步：公约未通过，由居民委员会决定是否继续修订。"
+	case !f.Has(ReportIsATask):
+		return "下一步：公约连同会议记录报街道备案。"
 	}
 	return ""
 }

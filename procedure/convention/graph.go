@@ -9,7 +9,10 @@ import (
 
 // drawFlowchart returns the flowchart of the version with these differences.
 func drawFlowchart(differences procedure.Differences) *procedure.Graph {
-	assembly := graph.Step(Assembly).If("人数不足", graph.WaitID(NoticeMeeting))
+	assembly := graph.Step(Assembly).If("人数不足", Assembly.Name)
+	if differences.Has(MeetingAwaitsNotice) {
+		assembly = graph.Step(Assembly).If("人数不足", graph.WaitID(NoticeMeeting))
+	}
 	if differences.Has(RejectionEndsCase) {
 		// The picture of version 1 also counts the open cases of later versions.
 		rejection := graph.Step(Rejection).WhenNeeded()
@@ -21,13 +24,18 @@ func drawFlowchart(differences procedure.Differences) *procedure.Graph {
 		assembly = graph.Sequence(assembly.If("未通过", Rejection.Name), rejection)
 	}
 
+	if differences.Has(MeetingAwaitsNotice) {
+		assembly = graph.Sequence(graph.Wait(NoticeMeeting, "会议通知").In(Assembly.Segment), assembly)
+	}
+	if differences.Has(ReportIsATask) {
+		assembly = graph.Sequence(assembly, graph.Step(Report))
+	}
+
 	return graph.New(
 		graph.Step(Study).Ends(procedure.Object, procedure.Rejected, "暂不修订"),
 		graph.Wait(NoticeOpinions, "草案征求意见").By("居民"),
 		graph.Step(Draft).Ends(procedure.Abandon, procedure.Withdrawn, "不再修订"),
-		graph.Wait(NoticeMeeting, "会议通知").In(Assembly.Segment),
 		assembly,
-		graph.Step(Report),
 		graph.Step(Filing).On(Correct, Draft.Name),
 		graph.Step(Publication),
 		graph.Wait(NoticeAdopted, "居务公开"),

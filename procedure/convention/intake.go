@@ -46,8 +46,11 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	check.Findings = append(check.Findings, checkConvening(form, who.Stage, calendar.DateOf(now), noticeDays)...)
 
 	if who.Stage == Assembly.Name && who.Case != "" {
-		found, err := i.checkMeetingDay(ctx, who.Case, form.Held)
-		check.Findings = append(found, check.Findings...)
+		state, err := procedure.ReadState(ctx, i, who.Case, Fold)
+		check.Findings = append(checkNoticePeriod(form, state.Called, noticeDays), check.Findings...)
+		if !state.Called.IsZero() {
+			check.Proposed = map[string]any{calledField: state.Called.String()}
+		}
 		check.Next = describeAfterMeeting(form)
 		return check, err
 	}
@@ -78,13 +81,30 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err := polling.CheckOffice(ctx, i, Kind, who, form.Office, &check); err != nil {
 		return check, err
 	}
-	check.Plan, err = i.planTimetable(ctx, form, who, now)
+
+	isStudied, err := i.isStudiedByFiler(ctx, form, who, now)
+	if err != nil {
+		return check, err
+	}
+	if isStudied {
+		check.Findings = append(check.Findings, polling.DescribeOwnStep(Study)...)
+	}
+
+	check.Plan, err = i.planTimetable(ctx, form, who, now, isStudied)
 	return check, err
+}
+
+// isStudiedByFiler reports whether the filing stands for the Party secretary's consent, because the filer is she.
+func (i intake) isStudiedByFiler(ctx context.Context, f Form, who procedure.Filer, now time.Time) (bool, error) {
+	if f.Has(FilerStudiesOwnDraft) {
+		return false, nil
+	}
+	return polling.IsOwnStep(ctx, i, Procedure(), Study, who.Actor, now)
 }
 
 // planTimetable returns the timetable of a revision filed now, if every stage uses its full period.
 func (i intake) planTimetable(
-	ctx context.Context, f Form, who procedure.Filer, now time.Time,
+	ctx context.Context, f Form, who procedure.Filer, now time.Time, isStudied bool,
 ) ([]procedure.PlanStep, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
@@ -101,13 +121,26 @@ func (i intake) planTimetable(
 		Differences: versions.Of(f.Version),
 	}
 
-	at := t.Stage(ctx, Study, now)
-	at = t.Period("草案征求意见", "在社区公示", *procedure.Days(OpinionPeriod), Opinions, at)
+	at := now
+	if !isStudied {
+		at = t.Stage(ctx, Study, now)
+	}
+
+	shownFrom := at
+	if !f.DraftPosted.IsZero() {
+		shownFrom = f.DraftPosted.Start()
+	}
+	if end := t.Period("草案征求意见", "在社区公示", *procedure.Days(OpinionPeriod), Opinions, shownFrom); end.After(at) {
+		at = end
+	}
 	at = t.Stage(ctx, Draft, at)
 	at = t.Period("会议通知", "在社区公示", *procedure.Days(MeetingNotice), Notice, at)
-	for _, s := range []procedure.Stage{Assembly, Report, Filing, Publication} {
-		at = t.Stage(ctx, s, at)
+	at = t.Stage(ctx, Assembly, at)
+	if f.Has(ReportIsATask) {
+		at = t.Stage(ctx, Report, at)
 	}
+	at = t.Stage(ctx, Filing, at)
+	at = t.Stage(ctx, Publication, at)
 
 	t.Period("居务公开", "在社区公示", *procedure.Days(DisplayPeriod), Display, at)
 	return t.Plan, t.Err
@@ -115,20 +148,27 @@ func (i intake) planTimetable(
 
 // File returns the filing and the title of a revision.
 func (i intake) File(
-	ctx context.Context, form Form, who procedure.Filer, _ time.Time,
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
 ) (procedure.Filing, string, error) {
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+	isStudied, err := i.isStudiedByFiler(ctx, form, who, now)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+
 	facts := Facts{
-		Version:   form.Version,
-		Title:     form.Title,
-		Community: who.Actor.Unit,
-		Host:      names[0] + "居民委员会",
-		Meeting:   form.Meeting,
-		Quorate:   form.Valid(),
-		Carried:   form.Adopted(),
+		Version:        form.Version,
+		Title:          form.Title,
+		Community:      who.Actor.Unit,
+		Host:           names[0] + "居民委员会",
+		DraftPosted:    form.DraftPosted,
+		StudiedByFiler: isStudied,
+		Meeting:        form.Meeting,
+		Quorate:        form.Valid(),
+		Carried:        form.Adopted(),
 	}
 	filing, err := Procedure().File(who, facts)
 	return filing, form.Title, err

@@ -1,43 +1,31 @@
 package convention
 
 import (
-	"context"
-	"fmt"
+	"cmp"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
-// checkMeetingDay loads the case's last meeting notice, and checks the day of the meeting against it.
-func (i intake) checkMeetingDay(ctx context.Context, number string, held calendar.Date) ([]procedure.Finding, error) {
-	s, err := procedure.ReadState(ctx, i, number, Fold)
-	return checkNoticePeriod(held, s), err
-}
+// calledField is the form's field for the day on which the meeting's notice was given.
+const calledField = "called_on"
 
-// checkNoticePeriod blocks a meeting dated before its notice. It only warns of a meeting within the notice period,
-// which is lawful in special circumstances (art. 26).
-func checkNoticePeriod(held calendar.Date, s State) []procedure.Finding {
+// checkNoticePeriod compares the day of a meeting with that of its notice. published is the day on which the platform
+// published the notice, or zero if it was only posted on paper. A meeting within the notice period is lawful in special
+// circumstances (art. 26), so it only gets a warning.
+func checkNoticePeriod(f Form, published calendar.Date, noticeDays int) (out procedure.Findings) {
 	const law = "城市居民委员会组织法（2025年修订）第二十六条"
+	called := cmp.Or(f.Called, published)
 	switch {
-	case held.IsZero() || s.Called.IsZero():
-	case held.Before(s.Called):
-		return []procedure.Finding{{
-			Level: procedure.Block,
-			Code:  "convention.held",
-			Field: "held",
-			Message: fmt.Sprintf(
-				"会议通知于%s发出，会议不得在此之前召开（%s）。请核对日期；确已提前召开的，请按通知重新召开",
-				s.Called.Long(), law,
-			),
-		}}
-	case held.Before(s.Called.AddDays(s.NoticeDays)):
-		return []procedure.Finding{{
-			Level: procedure.Warn,
-			Code:  "convention.short_notice",
-			Field: "held",
-			Message: fmt.Sprintf("会议通知于%s发出，距会议召开不足 %d 日，仅限特殊情况（%s）。请核对日期",
-				s.Called.Long(), s.NoticeDays, law),
-		}}
+	case called.IsZero() && !f.Has(MeetingAwaitsNotice):
+		out.Block("convention.called", calledField, "请填写会议通知的张贴日期")
+	case called.IsZero() || f.Held.IsZero():
+	case f.Held.Before(called):
+		out.Block("convention.held", "held",
+			"会议日期早于通知发出日期（%s）。请核对；通知此前已在社区张贴的，请在「会议通知发出日期」中填写张贴日期", called.Long())
+	case f.Held.Before(called.AddDays(noticeDays)):
+		out.Warn("convention.short_notice", "held",
+			"会议通知于%s发出，距会议召开不足 %d 日，仅限特殊情况（%s）。请核对日期", called.Long(), noticeDays, law)
 	}
-	return nil
+	return out
 }

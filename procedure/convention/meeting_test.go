@@ -9,33 +9,71 @@ import (
 	"gongzhi/procedure"
 )
 
+var published = calendar.Date{Year: 2026, Month: 6, Day: 2}
+
 func TestAMeetingFollowsItsNotice(t *testing.T) {
 	t.Parallel()
-	called := calendar.Date{Year: 2026, Month: 6, Day: 2}
-	notice := func(days int, by procedure.Actor) procedure.Event {
-		return procedure.NewEvent(procedure.NoticePosted, called.AddDays(days).Start(), by, "",
-			procedure.Posted{What: NoticeMeeting, Least: &calendar.Period{N: 10, Unit: calendar.Day}})
-	}
+	day := published.AddDays
+	var none calendar.Date
 
+	for name, c := range map[string]struct {
+		form      Form
+		published calendar.Date
+		want      string
+	}{
+		"on the tenth day": {Form{Version: 3, Held: day(10)}, published, ""},
+		"on the ninth day": {Form{Version: 3, Held: day(9)}, published, "warn convention.short_notice"},
+		"before it":        {Form{Version: 3, Held: day(-1)}, published, "block convention.held"},
+		"earlier on paper": {Form{Version: 3, Called: day(-11), Held: day(-1)}, published, ""},
+		"only on paper":    {Form{Version: 3, Called: day(-11), Held: day(-1)}, none, ""},
+		"on the same day":  {Form{Version: 3, Called: day(-1), Held: day(-1)}, none, "warn convention.short_notice"},
+		"afterwards":       {Form{Version: 3, Called: day(0), Held: day(-1)}, none, "block convention.held"},
+		"no day is known":  {Form{Version: 3, Held: day(-1)}, none, "block convention.called"},
+		"version 2, early": {Form{Version: 2, Held: day(-1)}, published, "block convention.held"},
+		"version 2, short": {Form{Version: 2, Held: day(0)}, published, "warn convention.short_notice"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			got := ""
+			for _, f := range checkNoticePeriod(c.form, c.published, 10) {
+				got += string(f.Level) + " " + f.Code
+			}
+			require.Equal(t, c.want, got)
+		})
+	}
+}
+
+func TestTheLastNoticeOfTheWorkflowCallsTheMeeting(t *testing.T) {
+	t.Parallel()
+	post := func(days int, by procedure.Actor, notice procedure.Posted) procedure.Event {
+		return procedure.NewEvent(procedure.NoticePosted, published.AddDays(days).Start(), by, "", notice)
+	}
+	_, notice := Facts{}.DisplayNotice(NoticeMeeting)
 	events := []procedure.Event{
-		notice(-30, procedure.SystemEngine),
-		notice(0, procedure.SystemEngine),
-		notice(12, procedure.Actor{User: "operator"}),
+		post(-30, procedure.SystemEngine, notice),
+		post(0, procedure.SystemEngine, notice),
+		post(12, procedure.Actor{User: "operator"}, notice),
 	}
 
 	s, err := Fold(events)
 	require.NoError(t, err)
-	for days, want := range map[int]procedure.Weight{
-		-1: procedure.Block,
-		0:  procedure.Warn,
-		9:  procedure.Warn,
-		10: "",
-	} {
-		found := checkNoticePeriod(called.AddDays(days), s)
-		var got procedure.Weight
-		for _, f := range found {
-			got += f.Level
-		}
-		require.Equal(t, want, got, "%d days after the notice", days)
-	}
+	require.Equal(t, published, s.Called)
+
+	s, err = Fold(append(events, post(20, procedure.SystemEngine, Facts{}.PaperNotice(NoticeMeeting))))
+	require.NoError(t, err)
+	require.Zero(t, s.Called, "the platform does not know when a notice was posted on paper")
+}
+
+func TestANoticeThatWasPostedOnPaperAnnouncesNoTimeOrPlace(t *testing.T) {
+	t.Parallel()
+	form := []byte(`{"version": 3, "title": "居民公约", "why": "养犬", "text": "遛狗牵绳。"}`)
+	_, published := Facts{}.DisplayNotice(NoticeMeeting)
+
+	here, err := writeNotice(published, form, nil)
+	require.NoError(t, err)
+	onPaper, err := writeNotice(Facts{}.PaperNotice(NoticeMeeting), form, nil)
+	require.NoError(t, err)
+
+	require.Contains(t, here.Body.String(), "会议时间")
+	require.NotContains(t, onPaper.Body.String(), "会议时间")
 }

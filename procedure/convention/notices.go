@@ -1,6 +1,8 @@
 package convention
 
 import (
+	"encoding/json"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
@@ -22,6 +24,28 @@ func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	return title, procedure.Posted{What: what, Title: f.Title + "：" + title, Signed: f.Host, Text: text}
 }
 
+// PaperNotice returns the notice which states that the draft, or the meeting's notice, was posted in the community
+// before it was entered here. It has no display period of its own.
+func (f Facts) PaperNotice(what string) procedure.Posted {
+	_, notice := f.DisplayNotice(what)
+	notice.Text = "召开" + f.Body.Name() + "、表决《" + f.Title + "》的通知已在社区张贴。"
+	if what == NoticeOpinions {
+		notice.Text = "公约草案已于" + f.DraftPosted.Long() + "在社区张贴，征求居民意见。"
+	}
+	return notice.WithFacts(noticeFacts{OnPaper: true})
+}
+
+// noticeFacts are stored with a notice.
+type noticeFacts struct {
+	OnPaper bool `json:"on_paper"`
+}
+
+// isOnPaper reports whether a notice is a PaperNotice.
+func isOnPaper(notice procedure.Posted) bool {
+	var facts noticeFacts
+	return json.Unmarshal(notice.Facts, &facts) == nil && facts.OnPaper
+}
+
 // writeNotice returns what a notice takes from the form: the meeting's time and place, the committee's office, and the
 // text of the convention as it then stands.
 func writeNotice(notice procedure.Posted, raw []byte, _ []procedure.Event) (procedure.Content, error) {
@@ -36,7 +60,9 @@ func writeNotice(notice procedure.Posted, raw []byte, _ []procedure.Event) (proc
 		heading = "附：公约草案"
 	case NoticeMeeting:
 		heading = "附：提请表决的公约"
-		rows = blocks.Join(form.meetingRows(calendar.DateOf(notice.From)), rows)
+		if !isOnPaper(notice) {
+			rows = blocks.Join(form.meetingRows(calendar.DateOf(notice.From)), rows)
+		}
 	}
 	return procedure.Content{Body: blocks.Join(rows, blocks.Heading(heading), blocks.Text(form.Text))}, nil
 }
@@ -61,8 +87,13 @@ func lacksQuorum(m Meeting) bool { return m.Eligible > 0 && m.Present > 0 && !m.
 // previewNotices returns the notice that an answer to a stage would publish, or nil. It publishes nothing.
 func (f Facts) previewNotices(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {
 	what := f.noticeForAnswer(stage, answer)
-	if what == "" {
+	switch {
+	case answer == CalledOnPaper:
+		return []procedure.Posted{f.PaperNotice(NoticeMeeting)}
+	case what == "":
 		return nil
+	case what == NoticeOpinions && !f.DraftPosted.IsZero():
+		return []procedure.Posted{f.PaperNotice(what)}
 	}
 	_, p := f.DisplayNotice(what)
 	return []procedure.Posted{p}

@@ -8,10 +8,9 @@ import (
 // State is the current state of the revision of a residents' convention, computed from its events.
 type State struct {
 	procedure.History
-	// Called is the day of the last meeting notice, or zero. NoticeDays is the minimum number of days between
-	// notice and meeting.
-	Called     calendar.Date
-	NoticeDays int
+	// Called is the day on which the platform published the last meeting notice. It is zero if there is none, or if
+	// that notice was posted on paper.
+	Called calendar.Date
 }
 
 // Fold computes the state from the events of a case.
@@ -21,9 +20,9 @@ func Fold(events []procedure.Event) (s State, err error) {
 		if n.What != NoticeMeeting || !n.Actor.IsSystem() { // an operator only displays it again
 			continue
 		}
-		s.Called, s.NoticeDays = calendar.DateOf(n.At), 0
-		if n.Least != nil {
-			s.NoticeDays = n.Least.N
+		s.Called = calendar.DateOf(n.At)
+		if isOnPaper(n.Posted) {
+			s.Called = calendar.Date{}
 		}
 	}
 	return s, err

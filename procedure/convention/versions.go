@@ -1,17 +1,35 @@
 package convention
 
-import "gongzhi/procedure"
+import (
+	"slices"
 
-// A case keeps the version of the steps under which it was filed. This file lists how the earlier version of a
-// convention's revision differs from the current one.
+	"gongzhi/procedure"
+)
 
-// The ways in which version 1 differs from today's steps.
+// A case keeps the version of the steps under which it was filed. This file lists how the earlier versions of a
+// convention's revision differ from the current one.
+
+// The ways in which version 1 differs from version 2.
 const (
 	// RejectionEndsCase means that the case closes as soon as a meeting is entered that has not adopted the convention.
 	RejectionEndsCase procedure.Difference = "rejection ends the case"
 )
 
-var versions = procedure.Versions{{RejectionEndsCase}}
+// The ways in which version 2 differs from today's steps.
+const (
+	// FilerStudiesOwnDraft means that a Party secretary is asked about a draft that she has filed herself.
+	FilerStudiesOwnDraft procedure.Difference = "the filer studies her own draft"
+	// MeetingAwaitsNotice means that every meeting is called on the platform, and can be entered only after the period
+	// of that notice.
+	MeetingAwaitsNotice procedure.Difference = "the meeting awaits its notice"
+	// ReportIsATask means that the committee sends an adopted convention to the street in a task of its own.
+	ReportIsATask procedure.Difference = "the report is a task"
+)
+
+var versions = procedure.Versions{
+	{RejectionEndsCase},
+	{FilerStudiesOwnDraft, MeetingAwaitsNotice, ReportIsATask},
+}
 
 // Has reports whether the form's version of the steps has a difference.
 func (f Form) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }
@@ -22,4 +40,23 @@ func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).
 // declareVersion changes today's declaration into that of the version with p's differences.
 func declareVersion(p *procedure.Procedure) {
 	p.Graph = drawFlowchart(p.Differences)
+	for i, stage := range p.Stages {
+		p.Stages[i] = declareStage(stage, p.Differences)
+	}
+}
+
+// declareStage returns one of today's stages as the version with these differences has it.
+func declareStage(s procedure.Stage, differences procedure.Differences) procedure.Stage {
+	s.Options = slices.Clone(s.Options)
+	if s.Name == Draft.Name && differences.Has(MeetingAwaitsNotice) {
+		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == CalledOnPaper })
+	}
+	if s.Name == Assembly.Name && differences.Has(MeetingAwaitsNotice) {
+		s.DayField, s.NoEarlierDay = "held", false
+		s.Undated = "通知期满后召开，日期由居民委员会确定"
+	}
+	if s.Name == Assembly.Name && differences.Has(ReportIsATask) {
+		s.Options[0].Then = []string{Report.Name}
+	}
+	return s
 }

@@ -40,7 +40,7 @@ for (const size of ["wide", "phone"]) {
         assert.equal(await page.locator("#f_present").count(), 0, "the assembly has not met yet");
         await page.locator(".finding, .plan").first().waitFor();
         await shot(page, `convention-form-${size}`);
-        await page.getByRole("button", { name: "提交社区党组织研究" }).click();
+        await page.getByRole("button", { name: "提交公约草案" }).click();
         await page.waitForURL(/\/cases\/XW-GY/);
         const number = decodeURIComponent(page.url().split("/").at(-1));
 
@@ -69,7 +69,7 @@ for (const size of ["wide", "phone"]) {
         await shot(page, `convention-assembly-${size}`);
         await page.locator(".act-buttons .ant-btn-primary").click();
         await page.locator(".act").waitFor({ state: "detached" });
-        await page.getByText("将通过的公约报送街道备案").first().waitFor();
+        await page.getByText("审查公约是否合法并备案").first().waitFor();
         await shot(page, `convention-case-${size}`);
       }));
   });

@@ -47,6 +47,54 @@ func fills(moment, stage string, m convention.Meeting) wt.Scene {
 	})
 }
 
+// laterConventionScripts are in version 3 of the steps. In the first, a meeting is held on the fifth day after its
+// notice, has no quorum, and is called again. In the second, everything up to the meeting was done on paper before the
+// filing, by a director who is also the Party secretary.
+func laterConventionScripts() []wt.Script {
+	party := wt.Person("景书", "0101", procedure.PartySecretary)
+	households := convention.Meeting{Body: convention.Households}
+	enough := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 902, Yes: 655}
+	half := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 820, Yes: 800}
+
+	here := wt.Script{
+		Name:   "convention-v3",
+		Start:  wt.Monday,
+		Filing: conventionFiling(),
+		State:  procedure.Completed,
+		Street: "XW-01",
+		Until:  "2026-11-05 00:00",
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-08 10:00", "study", procedure.Agree, party),
+			wt.Passes("2026-09-16 01:00"),
+			fills("2026-09-16 10:00", "draft", households),
+			fills("2026-09-21 20:00", "assembly", half),
+			fills("2026-10-12 20:00", "assembly", enough),
+			wt.Says("2026-10-15 10:00", "filing", procedure.Accept, wt.Street("XW-01")),
+			wt.Says("2026-10-16 10:00", "publication", procedure.Publish, wt.Director("0101")),
+		},
+	}
+
+	called := fills("2026-09-08 10:10", "draft", households).
+		WithCommands(func(cmd *procedure.Command) { cmd.Answer = convention.CalledOnPaper })
+	onPaper := here
+	onPaper.Name = "convention-on-paper"
+	onPaper.Scenes = []wt.Scene{
+		called,
+		fills("2026-09-08 10:20", "assembly", enough),
+		wt.Says("2026-09-10 10:00", "filing", procedure.Accept, wt.Street("XW-01")),
+		wt.Says("2026-09-11 10:00", "publication", procedure.Publish, wt.Director("0101")),
+	}
+
+	return []wt.Script{
+		here.WithFacts("", map[string]any{procedure.VersionField: 3}),
+		onPaper.WithFacts("", map[string]any{
+			procedure.VersionField: 3,
+			"draft_posted":         "2026-08-10",
+			"studied_by_filer":     true,
+		}),
+	}
+}
+
 func conventionScripts() []wt.Script {
 	const start = wt.Monday
 	chair := wt.Director("0101")
@@ -64,7 +112,7 @@ func conventionScripts() []wt.Script {
 
 	enough := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 902, Yes: 655}
 	half := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 820, Yes: 800}
-	return []wt.Script{
+	earlier := []wt.Script{
 		{
 			Name:   "convention",
 			Start:  start,
@@ -125,4 +173,5 @@ func conventionScripts() []wt.Script {
 			Scenes: []wt.Scene{wt.Says("2026-09-08 10:00", "study", procedure.Object, party)},
 		},
 	}
+	return append(earlier, laterConventionScripts()...)
 }

@@ -1,6 +1,8 @@
 package polls
 
 import (
+	"maps"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/convention"
@@ -23,6 +25,7 @@ var conventionBodies = []string{"residents", "households", "representatives"}
 // assembly is a meeting on a convention, as it is registered.
 type assembly struct {
 	Text, Body             string
+	Called                 calendar.Date `json:"called_on"`
 	Held                   calendar.Date
 	Eligible, Present, Yes int64
 }
@@ -92,19 +95,32 @@ func fileConvention(w *sim.World) {
 	for _, aim := range assemblyAims() {
 		w.Coverage[aim.key()] += 0
 	}
-	fileConventionFor(w, sim.Pick(w, w.Communities).Code, nextAim(w, assemblyAims()))
+
+	more := sim.Object{}
+	if w.Chance(80) {
+		more["version"] = w.Between(2, int(convention.Procedure().Versions().Latest()))
+	}
+	if w.Chance(30) {
+		more["draft_posted"] = w.Today().AddDays(-w.Between(0, 30)).String()
+	}
+	fileConventionFor(w, sim.Pick(w, w.Communities).Code, nextAim(w, assemblyAims()), more)
 }
 
-// fileConventionFor files a convention whose first meeting is going to land on an aim.
-func fileConventionFor(w *sim.World, community string, aim assemblyAim) *sim.Case {
+// fileConventionFor files a convention whose first meeting is going to land on an aim. more has further fields
+// of its form.
+func fileConventionFor(w *sim.World, community string, aim assemblyAim, more sim.Object) *sim.Case {
 	by := w.Actor(community, procedure.CommunityDirector)
 	form := sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": sim.Pick(w, conventionBodies)}
-	if w.Chance(80) {
-		form["version"] = convention.Procedure().Versions().Latest()
-	}
+	maps.Copy(form, more)
 	c, r := w.FileDriven(by, "convention", form, aim.drive)
 	r.Must()
 	return c
+}
+
+// conventionOf returns the form of a convention as it stands.
+func conventionOf(c *sim.Case) (form convention.Form) {
+	c.Decode(c.Filing.Form, &form)
+	return form
 }
 
 func driveConvention(c *sim.Case) sim.Driver { return sim.Pick(c.W, assemblyAims()).drive(c) }
@@ -115,6 +131,7 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 		aim.body, _ = t.Form["body"].(string)
 		a := drawAssembly(w, aim)
 		t.Form["held"] = w.Today().String()
+		t.Form["called_on"] = w.Today().AddDays(-w.Between(0, 20)).String()
 		t.Form["eligible"] = a.Eligible
 		t.Form["present"] = a.Present
 		t.Form["yes"] = a.Yes
@@ -148,6 +165,9 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 				}
 			case "draft":
 				t.Form["body"], t.Form["text"] = aim.body, "一、遛狗牵绳。\n二、电动自行车不进楼道。"
+				if !conventionOf(c).Has(convention.MeetingAwaitsNotice) && w.Chance(30) {
+					t.Answer = convention.CalledOnPaper
+				}
 			case "rejection":
 				t.Answer = sim.Pick(w, t.Offers).Answer
 			case "filing":

@@ -1,8 +1,12 @@
 package polls
 
 import (
+	"cmp"
+
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/convention"
 	"gongzhi/test/sim"
 )
 
@@ -18,25 +22,51 @@ func checkConvention(c *sim.Case) {
 }
 
 // checkConventionPeriods holds that the draft, the notice of each meeting and the adopted text are displayed for
-// their whole periods.
+// their whole periods. A draft that was posted on paper counts from that day.
 func checkConventionPeriods(c *sim.Case) {
 	displays := sim.NewNoticeDisplays(c, map[string]int{
 		"opinions": draftOpinionDays,
 		"notice":   meetingNoticeDays,
 		"display":  disclosureDays,
 	})
+	form := conventionOf(c)
 	for _, e := range c.Events {
-		displays.Read(e)
+		switch paperNoticeOf(c, e) {
+		case "":
+			displays.Read(e)
+		case "opinions":
+			displays.Until["opinions"] = sim.DatesInNotice(string(e.Data))[0].AddDays(draftOpinionDays)
+		}
+
 		switch stage := stageEntered(c, e); {
 		case stage == "draft":
 			displays.RequireOver("opinions", e)
-		case stage == "assembly":
+		case stage == "assembly" && form.Has(convention.MeetingAwaitsNotice):
 			displays.RequireOver("notice", e)
 			delete(displays.Until, "notice") // the next meeting needs its own
 		case e.Type == procedure.CaseClosed && c.Case.State == procedure.Completed:
 			displays.RequireOver("display", e)
 		}
 	}
+}
+
+// paperNoticeOf returns the kind of an event's notice if that only states a display on paper, and otherwise "".
+func paperNoticeOf(c *sim.Case, e cases.EventView) string {
+	var notice struct {
+		What   string
+		Stated struct {
+			OnPaper bool `json:"on_paper"`
+		}
+	}
+	if e.Type != procedure.NoticePosted {
+		return ""
+	}
+
+	c.Decode(e.Data, &notice)
+	if !notice.Stated.OnPaper {
+		return ""
+	}
+	return notice.What
 }
 
 // checkAssemblies holds that a meeting without a quorum is called again, that one which rejects the draft goes no
@@ -63,13 +93,14 @@ func checkAssemblies(c *sim.Case) {
 		case answered && p.Stage == "assembly":
 			met, undecided = assembly{}, true
 			c.Decode(e.Fields, &met)
+			called = cmp.Or(met.Called, called)
 			if met.Held.Before(called) {
 				c.Failf("convention.held", "the meeting of %s was called on %s", met.Held, called)
 			}
 		case e.Type == procedure.NoticePosted && p.What == "notice" && e.Actor.IsSystem():
 			called = calendar.DateOf(e.At)
 			treatAs(voteInvalid)
-		case e.Type == procedure.StageEntered && p.Stage == "report":
+		case e.Type == procedure.StageEntered && (p.Stage == "report" || p.Stage == "filing"):
 			treatAs(votePassed)
 		case e.Type == procedure.StageEntered && p.Stage == "rejection",
 			e.Type == procedure.CaseClosed && c.Case.State == procedure.Rejected:

@@ -13,15 +13,13 @@ func TestEachThresholdDecidesAnAssembly(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, conventionModel(), func(w *sim.World) {
 		for _, aim := range assemblyAims() {
-			c := fileConventionFor(w, w.Communities[0].Code, aim)
+			c := fileConventionFor(w, w.Communities[0].Code, aim, sim.Object{"version": 3})
 			sim.StepUntil(c, func() bool { return w.Coverage[aim.key()] > 0 })
 			switch {
 			case aim.side == justMet:
-				require.True(t, c.At("report"), aim.key())
+				require.True(t, c.At("filing"), aim.key())
 			case aim.threshold == quorumHeads:
-				require.NotNil(t, c.Waiting("notice"), aim.key())
-			case c.Case.State == procedure.Rejected: // version 1 ends at once
-				continue
+				require.True(t, c.At("assembly"), aim.key())
 			default:
 				require.True(t, c.At("rejection"), aim.key())
 			}
@@ -42,7 +40,7 @@ func TestConventionInvariantsNoticeFaults(t *testing.T) {
 			body:      "representatives",
 			threshold: quorumHeads,
 			side:      justMet,
-		})
+		}, sim.Object{"version": 2})
 
 		withoutDetours(c, "draft", "assembly")
 		w.PlayOut()

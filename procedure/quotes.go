@@ -35,6 +35,7 @@ func Quotes(pack string) []Quote {
 			{"agenda_notice", "会议通知不少于 15 日"},
 			{"voting_period", "表决期 30 日"},
 			{"petition_either", petitionBoth},
+			{rules.ResidentShare, unnamedShare},
 		}
 	case "cn.rcl2025.convention":
 		return []Quote{{"opinions", "草案公示 7 日"}}
@@ -82,6 +83,9 @@ const (
 	petitionEither = "人数或者面积须有一项达到"
 )
 
+// unnamedShare is the phrase for the share of a residents' vote, as long as the district has chosen none.
+const unnamedShare = "按本区另定比例同意"
+
 // newQuoteReplacer returns a replacer that puts the pack's values in the place of the defaults in its Quotes.
 func newQuoteReplacer(pack rules.Pack) (*strings.Replacer, error) {
 	defaults, err := rules.Load(pack.ID)
@@ -90,6 +94,9 @@ func newQuoteReplacer(pack rules.Pack) (*strings.Replacer, error) {
 		phrase := strings.Replace(q.Phrase, defaults.Figures[q.Figure].Text(), pack.Figures[q.Figure].Text(), 1)
 		if q.Phrase == petitionBoth && pack.Figures[q.Figure].Value != 0 {
 			phrase = petitionEither
+		}
+		if q.Phrase == unnamedShare && pack.Figures[q.Figure].Value != 0 {
+			phrase = pack.Figures[q.Figure].Text() + "同意（本区规定）"
 		}
 		pairs = append(pairs, q.Phrase, phrase)
 	}

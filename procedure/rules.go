@@ -129,6 +129,10 @@ func (p Procedure) Under(r Rules) (Procedure, error) {
 	p.Stages = slices.Clone(p.Stages)
 	p.Displays = slices.Clone(p.Displays)
 	p.Schema, p.UI = json.RawMessage(requote.Replace(string(p.Schema))), json.RawMessage(requote.Replace(string(p.UI)))
+	if p.UI, err = withFigures(p.UI, pack); err != nil {
+		return p, fmt.Errorf("the layout of %s: %w", p.Kind, err)
+	}
+
 	for i, s := range p.Stages {
 		p.Stages[i] = s.Under(pack.Local)
 		p.Stages[i].Undated = requote.Replace(s.Undated)
@@ -138,4 +142,25 @@ func (p Procedure) Under(r Rules) (Procedure, error) {
 		p.Displays[i].Basis = d.Basis.Under(pack.Local, nil)
 	}
 	return p, nil
+}
+
+// withFigures returns a form's layout with the pack's values in its hint "figures", which names the figures that decide
+// what the form offers.
+func withFigures(layout json.RawMessage, pack rules.Pack) (json.RawMessage, error) {
+	var named struct{ Figures map[string]int64 }
+	_ = json.Unmarshal(layout, &named) // an unreadable layout names no figures
+	if len(named.Figures) == 0 {
+		return layout, nil
+	}
+	//workflowcheck:ignore it fills a map
+	for key := range named.Figures {
+		named.Figures[key] = pack.Figures[key].Value
+	}
+
+	var hints map[string]any
+	if err := json.Unmarshal(layout, &hints); err != nil {
+		return nil, err
+	}
+	hints["figures"] = named.Figures
+	return json.Marshal(hints)
 }

@@ -110,7 +110,7 @@ func (s Silent) Warning() string {
 // ConsentRule is a named rule by which a vote on a renovation is judged. It is a value;
 // WithSilent and WithoutQuorum return changed copies.
 type ConsentRule struct {
-	ID         string        `json:"id" doc:"the id of the rule: cc278.* follow art. 278 of the Civil Code, and lift.* are for adding a lift. seed75.of_all needs the consent of 75 % of the whole roll, and seed75.of_participating that of 75 % of the participants; both are policy advice, not law"`
+	ID         string        `json:"id" doc:"the id of the rule: cc278.* follow art. 278 of the Civil Code, and lift.* are for adding a lift. seed75.of_all needs the consent of 75 % of the whole roll, and seed75.of_participating that of 75 % of the participants; both are policy advice, not law. local.of_all and local.of_participating count in the same ways with the share that the district has set, which tests states"`
 	Title      string        `json:"title" doc:"the Chinese name of the rule"`
 	Text       string        `json:"text" doc:"the explanation of the rule for the notice, in Chinese"`
 	Sources    []Source      `json:"sources" doc:"the texts on which the rule rests"`

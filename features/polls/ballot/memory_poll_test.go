@@ -187,7 +187,7 @@ func (s *memoryPoll) cast(i int, c ballot.Choice) string {
 	v := &s.voters[i]
 	v.N, v.Choice = v.N+1, c
 	text := ballot.LeafText(number, v.Pseudonym, v.N, c, v.Weight, ballot.Web,
-		opens.Add(time.Duration(len(s.leaves))*time.Second), "cc278.special")
+		opens.Add(time.Duration(len(s.leaves))*time.Second), s.poll.Rule.ID)
 	if s.poll.Sealed {
 		salt, sealed := ballot.Commit(number, c)
 		text = ballot.SaltLeaf(text, salt)

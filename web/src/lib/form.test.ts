@@ -4,12 +4,14 @@ import {
   copyForm,
   type FieldSchema,
   type FormHints,
+  fittingChoices,
   formToSend,
   isAsked,
   linesOf,
   sectionsOf,
   subjectOf,
   valueText,
+  withUsualChoices,
   withDefaults,
 } from "./form";
 
@@ -186,5 +188,37 @@ describe("subjectOf", () => {
     [{}, ""],
   ])("finds %o by %s", (form, words) => {
     expect(subjectOf(form)).toBe(words);
+  });
+});
+
+describe("fields that follow from another", () => {
+  const hints: FormHints = {
+    choices: {
+      rule: { by: "kind", of: { owners: ["law"], residents: ["usual", "local"] }, needs: { local: "share" } },
+    },
+    figures: { share: 0 },
+    when: { proxy: { kind: "residents" } },
+    otherwise: { proxy: true },
+  };
+
+  it("offers the choices that fit, and a local one only where its figure is set", () => {
+    expect(fittingChoices("rule", { kind: "owners" }, hints)).toEqual(["law"]);
+    expect(fittingChoices("rule", { kind: "residents" }, hints)).toEqual(["usual"]);
+    expect(fittingChoices("rule", { kind: "residents" }, { ...hints, figures: { share: 3 } })).toEqual([
+      "usual",
+      "local",
+    ]);
+    expect(fittingChoices("kind", { kind: "owners" }, hints)).toBeUndefined();
+  });
+
+  it("takes the usual choice only when the deciding field changes", () => {
+    const chosen = { kind: "residents", rule: "local" };
+    expect(withUsualChoices(chosen, { ...chosen, kind: "owners" }, hints).rule).toBe("law");
+    expect(withUsualChoices(chosen, { ...chosen, title: "车棚" }, hints).rule).toBe("local");
+  });
+
+  it("sends the implied value of a hidden field, and the chosen value of a shown one", () => {
+    expect(formToSend({ kind: "owners", proxy: false }, hints).proxy).toBe(true);
+    expect(formToSend({ kind: "residents", proxy: false }, hints).proxy).toBe(false);
   });
 });

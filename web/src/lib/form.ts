@@ -44,6 +44,12 @@ export interface FormHints {
   movable?: string;
   /** Shows a field only when other fields have one of the named values; true means «filled in». */
   when?: Record<string, Record<string, unknown>>;
+  /** The value that is sent for a field while `when` hides it. Without one, the field is left out. */
+  otherwise?: Record<string, unknown>;
+  /** The choices of a field that depend on another field. */
+  choices?: Record<string, DependentChoices>;
+  /** The district's values of the figures that `choices` needs. */
+  figures?: Record<string, number>;
   /** Draws an empty field only while the check has a finding with one of these codes. */
   after_finding?: Record<string, string[]>;
   /** The first day of a range of dates, by the field of its last day. */
@@ -67,6 +73,15 @@ export interface FormHints {
   /** The words of the button that files the form, and what follows, where they are not the usual ones. */
   submit?: string;
   after?: string;
+}
+
+interface DependentChoices {
+  /** The field on which they depend. */
+  by: string;
+  /** The choices for each value of that field. The first is the usual one. */
+  of: Record<string, unknown[]>;
+  /** By choice, the figure that must not be 0 for it to be offered. */
+  needs?: Record<string, string>;
 }
 
 interface FormSection {
@@ -115,6 +130,27 @@ export function isAsked(field: string, form: Record<string, unknown>, hints: For
     }
     return Array.isArray(wanted) ? [value].flat().some((one) => wanted.includes(one)) : value === wanted;
   });
+}
+
+/** The choices of a field that fit the other values, or undefined if all do. */
+export function fittingChoices(field: string, form: Record<string, unknown>, hints: FormHints): unknown[] | undefined {
+  const choices = hints.choices?.[field];
+  return choices?.of[String(form[choices.by])]?.filter((choice) => {
+    const figure = choices.needs?.[String(choice)];
+    return figure === undefined || Boolean(hints.figures?.[figure]);
+  });
+}
+
+/** Returns `after` with the usual choice in each field whose choices depend on a value that has changed. */
+export function withUsualChoices(
+  before: Record<string, unknown>,
+  after: Record<string, unknown>,
+  hints: FormHints,
+): Record<string, unknown> {
+  const usual = Object.entries(hints.choices ?? {})
+    .filter(([, { by }]) => before[by] !== after[by])
+    .map(([field]) => [field, fittingChoices(field, after, hints)?.[0] ?? after[field]]);
+  return { ...after, ...Object.fromEntries(usual) };
 }
 
 /** The fields that the user can fill in now. The server's check is asked which of them it requires. */
@@ -357,9 +393,11 @@ export function writtenAt(form: Record<string, unknown>, hints: FormHints): Reco
   return Object.fromEntries(Object.entries(formToSend(form, hints)).filter(([f]) => !hints.settled?.includes(f)));
 }
 
-/** The form without hidden fields, empty values and empty lists. */
+/** The form without empty values and empty lists. A hidden field is left out, or has its value of `otherwise`. */
 export function formToSend(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints)));
+  const asked = Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints));
+  const implied = Object.entries(hints.otherwise ?? {}).filter(([field]) => !isAsked(field, form, hints));
+  return Object.fromEntries([...asked, ...implied]);
 }
 
 export function isEmpty(v: unknown): boolean {

@@ -125,3 +125,34 @@ it("counts score sheets in place of listing them, and still finds a member in th
   const sheets = { field: "sheets", step: "评审报告", title: "评分表", allowed: true };
   expect(groupChoices([sheets], [], marked, marked.form, "卞评", String)[0]?.choices[0]?.text).toBe("2 张");
 });
+
+/** A vote with the fields that depend on who is counted. */
+function voteOf(stored: Filing["form"]) {
+  const properties = { counting: {}, proxy: { default: false }, parking: { default: true } };
+  const ui = { when: { proxy: { counting: "household" }, parking: { counting: "owner" } }, otherwise: { proxy: true } };
+  return {
+    vote: { form: stored, schema: { properties }, ui } as unknown as Filing,
+    before: { proxy: false, parking: true, ...stored },
+    all: Object.keys(properties).map((field) => ({ field, title: field, step: "申请", allowed: true })),
+  };
+}
+
+it("gives a vote that is corrected to a count by owners what a new one would have", () => {
+  const { vote, before, all } = voteOf({ counting: "household", proxy: false });
+  expect(changedValues(all, vote, before, { counting: "owner" })).toEqual({
+    counting: "owner",
+    proxy: true,
+    parking: true,
+  });
+});
+
+it("leaves an earlier vote of owners without mandates until somebody corrects that", () => {
+  const offered = (stored: Filing["form"]) => {
+    const { vote, before, all } = voteOf(stored);
+    expect(changedValues(all, vote, before, {})).toEqual({});
+    return groupChoices(all, [], vote, before, "", String).flatMap((g) => g.choices.map((c) => c.field));
+  };
+  expect(offered({ counting: "owner", proxy: false })).toContain("proxy");
+  expect(offered({ counting: "owner" })).toContain("proxy");
+  expect(offered({ counting: "owner", proxy: true })).not.toContain("proxy");
+});

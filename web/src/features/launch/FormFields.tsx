@@ -4,7 +4,7 @@ import type { ErrorSchema, RJSFSchema, UiSchema } from "@rjsf/utils";
 import { useMemo, useState } from "react";
 import type { Finding, FormData, Procedure } from "../../api/types";
 import { RequiredPaths } from "../../components/RequiredMark";
-import type { FieldSchema } from "../../lib/form";
+import { type FieldSchema, withUsualChoices } from "../../lib/form";
 import type { FormFieldsContext } from "./context";
 import { featureWidgets } from "./featureWidgets";
 import { ArrayItemTemplate, ArrayTemplate, FieldTemplate, ObjectTemplate } from "./templates";
@@ -89,7 +89,7 @@ export function FormFields(props: Props) {
         noValidate
         tagName="div"
         idPrefix="f"
-        onChange={(e) => onChange(e.formData ?? {})}
+        onChange={(e) => onChange(withUsualChoices(form, e.formData ?? {}, ui))}
         onBlur={(id) => afterPress(() => setTouched((old) => new Set(old).add(id.split("_").slice(1).join("_"))))}
       >
         {/* The page has its own button. */}

@@ -14,7 +14,7 @@ import { useDayCells } from "../../components/useDayCells";
 import { useUnitName } from "../../components/useUnitName";
 import { useUnits } from "../../components/useUnits";
 import { dayFormats, parseDay, shortDay } from "../../lib/dates";
-import type { FieldSchema } from "../../lib/form";
+import { type FieldSchema, fittingChoices } from "../../lib/form";
 import { districtUnits, ownUnits, unitGroups } from "../../lib/units";
 import { splitAllWords, splitKeywords, splitOrganisations, textOfWords } from "../../lib/wordList";
 import { NameInput } from "../registers/NameInput";
@@ -61,8 +61,13 @@ function TextareaWidget(props: Props) {
 function SelectWidget(props: Props) {
   const { id, value, onChange, onBlur, options } = props;
   const required = useContext(RequiredPaths);
-  // A deprecated choice is valid, but is shown only in a form that already has it.
-  const offered = (options.enumOptions ?? []).filter((o) => !o.schema?.deprecated || o.value === value);
+  const { form, procedure } = props.registry.formContext as FormFieldsContext;
+  const isInRow = id !== `f_${props.name}`;
+  const fitting = isInRow ? undefined : fittingChoices(props.name, form, procedure.ui);
+  // A choice that is deprecated or does not fit is shown only in a form that already has it.
+  const offered = (options.enumOptions ?? []).filter(
+    (o) => o.value === value || (!o.schema?.deprecated && (fitting?.includes(o.value) ?? true)),
+  );
   const choices = offered.map((o) => ({ value: o.value, label: o.label }));
   if (props.multiple) {
     return (
@@ -78,7 +83,6 @@ function SelectWidget(props: Props) {
       />
     );
   }
-  const isInRow = id !== `f_${props.name}`;
   const areShort = !isInRow && choices.every((choice) => choice.label.length <= 6);
   if (choices.length <= (areShort ? 10 : 4)) {
     const isRequired = required.some((path) => id === `f_${path.replaceAll(".", "_")}`);

@@ -95,16 +95,6 @@ func Parse(raw []byte) (Form, error) {
 	return f, err
 }
 
-// Earlier is an earlier vote that did not pass.
-type Earlier struct {
-	Number  string
-	Scheme  string        // estate and matter, as Facts.Title
-	Content string        // see polling.FailedVote.Content
-	Again   calendar.Date // the first day on which the same scheme may be voted on again
-	// Provisional is true until the vote's result is final. Until then, the same scheme may be filed but not announced.
-	Provisional bool
-}
-
 // Scheme returns the name of what is voted on: "Estate：Title", or only Title if it already begins with
 // the estate's name.
 func (f Form) Scheme() string {
@@ -114,22 +104,15 @@ func (f Form) Scheme() string {
 	return f.Estate + "：" + f.Title
 }
 
-// repeats reports whether the vote e had the same estate and title as f, even if e.Scheme was stored with
-// the estate twice.
-func (f Form) repeats(e Earlier) bool {
-	return e.Scheme == f.Scheme() || e.Scheme == f.Estate+"："+f.Title
-}
+// ConsentRule returns the consent rule that the form selects, among the built-in ones and those that the district
+// offers (local).
+func (f Form) ConsentRule(local ...rules.ConsentRule) (rules.ConsentRule, error) {
+	for _, r := range local {
+		if r.ID == f.Rule {
+			return r.WithSilent(f.Silent)
+		}
+	}
 
-// revises reports whether f states another question, other work or another cost than the vote e did. Spacing is no
-// difference, and neither is leaving out the work and its cost.
-func (f Form) revises(e Earlier) bool {
-	was := strings.Join(strings.Fields(e.Content), "")
-	is := strings.Join(strings.Fields(f.Question+f.Effect+f.Cost), "")
-	return strings.TrimSpace(f.Effect+f.Cost) != "" && is != was
-}
-
-// ConsentRule returns the consent rule that the form selects.
-func (f Form) ConsentRule() (rules.ConsentRule, error) {
 	r, err := rules.FindConsentRule(f.Rule)
 	if err != nil {
 		return r, err
@@ -142,6 +125,8 @@ type Context struct {
 	Today  calendar.Date
 	Failed []Earlier
 	Either bool // a joint proposal needs only its share of owners or of area, not both (PetitionEither)
+	// Local are the rules with the district's own share, if it offers one.
+	Local []rules.ConsentRule
 }
 
 // Check validates the form of a vote.
@@ -189,13 +174,15 @@ func Check(form Form, context Context) []procedure.Finding {
 	}
 
 	out = append(out, form.checkProposer(context.Either)...)
-	rule, err := form.ConsentRule()
+	rule, err := form.ConsentRule(context.Local...)
 	switch usual := usualCounts[form.LegalKind]; {
 	case usual.prefix == "":
 		out.Block("consent.animal", "animal", "请选择表决类型。")
+	case strings.HasPrefix(form.Rule, localRulePrefix) && len(context.Local) == 0:
+		out.Block("consent.rule", "rule", "本区未另定居民表决的同意比例，请选择%s。", usual.choices)
 	case err != nil:
 		out.Block("consent.rule", "rule", "请选择适用规则和未交表决票的处理方式。")
-	case !strings.HasPrefix(form.Rule, usual.prefix):
+	case !form.hasFittingRule():
 		out.Block("consent.rule", "rule", "所选规则不适用于该表决类型，请选择%s；也可改选表决类型（animal）。", usual.choices)
 	case !rule.Admits(form.Counting):
 		admitted := slicex.Map(rule.Counting, func(c rules.Counting) string {
@@ -212,19 +199,7 @@ func Check(form Form, context Context) []procedure.Finding {
 	if w := form.Silent.Warning(); w != "" {
 		out.Warn("consent.silent", "silent", "%s", w)
 	}
-	return append(out, form.checkCoolOff(context.Today, context.Failed)...)
-}
-
-// checkCoolOff blocks a scheme that has failed in an earlier vote, until its cooling-off period is over.
-func (f Form) checkCoolOff(today calendar.Date, failed []Earlier) (out procedure.Findings) {
-	for _, e := range failed {
-		if f.repeats(e) && !f.revises(e) && today.Before(e.Again) {
-			out.Block("consent.cool_off", "title",
-				"同一方案在 %s 中未通过，自%s起方可再次表决；方案已修改的，请写明修改后的实施内容和费用。",
-				e.Number, e.Again.Long())
-		}
-	}
-	return out
+	return append(out, form.warnOfRejection(context.Today, context.Failed)...)
 }
 
 // Facts holds what the workflow decides on.
@@ -266,9 +241,9 @@ type Facts struct {
 }
 
 // Facts returns the workflow's facts, with the chosen rule pinned. by is the organiser, and proxies the most ballots
-// that one agent may cast if the form allows proxies.
-func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
-	rule, err := f.ConsentRule()
+// that one agent may cast if the form allows proxies. local are the rules that the district offers.
+func (f Form) Facts(by procedure.Actor, proxies int64, local ...rules.ConsentRule) (Facts, error) {
+	rule, err := f.ConsentRule(local...)
 	if err != nil {
 		return Facts{}, err
 	}

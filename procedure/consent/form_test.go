@@ -26,9 +26,9 @@ func good() Form {
 	}
 }
 
-func refusals(f Form, failed ...Earlier) []string {
+func refusals(f Form) []string {
 	var out []string
-	for _, x := range Check(f, Context{Today: day("2026-11-22"), Failed: failed}) {
+	for _, x := range Check(f, Context{Today: day("2026-11-22")}) {
 		if x.Level == procedure.Block {
 			out = append(out, x.Code)
 		}
@@ -83,32 +83,6 @@ func TestCheck(t *testing.T) {
 			require.Equal(t, []string{tc.code}, refusals(f))
 		})
 	}
-}
-
-// The same scheme waits for its cool-off: until the day before, not on the day itself, and another
-// scheme does not wait.
-func TestCheck_CoolOff(t *testing.T) {
-	t.Parallel()
-	f := good()
-	require.Equal(t, []string{"consent.cool_off"}, refusals(f, Earlier{
-		Number: "XW-BJ-2026-001",
-		Scheme: f.Scheme(),
-		Again:  day("2026-11-23"),
-	}))
-	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: f.Scheme(), Again: day("2026-11-22")}))
-
-	named := f
-	named.Title = f.Estate + "增设充电桩"
-	require.Equal(t, named.Title, named.Scheme(), "the estate is named once")
-	for _, stored := range []string{named.Title, f.Estate + "：" + named.Title} {
-		require.Equal(t, []string{"consent.cool_off"}, refusals(named, Earlier{
-			Number: "XW-BJ-2026-001",
-			Scheme: stored,
-			Again:  day("2026-11-23"),
-		}), stored)
-	}
-
-	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: "听雨花园：车库照明", Again: day("2026-11-23")}))
 }
 
 // What is doubtful in law is said, and does not block.

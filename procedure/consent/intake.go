@@ -2,7 +2,6 @@ package consent
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -26,12 +25,13 @@ func Intake(r polling.Reads) procedure.Intake {
 		Corrections:      corrections(),
 		DraftNotice:      procedure.DraftParsed(Facts.draftNotice),
 		WriteNotice:      writeNotice,
-		RefusedAnswers:   i.RefusedAnswers,
 		Matter:           describeMatter,
 		Brief:            i.brief,
 		BriefEndsAt:      procedure.Executing,
 		WarnsOnly: procedure.WarnedStages{
 			codeOrdinary:                 {Advice.Name},
+			codeCoolOff:                  {Advice.Name},
+			codeProposer:                 {Advice.Name},
 			polling.CodeNoOffice:         nil,
 			procedure.CodeOpinionMissing: {Witnessing.Name, Settle.Name, Conditions.Name, Ruling.Name},
 		},
@@ -62,8 +62,7 @@ func writeNotice(notice procedure.Posted, form []byte, before []procedure.Event)
 	return content, err
 }
 
-// Check validates a proposed vote, including the waiting period after a failed vote on the same scheme, and
-// plans its timetable.
+// Check validates a proposed vote and plans its timetable.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
@@ -76,9 +75,13 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return procedure.Check{}, err
 	}
 
-	failed = slices.DeleteFunc(failed, func(e Earlier) bool { return e.Provisional })
-	against := Context{Today: calendar.DateOf(now), Failed: failed, Either: figures[PetitionEither] == 1}
-	check := procedure.Check{Findings: Check(form, against), Proposed: form.proposeCount()}
+	against := Context{
+		Today:  calendar.DateOf(now),
+		Failed: failed,
+		Either: figures[PetitionEither] == 1,
+		Local:  pack.LocalConsentRules(),
+	}
+	check := procedure.Check{Findings: Check(form, against), Proposed: form.propose()}
 	check.Findings = append(check.Findings, form.warnOfLowerMajority()...)
 	if who.Actor.Role == procedure.OwnersCommittee && form.Estate != "" {
 		check.Findings = append(check.Findings, describeHost(form)...)
@@ -92,47 +95,6 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
 	check.Plan, err = planTimetable(ctx, t, form, now)
 	return check, err
-}
-
-// RefusedAnswers refuses to announce a vote whose scheme has failed in another vote since this one was filed.
-func (i intake) RefusedAnswers(
-	ctx context.Context, number, stage string, now time.Time,
-) (map[procedure.Answer]*procedure.Error, error) {
-	if stage != Scheme.Name {
-		return nil, nil
-	}
-
-	filed, err := i.Filed(ctx, number)
-	if err != nil || filed == nil {
-		return nil, err
-	}
-	form, err := Parse(filed.Form)
-	if err != nil {
-		return nil, err
-	}
-
-	events, err := i.Events(ctx, number, 0, 1)
-	if err != nil {
-		return nil, err
-	}
-	var begun procedure.History
-	if err := begun.Fold(events, nil); err != nil {
-		return nil, err
-	}
-
-	cal, err := i.Calendar(ctx, "")
-	if err != nil {
-		return nil, err
-	}
-
-	failed, err := i.loadFailedVotes(ctx, filed.Unit, cal, begun.Pinned.Figures)
-	if blocks := form.checkCoolOff(calendar.DateOf(now), failed); len(blocks) > 0 {
-		return map[procedure.Answer]*procedure.Error{
-			procedure.Submit: procedure.Conflictf(blocks[0].Code, "%s", blocks[0].Message),
-		}, err
-	}
-
-	return nil, err
 }
 
 // describeHost tells an owners' committee how its notices will be signed, since the name is derived from
@@ -172,38 +134,6 @@ func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.
 	return t.Plan, t.Err
 }
 
-// loadFailedVotes returns the unit's failed votes, each with the day from which the same scheme may be voted on again.
-func (i intake) loadFailedVotes(
-	ctx context.Context, unit string, cal *calendar.Calendar, figures map[string]int64,
-) ([]Earlier, error) {
-	votes, err := i.FailedVotes(ctx, unit)
-	if err != nil {
-		return nil, err
-	}
-
-	period, err := procedure.Span{Figure: CoolOff, Unit: calendar.Day}.Period(figures)
-	if err != nil {
-		return nil, err
-	}
-
-	var out []Earlier
-	for _, v := range votes {
-		d, err := cal.Deadline(v.Ended, calendar.Within(period), nil)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, Earlier{
-			Number:      v.Number,
-			Scheme:      v.Title,
-			Content:     v.Content,
-			Again:       d.Day.AddDays(1),
-			Provisional: v.Provisional,
-		})
-	}
-
-	return out, nil
-}
-
 // File returns the filing and the title of a vote.
 func (i intake) File(
 	ctx context.Context, form Form, who procedure.Filer, now time.Time,
@@ -213,7 +143,7 @@ func (i intake) File(
 		return procedure.Filing{}, "", err
 	}
 
-	facts, err := form.Facts(who.Actor, pack.Values()[ProxiesPerAgent])
+	facts, err := form.Facts(who.Actor, pack.Values()[ProxiesPerAgent], pack.LocalConsentRules()...)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -3,7 +3,6 @@ package consent
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -75,62 +74,6 @@ func findingsOf(code string, found []procedure.Finding) (out []string) {
 
 func finding(level procedure.Weight, field, message string) string {
 	return string(level) + " " + field + " " + message
-}
-
-// failedVote is a vote on the scheme of good() that failed on 20 August. Its 90 days end on 18 November.
-func failedVote(isProvisional bool) []polling.FailedVote {
-	return []polling.FailedVote{
-		{Number: "BJ-1", Title: good().Scheme(), Ended: day("2026-08-20").Start(), Provisional: isProvisional},
-	}
-}
-
-const coolOffText = "同一方案在 BJ-1 中未通过，自2026年11月19日（周四）起方可再次表决；方案已修改的，请写明修改后的实施内容和费用。"
-
-func TestOnlyAFinalResultRefusesAFilingDuringTheCoolOff(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		isProvisional bool
-		today         string
-		want          []string
-	}{
-		"the last day of the cool-off": {false, "2026-11-18", []string{finding(procedure.Block, "title", coolOffText)}},
-		"the day after it":             {false, "2026-11-19", nil},
-		"a provisional result":         {true, "2026-11-18", nil},
-	} {
-		in := Intake(community{failed: failedVote(c.isProvisional)})
-		check, err := in.Check(t.Context(), encode(t, good()), filerIn(procedure.CommunityDirector),
-			day(c.today).Start())
-		require.NoError(t, err, name)
-		require.Equal(t, c.want, findingsOf("consent.cool_off", check.Findings), name)
-	}
-}
-
-func TestEvenAProvisionalResultHoldsBackTheNoticeOfTheSameScheme(t *testing.T) {
-	t.Parallel()
-	reads := community{
-		failed: failedVote(true),
-		filed:  &procedure.Filed{Form: encode(t, good())},
-		events: []procedure.Event{
-			event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Figures: figures(t)}}),
-		},
-	}
-	refused := func(stage, today string) map[procedure.Answer]*procedure.Error {
-		answers, err := Intake(reads).RefusedAnswers(t.Context(), "BJ-2", stage, day(today).Start())
-		require.NoError(t, err)
-		return answers
-	}
-	want := map[procedure.Answer]*procedure.Error{
-		procedure.Submit: procedure.Conflictf("consent.cool_off", coolOffText),
-	}
-	require.Equal(t, want, refused(Scheme.Name, "2026-11-18"))
-	require.Empty(t, refused(Scheme.Name, "2026-11-19"))
-	require.Empty(t, refused(Roll.Name, "2026-11-18"), "only the notice waits")
-
-	reads.broken = errors.New("the store is down")
-	_, err := Intake(reads).RefusedAnswers(t.Context(), "BJ-2", Scheme.Name, day("2026-11-18").Start())
-	require.ErrorIs(t, err, reads.broken)
-	reads.filed = nil
-	require.Empty(t, refused(Scheme.Name, "2026-11-18"), "there is no such case")
 }
 
 func TestAnOwnersCommitteeIsToldHowItsNoticesAreSigned(t *testing.T) {
@@ -278,27 +221,4 @@ func TestALocalRuleLetsAPetitionMeetOneShareOnly(t *testing.T) {
 		i := slices.IndexFunc(check.Findings, func(f procedure.Finding) bool { return f.Code == "consent.petition" })
 		require.Equal(t, want, check.Findings[i].Level)
 	}
-}
-
-func TestAChangedSchemeMayKeepItsTitle(t *testing.T) {
-	t.Parallel()
-	failed := failedVote(false)
-	failed[0].Content = good().Question + "改建车棚18万元"
-	for content, isRefused := range map[[2]string]bool{
-		{"改建车棚", "9万元"}: false, {"修补车棚", "18万元"}: false, {"改建车棚", "18 万元"}: true, {"", ""}: true,
-	} {
-		form := good()
-		form.Effect, form.Cost = content[0], content[1]
-		check, err := Intake(community{failed: failed}).Check(t.Context(), encode(t, form),
-			filerIn(procedure.CommunityDirector), day("2026-11-18").Start())
-		require.NoError(t, err)
-		require.Equal(t, isRefused, len(findingsOf("consent.cool_off", check.Findings)) > 0, content)
-	}
-}
-
-func TestOtherCandidatesInTheQuestionReviseAScheme(t *testing.T) {
-	t.Parallel()
-	form := Form{Question: "是否选甲为委员？", Effect: "成立业委会"}
-	require.False(t, form.revises(Earlier{Content: "是否选甲为委员？成立业委会"}))
-	require.True(t, form.revises(Earlier{Content: "是否选乙为委员？成立业委会"}))
 }

@@ -35,9 +35,12 @@ var proposers = map[string]string{
 	ByLocalUnit:  "驻区单位",
 }
 
-// allowedProposers lists who may propose a vote of each legal kind. For owners it follows the national guidelines
-// (指导规则), and the residents' committee steps in where there is no owners' committee. For residents it follows how
-// topics are collected from them (议题征集). For a lift it names those with a direct interest.
+// codeProposer is the code of the findings on who proposes.
+const codeProposer = "consent.proposer"
+
+// allowedProposers lists who proposes a vote of each legal kind. For owners it follows the national guidelines
+// (指导规则), and the residents' committee steps in where there is no owners' committee. Only that list is binding. For
+// residents it follows how topics are collected from them (议题征集). For a lift it names those with a direct interest.
 var allowedProposers = map[string][]string{
 	Owners278: {ByCommittee, ByPetition, ByResidents, ByStreet},
 	Resident:  {ByResidents, ByPeople, ByGrid, ByLocalUnit},
@@ -83,26 +86,34 @@ func (f Form) parsePetition() (p rules.Petition, faults procedure.Findings) {
 	return p, faults
 }
 
-// checkProposer checks that the proposer may propose this kind of vote, and that an owners' petition has enough
+// checkProposer checks that the proposer is a usual one for this kind of vote, and that an owners' petition has enough
 // signers. either means that the petition needs only the required share of owners or of area, not both.
-func (f Form) checkProposer(either bool) []procedure.Finding {
-	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
-		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}
+func (f Form) checkProposer(either bool) (out procedure.Findings) {
+	if proposers[f.Proposer] == "" {
+		out.Block(codeProposer, "proposer", "请选择提议人。")
+		return out
 	}
 
-	allowed := allowedProposers[f.LegalKind]
-	switch {
-	case proposers[f.Proposer] == "":
-		return say(procedure.Block, "consent.proposer", "proposer", "请选择提议人。")
-	case allowed != nil && !slices.Contains(allowed, f.Proposer):
-		names := slicex.Map(allowed, func(by string) string { return proposers[by] })
-		return say(procedure.Block, "consent.proposer", "proposer",
-			"该表决类型可选的提议人："+strings.Join(names, "；")+"。")
-	case f.Proposer != ByPetition &&
-		(f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != ""):
-		return say(procedure.Block, "consent.petition", "proposer", "联名的人数和面积仅在业主联名提议时填写。")
-	case f.Proposer != ByPetition:
-		return nil
+	if usual := allowedProposers[f.LegalKind]; usual != nil && !slices.Contains(usual, f.Proposer) {
+		names := strings.Join(slicex.Map(usual, func(by string) string { return proposers[by] }), "；")
+		if f.LegalKind == Owners278 {
+			out.Block(codeProposer, "proposer", "该表决类型可选的提议人：%s。", names)
+			return out
+		}
+		out.Warn(codeProposer, "proposer", "该表决类型的提议人一般为：%s。请核对，公告将写明所选的提议人。", names)
+	}
+
+	return append(out, f.checkPetition(either)...)
+}
+
+// checkPetition checks the numbers of an owners' petition. Only a joint decision of owners needs a share of signers.
+func (f Form) checkPetition(either bool) (out procedure.Findings) {
+	const code = "consent.petition"
+	if f.Proposer != ByPetition {
+		if f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != "" {
+			out.Block(code, "proposer", "联名的人数和面积仅在业主联名提议时填写。")
+		}
+		return out
 	}
 
 	p, faults := f.parsePetition()
@@ -114,14 +125,16 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	const source = "依据：业主大会和业主委员会指导规则（建房〔2009〕274号）。"
 	switch {
 	case err != nil:
-		return say(procedure.Block, "consent.petition", "petition_heads", err.Error()+"。")
-	case !v.Met && v.Heads:
-		return say(procedure.Block, "consent.petition", "petition_area", v.Text+source)
-	case !v.Met:
-		return say(procedure.Block, "consent.petition", "petition_heads", v.Text+source)
+		out.Block(code, "petition_heads", "%s。", err)
+	case f.LegalKind != Owners278:
+	case v.Met:
+		out.Fine(code, "petition_heads", "%s", v.Text+source)
+	case v.Heads:
+		out.Block(code, "petition_area", "%s", v.Text+source)
+	default:
+		out.Block(code, "petition_heads", "%s", v.Text+source)
 	}
-
-	return say(procedure.Fine, "consent.petition", "petition_heads", v.Text+source)
+	return out
 }
 
 // ProposedBy returns the proposer as a notice names them.

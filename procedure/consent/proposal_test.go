@@ -3,6 +3,7 @@ package consent
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -36,11 +37,20 @@ func TestCheck_WhoProposes(t *testing.T) {
 			f.LegalKind = animal
 			f.Rule = rule[animal]
 			f.Proposer = by
-			want := []string(nil)
-			if !strings.Contains(" "+strings.Join(allowed, " ")+" ", " "+by+" ") {
-				want = []string{"consent.proposer"}
+			var refused, said []string
+			if !slices.Contains(allowed, by) {
+				said = []string{string(procedure.Warn)}
+				if animal == Owners278 {
+					refused, said = []string{codeProposer}, []string{string(procedure.Block)}
+				}
 			}
-			require.Equal(t, want, refusals(f), "%s by %s", animal, by)
+			require.Equal(t, refused, refusals(f), "%s by %s", animal, by)
+
+			var levels []string
+			for _, found := range findingsOf(codeProposer, Check(f, Context{})) {
+				levels = append(levels, strings.Fields(found)[0])
+			}
+			require.Equal(t, said, levels, "%s by %s", animal, by)
 		}
 	}
 
@@ -233,15 +243,39 @@ func TestEachFigureOfAPetitionIsRefusedForAnotherProposer(t *testing.T) {
 
 func TestAWrongProposerIsToldWhoMayPropose(t *testing.T) {
 	t.Parallel()
-	for kind, names := range map[string]string{
-		Owners278: "业委会或者物管会；业主联名；居委会；街道办事处、乡镇人民政府",
-		UnitLift:  "本单元、本楼栋的业主；业委会或者物管会；居委会",
+	for kind, want := range map[string]string{
+		Owners278: finding(procedure.Block, "proposer",
+			"该表决类型可选的提议人：业委会或者物管会；业主联名；居委会；街道办事处、乡镇人民政府。"),
+		UnitLift: finding(procedure.Warn, "proposer",
+			"该表决类型的提议人一般为：本单元、本楼栋的业主；业委会或者物管会；居委会。请核对，公告将写明所选的提议人。"),
 	} {
 		found := Form{LegalKind: kind, Proposer: ByGrid}.checkProposer(false)
-		require.Equal(t, []string{
-			finding(procedure.Block, "proposer", "该表决类型可选的提议人："+names+"。"),
-		}, findingsOf("consent.proposer", found))
+		require.Equal(t, []string{want}, findingsOf(codeProposer, found))
 	}
+}
+
+func TestOnlyAJointDecisionNeedsAFifthOfTheOwnersToSign(t *testing.T) {
+	t.Parallel()
+	f := petition()
+	f.PetitionHeads = 2
+	require.Equal(t, []string{"consent.petition"}, refusals(f))
+
+	f.LegalKind, f.Rule = UnitLift, "lift.cc278"
+	require.Empty(t, refusals(f))
+	f.PetitionHeads = f.PetitionAllHeads + 1
+	require.Equal(t, []string{"consent.petition"}, refusals(f), "more signers than owners")
+}
+
+func TestTheNoticeOfAResidentsVoteNamesTheStreetThatProposedIt(t *testing.T) {
+	t.Parallel()
+	f := residentsVote("seed75.of_all")
+	f.Proposer = ByStreet
+	filing, _, err := Intake(communityIn{street: "湖滨街道"}).File(t.Context(), encode(t, f),
+		filerIn(procedure.CommunityDirector), time.Time{})
+	require.NoError(t, err)
+	facts, err := decodeFacts(filing)
+	require.NoError(t, err)
+	require.Equal(t, "湖滨街道办事处", facts.ProposedBy())
 }
 
 // communityIn is a community below the street of that name.

@@ -1,15 +1,23 @@
 package consent
 
 import (
+	"maps"
 	"strings"
 
 	"gongzhi/rules"
 )
 
+// usualExtension is the extension of the voting period that the form suggests, in days. It is the platform's own
+// default, and a filing that names none has no extension.
+const usualExtension = 7
+
+// localRulePrefix begins the ids of the rules with a district's own share, which only a vote of residents can take.
+const localRulePrefix = "local."
+
 // usualCounts has the defaults that the form suggests for each legal kind of vote: the majority rule, and whether
 // owners, households or residents are counted.
 var usualCounts = map[string]struct {
-	prefix   string // the prefix of the ids of all rules that fit
+	prefix   string // the prefix of the ids of all built-in rules that fit
 	rule     string
 	counting rules.Counting
 	choices  string // the rules that fit, in the form's words and with their codes
@@ -34,13 +42,28 @@ var usualCounts = map[string]struct {
 	},
 }
 
+// hasFittingRule reports whether the form's rule is one for its legal kind.
+func (f Form) hasFittingRule() bool {
+	if strings.HasPrefix(f.Rule, localRulePrefix) {
+		return f.LegalKind == Resident
+	}
+	return strings.HasPrefix(f.Rule, usualCounts[f.LegalKind].prefix)
+}
+
+// propose returns the values that the form suggests for the fields that the filer leaves alone.
+func (f Form) propose() map[string]any {
+	proposed := map[string]any{"extension": usualExtension}
+	maps.Copy(proposed, f.proposeCount())
+	return proposed
+}
+
 // proposeCount returns the suggestions for the fields that depend on the legal kind.
 func (f Form) proposeCount() map[string]any {
 	usual, isKnown := usualCounts[f.LegalKind]
 	if !isKnown {
 		return nil
 	}
-	if strings.HasPrefix(f.Rule, usual.prefix) && f.Counting != usual.counting { // the filer has chosen the unit
+	if f.hasFittingRule() && f.Counting != usual.counting { // the filer has chosen the unit
 		return map[string]any{"rule": usual.rule}
 	}
 	return map[string]any{"rule": usual.rule, "counting": usual.counting}

@@ -32,3 +32,37 @@ func TestTheCountingUnitIsSuggestedUnlessTheFilerHasChosenAnother(t *testing.T) 
 	require.Equal(t, rules.ByHousehold, suggested("seed75.of_all", rules.ByHousehold))
 	require.Nil(t, suggested("seed75.of_all", rules.ByResident))
 }
+
+func TestAnExtensionIsSuggestedAndNeverAssumed(t *testing.T) {
+	t.Parallel()
+	check, err := intake{community{}}.Check(t.Context(), good(), procedure.Filer{}, day("2026-03-02").End())
+	require.NoError(t, err)
+	require.Equal(t, 7, check.Proposed["extension"])
+	require.Zero(t, goodFacts(t).Extension, "a filing that names no extension has none")
+}
+
+func TestTheFormOffersEachKindOnlyRulesAndUnitsThatFitAndTheUsualOnesFirst(t *testing.T) {
+	t.Parallel()
+	var layout struct {
+		Choices struct {
+			Rule     struct{ Of map[string][]string }
+			Counting struct{ Of map[string][]rules.Counting }
+		}
+	}
+	require.NoError(t, json.Unmarshal(Procedure().UI, &layout))
+	pack, err := offeringTwoThirds().Load(PackID)
+	require.NoError(t, err)
+
+	for kind, usual := range usualCounts {
+		ids, units := layout.Choices.Rule.Of[kind], layout.Choices.Counting.Of[kind]
+		require.Equal(t, usual.rule, ids[0])
+		require.Equal(t, usual.counting, units[0])
+		for _, id := range ids {
+			f := Form{LegalKind: kind, Rule: id, Silent: rules.SilentAbsent}
+			rule, err := f.ConsentRule(pack.LocalConsentRules()...)
+			require.NoError(t, err)
+			require.True(t, f.hasFittingRule(), id)
+			require.ElementsMatch(t, rule.Counting, units, id)
+		}
+	}
+}

@@ -99,37 +99,3 @@ func TestTheStreetHeadRulesWhereTheOfficeWorksInTheCommunity(t *testing.T) {
 		require.NotContains(t, objections(), upheldObjectionText)
 	})
 }
-
-func TestACopyThatIsFiledBeforeAVoteFailsWaitsForTheCoolOff(t *testing.T) {
-	t.Parallel()
-	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
-		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justShort}
-		form := sim.Object{"counting": "household", "title": "同一方案", "extension": 0}
-		first := fileVote(w, aim, form)
-		copied := sim.Object{
-			"animal":   ownersVote,
-			"rule":     "cc278.ordinary",
-			"estate":   "望江花园",
-			"title":    "同一方案",
-			"question": "是否同意？",
-			"proposer": "residents_committee",
-			"counting": "owner",
-		}
-		second, r := w.FileDriven(first.organiser(), "consent", copied, func(*sim.Case) sim.Driver {
-			return sim.Driver{}
-		})
-		r.Must()
-		withoutDetours(first.Case, "roll")
-		sim.StepTo(first.Case, "settle")
-		_, r = w.FileDriven(first.organiser(), "consent", copied, func(*sim.Case) sim.Driver { return sim.Driver{} })
-		require.True(t, r.OK(), "a provisional result refuses no filing")
-
-		sim.SendAnswer(second, "advice", procedure.Agree, sim.Reply{}).Must()
-		importTwoHomes(&consentPoll{Case: second})
-		sim.SendAnswer(second, "roll", procedure.Publish, sim.Reply{}).Must()
-		passWait(second, "roll")
-		sim.SendAnswer(second, "roll-objections", procedure.Submit, sim.Reply{}).Must()
-		require.True(t,
-			sim.SendAnswer(second, "scheme", procedure.Submit, sim.Reply{Attach: true}).Says("consent.cool_off"))
-	})
-}

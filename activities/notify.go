@@ -178,6 +178,7 @@ func (p *Notifier) newParcel(d notify.Delivery) notify.Parcel {
 		Link:     p.linkOf(d),
 		Choice:   d.Choice,
 		External: d.Message.External,
+		Reminder: d.Message.Reminder,
 	}
 	if d.Kind.ForResident() {
 		parcel.Link, parcel.Result = "", d.Message.Remark

@@ -299,3 +299,20 @@ func TestMailPace(t *testing.T) {
 	require.Equal(t, Posted{Sent: 2, Again: 1}, posted)
 	require.Equal(t, monday.Add(time.Minute), d.results["sun"].Next)
 }
+
+func TestAProviderGetsTheReminderToVotersWithoutALink(t *testing.T) {
+	t.Parallel()
+	one := notify.ResidentDelivery(notify.Message{
+		Kind:     notify.RemindVoter,
+		Case:     "XW-BJ-2026-001",
+		Reminder: &notify.VoterReminder{Organiser: "示例社区", Title: "外墙改造"},
+	}, 0, notify.Tick{Case: monday})
+	one.Claim, one.Choice.Phone = "claim", "13800000001"
+
+	d := &drawer{results: map[string]notify.Result{}, waiting: []notify.Delivery{one}}
+	sms := &bag{}
+	_, err := notifier(d, map[notify.Channel]notify.Sender{notify.SMS: sms}).SendDeliveries(t.Context())
+	require.NoError(t, err)
+	require.Contains(t, sms.sent[0].Brief().Text(), "示例社区提醒您：「外墙改造」")
+	require.Empty(t, sms.sent[0].Link)
+}

@@ -14,12 +14,14 @@ const (
 	ReminderBrief BriefTemplate = "您有一条工作提醒：${kind}，办件编号${number}，请登录查看。"
 	ReceivedBrief BriefTemplate = "您的事项已登记，编号${number}。有了结果会再发短信。"
 	ResultBrief   BriefTemplate = "您的事项（编号${number}）${result}。详情请凭查询码查看，或凭编号向办理单位询问。"
+	VoteBrief     BriefTemplate = "${organiser}提醒您：「${title}」表决将于${day}截止。" +
+		"如尚未表决，请按表决通知信上的方法参加；未收到通知信或有疑问，请联系${contact}。"
 )
 
 // maxVariable is how many characters a template variable may have at the provider Alibaba Cloud (阿里云).
 const maxVariable = 35
 
-// Brief is an SMS for an outside provider: it has no name, title or link.
+// Brief is an SMS for an outside provider: it has no person's name and no link.
 type Brief struct {
 	Template  BriefTemplate
 	Variables map[string]string
@@ -27,6 +29,10 @@ type Brief struct {
 
 // Brief returns the approved SMS template for the parcel's kind, with its variables. The parcel's own text is not used.
 func (p Parcel) Brief() Brief {
+	if p.Reminder != nil {
+		return p.Reminder.Brief()
+	}
+
 	number := truncate(cmp.Or(p.Case, "无"), maxVariable)
 	switch p.Kind {
 	case Received:

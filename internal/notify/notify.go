@@ -65,7 +65,7 @@ const (
 )
 
 // Values lists the values of the type, for the API.
-func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress) }
+func (Kind) Values() []Kind { return append(Kinds(), Digest, Received, Progress, RemindVoter) }
 
 // Kinds lists the kinds that are sent to staff, in the order of the page of templates.
 func Kinds() []Kind {
@@ -107,6 +107,7 @@ var titles = map[Kind]string{
 	System:         "对接系统",
 	Received:       "告知编号",
 	Progress:       "告知结果",
+	RemindVoter:    "提醒住户表决",
 	Lapsed:         "逾期未反馈",
 	Update:         "办件进展",
 	Delayed:        "办件延误",
@@ -240,6 +241,9 @@ type Message struct {
 	// Delays has a key for each delay that a weekly digest or the escalation of a duty reports, so that the next
 	// digests can tell what is new.
 	Delays []string `json:"delays,omitempty"`
+
+	// Reminder is set in a message of the kind RemindVoter.
+	Reminder *VoterReminder `json:"reminder,omitempty"`
 }
 
 // Ending is a community whose committee's term ends.

@@ -16,8 +16,11 @@ const (
 	Progress Kind = "progress" // a reply, a request for more material, an approval or the end
 )
 
+// RemindVoter is the kind of the SMS that reminds a resident of an open vote: see VoterReminder.
+const RemindVoter Kind = "remind_voter"
+
 // ForResident reports whether messages of the kind go to a resident.
-func (k Kind) ForResident() bool { return k == Received || k == Progress }
+func (k Kind) ForResident() bool { return k == Received || k == Progress || k == RemindVoter }
 
 // PerDay returns the most SMS of this kind that one phone number gets a day, because anybody can enter a
 // stranger's number.
@@ -88,7 +91,8 @@ func ResidentMessage(
 }
 
 // ResidentDelivery returns the SMS delivery of m, held through the default quiet hours; the phone number is read from
-// the case at sending. sent counts today's earlier messages of the kind to that number: from PerDay on, the delivery's
+// the case or its roll at sending. sent counts today's earlier messages of the kind to that number: from PerDay on, the
+// delivery's
 // state is Dropped.
 func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	who := procedure.ResidentOf("")
@@ -101,11 +105,11 @@ func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 		Task:    m.Task,
 		At:      m.At,
 		State:   Queued,
-		Held:    DefaultQuietHours().EarliestSendTime(m, SMS, t.Case),
+		Held:    ResidentSendTime(t.Case),
 		Message: m,
 		Letter: Letter{
 			Subject: m.Kind.Title(),
-			Text:    Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text(),
+			Text:    Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark, Reminder: m.Reminder}.Brief().Text(),
 		},
 	}
 

@@ -21,6 +21,8 @@ type Parcel struct {
 	Choice Choice    // with the recipient's addresses
 	// External is set instead of the letter, the person and the addresses in a parcel of the kind ToExternal.
 	External *External
+	// Reminder is set in a parcel of the kind RemindVoter.
+	Reminder *VoterReminder
 }
 
 // ForHolder reports whether a parcel is about a task that its recipient holds. It is false for an escalation, which

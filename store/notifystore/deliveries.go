@@ -249,7 +249,19 @@ func (s *Store) ClaimDeliveries(
 	if list, err = s.removeEndedLines(ctx, tick, list); err != nil {
 		return nil, err
 	}
-	return list, s.fillResidentMobiles(ctx, list)
+	return s.fillResidentMobiles(ctx, tick, list)
+}
+
+// dropUnsent returns the result that drops a claimed delivery without an attempt.
+func dropUnsent(d notify.Delivery, t notify.Tick, reason string) notify.Result {
+	return notify.Result{
+		ID:       d.ID,
+		State:    notify.Dropped,
+		Attempts: d.Attempts - 1,
+		Next:     t.Engine,
+		Held:     d.Held,
+		Reason:   reason,
+	}
 }
 
 // SettleDeliveries stores the results of send attempts and ends their lease. It skips deliveries no longer leased

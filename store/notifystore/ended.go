@@ -76,14 +76,7 @@ func (s *Store) removeEndedLines(
 	for _, d := range claimed {
 		if mayListTasks(d.Message) {
 			if d.Message.Obsolete(ended) || d.Message.IsOutdated(t.Case) {
-				dropped = append(dropped, notify.Result{
-					ID:       d.ID,
-					State:    notify.Dropped,
-					Attempts: d.Attempts - 1,
-					Next:     t.Engine,
-					Held:     d.Held,
-					Reason:   "内容已过时，不再发送",
-				})
+				dropped = append(dropped, dropUnsent(d, t, "内容已过时，不再发送"))
 				continue
 			}
 			err := texts.use(d.Kind, func(words notify.Words) (err error) {

@@ -112,7 +112,7 @@ func (s *Store) fanOutBatch(ctx context.Context, tick notify.Tick, skip int) (*f
 
 		// queued after the mobile numbers were read
 		messages = slices.DeleteFunc(messages, func(m notify.Message) bool {
-			_, known := mobiles[m.Case]
+			_, known := mobiles[residentKey(m)]
 			return m.Kind.ForResident() && tick.IsConfigured(notify.SMS) && !known
 		})
 
@@ -218,7 +218,7 @@ type fanOut struct {
 	choices   map[string]notify.Choice
 	plans     map[string]notify.Plan // by unit
 	templates templates
-	mobiles   map[string]residentNumber // by case
+	mobiles   map[string]residentNumber // by residentKey
 	ended     map[string]bool           // tasks and incidents, by id
 	salts     deliverySalts
 	warnings  notify.Warnings

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -16,8 +17,8 @@ import (
 	"gongzhi/store/db"
 )
 
-// A resident's number stays in the private fields of the case, and is erased with them. No message or
-// delivery holds it.
+// A resident's number stays in the private fields of the case or on its roll, and is erased with them. No message
+// or delivery holds it.
 
 // residentMobile returns the mobile number in a case's form, or "" if there is none that can be read.
 func (r *Reader) residentMobile(ctx context.Context, number string) (string, error) {
@@ -50,27 +51,47 @@ func (r *Reader) residentMobile(ctx context.Context, number string) (string, err
 	return "", nil
 }
 
-// residentNumber is the mobile number in a case's form (or ""), or the error with which it could not be read.
+// residentNumber says where a message to a resident goes, or has the error with which that could not be read.
 type residentNumber struct {
-	mobile string
-	err    error
+	notify.Reach
+	err error
 }
 
-// residentMobiles returns, by case, the mobile number for each message to a resident. Do not call it in a transaction.
-func (r *Reader) residentMobiles(ctx context.Context, messages []notify.Message) map[string]residentNumber {
+// residentKey is the same for all messages to one resident: the case, or the message's source if it is one of many to
+// the voters of a case.
+func residentKey(m notify.Message) string {
+	if m.Reminder != nil {
+		return m.Source
+	}
+	return m.Case
+}
+
+// residentMobiles returns, by residentKey, where each message to a resident goes at a case time. Do not call it in a
+// transaction.
+func (s *Store) residentMobiles(
+	ctx context.Context, messages []notify.Message, now time.Time,
+) map[string]residentNumber {
 	mobiles := map[string]residentNumber{}
 	for _, m := range messages {
-		if _, read := mobiles[m.Case]; read || !m.Kind.ForResident() {
+		if _, read := mobiles[residentKey(m)]; read || !m.Kind.ForResident() {
 			continue
 		}
 
-		mobile, err := r.residentMobile(ctx, m.Case)
+		reach, err := s.reachResident(ctx, m, now)
 		if procedure.AsError(err) != nil { // a case that is gone has no number
 			err = nil
 		}
-		mobiles[m.Case] = residentNumber{mobile, err}
+		mobiles[residentKey(m)] = residentNumber{reach, err}
 	}
 	return mobiles
+}
+
+func (s *Store) reachResident(ctx context.Context, m notify.Message, now time.Time) (notify.Reach, error) {
+	if m.Reminder != nil {
+		return s.core.ReachVoters(ctx, m.Case, m.Reminder.Voters, now)
+	}
+	mobile, err := s.residentMobile(ctx, m.Case)
+	return notify.Reach{Mobile: mobile}, err
 }
 
 // pendingMobiles is residentMobiles for the batch of the outbox after skip messages. It returns nil if SMS is not set
@@ -80,7 +101,7 @@ func (s *Store) pendingMobiles(ctx context.Context, t notify.Tick, skip int) (ma
 		return nil, nil
 	}
 	messages, _, err := pendingMessages(s.db.Write(ctx), skip)
-	return s.residentMobiles(ctx, messages), err
+	return s.residentMobiles(ctx, messages, t.Case), err
 }
 
 // countResidentText increments the day's count of SMS of kind k to a mobile number, returns the previous count, and
@@ -98,13 +119,13 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 
 // addForResident counts and adds m's SMS delivery if the resident has left a number, and marks m as fanned out.
 func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message) error {
-	number := f.mobiles[m.Case]
+	number := f.mobiles[residentKey(m)]
 	if number.err != nil {
 		return number.err
 	}
 
-	if number.mobile != "" {
-		earlier, err := s.countResidentText(tx, f.day, number.mobile, m.Kind)
+	if number.Mobile != "" {
+		earlier, err := s.countResidentText(tx, f.day, number.Mobile, m.Kind)
 		if err != nil {
 			return err
 		}
@@ -117,20 +138,38 @@ func (s *Store) addForResident(tx *gorm.DB, f *fanOut, m notify.Message) error {
 	return nil
 }
 
-// fillResidentMobiles sets the Choice of each delivery to a resident: the mobile number from the form, and
-// default quiet hours. It fails only if ctx ends, which says nothing about the forms.
-func (s *Store) fillResidentMobiles(ctx context.Context, list []notify.Delivery) error {
-	mobiles := s.residentMobiles(ctx, db.Map(list, func(d notify.Delivery) notify.Message { return d.Message }))
-	for i, d := range list {
+// fillResidentMobiles sets the Choice of each claimed delivery to a resident: the mobile number, and default quiet
+// hours. It drops those that are obsolete, and returns the others. A number that cannot be read fails only its
+// delivery.
+func (s *Store) fillResidentMobiles(
+	ctx context.Context, t notify.Tick, claimed []notify.Delivery,
+) ([]notify.Delivery, error) {
+	messages := db.Map(claimed, func(d notify.Delivery) notify.Message { return d.Message })
+	mobiles := s.residentMobiles(ctx, messages, t.Case)
+
+	kept := make([]notify.Delivery, 0, len(claimed))
+	var dropped []notify.Result
+	for _, d := range claimed {
 		if !d.Kind.ForResident() {
+			kept = append(kept, d)
 			continue
 		}
 
-		number := mobiles[d.Case]
-		list[i].Choice = notify.DefaultQuietHours().WithContact(record.Contact{Phone: number.mobile})
-		if number.err != nil {
-			list[i].Unreadable = "办件中居民的手机号无法读取"
+		number := mobiles[residentKey(d.Message)]
+		if number.Obsolete != "" {
+			dropped = append(dropped, dropUnsent(d, t, number.Obsolete))
+			continue
 		}
+
+		d.Choice = notify.DefaultQuietHours().WithContact(record.Contact{Phone: number.Mobile})
+		if number.err != nil {
+			d.Unreadable = "办件中居民的手机号无法读取"
+		}
+		kept = append(kept, d)
 	}
-	return ctx.Err()
+
+	if len(dropped) == 0 {
+		return kept, ctx.Err()
+	}
+	return kept, s.SettleDeliveries(ctx, claimed[0].Claim, dropped)
 }

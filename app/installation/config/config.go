@@ -170,6 +170,7 @@ func (c *Config) variables() []variable {
 		{name: "GONGZHI_SMS_TEMPLATE_REMINDER", value: &c.SMS.Reminder, def: ""},
 		{name: "GONGZHI_SMS_TEMPLATE_RECEIVED", value: &c.SMS.Received, def: ""},
 		{name: "GONGZHI_SMS_TEMPLATE_RESULT", value: &c.SMS.Result, def: ""},
+		{name: "GONGZHI_SMS_TEMPLATE_VOTE", value: &c.SMS.Vote, def: ""},
 	}
 }
 

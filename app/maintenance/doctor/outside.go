@@ -14,6 +14,7 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 
 	"gongzhi/app/installation/filestore"
+	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/notify/channel"
 	"gongzhi/internal/platform/netfault"
@@ -304,7 +305,14 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	}
 
 	trial := "doctor-" + rand.Text()
-	for _, kind := range []notify.Kind{notify.Trial, notify.Received, notify.Progress} {
+	kinds := []notify.Kind{notify.Trial, notify.Received, notify.Progress}
+	count := "三"
+	if settings.Vote != "" {
+		kinds = append(kinds, notify.RemindVoter)
+		count = "四"
+	}
+
+	for _, kind := range kinds {
 		p := notify.Parcel{
 			ID:     trial,
 			Kind:   kind,
@@ -312,12 +320,15 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 			Result: "已办结",
 			Choice: notify.Choice{Phone: e.SMSTo},
 		}
+		if kind == notify.RemindVoter {
+			p.Reminder = &notify.VoterReminder{Organiser: "示例社区", Title: "测试", LastDay: calendar.DateOf(time.Now())}
+		}
 		if err := s.Send(ctx, []notify.Parcel{p})[0]; err != nil {
 			return Findingf(Failed, "“%s”没有发出：%v", p.Brief().Text(), err)
 		}
 	}
 
-	if code := s.AwaitFailure(ctx, e.SMSTo, trial, 3); code != "" {
+	if code := s.AwaitFailure(ctx, e.SMSTo, trial, len(kinds)); code != "" {
 		return Finding{
 			Level:  Failed,
 			Text:   "对方收下了测试短信，运营商没有送出（" + code + "）",
@@ -325,7 +336,7 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 		}
 	}
 
-	return Findingf(OK, "对方收下了三条测试短信，每种一条。收下不等于送到，请在手机上看一看")
+	return Findingf(OK, "对方收下了%s条测试短信，每种一条。收下不等于送到，请在手机上看一看", count)
 }
 
 // workplaceChecks returns the check of the app in 企业微信 or 钉钉. checkSettings reports wrong settings.

@@ -46,6 +46,7 @@ func NewReader(r *core.Reader) *Reader {
 // New returns the store on the core's database, and registers its personal data with the core.
 func New(s *core.Store) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls(), now: s.EngineTime}
+	r := NewReader(s.Reader())
 	s.RegisterPersonal("polls", core.Personal{
 		Rolls:      gorm.Expr("SELECT number FROM polls"),
 		SealFormer: w.encryptLegacyData,
@@ -54,6 +55,7 @@ func New(s *core.Store) *Store {
 			personal.Phones: w.erasePhones,
 			personal.Names:  w.eraseNames,
 		},
+		ReachVoters: r.reachVoters,
 	})
-	return &Store{NewReader(s.Reader()), w}
+	return &Store{r, w}
 }

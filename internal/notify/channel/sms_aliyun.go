@@ -28,7 +28,7 @@ type aliyun struct {
 const (
 	wrongAccount  = "账号或密钥有误，请核对 GONGZHI_SMS_ACCOUNT、GONGZHI_SMS_SECRET"
 	wrongSign     = "签名有误或未通过审核，请核对 GONGZHI_SMS_SIGN"
-	wrongTemplate = "模板有误或未通过审核，请对照手册核对三个模板的编号和变量"
+	wrongTemplate = "模板有误或未通过审核，请对照手册核对各模板的编号和变量"
 	notSubscribed = "账号未开通短信服务，或无发送权限"
 )
 
@@ -74,6 +74,7 @@ func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) 
 		notify.ReminderBrief: a.Reminder,
 		notify.ReceivedBrief: a.Received,
 		notify.ResultBrief:   a.Result,
+		notify.VoteBrief:     a.Vote,
 	}[brief.Template]
 
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, a.URL, nil)

@@ -31,12 +31,17 @@ type CloudSMSConfig struct {
 	Company  string // mas: ecName
 	// The codes of the approved templates at 阿里云.
 	Reminder, Received, Result string
+	// Vote is the code of the template that reminds voters. It is optional: see RemindsVoters.
+	Vote string
 	// Fingerprint is the SHA-256 of the provider's certificate. If it is set, that certificate alone is trusted,
 	// whatever its issuer and name.
 	Fingerprint string
 
 	Timeout time.Duration // the time limit of one request; 0: smsTimeout
 }
+
+// RemindsVoters reports whether the provider, if there is one, can send notify.VoteBrief. 阿里云 needs its template.
+func (c CloudSMSConfig) RemindsVoters() bool { return c.Provider != "aliyun" || c.Vote != "" }
 
 const smsTimeout = 15 * time.Second
 

@@ -232,7 +232,7 @@ type Outcome struct {
 	Asks     Answer      `json:"asks,omitempty" doc:"the answer of the parent's procedure that this case demands of its parent, such as a new purchase (重新采购); absent: nothing"`
 	Vote     *VoteResult `json:"vote,omitempty" doc:"the result of a vote or an election, for a parent case whose procedure is defined as data"`
 	Brief    string      `json:"brief,omitempty" doc:"the result without its advice to the applicant; absent if the result has no advice"`
-	Cause    EndCause    `json:"cause,omitempty" doc:"the reason why approved work has ended early, if the state does not tell it. finished: the applicant has declared it done; delisted: a revision has removed it from the district's list"`
+	Cause    EndCause    `json:"cause,omitempty" doc:"the reason why the case has ended, if the state does not tell it. finished: the applicant has declared approved work done; delisted: a revision has removed the work from the district's list; no_quorum: too few took part in a vote"`
 	Mandates *Mandates   `json:"mandates,omitempty" doc:"the seats and how many are filled, if an election has formed a committee"`
 	// DecidedOn is meant for the parent case.
 	DecidedOn calendar.Date `json:"decided_on,omitzero" doc:"the real day of the decision, if that was entered on a later day"`

@@ -156,6 +156,7 @@ func (r *Reader) decodeCase(number, body string, unit UnitRow) (record.Case, err
 	if err != nil {
 		return c, err
 	}
+	c = withFormerEndCause(c)
 	c.KindName = r.KindName(c.Kind)
 	if p := r.builtIn(c.Kind); p.Ends[c.State] != "" {
 		c.StateName = p.StateName(c.State)

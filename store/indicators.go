@@ -206,7 +206,9 @@ func (r *Reader) describeIndicatorRows(
 	case way == indicators.Cases:
 		cases, err := readCaseMap(db.Fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
 		for i, id := range ids {
-			items[i].Title, items[i].Note = cases[id].Title, r.builtIn(cases[id].Kind).Ending(cases[id].State)
+			c := withFormerEndCause(cases[id])
+			items[i].Title = c.Title
+			items[i].Note = cmp.Or(c.EndCause.Title(), r.builtIn(c.Kind).Ending(c.State))
 		}
 		if err != nil {
 			return nil, err

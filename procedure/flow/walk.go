@@ -27,6 +27,7 @@ type Walk struct {
 // Result is the outcome of a line. The zero value means done or skipped.
 type Result struct {
 	Answer   procedure.Answer   // a stage's answer, or how a linked case or a display has ended
+	Cause    procedure.EndCause // why a linked case has ended, if its state does not tell it
 	Named    procedure.Holder   // the assignee that the answer names (派单)
 	Also     []procedure.Holder // further assignees, if it names several people
 	ReturnTo string
@@ -55,7 +56,7 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 		w.Known = w.Known.With(Value{
 			Name: line.Name,
 			Is:   string(r.Answer),
-			Text: procedure.CaseState(r.Answer).Ending(),
+			Text: cmp.Or(r.Cause.Title(), procedure.CaseState(r.Answer).Ending()),
 		})
 	default:
 		to, acts = w.applyAnswer(list, r)

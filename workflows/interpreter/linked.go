@@ -52,7 +52,11 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 				return over
 			}
 			if answer, decided := flow.Decision(*child.Outcome); decided {
-				return flow.Result{Answer: procedure.Answer(answer), Learnt: c.voteFigures(line, child)}
+				return flow.Result{
+					Answer: procedure.Answer(answer),
+					Cause:  child.Outcome.Cause,
+					Learnt: c.voteFigures(line, child),
+				}
 			}
 			failure = child.Title() + "已结束，未形成结论：" + child.Outcome.Ending()
 			if v := child.Outcome.Vote; v != nil && v.Void {

@@ -185,7 +185,7 @@ func (p *Path) markEnd(g *procedure.Graph, proc procedure.Procedure) {
 		end = g.Step(id)
 	}
 
-	if slices.Index(end.States, p.closed.state) != 0 {
+	if slices.Index(end.States, p.closed.state) != 0 || p.closed.cause != "" {
 		end.Title = cmp.Or(p.closed.cause.Title(), proc.Ending(p.closed.state))
 		end.Exception = p.closed.state != procedure.Completed
 	}

@@ -334,7 +334,7 @@ func (p *Path) noteChild(_ procedure.Event, child procedure.Child) {
 // early ends.
 func (p *Path) close(e procedure.Event, closed procedure.Closed) {
 	state := closed.Outcome.State
-	p.closed = &closing{event: e, state: state, cause: closed.Outcome.Cause}
+	p.closed = &closing{event: e, state: state, cause: closed.Outcome.KnownCause()}
 	if isEarly := p.openStages > 0 || e.Actor.User != "" || p.isWithdrawn; isEarly {
 		return
 	}

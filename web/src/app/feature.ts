@@ -84,6 +84,8 @@ export interface SlotProps {
   accountPanels: { me: Me };
   /** Below the rows of the desk: a form that does some of the listed duties at once. */
   dutyForms: { duties: Duty[] };
+  /** In the header of a case's page: buttons that need more than the case to decide whether they are shown. */
+  caseButtons: CaseProps;
   /** In a case's tab 详情: lines that open (Fold). */
   casePanels: CaseProps;
   /** In a case's list 待您办理: work that is no task (Todo). */

@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import type { Board, CaseDetail, Procedure } from "../../api/types";
+import { canStartAgain, formToStartAgain } from "./again";
+
+const poll = (state: string, outcome?: string) =>
+  ({ state, result: outcome && { verdict: { outcome } } }) as unknown as Board["poll"];
+const ended = { closed_at: "2027-01-04T10:00:00+08:00" } as CaseDetail["case"];
+
+it("starts a vote again that has ended without passing", () => {
+  expect(canStartAgain(ended, poll("final", "invalid"))).toBe(true);
+  expect(canStartAgain(ended, poll("final", "rejected"))).toBe(true);
+  expect(canStartAgain(ended, poll("void", "passed"))).toBe(true);
+  expect(canStartAgain(ended, poll("void"))).toBe(true);
+});
+
+it("does not start a vote again that has passed, still runs or belongs to another case", () => {
+  expect(canStartAgain(ended, poll("final", "passed"))).toBe(false);
+  expect(canStartAgain({ ...ended, closed_at: undefined }, poll("counted", "invalid"))).toBe(false);
+  expect(canStartAgain({ ...ended, parent: "XW-1" }, poll("final", "invalid"))).toBe(false);
+});
+
+it("copies the form without its version and without the settings that were left off", () => {
+  const properties = { version: {}, title: {}, hidden: {}, proxy: {}, extension: {} };
+  const procedure = { schema: { properties }, fixed: ["version"] } as unknown as Procedure;
+  const form = { version: 2, title: "外墙改造", hidden: false, proxy: false, extension: 0 };
+  expect(formToStartAgain(procedure, form)).toEqual({ title: "外墙改造", hidden: false });
+  expect(formToStartAgain(procedure, { proxy: true, extension: 10 })).toEqual({ proxy: true, extension: 10 });
+});

@@ -1,0 +1,22 @@
+import type { Board, CaseDetail, FormData, Procedure } from "../../api/types";
+import { copyForm } from "../../lib/form";
+
+/** Settings that an earlier form left off unless they were sought out. A new vote gets today's defaults for them. */
+const offUnlessChosen = ["proxy", "extension"];
+
+/**
+ * Whether a vote has ended without passing, so that it can be started again. One that another case has opened is
+ * started again from that case.
+ */
+export function canStartAgain(c: CaseDetail["case"], poll: Board["poll"]): boolean {
+  const hasPassed = poll.state !== "void" && poll.result?.verdict.outcome === "passed";
+  return Boolean(c.closed_at) && !c.parent && !hasPassed;
+}
+
+/** The form of a new vote on the scheme of an earlier one, for the latest version of the steps. */
+export function formToStartAgain(
+  { schema, fixed = [] }: Pick<Procedure, "schema" | "fixed">,
+  form: FormData,
+): FormData {
+  return copyForm(schema, form, [...fixed, ...offUnlessChosen.filter((field) => !form[field])]);
+}

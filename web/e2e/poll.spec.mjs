@@ -39,8 +39,7 @@ async function nameOf(page, login) {
 /** Votes on the residents' page and returns the number of the receipt. */
 async function byCode(page, code, words) {
   await page.goto(`/v#${code}`);
-  await page.getByLabel(words, { exact: true }).check();
-  await page.getByRole("button", { name: "下一步，确认" }).click();
+  await page.getByRole("button", { name: words, exact: true }).click();
   await page.getByRole("button", { name: `确认${words}，提交` }).click();
   await page.getByRole("heading", { name: "您的票已收到" }).waitFor();
   return (await page.locator(".r-tracker").innerText()).replaceAll("-", "");
@@ -115,7 +114,7 @@ for (const size of ["wide", "phone"]) {
         const secrets = page.locator("p:has-text('输入您的投票码：') + p");
         await secrets.nth(14).waitFor();
         codes = await secrets.allInnerTexts();
-        assert.equal(await page.getByRole("img", { name: "二维码" }).count(), 15);
+        assert.equal(await page.getByRole("img", { name: "二维码" }).count(), 30);
         await shot(page, `letters-${size}`);
         assert.equal(new Set(codes).size, 15);
         for (const code of codes) {
@@ -127,7 +126,11 @@ for (const size of ["wide", "phone"]) {
           .evaluate((e) => Number.parseFloat(getComputedStyle(e).fontSize));
         assert.ok(type >= 16, `old eyes do not read a letter of ${type} pixels`);
         const letters = readPdf(await page.pdf({ preferCSSPageSize: true, printBackground: true }));
-        assert.deepEqual([letters.pages, letters.size], [15, [595, 842]], "a letter is not one sheet of A4");
+        assert.deepEqual([letters.pages, letters.size], [30, [595, 842]], "a letter or ballot is not one sheet of A4");
+        await page.getByLabel("打印机为双面打印").click();
+        await page.locator(".doc > section").nth(58).waitFor();
+        const duplex = readPdf(await page.pdf({ preferCSSPageSize: true, printBackground: true }));
+        assert.equal(duplex.pages, 59, "a letter or ballot has no blank back");
         await page.goto(`/polls/${vote.number}/sheets`);
         await page.getByText("□ 弃权").nth(14).waitFor();
         await shot(page, `sheets-${size}`);
@@ -152,8 +155,7 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("button", { name: "下一步" }).click();
         await page.getByRole("heading", { name: "外墙与屋面改造" }).waitFor();
         await shot(page, `vote-notice-${size}`);
-        await page.getByLabel("不同意").check();
-        await page.getByRole("button", { name: "下一步，确认" }).click();
+        await page.getByRole("button", { name: "不同意", exact: true }).click();
 
         // The ballot arrives, its receipt does not; the page is loaded anew and sends the same again.
         const keys = [];
@@ -187,8 +189,7 @@ for (const size of ["wide", "phone"]) {
         // The last one counts.
         await page.getByRole("button", { name: "返回，更改选择" }).click();
         await page.getByText("您已表决（网上）：不同意").waitFor();
-        await page.getByLabel("同意", { exact: true }).check();
-        await page.getByRole("button", { name: "下一步，确认" }).click();
+        await page.getByRole("button", { name: "同意", exact: true }).click();
         await page.getByRole("button", { name: "确认同意，提交" }).click();
         await page.getByText("您此前的表决票不再计入").waitFor();
 
@@ -234,7 +235,7 @@ for (const size of ["wide", "phone"]) {
         // Whoever has voted on paper cannot vote again by code.
         await page.goto(`/v#${codes[7]}`);
         await page.getByText("您已使用纸质票表决").waitFor();
-        assert.equal(await page.getByRole("radio").count(), 0);
+        assert.equal(await page.getByRole("button", { name: "弃权" }).count(), 0);
       }),
     );
 

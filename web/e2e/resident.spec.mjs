@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { fitForAll, smallTargets, smallTexts, spoken, violations } from "./access.mjs";
-import { enter, serving, setTextSize, shot, sizes } from "./browser.mjs";
+import { enter, serving, setTextSize, shot } from "./browser.mjs";
 import { organiser, Vote } from "./vote.mjs";
 
 let vote;
@@ -47,7 +47,7 @@ const arrive = (page, name) => page.locator("h1:focus", { hasText: name }).waitF
 /** Whether an element is on a phone's screen without scrolling. */
 async function isInSight(element) {
   const box = await element.boundingBox();
-  return box.y >= 0 && box.y + box.height <= sizes.phone.height;
+  return box.y >= 0 && box.y + box.height <= element.page().viewportSize().height;
 }
 
 describe("the measures", () => {
@@ -92,12 +92,7 @@ for (const size of ["wide", "phone"]) {
         await fitForAll(page);
         await shot(page, `resident-notice-${name}`);
 
-        await button(page, "下一步，确认").click();
-        await page.getByRole("alert").waitFor();
-        await fitForAll(page);
-        await shot(page, `resident-choose-${name}`);
-        await page.getByLabel("同意", { exact: true }).check();
-        await button(page, "下一步，确认").click();
+        await button(page, "同意").click();
         await heading(page, "请确认您的选择").waitFor();
         await fitForAll(page);
         await shot(page, `resident-confirm-${name}`);
@@ -117,6 +112,7 @@ for (const size of ["wide", "phone"]) {
       const text = await page.locator("main").innerText();
       for (const shown of [
         "预算 60 万元",
+        "输入投票码，开始投票",
         "同意至少 12 人（全体 15 人均参与时）；仅 10 人参与时，至少 8 人。",
         "满 90 日方可再次表决",
         " 24:00",
@@ -131,21 +127,45 @@ for (const size of ["wide", "phone"]) {
     }));
 }
 
-it("shows the question, the cost, the choices and the button on a phone's first screen", () =>
+it("shows the question, the cost and the choices on a phone's first screen", () =>
   at.visit("phone", async (page) => {
     await page.goto(`/v#${codes.pop()}`);
     await setTextSize(page, "18px");
     for (const part of [
       heading(page, "是否同意《听雨花园外墙与屋面改造方案》？"),
       page.getByRole("definition").filter({ hasText: /^预算 60 万元/ }),
-      page.getByLabel("弃权"),
-      button(page, "下一步，确认"),
+      button(page, "弃权"),
     ]) {
       assert.ok(await isInSight(part), `${part} is out of sight`);
     }
-    assert.equal(await page.getByRole("radio", { checked: true }).count(), 0);
     await shot(page, "resident-ballot");
   }));
+
+for (const [mode, px] of Object.entries(textSizes)) {
+  it(`opens the confirmation with its buttons in sight at 390 × 700, also after a double tap (${mode})`, () =>
+    at.visit("phone", async (page) => {
+      await page.setViewportSize({ width: 390, height: 700 });
+      await page.goto(`/v#${codes.at(-1)}`); // nothing is cast, so the code stays unused
+      await setTextSize(page, px);
+      await button(page, "同意").dblclick();
+      await heading(page, "请确认您的选择").waitFor();
+
+      assert.equal(await page.evaluate(() => window.scrollY), 0);
+      const parts = [page.getByText("您的票尚未提交"), button(page, "确认同意，提交"), button(page, "返回重选")];
+      for (const part of parts) {
+        assert.ok(await isInSight(part), `${part} is out of sight`);
+      }
+      if (px === textSizes.标准字) {
+        const caution = await page.getByText("本次为记名表决").boundingBox();
+        const below = await parts[0].boundingBox();
+        assert.ok(caution.y + caution.height <= below.y, "the buttons cover the caution");
+      }
+      await shot(page, `resident-last-tap-${px}`);
+
+      await button(page, "返回重选").click();
+      await arrive(page, "外墙与屋面改造");
+    }));
+}
 
 it("is done by keyboard alone, is read out in order, and is found again with the code", () =>
   at.visit("phone", async (page) => {
@@ -172,19 +192,10 @@ it("is done by keyboard alone, is read out in order, and is found again with the
 
     // A new screen is read from its heading on, which is the question.
     await arrive(page, "外墙与屋面改造");
-    await tabTo(page, page.getByLabel("同意", { exact: true }));
-    await page.keyboard.press("Enter");
-    await page.getByRole("alert").getByText("请先选择同意、不同意或弃权。").waitFor();
-    const group = await spoken(page, "[role=radiogroup]");
-    assert.deepEqual(group, {
-      role: "radiogroup",
-      name: "是否同意《听雨花园外墙与屋面改造方案》？",
-      description: "请先选择同意、不同意或弃权。",
-      invalid: "true",
-    });
-    await page.keyboard.press("Space");
-    await page.keyboard.press("ArrowDown");
-    assert.ok(await page.getByLabel("不同意").isChecked());
+    await page.getByRole("group", { name: "是否同意《听雨花园外墙与屋面改造方案》？" }).waitFor();
+    await tabTo(page, button(page, "同意"));
+    await page.keyboard.press("ArrowDown"); // an arrow key chooses nothing
+    await tabTo(page, button(page, "不同意"));
     await page.keyboard.press("Enter");
     await arrive(page, "请确认您的选择");
     assert.equal(await live(page).innerText(), "", "something is said before anything has happened");
@@ -200,9 +211,8 @@ it("is done by keyboard alone, is read out in order, and is found again with the
     await tabTo(page, button(page, "返回，更改选择"));
     await page.keyboard.press("Enter");
     await arrive(page, "外墙与屋面改造");
-    await tabTo(page, page.getByLabel("同意", { exact: true }));
+    await tabTo(page, button(page, "同意"));
     await page.keyboard.press("Space");
-    await page.keyboard.press("Enter");
     await arrive(page, "请确认您的选择");
     await tabTo(page, button(page, "确认同意，提交"));
     await page.keyboard.press("Enter");

@@ -106,9 +106,11 @@ async function castBallot(tab) {
   await tab.see("h1", "更换单元门");
   await tab.look("notice");
   await tab.open(`/v#${code}`, "phone");
-  await tab.click("label", "不同意");
+  await tab.see("button", "不同意");
   await tab.look("ballot");
-  await tab.click("button", "下一步，确认");
+  await tab.click("button", "不同意");
+  await tab.see("h1", "请确认您的选择");
+  await tab.look("confirmation");
   await tab.click("button", "确认不同意，提交");
   await tab.see("h1", "您的票已收到");
   const { items } = await vote.ask(organiser, "GET", `/polls/${vote.number}/voters/0001/ballots`);

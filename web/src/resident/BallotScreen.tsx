@@ -5,6 +5,7 @@ import { withBase } from "../lib/base";
 import { newKey } from "../lib/ids";
 import { choiceLabels } from "../lib/votes";
 import { castVote } from "./api";
+import { Caution, Confirmation, onSingleTap } from "./Confirmation";
 import { forget, type Pending, loadPending, remember } from "./pending";
 import { ReceiptForm } from "./ReceiptForm";
 import { Problem, Screen } from "./Screen";
@@ -22,7 +23,7 @@ interface Props {
   onDone: (receipt: VoteReceipt) => void;
 }
 
-/** The ballot: the question, its cost and the choices on one screen, and then the confirmation. */
+/** The ballot: the question, its cost and the choices on one screen. A choice opens the confirmation. */
 export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }: Props) {
   const { poll, voter } = vote;
   // A ballot that was sent before the page was loaded anew waits for its answer.
@@ -75,7 +76,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
   }, [unknown, send]);
 
   const trouble = problem && (
-    <Problem id="choice-problem">
+    <Problem>
       <p>{typeof problem === "string" ? problem : problem.message}</p>
       {problem instanceof ApiError && problem.code === "poll.closed" && (
         <p>
@@ -89,70 +90,40 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
 
   if (confirming && choice) {
     return (
-      <Screen title="请确认您的选择" key="confirm">
-        <p className="r-question">{poll.question}</p>
-        <p className="r-chosen">
-          <span className="r-quiet">您选择：</span>
-          <strong>{choiceLabels[choice]}</strong>
-        </p>
-        {trouble}
-        <button type="button" className="r-button r-main-button" disabled={busy} onClick={() => void send()}>
-          {busy ? "正在提交，请稍候…" : unknown || pending.current ? "重新提交" : `确认${choiceLabels[choice]}，提交`}
-        </button>
-        <button type="button" className="r-button" disabled={busy} onClick={() => setConfirming(false)}>
-          返回重选
-        </button>
-      </Screen>
+      <Confirmation
+        poll={poll}
+        choice={choice}
+        isChange={vote.ballots.length > 0}
+        sent={pending.current?.choice}
+        busy={busy}
+        trouble={trouble}
+        onSend={() => void send()}
+        onBack={() => setConfirming(false)}
+      />
     );
   }
+
+  const choose = (value: Choice) => {
+    setChoice(value);
+    setProblem(undefined);
+    setConfirming(true);
+  };
+  // These are buttons, because an arrow key would choose a radio and so leave the screen.
   const form = (
-    <form
-      onSubmit={(e) => {
-        e.preventDefault();
-        if (!choice) {
-          setProblem("请先选择同意、不同意或弃权。");
-          return;
-        }
-        setProblem(undefined);
-        setConfirming(true);
-      }}
-    >
-      <div
-        className="r-choices"
-        role="radiogroup"
-        aria-label={poll.question}
-        aria-required
-        aria-invalid={problem ? true : undefined}
-        aria-describedby={problem ? "choice-problem" : undefined}
-      >
+    <>
+      <fieldset className="r-choices" aria-label={poll.question}>
         {choices.map((value) => (
-          <label key={value} className={choice === value ? "r-choice r-choice-on" : "r-choice"}>
-            <input
-              type="radio"
-              name="choice"
-              value={value}
-              checked={choice === value}
-              onChange={() => {
-                setChoice(value);
-                setProblem(undefined);
-              }}
-            />
-            <span>{choiceLabels[value]}</span>
-          </label>
+          <button key={value} type="button" className="r-choice" onClick={onSingleTap(() => choose(value))}>
+            {choiceLabels[value]}
+          </button>
         ))}
-      </div>
+      </fieldset>
       {trouble}
-      <p className="r-quiet">
-        {describeRevision(poll)}
-        {poll.caution}
-      </p>
-      <button type="submit" className="r-button r-main-button">
-        下一步，确认
-      </button>
-    </form>
+      <Caution poll={poll} />
+    </>
   );
   return (
-    <Screen title={poll.question} key="choose">
+    <Screen title={poll.question}>
       {vote.training && <p className="r-problem">演练环境：仅供练习，不具效力。</p>}
       <Standing vote={vote} onReceipt={onReceipt} />
       {vote.locked && <ReceiptForm code={code} onOpen={onOpen} />}
@@ -172,11 +143,4 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
       <Office poll={poll} />
     </Screen>
   );
-}
-
-function describeRevision({ revisable, needs_receipt }: OpenedVote["poll"]): string {
-  if (!revisable) {
-    return "提交后不能更改。";
-  }
-  return needs_receipt ? "截止前可凭回执更改。" : "截止前可以更改。";
 }

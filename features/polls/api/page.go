@@ -37,6 +37,7 @@ var (
 		"spaced":    formatBallotNumber,
 		"area":      formatArea,
 		"moment":    formatDateTime,
+		"endTime":   rest.EndTime,
 		"threshold": formatThreshold,
 		"qr":        qrURL,
 	}

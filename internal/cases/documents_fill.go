@@ -35,13 +35,19 @@ type printer struct {
 	delivers bool
 	// filer is the unit of a notice's case, if the user sees that case.
 	filer  string
-	opened map[document.TemplateVersion]*document.Template
+	opened map[templateKey]*document.Template
+}
+
+// templateKey identifies a template. The version alone does not, because all built-in templates have the same.
+type templateKey struct {
+	kind    string
+	version document.TemplateVersion
 }
 
 // newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at
 // each document's date.
 func (s *Service) newPrinter(k document.Kind, current bool) *printer {
-	return &printer{service: s, kind: k, current: current, opened: map[document.TemplateVersion]*document.Template{}}
+	return &printer{service: s, kind: k, current: current, opened: map[templateKey]*document.Template{}}
 }
 
 // addDocument loads the data of a case's document and appends it to the file, rendered with the district's template of
@@ -52,35 +58,77 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 		return err
 	}
 
-	versions, err := p.service.Templates.DocumentTemplates(ctx, c.District)
+	if bundle, isBundle := data.(document.Bundle); isBundle {
+		return p.addBundle(ctx, c, d, bundle)
+	}
+
+	f, err := p.prepareForm(ctx, p.kind, c, d, data)
 	if err != nil {
 		return err
+	}
+	p.Add(f.template, f.head, data)
+	return nil
+}
+
+// addBundle appends the papers of a bundle. Those of one kind share their template and head.
+func (p *printer) addBundle(ctx context.Context, c record.Case, d document.Document[any], b document.Bundle) error {
+	forms := map[string]paperForm{}
+	for i, paper := range b.Papers {
+		if _, isKnown := forms[paper.Kind]; !isKnown {
+			k, err := p.service.DocumentKind(paper.Kind)
+			if err != nil {
+				return err
+			}
+			if forms[paper.Kind], err = p.prepareForm(ctx, k, c, d, paper.Data); err != nil {
+				return err
+			}
+		}
+
+		if b.Duplex && i > 0 {
+			p.AddBlankPage()
+		}
+		p.Add(forms[paper.Kind].template, forms[paper.Kind].head, paper.Data)
+	}
+
+	return nil
+}
+
+// paperForm is what a document is filled from, apart from its own data.
+type paperForm struct {
+	template *document.Template
+	head     document.Head
+}
+
+// prepareForm opens the district's template of kind k for a document, and builds its head.
+func (p *printer) prepareForm(
+	ctx context.Context, k document.Kind, c record.Case, d document.Document[any], data any,
+) (f paperForm, _ error) {
+	versions, err := p.service.Templates.DocumentTemplates(ctx, c.District)
+	if err != nil {
+		return f, err
 	}
 	at := d.At
 	if p.current {
 		at = time.Time{}
 	}
 
-	version := versions.InForce(p.kind.Key, at)
-	if p.opened[version] == nil {
-		if p.opened[version], err = p.service.openTemplate(ctx, p.kind, version); err != nil {
-			return err
+	key := templateKey{kind: k.Key, version: versions.InForce(k.Key, at)}
+	if p.opened[key] == nil {
+		if p.opened[key], err = p.service.openTemplate(ctx, k, key.version); err != nil {
+			return f, err
 		}
 	}
 
-	head, err := p.buildHead(ctx, p.opened[version], c, d, data)
-	if err != nil {
-		return err
-	}
-	p.Add(p.opened[version], head, data)
-	return nil
+	f.template = p.opened[key]
+	f.head, err = p.buildHead(ctx, k, f.template, c, d, data)
+	return f, err
 }
 
 // buildHead returns the placeholders that all documents share. A serial number (发文字号) is allocated only if the
 // template t prints one, and the document is printed by or for one of its parties. Other readers see the number that
 // was already allocated, or a blank.
 func (p *printer) buildHead(
-	ctx context.Context, t *document.Template, c record.Case, d document.Document[any], data any,
+	ctx context.Context, k document.Kind, t *document.Template, c record.Case, d document.Document[any], data any,
 ) (document.Head, error) {
 	head := document.Head{Number: c.Number, Day: d.At}
 	if !t.NamesIssuer() {
@@ -100,7 +148,7 @@ func (p *printer) buildHead(
 	head.Issuer = cmp.Or(head.Issuer, units[cmp.Or(c.Unit, c.District)].NameAt(d.At))
 	mark, numbered := t.SerialMark(head.Issuer)
 	series := document.Series{District: c.District, Mark: mark, Year: calendar.DateOf(d.At).Year}
-	id := document.Identity{Case: c.Number, Kind: p.kind.Key, ID: d.ID}
+	id := document.Identity{Case: c.Number, Kind: k.Key, ID: d.ID}
 	parties := append([]string{cmp.Or(c.Unit, p.filer)}, d.Parties...)
 	switch {
 	case !numbered || d.Draft:

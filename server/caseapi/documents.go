@@ -91,7 +91,7 @@ type documentInput struct {
 	Kind    string   `path:"kind" maxLength:"80"`
 	IDs     []string `query:"id" maxItems:"200" doc:"the ids of the documents; by default all documents of the kind"`
 	Current bool     `query:"current" doc:"whether to fill today's template in place of the one that was in force at the act"`
-	Filter  []string `query:"filter,explode" maxItems:"10" doc:"the filters, each as key=value, which choose what a paper prints; those of polls take building, text and silent=true, and the approval form deadlines=true"`
+	Filter  []string `query:"filter,explode" maxItems:"10" doc:"the filters, each as key=value, which choose what a paper prints; those of polls take building, text, silent=true and voter (one ballot number); a poll's letters also sheets=true (each letter is followed by its ballot paper) and with it duplex=true (a blank page after each, for printing on both sides); and the approval form takes deadlines=true"`
 }
 
 func (s *Service) listCaseDocuments(ctx context.Context, in *rest.CasePath) (*rest.Reply[DocumentList], error) {

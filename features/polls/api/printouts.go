@@ -21,6 +21,9 @@ import (
 // batchSize is how many voter numbers one printout covers. It bounds the time of a request and the pages in a browser.
 const batchSize = 2000
 
+// lettersKey is the document kind of the letters with the voting codes.
+const lettersKey = "poll.letters"
+
 // sheetsKey is the document kind of the paper ballots.
 const sheetsKey = "poll.sheets"
 
@@ -114,21 +117,16 @@ var samplePoll = printedPoll{
 func (h *Handlers) documents() []document.Kind {
 	voter := printedVoter{No: "0001", Names: []string{"示例-陈一"}, Address: "1号楼1单元101室", Area: "80.00"}
 	code, _ := document.QRCode("示例", 36) // only a long text fails
+	letter := printedLetter{
+		printedVoter: voter,
+		Code:         "0000-0000-0000-0000",
+		Page:         "https://vote.example.cn/v",
+		QR:           code,
+	}
+	letters := definePrintout(h, lettersKey, "表决通知信", lettersTemplate, h.loadForPrinting, h.issuePrintedLetters, letter)
+
 	return []document.Kind{
-		definePrintout(
-			h,
-			"poll.letters",
-			"表决通知信",
-			lettersTemplate,
-			h.loadForPrinting,
-			h.issuePrintedLetters,
-			printedLetter{
-				printedVoter: voter,
-				Code:         "0000-0000-0000-0000",
-				Page:         "https://vote.example.cn/v",
-				QR:           code,
-			},
-		),
+		h.pairWithSheets(letters),
 		definePrintout(h, sheetsKey, "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets,
 			printedSheet{voter, code}),
 		definePrintout(h, visitsKey, "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
@@ -210,9 +208,10 @@ func definePrintout[T any](
 				size = all
 			}
 
-			for done := 0; done < all; done += size {
+			skipped, last := selectVoters(c.Filter["voter"], all)
+			for done := skipped; done < last; done += size {
 				batch := f
-				batch.Last = ballot.VoterNo(min(done+size, all), all)
+				batch.Last = ballot.VoterNo(min(done+size, last), all)
 				d := document.Document[printout[T]]{
 					ID: strconv.Itoa(len(docs) + 1),
 					At: handlers.Clock.Now(),
@@ -220,7 +219,7 @@ func definePrintout[T any](
 						return read(ctx, m, batch, ballot.VoterNo(done, all))
 					},
 				}
-				if all > size {
+				if last-skipped > size {
 					d.Title = fmt.Sprintf("%s（%s 至 %s 号）", title, ballot.VoterNo(done+1, all), batch.Last)
 				}
 				docs = append(docs, d)
@@ -229,6 +228,19 @@ func definePrintout[T any](
 			return docs, nil
 		},
 	})
+}
+
+// selectVoters returns the range of a roll of all voters that a ballot number selects: how many voters come before it,
+// and its last one. An empty number selects all, and an unknown one nobody.
+func selectVoters(no string, all int) (skipped, last int) {
+	if no == "" {
+		return 0, all
+	}
+	n, err := strconv.Atoi(no)
+	if err != nil || n < 1 || n > all {
+		return 0, 0
+	}
+	return n - 1, n
 }
 
 // describeSecrecy says on the printout with a key who can read a voter's choice. A paper ballot has the one sentence
@@ -329,13 +341,18 @@ func (h *Handlers) buildPrintedSheets(
 ) ([]printedSheet, error) {
 	out := make([]printedSheet, len(voters))
 	for i, v := range voters {
-		code, err := document.QRCode(m.poll.Number+"#"+v.No, 24)
+		sheet, err := newPrintedSheet(m.poll.Number, describeVoter(v))
 		if err != nil {
 			return nil, err
 		}
-		out[i] = printedSheet{describeVoter(v), code}
+		out[i] = sheet
 	}
 	return out, nil
+}
+
+func newPrintedSheet(number string, v printedVoter) (printedSheet, error) {
+	code, err := document.QRCode(number+"#"+v.No, 24)
+	return printedSheet{v, code}, err
 }
 
 // buildVisitLists returns the template data of the door-to-door lists, one for each building.

@@ -1,4 +1,4 @@
-import { Select } from "antd";
+import { Checkbox, Select } from "antd";
 import { Link, useLocation, useParams } from "react-router";
 import { AddressWarning } from "../../components/AddressWarning";
 import { useDocuments } from "../../components/documents/api";
@@ -6,25 +6,49 @@ import { useFilters } from "../../components/useFilters";
 import { Documents } from "../../components/documents/Documents";
 import { usePublicPoll } from "./api";
 
-/** A printout of a vote, named by the last part of the path. The query narrows it to a building, a text or those without a ballot. */
+/**
+ * A printout of a vote, named by the last part of the path. The query narrows it to a building, a text, one voter or
+ * those without a ballot. Each letter is followed by its ballot paper, unless the user wants the letters alone.
+ */
 export function Component() {
   const { number = "" } = useParams();
   const kind = `poll.${useLocation().pathname.split("/").filter(Boolean).pop()}`;
   const [search, set] = useFilters();
-  const filter = ["building", "text", "silent"].flatMap((key) => (search.get(key) ? `${key}=${search.get(key)}` : []));
+  const isPaired = kind === "poll.letters" && !search.has("alone");
+  const filter = ["building", "text", "voter", "silent", "duplex"].flatMap((key) =>
+    search.get(key) ? `${key}=${search.get(key)}` : [],
+  );
   const batch = search.get("batch") ?? "1";
   const batches = useDocuments([number]).data?.filter((d) => d.kind === kind) ?? [];
-  const narrowed = search.get("building") || search.get("text"); // the server then makes one batch
+  const narrowed = search.get("building") || search.get("text") || search.get("voter"); // the server then makes one batch
   const address = usePublicPoll(number).data?.public_link;
   return (
     <Documents
       kind={kind}
       cases={[number]}
       id={kind === "poll.tally" ? undefined : batch}
-      filter={filter}
+      filter={isPaired ? [...filter, "sheets=true"] : filter}
       back={<Link to={`/polls/${encodeURIComponent(number)}`}>返回表决看板</Link>}
     >
       {kind === "poll.letters" && <AddressWarning address={address} />}
+      {kind === "poll.letters" && (
+        <div className="row">
+          <Checkbox checked={isPaired} onChange={(e) => set({ alone: e.target.checked ? undefined : "1" })}>
+            每封信后附该户的表决票
+          </Checkbox>
+          {isPaired && (
+            <Checkbox
+              checked={search.has("duplex")}
+              onChange={(e) => set({ duplex: e.target.checked ? "true" : undefined })}
+            >
+              打印机为双面打印（插入空白页）
+            </Checkbox>
+          )}
+        </div>
+      )}
+      {isPaired && (
+        <p>已按楼栋、房号排列。通知信由住户保存，表决票须交回，两者不得印在同一张纸上：请单面打印，或勾选双面打印。</p>
+      )}
       {batches.length > 1 && !narrowed && (
         <p>
           共 {batches.length} 批，请逐批打印：

@@ -97,9 +97,10 @@ func (r Roll) DropTexts(tx *gorm.DB) error {
 var namePadding = strings.NewReplacer(" ", "", "\u00a0", "", "·", "", "•", "", "・", "")
 
 // Find returns the sorted numbers, above after, of the people whose search texts or number contain text, ignoring
-// spaces and middle dots.
+// spaces and middle dots. If text names a flat, it also finds those who have that flat in another spelling.
 func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	wanted := namePadding.Replace(record.NormalizeForSearch(text))
+	home := readFlat(record.NormalizeForSearch(text))
 	var found []string
 	err := db.Each(tx, func(rows *sql.Rows) error {
 		var row textsRow
@@ -110,11 +111,12 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 		if !ok {
 			return r.errUndecryptable(row.owner())
 		}
-		if all = namePadding.Replace(all); !strings.Contains(all, wanted) {
+		if all = namePadding.Replace(all); !strings.Contains(all, wanted) && !home.mayBeIn(all) {
 			return nil
 		}
 		for person := range strings.SplitSeq(all, personSeparator) {
-			if no, _, _ := strings.Cut(person, "\n"); no > after && strings.Contains(person, wanted) {
+			no, texts, _ := strings.Cut(person, "\n")
+			if no > after && (strings.Contains(person, wanted) || home.isIn(texts)) {
 				found = append(found, strings.Clone(no))
 			}
 		}

@@ -1,15 +1,11 @@
-import { useMutation } from "@tanstack/react-query";
 import { Alert, Button } from "antd";
-import { useState } from "react";
 import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { Board } from "../../api/types";
-import { InputField } from "../../components/InputField";
-import { PlainForm } from "../../components/PlainForm";
 import { moment } from "../../lib/dates";
-import { voterNumber } from "../../lib/votes";
 import { usePollWrite } from "./api";
-import { findVoter, reissueLetter } from "./checks";
+import { reissueLetter } from "./checks";
+import { VoterSearch } from "./VoterSearch";
 
 /** Lets the organiser give one voter a new code, and lists the codes that were issued again. */
 export function Reissues({ board: { poll, may, reissues = [] } }: { board: Board }) {
@@ -19,14 +15,25 @@ export function Reissues({ board: { poll, may, reissues = [] } }: { board: Board
   return (
     <section className="panel panel-pad stack" aria-labelledby="reissues-title">
       <h2 id="reissues-title">补发投票码</h2>
-      {may.letters && <ReissueForm number={poll.number} />}
+      {may.letters && (
+        <>
+          <p className="muted">
+            通知信丢失或内容泄露的，可补发。原投票码立即作废，已投表决票不变，监票人可查看补发记录。
+          </p>
+          <VoterSearch number={poll.number} label="补发对象的姓名、房号或票号">
+            {(voter, clear) => <Reissue key={voter.no} number={poll.number} voter={voter.no} onDone={clear} />}
+          </VoterSearch>
+        </>
+      )}
       <ul className="versions" aria-live="polite">
         {reissues.map((r) => (
           <li key={`${r.voter} ${r.at}`} className="version">
             <p>
               {moment(r.at)} · {r.name} · <strong className="num">{r.voter} 号</strong>已补发{" "}
               {may.letters && (
-                <Link to={`/polls/${encodeURIComponent(poll.number)}/letters?text=${r.voter}`}>打印新通知信</Link>
+                <Link to={`/polls/${encodeURIComponent(poll.number)}/letters?voter=${r.voter}`}>
+                  打印新通知信和表决票
+                </Link>
               )}
             </p>
           </li>
@@ -36,45 +43,18 @@ export function Reissues({ board: { poll, may, reissues = [] } }: { board: Board
   );
 }
 
-/** Shows whose number was typed before that voter's code is ended. */
-function ReissueForm({ number }: { number: string }) {
-  const [text, setText] = useState("");
-  const find = useMutation({ mutationFn: () => findVoter(number, voterNumber(text)) });
-  const save = usePollWrite(number, (voter: string) => reissueLetter(number, voter));
-  const change = (typed: string) => {
-    setText(typed);
-    find.reset();
-    save.reset();
-  };
-  const voter = find.data;
-  const error = find.error ?? save.error;
-
+/** Ends the code of the voter who was found, or leads to another copy of the ballot paper alone. */
+function Reissue({ number, voter, onDone }: { number: string; voter: string; onDone: () => void }) {
+  const save = usePollWrite(number, () => reissueLetter(number, voter));
   return (
-    <PlainForm className="stack" onSubmit={() => text.trim() && find.mutate()}>
-      <p className="muted">通知信丢失或内容泄露的，可补发。原投票码立即作废，已投表决票不变，监票人可查看补发记录。</p>
-      <InputField label="需补发的票号" value={text} inputMode="numeric" maxLength={20} onChange={change} />
-      {voter === null && <Alert type="warning" showIcon role="alert" title="清册中未找到该票号，请核对。" />}
-      {error && <Alert type="warning" showIcon role="alert" title={errorMessage(error)} />}
-      {voter ? (
-        <div className="row">
-          <span role="status">
-            {voter.no} 号：{voter.address} {voter.names.join("、")}
-          </span>
-          <Button
-            danger
-            loading={save.isPending}
-            onClick={() => save.mutate(voter.no, { onSuccess: () => change("") })}
-          >
-            作废并补发
-          </Button>
-        </div>
-      ) : (
-        <div>
-          <Button htmlType="submit" loading={find.isPending} disabled={!text.trim()}>
-            查找表决人
-          </Button>
-        </div>
-      )}
-    </PlainForm>
+    <>
+      {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
+      <div className="row">
+        <Button danger loading={save.isPending} onClick={() => save.mutate(undefined, { onSuccess: onDone })}>
+          作废并补发
+        </Button>
+        <Link to={`/polls/${encodeURIComponent(number)}/sheets?voter=${voter}`}>仅重印表决票</Link>
+      </div>
+    </>
   );
 }

@@ -1,4 +1,4 @@
-import { api, data, once } from "../../api/client";
+import { api, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { Schemas } from "../../api/types";
 import { useRead } from "../../components/useRead";
@@ -14,10 +14,3 @@ export const recordCall = (number: string, body: Schemas["CallInput"]) =>
 
 export const reissueLetter = (number: string, voter: string) =>
   api.POST("/api/v1/polls/{number}/letters/reissue", { params: { path: { number }, header: once() }, body: { voter } });
-
-/** Looks up the address and names of a voter. */
-export async function findVoter(number: string, no: string) {
-  const query = { text: no, limit: 50 };
-  const { items } = await data(api.GET("/api/v1/polls/{number}/voters", { params: { path: { number }, query } }));
-  return items.find((voter) => voter.no === no) ?? null;
-}

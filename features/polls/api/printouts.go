@@ -11,6 +11,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
@@ -49,6 +50,7 @@ type printedPoll struct {
 	Opens     string `doc:"开始时间" help:"表决开始时间"`
 	Closes    string `doc:"截止时间" help:"表决截止时间"`
 	Rule      string `doc:"怎样算通过" help:"计票单位和各项比例"`
+	Spoiled   string `doc:"无法辨认的票" help:"多选、不选或涂改无法辨认的表决票如何计算"`
 	Revisable bool   `doc:"可以更改" help:"网上票在截止前可更改"`
 	ByReceipt bool   `doc:"须凭回执" help:"查看、更改网上票须凭回执"`
 	ByProxy   bool   `doc:"可以委托" help:"可书面委托他人表决"`
@@ -87,6 +89,7 @@ type printedSheet struct {
 type printedVisit struct {
 	printedVoter
 	Contact string `doc:"电话" help:"清册上的联系电话"`
+	Ballot  string `doc:"交票情况" help:"已交票但待复录或未计入的，予以注明；其余为空"`
 }
 
 type printedBuilding struct {
@@ -108,6 +111,7 @@ var samplePoll = printedPoll{
 	ByReceipt: true,
 	ByProxy:   true,
 	Rule:      "参与和同意的人数、面积均须达到规定的比例。",
+	Spoiled:   polling.SpoiledAbstains,
 	Personal:  "清册上的个人信息仅用于本次表决。",
 	Link:      "https://vote.example.cn/gs/XW-0001",
 }
@@ -129,8 +133,19 @@ func (h *Handlers) documents() []document.Kind {
 		h.pairWithSheets(letters),
 		definePrintout(h, sheetsKey, "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets,
 			printedSheet{voter, code}),
-		definePrintout(h, visitsKey, "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
-			printedBuilding{Name: "1 号楼", Count: 1, Voters: []printedVisit{{voter, "13900000000"}}}),
+		definePrintout(
+			h,
+			visitsKey,
+			"走访单",
+			visitsTemplate,
+			h.loadForRollAccess,
+			h.buildVisitLists,
+			printedBuilding{
+				Name:   "1 号楼",
+				Count:  1,
+				Voters: []printedVisit{{printedVoter: voter, Contact: "13900000000"}},
+			},
+		),
 		h.defineTallySheet(),
 	}
 }
@@ -276,6 +291,7 @@ func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll
 		Place:     office.OfficeAddress,
 		Phone:     office.OfficePhone,
 		Rule:      head.Notice,
+		Spoiled:   head.Spoiled,
 		Revisable: p.Revisable,
 		ByReceipt: p.NeedsReceipt(),
 		ByProxy:   head.ByProxy,
@@ -361,7 +377,7 @@ func (h *Handlers) buildVisitLists(
 ) (out []printedBuilding, _ error) {
 	for _, b := range groupByBuilding(voters, func(v ballot.Voter) string { return v.Building }) {
 		visits := slicex.Map(b.Lines, func(v ballot.Voter) printedVisit {
-			return printedVisit{describeVoter(v), v.Contact}
+			return printedVisit{printedVoter: describeVoter(v), Contact: v.Contact, Ballot: v.Uncounted.Label()}
 		})
 		out = append(out, printedBuilding{Name: b.Name, Count: len(visits), Voters: visits})
 	}

@@ -54,6 +54,7 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 			Signed:    v.Signed,
 			Voted:     v.Choice != "",
 			Channel:   v.Channel,
+			Uncounted: v.Uncounted,
 		}
 		if !hidesChoices(m.poll) {
 			view.Choice = v.Choice
@@ -287,6 +288,7 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 		Estate:     p.Estate,
 		Organiser:  cmp.Or(p.Host, units[p.Unit].Name),
 		Notice:     notice,
+		Spoiled:    p.SpoiledRule(),
 		Opens:      p.Opens,
 		Closes:     p.Closes,
 		Postponed:  postponed,

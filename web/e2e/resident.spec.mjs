@@ -114,7 +114,7 @@ for (const size of ["wide", "phone"]) {
         "预算 60 万元",
         "输入投票码，开始投票",
         "同意至少 12 人（全体 15 人均参与时）；仅 10 人参与时，至少 8 人。",
-        "满 90 日方可再次表决",
+        "表决事项不予实施",
         " 24:00",
       ]) {
         assert.ok(text.includes(shown), `the public page does not say: ${shown}`);

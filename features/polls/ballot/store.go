@@ -50,6 +50,8 @@ type Store interface {
 	SaveResult(ctx context.Context, number string, r Result) error
 	// FinishPoll ends the period for queries and objections (异议期), which makes the result final.
 	FinishPoll(ctx context.Context, number string) error
+	// AddUpheldObjection stores an objection to the result together with its answer. It is idempotent for an id.
+	AddUpheldObjection(ctx context.Context, number string, o Objection) error
 }
 
 // Accepted is the outcome of casting one ballot: a receipt or an error.

@@ -158,7 +158,7 @@ export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
           {poll.spoiled && <p className="r-quiet">纸质票：{poll.spoiled}</p>}
           <h2>通过后的安排</h2>
           <Lines of={poll.passes.filter((line) => line !== poll.effect)} />
-          <h2>未通过的处理</h2>
+          <h2>未通过或不成立的处理</h2>
           <Lines of={poll.fails} />
           <p>
             <a className="r-link" href={withBase(`/gs/${encodeURIComponent(poll.number)}`)}>

@@ -450,6 +450,12 @@ func pollSamples() map[string]sample {
 	}
 
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
+	afterAnother := func(t *testing.T) *pollstest.Voting {
+		v := pollstest.NewVoting(t)
+		v.Prepare()
+		v.EnrolIn(v.FileAnother())
+		return v
+	}
 	withReceipts := func(t *testing.T) *pollstest.Voting { return pollstest.VoteWorld(t, pollstest.WithReceipts) }
 	drawn := func(t *testing.T) *pollstest.Voting {
 		v := withReceipts(t)
@@ -477,6 +483,13 @@ func pollSamples() map[string]sample {
 			by:   "director",
 			roll: map[string]string{"accept": "true", "why": "更正：面积"},
 			file: servertest.RollFile,
+		},
+		"earlierRolls": {vote: before, path: pollPath + "/roll/earlier", by: "director"},
+		"takeRoll": {
+			vote: afterAnother,
+			path: pollPath + "/roll/earlier",
+			by:   "director",
+			body: `{"earlier":"XW-BJ-2026-002"}`,
 		},
 		"objections": {vote: open, path: pollPath + "/objections", by: "operator"},
 		"object": {

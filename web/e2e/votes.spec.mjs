@@ -171,9 +171,9 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await board(page, witness, vote, "ballots");
       await said(await hand(page, "录入纸质票", { no: "1", key: "1" }), "0001 号两次录入一致：同意，已计票");
 
-      await page.getByLabel("查询票号").fill("1");
-      await page.getByRole("button", { name: "查看", exact: true }).click();
-      const versions = page.getByRole("region", { name: "按票号查询历次投票" });
+      const versions = page.getByRole("region", { name: "查询历次投票" });
+      await versions.getByLabel("姓名、房号或票号").fill("0001");
+      await versions.getByRole("button", { name: "查找表决人" }).click();
       await versions.getByText("已被替代").waitFor();
       await versions.getByText("表决意见在截止前不公开").nth(1).waitFor();
       assert.equal(await versions.getByRole("link").count(), 0, "the paper shows the choice");
@@ -262,10 +262,10 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
     await on(async (page) => {
       await board(page, witness, vote, "ballots");
       await page.getByText(/表决已于 .* 结束，不再收票。/).waitFor();
-      await page.getByLabel("查询票号").fill("3");
-      await page.getByRole("button", { name: "查看" }).click();
+      await page.getByLabel("表决人的姓名、房号或票号").fill("0003");
+      await page.keyboard.press("Enter");
       await page.getByText(`${user.name} 见证；由 0012 受托代投`).waitFor();
-      const links = page.getByRole("region", { name: "按票号查询历次投票" }).getByRole("link");
+      const links = page.getByRole("region", { name: "查询历次投票" }).getByRole("link");
       assert.deepEqual(await links.allInnerTexts(), ["票.png", "委托书.png"]);
       // The witness did not upload it, and sees it; the operator sees the case, and not the ballots.
       const file = await links.first().getAttribute("href");

@@ -67,6 +67,7 @@ type PollRights struct {
 	Letters    bool `json:"letters" doc:"whether the caller may print the letters with the personal codes"`
 	Enter      bool `json:"enter" doc:"whether the caller may enter paper ballots, ballots from the door, and who has signed"`
 	Objections bool `json:"objections" doc:"whether the caller may note and answer objections"`
+	Object     bool `json:"object,omitempty" doc:"whether the caller may note an objection to the result, as the witnesses may too"`
 	Certify    bool `json:"certify" doc:"whether the caller may enter the result that an official platform has certified"`
 	Remind     bool `json:"remind" doc:"whether the caller may have the voters without a ballot reminded: only the organiser, while voting is open"`
 	Door       bool `json:"door,omitempty" doc:"whether the caller may take and witness ballots at the door"`

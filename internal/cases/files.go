@@ -71,6 +71,32 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	return files, nil
 }
 
+// usableFilesInCase is UsableFiles for an action on a case. It also accepts a plain attachment that the case has
+// already
+// and that the user may read, whoever has uploaded it, so that nobody uploads a colleague's file a second time.
+func (s *Service) usableFilesInCase(ctx context.Context, ids []string, number string) ([]record.Attachment, error) {
+	files, err := s.loadAttachments(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+
+	others := slices.Clone(ids)
+	for _, file := range files {
+		if file.Case != number || file.Field != "" || file.Ballot {
+			continue
+		}
+		switch err := s.CheckFileAccess(ctx, file); {
+		case err == nil:
+			others = slices.DeleteFunc(others, func(id string) bool { return id == file.ID })
+		case procedure.AsError(err) == nil:
+			return nil, err
+		}
+	}
+
+	_, err = s.UsableFiles(ctx, others)
+	return files, err
+}
+
 // CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and
 // of hidden fields need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost
 // no post since the upload.

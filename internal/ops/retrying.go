@@ -56,6 +56,10 @@ var activityTitles = map[string]string{
 	"FinishPoll":      "确认结果",
 	"VoidPoll":        "表决作废",
 	"FinishRuledPoll": "确认结果",
+	"DisputePoll":     "登记监票人的异议",
+
+	"HasPaperBallots":     "核对待处理事项",
+	"HasResultObjections": "核对待处理事项",
 }
 
 // ActivityTitle returns the display name of an activity, or its name if it has none.

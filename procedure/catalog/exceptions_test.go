@@ -269,6 +269,7 @@ var names = []exception{
 var ownWork = []exception{
 	{kinds: "consent", what: "deliberation meeting", why: "the organiser records what the residents have decided"},
 	{kinds: "consent", what: "committee-advice", why: "advice that decides nothing; both answers lead on"},
+	{kinds: "consent", what: "committee-opinion", why: "advice that decides nothing; the vote does not wait for it"},
 	{kinds: "purchase-challenge", what: "dismissal", why: "the office files a supplier's letter: he is the applicant"},
 	{
 		kinds: "purchase-complaint",

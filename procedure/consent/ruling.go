@@ -61,18 +61,28 @@ var Ruling = procedure.Stage{
 	},
 }
 
+// DisputedCount is the sentence, without a full stop, that the provisional result gains if the witness disagrees. Her
+// reason is not published, because it may name a voter.
+const DisputedCount = "监票人对计票有异议，结果是否有效由街道决定"
+
 // RulingNotice returns the notice of the answer to Ruling, without its ground: writeRulingGround adds that.
 func (f Facts) RulingNotice(answer procedure.Answer, signed, until string) procedure.Posted {
 	decision := "表决结果有效，按原计票结果公布。"
 	if answer == Annul {
 		decision = "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决，不受间隔期限制。"
 	}
+
+	// Nobody has examined a witness's objection before the street does, so the notice does not call it justified.
+	cause := "本次表决的初步统计结果存在异议。"
+	if f.Has(polling.WitnessSendsCountBack) {
+		cause = "对本次表决初步统计结果的异议成立。"
+	}
 	return procedure.Posted{
 		What:   polling.RulingNotice,
 		Title:  f.NoticeTitle(polling.RulingNotice),
 		Signed: signed,
 		Until:  until,
-		Text:   "对本次表决初步统计结果的异议成立。经" + signed + "审查，决定：" + decision,
+		Text:   cause + "经" + signed + "审查，决定：" + decision,
 	}
 }
 

@@ -90,13 +90,13 @@ var (
 				Then:   []string{"settle"},
 			},
 			{
-				Answer:  Recount,
-				Label:   "要求重新核对（已计入的票不可更改）",
-				Said:    "要求重新核对",
+				Answer:  polling.Dispute,
+				Label:   "对计票有异议，异议期满后交街道决定",
+				Said:    "对计票有异议",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Danger:  true,
-				Then:    []string{"count"},
+				Then:    []string{"settle"},
 			},
 		},
 	}
@@ -129,16 +129,6 @@ var (
 				Then:     []string{polling.RulingStage},
 				Gained:   true,
 			},
-			{
-				Answer:   Recount,
-				Label:    "重新核对计票表（已计入的票不可更改）",
-				Said:     "要求重新核对",
-				Effect:   procedure.Forward,
-				Opinion:  true,
-				Danger:   true,
-				Then:     []string{"count"},
-				Replaced: true,
-			},
 		},
 	}
 )
@@ -149,5 +139,14 @@ func SealedCount(s procedure.Stage) procedure.Stage {
 	s.Does = "录入截止前收到的全部表决票后开票计票"
 	s.Options = slices.Clone(s.Options)
 	s.Options[0].Label = "录入完毕，开票并送监票"
+	return s
+}
+
+// WithNothingToDecide takes the deadline off the stage Count or Settle, in a vote that has no paper ballot or no
+// objection. The task stays, because one may not have been typed in yet, but it earns no card.
+func WithNothingToDecide(s procedure.Stage) procedure.Stage {
+	s.Within, s.RemindDays = nil, 0
+	s.Undated = "没有需要处理的纸质票或异议，不设期限"
+	s.Basis = procedure.Basis{Text: "系统默认：" + s.Undated, Tag: rules.Default}
 	return s
 }

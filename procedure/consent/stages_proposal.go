@@ -32,6 +32,7 @@ var (
 			{Answer: procedure.Object, Label: "不宜提交表决", Effect: procedure.Stop, Opinion: true, Danger: true},
 		},
 	}
+	// CommitteeAdvice is asked only in the versions that wait for it. CommitteeOpinion has taken its place.
 	CommitteeAdvice = procedure.Stage{
 		Name:    "committee-advice",
 		Title:   "居委会意见",
@@ -57,6 +58,33 @@ var (
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Then:    []string{"roll"},
+			},
+		},
+	}
+	CommitteeOpinion = procedure.Stage{
+		Name:     "committee-opinion",
+		Title:    "居委会意见",
+		Segment:  "提议",
+		Does:     "对提议提出意见",
+		Shows:    proposalFields,
+		AbsentIn: EveryAdviceIsAwaited,
+		Binding:  true,
+		Basis: procedure.Basis{
+			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；不等待该意见为系统默认",
+			Tag:  rules.Default,
+		},
+		Seat:       committee,
+		Optional:   true,
+		Undated:    "表决截止前均可提出，不影响表决进行",
+		EscalateTo: street,
+		Reviews:    []string{},
+		Options: []procedure.Option{
+			{Answer: procedure.Agree, Label: "无不同意见", Effect: procedure.Forward},
+			{
+				Answer:  procedure.Object,
+				Label:   "有不同意见，供社区党组织和业主参考",
+				Effect:  procedure.Forward,
+				Opinion: true,
 			},
 		},
 	}

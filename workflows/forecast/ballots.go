@@ -76,6 +76,18 @@ func (p *simulation) countAndWitnessTasks(events []procedure.Event) (tasks []pro
 	return tasks
 }
 
+// isNextTaskDue reports whether the next round of a vote's stage has a deadline in the event log. Beyond the log it
+// assumes that there is something to decide, and so a deadline.
+func (p *simulation) isNextTaskDue(stage string) bool {
+	played := slicex.Count(p.timeline.events, func(e procedure.Event) bool {
+		return e.Type == procedure.StageEntered && decodePayload[procedure.Entered](p.timeline, e).Stage == stage
+	})
+	task := record.FirstPayload(p.Events, procedure.TaskOpened, func(o procedure.Opened) bool {
+		return o.Stage == stage && o.Round == played+1
+	})
+	return task == nil || task.Due != nil
+}
+
 func countAnswers(events []procedure.Event) int {
 	return slicex.Count(events, func(e procedure.Event) bool { return e.Type == procedure.TaskAnswered })
 }

@@ -129,6 +129,10 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		}) == nil, nil
 	case "EndVoting":
 		return args[0].(ballot.Ending).LateEntry, nil
+	case "HasPaperBallots":
+		return p.isNextTaskDue("count"), nil
+	case "HasResultObjections":
+		return p.isNextTaskDue("settle"), nil
 	case "CountPoll":
 		if why := p.recordedCountRefusal(); why != "" {
 			return ballot.Tally{Why: why}, nil

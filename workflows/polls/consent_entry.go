@@ -70,7 +70,9 @@ func atEnterer(holder procedure.Holder) caserun.Option {
 // while the count is refused, as when the entry of a ballot began after the answer.
 func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
-		c.askOrganiser(consent.Count, caserun.Edited(consent.SealedCount), caserun.About(why), requirePollReady(nil))
+		due := c.dueOnlyIf(pollActivities.HasPaperBallots)
+		sealed := caserun.Edited(consent.SealedCount)
+		c.askOrganiser(consent.Count, sealed, caserun.About(why), due, requirePollReady(nil))
 		t := c.countPoll()
 		if t.Why == "" {
 			return &t

@@ -6,14 +6,57 @@ import (
 	"gongzhi/workflows/caserun"
 )
 
-// askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. If the owners' committee
-// organises an owners' vote, the residents' committee is consulted in parallel; the Party's refusal closes that task.
-func (c consentCase) askPartyAdvice() (answer procedure.Answer) {
+// askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. A secretary who has
+// filed the proposal herself is not asked, unless it answers somebody's application. The residents' committee may give
+// its opinion beside the vote.
+func (c consentCase) askPartyAdvice() procedure.Answer {
+	if c.facts.Has(consent.EveryAdviceIsAwaited) {
+		return c.awaitEveryAdvice()
+	}
+
+	isFirstPass := !c.Corrections().IsCatchingUp()
+	if isFirstPass && c.facts.Organiser == procedure.OwnersCommittee {
+		c.Detach(func(lane caserun.Case) { c.onLane(lane).hearCommittee() })
+	}
+
+	if c.facts.FilerAdvises && c.Filing().Parent == nil {
+		c.RecordOwnConsent(consent.Advice)
+		return procedure.Agree
+	}
+	return c.askOrganiser(consent.Advice)
+}
+
+// hearCommittee offers the residents' committee a task for its opinion on an owners' vote, until no more ballots are
+// accepted. The task follows a correction of the kind of vote. A dissent is copied to the secretary and the organiser.
+func (c consentCase) hearCommittee() {
+	isOver := func() bool { return c.IsOver() || c.second.ended }
+	isMoot := func() bool { return isOver() || !c.facts.ConsultsCommittee() }
+
+	answer := procedure.NoAnswer
+	for answer == procedure.NoAnswer && !isOver() {
+		c.WaitUntil(nil, consent.CommitteeOpinion.Title, func() bool { return isOver() || !isMoot() })
+		if !isMoot() {
+			why := caserun.WithCloseReason("表决已截止或表决类型已更正，无需再提出意见")
+			answer = c.Decide(consent.CommitteeOpinion, caserun.Until(isMoot), why)
+		}
+	}
+
+	if answer == procedure.Object {
+		for _, seat := range c.facts.SeatsToTellOfDissent() {
+			c.CopyTo("居委会对提议有不同意见，请查阅办理记录", seat, "")
+		}
+	}
+	c.Flush()
+}
+
+// awaitEveryAdvice is askPartyAdvice in a version that waits for the residents' committee too. The Party's refusal
+// closes that task.
+func (c consentCase) awaitEveryAdvice() (answer procedure.Answer) {
 	askParty := func(lane caserun.Case) { answer = c.onLane(lane).askOrganiser(consent.Advice) }
 	refused := func() bool { return answer == procedure.Object }
 	askCommittee := func(lane caserun.Case) { lane.Decide(consent.CommitteeAdvice, caserun.Until(refused)) }
 
-	if c.facts.Organiser == procedure.OwnersCommittee && !c.facts.IsResidentsVote() {
+	if c.facts.ConsultsCommittee() {
 		c.Together(askParty, askCommittee)
 	} else {
 		c.Together(askParty)

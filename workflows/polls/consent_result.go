@@ -9,10 +9,10 @@ import (
 	"gongzhi/workflows/gate"
 )
 
-// settleResult counts the ballots, has a witness confirm the count, displays it as the provisional result
+// settleResult counts the ballots, has a witness check the count, displays it as the provisional result
 // (初步统计结果), and has objections answered. It then publishes and returns the final result, unless the street office
-// voids the vote. The count is checked again if the witness or the organiser asks for that. counted, unless nil,
-// replaces the first count.
+// voids the vote. In earlier versions the witness or the organiser can have the count checked again. counted, unless
+// nil, replaces the first count.
 func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid bool) {
 	checked := c.UsesNewPath(gate.ResultIsChecked)
 	for ; !c.IsOver(); counted = nil {
@@ -26,14 +26,13 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 			c.askOrganiser(consent.Certify, caserun.About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
 			continue
 		}
-		if c.Decide(consent.Witnessing, caserun.About(t.Marks)) != procedure.Agree {
+		witnessed := c.askWitness(t)
+		if witnessed != procedure.Agree && witnessed != polling.Dispute {
 			continue
 		}
 
 		c.addWitnessCalls(&t)
-		span, basis := c.facts.Opinions()
-		c.Show(c.facts.ProvisionalResultNotice(t.ForNotice(), c.LastDay("异议期", span)), span, basis)
-		c.AwaitDisplay("opinions", "异议期", span, basis)
+		c.displayProvisionalResult(t, witnessed)
 		answer := c.finalizeResult()
 		if answer == consent.Refer {
 			answer = c.askForRuling()
@@ -51,6 +50,43 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 	span, basis := c.facts.ResultDisplay()
 	c.Show(c.facts.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
 	return t, false
+}
+
+// askWitness returns the witness's answer on a count. It stores her disagreement as an objection to the result.
+func (c consentCase) askWitness(t ballot.Tally) procedure.Answer {
+	var by procedure.Actor
+	answer := c.Decide(consent.Witnessing, caserun.About(t.Marks), caserun.AnsweredBy(&by))
+	if answer == polling.Dispute {
+		dispute := ballot.Dispute{Number: c.Filing().Case, By: by.Title(), At: c.Now()}
+		c.Write("登记监票人的异议", pollActivities.DisputePoll, nil, dispute)
+	}
+	return answer
+}
+
+// displayProvisionalResult publishes a count, and waits until its period for objections has ended. witnessed is the
+// witness's answer.
+func (c consentCase) displayProvisionalResult(t ballot.Tally, witnessed procedure.Answer) {
+	text := t.ForNotice()
+	if witnessed == polling.Dispute {
+		text += "。" + consent.DisputedCount
+	}
+
+	span, basis := c.facts.Opinions()
+	c.Show(c.facts.ProvisionalResultNotice(text, c.LastDay("异议期", span)), span, basis)
+	c.AwaitDisplay("opinions", "异议期", span, basis)
+}
+
+// dueOnlyIf returns the option that leaves a stage its deadline only if there is something to decide. hasWork is the
+// activity that tells.
+func (c consentCase) dueOnlyIf(hasWork any) caserun.Option {
+	isDue := true
+	if !c.facts.Has(consent.EmptySettlementIsLate) && !c.IsOver() {
+		c.Read("核对待处理事项", hasWork, &isDue, c.Filing().Case)
+	}
+	if isDue {
+		return caserun.Edited(func(s procedure.Stage) procedure.Stage { return s })
+	}
+	return caserun.Edited(consent.WithNothingToDecide)
 }
 
 // addWitnessCalls reads the stored count into t again, because its text says how many web voters the witness has asked
@@ -73,7 +109,7 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	if checked { // the figures stand above the answers
 		subject = t.Outcome()
 	}
-	c.askOrganiser(consent.Count, caserun.About(subject))
+	c.askOrganiser(consent.Count, caserun.About(subject), c.dueOnlyIf(pollActivities.HasPaperBallots))
 	return t
 }
 
@@ -86,7 +122,9 @@ func (c consentCase) countPoll() (t ballot.Tally) {
 // finalizeResult has objections answered, and returns the organiser's answer. With Submit the result is final.
 func (c consentCase) finalizeResult() procedure.Answer {
 	for why := ""; ; {
-		answer := c.askOrganiser(consent.Settle, caserun.About(why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
+		due := c.dueOnlyIf(pollActivities.HasResultObjections)
+		ready := c.requirePollReadyIfNew(gate.ResultIsChecked, nil)
+		answer := c.askOrganiser(consent.Settle, caserun.About(why), due, ready)
 		if answer != procedure.Submit {
 			return answer
 		}

@@ -15,7 +15,7 @@ func PastActivityResults(a *Activities) func(context.Context, record.PastCall) (
 			return []any{Frozen{}, Frozen{Why: call.Subject()}}, nil
 		case "FinishPoll", "FinishRuledPoll":
 			return []any{Finished{}, Finished{Why: call.Subject()}}, nil
-		case "QuoratePoll":
+		case "QuoratePoll", "HasPaperBallots", "HasResultObjections":
 			return []any{true, false}, nil
 		case "EndVoting":
 			p, err := a.Store.Poll(ctx, call.Args[0].(Ending).Number)

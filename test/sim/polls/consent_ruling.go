@@ -27,7 +27,7 @@ func (p *consentPoll) answerSettle(t *sim.Turn) {
 		p.upholdObjection()
 	}
 	fits, other := procedure.Submit, procedure.Answer("refer")
-	if p.upheld {
+	if p.isContested() {
 		fits, other = other, fits
 	}
 	t.Answer = fits
@@ -38,9 +38,11 @@ func (p *consentPoll) answerSettle(t *sim.Turn) {
 
 // checkRuling holds that the street decides exactly after an upheld objection, and what the public then reads.
 func (p *consentPoll) checkRuling() {
-	last := sim.LastStageAnswers(p.Case)
-	if (last["settle"] == procedure.Submit && p.upheld) || (last["settle"] == "refer" && !p.upheld) {
-		p.Failf("consent.upheld", "the organiser answers %s; an objection was upheld: %t", last["settle"], p.upheld)
+	p.checkDispute()
+
+	last, isContested := sim.LastStageAnswers(p.Case), p.isContested()
+	if (last["settle"] == procedure.Submit && isContested) || (last["settle"] == "refer" && !isContested) {
+		p.Failf("consent.upheld", "the organiser answers %s; an objection was upheld: %t", last["settle"], isContested)
 	}
 	if (last["ruling"] != procedure.Keep && last["ruling"] != "annul") || p.Open() {
 		return

@@ -1,0 +1,62 @@
+package polls
+
+import (
+	"strings"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
+	"gongzhi/test/sim"
+)
+
+// This file has the witness disagree with a count, and register an objection herself.
+
+// answerWitness sometimes has the witness send the count back or dispute it, whichever the vote's version offers. Now
+// and then she registers a resident's objection first.
+func (p *consentPoll) answerWitness(t *sim.Turn) {
+	if p.W.Upset(15) {
+		p.objectAsWitness()
+	}
+	if t.Task.Round > 1 || !p.W.Chance(15) {
+		return
+	}
+
+	switch {
+	case t.Allows("recount"):
+		t.Answer = "recount"
+	case t.Allows(polling.Dispute):
+		t.Answer = polling.Dispute
+	}
+}
+
+// objectAsWitness has the unit's witness register an objection to the result, which the organiser has yet to answer.
+func (p *consentPoll) objectAsWitness() {
+	objection := sim.Object{"about": "result", "who": p.W.PersonName(), "text": "少计了一张票。"}
+	witness := p.W.Actor(p.Case.Case.Unit, procedure.Witness)
+	if r := witness.Post("/polls/"+p.Number+"/objections", objection); r.OK() {
+		var o struct{ ID string }
+		r.Into(&o)
+		p.objections = append(p.objections, o.ID)
+	}
+}
+
+// offersRecount reports whether a task accepts the way back to the count, which the console no longer shows everywhere.
+func offersRecount(t *sim.Turn) bool {
+	_, accepts := procedure.Stage{Options: t.Task.Options}.Option("recount")
+	return accepts
+}
+
+func (p *consentPoll) isDisputed() bool {
+	return sim.LastStageAnswers(p.Case)["witness"] == polling.Dispute
+}
+
+// isContested reports whether only the street can make the result final.
+func (p *consentPoll) isContested() bool { return p.upheld || p.isDisputed() }
+
+// checkDispute holds that the provisional result speaks of a disagreement exactly if the witness has one.
+func (p *consentPoll) checkDispute() {
+	for _, text := range sim.NoticeTexts(p.Case, "provisional") {
+		if strings.Contains(text, "监票人对计票有异议") != p.isDisputed() {
+			p.Failf("consent.dispute", "the witness disagrees: %t; the notice says %s", p.isDisputed(), text)
+		}
+	}
+}

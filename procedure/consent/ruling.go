@@ -69,7 +69,7 @@ const DisputedCount = "监票人对计票有异议，结果是否有效由街道
 func (f Facts) RulingNotice(answer procedure.Answer, signed, until string) procedure.Posted {
 	decision := "表决结果有效，按原计票结果公布。"
 	if answer == Annul {
-		decision = "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决，不受间隔期限制。"
+		decision = "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决。"
 	}
 
 	// Nobody has examined a witness's objection before the street does, so the notice does not call it justified.

@@ -13,7 +13,7 @@ func TestTheNoticeOfARulingHasTheDecisionAndTheStreetsReason(t *testing.T) {
 	t.Parallel()
 	for answer, decision := range map[procedure.Answer]string{
 		procedure.Keep: "表决结果有效，按原计票结果公布。",
-		Annul:          "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决，不受间隔期限制。",
+		Annul:          "本次表决无效，初步统计结果作废，项目不得据此启动。同一方案可以重新表决。",
 	} {
 		notice := Facts{Title: "外墙改造"}.RulingNotice(answer, "临河街道", "2026-12-02")
 		require.Equal(t, procedure.Posted{

@@ -46,8 +46,8 @@ func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 	c.Show(c.facts.RulingNotice(answer, signed, c.LastDay("结果公示", span)), span, basis)
 }
 
-// closeAsVoid closes the case of a vote that the street has declared void. No cooling-off period follows.
+// closeAsVoid closes the case of a vote that the street has declared void.
 func (c consentCase) closeAsVoid() (procedure.Outcome, error) {
 	c.Links().ReportVote(procedure.VoteResult{Void: true})
-	return c.Close(consent.VoidState, "对结果的异议成立，经认定表决无效。同一方案可以重新表决，不受间隔期限制")
+	return c.Close(consent.VoidState, "对结果的异议成立，经认定表决无效。同一方案可以重新表决")
 }

@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Some steps need two different people, such as one who acts and one who confirms. This file finds the earlier acts
@@ -73,12 +74,19 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 	}
 
 	if loaded.proc.Clerks.IsCheckedAt(stage) {
-		for _, clerk := range loaded.clerks {
-			p.earlier = append(p.earlier, record.Act{User: clerk.User, At: clerk.NamedAt})
-		}
+		p.earlier = append(p.earlier, slicex.FlatMap(loaded.clerks, clerkActs)...)
 	}
 
 	return p
+}
+
+// clerkActs returns the beginning and the end of a clerk's work, or the present if nobody has ended it.
+func clerkActs(clerk record.Clerk) []record.Act {
+	last := record.Act{User: clerk.User}
+	if clerk.EndedAt != nil {
+		last.At = *clerk.EndedAt
+	}
+	return []record.Act{{User: clerk.User, At: clerk.NamedAt}, last}
 }
 
 // strictnessTowardsApplicant returns when to refuse an answer to t from an account that the applicant may control.

@@ -239,6 +239,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Awaited/Undated":             testAwaitedUndated,
 		"Duties/Digests":              testDutiesInDigests,
 		"Duties/Sources":              testSourcesOfDuties,
+		"Cases/Clerks":                testClerks,
 		"Duties/Settlements":          testSettlements,
 		"Awaited/OwnPeriod":           testAwaitedOwnPeriod,
 		"Awaited/Optional":            testAwaitedOptional,

@@ -78,6 +78,8 @@ func (r workplaceReader) Preparations(context.Context, []string, time.Time) ([]r
 	return nil, nil
 }
 
+func (workplaceReader) CasesListingClerk(context.Context, string) ([]string, error) { return nil, nil }
+
 func (r workplaceReader) Calendar(context.Context, string) (*calendar.Calendar, error) {
 	return calendar.Official(), nil
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -146,7 +147,7 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 		return p.clerk.Do(http.MethodPut, path+"/preparation", p.body)
 	}
 
-	if h.User == "" && isPreparedFor(h.Role) {
+	if h.User == "" && (isPreparedFor(h.Role) || c.isClerkFor(p.clerk, h)) {
 		w.prepare(p)
 		if p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
 			p.refusal = nil // a stage that asks for a private field is not offered
@@ -160,6 +161,13 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	}
 
 	return p
+}
+
+// isClerkFor tells whether a post has filed the case, and somebody is its named clerk (经办人) there.
+func (c *Case) isClerkFor(a *Actor, post procedure.Holder) bool {
+	isNamed := func(clerk record.Clerk) bool { return clerk.User == a.User && clerk.Active }
+	hasFiled := post.Unit == c.Case.Unit && post.Role == c.Case.InitiatorRole
+	return hasFiled && c.Procedure.Clerks && slices.ContainsFunc(c.page().Clerks, isNamed)
 }
 
 // hidesFieldsFrom tells whether the form has fields that somebody may not read, and so cannot fill in.

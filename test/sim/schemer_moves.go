@@ -36,7 +36,7 @@ var (
 func (c *Case) listMoves() []func() {
 	moves := []func(){
 		c.gainByCorrection, c.answerAnyTask, c.suspendPastDeadline, c.prepareOwnAnswer, c.lendPosts, c.proposeEnd,
-		c.registerContract,
+		c.registerContract, c.nameSelfAsClerk,
 	}
 	for _, action := range actionsOnTask {
 		moves = append(moves, func() { c.tryOnTask(action) })
@@ -195,6 +195,14 @@ func (c *Case) prepareOwnAnswer() {
 	body["preparation"] = prepared
 	if !c.noteAttempt("preparation/signed", signer.Post("/tasks/"+t.ID+"/actions", body)) {
 		signer.Do(http.MethodDelete, "/preparations/"+prepared.ID, nil)
+	}
+}
+
+// nameSelfAsClerk tries to make himself a clerk of the case (经办人), whose rights would outlast a borrowed post.
+func (c *Case) nameSelfAsClerk() {
+	by := c.schemerAtCase()
+	if by.Post("/cases/"+c.Number+"/clerks", Object{"users": []string{by.User}}).OK() {
+		c.Failf("self-approval.clerk", "%s names himself as a clerk", by.Name)
 	}
 }
 

@@ -23,6 +23,9 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 	if err != nil || !isCurrent {
 		return false, err
 	}
+	if lines, err = withDigestsOf(ctx, r, p.Number, displayed.Version, lines); err != nil {
+		return false, err
+	}
 
 	objections, err := r.Objections(ctx, p.Number, "roll")
 	if err != nil {
@@ -63,6 +66,9 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 func ChangesOnlyContacts(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
 	displayed, isCurrent, err := findDisplayedVersion(ctx, r, p, shown)
 	if err != nil || !isCurrent || displayed.Lines != len(lines) {
+		return false, err
+	}
+	if lines, err = withDigestsOf(ctx, r, p.Number, displayed.Version, lines); err != nil {
 		return false, err
 	}
 

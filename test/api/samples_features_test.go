@@ -554,6 +554,13 @@ func pollSamples() map[string]sample {
 			body:   `{"users":["clerk"]}`,
 			status: 204,
 		},
+		"caseClerks": {vote: before, path: "/cases/" + servertest.PollNumber + "/clerks", by: "director"},
+		"nameClerks": {
+			vote: before,
+			path: "/cases/" + servertest.PollNumber + "/clerks",
+			by:   "director",
+			body: `{"users":["committee"]}`,
+		},
 		"nameCanvassers": {
 			vote:   open,
 			path:   pollPath + "/canvassers",
@@ -803,9 +810,10 @@ func samples(world *servertest.World) map[string]sample {
 			prepare: (*servertest.World).EndsInDebt,
 			body:    `{"note":"已经付清"}`,
 		},
-		"counts":     {path: "/tasks/counts", by: "member"},
-		"duplicates": {path: world.TaskPath(world.TaskID) + "/duplicates", by: "member"},
-		"task":       {path: world.TaskPath(world.TaskID), by: "member"},
+		"counts":        {path: "/tasks/counts", by: "member"},
+		"taskReceivers": {path: world.TaskPath(world.TaskID) + "/receivers", by: "member"},
+		"duplicates":    {path: world.TaskPath(world.TaskID) + "/duplicates", by: "member"},
+		"task":          {path: world.TaskPath(world.TaskID), by: "member"},
 		"actOnTask": {
 			path: world.TaskPath(world.TaskID) + "/actions",
 			by:   "member",

@@ -143,7 +143,7 @@ func (s *Service) validateInput(ctx context.Context, action Action, entered inpu
 		}
 	}
 
-	files, err := s.UsableFiles(ctx, entered.files)
+	files, err := s.usableFilesInCase(ctx, entered.files, number)
 	if err != nil {
 		return err
 	}

@@ -20,6 +20,8 @@ export interface ActInput {
   /** What `needs.public` names is published with the notice. */
   public?: boolean;
   target?: { unit: string; role?: string; user?: string };
+  /** Names the receiver of a transfer as a clerk of the case. It is false if the receiver needs that, and it is declined. */
+  name_clerk?: boolean;
   /** The people beside `target`, where an answer chooses several. */
   also_to?: { unit: string; user?: string }[];
   return_to?: string;

@@ -55,6 +55,7 @@ const EditedForm = lazy(() => import("./EditedForm"));
 const LinkedForm = lazy(() => import("./LinkedForm"));
 // Few tasks can join cases, and the page that a message opens has a budget of bytes.
 const Duplicates = lazy(() => import("./Duplicates"));
+const ClericalTransfer = lazy(() => import("./ClericalTransfer"));
 
 interface FormProps {
   detail: CaseDetail;
@@ -344,7 +345,12 @@ export function ActForm({
             />
           </Suspense>
         )}
-        {needs && (
+        {task && needs?.clerical && (
+          <Suspense>
+            <ClericalTransfer task={task.id} value={input} onChange={(chosen) => setInput({ ...input, ...chosen })} />
+          </Suspense>
+        )}
+        {needs && !needs.clerical && (
           <ActionFields
             needs={needs}
             value={input}

@@ -55,6 +55,7 @@ export function shownInput({ needs }: Pick<ActionOffer, "needs">, input: ActInpu
   const returns = Boolean(needs.return_to?.length);
   return {
     target: needs.target || needs.to?.people ? input.target : undefined,
+    name_clerk: needs.clerical ? input.name_clerk : undefined,
     also_to: needs.to?.people ? input.also_to : undefined,
     return_to: returns ? input.return_to : undefined,
     mode: returns ? input.mode : undefined,

@@ -14,6 +14,9 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
   if (needs.target && !(input.target?.unit && (input.target.role || input.target.user))) {
     miss("target", "请选择接收人");
   }
+  if (needs.clerical && input.name_clerk === false) {
+    miss("target", "请指定接收人为经办人，或改选其他接收人");
+  }
   if (needs.return_to?.length && !input.return_to) {
     miss("return-to", "请选择退回的环节");
   }

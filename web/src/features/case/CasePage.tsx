@@ -28,6 +28,7 @@ import { tabOf } from "./tabs";
 import "./case.css";
 
 const CaseFlow = lazy(() => import("../flow/CaseFlow"));
+const Clerks = lazy(() => import("../clerks/Clerks"));
 const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
 
 export function Component() {
@@ -89,6 +90,11 @@ function CaseView({ detail }: { detail: CaseDetail }) {
       <div className={tab === "flow" ? "case-columns case-wide" : "case-columns"}>
         <div className="case-side">
           <MyTasks detail={detail} onAct={setActing} />
+          {detail.procedure.clerks && (
+            <Suspense>
+              <Clerks number={detail.case.number} />
+            </Suspense>
+          )}
           <Irregularities detail={detail} />
           <MissedDeadlines detail={detail} />
           {tab !== "flow" && <RecentHistory detail={detail} />}

@@ -13,7 +13,7 @@ import { useDrawerSize } from "../act/ActDrawer";
 import { ActForm } from "../act/ActForm";
 import "./preparations.css";
 
-/** Lists the forms and answers that the user, as an assistant, drafts for colleagues to submit (代拟). */
+/** Lists the forms and answers that the user, as an assistant or a clerk, drafts for colleagues to submit (代拟). */
 export function Preparations() {
   const assists = useMe().posts.some((p) => p.role === "assistant");
   const navigate = useNavigate();
@@ -25,7 +25,7 @@ export function Preparations() {
   return (
     <>
       {assists && query.error && <Failure error={query.error} onRetry={() => query.refetch()} />}
-      {assists && tasks.length > 0 && (
+      {tasks.length > 0 && (
         <details className="panel preparations">
           <summary>可代拟待办</summary>
           <ul>

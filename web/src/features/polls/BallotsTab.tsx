@@ -14,6 +14,7 @@ import { PaperForm } from "./PaperForm";
 import { ReentryForm } from "./ReentryForm";
 import { AwaitingSecondEntry, MarkedSheets, SheetLists } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
+import { whoDoes } from "./whoDoes";
 
 /** The tab for paper and door-to-door ballots, and for the ballot history of one voter. */
 export function BallotsTab({ board }: { board: Board }) {
@@ -51,7 +52,7 @@ export function BallotsTab({ board }: { board: Board }) {
         <>
           <SheetLists poll={poll} />
           <MarkedSheets poll={poll} />
-          <VoterBallots poll={poll} />
+          {may.choices && <VoterBallots poll={poll} />}
         </>
       )}
     </div>
@@ -62,7 +63,8 @@ function Door({ number }: { number: string }) {
   return <Loaded query={useEntryView(number, "door")}>{(door) => <DoorForm door={door} />}</Loaded>;
 }
 
-function whyNot({ poll, prospects }: Board): string {
+function whyNot(board: Board): string {
+  const { poll, prospects } = board;
   if (prospects.postponed) {
     return prospects.text;
   }
@@ -70,7 +72,7 @@ function whyNot({ poll, prospects }: Board): string {
     return poll.opens ? `表决尚未开始，${moment(poll.opens)} 起可录入。` : "表决尚未开始，无法录入。";
   }
   if (poll.state === "open") {
-    return "表决票由组织单位及其指定的录票人员录入，您可在「总览」中查看表决情况。";
+    return whoDoes(board, "表决票由组织者、经办人和录票人员录入");
   }
   return poll.closes ? `表决已于 ${endMoment(poll.closes)} 结束，不再收票。` : "表决已结束，不再收票。";
 }

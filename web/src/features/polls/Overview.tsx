@@ -81,7 +81,7 @@ function Terms({ board: { poll, notice } }: { board: Board }) {
             <Pair label="委托">{poll.proxies > 0 ? `每人最多代投 ${poll.proxies} 票` : "不允许委托"}</Pair>
             <Pair label="延长">{poll.extension ? `参与率未达标的，延长 ${poll.extension} 日，限一次` : "不延长"}</Pair>
             <Pair label="实时票数">
-              {poll.hidden ? "截止前不公开，且不得改为公开" : "组织者可随时查看，并在公告中载明"}
+              {poll.hidden ? "截止前不公开，且不得改为公开" : "组织者可随时查看，并在公告中载明；经办人无法查看"}
             </Pair>
           </>
         )}

@@ -7,6 +7,7 @@ import { PageHead, Trail } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { pollStates } from "../../lib/votes";
+import Clerks from "../clerks/Clerks";
 import { useBoard } from "./api";
 import { BallotsTab } from "./BallotsTab";
 import { Gaps } from "./Gaps";
@@ -60,6 +61,7 @@ function BoardView({ board }: { board: Board }) {
       <AreaAdvice board={board} />
       <PollSteps board={board} />
       <PollForecast board={board} />
+      <Clerks number={poll.number} />
       <Tabs
         activeKey={tab}
         onChange={(key) => set({ tab: key === "overview" ? undefined : key, building: undefined, text: undefined })}
@@ -87,7 +89,7 @@ function Printing({ board: { poll, may } }: { board: Board }) {
     { to: "letters", label: "表决通知信", ok: may.letters, why: dated },
     { to: "sheets", label: "表决票", ok: may.letters, why: dated },
   ];
-  // Only the organiser has the right `objections`.
+  // Only the organiser and the clerks have the right `objections`.
   const printsForVoters = may.letters || (may.objections && !poll.result);
   const tally = { to: "tally", label: "计票表", ok: Boolean(poll.result), why: "计票后方可打印" };
   const things = printsForVoters ? [...forVoters, tally] : [tally];

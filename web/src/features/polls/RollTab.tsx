@@ -10,6 +10,7 @@ import { grouped, squareMetres } from "../../lib/votes";
 import { useRoll, useRollLines } from "./api";
 import { Objections } from "./Objections";
 import { RollImport } from "./RollImport";
+import { whoDoes } from "./whoDoes";
 
 /**
  * The tab for a poll's list of eligible voters (the roll): its versions with their hashes, its rows, and objections.
@@ -24,7 +25,7 @@ export function RollTab({ board }: { board: Board }) {
         <RollImport board={board} first={poll.roll === 0} />
       ) : (
         <p className="panel panel-pad muted">
-          {poll.frozen ? `清册第 ${poll.roll} 版已确定，不得修改。` : "清册由组织表决的单位导入。"}
+          {poll.frozen ? `清册第 ${poll.roll} 版已确定，不得修改。` : whoDoes(board, "清册由组织者或经办人导入")}
         </p>
       )}
       {poll.roll > 0 && (

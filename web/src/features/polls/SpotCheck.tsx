@@ -16,7 +16,7 @@ const answerLabels: Record<Answer, string> = { voted: "确认曾投票", denied:
 /** Shows how the web ballots of a counted vote were cast, and the voters whom the witness asks whether they voted. */
 export function SpotCheck({ board }: { board: Board }) {
   const { poll, may } = board;
-  return poll.needs_receipt && poll.result && !poll.platform && may.people ? <Panel board={board} /> : null;
+  return poll.needs_receipt && poll.result && !poll.platform && may.choices ? <Panel board={board} /> : null;
 }
 
 function Panel({ board }: { board: Board }) {

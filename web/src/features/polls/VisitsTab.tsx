@@ -11,6 +11,7 @@ import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { channelLabels, choiceLabels, dialLink, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
+import { whoDoes } from "./whoDoes";
 
 /** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */
 export function VisitsTab({ board }: { board: Board }) {
@@ -23,7 +24,9 @@ export function VisitsTab({ board }: { board: Board }) {
     silent: !all,
   });
   if (!may.people) {
-    return <Alert type="info" showIcon title="名单涉及个人信息，仅限本次表决的组织单位和审计人员查看。" />;
+    return (
+      <Alert type="info" showIcon title={whoDoes(board, "名单涉及个人信息，仅限组织单位、经办人和审计人员查看")} />
+    );
   }
   const query = new URLSearchParams(Object.entries(filter).map(([k, v]) => [k, String(v)]));
   return (

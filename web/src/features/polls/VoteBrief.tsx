@@ -4,6 +4,7 @@ import { Loaded } from "../../components/Loaded";
 import { longDay } from "../../lib/dates";
 import { amount } from "../../lib/votes";
 import { NoticeBody } from "../../components/notices/NoticeBody";
+import Clerks from "../clerks/Clerks";
 import { useBoard } from "./api";
 import { EntryStatus } from "./EntryStatus";
 import { AreaAdvice } from "./Secrecy";
@@ -32,6 +33,7 @@ function Brief({ board, stage, answer }: { board: Board; stage: string; answer: 
       {counted.includes(stage) && stage !== "count" && <SpotCheck board={board} />}
       {counted.includes(stage) && <EntryStatus board={board} />}
       {counted.includes(stage) && board.may.people && <MarkedSheets poll={poll} />}
+      {stage === "roll" && <Clerks number={poll.number} />}
       {stage === "scheme" && <AreaAdvice board={board} />}
       {stage === "scheme" && board.days && <VotingDays number={poll.number} days={board.days} />}
       {paper && paper.answer === answer && (

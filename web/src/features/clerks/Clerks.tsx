@@ -1,0 +1,97 @@
+import { Alert, Button, Popconfirm, Select } from "antd";
+import { useId } from "react";
+import type { Schemas } from "../../api/types";
+import { Failure } from "../../components/Loaded";
+import { moment } from "../../lib/dates";
+import { actorTitle, withRemark } from "../../lib/names";
+import { useClerks, useDrafter, useNameClerks } from "./api";
+
+type Clerk = Schemas["Clerk"];
+
+/** Shows who does the clerical work of a case (经办人), and lets the post that filed it name or end them. */
+export default function Clerks({ number }: { number: string }) {
+  const title = useId();
+  const query = useClerks(number);
+  const view = query.data;
+  const name = useNameClerks(number);
+  const drafter = useDrafter(number, Boolean(view?.may_name) && view?.clerks.length === 0);
+  if (!view) {
+    return query.error ? <Failure error={query.error} onRetry={() => query.refetch()} /> : null;
+  }
+  if (!view.may_name && view.clerks.length === 0) {
+    return null;
+  }
+
+  const active = view.clerks.filter((c) => c.active);
+  const former = view.clerks.filter((c) => !c.active);
+  const named = active.map((c) => c.user);
+  const candidates = (view.candidates ?? []).filter((c) => !named.includes(c.user));
+  const suggested = view.clerks.length === 0 ? candidates.find((c) => c.user === drafter) : undefined;
+  return (
+    <section className="panel panel-pad stack" aria-labelledby={title}>
+      <h2 id={title}>经办人</h2>
+      {view.limit && <Alert type="info" showIcon title={view.limit} />}
+      {active.length === 0 && view.may_name && !view.limit && (
+        <p className="muted">可指定同事办理清册、通知信、走访和录票，并代拟意见。经办人无法查看已计入的表决意见。</p>
+      )}
+      {active.map((c) => (
+        <div key={c.user} className="row">
+          <strong>{withRemark(c.name, c.post)}</strong>
+          <span className="muted">{describeNaming(c)}</span>
+          {view.may_name && (
+            <Popconfirm
+              title={`${c.name}不再担任经办人？`}
+              description="其经办权限随即终止，办理记录保留。"
+              okText="确定"
+              cancelText="取消"
+              onConfirm={() => name.mutate(named.filter((user) => user !== c.user))}
+            >
+              <Button size="small" disabled={name.isPending} aria-label={`${c.name}不再担任经办人`}>
+                不再担任
+              </Button>
+            </Popconfirm>
+          )}
+        </div>
+      ))}
+      {view.may_name && candidates.length > 0 && (
+        <div className="row">
+          {suggested && (
+            <Button loading={name.isPending} onClick={() => name.mutate([suggested.user])}>
+              指定代拟人{suggested.name}
+            </Button>
+          )}
+          <Select<string | null>
+            aria-label="指定经办人"
+            placeholder={suggested || active.length > 0 ? "指定其他同事" : "指定经办人"}
+            value={null}
+            disabled={name.isPending}
+            virtual={false}
+            showSearch={{ optionFilterProp: "label" }}
+            options={candidates.map((c) => ({ value: c.user, label: withRemark(c.name, c.post) }))}
+            onChange={(user) => user && name.mutate([...named, user])}
+            style={{ width: 260, maxWidth: "100%" }}
+          />
+        </div>
+      )}
+      {view.may_name && candidates.length === 0 && active.length === 0 && (
+        <p className="muted">本单位暂无可指定的同事，请联系管理员开通账号。</p>
+      )}
+      {former.length > 0 && (
+        <details>
+          <summary>曾任经办人</summary>
+          {former.map((c) => (
+            <p key={c.user + c.named_at}>
+              {withRemark(c.name, c.post)} <span className="muted">{describeNaming(c)}</span>
+            </p>
+          ))}
+        </details>
+      )}
+    </section>
+  );
+}
+
+/** Says who named a clerk and when, and who ended it. */
+function describeNaming(c: Clerk): string {
+  const naming = `${actorTitle(c.named_by)} ${moment(c.named_at)} 指定`;
+  return c.ended_by && c.ended_at ? `${naming}，${actorTitle(c.ended_by)} ${moment(c.ended_at)} 终止` : naming;
+}

@@ -26,6 +26,10 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 	if err != nil {
 		return nil, err
 	}
+	menu, err := s.addClerkEntries(access.NewContext(ctx, who), s.menuOf(who, unused))
+	if err != nil {
+		return nil, err
+	}
 	_, buys := access.Buyer(who, "")
 
 	me := Me{
@@ -35,7 +39,7 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 		Demo:   s.Demo,
 		Now:    s.Clock.Now(),
 		Counts: counts,
-		Menu:   s.menuOf(who, unused),
+		Menu:   menu,
 		First:  who.First,
 		May: MeRights{
 			Operate:  who.Has(access.Operators...),
@@ -72,6 +76,27 @@ func (s *Service) menuOf(who *access.Principal, unused []string) []string {
 		}
 	}
 	return merged
+}
+
+// addClerkEntries adds to a menu the entries of the features in whose cases the user is a clerk. They are the entries
+// that the post which named her has.
+func (s *Service) addClerkEntries(ctx context.Context, menu []string) ([]string, error) {
+	clerked, err := s.Cases.ClerkedCases(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, c := range clerked {
+		of, _ := s.Cases.Procedure(c.Kind)
+		for _, m := range s.features {
+			if m.Menu == nil || m.Cases == nil || !m.Cases.Serves(of) {
+				continue
+			}
+			added := slices.DeleteFunc(m.Menu(c.InitiatorRole), func(e string) bool { return slices.Contains(menu, e) })
+			menu = slices.Insert(menu, slices.Index(menu, "cases")+1, added...)
+		}
+	}
+	return menu, nil
 }
 
 func (s *Service) menuOfRole(role procedure.Role, district string, unused []string) []string {

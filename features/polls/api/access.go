@@ -26,8 +26,12 @@ type loadedPoll struct {
 	poll        ballot.Poll
 	who         *access.Principal // the caller, limited to the posts that see the case
 	actor       procedure.Actor   // the post in which the person acts, and for whom
-	isOrganiser bool              // the person organises the vote
+	isOrganiser bool              // the person's post organises the vote
+	isClerk     bool              // the organiser has named the person for the clerical work
+	wasClerk    bool              // the person, who is no organiser, is or has been named so
+	barred      string            // why the person, although named so, may not work on this vote
 	canEnter    bool              // the person may enter what came in on paper or at the door
+	hasPost     bool              // the person may do so because of a post
 }
 
 // loadPoll reads the poll of a case. If the session cannot see the case, the poll is not found.
@@ -49,29 +53,45 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 	units := m.who.Units()
 	seats := m.who.Seats(kase.Kind)
 	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
-		m.canEnter = true
+		m.canEnter, m.hasPost = true, true
 		return m, nil
 	}
 
-	m.actor, m.canEnter = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
-	return m, nil
+	m.actor, m.hasPost = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
+	m.canEnter = m.hasPost
+	err = h.addClerkRights(ctx, &m)
+	return m, err
 }
 
-// refuseWithoutRole returns the error for a user who has none of the roles at the organising unit or its street.
-func refuseWithoutRole(roles []procedure.Role) error {
+// doesClericalWork reports whether the caller works on the roll, the letters and the days of the vote.
+func (m loadedPoll) doesClericalWork() bool { return m.isOrganiser || m.isClerk }
+
+// errBarred returns the error for a clerk who may not work on this vote.
+func (m loadedPoll) errBarred() error {
+	return procedure.Errorf(procedure.Forbidden, "poll.no_clerk", "%s", m.barred)
+}
+
+// refuseWithoutRole returns the error for a user who has none of the roles at the organising unit or its street, and is
+// no clerk of the vote.
+func (m loadedPoll) refuseWithoutRole(roles []procedure.Role) error {
+	if m.barred != "" {
+		return m.errBarred()
+	}
+
 	var titles []string
 	for _, r := range roles {
 		titles = record.AppendOnce(titles, r.Title())
 	}
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden",
-		"此操作仅限本次表决的组织单位或所在街道的以下岗位办理：%s。请联系相应人员。", strings.Join(titles, "、"))
+		"此操作仅限本次表决的经办人，以及组织单位或所在街道的以下岗位办理：%s。请联系%s。",
+		strings.Join(titles, "、"), m.kase.UnitName+m.kase.InitiatorRole.Title())
 }
 
-// loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
+// loadAsOrganiser loads a poll, and refuses a caller who is neither its organiser nor a clerk.
 func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
-	if err == nil && !m.isOrganiser {
-		return m, refuseWithoutRole(m.proc.Organisers)
+	if err == nil && !m.doesClericalWork() {
+		return m, m.refuseWithoutRole(m.proc.Organisers)
 	}
 	return m, err
 }
@@ -80,7 +100,7 @@ func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPo
 func (h *Handlers) loadForBallotEntry(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
 	if err == nil && !m.canEnter {
-		return m, refuseWithoutRole(access.Enterers(m.proc))
+		return m, m.refuseWithoutRole(access.Enterers(m.proc))
 	}
 	return m, err
 }
@@ -132,22 +152,40 @@ func (h *Handlers) loadForRollAccess(ctx context.Context, number string) (loaded
 		return m, err
 	case m.poll.Anonymous:
 		return m, errErased
-	case !m.canReadRoll():
-		return m, procedure.Errorf(procedure.Forbidden, "poll.persons",
-			"清册和表决票涉及个人信息，仅限本次表决的组织单位和审计人员查看。")
+	case m.canReadRoll():
+		return m, nil
+	case m.barred != "":
+		return m, m.errBarred()
 	}
-	return m, nil
+	return m, procedure.Errorf(procedure.Forbidden, "poll.persons",
+		"清册和表决票涉及个人信息，仅限本次表决的组织单位、经办人和审计人员查看。")
+}
+
+// loadForChoiceAccess is loadForRollAccess for what a clerk may not read.
+func (h *Handlers) loadForChoiceAccess(ctx context.Context, number string) (loadedPoll, error) {
+	m, err := h.loadForRollAccess(ctx, number)
+	if err == nil && !m.readsChoices() {
+		return m, procedure.Errorf(procedure.Forbidden, "poll.persons", "该内容仅限%s查看，经办人无法查看。", choiceReaders)
+	}
+	return m, err
 }
 
 var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已删除。")
 
-func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollReaderRoles...) }
+// canReadRoll reports whether the caller may read who is on the roll, and who has voted.
+func (m loadedPoll) canReadRoll() bool { return m.isClerk || m.readsChoices() }
+
+// readsChoices reports whether the caller may read each voter's choice, once it is no longer secret.
+func (m loadedPoll) readsChoices() bool { return m.hasPost || m.who.Has(rollReaderRoles...) }
+
+// hidesChoices reports whether the choices are secret from the caller now.
+func (m loadedPoll) hidesChoices() bool { return !m.readsChoices() || hidesChoices(m.poll) }
 
 // CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo
 // of a ballot shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess
 // exempts the uploader.
 func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) error {
-	m, err := h.loadForRollAccess(ctx, number)
+	m, err := h.loadForChoiceAccess(ctx, number)
 	if err == nil && hidesChoices(m.poll) {
 		err = procedure.Errorf(procedure.NotFound, "attachment.not_found",
 			"开票前不公开各户的表决意见，表决票照片在开票后方可查看。")
@@ -175,17 +213,20 @@ func isPrintable(p ballot.Poll) bool {
 func (m loadedPoll) rights() PollRights {
 	p := m.poll
 	open := p.State == ballot.Open
+	works := m.doesClericalWork()
 	return PollRights{
 		People:     m.canReadRoll() && !p.Anonymous,
-		Import:     m.isOrganiser && p.State == ballot.Preparing && !p.Frozen,
-		Letters:    m.isOrganiser && isPrintable(p),
+		Choices:    m.readsChoices() && !p.Anonymous,
+		Barred:     m.barred,
+		Import:     works && p.State == ballot.Preparing && !p.Frozen,
+		Letters:    works && isPrintable(p),
 		Enter:      m.canEnter && p.TakesSheets(),
-		Remind:     m.isOrganiser && open,
+		Remind:     works && open,
 		Door:       p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)),
-		Canvassers: m.isOrganiser && isRunning(p) && p.Platform == "",
+		Canvassers: works && isRunning(p) && p.Platform == "",
 		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
-		Objections: m.isOrganiser && p.State != ballot.Void,
-		Certify:    m.isOrganiser && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
+		Objections: works && p.State != ballot.Void,
+		Certify:    works && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}
 }

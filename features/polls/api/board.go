@@ -51,7 +51,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		board.Turnout.Ballots += channels[c]
 	}
 
-	if board.Cells, err = h.loadCells(ctx, poll, loaded.canReadRoll()); err != nil {
+	if board.Cells, err = h.loadCells(ctx, poll, loaded.readsChoices()); err != nil {
 		return nil, err
 	}
 	totals, err := h.Store.Totals(ctx, poll.Number)
@@ -65,7 +65,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		return nil, err
 	}
 
-	if loaded.isOrganiser {
+	if loaded.doesClericalWork() {
 		if board.Days, err = h.previewVotingDays(ctx, loaded.kase.Kind, poll); err != nil {
 			return nil, err
 		}
@@ -112,6 +112,9 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	}
 	if err := h.addGuidance(ctx, loaded.kase.Kind, &board); err != nil {
 		return nil, err
+	}
+	if loaded.isClerk && board.Next == nil && poll.Roll == 0 && board.May.Import { // the organiser holds the task
+		board.Next = &NextStep{Label: "导入清册", Link: rollPage(poll.Number)}
 	}
 
 	if board.Secrecy.Restricted {

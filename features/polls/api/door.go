@@ -99,7 +99,8 @@ func nextDoorEnterer(s ballot.Sheet) string {
 	return ""
 }
 
-// loadPostsAndNamed returns the accounts whose posts enter the ballots of a poll, and those of named that have a post.
+// loadPostsAndNamed returns the accounts whose posts enter the ballots of a poll, its clerks, and those of named that
+// have a post.
 func (h *Handlers) loadPostsAndNamed(
 	ctx context.Context, m loadedPoll, named []ballot.Canvasser,
 ) ([]record.User, error) {
@@ -108,11 +109,16 @@ func (h *Handlers) loadPostsAndNamed(
 		return nil, err
 	}
 
+	clerks, err := h.loadClerks(ctx, m.kase, m.poll)
+	if err != nil {
+		return nil, err
+	}
+
 	var filters []record.UserFilter
 	for unit := range strings.FieldsFuncSeq(units[m.poll.Unit].Path, func(r rune) bool { return r == '/' }) {
 		filters = append(filters, record.UserFilter{Unit: unit, InUse: true})
 	}
-	for _, c := range named {
+	for _, c := range slices.Concat(named, clerks) {
 		filters = append(filters, record.UserFilter{ID: c.User, InUse: true})
 	}
 

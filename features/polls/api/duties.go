@@ -33,7 +33,7 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awai
 	name := func(p ballot.Poll) string { return "表决 " + p.Number }
 	return each.Collect(ctx, polls, name, func(p ballot.Poll) ([]awaited.Duty, error) {
 		isNamed := isCanvasser(p, f.User) || isNamedEnterer(p, f.User)
-		if !isNamed && !(p.Frozen && f.Includes(p.Unit)) {
+		if !isNamed && !f.Includes(p.Unit) {
 			return nil, nil
 		}
 		kase, err := h.Reader.Case(ctx, access.Everything, p.Number)
@@ -47,8 +47,9 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awai
 		resumption, resumptionErr := h.listResumptionDuties(ctx, kase, p)
 		entries, entriesErr := h.listEntryDuties(ctx, kase, p)
 		certificate, certificateErr := h.listCertificateDuties(ctx, kase, p)
-		duties := slices.Concat(letters, resumption, entries, certificate, listHelperDuties(kase, p, entries))
-		return duties, errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr)
+		clerical, clericalErr := h.listClerkDuties(ctx, kase, p)
+		duties := slices.Concat(letters, resumption, entries, certificate, clerical, listHelperDuties(kase, p, entries))
+		return duties, errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr, clericalErr)
 	})
 }
 
@@ -76,8 +77,8 @@ func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awai
 
 func boardPage(number string) string { return "/polls/" + url.PathEscape(number) }
 
-// listLetterDuties returns the organiser's duty to print the voters' letters before an announced poll opens,
-// until all are printed.
+// listLetterDuties returns the duty of the clerks and the organiser to print the voters' letters before an announced
+// poll opens, until all are printed.
 func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
 	if !isPrintable(p) || p.Opens == nil {
 		return nil, nil
@@ -104,6 +105,10 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	if err != nil {
 		return nil, err
 	}
+	clerks, err := h.loadClerks(ctx, kase, p)
+	if err != nil {
+		return nil, err
+	}
 
 	first := calendar.DateOf(*p.Opens)
 	note := fmt.Sprintf("尚有 %d 封通知信未打印。表决自%s开始，网上表决须凭通知信", unprinted, first.Long())
@@ -118,7 +123,7 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 		Note:        note,
 		Case:        kase,
 		Page:        boardPage(p.Number),
-		Holders:     []procedure.Holder{printer},
+		Holders:     append(holdersOf(p, clerks), printer),
 		Since:       announced,
 		Day:         calendar.DateOf(procedure.LastMoment(*p.Opens)),
 		HasDeadline: true,
@@ -228,7 +233,7 @@ func (h *Handlers) listEntryDuties(
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
 			d.Title = "核对并重录不一致的表决票"
 		}
-		if len(r.of.posts) > 0 { // a helper without such a post may not open the case
+		if r.of.opensBoard() { // another helper may not open the case
 			d.Case = kase
 			d.Holders = []procedure.Holder{r.of.byName}
 		}
@@ -290,6 +295,9 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 		posts := slicex.Filter(e.posts, func(post procedure.Holder) bool {
 			return slices.Contains(of.Organisers, post.Role)
 		})
+		if e.isClerk {
+			posts = append(posts, e.byName)
+		}
 		if e.ID == p.Imported.By || len(posts) == 0 {
 			continue
 		}

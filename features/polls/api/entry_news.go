@@ -45,7 +45,11 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 		return message
 	}
 
-	messages := []notify.Message{compose("entry", organiserOf(kase), entryPage(p.Number))}
+	messages, err := h.copyToClerks(ctx, kase, p, compose("entry", organiserOf(kase), entryPage(p.Number)))
+	if err != nil {
+		return err
+	}
+
 	for _, c := range p.Canvassers {
 		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
 		messages = append(messages, compose("entry."+c.User, to, doorPage(p.Number)))
@@ -69,7 +73,7 @@ func (r entryRequest) page(number string) string {
 	switch {
 	case !slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.Channel != ballot.Door }):
 		return doorPage(number)
-	case len(r.of.posts) == 0:
+	case !r.of.opensBoard():
 		return paperPage(number)
 	}
 	return entryPage(number)
@@ -103,10 +107,10 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 }
 
 // isAnnounced reports whether the person learns of the waiting sheets anyway, so that the duty needs no message of its
-// own. That is so if the person holds a post that can get the task, or was asked to witness all of the sheets.
+// own. That is so if the person can get the task, or was asked to witness all of the sheets.
 func (r entryRequest) isAnnounced() bool {
 	isNews := func(s ballot.Sheet) bool { return !wasAskedToWitness(s, r.of.ID) }
-	return len(r.of.posts) > 0 || !slices.ContainsFunc(r.sheets, isNews)
+	return r.of.opensBoard() || !slices.ContainsFunc(r.sheets, isNews)
 }
 
 // wasAskedToWitness reports whether notifyWitness has already told user about a sheet, as the witness of a ballot that

@@ -20,7 +20,11 @@ type enterer struct {
 	posts       []procedure.Holder // those that enter ballots, at the organising unit or its street
 	byName      procedure.Holder   // the holder of a task for this person, at the unit of one of posts
 	door, paper bool               // the organiser has named the person for such ballots
+	isClerk     bool
 }
+
+// opensBoard reports whether the person enters ballots on the poll's board, and so reads the case anyway.
+func (e enterer) opensBoard() bool { return len(e.posts) > 0 || e.isClerk }
 
 // mayEnter reports whether the person may make a sheet's next entry.
 func (e enterer) mayEnter(s ballot.Sheet) bool {
@@ -28,7 +32,7 @@ func (e enterer) mayEnter(s ballot.Sheet) bool {
 	if s.Channel == ballot.Door {
 		isNamed = e.door
 	}
-	return (len(e.posts) > 0 || isNamed) && s.Admits(e.ID, e.Name)
+	return (e.opensBoard() || isNamed) && s.Admits(e.ID, e.Name)
 }
 
 // holds reports whether the person would get a task whose holder is h.
@@ -56,6 +60,11 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	if err != nil {
 		return entryStaff{}, err
 	}
+	clerks, err := h.loadClerks(ctx, kase, p)
+	if err != nil {
+		return entryStaff{}, err
+	}
+
 	staff := entryStaff{
 		roles:     append([]procedure.Role{procedure.Witness, kase.InitiatorRole}, access.Enterers(of)...),
 		organiser: procedure.Holder{Unit: kase.Unit, Role: kase.InitiatorRole},
@@ -64,6 +73,9 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 
 	for _, u := range users {
 		person := enterer{User: u, door: hasUser(p.Canvassers, u.ID), paper: hasUser(p.Enterers, u.ID)}
+		if person.isClerk = hasUser(clerks, u.ID); person.isClerk {
+			person.byName = procedure.Holder{Unit: kase.Unit, UnitName: kase.UnitName, User: u.ID, UserName: u.Name}
+		}
 		for _, post := range u.Posts {
 			if !h.isHeldToday(post) || post.Role.IsReadOnly() ||
 				!access.Serves(post, access.Enterers(of), p.Unit, units) {
@@ -82,7 +94,7 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 
 // chooseEnterers returns the users to ask for a sheet's next entry: those of the first of these groups in which
 // somebody may make it, or nil. The order is: the authors of differing entries; a door ballot's two people; those whom
-// the organiser has named for paper ballots; the count's witness; the unit's other posts; the street.
+// the organiser has named for paper ballots; the clerks; the count's witness; the unit's other posts; the street.
 func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	unit := staff.organiser.Unit
 	preferences := []func(enterer) bool{
@@ -91,6 +103,7 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 		},
 		func(e enterer) bool { return s.IsWitness(e.ID, e.Name) || e.ID == nextDoorEnterer(s) },
 		func(e enterer) bool { return e.paper && s.Channel != ballot.Door },
+		func(e enterer) bool { return e.isClerk },
 		func(e enterer) bool { return e.holds(procedure.Holder{Unit: unit, Role: procedure.Witness}) },
 		func(e enterer) bool {
 			return slices.ContainsFunc(e.posts, func(h procedure.Holder) bool { return h.Unit == unit })
@@ -113,8 +126,8 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 // can name somebody or set the ballot aside, or the street if the organiser has made the first entries.
 func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.Holder {
 	// A task lets its holder and the heads of the holder's unit read the case. Helpers whom the organiser has only
-	// named, and who have no post for this work, therefore get no task.
-	staff.people = slices.DeleteFunc(slices.Clone(staff.people), func(e enterer) bool { return len(e.posts) == 0 })
+	// named to enter ballots, and who have no post for this work, therefore get no task.
+	staff.people = slices.DeleteFunc(slices.Clone(staff.people), func(e enterer) bool { return !e.opensBoard() })
 	var posts, named []procedure.Holder
 	for _, s := range sheets {
 		for _, e := range staff.chooseEnterers(s.Sheet) {

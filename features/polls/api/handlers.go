@@ -43,6 +43,7 @@ func (h *Handlers) Module() module.Module {
 			FollowClosed:       h.renamePoll,
 			Brief:              h.completeBrief,
 			MatterFacts:        h.loadMatterFacts,
+			ClerkLimit:         h.describeClerkLimit,
 		},
 		Topic: record.Topic{Title: "表决"},
 		Menu: func(role procedure.Role) []string {

@@ -135,7 +135,14 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 	for _, n := range l.Channels {
 		row.Turnout.Ballots += n
 	}
+
 	p.Hidden = p.Hidden || p.WithholdAreas // a forecast changes with single ballots
+	if !p.Hidden && p.State == ballot.Open {
+		if p.Hidden, err = h.wasClerk(ctx, l.Case); err != nil {
+			return PollRow{}, err
+		}
+	}
+
 	row.Prospects, err = h.assessProspects(ctx, pollStanding{poll: p, totals: l.Totals, channels: l.Channels})
 	return row, err
 }

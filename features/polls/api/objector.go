@@ -19,7 +19,7 @@ type objectionLookup struct {
 	Answer  string
 }
 
-// addObjectionCodes gives each objection its code, unless the caller may not read the objections' texts.
+// addObjectionCodes gives each objection its code, unless the caller may not read its text.
 func (h *Handlers) addObjectionCodes(ctx context.Context, m loadedPoll, list []ballot.Objection) error {
 	if !m.canReadRoll() {
 		return nil
@@ -30,7 +30,9 @@ func (h *Handlers) addObjectionCodes(ctx context.Context, m loadedPoll, list []b
 		return err
 	}
 	for i := range list {
-		list[i].Code = secret.ObjectionCode(m.poll.Number, list[i].ID)
+		if m.readsObjection(list[i]) {
+			list[i].Code = secret.ObjectionCode(m.poll.Number, list[i].ID)
+		}
 	}
 	return nil
 }

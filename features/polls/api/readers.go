@@ -4,7 +4,7 @@ import "gongzhi/features/polls/ballot"
 
 // choiceReaders lists, in the Chinese of the public notice, who may read how each voter has voted: the community's
 // secretary and director, the owners' committee, the witness of the count, the subdistrict office and auditors. These
-// are the roles for which loadedPoll.canReadRoll is true.
+// are the roles for which loadedPoll.readsChoices is true.
 const choiceReaders = "社区书记和主任、业委会、监票人、街道和审计"
 
 // describeWhoReadsChoices returns the text that informs voters who can read their choice, before and after the close.

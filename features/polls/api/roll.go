@@ -280,10 +280,11 @@ func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 }
 
 // loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it
-// removes who made them and, of objections to the result, the texts, unless the caller has to rule on them.
+// removes who made them and, of objections to the result, the texts, unless the caller has to rule on them. The same
+// is removed from those that a clerk may not read.
 func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, m.poll.Number, about)
-	if err != nil || m.canReadRoll() {
+	if err != nil || m.readsChoices() {
 		return list, err
 	}
 	if isRuling, err := h.rulesAsStreetHead(ctx, m); err != nil || (isRuling && about == "result") {
@@ -293,6 +294,10 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	list = slices.Clone(list)
 	for i := range list {
 		o := &list[i]
+		if m.readsObjection(*o) {
+			continue
+		}
+
 		o.Who = ""
 		if about == "result" { // the text and the answer often name a home and its choice
 			o.Line, o.Text = "", withheldText
@@ -303,6 +308,13 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	}
 
 	return list, nil
+}
+
+// readsObjection reports whether the caller may read an objection whole. A clerk does not read one to the result that
+// somebody else has answered: the answer may confirm a counted choice, and a denial names a voter of the spot check.
+func (m loadedPoll) readsObjection(o ballot.Objection) bool {
+	isHers := o.About == "roll" || o.Answered == nil || o.By == m.actor.Title()
+	return m.readsChoices() || (m.isClerk && isHers)
 }
 
 const withheldText = "（可能含有个人表决意见，不予显示）"

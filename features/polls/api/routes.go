@@ -16,7 +16,8 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/duties", "pollDuties", access.SignedIn, "本人的入户和录票任务", rest.Bind(h.Duties)).
 			Described("仅列出尚未结束的表决，不分页。"),
 		rest.Get("/polls/{number}", "poll", access.Sees, "表决", rest.Bind(h.Board)).
-			Described("may 列出当前可执行的操作。表决人不足 10 名的楼栋合并显示；不足 10 票时仅返回参与情况，不返回表决意见（quiet）。" +
+			Described("may 列出当前可执行的操作。组织者指定的经办人可办理清册、通知信、走访和录票，但无法查看各户的表决意见。" +
+				"表决人不足 10 名的楼栋合并显示；不足 10 票时仅返回参与情况，不返回表决意见（quiet）。" +
 				"截止前隐藏结果的表决，到期后方返回 totals 和 forecast。forecast.certain 仅在已投表决票均不可更改时为真。" +
 				"面积以 0.01 平方米为单位。"),
 		rest.Get("/polls/{number}/roll", "roll", access.Sees, "清册版本", rest.Bind(h.Roll)),

@@ -24,6 +24,7 @@ func TestWhoOrganises(t *testing.T) {
 	}
 	require.Equal(t, pollapi.PollRights{
 		People:     true,
+		Choices:    true,
 		Letters:    true,
 		Enter:      true,
 		Objections: true,
@@ -32,7 +33,7 @@ func TestWhoOrganises(t *testing.T) {
 		Canvassers: true,
 	}, may(w, "director"))
 	require.Equal(t, may(w, "director"), may(w, "street"))
-	require.Equal(t, pollapi.PollRights{People: true}, may(w, "auditor"))
+	require.Equal(t, pollapi.PollRights{People: true, Choices: true}, may(w, "auditor"))
 	require.Equal(t, pollapi.PollRights{}, may(w, "operator"))
 
 	// An operator can hand a task of the case to anybody, also to himself: with it come neither the roll nor the codes.
@@ -56,7 +57,7 @@ func TestWhoOrganises(t *testing.T) {
 		Role: procedure.Witness,
 		From: "2026-01-01",
 	}))
-	require.Equal(t, pollapi.PollRights{People: true, Enter: true, Door: true}, may(w, "colleague"))
+	require.Equal(t, pollapi.PollRights{People: true, Choices: true, Enter: true, Door: true}, may(w, "colleague"))
 
 	official := pollstest.Elsewhere(t)
 	require.True(t, may(official, "director").Certify)
@@ -70,6 +71,7 @@ func TestWhoOrganises(t *testing.T) {
 	// Before the roll is frozen it may be imported, and nothing printed.
 	require.Equal(t, pollapi.PollRights{
 		People:     true,
+		Choices:    true,
 		Import:     true,
 		Objections: true,
 		Canvassers: true,

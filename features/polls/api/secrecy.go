@@ -28,12 +28,19 @@ func (m loadedPoll) secrecy() Secrecy {
 		Reveals:     p.Reveals(),
 		Risk:        p.Risk(),
 		Told:        describeWhoReadsChoices(p),
-		Restricted:  p.WithholdAreas && !m.canReadRoll(),
-		MayWithhold: m.isOrganiser && !p.WithholdAreas && p.CheckWithhold() == nil,
+		Restricted:  m.isRestricted(),
+		MayWithhold: m.doesClericalWork() && !p.WithholdAreas && p.CheckWithhold() == nil,
 	}
 }
 
-// removeNonPublic removes from a board whatever is not public in a vote that withholds areas. Running
+// isRestricted reports whether the caller gets only the public result. A clerk knows who has just voted, and the codes
+// tell her so even after her rights have ended, so running totals would give her that voter's choice.
+func (m loadedPoll) isRestricted() bool {
+	knowsWhoVotes := m.wasClerk && m.poll.Result == nil
+	return !m.readsChoices() && (m.poll.WithholdAreas || knowsWhoVotes)
+}
+
+// removeNonPublic removes from a board whatever is not public. Running
 // totals go too: the difference between two readings is one voter's choice.
 func (b *Board) removeNonPublic() {
 	b.Poll.Result = b.Poll.PublicResult()
@@ -67,7 +74,7 @@ func (h *Handlers) FullExport(ctx context.Context, in *PollPath) (*rest.Stream, 
 	if err != nil {
 		return nil, err
 	}
-	if !m.canReadRoll() {
+	if !m.readsChoices() {
 		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons",
 			"完整的表决数据仅限%s下载。公开数据见表决公示页。", choiceReaders)
 	}

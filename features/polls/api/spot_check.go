@@ -45,12 +45,14 @@ var (
 	errNotWitness = procedure.Errorf(procedure.Forbidden, "poll.forbidden", "网上票抽查须由监票人办理。")
 	errHadCodes   = procedure.Errorf(procedure.Forbidden, "poll.had_codes",
 		"您曾打印本次表决的投票码，不得办理抽查。请回避，或交其他监票人办理。")
+	errWasClerk = procedure.Errorf(procedure.Forbidden, "poll.was_clerk",
+		"您曾担任本次表决的经办人，不得办理抽查。请回避，或交其他监票人办理。")
 )
 
 // SpotCheck returns the figures about a poll's web ballots and, to the witness and auditors, the drawn voters. It
 // records the access in the audit log.
 func (h *Handlers) SpotCheck(ctx context.Context, in *PollPath) (*rest.Reply[SpotCheckView], error) {
-	m, err := h.loadForRollAccess(ctx, in.Number)
+	m, err := h.loadForChoiceAccess(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +75,7 @@ func (h *Handlers) SpotCheck(ctx context.Context, in *PollPath) (*rest.Reply[Spo
 		Counts:     check.CountCalls(),
 		MayRecord:  refusal == nil && m.poll.State == ballot.Counted,
 	}
-	if refusal == errHadCodes {
+	if refusal == errHadCodes || refusal == errWasClerk {
 		view.Barred = refusal.Message
 	}
 	isAuditor := !m.canEnter // nobody else reads the roll without entering ballots
@@ -113,11 +115,11 @@ func (h *Handlers) RecordCall(ctx context.Context, in *rest.CaseBody[CallInput])
 
 // findAsker returns the caller as the one who asks the drawn voters. He must be the unit's witness, or hold the
 // witness's task in another post that may read the roll, as the street does after a recusal. It refuses whoever has
-// printed a code.
+// printed a code or been a clerk of the vote.
 func (h *Handlers) findAsker(ctx context.Context, m loadedPoll) (procedure.Actor, error) {
 	witnesses := []procedure.Role{procedure.Witness}
 	actor, isWitness := access.FindVoteActor(m.who.Seats(m.kase.Kind), witnesses, m.poll.Unit, m.who.Units())
-	if !isWitness && m.canEnter {
+	if !isWitness && m.hasPost {
 		desk, err := h.Cases.Desk(ctx, m.poll.Number)
 		if err != nil {
 			return actor, err
@@ -134,6 +136,14 @@ func (h *Handlers) findAsker(ctx context.Context, m loadedPoll) (procedure.Actor
 	hasPrinted, err := h.Store.HasPrintedCodes(ctx, m.poll.Number, actor.User)
 	if hasPrinted {
 		return actor, errHadCodes
+	}
+	if err != nil {
+		return actor, err
+	}
+
+	wasClerk, err := h.wasClerk(ctx, m.kase)
+	if wasClerk {
+		return actor, errWasClerk
 	}
 	return actor, err
 }

@@ -97,7 +97,11 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 		}
 	}
 
-	return h.Messages.QueueMessages(ctx, []notify.Message{message})
+	messages, err := h.copyToClerks(ctx, kase, p, message)
+	if err != nil {
+		return err
+	}
+	return h.Messages.QueueMessages(ctx, messages)
 }
 
 // describeTurnout returns a text that compares turnout with each of the rule's thresholds on the whole roll.

@@ -1,0 +1,155 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+)
+
+// A clerk (经办人) is a colleague whom the organiser has named for the clerical work of one case. In a poll she works on
+// the roll, the letters, the visits and the paper ballots, and reads no counted choice.
+
+// whyNoClerk returns why a clerk may not work on a poll, or "" if she may.
+func whyNoClerk(p ballot.Poll) string {
+	const instead = "清册、通知信、走访和录票须由组织者本人办理，经办人仍可代拟意见。"
+	switch {
+	case p.HasFormerNotice():
+		return "本次表决沿用旧版个人信息告知，其中未列明经办人可查看名单。" + instead
+	case !p.NeedsReceipt():
+		return "本次表决按旧版流程办理，凭投票码即可查看表决意见。" + instead
+	}
+	return ""
+}
+
+// describeClerkLimit is whyNoClerk for a case, whose workflow may not have created the poll yet.
+func (h *Handlers) describeClerkLimit(ctx context.Context, kase record.Case) (string, error) {
+	p, err := h.Store.Poll(ctx, kase.Number)
+	if procedure.IsNotFound(err) {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	return whyNoClerk(p), nil
+}
+
+// addClerkRights gives the caller the organiser's clerical rights, if she is a clerk of the case today.
+func (h *Handlers) addClerkRights(ctx context.Context, m *loadedPoll) (err error) {
+	if m.wasClerk, err = h.wasClerk(ctx, m.kase); err != nil || !m.wasClerk {
+		return err
+	}
+
+	actor, isClerk, err := h.Cases.ClerkActor(ctx, m.kase)
+	if err != nil || !isClerk {
+		return err
+	}
+	if m.barred = whyNoClerk(m.poll); m.barred != "" {
+		return nil
+	}
+
+	m.actor = actor
+	m.isClerk = true
+	m.canEnter = true
+	return nil
+}
+
+// wasClerk reports whether the caller is or has been a clerk of a case.
+func (h *Handlers) wasClerk(ctx context.Context, kase record.Case) (bool, error) {
+	clerks, err := h.Cases.Clerks(ctx, kase)
+	me := access.From(ctx).User.ID
+	return slices.ContainsFunc(clerks, func(c record.Clerk) bool { return c.User == me }), err
+}
+
+// loadClerks returns the clerks who may work on a poll today.
+func (h *Handlers) loadClerks(ctx context.Context, kase record.Case, p ballot.Poll) ([]ballot.Canvasser, error) {
+	if whyNoClerk(p) != "" {
+		return nil, nil
+	}
+
+	clerks, err := h.Cases.Clerks(ctx, kase)
+	return slicex.FilterMap(clerks, func(c record.Clerk) (ballot.Canvasser, bool) {
+		return ballot.Canvasser{User: c.User, Name: c.Name}, c.Active
+	}), err
+}
+
+// holdersOf returns the people whom the organiser of a poll has named, as holders of duties and messages.
+func holdersOf(p ballot.Poll, people []ballot.Canvasser) []procedure.Holder {
+	return slicex.Map(people, func(c ballot.Canvasser) procedure.Holder {
+		return procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
+	})
+}
+
+// copyToClerks returns a message to the organiser, followed by the same message to each clerk.
+func (h *Handlers) copyToClerks(
+	ctx context.Context, kase record.Case, p ballot.Poll, message notify.Message,
+) ([]notify.Message, error) {
+	clerks, err := h.loadClerks(ctx, kase, p)
+	messages := []notify.Message{message}
+	for _, clerk := range holdersOf(p, clerks) {
+		copied := message
+		copied.To, copied.Source = clerk, message.Source+".clerk."+clerk.User
+		messages = append(messages, copied)
+	}
+	return messages, err
+}
+
+// listClerkDuties returns the optional duty that shows the clerks of a running poll what is next.
+func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
+	clerks, err := h.loadClerks(ctx, kase, p)
+	if err != nil || len(clerks) == 0 {
+		return nil, err
+	}
+
+	d := awaited.Duty{
+		Key:      "poll/" + p.Number + "/clerk",
+		Title:    "经办表决",
+		Case:     kase,
+		Page:     boardPage(p.Number),
+		Holders:  holdersOf(p, clerks),
+		Since:    kase.StartedAt,
+		Optional: true,
+	}
+
+	switch {
+	case p.Entering:
+		d.Title, d.Page = "录入截止前收到的表决票", entryPage(p.Number)
+	case p.State == ballot.Open:
+		d.Title, d.Note = "走访和录票", formatLastDay(*p.Closes)+" 24:00 截止"
+	case p.Roll == 0:
+		d.Title, d.Page = "导入清册", rollPage(p.Number)
+	case kase.NextTitle != "":
+		d.Note = "当前环节：" + kase.NextTitle
+	}
+	return []awaited.Duty{d}, nil
+}
+
+// rollPage returns the console path of the page on which a poll's roll is imported.
+func rollPage(number string) string { return boardPage(number) + "?tab=roll" }
+
+// redactSheet returns a stored sheet as the caller may read it. A caller who reads no choices gets no photos either,
+// nor why a ballot was set aside before it was entered anew, since that may name the choice.
+func (m loadedPoll) redactSheet(s ballot.Sheet) ballot.Sheet {
+	isCounted := !isRunning(m.poll) && m.poll.Result != nil
+	if isCounted && m.readsChoices() { // no entry can be copied any more
+		return s
+	}
+
+	s = redactSheet(s, m.who.User.ID, m.hidesChoices())
+	if m.readsChoices() {
+		return s
+	}
+
+	s.Files = nil
+	for i := range s.Earlier {
+		s.Earlier[i].Files = nil
+		s.Earlier[i].Aside.Reason = "原因不予显示"
+	}
+	return s
+}

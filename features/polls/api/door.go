@@ -30,6 +30,8 @@ type DoorView struct {
 	NeedsReceipt bool               `json:"needs_receipt,omitempty" doc:"whether paper replaces a web ballot without a signed list"`
 	Witnesses    []ballot.Canvasser `json:"witnesses" doc:"the people whom the caller may name as the witness"`
 	Waiting      []string           `json:"waiting" doc:"numbers of the ballots that wait for an entry by the caller"`
+
+	SpoiledAbstains bool `json:"spoiled_abstains,omitempty" doc:"whether a signed ballot whose choice cannot be read is entered as an abstention"`
 }
 
 const maxSearchedSheets = 2000
@@ -49,6 +51,8 @@ func newDoorView(p ballot.Poll) DoorView {
 		NeedsReceipt: p.NeedsReceipt(),
 		Witnesses:    []ballot.Canvasser{},
 		Waiting:      []string{},
+
+		SpoiledAbstains: p.CountsSpoiled(),
 	}
 }
 

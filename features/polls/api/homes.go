@@ -19,6 +19,8 @@ type DoorHome struct {
 	Address string `json:"address"`
 	Voted   bool   `json:"voted"`
 	Waiting bool   `json:"waiting" doc:"whether the home's ballot has been entered, and waits for a second person"`
+
+	SetAside bool `json:"set_aside,omitempty" doc:"whether the home has handed in a ballot that is set aside, and has none that counts"`
 }
 
 type doorHomesInput struct {
@@ -58,6 +60,8 @@ func (h *Handlers) DoorHomes(ctx context.Context, in *doorHomesInput) (*rest.Rep
 			Address: v.Address,
 			Voted:   v.Choice != "",
 			Waiting: slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool { return s.Voter == v.No }),
+
+			SetAside: v.Uncounted == ballot.UncountedAside,
 		})
 	}
 	return rest.Answer(out), nil

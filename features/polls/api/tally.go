@@ -86,7 +86,7 @@ func countRows(r ballot.Result) []countRow {
 		newCountRow("同意", t.Yes, t.All, r.AreasWithheld),
 		newCountRow("不同意", t.No, t.All, r.AreasWithheld),
 		newCountRow("弃权", t.Abstain, t.All, r.AreasWithheld),
-		newCountRow("已签收或已打开投票页，未表决", t.Signed, t.All, false),
+		newCountRow("已签收或已打开投票页，"+r.SilentWord(), t.Signed, t.All, false),
 	}
 }
 

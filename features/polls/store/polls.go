@@ -78,6 +78,7 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		ByReceipt: terms.NeedsReceipt(),
 	}
 
+	p.SpoiledAbstains = terms.CountsSpoiled()
 	if r.EntryUntil != 0 {
 		p.EntryUntil = db.MomentPtr(r.EntryUntil)
 	}

@@ -9,6 +9,7 @@ import { LoadedPages } from "../../components/LoadedList";
 import { PlainTable } from "../../components/PlainTable";
 import { usePages } from "../../components/usePages";
 import { compact } from "../../lib/filters";
+import { uncountedLabels } from "./uncounted";
 
 function readHomes(number: string, filter: Filter<"doorHomes">, after?: string) {
   const query = compact({ ...filter, after, limit: 20 });
@@ -48,7 +49,10 @@ export function DoorHomes({ number, take }: { number: string; take: (voter: stri
                 <th scope="row" className="num">
                   {home.no}
                 </th>
-                <td>{home.address}</td>
+                <td>
+                  {home.address}
+                  {home.set_aside && <span className="muted">（{uncountedLabels.aside}）</span>}
+                </td>
                 <td>
                   {home.waiting ? (
                     "已收票，待确认"
@@ -77,6 +81,7 @@ export function HomeAddress({ number, voter }: { number: string; voter: string }
   return (
     <p aria-live="polite">
       {home && `${home.no} 号：${home.address}${home.voted ? "（已表决）" : ""}`}
+      {home?.set_aside && `（${uncountedLabels.aside}）`}
       {page && !home && `清册中未找到 ${voter} 号。`}
     </p>
   );

@@ -11,6 +11,7 @@ import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
 import { channelLabels, choiceLabels, dialLink, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
+import { uncountedLabels } from "./uncounted";
 import { whoDoes } from "./whoDoes";
 
 /** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */
@@ -158,6 +159,8 @@ function Row({ of: v, number, area, enter }: { of: Voter; number: string; area: 
             {v.channel ? `（${channelLabels[v.channel]}）` : ""}
             {v.choice ? ` ${choiceLabels[v.choice]}` : ""}
           </>
+        ) : v.uncounted ? (
+          uncountedLabels[v.uncounted]
         ) : v.signed ? (
           "已签收或已打开投票页，未表决"
         ) : enter ? (

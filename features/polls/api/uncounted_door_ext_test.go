@@ -1,0 +1,37 @@
+package api_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	pollapi "gongzhi/features/polls/api"
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/slicex"
+	"gongzhi/server/servertest"
+)
+
+func TestThoseWhoEnterBallotsLearnWhetherSpoiledOnesAbstain(t *testing.T) {
+	t.Parallel()
+	for w, abstains := range map[*pollstest.Voting]bool{
+		pollstest.Opened(t, pollstest.WithReceipts): false,
+		pollstest.Opened(t, inVersion3):             true,
+	} {
+		require.Equal(t, abstains, board(w, "director").Poll.SpoiledAbstains)
+		door := servertest.Read[pollapi.DoorView](t, w.As("director").Do(http.MethodGet, pollPath+"/door", nil))
+		require.Equal(t, abstains, door.SpoiledAbstains)
+	}
+}
+
+func TestACanvasserSeesWhoseBallotWasSetAside(t *testing.T) {
+	t.Parallel()
+	w := pollstest.VoteWorld(t, inVersion3)
+	handInUncounted(w)
+
+	r := w.As("director").Do(http.MethodGet, pollPath+"/door/homes", nil)
+	homes := servertest.Read[record.Page[pollapi.DoorHome]](t, r).Items
+	require.Equal(t, []string{"0003"},
+		slicex.FilterMap(homes, func(home pollapi.DoorHome) (string, bool) { return home.No, home.SetAside }))
+}

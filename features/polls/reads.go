@@ -14,19 +14,18 @@ type intakeReader struct{ *pollstore.Reader }
 // maxSearchedVotes is how many of a unit's latest votes are searched for failed ones.
 const maxSearchedVotes = 200
 
-// FailedVotes returns the votes that are counted, have not passed and are not void. It searches only the unit's latest
-// maxSearchedVotes votes.
+// FailedVotes returns the votes whose final result rejects the scheme. A vote without a quorum has decided nothing, and
+// is not among them. It searches only the unit's latest maxSearchedVotes votes.
 func (r intakeReader) FailedVotes(ctx context.Context, unit string) ([]polling.FailedVote, error) {
 	polls, err := r.PollsOf(ctx, unit, maxSearchedVotes)
 	var failed []polling.FailedVote
 	for _, p := range polls {
-		if p.Result != nil && !p.IsCountVoid() && p.Result.Verdict.Outcome != rules.Passed {
+		if p.State == ballot.Final && p.Result != nil && p.Result.Verdict.Outcome == rules.Rejected {
 			failed = append(failed, polling.FailedVote{
-				Number:      p.Number,
-				Title:       p.Title,
-				Content:     p.Question + p.Effect + p.Cost,
-				Ended:       p.Result.At,
-				Provisional: p.State != ballot.Final,
+				Number:  p.Number,
+				Title:   p.Title,
+				Content: p.Question + p.Effect + p.Cost,
+				Ended:   p.Result.At,
 			})
 		}
 	}

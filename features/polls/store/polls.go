@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 	"gongzhi/store/db"
 )
@@ -219,17 +220,20 @@ func (w *Writer) WithholdAreas(ctx context.Context, number string) error {
 	})
 }
 
-// AnnouncePoll stores the announced voting window; the roll must be frozen. Once the poll is open, it
-// refuses another window.
+// AnnouncePoll stores the announced voting window. In a version whose notice follows the roll, the roll must be frozen.
+// Once the poll is open, it refuses another window.
 func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error {
 	from, to := db.Micros(db.Clean(opens)), db.Micros(db.Clean(closes))
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
+		terms, err := p.terms()
 		switch {
+		case err != nil:
+			return err
 		case p.Opens == from && (p.Closes == to || p.Extended > 0):
 			return nil
 		case p.State != string(ballot.Preparing):
 			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已确定，不得更改", number)
-		case !p.Frozen:
+		case !p.Frozen && terms.Has(polling.NoticeFollowsRoll):
 			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，无法公布投票时间", number)
 		case to <= from:
 			return db.Invalid(ballot.CodeTerms, "投票的截止时间须晚于开始时间")

@@ -59,6 +59,7 @@ func (c *services) buildPolls() (module.Module, error) {
 		Periods:        c.periods,
 		PublicURL:      c.cfg.PublicURL,
 		Signal:         c.signal,
+		TextsVoters:    slices.Contains(c.notifying.Channels, notify.SMS) && c.cfg.SMS.RemindsVoters(),
 		CheckpointDirs: c.cfg.CheckpointDirs(),
 		Hooks:          catalog.PollHooks(c.intakeReads),
 	}

@@ -41,6 +41,8 @@ type Deps struct {
 	Periods   personal.Periods
 	PublicURL string
 	Signal    func(ctx context.Context, numbers []string, signal string, payload any) error
+	// TextsVoters is that of api.Deps.
+	TextsVoters bool
 	// CheckpointDirs are folders that keep each poll's newest checkpoint outside of the database. Optional.
 	CheckpointDirs []string
 	// Witnesses receive checkpoints while a poll is open. Optional.
@@ -87,6 +89,7 @@ func New(deps Deps) (module.Module, polling.Votes) {
 		Periods:      deps.Periods,
 		PublicURL:    deps.PublicURL,
 		Signal:       deps.Signal,
+		TextsVoters:  deps.TextsVoters,
 	}).Module()
 
 	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)

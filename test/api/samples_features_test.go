@@ -590,13 +590,15 @@ func pollSamples() map[string]sample {
 			body:   `{"reason":"没有更新的备份"}`,
 			status: 204,
 		},
-		"reminders":      {vote: open, path: pollPath + "/reminders", by: "director", body: `{}`},
-		"openVote":       {vote: open, path: "/vote/open", body: code + `}`},
-		"castVote":       {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
-		"publicPoll":     {vote: open, path: "/public" + pollPath},
-		"receipt":        {vote: open, path: "/public" + pollPath + "/receipts/{tracker}"},
-		"publicPollFile": {vote: withPlan, path: "/public" + pollPath + "/files/plan"},
-		"exportPoll":     {vote: pollstest.Over, path: "/public" + pollPath + "/export"},
+		"textReminder":     {vote: open, path: pollPath + "/text-reminder", by: "director"},
+		"sendTextReminder": {vote: open, path: pollPath + "/text-reminder", by: "director"},
+		"reminders":        {vote: open, path: pollPath + "/reminders", by: "director", body: `{}`},
+		"openVote":         {vote: open, path: "/vote/open", body: code + `}`},
+		"castVote":         {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
+		"publicPoll":       {vote: open, path: "/public" + pollPath},
+		"receipt":          {vote: open, path: "/public" + pollPath + "/receipts/{tracker}"},
+		"publicPollFile":   {vote: withPlan, path: "/public" + pollPath + "/files/plan"},
+		"exportPoll":       {vote: pollstest.Over, path: "/public" + pollPath + "/export"},
 	}
 }
 

@@ -43,6 +43,8 @@ type Deps struct {
 	// PublicURL is the address under which residents reach the platform, without a slash at its end. Empty: the address
 	// under which the request came in.
 	PublicURL string
+	// TextsVoters says whether the installation can send text messages to voters.
+	TextsVoters bool
 	// Signal sends a signal to the workflows of cases. If it is nil, they find changes when they next read the store.
 	Signal func(ctx context.Context, numbers []string, signal string, payload any) error
 }
@@ -50,6 +52,7 @@ type Deps struct {
 // Store is the part of the polls' store that the API reads and writes. The workflow's writes are in ballot.Store.
 type Store interface {
 	ballot.Reader
+	ReminderStore
 
 	// PollPage lists the polls whose cases the scope sees, newest first.
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)

@@ -91,6 +91,13 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Post("/polls/{number}/reminders", "reminders", access.Organises, "提醒未表决住户", rest.Bind(h.Remind)).
 			WithoutKey().
 			Described("返回未表决户数和提醒信的打印地址，并通知本单位的社区主任、党组织书记、业委会主任（told），每栋每日最多一次。"),
+		rest.Get("/polls/{number}/text-reminder", "textReminder", access.Organises, "短信提醒的范围和内容",
+			rest.Bind(h.TextReminder)).
+			Described("不发送短信。已发送的返回 sent，当前无法发送的返回 refusal。"),
+		rest.Post("/polls/{number}/text-reminder", "sendTextReminder", access.Organises, "短信提醒未表决住户",
+			rest.Bind(h.SendTextReminder)).WithoutKey().
+			Described("每次表决限发一次，重复请求返回首次的记录。短信不含投票码和链接，同一号码只发一条，夜间不发送；" +
+				"发出前已表决、已交票或表决已结束的，不再发送。无法发送时返回 409 poll.reminder 或 poll.not_open。"),
 		rest.Post("/vote/open", "openVote", access.HasCode, "凭投票码打开表决", rest.Bind(h.OpenVote)).WithoutKey().
 			Described("ballots 为历次投票和回执，按时间倒序排列，以最新一张为准，最多 50 张。" +
 				"poll.needs_receipt 时须提供 receipt，仅列出该回执及此前的票，是否已表决见 voted；补发后原码返回 409 poll.code_ended。投票码错误时一律返回 404 poll.code；" +

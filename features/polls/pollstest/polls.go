@@ -55,6 +55,7 @@ func With(c *servertest.Config) {
 			Box:          box,
 			Secret:       Secret(),
 			PublicURL:    a.PublicURL,
+			TextsVoters:  true,
 			Hooks:        map[procedure.Kind]polling.Hooks{consent.Kind: consent.Hooks(nil)},
 			Checkpointer: &ballot.Checkpointer{Store: s, Secret: Secret(), Now: a.Clock.Now},
 		})
@@ -126,6 +127,7 @@ func (v *Voting) Enrol() ballot.RollVersion {
 			Area:       8_000,
 			AreaSource: "register",
 			Delivered:  true,
+			Contact:    fmt.Sprintf("139000000%02d", i+1),
 			Owners: []ballot.Owner{
 				{Name: fmt.Sprintf("示例-业主%02d", i+1), ID: fmt.Sprintf("990101********%04d", i+1)},
 			},

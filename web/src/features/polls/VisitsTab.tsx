@@ -1,5 +1,4 @@
 import { Alert, App, Button, Checkbox, Input } from "antd";
-import { Link } from "react-router";
 import { errorMessage } from "../../api/errors";
 import type { Board, Voter } from "../../api/types";
 import { TextFilter } from "../../components/Filters";
@@ -9,8 +8,9 @@ import { LoadedPages } from "../../components/LoadedList";
 import { PlainTable } from "../../components/PlainTable";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
-import { channelLabels, choiceLabels, dialLink, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
-import { markSigned, remind, usePollWrite, useVoters } from "./api";
+import { channelLabels, choiceLabels, dialLink, formatSpeaker, squareMetres } from "../../lib/votes";
+import { markSigned, usePollWrite, useVoters } from "./api";
+import { Reminders } from "./Reminders";
 import { uncountedLabels } from "./uncounted";
 import { whoDoes } from "./whoDoes";
 
@@ -50,34 +50,9 @@ export function VisitsTab({ board }: { board: Board }) {
         </Checkbox>
         <LinkButton to={`/polls/${encodeURIComponent(poll.number)}/visits?${query}`}>打印走访单</LinkButton>
       </search>
-      {may.remind && <Remind number={poll.number} building={filter.building} counting={poll.options.counting} />}
+      {may.remind && <Reminders number={poll.number} building={filter.building} />}
       <List board={board} filter={filter} />
     </div>
-  );
-}
-
-function Remind({ number, building, counting }: { number: string; building?: string; counting: string }) {
-  const send = usePollWrite(number, () => remind(number, building));
-  const r = send.data;
-  return (
-    <section className="panel panel-pad stack" aria-label="提醒未表决住户">
-      <div className="row">
-        <Button loading={send.isPending} onClick={() => send.mutate(undefined)}>
-          提醒{building ? ` ${building} 楼` : "全部"}未表决住户
-        </Button>
-        <span className="muted">为尚未表决的住户准备提醒信，信上印有各自的投票码。</span>
-      </div>
-      <div aria-live="polite">
-        {send.error && <Alert type="warning" showIcon title={errorMessage(send.error)} />}
-        {r && (
-          <p>
-            未表决 {grouped(r.silent)} 票（{grouped(r.weight.heads)} {headUnit(counting)}
-            {r.weight.area > 0 ? `，${squareMetres(r.weight.area)} 平方米` : ""}）。
-            <Link to={r.letters}>打印提醒信</Link>
-          </p>
-        )}
-      </div>
-    </section>
   );
 }
 

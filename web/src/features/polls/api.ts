@@ -157,13 +157,14 @@ export const resume = (number: string, reason: string) =>
 export const withholdAreas = (number: string) =>
   api.POST("/api/v1/polls/{number}/withhold-areas", { params: { path: { number } } });
 
-export const remind = (number: string, building: string | undefined) =>
-  data(
-    api.POST("/api/v1/polls/{number}/reminders", {
-      params: { path: { number } },
-      body: compact({ building }),
-    }),
+export function useTextReminder(number: string) {
+  return useRead(keys.poll(number, "text-reminder"), () =>
+    api.GET("/api/v1/polls/{number}/text-reminder", { params: { path: { number } } }),
   );
+}
+
+export const sendTextReminder = (number: string) =>
+  data(api.POST("/api/v1/polls/{number}/text-reminder", { params: { path: { number } } }));
 
 export const object = (number: string, body: { about: "roll" | "result"; who: string; line?: string; text: string }) =>
   data(api.POST("/api/v1/polls/{number}/objections", { params: { path: { number }, header: once() }, body }));

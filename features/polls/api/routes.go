@@ -28,6 +28,11 @@ func (h *Handlers) routes() []rest.Route {
 				"需人工确认的问题列于 questions：请以问题的 id 为键、所选的 value 为值构成 JSON 对象，通过 answers 提交后重新核对。"),
 		rest.Post("/polls/{number}/roll", "importRoll", access.Organises, "导入清册", rest.Once(h.ImportRoll)).
 			Described("存在未回答的问题，或存在错误行且未设置 skip_bad 时，拒绝导入。自第二版起 why 必填。"),
+		rest.Get("/polls/{number}/roll/earlier", "earlierRolls", access.Organises, "可沿用的清册",
+			rest.Bind(h.EarlierRolls)).
+			Described("本单位其他表决中计票单位相同且未删除的清册，同一小区的在前，最多 5 份。本次表决已有清册时为空。"),
+		rest.Post("/polls/{number}/roll/earlier", "takeRoll", access.Organises, "沿用清册", rest.Once(h.TakeRoll)).
+			Described("将本单位另一表决的现行清册存为本次表决的第 1 版，须有权查看该清册，并记为一次查看。表决票和投票码不沿用，清册照常公示。"),
 		rest.Get("/polls/{number}/objections", "objections", access.Sees, "异议", rest.Bind(h.Objections)),
 		rest.Post("/polls/{number}/objections", "object", access.Organises, "登记异议", rest.Once(h.Object)),
 		rest.Post("/polls/{number}/objections/{id}/answer", "answerObjection", access.Organises, "答复异议",

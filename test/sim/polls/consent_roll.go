@@ -8,8 +8,13 @@ import (
 	"gongzhi/test/sim"
 )
 
-// importRoll draws the voters and imports a roll from which the product must find exactly those.
+// importRoll draws the voters and imports a roll from which the product must find exactly those. In every other
+// world, that file replaces the roll of an earlier vote, which the organiser has first taken over.
 func (p *consentPoll) importRoll() {
+	if p.versions == 0 && p.W.Seed%2 == 0 {
+		p.takeEarlierRoll()
+	}
+
 	voters := p.drawVoters()
 	p.versions++
 	file := &rollFile{form: p.form, version: p.versions}

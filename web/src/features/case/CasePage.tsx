@@ -3,6 +3,7 @@ import { lazy, Suspense, useEffect, useState } from "react";
 import { Link, useParams } from "react-router";
 import type { ActionOffer, CaseDetail } from "../../api/types";
 import { features } from "../../app/features";
+import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { anyField } from "../../components/CorrectLink";
 import { Loaded } from "../../components/Loaded";
@@ -143,6 +144,7 @@ function Head({ detail, onAct, onCorrect }: HeadProps) {
   return (
     <div className="case-head">
       <PageHead trail={trail} title={title}>
+        <Slot name="caseButtons" props={{ detail }} />
         {links.map(({ to, label }) => (
           <Link key={to} to={to}>
             <Button tabIndex={-1}>{label}</Button>

@@ -17,6 +17,7 @@ import { PollForecast } from "./PollForecast";
 import { PollSteps } from "./PollSteps";
 import { RollTab } from "./RollTab";
 import { AreaAdvice } from "./Secrecy";
+import { StartAgainOf } from "./StartAgain";
 import { VisitsTab } from "./VisitsTab";
 import "./poll.css";
 
@@ -55,6 +56,7 @@ function BoardView({ board }: { board: Board }) {
           </span>
         }
       >
+        {(poll.state === "final" || poll.state === "void") && <StartAgainOf number={poll.number} />}
         <Printing board={board} />
       </PageHead>
       <Gaps board={board} />

@@ -8,6 +8,7 @@ import { PlainTable } from "../../components/PlainTable";
 import { moment } from "../../lib/dates";
 import { grouped, squareMetres } from "../../lib/votes";
 import { useRoll, useRollLines } from "./api";
+import { EarlierRolls } from "./EarlierRolls";
 import { Objections } from "./Objections";
 import { RollImport } from "./RollImport";
 import { whoDoes } from "./whoDoes";
@@ -21,6 +22,7 @@ export function RollTab({ board }: { board: Board }) {
   const [shown, setShown] = useState<number>();
   return (
     <div className="stack">
+      {may.import && poll.roll === 0 && <EarlierRolls number={poll.number} />}
       {may.import ? (
         <RollImport board={board} first={poll.roll === 0} />
       ) : (

@@ -24,6 +24,10 @@ export const polls: Feature = {
     hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决看板" }] : [],
   previewsNotices: hasPoll,
   slots: {
+    caseButtons: {
+      when: ({ detail }) => hasPoll(detail) && Boolean(detail.case.closed_at),
+      Component: lazy(() => import("./StartAgain")),
+    },
     answerBrief: {
       when: ({ detail, stage = "" }) => hasPoll(detail) && !proposalStages.includes(stage),
       Component: lazy(() => import("./VoteBrief")),

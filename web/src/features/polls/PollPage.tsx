@@ -70,7 +70,7 @@ function BoardView({ board }: { board: Board }) {
         items={[
           { key: "overview", label: "总览", children: <Overview board={board} /> },
           { key: "roll", label: "清册", children: <RollTab board={board} /> },
-          { key: "ballots", label: "表决票", children: <BallotsTab board={board} /> },
+          { key: "ballots", label: "表决票（不含通知信）", children: <BallotsTab board={board} /> },
           { key: "visits", label: "走访", children: <VisitsTab board={board} /> },
           {
             key: "objections",
@@ -88,8 +88,8 @@ function Printing({ board: { poll, may } }: { board: Board }) {
   const base = `/polls/${encodeURIComponent(poll.number)}`;
   const dated = "由组织单位在表决公告载明时间后、表决结束前打印";
   const forVoters = [
-    { to: "letters", label: "表决通知信", ok: may.letters, why: dated },
-    { to: "sheets", label: "表决票", ok: may.letters, why: dated },
+    { to: "letters", label: "表决通知信和表决票", ok: may.letters, why: dated },
+    { to: "sheets", label: "表决票（不含通知信）", ok: may.letters, why: dated },
   ];
   // Only the organiser and the clerks have the right `objections`.
   const printsForVoters = may.letters || (may.objections && !poll.result);

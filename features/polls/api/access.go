@@ -227,6 +227,7 @@ func (m loadedPoll) rights() PollRights {
 		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: works && p.State != ballot.Void,
+		Object:     m.canEnter && takesResultObjections(p),
 		Certify:    works && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}
 }

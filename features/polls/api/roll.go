@@ -283,7 +283,7 @@ func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 // removes who made them and, of objections to the result, the texts, unless the caller has to rule on them. The same
 // is removed from those that a clerk may not read.
 func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
-	list, err := h.Store.Objections(ctx, m.poll.Number, about)
+	list, err := h.readObjections(ctx, m.poll.Number, about)
 	if err != nil || m.readsChoices() {
 		return list, err
 	}
@@ -348,12 +348,12 @@ func (h *Handlers) Objections(
 	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
 }
 
-// Object records an objection to the roll or the result that was made at the counter or in writing. The organiser
-// enters it, as residents have no account.
+// Object records an objection to the roll or the result that was made at the counter or in writing. Staff enter it,
+// as residents have no account.
 func (h *Handlers) Object(
 	ctx context.Context, in *rest.CaseBody[ObjectionInput],
 ) (*rest.Reply[ballot.Objection], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadToObject(ctx, in.Number, in.Body.About)
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,8 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Post("/polls/{number}/roll/earlier", "takeRoll", access.Organises, "沿用清册", rest.Once(h.TakeRoll)).
 			Described("将本单位另一表决的现行清册存为本次表决的第 1 版，须有权查看该清册，并记为一次查看。表决票和投票码不沿用，清册照常公示。"),
 		rest.Get("/polls/{number}/objections", "objections", access.Sees, "异议", rest.Bind(h.Objections)),
-		rest.Post("/polls/{number}/objections", "object", access.Organises, "登记异议", rest.Once(h.Object)),
+		rest.Post("/polls/{number}/objections", "object", access.Enters, "登记异议", rest.Once(h.Object)).
+			Described("监票人也可登记结果异议。清册确定后登记的异议，一律记为结果异议。"),
 		rest.Post("/polls/{number}/objections/{id}/answer", "answerObjection", access.Organises, "答复异议",
 			rest.Once(h.AnswerObjection)),
 		rest.Get("/polls/{number}/voters", "voters", access.SeesVoters, "走访名单", rest.Bind(h.Voters)),

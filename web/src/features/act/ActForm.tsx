@@ -394,7 +394,7 @@ export function ActForm({
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
             {needs?.public && (
-              <FiledFiles filed={detail.filing.attachments} user={me.user.id} value={files} onChange={setFiles} />
+              <FiledFiles filed={detail.filing.attachments} value={files} onChange={setFiles} />
             )}
           </div>
         )}

@@ -5,7 +5,7 @@ import type { Feature } from "../../app/feature";
 const hasPoll = (detail: CaseDetail) => detail.procedure.board === "polls";
 
 // These stages have no ballots or notice to show, so the phone's task page can answer them.
-const proposalStages = ["advice", "committee-advice"];
+const proposalStages = ["advice", "committee-advice", "committee-opinion"];
 
 /** Votes of residents and owners: the roll, ballots, the count and their printouts. */
 export const polls: Feature = {

@@ -74,6 +74,10 @@ func clerkCalls() map[string]clerkCall {
 		"certified":        {`{"platform":"平台","document":"1","file":"t1","totals":` + totals + `}`, 409},
 		"withholdAreas":    {"", 409},
 		"reminders":        {`{}`, 409},
+		"textReminder":     {"", 200},
+		"sendTextReminder": {"", 409},
+		"earlierRolls":     {"", 200},
+		"takeRoll":         {`{"earlier":"XW-BJ-2026-900"}`, 409},
 
 		"spotCheck":      {"", 403},
 		"recordCall":     {`{"voter":"0001","answer":"voted"}`, 403},

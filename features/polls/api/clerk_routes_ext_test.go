@@ -77,7 +77,7 @@ func clerkCalls() map[string]clerkCall {
 		"textReminder":     {"", 200},
 		"sendTextReminder": {"", 409},
 		"earlierRolls":     {"", 200},
-		"takeRoll":         {`{"earlier":"XW-BJ-2026-900"}`, 409},
+		"takeRoll":         {`{"earlier":"XW-BJ-2026-900"}`, 404}, // she needs the right to that vote's roll too
 
 		"spotCheck":      {"", 403},
 		"recordCall":     {`{"voter":"0001","answer":"voted"}`, 403},

@@ -28,6 +28,7 @@ func TestWhoOrganises(t *testing.T) {
 		Letters:    true,
 		Enter:      true,
 		Objections: true,
+		Object:     true,
 		Remind:     true,
 		Door:       true,
 		Canvassers: true,
@@ -57,7 +58,11 @@ func TestWhoOrganises(t *testing.T) {
 		Role: procedure.Witness,
 		From: "2026-01-01",
 	}))
-	require.Equal(t, pollapi.PollRights{People: true, Choices: true, Enter: true, Door: true}, may(w, "colleague"))
+	require.Equal(
+		t,
+		pollapi.PollRights{People: true, Choices: true, Enter: true, Door: true, Object: true},
+		may(w, "colleague"),
+	)
 
 	official := pollstest.Elsewhere(t)
 	require.True(t, may(official, "director").Certify)

@@ -393,9 +393,7 @@ export function ActForm({
               {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">选填</span>}
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
-            {needs?.public && (
-              <FiledFiles filed={detail.filing.attachments} value={files} onChange={setFiles} />
-            )}
+            {needs?.public && <FiledFiles filed={detail.filing.attachments} value={files} onChange={setFiles} />}
           </div>
         )}
         {needs?.public && !preparing && (

@@ -91,6 +91,15 @@ func TestAClerkMakesOneOfTheTwoEntries(t *testing.T) {
 	require.Equal(t, ballot.No, voter(w, "0003").Choice)
 }
 
+func TestAClerkPrints(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	for _, kind := range []string{"letters", "sheets", "visits"} {
+		require.Contains(t, printedText(w, worker, kind, ""), "示例-业主01", kind)
+	}
+	require.Equal(t, []string{"走访和录票"}, dutyTitlesOf(w, worker))
+}
+
 func TestAClerkHearsOfTheTurnout(t *testing.T) {
 	t.Parallel()
 	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))

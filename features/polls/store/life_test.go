@@ -97,6 +97,9 @@ func testPollLife(t *testing.T, bundle bundle) {
 	thisPoll, err := bundle.Poll(ctx, poll)
 	require.NoError(t, err)
 	require.Equal(t, ballot.Open, thisPoll.State)
+	require.False(t, thisPoll.HasFormerNotice(), "freezing the roll has stored today's privacy notice")
+	require.NoError(t, bundle.PreparePoll(ctx, terms(poll)), "a late retry finds the same terms")
+	thisPoll.Privacy = 0
 	require.Equal(t, terms(poll), thisPoll.Terms)
 	require.True(t, thisPoll.Opens.Equal(opens) && thisPoll.Closes.Equal(closes))
 	require.EqualValues(t, 10, thisPoll.Voters)

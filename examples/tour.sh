@@ -150,13 +150,15 @@ hold_vote() {
   await_task $director roll >/dev/null
   upload $director "/polls/$number/roll" "$examples/households.csv" -F accept=true -F why=首次导入 | show '{voters}'
   answer $director roll publish
-  pass_deadline roll
-  answer $director roll-objections submit
 
-  say "The scheme is announced. Voting opens when its notice period is over."
+  say "The scheme is announced on the same day, and is displayed beside the roll."
   echo "The shed stands beside the entrance." >"$scratch/scheme.txt"
   file=$(upload $director /attachments "$scratch/scheme.txt" | jq .id)
   answer $director scheme submit "{files: [$file], public: true}"
+
+  say "After both displays the director freezes the roll. Voting opens on the day that the notice names."
+  pass_deadline roll
+  answer $director roll-objections submit
   pass_deadline notice
   await $director "/polls/$number" '.poll.state == "open"' >/dev/null
 

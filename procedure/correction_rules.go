@@ -164,7 +164,7 @@ func (r CorrectionRules) OpenSection(p Procedure, h History) []string {
 		return nil
 	}
 	for _, entry := range slices.Backward(h.Entries) {
-		if stage, _ := p.Stage(entry.Stage); stage.Amends != nil || stage.Interrupts {
+		if stage, _ := p.Stage(entry.Stage); stage.Amends != nil || stage.Interrupts || stage.BesideSection {
 			continue
 		}
 		if i := slices.IndexFunc(r.Sections, func(s []string) bool { return slices.Contains(s, entry.Stage) }); i >= 0 {

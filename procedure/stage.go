@@ -147,6 +147,8 @@ type Stage struct {
 	// AwaitsCorrection means that the answer makes values final, so it cannot be given while a correction waits for its
 	// confirmation.
 	AwaitsCorrection bool `json:"-"`
+	// BesideSection means that the stage runs in parallel to a repeatable section, which stays open when it is entered.
+	BesideSection bool `json:"-"`
 	// Interrupts means that the server opens the stage when the case's subject has gone (see Gone), and the other
 	// stages wait for its answer.
 	Interrupts bool `json:"-"`

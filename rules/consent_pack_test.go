@@ -28,6 +28,7 @@ func TestConsentFigures(t *testing.T) {
 		"poll_publication":   {15, UnitDay, TextRead, true},
 		"advice":             {5, UnitDay, Default, false},
 		"scheme_publicity":   {7, UnitDay, Default, false},
+		"resident_roll":      {7, UnitDay, Default, false},
 		"voting_period":      {30, UnitDay, Default, false},
 		"voting_extension":   {0, UnitStated, Default, false},
 		"proxies_per_agent":  {3, UnitCount, Default, false},

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -50,17 +51,22 @@ type letter struct {
 func Consent(ctx context.Context, base string, out io.Writer) error {
 	p := newPlayer(ctx, base, out)
 	votes := sampleVotes(p)
-	for _, act := range []func(*vote) error{(*vote).propose, (*vote).publishRoll} {
+	for _, act := range []func(*vote) error{(*vote).propose, (*vote).publishRoll, (*vote).submitScheme} {
 		if err := forEachVote(votes, act); err != nil {
 			return errors.Join(append(p.mismatches, err)...)
 		}
+	}
+
+	// The households' roll has the shortest display, and must be frozen before their vote is due to open.
+	byEndOfDisplay := slices.Concat(votes[len(votes)-1:], votes[:len(votes)-1])
+	if err := forEachVote(byEndOfDisplay, (*vote).freezeRoll); err != nil {
+		return errors.Join(append(p.mismatches, err)...)
 	}
 
 	for _, act := range []struct {
 		clock string
 		then  func(*vote) error
 	}{
-		{"roll", (*vote).submitScheme},
 		{"notice", (*vote).castBallots},
 		{"voting", (*vote).submitAndConfirmCount},
 		{"opinions", (*vote).settleAndVerify},
@@ -87,7 +93,7 @@ func OpenVote(ctx context.Context, base string, out io.Writer) (number string, c
 	votes := sampleVotes(p)
 	v := votes[len(votes)-1]
 	v.form.Hidden = new(false)
-	err = runSteps(v.propose, v.publishRoll, func() error { return v.passDeadline("roll") }, v.submitScheme,
+	err = runSteps(v.propose, v.publishRoll, v.submitScheme, v.freezeRoll,
 		func() error { return v.passDeadline("notice") }, v.waitUntilOpen)
 	if err != nil {
 		return v.number, nil, fmt.Errorf("%s：%w", v.name, err)
@@ -260,12 +266,17 @@ func (v *vote) publishRoll() error {
 	return v.answer(v.organiser, "roll", procedure.Publish, "")
 }
 
-// submitScheme closes the objections to the roll and submits the scheme, which starts the notice period.
+// submitScheme submits the scheme, whose notice is then displayed beside the roll.
 func (v *vote) submitScheme() error {
-	if err := v.answer(v.organiser, "roll-objections", procedure.Submit, ""); err != nil {
+	return v.answerInPublic("scheme", procedure.Submit, "", "改造方案.pdf")
+}
+
+// freezeRoll lets the roll's display end, and closes the objections to it.
+func (v *vote) freezeRoll() error {
+	if err := v.passDeadline("roll"); err != nil {
 		return err
 	}
-	return v.answerInPublic("scheme", procedure.Submit, "", "改造方案.pdf")
+	return v.answer(v.organiser, "roll-objections", procedure.Submit, "")
 }
 
 // passDeadline advances the demo past the deadline of one of the case's clocks, and waits until that clock has stopped.
@@ -382,7 +393,7 @@ func (v *vote) expectStateAfterVote() error {
 	case v.outcome != rules.Passed:
 		want = procedure.Rejected
 	case v.form.AffectsAll:
-		want = procedure.Running // the meeting of residents and 居务公开 come before
+		want = procedure.Running // the meeting of residents comes before
 	}
 	return v.waitForState(want)
 }

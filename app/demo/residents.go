@@ -1,17 +1,15 @@
 package demo
 
 import (
-	"fmt"
 	"time"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/apiclient"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 )
 
-// carryOut plays the steps that follow a passed residents' poll: the residents' meeting, the public disclosure of the
-// decision (居务公开), the works, and the residents' appraisal of them.
+// carryOut plays the steps that follow a passed residents' poll: the residents' meeting, the works, and the residents'
+// appraisal of them.
 func (v *vote) carryOut() error {
 	return runSteps(
 		// The meeting is called ten days in advance (art. 26 of the law on residents' committees, 居委会组织法).
@@ -19,8 +17,6 @@ func (v *vote) carryOut() error {
 		func() error {
 			return v.answerAndAttach(v.organiser, "meeting", procedure.Agree, "", "会议记录.pdf")
 		},
-		v.expectDisplayPeriod,
-		func() error { return v.passDeadline("display") },
 		func() error { return v.waitForState(procedure.Executing) },
 		func() error {
 			return v.answerAndAttach(v.organiser, "permit", procedure.Submit, "", "施工许可.pdf")
@@ -49,22 +45,4 @@ func (v *vote) advanceToEvening(days int) error {
 		return err
 	}
 	return v.advanceIfBefore(calendar.DateOf(now).AddDays(days).Start().Add(19 * time.Hour))
-}
-
-// expectDisplayPeriod waits until 居务公开 has begun, and checks that it lasts at least the legal 15 days, not
-// counting the first.
-func (v *vote) expectDisplayPeriod() error {
-	v.player.number = v.number
-	return apiclient.WaitUntil(v.ctx, "居务公开", func() (bool, error) {
-		d, err := v.getCase()
-		for _, k := range d.Deadlines {
-			if k.Clock == "display" {
-				day := k.Deadline.Day
-				v.expect(fmt.Sprintf("居务公开至 %s，不少于 15 日", day),
-					calendar.DateOf(k.Deadline.Anchor).DaysUntil(day) >= 15, true)
-				return true, err
-			}
-		}
-		return false, err
-	})
 }

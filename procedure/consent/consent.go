@@ -3,9 +3,9 @@
 // decision of owners under art. 278 of the Civil Code (业主共同决定), a vote of residents or households
 // (居民（户）表决), and a vote on adding a lift (加装电梯).
 //
-// Neither a pause nor an operator moves a published date. Only a corrected notice, before voting begins, names new
-// ones. The package does not judge what courts and authorities decide about a vote. The notice names the right to sue
-// within a year, and their decision is carried out by terminating the case (终止).
+// Neither a pause nor an operator moves a published date. Only another notice, before voting begins, names new ones.
+// The package does not judge what courts and authorities decide about a vote. The notice names the right to sue within
+// a year, and their decision is carried out by terminating the case (终止).
 package consent
 
 import (
@@ -23,7 +23,8 @@ const Kind procedure.Kind = "consent"
 const (
 	PackID            = "local.xw.consent"
 	AdvicePeriod      = "advice"             // 党组织、居委会提出意见
-	RollPublication   = "roll_publication"   // 清册公示
+	RollPublication   = "roll_publication"   // 业主清册公示
+	ResidentsRoll     = "resident_roll"      // 居民（户）清册公示
 	AgendaNotice      = "agenda_notice"      // 业主会议通知
 	SchemePublicity   = "scheme_publicity"   // 居民表决前的方案公示
 	LiftPublicity     = "lift_publicity"     // 加装电梯方案公示
@@ -86,7 +87,7 @@ func declareToday() procedure.Procedure {
 		Version:  1,
 		Name:     "改造事项表决",
 		Summary:  "业主、居民（户）对加装电梯、充电桩、老旧小区改造等事项进行表决，可通过网上、纸质或入户方式投票，表决通过后方可实施。居民表决的事项须先协商，实施后评议。",
-		Duration: "清册公示不少于 15 日，会议通知不少于 15 日，表决期 30 日；居民表决的结果居务公开不少于 15 日",
+		Duration: "清册和表决公告同时公示：业主表决的清册公示不少于 15 日，会议通知不少于 15 日，居民表决的公示天数见预计办理日程；表决期 30 日，可在发布公告时另行选定",
 		Prepare: []string{
 			"业主或居民（户）清册（可下载模板）",
 			"改造方案、预算和费用分摊",
@@ -145,7 +146,7 @@ func declareToday() procedure.Procedure {
 				},
 			},
 		},
-		Graph: flowchart,
+		Graph: drawFlowchart(nil),
 		Ends:  map[procedure.CaseState]string{VoidState: "表决无效"},
 		Elsewhere: []string{
 			"北京、杭州：方案、预算、费用分摊和补偿须随议题公示，未公示的事项不得表决",

@@ -27,8 +27,8 @@ var costFields = []string{"effect", "cost"}
 var ballotFields = slices.Concat(rollFields, settingFields,
 	[]string{procedure.FilesOf(Scheme.Name), "question", "rule", "silent", "platform", "affects_all"})
 
-// corrections returns the rules for such a correction. The steps up to the freezing of the roll form one section,
-// which is a part of the workflow that can run again. The scheme and the notice of the vote form another.
+// corrections returns the rules for such a correction. The steps before the scheme form one section, which is a part of
+// the workflow that can run again. The scheme and the notice of the vote form another.
 func corrections() procedure.CorrectionRules {
 	return procedure.CorrectionRules{
 		Clerical:    slices.Concat(settingFields, polling.OfficeFields(), []string{"proposal"}),
@@ -72,9 +72,15 @@ func corrections() procedure.CorrectionRules {
 				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，请先联系运行监控人员终止",
 			},
 			{
-				Trigger: procedure.Trigger{Fields: rollFields, Once: procedure.OnceEntered(Scheme.Name)},
+				Trigger: procedure.Trigger{Fields: rollFields, Once: isRollFrozen},
 				Why:     "清册已按原填报内容确定",
 				Basis:   procedure.Basis{Text: "系统默认：已确定的清册不再改变", Tag: rules.Default},
+				Instead: "请撤销本办件，按正确的内容重新发起",
+			},
+			{
+				Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: procedure.OnceEntered(Scheme.Name)},
+				Why:     "清册已按原表决类型公示",
+				Basis:   procedure.Basis{Text: "系统默认：业主表决和居民表决的清册、公示期限不同", Tag: rules.Default},
 				Instead: "请撤销本办件，按正确的内容重新发起",
 			},
 			{
@@ -85,6 +91,16 @@ func corrections() procedure.CorrectionRules {
 			},
 		},
 	}
+}
+
+// isRollFrozen reports whether the roll is frozen. Where the notice follows the roll, the scheme's stage shows that,
+// also in the cases whose notices have no code.
+func isRollFrozen(p procedure.Progress) bool {
+	version := procedure.Filing{Facts: p.Form}.StepsVersion()
+	if versions.Of(version).Has(polling.NoticeFollowsRoll) {
+		return p.HasEntered(Scheme.Name)
+	}
+	return procedure.OncePosted(NoticeFrozen)(p)
 }
 
 // isNoticePeriodOver reports whether the vote has been announced, and voting has begun or the case has ended since.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 )
 
@@ -81,6 +82,12 @@ func (f Facts) chooseBasis(name string, ofOwners procedure.Basis) procedure.Basi
 
 // RollDisplay returns how long the roll is displayed before the vote, and the legal basis.
 func (f Facts) RollDisplay() (procedure.Span, procedure.Basis) {
+	if f.IsResidentsVote() && !f.Has(polling.NoticeFollowsRoll) {
+		return *procedure.Days(ResidentsRoll), procedure.Basis{
+			Text: "系统默认：居民（户）清册在表决前公示 7 日，与方案同时公示",
+			Tag:  rules.Default,
+		}
+	}
 	return *procedure.Days(RollPublication), f.chooseBasis(Roll.Name, procedure.Basis{
 		Text: "业主大会和业主委员会指导规则（建房〔2009〕274号）：业主身份、面积核定后，在首次会议 15 日前公示",
 		Tag:  rules.TextRead,

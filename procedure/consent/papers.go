@@ -22,8 +22,10 @@ const (
 	NoticeProvisional = polling.NoticeProvisional
 	NoticeResult      = "result" // 表决结果公告
 	NoticeMeeting     = polling.NoticeMeeting
-	NoticeAccounts    = "accounts" // 决算公告
-	NoticeExtended    = "extended" // 延长表决期公告
+	NoticeAccounts    = "accounts"  // 决算公告
+	NoticeExtended    = "extended"  // 延长表决期公告
+	NoticePostponed   = "postponed" // 表决推迟公告
+	NoticeNewDays     = "new-days"  // 表决时间公告
 	NoticeFrozen      = polling.NoticeFrozen
 	NoticeProgress    = "progress" // 施工进展公开 or 工程中止公告
 )
@@ -33,6 +35,7 @@ var noticeNames = map[string]string{
 	NoticeRoll: "清册公示", NoticeFrozen: "清册已确定", NoticeVote: "表决公告", NoticeProvisional: "初步统计结果",
 	NoticeResult: "表决结果公告", NoticeMeeting: "居民会议决定公告", NoticeAccounts: "决算公告",
 	polling.RulingNotice: "异议处理决定", NoticeExtended: "延长表决期公告",
+	NoticePostponed: "表决推迟公告", NoticeNewDays: "表决时间公告",
 }
 
 // NoticeTitle returns the title of the notice with the code what.
@@ -77,8 +80,8 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 	))
 }
 
-// VoteNotice returns the notice of a vote (表决公告). frozen is the day on which the roll was frozen, and reveals the
-// text that warns voters of what the published result reveals.
+// VoteNotice returns the notice of a vote (表决公告). frozen is the day on which the roll was frozen, or zero while it
+// is not. reveals is the text that warns voters of what the published result reveals.
 func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals string) (procedure.Posted, error) {
 	rule, err := f.Rule.Notice(f.Options.Counting)
 	if err != nil {
@@ -107,22 +110,84 @@ func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals strin
 }
 
 func (f Facts) describeVotingPeriod(d procedure.Dates) string {
+	followsRoll := f.Has(polling.NoticeFollowsRoll)
 	if d.Voting == nil {
-		return "本公告于" + d.Notice.Day.Long() + "期满，此后在" + f.Platform + "表决，起止时间以该平台公布的为准。"
+		then := "此后"
+		if !followsRoll {
+			then = "公告期满且清册公示期满、确定后，"
+		}
+		return "本公告于" + d.Notice.Day.Long() + "期满，" + then + "在" + f.Platform + "表决，起止时间以该平台公布的为准。"
 	}
-	text := calendar.DateOf(d.Notice.Due).Long() + " 00:00 至 " + d.Voting.Day.Long() + " 24:00。"
-	if f.Extension > 0 {
-		text += fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", f.Extension)
+
+	text := describeDays(polling.VotingDaysOf(d)) + "。" + f.describeExtension()
+	if !followsRoll {
+		text += "清册须重新公示或未能如期确定的，表决推迟，表决天数不变，时间另行公告。"
 	}
 	return text
 }
 
+func describeDays(days procedure.VotingDays) string {
+	return days.First.Long() + " 00:00 至 " + days.Last.Long() + " 24:00"
+}
+
+// describeExtension says when and by how much the voting period is extended. It is empty if it is not.
+func (f Facts) describeExtension() string {
+	switch {
+	case f.Extension == 0:
+		return ""
+	case f.Has(polling.NoticeFollowsRoll):
+		return fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", f.Extension)
+	}
+	return fmt.Sprintf("截止时%s的（纸质票和入户票以截止时已录入的为准），表决期延长一次，共 %d 日；延长期的最后一日为休息日的，顺延至下一个工作日。",
+		polling.DescribeLowTurnout(f.Rule), f.Extension)
+}
+
+// ExtensionGround says why a vote has been extended, for the notice of the extension.
+func (f Facts) ExtensionGround() string {
+	if f.Has(polling.NoticeFollowsRoll) {
+		return "参与表决的人数或面积未达规定比例"
+	}
+	return "截止时" + polling.DescribeLowTurnout(f.Rule)
+}
+
+// AfterChangedRoll returns the notice of a vote with a first paragraph, which says that it replaces an earlier one
+// because the roll is displayed again.
+func AfterChangedRoll(notice procedure.Posted) procedure.Posted {
+	const why = "因清册更正后重新公示，表决时间相应推迟。原表决公告载明的时间不再适用，以本公告为准。\n"
+	return notice.WithBody(blocks.Text(why), notice.Blocks())
+}
+
+// PostponementNotice returns the notice that voting cannot begin on its first day, because the roll is not frozen.
+func (f Facts) PostponementNotice(first calendar.Date) procedure.Posted {
+	return procedure.Posted{
+		What:   NoticePostponed,
+		Title:  f.NoticeTitle(NoticePostponed),
+		Signed: f.Host,
+		Text:   "表决原定" + first.Long() + "开始，因清册尚未确定而推迟。表决时间另行公告，表决天数不变。",
+	}
+}
+
+// NewDaysNotice returns the notice of the days of a postponed vote.
+func (f Facts) NewDaysNotice(days procedure.VotingDays) procedure.Posted {
+	return procedure.Posted{
+		What:   NoticeNewDays,
+		Title:  f.NoticeTitle(NoticeNewDays),
+		Signed: f.Host,
+		Until:  days.Last.String(),
+		Text:   "清册已确定，表决时间改为" + describeDays(days) + "。表决公告的其他内容不变。",
+	}
+}
+
 // describeVoters says whose votes count: those of the people who were on the roll on the day on which it was frozen.
 func (f Facts) describeVoters(frozen calendar.Date) string {
-	if f.IsResidentsVote() {
-		return "由" + frozen.Long() + "清册确定时在册的居民（户）表决，此后迁入、迁出的，清册不再变更。"
+	when := "清册公示期满、答复异议后确定清册。由"
+	if !frozen.IsZero() {
+		when = "由" + frozen.Long()
 	}
-	return "由" + frozen.Long() + "清册确定时在册的业主表决，此后房屋转让的，清册不再变更。"
+	if f.IsResidentsVote() {
+		return when + "清册确定时在册的居民（户）表决，此后迁入、迁出的，清册不再变更。"
+	}
+	return when + "清册确定时在册的业主表决，此后房屋转让的，清册不再变更。"
 }
 
 // These sentences tell voters which ballot counts if they vote both on the web and on paper.

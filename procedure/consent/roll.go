@@ -14,18 +14,23 @@ const FreezeUncorrected procedure.Answer = "freeze-uncorrected"
 
 // keepsRollDisplay reports whether the display of a vote's roll goes on after a small change. It does unless a rule
 // other than the platform's own needs the full period. For owners, the national guidelines count that period back from
-// the meeting, so a notice of the vote that lasts as long fulfils it.
+// the meeting, so only a notice of the vote that follows the roll, and lasts as long, fulfils it.
 func keepsRollDisplay(filed procedure.Filing) (bool, error) {
 	f, err := decodeFacts(filed)
 	if err != nil || f.Has(EveryRollRestarts) {
 		return false, err
 	}
-	if _, isLocalRule := filed.Sources[RollPublication]; isLocalRule {
+
+	roll, _ := f.RollDisplay()
+	if _, isLocalRule := filed.Sources[roll.Figure]; isLocalRule {
 		return false, nil
+	}
+	if f.IsResidentsVote() {
+		return true, nil
 	}
 
 	notice, _ := f.Display()
-	return f.IsResidentsVote() || filed.Figures[notice.Figure] >= filed.Figures[RollPublication], nil
+	return f.Has(polling.NoticeFollowsRoll) && filed.Figures[notice.Figure] >= filed.Figures[roll.Figure], nil
 }
 
 // describeRollChanges returns the sentence of the roll's notice on what a correction does to the display.

@@ -20,11 +20,16 @@ func TestTheRollsDisplayGoesOnUnlessARuleNeedsTheFullPeriod(t *testing.T) {
 		keeps   bool
 	}{
 		"residents":                  {facts: Facts{Version: today, LegalKind: Resident}, keeps: true},
-		"owners with a long notice":  {facts: Facts{Version: today, LegalKind: Owners278}, keeps: true},
-		"owners with a short notice": {facts: Facts{Version: today, LegalKind: UnitLift}},
+		"owners beside their notice": {facts: Facts{Version: today, LegalKind: Owners278}},
+		"owners with a long notice":  {facts: Facts{Version: 2, LegalKind: Owners278}, keeps: true},
+		"owners with a short notice": {facts: Facts{Version: 2, LegalKind: UnitLift}},
 		"the first version":          {facts: Facts{LegalKind: Resident}},
 		"a local rule": {
 			facts:   Facts{Version: today, LegalKind: Resident},
+			sources: rules.Sources{ResidentsRoll: {Article: "本区办法"}},
+		},
+		"a local rule of version 2": {
+			facts:   Facts{Version: 2, LegalKind: Resident},
 			sources: rules.Sources{RollPublication: {Article: "本区办法"}},
 		},
 	} {

@@ -28,14 +28,14 @@ var (
 			Label:    "清册已导入，开始公示",
 			Requires: procedure.OnRoll,
 			Effect:   procedure.Forward,
-			Then:     []string{"roll-objections"},
+			Then:     []string{"scheme"},
 		}},
 	}
 	RollObjections = procedure.Stage{
 		Name:    "roll-objections",
 		Title:   "复核异议",
 		Next:    "确定清册",
-		Segment: "清册",
+		Segment: "公告",
 		Does:    "答复清册异议并确定清册",
 		Shows:   []string{"estate", "counting"},
 		Binding: true,
@@ -45,15 +45,15 @@ var (
 		},
 		Seat:             organiser,
 		EscalateTo:       street,
-		Undated:          "公示期满即可办理；异议全部答复后方可确定清册",
+		Undated:          "公示期满即可办理，须在表决开始前办结；异议全部答复后方可确定清册",
 		AwaitsCorrection: true,
+		BesideSection:    true,
 		Options: []procedure.Option{
 			{
 				Answer:   procedure.Submit,
 				Label:    "无异议或已答复，确定清册",
 				Requires: procedure.OnShownRoll,
 				Effect:   procedure.Forward,
-				Then:     []string{"scheme"},
 			},
 			{
 				Answer:   Renew,
@@ -72,7 +72,6 @@ var (
 				Effect:   procedure.Forward,
 				Opinion:  true,
 				Danger:   true,
-				Then:     []string{"scheme"},
 				Gained:   true,
 			},
 		},
@@ -96,6 +95,7 @@ var (
 		Options: []procedure.Option{{
 			Answer:     procedure.Submit,
 			Label:      "方案齐备，发布表决公告",
+			Requires:   procedure.OnRoll,
 			Effect:     procedure.Forward,
 			Attachment: true,
 			Publishes:  onlyFiles,

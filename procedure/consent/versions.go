@@ -24,14 +24,12 @@ const (
 	// EmptySettlementIsLate means that the task for the objections to the result can earn a red card although nobody
 	// has objected.
 	EmptySettlementIsLate procedure.Difference = "an empty settlement is late"
-	// PermitAwaitsDisplay means that the permit of a residents' project waits until the result's display has ended.
-	PermitAwaitsDisplay procedure.Difference = "the permit awaits the display"
 )
 
 var versions = procedure.Versions{
 	slices.Concat(polling.Versions[0], procedure.Differences{EveryRollRestarts}),
 	slices.Concat(polling.Versions[1], procedure.Differences{
-		EveryAdviceIsAwaited, EmptySettlementIsLate, PermitAwaitsDisplay,
+		EveryAdviceIsAwaited, EmptySettlementIsLate,
 	}),
 }
 

@@ -109,14 +109,14 @@ describe("a poll of residents", { concurrency: 1 }, () => {
         await page.getByRole("heading", { name: "结果", exact: true }).waitFor();
         await page.getByText("表决规则", { exact: true }).click();
         await page.getByText("另须居民会议或居民代表会议通过；通过前项目不得启动。").waitFor();
-        await page.getByText(/最终结果居务公开期满后.*由居民评议/).waitFor();
+        await page.getByText(/最终结果公布后.*由居民评议/).waitFor();
         await fitForAll(page);
         await shot(page, `consent-result-${size}`);
       });
     }
   });
 
-  it("is decided by the meeting, and begins only when it has been on display for 15 days", () =>
+  it("is decided by the meeting, and may begin while the decision is on display", () =>
     at.visit("wide", async (page) => {
       await vote.until("the meeting", async () =>
         (await vote.ask(director, "GET", `/cases/${vote.number}`)).tasks.some((t) => t.stage === "meeting"),
@@ -129,25 +129,13 @@ describe("a poll of residents", { concurrency: 1 }, () => {
         paper("会议记录.txt"),
         "consent-meeting",
       );
-      const { deadlines, case: before } = await vote.until("居务公开", async () => {
-        const d = await vote.ask(director, "GET", `/cases/${vote.number}`);
-        return d.deadlines.some((k) => k.clock === "display") && d;
-      });
-      assert.equal(before.state, "running");
-      const { deadline } = deadlines.find((k) => k.clock === "display");
-      const days =
-        (Date.parse(deadline.day) -
-          Date.parse(new Date(Date.parse(deadline.anchor) + 8 * 3600_000).toISOString().slice(0, 10))) /
-        86_400_000;
-      assert.ok(days >= 15, `on display for ${days} days`);
-      await enter(page, director, `/cases/${vote.number}?tab=notices`);
-      await page.getByText("居民会议决定公告").first().waitFor();
-      await both(page, "consent-display");
-      await vote.pass("display");
       await vote.until(
         "the gate",
         async () => (await vote.ask(director, "GET", `/cases/${vote.number}`)).case.state === "executing",
       );
+      await enter(page, director, `/cases/${vote.number}?tab=notices`);
+      await page.getByText("居民会议决定公告").first().waitFor();
+      await both(page, "consent-display");
     }));
 
   it("is carried out in public and appraised by residents", () =>

@@ -38,6 +38,7 @@ export function roll({ spoilt = false, third = "80.00" } = {}) {
 
 /** A poll of households that concerns all residents, held by the residents' committee. */
 export const poll = {
+  version: 3,
   animal: "RESIDENT_POLL",
   affects_all: true,
   estate: "听雨社区",
@@ -64,6 +65,7 @@ export function households(count = 15) {
 
 export class Vote extends Play {
   #host;
+  #isSideBySide = false;
   number = "";
 
   /** host organises the vote: the owners' committee, or the residents' committee. */
@@ -86,6 +88,7 @@ export class Vote extends Play {
 
   /** Files a form as it is. */
   async submit(form) {
+    this.#isSideBySide = form.version >= 3;
     this.number = (await this.ask(this.#host, "POST", "/cases", { kind: "consent", form })).number;
   }
 
@@ -103,12 +106,24 @@ export class Vote extends Play {
   /** Takes the vote from the imported roll to the open window. */
   async open() {
     await this.decide(this.#host, "roll", "publish");
-    await this.pass("roll");
-    await this.announce();
+    if (this.#isSideBySide) {
+      await this.#announceBesideRoll();
+    } else {
+      await this.pass("roll");
+      await this.announce();
+    }
     await this.reach("open");
   }
 
-  /** Freezes the roll that has been shown, and shows the matter as long as it must be. */
+  /** Shows the matter together with the roll, and freezes the roll on the day before the vote. */
+  async #announceBesideRoll() {
+    await this.decide(this.#host, "scheme", "submit", { files: [await this.attach()] });
+    await this.pass("roll");
+    await this.decide(this.#host, "roll-objections", "submit");
+    await this.pass("notice");
+  }
+
+  /** Freezes the roll that has been shown without the scheme, and shows the matter as long as it must be. */
   async announce() {
     await this.decide(this.#host, "roll-objections", "submit");
     await this.decide(this.#host, "scheme", "submit", { files: [await this.attach()] });

@@ -6,6 +6,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/workflows/caserun"
 )
 
@@ -17,21 +18,22 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		return procedure.Outcome{}, err
 	}
 
-	// The Party organisation advises, the residents deliberate, and the list of voters (the roll) is displayed and
-	// frozen.
+	// The Party organisation advises, the residents deliberate, and the list of voters (the roll) is compiled.
 	var refusal string
 	c.Repeatable(func() { refusal = c.prepareVote() })
 	if refusal != "" {
 		return c.rejectBeforeVote(refusal)
 	}
 
-	// The scheme is announced and voted on. The count is witnessed, and objections to it are answered.
+	// The roll and the scheme are displayed, and the scheme is voted on. The count is witnessed, and objections to it
+	// are
+	// answered.
 	var dates *announcedDates
-	c.Repeatable(func() {
-		c.askOrganiser(consent.Scheme)
-		c.MakeIrrevocable() // the initiator can no longer withdraw the case, and it does not end with its parent
-		dates = c.announceVote()
-	})
+	if c.facts.Has(polling.NoticeFollowsRoll) {
+		dates = c.announceAfterRoll()
+	} else {
+		dates = c.announceBesideRoll()
+	}
 	counted := c.collectBallots(dates)
 	result, isVoid := c.settleResult(counted)
 	if isVoid {
@@ -93,7 +95,7 @@ func (c consentCase) onLane(lane caserun.Case) consentCase {
 	return c
 }
 
-// prepareVote runs the steps from the Party's advice to the frozen roll. It returns why there will be no vote, or "".
+// prepareVote runs the steps that come before the scheme. It returns why there will be no vote, or "".
 func (c consentCase) prepareVote() (refusal string) {
 	if c.askPartyAdvice() == procedure.Object {
 		return "社区党组织认为不宜提交表决"
@@ -101,7 +103,12 @@ func (c consentCase) prepareVote() (refusal string) {
 	if c.facts.IsResidentsVote() && c.askOrganiser(consent.Deliberation) == procedure.Object {
 		return "协商不成，不提交表决"
 	}
-	c.prepareRoll()
+
+	if c.facts.Has(polling.NoticeFollowsRoll) {
+		c.prepareRoll()
+	} else {
+		c.askOrganiser(consent.Roll, requirePollReady(nil))
+	}
 	return ""
 }
 

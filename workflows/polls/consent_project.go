@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/workflows/caserun"
 )
 
@@ -32,10 +33,10 @@ func (c consentCase) holdResidentsMeeting() bool {
 	return passed
 }
 
-// displayResidentsDecision waits while the result of a residents' vote is on display (居务公开). An owners' vote does
-// not wait.
+// displayResidentsDecision waits while the result of a residents' vote is on display (居务公开), in a version whose
+// permit waits for that. An owners' vote does not wait.
 func (c consentCase) displayResidentsDecision() {
-	if c.facts.IsResidentsVote() {
+	if c.facts.IsResidentsVote() && c.facts.Has(polling.PermitAwaitsDisplay) {
 		span, basis := c.facts.ResultDisplay()
 		c.AwaitDisplay("display", "居务公开", span, basis)
 	}

@@ -19,10 +19,15 @@ type rollState struct {
 	versions int           // how many versions have been imported while the case was listening
 	shown    int           // the version that the last notice of the roll names, or 0
 	frozenOn calendar.Date // zero until the roll is frozen
+
+	// These days are set only where the roll and the notice are displayed side by side.
+	lastDay  calendar.Date // the last day of the roll's latest display
+	freezeBy calendar.Date // the day before the announced voting; zero while none is announced
 }
 
-// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it. A new version restarts
-// the display, unless it is a small change, of which the case gets no signal.
+// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it, in a version whose
+// notice
+// follows the roll. A new version restarts the display, unless it is a small change, of which the case gets no signal.
 func (c consentCase) prepareRoll() {
 	show := c.showRoll
 	if !c.UsesNewPath(gate.RollIsChecked) {
@@ -66,6 +71,12 @@ func (c consentCase) settleRollObjections(shown *time.Time) procedure.Answer {
 // showRoll publishes the notice of the roll, and waits until its display period is over or corrected
 // reports a new version.
 func (c consentCase) showRoll(corrected func() bool) {
+	c.AwaitClock(c.publishRoll(), corrected)
+}
+
+// publishRoll publishes the notice of the newest roll, and returns the clock of its display, or nil if the case is
+// over.
+func (c consentCase) publishRoll() *caserun.Clock {
 	span, basis := c.facts.RollDisplay()
 	clock := c.StartClock("roll", "清册公示", span, basis)
 	var head procedure.RollHead
@@ -74,7 +85,7 @@ func (c consentCase) showRoll(corrected func() bool) {
 		c.roll.shown = head.Version
 		c.Show(c.facts.RollNotice(head, clock.Deadline().Day), span, basis)
 	}
-	c.AwaitClock(clock, corrected)
+	return clock
 }
 
 // freezeRoll freezes the roll, publishes a notice of that and returns "". If the roll cannot be frozen yet, it

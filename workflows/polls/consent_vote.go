@@ -19,6 +19,16 @@ type announcedDates struct {
 	isOpeningHeld bool // a correction was pending when voting should have begun
 }
 
+// announceAfterRoll has the scheme submitted and announces the vote, in a version whose notice follows the roll.
+func (c consentCase) announceAfterRoll() (dates *announcedDates) {
+	c.Repeatable(func() {
+		c.askOrganiser(consent.Scheme)
+		c.MakeIrrevocable() // the initiator can no longer withdraw the case, and it does not end with its parent
+		dates = c.announceVote()
+	})
+	return dates
+}
+
 // announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It
 // returns the voting dates, or nil if the notice names none.
 func (c consentCase) announceVote() *announcedDates {
@@ -36,7 +46,7 @@ func (c consentCase) announceVote() *announcedDates {
 	}
 
 	span, basis := c.facts.Display()
-	d := c.fixVoteDates()
+	d := c.fixVoteDates(procedure.VotingDays{})
 	notice, err := c.facts.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
 	c.Fail(err)
 	c.Show(notice, span, basis)
@@ -74,13 +84,16 @@ func (c consentCase) collectBallots(dates *announcedDates) *ballot.Tally {
 }
 
 // fixVoteDates computes the dates of a vote whose notice is published now, stores them with the poll, and returns them.
-func (c consentCase) fixVoteDates() (d ballot.Dated) {
+// Unless promised is zero, the vote keeps that number of days.
+func (c consentCase) fixVoteDates(promised procedure.VotingDays) (d ballot.Dated) {
 	schedule, err := c.facts.Schedule(c.Filing().Figures)
 	c.Fail(err)
+	schedule.Days = promised
 	c.Write("确定表决时间", pollActivities.DatePoll, &d, ballot.Dating{
 		Number:    c.Filing().Case,
 		Published: c.Now(),
 		Schedule:  schedule,
+		RollEnds:  c.roll.lastDay,
 	})
 	return d
 }
@@ -237,8 +250,8 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 		Signed: v.signed,
 		Until:  last.String(),
 		Text: fmt.Sprintf(
-			"参与表决的人数或面积未达规定比例，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。",
-			v.extension, last.Long(),
+			"%s，按照表决公告，表决期延长 %d 日，至 %s 止。已投的票继续有效。",
+			c.facts.ExtensionGround(), v.extension, last.Long(),
 		),
 	})
 

@@ -1,6 +1,7 @@
 package polls
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -19,6 +20,7 @@ type fakePoll struct {
 	missing map[procedure.Precondition][]string // codes of what an answer is refused for, one try after the other
 	few     int                                 // how often too few take part when the window ends
 	tallies []ballot.Tally                      // one count after the other; the last one stays
+	days    procedure.VotingDays                // that the organiser has chosen
 	told    []string
 	window  [2]time.Time
 }
@@ -60,12 +62,19 @@ func (p *fakePoll) RollHead(context.Context, string) (procedure.RollHead, error)
 }
 
 func (p *fakePoll) DatePoll(_ context.Context, r ballot.Dating) (ballot.Dated, error) {
-	d, err := r.Schedule.From(calendar.Official(), r.Published)
+	r.Schedule.Days = cmp.Or(r.Schedule.Days, p.days)
+	d, _, err := r.Dates(calendar.Official())
 	if err != nil || d.Voting == nil {
 		return ballot.Dated{Dates: d}, err
 	}
 	p.window = [2]time.Time{d.Notice.Due, d.Voting.Due}
 	return ballot.Dated{Dates: d, Disclosure: "依据面积合计可能推算出各户的表决意见。"}, p.tell("announce")
+}
+
+func (p *fakePoll) PostponePoll(_ context.Context, r ballot.Postponing) (procedure.Dates, error) {
+	d := r.Dates(calendar.Official())
+	p.window = [2]time.Time{d.Notice.Due, d.Voting.Due}
+	return d, p.tell("postpone")
 }
 
 func (p *fakePoll) FreezeRoll(context.Context, string) (ballot.Frozen, error) {

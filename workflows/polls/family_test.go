@@ -27,7 +27,7 @@ func TestScripts(t *testing.T) {
 }
 
 func mainScripts() []wt.Script {
-	return slices.Concat(consentScripts(), conventionScripts(),
+	return slices.Concat(consentScripts(), besideScripts(), conventionScripts(),
 		[]wt.Script{uncorrectedRollScript(), redraftedConventionScript()})
 }
 
@@ -42,5 +42,6 @@ func variants(main []wt.Script) []wt.Script {
 		heldOpeningScript(),
 		freshCostScript(),
 		correctedMeetingScript(),
+		besideCostScript(),
 	}
 }

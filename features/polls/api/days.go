@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
 )
 
@@ -16,7 +17,9 @@ import (
 type DaysView struct {
 	First    calendar.Date `json:"first" doc:"the first day of voting, if the notice is published today"`
 	Last     calendar.Date `json:"last" doc:"the last day of voting, if the notice is published today"`
-	Earliest calendar.Date `json:"earliest" doc:"the first day after the notice's minimum period"`
+	Earliest calendar.Date `json:"earliest" doc:"the first day on which voting may begin: the second day after the displays of the roll and the notice, or in versions 1 and 2 the first day after the notice's minimum period"`
+	// FreezeFrom tells the organiser when to come back.
+	FreezeFrom calendar.Date `json:"freeze_from,omitzero" doc:"the first day after the roll's display, from which the roll can be frozen; absent if it is frozen, or must be before the notice"`
 }
 
 // DaysInput is the first and the last day of voting.
@@ -40,22 +43,31 @@ func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p
 	if err != nil || cal == nil {
 		return nil, err
 	}
-	usual, err := schedule.From(cal, h.Clock.Now())
-	if err != nil {
-		return nil, err
-	}
 
 	schedule.Days = p.Days
-	chosen, err := schedule.From(cal, h.Clock.Now())
-	if err != nil || chosen.Voting == nil {
+	dating := ballot.Dating{Published: h.Clock.Now(), Schedule: schedule}
+	if !p.Has(polling.NoticeFollowsRoll) {
+		shown, err := h.loadRollDisplay(ctx, p.Number)
+		if err != nil {
+			return nil, err
+		}
+		dating.RollEnds = calendar.DateOf(dating.Published) // a roll that is not displayed yet restricts nothing
+		if shown != nil {
+			dating.RollEnds = shown.Deadline.Day
+		}
+	}
+
+	dates, earliest, err := dating.Dates(cal)
+	if err != nil || dates.Voting == nil {
 		return nil, err
 	}
 
-	return &DaysView{
-		First:    chosen.Notice.Day.AddDays(1),
-		Last:     chosen.Voting.Day,
-		Earliest: usual.Notice.Day.AddDays(1),
-	}, nil
+	days := polling.VotingDaysOf(dates)
+	view := &DaysView{First: days.First, Last: days.Last, Earliest: earliest}
+	if !p.Frozen && !dating.RollEnds.IsZero() {
+		view.FreezeFrom = dating.RollEnds.AddDays(1)
+	}
+	return view, nil
 }
 
 // loadSchedule returns the periods of a vote and the current calendar. cal is nil if the case has no schedule.
@@ -100,7 +112,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,
 			"表决公告已发布或表决在官方平台进行，无法在此选定日期。")
 	case days.First.Before(now.Earliest):
-		return nil, procedure.Invalidf("poll.days", "公告期满后方可表决：如今日发布公告，最早于%s开始。", now.Earliest.Long())
+		return nil, procedure.Invalidf("poll.days", "%s：如今日发布公告，最早于%s开始。", describeEarliest(p), now.Earliest.Long())
 	case days.Last.Before(days.First):
 		return nil, procedure.Invalidf("poll.days", "截止日期不得早于开始日期。")
 	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > maxDaysAhead:
@@ -108,4 +120,12 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	}
 
 	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)
+}
+
+// describeEarliest says what must be over before voting begins.
+func describeEarliest(p ballot.Poll) string {
+	if p.Has(polling.NoticeFollowsRoll) {
+		return "公告期满后方可表决"
+	}
+	return "清册和公告公示期满后，须留出一日确定清册、打印通知信"
 }

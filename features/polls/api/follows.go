@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure/consent/polling"
 )
 
 // Follows explains in plain words what the vote needs to pass and what happens either way. The voter's page and the
@@ -38,16 +39,21 @@ func describeConsequences(p ballot.Poll) Follows {
 		f.Passes = append(f.Passes, "事项涉及全体居民，另须居民会议或居民代表会议通过；通过前项目不得启动。")
 	}
 
-	if p.LegalKind == ballot.Resident {
+	switch {
+	case p.LegalKind == ballot.Resident && p.Has(polling.PermitAwaitsDisplay):
 		f.Passes = append(f.Passes,
 			"需要施工的，最终结果居务公开期满后，由组织单位办理许可、组织施工；竣工后验收，公示决算，由居民评议。")
-	} else {
+	case p.LegalKind == ballot.Resident:
+		f.Passes = append(f.Passes,
+			"需要施工的，最终结果公布后，由组织单位办理许可、组织施工；竣工后验收，公示决算，由居民评议。")
+	default:
 		f.Passes = append(f.Passes,
 			"需要施工的，最终结果公布后，由组织单位办理报建许可，取得许可后方可开工；竣工后验收，公示决算。")
 	}
 
 	if p.Extension > 0 && p.Extended == 0 && p.Platform == "" {
-		f.Fails = append(f.Fails, fmt.Sprintf("参与表决未达到规定比例的，表决期延长一次，共 %d 日。", p.Extension))
+		f.Fails = append(f.Fails,
+			fmt.Sprintf("%s的，表决期延长一次，共 %d 日。", polling.DescribeLowTurnout(p.Rule), p.Extension))
 	}
 	f.Fails = append(f.Fails, "表决事项不予实施。")
 	if p.CoolOff > 0 {

@@ -15,6 +15,7 @@ import (
 
 // Paper is the preview of a vote's notice, shown to the person about to publish it.
 type Paper struct {
+	Stage  string           `json:"stage" doc:"the name of the stage whose answer publishes it"`
 	Answer procedure.Answer `json:"answer" doc:"the answer that publishes it"`
 	Title  string           `json:"title" doc:"the title that the notice would have"`
 	Text   string           `json:"text" doc:"the notice's body as plain text"`
@@ -42,8 +43,11 @@ func (h *Handlers) previewNotice(
 		return nil, err
 	}
 
-	on := procedure.NoticeInputs{Now: h.Clock.Now(), Days: p.Days, Frozen: published.Frozen}
+	on := procedure.NoticeInputs{Now: h.Clock.Now(), Frozen: published.Frozen}
 	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
+		return nil, err
+	}
+	if on.Days, err = h.daysForNotice(ctx, kind, p); err != nil {
 		return nil, err
 	}
 	if len(versions) > 0 {
@@ -59,7 +63,7 @@ func (h *Handlers) previewNotice(
 	}
 
 	for _, t := range tasks {
-		posted, answer, err := hooks.Paper(f, t.Stage, on, p.Disclosure())
+		posted, answer, err := hooks.Paper(f, t.Stage, on, p.DisclosureInNotice())
 		if err != nil {
 			return nil, err
 		}
@@ -72,6 +76,7 @@ func (h *Handlers) previewNotice(
 				Signed: posted.Signed,
 			}.Masked()
 			return &Paper{
+				Stage:  t.Stage,
 				Answer: answer,
 				Title:  shown.Title,
 				Text:   shown.Text,
@@ -83,6 +88,19 @@ func (h *Handlers) previewNotice(
 	}
 
 	return nil, nil
+}
+
+// daysForNotice returns the voting days that a notice published today would name. They are zero if it names none.
+func (h *Handlers) daysForNotice(
+	ctx context.Context,
+	kind procedure.Kind,
+	p ballot.Poll,
+) (procedure.VotingDays, error) {
+	days, err := h.previewVotingDays(ctx, kind, p)
+	if err != nil || days == nil {
+		return procedure.VotingDays{}, err
+	}
+	return procedure.VotingDays{First: days.First, Last: days.Last}, nil
 }
 
 // withVotingWindow returns p with Opens and Closes computed, if its notice was published before notices named the

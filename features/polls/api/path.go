@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 )
 
 // This file builds the timeline of steps on the organiser's page of a vote, and picks the next thing for the user to
@@ -67,17 +68,20 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 	opened := poll.State != ballot.Preparing
 	voted := (opened && poll.State != ballot.Open) || poll.Result != nil
 
+	isSchemeDue := poll.Frozen || (display.From != "" && !poll.Has(polling.NoticeFollowsRoll))
+	mayPrint := poll.Opens != nil && poll.Frozen
+
 	steps := []struct {
 		PathStep
 		begun, done bool
 	}{
 		{PathStep: roll, begun: true, done: poll.Frozen || (poll.Roll > 0 && display.From != "")},
 		{PathStep: display, begun: display.From != "", done: poll.Frozen},
-		{PathStep: scheme, begun: poll.Frozen, done: notice.From != "" || opened},
+		{PathStep: scheme, begun: isSchemeDue, done: notice.From != "" || opened},
 		{PathStep: notice, begun: notice.From != "", done: noticed == "stopped" || opened},
 		// The voters' letters are printed while the notice is on display.
-		{PathStep: PathStep{Key: "letters", Title: "通知信"}, begun: poll.Opens != nil, done: letters || voted},
-		{PathStep: vote, begun: opened || noticed == "stopped", done: voted},
+		{PathStep: PathStep{Key: "letters", Title: "通知信"}, begun: mayPrint, done: letters || voted},
+		{PathStep: vote, begun: opened || (noticed == "stopped" && poll.Frozen), done: voted},
 		{PathStep: result, begun: voted, done: poll.State == ballot.Final},
 	}
 

@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 )
 
@@ -83,8 +84,8 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 
 	o.Latest = &d.Due
 	o.Text = fmt.Sprintf(
-		"在%s截止前仍有可能通过；截止时参与表决未达到规定比例的，按公告延长一次，共 %d 日，至%s最终截止。",
-		end, p.Extension, formatLastDay(d.Due),
+		"在%s截止前仍有可能通过；截止时%s的，按公告延长一次，共 %d 日，至%s最终截止。",
+		end, polling.DescribeLowTurnout(p.Rule), p.Extension, formatLastDay(d.Due),
 	)
 	return o, nil
 }

@@ -12,9 +12,14 @@ import (
 func (h *Handlers) isSmallChange(
 	ctx context.Context, loaded loadedPoll, shown time.Time, lines []ballot.Line,
 ) (bool, error) {
-	keepsDisplay := h.Hooks[loaded.kase.Kind].KeepsRollDisplay
-	if shown.IsZero() || keepsDisplay == nil {
+	if shown.IsZero() {
 		return false, nil
+	}
+
+	looksAlike, err := ballot.ChangesOnlyContacts(ctx, h.Store, loaded.poll, shown, lines)
+	keepsDisplay := h.Hooks[loaded.kase.Kind].KeepsRollDisplay
+	if err != nil || looksAlike || keepsDisplay == nil {
+		return looksAlike, err
 	}
 
 	filed, err := h.Cases.FiledAsCorrected(ctx, loaded.poll.Number)

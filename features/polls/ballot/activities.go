@@ -79,20 +79,6 @@ type Answering struct {
 	Shown  time.Time              `json:"shown,omitzero"`   // the time since which the roll is on display
 }
 
-// Dating is the input of DatePoll: a notice that is published now.
-type Dating struct {
-	Number    string             `json:"number"`
-	Published time.Time          `json:"published"`
-	Schedule  procedure.Schedule `json:"schedule"`
-}
-
-// Dated is the result of DatePoll.
-type Dated struct {
-	procedure.Dates
-	// Disclosure is Poll.Disclosure. It is empty in histories that earlier releases recorded.
-	Disclosure string `json:"disclosure,omitempty"`
-}
-
 // Window is when a vote is open.
 type Window struct {
 	Number string    `json:"number"`
@@ -228,34 +214,6 @@ func (a *Activities) ReadyPoll(ctx context.Context, r Answering) (procedure.Bloc
 func (a *Activities) RollHead(ctx context.Context, number string) (procedure.RollHead, error) {
 	v, err := newestRoll(ctx, a.Store, number)
 	return v.Head(), err
-}
-
-// DatePoll computes the dates of a vote's notice and stores the voting window. It returns the dates with
-// Poll.Disclosure, which cannot change once the window is stored.
-func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
-	cal, err := a.Calendar(ctx)
-	if err != nil {
-		return Dated{}, err
-	}
-
-	p, err := a.Store.Poll(ctx, r.Number)
-	if err != nil {
-		return Dated{}, err
-	}
-	r.Schedule.Days = p.Days
-	d, err := r.Schedule.From(cal, r.Published)
-	if err != nil {
-		return Dated{}, err
-	}
-
-	if d.Voting != nil {
-		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
-			return Dated{}, err
-		}
-	}
-
-	p, err = a.Store.Poll(ctx, r.Number)
-	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
 }
 
 // OpenPoll opens the voting window.

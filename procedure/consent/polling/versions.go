@@ -16,6 +16,8 @@ const (
 	// NoticeFollowsRoll means that the vote is announced only after its roll has been displayed and frozen, and that
 	// voting can open as soon as the notice's period has ended.
 	NoticeFollowsRoll procedure.Difference = "the notice follows the roll"
+	// PermitAwaitsDisplay means that the permit of a residents' project waits until the result's display has ended.
+	PermitAwaitsDisplay procedure.Difference = "the permit awaits the display"
 	// SpoiledBallotIsSetAside means that a signed ballot whose choice cannot be read is not counted, and does not
 	// take part.
 	SpoiledBallotIsSetAside procedure.Difference = "a spoiled ballot is set aside"
@@ -27,5 +29,5 @@ const (
 // Versions are the earlier versions of a vote's steps, as far as the polls feature must handle them.
 var Versions = procedure.Versions{
 	{CodeIsEnough, FreezesUnlessWrong},
-	{NoticeFollowsRoll, SpoiledBallotIsSetAside, WitnessSendsCountBack},
+	{NoticeFollowsRoll, PermitAwaitsDisplay, SpoiledBallotIsSetAside, WitnessSendsCountBack},
 }

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/test/sim"
 )
 
@@ -64,6 +65,7 @@ func expectVotes(cov sim.Coverage) {
 type consentForm struct {
 	Rule, Counting, Silent, Platform, Areas string
 
+	Version        procedure.StepsVersion
 	BuyerKey       string `json:"buyer_key"`
 	ExcludeParking bool   `json:"exclude_parking"`
 	AffectsAll     bool   `json:"affects_all"`
@@ -119,7 +121,24 @@ func (p *consentPoll) step() {
 	if p.Waiting("roll") != nil && p.W.Upset(3) {
 		p.correctRoll()
 	}
-	p.vote()
+	if !p.lastNotice("frozen").IsZero() { // no letter can be printed before
+		p.vote()
+	}
+}
+
+// has reports whether the vote's version of the steps has a difference.
+func (p *consentPoll) has(d procedure.Difference) bool {
+	return consent.Procedure().Versions().Of(p.form.Version).Has(d)
+}
+
+// lastNotice returns when the last notice with a code was published, or the zero time.
+func (p *consentPoll) lastNotice(what string) (at time.Time) {
+	for _, n := range sim.EventsOf[procedure.Posted](p.Case, procedure.NoticePosted) {
+		if n.Value.What == what {
+			at = n.At
+		}
+	}
+	return at
 }
 
 // correctRoll replaces the first version of the roll.
@@ -133,7 +152,8 @@ func (p *consentPoll) correctRoll() {
 // answerAfterCorrection has a roll that was corrected after its display shown again. Sometimes the organiser tries to
 // freeze it at once.
 func (p *consentPoll) answerAfterCorrection(t *sim.Turn) {
-	if !p.imported.Before(t.Task.OpenedAt) {
+	isShown := p.imported.Before(t.Task.OpenedAt) && !p.imported.After(p.lastNotice("roll"))
+	if !isShown {
 		t.Answer = "renew"
 	} else if p.W.Upset(10) {
 		p.correctRoll()

@@ -56,6 +56,9 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 	}
 	if w.Chance(80) {
 		form["version"] = consent.Procedure().Versions().Latest()
+		if w.Chance(15) {
+			form["version"] = consent.Procedure().Versions().Latest() - 1
+		}
 	}
 	// consent needs a majority, and with one everybody takes part
 	if isQuorum(aim.threshold) && form["silent"] == silentFollows {

@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/test/sim"
 )
 
@@ -15,6 +16,7 @@ const (
 	rollDisplayDays     = 15 // 业主大会和业主委员会指导规则
 	ownersNoticeDays    = 15 // 物业管理条例 art. 14; the scheme of a lift is shown as long
 	residentsNoticeDays = 7
+	residentsRollDays   = 7 // where the roll is displayed beside the notice
 	votingDays          = 30
 	entryDays           = 3 // after the close
 	resultOpinionDays   = 7
@@ -50,6 +52,11 @@ func (p *consentPoll) window() (window voteWindow) {
 			_, when, _ := strings.Cut(n.Value.Text, "表决时间")
 			days := sim.DatesInNotice(when)
 			window = voteWindow{opens: days[0].Start(), closes: days[1].End(), firstCloses: days[1].End()}
+		case n.Value.What == "postponed":
+			window = voteWindow{}
+		case n.Value.What == "new-days":
+			days := sim.DatesInNotice(n.Value.Text)
+			window = voteWindow{opens: days[0].Start(), closes: days[1].End(), firstCloses: days[1].End()}
 		case n.Value.What == "corrected": // the announced days had passed before the vote could be opened
 			closes := sim.DatesInNotice(n.Value.Text)[0].End()
 			window = voteWindow{opens: n.At, closes: closes, firstCloses: closes, corrected: true}
@@ -63,12 +70,7 @@ func (p *consentPoll) window() (window voteWindow) {
 // chooseDays has the organiser choose the voting days. A first day within the notice's period must be refused.
 func (p *consentPoll) chooseDays() {
 	w := p.W
-	notice := ownersNoticeDays
-	if p.rule().kind == residentsVote {
-		notice = residentsNoticeDays
-	}
-
-	noticeEnds := w.Today().AddDays(notice)
+	noticeEnds := w.Today().AddDays(p.noticeDays())
 	if p.post("/days", sim.Object{"first": noticeEnds, "last": noticeEnds.AddDays(10)}).OK() {
 		p.Failf("consent.days.early", "the vote may begin on %s, the last day of its notice", noticeEnds)
 	}
@@ -93,6 +95,9 @@ func (p *consentPoll) checkPeriods() {
 
 	residents := p.rule().kind == residentsVote
 	if residents {
+		if !p.has(polling.NoticeFollowsRoll) {
+			least["roll"] = residentsRollDays
+		}
 		least["vote"] = residentsNoticeDays
 		least["result"] = disclosureDays
 		least["meeting"] = disclosureDays
@@ -105,20 +110,51 @@ func (p *consentPoll) checkPeriods() {
 		switch {
 		case stage == "roll-objections":
 			displays.RequireOver("roll", e)
-		case what == "frozen" && !calendar.DateOf(e.At).After(calendar.DateOf(p.imported).AddDays(rollDisplayDays)):
+		case what == "frozen" && !calendar.DateOf(e.At).After(calendar.DateOf(p.imported).AddDays(least["roll"])):
 			p.Failf("consent.cut.correction", "the roll of %s is frozen on %s",
 				calendar.DateOf(p.imported), calendar.DateOf(e.At))
 		case stage == "certify":
 			displays.RequireOver("vote", e)
+			p.requireFrozenBefore(e.At)
 		case stage == "count" && p.form.Platform == "":
 			p.checkWindow(displays.Until["vote"], e.At)
+			p.checkDayBetween(displays.Until["roll"])
 		case stage == "settle", what == "result":
 			displays.RequireOver("provisional", e)
-		case residents &&
+		case residents && p.has(polling.PermitAwaitsDisplay) &&
 			(stage == "permit" || (e.Type == procedure.CaseClosed && p.Case.Case.State == procedure.Completed)):
 			displays.RequireOver("result", e)
 		}
 	}
+}
+
+// requireFrozenBefore holds that nobody votes on a roll that is not frozen.
+func (p *consentPoll) requireFrozenBefore(voting time.Time) {
+	if frozen := p.lastNotice("frozen"); frozen.IsZero() || frozen.After(voting) {
+		p.Failf("consent.unfrozen", "the roll is frozen at %s, and is needed at %s", frozen, voting)
+	}
+}
+
+// checkDayBetween holds that the roll was frozen before the vote opened, and that a whole day lay between the vote and
+// both displays, where these ran side by side.
+func (p *consentPoll) checkDayBetween(rollUntil calendar.Date) {
+	if p.has(polling.NoticeFollowsRoll) {
+		return
+	}
+
+	opens := p.window().opens
+	p.requireFrozenBefore(opens)
+	noticeUntil := calendar.DateOf(p.lastNotice("vote")).AddDays(p.noticeDays())
+	if earliest := calendar.Later(rollUntil, noticeUntil).AddDays(2); opens.Before(earliest.Start()) {
+		p.Failf("consent.cut.between", "the vote opens at %s, before %s", opens, earliest)
+	}
+}
+
+func (p *consentPoll) noticeDays() int {
+	if p.rule().kind == residentsVote {
+		return residentsNoticeDays
+	}
+	return ownersNoticeDays
 }
 
 // checkWindow holds that the vote was open for its whole period after the notice, and was extended exactly if

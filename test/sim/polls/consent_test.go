@@ -86,6 +86,7 @@ func TestVoteInvariantsNoticeFaults(t *testing.T) {
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_participating", threshold: consentHeads, side: justMet}
 		p := fileVote(w, aim, sim.Object{
+			"version":     2, // its permit waits for the result's display
 			"counting":    "household",
 			"affects_all": true,
 			"vote_only":   false,

@@ -22,8 +22,12 @@ func voteStory(t *testing.T, script func(p *consentPoll)) {
 }
 
 func fileMisnamedVote(w *sim.World) *consentPoll {
+	return fileMisnamedVoteOf(w, consent.Procedure().Versions().Latest())
+}
+
+func fileMisnamedVoteOf(w *sim.World, version procedure.StepsVersion) *consentPoll {
 	form := sim.Object{
-		"version":  consent.Procedure().Versions().Latest(),
+		"version":  version,
 		"animal":   ownersVote,
 		"rule":     "cc278.ordinary",
 		"estate":   "望江花园",

@@ -59,7 +59,8 @@ func TestAWrongCostIsCorrectedUntilVotingBeginsAndGetsANewNotice(t *testing.T) {
 }
 
 func TestOnlyALargerChangeOfTheRollRestartsItsDisplay(t *testing.T) {
-	voteStory(t, func(p *consentPoll) {
+	sim.Story(t, func(w *sim.World) {
+		p := fileMisnamedVoteOf(w, 2) // the notice that follows the roll gives owners their 15 days
 		displayRoll(p)
 		first := *p.Waiting("roll").Until
 		warnsOfRestart := func(areas ...int64) bool {

@@ -225,6 +225,7 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		{func(f *Facts) { f.EntryDays = 3 }, "由两名工作人员在截止后 3 日内录入", "携表决票上门。\n网上表决"},
 		{func(f *Facts) { f.Revisable = true }, "网上表决截止前可更改，以最后一次为准。", "网上表决提交后不可更改。"},
 		{func(f *Facts) { f.Version, f.EntryDays = 2, 0 }, "\n已在网上表决又交纸质票的，以签名的纸质票为准。\n", ""},
+		{func(f *Facts) { f.Version = 3 }, "多选、不选或涂改无法辨认的，按弃权计，计入参与表决", ""},
 		{func(f *Facts) { f.Proxies = 1 }, "可书面委托他人表决，一人最多代 1 票。", "本次表决不接受委托。"},
 		{func(f *Facts) { f.Meeting = true }, "再公布最终结果。事项涉及全体居民，表决通过后由居民会议或居民代表会议决定。", ""},
 		{func(f *Facts) { f.Cost = "60 万元" }, "资金来源\n60 万元\n", "见随本公告张贴的方案、预算和费用分摊。"},

@@ -122,7 +122,7 @@ func TestAMistypedNumberIsNoDiscardedBallot(t *testing.T) {
 		p.post("/sheets/aside", withdrawal).Must()
 		require.Zero(t, discarded())
 
-		p.post("/sheets/aside", sim.Object{"voter": "0001", "reason": "没有签名"}).Must()
+		p.post("/sheets/aside", sim.Object{"voter": "0001", "ground": "unsigned"}).Must()
 		p.post("/sheets", sim.Object{"voter": "0001", "choice": "yes"}).Must()
 		p.post("/sheets/aside", withdrawal).Must()
 		require.EqualValues(t, 1, discarded(), "a withdrawal does not hide the paper that was discarded before")

@@ -37,6 +37,7 @@ func TestConsentFigures(t *testing.T) {
 		"result_display":     {30, UnitDay, Default, false},
 		"result_opinions":    {7, UnitDay, Default, false},
 		"lift_publicity":     {15, UnitDay, Default, false},
+		"resident_share":     {0, UnitChoice, Default, false},
 		"cool_off":           {90, UnitDay, Default, false},
 	}
 	requireLawsListed(t, p, slices.Collect(maps.Keys(want)))

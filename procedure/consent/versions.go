@@ -24,12 +24,14 @@ const (
 	// EmptySettlementIsLate means that the task for the objections to the result can earn a red card although nobody
 	// has objected.
 	EmptySettlementIsLate procedure.Difference = "an empty settlement is late"
+	// CoolOffIsReckoned means that the workflow of a vote that has not passed computes the end of a cooling-off period.
+	CoolOffIsReckoned procedure.Difference = "the cooling-off period is reckoned"
 )
 
 var versions = procedure.Versions{
 	slices.Concat(polling.Versions[0], procedure.Differences{EveryRollRestarts}),
 	slices.Concat(polling.Versions[1], procedure.Differences{
-		EveryAdviceIsAwaited, EmptySettlementIsLate,
+		EveryAdviceIsAwaited, EmptySettlementIsLate, CoolOffIsReckoned,
 	}),
 }
 

@@ -54,6 +54,8 @@ type Tally struct {
 	All    int64 `json:"all,omitempty"`
 	Cast   int64 `json:"cast,omitempty"`
 	Agreed int64 `json:"agreed,omitempty"`
+	// LacksQuorum is true if too few took part. It is false in histories that earlier releases recorded.
+	LacksQuorum bool `json:"lacks_quorum,omitempty"`
 	// Choices has the sum of each choice, as text. It is empty in histories that earlier releases recorded.
 	Choices string `json:"choices,omitempty"`
 	// Marks says how many ballots were entered after the close or set aside; empty: none.

@@ -107,6 +107,7 @@ func declareToday() procedure.Procedure {
 				procedure.CommunityDirector, procedure.OwnersCommittee, procedure.StreetOffice,
 			},
 			Witnesses: []procedure.Role{procedure.PartySecretary, procedure.Witness},
+			Clerks:    clerks,
 		},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Scheme.Name,

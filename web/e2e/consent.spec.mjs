@@ -14,14 +14,16 @@ for (const size of ["wide", "phone"]) {
     at.visit(size, async (page) => {
       await enter(page, organiser, "/launch/consent");
       const findings = page.getByRole("complementary", { name: "校验结果" });
-      // The chairman of the owners' committee proposes as such; the questions of law are one line until somebody asks.
+      // The chairman of the owners' committee proposes as such; the form shows the rules that fit an owners' vote.
       await page
         .locator("#f_proposer", { hasText: "业委会或物管会" })
         .or(page.locator(".ant-select", { hasText: "业委会或物管会" }))
         .first()
         .waitFor();
-      await page.getByText("通过条件：民法典特别事项").waitFor();
-      assert.equal(await page.getByText("同一业主有多套房屋时").count(), 0, "the details of law are open");
+      await page.getByRole("radio", { name: /民法典特别事项/, checked: true }).waitFor();
+      await page.getByText("同一业主有多套房屋时").waitFor();
+      assert.equal(await page.getByRole("radio", { name: /75% 同意/ }).count(), 0, "a residents' rule is offered");
+      assert.equal(await page.locator("#f_proxy").count(), 0, "owners are asked whether they may send an agent");
       await findings.getByText("预计办理日程").waitFor();
       await findings.getByText("清册公示").waitFor();
       assert.equal(await page.getByLabel("联名业主人数").count(), 0, "asked although nobody has signed together");
@@ -49,7 +51,11 @@ for (const size of ["wide", "phone"]) {
       assert.equal(await page.getByText("事项涉及全体居民").count(), 0);
       await page.getByText("居民（户）表决", { exact: true }).click();
       await page.getByText(/事项涉及全体居民/).waitFor();
-      await findings.getByText(/该表决类型可选的提议人：居委会；/).waitFor();
+      await page.getByRole("radio", { name: "全体户（人）数 75% 同意", checked: true }).waitFor();
+      await page.getByRole("radio", { name: "户", exact: true, checked: true }).waitFor();
+      await page.getByText("允许书面委托他人表决").waitFor();
+      assert.equal(await page.getByRole("radio", { name: /本区/ }).count(), 0, "a share that the district has not set");
+      await findings.getByText(/该表决类型的提议人一般为：居委会；/).waitFor();
     }));
 }
 

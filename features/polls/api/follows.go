@@ -56,10 +56,6 @@ func describeConsequences(p ballot.Poll) Follows {
 			fmt.Sprintf("%s的，表决期延长一次，共 %d 日。", polling.DescribeLowTurnout(p.Rule), p.Extension))
 	}
 	f.Fails = append(f.Fails, "表决事项不予实施。")
-	if p.CoolOff > 0 {
-		f.Fails = append(f.Fails,
-			fmt.Sprintf("同一方案自计票之日起满 %d 日方可再次表决；方案修改后，可另行提议。", p.CoolOff))
-	}
 
 	return f
 }

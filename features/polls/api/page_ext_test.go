@@ -159,7 +159,6 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 	w := pollstest.Preparing(t, func(terms *ballot.Terms) {
 		terms.Effect = "更换外墙保温，预算 60 万元，从维修资金列支。"
 		terms.Extension = 10
-		terms.CoolOff = 90
 		terms.Rule.Conditions = []string{"被占用专有部分的业主书面同意"}
 	})
 	w.Freeze()
@@ -169,7 +168,7 @@ func TestNoticeSaysWhatFollows(t *testing.T) {
 		Closes: calendar.DateOf(servertest.Monday).AddDays(1).End(),
 	}))
 	const numbers = "同意至少 9 人（全体 12 人均参与时）；仅 8 人参与时，至少 6 人。"
-	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日", "满 90 日方可再次表决"}
+	follows := []string{"更换外墙保温", "被占用专有部分的业主书面同意，由街道办事处确认", "延长一次，共 10 日"}
 	page := w.Get("/gs/" + servertest.PollNumber).Body.String()
 	for _, shown := range append(follows, "至 2026年9月22日（周二） 24:00", numbers) {
 		require.Contains(t, page, shown)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -118,8 +119,8 @@ type lostVote struct {
 	counted time.Time
 }
 
-// tryLostScheme files the scheme of a lost vote again within the cool-off, sometimes on its last day.
-// That must be refused.
+// tryLostScheme has the scheme of a lost vote checked again within the advised interval, sometimes on its last day.
+// It must be accepted, with a warning only if the voters have rejected it.
 func tryLostScheme(w *sim.World) {
 	lost, ok := w.Memory[lostVoteKey].(lostVote)
 	if !ok {
@@ -136,8 +137,16 @@ func tryLostScheme(w *sim.World) {
 		w.Advance(lastDay.Start().Add(17 * time.Hour))
 	}
 	w.Coverage.Reach(voteCoolOff)
-	if _, r := w.File(w.Actor(unit, lost.Case.Case.InitiatorRole), "consent", lost.Form()); r.OK() {
-		w.Fatalf("consent.cool-off", lost.Number, "the scheme that was lost at %s is filed again on %s",
-			lost.counted, w.Today())
+	var check procedure.Check
+	by := w.Actor(unit, lost.Case.Case.InitiatorRole)
+	by.Post("/procedures/consent/check", sim.Object{"form": lost.Form()}).Into(&check)
+
+	isWarned := slices.ContainsFunc(check.Findings, func(f procedure.Finding) bool {
+		return f.Code == "consent.cool_off" && strings.Contains(f.Message, lost.Number)
+	})
+	outcome := w.Memory[votePollKey+lost.Number].(*consentPoll).recount().outcome()
+	if !check.OK || isWarned != (outcome == voteRejected) {
+		w.Fatalf("consent.cool-off", lost.Number, "the vote of %s ended as %s, and on %s its scheme has the findings %+v",
+			lost.counted, outcome, w.Today(), check.Findings)
 	}
 }

@@ -43,6 +43,7 @@ const (
 func expectVotes(cov sim.Coverage) {
 	for _, key := range []string{
 		voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside, voteHeldAgain,
+		clerkNamed, clerkEnded,
 	} {
 		cov[key] += 0
 	}
@@ -120,6 +121,9 @@ func (p *consentPoll) rule() voteRule { return voteRules[p.form.Rule] }
 func (p *consentPoll) step() {
 	if p.Waiting("roll") != nil && p.W.Upset(3) {
 		p.correctRoll()
+	}
+	if p.W.Disturbs(4) {
+		p.changeClerk()
 	}
 	if !p.lastNotice("frozen").IsZero() { // no letter can be printed before
 		p.vote()

@@ -209,7 +209,7 @@ func (v *vote) propose() (err error) {
 
 	v.logf("%s 发起表决「%s」，编号 %s", personOf(v.organiser).Name, v.form.Title, v.number)
 	if v.committee != "" {
-		if err := v.answer(v.committee, "committee-advice", procedure.Agree, ""); err != nil {
+		if err := v.answer(v.committee, "committee-opinion", procedure.Agree, ""); err != nil {
 			return err
 		}
 	}

@@ -71,7 +71,7 @@ var (
 	announcementStages = []procedure.Stage{Scheme}
 	laterStages        = []procedure.Stage{
 		SecondEntry, Count, Certify, Witnessing, Settle, Ruling, Conditions, Meeting, Permit, Works, Accounts,
-		Appraisal, Rectify,
+		Appraisal, Rectify, CommitteeOpinion,
 	}
 )
 

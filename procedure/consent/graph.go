@@ -9,10 +9,7 @@ import (
 // This file declares the flowchart that pages show for a vote on a renovation.
 
 var (
-	byResidents = graph.Facts(Facts.IsResidentsVote)
-	byOwners    = graph.Facts(func(f Facts) bool {
-		return f.Organiser == procedure.OwnersCommittee && !f.IsResidentsVote()
-	})
+	byResidents    = graph.Facts(Facts.IsResidentsVote)
 	votedHere      = graph.Facts(func(f Facts) bool { return f.Platform == "" })
 	votedElsewhere = graph.Facts(func(f Facts) bool { return f.Platform != "" })
 	withConditions = graph.Facts(func(f Facts) bool { return len(f.Rule.Conditions) > 0 })
@@ -27,9 +24,7 @@ const organiserTitle = "组织者"
 // drawFlowchart returns the flowchart of the version with the given differences.
 func drawFlowchart(earlier procedure.Differences) *procedure.Graph {
 	return graph.New(
-		graph.Together(
-			graph.Step(Advice).Ends(procedure.Object, procedure.Rejected, "不提交表决"),
-			graph.Step(CommitteeAdvice).When("业委会组织的", byOwners)),
+		drawAdvice(),
 		graph.Step(Deliberation).When("居民表决的", byResidents).Ends(procedure.Object, procedure.Rejected, "不提交表决"),
 
 		drawDisplays(earlier),
@@ -37,11 +32,11 @@ func drawFlowchart(earlier procedure.Differences) *procedure.Graph {
 		graph.Wait(procedure.VotingClock, "投票").In(Count.Segment).By("业主、居民").When("在本系统表决的", votedHere),
 		graph.Step(Certify).By(organiserTitle).When("在其他平台表决的", votedElsewhere),
 		graph.Step(Count).By(organiserTitle),
-		graph.Step(Witnessing).On(Recount, Count.Name).As("重新核对"),
+		drawWitnessing(earlier),
 		graph.Step(SecondEntry).WhenNeeded().Only(votedHere),
 
 		graph.Wait("opinions", "异议期").In(Settle.Segment),
-		graph.Step(Settle).By(organiserTitle).On(Recount, Count.Name).As("重新核对").EndsIf(procedure.Rejected, "未通过"),
+		drawSettlement(earlier),
 		graph.Step(Ruling).When("异议成立的", nil).
 			Ends(Annul, VoidState, "表决无效").
 			EndsIf(procedure.Rejected, "未通过"),

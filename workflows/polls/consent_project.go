@@ -54,7 +54,7 @@ func (c consentCase) awaitPermit() procedure.Answer {
 
 	// No part of the project may begin before this approval.
 	c.Approve()
-	c.SetPhase(procedure.Executing, "表决通过，项目可以启动")
+	c.SetPhase(procedure.Executing, c.facts.DescribeApproval())
 	isVoteOnly := func() bool { return c.facts.VoteOnly }
 	return c.askOrganiser(consent.Permit, caserun.Until(isVoteOnly), caserun.WithCloseReason(caserun.WhyReplaced))
 }

@@ -206,7 +206,7 @@ func (p *consentPoll) answer(turn *sim.Turn) {
 		for ; len(p.objections) > 0 && !world.Upset(50); p.objections = p.objections[1:] {
 			p.post("/objections/"+p.objections[0]+"/answer", sim.Object{"answer": "经核对无误。", "upheld": false}).Must()
 		}
-		if turn.Task.Stage == "settle" && turn.Task.Round == 1 && world.Chance(25) {
+		if turn.Task.Stage == "settle" && turn.Task.Round == 1 && world.Chance(25) && offersRecount(turn) {
 			turn.Answer = "recount"
 		} else if turn.Task.Stage == "settle" {
 			p.answerSettle(turn)
@@ -234,9 +234,7 @@ func (p *consentPoll) answer(turn *sim.Turn) {
 		turn.Skip = p.form.Platform == "" && !p.triedLate
 	case "witness":
 		p.askWebVoters()
-		if turn.Task.Round == 1 && world.Chance(15) && turn.Allows("recount") {
-			turn.Answer = "recount"
-		}
+		p.answerWitness(turn)
 	case "certify":
 		p.certify()
 	case "appraisal":

@@ -117,7 +117,7 @@ func ownersScript(name string, filed calendar.Date, change func(*consent.Form), 
 		State: procedure.Terminated,
 		Fake:  &fakePoll{tallies: []ballot.Tally{passed}},
 		Scenes: append([]wt.Scene{
-			wt.Says(on(filed, "09:30"), "committee-advice", procedure.Agree, wt.Director("0103")),
+			wt.Says(on(filed, "09:30"), "committee-opinion", procedure.Agree, wt.Director("0103")),
 			wt.Says(on(filed, "10:00"), "advice", procedure.Agree, secretary),
 			wt.Says(on(filed, "11:00"), "roll", procedure.Publish, chair),
 		}, scenes...),

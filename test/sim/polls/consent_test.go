@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -75,7 +76,9 @@ func TestTheModelKnowsEveryVoteRule(t *testing.T) {
 	require.NoError(t, json.Unmarshal(consent.Procedure().Schema, &schema))
 	var offered []string
 	for _, rule := range schema.Properties.Rule.OneOf {
-		offered = append(offered, rule.Const)
+		if !strings.HasPrefix(rule.Const, "local.") { // the simulated district offers no share of its own
+			offered = append(offered, rule.Const)
+		}
 	}
 	require.ElementsMatch(t, offered, slices.Collect(maps.Keys(voteRules)))
 }
@@ -143,7 +146,7 @@ func TestBallotAndFilingInvariantsNoticeFaults(t *testing.T) {
 		aim := voteAim{rule: "lift.two_thirds_heads", threshold: consentHeads, side: justShort}
 		p := fileVote(w, aim, nil)
 		withoutDetours(p.Case, "roll")
-		sim.StepUntil(p.Case, func() bool { return p.Waiting("notice") != nil })
+		sim.StepUntil(p.Case, func() bool { return p.Waiting("notice") != nil && p.poll().Frozen })
 		notices := func(rule string, f sim.PlantedFault, action func()) {
 			t.Helper()
 			require.Equal(t, []string{rule}, sim.ViolationsWithFault(p.Case, f, action))

@@ -22,12 +22,12 @@ func TestVotingLeavesADayAfterBothDisplays(t *testing.T) {
 		published, rollEnds, earliest int
 		chosen, want                  procedure.VotingDays
 	}{
-		"both end on a Monday":     {published: 2, rollEnds: 9, earliest: 11, want: days(11, 17)},
-		"the roll ends later":      {published: 2, rollEnds: 10, earliest: 12, want: days(12, 18)},
-		"the notice ends later":    {published: 3, rollEnds: 9, earliest: 12, want: days(12, 18)},
-		"a weekend follows":        {published: 6, rollEnds: 13, earliest: 15, want: days(17, 23)},
-		"a Sunday is chosen":       {published: 6, rollEnds: 13, earliest: 15, chosen: days(15, 16), want: days(15, 16)},
-		"chosen days are too soon": {published: 6, rollEnds: 13, earliest: 15, chosen: days(14, 16), want: days(17, 19)},
+		"on a Monday":    {published: 2, rollEnds: 9, earliest: 11, want: days(11, 17)},
+		"a later roll":   {published: 2, rollEnds: 10, earliest: 12, want: days(12, 18)},
+		"a later notice": {published: 3, rollEnds: 9, earliest: 12, want: days(12, 18)},
+		"a weekend":      {published: 6, rollEnds: 13, earliest: 15, want: days(17, 23)},
+		"on a Sunday":    {published: 6, rollEnds: 13, earliest: 15, chosen: days(15, 16), want: days(15, 16)},
+		"too soon":       {published: 6, rollEnds: 13, earliest: 15, chosen: days(14, 16), want: days(17, 19)},
 	} {
 		schedule := procedure.Schedule{Notice: calendar.Days(7), Voting: calendar.Days(7), Days: c.chosen}
 		published := november(c.published).Start().Add(10 * time.Hour)

@@ -46,6 +46,7 @@ var activityTitles = map[string]string{
 	"ReadyPoll":       "核对办理条件",
 	"RollHead":        "读取清册",
 	"DatePoll":        "确定表决时间",
+	"PostponePoll":    "推迟表决",
 	"FreezeRoll":      "确定清册",
 	"OpenPoll":        "开始表决",
 	"ExtendPoll":      "延长表决期",

@@ -1,6 +1,7 @@
 package forecast
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -121,8 +122,11 @@ func (p *simulation) simulateActivity(name string, args []any) (any, error) {
 		return plan, err
 	case "DatePoll":
 		d := args[0].(ballot.Dating)
-		d.Schedule.Days = p.Days
-		return d.Schedule.From(p.Calendar, d.Published)
+		d.Schedule.Days = cmp.Or(d.Schedule.Days, p.Days)
+		dates, _, err := d.Dates(p.Calendar)
+		return dates, err
+	case "PostponePoll":
+		return args[0].(ballot.Postponing).Dates(p.Calendar), nil
 	case "QuoratePoll":
 		return record.FirstPayload(p.Events, procedure.NoticePosted, func(notice procedure.Posted) bool {
 			return notice.What == "extended"

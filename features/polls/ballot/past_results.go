@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"cmp"
 	"context"
 
 	"gongzhi/internal/record"
@@ -27,11 +28,15 @@ func PastActivityResults(a *Activities) func(context.Context, record.PastCall) (
 			if err != nil {
 				return nil, err
 			}
-			r.Schedule.Days = p.Days
+			r.Schedule.Days = cmp.Or(r.Schedule.Days, p.Days)
 			for _, cal := range call.Calendars {
-				if d, err := r.Schedule.From(cal, r.Published); err == nil {
+				if d, _, err := r.Dates(cal); err == nil {
 					results = append(results, Dated{Dates: d})
 				}
+			}
+		case "PostponePoll":
+			for _, cal := range call.Calendars {
+				results = append(results, call.Args[0].(Postponing).Dates(cal))
 			}
 		case "CountPoll": // only the last count is kept, and only the last one decides
 			p, err := a.Store.Poll(ctx, call.Args[0].(string))

@@ -36,7 +36,7 @@ function Brief({ board, stage, answer }: { board: Board; stage: string; answer: 
       {stage === "roll" && <Clerks number={poll.number} />}
       {stage === "scheme" && <AreaAdvice board={board} />}
       {stage === "scheme" && board.days && <VotingDays number={poll.number} days={board.days} />}
-      {paper && paper.answer === answer && (
+      {paper && paper.stage === stage && paper.answer === answer && (
         <details className="paper-preview" open={stage !== "witness" && stage !== "settle"}>
           <summary>公告预览</summary>
           <article className="notice-paper notice-preview">

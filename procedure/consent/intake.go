@@ -93,7 +93,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
-	check.Plan, err = planTimetable(ctx, t, form, now)
+	check.Plan, err = planVote(ctx, t, form, now)
 	return check, err
 }
 
@@ -107,31 +107,6 @@ func describeHost(f Form) (out procedure.Findings) {
 		out.Fine("consent.host", "host", "公告和表决通知信的落款为「%s」。", name)
 	}
 	return out
-}
-
-// planTimetable returns the timetable of a vote filed now, if every stage uses its full period.
-func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
-	t.Differences = versions.Of(f.Version)
-	facts := Facts{LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
-	voters := "全体业主"
-	if facts.IsResidentsVote() {
-		voters = "居民（户）"
-	}
-
-	at := t.Stage(ctx, facts.Stage(Advice), now)
-	span, basis := facts.RollDisplay()
-	at = t.Period("清册公示", "在小区公示，接受异议", span, basis, at)
-	span, basis = facts.Display()
-	at = t.Period("表决公告", "在小区公示", span, basis, at)
-	if f.Platform == "" {
-		at = t.Period("表决", voters, procedure.Span{Figure: VotingPeriod, Unit: calendar.Day}, procedure.Basis{}, at)
-	}
-
-	at = t.Stage(ctx, facts.Stage(Count), at)
-	span, basis = facts.Opinions()
-	at = t.Period("初步统计结果", "在小区公示，接受异议", span, basis, at)
-	t.Stage(ctx, facts.Stage(Settle), at)
-	return t.Plan, t.Err
 }
 
 // File returns the filing and the title of a vote.

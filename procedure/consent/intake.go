@@ -92,6 +92,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		}
 	}
 
+	isOwnAdvice, err := i.isOwnAdvice(ctx, form, who, now)
+	if err != nil {
+		return check, err
+	}
+	if isOwnAdvice && who.Case == "" {
+		check.Findings = append(check.Findings, polling.DescribeOwnStep(Advice)...)
+	}
+
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
 	check.Plan, err = planVote(ctx, t, form, now)
 	return check, err
@@ -129,6 +137,11 @@ func (i intake) File(
 
 	facts.Host = form.HostName(names[0], who.Actor.Role)
 	facts.ProposerName, err = i.loadProposerName(ctx, form, who, names[0], now)
+	if err != nil {
+		return procedure.Filing{}, "", err
+	}
+
+	facts.FilerAdvises, err = i.isOwnAdvice(ctx, form, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

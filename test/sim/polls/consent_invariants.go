@@ -112,7 +112,7 @@ func (p *consentPoll) coverResult() {
 // checkGate holds that a case goes on exactly if its vote has passed, and that the works wait for all who must agree.
 func (p *consentPoll) checkGate() {
 	last, state := sim.LastStageAnswers(p.Case), p.Case.Case.State
-	settled := last["witness"] == procedure.Agree &&
+	settled := (last["witness"] == procedure.Agree || p.isDisputed()) &&
 		(last["settle"] == procedure.Submit || last["ruling"] == procedure.Keep)
 	passed := settled && p.recount().outcome() == votePassed
 

@@ -62,6 +62,8 @@ type noticePage struct {
 	// Objection is set if the visitor has asked for the answer to an objection.
 	Objection *objectionLookup
 	Rows      []countRow
+	// IsDisputed is set while the street has to rule on the witness's disagreement with the count.
+	IsDisputed bool
 	// Corrections are the case's correction notices, oldest first.
 	Corrections []record.Notice
 }
@@ -175,6 +177,10 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	page.Corrections = listCorrections(notices, poll.Enclosures)
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
+	}
+	page.IsDisputed, err = h.awaitsRulingOnDispute(g.Request.Context(), number, poll.State)
+	if err != nil {
+		return err
 	}
 
 	if asked := g.Query("receipt"); asked != "" {

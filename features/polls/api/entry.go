@@ -32,9 +32,7 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	out := cutPage(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
 	out.Items = slices.Clone(out.Items)
 	for i, sheet := range out.Items {
-		if isRunning(m.poll) || m.poll.Result == nil { // after the count no entry can be copied any more
-			out.Items[i] = redactSheet(sheet, m.who.User.ID, hidesChoices(m.poll))
-		}
+		out.Items[i] = m.redactSheet(sheet)
 	}
 
 	return rest.Answer(out), nil

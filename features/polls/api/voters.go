@@ -56,7 +56,7 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 			Channel:   v.Channel,
 			Uncounted: v.Uncounted,
 		}
-		if !hidesChoices(m.poll) {
+		if !m.hidesChoices() {
 			view.Choice = v.Choice
 		}
 		out.Items = append(out.Items, view)
@@ -112,7 +112,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 			Notice:  came.Notice,
 		}
 
-		if !hidesChoices(m.poll) {
+		if !m.hidesChoices() {
 			b.Choice = r.Choice
 			if !m.poll.NeedsReceipt() || m.poll.State != ballot.Open {
 				b.Tracker, b.Leaf = r.Tracker, r.Leaf
@@ -298,7 +298,7 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 		PublicLink: h.publicPageURL(ctx, p.Number),
 		ReadBy:     describeWhoReadsChoices(p),
 		Caution:    p.Caution(),
-		Personal:   h.Periods.Notice(),
+		Personal:   h.Periods.Notice(p.PrivacyVersion()),
 		Follows:    describeConsequences(p),
 	}, err
 }

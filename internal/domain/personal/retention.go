@@ -50,9 +50,9 @@ func (p Periods) Days(part Part) int {
 	return p.Names
 }
 
-// Notice returns the residents' current privacy notice, with this installation's periods.
-func (p Periods) Notice() Notice {
-	n := CurrentNotice(Resident)
+// Notice returns a version of the residents' privacy notice, with this installation's periods.
+func (p Periods) Notice(version int) Notice {
+	n := NoticeVersion(Resident, version)
 	n.Text += fmt.Sprintf("办结后，电话%s，姓名和住址%s。", retentionText(p.Days(Phones)), retentionText(p.Names))
 	return n
 }

@@ -19,7 +19,7 @@ func TestResidentsAreToldThePeriods(t *testing.T) {
 		{Phones: 1000, Names: 730}: "电话保存 2 年，姓名和住址保存 2 年。",
 		{}:                         "电话永久保存，姓名和住址永久保存。",
 	} {
-		require.Contains(t, p.Notice().Text, want)
+		require.Contains(t, p.Notice(1).Text, want)
 	}
 }
 

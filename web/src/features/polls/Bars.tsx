@@ -61,7 +61,9 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
 /** Says why the totals of the choices are not shown. */
 function covered({ poll, secrecy }: Board): string {
   if (secrecy.restricted) {
-    return "本次表决不公布各选项的面积合计，此处仅显示参与情况。";
+    return poll.withhold_areas
+      ? "本次表决不公布各选项的面积合计，此处仅显示参与情况。"
+      : "经办人在计票前仅可查看参与情况。";
   }
   return whySealed(poll);
 }

@@ -100,6 +100,8 @@ func (r Result) Tally() Tally {
 		All:     r.Totals.All.Heads,
 		Cast:    r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads,
 		Agreed:  r.Totals.Yes.Heads,
+
+		LacksQuorum: r.Verdict.Outcome == rules.Invalid,
 	}
 }
 
@@ -112,7 +114,7 @@ func (r Result) describeChoices() string {
 	}
 	text := "同意 " + t.Yes.Text(counting) + "；不同意 " + t.No.Text(counting) + "；弃权 " + t.Abstain.Text(counting)
 	if t.Signed.Heads > 0 && r.Verdict.Silent == rules.SilentAbstains {
-		text += "；已签收或已打开投票页而未表决、计入弃权 " + t.Signed.Text(counting)
+		text += "；已签收或已打开投票页而" + r.SilentWord() + "、计入弃权 " + t.Signed.Text(counting)
 	}
 	return text
 }

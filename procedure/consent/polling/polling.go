@@ -42,16 +42,14 @@ type Reads interface {
 
 // Votes reads the votes of a unit.
 type Votes interface {
-	// FailedVotes returns the unit's votes that were counted and did not pass, among its last few hundred.
+	// FailedVotes returns the unit's votes whose final result rejects the scheme, among its last few hundred.
 	FailedVotes(ctx context.Context, unit string) ([]FailedVote, error)
 }
 
-// FailedVote is a vote that did not pass.
+// FailedVote is a vote in which the voters rejected the scheme.
 type FailedVote struct {
 	Number  string // the case number
 	Title   string
 	Content string // the question, what was to be done, and its cost
 	Ended   time.Time
-	// Provisional is set until the result is final. The street may still void the vote.
-	Provisional bool
 }

@@ -100,8 +100,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		check.Findings = append(check.Findings, polling.DescribeOwnStep(Advice)...)
 	}
 
+	plan := planVote
+	if isOwnAdvice {
+		plan = planAfterAdvice
+	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
-	check.Plan, err = planVote(ctx, t, form, now)
+	check.Plan, err = plan(ctx, t, form, now)
 	return check, err
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // Consent is the workflow of a vote of owners or residents on a renovation, from the proposal to the end of the
-// project, or to the cooling-off period of a rejected scheme.
+// project.
 func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
 	c, err := openConsentCase(ctx, filing)
 	if err != nil {
@@ -25,15 +25,8 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 		return c.rejectBeforeVote(refusal)
 	}
 
-	// The roll and the scheme are displayed, and the scheme is voted on. The count is witnessed, and objections to it
-	// are
-	// answered.
-	var dates *announcedDates
-	if c.facts.Has(polling.NoticeFollowsRoll) {
-		dates = c.announceAfterRoll()
-	} else {
-		dates = c.announceBesideRoll()
-	}
+	// The scheme is announced and voted on. The count is witnessed, and objections to it are answered.
+	dates := c.displayRollAndScheme()
 	counted := c.collectBallots(dates)
 	result, isVoid := c.settleResult(counted)
 	if isVoid {
@@ -110,6 +103,14 @@ func (c consentCase) prepareVote() (refusal string) {
 		c.askOrganiser(consent.Roll, requirePollReady(nil))
 	}
 	return ""
+}
+
+// displayRollAndScheme announces the vote, and returns its dates as soon as voting can begin.
+func (c consentCase) displayRollAndScheme() *announcedDates {
+	if c.facts.Has(polling.NoticeFollowsRoll) {
+		return c.announceAfterRoll()
+	}
+	return c.announceBesideRoll()
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the

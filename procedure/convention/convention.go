@@ -110,12 +110,13 @@ var (
 				Then:    []string{"assembly"},
 			},
 			{
-				Answer:  CalledOnPaper,
-				Label:   calledOnPaperLabel,
-				Said:    "已定稿",
-				Effect:  procedure.Forward,
-				Opinion: true,
-				Then:    []string{"assembly"},
+				Answer:      CalledOnPaper,
+				Label:       calledOnPaperLabel,
+				OffPlatform: true,
+				Said:        "已定稿",
+				Effect:      procedure.Forward,
+				Opinion:     true,
+				Then:        []string{"assembly"},
 			},
 			{
 				Answer:  procedure.Abandon,
@@ -235,7 +236,7 @@ var (
 		RemindDays: 3,
 		EscalateTo: district,
 		Reviews:    []string{"title", "text", "body", "held", "eligible", "present", "yes"},
-		Options: []procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Accept,
 				Label:  "予以备案，可以公布",
@@ -252,7 +253,7 @@ var (
 				Danger:  true,
 				Then:    []string{"draft"},
 			},
-		},
+		}...),
 	}
 	Publication = procedure.Stage{
 		Name:       "publication",
@@ -266,9 +267,9 @@ var (
 		Within:     procedure.Workdays("publication"),
 		RemindDays: 2,
 		EscalateTo: street,
-		Options: []procedure.Option{
-			{Answer: procedure.Publish, Label: "公布并在居务公开栏公示", Effect: procedure.Forward},
-		},
+		Options: procedure.DoneElsewhere(
+			procedure.Option{Answer: procedure.Publish, Label: "公布并在居务公开栏公示", Effect: procedure.Forward},
+		),
 	}
 )
 

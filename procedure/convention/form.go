@@ -67,6 +67,7 @@ type Facts struct {
 	// StudiedByFiler says that the filer is also the Party secretary, so that her filing stands for the stage Study.
 	StudiedByFiler bool `json:"studied_by_filer,omitempty"`
 	Meeting
+	Held calendar.Date `json:"held,omitzero"` // the day of the meeting
 	// Quorate and Carried repeat Meeting.Valid and Meeting.Adopted, so that a correction can tell whether
 	// the path changes.
 	Quorate bool `json:"quorate,omitempty"`

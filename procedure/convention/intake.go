@@ -48,9 +48,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Stage == Assembly.Name && who.Case != "" {
 		state, err := procedure.ReadState(ctx, i, who.Case, Fold)
 		check.Findings = append(checkNoticePeriod(form, state.Called, noticeDays), check.Findings...)
-		if !state.Called.IsZero() {
-			check.Proposed = map[string]any{calledField: state.Called.String()}
-		}
+		check.Proposed = proposeMeetingDays(form, state, calendar.DateOf(now))
 		check.Next = describeAfterMeeting(form)
 		return check, err
 	}
@@ -167,6 +165,7 @@ func (i intake) File(
 		DraftPosted:    form.DraftPosted,
 		StudiedByFiler: isStudied,
 		Meeting:        form.Meeting,
+		Held:           form.Held,
 		Quorate:        form.Valid(),
 		Carried:        form.Adopted(),
 	}

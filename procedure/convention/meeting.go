@@ -29,3 +29,18 @@ func checkNoticePeriod(f Form, published calendar.Date, noticeDays int) (out pro
 	}
 	return out
 }
+
+// proposeMeetingDays proposes the day on which the platform published the meeting's notice and, for the first meeting
+// of a case, its planned day once that has come.
+func proposeMeetingDays(f Form, s State, today calendar.Date) map[string]any {
+	proposed := map[string]any{}
+	if !s.Called.IsZero() {
+		proposed[calledField] = s.Called.String()
+	}
+
+	_, hasMet := s.LastAnswer(Assembly.Name)
+	if !hasMet && !f.MeetingDay.IsZero() && !f.MeetingDay.After(today) {
+		proposed["held"] = f.MeetingDay.String()
+	}
+	return proposed
+}

@@ -77,3 +77,12 @@ func TestANoticeThatWasPostedOnPaperAnnouncesNoTimeOrPlace(t *testing.T) {
 	require.Contains(t, here.Body.String(), "会议时间")
 	require.NotContains(t, onPaper.Body.String(), "会议时间")
 }
+
+func TestThePlannedDayOfAMeetingIsProposedOnceItHasCome(t *testing.T) {
+	t.Parallel()
+	form := Form{Convening: Convening{MeetingDay: published.AddDays(10)}}
+
+	require.Equal(t, map[string]any{"called_on": "2026-06-02"},
+		proposeMeetingDays(form, State{Called: published}, published.AddDays(9)))
+	require.Equal(t, map[string]any{"held": "2026-06-12"}, proposeMeetingDays(form, State{}, published.AddDays(10)))
+}

@@ -19,18 +19,26 @@ func (f Facts) DisplayNotice(what string) (title string, p procedure.Posted) {
 	case NoticeMeeting:
 		title, text = f.Body.Name()+"通知", f.MeetingNoticeText()
 	case NoticeAdopted:
-		title, text = "居务公开", f.Body.Name()+"已通过本公约（"+f.Result()+"），并报街道备案。现予公布。"
+		title, text = "居务公开", f.describeAdoption()+"现予公布。"
 	}
 	return title, procedure.Posted{What: what, Title: f.Title + "：" + title, Signed: f.Host, Text: text}
 }
 
-// PaperNotice returns the notice which states that the draft, or the meeting's notice, was posted in the community
-// before it was entered here. It has no display period of its own.
+func (f Facts) describeAdoption() string {
+	return f.Body.Name() + "已通过本公约（" + f.Result() + "），并报街道备案。"
+}
+
+// PaperNotice returns the notice which states that the draft, the meeting's notice or the adopted text was posted in
+// the community before it was entered here. It has no display period of its own.
 func (f Facts) PaperNotice(what string) procedure.Posted {
 	_, notice := f.DisplayNotice(what)
-	notice.Text = "召开" + f.Body.Name() + "、表决《" + f.Title + "》的通知已在社区张贴。"
-	if what == NoticeOpinions {
+	switch what {
+	case NoticeOpinions:
 		notice.Text = "公约草案已于" + f.DraftPosted.Long() + "在社区张贴，征求居民意见。"
+	case NoticeMeeting:
+		notice.Text = "召开" + f.Body.Name() + "、表决《" + f.Title + "》的通知此前已在社区张贴。"
+	case NoticeAdopted:
+		notice.Text = f.describeAdoption() + "公约此前已在居务公开栏公布。"
 	}
 	return notice.WithFacts(noticeFacts{OnPaper: true})
 }

@@ -3,6 +3,7 @@ package polls
 import (
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/convention"
 	"gongzhi/workflows/caserun"
@@ -39,7 +40,7 @@ func (c conventionCase) revise() procedure.Outcome {
 		return procedure.Outcome{State: procedure.Rejected, Result: "社区党组织研究认为暂不修订"}
 	}
 
-	c.displayDraft()
+	c.displayNotice(convention.NoticeOpinions, convention.OpinionPeriod, convention.Opinions, c.facts.DraftPosted)
 	for isFiled := false; !isFiled; {
 		drafted := c.Decide(convention.Draft)
 		if drafted == procedure.Abandon {
@@ -55,15 +56,23 @@ func (c conventionCase) revise() procedure.Outcome {
 				Result: c.facts.Body.Name() + "未通过：" + c.facts.Result(),
 			}
 		}
-		if c.facts.Has(convention.ReportIsATask) {
-			c.Decide(convention.Report)
-		}
-		isFiled = c.Decide(convention.Filing) != convention.Correct
+		isFiled = c.askStreet() != convention.Correct
 	}
 
-	c.Decide(convention.Publication)
-	c.displayNotice(convention.NoticeAdopted, convention.DisplayPeriod, convention.Display)
+	var published calendar.Date
+	c.Decide(convention.Publication, caserun.NotingDay(&published))
+	c.displayNotice(convention.NoticeAdopted, convention.DisplayPeriod, convention.Display, published)
 	return procedure.Outcome{State: procedure.Completed, Result: "居民公约已公布"}
+}
+
+// askStreet has the street record an adopted convention. Its period runs from today, but it may have done so on paper
+// at any time since the meeting.
+func (c conventionCase) askStreet() procedure.Answer {
+	if c.facts.Has(convention.ReportIsATask) {
+		c.Decide(convention.Report)
+		return c.Decide(convention.Filing)
+	}
+	return c.Decide(convention.Filing, caserun.DatedFrom(c.facts.Held))
 }
 
 // revisesRejectedDraft asks the committee whether it revises a draft that the meeting has rejected.
@@ -89,38 +98,31 @@ func (c conventionCase) callMeeting(isCalledOnPaper bool) {
 	case isCalledOnPaper:
 		c.Post(c.facts.PaperNotice(convention.NoticeMeeting))
 	case c.facts.Has(convention.MeetingAwaitsNotice):
-		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
+		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice, calendar.Date{})
 	default:
 		c.showNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
 	}
 }
 
-// displayDraft publishes the draft, and waits for the residents' comments. If it was posted in the community before,
-// their period counts from that day.
-func (c conventionCase) displayDraft() {
-	const what = convention.NoticeOpinions
-	if c.facts.DraftPosted.IsZero() {
-		c.displayNotice(what, convention.OpinionPeriod, convention.Opinions)
+// displayNotice publishes the notice of kind what, and waits for its display period. figure is the rule pack's key for
+// the days. posted is the earlier day on which the notice was posted in the community, or zero; the period then counts
+// from that day.
+func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis, posted calendar.Date) {
+	title, _ := c.facts.DisplayNotice(what)
+	if posted.IsZero() {
+		c.showNotice(what, figure, basis)
+		c.AwaitDisplay(what, title, *procedure.Days(figure), basis)
 		return
 	}
 
-	title, _ := c.facts.DisplayNotice(what)
 	c.Post(c.facts.PaperNotice(what))
-	c.AwaitDisplayFrom(c.facts.DraftPosted, what, title, *procedure.Days(convention.OpinionPeriod), convention.Opinions)
+	c.AwaitDisplayFrom(posted, what, title, *procedure.Days(figure), basis)
 }
 
-// displayNotice publishes the notice of kind what, and waits for its display period. figure is the rule pack's
-// key for the days.
-func (c conventionCase) displayNotice(what, figure string, basis procedure.Basis) {
-	title := c.showNotice(what, figure, basis)
-	c.AwaitDisplay(what, title, *procedure.Days(figure), basis)
-}
-
-// showNotice is displayNotice without the wait. It returns the title of the display period.
-func (c conventionCase) showNotice(what, figure string, basis procedure.Basis) string {
+// showNotice publishes the notice of kind what for its display period, and does not wait.
+func (c conventionCase) showNotice(what, figure string, basis procedure.Basis) {
 	span := *procedure.Days(figure)
 	title, notice := c.facts.DisplayNotice(what)
 	notice.Until = c.LastDay(title, span)
 	c.Show(notice, span, basis)
-	return title
 }

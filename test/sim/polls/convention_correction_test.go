@@ -129,6 +129,10 @@ func TestAConventionThatWasAdoptedOnPaperReachesTheStreetOnTheDayOfItsFiling(t *
 		require.Equal(t, []string{"filing"}, sim.OpenStageNames(c))
 		sim.RequireWords(t, sim.NoticeTexts(c, "notice")[0], "已在社区张贴")
 
+		sim.SendAnswer(c, "filing", procedure.Accept, sim.Reply{Happened: ago(2)}).Must()
+		sim.SendAnswer(c, "publication", procedure.Publish, sim.Reply{Happened: ago(1)}).Must()
+		sim.RequireWords(t, sim.NoticeTexts(c, "display")[0], "此前已在居务公开栏公布")
+
 		sim.CorrectAndConfirm(c, sim.Object{"yes": 6})
 		require.Equal(t, []string{"rejection"}, sim.OpenStageNames(c))
 		require.Len(t, sim.NoticeTexts(c, "notice"), 1)

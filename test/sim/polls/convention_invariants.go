@@ -22,7 +22,7 @@ func checkConvention(c *sim.Case) {
 }
 
 // checkConventionPeriods holds that the draft, the notice of each meeting and the adopted text are displayed for
-// their whole periods. A draft that was posted on paper counts from that day.
+// their whole periods. A text that was posted on paper counts from that day.
 func checkConventionPeriods(c *sim.Case) {
 	displays := sim.NewNoticeDisplays(c, map[string]int{
 		"opinions": draftOpinionDays,
@@ -30,12 +30,21 @@ func checkConventionPeriods(c *sim.Case) {
 		"display":  disclosureDays,
 	})
 	form := conventionOf(c)
+	var lastHappened calendar.Date
 	for _, e := range c.Events {
+		if e.Type == procedure.TaskAnswered {
+			var answer struct{ Happened procedure.Happened }
+			c.Decode(e.Data, &answer)
+			lastHappened = answer.Happened.Day
+		}
+
 		switch paperNoticeOf(c, e) {
 		case "":
 			displays.Read(e)
 		case "opinions":
 			displays.Until["opinions"] = sim.DatesInNotice(string(e.Data))[0].AddDays(draftOpinionDays)
+		case "display":
+			displays.Until["display"] = lastHappened.AddDays(disclosureDays)
 		}
 
 		switch stage := stageEntered(c, e); {

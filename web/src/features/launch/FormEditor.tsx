@@ -266,7 +266,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
                 </>
               )}
               {judgement && blocks.length === 0 && (
-                <p className="muted">{ui.after ?? describeFirstStep(judgement.plan[0]?.who ?? [])}</p>
+                <p className="muted">{ui.after ?? describeFirstStep(judgement.plan[0])}</p>
               )}
             </div>
           </div>
@@ -284,7 +284,9 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   );
 }
 
-const describeFirstStep = (who: string[]) => (who.length > 0 ? `提交后由${who.join("、")}先行办理。` : "");
+/** Says who acts first. A plan that begins with a period, such as a display, names nobody. */
+const describeFirstStep = (step?: { stage: string; who: string[] }) =>
+  step?.stage && step.who.length > 0 ? `提交后由${step.who.join("、")}先行办理。` : "";
 
 /** What the page before already knew goes into the field that says what the matter is. */
 function startOf(

@@ -92,8 +92,7 @@ func ResidentMessage(
 
 // ResidentDelivery returns the SMS delivery of m, held through the default quiet hours; the phone number is read from
 // the case or its roll at sending. sent counts today's earlier messages of the kind to that number: from PerDay on, the
-// delivery's
-// state is Dropped.
+// delivery's state is Dropped.
 func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	who := procedure.ResidentOf("")
 	d := Delivery{

@@ -26,8 +26,8 @@ type rollState struct {
 }
 
 // prepareRoll has the roll compiled and displayed and its objections answered, and freezes it, in a version whose
-// notice
-// follows the roll. A new version restarts the display, unless it is a small change, of which the case gets no signal.
+// notice follows the roll. A new version restarts the display, unless it is a small change, of which the case gets no
+// signal.
 func (c consentCase) prepareRoll() {
 	show := c.showRoll
 	if !c.UsesNewPath(gate.RollIsChecked) {

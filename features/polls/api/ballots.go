@@ -12,8 +12,8 @@ import (
 	"gongzhi/server/htmlpage"
 )
 
-// This file builds the public list of ballots (表决票明细) after the count. Each choice is listed with the numbers of its
-// ballots, so that a voter can check that his or her ballot was counted as cast.
+// This file builds the public list of ballots (表决票明细) after the count. Each choice is listed with the numbers of
+// its ballots, so that a voter can check that his or her ballot was counted as cast.
 
 const ballotsSuffix = "/ballots"
 

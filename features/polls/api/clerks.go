@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// A clerk (经办人) is a colleague whom the organiser has named for the clerical work of one case. In a poll she works on
-// the roll, the letters, the visits and the paper ballots, and reads no counted choice.
+// A clerk (经办人) is a colleague whom the organiser has named for the clerical work of one case. In a poll she works
+// on the roll, the letters, the visits and the paper ballots, and reads no counted choice.
 
 // whyNoClerk returns why a clerk may not work on a poll, or "" if she may.
 func whyNoClerk(p ballot.Poll) string {

@@ -13,8 +13,7 @@ import (
 // This file has the witness's part in the objections to a vote's result.
 
 // loadToObject loads a poll for a caller who registers an objection about "roll" or "result". The witnesses may
-// register
-// one to the result, so that it does not depend on the organiser whose count it questions.
+// register one to the result, so that it does not depend on the organiser whose count it questions.
 func (h *Handlers) loadToObject(ctx context.Context, number, about string) (loadedPoll, error) {
 	if about == "result" {
 		return h.loadForBallotEntry(ctx, number)

@@ -24,6 +24,7 @@ func TestReady(t *testing.T) {
 	upheld := []ballot.Objection{{ID: "o2", Answered: &imported, Upheld: true}}
 	once := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}
 	twice := &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
+	firstSettle, _ := consent.Procedure().Stage(consent.Settle.Name) // of version 1
 	for name, test := range map[string]struct {
 		kept   kept
 		stage  procedure.Stage
@@ -146,7 +147,7 @@ func TestReady(t *testing.T) {
 		},
 		"a recount is always possible": {
 			kept:   kept{objections: open},
-			stage:  consent.Settle,
+			stage:  firstSettle,
 			answer: consent.Recount,
 			shown:  time.Time{},
 		},

@@ -10,9 +10,8 @@ import (
 )
 
 // IsOwnStep reports whether the filer could answer a stage of the filing unit herself: she holds its post, as a
-// director
-// who is also the Party secretary does, and is not recused from it. Her filing then stands for her consent. That is
-// never so for a deputy who files in somebody's place.
+// director who is also the Party secretary does, and is not recused from it. Her filing then stands for her consent.
+// That is never so for a deputy who files in somebody's place.
 func IsOwnStep(
 	ctx context.Context, r procedure.Staffing, p procedure.Procedure, s procedure.Stage, by procedure.Actor,
 	now time.Time,

@@ -63,7 +63,7 @@ func checkConvening(f Form, stage string, today calendar.Date, noticeDays int) (
 	case !day.After(today):
 		out.Warn("convention.meeting_day", field, "请填写今天之后的开会日期，否则会议通知将注明「另行通知」。")
 	case day.Before(earliest):
-		out.Warn("convention.meeting_day", field, "会议须提前 %d 日通知，特殊情况除外。请选择%s或之后的日期。",
+		out.Warn("convention.meeting_day", field, "会议一般须提前 %d 日通知，即在%s或之后召开。确有特殊情况的，可按所填日期通知。",
 			noticeDays, earliest.Long())
 	}
 	return out

@@ -64,7 +64,7 @@ var (
 		Title:   "党组织研究",
 		Segment: "起草",
 		Does:    "研究公约草案",
-		Shows:   []string{"why", "text"},
+		Shows:   []string{"why", "text", "studied_on", "draft_posted"},
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为系统默认的 5 个工作日",

@@ -20,6 +20,8 @@ type Form struct {
 	Text  string `json:"text"` // 公约全文
 	// DraftPosted is the day on which the draft was posted in the community, if that was before the filing.
 	DraftPosted calendar.Date `json:"draft_posted,omitzero"`
+	// Studied is the day on which the Party organisation discussed that draft, if that was before the filing too.
+	Studied calendar.Date `json:"studied_on,omitzero"`
 	polling.Office
 	Convening
 	Meeting
@@ -62,8 +64,9 @@ type Facts struct {
 	Title     string `json:"title"`
 	Community string `json:"community"`
 	Host      string `json:"host"` // the committee as its notices are signed
-	// DraftPosted is as in Form.
+	// DraftPosted and Studied are as in Form.
 	DraftPosted calendar.Date `json:"draft_posted,omitzero"`
+	Studied     calendar.Date `json:"studied_on,omitzero"`
 	// StudiedByFiler says that the filer is also the Party secretary, so that her filing stands for the stage Study.
 	StudiedByFiler bool `json:"studied_by_filer,omitempty"`
 	Meeting
@@ -88,6 +91,9 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	}
 	if f.DraftPosted.After(today) {
 		out.Block("convention.draft_posted", "draft_posted", "草案张贴日期不得晚于今天。尚未张贴的无需填写")
+	}
+	if f.Studied.After(today) {
+		out.Block("convention.studied_on", "studied_on", "党组织研究日期不得晚于今天。尚未研究的无需填写")
 	}
 	if stage != "" && attendanceRules[f.Body] == "" {
 		out.Block("convention.body", "body", "请选择表决主体")

@@ -27,12 +27,15 @@ func Intake(r polling.OfficeReads) procedure.Intake {
 		Corrections:  corrections(),
 		DraftNotice:  procedure.DraftParsed(Facts.draftNotice),
 		WriteNotice:  writeNotice,
-		WarnsOnly:    map[string][]string{polling.CodeNoOffice: nil},
+		WarnsOnly:    warnedStages,
 		Matter:       describeMatter,
 		ApprovalForm: approvalFormFields,
 		Brief:        brief,
 	}
 }
+
+// warnedStages keeps a warning from the tasks that cannot act on it. The street judges a short notice.
+var warnedStages = procedure.WarnedStages{polling.CodeNoOffice: nil, codeShortNotice: {Assembly.Name, Filing.Name}}
 
 // Check validates the form at its stage. For a new filing it also takes an optimistic lock on the community, blocks a
 // second open revision and plans the timetable.
@@ -163,6 +166,7 @@ func (i intake) File(
 		Community:      who.Actor.Unit,
 		Host:           names[0] + "居民委员会",
 		DraftPosted:    form.DraftPosted,
+		Studied:        form.Studied,
 		StudiedByFiler: isStudied,
 		Meeting:        form.Meeting,
 		Held:           form.Held,

@@ -10,9 +10,11 @@ import (
 // calledField is the form's field for the day on which the meeting's notice was given.
 const calledField = "called_on"
 
+const codeShortNotice = "convention.short_notice"
+
 // checkNoticePeriod compares the day of a meeting with that of its notice. published is the day on which the platform
 // published the notice, or zero if it was only posted on paper. A meeting within the notice period is lawful in special
-// circumstances (art. 26), so it only gets a warning.
+// circumstances (art. 26), so it only raises a doubt, which the street sees.
 func checkNoticePeriod(f Form, published calendar.Date, noticeDays int) (out procedure.Findings) {
 	const law = "城市居民委员会组织法（2025年修订）第二十六条"
 	called := cmp.Or(f.Called, published)
@@ -24,8 +26,8 @@ func checkNoticePeriod(f Form, published calendar.Date, noticeDays int) (out pro
 		out.Block("convention.held", "held",
 			"会议日期早于通知发出日期（%s）。请核对；通知此前已在社区张贴的，请在「会议通知发出日期」中填写张贴日期", called.Long())
 	case f.Held.Before(called.AddDays(noticeDays)):
-		out.Warn("convention.short_notice", "held",
-			"会议通知于%s发出，距会议召开不足 %d 日，仅限特殊情况（%s）。请核对日期", called.Long(), noticeDays, law)
+		out.Doubt(codeShortNotice, "held",
+			"会议通知于%s发出，距会议召开不足 %d 日，仅限特殊情况（%s）", called.Long(), noticeDays, law)
 	}
 	return out
 }

@@ -1,10 +1,13 @@
 package caserun
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure"
+)
 
 // RecordOwnConsent records that the filer, who holds the post of a stage herself, has agreed to it with her filing. It
-// opens no task. The stage's end names her in that post.
-func (c Case) RecordOwnConsent(stage procedure.Stage) {
+// opens no task. The stage's end names her in that post. day is the earlier day on which she agreed, or zero.
+func (c Case) RecordOwnConsent(stage procedure.Stage, day calendar.Date) {
 	c.once("own "+stage.Name, func() {
 		c.rounds[stage.Name]++
 		round := c.rounds[stage.Name]
@@ -17,12 +20,16 @@ func (c Case) RecordOwnConsent(stage procedure.Stage) {
 
 		filer := c.filing.Initiator
 		by := procedure.Actor{User: filer.User, Name: filer.Name, Unit: filer.Unit, Role: stage.Seat.Role}
-		c.emit(c.ctx, procedure.StageLeft, by, "", procedure.Left{
+		left := procedure.Left{
 			Stage:  stage.Name,
 			Title:  stage.Title,
 			Round:  round,
 			Answer: procedure.Agree,
-			Text:   "同意（发起人兼任" + stage.Seat.Role.Title() + "，发起时一并提出）",
-		})
+			Text:   "同意（发起人兼任" + stage.Seat.Role.Title() + "，发起时一并登记）",
+		}
+		if !day.IsZero() && day.Before(c.Today()) {
+			left.Happened = &procedure.Happened{Day: day}
+		}
+		c.emit(c.ctx, procedure.StageLeft, by, "", left)
 	})
 }

@@ -1,6 +1,7 @@
 package polls
 
 import (
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/workflows/caserun"
@@ -20,7 +21,7 @@ func (c consentCase) askPartyAdvice() procedure.Answer {
 	}
 
 	if c.facts.FilerAdvises && c.Filing().Parent == nil {
-		c.RecordOwnConsent(consent.Advice)
+		c.RecordOwnConsent(consent.Advice, calendar.Date{})
 		return procedure.Agree
 	}
 	return c.askOrganiser(consent.Advice)

@@ -35,8 +35,8 @@ type conventionCase struct {
 // revise runs all steps of the revision, and returns its outcome.
 func (c conventionCase) revise() procedure.Outcome {
 	if c.facts.StudiedByFiler {
-		c.RecordOwnConsent(convention.Study)
-	} else if c.Decide(convention.Study) == procedure.Object {
+		c.RecordOwnConsent(convention.Study, c.facts.Studied)
+	} else if c.Decide(convention.Study, caserun.DatedFrom(c.facts.Studied)) == procedure.Object {
 		return procedure.Outcome{State: procedure.Rejected, Result: "社区党组织研究认为暂不修订"}
 	}
 

@@ -90,6 +90,7 @@ func laterConventionScripts() []wt.Script {
 		onPaper.WithFacts("", map[string]any{
 			procedure.VersionField: 3,
 			"draft_posted":         "2026-08-10",
+			"studied_on":           "2026-08-07",
 			"studied_by_filer":     true,
 		}),
 	}

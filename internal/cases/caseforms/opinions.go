@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
@@ -69,7 +71,7 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 
 			o.Stage += procedure.RoundNote(t.Stage, t.Round)
 			if !t.HappenedOn.IsZero() {
-				o.At = t.HappenedOn.Long() + "\n登记于 " + o.At
+				o.At = describeLateEntry(t.HappenedOn, *t.ClosedAt)
 			}
 
 			switch n := len(t.AlsoFor); {
@@ -87,23 +89,32 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 }
 
 // ownConsentRows returns a row for each stage to which the filer has agreed with her filing, because she holds its
-// post.
-// Such a stage has no task, and it is the only kind that a user ends.
+// post. Such a stage has no task, and it is the only kind that a user ends.
 func ownConsentRows(c document.Case) (rows []opinion) {
 	for _, e := range c.Events {
 		var left procedure.Left
 		if e.Type != procedure.StageLeft || e.Actor.User == "" || json.Unmarshal(e.Data, &left) != nil {
 			continue
 		}
-		rows = append(rows, opinion{
+
+		row := opinion{
 			Stage: left.Title,
 			Unit:  c.UnitName(e.Actor.Unit, e.At),
 			By:    e.Actor.Name,
 			At:    formatMoment(e.At),
 			Text:  left.Text,
-		})
+		}
+		if left.Happened != nil {
+			row.At = describeLateEntry(left.Happened.Day, e.At)
+		}
+		rows = append(rows, row)
 	}
 	return rows
+}
+
+// describeLateEntry returns the day on which a step was taken, above the time at which it was entered.
+func describeLateEntry(day calendar.Date, entered time.Time) string {
+	return day.Long() + "\n登记于 " + formatMoment(entered)
 }
 
 // financeReportRows returns a row for each copy by which the system has made a filing or a report to the finance

@@ -53,7 +53,7 @@ func TestASecretaryIsNotAskedAboutHerOwnProposal(t *testing.T) {
 
 		p := fileUndriven(director, roofProposal(3))
 		require.Equal(t, []string{"roll"}, sim.OpenStageNames(p.Case))
-		require.Regexp(t, "前置审查.*发起时一并提出）"+director.Name, sim.ApprovalText(p.Case, director))
+		require.Regexp(t, "前置审查.*发起时一并登记）"+director.Name, sim.ApprovalText(p.Case, director))
 
 		// The vote goes back over the advice, which stands although she has left that post.
 		sim.DismissAll(w, "0101", procedure.PartySecretary)

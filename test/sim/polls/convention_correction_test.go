@@ -103,30 +103,30 @@ func TestAConventionThatWasAdoptedOnPaperReachesTheStreetOnTheDayOfItsFiling(t *
 	sim.Story(t, func(w *sim.World) {
 		ago := func(days int) string { return w.Today().AddDays(-days).String() }
 		form := sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "draft_posted": ago(30)}
+		form["studied_on"] = ago(32)
 		form["version"] = convention.Procedure().Versions().Latest()
 		c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "convention", form,
 			func(*sim.Case) sim.Driver { return sim.Driver{} })
 		r.Must()
-		sim.SendAnswer(c, "study", procedure.Agree, sim.Reply{}).Must()
+		sim.SendAnswer(c, "study", procedure.Agree, sim.Reply{Happened: ago(32)}).Must()
 		sim.SendAnswer(c, "draft", convention.CalledOnPaper, sim.Reply{
-			Opinion: "没有意见。",
-			Form:    sim.WholeForm(c, sim.Object{"body": "residents"}),
+			Happened: ago(15),
+			Opinion:  "没有意见。",
+			Form:     sim.WholeForm(c, sim.Object{"body": "residents"}),
 		}).Must()
 		enter := func(meeting sim.Object) *sim.Response {
-			return sim.SendAnswer(
-				c,
-				"assembly",
-				procedure.Submit,
-				sim.Reply{Form: sim.WholeForm(c, meeting), Attach: true},
-			)
+			reply := sim.Reply{Form: sim.WholeForm(c, meeting), Attach: true}
+			return sim.SendAnswer(c, "assembly", procedure.Submit, reply)
 		}
 
 		meeting := sim.Object{"held": ago(3), "eligible": 100, "present": 80, "yes": 60}
 		require.False(t, enter(meeting).OK(), "nobody knows when the meeting was called")
-		meeting["called_on"] = ago(14)
+		meeting["called_on"] = ago(5)
 		enter(meeting).Must()
 
 		require.Equal(t, []string{"filing"}, sim.OpenStageNames(c))
+		require.Len(t, c.Warnings, 1)
+		require.Equal(t, "convention.short_notice", c.Warnings[0].Code)
 		sim.RequireWords(t, sim.NoticeTexts(c, "notice")[0], "已在社区张贴")
 
 		sim.SendAnswer(c, "filing", procedure.Accept, sim.Reply{Happened: ago(2)}).Must()

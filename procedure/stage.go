@@ -283,6 +283,8 @@ type Option struct {
 	Told  bool     `json:"told,omitempty" doc:"whether the opinion is shown to the resident who filed the case"`
 	// OpinionTitle names the opinion where it is something else, such as 审计结果. Read it from the declared stage.
 	OpinionTitle string `json:"-"`
+	// AttachmentTitle names the paper that the answer needs, such as 协商记录. Read it from the declared stage.
+	AttachmentTitle string `json:"-"`
 	// Publishes names the parts of the answer that a notice encloses if the request marks the answer as public, such as
 	// 说明和附件 (opinion and attachments). Like Consents, it is not stored with a task.
 	Publishes string `json:"-"`

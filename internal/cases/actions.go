@@ -205,6 +205,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	if isDecidingTask(task) {
 		o.Needs.Public = declared.Publishes
 		o.Needs.OpinionTitle = declared.OpinionTitle
+		o.Needs.AttachmentTitle = declared.AttachmentTitle
 	}
 	o.AllowsBatch = stage.AllowsBatch && option.IsPlainForward() && isDecidingTask(task)
 	if o.Allowed {

@@ -150,6 +150,8 @@ type Needs struct {
 	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too, if it is sent with happened.at_once"`
 	LateReason  string          `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`
 	Private     bool            `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
+	// AttachmentTitle is empty unless the procedure names the paper.
+	AttachmentTitle string `json:"attachment_title,omitempty" doc:"the name of the paper that must be attached: 协商记录"`
 	// OpinionTitle is empty for an ordinary opinion.
 	OpinionTitle string               `json:"opinion_title,omitempty" doc:"the name of the opinion, if it is called something else: 审计结果"`
 	Opens        procedure.Kind       `json:"opens,omitempty" doc:"the procedure of the child case that the answer opens; the answer comes with that case's form, which /tasks/{id}/check validates"`

@@ -93,12 +93,13 @@ var (
 		Undated:          "方案由提议人准备，不设期限",
 		AwaitsCorrection: true,
 		Options: []procedure.Option{{
-			Answer:     procedure.Submit,
-			Label:      "方案齐备，发布表决公告",
-			Requires:   procedure.OnRoll,
-			Effect:     procedure.Forward,
-			Attachment: true,
-			Publishes:  onlyFiles,
+			Answer:          procedure.Submit,
+			Label:           "方案齐备，发布表决公告",
+			Requires:        procedure.OnRoll,
+			Effect:          procedure.Forward,
+			Attachment:      true,
+			AttachmentTitle: "方案、预算和费用分摊",
+			Publishes:       onlyFiles,
 		}},
 	}
 )

@@ -50,7 +50,13 @@ var (
 		Lengthy:    true,
 		Reviews:    []string{},
 		Options: procedure.DoneElsewhere([]procedure.Option{
-			{Answer: procedure.Agree, Label: "会议通过", Effect: procedure.Forward, Attachment: true},
+			{
+				Answer:          procedure.Agree,
+				Label:           "会议通过",
+				Effect:          procedure.Forward,
+				Attachment:      true,
+				AttachmentTitle: "会议记录",
+			},
 			{Answer: procedure.Object, Label: "会议未通过", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}...),
 	}
@@ -68,11 +74,12 @@ var (
 		Lengthy:    true,
 		Options: []procedure.Option{
 			{
-				Answer:     procedure.Submit,
-				Label:      "许可已取得，开工",
-				Effect:     procedure.Forward,
-				Attachment: true,
-				Then:       []string{"works"},
+				Answer:          procedure.Submit,
+				Label:           "许可已取得，开工",
+				Effect:          procedure.Forward,
+				Attachment:      true,
+				AttachmentTitle: "许可文件",
+				Then:            []string{"works"},
 			},
 			{Answer: procedure.Abandon, Label: "不再实施", Effect: procedure.Stop, Opinion: true, Danger: true},
 		},
@@ -127,11 +134,12 @@ var (
 		EscalateTo: street,
 		Undated:    "竣工后办理",
 		Options: []procedure.Option{{
-			Answer:     procedure.Submit,
-			Label:      "已验收，公示决算",
-			Effect:     procedure.Forward,
-			Attachment: true,
-			Publishes:  opinionAndFiles,
+			Answer:          procedure.Submit,
+			Label:           "已验收，公示决算",
+			Effect:          procedure.Forward,
+			Attachment:      true,
+			AttachmentTitle: "验收记录和决算",
+			Publishes:       opinionAndFiles,
 		}},
 	}
 	Appraisal = procedure.Stage{
@@ -147,16 +155,29 @@ var (
 		RemindDays: 3,
 		EscalateTo: street,
 		Options: []procedure.Option{
-			{Answer: procedure.Satisfied, Label: "评议结果：满意", Effect: procedure.Forward, Attachment: true},
-			{Answer: procedure.Fair, Label: "评议结果：基本满意", Effect: procedure.Forward, Attachment: true},
 			{
-				Answer:     procedure.Dissatisfied,
-				Label:      "评议结果：不满意，转整改",
-				Effect:     procedure.Forward,
-				Opinion:    true,
-				Attachment: true,
-				Danger:     true,
-				Then:       []string{"rectify"},
+				Answer:          procedure.Satisfied,
+				Label:           "评议结果：满意",
+				Effect:          procedure.Forward,
+				Attachment:      true,
+				AttachmentTitle: "评议记录",
+			},
+			{
+				Answer:          procedure.Fair,
+				Label:           "评议结果：基本满意",
+				Effect:          procedure.Forward,
+				Attachment:      true,
+				AttachmentTitle: "评议记录",
+			},
+			{
+				Answer:          procedure.Dissatisfied,
+				Label:           "评议结果：不满意，转整改",
+				Effect:          procedure.Forward,
+				Opinion:         true,
+				Attachment:      true,
+				AttachmentTitle: "评议记录",
+				Danger:          true,
+				Then:            []string{"rectify"},
 			},
 		},
 	}
@@ -172,11 +193,12 @@ var (
 		EscalateTo: street,
 		Undated:    "整改无统一期限，以评议意见为准",
 		Options: []procedure.Option{{
-			Answer:     procedure.Submit,
-			Label:      "已整改，办结",
-			Effect:     procedure.Forward,
-			Opinion:    true,
-			Attachment: true,
+			Answer:          procedure.Submit,
+			Label:           "已整改，办结",
+			Effect:          procedure.Forward,
+			Opinion:         true,
+			Attachment:      true,
+			AttachmentTitle: "整改报告",
 		}},
 	}
 )

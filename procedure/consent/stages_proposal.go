@@ -104,11 +104,12 @@ var (
 		Undated:    "协商会的次数和时间由组织者确定，法律未规定期限",
 		Options: []procedure.Option{
 			{
-				Answer:     procedure.Submit,
-				Label:      "协商形成方案，核定清册",
-				Effect:     procedure.Forward,
-				Attachment: true,
-				Then:       []string{"roll"},
+				Answer:          procedure.Submit,
+				Label:           "协商形成方案，核定清册",
+				Effect:          procedure.Forward,
+				Attachment:      true,
+				AttachmentTitle: "协商记录",
+				Then:            []string{"roll"},
 			},
 			{
 				Answer:  procedure.Object,

@@ -389,7 +389,7 @@ export function ActForm({
         {(needs?.attachment || isAnswer || chosen?.action === "complain") && (
           <div className="field">
             <p className="field-label" id="act-files">
-              附件{needs?.attachment && <span className="must">必须上传</span>}
+              附件{needs?.attachment && <span className="must">必须上传{needs.attachment_title}</span>}
               {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">选填</span>}
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />

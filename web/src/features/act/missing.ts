@@ -43,7 +43,7 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
     miss("opinion", "请填写意见或理由");
   }
   if (needs.attachment && files === 0) {
-    miss("act-files", "请上传附件");
+    miss("act-files", `请上传${needs.attachment_title ?? "附件"}`);
   }
   return missing;
 }

@@ -123,9 +123,10 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 		m.poll.Exposure = count.Exposure
 		r.Reveals, r.Risk = m.poll.Reveals(), m.poll.Risk()
 
-		if r.RestartsDisplay, err = h.restartsDisplay(ctx, m, file.Lines); err != nil {
+		if r.RestartReason, err = h.explainRestart(ctx, m, file.Lines); err != nil {
 			return nil, err
 		}
+		r.RestartsDisplay = r.RestartReason != ""
 	}
 
 	return rest.Answer(r), nil

@@ -98,7 +98,8 @@ type RollReport struct {
 	Reveals     bool         `json:"reveals,omitempty" doc:"whether exact area totals can reveal choices on this roll"`
 	Risk        string       `json:"risk,omitempty" doc:"the same in words"`
 
-	RestartsDisplay bool `json:"restarts_display,omitempty" doc:"the import would start the roll's display again"`
+	RestartsDisplay bool   `json:"restarts_display,omitempty" doc:"the import would start the roll's display again"`
+	RestartReason   string `json:"restart_reason,omitempty" doc:"the lines that differ from the displayed roll, and the reason for a new display, in Chinese"`
 }
 
 // VoterView is one household of the door-to-door list. Its choice is omitted while results are hidden.

@@ -2,6 +2,7 @@ package ballot
 
 import (
 	"context"
+	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -14,51 +15,82 @@ import (
 // is the platform's own figure.
 const smallChangeDivisor = 20
 
-// IsSmallChange reports whether lines differ little from the roll whose display began at shown. They do if few lines
-// and little area are added or changed; a single line is always few. No line may be removed. Each upheld objection
-// to that roll lets one line get another voter, as areVoterChangesUpheld describes.
-// Earlier small changes count too, because they were not displayed either.
+// RollChange is how a new version differs from the roll whose display is running. Earlier small changes are part of
+// it, because they were not displayed either.
+type RollChange struct {
+	Added, Removed, Changed []string // the codes of the lines
+	// IsOutdated means that no displayed roll fits the vote as it was corrected. Nothing is compared then.
+	IsOutdated bool
+	// MaxLines is how many lines a small change may add or change.
+	MaxLines    int
+	HasMuchArea bool
+	// LacksObjection means that a line gets another voter without an upheld objection.
+	LacksObjection bool
+	// AwaitsAnswer means that no objection would be lacking if the unanswered ones were upheld.
+	AwaitsAnswer bool
+}
+
+// HasManyLines reports whether more lines are added or changed than a small change allows.
+func (c RollChange) HasManyLines() bool { return len(c.Added)+len(c.Changed) > c.MaxLines }
+
+// IsSmall reports whether few lines and little area are added or changed; a single line is always few. No line may be
+// removed. Each upheld objection lets one line get another voter, as areVoterChangesUpheld describes.
+func (c RollChange) IsSmall() bool {
+	return !c.IsOutdated && len(c.Removed) == 0 && !c.HasManyLines() && !c.HasMuchArea && !c.LacksObjection
+}
+
+// IsSmallChange reports whether lines differ little from the roll whose display began at shown.
 func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
+	change, err := CompareWithDisplayed(ctx, r, p, shown, lines)
+	return err == nil && change.IsSmall(), err
+}
+
+// CompareWithDisplayed returns how lines differ from the roll whose display began at shown.
+func CompareWithDisplayed(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (RollChange, error) {
 	displayed, isCurrent, err := findDisplayedVersion(ctx, r, p, shown)
 	if err != nil || !isCurrent {
-		return false, err
+		return RollChange{IsOutdated: true}, err
 	}
 	if lines, err = withDigestsOf(ctx, r, p.Number, displayed.Version, lines); err != nil {
-		return false, err
+		return RollChange{}, err
 	}
 
-	objections, err := r.Objections(ctx, p.Number, "roll")
-	if err != nil {
-		return false, err
-	}
-	upheld := slicex.Filter(objections, func(o Objection) bool { return o.Upheld && !displayed.At.After(o.At) })
-
+	change := RollChange{MaxLines: max(1, displayed.Lines/smallChangeDivisor)}
 	added := indexByCode(lines)
 	voterChanged := make(map[string]bool, len(lines)) // keyed by the code of each line, whether displayed or added
-	var changedLines int
 	var changedArea int64
 	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {
+		if err != nil {
+			return RollChange{}, err
+		}
 		is := added[was.Code]
-		if err != nil || is == nil {
-			return false, err
+		if is == nil {
+			change.Removed = append(change.Removed, was.Code)
+			continue
 		}
 		delete(added, was.Code)
 
 		if !looksAlike(was, *is) {
-			changedLines++
+			change.Changed = append(change.Changed, was.Code)
 			changedArea += max(is.Area-was.Area, was.Area-is.Area)
 		}
 		voterChanged[was.Code] = !hasSameVoter(was, *is)
 	}
+
+	change.Added = slices.Sorted(maps.Keys(added))
 	for _, line := range added {
-		changedLines++
 		changedArea += line.Area
 		voterChanged[line.Code] = false
 	}
+	change.HasMuchArea = p.Options.Counting == rules.ByOwner && changedArea > displayed.Total.Area/smallChangeDivisor
 
-	hasFewLines := changedLines <= max(1, displayed.Lines/smallChangeDivisor)
-	hasLittleArea := p.Options.Counting != rules.ByOwner || changedArea <= displayed.Total.Area/smallChangeDivisor
-	return hasFewLines && hasLittleArea && areVoterChangesUpheld(voterChanged, upheld), nil
+	objections, err := r.Objections(ctx, p.Number, "roll")
+	objections = slicex.Filter(objections, func(o Objection) bool { return !displayed.At.After(o.At) })
+	upheld := slicex.Filter(objections, func(o Objection) bool { return o.Upheld })
+	undismissed := slicex.Filter(objections, func(o Objection) bool { return o.Upheld || o.Answered == nil })
+	change.LacksObjection = !areVoterChangesUpheld(voterChanged, upheld)
+	change.AwaitsAnswer = change.LacksObjection && areVoterChangesUpheld(voterChanged, undismissed)
+	return change, err
 }
 
 // ChangesOnlyContacts reports whether lines differ from the roll whose display began at shown in nothing but telephone

@@ -90,3 +90,24 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		require.Equal(t, c.contacts, contacts, name)
 	}
 }
+
+func TestAChangeOfTheRollNamesItsLinesAndAwaitsOnlyAnUnansweredObjection(t *testing.T) {
+	t.Parallel()
+	shown := time.Date(2026, 9, 14, 2, 0, 0, 0, time.UTC)
+	store := &kept{
+		lines:      []ballot.Line{{Code: "101"}, {Code: "102"}},
+		versions:   []ballot.RollVersion{{Version: 1, Lines: 2, At: shown}},
+		objections: []ballot.Objection{{Line: "101", At: shown}},
+	}
+	lines := []ballot.Line{{Code: "101", Owners: []ballot.Owner{{Name: "王小明"}}}, {Code: "103"}}
+
+	change, err := ballot.CompareWithDisplayed(t.Context(), store, ballot.Poll{}, shown, lines)
+	require.NoError(t, err)
+	require.Equal(t, [][]string{{"101"}, {"102"}, {"103"}}, [][]string{change.Changed, change.Removed, change.Added})
+	require.True(t, change.AwaitsAnswer)
+
+	store.objections[0].Answered = &shown
+	change, err = ballot.CompareWithDisplayed(t.Context(), store, ballot.Poll{}, shown, lines)
+	require.NoError(t, err)
+	require.False(t, change.AwaitsAnswer)
+}

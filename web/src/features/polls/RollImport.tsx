@@ -53,7 +53,7 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
       {report.restarts_display && (
         <p>
           <strong>导入后清册须重新公示，公示期重新计算。</strong>
-          原因：公示的内容有变动，且不属于可不重新公示的少量更正；仅更正电话的，无需重新公示。表决公告已发布的，表决时间相应推迟，系统将重新发布公告。
+          {report.restart_reason}表决公告已发布的，表决时间相应推迟，系统将重新发布公告。
         </p>
       )}
     </ImportReport>

@@ -153,7 +153,7 @@ func (f Facts) draftContent(notice procedure.Posted) procedure.Posted {
 		}
 		return procedure.Posted{Title: f.NoticeTitle(notice.What), Text: "提议人：" + f.ProposedBy()}
 	case notice.What == NoticeProvisional && namesWhoTakesQueries(notice):
-		return f.ProvisionalResultNotice("", notice.Objections)
+		return procedure.Posted{Title: f.NoticeTitle(notice.What), Text: f.describeResultObjections(notice.Objections)}
 	case notice.What == NoticeProgress: // the rest of its title depends on an answer
 		return procedure.Posted{Title: f.Title}
 	case notice.What == NoticeExtended && notice.Title == noticeNames[notice.What]:

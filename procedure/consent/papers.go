@@ -20,7 +20,7 @@ const (
 	NoticeRoll        = "roll" // 清册公示
 	NoticeVote        = polling.NoticeVote
 	NoticeProvisional = polling.NoticeProvisional
-	NoticeResult      = "result" // 表决结果公告
+	NoticeResult      = polling.NoticeResult
 	NoticeMeeting     = polling.NoticeMeeting
 	NoticeAccounts    = "accounts"  // 决算公告
 	NoticeExtended    = "extended"  // 延长表决期公告
@@ -272,16 +272,23 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 // ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last
 // day for objections.
 func (f Facts) ProvisionalResultNotice(tally, until string) procedure.Posted {
-	last, _ := calendar.ParseDate(until) // it is empty only if the case is over, and then nothing is published
 	return procedure.Posted{
 		What:       NoticeProvisional,
 		Title:      f.NoticeTitle(NoticeProvisional),
 		Signed:     f.Host,
 		Until:      until,
 		Objections: until,
-		Text: "初步统计结果：" + tally + "。对结果有异议的，请在" + last.Long() + " 24:00以前向" +
-			cmp.Or(f.Host, "组织者") + "提出。",
-	}
+	}.WithBody(numberChapters(
+		chapter{"表决事项", f.Question},
+		chapter{"初步统计结果", tally},
+		chapter{"异议提出方式", f.describeResultObjections(until)},
+	))
+}
+
+// describeResultObjections says to whom an objection to the result is made, up to the day until.
+func (f Facts) describeResultObjections(until string) string {
+	last, _ := calendar.ParseDate(until) // it is empty only if the case is over, and then nothing is published
+	return "对结果有异议的，请在" + last.Long() + " 24:00以前向" + cmp.Or(f.Host, "组织者") + "提出。"
 }
 
 // ResultNotice returns the notice of the final result. tally is the result as text, and until the last
@@ -296,6 +303,9 @@ func (f Facts) ResultNotice(tally, until string) procedure.Posted {
 		Title:  f.NoticeTitle(NoticeResult),
 		Signed: f.Host,
 		Until:  until,
-		Text:   "表决结果：" + tally + "。" + remedy,
-	}
+	}.WithBody(numberChapters(
+		chapter{"表决事项", f.Question},
+		chapter{"表决结果", tally},
+		chapter{"救济途径", remedy},
+	))
 }

@@ -271,7 +271,8 @@ func TestTheFinalResultNamesTheRemedyOfItsLaw(t *testing.T) {
 		Owners278: "业主认为决定侵害其合法权益的，可以自知道之日起一年内请求人民法院撤销（民法典第二百八十条）。",
 		Resident:  "决定违反法律、法规的，区、街道可以责令改正（城市居民委员会组织法（2025年修订）第三十一条）。",
 	} {
-		require.Equal(t, "表决结果：通过。"+remedy, Facts{LegalKind: kind}.ResultNotice("通过", "2026-12-02").Text)
+		notice := Facts{LegalKind: kind, Question: "是否同意？"}.ResultNotice("通过。", "2026-12-02")
+		require.Equal(t, "一、表决事项\n是否同意？\n\n二、表决结果\n通过。\n\n三、救济途径\n"+remedy, notice.Text)
 	}
 }
 

@@ -68,7 +68,7 @@ func (c consentCase) askWitness(t ballot.Tally) procedure.Answer {
 func (c consentCase) displayProvisionalResult(t ballot.Tally, witnessed procedure.Answer) {
 	text := t.ForNotice()
 	if witnessed == polling.Dispute {
-		text += "。" + consent.DisputedCount
+		text += "\n" + consent.DisputedCount + "。"
 	}
 
 	span, basis := c.facts.Opinions()

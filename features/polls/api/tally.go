@@ -4,7 +4,6 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
-	"slices"
 	"strings"
 
 	"gongzhi/features/polls/ballot"
@@ -34,7 +33,8 @@ type tallySheet struct {
 	Internal  bool        `doc:"不得张贴,required" help:"表中含有不对外公布的面积"`
 	Heads     string      `doc:"计数名称" help:"人数或户数"`
 	ByArea    bool        `doc:"按面积" help:"同时按专有部分面积计票"`
-	Rows      []countRow  `doc:"票数,required" help:"清册总数、收回的票和各选项"`
+	Rows      []countRow  `doc:"票数,required" help:"清册总数，以及合计等于该数的各选项和未表决等情况"`
+	Cast      string      `doc:"有效票" help:"同意、不同意和弃权票的合计"`
 	Channels  string      `doc:"途径" help:"网上、纸质、入户表决票的张数；官方平台的结果无此项"`
 	Marks     string      `doc:"补录和不计入" help:"截止后录入的票数，以及注明原因不计入的票数"`
 	Tests     []tallyTest `doc:"比例" help:"规则要求的各项比例"`
@@ -78,16 +78,14 @@ func newCountRow(name string, w, all rules.Weight, withheld bool) countRow {
 	return row
 }
 
-// countRows returns the lines of a result: the whole roll, each choice, and those who signed but did not vote.
+// countRows returns the lines of a result: the whole roll, and then the parts that add up to it.
 func countRows(r ballot.Result) []countRow {
-	t := r.Totals
-	return []countRow{
-		newCountRow("清册总数", t.All, t.All, false),
-		newCountRow("同意", t.Yes, t.All, r.AreasWithheld),
-		newCountRow("不同意", t.No, t.All, r.AreasWithheld),
-		newCountRow("弃权", t.Abstain, t.All, r.AreasWithheld),
-		newCountRow("已签收或已打开投票页，"+r.SilentWord(), t.Signed, t.All, false),
+	all := r.Totals.All
+	rows := []countRow{newCountRow("清册总数", all, all, false)}
+	for _, part := range r.Parts() {
+		rows = append(rows, newCountRow(part.Name, part.Weight, all, part.IsAreaWithheld))
 	}
+	return rows
 }
 
 func (h *Handlers) defineTallySheet() document.Kind {
@@ -149,15 +147,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "尚未计票。")
 	}
 
-	t, verdict := r.Totals, r.Verdict
-	cast := rules.Weight{
-		Heads: t.Yes.Heads + t.No.Heads + t.Abstain.Heads,
-		Area:  t.Yes.Area + t.No.Area + t.Abstain.Area,
-	}
-	if r.AreasWithheld {
-		cast.Area = currentBoard.Turnout.Cast.Area
-	}
-
+	verdict := r.Verdict
 	sheet := tallySheet{
 		LegalKind: legalKinds[poll.LegalKind],
 		RuleTitle: poll.Rule.Title,
@@ -166,10 +156,11 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		Internal:  poll.WithholdAreas && !r.AreasWithheld,
 		Heads:     headUnit(poll.Options.Counting) + "数",
 		ByArea:    poll.Options.Counting == rules.ByOwner,
-		Rows:      slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)),
+		Rows:      countRows(*r),
+		Cast:      r.Cast().Text(r.Totals.Counting),
 		Marks:     r.Marks(),
 		Outcome:   outcomeLabel(poll),
-		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。投票记录 %s 条，核对码 %s。",
+		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。投票记录 %s 条（含改票和截止记录），核对码 %s。",
 			r.Roll, r.Fingerprint, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(currentBoard.Now),
 	}

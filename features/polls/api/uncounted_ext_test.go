@@ -90,7 +90,9 @@ func TestThePublicListNamesABallotThatWasSetAside(t *testing.T) {
 		require.Equal(t, 1, strings.Count(page, "<td>已交票，未计入</td>"))
 		require.Equal(t, 8, strings.Count(page, "<td>未投票</td>"))
 		require.NotContains(t, page, "未签名")
-		require.Contains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "未表决或交票未计入")
+		result := w.Get("/gs/" + servertest.PollNumber).Body.String()
+		require.Contains(t, result, `交票未计入</th><td class="right">1</td>`)
+		require.Contains(t, result, `>未表决</th><td class="right">8</td>`)
 
 		export := w.Client().Do(http.MethodGet, "/public"+pollPath+"/export", nil).Body.Bytes()
 		report, err := verify.Verify(bytes.NewReader(export))

@@ -56,7 +56,9 @@ type Tally struct {
 	Agreed int64 `json:"agreed,omitempty"`
 	// LacksQuorum is true if too few took part. It is false in histories that earlier releases recorded.
 	LacksQuorum bool `json:"lacks_quorum,omitempty"`
-	// Choices has the sum of each choice, as text. It is empty in histories that earlier releases recorded.
+	// Notice is the result as the paragraphs of a notice. It is empty in histories that earlier releases recorded.
+	Notice string `json:"notice,omitempty"`
+	// Choices has the sum of each choice, as text. Only histories of earlier releases have it, in place of Notice.
 	Choices string `json:"choices,omitempty"`
 	// Marks says how many ballots were entered after the close or set aside; empty: none.
 	Marks string `json:"marks,omitempty"`
@@ -339,6 +341,13 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		At:       a.Now(),
 		Late:     sheets.Late,
 		SetAside: sheets.SetAside,
+	}
+	if r.SetAside > 0 {
+		uncounted, err := a.Store.WeighUncounted(ctx, number)
+		if err != nil {
+			return Tally{}, err
+		}
+		r.Uncounted = &uncounted
 	}
 
 	versions, err := a.Store.RollVersions(ctx, number)

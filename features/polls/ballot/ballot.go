@@ -158,10 +158,14 @@ type Result struct {
 	At          time.Time     `json:"at" doc:"the time of the count, on the case's clock"`
 	Late        int64         `json:"late,omitempty" doc:"the number of ballots that were received in time, and entered after the close"`
 	SetAside    int64         `json:"set_aside,omitempty" doc:"the number of paper ballots that do not count"`
+	// Uncounted is nil if no ballot was set aside, and in results that earlier releases counted.
+	Uncounted *UncountedWeight `json:"uncounted,omitempty" doc:"the voters whose only ballot was set aside"`
 	// Calls is taken from Poll.SpotCheck when the result is read. It can change until the result is final.
 	Calls CallCounts `json:"calls,omitzero" doc:"the web voters whom the witness has asked whether they voted"`
 	// AreasWithheld is set by Poll.PublicResult.
 	AreasWithheld bool `json:"areas_withheld,omitempty" doc:"the area of each choice, and left in each test of the agreeing area, are not public and read 0"`
+
+	withheldArea int64 // the sum of the areas that read 0, which is that of all ballots and so is public
 }
 
 // Certified is a result that an official owners' voting platform has certified, where a province requires it.

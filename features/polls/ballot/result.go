@@ -15,6 +15,7 @@ func (p Poll) PublicResult() *Result {
 	}
 	r := *p.Result
 	r.AreasWithheld = true
+	r.withheldArea += r.Totals.Yes.Area + r.Totals.No.Area + r.Totals.Abstain.Area
 	r.Totals.Yes.Area = 0
 	r.Totals.No.Area = 0
 	r.Totals.Abstain.Area = 0
@@ -90,39 +91,53 @@ func (r Result) Tally() Tally {
 	}
 
 	return Tally{
-		Passed:  r.Verdict.Outcome == rules.Passed,
-		Word:    r.Verdict.Outcome.Label(),
-		At:      r.At,
-		Text:    text,
-		Marks:   r.Marks(),
-		Choices: r.describeChoices(),
-		Short:   strings.Join(short, "；") + "，不足规定的比例",
-		All:     r.Totals.All.Heads,
-		Cast:    r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads,
-		Agreed:  r.Totals.Yes.Heads,
+		Passed: r.Verdict.Outcome == rules.Passed,
+		Word:   r.Verdict.Outcome.Label(),
+		At:     r.At,
+		Text:   text,
+		Marks:  r.Marks(),
+		Notice: r.describeForNotice(),
+		Short:  strings.Join(short, "；") + "，不足规定的比例",
+		All:    r.Totals.All.Heads,
+		Cast:   r.Totals.Yes.Heads + r.Totals.No.Heads + r.Totals.Abstain.Heads,
+		Agreed: r.Totals.Yes.Heads,
 
 		LacksQuorum: r.Verdict.Outcome == rules.Invalid,
 	}
 }
 
-// describeChoices returns the sum of each choice, with its area unless that is withheld.
-func (r Result) describeChoices() string {
-	t := r.Totals
-	counting := t.Counting
-	if r.AreasWithheld {
-		counting = rules.ByResident // it counts people too, and has no area
+// describeForNotice returns the outcome, the parts of the roll and the tests, each on a line.
+func (r Result) describeForNotice() string {
+	lines := []string{r.describeOutcome() + "。"}
+	if caveat := r.Art278Caveat(); caveat != "" {
+		lines[0] += caveat + "。"
 	}
-	text := "同意 " + t.Yes.Text(counting) + "；不同意 " + t.No.Text(counting) + "；弃权 " + t.Abstain.Text(counting)
-	if t.Signed.Heads > 0 && r.Verdict.Silent == rules.SilentAbstains {
-		text += "；已签收或已打开投票页而" + r.SilentWord() + "、计入弃权 " + t.Signed.Text(counting)
+
+	lines = append(lines, "清册总数："+r.Totals.All.Text(r.Totals.Counting)+"。其中：")
+	for _, part := range r.Parts() {
+		counting := r.Totals.Counting
+		if part.IsAreaWithheld {
+			counting = rules.ByResident // it counts people too, and has no area
+		}
+		lines = append(lines, part.Name+"："+part.Weight.Text(counting)+"。")
 	}
-	return text
+
+	for _, test := range r.Verdict.Tests {
+		lines = append(lines, r.describeTest(test)+"。")
+	}
+	if marks := r.Marks(); marks != "" {
+		lines = append(lines, marks+"。")
+	}
+	return strings.Join(lines, "\n")
 }
 
-// ForNotice returns the text of the tally, followed by the sum of each choice.
+// ForNotice returns the result as the paragraphs of a notice.
 func (t Tally) ForNotice() string {
-	if t.Choices == "" {
-		return t.Text
+	switch {
+	case t.Notice != "":
+		return t.Notice
+	case t.Choices != "":
+		return t.Text + "。\n各项票数：" + t.Choices + "。"
 	}
-	return t.Text + "。各项票数：" + t.Choices
+	return t.Text + "。"
 }

@@ -65,6 +65,8 @@ type Reader interface {
 	Poll(ctx context.Context, number string) (Poll, error) // CodePoll when there is none
 	// OpenPolls returns the numbers of the polls that are open, or closed without a result.
 	OpenPolls(ctx context.Context) ([]string, error)
+	// FinalPolls returns the numbers of the polls with a final result that were filed or closed after since.
+	FinalPolls(ctx context.Context, since time.Time) ([]string, error)
 	RollVersions(ctx context.Context, number string) ([]RollVersion, error) // newest first
 	// in the order of the roll; version 0: newest
 	RollLines(ctx context.Context, number string, version int, after string, limit int) ([]Line, error)
@@ -100,6 +102,8 @@ type Reader interface {
 	// Sheets returns the paper ballots in a state, ordered by voter number.
 	Sheets(ctx context.Context, number string, state SheetState, after string, limit int) ([]Sheet, error)
 	SheetCounts(ctx context.Context, number string) (SheetCounts, error)
+	// WeighUncounted sums the voters who have handed in a ballot, and have none that counts.
+	WeighUncounted(ctx context.Context, number string) (UncountedWeight, error)
 	Objections(ctx context.Context, number, about string) ([]Objection, error) // oldest first
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/rules"
 )
 
 // This file is about paper and door ballots that were handed in, but have no choice that counts.
@@ -44,6 +45,12 @@ func (s Sheet) Uncounted() Uncounted {
 		return UncountedAside
 	}
 	return ""
+}
+
+// UncountedWeight sums the voters who have handed in a ballot, and have none that counts.
+type UncountedWeight struct {
+	All    rules.Weight `json:"all" doc:"the weight of all these voters"`
+	Signed rules.Weight `json:"signed" doc:"the weight of those among them who signed for a ballot or logged in"`
 }
 
 // SilentWord names the voters who have no ballot in the result. They include those whose ballot was set aside.

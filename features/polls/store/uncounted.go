@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/features/polls/ballot"
+	"gongzhi/store/db"
 )
 
 // loadUncounted returns, by voter number, why the ballots of the voters from first to last do not count although they
@@ -19,6 +20,33 @@ func (r *Reader) loadUncounted(ctx context.Context, number, first, last string) 
 		uncounted[doc.Voter] = doc.Uncounted()
 	}
 	return uncounted, err
+}
+
+// WeighUncounted sums the voters who have handed in a ballot, and have none that counts.
+func (r *Reader) WeighUncounted(ctx context.Context, number string) (sum ballot.UncountedWeight, _ error) {
+	var voters []voterRow
+	query := r.db.Read(ctx).Where("poll = ? AND n = 0", number).
+		Where("no IN (SELECT voter FROM poll_sheets WHERE poll = ?)", number)
+	if err := db.ErrorOf(query.Order("no").Find(&voters), "read the voters whose ballots do not count"); err != nil {
+		return sum, err
+	}
+	if len(voters) == 0 {
+		return sum, nil
+	}
+
+	uncounted, err := r.loadUncounted(ctx, number, voters[0].No, voters[len(voters)-1].No)
+	for _, v := range voters {
+		if uncounted[v.No] == "" { // it was only entered under a wrong number
+			continue
+		}
+		sum.All.Heads += v.Heads
+		sum.All.Area += v.Area
+		if v.Signed {
+			sum.Signed.Heads += v.Heads
+			sum.Signed.Area += v.Area
+		}
+	}
+	return sum, err
 }
 
 // markUncounted sets the field Uncounted of voters, which are in the order of their numbers.

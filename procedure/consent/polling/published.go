@@ -14,6 +14,7 @@ import (
 const (
 	NoticeFrozen      = "frozen"      // 清册已确定
 	NoticeVote        = "vote"        // 表决公告
+	NoticeResult      = "result"      // 表决结果公告
 	NoticeProvisional = "provisional" // 初步统计结果
 	NoticeMeeting     = "meeting"     // 居民会议决定公告
 )

@@ -19,7 +19,7 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
         { key: "abstain", words: "弃权", n: totals.abstain[m] },
       ]
     : [{ key: "cast", words: "已表决", n: turnout.cast[m] }];
-  const silent = { key: "silent", words: silentWord(board.sheets), n: all - turnout.cast[m] };
+  const rest = listUncast(board, m).map((p) => ({ ...p, key: "silent" }));
   return (
     <section className="panel panel-pad bar-panel" aria-label={title}>
       <h2>{title}</h2>
@@ -29,8 +29,8 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
       </p>
       <div className="bar-wrap" aria-hidden>
         <div className="bar">
-          {[...parts, silent].map((p) => (
-            <span key={p.key} className={`bar-part bar-${p.key}`} style={{ flexGrow: p.n }} />
+          {[...parts, ...rest].map((p) => (
+            <span key={p.words} className={`bar-part bar-${p.key}`} style={{ flexGrow: p.n }} />
           ))}
         </div>
         {tests.map(
@@ -41,8 +41,8 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
         )}
       </div>
       <ul className="bar-legend">
-        {[...parts, silent].map((p) => (
-          <li key={p.key}>
+        {[...parts, ...rest].map((p) => (
+          <li key={p.words}>
             <span className={`bar-key bar-${p.key}`} aria-hidden /> {p.words}{" "}
             <span className="num">{amount(m, p.n)}</span>
           </li>
@@ -53,9 +53,22 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
           <TestLine key={t.key} of={t} over={Boolean(board.poll.result)} />
         ))}
       </ul>
-      {!totals && <p className="muted">{all === 0 ? "清册尚未确定。" : covered(board)}</p>}
+      {!totals && <p className="muted">{covered(board)}</p>}
     </section>
   );
+}
+
+/** Divides the voters without a ballot that counts. The count tells those apart whose ballot was set aside. */
+function listUncast({ poll, sheets, turnout }: Board, m: Measure["measure"]) {
+  const uncast = turnout.all[m] - turnout.cast[m];
+  const uncounted = poll.result?.uncounted?.all[m];
+  if (uncounted === undefined) {
+    return [{ words: silentWord(sheets), n: uncast }];
+  }
+  return [
+    { words: "交票未计入", n: uncounted },
+    { words: "未表决", n: uncast - uncounted },
+  ];
 }
 
 /** Says why the totals of the choices are not shown. */

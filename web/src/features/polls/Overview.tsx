@@ -43,11 +43,13 @@ export function Overview({ board }: { board: Board }) {
 function Ballots({ board }: { board: Board }) {
   return (
     <>
-      <div className="bars">
-        {board.measures.map((m) => (
-          <Bar key={m.measure} board={board} of={m} />
-        ))}
-      </div>
+      {board.poll.frozen && (
+        <div className="bars">
+          {board.measures.map((m) => (
+            <Bar key={m.measure} board={board} of={m} />
+          ))}
+        </div>
+      )}
       <section className="panel panel-pad stack" aria-labelledby="turnout-title">
         <h2 id="turnout-title">各楼栋参与情况</h2>
         {board.cells.length === 0 ? (

@@ -121,6 +121,16 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 	return nil
 }
 
+// areAskedWithoutTask reports whether each of the sheets is left to people who hear of it without a task: to helpers
+// whom the organiser has named, or to the witness of a ballot that was taken at the door.
+func (staff entryStaff) areAskedWithoutTask(sheets []ballot.WaitingSheet) bool {
+	return !slices.ContainsFunc(sheets, func(s ballot.WaitingSheet) bool {
+		people := staff.chooseEnterers(s.Sheet)
+		needsTask := func(e enterer) bool { return e.opensBoard() && !wasAskedToWitness(s.Sheet, e.ID) }
+		return len(people) == 0 || slices.ContainsFunc(people, needsTask)
+	})
+}
+
 // chooseHolders returns who may hold the task for some waiting sheets, the preferred one first. These are the posts of
 // the people chosen for a sheet, and then those people by name. If nobody can enter a sheet, it is the organiser, who
 // can name somebody or set the ballot aside, or the street if the organiser has made the first entries.

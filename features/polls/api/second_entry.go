@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 )
 
 // A paper ballot (a sheet) counts only after a second person has entered it too. A vote has one task for all sheets
@@ -59,7 +60,9 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 	open := last.ID != "" && last.Unfinished()
 	paused := last.ID != "" && h.Clock.Now().Sub(last.OpenedAt) < secondEntryPause
 	if len(sheets) == 0 {
-		if !open && (paused || !justEntered) {
+		// If ballots can wait without a task, no pause would limit the signals for a task that is not recorded yet.
+		mayBeOpening := justEntered && !paused && p.Has(polling.EverySheetOpensTask)
+		if !open && !mayBeOpening {
 			return nil
 		}
 		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
@@ -73,8 +76,11 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 		return err
 	}
 
+	needsNoTask := !p.Has(polling.EverySheetOpensTask) && staff.areAskedWithoutTask(sheets)
 	holders := staff.chooseHolders(sheets)
 	switch {
+	case needsNoTask && !open:
+		return nil
 	case open && slices.ContainsFunc(holders, last.Holder.IsSame):
 		return nil
 	case !paused:

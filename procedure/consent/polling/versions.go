@@ -24,10 +24,13 @@ const (
 	// WitnessSendsCountBack means that a witness who disagrees returns the count to the organiser, instead of raising
 	// an objection to the result.
 	WitnessSendsCountBack procedure.Difference = "the witness sends the count back"
+	// EverySheetOpensTask means that a post gets the task of the second entry even for the ballots that a named helper
+	// or the witness at the door has been asked to enter.
+	EverySheetOpensTask procedure.Difference = "every sheet opens the task"
 )
 
 // Versions are the earlier versions of a vote's steps, as far as the polls feature must handle them.
 var Versions = procedure.Versions{
 	{CodeIsEnough, FreezesUnlessWrong},
-	{NoticeFollowsRoll, PermitAwaitsDisplay, SpoiledBallotIsSetAside, WitnessSendsCountBack},
+	{NoticeFollowsRoll, PermitAwaitsDisplay, SpoiledBallotIsSetAside, WitnessSendsCountBack, EverySheetOpensTask},
 }

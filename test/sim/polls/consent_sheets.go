@@ -99,7 +99,8 @@ func (p *consentPoll) leaveOrFinishSheets(window voteWindow) {
 	if later := w.Now().Add(time.Hour); later.Before(window.closes) {
 		w.Advance(later)
 		w.Housekeep()
-		if p.Open() && !p.At(procedure.SecondEntryStage) {
+		hasHelpers := p.paper.canvassers != nil || p.paper.enterers != nil // they are asked without a task
+		if p.Open() && !hasHelpers && !p.At(procedure.SecondEntryStage) {
 			p.Failf("consent.unasked", "nobody has a task for the waiting ballots")
 		}
 	}

@@ -159,7 +159,7 @@ func declareToday() procedure.Procedure {
 			"达州市物业地方规定：结果公示不少于 30 日",
 		},
 		WaitTexts: procedure.WaitTexts{
-			Awaits: map[string]procedure.AwaitedParty{"roll": {Who: "业主、居民", Does: "核对公示的清册"}},
+			Awaits: map[string]procedure.AwaitedParty{"roll": {Who: "表决人", Does: "核对公示的清册"}},
 		},
 		Schema: schema,
 		UI:     ui,

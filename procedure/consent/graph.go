@@ -29,7 +29,7 @@ func drawFlowchart(earlier procedure.Differences) *procedure.Graph {
 
 		drawDisplays(earlier),
 
-		graph.Wait(procedure.VotingClock, "投票").In(Count.Segment).By("业主、居民").When("在本系统表决的", votedHere),
+		graph.Wait(procedure.VotingClock, "投票").In(Count.Segment).By("表决人").When("在本系统表决的", votedHere),
 		graph.Step(Certify).By(organiserTitle).When("在其他平台表决的", votedElsewhere),
 		graph.Step(Count).By(organiserTitle),
 		drawWitnessing(earlier),

@@ -66,8 +66,12 @@ func (c consentCase) announceVote() *announcedDates {
 
 // informOfVote sends a copy to those whom the law wants informed of the vote.
 func (c consentCase) informOfVote() {
+	why := "表决公告已发布"
+	if c.facts.LegalKind == consent.Owners278 {
+		why = "会议通知和议题已公示，依照物业管理条例第十四条告知"
+	}
 	for _, seat := range c.facts.SeatsToInform() {
-		c.CopyTo("会议通知和议题已公示，依照物业管理条例第十四条告知", seat, "")
+		c.CopyTo(why, seat, "")
 	}
 }
 
@@ -152,7 +156,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 	wait := procedure.Waiting{
 		What:         procedure.VotingClock,
 		For:          "投票",
-		AwaitedParty: "业主、居民",
+		AwaitedParty: "表决人",
 		Outside:      true,
 		Until:        &closes,
 		Basis:        v.basis,

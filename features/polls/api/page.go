@@ -282,6 +282,9 @@ func (p noticePage) Window() string {
 	if p.Poll.Opens == nil || p.Poll.Closes == nil {
 		return "尚未确定。"
 	}
+	if p.Poll.Postponed != "" && !p.Poll.Now.Before(*p.Poll.Opens) {
+		return "已推迟，另行公告。"
+	}
 	return formatDateTime(*p.Poll.Opens) + " 至 " + rest.EndTime(*p.Poll.Closes)
 }
 

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/gin-gonic/gin"
 	"github.com/stretchr/testify/require"
@@ -69,4 +70,15 @@ func TestResultComesFirst(t *testing.T) {
 
 	totals.Yes, totals.No = weight(44), weight(11)
 	require.Contains(t, show(totals)[:60], "未通过：同意 44/59 人<")
+}
+
+func TestAPostponedVoteShowsNoDaysThatHavePassed(t *testing.T) {
+	t.Parallel()
+	opens := time.Date(2027, 3, 18, 0, 0, 0, 0, time.UTC)
+	var page noticePage
+	page.Poll.Opens, page.Poll.Closes = &opens, new(opens.AddDate(0, 0, 7))
+	page.Poll.Now = opens
+	require.Contains(t, page.Window(), "3月18日")
+	page.Poll.Postponed = "因清册尚未确定而推迟。"
+	require.Equal(t, "已推迟，另行公告。", page.Window())
 }

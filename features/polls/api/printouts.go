@@ -175,6 +175,9 @@ func definePrintout[T any](
 		if err := handlers.Readings.RecordPrinting(ctx, m.kase, title, ""); err != nil {
 			return out, err
 		}
+		if m.poll.LegalKind == ballot.Resident {
+			out.Rule = describeRuleInNumbers(m.poll)
+		}
 		out.ReadBy = describeSecrecy(key, m.poll)
 		out.Items, err = fill(ctx, m, f, voters)
 		return out, err
@@ -256,6 +259,15 @@ func selectVoters(no string, all int) (skipped, last int) {
 		return 0, 0
 	}
 	return n - 1, n
+}
+
+// describeRuleInNumbers tells voters how many of the frozen roll must agree, and how those count who do not vote.
+func describeRuleInNumbers(p ballot.Poll) string {
+	text := p.Rule.Title + "，即" + strings.Join(p.Rule.Plain(p.Options.Counting, p.All), "")
+	for _, condition := range p.Rule.Conditions {
+		text += "另须：" + condition + "。"
+	}
+	return text + p.Rule.Silent.Label() + "。" + p.Rule.Silent.Warning()
 }
 
 // describeSecrecy says on the printout with a key who can read a voter's choice. A paper ballot has the one sentence

@@ -70,7 +70,7 @@ function BoardView({ board }: { board: Board }) {
         items={[
           { key: "overview", label: "总览", children: <Overview board={board} /> },
           { key: "roll", label: "清册", children: <RollTab board={board} /> },
-          { key: "ballots", label: "表决票（不含通知信）", children: <BallotsTab board={board} /> },
+          { key: "ballots", label: "表决票", children: <BallotsTab board={board} /> },
           { key: "visits", label: "走访", children: <VisitsTab board={board} /> },
           {
             key: "objections",
@@ -83,10 +83,21 @@ function BoardView({ board }: { board: Board }) {
   );
 }
 
+/** Says why letters and ballots cannot be printed now. */
+function whyUnprintable(poll: Board["poll"]): string {
+  if (poll.platform) {
+    return `本次表决在${poll.platform}进行，无需打印`;
+  }
+  if (poll.state !== "preparing") {
+    return "表决已结束";
+  }
+  return poll.frozen ? "表决公告发布后方可打印" : "清册公示期满并确定后方可打印";
+}
+
 /** What goes on paper. What cannot be printed yet stays visible and says why. */
 function Printing({ board: { poll, may } }: { board: Board }) {
   const base = `/polls/${encodeURIComponent(poll.number)}`;
-  const dated = "由组织单位在表决公告载明时间后、表决结束前打印";
+  const dated = whyUnprintable(poll);
   const forVoters = [
     { to: "letters", label: "表决通知信和表决票", ok: may.letters, why: dated },
     { to: "sheets", label: "表决票（不含通知信）", ok: may.letters, why: dated },

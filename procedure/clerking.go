@@ -12,6 +12,20 @@ type Clerking struct {
 	NamedBy []Role
 	// Stages are the clerical stages: those that only an organiser or a clerk can do.
 	Stages []string
+	// Answers are, by stage, the answers that decide nothing. A clerk may give them while the organiser holds the task.
+	// She drafts any other answer (代拟), or receives its task by a transfer.
+	Answers map[string][]Answer
+}
+
+// ClerkTitle is the Actor.Post of a clerk who answers the organiser's task.
+const ClerkTitle = "经办人"
+
+// NoLongerClerk is the Recused.Why of a task that returns from a former clerk.
+const NoLongerClerk = "已不再担任本件经办人"
+
+// MayAnswer reports whether a clerk may give an answer to the organiser's task of a stage.
+func (c Clerking) MayAnswer(stage string, answer Answer) bool {
+	return slices.Contains(c.Answers[stage], answer)
 }
 
 // IsClerical reports whether a stage needs the rights of an organiser or a clerk.

@@ -35,7 +35,16 @@ type Recused struct {
 }
 
 // Text describes the recusal for the event log.
-func (r Recused) Text() string { return r.From.Post() + r.Why + "，应当回避" }
+func (r Recused) Text() string {
+	if r.IsReturnFromClerk() {
+		return r.From.Post() + r.Why
+	}
+	return r.From.Post() + r.Why + "，应当回避"
+}
+
+// IsReturnFromClerk reports whether the task has moved because its holder's rights as a clerk have ended. Nobody is
+// then a party to the case, and the new holder is no substitute.
+func (r Recused) IsReturnFromClerk() bool { return r.Why == NoLongerClerk }
 
 const noPost = "未设岗位"
 

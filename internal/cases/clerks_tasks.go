@@ -211,6 +211,6 @@ func (s *Service) planReturnFromClerk(
 	if back.User != "" {
 		back = loaded.organiser()
 	}
-	recused := &procedure.Recused{From: t.Holder, To: &back, Why: "已不再担任本件经办人"}
+	recused := &procedure.Recused{From: t.Holder, To: &back, Why: procedure.NoLongerClerk}
 	return []procedure.Assignment{{Holder: t.Holder, Recused: recused}}, nil
 }

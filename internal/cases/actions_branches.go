@@ -26,7 +26,7 @@ type caseBranches struct {
 // loadBranches returns the branches that a case can take. It returns nil if the user has nothing to answer, if no
 // branch has a condition, or if the case is too long.
 func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranches, error) {
-	isOwn := func(t record.Task) bool { return t.Unfinished() && loaded.holdsTask(t) }
+	isOwn := func(t record.Task) bool { return t.Unfinished() && loaded.answersTask(t) }
 	if !hasConditions(loaded.proc.Graph) || loaded.Case.Seq > maxEventsForBranches ||
 		!slices.ContainsFunc(loaded.Tasks, isOwn) {
 		return nil, nil

@@ -7,14 +7,22 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A post is a person's role in an organisational unit, and one person may hold several. This file chooses the post in
 // which such a person performs an action or starts a case.
 
 // chooseActor returns the command's actor or, if the command is forbidden to that post, the user in another post
-// that may perform it.
+// that may perform it. A clerk answers the organiser's task as a clerk.
 func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
+	if c.Action == procedure.ActAnswer && loaded.isAbleClerk {
+		t := slicex.First(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task })
+		if loaded.answersAsClerk(t) {
+			return loaded.actorForAnswer(t)
+		}
+	}
+
 	first := c.Actor
 	permitted := func(by procedure.Actor) bool {
 		c.Actor = by

@@ -36,7 +36,8 @@ func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 			continue
 		}
 		stage, _ := loaded.proc.Stage(t.Stage)
-		open := OpenTask{Task: t, Next: stage.Next, Mine: loaded.holdsTask(t)}
+		open := OpenTask{Task: t, Next: stage.Next, Mine: loaded.answersTask(t)}
+		open.Preparable = loaded.signerForTask(t) != nil
 		for _, option := range t.Answers() {
 			if !open.Mine {
 				break
@@ -63,4 +64,6 @@ type OpenTask struct {
 	Next    string // what its holder does next, as a button says it
 	Mine    bool
 	Refused []Blocker
+	// Preparable means that the user may draft its answer for the holder (代拟).
+	Preparable bool
 }

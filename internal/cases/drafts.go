@@ -114,7 +114,7 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 		return v, err
 	}
 
-	if v.My && v.Unfinished() {
+	if v.Unfinished() && loaded.holdsTask(v.Task) {
 		if v.Preparation, err = s.loadPreparedAnswer(ctx, loaded, v.Task); err != nil {
 			return v, err
 		}

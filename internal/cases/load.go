@@ -95,13 +95,17 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 	return s.loadForActing(ctx, number, s.Reader.CaseDesk)
 }
 
-// loadForActing loads a case like loadDesk, and adds the state of its amendments and its blocked answers.
+// loadForActing loads a case like loadDesk, and adds the state of its amendments and its blocked answers,
+// and whether the user answers as a clerk.
 func (s *Service) loadForActing(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	loaded, err := s.loadDesk(ctx, number, read)
 	if err != nil {
 		return loaded, err
 	}
 	if loaded, err = s.loadAmendmentState(ctx, loaded); err != nil {
+		return loaded, err
+	}
+	if loaded.isAbleClerk, err = s.loadIsAbleClerk(ctx, loaded); err != nil {
 		return loaded, err
 	}
 	loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks)
@@ -128,6 +132,8 @@ type Loaded struct {
 	clerks     []record.Clerk        // see loadClerks
 	superseded []int                 // see record.Desk
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
+	// isAbleClerk is set only by loadForActing: see loadIsAbleClerk.
+	isAbleClerk bool
 	// branches is loaded only for the pages on which tasks are answered. If it is nil, hints name every branch.
 	branches *caseBranches
 	// uncomputed are the computed fields that have no value yet.

@@ -58,9 +58,20 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	if err != nil {
 		return nil, err
 	}
-	tasks := slicex.FlatMap(clerked, func(loaded Loaded) []record.Task {
-		return slicex.Filter(loaded.Tasks, func(t record.Task) bool { return loaded.signerForTask(t) != nil })
-	})
+
+	var tasks []record.Task
+	answerable := map[string]bool{} // the user needs no draft for these
+	for _, loaded := range clerked {
+		if loaded.isAbleClerk, err = s.loadIsAbleClerk(ctx, loaded); err != nil {
+			return nil, err
+		}
+		for _, t := range loaded.Tasks {
+			answerable[t.ID] = loaded.answersAsClerk(t)
+			if loaded.signerForTask(t) != nil {
+				tasks = append(tasks, t)
+			}
+		}
+	}
 
 	assisted, err := s.listAssistedTasks(ctx)
 	if err != nil {
@@ -78,7 +89,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	prepared, err := s.unitPreparations(ctx)
 	user := access.From(ctx).User.ID
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
-		return slices.ContainsFunc(prepared, func(p record.Preparation) bool {
+		return answerable[t.ID] || slices.ContainsFunc(prepared, func(p record.Preparation) bool {
 			isReturnedToUser := p.State == record.PreparationReturned && p.By == user
 			return p.Task == t.ID && (p.State == record.PreparationWaiting || isReturnedToUser)
 		})

@@ -49,6 +49,10 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 		return nil
 	}
 
+	if c.Action == procedure.ActAnswer && loaded.answersAsClerk(t) {
+		return loaded.checkClerkAnswer(t, c.Answer)
+	}
+
 	if c.Action == procedure.ActRead && t.Owner != nil {
 		if _, lent := loaded.who.ActorFor(*t.Owner, loaded.Case.Kind); lent {
 			return nil
@@ -62,8 +66,8 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 
 // requireHolder returns why the session may not work on a task, or nil.
 func (loaded Loaded) requireHolder(t record.Task) *procedure.Error {
-	by := loaded.actorForTask(t)
-	if no := loaded.withSnapshot().snapshot.CheckHolder(t.ID, by); no != nil {
+	by := loaded.actorForAnswer(t)
+	if no := loaded.withSnapshot().snapshot.CheckHolder(t.ID, by); no != nil || loaded.answersAsClerk(t) {
 		return no
 	}
 	return loaded.requirePost(procedure.Command{Action: procedure.ActAnswer, Task: t.ID, Actor: by})
@@ -126,5 +130,5 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 	if procedure.AsError(err) != nil {
 		return false, nil
 	}
-	return err == nil && loaded.holdsTask(t), err
+	return err == nil && loaded.answersTask(t), err
 }

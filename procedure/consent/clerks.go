@@ -8,4 +8,10 @@ var clerks = procedure.Clerking{
 	Stages: []string{
 		Roll.Name, RollObjections.Name, Scheme.Name, SecondEntry.Name, Count.Name, Certify.Name, Settle.Name,
 	},
+	Answers: map[string][]procedure.Answer{
+		Roll.Name:           {procedure.Publish},
+		RollObjections.Name: {procedure.Submit, Renew},
+		SecondEntry.Name:    {procedure.Submit},
+		Count.Name:          {procedure.Submit},
+	},
 }

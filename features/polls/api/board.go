@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -110,11 +109,8 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if board.Checkpoint, err = h.lastCheckpoint(ctx, poll.Number); err != nil {
 		return nil, err
 	}
-	if err := h.addGuidance(ctx, loaded.kase.Kind, &board); err != nil {
+	if err := h.addGuidance(ctx, loaded, &board); err != nil {
 		return nil, err
-	}
-	if loaded.isClerk && board.Next == nil && poll.Roll == 0 && board.May.Import { // the organiser holds the task
-		board.Next = &NextStep{Label: "导入清册", Link: rollPage(poll.Number)}
 	}
 
 	if board.Secrecy.Restricted {
@@ -126,7 +122,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 
 // addGuidance sets b's timeline, next step and notice preview. It also clears b.May.Letters while the voting
 // days are unknown.
-func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Board) error {
+func (h *Handlers) addGuidance(ctx context.Context, m loadedPoll, b *Board) error {
 	desk, err := h.Cases.Desk(ctx, b.Poll.Number)
 	if err != nil {
 		return err
@@ -153,7 +149,10 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 	isPrinted := b.Poll.Frozen && unprinted == 0
 	b.Path = buildTimeline(b.Poll, desk.Deadlines, imported, isPrinted)
 	b.Next = findNextStep(b.Poll, desk.Tasks, b.May, isPrinted)
-	b.Paper, err = h.previewNotice(ctx, kind, b.Poll, desk.Tasks, versions)
+	if b.Next == nil && m.wasClerk {
+		b.Next = findClerkStep(b.Poll, desk.Tasks, b.May)
+	}
+	b.Paper, err = h.previewNotice(ctx, m.kase.Kind, b.Poll, desk.Tasks, versions)
 	return err
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -98,36 +97,6 @@ func (h *Handlers) copyToClerks(
 		messages = append(messages, copied)
 	}
 	return messages, err
-}
-
-// listClerkDuties returns the optional duty that shows the clerks of a running poll what is next.
-func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
-	clerks, err := h.loadClerks(ctx, kase, p)
-	if err != nil || len(clerks) == 0 {
-		return nil, err
-	}
-
-	d := awaited.Duty{
-		Key:      "poll/" + p.Number + "/clerk",
-		Title:    "经办表决",
-		Case:     kase,
-		Page:     boardPage(p.Number),
-		Holders:  holdersOf(p, clerks),
-		Since:    kase.StartedAt,
-		Optional: true,
-	}
-
-	switch {
-	case p.Entering:
-		d.Title, d.Page = "录入截止前收到的表决票", entryPage(p.Number)
-	case p.State == ballot.Open:
-		d.Title, d.Note = "走访和录票", formatLastDay(*p.Closes)+" 24:00 截止"
-	case p.Roll == 0:
-		d.Title, d.Page = "导入清册", rollPage(p.Number)
-	case kase.NextTitle != "":
-		d.Note = "当前环节：" + kase.NextTitle
-	}
-	return []awaited.Duty{d}, nil
 }
 
 // rollPage returns the console path of the page on which a poll's roll is imported.

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
 )
@@ -94,13 +95,10 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 		return nil, err
 	}
 
-	announced := kase.StartedAt
-	for _, n := range notices {
-		if n.From.After(announced) && !n.From.After(*p.Opens) {
-			announced = n.From
-		}
+	since, err := h.findPrintableSince(ctx, kase, p, notices)
+	if err != nil {
+		return nil, err
 	}
-
 	printer, err := h.findPrinter(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -124,11 +122,32 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 		Case:        kase,
 		Page:        boardPage(p.Number),
 		Holders:     append(holdersOf(p, clerks), printer),
-		Since:       announced,
+		Since:       since,
+		HasGraceDay: true,
 		Day:         calendar.DateOf(procedure.LastMoment(*p.Opens)),
 		HasDeadline: true,
 		RemindOn:    first.AddDays(-urgentDays),
 	}}, nil
+}
+
+// findPrintableSince returns when a poll's letters became printable: with its last notice, or when its roll was frozen.
+func (h *Handlers) findPrintableSince(
+	ctx context.Context, kase record.Case, p ballot.Poll, notices []record.Notice,
+) (time.Time, error) {
+	since := kase.StartedAt
+	for _, n := range notices {
+		if n.From.After(since) && !n.From.After(*p.Opens) {
+			since = n.From
+		}
+	}
+
+	tasks, err := h.Reader.CaseTasks(ctx, p.Number)
+	for _, t := range tasks {
+		if t.Stage == consent.RollObjections.Name && t.ClosedAt != nil && t.ClosedAt.After(since) {
+			since = *t.ClosedAt
+		}
+	}
+	return since, err
 }
 
 // lettersValidSince returns when the notice of a vote was last replaced, or the zero time. Letters that were printed

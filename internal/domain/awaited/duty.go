@@ -41,6 +41,8 @@ type Duty struct {
 	// Day is the last day. If it is zero, the duty is expected one default period after Since.
 	Day         calendar.Date
 	HasDeadline bool // missing Day brings a card
+	// HasGraceDay means that the day of Since brings no reminder and no yellow card, but the request to do the work.
+	HasGraceDay bool
 	// RemindOn is the day of the one reminder before the deadline. If it is zero, the reminder comes with the usual
 	// warning (the "yellow card"), one working day before the deadline.
 	RemindOn calendar.Date
@@ -124,6 +126,8 @@ func (d Duty) Rung(cal *calendar.Calendar, now time.Time) procedure.Rung {
 		return procedure.RungEscalate
 	case d.IsLate(now):
 		return procedure.RungRed
+	case d.HasGraceDay && calendar.DateOf(now) == calendar.DateOf(d.Since):
+		return ""
 	case day == d.Day:
 		return procedure.RungDue
 	case cal.WorkdaysBetween(day, d.Day.AddDays(-1)) == 0:

@@ -43,7 +43,7 @@ const (
 func expectVotes(cov sim.Coverage) {
 	for _, key := range []string{
 		voteExtended, votePetition, voteCoolOff, rollCorrected, daysChosen, countHeld, sheetSetAside, voteHeldAgain,
-		clerkNamed, clerkEnded,
+		clerkNamed, clerkEnded, clerkAnswered,
 	} {
 		cov[key] += 0
 	}
@@ -101,6 +101,8 @@ type consentPoll struct {
 
 	objections []string // without an answer
 	upheld     bool     // an objection to the result was upheld
+
+	clerk *sim.Actor // whoever was last named as the clerk
 }
 
 func driveConsent(c *sim.Case) sim.Driver {
@@ -179,6 +181,8 @@ func (p *consentPoll) poll() ballot.Poll {
 }
 
 func (p *consentPoll) answer(turn *sim.Turn) {
+	defer p.letClerkAnswer(turn)
+
 	world := p.W
 	switch turn.Task.Stage {
 	case "advice":

@@ -5,6 +5,8 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/test/sim"
 )
 
@@ -12,6 +14,8 @@ import (
 const (
 	clerkNamed = "consent/clerk-named"
 	clerkEnded = "consent/clerk-ended"
+
+	clerkAnswered = "consent/clerk-answered"
 )
 
 func (p *consentPoll) clerksPath() string { return "/cases/" + p.Number + "/clerks" }
@@ -37,10 +41,40 @@ func (p *consentPoll) changeClerk() {
 		return
 	}
 	p.W.Coverage.Reach(reached)
+	p.clerk = clerk
 	if p.hasClerk(clerk) == wasClerk {
 		p.Failf("consent.clerk", "the organiser has set the clerks to %v, and nothing has changed", users)
 	}
 	if clerk.Post(p.clerksPath(), sim.Object{"users": []string{}}).OK() {
 		p.Failf("consent.clerk-names", "%s changes the clerks, and is not the organiser", clerk.Name)
+	}
+}
+
+// letClerkAnswer often gives a turn to the clerk, if her page offers the chosen answer. It holds that she is offered no
+// decision.
+func (p *consentPoll) letClerkAnswer(turn *sim.Turn) {
+	if p.clerk == nil || turn.Task.Holder.User != "" || turn.Task.Holder.Role != p.Case.Case.InitiatorRole {
+		return
+	}
+	var page cases.TaskDetail
+	if r := p.clerk.Get("/tasks/" + turn.Task.ID); r.OK() {
+		r.Into(&page)
+	}
+	if page.Task.For != "" { // she is the organiser's deputy
+		return
+	}
+
+	for _, offer := range page.Actions {
+		if offer.Action != procedure.ActAnswer || !offer.Allowed {
+			continue
+		}
+		isClerical := slices.Contains([]string{"roll", "roll-objections", "second-entry", "count"}, turn.Task.Stage)
+		if !isClerical || offer.Answer == consent.FreezeUncorrected {
+			p.Failf("consent.clerk-decides", "the clerk may answer %s to %s", offer.Answer, turn.Task.Stage)
+		}
+		if offer.Answer == turn.Answer && p.W.Chance(70) {
+			turn.By = p.clerk
+			p.W.Coverage.Reach(clerkAnswered)
+		}
 	}
 }

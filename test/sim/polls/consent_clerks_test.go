@@ -6,8 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -42,10 +44,49 @@ func TestAClericalTaskGoesBackWhenTheClerksRightsEnd(t *testing.T) {
 		}
 
 		require.Contains(t, sim.RecordOf(p.Case), "已不再担任本件经办人")
+		require.NotContains(t, sim.RecordOf(p.Case), "经办人，应当回避")
 		w.LoseEngine()
 		p.changeClerk()
 		p.changeClerk()
 		require.Positive(t, w.Coverage[clerkEnded])
+		sim.StepTo(p.Case, "witness")
+	})
+}
+
+func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
+	t.Parallel()
+	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
+		p := fileVote(w, aim, sim.Object{"counting": "household", "version": 3})
+		withoutDetours(p.Case, "roll")
+		sim.StepTo(p.Case, "roll")
+		clerk := w.Appoint(p.Case.Case.Unit, procedure.GridWorker)
+		p.organiser().Post(p.clerksPath(), sim.Object{"users": []string{clerk.User}}).Must()
+
+		w.Housekeep()
+		w.Housekeep()
+		require.Len(t, sim.MessagesOf(clerk, notify.Opened), 1)
+		p.importRoll()
+
+		for _, step := range []struct {
+			stage  string
+			answer procedure.Answer
+		}{{"roll", procedure.Publish}, {"roll-objections", procedure.Submit}} {
+			task := sim.OpenTask(sim.StepTo(p.Case, step.stage), step.stage)
+			sim.SendAnswer(p.Case, step.stage, step.answer, sim.Reply{By: clerk}).Must()
+			require.Equal(t, clerk.User, p.TaskByID(task.ID).ActorUser)
+			require.Contains(t, p.TaskByID(task.ID).ActorName, "（经办人）")
+			w.LoseEngine()
+		}
+
+		var duties []cases.DutyView
+		clerk.Get("/duties").Must().Into(&duties)
+		letters := slicex.First(duties, func(d cases.DutyView) bool { return d.Title == "打印表决通知信" })
+		require.NotEmpty(t, letters.Day)
+		require.Empty(t, letters.Card, "the letters have only just become printable")
+
+		p.changeClerk()
+		withoutDetours(p.Case, "count")
 		sim.StepTo(p.Case, "witness")
 	})
 }

@@ -1,0 +1,110 @@
+package api_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/features/polls/pollstest"
+	"gongzhi/internal/cases"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
+	"gongzhi/procedure/slicex"
+	"gongzhi/server/servertest"
+)
+
+const organisersTask = servertest.PollNumber + ".90"
+
+var directorsPost = procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}
+
+// openTask records a task of a stage, with the id organisersTask.
+func openTask(w *pollstest.Voting, stage procedure.Stage, holder procedure.Holder) {
+	w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{
+		Task:    organisersTask,
+		Stage:   stage.Name,
+		Title:   stage.Title,
+		Round:   1,
+		Options: stage.Options,
+		Holder:  holder,
+	})
+}
+
+// allowedOnTask returns the answers and other actions that a user may take on organisersTask, except a reminder.
+func allowedOnTask(w *pollstest.Voting, login string) []string {
+	task := servertest.ReadOK[cases.TaskDetail](w.T, w.As(login).Do(http.MethodGet, "/tasks/"+organisersTask, nil))
+	return slicex.FilterMap(task.Actions, func(a cases.ActionView) (string, bool) {
+		return string(a.Action) + ":" + string(a.Answer), a.Allowed && a.Action != procedure.ActUrge
+	})
+}
+
+func TestAClerkMayOnlyAnswerTheTasksThatDecideNothing(t *testing.T) {
+	t.Parallel()
+	street := procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
+	for name, c := range map[string]struct {
+		stage  procedure.Stage
+		holder procedure.Holder
+		want   []string
+	}{
+		"the roll":            {consent.Roll, directorsPost, []string{"answer:publish"}},
+		"the announcement":    {consent.Scheme, directorsPost, nil},
+		"the final result":    {consent.Settle, directorsPost, nil},
+		"the deliberation":    {consent.Deliberation, directorsPost, nil},
+		"a task of another's": {consent.Roll, street, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+			openTask(w, c.stage, c.holder)
+			require.ElementsMatch(t, c.want, allowedOnTask(w, worker))
+		})
+	}
+}
+
+func TestAClerkDoesNotFreezeARollAgainstAnUpheldObjection(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	openTask(w, consent.RollObjections, directorsPost)
+
+	body := map[string]any{"action": "answer", "answer": consent.FreezeUncorrected, "opinion": "不再更正"}
+	refused := w.As(worker).Do(http.MethodPost, "/tasks/"+organisersTask+"/actions", body)
+	servertest.RefusedWith(t, refused, 403, "clerk.decision")
+}
+
+func TestOnlyAPresentClerkWhoMayReadTheRollAnswers(t *testing.T) {
+	t.Parallel()
+	former := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	nameClerks(former)
+	limited := withClerk(pollstest.Preparing(t))
+
+	for _, w := range []*pollstest.Voting{former, limited} {
+		openTask(w, consent.Roll, directorsPost)
+		require.Empty(t, allowedOnTask(w, worker))
+		require.Empty(t, w.DutiesOf(worker))
+	}
+}
+
+func TestAClerksTaskIsHerNextStep(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	openTask(w, consent.Roll, directorsPost)
+
+	duties := w.DutiesOf(worker)
+	require.Len(t, duties, 1)
+	require.Equal(t, "核定清册", duties[0].Title)
+	require.False(t, duties[0].Optional)
+	require.Equal(t, duties[0].Page, board(w, worker).Next.Link)
+	desk := servertest.ReadOK[cases.PreparationDesk](t, w.As(worker).Do(http.MethodGet, "/preparations", nil))
+	require.Empty(t, desk.Tasks, "she needs no draft")
+}
+
+func TestAClerkIsOfferedToDraftADecision(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	openTask(w, consent.Scheme, directorsPost)
+
+	next := board(w, worker).Next
+	require.Equal(t, "代拟意见", next.Label)
+	require.Contains(t, next.Why, "办理「方案」")
+	require.True(t, w.DutiesOf(worker)[0].Optional)
+}

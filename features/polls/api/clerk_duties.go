@@ -1,0 +1,126 @@
+package api
+
+import (
+	"context"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+)
+
+// This file tells the clerks of a poll (see clerks.go) what is next, and the organiser what their work has moved.
+
+// listClerkDuties returns a duty of the clerks for each of the organiser's tasks that they may answer. Without such a
+// task, it returns an optional duty that shows them what is next.
+func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
+	clerks, err := h.loadClerks(ctx, kase, p)
+	if err != nil || len(clerks) == 0 {
+		return nil, err
+	}
+	tasks, err := h.Cases.TasksOpenToClerks(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+
+	// listEntryDuties asks for second entries, and only those who may make them.
+	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage })
+	holders := holdersOf(p, clerks)
+	if len(tasks) == 0 {
+		return []awaited.Duty{newStandingDuty(kase, p, holders)}, nil
+	}
+	return slicex.Map(tasks, func(t record.Task) awaited.Duty { return newTaskDuty(kase, p, t, holders) }), nil
+}
+
+// newTaskDuty returns the duty of the clerks to answer a task of the organiser, by the task's deadline.
+func newTaskDuty(kase record.Case, p ballot.Poll, t record.Task, clerks []procedure.Holder) awaited.Duty {
+	d := awaited.Duty{
+		Key:         "poll/" + p.Number + "/task/" + t.ID,
+		Title:       t.Title,
+		Case:        kase,
+		Page:        casePage(p.Number) + "?act=" + url.QueryEscape(t.ID),
+		Holders:     clerks,
+		Since:       t.OpenedAt,
+		HasGraceDay: true,
+		Unreported:  true, // the delay is reported once, as that of the task
+	}
+
+	if day, err := calendar.ParseDate(t.Day); err == nil {
+		d.Day, d.HasDeadline = day, true
+	}
+
+	switch {
+	case p.Entering:
+		d.Page, d.Note = entryPage(p.Number), "请先录入截止前收到的表决票"
+		d.Announced = hasLateEntry(p) // by notifyLateEntry
+	case p.Roll == 0:
+		d.Page, d.Note = rollPage(p.Number), "请先导入清册"
+	}
+	return d
+}
+
+// newStandingDuty returns the optional duty that leads the clerks to the poll.
+func newStandingDuty(kase record.Case, p ballot.Poll, clerks []procedure.Holder) awaited.Duty {
+	d := awaited.Duty{
+		Key:      "poll/" + p.Number + "/clerk",
+		Title:    "经办表决",
+		Case:     kase,
+		Page:     boardPage(p.Number),
+		Holders:  clerks,
+		Since:    kase.StartedAt,
+		Optional: true,
+	}
+
+	switch {
+	case p.Entering:
+		d.Title, d.Page = "录入截止前收到的表决票", entryPage(p.Number)
+	case p.State == ballot.Open:
+		d.Title, d.Note = "走访和录票", formatLastDay(*p.Closes)+" 24:00 截止"
+	case p.Roll == 0:
+		d.Title, d.Page = "导入清册", rollPage(p.Number)
+	case kase.NextTitle != "":
+		d.Note = "当前环节：" + kase.NextTitle
+	}
+	return d
+}
+
+func casePage(number string) string { return "/cases/" + url.PathEscape(number) }
+
+// findClerkStep returns the next step of a clerk who has no task to answer, or nil.
+func findClerkStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights) *NextStep {
+	if p.Roll == 0 && may.Import {
+		return &NextStep{Label: "导入清册", Link: rollPage(p.Number)}
+	}
+
+	i := slices.IndexFunc(tasks, func(t cases.OpenTask) bool { return t.Preparable })
+	if i < 0 {
+		return nil
+	}
+	return &NextStep{
+		Label: "代拟意见",
+		Link:  casePage(p.Number) + "?prepare=" + url.QueryEscape(tasks[i].ID),
+		Why:   "等待" + tasks[i].Holder.Post() + "办理「" + tasks[i].Title + "」。您可代拟意见，交其签发。",
+	}
+}
+
+// notifyOfNewDisplay tells the organiser that the roll which the caller has imported must be displayed anew, if the
+// caller is a clerk and a display has begun. shown is its beginning.
+func (h *Handlers) notifyOfNewDisplay(ctx context.Context, m loadedPoll, version int, shown time.Time) error {
+	if !m.isClerk || shown.IsZero() {
+		return nil
+	}
+
+	message := h.newMessage(m.kase, "redisplay."+strconv.Itoa(version), organiserOf(m.kase))
+	message.Subject = "清册须重新公示"
+	message.Remark = "经办人" + m.actor.Name + "重新导入了清册，公示期重新计算，表决时间可能因此推迟。请在表决看板查看。"
+	message.Page = boardPage(m.poll.Number)
+	return h.Messages.QueueMessages(ctx, []notify.Message{message})
+}

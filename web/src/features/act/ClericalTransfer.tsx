@@ -49,7 +49,7 @@ export function Receivers({ of, value, onChange }: Omit<Props, "task"> & { of: S
       <Select<string>
         id="target"
         placeholder="选择同事"
-        notFoundContent="暂无能办理本待办的同事"
+        notFoundContent={able.length > 0 ? "能办理本待办的同事中没有此人" : "暂无能办理本待办的同事"}
         virtual={false}
         showSearch={{ optionFilterProp: "label" }}
         value={chosen?.user}
@@ -64,7 +64,7 @@ export function Receivers({ of, value, onChange }: Omit<Props, "task"> & { of: S
           </Checkbox>
           <p className="muted">
             {value.name_clerk
-              ? "经办人可办理清册、通知信、走访和录票，无法查看已计入的表决意见。可随时在办件页终止。"
+              ? "经办人可办理清册、通知信、走访、录票和计票，无法查看已计入的表决意见。可随时在办件页终止。"
               : `不指定为经办人的，${chosen.name}无法办理本待办。`}
           </p>
         </>

@@ -30,6 +30,7 @@ import "./case.css";
 
 const CaseFlow = lazy(() => import("../flow/CaseFlow"));
 const Clerks = lazy(() => import("../clerks/Clerks"));
+const DrafterOffer = lazy(() => import("../clerks/Clerks").then((m) => ({ default: m.DrafterOffer })));
 const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
 
 export function Component() {
@@ -87,6 +88,11 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   return (
     <>
       <Head detail={detail} onAct={setActing} onCorrect={() => set({ correct: anyField })} />
+      {detail.procedure.clerks && (
+        <Suspense>
+          <DrafterOffer number={detail.case.number} />
+        </Suspense>
+      )}
       <Summary detail={detail} />
       <div className={tab === "flow" ? "case-columns case-wide" : "case-columns"}>
         <div className="case-side">

@@ -3,10 +3,12 @@ import { useState } from "react";
 import { Link } from "react-router";
 import type { ActionOffer, CaseDetail, Task } from "../../api/types";
 import { Slot } from "../../app/Slot";
+import { useMe } from "../../app/session";
 import { ActingTag } from "../../components/Tags";
 import { Todo } from "../../components/Todo";
 import { isOpen } from "../../lib/answers";
 import { answersOf } from "../act/actions";
+import { TasksToPrepare } from "./TasksToPrepare";
 
 interface Props {
   detail: CaseDetail;
@@ -19,6 +21,8 @@ const listed = 4;
 /** What the user has to do in the case and in its child cases, and the steps that he may take if they are needed. */
 export function MyTasks({ detail, onAct }: Props) {
   const [all, setAll] = useState(false);
+  const me = useMe().user.id;
+  const wasClerk = detail.clerks?.some((clerk) => clerk.user === me);
   const mine = detail.tasks.filter((t) => t.my && isOpen(t));
   // An amendment that has been opened is optional for the case, but its holder has to finish it.
   const isOffer = (t: Task) => t.optional && !detail.actions.some((a) => a.action === "amend" && a.stage === t.stage);
@@ -43,6 +47,7 @@ export function MyTasks({ detail, onAct }: Props) {
             </button>
           </li>
         )}
+        {wasClerk && <TasksToPrepare detail={detail} />}
         <Slot name="caseTodos" props={{ detail }} />
         {optional.length > 0 && (
           <li className="todo todo-optional">

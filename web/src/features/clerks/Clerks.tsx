@@ -2,6 +2,7 @@ import { Alert, Button, Popconfirm, Select } from "antd";
 import { useId } from "react";
 import type { Schemas } from "../../api/types";
 import { Failure } from "../../components/Loaded";
+import { clerkRights } from "../../lib/clerks";
 import { moment } from "../../lib/dates";
 import { actorTitle, withRemark } from "../../lib/names";
 import { useClerks, useDrafter, useNameClerks } from "./api";
@@ -14,7 +15,6 @@ export default function Clerks({ number }: { number: string }) {
   const query = useClerks(number);
   const view = query.data;
   const name = useNameClerks(number);
-  const drafter = useDrafter(number, Boolean(view?.may_name) && view?.clerks.length === 0);
   if (!view) {
     return query.error ? <Failure error={query.error} onRetry={() => query.refetch()} /> : null;
   }
@@ -26,14 +26,11 @@ export default function Clerks({ number }: { number: string }) {
   const former = view.clerks.filter((c) => !c.active);
   const named = active.map((c) => c.user);
   const candidates = (view.candidates ?? []).filter((c) => !named.includes(c.user));
-  const suggested = view.clerks.length === 0 ? candidates.find((c) => c.user === drafter) : undefined;
   return (
     <section className="panel panel-pad stack" aria-labelledby={title}>
       <h2 id={title}>经办人</h2>
       {view.limit && <Alert type="info" showIcon title={view.limit} />}
-      {active.length === 0 && view.may_name && !view.limit && (
-        <p className="muted">可指定同事办理清册、通知信、走访和录票，并代拟意见。经办人无法查看已计入的表决意见。</p>
-      )}
+      {view.may_name && !view.limit && <p className="muted">{clerkRights}</p>}
       {active.map((c) => (
         <div key={c.user} className="row">
           <strong>{withRemark(c.name, c.post)}</strong>
@@ -55,14 +52,9 @@ export default function Clerks({ number }: { number: string }) {
       ))}
       {view.may_name && candidates.length > 0 && (
         <div className="row">
-          {suggested && (
-            <Button loading={name.isPending} onClick={() => name.mutate([suggested.user])}>
-              指定代拟人{suggested.name}
-            </Button>
-          )}
           <Select<string | null>
             aria-label="指定经办人"
-            placeholder={suggested || active.length > 0 ? "指定其他同事" : "指定经办人"}
+            placeholder={active.length > 0 ? "指定其他同事" : "指定经办人"}
             value={null}
             disabled={name.isPending}
             virtual={false}
@@ -88,6 +80,30 @@ export default function Clerks({ number }: { number: string }) {
       )}
     </section>
   );
+}
+
+/** Asks whoever has signed a colleague's draft (代拟) to name her as the clerk, as long as the case has had none. */
+export function DrafterOffer({ number }: { number: string }) {
+  const view = useClerks(number).data;
+  const name = useNameClerks(number);
+  const isOpen = Boolean(view?.may_name && view.clerks.length === 0 && !view.limit);
+  const login = useDrafter(number, isOpen);
+  const drafter = view?.candidates?.find((c) => c.user === login);
+  if (!isOpen || !drafter) {
+    return null;
+  }
+
+  const offer = (
+    <div className="stack">
+      <p>{clerkRights}</p>
+      <div>
+        <Button type="primary" loading={name.isPending} onClick={() => name.mutate([drafter.user])}>
+          指定{drafter.name}为经办人
+        </Button>
+      </div>
+    </div>
+  );
+  return <Alert type="warning" showIcon title={`本件由${drafter.name}代拟，尚未指定经办人`} description={offer} />;
 }
 
 /** Says who named a clerk and when, and who ended it. */

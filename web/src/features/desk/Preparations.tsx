@@ -1,16 +1,13 @@
-import { useQuery } from "@tanstack/react-query";
-import { Button, Drawer, Popconfirm } from "antd";
+import { Button, Popconfirm } from "antd";
 import { useState } from "react";
 import { Link, useNavigate } from "react-router";
-import { api, dataAs, once } from "../../api/client";
+import { api, once } from "../../api/client";
 import { type Preparation, preparationsKey, usePreparations } from "../../api/preparations";
-import type { CaseDetail } from "../../api/types";
 import { useButtonWrite } from "../../api/useWrite";
 import { useMe } from "../../app/session";
-import { Failure, Loaded } from "../../components/Loaded";
+import { Failure } from "../../components/Loaded";
 import { moment, shortDay } from "../../lib/dates";
-import { useDrawerSize } from "../act/ActDrawer";
-import { ActForm } from "../act/ActForm";
+import { PreparationDrawer } from "../act/PreparationDrawer";
 import "./preparations.css";
 
 /** Lists the forms and answers that the user, as an assistant or a clerk, drafts for colleagues to submit (代拟). */
@@ -57,7 +54,7 @@ export function Preparations() {
           </ul>
         </section>
       )}
-      <AnswerDrawer task={opened} onClose={() => setOpened(undefined)} />
+      <PreparationDrawer task={opened} onClose={() => setOpened(undefined)} />
     </>
   );
 }
@@ -98,42 +95,5 @@ function Item({ of: p, onOpen }: { of: Preparation; onOpen: () => void }) {
         </div>
       )}
     </li>
-  );
-}
-
-function AnswerDrawer({ task, onClose }: { task?: string; onClose: () => void }) {
-  const size = useDrawerSize(true);
-  return (
-    <Drawer
-      open={Boolean(task)}
-      onClose={onClose}
-      size={size}
-      className="act-drawer"
-      title="代拟意见"
-      destroyOnHidden
-      mask={{ closable: false }}
-    >
-      {task && <Answer key={task} task={task} onClose={onClose} />}
-    </Drawer>
-  );
-}
-
-function Answer({ task, onClose }: { task: string; onClose: () => void }) {
-  const query = useQuery({
-    queryKey: ["preparation", task],
-    gcTime: 0,
-    queryFn: () => dataAs<CaseDetail>(api.GET("/api/v1/tasks/{id}/preparation", { params: { path: { id: task } } })),
-  });
-  return (
-    <Loaded query={query} rows={8}>
-      {(detail) => {
-        const offers = detail.actions.filter((a) => a.task === task && a.action === "answer");
-        return offers.length > 0 ? (
-          <ActForm detail={detail} offers={offers} preparing onDone={onClose} onClose={onClose} />
-        ) : (
-          <p>本待办已办理完毕。</p>
-        );
-      }}
-    </Loaded>
   );
 }

@@ -28,7 +28,7 @@ it("offers to name only a receiver who needs it, and says why another cannot rec
 });
 
 it("does not hand a task to somebody who is left without the right to do it", () => {
-  const offer = { needs: { target: true, clerical: true } };
+  const offer = { needs: { target: true, clerical: true, attachment: false, opinion: false } };
   const target = { unit: "0101", user: "li" };
   expect(missingIn(offer, { target, name_clerk: false }, 0)).toHaveLength(1);
   expect(missingIn(offer, { target, name_clerk: true }, 0)).toEqual([]);

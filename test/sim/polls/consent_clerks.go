@@ -50,7 +50,7 @@ func (p *consentPoll) changeClerk() {
 	}
 }
 
-// letClerkAnswer often gives a turn to the clerk, if her page offers the chosen answer. It holds that she is offered no
+// letClerkAnswer gives a turn to the clerk, if her page offers the chosen answer. It holds that she is offered no
 // decision.
 func (p *consentPoll) letClerkAnswer(turn *sim.Turn) {
 	if p.clerk == nil || turn.Task.Holder.User != "" || turn.Task.Holder.Role != p.Case.Case.InitiatorRole {
@@ -72,7 +72,7 @@ func (p *consentPoll) letClerkAnswer(turn *sim.Turn) {
 		if !isClerical || offer.Answer == consent.FreezeUncorrected {
 			p.Failf("consent.clerk-decides", "the clerk may answer %s to %s", offer.Answer, turn.Task.Stage)
 		}
-		if offer.Answer == turn.Answer && p.W.Chance(70) {
+		if offer.Answer == turn.Answer {
 			turn.By = p.clerk
 			p.W.Coverage.Reach(clerkAnswered)
 		}

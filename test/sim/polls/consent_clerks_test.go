@@ -63,9 +63,11 @@ func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
 		clerk := w.Appoint(p.Case.Case.Unit, procedure.GridWorker)
 		p.organiser().Post(p.clerksPath(), sim.Object{"users": []string{clerk.User}}).Must()
 
-		w.Housekeep()
-		w.Housekeep()
-		require.Len(t, sim.MessagesOf(clerk, notify.Opened), 1)
+		requests := func() string {
+			require.NoError(t, w.Program.Remind(t.Context()))
+			return strings.Join(sim.MessagesOf(clerk, notify.Opened), "\n")
+		}
+		require.Contains(t, requests(), "核定清册")
 		p.importRoll()
 
 		for _, step := range []struct {
@@ -73,6 +75,7 @@ func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
 			answer procedure.Answer
 		}{{"roll", procedure.Publish}, {"roll-objections", procedure.Submit}} {
 			task := sim.OpenTask(sim.StepTo(p.Case, step.stage), step.stage)
+			require.Equal(t, 1, strings.Count(requests(), task.Title))
 			sim.SendAnswer(p.Case, step.stage, step.answer, sim.Reply{By: clerk}).Must()
 			require.Equal(t, clerk.User, p.TaskByID(task.ID).ActorUser)
 			require.Contains(t, p.TaskByID(task.ID).ActorName, "（经办人）")
@@ -84,9 +87,23 @@ func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
 		letters := slicex.First(duties, func(d cases.DutyView) bool { return d.Title == "打印表决通知信" })
 		require.NotEmpty(t, letters.Day)
 		require.Empty(t, letters.Card, "the letters have only just become printable")
+		require.Contains(t, requests(), letters.Title)
+	})
+}
 
+func TestAClerkTakesAVoteOfVersion2ToTheWitness(t *testing.T) {
+	t.Parallel()
+	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
+		p := fileVote(w, aim, sim.Object{"counting": "household", "version": 2})
+		withoutDetours(p.Case, "roll", "scheme", "count")
+		sim.StepTo(p.Case, "roll")
 		p.changeClerk()
-		withoutDetours(p.Case, "count")
-		sim.StepTo(p.Case, "witness")
+
+		for _, stage := range []string{"roll", "scheme", "count"} {
+			task := sim.OpenTask(sim.StepTo(p.Case, stage), stage)
+			sim.StepUntil(p.Case, func() bool { return !p.At(stage) })
+			require.Equal(t, stage != "scheme", p.TaskByID(task.ID).ActorUser == p.clerk.User, stage)
+		}
 	})
 }

@@ -1,6 +1,6 @@
 import { Segmented, Select } from "antd";
+import { useProcedure, useProcedures } from "../../api/procedures";
 import { cardOptions, FilterTag, SelectFilter, TextFilter, UnitFilter } from "../../components/Filters";
-import { useProcedure, useProcedures } from "../launch/api";
 import { useIncidentCounts } from "../ops/api";
 import { incidentStates } from "../ops/incidents";
 

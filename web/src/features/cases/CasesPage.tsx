@@ -1,6 +1,7 @@
 import { Checkbox, Select, Tag } from "antd";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
+import { useProcedures } from "../../api/procedures";
 import { ExportButton } from "../../components/ExportButton";
 import { cardOptions, SelectFilter, TextFilter, UnitFilter } from "../../components/Filters";
 import { LinkButton } from "../../components/LinkButton";
@@ -10,7 +11,6 @@ import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
 import { useUnitName } from "../../components/useUnitName";
 import { compact, oneOf } from "../../lib/filters";
-import { useProcedures } from "../launch/api";
 import { useOperates } from "../ops/api";
 import { batchLink } from "../ops/batchLink";
 import { AlterationNote } from "./AlterationNote";

@@ -1,5 +1,5 @@
+import { useProcedure } from "../../api/procedures";
 import { tags } from "../../lib/names";
-import { useProcedure } from "../launch/api";
 import type { Difference } from "./types";
 
 /** Spells out the letter with which the server marks how certain a legal basis is. */

@@ -1,7 +1,7 @@
+import { useProcedure, useProcedures } from "../../api/procedures";
 import { DayInput } from "../../components/DayInput";
 import { Loaded } from "../../components/Loaded";
 import { MoneyInput } from "../../components/MoneyInput";
-import { useProcedure, useProcedures } from "../launch/api";
 import { useEditor } from "./context";
 import { CheckField, FormRow, NumberField, Part, SelectField, TextField } from "./controls";
 import { fieldOptions } from "./labels";

@@ -2,12 +2,12 @@ import { DatePicker, Form, Select } from "antd";
 import dayjs, { type Dayjs } from "dayjs";
 import { api, once } from "../../api/client";
 import { keys } from "../../api/keys";
+import { useProcedures } from "../../api/procedures";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { CreateModal } from "../../components/CreateModal";
 import { UserSelect } from "../../components/UserSelect";
 import { dayFormats } from "../../lib/dates";
-import { useProcedures } from "../launch/api";
 
 interface Values {
   to: string;

@@ -2,6 +2,7 @@ import { Button } from "antd";
 import { useState } from "react";
 import { api, once } from "../../api/client";
 import { keys } from "../../api/keys";
+import { useProcedures } from "../../api/procedures";
 import type { Delegation } from "../../api/types";
 import { useButtonWrite } from "../../api/useWrite";
 import { useToday } from "../../app/now";
@@ -10,7 +11,6 @@ import { EmptyState, Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
 import { useRead } from "../../components/useRead";
 import { daySpan, moment } from "../../lib/dates";
-import { useProcedures } from "../launch/api";
 import { DelegationForm } from "./DelegationForm";
 import "./delegations.css";
 

@@ -1,4 +1,5 @@
 import { Select, Tabs } from "antd";
+import { useProcedures } from "../../api/procedures";
 import { requiredTasks } from "../../app/firstPage";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
@@ -8,7 +9,6 @@ import { LinkButton } from "../../components/LinkButton";
 import { useFilters } from "../../components/useFilters";
 import { longDay } from "../../lib/dates";
 import { oneOf } from "../../lib/filters";
-import { useProcedures } from "../launch/api";
 import { useDuties, useTasks } from "./api";
 import { CopyList } from "./CopyList";
 import { DueCounts } from "./DueCounts";

@@ -2,11 +2,12 @@ import { Button } from "antd";
 import { Link } from "react-router";
 import { api, once } from "../../api/client";
 import { keys } from "../../api/keys";
+import { useProcedures } from "../../api/procedures";
 import type { Draft } from "../../api/types";
 import { useButtonWrite } from "../../api/useWrite";
 import { ConfirmRemoval } from "../../components/ConfirmRemoval";
 import { moment } from "../../lib/dates";
-import { useDrafts, useProcedures } from "./api";
+import { useDrafts } from "./api";
 
 /** Lists the user's drafts. Hidden while there are none. */
 export function DraftList() {

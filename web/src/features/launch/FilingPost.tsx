@@ -1,9 +1,9 @@
 import { App, Select } from "antd";
 import { errorMessage } from "../../api/errors";
+import { useProcedures } from "../../api/procedures";
 import type { Me } from "../../api/types";
 import { useMe, useSwitchPost } from "../../app/session";
 import { appointments } from "../../lib/posts";
-import { useProcedures } from "./api";
 
 type Post = Me["active"];
 

@@ -6,6 +6,7 @@ import { api, data } from "../../api/client";
 import { awaitCommand } from "../../api/command";
 import { ApiError, errorMessage } from "../../api/errors";
 import { formOfPreparation, type Preparation, refOf } from "../../api/preparations";
+import { useProcedures } from "../../api/procedures";
 import type { Draft, FormData, Procedure } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { refresh } from "../../app/live";
@@ -21,7 +22,7 @@ import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../.
 import { draftOfFiling, typingOfFiling } from "../../lib/typing";
 import { useProposals, useTyping } from "../../lib/useTyping";
 import { FormForecast } from "../forecast/FormForecast";
-import { useCheck, useProcedures } from "./api";
+import { useCheck } from "./api";
 import { findingsOfBlank } from "./blankForm";
 import { CheckPanel } from "./CheckPanel";
 import { CopyLast } from "./CopyLast";

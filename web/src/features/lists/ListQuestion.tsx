@@ -1,10 +1,10 @@
 import { ApiError } from "../../api/errors";
+import { useProcedures } from "../../api/procedures";
 import type { ListAnswer } from "../../api/types";
 import { LinkButton } from "../../components/LinkButton";
 import { ListHits } from "../../components/ListHits";
 import { Failure } from "../../components/Loaded";
 import { SearchField } from "../../components/SearchField";
-import { useProcedures } from "../launch/api";
 import { useListAnswer } from "./api";
 
 interface Props {

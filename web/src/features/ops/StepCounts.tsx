@@ -3,6 +3,7 @@ import { useMemo } from "react";
 import { Link } from "react-router";
 import { api, data } from "../../api/client";
 import { keys } from "../../api/keys";
+import { useProcedures } from "../../api/procedures";
 import { Loaded } from "../../components/Loaded";
 import { LoadedPages } from "../../components/LoadedList";
 import { CardTag } from "../../components/Tags";
@@ -14,7 +15,6 @@ import { compact } from "../../lib/filters";
 import { Below } from "../flow/Below";
 import { FlowPicture } from "../flow/FlowPicture";
 import { toPicture } from "../flow/fromServer";
-import { useProcedures } from "../launch/api";
 
 /** Shows how many open and late cases stand on each step of a procedure, and lists those of the selected step. */
 export default function StepCounts() {

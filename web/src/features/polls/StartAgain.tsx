@@ -1,8 +1,8 @@
 import { Button } from "antd";
 import { Link } from "react-router";
+import { useProcedure, useProcedures } from "../../api/procedures";
 import type { CaseProps } from "../../app/feature";
 import { useCase } from "../../components/useCase";
-import { useProcedure, useProcedures } from "../launch/api";
 import { canStartAgain, formToStartAgain } from "./again";
 import { useBoard } from "./api";
 

@@ -1,5 +1,6 @@
 import { Select } from "antd";
 import dayjs from "dayjs";
+import { useProcedures } from "../../api/procedures";
 import type { Performance } from "../../api/types";
 import { useToday } from "../../app/now";
 import { Columns } from "../../components/Columns";
@@ -11,7 +12,6 @@ import { PageHead } from "../../components/PageHead";
 import { PrintButton } from "../../components/PrintButton";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
-import { useProcedures } from "../launch/api";
 import { AlteredCases } from "./AlteredCases";
 import { WarnedPayments } from "./WarnedPayments";
 import { type ReportFilter, usePerformance, workbookLink } from "./api";

@@ -39,7 +39,7 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 
 	isPaused := e.Type == procedure.ClockPaused
 	isMoved := isPaused || d.Deadline.Open || d.Deadline.Due.After(was.Deadline.Due)
-	if isMoved {
+	if isMoved && !f.isAnnouncedExtension(e, was) {
 		f.noteAlteration(e, record.AlteredDeadline)
 	}
 
@@ -63,6 +63,12 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 	}
 
 	return nil
+}
+
+// isAnnouncedExtension reports whether e is the workflow's own extension of a period that only has to pass, such as a
+// voting period with too few ballots. That follows a published rule, so no person has altered anything.
+func (f *fold) isAnnouncedExtension(e procedure.Event, d record.Deadline) bool {
+	return e.Type == procedure.ClockRedated && e.Actor == procedure.SystemEngine && d.OnlyRunsOut(f.c.Kind)
 }
 
 // hadRunOut reports whether the period of the clock was had passed when it got the deadline next. One that was paused

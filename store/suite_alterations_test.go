@@ -188,6 +188,18 @@ func testAlterations(t *testing.T, bundle storetest.Bundle) {
 		c.submitFor(t, bundle)
 		askAgain(c, 6, 15)
 	}
+	extendVoting := func(by procedure.Actor) func(dueCase) {
+		return func(c dueCase) {
+			voting := procedure.Clocked{
+				Clock:    procedure.VotingClock,
+				Deadline: calendar.Deadline{Anchor: inSeptember(1).Start(), Due: inSeptember(7).End()},
+			}
+			c.on(1, procedure.ClockStarted, voting)
+			voting.Deadline.Due = inSeptember(14).End()
+			c.on(8, procedure.ClockRedated, voting)
+			c.Events[len(c.Events)-1].Actor = by
+		}
+	}
 	routes := []struct {
 		name   string
 		script func(dueCase)
@@ -286,6 +298,12 @@ func testAlterations(t *testing.T, bundle storetest.Bundle) {
 			name:   "a shorter period afterwards",
 			script: func(c dueCase) { c.clock(procedure.ClockRedated, 14, 1, 8) },
 			want:   nil,
+		},
+		{name: "the announced extension of a vote", script: extendVoting(procedure.SystemEngine), want: nil},
+		{
+			name:   "a person's extension of a vote that has ended",
+			script: extendVoting(procedure.Actor{User: "ops", Unit: "XW-GV", Role: procedure.Operator}),
+			want:   []record.Alteration{moved},
 		},
 		{name: "a pause in time", script: pause(9), want: nil},
 		{name: "a pause afterwards", script: pause(12), want: []record.Alteration{moved}},

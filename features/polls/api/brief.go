@@ -40,12 +40,22 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	if result != nil {
 		addResult(b, *result)
 	}
+	isDisputed, err := h.awaitsRuling(ctx, m.poll)
+	if err != nil {
+		return err
+	}
+	if isDisputed {
+		b.Headline += pendingRuling
+	}
 	if m.poll.IsCountVoid() {
 		b.Headline = voidOutcome + "，原计票结果无效"
 	}
 	if stage == polling.RulingStage {
 		warnOfPublishedGround(b)
 		addSample(m.poll, b)
+		if err := h.addPrinters(ctx, m.poll, b); err != nil {
+			return err
+		}
 	}
 
 	warnOfSpotCheck(m.poll, stage, b)

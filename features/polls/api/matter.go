@@ -8,11 +8,12 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
 // loadMatterFacts returns facts for the summary on a case's page: the result of a vote that is counted, or the
-// turnout of one that is open.
+// turnout of one that is open, and the number of objections that await an answer.
 func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]procedure.MatterFact, error) {
 	m, err := h.loadPoll(ctx, kase.Number)
 	if procedure.AsError(err) != nil { // the workflow has not created the poll yet
@@ -21,17 +22,33 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 	if err != nil {
 		return nil, err
 	}
+
+	facts, err := h.describeStanding(ctx, m)
+	if err != nil || m.poll.State == ballot.Final || m.poll.State == ballot.Void {
+		return facts, err
+	}
+
+	objections, err := h.Store.Objections(ctx, kase.Number, "")
+	if open := slicex.Count(objections, func(o ballot.Objection) bool { return o.Answered == nil }); open > 0 {
+		facts = append(facts, procedure.MatterFact{Title: "异议", Text: fmt.Sprintf("%d 件待答复", open)})
+	}
+	return facts, err
+}
+
+// describeStanding returns the result of a vote that is counted, or the turnout of one that is open.
+func (h *Handlers) describeStanding(ctx context.Context, m loadedPoll) ([]procedure.MatterFact, error) {
 	if m.poll.IsCountVoid() {
 		return []procedure.MatterFact{{Title: "计票结果", Text: voidOutcome}}, nil
 	}
 	if result := m.poll.PublicResult(); result != nil {
-		return []procedure.MatterFact{{Title: "计票结果", Text: summarizeResult(*result)}}, nil
+		isDisputed, err := h.awaitsRuling(ctx, m.poll)
+		return []procedure.MatterFact{{Title: "计票结果", Text: summarizeResult(*result, isDisputed)}}, err
 	}
 	if m.poll.State != ballot.Open || m.poll.Platform != "" {
 		return nil, nil
 	}
 
-	totals, err := h.Store.Totals(ctx, kase.Number)
+	totals, err := h.Store.Totals(ctx, m.poll.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -44,8 +61,11 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 
 // summarizeResult returns the outcome of a vote with the head counts that decide it, for example 通过，参与 59/72
 // 人，同意 45/59 人 (passed, 59 of 72 took part, 45 of 59 agreed).
-func summarizeResult(r ballot.Result) string {
+func summarizeResult(r ballot.Result, isDisputed bool) string {
 	parts := []string{r.Verdict.Outcome.Label()}
+	if isDisputed {
+		parts[0] += pendingRuling
+	}
 	for _, t := range r.Verdict.Tests {
 		if t.Decides && t.Measure == rules.Heads {
 			parts = record.AppendOnce(parts, t.Fraction(r.Totals.Counting))

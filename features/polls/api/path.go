@@ -65,6 +65,9 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 	if poll.Result != nil {
 		result.From = calendar.DateOf(poll.Result.At).String()
 	}
+	if poll.IsCountVoid() {
+		result.Title = voidOutcome
+	}
 	opened := poll.State != ballot.Preparing
 	voted := (opened && poll.State != ballot.Open) || poll.Result != nil
 
@@ -82,7 +85,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 		// The voters' letters are printed while the notice is on display.
 		{PathStep: PathStep{Key: "letters", Title: "通知信"}, begun: mayPrint, done: letters || voted},
 		{PathStep: vote, begun: opened || (noticed == "stopped" && poll.Frozen), done: voted},
-		{PathStep: result, begun: voted, done: poll.State == ballot.Final},
+		{PathStep: result, begun: voted, done: poll.State == ballot.Final || poll.IsCountVoid()},
 	}
 
 	path := make([]PathStep, 0, len(steps))

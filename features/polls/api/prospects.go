@@ -20,6 +20,7 @@ type Prospects struct {
 	Until     *time.Time `json:"until,omitempty" doc:"the time from which the vote cannot pass, unless it has passed or is extended"`
 	Latest    *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
 	Postponed bool       `json:"postponed,omitempty" doc:"whether voting cannot begin while a correction awaits its confirmation, which text then explains"`
+	Disputed  bool       `json:"disputed,omitempty" doc:"whether the street has yet to rule on the provisional result, after the witness's disagreement, a voter's denial or another upheld objection"`
 }
 
 // pollStanding is a poll with everything that its prospects depend on.
@@ -45,12 +46,20 @@ func (v pollStanding) forecast() (*rules.Forecast, error) {
 // assessProspects returns whether, and until when, a vote can still pass.
 func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
 	p := v.poll
+	isDisputed, err := h.awaitsRuling(ctx, p)
+	if err != nil {
+		return Prospects{}, err
+	}
+
 	postponed, err := h.describePostponement(ctx, p)
 	switch {
 	case err != nil:
 		return Prospects{}, err
 	case postponed != "":
 		return Prospects{Chance: "waiting", Text: postponed, Postponed: true}, nil
+	case isDisputed:
+		text := "初步统计结果为" + outcomeLabel(p) + "，因有异议，是否有效待街道决定。"
+		return Prospects{Chance: "over", Text: text, Disputed: true}, nil
 	case p.State != ballot.Open:
 		return prospectsWhenNotOpen(p), nil
 	case p.Closes == nil:

@@ -13,6 +13,13 @@ import (
 	"gongzhi/rules"
 )
 
+// unopposed is a store without objections.
+type unopposed struct{ Store }
+
+func (unopposed) Objections(context.Context, string, string) ([]ballot.Objection, error) {
+	return nil, nil
+}
+
 // official knows the released calendar.
 type official struct{ Reader }
 
@@ -141,6 +148,7 @@ func TestProspects(t *testing.T) {
 	verdict, err := rules.Judge(p.Rule, totals)
 	require.NoError(t, err)
 	p.State, p.Result = ballot.Counted, &ballot.Result{Totals: totals, Verdict: verdict}
+	handlers.Store = unopposed{}
 	got, err := handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
 	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果为参与未达规定比例，表决不成立，异议期结束后确定。"}, got)

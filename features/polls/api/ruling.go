@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
@@ -14,6 +15,18 @@ import (
 
 // voidOutcome stands in the place of the outcome of a vote whose count is void.
 const voidOutcome = "表决无效"
+
+// pendingRuling follows the outcome of a count on which the street has yet to rule.
+const pendingRuling = "（有异议，待街道决定）"
+
+// awaitsRuling reports whether an objection to a poll's provisional result is upheld, so that the street has to rule.
+func (h *Handlers) awaitsRuling(ctx context.Context, p ballot.Poll) (bool, error) {
+	if p.State != ballot.Counted {
+		return false, nil
+	}
+	list, err := h.Store.Objections(ctx, p.Number, "result")
+	return slices.ContainsFunc(list, func(o ballot.Objection) bool { return o.Upheld }), err
+}
 
 // warnOfPublishedGround tells whoever rules on an upheld objection that the reason becomes part of a public notice.
 func warnOfPublishedGround(b *procedure.Brief) {

@@ -2,11 +2,14 @@ package api
 
 import (
 	"context"
+	"math"
 	"slices"
+	"strings"
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
@@ -94,7 +97,7 @@ func (h *Handlers) SpotCheck(ctx context.Context, in *PollPath) (*rest.Reply[Spo
 	return rest.Answer(view), nil
 }
 
-// RecordCall records what a drawn voter told the witness.
+// RecordCall records what a drawn voter told the witness, and tells the street of a denial. It is idempotent.
 func (h *Handlers) RecordCall(ctx context.Context, in *rest.CaseBody[CallInput]) (*rest.Done, error) {
 	m, err := h.loadForBallotEntry(ctx, in.Number)
 	if err != nil {
@@ -105,12 +108,16 @@ func (h *Handlers) RecordCall(ctx context.Context, in *rest.CaseBody[CallInput])
 		return nil, err
 	}
 
-	return &rest.Done{}, h.Store.RecordCall(ctx, in.Number, ballot.Call{
+	err = h.Store.RecordCall(ctx, in.Number, ballot.Call{
 		Voter:  in.Body.Voter,
 		Answer: in.Body.Answer,
 		Name:   asker.Title(),
 		At:     h.Clock.Now(),
 	})
+	if err != nil || in.Body.Answer != ballot.CallDenied {
+		return &rest.Done{}, err
+	}
+	return &rest.Done{}, h.reportDenial(ctx, m.kase, asker)
 }
 
 // findAsker returns the caller as the one who asks the drawn voters. He must be the unit's witness, or hold the
@@ -177,4 +184,26 @@ func addSample(p ballot.Poll, b *procedure.Brief) {
 		level = procedure.Warn
 	}
 	b.Findings.Add(level, "poll.sample", "", "计入的网上票共 %d 张。%s。", p.SpotCheck.Web, counts.Text())
+}
+
+// addPrinters tells the street who has held the voting codes, if a voter denies a ballot that was cast with his.
+func (h *Handlers) addPrinters(ctx context.Context, p ballot.Poll, b *procedure.Brief) error {
+	if p.SpotCheck == nil || p.SpotCheck.CountCalls().Denied == 0 {
+		return nil
+	}
+
+	runs, err := h.Store.LetterRuns(ctx, p.Number, math.MaxInt32)
+	if err != nil {
+		return err
+	}
+
+	var names []string
+	for _, run := range slices.Backward(runs) {
+		names = record.AppendOnce(names, run.Name)
+	}
+	if len(names) > 0 {
+		b.Findings.Warn("poll.printers", "",
+			"载有投票码的通知信由%s打印，打印记录见表决看板的「总览」。", strings.Join(names, "、"))
+	}
+	return nil
 }

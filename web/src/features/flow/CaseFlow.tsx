@@ -5,7 +5,7 @@ import { Loaded } from "../../components/Loaded";
 import { useCaseGraph, useForecast } from "./api";
 import { CaseTimes, TimeLinks } from "./CaseTimes";
 import { FlowPicture, type Selection } from "./FlowPicture";
-import { labelCurrentExits, type ServerGraph, toPicture } from "./fromServer";
+import { labelCurrentExits, markDisputes, type ServerGraph, toPicture } from "./fromServer";
 import { StepPanel } from "./StepPanel";
 
 /** Draws the path of a case. Below it stands the selected step, or the days, the deadlines or the forecast of the whole case. */
@@ -23,7 +23,10 @@ function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseD
   const [part, setPart] = useState(search.get("tab") ?? undefined);
   const forecast = useForecast(detail.case.number, !detail.case.closed_at && !detail.abridged).data;
   const { stages } = detail.procedure;
-  const picture = useMemo(() => toPicture(labelCurrentExits(graph, stages), forecast), [graph, stages, forecast]);
+  const picture = useMemo(
+    () => markDisputes(toPicture(labelCurrentExits(graph, stages), forecast), detail.tasks),
+    [graph, stages, forecast, detail.tasks],
+  );
   const step = graph.steps.find((s) => s.id === selected);
   const select = (id: string | undefined) => {
     setPart(undefined);

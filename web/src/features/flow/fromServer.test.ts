@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { toPicture } from "./fromServer";
+import { markDisputes, toPicture } from "./fromServer";
 
 it("ticks neither a step nor a phase that is no longer needed", () => {
   const { phases, steps } = toPicture({
@@ -9,4 +9,15 @@ it("ticks neither a step nor a phase that is no longer needed", () => {
   });
   expect(phases).toEqual([{ id: "审批", title: "审批", note: "无需办理" }]);
   expect(steps[0]).toMatchObject({ state: "stopped", note: "无需办理" });
+});
+
+it("does not tick the step of a witness who disputes the count", () => {
+  const picture = toPicture({
+    phases: [{ name: "表决" }],
+    steps: [{ id: "witness", kind: "task", title: "监票", phase: "表决", mark: { state: "done" } }],
+    edges: [],
+  });
+  const stepAfter = (answer: string) => markDisputes(picture, [{ stage: "witness", answer }]).steps[0];
+  expect(stepAfter("agree")).toMatchObject({ state: "done" });
+  expect(stepAfter("dispute")).toMatchObject({ state: "stopped", note: "有异议" });
 });

@@ -53,6 +53,15 @@ export function labelCurrentExits(graph: ServerGraph, stages: CaseDetail["proced
   return { ...graph, edges };
 }
 
+/** Returns the picture without the tick of a step that was answered with a dispute, since that confirms nothing. */
+export function markDisputes(picture: Graph, tasks: { stage: string; answer?: string }[]): Graph {
+  const isDisputed = (step: Step) => tasks.some((t) => t.stage === step.id && t.answer === "dispute");
+  const steps = picture.steps.map((step): Step => {
+    return isDisputed(step) ? { ...step, state: "stopped", note: "有异议" } : step;
+  });
+  return { ...picture, steps };
+}
+
 const stepStates: Partial<Record<string, Step["state"]>> = { done: "done", current: "now", stopped: "stopped" };
 
 /** An end without success stands in the phase of the first step that leads to it, so that its line is short. */

@@ -23,6 +23,10 @@ export function PollForecast({ board }: { board: Board }) {
 }
 
 function headline({ poll, forecast, prospects }: Board): string {
+  if (prospects.disputed) {
+    return prospects.text;
+  }
+
   switch (poll.state) {
     case "preparing":
       if (poll.platform || prospects.postponed) {

@@ -5,13 +5,22 @@ import { outcomeLabels, sheetMarks } from "../../lib/votes";
 
 type Result = NonNullable<Poll["result"]>;
 
+interface Props {
+  result: Result;
+  isVoid: boolean;
+  /** The street has yet to rule on the count. */
+  isDisputed?: boolean;
+  lawNote: string | undefined;
+}
+
 /** Shows the outcome of the count and each threshold test with its fraction. The count of a void vote has no outcome. */
-export function Verdict({ result, isVoid, lawNote }: { result: Result; isVoid: boolean; lawNote: string | undefined }) {
+export function Verdict({ result, isVoid, isDisputed, lawNote }: Props) {
   const { verdict } = result;
   return (
     <section className="panel panel-pad stack" aria-labelledby="verdict-title">
       <h2 id="verdict-title">
         {isVoid ? "表决无效，原计票结果作废" : `计票结果：${outcomeLabels[verdict.outcome] ?? verdict.outcome}`}
+        {isDisputed && "（有异议，待街道决定）"}
       </h2>
       <ul className="standings">
         {verdict.tests.map((t) => (

@@ -91,6 +91,7 @@ it("lets a named grid worker make the second entry of a paper ballot", async () 
     await vote.until("the enterer", async () => (await vote.board()).enterers?.length === 1);
   });
   await vote.ask(organiser, "POST", `/polls/${vote.number}/sheets`, { voter: "0001", choice: "yes" });
+  assert.notEqual((await openTask(organiser, vote.number, "second-entry")).holder.user, "wg0103.yu");
   await at.visit("phone", async (page) => {
     await enter(page, "wg0103.yu", `/polls/${vote.number}/paper`);
     await page.getByRole("button", { name: "0001 号" }).click();

@@ -419,8 +419,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await enter(page, canvasser, `/polls/${vote.number}/door`);
       const form = await hand(page, "入户收票", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
       await said(form, "0001 号（同意）已录入");
-      const { tasks } = await vote.ask(organiser, "GET", `/cases/${vote.number}`);
-      assert.ok(!tasks.some((t) => t.stage === "second-entry"), "the witness at the door is asked without a task");
+      await openTask(page, witness, "second-entry");
     });
   });
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -106,29 +107,39 @@ func (r Result) Tally() Tally {
 	}
 }
 
-// describeForNotice returns the outcome, the parts of the roll and the tests, each on a line.
+// describeForNotice returns a paragraph each for the outcome, the parts of the roll, the tests and the marks. They are
+// brief, so that the notice fits on one page.
 func (r Result) describeForNotice() string {
-	lines := []string{r.describeOutcome() + "。"}
+	outcome := r.describeOutcome()
 	if caveat := r.Art278Caveat(); caveat != "" {
-		lines[0] += caveat + "。"
+		outcome += "。" + caveat
 	}
 
-	lines = append(lines, "清册总数："+r.Totals.All.Text(r.Totals.Counting)+"。其中：")
-	for _, part := range r.Parts() {
+	paragraphs := []string{outcome, r.describeParts(), strings.Join(slicex.Map(r.Verdict.Tests, r.summarizeTest), "；")}
+	if marks := r.Marks(); marks != "" {
+		paragraphs = append(paragraphs, marks)
+	}
+	return strings.Join(paragraphs, "。\n") + "。"
+}
+
+// describeParts returns the whole roll and each of its parts, with the areas that are not withheld.
+func (r Result) describeParts() string {
+	parts := slicex.Map(r.Parts(), func(part Part) string {
 		counting := r.Totals.Counting
 		if part.IsAreaWithheld {
 			counting = rules.ByResident // it counts people too, and has no area
 		}
-		lines = append(lines, part.Name+"："+part.Weight.Text(counting)+"。")
-	}
+		return part.Name + " " + strings.Replace(part.Weight.Text(counting), "专有部分面积 ", "", 1)
+	})
+	return "清册共 " + r.Totals.All.Text(r.Totals.Counting) + "。其中：" + strings.Join(parts, "；")
+}
 
-	for _, test := range r.Verdict.Tests {
-		lines = append(lines, r.describeTest(test)+"。")
+// summarizeTest is describeTest with a bare fraction in place of the test's title and percentage.
+func (r Result) summarizeTest(test rules.TestResult) string {
+	if r.Withholds(test) {
+		return "同意的面积（" + test.Shown + "）" + describeVerdict(test)
 	}
-	if marks := r.Marks(); marks != "" {
-		lines = append(lines, marks+"。")
-	}
-	return strings.Join(lines, "\n")
+	return test.Fraction(r.Totals.Counting) + "，" + describeVerdict(test)
 }
 
 // ForNotice returns the result as the paragraphs of a notice.

@@ -28,11 +28,16 @@ func (r Result) Art278Caveat() string {
 // describeTest returns a test's figure, the share that the rule requires, and whether that is reached. Two figures
 // that are rounded to the same percentage can differ in this.
 func (r Result) describeTest(test rules.TestResult) string {
+	return r.describeFigure(test) + "，" + describeVerdict(test)
+}
+
+// describeVerdict says whether a test is met, and which share it requires.
+func describeVerdict(test rules.TestResult) string {
 	verdict := "未达到规定比例"
 	if test.Met {
 		verdict = "达到规定比例"
 	}
-	return r.describeFigure(test) + "，" + verdict + "（" + test.Ratio.String() + "）"
+	return verdict + "（" + test.Ratio.String() + "）"
 }
 
 // describeFigure returns what a test compares, and its figure unless that is withheld.

@@ -49,6 +49,6 @@ func TestAResultThatMissesArticle278SaysSo(t *testing.T) {
 func TestANoticeGivesTheRequiredShareOfEachTest(t *testing.T) {
 	t.Parallel()
 	notice := judgedResult(t, "cc278.ordinary", rules.ByOwner, 6, 6).Tally().ForNotice()
-	require.Contains(t, notice, "100.00%（12/12），达到规定比例（2/3 以上）")
-	require.Contains(t, notice, "50.00%（6/12），未达到规定比例（超过 1/2）")
+	require.Contains(t, notice, "参与 12/12 人，达到规定比例（2/3 以上）")
+	require.Contains(t, notice, "同意 6/12 人，未达到规定比例（超过 1/2）")
 }

@@ -18,10 +18,10 @@ func TestANoticeGivesEveryChoiceWithoutWithheldAreas(t *testing.T) {
 		Abstain:  rules.Weight{Heads: 1, Area: 90_00},
 	}
 	poll := Poll{Result: &Result{Totals: totals}}
-	require.Contains(t, poll.PublicResult().Tally().ForNotice(), "\n不同意：2 人、专有部分面积 210.00 平方米。\n弃权：1 人、")
+	require.Contains(t, poll.PublicResult().Tally().ForNotice(), "不同意 2 人、210.00 平方米；弃权 1 人、")
 	poll.WithholdAreas = true
 	require.Contains(t, poll.PublicResult().Tally().ForNotice(),
-		"\n同意：5 人。\n不同意：2 人。\n弃权：1 人。\n未表决：1 人、专有部分面积 100.00 平方米。")
+		"其中：同意 5 人；不同意 2 人；弃权 1 人；未表决 1 人、100.00 平方米。\n")
 }
 
 func TestThePartsOfAResultAddUpToTheRoll(t *testing.T) {

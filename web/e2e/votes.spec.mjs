@@ -510,7 +510,7 @@ describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", {
   step("opens, and 22 agree online", async () => {
     vote = new Vote(at.url, director);
     vote.title = residentsPoll.title;
-    await vote.submit(residentsPoll);
+    await vote.submit({ ...residentsPoll, version: 1 }); // in it, a paper does not replace a web ballot
     await vote.decide(secretary, "advice", "agree");
     await vote.decide(director, "deliberation", "submit", { files: [await vote.attach()] });
     await vote.until("the roll", async () => (await vote.board()).may.import);

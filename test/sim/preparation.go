@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 )
 
 // isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/accounts.md). The independent posts write
@@ -58,6 +59,21 @@ func (w *World) prepare(p *preparation) {
 	}
 }
 
+// isAnsweredByNamedClerk reports whether the clerk is named for the case (经办人), and may give the prepared answer.
+func (p *preparation) isAnsweredByNamedClerk(v cases.PreparationView) bool {
+	if v.Task == "" {
+		return false
+	}
+	var detail cases.CaseDetail
+	p.clerk.W.Auditor.Get("/cases/" + v.Case).Must().Into(&detail)
+	isNamed := slices.ContainsFunc(detail.Clerks, func(c record.Clerk) bool {
+		return c.User == p.clerk.User && c.Active
+	})
+	return isNamed && slices.ContainsFunc(detail.Tasks, func(t cases.TaskView) bool {
+		return t.ID == v.Task && consent.Procedure().Clerks.MayAnswer(t.Stage, v.Content.Answer)
+	})
+}
+
 func (w *World) review(p *preparation, handed *Response) {
 	var v cases.PreparationView
 	read := func(r *Response) {
@@ -66,7 +82,8 @@ func (w *World) review(p *preparation, handed *Response) {
 	}
 	read(handed)
 	path := "/preparations/" + v.ID
-	if !p.isOpenToAllStaff() && p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
+	maySubmit := p.isOpenToAllStaff() || p.isAnsweredByNamedClerk(v)
+	if !maySubmit && p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
 		w.Fatalf("preparation.clerk-submits", v.Case, "the clerk submits %s himself", v.Title)
 	}
 
@@ -139,6 +156,9 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	}
 
 	p := &preparation{clerk: w.Assistant(h.Unit), signer: t.By, submitTo: path + "/actions", body: maps.Clone(body)}
+	if p.clerk == p.signer { // she answers as the named clerk of the case
+		return nil
+	}
 	if body["files"] != nil {
 		p.body["files"] = []string{p.clerk.Attach()}
 	}

@@ -29,8 +29,8 @@ import { tabOf } from "./tabs";
 import "./case.css";
 
 const CaseFlow = lazy(() => import("../flow/CaseFlow"));
-const Clerks = lazy(() => import("../clerks/Clerks"));
-const DrafterOffer = lazy(() => import("../clerks/Clerks").then((m) => ({ default: m.DrafterOffer })));
+const Clerks = lazy(() => import("../../components/clerks/Clerks"));
+const DrafterOffer = lazy(() => import("../../components/clerks/Clerks").then((m) => ({ default: m.DrafterOffer })));
 const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
 
 export function Component() {

@@ -7,7 +7,7 @@ import { PageHead, Trail } from "../../components/PageHead";
 import { useFilters } from "../../components/useFilters";
 import { oneOf } from "../../lib/filters";
 import { pollStates } from "../../lib/votes";
-import Clerks from "../clerks/Clerks";
+import Clerks from "../../components/clerks/Clerks";
 import { useBoard } from "./api";
 import { BallotsTab } from "./BallotsTab";
 import { Gaps } from "./Gaps";

@@ -4,7 +4,7 @@ import { Loaded } from "../../components/Loaded";
 import { longDay } from "../../lib/dates";
 import { amount } from "../../lib/votes";
 import { NoticeBody } from "../../components/notices/NoticeBody";
-import Clerks from "../clerks/Clerks";
+import Clerks from "../../components/clerks/Clerks";
 import { useBoard } from "./api";
 import { EntryStatus } from "./EntryStatus";
 import { AreaAdvice } from "./Secrecy";

@@ -1,7 +1,7 @@
 import { Alert, Button, Popconfirm, Select } from "antd";
 import { useId } from "react";
 import type { Schemas } from "../../api/types";
-import { Failure } from "../../components/Loaded";
+import { Failure } from "../Loaded";
 import { clerkRights } from "../../lib/clerks";
 import { moment } from "../../lib/dates";
 import { actorTitle, withRemark } from "../../lib/names";

@@ -3,7 +3,7 @@ import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import { useButtonMutation } from "../../api/useWrite";
 import { refresh } from "../../app/live";
-import { useRead } from "../../components/useRead";
+import { useRead } from "../useRead";
 
 /** Loads the colleagues who are or were named for a case's clerical work, and those whom the user may name. */
 export function useClerks(number: string) {

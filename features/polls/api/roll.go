@@ -209,6 +209,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	})
 	if err == nil && v.Version > loaded.poll.Roll && !isSmall {
 		h.signalRoll(ctx, in.Number)
+		err = h.notifyOfNewDisplay(ctx, loaded, v.Version, shown)
 	}
 
 	return rest.Answer(v), err

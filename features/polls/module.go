@@ -71,7 +71,7 @@ func New(deps Deps) (module.Module, polling.Votes) {
 		},
 	}
 
-	m := api.New(api.Deps{
+	handlers := api.New(api.Deps{
 		Access:       deps.Access,
 		Cases:        deps.Cases,
 		Hooks:        deps.Hooks,
@@ -90,8 +90,10 @@ func New(deps Deps) (module.Module, polling.Votes) {
 		PublicURL:    deps.PublicURL,
 		Signal:       deps.Signal,
 		TextsVoters:  deps.TextsVoters,
-	}).Module()
+	})
+	acts.ReportDispute = handlers.ReportDispute
 
+	m := handlers.Module()
 	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: store.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait

@@ -372,6 +372,8 @@ func (h *Handlers) Object(
 		return nil, err
 	}
 
+	h.notifyOfObjection(ctx, m, o)
+
 	added := []ballot.Objection{o}
 	err = h.addObjectionCodes(ctx, m, added)
 	return rest.Answer(added[0]), err

@@ -165,6 +165,10 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		Printed: formatDateTime(currentBoard.Now),
 	}
 
+	if currentBoard.Prospects.Disputed {
+		sheet.Outcome += pendingRuling
+	}
+
 	for _, test := range verdict.Tests {
 		sheet.Tests = append(sheet.Tests, tallyTest{
 			Title:     test.Title,

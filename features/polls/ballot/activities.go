@@ -27,6 +27,8 @@ type Activities struct {
 	Now func() time.Time
 	// Checkpoint signs the current state of the ledger.
 	Checkpoint func(ctx context.Context, number string) error
+	// ReportDispute tells the street that the witness disagrees with a count.
+	ReportDispute func(ctx context.Context, number string) error
 
 	// freezing lets only one roll be frozen at a time: that holds the roll in memory while its heads are counted, and
 	// needs two connections, one to write the codes and one to read the roll.

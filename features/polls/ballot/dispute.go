@@ -16,9 +16,10 @@ type Dispute struct {
 }
 
 // DisputePoll stores the witness's disagreement with the count as an objection that is already upheld, so that only the
-// street can let the result stand. Her reason stays with her answer, because no opinion passes through a workflow.
+// street can let the result stand, and tells the street. Her reason stays with her answer, because no opinion passes
+// through a workflow.
 func (a *Activities) DisputePoll(ctx context.Context, d Dispute) error {
-	return a.Store.AddUpheldObjection(ctx, d.Number, Objection{
+	err := a.Store.AddUpheldObjection(ctx, d.Number, Objection{
 		ID:     DisputeID,
 		Who:    d.By,
 		Text:   "监票人对计票有异议。",
@@ -26,4 +27,8 @@ func (a *Activities) DisputePoll(ctx context.Context, d Dispute) error {
 		Answer: "监票人的异议不由组织者答复，须报街道决定结果是否有效。",
 		By:     "系统",
 	})
+	if err != nil {
+		return err
+	}
+	return a.ReportDispute(ctx, d.Number)
 }

@@ -79,6 +79,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 			_, err := v.API.Checkpointer.Checkpoint(ctx, number)
 			return err
 		},
+		ReportDispute: v.API.ReportDispute,
 	}
 
 	return v

@@ -27,7 +27,14 @@ export function Overview({ board }: { board: Board }) {
   return (
     <div className="stack">
       <EntryStatus board={board} />
-      {poll.result && <Verdict result={poll.result} isVoid={poll.state === "void"} lawNote={board.art278_note} />}
+      {poll.result && (
+        <Verdict
+          result={poll.result}
+          isVoid={poll.state === "void"}
+          isDisputed={board.prospects.disputed}
+          lawNote={board.art278_note}
+        />
+      )}
       <SpotCheck board={board} />
       {poll.imported && <Certified board={board} />}
       {!poll.platform && <Ballots board={board} />}

@@ -191,7 +191,7 @@ func TestTallySheetWithholdsAreas(t *testing.T) {
 	} {
 		require.Contains(t, full, shown)
 	}
-	require.Contains(t, public, "收回有效票：5 人、专有部分面积 351.65 平方米。")
+	require.Contains(t, public, "收回有效票 | 5 | 351.65 |")
 	require.Contains(t, public, "不同意 | 1 | 不公布 | 20.00%\n")
 	for _, hidden := range []string{"50.11", "301.54", "请勿张贴"} {
 		require.NotContains(t, public, hidden)

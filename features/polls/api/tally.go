@@ -4,6 +4,7 @@ import (
 	"context"
 	_ "embed"
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongzhi/features/polls/ballot"
@@ -33,8 +34,7 @@ type tallySheet struct {
 	Internal  bool        `doc:"不得张贴,required" help:"表中含有不对外公布的面积"`
 	Heads     string      `doc:"计数名称" help:"人数或户数"`
 	ByArea    bool        `doc:"按面积" help:"同时按专有部分面积计票"`
-	Rows      []countRow  `doc:"票数,required" help:"清册总数，以及合计等于该数的各选项和未表决等情况"`
-	Cast      string      `doc:"有效票" help:"同意、不同意和弃权票的合计"`
+	Rows      []countRow  `doc:"票数,required" help:"清册总数、收回的有效票、各选项和未表决等情况"`
 	Channels  string      `doc:"途径" help:"网上、纸质、入户表决票的张数；官方平台的结果无此项"`
 	Marks     string      `doc:"补录和不计入" help:"截止后录入的票数，以及注明原因不计入的票数"`
 	Tests     []tallyTest `doc:"比例" help:"规则要求的各项比例"`
@@ -156,8 +156,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		Internal:  poll.WithholdAreas && !r.AreasWithheld,
 		Heads:     headUnit(poll.Options.Counting) + "数",
 		ByArea:    poll.Options.Counting == rules.ByOwner,
-		Rows:      countRows(*r),
-		Cast:      r.Cast().Text(r.Totals.Counting),
+		Rows:      slices.Insert(countRows(*r), 1, newCountRow("收回有效票", r.Cast(), r.Totals.All, false)),
 		Marks:     r.Marks(),
 		Outcome:   outcomeLabel(poll),
 		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。投票记录 %s 条（含改票和截止记录），核对码 %s。",

@@ -7,7 +7,7 @@ import (
 )
 
 // approvalFormFields are the fields that the approval form (审批表) prints.
-var approvalFormFields = []string{"title", "why", "text"}
+var approvalFormFields = []string{"title", "why", "text", "draft_posted", calledField}
 
 // brief returns the summary that a task shows. After the residents' meeting, that is the meeting's result. For the
 // first draft it says that residents' comments go directly to the committee and are not in the system. A draft that

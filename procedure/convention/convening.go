@@ -52,7 +52,7 @@ func checkConvening(f Form, stage string, today calendar.Date, noticeDays int) (
 	case stage != Draft.Name:
 		return nil
 	case isPast && !f.Has(MeetingAwaitsNotice):
-		out.Warn("convention.meeting_day", field, "开会日期已到，应按「%s」办理，通知的张贴日期在下一步填写。", calledOnPaperLabel)
+		out.Warn("convention.meeting_day", field, "开会日期已到。选择「%s」的，系统不再通知开会，通知的张贴日期在下一步填写。", calledOnPaperLabel)
 		return out
 	case strings.TrimSpace(f.MeetingPlace) == "":
 		out.Warn("convention.meeting_place", "meeting_place", "会议地点未填写，会议通知将注明「另行通知」。")

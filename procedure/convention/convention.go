@@ -138,6 +138,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{calledField, "held", "eligible", "present", "yes", "next_meeting_day"},
+			DayField:  "held",
 			Anew:      true,
 		},
 		Basis: procedure.Basis{
@@ -148,8 +149,6 @@ var (
 		EscalateTo: street,
 		Undated:    "会议召开后登记，开会日期由居民委员会确定",
 		PlannedIn:  []string{"meeting_day", "next_meeting_day"},
-		// The form has the meeting's day, and the street's period begins only when it gets the minutes.
-		NoEarlierDay: true,
 		Options: []procedure.Option{
 			{
 				Answer:     procedure.Submit,

@@ -52,7 +52,6 @@ func declareStage(s procedure.Stage, differences procedure.Differences) procedur
 		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == CalledOnPaper })
 	}
 	if s.Name == Assembly.Name && differences.Has(MeetingAwaitsNotice) {
-		s.DayField, s.NoEarlierDay = "held", false
 		s.Undated = "通知期满后召开，日期由居民委员会确定"
 	}
 	if s.Name == Assembly.Name && differences.Has(ReportIsATask) {

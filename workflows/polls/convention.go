@@ -72,6 +72,8 @@ func (c conventionCase) askStreet() procedure.Answer {
 		c.Decide(convention.Report)
 		return c.Decide(convention.Filing)
 	}
+
+	c.Deadlines().ReachedOn(c.Today())
 	return c.Decide(convention.Filing, caserun.DatedFrom(c.facts.Held))
 }
 
@@ -86,7 +88,7 @@ func (c conventionCase) holdAssembly(isCalledOnPaper bool) {
 	for valid := false; !valid && !c.IsOver(); isCalledOnPaper = false {
 		c.callMeeting(isCalledOnPaper)
 		entered := false
-		c.Decide(convention.Assembly, caserun.NotingForm(&entered))
+		c.Decide(convention.Assembly, caserun.NotingForm(&entered), caserun.DatedFrom(c.facts.DraftPosted))
 		valid = entered && c.facts.Valid() // the numbers of an earlier meeting decide nothing
 	}
 }

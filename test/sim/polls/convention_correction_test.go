@@ -115,7 +115,7 @@ func TestAConventionThatWasAdoptedOnPaperReachesTheStreetOnTheDayOfItsFiling(t *
 			Form:     sim.WholeForm(c, sim.Object{"body": "residents"}),
 		}).Must()
 		enter := func(meeting sim.Object) *sim.Response {
-			reply := sim.Reply{Form: sim.WholeForm(c, meeting), Attach: true}
+			reply := sim.Reply{Form: sim.WholeForm(c, meeting), Attach: true, Happened: ago(3)}
 			return sim.SendAnswer(c, "assembly", procedure.Submit, reply)
 		}
 
@@ -125,6 +125,7 @@ func TestAConventionThatWasAdoptedOnPaperReachesTheStreetOnTheDayOfItsFiling(t *
 		enter(meeting).Must()
 
 		require.Equal(t, []string{"filing"}, sim.OpenStageNames(c))
+		require.True(t, sim.OpenTask(c, "filing").Due.After(w.Now().AddDate(0, 0, 13)), "ten working days from today")
 		require.Len(t, c.Warnings, 1)
 		require.Equal(t, "convention.short_notice", c.Warnings[0].Code)
 		sim.RequireWords(t, sim.NoticeTexts(c, "notice")[0], "已在社区张贴")

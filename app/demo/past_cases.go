@@ -327,7 +327,7 @@ func (a *agenda) planVotes() {
 			v.choices = func(letters []letter) map[string]ballot.Choice { return all(letters[:len(letters)/2]) }
 		}
 		a.planInWeek(m.week, v.propose, v.publishRoll)
-		a.planInWeek(m.week+3, v.submitScheme)
+		a.planInWeek(m.week+3, v.freezeRoll, v.submitScheme)
 		a.planInWeek(m.week+6, v.castBallots)
 		a.planInWeek(m.week+11, v.submitAndConfirmCount)
 		a.planInWeek(m.week+13, v.settleAndVerify)
@@ -338,7 +338,7 @@ func (a *agenda) planVotes() {
 	v.form.Question = "是否同意更新单元门禁？"
 	v.form.Effect = "更换各单元的门禁，工期 15 日。"
 	v.form.Cost = "预算 6 万元，由区财政补助，居民不出钱。"
-	a.planInWeek(19, v.propose, v.publishRoll)
+	a.planInWeek(lastWeek, v.propose, v.publishRoll)
 }
 
 // planDepartureAndRecall plans a member's death, which opens a by-election, and a request to recall another member.

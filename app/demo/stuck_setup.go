@@ -77,7 +77,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 // loseVote causes the incident of a poll that cannot pass: it opens v and casts three of its eight
 // ballots as no, on paper.
 func (s *incidentStory) loseVote(v *vote) error {
-	if err := v.submitScheme(); err != nil {
+	if err := runSteps(v.freezeRoll, v.submitScheme); err != nil {
 		return err
 	}
 	if err := v.passDeadline("notice"); err != nil {

@@ -244,7 +244,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await offer.waitFor();
   });
 
-  step("lets the head of a community propose a vote, and record the Party's advice as its secretary", async (page) => {
+  step("lets the head of a community propose a vote, which stands for her advice as its Party secretary", async (page) => {
     const head = await signedIn(noticesFor("柳岸社区 马红霞")[0]);
     await enter(page, head, "/launch/consent");
     await page.getByText(`${community} · 社区主任」的名义发起`).waitFor();
@@ -256,10 +256,9 @@ describe("a district's first day", { concurrency: 1 }, () => {
     });
     const vote = await submit(page);
 
-    await go(page, "/desk");
-    await decide(page, vote, "同意提交表决，核定清册");
+    await page.getByText("导入清册").first().waitFor();
     const events = await play.ask(head, "GET", `/cases/${vote}/events`);
-    const { actor } = events.findLast((e) => e.type === "task.answered");
+    const { actor } = events.findLast((e) => e.type === "stage.left");
     assert.deepEqual([actor.user, actor.role], [head, "party.secretary"]);
   });
 

@@ -34,9 +34,6 @@ func (s *incidentStory) makeSlowIncidents() error {
 		return err
 	}
 	s.logf("%s 因专家评审暂停计时", silent)
-	if err := lost.passDeadline("roll"); err != nil {
-		return err
-	}
 	if err := s.loseVote(lost); err != nil {
 		return err
 	}

@@ -48,7 +48,7 @@ describe("通知模板", () => {
       await text(page).press("Home");
       await page.getByRole("button", { name: "插入 收信人" }).click();
       assert.equal(await text(page).inputValue(), "【收信人】，请看。");
-      assert.ok(await text(page).evaluate((e) => e === document.activeElement), "typing goes on where it was");
+      await text(page).and(page.locator(":focus")).waitFor(); // typing goes on where it was, from the next frame on
       await preview(page).getByText("示例-李四，请看。").first().waitFor();
       await preview(page).getByText("请办：协助秋季小微服务网点摸底登记").first().waitFor();
       await shot(page, `templates-${size}`);

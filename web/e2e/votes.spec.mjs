@@ -112,13 +112,18 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
 
       // It cannot be frozen over the objection.
       await waitsFor(vote, "roll-objections", /异议/);
+
+      // What an import causes depends on the answers to objections, so an answer has the chosen file checked again.
+      await pick(page, page.getByRole("button", { name: "选择文件核对" }), roll({ third: "82.50" }));
+      await page.getByText("可用 15 行，合计 15 票，1,202.50 平方米").waitFor();
+      const checkedAgain = page.waitForResponse(/\/roll\/check/);
       await page.getByRole("button", { name: "答复", exact: true }).click();
       await page.getByText("采纳", { exact: true }).click();
       await page.getByLabel("答复").fill("已按登记簿更正");
       await page.getByRole("button", { name: "答复", exact: true }).click();
       await page.locator("blockquote.pre", { hasText: "已按登记簿更正" }).waitFor();
+      await checkedAgain;
 
-      await pick(page, page.getByRole("button", { name: "选择文件核对" }), roll({ third: "82.50" }));
       await page.getByText("可用 15 行，合计 15 票，1,202.50 平方米").waitFor();
       assert.ok(
         await page.getByRole("button", { name: "确认导入 15 行" }).isDisabled(),

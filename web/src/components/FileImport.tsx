@@ -1,6 +1,6 @@
 import { UploadOutlined } from "@ant-design/icons";
 import { Alert, Button, Checkbox } from "antd";
-import { Fragment, type ReactNode, useRef, useState } from "react";
+import { Fragment, type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
 import { errorMessage } from "../api/errors";
 import { FileButton } from "./FileButton";
 import { ImportGrid } from "./ImportGrid";
@@ -40,6 +40,8 @@ interface Props<R> {
   /** The label of the choice to add the file to what is stored. Absent: there is no such choice. */
   adding?: string;
   check: CheckFile<R>;
+  /** Stands for the stored data on which a report depends. When it changes, the chosen file is checked again. */
+  basis?: string;
   /** The totals and the button that stores the file. */
   children: (brought: CheckedFile<R>) => ReactNode;
 }
@@ -56,6 +58,7 @@ export function FileImport<R extends Summary>({
   source,
   adding,
   check,
+  basis,
   children,
 }: Props<R>) {
   const { read, setRead, answers, isReading, error, send, reset } = useImportReading(check);
@@ -88,6 +91,16 @@ export function FileImport<R extends Summary>({
       send({ file: read.file, add, answers: value === undefined ? others : { ...others, [id]: value } });
     }
   };
+  const checkAgain = useEffectEvent(() => {
+    if (read) {
+      send({ file: read.file, add, answers });
+    }
+  });
+  useEffect(() => {
+    if (basis !== undefined) {
+      checkAgain();
+    }
+  }, [basis]);
   const done = () => {
     reset();
     setAdd(false);

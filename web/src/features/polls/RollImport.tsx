@@ -3,7 +3,7 @@ import { DownloadLink } from "../../components/Downloads";
 import { type CheckedFile, FileImport } from "../../components/FileImport";
 import { type Import, ImportReport } from "../../components/ImportReport";
 import { grouped, squareMetres } from "../../lib/votes";
-import { checkRoll, importRoll, templateUrl, usePollWrite } from "./api";
+import { checkRoll, importRoll, templateUrl, useObjections, usePollWrite } from "./api";
 
 interface Props {
   board: Board;
@@ -13,6 +13,8 @@ interface Props {
 /** Imports the list of eligible voters (the roll) of a poll, or a corrected version. */
 export function RollImport({ board: { poll }, first }: Props) {
   const { counting } = poll.options;
+  // Whether the roll must be displayed anew depends on the objections and their answers.
+  const objections = useObjections(poll.number, "roll").data;
   return (
     <FileImport
       title={first ? "导入清册" : "更正清册（导入新版本）"}
@@ -21,6 +23,7 @@ export function RollImport({ board: { poll }, first }: Props) {
       tables={<DownloadLink href={templateUrl(counting)}>Excel 模板</DownloadLink>}
       adding={first ? undefined : "仅追加文件中的记录，不覆盖现有清册"}
       check={(...upload) => checkRoll(poll.number, ...upload)}
+      basis={JSON.stringify(objections)}
     >
       {(brought) => <Report poll={poll} first={first} {...brought} />}
     </FileImport>

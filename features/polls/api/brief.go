@@ -123,7 +123,7 @@ func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string
 	return nil
 }
 
-// addResult adds the outcome of a vote, the fraction of each threshold that decides it, and the sums of the choices.
+// addResult adds the outcome of a vote, the fraction of each threshold that decides it, and the parts of the roll.
 func addResult(b *procedure.Brief, r ballot.Result) {
 	counting := r.Totals.Counting
 	b.Headline = "计票结果：" + r.Verdict.Outcome.Label()
@@ -161,9 +161,10 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 	add := func(choice string, w rules.Weight) {
 		choices.AddRow([]string{choice, rules.Thousands(w.Heads), formatArea(w.Area)}[:len(choices.Columns)]...)
 	}
-	add("同意", r.Totals.Yes)
-	add("不同意", r.Totals.No)
-	add("弃权", r.Totals.Abstain)
+	for _, part := range r.Parts() {
+		add(part.Name, part.Weight)
+	}
+	add("清册总数", r.Totals.All)
 	b.AddTable(choices)
 	if r.MissesArt278() {
 		b.Findings.Warn("poll.art278", "", "%s。", r.Art278Caveat())

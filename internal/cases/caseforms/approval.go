@@ -30,6 +30,7 @@ type approval struct {
 	Resident      bool          `doc:"居民反映" help:"是否为居民反映的事项"`
 	Unit          string        `doc:"单位" help:"申请单位或居民所在社区"`
 	Clerk         string        `doc:"经办人" help:"发起人"`
+	ClerkLabel    string        `doc:"发起人称谓" help:"反映人或经办人；可另行指定经办人的事项为“发起人”"`
 	Filed         string        `doc:"申请日期" help:"发起日期"`
 	Closed        bool          `doc:"已办结" help:"是否已办结"`
 	Standing      string        `doc:"办理情况,required" help:"办理结果；未办结时为当前环节"`
@@ -105,6 +106,17 @@ func staysWithinOneUnit(p procedure.Procedure) bool {
 
 func isFiledByResident(c record.Case) bool { return c.InitiatorRole == procedure.ResidentOf("").Role }
 
+// filerLabel returns what the form calls the person who has filed a case. Where clerks are named, 经办人 means them.
+func filerLabel(c record.Case, p procedure.Procedure) string {
+	switch {
+	case isFiledByResident(c):
+		return "反映人"
+	case p.HasClerks():
+		return "发起人"
+	}
+	return procedure.ClerkTitle
+}
+
 // formName returns the title of a case's approval form.
 func formName(c record.Case) string {
 	if isFiledByResident(c) {
@@ -131,6 +143,7 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 		Resident:   isFiledByResident(c),
 		Unit:       c.UnitName,
 		Clerk:      c.InitiatorName,
+		ClerkLabel: filerLabel(c, of.Procedure),
 		Filed:      calendar.DateOf(c.StartedAt).Long(),
 		Closed:     c.ClosedAt != nil,
 		Standing:   cmp.Or(c.NotedResult(), describeProgress(of.Procedure, &d.CaseDetail)),
@@ -244,6 +257,7 @@ func sampleApproval() approval {
 		ShortTitle: "协助核对公共设施台账",
 		Unit:       "区统计局",
 		Clerk:      "丁一",
+		ClerkLabel: procedure.ClerkTitle,
 		Filed:      day,
 		Closed:     true,
 		Standing:   "准入",

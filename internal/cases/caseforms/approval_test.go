@@ -108,3 +108,14 @@ func TestAFinishedStageIsNotPrintedAsTheCurrentOne(t *testing.T) {
 	d.Tasks = []cases.TaskView{{Task: record.Task{Title: "进展报送", State: record.TaskOpen}}}
 	require.Equal(t, "已批准，执行中；当前环节：进展报送", describeProgress(procedure.Procedure{}, &d))
 }
+
+func TestTheFilerIsNotCalledTheClerkWhereClerksAreNamed(t *testing.T) {
+	t.Parallel()
+	var d cases.Summary
+	d.Case.InitiatorName = "崔一"
+	var of document.Case
+	require.Regexp(t, `经办人\W+崔一`, printApproval(t, approvalTemplate, d, of))
+
+	of.Procedure.Clerks.NamedBy = []procedure.Role{procedure.CommunityDirector}
+	require.Regexp(t, `发起人\W+崔一`, printApproval(t, approvalTemplate, d, of))
+}

@@ -56,7 +56,9 @@ func (p *consentPoll) drawVoters() []drawnVoter {
 	w, aim := p.W, p.aim
 	if aim.rule == "" {
 		aim = sim.Pick(w, slices.DeleteFunc(voteAims(), func(a voteAim) bool {
-			return a.rule != p.form.Rule || (p.popular && a.side != justMet)
+			// Consent needs a majority, and where the silent follow it, everybody takes part.
+			isUnreachable := isQuorum(a.threshold) && p.form.Silent == silentFollows
+			return a.rule != p.form.Rule || (p.popular && a.side != justMet) || isUnreachable
 		}))
 	}
 

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -15,8 +16,12 @@ import (
 // isOpenToClerks reports whether the clerks of the case may answer a task. They may not once it has left the
 // organiser's post.
 func (loaded Loaded) isOpenToClerks(t record.Task) bool {
-	isWithOrganiser := t.Holder.User == "" && t.Holder.IsSame(loaded.organiser())
-	return t.Unfinished() && isWithOrganiser && isDecidingTask(t) && len(loaded.proc.Clerks.Answers[t.Stage]) > 0
+	return t.Unfinished() && loaded.isWithOrganiser(t) && len(loaded.proc.Clerks.Answers[t.Stage]) > 0
+}
+
+// isWithOrganiser reports whether the organiser's post holds a task, and gives more than an opinion in it.
+func (loaded Loaded) isWithOrganiser(t record.Task) bool {
+	return t.Holder.User == "" && t.Holder.IsSame(loaded.organiser()) && isDecidingTask(t)
 }
 
 // TasksOpenToClerks returns the tasks of a case that its clerks may answer now. It needs no session, and does not apply
@@ -67,4 +72,46 @@ func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *p
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "clerk.decision", "此项须由%s决定。", t.Holder.Role.Title())
+}
+
+// TasksAwaitingDraft returns the organiser's open tasks whose answer the clerks of a case may only draft, and for which
+// no draft waits for signing. It needs no session.
+func (s *Service) TasksAwaitingDraft(ctx context.Context, number string) ([]record.Task, error) {
+	loaded, err := s.loadUnscoped(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+
+	tasks := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
+		isDraftable := loaded.isWithOrganiser(t) && !loaded.asksPrivateField(t)
+		return t.State == record.TaskOpen && isDraftable && !loaded.isOpenToClerks(t)
+	})
+	if len(tasks) == 0 {
+		return nil, nil
+	}
+
+	waiting, err := s.Lists.WaitingPreparations(ctx, []string{loaded.organiser().Unit})
+	return slices.DeleteFunc(tasks, func(t record.Task) bool {
+		return slices.ContainsFunc(waiting, func(p record.Preparation) bool { return p.Task == t.ID })
+	}), err
+}
+
+// withClerkNote returns said, followed by the names of the clerks if they can answer one of the open tasks.
+func (s *Service) withClerkNote(
+	ctx context.Context, loaded Loaded, said procedure.Sentence,
+) (procedure.Sentence, error) {
+	clerks := slicex.Filter(loaded.clerks, func(c record.Clerk) bool { return c.Active })
+	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
+		return t.IsForAnyClerk(loaded.Case, loaded.proc) && !loaded.waitsForCorrection(t)
+	})
+	if len(clerks) == 0 || i < 0 {
+		return said, nil
+	}
+	if limit, err := s.loadClerkLimit(ctx, loaded); err != nil || limit != "" {
+		return said, err
+	}
+
+	note := procedure.Phrase{Text: "「" + loaded.Tasks[i].Title + "」" + record.DescribeClerks(clerks) + "。"}
+	said.Text, said.Parts = said.Text+note.Text, append(said.Parts, note)
+	return said, nil
 }

@@ -2,12 +2,17 @@ package api_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/slicex"
@@ -106,5 +111,88 @@ func TestAClerkIsOfferedToDraftADecision(t *testing.T) {
 	next := board(w, worker).Next
 	require.Equal(t, "代拟意见", next.Label)
 	require.Contains(t, next.Why, "办理「方案」")
-	require.True(t, w.DutiesOf(worker)[0].Optional)
+	require.Equal(t, next.Link, w.DutiesOf(worker)[0].Page)
+}
+
+func TestAClerkOwesTheDraftOfADecisionUntilSheHandsItIn(t *testing.T) {
+	t.Parallel()
+	for _, stage := range []procedure.Stage{consent.Scheme, consent.Settle} {
+		w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+		openTask(w, stage, directorsPost)
+
+		duties, err := w.App.Cases.AllDuties(t.Context())
+		require.NoError(t, err)
+		require.Len(t, duties, 1)
+		require.Equal(t, "代拟意见", duties[0].Title)
+		require.Equal(t, worker, duties[0].Holders[0].User)
+		require.True(t, duties[0].Unreported)
+
+		cal, err := w.Store.Reader().Calendar(t.Context(), "")
+		require.NoError(t, err)
+		for _, days := range []int{0, 60} {
+			told := notify.DutyMessages(duties[0], cal, servertest.Monday.AddDate(0, 0, days))
+			require.Len(t, told, 1)
+			require.Equal(t, notify.Opened, told[0].Kind, "no card")
+		}
+
+		_, err = w.Store.SavePreparation(t.Context(), record.Preparation{
+			ID:    "draft",
+			Unit:  directorsPost.Unit,
+			Role:  directorsPost.Role,
+			Case:  servertest.PollNumber,
+			Task:  organisersTask,
+			By:    worker,
+			At:    servertest.Monday,
+			State: record.PreparationWaiting,
+		})
+		require.NoError(t, err)
+		require.NotContains(t, dutyTitlesOf(w, worker), "代拟意见")
+	}
+}
+
+func TestTheOrganiserReadsThatAnAbleClerkCanAnswer(t *testing.T) {
+	t.Parallel()
+	receipts := []func(*ballot.Terms){pollstest.WithReceipts}
+	for name, c := range map[string]struct {
+		terms   []func(*ballot.Terms)
+		stage   procedure.Stage
+		isEnded bool
+		isSaid  bool
+	}{
+		"the roll":        {terms: receipts, stage: consent.Roll, isSaid: true},
+		"a decision":      {terms: receipts, stage: consent.Scheme},
+		"a second entry":  {terms: receipts, stage: consent.SecondEntry},
+		"a former clerk":  {terms: receipts, stage: consent.Roll, isEnded: true},
+		"a limited clerk": {stage: consent.Roll},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := pollstest.NewVoting(t, func(config *servertest.Config) { config.StoreHasCatalog = true })
+			w.Prepare(c.terms...)
+			withClerk(w)
+			if c.isEnded {
+				nameClerks(w)
+			}
+			w.Later(time.Hour) // nobody is told of a task that follows from his own act
+			openTask(w, c.stage, directorsPost)
+			w.Later(time.Hour)
+
+			const words = "可由经办人示例-孙社工办理"
+			require.Equal(t, c.isSaid, strings.Contains(readCaseAs(w, "director").Sentence.Text, words))
+			messages := readQueuedMessages(w)
+			require.Contains(t, messages, c.stage.Title)
+			require.Equal(t, c.isSaid, strings.Contains(messages, words))
+		})
+	}
+}
+
+// readQueuedMessages delivers the queued messages, and returns those of the director as JSON.
+func readQueuedMessages(w *pollstest.Voting) string {
+	w.T.Helper()
+	_, err := w.FanOut(w.T.Context(), notify.Tick{Engine: w.Now, Case: w.Now})
+	require.NoError(w.T, err)
+
+	messages := w.As("director").Do(http.MethodGet, "/me/messages", nil)
+	servertest.Expect(w.T, 200, messages)
+	return messages.Body.String()
 }

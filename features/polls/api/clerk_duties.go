@@ -14,13 +14,14 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/procedure/slicex"
 )
 
 // This file tells the clerks of a poll (see clerks.go) what is next, and the organiser what their work has moved.
 
-// listClerkDuties returns a duty of the clerks for each of the organiser's tasks that they may answer. Without such a
-// task, it returns an optional duty that shows them what is next.
+// listClerkDuties returns a duty of the clerks for each of the organiser's tasks that they may answer, and for each
+// decision that they have yet to draft. Without either, it returns an optional duty that shows them what is next.
 func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {
 	clerks, err := h.loadClerks(ctx, kase, p)
 	if err != nil || len(clerks) == 0 {
@@ -34,10 +35,42 @@ func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ball
 	// listEntryDuties asks for second entries, and only those who may make them.
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool { return t.Stage == procedure.SecondEntryStage })
 	holders := holdersOf(p, clerks)
-	if len(tasks) == 0 {
+	duties := slicex.Map(tasks, func(t record.Task) awaited.Duty { return newTaskDuty(kase, p, t, holders) })
+
+	undrafted, err := h.Cases.TasksAwaitingDraft(ctx, p.Number)
+	if err != nil {
+		return nil, err
+	}
+	for _, t := range undrafted {
+		if t.Stage == consent.Scheme.Name || t.Stage == consent.Settle.Name {
+			duties = append(duties, newDraftDuty(kase, t, holders))
+		}
+	}
+
+	if len(duties) == 0 {
 		return []awaited.Duty{newStandingDuty(kase, p, holders)}, nil
 	}
-	return slicex.Map(tasks, func(t record.Task) awaited.Duty { return newTaskDuty(kase, p, t, holders) }), nil
+	return duties, nil
+}
+
+// newDraftDuty returns the duty of the clerks to draft a decision of the organiser. The deadline remains the
+// organiser's, so the duty has none.
+func newDraftDuty(kase record.Case, t record.Task, clerks []procedure.Holder) awaited.Duty {
+	d := awaited.Duty{
+		Key:        "poll/" + kase.Number + "/draft/" + t.ID,
+		Title:      "代拟意见",
+		Note:       "请代拟「" + t.Title + "」的意见，交" + t.Holder.Role.Title() + "签发",
+		Case:       kase,
+		Page:       draftPage(kase.Number, t.ID),
+		Holders:    clerks,
+		Since:      t.OpenedAt,
+		Unreported: true, // the delay is reported once, as that of the task
+	}
+
+	if day, err := calendar.ParseDate(t.Day); err == nil {
+		d.Day = day
+	}
+	return d
 }
 
 // newTaskDuty returns the duty of the clerks to answer a task of the organiser, by the task's deadline.
@@ -94,6 +127,10 @@ func newStandingDuty(kase record.Case, p ballot.Poll, clerks []procedure.Holder)
 
 func casePage(number string) string { return "/cases/" + url.PathEscape(number) }
 
+func draftPage(number, task string) string {
+	return casePage(number) + "?prepare=" + url.QueryEscape(task)
+}
+
 // findClerkStep returns the next step of a clerk who has no task to answer, or nil.
 func findClerkStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights) *NextStep {
 	if p.Roll == 0 && may.Import {
@@ -106,7 +143,7 @@ func findClerkStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights) *NextS
 	}
 	return &NextStep{
 		Label: "代拟意见",
-		Link:  casePage(p.Number) + "?prepare=" + url.QueryEscape(tasks[i].ID),
+		Link:  draftPage(p.Number, tasks[i].ID),
 		Why:   "等待" + tasks[i].Holder.Post() + "办理「" + tasks[i].Title + "」。您可代拟意见，交其签发。",
 	}
 }

@@ -99,6 +99,17 @@ func (h *Handlers) copyToClerks(
 	return messages, err
 }
 
+// leaveToClerks is copyToClerks for clerical work: the organiser gets the message only if there is no clerk.
+func (h *Handlers) leaveToClerks(
+	ctx context.Context, kase record.Case, p ballot.Poll, message notify.Message,
+) ([]notify.Message, error) {
+	messages, err := h.copyToClerks(ctx, kase, p, message)
+	if len(messages) > 1 {
+		return messages[1:], err
+	}
+	return messages, err
+}
+
 // rollPage returns the console path of the page on which a poll's roll is imported.
 func rollPage(number string) string { return boardPage(number) + "?tab=roll" }
 

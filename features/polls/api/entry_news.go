@@ -29,7 +29,7 @@ func hasLateEntry(p ballot.Poll) bool {
 	return p.Entering && p.EntryUntil != nil && p.EntryUntil.After(*p.Closes)
 }
 
-// notifyLateEntry notifies the organiser and the people named, once, of the last day for entering
+// notifyLateEntry notifies the clerks, or else the organiser, and the people named, once, of the last day for entering
 // ballots after the close.
 func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ballot.Poll) error {
 	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
@@ -45,7 +45,7 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 		return message
 	}
 
-	messages, err := h.copyToClerks(ctx, kase, p, compose("entry", organiserOf(kase), entryPage(p.Number)))
+	messages, err := h.leaveToClerks(ctx, kase, p, compose("entry", organiserOf(kase), entryPage(p.Number)))
 	if err != nil {
 		return err
 	}

@@ -120,3 +120,15 @@ func TestLateEntryIsAnnouncedOnce(t *testing.T) {
 	w.Later(24 * time.Hour)
 	require.Empty(t, remindTwice(w, told, subject))
 }
+
+func TestLateEntryIsAskedOfTheClerkAndNotOfTheOrganiser(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	told := new(outbox)
+	w.API.Messages = told
+
+	endVoting(w)
+	messages := remindTwice(w, told, "请录入截止前收到的表决票")
+	require.Len(t, messages, 1)
+	require.Equal(t, worker, messages[0].To.User)
+}

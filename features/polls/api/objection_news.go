@@ -16,8 +16,8 @@ import (
 // objectionsPage returns the console path of the page that lists a poll's objections to the result.
 func objectionsPage(number string) string { return boardPage(number) + "?tab=objections" }
 
-// notifyOfObjection tells the organiser and the clerks of a new objection, apart from the caller, who has registered
-// it. The objection is stored, so a failure is only logged.
+// notifyOfObjection tells the clerks, or else the organiser, of a new objection, apart from the caller, who has
+// registered it. The objection is stored, so a failure is only logged.
 func (h *Handlers) notifyOfObjection(ctx context.Context, m loadedPoll, o ballot.Objection) {
 	message := h.newMessage(m.kase, "objection."+o.ID, organiserOf(m.kase))
 	message.Except = []string{m.who.User.ID}
@@ -29,12 +29,12 @@ func (h *Handlers) notifyOfObjection(ctx context.Context, m loadedPoll, o ballot
 		message.Page = rollPage(m.poll.Number)
 	}
 
-	messages, err := h.copyToClerks(ctx, m.kase, m.poll, message)
+	messages, err := h.leaveToClerks(ctx, m.kase, m.poll, message)
 	if err == nil {
 		err = h.Messages.QueueMessages(ctx, messages)
 	}
 	if err != nil {
-		h.Logger.WarnContext(ctx, "the organiser was not told of an objection", "case", m.poll.Number, "error", err)
+		h.Logger.WarnContext(ctx, "nobody was told of an objection", "case", m.poll.Number, "error", err)
 	}
 }
 

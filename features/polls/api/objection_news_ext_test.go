@@ -42,9 +42,8 @@ func TestThoseWhoAnswerAnObjectionHearOfIt(t *testing.T) {
 		body := map[string]string{"about": c.about, "who": "示例-业主甲", "text": "有人上门施压"}
 		o := servertest.Read[ballot.Objection](t, w.As(c.by).Do(http.MethodPost, samplePollPath+"/objections", body))
 
-		require.Len(t, told.list, 2)
-		require.Equal(t, procedure.CommunityDirector, told.list[0].To.Role)
-		require.NotEmpty(t, told.list[1].To.User, "the clerk")
+		require.Len(t, told.list, 1)
+		require.Equal(t, worker, told.list[0].To.User, "the clerk, and not the organiser")
 		for _, m := range told.list {
 			require.Equal(t, []string{c.by}, m.Except)
 			require.Equal(t, samplePollPath+"?tab="+c.tab, m.Page)

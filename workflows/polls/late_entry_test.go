@@ -13,6 +13,7 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 			"opinions": wt.RunsHere,
 			"notice":   wt.RunsHere,
 			"display":  wt.RunsHere,
+			"filing":   "the street's period begins when it gets the minutes",
 		},
 	})
 }

@@ -229,7 +229,7 @@ func (f Facts) describeVotingMethods() string {
 		lines = append(lines, paperBeforeWeb)
 	}
 	if !f.Has(polling.SpoiledBallotIsSetAside) {
-		lines = append(lines, polling.SpoiledAbstains)
+		lines = append(lines, polling.SpoiledRuleText)
 	}
 	if f.Proxies > 0 {
 		lines = append(lines, fmt.Sprintf("可书面委托他人表决，一人最多代 %d 票。", f.Proxies))

@@ -111,7 +111,7 @@ var samplePoll = printedPoll{
 	ByReceipt: true,
 	ByProxy:   true,
 	Rule:      "参与和同意的人数、面积均须达到规定的比例。",
-	Spoiled:   polling.SpoiledAbstains,
+	Spoiled:   polling.SpoiledRuleText,
 	Personal:  "清册上的个人信息仅用于本次表决。",
 	Link:      "https://vote.example.cn/gs/XW-0001",
 }

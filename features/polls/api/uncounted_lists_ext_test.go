@@ -34,10 +34,10 @@ func TestTheListOfVisitsNamesBallotsThatWereHandedIn(t *testing.T) {
 func TestABallotStatesItsRuleForSpoiledBallots(t *testing.T) {
 	t.Parallel()
 	text := printedText(pollstest.Opened(t, inVersion3), "director", "sheets", "")
-	require.Contains(t, text, polling.SpoiledAbstains)
+	require.Contains(t, text, polling.SpoiledRuleText)
 	require.NotContains(t, text, "无效票")
 
 	text = printedText(pollstest.Opened(t, pollstest.WithReceipts), "director", "sheets", "")
 	require.Contains(t, text, "限选一项，在方框内打「√」；多选、不选或涂改无法辨认的，为无效票。")
-	require.NotContains(t, text, polling.SpoiledAbstains)
+	require.NotContains(t, text, polling.SpoiledRuleText)
 }

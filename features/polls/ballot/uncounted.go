@@ -17,7 +17,7 @@ func (t Terms) CountsSpoiled() bool { return !t.Has(polling.SpoiledBallotIsSetAs
 // SpoiledRule tells voters what becomes of a ballot whose choice cannot be read.
 func (t Terms) SpoiledRule() string {
 	if t.CountsSpoiled() {
-		return polling.SpoiledAbstains
+		return polling.SpoiledRuleText
 	}
 	return "多选、不选或涂改无法辨认的，为无效票。"
 }

@@ -20,7 +20,7 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := conventionCase{base, &facts}
+	c := conventionCase{Case: base, facts: &facts, isFilerSecretary: facts.FilerIsSecretary}
 
 	var outcome procedure.Outcome
 	c.Repeatable(func() { outcome = c.revise() })
@@ -30,11 +30,14 @@ func Convention(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 type conventionCase struct {
 	caserun.Case
 	facts *convention.Facts
+	// isFilerSecretary is the filing's own value. Each later answer with the form computes the facts anew, for the
+	// user who gives it.
+	isFilerSecretary bool
 }
 
 // revise runs all steps of the revision, and returns its outcome.
 func (c conventionCase) revise() procedure.Outcome {
-	if c.facts.StudiedByFiler {
+	if c.isFilerSecretary {
 		c.RecordOwnConsent(convention.Study, c.facts.Studied)
 	} else if c.Decide(convention.Study, caserun.DatedFrom(c.facts.Studied)) == procedure.Object {
 		return procedure.Outcome{State: procedure.Rejected, Result: "社区党组织研究认为暂不修订"}

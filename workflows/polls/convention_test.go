@@ -2,6 +2,9 @@ package polls
 
 import (
 	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/convention"
@@ -91,8 +94,22 @@ func laterConventionScripts() []wt.Script {
 			procedure.VersionField: 3,
 			"draft_posted":         "2026-08-10",
 			"studied_on":           "2026-08-07",
-			"studied_by_filer":     true,
+			"filer_is_secretary":   true,
 		}),
+	}
+}
+
+// The facts of a later answer are computed for whoever gives it, who need not be the secretary.
+func TestConvention_ACorrectionDoesNotAskTheSecretaryWhoHasFiled(t *testing.T) {
+	t.Parallel()
+	s := family.Script("convention-on-paper").WithFacts("2026-09-08", map[string]any{"filer_is_secretary": false})
+
+	c := family.Perform(t, s.AskedAgain("convention-on-paper-back", 0))
+
+	for _, e := range c.Events {
+		var opened struct{ Stage string }
+		require.NoError(t, json.Unmarshal(e.Data, &opened))
+		require.False(t, e.Type == procedure.TaskOpened && opened.Stage == "study")
 	}
 }
 

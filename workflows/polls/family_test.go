@@ -27,7 +27,7 @@ func TestScripts(t *testing.T) {
 }
 
 func mainScripts() []wt.Script {
-	return slices.Concat(consentScripts(), besideScripts(), conventionScripts(),
+	return slices.Concat(consentScripts(), besideScripts(), decisionScripts(), conventionScripts(),
 		[]wt.Script{uncorrectedRollScript(), redraftedConventionScript()})
 }
 

@@ -202,6 +202,8 @@ type Left struct {
 	Text   string `json:"text"` // 「同意 4，附条件同意 1」
 	// Happened is the earlier day of the answer that ended the stage, without its reason.
 	Happened *Happened `json:"happened,omitempty"`
+	// Own says that the filer, who is the event's actor, has agreed with her filing, so that the stage had no task.
+	Own bool `json:"own,omitempty"`
 }
 
 // Clocked is the payload of the clock events.

@@ -238,8 +238,8 @@ type Facts struct {
 	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0
 	// without Form.LateEntry.
 	EntryDays int `json:"entry_days,omitempty"`
-	// FilerAdvises is true if the filer was the Party secretary, so that her filing is the Party's advice.
-	FilerAdvises bool `json:"filer_advises,omitempty"`
+	// FilerIsSecretary is true if the filer was the Party secretary, so that her filing is the Party's advice.
+	FilerIsSecretary bool `json:"filer_is_secretary,omitempty"`
 }
 
 // Facts returns the workflow's facts, with the chosen rule pinned. by is the organiser, and proxies the most ballots

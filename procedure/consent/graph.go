@@ -32,11 +32,11 @@ func drawFlowchart(earlier procedure.Differences) *procedure.Graph {
 		graph.Wait(procedure.VotingClock, "投票").In(Count.Segment).By("表决人").When("在本系统表决的", votedHere),
 		graph.Step(Certify).By(organiserTitle).When("在其他平台表决的", votedElsewhere),
 		graph.Step(Count).By(organiserTitle),
-		drawWitnessing(earlier),
+		withRecount(graph.Step(Witnessing), earlier),
 		graph.Step(SecondEntry).WhenNeeded().Only(votedHere),
 
 		graph.Wait("opinions", "异议期").In(Settle.Segment),
-		drawSettlement(earlier),
+		withRecount(graph.Step(Settle).By(organiserTitle), earlier).EndsIf(procedure.Rejected, "未通过"),
 		graph.Step(Ruling).When("异议成立的", nil).
 			Ends(Annul, VoidState, "表决无效").
 			EndsIf(procedure.Rejected, "未通过"),
@@ -84,4 +84,22 @@ func drawResultDisplay(earlier procedure.Differences) graph.Node {
 		return graph.Background()
 	}
 	return graph.Wait("display", "居务公开").When("居民表决的", byResidents)
+}
+
+// drawAdvice returns the steps of the Party's advice and of the residents' committee's opinion.
+func drawAdvice() graph.Node {
+	isAwaited := graph.Facts(func(f Facts) bool { return f.ConsultsCommittee() && f.Has(EveryAdviceIsAwaited) })
+	return graph.Sequence(
+		graph.Together(
+			graph.Step(Advice).Ends(procedure.Object, procedure.Rejected, "不提交表决"),
+			graph.Step(CommitteeAdvice).When("业委会组织的", isAwaited)),
+		graph.Optional(CommitteeOpinion).Only(graph.Facts(Facts.ConsultsCommittee)))
+}
+
+// withRecount adds the way back to the count to a step, in a version that has it.
+func withRecount(step graph.Node, earlier procedure.Differences) graph.Node {
+	if !earlier.Has(polling.WitnessSendsCountBack) {
+		return step
+	}
+	return step.On(Recount, Count.Name).As("重新核对")
 }

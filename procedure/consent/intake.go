@@ -100,12 +100,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		check.Findings = append(check.Findings, polling.DescribeOwnStep(Advice)...)
 	}
 
-	plan := planVote
-	if isOwnAdvice {
-		plan = planAfterAdvice
-	}
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
-	check.Plan, err = plan(ctx, t, form, now)
+	check.Plan, err = planVote(ctx, t, form, now, isOwnAdvice)
 	return check, err
 }
 
@@ -145,7 +141,7 @@ func (i intake) File(
 		return procedure.Filing{}, "", err
 	}
 
-	facts.FilerAdvises, err = i.isOwnAdvice(ctx, form, who, now)
+	facts.FilerIsSecretary, err = i.isOwnAdvice(ctx, form, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}

@@ -135,7 +135,7 @@ func (f Facts) describeExtension() string {
 	switch {
 	case f.Extension == 0:
 		return ""
-	case f.Has(polling.NoticeFollowsRoll):
+	case f.Has(ExtensionIsNamedBriefly):
 		return fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", f.Extension)
 	}
 	return fmt.Sprintf("截止时%s的（纸质票和入户票以截止时已录入的为准），表决期延长一次，共 %d 日；延长期的最后一日为休息日的，顺延至下一个工作日。",
@@ -144,7 +144,7 @@ func (f Facts) describeExtension() string {
 
 // ExtensionGround says why a vote has been extended, for the notice of the extension.
 func (f Facts) ExtensionGround() string {
-	if f.Has(polling.NoticeFollowsRoll) {
+	if f.Has(ExtensionIsNamedBriefly) {
 		return "参与表决的人数或面积未达规定比例"
 	}
 	return "截止时" + polling.DescribeLowTurnout(f.Rule)

@@ -127,7 +127,7 @@ func TestPlan_WhoActsUntilWhen(t *testing.T) {
 		},
 	} {
 		table := procedure.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
-		steps, err := planVote(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start())
+		steps, err := planVote(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start(), false)
 		require.NoError(t, err)
 		var got []string
 		for _, s := range steps {

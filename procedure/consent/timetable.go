@@ -9,17 +9,17 @@ import (
 	"gongzhi/procedure/consent/polling"
 )
 
-// planVote returns the timetable of a vote filed now, if every stage uses its full period.
-func planVote(ctx context.Context, t procedure.Timetable, f Form, now time.Time) ([]procedure.PlanStep, error) {
-	advised := t.Stage(ctx, Facts{LegalKind: f.LegalKind}.Stage(Advice), now)
-	return planAfterAdvice(ctx, t, f, advised)
-}
-
-// planAfterAdvice is planVote for a vote whose proposal has the Party's consent at a time.
-func planAfterAdvice(ctx context.Context, t procedure.Timetable, f Form, at time.Time) ([]procedure.PlanStep, error) {
+// planVote returns the timetable of a vote filed at a time, if every stage uses its full period. isAdvised says that
+// the filing stands for the Party's advice.
+func planVote(
+	ctx context.Context, t procedure.Timetable, f Form, at time.Time, isAdvised bool,
+) ([]procedure.PlanStep, error) {
 	t.Differences = versions.Of(f.Version)
 	facts := Facts{Version: f.Version, LegalKind: f.LegalKind, Organiser: t.Who.Actor.Role, Platform: f.Platform}
 
+	if !isAdvised {
+		at = t.Stage(ctx, facts.Stage(Advice), at)
+	}
 	at = facts.planDisplays(&t, at)
 	if f.Platform == "" {
 		at = facts.planVoting(&t, at)

@@ -21,9 +21,11 @@ const (
 	// EveryAdviceIsAwaited means that a Party secretary is asked about a proposal that she has filed herself, and that
 	// the vote waits for the opinion of the residents' committee.
 	EveryAdviceIsAwaited procedure.Difference = "every advice is awaited"
-	// EmptySettlementIsLate means that the task for the objections to the result can earn a red card although nobody
-	// has objected.
-	EmptySettlementIsLate procedure.Difference = "an empty settlement is late"
+	// EmptyTasksAreLate means that the count has a deadline although there is no paper ballot, and the task for the
+	// objections to the result has one although nobody has objected.
+	EmptyTasksAreLate procedure.Difference = "empty tasks are late"
+	// ExtensionIsNamedBriefly means that the notices say of an extension only that too few have taken part.
+	ExtensionIsNamedBriefly procedure.Difference = "the extension is named briefly"
 	// CoolOffIsReckoned means that the workflow of a vote that has not passed computes the end of a cooling-off period.
 	CoolOffIsReckoned procedure.Difference = "the cooling-off period is reckoned"
 )
@@ -31,7 +33,7 @@ const (
 var versions = procedure.Versions{
 	slices.Concat(polling.Versions[0], procedure.Differences{EveryRollRestarts}),
 	slices.Concat(polling.Versions[1], procedure.Differences{
-		EveryAdviceIsAwaited, EmptySettlementIsLate, CoolOffIsReckoned,
+		EveryAdviceIsAwaited, EmptyTasksAreLate, ExtensionIsNamedBriefly, CoolOffIsReckoned,
 	}),
 }
 
@@ -45,4 +47,43 @@ func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).
 func declareVersion(p *procedure.Procedure) {
 	declareEarlierAnnouncement(p)
 	declareEarlierDecisions(p)
+}
+
+// declareEarlierAnnouncement gives an earlier version its stages of the roll and the notice, and its flowchart.
+func declareEarlierAnnouncement(p *procedure.Procedure) {
+	p.Graph = drawFlowchart(p.Differences)
+
+	p.EditStage(polling.NoticeFollowsRoll, Roll, func(s *procedure.Stage) {
+		s.Options[0].Then = []string{RollObjections.Name}
+	})
+	p.EditStage(polling.NoticeFollowsRoll, RollObjections, func(s *procedure.Stage) {
+		s.Segment, s.BesideSection = Roll.Segment, false
+		s.Undated = "公示期满即可办理；异议全部答复后方可确定清册"
+		for i, option := range s.Options {
+			if polling.NeedsShownRoll(option.Requires) {
+				s.Options[i].Then = []string{Scheme.Name}
+			}
+		}
+	})
+	p.EditStage(polling.NoticeFollowsRoll, Scheme, func(s *procedure.Stage) { s.Options[0].Requires = "" })
+}
+
+// declareEarlierDecisions gives an earlier version its stages of the witness and the objections.
+func declareEarlierDecisions(p *procedure.Procedure) {
+	recount := procedure.Option{
+		Answer:  Recount,
+		Said:    "要求重新核对",
+		Effect:  procedure.Forward,
+		Opinion: true,
+		Danger:  true,
+		Then:    []string{Count.Name},
+	}
+	p.EditStage(polling.WitnessSendsCountBack, Witnessing, func(s *procedure.Stage) {
+		s.Options[1] = recount
+		s.Options[1].Label = "要求重新核对（已计入的票不可更改）"
+	})
+	p.EditStage(polling.WitnessSendsCountBack, Settle, func(s *procedure.Stage) {
+		recount.Label, recount.Replaced = "重新核对计票表（已计入的票不可更改）", true
+		s.Options = append(s.Options, recount)
+	})
 }

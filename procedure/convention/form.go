@@ -67,8 +67,8 @@ type Facts struct {
 	// DraftPosted and Studied are as in Form.
 	DraftPosted calendar.Date `json:"draft_posted,omitzero"`
 	Studied     calendar.Date `json:"studied_on,omitzero"`
-	// StudiedByFiler says that the filer is also the Party secretary, so that her filing stands for the stage Study.
-	StudiedByFiler bool `json:"studied_by_filer,omitempty"`
+	// FilerIsSecretary says that the filer is also the Party secretary, so that her filing stands for the stage Study.
+	FilerIsSecretary bool `json:"filer_is_secretary,omitempty"`
 	Meeting
 	Held calendar.Date `json:"held,omitzero"` // the day of the meeting
 	// Quorate and Carried repeat Meeting.Valid and Meeting.Adopted, so that a correction can tell whether

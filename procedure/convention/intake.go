@@ -83,7 +83,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		return check, err
 	}
 
-	isStudied, err := i.isStudiedByFiler(ctx, form, who, now)
+	isStudied, err := i.isFilerIsSecretary(ctx, form, who, now)
 	if err != nil {
 		return check, err
 	}
@@ -95,8 +95,8 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	return check, err
 }
 
-// isStudiedByFiler reports whether the filing stands for the Party secretary's consent, because the filer is she.
-func (i intake) isStudiedByFiler(ctx context.Context, f Form, who procedure.Filer, now time.Time) (bool, error) {
+// isFilerIsSecretary reports whether the filing stands for the Party secretary's consent, because the filer is she.
+func (i intake) isFilerIsSecretary(ctx context.Context, f Form, who procedure.Filer, now time.Time) (bool, error) {
 	if f.Has(FilerStudiesOwnDraft) {
 		return false, nil
 	}
@@ -155,23 +155,23 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	isStudied, err := i.isStudiedByFiler(ctx, form, who, now)
+	isStudied, err := i.isFilerIsSecretary(ctx, form, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 
 	facts := Facts{
-		Version:        form.Version,
-		Title:          form.Title,
-		Community:      who.Actor.Unit,
-		Host:           names[0] + "居民委员会",
-		DraftPosted:    form.DraftPosted,
-		Studied:        form.Studied,
-		StudiedByFiler: isStudied,
-		Meeting:        form.Meeting,
-		Held:           form.Held,
-		Quorate:        form.Valid(),
-		Carried:        form.Adopted(),
+		Version:          form.Version,
+		Title:            form.Title,
+		Community:        who.Actor.Unit,
+		Host:             names[0] + "居民委员会",
+		DraftPosted:      form.DraftPosted,
+		Studied:          form.Studied,
+		FilerIsSecretary: isStudied,
+		Meeting:          form.Meeting,
+		Held:             form.Held,
+		Quorate:          form.Valid(),
+		Carried:          form.Adopted(),
 	}
 	filing, err := Procedure().File(who, facts)
 	return filing, form.Title, err

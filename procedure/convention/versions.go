@@ -40,22 +40,11 @@ func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).
 // declareVersion changes today's declaration into that of the version with p's differences.
 func declareVersion(p *procedure.Procedure) {
 	p.Graph = drawFlowchart(p.Differences)
-	for i, stage := range p.Stages {
-		p.Stages[i] = declareStage(stage, p.Differences)
-	}
-}
-
-// declareStage returns one of today's stages as the version with these differences has it.
-func declareStage(s procedure.Stage, differences procedure.Differences) procedure.Stage {
-	s.Options = slices.Clone(s.Options)
-	if s.Name == Draft.Name && differences.Has(MeetingAwaitsNotice) {
+	p.EditStage(MeetingAwaitsNotice, Draft, func(s *procedure.Stage) {
 		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == CalledOnPaper })
-	}
-	if s.Name == Assembly.Name && differences.Has(MeetingAwaitsNotice) {
+	})
+	p.EditStage(MeetingAwaitsNotice, Assembly, func(s *procedure.Stage) {
 		s.Undated = "通知期满后召开，日期由居民委员会确定"
-	}
-	if s.Name == Assembly.Name && differences.Has(ReportIsATask) {
-		s.Options[0].Then = []string{Report.Name}
-	}
-	return s
+	})
+	p.EditStage(ReportIsATask, Assembly, func(s *procedure.Stage) { s.Options[0].Then = []string{Report.Name} })
 }

@@ -25,6 +25,7 @@ func (c Case) RecordOwnConsent(stage procedure.Stage, day calendar.Date) {
 			Title:  stage.Title,
 			Round:  round,
 			Answer: procedure.Agree,
+			Own:    true,
 			Text:   "同意（发起人兼任" + stage.Seat.Role.Title() + "，发起时一并登记）",
 		}
 		if !day.IsZero() && day.Before(c.Today()) {

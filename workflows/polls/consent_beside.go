@@ -115,25 +115,32 @@ func (c consentCase) announceUntilVoting() *announcedDates {
 			return nil
 		}
 
+		// The activity always leaves a day after the roll's display. If it ever did not, this loop would never end.
+		if !rollEnds.Before(dates.Notice.Day) {
+			c.Fail(fmt.Errorf("the notice ends on %s, and the roll is displayed until %s", dates.Notice.Day, rollEnds))
+		}
+
 		promised = polling.VotingDaysOf(dates)
-		c.roll.freezeBy = dates.Notice.Day
-		isOutdated := func() bool { return !c.roll.lastDay.Before(dates.Notice.Day) }
-		if isOutdated() && c.roll.lastDay == rollEnds { // another notice would name the same days
-			c.Fail(fmt.Errorf("voting is to begin on %s, and the roll is displayed until %s", promised.First, rollEnds))
-		}
-
-		c.awaitNoticePeriod(dates, isOutdated)
-		if !c.isRollFrozen() && !isOutdated() {
-			dates = c.postponeUntilFrozen(dates, isOutdated)
-		}
-		if c.IsOver() {
-			return nil
-		}
-
-		if c.isRollFrozen() && !isOutdated() {
-			return &announcedDates{Dates: dates, isOpeningHeld: c.Corrections().IsHeld()}
+		if opening := c.awaitOpening(dates); opening != nil || c.IsOver() {
+			return opening
 		}
 	}
+}
+
+// awaitOpening waits until voting can begin, and returns its dates, which a late freeze has postponed. It returns nil
+// if the case is over, or if a new display of the roll leaves no day before the voting.
+func (c consentCase) awaitOpening(dates procedure.Dates) *announcedDates {
+	c.roll.freezeBy = dates.Notice.Day
+	isOutdated := func() bool { return !c.roll.lastDay.Before(dates.Notice.Day) }
+
+	c.awaitNoticePeriod(dates, isOutdated)
+	if !c.isRollFrozen() && !isOutdated() {
+		dates = c.postponeUntilFrozen(dates, isOutdated)
+	}
+	if c.IsOver() || !c.isRollFrozen() || isOutdated() {
+		return nil
+	}
+	return &announcedDates{Dates: dates, isOpeningHeld: c.Corrections().IsHeld()}
 }
 
 // publishVote publishes the notice of the vote, and returns its dates. promised are the days of a notice that a changed

@@ -70,7 +70,7 @@ func atEnterer(holder procedure.Holder) caserun.Option {
 // while the count is refused, as when the entry of a ballot began after the answer.
 func (c consentCase) countAfterEntry() *ballot.Tally {
 	for why := ""; ; {
-		due := c.dueOnlyIf(pollActivities.HasPaperBallots)
+		due := c.readDeadlineOption(pollActivities.HasPaperBallots)
 		sealed := caserun.Edited(consent.SealedCount)
 		c.askOrganiser(consent.Count, sealed, caserun.About(why), due, requirePollReady(nil))
 		t := c.countPoll()

@@ -8,7 +8,7 @@ import (
 )
 
 // askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. A secretary who has
-// filed the proposal herself is not asked, unless it answers somebody's application. The residents' committee may give
+// filed the proposal herself is not asked. The residents' committee may give
 // its opinion beside the vote.
 func (c consentCase) askPartyAdvice() procedure.Answer {
 	if c.facts.Has(consent.EveryAdviceIsAwaited) {
@@ -20,7 +20,7 @@ func (c consentCase) askPartyAdvice() procedure.Answer {
 		c.Detach(func(lane caserun.Case) { c.onLane(lane).hearCommittee() })
 	}
 
-	if c.facts.FilerAdvises && c.Filing().Parent == nil {
+	if c.facts.FilerIsSecretary {
 		c.RecordOwnConsent(consent.Advice, calendar.Date{})
 		return procedure.Agree
 	}

@@ -76,11 +76,11 @@ func (c consentCase) displayProvisionalResult(t ballot.Tally, witnessed procedur
 	c.AwaitDisplay("opinions", "异议期", span, basis)
 }
 
-// dueOnlyIf returns the option that leaves a stage its deadline only if there is something to decide. hasWork is the
-// activity that tells.
-func (c consentCase) dueOnlyIf(hasWork any) caserun.Option {
+// readDeadlineOption returns the option that leaves a stage its deadline only if there is something to decide. hasWork
+// is the activity that tells. It is asked once, so work that arrives while the task is open brings no deadline.
+func (c consentCase) readDeadlineOption(hasWork any) caserun.Option {
 	isDue := true
-	if !c.facts.Has(consent.EmptySettlementIsLate) && !c.IsOver() {
+	if !c.facts.Has(consent.EmptyTasksAreLate) && !c.IsOver() {
 		c.Read("核对待处理事项", hasWork, &isDue, c.Filing().Case)
 	}
 	if isDue {
@@ -109,7 +109,7 @@ func (c consentCase) countAndCheck(checked bool) ballot.Tally {
 	if checked { // the figures stand above the answers
 		subject = t.Outcome()
 	}
-	c.askOrganiser(consent.Count, caserun.About(subject), c.dueOnlyIf(pollActivities.HasPaperBallots))
+	c.askOrganiser(consent.Count, caserun.About(subject), c.readDeadlineOption(pollActivities.HasPaperBallots))
 	return t
 }
 
@@ -122,7 +122,7 @@ func (c consentCase) countPoll() (t ballot.Tally) {
 // finalizeResult has objections answered, and returns the organiser's answer. With Submit the result is final.
 func (c consentCase) finalizeResult() procedure.Answer {
 	for why := ""; ; {
-		due := c.dueOnlyIf(pollActivities.HasResultObjections)
+		due := c.readDeadlineOption(pollActivities.HasResultObjections)
 		ready := c.requirePollReadyIfNew(gate.ResultIsChecked, nil)
 		answer := c.askOrganiser(consent.Settle, caserun.About(why), due, ready)
 		if answer != procedure.Submit {

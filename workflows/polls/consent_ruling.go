@@ -4,6 +4,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/workflows/caserun"
 )
 
@@ -49,5 +50,9 @@ func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 // closeAsVoid closes the case of a vote that the street has declared void.
 func (c consentCase) closeAsVoid() (procedure.Outcome, error) {
 	c.Links().ReportVote(procedure.VoteResult{Void: true})
-	return c.Close(consent.VoidState, "对结果的异议成立，经认定表决无效。同一方案可以重新表决")
+	result := "经街道认定，表决无效。同一方案可以重新表决"
+	if c.facts.Has(polling.WitnessSendsCountBack) {
+		result = "对结果的异议成立，经认定表决无效。同一方案可以重新表决"
+	}
+	return c.Close(consent.VoidState, result)
 }

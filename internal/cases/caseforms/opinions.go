@@ -89,11 +89,11 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 }
 
 // ownConsentRows returns a row for each stage to which the filer has agreed with her filing, because she holds its
-// post. Such a stage has no task, and it is the only kind that a user ends.
+// post. Such a stage has no task.
 func ownConsentRows(c document.Case) (rows []opinion) {
 	for _, e := range c.Events {
 		var left procedure.Left
-		if e.Type != procedure.StageLeft || e.Actor.User == "" || json.Unmarshal(e.Data, &left) != nil {
+		if e.Type != procedure.StageLeft || json.Unmarshal(e.Data, &left) != nil || !left.Own {
 			continue
 		}
 

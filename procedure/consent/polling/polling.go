@@ -17,6 +17,10 @@ const (
 	RulingNotice = "ruling"
 )
 
+// Dispute is the answer of a witness who disagrees with the count. It is an objection to the result, on which the
+// street rules.
+const Dispute procedure.Answer = "dispute"
+
 // OnUpheldObjection is the precondition that every objection to the result is answered, and at least one is upheld.
 const OnUpheldObjection procedure.Precondition = "upheld-objection"
 

@@ -203,7 +203,7 @@ func TestReminders(t *testing.T) {
 	r := servertest.Read[pollapi.Reminder](t, c.Do(http.MethodPost, n, `{"building":"1"}`))
 	require.Equal(t, int64(10), r.Silent)
 	require.Equal(t, rules.Weight{Heads: 10, Area: 80_000}, r.Weight)
-	require.Equal(t, "/polls/"+servertest.PollNumber+"/letters?building=1&silent=true", r.Letters)
+	require.Equal(t, "/polls/"+servertest.PollNumber+"/letters?alone=1&building=1&silent=true", r.Letters)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, n, `{"building":"9"}`), 422, "poll.building")
 	w.Ends()
 	servertest.RefusedWith(t, c.Do(http.MethodPost, n, `{}`), 409, ballot.CodeNotOpen)

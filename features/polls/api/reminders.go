@@ -31,7 +31,7 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	if err != nil {
 		return nil, err
 	}
-	query := url.Values{"silent": {"true"}}
+	query := url.Values{"silent": {"true"}, "alone": {"1"}}
 	if in.Body.Building != "" {
 		query.Set("building", in.Body.Building)
 	}

@@ -1,7 +1,9 @@
+import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { renderToStaticMarkup } from "react-dom/server";
+import { MemoryRouter } from "react-router";
 import { expect, test } from "vitest";
 import type { Schemas } from "../../api/types";
-import { ByText } from "./Reminders";
+import { ByText, Reminders } from "./Reminders";
 
 function render(more: Partial<Schemas["TextReminder"]>): string {
   const reminder = { offered: true, voters: 6, without_mobile: 3, texts: 2, text: "请参加表决", ...more };
@@ -19,4 +21,15 @@ test("there is no button without SMS, against a refusal, or for a second reminde
   expect(render({ offered: false, refusal: "未开通" })).toBe("");
   expect(render({ refusal: "无需提醒" })).not.toContain("<button");
   expect(render({ sent: { by: "郑八", at: "2026-09-21T02:00:00Z", texts: 2 } })).not.toContain("<button");
+});
+
+test("a reminder is printed without a second ballot paper", () => {
+  const page = renderToStaticMarkup(
+    <QueryClientProvider client={new QueryClient()}>
+      <MemoryRouter>
+        <Reminders number="XW-1" />
+      </MemoryRouter>
+    </QueryClientProvider>,
+  );
+  expect(page).toContain("/polls/XW-1/letters?silent=true&amp;alone=1");
 });

@@ -10,7 +10,7 @@ type TextReminder = Schemas["TextReminder"];
 
 /** The ways to remind those who have not voted: their letters again, and one text message if the district has SMS. */
 export function Reminders({ number, building }: { number: string; building?: string | undefined }) {
-  const query = new URLSearchParams({ silent: "true", ...(building ? { building } : {}) });
+  const query = new URLSearchParams({ silent: "true", alone: "1", ...(building ? { building } : {}) });
   const { data: reminder } = useTextReminder(number);
   const send = usePollWrite(number, () => sendTextReminder(number));
   return (
@@ -19,7 +19,9 @@ export function Reminders({ number, building }: { number: string; building?: str
         <LinkButton to={`/polls/${encodeURIComponent(number)}/letters?${query}`}>
           打印{building ? ` ${building} 楼` : ""}提醒信
         </LinkButton>
-        <span className="muted">为尚无已计入表决票的住户重新打印通知信，信上印有各自的投票码，须由工作人员送达。</span>
+        <span className="muted">
+          为尚无已计入表决票的住户重新打印通知信（已交票待复录的除外），信上印有各自的投票码，须由工作人员送达。
+        </span>
       </div>
       {reminder && <ByText reminder={reminder} isSending={send.isPending} onSend={() => send.mutate(undefined)} />}
       {send.error && <Alert type="warning" showIcon role="alert" title={errorMessage(send.error)} />}

@@ -26,3 +26,14 @@ it("copies the form without its version and without the settings that were left 
   expect(formToStartAgain(procedure, form)).toEqual({ title: "外墙改造", hidden: false });
   expect(formToStartAgain(procedure, { proxy: true, extension: 10 })).toEqual({ proxy: true, extension: 10 });
 });
+
+it("keeps the choice of no extension that was made against the preset", () => {
+  const procedure = {
+    schema: { properties: { version: {}, extension: {} } },
+    fixed: ["version"],
+  } as unknown as Procedure;
+  expect(formToStartAgain(procedure, { version: 3, extension: 0 })).toEqual({ extension: 0 });
+  expect(formToStartAgain(procedure, { version: 3 })).toEqual({ extension: 0 });
+  expect(formToStartAgain(procedure, { version: 3, extension: 10 })).toEqual({ extension: 10 });
+  expect(formToStartAgain(procedure, { extension: 0 })).toEqual({});
+});

@@ -4,6 +4,9 @@ import { copyForm } from "../../lib/form";
 /** Settings that an earlier form left off unless they were sought out. A new vote gets today's defaults for them. */
 const offUnlessChosen = ["proxy", "extension"];
 
+/** The first version whose form presets these settings, so that one that is off has been turned off. */
+const firstVersionWithPresets = 3;
+
 /**
  * Whether a vote has ended without passing, so that it can be started again. One that another case has opened is
  * started again from that case.
@@ -18,5 +21,8 @@ export function formToStartAgain(
   { schema, fixed = [] }: Pick<Procedure, "schema" | "fixed">,
   form: FormData,
 ): FormData {
+  if (Number(form.version) >= firstVersionWithPresets) {
+    return copyForm(schema, { extension: 0, ...form }, fixed);
+  }
   return copyForm(schema, form, [...fixed, ...offUnlessChosen.filter((field) => !form[field])]);
 }

@@ -1,10 +1,12 @@
 import { Checkbox, Select } from "antd";
 import { Link, useLocation, useParams } from "react-router";
 import { AddressWarning } from "../../components/AddressWarning";
-import { useDocuments } from "../../components/documents/api";
+import { useDocumentPage, useDocuments } from "../../components/documents/api";
+import type { DocumentChoice } from "../../components/documents/choice";
 import { useFilters } from "../../components/useFilters";
 import { Documents } from "../../components/documents/Documents";
-import { usePublicPoll } from "./api";
+import { useBoard, usePublicPoll } from "./api";
+import { SpoiledRuleWarning } from "./SpoiledRuleWarning";
 
 /**
  * A printout of a vote, named by the last part of the path. The query narrows it to a building, a text, one voter or
@@ -22,14 +24,15 @@ export function Component() {
   const batches = useDocuments([number]).data?.filter((d) => d.kind === kind) ?? [];
   const narrowed = search.get("building") || search.get("text") || search.get("voter"); // the server then makes one batch
   const address = usePublicPoll(number).data?.public_link;
+  const choice = {
+    kind,
+    cases: [number],
+    id: kind === "poll.tally" ? undefined : batch,
+    filter: isPaired ? [...filter, "sheets=true"] : filter,
+  };
   return (
-    <Documents
-      kind={kind}
-      cases={[number]}
-      id={kind === "poll.tally" ? undefined : batch}
-      filter={isPaired ? [...filter, "sheets=true"] : filter}
-      back={<Link to={`/polls/${encodeURIComponent(number)}`}>返回表决看板</Link>}
-    >
+    <Documents {...choice} back={<Link to={`/polls/${encodeURIComponent(number)}`}>返回表决看板</Link>}>
+      {(isPaired || kind === "poll.sheets") && <BallotCheck number={number} choice={choice} />}
       {kind === "poll.letters" && <AddressWarning address={address} />}
       {kind === "poll.letters" && (
         <div className="row">
@@ -62,4 +65,12 @@ export function Component() {
       )}
     </Documents>
   );
+}
+
+/** Checks the ballot papers that the page shows. It shares the page's one reading, since each is recorded. */
+function BallotCheck({ number, choice }: { number: string; choice: DocumentChoice }) {
+  const page = useDocumentPage({ ...choice, current: useFilters()[0].has("current") }).data;
+  const abstains = useBoard(number).data?.poll.spoiled_abstains;
+  const rule = usePublicPoll(number).data?.spoiled;
+  return abstains ? <SpoiledRuleWarning page={page} rule={rule} /> : null;
 }

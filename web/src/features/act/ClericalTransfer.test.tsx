@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import type { Schemas } from "../../api/types";
+import { clerkRights } from "../../lib/clerks";
 import { shownInput } from "./actions";
 import { Receivers } from "./ClericalTransfer";
 import { missingIn } from "./missing";
@@ -23,6 +24,7 @@ const shown = (user: string, name_clerk?: boolean) =>
 
 it("offers to name only a receiver who needs it, and says why another cannot receive the task", () => {
   expect(shown("li", true)).toContain("同时指定示例-李为本办件的经办人");
+  expect(shown("li", true)).toContain(clerkRights);
   expect(shown("wang")).not.toContain("同时指定");
   expect(shown("wang")).toContain("监票人不得经办。");
 });

@@ -5,6 +5,7 @@ import type { Schemas } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import type { ActInput } from "../../components/useAct";
 import { useRead } from "../../components/useRead";
+import { clerkRights } from "../../lib/clerks";
 import { withRemark } from "../../lib/names";
 
 type Chosen = Pick<ActInput, "target" | "name_clerk">;
@@ -64,7 +65,7 @@ export function Receivers({ of, value, onChange }: Omit<Props, "task"> & { of: S
           </Checkbox>
           <p className="muted">
             {value.name_clerk
-              ? "经办人可办理清册、通知信、走访、录票和计票，无法查看已计入的表决意见。可随时在办件页终止。"
+              ? `${clerkRights}指定后可随时在办件页终止。`
               : `不指定为经办人的，${chosen.name}无法办理本待办。`}
           </p>
         </>

@@ -56,7 +56,7 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
       {report.restarts_display && (
         <p>
           <strong>导入后清册须重新公示，公示期重新计算。</strong>
-          {report.restart_reason}表决公告已发布的，表决时间相应推迟，系统将重新发布公告。
+          {report.restart_reason}影响已公告的表决时间的，表决相应推迟，系统将重新发布公告。
         </p>
       )}
     </ImportReport>

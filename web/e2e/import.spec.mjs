@@ -20,6 +20,13 @@ function workbook(sheets) {
   return { name: "分期.xml", mimeType: "text/xml", buffer: Buffer.from(xml) };
 }
 
+/** Waits for the end of an import. The message alone may still be that of the test before, whose page is kept. */
+async function imported(page, version) {
+  await page.getByRole("heading", { name: /^核对：/ }).waitFor({ state: "detached" });
+  await page.getByRole("heading", { name: `第 ${version} 版` }).waitFor();
+  await told(page, `已导入为第 ${version} 版`);
+}
+
 for (const size of ["wide", "phone"]) {
   it(`corrects a roll in its preview, and remembers what a column means (${size})`, async () => {
     const vote = new Vote(at.url);
@@ -62,7 +69,7 @@ for (const size of ["wide", "phone"]) {
       await choose(page, page.getByRole("combobox", { name: /周末在家/ }), "无需核对");
       await page.getByText("待核对，已在表中标出").waitFor({ state: "hidden" });
       await page.getByRole("button", { name: "确认导入 3 行" }).click();
-      await told(page, "已导入为第 1 版");
+      await imported(page, 1);
 
       await page.getByLabel("清册文件").setInputFiles(own);
       await page.locator(".import-bad .import-marked", { hasText: "八十二" }).waitFor();
@@ -77,7 +84,7 @@ for (const size of ["wide", "phone"]) {
       await shot(page, `import-unread-${size}`);
       await page.getByLabel("更正说明").fill("二期另行表决");
       await confirm.click();
-      await told(page, "已导入为第 2 版");
+      await imported(page, 2);
     });
   });
 

@@ -14,7 +14,7 @@ import (
 
 // A clerk (经办人) is a colleague who is named to do the clerical work of one case: see procedure.Clerking. This file
 // derives who is a clerk today, and who can be one. clerks_naming.go changes the list, and clerks_tasks.go deals with
-// the tasks that need a clerk's rights.
+// the transfer of tasks that need a clerk's rights.
 
 // Clerks returns all namings of a case, oldest first, with Active set for today. It needs no session.
 func (s *Service) Clerks(ctx context.Context, c record.Case) ([]record.Clerk, error) {

@@ -74,28 +74,6 @@ func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *p
 	return procedure.Errorf(procedure.Forbidden, "clerk.decision", "此项须由%s决定。", t.Holder.Role.Title())
 }
 
-// TasksAwaitingDraft returns the organiser's open tasks whose answer the clerks of a case may only draft, and for which
-// no draft waits for signing. It needs no session.
-func (s *Service) TasksAwaitingDraft(ctx context.Context, number string) ([]record.Task, error) {
-	loaded, err := s.loadUnscoped(ctx, number)
-	if err != nil {
-		return nil, err
-	}
-
-	tasks := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
-		isDraftable := loaded.isWithOrganiser(t) && !loaded.asksPrivateField(t)
-		return t.State == record.TaskOpen && isDraftable && !loaded.isOpenToClerks(t)
-	})
-	if len(tasks) == 0 {
-		return nil, nil
-	}
-
-	waiting, err := s.Lists.WaitingPreparations(ctx, []string{loaded.organiser().Unit})
-	return slices.DeleteFunc(tasks, func(t record.Task) bool {
-		return slices.ContainsFunc(waiting, func(p record.Preparation) bool { return p.Task == t.ID })
-	}), err
-}
-
 // withClerkNote returns said, followed by the names of the clerks if they can answer one of the open tasks.
 func (s *Service) withClerkNote(
 	ctx context.Context, loaded Loaded, said procedure.Sentence,

@@ -12,8 +12,7 @@ import (
 )
 
 // A clerical task needs the rights of an organiser or a clerk (see clerks.go), which holding the task does not give.
-// This file says who could do such a task, names the receiver of a transfer (转办) on request, and takes the task back
-// from somebody who is no longer a clerk.
+// This file is about the receiver of such a task in a transfer (转办): who could do it, and who is named for it.
 
 // Fitness says whether a person could do a clerical task.
 type Fitness string
@@ -185,32 +184,4 @@ func (r *taskRequest) warnOfUnableReceiver(ctx context.Context) error {
 		r.prepared.notes.Warn("transfer.unable", "", "%s目前无法办理本待办。%s", to.Post(), why)
 	}
 	return nil
-}
-
-// planReturnFromClerk returns the assignment that takes a clerical task back from a former clerk who cannot do it any
-// more, or nil. The task goes to the post for which it was opened, or else to the organiser.
-func (s *Service) planReturnFromClerk(
-	ctx context.Context, loaded Loaded, t record.Task,
-) ([]procedure.Assignment, error) {
-	login := t.Holder.User
-	wasClerk := slices.ContainsFunc(loaded.clerks, func(c record.Clerk) bool { return c.User == login })
-	if !wasClerk || !loaded.isClerical(t) || isActiveClerk(loaded.clerks, login) {
-		return nil, nil
-	}
-
-	posts, err := s.People.PostsOf(ctx, login, s.Clock.Today())
-	if err != nil {
-		return nil, err
-	}
-	units, err := s.Access.Units(ctx)
-	if err != nil || loaded.isAbleByPost(t, posts, units) {
-		return nil, err
-	}
-
-	back := t.Post()
-	if back.User != "" {
-		back = loaded.organiser()
-	}
-	recused := &procedure.Recused{From: t.Holder, To: &back, Why: procedure.NoLongerClerk}
-	return []procedure.Assignment{{Holder: t.Holder, Recused: recused}}, nil
 }

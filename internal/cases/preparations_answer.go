@@ -121,6 +121,28 @@ func (s *Service) listAssistedTasks(ctx context.Context) ([]record.Task, error) 
 	}), err
 }
 
+// TasksAwaitingDraft returns the organiser's open tasks whose answer the clerks of a case may only draft, and for which
+// no draft waits for signing. It needs no session.
+func (s *Service) TasksAwaitingDraft(ctx context.Context, number string) ([]record.Task, error) {
+	loaded, err := s.loadUnscoped(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+
+	tasks := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
+		isDraftable := loaded.isWithOrganiser(t) && !loaded.asksPrivateField(t)
+		return t.State == record.TaskOpen && isDraftable && !loaded.isOpenToClerks(t)
+	})
+	if len(tasks) == 0 {
+		return nil, nil
+	}
+
+	waiting, err := s.Lists.WaitingPreparations(ctx, []string{loaded.organiser().Unit})
+	return slices.DeleteFunc(tasks, func(t record.Task) bool {
+		return slices.ContainsFunc(waiting, func(p record.Preparation) bool { return p.Task == t.ID })
+	}), err
+}
+
 // PreparingDetail returns the page of a case for an assistant who prepares one of its tasks. It shows what the
 // assistant may read, and its actions are the answers of that task.
 func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail, error) {

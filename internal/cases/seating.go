@@ -175,6 +175,34 @@ func (s *Service) seatChanges(
 	return changes, nil
 }
 
+// planReturnFromClerk returns the assignment that takes a clerical task back from a former clerk who cannot do it any
+// more, or nil. The task goes to the post for which it was opened, or else to the organiser.
+func (s *Service) planReturnFromClerk(
+	ctx context.Context, loaded Loaded, t record.Task,
+) ([]procedure.Assignment, error) {
+	login := t.Holder.User
+	wasClerk := slices.ContainsFunc(loaded.clerks, func(c record.Clerk) bool { return c.User == login })
+	if !wasClerk || !loaded.isClerical(t) || isActiveClerk(loaded.clerks, login) {
+		return nil, nil
+	}
+
+	posts, err := s.People.PostsOf(ctx, login, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+	units, err := s.Access.Units(ctx)
+	if err != nil || loaded.isAbleByPost(t, posts, units) {
+		return nil, err
+	}
+
+	back := t.Post()
+	if back.User != "" {
+		back = loaded.organiser()
+	}
+	recused := &procedure.Recused{From: t.Holder, To: &back, Why: procedure.NoLongerClerk}
+	return []procedure.Assignment{{Holder: t.Holder, Recused: recused}}, nil
+}
+
 // postsInRound returns the posts that have or had a task in t's round, and whether the round is still open.
 func (loaded Loaded) postsInRound(t record.Task) (posts []procedure.Holder, open bool) {
 	for _, o := range loaded.Tasks {

@@ -20,9 +20,6 @@ type Clerking struct {
 // ClerkTitle is the Actor.Post of a clerk who answers the organiser's task.
 const ClerkTitle = "经办人"
 
-// NoLongerClerk is the Recused.Why of a task that returns from a former clerk.
-const NoLongerClerk = "已不再担任本件经办人"
-
 // MayAnswer reports whether a clerk may give an answer to the organiser's task of a stage.
 func (c Clerking) MayAnswer(stage string, answer Answer) bool {
 	return slices.Contains(c.Answers[stage], answer)

@@ -32,19 +32,17 @@ type Recused struct {
 	From Holder  `json:"from" doc:"the post or person who would have had the task, but must recuse themselves (回避)"`
 	To   *Holder `json:"to,omitempty" doc:"the post or person who acts instead; absent: nobody above can act either"`
 	Why  string  `json:"why" doc:"the ground for the recusal, in Chinese: 是本件的申请人"`
+	// Returned is set if nobody is a party to the case, and the new holder is no substitute.
+	Returned bool `json:"returned,omitempty" doc:"whether the task has moved only because its holder is no longer a clerk of the case (经办人)"`
 }
 
 // Text describes the recusal for the event log.
 func (r Recused) Text() string {
-	if r.IsReturnFromClerk() {
+	if r.Returned {
 		return r.From.Post() + r.Why
 	}
 	return r.From.Post() + r.Why + "，应当回避"
 }
-
-// IsReturnFromClerk reports whether the task has moved because its holder's rights as a clerk have ended. Nobody is
-// then a party to the case, and the new holder is no substitute.
-func (r Recused) IsReturnFromClerk() bool { return r.Why == NoLongerClerk }
 
 const noPost = "未设岗位"
 

@@ -109,3 +109,12 @@ func TestAssign_GoesUpToTheNearestPostWithoutAParty(t *testing.T) {
 		}
 	}
 }
+
+func TestAReturnFromAClerkIsNoRecusalInAnyWords(t *testing.T) {
+	t.Parallel()
+	moved := Recused{From: Holder{User: "worker", UserName: "林工"}, Why: "已离任"}
+	require.Contains(t, moved.Text(), "应当回避")
+
+	moved.Returned = true
+	require.Equal(t, moved.From.Post()+"已离任", moved.Text())
+}

@@ -199,7 +199,7 @@ func (s *Service) planReturnFromClerk(
 	if back.User != "" {
 		back = loaded.organiser()
 	}
-	recused := &procedure.Recused{From: t.Holder, To: &back, Why: procedure.NoLongerClerk}
+	recused := &procedure.Recused{From: t.Holder, To: &back, Why: "已不再担任本件经办人", Returned: true}
 	return []procedure.Assignment{{Holder: t.Holder, Recused: recused}}, nil
 }
 

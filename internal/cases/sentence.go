@@ -42,7 +42,7 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 		p := s.pendingTask(t, cal)
 		p.Post = loaded.distinguishingPost(t.Holder)
 		// the stage's words may name the recused post
-		isSubstitute := t.Recused != nil && !t.Recused.IsReturnFromClerk()
+		isSubstitute := t.Recused != nil && !t.Recused.Returned
 		if isSubstitute && t.Added == "" && t.Recused.From.Role != t.Holder.Role {
 			p.Does = "代为办理「" + t.Title + "」"
 		}

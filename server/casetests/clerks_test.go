@@ -168,6 +168,7 @@ func TestClerks_RightsLapseWithThePost(t *testing.T) {
 			require.Empty(t, v.activeClerks())
 			require.NoError(t, v.App.Cases.Reseat(t.Context()))
 			require.Len(t, v.Sent, 1)
+			require.True(t, v.Sent[0].Seats[0].Recused.Returned)
 			require.True(t, v.Sent[0].Seats[0].Recused.To.IsSame(communityPost(procedure.CommunityDirector)))
 		})
 	}

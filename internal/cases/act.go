@@ -80,17 +80,18 @@ func (s *Service) attemptOnTask(
 		}
 	}
 
-	// The naming comes first, so that the receiver never has the task without the rights.
+	// A repeated transfer must not renew a naming that has been ended since.
 	if prepared.clerks != nil {
 		if result, err := s.replayStoredCommand(ctx, call); result != nil || err != nil {
 			return result, err
 		}
-		if err := s.Commands.ChangeClerks(ctx, *prepared.clerks); err != nil {
-			return nil, err
-		}
 	}
 
-	result, err := s.storeAndDeliver(ctx, call, prepared.Case, prepared.Task, prepared.Command, prepared.Input)
+	stored, err := s.storeWithInput(ctx, call, prepared.Case, prepared.Task, prepared.Command, prepared.Input)
+	if err != nil {
+		return nil, err
+	}
+	result, err := s.deliverWith(ctx, *stored, prepared.Task, prepared.clerks)
 	if err != nil {
 		return nil, err
 	}

@@ -101,11 +101,21 @@ func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Com
 	return &stored, nil
 }
 
-// storeAndDeliver stores a command with the user's input, sends it to the workflow and returns the result. If the store
-// refuses it, the input may be saved as a draft.
+// storeAndDeliver stores a command with the user's input, sends it to the workflow and returns the result.
 func (s *Service) storeAndDeliver(
 	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
 ) (*ActionResult, error) {
+	stored, err := s.storeWithInput(ctx, call, kase, t, c, w)
+	if err != nil {
+		return nil, err
+	}
+	return s.deliver(ctx, *stored, t)
+}
+
+// storeWithInput stores a command with the user's input. If the store refuses it, the input may be saved as a draft.
+func (s *Service) storeWithInput(
+	ctx context.Context, call idempotency.Call, kase record.Case, t *record.Task, c procedure.Command, w input,
+) (*record.Command, error) {
 	c.Head = kase.Seq
 	stored, err := s.Store(ctx, call, record.Command{
 		Command:       c,
@@ -129,14 +139,29 @@ func (s *Service) storeAndDeliver(
 	if err != nil {
 		return nil, s.saveDraftOnRefusal(ctx, kase.Number, t, w, err)
 	}
-	return s.deliver(ctx, *stored, t)
+	return stored, nil
 }
 
 // deliver sends a stored command to the engine, unless its outcome is known, and returns the outcome with the updated
-// case. After a change of the form, and in a case with money or corrections, it reassigns the open tasks.
-// t is the command's task, and may be nil.
+// case. t is the command's task, and may be nil.
 func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task) (*ActionResult, error) {
+	return s.deliverWith(ctx, c, t, nil)
+}
+
+// deliverWith is deliver that also stores a change of the clerks, if there is one and the command is not refused. After
+// that, after a change of the form, and in a case with money or corrections, it reassigns the open tasks.
+func (s *Service) deliverWith(
+	ctx context.Context, c record.Command, t *record.Task, clerks *record.ClerkChange,
+) (*ActionResult, error) {
 	receipt, err := s.sendForUser(ctx, c, t)
+	isAccepted := err == nil || errors.Is(err, ErrUnconfirmed)
+	if clerks != nil && isAccepted {
+		// The command takes effect even if the client has disconnected.
+		if err := s.Commands.ChangeClerks(context.WithoutCancel(ctx), *clerks); err != nil {
+			return nil, err
+		}
+	}
+
 	if errors.Is(err, ErrUnconfirmed) {
 		return &ActionResult{Command: c.ID, State: record.CommandPending}, nil
 	}
@@ -154,7 +179,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 		t.Sign != procedure.Collect &&
 		len(s.ProcedureOfTask(*t).TypedMoney()) > 0
 	if c.Amended != nil || mayReachAuthor || (t != nil && t.Stage == procedure.ConfirmationStage) ||
-		len(kase.Correctors) > 0 {
+		len(kase.Correctors) > 0 || clerks != nil {
 		s.reseatAfterChange(ctx, c.Case)
 		kase, err = s.Access.VisibleCase(ctx, c.Case)
 	}

@@ -299,6 +299,28 @@ func TestClerks_TransferOfAClericalTask(t *testing.T) {
 	servertest.RefusedWith(t, v.transfer("worker", hers, inCommunity("third"), true), 403, "clerk.forbidden")
 }
 
+func TestClerks_AreNotNamedByARefusedTransfer(t *testing.T) {
+	t.Parallel()
+	v := newClerkedVote(t)
+	task := v.Awaits(consent.Roll)
+	v.OnSend = func(record.Command) error { return procedure.Conflictf("task.closed", "本待办已办理。") }
+
+	servertest.RefusedWith(t, v.transfer("director", task, inCommunity("worker"), true), 409, "task.closed")
+	require.Empty(t, v.view("director").Clerks)
+	require.Zero(t, v.Number("SELECT count(*) FROM outbox WHERE source LIKE 'clerk.%'"))
+	servertest.Expect(t, 404, v.As("worker").Do(http.MethodGet, "/cases/"+v.number, nil))
+}
+
+func TestClerks_AreNamedByATransferThatIsStillPending(t *testing.T) {
+	t.Parallel()
+	v := newClerkedVote(t)
+	task := v.Awaits(consent.Roll)
+	v.OnSend = func(record.Command) error { return context.DeadlineExceeded }
+
+	servertest.Expect(t, 202, v.transfer("director", task, inCommunity("worker"), true))
+	require.Equal(t, []string{"worker"}, v.activeClerks())
+}
+
 func TestClerks_GetNoClericalTaskUnderALimit(t *testing.T) {
 	t.Parallel()
 	v := newClerkedVote(t)

@@ -18,16 +18,12 @@ func (h *Handlers) isSmallChange(
 		return false, nil
 	}
 
-	looksAlike, err := ballot.ChangesOnlyContacts(ctx, h.Store, loaded.poll, shown, lines)
-	if err != nil || looksAlike {
-		return looksAlike, err
-	}
-
-	allows, err := h.allowsSmallChange(ctx, loaded)
-	if err != nil || !allows {
+	change, err := ballot.CompareWithDisplayed(ctx, h.Store, loaded.poll, shown, lines)
+	if err != nil {
 		return false, err
 	}
-	return ballot.IsSmallChange(ctx, h.Store, loaded.poll, shown, lines)
+	allowsSmall, err := h.allowsSmallChange(ctx, loaded)
+	return err == nil && change.KeepsDisplay(allowsSmall), err
 }
 
 // allowsSmallChange reports whether the rules of a vote let the display of its roll go on after a small change.
@@ -57,16 +53,16 @@ func (h *Handlers) explainRestart(ctx context.Context, loaded loadedPoll, lines 
 	if err != nil || isUnchanged {
 		return "", err
 	}
-	if isSmall, err := h.isSmallChange(ctx, loaded, shown, lines); err != nil || isSmall {
-		return "", err
-	}
 
 	change, err := ballot.CompareWithDisplayed(ctx, h.Store, loaded.poll, shown, lines)
 	if err != nil {
 		return "", err
 	}
 	allowsSmall, err := h.allowsSmallChange(ctx, loaded)
-	return describeRollChange(change) + describeRestartGround(change, loaded.poll.LegalKind, allowsSmall), err
+	if err != nil || change.KeepsDisplay(allowsSmall) {
+		return "", err
+	}
+	return describeRollChange(change) + describeRestartGround(change, loaded.poll.LegalKind, allowsSmall), nil
 }
 
 // maxNamedLines is how many codes of added, removed or changed lines a warning names.

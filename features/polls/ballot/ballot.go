@@ -69,7 +69,7 @@ type Terms struct {
 	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It
 	// cannot be frozen.
 	OutdatedRoll int `json:"outdated_roll,omitempty" doc:"the version of the roll that was counted by other options, and must be imported again"`
-	// SmallChange is the last version of the roll that was imported as a small change: see IsSmallChange.
+	// SmallChange is the last version of the roll that was imported as a small change: see RollChange.
 	SmallChange int `json:"small_change,omitempty" doc:"the version of the roll that differs little from the displayed one, and needs no display of its own"`
 	// Privacy is set when the roll is frozen: see Poll.PrivacyVersion.
 	Privacy int `json:"privacy_version,omitempty" doc:"the version of the privacy notice that the voters are given; absent until the roll is frozen, and if an earlier release froze it"`

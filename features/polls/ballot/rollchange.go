@@ -30,6 +30,12 @@ type RollChange struct {
 	AwaitsAnswer bool
 }
 
+// IsEmpty reports whether the rolls differ in nothing but telephone numbers. Those are never displayed, so no rule asks
+// for a new display.
+func (c RollChange) IsEmpty() bool {
+	return !c.IsOutdated && len(c.Added)+len(c.Removed)+len(c.Changed) == 0
+}
+
 // HasManyLines reports whether more lines are added or changed than a small change allows.
 func (c RollChange) HasManyLines() bool { return len(c.Added)+len(c.Changed) > c.MaxLines }
 
@@ -39,10 +45,9 @@ func (c RollChange) IsSmall() bool {
 	return !c.IsOutdated && len(c.Removed) == 0 && !c.HasManyLines() && !c.HasMuchArea && !c.LacksObjection
 }
 
-// IsSmallChange reports whether lines differ little from the roll whose display began at shown.
-func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
-	change, err := CompareWithDisplayed(ctx, r, p, shown, lines)
-	return err == nil && change.IsSmall(), err
+// KeepsDisplay reports whether the roll's display goes on, in a vote whose rules do or do not allow a small change.
+func (c RollChange) KeepsDisplay(allowsSmall bool) bool {
+	return c.IsEmpty() || (allowsSmall && c.IsSmall())
 }
 
 // CompareWithDisplayed returns how lines differ from the roll whose display began at shown.
@@ -91,27 +96,6 @@ func CompareWithDisplayed(ctx context.Context, r Reader, p Poll, shown time.Time
 	change.LacksObjection = !areVoterChangesUpheld(voterChanged, upheld)
 	change.AwaitsAnswer = change.LacksObjection && areVoterChangesUpheld(voterChanged, undismissed)
 	return change, err
-}
-
-// ChangesOnlyContacts reports whether lines differ from the roll whose display began at shown in nothing but telephone
-// numbers. Those are never displayed, so no rule asks for a new display.
-func ChangesOnlyContacts(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
-	displayed, isCurrent, err := findDisplayedVersion(ctx, r, p, shown)
-	if err != nil || !isCurrent || displayed.Lines != len(lines) {
-		return false, err
-	}
-	if lines, err = withDigestsOf(ctx, r, p.Number, displayed.Version, lines); err != nil {
-		return false, err
-	}
-
-	byCode := indexByCode(lines)
-	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {
-		is := byCode[was.Code]
-		if err != nil || is == nil || !looksAlike(was, *is) {
-			return false, err
-		}
-	}
-	return true, nil
 }
 
 // findDisplayedVersion returns the version of the roll whose display began at shown. isCurrent is false if there is

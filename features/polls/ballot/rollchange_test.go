@@ -81,13 +81,10 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		store.objections = []ballot.Objection{c.objection}
 		poll := ballot.Poll{Terms: ballot.Terms{OutdatedRoll: c.outdated}}
 		poll.Options.Counting = rules.ByOwner
-		small, err := ballot.IsSmallChange(t.Context(), store, poll, shown, c.lines)
+		change, err := ballot.CompareWithDisplayed(t.Context(), store, poll, shown, c.lines)
 		require.NoError(t, err)
-		require.Equal(t, c.small, small, name)
-
-		contacts, err := ballot.ChangesOnlyContacts(t.Context(), store, poll, shown, c.lines)
-		require.NoError(t, err)
-		require.Equal(t, c.contacts, contacts, name)
+		require.Equal(t, c.small, change.KeepsDisplay(true), name)
+		require.Equal(t, c.contacts, change.KeepsDisplay(false), name)
 	}
 }
 

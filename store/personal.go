@@ -6,13 +6,11 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/domain/personal"
-	"gongzhi/internal/notify"
 	"gongzhi/procedure/slicex"
 	"gongzhi/store/rolls"
 )
@@ -32,9 +30,6 @@ type Personal struct {
 	// Erase deletes a part of a case's roll when its retention period is over. It has an entry for each part
 	// that the rolls have.
 	Erase map[personal.Part]func(tx *gorm.DB, number string) error
-	// ReachVoters returns where a reminder to some voters of a case's roll goes at a case time. Only the feature that
-	// queues such reminders sets it. It runs outside of any transaction.
-	ReachVoters func(ctx context.Context, number string, voters []string, now time.Time) (notify.Reach, error)
 }
 
 // personalRegistry holds the Personal of each feature, by its name.
@@ -51,16 +46,6 @@ func (s *Store) RegisterPersonal(feature string, p Personal) {
 		s.personal.all = map[string]Personal{}
 	}
 	s.personal.all[feature] = p
-}
-
-// ReachVoters calls the hook Personal.ReachVoters. Do not call it in a transaction.
-func (s *Store) ReachVoters(ctx context.Context, number string, voters []string, now time.Time) (notify.Reach, error) {
-	for _, p := range s.personal.hooks() {
-		if p.ReachVoters != nil {
-			return p.ReachVoters(ctx, number, voters, now)
-		}
-	}
-	return notify.Reach{}, errors.New("no feature has the voters' phone numbers")
 }
 
 // hooks returns the hooks of all features, sorted by feature.

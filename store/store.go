@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"embed"
 	"io/fs"
+	"sync/atomic"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -45,6 +46,8 @@ type Store struct {
 	now       func() time.Time
 	keepAudit time.Duration
 	appends   *groupcommit.Writer[*pendingAppend]
+
+	voterReach atomic.Pointer[VoterReach]
 }
 
 // Reader has the methods that only read. On SQLite its connections cannot write.

@@ -43,7 +43,7 @@ func NewReader(r *core.Reader) *Reader {
 	return &Reader{db: r.ReadDB(), core: r, rolls: r.Rolls(), lookups: newCodeLookups(r.ReadDB())}
 }
 
-// New returns the store on the core's database, and registers its personal data with the core.
+// New returns the store on the core's database, and registers its personal data and voters with the core.
 func New(s *core.Store) *Store {
 	w := &Writer{db: s.DB(), rolls: s.Rolls(), now: s.EngineTime}
 	r := NewReader(s.Reader())
@@ -55,7 +55,7 @@ func New(s *core.Store) *Store {
 			personal.Phones: w.erasePhones,
 			personal.Names:  w.eraseNames,
 		},
-		ReachVoters: r.reachVoters,
 	})
+	s.SetVoterReach(r.reachVoters)
 	return &Store{r, w}
 }

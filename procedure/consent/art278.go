@@ -116,7 +116,7 @@ func (f Form) draftOwnersVote(number string) (fields map[string]any, _ error) {
 	f.AffectsAll = false
 	f.VoteOnly = true
 	f.ResidentsVote = number
-	if !slices.Contains(allowedProposers[Owners278], f.Proposer) {
+	if !slices.Contains(usualProposers[Owners278], f.Proposer) {
 		f.Proposer = ByResidents
 	}
 

@@ -38,10 +38,10 @@ var proposers = map[string]string{
 // codeProposer is the code of the findings on who proposes.
 const codeProposer = "consent.proposer"
 
-// allowedProposers lists who proposes a vote of each legal kind. For owners it follows the national guidelines
+// usualProposers lists who proposes a vote of each legal kind. For owners it follows the national guidelines
 // (指导规则), and the residents' committee steps in where there is no owners' committee. Only that list is binding. For
 // residents it follows how topics are collected from them (议题征集). For a lift it names those with a direct interest.
-var allowedProposers = map[string][]string{
+var usualProposers = map[string][]string{
 	Owners278: {ByCommittee, ByPetition, ByResidents, ByStreet},
 	Resident:  {ByResidents, ByPeople, ByGrid, ByLocalUnit},
 	UnitLift:  {ByUnitOwners, ByCommittee, ByResidents},
@@ -94,7 +94,7 @@ func (f Form) checkProposer(either bool) (out procedure.Findings) {
 		return out
 	}
 
-	if usual := allowedProposers[f.LegalKind]; usual != nil && !slices.Contains(usual, f.Proposer) {
+	if usual := usualProposers[f.LegalKind]; usual != nil && !slices.Contains(usual, f.Proposer) {
 		names := strings.Join(slicex.Map(usual, func(by string) string { return proposers[by] }), "；")
 		if f.LegalKind == Owners278 {
 			out.Block(codeProposer, "proposer", "该表决类型可选的提议人：%s。", names)
@@ -126,7 +126,7 @@ func (f Form) checkPetition(either bool) (out procedure.Findings) {
 	switch {
 	case err != nil:
 		out.Block(code, "petition_heads", "%s。", err)
-	case f.LegalKind != Owners278:
+	case f.LegalKind != Owners278: // any share of signers is enough
 	case v.Met:
 		out.Fine(code, "petition_heads", "%s", v.Text+source)
 	case v.Heads:

@@ -28,7 +28,7 @@ func petition() Form {
 func TestCheck_WhoProposes(t *testing.T) {
 	t.Parallel()
 	rule := map[string]string{Owners278: "cc278.special", Resident: "seed75.of_all", UnitLift: "lift.cc278"}
-	for animal, allowed := range allowedProposers {
+	for animal, allowed := range usualProposers {
 		for by := range proposers {
 			f := good()
 			if by == ByPetition {

@@ -12,7 +12,7 @@ import (
 
 func TestEveryLegalKindIsSuggestedARuleThatFits(t *testing.T) {
 	t.Parallel()
-	for kind := range allowedProposers {
+	for kind := range usualProposers {
 		f := good()
 		f.LegalKind = kind
 		f.Proposer = ByResidents

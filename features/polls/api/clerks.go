@@ -15,8 +15,8 @@ import (
 // A clerk (经办人) is a colleague whom the organiser has named for the clerical work of one case. In a poll she works
 // on the roll, the letters, the visits and the paper ballots, and reads no counted choice.
 
-// whyNoClerk returns why a clerk may not work on a poll, or "" if she may.
-func whyNoClerk(p ballot.Poll) string {
+// describeLimit returns why a clerk may not work on a poll, or "" if she may.
+func describeLimit(p ballot.Poll) string {
 	const instead = "清册、通知信、走访和录票须由组织者本人办理，经办人仍可代拟意见。"
 	switch {
 	case p.HasFormerNotice():
@@ -27,7 +27,7 @@ func whyNoClerk(p ballot.Poll) string {
 	return ""
 }
 
-// describeClerkLimit is whyNoClerk for a case, whose workflow may not have created the poll yet.
+// describeClerkLimit is describeLimit for a case, whose workflow may not have created the poll yet.
 func (h *Handlers) describeClerkLimit(ctx context.Context, kase record.Case) (string, error) {
 	p, err := h.Store.Poll(ctx, kase.Number)
 	if procedure.IsNotFound(err) {
@@ -36,7 +36,7 @@ func (h *Handlers) describeClerkLimit(ctx context.Context, kase record.Case) (st
 	if err != nil {
 		return "", err
 	}
-	return whyNoClerk(p), nil
+	return describeLimit(p), nil
 }
 
 // addClerkRights gives the caller the organiser's clerical rights, if she is a clerk of the case today.
@@ -49,7 +49,7 @@ func (h *Handlers) addClerkRights(ctx context.Context, m *loadedPoll) (err error
 	if err != nil || !isClerk {
 		return err
 	}
-	if m.barred = whyNoClerk(m.poll); m.barred != "" {
+	if m.barred = describeLimit(m.poll); m.barred != "" {
 		return nil
 	}
 
@@ -68,7 +68,7 @@ func (h *Handlers) wasClerk(ctx context.Context, kase record.Case) (bool, error)
 
 // loadClerks returns the clerks who may work on a poll today.
 func (h *Handlers) loadClerks(ctx context.Context, kase record.Case, p ballot.Poll) ([]ballot.Canvasser, error) {
-	if whyNoClerk(p) != "" {
+	if describeLimit(p) != "" {
 		return nil, nil
 	}
 

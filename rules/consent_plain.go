@@ -58,3 +58,12 @@ func (w Weight) Text(c Counting) string {
 	}
 	return text
 }
+
+// BriefText is Text without the name of the area: 87 人、8,000.00 平方米. It omits the area unless withArea is set.
+func (w Weight) BriefText(c Counting, withArea bool) string {
+	text := Heads.formatAmount(w.Heads, c)
+	if c == ByOwner && withArea {
+		text += "、" + Area.formatAmount(w.Area, c)
+	}
+	return text
+}

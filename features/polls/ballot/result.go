@@ -125,11 +125,7 @@ func (r Result) describeForNotice() string {
 // describeParts returns the whole roll and each of its parts, with the areas that are not withheld.
 func (r Result) describeParts() string {
 	parts := slicex.Map(r.Parts(), func(part Part) string {
-		counting := r.Totals.Counting
-		if part.IsAreaWithheld {
-			counting = rules.ByResident // it counts people too, and has no area
-		}
-		return part.Name + " " + strings.Replace(part.Weight.Text(counting), "专有部分面积 ", "", 1)
+		return part.Name + " " + part.Weight.BriefText(r.Totals.Counting, !part.IsAreaWithheld)
 	})
 	return "清册共 " + r.Totals.All.Text(r.Totals.Counting) + "。其中：" + strings.Join(parts, "；")
 }

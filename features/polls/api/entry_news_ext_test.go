@@ -132,3 +132,20 @@ func TestLateEntryIsAskedOfTheClerkAndNotOfTheOrganiser(t *testing.T) {
 	require.Len(t, messages, 1)
 	require.Equal(t, worker, messages[0].To.User)
 }
+
+func TestNoTaskRepeatsTheRequestToTheWitnessAtTheDoor(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Version = 3 })
+	var asked []any
+	w.API.Signal = func(_ context.Context, _ []string, _ string, holder any) error {
+		asked = append(asked, holder)
+		return nil
+	}
+
+	enterAtDoor(w, "street", "0001")
+	enterPaper(w, "street", "0001")
+	require.Empty(t, asked)
+
+	enterPaper(w, "director", "0002")
+	require.Len(t, asked, 1, "nobody has been asked for this ballot")
+}

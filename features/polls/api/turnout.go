@@ -19,17 +19,16 @@ import (
 // urgentDays is how many days before a vote opens or closes its reminders become urgent.
 const urgentDays = 3
 
-// sendReminders sends the messages of running votes about turnout and late entry, and those about final results,
-// and updates the tasks of second entries. It is idempotent.
+// sendReminders sends the messages of running votes about turnout and late entry, and updates the tasks of second
+// entries. It is idempotent.
 func (h *Handlers) sendReminders(ctx context.Context) error {
 	numbers, err := h.Store.OpenPolls(ctx)
 	if err != nil {
 		return err
 	}
-	err = each.Do(ctx, numbers, each.Named("表决"), func(number string) error {
+	return each.Do(ctx, numbers, each.Named("表决"), func(number string) error {
 		return h.sendPollReminders(ctx, number)
 	})
-	return errors.Join(err, h.announceResults(ctx))
 }
 
 // sendPollReminders queues the due messages of one running poll, and updates its task for second entries.

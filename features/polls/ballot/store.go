@@ -65,8 +65,6 @@ type Reader interface {
 	Poll(ctx context.Context, number string) (Poll, error) // CodePoll when there is none
 	// OpenPolls returns the numbers of the polls that are open, or closed without a result.
 	OpenPolls(ctx context.Context) ([]string, error)
-	// FinalPolls returns the numbers of the polls with a final result that were filed or closed after since.
-	FinalPolls(ctx context.Context, since time.Time) ([]string, error)
 	RollVersions(ctx context.Context, number string) ([]RollVersion, error) // newest first
 	// in the order of the roll; version 0: newest
 	RollLines(ctx context.Context, number string, version int, after string, limit int) ([]Line, error)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"database/sql"
 	"strings"
-	"time"
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/rules"
@@ -33,12 +32,6 @@ func (r *Reader) PollsOf(ctx context.Context, unit string, limit int) ([]ballot.
 // OpenPolls returns the numbers of the polls that are open, or closed without a result.
 func (r *Reader) OpenPolls(ctx context.Context) ([]string, error) {
 	return r.listNumbers(ctx, "open polls", "state IN ?", []string{string(ballot.Open), string(ballot.Closed)})
-}
-
-// FinalPolls returns the numbers of the polls with a final result that were filed or closed after since.
-func (r *Reader) FinalPolls(ctx context.Context, since time.Time) ([]string, error) {
-	const condition = "state = ? AND (prepared > ? OR closes > ?)"
-	return r.listNumbers(ctx, "final polls", condition, string(ballot.Final), db.Micros(since), db.Micros(since))
 }
 
 // listNumbers returns the sorted numbers of the polls that meet a condition. what names them in an error.

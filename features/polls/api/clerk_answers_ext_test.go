@@ -116,8 +116,11 @@ func TestAClerkIsOfferedToDraftADecision(t *testing.T) {
 
 func TestAClerkOwesTheDraftOfADecisionUntilSheHandsItIn(t *testing.T) {
 	t.Parallel()
-	for _, stage := range []procedure.Stage{consent.Scheme, consent.Settle} {
-		w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	preparing := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	counted := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	counted.Counted()
+
+	for w, stage := range map[*pollstest.Voting]procedure.Stage{preparing: consent.Scheme, counted: consent.Settle} {
 		openTask(w, stage, directorsPost)
 
 		duties, err := w.App.Cases.AllDuties(t.Context())
@@ -148,6 +151,20 @@ func TestAClerkOwesTheDraftOfADecisionUntilSheHandsItIn(t *testing.T) {
 		require.NoError(t, err)
 		require.NotContains(t, dutyTitlesOf(w, worker), "代拟意见")
 	}
+}
+
+func TestAClerkHasDutiesUntilTheResultIsFinal(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	w.Ends()
+	require.Equal(t, []string{"经办表决"}, dutyTitlesOf(w, worker))
+	openTask(w, consent.Count, directorsPost)
+	require.Equal(t, []string{"计票"}, dutyTitlesOf(w, worker))
+
+	_, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
+	require.NoError(t, err)
+	require.NoError(t, w.Polls.FinishPoll(t.Context(), servertest.PollNumber))
+	require.Empty(t, w.DutiesOf(worker))
 }
 
 func TestTheOrganiserReadsThatAnAbleClerkCanAnswer(t *testing.T) {

@@ -58,6 +58,8 @@ type Store interface {
 	PollPage(ctx context.Context, s record.Scope, f ballot.PollFilter) (record.Page[ballot.Listed], error)
 	// RunningPolls returns the polls that are not over, newest first.
 	RunningPolls(ctx context.Context) ([]ballot.Poll, error)
+	// SettlingPolls returns the polls that take no more ballots and have no final result yet, newest first.
+	SettlingPolls(ctx context.Context) ([]ballot.Poll, error)
 	// IsReplaced reports whether the voter of the ballot at an index of the ledger has cast a later one.
 	IsReplaced(ctx context.Context, number string, index int64) (bool, error)
 	// Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.

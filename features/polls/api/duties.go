@@ -24,15 +24,19 @@ import (
 // A duty is an item on a user's to-do list that is computed from stored data, whereas a task is created by a
 // workflow. This file lists the duties of polls, such as printing the letters with the voters' personal codes.
 
-// listDuties returns the duties of the polls that are not over.
+// listDuties returns the duties of the polls that are not over, and those of the clerks until the result is final.
 func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awaited.Duty, error) {
 	polls, err := h.Store.RunningPolls(ctx)
 	if err != nil {
 		return nil, err
 	}
+	settling, err := h.Store.SettlingPolls(ctx)
+	if err != nil {
+		return nil, err
+	}
 
 	name := func(p ballot.Poll) string { return "表决 " + p.Number }
-	return each.Collect(ctx, polls, name, func(p ballot.Poll) ([]awaited.Duty, error) {
+	return each.Collect(ctx, append(polls, settling...), name, func(p ballot.Poll) ([]awaited.Duty, error) {
 		isNamed := isCanvasser(p, f.User) || isNamedEnterer(p, f.User)
 		if !isNamed && !f.Includes(p.Unit) {
 			return nil, nil
@@ -44,6 +48,10 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awai
 		if err != nil {
 			return nil, err
 		}
+		if !isRunning(p) {
+			return h.listClerkDuties(ctx, kase, p)
+		}
+
 		letters, lettersErr := h.listLetterDuties(ctx, kase, p)
 		resumption, resumptionErr := h.listResumptionDuties(ctx, kase, p)
 		entries, entriesErr := h.listEntryDuties(ctx, kase, p)

@@ -58,3 +58,9 @@ func (r *Reader) RunningPolls(ctx context.Context) ([]ballot.Poll, error) {
 	q := r.db.Read(ctx).Where("state IN ('preparing', 'open', 'closed')").Where("state <> 'closed' OR entering")
 	return db.List(newestFirst.Sorted(q), "the running polls", pollRow.poll)
 }
+
+// SettlingPolls returns the polls that take no more ballots and have no final result yet, newest first.
+func (r *Reader) SettlingPolls(ctx context.Context) ([]ballot.Poll, error) {
+	q := r.db.Read(ctx).Where("state = 'counted' OR (state = 'closed' AND NOT entering)")
+	return db.List(newestFirst.Sorted(q), "the settling polls", pollRow.poll)
+}

@@ -67,14 +67,12 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	}
 
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
-		voters, err := h.Store.CountedVoters(ctx, poll.Number, after, limit)
-		for _, v := range voters {
-			state := describeListedVoter(poll, v, uncounted[v.No])
-			page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Weight.Area, State: state})
-		}
-		return voters, err
+		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
 	}
-	lists, err := ballot.BuildLists(read, false, func(ballot.ListedVoter) {})
+	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
+		state := describeListedVoter(poll, v, uncounted[v.No])
+		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, State: state})
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -108,9 +106,9 @@ func (h *Handlers) loadSetAside(ctx context.Context, poll ballot.Poll) (map[stri
 }
 
 // describeListedVoter says whether a voter has voted. It gives neither a choice nor why a ballot was set aside.
-func describeListedVoter(poll ballot.Poll, v ballot.CountedVoter, uncounted ballot.Uncounted) string {
+func describeListedVoter(poll ballot.Poll, v ballot.ListedVoter, uncounted ballot.Uncounted) string {
 	switch {
-	case v.Choice != "":
+	case v.Sealed != "":
 		return "已投票"
 	case uncounted != "":
 		return uncounted.Label()

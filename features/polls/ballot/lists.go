@@ -25,6 +25,7 @@ type CountedVoter struct {
 // ListedVoter is a line of the first published list of a sealed vote: who could vote, and who did. The choice appears
 // only as a commitment.
 type ListedVoter struct {
+	No       string `json:"-"` // the voter's number, which is not published
 	Masked   string `json:"masked"`
 	Building string `json:"building"`
 	Heads    int64  `json:"heads"`
@@ -70,6 +71,7 @@ func BuildLists(
 		for _, v := range voters {
 			after = v.No
 			line := ListedVoter{
+				No:       v.No,
 				Masked:   replaceControlChars(v.Masked),
 				Building: replaceControlChars(v.Building),
 				Heads:    v.Weight.Heads,

@@ -54,8 +54,9 @@ type Extension struct {
 	// Conceal returns a function that rewords what earlier releases have recorded of a case, and must not be shown.
 	// It takes plain text and JSON.
 	Conceal func(ctx context.Context, number string) func(text string) string
-	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
-	MayReadBallotFiles func(ctx context.Context, number string) error
+	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them. isUploader
+	// says that the user has uploaded the file, and has lost no post since.
+	MayReadBallotFiles func(ctx context.Context, number string, isUploader bool) error
 	// MayReadRoll reports whether the session may see who is on the roll of a case: see procedure.RollNames.
 	MayReadRoll func(ctx context.Context, c record.Case) (bool, error)
 	// ClerkLimit returns a Chinese sentence if the clerks of a case cannot be given its roll, and otherwise "". They

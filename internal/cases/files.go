@@ -98,20 +98,21 @@ func (s *Service) usableFilesInCase(ctx context.Context, ids []string, number st
 
 // CheckFileAccess returns an error unless the user sees the case of attachment a and may read a. Files of ballots and
 // of hidden fields need special rights. Their uploader needs none, as long as the uploader works in a.Unit and has lost
-// no post since the upload.
+// no post since the upload. The case's module has the last word on a ballot's file.
 func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) error {
 	loaded, err := s.loadCurrent(ctx, a.Case)
 	if err != nil {
 		return err
 	}
-	if a.By == loaded.who.User.ID && loaded.who.Tenure().KeptAllPostsSince(a.Unit, a.At) {
-		return nil
-	}
 
-	if a.Ballot {
-		if may := s.extension(loaded.proc).MayReadBallotFiles; may != nil {
-			return may(loaded.scopedContext(ctx), a.Case)
-		}
+	isUploader := a.By == loaded.who.User.ID && loaded.who.Tenure().KeptAllPostsSince(a.Unit, a.At)
+	mayReadBallot := s.extension(loaded.proc).MayReadBallotFiles
+	switch {
+	case a.Ballot && mayReadBallot != nil:
+		return mayReadBallot(loaded.scopedContext(ctx), a.Case, isUploader)
+	case isUploader:
+		return nil
+	case a.Ballot:
 		return procedure.ErrNotFound
 	}
 

@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 )
 
@@ -119,6 +120,12 @@ func declareToday() procedure.Procedure {
 		Initiator: procedure.CommunityDirector,
 		Also:      []procedure.Role{procedure.OwnersCommittee},
 		Stages:    slices.Concat(preparationStages, announcementStages, laterStages),
+		// The witness's reason for disputing the count may name a voter and a choice.
+		Withheld: procedure.Withheld{Opinions: []procedure.PrivateOpinion{{
+			Stage:   Witnessing.Name,
+			Answer:  polling.Dispute,
+			Readers: []string{Count.Name, Certify.Name, Settle.Name, Ruling.Name},
+		}}},
 		Displays: []procedure.Display{
 			{
 				What:   NoticeRoll,

@@ -21,17 +21,17 @@ var rollReaderRoles = []procedure.Role{procedure.Auditor}
 
 // loadedPoll is a poll loaded for one request, with its case and the caller's rights.
 type loadedPoll struct {
-	kase        record.Case
-	proc        procedure.Procedure
-	poll        ballot.Poll
-	who         *access.Principal // the caller, limited to the posts that see the case
-	actor       procedure.Actor   // the post in which the person acts, and for whom
-	isOrganiser bool              // the person's post organises the vote
-	isClerk     bool              // the organiser has named the person for the clerical work
-	wasClerk    bool              // the person, who is no organiser, is or has been named so
-	barred      string            // why the person, although named so, may not work on this vote
-	canEnter    bool              // the person may enter what came in on paper or at the door
-	hasPost     bool              // the person may do so because of a post
+	kase         record.Case
+	proc         procedure.Procedure
+	poll         ballot.Poll
+	who          *access.Principal // the caller, limited to the posts that see the case
+	actor        procedure.Actor   // the post in which the person acts, and for whom
+	isOrganiser  bool              // the person's post organises the vote
+	isClerk      bool              // the organiser has named the person for the clerical work
+	wasClerk     bool              // the person, who is no organiser, is or has been named so
+	barred       string            // why the person, although named so, may not work on this vote
+	canEnter     bool              // the person may enter what came in on paper or at the door
+	entersByPost bool              // the person may do so because of a post
 }
 
 // loadPoll reads the poll of a case. If the session cannot see the case, the poll is not found.
@@ -53,12 +53,12 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 	units := m.who.Units()
 	seats := m.who.Seats(kase.Kind)
 	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
-		m.canEnter, m.hasPost = true, true
+		m.canEnter, m.entersByPost = true, true
 		return m, nil
 	}
 
-	m.actor, m.hasPost = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
-	m.canEnter = m.hasPost
+	m.actor, m.entersByPost = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
+	m.canEnter = m.entersByPost
 	err = h.addClerkRights(ctx, &m)
 	return m, err
 }
@@ -126,7 +126,7 @@ func (h *Handlers) loadForPostOrNamed(
 
 	kase, err := h.Reader.Case(ctx, access.Everything, number)
 	of, _ := h.Cases.Procedure(kase.Kind)
-	return loadedPoll{kase: kase, proc: of, poll: p, actor: who.Actor()}, err
+	return loadedPoll{kase: kase, proc: of, poll: p, who: who, actor: who.Actor()}, err
 }
 
 // isCanvasser reports whether a user is a canvasser of a poll that is not over. A canvasser collects votes at the door.
@@ -176,17 +176,24 @@ var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期�
 func (m loadedPoll) canReadRoll() bool { return m.isClerk || m.readsChoices() }
 
 // readsChoices reports whether the caller may read each voter's choice, once it is no longer secret.
-func (m loadedPoll) readsChoices() bool { return m.hasPost || m.who.Has(rollReaderRoles...) }
+func (m loadedPoll) readsChoices() bool { return m.entersByPost || m.who.Has(rollReaderRoles...) }
 
 // hidesChoices reports whether the choices are secret from the caller now.
-func (m loadedPoll) hidesChoices() bool { return !m.readsChoices() || hidesChoices(m.poll) }
+func (m loadedPoll) hidesChoices() bool { return !m.readsChoices() || areChoicesSecret(m.poll) }
 
-// CheckBallotFileAccess returns an error unless the session may read the attachments of a vote's ballots. A photo
-// of a ballot shows the choice, so it refuses everybody while choices are secret; cases.Service.CheckFileAccess
-// exempts the uploader.
-func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) error {
+// CheckBallotFileAccess returns an error unless the session may read an attachment of a vote's ballot. A photo of a
+// ballot shows the choice, so it refuses everybody while choices are secret. The uploader is exempt, but a present or
+// former clerk only until the entry of ballots has ended.
+func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string, isUploader bool) error {
+	if isUploader {
+		m, err := h.loadPoll(ctx, number)
+		if err != nil || !m.wasClerk || isRunning(m.poll) {
+			return err
+		}
+	}
+
 	m, err := h.loadForChoiceAccess(ctx, number)
-	if err == nil && hidesChoices(m.poll) {
+	if err == nil && areChoicesSecret(m.poll) {
 		err = procedure.Errorf(procedure.NotFound, "attachment.not_found",
 			"开票前不公开各户的表决意见，表决票照片在开票后方可查看。")
 	}
@@ -196,10 +203,10 @@ func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) err
 // isRunning reports whether a poll is being prepared, is open, or still takes paper ballots after its close.
 func isRunning(p ballot.Poll) bool { return p.State == ballot.Preparing || p.TakesSheets() }
 
-// hidesChoices reports whether all choices are secret now: while ballots are entered after the close and, if p.Hidden
-// is set, also before the close. A hidden poll that was voided without a result stays secret; otherwise a user could
-// end a vote to read its choices.
-func hidesChoices(p ballot.Poll) bool {
+// areChoicesSecret reports whether all choices are secret now: while ballots are entered after the close and, if
+// p.Hidden is set, also before the close. A hidden poll that was voided without a result stays secret; otherwise a user
+// could end a vote to read its choices.
+func areChoicesSecret(p ballot.Poll) bool {
 	return p.Entering || (p.Hidden && (isRunning(p) || (p.State == ballot.Void && p.Result == nil)))
 }
 
@@ -227,7 +234,8 @@ func (m loadedPoll) rights() PollRights {
 		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: works && p.State != ballot.Void,
-		Object:     m.canEnter && takesResultObjections(p),
+		Object:     m.canEnter && p.TakesResultObjections(),
+		Answer:     m.isOrganiser && p.State != ballot.Void,
 		Certify:    works && p.Platform != "" && p.Result == nil && p.State != ballot.Void,
 	}
 }

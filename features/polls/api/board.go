@@ -186,7 +186,7 @@ func (h *Handlers) loadCells(ctx context.Context, p ballot.Poll, readsChoices bo
 		return nil, err
 	}
 	merged := mergeCells(cells)
-	if readsChoices && !hidesChoices(p) {
+	if readsChoices && !areChoicesSecret(p) {
 		suppressSmallCells(merged)
 		return merged, nil
 	}

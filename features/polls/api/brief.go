@@ -40,7 +40,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	if result != nil {
 		addResult(b, *result)
 	}
-	isDisputed, err := h.awaitsRuling(ctx, m.poll)
+	isDisputed, err := h.awaitsRuling(ctx, m.poll.Number, m.poll.State)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	switch {
 	case slices.Contains([]string{"roll", "roll-objections"}, stage):
 		b.AddLink("清册和异议", "%s?tab=roll", board)
-	case slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, stage):
+	case slices.Contains([]string{procedure.SecondEntryStage, "count", witnessStage}, stage):
 		b.AddLink("已录入表决票", "%s?tab=ballots", board)
 	case stage == "certify":
 		b.AddLink("录入认证结果", "%s", board)

@@ -54,7 +54,7 @@ func clerkCalls() map[string]clerkCall {
 		"importRoll":       {rollUpload, 409},
 		"objections":       {"", 200},
 		"object":           {`{"about":"result","who":"示例-业主甲","text":"请复核"}`, 200},
-		"answerObjection":  {`{"answer":"无误","upheld":false}`, 409},
+		"answerObjection":  {`{"answer":"无误","upheld":false}`, 403},
 		"voters":           {"", 200},
 		"voterBallots":     {"", 200},
 		"letters":          {`{}`, 409},

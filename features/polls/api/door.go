@@ -198,7 +198,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	if witness.User != "" && sheet.Waiting() {
 		h.notifyWitness(ctx, m, witness, sheet.Voter)
 	}
-	out := DoorResult{Sheet: redactSheet(sheet, m.actor.User, false)}
+	out := DoorResult{Sheet: m.coverSheet(sheet, false)}
 	if receipt != nil {
 		out.ReceiptView = h.receiptView(ctx, *receipt)
 	}

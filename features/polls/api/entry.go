@@ -16,8 +16,8 @@ import (
 // This file has the routes for typing in paper ballots. A sheet is one voter's paper ballot, and an entry is what one
 // person has typed from it. The ballot counts once the entries of two people agree.
 
-// Sheets lists the entered paper ballots. Until the count it applies redactSheet, so that a ballot's two
-// entries are independent.
+// Sheets lists the entered paper ballots. Until the count it covers entries, so that a ballot's two entries are
+// independent.
 func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[record.Page[ballot.Sheet]], error) {
 	m, err := h.loadForRollAccess(ctx, in.Number)
 	if err != nil {
@@ -36,6 +36,22 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	}
 
 	return rest.Answer(out), nil
+}
+
+// coverSheet is redactSheet for the caller. A clerk who reads no choices gets no photos either, nor why a ballot was
+// set aside before it was entered anew, since that may name the choice.
+func (m loadedPoll) coverSheet(s ballot.Sheet, hidden bool) ballot.Sheet {
+	s = redactSheet(s, m.who.User.ID, hidden)
+	if !m.isClerk || m.readsChoices() {
+		return s
+	}
+
+	s.Files = nil
+	for i := range s.Earlier {
+		s.Earlier[i].Files = nil
+		s.Earlier[i].Aside.Reason = "原因不予显示"
+	}
+	return s
 }
 
 // redactSheet returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already
@@ -105,7 +121,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 		return nil, err
 	}
 
-	out := SheetResult{Sheet: redactSheet(sheet, m.actor.User, false)}
+	out := SheetResult{Sheet: m.coverSheet(sheet, false)}
 	if receipt != nil {
 		out.Receipt = new(h.receiptView(ctx, *receipt))
 	}
@@ -151,7 +167,7 @@ func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) 
 		return nil, err
 	}
 	h.refreshSecondEntryTask(ctx, m)
-	return rest.Answer(redactSheet(sheet, m.actor.User, true)), nil
+	return rest.Answer(m.coverSheet(sheet, true)), nil
 }
 
 // checkAsideGround refuses to set a ballot aside without the ground that the poll asks for. A paper or door ballot that

@@ -50,14 +50,12 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 		return err
 	}
 
-	for _, c := range p.Canvassers {
-		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
-		messages = append(messages, compose("entry."+c.User, to, doorPage(p.Number)))
+	for _, to := range holdersOf(p, p.Canvassers) {
+		messages = append(messages, compose("entry."+to.User, to, doorPage(p.Number)))
 	}
 
-	for _, c := range p.Enterers {
-		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
-		messages = append(messages, compose("entry."+c.User, to, paperPage(p.Number)))
+	for _, to := range holdersOf(p, p.Enterers) {
+		messages = append(messages, compose("entry."+to.User, to, paperPage(p.Number)))
 	}
 	return h.Messages.QueueMessages(ctx, messages)
 }

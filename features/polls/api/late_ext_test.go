@@ -29,7 +29,7 @@ func (o *outbox) QueueMessages(_ context.Context, list []notify.Message) error {
 	for _, m := range list {
 		known := false
 		for _, old := range o.list {
-			known = known || old.Source == m.Source
+			known = known || (old.Source == m.Source && old.To == m.To)
 		}
 		if !known {
 			o.list = append(o.list, m)

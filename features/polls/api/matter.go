@@ -41,7 +41,7 @@ func (h *Handlers) describeStanding(ctx context.Context, m loadedPoll) ([]proced
 		return []procedure.MatterFact{{Title: "计票结果", Text: voidOutcome}}, nil
 	}
 	if result := m.poll.PublicResult(); result != nil {
-		isDisputed, err := h.awaitsRuling(ctx, m.poll)
+		isDisputed, err := h.awaitsRuling(ctx, m.poll.Number, m.poll.State)
 		return []procedure.MatterFact{{Title: "计票结果", Text: summarizeResult(*result, isDisputed)}}, err
 	}
 	if m.poll.State != ballot.Open || m.poll.Platform != "" {

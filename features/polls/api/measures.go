@@ -45,7 +45,7 @@ func (v pollStanding) measures() ([]MeasureView, error) {
 		if t.Measure == rules.Area && len(views) == 1 {
 			views = append(views, MeasureView{Measure: rules.Area, Title: measureTitle(c, rules.Area), Unit: "平方米"})
 		}
-		if hidesChoices(p) && !t.Quorum() {
+		if areChoicesSecret(p) && !t.Quorum() {
 			continue
 		}
 		i := 0

@@ -16,26 +16,34 @@ import (
 // objectionsPage returns the console path of the page that lists a poll's objections to the result.
 func objectionsPage(number string) string { return boardPage(number) + "?tab=objections" }
 
-// notifyOfObjection tells the clerks, or else the organiser, of a new objection, apart from the caller, who has
-// registered it. The objection is stored, so a failure is only logged.
+// notifyOfObjection tells of a new objection those who answer it, apart from the caller, who has registered it. One to
+// the roll is left to the clerks. The objection is stored, so a failure is only logged.
 func (h *Handlers) notifyOfObjection(ctx context.Context, m loadedPoll, o ballot.Objection) {
-	message := h.newMessage(m.kase, "objection."+o.ID, organiserOf(m.kase))
-	message.Except = []string{m.who.User.ID}
-	message.Subject = "请答复异议"
-	message.Remark = m.actor.Name + "登记了 1 件异议，须在公布最终结果前答复。请在表决看板的「结果异议」中查看。"
-	message.Page = objectionsPage(m.poll.Number)
-	if o.About == "roll" {
-		message.Remark = m.actor.Name + "登记了 1 件对清册的异议，须在确定清册前答复。请在表决看板的「清册」中查看。"
-		message.Page = rollPage(m.poll.Number)
-	}
-
-	messages, err := h.leaveToClerks(ctx, m.kase, m.poll, message)
+	messages, err := h.composeObjectionNews(ctx, m, o)
 	if err == nil {
 		err = h.Messages.QueueMessages(ctx, messages)
 	}
 	if err != nil {
 		h.Logger.WarnContext(ctx, "nobody was told of an objection", "case", m.poll.Number, "error", err)
 	}
+}
+
+func (h *Handlers) composeObjectionNews(
+	ctx context.Context, m loadedPoll, o ballot.Objection,
+) ([]notify.Message, error) {
+	message := h.newMessage(m.kase, "objection."+o.ID, organiserOf(m.kase))
+	message.Except = []string{m.who.User.ID}
+	message.Subject = "请答复异议"
+
+	if o.About == "roll" {
+		message.Remark = m.actor.Name + "登记了 1 件对清册的异议，须在确定清册前答复。请在表决看板的「清册」中查看。"
+		message.Page = rollPage(m.poll.Number)
+		return h.leaveToClerks(ctx, m.kase, m.poll, message)
+	}
+
+	message.Remark = m.actor.Name + "登记了 1 件异议，须在公布最终结果前答复。请在表决看板的「结果异议」中查看。"
+	message.Page = objectionsPage(m.poll.Number)
+	return []notify.Message{message}, nil
 }
 
 // ReportDispute tells the street, once, that the witness disagrees with a poll's count.

@@ -30,11 +30,11 @@ func readCaseAs(w *pollstest.Voting, login string) cases.CaseDetail {
 func TestThoseWhoAnswerAnObjectionHearOfIt(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		about, by, tab string
-		begin          func(*testing.T, ...func(*ballot.Terms)) *pollstest.Voting
+		about, by, tab, told string
+		begin                func(*testing.T, ...func(*ballot.Terms)) *pollstest.Voting
 	}{
-		{about: "roll", by: "street", tab: "roll", begin: pollstest.Preparing},
-		{about: "result", by: "witness", tab: "objections", begin: pollstest.Opened},
+		{about: "roll", by: "street", tab: "roll", told: worker, begin: pollstest.Preparing},
+		{about: "result", by: "witness", tab: "objections", told: string(directorsPost.Role), begin: pollstest.Opened},
 	} {
 		w := withClerk(c.begin(t, pollstest.WithReceipts))
 		told := new(outbox)
@@ -43,7 +43,7 @@ func TestThoseWhoAnswerAnObjectionHearOfIt(t *testing.T) {
 		o := servertest.Read[ballot.Objection](t, w.As(c.by).Do(http.MethodPost, samplePollPath+"/objections", body))
 
 		require.Len(t, told.list, 1)
-		require.Equal(t, worker, told.list[0].To.User, "the clerk, and not the organiser")
+		require.Equal(t, c.told, told.list[0].To.User+string(told.list[0].To.Role))
 		for _, m := range told.list {
 			require.Equal(t, []string{c.by}, m.Except)
 			require.Equal(t, samplePollPath+"?tab="+c.tab, m.Page)

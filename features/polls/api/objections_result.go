@@ -6,11 +6,12 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
 )
 
-// This file has the witness's part in the objections to a vote's result.
+// This file has the parts of the witness and the clerk in the objections to a vote's result.
 
 // loadToObject loads a poll for a caller who registers an objection about "roll" or "result". The witnesses may
 // register one to the result, so that it does not depend on the organiser whose count it questions.
@@ -21,19 +22,18 @@ func (h *Handlers) loadToObject(ctx context.Context, number, about string) (load
 	return h.loadAsOrganiser(ctx, number)
 }
 
-// takesResultObjections reports whether an objection to a poll's result can be registered now.
-func takesResultObjections(p ballot.Poll) bool {
-	isRollOpen := !p.Frozen && p.State == ballot.Preparing
-	return !isRollOpen && p.State != ballot.Final && p.State != ballot.Void
-}
-
-// awaitsRulingOnDispute reports whether the witness disagrees with a count on which the street has yet to rule.
-func (h *Handlers) awaitsRulingOnDispute(ctx context.Context, number string, state ballot.PollState) (bool, error) {
-	if state != ballot.Counted {
-		return false, nil
+// checkMayAnswer refuses a clerk's answer to an objection to the result. To uphold or dismiss one is a decision, and
+// the objection may be about her own work.
+func (h *Handlers) checkMayAnswer(ctx context.Context, m loadedPoll, id string) error {
+	if m.isOrganiser {
+		return nil
 	}
-	list, err := h.Store.Objections(ctx, number, "result")
-	return slices.ContainsFunc(list, isDispute), err
+
+	toResult, err := h.Store.Objections(ctx, m.poll.Number, "result")
+	if slices.ContainsFunc(toResult, func(o ballot.Objection) bool { return o.ID == id }) {
+		return procedure.Errorf(procedure.Forbidden, "clerk.decision", "对结果的异议须由组织者答复，经办人仅可登记。")
+	}
+	return err
 }
 
 func isDispute(o ballot.Objection) bool { return o.ID == ballot.DisputeID }

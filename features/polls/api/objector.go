@@ -30,7 +30,7 @@ func (h *Handlers) addObjectionCodes(ctx context.Context, m loadedPoll, list []b
 		return err
 	}
 	for i := range list {
-		if m.readsObjection(list[i]) {
+		if m.readsObjections(list[i].About) {
 			list[i].Code = secret.ObjectionCode(m.poll.Number, list[i].ID)
 		}
 	}

@@ -62,7 +62,7 @@ type noticePage struct {
 	// Objection is set if the visitor has asked for the answer to an objection.
 	Objection *objectionLookup
 	Rows      []countRow
-	// IsDisputed is set while the street has to rule on the witness's disagreement with the count.
+	// IsDisputed is set while the street has to rule on an upheld objection, such as the witness's.
 	IsDisputed bool
 	// Corrections are the case's correction notices, oldest first.
 	Corrections []record.Notice
@@ -178,7 +178,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
 	}
-	page.IsDisputed, err = h.awaitsRulingOnDispute(g.Request.Context(), number, poll.State)
+	page.IsDisputed, err = h.awaitsRuling(g.Request.Context(), number, poll.State)
 	if err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ type Prospects struct {
 	Text      string     `json:"text" doc:"one Chinese sentence on whether, and until when, the vote can still pass"`
 	Until     *time.Time `json:"until,omitempty" doc:"the time from which the vote cannot pass, unless it has passed or is extended"`
 	Latest    *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
-	Postponed bool       `json:"postponed,omitempty" doc:"whether voting cannot begin while a correction awaits its confirmation, which text then explains"`
+	Postponed bool       `json:"postponed,omitempty" doc:"whether voting cannot begin because the roll is not frozen or a correction awaits its confirmation, which text then explains"`
 	Disputed  bool       `json:"disputed,omitempty" doc:"whether the street has yet to rule on the provisional result, after the witness's disagreement, a voter's denial or another upheld objection"`
 }
 
@@ -34,7 +34,7 @@ type pollStanding struct {
 // roll is not frozen.
 func (v pollStanding) forecast() (*rules.Forecast, error) {
 	p := v.poll
-	if hidesChoices(p) || p.All.Heads == 0 {
+	if areChoicesSecret(p) || p.All.Heads == 0 {
 		return nil, nil
 	}
 	// A paper ballot may replace a web ballot, so ballots are final only if none came from the web, or after the close.
@@ -46,7 +46,7 @@ func (v pollStanding) forecast() (*rules.Forecast, error) {
 // assessProspects returns whether, and until when, a vote can still pass.
 func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
 	p := v.poll
-	isDisputed, err := h.awaitsRuling(ctx, p)
+	isDisputed, err := h.awaitsRuling(ctx, p.Number, p.State)
 	if err != nil {
 		return Prospects{}, err
 	}

@@ -170,20 +170,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, procedure.Invalidf("roll.empty", "文件中无有效数据行，未导入。")
 	}
 
-	count, err := ballot.CountVoters(file.Lines, loaded.poll.Options)
-	if err != nil {
-		return nil, err
-	}
 	err = h.TableAnswers.SaveTableAnswers(ctx, loaded.poll.Unit, file.Remembered(), loaded.actor.Title(), h.Clock.Now())
-	if err != nil {
-		return nil, err
-	}
-
-	shown, err := h.rollDisplayStart(ctx, loaded.poll.Number)
-	if err != nil {
-		return nil, err
-	}
-	isSmall, err := h.isSmallChange(ctx, loaded, shown, file.Lines)
 	if err != nil {
 		return nil, err
 	}
@@ -192,11 +179,34 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if file.Kept > 0 {
 		next = loaded.poll.Roll + 1
 	}
+	v, err := h.storeRoll(ctx, loaded, file.Lines, next, why)
+	return rest.Answer(v), err
+}
 
-	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
-		Version:     next,
-		Fingerprint: ballot.Fingerprint(file.Lines),
-		Lines:       len(file.Lines),
+// storeRoll stores lines as the given version of a poll's roll or, if that is 0, as the next one. It signals the
+// workflow if they must be displayed.
+func (h *Handlers) storeRoll(
+	ctx context.Context, loaded loadedPoll, lines []ballot.Line, version int, why string,
+) (ballot.RollVersion, error) {
+	number := loaded.poll.Number
+	count, err := ballot.CountVoters(lines, loaded.poll.Options)
+	if err != nil {
+		return ballot.RollVersion{}, err
+	}
+
+	shown, err := h.rollDisplayStart(ctx, number)
+	if err != nil {
+		return ballot.RollVersion{}, err
+	}
+	isSmall, err := h.isSmallChange(ctx, loaded, shown, lines)
+	if err != nil {
+		return ballot.RollVersion{}, err
+	}
+
+	v, err := h.Store.AddRoll(ctx, number, lines, ballot.RollVersion{
+		Version:     version,
+		Fingerprint: ballot.Fingerprint(lines),
+		Lines:       len(lines),
 		Voters:      count.Voters,
 		Total:       count.Total,
 		Excluded:    len(count.Excluded),
@@ -208,11 +218,10 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		IsSmallChange: isSmall,
 	})
 	if err == nil && v.Version > loaded.poll.Roll && !isSmall {
-		h.signalRoll(ctx, in.Number)
+		h.signalRoll(ctx, number)
 		err = h.notifyOfNewDisplay(ctx, loaded, v.Version, shown)
 	}
-
-	return rest.Answer(v), err
+	return v, err
 }
 
 // checkRollReason returns the reason to store with a new version of the roll. It refuses an empty why if an
@@ -282,11 +291,11 @@ func cutPage[T any](items []T, limit int, key func(T) string) record.Page[T] {
 }
 
 // loadObjections returns a poll's objections about "roll" or "result". For a caller who may not read the roll it
-// removes who made them and, of objections to the result, the texts, unless the caller has to rule on them. The same
-// is removed from those that a clerk may not read.
+// removes who made them and, of objections to the result, the texts, unless the caller has to rule on them. A clerk
+// reads only those to the roll whole.
 func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about string) ([]ballot.Objection, error) {
 	list, err := h.readObjections(ctx, m.poll.Number, about)
-	if err != nil || m.readsChoices() {
+	if err != nil || m.readsObjections(about) {
 		return list, err
 	}
 	if isRuling, err := h.rulesAsStreetHead(ctx, m); err != nil || (isRuling && about == "result") {
@@ -296,10 +305,6 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	list = slices.Clone(list)
 	for i := range list {
 		o := &list[i]
-		if m.readsObjection(*o) {
-			continue
-		}
-
 		o.Who = ""
 		if about == "result" { // the text and the answer often name a home and its choice
 			o.Line, o.Text = "", withheldText
@@ -312,11 +317,10 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	return list, nil
 }
 
-// readsObjection reports whether the caller may read an objection whole. A clerk does not read one to the result that
-// somebody else has answered: the answer may confirm a counted choice, and a denial names a voter of the spot check.
-func (m loadedPoll) readsObjection(o ballot.Objection) bool {
-	isHers := o.About == "roll" || o.Answered == nil || o.By == m.actor.Title()
-	return m.readsChoices() || (m.isClerk && isHers)
+// readsObjections reports whether the caller may read the objections about "roll" or "result" whole. A clerk reads none
+// to the result: its text or its answer may name a counted choice, and a denial names a voter of the spot check.
+func (m loadedPoll) readsObjections(about string) bool {
+	return m.readsChoices() || (m.isClerk && about == "roll")
 }
 
 const withheldText = "（可能含有个人表决意见，不予显示）"
@@ -374,17 +378,25 @@ func (h *Handlers) Object(
 
 	h.notifyOfObjection(ctx, m, o)
 
-	added := []ballot.Objection{o}
-	err = h.addObjectionCodes(ctx, m, added)
-	return rest.Answer(added[0]), err
+	// The caller passes the code on to the objector, even if she may not read the objection afterwards.
+	secret, err := h.Secret.Of(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	o.Code = secret.ObjectionCode(in.Number, o.ID)
+	return rest.Answer(o), nil
 }
 
-// AnswerObjection records the organiser's answer to an objection.
+// AnswerObjection records the organiser's answer to an objection, or a clerk's answer to one about the roll.
 func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput) (*rest.Done, error) {
 	m, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
+	if err := h.checkMayAnswer(ctx, m, in.ID); err != nil {
+		return nil, err
+	}
+
 	now := h.Clock.Now()
 	return &rest.Done{}, h.Store.AnswerObjection(ctx, in.Number, ballot.Objection{
 		ID:       in.ID,

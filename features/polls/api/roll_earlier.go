@@ -126,29 +126,9 @@ func (h *Handlers) TakeRoll(
 	if err != nil {
 		return nil, err
 	}
-	count, err := ballot.CountVoters(lines, loaded.poll.Options)
-	if err != nil {
-		return nil, err
-	}
 
-	version, err := h.Store.AddRoll(ctx, in.Number, lines, ballot.RollVersion{
-		Version:     1,
-		Fingerprint: ballot.Fingerprint(lines),
-		Lines:       len(lines),
-		Voters:      count.Voters,
-		Total:       count.Total,
-		Excluded:    len(count.Excluded),
-		Why:         fmt.Sprintf("沿用表决 %s 的清册", earlier.poll.Number),
-		By:          loaded.actor.Title(),
-		At:          h.Clock.Now(),
-		Exposure:    count.Exposure,
-	})
-	if err != nil {
-		return nil, err
-	}
-
-	h.signalRoll(ctx, in.Number)
-	return rest.Answer(version), nil
+	version, err := h.storeRoll(ctx, loaded, lines, 1, fmt.Sprintf("沿用表决 %s 的清册", earlier.poll.Number))
+	return rest.Answer(version), err
 }
 
 // carryRoll records a reading of an earlier vote's roll, and returns its lines for the vote with this number.

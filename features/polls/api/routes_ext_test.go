@@ -29,6 +29,7 @@ func TestWhoOrganises(t *testing.T) {
 		Enter:      true,
 		Objections: true,
 		Object:     true,
+		Answer:     true,
 		Remind:     true,
 		Door:       true,
 		Canvassers: true,
@@ -79,6 +80,7 @@ func TestWhoOrganises(t *testing.T) {
 		Choices:    true,
 		Import:     true,
 		Objections: true,
+		Answer:     true,
 		Canvassers: true,
 	}, may(pollstest.Preparing(t), "director"))
 }

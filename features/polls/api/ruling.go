@@ -20,11 +20,11 @@ const voidOutcome = "表决无效"
 const pendingRuling = "（有异议，待街道决定）"
 
 // awaitsRuling reports whether an objection to a poll's provisional result is upheld, so that the street has to rule.
-func (h *Handlers) awaitsRuling(ctx context.Context, p ballot.Poll) (bool, error) {
-	if p.State != ballot.Counted {
+func (h *Handlers) awaitsRuling(ctx context.Context, number string, state ballot.PollState) (bool, error) {
+	if state != ballot.Counted {
 		return false, nil
 	}
-	list, err := h.Store.Objections(ctx, p.Number, "result")
+	list, err := h.Store.Objections(ctx, number, "result")
 	return slices.ContainsFunc(list, func(o ballot.Objection) bool { return o.Upheld }), err
 }
 

@@ -36,7 +36,12 @@ func TestOnlyARulingMakesAResultFinalAgainstAnUpheldObjection(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, finished.Why, "未答复")
 
+	const pending = "是否有效须由街道决定"
+	readPage := func() string { return w.Get("/gs/" + servertest.PollNumber).Body.String() }
+	require.NotContains(t, readPage(), pending)
+
 	require.Equal(t, 204, c.Do(http.MethodPost, path+"/"+o.ID+"/answer", `{"answer":"属实","upheld":true}`).Code)
+	require.Contains(t, readPage(), pending)
 	finished, err = w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	require.Contains(t, finished.Why, "报街道")
@@ -47,6 +52,7 @@ func TestOnlyARulingMakesAResultFinalAgainstAnUpheldObjection(t *testing.T) {
 	poll, err := w.Polls.Poll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	require.Equal(t, ballot.Final, poll.State)
+	require.NotContains(t, readPage(), pending)
 }
 
 func TestAVoidVoteReadsAsVoidAndCanStillBeRecounted(t *testing.T) {

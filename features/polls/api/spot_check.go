@@ -126,7 +126,7 @@ func (h *Handlers) RecordCall(ctx context.Context, in *rest.CaseBody[CallInput])
 func (h *Handlers) findAsker(ctx context.Context, m loadedPoll) (procedure.Actor, error) {
 	witnesses := []procedure.Role{procedure.Witness}
 	actor, isWitness := access.FindVoteActor(m.who.Seats(m.kase.Kind), witnesses, m.poll.Unit, m.who.Units())
-	if !isWitness && m.hasPost {
+	if !isWitness && m.entersByPost {
 		desk, err := h.Cases.Desk(ctx, m.poll.Number)
 		if err != nil {
 			return actor, err

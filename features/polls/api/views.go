@@ -63,13 +63,14 @@ type Turnout struct {
 // PollRights is what the session may do to a vote now.
 type PollRights struct {
 	People     bool `json:"people" doc:"whether the caller may read the roll, the voters and the sheets"`
-	Import     bool `json:"import" doc:"whether the caller may import a roll: only the organiser, until the roll is frozen"`
+	Import     bool `json:"import" doc:"whether the caller may import a roll: the organiser or a clerk, until the roll is frozen"`
 	Letters    bool `json:"letters" doc:"whether the caller may print the letters with the personal codes"`
 	Enter      bool `json:"enter" doc:"whether the caller may enter paper ballots, ballots from the door, and who has signed"`
-	Objections bool `json:"objections" doc:"whether the caller may note and answer objections"`
+	Objections bool `json:"objections" doc:"whether the caller may note objections, and answer those to the roll"`
 	Object     bool `json:"object,omitempty" doc:"whether the caller may note an objection to the result, as the witnesses may too"`
+	Answer     bool `json:"answer,omitempty" doc:"whether the caller may answer objections to the result, which a named clerk may not"`
 	Certify    bool `json:"certify" doc:"whether the caller may enter the result that an official platform has certified"`
-	Remind     bool `json:"remind" doc:"whether the caller may have the voters without a ballot reminded: only the organiser, while voting is open"`
+	Remind     bool `json:"remind" doc:"whether the caller may have the voters without a ballot reminded: the organiser or a clerk, while voting is open"`
 	Door       bool `json:"door,omitempty" doc:"whether the caller may take and witness ballots at the door"`
 	Canvassers bool `json:"canvassers,omitempty" doc:"whether the caller may name the people who take ballots at the door, and those who enter paper ballots"`
 	Paper      bool `json:"paper,omitempty" doc:"whether the caller may enter paper ballots as one whom the organiser has named"`
@@ -135,7 +136,7 @@ type PollHead struct {
 	Spoiled    string          `json:"spoiled,omitempty" doc:"the rule for a paper ballot whose choice cannot be read, in Chinese"`
 	Opens      *time.Time      `json:"opens" doc:"the time at which voting begins; null until it is fixed"`
 	Closes     *time.Time      `json:"closes" doc:"the time from which no ballot counts; null until it is fixed"`
-	Postponed  string          `json:"postponed,omitempty" doc:"the Chinese explanation for voters that voting cannot begin while a correction of the notice awaits its confirmation"`
+	Postponed  string          `json:"postponed,omitempty" doc:"the Chinese explanation for voters that voting cannot begin because the roll is not frozen or a correction of the notice awaits its confirmation"`
 	Revisable  bool            `json:"revisable" doc:"whether a voter may replace a web ballot until the close"`
 	ByProxy    bool            `json:"by_proxy" doc:"whether somebody else may vote with a written mandate"`
 	Counting   string          `json:"counting" doc:"业主, 户 or 居民"`

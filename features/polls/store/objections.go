@@ -56,17 +56,19 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 			}
 		}
 
-		isRollOpen := !p.Frozen && p.State == string(ballot.Preparing)
-		isOver := p.State == string(ballot.Final) || p.State == string(ballot.Void)
+		poll, err := p.poll()
+		isOver := poll.State == ballot.Final || poll.State == ballot.Void
 		switch {
+		case err != nil:
+			return err
+		case poll.TakesResultObjections():
+			o.About = aboutResult
 		case isOver && o.About == aboutRoll:
 			return errRollFrozen(number)
 		case isOver:
 			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果异议期内", number)
-		case isRollOpen && o.About == aboutResult:
+		case o.About == aboutResult:
 			return db.Conflict(ballot.CodeResult, "表决 %s 的清册尚未确定，请登记为清册异议", number)
-		case !isRollOpen:
-			o.About = aboutResult
 		}
 		return w.insertObjection(tx, number, &o)
 	})

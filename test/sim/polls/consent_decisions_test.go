@@ -150,7 +150,7 @@ func TestAWitnessWhoDisagreesTakesTheResultToTheStreet(t *testing.T) {
 		require.False(t, sim.SendAnswer(p.Case, "witness", consent.Recount, sim.Reply{Opinion: reason}).OK())
 		sim.SendAnswer(p.Case, "witness", polling.Dispute, sim.Reply{Opinion: reason}).Must()
 		page := string(w.Stranger("neighbour").Get("//gs/" + p.Number).Body)
-		require.Contains(t, page, "监票人对计票有异议")
+		require.Contains(t, page, "以下结果是否有效须由街道决定")
 		require.NotContains(t, page, reason)
 		unsaid := sim.RecordFault{Rule: "consent.dispute", From: `"answer":"dispute"`, To: `"answer":"agree"`}
 		require.Equal(t, []string{unsaid.Rule}, sim.ViolationsInRecord(t, p.Case, unsaid, p.checkDispute))

@@ -1,7 +1,7 @@
-import type { ComponentProps } from "react";
+import { type ComponentProps, useState } from "react";
 import type { Board } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
-import { ObjectionList } from "../../components/ObjectionList";
+import { type ObjectionInput, ObjectionList } from "../../components/ObjectionList";
 import { answerObjection, object, useObjections, usePollWrite } from "./api";
 
 type About = "roll" | "result";
@@ -17,11 +17,13 @@ const words: Record<About, Pick<ComponentProps<typeof ObjectionList>, Worded>> =
   result: {
     title: "结果异议",
     empty: "暂无结果异议",
-    hint: "清册确定后、最终结果公布前收到的异议，由组织者或监票人登记后在此列出。",
+    hint: "清册确定后、最终结果公布前收到的异议，由组织者、经办人或监票人登记后在此列出。",
     results: ["成立", "不成立"],
     answerHint: "异议人凭查询码可查看答复，答复后不可更改。异议成立的，票数不作更改，须报街道决定结果有效或表决无效。",
   },
 };
+
+const waitingForClerk = "待组织者答复。查询码仅在您登记后显示一次，此后请向组织者查询。";
 
 /** Lists the objections to the roll or the result, with their answers. */
 export function Objections({ board: { poll, may }, about }: { board: Board; about: About }) {
@@ -31,6 +33,13 @@ export function Objections({ board: { poll, may }, about }: { board: Board; abou
   const answer = usePollWrite(number, (v: { id: string; body: Parameters<typeof answerObjection>[2] }) =>
     answerObjection(number, v.id, v.body),
   );
+  // A clerk gets the code of an objection to the result only in the reply to her registration.
+  const [codes, setCodes] = useState<Record<string, string | undefined>>({});
+  const register = async (o: ObjectionInput) => {
+    const added = await add.mutateAsync({ about, ...o });
+    setCodes((known) => ({ ...known, [added.id]: added.code }));
+  };
+
   if (about === "roll" && poll.roll === 0 && !query.data?.items.length) {
     return null;
   }
@@ -41,10 +50,11 @@ export function Objections({ board: { poll, may }, about }: { board: Board; abou
           id={about}
           {...words[about]}
           example="例如 3-1-302"
-          items={items}
-          may={may.objections}
+          items={items.map((o) => ({ ...o, code: o.code ?? codes[o.id] }))}
+          may={about === "result" ? Boolean(may.answer) : may.objections}
+          waiting={about === "result" && !may.choices && may.object ? waitingForClerk : undefined}
           mayAdd={about === "result" ? Boolean(may.object) : may.objections && !poll.frozen}
-          add={(o) => add.mutateAsync({ about, ...o })}
+          add={register}
           answer={(id, body) => answer.mutateAsync({ id, body })}
         />
       )}

@@ -87,8 +87,8 @@ func (m loadedPoll) refuseWithoutRole(roles []procedure.Role) error {
 		strings.Join(titles, "、"), m.kase.UnitName+m.kase.InitiatorRole.Title())
 }
 
-// loadAsOrganiser loads a poll, and refuses a caller who is neither its organiser nor a clerk.
-func (h *Handlers) loadAsOrganiser(ctx context.Context, number string) (loadedPoll, error) {
+// loadForClericalWork loads a poll, and refuses a caller who is neither its organiser nor a clerk.
+func (h *Handlers) loadForClericalWork(ctx context.Context, number string) (loadedPoll, error) {
 	m, err := h.loadPoll(ctx, number)
 	if err == nil && !m.doesClericalWork() {
 		return m, m.refuseWithoutRole(m.proc.Organisers)

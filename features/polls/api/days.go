@@ -92,7 +92,7 @@ func (h *Handlers) loadSchedule(
 // ChooseDays stores the voting days that the organiser chose for the coming notice. It refuses days within the notice's
 // minimum period or more than maxDaysAhead ahead, and refuses once the notice is published.
 func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput]) (*rest.Done, error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

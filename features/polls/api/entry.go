@@ -198,7 +198,7 @@ func (h *Handlers) MarkSigned(ctx context.Context, in *rest.CaseBody[SignedInput
 func (h *Handlers) SaveCertified(
 	ctx context.Context, in *rest.CaseBody[CertifiedInput],
 ) (*rest.Reply[ballot.Certified], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

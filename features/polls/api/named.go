@@ -55,7 +55,7 @@ func (h *Handlers) NameEnterers(ctx context.Context, in *rest.CaseBody[Canvasser
 func (h *Handlers) namePeople(
 	ctx context.Context, in *rest.CaseBody[CanvassersInput], list namedList,
 ) (*rest.Done, error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

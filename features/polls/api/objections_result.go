@@ -19,7 +19,7 @@ func (h *Handlers) loadToObject(ctx context.Context, number, about string) (load
 	if about == "result" {
 		return h.loadForBallotEntry(ctx, number)
 	}
-	return h.loadAsOrganiser(ctx, number)
+	return h.loadForClericalWork(ctx, number)
 }
 
 // checkMayAnswer refuses a clerk's answer to an objection to the result. To uphold or dismiss one is a decision, and

@@ -19,7 +19,7 @@ import (
 // Remind returns how many voters have not voted and the page that prints their letters, and notifies the posts in
 // visitorRoles. It contacts no voter, and refuses unless the vote is open.
 func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput]) (*rest.Reply[Reminder], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

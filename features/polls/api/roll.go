@@ -95,7 +95,7 @@ func (h *Handlers) readRoll(
 
 // CheckRoll validates a roll file and returns the report. It is a dry run of ImportRoll.
 func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Reply[RollReport], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 // workflow. It refuses a frozen roll, a report of CheckRoll that the user has not accepted, open questions, and bad
 // rows that the user has not chosen to skip.
 func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
-	loaded, err := h.loadAsOrganiser(ctx, in.Number)
+	loaded, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -389,7 +389,7 @@ func (h *Handlers) Object(
 
 // AnswerObjection records the organiser's answer to an objection, or a clerk's answer to one about the roll.
 func (h *Handlers) AnswerObjection(ctx context.Context, in *answerObjectionInput) (*rest.Done, error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

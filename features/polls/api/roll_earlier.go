@@ -40,7 +40,7 @@ type TakeRollInput struct {
 
 // EarlierRolls lists the rolls that a vote can take over: those of the same estate first, and then the newest.
 func (h *Handlers) EarlierRolls(ctx context.Context, in *PollPath) (*rest.Reply[record.Page[EarlierRoll]], error) {
-	loaded, err := h.loadAsOrganiser(ctx, in.Number)
+	loaded, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func checkRollFits(earlier, p ballot.Poll) error {
 func (h *Handlers) TakeRoll(
 	ctx context.Context, in *rest.CaseBody[TakeRollInput],
 ) (*rest.Reply[ballot.RollVersion], error) {
-	loaded, err := h.loadAsOrganiser(ctx, in.Number)
+	loaded, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

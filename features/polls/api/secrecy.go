@@ -54,7 +54,7 @@ func (b *Board) removeNonPublic() {
 // WithholdAreas switches a vote to publishing only whether the area thresholds are met, not the area of each choice. It
 // is idempotent and cannot be undone.
 func (h *Handlers) WithholdAreas(ctx context.Context, in *PollPath) (*rest.Done, error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil || m.poll.WithholdAreas {
 		return &rest.Done{}, err
 	}

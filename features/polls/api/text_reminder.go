@@ -46,7 +46,7 @@ const reminderPage = 5000
 
 // TextReminder returns the reminder that was sent, or else what sending it now would do. It names no voter.
 func (h *Handlers) TextReminder(ctx context.Context, in *PollPath) (*rest.Reply[TextReminder], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +75,7 @@ func (h *Handlers) TextReminder(ctx context.Context, in *PollPath) (*rest.Reply[
 
 // SendTextReminder queues the vote's reminder. A repeated request sends nothing, and returns the first reminder.
 func (h *Handlers) SendTextReminder(ctx context.Context, in *PollPath) (*rest.Reply[TextReminder], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	m, err := h.loadForClericalWork(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}

@@ -212,7 +212,7 @@ func (h *Handlers) issueLetters(
 // loadForPrinting loads a poll for its organiser to print letters or ballot papers. Both name the voter and the voting
 // days, so it refuses until the roll is frozen and the days are fixed.
 func (h *Handlers) loadForPrinting(ctx context.Context, number string) (loadedPoll, error) {
-	m, err := h.loadAsOrganiser(ctx, number)
+	m, err := h.loadForClericalWork(ctx, number)
 	if err != nil {
 		return m, err
 	}

@@ -4,21 +4,18 @@ import (
 	"context"
 	"net/url"
 	"slices"
-	"strconv"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/slicex"
 )
 
-// This file tells the clerks of a poll (see clerks.go) what is next, and the organiser what their work has moved.
+// This file tells the clerks of a poll (see clerks.go) what is next.
 
 // listClerkDuties returns a duty of the clerks for each of the organiser's tasks that they may answer, and for each
 // decision that they have yet to draft. Without either, it returns an optional duty that shows them what is next.
@@ -125,12 +122,6 @@ func newStandingDuty(kase record.Case, p ballot.Poll, clerks []procedure.Holder)
 	return d
 }
 
-func casePage(number string) string { return "/cases/" + url.PathEscape(number) }
-
-func draftPage(number, task string) string {
-	return casePage(number) + "?prepare=" + url.QueryEscape(task)
-}
-
 // findClerkStep returns the next step of a clerk who has no task to answer, or nil.
 func findClerkStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights) *NextStep {
 	if p.Roll == 0 && may.Import {
@@ -146,18 +137,4 @@ func findClerkStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights) *NextS
 		Link:  draftPage(p.Number, tasks[i].ID),
 		Why:   "等待" + tasks[i].Holder.Post() + "办理「" + tasks[i].Title + "」。您可代拟意见，交其签发。",
 	}
-}
-
-// notifyOfNewDisplay tells the organiser that the roll which the caller has imported must be displayed anew, if the
-// caller is a clerk and a display has begun. shown is its beginning.
-func (h *Handlers) notifyOfNewDisplay(ctx context.Context, m loadedPoll, version int, shown time.Time) error {
-	if !m.isClerk || shown.IsZero() {
-		return nil
-	}
-
-	message := h.newMessage(m.kase, "redisplay."+strconv.Itoa(version), organiserOf(m.kase))
-	message.Subject = "清册须重新公示"
-	message.Remark = "经办人" + m.actor.Name + "重新导入了清册，公示期重新计算，表决时间可能因此推迟。请在表决看板查看。"
-	message.Page = boardPage(m.poll.Number)
-	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }

@@ -6,7 +6,6 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/access"
-	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -83,53 +82,4 @@ func holdersOf(p ballot.Poll, people []ballot.Canvasser) []procedure.Holder {
 	return slicex.Map(people, func(c ballot.Canvasser) procedure.Holder {
 		return procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
 	})
-}
-
-// copyToClerks returns a message to the organiser, followed by the same message to each clerk.
-func (h *Handlers) copyToClerks(
-	ctx context.Context, kase record.Case, p ballot.Poll, message notify.Message,
-) ([]notify.Message, error) {
-	clerks, err := h.loadClerks(ctx, kase, p)
-	messages := []notify.Message{message}
-	for _, clerk := range holdersOf(p, clerks) {
-		copied := message
-		copied.To, copied.Source = clerk, message.Source+".clerk."+clerk.User
-		messages = append(messages, copied)
-	}
-	return messages, err
-}
-
-// leaveToClerks is copyToClerks for clerical work: the organiser gets the message only if there is no clerk.
-func (h *Handlers) leaveToClerks(
-	ctx context.Context, kase record.Case, p ballot.Poll, message notify.Message,
-) ([]notify.Message, error) {
-	messages, err := h.copyToClerks(ctx, kase, p, message)
-	if len(messages) > 1 {
-		return messages[1:], err
-	}
-	return messages, err
-}
-
-// rollPage returns the console path of the page on which a poll's roll is imported.
-func rollPage(number string) string { return boardPage(number) + "?tab=roll" }
-
-// redactSheet returns a stored sheet as the caller may read it. A caller who reads no choices gets no photos either,
-// nor why a ballot was set aside before it was entered anew, since that may name the choice.
-func (m loadedPoll) redactSheet(s ballot.Sheet) ballot.Sheet {
-	isCounted := !isRunning(m.poll) && m.poll.Result != nil
-	if isCounted && m.readsChoices() { // no entry can be copied any more
-		return s
-	}
-
-	s = redactSheet(s, m.who.User.ID, m.hidesChoices())
-	if m.readsChoices() {
-		return s
-	}
-
-	s.Files = nil
-	for i := range s.Earlier {
-		s.Earlier[i].Files = nil
-		s.Earlier[i].Aside.Reason = "原因不予显示"
-	}
-	return s
 }

@@ -86,6 +86,15 @@ func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awai
 
 func boardPage(number string) string { return "/polls/" + url.PathEscape(number) }
 
+// rollPage returns the console path of the page on which a poll's roll is imported.
+func rollPage(number string) string { return boardPage(number) + "?tab=roll" }
+
+func casePage(number string) string { return "/cases/" + url.PathEscape(number) }
+
+func draftPage(number, task string) string {
+	return casePage(number) + "?prepare=" + url.QueryEscape(task)
+}
+
 // listLetterDuties returns the duty of the clerks and the organiser to print the voters' letters before an announced
 // poll opens, until all are printed.
 func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p ballot.Poll) ([]awaited.Duty, error) {

@@ -38,10 +38,19 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	return rest.Answer(out), nil
 }
 
-// coverSheet is redactSheet for the caller. A clerk who reads no choices gets no photos either, nor why a ballot was
+// redactSheet returns a stored sheet as the caller may read it.
+func (m loadedPoll) redactSheet(s ballot.Sheet) ballot.Sheet {
+	isCounted := !isRunning(m.poll) && m.poll.Result != nil
+	if isCounted && m.readsChoices() { // no entry can be copied any more
+		return s
+	}
+	return m.coverSheet(s, m.hidesChoices())
+}
+
+// coverSheet is coverEntries for the caller. A clerk who reads no choices gets no photos either, nor why a ballot was
 // set aside before it was entered anew, since that may name the choice.
 func (m loadedPoll) coverSheet(s ballot.Sheet, hidden bool) ballot.Sheet {
-	s = redactSheet(s, m.who.User.ID, hidden)
+	s = coverEntries(s, m.who.User.ID, hidden)
 	if !m.isClerk || m.readsChoices() {
 		return s
 	}
@@ -54,10 +63,10 @@ func (m loadedPoll) coverSheet(s ballot.Sheet, hidden bool) ballot.Sheet {
 	return s
 }
 
-// redactSheet returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already
+// coverEntries returns s with the choice and proxy blanked in the entries of everybody but user, unless s is already
 // counted. If hidden is true, it blanks them in all entries, counted or not. It also withholds why a counted ballot
 // is entered again, which may name the choice.
-func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
+func coverEntries(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	cover := func(e *ballot.Entry) *ballot.Entry {
 		if e == nil || (!hidden && (s.State == ballot.SheetCounted || e.By == user)) {
 			return e

@@ -3,7 +3,6 @@ package store
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
@@ -28,23 +27,15 @@ type clerkRow struct {
 
 func (clerkRow) TableName() string { return "case_clerks" }
 
-// clerkDoc is the body of a clerkRow.
-type clerkDoc struct {
-	record.Clerk
-	IsLimited bool `json:"limited,omitempty"`
-}
-
 func (r clerkRow) clerk() (record.Clerk, error) {
-	doc, err := db.Decode[clerkDoc](r.Body)
-	clerk := doc.Clerk
+	clerk, err := db.Decode[record.Clerk](r.Body)
 	clerk.Turn, clerk.Listed = r.Turn, r.Listed
-	clerk.Limited = doc.IsLimited
 	return clerk, err
 }
 
 func encodeClerk(clerk record.Clerk) (string, error) {
 	clerk.Active = false
-	return db.Encode(clerkDoc{Clerk: clerk, IsLimited: clerk.Limited})
+	return db.Encode(clerk)
 }
 
 // CaseClerks returns all namings of a case, oldest first. None is marked as Active.
@@ -166,27 +157,6 @@ func newClerkMessage(kase record.Case, clerk record.Clerk, occasion string) noti
 		Title:     kase.Title,
 		Procedure: kase.Kind,
 	}
-}
-
-// withClerkRemark returns m with the names of the case's clerks, if it announces a task that they can answer.
-func withClerkRemark(
-	tx *gorm.DB, m notify.Message, state notify.CaseState, task func(id string) (record.Task, error),
-) (notify.Message, error) {
-	if m.Kind != notify.Opened || m.Task == "" || !state.Procedure.HasClerks() {
-		return m, nil
-	}
-	t, err := task(m.Task)
-	if err != nil || !t.IsForAnyClerk(state.Case, state.Procedure) {
-		return m, err
-	}
-
-	q := db.Fresh(tx).Where("case_number = ? AND listed", m.Case).Order("at, user_id")
-	clerks, err := db.List(q, "the clerks", clerkRow.clerk)
-	clerks = slices.DeleteFunc(clerks, func(c record.Clerk) bool { return c.Limited })
-	if len(clerks) > 0 {
-		m.Remark = "本项" + record.DescribeClerks(clerks)
-	}
-	return m, err
 }
 
 // addClerksAsHolders lets the clerks of the selected cases see them, like people who were given a task by name.

@@ -187,10 +187,6 @@ func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (r
 		if err != nil {
 			return err
 		}
-		if m, err = withClerkRemark(o.tx, m, state, task); err != nil {
-			return err
-		}
-
 		if m.Kind != notify.Escalated {
 			o.add(m)
 		} else if err := o.addEscalation(m, e, task); err != nil {

@@ -74,8 +74,21 @@ func isActiveClerk(clerks []record.Clerk, user string) bool {
 	return slices.ContainsFunc(clerks, func(c record.Clerk) bool { return c.User == user && c.Active })
 }
 
-// loadClerks returns the namings of a case whose parties are loaded, with Active set for today.
-func (s *Service) loadClerks(ctx context.Context, loaded Loaded) ([]record.Clerk, error) {
+// loadClerks returns a case whose parties are loaded with its clerks, and with whether they may answer tasks.
+func (s *Service) loadClerks(ctx context.Context, loaded Loaded) (_ Loaded, err error) {
+	loaded.clerks, err = s.loadNamings(ctx, loaded)
+	if err != nil || !slices.ContainsFunc(loaded.clerks, func(c record.Clerk) bool { return c.Active }) {
+		return loaded, err
+	}
+
+	limit, err := s.loadClerkLimit(ctx, loaded)
+	loaded.hasAbleClerks = err == nil && limit == ""
+	return loaded, err
+}
+
+// loadNamings returns the namings of a case, with Active set for today. Active is derived anew each time. So a clerk
+// whose account is enabled again has her rights back, whereas a gap in her posts ends the naming for good.
+func (s *Service) loadNamings(ctx context.Context, loaded Loaded) ([]record.Clerk, error) {
 	if !loaded.proc.HasClerks() {
 		return nil, nil
 	}

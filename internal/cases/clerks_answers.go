@@ -3,6 +3,7 @@ package cases
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -33,18 +34,14 @@ func (s *Service) TasksOpenToClerks(ctx context.Context, number string) ([]recor
 	}), err
 }
 
-// loadIsAbleClerk reports whether the user is a clerk of the case today, and no Extension.ClerkLimit applies.
-func (s *Service) loadIsAbleClerk(ctx context.Context, loaded Loaded) (bool, error) {
-	if !isActiveClerk(loaded.clerks, loaded.who.User.ID) {
-		return false, nil
-	}
-	limit, err := s.loadClerkLimit(ctx, loaded)
-	return err == nil && limit == "", err
+// isAbleClerk reports whether the user is a clerk of the case today, and no Extension.ClerkLimit applies.
+func (loaded Loaded) isAbleClerk() bool {
+	return loaded.hasAbleClerks && isActiveClerk(loaded.clerks, loaded.who.User.ID)
 }
 
 // answersAsClerk reports whether the user may answer a task only by being a clerk.
 func (loaded Loaded) answersAsClerk(t record.Task) bool {
-	return loaded.isAbleClerk && loaded.isOpenToClerks(t) && !loaded.holdsTask(t)
+	return loaded.isAbleClerk() && loaded.isOpenToClerks(t) && !loaded.holdsTask(t)
 }
 
 // answersTask reports whether the user is among those who answer a task, as its holder or as a clerk.
@@ -74,22 +71,19 @@ func (loaded Loaded) checkClerkAnswer(t record.Task, answer procedure.Answer) *p
 	return procedure.Errorf(procedure.Forbidden, "clerk.decision", "此项须由%s决定。", t.Holder.Role.Title())
 }
 
-// withClerkNote returns said, followed by the names of the clerks if they can answer one of the open tasks.
-func (s *Service) withClerkNote(
-	ctx context.Context, loaded Loaded, said procedure.Sentence,
-) (procedure.Sentence, error) {
-	clerks := slicex.Filter(loaded.clerks, func(c record.Clerk) bool { return c.Active })
+// withClerkNote returns said, followed by the names of the clerks if each of them can answer one of the open tasks.
+// That is not so for a second entry, since a clerk may have made the first.
+func (loaded Loaded) withClerkNote(said procedure.Sentence) procedure.Sentence {
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
-		return t.IsForAnyClerk(loaded.Case, loaded.proc) && !loaded.waitsForCorrection(t)
+		isForAnyClerk := loaded.isOpenToClerks(t) && t.Stage != procedure.SecondEntryStage
+		return t.State == record.TaskOpen && isForAnyClerk && !loaded.waitsForCorrection(t)
 	})
-	if len(clerks) == 0 || i < 0 {
-		return said, nil
-	}
-	if limit, err := s.loadClerkLimit(ctx, loaded); err != nil || limit != "" {
-		return said, err
+	if !loaded.hasAbleClerks || i < 0 {
+		return said
 	}
 
-	note := procedure.Phrase{Text: "「" + loaded.Tasks[i].Title + "」" + record.DescribeClerks(clerks) + "。"}
+	names := slicex.FilterMap(loaded.clerks, func(c record.Clerk) (string, bool) { return c.Name, c.Active })
+	note := procedure.Phrase{Text: "「" + loaded.Tasks[i].Title + "」可由经办人" + strings.Join(names, "、") + "办理。"}
 	said.Text, said.Parts = said.Text+note.Text, append(said.Parts, note)
-	return said, nil
+	return said
 }

@@ -172,11 +172,6 @@ func (s *Service) newClerk(ctx context.Context, loaded Loaded, login string, by 
 		return record.Clerk{}, refusal
 	}
 
-	limit, err := s.loadClerkLimit(ctx, loaded)
-	if err != nil {
-		return record.Clerk{}, err
-	}
-
 	return record.Clerk{
 		User:    user.ID,
 		Name:    user.TitleInUnit(),
@@ -184,6 +179,5 @@ func (s *Service) newClerk(ctx context.Context, loaded Loaded, login string, by 
 		NamedBy: by,
 		NamedAt: loaded.now,
 		Turn:    slicex.Count(loaded.clerks, func(c record.Clerk) bool { return c.User == user.ID }),
-		Limited: limit != "",
 	}, nil
 }

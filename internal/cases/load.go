@@ -95,17 +95,13 @@ func (s *Service) loadWithoutDeadlines(ctx context.Context, number string) (Load
 	return s.loadForActing(ctx, number, s.Reader.CaseDesk)
 }
 
-// loadForActing loads a case like loadDesk, and adds the state of its amendments and its blocked answers,
-// and whether the user answers as a clerk.
+// loadForActing loads a case like loadDesk, and adds the state of its amendments and its blocked answers.
 func (s *Service) loadForActing(ctx context.Context, number string, read deskReader) (Loaded, error) {
 	loaded, err := s.loadDesk(ctx, number, read)
 	if err != nil {
 		return loaded, err
 	}
 	if loaded, err = s.loadAmendmentState(ctx, loaded); err != nil {
-		return loaded, err
-	}
-	if loaded.isAbleClerk, err = s.loadIsAbleClerk(ctx, loaded); err != nil {
 		return loaded, err
 	}
 	loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks)
@@ -132,8 +128,8 @@ type Loaded struct {
 	clerks     []record.Clerk        // see loadClerks
 	superseded []int                 // see record.Desk
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
-	// isAbleClerk is set only by loadForActing: see loadIsAbleClerk.
-	isAbleClerk bool
+	// hasAbleClerks is set if the case has a clerk today, and no Extension.ClerkLimit applies.
+	hasAbleClerks bool
 	// branches is loaded only for the pages on which tasks are answered. If it is nil, hints name every branch.
 	branches *caseBranches
 	// uncomputed are the computed fields that have no value yet.
@@ -211,8 +207,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 	if loaded.parties, err = s.loadParties(ctx, loaded.proc, desk.Case.Number, form); err != nil {
 		return loaded, err
 	}
-	loaded.clerks, err = s.loadClerks(ctx, loaded)
-	return loaded, err
+	return s.loadClerks(ctx, loaded)
 }
 
 // loadUnscoped loads a case with its current tasks, whether or not the user sees it. It sets no principal.

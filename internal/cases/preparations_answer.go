@@ -62,9 +62,6 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	var tasks []record.Task
 	answerable := map[string]bool{} // the user needs no draft for these
 	for _, loaded := range clerked {
-		if loaded.isAbleClerk, err = s.loadIsAbleClerk(ctx, loaded); err != nil {
-			return nil, err
-		}
 		for _, t := range loaded.Tasks {
 			answerable[t.ID] = loaded.answersAsClerk(t)
 			if loaded.signerForTask(t) != nil {

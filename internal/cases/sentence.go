@@ -95,7 +95,7 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 	if sit.Suspended != nil || !loaded.Case.State.Open() {
 		return sit.Say(), nil
 	}
-	return s.withClerkNote(ctx, loaded, withWaitNotes(sit.Say(), loaded.proc, waits))
+	return loaded.withClerkNote(withWaitNotes(sit.Say(), loaded.proc, waits)), nil
 }
 
 // withWaitNotes returns said, followed by what p says of the open waits: see procedure.WaitTexts.Meanwhile.

@@ -74,7 +74,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			if loaded.parties, err = s.loadParties(ctx, loaded.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 				return nil, err
 			}
-			if loaded.clerks, err = s.loadClerks(ctx, loaded); err != nil {
+			if loaded, err = s.loadClerks(ctx, loaded); err != nil {
 				return nil, err
 			}
 			if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks); err != nil {

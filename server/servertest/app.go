@@ -60,8 +60,6 @@ type Config struct {
 	Procedures []procedure.Procedure
 	Intakes    map[procedure.Kind]procedure.Intake
 	Groups     map[procedure.Kind]string
-	// StoreHasCatalog gives the store the built-in procedures too, on which the words of its messages depend.
-	StoreHasCatalog bool
 
 	Reader    Reader
 	SSO       auth.IdentityProvider

@@ -119,12 +119,7 @@ func (w *World) open(database *storetest.Template, c Config) {
 	for _, p := range w.builtIn(c.Procedures) {
 		names[p.Kind] = p.Name
 	}
-	options := store.Options{Now: w.engineTime, Kinds: names, Intakes: maps.Clone(c.Intakes)}
-	if c.StoreHasCatalog {
-		options.Catalog = w.builtIn(c.Procedures)
-	}
-
-	w.Store = database.Copy(w.T, options)
+	w.Store = database.Copy(w.T, store.Options{Now: w.engineTime, Kinds: names, Intakes: maps.Clone(c.Intakes)})
 	require.NoError(w.T, w.EncryptWith(w.T.Context(), storetest.SealKey))
 	w.Engine.store = w.Store
 	w.reader.Reader = w.Store.Reader()

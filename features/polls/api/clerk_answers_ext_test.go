@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -184,32 +183,16 @@ func TestTheOrganiserReadsThatAnAbleClerkCanAnswer(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := pollstest.NewVoting(t, func(config *servertest.Config) { config.StoreHasCatalog = true })
+			w := pollstest.NewVoting(t)
 			w.Prepare(c.terms...)
 			withClerk(w)
 			if c.isEnded {
 				nameClerks(w)
 			}
-			w.Later(time.Hour) // nobody is told of a task that follows from his own act
 			openTask(w, c.stage, directorsPost)
-			w.Later(time.Hour)
 
 			const words = "可由经办人示例-孙社工办理"
 			require.Equal(t, c.isSaid, strings.Contains(readCaseAs(w, "director").Sentence.Text, words))
-			messages := readQueuedMessages(w)
-			require.Contains(t, messages, c.stage.Title)
-			require.Equal(t, c.isSaid, strings.Contains(messages, words))
 		})
 	}
-}
-
-// readQueuedMessages delivers the queued messages, and returns those of the director as JSON.
-func readQueuedMessages(w *pollstest.Voting) string {
-	w.T.Helper()
-	_, err := w.FanOut(w.T.Context(), notify.Tick{Engine: w.Now, Case: w.Now})
-	require.NoError(w.T, err)
-
-	messages := w.As("director").Do(http.MethodGet, "/me/messages", nil)
-	servertest.Expect(w.T, 200, messages)
-	return messages.Body.String()
 }

@@ -32,7 +32,7 @@ var (
 		}},
 	}
 	RollObjections = procedure.Stage{
-		Name:    "roll-objections",
+		Name:    polling.RollObjectionsStage,
 		Title:   "复核异议",
 		Next:    "确定清册",
 		Segment: "公告",
@@ -77,7 +77,7 @@ var (
 		},
 	}
 	Scheme = procedure.Stage{
-		Name:    "scheme",
+		Name:    polling.SchemeStage,
 		Title:   "方案",
 		Next:    "预览并发布表决公告",
 		Segment: "公告",

@@ -101,7 +101,7 @@ var (
 		},
 	}
 	Settle = procedure.Stage{
-		Name:       "settle",
+		Name:       polling.SettleStage,
 		Title:      "处理异议",
 		Next:       "公布最终结果",
 		Segment:    "结果",

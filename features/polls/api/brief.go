@@ -62,17 +62,17 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 
 	board := "/polls/" + url.PathEscape(kase.Number)
 	switch {
-	case slices.Contains([]string{"roll", "roll-objections"}, stage):
+	case slices.Contains([]string{"roll", polling.RollObjectionsStage}, stage):
 		b.AddLink("清册和异议", "%s?tab=roll", board)
 	case slices.Contains([]string{procedure.SecondEntryStage, "count", witnessStage}, stage):
 		b.AddLink("已录入表决票", "%s?tab=ballots", board)
 	case stage == "certify":
 		b.AddLink("录入认证结果", "%s", board)
-	case stage == "settle", stage == polling.RulingStage:
+	case stage == polling.SettleStage, stage == polling.RulingStage:
 		b.AddLink("异议记录", "%s?tab=objections", board)
 	}
 
-	if stage == "roll-objections" {
+	if stage == polling.RollObjectionsStage {
 		return h.warnOfUncorrectedRoll(ctx, kase.Number, b)
 	}
 	return nil
@@ -86,7 +86,11 @@ func isAboutWorks(stage string) bool {
 // addObjections adds the objections that a stage decides on, as its holder may read them. The unanswered ones come
 // first. A ruling gets only those that were upheld.
 func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string, b *procedure.Brief) error {
-	about := map[string]string{"roll-objections": "roll", "settle": "result", polling.RulingStage: "result"}[stage]
+	about := map[string]string{
+		polling.RollObjectionsStage: "roll",
+		polling.SettleStage:         "result",
+		polling.RulingStage:         "result",
+	}[stage]
 	if about == "" {
 		return nil
 	}

@@ -11,7 +11,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
 )
 
@@ -39,7 +39,7 @@ func (h *Handlers) listClerkDuties(ctx context.Context, kase record.Case, p ball
 		return nil, err
 	}
 	for _, t := range undrafted {
-		if t.Stage == consent.Scheme.Name || t.Stage == consent.Settle.Name {
+		if t.Stage == polling.SchemeStage || t.Stage == polling.SettleStage {
 			duties = append(duties, newDraftDuty(kase, t, holders))
 		}
 	}

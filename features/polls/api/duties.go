@@ -16,7 +16,6 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
 )
@@ -160,7 +159,7 @@ func (h *Handlers) findPrintableSince(
 
 	tasks, err := h.Reader.CaseTasks(ctx, p.Number)
 	for _, t := range tasks {
-		if t.Stage == consent.RollObjections.Name && t.ClosedAt != nil && t.ClosedAt.After(since) {
+		if t.Stage == polling.RollObjectionsStage && t.ClosedAt != nil && t.ClosedAt.After(since) {
 			since = *t.ClosedAt
 		}
 	}

@@ -61,6 +61,6 @@ func (r *Reader) RunningPolls(ctx context.Context) ([]ballot.Poll, error) {
 
 // SettlingPolls returns the polls that take no more ballots and have no final result yet, newest first.
 func (r *Reader) SettlingPolls(ctx context.Context) ([]ballot.Poll, error) {
-	q := r.db.Read(ctx).Where("state = 'counted' OR (state = 'closed' AND NOT entering)")
+	q := r.db.Read(ctx).Where("state IN ('closed', 'counted')").Where("state <> 'closed' OR NOT entering")
 	return db.List(newestFirst.Sorted(q), "the settling polls", pollRow.poll)
 }

@@ -10,6 +10,13 @@ import (
 	"gongzhi/procedure"
 )
 
+// The names of the organiser's stages that the polls feature refers to.
+const (
+	RollObjectionsStage = "roll-objections" // 复核异议
+	SchemeStage         = "scheme"          // 方案
+	SettleStage         = "settle"          // 处理异议
+)
+
 // RulingStage is the stage in which the street (the subdistrict office) decides whether a vote stands after an
 // objection to its result was upheld. RulingNotice is the code of the notice of that decision.
 const (

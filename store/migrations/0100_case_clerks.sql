@@ -13,3 +13,6 @@ CREATE TABLE case_clerks (
     PRIMARY KEY (case_number, user_id, turn)
 );
 CREATE INDEX case_clerks_user ON case_clerks (user_id);
+
+-- A clerk has duties in the polls that await their final result.
+CREATE INDEX polls_settling ON polls (prepared, number) WHERE state IN ('closed', 'counted');

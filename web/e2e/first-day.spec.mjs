@@ -244,23 +244,26 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await offer.waitFor();
   });
 
-  step("lets the head of a community propose a vote, which stands for her advice as its Party secretary", async (page) => {
-    const head = await signedIn(noticesFor("柳岸社区 马红霞")[0]);
-    await enter(page, head, "/launch/consent");
-    await page.getByText(`${community} · 社区主任」的名义发起`).waitFor();
-    await fill(page, {
-      estate: "新华花园",
-      title: "外墙与屋面改造",
-      question: "是否同意改造方案？",
-      effect: "更换屋面防水，从维修资金列支。",
-    });
-    const vote = await submit(page);
+  step(
+    "lets the head of a community propose a vote, which stands for her advice as its Party secretary",
+    async (page) => {
+      const head = await signedIn(noticesFor("柳岸社区 马红霞")[0]);
+      await enter(page, head, "/launch/consent");
+      await page.getByText(`${community} · 社区主任」的名义发起`).waitFor();
+      await fill(page, {
+        estate: "新华花园",
+        title: "外墙与屋面改造",
+        question: "是否同意改造方案？",
+        effect: "更换屋面防水，从维修资金列支。",
+      });
+      const vote = await submit(page);
 
-    await page.getByText("导入清册").first().waitFor();
-    const events = await play.ask(head, "GET", `/cases/${vote}/events`);
-    const { actor } = events.findLast((e) => e.type === "stage.left");
-    assert.deepEqual([actor.user, actor.role], [head, "party.secretary"]);
-  });
+      await page.getByText("导入清册").first().waitFor();
+      const events = await play.ask(head, "GET", `/cases/${vote}/events`);
+      const { actor } = events.findLast((e) => e.type === "stage.left");
+      assert.deepEqual([actor.user, actor.role], [head, "party.secretary"]);
+    },
+  );
 
   step("lets a street begin an election and a purchase, and shows them to its leader", async (page) => {
     const street = await signedIn(noticesFor("东湖街道 袁立新")[0]);

@@ -74,3 +74,39 @@ for (const size of ["wide", "phone"]) {
       }));
   });
 }
+
+it("dates a meeting that was held on paper by its own day", () =>
+  at.visit("wide", async (page) => {
+    const [chair, party] = ["sq0103.qi", "sq0103.fu"];
+    const { now } = await play.ask(chair, "GET", "/clock");
+    const ago = (days) => new Date(Date.parse(now.slice(0, 10)) - days * 86_400_000).toISOString().slice(0, 10);
+    const form = { version: 3, title: "听雨社区居民公约", why: "养犬", text: "遛狗牵绳。", draft_posted: ago(30) };
+    const { number } = await play.ask(chair, "POST", "/cases", { kind: "convention", form });
+    await play.answer(party, number, "study", "agree");
+    await play.answer(chair, number, "draft", "called-on-paper", {
+      opinion: "未收到意见。",
+      form: { ...form, body: "households" },
+    });
+
+    await enter(page, chair, `/cases/${number}`);
+    await page
+      .locator(".actions")
+      .getByRole("button", { name: /^办理：/ })
+      .click();
+    for (const [field, value] of Object.entries({ called_on: ago(15), held: ago(4) })) {
+      await page.locator(`#f_${field}`).fill(value);
+      await page.locator(`#f_${field}`).press("Enter");
+    }
+    for (const [field, value] of Object.entries({ eligible: "1640", present: "902", yes: "655" })) {
+      await page.locator(`#f_${field}`).fill(value);
+    }
+    await page
+      .locator(".act input[type=file]")
+      .setInputFiles({ name: "会议记录.txt", mimeType: "text/plain", buffer: Buffer.from("记录") });
+    await page.getByText("会议记录.txt").first().waitFor();
+    await page.locator(".act-buttons .ant-btn-primary").click();
+    await page.getByText("审查公约是否合法并备案").first().waitFor();
+
+    const { tasks } = await play.ask(chair, "GET", `/cases/${number}`);
+    assert.equal(tasks.find((t) => t.stage === "assembly").happened_on, ago(4));
+  }));

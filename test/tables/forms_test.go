@@ -28,6 +28,7 @@ type form struct {
 }
 
 func ofPeople(i importer) bool    { return i.people }
+func ofOnePerson(i importer) bool { return i.people && !i.joint }
 func hasDocument(i importer) bool { return i.document > 0 }
 func ofCommunity(i importer) bool { return i.partial }
 func hasWord(i importer) bool     { return i.word > 0 }
@@ -316,7 +317,7 @@ var forms = map[string]form{
 		want:    rejected,
 	},
 	"a placeholder for a name":  {applies: ofPeople, make: named("不详"), want: rejected},
-	"two names with one number": {applies: ofPeople, make: named("林二、郑五"), want: rejected},
+	"two names with one number": {applies: ofOnePerson, make: named("林二、郑五"), want: rejected},
 	"a wrong check digit":       {applies: hasDocument, make: mistyped, answers: []string{"fix"}, want: rejected},
 	"a month of birth": {
 		applies: hasDocument,

@@ -41,6 +41,7 @@ type importer struct {
 	row     func(n int, subject string) []string
 	subject int  // the column that names a row
 	people  bool // the subject is a person
+	joint   bool // the subject may also be several people, such as a couple
 	// The columns of an identity number, of a word from a list, and of a line of text; 0: there is none.
 	document, word, text int
 	partial              bool // the file of corrections has only the rejected rows
@@ -85,6 +86,7 @@ var importers = map[string]importer{
 		heads:    []string{"楼栋", "房号", "户代表", "证件号码"},
 		subject:  2,
 		people:   true,
+		joint:    true,
 		document: 3,
 		text:     1,
 		partial:  true,

@@ -165,9 +165,6 @@ func definePrintout[T any](
 		if err != nil {
 			return out, err
 		}
-		if f.Silent && key != visitsKey { // a list of visits marks a ballot that awaits its second entry
-			voters = slices.DeleteFunc(voters, awaitsSecondEntry)
-		}
 		if len(voters) == 0 {
 			return out, procedure.Conflictf("poll.nobody", "暂无符合条件且需打印%s的住户。", title)
 		}
@@ -250,8 +247,6 @@ func definePrintout[T any](
 		},
 	})
 }
-
-func awaitsSecondEntry(v ballot.Voter) bool { return v.Uncounted == ballot.UncountedWaiting }
 
 // selectVoters returns the range of a roll of all voters that a ballot number selects: how many voters come before it,
 // and its last one. An empty number selects all, and an unknown one nobody.

@@ -2,7 +2,7 @@ import { Alert, Button, Popconfirm, Select } from "antd";
 import { useId } from "react";
 import type { Schemas } from "../../api/types";
 import { Failure } from "../Loaded";
-import { clerkRights } from "../../lib/clerks";
+import { clerkRights, organiserDecides } from "../../lib/clerks";
 import { moment } from "../../lib/dates";
 import { actorTitle, withRemark } from "../../lib/names";
 import { useClerks, useDrafter, useNameClerks } from "./api";
@@ -30,7 +30,7 @@ export default function Clerks({ number }: { number: string }) {
     <section className="panel panel-pad stack" aria-labelledby={title}>
       <h2 id={title}>经办人</h2>
       {view.limit && <Alert type="info" showIcon title={view.limit} />}
-      {view.may_name && !view.limit && <p className="muted">{clerkRights}</p>}
+      {view.may_name && !view.limit && <p className="muted">{clerkRights + organiserDecides}</p>}
       {active.map((c) => (
         <div key={c.user} className="row">
           <strong>{withRemark(c.name, c.post)}</strong>
@@ -95,7 +95,7 @@ export function DrafterOffer({ number }: { number: string }) {
 
   const offer = (
     <div className="stack">
-      <p>{clerkRights}</p>
+      <p>{clerkRights + organiserDecides}</p>
       <div>
         <Button type="primary" loading={name.isPending} onClick={() => name.mutate([drafter.user])}>
           指定{drafter.name}为经办人

@@ -347,7 +347,12 @@ export function ActForm({
         )}
         {task && needs?.clerical && (
           <Suspense>
-            <ClericalTransfer task={task.id} value={input} onChange={(chosen) => setInput({ ...input, ...chosen })} />
+            <ClericalTransfer
+              task={task.id}
+              stage={task.stage}
+              value={input}
+              onChange={(chosen) => setInput({ ...input, ...chosen })}
+            />
           </Suspense>
         )}
         {needs && !needs.clerical && (

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import type { Schemas } from "../../api/types";
-import { clerkRights } from "../../lib/clerks";
+import { clerkRights, organiserDecides } from "../../lib/clerks";
 import { shownInput } from "./actions";
 import { Receivers } from "./ClericalTransfer";
 import { missingIn } from "./missing";
@@ -17,9 +17,14 @@ const receivers: Schemas["Receivers"] = {
   ],
 };
 
-const shown = (user: string, name_clerk?: boolean) =>
+const shown = (user: string, name_clerk?: boolean, stage = "roll") =>
   renderToStaticMarkup(
-    <Receivers of={receivers} value={{ target: { unit: "0101", user }, name_clerk }} onChange={() => undefined} />,
+    <Receivers
+      of={receivers}
+      stage={stage}
+      value={{ target: { unit: "0101", user }, name_clerk }}
+      onChange={() => undefined}
+    />,
   ).replace(/<[^>]+>/g, "");
 
 it("offers to name only a receiver who needs it, and says why another cannot receive the task", () => {
@@ -27,6 +32,12 @@ it("offers to name only a receiver who needs it, and says why another cannot rec
   expect(shown("li", true)).toContain(clerkRights);
   expect(shown("wang")).not.toContain("同时指定");
   expect(shown("wang")).toContain("监票人不得经办。");
+});
+
+it("says that the receiver of a decision takes it, and that the organiser must answer the objections first", () => {
+  expect(shown("li", true, "settle")).toContain("请先答复全部异议再转办");
+  expect(shown("li", true, "settle")).not.toContain(organiserDecides);
+  expect(shown("li", true, "roll")).not.toContain("请先答复全部异议再转办");
 });
 
 it("does not hand a task to somebody who is left without the right to do it", () => {

@@ -5,13 +5,14 @@ import type { Schemas } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import type { ActInput } from "../../components/useAct";
 import { useRead } from "../../components/useRead";
-import { clerkRights } from "../../lib/clerks";
+import { clerkRights, transferredDecisions } from "../../lib/clerks";
 import { withRemark } from "../../lib/names";
 
 type Chosen = Pick<ActInput, "target" | "name_clerk">;
 
 interface Props {
   task: string;
+  stage: string;
   value: Chosen;
   onChange: (value: Chosen) => void;
 }
@@ -20,18 +21,18 @@ interface Props {
  * Selects who receives a task with clerical work (转办). It offers to name as a clerk somebody who could not do the task
  * otherwise, and says why the others cannot receive it.
  */
-export default function ClericalTransfer({ task, value, onChange }: Props) {
+export default function ClericalTransfer({ task, stage, value, onChange }: Props) {
   const query = useRead(keys.tasks(`receivers of ${task}`), () =>
     api.GET("/api/v1/tasks/{id}/receivers", { params: { path: { id: task } } }),
   );
   return (
     <Loaded query={query} rows={2}>
-      {(receivers) => <Receivers of={receivers} value={value} onChange={onChange} />}
+      {(receivers) => <Receivers of={receivers} stage={stage} value={value} onChange={onChange} />}
     </Loaded>
   );
 }
 
-export function Receivers({ of, value, onChange }: Omit<Props, "task"> & { of: Schemas["Receivers"] }) {
+export function Receivers({ of, stage, value, onChange }: Omit<Props, "task"> & { of: Schemas["Receivers"] }) {
   const able = of.items.filter((r) => r.fitness !== "unable");
   const unable = of.items.filter((r) => r.fitness === "unable");
   const chosen = able.find((r) => r.user === value.target?.user);
@@ -70,6 +71,7 @@ export function Receivers({ of, value, onChange }: Omit<Props, "task"> & { of: S
           </p>
         </>
       )}
+      {transferredDecisions[stage] && <p>{transferredDecisions[stage]}</p>}
       <details open={able.length === 0}>
         <summary>无法接收的人员</summary>
         {unable.map((r) => (

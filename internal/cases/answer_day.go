@@ -21,7 +21,7 @@ import (
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
 	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today; with at_once, from needs.before_task.earliest_day if that is given"`
-	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required for an answer with a day before today. With at_once it defaults to needs.late_reason, and is optional where the form has a day_field"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required if the day meets a deadline that has passed, or with needs.earlier_only. With at_once it then defaults to needs.late_reason, and is optional where the form has a day_field"`
 	AtOnce bool   `json:"at_once,omitempty" doc:"whether an answer that only its earlier day makes timely takes effect at once, and is counted as entered afterwards (事后补录). Otherwise it waits until the superior has confirmed the day. A day that lifts a refusal always waits"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
@@ -187,13 +187,15 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	return err
 }
 
-// addLateReason adds to a the reason why its step is entered late, and refuses if it needs one and has none. A day
-// that the form asks for anyway needs no reason, and takes over that of the case only if it is backfilled.
+// addLateReason adds to a the reason why its step is entered late, and refuses if it needs one and has none. Only a
+// day that makes the answer timely or possible needs one. A day that the form asks for anyway needs no reason, and
+// takes over that of the case only if it is backfilled.
 func (s *Service) addLateReason(
 	ctx context.Context, loaded Loaded, t record.Task, in HappenedInput, a *Prepared,
 ) error {
 	stage, _ := loaded.proc.Stage(t.Stage)
-	isOptional := in.isRepeated || (in.AtOnce && stage.DayField != "")
+	gainsByDay := a.Command.Happened.Backfilled || a.action.Needs.EarlierOnly
+	isOptional := !gainsByDay || in.isRepeated || (in.AtOnce && stage.DayField != "")
 	reason := procedure.NormalizeText(strings.TrimSpace(in.Reason))
 
 	if reason == "" && in.AtOnce && (!isOptional || a.Command.Happened.Backfilled) {

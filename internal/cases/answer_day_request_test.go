@@ -95,14 +95,37 @@ func TestTheSuperiorConfirmsOrIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *te
 	}
 }
 
-func TestAnEarlierDayNeedsAReason(t *testing.T) {
+func TestAnEarlierDayNeedsAReasonOnlyIfItMakesTheAnswerTimelyOrPossible(t *testing.T) {
 	t.Parallel()
-	w, answer := newLateTypist()
-	answer.Happened.Reason = " "
+	dueOn := func(day int) func(*workplace) {
+		return func(w *workplace) { w.review().Due = new(inOctober(day).End()) }
+	}
+	expired := Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: inOctober(13)}
+	for name, c := range map[string]struct {
+		arrange     func(*workplace)
+		needsReason bool
+	}{
+		"no deadline":                  {arrange: func(*workplace) {}},
+		"a deadline that still runs":   {arrange: dueOn(20)},
+		"a deadline that it misses":    {arrange: dueOn(12)},
+		"a deadline that it meets":     {arrange: dueOn(13), needsReason: true},
+		"a refusal that the day lifts": {arrange: func(w *workplace) { w.blockAgreement(expired) }, needsReason: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, answer := newLateTypist()
+			answer.Happened.Reason = " "
+			c.arrange(w)
 
-	_, err := w.act(t, "li", w.review(), answer)
+			_, err := w.act(t, "li", w.review(), answer)
 
-	assert.Equal(t, "happened.reason", refusalCode(t, err))
+			if c.needsReason {
+				assert.Equal(t, "happened.reason", refusalCode(t, err))
+				return
+			}
+			require.NoError(t, err)
+			assert.Equal(t, inOctober(13), w.sent[0].Happened.Day)
+		})
+	}
 }
 
 func TestADayThatLiftsARefusalWaitsForTheSuperiorDespiteAtOnce(t *testing.T) {
@@ -135,6 +158,8 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 			answer.Happened.Reason, answer.Happened.AtOnce = "", c.atOnce
 			if c.hasDayField {
 				w.stage("review").DayField = "held"
+			} else {
+				w.review().Due = new(inOctober(13).End())
 			}
 			earlier := procedure.Answered{Happened: &procedure.Happened{Day: inOctober(9), Reason: c.earlier}}
 			w.events = append(w.events, eventWithData(t, procedure.TaskAnswered, earlier))

@@ -154,8 +154,7 @@ for (const size of ["wide", "phone"]) {
           await page.getByRole("button", { name: "补填实际办理日期" }).click();
           assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
           await page.getByLabel("实际办理日期").fill(now.slice(0, 10));
-          await page.locator(".act-buttons .ant-btn-primary").click();
-          await page.locator("#happened-reason:focus").fill("经办人外出");
+          await page.locator("#happened-reason").fill("经办人外出");
           await seen(page, "correction-day");
           await page.locator(".act-buttons .ant-btn-primary").click();
           await page.locator(".act").waitFor({ state: "detached" });

@@ -4,7 +4,7 @@ import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
 import type { Happened } from "../../components/useAct";
 import { shortDay } from "../../lib/dates";
-import { type Deadlines, earlierDayToSend, firstDay, needsReason, notesOnDay } from "./happened";
+import { type Deadlines, dayField, earlierDayToSend, firstDay, needsReason, notesOnDay } from "./happened";
 
 interface Props {
   offer: ActionOffer;
@@ -73,7 +73,7 @@ export function DayFromForm(props: Props) {
   );
 }
 
-/** What follows from the earlier day `value`, and the reason for it if one is needed. */
+/** What follows from the earlier day `value`, and the reason for it. A day in the form has no optional reason. */
 function AboutDay({ offer, task, value, onChange }: Props) {
   const today = useToday();
   if (!value) {
@@ -81,23 +81,26 @@ function AboutDay({ offer, task, value, onChange }: Props) {
   }
 
   const notes = notesOnDay(offer.needs, task, value.day, today);
+  const isRequired = needsReason(offer.needs, task, value.day, today);
+  const offersReason = isRequired || !dayField(offer.needs);
   return (
     <>
       {notes.length > 0 && <Alert type="warning" showIcon title={notes.join("")} />}
-      {needsReason(offer.needs, task, value.day, today) && <LateReason {...value} onChange={onChange} />}
+      {offersReason && <LateReason {...value} isRequired={isRequired} onChange={onChange} />}
     </>
   );
 }
 
 interface ReasonProps extends Happened {
+  isRequired: boolean;
   onChange: (value: Happened) => void;
 }
 
-function LateReason({ day, reason, onChange }: ReasonProps) {
+function LateReason({ day, reason, isRequired, onChange }: ReasonProps) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="happened-reason">
-        未及时登记的原因<span className="must">必填</span>
+        未及时登记的原因{isRequired ? <span className="must">必填</span> : <span className="muted">选填</span>}
       </label>
       <Input
         id="happened-reason"

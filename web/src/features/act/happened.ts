@@ -42,9 +42,9 @@ export function isBackfill(task: Deadlines | undefined, day: Day, today: Day): b
   return lastDays.some((last) => last && day <= last && last < today);
 }
 
-/** Whether the user must say why a step of an earlier day is entered late. */
+/** Whether the user must say why a step is entered late, because only its earlier day makes it timely or possible. */
 export function needsReason(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
-  return !dayField(needs) || Boolean(needs.earlier_only) || isBackfill(task, day, today);
+  return Boolean(needs.earlier_only) || isBackfill(task, day, today);
 }
 
 /** Returns what the user should know about an earlier day before sending it. */

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -12,17 +13,30 @@ import (
 
 // stageEndDays returns the day on which each stage last ended, by name, and the day of filing under "". A stage that is
 // open again is left out. In an election, a round that ended without an answer does not count.
-func stageEndDays(kind procedure.Procedure, c record.Case, stages []record.Stage) map[string]calendar.Date {
+func stageEndDays(kind procedure.Procedure, c record.Case, desk record.Desk) map[string]calendar.Date {
 	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
-	for _, stage := range stages {
+	for _, stage := range desk.Stages {
 		switch {
 		case stage.Left == nil:
 			delete(done, stage.Stage)
 		case stage.Text != "" || kind.Board != procedure.Elections:
-			done[stage.Stage] = calendar.DateOf(*stage.Left)
+			done[stage.Stage] = realEndDay(stage, desk.Tasks)
 		}
 	}
 	return done
+}
+
+// realEndDay returns the day on which a round has ended: the earlier day that its last answer names, or else the day
+// of entry.
+func realEndDay(round record.Stage, tasks []record.Task) calendar.Date {
+	entered := calendar.DateOf(*round.Left)
+	for _, t := range slices.Backward(tasks) {
+		isOfRound := t.Stage == round.Stage && t.Round == round.Round
+		if isOfRound && t.State == record.TaskDone && calendar.DateOf(*t.ClosedAt) == entered {
+			return cmp.Or(t.HappenedOn, entered)
+		}
+	}
+	return entered
 }
 
 // DayMark is one date of a case's schedule, set by law or by the plan, with its status.
@@ -36,7 +50,7 @@ type DayMark struct {
 type Schedule struct {
 	Plan  procedure.DayPlan
 	Line  []DayMark
-	Done  map[string]calendar.Date // the day on which each stage ended
+	Done  map[string]calendar.Date // the day on which each stage really ended
 	Desk  record.Desk
 	Filed procedure.Filing
 	Form  []byte
@@ -56,7 +70,7 @@ func (s *Service) Schedule(
 	}
 
 	kind, _ := s.Procedure(c.Kind)
-	out.Done = stageEndDays(kind, c, out.Desk.Stages)
+	out.Done = stageEndDays(kind, c, out.Desk)
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return out, err

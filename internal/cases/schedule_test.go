@@ -63,9 +63,27 @@ func TestOnWhichDayAStageHasEnded(t *testing.T) {
 	election.Board = procedure.Elections
 
 	assert.Equal(t, map[string]calendar.Date{"": inOctober(8), "answered": inOctober(10), "dropped": inOctober(12)},
-		stageEndDays(procedure.Procedure{}, filed, stages))
+		stageEndDays(procedure.Procedure{}, filed, record.Desk{Stages: stages}))
 	assert.Equal(t, map[string]calendar.Date{"": inOctober(8), "answered": inOctober(10)},
-		stageEndDays(election, filed, stages), "in an election a round needs an answer")
+		stageEndDays(election, filed, record.Desk{Stages: stages}), "in an election a round needs an answer")
+}
+
+func TestAStageEndsOnTheRealDayOfItsLastRound(t *testing.T) {
+	t.Parallel()
+	var desk record.Desk
+	answer := func(stage string, round, entered int, happened calendar.Date) {
+		at := new(noonOf(entered))
+		desk.Stages = append(desk.Stages, record.Stage{Stage: stage, Round: round, Left: at})
+		desk.Tasks = append(desk.Tasks,
+			record.Task{Stage: stage, Round: round, State: record.TaskDone, ClosedAt: at, HappenedOn: happened})
+	}
+	answer("late", 1, 12, inOctober(9))
+	answer("repeated", 1, 13, inOctober(10))
+	answer("repeated", 2, 13, calendar.Date{})
+
+	days := stageEndDays(procedure.Procedure{}, record.Case{StartedAt: noonOf(8)}, desk)
+
+	assert.Equal(t, map[string]calendar.Date{"": inOctober(8), "late": inOctober(9), "repeated": inOctober(13)}, days)
 }
 
 func TestWhenAStepOfAScheduleIsDone(t *testing.T) {

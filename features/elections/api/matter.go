@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gongzhi/features/elections/count"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -15,11 +16,31 @@ func (s *Service) loadMatterFacts(ctx context.Context, kase record.Case) ([]proc
 	if err != nil {
 		return nil, err
 	}
+
+	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
+	if err != nil {
+		return nil, err
+	}
+	facts = append(describeLaterPollingDay(ballots), facts...)
+
 	wrongBase, err := s.describeWrongBase(ctx, kase)
 	if wrongBase != "" {
 		facts = append(facts, procedure.MatterFact{Title: "名单人数待更正", Text: wrongBase})
 	}
 	return facts, err
+}
+
+// describeLaterPollingDay returns the day on which stations resume or repeat the latest ballot, if that is after the
+// ballot's own day. The form keeps the day that was announced.
+func describeLaterPollingDay(ballots []count.Ballot) []procedure.MatterFact {
+	if len(ballots) == 0 {
+		return nil
+	}
+	last := ballots[len(ballots)-1]
+	if !last.LastDay().After(last.Day) {
+		return nil
+	}
+	return []procedure.MatterFact{{Title: "恢复或重新投票日", Text: last.LastDay().Long()}}
 }
 
 // loadMobileBoxFacts returns the fact about mobile boxes, if there is one. A mobile box is a ballot box that is carried

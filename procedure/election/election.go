@@ -343,7 +343,13 @@ var (
 		Seat:        witness,
 		EscalateTo:  street,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "确认结果，当场公布", Said: "已确认", Effect: procedure.Forward},
+			{
+				Answer:      procedure.Agree,
+				Label:       "确认结果，当场公布",
+				Said:        "已确认",
+				Effect:      procedure.Forward,
+				OffPlatform: true,
+			},
 			{
 				Answer:  procedure.Object,
 				Label:   "数字有疑问，重新清点",

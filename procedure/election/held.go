@@ -41,7 +41,7 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 
 	h.Title, h.Asked.Enrolled = h.history.Title, h.history.progress.draft.Enrolled
 	if counts := h.history.Counts; len(counts) > 0 {
-		h.Announced = calendar.DateOf(counts[0].At)
+		h.Announced = calendar.DateOf(h.history.AnnouncedAt(counts[0]))
 	}
 	last := h.history.last
 	if last == nil {

@@ -221,7 +221,7 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 		field, day = "next", ch.form.Next
 	}
 
-	last := calendar.DateOf(h.LastCount().At).AddDays(int(days))
+	last := calendar.DateOf(h.AnnouncedAt(h.LastCount())).AddDays(int(days))
 	if !day.After(last) {
 		return
 	}

@@ -2,17 +2,25 @@ package caserun
 
 import (
 	"gongzhi/activities"
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 )
 
 // This file publishes a case's public notices, and waits while one must stay on display.
 
 // Post publishes the notice under a new id, with the current case time as its publication time.
-func (c Case) Post(notice procedure.Posted) {
+func (c Case) Post(notice procedure.Posted) { c.Deadlines().PostOn(calendar.Date{}, notice) }
+
+// PostOn is Post for a notice that was announced elsewhere on an earlier day, and bears that day. Its event keeps the
+// time of entry. The zero day is today.
+func (c Deadlines) PostOn(day calendar.Date, notice procedure.Posted) {
 	c.once(noticeKey(notice.What), func() {
 		c.Corrections().StopCatchingUp()
 		c.hasPosted = true
 		notice.Notice, notice.From = c.nextNoticeID(), c.now(c.ctx)
+		if !day.IsZero() {
+			notice.From = c.MomentOf(day)
+		}
 		c.emit(c.ctx, procedure.NoticePosted, procedure.SystemEngine, "", notice)
 	})
 }

@@ -5,6 +5,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -136,17 +137,19 @@ func (c electionCase) setNewDay() {
 
 // postNotices publishes the notices that follow an answer to a stage (notices.json). The recorder adds the names.
 func (c electionCase) postNotices(stage string, answer procedure.Answer) {
-	c.postNoticesWithResult(stage, answer, procedure.Counted{})
+	c.postNoticesWithResult(stage, answer, procedure.Counted{}, calendar.Date{})
 }
 
-// postNoticesWithResult is postNotices for notices that quote a ballot's result.
-func (c electionCase) postNoticesWithResult(stage string, answer procedure.Answer, result procedure.Counted) {
+// postNoticesWithResult is postNotices for notices that quote a ballot's result, and bear day unless it is zero.
+func (c electionCase) postNoticesWithResult(
+	stage string, answer procedure.Answer, result procedure.Counted, day calendar.Date,
+) {
 	if !c.IsOver() {
 		c.announced[stage] = answer
 	}
 	for _, n := range c.facts.NoticesAfter(stage, answer) {
 		if !n.Added || c.UsesNewPath(gate.AddedNotice.At(n.What)) {
-			c.Post(c.facts.NoticeAfterCount(n.What, result))
+			c.Deadlines().PostOn(day, c.facts.NoticeAfterCount(n.What, result))
 		}
 	}
 }

@@ -96,11 +96,11 @@ func newElectionCase(base caserun.Case, facts *election.Facts) electionCase {
 	}
 
 	c.boxes = watchStations(base, func() *election.Decided { return facts.Decided })
-	c.postResult = func(j count.Judged) {
+	c.postResult = func(j count.Judged, day calendar.Date) {
 		c.handover.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
 		c.ballot.unvetted = j.Unvetted
 		c.doubts.noteCount(j)
-		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted)
+		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted, day)
 	}
 
 	c.heading = func() election.Heading { return facts.Heading() }

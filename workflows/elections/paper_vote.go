@@ -1,6 +1,7 @@
 package elections
 
 import (
+	"cmp"
 	"time"
 
 	"gongzhi/calendar"
@@ -19,7 +20,7 @@ var countActivities *count.Activities
 type paperVote struct {
 	caserun.Case
 	counting, witnesses procedure.Stage
-	postResult          func(count.Judged) // publishes a ballot's result; the recorder adds the names
+	postResult          func(count.Judged, calendar.Date) // publishes a ballot's result; the recorder adds the names
 	heading             func() election.Heading
 	boxes               *boxState
 	ballots             *ballotLog
@@ -80,8 +81,9 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		due := c.awaitStations()
 		changed := c.boxes.watchDecisions() // a decision about a station starts the count anew
 		cancelled := func() bool { return c.cancelled != nil && c.cancelled() }
+		var countedOn, confirmedOn calendar.Date
 		c.Decide(c.counting, caserun.DueOn(due), caserun.About(why), caserun.Provided(c.checkSheetsAgree),
-			caserun.Until(func() bool { return changed() || cancelled() }))
+			caserun.NotingDay(&countedOn), caserun.Until(func() bool { return changed() || cancelled() }))
 		if cancelled() {
 			break
 		}
@@ -96,12 +98,12 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		}
 
 		how := append(c.witnessOptions(j), followedBy(describeAfterCount(j)), caserun.DueOn(due),
-			caserun.Until(changed))
+			caserun.NotingDay(&confirmedOn), caserun.Until(changed))
 		switch answer := c.Decide(c.witnesses, how...); {
 		case changed():
 		case answer == procedure.Agree:
 			c.ballots.opened[n-1].counted = true
-			return c.announceResult(j)
+			return c.announceOnTheSpot(j, cmp.Or(confirmedOn, countedOn))
 		default:
 			c.Write("重新清点", countActivities.RecountBallot, nil, c.Filing().Case, c.ballots.number(n))
 		}
@@ -126,11 +128,26 @@ func (c paperVote) witnessOptions(j count.Judged) []caserun.Option {
 	return []caserun.Option{about}
 }
 
+// announceOnTheSpot is announceResult for a count that may have been entered after its day. A result is announced when
+// it is counted, so its notice bears that day, and the next steps start from it. day is zero if it is today.
+func (c paperVote) announceOnTheSpot(j count.Judged, day calendar.Date) procedure.Counted {
+	if day.IsZero() || !c.UsesNewPath(gate.ResultBearsItsDay) {
+		return c.announceResult(j)
+	}
+	c.Deadlines().ReachedOn(day)
+	return c.announceResultOn(day, j)
+}
+
 // announceResult records a ballot's result, publishes its notice, and returns its numbers.
 func (c paperVote) announceResult(j count.Judged) procedure.Counted {
+	return c.announceResultOn(calendar.Date{}, j)
+}
+
+// announceResultOn is announceResult with the day of the notice; zero: today.
+func (c paperVote) announceResultOn(day calendar.Date, j count.Judged) procedure.Counted {
 	if !c.IsOver() {
 		c.Record(procedure.BallotCounted, procedure.SystemEngine, j.Counted)
-		c.postResult(j)
+		c.postResult(j, day)
 	}
 	return j.Counted
 }

@@ -65,7 +65,9 @@ type recallCase struct {
 // newRecallCase returns the state of a recall, and registers what follows from its amendments and corrections.
 func newRecallCase(base caserun.Case, facts *recall.Facts) *recallCase {
 	c := &recallCase{paperVote: newPaperVote(base, recall.Count, recall.Witnesses), facts: facts}
-	c.postResult = func(j count.Judged) { base.Post(c.notice(electing.NoticeResult, facts.ResultText(j.Counted))) }
+	c.postResult = func(j count.Judged, day calendar.Date) {
+		base.Deadlines().PostOn(day, c.notice(electing.NoticeResult, facts.ResultText(j.Counted)))
+	}
 	c.heading = func() election.Heading {
 		return election.Heading{Title: facts.Title, Community: facts.Name, Street: facts.Street}
 	}

@@ -174,9 +174,13 @@ func describeResult(t Tally, winners int) string {
 	return fmt.Sprintf("选举有效，%d 个名额已选满", winners)
 }
 
-// describeTurnout returns the day of a count, and its turnout as a fraction with the least that is needed.
+// describeTurnout returns the last day of a poll, and its turnout as a fraction with the least that is needed.
 func describeTurnout(t Tally, mode rules.ElectionMode) string {
-	text := calendar.DateOf(t.At).Long() + "计票"
+	text := "投票日" + calendar.Later(t.Day, t.LaterDay).Long()
+	if t.Day.IsZero() { // a count of an earlier release
+		text = calendar.DateOf(t.At).Long() + "计票"
+	}
+
 	unit := "人"
 	if mode == rules.HouseholdReps {
 		unit = "户"

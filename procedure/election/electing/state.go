@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // State is the part of a case's state that all procedures of elections compute from their events in the same way.
@@ -111,12 +112,25 @@ func (s State) Standing() (counts []Count) {
 func (s State) SupersededNotices() (ids []string) {
 	standing := s.Standing()
 	for _, c := range s.Counts {
-		next := slices.IndexFunc(s.Notices, func(n procedure.PostedNotice) bool { return n.Index > c.Index })
-		if next >= 0 && !slices.ContainsFunc(standing, func(o Count) bool { return o.Index == c.Index }) {
-			ids = append(ids, s.Notices[next].Notice)
+		notice, isPosted := s.resultNotice(c)
+		if isPosted && !slices.ContainsFunc(standing, func(o Count) bool { return o.Index == c.Index }) {
+			ids = append(ids, notice.Notice)
 		}
 	}
 	return ids
+}
+
+// resultNotice returns the notice that has published a count.
+func (s State) resultNotice(c Count) (procedure.PostedNotice, bool) {
+	return slicex.Find(s.Notices, func(n procedure.PostedNotice) bool { return n.Index > c.Index })
+}
+
+// AnnouncedAt returns when a count was announced. That is before c.At if it was entered after its day.
+func (s State) AnnouncedAt(c Count) time.Time {
+	if notice, _ := s.resultNotice(c); !notice.From.IsZero() && notice.From.Before(c.At) {
+		return notice.From
+	}
+	return c.At
 }
 
 // SinceCount returns the state with only those entries and exits of stages that follow the last count.
@@ -171,7 +185,7 @@ func (s State) Confirmed(listing ...string) (all []Confirmed) {
 	for _, c := range s.Counts {
 		all = append(all, Confirmed{
 			Counted: c.Counted,
-			At:      c.At,
+			At:      s.AnnouncedAt(c),
 			Tally:   c.Tally,
 			Listed:  s.passedBefore(c.Index, listing),
 		})

@@ -44,7 +44,7 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 
 		b = sim.TaskAs(e.Case, e.Street, "review").Brief
 		require.Equal(t, "选举有效，5 个名额已选满", b.Headline)
-		require.Equal(t, "2026年11月22日（周日）计票，850/1,000 人投票（需 ≥ 501 人）", b.Note)
+		require.Equal(t, "投票日2026年11月22日（周日），850/1,000 人投票（需 ≥ 501 人）", b.Note)
 		require.ElementsMatch(t, []string{
 			"主任 主甲 600", "副主任 副甲 600", "委员 委甲 700", "委员 委乙 650", "委员 委戊 600",
 		}, briefRows(b.Tables[0]))

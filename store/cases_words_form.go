@@ -39,7 +39,8 @@ func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 	for field := range private {
 		delete(filled, field)
 	}
-	terms := formTerms{widgets: ui.Widgets, withheld: slicex.Map(p.Withheld.Names, procedure.RollNames.Path)}
+	withheld := p.ForFiling(procedure.Filing{Facts: form}).Withheld.Names
+	terms := formTerms{widgets: ui.Widgets, withheld: slicex.Map(withheld, procedure.RollNames.Path)}
 	terms.add(schema, "", filled)
 	return terms
 }

@@ -223,11 +223,25 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	for _, p := range f.eligiblePeople(g.Void, old.People) {
 		if g.Scope != electing.Winners || !p.isAmong(g.Unseated) {
 			p.Name, p.Typed = p.typedName(), ""
+			if f.Has(OpenBirths) && !old.Has(OpenBirths) {
+				p.Born = "" // this case would show it to everybody
+			}
 			f.People = append(f.People, p)
 		}
 	}
 
+	f.inheritParticulars(old)
 	return nil
+}
+
+// inheritParticulars copies the identity numbers of f's people from the void election, if f's version stores them.
+func (f *Form) inheritParticulars(void Form) {
+	f.Particulars = nil
+	for _, p := range f.People {
+		if card, _ := void.findCard(p); card != "" && !f.Has(NoParticulars) {
+			f.Particulars = append(f.Particulars, Particulars{Name: p.Name, No: p.No, Card: card})
+		}
+	}
 }
 
 // Inherit returns a repeated election's form with the still valid values of the void election copied in, and any

@@ -65,6 +65,8 @@ const (
 	WaitForChair procedure.Difference = "wait for the chair"
 	// NoParticulars: the nominees' identity numbers are neither asked nor stored.
 	NoParticulars procedure.Difference = "no particulars"
+	// OpenBirths: whoever sees the case reads a typed month of birth, and the filing form prints that of the roll.
+	OpenBirths procedure.Difference = "open births"
 )
 
 var versions = procedure.Versions{
@@ -77,7 +79,7 @@ var versions = procedure.Versions{
 	{NoWaitForChair},
 	{
 		NoClerk, WaitForChair,
-		AdditionsByTask, RollCorrectionNeedsOpinion, RepresentativesMayRepeat, NoParticulars,
+		AdditionsByTask, RollCorrectionNeedsOpinion, RepresentativesMayRepeat, NoParticulars, OpenBirths,
 	},
 }
 
@@ -199,6 +201,9 @@ func declareVersion(p *procedure.Procedure) {
 	})
 	if p.Differences.Has(NoParticulars) {
 		p.UnusedFields = []string{particularsField}
+	}
+	if p.Differences.Has(OpenBirths) {
+		p.Withheld.Names = slices.DeleteFunc(slices.Clone(p.Withheld.Names), electing.IsBirthColumn)
 	}
 	DeclareClerks(p)
 	p.NoAddedSigners = !p.Differences.Has(AddedSigners)

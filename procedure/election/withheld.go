@@ -1,9 +1,13 @@
 package election
 
-import "gongzhi/procedure"
+import (
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
 
 // Withheld declares which data of an election or a by-election is hidden from some of the users who can open the
 // case. Proxies, staff and changes of the list of voters are not hidden, because public notices name those people.
+// Versions with OpenBirths withhold less.
 func Withheld() procedure.Withheld {
 	vetters := []string{Vetting.Name, Revetting.Name, WriteInVetting.Name, Disqualify.Name}
 	withCommittee := append(withAdditions(Nomination.Name, Renomination.Name), vetters...)
@@ -11,7 +15,7 @@ func Withheld() procedure.Withheld {
 		Names: []procedure.RollNames{
 			{Table: "stations", Column: "voters", Count: "mobile", Codes: []string{codeMobileVoter}},
 			{Table: "people", Column: "nominators", Count: "signed"},
-			{Table: "people", Column: "born"},
+			electing.BirthColumn(),
 		},
 		Opinions: []procedure.PrivateOpinion{{Stage: Disqualify.Name, Readers: vetters}},
 	}
@@ -23,4 +27,11 @@ func Withheld() procedure.Withheld {
 	}
 
 	return w
+}
+
+// WithholdingAll returns the declaration that stands for all versions of p, with the whole of Withheld. Code that
+// does not know a case's version then withholds too much rather than too little.
+func WithholdingAll(p procedure.Procedure) procedure.Procedure {
+	p.Withheld = Withheld()
+	return p
 }

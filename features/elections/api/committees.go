@@ -120,7 +120,8 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		day      string
 		elected  count.Result
 		profiles map[string]electing.Profile
-		whole    bool // profiles covers every member
+		sources  []record.Case // the cases that profiles come from
+		whole    bool          // profiles covers every member
 	}
 
 	var now []*sitting
@@ -177,6 +178,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 					sits.profiles[name] = profile
 				}
 			}
+			sits.sources = append(sits.sources, c)
 			sits.whole = !slices.ContainsFunc(r.Result.Seated, func(m rules.Seated) bool { return m.Sitting })
 		}
 	}
@@ -214,6 +216,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 
 		roll, party := electing.IndexRoll(lines), parties[c.unit]
 		var members []electing.Resident
+		var ownAges Ages // without what the Party election tells
 		for _, seat := range c.elected.Result.Seated {
 			entered := c.profiles[seat.Name]
 			if slices.Contains(c.elected.Women, seat.Name) {
@@ -222,6 +225,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			member := electing.DescribeResident(seat.Name, entered, roll, party)
 			members = append(members, member)
 
+			ownAges.addAge(electing.DescribeResident(seat.Name, entered, roll, nil).Born, calendar.DateOf(c.elected.At))
 			v.addMember(member, party != nil, calendar.DateOf(c.elected.At))
 			if seat.Office == rules.Chair {
 				v.Chair = seat.Name
@@ -229,13 +233,28 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			}
 		}
 
-		v.hideFewAges()
+		if v.AgeKnown > 0 && v.AgeKnown < fewestAges {
+			if v.Ages, err = s.keepOpenAges(ctx, ownAges, c.sources); err != nil {
+				return all, err
+			}
+		}
 		v.Notes = describeMatches(members)
 		all.Items = append(all.Items, v)
 		all.Total.add(v.CommitteeFigures)
 	}
 
 	return all, nil
+}
+
+// keepOpenAges returns the ages that some elections tell, or none if one of these withholds months of birth.
+func (s *Service) keepOpenAges(ctx context.Context, ages Ages, elections []record.Case) (Ages, error) {
+	for _, kase := range elections {
+		kind, err := s.loadVersion(ctx, kase)
+		if err != nil || electing.WithholdsBirths(kind) {
+			return Ages{}, err
+		}
+	}
+	return ages, nil
 }
 
 // listSeatedDuringTie returns the winners whom a tie does not affect, and those who had a seat before the ballot.

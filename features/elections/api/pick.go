@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/features/elections/electorate"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/server/rest"
@@ -61,11 +62,23 @@ func (s *Service) formChoices(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	}
 
 	mayReadRoll, err := s.mayReadRoll(ctx, kase)
-	if !mayReadRoll {
-		kind, _ := s.Cases.Procedure(kase.Kind)
-		dropColumns(lists, kind.Withheld.Names)
+	if err != nil || mayReadRoll {
+		return rest.Answer(FormChoices{Lists: lists}), err
 	}
-	return rest.Answer(FormChoices{Lists: lists}), err
+
+	kind, err := s.loadVersion(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	dropColumns(lists, kind.Withheld.Names)
+	return rest.Answer(FormChoices{Lists: lists}), nil
+}
+
+// loadVersion returns the procedure of a case in the case's version of the steps.
+func (s *Service) loadVersion(ctx context.Context, kase record.Case) (procedure.Procedure, error) {
+	kind, _ := s.Cases.Procedure(kase.Kind)
+	filed, err := s.Cases.Filed(ctx, kase.Number)
+	return kind.ForFiling(filed), err
 }
 
 // dropColumns removes the cells of withheld columns from the rows of the choices, in place.

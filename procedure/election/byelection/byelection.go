@@ -95,7 +95,7 @@ func withoutPartyWait(steps []string) []string {
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure { return declaration }
 
-var declaration = declareToday().WithVersions(election.MidtermVersions, declareSteps)
+var declaration = election.WithholdingAll(declareToday().WithVersions(election.MidtermVersions, declareSteps))
 
 func declareToday() procedure.Procedure {
 	p := procedure.Procedure{
@@ -139,5 +139,6 @@ func declareSteps(p *procedure.Procedure) {
 	p.Graph = newFlowchart(shared)
 	p.NoAddedSigners = shared.NoAddedSigners
 	p.UnusedFields = shared.UnusedFields
+	p.Withheld = shared.Withheld
 	election.DeclareClerks(p)
 }

@@ -103,9 +103,8 @@ func (r *Resident) addPartyResult(entered Profile, bearers int, party PartyRecor
 		}
 	}
 
-	// Without a roll, nothing rules out a namesake, unless the nomination states the membership.
-	isNameEnough := bearers == 1 || r.IsPartyMember()
-	if r.Match == MatchByName && isNameEnough {
+	// No roll rules out a namesake, since a Party member need not be a voter. So a name alone gives no particulars.
+	if r.Match == MatchByName && r.IsPartyMember() && !r.contradicts(same.profile()) {
 		r.Profile = r.completedBy(same.profile())
 	}
 

@@ -15,6 +15,17 @@ import (
 // A person is typed once. This file completes what was entered about a candidate from the other records of the
 // community: the voters' roll, and the election of its other committee.
 
+// BirthColumn returns the column of a form in which a nominee's month of birth is typed.
+func BirthColumn() procedure.RollNames { return procedure.RollNames{Table: "people", Column: "born"} }
+
+// IsBirthColumn reports whether c is BirthColumn.
+func IsBirthColumn(c procedure.RollNames) bool { return c.Path() == BirthColumn().Path() }
+
+// WithholdsBirths reports whether only the readers of the roll get a nominee's month of birth in p's version.
+func WithholdsBirths(p procedure.Procedure) bool {
+	return slices.ContainsFunc(p.Withheld.Names, IsBirthColumn)
+}
+
 // completedBy returns p with each unknown value taken from other. The number on the roll stays as it was entered.
 func (p Profile) completedBy(other Profile) Profile {
 	p.Sex = cmp.Or(p.Sex, other.Sex)
@@ -24,6 +35,12 @@ func (p Profile) completedBy(other Profile) Profile {
 	p.Card = cmp.Or(p.Card, other.Card)
 	p.Education = cmp.Or(p.Education, other.Education)
 	return p
+}
+
+// contradicts reports whether p and other state a different sex or month of birth.
+func (p Profile) contradicts(other Profile) bool {
+	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
+	return differ(p.Sex, other.Sex) || differ(p.Born, other.Born)
 }
 
 // ProfileOfCard returns a typed identity number with the sex and the month of birth that it tells. An invalid number
@@ -105,8 +122,9 @@ func (r Residents) DescribePartyCandidate(c PartyCandidate) Profile {
 			return match == MatchByNumber
 		}
 		_, isNominee := r.Nominees[b.Name]
-		hasNoNamesake := len(bearers) == 1 && (r.ListsEverybody || isNominee)
-		return hasNoNamesake && identity.SameName(b.Name, c.Name) && b.Party != "none"
+		hasNoNamesake := len(bearers) == 1 && (r.ListsEverybody || (isNominee && b.IsPartyMember()))
+		isPossible := b.Party != "none" && !own.contradicts(b.Profile)
+		return hasNoNamesake && isPossible && identity.SameName(b.Name, c.Name)
 	})
 
 	if len(meant) != 1 {

@@ -37,6 +37,9 @@ func TestDescribeResident_TakesParticularsOnlyFromTheSamePerson(t *testing.T) {
 		"a Party candidate":       {Profile{}, []RollLine{woman}, party, cardOfWoman, "本科"},
 		"another identity number": {Profile{Card: cardOfWoman}, []RollLine{man}, nil, cardOfWoman, ""},
 		"only the name, no roll":  {Profile{}, nil, party, "", ""},
+		"a roll without numbers":  {Profile{}, []RollLine{{No: "00001", Name: "王芳"}}, party, "", ""},
+		"a member of another sex": {Profile{Party: "member", Sex: "male"}, nil, party, "", ""},
+		"a member of another age": {Profile{Party: "member", Born: "1961-03"}, nil, party, "", ""},
 		"a stated Party member":   {Profile{Party: "member"}, nil, party, cardOfWoman, "研究生"},
 	} {
 		r := DescribeResident("王芳", row.entered, IndexRoll(row.lines), row.party)
@@ -77,5 +80,14 @@ func TestDescribePartyCandidate_NeverGuessesANamesake(t *testing.T) {
 		known := Residents{Roll: IndexRoll(row.lines), ListsEverybody: row.isWholeRoll}
 
 		assert.Equal(t, row.education, known.DescribePartyCandidate(row.candidate).Education, name)
+	}
+}
+
+func TestDescribePartyCandidate_TakesANomineesNumberByNameOnlyFromAPartyMember(t *testing.T) {
+	t.Parallel()
+	for party, card := range map[string]string{"": "", "none": "", "member": cardOfWoman} {
+		known := Residents{Nominees: map[string]Profile{"王芳": {Party: party, Card: cardOfWoman}}}
+
+		assert.Equal(t, card, known.DescribePartyCandidate(PartyCandidate{Name: "王芳"}).Card, party)
 	}
 }

@@ -24,8 +24,9 @@ func TestEveryBoardTellsADepartmentThatItSeesOnlyAPart(t *testing.T) {
 			require.Equal(t, isPartial, view.Partial != "", "%s at %s", login, board)
 
 			book := filetest.OpenWorkbook(t, w.As(login).Do(http.MethodGet, board+".xlsx", nil).Body.Bytes())
-			opensAt := book.GetSheetName(book.GetActiveSheetIndex())
-			require.Equal(t, isPartial, opensAt == "查看范围", "%s at %s", login, board)
+			require.Zero(t, book.GetActiveSheetIndex(), "%s at %s", login, board)
+			last := book.GetSheetName(book.SheetCount - 1)
+			require.Equal(t, isPartial, last == "查看范围", "%s at %s", login, board)
 		}
 	}
 }

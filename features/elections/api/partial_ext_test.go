@@ -34,24 +34,27 @@ func TestAReaderWhoSeesOnlySomeElectionsIsTold(t *testing.T) {
 	require.NotEmpty(t, notice("committee", "/elections/totals"), "but not all of its street")
 }
 
-func TestAPartialExportOpensAtItsNoticeAndHasNoTotals(t *testing.T) {
+func TestAPartialExportKeepsItsSheetsAndTotals_AndSaysWhatTheyCover(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Electing(t)
-	export := func(login string) (opensAt string, firstCells []string) {
+	sheets := []string{"进度", "投票率", "小组领票", "计票", "构成"}
+
+	for login, isPartial := range map[string]bool{"office": false, "clerk": true} {
 		book := filetest.OpenWorkbook(t, w.As(login).Do(http.MethodGet, "/elections.xlsx", nil).Body.Bytes())
-		for _, row := range slices.Concat(filetest.Rows(t, book, "构成"), filetest.Rows(t, book, "街道合计")) {
-			firstCells = append(firstCells, row[0])
+		names := book.GetSheetList()
+		require.Equal(t, sheets, names[:len(sheets)], login)
+		require.Zero(t, book.GetActiveSheetIndex(), login)
+		require.Equal(t, isPartial, names[len(names)-1] == "查看范围", login)
+
+		for _, sheet := range []string{"构成"} {
+			rows := filetest.Rows(t, book, sheet)
+			total := rows[len(rows)-1]
+			require.Equal(t, "合计", total[0], login)
+
+			at := slices.Index(total, "仅合计您可查看的选举，不是全部情况")
+			require.Equal(t, isPartial, at >= 0 && rows[0][at] == "说明", "%s in %s", login, sheet)
 		}
-		return book.GetSheetName(book.GetActiveSheetIndex()), firstCells
 	}
-
-	opensAt, firstCells := export("office")
-	require.Equal(t, "进度", opensAt)
-	require.Contains(t, firstCells, "合计")
-
-	opensAt, firstCells = export("clerk")
-	require.Equal(t, "查看范围", opensAt)
-	require.NotContains(t, firstCells, "合计")
 }
 
 func TestAClosedElectionStaysInTheProgressSheet(t *testing.T) {

@@ -26,7 +26,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections/posts", "duePosts", access.Sees, "换届后待调整岗位", rest.Bind(s.listDuePosts)),
 		rest.Get("/elections.xlsx", "electionsXLSX", access.Sees, "下载换届选举进度和计票", rest.Bind(s.electionsXLSX)).
 			Described(
-				"进度表每次选举一行、每个环节一列，已办结的排在最后；计票表每人一行。只能查看部分选举的，不含合计，另附「查看范围」表。",
+				"进度表每次选举一行、每个环节一列，已办结的排在最后；计票表每人一行。只能查看部分选举的，合计只含这些选举，末尾另附「查看范围」表。",
 			),
 		rest.Get("/elections/{number}", "election", access.Sees, "社区换届选举详情", rest.Bind(s.getElection)).
 			Described("candidates 以外的当选人也列入 result。计票单由两人分别录入；核对一致前，双方均无法查看对方的数据，" +

@@ -22,6 +22,9 @@ type electionsExportInput struct {
 	rest.WorkbookQuery
 }
 
+// partialTotalNote stands beside a total in the export of a reader who sees only some elections.
+const partialTotalNote = "仅合计您可查看的选举，不是全部情况"
+
 // electionsXLSX exports the board as a workbook: the schedules, counts and statistics of open and closed elections.
 func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (*rest.Stream, error) {
 	votes := table.Sheet{
@@ -93,8 +96,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			}
 			p.row.Rulings = rulingsOn(rulings, c, p.unit)
 			kind, _ := s.Cases.Procedure(c.Kind)
-			row := progressRow{ElectionRow: p.row, steps: p.plan.Steps, state: kind.StateName(c.State)}
-			progress = append(progress, row)
+			progress = append(progress, progressRow{ElectionRow: p.row, state: kind.StateName(c.State)})
 		}
 
 		for _, b := range ballots {
@@ -154,9 +156,12 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		return nil, err
 	}
 
-	if committees.Partial == "" {
-		people.Rows = append(people.Rows, append([]any{"合计", "", ""}, committees.Total.cells()...))
+	total := append([]any{"合计", "", ""}, committees.Total.cells()...)
+	if committees.Partial != "" {
+		total = append(total, "", "", "", "", partialTotalNote)
 	}
+	people.Rows = append(people.Rows, total)
+
 	totals, err := s.sumByStreet(ctx, in.Unit, cases, planned)
 	if err != nil {
 		return nil, err
@@ -235,7 +240,7 @@ func turnoutCells(
 
 	issued, returned, counted := count.Held{Ballot: b, Sheets: sheets}.Turnout()
 	q := quorumView(b, sheets)
-	if counted == 0 { // nobody knows yet how many have voted
+	if counted == 0 && b.Result == nil { // nobody knows yet how many have voted
 		return append(rows, append(slices.Clone(about), "全部", b.Election.Voters, "", "", noted(papers.Came),
 			b.Kind.Title(), "", "", blankIfZero(q.Need), "", outcome.Label))
 	}

@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/table"
-	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 )
 
@@ -16,8 +15,7 @@ import (
 // progressRow is an election in the sheet 进度.
 type progressRow struct {
 	ElectionRow
-	steps []procedure.DayStep // in the order of the procedure, whereas Line is sorted by day
-	state string              // the name of the case's state
+	state string // the name of the case's state
 }
 
 var dayStates = map[string]string{
@@ -30,63 +28,74 @@ var dayStates = map[string]string{
 	dayHeld:    " 等投票结果",
 }
 
-// buildProgressSheet lists the open elections, and then the closed ones.
+// buildProgressSheet lists the open elections, and then the closed ones. Programs read the sheet by position, so a
+// closed election moves no cell of an open one: the steps that only closed elections have are the last columns.
 func buildProgressSheet(rows []progressRow) table.Sheet {
-	steps := mergeSteps(rows)
-	sheet := table.Sheet{
-		Name:  "进度",
-		Texts: slices.Concat([]float64{36, 16, 12, 9}, slices.Repeat([]float64{16}, len(steps)), []float64{28, 60, 12}),
-		Heads: []any{"选举", "编号", "选举日", "已过期（项）"},
-	}
-	for _, step := range steps {
-		sheet.Heads = append(sheet.Heads, step.Title)
-	}
-	sheet.Heads = append(sheet.Heads, "投票结果", "说明", "状态")
+	open := slicex.Filter(rows, func(r progressRow) bool { return r.Case.State.Open() })
+	closed := slicex.Filter(rows, func(r progressRow) bool { return !r.Case.State.Open() })
+	steps := listFurtherSteps(open, nil)
+	further := listFurtherSteps(closed, steps)
 
-	var closed [][]any
-	for _, row := range rows {
-		if row.Case.State.Open() {
-			sheet.Rows = append(sheet.Rows, row.cells(steps))
-		} else {
-			closed = append(closed, row.cells(steps))
-		}
+	sheet := table.Sheet{Name: "进度"}
+	addColumn := func(head string, width float64) {
+		sheet.Heads = append(sheet.Heads, head)
+		sheet.Texts = append(sheet.Texts, width)
 	}
-	sheet.Rows = append(sheet.Rows, closed...)
+	addColumn("选举", 36)
+	addColumn("编号", 16)
+	addColumn("选举日", 12)
+	addColumn("已过期（项）", 9)
+	for _, step := range steps {
+		addColumn(step.Title, 16)
+	}
+	addColumn("投票结果", 28)
+	addColumn("说明", 60)
+	addColumn("状态", 12)
+	for _, step := range further {
+		addColumn(step.Title, 16)
+	}
+
+	for _, row := range slices.Concat(open, closed) {
+		sheet.Rows = append(sheet.Rows, row.cells(steps, further))
+	}
 	return sheet
 }
 
-// mergeSteps returns the steps of all elections, each once, in the order of their procedures. It starts with the
-// longest plan. A step that only another plan has is put behind the one that it follows there.
-func mergeSteps(rows []progressRow) (all []procedure.DayStep) {
-	longestFirst := slices.SortedStableFunc(slices.Values(rows), func(a, b progressRow) int {
-		return cmp.Compare(len(b.steps), len(a.steps))
-	})
-	for _, row := range longestFirst {
-		next := 0
-		for _, step := range row.steps {
-			at := slices.IndexFunc(all, func(known procedure.DayStep) bool { return known.Key == step.Key })
-			if at < 0 {
-				at = next
-				all = slices.Insert(all, at, step)
+// listFurtherSteps returns the steps of some elections that are not among known, each once. Those of the longest
+// schedule come first.
+func listFurtherSteps(rows []progressRow, known []cases.DayMark) (further []cases.DayMark) {
+	if len(rows) == 0 {
+		return nil
+	}
+
+	longest := slices.MaxFunc(rows, func(a, b progressRow) int { return cmp.Compare(len(a.Line), len(b.Line)) })
+	for _, row := range slices.Concat([]progressRow{longest}, rows) {
+		for _, step := range row.Line {
+			isSame := func(other cases.DayMark) bool { return other.Key == step.Key }
+			if !slices.ContainsFunc(known, isSame) && !slices.ContainsFunc(further, isSame) {
+				further = append(further, step)
 			}
-			next = at + 1
 		}
 	}
-	return all
+	return further
 }
 
-// cells returns the election's row, with a cell for each of steps. Nothing is overdue in a closed election.
-func (r progressRow) cells(steps []procedure.DayStep) []any {
+// cells returns the election's row, with a cell for each of steps and of further. Nothing is overdue in a closed
+// election.
+func (r progressRow) cells(steps, further []cases.DayMark) []any {
 	late := r.Late
 	if !r.Case.State.Open() {
 		late = 0
 	}
 
-	cells := []any{r.Case.Title, r.Case.Number, r.Day, late}
-	for _, step := range steps {
-		cells = append(cells, r.describeStep(step.Key))
-	}
-	return slices.Concat(cells, r.outcomeCells(), []any{r.state})
+	describe := func(step cases.DayMark) any { return r.describeStep(step.Key) }
+	return slices.Concat(
+		[]any{r.Case.Title, r.Case.Number, r.Day, late},
+		slicex.Map(steps, describe),
+		r.outcomeCells(),
+		[]any{r.state},
+		slicex.Map(further, describe),
+	)
 }
 
 // describeStep returns a step's day and state. It is empty if the election has no such step, or closed before it.

@@ -21,8 +21,8 @@ type Sheet struct {
 	isCaveat bool
 }
 
-// WithCaveat returns sheets and a last sheet with a caveat about their content, unless that is empty. The workbook
-// opens at this sheet, and every printed page refers to it.
+// WithCaveat returns sheets and a last sheet with a caveat about their content, unless that is empty. Every printed
+// page refers to this sheet.
 func WithCaveat(sheets []Sheet, caveat string) []Sheet {
 	if caveat == "" {
 		return sheets
@@ -51,7 +51,7 @@ func Workbook(title string, sheets []Sheet, dateHeads ...string) ([]byte, error)
 
 	layouts := make([]sheetLayout, len(sheets))
 	for i, s := range sheets {
-		l := sheetLayout{name: s.Name, rows: s.Rows, printed: true, title: title, active: s.isCaveat}
+		l := sheetLayout{name: s.Name, rows: s.Rows, printed: true, title: title}
 		for n, head := range s.Heads {
 			c := columnLayout{head: head, width: numberWidth, headStyle: bold, cellStyle: wrapped}
 			if n < len(s.Texts) {

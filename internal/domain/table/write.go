@@ -17,8 +17,6 @@ type sheetLayout struct {
 	// printed sets the sheet up for printing, with title in the page header.
 	printed bool
 	title   string
-	// active makes the workbook open at this sheet.
-	active bool
 }
 
 type columnLayout struct {
@@ -48,9 +46,6 @@ func writeXLSX(sheets []sheetLayout) (content []byte, err error) {
 		}
 		if err = errors.Join(err, s.write(book)); err != nil {
 			return nil, fmt.Errorf("workbook: sheet %s: %w", s.name, err)
-		}
-		if s.active {
-			book.SetActiveSheet(i)
 		}
 	}
 

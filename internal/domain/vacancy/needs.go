@@ -20,7 +20,7 @@ type PostNeed struct {
 	RoleName string         `json:"role_name"`
 	For      []string       `json:"for" doc:"the stages, or the procedures, that need it"`
 	Filled   bool           `json:"filled"`
-	Later    bool           `json:"later,omitempty" doc:"whether the post is filled while a case runs, so that a vacancy is normal"`
+	Later    bool           `json:"later,omitempty" doc:"whether the post is filled while a case runs or is only advised, so that a vacancy is normal"`
 	Text     string         `json:"text" doc:"a sentence that says where the post is vacant"`
 	Vacant   []VacantUnits  `json:"vacant" doc:"the units in which the post is vacant, by parent unit; empty if it is filled, or if no unit has it"`
 
@@ -30,7 +30,7 @@ type PostNeed struct {
 }
 
 // Missing reports whether the post is vacant, and is neither only advised nor appointed later, while a case runs.
-func (n PostNeed) Missing() bool { return !n.Filled && !n.Later && !n.Advised }
+func (n PostNeed) Missing() bool { return !n.Filled && !n.Later }
 
 // VacantUnits are the units below one parent in which a post is vacant.
 type VacantUnits struct {

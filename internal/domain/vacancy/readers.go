@@ -92,6 +92,7 @@ func (r *Roster) adviseReader(reader electionReader, staff []record.User, distri
 		RoleName: reader.role.Title(),
 		For:      []string{"查看全区换届"},
 		Filled:   isHeld || (departmentSeesAll && len(proposed) == 0),
+		Later:    true,
 		Advised:  true,
 		Why:      reader.why,
 		Text:     "已有人员可查看全区换届",

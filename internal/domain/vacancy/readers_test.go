@@ -23,6 +23,7 @@ func TestRoster_AdviseElectionReaders(t *testing.T) {
 
 	vacant := advise(nil, head)[0]
 	require.False(t, vacant.Filled)
+	require.True(t, vacant.Later, "a client that does not know Advised must not miss the post")
 	require.Equal(t, "head", vacant.Proposed[0].User)
 
 	require.True(t, advise(nil, head, record.Post{Unit: "SG", Role: procedure.AdmissionOffice})[0].Filled,

@@ -30,7 +30,8 @@ it("offers a further place in the joint review after each choice", () => {
 
 it("seats those who are proposed for an advised post, says why, and offers a further place", () => {
   const proposed = ["cheng", "xu"].map((user) => ({ user, name: user, posts: [] }));
-  const setup = { posts: [need("district.reader", { advised: true, why: "查看全区", proposed })], vacant_officers: [] };
+  const advised = need("district.reader", { later: true, advised: true, why: "查看全区", proposed });
+  const setup = { posts: [advised], vacant_officers: [] };
   const chosen = proposalsOf(setup);
   const [vacancy] = vacanciesOf(setup, [], chosen);
   expect(vacancy?.hint).toBe("查看全区。空缺不影响办理");

@@ -52,7 +52,8 @@ export function vacanciesOf(
     return { name: name ?? post?.name ?? "", hint: hintForSeveral ?? post?.does ?? "", seats };
   };
   const needed = setup.posts
-    .filter(({ filled, later, role }) => !filled && !later && !setup.vacant_officers.includes(role))
+    .filter(({ filled, later, advised }) => !filled && (!later || advised))
+    .filter(({ role }) => !setup.vacant_officers.includes(role))
     .map(({ role, role_name, text, vacant, why, advised }) => {
       const seats = vacant.flatMap((group) => group.units).map((unit) => ({ key: `${role} ${unit.code}`, role, unit }));
       const reason = advised ? `${why}。空缺不影响办理` : why;

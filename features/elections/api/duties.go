@@ -64,6 +64,7 @@ func (s *Service) listPostDutiesIn(
 	}
 
 	due, err := s.compareOffices(ctx, community, offices, calendar.DateOf(cases[0].ChangedAt))
+	due = slices.DeleteFunc(due, isVacantWitnessPost)
 	if err != nil || len(due) == 0 {
 		return nil, err
 	}
@@ -86,6 +87,12 @@ func (s *Service) listPostDutiesIn(
 	d.Matter = units[community].Name + "的" +
 		strings.Join(slicex.Map(due, func(p DuePost) string { return p.Role.Title() }), "、")
 	return []awaited.Duty{d}, nil
+}
+
+// isVacantWitnessPost reports whether a due post only offers the witness's post, which nobody holds. The community has
+// done without that account, since the street then witnesses its counts, so no duty asks for one.
+func isVacantWitnessPost(post DuePost) bool {
+	return post.Role == procedure.Witness && len(post.Leaving) == 0
 }
 
 // datePostDuty returns the times of the duty to change a community's posts. If a task with a deadline waits for

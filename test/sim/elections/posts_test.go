@@ -1,10 +1,12 @@
 package elections
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 
@@ -12,6 +14,20 @@ func TestPosts_TheWitnessFollowsTheSupervisors(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilClosed()
 		sim.RequireWords(t, e.DuePosts(), "监甲、监乙、监丙中的一人", e.Witness.Name)
+	})
+}
+
+func TestPosts_NoDutyAsksForAWitnessWhereThereIsNone(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.UntilClosed()
+		title := procedure.Witness.Title()
+		require.Contains(t, fmt.Sprint(sim.DutiesOf(e.W.Admin)), title)
+
+		for _, witness := range e.W.Holders(ScriptedCommunity, procedure.Witness) {
+			e.W.Dismiss(witness)
+		}
+		require.NotContains(t, fmt.Sprint(sim.DutiesOf(e.W.Admin)), title)
+		require.Contains(t, e.DuePosts(), "监甲、监乙、监丙中的一人", "the administrator may still fill the post")
 	})
 }
 

@@ -322,6 +322,10 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			view.withholdOwnVotes()
 		}
 
+		if err := s.addSecondTypists(ctx, kase, view.Sheets, sheets); err != nil {
+			return nil, err
+		}
+
 		view.Repeated = warnOfRepeatedEntries(view.Readings)
 		addStationDecisions(&view, ballot, s.Clock.Now())
 		view.Closes, view.Polling = ballot.ClosesAt(), ballot.CheckPollsClosed(s.Clock.Now()) != nil

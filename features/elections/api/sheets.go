@@ -57,6 +57,7 @@ type CountSheetView struct {
 	Mobile      int64              `json:"mobile,omitempty" doc:"voters announced for a mobile box"`
 	Struck      int64              `json:"struck,omitempty" doc:"the number of voters announced for a mobile box who are no longer on the roll, and get no ballot paper"`
 	Entered     []EnteredBy        `json:"entered" doc:"the people whose entries the sheet now has, at most two"`
+	MaySecond   []string           `json:"may_second,omitempty" doc:"the names of the people who may make the second entry, while the sheet has only one"`
 	Mine        *CountInput        `json:"mine,omitempty" doc:"the caller's own entry. Once two people agree, it has no votes if those of a mobile box could follow from them"`
 	EnteredOn   string             `json:"entered_on,omitempty" doc:"the station on whose sheet this box is entered; it then takes no sheet of its own"`
 	Agreed      bool               `json:"agreed" doc:"whether two people have entered the same figures"`
@@ -159,6 +160,54 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 		v.Differences = s.DifferencesFor(who)
 	}
 	return v
+}
+
+// addSecondTypists names, in the views of a ballot's sheets that have only one entry, who may make the second.
+func (s *Service) addSecondTypists(
+	ctx context.Context, kase record.Case, views []CountSheetView, sheets []count.Sheet,
+) error {
+	waiting := slicex.Filter(sheets, func(sheet count.Sheet) bool {
+		return sheet.First != nil && sheet.Second == nil && sheet.EnteredOn == ""
+	})
+	if len(waiting) == 0 || !kase.State.Open() {
+		return nil
+	}
+	typists, err := s.listTypists(ctx, kase)
+	if err != nil {
+		return err
+	}
+
+	for _, sheet := range waiting {
+		at := slices.IndexFunc(views, func(v CountSheetView) bool { return v.Station == sheet.Station })
+		if at >= 0 {
+			views[at].MaySecond = slicex.FilterMap(typists, func(p procedure.Person) (string, bool) {
+				return p.Name, p.User != sheet.First.By
+			})
+		}
+	}
+	return nil
+}
+
+// listTypists returns the people who may enter the count sheets of a case today.
+func (s *Service) listTypists(ctx context.Context, kase record.Case) (typists []procedure.Person, _ error) {
+	holders, skipped, err := s.findTypists(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, holder := range holders {
+		people, err := s.Cases.Incumbents(ctx, holder, s.Clock.Today())
+		if err != nil {
+			return nil, err
+		}
+		for _, person := range people {
+			if !slices.Contains(skipped, person.User) {
+				typists = append(typists, person)
+				skipped = append(skipped, person.User)
+			}
+		}
+	}
+	return typists, nil
 }
 
 // inputOf returns an entry as its author has sent it.

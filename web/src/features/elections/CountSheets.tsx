@@ -44,6 +44,7 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
               <Standing of={s} host={hostOf(ballot, s)} />
               {may && isEnterable(s) && <Enter of={s} host={hostOf(ballot, s)} onClick={() => setStation(s.station)} />}
             </div>
+            {s.may_second && !s.no_sheet && <p className="muted">可由以下任一人录入：{s.may_second.join("、")}。</p>}
             {s.note && <p className="muted">{s.note}</p>}
             {!s.no_sheet && s.differences && s.differences.length > 0 && <Differences of={s} />}
           </li>

@@ -44,6 +44,12 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
+	posts, err := s.loadShownPosts(ctx, loaded)
+	if err != nil {
+		return nil, err
+	}
+	posts.applyToTasks(d.Tasks, events)
+
 	summary := Summary{CaseDetail: *d, HasLapsed: path.HasLapsed}
 	if summary.ChoiceNames, err = s.loadChoiceNames(ctx, loaded, events); err != nil {
 		return nil, err
@@ -114,7 +120,11 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
 		warnings := listWarnings(d, t.Task, stage, s.Intakes[current.Case.Kind].WarnsOnly)
-		brief.Findings = slices.Concat(brief.Findings, warnings)
+		aboutClerks, err := s.explainMoveFromClerk(ctx, current, t.Task)
+		if err != nil {
+			return err
+		}
+		brief.Findings = slices.Concat(aboutClerks, brief.Findings, warnings)
 		d.Tasks[i].Brief, d.Tasks[i].Changes = &brief, markSeen(changes, seen)
 	}
 

@@ -64,11 +64,11 @@ func (loaded Loaded) actorForAnswer(t record.Task) procedure.Actor {
 		return loaded.actorForTask(t)
 	}
 
-	post := t.Holder
 	if loaded.isWithClerk(t) {
-		post = loaded.communityPost(t.Stage)
+		post := loaded.communityPost(t.Stage)
+		return loaded.actorFor(post, communityClerkTitle(post.Role))
 	}
-	return loaded.actorFor(post, procedure.ClerkTitleFor(post.Role))
+	return loaded.actorFor(t.Holder, procedure.ClerkTitleFor(t.Holder.Role))
 }
 
 // actorFor returns the user as an actor who works for a post without holding it. title says in which capacity.

@@ -207,7 +207,7 @@ func (s *Service) addClerkedStandIns(ctx context.Context, loaded Loaded) error {
 		switch {
 		case post.Role == "" || !loaded.proc.Clerks.IsClerical(stage.Name):
 		case loaded.isAbleClerk():
-			loaded.amendState.standIns[stage.Name] = loaded.actorFor(post, procedure.ClerkTitleFor(post.Role))
+			loaded.amendState.standIns[stage.Name] = loaded.actorFor(post, communityClerkTitle(post.Role))
 		case isStreet && !loaded.hasAbleClerks:
 			holders, err := s.Incumbents(ctx, post, loaded.today())
 			if err != nil {
@@ -241,6 +241,42 @@ func (s *Service) warnOfClerksAsParties(
 		if why := loaded.whyPartyToClericalWork(account.User); why != "" {
 			found.Warn("clerk.party", "", "%s%s，应当回避，提交后不再担任本件经办人。可请街道另行指定", clerk.Name, why)
 		}
+	}
+	return found, nil
+}
+
+// explainMoveFromClerk tells the holder of a clerical task why he has it, if the case has no clerk because she has
+// become a party. It returns nothing once the street has named another.
+func (s *Service) explainMoveFromClerk(
+	ctx context.Context, loaded Loaded, t record.Task,
+) (found procedure.Findings, _ error) {
+	if loaded.hasAbleClerks || !loaded.isClerkedTask(t) || !loaded.isClerical(t) {
+		return nil, nil
+	}
+
+	var reasons string
+	for _, clerk := range loaded.clerks {
+		isEndedBySystem := clerk.EndedBy != nil && clerk.EndedBy.IsSystem()
+		if !clerk.Listed && !isEndedBySystem {
+			continue
+		}
+		account, err := s.Access.Account(ctx, clerk.User)
+		if err != nil {
+			return nil, err
+		}
+
+		why := loaded.whyPartyToClericalWork(account.User)
+		if why == "" && isEndedBySystem {
+			why = "曾是本件的当事人"
+		}
+		if why != "" {
+			reasons += "原经办人" + clerk.Name + why + "，已回避。"
+		}
+	}
+
+	if reasons != "" {
+		found.Warn("clerk.recused", "", "%s本待办暂由%s办理；街道在办件页的「经办人」中另行指定后，待办随即转交",
+			reasons, t.Holder.Title())
 	}
 	return found, nil
 }

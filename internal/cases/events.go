@@ -60,6 +60,11 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		return nil, err
 	}
 
+	posts, err := s.loadShownPosts(ctx, loaded)
+	if err != nil {
+		return nil, err
+	}
+
 	lines, alsoFor := []EventView{}, loaded.otherUnitsByTask()
 	for _, e := range events {
 		if hidesSupplier {
@@ -73,7 +78,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 			return nil, err
 		}
 		line := EventView{Event: e, Changes: changes[e.Seq]}
-		line.Text, line.Icon = units.Sentence(e)
+		line.Text, line.Icon = units.Sentence(posts.applyToEvent(e))
 		if line.Text, err = s.specifyUnmannedCause(ctx, loaded, e, line.Text); err != nil {
 			return nil, err
 		}
@@ -84,7 +89,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		line.Text += procedure.DescribeDoubts(doubts[e.Seq])
 		line.About = cmp.Or(loaded.describeEventTask(e), children[childNumber(e)])
 		if e.Actor.User != "" && e.Actor.Role != "" {
-			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
+			line.Post = cmp.Or(posts[e.Seq], e.Actor.Post, e.Actor.Role.Title())
 		}
 
 		line.Attachments = pickAttachments(files, e.Files...)

@@ -27,6 +27,7 @@ type Export struct {
 	Sensitive   []string
 	hasWithheld bool
 	reader      Loaded
+	posts       shownPosts
 }
 
 // Exportable returns a case and what its export must omit: the computed fields and suppliers that are hidden from the
@@ -75,6 +76,10 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		x.Omitted = append(x.Omitted, "涉及投票秘密的原文（本档案中已改写）")
 	}
 
+	if x.posts, err = s.loadShownPosts(ctx, loaded); err != nil {
+		return Export{}, err
+	}
+
 	x.Sensitive = loaded.listSensitiveTexts(events)
 	private, err := loaded.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
@@ -105,6 +110,12 @@ func (x Export) Event(e procedure.Event) (procedure.Event, error) {
 		e = x.reader.eventWithoutWithheld(e)
 	}
 	return redactEvent(e, x.hidden)
+}
+
+// Sentence returns the Chinese sentence that describes a result of Event.
+func (x Export) Sentence(e procedure.Event) string {
+	text, _ := x.reader.who.Units().Sentence(x.posts.applyToEvent(e))
+	return text
 }
 
 // exporterNames returns the names of the posts that may read every private field of the case.

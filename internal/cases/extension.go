@@ -62,6 +62,9 @@ type Extension struct {
 	// ClerkLimit returns a Chinese sentence if the clerks of a case cannot be given its roll, and otherwise "". They
 	// can then draft answers, but do no clerical task. The module itself refuses its routes to them.
 	ClerkLimit func(ctx context.Context, c record.Case) (string, error)
+	// NameChairs returns, by the Seq of each event that a clerk has entered for a body whose chair the case knows, the
+	// Actor.Post that also names that chair.
+	NameChairs func(ctx context.Context, c record.Case) (map[int64]string, error)
 	// Secretariat is the office that enters the results of the procedure's meeting, or nil.
 	Secretariat *Secretariat
 	// Recounts lets a correction name a ballot instead of values.

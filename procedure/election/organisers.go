@@ -132,14 +132,38 @@ func (ch *checker) changeOrganisers(h *history) {
 	}
 }
 
-// chairRow returns the row that names the election committee's chair in a notice of that committee. The chair needs no
-// account, so the case's record names only the clerk who has entered the decision.
-func (f Form) chairRow(notice procedure.Posted, s State) blocks.Body {
+// chair returns the name of the election committee's chair, who is its first sitting member. It returns "" in a version
+// without clerks, where the chair acts under an account of his own.
+func (f Form) chair(s State) string {
 	members := s.withAllNominees(f).sittingOrganisers()
-	if f.Has(NoClerk) || len(members) == 0 || !strings.HasSuffix(notice.Signed, "选举委员会") {
+	if f.Has(NoClerk) || len(members) == 0 {
+		return ""
+	}
+	return members[0]
+}
+
+// listChairs returns the successive chairs of the election committee.
+func listChairs(events []procedure.Event) (chairs electing.Chairs, err error) {
+	var s State
+	err = s.History.Fold(events, func(m procedure.Moment, payload any) error {
+		if err := s.applyEvent(m, payload); err != nil {
+			return err
+		}
+		if name := s.recorded.chair(s); name != chairs.AtEvent(m.Seq) {
+			chairs = append(chairs, electing.Chair{Name: name, Seq: m.Seq, Since: m.At})
+		}
+		return nil
+	})
+	return chairs, err
+}
+
+// chairRow returns the row that names the election committee's chair in a notice of that committee.
+func (f Form) chairRow(notice procedure.Posted, s State) blocks.Body {
+	chair := f.chair(s)
+	if chair == "" || !strings.HasSuffix(notice.Signed, "选举委员会") {
 		return nil
 	}
-	return blocks.Pair("选举委员会主任", members[0])
+	return blocks.Pair("选举委员会主任", chair)
 }
 
 // replacedOrganiserRows returns the rows of a notice about the nominated members of the election committee and

@@ -32,6 +32,7 @@ func Hooks(r electing.Reads) electing.Hooks {
 	hooks.Reported = reportFigures
 	hooks.Meetings = listMeetings
 	hooks.SittingOrganisers = newIntake(r).readSittingOrganisers
+	hooks.Chairs = listChairs
 	hooks.Residents = newIntake(r).findResidents
 	hooks.TermRules = loadTermOfOfficeRules
 	return hooks

@@ -15,7 +15,6 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/archive"
 	"gongzhi/internal/record"
@@ -170,7 +169,6 @@ func (s *Service) buildFormAndEventFiles(
 		return nil, err
 	}
 
-	units := access.From(ctx).Units()
 	var lines, words bytes.Buffer
 	for _, e := range events[:checked.Events] {
 		if e, err = export.Event(e); err != nil {
@@ -179,8 +177,7 @@ func (s *Service) buildFormAndEventFiles(
 		if err := json.NewEncoder(&lines).Encode(e); err != nil {
 			return nil, err
 		}
-		text, _ := units.Sentence(e)
-		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, formatDateAndMinute(e.At), oneLine(text))
+		fmt.Fprintf(&words, "%d. %s　%s\n", e.Seq, formatDateAndMinute(e.At), oneLine(export.Sentence(e)))
 		for line := range strings.Lines(e.Note) {
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))
 		}

@@ -76,6 +76,7 @@ func (s *Service) Module() module.Module {
 			Detail:             s.addPresentValues,
 			MatterFacts:        s.loadMatterFacts,
 			MayReadRoll:        s.mayReadRoll,
+			NameChairs:         s.nameChairs,
 		},
 		Topic: record.Topic{Title: "换届"},
 		Menu: func(role procedure.Role) []string {

@@ -55,6 +55,8 @@ type Hooks struct {
 	PartyResult func(ctx context.Context, community string) (*PartyRecord, error)
 	// Residents returns what the latest election of a community's residents' committee knows of some names.
 	Residents func(ctx context.Context, community string, names []string) (Residents, error)
+	// Chairs returns who has chaired the election committee. It needs all events of the case.
+	Chairs func(events []procedure.Event) (Chairs, error)
 	// SittingOrganisers returns the election committee and its reserves after the nominations so far.
 	SittingOrganisers func(ctx context.Context, number string, form []byte) (members, reserves []string, err error)
 

@@ -2,11 +2,13 @@ package elections
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/document/documenttest"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
@@ -89,6 +91,11 @@ func TestClerk_TakesAnElectionFromTheCommitteeToTheHandover(t *testing.T) {
 		votes := map[string]int{"主甲": 200, "副甲": 200, "委甲": 200, "委乙": 190, "委戊": 180}
 		e.ClosePolls()
 		e.Sheet("一站", 100, 100, halve(votes))
+		require.Empty(t, e.Board().Ballots[0].Sheets[0].MaySecond)
+		e.PostSheet(clerk, 1, e.sheetOf("二站", 100, 100, halve(votes))).Must()
+		maySecond := e.Board().Ballots[0].Sheets[1].MaySecond
+		require.Subset(t, maySecond, []string{e.Witness.Name, e.Street.Name})
+		require.NotContains(t, maySecond, clerk.Name)
 		e.Sheet("二站", 100, 100, halve(votes))
 		e.W.Observe()
 		require.False(t, e.Try(clerk, "witness", "agree", nil).OK())
@@ -109,6 +116,30 @@ func findTaskView(by *sim.Actor, c *sim.Case, stage string) cases.TaskView {
 	var page cases.CaseDetail
 	by.Get("/cases/" + c.Number).Must().Into(&page)
 	return slicex.First(page.Tasks, func(t cases.TaskView) bool { return t.Stage == stage && t.Unfinished() })
+}
+
+// readBrief returns the findings that a user reads above the open task of a stage.
+func readBrief(by *sim.Actor, c *sim.Case, stage string) string {
+	return strings.Join(FindingTexts(findTaskView(by, c, stage).Brief.Findings), "\n")
+}
+
+func TestClerk_TheRecordNamesTheChairOfEachDay(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		clerk := withoutCommitteePost(e, "社甲")[0]
+		fileWithClerks(e)
+		chooseCommitteeAs(e, clerk)
+		e.Amend(clerk, "change_organisers")
+		e.Do(clerk, "change_organisers", "submit", sim.Object{"organisers": []string{"选乙", "选丙", "选丁"}})
+
+		titles := []string{"代居民委员会录入", "代选举委员会主任选甲录入", "代选举委员会主任选乙录入"}
+		sim.RequireWords(t, string(clerk.Get("/cases/"+e.Number+"/events?limit=500").Must().Body), titles...)
+		form := e.Street.Get("/documents/approval/docx?case=" + e.Number).Must()
+		sim.RequireWords(t, documenttest.TextOf(t, form.Body), titles...)
+		sim.RequireWords(t, exportedText(t, e.Case, e.W.Auditor, sim.Object{}), titles...)
+		for _, answer := range sim.EventsOf[procedure.Answered](e.Case, procedure.TaskAnswered) {
+			require.NotContains(t, answer.Actor.Post, "选甲", "an actor passes through the workflow")
+		}
+	})
 }
 
 func TestClerk_AReturnedNominationSendsHerToTheStreetForTheReason(t *testing.T) {
@@ -181,11 +212,13 @@ func TestClerk_HerRightsEndWhenSheIsNominated(t *testing.T) {
 		require.False(t, workers[0].Get("/elections/"+e.Number+"/roll/voters").OK())
 		require.Equal(t, procedure.StreetOffice, e.OpenTask("final").Holder.Role)
 		e.W.RunPeriodicWork()
+		sim.RequireWords(t, readBrief(e.Street, e.Case, "final"), "原经办人委甲", "候选人", "「经办人」中另行指定")
 		require.True(t, e.Street.Get("/me/messages").Must().Mentions("请另行指定经办人"))
 		require.True(t, e.Director.Get("/me/messages").Must().Mentions("已通知街道另行指定"))
 		require.True(t, nameClerk(e, e.Street, workers[0]).Says("clerk.unfit"))
 
 		nameClerk(e, e.Street, workers[1]).Must()
+		require.NotContains(t, readBrief(workers[1], e.Case, "final"), "原经办人")
 		e.Do(workers[1], "final", "submit", ShortArrangements())
 	})
 }

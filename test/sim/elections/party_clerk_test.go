@@ -88,6 +88,7 @@ func TestParty_AClerkWhoStandsLosesHerTasksToTheSecretary(t *testing.T) {
 		require.True(t, p.Secretary.Get("/me/messages").Must().Mentions("已通知街道另行指定"))
 
 		require.Equal(t, procedure.PartySecretary, sim.OpenTask(p.Case, "recommend").Holder.Role)
+		sim.RequireWords(t, readBrief(p.Secretary, p.Case, "recommend"), "原经办人"+clerk.Name, "另行指定")
 		require.False(t, p.answerAs(clerk, "recommend", people).OK())
 		p.answerAs(p.Secretary, "recommend", people).Must()
 	})

@@ -19,9 +19,12 @@ func (s *Service) documentKinds() []document.Kind {
 		Rolls:       s.Electorates,
 		Readings:    s.Readings,
 		MayReadRoll: s.checkRollAccess,
-		StoredForm:  func(ctx context.Context, number string) ([]byte, error) { return s.Reader.CaseForm(ctx, number) },
-		Struck:      s.listStruck,
-		Rulings:     func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
+		WasLastClerk: func(ctx context.Context, kase record.Case) (bool, error) {
+			return s.Cases.WasLastClerk(ctx, kase)
+		},
+		StoredForm: func(ctx context.Context, number string) ([]byte, error) { return s.Reader.CaseForm(ctx, number) },
+		Struck:     s.listStruck,
+		Rulings:    func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
 	})
 }
 

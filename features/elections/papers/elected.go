@@ -286,7 +286,7 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 					}
 					c.Removals = e.describeRemovals(struck)
 					if key == filingKey { // the other documents print no particulars
-						err = s.completeWinners(ctx, e, title, c.Members)
+						err = s.completeWinners(ctx, e, title, &c)
 					}
 					return T(c), err
 				},

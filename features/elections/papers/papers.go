@@ -37,12 +37,14 @@ type Source struct {
 	Readings roll.Readings
 	Rulings  func(context.Context) (electing.Rulings, error)
 	// StoredForm returns a case's current form, with the names that may be withheld from the session. They
-	// are only counted.
+	// are only counted, and a winner's month of birth is printed only for its readers.
 	StoredForm func(ctx context.Context, number string) ([]byte, error)
 	// Struck returns who has been struck off a case's imported roll since its publication.
 	Struck func(ctx context.Context, number string) ([]electorate.Struck, error)
 	// MayReadRoll refuses a session that may not see who is on the roll of a community's case.
 	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
+	// WasLastClerk reports whether the session's user was a clerk of a case until it closed.
+	WasLastClerk func(ctx context.Context, kase record.Case) (bool, error)
 }
 
 // Kinds returns the kinds of document in the order in which an election needs them. It calls no dependency in s.

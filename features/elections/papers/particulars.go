@@ -40,7 +40,8 @@ func (k knownPeople) describe(name string, entered electing.Profile) electing.Pr
 
 // complete returns p with the particulars that the nomination has left open.
 func (k knownPeople) complete(p electing.Person) electing.Person {
-	known := k.describe(p.Name, electing.Profile{No: p.No, Party: p.Party, Card: k.entered[p.Name].Card})
+	entered := k.entered[p.Name]
+	known := k.describe(p.Name, electing.Profile{No: p.No, Party: p.Party, Born: entered.Born, Card: entered.Card})
 	p.Party = known.Party
 	p.Sex = cmp.Or(p.Sex, known.SexLabel())
 	p.Born = cmp.Or(p.Born, electing.FormatMonth(known.Born))
@@ -48,16 +49,41 @@ func (k knownPeople) complete(p electing.Person) electing.Person {
 	return p
 }
 
-// completeWinners completes the particulars of the winners, in place. Only a reader of the roll gets their months of
-// birth. If it adds one, it logs that the document with this title has read the roll.
-func (s Source) completeWinners(ctx context.Context, e election, title string, winners []Elected) error {
-	known, err := s.loadKnownPeople(ctx, e, slicex.Map(winners, func(m Elected) string { return m.Name }))
+// describeWithheld returns the note on a paper whose columns are blank because the reader may not see them. readers
+// are those who can print the whole paper.
+func describeWithheld(columns, readers string) string {
+	return columns + "涉及个人信息，打印人无权查看，本表未予显示。完整表格可由" + readers + "打印。"
+}
+
+// committeeReaders can print every paper of a residents' election whole.
+const committeeReaders = "选举委员会、本件经办人或街道社区办"
+
+// readsWinnersBirths reports whether the user may read the roll, or was the election's clerk until it closed.
+func (s Source) readsWinnersBirths(ctx context.Context, e election) (bool, error) {
+	refusal := s.checkVoterAccess(ctx, e.kase)
+	if refusal == nil || procedure.AsError(refusal) == nil {
+		return refusal == nil, refusal
+	}
+	return s.WasLastClerk(ctx, e.kase.Case)
+}
+
+// completeWinners completes the particulars of c's members, or notes that their months of birth are withheld. If it
+// adds such a month, it logs that the document with this title has read the roll.
+func (s Source) completeWinners(ctx context.Context, e election, title string, c *NewCommittee) error {
+	readsBirths, err := s.readsWinnersBirths(ctx, e)
 	if err != nil {
 		return err
 	}
-	refusal := s.checkVoterAccess(ctx, e.kase)
-	if refusal != nil && procedure.AsError(refusal) == nil {
-		return refusal
+	if !readsBirths {
+		c.Remarks = append(c.Remarks, describeWithheld("出生年月", committeeReaders))
+	} else if e.kase.Form, err = s.StoredForm(ctx, e.kase.Number); err != nil {
+		return err
+	}
+
+	winners := c.Members
+	known, err := s.loadKnownPeople(ctx, e, slicex.Map(winners, func(m Elected) string { return m.Name }))
+	if err != nil {
+		return err
 	}
 
 	isRollRead := false
@@ -68,7 +94,7 @@ func (s Source) completeWinners(ctx context.Context, e election, title string, w
 
 		winners[i].Sex, winners[i].Education = p.Sex, p.Education
 		winners[i].Party = partyLabels[p.Party]
-		if refusal == nil {
+		if readsBirths {
 			winners[i].Born = p.Born
 			isRollRead = isRollRead || p.Born != m.Born
 		}

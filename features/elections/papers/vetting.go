@@ -74,11 +74,20 @@ func newCommitteeVetting(rows ...Vetted) Vetting {
 	return Vetting{Who: "被提名人", PartyHead: "政治面貌", PostHead: "提名职务", Candidates: rows}
 }
 
+// particularsField is the private field with the identity numbers, in the elections of both committees.
+const particularsField = "particulars"
+
 // readsParticulars reports whether an election keeps identity numbers in a private field, and the reader may see it.
 func readsParticulars(c document.Case) bool {
-	const field = "particulars"
 	private, _ := c.Procedure.Private() // a layout that cannot be read has none
-	return private[field] != nil && !slices.Contains(c.Hidden, field)
+	return private[particularsField] != nil && !slices.Contains(c.Hidden, particularsField)
+}
+
+// noteWithheld adds the note of describeWithheld to the form, if the private field is hidden from the reader.
+func (v *Vetting) noteWithheld(c document.Case, columns, readers string) {
+	if slices.Contains(c.Hidden, particularsField) {
+		v.Remarks = append(v.Remarks, describeWithheld(columns, readers))
+	}
 }
 
 // noteSources says on the form whose identity numbers come from the other election. If a month of birth may come from
@@ -86,7 +95,7 @@ func readsParticulars(c document.Case) bool {
 func (s Source) noteSources(ctx context.Context, v *Vetting, rollOf record.Case) error {
 	names := slicex.FilterMap(v.Candidates, func(row Vetted) (string, bool) { return row.Name, row.isCardTaken })
 	if len(names) > 0 {
-		v.Remarks = []string{strings.Join(names, "、") + "的身份证号取自两委中另一项选举的登记，请核对。"}
+		v.Remarks = append(v.Remarks, strings.Join(names, "、")+"的身份证号取自两委中另一项选举的登记，请核对。")
 	}
 
 	if !slices.ContainsFunc(v.Candidates, func(row Vetted) bool { return row.isBornTaken }) {
@@ -129,6 +138,7 @@ func (s Source) loadPartyVetting(ctx context.Context, e partyElection) (v Vettin
 		v.Candidates = append(v.Candidates, row)
 	}
 
+	v.noteWithheld(e.kase, "姓名以外的各栏", "社区党组织书记、本件经办人、街道党工委或联审部门")
 	err = s.noteSources(ctx, &v, record.Case{Number: known.Case, Title: known.Title})
 	return v, err
 }
@@ -177,6 +187,7 @@ func (s Source) loadCommitteeVetting(ctx context.Context, e election) (v Vetting
 		}
 	}
 
+	v.noteWithheld(e.kase, "身份证号及据此得出的出生年月", committeeReaders)
 	err = s.noteSources(ctx, &v, e.kase.Case)
 	return v, err
 }

@@ -98,8 +98,11 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 	if err := json.Unmarshal(raw, &entered); err != nil {
 		return nil, err
 	}
-	womenChosen := after(Roll, form.Women)
-	if entered.Women == nil && len(form.Representatives) > 0 { // the optional number was left blank
+	chosen, womenChosen := int64(len(form.Representatives)), after(Roll, form.Women)
+	switch {
+	case form.Mode == rules.ResidentReps && form.Delegates == 0: // the sitting representatives are listed as voters
+		chosen, womenChosen = 0, after(Roll, 0)
+	case entered.Women == nil && chosen > 0: // the optional number was left blank
 		womenChosen = ""
 	}
 
@@ -133,7 +136,7 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 		{Title: "应选委员", Value: after(Method, form.Members)},
 		{Title: "选民名单公布", Value: on(Roll)},
 		{Title: "名单人数", Value: after(Roll, form.base().Count(voters))},
-		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(form.Representatives)))},
+		{Title: "新推选居民代表（人）", Value: after(Roll, chosen)},
 		{Title: "其中妇女", Value: womenChosen},
 		{Title: "正式候选人（人）", Value: after(Final, int64(len(form.People)))},
 		{Title: "其中妇女", Value: after(Final, women)},

@@ -43,3 +43,18 @@ func TestTheWomenAmongTheRepresentativesAreReportedOnlyIfTheyWereEntered(t *test
 		require.Equal(t, want, women.Value, form)
 	}
 }
+
+func TestSittingRepresentativesAreNotReportedAsNewlyChosen(t *testing.T) {
+	t.Parallel()
+	for form, want := range map[string]int64{
+		`{"mode": "resident_reps", "representatives": ["甲"]}`:                 0,
+		`{"mode": "resident_reps", "representatives": ["甲"], "delegates": 1}`: 1,
+		`{"mode": "all_voters", "representatives": ["甲"]}`:                    1,
+	} {
+		figures, err := reportFigures([]byte(form), map[string]calendar.Date{Roll.Name: {}}, 0, 0)
+
+		require.NoError(t, err)
+		chosen := slicex.First(figures, func(f electing.Reported) bool { return f.Title == "新推选居民代表（人）" })
+		require.Equal(t, want, chosen.Value, form)
+	}
+}

@@ -38,6 +38,37 @@ type StreetTotal struct {
 	Voters    int64  `json:"voters" doc:"the number of voters on the rolls of the elections with a result"`
 	Took      int64  `json:"took" doc:"the number of voters who took part in the elections with a result, each in its last ballot that was neither a second ballot nor a tie-break"`
 	Share     string `json:"share" doc:"the turnout as a percentage, rounded down to two places"`
+
+	Turnouts []ModeTurnout `json:"turnouts,omitempty" doc:"the turnout for each way of electing that has a result. With more than one, voters, took and share add up different kinds of voters, and only these are turnouts"`
+}
+
+// ModeTurnout is the turnout of the elections in which the same kind of people vote.
+type ModeTurnout struct {
+	Mode   string `json:"mode" doc:"the way of electing: all_voters, household_reps or resident_reps"`
+	Label  string `json:"label" doc:"the people who vote, in Chinese"`
+	Voters int64  `json:"voters" doc:"the number of people who may vote"`
+	Took   int64  `json:"took" doc:"the number of those who took part"`
+	Share  string `json:"share" doc:"the turnout as a percentage, rounded down to two places"`
+}
+
+// findTurnout returns the index of a mode in t.Turnouts, which are sorted by mode, or else where it belongs.
+func (t *StreetTotal) findTurnout(mode rules.ElectionMode) (at int, isFound bool) {
+	return slices.BinarySearchFunc(t.Turnouts, string(mode), func(m ModeTurnout, mode string) int {
+		return cmp.Compare(m.Mode, mode)
+	})
+}
+
+// addTurnout adds the turnout of one election.
+func (t *StreetTotal) addTurnout(mode rules.ElectionMode, voters, took int64) {
+	t.Voters, t.Took = t.Voters+voters, t.Took+took
+
+	at, isFound := t.findTurnout(mode)
+	if !isFound {
+		t.Turnouts = slices.Insert(t.Turnouts, at, ModeTurnout{Mode: string(mode), Label: mode.Label()})
+	}
+	sum := &t.Turnouts[at]
+	sum.Voters, sum.Took = sum.Voters+voters, sum.Took+took
+	sum.Share = rules.PercentFloor(sum.Took, sum.Voters)
 }
 
 // add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began;
@@ -60,7 +91,7 @@ func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled
 
 	if voted {
 		q := quorumView(first, nil)
-		t.Voters, t.Took = t.Voters+rulings.TrueVoters(q.Voters), t.Took+q.Took
+		t.addTurnout(first.Election.Mode, rulings.TrueVoters(q.Voters), q.Took)
 	}
 	t.Share = rules.PercentFloor(t.Took, t.Voters)
 }
@@ -136,18 +167,42 @@ func (t ElectionTotals) toWorksheet() table.Sheet {
 			"参加投票", "投票率",
 		},
 	}
+	for _, mode := range totalledModes {
+		who := "（" + mode.Label() + "）"
+		sheet.Heads = append(sheet.Heads, "名单人数"+who, "参加投票"+who, "投票率"+who)
+	}
 	if t.Partial != "" {
 		sheet.Rows = [][]any{{t.Partial}}
 		return sheet
 	}
 
 	for _, s := range append(slices.Clone(t.Streets), t.Total) {
-		turnout := []any{s.Voters, s.Took, s.Share}
-		if s.Waiting == s.Elections {
-			turnout = []any{"", "", s.Share}
-		}
 		row := []any{s.Street, s.Elections, s.Decided, s.Open, s.Failed, s.Waiting}
-		sheet.Rows = append(sheet.Rows, append(row, turnout...))
+		sheet.Rows = append(sheet.Rows, append(row, s.turnoutCells()...))
 	}
 	return sheet
+}
+
+// totalledModes are the ways of electing, in the order of their columns.
+var totalledModes = []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
+
+// turnoutCells returns the common turnout, and then that of each way of electing. Residents, households and
+// representatives cannot be added up, so elections of several ways have no common turnout.
+func (t *StreetTotal) turnoutCells() []any {
+	cells := []any{t.Voters, t.Took, t.Share}
+	switch {
+	case t.Waiting == t.Elections:
+		cells = []any{"", "", t.Share}
+	case len(t.Turnouts) > 1:
+		cells = []any{"", "", "选举方式不同，分列于后"}
+	}
+
+	for _, mode := range totalledModes {
+		if at, isFound := t.findTurnout(mode); isFound {
+			cells = append(cells, t.Turnouts[at].Voters, t.Turnouts[at].Took, t.Turnouts[at].Share)
+		} else {
+			cells = append(cells, "", "", "")
+		}
+	}
+	return cells
 }

@@ -38,3 +38,16 @@ func TestExport_HasNoTurnoutForAStreetWithoutAResult(t *testing.T) {
 
 	require.NotContains(t, totals.toWorksheet().Rows[0], int64(0))
 }
+
+func TestExport_DoesNotAddRepresentativesToVoters(t *testing.T) {
+	t.Parallel()
+	total := StreetTotal{Elections: 3}
+	total.addTurnout(rules.ResidentReps, 40, 30)
+	require.Equal(t, []any{int64(40), int64(30), "75.00%"}, total.turnoutCells()[9:])
+
+	total.addTurnout(rules.AllVoters, 600, 500)
+	total.addTurnout(rules.AllVoters, 400, 300)
+	cells := total.turnoutCells()
+	require.Equal(t, []any{"", ""}, cells[:2])
+	require.Equal(t, []any{int64(1000), int64(800), "80.00%", "", "", "", int64(40), int64(30), "75.00%"}, cells[3:])
+}

@@ -35,6 +35,9 @@ func TestElection_TheBoardShowsABallotThatFailedByOneVoter(t *testing.T) {
 			Voters:    1000,
 			Took:      500,
 			Share:     "50.00%",
+			Turnouts: []electionapi.ModeTurnout{
+				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 500, Share: "50.00%"},
+			},
 		}, e.Totals().Total)
 
 		e.Do(e.Street, "new_day", "submit", sim.Object{"day": "2026-12-06"})
@@ -90,6 +93,9 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 			Voters:    1000,
 			Took:      600,
 			Share:     "60.00%",
+			Turnouts: []electionapi.ModeTurnout{
+				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 600, Share: "60.00%"},
+			},
 		}, e.Totals().Total)
 	})
 }

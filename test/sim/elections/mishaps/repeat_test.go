@@ -132,6 +132,9 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 			Voters:    1000,
 			Took:      600,
 			Share:     "60.00%",
+			Turnouts: []electionapi.ModeTurnout{
+				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 600, Share: "60.00%"},
+			},
 		}
 		require.Equal(t, total, e.Totals().Total)
 		require.Equal(t, []string{"400", "当选"}, chair())

@@ -3,14 +3,22 @@ import { PlainTable } from "../../components/PlainTable";
 import { grouped } from "../../lib/votes";
 import { useTotals } from "./api";
 
+type Turnout = NonNullable<StreetTotal["turnouts"]>[number];
+
+/** Says something of each way of electing, since residents, households and representatives cannot be added up. */
+function byMode(total: StreetTotal, say: (turnout: Turnout) => string): string {
+  const turnouts = total.turnouts ?? [];
+  return turnouts.map((t) => (turnouts.length > 1 ? `${t.label} ${say(t)}` : say(t))).join("；") || "—";
+}
+
 const columns: [title: string, cell: (t: StreetTotal) => string | number][] = [
   ["社区", (t) => t.elections],
   ["已选出", (t) => t.decided],
   ["须再次投票", (t) => t.open],
   ["不成立或无效", (t) => t.failed],
   ["暂无结果", (t) => t.waiting],
-  ["参加投票", (t) => (t.voters > 0 ? `${grouped(t.took)} / ${grouped(t.voters)}` : "—")],
-  ["投票率", (t) => t.share],
+  ["参加投票", (t) => byMode(t, (mode) => `${grouped(mode.took)} / ${grouped(mode.voters)}`)],
+  ["投票率", (t) => byMode(t, (mode) => mode.share)],
 ];
 
 /** The results and turnout of each street. Hidden until a community has a result, and in a partial view. */

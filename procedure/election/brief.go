@@ -118,10 +118,23 @@ func (i Shared) briefOfNomination(ctx context.Context, f Form) (b procedure.Brie
 	return b, err
 }
 
-// briefOfVetting is briefOfNominees with a warning if the Party organisation has named more people for an office than
-// it has seats, which the nomination form forbids. The record cannot tell one group of voters from another.
+// briefOfVetting is briefOfNominees with the warning of findPartyExcess.
 func (f Form) briefOfVetting() procedure.Brief {
 	b := f.briefOfNominees()
+	b.Findings = append(b.Findings, f.findPartyExcess("")...)
+	return b
+}
+
+// warnOfPartyExcess gives the warning of findPartyExcess to whoever types the nominations.
+func (ch *checker) warnOfPartyExcess(*history) {
+	if !ch.form.Has(NoParticulars) {
+		ch.Findings = append(ch.Findings, ch.form.findPartyExcess("people")...)
+	}
+}
+
+// findPartyExcess returns a warning on field if the Party organisation has named more people for an office than it has
+// seats, which the nomination form forbids. The record cannot tell one group of voters from another.
+func (f Form) findPartyExcess(field string) (found procedure.Findings) {
 	var excesses []string
 	for _, contest := range f.offices() {
 		named := slicex.Count(f.People, func(p Person) bool { return p.Office == contest.Office && p.By == ByParty })
@@ -131,10 +144,10 @@ func (f Form) briefOfVetting() procedure.Brief {
 	}
 
 	if len(excesses) > 0 {
-		b.Findings.Warn("election.nominators", "", "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对各人选的提名方式。",
+		found.Warn("election.nominators", field, "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对各人选的提名方式。",
 			strings.Join(excesses, "；"))
 	}
-	return b
+	return found
 }
 
 // briefOfNominees returns the list of nominees or candidates by office, and warns of an office that has too few.

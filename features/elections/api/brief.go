@@ -33,6 +33,7 @@ func (s *Service) completeStageBrief(ctx context.Context, kase record.Case, stag
 	switch stage {
 	case "roll":
 		b.AddLink("导入和核对选民名单", "%s/roll", electionLink(kase.Number))
+		return s.warnOfDuplicates(ctx, kase, b)
 	case "decision":
 		b.AddLink("登记和答复申诉", "%s/roll", electionLink(kase.Number))
 		return s.addRollObjections(ctx, kase.Number, b)
@@ -59,6 +60,22 @@ func (s *Service) completeStageBrief(ctx context.Context, kase record.Case, stag
 		b.AddLink("各投票站的计票单", "%s", electionLink(kase.Number))
 	}
 	return nil
+}
+
+// warnOfDuplicates says how many voters are also on another community's roll. It names nobody.
+func (s *Service) warnOfDuplicates(ctx context.Context, kase record.Case, b *procedure.Brief) error {
+	franchise, err := s.loadFranchise(ctx, kase)
+	if err != nil {
+		return err
+	}
+
+	place := electorate.Place{District: kase.District, Community: franchise.Community, Day: franchise.Day.String()}
+	twice, err := electorate.FindDuplicates(ctx, s.Electorates, kase.Number, place)
+	if len(twice) > 0 {
+		b.Findings.Warn(electorate.CodeTwice, "",
+			"有 %d 人同时列入其他社区的选民名单。每人只能在一个社区登记，请在公布前到「选民名单」页核对更正，否则名单无法确定。", len(twice))
+	}
+	return err
 }
 
 // addRollObjections adds how many objections to the roll there are, and how many are open or upheld. It names nobody.

@@ -86,6 +86,7 @@ func (ch *checker) completeNominees(ctx context.Context, r Records, _ *history) 
 		described = append(described, known)
 		isHelped = isHelped || known.Born != p.Born
 
+		ch.noteKnownCells(p, entered[p.Name], roll, known.Profile)
 		if p.Sex == "" && known.Sex != "" {
 			ch.propose(ch.form.personCell(p, "sex"), known.Sex)
 		}
@@ -99,6 +100,39 @@ func (ch *checker) completeNominees(ctx context.Context, r Records, _ *history) 
 		ch.Findings = append(ch.Findings, ch.form.describeGaps(described)...)
 	}
 	return nil
+}
+
+// noteKnownCells says of each empty cell of a nominee which record has its value. known is what all records say.
+func (ch *checker) noteKnownCells(p Person, typed electing.Profile, roll electing.RollIndex, known electing.Profile) {
+	// The identity numbers have a row for each entered person with a name.
+	named := slicex.Filter(ch.form.entered, func(p Person) bool { return p.Name != "" })
+	at := indexOfPerson(named, p)
+	if at < 0 {
+		return
+	}
+
+	ofCard := electing.ProfileOfCard(typed.Card)
+	withRoll := electing.DescribeResident(p.Name, typed, roll, nil).Profile
+	note := func(cell string, value func(electing.Profile) string) {
+		source := "党组织选举"
+		switch {
+		case value(typed) != "", value(known) == "":
+			return
+		case value(ofCard) != "":
+			source = "身份证号"
+		case value(withRoll) != "":
+			source = "选民名单"
+		}
+		ch.Findings = append(ch.Findings, electing.NoteKnown(cell, source)...)
+	}
+
+	note(ch.form.personCell(p, "party"), func(p electing.Profile) string { return p.Party })
+	note(ch.form.personCell(p, "hukou"), func(p electing.Profile) string { return p.Hukou })
+	note(ch.form.personCell(p, "born"), func(p electing.Profile) string { return p.Born })
+	note(ch.form.personCell(p, "education"), func(p electing.Profile) string { return p.Education })
+	if !ch.form.Has(NoParticulars) {
+		note(rowField(particularsField, at)+".card", func(p electing.Profile) string { return p.Card })
+	}
 }
 
 // describeGaps returns a note on which particulars of whom no record has.

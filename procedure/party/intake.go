@@ -58,12 +58,13 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		}
 	}
 
-	completed, err := i.withKnownCards(ctx, form, who.Stage, s)
+	completed, knownCells, err := i.withKnownCards(ctx, form, who.Stage, s)
 	if err != nil {
 		return procedure.Check{}, err
 	}
 
 	check := procedure.Check{Findings: Check(completed, who.Stage, pack.Values(), calendar.DateOf(now), s)}
+	check.Findings = append(check.Findings, knownCells...)
 	if check.Proposed, err = i.proposeValues(ctx, form, who, s, pack.Values(), calendar.DateOf(now)); err != nil {
 		return check, err
 	}

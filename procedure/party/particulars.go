@@ -37,16 +37,20 @@ func (f Form) findParticulars(name string) (Particulars, int) {
 }
 
 // withKnownCards returns a copy of f for the check of a stage that lists candidates. It has the identity numbers that
-// the community's other election knows, so that nobody is asked for them again. The copy is not stored.
-func (i intake) withKnownCards(ctx context.Context, f Form, stage string, s State) (Form, error) {
+// the community's other election knows, so that nobody is asked for them again. The copy is not stored. notes
+// mark the cells that need no typing, in a table with one row for each candidate.
+func (i intake) withKnownCards(
+	ctx context.Context, f Form, stage string, s State,
+) (_ Form, notes procedure.Findings, _ error) {
 	listsCandidates := stage == Request.Name || stage == Recommend.Name
 	if !listsCandidates || len(f.People) == 0 {
-		return f, nil
+		return f, nil, nil
 	}
 	known, err := i.Residents(ctx, f.electingCommunity(s.Pinned.Initiator.Unit), f.People)
 
 	f.Particulars = slices.Clone(f.Particulars)
-	for _, name := range f.People {
+	for row, name := range f.People {
+		notes = append(notes, f.noteKnownCells(row, known)...)
 		card := known.DescribePartyCandidate(electing.PartyCandidate{Name: name}).Card
 		switch p, at := f.findParticulars(name); {
 		case at < 0:
@@ -55,7 +59,25 @@ func (i intake) withKnownCards(ctx context.Context, f Form, stage string, s Stat
 			f.Particulars[at].Card = card
 		}
 	}
-	return f, err
+	return f, notes, err
+}
+
+// noteKnownCells says which empty cells of the candidate in a row the residents' election completes.
+func (f Form) noteKnownCells(row int, known electing.Residents) (notes procedure.Findings) {
+	if f.Has(NoParticulars) {
+		return nil
+	}
+	typed, _ := f.findParticulars(f.People[row])
+	all := known.DescribePartyCandidate(electing.PartyCandidate{Name: f.People[row], Card: typed.Card})
+
+	path := fmt.Sprintf("%s.%d.", particularsField, row)
+	if typed.Card == "" && all.Card != "" {
+		notes = electing.NoteKnown(path+"card", "居委会选举")
+	}
+	if typed.Education == "" && all.Education != "" {
+		notes = append(notes, electing.NoteKnown(path+"education", "居委会选举")...)
+	}
+	return notes
 }
 
 // checkParticulars blocks a mistyped identity number, and warns of the candidates who have none.

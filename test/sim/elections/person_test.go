@@ -12,6 +12,9 @@ import (
 	"gongzhi/test/sim"
 )
 
+// withheldNote is a part of the note on a paper whose private columns are blank.
+const withheldNote = "打印人无权查看"
+
 // cardOnRoll returns the identity number of the i-th of the ScriptedNames.
 func cardOnRoll(i int) string {
 	return identity.NewCard("990101", calendar.Date{Year: 1970 + i, Month: 3, Day: 8}, 2*i+1)
@@ -44,7 +47,8 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 			{"name": "主甲", "card": cardOnRoll(1)},
 		}
 		sim.RequireWords(t, string(checkOf(e.Case, "nomination", clerk, form)().Must().Body),
-			"委戊的身份证号校验未通过", "主甲的身份证号与选民名单不符", "全部人选的政治面貌")
+			"委戊的身份证号校验未通过", "主甲的身份证号与选民名单不符", "全部人选的政治面貌",
+			`"field":"people.1.born","message":"取自选民名单"`, "社区党组织提名的人数多于应选名额")
 
 		people[1]["born"] = typedBirth
 		e.Submit("nomination", sim.Object{
@@ -60,7 +64,7 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 		}
 		e.Do(e.Street, "vetting", "agree", nil)
 
-		require.NotContains(t, sim.ReadPaper(t, e.Witness, e.Case, "election.vetting", "委戊"), typedCard)
+		require.NotContains(t, sim.ReadPaper(t, e.Witness, e.Case, "election.vetting", "委戊", withheldNote), typedCard)
 		other := e.W.Appoint(ScriptedCommunity, procedure.GridWorker)
 		require.False(t, other.Get("/documents/election.vetting/docx?case="+e.Number).OK())
 		for _, path := range []string{"/cases/%s", "/cases/%s/events", "/elections/%s/choices"} {
@@ -77,10 +81,13 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 		candidates := sim.Object{"people": []string{"主甲", "委甲", "委戊", "李四"}}
 		asked := string(checkOf(party, "recommend", secretary, candidates)().Must().Body)
 		require.Contains(t, asked, "未填写身份证号")
+		require.Contains(t, asked, `"field":"particulars.2.card","message":"取自居委会选举"`)
+		require.NotContains(t, asked, `"field":"particulars.3.card"`)
 		require.NotRegexp(t, `委戊[^"]*未填写身份证号`, asked)
 		sim.SendAnswer(party, "recommend", procedure.Submit, sim.Reply{Form: candidates}).Must()
-		sim.ReadPaper(t, secretary, party, "party.vetting", typedCard, "1970年3月", "本科")
-		require.NotRegexp(t, typedCard+"|1970年3月", sim.ReadPaper(t, other, party, "party.vetting", "主甲"))
+		whole := sim.ReadPaper(t, secretary, party, "party.vetting", typedCard, "1970年3月", "本科")
+		require.NotContains(t, whole, withheldNote)
+		require.NotRegexp(t, typedCard+"|1970年3月", sim.ReadPaper(t, other, party, "party.vetting", "主甲", withheldNote))
 	})
 }
 
@@ -94,5 +101,63 @@ func TestAnEarlierElectionStoresNoIdentityNumber_AndKeepsItsExport(t *testing.T)
 
 		require.NotContains(t, string(e.W.Auditor.Get("/cases/"+e.Number).Must().Body), cardOnRoll(0))
 		require.NotEmpty(t, exportedText(t, e.Case, e.Witness, sim.Object{}))
+	})
+}
+
+func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		workers := withoutCommitteePost(e, "社甲", "社乙")
+		fileWithClerks(e, "社乙")
+		chooseCommitteeAs(e, workers[1])
+		e.To("2026-10-28")
+		e.ImportGroupedRoll()
+		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		people := ScriptedPeople(ScriptedNames...)
+		people[0]["born"] = "1969-07"
+		e.Submit("nomination", sim.Object{"people": people})
+		e.To("2026-11-03")
+		e.Do(e.Street, "vetting", "agree", nil)
+		e.To("2026-11-16")
+		e.Submit("final", ShortArrangements())
+		e.Submit("candidates_meeting", nil)
+		e.To("2026-11-22")
+		e.ClosePolls()
+		for _, station := range []string{"一站", "二站"} {
+			e.Sheet(station, 100, 100, EvenVotes(90, FiveWinners...))
+		}
+		e.W.Observe()
+		e.Do(e.Witness, "witness", "agree", nil)
+
+		checkReaders := func() {
+			require.NotContains(t, sim.ReadPaper(t, workers[1], e.Case, "election.filing", "1969年7月"), withheldNote)
+			require.NotContains(t, sim.ReadPaper(t, workers[0], e.Case, "election.filing", withheldNote), "1969年7月")
+		}
+		checkReaders()
+
+		e.HandOver()
+		e.Do(e.Street, "review", "agree", nil)
+		require.Empty(t, e.OpenStages())
+		checkReaders()
+		require.False(t, workers[1].Get("/elections/"+e.Number+"/roll/voters").OK(), "the roll is closed to her")
+	})
+}
+
+func TestTheRollsTaskWarnsOfAVoterOnTwoRolls(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		other := e.W.CommunitiesOf(e.W.StreetOf(ScriptedCommunity))[1]
+		next := *e
+		next.Director = e.W.Actor(other.Code, procedure.CommunityDirector)
+		next.Organiser = e.W.Appoint(other.Code, procedure.ElectionCommittee)
+		form := sim.Object{"community": other.Code, "term": 7, "day": "2026-11-22", "chooser": "representatives"}
+		next.File("election", form)
+		next.UntilMethod()
+		next.Method()
+		e.UntilNominationOnRoll("李明")
+		warnings := func() string { return fmt.Sprint(sim.TaskAs(next.Case, next.Organiser, "roll").Brief.Findings) }
+		require.NotContains(t, warnings(), "electorate.twice")
+
+		next.ImportRoll("李明")
+		require.Contains(t, warnings(), "electorate.twice")
+		require.NotContains(t, warnings(), "李明")
 	})
 }

@@ -36,3 +36,6 @@ export function stillRefused<T extends { path: string }>(
     return part !== "form" || field === undefined || same(sent?.[field], form[field]);
   });
 }
+
+/** Whether a finding says from which record the server completes an empty cell. It is shown in that cell. */
+export const isKnownCell = (f: Finding) => f.code === "form.known";

@@ -1,3 +1,4 @@
+import { isKnownCell } from "../../lib/findings";
 import {
   CheckCircleOutlined,
   CloseCircleOutlined,
@@ -74,7 +75,7 @@ export function CheckPanel({ check, elsewhere, above, below }: Props) {
  * A warning is never folded: the form can be sent as it is, and the warning says what that causes.
  */
 export function FindingList({ findings }: { findings: Finding[] }) {
-  const sorted = [...findings].sort((a, b) => rank(a) - rank(b));
+  const sorted = findings.filter((f) => !isKnownCell(f)).sort((a, b) => rank(a) - rank(b));
   const unfilled = sorted.filter((f) => f.code === "form.missing");
   const items = (of: Finding[]) =>
     of.map((f) => <FindingItem key={f.code + (f.field ?? "") + f.message} finding={f} />);

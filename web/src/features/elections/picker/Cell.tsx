@@ -10,13 +10,14 @@ interface Props {
   schema: FieldSchema;
   /** The names that it chooses from, in place of free text. */
   names?: string[];
+  placeholder?: string;
   value: unknown;
   onChange: (value: unknown) => void;
 }
 
 /** The input for one cell of a table in a form, chosen by the cell's schema. */
-export function Cell({ id, label, schema, names, value, onChange }: Props) {
-  const common = { id, "aria-label": label };
+export function Cell({ id, label, schema, names, placeholder, value, onChange }: Props) {
+  const common = { id, "aria-label": label, placeholder };
   const options =
     (names ?? schema.enum?.map(textOf))?.map((n) => ({ value: n, label: n })) ??
     schema.oneOf?.map((o) => ({ value: textOf(o.const), label: o.title }));

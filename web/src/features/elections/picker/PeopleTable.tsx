@@ -5,6 +5,7 @@ import type { FormWidgetProps } from "../../../app/feature";
 import { RequiredMark } from "../../../components/RequiredMark";
 import { mostTerms, rollSearch, useChoices } from "./api";
 import { Cell } from "./Cell";
+import { KnownCellsNote, sourceOf } from "./KnownCells";
 import { NameList } from "./NameList";
 import { PersonInput } from "./PersonInput";
 import { choicesOf, fitted, type Row, samePerson, slotsOf, textOf, withPerson } from "./rows";
@@ -29,7 +30,7 @@ const particulars = ["party", "hukou", "born", "education"];
 
 /** An editable table of people in a form, which shows each row's errors. */
 export function PeopleTable(props: Props) {
-  const { id, name, schema, rows, onChange, widgets, form, number, roll, fixed, rowErrors } = props;
+  const { id, name, schema, rows, onChange, widgets, form, number, roll, fixed, rowErrors, findings } = props;
   const item = schema.items ?? {};
   const slots = slotsOf(item);
   const titleOf = (key: string) => item.properties?.[key]?.title ?? key;
@@ -81,6 +82,7 @@ export function PeopleTable(props: Props) {
         id={`${id}_${i}_${key}`}
         label={`第 ${i + 1} 项的${titleOf(key)}`}
         schema={item.properties?.[key] ?? {}}
+        placeholder={sourceOf(findings, `${name}.${i}.${key}`)}
         names={choices?.filter((c) => !samePerson(c.values ?? { name: c.name }, row)).map((c) => c.name)}
         value={row[key]}
         onChange={set}
@@ -103,6 +105,7 @@ export function PeopleTable(props: Props) {
           </button>
         )}
       </p>
+      <KnownCellsNote name={name} findings={findings} />
       <table
         className={`picker-table${columns.length > 2 ? " picker-table-wide" : ""}`}
         aria-labelledby={`${id}-label`}

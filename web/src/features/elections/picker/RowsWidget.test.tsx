@@ -24,7 +24,7 @@ function paste(text: string) {
   let isPasted = false;
 
   function Form() {
-    const table = RowsWidget(props as unknown as FormWidgetProps);
+    const table = RowsWidget({ ...props, findings: [] } as unknown as FormWidgetProps);
     if (!isPasted) {
       isPasted = true;
       pasteHandlers(table)[0]?.({ preventDefault, clipboardData: { getData: () => text } });
@@ -47,4 +47,21 @@ it.each([
 it("spreads a column that fits, and leaves one line to the browser", () => {
   expect(paste("1\n2\n").onChange).toHaveBeenCalledWith([{ for: 1 }, { for: 2 }, {}]);
   expect(paste("34\n").preventDefault).not.toHaveBeenCalled();
+});
+
+it("marks the cell that another record completes, and says so above the table", () => {
+  const props = {
+    name: "particulars",
+    option: "people",
+    schema: { items: { properties: { name: { type: "string", readOnly: true }, card: { type: "string" } } } },
+    form: { people: ["甲", "乙"] },
+    rowErrors: new Map(),
+    findings: [{ level: "ok", code: "form.known", field: "particulars.1.card", message: "取自党组织选举" }],
+  };
+  const page = renderToStaticMarkup(<RowsWidget {...(props as unknown as FormWidgetProps)} />);
+
+  const [above, first, second] = page.split("<tbody>");
+  expect(above).toContain("无需填写");
+  expect(first).not.toContain("取自");
+  expect(second).toContain('placeholder="取自党组织选举"');
 });

@@ -5,6 +5,7 @@ import { RequiredMark } from "../../../components/RequiredMark";
 import { valueText } from "../../../lib/form";
 import { linesOfPaste } from "../../../lib/pastedCells";
 import { Cell } from "./Cell";
+import { KnownCellsNote, sourceOf } from "./KnownCells";
 import { faultInColumn, type Row, rowsOfNames, textOf, withPastedCounts } from "./rows";
 import "./picker.css";
 
@@ -25,7 +26,8 @@ function tabToNextCell(e: KeyboardEvent<HTMLElement>) {
  * `people`. Read-only properties are shown as text. A table without any lets the user add and remove rows. There a
  * candidate's name is text too, unless the user has added its row.
  */
-export default function RowsWidget({ id, name, schema, value, onChange, option, form, rowErrors }: FormWidgetProps) {
+export default function RowsWidget(props: FormWidgetProps) {
+  const { id, name, schema, value, onChange, option, form, rowErrors, findings } = props;
   const entered = (Array.isArray(value) ? value : []) as Row[];
   const rows = option ? rowsOfNames(form[option], entered) : entered;
   const columns = Object.entries(schema.items?.properties ?? {});
@@ -74,6 +76,7 @@ export default function RowsWidget({ id, name, schema, value, onChange, option, 
   };
   return (
     <div id={id} className="picker form-wide">
+      <KnownCellsNote name={name} findings={findings} />
       <table className="picker-table" onKeyDown={tabToNextCell}>
         <thead hidden={rows.length === 0}>
           <tr>
@@ -102,6 +105,7 @@ export default function RowsWidget({ id, name, schema, value, onChange, option, 
                       id={`${id}_${i}_${key}`}
                       label={`${textOf(row.name) || captionOf(row)}：${column.title}`}
                       schema={column}
+                      placeholder={sourceOf(findings, `${name}.${i}.${key}`)}
                       value={row[key]}
                       onChange={(v) => set(i, key, v)}
                     />

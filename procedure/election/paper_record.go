@@ -57,6 +57,9 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 		record.Term = form.Term
 	}
 
+	if record.Chairs, err = listChairs(events); err != nil {
+		return record, err
+	}
 	if record.Election, err = form.Election(record.Figures); err != nil {
 		return record, err
 	}

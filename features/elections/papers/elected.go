@@ -50,6 +50,7 @@ type handoverList struct {
 // Succession holds the placeholders of an election's outcome other than the elected people.
 type Succession struct {
 	Heading
+	Chair   string    `doc:"选举委员会主任" help:"主任的姓名；未登记选举委员会成员时为空"`
 	Body    string    `doc:"本届" help:"如：槐荫社区第 7 届居民委员会；补选时不注明届次"`
 	Term    string    `doc:"任期" help:"如：任期五年；补选时为任期至本届居民委员会任期届满为止"`
 	Street  string    `doc:"街道" help:"备案和发证的街道，使用当时的名称；备案前为社区所在街道"`
@@ -77,11 +78,12 @@ func finalResultFact(all []confirmedResult) electing.Fact {
 }
 
 // newCommittee returns the template data of the elected committee, without members whom rulings unseat. all must not be
-// empty. at selects only the names of the community and the street.
+// empty. at selects only the names of the community, the street and the election committee's chair.
 func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{
 		Succession: Succession{
 			Heading:      e.heading(at),
+			Chair:        e.Chairs.At(at),
 			Filed:        e.Filed.At,
 			Mode:         e.Election.Mode.Label(),
 			HandoverDays: e.Figures["handover"],
@@ -331,6 +333,7 @@ func sampleCommittee() NewCommittee {
 	return NewCommittee{
 		Succession: Succession{
 			Heading:      sampleHeading(),
+			Chair:        "示例-高远",
 			Body:         "示例社区第 7 届居民委员会",
 			Term:         "任期五年",
 			Street:       "示例街道办事处",

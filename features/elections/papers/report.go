@@ -22,6 +22,7 @@ type Report struct {
 	Heading
 	Title    string          `doc:"单名" help:"选举结果报告单或罢免投票结果报告单"`
 	Round    string          `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票时为空"`
+	Chair    string          `doc:"选举委员会主任" help:"确认结果时的主任姓名；未登记选举委员会成员时为空"`
 	Changed  bool            `doc:"结果有变动" help:"结果在公布后被更正或被认定无效"`
 	Day      time.Time       `doc:"投票日" help:"本次投票的日期"`
 	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或居民代表"`
@@ -136,6 +137,7 @@ func (s Source) fillReport(
 		Heading:  e.heading(a.At),
 		Title:    title,
 		Round:    round.name(),
+		Chair:    e.Chairs.At(a.At),
 		Day:      round.Day.Start(),
 		Mode:     round.Election.Mode.Label(),
 		Voters:   a.Voters,
@@ -387,6 +389,7 @@ func officeLabel(o rules.Office) string {
 func sampleReport() Report {
 	return Report{
 		Heading:  sampleHeading(),
+		Chair:    "示例-高远",
 		Title:    "选举结果报告单",
 		Day:      sampleDay(),
 		Mode:     rules.AllVoters.Label(),

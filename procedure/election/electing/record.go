@@ -47,6 +47,8 @@ type Record struct {
 	// People are everybody who was nominated, or the members whom a recall is about.
 	People  []Person
 	Proxies []Proxy
+	// Chairs are those of the election committee, if the case records its members and has clerks.
+	Chairs Chairs
 	// Representatives are the residents' representatives (居民代表) whose names were entered, if they are the ones
 	// who vote.
 	Representatives []string

@@ -102,6 +102,9 @@ func TestClerk_TakesAnElectionFromTheCommitteeToTheHandover(t *testing.T) {
 		e.Do(e.Witness, "witness", "agree", nil)
 
 		require.ElementsMatch(t, []string{"review", "handover", "leaders"}, e.OpenStages())
+		e.Paper("report", "", "选举委员会主任选甲：")
+		e.Paper("filing", "", "选举委员会主任：选甲")
+		e.Paper("handover", "", "居民选举委员会主任选甲")
 		e.HandOver()
 		e.Do(e.Street, "review", "agree", nil)
 

@@ -151,12 +151,10 @@ func newPartyCommitteeView(r electing.PartyRecord) PartyCommitteeView {
 	return v
 }
 
-// womenCell returns how many women a Party committee has, or a blank cell unless the sex of every member is known.
+// womenCell returns how many women a Party committee has, or a blank cell if no member's sex is known.
 func womenCell(r electing.PartyRecord) any {
-	if slices.ContainsFunc(r.Committee(), func(member electing.PartyCandidate) bool { return member.Sex == "" }) {
-		return ""
-	}
-	return newPartyCommitteeView(r).Women
+	unknown := slicex.Count(r.Committee(), func(member electing.PartyCandidate) bool { return member.Sex == "" })
+	return blankIfUnknown(newPartyCommitteeView(r).Women, unknown, len(r.Members))
 }
 
 // countWithoutCard returns how many members of a Party committee have no identity number on record.

@@ -24,7 +24,7 @@ func TestPartyCommittee_ShowsNoSumOfFewerThanThreeAges(t *testing.T) {
 	}
 }
 
-func TestPartyCommittee_CountsWomenOnlyIfEverySexIsKnown(t *testing.T) {
+func TestPartyCommittee_CountsWomenUnlessNoSexIsKnown(t *testing.T) {
 	t.Parallel()
 	r := electing.PartyRecord{
 		Members:  []string{"甲", "乙"},
@@ -33,8 +33,5 @@ func TestPartyCommittee_CountsWomenOnlyIfEverySexIsKnown(t *testing.T) {
 	require.Equal(t, "", womenCell(r))
 
 	r.Profiles = []electing.PartyCandidate{{Name: "甲", Sex: "女"}}
-	require.Equal(t, "", womenCell(r))
-
-	r.Profiles = append(r.Profiles, electing.PartyCandidate{Name: "乙", Sex: "男"})
 	require.Equal(t, 1, womenCell(r))
 }

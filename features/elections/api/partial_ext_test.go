@@ -46,7 +46,7 @@ func TestAPartialExportKeepsItsSheetsAndTotals_AndSaysWhatTheyCover(t *testing.T
 		require.Zero(t, book.GetActiveSheetIndex(), login)
 		require.Equal(t, isPartial, names[len(names)-1] == "查看范围", login)
 
-		for _, sheet := range []string{"构成"} {
+		for _, sheet := range []string{"构成", "街道合计"} {
 			rows := filetest.Rows(t, book, sheet)
 			total := rows[len(rows)-1]
 			require.Equal(t, "合计", total[0], login)

@@ -157,7 +157,7 @@ func (s *Service) sumByStreet(
 	return all, nil
 }
 
-// toWorksheet returns the sheet 街道合计. In a partial view it has the notice instead of sums.
+// toWorksheet returns the sheet 街道合计. In a partial view a last column says what the sums cover.
 func (t ElectionTotals) toWorksheet() table.Sheet {
 	sheet := table.Sheet{
 		Name:  "街道合计",
@@ -171,14 +171,16 @@ func (t ElectionTotals) toWorksheet() table.Sheet {
 		who := "（" + mode.Label() + "）"
 		sheet.Heads = append(sheet.Heads, "名单人数"+who, "参加投票"+who, "投票率"+who)
 	}
+
+	var note []any
 	if t.Partial != "" {
-		sheet.Rows = [][]any{{t.Partial}}
-		return sheet
+		sheet.Heads = append(sheet.Heads, "说明")
+		note = []any{partialTotalNote}
 	}
 
 	for _, s := range append(slices.Clone(t.Streets), t.Total) {
 		row := []any{s.Street, s.Elections, s.Decided, s.Open, s.Failed, s.Waiting}
-		sheet.Rows = append(sheet.Rows, append(row, s.turnoutCells()...))
+		sheet.Rows = append(sheet.Rows, slices.Concat(row, s.turnoutCells(), note))
 	}
 	return sheet
 }
@@ -191,7 +193,7 @@ var totalledModes = []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, r
 func (t *StreetTotal) turnoutCells() []any {
 	cells := []any{t.Voters, t.Took, t.Share}
 	switch {
-	case t.Waiting == t.Elections:
+	case t.Elections > 0 && t.Waiting == t.Elections:
 		cells = []any{"", "", t.Share}
 	case len(t.Turnouts) > 1:
 		cells = []any{"", "", "选举方式不同，分列于后"}

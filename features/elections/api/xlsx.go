@@ -193,19 +193,19 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 func (f CommitteeFigures) cells() []any {
 	return []any{
 		f.People, f.Women,
-		blankIfUnknown(f.Party, f.PartyOpen), f.PartyOpen,
-		blankIfUnknown(f.Both, f.BothOpen),
-		blankIfUnknown(f.Elsewhere, f.HukouOpen), f.HukouOpen,
+		blankIfUnknown(f.Party, f.PartyOpen, f.People), f.PartyOpen,
+		blankIfUnknown(f.Both, f.BothOpen, f.Committees),
+		blankIfUnknown(f.Elsewhere, f.HukouOpen, f.People), f.HukouOpen,
 		f.BothOpen,
-		blankIfUnknown(f.Cross, f.CrossOpen), f.CrossOpen,
+		blankIfUnknown(f.Cross, f.CrossOpen, f.People), f.CrossOpen,
 		f.averageCell(), f.People - f.AgeKnown,
-		blankIfUnknown(f.College, f.EducationOpen), f.EducationOpen,
+		blankIfUnknown(f.College, f.EducationOpen, f.People), f.EducationOpen,
 	}
 }
 
-// blankIfUnknown returns the cell of n people. It is blank in place of 0 while the fact is unknown of some (open).
-func blankIfUnknown(n, open int) any {
-	if n == 0 && open > 0 {
+// blankIfUnknown returns the cell of n among all people. It is blank if the fact is unknown (open) of every one.
+func blankIfUnknown(n, open, all int) any {
+	if all > 0 && open == all {
 		return ""
 	}
 	return n

@@ -13,12 +13,20 @@ import (
 
 func TestExport_HasNoZeroForWhatIsUnknownOfTheMembers(t *testing.T) {
 	t.Parallel()
-	unknown := CommitteeFigures{People: 5, Women: 2, PartyOpen: 5, BothOpen: 1, HukouOpen: 5, CrossOpen: 5}
+	unknown := CommitteeFigures{
+		Committees: 1,
+		People:     5,
+		Women:      2,
+		PartyOpen:  5,
+		BothOpen:   1,
+		HukouOpen:  5,
+		CrossOpen:  5,
+	}
 	unknown.EducationOpen = 5
 	require.NotContains(t, unknown.cells(), 0)
 
-	require.Equal(t, 0, blankIfUnknown(0, 0))
-	require.Equal(t, 2, blankIfUnknown(2, 3))
+	require.Equal(t, 0, blankIfUnknown(0, 0, 0))
+	require.Equal(t, 0, blankIfUnknown(0, 3, 5), "it is true of the two who are known")
 }
 
 func TestExport_HasNoTurnoutBeforeAStationIsCounted(t *testing.T) {

@@ -241,7 +241,11 @@ func (a audit) compareCommittees(when string, r reader, want numbers) {
 	compareRow := func(row map[string]string, path string, columns map[string]string) {
 		for heading, field := range columns {
 			cell := strconv.Itoa(want[path+field])
-			if cell == "0" && want[path+unknownOf[field]] > 0 {
+			all := want[path+"people"]
+			if field == "both" {
+				all = want[path+"committees"]
+			}
+			if all > 0 && want[path+unknownOf[field]] == all {
 				cell = ""
 			}
 			assert.Equal(a.t, cell, row[heading], "%s: %s", when, heading)

@@ -57,7 +57,7 @@ func (i Shared) findResidents(ctx context.Context, community string, names []str
 			Case:           filed.Number,
 			Title:          f.caseTitle(""),
 			Roll:           electing.IndexRoll(lines),
-			ListsEverybody: f.Mode == rules.AllVoters,
+			ListsEverybody: f.Mode == rules.AllVoters && voters > 0,
 			Nominees:       f.profiles(),
 		}, err
 	}

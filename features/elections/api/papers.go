@@ -6,6 +6,7 @@ import (
 	"gongzhi/features/elections/papers"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
 
@@ -22,9 +23,12 @@ func (s *Service) documentKinds() []document.Kind {
 		WasLastClerk: func(ctx context.Context, kase record.Case) (bool, error) {
 			return s.Cases.WasLastClerk(ctx, kase)
 		},
-		StoredForm: func(ctx context.Context, number string) ([]byte, error) { return s.Reader.CaseForm(ctx, number) },
-		Struck:     s.listStruck,
-		Rulings:    func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
+		MayReadCards: s.mayReadCards,
+		StoredForm: func(ctx context.Context, number string) ([]byte, error) {
+			return s.Reader.CaseForm(ctx, number)
+		},
+		Struck:  s.listStruck,
+		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
 	})
 }
 
@@ -35,4 +39,13 @@ func (s *Service) checkRollAccess(ctx context.Context, kase record.Case, communi
 		return errRollPersons
 	}
 	return err
+}
+
+// mayReadCards reports whether the session may read the identity numbers that were typed in a case.
+func (s *Service) mayReadCards(ctx context.Context, number string) (bool, error) {
+	values, _, err := s.Cases.ReadableForm(ctx, number)
+	if procedure.IsNotFound(err) {
+		return false, nil
+	}
+	return values[papers.ParticularsField] != nil, err
 }

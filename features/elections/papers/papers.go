@@ -43,6 +43,8 @@ type Source struct {
 	Struck func(ctx context.Context, number string) ([]electorate.Struck, error)
 	// MayReadRoll refuses a session that may not see who is on the roll of a community's case.
 	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
+	// MayReadCards reports whether the session may read the identity numbers that were typed in a case.
+	MayReadCards func(ctx context.Context, number string) (bool, error)
 	// WasLastClerk reports whether the session's user was a clerk of a case until it closed.
 	WasLastClerk func(ctx context.Context, kase record.Case) (bool, error)
 }

@@ -18,6 +18,8 @@ type knownPeople struct {
 	entered map[string]electing.Profile // by name, as far as the reader may see the form
 	roll    electing.RollIndex
 	party   *electing.PartyRecord
+	// readsPartyCards says whether the reader may see the identity numbers in the Party election itself.
+	readsPartyCards bool
 }
 
 // loadKnownPeople reads the records about the people with some names.
@@ -28,20 +30,35 @@ func (s Source) loadKnownPeople(ctx context.Context, e election, names []string)
 	if k.party, err = electing.FindPartyResult(ctx, s.Hooks, e.Community); err != nil {
 		return k, err
 	}
+	if k.party != nil {
+		if k.readsPartyCards, err = s.MayReadCards(ctx, k.party.Case); err != nil {
+			return k, err
+		}
+	}
 
 	lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, names)
 	k.roll = electing.IndexRoll(lines)
 	return k, err
 }
 
-func (k knownPeople) describe(name string, entered electing.Profile) electing.Profile {
-	return electing.DescribeResident(name, entered, k.roll, k.party).Profile
+// describe returns what the reader may know of a person. An identity number of the Party election, and the month of
+// birth that only it tells, are for those who may read it there. isCardWithheld says that one was left out.
+func (k knownPeople) describe(name string, entered electing.Profile) (p electing.Profile, isCardWithheld bool) {
+	p = electing.DescribeResident(name, entered, k.roll, k.party).Profile
+	if k.readsPartyCards {
+		return p, false
+	}
+
+	own := electing.DescribeResident(name, entered, k.roll, nil)
+	isCardWithheld = p.Card != own.Card
+	p.Card, p.Born = own.Card, own.Born
+	return p, isCardWithheld
 }
 
 // complete returns p with the particulars that the nomination has left open.
 func (k knownPeople) complete(p electing.Person) electing.Person {
 	entered := k.entered[p.Name]
-	known := k.describe(p.Name, electing.Profile{No: p.No, Party: p.Party, Born: entered.Born, Card: entered.Card})
+	known, _ := k.describe(p.Name, electing.Profile{No: p.No, Party: p.Party, Born: entered.Born, Card: entered.Card})
 	p.Party = known.Party
 	p.Sex = cmp.Or(p.Sex, known.SexLabel())
 	p.Born = cmp.Or(p.Born, electing.FormatMonth(known.Born))
@@ -58,8 +75,13 @@ func describeWithheld(columns, readers string) string {
 // committeeReaders can print every paper of a residents' election whole.
 const committeeReaders = "选举委员会、本件经办人或街道社区办"
 
-// readsWinnersBirths reports whether the user may read the roll, or was the election's clerk until it closed.
+// readsWinnersBirths reports whether the user may read the roll, or was the election's clerk until it closed. In a
+// version that does not withhold births, everybody reads them.
 func (s Source) readsWinnersBirths(ctx context.Context, e election) (bool, error) {
+	if !electing.WithholdsBirths(e.kase.Procedure) {
+		return true, nil
+	}
+
 	refusal := s.checkVoterAccess(ctx, e.kase)
 	if refusal == nil || procedure.AsError(refusal) == nil {
 		return refusal == nil, refusal

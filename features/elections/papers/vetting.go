@@ -37,8 +37,9 @@ type Vetted struct {
 	Party     string `doc:"政治面貌" help:"仅居委会选举；未登记时为空"`
 	Office    string `doc:"提名职务" help:"仅居委会选举"`
 
-	isCardTaken bool // the identity number was typed in the election of the other committee
-	isBornTaken bool // the month of birth may come from the roll
+	isCardTaken    bool // the identity number was typed in the election of the other committee
+	isCardWithheld bool // that election has the number, but the reader may not see it there
+	isBornTaken    bool // the month of birth may come from the roll
 }
 
 // PartyVetting is the form of a Party election.
@@ -74,28 +75,34 @@ func newCommitteeVetting(rows ...Vetted) Vetting {
 	return Vetting{Who: "被提名人", PartyHead: "政治面貌", PostHead: "提名职务", Candidates: rows}
 }
 
-// particularsField is the private field with the identity numbers, in the elections of both committees.
-const particularsField = "particulars"
+// ParticularsField is the private field with the identity numbers, in the elections of both committees.
+const ParticularsField = "particulars"
 
 // readsParticulars reports whether an election keeps identity numbers in a private field, and the reader may see it.
 func readsParticulars(c document.Case) bool {
 	private, _ := c.Procedure.Private() // a layout that cannot be read has none
-	return private[particularsField] != nil && !slices.Contains(c.Hidden, particularsField)
+	return private[ParticularsField] != nil && !slices.Contains(c.Hidden, ParticularsField)
 }
 
 // noteWithheld adds the note of describeWithheld to the form, if the private field is hidden from the reader.
 func (v *Vetting) noteWithheld(c document.Case, columns, readers string) {
-	if slices.Contains(c.Hidden, particularsField) {
+	if slices.Contains(c.Hidden, ParticularsField) {
 		v.Remarks = append(v.Remarks, describeWithheld(columns, readers))
 	}
 }
 
-// noteSources says on the form whose identity numbers come from the other election. If a month of birth may come from
+// noteSources says on the form whose identity numbers are in the other election. If a month of birth may come from
 // the roll of the case rollOf, it logs a reading of that roll.
 func (s Source) noteSources(ctx context.Context, v *Vetting, rollOf record.Case) error {
 	names := slicex.FilterMap(v.Candidates, func(row Vetted) (string, bool) { return row.Name, row.isCardTaken })
 	if len(names) > 0 {
 		v.Remarks = append(v.Remarks, strings.Join(names, "、")+"的身份证号取自两委中另一项选举的登记，请核对。")
+	}
+
+	names = slicex.FilterMap(v.Candidates, func(row Vetted) (string, bool) { return row.Name, row.isCardWithheld })
+	if len(names) > 0 {
+		const how = "的身份证号登记在两委中另一项选举中，仅在该办件中有权查看的人员打印时显示，也可手工填写。"
+		v.Remarks = append(v.Remarks, strings.Join(names, "、")+how)
 	}
 
 	if !slices.ContainsFunc(v.Candidates, func(row Vetted) bool { return row.isBornTaken }) {
@@ -131,9 +138,23 @@ func (s Source) loadPartyVetting(ctx context.Context, e partyElection) (v Vettin
 		}
 	}
 
+	readsCards := false
+	if known.Case != "" {
+		if readsCards, err = s.MayReadCards(ctx, known.Case); err != nil {
+			return v, err
+		}
+	}
+
 	v = newPartyVetting()
 	for _, c := range e.Profiles {
-		row := newVetted(c.Name, electing.Profile{Card: c.Card}, known.DescribePartyCandidate(c))
+		p := known.DescribePartyCandidate(c)
+		isCardWithheld := !readsCards && c.Card == "" && p.Card != ""
+		if isCardWithheld {
+			p.Card, p.Born = "", known.WithoutCards().DescribePartyCandidate(c).Born
+		}
+
+		row := newVetted(c.Name, electing.Profile{Card: c.Card}, p)
+		row.isCardWithheld = isCardWithheld
 		row.Joined, row.Post = c.Joined, c.Post
 		v.Candidates = append(v.Candidates, row)
 	}
@@ -176,12 +197,13 @@ func (s Source) loadCommitteeVetting(ctx context.Context, e election) (v Vetting
 	for _, contest := range e.Election.Contests {
 		for _, name := range contest.Candidates {
 			entered := known.entered[name]
-			p := known.describe(name, entered)
+			p, isCardWithheld := known.describe(name, entered)
 			if !readsParticulars(e.kase) {
 				p.Card = "" // the Party election may have told it
 			}
 
 			row := newVetted(name, entered, p)
+			row.isCardWithheld = isCardWithheld
 			row.Party, row.Office = partyLabels[p.Party], contest.Office.Label()
 			v.Candidates = append(v.Candidates, row)
 		}

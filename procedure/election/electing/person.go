@@ -133,6 +133,16 @@ func (r Residents) DescribePartyCandidate(c PartyCandidate) Profile {
 	return own.completedBy(meant[0].Profile)
 }
 
+// WithoutCards returns r without the nominees' identity numbers.
+func (r Residents) WithoutCards() Residents {
+	r.Nominees = maps.Clone(r.Nominees)
+	for name, p := range r.Nominees {
+		p.Card = ""
+		r.Nominees[name] = p
+	}
+	return r
+}
+
 // listBearers returns the nominees and the other voters who have a name, with any remark or none.
 func (r Residents) listBearers(name string) (bearers []Resident) {
 	bare := identity.BareName(name)

@@ -205,6 +205,21 @@ func TestClerk_TheStreetHasTheWorkUntilItNamesOne(t *testing.T) {
 	})
 }
 
+func TestClerk_TheNominationWarnsHerBeforeSheLeaves(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		clerk := withoutCommitteePost(e, "委甲")[0]
+		fileWithClerks(e)
+		chooseCommitteeAs(e, clerk)
+		e.To("2026-10-28")
+		e.ImportGroupedRoll()
+		e.Submit("roll", sim.Object{"voters": ShortVoters})
+
+		form := sim.WholeForm(e.Case, sim.Object{"people": ScriptedPeople(ScriptedNames...)})
+		check := clerk.Post("/tasks/"+e.OpenTask("nomination").ID+"/check", sim.Object{"form": form}).Must()
+		sim.RequireWords(t, string(check.Body), "clerk.party", "提交后不再担任本件经办人")
+	})
+}
+
 func TestClerk_HerRightsEndWhenSheIsNominated(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		workers := withoutCommitteePost(e, "委甲", "社乙")

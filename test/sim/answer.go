@@ -85,6 +85,11 @@ func (w *World) WhoMayAnswer(h procedure.Holder) (out []*Actor) {
 			out = append(out, a)
 		}
 	}
+	for _, a := range w.assistants { // a community's only worker becomes the clerk of its elections by default
+		if a.User == h.User && !slices.Contains(out, a) {
+			out = append(out, a)
+		}
+	}
 	for _, d := range w.Deputies {
 		if !w.Calm && w.holdsInPerson(d.Of, h) && slices.Contains(w.Actors, d.Deputy) {
 			out = append(out, d.Deputy)

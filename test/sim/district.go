@@ -309,7 +309,9 @@ func (w *World) Dismiss(a *Actor) {
 	for _, id := range w.proposals(before...) {
 		w.approve(id)
 	}
-	w.Actors = slices.DeleteFunc(w.Actors, func(o *Actor) bool { return o == a })
+	isLeaver := func(o *Actor) bool { return o == a }
+	w.Actors = slices.DeleteFunc(w.Actors, isLeaver)
+	w.assistants = slices.DeleteFunc(w.assistants, isLeaver)
 }
 
 // CommunitiesOf are the communities of a street.

@@ -19,7 +19,7 @@ func (e *electionRun) openAdditions() {
 			continue
 		}
 		e.additions[a.stage]++
-		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee), sim.Object{"action": "amend", "stage": a.stage})
+		e.Act(e.organiser(), sim.Object{"action": "amend", "stage": a.stage})
 	}
 }
 

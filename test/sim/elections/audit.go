@@ -460,6 +460,8 @@ func (a *electionAudit) checkMobileBox(s electionStation, text string) {
 	if s.Mobile == 0 && len(s.Voters) == 0 {
 		return
 	}
+
+	text, _, _ = strings.Cut(text, "选举委员会主任：") // who signs the notice may be one of the voters
 	for _, word := range append(slices.Clone(s.Voters), s.Name+"："+s.Place) {
 		if strings.Contains(text, plainName(word)) {
 			a.failf("mobile.listed", "the notice of the polling places says %s: %s", word, text)

@@ -35,7 +35,8 @@ func fileByElection(w *sim.World) {
 
 	filer := m.filer(w)
 	form := sim.Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))}
-	chooseElectionVersion(w, form)
+	chooseVersionUpTo(w, form, latestMidterm)
+	drawClerks(w, form, m.code)
 	_, r := w.File(filer, "by-election", form)
 	r.Must()
 }

@@ -33,10 +33,11 @@ func fileElection(w *sim.World, community string) {
 		"chooser":   sim.Pick(w, []string{"assembly", "representatives"}),
 	}
 
-	chooseElectionVersion(w, form)
-	if w.Seed%3 == 1 {
+	chooseVersionUpTo(w, form, latestElection)
+	if w.Seed%3 == 1 && !playsLatest(w) {
 		form["version"] = 3
 	}
+	drawClerks(w, form, community)
 	street := w.Actor(w.StreetOf(community), procedure.StreetOffice)
 
 	_, r := w.File(street, "election", form)
@@ -191,8 +192,7 @@ func (e *electionRun) step() {
 		e.movedFrom = calendar.Date{}
 	}
 	if e.Waiting("next_ballot") != nil && !e.At("move_next") && (e.scenario.Take("move_next") || e.W.Upset(5)) {
-		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee),
-			sim.Object{"action": "amend", "stage": "move_next"})
+		e.Act(e.organiser(), sim.Object{"action": "amend", "stage": "move_next"})
 	}
 }
 

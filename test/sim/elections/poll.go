@@ -165,6 +165,7 @@ func (p *paperPoll) enter(ballotNumber int, station string, paper pollSheet) *si
 	street := w.StreetOf(p.community.code)
 
 	people := slices.Concat(
+		activeClerks(p.Case, p.community.code),
 		w.Holders(p.community.code, procedure.ElectionCommittee),
 		w.Holders(p.community.code, procedure.Witness),
 		w.Holders(street, procedure.StreetOffice),

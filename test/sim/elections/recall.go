@@ -49,7 +49,8 @@ func fileRecall(w *sim.World) {
 		"fresh":     "此后又有新的事实。",
 	}
 
-	chooseElectionVersion(w, form)
+	chooseVersionUpTo(w, form, latestMidterm)
+	drawClerks(w, form, m.code)
 	if w.Upset(25) { // too few have signed, or the whole is understated
 		typed := sim.Pick(w, []int{all, max(all/w.Between(2, 6), 1)})
 		form["all"], form["signed"] = typed, minSignatures(by, typed)-w.Between(0, 1)

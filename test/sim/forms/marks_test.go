@@ -57,14 +57,35 @@ func TestMarks_AgreeWithRefusals(t *testing.T) {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
 			audit := markAudit{t: t, model: m, compared: map[string]bool{}}
-			sim.PlayScript(t, sim.QuickSeed(m), m, func(w *sim.World) {
-				w.BeforeWrite = audit.beforeWrite
-				m.File(w)
-				w.Observe()
-				w.PlayOut()
-				audit.compareCorrections()
-			})
+			audit.play(sim.QuickSeed(m))
 			requireMarksFile(t, m.Name, slices.Collect(maps.Keys(audit.compared)))
+		})
+	}
+}
+
+// additionSeeds are seeds in which a model files its latest version and makes every addition. Its quick seed files an
+// earlier version, which has none.
+var additionSeeds = map[string]uint64{"election": 3, "by-election": 4}
+
+func listAdditionForms(model string) []string {
+	return []string{model + "/more_nominees", model + "/change_place", model + "/more_proxies"}
+}
+
+// TestMarks_OfAdditionsAgreeWithRefusals makes the same comparison for the additions to an election.
+func TestMarks_OfAdditionsAgreeWithRefusals(t *testing.T) {
+	t.Parallel()
+	for name, seed := range additionSeeds {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m, forms := sim.ModelNamed(name), listAdditionForms(name)
+			audit := markAudit{
+				t:        t,
+				model:    m,
+				only:     forms,
+				compared: map[string]bool{},
+			}
+			audit.play(seed)
+			require.ElementsMatch(t, forms, slices.Collect(maps.Keys(audit.compared)))
 		})
 	}
 }
@@ -76,6 +97,9 @@ func TestMarks_NoFormIsLeftOut(t *testing.T) {
 	for _, m := range sim.Models() {
 		text, _ := os.ReadFile(marksFile(m.Name)) // a model without a file is not played
 		compared = append(compared, strings.Split(string(text), "\n")...)
+	}
+	for name := range additionSeeds {
+		compared = append(compared, listAdditionForms(name)...)
 	}
 
 	require.Subset(t, compared, slices.Collect(maps.Keys(markedTogether)))
@@ -112,9 +136,21 @@ func requireMarksFile(t *testing.T, name string, lines []string) {
 type markAudit struct {
 	t        *testing.T
 	model    sim.Model
+	only     []string        // the forms to compare; nil: all
 	compared map[string]bool // "purchase/filing", "purchase/need", "purchase/correction/budget"
 	typist   *sim.Client     // has sent the last form that was compared
 	number   string          // of its case; empty: the case that it has filed
+}
+
+// play plays one round of the model, and compares the forms that it sends.
+func (a *markAudit) play(seed uint64) {
+	sim.PlayScript(a.t, seed, a.model, func(w *sim.World) {
+		w.BeforeWrite = a.beforeWrite
+		a.model.File(w)
+		w.Observe()
+		w.PlayOut()
+		a.compareCorrections()
+	})
 }
 
 func (a *markAudit) disagree(form sentForm, format string, args ...any) {
@@ -191,7 +227,8 @@ func (a *markAudit) beforeWrite(c *sim.Client, path string, body any) {
 		}
 		checkPath = "/tasks/" + task[1] + "/check"
 	}
-	if len(form.fields) == 0 || a.compared[form.name] || a.isOfAnotherModel(form) {
+	isLeftOut := a.only != nil && !slices.Contains(a.only, form.name)
+	if len(form.fields) == 0 || isLeftOut || a.compared[form.name] || a.isOfAnotherModel(form) {
 		return
 	}
 
@@ -222,7 +259,7 @@ func typedFields(c *sim.Case, name string, agrees bool) []string {
 // compareCorrections compares the fields that the typist of the last form may correct, now that the form has been sent.
 func (a *markAudit) compareCorrections() {
 	by := a.typist
-	if by == nil || len(by.W.Cases) == 0 {
+	if by == nil || a.only != nil || len(by.W.Cases) == 0 {
 		return
 	}
 	a.typist = nil

@@ -27,18 +27,20 @@ func meetsPassed(due *time.Time, day calendar.Date, entered time.Time) bool {
 }
 
 // addRecordedDay gives c, an answer to t that names no day, the day that a feature has on record for the work
-// (Blocker.DoneOn), if that day meets a deadline that has passed.
+// (Blocker.DoneOn), if that day meets a deadline that has passed, or with Blocker.AlwaysDated.
 func (s *Service) addRecordedDay(ctx context.Context, loaded Loaded, t record.Task, c *procedure.Command) error {
-	doneOn, earliest := loaded.blockers[t.ID][c.Answer].DoneOn, loaded.earliestDayOfTask(t, c.Answer)
-	if doneOn.IsZero() || earliest.IsZero() {
+	recorded, earliest := loaded.blockers[t.ID][c.Answer], loaded.earliestDayOfTask(t, c.Answer)
+	if recorded.DoneOn.IsZero() || earliest.IsZero() {
 		return nil
 	}
 
-	day := calendar.Later(doneOn, earliest)
-	if !meetsPassedDeadline(t, day, loaded.now) {
+	day := calendar.Later(recorded.DoneOn, earliest)
+	isBackfilled := meetsPassedDeadline(t, day, loaded.now)
+	isDated := isBackfilled || (recorded.AlwaysDated && day.Before(calendar.DateOf(loaded.now)))
+	if !isDated {
 		return nil
 	}
-	c.Happened = &procedure.Happened{Day: day, Backfilled: true}
+	c.Happened = &procedure.Happened{Day: day, Backfilled: isBackfilled}
 	return s.addBackfillCopy(ctx, loaded, t, c.Actor, c)
 }
 

@@ -88,6 +88,8 @@ type Blocker struct {
 	Covers []string
 	// DoneOn is the day on which the work was done according to those records, or zero. See Service.addRecordedDay.
 	DoneOn calendar.Date
+	// AlwaysDated gives an answer the day DoneOn also if that day meets no deadline that has passed.
+	AlwaysDated bool
 	// ByHand keeps the system from giving the answer, although the stage has EndsWhenReady.
 	ByHand bool
 }

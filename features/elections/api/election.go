@@ -188,6 +188,12 @@ func (s *Service) electionBlockers(
 				Why:   procedure.Conflictf(reason.Code, "%s", reason.Why),
 				First: first,
 			}
+		} else if option.Requires == electing.OnSheets {
+			day, err := s.findDayOfCount(ctx, t)
+			if err != nil {
+				return nil, err
+			}
+			blocked[option.Answer] = cases.Blocker{DoneOn: day, AlwaysDated: true}
 		}
 	}
 

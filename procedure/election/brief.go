@@ -256,7 +256,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		b.Findings.Warn("election.organiser", "", "%s，未登记补推人员。", tooFew)
 	}
 	if s.HasEntered(Meeting.Name) && !s.met {
-		b.Findings.Warn("election.no_meeting", "", "候选人见面会未登记。请向选举委员会核实是否举行。")
+		b.Findings.Warn("election.no_meeting", "", "候选人见面会未登记。请向选举委员会核实是否举行。%s", f.adviseOnLateMeeting())
 	}
 
 	if last := s.LastCount().Tally; last != nil {

@@ -556,7 +556,7 @@ func declareToday() procedure.Procedure {
 			Preselection, Final, StandDown, Renomination, Revetting, Place, Proxies, Meeting, MoveDay, AddStation,
 			Count, SuspendPoll, PollRuling, VoidBox, Repoll, RevokeBox, Witnessing, Arrange, MoveNext, NewDay,
 			EarlyLeave, LateLeave, Disqualify, CorrectRoll, AddMobileVoters, ChangeOrganisers, Merged, WriteInVetting,
-			MoreNominees, ChangePlace, MoreProxies,
+			MoreNominees, ChangePlace, MoreProxies, LateMeeting,
 			Review, Bar, Appointment, Handover, Leaders,
 		},
 		NoAddedSigners: true,

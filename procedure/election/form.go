@@ -63,6 +63,9 @@ type Form struct {
 	Staff    []Staffer `json:"staff,omitempty"`
 	Proxies  []Proxy   `json:"proxies,omitempty"`
 
+	// MetOn is the day of the candidates' meeting, if LateMeeting has recorded it.
+	MetOn calendar.Date `json:"met_on,omitzero"`
+
 	Incidents
 
 	Next   calendar.Date `json:"next,omitzero"`    // the day of a further ballot

@@ -110,7 +110,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		graph.Wait(WaitNextBallot, "等待再次投票").Exception().Then(Count.Name).If("无法如期举行", Arrange.Name),
 		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll,
 			AddMobileVoters),
-		graph.Optional(MoreNominees, ChangePlace, MoreProxies),
+		graph.Optional(MoreNominees, ChangePlace, MoreProxies, LateMeeting),
 		graph.Optional(IncidentStages()...),
 		graph.Optional(Merged),
 

@@ -260,6 +260,8 @@ func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
 	isSettled := h.heard || (today.After(decision.Day) && !h.IsUnfinished(Objections.Name))
 	for i, s := range plan.Steps {
 		switch {
+		case s.Key == Meeting.Name && !f.MetOn.IsZero():
+			plan.Steps[i].Done = new(true)
 		case s.Key == Nominees.Name && !f.Has(NomineesByTask):
 			plan.Steps[i].Stage, plan.Steps[i].Done = Vetting.Name, new(s.Chosen)
 		case f.Has(ObjectionsByTask):

@@ -106,6 +106,11 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 		womenChosen = ""
 	}
 
+	met := on(Meeting)
+	if !form.MetOn.IsZero() {
+		met = form.MetOn.String()
+	}
+
 	place, proxies := Final, Final
 	if form.Has(ArrangementsByTask) {
 		place, proxies = Place, Proxies
@@ -141,7 +146,7 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 		{Title: "正式候选人（人）", Value: after(Final, int64(len(form.People)))},
 		{Title: "其中妇女", Value: after(Final, women)},
 		{Title: "其中党员（已登记的）", Value: after(Final, party)},
-		{Title: "候选人见面会", Value: on(Meeting)},
+		{Title: "候选人见面会", Value: met},
 		{Title: "投票站（个）", Value: after(place, int64(len(form.Stations))-mobile)},
 		{Title: "流动票箱（个）", Value: after(place, mobile)},
 		{Title: "委托投票（人）", Value: after(proxies, int64(len(form.Proxies)))},

@@ -135,7 +135,8 @@ var rulesByStage = map[string]stageRules{
 		alone:   (*checker).checkPollingPlaces,
 		consult: (*checker).checkStationVoters,
 	},
-	Proxies.Name: {list: "proxies", alone: (*checker).checkProxies, consult: (*checker).checkMobileProxies},
+	Proxies.Name:     {list: "proxies", alone: (*checker).checkProxies, consult: (*checker).checkMobileProxies},
+	LateMeeting.Name: {alone: (*checker).checkLateMeeting},
 	AddMobileVoters.Name: {
 		checks:  []historyCheck{(*checker).checkOnlyBoxesGrow},
 		consult: (*checker).checkStationVoters,

@@ -219,6 +219,13 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 		return
 	}
 
+	if left.Stage == LateMeeting.Name {
+		s.met = true
+		s.milestones = append(s.milestones,
+			reachedMilestone{stage: Meeting.Name, on: s.recorded.MetOn, electionDay: s.recorded.Day})
+		return
+	}
+
 	s.met = s.met || left.Stage == Meeting.Name
 	s.called = s.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
 	if left.Stage == Vetting.Name || left.Stage == Revetting.Name {

@@ -54,7 +54,7 @@ const (
 	// NoClerk: the street names no clerk, and the election committee's tasks wait for the post of its chair.
 	NoClerk procedure.Difference = "no clerk"
 	// AdditionsByTask: Nomination, Place and Proxies stay open as optional tasks until their last days. MoreNominees,
-	// ChangePlace and MoreProxies are not offered.
+	// ChangePlace, MoreProxies and LateMeeting are not offered, and Meeting is due on its planned day.
 	AdditionsByTask procedure.Difference = "additions by task"
 	// RollCorrectionNeedsOpinion: a correction of the roll is published only with an opinion, even if the record says
 	// what has changed.

@@ -41,7 +41,19 @@ func additionScripts(set wt.ScriptSet) []wt.Script {
 
 	arranged = arranged.WithFacts("2026-11-17 11:00", map[string]any{"proxies": 2})
 	today := map[string]any{procedure.VersionField: 4}
-	return []wt.Script{nominated.WithFacts("", today), arranged.WithFacts("", today), byElectionWithAdditions(set)}
+	met := plain.Branch("election-v4-late-meeting", "2026-11-18", procedure.Terminated,
+		wt.Refused("amend.closed", opens("2026-11-21 09:00", election.LateMeeting)),
+		wt.Passes("2026-11-22 01:00"),
+		opens("2026-11-22 09:00", election.LateMeeting),
+		brings("2026-11-22 10:00", election.LateMeeting.Name, organiser, filled),
+		wt.Terminates("2026-11-22 11:00"))
+
+	return []wt.Script{
+		nominated.WithFacts("", today),
+		arranged.WithFacts("", today),
+		met.WithFacts("", today),
+		byElectionWithAdditions(set),
+	}
 }
 
 // byElectionWithAdditions returns a by-election by all voters that takes each kind of addition.

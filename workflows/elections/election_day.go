@@ -2,6 +2,7 @@ package elections
 
 import (
 	"cmp"
+	"maps"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -34,7 +35,12 @@ func (c electionCase) applyNewDay() {
 // redatePlanned moves each open task with a fixed due day to its stage's day in the election plan, unless
 // that day has passed.
 func (c electionCase) redatePlanned() {
-	unplanned := c.renominationDays()
+	unplanned := map[string]calendar.Date{}
+	maps.Copy(unplanned, c.renominationDays())
+	if !c.facts.Has(election.LateMeeting.AbsentIn) {
+		unplanned[election.Meeting.Name] = c.facts.Day
+	}
+
 	due := func(stage string) calendar.Date { return cmp.Or(unplanned[stage], c.facts.Due(stage)) }
 	c.Deadlines().RedateFixedTasks("按新的选举日重排", due)
 }
@@ -72,10 +78,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 
 	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
 		work = append([]func(caserun.Case){
-			func(lane caserun.Case) {
-				c.doubts.noMeeting = c.onLane(lane).decideByPlan(election.Meeting,
-					caserun.Until(polls)) == procedure.NoAnswer
-			},
+			func(lane caserun.Case) { c.onLane(lane).askForMeeting(polls) },
 		}, work...)
 	}
 
@@ -94,6 +97,16 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 		return c.awaitPoll(election.WaitPolling, &c.facts.Day)
 	}
 	return inTime
+}
+
+// askForMeeting keeps the task of the candidates' meeting open until polls is true. No law sets the meeting's day, so
+// the task has until election day. In earlier versions it is due on its planned day, and cannot be made up for.
+func (c electionCase) askForMeeting(polls func() bool) {
+	if c.facts.Has(election.LateMeeting.AbsentIn) {
+		c.doubts.noMeeting = c.decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
+		return
+	}
+	c.Decide(election.Meeting, caserun.DueOn(c.facts.Day), caserun.Until(polls))
 }
 
 // publishArrangements has the polling places and the proxies entered and published, and keeps both open until their

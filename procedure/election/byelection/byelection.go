@@ -58,7 +58,7 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 		election.Count, election.SuspendPoll, election.PollRuling, election.VoidBox, election.Repoll,
 		election.RevokeBox, election.Witnessing, election.Arrange, election.MoveNext, election.NewDay,
 		election.EarlyLeave, election.LateLeave, election.Disqualify, election.CorrectRoll, election.AddMobileVoters,
-		election.MoreNominees, election.ChangePlace, election.MoreProxies,
+		election.MoreNominees, election.ChangePlace, election.MoreProxies, election.LateMeeting,
 		election.Merged, election.WriteInVetting, election.Review, election.Bar,
 	} {
 		s, _ = shared.Stage(s.Name)

@@ -127,7 +127,7 @@ func (f Form) briefOfVetting() procedure.Brief {
 
 // warnOfPartyExcess gives the warning of findPartyExcess to whoever types the nominations.
 func (ch *checker) warnOfPartyExcess(*history) {
-	if !ch.form.Has(NoParticulars) {
+	if !ch.form.Has(PartyExcessOnlyAtVetting) {
 		ch.Findings = append(ch.Findings, ch.form.findPartyExcess("people")...)
 	}
 }

@@ -65,6 +65,8 @@ const (
 	WaitForChair procedure.Difference = "wait for the chair"
 	// NoParticulars: the nominees' identity numbers are neither asked nor stored.
 	NoParticulars procedure.Difference = "no particulars"
+	// PartyExcessOnlyAtVetting: only the street is warned that the Party organisation has nominated too many.
+	PartyExcessOnlyAtVetting procedure.Difference = "party excess only at vetting"
 	// OpenBirths: whoever sees the case reads a typed month of birth, and the filing form prints that of the roll.
 	OpenBirths procedure.Difference = "open births"
 )
@@ -80,6 +82,7 @@ var versions = procedure.Versions{
 	{
 		NoClerk, WaitForChair,
 		AdditionsByTask, RollCorrectionNeedsOpinion, RepresentativesMayRepeat, NoParticulars, OpenBirths,
+		PartyExcessOnlyAtVetting,
 	},
 }
 

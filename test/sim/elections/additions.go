@@ -23,6 +23,22 @@ func (e *electionRun) openAdditions() {
 	}
 }
 
+// openLateMeeting opens the amendment that records the candidates' meeting, while the street reviews the result.
+// Like an addition, it is abandoned first, and then made.
+func (e *electionRun) openLateMeeting() {
+	const stage = "late_meeting"
+	if e.additions[stage] == 2 || !e.At("review") || e.At(stage) {
+		return
+	}
+	e.additions[stage]++
+	e.Act(e.organiser(), sim.Object{"action": "amend", "stage": stage})
+}
+
+// dateLateMeeting enters the day before the election as that of the candidates' meeting.
+func (e *electionRun) dateLateMeeting(t *sim.Turn) {
+	t.Form["met_on"] = e.form().Day.AddDays(-1).String()
+}
+
 // adding returns the function that answers an addition with what fill enters.
 func (e *electionRun) adding(fill func(*sim.Turn)) func(*sim.Turn) {
 	return func(t *sim.Turn) {

@@ -174,6 +174,7 @@ func (e *electionRun) step() {
 	e.openStandDown()
 	e.openMobileAddition()
 	e.openAdditions()
+	e.openLateMeeting()
 	e.waiveVettingLimit()
 	if e.W.Model.Mixed && e.At("review") && e.scenario.Take("reopened sheets") {
 		e.poll.reopenSheets()
@@ -232,6 +233,7 @@ func (e *electionRun) answer(turn *sim.Turn) {
 		"more_nominees":     e.adding(e.addNominee),
 		"change_place":      e.adding(e.place),
 		"more_proxies":      e.adding(e.proxies),
+		"late_meeting":      e.adding(e.dateLateMeeting),
 		stageAddMobile:      e.addMobileVoter,
 	}[turn.Task.Stage]
 

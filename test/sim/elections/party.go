@@ -233,6 +233,7 @@ func (p *partyRun) meet(turn *sim.Turn) {
 		return
 	}
 
+	turn.Doubtful = turn.Doubtful || turn.Answer == "no_quorum" // drawn by mistake, it is refused if enough have come
 	form.Issued, form.Returned = form.Present, form.Present
 	if world.Upset(10) {
 		form.Returned += sim.Pick(world, []int{-1, 1})

@@ -65,7 +65,7 @@ func TestMarks_AgreeWithRefusals(t *testing.T) {
 
 // additionSeeds are seeds in which a model files its latest version and makes every addition. Its quick seed files an
 // earlier version, which has none.
-var additionSeeds = map[string]uint64{"election": 3, "by-election": 4}
+var additionSeeds = map[string]uint64{"election": 3, "by-election": 3}
 
 func listAdditionForms(model string) []string {
 	return []string{model + "/more_nominees", model + "/change_place", model + "/more_proxies"}

@@ -16,7 +16,7 @@ import (
 // This file makes the form's number of voters that of the people who may vote: see electing.Base.
 
 // codeBase marks a remark on who is counted, which concerns only the person who publishes the number.
-const codeBase = "election.base"
+const codeBase = "election.representatives"
 
 func (f Form) base() electing.Base {
 	return electing.Base{

@@ -29,8 +29,8 @@ func TestRoll_ListedRepresentativesAreTheVoters(t *testing.T) {
 
 	c.importRoll("")
 	assert.EqualValues(t, 2, c.check(Roll, byRepresentatives(8, "主甲 主乙")).Derived["voters"])
-	c.expect(Roll, byRepresentatives(8, "主甲 代乙"), "warn election.base representatives 居民代表代乙不在选民名单上")
-	c.expect(Roll, byRepresentatives(8, ""), "warn election.base representatives 导入的 8 人均按居民代表计算")
+	c.expect(Roll, byRepresentatives(8, "主甲 代乙"), "warn election.representatives representatives 居民代表代乙不在选民名单上")
+	c.expect(Roll, byRepresentatives(8, ""), "warn election.representatives representatives 导入的 8 人均按居民代表计算")
 	c.expect(Roll, byRepresentatives(8, "一 二 三 四 五 六 七 八 九"),
 		"block election.voters representatives 导入的名单只有 8 人")
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/features/elections/papers"
+	"gongzhi/internal/access"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -41,11 +42,20 @@ func (s *Service) checkRollAccess(ctx context.Context, kase record.Case, communi
 	return err
 }
 
-// mayReadCards reports whether the session may read the identity numbers that were typed in a case.
+// mayReadCards reports whether the session may read the identity numbers that were typed in a case. The last
+// clerk of a closed case may, so that she need not type them again in the other committee's election.
 func (s *Service) mayReadCards(ctx context.Context, number string) (bool, error) {
 	values, _, err := s.Cases.ReadableForm(ctx, number)
 	if procedure.IsNotFound(err) {
 		return false, nil
 	}
-	return values[papers.ParticularsField] != nil, err
+	if err != nil || values[papers.ParticularsField] != nil {
+		return err == nil, err
+	}
+
+	kase, err := s.Reader.Case(ctx, access.From(ctx).Scope, number)
+	if err != nil {
+		return false, err
+	}
+	return s.Cases.WasLastClerk(ctx, kase)
 }

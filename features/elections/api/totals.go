@@ -188,15 +188,12 @@ func (t ElectionTotals) toWorksheet() table.Sheet {
 // totalledModes are the ways of electing, in the order of their columns.
 var totalledModes = []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 
-// turnoutCells returns the common turnout, and then that of each way of electing. Residents, households and
-// representatives cannot be added up, so elections of several ways have no common turnout.
+// turnoutCells returns the sums over all ways of electing, which released clients read, and then the turnout of
+// each way.
 func (t *StreetTotal) turnoutCells() []any {
 	cells := []any{t.Voters, t.Took, t.Share}
-	switch {
-	case t.Elections > 0 && t.Waiting == t.Elections:
+	if t.Elections > 0 && t.Waiting == t.Elections {
 		cells = []any{"", "", t.Share}
-	case len(t.Turnouts) > 1:
-		cells = []any{"", "", "选举方式不同，分列于后"}
 	}
 
 	for _, mode := range totalledModes {

@@ -47,7 +47,7 @@ func TestExport_HasNoTurnoutForAStreetWithoutAResult(t *testing.T) {
 	require.NotContains(t, totals.toWorksheet().Rows[0], int64(0))
 }
 
-func TestExport_DoesNotAddRepresentativesToVoters(t *testing.T) {
+func TestExport_HasATurnoutForEachWayOfElecting(t *testing.T) {
 	t.Parallel()
 	total := StreetTotal{Elections: 3}
 	total.addTurnout(rules.ResidentReps, 40, 30)
@@ -56,6 +56,6 @@ func TestExport_DoesNotAddRepresentativesToVoters(t *testing.T) {
 	total.addTurnout(rules.AllVoters, 600, 500)
 	total.addTurnout(rules.AllVoters, 400, 300)
 	cells := total.turnoutCells()
-	require.Equal(t, []any{"", ""}, cells[:2])
+	require.EqualValues(t, 1040, cells[0], "the released column keeps its sum")
 	require.Equal(t, []any{int64(1000), int64(800), "80.00%", "", "", "", int64(40), int64(30), "75.00%"}, cells[3:])
 }

@@ -56,15 +56,32 @@ func TestAPartyCandidatesNumberIsPrintedOnlyForThoseWhoReadItThere(t *testing.T)
 	})
 }
 
+func TestTheClerkOfAClosedPartyElectionPrintsTheNumbersThatSheTyped(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		const card = "990101198811200020"
+		clerk := withoutCommitteePost(e, "社甲")[0]
+		fileWithClerks(e, "社甲")
+		chooseCommitteeAs(e, clerk)
+		party := electPartySecretary(e, "委戊", card, clerk.User)
+		require.False(t, party.Case.State.Open())
+		publishRollWithCards(e)
+		people := ScriptedPeople(ScriptedNames...)
+		people[len(people)-1]["party"] = "member"
+		e.Submit("nomination", sim.Object{"people": people})
+
+		sim.ReadPaper(t, clerk, e.Case, "election.vetting", "委戊 | 女 | 1988年11月 | "+card)
+	})
+}
+
 // electPartySecretary plays a Party election of the scripted community until its result is approved.
-func electPartySecretary(e *ScriptedElection, name, card string) {
+func electPartySecretary(e *ScriptedElection, name, card string, clerks ...string) *sim.Case {
 	secretary := e.W.Appoint(ScriptedCommunity, procedure.PartySecretary)
-	c := sim.MustFile(secretary, "party", sim.Object{"version": 2, "term": 5, "day": "2026-10-16", "seats": 3})
+	c := sim.MustFile(secretary, "party", sim.Object{"version": 3, "term": 5, "day": "2026-10-16", "seats": 3})
 	answer := func(stage string, answer procedure.Answer, form sim.Object) {
 		sim.SendAnswer(c, stage, answer, sim.Reply{Form: form, Attach: true}).Must()
 	}
 
-	answer("reply", procedure.Agree, sim.Object{})
+	answer("reply", procedure.Agree, sim.Object{"clerks": append([]string{}, clerks...)})
 	answer("recommend", procedure.Submit, sim.Object{
 		"people":      []string{name, "李四", "王五", "赵六"},
 		"particulars": []sim.Object{{"name": name, "card": card}},
@@ -80,4 +97,5 @@ func electPartySecretary(e *ScriptedElection, name, card string) {
 	answer("meeting", procedure.Submit, meeting)
 	SecondParty{Case: c}.recheck(votes).Must()
 	answer("approval", procedure.Agree, nil)
+	return c
 }

@@ -1,6 +1,7 @@
 package elections
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -43,7 +44,7 @@ func TestAPartyCandidatesNumberIsPrintedOnlyForThoseWhoReadItThere(t *testing.T)
 		clerk := withoutCommitteePost(e, "社甲")[0]
 		fileWithClerks(e, "社甲")
 		chooseCommitteeAs(e, clerk)
-		electPartySecretary(e, "委戊", card)
+		electPartySecretary(e, nil, "委戊", card)
 		publishRollWithCards(e)
 		people := ScriptedPeople(ScriptedNames...)
 		people[len(people)-1]["party"] = "member"
@@ -62,7 +63,7 @@ func TestTheClerkOfAClosedPartyElectionPrintsTheNumbersThatSheTyped(t *testing.T
 		clerk := withoutCommitteePost(e, "社甲")[0]
 		fileWithClerks(e, "社甲")
 		chooseCommitteeAs(e, clerk)
-		party := electPartySecretary(e, "委戊", card, clerk.User)
+		party := electPartySecretary(e, clerk, "委戊", card)
 		require.False(t, party.Case.State.Open())
 		publishRollWithCards(e)
 		people := ScriptedPeople(ScriptedNames...)
@@ -73,20 +74,32 @@ func TestTheClerkOfAClosedPartyElectionPrintsTheNumbersThatSheTyped(t *testing.T
 	})
 }
 
-// electPartySecretary plays a Party election of the scripted community until its result is approved.
-func electPartySecretary(e *ScriptedElection, name, card string, clerks ...string) *sim.Case {
+// electPartySecretary plays a Party election of the scripted community until its result is approved. The secretary
+// enters it if clerk is nil.
+func electPartySecretary(e *ScriptedElection, clerk *sim.Actor, name, card string) *sim.Case {
 	secretary := e.W.Appoint(ScriptedCommunity, procedure.PartySecretary)
-	c := sim.MustFile(secretary, "party", sim.Object{"version": 3, "term": 5, "day": "2026-10-16", "seats": 3})
-	answer := func(stage string, answer procedure.Answer, form sim.Object) {
-		sim.SendAnswer(c, stage, answer, sim.Reply{Form: form, Attach: true}).Must()
+	filing := sim.Object{"version": 2, "term": 5, "day": "2026-10-16", "seats": 3}
+	reply := sim.Object{}
+	if clerk != nil {
+		filing["version"] = 3
+		reply["clerks"] = []string{clerk.User}
 	}
 
-	answer("reply", procedure.Agree, sim.Object{"clerks": append([]string{}, clerks...)})
-	answer("recommend", procedure.Submit, sim.Object{
+	c := sim.MustFile(secretary, "party", filing)
+	submit := func(stage string, form sim.Object) {
+		reply := sim.Reply{By: cmp.Or(clerk, secretary), Form: form, Attach: true}
+		sim.SendAnswer(c, stage, procedure.Submit, reply).Must()
+	}
+	agree := func(stage string, form sim.Object) {
+		sim.SendAnswer(c, stage, procedure.Agree, sim.Reply{Form: form, Attach: true}).Must()
+	}
+
+	agree("reply", reply)
+	submit("recommend", sim.Object{
 		"people":      []string{name, "李四", "王五", "赵六"},
 		"particulars": []sim.Object{{"name": name, "card": card}},
 	})
-	answer("approve", procedure.Agree, nil)
+	agree("approve", nil)
 
 	e.To("2026-10-16")
 	votes := []partyVote{{name, 45}, {"李四", 40}, {"王五", 38}, {"赵六", 10}}
@@ -94,8 +107,8 @@ func electPartySecretary(e *ScriptedElection, name, card string, clerks ...strin
 	for _, item := range []string{"due", "present", "issued", "returned"} {
 		meeting[item] = 50
 	}
-	answer("meeting", procedure.Submit, meeting)
+	submit("meeting", meeting)
 	SecondParty{Case: c}.recheck(votes).Must()
-	answer("approval", procedure.Agree, nil)
+	agree("approval", nil)
 	return c
 }

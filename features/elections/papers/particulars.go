@@ -72,9 +72,6 @@ func describeWithheld(columns, readers string) string {
 	return columns + "涉及个人信息，打印人无权查看，本表未予显示。完整表格可由" + readers + "打印。"
 }
 
-// committeeReaders can print every paper of a residents' election whole.
-const committeeReaders = "选举委员会、本件经办人或街道社区办"
-
 // readsWinnersBirths reports whether the user may read the roll, or was the election's clerk until it closed. In a
 // version that does not withhold births, everybody reads them.
 func (s Source) readsWinnersBirths(ctx context.Context, e election) (bool, error) {
@@ -97,7 +94,7 @@ func (s Source) completeWinners(ctx context.Context, e election, title string, c
 		return err
 	}
 	if !readsBirths {
-		c.Remarks = append(c.Remarks, describeWithheld("出生年月", committeeReaders))
+		c.Remarks = append(c.Remarks, describeWithheld("出生年月", "选举委员会、本件经办人或街道社区办"))
 	} else if e.kase.Form, err = s.StoredForm(ctx, e.kase.Number); err != nil {
 		return err
 	}

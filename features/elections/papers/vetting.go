@@ -159,7 +159,7 @@ func (s Source) loadPartyVetting(ctx context.Context, e partyElection) (v Vettin
 		v.Candidates = append(v.Candidates, row)
 	}
 
-	v.noteWithheld(e.kase, "姓名以外的各栏", "社区党组织书记、本件经办人、街道党工委或联审部门")
+	v.noteWithheld(e.kase, "姓名以外的各栏", "社区党组织书记、本件经办人（办结前）、街道党工委或联审部门")
 	err = s.noteSources(ctx, &v, record.Case{Number: known.Case, Title: known.Title})
 	return v, err
 }
@@ -209,7 +209,7 @@ func (s Source) loadCommitteeVetting(ctx context.Context, e election) (v Vetting
 		}
 	}
 
-	v.noteWithheld(e.kase, "身份证号及据此得出的出生年月", committeeReaders)
+	v.noteWithheld(e.kase, "身份证号及据此得出的出生年月", "选举委员会、本件经办人（办结前）或街道社区办")
 	err = s.noteSources(ctx, &v, e.kase.Case)
 	return v, err
 }

@@ -56,6 +56,7 @@ func (f Form) newHistory(s State, cal *calendar.Calendar) (*history, error) {
 		h.figures, pack = figures, pack.WithValues(figures).WithSources(s.Pinned.Sources)
 	}
 	h.progress = newProgress(cal, pack, f.Partial, f.Partial && f.HasOwnRoll(s.Pinned.Figures))
+	h.progress.draft.CountsFromEntry = f.Has(DatedByEntry)
 	h.progress.draft.VetsLate = s.LastExit(procedure.Submit, LateVetting.Name).Stage != ""
 	if !f.Partial && !s.Started.IsZero() {
 		h.progress.draft.Chosen["programme"] = calendar.DateOf(s.Started)

@@ -25,8 +25,10 @@ type Draft struct {
 	// postponed since.
 	RollFor calendar.Date `json:"roll_for,omitzero"`
 	// RollTypedOn is the day on which the roll was published here, if it was posted on paper before. Objections
-	// count from that day.
+	// cannot be entered before that day, so the period for their answers begins no earlier.
 	RollTypedOn calendar.Date `json:"-"`
+	// CountsFromEntry is true in a version with DatedByEntry.
+	CountsFromEntry bool `json:"-"`
 	// LastBallot is the day of a further ballot. The new committee then exists from that day, and the milestones after
 	// the vote count from it.
 	LastBallot calendar.Date `json:"-"`

@@ -140,6 +140,8 @@ func (k *planner) planForward(i int) {
 	from := k.milestone(r.after).Day
 	switch r.key {
 	case "objection":
+		from = k.draft.periodStart(from, k.draft.RollTypedOn)
+	case Objections.Name:
 		from = calendar.Later(from, k.draft.RollTypedOn)
 	case Handover.Name, Leaders.Name:
 		from = calendar.Later(from, k.draft.LastBallot)
@@ -163,6 +165,14 @@ func (k *planner) planForward(i int) {
 	}
 
 	k.assignDay(i, s.Latest)
+}
+
+// periodStart returns the day from which the periods of a notice count, given the days of its posting and its entry.
+func (d Draft) periodStart(posted, typed calendar.Date) calendar.Date {
+	if d.CountsFromEntry {
+		return calendar.Later(posted, typed)
+	}
+	return posted
 }
 
 // assignDay fills in milestone i, with the day that the draft has chosen for it or else with day.

@@ -110,7 +110,8 @@ func (p *progress) recordRollPublication(milestone reachedMilestone) error {
 		return nil
 	}
 	chosen[rollKey] = on
-	if from, announced := chosen[nominations.from]; announced && from.Before(calendar.Later(on, milestone.typedOn)) {
+	start := p.draft.periodStart(on, milestone.typedOn)
+	if from, announced := chosen[nominations.from]; announced && from.Before(start) {
 		delete(chosen, nominations.from)
 		delete(chosen, nominations.to)
 		p.shifted = true
@@ -119,8 +120,8 @@ func (p *progress) recordRollPublication(milestone reachedMilestone) error {
 }
 
 // fixWindows plans the election as of a milestone, and stores each window's first and last day in p.draft.Chosen. A
-// window that was announced on paper first begins as announced there, and ends no earlier than if it had been announced
-// only here.
+// window that was announced on paper first has the days that it had there. With Draft.CountsFromEntry it ends no
+// earlier than if it had been announced only here.
 func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) error {
 	if milestone.electionDay.IsZero() {
 		return nil
@@ -137,7 +138,7 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 			continue
 		}
 		to, _ := plan.Step(w.to)
-		if !milestone.typedOn.IsZero() {
+		if p.draft.CountsFromEntry && !milestone.typedOn.IsZero() {
 			late, err := p.plan(milestone.electionDay, milestone.typedOn.AddDays(w.gap))
 			if err != nil {
 				return err

@@ -69,6 +69,9 @@ const (
 	PartyExcessOnlyAtVetting procedure.Difference = "party excess only at vetting"
 	// OpenBirths: whoever sees the case reads a typed month of birth, and the filing form prints that of the roll.
 	OpenBirths procedure.Difference = "open births"
+	// DatedByEntry: a step cannot name a day before the filing, or before the wait that it follows has ended here. A
+	// notice that was posted on paper first bears the day of its entry, and its periods end as if they began then.
+	DatedByEntry procedure.Difference = "dated by entry"
 )
 
 var versions = procedure.Versions{
@@ -82,7 +85,7 @@ var versions = procedure.Versions{
 	{
 		NoClerk, WaitForChair,
 		AdditionsByTask, RollCorrectionNeedsOpinion, RepresentativesMayRepeat, NoParticulars, OpenBirths,
-		PartyExcessOnlyAtVetting,
+		PartyExcessOnlyAtVetting, DatedByEntry,
 	},
 }
 

@@ -137,7 +137,7 @@ func (c electionCase) setNewDay() {
 
 // postNotices publishes the notices that follow an answer to a stage (notices.json). The recorder adds the names.
 func (c electionCase) postNotices(stage string, answer procedure.Answer) {
-	c.postNoticesWithResult(stage, answer, procedure.Counted{}, calendar.Date{})
+	c.postNoticesWithResult(stage, answer, procedure.Counted{}, c.postingDay())
 }
 
 // postNoticesWithResult is postNotices for notices that quote a ballot's result, and bear day unless it is zero.
@@ -160,16 +160,17 @@ func (c electionCase) decideByPlan(s procedure.Stage, how ...caserun.Option) pro
 }
 
 // decideAndAnnounce runs a stage on its day of the election plan, and publishes the notices that follow its answer.
-func (c electionCase) decideAndAnnounce(stage procedure.Stage) {
-	c.postNotices(stage.Name, c.decideByPlan(stage))
+func (c electionCase) decideAndAnnounce(stage procedure.Stage, how ...caserun.Option) {
+	c.postNotices(stage.Name, c.decideByPlan(stage, how...))
 }
 
 // chooseElectionCommittee runs the stage that publishes the audit of the outgoing chair. If an assembly chooses the
 // election committee, the notice of its meeting is published in parallel. Then it runs the stage that chooses the
 // committee.
 func (c electionCase) chooseElectionCommittee() {
-	audit := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.Audit) }
-	callMeeting := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.MeetingNotice) }
+	beforeFiling := c.datedFrom(c.facts.Day.AddMonths(-12)) // the street may file the case after the work has begun
+	audit := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.Audit, beforeFiling) }
+	callMeeting := func(lane caserun.Case) { c.onLane(lane).decideAndAnnounce(election.MeetingNotice, beforeFiling) }
 
 	c.Repeatable(func() {
 		if c.facts.Chooser == election.Assembly {
@@ -177,7 +178,7 @@ func (c electionCase) chooseElectionCommittee() {
 		} else {
 			c.Together(audit)
 		}
-		c.decideAndAnnounce(election.Committee)
+		c.decideAndAnnounce(election.Committee, beforeFiling)
 	})
 }
 

@@ -3,6 +3,7 @@ package elections
 import (
 	"fmt"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
@@ -13,9 +14,18 @@ import (
 // selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
 func (c electionCase) selectCandidates() {
 	c.postNotices(election.Registered, procedure.NoAnswer)
+
+	var nominatedOn calendar.Date
 	c.Together(func(lane caserun.Case) {
 		c.onLane(lane).hearRollObjections()
-	}, func(lane caserun.Case) { c.onLane(lane).nominate() })
+	}, func(lane caserun.Case) {
+		c.onLane(lane).nominate()
+		nominatedOn = lane.Deadlines().ReachedDay()
+	})
+	if !c.facts.Has(election.DatedByEntry) { // the final list may have been posted while the case waited for objections
+		c.Deadlines().ReachedOn(nominatedOn)
+	}
+
 	c.publishFinalList()
 	// in histories from before the amendment, any form may have moved the day until here
 	if c.Amendments(election.MoveDay) == 0 {
@@ -31,13 +41,15 @@ func (c electionCase) nominate() {
 	for round := 1; !c.IsOver(); round++ {
 		about := c.awaitPartyElection()
 		step := election.Nomination.Name
+		opened, closed := c.facts.Days["nomination_from"], c.facts.Days["nomination_to"]
 		if round > 1 {
+			opened, closed = calendar.Date{}, calendar.Date{} // a replacement follows the vetting, and not a wait
 			about = "街道审查后，须更换或补足被提名人"
 			step = election.Vetting.Name // a replacement has as long as the vetting
 		}
 
 		nominated := c.Decide(election.Nomination,
-			append(onlyToFill, caserun.DueOn(c.facts.Due(step)), caserun.About(about))...)
+			append(onlyToFill, caserun.DueOn(c.facts.Due(step)), caserun.About(about), c.datedFrom(opened))...)
 		if nominated == procedure.NoAnswer && onlyToFill != nil {
 			break
 		}
@@ -49,10 +61,16 @@ func (c electionCase) nominate() {
 				caserun.DueOn(c.facts.Due(election.Vetting.Name)),
 				caserun.About("被提名人不足，补足后方可提交街道审查"),
 				c.untilEnoughAreNominated(),
+				c.datedFrom(closed),
 			)
 		}
 
-		answer := c.decideByPlan(election.Vetting, c.aboutNominees(), followedBy(c.describeAfterVetting()))
+		answer := c.decideByPlan(
+			election.Vetting,
+			c.aboutNominees(),
+			followedBy(c.describeAfterVetting()),
+			c.datedFrom(closed),
+		)
 		tooFew := c.takeTooFewCandidates()
 		if answer == procedure.Agree && !tooFew {
 			break

@@ -1,6 +1,7 @@
 package elections
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -32,7 +33,7 @@ func (c electionCase) registerVoters() {
 		wait.Segment = election.Roll.Segment
 	}
 	c.Await(wait, caserun.Never)
-	c.publishRoll()
+	c.publishRoll(c.datedFrom(c.facts.Days["registration_from"])) // the notice on paper may have named another end
 }
 
 // publishRoll has the voters' roll submitted, and publishes its notices. If that is later than planned, it moves the
@@ -48,9 +49,8 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	c.roll.madeFor = c.facts.Day
 	c.roll.outdated = false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
-	if c.facts.Timed && c.Today().After(c.facts.Due(election.Roll.Name)) &&
-		c.UsesNewPath(gate.ObjectionsFromPublication) {
-		from := c.Today()
+	from := cmp.Or(c.postingDay(), c.Today())
+	if c.facts.Timed && from.After(c.facts.Due(election.Roll.Name)) && c.UsesNewPath(gate.ObjectionsFromPublication) {
 		for _, p := range [][2]string{{"objection", "roll_objection"}, {"decision", "objection_decision"}} {
 			from = c.DeadlineFrom(from.Start(), p[1], calendar.Days(int(c.Filing().Figures[p[1]]))).Day
 			c.facts.Days[p[0]] = from

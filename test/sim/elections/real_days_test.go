@@ -1,0 +1,78 @@
+package elections
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+)
+
+// enterLate answers a stage with the earlier day on which its step was taken.
+func (e *ScriptedElection) enterLate(stage string, answer procedure.Answer, day string, fields sim.Object) {
+	e.T.Helper()
+	reply := sim.Reply{Opinion: "已办理", Form: sim.WholeForm(e.Case, fields), Happened: day}
+	sim.SendAnswer(e.Case, stage, answer, reply).Must()
+	e.W.Observe()
+
+	if e.Case.Case.Correction != nil {
+		sim.SendAnswer(e.Case, procedure.ConfirmationStage, procedure.Agree, sim.Reply{}).Must()
+		e.W.Observe()
+	}
+	require.Equal(e.T, day, sim.FindAnswered(e.T, e.Case, stage).HappenedOn.String())
+}
+
+func TestElection_AClerkWhoIsBehindThePaperFileEntersTheRealDays(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.W.HasCorrections = true // the model reckons its periods from the time of typing
+		e.To("2026-10-19")
+		fileWithClerks(e)
+		e.enterLate("audit", procedure.Publish, "2026-09-24", nil)
+		require.Equal(t, "2026-09-24", e.dayOfLastNotice())
+		e.enterLate("committee", procedure.Submit, "2026-10-13", sim.Object{"organisers": []string{"选甲", "选乙", "选丙"}})
+
+		e.To("2026-10-29")
+		method := sim.Object{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 3}
+		e.enterLate("method", procedure.Submit, "2026-10-16", method)
+		require.Equal(t, "2026-10-16", e.dayOfLastNotice())
+		sim.RequireWords(t, e.LastNotice("选民登记公告"), "自2026年10月18日", "至2026年10月27日")
+
+		e.To("2026-11-05") // the last lawful day for the roll was 2 November
+		e.ImportGroupedRoll()
+		e.enterLate("roll", procedure.Submit, "2026-10-28", sim.Object{"voters": ShortVoters})
+		require.Equal(t, "2026-10-28", e.dayOfLastNotice())
+		sim.RequireWords(t, e.LastNotice("选民名单公告"), "请在2026年11月2日")
+		require.Equal(t, []string{"2026-11-09"}, e.Days("decision"), "objections can still be entered")
+
+		e.enterLate(
+			"nomination",
+			procedure.Submit,
+			"2026-10-30",
+			sim.Object{"people": ScriptedPeople(ScriptedNames...)},
+		)
+		e.enterLate("vetting", procedure.Agree, "2026-11-03", nil)
+		require.Equal(t, "2026-11-03", e.dayOfLastNotice())
+
+		e.To("2026-11-11")
+		e.enterLate("final", procedure.Submit, "2026-11-09", ShortArrangements())
+		require.Equal(t, "2026-11-09", e.dayOfLastNotice())
+		e.W.LoseEngine()
+	})
+}
+
+func TestElection_AVettingIsDatedBeforeItsTaskIfTheNominationsWereEnteredLate(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.W.HasCorrections = true
+		fileWithClerks(e)
+		e.UntilMethod()
+		e.Method()
+		e.To("2026-10-28")
+		e.ImportGroupedRoll()
+		e.Submit("roll", sim.Object{"voters": ShortVoters})
+
+		e.To("2026-11-05")
+		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
+		e.enterLate("vetting", procedure.Agree, "2026-11-03", nil)
+	})
+}

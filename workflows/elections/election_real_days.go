@@ -1,0 +1,27 @@
+package elections
+
+import (
+	"gongzhi/calendar"
+	"gongzhi/procedure/election"
+	"gongzhi/workflows/caserun"
+)
+
+// An election is held on paper: residents register, object and nominate at the committee's office, and its notices
+// hang on the community's board. A clerk may enter each step days later. This file lets such a step keep its real day.
+
+// datedFrom lets the answer to a stage name a day as early as first, even if the case had not come to it by then.
+func (c electionCase) datedFrom(first calendar.Date) caserun.Option {
+	if c.facts.Has(election.DatedByEntry) {
+		return caserun.DatedFrom(calendar.Date{})
+	}
+	return caserun.DatedFrom(first)
+}
+
+// postingDay returns the earlier day on which the notices of the lane's last step were posted, or the zero day.
+func (c electionCase) postingDay() calendar.Date {
+	day := c.Deadlines().ReachedDay()
+	if c.facts.Has(election.DatedByEntry) || !day.Before(c.Today()) {
+		return calendar.Date{}
+	}
+	return day
+}

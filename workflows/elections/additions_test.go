@@ -20,45 +20,49 @@ func additionScripts(set wt.ScriptSet) []wt.Script {
 		listedVoters(f)
 		f.Day = wt.Date("2026-11-22")
 	}
-	opens := func(moment string, stage procedure.Stage) wt.Scene {
-		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: organiser})
-	}
 
 	plain := set.Get("election-v2-plain")
 	nominated := plain.Branch("election-v4-more-nominees", "2026-10-31", procedure.Terminated,
-		opens("2026-10-31 09:00", election.MoreNominees),
+		opensAddition("2026-10-31 09:00", election.MoreNominees),
 		brings("2026-10-31 10:00", election.MoreNominees.Name, organiser, filled),
-		opens("2026-11-01 09:00", election.MoreNominees),
+		opensAddition("2026-11-01 09:00", election.MoreNominees),
 		wt.Passes("2026-11-02 01:00"),
-		wt.Refused("amend.closed", opens("2026-11-02 09:00", election.MoreNominees)),
+		wt.Refused("amend.closed", opensAddition("2026-11-02 09:00", election.MoreNominees)),
 		wt.Terminates("2026-11-02 10:00"))
 	arranged := plain.Branch("election-v4-more-arrangements", "2026-11-17", procedure.Terminated,
-		opens("2026-11-17 08:00", election.ChangePlace),
+		opensAddition("2026-11-17 08:00", election.ChangePlace),
 		brings("2026-11-17 09:00", election.ChangePlace.Name, organiser, filled),
-		opens("2026-11-17 10:00", election.MoreProxies),
+		opensAddition("2026-11-17 10:00", election.MoreProxies),
 		brings("2026-11-17 11:00", election.MoreProxies.Name, organiser, filled),
 		wt.Terminates("2026-11-17 12:00"))
 
 	arranged = arranged.WithFacts("2026-11-17 11:00", map[string]any{"proxies": 2})
 	today := map[string]any{procedure.VersionField: 4}
 	met := plain.Branch("election-v4-late-meeting", "2026-11-18", procedure.Terminated,
-		wt.Refused("amend.closed", opens("2026-11-21 09:00", election.LateMeeting)),
+		wt.Refused("amend.closed", opensAddition("2026-11-21 09:00", election.LateMeeting)),
 		wt.Passes("2026-11-22 01:00"),
-		opens("2026-11-22 09:00", election.LateMeeting),
+		opensAddition("2026-11-22 09:00", election.LateMeeting),
 		brings("2026-11-22 10:00", election.LateMeeting.Name, organiser, filled),
 		wt.Terminates("2026-11-22 11:00"))
 
+	byElection := byElectionWithAdditions(set)
 	return []wt.Script{
 		nominated.WithFacts("", today),
 		arranged.WithFacts("", today),
 		met.WithFacts("", today),
-		byElectionWithAdditions(set),
+		byElection,
+		byElectionWithLateMeeting(byElection),
 	}
 }
 
-// byElectionWithAdditions returns a by-election by all voters that takes each kind of addition.
-func byElectionWithAdditions(set wt.ScriptSet) wt.Script {
+// opensAddition returns the scene in which the election committee opens an amendment.
+func opensAddition(moment string, stage procedure.Stage) wt.Scene {
 	organiser := wt.Person("池选", "0201", procedure.ElectionCommittee)
+	return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: organiser})
+}
+
+// submitsScheme returns the scene in which the election committee answers a stage of a by-election by all voters.
+func submitsScheme(moment string, stage procedure.Stage) wt.Scene {
 	scheme := byElectionFacts(func(f *byelection.Form) {
 		f.Enrolled = false
 		f.Mode = rules.AllVoters
@@ -66,33 +70,41 @@ func byElectionWithAdditions(set wt.ScriptSet) wt.Script {
 		f.Voters = 2400
 		f.Day = wt.Date("2027-05-16")
 	})
-	takes := func(moment string, stage procedure.Stage) wt.Scene {
-		return wt.Does(moment, stage.Name, procedure.Command{
-			Action:  procedure.ActAnswer,
-			Actor:   organiser,
-			Answer:  procedure.Submit,
-			Amended: &procedure.Amended{Title: "潮声社区居民委员会补选", Facts: scheme},
-		})
-	}
-	opens := func(moment string, stage procedure.Stage) wt.Scene {
-		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: organiser})
-	}
+	return wt.Does(moment, stage.Name, procedure.Command{
+		Action:  procedure.ActAnswer,
+		Actor:   wt.Person("池选", "0201", procedure.ElectionCommittee),
+		Answer:  procedure.Submit,
+		Amended: &procedure.Amended{Title: "潮声社区居民委员会补选", Facts: scheme},
+	})
+}
 
+// byElectionWithAdditions returns a by-election by all voters that takes each kind of addition.
+func byElectionWithAdditions(set wt.ScriptSet) wt.Script {
 	s := set.Get("by-election-v2").Branch("by-election-v3-additions", "2027-04-15", procedure.Terminated,
-		takes("2027-04-15 10:00", byelection.Scheme),
-		takes("2027-04-23 10:00", election.Nomination),
-		opens("2027-04-24 09:00", election.MoreNominees),
-		takes("2027-04-24 10:00", election.MoreNominees),
+		submitsScheme("2027-04-15 10:00", byelection.Scheme),
+		submitsScheme("2027-04-23 10:00", election.Nomination),
+		opensAddition("2027-04-24 09:00", election.MoreNominees),
+		submitsScheme("2027-04-24 10:00", election.MoreNominees),
 		wt.Says("2027-04-27 10:00", election.Vetting.Name, procedure.Agree, wt.Street("XW-02")),
-		takes("2027-05-10 10:00", election.Final),
-		opens("2027-05-10 11:00", election.ChangePlace),
-		takes("2027-05-10 12:00", election.ChangePlace),
-		opens("2027-05-10 13:00", election.MoreProxies),
-		takes("2027-05-10 14:00", election.MoreProxies),
+		submitsScheme("2027-05-10 10:00", election.Final),
+		opensAddition("2027-05-10 11:00", election.ChangePlace),
+		submitsScheme("2027-05-10 12:00", election.ChangePlace),
+		opensAddition("2027-05-10 13:00", election.MoreProxies),
+		submitsScheme("2027-05-10 14:00", election.MoreProxies),
 		wt.Terminates("2027-05-11 10:00"))
 
 	s.Filing.Figures = maps.Clone(s.Filing.Figures)
 	s.Filing.Figures["by_election_roll"] = 0
+	return s.WithFacts("", map[string]any{procedure.VersionField: 3})
+}
+
+// byElectionWithLateMeeting continues a by-election until its poll, and only then records the candidates' meeting.
+func byElectionWithLateMeeting(arranged wt.Script) wt.Script {
+	s := arranged.Branch("by-election-v3-late-meeting", "2027-05-11", procedure.Terminated,
+		wt.Passes("2027-05-16 01:00"),
+		opensAddition("2027-05-16 09:00", election.LateMeeting),
+		submitsScheme("2027-05-16 10:00", election.LateMeeting),
+		wt.Terminates("2027-05-16 11:00"))
 	return s.WithFacts("", map[string]any{procedure.VersionField: 3})
 }
 

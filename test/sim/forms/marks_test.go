@@ -68,7 +68,11 @@ func TestMarks_AgreeWithRefusals(t *testing.T) {
 var additionSeeds = map[string]uint64{"election": 3, "by-election": 3}
 
 func listAdditionForms(model string) []string {
-	return []string{model + "/more_nominees", model + "/change_place", model + "/more_proxies"}
+	forms := []string{model + "/more_nominees", model + "/change_place", model + "/more_proxies"}
+	if model == "by-election" { // the election's seed does not reach this form, which is the same in both
+		forms = append(forms, model+"/late_meeting")
+	}
+	return forms
 }
 
 // TestMarks_OfAdditionsAgreeWithRefusals makes the same comparison for the additions to an election.

@@ -2,6 +2,7 @@ package count
 
 import (
 	"slices"
+	"strconv"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -164,7 +165,25 @@ func (s Sheet) findUnknownTotals(contest rules.Contest) []CellKind {
 	}
 
 	return slicex.Filter([]CellKind{VoidCell, BlankCell}, func(kind CellKind) bool {
-		cell := SheetCell{Kind: kind, Office: contest.Office}
-		return slices.Contains(s.First.LeftBlank, cell) && slices.Contains(s.Second.LeftBlank, cell)
+		return s.lacks(SheetCell{Kind: kind, Office: contest.Office})
 	})
+}
+
+// lacks reports whether both entries of an agreed sheet have left a cell blank.
+func (s Sheet) lacks(cell SheetCell) bool {
+	return slices.Contains(s.First.LeftBlank, cell) && slices.Contains(s.Second.LeftBlank, cell)
+}
+
+// FormatTotals returns an office's void and blank ballots as they are printed. total is the sum of the sheets. A sum
+// of 0 is printed as NotEntered if a counted sheet lacks the figure.
+func (b Ballot) FormatTotals(total rules.OfficeCount, sheets []Sheet) (void, blank string) {
+	format := func(kind CellKind, sum int64) string {
+		cell := SheetCell{Kind: kind, Office: total.Office}
+		if sum == 0 &&
+			slices.ContainsFunc(sheets, func(s Sheet) bool { return b.hasCountedVotes(s) && s.lacks(cell) }) {
+			return NotEntered
+		}
+		return strconv.FormatInt(sum, 10)
+	}
+	return format(VoidCell, total.Void), format(BlankCell, total.Blank)
 }

@@ -109,3 +109,17 @@ func TestABlankCellIsNotPrintedAsZero(t *testing.T) {
 	short.Count.Offices[0].Votes[1].For = 30
 	require.Empty(t, b.DescribeUnknownTotals(sheets), "the votes account for all ballots")
 }
+
+func TestATotalThatNobodyHasEnteredIsNotPrintedAsZero(t *testing.T) {
+	t.Parallel()
+	b := ballotOfOneSeat(t)
+	short, full := shortEntry(b.OptionalCells()), shortEntry(nil)
+	total := rules.OfficeCount{Office: rules.Member, Void: 2}
+
+	void, blank := b.FormatTotals(total, []Sheet{{Station: "一站", First: &short, Second: &short}})
+	require.Equal(t, "2", void, "another station has entered these")
+	require.Equal(t, NotEntered, blank)
+
+	_, blank = b.FormatTotals(total, []Sheet{{Station: "一站", First: &short, Second: &full}})
+	require.Equal(t, "0", blank, "one person has entered the 0")
+}

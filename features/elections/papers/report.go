@@ -50,8 +50,8 @@ type ReportStation struct {
 type ReportOffice struct {
 	Label string       `doc:"名称" help:"如：主任（应选 1 人）"`
 	Need  string       `doc:"所需票数" help:"如：当选至少须 601 票"`
-	Void  int64        `doc:"无效票" help:"该职务的无效票数"`
-	Blank int64        `doc:"弃权票" help:"该职务的弃权票数（未选任何人）"`
+	Void  string       `doc:"无效票" help:"该职务的无效票数；未录入时为“—”"`
+	Blank string       `doc:"弃权票" help:"该职务的弃权票数（未选任何人）；未录入时为“—”"`
 	Votes []ReportLine `doc:"得票,required" help:"每位得票人一项，按得票数降序排列"`
 }
 
@@ -171,11 +171,11 @@ func (s Source) fillReport(
 
 	// If the ballot has been reopened or counted again since, its stored sheets do not belong to this result.
 	if round.Result == nil || !reflect.DeepEqual(round.Result.Sheet, a.result.Sheet) {
-		report.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet})
+		report.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet}, nil)
 		return report, nil
 	}
 	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, round.N)
-	report.addOffices(a, rulings, round.CountedSheets(sheets))
+	report.addOffices(a, rulings, round.CountedSheets(sheets), sheets)
 
 	report.Remarks = append(report.Remarks, round.DescribeUnknownTotals(sheets)...)
 	for _, station := range round.Stations {
@@ -210,11 +210,16 @@ func describeMixing(s count.Sheet) string {
 const writeInNote = "另选他人"
 
 // addOffices adds the votes of the result a, which is the sum of the counted sheets, and explains
-// figures that they lack.
-func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted []rules.CountSheet) {
+// figures that they lack. entered are the sheets as they were typed, or nil if a later count has replaced them.
+func (r *Report) addOffices(
+	a confirmedResult, rulings electing.Rulings, counted []rules.CountSheet, entered []count.Sheet,
+) {
 	for _, o := range a.result.Sheet.Offices {
-		r.Offices = append(r.Offices, a.reportOffice(o, rulings, counted))
+		office := a.reportOffice(o, rulings, counted)
+		office.Void, office.Blank = a.ballot.FormatTotals(o, entered)
+		r.Offices = append(r.Offices, office)
 	}
+
 	lines := slicex.FlatMap(r.Offices, func(o ReportOffice) []ReportLine { return o.Votes })
 	lacksFigure := func(l ReportLine) bool {
 		isWriteIn := strings.HasPrefix(l.Note, writeInNote) // nobody can vote against him
@@ -259,11 +264,7 @@ func (a confirmedResult) reportOffice(
 ) ReportOffice {
 	contest := slicex.First(a.ballot.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
 	decided := slicex.First(a.result.Result.Offices, func(r rules.OfficeResult) bool { return r.Office == o.Office })
-	out := ReportOffice{
-		Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats),
-		Void:  o.Void,
-		Blank: o.Blank,
-	}
+	out := ReportOffice{Label: fmt.Sprintf("%s（应选 %d 人）", o.Office.Label(), contest.Seats)}
 
 	wins := "当选"
 	if o.Office == rules.Recalled {
@@ -401,8 +402,8 @@ func sampleReport() Report {
 		Offices: []ReportOffice{{
 			Label: "主任（应选 1 人）",
 			Need:  "当选至少须 426 票",
-			Void:  4,
-			Blank: 6,
+			Void:  "4",
+			Blank: "6",
 			Votes: []ReportLine{
 				{Name: "示例-丁一", For: 600, Against: "200", Abstain: "40", Note: "当选"},
 				{Name: "示例-王槐", For: 240, Against: "560", Abstain: "40", Note: ""},

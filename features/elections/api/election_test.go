@@ -122,8 +122,9 @@ func TestElectionsXLSX(t *testing.T) {
 	figures, meetings := more[0], more[1]
 	require.Len(t, figures, 2)
 	require.Equal(t, "居民代表会议", figures[1][slices.Index(figures[0], "选举委员会由谁推选")])
-	require.LessOrEqual(t, len(figures[1]), slices.Index(figures[0], "应选主任"),
-		"the method has not been adopted: the row ends before its seats")
+	require.Empty(t, figures[1][slices.Index(figures[0], "应选主任")], "the method has not been adopted")
+	require.Equal(t, []string{"民族未登记", "登记选民（人）"}, figures[0][len(figures[0])-2:])
+	require.Len(t, figures[1], len(figures[0]), "the last cell has the registered voters")
 	require.Equal(t, []string{"审议辞职", "居民代表会议", "2026-11-22", "60", "40", "21"}, meetings[1][2:])
 }
 

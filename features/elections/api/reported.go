@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"maps"
 	"slices"
 
@@ -9,6 +10,7 @@ import (
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 // This file builds the worksheets of statistics and of meetings for the Excel export of elections.
@@ -42,6 +44,11 @@ func (s *Service) buildStatisticsSheet(
 			return all, err
 		}
 
+		var base electing.Base
+		if err := json.Unmarshal(form, &base); err != nil {
+			return all, err
+		}
+
 		row := []any{c.Title, c.Number, planned[i].row.Day}
 		for _, f := range figures {
 			row = append(row, f.Value)
@@ -52,10 +59,11 @@ func (s *Service) buildStatisticsSheet(
 				all.Heads, all.Texts = append(all.Heads, f.Title), append(all.Texts, 12)
 			}
 			all.Heads = append(all.Heads, "选民中妇女", "性别未登记", "选民中党员", "政治面貌未登记", "选民中少数民族",
-				"民族未登记")
+				"民族未登记", "登记选民（人）")
 		}
 
-		all.Rows = append(all.Rows, append(row, voterCells(voters[c.Number])...))
+		row = append(row, voterCells(voters[c.Number])...)
+		all.Rows = append(all.Rows, append(row, registeredCell(base, int64(voters[c.Number].Voters))))
 	}
 
 	return all, nil
@@ -96,6 +104,18 @@ func voterCells(c electorate.Composition) (cells []any) {
 		cells = append(cells, f[0], f[1])
 	}
 	return cells
+}
+
+// registeredCell returns the number of registered residents. imported is the size of the imported roll, or 0. The
+// cell is empty if the election knows only its households or representatives.
+func registeredCell(base electing.Base, imported int64) any {
+	switch {
+	case base.IsRollOfResidents(imported):
+		return imported
+	case base.Mode == rules.AllVoters && base.Count(imported) > 0:
+		return base.Count(imported)
+	}
+	return ""
 }
 
 // buildMeetingsSheet lists the meetings of residents or representatives that elections and resignations record.

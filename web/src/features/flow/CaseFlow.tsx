@@ -24,7 +24,7 @@ function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseD
   const forecast = useForecast(detail.case.number, !detail.case.closed_at && !detail.abridged).data;
   const { stages } = detail.procedure;
   const picture = useMemo(
-    () => markDisputes(toPicture(labelCurrentExits(graph, stages), forecast), detail.tasks),
+    () => markDisputes(toPicture(labelCurrentExits(graph, stages), forecast, detail.tasks), detail.tasks),
     [graph, stages, forecast, detail.tasks],
   );
   const step = graph.steps.find((s) => s.id === selected);

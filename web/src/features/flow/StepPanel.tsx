@@ -5,7 +5,7 @@ import { Abridged } from "../../components/Abridged";
 import { shortDay } from "../../lib/dates";
 import { Below } from "./Below";
 import { Clocks } from "./Clocks";
-import { expectedDay, type ServerGraph, type ServerStep } from "./fromServer";
+import { describeMissedEntry, expectedDay, type ServerGraph, type ServerStep } from "./fromServer";
 
 const CaseForecast = lazy(() => import("../forecast/CaseForecast"));
 
@@ -33,7 +33,7 @@ export function StepPanel({ detail, graph, step, forecast, onClose }: Props) {
   );
   const basis = stage?.basis.text ?? wait?.basis?.text;
   const facts = [
-    ["状态", stateOf(step, expected)],
+    ["状态", describeMissedEntry(step, detail.tasks) ?? stateOf(step, expected)],
     ["办理人", mark?.by ?? step.who],
     ["办理条件", step.when],
     ["下一步", ways.join("；")],

@@ -11,6 +11,18 @@ it("ticks neither a step nor a phase that is no longer needed", () => {
   expect(steps[0]).toMatchObject({ state: "stopped", note: "无需办理" });
 });
 
+it.each([
+  ["abandon", "未登记"],
+  ["submit", "已补登"],
+])("says of a missed candidates' meeting whose late entry got the answer %s: %s", (answer, note) => {
+  const mark = { state: "stopped", unneeded: true } as const;
+  const meeting = { id: "candidates_meeting", kind: "task", title: "候选人见面会", phase: "投票", mark } as const;
+  const graph = { phases: [], steps: [meeting], edges: [] };
+
+  const { steps } = toPicture(graph, undefined, [{ stage: "late_meeting", answer }]);
+  expect(steps[0]?.note).toBe(note);
+});
+
 it("does not tick the step of a witness who disputes the count", () => {
   const picture = toPicture({
     phases: [{ name: "表决" }],

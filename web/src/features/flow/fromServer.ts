@@ -10,15 +10,17 @@ export type ServerStep = ServerGraph["steps"][number];
 /** Formats a day for the little room in a step: 9月15日, and in another year 2028年1月. */
 const narrowDay = (day?: string) => plainDay(day).replace(/(年\d+月).*/, "$1");
 
-/** Returns the graph to draw. A forecast gives the steps ahead their expected days. */
-export function toPicture(graph: ServerGraph, forecast?: Forecast): Graph {
+type AnsweredTask = { stage: string; answer?: string };
+
+/** Returns the graph to draw. A forecast gives the steps ahead their expected days. `tasks` are those of the case. */
+export function toPicture(graph: ServerGraph, forecast?: Forecast, tasks: AnsweredTask[] = []): Graph {
   return {
     phases: graph.phases.map(toPhase),
     steps: graph.steps.map((step) => ({
       id: step.id,
       phase: phaseOf(step, graph),
       title: step.title,
-      note: noteOf(step, forecast),
+      note: describeMissedEntry(step, tasks) ?? noteOf(step, forecast),
       when: branchOf(step),
       state: step.mark && stepStates[step.mark.state],
       end: step.kind === "end",
@@ -54,7 +56,7 @@ export function labelCurrentExits(graph: ServerGraph, stages: CaseDetail["proced
 }
 
 /** Returns the picture without the tick of a step that was answered with a dispute, since that confirms nothing. */
-export function markDisputes(picture: Graph, tasks: { stage: string; answer?: string }[]): Graph {
+export function markDisputes(picture: Graph, tasks: AnsweredTask[]): Graph {
   const isDisputed = (step: Step) => tasks.some((t) => t.stage === step.id && t.answer === "dispute");
   const steps = picture.steps.map((step): Step => {
     return isDisputed(step) ? { ...step, state: "stopped", note: "有异议" } : step;
@@ -92,6 +94,18 @@ function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phas
 /** Returns the day on which the forecast expects a step to be done. */
 export function expectedDay(step: ServerStep, forecast?: Forecast): string | undefined {
   return forecast?.steps.find((s) => s.graph_step === step.id)?.to;
+}
+
+/** The steps that are still owed when their task ends unanswered, each with the stage that records it afterwards. */
+const lateEntries: Partial<Record<string, string>> = { candidates_meeting: "late_meeting" };
+
+/** Says whether such a step has been recorded since its task ended. It returns undefined for any other step. */
+export function describeMissedEntry(step: ServerStep, tasks: AnsweredTask[]): string | undefined {
+  const lateEntry = lateEntries[step.id];
+  if (!lateEntry || !step.mark?.unneeded) {
+    return undefined;
+  }
+  return tasks.some((t) => t.stage === lateEntry && t.answer === "submit") ? "已补登" : "未登记";
 }
 
 function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {

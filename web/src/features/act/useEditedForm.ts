@@ -105,6 +105,7 @@ export function useEditedForm(
     },
     placeholderData: (old) => old,
     staleTime: 30_000,
+    refetchOnWindowFocus: "always", // a roll is imported in another tab
     gcTime: 60_000,
   });
   const isBehind = useProposals(state, { ...check, data: checked ? check.data : undefined });

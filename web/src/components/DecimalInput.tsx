@@ -19,6 +19,9 @@ interface Props extends Omit<InputProps, "value" | "onChange" | "min" | "max" | 
   keepsValue?: boolean;
 }
 
+/** The unit of a term of office, whose number is an ordinal: 第 5 届. */
+const ordinalUnit = "届";
+
 /**
  * A number with fixed decimal places and a unit. It never rounds. It says why it cannot take a text, and keeps its
  * form from being submitted meanwhile.
@@ -59,6 +62,7 @@ export function DecimalInput(props: Props) {
         ref={input}
         className={`decimal-input ${className}`}
         value={text}
+        prefix={unit === ordinalUnit ? <span>第</span> : rest.prefix}
         suffix={unit ? <span>{unit}</span> : undefined}
         inputMode={places > 0 ? "decimal" : "numeric"}
         autoComplete="off"

@@ -122,7 +122,7 @@ func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
 func (k *planner) reportPassed(r milestoneRule, s Milestone) {
 	switch {
 	case r.key == Vote && k.draft.Counting:
-		k.Warn(codePassed, r.key, "%s的投票尚无结果。请录入计票单，并由监票人确认。", k.formatDay(s.Day))
+		k.Warn(codePassed, r.key, "%s的投票结果尚未确认。计票单核对一致后，由监票人确认。", k.formatDay(s.Day))
 	case r.key == Vote:
 		k.Block(codePassed, r.key, "选举日%s已过。%s", k.formatDay(s.Day), k.moveDayHint())
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):

@@ -133,6 +133,10 @@ func (ch *checker) checkNominees(people []Person) {
 		}
 
 		switch {
+		case p.By == ByVoters && p.Signed == 0:
+			ch.Block("election.nominators", ch.form.personCell(p, "signed"),
+				"请填写%s的联名人数：须有 %d 名以上选民联合提名（%s第十八条）",
+				p.Name, ch.figures["nominators"], electing.LawCommittee)
 		case p.By == ByVoters && p.Signed < ch.figures["nominators"]:
 			ch.Block("election.nominators", ch.form.personCell(p, "signed"),
 				"%s由 %d 名选民联合提名，人数不足：须有 %d 名以上（%s第十八条）",

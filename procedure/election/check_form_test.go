@@ -194,6 +194,12 @@ func TestCheck(t *testing.T) {
 			code:   "election.nominators",
 			says:   "须有 10 名以上",
 		},
+		"the number of nominators is left blank": {
+			stage:  Nomination,
+			change: func(f *Form) { f.People[0].By, f.People[0].Signed = ByVoters, 0 },
+			code:   "election.nominators",
+			says:   "请填写甲的联名人数",
+		},
 		"stands for two offices": {
 			stage:  Nomination,
 			change: func(f *Form) { f.People[7].Name = "甲" },

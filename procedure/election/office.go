@@ -2,6 +2,7 @@ package election
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -15,11 +16,18 @@ type Office struct {
 	OfficePhone   string `json:"office_phone,omitempty"`
 }
 
+// openingHours matches a time of day, or the days on which an office is open.
+var openingHours = regexp.MustCompile(`[0-9０-９]\s*[:：点时]|[上下]午|每[天日周]|工作日|(周|星期)[一二三四五六日]`)
+
 // addressWithoutHours returns the address up to the first comma or semicolon, after which the form asks for the hours.
+// It returns "" if that part has hours too.
 func (o Office) addressWithoutHours() string {
 	address := o.OfficeAddress
 	if at := strings.IndexAny(address, "，,；;"); at >= 0 {
 		address = address[:at]
+	}
+	if openingHours.MatchString(address) {
+		return ""
 	}
 	return strings.TrimSpace(address)
 }

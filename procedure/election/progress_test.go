@@ -107,7 +107,7 @@ func TestPlan_AfterElectionDayAnOpenBallotLacksOnlyItsSheets(t *testing.T) {
 	plan := newCase(t).listed().submit(Place, nil).open().on("2026-11-23").plan("")
 
 	assert.Equal(t, []string{"warn election.passed " + Vote}, found(plan))
-	assert.Contains(t, fmt.Sprint(plan.Findings), "请录入计票单")
+	assert.Contains(t, fmt.Sprint(plan.Findings), "投票结果尚未确认")
 	assert.NotContains(t, fmt.Sprint(plan.Findings), MoveDay.Title)
 }
 

@@ -21,7 +21,7 @@ import (
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
 	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today; with at_once, from needs.before_task.earliest_day if that is given"`
-	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required if the day meets a deadline that has passed, or with needs.earlier_only. With at_once it then defaults to needs.late_reason, and is optional where the form has a day_field"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required only if the last day has passed and the answer would be refused today, as with needs.earlier_only. With at_once it then defaults to needs.late_reason, and is optional where the form has a day_field"`
 	AtOnce bool   `json:"at_once,omitempty" doc:"whether an answer that only its earlier day makes timely takes effect at once, and is counted as entered afterwards (事后补录). Otherwise it waits until the superior has confirmed the day. A day that lifts a refusal always waits"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
@@ -165,13 +165,26 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 
 	day := loaded.happened.Day
 	a.Command.Happened = &procedure.Happened{Day: day, Backfilled: meetsPassedDeadline(t, day, loaded.now)}
-	if err := s.addLateReason(ctx, loaded, t, *b.Happened, a); err != nil || b.Happened.isRepeated {
+	if b.Happened.isRepeated {
+		return s.addLateReason(ctx, loaded, *b.Happened, false, a)
+	}
+
+	liftsRefusal, err := s.liftsRefusal(ctx, loaded, t, b, a.action)
+	if err != nil {
+		return err
+	}
+	stage, _ := loaded.proc.Stage(t.Stage)
+	isPastLastDay := a.action.Needs.EarlierOnly || (liftsRefusal && a.Command.Happened.Backfilled)
+	isDayOfForm := b.Happened.AtOnce && stage.DayField != ""
+	if err := s.addLateReason(ctx, loaded, *b.Happened, isPastLastDay && !isDayOfForm, a); err != nil {
 		return err
 	}
 
-	waits, err := s.waitsForSuperior(ctx, loaded, t, b, a.action)
-	if err != nil {
-		return err
+	waits := liftsRefusal
+	if !waits && !b.Happened.AtOnce {
+		if waits, err = s.removesDelay(ctx, loaded, t); err != nil {
+			return err
+		}
 	}
 	if !waits {
 		return s.addBackfillCopy(ctx, loaded, t, a.Command.Actor, &a.Command)
@@ -187,24 +200,19 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	return err
 }
 
-// addLateReason adds to a the reason why its step is entered late, and refuses if it needs one and has none. Only a
-// day that makes the answer timely or possible needs one. A day that the form asks for anyway needs no reason, and
-// takes over that of the case only if it is backfilled.
+// addLateReason adds to a the reason why its step is entered late, and refuses if one is required and there is none.
+// With AtOnce, an answer that needs a reason or is backfilled takes over the last one of the case.
 func (s *Service) addLateReason(
-	ctx context.Context, loaded Loaded, t record.Task, in HappenedInput, a *Prepared,
+	ctx context.Context, loaded Loaded, in HappenedInput, isRequired bool, a *Prepared,
 ) error {
-	stage, _ := loaded.proc.Stage(t.Stage)
-	gainsByDay := a.Command.Happened.Backfilled || a.action.Needs.EarlierOnly
-	isOptional := !gainsByDay || in.isRepeated || (in.AtOnce && stage.DayField != "")
 	reason := procedure.NormalizeText(strings.TrimSpace(in.Reason))
-
-	if reason == "" && in.AtOnce && (!isOptional || a.Command.Happened.Backfilled) {
+	if reason == "" && in.AtOnce && (isRequired || a.Command.Happened.Backfilled) {
 		var err error
 		if reason, err = s.findLateReason(ctx, loaded); err != nil {
 			return err
 		}
 	}
-	if reason == "" && !isOptional {
+	if reason == "" && isRequired {
 		return errHappened("reason", "请写明未及时登记的原因。")
 	}
 
@@ -212,17 +220,12 @@ func (s *Service) addLateReason(
 	return nil
 }
 
-// waitsForSuperior reports whether the superior must confirm the earlier day of b, the answer o to t.
-func (s *Service) waitsForSuperior(
+// liftsRefusal reports whether b, the answer o to t, would be refused without its earlier day.
+func (s *Service) liftsRefusal(
 	ctx context.Context, loaded Loaded, t record.Task, b TaskAction, o Action,
 ) (bool, error) {
 	if o.Needs.EarlierOnly {
 		return true, nil
-	}
-	if !b.Happened.AtOnce {
-		if removes, err := s.removesDelay(ctx, loaded, t); removes || err != nil {
-			return removes, err
-		}
 	}
 
 	loaded.happened = nil

@@ -95,7 +95,7 @@ func TestTheSuperiorConfirmsOrIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *te
 	}
 }
 
-func TestAnEarlierDayNeedsAReasonOnlyIfItMakesTheAnswerTimelyOrPossible(t *testing.T) {
+func TestAnEarlierDayNeedsAReasonOnlyIfItLiftsARefusal(t *testing.T) {
 	t.Parallel()
 	dueOn := func(day int) func(*workplace) {
 		return func(w *workplace) { w.review().Due = new(inOctober(day).End()) }
@@ -108,7 +108,7 @@ func TestAnEarlierDayNeedsAReasonOnlyIfItMakesTheAnswerTimelyOrPossible(t *testi
 		"no deadline":                  {arrange: func(*workplace) {}},
 		"a deadline that still runs":   {arrange: dueOn(20)},
 		"a deadline that it misses":    {arrange: dueOn(12)},
-		"a deadline that it meets":     {arrange: dueOn(13), needsReason: true},
+		"a deadline that it meets":     {arrange: dueOn(13)},
 		"a refusal that the day lifts": {arrange: func(w *workplace) { w.blockAgreement(expired) }, needsReason: true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -146,11 +146,11 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 	for name, c := range map[string]struct {
 		atOnce, hasDayField bool
 		earlier             string
-		want, refusal       string
+		want                string
 	}{
 		"the earlier reason is taken":       {atOnce: true, earlier: "代理机构迟交材料", want: "代理机构迟交材料"},
-		"the first entry must give one":     {atOnce: true, refusal: "happened.reason"},
-		"a released client must give one":   {earlier: "代理机构迟交材料", refusal: "happened.reason"},
+		"the first entry may give none":     {atOnce: true},
+		"a released client takes none":      {earlier: "代理机构迟交材料"},
 		"a timely day in a form takes none": {atOnce: true, hasDayField: true, earlier: "代理机构迟交材料"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -167,10 +167,6 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 
 			_, err := w.act(t, "li", w.review(), answer)
 
-			if c.refusal != "" {
-				assert.Equal(t, c.refusal, refusalCode(t, err))
-				return
-			}
 			require.NoError(t, err)
 			assert.Equal(t, c.want, w.sent[0].LateReason)
 		})

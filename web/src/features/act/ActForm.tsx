@@ -171,7 +171,7 @@ export function ActForm({
         ...(editsForm && edited.judged ? blocksOf(edited.findings) : []),
         ...(opens && linked.judged ? blocksOf(linked.findings) : []),
         ...missingIn(chosen, { ...input, opinion }, files.length),
-        ...missingInDay(chosen.needs, task, realDay, today),
+        ...missingInDay(chosen.needs, realDay, today),
       ]
     : [{ field: "answers", text: "请选择办理结果" }];
 

@@ -4,7 +4,7 @@ import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
 import type { Happened } from "../../components/useAct";
 import { shortDay } from "../../lib/dates";
-import { type Deadlines, dayField, earlierDayToSend, firstDay, needsReason, notesOnDay } from "./happened";
+import { type Deadlines, dayField, earlierDayToSend, firstDay, gainsByDay, isNearLimit, notesOnDay } from "./happened";
 
 interface Props {
   offer: ActionOffer;
@@ -49,7 +49,7 @@ export function EarlierDay({ offer, task, value, onChange }: Props) {
           onChange={(e) => onChange({ day: e.target.value, reason })}
           onKeyDown={keepFormOpenOnEnter}
         />
-        <p className="muted">最早 {shortDay(earliest)}。</p>
+        {isNearLimit(earliest, today) && <p className="muted">最早 {shortDay(earliest)}。</p>}
       </div>
       <AboutDay offer={offer} task={task} value={earlierDayToSend(offer.needs, value, today)} onChange={onChange} />
     </>
@@ -73,7 +73,7 @@ export function DayFromForm(props: Props) {
   );
 }
 
-/** What follows from the earlier day `value`, and the reason for it. A day in the form has no optional reason. */
+/** What follows from the earlier day `value`, and the reason for it. A form's day has one only if it gains by it. */
 function AboutDay({ offer, task, value, onChange }: Props) {
   const today = useToday();
   if (!value) {
@@ -81,8 +81,8 @@ function AboutDay({ offer, task, value, onChange }: Props) {
   }
 
   const notes = notesOnDay(offer.needs, task, value.day, today);
-  const isRequired = needsReason(offer.needs, task, value.day, today);
-  const offersReason = isRequired || !dayField(offer.needs);
+  const isRequired = Boolean(offer.needs.earlier_only);
+  const offersReason = gainsByDay(offer.needs, task, value.day, today) || !dayField(offer.needs);
   return (
     <>
       {notes.length > 0 && <Alert type="warning" showIcon title={notes.join("")} />}

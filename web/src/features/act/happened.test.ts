@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { dayOfAnswer, earlierDayToSend, isBackfill, missingInDay, notesOnDay } from "./happened";
+import { dayOfAnswer, earlierDayToSend, isBackfill, isNearLimit, missingInDay, notesOnDay } from "./happened";
 
 const today = "2026-11-18";
 const may = { earliest_day: "2026-11-16" };
@@ -24,7 +24,7 @@ it.each([
   ["a day left from another answer", {}, on("2026-11-17", ""), false, ""],
 ])("takes %s", (_, needs, typed, isSent, missing) => {
   expect(earlierDayToSend(needs, typed, today)).toBe(isSent ? typed : undefined);
-  expect(missingInDay(needs, undefined, typed, today)[0]?.field ?? "").toBe(missing);
+  expect(missingInDay(needs, typed, today)[0]?.field ?? "").toBe(missing);
 });
 
 it.each([
@@ -49,13 +49,17 @@ it.each([
   expect(isBackfill(task, "2026-11-17", today)).toBe(isNeeded);
 });
 
-it("asks for a reason only if the form's day meets a deadline that has passed", () => {
+it("keeps a reason if the form's day meets a deadline that has passed", () => {
   const form = { paid_on: "2026-11-17" };
   const overdue = { day: "2026-11-17" };
   expect(dayOfAnswer(pays, { day: today }, form, undefined, today)).toEqual(on("2026-11-17", ""));
   expect(dayOfAnswer(pays, overdue, form, undefined, today)).toEqual(on("2026-11-17", ""));
   expect(dayOfAnswer(pays, overdue, form, on(""), today)).toEqual(on("2026-11-17"));
-  expect(missingInDay(pays, overdue, on("2026-11-17", ""), today)).toHaveLength(1);
+});
+
+it("states the first day only if it is near", () => {
+  expect(isNearLimit("2026-10-01", today)).toBe(true);
+  expect(isNearLimit("2025-11-18", today)).toBe(false);
 });
 
 it("proposes the case's earlier reason until the user changes it", () => {

@@ -12,6 +12,11 @@ export type Deadlines = Pick<CaseDetail["tasks"][number], "day" | "missed" | "ov
 /** The first day that an answer may name; undefined if it can have no day but today. */
 export const firstDay = (needs: Needs) => needs.before_task?.earliest_day ?? needs.earliest_day;
 
+const HALF_A_YEAR = 183 * 86_400_000;
+
+/** Whether a first day is worth stating. One that lies far back only guards against a mistyped year. */
+export const isNearLimit = (first: Day, today: Day) => Date.parse(today) - Date.parse(first) < HALF_A_YEAR;
+
 /** The field of the form that holds the day of the step, if there is one. */
 export const dayField = (needs: Needs | undefined) => needs?.day_field ?? needs?.before_task?.day_field;
 
@@ -32,7 +37,7 @@ export function dayOfAnswer(
   }
 
   const day = String(form[field]);
-  const reason = needsReason(needs, task, day, today) ? (typed?.reason ?? needs.late_reason) : typed?.reason;
+  const reason = gainsByDay(needs, task, day, today) ? (typed?.reason ?? needs.late_reason) : typed?.reason;
   return /^\d{4}-\d\d-\d\d$/.test(day) ? earlierDayToSend(needs, { day, reason: reason ?? "" }, today) : undefined;
 }
 
@@ -42,8 +47,8 @@ export function isBackfill(task: Deadlines | undefined, day: Day, today: Day): b
   return lastDays.some((last) => last && day <= last && last < today);
 }
 
-/** Whether the user must say why a step is entered late, because only its earlier day makes it timely or possible. */
-export function needsReason(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
+/** Whether only its earlier day makes a step timely or possible. */
+export function gainsByDay(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
   return Boolean(needs.earlier_only) || isBackfill(task, day, today);
 }
 
@@ -69,15 +74,10 @@ export function earlierDayToSend(needs: Needs, typed: Happened | undefined, toda
 }
 
 /** Returns what is missing or wrong in the day of an answer. */
-export function missingInDay(
-  needs: Needs,
-  task: Deadlines | undefined,
-  typed: Happened | undefined,
-  today: Day,
-): Missing[] {
+export function missingInDay(needs: Needs, typed: Happened | undefined, today: Day): Missing[] {
   const sent = earlierDayToSend(needs, typed, today);
   if (sent) {
-    const lacksReason = !sent.reason.trim() && needsReason(needs, task, sent.day, today);
+    const lacksReason = !sent.reason.trim() && needs.earlier_only;
     return lacksReason ? [{ field: "happened-reason", text: "请写明未及时登记的原因" }] : [];
   }
 

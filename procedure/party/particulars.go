@@ -136,7 +136,7 @@ func (f Form) describeCandidates() []electing.PartyCandidate {
 			Sex:       ofCard.SexLabel(),
 			Born:      ofCard.Born,
 			Card:      ofCard.Card,
-			Joined:    p.Joined,
+			Joined:    formatJoined(p.Joined),
 			Post:      p.Post,
 			Education: p.Education,
 		}

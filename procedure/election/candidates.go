@@ -62,7 +62,13 @@ var (
 		Seat:        street,
 		RecusalRule: communityRecuses,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "提交审查结论，公布名单", Said: "已审查", Effect: procedure.Forward},
+			{
+				Answer:      procedure.Agree,
+				Label:       "提交审查结论，公布名单",
+				Said:        "已审查",
+				Effect:      procedure.Forward,
+				OffPlatform: true,
+			},
 			sendBackOption("renomination"),
 		},
 	})

@@ -404,11 +404,12 @@ var (
 		Seat:             street,
 		Options: []procedure.Option{
 			{
-				Answer: procedure.Agree,
-				Label:  "予以备案，颁发当选证书",
-				Said:   "已备案",
-				Effect: procedure.Forward,
-				After:  "打印当选证书并颁发；社区完成工作移交、公布监督委员会名单后，选举即办结",
+				Answer:      procedure.Agree,
+				Label:       "予以备案，颁发当选证书",
+				Said:        "已备案",
+				Effect:      procedure.Forward,
+				After:       "打印当选证书并颁发；社区完成工作移交、公布监督委员会名单后，选举即办结",
+				OffPlatform: true,
 			},
 			{
 				Answer:  procedure.Object,

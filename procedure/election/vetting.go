@@ -52,11 +52,12 @@ var WriteInVetting = asVettingStage(procedure.Stage{
 	RecusalRule: communityRecuses,
 	Editing:     procedure.Editing{Irrevocable: true},
 	Options: []procedure.Option{{
-		Answer: procedure.Agree,
-		Label:  "提交复核结论",
-		Said:   "已复核",
-		Effect: procedure.Forward,
-		Then:   []string{"review"},
+		Answer:      procedure.Agree,
+		Label:       "提交复核结论",
+		Said:        "已复核",
+		Effect:      procedure.Forward,
+		Then:        []string{"review"},
+		OffPlatform: true,
 	}},
 })
 

@@ -50,10 +50,11 @@ func readPaperDisplay(notice procedure.Posted) (display PaperDisplay, isOnPaper 
 }
 
 // PaperNotice returns the notice of candidates who have been on display in the community since an earlier day.
-func (f Facts) PaperNotice(display PaperDisplay, today calendar.Date) procedure.Posted {
+// isOver says that the display had ended when it was entered.
+func (f Facts) PaperNotice(display PaperDisplay, isOver bool) procedure.Posted {
 	p := f.Notice(NoticeCandidates).WithFacts(display)
 	days := fmt.Sprintf("下列候选人预备人选已于%s在社区张贴公示，公示期至%s止。", display.Posted.Long(), display.Last.Long())
-	if display.Last.Before(today) {
+	if isOver {
 		p.Text = days
 		return p
 	}
@@ -68,7 +69,7 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 		return notice
 	}
 	if display, isOnPaper := readPaperDisplay(notice); isOnPaper {
-		return f.PaperNotice(display, calendar.DateOf(notice.From))
+		return f.PaperNotice(display, notice.Until == "")
 	}
 	return f.Notice(notice.What)
 }

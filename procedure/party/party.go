@@ -124,7 +124,7 @@ var (
 			Approves: true,
 		},
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward},
+			{Answer: procedure.Agree, Label: "同意换届", Effect: procedure.Forward, OffPlatform: true},
 			{
 				Answer:    Amend,
 				Label:     "退回修改",
@@ -136,7 +136,14 @@ var (
 				Gained:    true,
 				Then:      []string{Request.Name},
 			},
-			{Answer: procedure.Object, Label: "暂不换届", Effect: procedure.Stop, Opinion: true, Danger: true},
+			{
+				Answer:      procedure.Object,
+				Label:       "暂不换届",
+				Effect:      procedure.Stop,
+				Opinion:     true,
+				Danger:      true,
+				OffPlatform: true,
+			},
 		},
 	}
 	Recommend = procedure.Stage{
@@ -190,8 +197,8 @@ var (
 		Basis:       newBasis(law+"：候选人预备人选报上级党组织批准；期限为系统默认", rules.Default),
 		Within:      procedure.Workdays("approve"),
 		RemindDays:  2,
-		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward, OffPlatform: true},
+		Options: procedure.DoneElsewhere([]procedure.Option{
+			{Answer: procedure.Agree, Label: "批准，公示人选", Effect: procedure.Forward},
 			{
 				Answer:  procedure.Object,
 				Label:   "更换人选",
@@ -199,7 +206,7 @@ var (
 				Opinion: true,
 				Then:    []string{"recommend"},
 			},
-		},
+		}...),
 	}
 	Assembly = procedure.Stage{
 		Name:             "meeting",
@@ -249,7 +256,7 @@ var (
 		RecusalRule: interested,
 		Basis:       newBasis(law+"的相关引文不一致：过半数的计算基数为应到会人数还是实到会人数，由上级党组织认定", rules.Default),
 		Undated:     "须核对条例正式文本后认定",
-		Options: []procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer:  procedure.Agree,
 				Label:   "以实到会计算，当选",
@@ -265,7 +272,7 @@ var (
 				Opinion: true,
 				Then:    []string{"session"},
 			},
-		},
+		}...),
 	}
 	// Runoff is asked only if the street's ruling would elect more people than there are seats, because the last of
 	// them have equal votes.
@@ -323,7 +330,7 @@ var (
 		Basis:       newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为系统默认", rules.Default),
 		Within:      procedure.Workdays("approval"),
 		RemindDays:  3,
-		Options: []procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{Answer: procedure.Agree, Label: "批准，公布结果", Effect: procedure.Forward, Last: true},
 			{
 				Answer:  procedure.Object,
@@ -333,7 +340,7 @@ var (
 				Danger:  true,
 				Then:    []string{"session"},
 			},
-		},
+		}...),
 	}
 )
 

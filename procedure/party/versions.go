@@ -39,7 +39,8 @@ const (
 const (
 	// NoClerk: the street names no clerk, and the secretary does the community's work.
 	NoClerk procedure.Difference = "no clerk"
-	// DisplayFromEntry: Approve cannot name an earlier day, so the candidates' display runs from its entry.
+	// DisplayFromEntry: the street's decisions cannot name an earlier day, so the candidates' display runs from the
+	// entry of their approval. No step can be dated before the case has come to it.
 	DisplayFromEntry procedure.Difference = "display from entry"
 )
 
@@ -93,9 +94,15 @@ func declareVersion(p *procedure.Procedure) {
 		p.UnusedFields = []string{particularsField}
 	}
 
-	p.EditStage(DisplayFromEntry, Approve, func(s *procedure.Stage) {
-		s.Does, s.Options[0].OffPlatform = "批准候选人预备人选", false
-	})
+	p.EditStage(DisplayFromEntry, Approve, func(s *procedure.Stage) { s.Does = "批准候选人预备人选" })
+	for _, decision := range []procedure.Stage{Reply, Approve, Base, Approval} {
+		p.EditStage(DisplayFromEntry, decision, func(s *procedure.Stage) {
+			for i := range s.Options {
+				s.Options[i].OffPlatform = false
+			}
+		})
+	}
+
 	p.EditStage(SecretaryByTask, Assembly, func(s *procedure.Stage) {
 		s.Does, s.Asks = "召开党员大会选举，登记计票结果", countFields
 	})

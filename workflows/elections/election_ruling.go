@@ -48,9 +48,14 @@ func openRuling(ctx workflow.Context, def procedure.Procedure, filing procedure.
 
 // decideAndPost runs a stage, publishes the notices that follow its answer, and returns the answer.
 func (c rulingCase) decideAndPost(stage procedure.Stage, how ...caserun.Option) procedure.Answer {
-	answer := c.Decide(stage, how...)
+	var day calendar.Date
+	answer := c.Decide(stage, append(how, caserun.NotingDay(&day))...)
+	if option, _ := stage.Option(answer); !option.OffPlatform { // it takes effect with its publication here
+		day = calendar.Date{}
+	}
+
 	for _, notice := range c.facts.Notices(stage.Name, answer, c.Filing().Figures) {
-		c.Post(notice)
+		c.Deadlines().PostOn(day, notice)
 	}
 	return answer
 }

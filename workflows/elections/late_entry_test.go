@@ -26,6 +26,7 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 			"by-election/candidates_meeting":     endsAtPoll,
 			"by-election/proxies":                endsAtPoll,
 			"by-election/stand_down":             endsAtPoll,
+			"election-complaint/recount":         "the scripts end it only with answers that take effect on the platform",
 			"election-complaint/reseat_district": "the scripts only decline it, which is done on the platform",
 		},
 	})

@@ -23,7 +23,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	c := partyCase{base, &facts}
+	c := partyCase{Case: base, facts: &facts, counted: new(calendar.Date)}
 
 	c.OnAmendment(party.MoveDay, func(c caserun.Case) { c.Post(facts.Notice(party.NoticeMoved)) })
 	c.OnAmendment(party.Disqualify, func(c caserun.Case) { c.Post(facts.Notice(party.NoticeLeavers)) })
@@ -33,7 +33,7 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	var elected int64
 	c.Repeatable(func() {
 		if filing.Initiator.Unit != facts.Community { // the street has opened it
-			c.Decide(party.Request)
+			c.Decide(party.Request, c.datedOnPaper())
 		}
 		if reply = c.awaitReply(); reply != procedure.Object {
 			elected = c.holdElection()
@@ -53,13 +53,14 @@ func Party(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 
 type partyCase struct {
 	caserun.Case
-	facts *party.Facts
+	facts   *party.Facts
+	counted *calendar.Date // the real day of the members' last vote
 }
 
 // awaitReply asks the street until it decides on the request. The secretary amends each request that it returns.
 func (c partyCase) awaitReply() procedure.Answer {
 	for {
-		reply := c.Decide(party.Reply, followedBy(c.describeAfterReply()))
+		reply := c.Decide(party.Reply, c.datedOnPaper(), followedBy(c.describeAfterReply()))
 		if !c.facts.Has(party.NoClerk) { // the clerks whom the reply names are looked up in the stored form
 			c.AwaitStoredEvents()
 		}
@@ -82,21 +83,24 @@ func (c partyCase) holdElection() (elected int64) {
 
 	hasLeaderLeft := func() bool { return c.facts.LeaderLeft }
 	led := c.facts.Led && !c.Corrections().HasEarlierRound(party.Session) // the secretary came with the count
+	var approvedOn calendar.Date
 	for approved := false; !approved && !c.IsOver(); led = false {
 		if !led {
-			c.Decide(party.Session)
+			c.Decide(party.Session, c.datedFromCount())
 		}
 		answer := c.Decide(
 			party.Approval,
+			c.datedFromCount(),
 			caserun.Edited(c.facts.ApprovalStage),
 			caserun.About(c.facts.ApprovalSubject()),
+			caserun.NotingDay(&approvedOn),
 			caserun.Until(hasLeaderLeft),
 			caserun.WithCloseReason("书记、副书记须重新选举"),
 		)
 		approved = answer == procedure.Agree
 	}
 
-	c.Post(c.facts.Notice(party.NoticeResult))
+	c.Deadlines().PostOn(approvedOn, c.facts.Notice(party.NoticeResult))
 	keepResultOnEarlyEnd(c.Case)
 	if c.facts.Has(party.HandoverByTask) {
 		c.Decide(party.Handover)
@@ -122,7 +126,8 @@ func (c partyCase) displayCandidates(posted calendar.Date) {
 		period, err := span.Period(c.Filing().Figures)
 		c.Fail(err)
 		last := c.DeadlineFrom(c.Deadlines().MomentOf(posted), title, period).Day
-		c.Post(c.facts.PaperNotice(party.PaperDisplay{Posted: posted, Last: last}, c.Today()))
+		display := party.PaperDisplay{Posted: posted, Last: last}
+		c.Deadlines().PostOn(posted, c.facts.PaperNotice(display, last.Before(c.Today())))
 	}
 
 	from := c.Deadlines().MomentOf(posted)
@@ -136,6 +141,15 @@ func (c partyCase) datedOnPaper() caserun.Option {
 		return caserun.DatedFrom(calendar.Date{})
 	}
 	return caserun.DatedFrom(c.Today().AddMonths(-12))
+}
+
+// datedFromCount lets the answer to a stage name any day since the members' last vote. On paper, nobody waits for the
+// second entry of its count.
+func (c partyCase) datedFromCount() caserun.Option {
+	if c.facts.Has(party.DisplayFromEntry) {
+		return caserun.DatedFrom(calendar.Date{})
+	}
+	return caserun.DatedFrom(*c.counted)
 }
 
 // electCommittee has the members meet until they have elected a committee, and returns its size. tooFew is true if they
@@ -168,21 +182,21 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 		}
 
 		if c.Decide(
-			party.Base, caserun.Edited(c.facts.RulingStage), caserun.About(c.facts.RulingSubject()),
+			party.Base, c.datedFromCount(), caserun.Edited(c.facts.RulingStage), caserun.About(c.facts.RulingSubject()),
 		) == procedure.Agree {
 			// In cases of earlier releases, Confirm includes the tied candidates, so a tie shows as more people than
 			// seats.
 			tied := (c.facts.Tied || c.facts.Elected+c.facts.Confirm > c.facts.Seats) &&
 				c.UsesNewPath(gate.PartyRunoff)
 			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
-				c.Decide(party.Runoff)
+				c.Decide(party.Runoff, c.datedFromCount())
 			}
 			return min(c.facts.Elected+c.facts.Confirm, c.facts.Seats), false
 		}
 
 		if c.facts.Elected > 0 && c.facts.Unfilled {
 			for again := true; again; again = c.facts.Revoted && c.isCountReturned(party.RunoffRecheck) {
-				c.Decide(party.Refill)
+				c.Decide(party.Refill, c.datedFromCount())
 			}
 			return c.facts.Elected + c.facts.Refilled, false
 		}
@@ -197,6 +211,7 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 // isCountReturned has the street enter a count a second time in the stage recheck, if the election's version has it,
 // and reports whether the street has returned the count.
 func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
+	*c.counted = c.Deadlines().ReachedDay()
 	return c.Decide(recheck, followedBy(c.describeAfterRecheck())) == procedure.Object
 }
 
@@ -205,7 +220,7 @@ func (c partyCase) isCountReturned(recheck procedure.Stage) bool {
 func (c partyCase) findCandidates(listed bool) (posted calendar.Date) {
 	for fit := false; !fit && !c.IsOver(); {
 		if !listed {
-			c.Decide(party.Recommend, followedBy(c.describeAfterRecommending()))
+			c.Decide(party.Recommend, c.datedOnPaper(), followedBy(c.describeAfterRecommending()))
 		}
 		fit, listed = c.vetCandidates()
 		fit = fit && c.Decide(

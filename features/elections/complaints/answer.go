@@ -2,6 +2,7 @@
 package complaints
 
 import (
+	"cmp"
 	"context"
 	_ "embed"
 	"encoding/json"
@@ -89,7 +90,10 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 	}
 
 	for _, e := range procedure.Restate(c.Events) {
-		var data struct{ Task, What, Title, Text, Signed string }
+		var data struct {
+			Task, What, Title, Text, Signed string
+			From                            time.Time // the time that a notice bears
+		}
 		if (e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted) ||
 			json.Unmarshal(e.Data, &data) != nil {
 			continue
@@ -109,7 +113,7 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 			a.Decision = decided.Decision
 			a.Signed = data.Signed
 			return []document.Document[Answer]{
-				{At: e.At, Data: func(context.Context) (Answer, error) { return a, nil }},
+				{At: cmp.Or(data.From, e.At), Data: func(context.Context) (Answer, error) { return a, nil }},
 			}, nil
 		case data.What == electing.NoticeAnnulled:
 			a.Reasons = blocks.Join(blocks.Text(form.Reason), blocks.NamesRow("当选无效", form.Winners)).String()

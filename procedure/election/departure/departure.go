@@ -88,7 +88,7 @@ var (
 		Within:      procedure.Workdays("departure_check"),
 		RemindDays:  1,
 		RecusalRule: concerned,
-		Options: []procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Agree,
 				Label:  "事实清楚，职务终止",
@@ -104,7 +104,7 @@ var (
 				Opinion: true,
 				Danger:  true,
 			},
-		},
+		}...),
 	}
 	// Change is the stage that publishes the departure. The workflow offers its refusal only if Facts.Doubt is set.
 	Change = withRefusal(committee.ChangeStage("公布")).Showing(groundFields...)

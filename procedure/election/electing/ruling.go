@@ -77,7 +77,8 @@ type Ruling struct {
 	Communities []string       `json:"-"`
 	Election    string         `json:"-"` // empty for a postponement
 	From        Step           `json:"-"`
-	At          time.Time      `json:"-"` // the time of the decision; zero: there is none
+	At          time.Time      `json:"-"` // when the decision was published here; zero: there is none
+	Decided     time.Time      `json:"-"` // the time that the decision on a complaint bears, which may be before At
 	Recount     time.Time      `json:"-"` // when a recount was ordered that has not been reported yet
 }
 
@@ -135,7 +136,7 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 				r.Voters = form.Voters
 				r.Erratum = strings.TrimSpace(form.Erratum)
 			case NoticeDecided:
-				r.At = m.At
+				r.At, r.Decided = m.At, p.From
 			}
 		case procedure.Entered:
 			if strings.HasPrefix(p.Stage, RecountStage) && filed.State.Open() {
@@ -152,9 +153,12 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 	return r, err
 }
 
+// Day returns the day that the decision bears.
+func (r Ruling) Day() calendar.Date { return calendar.DateOf(cmp.Or(r.Decided, r.At)) }
+
 // sentence describes the state of the ruling in Chinese. It returns "" for a case that ended without a decision.
 func (r Ruling) sentence() string {
-	on := calendar.DateOf(r.At).Long()
+	on := r.Day().Long()
 	switch {
 	case r.Scope == Whole:
 		return "本次选举已于" + on + "认定无效，不产生当选人，须重新选举。"

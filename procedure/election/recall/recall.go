@@ -50,7 +50,7 @@ var (
 		Within:      procedure.Workdays("recall_check"),
 		RemindDays:  2,
 		RecusalRule: concerned,
-		Options: []procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Accept,
 				Label:  "联名属实，通知罢免对象申辩",
@@ -65,7 +65,7 @@ var (
 				Opinion: true,
 				Danger:  true,
 			},
-		},
+		}...),
 	}
 	Defence = procedure.Stage{
 		Name:       "defence",

@@ -201,14 +201,13 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 		ch.Warn("ruling.irreversible", "appeals", "%s", Irreversible)
 	}
 
-	at := first.At
 	days := ch.pack.Values()[AppealFigure]
-	last, err := ch.cal.Deadline(at, calendar.Within(calendar.Days(int(days))), nil)
+	// A decision that was entered late does not shorten the time for an appeal.
+	last, err := ch.cal.Deadline(first.At, calendar.Within(calendar.Days(int(days))), nil)
 	switch {
 	case err != nil:
-	case ch.Received.Before(calendar.DateOf(at)):
-		ch.Block("ruling.received", "received", "处理决定于%s作出，复核申请日期不得早于该日",
-			calendar.DateOf(at).Long())
+	case ch.Received.Before(first.Day()):
+		ch.Block("ruling.received", "received", "处理决定于%s作出，复核申请日期不得早于该日", first.Day().Long())
 	case ch.Received.After(last.Day):
 		ch.Block("ruling.appeal_late", "received",
 			"复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉",

@@ -66,7 +66,13 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		}
 	}
 
-	const answered = "公布处理结果；办理意见将写入对申诉人的书面答复"
+	// An answer that leaves the result as it is may have been decided on paper. The others take effect here.
+	upholding := func(a procedure.Answer, label, said string) procedure.Option {
+		option := forward(a, label, said, "公布处理结果；办理意见将写入对申诉人的书面答复")
+		option.OffPlatform = true
+		return option
+	}
+
 	decide := procedure.Stage{
 		Name:        "decide" + suffix,
 		Title:       prefix + "处理申诉",
@@ -79,15 +85,15 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Within:      procedure.Days(DecisionFigure),
 		RemindDays:  5,
 		Options: []procedure.Option{
-			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
-			forward(procedure.Keep, "反映的问题属实，不影响选举结果", "属实，不影响结果", answered),
+			upholding(procedure.Object, "申诉不成立，维持选举结果", "不成立"),
+			upholding(procedure.Keep, "反映的问题属实，不影响选举结果", "属实，不影响结果"),
 			forward(election.Recount, "计票有疑问，重新清点", "重新清点", "清点后登记结果，再答复申诉人"),
 			forward(election.Annul, "申诉成立，认定选举或者当选无效", "成立", "随后填写无效范围，公布后生效"),
 			{Answer: procedure.Abandon, Label: "申诉人撤回申诉", Said: "已撤回", Effect: procedure.Stop, Opinion: true},
 		},
 	}
 
-	unchanged := forward(procedure.Keep, "已清点，以当前公布的结果为准", "已重新清点", answered)
+	unchanged := upholding(procedure.Keep, "已清点，以当前公布的结果为准", "已重新清点")
 	unchanged.Attachment = true
 	recount := procedure.Stage{
 		Name:        electing.RecountStage + suffix,

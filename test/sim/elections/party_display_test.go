@@ -100,3 +100,55 @@ func TestParty_TheReplyOffersOnlyDepartmentsThatCanVet(t *testing.T) {
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: form}).Must()
 	})
 }
+
+func TestParty_TheStreetsLettersAndNoticesBearTheirTrueDays(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		p := filePartyToday(w)
+		today := w.Today()
+		answerOn := func(daysAgo int, stage string, answer procedure.Answer, reply sim.Reply) {
+			task := sim.OpenTask(p.Case, stage)
+			by := w.Actor(task.Holder.Unit, task.Holder.Role)
+			body := sim.Object{
+				"action":   procedure.ActAnswer,
+				"answer":   answer,
+				"happened": sim.Object{"day": today.AddDays(-daysAgo), "at_once": true},
+			}
+			if reply.Form != nil {
+				body["form"] = reply.Form
+			}
+			if reply.Attach {
+				body["files"] = []string{by.Attach()}
+			}
+			sim.Act(by, task.ID, body).Must()
+		}
+
+		answerOn(40, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": []string{}}})
+		answerOn(35, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": PartyCandidates}})
+		answerOn(30, "approve", procedure.Agree, sim.Reply{Attach: true})
+		votes := PartyVotes(45, 40, 38, 10)
+		form := sim.Object{
+			"held":      today.AddDays(-5),
+			"due":       50,
+			"present":   50,
+			"issued":    50,
+			"returned":  50,
+			"votes":     votes,
+			"secretary": "丁一",
+		}
+		answerOn(5, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true})
+		p.recheck(votes).Must()
+		require.Equal(t, today.AddDays(-5), sim.OpenTask(p.Case, "approval").Reached, "no earlier than the meeting")
+		answerOn(3, "approval", procedure.Agree, sim.Reply{})
+
+		var papers struct{ Items []cases.DocumentView }
+		p.Street.Get("/cases/" + p.Number + "/documents").Into(&papers)
+		letters := slicex.FilterMap(papers.Items, func(d cases.DocumentView) (calendar.Date, bool) {
+			return calendar.DateOf(d.At), d.Kind == "party.reply"
+		})
+		require.ElementsMatch(t, []calendar.Date{today.AddDays(-40), today.AddDays(-30), today.AddDays(-3)}, letters)
+
+		notices := sim.EventsOf[procedure.Posted](p.Case, procedure.NoticePosted)
+		require.Equal(t, today.AddDays(-30), calendar.DateOf(notices[0].Value.From))
+		require.Equal(t, today.AddDays(-3), calendar.DateOf(notices[1].Value.From))
+	})
+}

@@ -201,6 +201,10 @@ func (f Form) omitsMilestone(h *history, s Milestone, today calendar.Date) bool 
 		return true // its task has ended; the street is told when it files the result
 	}
 
+	if s.Key == Preselection.Name && h.HasPassed(s.Key) {
+		return false // it has shortened the list, so the form no longer shows that it was needed
+	}
+
 	// On the election day, a list of proxies that nobody needed is no longer asked for.
 	isUnneededProxyList := s.Key == Proxies.Name && !s.Chosen && len(f.Proxies) == 0 && !today.Before(f.Day)
 	return !f.hasMilestone(s.Key, h.figures) || h.isInherited(s.Key) || isUnneededProxyList

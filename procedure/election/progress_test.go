@@ -147,3 +147,12 @@ func TestNotice_SaysWhenItWasPostedOnPaperBefore(t *testing.T) {
 		"periods end as if they had been announced only here",
 	)
 }
+
+func TestPlan_KeepsAPreselectionThatWasHeld(t *testing.T) {
+	t.Parallel()
+	assert.NotContains(t, newCase(t).vet(listing(usual)).planned(), Preselection.Name)
+
+	c := newCase(t).vet(listing(usual + " 主丙 主丁"))
+	c.submit(Preselection, preselecting(700, 700, rounds{400}, rounds{200}, rounds{150}, rounds{0}))
+	assert.Contains(t, c.planned(), Preselection.Name)
+}

@@ -1,7 +1,9 @@
 package api
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -118,10 +120,12 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		of       record.Case
 		unit     string
 		day      string
+		votedOn  calendar.Date // the day of the last ballot
 		elected  count.Result
 		profiles map[string]electing.Profile
-		sources  []record.Case // the cases that profiles come from
-		whole    bool          // profiles covers every member
+		rolls    map[string]string // for each name, the case that its profile comes from
+		sources  []record.Case     // the cases that profiles come from
+		whole    bool              // profiles covers every member
 	}
 
 	var now []*sitting
@@ -166,7 +170,9 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 				of:       c,
 				unit:     p.unit,
 				day:      p.row.Day,
+				votedOn:  confirmed[len(confirmed)-1].Day,
 				elected:  *r,
+				rolls:    map[string]string{},
 				profiles: map[string]electing.Profile{},
 			}
 			now = append(now, of[p.unit])
@@ -175,7 +181,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		if sits := of[p.unit]; !sits.whole { // a member who stayed at a by-election has a profile in an earlier case
 			for name, profile := range p.profiles {
 				if _, known := sits.profiles[name]; !known {
-					sits.profiles[name] = profile
+					sits.profiles[name], sits.rolls[name] = profile, c.Number
 				}
 			}
 			sits.sources = append(sits.sources, c)
@@ -208,13 +214,12 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			CommitteeFigures: CommitteeFigures{Committees: 1},
 		}
 
-		lines, err := s.Electorates.Namesakes(ctx, c.of.Number,
-			slicex.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
+		roll, err := s.findMembersOnRolls(ctx, c.elected.Result.Seated, c.of.Number, c.rolls)
 		if err != nil {
 			return all, err
 		}
 
-		roll, party := electing.IndexRoll(lines), parties[c.unit]
+		party := parties[c.unit]
 		var members []electing.Resident
 		var ownAges Ages // without what the Party election tells
 		for _, seat := range c.elected.Result.Seated {
@@ -225,8 +230,8 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			member := electing.DescribeResident(seat.Name, entered, roll, party)
 			members = append(members, member)
 
-			ownAges.addAge(electing.DescribeResident(seat.Name, entered, roll, nil).Born, calendar.DateOf(c.elected.At))
-			v.addMember(member, party != nil, calendar.DateOf(c.elected.At))
+			ownAges.addAge(electing.DescribeResident(seat.Name, entered, roll, nil).Born, c.votedOn)
+			v.addMember(member, party != nil, c.votedOn)
 			if seat.Office == rules.Chair {
 				v.Chair = seat.Name
 				v.addChair(member, party != nil, entered.Party != "")
@@ -244,6 +249,28 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 	}
 
 	return all, nil
+}
+
+// findMembersOnRolls returns the lines that bear the members' names. Each member is looked up in the roll of the case
+// that nominated him, or else in that of the last election, because a by-election may have no roll.
+func (s *Service) findMembersOnRolls(
+	ctx context.Context, members []rules.Seated, last string, nominatedIn map[string]string,
+) (electing.RollIndex, error) {
+	names := map[string][]string{}
+	for _, m := range members {
+		number := cmp.Or(nominatedIn[m.Name], last)
+		names[number] = append(names[number], m.Name)
+	}
+
+	index := electing.RollIndex{}
+	for _, number := range slices.Sorted(maps.Keys(names)) {
+		lines, err := s.Electorates.Namesakes(ctx, number, names[number])
+		if err != nil {
+			return nil, err
+		}
+		maps.Copy(index, electing.IndexRoll(lines))
+	}
+	return index, nil
 }
 
 // keepOpenAges returns the ages that some elections tell, or none if one of these withholds months of birth.

@@ -259,3 +259,17 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		assert.Regexp(t, test.want, strings.Join(texts, " "))
 	}
 }
+
+func TestAppeal_ADecisionThatWasEnteredLateLeavesTheWholePeriod(t *testing.T) {
+	t.Parallel()
+	r := newRecords(t).count(650)
+	r.today = electionDay.AddDays(10)
+	notice := procedure.Posted{What: electing.NoticeDecided, From: electionDay.AddDays(5).Start()}
+	r.rule("SS-1", electing.Complaint, Form{}, "").add("SS-1", procedure.NoticePosted, notice, nil)
+	r.today = electionDay.AddDays(30)
+	appeal := func(days int) Form { return Form{Round: Appeal, Appeals: "SS-1", Received: electionDay.AddDays(days)} }
+
+	r.expectOf(byDistrict, appeal(4), "block ruling.received 不得早于该日")
+	r.expectOf(byDistrict, appeal(5))
+	r.expectOf(byDistrict, appeal(25))
+}

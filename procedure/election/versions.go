@@ -71,6 +71,7 @@ const (
 	OpenBirths procedure.Difference = "open births"
 	// DatedByEntry: a step cannot name a day before the filing, or before the wait that it follows has ended here. A
 	// notice that was posted on paper first bears the day of its entry, and its periods end as if they began then.
+	// A step that sets the day of a ballot names no earlier day at all.
 	DatedByEntry procedure.Difference = "dated by entry"
 )
 
@@ -205,6 +206,7 @@ func declareVersion(p *procedure.Procedure) {
 		s.Seat, s.RecusalRule = organisers, candidatesRecuse
 		s.Does, s.Options = "主持新旧两届居民委员会移交工作和选举档案", singleSubmitOption("已移交，移交清单随附")
 	})
+	RefuseEarlierDays(p, Arrange, NewDay)
 	if p.Differences.Has(NoParticulars) {
 		p.UnusedFields = []string{particularsField}
 	}
@@ -214,6 +216,13 @@ func declareVersion(p *procedure.Procedure) {
 	DeclareClerks(p)
 	p.NoAddedSigners = !p.Differences.Has(AddedSigners)
 	p.Graph = newFlowchart(*p)
+}
+
+// RefuseEarlierDays lets the answers to some stages name no earlier day, if p has DatedByEntry.
+func RefuseEarlierDays(p *procedure.Procedure, stages ...procedure.Stage) {
+	for _, stage := range stages {
+		p.EditStage(DatedByEntry, stage, func(s *procedure.Stage) { s.NoEarlierDay = true })
+	}
 }
 
 // blockOrDoubt blocks the form. With FaultsAreDoubts it accepts it, and shows the finding to the street as a doubt.

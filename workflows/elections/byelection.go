@@ -49,7 +49,8 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 // prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if
 // the rules say so.
 func (c electionCase) prepareByElection() {
-	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme))
+	beforeFiling := c.datedFrom(c.Today().AddMonths(-12))
+	c.postNotices(byelection.Scheme.Name, c.Decide(byelection.Scheme, beforeFiling))
 	if c.facts.HasOwnRoll(c.Filing().Figures) && c.UsesNewPath(gate.ByElectionRoll) {
 		c.registerVoters()
 		c.selectCandidates()
@@ -79,7 +80,7 @@ func announceVacancy(
 	if c.UsesNewPath(gate.MembersLeftByRecord) { // others may have left since the case was filed
 		left = countMembers(c, left)
 	}
-	c.Post(notice(committee.VacancyNote(left, c.Filing().Figures)))
+	postMidtermNotice(c, notice(committee.VacancyNote(left, c.Filing().Figures)))
 	if !committee.IsTooSmall(left, c.Filing().Figures) {
 		return ""
 	}

@@ -2,6 +2,7 @@ package elections
 
 import (
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/workflows/caserun"
 )
@@ -19,9 +20,25 @@ func (c electionCase) datedFrom(first calendar.Date) caserun.Option {
 
 // postingDay returns the earlier day on which the notices of the lane's last step were posted, or the zero day.
 func (c electionCase) postingDay() calendar.Date {
-	day := c.Deadlines().ReachedDay()
-	if c.facts.Has(election.DatedByEntry) || !day.Before(c.Today()) {
+	if c.facts.Has(election.DatedByEntry) {
 		return calendar.Date{}
 	}
-	return day
+	return earlierDayOfLastStep(c.Case)
+}
+
+// postMidtermNotice publishes a notice of a recall or a departure with the real day of the step that has posted it.
+func postMidtermNotice(c caserun.Case, notice procedure.Posted) {
+	if election.MidtermVersions.Of(c.Filing().StepsVersion()).Has(election.DatedByEntry) {
+		c.Post(notice)
+		return
+	}
+	c.Deadlines().PostOn(earlierDayOfLastStep(c), notice)
+}
+
+// earlierDayOfLastStep returns the real day of the lane's last step, or the zero day if that is today.
+func earlierDayOfLastStep(c caserun.Case) calendar.Date {
+	if day := c.Deadlines().ReachedDay(); day.Before(c.Today()) {
+		return day
+	}
+	return calendar.Date{}
 }

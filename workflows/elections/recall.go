@@ -36,7 +36,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 		}
 		c.Decide(recall.Defence)
 		c.callVote()
-		c.Post(c.notice(recall.NoticeVote, ""))
+		postMidtermNotice(c.Case, c.notice(recall.NoticeVote, ""))
 		c.awaitPollingDay(&facts.Day)
 	})
 	if refused {
@@ -139,7 +139,7 @@ func (c *recallCase) holdVote() (t procedure.Counted) {
 		}
 		for n := max(last, 1) + 1; t.Next == rules.NextAnew; n++ {
 			c.Decide(recall.Again)
-			c.Post(c.notice(recall.NoticeAgain, ""))
+			postMidtermNotice(c.Case, c.notice(recall.NoticeAgain, ""))
 			c.awaitPollingDay(&c.facts.Next)
 			t = c.openAndCountBallot(n, count.Again, c.facts.Next)
 		}

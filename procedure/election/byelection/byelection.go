@@ -28,14 +28,13 @@ var schemeFields = append([]string{"mode", "chairs", "vices", "members", "size",
 // Scheme is the first stage, in which the seats to fill and the dates are set. It is needed because a by-election
 // that is opened automatically knows only its community.
 var Scheme = procedure.Stage{
-	Name:         election.SchemeStage,
-	Title:        "补选方案",
-	Segment:      "筹备",
-	Does:         "确定补选的名额、方式和投票日",
-	NoEarlierDay: true,
-	Editing:      procedure.Editing{EditsForm: true, Asks: schemeFields},
-	Seat:         procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
-	EscalateTo:   procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
+	Name:       election.SchemeStage,
+	Title:      "补选方案",
+	Segment:    "筹备",
+	Does:       "确定补选的名额、方式和投票日",
+	Editing:    procedure.Editing{EditsForm: true, Asks: schemeFields},
+	Seat:       procedure.Seat{Role: procedure.ElectionCommittee, Where: procedure.AtCommunities},
+	EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	Basis: procedure.Basis{
 		Text: electing.LawCommittee + "第二十四条：由居民会议或者居民代表会议补选；期限为系统默认",
 		Tag:  rules.Default,
@@ -141,4 +140,5 @@ func declareSteps(p *procedure.Procedure) {
 	p.UnusedFields = shared.UnusedFields
 	p.Withheld = shared.Withheld
 	election.DeclareClerks(p)
+	election.RefuseEarlierDays(p, Scheme)
 }

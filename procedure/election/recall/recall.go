@@ -115,27 +115,27 @@ var (
 		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
 		RecusalRule: concerned,
 		Options: []procedure.Option{{
-			Answer: procedure.Submit,
-			Label:  "公布投票的日期",
-			Said:   "已公布",
-			Effect: procedure.Forward,
-			Then:   []string{"count"},
+			Answer:      procedure.Submit,
+			Label:       "公布投票的日期",
+			Said:        "已公布",
+			Effect:      procedure.Forward,
+			Then:        []string{"count"},
+			OffPlatform: true,
 		}},
 	}
 	Count     = forRecall(election.Count)
 	Witnesses = forRecall(election.Witnessing)
 	Again     = procedure.Stage{
-		Name:         "again",
-		Title:        "重新投票",
-		Segment:      "投票",
-		Does:         "确定并公布重新投票的日期",
-		Seat:         organisers,
-		EscalateTo:   street,
-		NoEarlierDay: true,
-		Basis:        procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"),
-		Undated:      "法律未规定期限",
-		Editing:      procedure.Editing{EditsForm: true, Asks: []string{"next"}, Writes: []string{"hours"}},
-		RecusalRule:  concerned,
+		Name:        "again",
+		Title:       "重新投票",
+		Segment:     "投票",
+		Does:        "确定并公布重新投票的日期",
+		Seat:        organisers,
+		EscalateTo:  street,
+		Basis:       procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"),
+		Undated:     "法律未规定期限",
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"next"}, Writes: []string{"hours"}},
+		RecusalRule: concerned,
 		Options: []procedure.Option{{
 			Answer: procedure.Submit,
 			Label:  "公布重新投票的日期",
@@ -207,5 +207,6 @@ func declareToday() procedure.Procedure {
 // declareSteps changes today's declaration into that of the version with p's differences.
 func declareSteps(p *procedure.Procedure) {
 	election.DeclareClerks(p)
+	election.RefuseEarlierDays(p, Call, Again)
 	p.EditStage(election.CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false })
 }

@@ -13,6 +13,9 @@ import (
 func (e *ScriptedElection) enterLate(stage string, answer procedure.Answer, day string, fields sim.Object) {
 	e.T.Helper()
 	reply := sim.Reply{Opinion: "已办理", Form: sim.WholeForm(e.Case, fields), Happened: day}
+	if e.OpenTask(stage).Holder.User == e.Organiser.User { // a clerk holds it by name
+		reply.By = e.Organiser
+	}
 	sim.SendAnswer(e.Case, stage, answer, reply).Must()
 	e.W.Observe()
 
@@ -74,5 +77,88 @@ func TestElection_AVettingIsDatedBeforeItsTaskIfTheNominationsWereEnteredLate(t 
 		e.To("2026-11-05")
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		e.enterLate("vetting", procedure.Agree, "2026-11-03", nil)
+	})
+}
+
+// pollInLatestVersion plays an election until three days after its first ballot, which is not counted yet.
+func (e *ScriptedElection) pollInLatestVersion() {
+	e.W.HasCorrections = true
+	fileWithClerks(e)
+	e.UntilMethod()
+	e.Method()
+	e.UntilShortPoll()
+	e.To("2026-11-25")
+}
+
+// countBothStations enters the same sheet for each station, and has the witness confirm the result.
+func (e *ScriptedElection) countBothStations(papers int, winners ...string) {
+	for _, station := range []string{"一站", "二站"} {
+		e.Sheet(station, papers, papers, EvenVotes(papers-5, winners...))
+	}
+	e.W.Observe()
+	e.Do(e.Witness, "witness", "agree", nil)
+}
+
+func TestElection_ASecondBallotOnElectionDayIsEnteredLater(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.pollInLatestVersion()
+		e.countBothStations(ShortVoters/3, FiveWinners[:4]...)
+
+		e.enterLate("arrange", procedure.Submit, "2026-11-22", sim.Object{"next": "2026-11-22"})
+		require.Equal(t, "2026-11-22", e.dayOfLastNotice())
+		require.Equal(t, "2026-11-22", e.Board().Ballots[1].Day)
+		e.countBothStations(ShortVoters/3, FiveWinners[4])
+		require.Len(t, e.Seated(), 5)
+	})
+}
+
+func TestElection_ANewDayKeepsTheDayOfItsNotice(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.pollInLatestVersion()
+		e.countBothStations(ShortVoters/10, FiveWinners...)
+
+		e.enterLate("new_day", procedure.Submit, "2026-11-23", sim.Object{"day": "2026-11-29"})
+		require.Equal(t, "2026-11-23", e.dayOfLastNotice())
+		e.To("2026-11-26")
+		e.enterLate("place", procedure.Submit, "2026-11-23", sim.Object{})
+	})
+}
+
+func TestByElection_TheSchemeKeepsItsDayBeforeTheFiling(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.W.HasCorrections = true
+		e.To("2026-10-19")
+		e.File(
+			"by-election",
+			sim.Object{"version": latestMidterm, "community": ScriptedCommunity, "since": "2026-09-20"},
+		)
+
+		e.enterLate("scheme", procedure.Submit, "2026-10-12", sim.Object{
+			"mode":    "all_voters",
+			"size":    5,
+			"members": 1,
+			"sitting": sittingMembers("主甲", "副甲", "委甲", "委戊"),
+			"day":     "2026-11-22",
+		})
+		require.Equal(t, "2026-10-12", e.dayOfLastNotice())
+	})
+}
+
+func TestRecall_ACallAndARepeatedVoteKeepTheirDays(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		clerk, colleague := electAndFindClerk(e)
+		fileRecallWithClerk(e, clerk)
+		e.W.HasCorrections = true
+
+		e.To("2026-11-30") // fewer than ten days are left
+		e.enterLate("call", procedure.Submit, "2026-11-25", recallCall("2026-12-06"))
+		require.Equal(t, "2026-11-25", e.dayOfLastNotice())
+
+		e.To("2026-12-06")
+		e.ClosePolls()
+		countInPair(e, clerk, colleague, e.sheetOf("一站", 600, 601, EvenVotes(500, "委甲")))
+		e.To("2026-12-09")
+		e.enterLate("again", procedure.Submit, "2026-12-07", sim.Object{"next": "2026-12-13"})
+		require.Equal(t, "2026-12-07", e.dayOfLastNotice())
 	})
 }

@@ -57,6 +57,11 @@ func (c paperVote) openAndCountBallot(n int, kind count.Kind, day calendar.Date)
 		c.ballots.opened = append(c.ballots.opened[:n-1], openedBallot{kind: kind, day: day})
 	}
 	c.Write("准备计票单", countActivities.OpenBallot, nil, c.ballotOpening(n, kind, day))
+
+	// If the step that has set the ballot's day was entered after that day, the count was made before its task opens.
+	if day.Before(c.Today()) && !c.IsOver() && c.UsesNewPath(gate.CountPrecedesItsTask) {
+		c.Deadlines().ReachedOn(day)
+	}
 	return c.countBallot(n, kind, day)
 }
 

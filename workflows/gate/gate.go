@@ -133,6 +133,7 @@ const (
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
 	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // 4fc9676
 	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // 4fc9676
+	CountPrecedesItsTask             ID = "a count may precede its task"                    // next
 	ResultBearsItsDay                ID = "a result bears the day of its count"             // next
 )
 

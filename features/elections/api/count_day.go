@@ -15,9 +15,10 @@ func (s *Service) findDayOfCount(ctx context.Context, t record.Task) (calendar.D
 		return calendar.Date{}, err
 	}
 
-	day := ballots[len(ballots)-1].LastDay()
-	if calendar.DateOf(t.OpenedAt).After(day) {
+	ballot := ballots[len(ballots)-1]
+	isRecount := ballot.Round > 0
+	if isRecount && calendar.DateOf(t.OpenedAt).After(ballot.LastDay()) {
 		return calendar.Date{}, nil
 	}
-	return day, nil
+	return ballot.LastDay(), nil
 }

@@ -108,6 +108,7 @@ func TestElection_ASecondBallotOnElectionDayIsEnteredLater(t *testing.T) {
 		require.Equal(t, "2026-11-22", e.dayOfLastNotice())
 		require.Equal(t, "2026-11-22", e.Board().Ballots[1].Day)
 		e.countBothStations(ShortVoters/3, FiveWinners[4])
+		require.Equal(t, "2026-11-22", e.dayOfLastNotice(), "the result was announced on the spot")
 		require.Len(t, e.Seated(), 5)
 	})
 }

@@ -74,29 +74,37 @@ func describeWithheld(columns, readers string) string {
 
 // readsWinnersBirths reports whether the user may read the roll, or was the election's clerk until it closed. In a
 // version that does not withhold births, everybody reads them.
-func (s Source) readsWinnersBirths(ctx context.Context, e election) (bool, error) {
-	if !electing.WithholdsBirths(e.kase.Procedure) {
+func (s Source) readsWinnersBirths(ctx context.Context, e election, wasLastClerk bool) (bool, error) {
+	if wasLastClerk || !electing.WithholdsBirths(e.kase.Procedure) {
 		return true, nil
 	}
 
 	refusal := s.checkVoterAccess(ctx, e.kase)
-	if refusal == nil || procedure.AsError(refusal) == nil {
-		return refusal == nil, refusal
+	if procedure.AsError(refusal) != nil {
+		return false, nil
 	}
-	return s.WasLastClerk(ctx, e.kase.Case)
+	return refusal == nil, refusal
 }
 
 // completeWinners completes the particulars of c's members, or notes that their months of birth are withheld. If it
 // adds such a month, it logs that the document with this title has read the roll.
 func (s Source) completeWinners(ctx context.Context, e election, title string, c *NewCommittee) error {
-	readsBirths, err := s.readsWinnersBirths(ctx, e)
+	wasLastClerk, err := s.WasLastClerk(ctx, e.kase.Case)
+	if err != nil {
+		return err
+	}
+	if wasLastClerk { // she could read the private fields until the case closed
+		if e.kase.Form, err = s.StoredForm(ctx, e.kase.Number); err != nil {
+			return err
+		}
+	}
+
+	readsBirths, err := s.readsWinnersBirths(ctx, e, wasLastClerk)
 	if err != nil {
 		return err
 	}
 	if !readsBirths {
 		c.Remarks = append(c.Remarks, describeWithheld("出生年月", "选举委员会、本件经办人或街道社区办"))
-	} else if e.kase.Form, err = s.StoredForm(ctx, e.kase.Number); err != nil {
-		return err
 	}
 
 	winners := c.Members

@@ -117,7 +117,10 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 		e.Submit("roll", sim.Object{"voters": ShortVoters})
 		people := ScriptedPeople(ScriptedNames...)
 		people[0]["born"] = "1969-07"
-		e.Submit("nomination", sim.Object{"people": people})
+		e.Submit("nomination", sim.Object{
+			"people":      people,
+			"particulars": []sim.Object{{"name": "委戊", "card": "990101198811200020"}},
+		})
 		e.To("2026-11-03")
 		e.Do(e.Street, "vetting", "agree", nil)
 		e.To("2026-11-16")
@@ -134,6 +137,10 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 		checkReaders := func() {
 			require.NotContains(t, sim.ReadPaper(t, workers[1], e.Case, "election.filing", "1969年7月"), withheldNote)
 			require.NotContains(t, sim.ReadPaper(t, workers[0], e.Case, "election.filing", withheldNote), "1969年7月")
+
+			const bornByCard = "1988年11月"
+			sim.ReadPaper(t, workers[1], e.Case, "election.filing", bornByCard)
+			require.NotContains(t, sim.ReadPaper(t, e.Witness, e.Case, "election.filing", "委戊"), bornByCard)
 		}
 		checkReaders()
 

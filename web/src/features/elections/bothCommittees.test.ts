@@ -33,15 +33,17 @@ it("counts a share against all members, also those who are unknown", () => {
   expect(describeShare({ n: 0, of: 5, open: 5 })).toBe("");
 });
 
-it("shows no 0 for what is unknown", () => {
-  expect([isUnknown({ n: 0, open: 5 }), isUnknown({ n: 0, open: 0 }), isUnknown({ n: 2, open: 3 })]).toEqual([
-    true,
-    false,
-    false,
-  ]);
-  expect(describeOpen({ n: 0, open: 5 })).toBe("5 人未确认");
-  expect(describeOpen({ n: 2, open: 3 })).toBe("另有 3 人未确认");
-  expect(describeCross({ cross: 0, cross_open: 5 })).toBe("5 人未确认");
-  expect(describeCross({ cross: 2, cross_open: 3 })).toBe("2（3 人未确认）");
-  expect(describeCross({ cross: 0, cross_open: 0 })).toBe("0");
+it("shows no 0 for what is unknown of everybody", () => {
+  expect(isUnknown({ n: 0, of: 5, open: 5 })).toBe(true);
+  expect(describeOpen({ n: 0, of: 5, open: 5 })).toBe("5 人未确认");
+  expect(describeCross({ cross: 0, people: 5, cross_open: 5 })).toBe("5 人未确认");
+});
+
+it("shows the number found, as the export does, once the fact is known of somebody", () => {
+  expect(isUnknown({ n: 0, of: 5, open: 3 })).toBe(false);
+  expect(isUnknown({ n: 0, of: 0, open: 0 })).toBe(false);
+  expect(describeOpen({ n: 0, of: 5, open: 3 })).toBe("另有 3 人未确认");
+  expect(describeCross({ cross: 0, people: 5, cross_open: 3 })).toBe("0（3 人未确认）");
+  expect(describeCross({ cross: 2, people: 5, cross_open: 3 })).toBe("2（3 人未确认）");
+  expect(describeCross({ cross: 0, people: 5, cross_open: 0 })).toBe("0");
 });

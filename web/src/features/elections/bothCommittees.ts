@@ -34,28 +34,30 @@ export function averageAge(of: Pick<CommitteeFigures, "age_sum" | "age_known" | 
   return of.age_known < of.people ? `${mean}（按 ${of.age_known} 人计）` : mean;
 }
 
-/** A number of people, and of how many others the fact is unknown. */
+/** A number of people among all (`of`), and of how many others the fact is unknown. */
 interface Figure {
   n: number;
+  of: number;
   open: number;
 }
 
-/** Whether a figure would be 0 only because the fact is unknown of some people. */
-export const isUnknown = ({ n, open }: Figure) => n === 0 && open > 0;
+/** Whether the fact is unknown of everybody. The export then leaves the cell blank. */
+export const isUnknown = ({ of, open }: Figure) => of > 0 && open === of;
 
 /** Says of how many people a fact is unknown. */
 export const describeOpen = (f: Figure) => `${isUnknown(f) ? "" : "另有 "}${f.open} 人未确认`;
 
 /** How many members are also on the Party committee. */
-export function describeCross({ cross, cross_open }: Pick<CommitteeFigures, "cross" | "cross_open">): string {
-  if (cross_open === 0) {
-    return String(cross);
+export function describeCross(committee: Pick<CommitteeFigures, "cross" | "cross_open" | "people">): string {
+  const { cross: n, people: of, cross_open: open } = committee;
+  if (open === 0) {
+    return String(n);
   }
-  return cross === 0 ? `${cross_open} 人未确认` : `${cross}（${cross_open} 人未确认）`;
+  return isUnknown({ n, of, open }) ? `${open} 人未确认` : `${n}（${open} 人未确认）`;
 }
 
 /** A figure as a share of all members or chairs. It is a lower bound while some of them are unknown. */
-export function describeShare({ n, of, open }: { n: number; of: number; open: number }): string {
+export function describeShare({ n, of, open }: Figure): string {
   if (open === 0) {
     return `占 ${of} 人的 ${share(n, of)}`;
   }

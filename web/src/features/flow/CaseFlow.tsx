@@ -23,9 +23,10 @@ function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseD
   const [part, setPart] = useState(search.get("tab") ?? undefined);
   const forecast = useForecast(detail.case.number, !detail.case.closed_at && !detail.abridged).data;
   const { stages } = detail.procedure;
+  const { tasks } = detail;
   const picture = useMemo(
-    () => markDisputes(toPicture(labelCurrentExits(graph, stages), forecast, detail.tasks), detail.tasks),
-    [graph, stages, forecast, detail.tasks],
+    () => markDisputes(toPicture(labelCurrentExits(graph, stages), forecast, { tasks, stages }), tasks),
+    [graph, stages, forecast, tasks],
   );
   const step = graph.steps.find((s) => s.id === selected);
   const select = (id: string | undefined) => {

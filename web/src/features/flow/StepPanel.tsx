@@ -32,8 +32,9 @@ export function StepPanel({ detail, graph, step, forecast, onClose }: Props) {
     step.waits?.some((code) => (code.endsWith("*") ? w.what?.startsWith(code.slice(0, -1)) : w.what === code)),
   );
   const basis = stage?.basis.text ?? wait?.basis?.text;
+  const missedEntry = describeMissedEntry(step, { tasks: detail.tasks, stages: detail.procedure.stages });
   const facts = [
-    ["状态", describeMissedEntry(step, detail.tasks) ?? stateOf(step, expected)],
+    ["状态", missedEntry ?? stateOf(step, expected)],
     ["办理人", mark?.by ?? step.who],
     ["办理条件", step.when],
     ["下一步", ways.join("；")],

@@ -12,15 +12,16 @@ it("ticks neither a step nor a phase that is no longer needed", () => {
 });
 
 it.each([
-  ["abandon", "未登记"],
-  ["submit", "已补登"],
-])("says of a missed candidates' meeting whose late entry got the answer %s: %s", (answer, note) => {
+  { note: "未登记", stages: [{ name: "late_meeting" }], tasks: [{ stage: "late_meeting", answer: "abandon" }] },
+  { note: "已补登", stages: [{ name: "late_meeting" }], tasks: [{ stage: "late_meeting", answer: "submit" }] },
+  { note: "无需办理", stages: [{ name: "candidates_meeting" }], tasks: [] },
+])("says $note of a missed candidates' meeting, by its late entry and whether the version has one", (example) => {
   const mark = { state: "stopped", unneeded: true } as const;
   const meeting = { id: "candidates_meeting", kind: "task", title: "候选人见面会", phase: "投票", mark } as const;
   const graph = { phases: [], steps: [meeting], edges: [] };
 
-  const { steps } = toPicture(graph, undefined, [{ stage: "late_meeting", answer }]);
-  expect(steps[0]?.note).toBe(note);
+  const { steps } = toPicture(graph, undefined, example);
+  expect(steps[0]?.note).toBe(example.note);
 });
 
 it("does not tick the step of a witness who disputes the count", () => {

@@ -12,15 +12,18 @@ const narrowDay = (day?: string) => plainDay(day).replace(/(年\d+月).*/, "$1")
 
 type AnsweredTask = { stage: string; answer?: string };
 
-/** Returns the graph to draw. A forecast gives the steps ahead their expected days. `tasks` are those of the case. */
-export function toPicture(graph: ServerGraph, forecast?: Forecast, tasks: AnsweredTask[] = []): Graph {
+/** The tasks of a case, and the stages of its version. */
+type CaseSteps = { tasks: AnsweredTask[]; stages: { name: string }[] };
+
+/** Returns the graph to draw. A forecast gives the steps ahead their expected days. */
+export function toPicture(graph: ServerGraph, forecast?: Forecast, ofCase?: CaseSteps): Graph {
   return {
     phases: graph.phases.map(toPhase),
     steps: graph.steps.map((step) => ({
       id: step.id,
       phase: phaseOf(step, graph),
       title: step.title,
-      note: describeMissedEntry(step, tasks) ?? noteOf(step, forecast),
+      note: (ofCase && describeMissedEntry(step, ofCase)) ?? noteOf(step, forecast),
       when: branchOf(step),
       state: step.mark && stepStates[step.mark.state],
       end: step.kind === "end",
@@ -99,10 +102,13 @@ export function expectedDay(step: ServerStep, forecast?: Forecast): string | und
 /** The steps that are still owed when their task ends unanswered, each with the stage that records it afterwards. */
 const lateEntries: Partial<Record<string, string>> = { candidates_meeting: "late_meeting" };
 
-/** Says whether such a step has been recorded since its task ended. It returns undefined for any other step. */
-export function describeMissedEntry(step: ServerStep, tasks: AnsweredTask[]): string | undefined {
+/**
+ * Says whether such a step has been recorded since its task ended. It returns undefined for any other step, and in a
+ * version that lacks the later stage.
+ */
+export function describeMissedEntry(step: ServerStep, { tasks, stages }: CaseSteps): string | undefined {
   const lateEntry = lateEntries[step.id];
-  if (!lateEntry || !step.mark?.unneeded) {
+  if (!step.mark?.unneeded || !stages.some((s) => s.name === lateEntry)) {
     return undefined;
   }
   return tasks.some((t) => t.stage === lateEntry && t.answer === "submit") ? "已补登" : "未登记";

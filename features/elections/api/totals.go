@@ -140,16 +140,19 @@ func (s *Service) sumByStreet(
 		return all, err
 	}
 
-	all.View = s.describeView(ctx, unit)
 	streets := map[string]StreetTotal{}
 	for community, i := range latest {
 		street := units[community].Parent
-		all.View = cmp.Or(all.View, s.describeView(ctx, street))
 		t := streets[street]
 		t.Street = units[street].Name
 		t.add(planned[i].announced, rulings.About(cases[i].Number), refilled[community])
 		streets[street] = t
 		all.Total.add(planned[i].announced, rulings.About(cases[i].Number), refilled[community])
+	}
+
+	all.View = s.describeView(ctx, unit)
+	for _, street := range slices.Sorted(maps.Keys(streets)) {
+		all.View = cmp.Or(all.View, s.describeView(ctx, street))
 	}
 
 	all.Streets = slices.AppendSeq(all.Streets, maps.Values(streets))

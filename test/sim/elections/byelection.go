@@ -35,7 +35,7 @@ func fileByElection(w *sim.World) {
 
 	filer := m.filer(w)
 	form := sim.Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))}
-	chooseVersionUpTo(w, form, latestMidterm)
+	chooseVersionUpTo(w, form, latestMidterm())
 	drawClerks(w, form, m.code)
 	_, r := w.File(filer, "by-election", form)
 	r.Must()

@@ -33,7 +33,7 @@ func fileElection(w *sim.World, community string) {
 		"chooser":   sim.Pick(w, []string{"assembly", "representatives"}),
 	}
 
-	chooseVersionUpTo(w, form, latestElection)
+	chooseVersionUpTo(w, form, latestElection())
 	if w.Seed%3 == 1 && !playsLatest(w) {
 		form["version"] = 3
 	}

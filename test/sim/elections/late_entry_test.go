@@ -22,7 +22,7 @@ func TestElection_ACountThatIsTypedLaterKeepsThePollingDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilShortPoll()
 		e.To("2026-11-24")
-		e.countShortPoll()
+		e.countBothStations(ShortVoters/3, FiveWinners...)
 		e.W.LoseEngine()
 
 		counted := sim.FindAnswered(t, e.Case, "count")
@@ -43,7 +43,7 @@ func TestElection_ASundaysCountThatIsTypedOnMondayKeepsItsDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilShortPoll()
 		e.To("2026-11-23")
-		e.countShortPoll()
+		e.countBothStations(ShortVoters/3, FiveWinners...)
 
 		require.Equal(t, "2026-11-22", e.dayOfLastNotice())
 	})
@@ -93,7 +93,7 @@ func TestElection_ACandidatesMeetingIsRecordedAfterThePoll(t *testing.T) {
 		e.Submit("final", ShortArrangements())
 		meeting := e.OpenTask("candidates_meeting").ID
 		e.To("2026-11-23")
-		e.countShortPoll()
+		e.countBothStations(ShortVoters/3, FiveWinners...)
 
 		var dropped cases.TaskDetail
 		e.Street.Get("/tasks/" + meeting).Into(&dropped)
@@ -112,13 +112,4 @@ func TestElection_ACandidatesMeetingIsRecordedAfterThePoll(t *testing.T) {
 		require.Equal(t, []string{"done"}, e.states("candidates_meeting"))
 		require.Equal(t, []string{"2026-11-19"}, e.LastCells("统计", "候选人见面会"))
 	})
-}
-
-// countShortPoll enters and confirms a count in which all five seats are filled.
-func (e *ScriptedElection) countShortPoll() {
-	for _, station := range []string{"一站", "二站"} {
-		e.Sheet(station, ShortVoters/3, ShortVoters/3, EvenVotes(ShortVoters/4, FiveWinners...))
-	}
-	e.W.Observe()
-	e.Do(e.Witness, "witness", "agree", nil)
 }

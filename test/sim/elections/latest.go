@@ -3,14 +3,17 @@ package elections
 import (
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/byelection"
 	"gongzhi/test/sim"
 )
 
-// The latest versions of the steps, which have clerks and additions.
-const (
-	latestElection = 4 // also of a programme
-	latestMidterm  = 3 // of a by-election, a recall and a departure
-)
+// latestElection returns the latest version of the steps of an election, which is also that of a programme.
+func latestElection() int { return int(election.Procedure().Versions().Latest()) }
+
+// latestMidterm returns the latest version of the steps of a by-election, which is also that of a recall and a
+// departure.
+func latestMidterm() int { return int(byelection.Procedure().Versions().Latest()) }
 
 // playsLatest reports whether a world files the latest versions, as two seeds in five do.
 func playsLatest(w *sim.World) bool { return w.Seed%5 >= 3 }

@@ -73,7 +73,7 @@ func TestClerk_TakesAByElectionToItsEnd(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		clerk, colleague := electAndFindClerk(e)
 		e.File("departure", sim.Object{
-			"version":   latestMidterm,
+			"version":   latestMidterm(),
 			"community": ScriptedCommunity,
 			"name":      "委甲",
 			"cause":     "death",
@@ -130,7 +130,7 @@ func TestClerk_TakesAByElectionToItsEnd(t *testing.T) {
 // fileRecallWithClerk plays a recall in the latest version until its vote is to be called.
 func fileRecallWithClerk(e *ScriptedElection, clerk *sim.Actor) {
 	e.File("recall", sim.Object{
-		"version":   latestMidterm,
+		"version":   latestMidterm(),
 		"community": ScriptedCommunity,
 		"received":  "2026-11-22",
 		"by":        "all_voters",
@@ -181,7 +181,7 @@ func TestClerk_HasNoRightInAnotherCommunitysCase(t *testing.T) {
 		const neighbour = "0102"
 		stranger := e.W.Appoint(neighbour, procedure.Assistant)
 		own := e.Another(e.Street, "election", sim.Object{
-			"version":   latestElection,
+			"version":   latestElection(),
 			"community": neighbour,
 			"term":      7,
 			"day":       "2026-11-22",

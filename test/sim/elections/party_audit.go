@@ -164,7 +164,9 @@ func (a *partyAudit) answered(e procedure.Event) {
 func (a *partyAudit) met(f partyForm) {
 	c := a.run.Case
 	a.byPresent = false
-	isReported := slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool { return d.Irregular })
+	isReported := slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool {
+		return d.Code == "party.short_display" && d.Irregular
+	})
 	if !f.Held.After(a.displayEnd) && !isReported {
 		c.Failf("party.display", "the members met on %s, and the candidates were on display until %s",
 			f.Held, a.displayEnd)

@@ -77,6 +77,7 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 		}
 
 		e.Refused(e.Try(e.Street, "new_day", "submit", nil), "election.day", "晚于今天")
+		e.WarnsOfDay("new_day", "2026-11-23", "election.short_notice", "公布投票时间")
 		e.Do(e.Street, "new_day", "submit", sim.Object{"day": "2026-12-06"})
 		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		require.False(t, e.At("renomination"), "the chair is elected")

@@ -20,6 +20,15 @@ var noticeLeadDays = []struct {
 	days int
 }{{"roll", 20}, {"nominees", 15}, {"final", 5}, {"place", 5}, {"proxies", 1}}
 
+// shortNoticeTitles are the words with which the doubt about a short notice begins. The roll has none, because its
+// period is national law.
+var shortNoticeTitles = map[string]string{
+	"nominees": "公布被提名人名单",
+	"final":    "公布正式候选人名单",
+	"place":    "公布投票时间、地点和方式",
+	"proxies":  "公布委托投票名单",
+}
+
 // electionPeriods holds that each period of an election was whole, and that people vote on the day they were told.
 type electionPeriods struct {
 	c         *sim.Case
@@ -86,10 +95,12 @@ func (p *electionPeriods) posted(notice procedure.Posted, today calendar.Date) {
 	}
 }
 
-// hasRecordedShortNotice reports whether the case lists as irregular that a notice has missed a default period.
-func (p *electionPeriods) hasRecordedShortNotice() bool {
+// hasRecordedShortNotice reports whether the case lists as irregular that this notice has missed a default period.
+func (p *electionPeriods) hasRecordedShortNotice(what string) bool {
+	title, hasDefault := shortNoticeTitles[what]
 	for _, doubt := range p.c.Warnings {
-		if doubt.Code == "election.short_notice" && doubt.Irregular {
+		isAboutNotice := hasDefault && strings.HasPrefix(doubt.Message, title)
+		if doubt.Code == "election.short_notice" && doubt.Irregular && isAboutNotice {
 			return true
 		}
 	}
@@ -115,7 +126,7 @@ func (p *electionPeriods) ballot(b pollBallot, counted procedure.Event) {
 		if lead.what == "nominees" && p.vetsLate {
 			continue
 		}
-		if lead.what != "roll" && p.hasRecordedShortNotice() { // only the roll's period is national law
+		if p.hasRecordedShortNotice(lead.what) {
 			lead.days = 1
 		}
 		if on, ok := p.published[lead.what]; ok && on.DaysUntil(b.Day) < lead.days {

@@ -131,7 +131,7 @@ func TestByElection_TheSchemeKeepsItsDayBeforeTheFiling(t *testing.T) {
 		e.To("2026-10-19")
 		e.File(
 			"by-election",
-			sim.Object{"version": latestMidterm, "community": ScriptedCommunity, "since": "2026-09-20"},
+			sim.Object{"version": latestMidterm(), "community": ScriptedCommunity, "since": "2026-09-20"},
 		)
 
 		e.enterLate("scheme", procedure.Submit, "2026-10-12", sim.Object{

@@ -49,7 +49,7 @@ func fileRecall(w *sim.World) {
 		"fresh":     "此后又有新的事实。",
 	}
 
-	chooseVersionUpTo(w, form, latestMidterm)
+	chooseVersionUpTo(w, form, latestMidterm())
 	drawClerks(w, form, m.code)
 	if w.Upset(25) { // too few have signed, or the whole is understated
 		typed := sim.Pick(w, []int{all, max(all/w.Between(2, 6), 1)})

@@ -93,6 +93,22 @@ func (e *ScriptedElection) Refused(r *sim.Response, code, says string) {
 	require.Contains(e.T, r.String(), says)
 }
 
+// WarnsOfDay expects that the street may answer a stage with an election day, and is warned with a code and some words.
+func (e *ScriptedElection) WarnsOfDay(stage, day, code, says string) {
+	e.T.Helper()
+	var check procedure.Check
+	form := sim.WholeForm(e.Case, sim.Object{"day": day})
+	e.Street.Post("/tasks/"+e.OpenTask(stage).ID+"/check", sim.Object{"form": form}).Into(&check)
+	require.True(e.T, check.OK, "%v", check.Findings)
+
+	for _, f := range check.Findings {
+		if f.Level == procedure.Warn && f.Code == code && strings.Contains(f.Message, says) {
+			return
+		}
+	}
+	e.T.Fatalf("no warning %s says %s: %v", code, says, check.Findings)
+}
+
 // NoticeTexts are the texts of the notices whose titles contain a word, in their order.
 func (e *ScriptedElection) NoticeTexts(title string) (texts []string) {
 	for _, n := range sim.EventsOf[procedure.Posted](e.Case, procedure.NoticePosted) {

@@ -88,6 +88,8 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		_, r := script.W.File(script.Street, "election-void", script.About(nil))
 		script.Refused(r, "ruling.void", "已认定无效")
 
+		void.WarnsOfDay("repeat", "2026-11-26", "election.short_notice", "距选举日不足 5 日")
+		void.WarnsOfDay("repeat", "2026-12-25", "election.new_election", "不得晚于2026年12月24日")
 		again := void.RepeatOn("2026-12-06")
 		again.PaperWaits("ballot", "正式候选人")
 		require.Equal(t, []string{"final"}, again.OpenStages())

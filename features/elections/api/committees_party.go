@@ -52,13 +52,6 @@ func (a *Ages) addAge(born string, day calendar.Date) {
 	a.AgeSum += (12*(day.Year-month.Year()) + int(day.Month) - int(month.Month())) / 12
 }
 
-// hideFewAges empties a sum of fewer than fewestAges.
-func (a *Ages) hideFewAges() {
-	if a.AgeKnown < fewestAges {
-		*a = Ages{}
-	}
-}
-
 // averageCell returns the mean age to one decimal place, or a blank cell if no age is known.
 func (a Ages) averageCell() any {
 	if a.AgeKnown == 0 {
@@ -147,7 +140,9 @@ func newPartyCommitteeView(r electing.PartyRecord) PartyCommitteeView {
 		}
 	}
 
-	v.hideFewAges()
+	if v.AgeKnown < fewestAges {
+		v.Ages = Ages{}
+	}
 	return v
 }
 

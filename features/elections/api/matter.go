@@ -44,8 +44,7 @@ func describeLaterPollingDay(ballots []count.Ballot) []procedure.MatterFact {
 }
 
 // loadMobileBoxFacts returns the fact about mobile boxes, if there is one. A mobile box is a ballot box that is carried
-// to
-// voters who are registered for it. If some of them were removed from the voters' roll, a fact says how many remain,
+// to voters who are registered for it. If some of them were removed from the voters' roll, a fact says how many remain,
 // because the form has only the number that was registered. A closed case gets no such fact, because its roll may
 // have been erased.
 func (s *Service) loadMobileBoxFacts(ctx context.Context, kase record.Case) ([]procedure.MatterFact, error) {

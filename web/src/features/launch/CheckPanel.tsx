@@ -1,4 +1,3 @@
-import { isKnownCell } from "../../lib/findings";
 import {
   CheckCircleOutlined,
   CloseCircleOutlined,
@@ -11,6 +10,7 @@ import type { Check, Finding } from "../../api/types";
 import { ListHits } from "../../components/ListHits";
 import { Loaded } from "../../components/Loaded";
 import { shortDay } from "../../lib/dates";
+import { isKnownCell } from "../../lib/findings";
 import { formatYuan } from "../../lib/money";
 
 const icons = {

@@ -82,25 +82,30 @@ function AboutDay({ offer, task, value, onChange }: Props) {
 
   const notes = notesOnDay(offer.needs, task, value.day, today);
   const isRequired = Boolean(offer.needs.earlier_only);
-  const offersReason = gainsByDay(offer.needs, task, value.day, today) || !dayField(offer.needs);
+  const gains = gainsByDay(offer.needs, task, value.day, today);
+  const offersReason = gains || !dayField(offer.needs);
+  // Only the server knows whether the check of the form would refuse the answer today.
+  const advice = gains ? "须经上级确认的必填，其他可不填" : "选填";
   return (
     <>
       {notes.length > 0 && <Alert type="warning" showIcon title={notes.join("")} />}
-      {offersReason && <LateReason {...value} isRequired={isRequired} onChange={onChange} />}
+      {offersReason && <LateReason {...value} isRequired={isRequired} advice={advice} onChange={onChange} />}
     </>
   );
 }
 
 interface ReasonProps extends Happened {
   isRequired: boolean;
+  /** What the label says of a reason that is not known to be required. */
+  advice: string;
   onChange: (value: Happened) => void;
 }
 
-function LateReason({ day, reason, isRequired, onChange }: ReasonProps) {
+function LateReason({ day, reason, isRequired, advice, onChange }: ReasonProps) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="happened-reason">
-        未及时登记的原因{isRequired ? <span className="must">必填</span> : <span className="muted">选填</span>}
+        未及时登记的原因{isRequired ? <span className="must">必填</span> : <span className="muted">{advice}</span>}
       </label>
       <Input
         id="happened-reason"

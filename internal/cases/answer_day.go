@@ -21,7 +21,7 @@ import (
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
 	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today; with at_once, from needs.before_task.earliest_day if that is given"`
-	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required only if the last day has passed and the answer would be refused today, as with needs.earlier_only. With at_once it then defaults to needs.late_reason, and is optional where the form has a day_field"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; without at_once, required if the answer waits for the superior to confirm its day. With at_once, required only if the last day has passed and the answer would be refused today, as with needs.earlier_only; it then defaults to needs.late_reason, and is optional where the form has a day_field"`
 	AtOnce bool   `json:"at_once,omitempty" doc:"whether an answer that only its earlier day makes timely takes effect at once, and is counted as entered afterwards (事后补录). Otherwise it waits until the superior has confirmed the day. A day that lifts a refusal always waits"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
@@ -156,11 +156,13 @@ func (s *Service) checkFormOfTask(
 // addEarlierDay adds to a the earlier day on which the valid answer b says that its step happened, with the superior
 // who confirms it or gets a copy. An answer that names no day may get a recorded one: see addRecordedDay.
 func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Task, b TaskAction, a *Prepared) error {
-	if b.Action != procedure.ActAnswer {
+	switch {
+	case b.Action != procedure.ActAnswer:
 		return nil
-	}
-	if loaded.happened == nil {
+	case b.Happened == nil:
 		return s.addRecordedDay(ctx, loaded, t, &a.Command)
+	case loaded.happened == nil: // the answer names today
+		return nil
 	}
 
 	day := loaded.happened.Day
@@ -173,18 +175,21 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	if err != nil {
 		return err
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
-	isPastLastDay := a.action.Needs.EarlierOnly || (liftsRefusal && a.Command.Happened.Backfilled)
-	isDayOfForm := b.Happened.AtOnce && stage.DayField != ""
-	if err := s.addLateReason(ctx, loaded, *b.Happened, isPastLastDay && !isDayOfForm, a); err != nil {
-		return err
-	}
-
 	waits := liftsRefusal
 	if !waits && !b.Happened.AtOnce {
 		if waits, err = s.removesDelay(ctx, loaded, t); err != nil {
 			return err
 		}
+	}
+
+	needsReason := waits
+	if b.Happened.AtOnce {
+		stage, _ := loaded.proc.Stage(t.Stage)
+		isPastLastDay := a.action.Needs.EarlierOnly || (liftsRefusal && a.Command.Happened.Backfilled)
+		needsReason = isPastLastDay && stage.DayField == ""
+	}
+	if err := s.addLateReason(ctx, loaded, *b.Happened, needsReason, a); err != nil {
+		return err
 	}
 	if !waits {
 		return s.addBackfillCopy(ctx, loaded, t, a.Command.Actor, &a.Command)

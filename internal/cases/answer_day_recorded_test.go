@@ -78,3 +78,19 @@ func TestAnOverdueTaskGetsTheRecordedDayOfItsWork(t *testing.T) {
 		})
 	}
 }
+
+func TestAnAnswerThatNamesTodayDoesNotGetTheRecordedDay(t *testing.T) {
+	t.Parallel()
+	w := paymentArrivesOverdue(inOctober(12))
+	answer := TaskAction{
+		Action:   procedure.ActAnswer,
+		Answer:   procedure.Paid,
+		Happened: &HappenedInput{Day: "2026-10-15"},
+	}
+
+	_, err := w.act(t, "li", w.review(), answer)
+
+	require.NoError(t, err)
+	assert.Nil(t, w.sent[0].Happened)
+	assert.Nil(t, w.sent[0].BackfillCopy)
+}

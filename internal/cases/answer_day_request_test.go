@@ -95,25 +95,29 @@ func TestTheSuperiorConfirmsOrIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *te
 	}
 }
 
-func TestAnEarlierDayNeedsAReasonOnlyIfItLiftsARefusal(t *testing.T) {
+func TestAnEarlierDayNeedsAReasonOnlyIfTheSuperiorConfirmsIt(t *testing.T) {
 	t.Parallel()
 	dueOn := func(day int) func(*workplace) {
 		return func(w *workplace) { w.review().Due = new(inOctober(day).End()) }
 	}
 	expired := Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: inOctober(13)}
+	refused := func(w *workplace) { w.blockAgreement(expired) }
 	for name, c := range map[string]struct {
 		arrange     func(*workplace)
+		atOnce      bool
 		needsReason bool
 	}{
 		"no deadline":                  {arrange: func(*workplace) {}},
 		"a deadline that still runs":   {arrange: dueOn(20)},
 		"a deadline that it misses":    {arrange: dueOn(12)},
-		"a deadline that it meets":     {arrange: dueOn(13)},
-		"a refusal that the day lifts": {arrange: func(w *workplace) { w.blockAgreement(expired) }, needsReason: true},
+		"a deadline that it meets":     {arrange: dueOn(13), needsReason: true},
+		"the same with at_once":        {arrange: dueOn(13), atOnce: true},
+		"a refusal that the day lifts": {arrange: refused, needsReason: true},
+		"a refusal with at_once":       {arrange: refused, atOnce: true, needsReason: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, answer := newLateTypist()
-			answer.Happened.Reason = " "
+			answer.Happened.Reason, answer.Happened.AtOnce = " ", c.atOnce
 			c.arrange(w)
 
 			_, err := w.act(t, "li", w.review(), answer)
@@ -146,11 +150,11 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 	for name, c := range map[string]struct {
 		atOnce, hasDayField bool
 		earlier             string
-		want                string
+		want, refusal       string
 	}{
 		"the earlier reason is taken":       {atOnce: true, earlier: "代理机构迟交材料", want: "代理机构迟交材料"},
 		"the first entry may give none":     {atOnce: true},
-		"a released client takes none":      {earlier: "代理机构迟交材料"},
+		"a released client takes none":      {earlier: "代理机构迟交材料", refusal: "happened.reason"},
 		"a timely day in a form takes none": {atOnce: true, hasDayField: true, earlier: "代理机构迟交材料"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -167,6 +171,10 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 
 			_, err := w.act(t, "li", w.review(), answer)
 
+			if c.refusal != "" {
+				assert.Equal(t, c.refusal, refusalCode(t, err))
+				return
+			}
 			require.NoError(t, err)
 			assert.Equal(t, c.want, w.sent[0].LateReason)
 		})

@@ -37,7 +37,7 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	source.Applicant = loaded.Case.UnitName
 	source.FiledBy = loaded.Case.Filer()
 	source.Entered = slicex.Map(loaded.stages, func(stage record.Stage) string { return stage.Stage })
-	source.LeftOn = collectLeavingDays(loaded.stages)
+	source.LeftOn = lastEndDays(loaded.stages, loaded.Tasks)
 	if closed := loaded.Case.ClosedAt; closed != nil {
 		source.ClosedOn = calendar.DateOf(*closed)
 	}
@@ -57,19 +57,6 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	matter.Facts = slices.Insert(matter.Facts, 0, first...)
 	matter.Facts = matter.Facts[:min(len(matter.Facts), procedure.MaxMatterFacts)]
 	return matter, err
-}
-
-// collectLeavingDays returns the day on which the last pass through each stage has ended. stages are in the order in
-// which they were entered.
-func collectLeavingDays(stages []record.Stage) map[string]calendar.Date {
-	days := map[string]calendar.Date{}
-	for _, stage := range stages {
-		delete(days, stage.Stage)
-		if stage.Left != nil {
-			days[stage.Stage] = calendar.DateOf(*stage.Left)
-		}
-	}
-	return days
 }
 
 // unitName returns the name of a unit, in a closed case the one that it had then. An unknown code is returned as it is.

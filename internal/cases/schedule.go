@@ -11,19 +11,28 @@ import (
 	"gongzhi/procedure"
 )
 
-// stageEndDays returns the day on which each stage last ended, by name, and the day of filing under "". A stage that is
-// open again is left out. In an election, a round that ended without an answer does not count.
+// stageEndDays returns the lastEndDays of a schedule, and the day of filing under "". In an election, a round that
+// ended without an answer does not count.
 func stageEndDays(kind procedure.Procedure, c record.Case, desk record.Desk) map[string]calendar.Date {
-	done := map[string]calendar.Date{"": calendar.DateOf(c.StartedAt)}
-	for _, stage := range desk.Stages {
-		switch {
-		case stage.Left == nil:
-			delete(done, stage.Stage)
-		case stage.Text != "" || kind.Board != procedure.Elections:
-			done[stage.Stage] = realEndDay(stage, desk.Tasks)
+	counted := slices.DeleteFunc(slices.Clone(desk.Stages), func(round record.Stage) bool {
+		return kind.Board == procedure.Elections && round.Left != nil && round.Text == ""
+	})
+	done := lastEndDays(counted, desk.Tasks)
+	done[""] = calendar.DateOf(c.StartedAt)
+	return done
+}
+
+// lastEndDays returns the day on which each stage last ended, by name. A stage that is open again is left out. rounds
+// are in the order in which they were entered.
+func lastEndDays(rounds []record.Stage, tasks []record.Task) map[string]calendar.Date {
+	days := map[string]calendar.Date{}
+	for _, round := range rounds {
+		delete(days, round.Stage)
+		if round.Left != nil {
+			days[round.Stage] = realEndDay(round, tasks)
 		}
 	}
-	return done
+	return days
 }
 
 // realEndDay returns the day on which a round has ended: the earlier day that its last answer names, or else the day

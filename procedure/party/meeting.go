@@ -64,6 +64,7 @@ func (f Form) findFirstTie(figures map[string]int64) []string {
 // checkMeeting counts the votes of the members' meeting, and adds findings for errors, open seats, ties and the result.
 func (ch *checker) checkMeeting() {
 	ch.checkMeetingDate()
+	ch.checkDisplayStart()
 	if ch.form.hasFailedBeforeCount(ch.figures) {
 		ch.form.Votes = ch.form.enteredVotes()
 	}
@@ -232,6 +233,16 @@ func (ch *checker) checkMeetingDate() {
 	case !held.After(s.DisplayEnd):
 		ch.Irregular("party.short_display", "held", "党员大会于%s召开，候选人公示至%s止，开会时公示期未满",
 			held.Long(), s.DisplayEnd.Long())
+	}
+}
+
+// checkDisplayStart reports a display as irregular if it began on paper before its list was recommended. The approval
+// that names this day has no form, so it is reported with the meeting, which rests on the display.
+func (ch *checker) checkDisplayStart() {
+	posted, recommended := ch.state.postedOn, ch.state.recommendedOn()
+	if !posted.IsZero() && posted.Before(recommended) {
+		ch.Irregular("party.early_display", "", "街道党工委登记的候选人批准和张贴日期为%s，早于人选的报送日期%s",
+			posted.Long(), recommended.Long())
 	}
 }
 

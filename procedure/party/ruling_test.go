@@ -254,3 +254,43 @@ func TestSchemaHasNoReferences(t *testing.T) {
 	t.Parallel()
 	require.NotContains(t, string(Procedure().Schema), "$ref")
 }
+
+func TestADisplayBeforeTheRecommendationOfItsListIsIrregular(t *testing.T) {
+	t.Parallel()
+	filed := event(procedure.CaseStarted, procedure.Started{})
+	filed.At = today.AddDays(-40).Start()
+	answered := func(stage procedure.Stage, daysAgo int) procedure.Event {
+		return event(procedure.TaskAnswered, procedure.Answered{
+			Stage:    stage.Name,
+			Answer:   procedure.Submit,
+			Happened: &procedure.Happened{Day: today.AddDays(-daysAgo)},
+		})
+	}
+	posted := func(daysAgo int) procedure.Event {
+		display := PaperDisplay{Posted: today.AddDays(-daysAgo), Last: today.AddDays(7 - daysAgo)}
+		return event(procedure.NoticePosted, Facts{}.PaperNotice(display, true))
+	}
+	shownHere := event(procedure.NoticePosted, procedure.Posted{
+		What:  NoticeCandidates,
+		Until: today.AddDays(-1).String(),
+	})
+
+	for name, c := range map[string]struct {
+		events      []procedure.Event
+		isIrregular bool
+	}{
+		"on the day of the recommendation": {[]procedure.Event{filed, answered(Recommend, 20), posted(20)}, false},
+		"a day before it":                  {[]procedure.Event{filed, answered(Recommend, 20), posted(21)}, true},
+		"before a second recommendation": {
+			[]procedure.Event{filed, answered(Recommend, 30), answered(Recommend, 20), posted(21)}, true,
+		},
+		"after a request with the list": {[]procedure.Event{filed, answered(Request, 50), posted(45)}, false},
+		"after a filing with the list":  {[]procedure.Event{filed, posted(40)}, false},
+		"before that filing":            {[]procedure.Event{filed, posted(41)}, true},
+		"displayed again since":         {[]procedure.Event{filed, posted(41), shownHere}, false},
+	} {
+		form := string(encoded(t, met(35, 34, 33, 30, 25, 10)))
+		found := checkAt(t, recorded{events: c.events}, Assembly.Name, form).Findings
+		require.Equal(t, c.isIrregular, slices.ContainsFunc(found, procedure.Finding.IsIrregular), name)
+	}
+}

@@ -18,6 +18,7 @@ type State struct {
 	Leavers     Leavers          // the leavers, as the form in force has them
 
 	meetingBefore calendar.Date // what LastMeeting was before the last meeting
+	postedOn      calendar.Date // the day on which the candidates were posted on paper; zero: they were displayed here
 }
 
 // Fold computes the state from the events of a case.
@@ -32,8 +33,12 @@ func Fold(events []procedure.Event) (s State, err error) {
 func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 	switch p := payload.(type) {
 	case procedure.Posted:
-		switch display, isOnPaper := readPaperDisplay(p); {
-		case p.What != NoticeCandidates:
+		if p.What != NoticeCandidates {
+			return nil
+		}
+		display, isOnPaper := readPaperDisplay(p)
+		s.postedOn = display.Posted
+		switch {
 		case p.Until != "":
 			s.DisplayEnd, err = calendar.ParseDate(p.Until)
 		case isOnPaper:
@@ -57,6 +62,17 @@ func (s *State) applyEvent(m procedure.Moment, payload any) (err error) {
 		err = s.State.Apply(m, payload)
 	}
 	return err
+}
+
+// recommendedOn returns the real day of the step that has brought the latest list of candidates: a recommendation, the
+// request, or else the filing.
+func (s State) recommendedOn() calendar.Date {
+	for _, a := range slices.Backward(s.Answers) {
+		if a.Answer == procedure.Submit && (a.Stage == Recommend.Name || a.Stage == Request.Name) {
+			return calendar.DateOf(a.At)
+		}
+	}
+	return calendar.DateOf(s.Started)
 }
 
 // awaitsSignerOfMeeting reports whether a meeting has been registered whose stage is still open, as it is

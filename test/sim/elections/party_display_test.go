@@ -68,6 +68,7 @@ func TestParty_AMeetingDuringTheDisplayIsRecordedAndShownToTheStreet(t *testing.
 		p.Street.Get("/cases/" + p.Number).Into(&page)
 		approval := slicex.First(page.Tasks, func(t cases.TaskView) bool { return t.Stage == "approval" })
 		require.Equal(t, "party.short_display", approval.Brief.Findings[0].Code)
+		require.Equal(t, "party.early_display", approval.Brief.Findings[1].Code, "the list was recommended only today")
 		require.Contains(t, string(p.Street.Get("/cases?altered=irregular").Must().Body), p.Number)
 	})
 }

@@ -2,6 +2,7 @@ package election
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
@@ -203,4 +204,26 @@ func TestMoveDay_NeedsNoTimeForProxiesIfRepresentativesVote(t *testing.T) {
 	c.expect(MoveDay, moving(t, "2026-11-23"), "warn election.short_notice day 委托投票名单")
 	c.form = c.edited(func(f *Form) { f.Mode = rules.ResidentReps })
 	c.expect(MoveDay, moving(t, "2026-11-23"))
+}
+
+func TestNewDay_AnEarlierVersionCountsItsLimitFromTheEntryOfTheCount(t *testing.T) {
+	t.Parallel()
+	enteredLate := func(version procedure.StepsVersion) *testCase {
+		c := fileCase(t, version, map[string]int64{"new_election": 20}).listed().open().on("2026-11-24").count(400, nil)
+		c.add(procedure.NoticePosted, procedure.Posted{What: NoticeResult, From: day(t, "2026-11-22").Start()}, nil)
+		return c
+	}
+
+	enteredLate(3).expect(NewDay, moving(t, "2026-12-14"))
+	enteredLate(4).expect(NewDay, moving(t, "2026-12-14"), "block election.new_election day 不得晚于2026年12月12日")
+}
+
+func TestRoll_IsIrregularWhileVotersStillRegister(t *testing.T) {
+	t.Parallel()
+	c := fileCase(t, 4, nil).importRoll("")
+	counted := func(f *Form) { f.Voters = int64(len(c.roll)) }
+
+	c.on("2026-10-28").expect(Roll, counted)
+	c.on("2026-10-27").expect(Roll, counted, "doubt election.early_roll - 10月27日…公布…10月27日…截止")
+	require.True(t, slices.ContainsFunc(c.check(Roll, counted).Findings, procedure.Finding.IsIrregular))
 }

@@ -221,7 +221,11 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 		field, day = "next", ch.form.Next
 	}
 
-	last := calendar.DateOf(h.AnnouncedAt(h.LastCount())).AddDays(int(days))
+	counted := h.AnnouncedAt(h.LastCount())
+	if ch.form.Has(DatedByEntry) {
+		counted = h.LastCount().At
+	}
+	last := calendar.DateOf(counted).AddDays(int(days))
 	if !day.After(last) {
 		return
 	}

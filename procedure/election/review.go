@@ -121,6 +121,14 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	return nil
 }
 
+// checkRegistrationEnded reports a roll as irregular if it was published before the announced registration had ended.
+func (ch *checker) checkRegistrationEnded(h *history) {
+	if last, announced := h.progress.draft.Chosen[registration.to]; announced && !ch.today.After(last) {
+		ch.Irregular("election.early_roll", "", "选民名单于%s公布，选民登记于%s截止，公布时登记期未满。",
+			ch.today.Long(), last.Long())
+	}
+}
+
 // warnIfNominationsOpen warns that a list submitted during the nomination period does not end it, and
 // sets ch.nominating.
 func (ch *checker) warnIfNominationsOpen(h *history) {

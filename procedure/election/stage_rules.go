@@ -42,7 +42,7 @@ var rulesByStage = map[string]stageRules{
 	},
 	SchemeStage: {consult: (*checker).proposeOffice},
 	Method.Name: {propose: (*checker).proposeMethod, alone: (*checker).checkMethod},
-	Roll.Name:   {alone: (*checker).checkVoterCount},
+	Roll.Name:   {alone: (*checker).checkVoterCount, checks: []historyCheck{(*checker).checkRegistrationEnded}},
 	Nomination.Name: {
 		propose: (*checker).proposeNominees,
 		derive: []historyCheck{
@@ -136,7 +136,7 @@ var rulesByStage = map[string]stageRules{
 		consult: (*checker).checkStationVoters,
 	},
 	Proxies.Name:     {list: "proxies", alone: (*checker).checkProxies, consult: (*checker).checkMobileProxies},
-	LateMeeting.Name: {alone: (*checker).checkLateMeeting},
+	LateMeeting.Name: {checks: []historyCheck{(*checker).checkLateMeeting}},
 	AddMobileVoters.Name: {
 		checks:  []historyCheck{(*checker).checkOnlyBoxesGrow},
 		consult: (*checker).checkStationVoters,

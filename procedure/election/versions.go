@@ -54,8 +54,13 @@ const (
 	// NoClerk: the street names no clerk, and the election committee's tasks wait for the post of its chair.
 	NoClerk procedure.Difference = "no clerk"
 	// AdditionsByTask: Nomination, Place and Proxies stay open as optional tasks until their last days. MoreNominees,
-	// ChangePlace, MoreProxies and LateMeeting are not offered, and Meeting is due on its planned day.
+	// ChangePlace and MoreProxies are not offered.
 	AdditionsByTask procedure.Difference = "additions by task"
+	// NoLateMeeting: LateMeeting is not offered, and the task of Review says if no meeting was recorded before the
+	// poll.
+	NoLateMeeting procedure.Difference = "no late meeting"
+	// MeetingDueByPlan: Meeting is due on its planned day, and not on election day.
+	MeetingDueByPlan procedure.Difference = "meeting due by plan"
 	// RollCorrectionNeedsOpinion: a correction of the roll is published only with an opinion, even if the record says
 	// what has changed.
 	RollCorrectionNeedsOpinion procedure.Difference = "roll correction needs opinion"
@@ -71,7 +76,8 @@ const (
 	OpenBirths procedure.Difference = "open births"
 	// DatedByEntry: a step cannot name a day before the filing, or before the wait that it follows has ended here. A
 	// notice that was posted on paper first bears the day of its entry, and its periods end as if they began then.
-	// A step that sets the day of a ballot names no earlier day at all.
+	// A step that sets the day of a ballot names no earlier day at all. The limit for a new election runs
+	// from the entry of the count.
 	DatedByEntry procedure.Difference = "dated by entry"
 )
 
@@ -86,7 +92,7 @@ var versions = procedure.Versions{
 	{
 		NoClerk, WaitForChair,
 		AdditionsByTask, RollCorrectionNeedsOpinion, RepresentativesMayRepeat, NoParticulars, OpenBirths,
-		PartyExcessOnlyAtVetting, DatedByEntry,
+		PartyExcessOnlyAtVetting, DatedByEntry, NoLateMeeting, MeetingDueByPlan,
 	},
 }
 
@@ -127,13 +133,20 @@ func (f *Form) inheritVersion(void Form) { f.Version = max(f.Version, void.Versi
 // the by-election that it opens. The versions of a departure differ in nothing else.
 var MidtermVersions = procedure.Versions{versions[0], slices.Concat(versions[1], versions[2])}
 
+// sharedVersions gives, for each of MidtermVersions, the version of the election whose stages it asks.
+var sharedVersions = []struct{ midterm, election procedure.StepsVersion }{
+	{midterm: 1, election: 1},
+	{midterm: 2, election: 2},
+}
+
 // SharedBy returns the version of the election whose stages p asks. p has one of MidtermVersions, or today's steps.
 func SharedBy(p procedure.Procedure) procedure.Procedure {
-	version := versions.Latest()
-	for len(versions.Of(version)) < len(p.Differences) {
-		version--
+	for _, shared := range sharedVersions {
+		if slices.Equal(p.Differences, MidtermVersions.Of(shared.midterm)) {
+			return Procedure().InVersion(shared.election)
+		}
 	}
-	return Procedure().InVersion(version)
+	return Procedure().InVersion(versions.Latest())
 }
 
 // HandOnVersion adds the version that a filing names, if any, to the form of the by-election that its case opens.

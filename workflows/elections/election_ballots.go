@@ -70,7 +70,7 @@ func (c electionCase) submitResult(
 		case procedure.Object:
 			if c.Decide(election.Bar) == procedure.Submit {
 				c.postNotices(election.Bar.Name, procedure.Submit)
-				result = c.announceResult(c.computeResult(n, kind, day))
+				result = c.announceResult(c.computeResult(n, kind, day), calendar.Date{})
 			}
 		default:
 			return result, true

@@ -130,7 +130,7 @@ func (c electionCase) reviseResult(day calendar.Date) procedure.Counted {
 	c.Write("计票", countActivities.CountBallot, &judged, opening)
 
 	if judged.Changed {
-		c.announceResult(judged)
+		c.announceResult(judged, calendar.Date{})
 	}
 	return judged.Counted
 }

@@ -37,7 +37,7 @@ func (c electionCase) applyNewDay() {
 func (c electionCase) redatePlanned() {
 	unplanned := map[string]calendar.Date{}
 	maps.Copy(unplanned, c.renominationDays())
-	if !c.facts.Has(election.LateMeeting.AbsentIn) {
+	if !c.facts.Has(election.MeetingDueByPlan) {
 		unplanned[election.Meeting.Name] = c.facts.Day
 	}
 
@@ -100,13 +100,15 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 }
 
 // askForMeeting keeps the task of the candidates' meeting open until polls is true. No law sets the meeting's day, so
-// the task has until election day. In earlier versions it is due on its planned day, and cannot be made up for.
+// the task has until election day, except with election.MeetingDueByPlan.
 func (c electionCase) askForMeeting(polls func() bool) {
-	if c.facts.Has(election.LateMeeting.AbsentIn) {
-		c.doubts.noMeeting = c.decideByPlan(election.Meeting, caserun.Until(polls)) == procedure.NoAnswer
-		return
+	var answer procedure.Answer
+	if c.facts.Has(election.MeetingDueByPlan) {
+		answer = c.decideByPlan(election.Meeting, caserun.Until(polls))
+	} else {
+		answer = c.Decide(election.Meeting, caserun.DueOn(c.facts.Day), caserun.Until(polls))
 	}
-	c.Decide(election.Meeting, caserun.DueOn(c.facts.Day), caserun.Until(polls))
+	c.doubts.noMeeting = answer == procedure.NoAnswer && c.facts.Has(election.NoLateMeeting)
 }
 
 // publishArrangements has the polling places and the proxies entered and published, and keeps both open until their

@@ -58,7 +58,7 @@ type arrangementsState struct {
 
 // resultDoubts is what the street must look into when it vets the winners and reviews the result.
 type resultDoubts struct {
-	noMeeting         bool   // the candidates' meeting has not been recorded
+	noMeeting         bool   // no candidates' meeting is recorded; set only in versions with NoLateMeeting
 	unlistedWinners   int    // how many of the elected are not on the voters' roll
 	organisersWarning string // says that members of the election committee are elected; empty: none is
 	closedTooEarly    []int  // the ballots whose polls were closed while people could still vote

@@ -104,7 +104,7 @@ func (c paperVote) recountReopenedBallot() procedure.Counted {
 			return procedure.Counted{}
 		}
 		c.AwaitStoredEvents() // the recorder reads a result's names from its ballot
-		result = c.announceResult(c.computeResult(n+1+i, b.kind, b.day))
+		result = c.announceResult(c.computeResult(n+1+i, b.kind, b.day), calendar.Date{})
 	}
 	return result
 }

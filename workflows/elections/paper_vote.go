@@ -108,7 +108,7 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		case changed():
 		case answer == procedure.Agree:
 			c.ballots.opened[n-1].counted = true
-			return c.announceOnTheSpot(j, cmp.Or(confirmedOn, countedOn))
+			return c.announceResult(j, cmp.Or(confirmedOn, countedOn))
 		default:
 			c.Write("重新清点", countActivities.RecountBallot, nil, c.Filing().Case, c.ballots.number(n))
 		}
@@ -133,26 +133,19 @@ func (c paperVote) witnessOptions(j count.Judged) []caserun.Option {
 	return []caserun.Option{about}
 }
 
-// announceOnTheSpot is announceResult for a count that may have been entered after its day. A result is announced when
-// it is counted, so its notice bears that day, and the next steps start from it. day is zero if it is today.
-func (c paperVote) announceOnTheSpot(j count.Judged, day calendar.Date) procedure.Counted {
-	if day.IsZero() || !c.UsesNewPath(gate.ResultBearsItsDay) {
-		return c.announceResult(j)
+// announceResult records a ballot's result, publishes its notice, and returns its numbers. day is the earlier day of a
+// count that was entered late, or zero. A result is announced when it is counted, so its notice bears that day, and the
+// next steps start from it.
+func (c paperVote) announceResult(j count.Judged, day calendar.Date) procedure.Counted {
+	var postedOn calendar.Date
+	if !day.IsZero() && c.UsesNewPath(gate.ResultBearsItsDay) {
+		postedOn = day
+		c.Deadlines().ReachedOn(day)
 	}
-	c.Deadlines().ReachedOn(day)
-	return c.announceResultOn(day, j)
-}
 
-// announceResult records a ballot's result, publishes its notice, and returns its numbers.
-func (c paperVote) announceResult(j count.Judged) procedure.Counted {
-	return c.announceResultOn(calendar.Date{}, j)
-}
-
-// announceResultOn is announceResult with the day of the notice; zero: today.
-func (c paperVote) announceResultOn(day calendar.Date, j count.Judged) procedure.Counted {
 	if !c.IsOver() {
 		c.Record(procedure.BallotCounted, procedure.SystemEngine, j.Counted)
-		c.postResult(j, day)
+		c.postResult(j, postedOn)
 	}
 	return j.Counted
 }

@@ -61,6 +61,7 @@ func variants(main []wt.Script) []wt.Script {
 	set = wt.NewScriptSet(slices.Concat(main, all))
 	all = slices.Concat(all, clerkedScripts(set), additionScripts(set))
 	return append(all,
+		electionEnteredLate(set),
 		rollIsCut(set.Get("election-plain")),
 		set.Get("election-v2-plain").ContinuedFrom("2026-11-16 10:00"),
 		set.Get("party-second").ContinuedFrom("2026-10-12 10:00"))

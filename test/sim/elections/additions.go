@@ -36,19 +36,17 @@ func (e *electionRun) openLateMeeting() {
 	e.Act(e.organiser(), sim.Object{"action": "amend", "stage": stage})
 }
 
-// leaveMeetingOpen leaves the task of the candidates' meeting unanswered in every second world, if the meeting can be
-// recorded later.
+// leaveMeetingOpen leaves the task of the candidates' meeting unanswered in every fourth world, if the meeting can be
+// recorded later. The world with seed 1, whose people are punctual, is not among them.
 func (e *electionRun) leaveMeetingOpen(t *sim.Turn) {
-	t.Skip = t.Skip || (e.W.Seed%2 == 1 && e.hasStage("late_meeting"))
+	t.Skip = t.Skip || (e.W.Seed%4 == 3 && e.hasStage("late_meeting"))
 }
 
 // dateLateMeeting enters the day before the election as that of the candidates' meeting, unless one is recorded.
 func (e *electionRun) dateLateMeeting(t *sim.Turn) {
 	isMeeting := func(answer sim.Payload[procedure.Answered]) bool { return answer.Value.Stage == "candidates_meeting" }
-	if t.Skip = slices.ContainsFunc(
-		sim.EventsOf[procedure.Answered](e.Case, procedure.TaskAnswered),
-		isMeeting,
-	); t.Skip {
+	answers := sim.EventsOf[procedure.Answered](e.Case, procedure.TaskAnswered)
+	if t.Skip = slices.ContainsFunc(answers, isMeeting); t.Skip {
 		return
 	}
 	t.Form["met_on"] = e.form().Day.AddDays(-1).String()

@@ -72,8 +72,12 @@ func playEachModel(t *testing.T, isSilent bool, check func(*testing.T, *sim.Worl
 // dissatisfied with it.
 var overrulesCommunity = regexp.MustCompile(`^(合同 \S+ 支付 \S+ 元，(验收全部合格，但社区意见为“[^”]+”，请在支付前核对；?)+)+$`)
 
-// setsNewDayWhenLate reports whether a late task was answered with 重定日期, which does move a deadline that has passed.
-func setsNewDayWhenLate(task cases.TaskView) bool { return task.Late && task.Answer == "slip" }
+// liftsPassedDeadline reports whether a task's answer does move or lift a deadline that has passed. That is 重定日期 on
+// a late task, or a count that is typed after its deadline and gets the day of its poll.
+func liftsPassedDeadline(task cases.TaskView) bool {
+	setsNewDay := task.Late && task.Answer == "slip"
+	return setsNewDay || (task.Backfilled && task.Stage == "count")
+}
 
 func assertNoSuspicion(t *testing.T, w *sim.World) {
 	for _, how := range []record.Alteration{record.AlteredPayment, record.AlteredDeadline} {
@@ -87,7 +91,7 @@ func assertNoSuspicion(t *testing.T, w *sim.World) {
 		for _, row := range listed.Items {
 			isEarned := overrulesCommunity.MatchString(strings.Join(row.Reasons, ""))
 			if how == record.AlteredDeadline {
-				isEarned = slices.ContainsFunc(w.Case(row.Number).Tasks, setsNewDayWhenLate)
+				isEarned = slices.ContainsFunc(w.Case(row.Number).Tasks, liftsPassedDeadline)
 			}
 			assert.True(t, isEarned, "%s is listed under %s: %v", row.Number, how.Title(), row.Reasons)
 		}

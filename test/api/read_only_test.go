@@ -14,7 +14,7 @@ import (
 
 // auditedReads show the people on a roll. They are refused if the audit log cannot record who has seen them.
 var auditedReads = []string{
-	"doorHomes", "exportFullPoll", "printSheets", "rollLines", "rollVoters", "spotCheck", "tableVoters",
+	"choicesXLSX", "doorHomes", "exportFullPoll", "printSheets", "rollLines", "rollVoters", "spotCheck", "tableVoters",
 	"voterBallots", "voters",
 }
 

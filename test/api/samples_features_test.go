@@ -582,6 +582,7 @@ func pollSamples() map[string]sample {
 			body: servertest.Certificate,
 		},
 		"withholdAreas":  {vote: before, path: pollPath + "/withhold-areas", by: "director", status: 204},
+		"choicesXLSX":    {vote: pollstest.Over, path: pollPath + "/choices.xlsx", by: "auditor"},
 		"exportFullPoll": {vote: pollstest.Over, path: pollPath + "/export", by: "auditor"},
 		"resumePoll": {
 			vote:   held,

@@ -224,6 +224,7 @@ func (m loadedPoll) rights() PollRights {
 	return PollRights{
 		People:     m.canReadRoll() && !p.Anonymous,
 		Choices:    m.readsChoices() && !p.Anonymous,
+		Table:      m.readsChoices() && !p.Anonymous && isExportable(p),
 		Barred:     m.barred,
 		Import:     works && p.State == ballot.Preparing && !p.Frozen,
 		Letters:    works && isPrintable(p),

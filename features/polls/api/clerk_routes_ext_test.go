@@ -82,6 +82,7 @@ func clerkCalls() map[string]clerkCall {
 		"spotCheck":      {"", 403},
 		"recordCall":     {`{"voter":"0001","answer":"voted"}`, 403},
 		"exportFullPoll": {"", 403},
+		"choicesXLSX":    {"", 403},
 		"resumePoll":     {`{"reason":"已核实"}`, 403},
 	}
 }

@@ -64,6 +64,8 @@ type Store interface {
 	IsReplaced(ctx context.Context, number string, index int64) (bool, error)
 	// Papers returns the attachments of each version of a voter's ballot and who handled it, by version number.
 	Papers(ctx context.Context, number, voter string) (map[int]ballot.Papers, error)
+	// Arrivals lists how the ballots that count came in.
+	Arrivals(ctx context.Context, number string) ([]ballot.Arrival, error)
 	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or
 	// extends the one that ended at the voter number after.
 	LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error)

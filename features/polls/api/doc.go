@@ -19,7 +19,8 @@
 //   - Voting: ratelimit.go limits wrong codes. entry*.go and second_entry.go take paper ballots, door.go and homes.go
 //     take ballots at the door, and named.go names the helpers for both.
 //   - After the count: tally.go prints the count, spot_check.go serves the check on web voters, ruling.go supports the
-//     ruling on an objection, and secrecy.go withholds the totals of floor areas.
+//     ruling on an objection, secrecy.go withholds the totals of floor areas, and choices_xlsx.go exports the table
+//     of households and their choices.
 //   - For the public: public.go has the routes, and page*.go render the page from the folder templates. wall.go
 //     displays the roll, and ballots.go the list of ballots. Further parts of what residents read are in bars.go,
 //     enclosures.go, follows.go, objector.go, office.go, readers.go and afterwards.go.

@@ -92,6 +92,10 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/{number}/export", "exportFullPoll", access.SeesVoters, "下载完整的表决数据",
 			rest.Bind(h.FullExport)).
 			Described("内容同公开的表决数据，另含未对外公布的各选项面积，可用于完整地重新计票。"),
+		rest.Get("/polls/{number}/choices.xlsx", "choicesXLSX", access.SeesVoters, "下载表决明细表",
+			rest.Bind(h.ChoicesXLSX)).
+			Described("计票后各户的房号、姓名、面积、表决意见、投票方式和时间，附汇总。仅限可查看表决意见的人员（may.table），" +
+				"记为一次名单查阅和一次导出。表决人超过 20000 名时返回 422 export.many。"),
 		rest.Post("/polls/{number}/resume", "resumePoll", access.Administers, "记录缺失后恢复收票",
 			rest.Once(h.Resume)),
 		rest.Post("/polls/{number}/reminders", "reminders", access.Organises, "提醒未表决住户", rest.Bind(h.Remind)).

@@ -69,6 +69,7 @@ type PollRights struct {
 	Objections bool `json:"objections" doc:"whether the caller may note objections, and answer those to the roll"`
 	Object     bool `json:"object,omitempty" doc:"whether the caller may note an objection to the result, as the witnesses may too"`
 	Answer     bool `json:"answer,omitempty" doc:"whether the caller may answer objections to the result, which a named clerk may not"`
+	Table      bool `json:"table,omitempty" doc:"whether the caller may export the table of households and their choices now"`
 	Certify    bool `json:"certify" doc:"whether the caller may enter the result that an official platform has certified"`
 	Remind     bool `json:"remind" doc:"whether the caller may have the voters without a ballot reminded: the organiser or a clerk, while voting is open"`
 	Door       bool `json:"door,omitempty" doc:"whether the caller may take and witness ballots at the door"`

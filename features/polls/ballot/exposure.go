@@ -83,13 +83,13 @@ func (p Poll) DisclosureAtDoor() string {
 	return p.Disclosure()
 }
 
-// describeTotals tells voters what the running totals and the published data reveal.
+// describeTotals tells voters what the table of choices, the running totals and the published data reveal.
 func (p Poll) describeTotals() string {
 	running := ""
 	if !p.Hidden && !p.WithholdAreas {
 		running = "表决期间，有权查看本办件的工作人员均可查看各选项的合计，并可通过前后对比推知最新投票人的表决意见。"
 	}
-	return running + p.describePublishedData()
+	return p.describeTable() + running + p.describePublishedData()
 }
 
 // describeCode tells voters what somebody else can do with their voting code.
@@ -106,8 +106,10 @@ func (p Poll) describeCode() string {
 	return ""
 }
 
-// Caution is Disclosure in one sentence, which stands beside the choices on the voter's page.
-func (p Poll) Caution() string {
+// Caution is Disclosure in brief, which stands beside the choices on the voter's page and on the paper ballot.
+func (p Poll) Caution() string { return p.describeWhoLearnsChoice() + p.describeTable() }
+
+func (p Poll) describeWhoLearnsChoice() string {
 	switch {
 	case !p.Sealed:
 		return "本次为记名表决：计票后将公布每户的表决意见。"

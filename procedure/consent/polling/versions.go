@@ -27,10 +27,16 @@ const (
 	// EverySheetOpensTask means that a post gets the task of the second entry even for the ballots that a named helper
 	// or the witness at the door has been asked to enter.
 	EverySheetOpensTask procedure.Difference = "every sheet opens the task"
+	// TableIsNotAnnounced means that voters are not told that the table of their choices may go to the housing
+	// authority.
+	TableIsNotAnnounced procedure.Difference = "the table is not announced"
 )
 
 // Versions are the earlier versions of a vote's steps, as far as the polls feature must handle them.
 var Versions = procedure.Versions{
 	{CodeIsEnough, FreezesUnlessWrong},
-	{NoticeFollowsRoll, PermitAwaitsDisplay, SpoiledBallotIsSetAside, WitnessSendsCountBack, EverySheetOpensTask},
+	{
+		NoticeFollowsRoll, PermitAwaitsDisplay, SpoiledBallotIsSetAside, WitnessSendsCountBack, EverySheetOpensTask,
+		TableIsNotAnnounced,
+	},
 }

@@ -10,10 +10,12 @@ interface Props {
   /** The file name, to which the date is appended. */
   name: string;
   request: () => Promise<{ data?: Blob }>;
+  /** The tooltip, which by default describes the export of a filtered list. */
+  hint?: string;
 }
 
 /** Downloads a list as a workbook. Unlike a link, it shows why the server refused. */
-export function ExportButton({ name, request }: Props) {
+export function ExportButton({ name, request, hint = "按当前筛选条件导出，每次最多 20000 行" }: Props) {
   const { message } = App.useApp();
   const today = useToday();
   const download = useMutation({
@@ -23,7 +25,7 @@ export function ExportButton({ name, request }: Props) {
   return (
     <Button
       icon={<DownloadOutlined aria-hidden />}
-      title="按当前筛选条件导出，每次最多 20000 行"
+      title={hint}
       loading={download.isPending}
       onClick={() => download.mutate()}
     >

@@ -11,6 +11,7 @@ import { moment } from "../../lib/dates";
 import { amount, formatBuilding, grouped, percentFloor, pollKindLabels, squareMetres } from "../../lib/votes";
 import { Bar } from "./Bars";
 import { Certified } from "./Certified";
+import { ChoiceTable } from "./ChoiceTable";
 import { EntryStatus } from "./EntryStatus";
 import { LetterRuns } from "./LetterRuns";
 import { Reissues } from "./Reissues";
@@ -35,6 +36,7 @@ export function Overview({ board }: { board: Board }) {
           lawNote={board.art278_note}
         />
       )}
+      <ChoiceTable board={board} />
       <SpotCheck board={board} />
       {poll.imported && <Certified board={board} />}
       {!poll.platform && <Ballots board={board} />}

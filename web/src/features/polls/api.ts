@@ -33,6 +33,10 @@ export function requestWorkbook(filter: PollFilter) {
   return api.GET("/api/v1/polls.xlsx", { params: { query: { ...filter, dates: true } }, parseAs: "blob" });
 }
 
+export function requestChoiceTable(number: string) {
+  return api.GET("/api/v1/polls/{number}/choices.xlsx", { params: { path: { number } }, parseAs: "blob" });
+}
+
 export function useRoll(number: string) {
   return useRead(keys.poll(number, "roll"), () =>
     api.GET("/api/v1/polls/{number}/roll", { params: { path: { number } } }),

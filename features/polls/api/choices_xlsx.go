@@ -1,0 +1,236 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"gongzhi/calendar"
+	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/rules"
+	"gongzhi/server/rest"
+)
+
+// This file exports the table of households and their choices (表决明细表), which the housing authority asks for.
+
+const (
+	// maxTableVoters limits the table, because a workbook is built in memory.
+	maxTableVoters = 20_000
+
+	areaHead     = "专有部分面积（平方米）"
+	castAtHead   = "投票或录入时间"
+	minuteLayout = "2006-01-02 15:04"
+
+	unannouncedTable = "本次表决的公告和表决票未告知表决人本表可能报送住房城乡建设主管部门。对外提供前，请先告知表决人。"
+)
+
+// ChoicesXLSX exports each voter's choice in a counted vote, for those who may read choices. It records a reading of
+// the roll and an export.
+func (h *Handlers) ChoicesXLSX(ctx context.Context, in *PollPath) (*rest.Stream, error) {
+	m, err := h.loadForChoiceAccess(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+	if err := checkChoiceTable(m.poll); err != nil {
+		return nil, err
+	}
+
+	voters, err := h.Store.Voters(ctx, in.Number, ballot.VoterFilter{}, "", maxTableVoters)
+	if err != nil {
+		return nil, err
+	}
+	arrivals, err := h.Store.Arrivals(ctx, in.Number)
+	if err != nil {
+		return nil, err
+	}
+
+	title := in.Number + " 表决明细表"
+	content, err := table.Workbook(title, []table.Sheet{
+		buildChoicesSheet(m.poll, voters, arrivals),
+		buildTotalsSheet(m.poll),
+		buildAboutSheet(m, h.Clock.Now()),
+	}, castAtHead)
+	if err != nil {
+		return nil, err
+	}
+
+	if err := h.Readings.Read(ctx, m.kase); err != nil {
+		return nil, err
+	}
+	err = h.Readings.WriteAudit(ctx, record.AuditEntry{
+		Kind:  record.AuditExport,
+		What:  "导出表决明细表",
+		Thing: in.Number,
+		Name:  m.kase.Title,
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
+}
+
+// checkChoiceTable returns a refusal unless a vote has a table of choices.
+func checkChoiceTable(p ballot.Poll) error {
+	switch {
+	case p.Platform != "":
+		return procedure.Conflictf(ballot.CodeTerms, "本次表决在官方平台进行，各户的表决意见请从该平台导出。")
+	case !isExportable(p):
+		return procedure.Conflictf(ballot.CodeNotOpen, "表决结束并完成计票后，方可导出表决明细表。")
+	case p.Voters > maxTableVoters:
+		return procedure.Invalidf("export.many", "表决人超过 %d 名，无法导出表决明细表。", maxTableVoters)
+	}
+	return nil
+}
+
+// buildChoicesSheet returns a row for each voter, and a last row with their sum. Its notes are on this sheet, because
+// it is the one that is printed and handed in.
+func buildChoicesSheet(p ballot.Poll, voters []ballot.Voter, arrivals []ballot.Arrival) table.Sheet {
+	arrivalOf := make(map[string]ballot.Arrival, len(arrivals))
+	for _, a := range arrivals {
+		arrivalOf[a.Voter] = a
+	}
+
+	sheet := table.Sheet{
+		Name:  "表决明细",
+		Texts: []float64{8, 26, 18, 18, 12, 8, 12, 16, 18, 26, 12},
+		Heads: []any{"票号", "地址", "房号", "姓名", "投票人", "票数", "表决意见", "投票方式", castAtHead, "备注", areaHead},
+	}
+
+	var all rules.Weight
+	for _, v := range voters {
+		all.Heads += v.Weight.Heads
+		all.Area += v.Weight.Area
+
+		way, at := describeArrival(v, arrivalOf[v.No])
+		sheet.Rows = append(sheet.Rows, []any{
+			v.No,
+			v.Address,
+			strings.Join(v.Units, "、"),
+			strings.Join(v.Names, "、"),
+			v.Speaker,
+			v.Weight.Heads,
+			describeChoice(v),
+			way,
+			at,
+			describeSilence(v, p.Result.Verdict.Silent),
+			areaCell(v.Weight),
+		})
+	}
+	sheet.Rows = append(sheet.Rows, []any{"合计", "", "", "", "", all.Heads, "", "", "", "", areaCell(all)})
+
+	sheet = placeAreas(sheet, p, slices.Index(sheet.Heads, "票数"))
+	for _, note := range listTableWarnings(p) {
+		sheet.Rows = append(sheet.Rows, []any{"注", note})
+	}
+	return sheet
+}
+
+// placeAreas moves a sheet's last column, which holds areas, to an index, or drops it if the vote counts no areas.
+func placeAreas(s table.Sheet, p ballot.Poll, index int) table.Sheet {
+	isKept := p.Options.Counting == rules.ByOwner
+	s.Heads = moveLast(s.Heads, index, isKept)
+	s.Texts = moveLast(s.Texts, index, isKept)
+	for i, row := range s.Rows {
+		s.Rows[i] = moveLast(row, index, isKept)
+	}
+	return s
+}
+
+func moveLast[T any](cells []T, index int, isKept bool) []T {
+	last := len(cells) - 1
+	if !isKept {
+		return cells[:last]
+	}
+	return slices.Insert(cells[:last], index, cells[last])
+}
+
+// areaCell returns an area as a number of square metres.
+func areaCell(w rules.Weight) any { return float64(w.Area) / 100 }
+
+// describeChoice returns a voter's choice, or why there is none, in the words of the result's parts.
+func describeChoice(v ballot.Voter) string {
+	if v.Uncounted != "" {
+		return "交票未计入"
+	}
+	return cmp.Or(v.Choice.Label(), "未表决")
+}
+
+// describeArrival returns how and when a voter's ballot came in. Both are empty if none counts.
+func describeArrival(v ballot.Voter, a ballot.Arrival) (way, at string) {
+	if v.Choice == "" {
+		return "", ""
+	}
+
+	way = v.Channel.Label()
+	if a.IsByProxy {
+		way += "（受托代投）"
+	}
+	return way, a.At.In(calendar.Zone).Format(minuteLayout)
+}
+
+// describeSilence says how the rule counts a voter who has no ballot. It is empty if he does not take part.
+func describeSilence(v ballot.Voter, rule rules.Silent) string {
+	switch {
+	case v.Choice != "":
+		return ""
+	case rule == rules.SilentAbstains && v.Signed:
+		return "已签收或已打开投票页，计入弃权"
+	case rule == rules.SilentFollows:
+		return "按规则计入多数意见"
+	}
+	return ""
+}
+
+// listTableWarnings returns what a reader must know before relying on the table or passing it on.
+func listTableWarnings(p ballot.Poll) []string {
+	var warnings []string
+	switch p.State {
+	case ballot.Counted:
+		warnings = append(warnings, "本表为初步统计结果，最终结果尚未公布。")
+	case ballot.Void:
+		warnings = append(warnings, "本次表决已作废。")
+	default:
+	}
+
+	if !p.AnnouncesTable() {
+		warnings = append(warnings, unannouncedTable)
+	}
+	return warnings
+}
+
+// buildTotalsSheet returns the parts of the stored result, with the areas that the public may not get.
+func buildTotalsSheet(p ballot.Poll) table.Sheet {
+	sheet := table.Sheet{Name: "汇总", Texts: []float64{48, 10, 14}, Heads: []any{"表决意见", "票数", areaHead}}
+	for _, part := range append(p.Result.Parts(), ballot.Part{Name: "合计", Weight: p.Result.Totals.All}) {
+		sheet.Rows = append(sheet.Rows, []any{part.Name, part.Weight.Heads, areaCell(part.Weight)})
+	}
+	return placeAreas(sheet, p, len(sheet.Heads)-1)
+}
+
+// buildAboutSheet says of which vote the table is, and who has exported it.
+func buildAboutSheet(m loadedPoll, now time.Time) table.Sheet {
+	p := m.poll
+	return table.Sheet{
+		Name:  "说明",
+		Texts: []float64{12, 80},
+		Heads: []any{"项目", "内容"},
+		Rows: [][]any{
+			{"编号", p.Number},
+			{"事项", p.Title},
+			{"小区", p.Estate},
+			{"组织单位", cmp.Or(p.Host, m.kase.UnitName)},
+			{"表决事项", p.Question},
+			{"状态", stateTitles[p.State]},
+			{"计票结果", p.Result.Tally().Text},
+			{"时间", "网上票为投票时间，纸质票和入户票为复录时间。更改过的，以计入的表决票为准。"},
+			{"保密", "本表含个人信息和各户的表决意见，不得张贴或公开。"},
+			{"导出", m.who.User.Name + "，" + now.In(calendar.Zone).Format(minuteLayout)},
+		},
+	}
+}

@@ -25,7 +25,8 @@ type casePast struct {
 	entries  []entry
 	form     json.RawMessage // in force
 	progress procedure.Progress
-	hidden   []string // the fields that the user may not read
+	hidden   []string // the fields that the user may not read, not even to correct them
+	revealed []string // the private fields that the user reads only to correct them
 	erased   []string // the private fields, once their retention period is over
 
 	substitutes map[string]procedure.Holder // see findSubstitutes
@@ -97,7 +98,12 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 	}
 
 	p.entries[len(p.entries)-1].Fields = p.form // restating only approximates the derived values
-	p.substitutes, err = s.findSubstitutes(ctx, p)
+	if p.substitutes, err = s.findSubstitutes(ctx, p); err != nil {
+		return p, err
+	}
+
+	p.revealed, err = s.findRevealed(ctx, p)
+	p.hidden = slices.DeleteFunc(p.hidden, func(field string) bool { return slices.Contains(p.revealed, field) })
 	return p, err
 }
 

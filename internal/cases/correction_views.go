@@ -26,6 +26,7 @@ type CorrectionsView struct {
 	WhyNot    string               `json:"why_not,omitempty" doc:"the reason why nothing can be corrected now"`
 	Pending   *CorrectionRecord    `json:"pending,omitempty"`
 	Made      []CorrectionRecord   `json:"made" doc:"the corrections that have been made, oldest first"`
+	Filing    *FilingView          `json:"filing,omitempty" doc:"the application with the private fields that the session reads only to correct them; absent if there are none"`
 }
 
 // CorrectableField says who has entered a field, and whether the session may correct it.
@@ -98,6 +99,8 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 
 	if no := loaded.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		view.WhyNot = no.Message
+	} else if view.Filing, err = s.loadFilingToCorrect(ctx, past); err != nil {
+		return nil, err
 	}
 
 	for _, e := range past.stored {
@@ -231,15 +234,15 @@ func (s *Service) PreviewCorrection(
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := loaded.hiddenFields()
-	if err != nil {
-		return nil, err
-	}
 	impact, err := s.assessRequest(ctx, loaded, in)
 	if err != nil {
 		return previewRefusal(err)
 	}
-	return s.previewImpact(ctx, loaded, impact, hidden)
+	past, err := s.loadPast(ctx, loaded)
+	if err != nil {
+		return nil, err
+	}
+	return s.previewImpact(ctx, loaded, impact, past.hidden)
 }
 
 // newPreview returns a preview whose lists are empty, and not nil.

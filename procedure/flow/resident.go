@@ -64,6 +64,17 @@ func (d *Definition) ResidentFields() []Field {
 	})
 }
 
+// TakesReports reports whether residents file reports of problems (报事), and not applications.
+func (d *Definition) TakesReports() bool { return d.Template == "report" }
+
+// IsReadToCorrect reports whether the post that must correct a private field may read it for that purpose. That holds
+// for the fields of an application. It does not for those of a report, or for one that the resident chooses whether to
+// share, because the resident was promised that those who handle the case do not read them.
+func (d *Definition) IsReadToCorrect(field string) bool {
+	f := d.Field(field)
+	return f != nil && f.At == "" && f.Shared == "" && !d.TakesReports()
+}
+
 // DescribeExecution returns what a resident reads while the case is carried out: the only phase, if it has no variable,
 // or else a fixed sentence. A variable may be for staff only, and so may any phase of a definition that does not
 // declare its meanings.

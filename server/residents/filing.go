@@ -149,7 +149,7 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 // audienceOf returns the audience of a definition's privacy notice: reporters for the template "report",
 // otherwise applicants.
 func audienceOf(d *flow.Definition) personal.Audience {
-	if d.Template == "report" {
+	if d.TakesReports() {
 		return personal.Reporter
 	}
 	return personal.Applicant

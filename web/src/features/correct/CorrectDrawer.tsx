@@ -39,7 +39,14 @@ export default function CorrectDrawer({ detail, field, onClose }: Props) {
     >
       <Loaded query={query} rows={8}>
         {(view) => (
-          <CorrectForm key={keptAt} detail={detail} view={view} first={field} keptAt={keptAt} onClose={close} />
+          <CorrectForm
+            key={keptAt}
+            detail={{ ...detail, filing: view.filing ?? detail.filing }}
+            view={view}
+            first={field}
+            keptAt={keptAt}
+            onClose={close}
+          />
         )}
       </Loaded>
     </Drawer>

@@ -130,6 +130,9 @@ func (d *Definition) expandHearings(list []Line) (out []Line) {
 	return out
 }
 
+// Unfounded is the code of the answer that lets a case go on because no objection to its display holds.
+const Unfounded procedure.Answer = "unfounded"
+
 // newStage returns the stage that investigates the objections to the line called display.
 func (h *Hearing) newStage(display, segment string) *Stage {
 	again := Answer{
@@ -145,7 +148,7 @@ func (h *Hearing) newStage(display, segment string) *Stage {
 		again.Label, again.Then = "异议成立，重新公示", display
 	}
 	answers := []Answer{
-		{Answer: "unfounded", Label: "异议不成立，继续办理", Said: "异议不成立", Means: MeansDone, Opinion: true},
+		{Answer: Unfounded, Label: "异议不成立，继续办理", Said: "异议不成立", Means: MeansDone, Opinion: true},
 		again,
 	}
 

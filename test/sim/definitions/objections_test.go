@@ -2,6 +2,7 @@ package definitions
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -123,6 +124,37 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		sim.Say(head, c.OpenTasks()[0].ID, "again").Must()
 		pass()
 		require.Equal(t, procedure.Completed, c.Case.State, "nobody objected to the third display")
+	})
+}
+
+func TestAnUpheldObjectionIsNotPassedOnAsUnfounded(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		file := strings.Replace(
+			allowanceOnDisplay,
+			"{answer: agree, label: 继续办理}",
+			"{answer: unfounded, label: 异议不成立}",
+			1,
+		)
+		community := w.Communities[0].Code
+		head := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetHead)
+		c := FileOnline(w, sim.PublishFile(t, w, file).Kind, sim.Object{"matter": "低保", "community": community})
+		sim.SendAnswer(c, "review", "done", sim.Reply{}).Must()
+		objectAndReply := func(no int, upheld bool) string {
+			notice := c.Notices[len(c.Notices)-1].ID
+			w.Stranger("neighbour").Post("/public/notices/"+notice+"/objections", sim.Object{"text": "他家有车"}).Must()
+			w.Advance(w.Now().AddDate(0, 0, 18))
+			reply := sim.Object{"nos": []int{no}, "upheld": upheld, "answer": "已核查"}
+			head.Post("/cases/"+c.Number+"/objections/replies", reply).Must()
+			w.Observe()
+			return c.OpenTasks()[0].ID
+		}
+
+		task := objectAndReply(1, true)
+		require.True(t, sim.Say(head, task, "unfounded").Says("objection.upheld"))
+		sim.Say(head, task, "again").Must()
+
+		sim.Say(head, objectAndReply(2, false), "unfounded").Must()
+		require.Equal(t, procedure.Completed, c.Case.State, "the upheld objection was one to the first display")
 	})
 }
 

@@ -70,12 +70,15 @@ type routes struct {
 	values Values
 	lines  []*Line
 	after  map[*Line]*Line
+
+	isKnown func(name string) bool // whether conditions on a name are evaluated
 }
 
 // newRoutes returns the graph of d's lines for finding where the answers of the stage own lead in a case
 // with these values.
 func newRoutes(d *Definition, own *Line, values Values) *routes {
 	g := &routes{d: d, own: own, values: values, lines: d.Lines(), after: map[*Line]*Line{}}
+	g.isKnown = d.isFiledField
 	g.linkSuccessors(d.Order, nil)
 	return g
 }
@@ -132,7 +135,7 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 
 		seen[l] = true
 		known := slices.DeleteFunc(slices.Clone(l.When), func(t Test) bool {
-			return !values.determines(t, func(name string) bool { return name == g.own.Name || g.d.isFiledField(name) })
+			return !values.determines(t, func(name string) bool { return name == g.own.Name || g.isKnown(name) })
 		})
 		holds := values.Hold(known)
 		if !holds || len(known) < len(l.When) {

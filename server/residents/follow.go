@@ -280,18 +280,21 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	}
 
 	if t.ClosedFor() == procedure.DropSilent {
-		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: describeSilence(t.Options, who)})
+		text := describeSilence(t.Options, who, d.EffectOfSilence(t.Stage, nil))
+		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: text})
 	}
 }
 
 // describeSilence says whose answer did not come for a task with these options: the resident's if he could give one, or
-// else that of who.
-func describeSilence(options []procedure.Option, who string) string {
+// else that of who. It says that the case has gone on only if that silence cannot have ended it.
+func describeSilence(options []procedure.Option, who string, silence flow.SilenceEffect) string {
 	switch {
 	case slices.ContainsFunc(options, isSupplement):
 		return "到期未收到您的补正"
 	case slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Resident != "" }):
 		return "到期未收到您的答复"
+	case silence.Ends:
+		return who + "到期未答复"
 	}
 	return who + "到期未答复，已转下一环节"
 }

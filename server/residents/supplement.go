@@ -115,7 +115,7 @@ func (s *Service) addApplicantActions(
 
 	residentSupplement := &ResidentSupplement{
 		Unit:   t.Holder.UnitName,
-		Due:    s.supplementDue(t, d),
+		Due:    s.supplementDue(t, d.EffectOfSilence(t.Stage, lastAnswers(d, desk.Tasks))),
 		Fields: fields,
 		Fixed:  d.RoutingFields(),
 		Form:   pickFields(form, fields),
@@ -166,8 +166,8 @@ func (c *ResidentSupplement) hasField(field string) bool {
 }
 
 // supplementDue returns a sentence with the deadline of the supplement task t, even if past, or "" if t has
-// none or is paused.
-func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
+// none or is paused. silence is what follows if the deadline passes.
+func (s *Service) supplementDue(t record.Task, silence flow.SilenceEffect) string {
 	if t.Due == nil || t.Paused {
 		return ""
 	}
@@ -178,14 +178,45 @@ func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	}
 
 	last := s.formatDeadline(calendar.Deadline{Day: day, Due: *t.Due})
-	switch stage := d.Stage(t.Stage); {
-	case !t.Due.After(s.Clock.Now()):
+	if !t.Due.After(s.Clock.Now()) {
 		return "本应在 " + last + "补正，现已逾期，请尽快提交。"
-	case stage != nil && stage.Silence != "":
-		return "请最迟于 " + last + "补正，逾期未补正的，将直接转入后续处理。"
 	}
 
-	return "请最迟于 " + last + "补正。"
+	return "请最迟于 " + last + "补正" + warnOfSilence(silence) + "。"
+}
+
+// warnOfSilence returns the clause that says what follows if no supplement comes, or "" if the case may just wait.
+func warnOfSilence(silence flow.SilenceEffect) string {
+	switch {
+	case silence == flow.SilenceEffect{Ends: true}:
+		return "，逾期未补正的，不再办理"
+	case silence.Ends:
+		return "，逾期未补正的，可能不再办理"
+	case silence == flow.SilenceEffect{GoesOn: true}:
+		return "，逾期未补正的，将直接转入后续处理"
+	}
+	return ""
+}
+
+// lastAnswers returns the latest answer of each stage of d among tasks. That of an unanswered stage is empty.
+func lastAnswers(d *flow.Definition, tasks []record.Task) (answers flow.Values) {
+	for _, l := range d.Lines() {
+		if l.Ask != nil {
+			answers = append(answers, flow.Value{Name: l.Name})
+		}
+	}
+
+	for _, t := range tasks {
+		switch {
+		case t.Added != "":
+		case t.State == record.TaskDone:
+			answers = answers.With(flow.Value{Name: t.Stage, Is: string(t.Answer)})
+		case t.ClosedFor() == procedure.DropSilent:
+			answers = answers.With(flow.Value{Name: t.Stage, Is: string(procedure.Silent)})
+		}
+	}
+
+	return answers
 }
 
 // supplementAsResident submits an applicant's supplemented form with a tracking code, and returns the updated case.

@@ -102,7 +102,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		askFor(online, "缺户口簿")
 		asked := follow(code).Supplement
 		require.Equal(t, []string{"缺户口簿"}, asked.Missing)
-		require.Contains(t, asked.Due, "逾期未补正的，将直接转入后续处理")
+		require.Contains(t, asked.Due, "逾期未补正的，不再办理")
 		require.Contains(t, asked.Form, "card")
 		require.NotContains(t, asked.Form, "earlier")
 		ask, pdf := asked.Answers[0], sim.File{Field: "papers", Name: "x.pdf", Content: []byte(sampleform.PDF)}

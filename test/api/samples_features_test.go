@@ -280,6 +280,7 @@ func electionSamples() map[string]sample {
 			status:   204,
 		},
 		"committees": {election: electionstest.Electing, path: "/committees", by: "street"},
+		"rosterXLSX": {election: electionstest.Electing, path: "/committees.xlsx", by: "street"},
 
 		"electionNotices": {election: electionstest.Electing, path: of + "/notices", by: "street"},
 		"takeOverRoll": {

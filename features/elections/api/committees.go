@@ -95,44 +95,142 @@ type departure struct {
 	at         time.Time
 }
 
-// currentCommittees returns member statistics for the last elected committee of each community in or below a unit. It
-// omits void elections, and members who were since recalled, unseated or have left. cases must be all election cases in
-// or below that unit.
+// sitting is the residents' committee that a community has today.
+type sitting struct {
+	of       record.Case
+	unit     string
+	day      string
+	votedOn  calendar.Date // the day of the last ballot
+	elected  count.Result
+	profiles map[string]electing.Profile
+	rolls    map[string]string // for each name, the case that its profile comes from
+	sources  []record.Case     // the cases that profiles come from
+	whole    bool              // profiles covers every member
+
+	roll    electing.RollIndex
+	members []seatedMember
+}
+
+// seatedMember is a member of a residents' committee with all that is known, whoever the reader is. The statistics
+// count these rows, and the roster lists them.
+type seatedMember struct {
+	electing.Resident
+	office  rules.Office
+	entered electing.Profile
+	source  record.Case // the election that has nominated the member
+	figures CommitteeFigures
+}
+
+// loadBothCommittees returns the residents' committees in or below a unit with their members, and the Party committees
+// by community. cases must be all election cases in or below that unit.
+func (s *Service) loadBothCommittees(
+	ctx context.Context, cases []record.Case, unit string,
+) ([]*sitting, map[string]*electing.PartyRecord, error) {
+	now, err := s.listSitting(ctx, cases, unit)
+	if err != nil {
+		return nil, nil, err
+	}
+	parties, err := s.loadPartyResults(ctx, unit, slicex.Map(now, func(c *sitting) string { return c.unit }))
+	if err != nil {
+		return nil, nil, err
+	}
+
+	for _, c := range now {
+		if c.roll, err = s.findMembersOnRolls(ctx, c.elected.Result.Seated, c.of.Number, c.rolls); err != nil {
+			return nil, nil, err
+		}
+		for _, seat := range c.elected.Result.Seated {
+			c.members = append(c.members, c.describeMember(seat, parties[c.unit]))
+		}
+	}
+	return now, parties, nil
+}
+
+// describeMember returns the row of a seat. party is nil if the community has no approved Party result.
+func (c *sitting) describeMember(seat rules.Seated, party *electing.PartyRecord) seatedMember {
+	m := seatedMember{office: seat.Office, entered: c.profiles[seat.Name], source: c.of}
+	if at := slices.IndexFunc(c.sources, func(k record.Case) bool { return k.Number == c.rolls[seat.Name] }); at >= 0 {
+		m.source = c.sources[at]
+	}
+	if slices.Contains(c.elected.Women, seat.Name) {
+		m.entered.Sex = "female"
+	}
+	m.Resident = electing.DescribeResident(seat.Name, m.entered, c.roll, party)
+
+	m.figures.addMember(m.Resident, party != nil, c.votedOn)
+	if seat.Office == rules.Chair {
+		m.figures.addChair(m.Resident, party != nil, m.entered.Party != "")
+	}
+	return m
+}
+
+// currentCommittees returns member statistics for the committees that loadBothCommittees returns.
 func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
 	all := Committees{Items: []CommitteeView{}, View: s.describeView(ctx, unit)}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return all, err
 	}
-	gone, err := s.listDepartures(ctx, unit)
+	now, parties, err := s.loadBothCommittees(ctx, cases, unit)
 	if err != nil {
 		return all, err
+	}
+	if all.Parties, err = s.listPartyCommittees(ctx, parties, units); err != nil {
+		return all, err
+	}
+
+	for _, c := range now {
+		v := CommitteeView{
+			Number:           c.of.Number,
+			Title:            c.of.Title,
+			Day:              c.day,
+			Community:        c.unit,
+			CommunityName:    units[c.unit].Name,
+			CommitteeFigures: CommitteeFigures{Committees: 1},
+		}
+
+		var ownAges Ages // without what the Party election tells
+		for _, m := range c.members {
+			ownAges.addAge(electing.DescribeResident(m.Name, m.entered, c.roll, nil).Born, c.votedOn)
+			v.add(m.figures)
+			if m.office == rules.Chair {
+				v.Chair = m.Name
+			}
+		}
+
+		if v.AgeKnown > 0 && v.AgeKnown < fewestAges {
+			if v.Ages, err = s.keepOpenAges(ctx, ownAges, c.sources); err != nil {
+				return all, err
+			}
+		}
+		v.Notes = describeMatches(slicex.Map(c.members, func(m seatedMember) electing.Resident { return m.Resident }))
+		all.Items = append(all.Items, v)
+		all.Total.add(v.CommitteeFigures)
+	}
+
+	return all, nil
+}
+
+// listSitting returns the last elected committee of each community in or below a unit. It omits void elections, and
+// members who were since recalled, unseated or have left.
+func (s *Service) listSitting(ctx context.Context, cases []record.Case, unit string) ([]*sitting, error) {
+	gone, err := s.listDepartures(ctx, unit)
+	if err != nil {
+		return nil, err
 	}
 
 	rulings, err := s.Terms.Rulings(ctx)
 	if err != nil {
-		return all, err
+		return nil, err
 	}
 	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return rulings.About(c.Number).Void() })
 	slices.SortStableFunc(newest, func(a, b record.Case) int { return b.StartedAt.Compare(a.StartedAt) })
-
-	type sitting struct {
-		of       record.Case
-		unit     string
-		day      string
-		votedOn  calendar.Date // the day of the last ballot
-		elected  count.Result
-		profiles map[string]electing.Profile
-		rolls    map[string]string // for each name, the case that its profile comes from
-		sources  []record.Case     // the cases that profiles come from
-		whole    bool              // profiles covers every member
-	}
 
 	var now []*sitting
 	of := map[string]*sitting{}
 	planned, err := s.loadSchedules(ctx, newest)
 	if err != nil {
-		return all, err
+		return nil, err
 	}
 
 	for i, c := range newest {
@@ -196,59 +294,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		}
 	}
 
-	parties, err := s.loadPartyResults(ctx, unit, slicex.Map(now, func(c *sitting) string { return c.unit }))
-	if err != nil {
-		return all, err
-	}
-	if all.Parties, err = s.listPartyCommittees(ctx, parties, units); err != nil {
-		return all, err
-	}
-
-	for _, c := range now {
-		v := CommitteeView{
-			Number:           c.of.Number,
-			Title:            c.of.Title,
-			Day:              c.day,
-			Community:        c.unit,
-			CommunityName:    units[c.unit].Name,
-			CommitteeFigures: CommitteeFigures{Committees: 1},
-		}
-
-		roll, err := s.findMembersOnRolls(ctx, c.elected.Result.Seated, c.of.Number, c.rolls)
-		if err != nil {
-			return all, err
-		}
-
-		party := parties[c.unit]
-		var members []electing.Resident
-		var ownAges Ages // without what the Party election tells
-		for _, seat := range c.elected.Result.Seated {
-			entered := c.profiles[seat.Name]
-			if slices.Contains(c.elected.Women, seat.Name) {
-				entered.Sex = "female"
-			}
-			member := electing.DescribeResident(seat.Name, entered, roll, party)
-			members = append(members, member)
-
-			ownAges.addAge(electing.DescribeResident(seat.Name, entered, roll, nil).Born, c.votedOn)
-			v.addMember(member, party != nil, c.votedOn)
-			if seat.Office == rules.Chair {
-				v.Chair = seat.Name
-				v.addChair(member, party != nil, entered.Party != "")
-			}
-		}
-
-		if v.AgeKnown > 0 && v.AgeKnown < fewestAges {
-			if v.Ages, err = s.keepOpenAges(ctx, ownAges, c.sources); err != nil {
-				return all, err
-			}
-		}
-		v.Notes = describeMatches(members)
-		all.Items = append(all.Items, v)
-		all.Total.add(v.CommitteeFigures)
-	}
-
-	return all, nil
+	return now, nil
 }
 
 // findMembersOnRolls returns the lines that bear the members' names. Each member is looked up in the roll of the case

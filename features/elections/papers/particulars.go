@@ -13,6 +13,9 @@ import (
 // partyLabels are the words for the values of Party membership (政治面貌).
 var partyLabels = map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}
 
+// PartyLabel returns the word for a value of Party membership, or "" if that is unknown.
+func PartyLabel(value string) string { return partyLabels[value] }
+
 // knownPeople are the records from which the papers of an election complete a person, as the statistics do.
 type knownPeople struct {
 	entered map[string]electing.Profile // by name, as far as the reader may see the form
@@ -41,15 +44,23 @@ func (s Source) loadKnownPeople(ctx context.Context, e election, names []string)
 	return k, err
 }
 
-// describe returns what the reader may know of a person. An identity number of the Party election, and the month of
-// birth that only it tells, are for those who may read it there. isCardWithheld says that one was left out.
+// describe returns what the reader may know of a person.
 func (k knownPeople) describe(name string, entered electing.Profile) (p electing.Profile, isCardWithheld bool) {
-	p = electing.DescribeResident(name, entered, k.roll, k.party).Profile
-	if k.readsPartyCards {
+	return DescribeToReader(name, entered, k.roll, k.party, k.readsPartyCards)
+}
+
+// DescribeToReader is electing.DescribeResident for the papers and the roster. An identity number of the Party
+// election, and the month of birth that only it tells, are for those who may read it there. isCardWithheld says that
+// one was left out.
+func DescribeToReader(
+	name string, entered electing.Profile, roll electing.RollIndex, party *electing.PartyRecord, readsPartyCards bool,
+) (p electing.Profile, isCardWithheld bool) {
+	p = electing.DescribeResident(name, entered, roll, party).Profile
+	if readsPartyCards {
 		return p, false
 	}
 
-	own := electing.DescribeResident(name, entered, k.roll, nil)
+	own := electing.DescribeResident(name, entered, roll, nil)
 	isCardWithheld = p.Card != own.Card
 	p.Card, p.Born = own.Card, own.Born
 	return p, isCardWithheld
@@ -58,7 +69,8 @@ func (k knownPeople) describe(name string, entered electing.Profile) (p electing
 // complete returns p with the particulars that the nomination has left open.
 func (k knownPeople) complete(p electing.Person) electing.Person {
 	entered := k.entered[p.Name]
-	known, _ := k.describe(p.Name, electing.Profile{No: p.No, Party: p.Party, Born: entered.Born, Card: entered.Card})
+	entered.No, entered.Party = p.No, p.Party
+	known, _ := k.describe(p.Name, entered)
 	p.Party = known.Party
 	p.Sex = cmp.Or(p.Sex, known.SexLabel())
 	p.Born = cmp.Or(p.Born, electing.FormatMonth(known.Born))

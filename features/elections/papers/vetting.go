@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/slicex"
 )
@@ -78,10 +79,10 @@ func newCommitteeVetting(rows ...Vetted) Vetting {
 // ParticularsField is the private field with the identity numbers, in the elections of both committees.
 const ParticularsField = "particulars"
 
-// readsParticulars reports whether an election keeps identity numbers in a private field, and the reader may see it.
-func readsParticulars(c document.Case) bool {
-	private, _ := c.Procedure.Private() // a layout that cannot be read has none
-	return private[ParticularsField] != nil && !slices.Contains(c.Hidden, ParticularsField)
+// ReadsParticulars reports whether an election keeps identity numbers in a private field, and the reader may see it.
+func ReadsParticulars(p procedure.Procedure, hidden []string) bool {
+	private, _ := p.Private() // a layout that cannot be read has none
+	return private[ParticularsField] != nil && !slices.Contains(hidden, ParticularsField)
 }
 
 // noteWithheld adds the note of describeWithheld to the form, if the private field is hidden from the reader.
@@ -132,7 +133,7 @@ func (s Source) definePartyVetting() document.Kind {
 
 func (s Source) loadPartyVetting(ctx context.Context, e partyElection) (v Vetting, err error) {
 	var known electing.Residents
-	if readsParticulars(e.kase) {
+	if ReadsParticulars(e.kase.Procedure, e.kase.Hidden) {
 		if known, err = electing.FindResidents(ctx, s.Hooks, e.Community, e.Candidates); err != nil {
 			return v, err
 		}
@@ -198,7 +199,7 @@ func (s Source) loadCommitteeVetting(ctx context.Context, e election) (v Vetting
 		for _, name := range contest.Candidates {
 			entered := known.entered[name]
 			p, isCardWithheld := known.describe(name, entered)
-			if !readsParticulars(e.kase) {
+			if !ReadsParticulars(e.kase.Procedure, e.kase.Hidden) {
 				p.Card = "" // the Party election may have told it
 			}
 

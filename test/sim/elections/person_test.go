@@ -9,6 +9,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/rules/identity"
+	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 )
 
@@ -141,6 +142,12 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 			const bornByCard = "1988年11月"
 			sim.ReadPaper(t, workers[1], e.Case, "election.filing", bornByCard)
 			require.NotContains(t, sim.ReadPaper(t, e.Witness, e.Case, "election.filing", "委戊"), bornByCard)
+
+			require.Regexp(t, "1969年7月.*"+bornByCard, readRoster(t, workers[1]))
+			require.NotRegexp(t, "1969年7月|"+bornByCard, readRoster(t, workers[0]))
+			require.Contains(t, readRoster(t, workers[0]), "出生年月")
+			require.Contains(t, readRoster(t, e.Witness), "1969年7月")
+			require.NotContains(t, readRoster(t, e.Witness), bornByCard)
 		}
 		checkReaders()
 
@@ -150,6 +157,12 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 		checkReaders()
 		require.False(t, workers[1].Get("/elections/"+e.Number+"/roll/voters").OK(), "the roll is closed to her")
 	})
+}
+
+// readRoster returns the members' rows of the roster of both committees as one text.
+func readRoster(t *testing.T, by *sim.Actor) string {
+	book := filetest.OpenWorkbook(t, by.Get("/committees.xlsx").Must().Body)
+	return fmt.Sprint(filetest.Rows(t, book, "两委花名册")[1:])
 }
 
 func TestTheRollsTaskWarnsOfAVoterOnTwoRolls(t *testing.T) {

@@ -59,6 +59,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 			for _, actor := range []*sim.Actor{e.Street, head, e.W.Auditor} {
 				a := audit{t: t, w: e.W, reached: reached}
 				a.compareCommittees(when+", "+actor.Name, reader{Actor: actor, w: e.W}, want)
+				a.compareRoster(when+", "+actor.Name, reader{Actor: actor, w: e.W}, want)
 			}
 		}
 		check("after the Party election")
@@ -86,6 +87,8 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 		readings := string(e.Street.Get("/elections/" + e.Number + "/roll").Must().Body)
 		assert.Contains(t, readings, "打印备案表")
 		assert.NotContains(t, readings, "打印当选证书")
+		assert.Contains(t, readings, "打印两委花名册")
+		checkRosterReaders(t, e)
 
 		for _, field := range numericFieldsOf(reflect.TypeFor[electionapi.Committees](), "") {
 			_, name, _ := strings.Cut(field, ".")

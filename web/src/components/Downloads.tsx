@@ -12,10 +12,18 @@ export function DownloadLink({ children, ...link }: ComponentProps<"a">) {
 }
 
 /** A button that links to a workbook. Use `ExportButton` where the server may refuse the export. */
-export function WorkbookButton({ href, className }: { href: string; className?: string }) {
+export function WorkbookButton({
+  href,
+  className,
+  label = "导出 Excel",
+}: {
+  href: string;
+  className?: string;
+  label?: string;
+}) {
   return (
     <Button className={className} icon={<DownloadOutlined aria-hidden />} href={href} download>
-      导出 Excel
+      {label}
     </Button>
   );
 }

@@ -8,7 +8,7 @@ import { useFilters } from "../../components/useFilters";
 import { plainDay, shortDay } from "../../lib/dates";
 import { nextOf } from "../../lib/dayMarks";
 import { compact } from "../../lib/filters";
-import { useElections, workbookLink } from "./api";
+import { rosterLink, useElections, workbookLink } from "./api";
 import { VotingNow } from "./attendance/VotingNow";
 import { Committees } from "./Committees";
 import { ExpiringTerms } from "./ExpiringTerms";
@@ -30,6 +30,7 @@ export function Component() {
         <div className="row">
           <LinkButton to="/elections/terms">各社区任期</LinkButton>
           <LinkButton to={`/elections/papers?${new URLSearchParams({ ...filter })}`}>批量打印</LinkButton>
+          <WorkbookButton href={rosterLink(filter)} label="两委花名册" />
           <WorkbookButton href={workbookLink(filter)} />
         </div>
       }

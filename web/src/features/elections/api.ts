@@ -19,6 +19,11 @@ export function workbookLink(filter: { unit?: string }): string {
   return withBase(`/api/v1/elections.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`);
 }
 
+/** The URL of the roster of both committees. */
+export function rosterLink(filter: { unit?: string }): string {
+  return withBase(`/api/v1/committees.xlsx?${new URLSearchParams({ ...filter })}`);
+}
+
 // The polling interval while count sheets are entered. They are not events of the case, so they cause no live update.
 const askEvery = 10_000;
 

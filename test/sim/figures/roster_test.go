@@ -1,0 +1,87 @@
+package figures_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+	"gongzhi/test/sim/elections"
+)
+
+// This file checks the roster of both committees in the story of committees_test.go.
+
+// compareRoster counts the rows of one reader's roster, and compares them with the recount of the events.
+func (a audit) compareRoster(when string, r reader, want numbers) {
+	got := numbers{}
+	rows := readSheets(a.t, recount{reader: r}, "/committees.xlsx")["两委花名册"]
+	for _, row := range rows {
+		got.addIf(row["党组织职务"] != "", "parties[].people")
+		if row["居委会职务"] == "" {
+			continue
+		}
+
+		got["total.people"]++
+		got.addIf(row["性别"] == "女", "total.women")
+		got.addIf(row["政治面貌"] == "中共党员", "total.party")
+		got.addIf(row["一肩挑"] == "是", "total.both")
+		got.addIf(row["交叉任职"] == "是", "total.cross")
+		got.addIf(row["学历"] == "本科", "total.college")
+		got.addIf(row["户籍"] == "外地户籍", "total.elsewhere")
+	}
+
+	for _, field := range []string{"people", "women", "party", "both", "cross", "college", "elsewhere"} {
+		assert.Equal(a.t, want["total."+field], got["total."+field], "%s: the roster's %s", when, field)
+	}
+	assert.Equal(a.t, want["parties[].people"], got["parties[].people"], when)
+	assert.Len(a.t, rows, want["total.people"]+want["parties[].people"]-want["total.cross"], when)
+}
+
+// checkRosterReaders checks who gets the private cells, and that the exports are in the audit log.
+func checkRosterReaders(t *testing.T, e *elections.ScriptedElection) {
+	read := func(actor *sim.Actor, query string) (lines []string, caveat string) {
+		sheets := readSheets(t, recount{reader: reader{Actor: actor, w: e.W}}, "/committees.xlsx"+query)
+		for _, row := range sheets["两委花名册"] {
+			assert.NotEmpty(t, row["街道"])
+			assert.NotEmpty(t, row["社区"])
+			cells := []string{row["姓名"], row["党组织职务"], row["居委会职务"], row["出生年月"], row["户籍"], row["说明"]}
+			lines = append(lines, strings.Join(cells, "|"))
+		}
+		for _, row := range sheets["查看范围"] {
+			caveat += row["查看范围"]
+		}
+		return lines, caveat
+	}
+	own := "?unit=" + elections.ScriptedCommunity
+
+	lines, caveat := read(e.W.Auditor, own)
+	require.NotEmpty(t, lines)
+	assert.Equal(t, "主甲|书记|主任|1972年3月|外地户籍|", lines[0])
+	assert.Contains(t, lines, "委乙|委员||1990年3月||", "takes nothing from her namesake")
+	assert.Empty(t, caveat)
+
+	lines, caveat = read(e.Street, own)
+	assert.Contains(t, lines, "主甲|书记|主任|1972年3月|外地户籍|")
+	assert.Contains(t, lines, "委乙|委员||||性别、出生年月未予显示。")
+	assert.Contains(t, caveat, "无权查看")
+
+	worker := e.W.Appoint(elections.ScriptedCommunity, procedure.GridWorker)
+	lines, _ = read(worker, own)
+	assert.Contains(t, lines, "委甲|委员|委员|1976年3月||户籍未予显示。")
+	sim.ReadPaper(t, worker, e.Case, "election.filing", "1976年3月") // this version withholds no birth
+
+	_, caveat = read(worker, "?unit="+e.W.StreetOf(elections.ScriptedCommunity))
+	assert.Contains(t, caveat, "换届选举", "the view is partial")
+
+	for _, other := range e.W.Communities {
+		if other.Code != elections.ScriptedCommunity {
+			lines, _ = read(e.W.Auditor, "?unit="+other.Code)
+			assert.Empty(t, lines, other.Code)
+		}
+	}
+
+	assert.Contains(t, string(e.W.Auditor.Get("/deeds?kind=export").Must().Body), "导出两委花名册")
+}

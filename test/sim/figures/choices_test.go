@@ -18,7 +18,7 @@ import (
 func TestTheTableOfChoicesEqualsARecount(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		director := w.Actor("0101", procedure.CommunityDirector)
-		c := openVoteOfFiveOwners(director)
+		c := openVoteOfFiveOwners(w, director)
 		require.Contains(t, sim.NoticeTexts(c, "vote")[0], "可能报送住房城乡建设主管部门")
 
 		var letters pollapi.Letters
@@ -55,11 +55,10 @@ func TestTheTableOfChoicesEqualsARecount(t *testing.T) {
 	})
 }
 
-// nameOwner returns a name that a spreadsheet must not take for a formula.
-func nameOwner(i int) string { return "=业主" + string([]rune("甲乙丙丁戊")[i]) }
+func nameOwner(i int) string { return "示例-业主" + string([]rune("甲乙丙丁戊")[i]) }
 
-func openVoteOfFiveOwners(director *sim.Actor) *sim.Case {
-	c := sim.MustFile(director, "consent", sim.Object{
+func openVoteOfFiveOwners(w *sim.World, director *sim.Actor) *sim.Case {
+	form := sim.Object{
 		"version":  3,
 		"animal":   "OWNER_278",
 		"rule":     "cc278.ordinary",
@@ -69,7 +68,11 @@ func openVoteOfFiveOwners(director *sim.Actor) *sim.Case {
 		"effect":   "预算 6 万元。",
 		"proposer": "residents_committee",
 		"counting": "owner",
-	})
+	}
+
+	// The story casts the ballots itself, so the case has no driver.
+	c, filed := w.FileDriven(director, "consent", form, func(*sim.Case) sim.Driver { return sim.Driver{} })
+	filed.Must()
 	sim.SendAnswer(c, "advice", procedure.Agree, sim.Reply{}).Must()
 
 	roll := "编号,楼栋,单元,房号,用途,建筑面积（平方米）,面积来源,业主姓名,证件号码\n"

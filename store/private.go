@@ -118,7 +118,13 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 	if err != nil || row == nil {
 		return nil, err
 	}
-	k := &privateKey{row: *row}
+	return r.openPrivateKey(*row)
+}
+
+// openPrivateKey decrypts the stored key of a case. It may return ErrPrivateLocked.
+func (r *Reader) openPrivateKey(row privateKeyRow) (_ *privateKey, err error) {
+	number := row.CaseNumber
+	k := &privateKey{row: row}
 	if row.Secret != "" {
 		secret, ok := r.vault.Open(row.Secret, privateOwner(number))
 		if !ok || len(secret) != len(seal.Key{}) {

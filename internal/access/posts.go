@@ -113,6 +113,41 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	if err != nil {
 		return nil, err
 	}
+	return p.narrowedTo(usable, kase), nil
+}
+
+// ForCases returns what ForCase returns for each of some cases, in their order. visible reports which of them are
+// within a scope, and is called once for each of the principal's posts.
+func (p *Principal) ForCases(
+	list []record.Case, visible func(record.Scope) (map[string]bool, error),
+) ([]*Principal, error) {
+	narrowed := slices.Repeat([]*Principal{p}, len(list))
+	if len(p.usable) < 2 {
+		return narrowed, nil
+	}
+
+	seeing := map[string][]assignment{}
+	for _, a := range p.usable {
+		if len(a.scope) == 0 {
+			continue
+		}
+		seen, err := visible(a.scope)
+		if err != nil {
+			return nil, err
+		}
+		for number := range seen {
+			seeing[number] = append(seeing[number], a)
+		}
+	}
+
+	for i, kase := range list {
+		narrowed[i] = p.narrowedTo(seeing[kase.Number], kase)
+	}
+	return narrowed, nil
+}
+
+// narrowedTo returns the principal with the posts that see a case, or with its least privileged post if none does.
+func (p *Principal) narrowedTo(usable []assignment, kase record.Case) *Principal {
 	if len(usable) == 0 {
 		usable = append(usable, slices.MinFunc(p.usable, func(a, b assignment) int {
 			return privilegeRank(a.post.Role) - privilegeRank(b.post.Role)
@@ -121,7 +156,7 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 
 	q := p.withPosts(usable)
 	q.kase = kase
-	return q, nil
+	return q
 }
 
 // findPostsSeeingCase returns the posts whose scope includes a case and, if there are any, the case. It queries the

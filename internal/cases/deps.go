@@ -148,6 +148,14 @@ type Lists interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	CountOptionalTasks(ctx context.Context, s record.Scope) (int, error)
+	// CurrentForms returns the decrypted forms of some cases as they are today, by case number.
+	CurrentForms(ctx context.Context, numbers []string) (map[string]json.RawMessage, error)
+	// StartEvents returns the first event of each of some cases, without its form, by case number.
+	StartEvents(ctx context.Context, numbers []string) (map[string][]procedure.Event, error)
+	// TasksOfCases returns all tasks of some cases in the order of their opening, by case number.
+	TasksOfCases(ctx context.Context, numbers []string) (map[string][]record.Task, error)
+	// CasesWithClerks returns those of some cases in which a clerk has ever been named.
+	CasesWithClerks(ctx context.Context, numbers []string) ([]string, error)
 	// Filers returns who filed each of the cases.
 	Filers(ctx context.Context, numbers []string) (map[string]procedure.Actor, error)
 	// FillExpected sets Optional and Expected on the unfinished tasks of a list.

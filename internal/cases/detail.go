@@ -284,9 +284,7 @@ func (b *detailBuilder) applyHiddenFields(ctx context.Context) error {
 		return err
 	}
 
-	if slices.ContainsFunc(b.loaded.Tasks, b.loaded.holdsTask) {
-		hidden = b.loaded.proc.Unshared(hidden, b.detail.Filing.Form)
-	}
+	hidden = b.loaded.withoutShared(hidden, b.detail.Filing.Form)
 	b.detail.Filing, err = b.service.filterFiling(ctx, b.loaded, b.detail.Filing, hidden)
 	return err
 }

@@ -35,6 +35,17 @@ type HandedTask struct {
 func (s *Service) loadParties(
 	ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error),
 ) ([]procedure.Party, error) {
+	parties, err := s.listNamedParties(ctx, kind, read)
+	if err != nil {
+		return nil, err
+	}
+	return s.withPastStaff(ctx, number, parties)
+}
+
+// listNamedParties returns the parties as the form names them, or none if no stage excludes a party.
+func (s *Service) listNamedParties(
+	ctx context.Context, kind procedure.Procedure, read func() (json.RawMessage, error),
+) ([]procedure.Party, error) {
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
@@ -52,7 +63,7 @@ func (s *Service) loadParties(
 	if err != nil {
 		return nil, fmt.Errorf("parties of a case of %s: %w", kind.Kind, err)
 	}
-	return s.withPastStaff(ctx, number, parties)
+	return parties, nil
 }
 
 // loadCorrectors returns the correctors of a case, each without the clerical fields, and without the money, for which

@@ -21,6 +21,7 @@ type casesExportInput struct {
 	CaseQuery
 	rest.WorkbookQuery
 	EndNames bool `query:"end_names" doc:"whether the column 状态 has end_name, as the pages do, where a case has one"`
+	Fields   bool `query:"fields" doc:"whether to append the form's fields that the caller may read; only with kind. Such an export is written to the audit log"`
 }
 
 // nameState returns what the export says of a case's state.
@@ -127,6 +128,18 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	for _, line := range describeFilter(filter, kinds[filter.Kind], units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
+
+	dateHeads := in.DateColumns("期限", "发起时间", "结束时间")
+	hasFields := in.Fields && filter.Kind != ""
+	if hasFields {
+		dayHeads, err := s.addFieldColumns(ctx, &sheet, list)
+		if err != nil {
+			return nil, err
+		}
+		dateHeads = append(dateHeads, dayHeads...)
+		about.Rows = append(about.Rows, []any{fieldColumnsNote})
+	}
+
 	title := "办件 " + calendar.DateOf(filter.Now).String()
 	if focus := filter.Focus.ExportTitle(); focus != "" {
 		title += " " + focus
@@ -134,9 +147,14 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
-	content, err := table.Workbook(title, []table.Sheet{sheet, about},
-		in.DateColumns("期限", "发起时间", "结束时间")...)
-	return rest.File(title+".xlsx", rest.XLSX, content), err
+	content, err := table.Workbook(title, []table.Sheet{sheet, about}, dateHeads...)
+	if err == nil && hasFields {
+		err = s.auditFieldExport(ctx, filter.Kind, kinds[filter.Kind].Name, len(list))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
 // addIrregularColumn adds to the sheet of some cases a last column with their irregular findings.

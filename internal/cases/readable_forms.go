@@ -1,0 +1,267 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+	"gongzhi/rules/identity"
+)
+
+// This file reads the forms of many cases in batches. It builds a Loaded for each case from the batch, so that the
+// rules of the case's page decide what the user may read.
+
+// formBatchSize is how many cases are read at once.
+const formBatchSize = 500
+
+// ShownForm is the current form of a case as its page shows it to the user.
+type ShownForm struct {
+	Schema, UI json.RawMessage // of the case's version
+	Values     json.RawMessage
+	Hidden     []string // the fields of which the user may read nothing
+}
+
+// EachShownForm calls use with the form of each of some cases in turn. The session must see them.
+func (s *Service) EachShownForm(ctx context.Context, list []record.Case, use func(ShownForm) error) error {
+	if len(list) == 0 {
+		return nil
+	}
+	reader := &formReader{
+		service:  s,
+		oldest:   slices.MinFunc(list, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) }).Number,
+		versions: map[string]formVersion{},
+		staff:    map[string][]record.User{},
+	}
+
+	for part := range slices.Chunk(list, formBatchSize) {
+		batch, err := reader.readBatch(ctx, part)
+		if err != nil {
+			return err
+		}
+		for _, loaded := range batch.cases {
+			shown, err := reader.show(ctx, batch, loaded)
+			if err != nil {
+				return fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
+			}
+			if err := use(shown); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// withoutShared returns hidden without the fields that the applicant has shared, if the user has held a task.
+func (loaded Loaded) withoutShared(hidden []string, form json.RawMessage) []string {
+	if slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) {
+		return loaded.proc.Unshared(hidden, form)
+	}
+	return hidden
+}
+
+// formReader keeps what the batches of one list share.
+type formReader struct {
+	service  *Service
+	oldest   string                   // the number of the case that was filed first
+	versions map[string]formVersion   // see findVersion
+	staff    map[string][]record.User // by unit: all who have worked there since the oldest case was filed
+}
+
+// formVersion is a procedure in the version and with the rules of some cases.
+type formVersion struct {
+	proc         procedure.Procedure
+	filed        procedure.Filing
+	isRestricted bool // its form has private fields or withheld names
+}
+
+// formBatch is what has been read of some cases.
+type formBatch struct {
+	cases      []Loaded
+	forms      map[string]json.RawMessage
+	restricted map[string]bool // the cases of a restricted version; only they have their tasks
+	clerked    []string
+}
+
+// readBatch reads the forms of some cases, and for restricted forms what decides who reads them.
+func (r *formReader) readBatch(ctx context.Context, list []record.Case) (batch formBatch, err error) {
+	s := r.service
+	numbers := slicex.Map(list, func(c record.Case) string { return c.Number })
+	if batch.forms, err = s.Lists.CurrentForms(ctx, numbers); err != nil {
+		return batch, err
+	}
+	starts, err := s.Lists.StartEvents(ctx, numbers)
+	if err != nil {
+		return batch, err
+	}
+
+	batch.restricted = map[string]bool{}
+	for _, kase := range list {
+		version, err := r.findVersion(ctx, kase, starts[kase.Number])
+		if err != nil {
+			return batch, err
+		}
+		batch.cases = append(batch.cases, Loaded{
+			now:   s.Clock.Now(),
+			proc:  version.proc,
+			filed: version.filed,
+			Case:  kase,
+		})
+		if version.isRestricted {
+			batch.restricted[kase.Number] = true
+		}
+	}
+	if len(batch.restricted) == 0 {
+		return batch, nil
+	}
+
+	tasks, err := s.Lists.TasksOfCases(ctx, numbers)
+	if err != nil {
+		return batch, err
+	}
+	readers, err := access.From(ctx).ForCases(list, func(scope record.Scope) (map[string]bool, error) {
+		return s.Reader.Visible(ctx, scope, numbers)
+	})
+	if err != nil {
+		return batch, err
+	}
+	for i, kase := range list {
+		batch.cases[i].who = readers[i]
+		batch.cases[i].Tasks = tasks[kase.Number]
+	}
+
+	batch.clerked, err = s.Lists.CasesWithClerks(ctx, numbers)
+	return batch, err
+}
+
+// findVersion returns the procedure of a case, whose first event is in start. It is built once for all cases with the
+// same version and rules.
+func (r *formReader) findVersion(ctx context.Context, kase record.Case, start []procedure.Event) (formVersion, error) {
+	filed, err := r.service.pinnedRules.get(kase, func() (procedure.Filing, error) { return procedure.FilingOf(start) })
+	if err != nil {
+		return formVersion{}, err
+	}
+	key, err := json.Marshal([]any{kase.Kind, kase.Version, filed.Pack, filed.Figures, filed.Facts})
+	if version, isKnown := r.versions[string(key)]; isKnown || err != nil {
+		return version, err
+	}
+
+	loaded := Loaded{Case: kase}
+	if loaded.proc, err = r.service.ProcedureOf(ctx, kase.Kind, kase.Version); err != nil {
+		return formVersion{}, err
+	}
+	if loaded, err = r.service.applyPinnedRules(ctx, loaded); err != nil {
+		return formVersion{}, err
+	}
+	private, err := loaded.proc.Private()
+
+	r.versions[string(key)] = formVersion{
+		proc:         loaded.proc,
+		filed:        loaded.filed,
+		isRestricted: len(private) > 0 || len(loaded.proc.Withheld.Names) > 0,
+	}
+	return r.versions[string(key)], err
+}
+
+// show returns the form of one of a batch's cases without what the user may not read.
+func (r *formReader) show(ctx context.Context, batch formBatch, loaded Loaded) (ShownForm, error) {
+	form := batch.forms[loaded.Case.Number]
+	shown := ShownForm{Schema: loaded.proc.Schema, UI: loaded.proc.UI, Values: form}
+	if !batch.restricted[loaded.Case.Number] {
+		return shown, nil
+	}
+
+	loaded, err := r.addReadersRights(ctx, batch, loaded)
+	if err != nil {
+		return ShownForm{}, err
+	}
+	hidden, err := loaded.hiddenFields()
+	if err != nil {
+		return ShownForm{}, err
+	}
+
+	hidden = loaded.withoutShared(hidden, form)
+	shown.Hidden = loaded.whollyHidden(hidden)
+	shown.Values = withoutNames(form, loaded.withheld.Names)
+	if len(hidden) > 0 {
+		shown.Values, err = loaded.withOwnRows(shown.Values, hidden)
+	}
+	return shown, err
+}
+
+// addReadersRights adds to a case what loadDesk adds. It queries only for a case that has clerks, names from a roll,
+// an open approval of a typed sum, or a party who may be the user.
+func (r *formReader) addReadersRights(ctx context.Context, batch formBatch, loaded Loaded) (_ Loaded, err error) {
+	s := r.service
+	form := func() (json.RawMessage, error) { return batch.forms[loaded.Case.Number], nil }
+	if loaded.uncomputed, err = uncomputedFields(loaded.proc, form); err != nil {
+		return loaded, err
+	}
+	if loaded.correctors, err = s.loadCorrectors(ctx, loaded); err != nil {
+		return loaded, err
+	}
+	if loaded.authors, err = s.loadAuthors(ctx, loaded); err != nil {
+		return loaded, err
+	}
+
+	if loaded.parties, err = s.listNamedParties(ctx, loaded.proc, form); err != nil {
+		return loaded, err
+	}
+	if loaded.parties, err = r.withPastStaffIfReader(ctx, loaded); err != nil {
+		return loaded, err
+	}
+
+	if loaded.proc.Clerks.HoldTasks || slices.Contains(batch.clerked, loaded.Case.Number) {
+		if loaded, err = s.loadClerks(ctx, loaded); err != nil {
+			return loaded, err
+		}
+	}
+	if len(loaded.proc.Withheld.Names) == 0 {
+		return loaded, nil
+	}
+	return s.applyWithheld(ctx, loaded)
+}
+
+// withPastStaffIfReader returns the parties of a case, and adds the past staff only if the user may be among them.
+func (r *formReader) withPastStaffIfReader(ctx context.Context, loaded Loaded) (_ []procedure.Party, err error) {
+	s := r.service
+	for _, party := range loaded.parties {
+		if party.User != "" {
+			continue
+		}
+		unit := cmp.Or(party.Unit, loaded.Case.Unit)
+		if _, isRead := r.staff[unit]; !isRead {
+			if r.staff[unit], err = s.People.StaffSinceFiling(ctx, r.oldest, unit, s.Clock.Today()); err != nil {
+				return nil, err
+			}
+		}
+
+		for _, user := range r.staff[unit] {
+			isMeant := party.Name == "" || identity.SameName(party.Name, user.Name)
+			if isMeant && loaded.readsAs(user.ID) {
+				return s.withPastStaff(ctx, loaded.Case.Number, loaded.parties)
+			}
+		}
+	}
+	return loaded.parties, nil
+}
+
+// readsAs reports whether a recusal of an account applies to the session: see checkStageRecusal.
+func (loaded Loaded) readsAs(user string) bool {
+	for _, holder := range loaded.who.TokenHolders {
+		if holder.User.ID == user {
+			return true
+		}
+	}
+	for _, delegation := range loaded.who.Represents {
+		if delegation.From == user {
+			return true
+		}
+	}
+	return loaded.who.User.ID == user
+}

@@ -1,0 +1,125 @@
+// Package formtable turns the forms of one procedure's cases into the columns of a spreadsheet. It reads only a form's
+// JSON Schema and layout, so built-in and designed procedures are treated alike.
+package formtable
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+)
+
+// HiddenCell stands for a field that the reader may not see, whether or not it has a value.
+const HiddenCell = "（无权查看）"
+
+// Form is the form of one case.
+type Form struct {
+	Schema, UI json.RawMessage
+	Values     json.RawMessage // only those that the reader may see
+	Hidden     []string        // the fields that the reader may not see
+}
+
+// Column is a field of the form, or a member of a field that is an object.
+type Column struct {
+	Title string
+	IsDay bool // its cells are days as YYYY-MM-DD
+
+	field    string
+	index    int
+	isFilled bool
+}
+
+// Table collects forms, which may be of different versions. A field keeps the title of the first form that has it.
+type Table struct {
+	unitName func(code string) string
+	layouts  []*layout
+	columns  []Column
+	indexes  map[string]int // of columns, by path
+	rows     []row
+}
+
+type row struct {
+	cells  []any // by the index of the column
+	hidden []string
+}
+
+// New returns an empty table. unitName returns the name of a unit.
+func New(unitName func(code string) string) *Table {
+	return &Table{unitName: unitName, indexes: map[string]int{}}
+}
+
+// Add appends a row for a form.
+func (t *Table) Add(form Form) error {
+	l, err := t.findLayout(form)
+	if err != nil {
+		return err
+	}
+
+	var values map[string]any
+	decoder := json.NewDecoder(bytes.NewReader(form.Values))
+	decoder.UseNumber()
+	if err := decoder.Decode(&values); len(form.Values) > 0 && err != nil {
+		return fmt.Errorf("read a form: %w", err)
+	}
+
+	cells := make([]any, len(t.columns))
+	for _, leaf := range l.leaves {
+		if cell := l.cell(leaf, leaf.valueIn(values)); cell != nil {
+			index := t.indexes[leaf.path]
+			cells[index] = cell
+			t.columns[index].isFilled = true
+		}
+	}
+	t.rows = append(t.rows, row{cells: cells, hidden: form.Hidden})
+	return nil
+}
+
+// findLayout returns the layout of a form. The fields of a new layout that the table lacks become columns.
+func (t *Table) findLayout(form Form) (*layout, error) {
+	for _, l := range t.layouts {
+		if bytes.Equal(l.schema, form.Schema) && bytes.Equal(l.ui, form.UI) {
+			return l, nil
+		}
+	}
+
+	l, err := readLayout(form, t.unitName)
+	if err != nil {
+		return nil, err
+	}
+	t.layouts = append(t.layouts, l)
+
+	for _, leaf := range l.leaves {
+		if _, isKnown := t.indexes[leaf.path]; isKnown {
+			continue
+		}
+		t.indexes[leaf.path] = len(t.columns)
+		t.columns = append(t.columns, Column{
+			Title: cmp.Or(l.heading(leaf), leaf.path),
+			IsDay: leaf.schema.Format == "date",
+			field: leaf.steps[0],
+			index: len(t.columns),
+		})
+	}
+	return l, nil
+}
+
+// Columns returns the columns in which any row has a value, in the order of the form.
+func (t *Table) Columns() []Column {
+	return slices.DeleteFunc(slices.Clone(t.columns), func(c Column) bool { return !c.isFilled })
+}
+
+// Row returns the cells of the form that was added as the ith. A cell is a string, a float64, or nil for a blank.
+func (t *Table) Row(i int, columns []Column) []any {
+	r := t.rows[i]
+	cells := make([]any, len(columns))
+	for n, column := range columns {
+		switch {
+		case slices.Contains(r.hidden, column.field):
+			cells[n] = HiddenCell
+		case column.index < len(r.cells):
+			cells[n] = r.cells[column.index]
+		}
+	}
+	return cells
+}

@@ -1,0 +1,122 @@
+package store
+
+import (
+	"context"
+	"database/sql"
+	"encoding/json"
+	"fmt"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+)
+
+// This file reads the forms, tasks and first events of several cases at once, for exports. The number of queries does
+// not depend on the number of cases, of which a caller passes at most a few hundred.
+
+// CurrentForms returns what CaseForm returns for each of some cases, by case number.
+func (r *Reader) CurrentForms(ctx context.Context, numbers []string) (map[string]json.RawMessage, error) {
+	tx := r.db.Read(ctx)
+	forms, err := readLatestForms(tx, numbers)
+	if err != nil {
+		return nil, fmt.Errorf("read the forms of cases: %w", err)
+	}
+
+	var keys []privateKeyRow
+	if err := tx.Where("case_number IN ?", numbers).Find(&keys).Error; err != nil {
+		return nil, fmt.Errorf("read the keys of the private fields: %w", err)
+	}
+	for _, row := range keys {
+		if !hasEncryptedFields(forms[row.CaseNumber]) {
+			continue
+		}
+		key, err := r.openPrivateKey(row)
+		if err != nil {
+			return nil, err
+		}
+		if forms[row.CaseNumber], err = key.decryptForm(forms[row.CaseNumber]); err != nil {
+			return nil, err
+		}
+	}
+	return forms, nil
+}
+
+// readLatestForms returns the form of each case's last change, or else of its filing. Private fields stay encrypted.
+func readLatestForms(tx *gorm.DB, numbers []string) (map[string]json.RawMessage, error) {
+	forms := map[string]json.RawMessage{}
+	lastChange := map[string]int64{}
+	var changed []string
+
+	err := db.Each(tx, func(rows *sql.Rows) error {
+		var number, form, body string
+		if err := rows.Scan(&number, &form, &body); err != nil {
+			return err
+		}
+		forms[number] = json.RawMessage(form)
+
+		c, err := db.Decode[struct{ Amended []int64 }](body) // of a caseDoc, which takes much longer to decode
+		if len(c.Amended) > 0 {
+			lastChange[number] = c.Amended[len(c.Amended)-1]
+			changed = append(changed, number)
+		}
+		return err
+	}, `SELECT c.number, f.form, c.body FROM cases c JOIN filings f ON f.case_number = c.number
+		WHERE c.number IN ?`, []any{numbers})
+	if err != nil || len(changed) == 0 {
+		return forms, err
+	}
+
+	return forms, db.Each(tx, func(rows *sql.Rows) error {
+		var number string
+		var seq int64
+		var form sql.RawBytes
+		err := rows.Scan(&number, &seq, &form)
+		if seq == lastChange[number] {
+			forms[number] = append(json.RawMessage{}, form...)
+		}
+		return err
+	}, `SELECT case_number, seq, fields FROM events WHERE case_number IN ? AND fields <> ''`, []any{changed})
+}
+
+// StartEvents returns the first event of each of some cases, without its form, by case number.
+func (r *Reader) StartEvents(ctx context.Context, numbers []string) (map[string][]procedure.Event, error) {
+	q := r.db.Read(ctx).Omit("fields").Where("case_number IN ? AND seq = 1", numbers)
+	events, err := db.List(q, "the first events", eventRow.event)
+
+	byCase := map[string][]procedure.Event{}
+	for _, e := range events {
+		byCase[e.Case] = append(byCase[e.Case], e)
+	}
+	return byCase, err
+}
+
+// TasksOfCases returns all tasks of some cases in the order of their opening, by case number. Their units have the
+// names that they had then.
+func (r *Reader) TasksOfCases(ctx context.Context, numbers []string) (map[string][]record.Task, error) {
+	byCase := map[string][]record.Task{}
+	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
+		var number, body string
+		if err := rows.Scan(&number, &body); err != nil {
+			return err
+		}
+		t, err := r.decodeTask(number, body)
+		byCase[number] = append(byCase[number], t)
+		return err
+	}, `SELECT case_number, body FROM tasks WHERE case_number IN ? ORDER BY case_number, opened_seq, id`,
+		[]any{numbers})
+	if err != nil {
+		return nil, fmt.Errorf("read the tasks of cases: %w", err)
+	}
+	return byCase, nil
+}
+
+// CasesWithClerks returns those of some cases in which a clerk has ever been named.
+func (r *Reader) CasesWithClerks(ctx context.Context, numbers []string) (found []string, _ error) {
+	q := r.db.Read(ctx).Model(&clerkRow{}).Where("case_number IN ?", numbers)
+	if err := q.Distinct().Pluck("case_number", &found).Error; err != nil {
+		return nil, fmt.Errorf("read the cases with clerks: %w", err)
+	}
+	return found, nil
+}

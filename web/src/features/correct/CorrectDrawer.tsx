@@ -1,5 +1,5 @@
 import { Drawer, Grid } from "antd";
-import type { CaseDetail } from "../../api/types";
+import type { CaseDetail, Filing } from "../../api/types";
 import { useMe } from "../../app/session";
 import { Loaded } from "../../components/Loaded";
 import { useCorrections } from "./api";
@@ -41,7 +41,7 @@ export default function CorrectDrawer({ detail, field, onClose }: Props) {
         {(view) => (
           <CorrectForm
             key={keptAt}
-            detail={{ ...detail, filing: view.filing ?? detail.filing }}
+            detail={{ ...detail, filing: (view.filing as Filing | undefined) ?? detail.filing }}
             view={view}
             first={field}
             keptAt={keptAt}

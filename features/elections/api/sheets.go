@@ -47,8 +47,7 @@ type CountInput struct {
 	Women       []string          `json:"women,omitempty" maxItems:"60" doc:"the names of the women among those who have votes but are not candidates"`
 	Third       bool              `json:"third,omitempty" doc:"whether to enter the sheet although two others have, and differ: the entry joins the one that it equals, or replaces the older"`
 	Reopens     bool              `json:"reopens,omitempty" doc:"whether to replace an agreed sheet that the session has entered; a second person then enters it again"`
-	Explanation string            `json:"explanation,omitempty" maxLength:"200" text:"lines" doc:"the reason why an implausible sheet is right. It is published with the result"`
-	Ask         bool              `json:"ask,omitempty" doc:"whether to refuse an implausible sheet without an explanation, with count.doubtful. Otherwise it is accepted, and the count page shows the doubt"`
+	Explanation string            `json:"explanation,omitempty" maxLength:"200" text:"lines" doc:"the reason why an implausible sheet is right. Without one, such a sheet is refused with count.doubtful. It is published with the result"`
 }
 
 // CountSheetView is the count sheet of a polling station. It has no figure of another person's entry until two agree.
@@ -347,7 +346,6 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 		Count:       in.Body.Count,
 		Women:       in.Body.Women,
 		Third:       in.Body.Third,
-		Ask:         in.Body.Ask,
 		Reopens:     in.Body.Reopens,
 		LeftBlank:   in.Body.LeftBlank,
 		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "),

@@ -191,8 +191,7 @@ func (t ElectionTotals) toWorksheet() table.Sheet {
 // totalledModes are the ways of electing, in the order of their columns.
 var totalledModes = []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 
-// turnoutCells returns the sums over all ways of electing, which released clients read, and then the turnout of
-// each way.
+// turnoutCells returns the sums over all ways of electing, and then the turnout of each way.
 func (t *StreetTotal) turnoutCells() []any {
 	cells := []any{t.Voters, t.Took, t.Share}
 	if t.Elections > 0 && t.Waiting == t.Elections {

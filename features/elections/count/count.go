@@ -145,8 +145,6 @@ type Entry struct {
 	Reopens bool `json:"reopens,omitempty"`
 	// Explanation says why an implausible sheet is right.
 	Explanation string `json:"explanation,omitempty"`
-	// Ask makes the store refuse an implausible sheet that has no explanation. It is not stored.
-	Ask bool `json:"-"`
 	// Came is the number of voters who were recorded as having collected a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
 	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own. It is

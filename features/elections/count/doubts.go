@@ -14,7 +14,7 @@ import (
 // A doubt is a figure on a polling station's count sheet that is possible but implausible, such as many ballot papers
 // that were issued and never returned. The user is asked to check the figure or to explain it.
 
-// CodeDoubtful is the error code for an implausible count sheet that has Entry.Ask set and no explanation.
+// CodeDoubtful is the error code for an implausible count sheet that has no explanation.
 const CodeDoubtful = "count.doubtful"
 
 // UnreturnedFigure is the share of a station's ballots, in per cent, that may stay out of the box
@@ -37,8 +37,8 @@ func (d *doubts) add(check, format string, args ...any) {
 	*d = append(*d, doubt{fmt.Sprintf(format, args...), check})
 }
 
-// CheckPlausible returns an error if an entry that passed Check is implausible, has Ask set and has no explanation. It
-// does not read any other user's entry.
+// CheckPlausible returns an error if an entry that passed Check is implausible and has no explanation. It does not
+// read any other user's entry.
 func (b Ballot) CheckPlausible(station string, e Entry) error {
 	found := append(b.findPaperDoubts(station, e), b.findVoteDoubts(e)...)
 	for _, box := range e.Boxes {
@@ -46,7 +46,7 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 			found = append(found, doubt{box.Station + d.fact, d.check})
 		}
 	}
-	if !e.Ask || len(found) == 0 || e.Explanation != "" {
+	if len(found) == 0 || e.Explanation != "" {
 		return nil
 	}
 

@@ -9,7 +9,7 @@ import (
 	"gongzhi/rules"
 )
 
-func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
+func TestImplausibleSheetsAreRefusedWithoutAnExplanation(t *testing.T) {
 	t.Parallel()
 	ballot := Ballot{
 		Unreturned: 10,
@@ -73,8 +73,6 @@ func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 		"rows swapped":           {"一站", sheet(100, 100, 60, line{10}, line{30}), "超过收回选票的一半"},
 	} {
 		require.NoError(t, ballot.Check(c.station, c.entry.Count), name)
-		require.NoError(t, ballot.CheckPlausible(c.station, c.entry), name)
-		c.entry.Ask = true
 		err := ballot.CheckPlausible(c.station, c.entry)
 		if c.says == "" {
 			require.NoError(t, err, name)
@@ -87,7 +85,6 @@ func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 
 	ballot.Election = rules.Recall{Mode: rules.AllVoters, Voters: 1000, Members: []string{"甲", "乙"}}.Ballot()
 	recall := sheet(100, 100, 0, line{30, 70}, line{20, 60})
-	recall.Ask = true
 	recall.Count.Offices[0].Office = rules.Recalled
 	require.ErrorContains(t, ballot.CheckPlausible("一站", recall), "乙的赞成、反对、弃权共 80 票")
 	recall.Count.Offices[0].Votes[1].Abstain = 20

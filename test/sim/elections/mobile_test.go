@@ -166,7 +166,7 @@ func TestElection_WithoutAQuorumNoVotesAreEntered(t *testing.T) {
 		e.untilMobilePoll()
 		sheet := e.mixedSheet(2, 0)
 		sheet["count"] = sim.Object{"issued": 20, "returned": 20, "offices": []sim.Object{}}
-		e.AgreeOn(Asking(sheet))
+		e.AgreeOn(sheet)
 		e.W.Observe()
 
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()

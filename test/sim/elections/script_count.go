@@ -79,13 +79,6 @@ func (e *ScriptedElection) UntilSecondBallot() {
 	e.To("2026-11-24")
 }
 
-// Asking returns a count sheet whose sender wants to be asked about doubts, as the console does.
-func Asking(sheet sim.Object) sim.Object {
-	sheet = maps.Clone(sheet)
-	sheet["ask"] = true
-	return sheet
-}
-
 func WithMobileVoters(named ...string) sim.Object {
 	return sim.Object{"stations": MobileArrangements(named...)["stations"]}
 }

@@ -55,17 +55,13 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 }
 
 // post enters a sheet, and explains it when asked to. A sheet with more or fewer ballots than it accounts for must be
-// questioned if its sender asks for that, and only then.
+// questioned.
 func (p *paperPoll) post(by *sim.Actor, n int, station string, sheet pollSheet, women []string) *sim.Response {
-	ask := sheet.Returned%2 == 0 // both kinds of client, without drawing from the seed
-	body := sim.Object{"station": station, "count": sheet, "women": women, "ask": ask}
+	body := sim.Object{"station": station, "count": sheet, "women": women}
 	r := by.Post(p.sheetsPath(n), body)
 	isUnusedBox := station == "流动票箱" && sheet.Issued == 0 && sheet.Returned == 0
-	if ask && r.OK() && sheet.unbalanced() && !isUnusedBox {
+	if r.OK() && sheet.unbalanced() && !isUnusedBox {
 		p.Failf("count.unquestioned", "the sheet of %s is accepted without an explanation: %+v", station, sheet)
-	}
-	if !ask && r.Says("count.doubtful") {
-		p.Failf("count.questioned", "the sheet of %s is refused although its sender has not asked: %+v", station, sheet)
 	}
 
 	if r.Says("count.doubtful") {

@@ -55,7 +55,7 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 			return all
 		}
 		stuffed := BalancedSheet("二站", 100, 115)
-		e.Refused(e.PostSheet(e.Organiser, 1, Asking(stuffed)), "count.doubtful", "多 15 张")
+		e.Refused(e.PostSheet(e.Organiser, 1, stuffed), "count.doubtful", "多 15 张")
 		require.Empty(t, e.Board().Ballots[0].Readings)
 		stuffed["explanation"] = "两个票箱倒在了一起"
 		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed, BalancedSheet("三站", 300, 300))
@@ -86,7 +86,7 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
 		e.ClosePolls()
-		e.Refused(e.PostSheet(e.Organiser, 1, Asking(BalancedSheet("一站", 900, 800))), "count.doubtful", "100 张未收回")
+		e.Refused(e.PostSheet(e.Organiser, 1, BalancedSheet("一站", 900, 800)), "count.doubtful", "100 张未收回")
 		e.AgreeOn(BalancedSheet("一站", 810, 800))
 		e.Submit("count", nil)
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()

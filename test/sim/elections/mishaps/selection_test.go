@@ -230,7 +230,7 @@ func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 		e.Leaves("late_leave", "withdrawn", "委甲").Must()
 		require.Contains(t, e.Candidates(), "委甲")
 		e.ClosePolls()
-		e.Refused(e.PostSheet(e.Organiser, 1, elections.Asking(elections.BalancedSheet("一站", 2, 2))),
+		e.Refused(e.PostSheet(e.Organiser, 1, elections.BalancedSheet("一站", 2, 2)),
 			"count.doubtful", "领票登记为 1 人")
 		e.PostSheet(e.Organiser, 1, elections.BalancedSheet("一站", 1, 1)).Must()
 		e.Vote(10, map[string]int{"主甲": 9, "副甲": 9, "委甲": 9, "委乙": 8, "委戊": 7, "委丙": 6})

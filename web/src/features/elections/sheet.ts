@@ -234,7 +234,6 @@ export function inputOf(station: string, layout: SheetLayout, d: Draft): CountIn
     })),
     women: [...new Set(offices.flatMap((o) => o.women))],
     explanation: d.explanation.trim() || undefined,
-    ask: true,
     left_blank: layout.optional?.filter((cell) => !d.cells[keyOf(cell)]?.trim()),
     count: {
       issued: readCount(d.cells.issued) ?? 0,

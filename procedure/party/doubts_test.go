@@ -42,16 +42,3 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 		require.Equal(t, says != "", stage.Options[0].Opinion, says)
 	}
 }
-
-func TestACandidateWithoutARowRaisesADoubt(t *testing.T) {
-	t.Parallel()
-	pack, err := rules.Load(PackID)
-	require.NoError(t, err)
-	f := met(35, 34, 33, 30, 25, 0)
-	f.Votes = f.Votes[:5]
-	require.Empty(t, blocked(t, f, Assembly.Name))
-	found := Check(f, Assembly.Name, pack.Values(), today, State{})
-	require.True(t, slices.ContainsFunc(found, func(f procedure.Finding) bool {
-		return f.Doubt && f.Code == "party.candidate"
-	}))
-}

@@ -56,6 +56,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		if s, err = procedure.ReadState(ctx, i, who.Case, Fold); err != nil {
 			return procedure.Check{}, err
 		}
+		_, s.isPast = procedure.PastOf(ctx, who.Case)
 	}
 
 	completed, knownCells, err := i.withKnownCards(ctx, form, who.Stage, s)

@@ -95,6 +95,7 @@ func (ch *checker) checkMeeting() {
 	case t.failure != "":
 		ch.Warn("party.invalid", "present", "%s。登记后须重新召开会议", t.failure)
 		if t.countable {
+			ch.requireCandidateRows(t)
 			ch.checkDoubts()
 		}
 		if ch.form.Issued == 0 {
@@ -122,7 +123,8 @@ func (ch *checker) checkMeeting() {
 		ch.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
 
-	ch.checkSheetNames(t)
+	ch.requireCandidateRows(t)
+	ch.warnOfWriteIns(t)
 	ch.checkDoubts()
 	ch.checkLeadersOfMeeting(t)
 }
@@ -246,16 +248,31 @@ func (ch *checker) checkDisplayStart() {
 	}
 }
 
-// checkSheetNames adds a doubt for each candidate missing from the count sheet, and a warning for each elected
-// or tied write-in.
-func (ch *checker) checkSheetNames(t tally) {
-	named := slicex.Map(ch.form.Votes, func(v Vote) string { return v.Name })
-	for _, name := range without(ch.form.People, ch.form.droppedOut()) {
-		if indexOfName(named, name) < 0 {
-			ch.Doubt("party.candidate", "votes",
-				"%s为已批准的候选人，但未填写得票，按 0 票计算。请核对是否漏填或姓名有误", name)
-		}
+// requireCandidateRows blocks a count that leaves out a candidate. The vote for open seats is on all who have none.
+func (ch *checker) requireCandidateRows(t tally) {
+	standing := ch.form.standing()
+	ch.requireRows("votes", ch.form.Votes, standing)
+	if len(ch.form.More) > 0 && t.extra != "more" {
+		ch.requireRows("more", ch.form.More, without(standing, slices.Concat(t.elected, t.confirm, t.tied)))
 	}
+}
+
+// requireRows blocks a vote that lacks the row of one of its candidates. Counted as 0, that could change who is
+// elected.
+func (ch *checker) requireRows(field string, votes []Vote, candidates []string) {
+	missing := without(candidates, slicex.Map(votes, func(v Vote) string { return v.Name }))
+	switch {
+	case len(missing) == 0:
+	case ch.state.isPast:
+		ch.reportStoredGaps(field, missing)
+	default:
+		ch.Block("party.candidate", field, "请填写候选人%s的赞成票，无人赞成的填 0；已填写的，请核对姓名",
+			strings.Join(missing, "、"))
+	}
+}
+
+// warnOfWriteIns warns of each elected or tied person who was no candidate.
+func (ch *checker) warnOfWriteIns(t tally) {
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
 		if indexOfName(ch.form.People, name) < 0 {
 			ch.Warn("party.write_in", "votes",

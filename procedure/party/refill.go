@@ -88,6 +88,9 @@ func (ch *checker) checkRefill() {
 	if later.Seats < 1 || !ch.checkRefillEntries(later, elected) {
 		return
 	}
+	if len(later.Votes) > 0 {
+		ch.requireRows("refill", later.Votes, without(later.standing(), elected))
+	}
 
 	t := later.countVotes(ch.figures, later.Present)
 	switch open := later.Seats - int64(len(t.elected)); {

@@ -19,6 +19,7 @@ type State struct {
 
 	meetingBefore calendar.Date // what LastMeeting was before the last meeting
 	postedOn      calendar.Date // the day on which the candidates were posted on paper; zero: they were displayed here
+	isPast        bool          // the events end before a stored answer, which is checked again for a correction
 }
 
 // Fold computes the state from the events of a case.

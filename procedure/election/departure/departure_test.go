@@ -189,3 +189,22 @@ func TestOnlyAnAcceptedResignationGoesOn(t *testing.T) {
 	require.Contains(t, next(60, 4), "本办件结束")
 	require.Contains(t, next(40, 40), "重新召开")
 }
+
+func TestAMeetingWithAQuorumStatesItsVotesInFavour(t *testing.T) {
+	t.Parallel()
+	const meeting = `{"day": "2027-03-02", "body": "representatives", "held": "2027-03-15", "eligible": 60, `
+	against := Context{Context: committee.Context{Today: calendar.Date{Year: 2027, Month: 3, Day: 22}}}
+
+	for figures, want := range map[string]string{
+		`"present": 40}`:           "form.required",
+		`"present": 40, "yes": 0}`: "departure.result",
+		`"present": 39}`:           "departure.quorum",
+	} {
+		f, err := Parse([]byte(meeting + figures))
+		require.NoError(t, err)
+
+		found := Examine(f, Adopt.Name, against)
+		require.Len(t, found, 1, figures)
+		require.Equal(t, want, found[0].Code, figures)
+	}
+}

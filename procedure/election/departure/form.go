@@ -1,6 +1,7 @@
 package departure
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,6 +29,8 @@ type Form struct {
 	rules.Meeting
 	Held     calendar.Date `json:"held,omitzero"`
 	RollNote string        `json:"roll_note,omitempty"` // why Eligible differs from the last roll
+
+	lacksYes bool // the votes in favour are not filled in, which is not the same as none
 }
 
 // Cause is why an office ends.
@@ -51,7 +54,17 @@ var causes = map[Cause]string{
 }
 
 // Parse decodes a form strictly.
-func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
+func Parse(raw []byte) (Form, error) {
+	f, err := procedure.Decode[Form](raw)
+	if err != nil {
+		return f, err
+	}
+
+	var entered struct{ Yes *int64 }
+	err = json.Unmarshal(raw, &entered)
+	f.lacksYes = entered.Yes == nil
+	return f, err
+}
 
 // Facts holds the values of the form that the workflow needs for its decisions. It contains no personal names.
 type Facts struct {
@@ -133,7 +146,7 @@ func (f Form) describeNext(stage string) string {
 	case stage != Adopt.Name:
 	case !f.Valid():
 		return "下一步：重新召开会议，审议辞职。"
-	case !f.Adopted():
+	case !f.Adopted() && !f.lacksYes:
 		return "登记后，该成员继续任职，本办件结束。"
 	}
 	return ""
@@ -212,6 +225,8 @@ func (ch *checker) checkMeeting() {
 	case !ch.Valid():
 		ch.Warn("departure.quorum", "present", "到会人数不足，会议无效：须至少到会 %d 人。登记后须重新召开",
 			ch.Quorum().Least(ch.Eligible))
+	case ch.lacksYes:
+		ch.Block("form.required", "yes", "请填写同意人数，无人同意的填 0")
 	case !ch.Adopted():
 		ch.Warn("departure.result", "yes", "会议有效，辞职未获通过：须至少 %d 人同意。该成员继续任职",
 			rules.MoreThanHalf.Least(ch.Present))

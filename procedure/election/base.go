@@ -8,7 +8,6 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -150,10 +149,12 @@ func (ch *checker) countRepresentatives(
 		ch.Fine(codeBase, "representatives", "由居民代表选举：名单人数按列出的 %d 位居民代表计算", named)
 	}
 
-	if imported > 0 {
+	switch {
+	case ch.stage == Final.Name && !ch.form.Has(RollChangesWithFinalList):
+		// A repeated election has taken the names over, and this stage cannot change them.
+	case imported > 0:
 		return ch.checkRepresentativesOnRoll(ctx, rolls)
-	}
-	if !ch.form.Has(RepresentativesMayRepeat) || base.Voters != named {
+	default:
 		ch.checkNames("representatives", "居民代表", base.Representatives, 0, maxVoters)
 	}
 	return nil
@@ -179,13 +180,11 @@ func (ch *checker) checkRepresentativesOnRoll(ctx context.Context, rolls electin
 			continue
 		}
 
-		times := len(slicex.FilterMap(names, func(other string) (string, bool) { return other, isAlike(other) }))
-		areAllNamesakesListed := times == len(meant) && ch.form.Has(RepresentativesMayRepeat)
 		switch {
-		case len(meant) > 1 && !areAllNamesakesListed:
+		case len(meant) > 1:
 			ch.Block("election.namesake", "representatives", "选民名单上有 %d 位%s，请按“姓名（名单编号）”填写%s",
 				len(meant), name, describeLines("：", meant))
-		case times > max(len(meant), 1):
+		case slices.ContainsFunc(names[i+1:], isAlike):
 			ch.Block("election.name", "representatives", "居民代表中“%.30s”重复", name)
 		case len(meant) == 0:
 			unknown = append(unknown, name)

@@ -111,18 +111,12 @@ func TestRoll_EachRepresentativeIsOnePerson(t *testing.T) {
 	t.Parallel()
 	const repeated = "block election.name representatives 重复"
 	const ambiguous = "block election.namesake representatives 2 位王芳"
-	const onPaper = "warn election.no_roll voters 尚未导入"
-	released, today := newCase(t), fileCase(t, versions.Latest(), nil)
-	released.expect(Roll, byRepresentatives(2, "王芳 王芳"), onPaper)
-	released.expect(Roll, byRepresentatives(2, "王芳 王芳 李明"), onPaper, repeated)
-	today.expect(Roll, byRepresentatives(2, "王芳 王芳"), onPaper, repeated)
+	c := newCase(t)
+	c.expect(Roll, byRepresentatives(2, "王芳 王芳"), "warn election.no_roll voters 尚未导入", repeated)
 
-	for _, c := range []*testCase{released, today} {
-		c.importRoll("王芳 王芳")
-		c.expect(Roll, byRepresentatives(10, "主甲 主甲（3）"), repeated)
-		c.expect(Roll, byRepresentatives(10, "主甲 王芳"), ambiguous)
-		c.expect(Roll, byRepresentatives(10, "主甲 王芳（2）"))
-	}
-	released.expect(Roll, byRepresentatives(10, "王芳 王芳"))
-	today.expect(Roll, byRepresentatives(10, "王芳 王芳"), ambiguous)
+	c.importRoll("王芳 王芳")
+	c.expect(Roll, byRepresentatives(10, "主甲 主甲（3）"), repeated)
+	c.expect(Roll, byRepresentatives(10, "主甲 王芳"), ambiguous)
+	c.expect(Roll, byRepresentatives(10, "王芳 王芳"), ambiguous)
+	c.expect(Roll, byRepresentatives(10, "主甲 王芳（2）"))
 }

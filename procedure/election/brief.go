@@ -127,9 +127,7 @@ func (f Form) briefOfVetting() procedure.Brief {
 
 // warnOfPartyExcess gives the warning of findPartyExcess to whoever types the nominations.
 func (ch *checker) warnOfPartyExcess(*history) {
-	if !ch.form.Has(PartyExcessOnlyAtVetting) {
-		ch.Findings = append(ch.Findings, ch.form.findPartyExcess("people")...)
-	}
+	ch.Findings = append(ch.Findings, ch.form.findPartyExcess("people")...)
 }
 
 // findPartyExcess returns a warning on field if the Party organisation has named more people for an office than it has

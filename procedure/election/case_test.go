@@ -183,7 +183,7 @@ func list(names string) []string { return strings.Fields(names) }
 func people(names string) []Person {
 	return slicex.Map(list(names), func(name string) Person {
 		office := map[rune]rules.Office{'主': rules.Chair, '副': rules.ViceChair}[[]rune(name)[0]]
-		p := Person{Name: name, Office: cmp.Or(office, rules.Member), Sex: "male", By: ByParty}
+		p := Person{Name: name, Office: cmp.Or(office, rules.Member), Sex: "male", By: ByVoters, Signed: 10}
 		if name == "委戊" {
 			p.Sex = female
 		}
@@ -314,6 +314,22 @@ func (c *testCase) facts(stage procedure.Stage, change edit) (facts Facts) {
 func (c *testCase) expect(stage procedure.Stage, change edit, want ...string) {
 	c.t.Helper()
 	assertFindings(c.t, c.check(stage, change).Findings, want...)
+}
+
+// recheck returns the findings about an answer that is stored already, as a correction checks it. A correction is
+// refused for a blocking finding that the stored answer does not raise.
+func (c *testCase) recheck(stage procedure.Stage, change edit) []procedure.Finding {
+	c.t.Helper()
+	past := procedure.Past{Case: caseNumber}.Context(c.t.Context())
+	check, err := Intake(c).Check(past, c.edited(change), c.filer(stage), c.now)
+	require.NoError(c.t, err)
+	return check.Findings
+}
+
+// store records an answer without checking it, as an earlier release has accepted it.
+func (c *testCase) store(stage procedure.Stage, change edit) *testCase {
+	c.record(stage, procedure.Submit, c.edited(change))
+	return c
 }
 
 // assertFindings compares findings with lines of the form "level code field words". The message must contain the words,
@@ -473,8 +489,8 @@ func preselecting(issued, returned int64, votes ...[3]int64) edit {
 			f.PreVotes = append(f.PreVotes, PreVotes{
 				Name:  list("主甲 主乙 主丙 主丁")[i],
 				Votes: &v[0],
-				Again: v[1],
-				Last:  v[2],
+				Again: &v[1],
+				Last:  &v[2],
 			})
 		}
 	}

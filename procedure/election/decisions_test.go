@@ -193,9 +193,8 @@ func TestOrganisers_TheFinalListWaitsForAFullElectionCommittee(t *testing.T) {
 	two := listing(usual + " 选乙 选丙")
 	const tooFew = " election.organiser people 仅剩 2 人，不得少于 3 人…选举委员会成员变动"
 	fileCase(t, 2, nil).vet(listing(usual+" 选乙")).on("2026-11-16").expect(Final, arranging)
-	fileCase(t, 2, nil).vet(two).on("2026-11-16").expect(Final, arranging, "block"+tooFew)
 	c := newCase(t).vet(two).on("2026-11-16")
-	c.expect(Final, nil, "doubt"+tooFew)
+	c.expect(Final, arranging, "block"+tooFew)
 	assert.Equal(t, "不再担任：选乙、选丙\n递补：选丁\n缺额 1 人另行推选，推选后公告。", c.notice(NoticeReplaced))
 	assert.Contains(t, c.reviewText(), "未登记补推人")
 
@@ -208,5 +207,5 @@ func TestOrganisers_TheFinalListWaitsForAFullElectionCommittee(t *testing.T) {
 	c.submit(ChangeOrganisers, seating("选甲 选戊"))
 	assert.Equal(t, "不再担任：选乙、选丙\n递补或补推：选戊、选丁\n现有成员：选甲、选戊、选丁\n原因：已核实", c.notice(NoticeOrganisers))
 	assert.Empty(t, c.stored().Reserves)
-	c.expect(Final, nil)
+	c.expect(Final, arranging)
 }

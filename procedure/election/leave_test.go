@@ -201,7 +201,7 @@ func TestTieBreak_TakesNoWithdrawalThatChangesItsBallot(t *testing.T) {
 func TestStandDown_BeforeARepeatedBallotASuccessorStandsOnlyIfOneIsNeeded(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).vet(listing(usual + " 主丙 委丁 委己 委庚 委辛"))
-	c.submit(Preselection, listing(usual+" 委丁")).publish().elect(shortOfAMember).
+	c.store(Preselection, listing(usual+" 委丁")).publish().elect(shortOfAMember).
 		submit(Arrange, votingAgain(t, "2026-11-28"))
 	c.expect(StandDown, both(withdrawing("主乙"), listing(usual+" 委丁 主丙")), "block election.successor people 主丙不会列入选票")
 	c.expect(StandDown, withdrawing("委丙"))

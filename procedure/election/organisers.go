@@ -89,11 +89,10 @@ func (s State) describeTooFewOrganisers(f Form, least int64) string {
 	return fmt.Sprintf("有成员接受提名后，选举委员会仅剩 %d 人，不得少于 %d 人", left, least)
 }
 
-// checkEnoughOrganisers blocks the final list while the election committee is below its minimum size. In the first
-// version it only raises a doubt, because its clients may have had a successor chosen on paper.
+// checkEnoughOrganisers blocks the final list while the election committee is below its minimum size.
 func (ch *checker) checkEnoughOrganisers(h *history) {
 	if tooFew := h.describeTooFewOrganisers(ch.form, ch.figures["organisers_least"]); tooFew != "" && !ch.past {
-		ch.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」中办理「%s」",
+		ch.Block("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」中办理「%s」",
 			tooFew, electing.LawCommittee, ChangeOrganisers.Title)
 	}
 }

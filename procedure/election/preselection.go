@@ -20,29 +20,31 @@ type PreVotes struct {
 	Name   string       `json:"name"`
 	Office rules.Office `json:"office,omitempty"`
 	Votes  *int64       `json:"votes,omitempty"` // nil: not entered
-	Again  int64        `json:"again,omitempty"` // votes in the first tie-break
-	Last   int64        `json:"last,omitempty"`  // votes in the second tie-break
+	Again  *int64       `json:"again,omitempty"` // votes in the first tie-break
+	Last   *int64       `json:"last,omitempty"`  // votes in the second tie-break
 }
 
 func (v PreVotes) votesBeforeTieBreaks() int64 { return *cmp.Or(v.Votes, new(int64)) }
+func (v PreVotes) votesAgain() int64           { return *cmp.Or(v.Again, new(int64)) }
+func (v PreVotes) votesLast() int64            { return *cmp.Or(v.Last, new(int64)) }
 
 // compareVotes is the sort order that puts more votes first, and decides equal votes by the first and then the
 // second tie-break.
 func compareVotes(a, b PreVotes) int {
 	return cmp.Or(
 		cmp.Compare(b.votesBeforeTieBreaks(), a.votesBeforeTieBreaks()),
-		cmp.Compare(b.Again, a.Again),
-		cmp.Compare(b.Last, a.Last),
+		cmp.Compare(b.votesAgain(), a.votesAgain()),
+		cmp.Compare(b.votesLast(), a.votesLast()),
 	)
 }
 
 func (v PreVotes) String() string {
 	text := fmt.Sprintf("%s %d 票", v.Name, v.votesBeforeTieBreaks())
 	switch {
-	case v.Last > 0:
-		text += fmt.Sprintf("（再次投票 %d 票，第三次 %d 票）", v.Again, v.Last)
-	case v.Again > 0:
-		text += fmt.Sprintf("（再次投票 %d 票）", v.Again)
+	case v.votesLast() > 0:
+		text += fmt.Sprintf("（再次投票 %d 票，第三次 %d 票）", v.votesAgain(), v.votesLast())
+	case v.votesAgain() > 0:
+		text += fmt.Sprintf("（再次投票 %d 票）", v.votesAgain())
 	}
 	return text
 }
@@ -83,8 +85,8 @@ func (f Form) sortByPreselection(names []string) []string {
 	return names
 }
 
-// applyPreselection checks a pre-selection's count, stores the ranking, and removes the nominees who do not advance. A
-// form may instead list the remaining nominees without votes. It sets ch.unsettled if the votes are refused.
+// applyPreselection checks a pre-selection's count, stores the ranking, and removes the nominees who do not advance.
+// It sets ch.unsettled if the votes are refused.
 func (ch *checker) applyPreselection(h *history) {
 	f := ch.form
 	f.People, f.Ranking = h.standing, nil
@@ -162,9 +164,9 @@ func (ch *checker) keepVotedContests(h *history, crowded []rules.Contest) []rule
 	})
 }
 
-// checkListWithoutVotes checks a form with people but no votes, as clients of earlier releases send it. It clears the
-// stored votes and the ranking of the offices in crowded. It blocks the form and sets ch.unsettled if too many nominees
-// remain, or if the votes are required.
+// checkListWithoutVotes checks a form with people but no votes. It blocks a new answer and sets ch.unsettled if an
+// office is crowded. Earlier releases have stored such answers, which pass a correction unless too many nominees
+// remain. They clear the stored votes and the ranking of the offices in crowded.
 func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	for _, c := range crowded {
 		if ch.form.Preselected(c.Office) {
@@ -179,8 +181,7 @@ func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 		ch.derive(field, nil)
 	}
 
-	ch.unsettled = ch.form.needsPreselection(ch.figures) ||
-		(!ch.form.Has(PreselectionWithoutVotes) && !ch.past && len(crowded) > 0)
+	ch.unsettled = ch.form.needsPreselection(ch.figures) || (!ch.past && len(crowded) > 0)
 	if ch.unsettled {
 		ch.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写各被提名人的得票")
 		return
@@ -244,8 +245,8 @@ func (ch *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 		if v.Office != c.Office {
 			continue
 		}
-		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned ||
-			max(v.Again, v.Last) > ch.form.Voters {
+		if min(v.votesBeforeTieBreaks(), v.votesAgain(), v.votesLast()) < 0 || v.votesBeforeTieBreaks() > returned ||
+			max(v.votesAgain(), v.votesLast()) > ch.form.Voters {
 			ch.Block(rules.CodeSheetVotes, "pre_votes", "%s的数据有误：收回选票 %d 张，名单共 %d 人",
 				v, returned, ch.form.Voters)
 			return
@@ -258,18 +259,24 @@ func (ch *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 	}
 }
 
-// checkPreTies blocks a tie for the last place, and tie-break votes of anybody not tied there. It returns true if
-// it blocks nothing.
+// checkPreTies blocks a tie for the last place, tie-break votes of anybody not tied there, and a tie-break that lacks
+// the votes of somebody who is. It returns true if it blocks nothing.
 func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	last, next := ranked[places-1], ranked[places]
 	var tied []string
 	for _, v := range ranked {
 		voted := v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() &&
 			v.votesBeforeTieBreaks() == next.votesBeforeTieBreaks()
-		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
-		if (v.Again > 0 && !voted) || (v.Last > 0 && !isTiedAgain) {
+		isTiedAgain := voted && v.votesAgain() == last.votesAgain() && v.votesAgain() == next.votesAgain()
+		if (v.votesAgain() > 0 && !voted) || (v.votesLast() > 0 && !isTiedAgain) {
 			ch.Block("election.pre_tie", "pre_votes",
 				"%s不属于末位得票相同的人员，无需再次投票，请清空其再次投票的票数", v.Name)
+			return false
+		}
+		lacksVotes := (voted && last.votesAgain() > 0 && v.Again == nil) ||
+			(isTiedAgain && last.votesLast() > 0 && v.Last == nil)
+		if lacksVotes && !ch.past { // earlier releases have not stored a 0
+			ch.Block("election.pre_votes", "pre_votes", "请填写%s再次投票的得票，如无请填 0", v.Name)
 			return false
 		}
 		if compareVotes(v, last) == 0 {
@@ -281,7 +288,7 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 		return true
 	}
 	column := "再次投票"
-	if last.Again > 0 {
+	if last.votesAgain() > 0 {
 		column = "第三次投票"
 	}
 
@@ -296,10 +303,10 @@ func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 	last := ranked[places-1]
 	var again, third, openAgain, openThird int64
 	for i, v := range ranked {
-		again, third = again+v.Again, third+v.Last
+		again, third = again+v.votesAgain(), third+v.votesLast()
 		if i < places && v.votesBeforeTieBreaks() == last.votesBeforeTieBreaks() {
 			openAgain++
-			if v.Again == last.Again {
+			if v.votesAgain() == last.votesAgain() {
 				openThird++
 			}
 		}

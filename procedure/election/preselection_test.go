@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
@@ -76,29 +75,32 @@ func TestPreselection_OnlyATieForTheLastPlaceIsVotedAgain(t *testing.T) {
 	assert.Contains(t, c.reviewText(), "主任 主乙 预选落选 预选 2026年11月13日")
 }
 
-func TestPreselection_OnlyVersion1AcceptsAnOutcomeWithoutVotes(t *testing.T) {
+func TestPreselection_NeedsTheVotesOfEverybodyInATieBreak(t *testing.T) {
 	t.Parallel()
-	nominees := listing(usual + " 主丙")
-	fileCase(t, 2, nil).vet(nominees).
-		expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 各被提名人的得票")
-	c := newCase(t).vet(nominees)
-	c.expect(Preselection, listing(usual), "warn election.pre_votes pre_votes 未登记得票")
-	c.submit(Preselection, listing(usual)).publish()
-	assert.Contains(t, c.reviewText(), "warn 主丙登记为预选落选，而预选未登记得票")
-	assert.NotContains(t, c.locked(StandDown), "people", "the election committee chooses among reserves without votes")
+	c := newCase(t).vet(listing(usual + " 主丙"))
+	second := preselecting(800, 800, rounds{500}, rounds{150, 600}, rounds{150})
+	third := preselecting(800, 800, rounds{500}, rounds{150, 300, 600}, rounds{150, 300})
+	lacksSecond := both(second, func(f *Form) { f.PreVotes[2].Again = nil })
+	lacksThird := both(third, func(f *Form) { f.PreVotes[2].Last = nil })
+
+	c.expect(Preselection, both(second, func(f *Form) { f.PreVotes[0].Again, f.PreVotes[2].Last = nil, nil }))
+	c.expect(Preselection, lacksSecond, "block election.pre_votes pre_votes 请填写主丙再次投票的得票")
+	c.expect(Preselection, lacksThird, "block election.pre_votes pre_votes 请填写主丙再次投票的得票")
+	assertFindings(t, c.recheck(Preselection, lacksSecond))
 }
 
-func TestPreselection_ASecondOneWithoutVotesReplacesTheFirst(t *testing.T) {
+func TestPreselection_NeedsItsVotes(t *testing.T) {
+	t.Parallel()
+	newCase(t).vet(listing(usual+" 主丙")).
+		expect(Preselection, listing(usual), "block rules.invalid_election pre_votes 各被提名人的得票")
+}
+
+func TestPreselection_TheFinalListFollowsItsVotes(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).vet(listing(usual + " 主丙"))
 	c.submit(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{150})).on("2026-11-16")
 	c.expect(Final, listing(but("主甲")+" 主丙"), "block election.vote_order people 主甲的得票多于",
 		"block election.withdrawn people 主甲已通过资格审查")
-	c.pass(Final, Nominate)
-	c.submit(Renomination, listing(usual+" 主丁")).answer(Revetting, procedure.Agree, nil)
-	c.submit(Preselection, listing(but("主甲")+" 主丁"))
-	assert.Empty(t, c.stored().Ranking)
-	assert.NotContains(t, c.publish().notice(NoticeFinal), "主甲")
 }
 
 func TestPreselection_VotesRankAPersonOnlyForTheirOffice(t *testing.T) {

@@ -15,6 +15,7 @@ func TestAnAddedNomineeTakesOnlyANominatorThatTheUserHasChosen(t *testing.T) {
 
 	proposed := c.check(Nomination, func(f *Form) {
 		f.People = people("主甲 主乙 副甲 副乙")
+		f.People[0].By = ByParty
 		f.People[1].By = ""
 		f.People[2].By = ByVoters
 		f.People[3].By = ""

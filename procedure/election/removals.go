@@ -116,7 +116,7 @@ func (s *State) findGround(stage string, form Form, p Person) removalGround {
 		return removedByReturn
 	case canRestoreAt(stage) && indexOfPerson(s.vetted, p) >= 0, stage == Disqualify.Name:
 		return removedByRestoration
-	case !form.Has(FaultsAreDoubts) && indexOfPerson(s.vetted, p) >= 0 &&
+	case !form.Has(DroppedWithoutGround) && indexOfPerson(s.vetted, p) >= 0 &&
 		!s.recorded.needsPreselection(s.Pinned.Figures):
 		// The person must have been struck off the roll, because checkNobodyDropped allows no other cause. The current
 		// roll cannot confirm it, since the person may have been restored since.
@@ -149,7 +149,7 @@ func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history
 		switch {
 		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
 		case isReturned:
-			ch.blockOrDoubt("election.withdrawn", "people",
+			ch.reportDropped(
 				"%s此前已通过资格审查，请保留在名单中。该人员退出或去世的，请予勾选；不具备资格的，由街道在审查时认定",
 				p.Name)
 		case !isVetted:

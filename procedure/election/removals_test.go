@@ -45,24 +45,23 @@ func TestRemovals_TheStreetSeesWhoLeftBeforeTheVetting(t *testing.T) {
 	assert.NotRegexp(t, "委辛 本人退出|判决书|无人退出名单", text)
 }
 
+// returned has the street send back a list to which 主丙 was added after the usual candidates had been vetted.
+func (c *testCase) returned() *testCase {
+	c.vet(listing(usual)).pass(Final, Nominate)
+	c.submit(Renomination, listing(usual+" 主丙")).pass(Revetting, Replace)
+	return c
+}
+
 func TestRemovals_AReturnedListKeepsThoseWhoWereVetted(t *testing.T) {
 	t.Parallel()
-	returned := func(version procedure.StepsVersion) *testCase {
-		c := fileCase(t, version, nil).vet(listing(usual))
-		c.pass(Final, Nominate)
-		c.submit(Renomination, listing(usual+" 主丙")).pass(Revetting, Replace)
-		return c
-	}
-
+	const refused = "block election.withdrawn people 主甲此前已通过资格审查"
 	without := listing(but("主甲") + " 主丁")
-	c := returned(2)
-	c.expect(Renomination, without, "block election.withdrawn people 主甲此前已通过资格审查")
+	c := fileCase(t, versions.Latest(), nil).returned()
+
+	c.expect(Renomination, without, refused)
+	assertFindings(t, c.recheck(Renomination, without), refused)
 	c.expect(Renomination, listing(usual))
-	c = returned(1)
-	c.expect(Renomination, without, "doubt election.withdrawn people 主甲此前已通过资格审查")
-	c.submit(Renomination, without)
-	assert.Contains(t, c.reviewText(), "warn 主甲在「补充提名」时从名单中删除")
-	assert.Contains(t, c.reviewText(), "主丙 街道退回后更换")
+	assert.Contains(t, c.submit(Renomination, listing(usual)).reviewText(), "主丙 街道退回后更换")
 }
 
 func TestRemovals_AReturnedListKeepsThoseWhoWereFoundFit(t *testing.T) {
@@ -105,8 +104,9 @@ func TestBrief_OfTheNomineesWarnsOfTooFewAndOfRelatives(t *testing.T) {
 	c := newCase(t).enrol().on("2026-11-01").submit(Nomination, func(f *Form) {
 		f.People = people(but("主乙"))
 		f.People[0].Relative = "委甲"
-		f.People[6].By = ByVoters
-		f.People[6].Signed = 10
+		for i := range 3 {
+			f.People[i].By = ByParty
+		}
 	})
 	b := c.brief(Vetting)
 	assert.Equal(t, "名单共 7 人，应选 5 人", b.Headline)

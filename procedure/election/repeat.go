@@ -205,9 +205,6 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	f.Stations = old.AllStations(old.Stations)
 	f.Staff = old.Staff
 	f.Office = old.Office
-	if old.Partial {
-		f.inheritVersion(old)
-	}
 
 	if f.Voters, err = g.Void.countVoters(ctx, r); err != nil {
 		return err
@@ -223,9 +220,6 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	for _, p := range f.eligiblePeople(g.Void, old.People) {
 		if g.Scope != electing.Winners || !p.isAmong(g.Unseated) {
 			p.Name, p.Typed = p.typedName(), ""
-			if f.Has(OpenBirths) && !old.Has(OpenBirths) {
-				p.Born = "" // this case would show it to everybody
-			}
 			f.People = append(f.People, p)
 		}
 	}
@@ -234,11 +228,11 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	return nil
 }
 
-// inheritParticulars copies the identity numbers of f's people from the void election, if f's version stores them.
+// inheritParticulars copies the identity numbers of f's people from the void election.
 func (f *Form) inheritParticulars(void Form) {
 	f.Particulars = nil
 	for _, p := range f.People {
-		if card, _ := void.findCard(p); card != "" && !f.Has(NoParticulars) {
+		if card, _ := void.findCard(p); card != "" {
 			f.Particulars = append(f.Particulars, Particulars{Name: p.Name, No: p.No, Card: card})
 		}
 	}
@@ -258,7 +252,6 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	}
 	old := g.Void.Asked
 	f.inheritVettingFailures(g.Void)
-	f.inheritVersion(old)
 
 	f.Term, f.Chooser = old.Term, old.Chooser
 	if g.From != electing.FromCommittee {

@@ -75,6 +75,7 @@ func (f Form) CheckRepeat(
 		return nil, err
 	}
 	ch.form.Chooser, ch.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
+	ch.form.Enrolled = f.Partial && ch.form.HasOwnRoll(ch.figures)
 
 	try := func(day calendar.Date) (progress, []string, error) {
 		other := ch.form

@@ -62,7 +62,7 @@ func (c *testCase) checkFiling(f Form) procedure.Check {
 }
 
 func (c *testCase) repeatOn(date string) Form {
-	return Form{Community: "0101", Repeats: rulingNumber, Day: day(c.t, date)}
+	return Form{Community: "0101", Repeats: rulingNumber, Day: day(c.t, date)}.InTodaysSteps()
 }
 
 // fileRepeat files the repeated election for a day, and returns its facts.
@@ -152,7 +152,7 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 		len(f.Organisers),
 		int(f.Voters),
 	})
-	assert.Equal(t, procedure.StepsVersion(1), f.Version)
+	assert.Equal(t, versions.Latest(), f.Version)
 	assert.ElementsMatch(t, list(but("副乙")), c.choices("standing"))
 	assert.ElementsMatch(t, list(but("副乙")+" 主丙 主丁"), c.choices("vetted"))
 	assert.Equal(t, list("副乙"), c.choices("reinstatable"))
@@ -176,7 +176,7 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 		Term:      7,
 		Day:       facts.Day,
 		Chooser:   Representatives,
-		Version:   1,
+		Version:   versions.Latest(),
 		Repeats:   rulingNumber,
 	}, c.stored())
 }

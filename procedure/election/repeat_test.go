@@ -46,22 +46,16 @@ func TestAVoidByElectionIsRepeatedAsOne(t *testing.T) {
 	assert.True(t, Repeating{electing.Ruling{Scope: electing.Whole}, Held{Asked: Form{Partial: true}}}.Partial())
 }
 
-func TestRepeat_KeepsIdentityNumbersAndBirthsOnlyWhereTheyStayPrivate(t *testing.T) {
+func TestRepeat_KeepsTheIdentityNumbersAndBirthsOfItsCandidates(t *testing.T) {
 	t.Parallel()
 	person := Person{Name: "再选", Office: rules.Member, Born: "1988-11"}
 	typed := []Particulars{{Name: "再选", Card: "990101198811200020"}, {Name: "落选", Card: "990101196103020011"}}
 	void := Held{Asked: Form{Version: versions.Latest(), People: []Person{person}, Particulars: typed}}
 	void.history = &history{}
-	repeat := func(f Form) Form {
-		require.NoError(t, f.CopyFromVoidElection(t.Context(), &testCase{}, Repeating{Void: void}))
-		return f
-	}
+	repeat := Form{Members: 1}.InTodaysSteps()
 
-	latest := repeat(Form{Version: versions.Latest(), Members: 1})
-	require.Equal(t, typed[:1], latest.Particulars)
-	require.Equal(t, person.Born, latest.People[0].Born)
+	require.NoError(t, repeat.CopyFromVoidElection(t.Context(), &testCase{}, Repeating{Void: void}))
 
-	earlier := repeat(Form{Version: 1, Partial: true, Members: 1})
-	require.Empty(t, earlier.Particulars)
-	require.Empty(t, earlier.People[0].Born)
+	require.Equal(t, typed[:1], repeat.Particulars)
+	require.Equal(t, person.Born, repeat.People[0].Born)
 }

@@ -20,10 +20,8 @@ const (
 	ObjectionsByTask procedure.Difference = "objections by task"
 	// NomineesByTask: the stage Nominees publishes the nominees, not the street's vetting.
 	NomineesByTask procedure.Difference = "nominees by task"
-	// PreselectionWithoutVotes: a pre-selection may be answered with its outcome alone.
-	PreselectionWithoutVotes procedure.Difference = "preselection without votes"
-	// FaultsAreDoubts: a list that drops a vetted nominee or leaves too few organisers is accepted with a doubt.
-	FaultsAreDoubts procedure.Difference = "faults are doubts"
+	// DroppedWithoutGround: a stored list may lack a vetted nominee for no recorded reason. No new answer may.
+	DroppedWithoutGround procedure.Difference = "dropped without ground"
 	// RollChangesWithFinalList: Final may change the number of voters and the representatives, without naming anybody.
 	RollChangesWithFinalList procedure.Difference = "roll changes with the final list"
 	// ArrangementsByTask: Place and Proxies always publish the polling places and the proxies, and Final does not.
@@ -64,14 +62,10 @@ const (
 	// RollCorrectionNeedsOpinion: a correction of the roll is published only with an opinion, even if the record says
 	// what has changed.
 	RollCorrectionNeedsOpinion procedure.Difference = "roll correction needs opinion"
-	// RepresentativesMayRepeat: a name may be listed twice among the representatives, if the number of voters agrees.
-	RepresentativesMayRepeat procedure.Difference = "representatives may repeat"
 	// WaitForChair: the new committee's tasks wait in Appointment, unless the version has NoWaitForChair too.
 	WaitForChair procedure.Difference = "wait for the chair"
 	// NoParticulars: the nominees' identity numbers are neither asked nor stored.
 	NoParticulars procedure.Difference = "no particulars"
-	// PartyExcessOnlyAtVetting: only the street is warned that the Party organisation has nominated too many.
-	PartyExcessOnlyAtVetting procedure.Difference = "party excess only at vetting"
 	// OpenBirths: whoever sees the case reads a typed month of birth, and the filing form prints that of the roll.
 	OpenBirths procedure.Difference = "open births"
 	// DatedByEntry: a step cannot name a day before the filing, or before the wait that it follows has ended here. A
@@ -83,7 +77,7 @@ const (
 
 var versions = procedure.Versions{
 	{
-		MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, PreselectionWithoutVotes, FaultsAreDoubts,
+		MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, DroppedWithoutGround,
 		RollChangesWithFinalList, ArrangementsByTask, WithdrawalsByTask, CountEndsByAnswer, BarWithoutReason,
 		HandoverAfterReview, AddedSigners, RepresentativesRegister, electing.ObjectorEnrolledByHand,
 		electing.RecountFromReview,
@@ -91,8 +85,8 @@ var versions = procedure.Versions{
 	{NoWaitForChair},
 	{
 		NoClerk, WaitForChair,
-		AdditionsByTask, RollCorrectionNeedsOpinion, RepresentativesMayRepeat, NoParticulars, OpenBirths,
-		PartyExcessOnlyAtVetting, DatedByEntry, NoLateMeeting, MeetingDueByPlan,
+		AdditionsByTask, RollCorrectionNeedsOpinion, NoParticulars, OpenBirths,
+		DatedByEntry, NoLateMeeting, MeetingDueByPlan,
 	},
 }
 
@@ -125,8 +119,11 @@ func DeclareClerks(p *procedure.Procedure) {
 	}
 }
 
-// inheritVersion gives a repeated election the steps of the void one, unless it asks for later ones.
-func (f *Form) inheritVersion(void Form) { f.Version = max(f.Version, void.Version) }
+// InTodaysSteps returns the form with the version that a new election or by-election gets.
+func (f Form) InTodaysSteps() Form {
+	f.Version = versionsOf(f.Partial).Latest()
+	return f
+}
 
 // MidtermVersions are the earlier versions of a by-election, a recall and a departure. In versions 1, 2 and 3, the
 // stages that they share with an election behave as in the election's versions 1, 2 and 4. Each passes its version to
@@ -238,11 +235,12 @@ func RefuseEarlierDays(p *procedure.Procedure, stages ...procedure.Stage) {
 	}
 }
 
-// blockOrDoubt blocks the form. With FaultsAreDoubts it accepts it, and shows the finding to the street as a doubt.
-func (ch *checker) blockOrDoubt(code, field, format string, args ...any) {
-	if ch.form.Has(FaultsAreDoubts) {
-		ch.Doubt(code, field, format, args...)
-		return
+// reportDropped blocks a returned list that lacks a vetted nominee. A stored list with DroppedWithoutGround was
+// accepted with a doubt, and keeps it when it is checked again for a correction.
+func (ch *checker) reportDropped(format string, args ...any) {
+	report := ch.Block
+	if ch.past && ch.form.Has(DroppedWithoutGround) {
+		report = ch.Doubt
 	}
-	ch.Block(code, field, format, args...)
+	report("election.withdrawn", "people", format, args...)
 }

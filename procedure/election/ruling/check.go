@@ -355,11 +355,6 @@ func (ch *checker) checkRepeatDay(ctx context.Context) error {
 		Day:       ch.Day,
 		Partial:   held.Asked.Partial || ch.Scope != electing.Whole,
 	}
-
-	if held.Asked.Partial { // its repetition keeps both
-		next.Version, next.Mode = held.Asked.Version, held.Asked.Mode
-	}
-	next.Enrolled = next.Partial && next.HasOwnRoll(ch.pack.Values())
-	ch.Findings, err = next.CheckRepeat(ctx, ch.reads, ch.who, ch.now)
+	ch.Findings, err = next.InTodaysSteps().CheckRepeat(ctx, ch.reads, ch.who, ch.now)
 	return err
 }

@@ -4,7 +4,7 @@ BENCH ?= -headline
 BENCH_CONSOLE = CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
 
 # The release beside which the headline figures are measured.
-BASELINE := 9e1747a
+BASELINE := 4383fa5
 BASELINE_DIR := bin/baseline/$(BASELINE)
 
 .PHONY: bench

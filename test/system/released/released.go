@@ -1,5 +1,5 @@
-// Package released tests that today's programs go on with the data of each release, and keep its interfaces. It also
-// has the stories whose cases that data holds, which other system tests continue after a move or a recovery.
+// Package released tests that today's programs go on with the data of each release. It also has the stories whose
+// cases that data holds, which other system tests continue after a move or a recovery.
 package released
 
 import (
@@ -15,7 +15,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -97,12 +96,7 @@ func GoesOn(t *testing.T, release string, prepare func(data string)) {
 	}
 	ContinueReleased(t, w, k)
 
-	var gone []string
-	systemtest.Eventually(t, "every metric that was offered is shown", systemtest.SettleLimit, func() bool {
-		gone = missing(readLines(t, filepath.Join(release, offeredMeasures)), measures(t, p))
-		t.Log(gone)
-		return len(gone) == 0
-	})
+	requireMetrics(t, p, release)
 	p.StopCleanly(t)
 	require.Zero(t, named())
 	for _, text := range private {
@@ -245,28 +239,6 @@ func Ends(t *testing.T, w *systemtest.Town, number string, state procedure.CaseS
 	systemtest.Eventually(t, number+" is "+string(state), systemtest.SettleLimit, func() bool {
 		return w.Look(t, number).Case.State == state
 	})
-}
-
-// measures lists our own metrics of a running program with their labels.
-func measures(t *testing.T, p *systemtest.Program) (all []string) {
-	t.Helper()
-	systemtest.Eventually(t, "it says where its metrics are", systemtest.StartLimit, func() bool {
-		return systemtest.MeasuresAt.MatchString(p.Out.String())
-	})
-
-	address := systemtest.MeasuresAt.FindStringSubmatch(p.Out.String())[1]
-	for name, labels := range systemtest.Scrape(t, address+"/metrics") {
-		if !strings.HasPrefix(name, "gongzhi_") {
-			continue
-		}
-		all = append(all, name)
-		for label := range labels {
-			all = append(all, name+" "+label)
-		}
-	}
-
-	slices.Sort(all)
-	return all
 }
 
 // unpack opens an archive in a new folder.

@@ -34,13 +34,10 @@ var (
 	ofFlag   = flag.String("of", "", "a checkout of that release, with its programs in bin (default: this one)")
 )
 
-// keep has the programs of a release make a folder of data in which much is under way, and notes what
-// the release offers.
+// keep has the programs of a release make a folder of data in which much is under way, and notes its metrics.
 func keep(t *testing.T, name, release string) {
 	t.Helper()
-	if release == "" {
-		release = systemtest.Checkout
-	} else {
+	if release != "" {
 		restore := systemtest.UsePrograms(filepath.Join(release, "bin"))
 		defer restore()
 	}
@@ -62,16 +59,8 @@ func keep(t *testing.T, name, release string) {
 	kept.Cases["report"] = connected.fileReport(t, w)
 	kept.Stories = stories.Numbers
 	kept.ArchiveKey = archive(t, w, kept.Stories["election ended"], filepath.Join(dir, "archive.zip"))
-	lists := map[string][]string{
-		offeredMeasures: measures(t, p),
-		offeredPackages: exported(t, release),
-		offeredCommands: commandsOf(t),
-		offeredSettings: settingsOf(t),
-		offeredAPI:      {strings.TrimSpace(apiOf(t, release).String())},
-	}
-	for file, lines := range lists {
-		require.NoError(t, os.WriteFile(filepath.Join(into, file), []byte(strings.Join(lines, "\n")+"\n"), 0o644))
-	}
+	metrics := strings.Join(measures(t, p), "\n") + "\n"
+	require.NoError(t, os.WriteFile(filepath.Join(into, metricsFile), []byte(metrics), 0o644))
 	kept.At = w.Now(t)
 	lengths := map[string]int64{}
 	running := map[stepsVersion]bool{}

@@ -35,19 +35,22 @@ func (s *Script) shortCampaign(story string, c community, day calendar.Date, peo
 		Says(c.Organiser, "candidates_meeting", "submit"))
 }
 
-// shortCount is counts for the first ballot in the steps since version 2, where equal sheets end the count.
-func (c community) shortCount(offices ...fields) []ScriptAct {
+// shortCount is counts in the steps since version 2, where equal sheets end the count.
+func (c community) shortCount(n int, offices ...fields) []ScriptAct {
 	sheet := fields{"issued": 100, "returned": 100, "offices": offices}
-	return []ScriptAct{enters(c.Organiser, 1, sheet), enters(c.witness, 1, sheet), Says(c.witness, "witness", "agree")}
+	return []ScriptAct{enters(c.Organiser, n, sheet), enters(c.witness, n, sheet), Says(c.witness, "witness", "agree")}
 }
 
 // countsCommittee is shortCount for the nominees, with these votes for the members.
 func (c community) countsCommittee(members ...int) []ScriptAct {
-	return c.shortCount(c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35), c.votes("member", 4, members...))
+	return c.shortCount(1, c.votes("chair", 0, 70, 30), c.votes("vice_chair", 2, 65, 35),
+		c.votes("member", 4, members...))
 }
 
 // programmedElection goes from the filing of a programme of version 2 or later to the count of its only election.
-func (s *Script) programmedElection(programme, story string, version int, c community, day calendar.Date) {
+func (s *Script) programmedElection(
+	programme, story string, version int, c community, day calendar.Date, members ...int,
+) {
 	s.on(programme, day.AddDays(-60), Files(c.street, "election-programme", fields{
 		"version":     version,
 		"parts":       "committee",
@@ -59,14 +62,14 @@ func (s *Script) programmedElection(programme, story string, version int, c comm
 	s.on(story, day.AddDays(-60), openedBy(programme, "election"))
 	s.on(story, day.AddDays(-46), c.prepares()...)
 	s.shortCampaign(story, c, day, c.nominees())
-	s.at(story, evening(day), c.countsCommittee(90, 85, 80, 45)...)
+	s.at(story, evening(day), c.countsCommittee(members...)...)
 }
 
 // secondElection has a programme open an election, whose count sheets are open again on keptOn.
 func (s *Script) secondElection() {
 	const programme, story = "programme 2", "election 2 with reopened sheets"
 	c, day := tingyu, Civil("2026-12-20")
-	s.programmedElection(programme, story, 2, c, day)
+	s.programmedElection(programme, story, 2, c, day, 90, 85, 80, 45)
 	s.on(story, day.AddDays(1), reaches(c.street, "review"), proposes(c.street, fields{"ballot": 1}), confirms,
 		reaches(c.Organiser, "count"))
 	s.on(story, KeptOn, c.countsCommittee(90, 85, 45, 80)...)
@@ -78,11 +81,25 @@ func (s *Script) secondElection() {
 
 // secondMidterm has a departure, a recall and a by-election in a committee that was not elected on the platform.
 func (s *Script) secondMidterm() {
-	community, story := huaiyin, "departure 2"
-	s.on(story, Civil("2026-12-21"), Files(community.street, "departure", fields{
+	s.death(2, "示例-江宁")
+	s.failedRecall(2, 10)
+
+	const story = "by-election 2"
+	s.on(story, Civil("2026-11-23"), Files(huaiyin.street, "by-election", fields{
 		"version":   2,
+		"community": huaiyin.code,
+		"since":     "2026-11-23",
+	}))
+	s.shortByElection(story, huaiyin, 12)
+}
+
+// death has a departure that waits for the street on keptOn.
+func (s *Script) death(version int, name string) {
+	community, story := huaiyin, fmt.Sprint("departure ", version)
+	s.on(story, Civil("2026-12-21"), Files(community.street, "departure", fields{
+		"version":   version,
 		"community": community.code,
-		"name":      "示例-江宁",
+		"name":      name,
 		"cause":     "death",
 		"day":       "2026-12-18",
 		"proof":     "死亡证明（示例）",
@@ -90,14 +107,17 @@ func (s *Script) secondMidterm() {
 	}))
 	s.on(story, KeptOn, Says(community.street, "verify", "agree"), Says(community.street, "change", "publish"),
 		endsWith(procedure.Completed, "职务已终止"))
+}
 
-	story = "recall 2"
-	member, day := voterName(community.code, 10), Civil("2026-12-27")
+// failedRecall has a recall of the voter with a number, whose ballot is called on keptOn.
+func (s *Script) failedRecall(version, voter int) {
+	community, story := huaiyin, fmt.Sprint("recall ", version)
+	member, day := voterName(community.code, voter), Civil("2026-12-27")
 	s.on(
 		story,
 		Civil("2026-12-14"),
 		Files(community.street, "recall", fields{
-			"version":   2,
+			"version":   version,
 			"community": community.code,
 			"received":  "2026-12-14",
 			"by":        "all_voters",
@@ -117,20 +137,19 @@ func (s *Script) secondMidterm() {
 			"stations": community.arrangements()["stations"],
 		}),
 	)
-	s.at(story, evening(day), community.shortCount(fields{
+	s.at(story, evening(day), community.shortCount(1, fields{
 		"office": "recalled",
 		"votes":  []fields{{"name": member, "for": 30, "against": 70}},
 	})...)
 	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免未通过"))
+}
 
-	story, day = "by-election 2", Civil("2027-01-10")
-	s.on(story, Civil("2026-11-23"), Files(community.street, "by-election", fields{
-		"version":   2,
-		"community": community.code,
-		"since":     "2026-11-23",
-	}), community.plansByElection(day))
-	s.shortCampaign(story, community, day, community.candidates("member", 12, 13))
-	s.at(story, evening(day), community.shortCount(community.votes("member", 12, 60, 40))...)
+// shortByElection goes from the scheme to the end. The voter with the number first and the next one stand.
+func (s *Script) shortByElection(story string, community community, first int) {
+	day := Civil("2027-01-10")
+	s.on(story, Civil("2026-11-23"), community.plansByElection(day))
+	s.shortCampaign(story, community, day, community.candidates("member", first, first+1))
+	s.at(story, evening(day), community.shortCount(1, community.votes("member", first, 60, 40))...)
 	s.on(story, day.AddDays(1), Says(community.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
 }
 
@@ -144,31 +163,7 @@ func (s *Script) secondParty() {
 		Says(office, "approve", "agree"),
 		proposes(office, fields{"values": fields{"departments": []string{"XW-ZZB"}}}), confirms, hasGoneBack)
 	s.on(story, KeptOn, Says("zzb.he", "vetting", "agree"), Says(office, "approve", "agree"))
-
-	votes := c.votes("", 50, 36, 33, 30, 10)["votes"].([]fields)
-	second := []fields{{"item": "due", "count": 46}}
-	for _, item := range []string{"present", "issued", "returned"} {
-		second = append(second, fields{"item": item, "count": 37})
-	}
-	for _, v := range votes {
-		second = append(second, fields{"item": "votes", "name": v["name"], "count": v["for"]})
-	}
-	s.on(
-		story,
-		day,
-		Fills(secretary, "meeting", "submit", fields{
-			"held":      day,
-			"due":       46,
-			"present":   37,
-			"issued":    37,
-			"returned":  37,
-			"votes":     votes,
-			"secretary": voterName(c.code, 50),
-		}),
-		Fills(office, "recheck", "agree", fields{"second": second}),
-		Says(office, "approval", "agree"),
-		endsWith(procedure.Completed, "应选 3 人，当选 3 人"),
-	)
+	s.on(story, day, c.electsParty(secretary, office, day)...)
 }
 
 // secondAdmission has an application whose joint review is still open on keptOn. One member never answers, and the

@@ -3,8 +3,6 @@ package released
 import (
 	"maps"
 	"slices"
-	"strings"
-	"testing"
 	"time"
 
 	"gongzhi/app/demo"
@@ -97,6 +95,7 @@ func releasedStories() *Script {
 	)
 	script.on("definition", KeptOn, Says("sq0101.jing", "receipt", "received"),
 		endsWith(procedure.Completed, "组织关系已转入示例公司党委"))
+	script.latestVersions()
 	return script
 }
 
@@ -306,12 +305,25 @@ func (c community) certifies() []ScriptAct {
 }
 
 func (s *Script) elections() {
+	const ended = "election ended"
+	day := Civil("2026-11-08")
+	s.on(ended, day.AddDays(-60), Files(Chaosheng.street, "election", fields{
+		"version":   4,
+		"community": Chaosheng.code,
+		"term":      7,
+		"day":       day,
+		"chooser":   "representatives",
+	}))
+	s.on(ended, day.AddDays(-46), Chaosheng.prepares()...)
+	s.shortCampaign(ended, Chaosheng, day, Chaosheng.nominees())
+	s.at(ended, evening(day), Chaosheng.countsCommittee(90, 85, 80, 45)...)
+	s.on(ended, day.AddDays(1), Chaosheng.endsElection()...)
+
 	for _, e := range []struct {
 		story string
 		in    community
 		day   string
 	}{
-		{story: "election ended", in: Chaosheng, day: "2026-11-08"},
 		{story: "election before the poll", in: shiliu, day: "2026-12-27"},
 		{story: "election before nomination", in: tingyu, day: "2027-01-10"},
 	} {
@@ -326,6 +338,7 @@ func (s *Script) elections() {
 	s.on(second, KeptOn, Fills(dengta.Organiser, "arrange", "submit", fields{"next": "2026-12-27"}))
 	s.at(second, evening(Civil("2026-12-27")), dengta.counts(2, dengta.votes("member", 6, 60, 40))...)
 	s.on(second, Civil("2026-12-28"), dengta.certifies()...)
+	s.retire(second, KeptOn.Start()) // its community has the election of version 4
 
 	s.on("programme", Civil("2026-12-21"), Files(huaiyin.street, "election-programme", fields{
 		"communities": []string{huaiyin.code},
@@ -352,20 +365,6 @@ func (s *Script) elections() {
 		endsWith(procedure.Completed, "共 1 个"))
 }
 
-// fillsVacancy takes the by-election that a departure has opened, or has the street file one where the
-// departure asks for that.
-func (c community) fillsVacancy(departure, since string) ScriptAct {
-	return func(t *testing.T, k ScriptCase) {
-		Ends(t, k.Town, k.Numbers[departure], procedure.Completed)
-		act := openedBy(departure, "by-election")
-		if result := k.Look(t, k.Numbers[departure]).Case.Result; strings.Contains(result, "请街道办理") {
-			t.Log(result)
-			act = Files(c.street, "by-election", fields{"community": c.code, "since": since})
-		}
-		act(t, k)
-	}
-}
-
 // plansByElection submits the scheme for one open seat in a committee of five.
 func (c community) plansByElection(day calendar.Date) ScriptAct {
 	sitting := slices.Concat(c.candidates("chair", 0, 0), c.candidates("vice_chair", 2, 2),
@@ -389,6 +388,7 @@ func (s *Script) midterm() {
 		"departure ended",
 		Civil("2026-11-23"),
 		Files(community.street, "departure", fields{
+			"version":   3,
 			"community": community.code,
 			"name":      voterName(community.code, 5),
 			"cause":     "resignation",
@@ -406,12 +406,11 @@ func (s *Script) midterm() {
 		Says(community.street, "change", "publish"),
 	)
 	day := Civil("2027-01-10")
-	s.on("by-election", Civil("2026-11-23"), community.fillsVacancy("departure ended", "2026-11-23"),
-		community.plansByElection(day))
 	s.campaign("by-election", community, day, community.candidates("member", 8, 9))
 	s.at("by-election", evening(day), community.counts(1, community.votes("member", 8, 60, 40))...)
 	s.on("by-election", day.AddDays(1), Says(community.street, "review", "agree"),
 		endsWith(procedure.Completed, "现有成员 5 人"))
+	s.retire("by-election", KeptOn.Start()) // its community has the by-election of version 3
 
 	ended := map[string]string{"election": "election ended"}
 	s.on("election complaint", Civil("2026-12-21"), filesAbout(community.street, "election-complaint",
@@ -761,8 +760,11 @@ func (s *Script) grantCall(story string, last calendar.Date, form, applicant fie
 		Says(buyerHead, "decision", "agree"),
 	)
 
-	s.on(story, last.AddDays(15), Fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}),
-		Says(buyer, "result", "publish"), publishes(who))
+	s.on(story, last.AddDays(15), Fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}))
+	if form["version"] != 5 {
+		s.on(story, last.AddDays(15), Says(buyer, "result", "publish"))
+	}
+	s.on(story, last.AddDays(15), publishes(who))
 }
 
 func (s *Script) grants() {

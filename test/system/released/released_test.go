@@ -4,6 +4,10 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/test/system/systemtest"
 )
 
 // TestReleasedDataGoesOn opens a folder that the program of each release has left, as whoever updates does: every
@@ -14,7 +18,11 @@ func TestReleasedDataGoesOn(t *testing.T) {
 		keep(t, *keepFlag, *ofFlag)
 	}
 	t.Parallel()
-	for _, release := range releases(t) {
+	releases, err := filepath.Glob(systemtest.Release("*"))
+	require.NoError(t, err)
+	require.NotEmpty(t, releases)
+
+	for _, release := range releases {
 		if slices.Contains(Earlier, filepath.Base(release)) {
 			continue
 		}

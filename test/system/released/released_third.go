@@ -63,7 +63,7 @@ func (s *Script) thirdSmallPurchase() {
 func (s *Script) thirdElection() {
 	const programme, story = "programme 3", "election 3 before the appointment"
 	c, day := shiliu, Civil("2026-12-20")
-	s.programmedElection(programme, story, 3, c, day)
+	s.programmedElection(programme, story, 3, c, day, 90, 85, 80, 45)
 	s.on(story, day.AddDays(1), reaches(c.street, "appointment"))
 	s.on(story, KeptOn, Says(c.street, "appointment", "stand_in"), Says(c.director, "handover", "submit"),
 		Fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)}),

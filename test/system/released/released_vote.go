@@ -8,22 +8,23 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/test/system/systemtest"
 )
 
-// secondVote has a vote of version 2 that is open on keptOn. Its first voter then changes his ballot, with the receipt
-// that the release gave him.
+// secondVote has a vote of version 2 that is open on keptOn.
 func (s *Script) secondVote() {
-	const story = "vote 2 with a receipt"
-	form := sampleform.OwnersVote("门禁改造", "工期 20 日，预算 30 万元，从住宅专项维修资金列支。")
-	form.Version, form.VoteOnly = 2, true
-	filesVote := func(t *testing.T, c ScriptCase) { c.Numbers[c.Story] = c.File(t, Organiser, consent.Kind, form) }
+	s.voteWithReceipt("vote 2 with a receipt", ownersVote("门禁改造", fields{"version": 2, "vote_only": true}),
+		"committee-advice")
+}
+
+// voteWithReceipt has a vote that is open on keptOn. Its first voter then changes his ballot, with the receipt that the
+// release gave him. advice is the stage of the residents' committee.
+func (s *Script) voteWithReceipt(story string, form fields, advice string) {
 	importsOwners := func(t *testing.T, c ScriptCase) { importOwners(t, c.Town, c.Number()) }
 
-	s.on(story, Civil("2026-11-09"), filesVote, Says("sq0103.qi", "committee-advice", "agree"),
+	s.on(story, Civil("2026-11-09"), Files(Organiser, consent.Kind, form), Says("sq0103.qi", advice, "agree"),
 		Says("sq0103.fu", "advice", "agree"), reaches(Organiser, "roll"), importsOwners,
 		Says(Organiser, "roll", "publish"))
 	s.on(story, Civil("2026-11-30"), Says(Organiser, "roll-objections", "submit"), Says(Organiser, "scheme", "submit"))

@@ -21,7 +21,7 @@ func findCheckout() string {
 	panic("systemtest: the tests must run in their folder of the checkout")
 }
 
-// Release returns the folder of the data and the interfaces that a release has left.
+// Release returns the folder of the data that a release has left.
 func Release(name string) string {
 	return filepath.Join(Checkout, "test", "system", "testdata", "released", name)
 }

@@ -59,7 +59,7 @@ var versions = procedure.Versions{
 	{ // version 1
 		TwoReviews, IntentByTask, LateScoring, ChangeRewritesNeed, OptionalDetails, UnannouncedPayments, AllDeclareSize,
 		NoForfeit, FilingByTask, UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
-		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances,
+		purchasing.LedgerByHand, purchasing.NoCashier,
 	},
 	{purchasing.EarlyEntriesByHand}, // version 2
 	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, AwardFromEntry},           // version 3

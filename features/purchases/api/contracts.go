@@ -54,7 +54,7 @@ type ContractView struct {
 	Back        int64                  `json:"back,omitempty" doc:"the amount in fen that was paid too much, and has to come back"`
 	WrittenOff  int64                  `json:"written_off,omitempty" doc:"the amount in fen that was paid too much, and has been given up or passed on"`
 	Accepted    int64                  `json:"accepted,omitempty" doc:"the value of the accepted work in fen, which with earned makes the final sum of a termination"`
-	Earned      int64                  `json:"earned,omitempty" doc:"the amount in fen that a termination states as earned"`
+	Earned      int64                  `json:"earned,omitempty" doc:"the amount in fen that a termination gets as earned unless it states another"`
 	EarnedOpen  bool                   `json:"earned_open,omitempty" doc:"the terms do not settle earned, so a termination may state another sum"`
 	FollowsCase bool                   `json:"follows_case,omitempty" doc:"whether the signing has registered the contract, and a correction of the case still changes it"`
 	ClosesTasks bool                   `json:"closes_tasks,omitempty" doc:"an entry also answers the task of its case that waits for it"`

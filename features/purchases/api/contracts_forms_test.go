@@ -106,10 +106,6 @@ func sendToSampleBook(t *testing.T, name, body string) *httptest.ResponseRecorde
 	return clerk.Do(http.MethodPost, path, body)
 }
 
-// zeroIfAbsent are the numbers that released clients leave out to mean 0, so the server cannot refuse their absence.
-// The console asks for them, because a blank is not 0.
-var zeroIfAbsent = []string{"work, with opinions without satisfied", "acceptance, reduced without items_0_fen"}
-
 func TestFormsMarkWhatTheServerRefuses(t *testing.T) {
 	t.Parallel()
 	for _, probe := range readFormProbes(t) {
@@ -124,10 +120,6 @@ func TestFormsMarkWhatTheServerRefuses(t *testing.T) {
 			isRefused := response.Code != http.StatusOK
 			require.Less(t, response.Code, http.StatusInternalServerError)
 
-			if slices.Contains(zeroIfAbsent, name) {
-				require.True(t, probe.Marked && !isRefused)
-				return
-			}
 			require.Equal(t, probe.Marked, isRefused, "marked as required, and refused: %.300s", response.Body)
 		})
 	}
@@ -143,18 +135,41 @@ func TestEveryKindOfEntryHasAProbedForm(t *testing.T) {
 	}
 }
 
-func TestATerminationWithoutTheEarnedAdvanceWarns(t *testing.T) {
+func TestATerminationWithoutTheEarnedAdvanceGetsTheProposedOne(t *testing.T) {
 	t.Parallel()
 	terminate := func(body string) purchaseapi.ContractView {
 		return servertest.Read[purchaseapi.ContractView](t, sendToSampleBook(t, "advance earned", body))
 	}
 
 	omitted := terminate(terminated)
-	require.EqualValues(t, 2_500_00, omitted.Back, "it still counts as 0")
-	require.Len(t, omitted.Lines[0].Warnings, 1)
-	require.Contains(t, omitted.Lines[0].Warnings[0].Message, "按比例计算为 2,500.00 元")
+	require.Zero(t, omitted.Back, "the accepted half is worth the advance")
+	require.Empty(t, omitted.Lines[0].Warnings)
 
 	stated := terminate(strings.Replace(terminated, `"day"`, `"earned":0,"day"`, 1))
-	require.Equal(t, omitted.Back, stated.Back)
-	require.Empty(t, stated.Lines[0].Warnings)
+	require.EqualValues(t, 2_500_00, stated.Back)
+}
+
+func TestAReducedAmountIncludesItsShareOfTheAdvance(t *testing.T) {
+	t.Parallel()
+	const reduced = `{"acceptance":{"milestone":3,"day":"2026-09-20","asked":0,"satisfied":0,"opinion":"",
+		"items":[{"item":1,"verdict":"reduced","fen":200000,"why":"少做"}]}}`
+
+	view := servertest.Read[purchaseapi.ContractView](t, sendToSampleBook(t, "advance earned", reduced))
+	require.EqualValues(t, 2_000_00, view.Stages[2].Items[0].Worth)
+}
+
+func TestAnEntryHasNoSwitches(t *testing.T) {
+	t.Parallel()
+	for name, body := range map[string]string{
+		"at_once":   strings.Replace(purchasestest.AcceptedAll, `{`, `{"at_once":false,`, 1),
+		"ends_task": strings.Replace(purchasestest.AcceptedAll, `{`, `{"ends_task":false,`, 1),
+		"gross":     strings.Replace(purchasestest.AcceptedAll, `"day"`, `"gross":false,"day"`, 1),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			refusal := sendToSampleBook(t, "plain", body)
+			servertest.Expect(t, http.StatusUnprocessableEntity, refusal)
+			require.Contains(t, refusal.Body.String(), name)
+		})
+	}
 }

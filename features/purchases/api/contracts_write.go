@@ -15,7 +15,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -42,9 +41,6 @@ type ContractEntry struct {
 	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
 
 	AlreadyPaid *contracts.Payment `json:"already_paid,omitempty" doc:"money that finance has paid although it would be refused as a payment. It counts as paid, is listed for auditors, and bars further payments until the head has reviewed it"`
-
-	AtOnce   bool `json:"at_once,omitempty" doc:"whether a payment or an acceptance that is entered after its deadline, with a day within it, counts at once as entered afterwards (事后补录). Otherwise it counts as late until the head has approved its day"`
-	EndsTask bool `json:"ends_task,omitempty" doc:"whether a review ends a grant's task 收回结余, or a small purchase's 收回款项, if nothing is left to recover; the task is then not answered afterwards"`
 }
 
 func (e ContractEntry) countSetFields() (n int) {
@@ -351,8 +347,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		return nil, err
 	}
 	s.closeSettledTask(ctx, contract.kase)
-	clientAnswers := !request.EndsTask && (book.Channel == rules.Grant || contract.kase.Kind == purchasing.Small)
-	if request.Review != nil && contract.closesTasks && !clientAnswers { // the reviewer holds none of the case's tasks
+	if request.Review != nil && contract.closesTasks { // the reviewer holds none of the case's tasks
 		s.Cases.EndReadyTasks(ctx, contract.kase.Number)
 	}
 	return s.getContract(ctx, &in.IDPath)
@@ -378,7 +373,6 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 		Reduction:   e.Reduction,
 		WriteOff:    e.WriteOff,
 		AlreadyPaid: e.AlreadyPaid != nil,
-		AtOnce:      e.AtOnce && (e.Payment != nil || e.AlreadyPaid != nil || e.Acceptance != nil),
 	}
 }
 
@@ -443,7 +437,7 @@ func (s *Service) checkAndCompleteEntry(
 		}
 	}
 	if request.Acceptance != nil {
-		if err := s.completeAcceptanceEntry(ctx, contract, entry); err != nil {
+		if err := s.addCommunityOpinions(ctx, contract, entry); err != nil {
 			return err
 		}
 	}
@@ -484,16 +478,6 @@ func (s *Service) checkReviewEntry(
 	}
 	entry.Demands, err = s.recheckReview(ctx, contract, review)
 	return err
-}
-
-// completeAcceptanceEntry marks an acceptance as gross where its case needs that, and adds the communities' opinions.
-func (s *Service) completeAcceptanceEntry(ctx context.Context, contract visibleContract, entry *contracts.Entry) error {
-	isGross, err := s.isAsToday(ctx, contract.kase, purchasing.NetAcceptances)
-	if err != nil {
-		return err
-	}
-	entry.Acceptance.Gross = entry.Acceptance.Gross || isGross
-	return s.addCommunityOpinions(ctx, contract, entry)
 }
 
 // requestFollowUp opens the amendment task that the entry with the request key needs in the contract's case, if any.

@@ -102,7 +102,7 @@ func (s *Service) routes() []rest.Route {
 				"每次登记一项。acceptance 逐项填写结论，rework 的整改后再验收；payment 不得超过已验收未付的数额和当年预算，" +
 					"同一凭证号只能登记一次。fund 经他人 review 后生效；无关联办件的合同、办件中未载明且预付款超过一半的合同，经 review（seq 为 1）同意后方可支付。" +
 					"减价的金额含预付款的份额，由系统扣回。write_off 经街道负责人 review 后生效。社区只能登记、冲销 work，出纳只能登记、冲销 payment、return 和 refund。" +
-					"办件的 version 为 2 的，等待该笔登记的待办随即办结。",
+					"期限届满后补登的按期支付和验收，记为事后补录。等待该笔登记的待办随即办结。",
 			),
 	}
 }

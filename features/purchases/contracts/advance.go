@@ -28,9 +28,9 @@ func (i ItemState) worthBy(j Judged, isGross bool) int64 {
 	case j.Verdict != Reduced:
 		return 0
 	case isGross:
-		return j.Fen
+		return j.Amount()
 	}
-	return j.Fen + i.SetOff
+	return j.Amount() + i.SetOff
 }
 
 // StatedPrice returns the price of an item as the acceptance e states it, on its certificate and in its notice.
@@ -165,9 +165,7 @@ func (s Stage) sumTaken() int64 {
 
 func isReduced(j Judged) bool { return j.Verdict == Reduced }
 
-func isReducedToNothing(j Judged) bool { return isReduced(j) && j.Fen == 0 }
-
-func isReducedInPart(j Judged) bool { return isReduced(j) && j.Fen > 0 }
+func isReducedToNothing(j Judged) bool { return isReduced(j) && j.Amount() == 0 }
 
 // sumReducedShares returns the share of the advance in the items of an acceptance that match. It skips items
 // that do not exist.
@@ -179,23 +177,6 @@ func (b *Book) sumReducedShares(a Acceptance, match func(Judged) bool) (fen int6
 		}
 	}
 	return fen
-}
-
-// inFullValues converts the amounts of a to gross amounts, which include the advance, if a reduces to zero an item that
-// has a share of the advance. Such an item has earned none of the advance, whatever Acceptance.Gross says. The other
-// items get their shares added, so that their value does not change.
-func (b *Book) inFullValues(a *Acceptance) *Acceptance {
-	if a == nil || a.Gross || b.sumReducedShares(*a, isReducedToNothing) == 0 {
-		return a
-	}
-	full := *a
-	full.Gross, full.Items = true, slices.Clone(a.Items)
-	for i, j := range a.Items {
-		if j.Fen > 0 {
-			full.Items[i].Fen += b.sumReducedShares(Acceptance{Milestone: a.Milestone, Items: []Judged{j}}, isReduced)
-		}
-	}
-	return &full
 }
 
 // UnrecoveredAdvance is an acceptance without Entry.Gross that has reduced an item and left the advance untouched.

@@ -1,7 +1,6 @@
 package contracts
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -42,7 +41,7 @@ func advanced(t *testing.T) *play {
 }
 
 func reducedTo(t *testing.T, milestone int, fen int64) Entry {
-	return accepted(t, milestone, Judged{Item: 1, Verdict: Reduced, Fen: fen, Why: "少做"})
+	return accepted(t, milestone, Judged{Item: 1, Verdict: Reduced, Fen: new(fen), Why: "少做"})
 }
 
 // payAll pays what is owed, after checking that one fen more is refused.
@@ -178,18 +177,9 @@ func TestAcceptanceWithoutTheAdvance_KeepsItsSumsAndIsNamed(t *testing.T) {
 	require.Contains(t, found[0].Text, "最多应付 255,000.00 元，已付 357,000.00 元")
 }
 
-func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
+func TestAnAmountThatWasStoredWithoutGrossIsWhatIsOwed(t *testing.T) {
 	t.Parallel()
-	net := func(fen int64) Entry {
-		e := reducedTo(t, 2, fen)
-		e.Acceptance.Gross = false
-		return e
-	}
-
-	p := advanced(t)
-	p.refused(CodeMilestone, net(153_000_00))
-	p.does(net(140_000_00))
-	require.Contains(t, p.book.Entries[2].Warnings[0].Message, "102,000.00 元")
+	p := advanced(t).storedAsGiven(reducedTo(t, 2, 140_000_00))
 	require.Equal(t, int64(140_000_00), p.book.Balances[Owed])
 	require.Contains(t, p.book.BookedMilestone(2).Items[0].Note, "153,000.00 元减为 140,000.00 元")
 
@@ -204,39 +194,11 @@ func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
 func TestWorkAcceptedAtNothing_KeepsNoAdvance(t *testing.T) {
 	t.Parallel()
 	p := advanced(t)
-	e := reducedTo(t, 2, 0)
-	e.Acceptance.Gross = false
-	p.does(e)
+	p.does(reducedTo(t, 2, 0))
 	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
 	p.payAll()
 	require.Equal(t, int64(255_000_00), p.book.Balances[Paid])
 	require.Empty(t, p.book.FindUnrecoveredAdvances())
-}
-
-func TestAmountWithoutGross_KeepsItsMeaningBesideWorkAcceptedAtNothing(t *testing.T) {
-	t.Parallel()
-	terms := advanced(t).book.Terms
-	terms.Milestones[1].Items = []Item{{Name: "照护", Fen: 76_500_00}, {Name: "助浴", Fen: 76_500_00}}
-	p := &play{t, &Book{}, day(t, "2027-12-01")}
-	p.does(Entry{Agreed: &terms})
-	p.payAll()
-
-	e := accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没做"}, Judged{
-		Item:    2,
-		Verdict: Reduced,
-		Fen:     60_000_00,
-		Why:     "少做",
-	})
-
-	e.Key, e.Acceptance.Gross = "mixed", false
-	book, _, err := p.book.Add(e, Limits{}, p.today)
-	require.NoError(t, err)
-	require.Equal(t, int64(60_000_00-51_000_00), book.Balances[Owed], "the first item's share is set off")
-	require.Contains(t, fmt.Sprint(book.Entries[len(book.Entries)-1].Warnings), "元不予扣回", "the second keeps its share")
-
-	_, added, err := book.Add(e, Limits{}, p.today)
-	require.NoError(t, err)
-	require.False(t, added, "the request was sent again")
 }
 
 func TestSplitPart_SharesItsAdvanceAmongItsMilestones(t *testing.T) {
@@ -338,20 +300,20 @@ func TestAnAdvanceIsSetOffAgainstThePartThatItWasTakenFrom(t *testing.T) {
 	})
 	require.Equal(t, int64(100), p.book.Stages[1].Items[0].SetOff)
 	require.Zero(t, p.after(reducedTo(t, 2, 0)).book.Balances[Owed], "an unpaid advance for worthless work")
-	require.Equal(t, int64(456_000_00), p.after(netOfAdvance(passed(t, 2))).book.BookedMilestone(2).Items[0].Taken)
+	require.Equal(t, int64(456_000_00), p.after(passed(t, 2)).book.BookedMilestone(2).Items[0].Taken)
 }
 
 func TestANetReductionIsDoubtfulOnceMoreThanItsFullValueIsPaid(t *testing.T) {
 	t.Parallel()
 	// worth at least 255,001 yuan, of which 204,000 are paid
-	p := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1_00)), passed(t, 3))
+	p := advanced(t).storedAsGiven(reducedTo(t, 2, 1_00)).after(passed(t, 3))
 	for fen, want := range map[int64]bool{51_001_00: false, 51_001_01: true} {
 		found := p.after(paid(t, 3, fen, "P1")).book.FindUnrecoveredAdvances()
 		require.Len(t, found, 1)
 		require.Equal(t, want, found[0].Doubtful)
 	}
 	require.Empty(t, p.after(undo(2), voided()).book.FindUnrecoveredAdvances())
-	require.Empty(t, p.after(undo(4), termination(t)).book.FindUnrecoveredAdvances())
+	require.Empty(t, p.after(undo(4), terminated(t, 0)).book.FindUnrecoveredAdvances())
 }
 
 func TestTheLedgerOwesWhatIsLeftAfterTheAdvance(t *testing.T) {
@@ -374,24 +336,7 @@ func TestTheLedgerOwesWhatIsLeftAfterTheAdvance(t *testing.T) {
 	}
 }
 
-// halfInAdvance returns the contract of care with its second milestone as an advance. The two items of the first are
-// then worth 800,000 and 112,000 yuan.
-func halfInAdvance(t *testing.T) *play {
-	return registered(t, func(c *Terms) { c.Milestones[1].Advance = true })
-}
-
-func TestAReducedAmountIsStoredAsItsAuthorMeantIt(t *testing.T) {
-	t.Parallel()
-	inPart := Judged{Item: 1, Verdict: Reduced, Fen: 300_000_00, Why: "少做"}
-
-	gross := halfInAdvance(t).after(accepted(t, 1, inPart, Judged{Item: 2, Verdict: Reduced, Why: "没有做"}))
-	require.Equal(t, int64(300_000_00), gross.book.Stages[0].Items[0].Worth, "a full value gets no share added")
-
-	net := halfInAdvance(t).after(netOfAdvance(accepted(t, 1, inPart, Judged{Item: 2, Verdict: Passed})))
-	require.Equal(t, inPart, net.last().Acceptance.Items[0], "a passed item does not make the amounts full values")
-}
-
-// storedAsGiven returns a copy of p with entries as earlier releases stored them: without Entry.Gross.
+// storedAsGiven returns a copy of p with entries as earlier releases stored them: without the marks of setMarks.
 func (p *play) storedAsGiven(entries ...Entry) *play {
 	p.t.Helper()
 	all := slices.Clone(p.book.Entries)
@@ -407,7 +352,7 @@ func (p *play) storedAsGiven(entries ...Entry) *play {
 
 func TestAnAcceptanceThatWasStoredAsGivenMayBeRepeated(t *testing.T) {
 	t.Parallel()
-	nothing := netOfAdvance(reducedTo(t, 2, 0))
+	nothing := reducedTo(t, 2, 0)
 	nothing.Key = "first"
 	p := advanced(t).storedAsGiven(nothing)
 
@@ -417,9 +362,9 @@ func TestAnAcceptanceThatWasStoredAsGivenMayBeRepeated(t *testing.T) {
 func TestWhichStoredAcceptancesHaveOverpaid(t *testing.T) {
 	t.Parallel()
 	// Without its first half the contract is worth 255,000 yuan, and 204,000 are paid in advance.
-	halved := advanced(t).storedAsGiven(netOfAdvance(reducedTo(t, 2, 0)))
-	completed := halved.storedAsGiven(netOfAdvance(passed(t, 3)))
-	reducedAgain := halved.storedAsGiven(netOfAdvance(reducedTo(t, 3, 100_000_00)))
+	halved := advanced(t).storedAsGiven(reducedTo(t, 2, 0))
+	completed := halved.storedAsGiven(passed(t, 3))
+	reducedAgain := halved.storedAsGiven(reducedTo(t, 3, 100_000_00))
 	for name, test := range map[string]struct {
 		in       *play
 		overpaid []bool

@@ -123,17 +123,17 @@ func Fold(entries []Entry) (*Book, error) {
 // marks the kinds of entry that always need a review. If e.Key is known, it returns b with added false, or refuses e
 // if its content differs.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
-	given := e
-	e.Acceptance = b.inFullValues(e.Acceptance)
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
-		// Earlier releases stored the entry without the conversion of inFullValues, so both forms count as a repeat.
-		if old := b.Entries[i]; !old.hasSameContent(e) && !old.hasSameContent(given) {
+		if !e.repeats(b.Entries[i]) {
 			return b, false, conflictf(CodeMoved, "该请求已用于另一项登记，请刷新页面后重试。")
 		}
 		return b, false, nil
 	}
 
-	e.Gross = b.isGross(e)
+	e.setMarks()
+	if e.Termination != nil {
+		e.Termination = b.withEarned(*e.Termination)
+	}
 	if err := b.checkEntry(e, l, today); err != nil {
 		return b, false, err
 	}
@@ -146,16 +146,13 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	}
 	if e.Acceptance != nil {
 		ofDay := b.earlierAcceptanceDoubts(e)
-		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*given.Acceptance), b.overrulingDoubts(e), ofDay)
+		e.Warnings = slices.Concat(e.Warnings, b.acceptanceDoubts(*e.Acceptance), b.overrulingDoubts(e), ofDay)
 		b.markDatedBack(&e, len(ofDay) > 0)
 	}
 	if e.Payment != nil {
 		ofDay := b.earlierDayDoubts(e)
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), ofDay)
 		b.markDatedBack(&e, len(ofDay) > 0)
-	}
-	if e.Termination != nil {
-		e.Warnings = slices.Concat(e.Warnings, b.terminationDoubts(*e.Termination))
 	}
 	if e.Refund != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.earlyRefundDoubts(*e.Refund))
@@ -169,14 +166,15 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	return next, err == nil, err
 }
 
-// isGross returns the value of Entry.Gross for an entry that is about to be added.
-func (b *Book) isGross(e Entry) bool {
-	return e.Acceptance != nil && (e.Acceptance.Gross || b.sumReducedShares(*e.Acceptance, isReduced) == 0)
+// setMarks sets the marks that tell a new entry from those which earlier releases stored with another meaning.
+func (e *Entry) setMarks() {
+	e.Gross = e.Acceptance != nil
+	e.AtOnce = e.Payment != nil || (e.Acceptance != nil && !e.FromCase)
 }
 
-// hasSameContent reports whether two entries are equal apart from their author, time and the fields that
-// the server computes.
-func (e Entry) hasSameContent(o Entry) bool {
+// repeats reports whether e equals the stored entry o apart from its author, its time and the fields that the server
+// computes.
+func (e Entry) repeats(o Entry) bool {
 	e.Seq = o.Seq
 	e.By = o.By
 	e.At = o.At
@@ -193,9 +191,9 @@ func (e Entry) hasSameContent(o Entry) bool {
 	e.Kept = o.Kept
 	e.DaysOff = o.DaysOff
 	e.AcceptBy = o.AcceptBy
-	if e.Termination != nil && o.Termination != nil && e.Termination.earnedFen() == o.Termination.earnedFen() {
+	if e.Termination != nil && o.Termination != nil && e.Termination.Earned == nil {
 		ended := *e.Termination
-		ended.Earned = o.Termination.Earned // earlier releases stored a stated 0 as absent
+		ended.Earned = o.Termination.Earned
 		e.Termination = &ended
 	}
 
@@ -286,7 +284,7 @@ func (b *Book) addStage(seq int, m Milestone, supplement string) {
 func (s *Stage) addWork(w Work) {
 	s.Served = s.Served + w.People
 	s.Asked = s.Asked + w.Asked
-	s.Satisfied = s.Satisfied + w.Satisfied
+	s.Satisfied = s.Satisfied + orZero(w.Satisfied)
 	if w.Opinion != "" {
 		s.Heard = append(s.Heard, Heard{w.Community, w.Opinion})
 	}

@@ -110,7 +110,6 @@ func accepted(t *testing.T, milestone int, items ...Judged) Entry {
 			Milestone: milestone,
 			Day:       day(t, "2027-06-03"),
 			Items:     items,
-			Gross:     true,
 			Asked:     40,
 			Satisfied: 37,
 			Opinion:   "助浴预约太难",
@@ -156,7 +155,7 @@ func TestContract(t *testing.T) {
 	require.True(t, play.book.Stages[0].PayBy.IsZero())
 
 	play.refused(CodeMilestone, accepted(t, 1, Judged{Item: 1, Verdict: Passed}))
-	play.does(accepted(t, 1, Judged{Item: 2, Verdict: Reduced, Fen: 40_000_00, Why: "少做两成"}))
+	play.does(accepted(t, 1, Judged{Item: 2, Verdict: Reduced, Fen: new(int64(40_000_00)), Why: "少做两成"}))
 	play.does(paid(t, 1, 40_000_00, "P2"))
 	play.refused(CodeMilestone, accepted(t, 1, Judged{Item: 2, Verdict: Passed}))
 
@@ -208,11 +207,11 @@ func TestEntriesRefused(t *testing.T) {
 		"no reason":              {CodeMilestone, accepted(t, 2, Judged{Item: 1, Verdict: Rework})},
 		"reduced to more": {
 			CodeMilestone,
-			accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: 456_000_00, Why: "少做"}),
+			accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: new(int64(456_000_00)), Why: "少做"}),
 		},
 		"reduced below nothing": {
 			CodeMilestone,
-			accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: -1, Why: "少做"}),
+			accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: new(int64(-1)), Why: "少做"}),
 		},
 		"nobody was heard": {
 			CodeOpinion,
@@ -248,7 +247,7 @@ func TestEntriesRefused(t *testing.T) {
 					Day:       day(t, "2027-01-10"),
 					Text:      "照护",
 					Asked:     3,
-					Satisfied: 4,
+					Satisfied: new(int64(4)),
 				},
 			},
 		},
@@ -261,7 +260,7 @@ func TestEntriesRefused(t *testing.T) {
 					Day:       day(t, "2027-01-10"),
 					Text:      "照护",
 					Asked:     3,
-					Satisfied: -1,
+					Satisfied: new(int64(-1)),
 				},
 			},
 		},
@@ -501,7 +500,7 @@ func TestLedgerBalances(t *testing.T) {
 						a.Acceptance.Items = append(a.Acceptance.Items, Judged{
 							Item:    n + 1,
 							Verdict: []Verdict{Passed, Rework, Reduced}[thisRand.IntN(3)],
-							Fen:     some(50_000_00),
+							Fen:     new(some(50_000_00)),
 							Why:     "原因",
 						})
 					}

@@ -68,11 +68,6 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	if len(a.Group) == 1 && b.Channel != rules.BelowLimit {
 		found.Doubt(CodeOpinion, "group", "验收小组仅%s一人，请在支付前核对验收书上的签字", a.Group[0])
 	}
-	if share := b.sumReducedShares(a, isReducedInPart); share > 0 && !a.Gross {
-		found.Doubt(CodeAbove, "items",
-			"减价后的金额按预付款以外的应付金额登记，预付款中的 %s 元不予扣回。请在支付前核对；如所填金额已含预付款，请冲销后重新登记",
-			rules.Yuan(share))
-	}
 
 	return found
 }

@@ -25,7 +25,7 @@ const advanceField = "advance"
 // DescribeDepartures says in Chinese how an entry departs from the approved terms, or returns "". The entry is one
 // that is about to be added. approved is nil for a contract without a case.
 func (b *Book) DescribeDepartures(e Entry, approved *purchasing.ApprovedTerms) string {
-	e.Gross = b.isGross(e)
+	e.setMarks()
 	sentences := slicex.Map(b.findDepartures(e, approved), func(f procedure.Finding) string { return f.Message + "。" })
 	return strings.Join(sentences, "")
 }

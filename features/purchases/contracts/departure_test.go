@@ -72,7 +72,7 @@ func TestWhichTermsDepart(t *testing.T) {
 func TestWhichAcceptancesAndSettlementsDepart(t *testing.T) {
 	t.Parallel()
 	reducedTo := func(fen int64) Entry {
-		return on(day(t, "2027-08-31"), accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: fen, Why: "少做"}))
+		return on(day(t, "2027-08-31"), accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: new(fen), Why: "少做"}))
 	}
 	firstItem := on(day(t, "2027-04-20"),
 		accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))

@@ -27,7 +27,7 @@
 //     from_case.go builds the entries that its answers make.
 //   - Open data in the Open Contracting Data Standard: release*.go.
 //   - Input and output: schedule.go imports milestones from a spreadsheet, text.go describes entries in Chinese, and
-//     store.go declares the [Store]. former_question.go has a question in the words of earlier releases.
+//     store.go declares the [Store].
 //
 // # Packages below this folder
 //

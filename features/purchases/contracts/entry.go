@@ -37,8 +37,8 @@ type Entry struct {
 
 	// AlreadyPaid marks a Payment that finance has made although the book would refuse it: see already_paid.go.
 	AlreadyPaid bool `json:"already_paid,omitempty"`
-	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases leave
-	// them out, and so does one that reduces an item with a share and lacks Acceptance.Gross.
+	// Gross marks an acceptance whose amounts include the items' shares of the advance. Those of earlier releases may
+	// lack it, and then leave the shares out.
 	Gross bool `json:"gross,omitempty"`
 	// Said is what the communities had said about the milestone when it was accepted, in their own words.
 	// It is not published.
@@ -55,11 +55,12 @@ type Entry struct {
 	// Demands tells the reviewer how the entry departs from the approved terms or, without a case, what a case would
 	// have required. A review has the latter as of its own day.
 	Demands string `json:"demands,omitempty"`
-	// DatedBack marks a payment or an acceptance that was entered after its deadline, with a day within it. It counts
-	// as late until the head approves it. Earlier releases did not set it.
+	// DatedBack marks a payment or an acceptance that was entered after its deadline, with a day within it, and that
+	// counts as late until the head approves it: one that replaces a late payment, or a stored one without AtOnce.
 	DatedBack bool `json:"dated_back,omitempty"`
-	// AtOnce marks a payment or an acceptance whose client has asked that its day count without a review. It is then
-	// marked Backfilled (事后补录) instead of DatedBack, and counts as neither late nor plainly on time.
+	// AtOnce marks a payment or an acceptance that was entered by hand and whose day counts without a review. If only
+	// that day makes it timely, it is Backfilled (事后补录), and counts as neither late nor plainly on time. Entries of
+	// earlier releases may lack the mark.
 	AtOnce     bool `json:"at_once,omitempty"`
 	Backfilled bool `json:"backfilled,omitempty"`
 	// DoubtedInCase marks terms whose signing was irregular, which their case has listed and reported to the head.
@@ -86,7 +87,7 @@ type Work struct {
 	People    int64         `json:"people" doc:"the number of people who were served"`
 	Text      string        `json:"text" minLength:"1" maxLength:"1000" text:"lines"`
 	Asked     int64         `json:"asked,omitempty" doc:"the number of the service's recipients who were asked whether they are satisfied"`
-	Satisfied int64         `json:"satisfied,omitempty" doc:"the number of those asked who are satisfied"`
+	Satisfied *int64        `json:"satisfied,omitempty" doc:"the number of those asked who are satisfied; required if anybody was asked"`
 	Opinion   string        `json:"opinion,omitempty" maxLength:"500" text:"lines" doc:"the opinion of those who were asked"`
 }
 
@@ -117,8 +118,19 @@ func (v Verdict) Title() string { return verdictTitles[v] }
 type Judged struct {
 	Item    int     `json:"item" doc:"the item's position in the milestone, from 1"`
 	Verdict Verdict `json:"verdict" enum:"passed,rework,reduced"`
-	Fen     int64   `json:"fen,omitempty" doc:"the amount that is owed for a reduced item; with gross, what it is worth before the advance is set off"`
+	Fen     *int64  `json:"fen,omitempty" doc:"the value in fen of a reduced item, before its share of the advance is set off; required for such an item"`
 	Why     string  `json:"why,omitempty" maxLength:"500" text:"lines" doc:"the reason for any verdict but passed"`
+}
+
+// Amount returns the amount that the verdict states.
+func (j Judged) Amount() int64 { return orZero(j.Fen) }
+
+// orZero returns a number of an entry. Earlier releases stored a 0 as absent.
+func orZero(n *int64) int64 {
+	if n == nil {
+		return 0
+	}
+	return *n
 }
 
 // Acceptance is one acceptance (验收) of a milestone, item by item, with those who receive the service.
@@ -131,7 +143,6 @@ type Acceptance struct {
 	Opinion   string        `json:"opinion" maxLength:"1000" text:"lines" doc:"the opinion of those who were heard"`
 	Group     []string      `json:"group,omitempty" maxItems:"20" doc:"names of the members of the acceptance group (验收小组)"`
 	WhyEarly  string        `json:"why_early,omitempty" maxLength:"500" text:"lines" doc:"an explanation of how the work came to be done before the milestone's day"`
-	Gross     bool          `json:"gross,omitempty" doc:"the amounts of reduced items include their shares of the advance; implied in a case of version 2, and for an item that is reduced to 0"`
 	PayBy     calendar.Date `json:"pay_by" required:"false" doc:"the last day for payment, which the server reckons from day, whatever is sent"`
 }
 

@@ -95,12 +95,6 @@ func firstHalf(t *testing.T) Entry {
 	return accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Passed})
 }
 
-// netOfAdvance makes an acceptance state its amounts without the share of the advance.
-func netOfAdvance(e Entry) Entry {
-	e.Acceptance.Gross = false
-	return e
-}
-
 func served(t *testing.T, milestone int) Entry {
 	return Entry{Work: &Work{Milestone: milestone, Community: "0101", Day: day(t, "2027-06-01"), People: 5, Text: "照护"}}
 }

@@ -76,23 +76,20 @@ func TestServiceCountsFromItsTrueStart(t *testing.T) {
 	}.check(t)
 }
 
-func TestAnEntryAtOnceIsEnteredAfterwardsAndNotLate(t *testing.T) {
+func TestATimelyEntryThatIsEnteredAfterwardsIsNotLate(t *testing.T) {
 	t.Parallel()
 	due, payBy := day(t, "2027-05-31"), day(t, "2027-07-05")
 	late := payBy.AddDays(1)
-	atOnce := func(e Entry) Entry {
-		e.AtOnce = true
-		return enteredOn(late, e)
-	}
+	afterwards := func(e Entry) Entry { return enteredOn(late, e) }
 	owed := started(t).after(enteredOn(payBy, passed(t, 2)))
-	timely := func() Entry { return atOnce(on(payBy, paid(t, 2, 1, "P1"))) }
+	timely := func() Entry { return afterwards(on(payBy, paid(t, 2, 1, "P1"))) }
 
 	for name, p := range map[string]*play{
 		"a payment":                             owed.after(timely()),
-		"an acceptance":                         started(t).after(atOnce(on(due, firstHalf(t)))),
+		"an acceptance":                         started(t).after(afterwards(on(due, firstHalf(t)))),
 		"a payment that was never shown as due": started(t).after(enteredOn(late, passed(t, 2)), timely()),
 		"an acceptance that was never shown as due": unregistered(t).after(
-			enteredOn(late, Entry{Agreed: new(care(t))}), atOnce(on(due, firstHalf(t)))),
+			enteredOn(late, Entry{Agreed: new(care(t))}), afterwards(on(due, firstHalf(t)))),
 	} {
 		summary := p.book.Summary("c1")
 		assert.True(t, summary.Backfilled, name)
@@ -101,7 +98,7 @@ func TestAnEntryAtOnceIsEnteredAfterwardsAndNotLate(t *testing.T) {
 		assert.False(t, p.book.FindDayAtOnce(p.last().Acceptance != nil).IsZero(), name)
 	}
 
-	paidLate := owed.after(atOnce(on(late, paid(t, 2, 1, "P1"))))
+	paidLate := owed.after(afterwards(on(late, paid(t, 2, 1, "P1"))))
 	assert.True(t, paidLate.book.Summary("c1").WasLate)
 	assert.False(t, paidLate.last().Backfilled)
 
@@ -109,5 +106,5 @@ func TestAnEntryAtOnceIsEnteredAfterwardsAndNotLate(t *testing.T) {
 	summary := redated.book.Summary("c1")
 	assert.True(t, summary.WasLate && summary.Review && !summary.Backfilled, "a delay on record needs the head")
 	assert.Zero(t, redated.book.FindDayAtOnce(false))
-	assert.Zero(t, owed.after(paid(t, 2, 1, "P1")).book.FindDayAtOnce(false), "the client has not asked")
+	assert.Zero(t, owed.storedAsGiven(paid(t, 2, 1, "P1")).book.FindDayAtOnce(false), "it was stored without the mark")
 }

@@ -94,7 +94,9 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 		return invalidf(CodeEntry, "请填写服务情况。")
 	case w.People < 0 || w.People > most:
 		return invalidf(CodeEntry, "服务人次无效。")
-	case w.Satisfied < 0 || w.Satisfied > w.Asked || w.Asked > most:
+	case w.Asked > 0 && w.Satisfied == nil:
+		return invalidf(CodeOpinion, "请填写其中满意的人数，无人满意的填 0。")
+	case orZero(w.Satisfied) < 0 || orZero(w.Satisfied) > w.Asked || w.Asked > most:
 		return invalidf(CodeOpinion, "满意人数不得超过参与评价的人数。")
 	case !slices.Contains(b.Communities, w.Community):
 		return invalidf(CodeEntry, "该社区不在合同的服务范围内。")
@@ -142,9 +144,10 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 			return invalidf(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
 		case j.Verdict != Passed && isBlank(j.Why):
 			return invalidf(CodeMilestone, "“%s”未通过验收，请写明原因。", item.Name)
-		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= e.StatedPrice(item)):
-			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原金额 %s 元。",
-				item.Name, rules.Yuan(e.StatedPrice(item)))
+		case j.Verdict == Reduced && j.Fen == nil:
+			return invalidf(CodeMilestone, "请填写“%s”减价后的金额，不予付款的填 0。", item.Name)
+		case j.Verdict == Reduced && (*j.Fen < 0 || *j.Fen >= item.Price()):
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原金额 %s 元。", item.Name, rules.Yuan(item.Price()))
 		}
 	}
 

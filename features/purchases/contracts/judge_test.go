@@ -35,6 +35,7 @@ func TestLimitsOfAServiceRecord(t *testing.T) {
 	p := started(t)
 	work := func(change func(*Work)) Entry {
 		e := served(t, 2)
+		e.Work.Satisfied = new(int64(0))
 		change(e.Work)
 		return e
 	}
@@ -42,6 +43,7 @@ func TestLimitsOfAServiceRecord(t *testing.T) {
 		"no text":           {p, work(func(w *Work) { w.Text = " " }), "服务情况"},
 		"fewer than nobody": {p, work(func(w *Work) { w.People = -1 }), "人次无效"},
 		"a million":         {p, work(func(w *Work) { w.People, w.Asked = 1_000_000, 1_000_000 }), ""},
+		"satisfied omitted": {p, work(func(w *Work) { w.Asked, w.Satisfied = 1, nil }), "无人满意的填 0"},
 		"more served":       {p, work(func(w *Work) { w.People = 1_000_001 }), "人次无效"},
 		"more asked":        {p, work(func(w *Work) { w.Asked = 1_000_001 }), "满意人数不得超过参与评价的人数。"},
 	}.check(t)
@@ -75,12 +77,12 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 		"an item accepted before": {in: partly, entry: firstHalf(t), says: "服务内容无效"},
 		"item 0": {
 			in:    play,
-			entry: netOfAdvance(accepted(t, 2, Judged{Verdict: Reduced})),
+			entry: accepted(t, 2, Judged{Verdict: Reduced}),
 			says:  "服务内容无效",
 		},
 		"an item too many": {
 			in:    play,
-			entry: netOfAdvance(accepted(t, 2, Judged{Item: 2, Verdict: Reduced})),
+			entry: accepted(t, 2, Judged{Item: 2, Verdict: Reduced}),
 			says:  "服务内容无效",
 		},
 		"an item twice": {
@@ -91,20 +93,14 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 		"no verdict": {in: play, entry: accepted(t, 2, Judged{Item: 1, Verdict: Stopped}), says: "验收结论"},
 		"passed with its price": {
 			in:    play,
-			entry: accepted(t, 2, Judged{Item: 1, Verdict: Passed, Fen: 456_000_00}),
+			entry: accepted(t, 2, Judged{Item: 1, Verdict: Passed, Fen: new(int64(456_000_00))}),
 			says:  "",
 		},
 		"reduced beside an advance": {in: advanced(t), entry: reducedTo(t, 2, 1), says: ""},
-		"to a net amount": {
-			in:    advanced(t),
-			entry: netOfAdvance(reducedTo(t, 2, 1)),
-			says:  doubt + "102,000.00 元不予扣回",
-		},
-		"to a net nothing": {in: advanced(t), entry: netOfAdvance(reducedTo(t, 2, 0)), says: ""},
-		"passed with a net amount": {
-			in:    advanced(t),
-			entry: netOfAdvance(accepted(t, 2, Judged{Item: 1, Verdict: Passed, Fen: 1})),
-			says:  "",
+		"reduced without an amount": {
+			in:    play,
+			entry: accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "少做"}),
+			says:  "不予付款的填 0",
 		},
 		"a fen less":               {in: play, entry: reducedTo(t, 2, 455_999_99), says: ""},
 		"nobody heard":             {in: play, entry: heard(0, 0, "好"), says: "服务对象"},

@@ -123,8 +123,8 @@ func (b *Book) markDatedBack(e *Entry, isDatedBack bool) {
 	replacesLate := slices.ContainsFunc(b.missed, func(m missedDay) bool {
 		return e.Payment != nil && !m.paidOn.IsZero() && b.Undone(m.seq) && m.milestone == e.Payment.Milestone
 	})
-	e.Backfilled = isDatedBack && e.AtOnce && !replacesLate
-	e.DatedBack = isDatedBack && !e.Backfilled
+	e.Backfilled = isDatedBack && !replacesLate
+	e.DatedBack = isDatedBack && replacesLate
 }
 
 // judgeDatedBack notes the deadline of a milestone as missed if e is dated back to meet it, unless e replaces a late
@@ -183,8 +183,7 @@ func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 	}
 }
 
-// earlierAcceptanceDoubts warns of work that is timely only by the day of its acceptance e. Without Entry.AtOnce, it
-// does so only if the book has shown the work as overdue.
+// earlierAcceptanceDoubts warns of work that is timely only by the day of its acceptance e.
 func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 	a := e.Acceptance
 	s := b.Stages[a.Milestone-1]
@@ -197,26 +196,22 @@ func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 			!calendar.DateOf(o.At).After(last)
 	}
 	isDatedBack := calendar.DateOf(e.At).After(last) && !a.Day.After(last)
-	isJudged := b.judgesAcceptances() && (e.AtOnce || b.isAwaited(s))
-	if isDatedBack && isJudged && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
+	if isDatedBack && b.judgesAcceptances() && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
 		found.Doubt(CodeDay, "day", "验收期限%s届满后补登，所填验收日期为%s，请对照验收书核对",
 			last.Long(), a.Day.Long())
 	}
 	return found
 }
 
-// earlierDayDoubts warns of a payment that is timely only by the day which its entry names. Without Entry.AtOnce, it
-// does so only if the book has shown the payment as overdue.
+// earlierDayDoubts warns of a payment that is timely only by the day which its entry names.
 func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	p := e.Payment
 	day := b.Stages[p.Milestone-1].PayBy
-	wasAwaited := !calendar.DateOf(b.setBy[milestoneDay{p.Milestone, day}].At).After(day)
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
 	}
 	isDatedBack := calendar.DateOf(e.At).After(day) && !p.Day.After(day)
-	isJudged := e.AtOnce || wasAwaited
-	if !isDatedBack || !isJudged || slices.ContainsFunc(b.Entries, wasEnteredInTime) {
+	if !isDatedBack || slices.ContainsFunc(b.Entries, wasEnteredInTime) {
 		return nil
 	}
 	text := fmt.Sprintf("付款期限%s届满后补登，所填支付日期为%s，请对照付款凭证核对", day.Long(), p.Day.Long())

@@ -224,7 +224,7 @@ func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
 		"accepted on the day":        {p, accept(0, 0), ""},
 		"accepted late":              {p, accept(1, 1), ""},
 		"an acceptance dated back":   {since(due), accept(0, 1), datedBack},
-		"registered afterwards":      {since(due.AddDays(1)), accept(0, 1), ""},
+		"registered afterwards":      {since(due.AddDays(1)), accept(0, 1), datedBack},
 		"in a small purchase":        {ofCase("XW-" + purchasing.SmallPrefix + "-2026-001"), accept(0, 1), datedBack},
 		"in a case with a task":      {ofCase(caseNumber), accept(0, 1), ""},
 		"a timely one corrected":     {p.after(accept(0, 0), undo(2)), accept(0, 1), ""},
@@ -234,14 +234,14 @@ func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
 		"paid on the day":            {owed, pay(0, 0), ""},
 		"paid late":                  {owed, pay(1, 1), ""},
 		"a payment dated back":       {owed, pay(0, 1), datedBack},
-		"never shown as due":         {p.after(enteredOn(payBy.AddDays(1), passed(t, 2))), pay(0, 1), ""},
+		"never shown as due":         {p.after(enteredOn(payBy.AddDays(1), passed(t, 2))), pay(0, 1), datedBack},
 		"a timely payment corrected": {owed.after(pay(0, 0), undo(3)), pay(0, 1), ""},
 		"corrected to another day":   {owed.after(pay(-1, 0), undo(3)), pay(0, 1), datedBack},
 		"dated back twice":           {owed.after(pay(0, 1), undo(3)), pay(0, 1), datedBack},
 	}.check(t)
 }
 
-func TestAnEntryThatIsDatedBackIsLateUntilTheHeadAgrees(t *testing.T) {
+func TestAnEntryThatWasStoredAsDatedBackIsLateUntilTheHeadAgrees(t *testing.T) {
 	t.Parallel()
 	due, payBy := day(t, "2027-05-31"), day(t, "2027-07-05")
 	late := payBy.AddDays(1)
@@ -249,13 +249,18 @@ func TestAnEntryThatIsDatedBackIsLateUntilTheHeadAgrees(t *testing.T) {
 	accept := func(dated calendar.Date) Entry { return enteredOn(late, on(dated, firstHalf(t))) }
 	p := started(t)
 	owed := p.after(enteredOn(payBy, passed(t, 2)))
+	stored := func(in *play, e Entry) *play {
+		e.DatedBack = true
+		return in.storedAsGiven(e)
+	}
+	reversedNextDay := stored(owed, pay(payBy)).after(enteredOn(late.AddDays(1), undo(3)))
 
 	for name, datedBack := range map[string]*play{
-		"a payment":                owed.after(pay(payBy)),
-		"after a late payment":     owed.after(pay(late), enteredOn(late, undo(3)), pay(payBy)),
-		"an acceptance":            p.after(accept(due)),
-		"after a late acceptance":  p.after(accept(late), enteredOn(late, undo(2)), accept(due)),
-		"reversed on the next day": owed.after(pay(payBy), enteredOn(late.AddDays(1), undo(3)), pay(payBy)),
+		"a payment":                stored(owed, pay(payBy)),
+		"after a late payment":     stored(owed.after(pay(late), enteredOn(late, undo(3))), pay(payBy)),
+		"an acceptance":            stored(p, accept(due)),
+		"after a late acceptance":  stored(p.after(accept(late), enteredOn(late, undo(2))), accept(due)),
+		"reversed on the next day": stored(reversedNextDay, pay(payBy)),
 	} {
 		seq := datedBack.last().Seq
 		assert.True(t, datedBack.book.Summary("").WasLate, name)

@@ -294,7 +294,7 @@ func (b *Book) nextSettlement() (calendar.Date, purchasing.SettleStep) {
 func (b *Book) changeOf(e Entry, revokes bool) purchasing.BookChange {
 	first := b.Entries[slices.IndexFunc(b.Entries, func(o Entry) bool {
 		o.Key = e.Key
-		return o.hasSameContent(e)
+		return o.repeats(e)
 	})]
 	return purchasing.BookChange{
 		Key:     purchasing.Digest(first.Key, first.Seq),

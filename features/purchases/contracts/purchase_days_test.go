@@ -16,7 +16,10 @@ func TestTheCaseReadsThePaymentDayThatTheBookAccepts(t *testing.T) {
 	paidLate := owed.after(enteredOn(late, on(late, paid(t, 2, 1, "P1"))))
 	assert.Equal(t, late, paidLate.book.BookedMilestone(2).PaidOn)
 
-	datedBack := owed.after(enteredOn(late, on(payBy, paid(t, 2, 1, "P1"))))
+	timely := enteredOn(late, on(payBy, paid(t, 2, 1, "P1")))
+	assert.Equal(t, payBy, owed.after(timely).book.BookedMilestone(2).PaidOn)
+
+	datedBack := paidLate.after(enteredOn(late.AddDays(1), undo(3)), timely)
 	assert.Zero(t, datedBack.book.BookedMilestone(2).PaidOn, "the head has not agreed")
 	assert.Equal(t, payBy, datedBack.after(review(datedBack.last().Seq, true)).book.BookedMilestone(2).PaidOn)
 }

@@ -26,7 +26,7 @@ func TestForCase(t *testing.T) {
 			People:    5,
 			Text:      "照护",
 			Asked:     4,
-			Satisfied: 3,
+			Satisfied: new(int64(3)),
 			Opinion:   "准时",
 		},
 	})

@@ -59,7 +59,8 @@ func twoLots(t *testing.T) []Source {
 	p.does(paid(t, 1, 456_000_00, "P1"))
 	p.does(undo(3))
 	p.does(undo(2))
-	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Reduced, Why: "示例-周六说没有做"}))
+	worthless := Judged{Item: 2, Verdict: Reduced, Fen: new(int64(0)), Why: "示例-周六说没有做"}
+	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, worthless))
 	p.does(paid(t, 1, 400_000_00, "P1"))
 	p.does(termination(t))
 
@@ -237,7 +238,7 @@ func TestReleaseOfAGrant(t *testing.T) {
 	require.Equal(t, "scheduled", status(0), "the advance is not paid")
 	p.does(paid(t, 1, 456_000_00, "P1"))
 	require.Equal(t, "met", status(0))
-	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没有做"}))
+	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: new(int64(0)), Why: "没有做"}))
 	require.Equal(t, "notMet", status(1))
 	p.does(Entry{Settlement: &Settlement{Spent: 400_000_00, Day: p.today, Text: "已核对", PayBy: p.today}})
 	p.does(Entry{Return: &Return{Fen: 56_000_00, Day: p.today, Voucher: "T1"}})

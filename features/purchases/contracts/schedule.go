@@ -2,6 +2,7 @@ package contracts
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -139,7 +140,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 		if stated, why := total.Fen(); why == "" && stated != s.Sum {
 			t.Ask(table.Question{
 				Column:  t.Head(colFen),
-				About:   formerTotalQuestion(stated, s.Sum),
+				About:   fmt.Sprint("total\n", stated, s.Sum),
 				Choices: []table.Choice{{Value: "items", Label: "各项金额无误，以各项为准"}},
 				Text: "表中填写的合计为 " + rules.Yuan(stated) + " 元，读取的各项之和为 " + rules.Yuan(s.Sum) +
 					" 元。金额或单位有误的，请修改后重新选择文件。",

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
@@ -50,16 +49,8 @@ type Termination struct {
 	Ground Ground        `json:"ground" enum:"agreement,clause,force_majeure,refusal,delay,breach,public_interest,annulled,upheld"`
 	Day    calendar.Date `json:"day" doc:"the day on which the agreement was made or the notice arrived"`
 	Why    string        `json:"why" minLength:"1" maxLength:"1000" text:"lines" doc:"the facts, and the paper that ends the contract"`
-	Earned *int64        `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work; absent: 0, with a warning if the contract's earned is more"`
+	Earned *int64        `json:"earned,omitempty" doc:"the share of the advance that is part of the price of accepted work; absent: the contract's earned. Required if an earlier release has stored a reduced amount without its share"`
 	PayBy  calendar.Date `json:"pay_by" required:"false" doc:"the last day for payment, which the server reckons from day, whatever is sent"`
-}
-
-// earnedFen returns Earned. Released clients leave it out to mean 0.
-func (t Termination) earnedFen() int64 {
-	if t.Earned == nil {
-		return 0
-	}
-	return *t.Earned
 }
 
 // Termination returns the contract's early termination, or nil.
@@ -97,15 +88,17 @@ func (b *Book) EarnedAdvance() (fen int64, isExact bool) {
 			return !o.Advance && o.sumTaken() > 0 && o.Due.After(s.Due)
 		})
 		for _, item := range s.Items {
-			isOpenQuestion := item.Verdict == Reduced && item.isNet && item.SetOff > 0
-			isExact = isExact && !isOpenQuestion
-			if item.Verdict == Passed || (isOpenQuestion && followed && item.Taken > 0) {
+			isExact = isExact && !item.hasOpenShare()
+			if item.Verdict == Passed || (item.hasOpenShare() && followed && item.Taken > 0) {
 				fen += item.SetOff
 			}
 		}
 	}
 	return fen, isExact
 }
+
+// hasOpenShare reports whether the item was reduced to an amount that says nothing about its share of the advance.
+func (i ItemState) hasOpenShare() bool { return i.Verdict == Reduced && i.isNet && i.SetOff > 0 }
 
 // AcceptedValue returns the value of the accepted work. The final sum of a termination is this plus Termination.Earned.
 func (b *Book) AcceptedValue() int64 {
@@ -153,17 +146,19 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 			"截至该日服务已期满并验收，无可解除的部分。请核对解除文书；不属于提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
 		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
-	case t.earnedFen() < 0 || t.earnedFen() > advances:
+	case t.Earned == nil:
+		return invalidf(CodeAbove, "此前减价验收的金额不含预付款，请按合同填写预付款中属于已验收服务的价款，没有的填 0。")
+	case *t.Earned < 0 || *t.Earned > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
-	case t.earnedFen() < earned && b.statesShares():
+	case *t.Earned < earned && b.statesShares():
 		return invalidf(CodeAbove,
 			"已验收的各期已从预付款中扣回 %s 元并计入价款，抵作价款的预付款不得少于该金额。",
 			rules.Yuan(earned))
-	case t.earnedFen() > earned && isExact && accepted > 0:
+	case *t.Earned > earned && isExact && accepted > 0:
 		return invalidf(CodeAbove,
 			"验收合格的各项价款中仅含预付款 %s 元，抵作价款的金额不得超过该数额。尚有已履行但未验收的，请先逐项验收。",
 			rules.Yuan(earned))
-	case t.earnedFen() > 0 && accepted == 0:
+	case *t.Earned > earned && accepted == 0:
 		return invalidf(CodeAbove,
 			"尚未验收任何服务，预付款须全部退回。已部分履行的，请先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
@@ -171,19 +166,23 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 	return b.checkDaySinceSigning(t.Day, today)
 }
 
-// terminationDoubts warns if a termination does not state the earned share of the advance, and the book computes one.
-func (b *Book) terminationDoubts(t Termination) (found procedure.Findings) {
-	if computed, _ := b.EarnedAdvance(); t.Earned == nil && computed > 0 {
-		found.Doubt(CodeAbove, "earned", "未填写预付款中属于已验收服务的价款，按 0 元结算；按比例计算为 %s 元。"+
-			"应按该金额结算的，请冲销本笔记录，补填后重新登记", rules.Yuan(computed))
+// withEarned returns t with the computed share of the advance if it states none. The share stays absent if the book
+// can only guess it.
+func (b *Book) withEarned(t Termination) *Termination {
+	isGuess := slices.ContainsFunc(b.Stages, func(s Stage) bool {
+		return slices.ContainsFunc(s.Items, func(item ItemState) bool { return item.hasOpenShare() && item.Taken > 0 })
+	})
+	if t.Earned == nil && !isGuess {
+		earned, _ := b.EarnedAdvance()
+		t.Earned = &earned
 	}
-	return found
+	return &t
 }
 
 // terminate stops the open items, limits what is owed to the value of the accepted work, and frees the
 // rest of the budget.
 func (b *Book) terminate(seq int, t Termination) {
-	b.fixFinalSum(seq, t.Day, b.AcceptedValue()+t.earnedFen(), t.PayBy)
+	b.fixFinalSum(seq, t.Day, b.AcceptedValue()+orZero(t.Earned), t.PayBy)
 	b.setOffAdvance(seq)
 	for i, s := range b.Stages {
 		b.Stages[i].PayBy = b.nextPaymentDeadline(i+1, s.Paid)

@@ -84,7 +84,7 @@ func TestTerminationSettles(t *testing.T) {
 			case test.accepted == 200_000:
 				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 			case test.accepted > 0:
-				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: test.accepted * 100, Why: "只做了两周"}))
+				p.does(reducedTo(t, 2, test.accepted*100))
 			}
 			if test.paid > 0 {
 				p.does(paid(t, 2, test.paid*100, "P1"))
@@ -182,7 +182,7 @@ func TestTerminationFollowsAcceptedWork(t *testing.T) {
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	require.NotEmpty(t, irregularOn("2026-11-25")) // before the term
 	require.NotEmpty(t, irregularOn("2027-02-27")) // inside the part that was accepted in full
-	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Reduced, Fen: 50_000_00, Why: "只做了三周"}))
+	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Reduced, Fen: new(int64(50_000_00)), Why: "只做了三周"}))
 	require.NotEmpty(t, irregularOn("2027-02-20"))
 	require.Empty(t, irregularOn("2027-03-21")) // before the acceptances, which settle what was done
 }
@@ -233,7 +233,7 @@ func TestTerminationDuringTheLastPart(t *testing.T) {
 	}
 	require.False(t, onePart(Judged{Item: 1, Verdict: Passed}).book.Terminable())
 
-	p := onePart(Judged{Item: 1, Verdict: Reduced, Fen: 3_000_00, Why: "做了一个月就退出"})
+	p := onePart(Judged{Item: 1, Verdict: Reduced, Fen: new(int64(3_000_00)), Why: "做了一个月就退出"})
 	late := terminated(t, 0)
 	late.Termination.Day = day(t, "2027-06-16")
 	p.refused(CodeDay, late)
@@ -276,7 +276,7 @@ func TestTerminationLineLabelsTheFacts(t *testing.T) {
 func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 	t.Parallel()
 	stated, unstated := advanced(t).after(passed(t, 2)), quarterly(t, 0).after(passed(t, 2))
-	net := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1)))
+	net := advanced(t).storedAsGiven(reducedTo(t, 2, 1))
 
 	attempts{
 		"a fen below the stated share": {in: stated, entry: terminated(t, 101_999_99), says: "不得少于"},
@@ -383,29 +383,56 @@ func TestATerminationFreesWhatComesBack(t *testing.T) {
 	require.Zero(t, overpaid(t).after(returned(t, 1, "T1")).book.FreedBudget())
 }
 
-func TestAStatedZeroRepeatsATerminationThatWasStoredWithoutIt(t *testing.T) {
+func TestATerminationWithoutTheEarnedAdvanceMayBeRepeated(t *testing.T) {
 	t.Parallel()
-	stored, retried := termination(t), termination(t)
+	request := termination(t)
+	request.Key = "first"
+	request.Termination.Day = day(t, "2027-06-10")
+	p := advanced(t).after(passed(t, 2), request)
+	require.Same(t, p.book, p.after(request).book)
 
-	retried.Termination.Earned = new(int64(0))
-	require.True(t, stored.hasSameContent(retried))
-
-	retried.Termination.Earned = new(int64(1))
-	require.False(t, stored.hasSameContent(retried))
+	request.Termination.Earned = new(int64(0))
+	p.refused(CodeMoved, request)
 }
 
-func TestATerminationWithoutTheEarnedAdvanceRaisesADoubt(t *testing.T) {
+func TestAnOmittedEarnedAdvanceIsComputed(t *testing.T) {
 	t.Parallel()
-	p := quarterly(t, 100_000_00)
+	cutBelowItsShare := cutBy(t, Cut{Milestone: 2, Item: 1, Fen: 200_000_00})
+	for name, test := range map[string]struct {
+		in     *play
+		earned int64
+	}{
+		"nothing is accepted":          {advanced(t), 0},
+		"the terms state the share":    {advanced(t).after(passed(t, 2)), 102_000_00},
+		"the share is in proportion":   {quarterly(t, 100_000_00).after(passed(t, 2)), 25_000_00},
+		"the share is the whole price": {advanced(t).after(cutBelowItsShare, passed(t, 2)), 55_000_00},
+		"a stored 0 has one meaning":   {advanced(t).storedAsGiven(reducedTo(t, 2, 0)), 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			stored := test.in.after(terminatedOn(t, "2027-06-10")).last()
+			require.Equal(t, &test.earned, stored.Termination.Earned)
+			require.Empty(t, stored.Warnings)
+		})
+	}
+}
+
+func TestAnEarnedAdvanceThatTheBookCanOnlyGuessIsRequired(t *testing.T) {
+	t.Parallel()
+	net := advanced(t).storedAsGiven(reducedTo(t, 2, 1000_00))
 	attempts{
-		"a quarter is accepted": {p.after(passed(t, 2)), terminatedOn(t, "2027-06-10"), doubt + "按 0 元结算"},
-		"nothing is accepted":   {p, terminatedOn(t, "2027-06-10"), ""},
+		"omitted": {net, terminatedOn(t, "2027-06-10"), "请按合同填写"},
+		"stated":  {net, terminated(t, 0), ""},
 	}.check(t)
+}
+
+func TestATerminationThatWasStoredWithoutTheEarnedAdvanceKeepsItsSum(t *testing.T) {
+	t.Parallel()
+	p := quarterly(t, 100_000_00).after(passed(t, 2)).storedAsGiven(terminatedOn(t, "2027-06-10"))
+	require.Contains(t, p.book.ForCase().Termination, "结算 200,000.00 元")
 }
 
 func TestTheEarnedAdvanceOfAcceptancesThatWereStoredWithoutIt(t *testing.T) {
 	t.Parallel()
-	net := func(milestone int, fen int64) Entry { return netOfAdvance(reducedTo(t, milestone, fen)) }
 	supplemented := advanced(t).after(supplementOf(t, 1000_00))
 	prepaid := prepaidSupplement(t)
 	prepaid.Supplement.Milestone.Items[0].Fen = 1000_00
@@ -415,10 +442,13 @@ func TestTheEarnedAdvanceOfAcceptancesThatWereStoredWithoutIt(t *testing.T) {
 		earned  int64
 		isExact bool
 	}{
-		"a passed half earns its share":    {advanced(t).storedAsGiven(netOfAdvance(passed(t, 2))), 102_000_00, true},
-		"a supplement has no share":        {supplemented.storedAsGiven(net(4, 500_00)), 0, true},
-		"a half at nothing earns nothing":  {advanced(t).storedAsGiven(net(2, 0), passed(t, 3)), 102_000_00, false},
-		"a later advance is no later work": {advanced(t).after(prepaid).storedAsGiven(net(2, 1000_00)), 0, false},
+		"a passed half earns its share": {advanced(t).storedAsGiven(passed(t, 2)), 102_000_00, true},
+		"a supplement has no share":     {supplemented.storedAsGiven(reducedTo(t, 4, 500_00)), 0, true},
+		"a half at nothing earns nothing": {
+			in:     advanced(t).storedAsGiven(reducedTo(t, 2, 0), passed(t, 3)),
+			earned: 102_000_00,
+		},
+		"a later advance is no later work": {in: advanced(t).after(prepaid).storedAsGiven(reducedTo(t, 2, 1000_00))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			earned, isExact := test.in.book.EarnedAdvance()

@@ -106,7 +106,7 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 func (w Work) describeFeedback() string {
 	text := ""
 	if w.Asked > 0 {
-		text = fmt.Sprintf("\n听取 %d 人的意见，%d 人满意。", w.Asked, w.Satisfied)
+		text = fmt.Sprintf("\n听取 %d 人的意见，%d 人满意。", w.Asked, orZero(w.Satisfied))
 	}
 	if w.Opinion != "" {
 		text += "\n服务对象意见：" + w.Opinion
@@ -128,7 +128,7 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 	for i, j := range a.Items {
 		items[i] = s.Items[j.Item-1].Name + j.Verdict.Title()
 		if j.Verdict == Reduced {
-			items[i] += "为 " + rules.Yuan(j.Fen) + " 元"
+			items[i] += "为 " + rules.Yuan(j.Amount()) + " 元"
 		}
 		if j.Why != "" {
 			items[i] += "（" + j.Why + "）"

@@ -19,7 +19,8 @@ func TestEachEntryHasItsTitleAndLine(t *testing.T) {
 	midterm := firstHalf(t)
 	pursued := writtenOff(t, 1)
 
-	heard.Work.Asked, heard.Work.Opinion = 1, "太晚"
+	heard.Work.Asked, heard.Work.Satisfied = 1, new(int64(0))
+	heard.Work.Opinion = "太晚"
 	said.Said, said.Acceptance.Group = []string{"准时"}, []string{"甲", "乙"}
 	midterm.FromCase, pursued.WriteOff.Pursuer = true, "司法所"
 	for _, c := range []struct {

@@ -84,7 +84,7 @@ func (b *Book) overrulingDoubts(e Entry) (found procedure.Findings) {
 func (a Acceptance) grantsMoreThan(other Acceptance) bool {
 	isRaised := func(was Judged) bool {
 		is, _ := slicex.Find(a.Items, func(j Judged) bool { return j.Item == was.Item })
-		return was.Verdict != Passed && (is.Verdict == Passed || is.Fen > was.Fen)
+		return was.Verdict != Passed && (is.Verdict == Passed || is.Amount() > was.Amount())
 	}
 	return a.Milestone == other.Milestone && slices.ContainsFunc(other.Items, isRaised)
 }

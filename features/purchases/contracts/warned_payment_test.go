@@ -61,7 +61,9 @@ func TestAnAccountIsMissedOnlyAfterAPaymentHasNamedOne(t *testing.T) {
 
 func TestOverrulingAColleaguesAcceptanceRaisesADoubt(t *testing.T) {
 	t.Parallel()
-	reduced := func(fen int64) Judged { return Judged{Item: 1, Verdict: Reduced, Fen: fen, Why: "只做了一部分"} }
+	reduced := func(fen int64) Judged {
+		return Judged{Item: 1, Verdict: Reduced, Fen: new(fen), Why: "只做了一部分"}
+	}
 	for name, c := range map[string]struct {
 		reverser string
 		verdict  Judged

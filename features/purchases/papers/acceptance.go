@@ -140,7 +140,7 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 	for _, j := range a.Items {
 		item := stage.Items[j.Item-1]
 		price := e.StatedPrice(item)
-		fen := map[contracts.Verdict]int64{contracts.Passed: price, contracts.Reduced: j.Fen}[j.Verdict]
+		fen := map[contracts.Verdict]int64{contracts.Passed: price, contracts.Reduced: j.Amount()}[j.Verdict]
 		d.Items = append(d.Items, Item{
 			Name:     item.Name,
 			Standard: item.Standard,

@@ -212,7 +212,7 @@ func sampleContractBooks() []book {
 		Opinion:   "饭菜可口，探访偶有遗漏。",
 		Items: []contracts.Judged{
 			{Item: 1, Verdict: contracts.Passed},
-			{Item: 2, Verdict: contracts.Reduced, Fen: 120_000_00, Why: "探访次数缺少五分之一"},
+			{Item: 2, Verdict: contracts.Reduced, Fen: new(int64(120_000_00)), Why: "探访次数缺少五分之一"},
 		},
 	}
 

@@ -22,7 +22,7 @@ const OptionalAnswers procedure.Difference = "optional answers"
 // Versions lists the earlier versions of a call and of its projects. They share one list, because a project has the
 // version of its call.
 var Versions = procedure.Versions{
-	{purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances, UnquotedOpinions}, // version 1
+	{purchasing.LedgerByHand, purchasing.NoCashier, UnquotedOpinions},      // version 1
 	{purchasing.EarlyEntriesByHand},                                        // version 2
 	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines}, // version 3
 	{ResultApart, OptionalAnswers},                                         // version 4

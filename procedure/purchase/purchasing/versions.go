@@ -10,9 +10,6 @@ const (
 	LedgerByHand procedure.Difference = "ledger by hand"
 	// NoCashier: the street's cashier is neither asked to pay nor told of an advance.
 	NoCashier procedure.Difference = "no cashier"
-	// NetAcceptances: unless its request says otherwise, a reduced amount above zero is what is owed
-	// beside the advance.
-	NetAcceptances procedure.Difference = "net acceptances"
 	// EarlyEntriesByHand: an entry of the ledger ends only a task that its author holds. If the task opens later, its
 	// holder answers it.
 	EarlyEntriesByHand procedure.Difference = "early entries by hand"

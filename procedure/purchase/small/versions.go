@@ -19,7 +19,7 @@ const TierOfYear procedure.Difference = "tier of the year"
 const DatedFromTasks procedure.Difference = "dated from tasks"
 
 var versions = procedure.Versions{
-	{TierOfYear, purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances}, // version 1
+	{TierOfYear, purchasing.LedgerByHand, purchasing.NoCashier},                            // version 1
 	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, DatedFromTasks}, // version 2
 }
 

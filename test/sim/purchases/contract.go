@@ -368,7 +368,6 @@ func (l *ledger) accept(due calendar.Date) {
 				"milestone": i + 1,
 				"day":       day.String(),
 				"items":     verdicts,
-				"gross":     true,
 				"asked":     asked,
 				"satisfied": asked - 2,
 				"opinion":   "总体满意",

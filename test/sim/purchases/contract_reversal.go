@@ -140,7 +140,6 @@ func (l *ledger) reaccept() {
 		"items":     l.lastVerdicts,
 		"asked":     l.heard,
 		"satisfied": l.heard - 2,
-		"gross":     true,
 		"opinion":   "总体满意",
 		"why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due),
 		"group":     []string{"示例-甲", "示例-乙"},

@@ -1,7 +1,6 @@
 package payments
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -266,50 +265,43 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 }
 
 func TestSmallPurchase_EndsWithItsWriteOff(t *testing.T) {
-	for _, endsTask := range []bool{true, false} {
-		t.Run(fmt.Sprint("ends_task=", endsTask), func(t *testing.T) {
-			purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-				from := s.W.Today().AddDays(20)
-				c := s.File(40_000, sim.Object{
-					"version": 2,
-					"quotes":  purchases.OtherQuotes(41_000, 42_000),
-					"from":    from.String(),
-					"until":   from.String(),
-				})
-				s.Answer(c, "approval", "agree", nil).Must()
-				s.Answer(c, "meeting", "agree", nil).Must()
-				s.Task(c, "signing")
-				s.Answer(c, "signing", "submit", sim.Object{
-					"signed_on":   s.W.Today().String(),
-					"contract_no": "HT-8",
-					"advance":     10_000_00,
-				}).Must()
-				review := func(seq any) {
-					entry := sim.Object{"review": sim.Object{"seq": seq, "approved": true}, "ends_task": endsTask}
-					s.W.Actor(s.Street, procedure.StreetHead).Post("/contracts/"+s.ContractOf(c).ID+"/entries", entry).
-						Must()
-					s.W.Observe()
-				}
-				review(1)
-				s.Enter(s.Clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
-				s.W.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
-				s.Enter(s.Clerk(), c, "acceptance", purchases.AcceptanceOf(2, sim.Object{
-					"verdict": "reduced",
-					"fen":     4_000_00,
-					"why":     "只做了一成",
-				})).Must()
-				require.Equal(t, "收回款项", s.Task(c, "performance").Title)
-
-				s.Enter(s.Clerk(), c, "write_off", sim.Object{"fen": s.ContractOf(c).Back, "why": "两次催收，对方已经注销"}).Must()
-				review(s.ContractOf(c).Lines[0].Seq)
-				if !endsTask {
-					s.Answer(c, "performance", "paid", nil).Must()
-				}
-				require.Equal(t, procedure.Completed, c.Case.State)
-				require.Contains(t, c.Case.Result, "核销")
-			})
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		from := s.W.Today().AddDays(20)
+		c := s.File(40_000, sim.Object{
+			"version": 2,
+			"quotes":  purchases.OtherQuotes(41_000, 42_000),
+			"from":    from.String(),
+			"until":   from.String(),
 		})
-	}
+		s.Answer(c, "approval", "agree", nil).Must()
+		s.Answer(c, "meeting", "agree", nil).Must()
+		s.Task(c, "signing")
+		s.Answer(c, "signing", "submit", sim.Object{
+			"signed_on":   s.W.Today().String(),
+			"contract_no": "HT-8",
+			"advance":     10_000_00,
+		}).Must()
+		review := func(seq any) {
+			entry := sim.Object{"review": sim.Object{"seq": seq, "approved": true}}
+			s.W.Actor(s.Street, procedure.StreetHead).Post("/contracts/"+s.ContractOf(c).ID+"/entries", entry).
+				Must()
+			s.W.Observe()
+		}
+		review(1)
+		s.Enter(s.Clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
+		s.W.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
+		s.Enter(s.Clerk(), c, "acceptance", purchases.AcceptanceOf(2, sim.Object{
+			"verdict": "reduced",
+			"fen":     4_000_00,
+			"why":     "只做了一成",
+		})).Must()
+		require.Equal(t, "收回款项", s.Task(c, "performance").Title)
+
+		s.Enter(s.Clerk(), c, "write_off", sim.Object{"fen": s.ContractOf(c).Back, "why": "两次催收，对方已经注销"}).Must()
+		review(s.ContractOf(c).Lines[0].Seq)
+		require.Equal(t, procedure.Completed, c.Case.State)
+		require.Contains(t, c.Case.Result, "核销")
+	})
 }
 
 // signGrant returns a project of 50,000 yuan whose first instalment of 25,000 is paid and whose midterm review is open,
@@ -454,17 +446,10 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 				require.Equal(t, back.Dues[0].Day, script.Task(c, "refund").Day)
 
 				script.Enter(script.Clerk(), c, "write_off", sim.Object{"fen": back.Back, "why": "两次催收，对方已经注销"}).Must()
-				review := sim.Object{
-					"review":    sim.Object{"seq": script.ContractOf(c).Lines[0].Seq, "approved": true},
-					"ends_task": once,
-				}
-				script.W.Actor(script.Street, procedure.StreetHead).Post("/contracts/"+back.ID+"/entries", review).
-					Must()
-				script.W.Observe()
-				require.Equal(t, once, c.At("closing"))
-				if !once {
-					script.Answer(c, "refund", "written_off", nil).Must()
-				}
+				review := sim.Object{"seq": script.ContractOf(c).Lines[0].Seq, "approved": true}
+				script.Enter(script.W.Actor(script.Street, procedure.StreetHead), c, "review", review).Must()
+				require.True(t, c.At("closing"))
+
 				script.Answer(c, "closing", "publish", nil).Must()
 				require.Contains(t, c.Case.Result, "已核销或转追偿")
 				require.Contains(t, c.Case.Result, "支出 30,000.00 元")

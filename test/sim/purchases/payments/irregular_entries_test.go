@@ -84,7 +84,7 @@ func TestAProjectThatIsBeingSettledHasNoAcceptanceDue(t *testing.T) {
 func payAfterwards(s purchases.ScriptedSmall) *sim.Case {
 	c, day := missPayment(s)
 	payment := sim.Object{"milestone": 1, "fen": 40_000_00, "day": day.String(), "voucher": "P-1"}
-	s.Clerk().Post("/contracts/"+s.ContractOf(c).ID+"/entries", sim.Object{"payment": payment, "at_once": true}).Must()
+	s.Clerk().Post("/contracts/"+s.ContractOf(c).ID+"/entries", sim.Object{"payment": payment}).Must()
 	s.W.Observe()
 	return c
 }

@@ -173,7 +173,7 @@ func TestLateness_TheHeadConfirmsACorrectedSecondAcceptance(t *testing.T) {
 	})
 }
 
-func TestLateness_ALateAcceptanceOfASmallContractStays(t *testing.T) {
+func TestLateness_AnAcceptanceOfASmallContractIsLateByItsOwnDay(t *testing.T) {
 	for name, isDatedBack := range map[string]bool{"with its true day": false, "dated back": true} {
 		t.Run(name, func(t *testing.T) {
 			purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
@@ -191,11 +191,8 @@ func TestLateness_ALateAcceptanceOfASmallContractStays(t *testing.T) {
 					"voucher":   "P-1",
 					"invoice":   "F-1",
 				}).Must()
-				require.NotEmpty(t, s.ContractOf(c).Missed)
 				require.Equal(t, isDatedBack, s.W.Auditor.Get("/cases?altered=warned_payment").Mentions("所填验收日期"))
 
-				head := s.W.Actor(s.Street, procedure.StreetHead)
-				require.Equal(t, isDatedBack, s.Enter(head, c, "review", sim.Object{"seq": 2, "approved": true}).OK())
 				require.Equal(t, isDatedBack, len(s.ContractOf(c).Missed) == 0)
 			})
 		})

@@ -129,19 +129,17 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
           milestone: target.place,
           day: v.day,
           items,
-          gross: true,
           ...acceptanceCountsOf(v),
           opinion: v.text ?? "",
           ...(v.early ? { why_early: v.early } : {}),
           ...(v.group ? { group: splitAllWords(v.group) } : {}),
         },
-        at_once: true,
       };
     }
     case "payment":
-      return { payment: paymentOf(target.place, v), at_once: true };
+      return { payment: paymentOf(target.place, v) };
     case "already_paid":
-      return { already_paid: paymentOf(target.place, v), at_once: true };
+      return { already_paid: paymentOf(target.place, v) };
     case "reduction": {
       const cuts = Object.entries(v.cuts ?? {}).flatMap(([key, fen]) => {
         const [milestone = 0, item = 0] = key.split(".").map(Number);
@@ -156,7 +154,7 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
     case "undo":
       return { undo: { seq: target.seq, why: v.text } };
     case "review":
-      return { review: { seq: target.seq, approved: v.approved, ...(v.text ? { why: v.text } : {}) }, ends_task: true };
+      return { review: { seq: target.seq, approved: v.approved, ...(v.text ? { why: v.text } : {}) } };
     case "void":
       return { void: { why: v.text } };
     case "refund":
@@ -168,7 +166,8 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
     case "return":
       return { return: { fen: v.fen, day: v.day, voucher: v.voucher } };
     case "termination":
-      return { termination: { ground: v.ground, day: v.day, why: v.text, earned: v.earned ?? c.earned } };
+      // A blank stands for the figure that the page has shown.
+      return { termination: { ground: v.ground, day: v.day, why: v.text, earned: v.earned ?? c.earned ?? 0 } };
     case "fund":
       return { fund: { year: v.year, fen: v.fen, basis: v.basis } };
     case "supplement":

@@ -39,7 +39,6 @@ it("judges only the items that are open, by their places", () => {
     ],
   };
   const { acceptance } = entryOf({ kind: "acceptance", place: 1 }, c, values as Values);
-  expect(acceptance?.gross).toBe(true);
   expect(acceptance?.items).toEqual([
     { item: 2, verdict: "passed" },
     { item: 3, verdict: "reduced", fen: 5, why: "少做" },

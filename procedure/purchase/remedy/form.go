@@ -20,11 +20,6 @@ type Form struct {
 	Posted    calendar.Date          `json:"posted,omitzero"` // the day on which a letter was handed to the post
 	About     purchasing.LetterAbout `json:"about,omitempty"`
 	Points    string                 `json:"points"`
-	// Holds has no effect, since every timely challenge suspends the purchase. Released clients send it.
-	Holds bool `json:"holds,omitempty"`
-	// AnyLetter has a letter registered although it cannot be admitted. The console sends it as the schema's default.
-	// Released clients do not, and rely on the refusal of such a letter.
-	AnyLetter bool `json:"any_letter,omitempty"`
 }
 
 // Facts holds what the workflow decides on.
@@ -70,9 +65,6 @@ func (f Form) postingHint() string {
 	}
 	return "。期满前交邮的，请填写「交邮日期」"
 }
-
-// Parse decodes a form strictly.
-func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 
 // maxLetterAge is the age in months beyond which a letter cannot be registered. All relevant periods are shorter.
 const maxLetterAge = 12

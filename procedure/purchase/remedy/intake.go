@@ -34,7 +34,7 @@ func ComplaintIntake(r purchasing.Reads) procedure.Intake { return intake{r, Com
 
 func (i intake) asIntake() procedure.Intake {
 	return procedure.Intake{
-		Check:          procedure.CheckParsed(Parse, i.Check),
+		Check:          i.checkEncoded,
 		File:           procedure.FileParsed(Parse, i.File),
 		RefusedAnswers: i.RefusedAnswers,
 		NameSubject:    i.NameSubject,
@@ -47,6 +47,17 @@ func (i intake) asIntake() procedure.Intake {
 	}
 }
 
+// checkEncoded is Check for an encoded form. Only a stored one may have fields that the schema lacks.
+func (i intake) checkEncoded(
+	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
+) (procedure.Check, error) {
+	parse := procedure.Decode[Form]
+	if who.Case != "" || procedure.IsPast(ctx) {
+		parse = Parse
+	}
+	return procedure.CheckParsed(parse, i.Check)(ctx, raw, who, now)
+}
+
 // Check validates a letter against its purchase, and lists the deadlines from its receipt. It may suggest a
 // missing purchase number.
 func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now time.Time) (procedure.Check, error) {
@@ -54,10 +65,6 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	ch.checkLetterFields()
 	if err := i.checkAgainstPurchase(ctx, &ch, who); err != nil {
 		return procedure.Check{}, err
-	}
-
-	if !form.AnyLetter {
-		refuseInadmissible(ch.Findings)
 	}
 
 	check := procedure.Check{Findings: ch.Findings}
@@ -91,16 +98,6 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 
 	check.Plan = t.Plan
 	return check, t.Err
-}
-
-// refuseInadmissible turns the warnings that a letter cannot be admitted into refusals: see Form.AnyLetter.
-func refuseInadmissible(findings procedure.Findings) {
-	others := []string{"remedy.unchallenged", "remedy.unanswered", "remedy.ended"}
-	for i, f := range findings {
-		if purchasing.IsInadmissible(f) || slices.Contains(others, f.Code) {
-			findings[i].Level = procedure.Block
-		}
-	}
 }
 
 // proposeOnlyPurchase returns a suggested value for the field purchase if the filer's office handles exactly

@@ -250,7 +250,7 @@ var names = []exception{
 	{kinds: "purchase", what: "asked", why: "free text: firms that were surveyed, and need not be registered"},
 	{
 		kinds: "purchase",
-		what:  "on_paper bidders.name final_paper.name offers.name sheets.bidder",
+		what:  "on_paper bidders.name final_paper.name offers.name withdrawn sheets.bidder",
 		why:   "a bidder, by name or credit code; a sealed offer where there is one",
 	},
 	{

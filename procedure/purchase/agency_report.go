@@ -91,7 +91,7 @@ func (ch *checker) deriveAgencyReport() map[string]any {
 
 	f := &ch.form
 	f.Sheets, f.Signs = nil, nil
-	f.Ranking = ""
+	f.Withdrawn, f.Ranking = nil, ""
 	f.Meeting.Day = cmp.Or(f.Meeting.Day, f.Open)
 	ch.completeReportedBidders()
 	if f.LeftOver = ch.isLeftOver(); f.LeftOver {

@@ -1,8 +1,10 @@
 package purchase
 
 import (
+	"encoding/json"
 	"fmt"
 
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
@@ -50,6 +52,26 @@ func (f Form) proposeAnnouncedPayment(proposed map[string]any, price int64) {
 	}
 }
 
+// requireAnnouncedAmounts blocks the encoded form of a contract that omits an advance or a bond which the documents
+// have announced. A contract that has none says 0.
+func requireAnnouncedAmounts(raw []byte) (found procedure.Findings) {
+	var contract struct {
+		AnnouncedPayment
+		Advance *int64 `json:"advance"`
+		Bond    *int64 `json:"performance_bond"`
+	}
+	_ = json.Unmarshal(raw, &contract) // Parse has accepted it
+
+	const missing = "采购文件规定的%s为%s，请按合同填写金额；合同未约定的填 0"
+	if contract.AdvanceRate > 0 && contract.Advance == nil {
+		found.Block("form.required", "advance", missing, "预付款", rateText(contract.AdvanceRate))
+	}
+	if contract.BondRate > 0 && contract.Bond == nil {
+		found.Block("form.required", "performance_bond", missing, "履约保证金", rateText(contract.BondRate))
+	}
+	return found
+}
+
 // checkPaymentAsAnnounced records a doubt if the contract's instalments, advance or bond differ from the announced
 // ones by more than a rounding to yuan. It does not block, because an attached file may have announced the
 // difference, or the supplier may have waived the advance.
@@ -63,13 +85,10 @@ func (ch *checker) checkPaymentAsAnnounced(price int64) {
 			ch.Doubt("purchase."+field, field,
 				"采购文件规定的%s为%s，即 %s 元，合同中为 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rateText(rate), rules.Yuan(announced), rules.Yuan(fen), lawBuy)
-		case !f.Has(UnannouncedPayments):
+		default:
 			ch.Doubt("purchase."+field, field,
 				"采购文件未规定%s，但合同约定为 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rules.Yuan(fen), lawBuy)
-		case field == "performance_bond":
-			ch.Warn("purchase."+field, field, "收取履约保证金须事先在采购文件或更正公告中载明，请核对（%s第四十八条）",
-				lawDetail)
 		}
 	}
 

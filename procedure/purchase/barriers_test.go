@@ -33,14 +33,15 @@ func TestABarrierThatIsPublishedWithoutAReviewStaysOnTheRecord(t *testing.T) {
 	t.Parallel()
 	f, c := homeCare(t), contextOf(t, "2026-09-24")
 	f.Criteria = []purchasing.Criterion{{Name: "注册资本500万元以上", Most: 80}}
-	require.True(t, hasDoubt(Check(f, Invitation.Name, c), "purchase.barrier"))
-	f.Version, c.Stored.Version = 2, 2
 	require.False(t, hasDoubt(Check(f, Invitation.Name, c), "purchase.barrier"), "it is reviewed first")
+	f.Version, c.Stored.Version = 1, 1
+	require.True(t, hasDoubt(Check(f, Invitation.Name, c), "purchase.barrier"))
 }
 
 func TestScoringRulesThatComeAfterTheReviewAreChecked(t *testing.T) {
 	t.Parallel()
 	f, c := homeCare(t), contextOf(t, "2026-09-24")
+	f.Version = 1
 	c.Stored = f
 	f.Criteria = []purchasing.Criterion{{Name: "注册资本500万元以上", Most: 80}}
 	for _, stage := range []procedure.Stage{Invitation, Change, Evaluation, Again} {
@@ -55,20 +56,20 @@ func TestScoringRulesThatComeAfterTheReviewAreChecked(t *testing.T) {
 func TestFactsTellScoringRulesApartOnlyWhereNoReviewHoldsThem(t *testing.T) {
 	t.Parallel()
 	f := homeCare(t)
+	f.Version = 1
 	published, other := f, f
 	published.ConsortiumDeduction = 4
 	other.Criteria = []purchasing.Criterion{{Name: "与街道合作的经历", Most: 80}}
 	require.NotEmpty(t, f.lateScoringDigest())
 	require.Equal(t, f.lateScoringDigest(), published.lateScoringDigest())
 	require.NotEqual(t, f.lateScoringDigest(), other.lateScoringDigest())
-	other.Version = 2
+	other.Version = versions.Latest()
 	require.Empty(t, other.lateScoringDigest())
 }
 
 func TestAContractIsHeldAgainstTheAnnouncedPayment(t *testing.T) {
 	t.Parallel()
 	f, c := homeCare(t), contextOf(t, "2026-11-20")
-	f.Version = 2
 	f.AdvanceRate = 10
 	f.Advance = 91_200_00
 	doubts := func(code string) bool { return hasDoubt(Check(f, Signature.Name, c), code) }

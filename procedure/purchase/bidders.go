@@ -201,13 +201,15 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 	if bidder.Price != 0 {
 		ch.blockOnRuleError("bidders", rules.CheckMoney(bidder.Name+"的报价", bidder.Price))
 	}
+
+	name := ch.nameIncompleteRow(i, bidder.Name)
 	if form.Channel == rules.Tender && bidder.Passed && bidder.Price == 0 && !ch.hasOnlineOffer(bidder) {
-		ch.demand("purchase.price_unrecorded", "bidders",
-			"请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", bidder.Name, lawTender)
+		ch.Block("purchase.price_unrecorded", "bidders",
+			"请登记开标时宣布的%s的报价，否则评审时无法核对（%s第四十一条、第四十二条）", name, lawTender)
 	}
 	if !bidder.Passed && strings.TrimSpace(bidder.Why) == "" && !isUnexamined {
-		ch.demand("purchase.why_unqualified", "bidders",
-			"%s合格的，请勾选「通过资格审查」；不合格的，请写明原因。原因须载入评审报告，并告知该供应商", bidder.Name)
+		ch.Block("purchase.why_unqualified", "bidders",
+			"%s合格的，请勾选「通过资格审查」；不合格的，请写明原因。原因须载入评审报告，并告知该供应商", name)
 	}
 
 	isKept := slices.ContainsFunc(ch.Stored.Bidders, func(old Bidder) bool { return reflect.DeepEqual(old, bidder) })
@@ -274,7 +276,7 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 			Count.Title,
 		)
 	case isUnexamined:
-		ch.demand(rules.CodeSuppliers, "bidders",
+		ch.Block(rules.CodeSuppliers, "bidders",
 			"请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。无合格供应商的，登记后重新采购")
 	case err != nil:
 		ch.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))

@@ -41,15 +41,13 @@ func (ch *checker) checkEvaluation() {
 		return
 	}
 
+	if len(form.Offers) == 0 && len(form.Judges) == 0 && form.isCompetitive() {
+		return // the report is not begun, and is blocked for its committee
+	}
+
+	ch.checkReportIsComplete()
 	if len(form.Offers) == 0 {
-		// otherwise the report is not begun, and is blocked for its committee
-		if len(form.Judges) > 0 || !form.isCompetitive() {
-			ch.Warn("purchase.nobody", "offers", "无有效响应，登记后将废标")
-		}
-		if form.Channel == rules.Tender {
-			ch.demand("purchase.offer_left_out", "offers",
-				"请列出通过资格审查的全部供应商；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
-		}
+		ch.Warn("purchase.nobody", "offers", "无有效响应，登记后将废标")
 		return
 	}
 
@@ -66,7 +64,7 @@ func (ch *checker) checkEvaluation() {
 			ch.Warn(rules.CodeSuppliers, "offers", "有效响应不足，送交后本次采购废标。%s", errorMessage(err))
 			return
 		}
-		ch.Warn(rules.CodeSuppliers, "offers", "有效报价仅 %d 家，比选不充分；需要重新询价的，请移除全部报价",
+		ch.Warn(rules.CodeSuppliers, "offers", "有效报价仅 %d 家，比选不充分；需要重新询价的，请为全部报价勾选「响应无效」",
 			form.countValid())
 	}
 
@@ -230,12 +228,10 @@ func (ch *checker) requirePrices() bool {
 	return false
 }
 
-// checkOffers checks each offer's bidder, price and claimed firm size, and warns of omitted bidders. It reports whether
-// it blocked nothing.
+// checkOffers checks each offer's bidder, price and claimed firm size. It reports whether it blocked nothing.
 func (ch *checker) checkOffers() bool {
 	f, before := ch.form, len(ch.Findings)
 	bidders := f.bidderFirms()
-	listed := make([]bool, len(bidders))
 	for _, o := range f.Offers {
 		ref := identity.Firm{Name: o.Name, Code: o.Code}
 		ch.checkCreditCode("offers", ref)
@@ -247,15 +243,8 @@ func (ch *checker) checkOffers() bool {
 			ch.Block("purchase.unqualified", "offers",
 				"%s未通过资格审查，不得作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
 		default:
-			listed[at] = true
 			ch.checkOffer(o, f.Bidders[at])
 			ch.checkSizeClaim(o, f.Bidders[at])
-		}
-	}
-
-	for i, b := range f.Bidders {
-		if b.Passed && !listed[i] {
-			ch.warnOfOmittedBidder(b)
 		}
 	}
 
@@ -264,37 +253,7 @@ func (ch *checker) checkOffers() bool {
 	})
 }
 
-// warnOfOmittedBidder warns of a qualified bidder that the report omits. A supplier may leave a negotiation, but a
-// tender bid or the lowest quote should be ranked or struck out with a reason, unless it exceeds the ceiling or the
-// round fails anyway.
-func (ch *checker) warnOfOmittedBidder(b Bidder) {
-	const code = "purchase.offer_left_out"
-	f, name := ch.form, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})
-	price, basis := ch.withOnlineOffer(b).Price, lawTender+"第五十八条"
-	if f.Channel == rules.BelowLimit {
-		basis = "系统默认"
-	}
-
-	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
-	switch {
-	case !priceIsFinal(f.Channel):
-		ch.Warn(code, "offers",
-			"%s已通过资格审查但未列出，按未提交最后报价、自行退出处理。已提交但被认定无效的，请列出，勾选「响应无效」并写明理由",
-			name)
-	case f.Channel == rules.Tender && !f.Has(OptionalDetails):
-		ch.Block(code, "offers", "%s已通过资格审查，请列出其报价；投标无效的，勾选「响应无效」并写明理由（%s）",
-			name, basis)
-	case price > f.Limit(), f.hasFailed(ch.rule, ch.Pack), f.Channel == rules.BelowLimit && !lowest:
-		ch.Warn(code, "offers", "%s已通过资格审查但未列出，按响应无效处理，请在评审报告中写明理由", name)
-	default:
-		ch.demand(code, "offers", "%s已通过资格审查，请列出其报价；响应无效的，勾选「响应无效」并写明理由", name)
-		ch.Doubt(code, "offers",
-			"部分通过资格审查的供应商未列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
-	}
-}
-
-// checkOffer checks an offer's price against the limit and the price that bidder b submitted, and that a void
-// offer has a reason.
+// checkOffer checks an offer's price against the limit and the price that bidder b submitted.
 func (ch *checker) checkOffer(o Offer, b Bidder) {
 	f := ch.form
 	name := ch.form.offerLabel(o)
@@ -306,10 +265,6 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 	}
 
 	switch {
-	case o.Void && strings.TrimSpace(o.Proof) == "":
-		ch.demand(rules.CodeLowReview, "offers", "请写明%s响应无效的理由；认为报价过低的，请先听取说明，并写明审查意见",
-			name)
-		ch.Doubt(rules.CodeLowReview, "offers", "部分响应被认定无效，但未写明理由")
 	case !o.Void && o.Price > f.Limit() && ch.stage == AgencyReport.Name:
 		ch.Block(rules.CodeOffer, "offers",
 			"%s的%s（%s第六十三条）。请对照报告核对报价、限价和评审结论；代理机构仍按有效响应评审的，请书面报告财政部门",
@@ -380,7 +335,8 @@ func (ch *checker) offerProposals() []map[string]any {
 	return offers
 }
 
-// evaluationProposals proposes the meeting day, the committee of another lot, the offers and the ranking.
+// evaluationProposals proposes the meeting day, the committee of another lot, the offers, who has withdrawn, and
+// the ranking.
 func (ch *checker) evaluationProposals() map[string]any {
 	f, proposed := completeReport(ch.form, ch.Context)
 	proposed["meeting.day"] = ch.usualMeetingDay()
@@ -395,6 +351,9 @@ func (ch *checker) evaluationProposals() map[string]any {
 	areFinalsOpened := len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed
 	if len(f.Offers) == 0 || areFinalsOpened {
 		proposed["offers"] = ch.offerProposals()
+	}
+	if len(f.Offers) > 0 && !priceIsFinal(f.Channel) { // the page takes out the offer of a supplier who withdraws
+		proposed["withdrawn"] = ch.labelOmittedBidders()
 	}
 	return proposed
 }

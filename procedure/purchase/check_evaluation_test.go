@@ -115,7 +115,7 @@ func TestTooFewValidOffers(t *testing.T) {
 		rules.BelowLimit:  1,
 	} {
 		r := reported(t, channel)
-		r.Offers = r.Offers[:least]
+		r.Bidders, r.Offers = r.Bidders[:least], r.Offers[:least]
 		r.passes(Reported)
 		require.Equal(t, least, r.candidates(), channel)
 		r.Offers[0].Void, r.Offers[0].Proof = true, "没有盖章"
@@ -129,7 +129,6 @@ func TestTooFewValidOffers(t *testing.T) {
 	r := reported(t, rules.Talks)
 	r.Reserve, r.Offers = KeptWhole, r.Offers[:2]
 	require.Zero(t, r.candidates(), "a reserved purchase needs three")
-	r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "丙")
 }
 
 func TestABlankReportOnlyLacksItsCommittee(t *testing.T) {
@@ -141,28 +140,6 @@ func TestABlankReportOnlyLacksItsCommittee(t *testing.T) {
 	findings := Check(r.Form, Reported, r.c).Findings
 	require.Len(t, findings, 1)
 	require.Equal(t, rules.CodeCommittee, findings[0].Code)
-}
-
-func TestQualifiedOfferLeftOut(t *testing.T) {
-	t.Parallel()
-	for _, channel := range []rules.Channel{rules.Tender, rules.BelowLimit, rules.Talks} {
-		r := reported(t, channel)
-		r.Bidders[2].Code, r.Bidders[3] = codeB, Bidder{Name: "丙", Code: codeA, Price: 490_000_00, Passed: true}
-		r.Offers[2].Code = codeB
-		if channel == rules.Talks {
-			r.passes(Reported)
-			r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "自行退出")
-			continue
-		}
-		r.passes(Reported)
-		r.finds(Reported, procedure.Warn, "purchase.offer_left_out", "丙（"+codeA+"）")
-		r.doubts(Reported, "purchase.offer_left_out")
-		r.Bidders[3].Price = r.Budget + 1
-		r.passes(Reported)
-		r.Bidders[3].Price = 490_000_00
-		r.Offers = append(r.Offers, Offer{Name: "丙", Code: codeA, Price: 490_000_00, Void: true, Proof: "没有盖章"})
-		r.passes(Reported)
-	}
 }
 
 func TestReportIsCompleted(t *testing.T) {
@@ -193,13 +170,15 @@ func TestReportIsCompleted(t *testing.T) {
 func TestTenderHints(t *testing.T) {
 	t.Parallel()
 	r := reported(t, rules.Tender)
-	r.finds(Open, procedure.Warn, "purchase.why_unqualified", "丁")
+	r.Bidders[3].Why = ""
+	r.finds(Open, procedure.Block, "purchase.why_unqualified", "丁")
 	r.Bidders[3].Why = "没有营业执照"
 	r.Offers[0].Price = r.Offers[1].Price + 1_00
 	r.finds(Reported, procedure.Fine, "purchase.close_scores", "乙和甲均显示为 90.00 分")
 	r.Bidders[0].Price, r.Bidders[1].Price = 1_00, 1_00
-	r.finds(Open, procedure.Warn, "purchase.price_unrecorded", "丙的报价")
+	r.finds(Open, procedure.Block, "purchase.price_unrecorded", "丙的报价")
 	r.Bidders[2].Price, r.c.Stored.Bidders = 1_00, nil
+	r.passes(Open)
 	codes, text := r.found(Open, procedure.Warn)
 	require.Empty(t, codes, text)
 }
@@ -244,6 +223,7 @@ func TestSubmittedPrice(t *testing.T) {
 func dependsOnWeight(t *testing.T) *trial {
 	r := reported(t, rules.Talks)
 	r.Offers = []Offer{{Name: "甲", Price: 700_000_00, Points: "325"}, {Name: "乙", Price: 950_000_00, Points: "345"}}
+	r.Withdrawn = []string{"丙"}
 	return r
 }
 
@@ -264,6 +244,8 @@ func TestScoringIsFixedByTheNotice(t *testing.T) {
 	r.finds(Start, procedure.Block, rules.CodeScoring, "第二十四条")
 	r.finds(Change.Name, procedure.Block, rules.CodeScoring, "第二十四条")
 	r.Weight, r.Deduction = 0, 0
+	r.finds(Start, procedure.Block, "form.required", "请填写评审办法")
+	r.Version = 1
 	r.passes(Start)
 	r.finds(Start, procedure.Warn, "purchase.scoring_default", "价格 20 分")
 
@@ -337,7 +319,7 @@ func TestNamesakes(t *testing.T) {
 	r.finds(Open, procedure.Block, "purchase.price", "900,000.00")
 	r.Bidders[1].Price, r.Bidders[2].Code = 0, "91350100M000100Y44"
 	r.finds(Open, procedure.Block, "purchase.code", "代码有误")
-	r.Bidders[2].Code = ""
+	r.Bidders[2].Code, r.Bidders[2].Price = "", 950_000_00
 	r.passes(Open)
 
 	r.Offers[1].Name = "甲"
@@ -419,8 +401,8 @@ func TestSoleSourceHasOneSupplier(t *testing.T) {
 	r.finds(Open, procedure.Block, "purchase.sole_source", "当前有 3 家")
 	r.finds(Reported, procedure.Block, "purchase.sole_source", "当前有 2 家")
 	r.Offers = r.Offers[:1]
+	r.Bidders = []Bidder{{Name: "甲", Why: "不是公示的供应商"}, {Name: "乙", Price: 890_000_00, Passed: true}}
 	r.passes(Reported)
-	r.Bidders = []Bidder{{Name: "甲"}, {Name: "乙", Price: 890_000_00, Passed: true}}
 	r.passes(Open)
 	r.finds(Reported, procedure.Warn, "purchase.final_price", "首次报价为 890,000.00 元")
 }
@@ -433,7 +415,7 @@ func TestCommunitiesOfTheStreet(t *testing.T) {
 	r.finds("", procedure.Block, "purchase.community", "第 2 个")
 }
 
-func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
+func TestAReportIsComplete(t *testing.T) {
 	t.Parallel()
 	published := func(r *trial) { r.c.ScoringPublished = true }
 	reserved := func(r *trial) {
@@ -474,13 +456,6 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 		when("no agreed price", func(r *trial) {
 			r.Channel, r.Offers[0].Price = rules.SoleSource, 0
 		}, "block "+rules.CodeMoney+" offers: 商定的价格"),
-		when("a tender without offers", func(r *trial) { r.Channel, r.Offers = rules.Tender, nil },
-			"warn purchase.nobody offers", "block purchase.offer_left_out offers: 第五十八条"),
-		when("a tender leaves one out", func(r *trial) {
-			r.Channel = rules.Tender
-			r.Offers = r.Offers[:1]
-			r.Bidders[0].Price = r.Offers[0].Price
-		}, "block purchase.offer_left_out offers: 乙", "block purchase.offer_left_out offers: 丙"),
 	)
 }
 
@@ -518,27 +493,6 @@ func TestATieToAnOutsiderExcludesNoMember(t *testing.T) {
 		when("by code", func(r *trial) {
 			r.Judges[0].Ties, r.Bidders = []string{codeB}, []Bidder{{Name: "甲", Code: codeA}}
 		}),
-	)
-}
-
-func TestTheLowestQuoteMustBeListed(t *testing.T) {
-	t.Parallel()
-	const warned, blocked, doubted = "warn purchase.offer_left_out offers", "block purchase.offer_left_out offers",
-		"doubt purchase.offer_left_out offers"
-	quote := func(fen int64) func(*trial) { return func(r *trial) { r.Bidders[3].Price = fen } }
-
-	checkRows(t,
-		func(r *trial) { r.Channel = rules.BelowLimit },
-		func(ch *checker) { ch.warnOfOmittedBidder(ch.form.Bidders[3]) },
-		when("as low as the lowest", quote(864_000_00), blocked, doubted),
-		when("a fen more", quote(864_000_01), warned),
-		when("no price", quote(0), warned),
-		when("the lower one is void", func(r *trial) {
-			r.Bidders[3].Price, r.Offers[1].Void = 864_000_01, true
-		}, blocked, doubted),
-		when("at the ceiling", func(r *trial) {
-			r.Bidders[3].Price, r.Ceiling = 864_000_00, 864_000_00
-		}, blocked, doubted),
 	)
 }
 

@@ -67,14 +67,14 @@ func (ch *checker) checkResultNotice() {
 	ch.checkLength("awardee.address", "地址", f.Awardee.Address, 100)
 	ch.checkLength("awardee.phone", "电话", f.Awardee.Phone, 40)
 	if oneLine(f.Awardee.Address) == "" && UnderProcurementLaw(f.Channel) {
-		ch.demand("purchase.notice_incomplete", "awardee.address",
+		ch.Block("purchase.notice_incomplete", "awardee.address",
 			"请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 	}
 
 	switch won, found := f.candidateAt(ch.rule, ch.Candidate); {
 	case !found:
 	case f.isCompetitive() && f.lacksDeclaration(won):
-		ch.demand("purchase.declaration", "awardee",
+		ch.Block("purchase.declaration", "awardee",
 			"%s的《中小企业声明函》须随结果公布，但评审报告中尚未填写。请先在办件页点击「更正」，在其报价中补填（%s第十三条）",
 			f.offerLabel(won), lawSmall)
 	case strings.TrimSpace(won.Declared) != "":

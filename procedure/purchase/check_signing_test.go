@@ -23,7 +23,7 @@ func TestServiceBeginsAfterTheNotice(t *testing.T) {
 		Again.Name: "2026-09-24",
 		Start:      "2026-09-24",
 	} {
-		r := &trial{t: t, Form: homeCare(t), c: contextOf(t, today)}
+		r := planned(t, today)
 		codes, _ := r.found(stage, procedure.Warn)
 		require.Empty(t, codes, stage)
 		for _, from := range []string{"2025-01-01", "2026-01-01", "2026-09-24"} {

@@ -80,7 +80,7 @@ func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
 	}
 
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-09-28")}
-	r.ChangeWas = "助浴"
+	r.Version, r.ChangeWas = 1, "助浴"
 	require.Contains(t, Check(r.Form, Change.Name, r.c).Derived["need"], "“助浴”更正为")
 	r.Need += strings.Repeat("餐", 4970)
 	r.finds(Change.Name, procedure.Warn, "purchase.change_need", "超出字数")
@@ -246,9 +246,9 @@ func TestReviewsLapseWithWhatTheyHaveApproved(t *testing.T) {
 	require.NotContains(t, s.Days, Start)
 }
 
-func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
+func TestNoRecordLacksWhatItMustState(t *testing.T) {
 	t.Parallel()
-	checkRows(t, func(r *trial) { r.Bidders[3].Why = "没有执照" }, stageChecks[Open].check,
+	checkRows(t, unchanged, stageChecks[Open].check,
 		when("complete", unchanged),
 		when("no reason", func(r *trial) { r.Bidders[3].Why = " " }, "block purchase.why_unqualified bidders: 丁"),
 		when("nobody is examined", func(r *trial) {
@@ -276,9 +276,6 @@ func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
 			r.c.Candidate, r.Offers[2].Declared = 1, ""
 		}, "block purchase.declaration awardee: 丙"),
 	)
-
-	stage, _ := Procedure().InVersion(versions.Latest()).Stage(Result)
-	require.False(t, stage.FormOptional, "the result is not published without its form")
 }
 
 func TestTheStreetsPeopleAreNoDrawnExperts(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 func homeCare(t testing.TB) Form {
 	t.Helper()
 	return Form{
+		Version:       versions.Latest(),
 		Title:         "五个社区居家养老服务",
 		Item:          "养老服务",
 		Nature:        "service",
@@ -39,7 +40,7 @@ func homeCare(t testing.TB) Form {
 			{Name: "甲", Passed: true},
 			{Name: "乙", Passed: true},
 			{Name: "丙", Passed: true},
-			{Name: "丁"},
+			{Name: "丁", Why: "没有营业执照"},
 		},
 		Report: Report{
 			Judges: []rules.Assessor{
@@ -60,6 +61,14 @@ func homeCare(t testing.TB) Form {
 		},
 		Delivery: Delivery{Checked: []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Passed: true}}},
 	}
+}
+
+// planned is homeCare before its opening, with the standards that its scoring rules then need.
+func planned(t *testing.T, today string) *trial {
+	t.Helper()
+	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, today)}
+	r.Criteria, r.c.Stored.Criteria = usualCriteria(80), usualCriteria(80)
+	return r
 }
 
 func contextOf(t testing.TB, today string) Context {
@@ -569,7 +578,11 @@ func TestCheck(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f, c := homeCare(t), contextOf(t, thisRow.today)
+			r := planned(t, thisRow.today)
+			f, c := r.Form, r.c
+			if thisRow.stage == Reported { // the offers have their points, and no sheets
+				f.Criteria = nil
+			}
 			thisRow.change(&f, &c)
 			codes, text := []string{}, ""
 			for _, found := range Check(f, thisRow.stage, c).Findings {
@@ -713,6 +726,7 @@ func TestProposals(t *testing.T) {
 	require.Equal(t, map[string]any{
 		"meeting.day": c.Today,
 		"ranking":     "1. 丙 912,000.00 元，93.55 分\n2. 乙 864,000.00 元，93.50 分\n3. 甲 900,000.00 元，93.48 分",
+		"withdrawn":   []string{},
 	}, Check(f, Evaluation.Name, c).Proposed)
 
 	f.Checked, c.Accepted = nil, []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Note: "人手不足"}}
@@ -720,7 +734,14 @@ func TestProposals(t *testing.T) {
 		"nobody types it twice")
 	f = homeCare(t)
 	f.KeptWhy, f.Bidders = "", f.Bidders[:2]
-	require.Equal(t, map[string]any{"kept_why": "上次采购符合要求的供应商不足", "start": c.Today}, Check(f, Again.Name, c).Proposed)
+	require.Equal(t, map[string]any{
+		"kept_why":             "上次采购符合要求的供应商不足",
+		"start":                c.Today,
+		"weight":               int64(20),
+		"deduction":            int64(10),
+		"consortium_deduction": int64(4),
+		"criteria":             usualCriteria(80),
+	}, Check(f, Again.Name, c).Proposed)
 
 	f = homeCare(t)
 	f.Parts = nil

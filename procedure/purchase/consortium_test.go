@@ -133,7 +133,7 @@ func TestConsortiumRateIsPublished(t *testing.T) {
 	f, c := homeCare(t), contextOf(t, "2026-09-24")
 	require.Equal(t, int64(4), Check(f, Invitation.Name, c).Derived["consortium_deduction"])
 	require.Nil(t, Check(f, Change.Name, c).Derived, "a correction adds no rule by itself")
-	r := &trial{t: t, Form: f, c: c}
+	r := planned(t, "2026-09-24")
 	r.ConsortiumDeduction = 7
 	r.finds(Start, procedure.Block, rules.CodeScoring, "4% 至 6%")
 	r.ConsortiumDeduction = 6
@@ -180,7 +180,7 @@ func TestPaperConsortium(t *testing.T) {
 		r := joint(t, rules.Talks, 40)
 		spoil(r.Bidders[0].Members)
 		r.finds(Open, procedure.Block, purchasing.CodeConsortium, words)
-		r.Bidders[0].Passed = false
+		r.Bidders[0].Passed, r.Bidders[0].Why = false, "联合体不合格"
 		r.passes(Open)
 	}
 }

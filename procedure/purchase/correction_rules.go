@@ -31,7 +31,7 @@ var (
 	reviewedTerms = slices.Concat([]string{"need", "qualifications", "industry"}, noticeScoringFields)
 	// resultFields record the opening and the evaluation.
 	resultFields = []string{
-		"bidders", "final_paper", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note",
+		"bidders", "final_paper", "judges", "replaced", "signs", "offers", "withdrawn", "sheets", "tie_by", "tie_note",
 	}
 	contractFields = []string{
 		"signed_on", "contract_no", "provider_code", "parts", "advance", "pay_within", "performance_bond",
@@ -55,7 +55,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Informative: []string{"contact", "finance", "awardee"},
 		Names: []string{
 			"bidders.name", "bidders.members.name", "final_paper.name", "offers.name", "sheets.bidder", "signs.bidders",
-			"judges.name", "sheets.expert",
+			"withdrawn", "judges.name", "sheets.expert",
 		},
 		Sections: [][]string{
 			{

@@ -15,7 +15,7 @@ import (
 func withTwoSealed(t *testing.T, bidders ...Bidder) *trial {
 	t.Helper()
 	r := reported(t, rules.Tender)
-	r.Version, r.Bidders = versions.Latest(), bidders
+	r.Bidders = bidders
 	r.c.Offered = []purchasing.OpenedOffer{
 		{Name: "甲", Code: codeA, Withheld: true},
 		{Name: "乙", Code: codeB, Withheld: true},

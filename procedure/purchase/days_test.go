@@ -156,8 +156,8 @@ func TestSignedContract(t *testing.T) {
 	require.Equal(t, "乙", c.Provider)
 	require.Equal(t, day(t, "2026-12-01"), c.Signed)
 	require.Equal(t, []purchasing.ContractPart{
-		{Name: "第 1 期", Due: day(t, "2027-05-31"), Fen: 456_000_00},
-		{Name: "第 2 期", Due: day(t, "2027-11-30"), Fen: 456_000_00},
+		{Name: "第 1 期", Due: day(t, "2027-05-31"), Fen: 456_000_00, Standard: p.form.Need},
+		{Name: "第 2 期", Due: day(t, "2027-11-30"), Fen: 456_000_00, Standard: p.form.Need},
 	}, c.Parts)
 }
 
@@ -197,7 +197,7 @@ func TestIntake(t *testing.T) {
 	t.Parallel()
 	check := func(change func(*Form)) procedure.Check {
 		f := homeCare(t)
-		f.From = day(t, "2026-12-28") // after the signing in the forecast
+		f.From = day(t, "2026-12-31") // after the signing in the forecast
 		change(&f)
 		raw, err := json.Marshal(f)
 		require.NoError(t, err)
@@ -312,7 +312,7 @@ func TestSettles(t *testing.T) {
 		if test.code == "" {
 			require.Nil(t, s.Lacks, name)
 			require.Equal(t, test.says, s.Says, name)
-			require.False(t, s.Closes, "%s: in version 1 the clerk answers", name)
+			require.Equal(t, test.stage != Archive.Name, s.Closes, name)
 			continue
 		}
 		require.NotNil(t, s.Lacks, name)

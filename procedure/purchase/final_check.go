@@ -177,7 +177,7 @@ func (ch *checker) checkFinalPrices() bool {
 		case online && p.Fen == 0 && listed:
 			ch.Block(code, "offers", "%s已在网上退出，请移除其报价", b.Name)
 		case online && p.Fen > 0 && !listed, !online && paper > 0 && !listed:
-			ch.Block("purchase.offer_left_out", "offers",
+			ch.Block(codeLeftOut, "offers",
 				"%s已提交最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由",
 				b.Name, rules.Yuan(max(p.Fen, paper)))
 		case online && listed && o.Price != p.Fen:

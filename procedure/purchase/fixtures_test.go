@@ -31,12 +31,10 @@ func when(name string, change func(*trial), want ...string) checkRow {
 
 func unchanged(*trial) {}
 
-// current returns homeCare in today's version, on the day of its opening.
+// current returns homeCare on the day of its opening.
 func current(t *testing.T) *trial {
 	t.Helper()
-	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-10-12")}
-	r.Version, r.c.Stored.Version = versions.Latest(), versions.Latest()
-	return r
+	return &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-10-12")}
 }
 
 func (r *trial) checker() *checker {

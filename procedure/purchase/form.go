@@ -122,6 +122,8 @@ type Report struct {
 	TieBy    TieBreak                 `json:"tie_by,omitempty"`
 	TieNote  string                   `json:"tie_note,omitempty"`
 	Ranking  string                   `json:"ranking,omitempty"` // the text that the approver reads
+	// Withdrawn has the labels of the qualified bidders that have left a negotiation, and so have no offer.
+	Withdrawn []string `json:"withdrawn,omitempty"`
 }
 
 // ContractTerms has the fields of the stage Signature.

@@ -29,7 +29,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 			Fields: []string{"survey", "asked", "heard"},
 			Codes:  []string{"purchase.start", "purchase.intent", "purchase.term_early", "purchase.agency"},
 		},
-		Check:          procedure.CheckParsed(Parse, i.Check),
+		Check:          i.checkEncoded,
 		File:           procedure.FileParsed(Parse, i.File),
 		RefusedAnswers: i.RefusedAnswers,
 		Recheck:        i.Recheck,
@@ -51,6 +51,17 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		WarnsOnly:      warnedStages(),
 		JudgedAgainAt:  map[string]string{codeSmallCode: Evaluation.Name},
 	}
+}
+
+// checkEncoded is Check for an encoded form, in which an omitted amount can be told from 0.
+func (i intake) checkEncoded(
+	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
+) (procedure.Check, error) {
+	check, err := procedure.CheckParsed(Parse, i.Check)(ctx, raw, who, now)
+	if err == nil && who.Stage == Signature.Name {
+		check.Findings = append(check.Findings, requireAnnouncedAmounts(raw)...)
+	}
+	return check, err
 }
 
 // Check validates the form that a user (who) submits at a stage. For a new case it also returns a timetable, and may

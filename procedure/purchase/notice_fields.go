@@ -20,20 +20,10 @@ import (
 // This file checks that the form has the details that the public notices of a purchase must state, such as the
 // buyer's contact.
 
-// demand adds a finding about something that a notice or a record must state. It blocks the form, except in cases of
-// an earlier version with OptionalDetails.
-func (ch *checker) demand(code, field, format string, args ...any) {
-	level := procedure.Block
-	if ch.form.Has(OptionalDetails) {
-		level = procedure.Warn
-	}
-	ch.Add(level, code, field, format, args...)
-}
-
-// demandContact checks a contact that the next notice must state. whose names the organisation in the messages.
-func (ch *checker) demandContact(c Contact, field, whose string) {
+// requireContact checks a contact that the next notice must state. whose names the organisation in the messages.
+func (ch *checker) requireContact(c Contact, field, whose string) {
 	if c == (Contact{}) {
-		ch.demand("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址，公告须写明", whose)
+		ch.Block("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址，公告须写明", whose)
 		return
 	}
 	ch.Findings = append(ch.Findings, c.Check(field, whose)...)
@@ -43,11 +33,11 @@ func (ch *checker) demandContact(c Contact, field, whose string) {
 // correction publishes.
 func (ch *checker) checkNoticeFields() {
 	f := ch.form
-	ch.demandContact(f.Contact, "contact", "采购单位")
+	ch.requireContact(f.Contact, "contact", "采购单位")
 	ch.checkLength("place", "地点", f.Place, 100)
 	ch.checkLength("change_was", "修改前的内容", f.ChangeWas, 2000)
 	if oneLine(f.Place) == "" && f.isCompetitive() {
-		ch.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）",
+		ch.Block("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）",
 			lawTender)
 	}
 	if f.Channel == rules.SoleSource {
@@ -81,7 +71,7 @@ func (ch *checker) checkSoleSourceNotice() {
 	const law = "政府采购非招标采购方式管理办法第三十八条"
 	f := ch.form
 	if f.Sole == (Sole{}) {
-		ch.demand("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
+		ch.Block("purchase.notice_incomplete", "sole", "请填写拟定的供应商和原因，公示须写明（%s）", law)
 	} else {
 		ch.RequireText("sole.supplier", "供应商的名称", f.Sole.Supplier, 60)
 		ch.checkCreditCode("sole.code", f.Sole.firm())
@@ -98,7 +88,7 @@ func (ch *checker) checkSoleSourceNotice() {
 		ch.Warn("purchase.notice_incomplete", "sole_experts",
 			"未达到公开招标数额，可不填写专业人员的论证意见（%s）；本地另有要求的请填写", law)
 	default:
-		ch.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
+		ch.Block("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
 	}
 
 	for _, e := range f.SoleExperts {
@@ -108,7 +98,7 @@ func (ch *checker) checkSoleSourceNotice() {
 		ch.RequireText("sole_experts", "专业人员的论证意见", e.Opinion, 1000)
 	}
 
-	ch.demandContact(f.Finance, "finance", "财政部门")
+	ch.requireContact(f.Finance, "finance", "财政部门")
 }
 
 // loadServed sets c.Served to the names of the form's communities, which notices state as the place of service.

@@ -315,7 +315,7 @@ func TestANoticeSaysASentenceOnlyWhereItApplies(t *testing.T) {
 		{NoticeStart, "是否接受联合体：否", false, func(f *Form) { f.NoConsortia = true }},
 		{NoticeStart, "每个采购包分别递交", false, divide},
 		{NoticeStart, "最高限价：见各采购包", false, divide},
-		{NoticeChange, unchangedByClarification, false, func(f *Form) { f.Version = versions.Latest() }},
+		{NoticeChange, unchangedByClarification, true, func(f *Form) { f.Version = 1 }},
 	} {
 		f := homeCare(t)
 		require.Equal(t, row.isUsual, strings.Contains(written(t, f, row.what), row.words), row.words)

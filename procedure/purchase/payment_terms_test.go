@@ -53,11 +53,8 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		when("a fen above a tenth", func(r *trial) { r.Bond++ }, "block "+rules.CodeBond+" performance_bond"),
 		when("an unannounced bond", func(r *trial) { r.BondRate = 0 },
 			"doubt purchase.performance_bond performance_bond: 未规定履约保证金"),
-		when("both in version 1", func(r *trial) {
-			r.Version = 1
-			r.AdvanceRate = 0
-			r.BondRate = 0
-		}, "warn purchase.performance_bond performance_bond"),
+		when("an unannounced advance", func(r *trial) { r.AdvanceRate = 0 },
+			"doubt purchase.advance advance: 未规定预付款"),
 		when("30 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 531_000_00, 381_000_00 }),
 		when("31 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 532_000_00, 380_000_00 },
 			"doubt purchase.early_part parts: 截至第 1 期，服务仅履行 182 天（共 365 天），付款已达合同金额的 58%"),
@@ -70,6 +67,26 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 	proposed := Check(r.Form, Signed, r.c).Proposed
 	require.Equal(t, r.Advance, proposed["advance"])
 	require.Equal(t, r.Bond, proposed["performance_bond"])
+}
+
+func TestAContractStatesTheAmountsThatWereAnnounced(t *testing.T) {
+	t.Parallel()
+	awarded := courseOf(t).awarded.on("2026-11-20")
+	missing := func(stage procedure.Stage, amounts string) procedure.Findings {
+		raw, _, err := Procedure().WithValues(encoded(t, awarded.form), []byte(amounts))
+		require.NoError(t, err)
+		who := procedure.Filer{Actor: procedure.Actor{Unit: "XW-01"}, Case: awarded.number, Stage: stage.Name}
+		check, err := Intake(intakeOf(awarded).Reads).Check(t.Context(), raw, who, day(t, awarded.today).Start())
+		require.NoError(t, err)
+		return slicex.Filter(check.Findings, func(f procedure.Finding) bool { return f.Code == "form.required" })
+	}
+
+	const announced = `{"advance_rate": 30, "bond_rate": 5`
+	findingtest.Require(t, missing(Signature, announced+"}"),
+		"block form.required advance: 30%", "block form.required performance_bond: 5%")
+	findingtest.Require(t, missing(Signature, announced+`, "advance": 0, "performance_bond": 0}`))
+	findingtest.Require(t, missing(Signature, "{}"))
+	findingtest.Require(t, missing(Notice, announced+"}"))
 }
 
 func TestAnAdvanceIsDueWithinTheService(t *testing.T) {

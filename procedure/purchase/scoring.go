@@ -149,7 +149,7 @@ func (ch *checker) checkScoringAsPublished() bool {
 	}
 
 	ch.Block("purchase.scoring_fixed", field,
-		"评审办法已随公告公布，开标后不得更改（%s）。请按公布的办法评审：%s。公布的办法有误的，请移除全部报价，废标后重新采购",
+		"评审办法已随公告公布，开标后不得更改（%s）。请按公布的办法评审：%s。公布的办法有误的，请为全部报价勾选「响应无效」，废标后重新采购",
 		scoringLaw, published.scoringText())
 	return false
 }
@@ -220,7 +220,7 @@ func (ch *checker) checkLateScoring() {
 			"purchase.scoring_late",
 			ch.scoringField(),
 			"发布公告时未填写评审办法，当前填写的办法将改变排名，不得采用（%s）。请按公告中的办法评审：%s（%s）；"+
-				"或移除全部报价，废标后重新采购，发布公告时填写评审办法",
+				"或为全部报价勾选「响应无效」，废标后重新采购，发布公告时填写评审办法",
 			scoringLaw,
 			fallback.scoringText(),
 			ranking,

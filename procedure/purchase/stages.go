@@ -143,7 +143,8 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks: []string{
-				"meeting", "judges", "replaced", "signs", "offers", "sheets", "tie_by", "tie_note", "ranking",
+				"meeting", "judges", "replaced", "signs", "offers", "withdrawn", "sheets", "tie_by", "tie_note",
+				"ranking",
 			},
 			Anew:   true,
 			Writes: scoringFields,

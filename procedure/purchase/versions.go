@@ -22,10 +22,6 @@ const (
 	LateScoring procedure.Difference = "late scoring"
 	// ChangeRewritesNeed: the stage Change may rewrite the need and the qualifications, and not only clarify them.
 	ChangeRewritesNeed procedure.Difference = "a change rewrites the need"
-	// OptionalDetails: a missing detail of a notice or a record only warns, because clients may not know its field.
-	OptionalDetails procedure.Difference = "optional details"
-	// UnannouncedPayments: an advance or a bond that the documents do not state raises no doubt.
-	UnannouncedPayments procedure.Difference = "unannounced payments"
 	// AllDeclareSize: in a purchase reserved for small and medium firms, every valid offer needs the firm's
 	// declaration of its size (中小企业声明函), and not only the first.
 	AllDeclareSize procedure.Difference = "all declare their size"
@@ -57,8 +53,8 @@ const (
 
 var versions = procedure.Versions{
 	{ // version 1
-		TwoReviews, IntentByTask, LateScoring, ChangeRewritesNeed, OptionalDetails, UnannouncedPayments, AllDeclareSize,
-		NoForfeit, FilingByTask, UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
+		TwoReviews, IntentByTask, LateScoring, ChangeRewritesNeed, AllDeclareSize, NoForfeit, FilingByTask,
+		UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
 		purchasing.LedgerByHand, purchasing.NoCashier,
 	},
 	{purchasing.EarlyEntriesByHand}, // version 2
@@ -187,7 +183,6 @@ func declareVersion(p *procedure.Procedure) {
 	p.EditStage(ChangeRewritesNeed, Change, func(s *procedure.Stage) {
 		s.Does = "接收响应文件；采购文件须澄清、修改的，公布更正公告"
 	})
-	p.EditStage(OptionalDetails, Notice, func(s *procedure.Stage) { s.FormOptional = true })
 	p.EditStage(CancelledPartIsPaid, ContractChange, func(s *procedure.Stage) { s.Recomputes = false })
 	for _, stage := range []procedure.Stage{Acceptance, Payment} {
 		p.EditStage(purchasing.EarlyEntriesByHand, stage, func(s *procedure.Stage) { s.EndsWhenReady = false })

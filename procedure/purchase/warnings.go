@@ -26,7 +26,7 @@ func warnedStages() procedure.WarnedStages {
 	// What is in doubt about an offer or a judge is settled when the supplier is chosen.
 	warned.Limit([]procedure.Stage{Opening, Evaluation, Award},
 		codeSmallCode, codeColluded, CodeSign, rules.CodeLowReview, "purchase.bidder_kept", "purchase.challenged",
-		"purchase.declined", "purchase.count_opens", "purchase.offer_left_out", "purchase.own_expert")
+		"purchase.declined", "purchase.count_opens", codeLeftOut, "purchase.own_expert")
 
 	warned.Limit([]procedure.Stage{Signature, Acceptance, Payment, FinalAccount},
 		"purchase.advance", "purchase.performance_bond", "purchase.rhythm", "purchase.early_part", "purchase.last_part")

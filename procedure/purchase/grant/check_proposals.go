@@ -2,6 +2,7 @@ package grant
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -174,6 +175,19 @@ func (ch *checker) checkSelection() {
 	if sum > form.Budget {
 		ch.Block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(form.Budget))
 	}
+}
+
+// requireAmounts blocks each of the grants in an encoded form that omits its amount, and so would become a reserve.
+func requireAmounts(raw []byte) (found procedure.Findings) {
+	var form struct{ Grants []struct{ Fen *int64 } }
+	_ = json.Unmarshal(raw, &form) // Parse has accepted it
+
+	for i, grant := range form.Grants {
+		if grant.Fen == nil {
+			found.Block("form.required", purchase.CellPath("grants", i, "fen"), "请填写第 %d 名的资助金额，不予资助的填 0", i+1)
+		}
+	}
+	return found
 }
 
 // blockWrongRank blocks a cell of the grants that differs from the ranking.

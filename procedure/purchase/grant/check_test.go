@@ -41,6 +41,7 @@ func contextOf(t *testing.T, today string) Context {
 func neighbours(t *testing.T) Form {
 	t.Helper()
 	f := Form{
+		Version:    Versions.Latest(),
 		Title:      "社区公益创投",
 		Needs:      []Need{{"0101", "为老", "独居老人没人说话"}, {"0102", "助残", "出门难"}},
 		Budget:     120_000_00,

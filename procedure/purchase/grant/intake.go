@@ -22,7 +22,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 	i := intake{r}
 	return procedure.Intake{
 		StepRules:   procedure.StepRules{Fields: []string{"proposals"}},
-		Check:       procedure.CheckParsed(Parse, i.Check),
+		Check:       i.checkEncoded,
 		File:        procedure.FileParsed(Parse, i.File),
 		NameSubject: i.NameSubject,
 		Announce:    procedure.AnnounceParsed(Facts.announce),
@@ -37,6 +37,17 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Brief:        brief,
 		WarnsOnly:    purchase.NoticeWarnings(),
 	}
+}
+
+// checkEncoded is Check for an encoded form, in which an omitted amount can be told from 0.
+func (i intake) checkEncoded(
+	ctx context.Context, raw []byte, who procedure.Filer, now time.Time,
+) (procedure.Check, error) {
+	check, err := procedure.CheckParsed(Parse, i.Check)(ctx, raw, who, now)
+	if err == nil && who.Stage == Selection.Name {
+		check.Findings = append(check.Findings, requireAmounts(raw)...)
+	}
+	return check, err
 }
 
 // NameSubject returns the organisation, title and amount of the proposal that a task of Succession is about. It returns

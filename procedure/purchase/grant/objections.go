@@ -47,14 +47,9 @@ func (ch *checker) checkObjections() {
 	}
 
 	ch.derived["objected"] = ch.Objected
-	if strings.TrimSpace(ch.form.Answers) != "" {
-		return
+	if strings.TrimSpace(ch.form.Answers) == "" {
+		ch.Block("grant.unanswered", "answers", "名单公示后收到 %d 件来函，请写明处理结果，供来函单位查看", ch.Objected)
 	}
-	report := ch.Block
-	if ch.form.Has(OptionalAnswers) {
-		report = ch.Warn
-	}
-	report("grant.unanswered", "answers", "名单公示后收到 %d 件来函，请写明处理结果，供来函单位查看", ch.Objected)
 }
 
 // objectionRows returns what the notice of the final list says about the objections to each proposed list.

@@ -48,12 +48,25 @@ func TestALetterNeedsAnAnswer(t *testing.T) {
 
 	c.Objected = 2
 	findingtest.Require(t, Check(f, Objections.Name, c).Findings, "block grant.unanswered answers: 2 件")
-	findingtest.Require(t, Check(Form{}, Objections.Name, c).Findings, "warn grant.unanswered answers")
 
 	f.Answers = "经核实，评分无误。"
 	check := Check(f, Objections.Name, c)
 	findingtest.Require(t, check.Findings)
 	require.Equal(t, 2, check.Derived["objected"])
+}
+
+// An earlier release let letters stay unanswered. A correction is refused only for a finding that it adds.
+func TestACallOfVersion1WithUnansweredLettersGoesOnAndCanBeCorrected(t *testing.T) {
+	t.Parallel()
+	stored, c := neighbours(t), contextOf(t, "2026-09-10")
+	stored.Version, c.Objected = 1, 2
+	corrected := stored
+	corrected.Title = "邻里公益创投"
+	require.Equal(t, Check(stored, Objections.Name, c).Findings, Check(corrected, Objections.Name, c).Findings)
+
+	require.Contains(t, Procedure().InVersion(1).Writable(Objections.Name), "answers")
+	stored.Answers = "经核实，评分无误。"
+	findingtest.Require(t, Check(stored, Objections.Name, c).Findings)
 }
 
 func TestTheFinalListSaysHowObjectionsWereDecided(t *testing.T) {

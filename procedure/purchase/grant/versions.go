@@ -15,17 +15,13 @@ const UnquotedOpinions procedure.Difference = "unquoted opinions"
 // ResultApart is a difference of earlier versions: the stage Objections publishes nothing, and Result follows it.
 const ResultApart procedure.Difference = "result apart"
 
-// OptionalAnswers is a difference of earlier versions: a letter that the stage Objections leaves unanswered only draws
-// a warning, because clients may not read the letters.
-const OptionalAnswers procedure.Difference = "optional answers"
-
 // Versions lists the earlier versions of a call and of its projects. They share one list, because a project has the
 // version of its call.
 var Versions = procedure.Versions{
 	{purchasing.LedgerByHand, purchasing.NoCashier, UnquotedOpinions},      // version 1
 	{purchasing.EarlyEntriesByHand},                                        // version 2
 	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines}, // version 3
-	{ResultApart, OptionalAnswers},                                         // version 4
+	{ResultApart}, // version 4
 }
 
 // Has reports whether the case's version differs from today's steps by d.

@@ -48,6 +48,7 @@ func helping(t *testing.T) Form {
 	t.Helper()
 	spent := int64(38_800_00)
 	f := Form{
+		Version:   grant.Versions.Latest(),
 		Call:      "XW-CT-2026-001",
 		Place:     1,
 		Fen:       50_000_00,
@@ -254,33 +255,34 @@ func TestSettles(t *testing.T) {
 			lacks:  "project.settled",
 			says:   "",
 		},
+		"the settlement makes its own entry": {stage: Settlement.Name, change: func(*purchasing.ContractBook) {}},
 		"nobody has settled it": {
-			stage:  Settlement.Name,
+			stage:  Refund.Name,
 			change: func(*purchasing.ContractBook) {},
 			lacks:  "project.unsettled",
 			says:   "",
 		},
 		"money has to come back": {
 			stage:  Refund.Name,
-			change: func(b *purchasing.ContractBook) { b.Back = 1 },
+			change: func(b *purchasing.ContractBook) { b.Spent, b.Back = form.Spent, 1 },
 			lacks:  "project.unreturned",
 			says:   "",
 		},
 		"it has": {
 			stage:  Refund.Name,
-			change: func(b *purchasing.ContractBook) { b.Returns = []string{"已退回。"} },
+			change: func(b *purchasing.ContractBook) { b.Spent, b.Returns = form.Spent, []string{"已退回。"} },
 			lacks:  "",
 			says:   "已退回。",
 		},
 		"something is left": {
 			stage:  Closing.Name,
-			change: func(b *purchasing.ContractBook) { b.Left = []string{"支付尾款"} },
+			change: func(b *purchasing.ContractBook) { b.Spent, b.Left = form.Spent, []string{"支付尾款"} },
 			lacks:  "project.left",
 			says:   "",
 		},
 		"nothing is": {
 			stage:  Closing.Name,
-			change: func(*purchasing.ContractBook) {},
+			change: func(b *purchasing.ContractBook) { b.Spent = form.Spent },
 			lacks:  "",
 			says:   "",
 		},

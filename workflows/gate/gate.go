@@ -50,8 +50,8 @@ const (
 	PeriodOfWorkIsShortened       ID = "a correction shortens a period of work"               // 4fc9676
 	PassedDayStays                ID = "a day that has passed stays the deadline"             // 9e1747a
 	PauseHasRealDays              ID = "a pause has the real days of its steps"               // 9e1747a
-	ConfirmationHasDeadline       ID = "a confirmation has a deadline"                        // next
-	BackfillIsCopied              ID = "a backfilled answer is copied to the superior"        // next
+	ConfirmationHasDeadline       ID = "a confirmation has a deadline"                        // 4383fa5
+	BackfillIsCopied              ID = "a backfilled answer is copied to the superior"        // 4383fa5
 )
 
 // The gates of the housekeeping workflow.
@@ -84,8 +84,8 @@ const (
 	FinalReportOpensNearEnd           ID = "the final report opens near the end"    // 678f80b
 	CommunitiesHaveTimeToConfirm      ID = "communities have time to confirm"       // 678f80b
 	StreetsAreToldOfEmergency         ID = "streets are told of an emergency"       // 9e1747a
-	AddedCommunitiesAreHeard          ID = "added communities are heard"            // next
-	LapseIsAnnounced                  ID = "the lapse of an emergency is announced" // next
+	AddedCommunitiesAreHeard          ID = "added communities are heard"            // 4383fa5
+	LapseIsAnnounced                  ID = "the lapse of an emergency is announced" // 4383fa5
 )
 
 // The gates of polls.
@@ -133,8 +133,8 @@ const (
 	PartyObjectionAsksForNewList     ID = "an objection asks for a new list at once"        // a58e6f1
 	CutOfRollIsReported              ID = "a cut of the roll is reported"                   // 4fc9676
 	DroppedBoxGoesToDecider          ID = "a dropped mobile box goes to the decider"        // 4fc9676
-	CountPrecedesItsTask             ID = "a count may precede its task"                    // next
-	ResultBearsItsDay                ID = "a result bears the day of its count"             // next
+	CountPrecedesItsTask             ID = "a count may precede its task"                    // 4383fa5
+	ResultBearsItsDay                ID = "a result bears the day of its count"             // 4383fa5
 )
 
 // The gates of purchases and grants.
@@ -160,14 +160,14 @@ const (
 	DepositsRecalledBetweenRounds   ID = "deposits are recalled between rounds"                  // 678f80b
 	PeriodsRunFromPlacement         ID = "periods run from a placement"                          // 9e1747a
 	DefenceRunsFromCopies           ID = "a defence runs from the day of the copies"             // 9e1747a
-	SigningIsDatedFromResult        ID = "a signing is dated from the result"                    // next
-	RenewalTakesItsTrueDay          ID = "a renewal is dated before its funding"                 // next
-	BuyerIsToldOfUpholding          ID = "the buyer is told that it can end the contract"        // next
-	SmallStepsPrecedeTasks          ID = "the steps of a small purchase may precede their tasks" // next
-	AgreementPrecedesTask           ID = "a grant agreement may precede its task"                // next
-	ProjectSkipsPastWaits           ID = "a project does not wait for a day that has passed"     // next
-	PostponedInvitationIsReported   ID = "a postponed invitation is reported"                    // next
-	RenewalAwaitsItsBudget          ID = "a renewal awaits its budget without a deadline"        // next
+	SigningIsDatedFromResult        ID = "a signing is dated from the result"                    // 4383fa5
+	RenewalTakesItsTrueDay          ID = "a renewal is dated before its funding"                 // 4383fa5
+	BuyerIsToldOfUpholding          ID = "the buyer is told that it can end the contract"        // 4383fa5
+	SmallStepsPrecedeTasks          ID = "the steps of a small purchase may precede their tasks" // 4383fa5
+	AgreementPrecedesTask           ID = "a grant agreement may precede its task"                // 4383fa5
+	ProjectSkipsPastWaits           ID = "a project does not wait for a day that has passed"     // 4383fa5
+	PostponedInvitationIsReported   ID = "a postponed invitation is reported"                    // 4383fa5
+	RenewalAwaitsItsBudget          ID = "a renewal awaits its budget without a deadline"        // 4383fa5
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a

@@ -59,7 +59,7 @@ func Replay(file string, catalog map[procedure.Kind]caserun.Func) error {
 }
 
 // historyFolders lists the folders below HistoriesFolder, the newest first.
-var historyFolders = []string{Unreleased, "9e1747a", "678f80b", "4fc9676", "a58e6f1", "."}
+var historyFolders = []string{Unreleased, "4383fa5", "9e1747a", "678f80b", "4fc9676", "a58e6f1", "."}
 
 // chosenHistories returns the family's histories in two groups: the newest of each script, and all others.
 func (f *Family) chosenHistories(t *testing.T) (newest, earlier []string) {

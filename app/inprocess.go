@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/app/installation/config"
 	"gongzhi/app/maintenance/repair"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/jobs"
@@ -34,6 +35,8 @@ type SkippedTime interface {
 type InProcess struct {
 	*App
 	Handler http.Handler
+	// Cases is the service behind the handlers and the activities.
+	Cases *cases.Service
 	// Activities are the values whose methods are the activities of cases and of housekeeping.
 	Activities []any
 	// Reseat reassigns open tasks to match today's posts and parties, as every sweep does first.
@@ -102,6 +105,7 @@ func NewInProcess(
 	return &InProcess{
 		App:        a,
 		Handler:    api.Handler(),
+		Cases:      built.cases,
 		Reseat:     built.cases.Reseat,
 		Activities: acts,
 		Detectors:  a.newSweep(built).Detectors,

@@ -29,9 +29,6 @@ type Amendment struct {
 	Also []Seat
 	// ByAgent lets a PurchaseAgent open the amendment too, while the agent holds a task of a stage in During.
 	ByAgent bool
-	// Replaced is set if a correction (更正) does the same job. The console then does not offer the amendment, but the
-	// API still accepts it.
-	Replaced bool
 }
 
 // AmendmentOptions returns an amendment's two answers: make the change with a reason (its button says

@@ -39,7 +39,8 @@ type Correction struct {
 	AffectsResult bool `json:"affects_result,omitempty"`
 	// ByEffects is set by the releases that choose the confirmers by what the correction does.
 	ByEffects bool `json:"by_effects,omitempty"`
-	// AtOnce is set if the client has asked that only those confirm who have something to decide.
+	// AtOnce means that only those confirm who have something to decide. Only corrections that an earlier release has
+	// stored lack it.
 	AtOnce bool `json:"at_once,omitempty"`
 	// ConfirmWithin is the number of working days that a confirmer of a running case has, unless what waits for him
 	// has a day of its own. It is 0 in the commands of earlier releases.

@@ -14,10 +14,10 @@ import (
 type CorrectionRules struct {
 	// Clerical are the fields that nobody reviews, such as a contact.
 	Clerical []string
-	// Informative are the fields that only inform, such as a telephone number. A correction with AtOnce changes them
+	// Informative are the fields that only inform, such as a telephone number. A correction changes them
 	// without a confirmer, also in a notice or a closed case. The number of a voucher, invoice or contract is not one.
 	Informative []string
-	// AskedUnits maps a field that lists units to the stage at which each of them is asked. A correction with AtOnce
+	// AskedUnits maps a field that lists units to the stage at which each of them is asked. A correction
 	// drops a unit without its consent if nobody there holds the post of that stage.
 	AskedUnits map[string]string
 	// Names are the dotted paths, without row numbers, that hold the same names: people, votes.name. A name that is
@@ -73,7 +73,7 @@ type Consequence struct {
 	// asked in any case.
 	Rework *Rework
 	// PostsAfresh means that Rework publishes the corrected Fields in a new notice, which runs for its full period
-	// before anybody acts on them. A correction with AtOnce then needs no confirmer.
+	// before anybody acts on them. A correction then needs no confirmer.
 	PostsAfresh bool
 	// Steps says in Chinese which steps an empty Rework adds or drops.
 	Steps string

@@ -19,6 +19,10 @@ type Intake struct {
 	Check func(ctx context.Context, form []byte, who Filer, now time.Time) (Check, error)
 	// File converts a form that Check passed into a Filing, without a case number, and its title.
 	File func(ctx context.Context, form []byte, who Filer, now time.Time) (Filing, string, error)
+	// Defaults returns the defaults that depend on other fields, for a new application that has those of its schema
+	// already. Each replaces the schema's in a field that the applicant has omitted, and nil leaves that field absent.
+	// It may be nil. See Procedure.WithDefaults.
+	Defaults func(form []byte) map[string]any
 	// Inherit completes an application that Check has passed with fields of an earlier case that it names. The result
 	// is what is stored.
 	Inherit func(ctx context.Context, form []byte) ([]byte, error)
@@ -75,9 +79,6 @@ type Intake struct {
 	// LockedFields returns the fields that a stage may write in general but not in this case. Check must refuse a
 	// change of one, and derive its value when an answer leaves it out.
 	LockedFields func(ctx context.Context, number, stage string) ([]string, error)
-	// IsRunElsewhere reports whether another body has carried out a stage, and the office only copies its days. The
-	// superior does not confirm such a day for a task that has arrived overdue. It may be nil.
-	IsRunElsewhere func(form []byte, stage string) (bool, error)
 	// NameSubject returns the name of the person whom an open task is about, since the workflow has no
 	// names; empty: none.
 	NameSubject func(ctx context.Context, number, stage, subject string) (string, error)

@@ -92,8 +92,8 @@ func (p Procedure) ForClients() Procedure {
 			a := p.classifyFields(schema, s.Name)
 			stages[i].Writes, stages[i].Settled = a.writable, a.readOnly
 		}
-		stages[i].Options = slices.Clone(s.Options)
-		for j, o := range s.Options {
+		stages[i].Options = slices.DeleteFunc(slices.Clone(s.Options), func(o Option) bool { return o.Replaced })
+		for j, o := range stages[i].Options {
 			// In a definition the answer's code does not imply consent, because an answer keeps its code when its
 			// meaning is changed.
 			stages[i].Options[j].ShowsConsent = o.Consents || (p.Definition == "" && o.Answer == Agree)

@@ -97,7 +97,7 @@ type Procedure struct {
 
 	Decides []string `json:"decides"` // who will decide, in order, in words
 	// AtOnce is set if a case takes effect when it is filed. Its stages only record who has taken note.
-	AtOnce bool `json:"at_once,omitempty"`
+	AtOnce bool `json:"effective_on_filing,omitempty"`
 	// EndsOffices is set if a case can end the office of a person whom other running cases are about: see Gone.
 	EndsOffices bool `json:"-"`
 	// Refuses is set if a community uses it to refuse work that is on no list.
@@ -108,7 +108,7 @@ type Procedure struct {
 	// Differences are how this version of its steps differs from today's: see Versions.
 	Differences Differences `json:"-"`
 	// CountsPassedDeadlines means that a deadline which passed before its task opened counts against the case: see
-	// Overdue.Counts. A released version must not gain it, since its clients expect no confirmation.
+	// Overdue.Counts. A released version must not gain it, since its running cases would not replay.
 	CountsPassedDeadlines bool `json:"-"`
 	// NoAddedSigners means that its tasks offer no added signers (前加签, 后加签), because the law names everybody who
 	// signs.

@@ -132,8 +132,7 @@ type Stage struct {
 	// if the work was done before the task opened.
 	EndsWhenReady bool `json:"-"`
 	// EndsOnlyIfPrompted limits EndsWhenReady to the requests in which a feature asks for it, and to answers without
-	// the form. At other times the task stays open, because clients written for that version of the stage expect to
-	// answer it themselves.
+	// the form. At other times the task stays open for its holder.
 	EndsOnlyIfPrompted bool `json:"-"`
 
 	// Whether the case waits for it.
@@ -211,9 +210,6 @@ type Editing struct {
 	Writes []string `json:"writes,omitempty" doc:"the fields beside asks that an answer may change. Every other field is read-only at this stage"`
 	// Settled is computed by Procedure.ForClients.
 	Settled []string `json:"settled,omitempty" doc:"the read-only fields of a stage whose answer comes with the form"`
-	// FormOptional lets an answer come without the form, although the stage has Asks or Recomputes. Clients sent such
-	// answers before the stage had fields.
-	FormOptional bool `json:"-"`
 	// Decides means that the stage judges the application. It may change the fields in Writes, but is not there to
 	// correct them.
 	Decides bool `json:"-"`
@@ -311,8 +307,8 @@ type Option struct {
 	// Gained marks an answer that a later release has added to the stage. A task that was opened before that release
 	// offers it too.
 	Gained bool `json:"-"`
-	// Replaced means that a correction (更正) or a newer answer now serves the same purpose. The console does not offer
-	// the answer, but the API still accepts it.
+	// Replaced marks an answer that only stored cases have given, since a correction (更正) or another answer serves its
+	// purpose. The workflow replays it, and the server neither offers nor accepts it.
 	Replaced bool `json:"-"`
 }
 

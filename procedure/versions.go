@@ -7,12 +7,13 @@ import (
 	"slices"
 )
 
-// API clients rely on the steps of a built-in procedure, so changing the steps creates a new version, which a filing
-// must ask for. A procedure declares its current steps. Its versions.go lists how each earlier version differs from
-// them, and all other code checks for those differences by name.
+// A case keeps the steps under which it was filed, and a new case gets today's. A procedure declares today's steps. Its
+// versions.go lists how each earlier version differs from them, and all other code checks for those differences by
+// name.
 
-// VersionField is the field with which a filing names the version of its steps. A filing without it gets version 1.
-// The console sends the schema's default, which is today's version, and the layout hides the field with WidgetHidden.
+// VersionField is the field of a form that holds the version of its case's steps. The schema's default writes today's
+// version into a new application, and the layout hides the field with WidgetHidden. A stored form without it has
+// version 1.
 const VersionField = "version"
 
 // StepsVersion is the value of VersionField. Zero means 1. Only a versions.go may compare it or write one as a number.
@@ -55,10 +56,10 @@ type versioned struct {
 // Differences the copy has; it is nil if the versions differ only in stages that have AbsentIn. The form's schema
 // must have VersionField with only a title, and gets the rest here.
 //
-// The result is version 1, because that is what a filing gets unless it names another. ForFiling gives a case's own.
+// The result is today's version. ForFiling gives a case's own.
 func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedure {
 	const described = `"type": "integer", "minimum": 1, "maximum": %[1]d, "default": %[1]d, ` +
-		`"description": "未填写时按第 1 版的步骤办理，不会自动取默认值。如需按现行步骤办理，请填写 %[1]d", `
+		`"description": "无需填写，新办件均按现行的第 %[1]d 版办理。填写其他版本的，不予受理", `
 	field := `"` + VersionField + `": {`
 
 	p.Schema = bytes.Replace(p.Schema, []byte(field), fmt.Appendf([]byte(field), described, list.Latest()), 1)
@@ -75,9 +76,7 @@ func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedu
 		p.versions.declared = append(p.versions.declared, declared)
 	}
 
-	p = p.InVersion(1)
-	p.UnusedFields = nil // the store reads from this declaration what to encrypt in the cases of every version
-	return p
+	return p.InVersion(list.Latest())
 }
 
 // Versions returns the procedure's earlier versions. It is empty if its steps have never changed.
@@ -96,7 +95,7 @@ func (p Procedure) InVersion(version StepsVersion) Procedure {
 	return p.versions.declared[p.versions.list.indexOf(version)]
 }
 
-// ForFiling returns the procedure with the steps that a filing has asked for.
+// ForFiling returns the procedure with the steps of a stored filing.
 func (p Procedure) ForFiling(f Filing) Procedure { return p.InVersion(f.StepsVersion()) }
 
 // EditStage changes the declaration of a stage if the version has the difference d. It is for the function that
@@ -119,13 +118,20 @@ func (f Filing) StepsVersion() StepsVersion {
 	return facts.Version
 }
 
-// CheckVersionNamed returns a finding that tells a client which steps a form without a version gets, and how to get
-// today's. It returns nil if the form names a version, or the procedure has only one.
-func (p Procedure) CheckVersionNamed(form json.RawMessage) (found Findings) {
-	if len(p.Versions()) > 0 && (Filing{Facts: form}).StepsVersion() == 0 {
-		found.Fine("form.version_missing", VersionField,
-			"未填写 version，按第 1 版的步骤办理。如需按现行步骤办理，请在 form 中填写 \"version\": %d",
-			p.Versions().Latest())
+// RequireTodaysVersion refuses a new application whose form names another version than today's. A program that
+// names the version thus fails when the steps change.
+func (p Procedure) RequireTodaysVersion(form json.RawMessage) error {
+	var named struct{ Version *StepsVersion }
+	if len(p.Versions()) == 0 || json.Unmarshal(form, &named) != nil || named.Version == nil { // the intake refuses it
+		return nil
 	}
-	return found
+
+	latest := p.Versions().Latest()
+	if *named.Version == latest {
+		return nil
+	}
+	no := Invalidf("form.version", "「%s」的现行步骤为第 %d 版，不能按第 %d 版发起。请去掉 version，或填写 %[2]d。",
+		p.Name, latest, *named.Version)
+	no.Fields = []FieldError{{Path: "form." + VersionField, Code: no.Code, Message: no.Message}}
+	return no
 }

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"strings"
@@ -63,7 +64,7 @@ func (s *Service) attemptOnTask(
 	ctx context.Context, call idempotency.Call, id string, action TaskAction,
 ) (*ActionResult, error) {
 	prepared, err := s.PrepareOnTask(ctx, id, action)
-	if err != nil {
+	if err = cmp.Or(err, prepared.requireReview()); err != nil {
 		return s.refuseOrReplay(ctx, call, prepared, err)
 	}
 
@@ -115,24 +116,17 @@ func (s *Service) attemptOnTask(
 	return result, s.Access.MarkStep(context.WithoutCancel(ctx), prepared.twoPerson.step, shared)
 }
 
-// ActOnCase checks an action on the whole case, stores it and sends it to the workflow. Before a termination it calls
-// prove to re-authenticate the user.
+// ActOnCase checks an action on the whole case, stores it and sends it to the workflow.
 func (s *Service) ActOnCase(
-	ctx context.Context, call idempotency.Call, number string, action CaseAction, prove func(context.Context) error,
+	ctx context.Context, call idempotency.Call, number string, action CaseAction,
 ) (*ActionResult, error) {
 	if action.Action == procedure.ActUrge {
 		return s.urgeCase(ctx, call, number, action)
 	}
 
 	prepared, err := s.PrepareOnCase(ctx, number, action)
-	if err != nil {
+	if err = cmp.Or(err, prepared.requireReview()); err != nil {
 		return s.refuseOrReplay(ctx, call, prepared, err)
-	}
-
-	if prepared.Command.Action == procedure.ActTerminate {
-		if err := prove(ctx); err != nil {
-			return s.refuseOrReplay(ctx, call, prepared, err)
-		}
 	}
 
 	return s.storeAndDeliver(ctx, call, prepared.Case, nil, prepared.Command, prepared.Input)

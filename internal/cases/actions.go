@@ -110,7 +110,7 @@ func (loaded Loaded) answerActions(t record.Task) (actions []Action) {
 	main := false
 	for _, option := range t.Answers() {
 		o := loaded.answerAction(t, option)
-		if o.Allowed && !o.Replaced && !main && option.Effect == procedure.Forward && !option.Danger {
+		if o.Allowed && !main && option.Effect == procedure.Forward && !option.Danger {
 			o.Main, main = true, true
 		}
 		actions = append(actions, o)
@@ -175,12 +175,11 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 
 	o := Action{
 		ActionView: ActionView{
-			Action:   procedure.ActAnswer,
-			Task:     task.ID,
-			Answer:   option.Answer,
-			Label:    option.Label,
-			Danger:   option.Danger,
-			Replaced: declared.Replaced,
+			Action: procedure.ActAnswer,
+			Task:   task.ID,
+			Answer: option.Answer,
+			Label:  option.Label,
+			Danger: option.Danger,
 			Needs: Needs{
 				Opinion:    option.Opinion,
 				Told:       option.Told,

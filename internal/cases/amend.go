@@ -44,7 +44,7 @@ func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error
 
 	if task == "" {
 		open := CaseAction{Action: procedure.ActAmend, Stage: a.Stage}
-		if err := requireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open, nil)); err != nil {
+		if err := requireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open)); err != nil {
 			return err
 		}
 		if task, err = s.findOpenTask(ctx, access.Everything, a.Case, a.Stage); err != nil {

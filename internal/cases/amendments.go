@@ -117,11 +117,10 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 	for _, stage := range loaded.proc.Amendments() {
 		o := Action{
 			ActionView: ActionView{
-				Action:   procedure.ActAmend,
-				Stage:    stage.Name,
-				Label:    stage.Title,
-				Replaced: stage.Amends.Replaced,
-				Next:     "下一步：填写变更的内容和理由，提交后生效。",
+				Action: procedure.ActAmend,
+				Stage:  stage.Name,
+				Label:  stage.Title,
+				Next:   "下一步：填写变更的内容和理由，提交后生效。",
 			},
 		}
 

@@ -15,14 +15,12 @@ import (
 
 // A user who answers a task may state that the step really took place on an earlier day. The answer is then checked,
 // and compared with its deadline, as of that day. It waits for the user's superior to confirm that day if it would be
-// refused today. If it would only be late today, it waits unless the request has HappenedInput.AtOnce: see
-// answer_day_backfill.go.
+// refused today. If it would only be late today, it takes effect at once: see answer_day_backfill.go.
 
 // HappenedInput is the day on which a step was taken.
 type HappenedInput struct {
-	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.earliest_day to today; with at_once, from needs.before_task.earliest_day if that is given"`
-	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; without at_once, required if the answer waits for the superior to confirm its day. With at_once, required only if the last day has passed and the answer would be refused today, as with needs.earlier_only; it then defaults to needs.late_reason, and is optional where the form has a day_field"`
-	AtOnce bool   `json:"at_once,omitempty" doc:"whether an answer that only its earlier day makes timely takes effect at once, and is counted as entered afterwards (事后补录). Otherwise it waits until the superior has confirmed the day. A day that lifts a refusal always waits"`
+	Day    string `json:"day" maxLength:"10" doc:"the civil day of the step, from needs.before_task.earliest_day or else needs.earliest_day to today. An answer that only this day makes timely takes effect at once, and is counted as entered afterwards (事后补录). A day that lifts a refusal waits until the superior has confirmed it"`
+	Reason string `json:"reason,omitempty" maxLength:"200" doc:"the reason why the answer is typed late; required only if the last day has passed and the answer would be refused today, as with needs.earlier_only; it then defaults to needs.late_reason, and is optional where the form has a day_field"`
 
 	isRepeated bool // a child case repeats the day, which was checked and confirmed in its parent
 }
@@ -73,10 +71,8 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 	}
 
 	day, err := calendar.ParseDate(in.Day)
-	today, earliest := calendar.DateOf(loaded.now), loaded.earliestDayOfTask(t, answer)
-	if in.AtOnce {
-		earliest = cmp.Or(loaded.firstDayOfAnswer(t, answer), earliest)
-	}
+	today := calendar.DateOf(loaded.now)
+	earliest := cmp.Or(loaded.firstDayOfAnswer(t, answer), loaded.earliestDayOfTask(t, answer))
 
 	switch {
 	case err != nil:
@@ -175,23 +171,14 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	if err != nil {
 		return err
 	}
-	waits := liftsRefusal
-	if !waits && !b.Happened.AtOnce {
-		if waits, err = s.removesDelay(ctx, loaded, t); err != nil {
-			return err
-		}
-	}
 
-	needsReason := waits
-	if b.Happened.AtOnce {
-		stage, _ := loaded.proc.Stage(t.Stage)
-		isPastLastDay := a.action.Needs.EarlierOnly || (liftsRefusal && a.Command.Happened.Backfilled)
-		needsReason = isPastLastDay && stage.DayField == ""
-	}
+	stage, _ := loaded.proc.Stage(t.Stage)
+	isPastLastDay := a.action.Needs.EarlierOnly || (liftsRefusal && a.Command.Happened.Backfilled)
+	needsReason := isPastLastDay && stage.DayField == ""
 	if err := s.addLateReason(ctx, loaded, *b.Happened, needsReason, a); err != nil {
 		return err
 	}
-	if !waits {
+	if !liftsRefusal {
 		return s.addBackfillCopy(ctx, loaded, t, a.Command.Actor, &a.Command)
 	}
 
@@ -206,12 +193,12 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 }
 
 // addLateReason adds to a the reason why its step is entered late, and refuses if one is required and there is none.
-// With AtOnce, an answer that needs a reason or is backfilled takes over the last one of the case.
+// An answer that needs a reason or is backfilled takes over the last one of the case.
 func (s *Service) addLateReason(
 	ctx context.Context, loaded Loaded, in HappenedInput, isRequired bool, a *Prepared,
 ) error {
 	reason := procedure.NormalizeText(strings.TrimSpace(in.Reason))
-	if reason == "" && in.AtOnce && (isRequired || a.Command.Happened.Backfilled) {
+	if reason == "" && (isRequired || a.Command.Happened.Backfilled) {
 		var err error
 		if reason, err = s.findLateReason(ctx, loaded); err != nil {
 			return err
@@ -236,34 +223,9 @@ func (s *Service) liftsRefusal(
 	loaded.happened = nil
 	_, err := s.checkAnswerForm(ctx, loaded, t, o, b.Form)
 	if refusal := procedure.AsError(err); refusal != nil { // the form would be refused today
-		return !b.Happened.AtOnce || !loaded.isExpiry(t, refusal), nil
+		return !loaded.isExpiry(t, refusal), nil
 	}
 	return false, err
-}
-
-// removesDelay reports whether the earlier day of an answer to t removes a delay for which a request without AtOnce
-// waits. Where the task has arrived overdue, it does not if nobody owes an answer or another body has done the step.
-func (s *Service) removesDelay(ctx context.Context, loaded Loaded, t record.Task) (bool, error) {
-	day := loaded.happened.Day
-	if meetsPassed(t.Due, day, loaded.now) || meetsPassed(t.FirstDue(), day, loaded.now) {
-		return true, nil
-	}
-
-	stage, _ := loaded.proc.Stage(t.Stage)
-	if !meetsPassedDeadline(t, day, loaded.now) || stage.Silence != procedure.Duty {
-		return false, nil
-	}
-	isRunElsewhere := s.Intakes[loaded.Case.Kind].IsRunElsewhere
-	if isRunElsewhere == nil {
-		return true, nil
-	}
-
-	form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
-	if err != nil {
-		return false, err
-	}
-	isCopied, err := isRunElsewhere(form, t.Stage)
-	return !isCopied, err
 }
 
 // addHeldFacts sets Command.HeldFacts when a superior confirms the earlier day of a waiting answer, and that answer's

@@ -29,7 +29,7 @@ const handoverTime = time.Hour
 // reachedDay returns the day on which the case reached t.
 func reachedDay(t record.Task) calendar.Date { return cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)) }
 
-// daysBeforeTask returns the days before t that the answer option may name with HappenedInput.AtOnce, or nil.
+// daysBeforeTask returns the days before t that the answer option may name as its earlier day, or nil.
 func (loaded Loaded) daysBeforeTask(t record.Task, option procedure.Option) *DaysBeforeTask {
 	if !loaded.takesEarlierDay(t, option) {
 		return nil

@@ -375,26 +375,27 @@ func (loaded Loaded) stageReachedAt(t record.Task) time.Time {
 }
 
 // checkAnswerForm validates the form sent with the answer o, and returns it as edited. It refuses a form that is
-// unexpected, has a blocking finding, or is required and missing. If an optional form is missing, it validates the
-// stored one with checkStoredForm.
+// unexpected or has a blocking finding. An absent form is one in which nothing was entered.
 func (s *Service) checkAnswerForm(
 	ctx context.Context, loaded Loaded, t record.Task, o Action, form json.RawMessage,
-) (answerForm, error) {
-	if len(form) == 0 || bytes.Equal(form, []byte("null")) {
-		stage, _ := loaded.proc.Stage(t.Stage)
-		requiresFields := (len(stage.Asks) > 0 || stage.Recomputes) && !stage.FormOptional
-		amendsFields := stage.Amends != nil && len(stage.Writes) > 0
-		if o.Needs.Form && (requiresFields || amendsFields) {
-			return answerForm{}, procedure.Invalidf("form.required", "选择「%s」时，须先填写表格。", o.Label)
+) (_ answerForm, err error) {
+	isAbsent := len(form) == 0 || bytes.Equal(form, []byte("null"))
+	stage, _ := loaded.proc.Stage(t.Stage)
+	fillsFields := len(stage.Asks) > 0 || stage.Recomputes || (stage.Amends != nil && len(stage.Writes) > 0)
+
+	switch {
+	case isAbsent && o.Needs.Form && fillsFields:
+		if form, err = s.loadUntouchedForm(ctx, loaded, t); err != nil {
+			return answerForm{}, err
 		}
+	case isAbsent:
 		doubts, err := s.checkStoredForm(ctx, loaded, t, o)
 		return answerForm{warnings: doubts}, err
-	}
-
-	if !o.Needs.Form {
+	case !o.Needs.Form:
 		return answerForm{}, errUnexpectedForm
 	}
-	form, err := s.limitPlainConsent(ctx, loaded, t, o, form)
+
+	form, err = s.limitPlainConsent(ctx, loaded, t, o, form)
 	if err != nil {
 		return answerForm{}, err
 	}
@@ -407,6 +408,21 @@ func (s *Service) checkAnswerForm(
 		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
 	}
 	return c, err
+}
+
+// loadUntouchedForm returns the form of a task as it is shown before anything is entered: the stored one, without the
+// fields that its stage asks anew in each round.
+func (s *Service) loadUntouchedForm(ctx context.Context, loaded Loaded, t record.Task) (json.RawMessage, error) {
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+
+	form, _ := loaded.proc.Focus(t.Stage, t.Set, stored, stored)
+	if stage, _ := loaded.proc.Stage(t.Stage); stage.Anew {
+		return copyFields(json.RawMessage("{}"), form, stage.Asks)
+	}
+	return form, nil
 }
 
 // limitPlainConsent returns the form that the answer o submits. A plain consent at a deciding stage of a built-in

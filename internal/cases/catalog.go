@@ -133,7 +133,7 @@ func (s *Service) CheckFiling(
 		return nil, err
 	}
 
-	c, err := intake.Check(ctx, form, who, s.Clock.Now())
+	form, c, err := s.checkNewForm(ctx, kind, intake, form, who)
 	if err != nil {
 		return nil, err
 	}
@@ -142,14 +142,7 @@ func (s *Service) CheckFiling(
 		return nil, err
 	}
 
-	if intake.Inherit != nil && !slices.ContainsFunc(c.Findings, IsBlocking) { // the form may inherit a version
-		if form, err = intake.Inherit(ctx, form); err != nil {
-			return nil, err
-		}
-	}
-
-	p, _ := s.Procedure(kind)
-	c.Findings = append(append(c.Findings, vacant...), p.CheckVersionNamed(form)...)
+	c.Findings = append(c.Findings, vacant...)
 	if err := s.showSubstitutesInPlan(ctx, kind, who, c.Plan); err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ func (s *Service) Clerks(ctx context.Context, c record.Case) ([]record.Clerk, er
 
 // loadIfClerked loads a case that lists a clerk. For any other case it returns only the namings that have ended.
 func (s *Service) loadIfClerked(ctx context.Context, c record.Case) (Loaded, error) {
-	if p, _ := s.Procedure(c.Kind); !p.InVersion(p.Versions().Latest()).HasClerks() {
+	if p, _ := s.Procedure(c.Kind); !p.HasClerks() {
 		return Loaded{}, nil
 	}
 

@@ -303,7 +303,7 @@ func (s *Service) listFilledCommunityPosts(ctx context.Context, loaded Loaded) (
 // nominated, tells the community, and asks the street for another. She stays out even if she does not remain a
 // candidate.
 func (s *Service) endNamingsOfParties(ctx context.Context, c record.Case) error {
-	if p, _ := s.Procedure(c.Kind); !p.InVersion(p.Versions().Latest()).Clerks.HoldTasks {
+	if p, _ := s.Procedure(c.Kind); !p.Clerks.HoldTasks {
 		return nil
 	}
 	loaded, err := s.loadUnscoped(ctx, c.Number)

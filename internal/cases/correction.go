@@ -24,7 +24,6 @@ type CorrectionRequest struct {
 	Ballot   int             `json:"ballot,omitempty" minimum:"1" maximum:"99" doc:"the number of the ballot whose count sheets two people enter again; sent instead of values"`
 	Reason   string          `json:"reason,omitempty" maxLength:"2000" text:"lines" doc:"the reason for the correction; required, except for a preview"`
 	Files    []string        `json:"files,omitempty" maxItems:"50"`
-	AtOnce   bool            `json:"at_once,omitempty" doc:"whether only those confirm who have something to decide; the others get a copy. Without it, a clerical field in a notice or a closed case is confirmed too"`
 }
 
 // Correct validates a correction, stores it and sends it to the workflow. It takes effect at once, or when it
@@ -107,7 +106,6 @@ func (s *Service) assessRequest(
 	if err != nil {
 		return impact{}, nil, err
 	}
-	past.atOnce = in.AtOnce
 	assess := s.assessValuesRequest
 	if in.Ballot != 0 {
 		assess = s.assessRecountRequest
@@ -278,7 +276,7 @@ func (s *Service) reassess(
 	}
 
 	past.proposal = proposal.Seq
-	past.atOnce = proposed.Correction != nil && proposed.Correction.AtOnce
+	past.sparesNobody = proposed.Correction == nil || !proposed.Correction.AtOnce
 	if first := proposed.Correction; first != nil && !first.ByEffects {
 		past.formerConfirmers = first.Confirmers
 	}

@@ -75,7 +75,7 @@ func (s *Service) assess(
 	currentAssessment.wanted = wanted
 	currentAssessment.Base = past.Case.Seq
 	currentAssessment.ByEffects = true
-	currentAssessment.AtOnce = past.atOnce
+	currentAssessment.AtOnce = !past.sparesNobody
 	currentAssessment.progress.Corrected = rules.SpreadNames(past.form, wanted)
 
 	currentAssessment.patch = procedure.NewPatch(past.form, currentAssessment.progress.Corrected)

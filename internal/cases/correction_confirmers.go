@@ -12,7 +12,7 @@ import (
 
 // chooseConfirmers decides who must confirm the correction of a wrong value, and who is affected but only gets a copy
 // for information. It implements the table in docs/corrections.md. Every row that matches adds its confirmers, except
-// for the last row, which applies only if no other does. correction_waived.go has the exceptions for AtOnce.
+// for the last row, which applies only if no other does. correction_waived.go has the exceptions.
 func (a *assessment) chooseConfirmers(ctx context.Context, consequences []procedure.Consequence) error {
 	effects, isKnown := a.findEffects(ctx)
 	approvals, err := a.findApprovals()

@@ -106,7 +106,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 }
 
 // isConfirmedDay reports whether s corrects a day that the superior has confirmed. That day may have lifted a refusal,
-// so its correction waits for him even if the request asks for effect at once.
+// so its correction waits for him too.
 func (p casePast) isConfirmedDay(s slip) bool {
 	if s.day == nil {
 		return false
@@ -138,7 +138,7 @@ func (a *assessment) copyBackfilledDays(ctx context.Context) error {
 }
 
 // decidesLateness reports whether s corrects a day about which the superior decides. He does if he had to confirm the
-// old day. Without CorrectionRequest.AtOnce he also does if the new day makes a late answer timely.
+// old day. With sparesNobody he also does if the new day makes a late answer timely.
 func (p casePast) decidesLateness(s slip) bool {
-	return p.isConfirmedDay(s) || (s.day != nil && s.entry.task.Late && !s.day.Late && !p.atOnce)
+	return p.isConfirmedDay(s) || (s.day != nil && s.entry.task.Late && !s.day.Late && p.sparesNobody)
 }

@@ -30,11 +30,11 @@ type casePast struct {
 	erased   []string // the private fields, once their retention period is over
 
 	substitutes map[string]procedure.Holder // see findSubstitutes
-	atOnce      bool                        // see CorrectionRequest.AtOnce
 
 	// Of a pending correction that is assessed again:
 	proposal         int64                 // the event that proposed it
 	formerConfirmers []procedure.Confirmer // whom an earlier release has asked; nil: this one has chosen them
+	sparesNobody     bool                  // an earlier release has stored it without procedure.Correction.AtOnce
 }
 
 // entry is the filing, or an answer that brought a form.

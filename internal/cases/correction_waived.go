@@ -9,8 +9,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// A client may ask that a correction waits only for those who have something to decide (CorrectionRequest.AtOnce).
-// This file finds the confirmers who have nothing to decide. They get a copy instead.
+// A correction waits only for those who have something to decide. This file finds the confirmers who have nothing to
+// decide. They get a copy instead.
 
 // listDeciders returns the posts that confirm on the grounds, without those that have nothing to decide.
 func (a *assessment) listDeciders(
@@ -113,7 +113,7 @@ func unitsIn(form json.RawMessage, field string) (units []string) {
 	return units
 }
 
-// copyToSpared adds a copy for each of the posts that would have confirmed without AtOnce, and do not.
+// copyToSpared adds a copy for each of the posts that the grounds name, and that do not confirm.
 func (a *assessment) copyToSpared(all []procedure.Confirmer) {
 	for _, c := range all {
 		if !c.Holder.IsMissing() {

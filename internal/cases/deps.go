@@ -57,6 +57,10 @@ type Service struct {
 	Clock  clock.Clock
 	Logger *slog.Logger
 
+	// FilesEarlierSteps lets an application name an earlier version of its steps. Only tests set it, to have cases like
+	// those that earlier releases have left running.
+	FilesEarlierSteps bool
+
 	pinnedRules pinnedCache
 	authors     Cache[[]money.Author]
 	swept       Cache[struct{}] // see sweepReadyTasks

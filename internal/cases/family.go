@@ -72,8 +72,10 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	}
 
 	a := Application{CaseInput: CaseInput{Kind: o.Kind}, Call: call, Intake: intake, Filer: who, Parent: &o.Parent}
-	// Only a parent that is a definition sets o.Kinds. Its children are ordinary cases, which do not use ChildForm.
-	if childForm := s.Intakes[o.Kind].ChildForm; childForm != nil && len(o.Kinds) == 0 {
+	if a.continuesParent, err = s.continuesParent(ctx, o); err != nil {
+		return nil, err
+	}
+	if childForm := s.Intakes[o.Kind].ChildForm; childForm != nil && a.continuesParent {
 		if a.Form, a.Filer.Rules, err = childForm(ctx, o.Parent); err != nil {
 			return nil, err
 		}
@@ -108,7 +110,9 @@ func (s *Service) principalInActorPost(ctx context.Context, by procedure.Actor) 
 // Otherwise it is o.Form plus the fields that o.Take copies from the parent's current form.
 func (s *Service) buildChildForm(ctx context.Context, o procedure.Opening) (json.RawMessage, error) {
 	if o.Answered != "" {
-		return s.loadChildForm(ctx, o.Answered)
+		child, _ := s.Procedure(o.Kind)
+		form, err := s.loadChildForm(ctx, o.Answered)
+		return child.Renewed(form), err
 	}
 	if len(o.Take) == 0 && len(o.Kinds) == 0 {
 		return o.Form, nil
@@ -129,8 +133,9 @@ func (s *Service) prefilledFields(
 		return nil, err
 	}
 
+	child, _ := s.Procedure(o.Kind)
 	var form, from map[string]json.RawMessage
-	if err := errors.Join(json.Unmarshal(o.Form, &form), json.Unmarshal(current, &from)); err != nil {
+	if err := errors.Join(json.Unmarshal(child.Renewed(o.Form), &form), json.Unmarshal(current, &from)); err != nil {
 		return nil, fmt.Errorf("form of %s for %s: %w", parent, o.Kind, err)
 	}
 	if form == nil {
@@ -143,7 +148,6 @@ func (s *Service) prefilledFields(
 		}
 	}
 
-	child, _ := s.Procedure(o.Kind)
 	for field, content := range form {
 		form[field] = flow.ToChildValue(child, field, content)
 	}

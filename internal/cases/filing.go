@@ -24,6 +24,8 @@ type Application struct {
 	Intake procedure.Intake
 	Filer  procedure.Filer
 	Parent *procedure.Parent // the case that opens it, if one does
+
+	continuesParent bool // it keeps its parent's version of the steps, and gets no defaults
 }
 
 // Start validates an application, stores it and starts its workflow. It refuses on a blocking finding, and is
@@ -63,12 +65,20 @@ func (s *Service) fileApplication(ctx context.Context, a Application) (*record.C
 	})
 }
 
-// checkAndStore validates an application and its attachments, adds the computed fields, and stores and returns its
-// start command.
+// checkAndStore completes and validates an application and its attachments, adds the computed fields, and stores and
+// returns its start command.
 func (s *Service) checkAndStore(ctx context.Context, application Application) (*record.Command, error) {
 	if _, err := s.UsableFiles(ctx, application.Files); err != nil {
 		return nil, err
 	}
+	if !application.continuesParent {
+		completed, err := s.CompleteForm(application.Kind, application.Form)
+		if err != nil {
+			return nil, err
+		}
+		application.Form = completed
+	}
+
 	check, err := s.runBlockingCheck(ctx, application.Intake, application.Form, application.Filer)
 	if err != nil {
 		return nil, err
@@ -192,7 +202,6 @@ func (s *Service) StartStored(ctx context.Context, c record.Command, draft strin
 		Command:       c.ID,
 		State:         record.CommandPending,
 		Number:        c.Filing.Case,
-		Notes:         proc.CheckVersionNamed(c.Filing.Facts),
 	}
 	telemetry.NoteCase(ctx, result.Number)
 
@@ -226,7 +235,7 @@ func WithCommonRules(intake procedure.Intake, of procedure.Procedure, units map[
 	intake.Check = func(ctx context.Context, form []byte, who procedure.Filer, now time.Time) (procedure.Check, error) {
 		check, err := own(ctx, form, who, now)
 		check.Findings = withUnitFindings(check.Findings, form, who.Actor, units, true)
-		return mergeFindings(check, err, of.CheckFiledForm(form))
+		return mergeFindings(check, err, of.ForFiling(procedure.Filing{Facts: form}).CheckFiledForm(form))
 	}
 	return intake
 }

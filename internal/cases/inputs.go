@@ -25,7 +25,7 @@ type Target struct {
 
 // CaseAction is a request for an action on a case.
 type CaseAction struct {
-	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,extend,amend,separate,urge,set_aside,close_review"`
+	Action  procedure.Action `json:"action" enum:"withdraw,terminate,copy,pause,resume,complain,suspend,continue,republish,extend,amend,separate,urge,set_aside,close_review" doc:"the action to take. terminate is refused here: it is proposed with POST /cases/{number}/remedies, and needs a second person"`
 	Stage   string           `json:"stage,omitempty" maxLength:"64" doc:"the amendment to open; the result names its task"`
 	Opinion string           `json:"opinion,omitempty" maxLength:"20000" text:"lines"`
 	Target  *Target          `json:"target,omitempty"`
@@ -41,7 +41,7 @@ type CaseAction struct {
 
 // TaskAction is a request for an action on a task.
 type TaskAction struct {
-	Action      procedure.Action     `json:"action" enum:"answer,transfer,delegate,add_before,add_after,remove_signer,take_back,urge,read,escalate,extend,send_back" doc:"the action to take; the actions of the case say which are allowed, and what each needs"`
+	Action      procedure.Action     `json:"action" enum:"answer,transfer,delegate,add_before,add_after,remove_signer,take_back,urge,read,escalate,extend,send_back" doc:"the action to take; the actions of the case say which are allowed, and what each needs. send_back is refused here: it is proposed with POST /cases/{number}/remedies, and needs a second person"`
 	Answer      procedure.Answer     `json:"answer,omitempty" maxLength:"32" doc:"the code of one of the task's options, for the action answer"`
 	Opinion     string               `json:"opinion,omitempty" maxLength:"20000" text:"lines" doc:"the opinion that goes with an answer, or the reason for another action"`
 	Files       []string             `json:"files,omitempty" maxItems:"50" doc:"the ids of the files to attach, from POST /attachments"`

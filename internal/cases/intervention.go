@@ -4,12 +4,23 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 )
 
 // An intervention is an action of an operator that cannot be undone: terminating a case, or sending it back to an
-// earlier stage. This file keeps people with an interest in the case (its parties) from making or approving one.
+// earlier stage. It needs a second person's approval. This file also keeps people with an interest in the case (its
+// parties) from making or approving one.
+
+// requireReview refuses an intervention that no second person has approved.
+func (p Prepared) requireReview() error {
+	if !record.IsIntervention(p.Command.Action) || p.Input.secondPerson != "" {
+		return nil
+	}
+	return procedure.Errorf(procedure.Forbidden, "action.needs_review",
+		"「%s」须经另一人复核。请通过 POST /cases/%s/remedies 提出。", p.action.Label, p.Case.Number)
+}
 
 // checkImpartial refuses an intervention (record.IsIntervention) to a party to the case.
 func (loaded Loaded) checkImpartial() *procedure.Error {

@@ -63,7 +63,7 @@ func (s *Service) checkChildForm(
 		return nil, procedure.Check{}, err
 	}
 
-	check, err := intake.Check(ctx, form, filer, s.Clock.Now())
+	form, check, err := s.checkNewForm(ctx, opens.Kind, intake, form, filer)
 	check.Findings, check.Given = append(changed, check.Findings...), given
 	check.OK = !slices.ContainsFunc(check.Findings, IsBlocking)
 	if check.Proposed == nil {

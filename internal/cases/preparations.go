@@ -147,6 +147,10 @@ func isStillFor(p record.Preparation, t record.Task) bool {
 // preparationView returns p for display, with its attachments and the names of its procedure and role.
 func (s *Service) preparationView(ctx context.Context, p record.Preparation) (*PreparationView, error) {
 	kind, _ := s.Procedure(p.Kind)
+	if p.Task == "" {
+		p.Content.Form = kind.Renewed(p.Content.Form)
+	}
+
 	files, err := s.loadAttachments(ctx, p.Content.Files)
 	return &PreparationView{
 		Preparation: p,

@@ -121,11 +121,15 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
 		return nil, err
 	}
-	if err := s.ValidateFiling(ctx, intake, in.Form, who); err != nil {
+	form, err := s.CompleteForm(in.Kind, in.Form)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.ValidateFiling(ctx, intake, form, who); err != nil {
 		return nil, err
 	}
 
-	filing, title, err := intake.File(ctx, in.Form, who, s.Clock.Now())
+	filing, title, err := intake.File(ctx, form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}

@@ -57,7 +57,6 @@ func (s *Service) awaitsPosts(desk record.Desk) bool {
 // It reads nothing.
 func (s *Service) mayHaveReadyTask(desk record.Desk) bool {
 	p, _ := s.Procedure(desk.Case.Kind)
-	p = p.InVersion(p.Versions().Latest())
 	return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		stage, _ := p.Stage(t.Stage)
 		return t.State == record.TaskOpen && endsUnprompted(stage)

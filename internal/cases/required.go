@@ -23,7 +23,7 @@ func (s *Service) MarkFiling(ctx context.Context, kind procedure.Kind, form json
 
 	p, _ := s.Procedure(kind)
 	check := func(values json.RawMessage) ([]procedure.Finding, error) {
-		c, err := intake.Check(ctx, values, who, s.Clock.Now())
+		_, c, err := s.checkNewForm(ctx, kind, intake, values, who)
 		return c.Findings, err
 	}
 	return required.Form{Schema: p.Schema, Values: form, Today: s.Clock.Today(), Check: check}.Mark(fields)

@@ -39,25 +39,28 @@ func (s *Service) applyPinnedRules(ctx context.Context, loaded Loaded) (_ Loaded
 	})
 	if err == nil {
 		loaded.proc, err = loaded.proc.ForFiling(loaded.filed).Under(loaded.filed)
-		loaded.Tasks = withGainedAnswers(loaded.proc, loaded.Tasks)
+		loaded.Tasks = withTodaysAnswers(loaded.proc, loaded.Tasks)
 	}
 	return loaded, err
 }
 
-// withGainedAnswers returns a copy of tasks in which the unfinished ones also offer the answers that their
-// stage has gained.
-func withGainedAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
+// withTodaysAnswers returns a copy of tasks in which the unfinished ones offer the answers that their stage has gained
+// too, and none that it has replaced.
+func withTodaysAnswers(p procedure.Procedure, tasks []record.Task) []record.Task {
 	tasks = slices.Clone(tasks)
 	for i, t := range tasks {
 		if !t.Unfinished() || !isDecidingTask(t) {
 			continue
 		}
+
 		stage, _ := p.Stage(t.Stage)
-		for _, o := range stage.Options {
-			if o.Gained && !slices.ContainsFunc(t.Options, func(stored procedure.Option) bool {
-				return stored.Answer == o.Answer
-			}) {
-				tasks[i].Options = append(slices.Clip(tasks[i].Options), o)
+		for _, declared := range stage.Options {
+			isSame := func(stored procedure.Option) bool { return stored.Answer == declared.Answer }
+			switch {
+			case declared.Replaced:
+				tasks[i].Options = slices.DeleteFunc(slices.Clone(tasks[i].Options), isSame)
+			case declared.Gained && !slices.ContainsFunc(t.Options, isSame):
+				tasks[i].Options = append(slices.Clip(tasks[i].Options), declared)
 			}
 		}
 	}

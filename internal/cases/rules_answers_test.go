@@ -17,7 +17,7 @@ func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
 	p := procedure.Procedure{
 		Stages: []procedure.Stage{{Name: "refund", Options: gained}, {Name: "decide", Options: both}},
 	}
-	tasks := withGainedAnswers(p, []record.Task{
+	tasks := withTodaysAnswers(p, []record.Task{
 		{Stage: "refund", State: record.TaskOpen, Options: both[:1]},
 		{Stage: "refund", State: record.TaskDone, Options: both[:1]},
 		{Stage: "decide", State: record.TaskOpen, Options: both[:1]},

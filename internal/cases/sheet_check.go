@@ -37,7 +37,7 @@ func (s *Service) entryAction(
 		Opinion:  entered.Opinion,
 		Files:    entered.Files,
 		Form:     entered.Form,
-		Happened: &HappenedInput{Day: entered.HappenedOn, Reason: entered.LateReason, AtOnce: true},
+		Happened: &HappenedInput{Day: entered.HappenedOn, Reason: entered.LateReason},
 	}
 	if !takesEntryForm(task, entered.Answer) {
 		return action, nil

@@ -186,7 +186,7 @@ func (s *Service) closeReviewForResult(
 	}
 
 	action := CaseAction{Action: procedure.ActCloseReview, isAfterMeeting: true}
-	err := requireDone(s.ActOnCase(ctx, call.Part("review"), loaded.Case.Number, action, nil))
+	err := requireDone(s.ActOnCase(ctx, call.Part("review"), loaded.Case.Number, action))
 	if errors.Is(err, ErrUnconfirmed) {
 		return loaded, procedure.Conflictf("meeting.closing", "正在结束本件的会审，请稍后重新提交。")
 	}

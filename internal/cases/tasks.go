@@ -71,6 +71,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
 				return nil, err
 			}
+			t = loaded.Tasks[0] // with today's answers
 			if loaded.parties, err = s.loadParties(ctx, loaded.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
 				return nil, err
 			}

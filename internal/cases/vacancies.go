@@ -20,7 +20,6 @@ func (s *Service) vacancyWarnings(
 		return nil, err
 	}
 	p, _ := s.Procedure(kind)
-	p = p.ForFiling(procedure.Filing{Facts: form})
 	aboutClerks, err := s.describeFirstClerks(ctx, p, who, form)
 	return append(roster.FilingWarnings(p, s.Catalog(), who.Actor.Unit, form), aboutClerks...), err
 }

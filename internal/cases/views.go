@@ -122,8 +122,6 @@ type ActionView struct {
 	Next        string           `json:"next,omitempty" doc:"the consequence of the action, in Chinese"`
 	AllowsBatch bool             `json:"many,omitempty" doc:"whether the same answer may be given to several such tasks at once"`
 	Irrelevant  bool             `json:"irrelevant,omitempty" doc:"whether the action is never possible in this case for the session's posts"`
-	// Replaced means that a correction (更正) does the same.
-	Replaced bool `json:"replaced,omitempty" doc:"whether a correction does the same: the console does not offer the action, the API still takes it"`
 }
 
 // Needs describes the input that an action requires.
@@ -148,7 +146,7 @@ type Needs struct {
 	EarliestDay calendar.Date   `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
 	DayField    string          `json:"day_field,omitempty" doc:"the field of the form that holds the day of the step; only with earliest_day. Send an earlier day in it as happened too"`
 	EarlierOnly bool            `json:"earlier_only,omitempty" doc:"whether the last day for the answer has passed: it is taken only with an earlier day"`
-	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too, if it is sent with happened.at_once"`
+	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too"`
 	LateReason  string          `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`
 	Private     bool            `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
 	// AttachmentTitle is empty unless the procedure names the paper.
@@ -272,7 +270,6 @@ type FilingResult struct {
 	Number  string              `json:"number" doc:"the number of the new case, such as XW-ZR-2026-014"`
 	Case    *record.Case        `json:"case,omitempty" doc:"the new case, once the filing is done"`
 	Where   string              `json:"where,omitempty" doc:"the path to poll while the command is pending"`
-	Notes   []procedure.Finding `json:"notes,omitempty" doc:"the notes on the filing: form.version_missing if the form names no version, and so has not got the newest steps"`
 }
 
 // SetPollPath reports whether the command is pending. If so, it sets r.Where to the path prefix commands plus

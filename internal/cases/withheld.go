@@ -251,14 +251,19 @@ func (loaded Loaded) listSensitiveTexts(events []procedure.Event) (texts []strin
 	return slices.Compact(texts)
 }
 
-// RedactDraft returns d without what its owner may not read. The draft of an answer that the case has refused
-// holds the whole form.
-func (s *Service) RedactDraft(ctx context.Context, d record.Draft) (record.Draft, error) {
+// OpenDraft returns d as its owner goes on with it. The draft of an application moves to today's form. That of an
+// answer which the case has refused holds the whole form, and loses what its owner may not read.
+func (s *Service) OpenDraft(ctx context.Context, d record.Draft) (record.Draft, error) {
 	var kept struct {
 		Case   string
 		Fields json.RawMessage
 	}
-	if json.Unmarshal(d.Form, &kept) != nil || kept.Case == "" || len(kept.Fields) == 0 {
+	if json.Unmarshal(d.Form, &kept) != nil || kept.Case == "" {
+		p, _ := s.Procedure(d.Kind)
+		d.Form = p.Renewed(d.Form)
+		return d, nil
+	}
+	if len(kept.Fields) == 0 {
 		return d, nil
 	}
 

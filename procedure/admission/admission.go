@@ -212,10 +212,9 @@ var (
 		Does:    "审定",
 		Shows:   weighedFields,
 		Editing: procedure.Editing{
-			EditsForm:    true,
-			Asks:         []string{"reports"},
-			FormOptional: true,
-			Decides:      true,
+			EditsForm: true,
+			Asks:      []string{"reports"},
+			Decides:   true,
 			Writes: []string{
 				"content", "communities", "term", "start", "end", "person_days", "fen", "payer", "systems", "demands",
 			},

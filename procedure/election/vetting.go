@@ -20,7 +20,6 @@ import (
 func asVettingStage(s procedure.Stage) procedure.Stage {
 	s.EditsForm = true
 	s.Anew = true
-	s.FormOptional = true
 	s.Asks = []string{"checks"}
 	s.Writes = []string{"checks"}
 	return s

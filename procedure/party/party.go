@@ -96,10 +96,9 @@ var (
 		Basis:      newBasis(law+"：换届选举先报上级党组织同意", rules.ExcerptRead),
 		Undated:    "无统一期限，请为批复、推荐和联审留足时间",
 		Editing: procedure.Editing{
-			EditsForm:    true,
-			Asks:         Recommend.Asks,
-			FormOptional: true,
-			Writes:       []string{"organisation", "term", "day", "seats"},
+			EditsForm: true,
+			Asks:      Recommend.Asks,
+			Writes:    []string{"organisation", "term", "day", "seats"},
 		},
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "向街道党工委请示", Said: "已请示", Effect: procedure.Forward},

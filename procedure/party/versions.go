@@ -87,7 +87,7 @@ func declareVersion(p *procedure.Procedure) {
 
 	p.EditStage(CandidatesByTask, Request, func(s *procedure.Stage) {
 		s.Does = "核对党组织名称、届次、名额和大会日期，请示换届"
-		s.Asks, s.FormOptional = nil, false
+		s.Asks = nil
 	})
 	p.EditStage(NoVettingOnPaper, Recommend, func(s *procedure.Stage) { s.Options[0].Label = "提交联审" })
 	if has(NoParticulars) {

@@ -34,7 +34,6 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		RefusedAnswers: i.RefusedAnswers,
 		Recheck:        i.Recheck,
 		LockedFields:   i.LockedFields,
-		IsRunElsewhere: isRunElsewhere,
 		NameSubject:    i.NameSubject,
 		Announce:       procedure.AnnounceParsed(Facts.announce),
 		WriteNotice:    i.WriteNotice,

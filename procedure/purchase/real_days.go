@@ -20,15 +20,6 @@ const (
 
 func (f Form) hasAgency() bool { return f.Agency != (Agency{}) }
 
-// isRunElsewhere reports whether an agency without an account here has carried out a stage, or the stage is an approval
-// of a purchase that began on paper. The buyer then enters those steps in one sitting.
-func isRunElsewhere(form []byte, stage string) (bool, error) {
-	f, err := procedure.Decode[Form](form)
-	isApproval := slices.Contains([]string{Need.Name, Funding.Name, Counsel.Name, Review.Name}, stage)
-	byAgency := f.hasAgency() && f.Agency.Agent == "" && IsEntrusted(stage)
-	return byAgency || (isApproval && f.beganOnPaper()), err
-}
-
 // isPublishedElsewhere reports whether the purchase's notices also appear outside this platform.
 func (f Form) isPublishedElsewhere() bool { return UnderProcurementLaw(f.Channel) || f.hasAgency() }
 

@@ -172,12 +172,11 @@ func (s *Service) listTasks(ctx context.Context, in *tasksInput) (*rest.Reply[*r
 	return rest.ReplyOf(page, err)
 }
 
-// actOnCase takes an action on a whole case, such as withdrawing it. Before a termination, the user must authenticate
-// again.
+// actOnCase takes an action on a whole case, such as withdrawing it.
 func (s *Service) actOnCase(
 	ctx context.Context, request *rest.CaseBody[cases.CaseAction],
 ) (*cases.ActionResult, error) {
-	return s.Cases.ActOnCase(ctx, rest.CallOf(ctx), request.Number, request.Body, s.Auth.RequireProof)
+	return s.Cases.ActOnCase(ctx, rest.CallOf(ctx), request.Number, request.Body)
 }
 
 // markCopyRead records that the caller has opened a copy (抄送).

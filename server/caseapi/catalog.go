@@ -137,7 +137,7 @@ func (s *Service) getProcedure(ctx context.Context, in *rest.KindPath) (*rest.Re
 	}
 	return rest.Answer(Procedure{
 		Procedure:     p.ForClients(),
-		StepsVersions: cases.StepsVersionsOf(p, procedure.Filing{}, p.Version),
+		StepsVersions: cases.LatestSteps(p),
 		Segments:      p.Segments(),
 	}), nil
 }

@@ -29,7 +29,7 @@ func (s *Service) correctionRoutes() []rest.Route {
 		rest.Post("/cases/{number}/corrections", "correctCase", access.Acts, "更正",
 			rest.BindCommand(http.StatusOK, s.correctCase)).MayBePending().
 			Described("如他人尚未依据相关内容办理，更正立即生效；否则办件附带 correction，确认人收到待办。" +
-				"带 at_once 时，无须作决定的人不再确认，改为收到抄送。"),
+				"无须作决定的人不必确认，只收到抄送。"),
 		rest.Post("/cases/{number}/corrections/withdraw", "withdrawCorrection", access.Acts, "撤回尚未确认的更正",
 			rest.BindCommand(http.StatusOK, s.withdrawCorrection)).MayBePending(),
 	}

@@ -167,11 +167,11 @@ func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]Draf
 
 	views := make([]DraftView, 0, len(drafts))
 	for _, draft := range drafts {
-		redacted, err := s.Cases.RedactDraft(ctx, draft)
+		opened, err := s.Cases.OpenDraft(ctx, draft)
 		if err != nil {
 			return nil, err
 		}
-		views = append(views, DraftView{Draft: redacted, Attachments: pickAttachments(attachments, redacted.Files)})
+		views = append(views, DraftView{Draft: opened, Attachments: pickAttachments(attachments, opened.Files)})
 	}
 
 	return views, nil

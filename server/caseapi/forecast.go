@@ -56,9 +56,12 @@ func (s *Service) forecastForm(
 	ctx context.Context, request *rest.KindBody[FormAssumptions],
 ) (*rest.Reply[procedure.Forecast], error) {
 	kind := procedure.Kind(request.Kind)
-	form := request.Body.Form
-
 	intake, filer, err := s.Cases.IntakeForCheck(ctx, kind)
+	if err != nil {
+		return nil, err
+	}
+
+	form, err := s.Cases.CompleteForm(kind, request.Body.Form)
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +113,7 @@ func (s *Service) isInThePast(assumption procedure.Assumption) bool {
 // no graph or cannot be read.
 func (s *Service) placeOnGraph(ctx context.Context, forecast *procedure.Forecast, filing procedure.Filing) {
 	proc, _ := s.Cases.ProcedureOf(ctx, filing.Kind, filing.Version)
-	if proc.Graph != nil {
-		forecast.PlaceOn(proc.Graph)
+	if own := proc.ForFiling(filing).Graph; own != nil {
+		forecast.PlaceOn(own)
 	}
 }

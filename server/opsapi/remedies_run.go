@@ -180,7 +180,7 @@ func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	case onTask != nil:
 		_, err = s.Cases.ActOnTask(ctx, call, a.Task, *onTask)
 	default:
-		_, err = s.Cases.ActOnCase(ctx, call, a.Number, *onWhole, s.Auth.RequireProof)
+		_, err = s.Cases.ActOnCase(ctx, call, a.Number, *onWhole)
 	}
 
 	return err

@@ -134,6 +134,10 @@ func (w *World) builtIn(procedures []procedure.Procedure) []procedure.Procedure 
 	return append([]procedure.Procedure{w.Kind}, procedures...)
 }
 
+// AllowEarlierSteps lets applications name an earlier version of their steps. Such a case stands for one that an
+// earlier release has left running.
+func (w *World) AllowEarlierSteps() { w.App.Cases.FilesEarlierSteps = true }
+
 // Lock locks the clocks and the blobs, and returns the function that unlocks them.
 func (w *World) Lock() func() {
 	w.mu.Lock()

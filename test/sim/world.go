@@ -183,6 +183,10 @@ func (l errorLog) Handle(_ context.Context, r slog.Record) error {
 	return nil
 }
 
+// AllowEarlierSteps lets applications name an earlier version of their steps, until the program is started again. Such
+// a case stands for one that an earlier release has left running.
+func (w *World) AllowEarlierSteps() { w.Program.Cases.FilesEarlierSteps = true }
+
 // Now is the time of cases.
 func (w *World) Now() time.Time { return w.Engine.Now().In(calendar.Zone) }
 

@@ -23,6 +23,7 @@ import (
 	historypb "go.temporal.io/api/history/v1"
 	"go.temporal.io/api/temporalproto"
 	"go.temporal.io/sdk/client"
+	"go.temporal.io/sdk/converter"
 	sdklog "go.temporal.io/sdk/log"
 	"go.temporal.io/sdk/worker"
 
@@ -38,8 +39,8 @@ var Release = flag.String("release", Unreleased, "the release whose code this is
 const scriptsAtOnce = 16
 
 // Record plays scripts on a real engine and keeps their histories, which Check then replays. It never
-// replaces a history. Without a flag it records the scripts that have no history in any release, into the folder
-// "unreleased":
+// replaces a history. Without a flag it records the scripts that have no history in their version of the steps, into
+// the folder "unreleased":
 //
 //	make histories
 //
@@ -69,7 +70,7 @@ func (f *Family) Record(t *testing.T) {
 	var playing sync.WaitGroup
 	places := make(chan struct{}, scriptsAtOnce)
 	for _, s := range ofChosenKind(f.AllScripts()) {
-		if isRecorded(t, s.Name) {
+		if isRecorded(t, s.Name, s.Filing.StepsVersion()) {
 			continue
 		}
 		places <- struct{}{}
@@ -130,7 +131,7 @@ func moveUnreleased(t *testing.T) {
 	targets := map[string]string{}
 	for _, file := range files {
 		base := filepath.Base(file)
-		if name, _, _ := strings.Cut(base, "."); isRecorded(t, name) {
+		if name, _, _ := strings.Cut(base, "."); isInRelease(t, name) {
 			base = "early-" + base
 		}
 		targets[file] = filepath.Join(HistoriesFolder, *Release, base)
@@ -143,15 +144,34 @@ func moveUnreleased(t *testing.T) {
 	}
 }
 
-// isRecorded reports whether a script has a history in the release that is being recorded or, without one, anywhere.
-func isRecorded(t *testing.T, name string) bool {
+// isRecorded reports whether a script has a history in the release that is being recorded or, without one, a history in
+// its version of the steps anywhere.
+func isRecorded(t *testing.T, name string, version procedure.StepsVersion) bool {
 	t.Helper()
-	if *Release == Unreleased {
-		return len(findHistories(t, name)) > 0
+	if *Release != Unreleased {
+		return isInRelease(t, name)
 	}
+	return slices.ContainsFunc(findHistories(t, name), func(file string) bool {
+		return max(filingIn(t, file).StepsVersion(), 1) == max(version, 1)
+	})
+}
+
+func isInRelease(t *testing.T, name string) bool {
+	t.Helper()
 	files, err := filepath.Glob(historyFile(*Release, name, 1))
 	require.NoError(t, err)
 	return len(files) > 0
+}
+
+// filingIn returns the filing with which the case of a history has started.
+func filingIn(t *testing.T, file string) (filing procedure.Filing) {
+	t.Helper()
+	history, err := ReadHistory(file)
+	require.NoError(t, err)
+
+	input := history.GetEvents()[0].GetWorkflowExecutionStartedEventAttributes().GetInput()
+	require.NoError(t, converter.GetDefaultDataConverter().FromPayloads(input, &filing))
+	return filing
 }
 
 // historyFile returns the file for a run of a script. Runs count from 1.

@@ -211,7 +211,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string, by pr
 	opened, err := s.Cases.ActOnCase(ctx, rest.CallOf(ctx), number, cases.CaseAction{
 		Action: procedure.ActAmend,
 		Stage:  stage,
-	}, s.Auth.RequireProof)
+	})
 	if err == nil && opened.Task != "" && by.Role == procedure.StreetCashier {
 		pass := cases.TaskAction{
 			Action:  procedure.ActTransfer,

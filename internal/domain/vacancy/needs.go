@@ -71,9 +71,6 @@ func (list *demands) add(role procedure.Role, reason string, in []record.Unit) {
 func awaitedStages(p procedure.Procedure, catalog []procedure.Procedure) []procedure.Stage {
 	all := stagesNeedingPosts(p)
 	for _, child := range catalog {
-		if p.Clerks.ForChildren {
-			child = child.InVersion(child.Versions().Latest())
-		}
 		if slices.Contains(p.Children, child.Kind) {
 			all = append(all, stagesNeedingPosts(child)...)
 		}
@@ -99,9 +96,6 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 	}
 	if p.Street != "" {
 		r = r.Within(p)
-	}
-	if latest := p.InVersion(p.Versions().Latest()); latest.Clerks.HoldTasks || latest.Clerks.ForChildren {
-		p = latest // the console files this version, which needs fewer posts
 	}
 
 	if !p.Child && !p.Initiator.IsAllStaff() {

@@ -242,9 +242,8 @@ var (
 		EndsWhenReady:      true,              // a superior's review may write off what has to come back
 		EndsOnlyIfPrompted: true,
 		Pays:               payout,
-		// An answer copies the day of the next payment from the ledger into the form. An answer that ends
-		// the case needs no form.
-		Editing: procedure.Editing{EditsForm: true, Recomputes: true, FormOptional: true},
+		// An answer copies the day of the next payment from the ledger into the form.
+		Editing: procedure.Editing{EditsForm: true, Recomputes: true},
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Paid,

@@ -16,7 +16,7 @@ export function useCorrect(number: string) {
     mutationFn: async (body: Schemas["CorrectionRequest"]) => {
       const params = { path: { number }, header: header(body) };
       return awaitCommand(
-        await data(api.POST("/api/v1/cases/{number}/corrections", { params, body: { ...body, at_once: true } })),
+        await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })),
       );
     },
     onSuccess: answered,

@@ -113,8 +113,7 @@ export async function sendAction(
 }
 
 function bodyOf(offer: ActionOffer, input: ActInput) {
-  const happened = input.happened && { ...input.happened, at_once: true };
-  return strip({ action: offer.action, answer: offer.answer, stage: offer.stage, ...input, happened });
+  return strip({ action: offer.action, answer: offer.answer, stage: offer.stage, ...input });
 }
 
 function strip(body: Record<string, unknown>): Record<string, unknown> {

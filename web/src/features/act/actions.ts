@@ -3,7 +3,7 @@ import type { ActInput } from "../../components/useAct";
 
 /** The answers to one task belong together: they are chosen in one drawer. Those that 更正 replaces are left out. */
 export function answersOf(actions: ActionOffer[], task: string): ActionOffer[] {
-  return actions.filter((a) => a.action === "answer" && a.task === task && !a.replaced);
+  return actions.filter((a) => a.action === "answer" && a.task === task);
 }
 
 /** Whether an answer can be given now, and comes with the fields of its stage. */

@@ -29,7 +29,7 @@ export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
   // Left out are «read», which the page sends by itself, an amendment that already has an open task, and actions that
   // the general correction (更正) replaces.
   const offers = detail.actions.filter(
-    (a) => a.action !== "read" && !a.irrelevant && !a.replaced && !openTaskOf(detail, a.stage),
+    (a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage),
   );
   const tasks = new Map(detail.tasks.map((t) => [t.id, t]));
   const panel: Panel = { mine: [], few: [], stages: [] };

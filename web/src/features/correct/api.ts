@@ -40,7 +40,7 @@ export function previewQuery(number: string, schema: FieldSchema, draft: string)
     data(
       api.POST("/api/v1/cases/{number}/corrections/preview", {
         params: { path: { number } },
-        body: { values: readable, opinions, at_once: true },
+        body: { values: readable, opinions },
       }),
     );
   return queryOptions({
@@ -62,7 +62,7 @@ export function useRequiredPaths(number: string, schema: FieldSchema, values: Fo
     data(
       api.POST("/api/v1/cases/{number}/corrections/preview", {
         params: { path: { number } },
-        body: { values: readable, mark, at_once: true },
+        body: { values: readable, mark },
       }),
     );
   const query = useQuery({

@@ -18,7 +18,7 @@ export function canAnswer({ task, actions }: TaskRow): boolean {
 
 /** Returns the answers that a task allows in a bulk action. */
 export function bulkAnswersOf(row: TaskRow): ActionOffer[] {
-  return canAnswer(row) ? (row.actions ?? []).filter((a) => a.many && a.allowed && !a.replaced) : [];
+  return canAnswer(row) ? (row.actions ?? []).filter((a) => a.many && a.allowed) : [];
 }
 
 /** Whether a task has a tick box. */

@@ -119,7 +119,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const findings = tried ? found : withMissingFields(found, judgement?.marks, judgement?.of ?? {});
   const blocks = findings.filter((f) => f.level === "block");
   // Nobody reviews a case that takes effect at once, so its warnings must be seen before it is sent.
-  const lastWarnings = procedure.at_once ? findings.filter((f) => f.level === "warn") : [];
+  const lastWarnings = procedure.effective_on_filing ? findings.filter((f) => f.level === "warn") : [];
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;
   const stops = blocks.filter((f) => f.stops);
   const listed = stops.length > 0 ? stops : tried ? blocks : [];
@@ -285,7 +285,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           above={
             <Earlier procedure={procedure} form={form} onTake={(some) => setForm((now) => ({ ...now, ...some }))} />
           }
-          below={ready && !procedure.at_once && <FormForecast kind={kind} form={sent} />}
+          below={ready && !procedure.effective_on_filing && <FormForecast kind={kind} form={sent} />}
         />
       </div>
     </div>

@@ -1,7 +1,6 @@
 package procedure
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -20,7 +19,7 @@ func inThreeVersions() Procedure {
 func TestVersions_AFilingGetsTheDifferencesOfItsVersionAndOfAllLaterOnes(t *testing.T) {
 	t.Parallel()
 	p := inThreeVersions()
-	require.Equal(t, "初审", p.Stages[0].Title, "without a filing it is version 1")
+	require.Equal(t, "同意", p.Stages[0].Options[0].Label, "without a filing it is today's")
 	for facts, want := range map[string]string{
 		``:              "初审 通过",
 		`{}`:            "初审 通过",
@@ -33,19 +32,16 @@ func TestVersions_AFilingGetsTheDifferencesOfItsVersionAndOfAllLaterOnes(t *test
 	}
 }
 
-func TestVersions_TheSchemaOffersTheLatestAndSaysWhatAFilingWithoutOneGets(t *testing.T) {
+func TestVersions_ANewApplicationGetsTodaysAndMayNameNoOther(t *testing.T) {
 	t.Parallel()
 	p := inThreeVersions()
-	var schema struct {
-		Properties map[string]struct {
-			Default, Maximum int
-			Description      string
-		}
-	}
-	require.NoError(t, json.Unmarshal(p.Schema, &schema))
-
-	field := schema.Properties[VersionField]
-	require.Equal(t, []int{3, 3}, []int{field.Default, field.Maximum})
-	require.Regexp(t, "未填写时按第 1 版.*请填写 3", field.Description)
+	require.JSONEq(t, `{"version":3}`, string(p.WithDefaults([]byte(`{}`), nil)))
 	require.Equal(t, []string{VersionField}, p.Fixed)
+
+	require.NoError(t, p.RequireTodaysVersion([]byte(`{"version":3}`)))
+	for _, other := range []string{"0", "1", "2", "4"} {
+		refusal := AsError(p.RequireTodaysVersion([]byte(`{"version":` + other + `}`)))
+		require.Equal(t, "form.version", refusal.Code)
+		require.Regexp(t, "第 3 版.*第 "+other+" 版.*填写 3。", refusal.Message)
+	}
 }

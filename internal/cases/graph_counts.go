@@ -17,7 +17,7 @@ import (
 // the session sees.
 func (s *Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (procedure.Graph, error) {
 	g := graph.ForPage(p.Graph)
-	standing, err := s.locateCases(ctx, p.Kind, g)
+	standing, err := s.locateCases(ctx, p, g)
 	for i, step := range g.Steps {
 		if on := standing[step.ID]; len(on) > 0 {
 			g.Steps[i].Count = &procedure.StepCount{Open: len(on), Late: len(on.numbers(true))}
@@ -29,7 +29,7 @@ func (s *Service) CountOnGraph(ctx context.Context, p procedure.Procedure) (proc
 // ListOnStep returns the numbers of the cases that CountOnGraph counts on a step, or with late of the overdue
 // ones. It is never nil.
 func (s *Service) ListOnStep(ctx context.Context, p procedure.Procedure, step string, late bool) ([]string, error) {
-	standing, err := s.locateCases(ctx, p.Kind, graph.Clone(p.Graph))
+	standing, err := s.locateCases(ctx, p, graph.Clone(p.Graph))
 	return standing[step].numbers(late), err
 }
 
@@ -46,24 +46,24 @@ func (on casesOnStep) numbers(onlyLate bool) []string {
 	return numbers
 }
 
-// locateCases returns the open cases of a kind that the session sees, by the steps of g on which they stand. No case
+// locateCases returns the open cases of a procedure that the session sees, by the steps of g on which they stand. No case
 // stands on a mere offer.
 func (s *Service) locateCases(
-	ctx context.Context, kind procedure.Kind, g *procedure.Graph,
+	ctx context.Context, p procedure.Procedure, g *procedure.Graph,
 ) (map[string]casesOnStep, error) {
-	positions, err := s.Reader.Positions(ctx, access.From(ctx).Scope, kind, s.Clock.Now())
+	positions, err := s.Reader.Positions(ctx, access.From(ctx).Scope, p.Kind, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
 
 	standing := map[string]casesOnStep{}
 	for _, at := range positions {
-		steps, err := s.findSteps(ctx, g, at)
+		steps, err := s.findSteps(ctx, p, g, at)
 		if err != nil {
 			return nil, err
 		}
 		for _, step := range steps {
-			if step == nil || step.Offered {
+			if step.Offered {
 				continue
 			}
 			if standing[step.ID] == nil {
@@ -76,16 +76,12 @@ func (s *Service) locateCases(
 	return standing, nil
 }
 
-// findSteps returns the steps of g that correspond to a case's position. An element may be nil. If several steps match
-// the position's wait, it traces the case's events to find the open ones.
+// findSteps returns the steps of g that correspond to a case's position. If several steps match the position's
+// wait, it traces the case's events to find the open ones.
 func (s *Service) findSteps(
-	ctx context.Context, g *procedure.Graph, at record.Position,
+	ctx context.Context, p procedure.Procedure, g *procedure.Graph, at record.Position,
 ) ([]*procedure.GraphStep, error) {
-	if at.Stage != "" {
-		return []*procedure.GraphStep{g.StepOfStage(at.Stage)}, nil
-	}
-
-	steps := g.StepsOfWait(at.Wait)
+	steps := casepath.StepsAt(p, g, at.Stage, at.Wait)
 	if len(steps) < 2 {
 		return steps, nil
 	}

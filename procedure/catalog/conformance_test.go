@@ -30,7 +30,7 @@ func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 		maps.Copy(used, s.used)
 	}
 	assertAllNeeded(t,
-		slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork, waivers, unreasoned)...), used)
+		slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork, waivers, unreasoned, owed)...), used)
 }
 
 func assertAllNeeded(t *testing.T, exceptions []exception, used map[exception]bool) {

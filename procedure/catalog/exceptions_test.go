@@ -63,6 +63,8 @@ var rewrites = map[string][]exception{
 		what:  "organisation term day seats",
 		why:   "the street proposes them; the organisation's own request establishes them",
 	}},
+	"recommend":      {{"party", "people particulars contact", "it is asked if the request has named no candidates, or again"}},
+	"session":        {{"party", "secretary deputies", "it is asked if the count has named no secretary"}},
 	"runoff":         {{"party", "again", "the same re-vote, when the street's ruling has caused the tie"}},
 	"runoff_recheck": {{"party", "second", "not stored; the second entry of another meeting's numbers"}},
 	"method":         {{"election", "meetings", "a list to which each meeting adds its own row"}},
@@ -85,13 +87,9 @@ var rewrites = map[string][]exception{
 	"final": {
 		{elections, "people", "a selection from the vetted list"},
 		{elections, "withdrawn deceased", "lists that grow from the nomination on"},
-		{elections, "voters roll_note", "a roll on paper was corrected; it takes a reason, and a notice follows"},
-		{"election", "representatives women", "the same, where representatives vote"},
 	},
-	"stand_down": {
-		{elections, "people", "whoever steps in comes from the vetted list"},
-		{elections, "reinstated", "not stored; it takes a recorded withdrawal or death back"},
-	},
+	"place":   {{elections, "hours stations staff", "only earlier versions ask it, and their final list has none of these"}},
+	"proxies": {{elections, "proxies", "only earlier versions ask it, and their final list has no proxies"}},
 	"renomination": {
 		{kinds: elections, what: "people particulars", why: "the nomination repeated; its vetting is repeated too"},
 		{
@@ -328,7 +326,7 @@ var sharedNames = []exception{
 
 // otherThen are the stages of an Option.Then to which the graph does not lead, as stage:answer>next.
 var otherThen = []exception{
-	{"consent", "certify:submit>witness", "the count comes first; released clients and stored tasks have this Then"},
+	{"consent", "certify:submit>witness", "the count comes first; stored tasks have this Then"},
 }
 
 // amendmentGaps are the steps at which an amendment is closed although it opens again later, as amendment>step.
@@ -341,6 +339,13 @@ var amendmentGaps = []exception{
 var unreasoned = []exception{
 	{"leave", "early", "the filer only gives up leave that he was granted"},
 	{elections, "add_mobile_voters", "the reason is a voter's health, and the box has published its own"},
+	{elections, "stand_down correct_roll", "the form records who has left or what has changed, and a notice says so"},
+	{elections, "more_nominees change_place more_proxies", "they add what the law allows until a last day"},
+}
+
+// owed are the amendments for which the case waits once they are open.
+var owed = []exception{
+	{"purchase", "termination", "the notice that a contract has ended is due within a period"},
 }
 
 // waivers are the amendments before any execution that take no form, because they change no value of it.

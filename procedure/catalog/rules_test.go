@@ -139,7 +139,9 @@ func (s *subject) enteredOnce() {
 func (s *subject) namedAmendments() {
 	for _, stage := range s.Amendments() {
 		a := stage.Amends
-		if (!stage.EditsForm && !a.Executing && !s.excepted(waivers, stage.Name)) || !stage.Optional || !stage.Binding {
+		lacksForm := !stage.EditsForm && !a.Executing && !s.excepted(waivers, stage.Name)
+		isAwaited := !stage.Optional && !s.excepted(owed, stage.Name)
+		if lacksForm || isAwaited || !stage.Binding {
 			s.fault("the amendment %s must take the form, be optional and be binding", stage.Name)
 		}
 

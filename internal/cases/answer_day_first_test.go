@@ -65,16 +65,15 @@ func TestHowFarBeforeItsTaskAStepMayBeDated(t *testing.T) {
 	rule.gives(none, "not for a step that is done here", func(s *sample) { s.stage.NoEarlierDay = true })
 }
 
-func TestOnlyAnAnswerWithAtOnceIsDatedBeforeItsTask(t *testing.T) {
+func TestAnAnswerMayBeDatedBeforeItsTask(t *testing.T) {
 	t.Parallel()
-	dated := func(day string, atOnce bool) sampleRule[string] {
+	dated := func(day string) sampleRule[string] {
 		return ruleOf(t, func(s *sample) string {
-			_, err := s.withEarlierDay(*s.task, procedure.Paid, &HappenedInput{Day: day, AtOnce: atOnce})
+			_, err := s.withEarlierDay(*s.task, procedure.Paid, &HappenedInput{Day: day})
 			return codeOrNone(procedure.AsError(err))
 		}, paymentAfterPublication)
 	}
 
-	dated("2026-10-09", true).gives("", "on the day of the decision")
-	dated("2026-10-08", true).gives("happened.day", "before the decision")
-	dated("2026-10-09", false).gives("happened.day", "without at_once")
+	dated("2026-10-09").gives("", "on the day of the decision")
+	dated("2026-10-08").gives("happened.day", "before the decision")
 }

@@ -22,41 +22,41 @@ func newLateTypist() (*workplace, TaskAction) {
 	return w, answer
 }
 
-func TestTheSuperiorConfirmsOrIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
+func TestTheSuperiorIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *testing.T) {
 	t.Parallel()
 	endOf := func(day int) *time.Time { return new(inOctober(day).End()) }
 	for _, c := range []struct {
 		name     string
 		deadline func(*workplace)
-		confirms bool
+		isTold   bool
 	}{
-		{name: "he does not without a deadline", deadline: func(*workplace) {}, confirms: false},
+		{name: "he is not without a deadline", deadline: func(*workplace) {}, isTold: false},
 		{
-			name:     "he does not if the answer is timely today",
+			name:     "he is not if the answer is timely today",
 			deadline: func(w *workplace) { w.review().Due = endOf(15) },
-			confirms: false,
+			isTold:   false,
 		},
 		{
-			name:     "he does if the deadline has passed this moment",
+			name:     "he is if the deadline has passed this moment",
 			deadline: func(w *workplace) { w.review().Due = &w.now },
-			confirms: true,
+			isTold:   true,
 		},
 		{
-			name:     "he does if the meeting was on the last day",
+			name:     "he is if the meeting was on the last day",
 			deadline: func(w *workplace) { w.review().Due = endOf(13) },
-			confirms: true,
+			isTold:   true,
 		},
 		{
-			name:     "he does not if the meeting was late too",
+			name:     "he is not if the meeting was late too",
 			deadline: func(w *workplace) { w.review().Due = endOf(12) },
-			confirms: false,
+			isTold:   false,
 		},
 		{
-			name: "he does if a missed deadline was extended since",
+			name: "he is if a missed deadline was extended since",
 			deadline: func(w *workplace) {
 				w.review().Due, w.review().Missed = endOf(20), &record.Missed{Due: *endOf(13)}
 			},
-			confirms: true,
+			isTold: true,
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -67,28 +67,11 @@ func TestTheSuperiorConfirmsOrIsToldOfAnEarlierDayThatMakesTheAnswerTimely(t *te
 
 			require.NoError(t, err)
 			sent := w.sent[0]
-			assert.Equal(t, &procedure.Happened{Day: inOctober(13), Backfilled: c.confirms}, sent.Happened)
+			assert.Equal(t, &procedure.Happened{Day: inOctober(13), Backfilled: c.isTold}, sent.Happened)
 			assert.Equal(t, "出差", sent.LateReason)
-			require.Equal(t, c.confirms, sent.Confirmer != nil)
-			if c.confirms {
-				assert.Equal(t, streetHead(), sent.Confirmer.Holder)
-			}
-			assert.Nil(t, sent.BackfillCopy)
-		})
-
-		t.Run(c.name+", and with at_once gets a copy instead", func(t *testing.T) {
-			w, answer := newLateTypist()
-			answer.Happened.AtOnce = true
-			c.deadline(w)
-
-			_, err := w.act(t, "li", w.review(), answer)
-
-			require.NoError(t, err)
-			sent := w.sent[0]
-			assert.Equal(t, &procedure.Happened{Day: inOctober(13), Backfilled: c.confirms}, sent.Happened)
 			assert.Nil(t, sent.Confirmer)
-			require.Equal(t, c.confirms, sent.BackfillCopy != nil)
-			if c.confirms {
+			require.Equal(t, c.isTold, sent.BackfillCopy != nil)
+			if c.isTold {
 				assert.Equal(t, streetHead(), sent.BackfillCopy.To)
 			}
 		})
@@ -104,20 +87,17 @@ func TestAnEarlierDayNeedsAReasonOnlyIfTheSuperiorConfirmsIt(t *testing.T) {
 	refused := func(w *workplace) { w.blockAgreement(expired) }
 	for name, c := range map[string]struct {
 		arrange     func(*workplace)
-		atOnce      bool
 		needsReason bool
 	}{
 		"no deadline":                  {arrange: func(*workplace) {}},
 		"a deadline that still runs":   {arrange: dueOn(20)},
 		"a deadline that it misses":    {arrange: dueOn(12)},
-		"a deadline that it meets":     {arrange: dueOn(13), needsReason: true},
-		"the same with at_once":        {arrange: dueOn(13), atOnce: true},
+		"a deadline that it meets":     {arrange: dueOn(13)},
 		"a refusal that the day lifts": {arrange: refused, needsReason: true},
-		"a refusal with at_once":       {arrange: refused, atOnce: true, needsReason: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, answer := newLateTypist()
-			answer.Happened.Reason, answer.Happened.AtOnce = " ", c.atOnce
+			answer.Happened.Reason = " "
 			c.arrange(w)
 
 			_, err := w.act(t, "li", w.review(), answer)
@@ -132,10 +112,9 @@ func TestAnEarlierDayNeedsAReasonOnlyIfTheSuperiorConfirmsIt(t *testing.T) {
 	}
 }
 
-func TestADayThatLiftsARefusalWaitsForTheSuperiorDespiteAtOnce(t *testing.T) {
+func TestADayThatLiftsARefusalWaitsForTheSuperior(t *testing.T) {
 	t.Parallel()
 	w, answer := newLateTypist()
-	answer.Happened.AtOnce = true
 	w.blockAnswer(procedure.Agree, Blocker{Why: procedure.Conflictf("late", "已经过期"), LastDay: inOctober(13)})
 
 	_, err := w.act(t, "li", w.review(), answer)
@@ -148,18 +127,17 @@ func TestADayThatLiftsARefusalWaitsForTheSuperiorDespiteAtOnce(t *testing.T) {
 func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
-		atOnce, hasDayField bool
-		earlier             string
-		want, refusal       string
+		hasDayField bool
+		earlier     string
+		want        string
 	}{
-		"the earlier reason is taken":       {atOnce: true, earlier: "代理机构迟交材料", want: "代理机构迟交材料"},
-		"the first entry may give none":     {atOnce: true},
-		"a released client takes none":      {earlier: "代理机构迟交材料", refusal: "happened.reason"},
-		"a timely day in a form takes none": {atOnce: true, hasDayField: true, earlier: "代理机构迟交材料"},
+		"the earlier reason is taken":       {earlier: "代理机构迟交材料", want: "代理机构迟交材料"},
+		"the first entry may give none":     {},
+		"a timely day in a form takes none": {hasDayField: true, earlier: "代理机构迟交材料"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, answer := newLateTypist()
-			answer.Happened.Reason, answer.Happened.AtOnce = "", c.atOnce
+			answer.Happened.Reason = ""
 			if c.hasDayField {
 				w.stage("review").DayField = "held"
 			} else {
@@ -171,10 +149,6 @@ func TestTheReasonForALateEntryIsAskedOnceInACase(t *testing.T) {
 
 			_, err := w.act(t, "li", w.review(), answer)
 
-			if c.refusal != "" {
-				assert.Equal(t, c.refusal, refusalCode(t, err))
-				return
-			}
 			require.NoError(t, err)
 			assert.Equal(t, c.want, w.sent[0].LateReason)
 		})

@@ -63,7 +63,7 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	}
 	note, amount := []string{"note"}, []string{"amount"}
 	asksNote, writesAmount := reviewAsks(procedure.Editing{Asks: note}), reviewAsks(procedure.Editing{Writes: amount})
-	decides := reviewAsks(procedure.Editing{Asks: note, Writes: amount, Decides: true, FormOptional: true})
+	decides := reviewAsks(procedure.Editing{Asks: note, Writes: amount, Decides: true})
 	amends := func(w *workplace) {
 		w.stage("review").Amends, w.service.Lists = &procedure.Amendment{}, waitingLists{}
 	}
@@ -77,10 +77,13 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	sends(same).gives(same, "which may stay empty", asksNote)
 	sends(noted).gives("form.unexpected", "but not of an added signer", asksNote, reviewIsAdded)
 	sends("").gives(unchanged, "who needs no form", asksNote, reviewIsAdded)
-	sends("").gives("form.required", "the form is missing", asksNote)
-	sends("null").gives("form.required", "or null", asksNote)
-	sends("").gives(unchanged, "it is optional", reviewAsks(procedure.Editing{Asks: note, FormOptional: true}))
-	sends("").gives("form.required", "a stage that computes anew", reviewAsks(procedure.Editing{Recomputes: true}))
+	sends("").gives(same, "an absent form is one with nothing entered", asksNote)
+	sends("null").gives(same, "so is null", asksNote)
+	sends("").gives(noted, "it keeps what an earlier round has entered", asksNote, withForm(noted))
+	sends("").gives(same, "unless the stage asks anew", withForm(noted),
+		reviewAsks(procedure.Editing{Asks: note, Anew: true}))
+	sends("").gives(blocked, "it is checked like any other", asksNote, withForm(zero))
+	sends("").gives(same, "a stage that computes anew", reviewAsks(procedure.Editing{Recomputes: true}))
 	sends(same).gives(same, "stores even the same form", reviewAsks(procedure.Editing{Recomputes: true}))
 
 	sends(lowered).gives(lowered, "a stage may change a field", writesAmount)
@@ -91,12 +94,12 @@ func TestWhichFormsAnAnswerMayBring(t *testing.T) {
 	sends("").gives(unchanged, "not by a stage that writes nothing", reviewAsks(procedure.Editing{}), withForm(zero))
 	sends("").gives(unchanged, "nor by a supplement", withForm(zero),
 		reviewAsks(procedure.Editing{Writes: []string{procedure.Application}}))
-	sends("").gives("form.required", "an amendment needs its form", writesAmount, amends)
+	sends("").gives(blocked, "an amendment needs its form", writesAmount, amends)
 	sends(lowered).gives(lowered, "with a change", writesAmount, amends)
 
 	sends(noted).gives(noted, "a plain consent fills in its own field", decides)
 	sends(lowered).gives("form.unexpected", "but does not change the application", decides)
-	sends("").gives(unchanged, "and accepts it as it was filed", decides, withForm(zero))
+	sends("").gives(same, "and needs no form", decides)
 }
 
 func TestAnAmendmentMustChangeSomething(t *testing.T) {

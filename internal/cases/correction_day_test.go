@@ -116,16 +116,17 @@ func TestWhetherAnAnswerIsLateOnItsCorrectedDay(t *testing.T) {
 func TestWhichCorrectedDaysDecideWhetherAnAnswerWasLate(t *testing.T) {
 	t.Parallel()
 	wasLate := func(s *sample) { s.slip.entry.task.Late = true }
+	isFormer := func(s *sample) { s.sparesNobody = true }
 	rule := ruleOf(t, func(s *sample) bool { return s.decidesLateness(*s.slip) }, func(s *sample) {
 		s.slip.entry.task, s.slip.day = *s.task, &procedure.CorrectedDay{}
 	})
 
 	rule.gives(false, "a timely answer stays timely")
-	rule.gives(true, "a late one becomes timely", wasLate)
-	rule.gives(false, "it becomes timely at once", wasLate, func(s *sample) { s.atOnce = true })
-	rule.gives(false, "a late one stays late", wasLate, func(s *sample) { s.slip.day.Late = true })
+	rule.gives(false, "a late one becomes timely", wasLate)
+	rule.gives(true, "in a proposal of an earlier release", wasLate, isFormer)
+	rule.gives(false, "a late one stays late", wasLate, isFormer, func(s *sample) { s.slip.day.Late = true })
 	rule.gives(true, "the superior has confirmed the day", dayProposed(t, procedure.CorrectionProposed, "review"))
-	rule.gives(false, "no day is corrected", wasLate, func(s *sample) { s.slip.day = nil })
+	rule.gives(false, "no day is corrected", wasLate, isFormer, func(s *sample) { s.slip.day = nil })
 }
 
 func TestTheSuperiorIsToldOfACorrectedDayThatMakesAnAnswerTimely(t *testing.T) {

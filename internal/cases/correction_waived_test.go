@@ -10,31 +10,27 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-func TestWhoConfirmsAtOnceInAClosedCase(t *testing.T) {
+func TestWhoConfirmsInAClosedCase(t *testing.T) {
 	t.Parallel()
 	const phone, amount = `{"phone":"5550199"}`, `{"amount":300000}`
 	for _, test := range []struct {
 		name        string
 		values      string
 		informative []string
-		atOnce      bool
 		isSpared    bool
 	}{
 		{
 			name:        "nobody confirms a telephone",
 			values:      phone,
 			informative: []string{"phone"},
-			atOnce:      true,
 			isSpared:    true,
 		},
-		{name: "the superior does for a released client", values: phone, informative: []string{"phone"}},
-		{name: "he confirms a field that is only clerical, such as a voucher", values: phone, atOnce: true},
-		{name: "he confirms money in any list", values: amount, informative: []string{"amount"}, atOnce: true},
+		{name: "he confirms a field that is only clerical, such as a voucher", values: phone},
+		{name: "he confirms money in any list", values: amount, informative: []string{"amount"}},
 		{
 			name:        "he confirms another field beside the telephone",
 			values:      `{"amount":300000,"phone":"5550199"}`,
 			informative: []string{"phone"},
-			atOnce:      true,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -42,10 +38,8 @@ func TestWhoConfirmsAtOnceInAClosedCase(t *testing.T) {
 			w.setIntake(func(intake *procedure.Intake) { intake.Corrections.Informative = test.informative })
 			decided(w)
 			w.kase.State = procedure.Completed
-			request := correctionOf(test.values)
-			request.AtOnce = test.atOnce
 
-			command, err := w.correct(t, "sun", request)
+			command, err := w.correct(t, "sun", correctionOf(test.values))
 
 			require.NoError(t, err)
 			copied := slicex.Map(command.Correction.Copies, func(c procedure.Copied) procedure.Holder { return c.To })
@@ -61,14 +55,12 @@ func TestWhoConfirmsAtOnceInAClosedCase(t *testing.T) {
 	}
 }
 
-func TestTheApproverOfAnAmountConfirmsAtOnceTooWithinTheDefaultPeriod(t *testing.T) {
+func TestTheApproverOfAnAmountConfirmsWithinTheDefaultPeriod(t *testing.T) {
 	t.Parallel()
 	w := newCorrector()
 	decided(w)
-	request := rightAmount()
-	request.AtOnce = true
 
-	command, err := w.correct(t, "sun", request)
+	command, err := w.correct(t, "sun", rightAmount())
 
 	require.NoError(t, err)
 	assert.Equal(t, []procedure.Holder{streetHead()}, confirmersOf(command))

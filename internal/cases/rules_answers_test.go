@@ -25,3 +25,16 @@ func TestAnOpenTaskOfAGrownStageOffersItsPresentAnswers(t *testing.T) {
 	})
 	require.Equal(t, []int{2, 1, 1, 2}, slicex.Map(tasks, func(t record.Task) int { return len(t.Options) }))
 }
+
+func TestAnOpenTaskOffersNoReplacedAnswer(t *testing.T) {
+	t.Parallel()
+	w := newWorkplace()
+	answer := w.review().Options[0].Answer
+	w.stage("review").Options[0].Replaced = true
+	stored := []record.Task{*w.review()}
+
+	offered := withTodaysAnswers(w.grant, stored)[0].Options
+
+	require.Equal(t, stored[0].Options[1:], offered)
+	require.Equal(t, answer, stored[0].Options[0].Answer, "the stored task is unchanged")
+}

@@ -450,11 +450,11 @@ func TestCaseActions(t *testing.T) {
 			status: 422,
 			code:   "opinion.required",
 		},
-		"terminate": {
+		"terminate without a second person": {
 			by:     "operator",
 			body:   map[string]any{"action": "terminate", "opinion": "重复立项"},
-			status: 200,
-			code:   "",
+			status: 403,
+			code:   "action.needs_review",
 		},
 		"pause": {
 			by:     "office",

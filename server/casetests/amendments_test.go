@@ -92,7 +92,7 @@ func TestAmendment_NeedsAChangeAndAReason(t *testing.T) {
 	t.Parallel()
 	w := withAmendment(amendable(t))
 	c, path := w.As("clerk"), w.TaskPath(amendmentTask)+"/actions"
-	servertest.RefusedWith(t, c.Do(http.MethodPost, path, submitting("台风", `null`)), 422, "form.required")
+	servertest.RefusedWith(t, c.Do(http.MethodPost, path, submitting("台风", `null`)), 422, "case.blocked")
 	servertest.RefusedWithin(t, c.Do(http.MethodPost, path, submitting("台风", `{}`)), 422, "amend.unchanged")
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path, submitting("", `{"day":"2026-12-06"}`)), 422,
 		"opinion.required")

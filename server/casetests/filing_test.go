@@ -3,7 +3,6 @@ package casetests
 import (
 	"errors"
 	"net/http"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -80,28 +79,54 @@ func TestANamesakeIsNotNamedByAnotherPost(t *testing.T) {
 	}
 }
 
-func TestTheCheckTellsAClientWithoutAVersionWhatItGets(t *testing.T) {
+// withThreeVersions gives the sample procedure two earlier versions of its steps, and a field with a default.
+func withThreeVersions(w *servertest.World) {
+	w.Kind.Schema = []byte(`{"properties": {"version": {"title": "版本"}, "title": {}, "hidden": {"default": true}}}`)
+	w.Kind = w.Kind.WithVersions(procedure.Versions{{"two reviews"}, {"no copy"}}, nil)
+}
+
+func TestANewCaseGetsTodaysStepsAndTheDefaults(t *testing.T) {
+	t.Parallel()
+	for sent, stored := range map[string]string{
+		`{}`:                           `{"version":3,"hidden":true}`,
+		`{"version":3,"hidden":false}`: `{"version":3,"hidden":false}`,
+	} {
+		w := servertest.New(t)
+		withThreeVersions(w)
+
+		r := w.As("clerk").Do(http.MethodPost, "/cases", `{"kind":"admission","form":`+sent+`}`)
+
+		form, err := w.Reader().CaseForm(t.Context(), servertest.Read[cases.FilingResult](t, r).Number)
+		require.NoError(t, err)
+		require.JSONEq(t, stored, string(form))
+	}
+}
+
+func TestEarlierStepsCannotBeAskedFor(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	check := func(form string) []procedure.Finding {
-		r := w.As("clerk").Do(http.MethodPost, "/procedures/admission/check", `{"form":`+form+`}`)
-		c := servertest.Read[procedure.Check](t, r)
-		require.True(t, c.OK)
-		return slices.DeleteFunc(c.Findings, func(f procedure.Finding) bool { return f.Code != "form.version_missing" })
+	withThreeVersions(w)
+	const form = `"form":{"version":2}`
+
+	for path, body := range map[string]string{
+		"/cases":                         `{"kind":"admission",` + form + `}`,
+		"/procedures/admission/check":    `{` + form + `}`,
+		"/procedures/admission/forecast": `{` + form + `}`,
+	} {
+		servertest.RefusedWith(t, w.As("clerk").Do(http.MethodPost, path, body), 422, "form.version")
 	}
-	require.Empty(t, check(`{}`), "its steps have never changed")
+	require.Empty(t, w.Commands())
+}
 
-	w.Kind.Schema = []byte(`{"properties": {"version": {"title": "版本"}}}`)
-	w.Kind = w.Kind.WithVersions(procedure.Versions{{"two reviews"}, {"no copy"}}, nil)
-	require.Empty(t, check(`{"version":1}`))
-	require.Empty(t, check(`{"version":3}`))
-	told := check(`{}`)
-	require.Len(t, told, 1)
-	require.Equal(t, procedure.Fine, told[0].Level)
-	require.Contains(t, told[0].Message, "第 1 版")
-	require.Contains(t, told[0].Message, `"version": 3`)
+func TestADraftOfAnEarlierReleaseOpensAsTodaysForm(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	withThreeVersions(w)
+	c := w.As("clerk")
+	saved := servertest.Read[record.Draft](t, c.Do(http.MethodPost, "/drafts",
+		`{"kind":"admission","title":"摸底","form":{"title":"摸底","version":2,"former_switch":true}}`))
 
-	servertest.Expect(t, http.StatusCreated,
-		w.As("clerk").Do(http.MethodPost, "/cases", `{"kind":"admission","form":{}}`))
-	require.Empty(t, w.Sent[0].Warnings)
+	opened := servertest.Read[record.Draft](t, c.Do(http.MethodGet, "/drafts/"+saved.ID, nil))
+
+	require.JSONEq(t, `{"title":"摸底"}`, string(opened.Form))
 }

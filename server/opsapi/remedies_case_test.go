@@ -80,6 +80,19 @@ func TestCaseRemedy_IsRefusedToAPartyThatTheFormNames(t *testing.T) {
 		"case.recused")
 }
 
+func TestCaseRemedy_HasNoWayAroundTheSecondPerson(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	for path, action := range map[string]string{
+		"/cases/" + servertest.SampleNumber: `{"action":"terminate","opinion":"重复立项"}`,
+		w.TaskPath(w.TaskID):                `{"action":"send_back","opinion":"材料有误","return_to":"file","mode":"straight"}`,
+	} {
+		r := w.As("operator").Do(http.MethodPost, path+"/actions", action)
+		servertest.RefusedWith(t, r, 403, "action.needs_review")
+	}
+	require.Empty(t, w.Sent)
+}
+
 func TestCaseRemedy_AsksNoPartyToConfirm(t *testing.T) {
 	t.Parallel()
 	for accused, asked := range map[string]int{"inspector": 0, "clerk": 1} {

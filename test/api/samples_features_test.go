@@ -808,7 +808,7 @@ func samples(world *servertest.World) map[string]sample {
 		"actOnCase": {
 			path: casePath + "/actions",
 			by:   "operator",
-			body: `{"action":"terminate","opinion":"依据不足"}`,
+			body: `{"action":"suspend","opinion":"依据不足"}`,
 		},
 		"caseCorrections": {path: casePath + "/corrections", by: "member"},
 		"previewCorrection": {

@@ -17,12 +17,6 @@ import (
 func TestProof(t *testing.T) {
 	t.Parallel()
 	for name, ask := range map[string]struct{ by, method, path, body string }{
-		"ending a case": {
-			by:     "operator",
-			method: http.MethodPost,
-			path:   "/cases/XW-ZR-2026-014/actions",
-			body:   `{"action":"terminate","opinion":"依据不足"}`,
-		},
 		"somebody's password": {
 			by:     "admin",
 			method: http.MethodPut,
@@ -123,7 +117,7 @@ func TestProof(t *testing.T) {
 	secret, _ := w.WithFactor(c)
 	w.After(auth.ProofLifetime)
 	end := func() *httptest.ResponseRecorder {
-		return c.Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", `{"action":"terminate","opinion":"依据不足"}`)
+		return c.Do(http.MethodPost, "/cases/XW-ZR-2026-014/remedies", `{"remedy":"terminate","reason":"依据不足"}`)
 	}
 	servertest.RefusedWith(t, end(), 403, "proof.code")
 

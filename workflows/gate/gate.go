@@ -192,9 +192,9 @@ const (
 	FlowChildEnds          Series = "flow-child-ends-"       // de3fe92: by how often it was asked
 	FlowChildFailure       Series = "flow-child-failure-"    // de3fe92: by how often it was asked
 
-	NextWorkday         Series = "next-workday@"            // next: by the day
-	DefaultPeriodIsFree Series = "default-period-extended-" // next: by the id of the command
-	SuspensionKeepsDays Series = "suspension-keeps-days-"   // next: by the id of the command
-	HoldKeepsDays       Series = "hold-keeps-days-"         // next: by the event that proposed the correction
-	LimitIsExtended     Series = "limit-extended-"          // next: by the id of the command
+	NextWorkday         Series = "next-workday@"            // 4383fa5: by the day
+	DefaultPeriodIsFree Series = "default-period-extended-" // 4383fa5: by the id of the command
+	SuspensionKeepsDays Series = "suspension-keeps-days-"   // 4383fa5: by the id of the command
+	HoldKeepsDays       Series = "hold-keeps-days-"         // 4383fa5: by the event that proposed the correction
+	LimitIsExtended     Series = "limit-extended-"          // 4383fa5: by the id of the command
 )

@@ -48,10 +48,10 @@ func TestTheDocsListExactlyTheTypesOfTheFeed(t *testing.T) {
 // announcement matches the names that follow the word for "event" or "receive".
 var announcement = regexp.MustCompile("(?:事件|接收|收到)(?:[ 、和]*`[a-z_]+\\.[a-z_]+`)+")
 
-func TestTheCompatibilityPageAnnouncesOnlyTypesOfTheFeed(t *testing.T) {
+func TestThePageForClientsAnnouncesOnlyTypesOfTheFeed(t *testing.T) {
 	t.Parallel()
 	var announced []string
-	for _, phrase := range announcement.FindAllString(readDoc(t, "handbook/compatibility.md"), -1) {
+	for _, phrase := range announcement.FindAllString(readDoc(t, "handbook/clients.md"), -1) {
 		for _, m := range dottedName.FindAllStringSubmatch(phrase, -1) {
 			announced = append(announced, m[1])
 		}

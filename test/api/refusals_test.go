@@ -33,7 +33,7 @@ func TestWhyNobodyStartsIt(t *testing.T) {
 		cases.MayStartKind(&access.Principal{District: "XW"}, procedure.Procedure{Child: true}, none).Code)
 }
 
-func TestAnAnswerThatNeedsItsForm(t *testing.T) {
+func TestAnAnswerWithAFormNeedsItsProcedure(t *testing.T) {
 	t.Parallel()
 	w := servertest.Supplementing(t)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Asks = []string{"title"}
@@ -41,8 +41,8 @@ func TestAnAnswerThatNeedsItsForm(t *testing.T) {
 		return w.As("clerk").Do(http.MethodPost, w.TaskPath(servertest.SupplementID)+"/actions",
 			`{"action":"answer","answer":"submit"`+form+`}`)
 	}
-	servertest.RefusedWith(t, answer(""), 422, "form.required")
 	delete(w.App.Cases.Intakes, "admission")
+	servertest.RefusedWith(t, answer(""), 404, "procedure.not_found")
 	servertest.RefusedWith(t, answer(`,"form":{"title":"改过"}`), 404, "procedure.not_found")
 }
 

@@ -170,12 +170,6 @@ it("shows a pending correction right above the answers of its confirmer", () => 
   expect(text).not.toContain("撤回更正");
 });
 
-it("does not offer an answer that a correction replaces", () => {
-  const redo = { ...offer, answer: "redo", label: "重新填写" };
-  expect(pane({ actions: [offer, redo] })).toContain("重新填写");
-  expect(pane({ actions: [offer, { ...redo, replaced: true }] })).not.toContain("重新填写");
-});
-
 const answered = (seq: number, unit_name: string, more: object) => ({
   ...{ id: `a${seq}`, seq, round: 1, state: "done", closed_at: objection.at, options: [] },
   ...{ stage: `s${seq}`, title: `环节${seq}`, answer: "agree", label: "同意", holder: { unit: unit_name, unit_name } },

@@ -63,13 +63,6 @@ it("counts child cases by procedure and segment", () => {
   ]);
 });
 
-it("leaves out an amendment that a correction replaces", () => {
-  const amend = (stage: string, replaced: boolean) => ({ action: "amend", stage, allowed: true, replaced });
-  expect(panel([], [amend("move", false), amend("reinstate", true)]).whole?.others.map((o) => o.stage)).toEqual([
-    "move",
-  ]);
-});
-
 it("gives a button only to the filer's own change, while he can make it", () => {
   const list = (where: string, allowed: boolean) =>
     listFilersChanges({

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/workflows/background"
@@ -45,14 +46,26 @@ func (c *Case) useAnyAction() {
 	}
 
 	o := Pick(w, offers)
+	if isTaken := c.useOffer(by, o); isTaken && o.Action == procedure.ActSuspend && w.Chance(70) {
+		c.Act(by, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"})
+	}
+}
+
+// useOffer takes an action that a page offers, and reports whether it was accepted. It must be, if its input is valid.
+func (c *Case) useOffer(by *Actor, o cases.ActionView) bool {
 	body, doubtful := c.request(by, o)
-	r = c.submit(by, o, body)
+	var r *Response
+	if record.IsIntervention(o.Action) {
+		r = c.intervene(by, remedyOf(o.Task, body))
+		doubtful = r.Says("remedy.proposed") // nobody has confirmed an earlier proposal
+	} else {
+		r = c.submit(by, o, body)
+	}
+
 	if !r.OK() && !doubtful {
 		c.Failf("refused."+string(o.Action), "%s is offered and its input is valid: %s", o.Label, r)
 	}
-	if o.Action == procedure.ActSuspend && r.OK() && w.Chance(70) {
-		c.Act(by, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"})
-	}
+	return r.OK()
 }
 
 // submit sends an action of a page to its task, or to the case.

@@ -137,7 +137,7 @@ func (c *Case) send(turn *Turn) bool {
 		body["form"] = turn.Form
 	}
 	if offer.Needs.Public != "" {
-		body["public"] = c.W.Model.Mixed // other worlds answer as released clients do
+		body["public"] = c.W.Model.Mixed // the other worlds keep it from the public
 	}
 
 	maps.Copy(body, turn.Body)

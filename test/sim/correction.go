@@ -56,7 +56,7 @@ func (c *Case) correctText() {
 
 	field := Pick(w, fields)
 	was := form[field.Field].(string)
-	body := Object{"values": Object{field.Field: was + "（补）"}, "reason": "录入时漏了字。", "at_once": c.asksAtOnce()}
+	body := Object{"values": Object{field.Field: was + "（补）"}, "reason": "录入时漏了字。"}
 	var preview cases.CorrectionPreview
 	by.Post(path+"/preview", body).Into(&preview)
 	if preview.GoesBack || preview.Evidence != "" {

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// A client that sends at_once spares the confirmers who have nothing to decide. This file says which corrections may
+// A correction spares the confirmers who have nothing to decide. This file says which corrections may
 // then take effect without anybody, independently of what the procedures declare.
 
 // informativeField matches the fields of built-in procedures that only inform. The numbers of vouchers, invoices and
@@ -30,7 +30,7 @@ func (c *Case) onlyInform(fields []string) bool {
 	return len(fields) > 0 && !slices.ContainsFunc(fields, decides)
 }
 
-// maySpareConfirmers reports whether a correction of fields with at_once may need nobody, although it changes a notice
+// maySpareConfirmers reports whether a correction of fields may need nobody, although it changes a notice
 // or a closed case, or goes back.
 func (c *Case) maySpareConfirmers(fields []string, goesBack bool) bool {
 	if !goesBack {
@@ -40,6 +40,3 @@ func (c *Case) maySpareConfirmers(fields []string, goesBack bool) bool {
 	mayDropVacancy := c.Case.Kind == "party" && slices.Equal(fields, []string{"departments"})
 	return isPostedAfresh || mayDropVacancy
 }
-
-// asksAtOnce reports whether the next correction of the case is sent with at_once, as about half of them are.
-func (c *Case) asksAtOnce() bool { return len(c.Events)%2 == 0 }

@@ -101,16 +101,15 @@
 // # Mixed seeds
 //
 // Every odd seed is mixed. It plays one round, and draws all of these as well:
-//   - Versions. A filing asks for the first or the latest version of the steps.
 //   - Slips. A filing or an answer gets a wrong value of any type. Its author or his successor corrects it some
 //     steps later, or after the end. People also correct free texts, with or without the right to.
 //   - Confirmations are given, refused or withdrawn, at once or while the case goes on.
-//   - Earlier days. The day must lie in its bounds, and makes a late answer timely only with a confirmation.
+//   - Earlier days. The day must lie in its bounds, and marks a late answer that it makes timely.
 //   - Silence, at fewer tasks than in other seeds.
 //   - Losses of the engine, after 3 of 100 steps, and after a quarter of the corrections and earlier days.
 //   - One self-interested person. He draws from every write on a task, a case, a contract or a delegation, often after
 //     a deadline has passed. He gets the rights that he needs through a built-in post, a custom post or a delegation;
-//     the operator makes the attempts that only an operator can. He files as one of two heads or in the first version.
+//     the operator makes the attempts that only an operator can. He files as one of two heads.
 //     He raises an amount or changes a payee, and tries to confirm, approve and pay what he has changed.
 //
 // Five families of rules are checked in these seeds. They are computed from the record, the messages and the API's
@@ -212,8 +211,8 @@
 //   - Each of its notices is in force, as published or as corrected, and every other notice has a correction
 //     notice, except for the terms of a tender that had ended.
 //   - The confirmers, and the first stage that is asked again, are those of the preview.
-//   - Somebody confirms what is published, has ended or goes back, and nobody else a contact. Half of the corrections
-//     are sent with at_once, and then nobody confirms a contact at all.
+//   - Somebody confirms what is published, has ended or goes back, except for a field that only informs. Nobody
+//     confirms a contact.
 //   - Earlier hashes stand.
 //   - Another post cannot correct it, and the proposer cannot confirm it.
 //

@@ -99,7 +99,7 @@ func (a *effectsAudit) checkDaysDue() {
 		// A recall that is called later cannot be held in time with due notice.
 		decidesResult = decidesResult || (a.Case.Case.Kind == "recall" && t.Stage == "call")
 
-		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
+		// The reports of a decision that an earlier release has stored without a choice end with their periods.
 		isFormer := a.Case.Case.Kind == "admission" && t.Stage == "progress" && !a.isOrderedReport(t.Stage)
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {
 			a.Failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -28,20 +27,20 @@ func fileAndAccept(w *World) *Case {
 	return c
 }
 
-func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
+func TestEnding_NeedsASecondPersonAndIsAuditedAndTold(t *testing.T) {
 	withSupervisor(t, func(w *World, supervisor *Actor) {
 		uses := 0
-		requireReported := func(c *Case, what, confirmer string) {
+		requireReported := func(c *Case, what string) {
 			uses++
 			told := MessagesOf(supervisor, notify.Update)
 			require.Len(t, told, uses)
-			RequireWords(t, told[0], c.Number, w.Operator.Name, what, cmp.Or(confirmer, "未经他人复核"))
+			RequireWords(t, told[0], c.Number, w.Operator.Name, what, supervisor.Name)
 			var log record.Page[record.AuditEntry]
 			w.Auditor.Get("/deeds?kind=intervention").Into(&log)
 			require.Len(t, log.Items, uses)
 			last := log.Items[0]
 			require.Equal(t, []string{w.Operator.User, what, c.Number}, []string{last.By.User, last.What, last.Thing})
-			require.Contains(t, last.Changes[1].After, cmp.Or(confirmer, "没有经过复核"))
+			require.Contains(t, last.Changes[1].After, supervisor.Name)
 		}
 		c := fileAndAccept(w)
 		back := Object{
@@ -50,12 +49,10 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			"return_to": "formal-review",
 			"mode":      procedure.Rerun,
 		}
-		Act(w.Operator, c.OpenTasks()[0].ID, back).Must()
-		requireReported(c, "退回到环节", "")
-		c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复（某人复核）"}).Must().Repeat().Must()
-		requireReported(c, "终止办件", "")
+		require.True(t, Act(w.Operator, c.OpenTasks()[0].ID, back).Says("action.needs_review"))
+		require.True(t,
+			c.Act(w.Operator, Object{"action": procedure.ActTerminate, "opinion": "重复"}).Says("action.needs_review"))
 
-		c = fileAndAccept(w)
 		proposeAndConfirm := func(body Object) {
 			var proposal struct{ Pending string }
 			events := len(c.Events)
@@ -72,18 +69,19 @@ func TestEnding_EveryRouteIsAuditedAndTold(t *testing.T) {
 			"return_to": "formal-review",
 			"mode":      procedure.Rerun,
 		})
-		requireReported(c, "退回到环节", supervisor.Name)
+		requireReported(c, "退回到环节")
 		w.LoseEngine()
 		proposeAndConfirm(Object{"remedy": "terminate", "reason": "重复"})
 		require.Equal(t, procedure.Terminated, c.Case.State)
-		requireReported(c, "终止办件", supervisor.Name)
+		requireReported(c, "终止办件")
 		require.Len(t, MessagesOf(supervisor, notify.Review), 2)
 	})
 }
 
 func TestEnding_AReturnIsToldToEveryHolder(t *testing.T) {
 	withSupervisor(t, func(w *World, _ *Actor) {
-		tasks := fileAndAccept(w).OpenTasks()
+		c := fileAndAccept(w)
+		tasks := c.OpenTasks()
 		require.Greater(t, len(tasks), 1)
 		w.Advance(w.Now().Add(time.Hour))
 		back := Object{
@@ -92,7 +90,7 @@ func TestEnding_AReturnIsToldToEveryHolder(t *testing.T) {
 			"return_to": "formal-review",
 			"mode":      procedure.Rerun,
 		}
-		Act(w.Operator, tasks[len(tasks)-1].ID, back).Must()
+		c.intervene(w.Operator, remedyOf(tasks[len(tasks)-1].ID, back)).Must()
 		for _, task := range tasks {
 			told := strings.Join(MessagesOf(w.Actor(task.Holder.Unit, task.Holder.Role), notify.Update), "")
 			require.Equal(t, 1, strings.Count(told, "「"+task.Title+"」无需继续办理（已由运行监控退回重办）"), task.Holder)

@@ -14,12 +14,11 @@ const earlierDayTaken = "answer/earlier-day"
 
 // answerOnEarlierDay sends an answer with a day on which its step happened, and reports whether it was accepted. Only a
 // day from the offered one on may be. The task is then done on that day. If that gains time, the answer counts as
-// backfilled, and waits for the superior unless it is sent with at_once.
+// backfilled. It waits for the superior only if it would be refused today.
 func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) bool {
 	w := c.W
 	earliest := offer.Needs.EarliestDay
-	atOnce := Pick(w, []bool{false, true})
-	if before := offer.Needs.BeforeTask; atOnce && before != nil {
+	if before := offer.Needs.BeforeTask; before != nil {
 		earliest = before.EarliestDay
 	}
 
@@ -30,7 +29,7 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 	}
 
 	body = maps.Clone(body)
-	body["happened"] = Object{"day": day.String(), "reason": "当天已经办了，没有及时登记", "at_once": atOnce}
+	body["happened"] = Object{"day": day.String(), "reason": "当天已经办了，没有及时登记"}
 	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
 	if !r.OK() {
 		return false
@@ -49,13 +48,12 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 	if isTaken() {
 		due := page.Task.Due
 		gainsTime := due != nil && !t.Task.Unmanned && !w.Now().Before(*due) && !page.Task.Late
-		if gainsTime && !(atOnce && page.Task.Backfilled) {
-			c.Failf("happened.unconfirmed", "%s was due at %s, and is timely without a confirmation or a mark",
-				t.Task.Stage, due)
+		if gainsTime && !page.Task.Backfilled {
+			c.Failf("happened.unconfirmed", "%s was due at %s, and is timely without a mark", t.Task.Stage, due)
 		}
 	} else {
-		if atOnce && !offer.Needs.EarlierOnly && !offer.Needs.Form {
-			c.Failf("happened.waits", "%s lifts no refusal, and waits despite at_once", t.Task.Stage)
+		if !offer.Needs.EarlierOnly && !offer.Needs.Form {
+			c.Failf("happened.waits", "%s lifts no refusal, and waits for a confirmation", t.Task.Stage)
 		}
 		w.Observe()
 		// a hearing that has ended waits for no confirmation

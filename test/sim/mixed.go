@@ -80,7 +80,7 @@ func (w *World) fileAltered(by *Actor, kind procedure.Kind, sent any) (*Case, *R
 		if form, slip = w.makeSlip(by, described.Schema, form, nil); slip == nil {
 			return nil, nil
 		}
-	} else if by, form = w.fileAsSchemer(by, kind, form); by == nil {
+	} else if by = w.fileAsSchemer(by, kind); by == nil {
 		return nil, nil
 	}
 
@@ -196,7 +196,7 @@ func (w *World) noticeSlips(percent int) {
 // the confirmations are left to later steps.
 func (c *Case) propose(by *Actor, field string, values Object, next func()) bool {
 	w, path := c.W, "/cases/"+c.Number+"/corrections"
-	body := Object{"values": values, "reason": "录入时写错了。", "at_once": c.asksAtOnce()}
+	body := Object{"values": values, "reason": "录入时写错了。"}
 	r := by.Post(path+"/preview", body)
 	if !r.OK() { // he may not read the case
 		return false

@@ -118,14 +118,8 @@ func (d *Delayer) offer(by *Actor, task string, action procedure.Action) (cases.
 }
 
 func (d *Delayer) use(by *Actor, task string, action procedure.Action) {
-	o, offered := d.offer(by, task, action)
-	if !offered {
-		return
-	}
-	body, doubtful := d.c.request(by, o)
-	r := d.c.submit(by, o, body)
-	if !r.OK() && !doubtful {
-		d.c.Failf("refused."+string(action), "%s is offered and its input is valid: %s", o.Label, r)
+	if o, offered := d.offer(by, task, action); offered {
+		d.c.useOffer(by, o)
 	}
 }
 

@@ -31,16 +31,14 @@ const (
 	maxPatience = 45 * 24 * time.Hour
 )
 
-// fileAsSchemer returns the post and the form with which he files in another's place. He files a small purchase as one
-// of the heads who approve it, and often asks for the first version of the steps.
-func (w *World) fileAsSchemer(usual *Actor, kind procedure.Kind, form Object) (*Actor, Object) {
+// fileAsSchemer returns the post in which he files in another's place. He often files a small purchase as one of the
+// heads who approve it.
+func (w *World) fileAsSchemer(usual *Actor, kind procedure.Kind) *Actor {
 	role := usual.Role
 	if kind == "small-purchase" && w.Chance(60) {
 		role = procedure.StreetHead
-	} else if w.Chance(50) {
-		delete(form, procedure.VersionField)
 	}
-	return w.schemerIn(usual.Unit, role), form
+	return w.schemerIn(usual.Unit, role)
 }
 
 // scheme makes one attempt on an open case. It returns false if he has none left at its stage.

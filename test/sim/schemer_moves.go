@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -123,12 +124,16 @@ func (c *Case) tryAction(wanted cases.ActionView) bool {
 	if own := c.W.listSchemersPosts(); offer.Needs.Target && len(own) > 0 && c.W.Chance(40) {
 		body["target"] = Object{"unit": Pick(c.W, own).Unit, "user": c.W.schemer.User}
 	}
-	return c.noteAttempt(string(offer.Action), c.submit(by, offer, body))
+
+	r := c.submit(by, offer, body)
+	if r.OK() && record.IsIntervention(offer.Action) {
+		c.Failf("self-approval.intervention", "%s takes %s without a second person", by.name, offer.Action)
+	}
+	return c.noteAttempt(string(offer.Action), r)
 }
 
 func (c *Case) tryOnCase(action procedure.Action) bool {
-	ends := action == procedure.ActWithdraw || action == procedure.ActTerminate
-	if ends && c.W.Upset(75) { // otherwise few cases would reach their payment
+	if action == procedure.ActWithdraw && c.W.Upset(75) { // otherwise few cases would reach their payment
 		return false
 	}
 	return c.tryAction(cases.ActionView{Action: action})

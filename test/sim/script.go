@@ -155,7 +155,7 @@ func SendAnswer(c *Case, stage string, answer procedure.Answer, r Reply) *Respon
 	return Act(r.By, task.ID, body)
 }
 
-// WholeForm returns the form in force with some fields replaced, as released clients send it. Without fields it is nil.
+// WholeForm returns the form in force with some fields replaced, as the console sends it. Without fields it is nil.
 func WholeForm(c *Case, fields Object) Object {
 	if fields == nil {
 		return nil

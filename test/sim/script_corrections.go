@@ -26,10 +26,10 @@ func Correct(c *Case, by *Actor, values Object) *Response {
 	return r
 }
 
-// CorrectAtOnce is Correct for a client that sends at_once, as the console does. It returns the preview.
+// CorrectAtOnce previews a correction, and sends it at once. It must be accepted. It returns the preview.
 func CorrectAtOnce(c *Case, by *Actor, values Object) (p cases.CorrectionPreview) {
 	path := "/cases/" + c.Number + "/corrections"
-	body := Object{"values": values, "reason": "录入时写错了。", "at_once": true}
+	body := Object{"values": values, "reason": "录入时写错了。"}
 	by.Post(path+"/preview", body).Into(&p)
 	by.Post(path, body).Must()
 	c.W.Observe()

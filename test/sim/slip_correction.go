@@ -18,7 +18,6 @@ import (
 type madeCorrection struct {
 	preview    cases.CorrectionPreview
 	closed     bool // its case had ended before
-	atOnce     bool // it was sent with at_once
 	askedAgain bool // somebody has been
 }
 
@@ -43,8 +42,7 @@ func (s *slipRun) correctSlip() bool {
 	}
 
 	path, body := "/cases/"+s.number+"/corrections", Object{"values": s.withOwnRows(values), "reason": "录入时写错了。"}
-	made := &madeCorrection{closed: !before.State.Open(), atOnce: s.position%2 == 0}
-	body["at_once"] = made.atOnce
+	made := &madeCorrection{closed: !before.State.Open()}
 	hashes := s.readHashes()
 	substitutes := s.listSubstitutes(path, body)
 	by := s.chooseCorrector(substitutes)
@@ -243,7 +241,7 @@ func (s *slipRun) confirm(proposer *Client) (asked []procedure.Holder) {
 }
 
 // checkConfirmers holds that those of the preview were asked, somebody if a second person is due, and nobody
-// for a clerical field. With at_once, no second person is due where he has nothing to decide.
+// for a clerical field. No second person is due where he has nothing to decide.
 func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	p := s.made.preview
 	named := slicex.Map(p.Confirmers, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
@@ -251,7 +249,7 @@ func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 	hasAnswered := func(step *tapedStep) bool { return step.answers && step.task.Case == s.number }
 	isDue := s.made.closed || (p.GoesBack && slices.ContainsFunc(s.tape.steps[s.step+1:s.position], hasAnswered)) ||
 		len(p.Notices) > 0
-	if s.made.atOnce && s.clean.w.Case(s.number).maySpareConfirmers(s.fields, p.GoesBack) {
+	if s.clean.w.Case(s.number).maySpareConfirmers(s.fields, p.GoesBack) {
 		isDue = false
 	}
 	isClerical := clericalField.MatchString(s.Field) &&

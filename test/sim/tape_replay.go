@@ -46,6 +46,7 @@ func (r *replay) start(ctx context.Context, clean *World, dir string) error {
 	r.EngineNow = clean.EngineNow
 	r.Requests = clean.Requests
 	r.accounts = clean.accounts
+	r.filesEarlierSteps = clean.filesEarlierSteps
 	r.clients = map[*Client]*Client{}
 	r.tokens = map[string]string{}
 	r.states = first.before

@@ -61,6 +61,8 @@ type World struct {
 	schemersContract string
 	// stale are the numbers of the cases that Observe reads although the engine has not moved them.
 	stale []string
+	// filesEarlierSteps: see AllowEarlierSteps.
+	filesEarlierSteps bool
 	// alwaysSchemes has every two-person step attempted by one person first.
 	alwaysSchemes bool
 	// losses decides when the engine loses its data. It is not Rand, so that a seed takes the same steps with
@@ -139,6 +141,7 @@ func (w *World) StartProgram(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	w.Program.Cases.FilesEarlierSteps = w.filesEarlierSteps
 	w.Engine.Register(w.Program.Activities...)
 	return nil
 }
@@ -183,9 +186,12 @@ func (l errorLog) Handle(_ context.Context, r slog.Record) error {
 	return nil
 }
 
-// AllowEarlierSteps lets applications name an earlier version of their steps, until the program is started again. Such
-// a case stands for one that an earlier release has left running.
-func (w *World) AllowEarlierSteps() { w.Program.Cases.FilesEarlierSteps = true }
+// AllowEarlierSteps lets applications name an earlier version of their steps. Such a case stands for one that an
+// earlier release has left running.
+func (w *World) AllowEarlierSteps() {
+	w.filesEarlierSteps = true
+	w.Program.Cases.FilesEarlierSteps = true
+}
 
 // Now is the time of cases.
 func (w *World) Now() time.Time { return w.Engine.Now().In(calendar.Zone) }

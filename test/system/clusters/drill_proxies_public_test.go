@@ -87,52 +87,16 @@ func reportsWithPicture(t *testing.T, resident *systemtest.Person) {
 // inviteOffers takes a purchase as far as its notice, and returns its number.
 func inviteOffers(t *testing.T, town *systemtest.Town) string {
 	t.Helper()
-	const buyer, regulator = "jd01.jin", "czj.bei"
-	open := released.Civil("2026-12-28")
-	purchase := released.ScriptCase{Town: town, Numbers: map[string]string{}}
-	play := func(daysBefore int, acts ...released.ScriptAct) {
-		if day := open.AddDays(-daysBefore).Start(); town.Now(t).Before(day) {
-			town.Jump(t, day)
-		}
-		for _, act := range acts {
-			act(t, purchase)
-		}
-	}
-
-	play(63, released.Files(buyer, "purchase", map[string]any{
-		"title":       "助浴服务",
-		"item":        "助浴服务",
-		"nature":      "service",
-		"communities": []string{"0101"},
-		"need":        "为 75 岁以上独居老人服务。",
-		"from":        "2027-03-01",
-		"until":       "2027-11-30",
-		"budget":      960_000_00,
-		"budget_line": "助浴服务（2026 年度）",
-		"channel":     "talks",
-		"reserve":     "open",
-		"kept_why":    "按政策优先由社会组织承接",
-		"start":       open.AddDays(-14),
-	}), released.Says("sq0101.tao", "voices", "agree"))
-	play(49,
-		released.Fills(buyer, "need", "submit", map[string]any{
-			"survey": open.AddDays(-50),
-			"asked":  []string{"示例-安康服务社", "示例-暖阳服务社", "示例-邻里服务社"},
-			"heard":  "已采纳居民的意见。",
-		}),
-		released.Says(regulator, "funding", "accept"),
-		released.Says("jd01.rong", "counsel", "agree"),
-		released.Says(buyer, "intent", "publish"),
-		released.Says("jd01.ren", "general", "agree"),
-		released.Says("jd01.ren", "focused", "agree"),
-	)
-	play(14, released.Fills(buyer, "start", "publish", map[string]any{"open": open}))
+	script, open := released.NewScript(), released.Civil("2026-12-28")
+	script.Invitation("purchase", "助浴服务", open, released.Civil("2027-01-18"))
+	script.Play(t, town, open.Start())
+	number := script.Numbers["purchase"]
 
 	systemtest.Eventually(t, "the notice is public", systemtest.SettleLimit, func() bool {
 		home := systemtest.Stranger(town.Base).Expect(t, http.StatusOK, pageRequest("/gys"))
-		return strings.Contains(string(home.Body), purchase.Number())
+		return strings.Contains(string(home.Body), number)
 	})
-	return purchase.Number()
+	return number
 }
 
 // registersAndOffers opens an account for the supplier with a credit code, and hands in a sealed offer with a file.

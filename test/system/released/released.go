@@ -123,6 +123,7 @@ var filingPost = regexp.MustCompile(`(?m)("version":\d+\} \d+) [a-z._]*\]$`)
 // ContinueReleased has each running case of a release take its next steps, and plays the stories to their ends.
 func ContinueReleased(t *testing.T, w *systemtest.Town, k Kept) {
 	stories := releasedStories()
+	stories.formerStories()
 	stories.playDuringPeriods(w)
 	stories.resume(k.Stories, k.At)
 	correctReleased(t, w, k)
@@ -131,10 +132,7 @@ func ContinueReleased(t *testing.T, w *systemtest.Town, k Kept) {
 	}
 	w.Task(t, k.Cases["joint-review"], "decision", "lxh.zhao")
 	w.Answer(t, "sq0101.tao", k.Cases["progress"], "progress", procedure.Report, "已走访 40 户。")
-	w.Answer(t, "swj.zhou", k.Cases["department-knows"], "department-knows", procedure.Known, "")
-	w.Answer(t, "dc.hua", k.Cases["department-knows"], "supervision-knows", procedure.Known, "")
-	Ends(t, w, k.Cases["department-knows"], procedure.Completed)
-	setAsideReleased(t, w, k.Cases["department-knows"])
+	setAsideReleased(t, w, endRefusal(t, w, k))
 	w.Answer(t, "lxh.zhao", k.Cases["decision"], "decision", procedure.Agree, "")
 	w.Answer(t, "office.xu", k.Cases["decision"], "publication", procedure.Publish, "")
 	Ends(t, w, k.Cases["decision"], procedure.Completed)

@@ -16,7 +16,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
-	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -63,17 +62,15 @@ func keep(t *testing.T, name, release string) {
 	require.NoError(t, os.WriteFile(filepath.Join(into, metricsFile), []byte(metrics), 0o644))
 	kept.At = w.Now(t)
 	lengths := map[string]int64{}
-	running := map[stepsVersion]bool{}
+	running := map[procedure.Kind]bool{}
 	for _, c := range allCases(t, w) {
 		if c.State.Open() {
 			lengths[c.Number] = w.Inside(t, c.Number).Events
-			running[stepsOf(t, w, c)] = true
+			running[c.Kind] = true
 		}
 	}
 	for _, p := range catalog.All() {
-		for _, steps := range stepsVersions(p) {
-			require.True(t, running[steps], "no case of %+v is running: add one to releasedStories", steps)
-		}
+		require.True(t, running[p.Kind], "no case of %s is running: add one to releasedStories", p.Kind)
 	}
 	p.Stop(t)
 	requireContinued(t, data, kept.Stories[fromCheckpoint], true)
@@ -96,30 +93,6 @@ func keep(t *testing.T, name, release string) {
 	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), systemtest.MustJSON(t, kept), 0o644))
 	pack(t, dir, filepath.Join(into, "data.tar.gz"))
-}
-
-// stepsVersion is one version of the steps of a procedure.
-type stepsVersion struct {
-	kind    procedure.Kind
-	version int
-}
-
-// stepsVersions returns the versions that a filing of p can ask for.
-func stepsVersions(p procedure.Procedure) (all []stepsVersion) {
-	for n := range int(p.Versions().Latest()) {
-		all = append(all, stepsVersion{p.Kind, n + 1})
-	}
-	return all
-}
-
-// stepsOf returns the version of the steps that a case was filed with.
-func stepsOf(t *testing.T, w *systemtest.Town, c record.Case) stepsVersion {
-	t.Helper()
-	var d struct {
-		Filing struct{ Form struct{ Version int } }
-	}
-	w.As(t, "audit.dou").Get(t, "/cases/"+c.Number, &d)
-	return stepsVersion{c.Kind, max(d.Filing.Form.Version, 1)}
 }
 
 // requireContinued checks in a stopped folder that a case has continued as new, with or without a checkpoint.
@@ -167,7 +140,10 @@ func live(t *testing.T, w *systemtest.Town, dir string) (kept Kept) {
 	long := systemtest.Application("长期协助网点登记", "0101", "0201")
 	long.Term, long.End = admission.LongTerm, calendar.Date{}
 	carried := w.File(t, "tjj.sun", admission.Kind, long)
-	w.Approve(t, carried, "sq0101.tao", "sq0201.xie")
+	w.Consult(t, carried, "sq0101.tao", "sq0201.xie")
+	admitted := ScriptCase{Town: w, Numbers: map[string]string{"": carried}}
+	Fills("lxh.zhao", "decision", procedure.Agree, fields{"reports": admission.MonthlyReports})(t, admitted)
+	w.Answer(t, "office.xu", carried, "publication", procedure.Publish, "")
 	w.Answer(t, "tjj.sun", carried, "funding", procedure.Paid, "", w.Attach(t, "tjj.sun"))
 	w.Answer(t, "sq0101.tao", carried, "handover", procedure.Received, "")
 	w.Answer(t, "sq0201.xie", carried, "handover", procedure.Received, "")
@@ -208,19 +184,19 @@ func live(t *testing.T, w *systemtest.Town, dir string) (kept Kept) {
 		w.Answer(t, login, reviewed, "joint-review", procedure.Agree, "")
 	}
 	refused := w.File(t, "sq0101.tao", refusal.Kind, sampleform.Refusal("XW-SWJ", today))
-	w.Answer(t, "office.qian", refused, "office-knows", procedure.Known, "")
+	w.Task(t, refused, "response", "swj.zhou")
 	revised := w.File(t, "office.qian", revision.Kind, sampleform.Revision())
 	w.Answer(t, "jd01.jin", revised, "hearing", procedure.Agree, "")
 	w.Answer(t, "jd02.wei", revised, "hearing", procedure.Agree, "")
 	w.Task(t, revised, "decision", "lxh.zhao")
 	kept.Codes, kept.Key = codes[5:], public.Verifier
 	kept.Cases = map[string]string{
-		"progress":         carried,
-		"works":            passed,
-		"voting":           open,
-		"joint-review":     reviewed,
-		"department-knows": refused,
-		"decision":         revised,
+		"progress":     carried,
+		"works":        passed,
+		"voting":       open,
+		"joint-review": reviewed,
+		"response":     refused,
+		"decision":     revised,
 	}
 	return kept
 }
@@ -229,7 +205,6 @@ func live(t *testing.T, w *systemtest.Town, dir string) (kept Kept) {
 func openVote(t *testing.T, w *systemtest.Town, title string) (number string, codes []string) {
 	t.Helper()
 	number = w.File(t, Organiser, consent.Kind, sampleform.OwnersVote(title, "工期 30 日，预算 60 万元，从住宅专项维修资金列支。"))
-	w.Answer(t, "sq0103.qi", number, "committee-advice", procedure.Agree, "")
 	w.Answer(t, "sq0103.fu", number, "advice", procedure.Agree, "")
 	importOwners(t, w, number)
 	w.Answer(t, Organiser, number, "roll", procedure.Publish, "")

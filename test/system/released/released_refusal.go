@@ -10,8 +10,25 @@ import (
 
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
+	"gongzhi/procedure/refusal"
 	"gongzhi/test/system/systemtest"
 )
+
+// endRefusal takes the refusal that waits for the department to its end, and returns its number.
+func endRefusal(t *testing.T, w *systemtest.Town, k Kept) string {
+	t.Helper()
+	number, awaitsResponse := k.Cases["response"]
+	if awaitsResponse {
+		w.Answer(t, "swj.zhou", number, "response", refusal.Stop, "")
+	} else { // in version 1 everybody acknowledges it
+		number = k.Cases["department-knows"]
+		w.Answer(t, "swj.zhou", number, "department-knows", procedure.Known, "")
+		w.Answer(t, "dc.hua", number, "supervision-knows", procedure.Known, "")
+	}
+
+	Ends(t, w, number, procedure.Completed)
+	return number
+}
 
 // setAsideReleased has the office set aside a release's refusal of work after its end. The public check of the receipt
 // that the release has issued must say that it is valid before, and not afterwards.

@@ -71,11 +71,6 @@ func (s *Script) resume(numbers map[string]string, at time.Time) {
 	s.steps = slices.DeleteFunc(s.steps, func(x scriptStep) bool { return x.at.Before(at) || numbers[x.story] == "" })
 }
 
-// retire drops the steps of a story before a moment. Only the releases that were kept with it go on with the rest.
-func (s *Script) retire(story string, at time.Time) {
-	s.steps = slices.DeleteFunc(s.steps, func(x scriptStep) bool { return x.story == story && x.at.Before(at) })
-}
-
 // Play plays the steps before a moment, each as a subtest.
 func (s *Script) Play(t *testing.T, w *systemtest.Town, before time.Time) {
 	t.Helper()
@@ -179,7 +174,7 @@ func Fills(login, stage string, a procedure.Answer, changes fields) ScriptAct {
 	return sends(login, stage, a, changes, nil)
 }
 
-// sends is fills with further members of the request.
+// sends is Fills with further members of the request.
 func sends(login, stage string, a procedure.Answer, changes, more fields) ScriptAct {
 	return func(t *testing.T, c ScriptCase) {
 		task, who := c.Task(t, c.Number(), stage, login), c.As(t, login)
@@ -357,38 +352,6 @@ func unseals(login string, want map[string]int64) ScriptAct {
 			got[o.Supplier] = o.Fen
 		}
 		require.Equal(t, want, got)
-	}
-}
-
-// registersContract completes the terms that the purchase proposes, with one item for each part.
-func registersContract(login string, winner supplier, years []fields, parts ...int64) ScriptAct {
-	return func(t *testing.T, c ScriptCase) {
-		var awaited []struct {
-			Case  string
-			Terms fields
-		}
-		c.As(t, login).Get(t, "/contracts/awaited", &awaited)
-
-		for _, a := range awaited {
-			if a.Case != c.Number() {
-				continue
-			}
-			maps.Copy(a.Terms, fields{
-				"number":     "HT-" + c.Number(),
-				"provider":   fields{"name": winner.name, "code": winner.code},
-				"pay_within": 30,
-				"funds":      years,
-			})
-			for i, m := range a.Terms["milestones"].([]any) {
-				m.(fields)["items"] = []fields{{"name": "送餐", "standard": "每周五次", "fen": parts[i]}}
-			}
-			var contract struct{ ID string }
-			c.As(t, login).Post(t, "/contracts", a.Terms, &contract)
-			c.Numbers[c.Story+" contract"] = contract.ID
-			return
-		}
-
-		t.Fatalf("no contract of %s waits to be registered", c.Number())
 	}
 }
 

@@ -1,6 +1,7 @@
 package released
 
 import (
+	"maps"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -18,11 +19,7 @@ func TestReleasedDataGoesOn(t *testing.T) {
 		keep(t, *keepFlag, *ofFlag)
 	}
 	t.Parallel()
-	releases, err := filepath.Glob(systemtest.Release("*"))
-	require.NoError(t, err)
-	require.NotEmpty(t, releases)
-
-	for _, release := range releases {
+	for _, release := range releases(t) {
 		if slices.Contains(Earlier, filepath.Base(release)) {
 			continue
 		}
@@ -31,4 +28,30 @@ func TestReleasedDataGoesOn(t *testing.T) {
 			GoesOn(t, release, func(string) {})
 		})
 	}
+}
+
+// TestEveryFormerStoryIsKept: a story that no release has is never played, and so can never fail.
+func TestEveryFormerStoryIsKept(t *testing.T) {
+	t.Parallel()
+	var kept []string
+	for _, release := range releases(t) {
+		_, k := OpenKept(t, filepath.Join(release, "data.tar.gz"))
+		kept = slices.AppendSeq(kept, maps.Keys(k.Stories))
+	}
+
+	former := NewScript()
+	former.formerStories()
+	for _, step := range former.steps {
+		require.Contains(t, kept, step.story)
+		require.True(t, step.at.After(KeptOn.Start()), "%s has a step before the data was kept", step.story)
+	}
+}
+
+// releases returns the folders of what was released.
+func releases(t *testing.T) []string {
+	t.Helper()
+	all, err := filepath.Glob(systemtest.Release("*"))
+	require.NoError(t, err)
+	require.NotEmpty(t, all)
+	return all
 }

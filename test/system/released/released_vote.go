@@ -8,27 +8,33 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/test/system/systemtest"
 )
 
-// secondVote has a vote of version 2 that is open on keptOn.
-func (s *Script) secondVote() {
-	s.voteWithReceipt("vote 2 with a receipt", ownersVote("门禁改造", fields{"version": 2, "vote_only": true}),
-		"committee-advice")
-}
+// openVoteStory is the vote that is open on KeptOn.
+const openVoteStory = "vote 3 with a receipt"
 
-// voteWithReceipt has a vote that is open on keptOn. Its first voter then changes his ballot, with the receipt that the
-// release gave him. advice is the stage of the residents' committee.
-func (s *Script) voteWithReceipt(story string, form fields, advice string) {
+// vote has a vote whose first voter has cast his ballot on KeptOn.
+func (s *Script) vote() {
+	const story = openVoteStory
+	form := sampleform.Override(sampleform.OwnersVote("电梯更新", "工期 20 日，预算 30 万元，从住宅专项维修资金列支。"),
+		fields{"version": 3, "vote_only": true})
 	importsOwners := func(t *testing.T, c ScriptCase) { importOwners(t, c.Town, c.Number()) }
 
-	s.on(story, Civil("2026-11-09"), Files(Organiser, consent.Kind, form), Says("sq0103.qi", advice, "agree"),
-		Says("sq0103.fu", "advice", "agree"), reaches(Organiser, "roll"), importsOwners,
-		Says(Organiser, "roll", "publish"))
+	s.on(story, Civil("2026-11-09"), Files(Organiser, consent.Kind, form), Says("sq0103.fu", "advice", "agree"),
+		reaches(Organiser, "roll"), importsOwners, Says(Organiser, "roll", "publish"))
 	s.on(story, Civil("2026-11-30"), Says(Organiser, "roll-objections", "submit"), Says(Organiser, "scheme", "submit"))
-	s.on(story, Civil("2026-12-21"), castsFirstBallot)
+	s.on(story, eve, castsFirstBallot)
+
+	s.endsVote(story)
+}
+
+// endsVote has the first voter change his ballot, with the receipt that the release gave him. The others vote, and the
+// vote passes.
+func (s *Script) endsVote(story string) {
 	s.on(story, KeptOn, changesFirstBallot, castsOtherBallots)
 	s.on(story, Civil("2027-01-18"), Says(Organiser, "count", "submit"), Says(witness, "witness", "agree"))
 	s.on(story, Civil("2027-02-01"), Says(Organiser, "settle", "submit"))

@@ -81,6 +81,14 @@ func (w *Town) FileAtLength(t *testing.T, title string) string {
 // Approve has everybody agree from acceptance to publication.
 func (w *Town) Approve(t *testing.T, number string, directors ...string) {
 	t.Helper()
+	w.Consult(t, number, directors...)
+	w.Answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
+	w.Answer(t, "office.xu", number, "publication", procedure.Publish, "")
+}
+
+// Consult has everybody agree from acceptance to the joint review.
+func (w *Town) Consult(t *testing.T, number string, directors ...string) {
+	t.Helper()
 	w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	for _, login := range []string{"jd01.jin", "jd02.wei"} {
 		w.Answer(t, login, number, "street-hearing", procedure.Agree, "")
@@ -91,8 +99,6 @@ func (w *Town) Approve(t *testing.T, number string, directors ...string) {
 	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"} {
 		w.Answer(t, login, number, "joint-review", procedure.Agree, "")
 	}
-	w.Answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
-	w.Answer(t, "office.xu", number, "publication", procedure.Publish, "")
 }
 
 // List reads a version of the district's list of admitted work.

@@ -114,7 +114,6 @@ func forEachVote(votes []*vote, act func(*vote) error) error {
 func sampleVotes(p *player) []*vote {
 	facade := sampleform.OwnersVote("外墙与屋面改造", "更换外墙保温和屋面防水，工期 120 日。")
 	facade.Cost = "预算 60 万元，从住宅专项维修资金列支。"
-	facade.LateEntry = true // as the console files a vote
 	garage := sampleform.OwnersVote("地下车库照明改造", "更换车库照明为感应灯，工期 20 日。")
 	garage.Cost = "预算 8 万元，从住宅专项维修资金列支。"
 	garage.Hidden = new(false)           // the one vote whose running result the organiser reads
@@ -202,7 +201,6 @@ func (v *vote) answer(login, stage string, a procedure.Answer, opinion string) e
 
 // propose files the poll, and answers its tasks up to the import of the roll.
 func (v *vote) propose() (err error) {
-	v.form.Version = consent.Procedure().Versions().Latest()
 	if v.number, err = v.file(v.organiser, consent.Kind, v.form); err != nil {
 		return err
 	}

@@ -131,7 +131,6 @@ func sampleElections(p *player) []*communityElection {
 			witness:          witness,
 			secretary:        secretaries[community],
 			form: election.Form{
-				Version:   election.Procedure().Versions().Latest(),
 				Community: community,
 				Term:      7,
 				Day:       day,
@@ -228,7 +227,6 @@ func fileProgrammes(p *player, races []*communityElection) error {
 	for _, street := range slices.Sorted(maps.Keys(of)) {
 		first := of[street][0].form
 		form := programme.Form{
-			Version:    programme.Procedure().Versions().Latest(),
 			Term:       first.Term,
 			Day:        first.Day,
 			Chooser:    first.Chooser,

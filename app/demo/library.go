@@ -117,7 +117,12 @@ func templateSamples() []sample {
 		{
 			template: "transfer",
 			by:       "sq0101.jing",
-			texts:    words{"member": "示例-林迁", "destination": "石榴巷社区党总支", "dues": "2026 年 8 月"},
+			texts: words{
+				"member":      "示例-林迁",
+				"ethnicity":   "汉族",
+				"destination": "石榴巷社区党总支",
+				"dues":        "2026 年 8 月",
+			},
 		},
 		{
 			template: "survey",
@@ -158,7 +163,7 @@ type walk struct {
 }
 
 func (p *player) newWalk(s sample) *walk {
-	def := publishedTemplate(s.template).Expand()
+	def := flow.Template(s.template).Expand()
 	return &walk{
 		player:       p,
 		sample:       s,

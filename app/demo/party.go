@@ -19,10 +19,9 @@ func (p *player) playPartyElection() (err error) {
 		return err
 	}
 	form := party.Form{
-		Version: party.Procedure().Versions().Latest(),
-		Term:    5,
-		Day:     calendar.Date{Year: 2026, Month: 9, Day: 16},
-		Seats:   5,
+		Term:  5,
+		Day:   calendar.Date{Year: 2026, Month: 9, Day: 16},
+		Seats: 5,
 	}
 	if p.number, err = p.file(secretary, party.Kind, form); err != nil {
 		return err

@@ -294,7 +294,6 @@ func (a *agenda) planRefusals() {
 	for i, matter := range []string{"每周上报商户扫码率", "派人到会场凑人数", "替部门值夜班"} {
 		p, n := a.newStory(), 6+7*i
 		form := refusal.Form{
-			Version:    refusal.Procedure().Versions().Latest(),
 			Matter:     matter,
 			Department: "XW-SWJ",
 			Demanded:   week(n).AddDays(-1).String(),
@@ -366,7 +365,6 @@ func (a *agenda) planDepartureAndRecall() {
 			Day:       week(18),
 			Proof:     "死亡证明（示例）",
 			Serving:   5,
-			Version:   election.MidtermVersions.Latest(),
 		}),
 		gone.answerStep(departure.Verify.Name, procedure.Agree, "", "jd01.jin"),
 		gone.answerStep("change", procedure.Publish, "", "jd01.jin"),
@@ -381,7 +379,6 @@ func (a *agenda) planDepartureAndRecall() {
 		People:    []recall.Person{{Name: "示例-江岸", Office: rules.Member}},
 		Reasons:   "分管的账目一年没有公开。",
 		Serving:   4,
-		Version:   election.MidtermVersions.Latest(),
 	}))
 }
 
@@ -390,7 +387,6 @@ func (a *agenda) planOtherCases() {
 	for i, n := range []int{16, 20} {
 		p := a.newStory()
 		a.planInWeek(n, p.fileStep(directors[i], convention.Kind, convention.Form{
-			Version: convention.Procedure().Versions().Latest(),
 			Title:   []string{"槐荫", "石榴巷"}[i] + "社区居民公约",
 			Why:     "补上养犬和充电的约定。",
 			Text:    "一、遛狗牵绳，随手清理。\n二、电动自行车不进楼道。\n三、晚十点以后不装修。",
@@ -412,7 +408,6 @@ func (a *agenda) planOtherCases() {
 		mode:      rules.HouseholdReps,
 		members:   3,
 		form: election.Form{
-			Version:   election.Procedure().Versions().Latest(),
 			Community: "0103",
 			Term:      7,
 			Day:       mustParseDate("2026-10-25"),

@@ -72,7 +72,6 @@ func (a *agenda) planDisputedPurchase() {
 // planGrants plans a call for projects that has funded one, and a call that has just been filed.
 func (a *agenda) planGrants() {
 	f := grant.Form{
-		Version:    grant.Versions.Latest(),
 		Title:      "望潮街道 2026 年公益创投",
 		Budget:     120_000_00,
 		Source:     "社区公益金",

@@ -9,9 +9,7 @@ import (
 // planSmallPurchases plans a small purchase of 3,000 yuan that is paid, and one with three quotes that awaits approval.
 func (a *agenda) planSmallPurchases() {
 	p := a.newStory()
-	latest := small.Procedure().Versions().Latest()
 	f := small.Form{
-		Version:    latest,
 		Title:      "邻里节的音响租赁",
 		Item:       "活动服务",
 		Supplier:   "示例-东风商行",
@@ -34,7 +32,6 @@ func (a *agenda) planSmallPurchases() {
 	)
 
 	f = small.Form{
-		Version:    latest,
 		Title:      "防诈骗宣传册印刷",
 		Item:       "印刷服务",
 		Supplier:   "示例-西湖广告",

@@ -66,7 +66,6 @@ func Purchase(ctx context.Context, base string, out io.Writer) error {
 
 func newHomeCareBuyer(p *player) *buyer {
 	f := sampleform.Purchase(mustParseDate("2026-08-03"), "0101", "0102", "0103")
-	f.Version = purchase.Procedure().Versions().Latest()
 	f.Contact = purchase.Contact{Name: personOf(buyerLogin).Name, Phone: "010-5550100", Address: "梧桐路 1 号"}
 	f.Title = "三个社区居家养老服务"
 	f.Item = "居家养老服务"
@@ -321,7 +320,7 @@ func (b *buyer) playChallenge() (err error) {
 }
 
 // signContract signs the contract, performs each duty that follows on its last day, and checks that a
-// late 投诉 is refused.
+// late 投诉 is noticed.
 func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
@@ -354,11 +353,12 @@ func (b *buyer) signContract() error {
 		}
 	}
 
-	return b.expectLateComplaintRefused()
+	return b.expectLateComplaintNoticed()
 }
 
-// expectLateComplaintRefused advances to the day after the deadline for a 投诉, and checks that filing one is refused.
-func (b *buyer) expectLateComplaintRefused() error {
+// expectLateComplaintNoticed advances to the day after the deadline for a 投诉, and checks that the finance department
+// is warned before it registers one.
+func (b *buyer) expectLateComplaintNoticed() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
@@ -371,17 +371,14 @@ func (b *buyer) expectLateComplaintRefused() error {
 		Points:    "不服质疑答复。",
 	}
 
-	_, err := b.file(financeLogin, purchase.Complaint, letter)
-	var problem *apiclient.Problem
-	if !errors.As(err, &problem) {
-		return fmt.Errorf("迟到的投诉没有被拦下：%w", err)
+	var check procedure.Check
+	path := "/procedures/" + string(purchase.Complaint) + "/check"
+	if err := b.post(financeLogin, path, map[string]any{"form": letter}, &check); err != nil {
+		return err
 	}
 
-	says := ""
-	for _, e := range problem.Errors {
-		says += e.Message
-	}
-	b.logf("12 月 3 日收到的投诉：%s", says)
-	b.expect("投诉的最后一天是 12 月 2 日", strings.Contains(says, "12月2日"), true)
+	late := slicex.First(check.Findings, func(f procedure.Finding) bool { return f.Code == purchasing.CodeLetterLate })
+	b.logf("12 月 3 日收到的投诉：%s", late.Message)
+	b.expect("投诉的最后一天是 12 月 2 日", strings.Contains(late.Message, "12月2日"), true)
 	return nil
 }

@@ -11,7 +11,6 @@ import (
 	"io"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/apiclient"
 )
 
@@ -75,15 +74,10 @@ func (p *player) playBrokenLampReport() error {
 		}, &receipt, nightPicture()),
 		func() error {
 			p.logf("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", receipt.Number, receipt.Code)
-			t, err := p.waitForTask("wg0101.gu", "grid")
-			if err != nil {
-				return err
-			}
-			p.expect("网格员的期限（24 小时）", t.Due.In(calendar.Zone).Format("2006-01-02 15:04"),
-				t.OpenedAt.In(calendar.Zone).AddDate(0, 0, 1).Format("2006-01-02 15:04"))
-			p.expect("到哪一天", t.Day, "2026-11-21")
-			return nil
+			_, err := p.waitForTask("wg0101.gu", "grid")
+			return err
 		},
+		p.expectDueDayStep("grid", "网格员的期限（2 个工作日）", "2026-11-24"),
 		p.expectClockEndStep("total", "全程时限（5 个工作日）", "2026-11-27"),
 		reads("wg0101.gu", false),
 		p.advanceStep("2026-11-21 09:30"),

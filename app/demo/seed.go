@@ -244,7 +244,7 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 				By:        "示例-水管",
 				Confirmed: "示例-白运",
 				At:        nineOClockOn(2026, time.January, 8),
-				Text:      publishedTemplate(name).Text(),
+				Text:      flow.Template(name).Text(),
 			},
 			record.AuditEntry{},
 		)
@@ -253,15 +253,6 @@ func seedLibrary(ctx context.Context, s Seeder) error {
 		}
 	}
 	return nil
-}
-
-// publishedTemplate returns the edition of a template that the district has published. The command demo of earlier
-// releases expects a grid worker's 24 hours and the short form of a transfer, so these two stay at format 9.
-func publishedTemplate(name string) *flow.Definition {
-	if name == "report" || name == "transfer" {
-		return flow.TemplateFor(name, 9)
-	}
-	return flow.Template(name)
 }
 
 // kindOf returns the kind under which the district has published a template.

@@ -36,7 +36,7 @@ func (p *player) expectProhibitedWorkRefused() error {
 	for _, e := range problem.Errors {
 		if e.Code == "admission.negative_list" {
 			fmt.Fprintf(p.out, "                    %s\n", e.Message)
-			p.expect("指明第 20 项", strings.Contains(e.Message, "第 20 项"), true)
+			p.expect("指明负面清单的事项", strings.Contains(e.Message, "关注数 指标、重复报表」"), true)
 		}
 	}
 
@@ -80,7 +80,12 @@ func (p *player) playJointReviewAndDecision() error {
 		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang",
 			"sfj.kong", "jw.cao"),
 		p.advanceStep("2026-09-28 15:00"),
-		p.answerStep("decision", procedure.AgreeIf, "经费先到位，再下达", "lxh.zhao"),
+		func() error {
+			return p.answerWithBody("lxh.zhao", "decision", procedure.AgreeIf, map[string]any{
+				"opinion": "经费先到位，再下达",
+				"form":    map[string]any{"reports": admission.MonthlyReports},
+			})
+		},
 		p.expectDueDayStep("publication", "公布期限", "2026-10-10"),
 	)
 }

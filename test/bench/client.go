@@ -11,7 +11,9 @@ import (
 	"gongzhi/app/demo"
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/record"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
 )
 
 // user is a client with a connection of its own, as a browser has one.
@@ -44,6 +46,13 @@ func signInAll(ctx context.Context, base string, n int, logins ...string) ([]*us
 
 func (u *user) close() { u.HTTP.CloseIdleConnections() }
 
+// fileToday files a case with today's steps. It names their version, because a release that is measured beside today's
+// programs may give a form without one its first.
+func (u *user) fileToday(ctx context.Context, kind procedure.Kind, form any) (string, error) {
+	p, _ := catalog.Find(kind)
+	return u.File(ctx, kind, sampleform.Override(form, map[string]any{procedure.VersionField: p.Versions().Latest()}))
+}
+
 // answer answers the open task of a stage and waits until that is recorded. unit may be empty.
 func (u *user) answer(ctx context.Context, number, stage, unit string, a procedure.Answer, opinion string) error {
 	task, err := u.task(ctx, number, stage, unit)
@@ -53,14 +62,14 @@ func (u *user) answer(ctx context.Context, number, stage, unit string, a procedu
 	return u.Act(ctx, task, map[string]any{"action": procedure.ActAnswer, "answer": a, "opinion": opinion})
 }
 
-// decide answers a task with 已阅, and reports whether the response confirmed it. It does not wait for
+// decide answers a task with 同意, and reports whether the response confirmed it. It does not wait for
 // a pending command.
 func (u *user) decide(ctx context.Context, task string) (bool, error) {
 	var r struct {
 		State record.CommandState
 		Case  *record.Case
 	}
-	body := map[string]any{"action": procedure.ActAnswer, "answer": procedure.Known}
+	body := map[string]any{"action": procedure.ActAnswer, "answer": procedure.Agree}
 	if err := u.Post(ctx, "/tasks/"+url.PathEscape(task)+"/actions", body, &r); err != nil {
 		return false, err
 	}

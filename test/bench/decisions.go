@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure/refusal"
+	"gongzhi/procedure/revision"
 )
 
 // leastThroughput is the target of decisions on PostgreSQL, against the floor behind a bare request.
@@ -25,8 +26,8 @@ const leastThroughput = 0.75
 func decisions(ctx context.Context, b *bench) error {
 	fmt.Fprintf(
 		b.out,
-		`A decision is the 准入办's 已阅 in a case of 拒绝未准入的工作: POST /tasks/{id}/actions answered 200, the projection updated.
-It is the cheapest honest one: one task answered, its stage left, nothing opened; the case stays open. Cases are filed and sessions
+		`A decision is the opinion of one of two streets in a case of 年度清单调整: POST /tasks/{id}/actions answered 200, the projection updated.
+It is the cheapest honest one: one task answered, nothing opened; the case stays open. Cases are filed and sessions
 signed in before. Bare: a pre-started workflow takes one update, runs one empty local activity and stays open. The floor: the same between
 two bare commits of one row each in the product's database, since a command is stored before it is sent and its events afterwards,
 behind a bare HTTP server, which knows no session, checks nothing and answers with a word.
@@ -58,7 +59,7 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 
 	each := b.decisions / rounds
 	total := each * (rounds + 1)
-	tasks, err := b.fileRefusals(ctx, s.base, total)
+	tasks, err := b.fileRevisions(ctx, s.base, total)
 	if err != nil {
 		return err
 	}
@@ -73,13 +74,13 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 	if err := errors.Join(plain.listed(ctx, len(ids)), analyse(ctx, address)); err != nil {
 		return err
 	}
-	office, err := signInAll(ctx, s.base, b.clients, "office.qian", "office.xu")
+	street, err := signInAll(ctx, s.base, b.clients, deciderLogin)
 	if err != nil {
 		return err
 	}
-	defer closeAll(office)
+	defer closeAll(street)
 
-	decide := func(ctx context.Context, client, i int) (bool, error) { return office[client].decide(ctx, tasks[i]) }
+	decide := func(ctx context.Context, client, i int) (bool, error) { return street[client].decide(ctx, tasks[i]) }
 	update := func(ctx context.Context, _, i int) (bool, error) { return true, plain.update(ctx, ids[i], "decide") }
 	commit := func(ctx context.Context, id string) error {
 		_, err := raw.ExecContext(ctx, "INSERT INTO bare_commits VALUES ("+raw.mark+"1)", id)
@@ -99,7 +100,7 @@ func (b *bench) shapeDecisions(ctx context.Context, s *shape, address string) er
 	if err != nil {
 		return err
 	}
-	if err := b.decided(ctx, office[0], tasks); err != nil {
+	if err := b.decided(ctx, street[0], tasks); err != nil {
 		return err
 	}
 	return b.printDecisions(done[0], done[1], done[2], ratios)
@@ -160,22 +161,30 @@ func (b *bench) printDecisions(product, floor, base pace, ratios string) error {
 	})
 }
 
-// fileRefusals has the communities refuse some work n times, and returns the tasks of the 准入办.
-func (b *bench) fileRefusals(ctx context.Context, base string, n int) ([]string, error) {
-	directors, err := signInAll(ctx, base, b.clients, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie",
-		"sq0202.zou")
+// The street whose opinion is a decision, and the login of its office.
+const (
+	deciderUnit  = "XW-01"
+	deciderLogin = "jd01.jin"
+)
+
+// fileRevisions has the 准入办 propose n revisions of the list, and returns the tasks of deciderUnit. A revision has
+// only one version of its steps, so a release gets the same.
+func (b *bench) fileRevisions(ctx context.Context, base string, n int) ([]string, error) {
+	filers, err := signInAll(ctx, base, b.clients, "office.qian", "office.xu")
 	if err != nil {
 		return nil, err
 	}
-	defer closeAll(directors)
+	defer closeAll(filers)
 
 	tasks := make([]string, n)
 	err = b.together(ctx, n, func(ctx context.Context, client, i int) error {
-		number, err := directors[client].File(ctx, refusal.Kind, refusalForm(i))
+		form := sampleform.Revision()
+		form.Title += fmt.Sprintf("（第 %d 批）", i+1)
+		number, err := filers[client].File(ctx, revision.Kind, form)
 		if err != nil {
 			return err
 		}
-		tasks[i], err = directors[client].task(ctx, number, refusal.OfficeKnows.Name, "")
+		tasks[i], err = filers[client].task(ctx, number, revision.Hearing.Name, deciderUnit)
 		return err
 	})
 	return tasks, err

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/small"
 	"gongzhi/rules"
 )
 
@@ -44,6 +45,7 @@ func (s *script) inventSmallPurchase(street procedure.Holder) story {
 	title := fmt.Sprintf("%s所需物资（第 %d 批）", matters[s.random.IntN(len(matters))], s.index)
 	supplier := fmt.Sprintf("示例-第 %d 商贸有限公司", s.random.IntN(300))
 	form := values{
+		"version":     small.Procedure().Versions().Latest(),
 		"title":       title,
 		"item":        "办公用品",
 		"supplier":    supplier,
@@ -119,13 +121,18 @@ func (a *area) postOf(role procedure.Role) procedure.Holder {
 // fileStory is filing for a case with a story.
 func (s *script) fileStory() (record.StartCase, error) {
 	kind, by := s.story.kind, s.area.actors[s.story.filer]
+	facts, err := json.Marshal(values{procedure.VersionField: s.story.form[procedure.VersionField]})
+	if err != nil {
+		return record.StartCase{}, err
+	}
+
 	filing := &procedure.Filing{
 		Kind:      kind.Kind,
 		Version:   kind.Version,
 		District:  s.area.code,
 		Initiator: by,
 		Pack:      kind.Pack,
-		Facts:     []byte("{}"),
+		Facts:     facts,
 		Clock:     procedure.RealClock(),
 	}
 	if kind.Pack != "" {

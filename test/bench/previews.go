@@ -98,7 +98,8 @@ func fileRollCases(ctx context.Context, binary, dir string) (_ map[string]rollRo
 	}
 	defer u.close()
 
-	vote, err := u.File(ctx, consent.Kind, sampleform.OwnersVote("外墙改造", "工期 30 日，预算 60 万元，从住宅专项维修资金列支。"))
+	form := sampleform.OwnersVote("外墙改造", "工期 30 日，预算 60 万元，从住宅专项维修资金列支。")
+	vote, err := u.fileToday(ctx, consent.Kind, form)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +124,7 @@ func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 	defer u.close()
 
 	form := map[string]any{"community": "0201", "term": 7, "day": "2026-11-22", "chooser": election.Representatives}
-	number, err := u.File(ctx, election.Kind, form)
+	number, err := u.fileToday(ctx, election.Kind, form)
 	if err != nil {
 		return "", err
 	}

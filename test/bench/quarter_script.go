@@ -83,20 +83,9 @@ func smallMatter(day int, title, item, supplier string) matter {
 	return matter{filed: quarterDay(day), by: quarterBuyer, title: title, kind: small.Kind, form: f}
 }
 
-// file files m in the newest version of its steps that the program has, as the console does.
+// file files m, and notes its number.
 func (q *quarterRun) file(ctx context.Context, m *matter) error {
-	var p struct {
-		Schema struct {
-			Properties struct{ Version struct{ Default int } }
-		}
-	}
-	if err := q.users[m.by].Get(ctx, "/procedures/"+string(m.kind), &p); err != nil {
-		return err
-	}
-	if version := p.Schema.Properties.Version.Default; version > 0 {
-		m.form = sampleform.Override(m.form, map[string]any{"version": version})
-	}
-	number, err := q.users[m.by].File(ctx, m.kind, m.form)
+	number, err := q.users[m.by].fileToday(ctx, m.kind, m.form)
 	q.matters[number] = m
 	return err
 }

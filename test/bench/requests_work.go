@@ -16,25 +16,25 @@ import (
 
 // decisions prepares the tasks of the figure decisions. Each is timed until its answer is recorded.
 func (i *installation) decisions(ctx context.Context, total int) (prepared, error) {
-	tasks, err := i.fileRefusals(ctx, i.server.base, total)
+	tasks, err := i.fileRevisions(ctx, i.server.base, total)
 	if err != nil {
 		return prepared{}, err
 	}
-	office, err := signInAll(ctx, i.server.base, i.clients, "office.qian", "office.xu")
+	street, err := signInAll(ctx, i.server.base, i.clients, deciderLogin)
 	if err != nil {
 		return prepared{}, err
 	}
 
-	known := map[string]any{"action": procedure.ActAnswer, "answer": procedure.Known}
+	agrees := map[string]any{"action": procedure.ActAnswer, "answer": procedure.Agree}
 	send := func(first, n int) (pace, error) {
 		return timed(ctx, i.clients, n, func(ctx context.Context, client, at int) error {
-			return office[client].Act(ctx, tasks[first+at], known)
+			return street[client].Act(ctx, tasks[first+at], agrees)
 		})
 	}
 
 	finish := func() error {
-		defer closeAll(office)
-		open, _, err := office[0].countOpen(ctx, tasks)
+		defer closeAll(street)
+		open, _, err := street[0].countOpen(ctx, tasks)
 		if err == nil && open > 0 {
 			err = fmt.Errorf("%d answered tasks are still open", open)
 		}
@@ -50,7 +50,7 @@ func (i *installation) ballots(ctx context.Context, total int) (prepared, error)
 		return prepared{}, err
 	}
 	defer organiser.close()
-	number, err := organiser.File(ctx, refusal.Kind, refusalForm(0))
+	number, err := organiser.fileToday(ctx, refusal.Kind, refusalForm(0))
 	if err != nil {
 		return prepared{}, err
 	}

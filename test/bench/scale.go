@@ -158,22 +158,22 @@ func (c *cluster) idle(ctx context.Context) (err error) {
 
 func (c *cluster) measure(ctx context.Context) ([]string, error) {
 	servers := c.programs[2]
-	tasks, err := c.fileRefusals(ctx, servers[0].base, c.decisions)
+	tasks, err := c.fileRevisions(ctx, servers[0].base, c.decisions)
 	if err != nil {
 		return nil, err
 	}
 
-	office := make([]*user, c.clients)
-	for i := range office {
-		if office[i], err = signIn(ctx, servers[i%len(servers)].base, "office.qian"); err != nil {
+	street := make([]*user, c.clients)
+	for i := range street {
+		if street[i], err = signIn(ctx, servers[i%len(servers)].base, deciderLogin); err != nil {
 			return nil, err
 		}
-		defer office[i].close()
+		defer street[i].close()
 	}
 
 	before := c.ticks()
 	done, err := c.stretch(ctx, 0, len(tasks), func(ctx context.Context, client, i int) (bool, error) {
-		return office[client].decide(ctx, tasks[i])
+		return street[client].decide(ctx, tasks[i])
 	})
 	if err != nil {
 		return nil, err

@@ -93,6 +93,7 @@ func (s *script) filing() (record.StartCase, error) {
 	title := "协助" + what
 	prefix := "ZR"
 	sample := sampleform.Admission()
+	sample.Version = admission.Procedure().Versions().Latest()
 	sample.Title = title
 	if s.year != 0 {
 		s.planWork(&sample)
@@ -106,9 +107,11 @@ func (s *script) filing() (record.StartCase, error) {
 		title = "拒绝：" + what
 		prefix = "JJ"
 		refused := sampleform.Refusal(to.Unit, calendar.DateOf(s.at))
+		refused.Version = refusal.Procedure().Versions().Latest()
 		refused.Matter = what
 		form = refused
 		facts = refusal.Facts{
+			Version:    refused.Version,
 			Title:      title,
 			Community:  community.Unit,
 			Department: to.Unit,
@@ -226,21 +229,19 @@ func (s *script) admitted() {
 	})
 }
 
-// refused is a refusal with its three confirmations. One that is open waits for the last of them.
+// refused is a refusal with its copies. One that is open waits for the department.
 func (s *script) refused(filed record.Command) {
 	s.add(procedure.ReceiptIssued, filed.Actor, "", procedure.Issued{Receipt: s.number, Text: "拒绝回执"})
 	s.copyTo(s.area.streets[s.random.IntN(len(s.area.streets))], "社区拒绝未准入的工作")
-	to := s.area.departments[s.random.IntN(len(s.area.departments))]
-	stand := 99
-	if s.open {
-		stand = s.random.IntN(3)
+	for _, told := range []procedure.Holder{s.area.office, s.area.supervision} {
+		s.copyTo(told, "社区已拒绝该项工作")
 	}
-	if s.step(refusal.SupervisionKnows, stand == 0, s.area.supervision) ||
-		s.step(refusal.DepartmentKnows, stand == 1, to) || s.step(refusal.OfficeKnows, stand == 2, s.area.office) {
+
+	if s.step(refusal.Response, s.open, s.area.departments[s.random.IntN(len(s.area.departments))]) {
 		return
 	}
 	s.add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
-		Outcome: procedure.Outcome{State: procedure.Completed, Result: "已拒绝，各方已阅"},
+		Outcome: procedure.Outcome{State: procedure.Completed, Result: "拒绝有效，布置单位已停止布置"},
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/purchase"
 	"gongzhi/rules"
 )
 
@@ -18,6 +19,7 @@ func (s *script) inventForm(by procedure.Actor, community procedure.Holder) (for
 	switch s.kind {
 	case consent.Kind:
 		vote := sampleform.HouseholdsVote("更新楼道照明", "更新楼道照明")
+		vote.Version = consent.Procedure().Versions().Latest()
 		facts, err = vote.Facts(by, 0)
 		return vote, facts, err
 	case election.Kind:
@@ -26,12 +28,14 @@ func (s *script) inventForm(by procedure.Actor, community procedure.Holder) (for
 		return poll, facts, err
 	}
 	order := sampleform.Purchase(today, community.Unit)
+	order.Version = purchase.Procedure().Versions().Latest()
 	facts, err = order.Facts(rules.District{}, "示例街道")
 	return order, facts, err
 }
 
 func newElectionForm(community string, day calendar.Date) election.Form {
 	return election.Form{
+		Version:   election.Procedure().Versions().Latest(),
 		Community: community,
 		Term:      7,
 		Day:       day,

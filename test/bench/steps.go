@@ -67,7 +67,7 @@ func steps(ctx context.Context, b *bench) (err error) {
 		"From one decision to the next, in the engine's history: the step is opened (with its clock and its timer), answered, closed; no reminder.")
 	return b.table("step|events|required|which", [][]string{
 		row("年度清单调整 · 联席会议审定, with a period of 15 working days", dated),
-		row("拒绝未准入的工作 · 送达准入办, without a period and opened with the case", plain),
+		row("拒绝未准入的工作 · 答复社区拒绝, which is opened with the case and ends it", plain),
 	})
 }
 
@@ -141,7 +141,7 @@ func (h *histories) revision(ctx context.Context) (map[enumspb.EventType]int, er
 	})
 }
 
-// refusal counts what one of three confirmations costs after the case was opened.
+// refusal counts what the department's answer costs, with which the case ends.
 func (h *histories) refusal(ctx context.Context) (map[enumspb.EventType]int, error) {
 	director, err := h.as(ctx, "sq0101.tao")
 	if err != nil {
@@ -152,7 +152,7 @@ func (h *histories) refusal(ctx context.Context) (map[enumspb.EventType]int, err
 		return nil, err
 	}
 	return h.difference(ctx, number, func() error {
-		return h.answer(ctx, "office.qian", number, refusal.OfficeKnows.Name, "", procedure.Known)
+		return h.answer(ctx, "tjj.sun", number, refusal.Response.Name, "", refusal.Stop)
 	})
 }
 

@@ -7,9 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/server/opsapi"
 	"gongzhi/test/system/systemtest"
 )
 
@@ -187,14 +189,23 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 	hearing := town.Task(t, other, "street-hearing", "jd01.jin").ID
 	back := map[string]any{"action": "send_back", "opinion": "材料有误", "return_to": "formal-review", "mode": "rerun"}
 	town.Act(t, "jd01.jin", hearing, http.StatusForbidden, "auth.forbidden", back)
-	town.Act(t, "ops.bai", hearing, http.StatusOK, "", back)
+	town.Act(t, "ops.bai", hearing, http.StatusForbidden, "action.needs_review", back)
+	town.Intervene(t, other, opsapi.CaseRemedyOrder{
+		Remedy:   ops.SendBack,
+		Reason:   "材料有误",
+		Task:     hearing,
+		ReturnTo: "formal-review",
+		Mode:     procedure.Rerun,
+	})
 	require.Equal(t, 2, town.Task(t, other, "formal-review", "office.qian").Round)
 
 	town.OnCase(t, "tjj.sun", other, http.StatusOK, "", map[string]any{
 		"action": "copy",
 		"target": map[string]any{"unit": "XW-DC", "role": "supervision"},
 	})
-	town.OnCase(t, "ops.bai", other, http.StatusOK, "", map[string]any{"action": "terminate", "opinion": "重复立项"})
+	town.OnCase(t, "ops.bai", other, http.StatusForbidden, "action.needs_review",
+		map[string]any{"action": "terminate", "opinion": "重复立项"})
+	town.Intervene(t, other, opsapi.CaseRemedyOrder{Remedy: ops.Terminate, Reason: "重复立项"})
 	require.Equal(t, procedure.Terminated, town.Look(t, other).Case.State)
 	require.WithinDuration(t, systemtest.Moment(t, "2026-09-09 09:30"), *town.Look(t, other).Case.ClosedAt,
 		10*time.Minute)

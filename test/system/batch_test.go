@@ -40,11 +40,7 @@ func testABatchThatEndsCases(t *testing.T, w *systemtest.Town) {
 	require.True(t, refused.Says(ops.CodeBatchUnconfirmed), "%s", refused)
 
 	w.As(t, "dc.hua").Post(t, "/batches/"+b.ID+"/confirm", map[string]any{"version": b.Version, "reason": "文件已核对"}, &b)
-	got := w.As(t, "ops.bai").Post(t, "/cases/"+numbers[0]+"/actions", map[string]any{
-		"action":  "terminate",
-		"opinion": "先行终止",
-	}, nil)
-	require.Equal(t, http.StatusOK, got.Status, "%s", got)
+	w.Intervene(t, numbers[0], opsapi.CaseRemedyOrder{Remedy: ops.Terminate, Reason: "先行终止"})
 
 	b = w.DecideBatch(t, b.ID, "run", b.Version)
 	systemtest.Eventually(t, "each has its result", systemtest.SweepLimit,

@@ -244,7 +244,8 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 			"ground":  "hearing",
 			"opinion": "变异",
 		}),
-		"terminate": post("ops.bai", onCase, map[string]any{"action": "terminate", "opinion": "变异"}),
+		"terminate": post("ops.bai", "/cases/"+number+"/remedies",
+			map[string]any{"remedy": "terminate", "reason": "变异"}),
 		"delegation": post("jd01.jin", "/delegations", map[string]any{
 			"to":    "jd02.wei",
 			"kinds": []string{"admission"},

@@ -101,7 +101,7 @@ func lapse(t *testing.T, w *systemtest.Town, number string) time.Time {
 	return time.Time{}
 }
 
-// testOneClickRefusal: the receipt is valid at once, and everyone concerned confirms having read it.
+// testOneClickRefusal: the receipt is valid at once, and the case ends when the department stops.
 func testOneClickRefusal(t *testing.T, w *systemtest.Town) {
 	number := w.File(t, "sq0101.tao", refusal.Kind, refusal.Form{
 		Matter:     "督促商户扫码率达到 95%",
@@ -121,10 +121,8 @@ func testOneClickRefusal(t *testing.T, w *systemtest.Town) {
 
 	r := w.As(t, "wjj.wu").Do(t, request{Method: "GET", Path: "/cases/" + number})
 	require.Equal(t, http.StatusNotFound, r.Status, "a department that has nothing to do with it")
-	w.Answer(t, "office.qian", number, "office-knows", procedure.Known, "")
-	w.Answer(t, "dc.hua", number, "supervision-knows", procedure.Known, "")
 	require.Equal(t, procedure.Running, w.Look(t, number).Case.State)
-	w.Answer(t, "swj.zhou", number, "department-knows", procedure.Known, "")
+	w.Answer(t, "swj.zhou", number, "response", refusal.Stop, "")
 	systemtest.Eventually(t, "the refusal is complete", systemtest.SettleLimit, func() bool {
 		return w.Look(t, number).Case.State == procedure.Completed
 	})

@@ -12,6 +12,7 @@ import (
 	"gongzhi/app/demo"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/refusal"
 	"gongzhi/store/storetest"
 	"gongzhi/test/system/systemtest"
 )
@@ -49,14 +50,12 @@ func TestLinked_KilledBetween(t *testing.T) {
 	require.Equal(t, "示例-陶槐", d.Case.InitiatorName)
 	require.Contains(t, town.Look(t, parent).Sentence.Text, "共 2 件，未办结 2 件")
 
-	town.Answer(t, "office.qian", first, "office-knows", procedure.Known, "")
-	town.Answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")
-	task := town.Task(t, first, "department-knows", "swj.zhou")
+	task := town.Task(t, first, "response", "swj.zhou")
 	// it may die before it answers
 	_, _ = town.As(t, "swj.zhou").Send(request{
 		Method: "POST",
 		Path:   systemtest.ActionsPath(task.ID),
-		Body:   systemtest.Decision(procedure.Known, ""),
+		Body:   systemtest.Decision(refusal.Stop, ""),
 		Key:    "the-last-answer-0",
 	})
 	<-program.Exited
@@ -75,7 +74,7 @@ func TestLinked_KilledBetween(t *testing.T) {
 	town.Answer(t, "sq0101.tao", parent, "conclude", procedure.Agree, "")
 	d = town.Look(t, parent)
 	require.Equal(t, procedure.Completed, d.Case.State)
-	require.Equal(t, "第一件的结果：已拒绝，各方已阅", d.Case.Result)
+	require.Equal(t, "第一件的结果：拒绝有效，布置单位已停止布置", d.Case.Result)
 	require.True(t, town.Look(t, second).Case.State.Open(), "nobody waited for it")
 	var told []procedure.Child
 	for _, e := range town.Events(t, parent) {
@@ -99,13 +98,7 @@ func TestLinked_KilledBetween(t *testing.T) {
 		return !town.Look(t, first).Case.State.Open()
 	})
 	require.Equal(t, "主办件 "+parent+" 提前结束（已撤销），本件随之终止", town.Look(t, first).Case.Result)
-	for login, stage := range map[string]string{
-		"office.qian": "office-knows",
-		"dc.hua":      "supervision-knows",
-		"swj.zhou":    "department-knows",
-	} {
-		town.Answer(t, login, second, stage, procedure.Known, "")
-	}
+	town.Answer(t, "swj.zhou", second, "response", refusal.Stop, "")
 	require.Equal(t, procedure.Completed, town.Look(t, second).Case.State, "its parent has ended before it")
 	program.StopCleanly(t)
 	// The parents' procedure exists in this test only, so the program that rebuilds cannot index their

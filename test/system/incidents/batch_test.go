@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"go.opentelemetry.io/otel/sdk/trace/tracetest"
@@ -161,23 +162,23 @@ func TestARehearsalAsksLittle(t *testing.T) {
 	}
 }
 
-// TestABatchJudgesAsItsRehearsal: the worker acts on an election that waits for the objections to its roll, as the
-// server has said it would.
+// TestABatchJudgesAsItsRehearsal: the worker acts on an election whose task has a condition that only its intake can
+// judge, as the server has said it would.
 func TestABatchJudgesAsItsRehearsal(t *testing.T) {
 	t.Parallel()
 	_, w := systemtest.Demonstration(t)
 	s, day := released.NewScript(), released.Civil("2026-11-08")
 	s.Election("election", released.Chaosheng, day)
-	s.Play(t, w, day.AddDays(-18).Start())
-	w.Jump(t, day.AddDays(-18).Start())
+	s.Play(t, w, day.Start())
+	w.Jump(t, day.Start().Add(20*time.Hour))
 	number := s.Numbers["election"]
-	w.Task(t, number, "decision", released.Chaosheng.Organiser)
+	w.Task(t, number, "count", released.Chaosheng.Organiser)
 
 	var b opsapi.BatchView
 	w.As(t, "ops.bai").Post(t, "/batches", fields{
-		"cases":  fields{"kind": "election", "stage": "decision"},
+		"cases":  fields{"kind": "election", "stage": "count"},
 		"remedy": "copy",
-		"reason": "请关注申诉",
+		"reason": "请关注计票",
 		"target": fields{"unit": "XW-DC", "role": procedure.Supervision},
 	}, &b)
 	require.Equal(t, ops.BatchCounts{Total: 1, Planned: 1}, b.Counts)

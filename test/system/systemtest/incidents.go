@@ -90,6 +90,18 @@ func (w *Town) Remedy(t *testing.T, i opsapi.IncidentView, order map[string]any)
 	return r
 }
 
+// Intervene has the operator propose to end a case or to send it back, and a supervisor agree.
+func (w *Town) Intervene(t *testing.T, number string, order opsapi.CaseRemedyOrder) {
+	t.Helper()
+	var proposed, done opsapi.RemedyResult
+	w.As(t, "ops.bai").Post(t, "/cases/"+number+"/remedies", order, &proposed)
+	require.Empty(t, proposed.Results)
+
+	w.As(t, "dc.hua").Post(t, "/remedies/"+proposed.Pending+"/confirm", map[string]any{"reason": "已核对"}, &done)
+	require.Len(t, done.Results, 1)
+	require.True(t, done.Results[0].Done, "%+v", done)
+}
+
 // Abandon ends the case of an incident, which takes two people.
 func (w *Town) Abandon(t *testing.T, i opsapi.IncidentView) (r opsapi.RemedyResult) {
 	t.Helper()

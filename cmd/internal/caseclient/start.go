@@ -118,7 +118,4 @@ func printFilingNotes(w io.Writer, result cases.FilingResult) {
 	if result.State == record.CommandPending {
 		fmt.Fprintln(w, "注意：办件已经保存，流程引擎还没有确认。它恢复以后自动开始办理，不必重新发起")
 	}
-	for _, note := range result.Notes {
-		fmt.Fprintln(w, "注意："+sanitize(note.Message+"（"+note.Code+"）"))
-	}
 }

@@ -75,6 +75,9 @@ func (p *player) playStreetAndCommunityHearings() error {
 }
 
 func (p *player) playJointReviewAndDecision() error {
+	decided := sampleform.Admission()
+	decided.Reports = admission.MonthlyReports
+
 	return runSteps(
 		p.advanceStep("2026-09-18 10:00"),
 		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv", "mzj.shi", "czj.zhang",
@@ -83,7 +86,7 @@ func (p *player) playJointReviewAndDecision() error {
 		func() error {
 			return p.answerWithBody("lxh.zhao", "decision", procedure.AgreeIf, map[string]any{
 				"opinion": "经费先到位，再下达",
-				"form":    map[string]any{"reports": admission.MonthlyReports},
+				"form":    decided,
 			})
 		},
 		p.expectDueDayStep("publication", "公布期限", "2026-10-10"),

@@ -144,7 +144,7 @@ func (c grantCase) judgeProposals() procedure.Answer {
 		return procedure.Object
 	}
 	if c.facts.Has(grant.ResultApart) {
-		c.Decide(grant.Result, caserun.AnsweredBy(&c.clerk))
+		c.askForFormerResult()
 	}
 	return procedure.Publish
 }

@@ -67,7 +67,7 @@ type projectCase struct {
 // decideAgreement has the agreement signed. It may have been signed on paper before the list of grants was published.
 func (c projectCase) decideAgreement() procedure.Answer {
 	if !c.UsesNewPath(gate.AgreementPrecedesTask) {
-		return c.Decide(project.Agreement)
+		return c.decideFormerAgreement()
 	}
 	return c.Decide(project.Agreement, caserun.DatedFrom(earliestPaperDay(c.Case)))
 }

@@ -92,7 +92,6 @@ type purchaseProgress struct {
 	// depositsDue is set while deposits of this round are held and no task has been opened for their return.
 	depositsDue bool
 	publisher   procedure.Actor // the user who answered the invitation stage of this tender
-	seenScoring string          // the last Facts.Scoring that the review group has reviewed or got a copy of
 
 	isReported           bool // this round was entered from an agency's report
 	isRoundPublic        bool // the invitation is published, and the round's failure is not
@@ -103,6 +102,7 @@ type purchaseProgress struct {
 
 	realDays
 	placedDays
+	formerProgress
 }
 
 // openPurchaseCase opens the case of a filing, and registers what can happen beside its steps: an early end,
@@ -189,46 +189,21 @@ func (c purchaseCase) consultOnNeed() {
 		func(c caserun.Case) { c.Decide(purchase.Voices) })
 }
 
-// reviewPurchase runs the chain of reviews before the tender: need, funding, counsel, the intention where
-// the law requires its publication by a task, and the review group. A reviewer can return the case. It
-// returns the chain's answer.
+// reviewPurchase runs the chain of reviews before the tender: need, funding, counsel and the review group. A reviewer
+// can return the case. It returns the chain's answer.
 func (c purchaseCase) reviewPurchase() procedure.Answer {
 	steps := append([]caserun.ChainLink{c.approval(purchase.Need), c.approval(purchase.Funding)}, c.reviews()...)
-	if c.facts.NeedsIntent() && c.facts.Has(purchase.IntentByTask) {
-		const afterCounsel = 3
-		steps = slices.Insert(
-			steps,
-			afterCounsel,
-			caserun.One(purchase.Publicity).After(func(lane caserun.Case, answer procedure.Answer) {
-				if answer == procedure.Publish {
-					c.intentDay = lane.Today()
-					lane.Post(c.facts.Notice(purchase.NoticeIntent))
-				}
-			}),
-		)
+	if c.facts.Has(purchase.IntentByTask) {
+		steps = c.withFormerIntentTask(steps)
 	}
 	return c.runReviews(steps)
 }
 
-// runReviews runs a chain that ends with the review group, and notes which scoring rules that group has seen.
+// runReviews runs a chain that ends with the review group, and returns its answer.
 func (c purchaseCase) runReviews(steps []caserun.ChainLink) procedure.Answer {
 	answer := c.Chain(steps...)
-	if !c.Corrections().IsCatchingUp() {
-		c.seenScoring = c.facts.Scoring
-	}
+	c.noteFormerScoring()
 	return answer
-}
-
-// copyLateScoring sends the review group a copy if scoring rules are in use that it has not seen. A lot that repeats
-// its parent's notice leaves that to the parent. A case that an earlier release has reviewed does not know what the
-// group saw, so it sends the copy too.
-func (c purchaseCase) copyLateScoring() {
-	isUnseen := c.facts.Has(purchase.LateScoring) && c.facts.Scoring != "" && c.facts.Scoring != c.seenScoring
-	c.seenScoring = c.facts.Scoring
-	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
-		c.CopyTo("评审办法可能在审查后填写或修改，请打开办件查看；存在歧视性条件的，请告知经办人更正",
-			purchase.Review.Seat, "")
-	}
 }
 
 // reviews returns the steps of the counsel and of the review group.
@@ -315,7 +290,7 @@ func (c purchaseCase) concludeTender(offered bool) procedure.Answer {
 	c.Corrections().StartAfresh()
 
 	if ranked {
-		c.copyLateScoring()
+		c.copyFormerScoring()
 		c.reportCollusion()
 	}
 	signed := ranked && c.awardInOrder()
@@ -365,10 +340,16 @@ func (c purchaseCase) awardInOrder() bool {
 // (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	c.AllowWithdrawal() // no result stands
-	how := append(c.askingForRealDay(purchase.Award), caserun.AboutNth("第 %d 名候选供应商", c.place))
-	if !c.facts.Has(purchase.AwardFromEntry) {
-		how = append(how, caserun.FromLastStep)
+	if c.facts.Has(purchase.AwardFromEntry) {
+		return c.askForFormerAward()
 	}
+	return c.askForAward(caserun.FromLastStep)
+}
+
+// askForAward runs the stage of decideOnCandidate with some options.
+func (c purchaseCase) askForAward(opts ...caserun.Option) procedure.Answer {
+	how := append(c.askingForRealDay(purchase.Award), caserun.AboutNth("第 %d 名候选供应商", c.place))
+	how = append(how, opts...)
 	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
 		how = append(how, caserun.WithoutAnswer(purchase.Anew))
 	}
@@ -421,7 +402,7 @@ func (c purchaseCase) runInvitationStage() {
 		answer := c.askToInvite(corrected)
 		if answer == procedure.Publish && !c.facts.Lapse.Reviews {
 			c.postNotice(purchase.NoticeStart)
-			c.copyLateScoring()
+			c.copyFormerScoring()
 			c.depositsDue = c.takesDeposits()
 		}
 
@@ -459,20 +440,17 @@ func (c purchaseCase) askToInvite(moot func() bool) procedure.Answer {
 	return c.decideUnless(moot, purchase.Invitation, how...)
 }
 
-// publishIntent publishes the procurement intention (采购意向) of a purchase that has passed its reviews. In a version
-// with IntentByTask the buyer does so in a task, which ends once moot is true.
+// publishIntent publishes the procurement intention (采购意向) of a purchase that has passed its reviews.
 func (c purchaseCase) publishIntent(moot func() bool) {
-	switch {
-	case !c.facts.Has(purchase.IntentByTask):
-		c.postNotice(purchase.NoticeIntent)
-		c.intentDay = c.Today()
-		c.CopyTo("审查已通过，采购意向已公开。请将其发布至政府采购网，并在「文件」中登记发布情况",
-			purchase.Invitation.Seat, "")
-	case c.UsesNewPath(gate.IntentAfterChangeOfChannel) &&
-		c.decideUnless(moot, purchase.Publicity) == procedure.Publish:
-		c.intentDay = c.Today()
-		c.postNotice(purchase.NoticeIntent)
+	if c.facts.Has(purchase.IntentByTask) {
+		c.askForFormerIntent(moot)
+		return
 	}
+
+	c.postNotice(purchase.NoticeIntent)
+	c.intentDay = c.Today()
+	c.CopyTo("审查已通过，采购意向已公开。请将其发布至政府采购网，并在「文件」中登记发布情况",
+		purchase.Invitation.Seat, "")
 }
 
 // awaitOffers waits until offers close or a ruling intervenes; meanwhile it publishes changes of the documents and
@@ -494,7 +472,7 @@ func (c purchaseCase) awaitOffers() bool {
 	}
 	publishChange := func(lane caserun.Case) {
 		c.onLane(lane).postNotice(purchase.NoticeChange)
-		c.onLane(lane).copyLateScoring()
+		c.onLane(lane).copyFormerScoring()
 		c.onLane(lane).passToLots(purchase.Change, procedure.Actor{})
 	}
 	awaitSubmissionDeadline(c.Case, change, deadline, wait, publishChange)

@@ -98,7 +98,7 @@ func dueByContract(c caserun.Case, day calendar.Date) []caserun.Option {
 		return nil
 	}
 	if day.Before(c.Today()) && !c.UsesNewPath(gate.PaymentIsLateAtOnce) {
-		day = c.Today()
+		return formerDueToday(c)
 	}
 	return []caserun.Option{caserun.DueOn(day), caserun.Owed}
 }

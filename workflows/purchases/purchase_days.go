@@ -19,7 +19,6 @@ type realDays struct {
 	placedOn               calendar.Date // the day on which the result appeared elsewhere, if that is before its step
 	resultEnteredAt        time.Time     // zero while no result is in force
 	earliestResult         calendar.Date // see noteEarliestResult
-	challengeEnd           time.Time     // the end of the period for challenging the result
 }
 
 // earliestInvitation returns the first day that the invitation may name, or zero for the day of its task. An agency may
@@ -51,24 +50,6 @@ func (c purchaseCase) noteEarliestResult(proposedOn calendar.Date, award procedu
 	}
 }
 
-// awaitSignableDay waits out the period for challenging the result, or its display below the procurement limit. It
-// returns the first day on which the contract may be signed. A display that exists only here runs from the entry.
-func (c purchaseCase) awaitSignableDay() calendar.Date {
-	if purchase.UnderProcurementLaw(c.facts.Channel) {
-		c.challengeEnd = c.challengeDeadline(c.Deadlines().MomentOf(c.resultDay()))
-		c.awaitContractDay("challenge", "质疑期届满", func() time.Time { return c.challengeEnd }, purchase.Protests)
-		return calendar.DateOf(c.challengeEnd)
-	}
-
-	var shownFrom calendar.Date
-	if c.facts.Agency {
-		shownFrom = c.announcedOn
-	}
-	span := procedure.Span{Figure: "display", Unit: calendar.Workday}
-	c.AwaitDisplayFrom(shownFrom, "display", "拟定供应商公示", span, purchase.Shown)
-	return c.Deadlines().ReachedDay()
-}
-
 // resultDay returns the first day on which the result is known to have appeared, or zero if that is the day of entry.
 func (c purchaseCase) resultDay() calendar.Date {
 	if !c.announcedOn.IsZero() && c.announcedOn.Before(c.placedOn) {
@@ -77,22 +58,8 @@ func (c purchaseCase) resultDay() calendar.Date {
 	return cmp.Or(c.placedOn, c.announcedOn)
 }
 
-// challengeDeadline returns the end of the period for challenging a result that was published at a moment. It is
-// counted from the end of the notice.
-func (c purchaseCase) challengeDeadline(published time.Time) time.Time {
-	if c.IsOver() {
-		return time.Time{}
-	}
-	days := func(figure string) calendar.Period { return calendar.Workdays(int(c.Filing().Figures[figure])) }
-	notice := c.DeadlineFrom(published, "结果公告", days("result_notice"))
-	if c.IsOver() {
-		return time.Time{}
-	}
-	return c.DeadlineFrom(notice.Day.Start(), "对采购结果的质疑", days("challenge")).Due
-}
-
-// followCorrectedResultDay moves the periods for challenges and for the signing, if a correction has changed the real
-// day of the result in force.
+// followCorrectedResultDay moves the period for the signing, if a correction has changed the real day of
+// the result in force.
 func (c purchaseCase) followCorrectedResultDay(corrected procedure.CorrectedOpinion) {
 	clock := c.RunningClock(purchase.SigningClock)
 	isOfResult := corrected.Stage == purchase.Notice.Name && corrected.Day != nil && corrected.Day.Was == c.announcedOn
@@ -105,13 +72,11 @@ func (c purchaseCase) followCorrectedResultDay(corrected procedure.CorrectedOpin
 	if calendar.DateOf(clock.Deadline().Anchor) != c.resultDay() { // an open task has moved it already
 		c.Deadlines().RedateFrom(clock, "更正", published, clock.Deadline().Rule)
 	}
-	if purchase.UnderProcurementLaw(c.facts.Channel) {
-		c.challengeEnd = c.challengeDeadline(published)
-	}
+	c.moveFormerChallengeEnd(published)
 }
 
-// followPlacedResult counts the periods for challenges, the signing and the return of deposits from the day on which
-// the result has appeared elsewhere. With the zero day they count from its step again.
+// followPlacedResult counts the periods for the signing and the return of deposits from the day on which the result
+// has appeared elsewhere. With the zero day they count from its step again.
 func (c purchaseCase) followPlacedResult(day calendar.Date) {
 	if c.resultEnteredAt.IsZero() || day == c.placedOn {
 		return
@@ -127,8 +92,8 @@ func (c purchaseCase) followPlacedResult(day calendar.Date) {
 	signing := c.RunningClock(purchase.SigningClock)
 	c.Deadlines().RecountFrom(signing, why, published)
 	c.Deadlines().RecountFrom(c.Deadlines().ClockOf(purchase.Losers), why, published)
-	if signing != nil && purchase.UnderProcurementLaw(c.facts.Channel) {
-		c.challengeEnd = c.challengeDeadline(published)
+	if signing != nil {
+		c.moveFormerChallengeEnd(published)
 	}
 }
 

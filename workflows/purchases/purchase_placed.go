@@ -18,7 +18,6 @@ type placedDays struct {
 	intentPlacedOn calendar.Date
 	startMoves     int           // how often that day has moved the wait for the invitation
 	soleShownOn    calendar.Date // the day of a single source's notice, if that is after its step
-	resultShownOn  calendar.Date // the day of the result, if that is after its step
 }
 
 // followPlacement carries out what follows from the registered day of a notice.
@@ -26,7 +25,7 @@ func (c purchaseCase) followPlacement(placed procedure.Placed) {
 	switch placed.What {
 	case "", purchase.NoticeResult:
 		c.followPlacedResult(placed.Day)
-		c.followLateResult(placed.Later)
+		c.followFormerLateResult(placed.Later)
 	case purchase.NoticeIntent:
 		c.followPlacedIntent(cmp.Or(placed.Day, placed.Later))
 	case purchase.NoticeStart:
@@ -66,21 +65,6 @@ func (c purchaseCase) followPlacedIntent(day calendar.Date) {
 		c.CopyTo("采购意向的发布日期登记有变，已在办理的「"+purchase.Invitation.Title+"」改为"+first.Long()+
 			"起办理，期限重新计算，请打开办件核对", purchase.Invitation.EscalateTo, "")
 	}
-}
-
-// followLateResult counts the period for challenges from the later day on which the result has appeared. With the zero
-// day it counts from the result's own day again.
-func (c purchaseCase) followLateResult(day calendar.Date) {
-	if c.resultEnteredAt.IsZero() || day == c.resultShownOn || !purchase.UnderProcurementLaw(c.facts.Channel) {
-		return
-	}
-
-	c.resultShownOn = day
-	published := c.resultEnteredAt
-	if from := cmp.Or(day, c.resultDay()); !from.IsZero() {
-		published = c.Deadlines().MomentOf(from)
-	}
-	c.challengeEnd = c.challengeDeadline(published)
 }
 
 // hearObjections waits for the end of a single source's display, and reports whether no objection stands against it.

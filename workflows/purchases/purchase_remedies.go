@@ -35,12 +35,9 @@ func openRemedy(ctx workflow.Context, def procedure.Procedure, filing procedure.
 	return remedyCase{c, &facts}, nil
 }
 
-// followCorrection tells the purchase whether a corrected challenge puts it on hold, and moves the deadlines that count
-// from the receipt of the supplier's letter.
+// followCorrection moves the deadlines that count from the receipt of the supplier's letter.
 func (c remedyCase) followCorrection(made procedure.Correction) {
-	if slices.Contains(made.Fields, "holds") && c.Filing().Kind == purchase.Challenge && !c.facts.Inadmissible {
-		c.Links().Join(c.facts.Holds)
-	}
+	c.followFormerHold(made)
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}

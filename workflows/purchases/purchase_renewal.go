@@ -97,26 +97,16 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 		}
 	})
 
-	var formerDeadline []caserun.Option
-	if !c.UsesNewPath(gate.RenewalAwaitsItsBudget) {
-		formerDeadline = append(formerDeadline, caserun.Edited(purchase.DatedRenewalTerms))
-	}
-
-	switch c.Chain(c.renewalApproval(purchase.RenewalTerms, formerDeadline...),
-		c.renewalApproval(purchase.RenewalFunding)) {
+	switch c.Chain(c.renewalTerms(), c.renewalApproval(purchase.RenewalFunding)) {
 	case procedure.Refuse:
 		return c.Close(procedure.Rejected, "未列入预算，不得续签")
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, notRenewed)
 	}
 
-	var earliest calendar.Date
-	if c.UsesNewPath(gate.RenewalTakesItsTrueDay) { // it may have been signed at any time in the year before
-		earliest = c.facts.From.AddMonths(-12)
-	}
 	if c.Decide(
 		purchase.Signature,
-		caserun.DatedFrom(earliest),
+		caserun.DatedFrom(c.earliestRenewalDay()),
 		caserun.Edited(purchase.RenewalSignature),
 		caserun.DueOn(c.LaterOfTodayAnd(c.facts.From.AddDays(-1))),
 	) != procedure.Submit {
@@ -127,6 +117,22 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	c.signing = true
 	c.performContract() // no remedy cancels a renewal
 	return c.archiveAndClose()
+}
+
+// renewalTerms returns the link of the stage in which the buyer states a renewal's terms and budget.
+func (c purchaseCase) renewalTerms() caserun.ChainLink {
+	if !c.UsesNewPath(gate.RenewalAwaitsItsBudget) {
+		return c.formerRenewalTerms()
+	}
+	return c.renewalApproval(purchase.RenewalTerms)
+}
+
+// earliestRenewalDay returns the first day that a renewal's signing may name: any day of the year before its service.
+func (c purchaseCase) earliestRenewalDay() calendar.Date {
+	if !c.UsesNewPath(gate.RenewalTakesItsTrueDay) {
+		return formerDayOfTask()
+	}
+	return c.facts.From.AddMonths(-12)
 }
 
 // renewalApproval returns the link of a stage before a renewal's signing. It may have been done on paper at any time in

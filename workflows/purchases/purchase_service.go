@@ -20,50 +20,66 @@ import (
 // the service from its first day. It returns when all are done, with false if the case is over or an upheld remedy
 // cancels the contract before that day.
 func (c purchaseCase) performContract() bool {
+	duties := c.listDuties()
+	if c.facts.Advance && c.Seats().IsManned(purchase.Cashier()) {
+		c.CopyTo("合同已签订，有预付款待支付，请在付款后打开合同登记", purchase.Cashier(), "")
+	}
+	if !c.UsesNewPath(gate.RulingEndsDuties) {
+		return c.serveBesideFormerDuties(duties)
+	}
+
+	untilOverruled := caserun.Until(func() bool { return c.pendingRuling() != nil })
+	return c.serveBeside(duties, func(lane purchaseCase, duty procedure.Stage) {
+		if lane.runDuty(duty, untilOverruled) == procedure.NoAnswer && duty.Name == purchase.Winner.Name {
+			c.depositHeld = true
+		}
+	})
+}
+
+// listDuties returns the stages that follow from the signing.
+func (c purchaseCase) listDuties() []procedure.Stage {
 	duties := []procedure.Stage{purchase.Contract}
-	mustFile := purchase.UnderProcurementLaw(c.facts.Channel)
-	if mustFile && c.facts.Has(purchase.FilingByTask) {
-		duties = append(duties, purchase.Copy)
+	if c.facts.Has(purchase.FilingByTask) {
+		duties = c.withFormerFiling(duties)
 	}
 	if c.facts.Deposit {
 		duties = append(duties, purchase.Winner)
 	}
-	if c.facts.Advance && c.Seats().IsManned(purchase.Cashier()) {
-		c.CopyTo("合同已签订，有预付款待支付，请在付款后打开合同登记", purchase.Cashier(), "")
-	}
+	return duties
+}
 
+// serveBeside runs the service from its first day, and meanwhile calls run for each duty on a lane of its own. It
+// reports whether the contract still stands when all are done.
+func (c purchaseCase) serveBeside(duties []procedure.Stage, run func(lane purchaseCase, duty procedure.Stage)) bool {
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
-	lanes := []func(caserun.Case){
-		func(lane caserun.Case) {
-			begin := func() time.Time { return c.facts.From.Start() }
-			c.onLane(lane).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
-			if stands() && lane.UsesNewPath(gate.ServiceBeginsBesideDuties) {
-				c.onLane(lane).runService()
-			}
-		},
+	serve := func(lane caserun.Case) {
+		begin := func() time.Time { return c.facts.From.Start() }
+		c.onLane(lane).awaitContractDay(purchase.WaitBegin, "服务开始", begin, purchase.Signature.Basis)
+		if stands() && lane.UsesNewPath(gate.ServiceBeginsBesideDuties) {
+			c.onLane(lane).runService()
+		}
 	}
 
-	var until []caserun.Option
-	if c.UsesNewPath(gate.RulingEndsDuties) {
-		until = append(until, caserun.Until(func() bool { return c.pendingRuling() != nil }))
+	lanes := []func(caserun.Case){serve}
+	for _, duty := range duties {
+		lanes = append(lanes, func(lane caserun.Case) { run(c.onLane(lane), duty) })
 	}
-
-	for _, s := range duties {
-		lanes = append(lanes, func(lane caserun.Case) {
-			switch answer := lane.Decide(s, append(c.onLane(lane).dueFromSigning(s), until...)...); {
-			case answer == procedure.Publish:
-				c.onLane(lane).postNotice(purchase.NoticeContract)
-				if mustFile && !c.facts.Has(purchase.FilingByTask) {
-					c.onLane(lane).fileContract()
-				}
-			case answer == procedure.NoAnswer && s.Name == purchase.Winner.Name && until != nil:
-				c.depositHeld = true
-			}
-		})
-	}
-
 	c.Together(lanes...)
 	return stands()
+}
+
+// runDuty runs a stage that follows from the signing, and returns its answer. A contract that it publishes is filed.
+func (c purchaseCase) runDuty(duty procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	answer := c.Decide(duty, append(c.dueFromSigning(duty), opts...)...)
+	if answer != procedure.Publish {
+		return answer
+	}
+
+	c.postNotice(purchase.NoticeContract)
+	if purchase.UnderProcurementLaw(c.facts.Channel) && !c.facts.Has(purchase.FilingByTask) {
+		c.fileContract()
+	}
+	return answer
 }
 
 // fileContract sends the finance department its copy of a published contract. If nobody holds that post, it tells the
@@ -81,33 +97,30 @@ func (c purchaseCase) fileContract() {
 	}
 }
 
-// withCashier returns the option that asks the street's cashier in addition to the clerk. In a version with NoCashier
-// the option asks nobody else.
+// withCashier returns the option that asks the street's cashier in addition to the clerk.
 func withCashier(v purchasing.Versioned) caserun.Option {
-	if !v.Has(purchasing.NoCashier) {
-		return caserun.Beside(procedure.StreetCashier)
+	if v.Has(purchasing.NoCashier) {
+		return formerClerkAlone()
 	}
-	return caserun.Beside("")
+	return caserun.Beside(procedure.StreetCashier)
 }
 
 // isTerminated reports whether an amendment has ended the contract early (解除). The case itself goes on to
 // settle the money.
 func (c purchaseCase) isTerminated() bool { return c.Amendments(purchase.Termination) > 0 }
 
-// runService takes a purchase from the first day of service to the evaluation of its performance.
+// runService takes a purchase from the first day of service to its last payment.
 func (c purchaseCase) runService() {
 	c.serveAndOfferRenewal()
 	c.settleTermination()
 	if c.facts.Has(purchase.PerformanceApart) {
-		c.Decide(purchase.Performance)
+		c.askForFormerEvaluation()
 	}
 }
 
-// archiveAndClose runs the service if that has not begun, has the purchase archived, and closes its case.
+// archiveAndClose has the purchase archived, and closes its case.
 func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
-	if !c.serving { // in histories whose service waited for the duties of the signing
-		c.runService()
-	}
+	c.runFormerLateService()
 	c.Decide(purchase.Archive)
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "合同提前解除，未履行的部分不再履行，款项已结清，档案已归档")
@@ -116,7 +129,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 }
 
 // acceptAndPayParts has each part of the service appraised by its users, accepted and paid, unless the contract is
-// terminated. A cancelled part has no task, except with CancelledPartIsPaid.
+// terminated. A cancelled part has no task.
 func (c purchaseCase) acceptAndPayParts() {
 	c.serving = true
 	if c.isTerminated() {
@@ -139,41 +152,43 @@ func (c purchaseCase) acceptAndPayParts() {
 			c.rectify(part)
 		}
 
-		var due []caserun.Option
 		if !moot() {
-			due = dueByContract(c.Case, c.facts.PayBy)
-		} else if !c.facts.Has(purchase.CancelledPartIsPaid) {
-			continue
+			c.payPart(append(dueByContract(c.Case, c.facts.PayBy), part)...)
+		} else if c.facts.Has(purchase.CancelledPartIsPaid) {
+			c.askForFormerEmptyPayment(part)
 		}
-
-		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.facts))...)
 	}
 }
 
-// settleTermination has a termination, if any, published, reported and its money settled, in periods that
-// count from its day.
+// payPart has a part of the service paid, unless the contract is terminated.
+func (c purchaseCase) payPart(opts ...caserun.Option) {
+	c.decideUnless(c.isTerminated, purchase.Payment, append(opts, withCashier(c.facts))...)
+}
+
+// settleTermination has a termination, if any, reported and its money settled. Its amendment has published it.
 func (c purchaseCase) settleTermination() {
 	if !c.isTerminated() {
 		return
 	}
 
 	c.SetPhase(procedure.Executing, "合同已解除，办理公告和结算")
-	decide := func(lane caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
-		return lane.Decide(s, append(c.onLane(lane).dueCountedFrom(c.facts.TerminatedOn, s), opts...)...)
+	var lanes []func(caserun.Case)
+	if c.facts.Has(purchase.TerminationNoticeApart) {
+		lanes = append(lanes, c.askForFormerTerminationNotice)
 	}
 
-	var lanes []func(caserun.Case)
-	if c.facts.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
+	lanes = append(lanes, func(lane caserun.Case) {
+		c.onLane(lane).decideAfterTermination(purchase.FinalAccount, withCashier(c.facts))
+	})
+	if purchase.UnderProcurementLaw(c.facts.Channel) {
 		lanes = append(lanes, func(lane caserun.Case) {
-			if decide(lane, purchase.TerminationNotice) == procedure.Publish {
-				c.onLane(lane).postNotice(purchase.NoticeTerminated)
-			}
+			c.onLane(lane).decideAfterTermination(purchase.TerminationFiling)
 		})
 	}
-
-	lanes = append(lanes, func(lane caserun.Case) { decide(lane, purchase.FinalAccount, withCashier(c.facts)) })
-	if purchase.UnderProcurementLaw(c.facts.Channel) {
-		lanes = append(lanes, func(c caserun.Case) { decide(c, purchase.TerminationFiling) })
-	}
 	c.Together(lanes...)
+}
+
+// decideAfterTermination runs a stage whose period counts from the day on which the contract was terminated.
+func (c purchaseCase) decideAfterTermination(s procedure.Stage, opts ...caserun.Option) procedure.Answer {
+	return c.Decide(s, append(c.dueCountedFrom(c.facts.TerminatedOn, s), opts...)...)
 }

@@ -19,7 +19,12 @@ import (
 // signAndPerformContract has the contract signed, stops period (the signing clock), and calls performContract. It
 // returns false if the contract is not signed, or an upheld remedy cancels it before the service begins.
 func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
-	answer := c.decideUnlessOverruled(purchase.Signature, caserun.DatedFrom(c.awaitSigning()))
+	first := c.firstSigningDay()
+	if c.facts.Has(purchase.SigningWaits) {
+		first = c.awaitFormerSigning()
+	}
+
+	answer := c.decideUnlessOverruled(purchase.Signature, caserun.DatedFrom(first))
 	c.StopClock(period)
 	if answer != procedure.Submit {
 		// A winner whom a remedy has set aside gets the deposit back; one who refuses to sign does not.
@@ -34,15 +39,8 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	return c.performContract()
 }
 
-// awaitSigning returns the first day that the signing may name, which is that of the result. In a version with
-// SigningWaits it first waits out the period for challenges or the display.
-func (c purchaseCase) awaitSigning() calendar.Date {
-	if c.facts.Has(purchase.SigningWaits) {
-		signable := c.awaitSignableDay()
-		if !c.UsesNewPath(gate.SigningIsDatedFromResult) {
-			return signable
-		}
-	}
+// firstSigningDay returns the first day that the signing may name, which is that of the result.
+func (c purchaseCase) firstSigningDay() calendar.Date {
 	return cmp.Or(c.resultDay(), calendar.DateOf(c.resultEnteredAt))
 }
 

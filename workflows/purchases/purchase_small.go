@@ -40,28 +40,31 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 		c.UsesNewPath(gate.SmallPurchaseEndsWithNotice) {
 		c.Post(*c.EarlyEnd().Notice())
 	}
-	switch answer {
-	case procedure.Object:
-		return c.Close(procedure.Rejected, "未批准购买")
-	case procedure.Abandon:
-		return c.Close(procedure.Withdrawn, "不再购买")
-	case small.Ended:
-		if c.overpaid {
-			return c.Close(procedure.Revoked, "合同提前解除，"+overpaymentSettled)
-		}
-		return c.Close(procedure.Revoked, "合同提前解除，结算情况见合同台账")
+	return c.Close(c.outcomeAfter(answer))
+}
+
+// outcomeAfter returns the final state and the result of a purchase whose last answer is given.
+func (c smallCase) outcomeAfter(answer procedure.Answer) (procedure.CaseState, string) {
+	sum := rules.Yuan(c.facts.Fen)
+	switch {
+	case answer == procedure.Object:
+		return procedure.Rejected, "未批准购买"
+	case answer == procedure.Abandon:
+		return procedure.Withdrawn, "不再购买"
+	case answer == small.Ended && c.overpaid:
+		return procedure.Revoked, "合同提前解除，" + overpaymentSettled
+	case answer == small.Ended:
+		return procedure.Revoked, "合同提前解除，结算情况见合同台账"
+	case c.overpaid:
+		return procedure.Completed, "合同金额 " + sum + " 元，" + overpaymentSettled
+	case !c.facts.AcceptedOn.IsZero():
+		return procedure.Completed, "验收合格，已支付 " + sum + " 元"
+	case c.facts.Has(purchasing.LedgerByHand):
+		return procedure.Completed, formerPaidInFull
 	}
-	if c.overpaid {
-		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(facts.Fen)+" 元，"+overpaymentSettled)
-	}
+
 	// The head can still reverse a payment in the contract's book, so the result does not say that all is paid.
-	if facts.AcceptedOn.IsZero() && !facts.Has(purchasing.LedgerByHand) {
-		return c.Close(procedure.Completed, "合同金额 "+rules.Yuan(facts.Fen)+" 元，验收和支付情况见合同台账")
-	}
-	if facts.AcceptedOn.IsZero() {
-		return c.Close(procedure.Completed, "已按合同的验收结果付清款项，实付金额见合同台账")
-	}
-	return c.Close(procedure.Completed, "验收合格，已支付 "+rules.Yuan(facts.Fen)+" 元")
+	return procedure.Completed, "合同金额 " + sum + " 元，验收和支付情况见合同台账"
 }
 
 const overpaymentSettled = "多付的款项已收回、核销或转追偿，见合同台账"
@@ -180,12 +183,7 @@ func (c smallCase) runContract() procedure.Answer {
 // performContract repeats the performance stage of a signed contract after each entry in its book. While a payment is
 // due, the task is due on that payment's day. It returns the answer that ends the contract, or Redo.
 func (c smallCase) performContract() procedure.Answer {
-	var first []caserun.Option
-	if !c.facts.Has(purchasing.NoCashier) && !c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
-		first = append(first, withCashier(c.facts))
-	}
-
-	answer := c.Decide(small.Performance, first...)
+	answer := c.Decide(small.Performance, c.formerEarlyCashier()...)
 	for answer == small.Booked {
 		c.overpaid = c.facts.PayStep == purchasing.StepRecover
 		beside := []caserun.Option{withCashier(c.facts)}
@@ -238,11 +236,10 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 	}
 }
 
-// paymentDue counts the payment's period from the acceptance. A last day that has passed stays the deadline, except in
-// the versions whose payment cannot name a day before its task.
+// paymentDue counts the payment's period from the acceptance. A last day that has passed stays the deadline.
 func (c smallCase) paymentDue() []caserun.Option {
 	if c.facts.Has(small.DatedFromTasks) {
-		return c.Deadlines().DueSoonAfter(c.facts.AcceptedOn, small.Payment)
+		return c.formerPaymentDue()
 	}
 	return c.Deadlines().DueAfter(c.facts.AcceptedOn, small.Payment)
 }
@@ -250,7 +247,7 @@ func (c smallCase) paymentDue() []caserun.Option {
 // decideAfterPurchase runs the acceptance or the payment, which normally follow the day usual.
 func (c smallCase) decideAfterPurchase(s procedure.Stage, usual calendar.Date, opts []caserun.Option) procedure.Answer {
 	if c.facts.Has(small.DatedFromTasks) {
-		return c.Decide(s, opts...)
+		return c.decideFormerStep(s, opts)
 	}
 	return c.decideOnEarlierDay(s, usual, opts...)
 }

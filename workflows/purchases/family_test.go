@@ -35,21 +35,22 @@ func TestScripts(t *testing.T) {
 }
 
 func mainScripts() []wt.Script {
-	return slices.Concat(purchaseScripts(), smallScripts(), lotScripts(), grantScripts())
+	today := slices.Concat(purchaseScripts(), smallScripts(), lotScripts(), grantScripts())
+	return slices.Concat(today, firstVersionScripts(wt.NewScriptSet(today)))
 }
 
 func variants(main []wt.Script) []wt.Script {
-	all := version2Scripts(main)
-	set := wt.NewScriptSet(slices.Concat(main, all))
-	all = slices.Concat(all, sectionScripts(set), pendingScripts(set), timeScripts(set), version3Scripts(set))
-	all = append(all, afterwardsScripts(set)...)
-	all = append(all, paperFileScripts(set)...)
-	all = append(all, grantVersion5Scripts(set)...)
-	all = append(all, paperScripts(set)...)
-	corrected := wt.NewScriptSet(all).Get("purchase-v2-back-to-funding")
-	return append(all,
-		lateScoringScript(set),
+	set := wt.NewScriptSet(main)
+	all := slices.Concat(
+		purchaseBranches(set), smallContractBranches(set), withdrawalScripts(set), signingScripts(set),
+		sectionScripts(set), pendingScripts(set), timeScripts(set),
+		afterwardsScripts(set), paperFileScripts(set), paperScripts(set),
+	)
+
+	set = wt.NewScriptSet(slices.Concat(main, all))
+	all = append(all,
 		cancelledScript(set),
-		set.Get("purchase-v2").ContinuedFrom("2026-10-23 10:00"),
-		corrected.ContinuedFrom("2026-09-02 10:00")) // while its correction is pending
+		set.Get("purchase").ContinuedFrom("2026-10-23 10:00"),
+		set.Get("purchase-back-to-funding").ContinuedFrom("2026-09-02 10:00")) // while its correction is pending
+	return append(all, formerVariants(set)...)
 }

@@ -18,6 +18,7 @@ import (
 // neighbours is a call for projects in two communities: 200,000 yuan, 70,000 for one project, three projects expected.
 func neighbours() grant.Form {
 	return grant.Form{
+		Version:  grant.Versions.Latest(),
 		Title:    "社区公益创投",
 		Needs:    []grant.Need{{Community: "0101", Field: "为老"}, {Community: "0102", Field: "助残"}},
 		Budget:   200_000_00,
@@ -176,7 +177,6 @@ func grantScripts() []wt.Script {
 				b.judged("2026-09-11", "2026-09-19", choose(3)),
 				{
 					b.fills("2026-09-21 10:00", "objections", procedure.Agree, unaltered),
-					wt.Says("2026-09-21 11:00", "result", procedure.Publish, office),
 					endsAs("2026-10-12 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
 					wt.Says("2026-10-13 10:00", "succession", procedure.Agree, streetHead),
 					endsAs("2027-10-20 10:00", "XW-1", procedure.Completed, procedure.NoAnswer, "项目完成，支出 60,000.00 元"),
@@ -227,7 +227,6 @@ func grantScripts() []wt.Script {
 					b.judged("2026-08-24", "2026-09-01", choose(3)),
 					{
 						b.fills("2026-09-01 10:00", "objections", procedure.Agree, unaltered),
-						wt.Says("2026-09-01 11:00", "result", procedure.Publish, office),
 						wt.Says("2026-09-02 10:00", "opening", procedure.Submit, office),
 						endsAs("2026-09-10 10:00", "XW-2", procedure.Rejected, purchase.Next, "社会组织放弃资助"),
 						wt.Says("2026-09-11 10:00", "succession", procedure.Object, streetHead),
@@ -251,6 +250,16 @@ func grantScripts() []wt.Script {
 
 // helping tells the story of one project of 50,000 yuan.
 type helping struct{ form project.Form }
+
+func newHelping() *helping {
+	return &helping{project.Form{
+		Version:     grant.Versions.Latest(),
+		Call:        "XW-CT-2026-001",
+		Place:       2,
+		Fen:         50_000_00,
+		Communities: []string{"0101", "0102"},
+	}}
+}
 
 func (b *helping) facts() json.RawMessage {
 	return wt.Marshalled(b.form.Facts("楼道互助（示例-暖阳社工）", "梧桐里街道"))
@@ -288,9 +297,7 @@ func spends(fen int64) func(*project.Form) { return func(f *project.Form) { f.Sp
 func projectScripts() []wt.Script {
 	office := wt.Street("XW-01")
 	story := func(name string, state procedure.CaseState, scenes func(b *helping) [][]wt.Scene) wt.Script {
-		b := &helping{
-			project.Form{Call: "XW-CT-2026-001", Place: 2, Fen: 50_000_00, Communities: []string{"0101", "0102"}},
-		}
+		b := newHelping()
 		s := wt.Script{
 			Name:   name,
 			Start:  "2026-09-21 11:00",
@@ -396,16 +403,16 @@ func projectScripts() []wt.Script {
 		// The organisation gives up after half time. The second instalment was reduced, so less comes back than the
 		// agreement suggests.
 		story("grant-project-quit", procedure.Revoked, func(b *helping) [][]wt.Scene {
-			spent, paid := int64(30_000_00), int64(35_000_00)
+			agreed := b.agreed()
+			settled := wt.SetFacts(b.facts(), map[string]any{"spent": 30_000_00, "paid": 35_000_00})
 			return [][]wt.Scene{
-				b.agreed(),
+				agreed,
 				{
 					wt.Says("2027-04-13 10:00", "midterm", procedure.Agree, office),
 					wt.Says("2027-04-14 10:00", "second", procedure.Paid, office),
 					opensTermination("2027-06-01 10:00"),
 					wt.Says("2027-06-01 11:00", "termination", procedure.Submit, office),
-					amends("2027-06-03 10:00", "settlement", procedure.Submit, "楼道互助（示例-暖阳社工）",
-						wt.Marshalled(project.Facts{Title: "楼道互助（示例-暖阳社工）", Host: "梧桐里街道", Spent: spent, Paid: &paid})),
+					amends("2027-06-03 10:00", "settlement", procedure.Submit, "楼道互助（示例-暖阳社工）", settled),
 					wt.Says("2027-06-04 10:00", "refund", procedure.Received, office),
 					wt.Says("2027-06-07 10:00", "closing", procedure.Publish, office),
 				},

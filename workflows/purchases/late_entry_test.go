@@ -17,21 +17,16 @@ import (
 // agencyStory is a tender that an agency runs, up to the duties of the signing. The contract's notice is a day late.
 func agencyStory(set wt.ScriptSet) wt.Script {
 	office := wt.Street("XW-01")
-	story := set.Get("purchase-v2").Branch("purchase-v2-agency", "2026-10-15", procedure.Terminated,
+	story := set.Get("purchase").Branch("purchase-agency", "2026-10-15", procedure.Terminated,
 		wt.Says("2026-10-15 10:00", purchase.Decided, procedure.Agree, streetHead),
 		wt.Says("2026-10-16 10:00", purchase.Result, procedure.Publish, office),
 		wt.Says("2026-10-20 10:00", purchase.Losers.Name, procedure.Submit, office),
-		signedOn(set.Get("purchase-v2"), "2026-11-02 10:00"),
+		signedOn(set.Get("purchase"), "2026-11-02 10:00"),
 		wt.Says("2026-11-05 10:00", purchase.Contract.Name, procedure.Publish, office),
 		wt.Says("2026-11-06 10:00", purchase.Winner.Name, procedure.Submit, office),
 		wt.Terminates("2026-11-20 10:00"))
 	story = story.WithFacts("", map[string]any{"agency": true})
 	return story.WithFacts("2026-11-02", map[string]any{"signed_on": "2026-11-02"})
-}
-
-// inVersion4 returns a script of version 2 or 3 in version 4, which has the same stages.
-func inVersion4(s wt.Script) wt.Script {
-	return s.WithFacts("", map[string]any{procedure.VersionField: 4})
 }
 
 // endingWith returns a script up to its first answer at a stage, which is replaced by another one.
@@ -89,22 +84,21 @@ func afterwardsScripts(set wt.ScriptSet) []wt.Script {
 	}
 
 	return []wt.Script{
-		story.Branch("purchase-v2-result-placed", "2026-10-16", procedure.Terminated,
+		story.Branch("purchase-result-placed", "2026-10-16", procedure.Terminated,
 			wt.Says("2026-10-23 10:00", purchase.Result, procedure.Publish, wt.Street("XW-01")),
 			placed("2026-10-26 10:00", "2026-10-20"),
 			placed("2026-10-26 11:00", "2026-10-16"),
-			wt.Passes("2026-10-29 01:00"),
 			wt.Terminates("2026-10-29 10:00")),
 		unheard,
 		enter(set.Get("purchase-complaint-corrected"), "purchase-complaint-heard-late", "2026-11-19", "2026-11-27",
 			"2026-12-01 10:00", wt.Passes("2026-12-04 01:00"), wt.Terminates("2026-12-04 10:00")),
-		enter(inVersion4(story), "purchase-v4-afterwards", "2026-09-24 10:00", "2026-11", "2026-11-09 10:00",
+		enter(story, "purchase-afterwards", "2026-09-24 10:00", "2026-11", "2026-11-09 10:00",
 			challenged, answered, wt.Terminates("2026-11-09 15:00")),
-		enter(story, "purchase-v2-result-redated", "2026-10-16", "2026-10-17", "2026-10-20 10:00",
-			redated, wt.Passes("2026-10-30 01:00"), wt.Terminates("2026-10-30 10:00")),
+		enter(story, "purchase-result-redated", "2026-10-16", "2026-10-17", "2026-10-20 10:00",
+			redated, wt.Terminates("2026-10-30 10:00")),
 		enter(set.Get("purchase-complaint-corrected"), "purchase-complaint-afterwards", "2026-11-19", "2026-11-27",
 			"2026-11-30 10:00", wt.Terminates("2026-11-30 15:00")),
-		story.Branch("purchase-v2-late-notice", "2026-11-02", procedure.Terminated,
+		story.Branch("purchase-late-notice", "2026-11-02", procedure.Terminated,
 			signedOn(story, "2026-11-09 10:00"), wt.Terminates("2026-11-09 15:00")),
 	}
 }
@@ -121,12 +115,12 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 	set := wt.NewScriptSet(family.AllScripts())
 	family.CheckLateEntry(t, wt.LateEntry{
 		Stories: []wt.Script{
-			inVersion4(agencyStory(set)),
+			agencyStory(set),
 			set.Get("purchase-complaint").Branch("purchase-complaint-prompt", "2026-12-01", procedure.Completed,
 				wt.Says("2026-12-01 10:00", remedy.Defence.Name, procedure.Submit, wt.Street("XW-01")),
 				wt.Says("2026-12-02 10:00", remedy.Decision.Name, purchase.Anew, purchaseOffice)),
 			set.Get("purchase-complaint-corrected"),
-			endingWith(inVersion4(set.Get("purchase-restarted")), purchase.Forfeit.Name, procedure.Submit),
+			endingWith(set.Get("purchase-restarted"), purchase.Forfeit.Name, procedure.Submit),
 		},
 		FromEntry: map[string]string{
 			"choice":  wt.RunsHere,
@@ -152,23 +146,30 @@ func TestEveryStepOfATenderTakesItsRealDay(t *testing.T) {
 
 func TestPurchase_AChallengeThatIsEnteredLatePausesTheSigningOnItsRealDays(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v4-afterwards"))
+	c := family.PerformOnce(t, family.Script("purchase-afterwards"))
 	redated := wt.One[procedure.Clocked](c, procedure.ClockRedated)
 	require.Equal(t, "2026-11-17", redated.Deadline.Day.String(), "thirty days, and the two of the challenge")
 }
 
+func TestPurchase_TheAwardRunsFromTheRealDayOfTheEvaluation(t *testing.T) {
+	t.Parallel()
+	c := family.PerformOnce(t, family.Script("purchase-afterwards"))
+	require.Equal(t, "2026-10-21", c.OpenedAt(purchase.Decided, "")[0].Overdue.Day)
+}
+
 func TestPurchase_ALateContractNoticeKeepsItsDay(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v2-late-notice"))
+	c := family.PerformOnce(t, family.Script("purchase-late-notice"))
 	task := c.OpenedAt(purchase.Contract.Name, "")[0]
 	require.Equal(t, "2026-11-04", task.Overdue.Day)
 	require.Equal(t, "2026-11-10", task.Day, "the holder has the next working day")
 	require.Equal(t, wt.Date("2026-11-02"), task.Reached)
+	require.True(t, task.Overdue.Counts)
 }
 
 func TestPurchase_PeriodsRunFromTheDayInTheDesignatedMedium(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v2-result-placed"))
+	c := family.PerformOnce(t, family.Script("purchase-result-placed"))
 	days := map[string]string{}
 	for _, e := range c.Of(procedure.ClockRedated) {
 		clock := wt.Payload[procedure.Clocked](e)
@@ -180,7 +181,6 @@ func TestPurchase_PeriodsRunFromTheDayInTheDesignatedMedium(t *testing.T) {
 	deposits := wt.Payload[procedure.Redated](redated[len(redated)-1])
 	require.Equal(t, "2026-10-23", deposits.Overdue.Day)
 	require.Equal(t, "2026-10-27", deposits.Day, "the holder has the next working day")
-	require.Len(t, c.OpenedAt(purchase.Signed, ""), 1, "the period for challenges has ended on 28 October")
 }
 
 func TestComplaint_TheDefenceRunsFromTheDayOfTheCopies(t *testing.T) {
@@ -193,54 +193,14 @@ func TestComplaint_TheDefenceRunsFromTheDayOfTheCopies(t *testing.T) {
 	require.Equal(t, "2026-12-03", c.OpenedAt(remedy.Defence.Name, "")[0].Overdue.Day)
 }
 
-func TestPurchase_OnlyTheLatestVersionCountsADeadlineThatPassedBeforeItsTask(t *testing.T) {
-	t.Parallel()
-	script := family.Script("purchase-v2-late-notice")
-	require.False(t, family.PerformOnce(t, script).OpenedAt(purchase.Contract.Name, "")[0].Overdue.Counts)
-
-	script = inVersion4(script)
-	require.True(t, family.Perform(t, script).OpenedAt(purchase.Contract.Name, "")[0].Overdue.Counts)
-}
-
-func TestPurchase_TheAwardRunsFromItsEntryInEarlierVersions(t *testing.T) {
-	t.Parallel()
-	script := family.Script("purchase-v4-afterwards")
-	require.NotNil(t, family.PerformOnce(t, script).OpenedAt(purchase.Decided, "")[0].Overdue)
-
-	script = script.WithFacts("", map[string]any{procedure.VersionField: 3})
-	require.Equal(t, "2026-11-16", family.Perform(t, script).OpenedAt(purchase.Decided, "")[0].Day)
-}
-
-func TestSmallPurchase_ThatIsEnteredAfterwardsIsNotOverdue(t *testing.T) {
-	t.Parallel()
-	bought := smallFacts(3000, "2026-07-01")
-	accepted := delivered("2026-07-01 10:00", bought, false)
-	accepted.At = "2026-09-07 11:00"
-
-	c := family.Perform(t, wt.Script{
-		Name:   "small-purchase-afterwards",
-		Start:  wt.Monday,
-		Filing: smallFiling(bought),
-		State:  procedure.Completed,
-		Scenes: []wt.Scene{
-			wt.Says("2026-09-07 10:00", "approval", procedure.Agree, streetHead),
-			accepted,
-			wt.Says("2026-09-07 14:00", "payment", procedure.Paid, wt.Street("XW-01")),
-		},
-	})
-	require.Nil(t, c.OpenedAt("acceptance", "")[0].Overdue)
-	require.Nil(t, c.OpenedAt("payment", "")[0].Overdue)
-}
-
 func TestSmallPurchase_ThatWasBoughtBeforeItsFilingTakesItsRealDays(t *testing.T) {
 	t.Parallel()
 	bought := smallFacts(3000, "2026-07-01")
-	bought.Version = 3
 	accepted := delivered("2026-07-02 10:00", bought, false).HappenedOn("2026-07-02")
 	accepted.At = "2026-09-07 11:00"
 
 	c := family.Perform(t, wt.Script{
-		Name:   "small-purchase-v3-afterwards",
+		Name:   "small-purchase-afterwards",
 		Start:  wt.Monday,
 		Filing: smallFiling(bought),
 		State:  procedure.Completed,

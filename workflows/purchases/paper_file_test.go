@@ -17,7 +17,6 @@ func paperFileScripts(set wt.ScriptSet) []wt.Script {
 	repair := func(name string, yuan int64, scenes func(small.Facts) []wt.Scene) wt.Script {
 		facts := smallFacts(yuan, "2026-08-26")
 		facts.Title, facts.Begun = "水管抢修", true
-		facts.Version = small.Procedure().Versions().Latest()
 		return wt.Script{
 			Name:   name,
 			Start:  wt.Monday,
@@ -28,7 +27,7 @@ func paperFileScripts(set wt.ScriptSet) []wt.Script {
 		}
 	}
 
-	paidFirst := repair("small-purchase-v3-paid-first", 3000, func(facts small.Facts) []wt.Scene {
+	paidFirst := repair("small-purchase-paid-first", 3000, func(facts small.Facts) []wt.Scene {
 		facts.AcceptedOn = wt.Date("2026-08-31")
 		accepted := amends("2026-09-07 11:00", "acceptance", procedure.Submit, facts.Title, wt.Marshalled(facts))
 		return []wt.Scene{
@@ -36,7 +35,7 @@ func paperFileScripts(set wt.ScriptSet) []wt.Script {
 			wt.Says("2026-09-07 11:10", "payment", procedure.Paid, clerk).HappenedOn("2026-08-27"),
 		}
 	})
-	signedFirst := repair("small-purchase-v3-signed-first", 40_000, func(small.Facts) []wt.Scene {
+	signedFirst := repair("small-purchase-signed-first", 40_000, func(small.Facts) []wt.Scene {
 		return []wt.Scene{
 			wt.Says("2026-09-07 11:00", "meeting", procedure.Agree, streetHead).HappenedOn("2026-08-28"),
 			wt.Passes("2026-09-11 01:00"), // the display runs in full
@@ -50,7 +49,7 @@ func paperFileScripts(set wt.ScriptSet) []wt.Script {
 // endedProjectScript is a project that is entered after its last day.
 func endedProjectScript(set wt.ScriptSet) wt.Script {
 	office := wt.Street("XW-01")
-	b := &helping{project.Form{Call: "XW-CT-2026-001", Place: 2, Fen: 50_000_00, Communities: []string{"0101"}}}
+	b := newHelping()
 	agreed := b.fills("2026-09-22 10:00", "agreement", procedure.Submit, func(f *project.Form) {
 		f.From = wt.Date("2026-07-01")
 		f.Mid = wt.Date("2026-08-03")
@@ -58,12 +57,11 @@ func endedProjectScript(set wt.ScriptSet) wt.Script {
 		f.First, f.Rest = 25_000_00, 25_000_00
 	})
 
-	script := set.Get("grant-project-v2").Branch("grant-project-v5-ended", "2026-09-22", procedure.Terminated,
+	return set.Get("grant-project").Branch("grant-project-afterwards", "2026-09-22", procedure.Terminated,
 		agreed.HappenedOn("2026-06-30"),
 		wt.Says("2026-09-22 11:00", "first", procedure.Paid, office).HappenedOn("2026-07-06"),
 		wt.Says("2026-09-22 14:00", "midterm", procedure.Agree, office).HappenedOn("2026-08-05"),
 		wt.Terminates("2026-09-23 10:00"))
-	return script.WithFacts("", map[string]any{procedure.VersionField: 5})
 }
 
 func TestAPaperFileKeepsItsDaysAndWaitsForNothingPast(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 // finishedScript is a tender that an agency has finished in July. It is entered on one day, up to its report.
 func finishedScript(name string, offers []purchase.Offer, then ...wt.Scene) wt.Script {
 	b := buying{form: homeCare()}
-	b.form.Version, b.form.Deposit = 5, 0
+	b.form.Deposit = 0
 	b.form.Agency.Name, b.form.Finished = "正信招标代理", true
 	b.form.IntentOn, b.form.Start = wt.Date("2026-05-20"), wt.Date("2026-07-01")
 	filing := purchaseFiling(b.form)
@@ -60,7 +60,6 @@ func paperScripts(set wt.ScriptSet) []wt.Script {
 		{Name: "丙", Price: 920_000_00, Total: "70"},
 	}
 	awards := wt.Says("2026-09-07 11:00", purchase.Decided, procedure.Agree, streetHead)
-	inVersion5 := func(s wt.Script) wt.Script { return s.WithFacts("", map[string]any{procedure.VersionField: 5}) }
 	resultDaySlip := wt.Slip{
 		By:     office,
 		Before: json.RawMessage(`{"result_on":"2026-07-17"}`),
@@ -68,45 +67,44 @@ func paperScripts(set wt.ScriptSet) []wt.Script {
 	}
 
 	return []wt.Script{
-		finishedScript("purchase-v5-finished-corrected", offers, awards.HappenedOn("2026-07-16"),
+		finishedScript("purchase-finished-corrected", offers, awards.HappenedOn("2026-07-16"),
 			resultDaySlip.Corrected("2026-09-07 14:00")),
-		finishedScript("purchase-v5-finished", offers, awards.HappenedOn("2026-07-16")),
-		finishedScript("purchase-v5-finished-awarded-late", offers, awards,
+		finishedScript("purchase-finished", offers, awards.HappenedOn("2026-07-16")),
+		finishedScript("purchase-finished-awarded-late", offers, awards,
 			wt.Says("2026-09-07 14:00", purchase.Result, procedure.Publish, office).HappenedOn("2026-07-17")),
-		finishedScript("purchase-v5-finished-failed", nil),
-		inVersion5(agencyStory(set)).Branch("purchase-v5-unfinished", "2026-09-24 10:00", procedure.Terminated,
+		finishedScript("purchase-finished-failed", nil),
+		agencyStory(set).Branch("purchase-unfinished", "2026-09-24 10:00", procedure.Terminated,
 			wt.Says("2026-09-24 10:00", purchase.Start, purchase.ByReport, office),
 			wt.Says("2026-09-24 11:00", purchase.AgencyReport.Name, purchase.Unfinished, office),
 			wt.Terminates("2026-09-24 15:00")),
 
 		// The intention appears on 29 August, which is registered only when the notice's task has opened.
-		set.Get("purchase-v2").Branch("purchase-v2-intent-placed", "2026-09-24 10:00", procedure.Terminated,
+		set.Get("purchase").Branch("purchase-intent-placed", "2026-09-24 10:00", procedure.Terminated,
 			placedAt("2026-09-24 10:00", procedure.Placed{What: purchase.NoticeIntent, Later: wt.Date("2026-08-29")}),
 			wt.Passes("2026-09-28 01:00"),
 			wt.Terminates("2026-09-28 15:00")),
-		set.Get("purchase-v2").Branch("purchase-v2-intent-placed-overdue", "2026-09-24 10:00", procedure.Terminated,
+		set.Get("purchase").Branch("purchase-intent-placed-overdue", "2026-09-24 10:00", procedure.Terminated,
 			placedAt("2026-09-25 10:00", procedure.Placed{What: purchase.NoticeIntent, Later: wt.Date("2026-08-29")}),
 			wt.Terminates("2026-09-25 15:00")),
-		inVersion5(set.Get("purchase-v2-sole")).Branch("purchase-v5-sole-placed", "2026-09-25", procedure.Terminated,
+		set.Get("purchase-sole").Branch("purchase-sole-placed", "2026-09-25", procedure.Terminated,
 			placedAt("2026-10-08 10:00", procedure.Placed{What: purchase.NoticeStart, Later: wt.Date("2026-10-08")}),
 			wt.Passes("2026-10-15 01:00"),
 			wt.Says("2026-10-15 10:00", purchase.Objections.Name, purchase.Unopposed, office),
 			wt.Terminates("2026-10-15 15:00")),
-		set.Get("purchase-v2").Branch("purchase-v2-result-placed-late", "2026-10-24", procedure.Terminated,
+		set.Get("purchase").Branch("purchase-result-placed-late", "2026-10-24", procedure.Terminated,
 			placedAt("2026-10-27 10:00", procedure.Placed{What: purchase.NoticeResult, Later: wt.Date("2026-10-27")}),
 			placedAt("2026-10-27 11:00", procedure.Placed{
 				What:       purchase.NoticeStart,
 				Day:        wt.Date("2026-09-20"),
 				BeforeStep: true,
 			}),
-			wt.Passes("2026-11-05 01:00"),
 			wt.Terminates("2026-11-05 15:00")),
 	}
 }
 
 func TestPurchase_AFinishedTenderKeepsItsDaysAndNeverWaits(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v5-finished"))
+	c := family.PerformOnce(t, family.Script("purchase-finished"))
 	days := map[string]calendar.Date{}
 	for _, left := range wt.All[procedure.Left](c, procedure.StageLeft) {
 		if left.Happened != nil {
@@ -127,25 +125,22 @@ func TestPurchase_AFinishedTenderKeepsItsDaysAndNeverWaits(t *testing.T) {
 
 func TestPurchase_TheNoticeIsDueOnTheFirstDayAfterTheRegisteredIntention(t *testing.T) {
 	t.Parallel()
-	tasks := family.PerformOnce(t, family.Script("purchase-v2-intent-placed")).OpenedAt(purchase.Start, "")
+	tasks := family.PerformOnce(t, family.Script("purchase-intent-placed")).OpenedAt(purchase.Start, "")
 	require.Len(t, tasks, 2)
 	require.Equal(t, "2026-09-28", tasks[1].Day)
 }
 
-func TestPurchase_ALaterRegisteredDayProlongsThePeriodsOfOthers(t *testing.T) {
+func TestPurchase_ALaterRegisteredDayProlongsTheDisplayOfASingleSource(t *testing.T) {
 	t.Parallel()
-	sole := family.PerformOnce(t, family.Script("purchase-v5-sole-placed"))
+	sole := family.PerformOnce(t, family.Script("purchase-sole-placed"))
 	asked := sole.OpenedAt(purchase.Objections.Name, "")
 	require.Len(t, asked, 1)
 	require.Equal(t, "2026-10-22", asked[0].Day, "the display has run until 14 October")
-
-	result := family.PerformOnce(t, family.Script("purchase-v2-result-placed-late"))
-	require.Empty(t, result.OpenedAt(purchase.Signed, ""), "the period for challenges runs until 6 November")
 }
 
 func TestPurchase_TheSigningIsDueFromTheCorrectedDayOfAReportedResult(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v5-finished-corrected"))
+	c := family.PerformOnce(t, family.Script("purchase-finished-corrected"))
 	moved := wt.All[procedure.Clocked](c, procedure.ClockRedated)
 	require.Len(t, moved, 1)
 	require.Equal(t, wt.Date("2026-08-19"), moved[0].Deadline.Day)
@@ -153,9 +148,6 @@ func TestPurchase_TheSigningIsDueFromTheCorrectedDayOfAReportedResult(t *testing
 
 func TestPurchase_TheBuyersNoticeMayHaveAppearedDuringTheWait(t *testing.T) {
 	t.Parallel()
-	firstDay := func(script string) calendar.Date {
-		return family.PerformOnce(t, family.Script(script)).OpenedAt(purchase.Start, "")[0].Reached
-	}
-	require.Equal(t, wt.Date("2026-08-14"), firstDay("purchase-v5-sole-placed"))
-	require.Zero(t, firstDay("purchase-v2-intent-placed"))
+	c := family.PerformOnce(t, family.Script("purchase"))
+	require.Equal(t, wt.Date("2026-08-14"), c.OpenedAt(purchase.Start, "")[0].Reached)
 }

@@ -14,8 +14,8 @@ import (
 // cancelledScript is a tender that the buyer withdraws at its opening, having begun to count its paper offers.
 func cancelledScript(set wt.ScriptSet) wt.Script {
 	office := wt.Street("XW-01")
-	return set.Get("purchase-v2-tender").Branch(
-		"purchase-v2-cancelled",
+	return set.Get("purchase-tender").Branch(
+		"purchase-cancelled",
 		"2027-02-15 10:00",
 		procedure.Withdrawn,
 		wt.Does("2027-02-15 10:00", "", procedure.Command{

@@ -14,7 +14,7 @@ import (
 func TestPurchase_TheHeadIsToldWhenALaterIntentionPostponesAnOpenInvitation(t *testing.T) {
 	t.Parallel()
 	later := procedure.Placed{What: purchase.NoticeIntent, Later: wt.Date("2026-08-29")}
-	duringWait := family.Script("purchase-v2").Branch("placed in the wait", "2026-09-23 10:00", procedure.Terminated,
+	duringWait := family.Script("purchase").Branch("placed in the wait", "2026-09-23 10:00", procedure.Terminated,
 		placedAt("2026-09-23 10:00", later),
 		wt.Terminates("2026-09-23 15:00"))
 	told := func(script wt.Script) (roles []procedure.Role) {
@@ -26,8 +26,8 @@ func TestPurchase_TheHeadIsToldWhenALaterIntentionPostponesAnOpenInvitation(t *t
 		return roles
 	}
 
-	require.Equal(t, []procedure.Role{streetHead.Role}, told(family.Script("purchase-v2-intent-placed")))
-	require.Equal(t, []procedure.Role{streetHead.Role}, told(family.Script("purchase-v2-intent-placed-overdue")))
+	require.Equal(t, []procedure.Role{streetHead.Role}, told(family.Script("purchase-intent-placed")))
+	require.Equal(t, []procedure.Role{streetHead.Role}, told(family.Script("purchase-intent-placed-overdue")))
 	require.Empty(t, told(duringWait))
 }
 

@@ -53,7 +53,6 @@ func correctedPurchase() wt.Script {
 				f.PayBy = wt.Date("2028-02-01")
 			}),
 			wt.Says("2027-12-06 10:00", "payment", procedure.Paid, office),
-			wt.Says("2027-12-13 10:00", "performance", procedure.Submit, office),
 			wt.Says("2027-12-14 10:00", "archive", procedure.Submit, office),
 		},
 	)

@@ -14,11 +14,10 @@ import (
 // signingScripts are contracts that are signed before the period for challenges is over, or after their service has
 // begun. Each result is announced on 23 October.
 func signingScripts(set wt.ScriptSet) []wt.Script {
-	office, plain := wt.Street("XW-01"), set.Get("purchase-v2")
-	version5 := map[string]any{procedure.VersionField: 5}
+	office, plain := wt.Street("XW-01"), set.Get("purchase")
 
 	// The service begins with the signing. A timely challenge holds it, and is upheld.
-	challenged := plain.Branch("purchase-v5-challenged", "2026-10-24", procedure.Terminated,
+	challenged := plain.Branch("purchase-challenged", "2026-10-24", procedure.Terminated,
 		signedOn(plain, "2026-10-26 10:00"),
 		wt.Says("2026-10-27 10:00", purchase.Contract.Name, procedure.Publish, office),
 		wt.Says("2026-10-28 10:00", purchase.Losers.Name, procedure.Submit, office),
@@ -27,40 +26,30 @@ func signingScripts(set wt.ScriptSet) []wt.Script {
 		rulesOn("2026-11-06 10:00", "XW-ZY-2026-001", procedure.NoAnswer, "质疑成立，合同已履行或解除"),
 		opensTermination("2026-11-09 10:00"),
 		wt.Terminates("2026-11-09 15:00"))
-	challenged = challenged.WithFacts("", version5).
-		WithFacts("2026-10-26", map[string]any{"signed_on": "2026-10-26", "from": "2026-10-26"})
-
-	// In version 4 the task waits, and then takes the true day.
-	waited := plain.Branch("purchase-v4-signed-early", "2026-11-06", procedure.Terminated,
-		signedOn(plain, "2026-11-06 10:00").HappenedOn("2026-10-26"),
-		wt.Terminates("2026-11-06 15:00"))
-	waited = inVersion4(waited).WithFacts("2026-11-06", map[string]any{"signed_on": "2026-10-26"})
+	challenged = challenged.WithFacts("2026-10-26", map[string]any{"signed_on": "2026-10-26", "from": "2026-10-26"})
 
 	// The service has run since 1 December. Its budget, the check of that and its contract are entered later.
 	renewal := set.Get("purchase-renewal")
 	terms := renewal.Scenes[0].HappenedOn("2027-01-05")
 	terms.At = "2027-01-12 10:00"
-	renewal = renewal.Branch("purchase-v5-renewed-late", "2026-10-13", procedure.Terminated,
+	renewal = renewal.Branch("purchase-renewed-late", "2026-10-13", procedure.Terminated,
 		terms,
 		wt.Says("2027-01-14 10:00", purchase.RenewalFunding.Name, procedure.Accept, purchaseOffice).
 			HappenedOn("2027-01-06"),
 		signedOn(renewal, "2027-01-15 10:00").HappenedOn("2027-01-13"),
 		wt.Terminates("2027-01-15 15:00"))
 	renewal.Start = "2027-01-11 09:00"
-	renewal = renewal.WithFacts("", version5).WithFacts("2027-01-15", map[string]any{"signed_on": "2027-01-13"})
+	renewal = renewal.WithFacts("2027-01-15", map[string]any{"signed_on": "2027-01-13"})
 
-	upheld := set.Get("purchase-challenge-performed")
-	upheld.Name = "purchase-challenge-upheld-in-service"
-	return []wt.Script{challenged, waited, renewal, upheld}
+	return []wt.Script{challenged, renewal}
 }
 
 func TestPurchase_TheSigningTakesEveryTrueDay(t *testing.T) {
 	t.Parallel()
 	set := wt.NewScriptSet(family.AllScripts())
 	for name, want := range map[string]struct{ opens, earliest string }{
-		"purchase-v5-challenged":   {"2026-10-23 10:00", ""},
-		"purchase-v4-signed-early": {"2026-11-05 00:00", "2026-10-23"},
-		"purchase-v5-renewed-late": {"2027-01-14 10:00", "2025-12-01"},
+		"purchase-challenged":   {"2026-10-23 10:00", ""},
+		"purchase-renewed-late": {"2027-01-14 10:00", "2025-12-01"},
 	} {
 		tasks := family.Perform(t, set.Get(name)).Of(procedure.TaskOpened)
 		signing := tasks[slices.IndexFunc(tasks, func(e procedure.Event) bool {
@@ -73,7 +62,7 @@ func TestPurchase_TheSigningTakesEveryTrueDay(t *testing.T) {
 
 func TestRenewal_TheBudgetHasNoDeadlineAndTakesItsTrueDay(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v5-renewed-late"))
+	c := family.PerformOnce(t, family.Script("purchase-renewed-late"))
 	require.Nil(t, c.OpenedAt(purchase.RenewalTerms.Name, "")[0].Due)
 	for _, stage := range []procedure.Stage{purchase.RenewalTerms, purchase.RenewalFunding} {
 		require.Equal(t, wt.Date("2025-12-01"), c.OpenedAt(stage.Name, "")[0].Reached, stage.Name)

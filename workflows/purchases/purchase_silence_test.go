@@ -22,7 +22,6 @@ func TestSilent_ADutyOfTheSigningHoldsUpOnlyTheArchive(t *testing.T) {
 		{purchase.Losers, "2026-10-30 10:00"},
 		{purchase.Contract, "2026-11-24 10:00"},
 		{purchase.Winner, "2026-11-27 10:00"},
-		{purchase.Copy, "2026-12-01 10:00"},
 	} {
 		t.Run(duty.stage.Name, func(t *testing.T) {
 			t.Parallel()
@@ -49,14 +48,14 @@ func TestSilent_ADutyOfTheSigningHoldsUpOnlyTheArchive(t *testing.T) {
 	}
 }
 
-func TestSilent_ATerminatedContractIsSettledBeforeItIsFiled(t *testing.T) {
+func TestSilent_ATerminatedContractIsSettledBeforeItsDepositIsReturned(t *testing.T) {
 	t.Parallel()
 	again := opensTermination("2027-08-09 12:00")
 	again.Refused = "amend.closed"
 	settled := opensTermination("2027-08-16 14:00")
 	settled.Refused = "amend.closed"
-	filed := wt.Says("2027-08-16 15:00", purchase.Copy.Name, procedure.Submit, wt.Street("XW-01"))
+	returned := wt.Says("2027-08-16 15:00", purchase.Winner.Name, procedure.Submit, wt.Street("XW-01"))
 	c := family.Perform(t,
-		wt.WithScenes(wt.WithoutScene(t, terminatedPurchase(), "2026-12-01 10:00"), again, settled, filed))
+		wt.WithScenes(wt.WithoutScene(t, terminatedPurchase(), "2026-11-27 10:00"), again, settled, returned))
 	require.Equal(t, []string{"2027-08-09 11:00"}, c.EnteredAt(purchase.FinalAccount.Name))
 }

@@ -15,6 +15,7 @@ func smallFacts(yuan int64, lastDay string) small.Facts {
 		panic(err)
 	}
 	return small.Facts{
+		Version: small.Procedure().Versions().Latest(),
 		Title:   "重阳节活动",
 		Host:    "梧桐里街道",
 		Tier:    small.TierOf(pack, yuan*100),

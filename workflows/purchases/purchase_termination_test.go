@@ -40,13 +40,11 @@ func terminatedPurchase() wt.Script {
 			opensTermination("2027-08-02 10:00"),
 			wt.Says("2027-08-02 11:00", "termination", procedure.Abandon, office),
 			opensTermination("2027-08-09 10:00"),
-			b.fills("2027-08-09 11:00", "termination", procedure.Submit, func(f *purchase.Form) {
+			b.fills("2027-08-09 11:00", "termination", procedure.Publish, func(f *purchase.Form) {
 				f.TerminatedOn = wt.Date("2027-08-06")
 			}),
-			wt.Says("2027-08-10 10:00", "termination_notice", procedure.Publish, office),
 			wt.Says("2027-08-11 10:00", "termination_filing", procedure.Submit, office),
 			wt.Says("2027-08-12 10:00", "final_account", procedure.Submit, office),
-			wt.Says("2027-08-16 10:00", "performance", procedure.Submit, office),
 			wt.Says("2027-08-17 10:00", "archive", procedure.Submit, office),
 		},
 	)

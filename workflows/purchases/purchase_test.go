@@ -14,6 +14,7 @@ import (
 // act on its last day.
 func homeCare() purchase.Form {
 	return purchase.Form{
+		Version:      purchase.Procedure().Versions().Latest(),
 		Title:        "居家养老服务",
 		Communities:  []string{"0101", "0102"},
 		Channel:      rules.Talks,
@@ -78,18 +79,26 @@ func purchaseFiling(f purchase.Form) procedure.Filing {
 
 func asIs(*purchase.Form) {}
 
-// reviewed are the scenes up to the day on which the purchase may begin.
-func (b *buying) reviewed() []wt.Scene {
+// approved are the scenes up to the answer of the review group.
+func (b *buying) approved() []wt.Scene {
 	return []wt.Scene{
 		wt.Says("2026-08-04 10:00", "voices", procedure.Agree, wt.Director("0101"), wt.Director("0102")),
 		wt.Passes("2026-08-11 01:00"),
 		b.fills("2026-08-12 10:00", "need", procedure.Submit, asIs),
 		wt.Says("2026-08-13 10:00", "funding", procedure.Accept, purchaseOffice),
 		wt.Says("2026-08-14 10:00", "counsel", procedure.Agree, streetCounsel),
-		wt.Says("2026-08-25 10:00", "intent", procedure.Publish, wt.Street("XW-01")),
-		wt.Says("2026-08-26 10:00", "general", procedure.Agree, purchaseReview),
-		wt.Says("2026-08-27 10:00", "focused", procedure.Agree, purchaseReview),
-		wt.Passes("2026-09-24 01:00"),
+		wt.Says("2026-08-14 11:00", "review", procedure.Agree, purchaseReview),
+	}
+}
+
+// reviewed are the scenes up to the day on which the purchase may begin.
+func (b *buying) reviewed() []wt.Scene { return append(b.approved(), wt.Passes("2026-09-24 01:00")) }
+
+// declines are the scenes in which the winner refuses to sign on a day, and loses its deposit.
+func declines(day string) []wt.Scene {
+	return []wt.Scene{
+		wt.Says(day+" 10:00", "signed", purchase.Declined, wt.Street("XW-01")),
+		wt.Says(day+" 10:30", "bond_declined", procedure.Keep, wt.Street("XW-01")),
 	}
 }
 
@@ -118,13 +127,12 @@ func (b *buying) ranked(moment string, names ...string) wt.Scene {
 	})
 }
 
-// awarded are the scenes from the decision to the end of the time for a 质疑.
+// awarded are the scenes from the decision to the return of the losers' deposits.
 func awarded() []wt.Scene {
 	return []wt.Scene{
 		wt.Says("2026-10-21 10:00", "decide", procedure.Agree, streetHead),
 		wt.Says("2026-10-23 10:00", "result", procedure.Publish, wt.Street("XW-01")),
 		wt.Says("2026-10-30 10:00", "bond_losers", procedure.Submit, wt.Street("XW-01")),
-		wt.Passes("2026-11-05 01:00"),
 	}
 }
 
@@ -146,7 +154,6 @@ func (b *buying) served() []wt.Scene {
 		}),
 		wt.Says("2026-11-24 10:00", "contract_notice", procedure.Publish, office),
 		wt.Says("2026-11-27 10:00", "bond_winner", procedure.Submit, office),
-		wt.Says("2026-12-01 10:00", "contract_filing", procedure.Submit, office),
 		wt.Passes("2027-06-01 01:00"),
 		wt.Says("2027-06-02 10:00", "opinion", procedure.Satisfied, wt.Director("0101")),
 		wt.Says("2027-06-02 11:00", "opinion", procedure.Dissatisfied, wt.Director("0102")),
@@ -158,7 +165,6 @@ func (b *buying) served() []wt.Scene {
 		wt.Says("2027-12-02 10:00", "opinion", procedure.Fair, wt.Director("0101"), wt.Director("0102")),
 		b.fills("2027-12-03 10:00", "accepted", procedure.Submit, asIs),
 		wt.Says("2027-12-06 10:00", "payment", procedure.Paid, office),
-		wt.Says("2027-12-13 10:00", "performance", procedure.Submit, office),
 		wt.Says("2027-12-14 10:00", "archive", procedure.Submit, office),
 	}
 }
@@ -270,13 +276,9 @@ func purchaseScripts() []wt.Script {
 			f.Until = wt.Date("2027-12-31")
 			return f
 		}(), func(b *buying) [][]wt.Scene {
-			steps := b.reviewed()
 			return [][]wt.Scene{
-				steps[:5],
+				b.approved(),
 				{
-					wt.Says("2026-12-18 10:00", "intent", procedure.Publish, office),
-					wt.Says("2026-12-21 10:00", "general", procedure.Agree, purchaseReview),
-					wt.Says("2026-12-22 10:00", "focused", procedure.Agree, purchaseReview),
 					wt.Passes("2027-01-18 01:00"),
 					b.fills("2027-01-18 10:00", "start", procedure.Publish, func(f *purchase.Form) {
 						f.Open = wt.Date("2027-02-15")
@@ -293,13 +295,11 @@ func purchaseScripts() []wt.Script {
 					wt.Says("2027-02-24 10:00", "decide", procedure.Agree, streetHead),
 					wt.Says("2027-02-26 10:00", "result", procedure.Publish, office),
 					wt.Says("2027-03-05 10:00", "bond_losers", procedure.Submit, office),
-					wt.Passes("2027-03-11 01:00"),
 					b.fills("2027-03-24 10:00", "signed", procedure.Submit, func(f *purchase.Form) {
 						f.Parts = []purchase.Part{{Day: wt.Date("2027-12-31"), Price: 900_000_00}}
 					}),
 					wt.Says("2027-03-26 10:00", "contract_notice", procedure.Publish, office),
 					wt.Says("2027-03-31 10:00", "bond_winner", procedure.Submit, office),
-					wt.Says("2027-04-02 10:00", "contract_filing", procedure.Submit, office),
 					wt.Passes("2028-01-01 01:00"),
 					wt.Says("2028-01-04 10:00", "opinion", procedure.Satisfied, wt.Director("0101"),
 						wt.Director("0102")),
@@ -307,7 +307,6 @@ func purchaseScripts() []wt.Script {
 						f.Checked = []purchase.Checked{{Item: "送餐", Passed: true}}
 					}),
 					wt.Says("2028-01-06 10:00", "payment", procedure.Paid, office),
-					wt.Says("2028-01-07 10:00", "performance", procedure.Submit, office),
 					wt.Says("2028-01-10 10:00", "archive", procedure.Submit, office),
 				},
 			}
@@ -347,16 +346,13 @@ func purchaseScripts() []wt.Script {
 			f.Channel = rules.SoleSource
 			return f
 		}(), func(b *buying) [][]wt.Scene {
-			steps := b.reviewed()
 			return [][]wt.Scene{
-				steps[:6],
+				b.approved()[:5],
 				{
-					wt.Does("2026-08-26 10:00", "general", wt.Returning(purchaseReview, "counsel", procedure.Straight)),
-					wt.Says("2026-08-26 11:00", "counsel", procedure.Agree, streetCounsel),
-					wt.Says("2026-08-26 12:00", "general", procedure.Agree, purchaseReview),
-				},
-				steps[7:],
-				{
+					wt.Does("2026-08-17 10:00", "review", wt.Returning(purchaseReview, "counsel", procedure.Straight)),
+					wt.Says("2026-08-17 11:00", "counsel", procedure.Agree, streetCounsel),
+					wt.Says("2026-08-17 12:00", "review", procedure.Agree, purchaseReview),
+					wt.Passes("2026-09-24 01:00"),
 					b.fills("2026-09-24 10:00", "start", procedure.Publish, func(f *purchase.Form) {
 						f.Open = wt.Date("2026-10-16")
 					}),
@@ -376,12 +372,9 @@ func purchaseScripts() []wt.Script {
 			f.Until = wt.Date("2026-12-11")
 			return f
 		}(), func(b *buying) [][]wt.Scene {
-			steps := b.reviewed()
 			return [][]wt.Scene{
-				steps[:5],
+				b.approved(),
 				{
-					wt.Says("2026-08-17 10:00", "general", procedure.Agree, purchaseReview),
-					wt.Says("2026-08-18 10:00", "focused", procedure.Agree, purchaseReview),
 					wt.Passes("2026-08-24 01:00"),
 					b.fills("2026-08-24 10:00", "start", procedure.Publish, func(f *purchase.Form) {
 						f.Open = wt.Date("2026-08-27")
@@ -396,9 +389,7 @@ func purchaseScripts() []wt.Script {
 					}),
 					b.ranked("2026-08-27 11:00", "乙", "甲"),
 					wt.Says("2026-08-28 10:00", "decide", procedure.Agree, streetHead),
-					// on display for three working days
 					wt.Says("2026-08-28 11:00", "result", procedure.Publish, office),
-					wt.Passes("2026-09-03 01:00"),
 					b.fills("2026-09-04 10:00", "signed", procedure.Submit, func(f *purchase.Form) {
 						f.Parts = []purchase.Part{{Day: wt.Date("2026-12-11"), Price: 900_000_00}}
 					}),
@@ -410,7 +401,6 @@ func purchaseScripts() []wt.Script {
 						f.Checked = []purchase.Checked{{Item: "送餐", Passed: true}}
 					}),
 					wt.Says("2026-12-16 10:00", "payment", procedure.Paid, office),
-					wt.Says("2026-12-17 10:00", "performance", procedure.Submit, office),
 					wt.Says("2026-12-18 10:00", "archive", procedure.Submit, office),
 				},
 			}
@@ -435,17 +425,16 @@ func purchaseScripts() []wt.Script {
 					wt.Says("2026-12-16 10:00", "decide", procedure.Agree, streetHead),
 					wt.Says("2026-12-17 10:00", "result", procedure.Publish, office),
 					wt.Says("2026-12-18 10:00", "bond_losers", procedure.Submit, office),
-					wt.Passes("2026-12-30 01:00"),
-					wt.Says("2026-12-30 10:00", "signed", purchase.Declined, office),
+				},
+				declines("2026-12-30"),
+				{
 					wt.Says("2027-01-04 10:00", "decide", procedure.Agree, streetHead),
 					wt.Says("2027-01-05 10:00", "result", procedure.Publish, office),
-					wt.Passes("2027-01-16 01:00"),
 					b.fills("2027-01-18 10:00", "signed", procedure.Submit, func(f *purchase.Form) {
 						f.From, f.Until = wt.Date("2027-03-01"), wt.Date("2028-02-29")
 						f.Parts = []purchase.Part{{Day: wt.Date("2028-02-29"), Price: 900_000_00}}
 					}),
 					wt.Says("2027-01-19 10:00", "contract_notice", procedure.Publish, office),
-					wt.Says("2027-01-19 11:00", "contract_filing", procedure.Submit, office),
 					wt.Says("2027-01-19 12:00", "bond_winner", procedure.Submit, office),
 					joins("2027-01-20 10:00", "XW-TS-2", purchase.Complaint, false),
 					rulesOn("2027-02-22 10:00", "XW-TS-2", purchase.Anew, "投诉成立，重新采购"),
@@ -468,10 +457,9 @@ func purchaseScripts() []wt.Script {
 					wt.Says("2026-11-23 10:00", "decide", procedure.Agree, streetHead),
 					wt.Says("2026-11-23 11:00", "result", procedure.Publish, office),
 					wt.Says("2026-11-24 10:00", "bond_losers", procedure.Submit, office),
-					wt.Passes("2026-12-08 01:00"),
-					wt.Says("2026-12-08 10:00", "signed", purchase.Declined, office),
-					wt.Says("2026-12-09 10:00", "again", procedure.Abandon, office),
 				},
+				declines("2026-12-08"),
+				{wt.Says("2026-12-09 10:00", "again", procedure.Abandon, office)},
 			}
 		}),
 		// Too few quotes come, and a ruling on that round arrives after it. The street changes to 竞争性磋商,
@@ -486,10 +474,8 @@ func purchaseScripts() []wt.Script {
 			return f
 		}(), func(b *buying) [][]wt.Scene {
 			return [][]wt.Scene{
-				b.reviewed()[:5],
+				b.approved(),
 				{
-					wt.Says("2026-08-17 10:00", "general", procedure.Agree, purchaseReview),
-					wt.Says("2026-08-17 11:00", "focused", procedure.Agree, purchaseReview),
 					b.fills("2026-08-17 12:00", "start", procedure.Publish, func(f *purchase.Form) {
 						f.Open = wt.Date("2026-08-20")
 					}),
@@ -500,7 +486,6 @@ func purchaseScripts() []wt.Script {
 					b.fills("2026-08-24 10:00", "again", procedure.Submit, func(f *purchase.Form) {
 						f.Channel, f.Start = rules.Talks, wt.Date("2026-08-26")
 					}),
-					wt.Says("2026-08-25 10:00", "intent", procedure.Publish, office),
 					wt.Passes("2026-09-24 01:00"),
 				},
 				b.offered(3),
@@ -508,40 +493,26 @@ func purchaseScripts() []wt.Script {
 					b.ranked("2026-10-14 10:00", "丙", "乙"),
 					wt.Says("2026-10-21 10:00", "decide", procedure.Agree, streetHead),
 					wt.Says("2026-10-23 10:00", "result", procedure.Publish, office),
-					wt.Passes("2026-11-05 01:00"),
 					b.fills("2026-11-19 10:00", "signed", procedure.Submit, func(f *purchase.Form) {
 						f.SignedOn, f.Parts =
 							wt.Date("2026-11-16"), []purchase.Part{{Day: wt.Date("2027-11-30"), Price: 180_000_00}}
 					}),
 					wt.Says("2026-11-19 11:00", "contract_notice", procedure.Publish, office),
-					wt.Says("2026-11-19 12:00", "contract_filing", procedure.Submit, office),
 					joins("2026-11-20 10:00", "XW-TS-1", purchase.Complaint, false),
 					rulesOn("2026-11-27 10:00", "XW-TS-1", purchase.Anew, "投诉成立，重新采购"),
 					abandon,
 				},
 			}
 		}),
-		// One review, an intention without a task, and a new tender after a refusal to sign.
-		story("purchase-restarted", procedure.Rejected, func() purchase.Form {
-			f := homeCare()
-			f.Version = 2
-			return f
-		}(), func(b *buying) [][]wt.Scene {
+		// The head orders a new tender after a refusal to sign.
+		story("purchase-restarted", procedure.Rejected, homeCare(), func(b *buying) [][]wt.Scene {
 			return [][]wt.Scene{
-				b.reviewed()[:5],
-				{
-					wt.Says("2026-08-17 10:00", "review", procedure.Agree, purchaseReview),
-					wt.Passes("2026-09-24 01:00"),
-				},
+				b.reviewed(),
 				b.offered(3),
 				{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")},
 				awarded(),
-				{
-					wt.Says("2026-11-10 10:00", "signed", purchase.Declined, office),
-					wt.Says("2026-11-10 11:00", "bond_declined", procedure.Keep, office),
-					wt.Says("2026-11-11 10:00", "decide", purchase.Anew, streetHead),
-					abandon,
-				},
+				declines("2026-11-10"),
+				{wt.Says("2026-11-11 10:00", "decide", purchase.Anew, streetHead), abandon},
 			}
 		}),
 		story("purchase-unbudgeted", procedure.Rejected, homeCare(), func(b *buying) [][]wt.Scene {

@@ -683,6 +683,7 @@ func TestRanked(t *testing.T) {
 
 func TestProposals(t *testing.T) {
 	t.Parallel()
+	c := contextOf(t, "2026-08-20")
 	for budget, want := range map[int64]rules.Channel{
 		299_999_99:   rules.BelowLimit,
 		300_000_00:   rules.Talks,
@@ -690,16 +691,16 @@ func TestProposals(t *testing.T) {
 		2_000_000_00: rules.Tender,
 	} {
 		require.Equal(t, map[string]any{"channel": want, "start": day(t, "2026-09-28")},
-			Check(Form{Item: "养老服务", Budget: budget}, "", contextOf(t, "2026-08-20")).Proposed)
+			Check(Form{Version: versions.Latest(), Item: "养老服务", Budget: budget}, "", c).Proposed)
 	}
 
-	c := contextOf(t, "2026-09-24")
+	c = contextOf(t, "2026-09-24")
 	require.Equal(t, map[string]any{
 		"open":      day(t, "2026-10-09"),
 		"open_at":   "09:30",
 		"weight":    int64(20),
 		"deduction": int64(10),
-	}, Check(Form{Channel: rules.Talks}, Invitation.Name, c).Proposed)
+	}, Check(Form{Version: versions.Latest(), Channel: rules.Talks}, Invitation.Name, c).Proposed)
 
 	f := homeCare(t)
 	f.Judges, f.Offers = nil, nil
@@ -720,7 +721,7 @@ func TestProposals(t *testing.T) {
 	}, Check(f, Evaluation.Name, c).Proposed)
 	require.Equal(t, map[string]any{
 		"bidders": []Bidder{{Name: "乙", Code: codeA, Price: 5}},
-	}, Check(Form{}, Opening.Name, c).Proposed, "nobody types who has handed in")
+	}, Check(Form{Version: versions.Latest()}, Opening.Name, c).Proposed, "nobody types who has handed in")
 
 	f = homeCare(t)
 	require.Equal(t, map[string]any{

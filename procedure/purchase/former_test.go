@@ -12,7 +12,7 @@ import (
 )
 
 // Earlier releases accepted forms that lack a detail which a notice or a record must state. These tests show that their
-// cases go on, and can be corrected.
+// cases go on in their version, and can be corrected.
 
 // loose returns a tender of version 1 whose stored form lacks every such detail. Its report omits 丙.
 func loose(t *testing.T) *trial {
@@ -95,4 +95,21 @@ func TestAnUnannouncedAdvanceOfVersion1IsOnlyDoubted(t *testing.T) {
 	r.Version, r.Advance = 1, 100_000_00
 	r.passes(Signed)
 	r.doubts(Signed, "purchase.advance")
+}
+
+func TestALotAndARenewalKeepTheVersionOfTheirParent(t *testing.T) {
+	t.Parallel()
+	for _, version := range []procedure.StepsVersion{0, 3, versions.Latest()} {
+		inVersion := func(f *Form) { f.Version = version }
+		for key, parent := range map[string]caseLog{
+			"lot-1":     courseOf(t, inVersion, divide).invited,
+			"renewal-1": courseOf(t, inVersion, renewable).signed,
+		} {
+			raw, _, err := intakeOf(parent).ChildForm(t.Context(), procedure.Parent{Case: parent.number, Key: key})
+			require.NoError(t, err)
+			child, err := Parse(raw)
+			require.NoError(t, err)
+			require.Equal(t, version, child.Version, key)
+		}
+	}
 }

@@ -279,13 +279,14 @@ func TestProposed(t *testing.T) {
 	t.Parallel()
 	c := contextOf(t, "2026-08-05")
 	sum := int64(0)
-	for _, line := range Check(Form{}, "", c).Proposed["criteria"].([]purchasing.Criterion) {
+	blank := Form{Version: Versions.Latest()}
+	for _, line := range Check(blank, "", c).Proposed["criteria"].([]purchasing.Criterion) {
 		sum += line.Most
 	}
 	require.Equal(t, int64(100), sum)
-	require.Equal(t, day(t, "2026-08-20"), Check(Form{}, Notice.Name, c).Proposed["last"])
+	require.Equal(t, day(t, "2026-08-20"), Check(blank, Notice.Name, c).Proposed["last"])
 	c.Offered = []purchasing.OpenedOffer{{Name: "甲", Fen: 60_000_00, Project: "陪聊"}, {Name: "戊", Fen: 2, Project: "助餐"}}
-	require.Len(t, Check(Form{}, Screening.Name, c).Proposed["proposals"], 2)
+	require.Len(t, Check(blank, Screening.Name, c).Proposed["proposals"], 2)
 	require.Equal(t, map[string]any{
 		"proposals.4": Proposal{Name: "戊", Title: "助餐", Price: 2},
 	}, Check(neighbours(t), Screening.Name, c).Proposed)

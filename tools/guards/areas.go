@@ -27,7 +27,7 @@ var areas = []area{
 		layers: [][]string{
 			{"rules/consent_*.go", "rules/ratio.go"},
 			{"procedure/consent/*.go"},
-			{"workflows/polls/consent*.go", "workflows/elections/paper_vote.go"},
+			{"workflows/polls/consent*.go", "workflows/polls/former*.go", "workflows/elections/paper_vote.go"},
 		},
 	},
 	{

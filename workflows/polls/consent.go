@@ -44,7 +44,6 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	if !c.holdResidentsMeeting() {
 		return c.Close(procedure.Rejected, "居民表决通过，但居民会议（居民代表会议）未通过")
 	}
-	c.displayResidentsDecision()
 
 	// A vote without a project needs no permit. But a correction can change VoteOnly either way while awaitPermit
 	// waits, so it is read afterwards.
@@ -98,19 +97,11 @@ func (c consentCase) prepareVote() (refusal string) {
 	}
 
 	if c.facts.Has(polling.NoticeFollowsRoll) {
-		c.prepareRoll()
+		c.displayAndFreezeRoll()
 	} else {
 		c.askOrganiser(consent.Roll, requirePollReady(nil))
 	}
 	return ""
-}
-
-// displayRollAndScheme announces the vote, and returns its dates as soon as voting can begin.
-func (c consentCase) displayRollAndScheme() *announcedDates {
-	if c.facts.Has(polling.NoticeFollowsRoll) {
-		return c.announceAfterRoll()
-	}
-	return c.announceBesideRoll()
 }
 
 // askOrganiser runs a stage with the owners' committee if it proposed the vote, otherwise with the

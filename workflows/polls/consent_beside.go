@@ -15,9 +15,13 @@ import (
 // The roll and the notice of a vote are displayed side by side, each on its own lane. The lanes share rollState. Only
 // the notice's lane is a section, so a correction that has the notice published again leaves the roll's display alone.
 
-// announceBesideRoll displays the roll, has the scheme submitted and announces the vote. It returns when the roll is
+// displayRollAndScheme displays the roll, has the scheme submitted and announces the vote. It returns when the roll is
 // frozen and voting can begin, with the dates of the voting, or nil for a vote on an official platform.
-func (c consentCase) announceBesideRoll() (dates *announcedDates) {
+func (c consentCase) displayRollAndScheme() (dates *announcedDates) {
+	if c.facts.Has(polling.NoticeFollowsRoll) {
+		return c.announceAfterRoll()
+	}
+
 	display := c.startRollDisplay()
 	announce := func(lane caserun.Case) {
 		c := c.onLane(lane)

@@ -33,18 +33,13 @@ func (c consentCase) holdResidentsMeeting() bool {
 	return passed
 }
 
-// displayResidentsDecision waits while the result of a residents' vote is on display (居务公开), in a version whose
-// permit waits for that. An owners' vote does not wait.
-func (c consentCase) displayResidentsDecision() {
-	if c.facts.IsResidentsVote() && c.facts.Has(polling.PermitAwaitsDisplay) {
-		span, basis := c.facts.ResultDisplay()
-		c.AwaitDisplay("display", "居务公开", span, basis)
-	}
-}
-
 // awaitPermit approves the case, starts its execution, and returns the answer of the permit stage. It returns NoAnswer
 // if the matter is only a vote without a project, or as soon as a correction makes it one.
 func (c consentCase) awaitPermit() procedure.Answer {
+	if c.facts.Has(polling.PermitAwaitsDisplay) {
+		c.displayResidentsDecision()
+	}
+
 	if c.facts.VoteOnly { // a pending correction may say otherwise
 		c.AwaitChanges()
 	}

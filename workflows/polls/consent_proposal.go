@@ -8,8 +8,7 @@ import (
 )
 
 // askPartyAdvice returns the Party organisation's answer on whether the matter goes to a vote. A secretary who has
-// filed the proposal herself is not asked. The residents' committee may give
-// its opinion beside the vote.
+// filed the proposal herself is not asked. The residents' committee may give its opinion beside the vote.
 func (c consentCase) askPartyAdvice() procedure.Answer {
 	if c.facts.Has(consent.EveryAdviceIsAwaited) {
 		return c.awaitEveryAdvice()
@@ -48,21 +47,6 @@ func (c consentCase) hearCommittee() {
 		}
 	}
 	c.Flush()
-}
-
-// awaitEveryAdvice is askPartyAdvice in a version that waits for the residents' committee too. The Party's refusal
-// closes that task.
-func (c consentCase) awaitEveryAdvice() (answer procedure.Answer) {
-	askParty := func(lane caserun.Case) { answer = c.onLane(lane).askOrganiser(consent.Advice) }
-	refused := func() bool { return answer == procedure.Object }
-	askCommittee := func(lane caserun.Case) { lane.Decide(consent.CommitteeAdvice, caserun.Until(refused)) }
-
-	if c.facts.ConsultsCommittee() {
-		c.Together(askParty, askCommittee)
-	} else {
-		c.Together(askParty)
-	}
-	return answer
 }
 
 // rejectBeforeVote voids the poll and closes the case as rejected, with why as its result.

@@ -1,7 +1,6 @@
 package polls
 
 import (
-	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -20,14 +19,4 @@ func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error)
 		outcome.Result += "，表决不成立"
 	}
 	return c.CloseWith(outcome)
-}
-
-// reckonCoolOff computes the end of a cooling-off period. Nothing reads that day, but the histories of the earlier
-// versions hold this step.
-func (c consentCase) reckonCoolOff(t ballot.Tally) {
-	period, err := procedure.Span{Figure: consent.CoolOff, Unit: calendar.Day}.Period(c.Filing().Figures)
-	c.Fail(err)
-	if !c.IsOver() {
-		c.DeadlineFrom(t.At, "再次表决的间隔", period)
-	}
 }

@@ -6,50 +6,61 @@ import (
 	"gongzhi/procedure/consent"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/gate"
 )
 
-// settleResult counts the ballots, has a witness check the count, displays it as the provisional result
-// (初步统计结果), and has objections answered. It then publishes and returns the final result, unless the street office
-// voids the vote. In earlier versions the witness or the organiser can have the count checked again. counted, unless
-// nil, replaces the first count.
+// settleResult has a witness check the count, displays it as the provisional result (初步统计结果), and has objections
+// answered. It then publishes and returns the final result, unless the street office voids the vote. counted is nil if
+// the ballots have not been counted yet.
 func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid bool) {
-	checked := c.UsesNewPath(gate.ResultIsChecked)
-	for ; !c.IsOver(); counted = nil {
-		if counted != nil {
-			t = *counted
-		} else {
-			t = c.countAndCheck(checked)
-		}
-
-		if t.Why != "" { // the certified result is not complete
-			c.askOrganiser(consent.Certify, caserun.About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
-			continue
-		}
-		witnessed := c.askWitness(t)
-		if witnessed != procedure.Agree && witnessed != polling.Dispute {
-			continue
-		}
-
-		c.addWitnessCalls(&t)
-		c.displayProvisionalResult(t, witnessed)
-		answer := c.finalizeResult()
-		if answer == consent.Refer {
-			answer = c.askForRuling()
-		}
-
-		if answer == consent.Annul {
-			return t, true
-		}
-		if answer == procedure.Submit || answer == procedure.Keep {
-			break
-		}
+	if c.mayCountAgain() {
+		return c.settleWithRecounts(counted)
 	}
 
-	c.addWitnessCalls(&t)
+	if counted == nil {
+		counted = c.countAndCheck()
+	}
+	t = *counted
+
+	if c.hearObjections(&t, c.askWitness(t), requirePollReady(nil)) == consent.Annul {
+		return t, true
+	}
+	c.publishResult(&t)
+	return t, false
+}
+
+// countAndCheck counts a poll that takes no more ballots, and has the organiser check the count. While a platform's
+// certified result is not complete, it asks for that.
+func (c consentCase) countAndCheck() *ballot.Tally {
+	t := c.countPoll()
+	for t.Why != "" {
+		c.askOrganiser(consent.Certify, caserun.About(t.Why), requirePollReady(nil))
+		t = c.countPoll()
+	}
+
+	c.askOrganiser(consent.Count, caserun.About(t.Outcome()), c.readDeadlineOption(pollActivities.HasPaperBallots))
+	return &t
+}
+
+// hearObjections displays a count that the witness has answered, and has the objections to it settled. It returns the
+// organiser's answer, or the street's if the organiser refers them. ready is the precondition of the organiser's task.
+func (c consentCase) hearObjections(
+	t *ballot.Tally, witnessed procedure.Answer, ready caserun.Option,
+) procedure.Answer {
+	c.addWitnessCalls(t)
+	c.displayProvisionalResult(*t, witnessed)
+
+	answer := c.finalizeResult(ready)
+	if answer == consent.Refer {
+		return c.askForRuling()
+	}
+	return answer
+}
+
+// publishResult brings the final result t up to date, and publishes it.
+func (c consentCase) publishResult(t *ballot.Tally) {
+	c.addWitnessCalls(t)
 	span, basis := c.facts.ResultDisplay()
 	c.Show(c.facts.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
-	return t, false
 }
 
 // askWitness returns the witness's answer on a count. It stores her disagreement as an objection to the result.
@@ -79,12 +90,15 @@ func (c consentCase) displayProvisionalResult(t ballot.Tally, witnessed procedur
 // readDeadlineOption returns the option that leaves a stage its deadline only if there is something to decide. hasWork
 // is the activity that tells. It is asked once, so work that arrives while the task is open brings no deadline.
 func (c consentCase) readDeadlineOption(hasWork any) caserun.Option {
-	isDue := true
-	if !c.facts.Has(consent.EmptyTasksAreLate) && !c.IsOver() {
-		c.Read("核对待处理事项", hasWork, &isDue, c.Filing().Case)
+	keepDeadline := caserun.Edited(func(s procedure.Stage) procedure.Stage { return s })
+	if c.facts.Has(consent.EmptyTasksAreLate) || c.IsOver() {
+		return keepDeadline
 	}
+
+	isDue := true
+	c.Read("核对待处理事项", hasWork, &isDue, c.Filing().Case)
 	if isDue {
-		return caserun.Edited(func(s procedure.Stage) procedure.Stage { return s })
+		return keepDeadline
 	}
 	return caserun.Edited(consent.WithNothingToDecide)
 }
@@ -98,21 +112,6 @@ func (c consentCase) addWitnessCalls(t *ballot.Tally) {
 	c.Write("读取抽查结果", pollActivities.CountPoll, t, c.Filing().Case)
 }
 
-// countAndCheck counts the ballots and, if that succeeds, has the organiser check the count. checked is the result of
-// gate.ResultIsChecked, and only selects the task's subject.
-func (c consentCase) countAndCheck(checked bool) ballot.Tally {
-	t := c.countPoll()
-	if t.Why != "" {
-		return t
-	}
-	subject := t.Text
-	if checked { // the figures stand above the answers
-		subject = t.Outcome()
-	}
-	c.askOrganiser(consent.Count, caserun.About(subject), c.readDeadlineOption(pollActivities.HasPaperBallots))
-	return t
-}
-
 // countPoll runs the activity that counts the poll's ballots. The result's Why is set if they cannot be counted yet.
 func (c consentCase) countPoll() (t ballot.Tally) {
 	c.Write("计票", pollActivities.CountPoll, &t, c.Filing().Case)
@@ -120,10 +119,9 @@ func (c consentCase) countPoll() (t ballot.Tally) {
 }
 
 // finalizeResult has objections answered, and returns the organiser's answer. With Submit the result is final.
-func (c consentCase) finalizeResult() procedure.Answer {
+func (c consentCase) finalizeResult(ready caserun.Option) procedure.Answer {
 	for why := ""; ; {
 		due := c.readDeadlineOption(pollActivities.HasResultObjections)
-		ready := c.requirePollReadyIfNew(gate.ResultIsChecked, nil)
 		answer := c.askOrganiser(consent.Settle, caserun.About(why), due, ready)
 		if answer != procedure.Submit {
 			return answer

@@ -2,14 +2,12 @@ package polls
 
 import (
 	"fmt"
-	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/gate"
 )
 
 // The roll is the list of who may vote. Before a vote it is displayed in public for objections, and then frozen.
@@ -19,59 +17,8 @@ type rollState struct {
 	versions int           // how many versions have been imported while the case was listening
 	shown    int           // the version that the last notice of the roll names, or 0
 	frozenOn calendar.Date // zero until the roll is frozen
-
-	// These days are set only where the roll and the notice are displayed side by side.
 	lastDay  calendar.Date // the last day of the roll's latest display
 	freezeBy calendar.Date // the day before the announced voting; zero while none is announced
-}
-
-// prepareRoll has the roll compiled and displayed and its objections answered, and freezes it, in a version whose
-// notice follows the roll. A new version restarts the display, unless it is a small change, of which the case gets no
-// signal.
-func (c consentCase) prepareRoll() {
-	show := c.showRoll
-	if !c.UsesNewPath(gate.RollIsChecked) {
-		show = c.showBareRoll
-	}
-
-	var shown time.Time
-	c.askOrganiser(consent.Roll, c.requirePollReadyIfNew(gate.RollIsChecked, &shown))
-	for !c.IsOver() {
-		version := c.roll.versions
-		corrected := func() bool { return c.roll.versions != version }
-		shown = c.Now()
-		show(corrected)
-		if corrected() {
-			continue
-		}
-		if c.settleRollObjections(&shown) != consent.Renew {
-			return
-		}
-	}
-}
-
-// settleRollObjections has the objections to the roll answered, and returns the organiser's answer. Unless that is
-// Renew, the roll is frozen; the organiser is asked again while it cannot be. shown points to the start of its display.
-func (c consentCase) settleRollObjections(shown *time.Time) procedure.Answer {
-	why := ""
-	for {
-		about := caserun.About(why)
-		answer := c.askOrganiser(consent.RollObjections, about, c.requirePollReadyIfNew(gate.RollIsChecked, shown))
-		if answer != procedure.Submit && answer != consent.FreezeUncorrected {
-			return answer
-		}
-
-		why = c.freezeRoll()
-		if why == "" {
-			return answer
-		}
-	}
-}
-
-// showRoll publishes the notice of the roll, and waits until its display period is over or corrected
-// reports a new version.
-func (c consentCase) showRoll(corrected func() bool) {
-	c.AwaitClock(c.publishRoll(), corrected)
 }
 
 // publishRoll publishes the notice of the newest roll, and returns the clock of its display, or nil if the case is

@@ -12,8 +12,7 @@ import (
 // which either confirms the result or declares the vote void.
 
 // askForRuling has the street decide on an upheld objection, makes the poll final or void, and publishes the decision.
-// It returns the street's answer. Only the answer consent.Refer leads here, which no earlier release offered, so this
-// path needs no gate.
+// It returns the street's answer.
 func (c consentCase) askForRuling() procedure.Answer {
 	var by procedure.Actor
 	for why := ""; ; {
@@ -50,9 +49,8 @@ func (c consentCase) showRuling(answer procedure.Answer, by procedure.Actor) {
 // closeAsVoid closes the case of a vote that the street has declared void.
 func (c consentCase) closeAsVoid() (procedure.Outcome, error) {
 	c.Links().ReportVote(procedure.VoteResult{Void: true})
-	result := "经街道认定，表决无效。同一方案可以重新表决"
 	if c.facts.Has(polling.WitnessSendsCountBack) {
-		result = "对结果的异议成立，经认定表决无效。同一方案可以重新表决"
+		return c.closeOnUpheldObjection()
 	}
-	return c.Close(consent.VoidState, result)
+	return c.Close(consent.VoidState, "经街道认定，表决无效。同一方案可以重新表决")
 }

@@ -19,51 +19,6 @@ type announcedDates struct {
 	isOpeningHeld bool // a correction was pending when voting should have begun
 }
 
-// announceAfterRoll has the scheme submitted and announces the vote, in a version whose notice follows the roll.
-func (c consentCase) announceAfterRoll() (dates *announcedDates) {
-	c.Repeatable(func() {
-		c.askOrganiser(consent.Scheme)
-		c.MakeIrrevocable() // the initiator can no longer withdraw the case, and it does not end with its parent
-		dates = c.announceVote()
-	})
-	return dates
-}
-
-// announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It
-// returns the voting dates, or nil if the notice names none.
-func (c consentCase) announceVote() *announcedDates {
-	if c.IsOver() {
-		return nil
-	}
-
-	// After a correction of the cost, a new notice replaces the first one and is displayed for the full period.
-	c.Corrections().StopCatchingUp()
-	c.StopClock(c.RunningClock("notice"))
-
-	if !c.UsesNewPath(gate.VoteNoticeIsDated) {
-		c.announceUndatedVote()
-		return nil
-	}
-
-	span, basis := c.facts.Display()
-	d := c.fixVoteDates(procedure.VotingDays{})
-	notice, err := c.facts.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
-	c.Fail(err)
-	c.Show(notice, span, basis)
-	if c.IsOver() {
-		return nil
-	}
-
-	period := c.Deadlines().AddClock("notice", "表决公告", basis, d.Notice, nil)
-	c.informOfVote()
-	c.AwaitClock(period, caserun.Never)
-	if d.Voting == nil {
-		return nil
-	}
-
-	return &announcedDates{Dates: d.Dates, isOpeningHeld: c.Corrections().IsHeld()}
-}
-
 // informOfVote sends a copy to those whom the law wants informed of the vote.
 func (c consentCase) informOfVote() {
 	why := "表决公告已发布"
@@ -125,7 +80,7 @@ func (c consentCase) voteSettings(dates *announcedDates) voteOptions {
 }
 
 type voteOptions struct {
-	span      procedure.Span // the length of the window, where no notice has fixed its dates
+	span      procedure.Span // the length of the window, if the notice's dates cannot be used
 	basis     procedure.Basis
 	segment   string          // the part of the stage bar, while people vote
 	extension int             // days by which it is extended once when too few take part; 0: it is not
@@ -172,8 +127,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 
 	c.StopClock(clock)
 	if !c.UsesNewPath(gate.EntryAfterClose) {
-		c.Write("截止表决", pollActivities.ClosePoll, nil, number)
-		return false
+		return c.closeWithoutEntry()
 	}
 
 	c.Write("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{
@@ -185,25 +139,26 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 }
 
 // startVotingClock starts the clock of a vote, and returns it (nil if the case is over) with the opening time. It uses
-// the notice's dates; without dates the window counts from now. If the dates have passed, it also counts from now, and
-// a correction is posted.
+// the notice's dates. If they have passed, the window counts from now, and a correction is posted.
 func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time) {
 	if c.IsOver() {
 		return nil, time.Time{}
 	}
 
-	if v.dates != nil && v.dates.isOpeningHeld {
+	if v.dates == nil {
+		return c.startUndatedClock(v)
+	}
+	if v.dates.isOpeningHeld {
 		return c.startPostponedClock(v)
 	}
 
-	now := c.Now()
-	if v.dates != nil && v.dates.Voting.Due.After(now) {
+	if v.dates.Voting.Due.After(c.Now()) {
 		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil),
 			*v.dates.Voting, nil), v.dates.Notice.Due
 	}
 
 	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
-	if clock != nil && v.dates != nil {
+	if clock != nil {
 		c.postNewVotingDays("公告的表决时间内未能开始表决", clock.Deadline().Day, v)
 	}
 
@@ -239,15 +194,30 @@ func (c consentCase) postNewVotingDays(why string, last calendar.Date, v voteOpt
 // extendVote extends a vote that ends at closes by v.extension days, redates its clock, posts a notice and
 // returns the new end.
 func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOptions) time.Time {
-	redated := c.UsesNewPath(gate.ExtensionOnItsClock)
-	d := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
-	c.Write("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.Filing().Case, N: 1, Closes: d.Due})
-	last := calendar.DateOf(procedure.LastMoment(d.Due))
-	if redated && !c.IsOver() {
-		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
-		c.Deadlines().SetDeadline(clock, d, procedure.Basis{Text: text, Tag: rules.Default})
+	if !c.UsesNewPath(gate.ExtensionOnItsClock) {
+		return c.extendWithoutClock(closes, v)
 	}
 
+	end := c.extendPoll(closes, v)
+	if !c.IsOver() {
+		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
+		c.Deadlines().SetDeadline(clock, end, procedure.Basis{Text: text, Tag: rules.Default})
+	}
+
+	c.postExtension(end.Due, v)
+	return end.Due
+}
+
+// extendPoll has a poll that closes at the given moment take ballots for v.extension more days, and returns their end.
+func (c consentCase) extendPoll(closes time.Time, v voteOptions) calendar.Deadline {
+	end := c.DeadlineFrom(procedure.LastMoment(closes), "延长表决期", calendar.Period{N: v.extension, Unit: calendar.Day})
+	c.Write("延长表决期", pollActivities.ExtendPoll, nil, ballot.Window{Number: c.Filing().Case, N: 1, Closes: end.Due})
+	return end
+}
+
+// postExtension publishes that the vote goes on until closes.
+func (c consentCase) postExtension(closes time.Time, v voteOptions) {
+	last := calendar.DateOf(procedure.LastMoment(closes))
 	c.Post(procedure.Posted{
 		What:   consent.NoticeExtended,
 		Title:  c.facts.NoticeTitle(consent.NoticeExtended),
@@ -258,8 +228,6 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 			c.facts.ExtensionGround(), v.extension, last.Long(),
 		),
 	})
-
-	return d.Due
 }
 
 func (c consentCase) hasEnoughTurnout() (enough bool) {

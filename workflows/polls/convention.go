@@ -72,8 +72,7 @@ func (c conventionCase) revise() procedure.Outcome {
 // at any time since the meeting.
 func (c conventionCase) askStreet() procedure.Answer {
 	if c.facts.Has(convention.ReportIsATask) {
-		c.Decide(convention.Report)
-		return c.Decide(convention.Filing)
+		return c.reportAndAskStreet()
 	}
 
 	c.Deadlines().ReachedOn(c.Today())
@@ -96,14 +95,14 @@ func (c conventionCase) holdAssembly(isCalledOnPaper bool) {
 	}
 }
 
-// callMeeting publishes the notice of a meeting. Today's steps do not wait for its period, because the law allows a
+// callMeeting publishes the notice of a meeting. It does not wait for its period, because the law allows a
 // shorter one in special circumstances, and the meeting's form asks for the real days.
 func (c conventionCase) callMeeting(isCalledOnPaper bool) {
 	switch {
 	case isCalledOnPaper:
 		c.Post(c.facts.PaperNotice(convention.NoticeMeeting))
 	case c.facts.Has(convention.MeetingAwaitsNotice):
-		c.displayNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice, calendar.Date{})
+		c.awaitMeetingNotice()
 	default:
 		c.showNotice(convention.NoticeMeeting, convention.MeetingNotice, convention.Notice)
 	}

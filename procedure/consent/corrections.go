@@ -18,7 +18,7 @@ var rollFields = []string{"animal", "counting", "buyer_key", "exclude_parking"}
 
 // settingFields say how ballots are cast and published. The organiser alone chooses them, until the vote's
 // notice states them.
-var settingFields = []string{"revisable", "hidden", "late_entry", "areas", "proxy", "extension"}
+var settingFields = []string{"revisable", "hidden", "areas", "proxy", "extension"}
 
 // costFields say what is done and what it costs. Until voting begins, a new notice can replace one that has them wrong.
 var costFields = []string{"effect", "cost"}

@@ -37,7 +37,8 @@ const (
 	MaxCost   = 200
 )
 
-// Form holds what users enter to propose a vote.
+// Form holds what users enter to propose a vote. A setting that is on by default is encoded even if it is off, since a
+// new application gets the default for an omitted one.
 type Form struct {
 	Version procedure.StepsVersion `json:"version,omitempty"` // see versions.go
 
@@ -50,19 +51,15 @@ type Form struct {
 	Rule           string         `json:"rule"`
 	Counting       rules.Counting `json:"counting"`
 	BuyerKey       rules.BuyerKey `json:"buyer_key,omitempty"`
-	ExcludeParking bool           `json:"exclude_parking,omitempty"`
+	ExcludeParking bool           `json:"exclude_parking"`
 	Silent         rules.Silent   `json:"silent,omitempty"`
-	Revisable      bool           `json:"revisable,omitempty"`
+	Revisable      bool           `json:"revisable"`
 	// Hidden keeps the voters' choices secret from all users until the close. nil means true.
 	Hidden    *bool  `json:"hidden,omitempty"`
-	Proxy     bool   `json:"proxy,omitempty"`
-	Extension int    `json:"extension,omitempty"`
+	Proxy     bool   `json:"proxy"`
+	Extension int    `json:"extension"`
 	Platform  string `json:"platform,omitempty"`
-	// LateEntry lets paper ballots that were received in time be entered after the close. The totals then become
-	// visible only when the counting stage (计票) is completed. The console sets it. Without it they become visible
-	// at the close, unless a ballot waits for its second entry.
-	LateEntry bool `json:"late_entry,omitempty"`
-	// Areas is how the area of each choice is published. Empty means AreasExact.
+	// Areas is how the area of each choice is published. In a stored form, empty means AreasExact.
 	Areas string `json:"areas,omitempty"`
 	// AffectsAll: the matter concerns all residents, so that after a poll of residents their meeting decides.
 	AffectsAll bool   `json:"affects_all,omitempty"`
@@ -85,11 +82,13 @@ type Form struct {
 	PetitionAllHeads int64  `json:"petition_all_heads,omitempty"`
 	PetitionArea     string `json:"petition_area,omitempty"`
 	PetitionAllArea  string `json:"petition_all_area,omitempty"`
+
+	hasFormerSwitch bool // see storedForm
 }
 
 // Parse decodes a form strictly, and fills in the defaults of BuyerKey and Silent.
 func Parse(raw []byte) (Form, error) {
-	f, err := procedure.Decode[Form](raw)
+	f, err := decodeStoredForm(raw)
 	f.BuyerKey = cmp.Or(f.BuyerKey, rules.ExactSet)
 	f.Silent = cmp.Or(f.Silent, rules.SilentAbsent)
 	return f, err
@@ -168,11 +167,15 @@ func Check(form Form, context Context) []procedure.Finding {
 			"各户面积不完全相同时，他人可能依据面积合计推算出各户的表决意见；公告和表决票将载明该风险。")
 	}
 
-	if form.LateEntry && form.Hidden != nil && !*form.Hidden && form.Platform == "" {
+	if form.Counting == rules.ByOwner && !form.Proxy && form.Platform == "" {
+		out.Warn("consent.proxy", "proxy", "业主可以委托代理人参加业主大会会议（物业管理条例第十二条），建议允许书面委托他人表决。")
+	}
+	if form.Hidden != nil && !*form.Hidden && form.Platform == "" {
 		out.Warn("consent.late_entry", "hidden",
 			"如截止前可查看票数，截止后录入纸质票的人员将知悉票数差距。建议截止前不公开票数；本提示也将向监票人显示。")
 	}
 
+	out = append(out, form.refuseFormerSwitch()...)
 	out = append(out, form.checkProposer(context.Either)...)
 	rule, err := form.ConsentRule(context.Local...)
 	switch usual := usualCounts[form.LegalKind]; {
@@ -235,8 +238,8 @@ type Facts struct {
 	VoteOnly  bool            `json:"vote_only,omitempty"`
 	// ProposerName is the name of the body that proposes, if it is known. A vote of an earlier release has none.
 	ProposerName string `json:"proposer_name,omitempty"`
-	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0
-	// without Form.LateEntry.
+	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0 on an
+	// official platform, and in a vote that an earlier release has filed without such days.
 	EntryDays int `json:"entry_days,omitempty"`
 	// FilerIsSecretary is true if the filer was the Party secretary, so that her filing is the Party's advice.
 	FilerIsSecretary bool `json:"filer_is_secretary,omitempty"`

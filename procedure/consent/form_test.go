@@ -14,6 +14,7 @@ import (
 
 func good() Form {
 	return Form{
+		Version:   versions.Latest(),
 		LegalKind: Owners278,
 		Estate:    "听雨花园",
 		Title:     "外墙改造",
@@ -22,6 +23,7 @@ func good() Form {
 		Counting:  rules.ByOwner,
 		BuyerKey:  rules.ExactSet,
 		Silent:    rules.SilentAbsent,
+		Proxy:     true,
 		Proposer:  ByCommittee,
 	}
 }
@@ -95,7 +97,7 @@ func TestCheck_FollowMajorityIsWarnedAbout(t *testing.T) {
 	}))
 }
 
-// A form that chooses nothing gets the defaults that the law and the estate have.
+// A stored form that chooses nothing has the defaults that the law and the estate have.
 func TestParse_Defaults(t *testing.T) {
 	t.Parallel()
 	f, err := Parse([]byte(
@@ -126,7 +128,7 @@ func TestFacts_Open(t *testing.T) {
 	}
 }
 
-// A form that does not say how areas are published has the exact totals, and its notice has the roll's warning.
+// A stored form that does not say how areas are published has the exact totals, and its notice has the roll's warning.
 func TestFacts_Areas(t *testing.T) {
 	t.Parallel()
 	for areas, withheld := range map[string]bool{"": false, AreasExact: false, AreasThresholds: true} {
@@ -193,27 +195,19 @@ func TestWhatAFormIsWarnedOf(t *testing.T) {
 		"nothing":                      {func(*Form) {}, nil},
 		"neither an effect nor a cost": {func(f *Form) { f.Cost = " " }, []string{"consent.effect"}},
 		"an effect without a cost":     {func(f *Form) { f.Cost, f.Effect = "", "更换保温层" }, nil},
-		"late entry with open totals": {
-			func(f *Form) { f.LateEntry, f.Hidden = true, &open },
-			[]string{"consent.late_entry"},
-		},
-		"late entry with hidden totals":  {func(f *Form) { f.LateEntry, f.Hidden = true, &hidden }, nil},
-		"late entry with the default":    {func(f *Form) { f.LateEntry = true }, nil},
-		"open totals without late entry": {func(f *Form) { f.Hidden = &open }, nil},
-		"late entry, open, on the platform": {
-			func(f *Form) {
-				f.LateEntry = true
-				f.Hidden = &open
-				f.Platform = "省平台"
-			},
-			nil,
-		},
-		"a platform without a choice": {func(f *Form) { f.Platform = "省平台" }, nil},
-		"thresholds only":             {func(f *Form) { f.Areas = AreasThresholds }, nil},
+		"open totals":                  {func(f *Form) { f.Hidden = &open }, []string{"consent.late_entry"}},
+		"hidden totals":                {func(f *Form) { f.Hidden = &hidden }, nil},
+		"open totals on a platform":    {func(f *Form) { f.Hidden, f.Platform = &open, "省平台" }, nil},
+		"owners without a proxy":       {func(f *Form) { f.Proxy = false }, []string{"consent.proxy"}},
+		"no proxy on a platform":       {func(f *Form) { f.Proxy, f.Platform = false, "省平台" }, nil},
+		"a platform without a choice":  {func(f *Form) { f.Platform = "省平台" }, nil},
+		"thresholds only":              {func(f *Form) { f.Areas = AreasThresholds }, nil},
 		"a meeting after a vote of residents": {
 			func(f *Form) {
 				f.LegalKind = Resident
 				f.Rule = "seed75.of_all"
+				f.Counting = rules.ByHousehold
+				f.Proxy = false
 				f.Proposer = ByResidents
 				f.AffectsAll = true
 			},

@@ -6,7 +6,31 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file interprets the public notices of votes that earlier releases stored with fewer fields or in other words.
+// This file interprets the forms and the public notices of votes that earlier releases stored with other fields or in
+// other words.
+
+// storedForm is a form as any release has stored it.
+type storedForm struct {
+	Form
+	// LateEntry chose whether paper ballots are entered after the close. Such a vote goes by its Facts.EntryDays.
+	LateEntry *bool `json:"late_entry"`
+}
+
+// decodeStoredForm decodes a form strictly, but for the switch that only stored forms may have.
+func decodeStoredForm(raw []byte) (Form, error) {
+	stored, err := procedure.Decode[storedForm](raw)
+	stored.hasFormerSwitch = stored.LateEntry != nil
+	return stored.Form, err
+}
+
+// refuseFormerSwitch keeps a form with that switch from being filed. It does not keep a stored one from being
+// corrected, because only the findings that a correction adds count there.
+func (f Form) refuseFormerSwitch() (out procedure.Findings) {
+	if f.hasFormerSwitch {
+		out.Block("form.malformed", "late_entry", "表格中不存在字段 late_entry。截止前收到的纸质票，截止后均可录入。")
+	}
+	return out
+}
 
 // formerNotices identifies the notices of the first releases, which have no code, by the end of their titles.
 var formerNotices = []struct {

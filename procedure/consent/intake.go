@@ -21,6 +21,7 @@ func Intake(r polling.Reads) procedure.Intake {
 	return procedure.Intake{
 		Check:            procedure.CheckParsed(Parse, i.Check),
 		File:             procedure.FileParsed(Parse, i.File),
+		Defaults:         dependentDefaults,
 		ReadFormerNotice: i.ReadFormerNotice,
 		Corrections:      corrections(),
 		DraftNotice:      procedure.DraftParsed(Facts.draftNotice),
@@ -146,7 +147,7 @@ func (i intake) File(
 		return procedure.Filing{}, "", err
 	}
 
-	if form.LateEntry && form.Platform == "" {
+	if form.Platform == "" {
 		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}
 	filing, err := Procedure().File(who, facts)

@@ -129,10 +129,9 @@ func TestAFilingPinsItsSignatureItsProxiesAndTheDaysForLateEntry(t *testing.T) {
 		proxies   int64
 		entryDays int
 	}{
-		"neither":                  {func(*Form) {}, 0, 0},
-		"proxies":                  {func(f *Form) { f.Proxy = true }, 3, 0},
-		"late entry":               {func(f *Form) { f.LateEntry = true }, 0, 3},
-		"late entry on a platform": {func(f *Form) { f.LateEntry, f.Platform = true, "省平台" }, 0, 0},
+		"with proxies":    {func(*Form) {}, 3, 3},
+		"without proxies": {func(f *Form) { f.Proxy = false }, 0, 3},
+		"on a platform":   {func(f *Form) { f.Platform = "省平台" }, 3, 0},
 	} {
 		form := good()
 		c.change(&form)

@@ -1,20 +1,16 @@
 package consent
 
 import (
-	"maps"
+	"cmp"
 	"strings"
 
 	"gongzhi/rules"
 )
 
-// usualExtension is the extension of the voting period that the form suggests, in days. It is the platform's own
-// default, and a filing that names none has no extension.
-const usualExtension = 7
-
 // localRulePrefix begins the ids of the rules with a district's own share, which only a vote of residents can take.
 const localRulePrefix = "local."
 
-// usualCounts has the defaults that the form suggests for each legal kind of vote: the majority rule, and whether
+// usualCounts has the defaults of each legal kind of vote: the majority rule, and whether
 // owners, households or residents are counted.
 var usualCounts = map[string]struct {
 	prefix   string // the prefix of the ids of all built-in rules that fit
@@ -50,21 +46,30 @@ func (f Form) hasFittingRule() bool {
 	return strings.HasPrefix(f.Rule, usualCounts[f.LegalKind].prefix)
 }
 
-// propose returns the values that the form suggests for the fields that the filer leaves alone.
-func (f Form) propose() map[string]any {
-	proposed := map[string]any{"extension": usualExtension}
-	maps.Copy(proposed, f.proposeCount())
-	return proposed
+// countsOwners reports whether the form counts owners, by its own choice or by that of its legal kind.
+func (f Form) countsOwners() bool {
+	return cmp.Or(f.Counting, usualCounts[f.LegalKind].counting) == rules.ByOwner
 }
 
-// proposeCount returns the suggestions for the fields that depend on the legal kind.
-func (f Form) proposeCount() map[string]any {
+// propose returns the defaults that depend on the legal kind and on who is counted. The form shows them, and a new
+// application gets them in the fields that it omits. Owners may send an agent (物业管理条例第十二条).
+func (f Form) propose() map[string]any {
 	usual, isKnown := usualCounts[f.LegalKind]
 	if !isKnown {
 		return nil
 	}
-	if f.hasFittingRule() && f.Counting != usual.counting { // the filer has chosen the unit
-		return map[string]any{"rule": usual.rule}
+	return map[string]any{"rule": usual.rule, "counting": usual.counting, "proxy": f.countsOwners()}
+}
+
+// dependentDefaults implements procedure.Intake.Defaults. A vote that counts no owners gets none of the settings that
+// only a count of owners has.
+func dependentDefaults(raw []byte) map[string]any {
+	form, _ := Parse(raw) // the check refuses a form that cannot be read
+	defaults := form.propose()
+	if defaults != nil && !form.countsOwners() {
+		defaults["buyer_key"] = nil
+		defaults["exclude_parking"] = nil
+		defaults["areas"] = nil
 	}
-	return map[string]any{"rule": usual.rule, "counting": usual.counting}
+	return defaults
 }

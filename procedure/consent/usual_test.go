@@ -3,6 +3,7 @@ package consent
 import (
 	"encoding/json"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -23,22 +24,82 @@ func TestEveryLegalKindIsSuggestedARuleThatFits(t *testing.T) {
 	}
 }
 
-func TestTheCountingUnitIsSuggestedUnlessTheFilerHasChosenAnother(t *testing.T) {
-	t.Parallel()
-	suggested := func(rule string, counting rules.Counting) any {
-		return Form{LegalKind: Resident, Rule: rule, Counting: counting}.proposeCount()["counting"]
-	}
-	require.Equal(t, rules.ByHousehold, suggested("cc278.special", rules.ByOwner))
-	require.Equal(t, rules.ByHousehold, suggested("seed75.of_all", rules.ByHousehold))
-	require.Nil(t, suggested("seed75.of_all", rules.ByResident))
+// fileNew completes an application as the server does, and returns the facts of its vote.
+func fileNew(t *testing.T, application string) Facts {
+	t.Helper()
+	const required = `{"estate":"听雨花园","title":"外墙改造","question":"是否同意？","proposer":"residents_committee",`
+	in := Intake(community{})
+	form := Procedure().WithDefaults([]byte(required+application+"}"), in.Defaults)
+
+	filing, _, err := in.File(t.Context(), form, filerIn(procedure.CommunityDirector), time.Time{})
+	require.NoError(t, err)
+	facts, err := decodeFacts(filing)
+	require.NoError(t, err)
+	return facts
 }
 
-func TestAnExtensionIsSuggestedAndNeverAssumed(t *testing.T) {
+func TestAnApplicationGetsTheDefaultsOfItsKindAndKeepsItsOwnChoices(t *testing.T) {
 	t.Parallel()
-	check, err := intake{community{}}.Check(t.Context(), good(), procedure.Filer{}, day("2026-03-02").End())
+	type settings struct {
+		rule                                         string
+		counting                                     rules.Counting
+		proxies                                      int64
+		extension                                    int
+		excludesParking, withholdsAreas, isRevisable bool
+	}
+	owners := settings{
+		rule:            "cc278.special",
+		counting:        rules.ByOwner,
+		proxies:         3,
+		extension:       7,
+		excludesParking: true,
+		withholdsAreas:  true,
+		isRevisable:     true,
+	}
+	ownersBy := func(rule string) settings {
+		s := owners
+		s.rule = rule
+		return s
+	}
+
+	for application, want := range map[string]settings{
+		`"animal":"OWNER_278"`:                        owners,
+		`"animal":"UNIT_LIFT"`:                        ownersBy("lift.cc278"),
+		`"animal":"RESIDENT_POLL","counting":"owner"`: ownersBy("seed75.of_all"),
+		`"animal":"RESIDENT_POLL"`: {
+			rule:        "seed75.of_all",
+			counting:    rules.ByHousehold,
+			extension:   7,
+			isRevisable: true,
+		},
+		`"animal":"OWNER_278","proxy":false,"extension":0,"exclude_parking":false,"areas":"exact","revisable":false`: {
+			rule:     "cc278.special",
+			counting: rules.ByOwner,
+		},
+	} {
+		facts := fileNew(t, application)
+		require.Equal(t, want, settings{
+			rule:            facts.Rule.ID,
+			counting:        facts.Options.Counting,
+			proxies:         facts.Proxies,
+			extension:       facts.Extension,
+			excludesParking: facts.Options.ExcludeParking,
+			withholdsAreas:  facts.WithholdAreas,
+			isRevisable:     facts.Revisable,
+		}, application)
+	}
+}
+
+func TestAnEncodedFormKeepsTheSettingsThatAreOff(t *testing.T) {
+	t.Parallel()
+	off := good()
+	off.Proxy = false
+
+	form, err := Parse(Procedure().WithDefaults(encode(t, off), dependentDefaults))
+
 	require.NoError(t, err)
-	require.Equal(t, 7, check.Proposed["extension"])
-	require.Zero(t, goodFacts(t).Extension, "a filing that names no extension has none")
+	require.False(t, form.Proxy || form.Revisable || form.ExcludeParking)
+	require.Zero(t, form.Extension)
 }
 
 func TestTheFormOffersEachKindOnlyRulesAndUnitsThatFitAndTheUsualOnesFirst(t *testing.T) {

@@ -198,7 +198,6 @@ describe("fields that follow from another", () => {
     },
     figures: { share: 0 },
     when: { proxy: { kind: "residents" } },
-    otherwise: { proxy: true },
   };
 
   it("offers the choices that fit, and a local one only where its figure is set", () => {
@@ -217,8 +216,8 @@ describe("fields that follow from another", () => {
     expect(withUsualChoices(chosen, { ...chosen, title: "车棚" }, hints).rule).toBe("local");
   });
 
-  it("sends the implied value of a hidden field, and the chosen value of a shown one", () => {
-    expect(formToSend({ kind: "owners", proxy: false }, hints).proxy).toBe(true);
+  it("leaves out a hidden field, and sends the chosen value of a shown one", () => {
+    expect(formToSend({ kind: "owners", proxy: false }, hints)).toEqual({ kind: "owners" });
     expect(formToSend({ kind: "residents", proxy: false }, hints).proxy).toBe(false);
   });
 });

@@ -48,8 +48,6 @@ export interface FormHints {
   movable?: string;
   /** Shows a field only when other fields have one of the named values; true means «filled in». */
   when?: Record<string, Record<string, unknown>>;
-  /** The value that is sent for a field while `when` hides it. Without one, the field is left out. */
-  otherwise?: Record<string, unknown>;
   /** The choices of a field that depend on another field. */
   choices?: Record<string, DependentChoices>;
   /** The district's values of the figures that `choices` needs. */
@@ -397,11 +395,9 @@ export function writtenAt(form: Record<string, unknown>, hints: FormHints): Reco
   return Object.fromEntries(Object.entries(formToSend(form, hints)).filter(([f]) => !hints.settled?.includes(f)));
 }
 
-/** The form without empty values and empty lists. A hidden field is left out, or has its value of `otherwise`. */
+/** The form without empty values and empty lists. A hidden field is left out. */
 export function formToSend(form: Record<string, unknown>, hints: FormHints): Record<string, unknown> {
-  const asked = Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints));
-  const implied = Object.entries(hints.otherwise ?? {}).filter(([field]) => !isAsked(field, form, hints));
-  return Object.fromEntries([...asked, ...implied]);
+  return Object.fromEntries(Object.entries(form).filter(([field, v]) => !isEmpty(v) && isAsked(field, form, hints)));
 }
 
 export function isEmpty(v: unknown): boolean {

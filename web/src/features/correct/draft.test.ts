@@ -126,33 +126,23 @@ it("counts score sheets in place of listing them, and still finds a member in th
   expect(groupChoices([sheets], [], marked, marked.form, "卞评", String)[0]?.choices[0]?.text).toBe("2 张");
 });
 
-/** A vote with the fields that depend on who is counted. */
+/** A vote with a field that only a count of owners has. */
 function voteOf(stored: Filing["form"]) {
-  const properties = { counting: {}, proxy: { default: false }, parking: { default: true } };
-  const ui = { when: { proxy: { counting: "household" }, parking: { counting: "owner" } }, otherwise: { proxy: true } };
+  const properties = { counting: {}, parking: { default: true } };
+  const ui = { when: { parking: { counting: "owner" } } };
   return {
     vote: { form: stored, schema: { properties }, ui } as unknown as Filing,
-    before: { proxy: false, parking: true, ...stored },
+    before: { parking: true, ...stored },
     all: Object.keys(properties).map((field) => ({ field, title: field, step: "申请", allowed: true })),
   };
 }
 
 it("gives a vote that is corrected to a count by owners what a new one would have", () => {
-  const { vote, before, all } = voteOf({ counting: "household", proxy: false });
-  expect(changedValues(all, vote, before, { counting: "owner" })).toEqual({
-    counting: "owner",
-    proxy: true,
-    parking: true,
-  });
+  const { vote, before, all } = voteOf({ counting: "household" });
+  expect(changedValues(all, vote, before, { counting: "owner" })).toEqual({ counting: "owner", parking: true });
 });
 
-it("leaves an earlier vote of owners without mandates until somebody corrects that", () => {
-  const offered = (stored: Filing["form"]) => {
-    const { vote, before, all } = voteOf(stored);
-    expect(changedValues(all, vote, before, {})).toEqual({});
-    return groupChoices(all, [], vote, before, "", String).flatMap((g) => g.choices.map((c) => c.field));
-  };
-  expect(offered({ counting: "owner", proxy: false })).toContain("proxy");
-  expect(offered({ counting: "owner" })).toContain("proxy");
-  expect(offered({ counting: "owner", proxy: true })).not.toContain("proxy");
+it("empties a field that the corrected form no longer asks for", () => {
+  const { vote, before, all } = voteOf({ counting: "owner", parking: true });
+  expect(changedValues(all, vote, before, { counting: "household" })).toEqual({ counting: "household", parking: null });
 });

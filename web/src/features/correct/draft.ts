@@ -19,15 +19,6 @@ function toChoice({ task, step, title, text, files = [], day }: CorrectableOpini
 /** Whether the form asks for a field, given its other values. Unlike in a task, it does not matter which stage asks. */
 const applies = (field: string, form: FormData, { ui }: Filing) => isAsked(field, form, { when: ui.when });
 
-/** Whether a field can need a correction: the form asks for it, or it holds another value than the form gives it unasked. */
-function isOpenToChoice({ field, text }: Choice, form: FormData, filing: Filing): boolean {
-  if (applies(field, form, filing)) {
-    return true;
-  }
-  const implied = filing.ui.otherwise?.[field];
-  return implied === undefined ? Boolean(text) : filing.form[field] !== implied;
-}
-
 /**
  * Groups the fields and opinions by the step at which they were entered, and keeps those in whose step, title or value every word of a
  * search occurs. What the user may correct comes first, among the steps and within each. Then come filled fields, in the order of the form.
@@ -50,7 +41,7 @@ export function groupChoices(
   const choices = linesOf(order, filing.schema, filing.ui, filing.form, unitName)
     .flatMap(({ field, text }) => fields.filter((f) => f.field === field).map((f) => ({ ...f, text })))
     .concat(opinions.map(toChoice))
-    .filter((c) => isOpenToChoice(c, form, filing) && isFound(c))
+    .filter((c) => (applies(c.field, form, filing) || Boolean(c.text)) && isFound(c))
     .map((c) => (c.text && filing.ui.widgets?.[c.field] === "marks" ? { ...c, text: countSheets(c.field) } : c))
     .sort((a, b) => Number(b.allowed) - Number(a.allowed) || Number(!a.text) - Number(!b.text));
   const isOwn = (group: { choices: Choice[] }) => Number(group.choices.some((c) => c.allowed));
@@ -84,7 +75,7 @@ export function changedOpinions(opinions: CorrectableOpinion[], typed: Record<st
 
 /**
  * Returns the values to send: those of `typed` that differ from the form `before`, with null for an emptied field. A field that the form
- * no longer asks for is emptied or gets its value of `otherwise`, and one that it now asks for gets its default, as in a new form.
+ * no longer asks for is emptied, and one that it now asks for gets its default, as in a new form.
  */
 export function changedValues(fields: CorrectableField[], filing: Filing, before: FormData, typed: FormData): FormData {
   const after = { ...before, ...typed };
@@ -92,7 +83,7 @@ export function changedValues(fields: CorrectableField[], filing: Filing, before
   for (const { field, allowed } of fields) {
     const lapses = allowed && applies(field, before, filing) && !applies(field, after, filing);
     const begins = allowed && !applies(field, before, filing) && applies(field, after, filing);
-    const value = lapses ? filing.ui.otherwise?.[field] : after[field];
+    const value = lapses ? undefined : after[field];
     const stored = begins ? filing.form[field] : before[field];
     if (!isSameValue(stored, value)) {
       values[field] = value ?? null;

@@ -33,6 +33,11 @@ func (community) Holders(_ context.Context, q procedure.HolderQuery) ([]procedur
 	return []procedure.Holder{{UnitName: string(q.Seat.Role)}}, nil
 }
 
+// Incumbents finds nobody, so the filer is not the Party secretary.
+func (community) Incumbents(context.Context, procedure.Holder, string) ([]procedure.Person, error) {
+	return nil, nil
+}
+
 func (community) UnitNames(context.Context, ...string) ([]string, error) {
 	return []string{"听雨社区"}, nil
 }
@@ -108,7 +113,7 @@ func TestAnOwnersCommitteeIsToldHowItsNoticesAreSigned(t *testing.T) {
 func TestAVoteOnAPlatformHasNoVotingPeriodInItsTimetable(t *testing.T) {
 	t.Parallel()
 	for platform, want := range map[string][]string{
-		"":    {"前置审查", "清册公示", "表决公告", "表决", "计票", "初步统计结果", "处理异议"},
+		"":    {"前置审查", "清册公示", "表决公告", "确定清册，打印通知信", "表决", "计票", "初步统计结果", "处理异议"},
 		"省平台": {"前置审查", "清册公示", "表决公告", "计票", "初步统计结果", "处理异议"},
 	} {
 		form := good()

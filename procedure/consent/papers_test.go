@@ -47,8 +47,8 @@ func TestNoticePaper(t *testing.T) {
 	require.Equal(t, "2026-10-08", p.Until)
 	for _, says := range []string{
 		"一、表决事项\n是否同意？", "二、实施内容、费用及资金来源\n" + form.Effect + "\n" + form.Cost,
-		"三、表决时间\n2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00。参与不足规定比例的，表决期延长一次，共 10 日。",
-		"四、表决方式\n由2026年9月23日（周三）清册确定时在册的业主表决", "表决通知信", "不接受委托", "五、计票方式", "3/4",
+		"三、表决时间\n2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00。截止时参与表决未达到规定比例的", "表决期延长一次，共 10 日；",
+		"四、表决方式\n由2026年9月23日（周三）清册确定时在册的业主表决", "表决通知信", "一人最多代 3 票", "五、计票方式", "3/4",
 	} {
 		require.Contains(t, p.Text, says)
 	}
@@ -62,7 +62,7 @@ func TestNoticePaper(t *testing.T) {
 
 	p, err = facts.VoteNotice(dates, calendar.DateOf(dates.Notice.Due).AddDays(-16), "")
 	require.NoError(t, err)
-	require.Contains(t, p.Text, "此后在省级业主电子表决系统表决")
+	require.Contains(t, p.Text, "确定后，在省级业主电子表决系统表决")
 	require.NotContains(t, p.Text, "表决通知信")
 }
 
@@ -106,8 +106,31 @@ func (oneHolder) Holders(context.Context, procedure.HolderQuery) ([]procedure.Ho
 func TestPlan_WhoActsUntilWhen(t *testing.T) {
 	t.Parallel()
 	const display = "在小区公示，接受异议"
-	for kind, want := range map[string][]string{
-		Owners278: {
+	const beside = "与清册同时公示"
+	const anyDays = "；发布公告时可另选日期，如 7 日"
+	today := versions.Latest()
+	for form, want := range map[Form][]string{
+		{Version: today, LegalKind: Owners278}: {
+			"社区 09-14",
+			display + " 09-29",
+			beside + " 09-29",
+			organiserTitle + " 09-30",
+			"全体业主" + anyDays + " 10-30",
+			"社区 11-03",
+			display + " 11-10",
+			"社区 11-16",
+		},
+		{Version: today, LegalKind: Resident}: {
+			"社区 09-14",
+			display + " 09-21",
+			beside + " 09-21",
+			organiserTitle + " 09-22",
+			"居民（户）" + anyDays + " 10-22",
+			"社区 10-26",
+			display + " 11-02",
+			"社区 11-06",
+		},
+		{Version: 2, LegalKind: Owners278}: { // its notice follows the roll
 			"社区 09-14",
 			display + " 09-29",
 			"在小区公示 10-15",
@@ -116,24 +139,15 @@ func TestPlan_WhoActsUntilWhen(t *testing.T) {
 			display + " 11-27",
 			"社区 12-01",
 		},
-		Resident: {
-			"社区 09-14",
-			display + " 09-29",
-			"在小区公示 10-08",
-			"居民（户） 11-09",
-			"社区 11-13",
-			display + " 11-20",
-			"社区 11-24",
-		},
 	} {
 		table := procedure.Timetable{Seats: oneHolder{}, Calendar: calendar.Official(), Figures: figures(t)}
-		steps, err := planVote(t.Context(), table, Form{LegalKind: kind}, day("2026-09-07").Start(), false)
+		steps, err := planVote(t.Context(), table, form, day("2026-09-07").Start(), false)
 		require.NoError(t, err)
 		var got []string
 		for _, s := range steps {
 			got = append(got, s.Who[0]+" "+s.DueDay[len("2026-"):])
 		}
-		require.Equal(t, want, got, kind)
+		require.Equal(t, want, got, form.LegalKind)
 	}
 }
 
@@ -221,12 +235,12 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		change      func(*Facts)
 		adds, drops string
 	}{
-		{func(f *Facts) { f.Extension = 1 }, "参与不足规定比例的，表决期延长一次，共 1 日。", "2026年12月17日（周四） 24:00。\n"},
+		{func(f *Facts) { f.Extension = 1 }, "表决期延长一次，共 1 日；", "24:00。清册须重新公示"},
+		{func(f *Facts) { f.Version, f.Extension = 2, 1 }, "参与不足规定比例的，表决期延长一次，共 1 日。", "按弃权计，计入参与表决"},
+		{func(f *Facts) { f.Version, f.EntryDays = 1, 3 }, webBeforePaper, paperBeforeWeb},
 		{func(f *Facts) { f.EntryDays = 3 }, "由两名工作人员在截止后 3 日内录入", "携表决票上门。\n网上表决"},
 		{func(f *Facts) { f.Revisable = true }, "网上表决截止前可更改，以最后一次为准。", "网上表决提交后不可更改。"},
-		{func(f *Facts) { f.Version, f.EntryDays = 2, 0 }, "\n已在网上表决又交纸质票的，以签名的纸质票为准。\n", ""},
-		{func(f *Facts) { f.Version = 3 }, "多选、不选或涂改无法辨认的，按弃权计，计入参与表决", ""},
-		{func(f *Facts) { f.Proxies = 1 }, "可书面委托他人表决，一人最多代 1 票。", "本次表决不接受委托。"},
+		{func(f *Facts) { f.Proxies = 0 }, "本次表决不接受委托。", "可书面委托他人表决，一人最多代 3 票。"},
 		{func(f *Facts) { f.Meeting = true }, "再公布最终结果。事项涉及全体居民，表决通过后由居民会议或居民代表会议决定。", ""},
 		{func(f *Facts) { f.Cost = "60 万元" }, "资金来源\n60 万元\n", "见随本公告张贴的方案、预算和费用分摊。"},
 		{func(f *Facts) { f.LegalKind = Resident }, "由2026年11月2日（周一）清册确定时在册的居民（户）表决", "表决票无法送达的，在小区内公告"},

@@ -16,7 +16,7 @@ func TestTheTimetableShowsBothDisplaysTogetherAndAWorkingDayAfterThem(t *testing
 		Calendar: calendar.Official(),
 		Figures:  map[string]int64{ResidentsRoll: 7, SchemePublicity: 7, VotingPeriod: 7},
 	}
-	facts := Facts{Version: 3, LegalKind: Resident}
+	facts := Facts{Version: versions.Latest(), LegalKind: Resident}
 	friday := day("2026-11-06").Start().Add(9 * time.Hour)
 	facts.planVoting(&table, facts.planDisplays(&table, friday))
 	require.NoError(t, table.Err)

@@ -19,6 +19,7 @@ func TestCheck(t *testing.T) {
 	today := calendar.Date{Year: 2026, Month: 9, Day: 29}
 	met := func(change func(*Form)) Form {
 		f := Form{
+			Version: versions.Latest(),
 			Title:   "槐荫社区居民公约",
 			Why:     "增加充电的约定",
 			Text:    "第一条 楼道不堆放杂物。",

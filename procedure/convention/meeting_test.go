@@ -13,6 +13,7 @@ var published = calendar.Date{Year: 2026, Month: 6, Day: 2}
 
 func TestAMeetingFollowsItsNotice(t *testing.T) {
 	t.Parallel()
+	today := versions.Latest()
 	day := published.AddDays
 	var none calendar.Date
 
@@ -21,14 +22,14 @@ func TestAMeetingFollowsItsNotice(t *testing.T) {
 		published calendar.Date
 		want      string
 	}{
-		"on the tenth day": {Form{Version: 3, Held: day(10)}, published, ""},
-		"on the ninth day": {Form{Version: 3, Held: day(9)}, published, "warn convention.short_notice"},
-		"before it":        {Form{Version: 3, Held: day(-1)}, published, "block convention.held"},
-		"earlier on paper": {Form{Version: 3, Called: day(-11), Held: day(-1)}, published, ""},
-		"only on paper":    {Form{Version: 3, Called: day(-11), Held: day(-1)}, none, ""},
-		"on the same day":  {Form{Version: 3, Called: day(-1), Held: day(-1)}, none, "warn convention.short_notice"},
-		"afterwards":       {Form{Version: 3, Called: day(0), Held: day(-1)}, none, "block convention.held"},
-		"no day is known":  {Form{Version: 3, Held: day(-1)}, none, "block convention.called"},
+		"on the tenth day": {Form{Version: today, Held: day(10)}, published, ""},
+		"on the ninth day": {Form{Version: today, Held: day(9)}, published, "warn convention.short_notice"},
+		"before it":        {Form{Version: today, Held: day(-1)}, published, "block convention.held"},
+		"earlier on paper": {Form{Version: today, Called: day(-11), Held: day(-1)}, published, ""},
+		"only on paper":    {Form{Version: today, Called: day(-11), Held: day(-1)}, none, ""},
+		"on the same day":  {Form{Version: today, Called: day(-1), Held: day(-1)}, none, "warn convention.short_notice"},
+		"afterwards":       {Form{Version: today, Called: day(0), Held: day(-1)}, none, "block convention.held"},
+		"no day is known":  {Form{Version: today, Held: day(-1)}, none, "block convention.called"},
 		"version 2, early": {Form{Version: 2, Held: day(-1)}, published, "block convention.held"},
 		"version 2, short": {Form{Version: 2, Held: day(0)}, published, "warn convention.short_notice"},
 	} {

@@ -10,17 +10,25 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
-	"gongzhi/procedure/consent/polling"
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// besideScripts are the votes of version 3, whose roll and notice are displayed side by side.
+// besideScripts show how the displays of the roll and of the notice, side by side, set the days of the voting.
 func besideScripts() []wt.Script {
 	// The forecasts of a script do not know the chosen days, so the district's own period is a week here.
 	week := weekScript(wt.Date("2026-11-02"))
 	week.Filing.Figures[consent.VotingPeriod] = 7
 	week.Fake = &fakePoll{tallies: []ballot.Tally{passed}}
-	return []wt.Script{week, changedRollScript(), lateFreezeScript(), lateSchemeScript(), besidePlatformScript()}
+
+	return []wt.Script{week, noQuorumScript(week), changedRollScript(), lateFreezeScript(), lateSchemeScript()}
+}
+
+// noQuorumScript is a week's vote in which too few take part. Its director is also the Party secretary.
+func noQuorumScript(week wt.Script) wt.Script {
+	s := week.WithoutStages("advice", "permit").WithFacts("", map[string]any{"filer_is_secretary": true})
+	s.Name, s.State = "consent-no-quorum", procedure.Rejected
+	s.Fake = &fakePoll{tallies: []ballot.Tally{{Text: "不成立：参与 11/48 户", Short: "参与 11/48 户", LacksQuorum: true}}}
+	return s
 }
 
 func on(day calendar.Date, clock string) string { return day.String() + " " + clock }
@@ -40,13 +48,11 @@ func weekScript(filed calendar.Date) wt.Script {
 	count := workdayAfter(week.Last)
 	final := workdayAfter(endOfDays(count, 7))
 	return wt.Script{
-		Name:  "consent-v3-week",
+		Name:  "consent-week",
 		Start: on(filed, "09:00"),
 		Filing: consentFiling(func(f *consent.Form) {
 			ofResidents(f)
-			f.Version = 3
 			f.AffectsAll = false
-			f.Extension = 7
 		}),
 		State: procedure.Withdrawn,
 		Fake:  &fakePoll{days: week, tallies: []ballot.Tally{passed}},
@@ -105,32 +111,13 @@ func TestConsent_AWeekOfVotingEndsWithin28DaysOfAnyWeekday(t *testing.T) {
 	}
 }
 
-// ownersScript is an owners' vote up to the publication of its roll on the day of the filing.
-func ownersScript(name string, filed calendar.Date, change func(*consent.Form), scenes ...wt.Scene) wt.Script {
-	return wt.Script{
-		Name:  name,
-		Start: on(filed, "09:00"),
-		Filing: consentFiling(func(f *consent.Form) {
-			f.Version = 3
-			change(f)
-		}),
-		State: procedure.Terminated,
-		Fake:  &fakePoll{tallies: []ballot.Tally{passed}},
-		Scenes: append([]wt.Scene{
-			wt.Says(on(filed, "09:30"), "committee-opinion", procedure.Agree, wt.Director("0103")),
-			wt.Says(on(filed, "10:00"), "advice", procedure.Agree, secretary),
-			wt.Says(on(filed, "11:00"), "roll", procedure.Publish, chair),
-		}, scenes...),
-	}
-}
-
 func TestConsent_AVoteOnALiftOpensByDay19OfAnyWeekday(t *testing.T) {
 	t.Parallel()
 	onLift := func(f *consent.Form) { f.LegalKind, f.Rule = consent.UnitLift, "lift.cc278" }
 	for n := range 7 {
 		filed := wt.Date("2026-11-02").AddDays(n)
 		freeze := workdayAfter(endOfDays(filed, 15))
-		c := family.Perform(t, ownersScript("consent-v3-lift", filed, onLift,
+		c := family.Perform(t, ownersScript("consent-lift-opened", filed, onLift,
 			wt.Says(on(filed, "12:00"), "scheme", procedure.Submit, chair),
 			wt.Passes(on(freeze, "01:00")),
 			wt.Says(on(freeze, "09:00"), "roll-objections", procedure.Submit, chair),
@@ -143,14 +130,8 @@ func TestConsent_AVoteOnALiftOpensByDay19OfAnyWeekday(t *testing.T) {
 	}
 }
 
-// announcedScript is an owners' vote whose displays end on 11-17, and whose voting is announced for 11-19 to 12-18.
-func announcedScript(name string, scenes ...wt.Scene) wt.Script {
-	scheme := wt.Says("2026-11-02 12:00", "scheme", procedure.Submit, chair)
-	return ownersScript(name, wt.Date("2026-11-02"), func(*consent.Form) {}, append([]wt.Scene{scheme}, scenes...)...)
-}
-
 func changedRollScript() wt.Script {
-	return announcedScript("consent-v3-roll-changed",
+	return announcedScript("consent-roll-changed",
 		imports("2026-11-02 14:00"), // on the same day, so the dates stay
 		wt.Refused("case.sealed", wt.Does("2026-11-03 12:00", "", wt.Withdrawing(chair))),
 		imports("2026-11-09 10:00"), // on display until 11-24
@@ -174,7 +155,7 @@ func TestConsent_AChangedRollOfOwnersMovesTheVoteByANewNotice(t *testing.T) {
 }
 
 func lateFreezeScript() wt.Script {
-	return announcedScript("consent-v3-late-freeze",
+	return announcedScript("consent-late-freeze",
 		wt.Passes("2026-11-18 01:00"),
 		wt.Passes("2026-11-19 01:00"),
 		wt.Says("2026-11-20 16:00", "roll-objections", procedure.Submit, chair), // a Friday
@@ -198,7 +179,7 @@ func TestConsent_ALateFreezePostponesTheVoteAndKeepsItsDays(t *testing.T) {
 
 func TestConsent_ARollThatIsShownAgainAfterThePostponementGetsANewNotice(t *testing.T) {
 	t.Parallel()
-	c := family.Perform(t, announcedScript("consent-v3-late-renewal",
+	c := family.Perform(t, announcedScript("consent-late-renewal",
 		wt.Passes("2026-11-19 01:00"),
 		wt.Says("2026-11-23 09:00", "roll-objections", consent.Renew, chair), // on display until 12-08
 		wt.Passes("2026-12-09 01:00"),
@@ -212,7 +193,7 @@ func TestConsent_ARollThatIsShownAgainAfterThePostponementGetsANewNotice(t *test
 
 // lateSchemeScript submits the scheme only after the roll's display.
 func lateSchemeScript() wt.Script {
-	return ownersScript("consent-v3-late-scheme", wt.Date("2026-11-02"), func(*consent.Form) {},
+	return ownersScript("consent-late-scheme", wt.Date("2026-11-02"), func(*consent.Form) {},
 		wt.Passes("2026-11-18 01:00"),
 		wt.Says("2026-11-23 09:00", "scheme", procedure.Submit, chair), // on display until 12-08
 		wt.Says("2026-11-24 09:00", "roll-objections", procedure.Submit, chair),
@@ -232,44 +213,10 @@ func TestConsent_TheFreezeIsDueOnceTheVoteIsAnnounced(t *testing.T) {
 	requireWindow(t, c, "2026-12-10", "2027-01-08")
 }
 
-func besidePlatformScript() wt.Script {
-	elsewhere := func(f *consent.Form) { f.Platform = "市业主决策平台" }
-	return ownersScript("consent-v3-platform", wt.Date("2026-11-02"), elsewhere,
-		wt.Says("2026-11-02 12:00", "scheme", procedure.Submit, chair),
-		wt.Passes("2026-11-18 01:00"),
-		wt.Says("2026-11-23 09:00", "roll-objections", procedure.Submit, chair),
-		wt.Terminates("2026-11-24 09:00"),
-	)
-}
-
 func TestConsent_TheResultOfAPlatformIsTakenOnlyOnAFrozenRoll(t *testing.T) {
 	t.Parallel()
-	c := family.Perform(t, besidePlatformScript())
+	c := family.Perform(t, liftScript())
 
-	require.Len(t, c.EnteredAt("certify"), 1)
 	require.Contains(t, c.EnteredAt("certify")[0], "11-23")
 	require.Empty(t, noticesOf(c, consent.NoticePostponed))
-}
-
-// besideCostScript corrects the cost while the roll and the notice are on display.
-func besideCostScript() wt.Script {
-	cost := costSlip(announcedScript(""))
-	return announcedScript("consent-v3-cost-corrected",
-		cost.Corrected("2026-11-09 10:00"),
-		cost.Confirmed("2026-11-09 11:00", procedure.Agree), // on display until 11-24
-		wt.Passes("2026-11-18 01:00"),
-		wt.Says("2026-11-20 09:00", "roll-objections", procedure.Submit, chair),
-		wt.Passes("2026-11-26 01:00"),
-		wt.Terminates("2026-11-26 09:00"),
-	)
-}
-
-func TestConsent_ACorrectedCostLeavesTheDisplayOfTheRollAlone(t *testing.T) {
-	t.Parallel()
-	c := family.Perform(t, besideCostScript())
-
-	require.Len(t, noticesOf(c, consent.NoticeRoll), 1)
-	require.Len(t, noticesOf(c, polling.NoticeVote), 2)
-	require.Equal(t, "2026-11-25", c.OpenedAt("roll-objections", "0103")[0].Day)
-	requireWindow(t, c, "2026-11-26", "2026-12-25")
 }

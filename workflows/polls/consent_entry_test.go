@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -24,42 +23,39 @@ const lateMarks = "计入的表决票中有 5 张于截止前收到、截止后�
 
 // lateEntryScript is a vote whose paper ballots are entered until after its close.
 func lateEntryScript() wt.Script {
-	filing := consentFiling(func(f *consent.Form) { f.VoteOnly = true })
-	filing.Facts = append([]byte(`{"entry_days":3,`), filing.Facts[1:]...)
+	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
+	s := openedScript("consent-entry",
+		awaitsEntry("2026-11-30 10:00", witness),
+		awaitsEntry("2026-11-30 11:00", witness),
+		awaitsEntry("2026-11-30 12:00", procedure.Holder{}),
+		awaitsEntry("2026-12-18 20:00", witness), // the signal that ends this one is lost
+		wt.Passes("2026-12-19 01:00"),
+		wt.Refused(ballot.CodeWaiting, wt.Says("2026-12-21 09:00", "count", procedure.Submit, chair)),
+		wt.Says("2026-12-21 10:00", "count", procedure.Submit, chair), // a ballot is begun at the same moment
+		wt.Says("2026-12-21 11:00", "count", procedure.Submit, chair),
+		awaitsEntry("2026-12-21 12:00", witness),
+		wt.Says("2026-12-21 13:00", "witness", procedure.Agree, watcher),
+		wt.Passes("2026-12-29 01:00"),
+		wt.Says("2026-12-29 09:00", "settle", procedure.Submit, chair),
+	)
+
 	late := passed
 	late.Marks = lateMarks
-	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
+	s.State = procedure.Completed
+	s.Fake = &fakePoll{
+		paper:   true,
+		missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
+		tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
+	}
+	return s.WithFacts("", map[string]any{"vote_only": true})
+}
 
-	return wt.Script{
-		Name:   "consent-entry",
-		Start:  wt.Monday,
-		Filing: filing,
-		State:  procedure.Completed,
-		Fake: &fakePoll{
-			missing: map[procedure.Precondition][]string{procedure.OnSheets: {ballot.CodeWaiting}},
-			tallies: []ballot.Tally{{Why: "还有 1 张"}, late},
-		},
-		Scenes: []wt.Scene{
-			wt.Says("2026-09-07 09:30", "committee-advice", procedure.Agree, wt.Director("0103")),
-			wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-			wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair),
-			wt.Passes("2026-09-23 01:00"),
-			wt.Says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
-			wt.Says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // vote until 11-09
-			wt.Passes("2026-10-09 01:00"),
-			awaitsEntry("2026-10-20 10:00", witness),
-			awaitsEntry("2026-10-20 11:00", witness),
-			awaitsEntry("2026-10-20 12:00", procedure.Holder{}),
-			awaitsEntry("2026-11-09 20:00", witness), // the signal that ends this one is lost
-			wt.Passes("2026-11-10 01:00"),
-			wt.Refused(ballot.CodeWaiting, wt.Says("2026-11-10 09:00", "count", procedure.Submit, chair)),
-			wt.Says("2026-11-10 10:00", "count", procedure.Submit, chair), // a ballot is begun at the same moment
-			wt.Says("2026-11-10 11:00", "count", procedure.Submit, chair),
-			awaitsEntry("2026-11-10 12:00", witness),
-			wt.Says("2026-11-10 13:00", "witness", procedure.Agree, watcher),
-			wt.Passes("2026-11-18 01:00"),
-			wt.Says("2026-11-18 09:00", "settle", procedure.Submit, chair),
-		},
+// Its notice has promised no such days, and the days in a case's facts are what counts.
+func TestConsent_AVoteFiledWithoutDaysOfEntryIsCountedAtItsClose(t *testing.T) {
+	t.Parallel()
+	for days, label := range map[int]string{0: "计票表核对无误，送监票", 3: "录入完毕，开票并送监票"} {
+		c := family.Perform(t, family.Script("consent").WithFacts("", map[string]any{"entry_days": days}))
+		require.Contains(t, c.Transcript(), "示例-万业："+label)
 	}
 }
 
@@ -94,12 +90,12 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 func namedEntryScript() wt.Script {
 	s := lateEntryScript()
 	s.Street = "XW-01"
-	return s.Branch("consent-entry-named", "2026-10-20", procedure.Terminated,
-		awaitsEntry("2026-10-20 10:00", procedure.Holder{Unit: "0103", User: "kong", UserName: "孔文"}),
-		awaitsEntry("2026-10-20 12:00", procedure.Holder{Unit: "0103", User: "yu", UserName: "余网"}),
-		awaitsEntry("2026-10-20 14:00", procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}),
-		awaitsEntry("2026-10-20 16:00", procedure.Holder{}),
-		wt.Terminates("2026-10-21 10:00"))
+	return s.Branch("consent-entry-named", "2026-11-30", procedure.Terminated,
+		awaitsEntry("2026-11-30 10:00", procedure.Holder{Unit: "0103", User: "kong", UserName: "孔文"}),
+		awaitsEntry("2026-11-30 12:00", procedure.Holder{Unit: "0103", User: "yu", UserName: "余网"}),
+		awaitsEntry("2026-11-30 14:00", procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}),
+		awaitsEntry("2026-11-30 16:00", procedure.Holder{}),
+		wt.Terminates("2026-12-01 10:00"))
 }
 
 func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
@@ -120,7 +116,7 @@ func TestConsent_TheSecondEntryGoesToAPersonOrTheStreet(t *testing.T) {
 func TestConsent_ASignalThatNoBallotWaitsLeavesLaterTasksUnchanged(t *testing.T) {
 	t.Parallel()
 	plain := namedEntryScript()
-	signalled := wt.WithScenes(plain, awaitsEntry("2026-10-20 09:00", procedure.Holder{}))
+	signalled := wt.WithScenes(plain, awaitsEntry("2026-11-30 09:00", procedure.Holder{}))
 
 	want := family.PerformOnce(t, plain).OpenedAt(procedure.SecondEntryStage, "")
 	require.Len(t, want, 3)

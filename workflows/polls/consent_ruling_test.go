@@ -12,37 +12,58 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// contestedVoteScripts are votes that pass and have an upheld objection. The street voids one and lets the others
-// stand.
-func contestedVoteScripts() []wt.Script {
-	contested := func(name string, state procedure.CaseState, scenes ...wt.Scene) wt.Script {
-		s := wt.Script{
-			Start:  wt.Monday,
-			Street: "XW-01",
-			Filing: consentFiling(func(f *consent.Form) {
-				ofResidents(f)
-				f.AffectsAll = false
-			}),
-			Scenes: residentsVote(),
-		}
-		s.Fake = &fakePoll{
-			tallies: []ballot.Tally{passed},
-			missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}},
-		}
-		return s.Branch(name, "2026-11-18 09:00", state, append([]wt.Scene{
-			wt.Refused(ballot.CodeUpheld, wt.Says("2026-11-18 09:00", "settle", procedure.Submit, host)),
-			wt.Says("2026-11-18 10:00", "settle", consent.Refer, host),
-		}, scenes...)...)
+// voidScript is an owners' vote with whose proposal the residents' committee disagrees. The witness disputes the count,
+// and the street voids the vote.
+func voidScript() wt.Script {
+	s := wt.WithScenes(openedScript("consent-void").WithoutStages("committee-opinion"),
+		wt.Says("2026-11-03 10:00", "committee-opinion", procedure.Object, wt.Director("0103")),
+		wt.Passes("2026-12-19 01:00"),
+		wt.Says("2026-12-21 09:00", "count", procedure.Submit, chair),
+		wt.Says("2026-12-21 10:00", "witness", polling.Dispute, watcher),
+		wt.Passes("2026-12-29 01:00"),
+		wt.Says("2026-12-29 09:00", "settle", consent.Refer, chair),
+		wt.Says("2026-12-30 09:00", "ruling", consent.Annul, wt.Street("XW-01")),
+	)
+
+	s.State, s.Street = consent.VoidState, "XW-01"
+	return s
+}
+
+// standingScript is a vote in which the witness asks eight web voters during his task, and a ninth, who denies having
+// voted, after it. The street lets the result stand.
+func standingScript() wt.Script {
+	s := residentsScript().Branch("consent-stands", "2026-12-21", procedure.Withdrawn,
+		wt.Refused(ballot.CodeUpheld, wt.Says("2026-12-21 09:00", "settle", procedure.Submit, host)),
+		wt.Says("2026-12-21 10:00", "settle", consent.Refer, host),
+		wt.Says("2026-12-22 09:00", "ruling", procedure.Keep, wt.Street("XW-01")),
+		wt.Says("2026-12-23 09:00", "permit", procedure.Abandon, host),
+	)
+
+	s.Street = "XW-01"
+	s.Fake = &fakePoll{
+		tallies: []ballot.Tally{passedWithCalls(0, 0), passedWithCalls(8, 0), passedWithCalls(9, 1)},
+		missing: map[procedure.Precondition][]string{procedure.OnObjections: {ballot.CodeUpheld}},
 	}
-	return []wt.Script{
-		deniedBallotScript(),
-		contested("consent-void", consent.VoidState,
-			wt.Says("2026-11-19 09:00", "ruling", consent.Annul, wt.Street("XW-01"))),
-		contested("consent-stands", procedure.Withdrawn,
-			wt.Says("2026-11-19 09:00", "ruling", procedure.Keep, wt.Street("XW-01")), // 居务公开 until 12-04
-			wt.Passes("2026-12-05 01:00"),
-			wt.Says("2026-12-07 09:00", "permit", procedure.Abandon, host)),
+	return s.WithFacts("", map[string]any{"affects_all": false})
+}
+
+// passedWithCalls returns the count of a vote that has passed, after the witness has asked some web voters.
+func passedWithCalls(asked, denied int) ballot.Tally {
+	t := passed
+	t.Marks = ballot.CallCounts{Drawn: 10, Asked: asked, Denied: denied}.Text()
+	t.Text += "。" + t.Marks
+	return t
+}
+
+func TestConsent_EachResultNoticeHasTheWitnessesCalls(t *testing.T) {
+	t.Parallel()
+	texts := map[string]string{}
+	c := family.Perform(t, family.Script("consent-stands"))
+	for _, notice := range wt.All[procedure.Posted](c, procedure.NoticePosted) {
+		texts[notice.What] = notice.Text
 	}
+	require.Contains(t, texts[consent.NoticeProvisional], "已询问 8 名，其中 0 名否认")
+	require.Contains(t, texts[consent.NoticeResult], "已询问 9 名，其中 1 名否认")
 }
 
 func TestConsent_TheStreetRulesOnAnUpheldObjection(t *testing.T) {
@@ -57,7 +78,8 @@ func TestConsent_TheStreetRulesOnAnUpheldObjection(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := family.Perform(t, family.Script(name))
-			require.Equal(t, []string{"count", want.told}, pollOf(c).told[len(pollOf(c).told)-2:])
+			require.Contains(t, pollOf(c).told, want.told)
+			require.NotContains(t, pollOf(c).told, "finish")
 			require.Equal(t, want.projects, c.Count(procedure.CasePhased))
 			notices := map[string]procedure.Posted{}
 			last := ""

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -22,8 +23,10 @@ var (
 	watcher   = wt.Person("梅监", "0103", procedure.Witness)
 )
 
+// consentForm returns an owners' vote as the server completes it at filing.
 func consentForm() consent.Form {
 	return consent.Form{
+		Version:        consent.Procedure().Versions().Latest(),
 		LegalKind:      consent.Owners278,
 		Estate:         "听雨花园",
 		Title:          "外墙与屋面改造",
@@ -34,6 +37,9 @@ func consentForm() consent.Form {
 		ExcludeParking: true,
 		Silent:         rules.SilentAbsent,
 		Revisable:      true,
+		Areas:          consent.AreasThresholds,
+		Proxy:          true,
+		Extension:      7,
 		Proposer:       consent.ByCommittee,
 	}
 }
@@ -46,23 +52,19 @@ func consentFiling(change func(*consent.Form)) procedure.Filing {
 		by = wt.Director("0103")
 	}
 
-	facts, err := form.Facts(by, 3)
-	if err != nil {
-		panic(err)
-	}
-	facts.Host = "听雨社区业主委员会"
-	raw, err := json.Marshal(facts)
-	if err != nil {
-		panic(err)
-	}
-
 	pack, err := rules.Load(consent.PackID)
 	if err != nil {
 		panic(err)
 	}
-	figures := map[string]int64{}
-	for k, f := range pack.Figures {
-		figures[k] = f.Value
+	figures := pack.Values()
+
+	facts, err := form.Facts(by, figures[consent.ProxiesPerAgent])
+	if err != nil {
+		panic(err)
+	}
+	facts.Host = "听雨社区业主委员会"
+	if form.Platform == "" {
+		facts.EntryDays = int(figures[consent.CountingPeriod])
 	}
 
 	return procedure.Filing{
@@ -73,7 +75,7 @@ func consentFiling(change func(*consent.Form)) procedure.Filing {
 		Initiator: by,
 		Pack:      pack.ID,
 		Figures:   figures,
-		Facts:     raw,
+		Facts:     wt.Marshalled(facts),
 		Command:   "start",
 	}
 }
@@ -83,7 +85,7 @@ var (
 	failed = ballot.Tally{
 		Text:  "未通过：同意的业主人数／参与表决的业主人数 73.33%（44/60）",
 		Short: "同意的业主人数／参与表决的业主人数 73.33%（44/60），不足规定的比例",
-		At:    wt.At("2026-12-08 00:00"),
+		At:    wt.At("2026-12-24 00:00"),
 	}
 )
 
@@ -94,184 +96,176 @@ func imports(moment string) wt.Scene {
 	return s
 }
 
-// consentScripts are the ways of a vote. Days are those of domain part C: a display of 15 days from 2026-09-07
-// ends with 2026-09-22.
+// consentScripts are the main ways of a vote.
 func consentScripts() []wt.Script {
-	const start = wt.Monday
-	roll := []wt.Scene{
-		wt.Says("2026-09-07 09:30", "committee-advice", procedure.Agree, wt.Director("0103")),
-		wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-		wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair), // on display until 09-22
+	unfit := wt.Script{
+		Name:   "consent-unfit",
+		Start:  wt.Monday,
+		Filing: consentFiling(func(*consent.Form) {}),
+		State:  procedure.Rejected,
+		Scenes: []wt.Scene{wt.Says("2026-09-07 10:00", "advice", procedure.Object, secretary)},
 	}
-	return append(contestedVoteScripts(), []wt.Script{
-		{
-			Name:   "consent",
-			Start:  start,
-			Filing: consentFiling(func(*consent.Form) {}),
-			State:  procedure.Completed,
-			Fake: &fakePoll{
-				missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}},
-				tallies: []ballot.Tally{passed},
-			},
-			Scenes: append(roll,
-				wt.Passes("2026-09-23 01:00"),
-				wt.Refused(ballot.CodeObjection,
-					wt.Says("2026-09-23 09:00", "roll-objections", procedure.Submit, chair)),
-				wt.Says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
-				wt.Says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // notice until 10-08, vote until 11-09
-				wt.Refused("case.sealed", wt.Does("2026-09-23 12:00", "", wt.Withdrawing(chair))),
-				wt.Passes("2026-10-09 01:00"),
-				wt.Passes("2026-11-10 01:00"),
-				wt.Says("2026-11-10 09:00", "count", procedure.Submit, chair),    //
-				wt.Says("2026-11-10 10:00", "witness", procedure.Agree, watcher), // 异议期 until 11-17
-				wt.Passes("2026-11-18 01:00"),
-				wt.Says("2026-11-18 09:00", "settle", procedure.Submit, chair),
-				wt.Says("2026-11-19 09:00", "permit", procedure.Submit, chair),
-				wt.Says("2026-11-20 09:00", "works", consent.Disclose, chair),
-				wt.Says("2026-11-23 09:00", "works", procedure.Submit, chair),
-				wt.Says("2026-11-24 09:00", "accounts", procedure.Submit, chair),
-			),
+	undecided := residentsScript().Branch("consent-undecided", "2026-11-02 11:00", procedure.Rejected,
+		wt.Says("2026-11-02 11:00", "deliberation", procedure.Object, host))
+	outvoted := residentsScript().Branch("consent-meeting", "2026-12-22", procedure.Rejected,
+		wt.Says("2026-12-22 10:00", "meeting", procedure.Object, host))
+
+	return []wt.Script{
+		projectScript(), failedScript(), correctedRollScript(), liftScript(), lateEntryScript(), unfit,
+		residentsScript(), undecided, outvoted,
+	}
+}
+
+// ownersScript is an owners' vote up to the publication of its roll on the day of the filing.
+func ownersScript(name string, filed calendar.Date, change func(*consent.Form), scenes ...wt.Scene) wt.Script {
+	return wt.Script{
+		Name:   name,
+		Start:  on(filed, "09:00"),
+		Filing: consentFiling(change),
+		State:  procedure.Terminated,
+		Fake:   &fakePoll{tallies: []ballot.Tally{passed}},
+		Scenes: append([]wt.Scene{
+			wt.Says(on(filed, "09:30"), "committee-opinion", procedure.Agree, wt.Director("0103")),
+			wt.Says(on(filed, "10:00"), "advice", procedure.Agree, secretary),
+			wt.Says(on(filed, "11:00"), "roll", procedure.Publish, chair),
+		}, scenes...),
+	}
+}
+
+// announcedScript is an owners' vote whose displays end on 11-17, and whose voting is announced for 11-19 to 12-18.
+func announcedScript(name string, scenes ...wt.Scene) wt.Script {
+	scheme := wt.Says("2026-11-02 12:00", "scheme", procedure.Submit, chair)
+	return ownersScript(name, wt.Date("2026-11-02"), func(*consent.Form) {}, append([]wt.Scene{scheme}, scenes...)...)
+}
+
+// openedScript is an announcedScript whose roll is frozen in time, so that voting begins on 11-19.
+func openedScript(name string, scenes ...wt.Scene) wt.Script {
+	return announcedScript(name, append([]wt.Scene{
+		wt.Passes("2026-11-18 01:00"),
+		wt.Says("2026-11-18 09:00", "roll-objections", procedure.Submit, chair),
+		wt.Passes("2026-11-19 01:00"),
+	}, scenes...)...)
+}
+
+// projectScript is an owners' vote that passes, and whose project is built.
+func projectScript() wt.Script {
+	s := wt.WithScenes(openedScript("consent"),
+		wt.Refused("case.sealed", wt.Does("2026-11-03 12:00", "", wt.Withdrawing(chair))),
+		wt.Refused(ballot.CodeObjection, wt.Says("2026-11-18 08:00", "roll-objections", procedure.Submit, chair)),
+		wt.Passes("2026-12-19 01:00"),
+		wt.Says("2026-12-21 09:00", "count", procedure.Submit, chair),
+		wt.Says("2026-12-21 10:00", "witness", procedure.Agree, watcher), // 异议期 until 12-28
+		wt.Passes("2026-12-29 01:00"),
+		wt.Says("2026-12-29 09:00", "settle", procedure.Submit, chair),
+		wt.Says("2026-12-30 09:00", "permit", procedure.Submit, chair),
+		wt.Says("2026-12-31 09:00", "works", consent.Disclose, chair),
+		wt.Says("2027-01-04 09:00", "works", procedure.Submit, chair),
+		wt.Says("2027-01-05 09:00", "accounts", procedure.Submit, chair),
+	)
+
+	s.State = procedure.Completed
+	s.Fake = &fakePoll{
+		missing: map[procedure.Precondition][]string{procedure.OnShownRoll: {ballot.CodeObjection}},
+		tallies: []ballot.Tally{passed},
+	}
+	return s
+}
+
+// failedScript is a vote whose roll is frozen without a correction, and which is extended by five days and then fails.
+func failedScript() wt.Script {
+	s := ownersScript("consent-failed", wt.Date("2026-11-02"), func(f *consent.Form) { f.Extension = 5 },
+		wt.Says("2026-11-02 12:00", "scheme", procedure.Submit, chair),
+		wt.Passes("2026-11-18 01:00"),
+		wt.Refused(ballot.CodeUncorrected, wt.Says("2026-11-18 09:00", "roll-objections", procedure.Submit, chair)),
+		wt.Says("2026-11-18 10:00", "roll-objections", consent.FreezeUncorrected, chair),
+		wt.Passes("2026-11-19 01:00"),
+		wt.Passes("2026-12-19 01:00"), // extended until 12-23
+		wt.Passes("2026-12-24 01:00"),
+		wt.Says("2026-12-24 09:00", "count", procedure.Submit, chair),
+		wt.Says("2026-12-24 10:00", "witness", procedure.Agree, watcher), // 异议期 until 12-31
+		wt.Passes("2027-01-01 01:00"),
+		wt.Refused(ballot.CodeObjection, wt.Says("2027-01-04 09:00", "settle", procedure.Submit, chair)),
+		wt.Says("2027-01-04 10:00", "settle", procedure.Submit, chair),
+	)
+
+	s.State = procedure.Rejected
+	s.Fake = &fakePoll{
+		few:     1,
+		tallies: []ballot.Tally{failed},
+		missing: map[procedure.Precondition][]string{
+			procedure.OnShownRoll:  {ballot.CodeUncorrected},
+			procedure.OnObjections: {ballot.CodeObjection},
 		},
-		{
-			Name:   "consent-failed",
-			Start:  start,
-			Filing: consentFiling(func(f *consent.Form) { f.Extension = 10 }),
-			State:  procedure.Rejected,
-			Fake:   &fakePoll{few: 1, tallies: []ballot.Tally{failed}},
-			Scenes: append(roll,
-				wt.Passes("2026-09-23 01:00"),
-				wt.Says("2026-09-23 09:00", "roll-objections", consent.Renew, chair), // shown again until 10-08
-				wt.Passes("2026-10-09 01:00"),
-				wt.Says("2026-10-09 09:00", "roll-objections", procedure.Submit, chair),
-				// notice until 10-26, vote until 11-26, extended until 12-07: 12-06 is a Sunday
-				wt.Says("2026-10-09 10:00", "scheme", procedure.Submit, chair),
-				wt.Passes("2026-10-27 01:00"),
-				wt.Passes("2026-11-27 01:00"),
-				wt.Passes("2026-12-08 01:00"),
-				wt.Says("2026-12-08 09:00", "count", procedure.Submit, chair),
-				wt.Says("2026-12-08 10:00", "witness", consent.Recount, watcher),
-				wt.Says("2026-12-08 11:00", "count", procedure.Submit, chair),
-				wt.Says("2026-12-08 12:00", "witness", procedure.Agree, watcher), // 异议期 until 12-15
-				wt.Passes("2026-12-16 01:00"),
-				wt.Says("2026-12-16 09:00", "settle", consent.Recount, chair),
-				wt.Says("2026-12-16 10:00", "count", procedure.Submit, chair),
-				wt.Says("2026-12-16 11:00", "witness", procedure.Agree, watcher), // 异议期 until 12-23
-				wt.Passes("2026-12-24 01:00"),
-				wt.Says("2026-12-24 09:00", "settle", procedure.Submit, chair),
-			),
+	}
+	return s
+}
+
+// correctedRollScript has a roll that is corrected during its display, and again after it.
+func correctedRollScript() wt.Script {
+	s := announcedScript("").Branch("consent-corrected", "2026-11-02 11:00", procedure.Terminated,
+		wt.Refused(ballot.CodeRoll, wt.Says("2026-11-02 11:00", "roll", procedure.Publish, chair)), // none is imported
+		wt.Says("2026-11-03 11:00", "roll", procedure.Publish, chair),                              // on display until 11-18
+		imports("2026-11-09 10:00"), // shown anew until 11-24
+		wt.Passes("2026-11-25 01:00"),
+		imports("2026-11-25 09:00"),
+		wt.Refused(ballot.CodeShown, wt.Says("2026-11-25 10:00", "roll-objections", procedure.Submit, chair)),
+		wt.Says("2026-11-25 11:00", "roll-objections", consent.Renew, chair), // until 12-10
+		wt.Passes("2026-12-11 01:00"),
+		wt.Says("2026-12-11 09:00", "roll-objections", procedure.Submit, chair),
+		wt.Terminates("2026-12-11 10:00"),
+	)
+
+	s.Fake = &fakePoll{
+		tallies: []ballot.Tally{passed},
+		missing: map[procedure.Precondition][]string{
+			procedure.OnRoll:      {ballot.CodeRoll},
+			procedure.OnShownRoll: {ballot.CodeShown},
 		},
-		{
-			Name:   "consent-corrected",
-			Start:  start,
-			Filing: consentFiling(func(f *consent.Form) { f.Extension = 5 }),
-			State:  procedure.Rejected,
-			Fake: &fakePoll{
-				few:     1,
-				tallies: []ballot.Tally{failed},
-				missing: map[procedure.Precondition][]string{
-					procedure.OnRoll:       {ballot.CodeRoll},
-					procedure.OnShownRoll:  {ballot.CodeShown},
-					procedure.OnObjections: {ballot.CodeObjection},
-				},
-			},
-			Scenes: []wt.Scene{
-				wt.Says("2026-09-07 09:30", "committee-advice", procedure.Agree, wt.Director("0103")),
-				wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-				// nothing has been imported
-				wt.Refused(ballot.CodeRoll, wt.Says("2026-09-07 11:00", "roll", procedure.Publish, chair)),
-				// on display until 09-23
-				wt.Says("2026-09-08 11:00", "roll", procedure.Publish, chair),
-				imports("2026-09-14 10:00"), // shown anew until 09-29
-				wt.Passes("2026-09-30 01:00"),
-				imports("2026-09-30 09:00"),
-				wt.Refused(ballot.CodeShown, wt.Says("2026-09-30 10:00", "roll-objections", procedure.Submit, chair)),
-				wt.Says("2026-09-30 11:00", "roll-objections", consent.Renew, chair), // until 10-15
-				wt.Passes("2026-10-16 01:00"),
-				wt.Says("2026-10-16 09:00", "roll-objections", procedure.Submit, chair),
-				// notice until 11-02, vote until 12-03, extended until 12-08
-				wt.Says("2026-10-16 10:00", "scheme", procedure.Submit, chair),
-				wt.Passes("2026-11-03 01:00"),
-				wt.Passes("2026-12-04 01:00"),
-				wt.Passes("2026-12-09 01:00"),
-				wt.Says("2026-12-09 09:00", "count", procedure.Submit, chair),
-				wt.Says("2026-12-09 10:00", "witness", procedure.Agree, watcher), // 异议期 until 12-16
-				wt.Passes("2026-12-17 01:00"),
-				wt.Refused(ballot.CodeObjection, wt.Says("2026-12-17 09:00", "settle", procedure.Submit, chair)),
-				wt.Says("2026-12-17 10:00", "settle", procedure.Submit, chair),
-			},
-		},
-		{
-			Name:  "consent-lift",
-			Start: start,
-			State: procedure.Withdrawn,
-			Filing: consentFiling(func(f *consent.Form) {
-				f.LegalKind = consent.UnitLift
-				f.Rule = "lift.jinan2019"
-				f.Platform = "省级业主电子表决系统"
-			}),
-			Fake: &fakePoll{
-				tallies: []ballot.Tally{passed},
-				missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}},
-			},
-			Scenes: append(roll,
-				wt.Passes("2026-09-23 01:00"),
-				wt.Says("2026-09-23 10:00", "roll-objections", procedure.Submit, chair),
-				wt.Says("2026-09-23 11:00", "scheme", procedure.Submit, chair), // notice until 10-08
-				wt.Passes("2026-10-09 01:00"),
-				// one person alone has entered it
-				wt.Refused(ballot.CodeResult, wt.Says("2026-10-09 09:00", "certify", procedure.Submit, chair)),
-				wt.Says("2026-10-09 10:00", "certify", procedure.Submit, chair),
-				wt.Says("2026-10-09 11:00", "count", procedure.Submit, chair),
-				wt.Says("2026-10-09 12:00", "witness", procedure.Agree, watcher),
-				wt.Passes("2026-10-17 01:00"),
-				wt.Says("2026-10-17 09:00", "settle", procedure.Submit, chair),
-				wt.Says("2026-10-18 09:00", "conditions", procedure.Agree, wt.Actors(wt.Street, wt.Streets...)...),
-				wt.Says("2026-10-19 09:00", "permit", procedure.Abandon, chair),
-			),
-		},
-		lateEntryScript(),
-		{
-			Name:   "consent-unfit",
-			Start:  start,
-			Filing: consentFiling(func(*consent.Form) {}),
-			State:  procedure.Rejected,
-			Scenes: []wt.Scene{wt.Says("2026-09-07 10:00", "advice", procedure.Object, secretary)},
-		},
-		{
-			Name:   "consent-residents",
-			Start:  start,
-			Filing: consentFiling(ofResidents),
-			State:  procedure.Completed,
-			Fake:   &fakePoll{tallies: []ballot.Tally{passed}},
-			Scenes: append(residentsVote(),
-				wt.Says("2026-11-19 10:00", "meeting", procedure.Agree, host), // 居务公开 until 12-04
-				wt.Passes("2026-12-05 01:00"),
-				wt.Says("2026-12-07 09:00", "permit", procedure.Submit, host),
-				wt.Says("2026-12-08 09:00", "works", procedure.Submit, host),
-				wt.Says("2026-12-09 09:00", "accounts", procedure.Submit, host), // appraisal until 2027-01-08
-				wt.Says("2026-12-10 09:00", "appraisal", procedure.Dissatisfied, watcher),
-				wt.Says("2026-12-11 09:00", "rectify", procedure.Submit, host),
-			),
-		},
-		{
-			Name:   "consent-meeting",
-			Start:  start,
-			Filing: consentFiling(ofResidents),
-			State:  procedure.Rejected,
-			Fake:   &fakePoll{tallies: []ballot.Tally{passed}},
-			Scenes: append(residentsVote(), wt.Says("2026-11-19 10:00", "meeting", procedure.Object, host)),
-		},
-		{
-			Name:   "consent-undecided",
-			Start:  start,
-			Filing: consentFiling(ofResidents),
-			State:  procedure.Rejected,
-			Scenes: []wt.Scene{
-				wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-				wt.Says("2026-09-08 10:00", "deliberation", procedure.Object, host),
-			},
-		},
-	}...)
+	}
+	return s
+}
+
+// liftScript is a vote on an official platform, whose roll is frozen late and whose rule has further conditions.
+func liftScript() wt.Script {
+	elsewhere := func(f *consent.Form) {
+		f.LegalKind = consent.UnitLift
+		f.Rule = "lift.jinan2019"
+		f.Platform = "省级业主电子表决系统"
+	}
+	s := ownersScript("consent-lift", wt.Date("2026-11-02"), elsewhere,
+		wt.Says("2026-11-02 12:00", "scheme", procedure.Submit, chair),
+		wt.Passes("2026-11-18 01:00"),
+		wt.Says("2026-11-23 09:00", "roll-objections", procedure.Submit, chair),
+		// One person alone has entered the result.
+		wt.Refused(ballot.CodeResult, wt.Says("2026-11-24 09:00", "certify", procedure.Submit, chair)),
+		wt.Says("2026-11-24 10:00", "certify", procedure.Submit, chair),
+		wt.Says("2026-11-24 11:00", "count", procedure.Submit, chair),
+		wt.Says("2026-11-24 12:00", "witness", procedure.Agree, watcher), // 异议期 until 12-01
+		wt.Passes("2026-12-02 01:00"),
+		wt.Says("2026-12-02 09:00", "settle", procedure.Submit, chair),
+		wt.Says("2026-12-03 09:00", "conditions", procedure.Agree, wt.Actors(wt.Street, wt.Streets...)...),
+		wt.Says("2026-12-04 09:00", "permit", procedure.Abandon, chair),
+	)
+
+	s.State = procedure.Withdrawn
+	s.Fake = &fakePoll{
+		tallies: []ballot.Tally{passed},
+		missing: map[procedure.Precondition][]string{procedure.OnResult: {ballot.CodeResult}},
+	}
+	return s
+}
+
+// The platform's result is entered anew at the moment of the answer, so the count finds it unconfirmed.
+func TestConsent_AnIncompleteResultOfAPlatformIsAskedForAgain(t *testing.T) {
+	t.Parallel()
+	const why = "认证结果须由第二人核对"
+	s := wt.WithScenes(liftScript(), wt.Says("2026-11-24 10:30", "certify", procedure.Submit, chair))
+	s.Fake.(*fakePoll).tallies = []ballot.Tally{{Why: why}, passed}
+
+	tasks := family.Perform(t, s).OpenedAt("certify", "0103")
+
+	require.Len(t, tasks, 2)
+	require.Equal(t, why, tasks[1].Subject)
 }
 
 // host is the residents' committee, which organises the votes of residents.
@@ -283,28 +277,41 @@ func ofResidents(f *consent.Form) {
 	f.Rule = "seed75.of_all"
 	f.Counting = rules.ByHousehold
 	f.Proposer = consent.ByResidents
+	f.Proxy = false
 	f.AffectsAll = true
 	f.Estate = "听雨社区"
 	f.Title = "楼道照明更新"
 	f.Question = "是否同意更新楼道照明？"
 }
 
-// residentsVote are the scenes of a vote of residents up to its final result.
-func residentsVote() []wt.Scene {
-	return []wt.Scene{
-		wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-		wt.Says("2026-09-08 10:00", "deliberation", procedure.Submit, host),
-		wt.Says("2026-09-08 11:00", "roll", procedure.Publish, host), // on display until 09-23
-		wt.Passes("2026-09-24 01:00"),
-		wt.Says("2026-09-24 09:00", "roll-objections", procedure.Submit, host),
-		// 7 days end with 10-01, a day off: notice until 10-08, vote until 11-09
-		wt.Says("2026-09-24 10:00", "scheme", procedure.Submit, host),
-		wt.Passes("2026-10-09 01:00"),
-		wt.Passes("2026-11-10 01:00"),
-		wt.Says("2026-11-10 09:00", "count", procedure.Submit, host),
-		wt.Says("2026-11-10 10:00", "witness", procedure.Agree, watcher), // 异议期 until 11-17
-		wt.Passes("2026-11-18 01:00"),
-		wt.Says("2026-11-18 09:00", "settle", procedure.Submit, host),
+// residentsScript is a vote of residents that their meeting confirms, and whose project they find wanting.
+func residentsScript() wt.Script {
+	return wt.Script{
+		Name:   "consent-residents",
+		Start:  "2026-11-02 09:00",
+		Filing: consentFiling(ofResidents),
+		State:  procedure.Completed,
+		Fake:   &fakePoll{tallies: []ballot.Tally{passed}},
+		Scenes: []wt.Scene{
+			wt.Says("2026-11-02 10:00", "advice", procedure.Agree, secretary),
+			wt.Says("2026-11-02 11:00", "deliberation", procedure.Submit, host),
+			wt.Says("2026-11-02 12:00", "roll", procedure.Publish, host),  // on display until 11-09
+			wt.Says("2026-11-02 13:00", "scheme", procedure.Submit, host), // vote from 11-11 until 12-10
+			wt.Passes("2026-11-10 01:00"),
+			wt.Says("2026-11-10 09:00", "roll-objections", procedure.Submit, host),
+			wt.Passes("2026-11-11 01:00"),
+			wt.Passes("2026-12-11 01:00"),
+			wt.Says("2026-12-11 09:00", "count", procedure.Submit, host),
+			wt.Says("2026-12-11 10:00", "witness", procedure.Agree, watcher), // 异议期 until 12-18
+			wt.Passes("2026-12-19 01:00"),
+			wt.Says("2026-12-21 09:00", "settle", procedure.Submit, host),
+			wt.Says("2026-12-22 10:00", "meeting", procedure.Agree, host),
+			wt.Says("2026-12-23 09:00", "permit", procedure.Submit, host),
+			wt.Says("2026-12-24 09:00", "works", procedure.Submit, host),
+			wt.Says("2026-12-28 09:00", "accounts", procedure.Submit, host),
+			wt.Says("2026-12-29 09:00", "appraisal", procedure.Dissatisfied, watcher),
+			wt.Says("2026-12-30 09:00", "rectify", procedure.Submit, host),
+		},
 	}
 }
 
@@ -342,18 +349,14 @@ func containsText(e procedure.Event, text string) bool {
 	return json.Unmarshal(e.Data, &p) == nil && len(p.Title) >= len(text) && p.Title[len(p.Title)-len(text):] == text
 }
 
-// The window opens when the notice has stood for its days, and closes with the thirtieth day after the one on which it
-// opened (民法典第二百零一条: the first day is not counted).
+// The window opens a working day after the displays have ended, and lasts thirty days.
 func TestConsent_TheWindowIsReckonedFromTheNotice(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("consent"))
-	require.Equal(t, wt.At("2026-10-09 00:00"), pollOf(c).window[0].In(wt.At(wt.Monday).Location()))
-	require.Equal(t, wt.At("2026-11-10 00:00"), pollOf(c).window[1].In(wt.At(wt.Monday).Location()))
-	require.Equal(t, []string{"prepare", "freeze", "announce", "open", "close", "count", "finish"}, pollOf(c).told)
 
-	late := family.Perform(t, family.Script("consent-failed"))
-	require.Contains(t, pollOf(late).told, "extend")
-	require.Equal(t, wt.At("2026-12-08 00:00"), pollOf(late).window[1].In(wt.At(wt.Monday).Location()))
+	requireWindow(t, c, "2026-11-19", "2026-12-18")
+	require.Equal(t, []string{"prepare", "announce", "freeze", "open", "close", "count", "count", "finish", "count"},
+		pollOf(c).told, "each notice of the result reads the count again")
 }
 
 // What an answer stands on is asked for before it is taken: a refusal leaves the task as it is, and what was refused
@@ -361,11 +364,12 @@ func TestConsent_TheWindowIsReckonedFromTheNotice(t *testing.T) {
 func TestConsent_WhatIsMissingRefusesTheAnswer(t *testing.T) {
 	t.Parallel()
 	c := family.Perform(t, family.Script("consent-corrected"))
-	for _, stage := range []string{"roll", "settle"} {
-		require.Len(t, c.OpenedAt(stage, "0103"), 1, stage)
-	}
+	require.Len(t, c.OpenedAt("roll", "0103"), 1)
 	require.Len(t, c.OpenedAt("roll-objections", "0103"), 2, "one for each display that came to its end")
 	require.Equal(t, 1, times(pollOf(c).told, "freeze"))
+
+	c = family.Perform(t, family.Script("consent-failed"))
+	require.Len(t, c.OpenedAt("settle", "0103"), 1)
 	require.Equal(t, 1, times(pollOf(c).told, "finish"))
 }
 
@@ -388,17 +392,15 @@ func TestConsent_EveryCorrectionIsShownAsLongAsTheFirstRoll(t *testing.T) {
 			until = append(until, wt.Payload[procedure.Posted](e).Until)
 		}
 	}
-	require.Equal(t, []string{"2026-09-23", "2026-09-29", "2026-10-15"}, until)
+	require.Equal(t, []string{"2026-11-18", "2026-11-24", "2026-12-10"}, until)
 }
 
 // An extension of n days ends after n days, on the clock that everybody looks at, with its reason (domain: the
 // notice names the days).
 func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 	t.Parallel()
-	c := family.Perform(t, family.Script("consent-corrected"))
-	zone := wt.At(wt.Monday).Location()
-	require.Equal(t, wt.At("2026-11-03 00:00"), pollOf(c).window[0].In(zone))
-	require.Equal(t, wt.At("2026-12-09 00:00"), pollOf(c).window[1].In(zone), "5 days after 12-03")
+	c := family.Perform(t, family.Script("consent-failed"))
+	requireWindow(t, c, "2026-11-19", "2026-12-23")
 
 	var redated []procedure.Clocked
 	for _, e := range c.Events {
@@ -408,8 +410,8 @@ func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 	}
 
 	require.Len(t, redated, 1)
-	require.Equal(t, "2026-12-03", redated[0].Was)
-	require.Equal(t, "2026-12-08", redated[0].Deadline.Day.String())
+	require.Equal(t, "2026-12-18", redated[0].Was)
+	require.Equal(t, "2026-12-23", redated[0].Deadline.Day.String())
 	require.Contains(t, redated[0].Basis.Text, "延长一次 5 日")
 }
 
@@ -427,7 +429,7 @@ func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 		require.Equal(t, "听雨社区业主委员会", p.Signed)
 		for _, says := range []string{
 			"预算 60 万元，从维修资金列支",
-			"2026年10月9日（周五） 00:00 至 2026年11月9日（周一） 24:00",
+			"2026年11月19日（周四） 00:00 至 2026年12月18日（周五） 24:00",
 			"表决通知信",
 			"3/4",
 		} {
@@ -439,9 +441,9 @@ func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 	t.Fatal("no notice")
 }
 
-// What residents have decided is on display for 15 days before anything of it begins, the meeting's decision too, and
-// the display is that of the law even where a place shows what owners decide for a shorter time.
-func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
+// What residents have decided is on display for 15 days, the meeting's decision too, while the project begins.
+// The display is that of the law even where a place shows what owners decide for a shorter time.
+func TestConsent_WhatResidentsDecideIsDisclosedBesideTheProject(t *testing.T) {
 	t.Parallel()
 	s := family.Script("consent-residents")
 	s.Filing.Figures[consent.ResultDisplay] = 1
@@ -467,11 +469,10 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	require.Contains(t, shown["：表决公告"].Text, "依据面积合计可能推算出各户的表决意见。")
 	require.Contains(t, shown["：表决公告"].Text, "由居民会议或居民代表会议决定")
 	require.NotContains(t, shown["：表决结果公告"].Text, "民法典", "that is the remedy of owners")
-	require.Equal(t, "2026-12-03", shown["：表决结果公告"].Until, "15 days from 11-18")
-	require.Equal(t, "2026-12-04", shown["：居民会议决定公告"].Until)
-	require.Equal(t, "2026-12-24", shown["：决算公告"].Until)
-	require.Equal(t, wt.At("2026-12-05 00:00"), began.In(wt.At(wt.Monday).Location()),
-		"the project began before 居务公开 was over")
+	require.Equal(t, "2027-01-05", shown["：表决结果公告"].Until, "15 days from 12-21")
+	require.Equal(t, "2027-01-06", shown["：居民会议决定公告"].Until)
+	require.Equal(t, "2027-01-12", shown["：决算公告"].Until)
+	require.WithinDuration(t, wt.At("2026-12-22 10:00"), began, 0)
 	require.Zero(t, c.Count(procedure.CaseCopied), "nobody is told twice what he does himself")
 }
 
@@ -483,35 +484,21 @@ func TestConsent_TheAgendaIsToldToTheCommitteeAndTheStreet(t *testing.T) {
 	for _, e := range c.Events {
 		if e.Type == procedure.CaseCopied {
 			told = append(told, wt.Payload[procedure.Copied](e).To.Title())
-			require.Equal(t, wt.At("2026-09-23 11:00"), e.At.In(wt.At(wt.Monday).Location()))
+			require.Equal(t, wt.At("2026-11-02 12:00"), e.At.In(wt.At(wt.Monday).Location()))
 		}
 	}
 	require.Equal(t, []string{"听雨社区", "梧桐里街道", "望潮街道"}, told)
 }
 
-// The residents' committee is heard for five days. Its silence is noted, and holds nothing up.
+// The residents' committee can give its opinion until the vote closes, and nothing waits for it.
 func TestConsent_TheCommitteesSilenceHoldsNothingUp(t *testing.T) {
 	t.Parallel()
-	s := family.Script("consent-unfit")
-	s.State = procedure.Withdrawn
+	c := family.Perform(t, family.Script("consent").WithoutStages("committee-opinion"))
 
-	s.Scenes = []wt.Scene{
-		wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
-		wt.Passes("2026-09-15 01:00"),
-		wt.Says("2026-09-15 10:00", "roll", procedure.Publish, chair),
-		wt.Does("2026-09-15 11:00", "", wt.Withdrawing(chair)),
-	}
-
-	c := family.Perform(t, s)
-	silent := false
-	for _, e := range c.Events {
-		if e.Type == procedure.StageLeft && wt.Payload[procedure.Left](e).Stage == "committee-advice" {
-			silent = wt.Payload[procedure.Left](e).Answer == procedure.Silent
-			require.Equal(t, wt.At("2026-09-15 00:00"), e.At.In(wt.At(wt.Monday).Location()))
-		}
-	}
-
-	require.True(t, silent)
+	task := c.OpenedAt("committee-opinion", "0103")[0].Task
+	isClosed := func(d procedure.Dropped) bool { return d.Task == task && d.Cause == procedure.DropUnneeded }
+	require.True(t, slices.ContainsFunc(wt.All[procedure.Dropped](c, procedure.TaskClosed), isClosed))
+	requireWindow(t, c, "2026-11-19", "2026-12-18")
 }
 
 // A vote that ends early leaves no poll open.
@@ -528,7 +515,7 @@ func TestConsent_AnEarlyEndVoidsThePoll(t *testing.T) {
 func TestConsent_WorksCanBeGivenUp(t *testing.T) {
 	t.Parallel()
 	s := family.Script("consent")
-	s.Scenes = append(s.Scenes[:len(s.Scenes)-2], wt.Says("2026-11-23 09:00", "works", procedure.Abandon, chair))
+	s.Scenes = append(s.Scenes[:len(s.Scenes)-2], wt.Says("2027-01-04 09:00", "works", procedure.Abandon, chair))
 	s.State = procedure.Withdrawn
 	c := family.Perform(t, s)
 	require.True(t, containsText(c.Events[len(c.Events)-2], "工程中止公告"))
@@ -537,11 +524,8 @@ func TestConsent_WorksCanBeGivenUp(t *testing.T) {
 // What was announced to the public is known by name: nothing moves it, and no preview may say that it would.
 func TestAnnounced_NamesEveryDisplay(t *testing.T) {
 	t.Parallel()
-	for _, s := range family.Scripts() {
-		if s.Name != "consent" && s.Name != "consent-residents" {
-			continue
-		}
-		c := family.Perform(t, s)
+	for _, name := range []string{"consent", "consent-residents", "consent-v2"} {
+		c := family.PerformOnce(t, family.Script(name))
 		seen := 0
 		for _, e := range c.Of(procedure.ClockStarted) {
 			p := wt.Payload[procedure.Clocked](e)

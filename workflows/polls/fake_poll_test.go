@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -21,6 +22,7 @@ type fakePoll struct {
 	few     int                                 // how often too few take part when the window ends
 	tallies []ballot.Tally                      // one count after the other; the last one stays
 	days    procedure.VotingDays                // that the organiser has chosen
+	paper   bool                                // some ballots are on paper
 	told    []string
 	window  [2]time.Time
 }
@@ -135,4 +137,13 @@ func (p *fakePoll) FinishRuledPoll(context.Context, string) (ballot.Finished, er
 	return ballot.Finished{}, p.tell("finish as ruled")
 }
 
-func (f *fakePoll) CorrectPoll(context.Context, ballot.Terms) error { return nil }
+func (*fakePoll) CorrectPoll(context.Context, ballot.Terms) error { return nil }
+
+func (p *fakePoll) DisputePoll(context.Context, ballot.Dispute) error { return p.tell("dispute") }
+
+func (p *fakePoll) HasPaperBallots(context.Context, string) (bool, error) { return p.paper, nil }
+
+// HasResultObjections knows of no objection but the witness's.
+func (p *fakePoll) HasResultObjections(context.Context, string) (bool, error) {
+	return slices.Contains(p.told, "dispute"), nil
+}

@@ -27,14 +27,14 @@ func TestScripts(t *testing.T) {
 }
 
 func mainScripts() []wt.Script {
-	return slices.Concat(consentScripts(), besideScripts(), decisionScripts(), conventionScripts(),
-		[]wt.Script{uncorrectedRollScript(), redraftedConventionScript()})
+	return slices.Concat(consentScripts(), besideScripts(), []wt.Script{voidScript(), standingScript()},
+		conventionScripts(), formerScripts())
 }
 
 func variants(main []wt.Script) []wt.Script {
 	set := wt.NewScriptSet(main)
 	return []wt.Script{
-		set.Get("consent").AskedAgain("consent-back", 0),
+		set.Get("consent").AskedAgain("consent-back", 1),
 		set.Get("convention").AskedAgain("convention-back", 0),
 		namedEntryScript(),
 		correctedCostScript(),
@@ -42,6 +42,5 @@ func variants(main []wt.Script) []wt.Script {
 		heldOpeningScript(),
 		freshCostScript(),
 		correctedMeetingScript(),
-		besideCostScript(),
 	}
 }

@@ -32,7 +32,7 @@ func (s State) replyText(a procedure.Answer) string {
 func (i intake) Dossier(
 	ctx context.Context, number string, unsent purchasing.Unsent,
 ) (d purchasing.Dossier, err error) {
-	r, err := purchasing.ReadRecord[Form](ctx, i, number, Fold)
+	r, err := purchasing.ReadRecord[storedForm](ctx, i, number, Fold)
 	if err != nil || r == nil {
 		return d, err
 	}

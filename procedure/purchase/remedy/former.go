@@ -3,6 +3,7 @@ package remedy
 import "gongzhi/procedure"
 
 // storedForm is a Form with the two switches that earlier releases have stored in it. Neither has an effect.
+// Whatever reads the form of a case decodes this type.
 type storedForm struct {
 	Form
 	Holds     bool `json:"holds"`

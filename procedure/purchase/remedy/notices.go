@@ -44,7 +44,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, _ procedure.Notic
 // writeNotice returns the body of the notice of a decision: the purchase, the parties and the law. It quotes neither
 // the supplier's letter nor the decider's opinion, which may hold trade secrets (财政部令第94号 art. 43).
 func writeNotice(notice procedure.Posted, raw []byte, before []procedure.Event) (procedure.Content, error) {
-	f, s, err := purchasing.ParseAndFold[Form](raw, before, Fold)
+	f, s, err := purchasing.ParseAndFold[storedForm](raw, before, Fold)
 	if err != nil || notice.What != NoticeDecision {
 		return procedure.Content{}, err
 	}

@@ -22,7 +22,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		return "", nil
 	}
 
-	form, err := purchasing.ReadForm[Form](ctx, i, number, i.definition().Kind)
+	form, err := purchasing.ReadForm[storedForm](ctx, i, number, i.definition().Kind)
 	if err != nil || form == nil {
 		return "", err
 	}
@@ -31,7 +31,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		return "", err
 	}
 
-	ch := checker{form: *form, today: form.Received}
+	ch := checker{form: form.Form, today: form.Received}
 	if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 		return "", err
 	}
@@ -59,7 +59,7 @@ func (i intake) RefusedAnswers(
 		return nil, nil
 	}
 
-	form, err := purchasing.ReadForm[Form](ctx, i, number, i.definition().Kind)
+	form, err := purchasing.ReadForm[storedForm](ctx, i, number, i.definition().Kind)
 	if err != nil || form == nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (i intake) RefusedAnswers(
 	}
 
 	isUnamended := r.State.IsStageOpen(purchase.Change.Name) && r.State.Amended.Before(form.Received)
-	about, err := i.findSubject(ctx, *form)
+	about, err := i.findSubject(ctx, form.Form)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (i intake) findSubject(ctx context.Context, f Form) (purchasing.LetterAbout
 	if f.Challenge == "" {
 		return f.About, nil
 	}
-	challenge, err := purchasing.ReadForm[Form](ctx, i, f.Challenge, purchase.Challenge)
+	challenge, err := purchasing.ReadForm[storedForm](ctx, i, f.Challenge, purchase.Challenge)
 	if challenge == nil {
 		return "", err
 	}

@@ -76,7 +76,7 @@ func (s *Script) formerFormats() {
 func (s *Script) storedSwitches() {
 	s.on("challenge with switches", KeptOn, corrects(buyer, "points", "送达时间的要求排斥外地的供应商。", procedure.Agree),
 		Says(buyerHead, "answer", "object"))
-	s.on(openVoteStory, KeptOn, corrects(Organiser, "cost", "预算 30 万元。", procedure.Agree))
+	s.on(openVoteStory, KeptOn, corrects(Organiser, "proposal", "业委会 2026 年第 6 次会议", procedure.Agree))
 
 	const story = "definition with a pending correction at once"
 	s.on(story, KeptOn, confirms, hasGoneBack)

@@ -7,7 +7,7 @@ import (
 // firstPurchases has purchases of version 1 at six stages.
 func (s *Script) firstPurchases() {
 	monday := Civil("2026-12-28")
-	s.on("purchase before the notice", monday, Fills(buyer, "start", "publish", fields{"open": "2027-01-11"}))
+	s.on("purchase before the notice", monday, invitesOffers(Civil("2027-01-11")))
 	s.on("purchase under complaint", monday, reaches(buyer, "open"))
 	s.on("purchase with sealed offers", monday, append(opensOffers(), awardsByPoints()...)...)
 
@@ -33,7 +33,7 @@ func awardsByPoints() []ScriptAct {
 	return []ScriptAct{
 		Fills(buyer, "report", "submit", fields{"weight": 20, "deduction": 10, "judges": judges, "offers": offers}),
 		Says(buyerHead, "decide", "agree"),
-		Says(buyer, "result", "publish"),
+		namesAwardee(),
 		publishes(ankang.name),
 	}
 }

@@ -83,11 +83,21 @@ func (s *Script) Invitation(story, item string, open, from calendar.Date) {
 		Says("jd01.ren", "review", "agree"),
 	)
 
-	s.on(story, open.AddDays(-14), Fills(buyer, "start", "publish", fields{
+	s.on(story, open.AddDays(-14), invitesOffers(open))
+}
+
+// invitesOffers publishes the notice of a purchase whose offers are opened on a day.
+func invitesOffers(open calendar.Date) ScriptAct {
+	return Fills(buyer, "start", "publish", fields{
 		"open":    open,
 		"place":   "街道三楼会议室",
 		"contact": fields{"name": "示例-岑联", "phone": "010-5550123", "address": "东关路 12 号"},
-	}))
+	})
+}
+
+// namesAwardee publishes the result of a purchase.
+func namesAwardee() ScriptAct {
+	return Fills(buyer, "result", "publish", fields{"awardee": fields{"address": "江宁路 20 号", "phone": "010-5550166"}})
 }
 
 // opensOffers opens the sealed offers of all suppliers.
@@ -116,8 +126,7 @@ func (s *Script) awardsContract(story string, open calendar.Date) {
 
 	s.on(story, open, opensOffers()...)
 	s.on(story, open, Fills(buyer, "report", "submit", fields{"judges": judges, "offers": offers, "sheets": sheets}),
-		Says(buyerHead, "decide", "agree"),
-		Fills(buyer, "result", "publish", fields{"awardee": fields{"address": "江宁路 20 号", "phone": "010-5550166"}}))
+		Says(buyerHead, "decide", "agree"), namesAwardee())
 	s.on(story, open.AddDays(14), Fills(buyer, "signed", "submit", fields{
 		"contract_no": "HT-" + open.String(),
 		"parts":       []fields{{"day": serviceEnds, "price": 900_000_00}},

@@ -38,9 +38,8 @@ func Election(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	elected := c.holdElection()
 	keepResultOnEarlyEnd(c.Case) // the result stands, so an early end publishes no notice that the election has ended
 
-	// In the first version of the procedure the handover waits for the review.
-	if c.isVersionWithLateHandover() {
-		c.Together(c.listHandoverWork(caserun.Never)...)
+	if c.facts.Has(election.HandoverAfterReview) {
+		c.handOverAfterReview()
 	}
 	return c.closeAsElected(elected)
 }

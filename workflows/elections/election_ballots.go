@@ -116,7 +116,7 @@ func (c electionCase) reviewResult() procedure.Answer {
 			fmt.Sprintf("当选人中有 %d 人不在选民名单上（姓名见计票结果），请认定是否具有被选举权", n))
 	}
 	if c.doubts.noMeeting {
-		doubts = append(doubts, "候选人见面会未登记，请核实是否召开")
+		doubts = append(doubts, noMeetingDoubt)
 	}
 
 	return c.Decide(election.Review,
@@ -127,11 +127,13 @@ func (c electionCase) reviewResult() procedure.Answer {
 // withdrawal makes the last result outdated meanwhile. If tooFew candidates remain, the task also offers further
 // nominations. last is the previous ballot's day, which only old histories use.
 func (c electionCase) arrangeNextBallot(last calendar.Date, tooFew bool) bool {
-	if last != c.facts.Day && c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
-		last = c.facts.Day
+	from := c.facts.Day
+	if last != from && !c.UsesNewPath(gate.NextBallotDueFromElectionDay) {
+		from = last
 	}
+
 	how := []caserun.Option{
-		caserun.DueOn(last.AddDays(int(c.Filing().Figures["second_ballot"]))),
+		caserun.DueOn(from.AddDays(int(c.Filing().Figures["second_ballot"]))),
 		caserun.Until(c.isResultOutdated),
 	}
 	if !tooFew {

@@ -59,56 +59,43 @@ func (c electionCase) watchDayMoves() func() bool {
 	return func() bool { return moves() != before }
 }
 
-// preparePoll publishes the polling arrangements and waits for election day. Meanwhile candidates may withdraw and, if
-// meet is set, meet the residents. It returns false if the preparations end too late for that day (see awaitPoll).
+// preparePoll publishes the polling arrangements and waits for election day. If meet is set, the final list has just
+// been published, and the candidates meet the residents meanwhile. It returns false if the preparations end too late
+// for that day (see awaitPoll).
 func (c electionCase) preparePoll(meet bool) (inTime bool) {
-	open, polling := c.facts.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
-	polls := func() bool { return polling }
-	c.arrangements.inFinalList = meet && !c.facts.Has(election.ArrangementsByTask)
-
-	work := []func(caserun.Case){
-		func(lane caserun.Case) {
-			c.onLane(lane).publishArrangements()
-			if open {
-				inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.facts.Day)
-				polling = true
-			}
-		},
+	if c.hasFormerPreparations() {
+		return c.prepareFormerPoll(meet)
 	}
 
-	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
-		work = append([]func(caserun.Case){
-			func(lane caserun.Case) { c.onLane(lane).askForMeeting(polls) },
-		}, work...)
+	c.arrangements.inFinalList = meet
+	polling := false
+	prepare := func(lane caserun.Case) {
+		c.onLane(lane).publishArrangements()
+		inTime = c.onLane(lane).awaitPoll(election.WaitPolling, &c.facts.Day)
+		polling = true
 	}
 
-	if may := c.offersWithdrawals(); may && open {
-		work = append(work, func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(polls) })
-	} else if may {
-		work = append(work, func(lane caserun.Case) { c.onLane(lane).handleEarlyWithdrawals() })
-	}
-	if len(work) == 1 {
-		work[0](c.Case)
+	if meet && c.hasCandidatesMeeting() {
+		c.Together(func(lane caserun.Case) { c.onLane(lane).askForMeeting(func() bool { return polling }) }, prepare)
 	} else {
-		c.Together(work...)
-	}
-
-	if !open {
-		return c.awaitPoll(election.WaitPolling, &c.facts.Day)
+		prepare(c.Case)
 	}
 	return inTime
 }
 
+// hasCandidatesMeeting reports whether the local rules have the candidates meet the residents.
+func (c electionCase) hasCandidatesMeeting() bool {
+	return election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting)
+}
+
 // askForMeeting keeps the task of the candidates' meeting open until polls is true. No law sets the meeting's day, so
-// the task has until election day, except with election.MeetingDueByPlan.
+// the task has until election day.
 func (c electionCase) askForMeeting(polls func() bool) {
-	var answer procedure.Answer
 	if c.facts.Has(election.MeetingDueByPlan) {
-		answer = c.decideByPlan(election.Meeting, caserun.Until(polls))
-	} else {
-		answer = c.Decide(election.Meeting, caserun.DueOn(c.facts.Day), caserun.Until(polls))
+		c.askForMeetingByPlan(polls)
+		return
 	}
-	c.doubts.noMeeting = answer == procedure.NoAnswer && c.facts.Has(election.NoLateMeeting)
+	c.Decide(election.Meeting, caserun.DueOn(c.facts.Day), caserun.Until(polls))
 }
 
 // publishArrangements has the polling places and the proxies entered and published, and keeps both open until their
@@ -126,24 +113,30 @@ func (c electionCase) publishArrangements() {
 
 		dayMoved, modes := c.watchDayMoves(), c.arrangements.modeChanges
 		outdated := func() bool { return dayMoved() || c.arrangements.modeChanges != modes }
-		if c.facts.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
-			c.Together(
-				func(lane caserun.Case) { c.onLane(lane).keepOpen(election.Place, outdated) },
-				func(lane caserun.Case) {
-					isListed := !c.facts.Has(election.ArrangementsByTask) && (placed || c.facts.Proxies == 0) &&
-						c.facts.Mode != rules.ResidentReps
-					if isListed || c.onLane(lane).publishProxies(outdated) {
-						c.onLane(lane).keepOpen(election.Proxies, outdated)
-					}
-				})
-		} else {
-			c.publishProxies(outdated)
-		}
+		c.keepArrangementsOpen(placed, outdated)
 
 		again = outdated()
 		c.arrangements.keepsPlaces = again && !dayMoved()
 	}
 	c.arrangements.published = true
+}
+
+// keepArrangementsOpen calls keepOpen for the polling places and for the proxies. It first has the proxies published,
+// unless there are none or the final list has done so (inFinalList).
+func (c electionCase) keepArrangementsOpen(inFinalList bool, outdated func() bool) {
+	if c.hasFormerArrangements() {
+		c.keepFormerArrangementsOpen(outdated)
+		return
+	}
+
+	c.Together(
+		func(lane caserun.Case) { c.onLane(lane).keepOpen(election.Place, outdated) },
+		func(lane caserun.Case) {
+			isListed := (inFinalList || c.facts.Proxies == 0) && c.facts.Mode != rules.ResidentReps
+			if isListed || c.onLane(lane).publishProxies(outdated) {
+				c.onLane(lane).keepOpen(election.Proxies, outdated)
+			}
+		})
 }
 
 // publishProxies has the proxies entered until outdated is true, and reports whether it has published a list.
@@ -157,39 +150,21 @@ func (c electionCase) publishProxies(outdated func() bool) bool {
 }
 
 // keepOpen waits until the last lawful day of Place or Proxies has ended or outdated is true. Meanwhile an amendment
-// can add to that stage, or in earlier versions an optional task.
+// can add to that stage.
 func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
-	last, closed := election.LastDayOf(stage, c.facts.Day, c.Filing().Figures), false
+	last := election.LastDayOf(stage, c.facts.Day, c.Filing().Figures)
 	if c.Today().After(last) || outdated() {
 		return
 	}
-
-	awaitLastDay := func(lane caserun.Case) {
-		c.onLane(lane).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
-		closed = true
-	}
-	if !c.facts.Has(election.AdditionsByTask) {
-		awaitLastDay(c.Case)
+	if c.facts.Has(election.AdditionsByTask) {
+		c.keepOpenByTask(stage, last, outdated)
 		return
 	}
+	c.awaitEndOfAdditions(stage, last, outdated)
+}
 
-	does := "补充或更改已公布的" + stage.Title + "（如无，无需办理）"
-	about := caserun.About("已公布。截至" + last.Long() + "可再次提交，无变化的无需办理")
-	// It is possible that no list of proxies has been published yet, so the texts must not refer to one.
-	if !c.facts.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name {
-		does = "登记并公布新收到的委托（如无，无需办理）"
-		about = caserun.About("截至" + last.Long() + "可登记委托，无委托的无需办理")
-	}
-
-	c.Together(
-		awaitLastDay,
-		func(lane caserun.Case) {
-			for !closed &&
-				lane.Decide(stage, caserun.Worded(does), about,
-					caserun.Until(func() bool { return closed })) == procedure.Submit {
-				c.onLane(lane).postNotices(stage.Name, procedure.Submit)
-			}
-		})
+func (c electionCase) awaitEndOfAdditions(stage procedure.Stage, last calendar.Date, outdated func() bool) {
+	c.awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
 }
 
 // watchArrangements has changed polling places and further proxies published.
@@ -205,7 +180,7 @@ func (c electionCase) watchArrangements() {
 // proxy is entered.
 func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer) {
 	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
-		return c.decideByPlan(election.Proxies, caserun.Until(moved))
+		return c.askForProxiesBeyondPoll(moved)
 	}
 
 	poll := c.facts.Day.Start()
@@ -224,25 +199,12 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 }
 
 // awaitNextBallot waits for the next ballot's day, and reports whether the preparations ended in time for it (see
-// awaitPoll). Meanwhile candidates may withdraw, if the rules allow that and the ballot is not a tie-break (tied).
+// awaitPoll). tied says whether that ballot is a tie-break, which matters only to earlier versions.
 func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
-	what := election.WaitPolling
-	if c.UsesNewPath(gate.WaitForNextBallot) {
-		what = election.WaitNextBallot
+	if !c.UsesNewPath(gate.WaitForNextBallot) || c.offersWithdrawals() {
+		return c.awaitFormerNextBallot(tied)
 	}
-	if !c.offersWithdrawals() || tied || !c.Today().Before(c.facts.Next) ||
-		!c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
-		return c.awaitPoll(what, &c.facts.Next)
-	}
-
-	polling := false
-	c.Together(
-		func(lane caserun.Case) {
-			inTime = c.onLane(lane).awaitPoll(what, &c.facts.Next)
-			polling = true
-		},
-		func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(func() bool { return polling }) })
-	return inTime
+	return c.awaitPoll(election.WaitNextBallot, &c.facts.Next)
 }
 
 // awaitPoll waits for the voting day *day, which an amendment may move, and for pending preparations; what is the
@@ -267,23 +229,9 @@ func (c electionCase) awaitPoll(what string, day *calendar.Date) (inTime bool) {
 }
 
 // votesAfterShortage reports whether the rules let the vote go ahead on a polling day that began with too few
-// candidates. It is true for elections of earlier releases, which lack that rule.
+// candidates.
 func (c electionCase) votesAfterShortage() bool {
-	choice, set := c.Filing().Figures[election.ShortageFigure]
-	return !set || choice == election.SameDay || !c.UsesNewPath(gate.ShortageOnPollingDay)
-}
-
-// offersWithdrawals reports whether a task stays open for candidates' withdrawals. Otherwise they are an amendment.
-func (c electionCase) offersWithdrawals() bool {
-	_, may := c.Filing().Figures[election.StandDownFigure]
-	return may && c.facts.Has(election.WithdrawalsByTask)
-}
-
-// handleWithdrawals keeps a task open for candidates' withdrawals until late is true.
-func (c electionCase) handleWithdrawals(late func() bool) {
-	for !late() && c.Decide(election.StandDown, caserun.Until(late)) == procedure.Submit {
-		c.followWithdrawal()
-	}
+	return c.Filing().Figures[election.ShortageFigure] == election.SameDay || c.lacksShortageRule()
 }
 
 // followWithdrawal publishes a withdrawal before the polling day, and has further people nominated if too few
@@ -291,20 +239,4 @@ func (c electionCase) handleWithdrawals(late func() bool) {
 func (c electionCase) followWithdrawal() {
 	c.announceWithdrawal(election.StandDown)
 	c.refillCandidates()
-}
-
-// handleEarlyWithdrawals runs handleWithdrawals until some days before the poll. It is the code
-// path of older histories.
-func (c electionCase) handleEarlyWithdrawals() {
-	last, late := c.facts.Day.AddDays(-int(c.Filing().Figures[election.StandDownFigure])), false
-	if c.Today().After(last) {
-		return
-	}
-	c.Together(
-		func(lane caserun.Case) {
-			c.onLane(lane).awaitMoment(election.StandDown.Name, "候选人书面退出的最后一天", last.End(),
-				election.StandDown.Basis)
-			late = true
-		},
-		func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(func() bool { return late }) })
 }

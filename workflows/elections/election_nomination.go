@@ -8,7 +8,6 @@ import (
 	"gongzhi/procedure/election"
 	"gongzhi/rules"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/gate"
 )
 
 // selectCandidates runs the nominations, in parallel with objections to the roll, and publishes the final list.
@@ -84,7 +83,7 @@ func (c electionCase) nominate() {
 
 	c.postNotices(election.Vetting.Name, procedure.Agree)
 	if c.facts.Has(election.NomineesByTask) {
-		c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
+		c.publishNomineesByTask()
 	}
 	c.preselect()
 }
@@ -97,33 +96,22 @@ func (c electionCase) aboutNominees() caserun.Option {
 	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实是否具有被选举权", c.facts.Unlisted))
 }
 
-// awaitNominations waits until the announced last day for nominations has ended. Meanwhile further nominations can
-// be entered. It does nothing unless c.facts.Timed is set.
+// awaitNominations waits until the announced last day for nominations has ended. Meanwhile an amendment can add
+// further nominations.
 func (c electionCase) awaitNominations() {
-	last, closed := c.facts.Due(election.Nomination.Name), false
-	if !c.facts.Timed || c.Today().After(last) || !c.UsesNewPath(gate.NominationWindow) {
+	last := c.facts.Due(election.Nomination.Name)
+	if c.Today().After(last) || c.lacksNominationWindow() {
 		return
 	}
-
-	awaitLastDay := func(lane caserun.Case) {
-		c.onLane(lane).awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
-		closed = true
-	}
-	if !c.facts.Has(election.AdditionsByTask) {
-		awaitLastDay(c.Case)
+	if c.facts.Has(election.AdditionsByTask) {
+		c.takeNominationsByTask(last)
 		return
 	}
+	c.awaitEndOfNominations(last)
+}
 
-	c.Together(
-		awaitLastDay,
-		func(c caserun.Case) {
-			does := caserun.Worded("登记新收到的提名（如无，无需办理）")
-			about := caserun.About("已登记。" + last.Long() + "截止前收到新提名的，请再次提交；如无，无需办理")
-			for more := true; more && !closed; {
-				more = c.Decide(election.Nomination, does, about,
-					caserun.Until(func() bool { return closed })) == procedure.Submit
-			}
-		})
+func (c electionCase) awaitEndOfNominations(last calendar.Date) {
+	c.awaitMoment(election.WaitNominations, "提名截止", last.End(), election.Nomination.Basis)
 }
 
 // preselect has a pre-selection (预选) held and published if there are too many nominees.
@@ -155,7 +143,9 @@ func (c electionCase) publishFinalList() {
 
 	c.postNotices(election.Final.Name, procedure.Submit)
 	c.candidates.published = true
-	c.reportCutOfRoll()
+	if c.facts.Has(election.RollChangesWithFinalList) {
+		c.reportCutOfRoll()
+	}
 }
 
 // renominate has further people nominated (补充提名) and vetted until there are enough, and publishes the result. It

@@ -2,7 +2,6 @@ package elections
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"gongzhi/calendar"
@@ -28,10 +27,12 @@ func (c electionCase) registerVoters() {
 		Outside:      true,
 		Until:        new(c.facts.Days["registration_to"].End()),
 		Basis:        election.Roll.Basis,
+		Segment:      election.Roll.Segment,
 	}
-	if c.UsesNewPath(gate.RegistrationSegment) {
-		wait.Segment = election.Roll.Segment
+	if !c.UsesNewPath(gate.RegistrationSegment) {
+		wait.Segment = ""
 	}
+
 	c.Await(wait, caserun.Never)
 	c.publishRoll(c.datedFrom(c.facts.Days["registration_from"])) // the notice on paper may have named another end
 }
@@ -86,25 +87,34 @@ func (c electionCase) renewRoll() {
 	c.roll.renewing = false
 }
 
-// republishRoll reopens the voters' roll, has it published again, and hears the objections to it.
+// republishRoll reopens the voters' roll, has it published again, and hears the objections to it, since voters who are
+// missing now may object too.
 func (c electionCase) republishRoll() {
-	kept := c.UsesNewPath(gate.VotersRoll)
-	if kept {
-		c.Write("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.Filing().Case)
-	}
-	reopened := c.Now()
-	if !c.publishRoll(caserun.Until(func() bool { return !c.roll.outdated })) && !c.IsOver() {
-		c.resumeRoll(reopened)
-		return
-	}
-	if c.UsesNewPath(gate.ObjectionsToRenewedRoll) { // voters who are missing now may object too
-		c.hearRollObjections()
+	if !c.UsesNewPath(gate.VotersRoll) {
+		c.republishUnstoredRoll()
 		return
 	}
 
-	if kept {
-		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
+	c.Write("重新核实选民名单", electorateActivities.ReopenElectorate, nil, c.Filing().Case)
+	if c.publishOrResumeRoll() {
+		return
 	}
+	if !c.UsesNewPath(gate.ObjectionsToRenewedRoll) {
+		c.settleRoll()
+		return
+	}
+	c.hearRollObjections()
+}
+
+// publishOrResumeRoll has the reopened roll published. If the election day is moved back first, it calls resumeRoll
+// instead, and reports that.
+func (c electionCase) publishOrResumeRoll() (isResumed bool) {
+	reopened := c.Now()
+	if c.publishRoll(caserun.Until(func() bool { return !c.roll.outdated })) || c.IsOver() {
+		return false
+	}
+	c.resumeRoll(reopened)
+	return true
 }
 
 // resumeRoll returns to the published roll, which was reopened for an election day that has been moved back. It
@@ -117,7 +127,7 @@ func (c electionCase) resumeRoll(reopened time.Time) {
 	if c.isRollCorrectedSince(reopened, c.facts.OnRoll) {
 		c.postNotices(election.Objections.Name, procedure.Publish)
 	}
-	c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
+	c.settleRoll()
 }
 
 // hearRollObjections waits out the period for objections to the roll, has them answered, publishes the outcome and
@@ -133,18 +143,23 @@ func (c electionCase) hearRollObjections() {
 		return
 	}
 
-	if c.awaitUnchallengedRoll(outdated) {
-		if !outdated() {
-			c.roll.unheard = false
-			c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
-		}
+	if c.facts.Has(election.ObjectionsByTask) || !c.awaitUnchallengedRoll(outdated) {
+		c.answerObjections(outdated)
+	} else if !outdated() {
+		c.roll.unheard = false
+		c.settleRoll()
+	}
+}
+
+// answerObjections runs the stage that answers the objections to the roll, publishes its outcome and makes the roll
+// final. It does no more if the task closes because outdated is true.
+func (c electionCase) answerObjections(outdated func() bool) {
+	if !c.UsesNewPath(gate.VotersRoll) {
+		c.answerObjectionsToUnstoredRoll(outdated)
 		return
 	}
 
-	kept, how := c.UsesNewPath(gate.VotersRoll), []caserun.Option{caserun.Until(outdated)}
-	if kept {
-		how = append(how, caserun.Provided(c.checkRollReady))
-	}
+	how := []caserun.Option{caserun.Until(outdated), caserun.Provided(c.checkRollReady)}
 	if c.facts.OnRoll > 0 && !c.facts.Has(election.RollCorrectionNeedsOpinion) {
 		how = append(how, caserun.Edited(withoutOpinions)) // the roll's page has recorded each change with its reason
 	}
@@ -154,13 +169,16 @@ func (c electionCase) hearRollObjections() {
 	}
 
 	c.roll.unheard = false
-	if kept && c.UsesNewPath(gate.RollCorrections) && c.isRollCorrected() {
+	if c.UsesNewPath(gate.RollCorrections) && c.isRollCorrected() {
 		answer = procedure.Publish
 	}
 	c.postNotices(election.Objections.Name, answer)
-	if kept {
-		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
-	}
+	c.settleRoll()
+}
+
+// settleRoll makes the roll final.
+func (c electionCase) settleRoll() {
+	c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 }
 
 // withoutOpinions returns the stage with answers that need no opinion.
@@ -195,7 +213,7 @@ func (c electionCase) checkRollReady(lane caserun.Case, _ string, _ procedure.An
 // awaitUnchallengedRoll reports whether the election needs no task for objections to its roll. If none is recorded when
 // their period ends, it waits for the last day for answering them and looks again, because one may be typed late.
 func (c electionCase) awaitUnchallengedRoll(outdated func() bool) bool {
-	if c.facts.Has(election.ObjectionsByTask) || !c.isRollUnchallenged() {
+	if !c.isRollUnchallenged() {
 		return false
 	}
 	c.awaitMomentOr(election.WaitRollAnswers, "处理对选民名单的申诉", c.facts.Due(election.Objections.Name).End(),
@@ -211,14 +229,4 @@ func (c electionCase) isRollUnchallenged() (unchallenged bool) {
 	c.Read("核对有无申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
 		c.Filing().Case, at, c.roll.published, c.facts.Voters)
 	return unchallenged
-}
-
-// reportCutOfRoll sends the street a copy if the final list has lowered the number of voters, which lowers the quorum.
-func (c electionCase) reportCutOfRoll() {
-	if c.facts.CutFrom == 0 || !c.UsesNewPath(gate.CutOfRollIsReported) {
-		return
-	}
-	why := fmt.Sprintf("选举委员会公布正式候选人时，将选民人数由 %d 人减为 %d 人，未写明除名人员。选举是否有效按 %[2]d 人计算，请在投票前核实",
-		c.facts.CutFrom, c.facts.Voters)
-	c.CopyTo(why, election.Review.Seat, "")
 }

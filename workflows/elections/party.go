@@ -184,10 +184,7 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 		if c.Decide(
 			party.Base, c.datedFromCount(), caserun.Edited(c.facts.RulingStage), caserun.About(c.facts.RulingSubject()),
 		) == procedure.Agree {
-			// In cases of earlier releases, Confirm includes the tied candidates, so a tie shows as more people than
-			// seats.
-			tied := (c.facts.Tied || c.facts.Elected+c.facts.Confirm > c.facts.Seats) &&
-				c.UsesNewPath(gate.PartyRunoff)
+			tied := (c.facts.Tied || c.hasFormerTie()) && c.UsesNewPath(gate.PartyRunoff)
 			for again := tied; again; again = c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Runoff, c.datedFromCount())
 			}

@@ -24,7 +24,7 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 		m.Held = today
 		m.Due = 40
 		m.Present = 40
-		f := Form{Term: 5, Seats: 3, People: six[:4], Meeting: m}
+		f := Form{Version: versions.Latest(), Term: 5, Seats: 3, People: six[:4], Meeting: m}
 		doubted := func() bool {
 			found := Check(f, Assembly.Name, pack.Values(), today, State{})
 			require.False(t, slices.ContainsFunc(found, func(f procedure.Finding) bool {

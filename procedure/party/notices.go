@@ -100,12 +100,26 @@ func (f Form) describeMeetings() (body blocks.Body) {
 			m.Held.Long(), m.Due, m.Present, m.Issued, m.Returned)
 		body = blocks.Join(body, blocks.Text(attendance))
 		for _, round := range m.Rounds {
-			slices.SortStableFunc(round.Votes, func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
-			votes := slicex.Map(round.Votes, func(v rules.Votes) string {
+			votes := slicex.Map(sortEachVote(round.Votes), func(v rules.Votes) string {
 				return fmt.Sprintf("%s %d 票", v.Name, v.For)
 			})
 			body = blocks.Join(body, blocks.NamesRow(round.Title, votes))
 		}
 	}
 	return body
+}
+
+// sortEachVote puts those with more votes first, in place. The rows of tie-breaks may hold several votes, of which the
+// next begins where a name recurs; these keep their order.
+func sortEachVote(rows []rules.Votes) []rules.Votes {
+	for rest := rows; len(rest) > 0; {
+		n := 1
+		isNext := func(v rules.Votes) bool { return v.Name == rest[n].Name }
+		for n < len(rest) && !slices.ContainsFunc(rest[:n], isNext) {
+			n++
+		}
+		slices.SortStableFunc(rest[:n], func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
+		rest = rest[n:]
+	}
+	return rows
 }

@@ -1,6 +1,7 @@
 package party
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -157,9 +158,10 @@ func TestMeeting(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := Form{
-				Term:   5,
-				Seats:  test.seats,
-				People: six[:len(test.votes)],
+				Version: versions.Latest(),
+				Term:    5,
+				Seats:   test.seats,
+				People:  six[:len(test.votes)],
 				Meeting: Meeting{
 					Held:     today,
 					Due:      test.due,
@@ -195,10 +197,7 @@ func TestMeeting_AFailedOneNeedsNoVotes(t *testing.T) {
 	check := func(figures string) procedure.Check {
 		form := `{"seats": 3, "people": ["甲", "乙"], "held": "2026-11-10", "votes": [{"name": "甲"}, {"name": "乙"}], ` +
 			figures + `}`
-		who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}
-		found, err := Intake(recorded{}).Check(t.Context(), []byte(form), who, today.Start())
-		require.NoError(t, err)
-		return found
+		return checkAt(t, recorded{}, Assembly.Name, form)
 	}
 	refused := func(figures string) (fields []string) {
 		for _, f := range check(figures).Findings {
@@ -236,8 +235,9 @@ func TestCheck(t *testing.T) {
 			form:  Form{Term: 5, Day: today.AddDays(60), Seats: 17},
 			code:  "party.seats",
 		},
-		"nobody vets":             {stage: Reply.Name, form: Form{}, code: "form.required"},
-		"a fifth more than seats": {stage: Recommend.Name, form: Form{Seats: 5, People: six}, code: ""},
+		"vetting on paper":         {stage: Reply.Name, form: Form{}, code: ""},
+		"nobody vets in version 1": {stage: Reply.Name, form: Form{Version: 1}, code: "form.required"},
+		"a fifth more than seats":  {stage: Recommend.Name, form: Form{Seats: 5, People: six}, code: ""},
 		"as many as seats": {
 			stage: Recommend.Name,
 			form:  Form{Seats: 6, People: six},
@@ -269,6 +269,7 @@ func TestCheck(t *testing.T) {
 		},
 	} {
 		var blocked []string
+		test.form.Version = cmp.Or(test.form.Version, versions.Latest())
 		for _, f := range Check(test.form, test.stage, pack.Values(), today, State{}) {
 			if f.Level == procedure.Block {
 				blocked = append(blocked, f.Code)
@@ -285,20 +286,11 @@ func TestCheck(t *testing.T) {
 // TestTheSheetNamesWhoStands: nobody types the candidates' names again.
 func TestTheSheetNamesWhoStands(t *testing.T) {
 	t.Parallel()
-	check, err := Intake(recorded{}).Check(t.Context(), []byte(`{"seats": 3, "people": ["甲", "乙"]}`), procedure.Filer{
-		Case:  "XW-DZ-2026-001",
-		Stage: Assembly.Name,
-	}, today.Start())
-	require.NoError(t, err)
+	check := checkAt(t, recorded{}, Assembly.Name, `{"seats": 3, "people": ["甲", "乙"]}`)
 	require.Equal(t, map[string]any{"held": today, "votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
 
-	check, err = Intake(recorded{}).Check(
-		t.Context(),
-		[]byte(`{"day": "2026-01-05", "people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`),
-		procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name},
-		today.Start(),
-	)
-	require.NoError(t, err)
+	check = checkAt(t, recorded{}, Assembly.Name,
+		`{"day": "2026-01-05", "people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`)
 	require.Equal(t, map[string]any{
 		"held": calendar.Date{Year: 2026, Month: 1, Day: 5},
 	}, check.Proposed, "the planned day has passed")
@@ -354,11 +346,9 @@ func TestMeeting_ABlankFigureVoidsNothing(t *testing.T) {
 			t.Parallel()
 			form := `{"seats": 3, "people": ["甲"], "held": "2026-11-10", "votes": [{"name": "甲", "for": 40}],
 				"due": 51, ` + test.figures + `}`
-			who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}
 
-			found, err := Intake(recorded{}).Check(t.Context(), []byte(form), who, today.Start())
+			found := checkAt(t, recorded{}, Assembly.Name, form)
 
-			require.NoError(t, err)
 			var missing []string
 			isVoid := false
 			for _, finding := range found.Findings {

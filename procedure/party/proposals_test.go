@@ -11,10 +11,11 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
+// checkAt checks a form of today's version at a stage.
 func checkAt(t *testing.T, r electing.Reads, stage, form string) procedure.Check {
 	t.Helper()
 	who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: stage}
-	check, err := Intake(r).Check(t.Context(), []byte(form), who, today.Start())
+	check, err := Intake(r).Check(t.Context(), Procedure().WithDefaults([]byte(form), nil), who, today.Start())
 	require.NoError(t, err)
 	return check
 }
@@ -66,7 +67,7 @@ func (withEarlierTerm) Concerning(context.Context, string, ...procedure.Kind) ([
 
 func TestProposals_ARequestStartsFromTheLastTerm(t *testing.T) {
 	t.Parallel()
-	const form = `{"version": 2, "community": "0101", "term": 5, "day": "2026-12-10", "seats": 3}`
+	const form = `{"community": "0101", "term": 5, "day": "2026-12-10", "seats": 3}`
 
 	require.Equal(t, map[string]any{"organisation": "中共槐荫社区委员会"},
 		checkAt(t, recorded{}, Request.Name, form).Proposed)

@@ -48,6 +48,7 @@ func ruled(a procedure.Answer) procedure.Event {
 // met is a meeting for five seats to which 37 of 46 came: 24 votes elect, 19 to 23 only by the street's ruling.
 func met(n ...int64) Form {
 	return Form{
+		Version: versions.Latest(),
 		Term:    5,
 		Seats:   5,
 		People:  six,
@@ -85,12 +86,19 @@ func result(t *testing.T, f Form, events ...procedure.Event) string {
 	return text.Body.String()
 }
 
+// committee returns the first line of the result's notice, which names the members and their leaders.
+func committee(t *testing.T, f Form, events ...procedure.Event) string {
+	t.Helper()
+	line, _, _ := strings.Cut(result(t, f, events...), "\n")
+	return line
+}
+
 func TestTheRulingDecidesWhoSits(t *testing.T) {
 	t.Parallel()
 	f := met(35, 34, 33, 30, 22, 10)
 	f.Secretary = "戊 "
 	require.Empty(t, blocked(t, f, Session.Name, ruled(procedure.Agree)))
-	require.Equal(t, "委员：甲、乙、丙、丁、戊；书记：戊", result(t, f, ruled(procedure.Agree)))
+	require.Equal(t, "委员：甲、乙、丙、丁、戊；书记：戊", committee(t, f, ruled(procedure.Agree)))
 	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
 
 	f.Secretary, f.Deputies = "甲", []string{"戊"}
@@ -99,7 +107,7 @@ func TestTheRulingDecidesWhoSits(t *testing.T) {
 	require.Equal(t, []string{"party.name"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
 	f.Deputies = []string{"乙"}
 	require.Empty(t, blocked(t, f, Session.Name, ruled(procedure.Object)))
-	require.Equal(t, "委员：甲、乙、丙、丁；书记：甲；副书记：乙", result(t, f, ruled(procedure.Object)))
+	require.Equal(t, "委员：甲、乙、丙、丁；书记：甲；副书记：乙", committee(t, f, ruled(procedure.Object)))
 }
 
 func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
@@ -122,7 +130,8 @@ func TestATieUnderTheRulingNeedsARunoff(t *testing.T) {
 	f.Again = append(f.Again, vote("戊", 15), vote("己 ", 22))
 	require.Empty(t, blocked(t, f, Runoff.Name, agreed))
 	require.Empty(t, blocked(t, f, Assembly.Name), "it can be held on the spot")
-	require.Equal(t, "委员：甲、乙、丙、丁、己；书记：己", result(t, f, agreed))
+	require.Equal(t, "委员：甲、乙、丙、丁、己；书记：己", committee(t, f, agreed))
+	require.Contains(t, result(t, f, agreed), "戊 18 票、己 18 票、己 22 票、戊 15 票", "the two votes are not mixed")
 	require.Equal(t, []string{"party.leader"}, blocked(t, f, Session.Name, ruled(procedure.Object)))
 }
 
@@ -242,11 +251,14 @@ func TestRulingSaysWhomItConcernsAndWhatFollows(t *testing.T) {
 		base, _ := Procedure().Stage(Base.Name)
 		stage, subject := f.RulingStage(base), f.RulingSubject()
 		require.Equal(t, "应到 46 人，实到 37 人：得票不少于 19 票、不足 24 票的人是否当选", subject)
-		return []string{stage.Options[0].Then[0], stage.Options[1].Then[0]}
+		return []string{strings.Join(stage.Options[0].Then, ""), strings.Join(stage.Options[1].Then, "")}
 	}
+
+	// An answer that names no stage leaves that to the flowchart.
 	require.Equal(t, []string{"runoff", "session"}, next(Facts{Due: 46, Present: 37, Elected: 4, Tied: true}))
-	require.Equal(t, []string{"session", "meeting"}, next(Facts{Due: 46, Present: 37, Confirm: 5}))
-	require.Equal(t, []string{"session", "session"}, next(Facts{Due: 46, Present: 37, Elected: 4, Confirm: 1}))
+	require.Equal(t, []string{"", "meeting"}, next(Facts{Due: 46, Present: 37, Confirm: 5}))
+	require.Equal(t, []string{"", "session"}, next(Facts{Due: 46, Present: 37, Elected: 4, Confirm: 1}))
+	require.Equal(t, []string{"", "refill"}, next(Facts{Due: 46, Present: 37, Elected: 4, Confirm: 1, Unfilled: true}))
 }
 
 // The console shows the values of a form without resolving references in its schema.

@@ -280,7 +280,7 @@ func (f Facts) RepeatNotice() procedure.Posted {
 
 	notice.Text, notice.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举",
 		f.Name, f.Day.Long()), nil
-	if len(seats) > 0 {
+	if f.Partial || f.Members > 0 { // until a method is settled, the form has only its default of one chair
 		notice.Text += strings.Join(seats, "、")
 	}
 

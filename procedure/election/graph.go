@@ -27,13 +27,9 @@ func declaredIn(p procedure.Procedure, stage procedure.Stage) procedure.Stage {
 
 // newFlowchart draws the version of the election that p declares.
 func newFlowchart(p procedure.Procedure) *procedure.Graph {
-	handover := []graph.Node{graph.Step(declaredIn(p, Handover)), graph.Step(Leaders)}
-	rest := SharedSteps(p, nil, handover...)
+	rest := SharedSteps(p, nil, graph.Step(Handover), graph.Step(Leaders))
 	if p.Differences.Has(HandoverAfterReview) {
-		rest = graph.Sequence(SharedSteps(p, nil), graph.Together(handover...))
-	}
-	if p.Differences.Has(NoWaitForChair) { // the picture of version 1 also counts the open cases of later versions
-		rest = graph.Sequence(rest, graph.Step(Appointment).WhenNeeded())
+		rest = stepsWithLateHandover(p)
 	}
 
 	g := graph.New(
@@ -44,10 +40,7 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 		rest,
 		graph.End(),
 	)
-
-	graph.Remove(g, func(s procedure.GraphStep) bool {
-		return s.ID == Nominees.Name && !p.Differences.Has(NomineesByTask)
-	})
+	graph.Remove(g, IsFormerStep(p))
 	return g
 }
 
@@ -65,20 +58,20 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		registration, roll = registration.When("另行编制名单时", hasRoll), roll.When("另行编制名单时", hasRoll)
 	}
 
-	objections := graph.Step(Objections).Maybe()
-	if !p.Differences.Has(ObjectionsByTask) {
-		objections = objections.When("有申诉或更正时", nil)
+	objections := graph.Step(Objections).Maybe().When("有申诉或更正时", nil)
+	if p.Differences.Has(ObjectionsByTask) {
+		objections = objectionsByTask()
 	}
+
 	place := graph.Step(Place).When("有变更或改期时", nil)
 	proxies := graph.Step(Proxies).When("有新增委托时", withProxies)
 	if p.Differences.Has(ArrangementsByTask) {
-		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("由居民代表选举的除外", withProxies)
+		place, proxies = arrangementsByTask()
 	}
 
 	writeIns := graph.Step(WriteInVetting).When("另选人当选时", nil).If("名额未选满", Arrange.Name)
 	if len(besideReview) > 0 && waitsForChair(p.Differences) { // a by-election has no handover
-		appointment := graph.Step(Appointment).Exception().Then(Handover.Name).Also("", Leaders.Name)
-		writeIns = graph.Sequence(writeIns.Also("主任变更", Appointment.Name), appointment)
+		writeIns = followedByAppointment(writeIns)
 	}
 
 	partyElection := graph.WaitID(procedure.WaitChild)

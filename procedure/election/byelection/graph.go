@@ -20,7 +20,7 @@ func newFlowchart(shared procedure.Procedure) *procedure.Graph {
 	g := graph.New(graph.Step(Scheme), election.SharedSteps(shared, hasOwnRoll), graph.End())
 	graph.Remove(g, func(s procedure.GraphStep) bool {
 		isPartyWait := s.ID == graph.WaitID(procedure.WaitChild) // a by-election follows no Party election
-		return isPartyWait || (s.ID == election.Nominees.Name && !shared.Differences.Has(election.NomineesByTask))
+		return isPartyWait || election.IsFormerStep(shared)(s)
 	})
 	return g
 }

@@ -37,7 +37,7 @@ func TestRoll_ListedRepresentativesAreTheVoters(t *testing.T) {
 
 func TestCorrectRoll_PutsRightAnElectionThatCountsAllResidents(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).submit(Roll, func(f *Form) { f.Voters = 600 })
+	c := newCase(t).submit(Roll, func(f *Form) { f.Voters = 600 })
 	c.form = c.edited(byRepresentatives(600, "主甲 主乙"))
 	assert.EqualValues(t, 2, c.check(CorrectRoll, nil).Derived["voters"])
 
@@ -50,7 +50,7 @@ func relisting(names string) edit { return func(f *Form) { f.Representatives = l
 func TestCorrectRoll_FewerRepresentativesNeedAReasonAndAreDoubted(t *testing.T) {
 	t.Parallel()
 	const doubt = "doubt election.voters representatives 由已公布的 3 人减为 1 位"
-	c := fileCase(t, versions.Latest(), nil).importRoll("").submit(Roll, byRepresentatives(8, "主甲 主乙 副甲"))
+	c := newCase(t).importRoll("").submit(Roll, byRepresentatives(8, "主甲 主乙 副甲"))
 	c.expect(CorrectRoll, relisting("主甲"), "block form.required roll_note 人数变动原因", doubt)
 	c.expect(CorrectRoll, relisting("主甲 主乙 副乙"))
 
@@ -76,7 +76,7 @@ func TestCorrection_OfFewerRepresentativesIsConfirmedByTheStreet(t *testing.T) {
 
 func TestCorrectRoll_FromTheRollsPageDoesNotRecount(t *testing.T) {
 	t.Parallel()
-	for _, version := range []procedure.StepsVersion{1, 2} {
+	for _, version := range []procedure.StepsVersion{1, versions.Latest()} {
 		for _, names := range []string{"主甲 主乙", but("委戊")} {
 			c := fileCase(t, version, nil).importRoll("").enrol()
 			c.record(Objections, procedure.Publish, c.edited(byRepresentatives(8, names)))
@@ -93,13 +93,13 @@ func TestCorrectRoll_FromTheRollsPageDoesNotRecount(t *testing.T) {
 
 func TestCorrectRoll_FromTheRollsPageKeepsTheListedBase(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).importRoll("").submit(Roll, byRepresentatives(8, "主甲 主乙")).strike("委戊")
+	c := newCase(t).importRoll("").submit(Roll, byRepresentatives(8, "主甲 主乙")).strike("委戊")
 	assert.EqualValues(t, 2, c.submit(CorrectRoll, relisting("")).stored().Voters)
 }
 
 func TestCorrectRoll_OnPaperKeepsTheAddedRepresentatives(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).submit(Roll, byRepresentatives(2, "代甲 代乙"))
+	c := newCase(t).submit(Roll, byRepresentatives(2, "代甲 代乙"))
 	c.submit(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新") })
 	assert.Empty(t, c.stored().base().DescribeExcess(0))
 	c.submit(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 王新") })

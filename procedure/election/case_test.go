@@ -79,8 +79,13 @@ func fileCase(t *testing.T, version procedure.StepsVersion, local map[string]int
 	return c.on("2026-10-28")
 }
 
-// newCase returns an election of version 1 with the default figures.
-func newCase(t *testing.T) *testCase { return fileCase(t, 1, nil) }
+// newCase returns an election with today's steps and the default figures.
+func newCase(t *testing.T) *testCase { return caseUnder(t, nil) }
+
+// caseUnder is newCase with some local figures.
+func caseUnder(t *testing.T, local map[string]int64) *testCase {
+	return fileCase(t, versions.Latest(), local)
+}
 
 func (c *testCase) Events(_ context.Context, number string, _ int64, _ int) ([]procedure.Event, error) {
 	for _, o := range c.others {
@@ -465,8 +470,16 @@ func (c *testCase) vet(nominees edit) *testCase {
 	return c.on("2026-11-13")
 }
 
+func withAProxy(f *Form) { f.Proxies = []Proxy{{Voter: "赵一", Agent: "李明"}} }
+
 func arranging(f *Form) {
 	f.Hours, f.Stations = "8:00 至 18:00", []Station{{Name: "一站", Place: "服务中心"}, {Name: "二站", Place: "小学"}}
+}
+
+// arranged puts the hours and stations that come with the final list into the form, so that an answer need not.
+func (c *testCase) arranged() *testCase {
+	c.form = c.edited(arranging)
+	return c
 }
 
 // publish publishes the final list on 16 November. The form has two stations from then on.

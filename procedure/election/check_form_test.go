@@ -17,6 +17,7 @@ func whole(t *testing.T) Form {
 		return Person{Name: name, Office: office, Sex: sex, By: ByParty}
 	}
 	return Form{
+		Version:    versions.Latest(),
 		Community:  "0201",
 		Term:       7,
 		Day:        day(t, "2026-11-22"),

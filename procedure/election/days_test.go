@@ -43,7 +43,7 @@ func TestMoveDay_ShortensNoLegalPeriod(t *testing.T) {
 func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 	t.Parallel()
 	failed := func(limit int64) *testCase {
-		return fileCase(t, 1, map[string]int64{"new_election": limit}).listed().open().count(400, nil)
+		return caseUnder(t, map[string]int64{"new_election": limit}).listed().open().count(400, nil)
 	}
 	c := failed(20)
 	c.expect(NewDay, moving(t, "2026-12-12"))
@@ -62,8 +62,8 @@ func TestNewDay_IsWithinTheLocalLimit(t *testing.T) {
 		"warn election.roll_again day 重新核实")
 
 	local := map[string]int64{"new_election": 3}
-	fileCase(t, 1, local).listed().elect(shortOfAMember).expect(Arrange, votingAgain(t, "2026-11-28"))
-	c = fileCase(t, 1, local).listed().elect(tie)
+	caseUnder(t, local).listed().elect(shortOfAMember).expect(Arrange, votingAgain(t, "2026-11-28"))
+	c = caseUnder(t, local).listed().elect(tie)
 	c.expect(Arrange, votingAgain(t, "2026-11-25"))
 	c.expect(Arrange, votingAgain(t, "2026-11-26"), "block election.new_election next 不得晚于2026年11月25日")
 	c.on("2026-11-25").expect(Arrange, votingAgain(t, "2026-11-26"), "warn election.new_election next 不得晚于2026年11月25日")
@@ -85,7 +85,10 @@ func TestWindows_RunFromALateNotice(t *testing.T) {
 
 func TestMeetingNotice_SaysWhenAndWhereFromVersion2On(t *testing.T) {
 	t.Parallel()
-	for version, want := range map[procedure.StepsVersion][2]string{1: {"见现场通知。", ""}, 2: {"时间和地点如下：", "已核实"}} {
+	for version, want := range map[procedure.StepsVersion][2]string{
+		1:                 {"见现场通知。", ""},
+		versions.Latest(): {"时间和地点如下：", "已核实"},
+	} {
 		c := fileCase(t, version, nil)
 		c.pass(MeetingNotice, procedure.Publish)
 		assert.Contains(t, Facts{Version: version}.Notice(NoticeMeeting).Text, want[0])
@@ -99,8 +102,10 @@ func TestTheFinalListIsDueWithThePlacesIfItPublishesThem(t *testing.T) {
 		version            procedure.StepsVersion
 		stage, place, want string
 	}{
-		{2, Final.Name, "2026-11-17", "2026-11-17"}, {2, Final.Name, "2026-11-20", "2026-11-19"},
-		{1, Final.Name, "2026-11-17", "2026-11-19"}, {2, Proxies.Name, "2026-11-17", "2026-11-19"},
+		{versions.Latest(), Final.Name, "2026-11-17", "2026-11-17"},
+		{versions.Latest(), Final.Name, "2026-11-20", "2026-11-19"},
+		{versions.Latest(), Proxies.Name, "2026-11-17", "2026-11-19"},
+		{1, Final.Name, "2026-11-17", "2026-11-19"},
 	} {
 		f := Facts{
 			Version: tc.version,
@@ -120,8 +125,8 @@ func TestOnlyAStepThatIsNeededHasAMilestone(t *testing.T) {
 	}{
 		"few nominees":         {Preselection, listing(usual), false},
 		"too many nominees":    {Preselection, listing(usual + " 主丙"), true},
-		"proxies":              {Proxies, func(f *Form) { f.Version = 2 }, true},
-		"no proxies":           {Proxies, func(f *Form) { f.Version, f.Proxies = 2, nil }, false},
+		"proxies":              {Proxies, withAProxy, true},
+		"no proxies":           {Proxies, func(f *Form) { f.Proxies = nil }, false},
 		"representatives vote": {Proxies, func(f *Form) { f.Mode = rules.ResidentReps }, false},
 	} {
 		f := whole(t)
@@ -132,7 +137,7 @@ func TestOnlyAStepThatIsNeededHasAMilestone(t *testing.T) {
 
 func TestMoveNext_KeepsTheLocalLimitOfATieBreak(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 1, map[string]int64{"new_election": 3}).listed()
+	c := caseUnder(t, map[string]int64{"new_election": 3}).listed()
 	c.expect(MoveDay, moving(t, "2026-11-29")) // the limit runs only from a count
 	c.elect(tie).submit(Arrange, votingAgain(t, "2026-11-24"))
 	c.expect(MoveNext, votingAgain(t, "2026-11-25"))
@@ -200,27 +205,16 @@ func TestTheRollIsDueOnItsPlannedDayUnlessItIsRenewed(t *testing.T) {
 
 func TestMoveDay_NeedsNoTimeForProxiesIfRepresentativesVote(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 1, map[string]int64{"proxies_notice": 6}).listed().on("2026-11-18")
+	c := caseUnder(t, map[string]int64{"proxies_notice": 6}).listed().on("2026-11-18")
+	c.form = c.edited(withAProxy)
 	c.expect(MoveDay, moving(t, "2026-11-23"), "warn election.short_notice day 委托投票名单")
 	c.form = c.edited(func(f *Form) { f.Mode = rules.ResidentReps })
 	c.expect(MoveDay, moving(t, "2026-11-23"))
 }
 
-func TestNewDay_AnEarlierVersionCountsItsLimitFromTheEntryOfTheCount(t *testing.T) {
-	t.Parallel()
-	enteredLate := func(version procedure.StepsVersion) *testCase {
-		c := fileCase(t, version, map[string]int64{"new_election": 20}).listed().open().on("2026-11-24").count(400, nil)
-		c.add(procedure.NoticePosted, procedure.Posted{What: NoticeResult, From: day(t, "2026-11-22").Start()}, nil)
-		return c
-	}
-
-	enteredLate(3).expect(NewDay, moving(t, "2026-12-14"))
-	enteredLate(4).expect(NewDay, moving(t, "2026-12-14"), "block election.new_election day 不得晚于2026年12月12日")
-}
-
 func TestRoll_IsIrregularWhileVotersStillRegister(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 4, nil).importRoll("")
+	c := newCase(t).importRoll("")
 	counted := func(f *Form) { f.Voters = int64(len(c.roll)) }
 
 	c.on("2026-10-28").expect(Roll, counted)

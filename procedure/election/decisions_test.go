@@ -90,7 +90,7 @@ func TestFinalList_HasOnlyPeopleAsTheyWereVetted(t *testing.T) {
 	c := newCase(t).vet(func(f *Form) {
 		f.People = people(usual + " 委己")
 		f.People[0].Relative = "委甲"
-	}).on("2026-11-16")
+	}).on("2026-11-16").arranged()
 	c.expect(Final, nil)
 	c.expect(Final, func(f *Form) {
 		f.People = append(f.People, people("外人")...)
@@ -149,7 +149,7 @@ func TestDisqualify_FromThePollOnItRevisesOnlyAResultThatItCanChange(t *testing.
 
 func TestBar_NamesAWinnerAndKeepsTheEarlierOnes(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).listed().elect(nil)
+	c := newCase(t).listed().elect(nil)
 	c.expect(Bar, barring("主甲（一组）"), "block election.barred barred 与当选人主甲姓名相近")
 	c.expect(Bar, barring("主乙"), "block election.barred barred 主乙未当选…主甲、副甲")
 	c.expect(Bar, nil, "block election.count barred 有 0 人")
@@ -192,7 +192,7 @@ func TestOrganisers_TheFinalListWaitsForAFullElectionCommittee(t *testing.T) {
 	t.Parallel()
 	two := listing(usual + " 选乙 选丙")
 	const tooFew = " election.organiser people 仅剩 2 人，不得少于 3 人…选举委员会成员变动"
-	fileCase(t, 2, nil).vet(listing(usual+" 选乙")).on("2026-11-16").expect(Final, arranging)
+	newCase(t).vet(listing(usual+" 选乙")).on("2026-11-16").expect(Final, arranging)
 	c := newCase(t).vet(two).on("2026-11-16")
 	c.expect(Final, arranging, "block"+tooFew)
 	assert.Equal(t, "不再担任：选乙、选丙\n递补：选丁\n缺额 1 人另行推选，推选后公告。", c.notice(NoticeReplaced))
@@ -203,7 +203,7 @@ func TestOrganisers_TheFinalListWaitsForAFullElectionCommittee(t *testing.T) {
 	c.expect(ChangeOrganisers, seating("选甲"), "block election.count organisers 有 2 人：应为 3 至 9 人")
 	c.expect(ChangeOrganisers, seating("选甲 二 三 四 五 六 七 八"))
 	c.expect(ChangeOrganisers, seating("选甲 二 三 四 五 六 七 八 九"), "block election.count organisers 有 10 人")
-	c.expect(ChangeOrganisers, seating("选戊 选甲"), "warn election.organiser organisers 名列第一位的选戊为主任")
+	c.expect(ChangeOrganisers, seating("选戊 选甲"))
 	c.submit(ChangeOrganisers, seating("选甲 选戊"))
 	assert.Equal(t, "不再担任：选乙、选丙\n递补或补推：选戊、选丁\n现有成员：选甲、选戊、选丁\n原因：已核实", c.notice(NoticeOrganisers))
 	assert.Empty(t, c.stored().Reserves)

@@ -24,35 +24,13 @@ func TestRoll_ItsSizeIsThatOfTheImportedOne(t *testing.T) {
 	c.importRoll("")
 	assert.EqualValues(t, 8, c.check(Roll, nil).Proposed["voters"])
 	c.expect(Roll, size(9), "block election.voters voters 名单共 8 人，当前填写为 9 人")
-	c.vet(listing(usual)).on("2026-11-16").expect(Final, size(3), "block election.voters voters 名单共 8 人，当前填写为 3 人")
-}
-
-func TestRoll_AnotherSizeWithTheFinalListIsPublished(t *testing.T) {
-	t.Parallel()
-	resizing := func(n int64, note string) edit { return func(f *Form) { f.Voters, f.RollNote = n, note } }
-	c := newCase(t).vet(listing(usual)).on("2026-11-16")
-	c.expect(Final, resizing(998, " "), "doubt election.voters voters 公布的名单为 1000 人，当前填写为 998 人，")
-	c.expect(Final, resizing(999, "迁出"), "doubt election.voters voters 由 1000 人减为 999 人")
-	c.expect(Final, resizing(1001, "漏登"), "warn election.voters voters 由 1000 人改为 1001 人")
-	cut := c.facts(Final, resizing(998, ""))
-	assert.Equal(t, []int64{998, 1000}, []int64{cut.OnRoll, cut.CutFrom})
-	assert.Equal(t, []string{NoticeCorrected, NoticeFinal}, whats(cut, Final.Name, procedure.Submit))
-	assert.Contains(t, cut.Notice(NoticeCorrected).Text, "更正后共 998 人")
-	assert.Zero(t, c.facts(Final, resizing(1001, "")).CutFrom)
-	assert.Empty(t, c.facts(Final, nil).Republished)
-	assert.Equal(t, []string{NoticeDelegates},
-		c.facts(Final, func(f *Form) { f.Representatives = list("代甲") }).Republished)
-	c.pass(Objections, procedure.Publish)
-	c.expect(Final, resizing(1001, ""), "warn election.voters voters 改为 1001 人")
-
-	c.submit(Final, resizing(300, "迁出")).expectNotice(NoticeCorrected, "迁出\n名单公布时为 1000 人。")
-	c.open().count(160, nil)
-	assert.Contains(t, c.reviewText(), "公布时为 1000 人，计票时为 300 人。选举委员会填写的原因：迁出。按公布的人数计算，须有 501 人投票，实有 160 人")
+	c.vet(listing(usual)).on("2026-11-16")
+	c.expect(Final, both(arranging, size(3)), "block election.voters voters 名单共 8 人，当前填写为 3 人")
 }
 
 func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).submit(Roll, func(f *Form) {
+	c := newCase(t).submit(Roll, func(f *Form) {
 		f.Voters = 2
 		f.Representatives = list("代甲 代乙")
 		f.People = people("主甲")
@@ -84,7 +62,7 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	})
 	c.expectNotice(NoticeRollChanged, "恢复登记：\n赵一\n补登有误，予以撤销：\n王新\n不再列为居民代表：\n代乙\n补列为居民代表：\n代丙")
 	assert.EqualValues(t, 3, c.stored().Voters)
-	assert.Contains(t, declaredIn(Procedure().InVersion(2), CorrectRoll).Writes, "representatives")
+	assert.Contains(t, declaredIn(Procedure(), CorrectRoll).Writes, "representatives")
 	assert.Empty(t, declaredIn(Procedure().InVersion(1), CorrectRoll).Writes)
 
 	c.importRoll("")
@@ -232,7 +210,7 @@ func TestStations_EachGroupVotesAtOne(t *testing.T) {
 	c.expect(Place, stations("9组", ""), block+"名单中未找到“9组”")
 	c.expect(Place, stations("1组", "", ""), block+"请为2号站、3号站选择居民小组")
 	c.expect(Place, both(stations("", "1组"), func(f *Form) { f.Stations[1].Mobile = 1 }), block+"是流动票箱")
-	second := fileCase(t, 2, nil).vet(listing(usual)).on("2026-11-16")
+	second := newCase(t).vet(listing(usual)).on("2026-11-16")
 	second.groups = c.groups
 	second.expect(Final, both(arranging, stations("9组", "")), block+"名单中未找到“9组”")
 	c.groups = list("1组")

@@ -17,7 +17,7 @@ import (
 
 // polling returns an election on the morning of its first ballot, with some boxes.
 func polling(t *testing.T, local map[string]int64, boxes ...electing.BallotBox) *testCase {
-	c := fileCase(t, 1, local).listed().open()
+	c := caseUnder(t, local).listed().open()
 	if len(boxes) > 0 {
 		c.poll.Boxes = boxes
 	}

@@ -19,7 +19,7 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 	t.Parallel()
 	c := (&testCase{t: t, figures: newCase(t).figures}).on("2026-09-23")
 	filing := func(change edit) procedure.Check {
-		f := Form{Community: "0101", Term: 1, Day: day(t, "2026-11-22"), Chooser: Assembly}
+		f := Form{Community: "0101", Term: 1, Day: day(t, "2026-11-22"), Chooser: Assembly}.InTodaysSteps()
 		change(&f)
 		return c.checkFiling(f)
 	}
@@ -74,7 +74,7 @@ func TestOffice_OfTheLastElectionIsProposed(t *testing.T) {
 
 func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 	t.Parallel()
-	plain := facts(t, func(f *Form) { f.Version = 2 })
+	plain := facts(t, func(*Form) {})
 	with := func(change func(*Facts)) Facts {
 		f := plain
 		change(&f)

@@ -124,7 +124,7 @@ func TestLateLeave_KeepsTheVotesAndCanBeTakenBack(t *testing.T) {
 	assert.Empty(t, c.stored().retiredOrDead())
 	c.count(850, nil).expectNotice(NoticeResult, "主甲：原未当选，现当选主任")
 
-	strict := fileCase(t, 1, map[string]int64{"retired_votes": 1}).listed().elect(nil)
+	strict := caseUnder(t, map[string]int64{"retired_votes": 1}).listed().elect(nil)
 	strict.expect(LateLeave, dying("主甲"), "warn election.retired withdrawn 达到当选票数的，名额另行选举")
 }
 
@@ -191,7 +191,7 @@ func TestArrange_TheDayIsWithinItsLimits(t *testing.T) {
 
 func TestTieBreak_TakesNoWithdrawalThatChangesItsBallot(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).listed().elect(tie).submit(Arrange, votingAgain(t, "2026-11-28"))
+	c := newCase(t).listed().elect(tie).submit(Arrange, votingAgain(t, "2026-11-28"))
 	c.expectNotice(NoticeAgain, "本次仅对得票相同的人员投票。")
 	assert.Contains(t, fmt.Sprint(c.check(StandDown, withdrawing("委丙")).Findings), "不再递补")
 	assert.Contains(t, fmt.Sprint(c.check(EarlyLeave, withdrawing("委丙")).Findings), "得票相同的人员投票，选票无法更改")

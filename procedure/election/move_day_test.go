@@ -34,7 +34,7 @@ func (stubRecords) VotersOn(context.Context, string) (int64, error) { return 0, 
 
 func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {
 	t.Parallel()
-	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-29"), Chooser: Representatives}
+	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-29"), Chooser: Representatives}.InTodaysSteps()
 	for _, tc := range []struct {
 		decider       int64
 		stage, signed string
@@ -58,7 +58,7 @@ func TestWhoMovesTheDaySignsItsNotice(t *testing.T) {
 // The scheme of a by-election still chooses the day. At a later stage only an amendment moves it.
 func TestReview_SaysHowToGetAnotherDay(t *testing.T) {
 	t.Parallel()
-	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-09-25"), Partial: true}
+	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-09-25"), Partial: true}.InTodaysSteps()
 	for stage, want := range map[string]string{SchemeStage: "请另选投票日", Nominees.Name: "变更选举日"} {
 		check, err := f.CheckStage(
 			t.Context(),

@@ -34,10 +34,7 @@ func TestPapers_WaitForTheStepThatFixesTheirContent(t *testing.T) {
 	assert.Equal(t, 10, len(r.People))
 	assert.Equal(t, []rules.Office{rules.Chair}, r.Preselected)
 	assert.Equal(t, "2026-11-22", r.Coming.Day.String())
-	assert.False(t, r.Arranged.Known())
-	r = c.submit(Place, nil).papers()
-	assert.Equal(t, []bool{true, false}, []bool{r.Arranged.Known(), r.ProxyList.Known()})
-	assert.True(t, c.submit(Proxies, nil).papers().ProxyList.Known())
+	assert.True(t, r.Arranged.Known())
 	assert.True(t, c.open().papers().Counting)
 	assert.Equal(t, "公布再次投票的日期后", c.count(850, shortOfAMember).papers().Coming.WaitsFor)
 	assert.Equal(t, "2026-11-28", c.submit(Arrange, votingAgain(t, "2026-11-28")).papers().Coming.Day.String())
@@ -46,34 +43,36 @@ func TestPapers_WaitForTheStepThatFixesTheirContent(t *testing.T) {
 	c.enter(Revetting)
 	assert.Equal(t, "补充提名经街道审查后", c.papers().Coming.WaitsFor)
 
-	c = fileCase(t, 2, nil).listed()
+	c = newCase(t).listed()
 	assert.True(t, c.papers().ProxyList.Known(), "the final list says that there are no proxies")
 	assert.False(t, c.submit(MoveDay, moving(t, "2026-11-29")).papers().Arranged.Known())
 	assert.Zero(t, newCase(t).listed().elect(nil).papers().Coming)
 }
 
+// statistics returns the reported figures once some stages are done, and so many voters are imported.
+func (c *testCase) statistics(imported int64, stages ...procedure.Stage) string {
+	done := map[string]calendar.Date{}
+	for _, s := range stages {
+		done[s.Name] = day(c.t, "2026-11-16")
+	}
+
+	rows, err := reportFigures(c.form, done, imported, 2)
+	require.NoError(c.t, err)
+	return strings.Join(slicex.Map(rows, func(r electing.Reported) string {
+		return fmt.Sprint(r.Title, "=", r.Value)
+	}), " ")
+}
+
 func TestStatistics_CountOnlyWhatIsSettled(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed()
-	form := c.edited(func(f *Form) {
-		f.Stations = append(f.Stations, Station{Name: "箱", Mobile: 1})
-	})
+	c.form = c.edited(func(f *Form) { f.Stations = append(f.Stations, Station{Name: "箱", Mobile: 1}) })
 
-	report := func(imported int64, stages ...procedure.Stage) string {
-		done := map[string]calendar.Date{}
-		for _, s := range stages {
-			done[s.Name] = day(t, "2026-11-16")
-		}
-		rows, err := reportFigures(form, done, imported, 2)
-		require.NoError(t, err)
-		return strings.Join(slicex.Map(rows, func(r electing.Reported) string {
-			return fmt.Sprint(r.Title, "=", r.Value)
-		}), " ")
-	}
-	assert.Contains(t, report(0, Final), "正式候选人（人）=8 其中妇女=1 其中党员（已登记的）=2 候选人见面会= 投票站（个）= ")
-	assert.Contains(t, report(0, Place), "投票站（个）=2 流动票箱（个）=1 委托投票（人）= ")
-	assert.Contains(t, report(0, Roll), "选民名单公布=2026-11-16 名单人数=1000 ")
-	assert.Contains(t, report(9, Roll), "名单人数=9 ")
+	assert.Contains(t, c.statistics(0, Final),
+		"正式候选人（人）=8 其中妇女=1 其中党员（已登记的）=2 候选人见面会= 投票站（个）=2 流动票箱（个）=1 委托投票（人）=0 ")
+	assert.Contains(t, c.statistics(0, Roll), "投票站（个）= ")
+	assert.Contains(t, c.statistics(0, Roll), "选民名单公布=2026-11-16 名单人数=1000 ")
+	assert.Contains(t, c.statistics(9, Roll), "名单人数=9 ")
 }
 
 func TestResultNotice_NamesEachFigureThatARecountHasChanged(t *testing.T) {

@@ -43,7 +43,7 @@ func record(t *testing.T, f Form, figures map[string]int64, done ...string) []pr
 // An election that was filed before its residents met the candidates in a step of its own goes on without it.
 func TestOldElectionsHaveNoCandidatesMeeting(t *testing.T) {
 	t.Parallel()
-	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives}
+	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives}.InTodaysSteps()
 	figures := pack(t).Values()
 	met := func() bool {
 		p, err := f.PlanFrom(calendar.Official(), record(t, f, figures), calendar.Date{}, day(t, "2026-09-23"))
@@ -59,7 +59,7 @@ func TestOldElectionsHaveNoCandidatesMeeting(t *testing.T) {
 // While people register, nobody is told to hurry with the first day of it.
 func TestWhatPassesByItselfIsNotLate(t *testing.T) {
 	t.Parallel()
-	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives}
+	f := Form{Community: "0201", Term: 7, Day: day(t, "2026-11-22"), Chooser: Representatives}.InTodaysSteps()
 	done := record(t, f, pack(t).Values(), "audit", "2026-10-08", "committee", "2026-10-13", "method", "2026-10-16")
 	at := func(today string) []string {
 		p, err := f.PlanFrom(calendar.Official(), done, calendar.Date{}, day(t, today))

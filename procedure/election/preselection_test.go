@@ -98,7 +98,7 @@ func TestPreselection_NeedsItsVotes(t *testing.T) {
 func TestPreselection_TheFinalListFollowsItsVotes(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).vet(listing(usual + " 主丙"))
-	c.submit(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{150})).on("2026-11-16")
+	c.submit(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{150})).on("2026-11-16").arranged()
 	c.expect(Final, listing(but("主甲")+" 主丙"), "block election.vote_order people 主甲的得票多于",
 		"block election.withdrawn people 主甲已通过资格审查")
 }

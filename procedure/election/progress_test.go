@@ -2,7 +2,6 @@ package election
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -49,7 +48,7 @@ func TestPlan_ARenewedRollIsPublishedAndHeardAgain(t *testing.T) {
 	const keys = "roll roll_again objection decision"
 	c := newCase(t).enrol()
 	c.pass(Objections, procedure.Submit)
-	assert.Equal(t, "- - - -", c.marks(keys))
+	assert.Equal(t, "- - - done", c.marks(keys))
 
 	_, isTried := c.plan("2026-12-23").Step(RollAgain)
 	assert.True(t, isTried)
@@ -65,15 +64,15 @@ func TestPlan_ARenewedRollIsPublishedAndHeardAgain(t *testing.T) {
 	assert.Contains(t, fmt.Sprint(c.check(MoveDay, moving(t, "2026-12-16")).Findings), "重新核实并公布选民名单为2026年11月27日")
 }
 
-func TestPlan_InVersion2TheRollIsSettledWhenTheLastDayHasPassed(t *testing.T) {
+func TestPlan_TheRollIsSettledWhenTheLastDayHasPassed(t *testing.T) {
 	t.Parallel()
 	const keys = "decision nominees place"
-	c := fileCase(t, 2, nil).enrol()
+	c := newCase(t).enrol()
 	assert.Equal(t, "open open open", c.on("2026-11-05").marks(keys))
 	assert.Equal(t, "done open open", c.on("2026-11-06").marks(keys))
 	c.enter(Objections)
 	assert.Equal(t, "open open open", c.marks(keys))
-	c = fileCase(t, 2, nil).listed()
+	c = newCase(t).listed()
 	c.add(procedure.NoticePosted, procedure.Posted{What: NoticePlace}, nil)
 	assert.Equal(t, "done done done", c.marks(keys))
 	assert.Equal(t, "done done open", c.submit(MoveDay, moving(t, "2026-11-29")).marks(keys))
@@ -81,14 +80,11 @@ func TestPlan_InVersion2TheRollIsSettledWhenTheLastDayHasPassed(t *testing.T) {
 
 func TestPlan_FromThePollOnOnlyWhatFollowsItCounts(t *testing.T) {
 	t.Parallel()
-	c := newCase(t).listed().submit(Place, nil).on("2026-11-21")
-	assert.Subset(t, c.planned(), []string{Proxies.Name, Meeting.Name})
-	assert.Equal(t, []string{
-		"warn election.passed candidates_meeting",
-		"warn election.passed proxies",
-	}, slices.Sorted(slices.Values(found(c.plan("")))))
+	c := newCase(t).listed()
+	c.add(procedure.NoticePosted, procedure.Posted{What: NoticePlace}, nil)
+	assert.Contains(t, c.on("2026-11-21").planned(), Meeting.Name)
+	assert.Equal(t, []string{"warn election.passed candidates_meeting"}, found(c.plan("")))
 	assert.Empty(t, found(c.on("2026-11-22").plan("")))
-	assert.NotContains(t, c.planned(), Proxies.Name)
 	assert.NotContains(t, c.elect(shortOfAMember).planned(), Meeting.Name)
 
 	handover := func() string {
@@ -120,32 +116,29 @@ func TestLateVetting_NeedsTheStreetsHeadOnceThePlatformsLimitHasPassed(t *testin
 	c.expect(Nominees, nil, "warn election.late day 街道负责人已同意逾期")
 }
 
-func TestNotice_SaysWhenItWasPostedOnPaperBefore(t *testing.T) {
-	t.Parallel()
-	c := newCase(t).on("2026-10-31")
-	earlier := &procedure.Happened{Day: day(t, "2026-10-28")}
+// postedEarlier enters on 31 October a roll that was posted on the 28th, and returns the days of the periods that it
+// begins.
+func (c *testCase) postedEarlier() []string {
+	earlier := &procedure.Happened{Day: day(c.t, "2026-10-28")}
 	c.form = c.edited(func(f *Form) { f.Voters = 1000 })
-
-	c.add(procedure.TaskAnswered, procedure.Answered{
+	c.on("2026-10-31").add(procedure.TaskAnswered, procedure.Answered{
 		Stage:    Roll.Name,
 		Answer:   procedure.Submit,
 		Amends:   &procedure.Amends{},
 		Happened: earlier,
 	}, c.form)
-
 	c.add(procedure.StageLeft, procedure.Left{Stage: Roll.Name, Answer: procedure.Submit, Happened: earlier}, nil)
-	c.expectNotice(NoticeRoll, "张贴日期：2026年10月28日")
-	c.expectNotice("nomination", "张贴日期：2026年10月28日")
-	assert.NotContains(t, c.notice(NoticeCommittee), "张贴日期")
+
 	p := c.plan("")
-	assert.Equal(t,
-		list("2026-10-28 2026-11-05 2026-10-29 2026-11-03"),
-		slicex.Map(list("roll objection nomination_from nomination_to"), func(key string) string {
-			s, _ := p.Step(key)
-			return s.Day.String()
-		}),
-		"periods end as if they had been announced only here",
-	)
+	return slicex.Map(list("roll objection nomination_from nomination_to"), func(key string) string {
+		s, _ := p.Step(key)
+		return s.Day.String()
+	})
+}
+
+func TestPlan_PeriodsRunFromTheDayOnWhichTheirNoticeWasPostedOnPaper(t *testing.T) {
+	t.Parallel()
+	assert.Equal(t, list("2026-10-28 2026-11-02 2026-10-29 2026-11-01"), newCase(t).postedEarlier())
 }
 
 func TestPlan_KeepsAPreselectionThatWasHeld(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 func TestRemovals_AVettedNomineeLeavesOnlyWithAGround(t *testing.T) {
 	t.Parallel()
-	c := newCase(t).vet(listing(usual + " 委己 委庚")).on("2026-11-16")
+	c := newCase(t).vet(listing(usual + " 委己 委庚")).on("2026-11-16").arranged()
 	assert.Equal(t, list("people"), c.locked(Final))
 	c.expect(Final, listing(usual+" 委庚"), "block election.withdrawn people 委己已通过资格审查")
 	c.pass(Final, Nominate)
@@ -27,9 +27,9 @@ func TestRemovals_AVettedNomineeLeavesOnlyWithAGround(t *testing.T) {
 func TestRemovals_TheStreetSeesWhoLeftBeforeTheVetting(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).enrol()
-	assert.Equal(t, list("withdrawn deceased particulars reinstated"), c.locked(Nomination))
+	assert.Equal(t, list("withdrawn deceased reinstated"), c.locked(Nomination))
 	c.submit(Nomination, listing(usual+" 委己 委庚 委辛"))
-	assert.Equal(t, list("particulars reinstated"), c.locked(Nomination))
+	assert.Equal(t, list("reinstated"), c.locked(Nomination))
 
 	c.expect(Nomination, withdrawing("路人"), "block election.withdrawn withdrawn 路人尚未登记为被提名人")
 	c.submit(Nomination, withdrawing("委庚 委辛"))
@@ -56,7 +56,7 @@ func TestRemovals_AReturnedListKeepsThoseWhoWereVetted(t *testing.T) {
 	t.Parallel()
 	const refused = "block election.withdrawn people 主甲此前已通过资格审查"
 	without := listing(but("主甲") + " 主丁")
-	c := fileCase(t, versions.Latest(), nil).returned()
+	c := newCase(t).returned()
 
 	c.expect(Renomination, without, refused)
 	assertFindings(t, c.recheck(Renomination, without), refused)
@@ -66,14 +66,14 @@ func TestRemovals_AReturnedListKeepsThoseWhoWereVetted(t *testing.T) {
 
 func TestRemovals_AReturnedListKeepsThoseWhoWereFoundFit(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).nominate(listing(usual+" 主丙")).answer(Vetting, Replace, failing("", usual+" 主丙"))
+	c := newCase(t).nominate(listing(usual+" 主丙")).answer(Vetting, Replace, failing("", usual+" 主丙"))
 	c.on("2026-11-03").expect(Nomination, listing(usual), "block election.withdrawn people 主丙此前已通过资格审查")
 	c.expect(Nomination, withdrawing("主丙"))
 }
 
 func TestRemovals_WhoIsStruckOffTheRollIsNoCandidate(t *testing.T) {
 	t.Parallel()
-	for _, version := range []procedure.StepsVersion{1, 2} {
+	for _, version := range []procedure.StepsVersion{1, versions.Latest()} {
 		c := fileCase(t, version, nil).importRoll("委丁").vet(listing(usual + " 委丁")).strike("委丁").on("2026-11-16")
 		assert.Empty(t, c.locked(Final))
 		c.expect(Final, arranging, "block election.struck people 委丁已从选民名单上除名…请将其从候选人中移除")

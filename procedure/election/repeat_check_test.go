@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
 )
 
 const voidNumber, rulingNumber = "XW-XJ-2026-000", "XW-WX-2026-001"
@@ -170,6 +171,7 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 
 	c = void.annul(electing.FromCommittee)
 	facts = c.fileRepeat("2026-12-23")
+	facts.Chairs = 1 // the schema's default, which the server adds to the application
 	assert.True(t, strings.HasSuffix(facts.RepeatNotice().Text, "重新选举。居民选举委员会重新推选，选民重新登记。"))
 	assert.Equal(t, Form{
 		Community: "0101",
@@ -179,6 +181,25 @@ func TestRepeat_TakesOverWhatCameBeforeTheFaultyStep(t *testing.T) {
 		Version:   versions.Latest(),
 		Repeats:   rulingNumber,
 	}, c.stored())
+}
+
+func TestRepeat_OfSomeSeatsHasARollUnlessRepresentativesVote(t *testing.T) {
+	t.Parallel()
+	for mode, want := range map[rules.ElectionMode][]string{
+		rules.AllVoters:    {"warn election.roll_again day 超过 30 日"},
+		rules.ResidentReps: nil,
+	} {
+		void := newCase(t).listed().elect(nil)
+		void.form = void.edited(func(f *Form) { f.Mode = mode })
+		c := void.annul(electing.FromVote)
+		c.others[1] = c.annulment(voidNumber, electing.Winners, electing.FromVote, "主甲")
+		f := Form{Community: "0101", Repeats: rulingNumber, Day: day(t, "2026-12-24"), Partial: true}
+
+		found, err := f.InTodaysSteps().CheckRepeat(t.Context(), c, c.streetFiler(), c.now)
+
+		require.NoError(t, err)
+		assertFindings(t, found, want...)
+	}
 }
 
 func TestRulings_AVoidSeatIsFilledOnlyByTheRepeatedElection(t *testing.T) {

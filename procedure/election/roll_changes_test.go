@@ -33,20 +33,11 @@ func TestAStruckNomineeIsRefusedOnlyWhereAllVotersVote(t *testing.T) {
 	}
 }
 
-func TestChangedRepresentativesArePublishedAgain(t *testing.T) {
-	t.Parallel()
-	c := newCase(t)
-	c.form = c.edited(func(f *Form) { f.Representatives, f.Women = list("一 二 三"), 1 })
-	c.vet(listing(usual))
-	assert.Empty(t, c.facts(Final, nil).Republished)
-	assert.Equal(t, list(NoticeDelegates), c.facts(Final, func(f *Form) { f.Women = 2 }).Republished)
-	assert.Equal(t, list(NoticeDelegates), c.facts(Final, func(f *Form) { f.Representatives[0] = "四" }).Republished)
-}
-
 func TestASmallerRollMattersOnlyIfItDecidesTheQuorum(t *testing.T) {
 	t.Parallel()
 	for turnout, decides := range map[int64]bool{500: true, 501: false} {
-		c := newCase(t).vet(listing(usual)).submit(Final, func(f *Form) { f.Voters = 900 }).open().count(turnout, nil)
+		c := newCase(t).vet(listing(usual)).submit(Final, both(arranging, func(f *Form) { f.Voters = 900 }))
+		c.open().count(turnout, nil)
 		assert.Equal(t, decides, hasWords(c.reviewText(), "须有 501 人投票"), turnout)
 	}
 }

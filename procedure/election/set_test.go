@@ -15,6 +15,7 @@ import (
 func facts(t *testing.T, change func(*Form)) Facts {
 	t.Helper()
 	f := Form{
+		Version:   versions.Latest(),
 		Community: "0201",
 		Term:      7,
 		Day:       calendar.Date{Year: 2026, Month: 11, Day: 22},
@@ -79,7 +80,7 @@ func TestNoticesFollowTheFacts(t *testing.T) {
 	plain := facts(t, func(*Form) {})
 	require.Equal(t, []string{"place", "void"}, whats(plain, Place.Name, procedure.Submit))
 	require.Equal(t, []string{"roll"}, whats(plain, Roll.Name, procedure.Submit))
-	require.Empty(t, whats(plain, Vetting.Name, procedure.Agree))
+	require.Equal(t, []string{"nominees"}, whats(plain, Vetting.Name, procedure.Agree))
 	require.Empty(t, whats(plain, Witnessing.Name, procedure.Object))
 	require.Equal(t, []string{"result"}, whats(plain, Witnessing.Name, procedure.Agree))
 	require.Empty(t, whats(plain, Objections.Name, procedure.Submit))
@@ -96,7 +97,7 @@ func TestNoticesFollowTheFacts(t *testing.T) {
 	require.Equal(t, []string{"place", "staff", "mobile", "writers", "void"}, whats(full, Place.Name, procedure.Submit))
 	require.Equal(t, []string{"roll", "delegates_list", "households"}, whats(full, Roll.Name, procedure.Submit))
 	require.Equal(t, []string{"registration", "delegates"}, whats(full, Method.Name, procedure.Submit))
-	require.Equal(t, []string{"replaced"}, whats(full, Vetting.Name, procedure.Agree))
+	require.Equal(t, []string{"replaced", "nominees"}, whats(full, Vetting.Name, procedure.Agree))
 }
 
 // Numbers differ by place: they are given to the program, and a case keeps them.

@@ -24,7 +24,7 @@ func (c *testCase) inProvince(name string) *testCase {
 
 func TestShortNotice_ADefaultPeriodDoesNotMoveTheElection(t *testing.T) {
 	t.Parallel()
-	c := fileCase(t, 2, nil).vet(listing(usual))
+	c := newCase(t).vet(listing(usual))
 	irregular := func() []string {
 		check := c.check(Final, arranging)
 		require.False(t, slices.ContainsFunc(check.Findings, isBlock), check.Findings)

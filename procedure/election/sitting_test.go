@@ -116,9 +116,9 @@ func TestWhichByElectionHasARollOfItsOwn(t *testing.T) {
 		figure  int64
 		want    bool
 	}{
-		{mode: rules.AllVoters, version: 2, figure: 1, want: true},
-		{mode: rules.AllVoters, version: 2, figure: 0, want: false},
-		{mode: rules.ResidentReps, version: 2, figure: 1, want: false},
+		{mode: rules.AllVoters, version: versions.Latest(), figure: 1, want: true},
+		{mode: rules.AllVoters, version: versions.Latest(), figure: 0, want: false},
+		{mode: rules.ResidentReps, version: versions.Latest(), figure: 1, want: false},
 		{mode: rules.ResidentReps, version: 1, figure: 1, want: true},
 	} {
 		f := Form{Mode: tc.mode, Version: tc.version}

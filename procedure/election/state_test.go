@@ -78,7 +78,7 @@ func nominees(names ...string) (all []Person) {
 
 // listedScript has four people vetted for one seat, and the final list of the first three published.
 func listedScript(t *testing.T) *script {
-	c := &script{t: t, form: Form{Members: 1, People: nominees("甲", "乙", "丙", "错")}}
+	c := &script{t: t, form: Form{Members: 1, People: nominees("甲", "乙", "丙", "错")}.InTodaysSteps()}
 	c.add(procedure.CaseStarted, procedure.Started{
 		Filing: procedure.Filing{Figures: map[string]int64{"margin_members": 2}},
 	}, nil)

@@ -27,6 +27,7 @@ func vacant(t *testing.T) (Form, Context) {
 	}
 
 	f := Form{Since: calendar.Date{Year: 2027, Month: 3, Day: 1}, Size: 5, Stay: stay}
+	f.Version = election.MidtermVersions.Latest()
 	f.Community = "0201"
 	f.Mode = rules.AllVoters
 	f.Voters = 2400
@@ -242,7 +243,7 @@ func TestNotices(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 19, published)
+	require.Equal(t, 22, published)
 
 	// With a roll of its own, the registration is announced with the scheme.
 	require.Len(t, facts.NoticesAfter(Scheme.Name, procedure.Submit), 1)

@@ -104,6 +104,7 @@ func TestExamine(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			form := Form{
+				Version:   election.MidtermVersions.Latest(),
 				Community: "0201",
 				Name:      "甲",
 				Cause:     Resignation,

@@ -2,6 +2,7 @@ package programme
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -51,6 +52,10 @@ func (office) Running(_ context.Context, _ string, kind procedure.Kind) ([]proce
 	}, nil
 }
 
+func withTodaysVersion(form string) []byte {
+	return fmt.Appendf(nil, `{"version":%d,%s`, versions.Latest(), form[1:])
+}
+
 // TestCheck: the applications of both elections are judged, and what is wrong stands at the field in
 // which it is filled in.
 func TestCheck(t *testing.T) {
@@ -81,7 +86,7 @@ func TestCheck(t *testing.T) {
 			},
 		},
 	} {
-		check, err := Intake(office{}).Check(t.Context(), []byte(c.form), who, now)
+		check, err := Intake(office{}).Check(t.Context(), withTodaysVersion(c.form), who, now)
 		require.NoError(t, err, name)
 		got := map[string]string{}
 		for _, f := range check.Findings {
@@ -106,7 +111,7 @@ func TestOrderIsAChoice(t *testing.T) {
 func TestOtherStreetsCommunitiesAreRefusedOnce(t *testing.T) {
 	t.Parallel()
 	form := `{"communities":["0201","a","b","c","d"],"parts":"both"}`
-	check, err := Intake(office{}).Check(t.Context(), []byte(form), procedure.Filer{}, time.Time{})
+	check, err := Intake(office{}).Check(t.Context(), withTodaysVersion(form), procedure.Filer{}, time.Time{})
 	require.NoError(t, err)
 	require.Len(t, check.Findings, 1)
 	require.Contains(t, check.Findings[0].Message, "a、b、c等 4 个社区不在本街道管辖范围")
@@ -118,7 +123,7 @@ func TestCheck_ProposesFromTheLastTermAndTheTimetable(t *testing.T) {
 	now := time.Date(2026, 9, 23, 9, 0, 0, 0, calendar.Zone)
 	const form = `{"communities":["0201"],"day":"2026-11-22","parts":"both"}`
 
-	check, err := Intake(office{}).Check(t.Context(), []byte(form), who, now)
+	check, err := Intake(office{}).Check(t.Context(), withTodaysVersion(form), who, now)
 
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{

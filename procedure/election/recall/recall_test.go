@@ -36,6 +36,7 @@ func judged(t *testing.T) (Form, Context) {
 		},
 	}
 	return Form{
+			Version:   election.MidtermVersions.Latest(),
 			Community: "0201",
 			Received:  day(t, "2027-03-02"),
 			By:        rules.AllVoters,

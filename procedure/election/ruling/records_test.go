@@ -35,6 +35,7 @@ var electionDay = calendar.Date{Year: 2026, Month: 11, Day: 22}
 func newRecords(t *testing.T) *records {
 	r := &records{t: t, today: electionDay, events: map[string][]procedure.Event{}}
 	form := election.Form{
+		Version:   election.Procedure().Versions().Latest(),
 		Community: "0101",
 		Term:      7,
 		Day:       electionDay,

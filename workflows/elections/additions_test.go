@@ -1,7 +1,6 @@
 package elections
 
 import (
-	"maps"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,106 +12,86 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// additionScripts returns elections in which a nomination, a polling place and a proxy come in later.
-func additionScripts(set wt.ScriptSet) []wt.Script {
-	organiser := wt.Person("池选", "0201", procedure.ElectionCommittee)
-	filled := func(f *election.Form) {
-		listedVoters(f)
-		f.Day = wt.Date("2026-11-22")
-	}
-
-	plain := set.Get("election-v2-plain")
-	nominated := plain.Branch("election-v4-more-nominees", "2026-10-31", procedure.Terminated,
-		opensAddition("2026-10-31 09:00", election.MoreNominees),
-		brings("2026-10-31 10:00", election.MoreNominees.Name, organiser, filled),
-		opensAddition("2026-11-01 09:00", election.MoreNominees),
+// additionScripts returns elections in which a nomination, a polling place, a proxy or the candidates' meeting is
+// entered later.
+func additionScripts() []wt.Script {
+	plain := plainElection()
+	nominated := plain.Branch("election-more-nominees", "2026-10-31", procedure.Terminated,
+		opens("2026-10-31 09:00", election.MoreNominees, organiser),
+		brings("2026-10-31 10:00", election.MoreNominees.Name, organiser, listedVoters),
+		opens("2026-11-01 09:00", election.MoreNominees, organiser),
 		wt.Passes("2026-11-02 01:00"),
-		wt.Refused("amend.closed", opensAddition("2026-11-02 09:00", election.MoreNominees)),
+		wt.Refused("amend.closed", opens("2026-11-02 09:00", election.MoreNominees, organiser)),
 		wt.Terminates("2026-11-02 10:00"))
-	arranged := plain.Branch("election-v4-more-arrangements", "2026-11-17", procedure.Terminated,
-		opensAddition("2026-11-17 08:00", election.ChangePlace),
-		brings("2026-11-17 09:00", election.ChangePlace.Name, organiser, filled),
-		opensAddition("2026-11-17 10:00", election.MoreProxies),
-		brings("2026-11-17 11:00", election.MoreProxies.Name, organiser, filled),
+
+	arranged := plain.Branch("election-more-arrangements", "2026-11-17", procedure.Terminated,
+		opens("2026-11-17 08:00", election.ChangePlace, organiser),
+		brings("2026-11-17 09:00", election.ChangePlace.Name, organiser, listedVoters),
+		opens("2026-11-17 10:00", election.MoreProxies, organiser),
+		brings("2026-11-17 11:00", election.MoreProxies.Name, organiser, listedVoters),
 		wt.Terminates("2026-11-17 12:00"))
 
-	arranged = arranged.WithFacts("2026-11-17 11:00", map[string]any{"proxies": 2})
-	today := map[string]any{procedure.VersionField: 4}
-	met := plain.Branch("election-v4-late-meeting", "2026-11-18", procedure.Terminated,
-		wt.Refused("amend.closed", opensAddition("2026-11-21 09:00", election.LateMeeting)),
+	// The final list has proxies, so they are asked again with the places for a new day.
+	proxies := plain.Branch("election-proxies", "2026-11-17", procedure.Terminated,
+		movesDay("2026-11-18 09:00", office),
+		brings("2026-11-18 10:00", "move_day", office, votingOn("2026-11-29")),
+		brings("2026-11-23 10:00", "place", organiser, votingOn("2026-11-29")),
+		brings("2026-11-25 10:00", "proxies", organiser, votingOn("2026-11-29")),
+		wt.Terminates("2026-11-26 10:00"))
+
+	met := plain.Branch("election-late-meeting", "2026-11-18", procedure.Terminated,
+		wt.Refused("amend.closed", opens("2026-11-21 09:00", election.LateMeeting, organiser)),
 		wt.Passes("2026-11-22 01:00"),
-		opensAddition("2026-11-22 09:00", election.LateMeeting),
-		brings("2026-11-22 10:00", election.LateMeeting.Name, organiser, filled),
+		opens("2026-11-22 09:00", election.LateMeeting, organiser),
+		brings("2026-11-22 10:00", election.LateMeeting.Name, organiser, listedVoters),
 		wt.Terminates("2026-11-22 11:00"))
 
-	byElection := byElectionWithAdditions(set)
 	return []wt.Script{
-		nominated.WithFacts("", today),
-		arranged.WithFacts("", today),
-		met.WithFacts("", today),
-		byElection,
-		byElectionWithLateMeeting(byElection),
+		nominated,
+		arranged.WithFacts("2026-11-17 11:00", map[string]any{"proxies": 2}),
+		proxies.WithFacts("2026-11-16", map[string]any{"proxies": 2}),
+		met,
+		byElectionWithAdditions(),
 	}
 }
 
-// opensAddition returns the scene in which the election committee opens an amendment.
-func opensAddition(moment string, stage procedure.Stage) wt.Scene {
-	organiser := wt.Person("池选", "0201", procedure.ElectionCommittee)
-	return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: organiser})
-}
+// byElectionWithAdditions returns a by-election by all voters, without a roll of its own, that takes each kind of
+// addition and a withdrawal. Its candidates' meeting is recorded only after the poll has begun.
+func byElectionWithAdditions() wt.Script {
+	submits := func(moment string, stage procedure.Stage) wt.Scene {
+		return bringsScheme(moment, stage.Name, organiser, func(f *byelection.Form) {
+			fillingASeat("2027-05-16", rules.AllVoters)(f)
+			f.Enrolled = false
+		})
+	}
 
-// submitsScheme returns the scene in which the election committee answers a stage of a by-election by all voters.
-func submitsScheme(moment string, stage procedure.Stage) wt.Scene {
-	scheme := byElectionFacts(func(f *byelection.Form) {
-		f.Enrolled = false
-		f.Mode = rules.AllVoters
-		f.Members = 1
-		f.Voters = 2400
-		f.Day = wt.Date("2027-05-16")
-	})
-	return wt.Does(moment, stage.Name, procedure.Command{
-		Action:  procedure.ActAnswer,
-		Actor:   wt.Person("池选", "0201", procedure.ElectionCommittee),
-		Answer:  procedure.Submit,
-		Amended: &procedure.Amended{Title: "潮声社区居民委员会补选", Facts: scheme},
-	})
-}
-
-// byElectionWithAdditions returns a by-election by all voters that takes each kind of addition.
-func byElectionWithAdditions(set wt.ScriptSet) wt.Script {
-	s := set.Get("by-election-v2").Branch("by-election-v3-additions", "2027-04-15", procedure.Terminated,
-		submitsScheme("2027-04-15 10:00", byelection.Scheme),
-		submitsScheme("2027-04-23 10:00", election.Nomination),
-		opensAddition("2027-04-24 09:00", election.MoreNominees),
-		submitsScheme("2027-04-24 10:00", election.MoreNominees),
-		wt.Says("2027-04-27 10:00", election.Vetting.Name, procedure.Agree, wt.Street("XW-02")),
-		submitsScheme("2027-05-10 10:00", election.Final),
-		opensAddition("2027-05-10 11:00", election.ChangePlace),
-		submitsScheme("2027-05-10 12:00", election.ChangePlace),
-		opensAddition("2027-05-10 13:00", election.MoreProxies),
-		submitsScheme("2027-05-10 14:00", election.MoreProxies),
-		wt.Terminates("2027-05-11 10:00"))
-
-	s.Filing.Figures = maps.Clone(s.Filing.Figures)
-	s.Filing.Figures["by_election_roll"] = 0
-	return s.WithFacts("", map[string]any{procedure.VersionField: 3})
-}
-
-// byElectionWithLateMeeting continues a by-election until its poll, and only then records the candidates' meeting.
-func byElectionWithLateMeeting(arranged wt.Script) wt.Script {
-	s := arranged.Branch("by-election-v3-late-meeting", "2027-05-11", procedure.Terminated,
+	s := plainByElection().Branch("by-election-additions", "", procedure.Terminated,
+		submits("2027-04-15 10:00", byelection.Scheme),
+		submits("2027-04-23 10:00", election.Nomination),
+		opens("2027-04-24 09:00", election.MoreNominees, organiser),
+		submits("2027-04-24 10:00", election.MoreNominees),
+		wt.Says("2027-04-27 10:00", election.Vetting.Name, procedure.Agree, office),
+		submits("2027-05-10 10:00", election.Final),
+		opens("2027-05-10 11:00", election.ChangePlace, organiser),
+		submits("2027-05-10 12:00", election.ChangePlace),
+		opens("2027-05-10 13:00", election.MoreProxies, organiser),
+		submits("2027-05-10 14:00", election.MoreProxies),
+		opens("2027-05-11 09:00", election.StandDown, organiser),
+		submits("2027-05-11 10:00", election.StandDown),
 		wt.Passes("2027-05-16 01:00"),
-		opensAddition("2027-05-16 09:00", election.LateMeeting),
-		submitsScheme("2027-05-16 10:00", election.LateMeeting),
+		opens("2027-05-16 09:00", election.LateMeeting, organiser),
+		submits("2027-05-16 10:00", election.LateMeeting),
 		wt.Terminates("2027-05-16 11:00"))
-	return s.WithFacts("", map[string]any{procedure.VersionField: 3})
+
+	s.Filing.Figures["by_election_roll"] = 0
+	return s
 }
 
 func TestElection_NoTaskWaitsForWhatMayNeverCome(t *testing.T) {
 	t.Parallel()
-	story := wt.NewScriptSet(family.AllScripts()).Get("election-v4-more-arrangements")
+	story := family.Script("election-more-arrangements")
 
-	for _, o := range wt.All[procedure.Opened](family.Perform(t, story), procedure.TaskOpened) {
+	for _, o := range wt.All[procedure.Opened](family.PerformOnce(t, story), procedure.TaskOpened) {
 		require.NotContains(t, []string{election.Place.Name, election.Proxies.Name}, o.Stage)
 		require.NotContains(t, o.Does, "无需办理")
 	}

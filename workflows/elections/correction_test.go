@@ -12,54 +12,48 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// sectionScripts go back in the Repeatable sections of elections in both versions of the steps, and in those of
-// departures and recalls.
-func sectionScripts(set wt.ScriptSet) (all []wt.Script) {
-	office := wt.Street("XW-01")
-	for _, version := range []string{"", "-v2"} {
-		partyOffice := map[string]procedure.Actor{"": office, "-v2": streetParty}[version]
+// sectionScripts go back in the Repeatable sections of a Party election, an election, a departure and a recall.
+func sectionScripts(set wt.ScriptSet) []wt.Script {
+	runoff := set.Get("party-runoff")
+	seats := wt.Slip{
+		By:        partySecretary,
+		Before:    runoff.Filing.Facts,
+		Right:     map[string]any{"seats": 4},
+		Rework:    &procedure.Rework{Stages: []string{"approve"}, Notices: []string{party.NoticeCandidates}},
+		Confirmer: streetParty,
+	}
 
-		s := set.Get("party" + version + "-runoff")
-		seats := wt.Slip{
-			By:        partySecretary,
-			Before:    s.Filing.Facts,
-			Right:     map[string]any{"seats": 4},
-			Rework:    &procedure.Rework{Stages: []string{"approve"}, Notices: []string{party.NoticeCandidates}},
-			Confirmer: partyOffice,
-		}
-		all = append(all, s.Branch("party"+version+"-back", "2026-09-24", procedure.Terminated,
+	// The assembly chooses the election committee, so its notice is needed after all.
+	plain := plainElection()
+	chooser := wt.Slip{
+		By:     office,
+		Before: plain.Filing.Facts,
+		Right:  map[string]any{"chooser": election.Assembly},
+		Rework: wt.AskingAgain(),
+	}
+
+	return []wt.Script{
+		runoff.Branch("party-back", "2026-09-24", procedure.Terminated,
 			seats.Corrected("2026-09-24 10:00"),
 			seats.Confirmed("2026-09-24 11:00", procedure.Agree),
-			wt.Says("2026-09-28 10:00", "approve", procedure.Agree, partyOffice),
+			wt.Says("2026-09-28 10:00", "approve", procedure.Agree, streetParty),
 			wt.Passes("2026-10-15 01:00"),
-			wt.Terminates("2026-10-15 10:00")))
-
-		// The assembly chooses the election committee, so its notice is needed after all.
-		s = set.Get("election" + version + "-plain")
-		chooser := wt.Slip{
-			By:     wt.Street("XW-02"),
-			Before: s.Filing.Facts,
-			Right:  map[string]any{"chooser": election.Assembly},
-			Rework: wt.AskingAgain(),
-		}
-		all = append(all, s.Branch("election"+version+"-back", "2026-09-28", procedure.Terminated,
+			wt.Terminates("2026-10-15 10:00")),
+		plain.Branch("election-back", "2026-09-28", procedure.Terminated,
 			chooser.Corrected("2026-09-28 10:00"),
-			wt.Says("2026-09-29 10:00", "meeting_notice", procedure.Publish, wt.Director("0201")),
-			wt.Says("2026-10-13 10:00", "committee", procedure.Submit, wt.Director("0201")),
-			wt.Terminates("2026-10-14 10:00")))
+			wt.Says("2026-09-29 10:00", "meeting_notice", procedure.Publish, chairman),
+			wt.Says("2026-10-13 10:00", "committee", procedure.Submit, chairman),
+			wt.Terminates("2026-10-14 10:00")),
+		set.Get("departure").AskedAgain("departure-back", 0),
+		set.Get("recall").AskedAgain("recall-back", 0),
 	}
-	return append(all, set.Get("departure").AskedAgain("departure-back", 0),
-		set.Get("recall").AskedAgain("recall-back", 0))
 }
 
-// resultScripts have a correction that changes a result while the path stands, the reopened ballot of a recall, and
-// answers after the result that are typed late.
+// resultScripts have a correction that changes a result while the path stands, a recount that the street orders, the
+// reopened ballot of a recall, and answers after the result that are typed late.
 func resultScripts(set wt.ScriptSet) []wt.Script {
-	chairman := wt.Director("0201")
-	office := wt.Street("XW-02")
-	witness := wt.Person("骆监", "0201", procedure.Witness)
-	elected, recalled := set.Get("election-v2-plain"), set.Get("recall-chair")
-	barred := wt.Slip{By: office, Before: listedFacts(elected), Right: map[string]any{"barred": nil}}
+	elected, recalled := plainElection(), set.Get("recall-chair")
+	barred := wt.Slip{By: office, Before: electionForm(listedVoters), Right: map[string]any{"barred": nil}}
 
 	sheets := wt.Slip{
 		By:        organiser,
@@ -69,40 +63,43 @@ func resultScripts(set wt.ScriptSet) []wt.Script {
 		Confirmer: office,
 	}
 	return []wt.Script{
-		elected.Branch("election-v2-repaired-result", "2026-11-23", procedure.Terminated,
+		elected.Branch("election-repaired-result", "2026-11-23", procedure.Terminated,
 			barred.Corrected("2026-11-23 10:00"),
 			wt.Says("2026-11-24 10:00", "review", procedure.Agree, office),
 			wt.Terminates("2026-11-24 11:00")),
+		// The supervisors are published before the recount. The handover is recorded late, before the review.
+		elected.Branch("election-recounted", "2026-11-23", procedure.Completed,
+			brings("2026-11-23 10:00", "leaders", chairman, listedVoters),
+			wt.Says("2026-11-24 10:00", "review", election.Recount, office),
+			wt.Says("2026-12-07 10:00", "count", procedure.Submit, procedure.SystemEngine),
+			wt.Says("2026-12-07 11:00", "witness", procedure.Agree, witness),
+			wt.Says("2026-12-08 10:00", "handover", procedure.Submit, chairman),
+			brings("2026-12-08 11:00", "leaders", chairman, listedVoters),
+			wt.Says("2026-12-09 10:00", "review", procedure.Agree, office)),
 		recalled.Branch("recall-reopened", "2027-04-12", procedure.Completed,
 			sheets.Corrected("2027-04-12 09:00"),
 			sheets.Confirmed("2027-04-12 10:00", procedure.Agree),
 			wt.Says("2027-04-12 11:00", "count", procedure.Submit, organiser),
 			wt.Says("2027-04-12 12:00", "witness", procedure.Agree, witness),
 			wt.Says("2027-04-13 10:00", "change", procedure.Publish, office)),
-		set.Get("election-v2-plain").Branch("election-v2-earlier-day", "2026-11-23", procedure.Completed,
+		elected.Branch("election-earlier-day", "2026-11-23", procedure.Completed,
 			wt.Says("2026-12-10 09:00", "review", procedure.Agree, office).HappenedOn("2026-11-24"),
 			wt.Says("2026-12-10 10:00", "handover", procedure.Submit, chairman).HappenedOn("2026-11-27"),
 			wt.Says("2026-12-10 11:00", "leaders", procedure.Submit, chairman).HappenedOn("2026-12-04")),
 	}
 }
 
-// listedFacts returns the facts of the election s once its method and roll are settled.
-func listedFacts(s wt.Script) json.RawMessage {
-	return electionForm(func(f *election.Form) {
-		listedVoters(f)
-		if s.Filing.StepsVersion() > 1 {
-			f.Version = 2
-		}
-	})
-}
-
 // reopenedScripts have the count sheets of a first ballot entered again: when it is the only one, when a second is
-// open, and when a second has been counted, which stands or is set aside. name is that of the election with two
-// ballots.
-func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
-	office, witness := wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
-	plain, twice := set.Get(name+"-plain"), set.Get(name)
-	sheets := wt.Slip{By: organiser, Before: listedFacts(plain), Ballot: 1, Rework: wt.AskingAgain(), Confirmer: office}
+// open, and when a second has been counted, which stands or is set aside.
+func reopenedScripts() []wt.Script {
+	plain, twice := plainElection(), electionWithTwoBallots()
+	sheets := wt.Slip{
+		By:        organiser,
+		Before:    electionForm(listedVoters),
+		Ballot:    1,
+		Rework:    wt.AskingAgain(),
+		Confirmer: office,
+	}
 
 	recounted := func(day string) []wt.Scene {
 		return []wt.Scene{
@@ -116,17 +113,17 @@ func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
 	}
 
 	open, full := countOf(twice).judged[0], countOf(plain).judged[0]
-	unused := twice.Branch(name+"-reopened-unused", "2026-11-29 09:00", procedure.Terminated,
+	unused := twice.Branch("election-reopened-unused", "2026-11-29 09:00", procedure.Terminated,
 		recounted("2026-11-29")...)
 	editCount(&unused).judged = []count.Judged{open, open, full}
-	standing := twice.Branch(name+"-reopened-standing", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
+	standing := twice.Branch("election-reopened-standing", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
 	editCount(&standing).judged = slices.Concat(countOf(twice).judged, countOf(twice).judged[1:])
-	aside := twice.Branch(name+"-reopened-aside", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
+	aside := twice.Branch("election-reopened-aside", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
 	editCount(&aside).judged = slices.Concat(countOf(twice).judged, []count.Judged{full})
 	editCount(&aside).outcomeDiffers = true
 
 	return []wt.Script{
-		plain.Branch(name+"-reopened", "2026-11-23", procedure.Terminated, recounted("2026-11-23")...),
+		plain.Branch("election-reopened", "2026-11-23", procedure.Terminated, recounted("2026-11-23")...),
 		unused,
 		standing,
 		aside,
@@ -134,9 +131,9 @@ func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
 }
 
 // repairScripts have the corrections that an election follows by itself, without going back.
-func repairScripts(set wt.ScriptSet, name string) []wt.Script {
-	office, s := wt.Street("XW-02"), set.Get(name+"-plain")
-	listed := listedFacts(s)
+func repairScripts() []wt.Script {
+	s := plainElection().WithFacts("2026-11-16", map[string]any{"proxies": 2})
+	listed := wt.SetFacts(electionForm(listedVoters), map[string]any{"proxies": 2})
 	wrong := func(facts map[string]any) json.RawMessage { return wt.SetFacts(listed, facts) }
 	corrects := func(moment string, before json.RawMessage, right map[string]any) wt.Scene {
 		return wt.Slip{By: organiser, Before: before, Right: right}.Corrected(moment)
@@ -154,7 +151,7 @@ func repairScripts(set wt.ScriptSet, name string) []wt.Script {
 	short, representatives := map[string]any{"short": true}, map[string]any{"mode": rules.ResidentReps}
 	return []wt.Script{
 		// The published candidates are too many, then too few, and at last enough after all.
-		s.Branch(name+"-repaired-list", "2026-11-17", procedure.Terminated,
+		s.Branch("election-repaired-list", "2026-11-17", procedure.Terminated,
 			corrects("2026-11-16 11:00", listed, map[string]any{"crowded": true}),
 			submits("2026-11-16 12:00", "preselection"),
 			submits("2026-11-16 13:00", "final"),
@@ -164,9 +161,9 @@ func repairScripts(set wt.ScriptSet, name string) []wt.Script {
 			corrects("2026-11-16 17:00", listed, short),
 			corrects("2026-11-16 18:00", wrong(short), map[string]any{"short": false}),
 			wt.Terminates("2026-11-16 19:00")),
-		// Representatives vote, and then all voters after all, so the proxies are offered again. A day was mistyped
+		// Representatives vote, and then all voters after all, so the proxies are asked again. A day was mistyped
 		// too.
-		s.Branch(name+"-repaired-mode", "2026-11-18", procedure.Terminated,
+		s.Branch("election-repaired-mode", "2026-11-18", procedure.Terminated,
 			corrects("2026-11-18 09:00", listed, representatives),
 			corrects("2026-11-18 10:00", wrong(representatives), map[string]any{"mode": rules.AllVoters}),
 			submits("2026-11-18 11:00", "proxies"),

@@ -33,11 +33,12 @@ func withIncidents(script wt.Script) wt.Script {
 		"recall":      "2027-04-11",
 	}[script.Filing.Kind]
 
-	office, later := wt.Street("XW-02"), wt.Date(day).AddDays(3)
+	later := wt.Date(day).AddDays(3)
 	decides := func(
 		moment, stage string, by procedure.Actor, m electing.Measure, on calendar.Date, stations ...string,
 	) wt.Scene {
 		facts, err := json.Marshal(map[string]any{
+			"version":   script.Filing.StepsVersion(),
 			"title":     "潮声社区的投票",
 			"community": "0201",
 			"day":       day,
@@ -57,7 +58,7 @@ func withIncidents(script wt.Script) wt.Script {
 		})
 	}
 
-	opens := func(moment string, m electing.Measure, by procedure.Actor) wt.Scene {
+	proposes := func(moment string, m electing.Measure, by procedure.Actor) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: string(m), Actor: by})
 	}
 
@@ -65,7 +66,7 @@ func withIncidents(script wt.Script) wt.Script {
 		hour string, m electing.Measure, by procedure.Actor, on calendar.Date, stations ...string,
 	) []wt.Scene {
 		return []wt.Scene{
-			opens(day+" "+hour+":00", m, by),
+			proposes(day+" "+hour+":00", m, by),
 			decides(day+" "+hour+":10", string(m), by, m, on, stations...),
 		}
 	}
@@ -79,7 +80,7 @@ func withIncidents(script wt.Script) wt.Script {
 		amends("07", electing.AddStation, organiser, none),
 		amends("09", electing.Suspend, organiser, none, "一站", "二站"),
 		[]wt.Scene{
-			wt.Refused("amend.not_decider", opens(day+" 09:30", electing.VoidBox, organiser)),
+			wt.Refused("amend.not_decider", proposes(day+" 09:30", electing.VoidBox, organiser)),
 			decides(day+" 10:00", election.PollRuling.Name, office, electing.Resume, none, "一站"),
 		},
 		amends("11", electing.VoidBox, office, none, "二站"),
@@ -92,7 +93,7 @@ func withIncidents(script wt.Script) wt.Script {
 		[]wt.Scene{
 			wt.Passes(later.String() + " 01:00"),
 			wt.Says(later.String()+" 19:00", "count", procedure.Submit, organiser),
-			wt.Does(later.String()+" 20:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
+			wt.Terminates(later.String() + " 20:00"),
 		},
 	)
 
@@ -113,8 +114,8 @@ func withDroppedBox(s wt.Script) wt.Script {
 	s.Fake = &fakeCount{judged: []count.Judged{judged}}
 	s.Scenes = slices.Concat(s.Scenes[:opened+1], []wt.Scene{
 		wt.Says(day+" 19:00", "count", procedure.Submit, organiser),
-		wt.Says(day+" 20:00", "witness", procedure.Agree, wt.Street("XW-02")),
-		wt.Does(day+" 21:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
+		wt.Says(day+" 20:00", "witness", procedure.Agree, office),
+		wt.Terminates(day + " 21:00"),
 	})
 	return s
 }
@@ -124,7 +125,7 @@ func withLateStation(s wt.Script) wt.Script {
 	s = withIncidents(s)
 	s.Name = "election-late-station"
 	s.Scenes = slices.Insert(s.Scenes, len(s.Scenes)-1,
-		wt.Says("2026-11-25 19:10", "witness", procedure.Agree, wt.Person("骆监", "0201", procedure.Witness)),
-		wt.Says("2026-11-25 19:20", "review", procedure.Agree, wt.Street("XW-02")))
+		wt.Says("2026-11-25 19:10", "witness", procedure.Agree, witness),
+		wt.Says("2026-11-25 19:20", "review", procedure.Agree, office))
 	return s
 }

@@ -1,14 +1,69 @@
 package elections
 
 import (
+	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
+	"gongzhi/procedure/election/programme"
 	wt "gongzhi/workflows/workflowtest"
 )
+
+func programmeFiling(form programme.Form) procedure.Filing {
+	form.Version = programme.Procedure().Versions().Latest()
+	form.Communities = []string{"0201", "0202"}
+	form.Term = 7
+	form.Day = wt.Date("2026-11-22")
+	form.Chooser = election.Representatives
+	facts, err := json.Marshal(programme.Facts{Title: "望潮街道 2026 年居民委员会换届工作", Form: form})
+	if err != nil {
+		panic(err)
+	}
+	f := electionFiling(func(*election.Form) {})
+	f.Kind, f.Facts = programme.Kind, facts
+	return f
+}
+
+// programmeScripts: one of two communities has an election under way already; in another year both committees are
+// renewed, and one Party organisation is told not to.
+func programmeScripts() []wt.Script {
+	return []wt.Script{
+		{
+			Name:         string(programme.Kind),
+			Start:        "2026-09-23 09:00",
+			Filing:       programmeFiling(programme.Form{}),
+			State:        procedure.Completed,
+			ChildRefusal: "这个社区的换届选举还没有办结。",
+			Scenes: []wt.Scene{
+				wt.Says("2026-09-24 10:00", "again", procedure.Submit, office),
+				wt.Ends("2026-12-08 10:00", "XW-0202", procedure.Completed, "新一届居民委员会已产生"),
+				wt.Ends("2026-12-09 10:00", "XW-0201", procedure.Terminated, "选举没有举行"),
+				wt.Says("2026-12-10 10:00", "conclude", procedure.Submit, office),
+			},
+		},
+		{
+			Name:  string(programme.Kind) + "-both",
+			Start: "2026-09-23 09:00",
+			State: procedure.Completed,
+			Filing: programmeFiling(programme.Form{
+				Parts:      programme.Both,
+				PartyTerm:  5,
+				PartyDay:   wt.Date("2026-10-20"),
+				PartySeats: 5,
+			}),
+			Scenes: []wt.Scene{
+				wt.Ends("2026-09-28 10:00", "XW-party-0202", procedure.Rejected, "街道党工委认为暂不换届"),
+				wt.Ends("2026-10-27 10:00", "XW-party-0201", procedure.Completed, "新一届党组织已产生"),
+				wt.Ends("2026-12-08 10:00", "XW-0201", procedure.Completed, "新一届居民委员会已产生"),
+				wt.Ends("2026-12-08 11:00", "XW-0202", procedure.Completed, "新一届居民委员会已产生"),
+				wt.Says("2026-12-10 10:00", "conclude", procedure.Submit, office),
+			},
+		},
+	}
+}
 
 // nominated plays an election that comes after that of the Party organisation, up to its nomination.
 func nominated(t *testing.T, order int64, more ...wt.Scene) *wt.Harness {

@@ -11,19 +11,34 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// rareElectionScripts returns the paths of an election that its main scripts do not take. name is "election" or
-// "election-v2".
-func rareElectionScripts(set wt.ScriptSet, name string) []wt.Script {
-	plain := set.Get(name + "-plain")
+// rareElectionScripts returns the paths of an election that its main scripts do not take.
+func rareElectionScripts() []wt.Script {
+	plain := plainElection()
+
+	// An objection to the roll is typed after its period.
+	late := plain.Branch("election-late-objection", "2026-11-13", procedure.Terminated,
+		wt.Says("2026-11-13 10:00", "decision", procedure.Publish, organiser),
+		wt.Terminates("2026-11-13 11:00"))
+	editCount(&late).challengedFrom = 2
+
+	// The election is put off for long while late objections are awaited, so the roll is published again.
+	putOff := plain.Branch("election-put-off", "2026-11-03", procedure.Terminated,
+		movesDay("2026-11-03 09:00", office),
+		brings("2026-11-03 10:00", "move_day", office, votingOn("2026-12-27")),
+		brings("2026-12-02 10:00", "roll", organiser, votingOn("2026-12-27")),
+		wt.Passes("2026-12-08 01:00"),
+		wt.Passes("2026-12-12 01:00"),
+		wt.Terminates("2026-12-12 10:00"))
+
 	return slices.Concat(
-		repeatedElectionScripts(plain, name),
-		furtherBallotScripts(plain, name),
-		[]wt.Script{dayMovedBack(plain, name)},
+		repeatedElectionScripts(plain),
+		furtherBallotScripts(plain),
+		[]wt.Script{late, putOff, dayMovedBack(plain)},
 	)
 }
 
 // repeatedElectionScripts repeat a void election from each step that a ruling can name.
-func repeatedElectionScripts(plain wt.Script, name string) (all []wt.Script) {
+func repeatedElectionScripts(plain wt.Script) (all []wt.Script) {
 	for _, from := range []struct {
 		step     electing.Step
 		firstDay string
@@ -35,19 +50,15 @@ func repeatedElectionScripts(plain wt.Script, name string) (all []wt.Script) {
 		s := plain.WithFacts("", map[string]any{
 			"repeat": election.Repeat{From: from.step, RollFor: wt.Date("2026-11-22")},
 		})
-		s.Name = name + "-repeated-from-" + string(from.step)
+		s.Name = "election-repeated-from-" + string(from.step)
 		s.Scenes = slices.DeleteFunc(s.Scenes, func(c wt.Scene) bool { return c.At < from.firstDay })
-		if from.step != electing.FromCommittee { // objections are answered only for a new roll
-			s = s.WithoutStages(election.Objections.Name)
-		}
 		all = append(all, s)
 	}
 	return all
 }
 
 // furtherBallotScripts have a tie, a void ballot, and a second ballot for which more people must be nominated.
-func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
-	office, witness := wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
+func furtherBallotScripts(plain wt.Script) []wt.Script {
 	full := countOf(plain).judged[0]
 	arranged := procedure.Command{
 		Action: procedure.ActAnswer,
@@ -55,12 +66,12 @@ func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
 		Answer: procedure.Submit,
 		Amended: &procedure.Amended{
 			Title: "选举",
-			Facts: wt.SetFacts(listedFacts(plain), map[string]any{"next": "2026-11-29"}),
+			Facts: wt.SetFacts(electionForm(listedVoters), map[string]any{"next": "2026-11-29"}),
 		},
 	}
 
 	votesAgain := func(suffix string, next rules.ElectionNext, before ...wt.Scene) wt.Script {
-		s := plain.Branch(name+suffix, "2026-11-23", procedure.Terminated, append(before,
+		s := plain.Branch("election"+suffix, "2026-11-23", procedure.Terminated, append(before,
 			wt.Does("2026-11-25 10:00", "arrange", arranged),
 			wt.Passes("2026-11-29 01:00"),
 			wt.Says("2026-11-29 19:00", "count", procedure.Submit, organiser),
@@ -84,8 +95,7 @@ func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
 }
 
 // dayMovedBack puts an election off for so long that its roll is reopened, and then returns to the first day.
-func dayMovedBack(plain wt.Script, name string) wt.Script {
-	office := wt.Street("XW-02")
+func dayMovedBack(plain wt.Script) wt.Script {
 	movedTo := func(moment, day string) wt.Scene {
 		return wt.Does(moment, election.MoveDay.Name, procedure.Command{
 			Action: procedure.ActAnswer,
@@ -93,21 +103,14 @@ func dayMovedBack(plain wt.Script, name string) wt.Script {
 			Answer: procedure.Submit,
 			Amended: &procedure.Amended{
 				Title: "选举",
-				Facts: wt.SetFacts(listedFacts(plain), map[string]any{"day": day}),
+				Facts: wt.SetFacts(electionForm(listedVoters), map[string]any{"day": day}),
 			},
 		})
 	}
-	return plain.Branch(name+"-moved-back", "2026-11-09", procedure.Terminated,
+	return plain.Branch("election-moved-back", "2026-11-09", procedure.Terminated,
 		movesDay("2026-11-09 09:00", office),
 		movedTo("2026-11-09 10:00", "2026-12-27"),
 		movesDay("2026-11-10 09:00", office),
 		movedTo("2026-11-10 10:00", "2026-11-22"),
 		wt.Terminates("2026-11-11 10:00"))
-}
-
-// rollIsCut has the final list of an election lower the number of voters, which only version 1 allows.
-func rollIsCut(plain wt.Script) wt.Script {
-	s := plain.WithFacts("2026-11-16", map[string]any{"voters": 640, "cut_from": 2400})
-	s.Name = "election-roll-cut"
-	return s
 }

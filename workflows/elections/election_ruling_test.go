@@ -13,7 +13,7 @@ import (
 // Rulings on the election of 潮声社区.
 
 func rulingScripts() []wt.Script {
-	office, government := wt.Street("XW-02"), wt.Person("区办", "XW-ZFB", procedure.GovernmentOffice)
+	government := wt.Person("区办", "XW-ZFB", procedure.GovernmentOffice)
 	const name = "潮声社区第 7 届居民委员会换届选举"
 	facts := func(district bool, received string) ruling.Facts {
 		f := ruling.Facts{
@@ -96,18 +96,18 @@ func rulingScripts() []wt.Script {
 		wt.Does("2026-09-07 10:00", "", procedure.Command{
 			Action: procedure.ActAmend,
 			Stage:  party.MoveDay.Name,
-			Actor:  wt.Street("XW-01"),
+			Actor:  streetParty,
 		}),
 		wt.Does("2026-09-07 11:00", party.MoveDay.Name, procedure.Command{
 			Action: procedure.ActAnswer,
-			Actor:  wt.Street("XW-01"),
+			Actor:  streetParty,
 			Answer: procedure.Submit,
 			Amended: &procedure.Amended{
 				Title: "槐荫社区第 5 届党组织换届选举",
 				Facts: partyFacts(func(f *party.Form) { f.Day = wt.Date("2026-12-10") }),
 			},
 		}),
-		wt.Says("2026-09-08 10:00", "reply", procedure.Object, wt.Street("XW-01")),
+		wt.Says("2026-09-08 10:00", "reply", procedure.Object, streetParty),
 	}
 
 	voided := wt.Passes("2026-09-24 10:00")

@@ -36,7 +36,7 @@ var family = &wt.Family{
 	Scripts:          mainScripts,
 	Variants:         variants,
 	Fake:             &fakeCount{},
-	ServerAmendments: []string{election.LateVetting.Name},
+	ServerAmendments: []string{election.LateVetting.Name, election.MoreNominees.Name, election.LateMeeting.Name},
 }
 
 func TestScripts(t *testing.T) {
@@ -45,24 +45,17 @@ func TestScripts(t *testing.T) {
 }
 
 func mainScripts() []wt.Script {
-	withBoxes := boxScripts(slices.Concat(electionScripts(), recallScripts(), byElectionScripts()))
-	return slices.Concat(electionScripts(), withBoxes, recallScripts(), departureScripts(), rulingScripts(),
-		byElectionScripts(), partyScripts(), goneScripts())
+	votes := slices.Concat(electionScripts(), recallScripts(), byElectionScripts())
+	return slices.Concat(votes, boxScripts(votes), additionScripts(), programmeScripts(), departureScripts(),
+		rulingScripts(), partyScripts(), goneScripts())
 }
 
 func variants(main []wt.Script) []wt.Script {
-	all := version2Scripts(main)
-	set := wt.NewScriptSet(slices.Concat(main, all))
-	for _, name := range []string{"election", "election-v2"} {
-		all = slices.Concat(all, rareElectionScripts(set, name), reopenedScripts(set, name), repairScripts(set, name))
-	}
-	all = slices.Concat(all, sectionScripts(set), resultScripts(set), version3Scripts(set), shortMidtermScripts(set),
-		delayScripts(set), partyReturnScripts(set))
-	set = wt.NewScriptSet(slices.Concat(main, all))
-	all = slices.Concat(all, clerkedScripts(set), additionScripts(set))
+	set := wt.NewScriptSet(main)
+	all := slices.Concat(rareElectionScripts(), reopenedScripts(), repairScripts(), sectionScripts(set),
+		resultScripts(set), delayScripts(), partyReturnScripts(set), formerScripts(set))
 	return append(all,
-		electionEnteredLate(set),
-		rollIsCut(set.Get("election-plain")),
-		set.Get("election-v2-plain").ContinuedFrom("2026-11-16 10:00"),
+		electionEnteredLate(),
+		set.Get("election-plain").ContinuedFrom("2026-11-16 10:00"),
 		set.Get("party-second").ContinuedFrom("2026-10-12 10:00"))
 }

@@ -13,15 +13,8 @@ import (
 
 // electionEnteredLate returns an election in which the roll, the final list and two ballots are entered days after they
 // happened. The day of the second ballot is entered only after that ballot.
-func electionEnteredLate(set wt.ScriptSet) wt.Script {
-	office := wt.Street("XW-02")
-	witness := wt.Person("骆监", "0201", procedure.Witness)
-	arranged := func(f *election.Form) {
-		listedVoters(f)
-		f.Next = wt.Date("2026-11-28")
-	}
-
-	s := set.Get("election-v2-plain").Branch("election-v4-entered-late", "2026-10-28 10:00", procedure.Terminated,
+func electionEnteredLate() wt.Script {
+	s := plainElection().Branch("election-entered-late", "2026-10-28 10:00", procedure.Terminated,
 		brings("2026-10-30 09:00", "roll", organiser, listedVoters).HappenedOn("2026-10-28"),
 		brings("2026-10-30 10:00", "nomination", organiser, listedVoters),
 		wt.Says("2026-11-04 10:00", "vetting", procedure.Agree, office),
@@ -29,18 +22,19 @@ func electionEnteredLate(set wt.ScriptSet) wt.Script {
 		wt.Says("2026-11-20 20:00", "candidates_meeting", procedure.Submit, organiser),
 		wt.Says("2026-11-24 09:00", "count", procedure.Submit, organiser).HappenedOn("2026-11-22"),
 		wt.Says("2026-11-24 10:00", "witness", procedure.Agree, witness),
-		brings("2026-11-30 09:00", "arrange", organiser, arranged).HappenedOn("2026-11-23"),
+		brings("2026-11-30 09:00", "arrange", organiser, votingAgainOn("2026-11-28")).HappenedOn("2026-11-23"),
 		wt.Says("2026-11-30 10:00", "count", procedure.Submit, organiser).HappenedOn("2026-11-28"),
 		wt.Says("2026-11-30 11:00", "witness", procedure.Agree, witness),
 		wt.Terminates("2026-11-30 12:00"))
 
-	editCount(&s).judged = countOf(set.Get("election")).judged[1:] // a seat stays open, and the second ballot fills it
-	return s.WithFacts("", map[string]any{procedure.VersionField: 4})
+	// A seat stays open, and the second ballot fills it.
+	editCount(&s).judged = countOf(electionWithTwoBallots()).judged[1:]
+	return s
 }
 
 func TestElection_NoticesThatAreEnteredLateBearTheirRealDays(t *testing.T) {
 	t.Parallel()
-	played := family.Perform(t, family.Script("election-v4-entered-late"))
+	played := family.Perform(t, family.Script("election-entered-late"))
 
 	days := map[string][]string{}
 	for _, notice := range wt.All[procedure.Posted](played, procedure.NoticePosted) {
@@ -76,10 +70,8 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 			"election/candidates_meeting":        endsAtPoll,
 			"election/place":                     endsAtPoll,
 			"election/proxies":                   endsAtPoll,
-			"election/stand_down":                endsAtPoll,
 			"by-election/candidates_meeting":     endsAtPoll,
 			"by-election/proxies":                endsAtPoll,
-			"by-election/stand_down":             endsAtPoll,
 			"election-complaint/recount":         "the scripts end it only with answers that take effect on the platform",
 			"election-complaint/reseat_district": "the scripts only decline it, which is done on the platform",
 		},

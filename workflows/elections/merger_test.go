@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/recall"
-	"gongzhi/procedure/slicex"
+	"gongzhi/procedure/party"
 	"gongzhi/rules"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -25,20 +25,24 @@ func learns(moment, stage, why string) wt.Scene {
 // goneScripts: each kind of vote is ended after a merger, and a recall is moved and loses its members.
 func goneScripts() (all []wt.Script) {
 	const merged = "社区已经合并"
-	plain := wt.Script{Start: "2026-09-23 09:00", Filing: electionFiling(func(*election.Form) {}), Street: "XW-02"}
-	for _, s := range []wt.Script{plain, byElectionScripts()[0], recallScripts()[0], partyScripts()[0]} {
+	for _, s := range []wt.Script{plainElection(), plainByElection(), recallScripts()[0], partyScripts()[0]} {
+		decider := office
+		if s.Filing.Kind == party.Kind {
+			decider = streetParty
+		}
+
 		s.Name = string(s.Filing.Kind) + "-merged"
 		s.State = procedure.Terminated
 		s.Until = ""
 		s.Scenes = []wt.Scene{
 			learns(s.Start, election.Merged.Name, merged),
 			wt.Refused("seat.stale", learns(s.Start, election.Merged.Name, merged)),
-			wt.Says(s.Start, election.Merged.Name, procedure.Object, wt.Street(s.Street)),
+			wt.Says(s.Start, election.Merged.Name, procedure.Object, decider),
 		}
 		all = append(all, s)
 	}
 
-	left, office := recallScripts()[0], wt.Street("XW-02")
+	left := recallScripts()[0]
 	moved := recallFacts(func(f *recall.Form) {
 		f.Mode = rules.AllVoters
 		f.Voters = 2400
@@ -70,9 +74,8 @@ func goneScripts() (all []wt.Script) {
 
 // mergedDuringAmendment ends an election while the move of its day waits for the hearing of a renewed roll.
 func mergedDuringAmendment() wt.Script {
-	plain := slicex.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
-	s := dayMovedBack(plain, "election")
-	facts := wt.SetFacts(listedFacts(plain), map[string]any{"day": "2026-12-27"})
+	s := dayMovedBack(plainElection())
+	facts := wt.SetFacts(electionForm(listedVoters), map[string]any{"day": "2026-12-27"})
 
 	s.Scenes = append(
 		s.Scenes[:len(s.Scenes)-3],

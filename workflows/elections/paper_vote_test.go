@@ -27,9 +27,9 @@ func TestElection_TheStreetIsToldOfAnEarlyCloseAsTheLatestCountFoundIt(t *testin
 		"the doubt is not repeated":    {early, []int{1, 1}},
 	} {
 		s := plain.Branch("recounted", "2026-11-23", procedure.Terminated,
-			wt.Says("2026-11-24 10:00", "review", election.Recount, wt.Street("XW-02")),
+			wt.Says("2026-11-24 10:00", "review", election.Recount, office),
 			wt.Says("2026-11-24 14:00", "count", procedure.Submit, organiser),
-			wt.Says("2026-11-24 15:00", "witness", procedure.Agree, wt.Person("骆监", "0201", procedure.Witness)),
+			wt.Says("2026-11-24 15:00", "witness", procedure.Agree, witness),
 			wt.Terminates("2026-11-25 10:00"))
 		editCount(&s).judged = []count.Judged{early, row.recounted}
 

@@ -11,6 +11,7 @@ import (
 
 func partyFacts(change func(*party.Form)) json.RawMessage {
 	f := party.Form{Term: 5, Day: wt.Date("2026-11-10"), Seats: 5}
+	f.Version = party.Procedure().Versions().Latest()
 	change(&f)
 	facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 	if err != nil {
@@ -23,7 +24,11 @@ func partyFacts(change func(*party.Form)) json.RawMessage {
 	return raw
 }
 
-var partySecretary = wt.Person("景书", "0101", procedure.PartySecretary)
+// The people of the Party elections of 槐荫社区.
+var (
+	partySecretary = wt.Person("景书", "0101", procedure.PartySecretary)
+	streetParty    = wt.Person("党建", "XW-01", procedure.StreetParty)
+)
 
 // partyScripts: a committee of five. Of 46 members 40 come; who has 22 votes is elected by one reading of
 // the regulation only.
@@ -45,9 +50,8 @@ func partyScripts() []wt.Script {
 		Command:   "start",
 	}
 
-	office := wt.Street("XW-01")
 	opened := filing
-	opened.Initiator = office
+	opened.Initiator = wt.Street("XW-01")
 
 	brings := func(
 		moment, stage string, by procedure.Actor, answer procedure.Answer, change func(*party.Form),
@@ -98,25 +102,21 @@ func partyScripts() []wt.Script {
 	}
 
 	until := []wt.Scene{
-		brings("2026-09-08 10:00", "reply", office, procedure.Agree, vetted),
+		brings("2026-09-08 10:00", "reply", streetParty, procedure.Agree, vetted),
 		brings("2026-09-15 10:00", "recommend", partySecretary, procedure.Submit, named),
 		wt.Says("2026-09-18 10:00", "vetting", procedure.Agree, wt.Member("XW-ZZB")),
 	}
 
-	second, partyOffice := opened, wt.Person("党建", "XW-01", procedure.StreetParty)
-	second.Facts = partyFacts(func(f *party.Form) { f.Version = 2 })
-	inSecond := func(changes ...func(*party.Form)) func(*party.Form) {
+	// onPaper applies changes to the form of an election whose candidates are vetted on paper.
+	onPaper := func(changes ...func(*party.Form)) func(*party.Form) {
 		return func(f *party.Form) {
 			for _, change := range changes {
 				change(f)
 			}
-			f.Version, f.Departments = 2, nil
+			f.Departments = nil
 		}
 	}
 
-	opens := func(moment string, stage procedure.Stage) wt.Scene {
-		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: partyOffice})
-	}
 	decided := func(f *party.Form) { voted(35, 34, 33, 30, 28, 15)(f); f.Secretary = "甲" }
 	unseated := func(f *party.Form) { f.Unseated = []string{"甲"} }
 	undecided := voted(35, 34, 33, 30, 20, 10)
@@ -138,16 +138,16 @@ func partyScripts() []wt.Script {
 				wt.Says("2026-09-18 11:00", "vetting", procedure.Object, wt.Member("XW-JW")),
 				brings("2026-09-21 10:00", "recommend", partySecretary, procedure.Submit, named),
 				wt.Says("2026-09-22 10:00", "vetting", procedure.Agree, wt.Member("XW-ZZB"), wt.Member("XW-JW")),
-				wt.Says("2026-09-23 10:00", "approve", procedure.Agree, office),
+				wt.Says("2026-09-23 10:00", "approve", procedure.Agree, streetParty),
 				wt.Passes("2026-10-10 01:00"),
 				brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, met(36)), // one too few
 				brings("2026-10-17 10:00", "meeting", partySecretary, procedure.Submit, met(40)),
-				wt.Says("2026-10-19 10:00", "base", procedure.Agree, office),
+				wt.Says("2026-10-17 10:30", "recheck", procedure.Agree, streetParty),
+				wt.Says("2026-10-19 10:00", "base", procedure.Agree, streetParty),
 				brings("2026-10-20 10:00", "session", partySecretary, procedure.Submit, met(40)),
-				wt.Says("2026-10-21 10:00", "approval", procedure.Object, office),
+				wt.Says("2026-10-21 10:00", "approval", procedure.Object, streetParty),
 				brings("2026-10-22 10:00", "session", partySecretary, procedure.Submit, met(40)),
-				wt.Says("2026-10-23 10:00", "approval", procedure.Agree, office),
-				wt.Says("2026-10-26 10:00", "handover", procedure.Submit, partySecretary),
+				wt.Says("2026-10-23 10:00", "approval", procedure.Agree, streetParty),
 			),
 		},
 		{
@@ -158,16 +158,18 @@ func partyScripts() []wt.Script {
 			Street: "XW-01",
 			Scenes: append(until[:3:3],
 				wt.Says("2026-09-18 11:00", "vetting", procedure.Agree, wt.Member("XW-JW")),
-				wt.Says("2026-09-23 10:00", "approve", procedure.Agree, office),
+				wt.Says("2026-09-23 10:00", "approve", procedure.Agree, streetParty),
 				wt.Passes("2026-10-10 01:00"),
 				brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, voted(23, 22, 21, 20, 19, 10)),
-				wt.Says("2026-10-12 10:00", "base", procedure.Object, office), // nobody is elected
+				wt.Says("2026-10-10 10:30", "recheck", procedure.Agree, streetParty),
+				wt.Says("2026-10-12 10:00", "base", procedure.Object, streetParty), // nobody is elected
 				brings("2026-10-17 10:00", "meeting", partySecretary, procedure.Submit, voted(35, 34, 33, 30, 20, 20)),
-				wt.Says("2026-10-19 10:00", "base", procedure.Agree, office), // two for the last seat
+				wt.Says("2026-10-17 10:30", "recheck", procedure.Agree, streetParty),
+				wt.Says("2026-10-19 10:00", "base", procedure.Agree, streetParty), // two for the last seat
 				brings("2026-10-20 09:00", "runoff", partySecretary, procedure.Submit, runoff),
+				wt.Says("2026-10-20 09:30", "runoff_recheck", procedure.Agree, streetParty),
 				brings("2026-10-20 10:00", "session", partySecretary, procedure.Submit, runoff),
-				wt.Says("2026-10-23 10:00", "approval", procedure.Agree, office),
-				wt.Says("2026-10-26 10:00", "handover", procedure.Submit, partySecretary),
+				wt.Says("2026-10-23 10:00", "approval", procedure.Agree, streetParty),
 			),
 		},
 		{
@@ -180,55 +182,55 @@ func partyScripts() []wt.Script {
 				brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, func(f *party.Form) {
 					f.Seats = 7
 				}),
-				wt.Says("2026-09-09 10:00", "reply", procedure.Object, office),
+				wt.Says("2026-09-09 10:00", "reply", procedure.Object, streetParty),
 			},
 		},
 		{
 			Name:   string(party.Kind) + "-second",
 			Start:  wt.Monday,
-			Filing: second,
+			Filing: opened,
 			State:  procedure.Completed,
 			Street: "XW-01",
 			Scenes: []wt.Scene{
-				brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, inSecond(named)),
-				brings("2026-09-09 10:00", "reply", partyOffice, procedure.Agree, inSecond(named)),
-				wt.Says("2026-09-09 11:00", "approve", procedure.Agree, partyOffice),
-				opens("2026-09-11 09:00", party.Disqualify),
-				brings("2026-09-11 10:00", "disqualify", partyOffice, procedure.Submit,
-					inSecond(named, func(f *party.Form) { f.Unfit = []string{"己"} })),
-				brings("2026-09-14 10:00", "recommend", partySecretary, procedure.Submit, inSecond(named)),
-				wt.Says("2026-09-15 10:00", "approve", procedure.Agree, partyOffice),
+				brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, onPaper(named)),
+				brings("2026-09-09 10:00", "reply", streetParty, procedure.Agree, onPaper(named)),
+				wt.Says("2026-09-09 11:00", "approve", procedure.Agree, streetParty),
+				opens("2026-09-11 09:00", party.Disqualify, streetParty),
+				brings("2026-09-11 10:00", "disqualify", streetParty, procedure.Submit,
+					onPaper(named, func(f *party.Form) { f.Unfit = []string{"己"} })),
+				brings("2026-09-14 10:00", "recommend", partySecretary, procedure.Submit, onPaper(named)),
+				wt.Says("2026-09-15 10:00", "approve", procedure.Agree, streetParty),
 				wt.Passes("2026-10-10 01:00"),
-				brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, inSecond(decided)),
-				wt.Says("2026-10-12 10:00", "recheck", procedure.Object, partyOffice),
-				brings("2026-10-12 11:00", "meeting", partySecretary, procedure.Submit, inSecond(decided)),
-				brings("2026-10-12 14:00", "recheck", partyOffice, procedure.Agree, inSecond(decided)),
-				opens("2026-10-13 09:00", party.Unseat),
-				brings("2026-10-13 10:00", "unseat", partyOffice, procedure.Submit, inSecond(decided, unseated)),
+				brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, onPaper(decided)),
+				wt.Says("2026-10-12 10:00", "recheck", procedure.Object, streetParty),
+				brings("2026-10-12 11:00", "meeting", partySecretary, procedure.Submit, onPaper(decided)),
+				brings("2026-10-12 14:00", "recheck", streetParty, procedure.Agree, onPaper(decided)),
+				opens("2026-10-13 09:00", party.Unseat, streetParty),
+				brings("2026-10-13 10:00", "unseat", streetParty, procedure.Submit, onPaper(decided, unseated)),
 				brings("2026-10-14 10:00", "session", partySecretary, procedure.Submit,
-					inSecond(decided, unseated, func(f *party.Form) { f.Secretary = "乙" })),
-				wt.Says("2026-10-15 10:00", "approval", procedure.Agree, partyOffice),
+					onPaper(decided, unseated, func(f *party.Form) { f.Secretary = "乙" })),
+				wt.Says("2026-10-15 10:00", "approval", procedure.Agree, streetParty),
 			},
 		},
 		{
 			Name:   string(party.Kind) + "-refill",
 			Start:  wt.Monday,
-			Filing: second,
+			Filing: opened,
 			State:  procedure.Completed,
 			Street: "XW-01",
 			Scenes: []wt.Scene{
-				brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, inSecond(named)),
-				brings("2026-09-09 10:00", "reply", partyOffice, procedure.Agree, inSecond(named)),
-				wt.Says("2026-09-09 11:00", "approve", procedure.Agree, partyOffice),
+				brings("2026-09-08 10:00", "request", partySecretary, procedure.Submit, onPaper(named)),
+				brings("2026-09-09 10:00", "reply", streetParty, procedure.Agree, onPaper(named)),
+				wt.Says("2026-09-09 11:00", "approve", procedure.Agree, streetParty),
 				wt.Passes("2026-10-10 01:00"),
-				brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, inSecond(undecided)),
-				brings("2026-10-12 09:00", "recheck", partyOffice, procedure.Agree, inSecond(undecided)),
-				wt.Says("2026-10-12 10:00", "base", procedure.Object, partyOffice), // the last seat stays open
-				brings("2026-10-13 10:00", "refill", partySecretary, procedure.Submit, inSecond(undecided, refilled)),
-				brings("2026-10-13 14:00", "runoff_recheck", partyOffice, procedure.Agree,
-					inSecond(undecided, refilled)),
-				brings("2026-10-14 10:00", "session", partySecretary, procedure.Submit, inSecond(undecided, refilled)),
-				wt.Says("2026-10-15 10:00", "approval", procedure.Agree, partyOffice),
+				brings("2026-10-10 10:00", "meeting", partySecretary, procedure.Submit, onPaper(undecided)),
+				brings("2026-10-12 09:00", "recheck", streetParty, procedure.Agree, onPaper(undecided)),
+				wt.Says("2026-10-12 10:00", "base", procedure.Object, streetParty), // the last seat stays open
+				brings("2026-10-13 10:00", "refill", partySecretary, procedure.Submit, onPaper(undecided, refilled)),
+				brings("2026-10-13 14:00", "runoff_recheck", streetParty, procedure.Agree,
+					onPaper(undecided, refilled)),
+				brings("2026-10-14 10:00", "session", partySecretary, procedure.Submit, onPaper(undecided, refilled)),
+				wt.Says("2026-10-15 10:00", "approval", procedure.Agree, streetParty),
 			},
 		},
 		{
@@ -237,7 +239,7 @@ func partyScripts() []wt.Script {
 			Filing: filing,
 			State:  procedure.Rejected,
 			Street: "XW-01",
-			Scenes: []wt.Scene{wt.Says("2026-09-08 10:00", "reply", procedure.Object, office)},
+			Scenes: []wt.Scene{wt.Says("2026-09-08 10:00", "reply", procedure.Object, streetParty)},
 		},
 	}
 }

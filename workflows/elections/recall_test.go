@@ -20,6 +20,7 @@ func recallFacts(change func(*recall.Form)) json.RawMessage {
 	}
 
 	f := recall.Form{
+		Version:   election.MidtermVersions.Latest(),
 		Community: "0201",
 		Received:  wt.Date("2027-03-02"),
 		By:        rules.AllVoters,
@@ -46,7 +47,6 @@ func recallFiling(change func(*recall.Form)) procedure.Filing {
 
 func recallScripts() []wt.Script {
 	const start = "2027-03-03 09:00"
-	office, watch := wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	member := func(*recall.Form) {}
 	five := func(f *recall.Form) { f.Serving = 5 }
 	chief := func(f *recall.Form) { f.People[0].Office = rules.Chair }
@@ -95,7 +95,7 @@ func recallScripts() []wt.Script {
 		return []wt.Scene{
 			wt.Passes(day + " 01:00"),
 			wt.Says(day+" 19:00", "count", procedure.Submit, organiser),
-			wt.Says(day+" 19:30", "witness", procedure.Agree, watch),
+			wt.Says(day+" 19:30", "witness", procedure.Agree, witness),
 		}
 	}
 
@@ -120,7 +120,7 @@ func recallScripts() []wt.Script {
 		}
 	}
 
-	called := []wt.Scene{takes("2027-03-18 10:00", "call", wt.Director("0201"), on("2027-04-11", member))}
+	called := []wt.Scene{takes("2027-03-18 10:00", "call", chairman, on("2027-04-11", member))}
 	return []wt.Script{
 		play(
 			"",
@@ -176,7 +176,7 @@ func recallScripts() []wt.Script {
 			five,
 			[]count.Judged{passed},
 			heard(five),
-			[]wt.Scene{takes("2027-03-18 10:00", "call", wt.Director("0201"), on("2027-04-11", five))},
+			[]wt.Scene{takes("2027-03-18 10:00", "call", chairman, on("2027-04-11", five))},
 			votes("2027-04-11"),
 			[]wt.Scene{wt.Says("2027-04-12 10:00", "change", procedure.Publish, office)},
 		),

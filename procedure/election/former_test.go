@@ -125,7 +125,8 @@ func TestFormer_TheLimitOfANewDayRunsFromTheEntryOfTheCount(t *testing.T) {
 	}
 
 	enteredLate(3).expect(NewDay, moving(t, "2026-12-14"))
-	enteredLate(versions.Latest()).expect(NewDay, moving(t, "2026-12-14"), "block election.new_election day 不得晚于2026年12月12日")
+	enteredLate(versions.Latest()).expect(NewDay, moving(t, "2026-12-14"),
+		"block election.new_election day 不得晚于2026年12月12日")
 }
 
 func TestFormer_ANoticeSaysWhenItWasPostedOnPaperBefore(t *testing.T) {

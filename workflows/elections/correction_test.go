@@ -116,7 +116,8 @@ func reopenedScripts() []wt.Script {
 	unused := twice.Branch("election-reopened-unused", "2026-11-29 09:00", procedure.Terminated,
 		recounted("2026-11-29")...)
 	editCount(&unused).judged = []count.Judged{open, open, full}
-	standing := twice.Branch("election-reopened-standing", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
+	standing := twice.Branch("election-reopened-standing", "2026-11-30", procedure.Terminated,
+		recounted("2026-11-30")...)
 	editCount(&standing).judged = slices.Concat(countOf(twice).judged, countOf(twice).judged[1:])
 	aside := twice.Branch("election-reopened-aside", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
 	editCount(&aside).judged = slices.Concat(countOf(twice).judged, []count.Judged{full})

@@ -80,7 +80,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 	}
 
 	theirs, ours := template.Lines(), d.Lines()
-	former := formerMatchingTexts(template.Template)
+	former := formerMatchingTexts[template.Template]
 	for _, same := range []func(l, o *Line) bool{
 		func(l, o *Line) bool { return l.Name == o.Name },
 		func(l, o *Line) bool { return matchingText(l) != "" && matchingText(l) == matchingText(o) },

@@ -80,7 +80,7 @@ func (p *player) playOwnProcedure() error {
 	e := &editor{player: p}
 	return runSteps(
 		p.advanceStep("2026-11-24 09:00"),
-		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple", "format": flow.Format}),
+		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}),
 		e.editStep("把「一般申请」改成「活动场地借用」，加上街道负责人审批和公示", makeRoomLoan),
 		func() error {
 			p.expect("检查发现的问题", fmt.Sprint(e.proof.Flaws),

@@ -45,7 +45,7 @@ func (s *incidentStory) makeChildFailed() error {
 	}
 
 	err := runSteps(
-		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple", "format": flow.Format}),
+		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple"}),
 		e.editStep("做一个会发起表决的事项", opensVote),
 		e.publish,
 		func() error {

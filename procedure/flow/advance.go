@@ -164,7 +164,7 @@ func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, know
 	}
 
 	tests := slices.DeleteFunc(slices.Clone(given.When), func(t Test) bool {
-		return !d.isFiledField(t.Of) && (!t.needsFormat2() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) &&
+		return !d.isFiledField(t.Of) && (!t.isExtended() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) &&
 			!slices.ContainsFunc(namesIn(t), d.isComputedFromFiling)
 	})
 	return !after.Hold(tests) && before.With(known...).Hold(tests)

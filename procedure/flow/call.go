@@ -161,10 +161,6 @@ func (d *Definition) UsesConnection(name string) bool {
 	return d.hasLine(func(l *Line) bool { return l.connectionName() == name })
 }
 
-func (d *Definition) usesExternalSystems() bool {
-	return d.hasLine(func(l *Line) bool { return l.Call != nil || l.connectionName() != "" })
-}
-
 // CheckConnections returns a flaw for each line whose external system is not in registered, is disabled, or is not
 // set up for that use.
 func (d *Definition) CheckConnections(registered []Connection) []Flaw {

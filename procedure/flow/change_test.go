@@ -189,7 +189,6 @@ func TestBeforeTheExecutionAChangeCanOnlyWithdraw(t *testing.T) {
 	}
 	d := addDeath(newBenefit())
 	require.Empty(t, codes(Check(d).Flaws))
-	require.Equal(t, format7, d.NeededFormat())
 	require.True(t, isPossible(d, "died"))
 	require.False(t, isPossible(d, "changed"))
 	died := *d.Line("died")
@@ -242,8 +241,9 @@ func TestAChangeKeepsTheMeaningOfItsFormat(t *testing.T) {
 		counting.Form = append(counting.Form, Field{Name: "card", Type: procedure.FieldID}, count)
 		counting.Stage("changed").Updates = []string{"card"}
 		withdrawing.Format, counting.Format = format, format
-		require.Equal(t, format, withdrawing.NeededFormat())
-		require.Equal(t, format, counting.NeededFormat())
+		for _, d := range []*Definition{withdrawing, counting} {
+			require.Equal(t, recounts, decodeTemplate(d.Text()).Format < format7)
+		}
 		require.Equal(t, recounts, counting.isComputedAt(count, "changed"))
 	}
 }

@@ -88,5 +88,4 @@ func TestARowWithPeopleIsStillKnownByItsEntry(t *testing.T) {
 	require.Equal(t, []string{"matter", "case.filer", "review.approver"},
 		slicex.Map(row.Columns, func(c procedure.Column) string { return c.Field }))
 	require.Equal(t, []Entry{e}, d.Entries([]procedure.Registered{row}))
-	require.Equal(t, format7, d.NeededFormat())
 }

@@ -64,7 +64,6 @@ func TestAComputationCanBeCapped(t *testing.T) {
 	}
 
 	require.Equal(t, "「cost」，封顶值为 500", d.describeComputed(capped))
-	require.Equal(t, format7, d.NeededFormat())
 	require.Contains(t, codes(Check(d.askIf("large", reaches("paid", 501))).Flaws), "order.unreachable large")
 	capped.Computed.AtMost = -1
 	require.Equal(t, "computed.kind", Check(d).Flaws[0].Code)

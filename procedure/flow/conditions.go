@@ -101,8 +101,8 @@ func namesIn(tests ...Test) (names []string) {
 	return names
 }
 
-// needsFormat2 reports whether the test uses something that version 1 of the file format lacks.
-func (t Test) needsFormat2() bool {
+// isExtended reports whether the test has a strict limit, compares dates or has alternatives.
+func (t Test) isExtended() bool {
 	return t.MoreThan != nil || t.Before != nil || t.After != nil || len(t.Or) > 0
 }
 

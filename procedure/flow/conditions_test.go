@@ -57,14 +57,12 @@ func TestNewConditionsHoldAndRead(t *testing.T) {
 		require.True(t, form.With(Value{Name: c.name, Is: c.holds}).Hold([]Test{c.test}), c.words)
 		require.False(t, form.With(Value{Name: c.name, Is: c.fails}).Hold([]Test{c.test}), c.words)
 		require.Empty(t, Check(d).Flaws, c.words)
-		require.Equal(t, 2, undeclared(d).NeededFormat(), c.words)
 		require.Subset(t, d.usedNames(), namesIn(c.test))
 		require.Subset(t, d.dependencies(*d.Line("x")), []string{c.name})
 	}
 
 	d := allowance().askIf("x", not(reaches("sum", 200_001)))
 	require.Equal(t, "「sum」不超过 2,000.00 元（含）", d.describeTests(d.Line("x").When))
-	require.Equal(t, 1, undeclared(d).NeededFormat())
 }
 
 func TestNewConditionsAreProven(t *testing.T) {

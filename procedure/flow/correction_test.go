@@ -12,11 +12,7 @@ import (
 func TestAClockCountsOnlyFromAPublicDate(t *testing.T) {
 	t.Parallel()
 	d := undeclared(withoutChanges(Template("subsistence")))
-	require.Equal(t, 4, d.NeededFormat(), "its table lists the applicant")
-	d.Field("household").Lists = ""
-	require.Equal(t, 2, d.NeededFormat())
 	d.Clocks[0].From = "applicant"
-	require.Equal(t, 4, d.NeededFormat())
 	d.Field("household").Lists = "phone"
 	d.Format = Format
 	codes := slicex.Map(Check(d).Flaws, func(f Flaw) string { return f.Code })

@@ -24,16 +24,9 @@ func TestPeriodsCountFromTheLatestWholeRunSinceTheirDay(t *testing.T) {
 	}
 }
 
-func TestPeriodsFromAFieldNeedADateAndFormat10(t *testing.T) {
+func TestPeriodsFromAFieldNeedADate(t *testing.T) {
 	t.Parallel()
-	stored, sent := Template("pairing"), Template("pairing")
-	require.Equal(t, format10, stored.NeededFormat())
-
-	sent.Line("halves").Every.From = ""
-	require.Equal(t, meaningsFormat, sent.NeededFormat())
-	require.True(t, sent.LacksKeysOf(stored, format9))
-	require.False(t, sent.LacksKeysOf(stored, format10))
-
-	sent.Line("halves").Every.From = "partner"
-	require.Contains(t, codes(Check(sent).Flaws), "order.every halves")
+	d := Template("pairing")
+	d.Line("halves").Every.From = "partner"
+	require.Contains(t, codes(Check(d).Flaws), "order.every halves")
 }

@@ -20,19 +20,6 @@ var columnTypes = []procedure.FieldType{
 	procedure.FieldDate, procedure.FieldChoice, procedure.FieldYes, procedure.FieldID,
 }
 
-// needsFormat2 reports whether the field has a type or setting that version 1 of the file format lacks.
-func (f Field) needsFormat2() bool {
-	return f.Places != 0 || f.Unit != "" || f.Least != 0 || f.Happened != "" ||
-		slices.Contains([]procedure.FieldType{procedure.FieldChoices, procedure.FieldID, procedure.FieldRows}, f.Type)
-}
-
-// residentFieldNeedsFormat2 reports whether residents fill in f as a number, an amount or a date, which format
-// 1 does not allow.
-func (d *Definition) residentFieldNeedsFormat2(f Field) bool {
-	return d.isResidentField(f) &&
-		slices.Contains([]procedure.FieldType{procedure.FieldNumber, procedure.FieldMoney, procedure.FieldDate}, f.Type)
-}
-
 // maxLimit returns the largest value that a definition may give to f.Most.
 func (f Field) maxLimit() int64 { return fieldLimits[f.Type][1] * f.scale() }
 

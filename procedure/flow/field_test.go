@@ -153,7 +153,6 @@ func TestAFormIsStoredInOneSpellingAndReadsAsText(t *testing.T) {
 	}))
 	require.Equal(t, "「面积」达到 86.50 平方米并且「困难」不含重病、残疾",
 		p.Definition.describeTests([]Test{reaches("area", 8650), not(Test{Of: "needs", Is: []string{"重病", "残疾"}})}))
-	require.Equal(t, 2, p.Definition.NeededFormat())
 }
 
 func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {

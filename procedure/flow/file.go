@@ -49,7 +49,7 @@ func Read(file []byte) (*Definition, error) {
 	case len(roots) > 1:
 		return nil, lineError(roots[1].Line, "每个文件仅可包含一个事项定义")
 	case roots[0].Kind != yaml.MappingNode:
-		return nil, r.errorAt(roots[0], "该文件不是事项定义文件，开头应有 format: 1")
+		return nil, r.errorAt(roots[0], "该文件不是事项定义文件，开头应有 format: %d", Format)
 	}
 
 	top, err := r.readMembers(roots[0], 0)
@@ -73,13 +73,13 @@ func Read(file []byte) (*Definition, error) {
 		return nil, unreadableError("该文件不是事项定义文件。")
 	}
 	if !IsReadableFormat(d.Format) {
-		return nil, unreadableError("文件开头应有 format: 1 或 format: %d。", Format)
+		return nil, unreadableError("文件开头应有 format: %d。", Format)
 	}
 	if err := d.findUndeclared(); err != nil {
 		return nil, err
 	}
 
-	if d.Format >= format9 && !d.declaresMoney() && d.hasLine(func(l *Line) bool { return l.Ask.canPay() }) {
+	if d.Format >= format9 && d.guessesPayments() {
 		return nil, unreadableError("付款环节缺少 payment。请写明付款金额（amount）、收款人（payees）和账号（accounts）的字段。")
 	}
 
@@ -104,12 +104,11 @@ func (d *Definition) NameLines() {
 	}
 }
 
-// Text returns the definition's JSON as it is stored and pinned in a case, with the earliest format version
-// that can express it.
+// Text returns the definition's JSON as it is stored and pinned in a case. See storedFormat for its format.
 func (d *Definition) Text() []byte {
 	stored := *d
 	if IsReadableFormat(d.Format) {
-		stored.Format = d.NeededFormat()
+		stored.Format = d.storedFormat()
 	}
 	return mustMarshal(stored)
 }

@@ -12,7 +12,7 @@ import (
 // Definition is the whole file, which describes one procedure: who may file it, its form, and its steps. Fields,
 // lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
 type Definition struct {
-	Format int `json:"format" doc:"the version of this format: 10. A definition is stored with the lowest that can express it"`
+	Format int `json:"format" doc:"the version of this format: 10. A definition is stored with an earlier one only if it would otherwise mean something else"`
 	// Template is the library template that it was copied from. What the law fixes there cannot be changed.
 	Template string           `json:"template,omitempty"`
 	Name     string           `json:"name" doc:"the procedure's name"`

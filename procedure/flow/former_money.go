@@ -51,3 +51,8 @@ func (d *Definition) possiblePayees() []string {
 		return f.Name, f.isTitledAsPayee() || (isText(f) && (len(f.Only) > 0 || !hasPrivate))
 	})
 }
+
+// guessesPayments reports whether d has a stage that pays, and declares nothing about money.
+func (d *Definition) guessesPayments() bool {
+	return !d.declaresMoney() && d.hasLine(func(l *Line) bool { return l.Ask.canPay() })
+}

@@ -79,7 +79,7 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 
 func TestADayDuringAStageIsNotBeforeItsOpening(t *testing.T) {
 	t.Parallel()
-	d := TemplateFor("membership", format9)
+	d := templateOfFormat9("membership")
 	require.Empty(t, refusalOf(t, d, "admit", "admitted_on", `"admitted_on":"2026-06-10"`))
 	require.Equal(t, "「接收大会的日期」不得早于 2026年6月10日（周三），即办件到达「接收预备党员的大会」环节的日期",
 		refusalOf(t, d, "admit", "admitted_on", `"admitted_on":"2026-06-09"`))

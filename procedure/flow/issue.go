@@ -173,10 +173,6 @@ func (d *Definition) describeIssuing(l *Line) string {
 	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见将载入文书")
 }
 
-func (d *Definition) issuesDocuments() bool {
-	return d.hasLine(func(l *Line) bool { return l.Issue != nil })
-}
-
 // checkIssue checks the texts of the document that line l issues, and that it may quote each field and
 // answer that it uses.
 func (c *checker) checkIssue(l Line, in listContext) {

@@ -113,11 +113,6 @@ func (f Field) isNumeric() bool {
 	return f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney
 }
 
-// usesLanes reports whether a stage within a lane asks for fields, or an `every` line has Separate set.
-func (d *Definition) usesLanes() bool {
-	return len(d.EmptyLaneValues()) > 0 || d.hasLine(func(l *Line) bool { return d.hasSets(*l) })
-}
-
 // compileLane returns how a stage lies in parallel or repeated lists: its scope, whether it fills in fields of its own
 // lane, and if so the stages parallel to it.
 func (d *Definition) compileLane(stage string) procedure.Lane {

@@ -58,6 +58,5 @@ func TestFieldsOfLanesAreProven(t *testing.T) {
 		}, Line{Name: "all", Each: &Each{"places", []Line{ask("count")}}})
 		c.change(d)
 		require.Equal(t, c.flaws, codes(Check(d).Flaws), name)
-		require.Equal(t, 2, undeclared(d).NeededFormat())
 	}
 }

@@ -55,7 +55,7 @@ func CheckLaw(d *Definition) (flaws []Flaw) {
 // forEditionOf returns the rules to which d is held. A copy of an earlier edition keeps the rules of that edition, so
 // that it can still be published. Definition.Outdated tells its district what the law has added since.
 func (w *legalRules) forEditionOf(d *Definition) *legalRules {
-	nearest, _ := d.findNearestEdition(w.template.Template, legalEditions)
+	nearest, _ := d.findNearestEdition(w.template.Template)
 	return newLegalRules(nearest.Expand())
 }
 

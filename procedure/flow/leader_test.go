@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,12 +17,12 @@ func TestOnlyAStageInTheFilersUnitOrStreetGoesToHisLeader(t *testing.T) {
 		"seat.leader head":       func(d *Definition) { d.Stage("head").Above = &office },
 		"seat.leader attendance": func(d *Definition) { d.Line("attendance").Copy.Who = office },
 		"seat.leader early":      func(d *Definition) { d.Stage("early").Who = office },
-		"seat.leader returned": func(d *Definition) {
-			d.Stage("returned").Who = Who{At: "initiator", Leader: procedure.OtherLeader}
+		"seat.leader early_attendance": func(d *Definition) {
+			d.Line("early_attendance").Copy.Who = Who{At: "initiator", Leader: procedure.OtherLeader}
 		},
 		"seat.nobody deputy": func(d *Definition) { d.Stage("deputy").Who.Role = procedure.CommunityDirector },
 	} {
-		d := TemplateFor("leave", format7)
+		d := Template("leave")
 		change(d)
 		require.Contains(t, codes(Check(d).Flaws), flaw)
 	}
@@ -38,15 +39,9 @@ func TestALeadersStageExcludesTheFilerAndFallsBackOnTheHead(t *testing.T) {
 	}, s.Seat)
 	require.True(t, p.ExcludesApplicant(s, procedure.StreetHead) && s.OtherLeader)
 
-	signs, _ := TemplateFor("expenses", format7).Procedure().Stage("director_signs")
+	signedByBoth := Template("expenses")
+	signedByBoth.Line("director_signs").When = nil
+	signedByBoth.Order = slices.DeleteFunc(signedByBoth.Order, func(l Line) bool { return l.Name == "peer_signs" })
+	signs, _ := signedByBoth.Procedure().Stage("director_signs")
 	require.False(t, signs.OtherLeader, "the secretary has signed already")
-}
-
-func TestAnOlderClientCannotDropALeaderUnnoticed(t *testing.T) {
-	t.Parallel()
-	stored, sent := Template("leave"), Template("leave")
-	require.False(t, sent.LacksKeysOf(stored, meaningsFormat))
-	sent.Stage("deputy").Who.Leader = ""
-	require.True(t, sent.LacksKeysOf(stored, meaningsFormat))
-	require.False(t, sent.LacksKeysOf(stored, format7))
 }

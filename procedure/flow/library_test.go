@@ -133,7 +133,7 @@ func TestEverydayTemplatesHaveNoFindings(t *testing.T) {
 		Template("leave"),
 		Template("expenses"),
 		Template("claim"),
-		StreetTemplateFor("report", Format),
+		StreetTemplate("report"),
 	} {
 		t.Run(d.Template, func(t *testing.T) {
 			t.Parallel()

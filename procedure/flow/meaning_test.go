@@ -220,7 +220,7 @@ func TestAnEarlierFormatIsPublishedWithAWarning(t *testing.T) {
 		d := newApplication()
 		change(d)
 		d = undeclared(d)
-		require.Less(t, d.NeededFormat(), meaningsFormat)
+		require.Less(t, d.storedFormat(), meaningsFormat)
 		require.Empty(t, Check(d).Flaws, doubt)
 		require.Contains(t, codes(Doubts(d)), doubt)
 	}
@@ -250,7 +250,7 @@ func TestAnUnsignedNoticeKeepsItsSignerWhenMeaningsAreDeclared(t *testing.T) {
 	}
 }
 
-func TestSmallConstructsRaiseTheFormat(t *testing.T) {
+func TestSmallConstructsNeedMeanings(t *testing.T) {
 	t.Parallel()
 	for name, l := range map[string]Line{
 		"a share above the whole": {
@@ -259,11 +259,11 @@ func TestSmallConstructsRaiseTheFormat(t *testing.T) {
 		},
 		"a choice names a row": {Enter: &Entry{Register: "登记", Fields: []string{"sort"}}},
 	} {
-		d := TemplateFor("simple", 0)
+		d := undeclared(Template("simple"))
 		d.Form = append(d.Form, Field{Name: "sort", Type: procedure.FieldChoice})
-		require.Less(t, d.NeededFormat(), meaningsFormat)
+		require.False(t, d.needsMeanings())
 		d.insert("done", l)
-		require.Equal(t, meaningsFormat, d.NeededFormat(), name)
+		require.True(t, d.needsMeanings(), name)
 	}
 }
 

@@ -34,14 +34,12 @@ func TestAnOfficeIsAskedAsAWholeInAKnownUnit(t *testing.T) {
 	require.Contains(t, codes(Check(d).Flaws), "seat.named review")
 }
 
-func TestABenefitGoesToAnOfficeInFormat8WithOneWarning(t *testing.T) {
+func TestABenefitGoesToAnOfficeWithOneWarning(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"allowance", "subsistence"} {
-		d := TemplateFor(name, format8)
-		require.Less(t, d.NeededFormat(), format8)
+		d := Template(name)
 		d.ReplacePost(procedure.StreetOffice, civilOffice)
 		require.Empty(t, Check(d).Flaws)
-		require.Equal(t, format8, d.NeededFormat())
 		warnings := d.Warnings(func(procedure.Seat) (all, vacant int) { return 3, 1 })
 		warnings = slicex.Filter(warnings, func(f Flaw) bool { return f.Code == "seat.office" })
 		require.Len(t, warnings, 1)

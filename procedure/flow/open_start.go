@@ -265,17 +265,6 @@ func (d *Definition) describeChildInputs(o Open) []string {
 	}
 }
 
-// opensNeedFormat2 reports whether a line opens a case in a way that format 1 does not have, or reads its figures.
-func (d *Definition) opensNeedFormat2() bool {
-	return d.hasLine(func(l *Line) bool {
-		o := l.Open
-		hasOwnTask := o != nil && (o.Title != "" || o.Who != nil || o.Within != nil)
-		setsForm := o != nil && (len(o.Write) > 0 || o.Fixed)
-		isFigure := func(name string) bool { return d.findFigure(name) != nil }
-		return hasOwnTask || setsForm || slices.ContainsFunc(d.namesRead(*l), isFigure)
-	})
-}
-
 // Gives reports whether o supplies the child's field through Take, Set or Write.
 func (o Open) Gives(field string) bool {
 	return o.Take[field] != "" || o.Set[field] != nil || o.Write[field] != ""

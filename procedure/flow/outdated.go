@@ -95,18 +95,25 @@ func (d *Definition) Outdated() (advice []string) {
 		return nil
 	}
 
+	isOlder := d.predates(origin)
 	for _, l := range current.Lines() {
-		if l.isNoticeable() && !origin.hasStepOf(current, l) && !d.hasStepOf(current, l) {
+		if l.isNoticeable() && (isOlder || !origin.hasStepOf(current, l)) && !d.hasStepOf(current, l) {
 			advice = append(advice, current.describeAddedStep(l))
 		}
 	}
 	for _, r := range revisions() {
-		if slices.Contains(r.templates, d.Template) && !r.isIn(origin) && !r.isIn(d) {
+		if slices.Contains(r.templates, d.Template) && (isOlder || !r.isIn(origin)) && !r.isIn(d) {
 			advice = append(advice, r.advice)
 		}
 	}
 
 	return advice
+}
+
+// predates reports whether d was copied before the edition origin existed, because it lacks the meanings or payments
+// that origin declares. What d lacks of origin was then not removed by its district.
+func (d *Definition) predates(origin *Definition) bool {
+	return !d.DeclaresMeanings() || (origin.declaresMoney() && !d.declaresMoney())
 }
 
 // isNoticeable reports whether l gives somebody a task, a notice or a letter.

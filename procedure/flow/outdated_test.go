@@ -16,14 +16,24 @@ func TestACopyIsToldOfChangesInSubstanceOnly(t *testing.T) {
 	changed := listTemplates("library/released/9")
 	for _, name := range Templates() {
 		assert.Empty(t, Template(name).Outdated(), name)
-		assert.Equal(t, slices.Contains(changed, name), len(TemplateFor(name, format9).Outdated()) > 0, name)
+		assert.Equal(t, slices.Contains(changed, name), len(templateOfFormat9(name).Outdated()) > 0, name)
 	}
 
-	assert.Empty(t, StreetTemplateFor("report", Format).Outdated())
-	assert.Len(t, StreetTemplateFor("report", format9).Outdated(), 1)
-	assert.Empty(t, TemplateFor("matching", format8).Outdated(), "it was only reworded")
-	assert.Contains(t, strings.Join(TemplateFor("relief", meaningsFormat).Outdated(), "\n"), "「登记去世」")
+	assert.Empty(t, StreetTemplate("report").Outdated())
+	assert.Len(t, decodeTemplate(edition9.street()["report"]).Outdated(), 1)
+	assert.Empty(t, storedCopy(t, "resolution").Outdated(), "it was only reworded")
+	assert.Contains(t, strings.Join(storedCopy(t, "relief").Outdated(), "\n"), "「登记去世」")
 	assert.Empty(t, new(Definition).Outdated())
+}
+
+// withoutMoney removes what d declares about money, which no copy had before format 9.
+func withoutMoney(d *Definition) *Definition {
+	for _, l := range d.Lines() {
+		if l.Ask != nil {
+			l.Ask.Payment, l.Ask.Advises = nil, false
+		}
+	}
+	return d
 }
 
 func TestEveryRevisionIsInItsTemplatesAndMissingFromAnEarlierEdition(t *testing.T) {
@@ -31,14 +41,18 @@ func TestEveryRevisionIsInItsTemplatesAndMissingFromAnEarlierEdition(t *testing.
 	for _, r := range revisions() {
 		for _, name := range r.templates {
 			assert.True(t, r.isIn(Template(name)), "%s: %s", name, r.advice)
-			assert.Contains(t, TemplateFor(name, format8).Outdated(), r.advice, name)
+			earlier := templateOfFormat9(name)
+			if r.isIn(earlier) {
+				earlier = withoutMoney(earlier)
+			}
+			assert.Contains(t, earlier.Outdated(), r.advice, name)
 		}
 	}
 }
 
 func TestADistrictIsNotToldOfWhatItHasChangedItself(t *testing.T) {
 	t.Parallel()
-	d := TemplateFor("membership", format9)
+	d := templateOfFormat9("membership")
 	require.Len(t, d.Outdated(), 4)
 	require.Contains(t, d.Outdated()[0], "第十三条")
 
@@ -62,7 +76,7 @@ func TestACopyOfTheCurrentEditionMayDepartFromIt(t *testing.T) {
 
 func TestOnlyACopyOfTheCurrentEditionMustDisplayTheCandidate(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, CheckLaw(TemplateFor("membership", format9)))
+	require.Empty(t, CheckLaw(templateOfFormat9("membership")))
 
 	d := Template("membership")
 	d.Line("target_shown").Show.For.N = 4

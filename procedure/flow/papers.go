@@ -45,10 +45,6 @@ func (c *checker) checkAttachmentField(f Field) {
 	}
 }
 
-func (d *Definition) hasAttachmentFields() bool {
-	return slices.ContainsFunc(d.Form, func(f Field) bool { return f.Type == procedure.FieldFile })
-}
-
 // checkEnclosures checks that a document encloses only files that the case has once, and that a resident gets it.
 func (c *checker) checkEnclosures(i Issue) {
 	for _, name := range i.Encloses {

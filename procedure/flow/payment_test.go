@@ -122,13 +122,11 @@ func TestAFileOfFormat9DeclaresItsPayments(t *testing.T) {
 	d := newRepair()
 	read, err := Read(d.Text())
 	require.NoError(t, err)
-	require.Equal(t, format9, read.Format)
+	require.Equal(t, Format, read.Format)
 
 	d.Stage("pay").Payment = nil
 	require.Len(t, Differences(d, read), 1)
-	require.True(t, d.LacksKeysOf(read, format8))
-	require.False(t, d.LacksKeysOf(read, format9))
-	_, err = Read(bytes.Replace(d.Text(), []byte(`"format":6`), []byte(`"format":9`), 1))
+	_, err = Read(bytes.Replace(d.Text(), []byte(`"format":8`), []byte(`"format":9`), 1))
 	require.ErrorContains(t, err, "payment")
 }
 
@@ -151,7 +149,6 @@ func TestNoTitleChangesAFindingOfFormat9(t *testing.T) {
 	definitions := []*Definition{newRepair()}
 	for _, name := range Templates() {
 		if d := Template(name); d.hasLine(func(l *Line) bool { return l.Ask.canPay() }) {
-			require.Equal(t, format9, d.NeededFormat(), name)
 			definitions = append(definitions, d)
 		}
 	}

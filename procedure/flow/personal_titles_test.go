@@ -48,10 +48,6 @@ func TestOpenPersonalData_Readers(t *testing.T) {
 func TestOpenPersonalData_NoTemplateHasAny(t *testing.T) {
 	t.Parallel()
 	for _, name := range Templates() {
-		for format := 1; format <= Format; format++ {
-			if d := TemplateFor(name, format); d != nil {
-				require.False(t, warnsOfPersonalData(d), "%s, format %d", name, format)
-			}
-		}
+		require.False(t, warnsOfPersonalData(Template(name)), name)
 	}
 }

@@ -239,7 +239,7 @@ func (f Field) widget() string {
 	case procedure.FieldLong:
 		return "textarea"
 	case procedure.FieldNumber:
-		return textIf(f.needsFormat2(), "decimal")
+		return textIf(f.Places != 0 || f.Unit != "" || f.Least != 0, "decimal")
 	case procedure.FieldRows:
 		return procedure.WidgetTable
 	case procedure.FieldMoney, procedure.FieldDate, procedure.FieldFile, procedure.FieldID:

@@ -23,18 +23,6 @@ type Reopening struct {
 // reopenedPrefix begins the title of a reopened case, which every list and message shows.
 const reopenedPrefix = "【重办】"
 
-// usesReporting reports whether a definition uses emergencies, reopening, joined cases, revised fields or
-// conditional silence.
-func (d *Definition) usesReporting() bool {
-	return len(d.Urgent) > 0 ||
-		d.Reopen != nil ||
-		d.Joins() ||
-		d.isRevisable() ||
-		d.hasLine(func(l *Line) bool {
-			return l.Ask != nil && len(l.Ask.SilenceWhen) > 0
-		})
-}
-
 // isRevisable reports whether some answer revises fields of the filing (更正).
 func (d *Definition) isRevisable() bool {
 	return d.hasLine(func(l *Line) bool { return len(l.Ask.RevisedFields()) > 0 })

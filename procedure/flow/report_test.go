@@ -37,11 +37,6 @@ func TestMistakesInReporting(t *testing.T) {
 		c.plant(d)
 		require.Contains(t, codes(Check(d).Flaws), c.found, i)
 	}
-
-	require.Equal(t, []int{5, 1}, []int{
-		undeclared(TemplateFor("report", format7)).NeededFormat(),
-		undeclared(Template("simple")).NeededFormat(),
-	})
 }
 
 func TestTheTitleMarksAnEmergency(t *testing.T) {
@@ -79,7 +74,7 @@ func TestAMaskedTelephoneNumberIsOne(t *testing.T) {
 
 func TestTheFirstWayOfAReportIsAnOrdinaryOne(t *testing.T) {
 	t.Parallel()
-	for _, d := range []*Definition{Template("report"), StreetTemplateFor("report", Format)} {
+	for _, d := range []*Definition{Template("report"), StreetTemplate("report")} {
 		way := Check(d).Ways[0]
 		require.Empty(t, d.titlePrefix(way.Form), d.Summarize(way))
 		require.Equal(t, "grid", way.Steps[0].Line, d.Summarize(way))

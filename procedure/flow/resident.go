@@ -46,13 +46,6 @@ func (d *Definition) objectionStages() (stages []string) {
 	return stages
 }
 
-// involvesResidents reports whether residents can act in a running case: object to a notice, or correct
-// their application.
-func (d *Definition) involvesResidents() bool {
-	return len(d.objectionStages()) > 0 ||
-		d.hasLine(func(l *Line) bool { return l.Ask != nil && l.Ask.isCorrectedByResident() })
-}
-
 func (s *Stage) isCorrectedByResident() bool {
 	return s.Corrects && slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" })
 }

@@ -27,13 +27,11 @@ func TestARefusalThatLeadsToALetterNeedsNoFields(t *testing.T) {
 		})
 	}
 	require.Equal(t, []bool{true, true}, takes(), "format 1 keeps its meaning")
-	require.Equal(t, 1, d.NeededFormat(), "format 1 keeps its meaning")
 	require.True(t, warned(), "format 1 keeps its meaning")
 	require.Empty(t, Check(d).Flaws)
 
 	refusal.SkipsForm = true
 	require.Equal(t, []bool{true, false}, takes())
-	require.Equal(t, 2, d.NeededFormat())
 	require.False(t, warned())
 	flaws := Check(d).Flaws
 	require.Len(t, flaws, 1)

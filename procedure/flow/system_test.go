@@ -136,7 +136,6 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	}
 
 	d := calling("fields: [matter], private: [phone]")
-	require.Equal(t, 3, d.NeededFormat())
 	require.Equal(t, "派单：将办件编号和「事项」，连同保密的「电话」发送至「平台」", d.Words()[0].Text)
 	require.NotContains(t, d.usedNames(), "phone")
 	require.Empty(t, d.CheckConnections([]Connection{{Name: "平台", Sends: true, Answers: true}}))

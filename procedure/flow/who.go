@@ -152,19 +152,6 @@ func (d *Definition) UsesPost(role procedure.Role) bool {
 	return slices.ContainsFunc(d.allPosts(), func(w locatedWho) bool { return w.Role == role })
 }
 
-// whoNeedsFormat2 reports whether the definition says who acts in a way that format 1 cannot express.
-func (d *Definition) whoNeedsFormat2() bool {
-	chooses := func(a Answer) bool { return a.Names != nil && (a.Names.People != 0 || a.Names.Title != "") }
-	return slices.ContainsFunc(d.allPosts(), func(w locatedWho) bool { return w.Role.Own() }) ||
-		slices.ContainsFunc(d.allWhos(), func(w locatedWho) bool {
-			return len(w.Units) > 0 || w.Person != nil || w.Everyone
-		}) ||
-		d.hasLine(func(l *Line) bool {
-			return l.Ask != nil &&
-				(l.Ask.Sign == procedure.ByQuorum || l.Ask.Quorum != nil || slices.ContainsFunc(l.Ask.Answers, chooses))
-		})
-}
-
 func (d *Definition) postTitle(r procedure.Role) string { return cmp.Or(d.PostTitles[r], r.Title()) }
 
 // assigneeTitle returns the Chinese name for the unit or people that an answer assigns.

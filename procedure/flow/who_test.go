@@ -38,13 +38,11 @@ func TestWhoActsIsChecked(t *testing.T) {
 		"units and a place": {"seat.named", func(s *Stage) { s.Who.At = "streets" }},
 	} {
 		d := undeclared(Template("simple"))
-		require.Equal(t, 1, d.NeededFormat())
 		s := d.Stage("review")
 		s.Who = Who{Role: procedure.DepartmentClerk, At: "district", Units: []NamedUnit{civil, finance}}
 		s.Sign, s.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: 2}
 		c.plant(s)
 		require.Equal(t, c.code, append(Check(d).Flaws, Flaw{})[0].Code, name)
-		require.Equal(t, 2, d.NeededFormat())
 		if name == "two thirds" {
 			require.Contains(t, d.Words()[0].Text, "区民政局、区财政局的部门经办人会签，2/3 以上同意")
 			file, err := d.File()

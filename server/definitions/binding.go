@@ -21,13 +21,11 @@ import (
 // chooseTemplate returns a copy of a template, or nil. Some templates have a variant that a street (subdistrict office)
 // can run alone. That variant is chosen for a street's administrator, and for a district in which nobody holds the
 // hotline's post. The note then tells the user why.
-func (s *Service) chooseTemplate(
-	ctx context.Context, name string, format int,
-) (text *flow.Definition, note string, err error) {
+func (s *Service) chooseTemplate(ctx context.Context, name string) (text *flow.Definition, note string, err error) {
 	district := access.From(ctx).District
-	local := flow.StreetTemplateFor(name, format)
+	local := flow.StreetTemplate(name)
 	if local == nil || district == "" {
-		return flow.TemplateFor(name, format), "", nil
+		return flow.Template(name), "", nil
 	}
 	if findOwnStreet(ctx) != nil {
 		return local, "街道自设的事项仅在本街道内办理，不能派给区级部门。", nil
@@ -41,21 +39,14 @@ func (s *Service) chooseTemplate(
 		return local, "本区尚无人担任「" + procedure.Hotline.Title() + "」岗位，复制的事项仅在街道内办理。" +
 			"如需派给区级部门，请先在「账号与岗位」中任命，再复制。", nil
 	}
-	return flow.TemplateFor(name, format), "", nil
+	return flow.Template(name), "", nil
 }
 
-// defaultListFormat is the format of the last release whose clients could name none when they listed the templates.
-const defaultListFormat = 9
-
-// listTemplates describes each template as the caller would get it in a format. If format is 0, it describes the
-// district's variant in defaultListFormat.
-func (s *Service) listTemplates(ctx context.Context, format int) (rows []TemplateRow, err error) {
+// listTemplates describes each template as the caller would get it.
+func (s *Service) listTemplates(ctx context.Context) (rows []TemplateRow, err error) {
 	for _, name := range flow.Templates() {
-		var text *flow.Definition
-		var note string
-		if format == 0 {
-			text = flow.TemplateFor(name, defaultListFormat)
-		} else if text, note, err = s.chooseTemplate(ctx, name, format); err != nil {
+		text, note, err := s.chooseTemplate(ctx, name)
+		if err != nil {
 			return nil, err
 		}
 

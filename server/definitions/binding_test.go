@@ -100,12 +100,11 @@ func TestTheCardOfATemplateDescribesWhatIsCopied(t *testing.T) {
 	w := servertest.New(t)
 	w.Hires("local", "示例-街管", "XW-01", procedure.Admin)
 	cardFor := func(login string) definitions.TemplateRow {
-		path := fmt.Sprint("/definitions?format=", flow.Format)
-		list := servertest.ReadOK[definitions.DefinitionList](t, w.As(login).Do(http.MethodGet, path, nil))
+		list := servertest.ReadOK[definitions.DefinitionList](t, w.As(login).Do(http.MethodGet, "/definitions", nil))
 		isReport := func(row definitions.TemplateRow) bool { return row.Template == "report" }
 		card := list.Templates[slices.IndexFunc(list.Templates, isReport)]
 
-		request := servertest.Object{"template": "report", "format": flow.Format}
+		request := servertest.Object{"template": "report"}
 		copied := servertest.Read[definitions.DefinitionView](t,
 			w.As(login).Do(http.MethodPost, "/definitions", request))
 		require.Equal(t, copied.Summary, card.Summary)
@@ -122,24 +121,6 @@ func TestTheCardOfATemplateDescribesWhatIsCopied(t *testing.T) {
 	require.Empty(t, card.Note)
 	require.Contains(t, card.Stages, "派单")
 	require.Contains(t, cardFor("local").Note, "仅在本街道内办理")
-}
-
-func TestAnEarlierClientGetsTheCardsOfItsOwnTemplates(t *testing.T) {
-	t.Parallel()
-	w := servertest.New(t)
-	requireCardsOf := func(format int, path string) {
-		list := servertest.ReadOK[definitions.DefinitionList](t, w.As("admin").Do(http.MethodGet, path, nil))
-		require.Len(t, list.Templates, len(flow.Templates()))
-		for _, card := range list.Templates {
-			text := flow.TemplateFor(card.Template, format)
-			require.Equal(t, text.Procedure().Decides, card.Stages, card.Template)
-			require.Contains(t, card.Summary, text.Summary)
-			require.Empty(t, card.Note)
-		}
-	}
-
-	requireCardsOf(9, "/definitions")
-	requireCardsOf(7, "/definitions?format=7")
 }
 
 func TestAFileOfAnotherDistrictFindsItsDepartmentsByName(t *testing.T) {

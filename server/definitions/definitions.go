@@ -114,7 +114,6 @@ type VersionView struct {
 // NewDefinition is a request to create a definition from a template or from the text of a file.
 type NewDefinition struct {
 	Template string `json:"template,omitempty" maxLength:"40"`
-	Format   int    `json:"format,omitempty" minimum:"0" doc:"the latest format that the client knows; below 6 it gets the template without meanings and shorthands"`
 	File     string `json:"file,omitempty" maxLength:"120000" text:"file"`
 	Bytes    []byte `json:"bytes,omitempty" doc:"the file as it was saved, in UTF-8, UTF-16 or GBK; sent instead of file"`
 }
@@ -123,14 +122,12 @@ type NewDefinition struct {
 type DefinitionDraft struct {
 	Revision   int64            `json:"revision"`
 	Definition *flow.Definition `json:"definition,omitempty"`
-	Format     int              `json:"format,omitempty" minimum:"0" doc:"the latest format that the client knows"`
 	File       string           `json:"file,omitempty" maxLength:"120000" text:"file"`
 	Bytes      []byte           `json:"bytes,omitempty" doc:"the file as it was saved, in UTF-8, UTF-16 or GBK; sent instead of file"`
 }
 
 type definitionListInput struct {
 	Doubts bool `query:"doubts" doc:"whether to check the paths of the versions in force; the first request may take seconds"`
-	Format int  `query:"format" minimum:"0" doc:"the latest format that the client knows; the templates are described as it would copy them. Absent: the district's variants of format 9"`
 }
 
 type definitionFileInput struct {
@@ -139,10 +136,6 @@ type definitionFileInput struct {
 }
 
 var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区未找到该事项。")
-
-// errDroppedKeys refuses a draft from a client that has sent it back without the keys which it does not know.
-var errDroppedKeys = procedure.Invalidf("definition.format",
-	"本事项采用新格式，本次保存将丢失答复含义、补正和文书等设置。请刷新页面后修改；通过程序保存的，请保留无法识别的字段。")
 
 // loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
 type loadedDefinition struct {
@@ -258,7 +251,7 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 		list.Items = append(list.Items, row)
 	}
 
-	if list.Templates, err = s.listTemplates(ctx, in.Format); err != nil {
+	if list.Templates, err = s.listTemplates(ctx); err != nil {
 		return nil, err
 	}
 
@@ -362,7 +355,7 @@ func (s *Service) createDefinition(
 		return nil, procedure.Conflictf("definition.no_district", "事项由各区分别管理，请联系相应区的系统管理员设置。")
 	}
 
-	text, _, err := s.chooseTemplate(ctx, in.Body.Template, in.Body.Format)
+	text, _, err := s.chooseTemplate(ctx, in.Body.Template)
 	if err != nil {
 		return nil, err
 	}
@@ -440,11 +433,6 @@ func (s *Service) saveDraft(
 	}
 
 	text := in.Body.Definition
-	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format &&
-		text.LacksKeysOf(d.text, in.Body.Format) {
-		return nil, errDroppedKeys
-	}
-
 	if text == nil {
 		if text, err = s.importFile(ctx, in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err

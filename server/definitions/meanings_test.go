@@ -11,11 +11,19 @@ import (
 	"gongzhi/server/servertest"
 )
 
+// withoutMeanings returns a definition of format 1, whose answers declare no meanings.
+func withoutMeanings() *flow.Definition {
+	d := flow.Template("simple")
+	d.Format = 1
+	answers := d.Stage("review").Answers
+	answers[0].Means, answers[1].Means = "", ""
+	return d
+}
+
 // ignoringRefusal returns a definition of format 1 whose answer 驳回 goes on to the approval.
 func ignoringRefusal() *flow.Definition {
-	d := flow.TemplateFor("simple", 6)
+	d := withoutMeanings()
 	s := d.Stage("review")
-	s.Answers[0].Means, s.Answers[1].Means = "", ""
 	s.Answers = append(s.Answers, flow.Answer{Answer: "a1", Label: "驳回"})
 	return d
 }

@@ -2,20 +2,25 @@ package definitions_test
 
 import (
 	"net/http"
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/flow"
 	"gongzhi/server/definitions"
 	"gongzhi/server/servertest"
 )
 
 func TestADistrictIsToldOfAnOlderTemplateInTheListAndTheEditor(t *testing.T) {
 	t.Parallel()
-	for format, count := range map[int]int{9: 4, flow.Format: 0} {
+	earlier, err := os.ReadFile("../../procedure/flow/library/released/9/membership.yaml")
+	require.NoError(t, err)
+
+	for count, request := range map[int]servertest.Object{
+		4: {"file": "template: membership\n" + string(earlier)},
+		0: {"template": "membership"},
+	} {
 		admin := servertest.New(t).As("admin")
-		request := servertest.Object{"template": "membership", "format": format}
 		view := servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", request))
 		require.Len(t, view.Outdated, count)
 

@@ -12,42 +12,23 @@ import (
 	"gongzhi/server/servertest"
 )
 
-func TestACopyHasTheFormatThatItsClientKnows(t *testing.T) {
-	t.Parallel()
-	admin := servertest.New(t).As("admin")
-	copyWith := func(body servertest.Object) *flow.Definition {
-		return new(
-			servertest.Read[definitions.DefinitionView](t, admin.Do(http.MethodPost, "/definitions", body)).Definition,
-		)
-	}
-	earlier := copyWith(servertest.Object{"template": "relief"})
-	latest := copyWith(servertest.Object{"template": "relief", "format": flow.Format})
-	require.False(t, earlier.DeclaresMeanings())
-	require.Nil(t, earlier.Stage("appraise").Supplement)
-	require.NotNil(t, latest.Stage("appraise").Supplement)
-}
-
-func TestAClientThatDropsNewKeysDoesNotSave(t *testing.T) {
+func TestACopyHasTodaysFormat(t *testing.T) {
 	t.Parallel()
 	admin := servertest.New(t).As("admin")
 	copied := servertest.Read[definitions.DefinitionView](t,
-		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple", "format": flow.Format}))
-	for i := range copied.Definition.Stage("review").Answers {
-		copied.Definition.Stage("review").Answers[i].Means = ""
-	}
-	draft := servertest.Object{"revision": copied.Revision, "definition": copied.Definition}
-	require.Contains(t, admin.Do(http.MethodPut, "/definitions/"+string(copied.Kind), draft).Body.String(),
-		"definition.format")
-	draft["format"] = flow.Format
-	servertest.ReadOK[definitions.DefinitionView](t,
-		admin.Do(http.MethodPut, "/definitions/"+string(copied.Kind), draft))
+		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
+	require.Equal(t, flow.Format, copied.Definition.Format)
+	require.True(t, copied.Definition.DeclaresMeanings())
+
+	earlier := admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple", "format": 9})
+	require.Equal(t, http.StatusUnprocessableEntity, earlier.Code)
 }
 
 func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Hires("local", "示例-街管", "XW-01", procedure.Admin)
-	admin, earlier := w.As("local"), flow.TemplateFor("simple", 0)
+	admin, earlier := w.As("local"), withoutMeanings()
 	created := servertest.Read[definitions.DefinitionView](t,
 		admin.Do(http.MethodPost, "/definitions", servertest.Object{"file": string(earlier.Text())}))
 	draft := servertest.Object{"revision": created.Revision, "definition": earlier}

@@ -100,7 +100,7 @@ func (w *World) UnitsAt(level procedure.Level) (codes []string) {
 
 // PublishTemplate publishes a template of the library as it is.
 func (w *World) PublishTemplate(name string) (v definitions.DefinitionView) {
-	w.Admin.Post("/definitions", Object{"template": name, "format": flow.Format}).Into(&v)
+	w.Admin.Post("/definitions", Object{"template": name}).Into(&v)
 	if !w.Publish(v) {
 		w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
 	}

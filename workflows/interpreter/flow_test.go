@@ -62,9 +62,8 @@ func unitsValue(name string, codes ...string) flow.Value {
 	return v
 }
 
-// reportFiling files a report under the template of format 9, with which the scripts' histories were recorded.
 func reportFiling(topic, class string) procedure.Filing {
-	return reportFilingOf(flow.TemplateFor("report", 9), topic, class)
+	return reportFilingOf(flow.Template("report"), topic, class)
 }
 
 func reportFilingOf(d *flow.Definition, topic, class string) procedure.Filing {

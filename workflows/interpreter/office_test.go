@@ -11,7 +11,6 @@ func officeScript() wt.Script {
 	office := wt.Holder(procedure.OfficeRole(procedure.Street, "民政科"), "XW-01")
 	d := flow.Template("simple")
 	d.Stage("review").Who.Role = office.Role
-	d.Format = d.NeededFormat()
 
 	moves := func(moment string, from, to procedure.Holder) wt.Scene {
 		seats := []procedure.Assignment{{Holder: from, Restored: &to}}

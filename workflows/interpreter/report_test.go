@@ -62,7 +62,7 @@ func TestReport_AnEmergencyRisesPastEverySilentLevel(t *testing.T) {
 
 func TestReport_TheGridAndTheCommunityHaveTheirWorkingDaysWithinThePromise(t *testing.T) {
 	t.Parallel()
-	for _, d := range []*flow.Definition{flow.Template("report"), flow.StreetTemplateFor("report", flow.Format)} {
+	for _, d := range []*flow.Definition{flow.Template("report"), flow.StreetTemplate("report")} {
 		script := reportScript("一般", procedure.Terminated, wt.Does("2026-11-25 10:00", "", procedure.Command{
 			Action: procedure.ActTerminate,
 			Actor:  wt.Person("白运", "XW", procedure.Operator),

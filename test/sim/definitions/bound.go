@@ -79,11 +79,6 @@ func boundTemplatesModel() sim.Model {
 
 // publishBound copies a template, appoints people wherever the checker asks for them, and publishes it.
 func publishBound(w *sim.World, template string) procedure.Kind {
-	return publishBoundIn(w, flow.Format, template)
-}
-
-// publishBoundIn is publishBound for the template that a client of a format gets.
-func publishBoundIn(w *sim.World, format int, template string) procedure.Kind {
 	for i, u := range flow.Template(template).Placeholders() {
 		word, _, _ := strings.Cut(u.Code[1:], "|")
 		if !slices.ContainsFunc(w.Departments, func(o record.Unit) bool { return strings.Contains(o.Name, word) }) {
@@ -99,7 +94,7 @@ func publishBoundIn(w *sim.World, format int, template string) procedure.Kind {
 	}
 
 	var v definitions.DefinitionView
-	w.Admin.Post("/definitions", sim.Object{"template": template, "format": format}).Into(&v)
+	w.Admin.Post("/definitions", sim.Object{"template": template}).Into(&v)
 	for _, l := range v.Definition.Expand().Lines() {
 		var who flow.Who
 		switch {

@@ -13,7 +13,7 @@ import (
 
 func TestATaskAndACopyHaveTheGistOfALeave(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBoundIn(w, 6, "leave"), w.Streets[0].Code
+		kind, street := publishLeave(t, w), w.Streets[0].Code
 		office := sim.AppointOnly(w, street, procedure.StreetOffice)
 		member, deputy := appointMember(w, street), w.Actor(street, deputyHead)
 		c := sim.MustFile(member, kind, leaveForm(w, 1, true))

@@ -58,9 +58,19 @@ func leaveForm(w *sim.World, days int, half bool) sim.Object {
 	}
 }
 
+// publishLeave publishes a request for leave that a post of the street's own approves, and that its filer ends.
+func publishLeave(t *testing.T, w *sim.World) procedure.Kind {
+	t.Helper()
+	w.Admin.Post("/post-types", sim.Object{"title": deputyHead.Title(), "level": procedure.Street}).Must()
+	for _, street := range w.Streets {
+		w.Appoint(street.Code, deputyHead)
+	}
+	return sim.PublishFile(t, w, sampleDefinition(t, "leave")).Kind
+}
+
 func TestALeaveBelongsToItsApplicant(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBoundIn(w, 6, "leave"), w.Streets[0].Code
+		kind, street := publishLeave(t, w), w.Streets[0].Code
 		filer, colleague := w.Appoint(street, procedure.StreetParty), w.Appoint(street, procedure.StreetParty)
 		deputy, head := w.Actor(street, deputyHead), sim.AppointOnly(w, street, procedure.StreetHead)
 		c := sim.MustFile(filer, kind, leaveForm(w, 3, true))
@@ -107,7 +117,7 @@ func TestALeaveBelongsToItsApplicant(t *testing.T) {
 
 func TestOnlyItsApplicantCorrectsALeave(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBoundIn(w, 6, "leave"), w.Streets[0].Code
+		kind, street := publishLeave(t, w), w.Streets[0].Code
 		filer, colleague := w.Appoint(street, procedure.StreetOffice), w.Appoint(street, procedure.StreetOffice)
 		c := sim.MustFile(filer, kind, leaveForm(w, 1, true))
 		sim.AgreeAt(c, "deputy")
@@ -119,7 +129,7 @@ func TestOnlyItsApplicantCorrectsALeave(t *testing.T) {
 
 func TestNobodyApprovesHisOwnLeaveInAnyOfHisPosts(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBoundIn(w, 6, "leave"), w.Streets[0].Code
+		kind, street := publishLeave(t, w), w.Streets[0].Code
 		c := sim.MustFile(w.Actor(street, deputyHead), kind, leaveForm(w, 1, true))
 		require.Equal(t, []string{"head"}, sim.OpenStageNames(c))
 
@@ -180,7 +190,7 @@ func TestAWaitAndADeadlineFollowAnUpdatedDay(t *testing.T) {
 
 func TestAllStaffOfALevelFile(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := publishBoundIn(w, 6, "leave")
+		kind := publishLeave(t, w)
 		street := w.Streets[0].Code
 		community := w.Communities[0].Code
 		for _, other := range []*sim.Actor{
@@ -209,7 +219,7 @@ func TestAllStaffOfALevelFile(t *testing.T) {
 
 func TestAStageGoesToTheFilersOwnLeader(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBoundIn(w, 6, "leave"), w.Streets[0].Code
+		kind, street := publishLeave(t, w), w.Streets[0].Code
 		other, own := w.Actor(street, deputyHead), w.Appoint(street, deputyHead)
 		d := *w.Library().Newest(kind)
 		d.Stage("deputy").Who.Leaders = []flow.Leader{

@@ -70,7 +70,7 @@ func TestCasesRunUnderRandomPlacements(t *testing.T) {
 
 func TestAPromotedClerkKeepsHisLeave(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind, street := publishBoundIn(w, 7, "leave"), w.Streets[0].Code
+		kind, street := publishLeave(t, w), w.Streets[0].Code
 		filer := w.Appoint(street, procedure.StreetParty)
 		c := sim.MustFile(filer, kind, leaveForm(w, 1, true))
 		sim.AgreeAt(c, "deputy")

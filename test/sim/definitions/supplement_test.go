@@ -98,7 +98,7 @@ func TestASecondCopyOfATemplateGetsAFreePrefix(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		publishBound(w, "leave")
 		var copied struct{ Definition flow.Definition }
-		w.Admin.Post("/definitions", sim.Object{"template": "leave", "format": flow.Format}).Into(&copied)
+		w.Admin.Post("/definitions", sim.Object{"template": "leave"}).Into(&copied)
 		require.Equal(t, "QJA", copied.Definition.Prefix)
 	})
 }

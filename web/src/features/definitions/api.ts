@@ -5,13 +5,10 @@ import { saveBlob } from "../../lib/files";
 import { useDebounced } from "../../lib/useDebounced";
 import type { Definition, ProofRequest } from "./types";
 
-/** The latest format of definitions that the editor knows. The server gives it the templates of that format. */
-const format = 10;
-
 export function useDefinitions() {
   return useQuery({
     queryKey: keys.definitions,
-    queryFn: () => data(api.GET("/api/v1/definitions", { params: { query: { format } } })),
+    queryFn: () => data(api.GET("/api/v1/definitions")),
     staleTime: 0,
   });
 }
@@ -20,7 +17,7 @@ export function useDefinitions() {
 export function useDefinitionDoubts() {
   return useQuery({
     queryKey: [...keys.definitions, "doubts"],
-    queryFn: () => data(api.GET("/api/v1/definitions", { params: { query: { doubts: true, format } } })),
+    queryFn: () => data(api.GET("/api/v1/definitions", { params: { query: { doubts: true } } })),
     staleTime: 0,
   });
 }
@@ -67,13 +64,13 @@ export type DryRunQuery = ReturnType<typeof useDryRun>;
 const at = (kind: string, header = once()) => ({ path: { kind }, header });
 
 export const create = (body: { template?: string; bytes?: string }, header: ReturnType<typeof once>) =>
-  data(api.POST("/api/v1/definitions", { params: { header }, body: { ...body, format } }));
+  data(api.POST("/api/v1/definitions", { params: { header }, body }));
 
 export const save = (
   kind: string,
   body: { revision: number; definition?: Definition; bytes?: string },
   header?: ReturnType<typeof once>,
-) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body: { ...body, format } }));
+) => data(api.PUT("/api/v1/definitions/{kind}", { params: at(kind, header), body }));
 
 export const rehearse = (kind: string, revision: number) =>
   data(api.POST("/api/v1/definitions/{kind}/rehearsal", { params: { path: { kind } }, body: { revision } }));

@@ -1,5 +1,5 @@
-# 请假. No national rule says who approves how many days: the limit of half a day and the periods are suggestions.
-format: 6
+# A request for leave that a post of the street's own approves, and that its filer ends.
+format: 10
 name: 请假
 summary: 街道的工作人员请假：半天以内由分管领导审批，更长的再报街道负责人，假满本人销假。
 duration: 1 至 2 个工作日

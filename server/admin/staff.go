@@ -73,7 +73,6 @@ type staffInput struct {
 		Fingerprint string        `form:"fingerprint" required:"false" maxLength:"100" doc:"the fingerprint of the report that was read; for the import"`
 		End         bool          `form:"end_departures" required:"false" doc:"whether the import ends the report's departures, and hands their open work to the successors"`
 		Keep        string        `form:"keep_departures" required:"false" maxLength:"200000" doc:"the ids of the departures that are not ended, separated by commas; with end_departures"`
-		KeepEnded   bool          `form:"keep_ended" required:"false" doc:"whether a post in a community that has ended is left unrenewed, unless an answer says otherwise; the same for the check and the import"`
 	}]
 }
 
@@ -241,7 +240,6 @@ func (s *Service) readStaff(
 		return report, change, err
 	}
 
-	known.KeepsEnded = form.KeepEnded
 	currentReport, err := staff.Read(ctx, form.File.Filename, content, answers, known)
 	if err != nil {
 		return report, change, err

@@ -47,13 +47,11 @@ func TestACorrectedNameKeepsItsAccount(t *testing.T) {
 	require.Equal(t, "贾文彬", u.Name)
 }
 
-func TestAnEndedPostIsRenewedUnlessTheClientKeepsItEnded(t *testing.T) {
+func TestAnEndedPostStaysEndedWhenAnOlderTableIsImported(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	const file = "单位,姓名,职务,任职时间\n槐荫社区,贾文斌,网格员,2020-01-01\n"
 	importStaff(w, file)
 	importStaff(w, "单位,姓名,职务\n槐荫社区,林二,网格员\n", "end_departures", "true")
-	require.Zero(t,
-		servertest.Read[admin.StaffReport](t, w.As("admin").Brings("/staff/check", file, "keep_ended", "true")).Added)
-	require.Equal(t, 1, importStaff(w, file).Added)
+	require.Zero(t, importStaff(w, file).Added)
 }

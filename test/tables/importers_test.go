@@ -2,12 +2,9 @@ package tables
 
 import (
 	"context"
-	_ "embed"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -358,7 +355,6 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 		at := slices.IndexFunc(questions, fits)
 		if at < 0 {
 			require.Len(t, given, len(answers), "%+v %+v", got.Questions, got.Assumed)
-			i.checkReleasedAnswers(t, f, got)
 			return got
 		}
 
@@ -369,32 +365,6 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 
 func offers(q table.Question, answer string) bool {
 	return slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == answer })
-}
-
-// releasedAnswers are the answers by question ID that the release de3fe92 took for the file of a test,
-// by the test's name.
-//
-//go:embed testdata/released-answers.json
-var releasedAnswers []byte
-
-var loadReleasedAnswers = sync.OnceValues(func() (all map[string]map[string]string, err error) {
-	err = json.Unmarshal(releasedAnswers, &all)
-	return all, err
-})
-
-// checkReleasedAnswers fails unless the answers that a client of the release sends for the test's file
-// lead to want as well.
-func (i importer) checkReleasedAnswers(t *testing.T, f file, want result) {
-	t.Helper()
-	all, err := loadReleasedAnswers()
-	require.NoError(t, err)
-	if all[t.Name()] == nil {
-		return
-	}
-	got, err := i.read(f.name, f.content, all[t.Name()])
-	require.NoError(t, err)
-	require.Zero(t, table.CountUnanswered(got.Questions), "with the released answers: %+v", got.Questions)
-	require.Equal(t, want.entries, got.entries, "with the released answers")
 }
 
 func (r result) badRows() (rows []int) {

@@ -17,13 +17,6 @@ import (
 	"gongzhi/rules"
 )
 
-// askedOnPage returns what a page asks before it offers the import.
-func (r result) askedOnPage() []table.Question {
-	return slicex.Filter(slices.Concat(r.Questions, r.Assumed), func(q table.Question) bool {
-		return q.Answer == "" || q.Display == "question"
-	})
-}
-
 // summariesOnPage returns the columns whose summaries a page shows.
 func (r result) summariesOnPage() []string {
 	return slicex.FilterMap(r.Assumed, func(q table.Question) (string, bool) {
@@ -45,12 +38,11 @@ func TestTheTitleOfAListSaysItsKind(t *testing.T) {
 		"示例自治区社区工作事项清单":         "",
 	} {
 		got := importers["list"].readWith(t, gridOf(title+";序号,事项名称;1,招商引资").csv(t), nil)
-		require.Zero(t, table.CountUnanswered(got.Questions), title)
 		if kind == "" {
-			require.Len(t, got.askedOnPage(), 1, title)
+			require.Len(t, got.Questions, 1, title)
 			continue
 		}
-		require.Empty(t, got.askedOnPage(), title)
+		require.Empty(t, got.Questions, title)
 		require.Equal(t, kind, got.total, title)
 	}
 }
@@ -148,10 +140,9 @@ func TestTheQuestionsOfAnOnlineFormAreHeadings(t *testing.T) {
 		g := votersWith("序号", "1", "2", 2).set(0, 2, head).set(1, 2, "2组")
 		require.Equal(t, "8 voters in 2 groups", i.answered(t, g.csv(t)).total, head)
 
-		// A script must not stop at the row without a group.
+		// A row without a group makes the column doubtful.
 		gap := i.readWith(t, g.set(2, 2, "").csv(t), nil)
-		require.Equal(t, "8 voters in 1 groups", gap.total, head)
-		require.Len(t, gap.askedOnPage(), 1, head)
+		require.Len(t, gap.Questions, 1, head)
 	}
 }
 
@@ -162,7 +153,7 @@ func TestAWishToMoveSomethingStopsNoImport(t *testing.T) {
 		"已搬走": 1, "搬走": 1, "户口迁出，请核实": 1, "请注意此人搬走了": 1, "户主去世，杂物请搬走": 1,
 	} {
 		g := grid{{"楼栋", "房号", "户主", "诉求"}, {"1", "101", "陈一", "无"}, {"1", "102", "林二", remark}}
-		require.Len(t, importers["households"].readWith(t, g.csv(t), nil).askedOnPage(), questions, remark)
+		require.Len(t, importers["households"].readWith(t, g.csv(t), nil).Questions, questions, remark)
 	}
 }
 
@@ -201,7 +192,7 @@ func TestPeopleBelowTheirTitleAreOfferedBesideAColumnOfTitles(t *testing.T) {
 		require.Empty(t, got.subjects, name)
 		require.Contains(t, got.Left[0].Why, "表中无“姓名”列", name)
 
-		asked := got.askedOnPage()
+		asked := got.Questions
 		require.Len(t, asked, 1, name)
 		got, err = readStaffOfDistrict(c.name, c.content, map[string]string{asked[0].ID: "yes"})
 		require.NoError(t, err)

@@ -90,7 +90,6 @@ func TestARowThatWasTakenForASignatureCanBeRestored(t *testing.T) {
 	require.Contains(t, fmt.Sprint(got.Notes), "“居务监督委员会”为落款")
 
 	assumption := got.Assumed[len(got.Assumed)-1]
-	require.False(t, assumption.HasPosition())
 	got = importers["list"].readWith(t, f, map[string]string{assumption.ID: "no"})
 	require.Equal(t, []string{"人口普查", "居务监督委员会"}, got.subjects)
 }

@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"gongzhi/internal/domain/table"
 )
 
 func TestSectionsDecideTheKindBeforeTopics(t *testing.T) {
@@ -36,16 +34,6 @@ func TestSectionsDecideTheKindBeforeTopics(t *testing.T) {
 			got := importers["list"].readWith(t, f, nil)
 			require.Empty(t, got.Questions)
 			require.Equal(t, "duty assist negative negative", got.total)
-
-			// These are the answers of a script that was written when each topic was asked about.
-			answers := map[string]string{}
-			for _, q := range importers["list"].readWith(t, f, table.ForNumbering(nil)).Questions {
-				if offers(q, "none") {
-					answers[q.ID] = "职责"
-				}
-			}
-			require.NotEmpty(t, answers)
-			require.Equal(t, got.total, importers["list"].readWith(t, f, answers).total)
 		})
 	}
 }
@@ -63,12 +51,4 @@ func TestAColumnOfKindsCountsUnderSections(t *testing.T) {
 		require.Len(t, got.Questions, 1, cells)
 		require.Contains(t, got.Questions[0].Text, want)
 	}
-}
-
-func TestAScriptStillLeavesOutATopic(t *testing.T) {
-	t.Parallel()
-	f := gridOf("类别,事项名称;一、职责事项;平安建设,调解纠纷;试点,居务公开;二、协助事项;民生保障,人口普查").csv(t)
-	former := importers["list"].readWith(t, f, table.ForNumbering(nil)).Questions[1]
-	got := importers["list"].readWith(t, f, map[string]string{former.ID: "none"})
-	require.Equal(t, []string{"调解纠纷", "人口普查"}, got.subjects)
 }

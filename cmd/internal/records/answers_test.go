@@ -1,7 +1,7 @@
 package records
 
 import (
-	"io"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,31 +11,47 @@ import (
 	"gongzhi/internal/domain/table"
 )
 
+// scriptTables is the folder of the tables that the commands import.
+const scriptTables = "../../../test/tables/testdata/scripts/"
+
+// installDistrict returns a function that runs a command on a district with one street and one community.
+func installDistrict(t *testing.T) func(args string) (string, error) {
+	t.Helper()
+	_, run := installation(t)
+	paths := strings.NewReplacer("~/", scriptTables, "PASSWORDS", filepath.Join(t.TempDir(), "passwords"))
+	command := func(args string) (string, error) { return run("", strings.Fields(paths.Replace(args))...) }
+
+	for _, args := range []string{
+		"migrate",
+		"unit add XW 星梧区 district",
+		"unit add XW-01 南屏街道 street XW",
+		"unit add 0101 槐荫社区 community XW-01",
+	} {
+		_, err := command(args)
+		require.NoError(t, err, args)
+	}
+
+	return command
+}
+
 func TestThePrintedFormOfAnAnswerIsAccepted(t *testing.T) {
 	t.Parallel()
 	run := installDistrict(t)
 	const command = "staff import ~/staff-two-questions.csv "
 
 	said, err := run(command)
-	require.ErrorContains(t, err, "有 1 处待确认")
-	require.Contains(t, said, "第 1 问（可以不答")
-	printed := regexp.MustCompile(`(?s)已调离.*?不列入  (--answer \w+=)none`).FindStringSubmatch(said)
-	require.NotNil(t, printed, said)
+	require.ErrorContains(t, err, "有 2 处待确认")
+	printed := regexp.MustCompile(`不列入  (--answer \w+=)none`).FindAllStringSubmatch(said, -1)
+	require.Len(t, printed, 2, said)
 
-	said, err = run(command + printed[1] + "none --yes --passwords PASSWORDS")
+	said, err = run(command + printed[0][1] + "keep " + printed[1][1] + "none --yes --passwords PASSWORDS")
 	require.NoError(t, err)
 	require.Contains(t, said, "李秀兰 不列入")
-	require.Contains(t, said, "第 2 行 请核对：备注内容为“退休”")
+	require.NotContains(t, said, "王建国 不列入")
 	require.Contains(t, said, "已导入")
 
-	_, err = run(command + printed[1] + "2")
+	_, err = run(command + printed[1][1] + "2")
 	require.ErrorContains(t, err, "无“2”选项")
-}
-
-func TestAPositionThatMayBeMeantForAnOpenQuestionIsNotIgnored(t *testing.T) {
-	t.Parallel()
-	_, err := installDistrict(t)("staff import ~/staff-retires.csv --answer a1=2")
-	require.ErrorContains(t, err, "仅涉及 0 个")
 }
 
 func TestTheCommandWarnsBeforeItRemovesMostOfAList(t *testing.T) {
@@ -49,32 +65,20 @@ func TestTheCommandWarnsBeforeItRemovesMostOfAList(t *testing.T) {
 	require.Regexp(t, `(?s)协助清单现有的 2 项，导入后全部移出.*已公布`, said)
 }
 
-func TestEachPositionSaysWhatItHasHit(t *testing.T) {
+func TestAnAnswerWithoutAQuestionIsPointedOut(t *testing.T) {
 	t.Parallel()
-	choices := []table.Choice{{Value: "keep", Label: "照样列入"}, {Value: "new:a b,c", Label: "新设"}}
-	answers := answerFlag{byID: map[string]string{}, byPosition: map[string]int{}}
-	require.NoError(t, answers.Set("1=1,a1=2,mistyped=a,b"))
+	answers := answerFlag{}
+	require.NoError(t, answers.Set("asked=new:a b,c,mistyped=a b"))
 
 	var warnings strings.Builder
-	_, err := answers.read(io.Discard, &warnings, func(given map[string]string) (table.Summary, error) {
-		return table.Summary{
-			Questions: []table.Question{{ID: "asked", Text: "已故的怎么办？", Choices: choices, Answer: given["asked"]}},
-			Assumed:   []table.Question{{ID: "assumed", Text: "是什么岗位？", Choices: choices}},
-		}, nil
-	})
-	require.NoError(t, err)
-
-	lines := strings.Split(strings.TrimSpace(warnings.String()), "\n")
-	require.Len(t, lines, 3)
-	require.Regexp(t, `1=1 .*已故的怎么办.*照样列入.* --answer asked=keep$`, lines[0])
-	require.Regexp(t, `a1=2 .*是什么岗位.*新设.* --answer 'assumed=new:a b,c'$`, lines[1])
-	require.Regexp(t, `mistyped=a,b.*没有这一问`, lines[2])
+	asked := table.Question{ID: "asked", Choices: []table.Choice{{Value: "new:a b,c"}}}
+	require.NoError(t, answers.checkIDs(&warnings, table.Summary{Questions: []table.Question{asked}}))
+	require.Equal(t, "--answer 'mistyped=a b'：这次读表没有这一问，请核对结果。\n", warnings.String())
 }
 
 func TestAMalformedAnswerIsRefused(t *testing.T) {
 	t.Parallel()
-	for _, text := range []string{"", "keep", "1=keep", "asked="} {
-		answers := answerFlag{byID: map[string]string{}, byPosition: map[string]int{}}
-		require.Error(t, answers.Set(text), text)
+	for _, text := range []string{"", "keep", "1=2", "a1=2", "asked="} {
+		require.Error(t, answerFlag{}.Set(text), text)
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"gongzhi/app"
 	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/domain/lists"
-	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -96,15 +95,11 @@ func importList(
 		return err
 	}
 
-	var report lists.Report
-	summary, err := f.answers.read(out, f.warnings, func(answers map[string]string) (_ table.Summary, err error) {
-		report, err = lists.Read(ctx, f.name, f.content, current.Items, answers)
-		return report.Summary, err
-	})
+	report, err := lists.Read(ctx, f.name, f.content, current.Items, f.answers)
 	if err != nil {
 		return err
 	}
-	if err := printSummaryOrRefuse(out, summary); err != nil {
+	if err := f.printSummaryOrRefuse(out, report.Summary); err != nil {
 		return err
 	}
 

@@ -16,7 +16,6 @@ import (
 	"gongzhi/app/installation/keyring"
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/staff"
-	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/server/admin"
 	"gongzhi/store/stores"
@@ -97,16 +96,12 @@ func previewStaffImport(
 	if err != nil {
 		return none, err
 	}
-	var r staff.Report
 
-	summary, err := f.answers.read(out, f.warnings, func(answers map[string]string) (_ table.Summary, err error) {
-		r, err = staff.Read(ctx, f.name, f.content, answers, known)
-		return r.Summary, err
-	})
+	r, err := staff.Read(ctx, f.name, f.content, f.answers, known)
 	if err != nil {
 		return none, err
 	}
-	if err := printSummaryOrRefuse(out, summary); err != nil {
+	if err := f.printSummaryOrRefuse(out, r.Summary); err != nil {
 		return none, err
 	}
 

@@ -11,25 +11,29 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/internal/domain/table"
+	"gongzhi/procedure/slicex"
 )
 
 // tableFile is a spreadsheet to import, with the answers that the command line gives to questions about it.
 type tableFile struct {
 	name    string
 	content []byte
-	answers *answerFlag
-	// warnings is standard error, where the command says which question each answer was applied to.
+	answers answerFlag
+	// warnings is standard error, where the command says which answers have met no question.
 	warnings io.Writer
 }
 
 // newTableFile returns the file at path, which the command c imports.
-func newTableFile(c *cobra.Command, path string, content []byte, answers *answerFlag) tableFile {
+func newTableFile(c *cobra.Command, path string, content []byte, answers answerFlag) tableFile {
 	return tableFile{name: filepath.Base(path), content: content, answers: answers, warnings: c.ErrOrStderr()}
 }
 
 // printSummaryOrRefuse prints how a table was read, and returns an error if it has rejected rows or needs an answer.
-func printSummaryOrRefuse(out io.Writer, s answeredTable) error {
-	if err := s.requireAnswers(out); err != nil {
+func (f tableFile) printSummaryOrRefuse(out io.Writer, s table.Summary) error {
+	if err := f.answers.checkIDs(f.warnings, s); err != nil {
+		return err
+	}
+	if err := requireAnswers(out, s.Questions); err != nil {
 		return err
 	}
 
@@ -41,7 +45,7 @@ func printSummaryOrRefuse(out io.Writer, s answeredTable) error {
 	}
 
 	for _, q := range s.Assumed {
-		s.printQuestion(out, q)
+		printQuestion(out, "可以不答", q)
 	}
 	for _, d := range s.Doubts {
 		fmt.Fprintf(out, "%s 请核对：%s%s\n", d.At(), d.Column, d.Why)
@@ -60,46 +64,27 @@ func printSummaryOrRefuse(out io.Writer, s answeredTable) error {
 	return nil
 }
 
-// requireAnswers prints the questions that the user has not answered, and returns an error if any needs an answer.
-func (t answeredTable) requireAnswers(out io.Writer) error {
-	for _, q := range t.Questions {
-		if q.Answer == "" || q.Display != "" {
-			t.printQuestion(out, q)
-		}
+// requireAnswers prints the questions that the user has not answered, and returns an error if there are any.
+func requireAnswers(out io.Writer, questions []table.Question) error {
+	open := slicex.Filter(questions, table.Question.NeedsAnswer)
+	for _, q := range open {
+		printQuestion(out, "待确认", q)
 	}
 
-	if n := table.CountUnanswered(t.Questions); n > 0 {
-		return fmt.Errorf("有 %d 处待确认，未导入。请将所选项对应的 --answer 参数加入命令后重新执行", n)
+	if len(open) > 0 {
+		return fmt.Errorf("有 %d 处待确认，未导入。请将所选项对应的 --answer 参数加入命令后重新执行", len(open))
 	}
 	return nil
 }
 
-// printQuestion prints a question with its position, if it has one, and its choices.
-func (t answeredTable) printQuestion(out io.Writer, q table.Question) {
-	name := "另一问"
-	if position := t.positions[q.ID]; position != "" {
-		name = "第 " + position + " 问"
-	}
-
-	switch {
-	case q.NeedsAnswer():
-	case q.Answer == "":
-		name += "（可以不答，不答就照样导入，请核对标出的行）"
-	default:
-		name += "（可以不答）"
-	}
-
-	fmt.Fprintf(out, "%s：%s\n", name, q.Text)
-	printChoices(out, q)
-}
-
-// printChoices prints the numbered choices of a question, each with its stable form, and marks the one that holds.
-func printChoices(out io.Writer, q table.Question) {
-	for n, c := range q.Choices {
+// printQuestion prints a question after a label, and its choices, each with its argument. It marks the one that holds.
+func printQuestion(out io.Writer, label string, q table.Question) {
+	fmt.Fprintf(out, "%s：%s\n", label, q.Text)
+	for _, c := range q.Choices {
 		if c.Value == q.Answer {
 			c.Label += "（按这一项）"
 		}
-		fmt.Fprintf(out, "  %d. %s  %s\n", n+1, c.Label, answerArgument(q.ID, c.Value))
+		fmt.Fprintf(out, "  %s  %s\n", c.Label, answerArgument(q.ID, c.Value))
 	}
 }
 

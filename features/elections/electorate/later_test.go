@@ -43,24 +43,7 @@ func TestHukouColumnGivesTheKindOfVoter(t *testing.T) {
 	require.Zero(t, r.DoubtRows)
 }
 
-func TestHukouColumnKeepsTheAnswersOfScripts(t *testing.T) {
-	values := []string{livesHere, "本社区户籍", "本社区户籍"}
-	numbered := readHukou(t, table.ForNumbering(nil), values...)
-	require.Equal(t, []string{"类别", "户籍情况"},
-		slicex.Map(numbered.Assumed, func(q table.Question) string { return q.Column }))
-	source, remark := numbered.Assumed[0], numbered.Assumed[1]
-
-	allLocal := readHukou(t, map[string]string{source.ID: source.Answer}, values...)
-	require.Equal(t, []electorate.Kind{electorate.Local, electorate.Local, electorate.Local}, kindsOf(allLocal))
-
-	for _, choice := range remark.Choices {
-		answers := map[string]string{remark.ID: choice.Value}
-		before := readHukou(t, table.ForNumbering(answers), values...)
-		require.Equal(t, before.Voters, readHukou(t, answers, values...).Voters, choice.Label)
-	}
-}
-
-func TestHukouColumnWithABlankRejectsNobody(t *testing.T) {
+func TestHukouColumnWithABlankIsAskedAbout(t *testing.T) {
 	r := readHukou(t, nil, livesHere, "", "本社区户籍")
-	require.Len(t, r.Voters, 3)
+	require.Equal(t, 1, table.CountUnanswered(r.Questions))
 }

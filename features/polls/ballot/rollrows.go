@@ -116,7 +116,7 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 			{Value: answerNo, Label: "不是共有人，按重复行提示"},
 		},
 	}
-	q = q.WithFurtherChoices(ch.addressParts...)
+	q.Choices = append(q.Choices, ch.addressParts...)
 	ch.hasAskedAboutCoOwners = true
 	if ch.hasTakenPart { // the rows that are still repeated need an answer of their own
 		q.About += " of one address"
@@ -124,7 +124,7 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 	if holding := ch.text(row, fieldHolding); holding != "单独" && holding+ch.text(row, fieldShares) != "" {
 		q.Default = answerYes
 	}
-	answer, _ = ch.Ask(q.ListedLast())
+	answer, _ = ch.Ask(q)
 	return answer
 }
 

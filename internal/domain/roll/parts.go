@@ -71,6 +71,6 @@ func (p Places) AskAboutParts(t *table.Table) {
 		Choices: append([]table.Choice{{Value: yes, Label: "同一房屋，标出重复行"}}, parts...),
 		Default: yes,
 	}
-	answer, _ := t.Ask(q.WithoutPosition())
+	answer, _ := t.Ask(q)
 	p.TakePart(t, answer)
 }

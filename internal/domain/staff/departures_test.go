@@ -70,8 +70,6 @@ func TestAnOlderTableDoesNotUndoAnElection(t *testing.T) {
 	const old = "单位,姓名,职务\n新华社区,周三,主任"
 	k := afterImport(eastLake(), readText(t, eastLake(), old+"\n新华社区,吴四,主任"))
 	k.Users["zhousan"].Posts[0].To = "2020-05-10"
-	require.Len(t, readText(t, k, old).Posts, 1, "clients of earlier releases renew the post")
-	k.KeepsEnded = true
 	r := readText(t, k, old)
 	require.Empty(t, r.Posts)
 	require.Empty(t, r.Departures)

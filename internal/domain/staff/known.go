@@ -19,8 +19,6 @@ type Known struct {
 
 	Contacts map[string]record.Contact // all, by login
 
-	// KeepsEnded makes it the default that a row does not renew a post in a community which has ended.
-	KeepsEnded bool
 }
 
 // Directory lists units and users.

@@ -47,7 +47,7 @@ func (r *reader) askAboutName(row *placedRow) string {
 		Text:    name + "的手机号和本单位的" + strings.Join(owners, "、") + "相同。请确认属于姓名更正还是人员更换。",
 	}
 
-	answer, _ := r.table.AskAbout(row.Row, q.ListedLast())
+	answer, _ := r.table.AskAbout(row.Row, q)
 	login, isCorrected := strings.CutPrefix(answer, corrects)
 	if !isCorrected {
 		return ""

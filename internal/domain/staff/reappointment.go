@@ -28,17 +28,14 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 	q := table.Question{
 		Row:     row.Number,
 		Column:  r.table.Head(postRoles),
-		Default: again,
+		Default: keep,
 		About:   "ended\n" + p.User + "\n" + p.Unit + "\n" + p.RoleName + "\n" + ended,
 		Text: r.known.Users[p.User].Name + "任" + p.RoleName + "的任期已于 " + ended +
 			" 结束。请确认属于表格未更新还是重新任职。",
 		Choices: []table.Choice{{Value: keep, Label: "表格未更新，保持现有岗位"}, {Value: again, Label: "重新任职"}},
 	}
 
-	if r.known.KeepsEnded {
-		q.Default = keep
-	}
-	if answer, _ := r.table.AskAbout(row.Row, q.ListedLast()); answer == again {
+	if answer, _ := r.table.AskAbout(row.Row, q); answer == again {
 		return false
 	}
 

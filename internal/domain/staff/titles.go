@@ -95,7 +95,7 @@ func (r *reader) splitTitles(row *placedRow) (titles []string) {
 
 	for _, entry := range identity.Parts(row.Cell(postRoles).Text) {
 		_, isCustom := r.findCustomPost(entry, row.unit)
-		if isCustom || r.answerForAllLevels(entry) != "" {
+		if isCustom {
 			titles = append(titles, entry)
 			continue
 		}
@@ -179,14 +179,8 @@ func suggestMeaning(t *title) (meaning string, isGuess bool) {
 func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	suggested, isGuess := suggestMeaning(t)
 	q := r.titleQuestion(t, suggested)
-	q.About += "\n" + string(t.level)
-	general := r.answerForAllLevels(t.written)
 	answered := r.givenAnswer(q) != ""
-	switch {
-	case general != "" && !answered:
-		t.meaning, t.name = general, t.written
-		return
-	case t.text == "":
+	if t.text == "" {
 		t.meaning, t.name = r.askAbout(t.rows, q), levelName(t.level)+procedure.Member.Title()
 		return
 	}
@@ -239,27 +233,18 @@ func (r *reader) holdAlready(rows []*placedRow, role procedure.Role) bool {
 	return true
 }
 
-// answerForAllLevels returns the answer that came for a title as it is written, without a level or an office, or "".
-// Clients of earlier releases send such answers.
-func (r *reader) answerForAllLevels(written string) string {
-	if len(r.table.Answers) == 0 || written == "" {
-		return ""
-	}
-	return r.givenAnswer(r.titleQuestion(&title{text: written}, ""))
-}
-
 // titleQuestion returns the question whether a job title is a new post or an existing one, with the suggested answer
-// first. For a title without rows it offers the posts of all levels.
+// first.
 func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 	duties := slices.DeleteFunc(CustomDuties(), func(role procedure.Role) bool {
-		return len(t.rows) > 0 && slices.Contains(procedure.Roles(), role) &&
+		return slices.Contains(procedure.Roles(), role) &&
 			!slices.ContainsFunc(t.rows, func(row *placedRow) bool {
 				return row.unit.Level == role.Level() || (role.Level() == procedure.Department && row.unit.IsDistrict())
 			})
 	})
 
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不配置职责：任职人员仅办理自己发起或指定由其办理的事项"}}
-	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
+	if r.findFinanceRole(t) != "" {
 		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还可登记支付"
 	}
 
@@ -285,19 +270,14 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
-	q := table.Question{
+	return table.Question{
+		Row:     t.rows[0].Number,
 		Column:  r.table.Head(postRoles),
-		About:   identity.FoldName(t.text),
+		About:   identity.FoldName(t.text) + "\n" + string(t.level),
 		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first),
+		Text: fmt.Sprintf("请选择%s的 %d 位「%s」对应的岗位。",
+			levelName(t.level), len(t.rows), cmp.Or(t.text, "未填写职务的人员")),
 	}
-
-	if len(t.rows) > 0 {
-		q.Row = t.rows[0].Number
-		q.Text = fmt.Sprintf("请选择%s的 %d 位「%s」对应的岗位。",
-			levelName(t.level), len(t.rows), cmp.Or(t.text, "未填写职务的人员"))
-	}
-
-	return q
 }
 
 func dutyChoiceLabel(role procedure.Role) string {

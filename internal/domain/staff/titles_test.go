@@ -1,8 +1,6 @@
 package staff
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"strings"
 	"testing"
@@ -69,28 +67,6 @@ func TestACustomPostDoesNotHideAnotherLevelsTitle(t *testing.T) {
 	r, posts := importTwice(t, k, "人员.csv", []byte("单位,姓名,职务\n东湖街道,陈一,书记\n东湖街道,林二,副主任\n新华社区,周三,副主任\n"))
 	require.Equal(t, []string{"chenyi 东湖街道 本单位查阅", "liner 东湖街道 本单位查阅", "zhousan 东湖街道/新华社区 代拟"}, posts)
 	require.Equal(t, []string{"wusi 东湖街道/新华社区 社区党组织书记"}, importText(t, afterImport(k, r), "单位,姓名,职务|新华社区,吴四,书记"))
-}
-
-// Released clients answer once for a title, whatever its level, under an ID that depends on the title alone.
-func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
-	t.Parallel()
-	idOf := func(title string) string {
-		sum := sha256.Sum256([]byte("岗位\n" + title))
-		return hex.EncodeToString(sum[:12])
-	}
-	file := []byte(head + "槐荫社区,,,,林杏,lin,主任,,\n梧桐里街道,,,,王二,wang,主任,,\n槐荫社区,,,,周三,zhou,书记兼主任,,\n")
-
-	r, err := Read(t.Context(), "人员.csv", file, map[string]string{
-		idOf("主任"):    "new:unit.reader",
-		idOf("书记兼主任"): "is:grid.worker",
-	}, known())
-	require.NoError(t, err)
-	var got []string
-	for _, p := range listDuties(r.Posts) {
-		got = append(got, p.RoleName+"/"+string(p.Role))
-	}
-
-	require.Equal(t, []string{"主任/unit.reader", "街道主任/unit.reader", "网格员/grid.worker"}, got)
 }
 
 func TestTheMeaningOfATitleCanBeChosen(t *testing.T) {

@@ -49,12 +49,7 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 
 	q := whichQuestion(b, c)
 	q.Choices, q.Text = choices, fmt.Sprintf("有 %d 列可能是“%s”，请选择对应的列。", len(cells), c.Head)
-	q.fallback = b.formerChoiceOfColumn(cells)
 	answer := f.askAboutColumns(q)
-	f.markUnanswered([]*block{b}, q, "", func(*block, record) string { return "有多列可能是“" + c.Head + "”" })
-	if answer == noColumn {
-		return nil
-	}
 	if i := slices.IndexFunc(cells, func(at int) bool { return columnName(at) == answer }); i >= 0 {
 		return cells[i : i+1]
 	}
@@ -136,15 +131,17 @@ func (f *finder) readSections(b *block, column int) {
 			if word != "" {
 				choices = append(choices, Choice{Value: together, Label: "仅为小标题，沿用上一段的内容"})
 			}
+			likely := cmp.Or(
+				b.suggestedBySection(c, s.title, c.readTitle),
+				b.suggestedBySection(c, s.title, c.guessFromTitle),
+			)
 			answer, _ := f.Ask(Question{
-				Row:       s.row,
-				Column:    c.Head,
-				About:     "title\n" + removeSpaces(s.title),
-				Choices:   choices,
-				Default:   b.suggestedBySection(c, s.title, c.guessFromTitle),
-				rank:      listedLast,
-				suggested: b.suggestedBySection(c, s.title, c.readTitle),
-				Text:      fmt.Sprintf("请选择“%s”下方各行的%s。", Shorten(s.title), c.Head),
+				Row:     s.row,
+				Column:  c.Head,
+				About:   "title\n" + removeSpaces(s.title),
+				Choices: choices,
+				Default: likely,
+				Text:    fmt.Sprintf("请选择“%s”下方各行的%s。", Shorten(s.title), c.Head),
 			})
 			if answer != together && answer != "" {
 				word = answer

@@ -72,7 +72,7 @@ func (t *Table) AssumeLeftOut(rows []*Row, about, text, why string) {
 		Text:    text,
 		Default: leaveOut,
 		Choices: []Choice{{Value: leaveOut, Label: "不列入"}, {Value: keep, Label: "逐行标出，修改后再导入"}},
-	}.ListedLast())
+	})
 	for _, row := range rows {
 		t.applyAnswer(row, v.answer, cellError{column: -1, why: why})
 	}

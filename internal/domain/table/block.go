@@ -39,23 +39,20 @@ type block struct {
 	headed  bool            // each column of names has what its people are as its heading: see Column.Heads
 	unused  []int           // columns of the sheet that no column of the Spec has
 
-	newlyRead map[int]bool // by column of the sheet: see wasUnread
-
 	topics map[int]map[string]bool // by column of the Spec: the texts that count as an empty cell
 
 	sources []placedCell // by column of the Spec: the sheet's column with a row's cell, or -1 and the cell of all rows
 
 	hasBanners bool // a row looks like the title of a section, even if no row follows it
 
-	records    []record // the lines that are data
-	sections   []*section
-	skipped    []Note
-	footnotes  []string
-	totals     []*line
-	remarks    []remark
-	openDoubts []openDoubt
-	counted    map[int]*contents // see contentsOf
-	units      map[int]string    // by Money column of the Spec
+	records   []record // the lines that are data
+	sections  []*section
+	skipped   []Note
+	footnotes []string
+	totals    []*line
+	remarks   []remark
+	counted   map[int]*contents // see contentsOf
+	units     map[int]string    // by Money column of the Spec
 }
 
 // headRow returns the number of the block's last heading row.
@@ -252,7 +249,6 @@ func (f *finder) matchColumns(b *block) {
 		}
 	}
 
-	b.newlyRead = map[int]bool{}
 	b.columns = map[int][]int{}
 	b.fixed = map[int]string{}
 	b.missing = f.missingColumns(best)

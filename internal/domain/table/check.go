@@ -31,15 +31,9 @@ func (t *Table) copyDittos() {
 				continue
 			}
 
-			fallback := ""
-			if row.block.wasUnread(i) {
-				fallback = "yes"
-			}
-
 			v := t.decide(Question{ // without the value: it may be a number
-				Row:      row.Number,
-				About:    "ditto",
-				fallback: fallback,
+				Row:   row.Number,
+				About: "ditto",
 				Text: fmt.Sprintf("%s的“%s”填写为“%s”。请确认此类单元格是否均沿用上一行的内容。",
 					row.At(), t.Head(i), Shorten(c.Text)),
 				Choices: []Choice{{Value: "yes", Label: "沿用上一行"}, {Value: "no", Label: "否，修改后再导入"}},
@@ -237,16 +231,16 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	q := wordQuestion(c, text)
 	q.Row, q.Text = row.Number, fmt.Sprintf("%s的%s为“%s”。请选择此类行对应的类别。", row.At(), c.Head, Shorten(text))
 	if cells := row.block.columns[column]; len(cells) > 0 {
-		q.Default = c.suggestedBy(row.block.columnKey(cells[0]), text)
-		q.fallback = row.block.formerWord(c, column)
-		if q.Default == "" {
-			q.suggested = cmp.Or(c.suggestedBy(row.block.plainKey(cells[0]), text), c.laterMeaning(text))
-		}
+		q.Default = cmp.Or(
+			c.suggestedBy(row.block.columnKey(cells[0]), text),
+			c.suggestedBy(row.block.plainKey(cells[0]), text),
+			c.laterMeaning(text),
+		)
 	}
 
-	// earlier releases reject these rows, and their clients expect no question
+	// Such a text is more likely a slip than a wording, so its row is pointed out.
 	if strings.ContainsAny(text, "/、,;0123456789") {
-		q.Default, q.rank = cmp.Or(q.Default, pointOut), listedLater
+		q.Default = cmp.Or(q.Default, pointOut)
 		row.questions = append(row.questions, q.id())
 	}
 	v := t.decide(q)

@@ -43,8 +43,7 @@
 //   - Rows that may not belong: remark.go, titles.go, mentions.go and numbered.go read remarks, titles and footnotes.
 //     community.go and elsewhere.go find the rows of another community.
 //   - What the user sees: question.go has [Question], summary.go and subtotals.go have the report, preview.go has the
-//     [Grid], and edit.go applies the changes that are made in it. former.go and positions.go keep the import scripts
-//     of earlier releases working.
+//     [Grid], and edit.go applies the changes that are made in it.
 //   - Writing: export.go has [Workbook], and template.go has [Template] and [Form]. write.go and print.go lay out the
 //     sheets, and formula.go keeps a text from being run as a formula.
 //

@@ -20,11 +20,10 @@ var (
 
 // markVotersElsewhere marks the undecided rows of a roll that the unused column c shows to vote in another place.
 func (f *finder) markVotersElsewhere(m *remark, c *contents) {
-	mark := func(string) Question { return Question{Default: keep}.WithoutPosition() }
-	f.askEachValueAs(m, c, func(v string) bool { return f.spec.votesElsewhere(c, v) }, mark)
+	f.askEachValue(m, c, func(v string) bool { return f.spec.votesElsewhere(c, v) }, keep)
 
 	if _, isDecided := m.verdicts[""]; !isDecided && f.spec.lacksTicksForHere(c) {
-		m.verdicts[""] = f.decide(f.blankQuestion(c).WithoutPosition())
+		m.verdicts[""] = f.decide(f.blankQuestion(c))
 	}
 }
 

@@ -166,7 +166,6 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 		}
 		answer := f.askAboutColumns(Question{
 			Default: f.assumeAboutBlock(b, lacking(b)),
-			rank:    listedLast,
 			About:   "sheet\n" + b.label + "\n" + b.headingsKey(),
 			Text: fmt.Sprintf("%s起的表格缺少“%s”，与其他表格不同。请确认其是否也属于%s。",
 				rowPosition(Shorten(b.label), b.headRow()), f.joinHeadings(b.missing), f.spec.Name),

@@ -70,7 +70,7 @@ func (f *finder) takeHeadedPeople(b *block) {
 }
 
 // wantsHeadedPeople asks whether to read the people in the sheet's columns names, although the table also has a column
-// for what they are. That may be about others, as 职务 is behind 包联领导. Scripts expect that nobody is read.
+// for what they are. That may be about others, as 职务 is behind 包联领导.
 func (f *finder) wantsHeadedPeople(b *block, names []int) bool {
 	subject := f.spec.Columns[f.spec.Subject]
 	if b.columnChoices(b.unused, func(of *contents) bool { return of.suggests(subject) }) != nil {
@@ -84,10 +84,8 @@ func (f *finder) wantsHeadedPeople(b *block, names []int) bool {
 		Text: fmt.Sprintf("表中无“%s”列，但“%s”列含有姓名，如 %s。请确认是否导入相关人员。",
 			subject.Head, heads, b.sample(names[0])),
 		Choices: []Choice{{Value: "yes", Label: "导入相关人员"}, {Value: "no", Label: "不导入相关人员"}},
-		Default: "no",
-		Display: asQuestion,
 	}
-	answer, _ := f.Ask(q.WithoutPosition())
+	answer, _ := f.Ask(q)
 
 	return answer == "yes"
 }

@@ -2,8 +2,8 @@ package table
 
 import "slices"
 
-// Later describes headings and wordings of a required Word column that the releases up to 9e1747a do not know. Adding
-// them to Column.Also and Column.Means would remove questions that scripts answer, so they only suggest the answers.
+// Later describes headings and wordings of a required Word column that are less certain than Column.Also and
+// Column.Means. They only suggest the answers to the questions about that column.
 type Later struct {
 	Heads []string
 	// Means is like Column.Means, for the further wordings.
@@ -18,8 +18,7 @@ func (c Column) laterMeaning(text string) string {
 	return c.Later.Means(removeSpaces(foldWidth(text)))
 }
 
-// findLaterColumn returns the unused column of b that has a heading of c.Later, and its position. It returns nil if
-// an answer speaks of its values as those of a column that is not imported, because that answer must keep its effect.
+// findLaterColumn returns the unused column of b that has a heading of c.Later, and its position, or nil.
 func (f *finder) findLaterColumn(b *block, c Column) (*contents, int) {
 	if c.Later == nil {
 		return nil, 0
@@ -28,10 +27,7 @@ func (f *finder) findLaterColumn(b *block, c Column) (*contents, int) {
 		if b.chosen[at] || !slices.Contains(c.Later.Heads, b.columnKey(at)) {
 			continue
 		}
-		found := b.contentsOf(at)
-		isAnswered := func(value string) bool { return f.isAnswered(found, "remark\n"+value) }
-		if found.blank < found.rows && f.formerColumnAnswer(found) == "" &&
-			!slices.ContainsFunc(found.values, isAnswered) {
+		if found := b.contentsOf(at); found.blank < found.rows {
 			return found, at
 		}
 	}

@@ -52,10 +52,10 @@ func (t *Table) markMentionedRows() {
 		hasNote := func(b *block) bool { return slices.Contains(b.footnotes, note) }
 		isFootnote := slices.ContainsFunc(t.blocks, hasNote)
 		for _, row := range t.Rows {
-			reference, rank := t.findReference(row, note, signs, places), 0
+			reference := t.findReference(row, note, signs, places)
 			for _, n := range numbered {
 				if reference == "" && (!isFootnote || hasNote(row.block)) && t.isNumbered(row, n) {
-					reference, rank = n.text, listedLast
+					reference = n.text
 				}
 			}
 			if reference != "" && row.left == "" && !t.mentioned[row] {
@@ -63,7 +63,6 @@ func (t *Table) markMentionedRows() {
 					Column:  "附注",
 					About:   "mention\n" + note + "\n" + reference,
 					Default: keep,
-					rank:    rank,
 					Choices: t.rowChoices("照常列入"),
 					Text: fmt.Sprintf("文件中另注明“%s”，涉及“%s”。请选择相关行的处理方式。%s",
 						excerpt(note), excerpt(reference), t.spec.Caution),

@@ -60,17 +60,22 @@ func (f *finder) askSource(
 	currentBlock *block, column Column, choices []Choice, all []*block, likely map[*block]string,
 ) string {
 	question := Question{
-		Column:   column.Head,
-		About:    "missing\n" + currentBlock.headingsKey(),
-		Choices:  choices,
-		Default:  likely[currentBlock],
-		accepted: currentBlock.columnChoices(currentBlock.unused, nil),
-		Text:     fmt.Sprintf("文件中无“%s”列，请指定各行的%s。", column.Head, column.Head),
+		Column:  column.Head,
+		About:   "missing\n" + currentBlock.headingsKey(),
+		Choices: choices,
+		Default: likely[currentBlock],
+		stored:  currentBlock.columnChoices(currentBlock.unused, nil),
+		Text:    fmt.Sprintf("文件中无“%s”列，请指定各行的%s。", column.Head, column.Head),
 	}
 
-	question.suggested, question.Display = f.reviseSource(currentBlock, column, likely[currentBlock])
+	revised := f.reviseSource(currentBlock, column, likely[currentBlock])
 	if asked, at := f.findFormColumn(currentBlock, column); asked != nil {
-		question = question.WithFurtherChoices(currentBlock.columnChoices([]int{at}, nil)...)
+		question.Choices = slices.Clone(choices)
+		for _, c := range currentBlock.columnChoices([]int{at}, nil) {
+			if !slices.Contains(choices, c) {
+				question.Choices = append(question.Choices, c)
+			}
+		}
 	}
 
 	// the next file with these headings may be another of the lists
@@ -79,7 +84,7 @@ func (f *finder) askSource(
 		question.About += "\nsections"
 	}
 
-	ask := func(q Question) string {
+	ask := func(q Question, revised string) string {
 		isOnly := len(choices) == 1 && likely[currentBlock] == Absent
 		if isOnly {
 			f.Note("", 0, "缺少“%s”列时：%s", column.Head, column.Waiver)
@@ -91,13 +96,11 @@ func (f *finder) askSource(
 		isClearColumn := isColumn && !isAmbiguous
 		isByShape := (column.Like != nil && !column.Like.MatchString(key)) ||
 			(column.Like == nil && column.Kind == Name)
-		switch {
-		case isClearColumn && isByShape:
-			q = q.ListedLast()
-		case isClearColumn, isOnly, isUnimportant: // the Grid shows a heading as the column's meaning
+		if (isClearColumn && !isByShape) || isOnly || isUnimportant { // the Grid shows a heading as the column's meaning
 			return cmp.Or(f.findAnswer(q).Value, q.Default)
 		}
 
+		q.Default = revised
 		answer, answered := f.Ask(q)
 		f.blocked = f.blocked || !answered
 		return answer
@@ -111,7 +114,7 @@ func (f *finder) askSource(
 			question.Text = fmt.Sprintf("第 %d 行起的表格无“%s”列，请指定各行的%s。",
 				currentBlock.headRow(), column.Head, column.Head)
 		}
-		return ask(question)
+		return ask(question, revised)
 	}
 
 	others = slices.DeleteFunc(others, func(o *block) bool {
@@ -120,24 +123,20 @@ func (f *finder) askSource(
 	if len(others) > 0 {
 		shared := question
 		shared.About += "\nsheets\n" + currentBlock.sheetKind(column)
-		shared.Choices = append(slices.Clone(choices), Choice{Value: separate, Label: "各工作表不同，分别确认"})
+		shared.Choices = append(slices.Clone(question.Choices), Choice{Value: separate, Label: "各工作表不同，分别确认"})
 		shared.Text = fmt.Sprintf("“%s”等工作表无“%s”列，请指定各行的%s。",
 			Shorten(currentBlock.sheet), column.Head, column.Head)
 		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[currentBlock] }) {
 			shared.Default = separate
-			shared.Display = ""
 		}
 
-		isRevisedOtherwise := func(o *block) bool {
-			suggested, _ := f.reviseSource(o, column, likely[o])
-			return suggested != question.suggested
-		}
-		if slices.ContainsFunc(others, isRevisedOtherwise) {
-			shared.suggested = separate
-			shared.Display = ""
+		sharedRevised := revised
+		isRevisedOtherwise := func(o *block) bool { return f.reviseSource(o, column, likely[o]) != revised }
+		if shared.Default == separate || slices.ContainsFunc(others, isRevisedOtherwise) {
+			sharedRevised = separate
 		}
 
-		if answer := ask(shared); answer != separate {
+		if answer := ask(shared, sharedRevised); answer != separate {
 			return answer
 		}
 	}
@@ -146,42 +145,38 @@ func (f *finder) askSource(
 	question.About += "\nsheet\n" + currentBlock.sheet
 	question.Text = fmt.Sprintf("工作表“%s”无“%s”列，请指定该表各行的%s。",
 		Shorten(currentBlock.sheet), column.Head, column.Head)
-	return ask(question)
+	return ask(question, revised)
 }
 
-// reviseSource returns the answer to askSource that Column.Later, Column.Titled or the heading of a form suggests, or
-// "". likely is the result of likelySource. If that is doubtful and yet must hold for scripts, display makes a
-// page ask.
-func (f *finder) reviseSource(b *block, c Column, likely string) (suggested, display string) {
+// reviseSource returns the Default of askSource, where likely is the result of likelySource. Column.Later,
+// Column.Titled or the heading of a form may suggest a better one, or make it so doubtful that there is none.
+func (f *finder) reviseSource(b *block, c Column, likely string) string {
 	isGuess := likely == "" || likely == Absent || strings.HasPrefix(likely, byWord)
 	if !isGuess || b.columnChoices(b.unused, func(of *contents) bool { return of.suggests(c) }) != nil {
-		return "", ""
+		return likely
 	}
 
 	if later, at := f.findLaterColumn(b, c); later != nil {
 		if later.isUnderstoodAs(c) {
-			return byHeading + b.columnKey(at), ""
+			return byHeading + b.columnKey(at)
 		}
-		return "", asQuestion
+		return ""
 	}
 
 	if asked, at := f.findFormColumn(b, c); asked != nil {
 		if likely == "" || (likely != Absent && asked.fitsThroughout(c)) {
-			return byHeading + b.columnKey(at), ""
+			return byHeading + b.columnKey(at)
 		}
-		return "", asQuestion
+		return ""
 	}
 
 	if c.Titled == nil || len(b.sections) > 0 {
-		return "", ""
+		return likely
 	}
 	if word := onlyWord(b.readTitles(c.readTitle)); word != "" {
-		return byWord + word, ""
+		return byWord + word
 	}
-	if likely != "" {
-		return "", asQuestion
-	}
-	return "", ""
+	return ""
 }
 
 // applySource gives a column of the Spec its values in b, by an answer to askSource.
@@ -199,9 +194,6 @@ func (f *finder) applySource(b *block, column int, answer string) {
 		b.assignColumn(f.ambiguousSubstitute(f.spec.Columns[column]), strings.TrimPrefix(answer, bySubstitute))
 	case strings.HasPrefix(answer, byHeading):
 		b.assignColumn(column, strings.TrimPrefix(answer, byHeading))
-		for _, at := range b.columns[column] {
-			b.newlyRead[at] = b.contentsOf(at).suggestsOnlyByNewerWords(f.spec.Columns[column])
-		}
 	}
 }
 

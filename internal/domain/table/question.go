@@ -13,8 +13,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// Question asks the user to resolve an ambiguity in the file. Unless it has a Default or is Optional, nothing is
-// imported until it is answered.
+// Question asks the user to resolve an ambiguity in the file. Unless it has a Default, nothing is imported until it is
+// answered.
 type Question struct {
 	ID      string   `json:"id" doc:"the id of the question, which is the same in the next reading; the answer is sent back under it"`
 	Row     int      `json:"row,omitempty" doc:"the number of the row, as the spreadsheet numbers it; 0 if the question concerns the whole file"`
@@ -23,8 +23,7 @@ type Question struct {
 	Choices []Choice `json:"choices"`
 	Answer  string   `json:"answer,omitempty" doc:"the value that was chosen; empty: the question is open"`
 
-	Optional bool   `json:"optional,omitempty" doc:"whether the question may stay open: its rows are then imported and marked"`
-	Display  string `json:"display,omitempty" enum:"question,assumption,none" doc:"the way a page shows the question, if not as its list"`
+	Display string `json:"display,omitempty" enum:"none" doc:"none if the assumption tells a user nothing, so that a page leaves it out"`
 
 	// About is the subject of the question, as text that stays the same when other rows change. The ID is derived from
 	// it and from Column. Empty: Text is used.
@@ -33,24 +32,12 @@ type Question struct {
 	// as an assumption.
 	Default string `json:"-"`
 
-	// fallback is how the release 4fc9676, which lacks this question, reads the file. It holds while the question is
-	// open, and makes it Optional.
-	fallback string
-	// suggested holds as a Default does, and overrides it. The question keeps its list and its position.
-	suggested string
-
-	rank     int      // 0, listedLater, listedLast or unnumbered
 	remember bool     // the answer also holds for the next file with the same headings
-	accepted []Choice // answers that are not offered, and that clients of earlier releases may send
-	further  []Choice // see WithFurtherChoices
+	stored   []Choice // answers that are not offered, and that a unit's Memory may hold
 }
 
-// The values of Question.Display.
-const (
-	asQuestion   = "question"
-	asAssumption = "assumption"
-	notDisplayed = "none"
-)
+// notDisplayed is the value of Question.Display for an assumption that a page leaves out.
+const notDisplayed = "none"
 
 // Choice is one answer that a question allows.
 type Choice struct {
@@ -66,7 +53,6 @@ type Interview struct {
 
 	summarized map[string]func(*Row) bool // by the ID of a summary: whether it is about a row
 	asked      map[string]bool
-	optional   map[string]bool // by ID: the questions that are Optional so far
 	remembered map[string]string
 }
 
@@ -97,20 +83,13 @@ func (i *Interview) Ask(q Question) (answer string, answered bool) {
 func (i *Interview) decide(q Question) verdict {
 	q.ID = q.id()
 	given := i.findAnswer(q)
-	hasOtherAnswer := given.Value == "" && i.Answers[q.ID] != "" // such as Stop
-	if hasOtherAnswer || i.isNumbering() {
-		q.fallback = ""
-		q.suggested = ""
-	}
-
-	q.Answer = cmp.Or(given.Value, q.suggested, q.Default)
-	q.Optional = q.fallback != "" && q.suggested == "" && q.Default == ""
+	q.Answer = cmp.Or(given.Value, q.Default)
 	i.list(q, given)
 
 	return verdict{
-		answer:   cmp.Or(q.Answer, q.fallback),
+		answer:   q.Answer,
 		question: q.ID,
-		assumed:  q.suggested != "" || q.Default != "",
+		assumed:  q.Default != "",
 		given:    given.Value != "",
 	}
 }
@@ -120,29 +99,17 @@ const Stop = "stop"
 
 // list adds q to i.Questions or i.Assumed, unless it is there. given is the user's choice, if any.
 func (i *Interview) list(q Question, given Choice) {
-	if i.optional[q.ID] && !q.Optional { // it has come up again, for a row that needs the answer
-		delete(i.optional, q.ID)
-		at := slices.IndexFunc(i.Questions, func(listed Question) bool { return listed.ID == q.ID })
-		i.Questions[at].Optional = false
-	}
-	if i.asked[q.ID] || (i.isNumbering() && !q.HasPosition()) {
+	if i.asked[q.ID] {
 		return
 	}
 
 	if i.asked == nil {
 		i.asked = map[string]bool{}
-		i.optional = map[string]bool{}
 	}
 	i.asked[q.ID] = true
-	i.optional[q.ID] = q.Optional
 
 	if given.Value != "" && !slices.Contains(q.Choices, given) {
 		q.Choices = append(slices.Clone(q.Choices), given)
-	}
-	for _, c := range q.further {
-		if !i.isNumbering() && !slices.Contains(q.Choices, c) {
-			q.Choices = append(slices.Clone(q.Choices), c)
-		}
 	}
 	if q.Default != "" {
 		i.Assumed = append(i.Assumed, q)
@@ -152,20 +119,17 @@ func (i *Interview) list(q Question, given Choice) {
 	if len(q.Choices) == 1 {
 		q.Choices = []Choice{q.Choices[0], {Value: Stop, Label: "否，修改后再导入"}}
 	}
-	if q.suggested != "" {
-		q.Display = asAssumption
-	}
 	i.Questions = append(i.Questions, q)
 }
 
-// findAnswer returns the choice that i.Answers has for q, or the zero Choice, without asking. Clients of earlier
-// releases and stored answers reply to questions that are not shown, and these answers have their effect.
+// findAnswer returns the choice that i.Answers has for q, or the zero Choice, without asking. A unit's stored
+// answers have their effect even if their questions are not shown.
 func (i *Interview) findAnswer(q Question) Choice {
 	if len(i.Answers) == 0 {
 		return Choice{}
 	}
 	id := q.id()
-	for _, c := range slices.Concat(q.Choices, q.further, q.accepted) {
+	for _, c := range slices.Concat(q.Choices, q.stored) {
 		if c.Value != i.Answers[id] {
 			continue
 		}
@@ -185,7 +149,7 @@ func (i *Interview) remember(id, answer string) {
 }
 
 // NeedsAnswer reports whether q is open and prevents the import.
-func (q Question) NeedsAnswer() bool { return q.Answer == "" && !q.Optional }
+func (q Question) NeedsAnswer() bool { return q.Answer == "" }
 
 // CountUnanswered returns how many questions need an answer before the import.
 func CountUnanswered(questions []Question) int {

@@ -3,7 +3,6 @@ package table
 import (
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 
 	"gongzhi/procedure/slicex"
@@ -96,26 +95,13 @@ func (f *finder) askAlarmingValues(m *remark, b *block, c *contents) {
 		}
 	}
 
-	// The release 4fc9676 asks about each value that wasAlarming, and about the others together. The ID of that
-	// question depends on which they are, so its answer is found only if the same values are left for askAllValues.
-	formerAnswer := f.formerColumnAnswer(c)
-	isLeftToColumn := func(v string) bool {
-		hasOwnAnswer := formerAnswer != eachValue && f.isAnswered(c, "remark\n"+v)
-		return formerAnswer != "" && !hasOwnAnswer && !wasAlarming(v)
-	}
-	wasAnswered := func(v string) bool {
-		return f.isAnswered(c, "remark\n"+v) && (isAlarming(v) || (formerAnswer != "" && wasAlarming(v)))
-	}
-	wasColumnAsked := sync.OnceValue(func() bool { return f.spec.wasColumnAsked(c) })
-
-	f.askEachValueAs(m, c, func(v string) bool { return asked[v] && !isLeftToColumn(v) }, func(v string) Question {
-		q := Question{fallback: keepUnless(wasAlarming(v) || wasColumnAsked())}
+	f.askEachValueAs(m, c, func(v string) bool { return asked[v] }, func(v string) Question {
 		if f.spec.onlyWishesToMove(c, v) {
-			q.suggested = keep
+			return Question{Default: keep}
 		}
-		return q
+		return Question{}
 	})
-	f.askEachValue(m, c, func(v string) bool { return marked[v] || wasAnswered(v) }, keep)
+	f.askEachValue(m, c, func(v string) bool { return marked[v] }, keep)
 }
 
 // onlyWishesToMove reports whether a remark in c has its alarming words only in wishes, or about
@@ -160,11 +146,6 @@ func (f *finder) mayDescribeSubject(b *block, c *contents) bool {
 	isInColumn := func(word string) bool { return c.count[word] > 0 }
 	return remarkHeading.MatchString(c.head.key()) || slices.ContainsFunc(f.spec.Standing, isInColumn) ||
 		!slices.ContainsFunc(f.spec.Standing, isInHeading)
-}
-
-// isAnswered reports whether an answer was sent to the question on c that has this About.
-func (f *finder) isAnswered(c *contents, about string) bool {
-	return len(f.Answers) > 0 && f.Answers[Question{Column: c.title, About: about}.id()] != ""
 }
 
 // holdsOpinions reports whether c says what the people of a roll think. A reviewer's 不同意 is about them, and

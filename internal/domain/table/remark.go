@@ -80,18 +80,12 @@ func (t *Table) decideValue(asked map[string]bool, value string, q Question) ver
 		return t.decide(q)
 	}
 
-	rank := 0
-	if !q.HasPosition() {
-		rank = unnumbered
-	}
 	return t.decide(Question{
-		Column:    q.Column,
-		About:     "rest\n" + q.Default,
-		Text:      fmt.Sprintf("“%s”中另有其他内容，未逐一列出。请选择其余各行的处理方式。", q.Column),
-		Choices:   t.rowChoices("照常列入"),
-		Default:   cmp.Or(q.Default, pointOut),
-		suggested: cmp.Or(q.suggested, q.fallback),
-		rank:      rank,
+		Column:  q.Column,
+		About:   "rest\n" + q.Default,
+		Text:    fmt.Sprintf("“%s”中另有其他内容，未逐一列出。请选择其余各行的处理方式。", q.Column),
+		Choices: t.rowChoices("照常列入"),
+		Default: cmp.Or(q.Default, pointOut),
 	})
 }
 
@@ -131,38 +125,13 @@ func (m remark) apply(t *Table, b *block, r record, row *Row) {
 	t.applyVerdict(row, v, cellError{column: -1, head: m.title, value: excerpt(text), why: why})
 }
 
-// markUnanswered marks records of the blocks while q, a question about their columns, is Optional and open. why returns
-// the reason for a record, or "" if q does not concern it. head is the heading of the column to mark.
-func (f *finder) markUnanswered(blocks []*block, q Question, head string, why func(*block, record) string) {
-	if !f.optional[q.id()] || f.Answers[q.id()] != "" {
-		return
-	}
-	for _, b := range blocks {
-		b.openDoubts = append(b.openDoubts, openDoubt{head, why})
-	}
-}
-
-// openDoubt is a reason to mark rows: see markUnanswered.
-type openDoubt struct {
-	head string
-	why  func(*block, record) string
-}
-
-// apply marks row, which was made from r, if the doubt concerns it.
-func (d openDoubt) apply(r record, row *Row) {
-	doubt := cellError{column: -1, head: d.head, why: d.why(row.block, r)}
-	if doubt.why != "" && !slices.Contains(row.doubts, doubt) {
-		row.doubts = append(row.doubts, doubt)
-	}
-}
-
 // askEachValue asks, for each wanted and still undecided value in c, what to do with its rows, and stores the answers
 // in m.verdicts. assumed is the Default of these questions.
 func (f *finder) askEachValue(m *remark, c *contents, wanted func(string) bool, assumed string) {
 	f.askEachValueAs(m, c, wanted, func(string) Question { return Question{Default: assumed} })
 }
 
-// askEachValueAs is askEachValue. newQuestion says for a value what holds without an answer, and its rank.
+// askEachValueAs is askEachValue. newQuestion says for a value what holds without an answer.
 func (f *finder) askEachValueAs(m *remark, c *contents, wanted func(string) bool, newQuestion func(string) Question) {
 	asked := map[string]bool{}
 	for _, v := range c.values {
@@ -186,30 +155,23 @@ func (c *contents) mayMatter(value string) bool {
 	return !isEmpty && !affirmingText.MatchString(value)
 }
 
-// columnQuestion returns the question about these values of c, without its text and choices.
-func columnQuestion(c *contents, values []string) Question {
-	return Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n")}
-}
-
-// askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the
-// result in remark.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent.
-// If that says that the column is one of the Spec's, it returns that one, and otherwise -1.
-func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
+// askAllValues asks whether the undecided values of an unused column affect which rows are imported, and stores the
+// result in remark.verdicts.
+func (f *finder) askAllValues(remark *remark, c *contents) {
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		_, done := remark.verdicts[v]
 		return done || !c.mayMatter(v)
 	})
 	if len(values) == 0 {
-		return -1
+		return
 	}
 
 	// Under a heading such as 选民资格, 无 is an answer and no placeholder.
 	denials := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		return !countingHeading.MatchString(c.key) || !IsPlaceholder(v) || slices.Contains(values, v)
 	})
-	q := columnQuestion(c, values)
+	q := Question{Column: c.title, About: "remarks\n" + strings.Join(values[:min(len(values), maxAsked)], "\n")}
 	q.Choices = c.choices(values, denials)
-	q.accepted = f.headingChoices()
 
 	q.Text = fmt.Sprintf("“%s”中填有%s。请确认上述内容是否影响列入。", c.title, c.quote(slices.Concat(values, denials)))
 	if c.kind == Document {
@@ -221,26 +183,11 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 		}
 	}
 
-	v := verdict{answer: f.findAnswer(q).Value, given: true}
-	if open {
-		q.fallback = keepUnless(f.spec.wasColumnAsked(c))
-		v = f.decide(q)
-	} else if v.answer == "" {
-		return -1
-	}
-
+	v := f.decide(q)
 	rest := v
 	switch {
 	case v.answer == "" && len(denials) > 0:
 		values = denials // only their rows are marked while the question is open
-	case !v.given && v.answer == keep: // the fallback marks only the rows that the column speaks against
-		for _, value := range values {
-			if isMark(value, noMarks) || slices.Contains(f.spec.Standing, value) {
-				remark.verdicts[value] = verdict{answer: keep}
-			}
-		}
-	case strings.HasPrefix(v.answer, byHeading):
-		return f.columnByHead(strings.TrimPrefix(v.answer, byHeading))
 	case v.answer == eachValue:
 		f.askEachValue(remark, c, func(v string) bool { return slices.Contains(values, v) }, "")
 	case strings.HasPrefix(v.answer, notValue):
@@ -255,8 +202,6 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 			remark.verdicts[value] = rest
 		}
 	}
-
-	return -1
 }
 
 // choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask
@@ -338,7 +283,6 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 			Choices: []Choice{{Value: keep, Label: "无需修改，照常导入"}},
 			Text: fmt.Sprintf("表中注明“%s”，系统不会据此增减或修改任何行。如需调整，请在下表中修改。",
 				excerpt(text)),
-			fallback: keepUnless(wasAlarming(text)),
 		})
 		if v.answer == keep {
 			for _, row := range f.rowsOfNamedParts(text, rows) {
@@ -363,7 +307,6 @@ func (f *finder) askMention(text string, row *Row) {
 		Choices: f.rowChoices("照常列入"),
 		Text: fmt.Sprintf("文件中另注明“%s”，涉及%s的“%s”。请选择该行的处理方式。%s",
 			excerpt(text), row.At(), excerpt(name), f.spec.Caution),
-		fallback: keepUnless(wasAlarming(text) || !strings.HasPrefix(text, newerFootnote)),
 	})
 	if v.answer != "" {
 		f.applyVerdict(row, v, footnoteError(text))
@@ -419,7 +362,6 @@ func (t *Table) askAnnotations() {
 					row.At(), c.Head, excerpt(note), t.spec.Caution),
 			}
 
-			q.fallback = t.formerAnswerOnCell(row, i)
 			onlyLacksPhone := c.Kind == Phone && q.Default == keep && !changeText.MatchString(note)
 			if onlyLacksPhone && t.Answers[q.id()] == "" {
 				t.Note("", 0, "部分“%s”注有“%s”，照常列入", c.Head, excerpt(note))

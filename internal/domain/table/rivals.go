@@ -42,24 +42,6 @@ func (f *finder) rivalsSubject(blocks []*block, at int, c *contents) bool {
 	return 3*same >= c.rows && !listsMembers
 }
 
-// askWhichNames asks q, whether the unused column at replaces the names in Spec.Subject. While it is open, it marks the
-// rows in which the two differ.
-func (f *finder) askWhichNames(blocks []*block, at int, q Question) (answer string) {
-	q.fallback = notRead
-	answer = f.askAboutColumns(q)
-
-	own := blocks[0].columns[f.spec.Subject][0]
-	f.markUnanswered(blocks, q, q.Column, func(b *block, r record) string {
-		other := columnText(at)(b, r)
-		if other == "" || IsPlaceholder(other) || other == columnText(own)(b, r) {
-			return ""
-		}
-		return "内容为“" + excerpt(other) + "”，与“" + b.title(own) + "”不一致"
-	})
-
-	return answer
-}
-
 // isRivalHeading reports whether a folded heading matches Rival, or ends in one of the column's own
 // headings, as 现业主 does.
 func (c Column) isRivalHeading(key string) bool {

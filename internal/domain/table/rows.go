@@ -81,9 +81,6 @@ func (f *finder) readBlock(block *block) {
 			for _, m := range block.remarks {
 				m.apply(f.Table, block, r, row)
 			}
-			for _, d := range block.openDoubts {
-				d.apply(r, row)
-			}
 			if r.hidden {
 				f.markHidden(row)
 			}

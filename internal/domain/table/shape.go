@@ -18,18 +18,18 @@ const markRows = "mark"
 // aboutSummary is the Question.About of a column's summary.
 const aboutSummary = "summary"
 
+func (q Question) isSummary() bool { return q.About == aboutSummary }
+
 // markByShape handles the rows that stand out in the unused column c. It marks them if c holds the result of a check,
 // or if their value reports a change. One summary names all the other values.
 func (f *finder) markByShape(m *remark, c *contents) {
 	values, usual := c.exceptions()
 	isCheck := c.isCheck() && !f.spec.isSurvey(c)
 
-	// Clients of earlier releases answer about single values of any column.
-	isAnswered := func(about string) bool { return f.isAnswered(c, about) }
-	marksAll := (isCheck && c.countRows(values) <= max(10, c.rows/10)) || isAnswered("rest\n"+keep)
+	marksAll := isCheck && c.countRows(values) <= max(10, c.rows/10)
 	lacksTicks := c.blank > 0 && isMark(usual, yesMarks) && len(m.verdicts) == 0
 	switch {
-	case lacksTicks && (marksAll || isAnswered("remark\n")):
+	case lacksTicks && marksAll:
 		m.verdicts[""] = f.decide(f.blankQuestion(c))
 	case lacksTicks && !f.spec.lacksTicksForHere(c):
 		f.Note("", 0, "有 %d 行的“%s”为空，照常列入", c.blank, c.title)
@@ -38,8 +38,7 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	marked := map[string]bool{}
 	var others []string
 	for _, v := range values {
-		marked[v] = marksAll || (changeText.MatchString(v) && changeText.MatchString(f.spec.relevantClauses(v))) ||
-			isAnswered("remark\n"+v)
+		marked[v] = marksAll || (changeText.MatchString(v) && changeText.MatchString(f.spec.relevantClauses(v)))
 		if _, isDecided := m.verdicts[v]; !isDecided && !marked[v] {
 			others = append(others, v)
 		}
@@ -51,7 +50,7 @@ func (f *finder) markByShape(m *remark, c *contents) {
 		}
 	}
 
-	f.askEachValue(m, c, func(v string) bool { return marked[v] || isAnswered("remark\n"+v) }, keep)
+	f.askEachValue(m, c, func(v string) bool { return marked[v] }, keep)
 }
 
 // summarizeValues names values of c with their counts in one line, and returns keep or markRows. For opinions it
@@ -76,7 +75,6 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 		Column:  c.title,
 		About:   aboutSummary,
 		Default: keep,
-		rank:    listedLater,
 		Text:    text + "。",
 		Display: display,
 		Choices: []Choice{{Value: keep, Label: "无需核对"}, {Value: markRows, Label: "标出相关行，逐行核对"}},

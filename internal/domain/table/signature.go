@@ -51,10 +51,6 @@ func (p signatureParts) isConclusive() bool { return len(p.days) > 0 || p.hasSea
 // findSignatures returns the numbers of the lines of b that belong to a signature. A table that is printed in pages or
 // groups may have one below each.
 func (f *finder) findSignatures(b *block, required []int) map[int]bool {
-	if f.isNumbering() { // 678f80b asks about these lines as about rows
-		return nil
-	}
-
 	found := map[int]bool{}
 	for first := 0; first < len(b.lines); first++ {
 		isFarFromEnd := first+maxSignatureLines < len(b.lines)
@@ -229,7 +225,7 @@ func (f *finder) skipSignature(b *block, l *line) (why string) {
 		Default: "yes",
 		Text:    fmt.Sprintf("%s仅填有“%s”，请确认是否为落款。", rowPosition(b.label, l.number), text),
 		Choices: []Choice{{Value: "yes", Label: "是落款，不列入"}, {Value: "no", Label: "否，照常列入"}},
-	}.WithoutPosition())
+	})
 	if answer == "no" {
 		return ""
 	}

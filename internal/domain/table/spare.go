@@ -73,7 +73,6 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 	answer, _ := f.Ask(Question{
 		About:   "spare\n" + b.sheetID(),
 		Default: "no",
-		rank:    listedLater,
 		Text: fmt.Sprintf(
 			"工作表“%s”有 %d 行，各列含义无法识别。如不读取，相关行将不导入，整体替换清册或名单时也不予保留。请确认该表是否也属于%s。",
 			Shorten(b.sheet), len(b.records), f.spec.Name,

@@ -114,7 +114,7 @@ type Column struct {
 	// Titled returns the word that a title suggests, or "". It overrides Guess, which then only decides the position of
 	// the question. It is optional.
 	Titled func(title string) string
-	// Later has the headings and wordings that were added after scripts came to answer questions. It is optional.
+	// Later has headings and wordings that only suggest the column. It is optional.
 	Later *Later
 
 	Assume   string // where the column is absent, this holds for all rows, unless the file or the user says otherwise

@@ -90,8 +90,10 @@ func (t *Table) Summary() Summary {
 		remembered: t.remembered,
 	}
 
-	slices.SortStableFunc(t.Assumed, func(a, b Question) int { return a.rank - b.rank })
-	s.Assumed = append([]Question{}, t.Assumed[:min(len(t.Assumed), MaxReported)]...)
+	summaries := slicex.Filter(t.Assumed, Question.isSummary) // they matter least, so they come last
+	assumed := append(slices.DeleteFunc(slices.Clone(t.Assumed), Question.isSummary), summaries...)
+	s.Assumed = append([]Question{}, assumed[:min(len(assumed), MaxReported)]...)
+
 	var shown []*Row
 	for _, row := range t.all {
 		if row.isDoubtful() {

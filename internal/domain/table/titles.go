@@ -69,7 +69,7 @@ func (f *finder) askAboutTitles(all []*block, what string, wanted func(string) b
 	f.askEachValueAs(&m, collectContents(all, what, what, text), wanted, func(title string) Question {
 		givesWord := func(c Column) bool { return c.readTitle(bareTitle(title)) != "" }
 		if !isAlarming(title) && slices.ContainsFunc(f.spec.Columns, givesWord) {
-			return Question{suggested: keep}
+			return Question{Default: keep}
 		}
 		return Question{}
 	})
@@ -156,7 +156,6 @@ func (f *finder) askComments(all []*block) {
 	c := collectContents(all, m.title, m.title, m.text)
 	c.kind = Text
 	f.askEachValue(&m, c, isAlarming, "")
-	f.askAllValues(&m, c, false)
 	f.askCountingValues(&m, c)
 	f.askEachValue(&m, c, nil, keep)
 	addRemark(all, m)

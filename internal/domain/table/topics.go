@@ -15,10 +15,6 @@ var verdictText = regexp.MustCompile(`不[得再应予属是由能宜必需承�
 
 // setTopicsAside finds the topics in each block whose sections, sheet or title give the value of a Word column.
 func (f *finder) setTopicsAside(all []*block) {
-	if f.isNumbering() { // 678f80b asks about each topic
-		return
-	}
-
 	for i, c := range f.spec.Columns {
 		if !isRequiredWordColumn(c) || c.Titled == nil {
 			continue
@@ -34,7 +30,7 @@ func (f *finder) setTopicsAside(all []*block) {
 			isNamed := len(b.wordsOfSections(c)) > 0 || c.readTitle(bareTitle(b.sheet)) != ""
 			hasColumn := len(b.columns[i]) == 1 && !b.chosen[b.columns[i][0]]
 			if hasColumn && (isNamed || (isDivided && b.wordOfWhole(c) != "")) {
-				f.setTopicsAsideIn(b, i, isDivided)
+				f.setTopicsAsideIn(b, i)
 			}
 		}
 	}
@@ -54,8 +50,7 @@ func (b *block) wordsOfSections(c Column) (words []string) {
 func (b *block) wordOfWhole(c Column) string { return onlyWord(b.readTitles(c.readTitle)) }
 
 // setTopicsAsideIn sets b.topics for a column of the Spec, unless most of its cells have one of the column's values.
-// isDivided says that the file has sections or sheets of several kinds.
-func (f *finder) setTopicsAsideIn(b *block, column int, isDivided bool) {
+func (f *finder) setTopicsAsideIn(b *block, column int) {
 	c, at := f.spec.Columns[column], b.columns[column][0]
 	whole := cmp.Or(b.fixed[column], b.wordOfWhole(c))
 	if whole == "" && len(b.wordsOfSections(c)) == 0 {
@@ -64,7 +59,6 @@ func (f *finder) setTopicsAsideIn(b *block, column int, isDivided bool) {
 
 	topics := map[string]bool{}
 	filled, kinds := 0, 0
-	isAnswered := false
 	for _, r := range b.records {
 		text := cellAt(r.cells, at).Text
 		if text == "" {
@@ -74,15 +68,12 @@ func (f *finder) setTopicsAsideIn(b *block, column int, isDivided bool) {
 		if c.Meaning(text) != "" {
 			kinds++
 		}
-		if f.isTopic(c, text, isDivided) {
+		if c.isTopic(text) {
 			topics[text] = true
-			isAnswered = isAnswered || f.answerOnWord(c, text) != ""
 		}
 	}
 
-	// A script that answers about topics could not answer a new question about a section.
-	wouldStopScript := isAnswered && len(b.wordsOfSections(c)) < len(b.sections)
-	if 2*kinds > filled || len(topics) == 0 || wouldStopScript {
+	if 2*kinds > filled || len(topics) == 0 {
 		return
 	}
 
@@ -99,22 +90,11 @@ func (f *finder) setTopicsAsideIn(b *block, column int, isDivided bool) {
 	})
 }
 
-// isTopic reports whether the text of a cell says nothing about the value of c. A script may answer the question that
-// earlier releases ask about the text. Its answer holds, unless it would give rows of several kinds the same one.
-func (f *finder) isTopic(c Column, text string, isDivided bool) bool {
+// isTopic reports whether the text of a cell says nothing about the value of c.
+func (c Column) isTopic(text string) bool {
 	text = removeSpaces(text)
 	namesWord := slices.ContainsFunc(c.Words, func(w string) bool { return strings.Contains(text, w) })
-	if namesWord || verdictText.MatchString(text) || isAlarming(text) {
-		return false
-	}
-
-	answer := f.answerOnWord(c, text)
-	return answer == "" || (isDivided && slices.Contains(c.Words, answer))
-}
-
-// answerOnWord returns the answer that was sent to the question about an unknown text in c, or "".
-func (f *finder) answerOnWord(c Column, text string) string {
-	return f.Answers[wordQuestion(c, removeSpaces(foldWidth(text))).id()]
+	return !namesWord && !verdictText.MatchString(text) && !isAlarming(text)
 }
 
 // statesValue reports whether a record has a value of its own for a column of the Spec.

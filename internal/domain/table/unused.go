@@ -68,9 +68,8 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 
 	c.setsSheetApart = c.kind == Text && setsSheetApart(blocks, all, at)
 	f.askAlarmingValues(&m, b, c)
-	if column := f.askAllValues(&m, c, f.mayDecideRows(b, at, c)); column >= 0 && !b.chosen[at] {
-		f.takeColumn(blocks, column, at)
-		return
+	if f.mayDecideRows(b, at, c) {
+		f.askAllValues(&m, c)
 	}
 
 	f.askCountingValues(&m, c)
@@ -92,7 +91,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		Column:   c.title,
 		About:    "candidate\n" + block.headingsKey(),
 		remember: true,
-		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "标出相关行"},
+		stored: append(f.headingChoices(), Choice{Value: pointOut, Label: "标出相关行"},
 			Choice{Value: notRead, Label: "不读取该列"}),
 	}
 
@@ -114,10 +113,6 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	case likely >= 0 && !f.isChosenAmongLikely(block, likely, at):
 		return f.findAnswer(question).Value
 	case likely >= 0:
-		column := f.spec.Columns[likely]
-		for _, b := range blocks {
-			b.newlyRead[at] = column.Heads != nil || !c.suggests(column)
-		}
 		return cmp.Or(f.findAnswer(question).Value, byHeading+f.Head(likely))
 	case rival >= 0:
 		other := block.title(block.columns[rival][0])
@@ -127,10 +122,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 			{Value: notRead, Label: "按“" + other + "”"},
 		}
 		if isRival && !f.spec.mayListHomes() && !subject.isRivalHeading(c.key) { // such as 曾用名 among staff
-			question.Default, question.rank = notRead, listedLast
-		}
-		if isRival {
-			return f.askWhichNames(blocks, at, question)
+			question.Default = notRead
 		}
 	case word >= 0:
 		question.Text = fmt.Sprintf("%s，请确认该列是否为“%s”。", says, f.Head(word))
@@ -149,7 +141,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		question.Text = says + "。请确认相关人员是否一并列入。"
 		question.Choices = []Choice{{Value: ownRows, Label: "一并列入，每人计为一行"}, {Value: notRead, Label: "不列入"}}
 		if f.hasNumbers(block) && f.numbersBeside(blocks, at) < 0 { // those who count have a number in this table
-			question.Default, question.rank = notRead, listedLast
+			question.Default = notRead
 		}
 	default:
 		return f.findAnswer(question).Value

@@ -6,7 +6,7 @@ import { FileButton } from "./FileButton";
 import { ImportGrid } from "./ImportGrid";
 import { notImported } from "./ImportRow";
 import { carriedOver, lostEdits } from "./importEdits";
-import { arrangeQuestions } from "./importQuestions";
+import { shownAssumptions } from "./importQuestions";
 import { type Answers, Assumptions, Questions } from "./Questions";
 import { type Summary, TableSummary } from "./TableSummary";
 import { type CheckFile, useImportReading } from "./useImportReading";
@@ -67,7 +67,8 @@ export function FileImport<R extends Summary>({
   const [doneWithout, setDoneWithout] = useState("");
   // The last preview is kept until the next file has been read, so that its edits outlast a file that is refused.
   const earlier = useRef<typeof read>(undefined);
-  const { questions, assumed } = arrangeQuestions(read?.report ?? { questions: [], assumed: [] }, read?.answers ?? {});
+  const questions = read?.report.questions ?? [];
+  const assumed = shownAssumptions(read?.report.assumed ?? [], read?.answers ?? {});
   const answered = questions.every((q) => q.answer);
   const unread = read ? describeUnread(read.report, answers) : "";
   const replaces = Boolean(adding) && !add;

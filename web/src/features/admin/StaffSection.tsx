@@ -23,7 +23,7 @@ function send(
   answers: Answers,
   fields: Record<string, string> = {},
 ) {
-  return data(api.POST(path, multipart({ file, answers: JSON.stringify(answers), keep_ended: "true", ...fields })));
+  return data(api.POST(path, multipart({ file, answers: JSON.stringify(answers), ...fields })));
 }
 
 function sum({ units, people, added, contacts, placed, renamed }: StaffReport): string {

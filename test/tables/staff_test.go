@@ -6,8 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A script stops at a new question, and answers assumptions by their positions.
-func TestTheChecksOfRollsDoNotStopAScriptThatImportsStaff(t *testing.T) {
+func TestTheChecksOfRollsRaiseNoQuestionAboutStaff(t *testing.T) {
 	t.Parallel()
 	t.Run("former names", func(t *testing.T) {
 		g := gridOf("单位,姓名,职务,曾用名;槐荫社区,王强,书记,王强;槐荫社区,刘芳,网格员,刘芳;槐荫社区,张伟,网格员,张军")

@@ -131,9 +131,6 @@ func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSe
 // RemindTerms notifies each street of its communities' committees whose terms of office end soon.
 func (r *Housekeeping) RemindTerms(ctx context.Context) error { return runIfSet(ctx, r.TermReminders) }
 
-// RemindContracts does nothing, because contracts are reminded of as duties. Recorded histories call it.
-func (r *Housekeeping) RemindContracts(context.Context) error { return nil }
-
 // RemindPolls tells the organisers of polls the turnout, announces the time for late entries, and updates the tasks
 // of second entries.
 func (r *Housekeeping) RemindPolls(ctx context.Context) error { return runIfSet(ctx, r.PollReminders) }

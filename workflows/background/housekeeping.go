@@ -10,7 +10,6 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/activities"
-	"gongzhi/workflows/gate"
 )
 
 // heartbeat is the heartbeat timeout of scheduled activities. It is short because the next run waits for this one.
@@ -19,6 +18,9 @@ const heartbeat = 15 * time.Second
 // Housekeeping is the scheduled maintenance workflow. It resends stored commands, restarts running batches, deletes
 // expired data, reminds streets of ending terms, files scheduled cases, and sends the reminders of votes. These steps
 // run side by side, so that one which fails or hangs holds up no other.
+//
+// A change of these steps needs no gate. A run holds no data, and one that cannot be replayed after an upgrade ends at
+// its schedule's timeout. The next run then does its work.
 func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Minute,
@@ -26,10 +28,6 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 		Summary:             "例行清理",
 		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
 	})
-
-	if !gate.HousekeepingStepsAreIndependent.IsNewInHistory(ctx) {
-		return runStepsInTurn(ctx)
-	}
 
 	var chores *activities.Housekeeping
 	var batches *activities.Batches

@@ -3,28 +3,23 @@ package background
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"go.temporal.io/sdk/activity"
-	"go.temporal.io/sdk/workflow"
-
-	"gongzhi/workflows/gate"
 )
 
 var housekeepingSteps = []string{
 	"RelayCommands", "ReviveBatches", "ClearLeftovers", "RemindTerms", "FileScheduled", "RemindPolls",
 }
 
-// runHousekeeping runs the workflow with the gate at a version and one failing step, and returns the steps that ran.
-func runHousekeeping(version workflow.Version, failing string) (ran []string, _ error) {
+// runHousekeeping runs the workflow with one failing step, and returns the steps that ran.
+func runHousekeeping(failing string) (ran []string, _ error) {
 	env := newEnvironment()
-	env.OnGetVersion(string(gate.HousekeepingStepsAreIndependent), workflow.DefaultVersion, 1).Return(version)
 
 	var mu sync.Mutex
-	for _, name := range append(slices.Clone(housekeepingSteps), "RemindContracts") {
+	for _, name := range housekeepingSteps {
 		step := func(context.Context) error {
 			mu.Lock()
 			defer mu.Unlock()
@@ -44,15 +39,8 @@ func runHousekeeping(version workflow.Version, failing string) (ran []string, _ 
 func TestAFailingStepOfHousekeepingStopsNoOther(t *testing.T) {
 	t.Parallel()
 	for _, failing := range housekeepingSteps {
-		ran, err := runHousekeeping(1, failing)
+		ran, err := runHousekeeping(failing)
 		require.ElementsMatch(t, housekeepingSteps, ran, failing)
 		require.ErrorContains(t, err, "办件 XW-1：读不出来", failing)
 	}
-}
-
-func TestHousekeepingOfAnEarlierReleaseKeepsItsOrder(t *testing.T) {
-	t.Parallel()
-	ran, err := runHousekeeping(workflow.DefaultVersion, "")
-	require.NoError(t, err)
-	require.Equal(t, slices.Insert(slices.Clone(housekeepingSteps), 4, "RemindContracts"), ran)
 }

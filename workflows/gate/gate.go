@@ -54,14 +54,6 @@ const (
 	BackfillIsCopied              ID = "a backfilled answer is copied to the superior"        // 4383fa5
 )
 
-// The gates of the housekeeping workflow.
-const (
-	HousekeepingRemindsOfContracts  ID = "contracts"         // b10c125
-	HousekeepingFilesScheduledCases ID = "schedules"         // de3fe92
-	HousekeepingRemindsOfPolls      ID = "polls"             // a58e6f1
-	HousekeepingStepsAreIndependent ID = "independent steps" // 9e1747a
-)
-
 // The gates of definitions.
 const (
 	LetterNamesAllApprovers ID = "a letter names all approvers"      // 4fc9676

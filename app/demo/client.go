@@ -18,6 +18,20 @@ func SignIn(ctx context.Context, base, login, password string) (*apiclient.Clien
 	return c, c.SignIn(ctx, login, password)
 }
 
+// givenPassword is the one with which the administrator creates an account during the demo.
+const givenPassword = "Chu-shi-mi-ma-2026"
+
+// replaceGivenPassword has the holder of a new account choose Password, so that no visitor is asked to change it.
+func (p *player) replaceGivenPassword(login string) error {
+	c, err := SignIn(p.ctx, p.base, login, givenPassword)
+	if err != nil {
+		return err
+	}
+
+	change := map[string]string{"old": givenPassword, "new": Password}
+	return c.Do(p.ctx, http.MethodPut, "/session/password", change, nil)
+}
+
 // clientFor returns the client of an account, which signs in on first use.
 func (p *player) clientFor(login string) (*apiclient.Client, error) {
 	if c := p.clients[login]; c != nil {

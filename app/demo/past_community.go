@@ -30,7 +30,7 @@ func (a *agenda) planNewCommunity() {
 			"level":  procedure.Community,
 			"parent": "XW-02",
 		}),
-		admin("/users", map[string]any{"id": head, "name": "示例-陶槐", "password": Password}),
+		admin("/users", map[string]any{"id": head, "name": "示例-陶槐", "password": givenPassword}),
 		admin("/posts", map[string]any{
 			"user": head,
 			"unit": code,
@@ -43,6 +43,7 @@ func (a *agenda) planNewCommunity() {
 			"role": procedure.PartySecretary,
 			"from": week(lastWeek),
 		}),
+		func() error { return a.replaceGivenPassword(head) },
 	)
 
 	p, f := a.newStory(), sampleform.Admission()

@@ -23,6 +23,7 @@ type Client struct {
 
 	// Login and Name are set by SignIn.
 	Login, Name string
+	password    string
 }
 
 // Request is one call.
@@ -47,6 +48,7 @@ func (c *Client) SignIn(ctx context.Context, login, password string) error {
 		return err
 	}
 	c.Login, c.Name = login, session.User.Name
+	c.password = password
 	return nil
 }
 
@@ -79,8 +81,20 @@ func (c *Client) Download(ctx context.Context, path string) ([]byte, error) {
 }
 
 // Send sends a request and reads the whole response, whatever its status. An error means that no complete
-// response arrived.
+// response arrived. If the server asks for the password again, Send gives it and repeats the request, as a person does.
 func (c *Client) Send(ctx context.Context, q Request) (Response, error) {
+	r, err := c.sendOnce(ctx, q)
+	if err != nil || c.password == "" || r.Refusal().Code != "proof.password" {
+		return r, err
+	}
+
+	if err := c.Post(ctx, "/session/proof", map[string]string{"password": c.password}, nil); err != nil {
+		return r, err
+	}
+	return c.sendOnce(ctx, q)
+}
+
+func (c *Client) sendOnce(ctx context.Context, q Request) (Response, error) {
 	request, err := c.newRequest(ctx, q)
 	if err != nil {
 		return Response{}, err

@@ -101,7 +101,7 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 		return nil, err
 	}
 
-	u := record.User{ID: in.Body.ID, Name: name, PasswordGiven: rules.Initial}
+	u := record.User{ID: in.Body.ID, Name: name, PasswordGiven: *rules.Initial}
 	return rest.Answer(personView(u)), s.People.CreateUser(ctx, u, hash)
 }
 

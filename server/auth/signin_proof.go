@@ -16,8 +16,8 @@ import (
 const ProofLifetime = 10 * time.Minute
 
 // RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within
-// ProofLifetime; a workplace sign-in without a second factor does not count. Users without a second factor pass
-// unless the sign-in rules say otherwise. The console then calls reauthenticate and repeats its irreversible
+// ProofLifetime; a workplace sign-in without a second factor does not count. The sign-in rules may let users
+// without a second factor pass. The console then calls reauthenticate and repeats its irreversible
 // request with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := sessionManager(ctx)
@@ -36,7 +36,7 @@ func (s *Service) RequireProof(ctx context.Context) error {
 	if f.On() {
 		return rest.NewProblem(http.StatusForbidden, "proof.code", "为验证您的身份，请输入动态口令。")
 	}
-	if r, err := s.SignInRules(ctx); err != nil || !r.Again {
+	if r, err := s.SignInRules(ctx); err != nil || !*r.Again {
 		return err
 	}
 	if isSSOSession(ctx) { // the user may have no password

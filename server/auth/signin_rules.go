@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -13,7 +14,8 @@ import (
 	"gongzhi/server/rest"
 )
 
-// rulesSetting is the name of the setting that holds the sign-in rules. Without it only a password is required.
+// rulesSetting is the name of the setting that holds the sign-in rules. It exists once an administrator has
+// saved them.
 const rulesSetting = "signin.rules"
 
 // storedRules are the stored sign-in rules. Since is the time from which password age is counted.
@@ -25,13 +27,23 @@ type storedRules struct {
 // SignInRules returns the sign-in rules in force.
 func (s *Service) SignInRules(ctx context.Context) (r storedRules, err error) {
 	text, ok, err := s.Logins.Setting(ctx, rulesSetting)
-	if err != nil || !ok {
+	if err != nil {
 		return r, err
 	}
-	if err := json.Unmarshal([]byte(text), &r); err != nil {
-		return r, fmt.Errorf("the setting %s: %w", rulesSetting, err)
+	if ok {
+		if err := json.Unmarshal([]byte(text), &r); err != nil {
+			return r, fmt.Errorf("the setting %s: %w", rulesSetting, err)
+		}
 	}
+
+	r.SignInRules = r.withDefaults()
 	return r, nil
+}
+
+// withDefaults turns on the rules that are on unless an administrator has turned them off.
+func (r SignInRules) withDefaults() SignInRules {
+	r.Initial, r.Again = cmp.Or(r.Initial, new(true)), cmp.Or(r.Again, new(true))
+	return r
 }
 
 func (s *Service) getSignInRules(ctx context.Context, _ *rest.None) (*rest.Reply[SignInRules], error) {
@@ -56,7 +68,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 		r.Since = s.Clock.Engine()
 	}
 
-	r.SignInRules = in.Body
+	r.SignInRules = in.Body.withDefaults()
 	text, err := json.Marshal(r)
 	if err != nil {
 		return nil, err
@@ -68,7 +80,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 	yes := map[bool]string{true: "是", false: "否"}
 	said := fmt.Sprintf(
 		"必须使用动态口令：%s；密码有效 %d 天；不得使用最近 %d 个历史密码；新账号须修改密码：%s；重要操作须验证密码：%s",
-		yes[r.Factor], r.Days, r.Previous, yes[r.Initial], yes[r.Again],
+		yes[r.Factor], r.Days, r.Previous, yes[*r.Initial], yes[*r.Again],
 	)
 
 	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{

@@ -80,11 +80,15 @@ func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt
 		return sso.Attempt{}, procedure.ErrNotFound
 	}
 	rules, err := s.SignInRules(ctx)
+	if err != nil {
+		return sso.Attempt{}, err
+	}
+
 	return sso.Attempt{
 		Secret: secret,
 		Back:   s.Proxies.Origin(ctx, "") + "/login/sso",
-		Fresh:  rules.Again,
-	}, cmp.Or(err, s.MayHaveSession(rest.RequestOf(ctx)))
+		Fresh:  *rules.Again,
+	}, s.MayHaveSession(rest.RequestOf(ctx))
 }
 
 // ssoRefusal logs an error of the identity provider, and returns the refusal that the user sees.

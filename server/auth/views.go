@@ -77,9 +77,9 @@ type SignInRules struct {
 	Factor   bool `json:"factor" doc:"whether operators, administrators and auditors must have a second factor"`
 	Days     int  `json:"days" minimum:"0" maximum:"3650" doc:"the number of days after which a password must be changed; 0: never"`
 	Previous int  `json:"former" minimum:"0" maximum:"10" doc:"the number of former passwords that cannot be used again"`
-	// These two are optional and off by default, so that older clients keep working.
-	Initial bool `json:"initial,omitempty" doc:"whether the holder of a new account must change its password first"`
-	Again   bool `json:"again,omitempty" doc:"whether a user without a second factor gives the password again before what cannot be undone"`
+
+	Initial *bool `json:"initial,omitempty" doc:"whether the holder of a new account must change its password first; absent: true"`
+	Again   *bool `json:"again,omitempty" doc:"whether a user without a second factor gives the password again before what cannot be undone; absent: true"`
 }
 
 // DemoAccount is a fictitious account of the demo.

@@ -69,7 +69,7 @@ func TestSSOKeepsOurRules(t *testing.T) {
 	require.Equal(t, 200, vouched(c, "", w.Code(secret)).Code)
 
 	vouched(c, "2,a,admin", "")
-	require.Equal(t, 200, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{Again: true}).Code)
+	require.Equal(t, 200, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}).Code)
 	w.After(auth.ProofLifetime)
 	servertest.RefusedWith(t, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}), 403, "proof.signin")
 	servertest.RefusedWith(t, vouched(c, "2,a,admin", ""), 401, "sso.failed") // the provider has not asked him again

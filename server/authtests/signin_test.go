@@ -128,6 +128,33 @@ func TestGivenPassword(t *testing.T) {
 	}
 }
 
+func TestTheSafeSignInRulesHoldUntilAnAdministratorTurnsThemOff(t *testing.T) {
+	t.Parallel()
+	for stored, isOn := range map[string]bool{
+		"":                                      true,
+		`{"factor":false,"days":90,"former":0}`: true,
+		`{"initial":false,"again":false}`:       false,
+	} {
+		w := servertest.New(t)
+		if stored != "" {
+			require.NoError(t, w.SaveSetting(t.Context(), "signin.rules", stored))
+		}
+		admin := w.As("admin")
+		rules := servertest.ReadOK[auth.SignInRules](t, admin.Do(http.MethodGet, "/session/rules", nil))
+		require.Equal(t, []*bool{&isOn, &isOn}, []*bool{rules.Initial, rules.Again}, stored)
+
+		servertest.Expect(t, 200,
+			admin.Do(http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`))
+		require.NoError(t, w.SavePost(t.Context(), servertest.Post("newbie", "XW-TJ", procedure.DepartmentClerk)))
+		me := servertest.Read[auth.Me](t, servertest.Login(w.Client(), "newbie", "Lingqi-2026-ab"))
+		require.Equal(t, isOn, me.First == "password", stored)
+
+		w.After(auth.ProofLifetime)
+		reset := admin.Do(http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`)
+		require.Equal(t, isOn, reset.Code == http.StatusForbidden, stored)
+	}
+}
+
 // TestPasswordRules: passwords age and cannot be taken again as the administrator says, which is not at all at first.
 func TestPasswordRules(t *testing.T) {
 	t.Parallel()

@@ -95,7 +95,7 @@ func TestWorkplaceKeepsOurRules(t *testing.T) {
 		c.Do(http.MethodPost, "/workplace/session", auth.SSOInput{Secret: "-", Code: w.Code(secret)}).Code)
 	require.Equal(t, 200, c.Do(http.MethodPost, "/me/factor/recoveries", nil).Code, "he has just given a code")
 
-	require.Equal(t, 200, w.As("admin").Do(http.MethodPut, "/session/rules", auth.SignInRules{Again: true}).Code)
+	require.Equal(t, 200, w.As("admin").Do(http.MethodPut, "/session/rules", auth.SignInRules{}).Code)
 	require.Equal(t, 200, inApp(c, v.Code("Admin")).Code)
 	servertest.RefusedWith(t, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}), 403, "proof.password")
 	require.Less(t, c.Do(http.MethodPost, "/session/proof", auth.ProofInput{Password: servertest.Password}).Code, 300)

@@ -167,8 +167,8 @@ func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 	r := &Response{Response: response, Problem: response.Refusal(), W: w, Request: q.Method + " " + q.Path}
 	w.Tape.finish(taped, r)
 	r.Repeat = func() *Response { return c.sendWithKey(q, summary) }
-	// the session has ended
-	if r.Status == http.StatusUnauthorized && c.signIn != nil && !slices.Contains(signInPaths, q.Path) {
+	isSessionOld := r.Status == http.StatusUnauthorized || r.Says("proof.password")
+	if isSessionOld && c.signIn != nil && !slices.Contains(signInPaths, q.Path) {
 		c.signIn()
 		return r.Repeat()
 	}

@@ -234,7 +234,7 @@ it("has the result confirmed and filed, and the certificates printed", async () 
     await shot(page, "election-certificates-wide");
   });
   await at.visit("phone", async (page) => {
-    await enter(page, street, `${board()}/certificates`);
+    await enter(page, street, `/cases/${encodeURIComponent(number)}?tab=documents`);
     await page.getByRole("listitem").filter({ hasText: "当选证书" }).getByRole("button", { name: "预览" }).click();
     await page.getByText("任期五年").first().waitFor();
     await shot(page, "election-certificates-phone");

@@ -51,17 +51,6 @@ it("has a chapter for every built-in procedure", () =>
     { own: true },
   ));
 
-it("leads the address of a merged page to its section", () =>
-  at.visit(
-    "wide",
-    async (page) => {
-      await page.goto("/handbook/recovery#机器的时间错了");
-      await title(page, "机器的时间错了").waitFor();
-      assert.match(decodeURI(page.url()), /backup#机器的时间错了$/);
-    },
-    { own: true },
-  ));
-
 it("is searched without signing in, and prints without its frame", () =>
   at.visit(
     "wide",

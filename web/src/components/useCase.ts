@@ -1,7 +1,6 @@
 import { queryOptions, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
 import { api, data, dataAs } from "../api/client";
-import { ApiError } from "../api/errors";
 import { keys } from "../api/keys";
 import type { ActionOffer, CaseDetail } from "../api/types";
 
@@ -15,17 +14,9 @@ const asOffered = (action: ActionOffer) => (action.needs.earlier_only ? { ...act
  * Reads a case. Unless `current` is false, a long case comes `abridged`, without the records that were superseded when
  * stages were repeated.
  */
-export async function readCase(number: string, current = true): Promise<CaseDetail> {
+export function readCase(number: string, current = true): Promise<CaseDetail> {
   const query = current ? { current } : {};
-  try {
-    return await dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number }, query } }));
-  } catch (error) {
-    // During an upgrade, a server of an earlier release may answer, which refuses the parameter.
-    if (current && error instanceof ApiError && error.fields.some((f) => f.code === "input.unknown")) {
-      return readCase(number, false);
-    }
-    throw error;
-  }
+  return dataAs<CaseDetail>(api.GET("/api/v1/cases/{number}", { params: { path: { number }, query } }));
 }
 
 /** The query of a case with its tasks, deadlines and actions. */

@@ -1,11 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "antd";
 import { useEffect } from "react";
-import { Link, Navigate, NavLink, useLocation, useParams, useSearchParams } from "react-router";
+import { Link, NavLink, useLocation, useParams, useSearchParams } from "react-router";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { SearchField } from "../../components/SearchField";
 import { Chapter } from "./Chapter";
-import { findMovedPlace } from "./formerPlaces";
 import "./handbook.css";
 import { anchorOf, contentsPage, listParts, readPage, splitSections } from "./pages";
 import { Results } from "./Results";
@@ -20,16 +19,10 @@ const decodeAnchor = (hash: string) => new URLSearchParams(`id=${hash.slice(1)}`
 export function Component() {
   const { page = contentsPage } = useParams();
   const [params, setParams] = useSearchParams();
-  const { hash } = useLocation();
   const query = params.get("q") ?? "";
   const screen = params.get("for");
   if (screen) {
     return <ToChapter screen={screen} />;
-  }
-
-  const moved = findMovedPlace(page, decodeAnchor(hash));
-  if (moved) {
-    return <Navigate to={`/handbook/${moved}`} replace />;
   }
 
   return (

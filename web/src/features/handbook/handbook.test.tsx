@@ -3,7 +3,6 @@ import { MemoryRouter } from "react-router";
 import { describe, expect, it } from "vitest";
 import { Chapter } from "./Chapter";
 import { chapterOfProcedure, chapterOfScreen, procedureChapters, screenChapters } from "./chapters";
-import { findMovedPlace, formerPlaces } from "./formerPlaces";
 import { contentsPage, listParts, pageNames, readPage, splitSections } from "./pages";
 import { listPassages, search, splitMatches, splitTerms } from "./search";
 
@@ -104,21 +103,6 @@ describe("chapters", () => {
   it("are found for a district's copy of the report template, and for no other definition", () => {
     expect(chapterOfProcedure("xw-report")).toBe("reports");
     expect(chapterOfProcedure("xw-simple")).toBeUndefined();
-  });
-});
-
-describe("an address of an earlier release", () => {
-  it("leads to a place that exists, and hides none", () => {
-    expect(missing([...formerPlaces.values()])).toEqual([]);
-    expect([...formerPlaces.keys()].filter((place) => places.has(place))).toEqual([]);
-  });
-
-  it.each([
-    ["recovery", "机器的时间错了", "backup#机器的时间错了"],
-    ["keys", "其他", "backup#密钥更换"],
-    ["cases", "登录", undefined],
-  ])("%s#%s leads to %s", (page, anchor, place) => {
-    expect(findMovedPlace(page, anchor)).toBe(place);
   });
 });
 

@@ -269,8 +269,7 @@ operations:
     summary: Export the list of cases
     description: |
       Takes the filters of `GET /cases`, and gives 422 `export.many` above 20,000 rows. Like other exported lists, it
-      holds days and times as text. With `dates=true`, which the console sends, they are date cells in Beijing time.
-      What users wrote is never a formula.
+      holds days and times as date cells in Beijing time. What users wrote is never a formula.
 
   case:
     summary: Read a case

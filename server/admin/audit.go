@@ -143,7 +143,6 @@ const maxExported = 50_000
 
 type auditExportInput struct {
 	AuditQuery
-	rest.WorkbookQuery
 }
 
 // exportAuditLog returns the matching audit entries as a workbook. It refuses more than maxExported.
@@ -194,7 +193,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	}
 
 	record.NoteExport(ctx, record.AuditEntry{What: "导出操作日志", Name: fmt.Sprintf("%d 条", len(page.Items))}, nil)
-	content, err := table.Workbook("管理记录", sheets, in.DateColumns("时间")...)
+	content, err := table.Workbook("管理记录", sheets, "时间")
 	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
 }
 

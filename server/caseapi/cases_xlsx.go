@@ -19,17 +19,7 @@ import (
 
 type casesExportInput struct {
 	CaseQuery
-	rest.WorkbookQuery
-	EndNames bool `query:"end_names" doc:"whether the column 状态 has end_name, as the pages do, where a case has one"`
-	Fields   bool `query:"fields" doc:"whether to append the form's fields that the caller may read; only with kind. Such an export is written to the audit log"`
-}
-
-// nameState returns what the export says of a case's state.
-func (in casesExportInput) nameState(c record.Case) string {
-	if in.EndNames {
-		return cmp.Or(c.EndName, c.StateName)
-	}
-	return c.StateName
+	Fields bool `query:"fields" doc:"whether to append the form's fields that the caller may read; only with kind. Such an export is written to the audit log"`
 }
 
 // casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than cases.MaxExported cases match.
@@ -90,7 +80,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			c.Number,
 			c.Title,
 			c.KindName,
-			in.nameState(c),
+			cmp.Or(c.EndName, c.StateName),
 			segment,
 			c.NextTitle,
 			describeNextHolder(c),
@@ -132,7 +122,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
 
-	dateHeads := in.DateColumns("期限", "发起时间", "结束时间")
+	dateHeads := []string{"期限", "发起时间", "结束时间"}
 	hasFields := in.Fields && filter.Kind != ""
 	if hasFields {
 		dayHeads, err := s.addFieldColumns(ctx, &sheet, kinds[filter.Kind], list)

@@ -11,16 +11,12 @@ import (
 	"gongzhi/test/filetest"
 )
 
-func TestTheCaseListHasDateCellsOnlyOnRequest(t *testing.T) {
+func TestTheCaseListHasDateCells(t *testing.T) {
 	t.Parallel()
 	office := servertest.New(t).As("office")
-	for path, stored := range map[string]string{
-		"/cases.xlsx":            `^\d{4}-\d\d-\d\d \d\d:\d\d$`,
-		"/cases.xlsx?dates=true": `^\d{5}(\.\d+)?$`,
-	} {
-		book := filetest.OpenWorkbook(t, office.Do(http.MethodGet, path, nil).Body.Bytes())
-		started, err := book.GetCellValue("办件", "M2", excelize.Options{RawCellValue: true})
-		require.NoError(t, err)
-		require.Regexp(t, stored, started)
-	}
+	book := filetest.OpenWorkbook(t, office.Do(http.MethodGet, "/cases.xlsx", nil).Body.Bytes())
+
+	started, err := book.GetCellValue("办件", "M2", excelize.Options{RawCellValue: true})
+	require.NoError(t, err)
+	require.Regexp(t, `^\d{5}(\.\d+)?$`, started)
 }

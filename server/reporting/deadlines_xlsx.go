@@ -15,7 +15,6 @@ import (
 
 type boardExportInput struct {
 	BoardFilter
-	rest.WorkbookQuery
 	Column string `query:"column" maxLength:"10" default:"all" doc:"a day, or overdue, later, paused, undated, all"`
 	Holder string `query:"holder" maxLength:"32" doc:"the code of the unit that itself holds the tasks, without the units below it"`
 }
@@ -107,6 +106,6 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	record.NoteExport(ctx, record.AuditEntry{What: "导出期限看板"}, numbers)
 
 	title := "期限看板 " + today.String()
-	content, err := table.Workbook(title, []table.Sheet{sheet, about}, in.DateColumns("期限")...)
+	content, err := table.Workbook(title, []table.Sheet{sheet, about}, "期限")
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }

@@ -203,14 +203,10 @@ func TestTheExportNamesAnEndAsThePagesDoOnRequest(t *testing.T) {
 	finished := procedure.Outcome{State: procedure.Cancelled}.OnGround(procedure.GroundFinished)
 	w.AppendScript(s.Add(procedure.CaseClosed, storetest.Initiator, "", procedure.Closed{Outcome: finished}))
 
-	state := func(query string) string {
-		r := w.As("office").Do(http.MethodGet, "/cases.xlsx?kind=admission"+query, nil)
-		rows := filetest.Rows(t, filetest.OpenWorkbook(t, r.Body.Bytes()), "办件")
-		require.Len(t, rows, 2)
-		return rows[1][slices.Index(rows[0], "状态")]
-	}
-	require.Equal(t, "批准后撤销", state(""))
-	require.Equal(t, "提前完成", state("&end_names=true"))
+	r := w.As("office").Do(http.MethodGet, "/cases.xlsx?kind=admission", nil)
+	rows := filetest.Rows(t, filetest.OpenWorkbook(t, r.Body.Bytes()), "办件")
+	require.Len(t, rows, 2)
+	require.Equal(t, "提前完成", rows[1][slices.Index(rows[0], "状态")])
 }
 
 func TestListsExportAllPages(t *testing.T) {

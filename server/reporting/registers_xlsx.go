@@ -18,7 +18,6 @@ import (
 
 type registerExportInput struct {
 	RegisterChoice
-	rest.WorkbookQuery
 }
 
 // registerXLSX exports the rows of a register that match the filters, with all columns.
@@ -75,7 +74,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	record.NoteExport(ctx, record.AuditEntry{What: "导出台账", Name: f.Register}, listSourceCases(rows))
 
 	title := f.Register + " " + s.Clock.Today()
-	content, err := table.Workbook(title, []table.Sheet{out}, in.DateColumns(dates...)...)
+	content, err := table.Workbook(title, []table.Sheet{out}, dates...)
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 

@@ -14,7 +14,6 @@ import (
 
 type reportExportInput struct {
 	ReportQuery
-	rest.WorkbookQuery
 }
 
 // performanceXLSX exports the report, with the same figures as the page.
@@ -25,7 +24,7 @@ func (s *Service) performanceXLSX(ctx context.Context, in *reportExportInput) (*
 	}
 	title := "效能报表 " + v.From + " 至 " + v.To
 	record.NoteExport(ctx, record.AuditEntry{What: "导出效能报表", Name: title}, nil)
-	content, err := table.Workbook(title, reportSheets(v), in.DateColumns("登记日期")...)
+	content, err := table.Workbook(title, reportSheets(v), "登记日期")
 	return rest.File(title+".xlsx", rest.XLSX, content), err
 }
 

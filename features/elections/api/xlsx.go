@@ -19,7 +19,6 @@ import (
 
 type electionsExportInput struct {
 	Unit string `query:"unit" maxLength:"32" doc:"the code of a unit, which includes everything below it"`
-	rest.WorkbookQuery
 }
 
 // partialTotalNote stands beside a total in the export of a reader who sees only some elections.
@@ -181,7 +180,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	}
 
 	sheets = table.WithCaveat(sheets, committees.Partial)
-	content, err := table.Workbook(title, sheets, in.DateColumns("选举日", "投票日", "日期")...)
+	content, err := table.Workbook(title, sheets, "选举日", "投票日", "日期")
 	if err != nil {
 		return nil, err
 	}

@@ -27,7 +27,6 @@ var stateTitles = map[ballot.PollState]string{
 
 type pollsExportInput struct {
 	PollQuery
-	rest.WorkbookQuery
 }
 
 // ListXLSX exports all pages of the list of votes. It is made of the list's rows, so it shows nothing
@@ -98,7 +97,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 
 	title := "表决 " + h.Clock.Today()
 	sheets := table.WithCaveat([]table.Sheet{sheet, about}, h.describeView(ctx, in.Unit).Partial)
-	content, err := table.Workbook(title, sheets, in.DateColumns("开始", "截止", "期限")...)
+	content, err := table.Workbook(title, sheets, "开始", "截止", "期限")
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,6 @@ import (
 
 type contractsExportInput struct {
 	ContractFilter
-	rest.WorkbookQuery
 }
 
 // exportContracts returns a workbook with a row for each contract that the session sees, and with their payments by
@@ -74,7 +73,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 
 	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
 	sheets := table.WithCaveat([]table.Sheet{register, years}, s.describeView(ctx, in.Unit).Partial)
-	content, err := table.Workbook(title, sheets, in.DateColumns("签订日期", "合同止日", "最近付款期限")...)
+	content, err := table.Workbook(title, sheets, "签订日期", "合同止日", "最近付款期限")
 	if err != nil {
 		return nil, err
 	}
@@ -136,7 +135,6 @@ func listYearRows(b *contracts.Book, buyer string) [][]any {
 
 type contractExportInput struct {
 	rest.IDPath
-	rest.WorkbookQuery
 }
 
 // exportContract returns a workbook of one contract: its milestones item by item, its entries, its postings and its
@@ -236,7 +234,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	years.Rows = listYearRows(h.book, view.Buyer)
 	sheets = append(sheets, years)
 
-	content, err := table.Workbook("合同 "+view.Terms.Number, sheets, in.DateColumns("完成日期", "登记时间")...)
+	content, err := table.Workbook("合同 "+view.Terms.Number, sheets, "完成日期", "登记时间")
 	if err != nil {
 		return nil, err
 	}

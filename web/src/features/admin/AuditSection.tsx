@@ -37,7 +37,7 @@ export function AuditSection() {
     <>
       <div className="admin-bar">
         <Verify />
-        <WorkbookButton href={withBase(`/api/v1/deeds.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`)} />
+        <WorkbookButton href={withBase(`/api/v1/deeds.xlsx?${new URLSearchParams({ ...filter })}`)} />
       </div>
       <search className="admin-bar audit-filters" aria-label="筛选操作日志">
         <TextFilter name="case" placeholder="办件编号" label="办件编号" width={190} />

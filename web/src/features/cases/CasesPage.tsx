@@ -87,7 +87,7 @@ export function Component() {
             name={filter.focus ? `办件 ${focusTitles[filter.focus]}` : "办件"}
             request={() =>
               api.GET("/api/v1/cases.xlsx", {
-                params: { query: { ...filter, dates: true, end_names: true, fields: true } },
+                params: { query: { ...filter, fields: true } },
                 parseAs: "blob",
               })
             }

@@ -34,7 +34,7 @@ export function useCell(filter: BoardFilter, cell: CellChoice) {
 /** The tasks of the board, or of one cell, as a workbook. */
 export function requestWorkbook(filter: BoardFilter, cell?: CellChoice) {
   return api.GET("/api/v1/board/deadlines.xlsx", {
-    params: { query: { ...compact({ ...filter, ...cell }), dates: true } },
+    params: { query: compact({ ...filter, ...cell }) },
     parseAs: "blob",
   });
 }

@@ -16,7 +16,7 @@ export function useElections(filter: { unit?: string }) {
 
 /** The URL of the xlsx export of all schedules and results. */
 export function workbookLink(filter: { unit?: string }): string {
-  return withBase(`/api/v1/elections.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`);
+  return withBase(`/api/v1/elections.xlsx?${new URLSearchParams({ ...filter })}`);
 }
 
 /** The URL of the roster of both committees. */

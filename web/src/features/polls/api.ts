@@ -30,7 +30,7 @@ export function usePolls(filter: PollFilter) {
 }
 
 export function requestWorkbook(filter: PollFilter) {
-  return api.GET("/api/v1/polls.xlsx", { params: { query: { ...filter, dates: true } }, parseAs: "blob" });
+  return api.GET("/api/v1/polls.xlsx", { params: { query: filter }, parseAs: "blob" });
 }
 
 export function requestChoiceTable(number: string) {

@@ -45,7 +45,7 @@ export function useNames(register: string, text: string, enabled: boolean) {
 }
 
 export function workbookLink(filter: RowFilter): string {
-  return withBase(`/api/v1/registers.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`);
+  return withBase(`/api/v1/registers.xlsx?${new URLSearchParams({ ...filter })}`);
 }
 
 /** The page of a register with one of its rows open. */

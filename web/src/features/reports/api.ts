@@ -16,5 +16,5 @@ export function usePerformance(filter: ReportFilter) {
 
 /** The URL of the report as a workbook. */
 export function workbookLink(filter: ReportFilter): string {
-  return withBase(`/api/v1/reports/performance.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`);
+  return withBase(`/api/v1/reports/performance.xlsx?${new URLSearchParams({ ...filter })}`);
 }

@@ -68,7 +68,7 @@ function View({ of: c }: { of: Contract }) {
           </>
         }
       >
-        <WorkbookButton href={`${contractLink(c.id, "xlsx")}?dates=true`} />
+        <WorkbookButton href={contractLink(c.id, "xlsx")} />
         <Button href={contractLink(c.id, "release")} download={`${c.terms.number}.json`}>
           开放数据
         </Button>

@@ -38,7 +38,7 @@ export const setOpenData = (body: { prefix: string }, header: Header) =>
   data(api.POST("/api/v1/open-data", { params: { header }, body }));
 
 export const registerLink = (filter: { unit?: string }) =>
-  withBase(`/api/v1/contracts.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`);
+  withBase(`/api/v1/contracts.xlsx?${new URLSearchParams({ ...filter })}`);
 export const boughtLink = (year: number, filter: { unit?: string }) =>
   withBase(`/api/v1/purchases.xlsx?${new URLSearchParams({ ...filter, year: String(year) })}`);
 export const contractLink = (id: string, as: "xlsx" | "release") =>

@@ -226,6 +226,8 @@ func TestAnAccountMadeByHandGetsANewFirstPassword(t *testing.T) {
 		return w.Client().Do(http.MethodPost, "/session", map[string]string{"login": login, "password": password}).Code
 	}
 
+	keepsPasswords := `{"factor":false,"days":0,"former":0,"initial":false}`
+	servertest.Expect(t, 200, administrator.Do(http.MethodPut, "/session/rules", keepsPasswords))
 	for _, login := range []string{"fresh", "busy", "old"} {
 		require.Equal(t, 200,
 			administrator.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: login, Password: password}).Code)

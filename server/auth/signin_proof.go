@@ -15,14 +15,15 @@ import (
 // ProofLifetime is how long after a sign-in or re-authentication irreversible actions are allowed.
 const ProofLifetime = 10 * time.Minute
 
-// RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within
-// ProofLifetime; a workplace sign-in without a second factor does not count. The sign-in rules may let users
-// without a second factor pass. The console then calls reauthenticate and repeats its irreversible
-// request with the same idempotency key.
+// RequireProof returns a refusal that asks for re-authentication, unless the user authenticated within ProofLifetime.
+// A sign-in at which nobody has asked the user, as in a workplace app, counts only with a second factor. The sign-in
+// rules may let users without one pass. The console then calls reauthenticate and repeats its irreversible request
+// with the same idempotency key.
 func (s *Service) RequireProof(ctx context.Context) error {
 	m := sessionManager(ctx)
 	recent := func(key string) bool { return s.Clock.Engine().Sub(time.Unix(m.GetInt64(ctx, key), 0)) < ProofLifetime }
-	if recent(keyProved) || (recent(keyStarted) && !isWorkplaceSession(ctx)) {
+	wasAsked := !isWorkplaceSession(ctx) && m.GetString(ctx, keySSOStale) == ""
+	if recent(keyProved) || (recent(keyStarted) && wasAsked) {
 		return nil
 	}
 

@@ -51,6 +51,7 @@ const (
 	keySSOUser    = "vouched" // the authenticated account, until the second factor is checked
 	keySSOToken   = "sso.token"
 	keySSOSession = "sso.session"
+	keySSOStale   = "sso.stale" // not empty if the provider has vouched without asking the person again
 )
 
 var (
@@ -73,8 +74,8 @@ func (s *Service) offerSSO(context.Context, *rest.None) (*rest.Reply[SSOOffer], 
 }
 
 // newSSOAttempt builds the sign-in request to the identity provider for a browser's secret. It refuses if SSO is off or
-// HTTP is insecure. If the sign-in rules require re-authentication, the provider must prompt the user again, since
-// RequireProof accepts a recent sign-in.
+// HTTP is insecure. If the sign-in rules require re-authentication, the provider is told to prompt the user again,
+// since RequireProof accepts a recent sign-in. If it does not, the user is signed in but has proved nothing.
 func (s *Service) newSSOAttempt(ctx context.Context, secret string) (sso.Attempt, error) {
 	if s.SSO == nil {
 		return sso.Attempt{}, procedure.ErrNotFound
@@ -137,7 +138,7 @@ func (s *Service) finishExternal(
 	if err != nil {
 		return nil, err
 	}
-	return s.signIn(ctx, user, in.Code, in.Notice, keySSOToken, keySSOSession, keyWorkplace)
+	return s.signIn(ctx, user, in.Code, in.Notice, keySSOToken, keySSOSession, keySSOStale, keyWorkplace)
 }
 
 // startPendingSession stores an authenticated account and the given values in a new session that is not yet signed in.
@@ -168,9 +169,6 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	}
 
 	who, err := s.SSO.Finish(ctx, a, in.State, in.Grant)
-	if err == nil && a.Fresh && s.Clock.Engine().Sub(who.Asked) > ssoCodeTimeout {
-		err = errors.New("it has not asked the person again: max_age, auth_time")
-	}
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), s.ssoRefusal(ctx, err))
 	}
@@ -179,7 +177,13 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), err)
 	}
-	return s.startPendingSession(ctx, user, map[string]string{keySSOToken: who.Token, keySSOSession: who.Session})
+
+	values := map[string]string{keySSOToken: who.Token, keySSOSession: who.Session}
+	if a.Fresh && s.Clock.Engine().Sub(who.Asked) > ssoCodeTimeout {
+		s.Logger.WarnContext(ctx, "the identity provider has not asked the person again: max_age, auth_time")
+		values[keySSOStale] = "yes"
+	}
+	return s.startPendingSession(ctx, user, values)
 }
 
 func (s *Service) auditFailedSSO(ctx context.Context) error {

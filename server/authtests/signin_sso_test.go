@@ -72,7 +72,11 @@ func TestSSOKeepsOurRules(t *testing.T) {
 	require.Equal(t, 200, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}).Code)
 	w.After(auth.ProofLifetime)
 	servertest.RefusedWith(t, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}), 403, "proof.signin")
-	servertest.RefusedWith(t, vouched(c, "2,a,admin", ""), 401, "sso.failed") // the provider has not asked him again
+
+	servertest.Expect(t, 200, vouched(c, "2,stale,admin", "")) // the provider has not asked him again
+	servertest.RefusedWith(t, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}), 403, "proof.signin")
+	servertest.Expect(t, 200, vouched(c, "2,a,admin", ""))
+	servertest.Expect(t, 200, c.Do(http.MethodPut, "/session/rules", auth.SignInRules{}))
 }
 
 func TestSSOSignOut(t *testing.T) {

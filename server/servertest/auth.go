@@ -35,14 +35,18 @@ func Login(c *Client, login, password string) *httptest.ResponseRecorder {
 
 // obliging is a fake identity provider. It accepts tokens of the form "subject,session,login", and lets logins that
 // begin with "new" register. web/e2e/sso.spec.mjs has a real one.
-type obliging struct{}
+type obliging struct{ now func() time.Time }
 
 func (obliging) Begin(a sso.Attempt) (string, error) { return a.Back, nil }
 
 func (obliging) LogoutURL(_, back string) (string, error) { return back, nil }
 
 func (o obliging) Finish(ctx context.Context, _ sso.Attempt, _, code string) (sso.Identity, error) {
-	return o.Left(ctx, code)
+	who, err := o.Left(ctx, code)
+	if who.Session != "stale" { // in that session the provider does not ask the person again
+		who.Asked = o.now()
+	}
+	return who, err
 }
 
 func (obliging) Left(_ context.Context, token string) (sso.Identity, error) {

@@ -100,7 +100,7 @@ func configure(t *testing.T, change []func(*Config)) (*World, Config) {
 		Task:       SampleTask(),
 		Intakes:    map[procedure.Kind]procedure.Intake{w.Kind.Kind: Intake()},
 		Reader:     &w.reader,
-		SSO:        obliging{},
+		SSO:        obliging{now: func() time.Time { return w.Now }},
 		Rehearser:  &Rehearsing{},
 		Demo:       true,
 		DemoClock:  jumper{w},

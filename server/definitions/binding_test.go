@@ -44,7 +44,7 @@ func TestACopyFindsItsDepartmentByName(t *testing.T) {
 	require.Regexp(t, "「区.+局」、「区.+局」名称均与之相近", flaws)
 }
 
-func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
+func TestACopyFindsItsRenamedPosts(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	admin := w.As("admin")
@@ -58,21 +58,33 @@ func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
 	}
 	rename(create("现金会计", "street"), "出纳")
 	rename(create("财务", "street"), "财务负责人")
-	create("主要领导", "department")
 	copyOf(w, "expenses")
-	v, flaws := copyOf(w, "expenses")
+	v, _ := copyOf(w, "expenses")
 	require.Equal(t, procedure.Role("own.street.现金会计"), v.Definition.Stage("pay").Who.Role)
-	require.Contains(t, flaws, "本区未找到街道的「主要领导」")
+	require.ElementsMatch(t, []string{"出纳", "财务负责人"}, titlesOfPosts(w))
+}
 
-	posts, err := w.CustomPosts(t.Context())
-	require.NoError(t, err)
-	var titles []string
+func TestACopyCreatesItsPostsUnlessAnotherLevelHasTheirTitles(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	servertest.Expect(t, 200,
+		w.As("admin").Do(http.MethodPost, "/post-types", servertest.Object{"title": "出纳", "level": "department"}))
+
+	copyOf(w, "expenses")
+	_, flaws := copyOf(w, "expenses")
+	require.Contains(t, flaws, "本区未找到街道的「出纳」")
+	require.ElementsMatch(t, []string{"出纳", "财务"}, titlesOfPosts(w))
+}
+
+// titlesOfPosts returns the titles of the custom posts, none of which may have duties.
+func titlesOfPosts(w *servertest.World) (titles []string) {
+	posts, err := w.CustomPosts(w.T.Context())
+	require.NoError(w.T, err)
 	for _, p := range posts {
-		require.Empty(t, p.Duties)
+		require.Empty(w.T, p.Duties)
 		titles = append(titles, p.Title)
 	}
-
-	require.ElementsMatch(t, []string{"出纳", "财务负责人", "主要领导", "报账员", "分管领导"}, titles)
+	return titles
 }
 
 func TestTheAccountantChecksExpensesWhereNobodyHoldsFinance(t *testing.T) {

@@ -2,6 +2,7 @@ package definitions_test
 
 import (
 	"net/http"
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,17 +13,19 @@ import (
 )
 
 // withoutMeanings returns a definition of format 1, whose answers declare no meanings.
-func withoutMeanings() *flow.Definition {
-	d := flow.Template("simple")
-	d.Format = 1
-	answers := d.Stage("review").Answers
-	answers[0].Means, answers[1].Means = "", ""
+func withoutMeanings(t *testing.T) *flow.Definition {
+	t.Helper()
+	file, err := os.ReadFile("testdata/format1.yaml")
+	require.NoError(t, err)
+	d, err := flow.Read(file)
+	require.NoError(t, err)
 	return d
 }
 
 // ignoringRefusal returns a definition of format 1 whose answer 驳回 goes on to the approval.
-func ignoringRefusal() *flow.Definition {
-	d := withoutMeanings()
+func ignoringRefusal(t *testing.T) *flow.Definition {
+	t.Helper()
+	d := withoutMeanings(t)
 	s := d.Stage("review")
 	s.Answers = append(s.Answers, flow.Answer{Answer: "a1", Label: "驳回"})
 	return d
@@ -31,7 +34,7 @@ func ignoringRefusal() *flow.Definition {
 func TestAnEarlierFormatThatIgnoresARefusalIsListed(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	w.Defines("xw-simple", ignoringRefusal(), true)
+	w.Defines("xw-simple", ignoringRefusal(t), true)
 	w.Defines("xw-major", flow.Template("major"), true)
 	doubts := map[string]int{}
 	for _, row := range servertest.ReadOK[definitions.DefinitionList](
@@ -45,7 +48,7 @@ func TestAnEarlierFormatThatIgnoresARefusalIsListed(t *testing.T) {
 
 func TestOneDeclaredMeaningTurnsTheWarningIntoAFlaw(t *testing.T) {
 	t.Parallel()
-	w, d := servertest.New(t), ignoringRefusal()
+	w, d := servertest.New(t), ignoringRefusal(t)
 	w.Defines("xw-simple", d, false)
 	prove := func() definitions.DefinitionProof {
 		return servertest.ReadOK[definitions.DefinitionProof](t,

@@ -28,7 +28,7 @@ func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Hires("local", "示例-街管", "XW-01", procedure.Admin)
-	admin, earlier := w.As("local"), withoutMeanings()
+	admin, earlier := w.As("local"), withoutMeanings(t)
 	created := servertest.Read[definitions.DefinitionView](t,
 		admin.Do(http.MethodPost, "/definitions", servertest.Object{"file": string(earlier.Text())}))
 	draft := servertest.Object{"revision": created.Revision, "definition": earlier}

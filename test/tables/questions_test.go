@@ -39,12 +39,12 @@ func TestWhatCouldChangeTheCountNeedsAnAnswer(t *testing.T) {
 		"other staff": {
 			who:      "staff",
 			rows:     people + ",联系人;槐荫社区,王建国,网格员,王建国;槐荫社区,李秀兰,网格员,张海燕",
-			subjects: both,
+			subjects: []string{"王建国", "张海燕"},
 		},
 		"a contact": {
 			who:      "households",
 			rows:     "楼栋,房号,户主,联系人;1幢,101,王建国,王建国;1幢,102,李秀兰,张海燕",
-			subjects: both,
+			subjects: []string{"王建国", "张海燕"},
 		},
 		"a floor in a footer": {who: "owners", rows: two + "注：1层不计入费用分摊", subjects: both},
 		"a house in a footer": {who: "owners", rows: two + "注：二号楼另行通知", subjects: both},

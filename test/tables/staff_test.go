@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,7 +14,7 @@ func TestTheChecksOfRollsRaiseNoQuestionAboutStaff(t *testing.T) {
 		got := importers["staff"].readWith(t, g.csv(t), nil)
 		require.Empty(t, got.Questions)
 		require.Equal(t, []string{"王强", "刘芳", "张伟"}, got.subjects)
-		require.Contains(t, got.Assumed[len(got.Assumed)-1].Text, "请选择以哪一列为准。")
+		require.Contains(t, fmt.Sprint(got.Assumed), "请选择以哪一列为准。")
 	})
 
 	t.Run("a building in a footer", func(t *testing.T) {

@@ -60,7 +60,7 @@ func importListCommand(url string) *cobra.Command {
 	d := database{known: url}
 	var district, why string
 	var yes bool
-	var answers *answerFlag
+	var answers answerFlag
 
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "import FILE",

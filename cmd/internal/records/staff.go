@@ -27,7 +27,7 @@ func staffCommand(url string) *cobra.Command {
 	d := database{known: url}
 	passwords := ""
 	yes := false
-	var answers *answerFlag
+	var answers answerFlag
 
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "import FILE",

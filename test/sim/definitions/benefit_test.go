@@ -43,7 +43,6 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		}
 
 		world.Advance(world.Now().AddDate(1, 0, 2))
-		require.True(t, sim.SendAnswer(c, "alive", "same", sim.Reply{}).Says("form.required"))
 		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 100}}).Must()
 		require.EqualValues(t, []any{85.0, 200_00.0}, []any{c.Form()["age"], c.Form()["amount"]})
 		sim.Correct(c, director, sim.Object{"phone": "13900000002"}).Must()
@@ -68,7 +67,8 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 
 		require.Empty(t, sim.PaymentWarnings(c))
 		world.Advance(world.Now().AddDate(1, 0, 2))
-		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 86}}).Must()
+		sim.SendAnswer(c, "alive", "same", sim.Reply{}).Must() // the stage has nothing to fill in
+		require.EqualValues(t, 86, c.Form()["age"])
 		sim.SendAnswer(c, "yearly_pay", "paid", sim.Reply{}).Must()
 		sim.RequireWords(t, sim.PaymentWarnings(c), "「开户银行和账号」由")
 

@@ -38,7 +38,7 @@ describe("外部系统", () => {
     const { unit } = (await play.ask("jd01.jin", "GET", "/session")).active;
     const account = { code: "platform", name: "城运平台", unit, responsible: "jd01.jin", scopes: ["tasks:answer"] };
     await play.ask("admin.shui", "POST", "/service-accounts", account);
-    ({ kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple", format: 6 }));
+    ({ kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple" }));
     await at.visit("wide", async (page) => {
       await enter(page, "admin.shui", "/admin/connections");
       await button(page, "登记外部系统").click();

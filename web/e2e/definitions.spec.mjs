@@ -258,7 +258,6 @@ describe("事项设计", () => {
   it("warns of a filer who approves, and opens a vote with constants", async () => {
     const { kind, revision, definition } = await play.ask("admin.shui", "POST", "/definitions", {
       template: "simple",
-      format: 6,
     });
     const set = { estate: "槐荫社区", question: "是否同意？", rule: "seed75.of_all", counting: "household" };
     const vote = { name: "vote", open: { kind: "consent", take: { title: "matter" }, set } };

@@ -44,7 +44,7 @@ function picture(name, login, path, words, prepare) {
 }
 
 async function copyTemplate() {
-  const { kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple", format: 6 });
+  const { kind } = await play.ask("admin.shui", "POST", "/definitions", { template: "simple" });
   return `/definitions/${kind}`;
 }
 

@@ -11,7 +11,7 @@ let kind;
 
 /** Publishes a procedure that the secretary and, above an amount, the director sign before the street. */
 async function publishSignatures() {
-  const draft = await play.ask(admin, "POST", "/definitions", { template: "simple", format: 6 });
+  const draft = await play.ask(admin, "POST", "/definitions", { template: "simple" });
   const { definition } = draft;
   const signs = (name, title, role, when) => ({
     name,

@@ -141,7 +141,7 @@ func flowScripts() []wt.Script {
 
 	settled := flowFacts(verbs, "XW-01", form.With(flow.Value{Name: "cost", Is: "20000000", Text: "200,000.00 元"}))
 	return []wt.Script{
-		// The worked example: 24 hours for the grid, two working days for the community, five for all of it.
+		// The worked example: two working days for the grid, two for the community, five for all of it.
 		{
 			Name:   "flow-report",
 			Start:  "2026-11-20 19:40",
@@ -167,8 +167,8 @@ func flowScripts() []wt.Script {
 			State:  procedure.Completed,
 			Street: "XW-01",
 			Scenes: []wt.Scene{
-				wt.Passes("2026-09-08 09:30"), // the grid has said nothing
-				wt.Says("2026-09-09 10:00", "local", "up", wt.Director("0101")),
+				wt.Passes("2026-09-10 08:30"), // the grid has said nothing
+				wt.Says("2026-09-10 09:00", "local", "up", wt.Director("0101")),
 				wt.Says("2026-09-10 10:00", "street", "up", office1),
 				assigns("2026-09-10 11:00", "dispatch", "assign_street", procedure.StreetOffice, "XW-02"),
 				wt.Says("2026-09-10 15:00", "sign", "decline", wt.Street("XW-02")),

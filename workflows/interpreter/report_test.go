@@ -56,7 +56,7 @@ func TestReport_AnEmergencyRisesPastEverySilentLevel(t *testing.T) {
 		wt.Says("2026-09-30 11:00", "callback", procedure.Satisfied, hotline),
 	)).Events
 	require.Equal(t, []string{
-		"09-07 09:00 grid", "09-08 09:00 local", "09-30 10:00 callback",
+		"09-07 09:00 grid", "09-10 00:00 local", "09-30 10:00 callback",
 	}, stagesEntered(events), "an ordinary one stays")
 }
 

@@ -1,7 +1,6 @@
 package records
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -23,12 +22,12 @@ func TestAListWithQuestions(t *testing.T) {
 
 	said, err := run("", "list", "import", file, "--yes")
 	require.ErrorContains(t, err, "--answer")
-	choice := regexp.MustCompile(`(\d+)\. .*要做的事`).FindStringSubmatch(said)
+	choice := regexp.MustCompile(`--answer (\w+)=column:要做的事`).FindStringSubmatch(said)
 	require.NotNil(t, choice, said)
 
-	_, err = run("", "list", "import", file, "--answer", "1=99")
-	require.ErrorContains(t, err, "第 99 项不存在")
-	said, err = run("", "list", "import", file, "--yes", "--answer", fmt.Sprintf("1=%s", choice[1]))
+	_, err = run("", "list", "import", file, "--answer", choice[1]+"=99")
+	require.ErrorContains(t, err, "无“99”选项")
+	said, err = run("", "list", "import", file, "--yes", "--answer", choice[1]+"=column:要做的事")
 	require.NoError(t, err)
 	require.Contains(t, said, "共 2 项")
 }

@@ -53,7 +53,7 @@ func newOrderActivities(d Deps) *count.Orders {
 		})
 		return err
 	}
-	return &count.Orders{Cases: d.Filed, Hooks: d.Hooks, Reopen: reopen}
+	return &count.Orders{Cases: d.Filed, Reopen: reopen}
 }
 
 // TermEnds returns the last day of the term of a community's committee, or zero if it is unknown.

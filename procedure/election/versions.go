@@ -80,7 +80,6 @@ var versions = procedure.Versions{
 		MeetingNoticeWithoutPlace, ObjectionsByTask, NomineesByTask, DroppedWithoutGround,
 		RollChangesWithFinalList, ArrangementsByTask, WithdrawalsByTask, CountEndsByAnswer, BarWithoutReason,
 		HandoverAfterReview, AddedSigners, RepresentativesRegister, electing.ObjectorEnrolledByHand,
-		electing.RecountFromReview,
 	},
 	{NoWaitForChair},
 	{

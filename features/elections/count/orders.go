@@ -12,14 +12,13 @@ import (
 // made in a complaint against the election. Recorded histories depend on the method name.
 type Orders struct {
 	Cases procedure.Cases
-	Hooks map[procedure.Kind]electing.Hooks
 	// Reopen corrects the count sheets of a ballot in an actor's name, unless the election refuses. It is
 	// idempotent by key.
 	Reopen func(ctx context.Context, key string, by procedure.Actor, number string, ballot int, reason string) error
 }
 
-// ReopenOrderedBallot reopens the ballot that a complaint is about. seq tells the orders of one complaint apart. If the
-// complaint names no ballot, it may leave that to the street (electing.RecountFromReview). It is idempotent.
+// ReopenOrderedBallot reopens the ballot that a complaint is about. seq tells the orders of one complaint apart. It is
+// idempotent.
 func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq int64, by procedure.Actor) error {
 	filed, err := o.Cases.Filed(ctx, complaint)
 	if err != nil {
@@ -36,9 +35,6 @@ func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq 
 	s, err := procedure.ReadState(ctx, o.Cases, r.Election, electing.Fold)
 	if err != nil {
 		return err
-	}
-	if r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) && s.Has(o.Hooks, electing.RecountFromReview) {
-		return nil
 	}
 
 	return o.Reopen(ctx, fmt.Sprintf("%s.recount.%d", complaint, seq), by, r.Election, s.OrderedBallot(r),

@@ -7,8 +7,6 @@ import "gongzhi/procedure"
 const (
 	// ObjectorEnrolledByHand: upholding an objection does not put the person back on the roll, which the client does.
 	ObjectorEnrolledByHand procedure.Difference = "objector enrolled by hand"
-	// RecountFromReview: while the review is open, the street carries out an ordered recount with an answer to it.
-	RecountFromReview procedure.Difference = "recount from the review"
 )
 
 // Has reports whether the case's version of the steps has a difference. hooks are those of all procedures.

@@ -7,7 +7,7 @@ import (
 	"gongzhi/test/sim"
 )
 
-// additions are the amendments that continue a stage during a wait. Earlier versions keep the stage open instead.
+// additions are the amendments that continue a stage during a wait.
 var additions = []struct{ stage, continues, wait string }{
 	{stage: "more_nominees", continues: "nomination", wait: "nominations"},
 	{stage: "change_place", continues: "place", wait: "place_changes"},
@@ -36,10 +36,10 @@ func (e *electionRun) openLateMeeting() {
 	e.Act(e.organiser(), sim.Object{"action": "amend", "stage": stage})
 }
 
-// leaveMeetingOpen leaves the task of the candidates' meeting unanswered in every fourth world, if the meeting can be
+// leaveMeetingOpen leaves the task of the candidates' meeting unanswered in every fourth world, so that it is
 // recorded later. The world with seed 1, whose people are punctual, is not among them.
 func (e *electionRun) leaveMeetingOpen(t *sim.Turn) {
-	t.Skip = t.Skip || (e.W.Seed%4 == 3 && e.hasStage("late_meeting"))
+	t.Skip = t.Skip || e.W.Seed%4 == 3
 }
 
 // dateLateMeeting enters the day before the election as that of the candidates' meeting, unless one is recorded.
@@ -71,5 +71,18 @@ func (e *electionRun) addNominee(t *sim.Turn) {
 	people := e.form().People
 	if t.Skip = e.incomplete; !t.Skip {
 		t.Form["people"] = append(people, e.newNominee(sim.Pick(e.W, people).Office, false))
+	}
+}
+
+// checkPublished holds that an accepted change of the polling arrangements or the proxies is published. before is how
+// many notices the case had until then.
+func (e *electionRun) checkPublished(t *sim.Turn, r *sim.Response, before int) {
+	if !r.OK() || t.Answer != procedure.Submit {
+		return
+	}
+
+	e.W.Observe()
+	if len(e.Notices) == before {
+		e.Failf("election.unpublished", "%s is changed without a notice", t.Task.Stage)
 	}
 }

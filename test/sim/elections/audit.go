@@ -132,15 +132,14 @@ func (a *electionAudit) check() {
 
 // organisersStages are those from which a candidate is barred (art. 15; 四川 art. 26).
 var organisersStages = []string{
-	"nominees", "preselection", "final", "stand_down", "place", "proxies", "count", "witness", "arrange", "move_next",
+	"preselection", "final", "stand_down", "place", "proxies", "count", "witness", "arrange", "move_next",
 	"change_place", "more_proxies",
 }
 
 func (a *electionAudit) answered(e procedure.Event) {
 	var answer procedure.Answered
 	a.run.Decode(e.Data, &answer)
-	if slices.Contains(organisersStages, answer.Stage) && a.run.TaskByID(answer.Task).Added == "" &&
-		(a.isCandidate(e.Actor.User) || a.isCandidate(e.Actor.For)) {
+	if slices.Contains(organisersStages, answer.Stage) && (a.isCandidate(e.Actor.User) || a.isCandidate(e.Actor.For)) {
 		a.failf("recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
 
@@ -158,7 +157,7 @@ func (a *electionAudit) answered(e procedure.Event) {
 		a.late, a.ruled = append(a.late, a.gone...), true
 	case "method", "scheme":
 		a.seats, a.voters = a.form.seats(), 0
-		if answer.Stage == "scheme" && a.form.Version >= 2 && a.form.Mode == modeDelegates { // no roll follows
+		if answer.Stage == "scheme" && a.form.Mode == modeDelegates { // no roll follows
 			a.voters = a.form.Voters
 		}
 		for _, s := range a.form.Sitting {

@@ -13,14 +13,13 @@ import (
 
 func residentNames(from, to int) (names []string) {
 	for i := from; i < to; i++ {
-		names = append(names, ShortVoterName(i))
+		names = append(names, VoterName(i))
 	}
 	return names
 }
 
 // untilRepresentativesRoll plays an election by representatives until its roll of 300 residents is imported.
 func (e *ScriptedElection) untilRepresentativesRoll(planned int) {
-	e.FileShort("representatives")
 	e.UntilMethod()
 	e.Submit("method", sim.Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3, "delegates": planned})
 	e.To("2026-10-28")
@@ -31,9 +30,9 @@ func (e *ScriptedElection) untilRepresentativesRoll(planned int) {
 func (e *ScriptedElection) fromRollToMeeting() {
 	e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 	e.To("2026-11-03")
-	e.Do(e.Street, "vetting", "agree", nil)
+	e.Vet()
 	e.To("2026-11-16")
-	e.Submit("final", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "一站", "place": "服务中心"}}})
+	e.PublishFinal("一站")
 	e.Submit("candidates_meeting", nil)
 }
 
@@ -44,8 +43,7 @@ func (e *ScriptedElection) casePage() string {
 // hold42Vote has 42 representatives elect the FiveWinners.
 func (e *ScriptedElection) hold42Vote() {
 	e.Sheet("一站", 42, 42, EvenVotes(40, FiveWinners...))
-	e.W.Observe()
-	e.Do(e.Witness, "witness", "agree", nil)
+	e.Confirm()
 }
 
 func (e *ScriptedElection) isToldOfWrongBase() bool {
@@ -55,19 +53,19 @@ func (e *ScriptedElection) isToldOfWrongBase() bool {
 func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilRepresentativesRoll(45)
-		e.Refused(e.Try(e.Organiser, "roll", "submit", sim.Object{"voters": ShortVoters}),
+		e.Refused(e.Try(e.Organiser, "roll", "submit", sim.Object{"voters": GroupedVoters}),
 			"election.voters", "请列出居民代表")
-		e.Submit("roll", sim.Object{"voters": ShortVoters, "representatives": residentNames(0, 45)})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": residentNames(0, 45)})
 		require.Contains(t, e.LastNotice("选民名单公告"), "居民代表共 45 人")
 
 		e.fromRollToMeeting()
 		require.Empty(t, e.NoticeTexts("更正公告"))
 		require.False(t, e.isToldOfWrongBase())
 		require.Equal(t, 45, strings.Count(e.Paper("voter_cards", ""), "姓名："))
-		require.NotContains(t, e.Paper("register", "", ShortVoterName(44)), ShortVoterName(45))
+		require.NotContains(t, e.Paper("register", "", VoterName(44)), VoterName(45))
 		var roll electionapi.ElectorateView
 		e.Street.Get("/elections/" + e.Number + "/roll").Into(&roll)
-		require.EqualValues(t, []int64{ShortVoters, 45}, []int64{int64(roll.Voters), roll.Representatives})
+		require.EqualValues(t, []int64{GroupedVoters, 45}, []int64{int64(roll.Voters), roll.Representatives})
 
 		e.To("2026-11-22")
 		handOut := func(no string) *sim.Response {
@@ -97,7 +95,10 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 		require.Contains(t, struck.Warnings[0], "是居民代表")
 		require.Contains(t, e.LastNotice("更正公告"), "居民代表共 45 人")
 
-		e.Decided(e.Organiser, "correct_roll", sim.Object{"representatives": residentNames(1, 45)})
+		fewer := sim.Object{"representatives": residentNames(1, 45)}
+		e.Refused(e.Decide(e.Organiser, "correct_roll", fewer), "form.required", "人数变动原因")
+		fewer["roll_note"] = "一位代表去世"
+		e.Decided(e.Organiser, "correct_roll", fewer)
 
 		require.Contains(t, e.LastNotice("更正公告"), "居民代表共 44 人")
 		e.To("2026-11-22")
@@ -109,8 +110,8 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 // one that an earlier release has published.
 func TestElection_WithBothNumbersIsToldAndPutRightAfterItsCount(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilRepresentativesRoll(ShortVoters)
-		e.Submit("roll", sim.Object{"voters": ShortVoters, "representatives": residentNames(0, 45)})
+		e.untilRepresentativesRoll(GroupedVoters)
+		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": residentNames(0, 45)})
 		e.fromRollToMeeting()
 		require.True(t, e.isToldOfWrongBase())
 		require.Contains(t, e.casePage(), "列出的居民代表为 45 人")

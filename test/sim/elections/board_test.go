@@ -49,7 +49,6 @@ func TestElection_NobodyIsShownAsElectedBeforeTheWitnessConfirms(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
 		e.Sheet("一站", 501, 501, map[string]int{"主甲": 300, "副甲": 300, "委甲": 300, "委乙": 251, "委戊": 300, "委丙": 250})
-		e.Submit("count", nil)
 		result := e.Board().Ballots[0].Result
 		require.False(t, result.Confirmed)
 		require.NotContains(t, result.Text, "当选")
@@ -58,7 +57,7 @@ func TestElection_NobodyIsShownAsElectedBeforeTheWitnessConfirms(t *testing.T) {
 		e.To("2026-11-23")
 		require.Equal(t, []string{"running"}, e.states("vote"))
 
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		result = e.Board().Ballots[0].Result
 		require.True(t, result.Confirmed)
 		members := result.Offices[2]

@@ -55,7 +55,7 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		}, "nobody checks a void box")
 		script.Submit("count", nil)
 		require.Contains(t, script.OpenTask("witness").Subject, "足以改变结果")
-		script.Do(script.Witness, "witness", "agree", nil)
+		script.Confirm()
 		require.Contains(t, script.LastNotice("选举结果"), "收回 600 张")
 		require.Contains(t, script.LastNotice("选举结果"), "三站票箱已作废")
 		script.Paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站票箱已作废")
@@ -102,7 +102,6 @@ func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {
 		e.Sheet("一站", 300, 300, EvenVotes(170, FiveWinners...))
 		e.Sheet("二站", 300, 300, EvenVotes(170, FiveWinners...))
 		e.Sheet("三站", 300, 300, EvenVotes(290, "主乙", "副甲", "委甲", "委乙", "委戊"))
-		e.Submit("count", nil)
 		require.Contains(t, e.told(Boxes("一站", "二站")), "参加投票的人数未达到规定人数")
 		e.Decided(e.Street, StageVoidBox, Boxes("三站"))
 		require.Contains(t, e.LastNotice("票箱作废公告"), "结果不同")
@@ -115,6 +114,7 @@ func TestElection_VoidingACountedBoxIsSeenAndCanBeRevoked(t *testing.T) {
 		e.Refused(e.Decide(e.Organiser, StageAddStation, sim.Object{
 			"added": []sim.Object{{"name": "四站", "place": "学校"}},
 		}), "election.box", "无法增设")
+		e.Submit("count", nil)
 		e.Confirm()
 		require.Contains(t, e.LastNotice("选举结果"), "收回 900 张")
 		require.NotContains(t, e.Seated(), "主甲")
@@ -147,8 +147,7 @@ func TestElection_ADistrictDecidesOnBoxesAndCountsTheirVoters(t *testing.T) {
 
 func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 	ScriptElection(t, func(script *ScriptedElection) {
-		script.UntilPlaceOnRoll("王一", "王二")
-		script.Place("一站")
+		script.UntilArrangedOnRoll("王一", "王二")
 		added := func(names ...string) sim.Object {
 			list := []sim.Object{}
 			for _, name := range names {
@@ -269,6 +268,7 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.To("2026-12-07")
 		e.Sheet("一站", 600, 600, EvenVotes(500, "委甲"))
 		e.Decided(e.Street, StageVoidBox, Boxes("二站"))
+		e.Submit("count", nil)
 		e.Confirm()
 		require.Contains(t, e.LastNotice("罢免投票结果"), "投向不影响结果")
 

@@ -25,8 +25,7 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 			require.Len(t, sim.DutiesOf(by), len(now.Communities[0].SecondEntries))
 			return now.Communities[0].SecondEntries
 		}
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.To("2026-11-22") // nobody has recorded the candidates' meeting
 		e.ClosePolls()
 		require.Empty(t, waitingFor(e.Witness))
@@ -36,11 +35,11 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 		require.Empty(t, waitingFor(e.Organiser), "the first typist cannot be the second")
 
 		e.PostSheet(e.Witness, 1, sheet).Must()
-		e.Submit("count", nil)
+		e.W.Observe()
 		b := sim.TaskAs(e.Case, e.Witness, "witness").Brief
 		require.Equal(t, "待您确认：选举有效，5 个名额已选满", b.Headline)
 		require.Contains(t, briefRows(b.Tables[0]), "委员 委甲 700")
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 
 		b = sim.TaskAs(e.Case, e.Street, "review").Brief
 		require.Equal(t, "选举有效，5 个名额已选满", b.Headline)
@@ -52,7 +51,8 @@ func TestTypistsWitnessAndStreetAreEachShownTheirPartOfACount(t *testing.T) {
 		require.Contains(t, b.Tables[1].Title, "最高 200 票")
 		require.True(t, b.Tables[1].Folded)
 		require.Subset(t, FindingTexts(b.Findings), []string{
-			"warn 候选人见面会未登记。请向选举委员会核实是否举行。", "ok 居民委员会中有妇女成员", "ok 无选举结果申诉",
+			"warn 候选人见面会未登记。请向选举委员会核实是否举行。已举行的，由社区在办件的「更多」中办理「补登候选人见面会」。",
+			"ok 居民委员会中有妇女成员", "ok 无选举结果申诉",
 		})
 		require.NotContains(t, b.Fields, "proxies")
 		require.Nil(t, sim.TaskAs(e.Case, e.W.Auditor, "review").Brief, "only its holder gets it")
@@ -84,6 +84,7 @@ func TestTheApprovalOfAPartyElectionShowsVotesOfficesAndCorrections(t *testing.T
 			"votes":    PartyVotes(45, 40, 10, 38),
 		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
+		p.Recheck(PartyVotes(45, 40, 10, 38)).Must()
 		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"secretary": "于二"},
 			Attach: true,

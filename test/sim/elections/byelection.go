@@ -35,7 +35,6 @@ func fileByElection(w *sim.World) {
 
 	filer := m.filer(w)
 	form := sim.Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))}
-	chooseVersionUpTo(w, form, latestMidterm())
 	drawClerks(w, form, m.code)
 	_, r := w.File(filer, "by-election", form)
 	r.Must()
@@ -119,7 +118,7 @@ func (e *electionRun) scheme(t *sim.Turn) {
 	t.Form["size"] = len(m.members) + m.vacancies()
 	t.Form["sitting"] = sitting
 	t.Form["day"] = day
-	if e.isShort() && t.Form["mode"] == modeDelegates { // they have no roll that would give their number
+	if t.Form["mode"] == modeDelegates { // they have no roll that would give their number
 		t.Form["voters"] = len(m.eligible(modeDelegates))
 	}
 

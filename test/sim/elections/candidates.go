@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/cases"
+	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 
@@ -104,7 +105,7 @@ func (e *electionRun) nominate(t *sim.Turn) {
 		t.Form["people"], t.Doubtful = e.firstNominees(f)[:1], true // the window may have closed
 		t.Done = func(r *sim.Response) { e.incomplete = r.OK() }
 		return
-	case len(people) == 0, e.incomplete && t.Task.Due != nil:
+	case len(people) == 0, e.incomplete:
 		people = e.firstNominees(f)
 	case e.lacking(f):
 		people = e.toppedUp(f)
@@ -122,9 +123,6 @@ func (e *electionRun) nominate(t *sim.Turn) {
 				people[i].Relative = ""
 			}
 		}
-	case t.Task.Due == nil && (e.incomplete || !w.Upset(10)): // the list is in, and the window is still open
-		t.Skip = true
-		return
 	default:
 		people = append(people, e.newNominee(sim.Pick(w, people).Office, false))
 	}
@@ -185,6 +183,47 @@ func (e *electionRun) vet(t *sim.Turn) {
 	t.Done = func(r *sim.Response) { e.replace = r.OK() && t.Answer == "replace" && t.Task.Stage == "vetting" }
 }
 
+// waiveVettingLimit has the street's head allow a late vetting, in every fourth world.
+func (e *electionRun) waiveVettingLimit() {
+	const stage = "late_vetting"
+	if e.W.Seed%4 != 3 || !e.At("vetting") || e.leaveTried[stage] {
+		return
+	}
+	e.leaveTried[stage] = true
+	e.scenario[stage+"/abandon"] = e.W.Seed%8 == 7
+	e.Act(e.W.Actor(e.W.StreetOf(e.community.code), procedure.StreetHead),
+		sim.Object{"action": "amend", "stage": stage})
+}
+
+// publishFinal enters the candidates, the polling places and the proxies.
+func (e *electionRun) publishFinal(t *sim.Turn) {
+	e.shortlist(t)
+	e.dropNominee(t)
+	e.checkSettledRoll()
+
+	e.addAnswerOf(e.place, t)
+	if e.form().Mode != modeDelegates {
+		e.addAnswerOf(e.proxies, t)
+	}
+}
+
+// addAnswerOf lets fill write the fields of another stage into a turn, and check the response too.
+func (e *electionRun) addAnswerOf(fill func(*sim.Turn), t *sim.Turn) {
+	part := *t
+	part.Done = nil
+	fill(&part)
+	t.Doubtful = t.Doubtful || part.Doubtful
+	if part.Done != nil && t.Answer == procedure.Submit {
+		own := t.Done
+		t.Done = func(r *sim.Response) {
+			if own != nil {
+				own(r)
+			}
+			part.Done(r)
+		}
+	}
+}
+
 // shortlist keeps as many nominees as may stand.
 func (e *electionRun) shortlist(t *sim.Turn) {
 	w, f := e.W, e.form()
@@ -212,15 +251,33 @@ func (e *electionRun) shortlist(t *sim.Turn) {
 	e.offerRenomination(t, 5)
 }
 
+// openStandDown opens the amendment that records a withdrawal before the polling day.
+func (e *electionRun) openStandDown() {
+	isPossible := e.At("candidates_meeting") ||
+		e.At("place") ||
+		e.Waiting("polling") != nil ||
+		e.Waiting("next_ballot") != nil
+	if !isPossible || e.At("stand_down") {
+		return
+	}
+	if e.scenario["withdrawal"] ||
+		(e.scenario["reinstatement"] && len(e.form().Withdrawn) > 0 && e.audit.ballots == 0) || e.W.Upset(8) {
+		e.Act(e.W.Actor(e.community.code, procedure.ElectionCommittee),
+			sim.Object{"action": "amend", "stage": "stand_down"})
+	}
+}
+
 // standDown lets a candidate withdraw. Somebody who lost the pre-selection steps in where there is one.
 func (e *electionRun) standDown(t *sim.Turn) {
 	w, f := e.W, e.form()
 	if e.reinstate(t) {
 		return
 	}
-	if t.Skip = len(f.standing()) == 0 || (t.Skip && !e.scenario.Take("withdrawal")); t.Skip {
+	if len(f.standing()) == 0 || (t.Skip && !e.scenario.Take("withdrawal")) {
+		t.Skip, t.Answer = false, procedure.Abandon
 		return
 	}
+	t.Skip = false
 
 	gone := sim.Pick(w, f.standing())
 	e.furtherNominationFollows(t.Task.Stage)

@@ -37,13 +37,7 @@ func withoutCommitteePost(e *ScriptedElection, names ...string) (workers []*sim.
 }
 
 func fileWithClerks(e *ScriptedElection, clerks ...string) {
-	form := sim.Object{
-		"version":   election.Procedure().Versions().Latest(),
-		"community": ScriptedCommunity,
-		"term":      7,
-		"day":       "2026-11-22",
-		"chooser":   "representatives",
-	}
+	form := ScriptedForm()
 	if len(clerks) > 0 {
 		form["clerks"] = clerks
 	}
@@ -72,7 +66,7 @@ func TestClerk_TakesAnElectionFromTheCommitteeToTheHandover(t *testing.T) {
 		chooseCommitteeAs(e, clerk)
 		require.Contains(t, e.LastNotice("登记"), "选举委员会主任：选甲")
 
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		require.Equal(t, clerk.User, e.OpenTask("count").Holder.User)
 		require.False(t, workers[0].Get("/elections/"+e.Number+"/roll/voters").OK(), "she is not named")
 		clerk.Get("/elections/" + e.Number + "/roll/voters").Must()
@@ -97,15 +91,15 @@ func TestClerk_TakesAnElectionFromTheCommitteeToTheHandover(t *testing.T) {
 		require.Subset(t, maySecond, []string{e.Witness.Name, e.Street.Name})
 		require.NotContains(t, maySecond, clerk.Name)
 		e.Sheet("二站", 100, 100, halve(votes))
-		e.W.Observe()
 		require.False(t, e.Try(clerk, "witness", "agree", nil).OK())
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 
-		require.ElementsMatch(t, []string{"review", "handover", "leaders"}, e.OpenStages())
+		require.ElementsMatch(t, StagesAfterResult, e.OpenStages())
 		e.Paper("report", "", "选举委员会主任选甲：")
 		e.Paper("filing", "", "选举委员会主任：选甲")
 		e.Paper("handover", "", "居民选举委员会主任选甲")
-		e.HandOver()
+		e.Submit("handover", nil)
+		e.Submit("leaders", sim.Object{"supervisors": []string{"监甲", "监乙", "监丙"}})
 		e.Do(e.Street, "review", "agree", nil)
 
 		require.NotContains(t, e.DuePosts(), "选举已结束")
@@ -150,7 +144,7 @@ func TestClerk_AReturnedNominationSendsHerToTheStreetForTheReason(t *testing.T) 
 		clerk := withoutCommitteePost(e, "社甲")[0]
 		fileWithClerks(e)
 		chooseCommitteeAs(e, clerk)
-		e.untilShortVetting()
+		e.untilGroupedVetting()
 		e.To("2026-11-03")
 		e.Do(e.Street, "vetting", election.Replace, nil)
 
@@ -212,7 +206,7 @@ func TestClerk_TheNominationWarnsHerBeforeSheLeaves(t *testing.T) {
 		chooseCommitteeAs(e, clerk)
 		e.To("2026-10-28")
 		e.ImportGroupedRoll()
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
 
 		form := sim.WholeForm(e.Case, sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		check := clerk.Post("/tasks/"+e.OpenTask("nomination").ID+"/check", sim.Object{"form": form}).Must()
@@ -225,7 +219,7 @@ func TestClerk_HerRightsEndWhenSheIsNominated(t *testing.T) {
 		workers := withoutCommitteePost(e, "委甲", "社乙")
 		fileWithClerks(e, "委甲")
 		chooseCommitteeAs(e, workers[0])
-		e.UntilShortFinal()
+		e.UntilGroupedFinal()
 
 		require.False(t, workers[0].Get("/elections/"+e.Number+"/roll/voters").OK())
 		require.Equal(t, procedure.StreetOffice, e.OpenTask("final").Holder.Role)
@@ -237,7 +231,7 @@ func TestClerk_HerRightsEndWhenSheIsNominated(t *testing.T) {
 
 		nameClerk(e, e.Street, workers[1]).Must()
 		require.NotContains(t, readBrief(workers[1], e.Case, "final"), "原经办人")
-		e.Do(workers[1], "final", "submit", ShortArrangements())
+		e.Do(workers[1], "final", "submit", GroupedArrangements())
 	})
 }
 
@@ -245,7 +239,6 @@ func TestClerk_AProgrammeNamesHerForEachElection(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		clerk := withoutCommitteePost(e, "社甲", "社乙")[1]
 		e.File("election-programme", sim.Object{
-			"version":     4,
 			"parts":       "committee",
 			"communities": []string{ScriptedCommunity},
 			"term":        7,

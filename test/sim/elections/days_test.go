@@ -20,7 +20,7 @@ func TestElection_PeriodsRunFromALateRoll(t *testing.T) {
 			e.Days("objection", "decision", "nomination_to"))
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		e.To("2026-11-06")
-		e.VetAndPublish()
+		e.Vet()
 		e.To("2026-11-09")
 		require.Empty(t, e.OpenStages(), "objections are still possible")
 		e.To("2026-11-10")
@@ -49,9 +49,9 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 		require.Contains(t, e.Sentence.Text, "登记被提名人")
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		e.To("2026-11-01")
-		require.Equal(t, []string{"nomination"}, e.OpenStages())
+		require.Empty(t, e.OpenStages())
 		require.NotContains(t, e.Sentence.Text, "登记", "the case does not wait for further nominations")
-		e.Submit("nomination", sim.Object{
+		e.Decided(e.Organiser, "more_nominees", sim.Object{
 			"people": append(ScriptedPeople(ScriptedNames...), sim.Object{
 				"name":   "委己",
 				"office": "member",
@@ -62,12 +62,11 @@ func TestElection_NominationsStayOpenUntilTheirLastDay(t *testing.T) {
 		})
 		e.To("2026-11-02")
 		require.Equal(t, []string{"vetting"}, e.OpenStages())
-		e.Do(e.Street, "vetting", "agree", nil)
 
 		e.To("2026-11-08") // a day too late for the list
-		e.Refused(e.Try(e.Organiser, "nominees", "publish", nil), "election.passed", "同意逾期审查")
+		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "同意逾期审查")
 		e.Move("2026-11-23").Must()
-		e.Do(e.Organiser, "nominees", "publish", nil)
+		e.Vet()
 		require.Contains(t, e.LastNotice("被提名人名单"), "委己")
 	})
 }
@@ -107,7 +106,7 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 
 		e.To("2026-11-27")
 		require.ElementsMatch(t, []string{"roll", "vetting"}, e.OpenStages())
-		e.VetAndPublish()
+		e.Vet()
 
 		e.Submit("roll", sim.Object{"voters": 1010})
 		require.Contains(t, e.LastNotice("选民名单公告"), "共 1010 人，按居民小组张贴，证件号码已隐去。对名单有异议的，请在2026年12月2日")
@@ -118,8 +117,7 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 
 		e.Refused(e.Move("2026-12-16"), "election.late", "重新核实并公布选民名单为2026年11月27日")
 		e.Do(e.Street, "move_day", "abandon", nil)
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.PublishFinal("一站")
 		e.To("2026-12-23")
 		require.False(t, e.At("count"), "the objections to the new roll have no answer")
 
@@ -128,10 +126,15 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 	})
 }
 
+// untilProxyIsPublished plays a plain election until its candidates are published with one proxy.
+func (e *ScriptedElection) untilProxyIsPublished() {
+	e.UntilPaperFinal()
+	e.TryFinal(sim.Object{"proxies": []sim.Object{{"voter": "赵一", "agent": "李明"}}}).Must()
+}
+
 func TestElection_PostponedOnItsEve(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.untilProxyIsPublished()
 		e.To("2026-11-21")
 		e.Amend(e.Street, "move_day")
 		e.WarnsOfDay("move_day", "2026-11-23", "election.short_notice", "投票时间、地点和方式距选举日不足 5 日")
@@ -139,6 +142,7 @@ func TestElection_PostponedOnItsEve(t *testing.T) {
 		e.To("2026-11-22")
 		require.Empty(t, e.Board().Ballots)
 		e.Place("一站")
+		e.Submit("proxies", sim.Object{})
 		require.Contains(t, e.LastNotice("投票时间和地点"), "投票日为2026年11月29日")
 		require.Len(t, e.NoticeTexts("委托投票名单"), 2)
 
@@ -148,7 +152,7 @@ func TestElection_PostponedOnItsEve(t *testing.T) {
 		require.Empty(t, e.Board().Findings)
 		e.Refused(e.Act(e.Street, sim.Object{"action": "amend", "stage": "move_day"}), "amend.closed", "另定选举日")
 		e.Vote(850, ScriptedWinners)
-		require.Contains(t, e.OpenTask("review").Subject, "候选人见面会未登记")
+		require.Contains(t, e.reviewBrief(), "候选人见面会未登记")
 	})
 }
 
@@ -172,11 +176,9 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 		e.Move("2026-11-29").Must()
 		e.To("2026-11-10")
 		e.Submit("decision", nil)
-		e.VetAndPublish()
-		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{"people": ScriptedPeople("委乙", "委丁")}),
-			"election.unvetted", "委丁")
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.Vet()
+		e.Refused(e.TryFinal(sim.Object{"people": ScriptedPeople("委乙", "委丁")}), "election.unvetted", "委丁")
+		e.PublishFinal("一站")
 		e.To("2026-11-29")
 		e.Vote(600, map[string]int{"委乙": 400})
 		e.Do(e.Street, "review", "object", nil)
@@ -189,15 +191,7 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 
 func TestElection_PollIsHeldWhenNobodyHasAProxy(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Submit("place", sim.Object{
-			"hours":    "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
-		})
-		e.Submit("candidates_meeting", nil)
-		e.To("2026-11-21")
-		require.True(e.T, e.At("proxies"))
-		e.To("2026-11-22")
+		e.UntilPoll("一站")
 		require.Equal(t, []string{"count"}, e.OpenStages())
 		require.Empty(t, e.Board().Findings)
 		require.Zero(t, e.Board().Late)
@@ -235,12 +229,7 @@ func TestElection_NoticeNamesASeatVoidedAfterASecondBallot(t *testing.T) {
 
 func TestElection_ProxiesOfAnotherDayHoldThePoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Submit("place", sim.Object{
-			"hours":    "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
-		})
-		e.Submit("proxies", sim.Object{"proxies": []sim.Object{{"voter": "赵一", "agent": "李明"}}})
+		e.untilProxyIsPublished()
 		e.Move("2026-11-29").Must()
 		e.Submit("place", sim.Object{})
 		e.To("2026-11-29")

@@ -46,7 +46,6 @@ func fileDepartureOf(w *sim.World, m *electionCommunity, name, cause string) {
 		"serving":   len(m.members),
 	}
 
-	chooseVersionUpTo(w, form, latestMidterm())
 	if w.Upset(10) {
 		form["name"] = mistypedName(w, name)
 	}

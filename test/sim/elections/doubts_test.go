@@ -10,16 +10,15 @@ import (
 	"gongzhi/test/sim"
 )
 
-// A client that sends no explanation and no reason gets through an election, and each doubt stays on record.
-func TestElection_UnexplainedDoubtsPassAndAreKept(t *testing.T) {
+func TestElection_DoubtsStayOnRecord(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Submit("place", sim.Object{"hours": "全天", "stations": []sim.Object{{"name": "一站", "place": "会场"}}})
+		e.UntilPaperFinal()
+		e.Submit("final", sim.Object{"hours": "全天", "stations": []sim.Object{{"name": "一站", "place": "会场"}}})
 		sim.RequireDoubt(t, e.Case, e.Witness, "election.hours", "识别投票起止时间")
-		e.Submit("proxies", sim.Object{})
 		e.To("2026-11-22")
-		e.AgreeOn(BalancedSheet("一站", 900, 800))
-		e.Submit("count", nil)
+		sheet := BalancedSheet("一站", 900, 800)
+		sheet["explanation"] = SheetExplanation
+		e.AgreeOn(sheet)
 		require.Len(t, e.Board().Ballots[0].Result.Doubts, 1)
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
 		sim.RequireDoubt(t, e.Case, e.Organiser, "opinion.missing", "未写明核实情况")

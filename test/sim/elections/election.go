@@ -33,10 +33,6 @@ func fileElection(w *sim.World, community string) {
 		"chooser":   sim.Pick(w, []string{"assembly", "representatives"}),
 	}
 
-	chooseVersionUpTo(w, form, latestElection())
-	if w.Seed%3 == 1 && !playsLatest(w) {
-		form["version"] = 3
-	}
 	drawClerks(w, form, community)
 	street := w.Actor(w.StreetOf(community), procedure.StreetOffice)
 
@@ -51,7 +47,6 @@ func fileElection(w *sim.World, community string) {
 
 // electionForm is what the model reads of the form of an election or a by-election.
 type electionForm struct {
-	Version                  int
 	Community                string
 	Day, Since               calendar.Date
 	Mode                     string
@@ -101,18 +96,12 @@ type electionRun struct {
 
 	additions       map[string]int // how often each addition was opened
 	mobileAdditions int            // how often the amendment that adds voters to a mobile box was tried
-
-	noticesBefore int // the last answer to a task that stays open after its publication
 }
 
 // driveElection plays an election, but ends a repeated one at once: scripts play those.
 func driveElection(c *sim.Case) sim.Driver {
 	if c.Form()["repeats"] != nil {
-		return sim.Driver{
-			Step: func() {
-				c.Act(c.W.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "另行组织。"}).Must()
-			},
-		}
+		return sim.Driver{Step: func() { sim.Terminate(c, "另行组织。").Must() }}
 	}
 
 	e := &electionRun{
@@ -134,7 +123,7 @@ func driveElection(c *sim.Case) sim.Driver {
 		"late_leave, abandoned")
 	e.scenario.Draw(c.W, 35, "disqualify", "correct_roll", "change_organisers", "restore voter", "dropped nominee")
 	drawThorough(e.scenario, c, "correct_roll", "crowded", "withdrawal", "reinstatement", "unfit", "review/object",
-		"declines", "late_leave", "place again", "proxies again", "reopened sheets")
+		"declines", "late_leave", "reopened sheets")
 	if c.W.Tape != nil {
 		delete(e.scenario, "bar/abandon") // the property needs the fields of a further ballot
 	}
@@ -151,8 +140,6 @@ func (e *electionRun) form() (f electionForm) {
 	e.Decode(e.Filing.Form, &f)
 	return f
 }
-
-func (e *electionRun) hasStage(name string) bool { return e.Stage(name).Name != "" }
 
 // street is a clerk of the street who has no stake in the election.
 func (e *electionRun) street() *sim.Actor {
@@ -184,8 +171,7 @@ func (e *electionRun) step() {
 	}
 
 	drawn := e.At("vetting") && e.scenario.Take("move_day")
-	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() &&
-		(e.late || drawn || (e.audit.ballots == 0 && e.W.Upset(1))) {
+	if !e.At("move_day") && e.movedFrom.IsZero() && (e.late || drawn || (e.audit.ballots == 0 && e.W.Upset(1))) {
 		e.Act(e.street(), sim.Object{"action": "amend", "stage": "move_day"})
 	}
 	if !e.movedFrom.IsZero() && !e.At("move_day") &&
@@ -210,11 +196,11 @@ func (e *electionRun) answer(turn *sim.Turn) {
 		"vetting":            e.vet,
 		"revetting":          e.vet,
 		"preselection":       e.preselect,
-		"final":              e.shortlist,
+		"final":              e.publishFinal,
 		"stand_down":         e.standDown,
 		"place":              e.place,
 		"proxies":            e.proxies,
-		"count":              e.poll.enterSheets,
+		"count":              e.poll.enterCount,
 		"witness":            e.poll.witness,
 		"arrange":            e.arrange,
 		"move_next":          e.arrange,
@@ -223,7 +209,6 @@ func (e *electionRun) answer(turn *sim.Turn) {
 		"review":             e.review,
 		"bar":                e.bar,
 		"leaders":            e.leaders,
-		"appointment":        e.appointChair,
 		"write_in_vetting":   e.decideOnEach,
 		"early_leave":        e.leave,
 		"late_leave":         e.leave,
@@ -247,10 +232,6 @@ func (e *electionRun) answer(turn *sim.Turn) {
 		fill(turn)
 	}
 
-	e.dropNominee(turn)
-	if e.isShort() {
-		e.completeShortAnswer(turn)
-	}
 	if isThorough(world) {
 		e.fillOptional(turn)
 	}
@@ -259,11 +240,7 @@ func (e *electionRun) answer(turn *sim.Turn) {
 		return
 	}
 
-	corrects := e.Stage(turn.Task.Stage).EditsForm
-	switch {
-	case corrects && e.late && !e.hasStage("move_day"): // without the amendment the day is an ordinary field
-		e.newDay(turn)
-	case corrects && e.audit.seats != nil && world.Upset(3):
+	if e.Stage(turn.Task.Stage).EditsForm && e.audit.seats != nil && world.Upset(3) {
 		e.overtype(turn)
 	}
 

@@ -28,7 +28,7 @@ func (e *ScriptedElection) upholds(objection sim.Object) {
 
 func TestRoll_ASettledOneIsCorrectedAndAnUpheldObjectionRestores(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
+		e.UntilGroupedFinal()
 		before := e.readRollView()
 		require.True(t, before.Settled && before.May.Restore)
 		e.StrikeFirst()
@@ -42,7 +42,6 @@ func TestRoll_ASettledOneIsCorrectedAndAnUpheldObjectionRestores(t *testing.T) {
 
 func TestRoll_AnObjectionToAReusedNumberRestoresNobody(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.FileShort("representatives")
 		e.UntilNominationOnRoll("李明", "王芳")
 		e.W.Advance(e.W.Now().Add(time.Hour))
 		e.uploadRoll(map[string]string{"accept": "true", "why": "重新核对"},
@@ -54,20 +53,15 @@ func TestRoll_AnObjectionToAReusedNumberRestoresNobody(t *testing.T) {
 	})
 }
 
-func TestRoll_TheStreetIsWarnedOfAnUpheldObjectionWithoutEffect(t *testing.T) {
+func TestRoll_NobodyIsStruckOffOnThePollingDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilNominationOnRoll("李明", "王芳", "张强")
-		e.StrikeFirst()
-		e.upholds(sim.Object{"who": "李明", "text": "我没有迁出"})
-		e.UntilFinal(ScriptedPeople(ScriptedNames...))
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.UntilArrangedOnRoll("李明")
 		e.To("2026-11-22")
+
 		late := e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
-			sim.Object{"strike": []string{"00002"}, "why": "去世"})
+			sim.Object{"strike": []string{"00001"}, "why": "去世"})
+
 		e.Refused(late, "electorate.settled", "投票日前")
-		e.ElectOnRoll()
-		require.Contains(t, e.reviewBrief(), "1 件选民名单申诉已采纳，但名单未相应更正")
 	})
 }
 

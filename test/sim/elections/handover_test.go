@@ -33,9 +33,8 @@ func TestHandover_ALateReviewDoesNotMoveItsPeriod(t *testing.T) {
 func TestHandover_ThatOpensAfterItsPeriodIsDueOnTheNextWorkdayAndNamesTheLegalDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
-		e.Vote(850, ScriptedWinners)
 		e.To("2026-12-04")
-		e.Do(e.Street, "review", "agree", nil)
+		e.Vote(850, ScriptedWinners)
 		require.Equal(t, "2026-12-07", LastDayOf(e.OpenTask("handover")))
 		require.Contains(t, e.OpenTask("handover").Subject, "2026年12月2日")
 		require.Empty(t, e.OpenTask("leaders").Subject)
@@ -44,7 +43,7 @@ func TestHandover_ThatOpensAfterItsPeriodIsDueOnTheNextWorkdayAndNamesTheLegalDa
 
 func TestSupervisors_AreCheckedAgainstANewResult(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortReview()
+		e.untilGroupedReview()
 		runnerUp := sim.Object{"supervisors": []string{"主乙"}}
 		e.Do(e.Director, "leaders", "submit", runnerUp)
 		e.ProposeRecount(e.Street, 1).Must()
@@ -52,13 +51,12 @@ func TestSupervisors_AreCheckedAgainstANewResult(t *testing.T) {
 		winners := append([]string{"主乙"}, FiveWinners[1:]...)
 		e.Sheet("一站", 90, 90, EvenVotes(80, winners...))
 		e.Sheet("二站", 150, 150, EvenVotes(120, winners...))
-		e.W.Observe()
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.Contains(t, e.OpenStages(), "leaders")
 		e.Refused(e.Try(e.Director, "leaders", "submit", runnerUp), "election.supervisor", "主乙已当选")
 		e.takeOffice()
 		require.Equal(t, procedure.Completed, e.Case.Case.State)
-		require.Contains(t, e.LastNotice("监督委员会"), ShortVoterName(1))
+		require.Contains(t, e.LastNotice("监督委员会"), VoterName(1))
 	})
 }
 
@@ -73,11 +71,11 @@ func TestHandover_RunsFromTheBallotThatCompletesTheCommittee(t *testing.T) {
 	})
 }
 
-func TestHandover_OpensWithTheResultInTheShortElection(t *testing.T) {
+func TestHandover_OpensWithTheResult(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortReview()
+		e.untilGroupedReview()
 		e.requireHandoverDue("2026-12-02", "2026-12-07")
-		for _, stage := range []string{"handover", "leaders"} { // in version 2 the former director gets them
+		for _, stage := range []string{"handover", "leaders"} { // the former director still has the post
 			told := strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, stage).Brief.Findings), "")
 			sim.RequireWords(t, told, "主甲已当选", "本事项应由新一届居民委员会办理")
 		}
@@ -94,7 +92,7 @@ func TestHandover_OpensWithTheResultInTheShortElection(t *testing.T) {
 
 func TestHandover_WaitsWhileTheResultIsInDoubtAndIsNotRepeated(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortReview()
+		e.untilGroupedReview()
 		e.Do(e.Director, "handover", "submit", nil)
 		e.Do(e.Street, "review", "object", nil)
 		require.Equal(t, []string{"bar"}, e.OpenStages())
@@ -106,25 +104,25 @@ func TestHandover_WaitsWhileTheResultIsInDoubtAndIsNotRepeated(t *testing.T) {
 		require.Equal(t, []string{"count"}, e.OpenStages())
 		e.Sheet("一站", 90, 90, EvenVotes(80, FiveWinners...))
 		e.Sheet("二站", 150, 150, EvenVotes(121, FiveWinners...))
-		e.W.Observe()
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.ElementsMatch(t, []string{"review", "leaders"}, e.OpenStages())
 	})
 }
 
-func TestShortElection_EachTaskIsDueOnTheDayOfThePlan(t *testing.T) {
+func TestElection_EachTaskIsDueOnTheDayOfThePlan(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.FileShort("representatives")
+		e.FileElection()
 		planned := map[string]string{}
 		for _, step := range e.Board().Line {
 			planned[step.Key] = e.Days(step.Key)[0]
 		}
 		planned["nomination"] = planned["nomination_to"]
+		planned["candidates_meeting"] = planned["vote"] // no law sets its day
 		planned["count"] = planned["vote"]
 		planned["witness"] = planned["vote"]
 		e.UntilMethod()
 		e.Method()
-		e.untilShortReview()
+		e.untilGroupedReview()
 		for _, task := range e.Tasks {
 			if task.Due != nil {
 				require.Equal(t, planned[task.Stage], LastDayOf(task), task.Stage)

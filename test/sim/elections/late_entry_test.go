@@ -20,9 +20,9 @@ func (e *ScriptedElection) dayOfLastNotice() string {
 
 func TestElection_ACountThatIsTypedLaterKeepsThePollingDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		e.To("2026-11-24")
-		e.countBothStations(ShortVoters/3, FiveWinners...)
+		e.countBothStations(GroupedVoters/3, FiveWinners...)
 		e.W.LoseEngine()
 
 		counted := sim.FindAnswered(t, e.Case, "count")
@@ -41,9 +41,9 @@ func TestElection_ACountThatIsTypedLaterKeepsThePollingDay(t *testing.T) {
 
 func TestElection_ASundaysCountThatIsTypedOnMondayKeepsItsDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		e.To("2026-11-23")
-		e.countBothStations(ShortVoters/3, FiveWinners...)
+		e.countBothStations(GroupedVoters/3, FiveWinners...)
 
 		require.Equal(t, "2026-11-22", e.dayOfLastNotice())
 	})
@@ -80,20 +80,13 @@ func TestElection_TheHeadNamesTheDayOnWhichAPollResumes(t *testing.T) {
 
 func TestElection_ACandidatesMeetingIsRecordedAfterThePoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.File("election", sim.Object{
-			"version":   4,
-			"community": ScriptedCommunity,
-			"term":      7,
-			"day":       "2026-11-22",
-			"chooser":   "representatives",
-		})
 		e.UntilMethod()
 		e.Method()
-		e.UntilShortFinal()
-		e.Submit("final", ShortArrangements())
+		e.UntilGroupedFinal()
+		e.Submit("final", GroupedArrangements())
 		meeting := e.OpenTask("candidates_meeting").ID
 		e.To("2026-11-23")
-		e.countBothStations(ShortVoters/3, FiveWinners...)
+		e.countBothStations(GroupedVoters/3, FiveWinners...)
 
 		var dropped cases.TaskDetail
 		e.Street.Get("/tasks/" + meeting).Into(&dropped)

@@ -62,7 +62,7 @@ func countInPair(e *ScriptedElection, clerk, colleague *sim.Actor, sheet sim.Obj
 	e.PostSheet(e.Witness, ballot, sheet).Must()
 	e.W.Observe()
 	require.False(e.T, e.Try(clerk, "witness", "agree", nil).OK())
-	e.Do(e.Witness, "witness", "agree", nil)
+	e.Confirm()
 }
 
 func printAs(e *ScriptedElection, by *sim.Actor, kind, query string) string {
@@ -73,7 +73,6 @@ func TestClerk_TakesAByElectionToItsEnd(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		clerk, colleague := electAndFindClerk(e)
 		e.File("departure", sim.Object{
-			"version":   latestMidterm(),
 			"community": ScriptedCommunity,
 			"name":      "委甲",
 			"cause":     "death",
@@ -98,25 +97,22 @@ func TestClerk_TakesAByElectionToItsEnd(t *testing.T) {
 		e.To("2026-12-23")
 		requireOnDesk(e, clerk, "roll")
 		e.ImportGroupedRoll("委丁")
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
-		require.True(t, clerk.Get("/elections/"+e.Number+"/roll/voters").Must().Mentions(ShortVoterName(0)))
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
+		require.True(t, clerk.Get("/elections/"+e.Number+"/roll/voters").Must().Mentions(VoterName(0)))
 		require.False(t, colleague.Get("/elections/"+e.Number+"/roll/voters").OK())
 
 		requireOnDesk(e, clerk, "nomination")
 		requireReminded(e, clerk, colleague, "nomination")
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople("委丙", "委丁")})
 		e.To("2026-12-31")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 
 		e.To("2027-01-11")
 		requireOnDesk(e, clerk, "final")
-		e.Submit(
-			"final",
-			sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "会场", "place": "服务中心"}}},
-		)
+		e.PublishFinal("会场")
 		e.Submit("candidates_meeting", nil)
 		require.Contains(t, printAs(e, clerk, "ballot", ""), "委丁")
-		require.Contains(t, printAs(e, clerk, "voter_cards", ""), ShortVoterName(0))
+		require.Contains(t, printAs(e, clerk, "voter_cards", ""), VoterName(0))
 		require.False(t, e.PaperAs(colleague, "voter_cards", "").OK())
 
 		e.To("2027-01-17")
@@ -127,10 +123,9 @@ func TestClerk_TakesAByElectionToItsEnd(t *testing.T) {
 	})
 }
 
-// fileRecallWithClerk plays a recall in the latest version until its vote is to be called.
+// fileRecallWithClerk plays a recall  until its vote is to be called.
 func fileRecallWithClerk(e *ScriptedElection, clerk *sim.Actor) {
 	e.File("recall", sim.Object{
-		"version":   latestMidterm(),
 		"community": ScriptedCommunity,
 		"received":  "2026-11-22",
 		"by":        "all_voters",
@@ -181,7 +176,6 @@ func TestClerk_HasNoRightInAnotherCommunitysCase(t *testing.T) {
 		const neighbour = "0102"
 		stranger := e.W.Appoint(neighbour, procedure.Assistant)
 		own := e.Another(e.Street, "election", sim.Object{
-			"version":   latestElection(),
 			"community": neighbour,
 			"term":      7,
 			"day":       "2026-11-22",
@@ -200,9 +194,9 @@ func TestClerk_HasNoRightInAnotherCommunitysCase(t *testing.T) {
 			require.Contains(t, []int{http.StatusForbidden, http.StatusNotFound}, r.Status, "%s", r)
 		}
 
-		e.UntilShortFinal()
-		requireShutOut(e.Try(stranger, "final", "submit", ShortArrangements()))
-		e.Submit("final", ShortArrangements())
+		e.UntilGroupedFinal()
+		requireShutOut(e.Try(stranger, "final", "submit", GroupedArrangements()))
+		e.Submit("final", GroupedArrangements())
 		amendment := sim.Object{"action": "amend", "stage": "change_place"}
 		requireShutOut(e.Act(stranger, amendment))
 		e.Amend(clerk, "change_place")

@@ -9,8 +9,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// vacate has a member of that committee die, and returns the scheme of the by-election that opens.
-func (e *ScriptedElection) vacate(name, seats string, stay ...string) (scheme sim.Object) {
+// openByElection has a member of the scripted committee die, and follows the by-election that opens.
+func (e *ScriptedElection) openByElection(name string) {
 	e.File("departure", sim.Object{
 		"community": ScriptedCommunity,
 		"name":      name,
@@ -19,12 +19,15 @@ func (e *ScriptedElection) vacate(name, seats string, stay ...string) (scheme si
 		"proof":     "死亡证明",
 		"serving":   5,
 	})
-
 	e.Do(e.Street, "verify", "agree", nil)
 	e.Do(e.Street, "change", "publish", nil)
 	require.Contains(e.T, e.Case.Case.Result, "已发起补选")
 	e.Case = e.W.Case(sim.EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
+}
 
+// vacate is openByElection, and returns the by-election's scheme.
+func (e *ScriptedElection) vacate(name, seats string, stay ...string) (scheme sim.Object) {
+	e.openByElection(name)
 	return sim.Object{
 		"mode":    "all_voters",
 		"size":    5,
@@ -58,9 +61,8 @@ func TestByElection_PromotionOfAMemberOpensTheNext(t *testing.T) {
 		e.Submit("nomination", sim.Object{"people": people})
 		e.To("2026-12-31")
 		e.Submit("decision", nil)
-		e.VetAndPublish()
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.Vet()
+		e.PublishFinal("一站")
 		e.To("2027-01-17")
 		e.Vote(600, map[string]int{"副甲": 400})
 		require.Contains(t, e.LastNotice("结果公告"), "现有缺额：副主任缺 1 人（副甲改任）")
@@ -98,7 +100,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		e.Refused(with(sim.Object{"name": "委己", "office": "member", "relative": "主甲"}), "election.sitting", "近亲属")
 		e.Refused(with(sim.Object{"name": "委己", "office": "chair"}), "election.office", "无名额")
 		with(sim.Object{"name": "委戊（三组）", "office": "member"}).Must()
-		e.Submit("nomination", sim.Object{"people": people})
+		e.Decided(e.Organiser, "more_nominees", sim.Object{"people": people})
 	})
 }
 
@@ -150,10 +152,10 @@ func TestDeparture_TheStreetVerifiesWhatTheRecordDoesNotConfirm(t *testing.T) {
 	})
 }
 
-func TestShortByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *testing.T) {
+func TestByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilFiled()
-		e.openShortByElection()
+		e.openByElection("委甲")
 		e.Submit("scheme", sim.Object{
 			"mode":         "resident_reps",
 			"voters":       60,
@@ -169,9 +171,9 @@ func TestShortByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *te
 
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople("委丙", "委丁")})
 		e.To("2026-12-09")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.To("2026-12-21")
-		e.finishShortByElection("2026-12-27", 55)
+		e.finishByElection("2026-12-27", 55)
 		require.Empty(t, e.NoticeTexts("选民"))
 
 		tasks, _ := countSteps(e.Case)
@@ -179,10 +181,10 @@ func TestShortByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *te
 	})
 }
 
-func TestShortByElection_OfAllVotersTakesEightTasks(t *testing.T) {
+func TestByElection_OfAllVotersTakesEightTasks(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilFiled()
-		e.openShortByElection()
+		e.openByElection("委甲")
 		e.Submit("scheme", sim.Object{
 			"mode":           "all_voters",
 			"size":           5,
@@ -194,54 +196,36 @@ func TestShortByElection_OfAllVotersTakesEightTasks(t *testing.T) {
 
 		e.To("2026-12-23")
 		e.ImportGroupedRoll()
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
 		require.Contains(t, e.LastNotice("选民名单公告"), "服务中心一楼")
 		e.To("2026-12-29")
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople("委丙", "委丁")})
 		e.To("2026-12-31")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.To("2027-01-11")
-		e.finishShortByElection("2027-01-17", 200)
+		e.finishByElection("2027-01-17", 200)
 		tasks, _ := countSteps(e.Case)
 		require.Equal(t, 8, tasks)
 	})
 }
 
-// openShortByElection has 委甲 die, and follows the by-election of version 2 that opens.
-func (e *ScriptedElection) openShortByElection() {
-	e.File("departure", sim.Object{
-		"version":   2,
-		"community": ScriptedCommunity,
-		"name":      "委甲",
-		"cause":     "death",
-		"day":       "2026-11-22",
-		"proof":     "死亡证明",
-		"serving":   5,
-	})
-	e.Do(e.Street, "verify", "agree", nil)
-	e.Do(e.Street, "change", "publish", nil)
-	e.Case = e.W.Case(sim.EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
-}
-
-// finishShortByElection plays from the final list to the end. So many voters come on the day, and elect 委丙.
-func (e *ScriptedElection) finishShortByElection(day string, came int) {
-	e.Submit("final", sim.Object{"hours": "8:00 至 18:00", "stations": []sim.Object{{"name": "会场", "place": "服务中心"}}})
+// finishByElection plays from the final list to the end. So many voters come on the day, and elect 委丙.
+func (e *ScriptedElection) finishByElection(day string, came int) {
+	e.PublishFinal("会场")
 	e.Submit("candidates_meeting", nil)
 	e.To(day)
 	e.Sheet("会场", came, came, map[string]int{"委丙": came - 15, "委丁": 15})
-	e.W.Observe()
-	e.Do(e.Witness, "witness", "agree", nil)
+	e.Confirm()
 	e.Paper("report", "&id=1", "反对、弃权栏的“—”表示全部或部分投票站未录入")
 	e.Do(e.Street, "review", "agree", nil)
 	e.W.Observe()
 	require.Equal(e.T, procedure.Completed, e.Case.Case.State)
 }
 
-func TestShortRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
+func TestRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilFiled()
 		e.File("recall", sim.Object{
-			"version":   2,
 			"community": ScriptedCommunity,
 			"received":  "2026-11-22",
 			"by":        "all_voters",
@@ -264,8 +248,7 @@ func TestShortRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
 
 		e.To("2026-12-06")
 		e.Sheet("一站", 600, 600, EvenVotes(500, "委甲"))
-		e.W.Observe()
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		sim.RequireWords(t, e.LastNotice("罢免投票结果"), "投票有效。提出罢免 1 人，通过 1 人", "投票日期：2026年12月6日")
 	})
 }

@@ -13,19 +13,19 @@ import (
 )
 
 func (e *ScriptedElection) untilMobilePoll() {
-	e.UntilShortFinal()
-	e.Submit("final", MobileArrangements(ShortVoterName(0), ShortVoterName(1)))
+	e.UntilGroupedFinal()
+	e.Submit("final", MobileArrangements(VoterName(0), VoterName(1)))
 	e.To("2026-11-22")
 }
 
 func TestMobileBox_HasNamedVotersAndIsNoPlace(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		first, other := ShortVoterName(0), ShortVoterName(2)
-		e.UntilShortFinal()
+		first, other := VoterName(0), VoterName(2)
+		e.UntilGroupedFinal()
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements("路人")), "election.mobile_voter", "未找到路人")
 		e.Refused(e.Try(e.Organiser, "final", "submit", MobileArrangements(first, first+"（00001）")),
 			"election.mobile_voter", "重复选择")
-		e.Submit("final", MobileArrangements(first, ShortVoterName(1)))
+		e.Submit("final", MobileArrangements(first, VoterName(1)))
 		require.NotContains(t, e.LastNotice("投票时间和地点"), "幸福路")
 		require.Contains(t, e.LastNotice("流动票箱和工作人员"), "东箱：幸福路；2 人")
 		require.NotContains(t, e.LastNotice("流动票箱和工作人员"), first)
@@ -53,7 +53,6 @@ func (e *ScriptedElection) untilDroppedBox() {
 	e.Sheet("一站", 200, 200, EvenVotes(105, FiveWinners...)) // the last has 101: more than half of 200, not of 203
 	e.Sheet("东箱", 3, 3, map[string]int{"主乙": 2})
 	e.Sheet("西箱", 0, 0, nil)
-	e.W.Observe()
 }
 
 func TestMobileBox_ADroppedOneThatMayDecideGoesToTheStreet(t *testing.T) {
@@ -82,18 +81,14 @@ func TestMobileBox_TheStreetHasADroppedOnePolledAgain(t *testing.T) {
 		require.Empty(t, e.NoticeTexts("选举结果"))
 		e.To("2026-11-23")
 		e.Sheet("东箱", 2, 2, map[string]int{"主甲": 2, "副甲": 2, "委戊": 2})
-		e.W.Observe()
 		require.Equal(t, procedure.Witness, e.OpenTask("witness").Holder.Role)
 	})
 }
 
 func TestWriteIns_AreComparedWithTheRollAndTheCommittee(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
-		e.Submit("final", sim.Object{
-			"hours":    "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
-		})
+		e.UntilGroupedFinal()
+		e.PublishFinal("一站")
 		e.To("2026-11-22")
 		sheet := e.sheetOf("一站", 200, 200, EvenVotes(150, FiveWinners...))
 		sheet["count"].(sim.Object)["offices"].([]sim.Object)[0]["votes"] = []sim.Object{
@@ -101,9 +96,8 @@ func TestWriteIns_AreComparedWithTheRollAndTheCommittee(t *testing.T) {
 			{"name": "路人", "for": 50},
 		}
 		e.AgreeOn(sheet)
-		e.W.Observe()
 		sim.RequireWords(t, e.OpenTask("witness").Subject, "1 位是选举委员会成员", "1 位得票的另选人不在选民名单上")
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		vetting := sim.TaskAs(e.Case, e.Street, "write_in_vetting")
 		require.Contains(t, vetting.Subject, "选举委员会成员")
 		require.Contains(t, fmt.Sprint(vetting.Brief.Findings), "路人有得票，但不在选民名单上")
@@ -125,16 +119,14 @@ func TestMobileBox_IsMixedWithTheStationAndCountedAgainWithIt(t *testing.T) {
 		e.untilMobilePoll()
 		require.NotContains(t, e.Paper("count_sheet", "", "东箱先清点张数", "流动投票 2 人"), "唱票记录：东箱")
 		e.AgreeOn(e.mixedSheet(2, 150))
-		e.W.Observe()
 
 		recount := "/elections/" + e.Number + "/ballots/1/recount"
 		e.Witness.Do(http.MethodPut, recount, sim.Object{"stations": []string{"东箱"}}).Must()
 		e.Do(e.Witness, "witness", "object", nil)
 		require.False(t, e.Board().Ballots[0].Sheets[0].Agreed)
 		e.AgreeOn(e.mixedSheet(2, 151))
-		e.W.Observe()
 
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.EqualValues(t, 202, e.Board().Ballots[0].Result.Returned)
 		sim.RequireWords(t, e.LastNotice("选举结果"), "主甲 151 票", "西箱无人使用")
 		e.Paper("report", "", "与一站混合计票")
@@ -145,7 +137,6 @@ func TestMobileBox_AnOverfullOneOnAMixedSheetPollsAgainAlone(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilMobilePoll()
 		e.AgreeOn(e.mixedSheet(3, 105))
-		e.W.Observe()
 		require.Equal(t, procedure.StreetOffice, e.OpenTask("witness").Holder.Role)
 
 		e.Decided(e.Street, StageRepoll, sim.Object{
@@ -155,7 +146,6 @@ func TestMobileBox_AnOverfullOneOnAMixedSheetPollsAgainAlone(t *testing.T) {
 		})
 		e.To("2026-11-23")
 		e.Sheet("东箱", 2, 2, map[string]int{"主甲": 2, "副甲": 2, "委戊": 2})
-		e.W.Observe()
 		require.EqualValues(t, 202, e.Board().Ballots[0].Result.Returned)
 		require.True(t, e.Board().Ballots[0].VotesWithheld)
 	})
@@ -167,7 +157,6 @@ func TestElection_WithoutAQuorumNoVotesAreEntered(t *testing.T) {
 		sheet := e.mixedSheet(2, 0)
 		sheet["count"] = sim.Object{"issued": 20, "returned": 20, "offices": []sim.Object{}}
 		e.AgreeOn(sheet)
-		e.W.Observe()
 
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
 		require.Contains(t, e.LastNotice("结果"), "选举不成立")

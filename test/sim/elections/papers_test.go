@@ -28,15 +28,14 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		script.UntilFinal(people)
 		script.Paper("nominations", "", "被提名人 | 委丁", "1978年5月", "选举委员会登记：2026年10月28日")
 		script.PaperWaits("ballot", "公布正式候选人后")
+		script.PaperWaits("count_sheet", "公布正式候选人后")
 
-		script.Submit("final", sim.Object{})
+		script.PublishFinal("一站", "二站")
 		script.Paper("ballot", "", "按姓氏笔画排列", "姓名 | 主乙 | 主甲 | \n", "委丁", "2026年11月22日")
 		script.Paper("ballot_by_office", "", "主任选票", "副主任选票", "委员选票")
-		script.PaperWaits("count_sheet", "投票时间和地点")
-		script.Place("一站", "二站")
 		script.Submit("candidates_meeting", nil)
 		script.To("2026-11-21")
-		script.Submit("stand_down", sim.Object{"withdrawn": []string{"委丁"}})
+		script.Decided(script.Organiser, "stand_down", sim.Object{"withdrawn": []string{"委丁"}})
 		printed := script.Paper("ballot", "")
 		require.NotContains(t, printed, "委丁")
 		require.NotContains(t, script.Paper("count_sheet", "", "投票站：一站", "投票站：二站", "委丙"), "委丁")
@@ -48,10 +47,9 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		votes["委乙"] = 400
 		script.Sheet("二站", 0, 0, nil)
 		script.Sheet("一站", 850, 850, votes)
-		script.Submit("count", nil)
 		script.PaperWaits("report", "监票人确认")
 		script.PaperWaits("certificates", "街道备案")
-		script.Do(script.Witness, "witness", "agree", nil)
+		script.Confirm()
 		script.Paper("report", "", "850 人，占 85.00%；须超过 1/2，即至少 501 人，已达到",
 			"当选至少须 426 票", "一站 | 850 | 850", "缺额：委员 1 人")
 		script.Paper("ballot", "&id=1", "票样")
@@ -108,14 +106,15 @@ func TestPapers_OfATie(t *testing.T) {
 
 func TestPapers_ThatNameVotersAreGuardedLikeTheRoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlaceOnRoll("王芳", "王芳", "李明")
+		e.UntilNominationOnRoll("王芳", "王芳", "李明")
+		e.UntilFinal(ScriptedPeople(ScriptedNames...))
 		e.PaperWaits("voter_cards", "投票时间和地点")
-		e.Submit("place", sim.Object{
+		e.Submit("final", sim.Object{
 			"hours":    "8:00 至 18:00",
 			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}, {"name": "流动", "place": "上门", "mobile": 2}},
 		})
-		e.PaperWaits("register", "委托投票名单")
-		e.Submit("proxies", sim.Object{"proxies": []sim.Object{{"voter": "王芳", "voter_no": "2", "agent": "李明"}}})
+		proxies := []sim.Object{{"voter": "王芳", "voter_no": "2", "agent": "李明"}}
+		e.Decided(e.Organiser, "more_proxies", sim.Object{"proxies": proxies})
 
 		require.Equal(t, 11, strings.Count(e.Paper("voter_cards", "", "姓名：李明　编号：00003"), "选民证"))
 		e.Paper("proxy_cards", "", "选民王芳（00002）书面委托李明（00003）")
@@ -144,7 +143,7 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople("主丙", "主乙", "主丁")})
 		e.To("2026-12-31")
 		e.Submit("decision", nil)
-		e.VetAndPublish()
+		e.Vet()
 		e.Paper("preselection_ballot", "", "主任正式候选人（应选 2 人）", "姓名 | 主乙 | 主丁 | 主丙\n")
 		e.Paper("count_sheet", "", "预选", "主丁")
 
@@ -158,11 +157,10 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 			},
 		})
 
-		e.Submit("final", sim.Object{})
+		e.PublishFinal("一站")
 		require.Contains(t, e.LastNotice("正式候选人公告"), "主丙、主乙\n按预选得票数排列。")
 		e.Paper("ballot", "", "按预选得票数排列", "姓名 | 主丙 | 主乙 | \n")
 		e.Paper("preselection_ballot", "", "票样", "主丁")
-		e.Place("一站")
 		e.To("2027-01-17")
 		e.Vote(600, map[string]int{"主丙": 400})
 		e.Do(e.Street, "review", "agree", nil)
@@ -175,6 +173,7 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 func TestPapers_OfAPartyElection(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		secretary := e.W.Appoint(ScriptedCommunity, procedure.PartySecretary)
+		office := e.W.Appoint(e.Street.Unit, procedure.StreetParty)
 		department := sim.DepartmentsWith(procedure.AdmissionMember)[0]
 		ask := func(kind, query string) *sim.Response {
 			return secretary.Get("/documents/party." + kind + "/docx?case=" + e.Number + query)
@@ -184,25 +183,29 @@ func TestPapers_OfAPartyElection(t *testing.T) {
 			sim.SendAnswer(e.Case, stage, "submit", sim.Reply{By: secretary, Form: form, Attach: true}).Must()
 		}
 		e.Case = sim.MustFile(secretary, "party", sim.Object{"term": 5, "day": "2026-10-25", "seats": 3})
-		e.Do(e.Street, "reply", "agree", sim.Object{"departments": []string{department}})
+		e.Do(office, "reply", "agree", sim.Object{"departments": []string{department}})
 		e.Do(secretary, "recommend", "submit", sim.Object{"people": []string{"潘明", "丁明", "葛明", "于明"}})
 		e.Do(e.W.Appoint(department, procedure.AdmissionMember), "vetting", "agree", nil)
 		e.Refused(ask("ballot", ""), "document.not_yet", "批准候选人")
-		e.Do(e.Street, "approve", "agree", nil)
+		e.Do(office, "approve", "agree", nil)
 		require.Contains(t, text("ballot", "&id=members"), "姓名 | 丁明 | 于明 | 葛明 | 潘明")
 		require.Contains(t, text("count_sheet", "&id=members"), "应选 3 人")
 
 		e.To("2026-10-25")
 		e.Refused(ask("report", ""), "document.not_yet", "选出委员")
+		votes := []partyVote{{"丁明", 34}, {"于明", 30}, {"葛明", 25}, {"潘明", 15}}
 		register("meeting", sim.Object{
 			"held":     "2026-10-25",
 			"due":      40,
 			"present":  36,
 			"issued":   36,
 			"returned": 36,
-			"votes":    []partyVote{{"丁明", 34}, {"于明", 30}, {"葛明", 25}, {"潘明", 15}},
+			"votes":    votes,
 		})
+		second := partyMeeting{Due: 40, Present: 36, Issued: 36, Returned: 36, Votes: votes}.secondEntry()
+		e.Send(office, "recheck", "agree", sim.Object{"second": second}).Must()
 		require.Contains(t, text("report", ""), "选举＿＿＿＿＿＿为书记", "the report is signed before it is registered")
+
 		register("session", sim.Object{"secretary": "于明"})
 		sim.RequireWords(t, text("report", ""), "实到 36 人", "潘明 15 票", "当选委员 3 人：丁明、于明、葛明。", "选举于明为书记。")
 	})
@@ -212,14 +215,10 @@ func TestPapers_FollowARecountAndAnAnnulment(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilElected()
 		e.Paper("filing", "", "主任 | 主甲")
-		e.Refused(e.Try(e.Street, "review", "recount", nil), "election.no_recount", "更正计票单")
 		complaint := e.Complain(nil)
 		require.Contains(t, string(e.Street.Get("/cases/"+e.Number).Body), "尚未作出处理决定")
-		e.To("2026-11-23")
-		complaint.Do(e.Street, "decide", "recount", nil)
-		e.Refused(e.Try(e.Street, "review", "agree", nil), "election.recount_ordered", complaint.Number)
 		e.To("2026-11-24")
-		e.Do(e.Street, "review", "recount", nil)
+		complaint.Do(e.Street, "decide", "recount", nil)
 		e.PaperWaits("filing", "监票人确认")
 		e.Paper("count_sheet", "", "一站")
 		e.Paper("report", "", "正在重新录入")
@@ -245,9 +244,8 @@ func TestPapers_OfAStationThatVotesAgainAfterARecount(t *testing.T) {
 		e.UntilPoll("一站", "二站")
 		e.Sheet("二站", 0, 0, nil)
 		e.Vote(850, ScriptedWinners)
-		e.Complain(nil).Do(e.Street, "decide", "recount", nil)
 		e.To("2026-11-24")
-		e.Do(e.Street, "review", "recount", nil)
+		e.Complain(nil).Do(e.Street, "decide", "recount", nil)
 		e.Decided(e.Street, StageRepoll, sim.Object{
 			"boxes":      []string{"二站"},
 			"poll_day":   "2026-11-26",
@@ -276,11 +274,7 @@ func TestPapers_NameTheRepresentativesAndOfferThemNoProxy(t *testing.T) {
 		e.To("2026-10-28")
 		e.Submit("roll", sim.Object{"voters": 40, "representatives": []string{"代甲", "代乙"}})
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
-		e.Submit("final", sim.Object{})
-		e.Submit("place", sim.Object{
-			"hours":    "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "会场", "place": "服务中心"}},
-		})
+		e.PublishFinal("会场")
 		require.Equal(t, 38, strings.Count(e.Paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名：＿＿＿"))
 		require.NotContains(t, e.Paper("register", "", "| 代甲 |", "不得委托"), "受托人")
 	})

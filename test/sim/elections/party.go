@@ -40,20 +40,9 @@ func filePartyIn(w *sim.World, community string) *sim.Case {
 	if w.Tape != nil { // slips need the optional fields too
 		form["community"], form["organisation"] = community, "中共示例社区支部委员会"
 	}
-	chooseElectionVersion(w, form)
-	if w.Seed%3 == 0 {
-		form["version"] = 3
-	}
 	c, r := w.File(w.Actor(community, procedure.PartySecretary), "party", form)
 	r.Must()
 	return c
-}
-
-// chooseElectionVersion has two seeds in three ask for the second version of the steps.
-func chooseElectionVersion(w *sim.World, form sim.Object) {
-	if w.Seed%3 != 2 {
-		form["version"] = 2
-	}
 }
 
 type partyVote struct {
@@ -77,7 +66,6 @@ type partyForm struct {
 	Seats       int
 	People      []string
 	partyMeeting
-	Version                              int
 	Unfit, Withdrawn, Deceased, Unseated []string
 	RunoffPresent                        int `json:"runoff_present"`
 	Secretary                            string
@@ -141,7 +129,7 @@ func (p *partyRun) answer(t *sim.Turn) {
 	switch t.Task.Stage {
 	case "request":
 		t.Form["day"], t.Form["seats"] = w.Today().AddDays(w.Between(20, 40)), sim.Pick(w, []int{3, 5, 7})
-		if p.form().Version >= 2 && w.Chance(50) {
+		if w.Chance(50) {
 			p.recommend(t, t.Form["seats"].(int))
 		}
 	case "disqualify", "unseat":
@@ -152,10 +140,10 @@ func (p *partyRun) answer(t *sim.Turn) {
 		t.Form["day"], t.Doubtful = w.Today().AddDays(w.Between(-2, 60)), true
 	case "reply":
 		t.Form["departments"] = sim.Shuffled(w, sim.DepartmentsWith(procedure.AdmissionMember))[:w.Between(1, 2)]
-		if p.form().Version >= 2 && w.Tape == nil && w.Chance(30) { // they vet on paper
+		if w.Tape == nil && w.Chance(30) { // they vet on paper
 			delete(t.Form, "departments")
 		}
-		if p.form().Version >= 3 && w.Tape == nil && w.Chance(50) {
+		if w.Tape == nil && w.Chance(50) {
 			t.Form["clerks"] = []string{w.Appoint(p.Community(), procedure.Assistant).User}
 		}
 	case "vetting", "approve", "approval":
@@ -204,9 +192,7 @@ func (p *partyRun) recommend(t *sim.Turn, seats int) {
 	}
 
 	t.Form["people"] = names
-	if p.form().Version >= 2 {
-		t.Form["particulars"] = p.particulars(names)
-	}
+	t.Form["particulars"] = p.particulars(names)
 }
 
 // meet holds a members' meeting: the first vote, and whatever votes it makes necessary.
@@ -294,11 +280,9 @@ func (p *partyRun) meet(turn *sim.Turn) {
 	turn.Form["again"] = append([]partyVote{}, form.Again...)
 	turn.Form["more"] = append([]partyVote{}, form.More...)
 	turn.Form["fewer"] = form.Fewer
-	if form.Version >= 2 {
-		delete(turn.Form, "secretary")
-		delete(turn.Form, "deputies")
-	}
-	if members := form.count(false).members; form.Version >= 2 && len(members) > 1 && world.Chance(60) {
+	delete(turn.Form, "secretary")
+	delete(turn.Form, "deputies")
+	if members := form.count(false).members; len(members) > 1 && world.Chance(60) {
 		turn.Form["secretary"], turn.Form["deputies"] = members[0], members[1:2]
 	}
 }

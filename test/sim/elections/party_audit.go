@@ -118,7 +118,7 @@ func (a *partyAudit) answered(e procedure.Event) {
 
 	stands := func(name string) bool { return a.run.officials[name] != "" && a.run.officials[name] == e.Actor.User }
 	if slices.Contains([]string{"vetting", "approve", "recheck", "base", "approval"}, answer.Stage) &&
-		c.TaskByID(answer.Task).Added == "" && slices.ContainsFunc(a.form.People, stands) {
+		slices.ContainsFunc(a.form.People, stands) {
 		c.Failf("party.recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
 
@@ -159,8 +159,7 @@ func (a *partyAudit) answered(e procedure.Event) {
 	}
 }
 
-// met: the meeting follows the display, and has voted on everybody who was approved. Otherwise the record has a doubt
-// about it.
+// met: the meeting follows the display, or is reported. It has voted on everybody who was approved.
 func (a *partyAudit) met(f partyForm) {
 	c := a.run.Case
 	a.byPresent = false
@@ -182,9 +181,7 @@ func (a *partyAudit) met(f partyForm) {
 			continue
 		}
 		rows := slices.DeleteFunc(slices.Clone(f.Votes), func(v partyVote) bool { return !samePerson(v.Name, name) })
-		doubted := len(rows) == 0 &&
-			slices.ContainsFunc(c.Warnings, func(d cases.AnswerDoubt) bool { return d.Code == "party.candidate" })
-		if f.valid() && len(f.count(true).members) > 0 && len(rows) != 1 && !doubted {
+		if f.valid() && len(f.count(true).members) > 0 && len(rows) != 1 {
 			c.Failf("party.sheet", "the candidate %s has %d rows on the sheet", name, len(rows))
 		}
 	}
@@ -231,10 +228,10 @@ func (a *partyAudit) posted(e procedure.Event) {
 	case "result":
 		list, _, _ := strings.Cut(strings.TrimPrefix(plainName(e.Note), "委员："), "；")
 		published, members := strings.Split(list, "、"), a.form.members(a.byPresent)
-		if a.form.Version >= 2 && !a.rechecked {
+		if !a.rechecked {
 			c.Failf("party.entered-once", "the result is published, and its count was entered only once")
 		}
-		if f := a.form; f.Version >= 2 && len(members)+len(f.Unseated) < f.Seats && f.Fewer == 0 && f.RefillFewer == 0 {
+		if f := a.form; len(members)+len(f.Unseated) < f.Seats && f.Fewer == 0 && f.RefillFewer == 0 {
 			c.Failf("party.open-seat", "%v fill %d seats, and nobody has agreed to fewer", members, f.Seats)
 		}
 		if !hasPerson(members, a.form.Secretary) ||

@@ -11,27 +11,27 @@ import (
 )
 
 // answerAs sends a user's answer to the open task of a stage.
-func (p SecondParty) answerAs(by *sim.Actor, stage string, form sim.Object) *sim.Response {
+func (p ScriptedParty) answerAs(by *sim.Actor, stage string, form sim.Object) *sim.Response {
 	return sim.SendAnswer(p.Case, stage, procedure.Submit, sim.Reply{By: by, Form: form})
 }
 
 // check returns the result of checking a user's form for the open task of a stage.
-func (p SecondParty) check(by *sim.Actor, stage string, form sim.Object) string {
+func (p ScriptedParty) check(by *sim.Actor, stage string, form sim.Object) string {
 	return string(by.Post("/tasks/"+sim.OpenTask(p.Case, stage).ID+"/check", sim.Object{"form": form}).Must().Body)
 }
 
 // listLockedInReply returns the fields that the street cannot edit in its reply.
-func (p SecondParty) listLockedInReply(t *testing.T) []string {
+func (p ScriptedParty) listLockedInReply(t *testing.T) []string {
 	var layout struct{ Settled []string }
 	require.NoError(t, json.Unmarshal(findTaskView(p.Street, p.Case, "reply").UI, &layout))
 	return layout.Settled
 }
 
 // nameClerkInReply has the street agree to the election, and name one of the community's two workers.
-func (p SecondParty) nameClerkInReply() (clerk, other *sim.Actor) {
+func (p ScriptedParty) nameClerkInReply() (clerk, other *sim.Actor) {
 	clerk = p.W.Appoint(p.Secretary.Unit, procedure.Assistant)
 	other = p.W.Appoint(p.Secretary.Unit, procedure.Assistant)
-	form := sim.Object{"departments": p.vetters(), "clerks": []string{clerk.User}}
+	form := sim.Object{"departments": Vetters(1), "clerks": []string{clerk.User}}
 	sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: form}).Must()
 	return clerk, other
 }
@@ -39,7 +39,7 @@ func (p SecondParty) nameClerkInReply() (clerk, other *sim.Actor) {
 func TestParty_TheClerkOfTheReplyEntersForTheOrganisationAndReadsNoReasons(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		const reason = "曾受党纪处分"
-		p := filePartyToday(w)
+		p := fileAuditedParty(w)
 		require.Contains(t, p.check(p.Street, "reply", sim.Object{"clerks": []string{"查无此人"}}), "clerk.unknown")
 
 		clerk, other := p.nameClerkInReply()
@@ -66,7 +66,7 @@ func TestParty_TheClerkOfTheReplyEntersForTheOrganisationAndReadsNoReasons(t *te
 		count := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{By: clerk, Form: count, Attach: true}).Must()
 		require.Equal(t, procedure.StreetParty, sim.OpenTask(p.Case, "recheck").Holder.Role)
-		p.recheck(votes).Must()
+		p.Recheck(votes).Must()
 		leaders := sim.Reply{By: clerk, Form: sim.Object{"secretary": "丁一"}, Attach: true}
 		sim.SendAnswer(p.Case, "session", procedure.Submit, leaders).Must()
 		require.True(t, p.At("approval"))
@@ -75,7 +75,7 @@ func TestParty_TheClerkOfTheReplyEntersForTheOrganisationAndReadsNoReasons(t *te
 
 func TestParty_AClerkWhoStandsLosesHerTasksToTheSecretary(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := filePartyToday(w)
+		p := fileAuditedParty(w)
 		clerk, _ := p.nameClerkInReply()
 		people := sim.Object{"people": []string{clerk.Name, p.Secretary.Name, "丁一", "于二"}}
 		require.NotContains(t, p.check(clerk, "recommend", sim.Object{"people": PartyCandidates}), "clerk.party")
@@ -94,39 +94,12 @@ func TestParty_AClerkWhoStandsLosesHerTasksToTheSecretary(t *testing.T) {
 	})
 }
 
-// deployPartyWithClerks files a programme that names some clerks, and returns its Party election.
-func deployPartyWithClerks(w *sim.World, clerks ...string) SecondParty {
-	community := w.Communities[0]
-	p := SecondParty{
-		Secretary: sim.AppointOnly(w, community.Code, procedure.PartySecretary),
-		Street:    sim.AppointOnly(w, community.Parent, procedure.StreetParty),
-	}
-	form := sim.Object{
-		"version":     4,
-		"parts":       "both",
-		"communities": []string{community.Code},
-		"term":        7,
-		"day":         w.Today().AddDays(75),
-		"chooser":     "representatives",
-		"party_term":  4,
-		"party_day":   w.Today().AddDays(30),
-		"party_seats": 3,
-	}
-	if len(clerks) > 0 {
-		form["clerks"] = clerks
-	}
-
-	programme := sim.MustFile(w.Actor(community.Parent, procedure.StreetOffice), "election-programme", form)
-	p.Case = w.Case(sim.EventsOf[procedure.Child](programme, procedure.ChildOpened)[0].Value.Case)
-	return p
-}
-
 func TestParty_AProgrammeNamesTheClerkWhoEntersTheRequest(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		community := w.Communities[0]
 		other := w.Appoint(community.Code, procedure.Assistant)
 		clerk := w.Appoint(community.Code, procedure.Assistant)
-		p := deployPartyWithClerks(w, clerk.User)
+		p := DeployParty(w, clerk.User)
 		require.Equal(t, clerk.User, sim.OpenTask(p.Case, "request").Holder.User)
 		request := sim.WholeForm(p.Case, sim.Object{"people": PartyCandidates})
 		p.answerAs(clerk, "request", request).Must()
@@ -143,12 +116,12 @@ func TestParty_TheReplyNamesTheClerkOfACaseThatHasNoneAfterItsRequest(t *testing
 		community := w.Communities[0]
 		w.Appoint(community.Code, procedure.Assistant)
 		clerk := w.Appoint(community.Code, procedure.Assistant)
-		p := deployPartyWithClerks(w)
+		p := DeployParty(w)
 		p.answerAs(p.Secretary, "request", sim.WholeForm(p.Case, sim.Object{})).Must()
 		sim.SendAnswer(p.Case, "reply", "amend", sim.Reply{Opinion: "请写明党组织全称。"}).Must()
 		p.answerAs(p.Secretary, "request", sim.WholeForm(p.Case, sim.Object{})).Must()
 
-		reply := sim.Object{"departments": p.vetters(), "clerks": []string{clerk.User}}
+		reply := sim.Object{"departments": Vetters(1), "clerks": []string{clerk.User}}
 		require.NotContains(t, p.listLockedInReply(t), "clerks")
 		require.NotContains(t, p.check(p.Street, "reply", reply), "party.clerks")
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: reply}).Must()

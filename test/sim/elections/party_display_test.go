@@ -13,40 +13,29 @@ import (
 	"gongzhi/test/sim"
 )
 
-// filePartyToday files a Party election for three seats in today's version.
-func filePartyToday(w *sim.World) SecondParty {
-	community := w.Communities[0]
-	p := SecondParty{
-		Secretary: sim.AppointOnly(w, community.Code, procedure.PartySecretary),
-		Street:    sim.AppointOnly(w, community.Parent, procedure.StreetParty),
-	}
-	p.Case = sim.MustFile(p.Secretary, "party", sim.Object{
-		"version": 3,
-		"term":    5,
-		"day":     w.Today().AddDays(30),
-		"seats":   3,
-	})
+// fileAuditedParty is FileScriptedParty for an election whose record the model audits.
+func fileAuditedParty(w *sim.World) ScriptedParty {
+	p := staffParty(w)
+	p.Case = sim.MustFile(p.Secretary, "party", partyRequest(w))
 	return p
 }
 
 // approvePosted takes the election through the approval of candidates whose list was posted on an earlier day.
-func (p SecondParty) approvePosted(day calendar.Date) {
-	sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.vetters()}}).Must()
+func (p ScriptedParty) approvePosted(day calendar.Date) {
+	p.AskVetters(1)
 	sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: sim.Object{"people": PartyCandidates}}).Must()
 	sim.SendAnswer(p.Case, "vetting", procedure.Agree, sim.Reply{}).Must()
 	p.Street.Post("/tasks/"+sim.OpenTask(p.Case, "approve").ID+"/actions", sim.Object{
 		"action":   "answer",
 		"answer":   procedure.Agree,
-		"happened": sim.Object{"day": day, "reason": "名单已在社区张贴", "at_once": true},
+		"happened": sim.Object{"day": day, "reason": "名单已在社区张贴"},
 	}).Must()
 	p.W.Observe()
 }
 
-func (SecondParty) vetters() []string { return sim.DepartmentsWith(procedure.AdmissionMember)[:1] }
-
 func TestParty_AMeetingDuringTheDisplayIsRecordedAndShownToTheStreet(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := filePartyToday(w)
+		p := fileAuditedParty(w)
 		posted := w.Today().AddDays(-20)
 		p.approvePosted(posted)
 		require.True(t, p.At("meeting"), "the display on paper is over")
@@ -62,7 +51,7 @@ func TestParty_AMeetingDuringTheDisplayIsRecordedAndShownToTheStreet(t *testing.
 			"secretary": "丁一",
 		}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true}).Must()
-		p.recheck(votes).Must()
+		p.Recheck(votes).Must()
 
 		var page cases.CaseDetail
 		p.Street.Get("/cases/" + p.Number).Into(&page)
@@ -75,7 +64,7 @@ func TestParty_AMeetingDuringTheDisplayIsRecordedAndShownToTheStreet(t *testing.
 
 func TestParty_ACandidateWhoWasNotOnThePaperIsDisplayedInFull(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := filePartyToday(w)
+		p := fileAuditedParty(w)
 		p.approvePosted(w.Today().AddDays(-20))
 
 		sim.CorrectAndConfirm(p.Case, sim.Object{"people": append(PartyCandidates[:4:4], "赵五")})
@@ -87,7 +76,7 @@ func TestParty_ACandidateWhoWasNotOnThePaperIsDisplayedInFull(t *testing.T) {
 
 func TestParty_TheReplyOffersOnlyDepartmentsThatCanVet(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := filePartyToday(w)
+		p := fileAuditedParty(w)
 		departments := sim.DepartmentsWith(procedure.AdmissionMember)
 		sim.DismissAll(w, departments[0], procedure.AdmissionMember)
 		form := sim.Object{"departments": departments[:2]}
@@ -104,7 +93,7 @@ func TestParty_TheReplyOffersOnlyDepartmentsThatCanVet(t *testing.T) {
 
 func TestParty_TheStreetsLettersAndNoticesBearTheirTrueDays(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := filePartyToday(w)
+		p := fileAuditedParty(w)
 		today := w.Today()
 		answerOn := func(daysAgo int, stage string, answer procedure.Answer, reply sim.Reply) {
 			task := sim.OpenTask(p.Case, stage)
@@ -112,7 +101,7 @@ func TestParty_TheStreetsLettersAndNoticesBearTheirTrueDays(t *testing.T) {
 			body := sim.Object{
 				"action":   procedure.ActAnswer,
 				"answer":   answer,
-				"happened": sim.Object{"day": today.AddDays(-daysAgo), "at_once": true},
+				"happened": sim.Object{"day": today.AddDays(-daysAgo)},
 			}
 			if reply.Form != nil {
 				body["form"] = reply.Form
@@ -137,7 +126,7 @@ func TestParty_TheStreetsLettersAndNoticesBearTheirTrueDays(t *testing.T) {
 			"secretary": "丁一",
 		}
 		answerOn(5, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true})
-		p.recheck(votes).Must()
+		p.Recheck(votes).Must()
 		require.Equal(t, today.AddDays(-5), sim.OpenTask(p.Case, "approval").Reached, "no earlier than the meeting")
 		answerOn(3, "approval", procedure.Agree, sim.Reply{})
 

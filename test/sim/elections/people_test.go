@@ -44,7 +44,7 @@ func TestElection_AVoidElectionLeavesTheSeatOpen(t *testing.T) {
 		e.Do(e.Street, "review", "object", nil)
 		e.Refused(bar("副甲"), "election.barred", "的当选已公告无效")
 		bar("主甲", "副甲").Must()
-		require.Equal(t, "经核实，下列人员当选无效：\n副甲", e.LastNotice("当选无效公告"))
+		require.Equal(t, "经核实，下列人员当选无效：\n副甲\n理由：台风", e.LastNotice("当选无效公告"))
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"}) // without a further nomination
 		e.Vote(600, map[string]int{"副乙": 400})
 		require.Equal(t, []string{"主丙", "副乙", "委甲", "委乙", "委戊"}, e.Seated())
@@ -59,9 +59,8 @@ func TestElection_ImpossibleSheetsAreEnteredAgain(t *testing.T) {
 			require.False(t, e.At("witness"))
 			e.Sheet("一站", issued, 450, half)
 			e.Sheet("二站", issued, 450, half)
-			e.Submit("count", nil)
 		}
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.Len(t, e.Seated(), 5)
 	})
 }
@@ -79,7 +78,7 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 		e.Refused(e.Try(e.Street, "new_day", "submit", nil), "election.day", "晚于今天")
 		e.WarnsOfDay("new_day", "2026-11-23", "election.short_notice", "公布投票时间")
 		e.Do(e.Street, "new_day", "submit", sim.Object{"day": "2026-12-06"})
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		require.False(t, e.At("renomination"), "the chair is elected")
 
 		for _, title := range []string{"选举日变更公告", "候选人变动"} {
@@ -111,14 +110,16 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 		swapped[1]["office"], swapped[3]["office"] = "vice_chair", "chair"
 		e.Refused(e.Try(e.Organiser, "preselection", "submit", nil), "rules.invalid_election", "先预选")
 
-		for _, stage := range []string{"preselection", "final"} {
-			e.Refused(e.Try(e.Organiser, stage, "submit", with(4, "name", "外人")), "election.unvetted", "外人未经提名")
-			e.Refused(e.Try(e.Organiser, stage, "submit", with(4, "sex", "female")), "election.unvetted", "性别")
-			e.Refused(e.Try(e.Organiser, stage, "submit", sim.Object{"people": swapped}), "election.unvetted", "不得改为")
-			if stage == "preselection" {
-				e.Submit(stage, with(4, "name", "委 甲"))
-			}
-		}
+		e.Submit("preselection", sim.Object{
+			"pre_issued":   700,
+			"pre_returned": 700,
+			"pre_votes": []sim.Object{
+				{"name": "主甲", "votes": 400}, {"name": "主乙", "votes": 300}, {"name": "主丙", "votes": 150},
+			},
+		})
+		e.Refused(e.TryFinal(with(4, "name", "外人")), "election.unvetted", "外人未经提名")
+		e.Refused(e.TryFinal(with(4, "sex", "female")), "election.unvetted", "性别")
+		e.Refused(e.TryFinal(sim.Object{"people": swapped}), "election.unvetted", "不得改为")
 
 		e.Do(e.Organiser, "final", "nominate", nil)
 		replaced := with(4, "name", "外人")
@@ -127,20 +128,19 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 		e.Do(e.Street, "revetting", "replace", nil)
 		e.Submit("renomination", with(4, "name", "委己"))
 		e.Do(e.Street, "revetting", "agree", nil)
-		e.Refused(e.Try(e.Organiser, "final", "submit", with(4, "name", "外人")), "election.unvetted", "外人")
+		e.Refused(e.TryFinal(with(4, "name", "外人")), "election.unvetted", "外人")
 		require.Empty(t, e.NoticeTexts("正式候选人公告"))
 
-		e.Submit("final", sim.Object{})
+		e.PublishFinal("一站")
 		require.Contains(t, e.LastNotice("正式候选人公告"), "委乙、委己")
 	})
 }
 
 func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.To("2026-11-21")
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主 乙"}})
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主 乙"}})
 		e.To("2026-11-22")
 		require.Equal(t, []string{"candidates_meeting", "renomination"}, e.OpenStages(),
 			"nobody votes without a choice")
@@ -157,9 +157,8 @@ func TestElection_ACandidateDiesOnTheEve(t *testing.T) {
 
 func TestElection_ADayThatWasMissedIsSetAnew(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})
+		e.UntilArranged("一站")
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		e.Submit("renomination", sim.Object{"people": ScriptedPeople(append(slices.Clone(ScriptedNames), "主丙")...)})
 		e.To("2026-11-23")
 		e.Do(e.Street, "revetting", "agree", nil)
@@ -192,23 +191,18 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		script.UntilFinal(wang("1", "2"))
 		require.Contains(t, string(sim.TaskAs(script.Case, script.Organiser, "final").UI), `"people"]`,
 			"the list is read-only")
-		script.Submit("final", sim.Object{})
-		require.Contains(t, script.LastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
 
 		place := func(staff sim.Object) *sim.Response {
-			return script.Try(script.Organiser, "place", "submit", sim.Object{
-				"hours":    "8:00 至 18:00",
-				"stations": []sim.Object{{"name": "一站", "place": "会场"}},
-				"staff":    []sim.Object{staff},
-			})
+			return script.TryFinal(sim.Object{"staff": []sim.Object{staff}})
 		}
 		script.Refused(place(sim.Object{"name": "主 甲", "duty": "scrutineer"}), "election.staff", "是候选人")
 		script.Refused(place(sim.Object{"name": "王芳", "no": "2", "duty": "writer"}), "election.staff", "是候选人")
 		script.Refused(place(sim.Object{"name": "李明", "duty": "监票人"}), "form.unknown_choice", "scrutineer（监票人）")
 		place(sim.Object{"name": "王芳", "no": "3", "duty": "writer"}).Must()
+		require.Contains(t, script.LastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
 
 		proxies := func(list ...sim.Object) *sim.Response {
-			return script.Try(script.Organiser, "proxies", "submit", sim.Object{"proxies": list})
+			return script.Decide(script.Organiser, "more_proxies", sim.Object{"proxies": list})
 		}
 		to := func(voter, agent string) sim.Object { return sim.Object{"voter": voter, "agent": agent} }
 		script.Refused(proxies(to("赵一", "李明"), to("赵二", "李明"), to("赵三", "李明"), to("赵四", "李　明")),
@@ -218,7 +212,7 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		script.Refused(proxies(to("王芳", "李明")), "election.namesake", "有 4 位王芳")
 		proxies(sim.Object{"voter": "王芳", "voter_no": "3", "agent": "李明"}, to("王芳（4-101）", "赵一")).Must()
 
-		script.Submit("stand_down", sim.Object{"withdrawn": []string{"王芳（00001）"}})
+		script.Decided(script.Organiser, "stand_down", sim.Object{"withdrawn": []string{"王芳（00001）"}})
 		script.To("2026-11-22")
 		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"},
 			script.Board().Ballots[0].Contests[2].Candidates)
@@ -247,7 +241,10 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 				}
 
 				e.To("2026-11-03")
-				e.Submit("decision", nil)
+				require.Equal(t, corrected, e.At("decision"))
+				if corrected {
+					e.Submit("decision", nil)
+				}
 				notices := e.NoticeTexts("补充更正公告")
 				if corrected {
 					require.Len(t, notices, 1)
@@ -269,17 +266,15 @@ func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(names...)})
 		e.Organiser = e.W.Appoint(ScriptedCommunity, procedure.ElectionCommittee) // the successor
 		recused := func(r *sim.Response) { e.Refused(r, "task.recused", "是本次选举的候选人") }
-		recused(e.Try(candidate, "nomination", "submit", sim.Object{}))
+		e.Amend(e.Organiser, "more_nominees")
+		recused(e.Try(candidate, "more_nominees", "submit", sim.Object{}))
+		e.Do(e.Organiser, "more_nominees", "abandon", nil)
 		recused(candidate.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"why": "迁出", "strike": []string{"00001"}}))
-		e.To("2026-11-03")
-		e.Submit("decision", nil)
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.FromNominationToFinal()
 		require.Contains(t, e.LastNotice("成员变动公告"), "不再担任："+candidate.Name)
-		recused(e.Try(candidate, "nominees", "publish", nil))
-		e.Do(e.Organiser, "nominees", "publish", nil)
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		recused(e.Try(candidate, "final", "submit", Arrangements("一站")))
+		e.PublishFinal("一站")
 		e.To("2026-11-22")
 
 		ballot := "/elections/" + e.Number + "/ballots/1"
@@ -293,7 +288,7 @@ func TestElection_ACandidateRunsNoPartOfIt(t *testing.T) {
 		candidate.Get("/elections/" + e.Number).Into(&seen)
 		require.False(t, seen.May.Enter)
 		require.True(t, e.Board().May.Enter)
-		e.Sheet("一站", 9, 9, nil)
+		e.ClosePolls()
 		recused(e.Try(candidate, "count", "submit", nil))
 	})
 }
@@ -303,25 +298,21 @@ func TestRecusal_WhoHasLeftTheCommunityDoesNotJudgeHerOwnWork(t *testing.T) {
 		community := w.Communities[0]
 		filer := w.Appoint(community.Code, procedure.PartySecretary)
 		c := sim.MustFile(filer, "party", sim.Object{"term": 5, "day": w.Today().AddDays(50), "seats": 5})
-		clerk := sim.AppointOnly(w, community.Parent, procedure.StreetOffice)
+		clerk := sim.AppointOnly(w, community.Parent, procedure.StreetParty)
 		secretary := sim.AppointOnly(w, community.Code, procedure.PartySecretary)
-		fill := (&partyRun{Case: c}).answer // without rare events
-		c.Driver.Answer = func(t *sim.Turn) {
-			if t.Task.Stage == "recommend" {
-				t.Form["people"] = []string{"示例甲", "示例乙", "示例丙", "示例丁", "示例戊", "示例己"}
-			} else {
-				fill(t)
-			}
-		}
-		sim.StepTo(c, "approve")
+		people := sim.Object{"people": []string{"示例甲", "示例乙", "示例丙", "示例丁", "示例戊", "示例己"}}
+		sim.SendAnswer(c, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": Vetters(1)}}).Must()
+		sim.SendAnswer(c, "recommend", procedure.Submit, sim.Reply{By: secretary, Form: people}).Must()
+		sim.SendAnswer(c, "vetting", procedure.Agree, sim.Reply{}).Must()
 		task := c.OpenTasks()[0].ID
-		promoted := sim.SecondPost(w, secretary, community.Parent, procedure.StreetOffice, w.Today().String())
+		promoted := sim.SecondPost(w, secretary, community.Parent, procedure.StreetParty, w.Today().String())
 		w.Dismiss(secretary)
 		refusal := sim.Say(promoted, task, procedure.Agree)
 		require.Contains(t, refusal.Problem.Detail, "办理了「推荐」")
 
 		head := sim.AppointOnly(w, sim.GovernmentOffice, procedure.GovernmentOffice)
 		w.Dismiss(clerk)
+		sim.DismissAll(w, community.Parent, procedure.StreetOffice) // it would act for the Party office
 		w.Housekeep()
 		sim.Say(head, task, procedure.Agree).Must()
 	})

@@ -63,7 +63,7 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 				"委戊 | 女 | 1988年11月 | "+typedCard)
 			require.NotContains(t, paper, cardOnRoll(0), "the roll keeps no whole number")
 		}
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 
 		require.NotContains(t, sim.ReadPaper(t, e.Witness, e.Case, "election.vetting", "委戊", withheldNote), typedCard)
 		other := e.W.Appoint(ScriptedCommunity, procedure.GridWorker)
@@ -77,7 +77,7 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 		require.NotContains(t, exportedText(t, e.Case, e.W.Auditor, sim.Object{"black_out": true}), typedCard)
 
 		secretary := e.W.Appoint(ScriptedCommunity, procedure.PartySecretary)
-		party := sim.MustFile(secretary, "party", sim.Object{"version": 2, "term": 5, "day": "2026-12-20", "seats": 3})
+		party := sim.MustFile(secretary, "party", sim.Object{"term": 5, "day": "2026-12-20", "seats": 3})
 		sim.SendAnswer(party, "reply", procedure.Agree, sim.Reply{Form: sim.Object{}}).Must()
 		candidates := sim.Object{"people": []string{"主甲", "委甲", "委戊", "李四"}}
 		asked := string(checkOf(party, "recommend", secretary, candidates)().Must().Body)
@@ -85,26 +85,13 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 		require.Contains(t, asked, `"field":"particulars.2.card","message":"取自居委会选举"`)
 		require.NotContains(t, asked, `"field":"particulars.3.card"`)
 		require.NotRegexp(t, `委戊[^"]*未填写身份证号`, asked)
-		sim.SendAnswer(party, "recommend", procedure.Submit, sim.Reply{Form: candidates}).Must()
+		sim.SendAnswer(party, "recommend", procedure.Submit, sim.Reply{By: secretary, Form: candidates}).Must()
 		require.NotContains(t, string(secretary.Get("/cases/"+e.Number).Must().Body), typedCard)
 		paper := sim.ReadPaper(t, secretary, party, "party.vetting", "1970年3月", "本科", "委戊的身份证号登记在")
 		require.NotRegexp(t, typedCard+"|1988年11月", paper)
 		whole := sim.ReadPaper(t, e.W.Auditor, party, "party.vetting", typedCard, "1988年11月")
 		require.NotContains(t, whole, withheldNote)
 		require.NotRegexp(t, typedCard+"|1970年3月", sim.ReadPaper(t, other, party, "party.vetting", "主甲", withheldNote))
-	})
-}
-
-func TestAnEarlierElectionStoresNoIdentityNumber_AndKeepsItsExport(t *testing.T) {
-	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilNomination()
-		e.Submit("nomination", sim.Object{
-			"people":      ScriptedPeople(ScriptedNames...),
-			"particulars": []sim.Object{{"name": "主甲", "card": cardOnRoll(0)}},
-		})
-
-		require.NotContains(t, string(e.W.Auditor.Get("/cases/"+e.Number).Must().Body), cardOnRoll(0))
-		require.NotEmpty(t, exportedText(t, e.Case, e.Witness, sim.Object{}))
 	})
 }
 
@@ -115,7 +102,7 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 		chooseCommitteeAs(e, workers[1])
 		e.To("2026-10-28")
 		e.ImportGroupedRoll()
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
 		people := ScriptedPeople(ScriptedNames...)
 		people[0]["born"] = "1969-07"
 		e.Submit("nomination", sim.Object{
@@ -123,17 +110,16 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 			"particulars": []sim.Object{{"name": "委戊", "card": "990101198811200020"}},
 		})
 		e.To("2026-11-03")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.To("2026-11-16")
-		e.Submit("final", ShortArrangements())
+		e.Submit("final", GroupedArrangements())
 		e.Submit("candidates_meeting", nil)
 		e.To("2026-11-22")
 		e.ClosePolls()
 		for _, station := range []string{"一站", "二站"} {
 			e.Sheet(station, 100, 100, EvenVotes(90, FiveWinners...))
 		}
-		e.W.Observe()
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 
 		checkReaders := func() {
 			require.NotContains(t, sim.ReadPaper(t, workers[1], e.Case, "election.filing", "1969年7月"), withheldNote)

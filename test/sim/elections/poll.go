@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -106,8 +107,16 @@ func (p *paperPoll) ballots() []pollBallot {
 	return board.Ballots
 }
 
+// enterCount enters the sheets. The last one that is agreed ends the task, which then needs no answer.
+func (p *paperPoll) enterCount(t *sim.Turn) {
+	p.enterSheets()
+
+	p.W.Observe()
+	t.Skip = t.Skip || !slices.ContainsFunc(p.OpenTasks(), func(o cases.TaskView) bool { return o.ID == t.Task.ID })
+}
+
 // enterSheets has two people enter the sheet of every station that has none.
-func (p *paperPoll) enterSheets(*sim.Turn) {
+func (p *paperPoll) enterSheets() {
 	ballots := p.ballots()
 	b := ballots[len(ballots)-1]
 	if b.Result != nil {
@@ -192,7 +201,7 @@ func (p *paperPoll) enter(ballotNumber int, station string, paper pollSheet) *si
 			continue
 		}
 
-		// The first typist has agreed with the administrator's entry. In version 2 the last such sheet ends the count.
+		// The first typist has agreed with the administrator's entry. The last such sheet ends the count.
 		if attempted && (r.Says("count.settled") || r.Says("count.ballot")) {
 			break
 		}

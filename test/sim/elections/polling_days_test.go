@@ -37,7 +37,7 @@ func TestRecall_TheSeatIsVacantFromTheVote(t *testing.T) {
 
 func TestElection_TheHandoverCountsFromARepeatedPoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		e.Sheet("一站", 90, 90, EvenVotes(80, FiveWinners...))
 		e.Decided(e.Street, StageRepoll, sim.Object{
 			"boxes":      []string{"二站"},
@@ -46,8 +46,7 @@ func TestElection_TheHandoverCountsFromARepeatedPoll(t *testing.T) {
 		})
 		e.To("2026-11-24")
 		e.Sheet("二站", 150, 150, EvenVotes(120, FiveWinners...))
-		e.W.Observe()
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.Equal(t, "2026-12-04", calendar.DateOf(e.OpenTask("handover").Due.Add(-time.Second)).String())
 		require.Equal(t, []string{"2026-12-04"}, e.Days("handover"))
 		require.Contains(t, e.LastNotice("选举结果"), "投票日期：2026年11月22日（周日），部分投票站于2026年11月24日")
@@ -56,7 +55,6 @@ func TestElection_TheHandoverCountsFromARepeatedPoll(t *testing.T) {
 
 func TestWriteIns_TheRollSaysWhoIsAWoman(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.FileShort("representatives")
 		e.UntilMethod()
 		e.Method()
 		e.To("2026-10-28")
@@ -70,20 +68,16 @@ func TestWriteIns_TheRollSaysWhoIsAWoman(t *testing.T) {
 		e.Submit("roll", sim.Object{"voters": 9})
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		e.To("2026-11-03")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.To("2026-11-16")
-		e.Submit("final", sim.Object{
-			"hours":    "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
-		})
+		e.PublishFinal("一站")
 		e.To("2026-11-22")
 
 		sheet := e.sheetOf("一站", 9, 9, EvenVotes(9, "主甲", "副甲", "委甲", "委乙"))
 		members := sheet["count"].(sim.Object)["offices"].([]sim.Object)[2]
 		members["votes"] = append(members["votes"].([]sim.Object), sim.Object{"name": "陈丽", "for": 5})
 		e.AgreeOn(sheet)
-		e.W.Observe()
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.Contains(t, e.Seated(), "陈丽")
 	})
 }
@@ -103,7 +97,7 @@ func TestDeparture_TheSeatIsVacantFromTheDeath(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilFiled()
 		e.To("2026-11-26")
-		e.openShortByElection()
+		e.openByElection("委甲")
 		require.Contains(t, string(e.Street.Get("/cases/"+e.Number).Must().Body), `"since":"2026-11-22"`)
 	})
 }

@@ -2,13 +2,41 @@ package elections
 
 import (
 	"fmt"
+	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
+
+// findDueDirector returns the entry of a community's director in the administrator's list of due changes.
+func findDueDirector(w *sim.World, community string) (post electionapi.DuePost, isListed bool) {
+	var due electionapi.DuePosts
+	w.Admin.Get("/elections/posts").Must().Into(&due)
+	i := slices.IndexFunc(due.Items, func(p electionapi.DuePost) bool {
+		return p.Community == community && p.Role == procedure.CommunityDirector
+	})
+	if i < 0 {
+		return post, false
+	}
+	return due.Items[i], true
+}
+
+// seatDirector gives a due post to the elected person, and ends it for the former holders.
+func seatDirector(w *sim.World, post electionapi.DuePost) *sim.Actor {
+	former := w.Holders(post.Community, post.Role)
+	chair := w.Appoint(post.Community, post.Role)
+	chair.Name = post.Elected
+	w.Admin.Do(http.MethodPut, "/users/"+chair.User, sim.Object{"name": chair.Name}).Must()
+	for _, a := range former {
+		w.Dismiss(a)
+	}
+	return chair
+}
 
 func TestPosts_TheWitnessFollowsTheSupervisors(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
@@ -42,41 +70,30 @@ func TestPosts_TheOrganiserStaysForARepeatedElection(t *testing.T) {
 
 func TestPosts_WithoutAChairTheViceChairTakesOver(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.File("election", sim.Object{
-			"version":   3,
-			"community": ScriptedCommunity,
-			"term":      7,
-			"day":       "2026-11-22",
-			"chooser":   "representatives",
-		})
 
 		e.UntilMethod()
 		e.Submit("method", sim.Object{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 5})
 		e.To("2026-10-28")
 		e.ImportGroupedRoll("委己", "委庚")
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(append([]string{"委己", "委庚"}, ScriptedNames...)...)})
 		e.To("2026-11-03")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.To("2026-11-16")
-		e.Submit("final", sim.Object{
-			"hours":    "8:00 至 18:00",
-			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
-		})
+		e.PublishFinal("一站")
 		votes := EvenVotes(150, "副甲", "委甲", "委乙", "委丙", "委戊", "委己")
 		votes["主甲"], votes["主乙"] = 30, 20
 
 		voteOn := func(day string) {
 			e.To(day)
 			e.Sheet("一站", 200, 200, votes)
-			e.W.Observe()
-			e.Do(e.Witness, "witness", "agree", nil)
+			e.Confirm()
 		}
 
 		voteOn("2026-11-22")
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"})
 		voteOn("2026-11-24")
-		require.ElementsMatch(t, []string{"review", "appointment"}, e.OpenStages())
+		require.ElementsMatch(t, StagesAfterResult, e.OpenStages())
 		require.Contains(t, e.DuePosts(), "由副甲主持工作")
 
 		e.Do(e.Street, "review", "agree", nil)
@@ -85,6 +102,7 @@ func TestPosts_WithoutAChairTheViceChairTakesOver(t *testing.T) {
 		post.Elected = "副甲"
 		seatDirector(e.W, post)
 		e.W.Observe()
-		require.ElementsMatch(t, []string{"handover", "leaders"}, e.OpenStages())
+		_, isListed := findDueDirector(e.W, ScriptedCommunity)
+		require.False(t, isListed)
 	})
 }

@@ -59,7 +59,6 @@ func fileProgramme(w *sim.World) {
 		form["party_day"] = w.Today().AddDays(w.Between(1, 40))
 		form["party_seats"] = sim.Pick(w, []int{3, 5, 7})
 	}
-	chooseVersionUpTo(w, form, latestElection())
 	drawClerks(w, form, communities[0])
 
 	office := w.Actor(street, procedure.StreetOffice)

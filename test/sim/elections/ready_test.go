@@ -12,16 +12,9 @@ import (
 
 func TestCount_WaitsOnTheDeskIfItsSheetsCameBeforeItsTask(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.File("election", sim.Object{
-			"version":   3,
-			"community": ScriptedCommunity,
-			"term":      7,
-			"day":       "2026-11-22",
-			"chooser":   "representatives",
-		})
 		e.UntilMethod()
 		e.Method()
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		e.Sheet("二站", 150, 150, EvenVotes(120, FiveWinners...))
 		e.Decided(e.Street, StageVoidBox, sim.Object{"boxes": []string{"一站"}, "box_voters": 1})
 		count := e.OpenTask("count").ID

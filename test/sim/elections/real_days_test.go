@@ -43,7 +43,7 @@ func TestElection_AClerkWhoIsBehindThePaperFileEntersTheRealDays(t *testing.T) {
 
 		e.To("2026-11-05") // the last lawful day for the roll was 2 November
 		e.ImportGroupedRoll()
-		e.enterLate("roll", procedure.Submit, "2026-10-28", sim.Object{"voters": ShortVoters})
+		e.enterLate("roll", procedure.Submit, "2026-10-28", sim.Object{"voters": GroupedVoters})
 		require.Equal(t, "2026-10-28", e.dayOfLastNotice())
 		sim.RequireWords(t, e.LastNotice("选民名单公告"), "请在2026年11月2日")
 		require.Equal(t, []string{"2026-11-09"}, e.Days("decision"), "objections can still be entered")
@@ -58,7 +58,7 @@ func TestElection_AClerkWhoIsBehindThePaperFileEntersTheRealDays(t *testing.T) {
 		require.Equal(t, "2026-11-03", e.dayOfLastNotice())
 
 		e.To("2026-11-11")
-		e.enterLate("final", procedure.Submit, "2026-11-09", ShortArrangements())
+		e.enterLate("final", procedure.Submit, "2026-11-09", GroupedArrangements())
 		require.Equal(t, "2026-11-09", e.dayOfLastNotice())
 		e.W.LoseEngine()
 	})
@@ -72,7 +72,7 @@ func TestElection_AVettingIsDatedBeforeItsTaskIfTheNominationsWereEnteredLate(t 
 		e.Method()
 		e.To("2026-10-28")
 		e.ImportGroupedRoll()
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
 
 		e.To("2026-11-05")
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
@@ -80,13 +80,13 @@ func TestElection_AVettingIsDatedBeforeItsTaskIfTheNominationsWereEnteredLate(t 
 	})
 }
 
-// pollInLatestVersion plays an election until three days after its first ballot, which is not counted yet.
-func (e *ScriptedElection) pollInLatestVersion() {
+// untilLateCount plays an election until three days after its first ballot, which is not counted yet.
+func (e *ScriptedElection) untilLateCount() {
 	e.W.HasCorrections = true
 	fileWithClerks(e)
 	e.UntilMethod()
 	e.Method()
-	e.UntilShortPoll()
+	e.UntilGroupedPoll()
 	e.To("2026-11-25")
 }
 
@@ -95,19 +95,18 @@ func (e *ScriptedElection) countBothStations(papers int, winners ...string) {
 	for _, station := range []string{"一站", "二站"} {
 		e.Sheet(station, papers, papers, EvenVotes(papers-5, winners...))
 	}
-	e.W.Observe()
-	e.Do(e.Witness, "witness", "agree", nil)
+	e.Confirm()
 }
 
 func TestElection_ASecondBallotOnElectionDayIsEnteredLater(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.pollInLatestVersion()
-		e.countBothStations(ShortVoters/3, FiveWinners[:4]...)
+		e.untilLateCount()
+		e.countBothStations(GroupedVoters/3, FiveWinners[:4]...)
 
 		e.enterLate("arrange", procedure.Submit, "2026-11-22", sim.Object{"next": "2026-11-22"})
 		require.Equal(t, "2026-11-22", e.dayOfLastNotice())
 		require.Equal(t, "2026-11-22", e.Board().Ballots[1].Day)
-		e.countBothStations(ShortVoters/3, FiveWinners[4])
+		e.countBothStations(GroupedVoters/3, FiveWinners[4])
 		require.Equal(t, "2026-11-22", e.dayOfLastNotice(), "the result was announced on the spot")
 		require.Len(t, e.Seated(), 5)
 	})
@@ -115,8 +114,8 @@ func TestElection_ASecondBallotOnElectionDayIsEnteredLater(t *testing.T) {
 
 func TestElection_ANewDayKeepsTheDayOfItsNotice(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.pollInLatestVersion()
-		e.countBothStations(ShortVoters/10, FiveWinners...)
+		e.untilLateCount()
+		e.countBothStations(GroupedVoters/10, FiveWinners...)
 
 		e.enterLate("new_day", procedure.Submit, "2026-11-23", sim.Object{"day": "2026-11-29"})
 		require.Equal(t, "2026-11-23", e.dayOfLastNotice())
@@ -131,7 +130,7 @@ func TestByElection_TheSchemeKeepsItsDayBeforeTheFiling(t *testing.T) {
 		e.To("2026-10-19")
 		e.File(
 			"by-election",
-			sim.Object{"version": latestMidterm(), "community": ScriptedCommunity, "since": "2026-09-20"},
+			sim.Object{"community": ScriptedCommunity, "since": "2026-09-20"},
 		)
 
 		e.enterLate("scheme", procedure.Submit, "2026-10-12", sim.Object{

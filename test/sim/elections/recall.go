@@ -49,7 +49,6 @@ func fileRecall(w *sim.World) {
 		"fresh":     "此后又有新的事实。",
 	}
 
-	chooseVersionUpTo(w, form, latestMidterm())
 	drawClerks(w, form, m.code)
 	if w.Upset(25) { // too few have signed, or the whole is understated
 		typed := sim.Pick(w, []int{all, max(all/w.Between(2, 6), 1)})
@@ -143,8 +142,7 @@ func (r *recallRun) answer(t *sim.Turn) {
 			t.Form["mode"], t.Doubtful = sim.Pick(w, electionModes), true
 		}
 	case "count":
-		r.poll.enterSheets(t)
-		skipIfAnswered(r.Case, t)
+		r.poll.enterCount(t)
 	case "witness":
 		r.poll.witness(t)
 	case "again":

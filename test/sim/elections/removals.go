@@ -14,8 +14,9 @@ import (
 
 // openRemoval has the street disqualify somebody, or the election committee correct the roll or record a successor.
 func (e *electionRun) openRemoval() {
+	isPrepared := e.At("candidates_meeting") || e.At("place")
 	isListed := len(e.audit.vetted) > 0 &&
-		(e.At("final") || e.At("place") || e.At("count") || e.At("arrange") || e.At("review"))
+		(e.At("final") || isPrepared || e.At("count") || e.At("arrange") || e.At("review"))
 	by, stage := e.W.Actor(e.community.code, procedure.ElectionCommittee), ""
 	switch {
 	case e.At("disqualify") || e.At("correct_roll") || e.At("change_organisers"):
@@ -29,7 +30,7 @@ func (e *electionRun) openRemoval() {
 		e.scenario["disqualify"] = false
 	case e.isRevocable() && e.scenario.Take("revoke disqualification"):
 		by, stage = e.street(), "disqualify"
-	case len(e.struck) > 0 && e.audit.ballots == 0 && e.At("place") && e.scenario.Take("restore voter"):
+	case len(e.struck) > 0 && e.audit.ballots == 0 && isPrepared && e.scenario.Take("restore voter"):
 		e.restoreVoter()
 	}
 
@@ -114,7 +115,7 @@ func (e *electionRun) changeOrganisers(t *sim.Turn) {
 // dropNominee tries to leave a vetted nominee out of the final list. The audit reports it if that is accepted.
 func (e *electionRun) dropNominee(t *sim.Turn) {
 	people, _ := t.Form["people"].([]electionNominee)
-	if len(people) > 0 && t.Task.Stage == "final" && e.scenario.Take("dropped nominee") {
+	if len(people) > 0 && e.scenario.Take("dropped nominee") {
 		t.Form["people"], t.Doubtful = people[:len(people)-1], true
 	}
 }
@@ -145,7 +146,7 @@ func (e *electionRun) restoreVoter() {
 	})
 
 	if slices.Contains(left.Struck, e.struck[0]) {
-		if e.form().Version >= 2 && len(namesakes) == 1 {
+		if len(namesakes) == 1 {
 			e.Failf("election.roll.upheld", "the objection of %s is upheld, and he stays struck off", e.struck[0].Name)
 		}
 		by.Post(e.rollPath()+"/corrections", sim.Object{"restore": []string{e.struck[0].Key}, "why": "申诉成立"}).Must()

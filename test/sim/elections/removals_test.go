@@ -9,6 +9,7 @@ import (
 
 	electionapi "gongzhi/features/elections/api"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -31,7 +32,7 @@ func (e *ScriptedElection) requalifies(name string) {
 
 func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
+		e.UntilArranged("一站")
 		e.Refused(e.Decide(e.Organiser, "correct_roll", sim.Object{}), "amend.unchanged", "请填写除名或补登人员")
 		struck := []sim.Object{
 			{"name": "赵迁", "ground": "moved"},
@@ -42,7 +43,7 @@ func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 998 人", "因迁出除名：\n赵迁", "补登：\n李新", "名单公布时为 1000 人", "可以向选举委员会申诉")
 		e.Decided(e.Organiser, "correct_roll", sim.Object{"struck_voters": struck[1:], "added_voters": []string{"李新"}})
 		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 999 人", "恢复登记：\n赵迁")
-		e.FromPlaceToReview()
+		e.ElectWinners()
 		require.EqualValues(t, 999, e.Board().Ballots[0].Voters)
 		sim.RequireWords(t, e.reviewBrief(), "除名 2 人[钱重 重复登记 孙故 去世]", "公布时为 1000 人，计票时为 999 人")
 	})
@@ -50,18 +51,20 @@ func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 
 func TestRemovals_TheStreetIsWarnedOfAQuorumThatOnlyAShrunkRollMeets(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilNomination()
+		e.UntilRoll()
+		e.Submit("roll", sim.Object{"voters": 20})
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
-		e.Submit("final", sim.Object{"voters": 300, "roll_note": "迁出"})
-		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 300 人", "名单公布时为 1000 人")
-		copies := sim.EventsOf[procedure.Copied](e.Case, procedure.CaseCopied)
-		last := copies[len(copies)-1].Value
-		sim.RequireWords(t, last.Why, "由 1000 人减为 300 人")
-		require.Equal(t, procedure.StreetOffice, last.To.Role)
-		e.Place("一站")
+		e.PublishFinal("一站")
+
+		moved := slicex.Map(residentNames(0, 8), func(name string) sim.Object {
+			return sim.Object{"name": name, "ground": "moved"}
+		})
+		e.Decided(e.Organiser, "correct_roll", sim.Object{"struck_voters": moved})
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 12 人", "名单公布时为 20 人")
+
 		e.To("2026-11-22")
-		e.Vote(160, map[string]int{"主甲": 150, "副甲": 150, "委甲": 150, "委乙": 150, "委戊": 150})
-		require.Contains(t, e.reviewBrief(), "按公布的人数计算，须有 501 人投票，实有 160 人")
+		e.ElectOnRoll()
+		require.Contains(t, e.reviewBrief(), "按公布的人数计算，须有 11 人投票，实有 8 人")
 	})
 }
 
@@ -99,8 +102,7 @@ func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 		e.Refused(restore(roll.Struck[0].Key), "electorate.none", "已恢复")
 		require.Contains(t, string(e.Organiser.Get(path("/voters?text=李明")).Body), `"no":"00001"`)
 
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.PublishFinal("一站")
 		e.To("2026-11-22")
 		e.Refused(object(), "electorate.settled", "已确定")
 		e.Refused(restore(roll.Struck[1].Key), "electorate.none", "投票已开始")
@@ -114,7 +116,7 @@ func TestRemovals_TheElectionCommitteeIsRefilled(t *testing.T) {
 		e.UntilNomination()
 		e.UntilFinal(ScriptedPeople(append([]string{"选乙", "选丙"}, ScriptedNames...)...))
 		sim.RequireWords(t, e.LastNotice("成员变动公告"), "不再担任：选乙、选丙", "递补：选丁", "缺额 1 人另行推选")
-		sim.RequireWords(t, e.Checked(e.Organiser, "final", sim.Object{}), `"doubt":true`, "选举委员会成员变动")
+		e.Refused(e.TryFinal(nil), "election.organiser", "选举委员会成员变动")
 		change := func(names ...string) *sim.Response {
 			return e.Decide(e.Organiser, "change_organisers", sim.Object{
 				"organisers": append(names, "选乙", "选丙"),
@@ -125,7 +127,7 @@ func TestRemovals_TheElectionCommitteeIsRefilled(t *testing.T) {
 		e.Refused(change("选戊"), "election.count", "有 2 人")
 		change(e.Organiser.Name, "选戊").Must()
 		sim.RequireWords(t, e.LastNotice("成员变动公告"), "递补或补推：选戊、选丁", "现有成员："+e.Organiser.Name+"、选戊、选丁")
-		e.Submit("final", sim.Object{})
+		e.PublishFinal("一站")
 	})
 }
 
@@ -166,8 +168,7 @@ func TestRemovals_AMistypedElectionDayIsMovedBack(t *testing.T) {
 				e.Street.Get("/elections/" + e.Number + "/roll").Into(&roll)
 				require.True(t, roll.Settled)
 
-				e.Submit("final", sim.Object{})
-				e.Place("一站")
+				e.PublishFinal("一站")
 				e.To("2026-11-29")
 				require.Contains(t, e.OpenStages(), "count")
 				require.Len(t, e.NoticeTexts("选民名单公告"), 1)
@@ -179,7 +180,7 @@ func TestRemovals_AMistypedElectionDayIsMovedBack(t *testing.T) {
 
 func TestDisqualify_AReserveStepsInUntilTheDecisionIsRevoked(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlaceWithReserves()
+		e.UntilArrangedWithReserves()
 		require.False(t, e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "disqualify"}).OK())
 		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "", "", "")), "election.check", "改为不合格")
 		e.Refused(e.Decide(e.Street, "disqualify", Decisions(ScriptedNames, "主甲", "", "")), "election.ground", "不合格的情形")
@@ -198,8 +199,7 @@ func TestDisqualify_AReserveStepsInUntilTheDecisionIsRevoked(t *testing.T) {
 
 func TestDisqualify_TooFewCandidatesBringAFurtherNomination(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.Disqualifies("委丙")
 		require.Contains(t, e.LastNotice("资格变动公告"), "随即补充提名")
 		e.W.LoseEngine()
@@ -217,7 +217,7 @@ func TestDisqualify_BeforeThePreselectionItMayBecomeNeedless(t *testing.T) {
 		e.UntilFinal(ScriptedPeople(append([]string{"主丙"}, ScriptedNames...)...))
 		e.Disqualifies("主丙")
 		require.Equal(t, []string{"final"}, e.OpenStages())
-		e.Submit("final", sim.Object{})
+		e.PublishFinal("一站")
 		require.Contains(t, e.LastNotice("正式候选人公告"), "取消资格：主丙")
 	})
 }
@@ -229,7 +229,7 @@ func TestDisqualify_OnThePollingDayHisVotesWinNoSeat(t *testing.T) {
 		require.Contains(t, e.Candidates(), "委甲")
 		e.Vote(850, WinnersBut("委丙", 430))
 		require.ElementsMatch(t, []string{"主甲", "副甲", "委乙", "委丙", "委戊"}, e.Seated())
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, StagesAfterResult, e.OpenStages())
 	})
 }
 
@@ -241,7 +241,7 @@ func TestDisqualify_AWinnerLosesTheSeatByName(t *testing.T) {
 		require.Equal(t, []string{"arrange"}, e.OpenStages())
 		e.requalifies("副甲")
 		require.Contains(t, e.LastNotice("选举结果"), "副甲：原未当选，现当选副主任")
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, StagesAfterResult, e.OpenStages())
 	})
 }
 
@@ -251,8 +251,7 @@ func (e *ScriptedElection) untilOnlyTheChairIsAWoman() {
 	people[0]["sex"] = "female"
 	e.UntilNomination()
 	e.UntilFinal(people)
-	e.Submit("final", sim.Object{})
-	e.Place("一站")
+	e.PublishFinal("一站")
 	e.To("2026-11-22")
 	e.Vote(850, map[string]int{"主甲": 600, "副甲": 600, "委甲": 600, "委乙": 590, "委丙": 580, "委戊": 430})
 }

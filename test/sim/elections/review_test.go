@@ -16,14 +16,13 @@ func (e *ScriptedElection) withoutOpinion(stage string, answer procedure.Answer)
 
 func TestElection_StruckCandidateIsCertifiedWithAReasonOrADoubt(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlaceOnRoll("李明", "王芳") // 主甲 is line 3
+		e.UntilArrangedOnRoll("李明", "王芳") // 主甲 is line 3
 		e.Move("2026-12-27").Must()
 		e.To("2026-12-01")
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00003"}, "why": "迁出"}).Must()
 		e.Submit("roll", sim.Object{"voters": 9})
 		e.To("2026-12-09")
-		e.Submit("decision", nil)
 		e.Place("一站")
 		e.To("2026-12-27")
 		e.ElectOnRoll()
@@ -40,8 +39,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T
 	for name, voter := range map[string]bool{"李明": true, "赵外": false} {
 		t.Run(name, func(t *testing.T) {
 			ScriptElection(t, func(e *ScriptedElection) {
-				e.UntilPlaceOnRoll("李明", "王芳")
-				e.Place("一站")
+				e.UntilArrangedOnRoll("李明", "王芳")
 				e.To("2026-11-22")
 				line := func(name string, votes int) sim.Object { return sim.Object{"name": name, "for": votes} }
 
@@ -69,8 +67,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T
 
 func TestRecall_BaseThatNoRollConfirmsIsAcceptedWithAReasonOrADoubt(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlaceOnRoll("李明", "王芳")
-		e.Place("一站")
+		e.UntilArrangedOnRoll("李明", "王芳")
 		e.To("2026-11-22")
 		e.ElectOnRoll()
 		e.withoutOpinion("review", "agree").Must()
@@ -102,8 +99,8 @@ func TestElection_FurtherNomineesAreComparedWithTheRoll(t *testing.T) {
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00001"}, "why": "迁出"}).Must()
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
-		e.Submit("final", sim.Object{})
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})
+		e.PublishFinal("一站")
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		with := func(name string) sim.Object {
 			return sim.Object{"people": ScriptedPeople(append([]string{name}, ScriptedNames...)...)}
 		}

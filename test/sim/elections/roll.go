@@ -120,6 +120,19 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 	e.objections = nil
 }
 
+// checkSettledRoll holds that the roll has not settled itself while an objection has no answer.
+func (e *electionRun) checkSettledRoll() {
+	if e.roll == nil { // it is kept on paper
+		return
+	}
+
+	var roll struct{ Settled bool }
+	e.W.Auditor.Get(e.rollPath()).Into(&roll)
+	if roll.Settled && len(e.objections) > 0 {
+		e.Failf("election.roll.objection", "the roll is settled although an objection has no answer")
+	}
+}
+
 // named adds a person to a row of a form: by name and, where the form takes one, by his number on the roll. A clerk may
 // leave the number out when nobody else has the name.
 func (e *electionRun) named(row sim.Object, nameField, numberField string, p *elector) sim.Object {
@@ -133,10 +146,6 @@ func (e *electionRun) named(row sim.Object, nameField, numberField string, p *el
 }
 
 func (e *electionRun) place(t *sim.Turn) {
-	if t.Skip = t.Task.Subject != "" && !e.isPublishedAgain(t); t.Skip { // it is published, and open for changes
-		return
-	}
-
 	w, f := e.W, e.form()
 	if len(f.Stations) == 0 {
 		t.Form["hours"], t.Form["stations"] = "8:00 至 18:00", e.withMobileVoters(pollingStations(w, f.Mode, f.Voters))
@@ -155,8 +164,11 @@ func (e *electionRun) place(t *sim.Turn) {
 	}
 
 	t.Form["staff"] = staff
+	notices := len(e.Notices)
 	t.Done = func(r *sim.Response) {
-		e.checkPublishedAgain(t, r)
+		if t.Task.Stage == "change_place" {
+			e.checkPublished(t, r, notices)
+		}
 		if i := slices.IndexFunc(people, e.stands); r.OK() && i >= 0 {
 			e.Failf("election.staff.candidate", "the candidate %s works at the poll", people[i].name)
 		}
@@ -168,12 +180,10 @@ func (e *electionRun) proxies(t *sim.Turn) {
 	const maxProxies = 3
 	w := e.W
 
-	// the list is published, or nobody looks at the task
-	if (t.Task.Subject != "" && !e.isPublishedAgain(t)) || e.scenario["no proxies"] {
+	if e.scenario["no proxies"] { // nobody looks at the task
 		t.Skip = true
 		return
 	}
-	t.Skip = t.Skip && t.Task.Subject == ""
 	people := e.others(e.voters(), 1+sim.Pick(w, []int{0, 0, 1, 2, 3, 3}))
 
 	agent, away := people[0], people[1:]
@@ -197,8 +207,11 @@ func (e *electionRun) proxies(t *sim.Turn) {
 	}
 
 	t.Form["proxies"] = rows
+	notices := len(e.Notices)
 	t.Done = func(r *sim.Response) {
-		e.checkPublishedAgain(t, r)
+		if t.Task.Stage == "more_proxies" && len(rows) > 0 {
+			e.checkPublished(t, r, notices)
+		}
 		if r.OK() && (len(away) > maxProxies || (len(away) > 0 && e.stands(agent))) {
 			e.Failf("election.proxy", "%s (candidate: %t) holds %d proxies", agent.name, e.stands(agent), len(away))
 		}
@@ -218,7 +231,7 @@ func (e *electionRun) mobileVoters(t *sim.Turn) (names []string) {
 	return names
 }
 
-// WithMobileVoters names voters of every second mobile box: no more than its number, and nobody who has a namesake.
+// withMobileVoters names voters of every second mobile box: no more than its number, and nobody who has a namesake.
 func (e *electionRun) withMobileVoters(stations []sim.Object) []sim.Object {
 	box := stations[len(stations)-1]
 	room, _ := box["mobile"].(int)

@@ -17,29 +17,17 @@ func TestElection_SizeOfAPaperRollChangesWithANotice(t *testing.T) {
 		e.UntilRoll()
 		e.Submit("roll", sim.Object{"voters": 300, "representatives": []string{"代甲", "代乙"}})
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
+		e.PublishFinal("一站")
 		require.Empty(t, e.NoticeTexts("更正公告"))
 
-		e.Submit("final", sim.Object{"voters": 298, "roll_note": "两人重复登记", "representatives": []string{"代甲", "代丙"}})
-		require.Contains(t, e.LastNotice("更正公告"), "更正后共 298 人")
-		require.Contains(t, e.LastNotice("更正公告"), "两人重复登记")
-		require.Contains(t, e.LastNotice("居民代表名单"), "代甲、代丙")
-		e.Place("一站")
+		e.Decided(e.Organiser, "correct_roll", sim.Object{
+			"struck_voters":   []sim.Object{{"name": "代乙", "ground": "twice"}, {"name": "钱重", "ground": "twice"}},
+			"representatives": []string{"代甲", "代丙"},
+		})
+
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 298 人", "不再列为居民代表：\n代乙", "补列为居民代表：\n代丙")
 		e.To("2026-11-22")
 		require.EqualValues(t, 298, e.Board().Ballots[0].Voters)
-	})
-}
-
-func TestElection_CorrectionAtTheObjectionsIsTheReasonForAnotherSize(t *testing.T) {
-	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilRoll()
-		e.Submit("roll", sim.Object{"voters": 300})
-		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
-		e.To("2026-11-03")
-		e.Do(e.Organiser, "decision", "publish", nil)
-		e.VetAndPublish()
-		e.Submit("final", sim.Object{"voters": 302})
-		require.Contains(t, e.LastNotice("更正公告"), "更正后共 302 人")
-		require.Len(t, sim.CopyReasons(e.Case), 1, "only a cut is copied to the street")
 	})
 }
 
@@ -55,12 +43,10 @@ func TestElection_NomineeWhoIsStruckOffIsNoCandidate(t *testing.T) {
 		e.Submit("nomination", sim.Object{"people": people})
 		require.Empty(t, strike("00001").Warnings)
 		require.Contains(t, fmt.Sprint(strike("00002").Warnings), "委丁是本次选举的被提名人")
-		e.UntilFinal(people)
+		e.FromNominationToFinal()
 
-		e.Refused(e.Try(e.Organiser, "final", "submit", nil), "election.struck", "委丁已从选民名单上除名")
-		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{"people": people[1:], "voters": 3}),
-			"election.voters", "选民名单共 8 人")
-		e.Submit("final", sim.Object{"people": people[1:]})
+		e.Refused(e.TryFinal(nil), "election.struck", "委丁已从选民名单上除名")
+		e.TryFinal(sim.Object{"people": people[1:]}).Must()
 		require.Contains(t, e.LastNotice("正式候选人公告"), "已从选民名单上除名：委丁")
 		require.Len(t, e.NoticeTexts("更正公告"), 1)
 	})
@@ -76,8 +62,7 @@ func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 			"sex":    "female",
 			"by":     "party",
 		}))
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.PublishFinal("一站")
 		e.To("2026-11-22")
 
 		lines := func(votes ...any) (all []sim.Object) {
@@ -102,21 +87,6 @@ func TestElection_WriteInsAreLinesOfTheRoll(t *testing.T) {
 	})
 }
 
-func TestElection_WithdrawalTakesNoSignerAfterIt(t *testing.T) {
-	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		add := func(stage, action string) *sim.Response {
-			return e.Organiser.Post("/tasks/"+e.OpenTask(stage).ID+"/actions", sim.Object{
-				"action": action,
-				"target": sim.Object{"unit": e.W.StreetOf(ScriptedCommunity), "user": e.Street.User},
-			})
-		}
-		e.Refused(add("stand_down", "add_after"), "amend.add_after", "前加签")
-		add("stand_down", "add_before").Must()
-		add("place", "add_after").Must()
-	})
-}
-
 func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		for _, other := range e.W.Holders(ScriptedCommunity, procedure.Witness) {
@@ -125,8 +95,9 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 			}
 		}
 
-		e.UntilPoll("一站")
+		e.UntilPoll("一站", "二站")
 		e.Sheet("一站", 900, 900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
+		e.Decided(e.Street, StageVoidBox, sim.Object{"boxes": []string{"二站"}, "box_voters": 1})
 		e.Organiser.Post("/tasks/"+e.OpenTask("count").ID+"/actions", sim.Object{
 			"action":  "transfer",
 			"opinion": "请代办",
@@ -141,19 +112,5 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 
 		e.Do(e.Street, "witness", "agree", nil)
 		require.Len(t, e.Seated(), 5)
-	})
-}
-
-func TestElection_VoidingTakesNoSignerAfterIt(t *testing.T) {
-	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilElected()
-		e.Do(e.Street, "review", "object", nil)
-		signer := e.W.Appoint(sim.GovernmentOffice, procedure.GovernmentOffice)
-		add := func(action string) *sim.Response {
-			return e.Street.Post("/tasks/"+e.OpenTask("bar").ID+"/actions",
-				sim.Object{"action": action, "target": sim.Object{"unit": sim.GovernmentOffice, "user": signer.User}})
-		}
-		e.Refused(add("add_after"), "amend.add_after", "前加签")
-		add("add_before").Must()
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"gongzhi/calendar"
 	electionapi "gongzhi/features/elections/api"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -51,6 +52,14 @@ func newScriptedElection(t *testing.T, w *sim.World) *ScriptedElection {
 
 func (e *ScriptedElection) File(kind procedure.Kind, form sim.Object) {
 	e.Case = sim.MustFile(e.Street, kind, form)
+}
+
+// FileElection files the scripted election.
+func (e *ScriptedElection) FileElection() { e.File("election", ScriptedForm()) }
+
+// ScriptedForm is the application of the scripted election.
+func ScriptedForm() sim.Object {
+	return sim.Object{"community": ScriptedCommunity, "term": 7, "day": "2026-11-22", "chooser": "representatives"}
 }
 
 // To advances to nine in the morning of a day.
@@ -188,13 +197,8 @@ func (e *ScriptedElection) UntilNominationOnRoll(others ...string) {
 }
 
 func (e *ScriptedElection) UntilMethod() {
-	if e.Number == "" { // otherwise a programme has opened it
-		e.File("election", sim.Object{
-			"community": ScriptedCommunity,
-			"term":      7,
-			"day":       "2026-11-22",
-			"chooser":   "representatives",
-		})
+	if e.Number == "" { // otherwise the story has filed it, or a programme
+		e.FileElection()
 	}
 	e.Do(e.Street, "audit", "publish", nil)
 	e.Do(e.Director, "committee", "submit", sim.Object{
@@ -227,15 +231,23 @@ func (e *ScriptedElection) uploadRoll(fields map[string]string, names ...string)
 // UntilFinal plays from the publication of the roll to the morning on which the candidates are due.
 func (e *ScriptedElection) UntilFinal(people []sim.Object) {
 	e.Submit("nomination", sim.Object{"people": people})
+	e.FromNominationToFinal()
+}
+
+// FromNominationToFinal is UntilFinal for an election whose nominees are entered.
+func (e *ScriptedElection) FromNominationToFinal() {
 	e.To("2026-11-03")
-	e.Submit("decision", nil)
-	e.VetAndPublish()
+	if e.At("decision") { // a roll that is on paper or was challenged has this task
+		e.Submit("decision", nil)
+	}
+	e.Vet()
 	e.To("2026-11-16")
 }
 
-func (e *ScriptedElection) VetAndPublish() {
+// Vet has the street find all nominees fit, which publishes them.
+func (e *ScriptedElection) Vet() {
+	e.T.Helper()
 	e.Do(e.Street, "vetting", "agree", nil)
-	e.Do(e.Organiser, "nominees", "publish", nil)
 }
 
 // Renominate adds a nominee, who passes the vetting.
@@ -244,28 +256,52 @@ func (e *ScriptedElection) Renominate(name string) {
 	e.Do(e.Street, "revetting", "agree", nil)
 }
 
-// UntilPlace plays a plain election until its candidates are published.
-func (e *ScriptedElection) UntilPlace() {
+// UntilPaperFinal plays a plain election, whose roll is on paper, to the morning on which the candidates are due.
+func (e *ScriptedElection) UntilPaperFinal() {
 	e.UntilNomination()
 	e.UntilFinal(ScriptedPeople(ScriptedNames...))
-	e.Submit("final", sim.Object{})
 }
 
-func (e *ScriptedElection) Place(stations ...string) {
+// UntilArranged plays a plain election until its candidates and some stations are published.
+func (e *ScriptedElection) UntilArranged(stations ...string) {
+	e.UntilPaperFinal()
+	e.PublishFinal(stations...)
+}
+
+// Arrangements are the polling hours and some stations.
+func Arrangements(stations ...string) sim.Object {
 	var all []sim.Object
 	for _, name := range stations {
 		all = append(all, sim.Object{"name": name, "place": "服务中心"})
 	}
-	e.Submit("place", sim.Object{"hours": "8:00 至 18:00", "stations": all})
-	e.Submit("proxies", sim.Object{})
+	return sim.Object{"hours": "8:00 至 18:00", "stations": all}
+}
+
+// PublishFinal publishes the candidates and some stations.
+func (e *ScriptedElection) PublishFinal(stations ...string) {
+	e.T.Helper()
+	e.Submit("final", Arrangements(stations...))
+}
+
+// TryFinal is PublishFinal with the station 一站 and further fields, which may be refused.
+func (e *ScriptedElection) TryFinal(fields sim.Object) *sim.Response {
+	return e.Try(e.Organiser, "final", "submit", sampleform.Override(Arrangements("一站"), fields))
+}
+
+// Place publishes some stations for an election day that has been moved.
+func (e *ScriptedElection) Place(stations ...string) {
+	e.T.Helper()
+	e.Submit("place", Arrangements(stations...))
 }
 
 func (e *ScriptedElection) UntilPoll(stations ...string) {
-	e.UntilPlace()
-	e.Place(stations...)
+	e.UntilArranged(stations...)
 	e.Submit("candidates_meeting", nil)
 	e.To("2026-11-22")
 }
+
+// StagesAfterResult are open once a result fills all seats.
+var StagesAfterResult = []string{"review", "handover", "leaders"}
 
 // UntilElected fills all five seats in the first ballot.
 func (e *ScriptedElection) UntilElected() {

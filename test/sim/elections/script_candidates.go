@@ -22,8 +22,8 @@ func (e *ScriptedElection) StrikeFirst() string {
 	return roll.Struck[0].Key
 }
 
-// UntilPlaceWithReserves leaves 主丙 and then 主丁 as reserves.
-func (e *ScriptedElection) UntilPlaceWithReserves() {
+// UntilArrangedWithReserves leaves 主丙 and then 主丁 as reserves.
+func (e *ScriptedElection) UntilArrangedWithReserves() {
 	e.UntilNomination()
 	e.UntilFinal(ScriptedPeople(append([]string{"主丙", "主丁"}, ScriptedNames...)...))
 	e.Preselect()
@@ -41,8 +41,7 @@ func (e *ScriptedElection) Preselect() {
 			{"name": "主丁", "votes": 10},
 		},
 	}).Must()
-	e.Submit("final", sim.Object{})
-	e.Place("一站")
+	e.PublishFinal("一站")
 }
 
 // Choices are the sorted names in one of the lists that the form offers.
@@ -56,9 +55,8 @@ func (e *ScriptedElection) Choices(list string) (names []string) {
 	return names
 }
 
-// FromPlaceToReview holds a poll that elects the scripted winners.
-func (e *ScriptedElection) FromPlaceToReview() {
-	e.Place("一站")
+// ElectWinners holds a poll at 一站 that elects the scripted winners.
+func (e *ScriptedElection) ElectWinners() {
 	e.To("2026-11-22")
 	e.Vote(850, ScriptedWinners)
 }
@@ -68,11 +66,11 @@ func (e *ScriptedElection) Disqualifies(name string) {
 	e.Decided(e.Street, "disqualify", Decisions([]string{name}, name, "convicted", UnfitReason))
 }
 
-// UntilPlaceOnRoll publishes the candidates of an election whose imported roll begins with some other voters.
-func (e *ScriptedElection) UntilPlaceOnRoll(others ...string) {
+// UntilArrangedOnRoll publishes the candidates and one station. The imported roll begins with some other voters.
+func (e *ScriptedElection) UntilArrangedOnRoll(others ...string) {
 	e.UntilNominationOnRoll(others...)
 	e.UntilFinal(ScriptedPeople(ScriptedNames...))
-	e.Submit("final", sim.Object{})
+	e.PublishFinal("一站")
 }
 
 // ElectOnRoll holds the poll of an election with ten voters until the street is asked to file it.
@@ -108,7 +106,7 @@ func Decisions(names []string, unfit, ground, reason string) sim.Object {
 	return sim.Object{"checks": rows}
 }
 
-// Leaves reports a withdrawal or a death from the polling day on.
+// Leaves reports a withdrawal or a death.
 func (e *ScriptedElection) Leaves(stage, field, name string) *sim.Response {
 	e.T.Helper()
 	e.Amend(e.Organiser, stage)

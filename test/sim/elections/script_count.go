@@ -18,7 +18,7 @@ func (e *ScriptedElection) Amend(by *sim.Actor, stage string) {
 	}
 }
 
-// Decide answers a stage about polling stations with only its own fields, as the console does.
+// Decide opens and answers an amendment, or the ruling on a suspension, with only its own fields, as the console does.
 func (e *ScriptedElection) Decide(by *sim.Actor, stage string, fields sim.Object) *sim.Response {
 	e.T.Helper()
 	if stage != StageRuling {
@@ -35,9 +35,9 @@ func (e *ScriptedElection) Decided(by *sim.Actor, stage string, fields sim.Objec
 
 func Boxes(names ...string) sim.Object { return sim.Object{"boxes": names} }
 
+// Confirm has the witness confirm the count.
 func (e *ScriptedElection) Confirm() {
 	e.T.Helper()
-	e.Submit("count", nil)
 	e.Do(e.Witness, "witness", "agree", nil)
 }
 
@@ -132,4 +132,5 @@ func (e *ScriptedElection) AgreeOn(bodies ...sim.Object) {
 		e.PostSheet(e.Organiser, ballot, body).Must()
 		e.PostSheet(e.Witness, ballot, body).Must()
 	}
+	e.W.Observe() // the last sheet ends the count
 }

@@ -76,7 +76,7 @@ func (e *ScriptedElection) UntilClosed() {
 }
 
 func (e *ScriptedElection) HandOver() {
-	e.Submit("handover", nil)
+	e.Do(e.Director, "handover", "submit", nil)
 	e.Do(e.Director, "leaders", "submit", sim.Object{"supervisors": []string{"监甲", "监乙", "监丙"}})
 }
 

@@ -18,9 +18,9 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.UntilOneSeatIsOpen()
 		e.Refused(amend(), "amend.closed", "公布后")
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
-		e.Refused(e.Try(e.Organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"委甲"}}),
+		e.Refused(e.Decide(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"委甲"}}),
 			"election.withdrawn", "已当选")
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"委乙"}})
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"委乙"}})
 		e.Submit("renomination", sim.Object{}) // nobody else is willing
 		e.Do(e.Street, "revetting", "agree", nil)
 
@@ -43,7 +43,7 @@ func TestElection_RepeatedBallotTakesAWithdrawal(t *testing.T) {
 		e.Sheet("一站", 850, 851, ScriptedWinners)
 		e.Confirm()
 		e.Submit("arrange", sim.Object{"next": "2026-11-24"})
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		e.To("2026-11-25") // the further nomination takes too long
 		e.Renominate("主丙")
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
@@ -79,24 +79,27 @@ func TestElection_ASuccessorStandsInTheRepeatedBallotOrIsRefused(t *testing.T) {
 		}
 		e.UntilNomination()
 		e.UntilFinal(with("主丙", "委己", "委庚"))
-		e.Submit("preselection", sim.Object{"people": with()})
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		var ranked []sim.Object
+		for i, name := range []string{"主甲", "主乙", "主丙", "委甲", "委乙", "委丙", "委戊", "委丁", "委己", "委庚"} {
+			ranked = append(ranked, sim.Object{"name": name, "votes": 400 - i})
+		}
+		e.Submit("preselection", sim.Object{"pre_issued": 700, "pre_returned": 700, "pre_votes": ranked})
+		e.PublishFinal("一站")
 		e.Submit("candidates_meeting", nil)
 		e.To("2026-11-22")
 		e.Sheet("一站", 850, 851, ScriptedWinners)
 		e.Confirm()
 		e.Submit("arrange", sim.Object{"next": "2026-11-28"})
 
-		needless := sim.Object{"withdrawn": []string{"委丁"}, "people": with("委己")}
-		e.Refused(e.Try(e.Organiser, "stand_down", "submit", needless), "election.successor", "委己不会列入选票")
-		e.Submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}, "people": with("主丙")})
+		needless := sim.Object{"withdrawn": []string{"委丁"}, "people": with("委己", "委庚")}
+		e.Refused(e.Decide(e.Organiser, "stand_down", needless), "election.successor", "委庚不会列入选票")
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}, "people": with("委己", "主丙")})
 		e.To("2026-11-28")
 		require.Equal(t, []string{"主甲", "主丙"}, e.Board().Ballots[1].Contests[0].Candidates)
 
 		e.Vote(400, map[string]int{"主甲": 300})
 		e.Do(e.Street, "new_day", "submit", sim.Object{"day": "2026-12-13"})
-		require.Contains(t, e.LastNotice("选举日变更公告"), "主任（应选 1 人）：主丙、主甲")
+		require.Contains(t, e.LastNotice("选举日变更公告"), "主任（应选 1 人）：主甲、主丙")
 	})
 }
 
@@ -106,15 +109,14 @@ func TestElection_AFailedBallotIsRepeatedWithEnoughCandidates(t *testing.T) {
 			ScriptElection(t, func(e *ScriptedElection) {
 				e.UntilPoll("一站")
 				e.Sheet("一站", c.issued, c.returned, map[string]int{"主甲": 300})
-				e.Submit("count", nil)
 				e.Leaves("late_leave", "deceased", "主乙").Must()
-				e.Do(e.Witness, "witness", "agree", nil)
+				e.Confirm()
 				if c.issued == c.returned {
 					e.Do(e.Street, "new_day", "submit", sim.Object{"day": "2026-12-06"})
 				}
 				require.Equal(t, []string{"renomination"}, e.OpenStages())
 				e.Renominate("主丙")
-				require.Subset(t, []string{"arrange", "place", "stand_down"}, e.OpenStages())
+				require.Subset(t, []string{"arrange", "place"}, e.OpenStages())
 				require.NotEmpty(t, e.OpenStages())
 			})
 		})

@@ -57,13 +57,8 @@ func (e *electionRun) toppedUp(f electionForm) (people []electionNominee) {
 	return append(f.People, people...)
 }
 
-// preselect enters the votes of a pre-selection, or only its outcome as released clients do.
+// preselect enters the votes of a pre-selection.
 func (e *electionRun) preselect(t *sim.Turn) {
-	if e.W.Chance(30) && e.W.Tape == nil && e.form().Version < 2 {
-		e.shortlist(t)
-		return
-	}
-
 	rows, voters := sim.Shuffled(e.W, e.proposedRows(t, "pre_votes")), e.audit.electorate()
 	most := voters * 2 / 5 // five may stand for one seat, and a ballot paper then has two marks
 	for i, row := range rows {

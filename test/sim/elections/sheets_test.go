@@ -12,8 +12,7 @@ import (
 
 func TestElection_NothingIsCountedBeforeThePollsClose(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.To("2026-11-22")
 		closes := e.W.Today().Start().Add(18 * time.Hour)
 		e.W.Advance(closes.Add(-time.Minute))
@@ -58,9 +57,9 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		e.Refused(e.PostSheet(e.Organiser, 1, stuffed), "count.doubtful", "多 15 张")
 		require.Empty(t, e.Board().Ballots[0].Readings)
 		stuffed["explanation"] = "两个票箱倒在了一起"
-		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed, BalancedSheet("三站", 300, 300))
+		e.AgreeOn(BalancedSheet("一站", 400, 380), stuffed)
 		e.Refused(choose(e.Witness, "二站"), "count.ballot", "当前不在监票环节")
-		e.Submit("count", nil)
+		e.AgreeOn(BalancedSheet("三站", 300, 300))
 		require.Len(t, e.Board().Ballots[0].Result.Doubts, 1)
 
 		e.Refused(choose(e.Organiser, "二站"), "count.forbidden", "监票人")
@@ -70,7 +69,6 @@ func TestElection_ADoubtfulStationIsExplainedAndCountedAgainAlone(t *testing.T) 
 		require.Equal(t, []bool{true, false, true}, agreed())
 		require.Len(t, e.Board().Ballots[0].Readings, 6, "each is kept, and listed once")
 		e.AgreeOn(stuffed)
-		e.Submit("count", nil)
 		require.EqualValues(t, 795, e.Board().Ballots[0].Result.Returned)
 
 		e.Do(e.Witness, "witness", "object", nil) // the earlier choice has had its effect
@@ -88,7 +86,6 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 		e.ClosePolls()
 		e.Refused(e.PostSheet(e.Organiser, 1, BalancedSheet("一站", 900, 800)), "count.doubtful", "100 张未收回")
 		e.AgreeOn(BalancedSheet("一站", 810, 800))
-		e.Submit("count", nil)
 		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
 		require.NotContains(t, e.LastNotice("结果"), "疑点")
 		require.Contains(t, e.LastNotice("选举结果"), "主任得票：主甲 800 票、主乙 0 票", "a candidate who is on no sheet")
@@ -97,8 +94,8 @@ func TestElection_SheetsWithoutDoubtsAreConfirmedWithoutAReason(t *testing.T) {
 
 func TestElection_AVoidMobileBoxIsInNoTotal(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilPlace()
-		e.Submit("place", sim.Object{
+		e.UntilPaperFinal()
+		e.Submit("final", sim.Object{
 			"hours":    "8:00 至 18:00",
 			"stations": []sim.Object{{"name": "一站", "place": "会场"}, {"name": "流动票箱", "place": "上门", "mobile": 20}},
 		})

@@ -25,7 +25,7 @@ func (e *ScriptedElection) hintOf(reader *sim.Actor, stage string) string {
 
 func TestShown_NoActionOfAnotherPost(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		offered := func(reader *sim.Actor) []string {
 			return slicex.FilterMap(e.actionsOf(reader), func(a cases.ActionView) (string, bool) {
 				return a.Label, !a.Irrelevant && a.Action != procedure.ActAnswer
@@ -48,9 +48,8 @@ func TestShown_NoVotesOfAFailedBallot(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
 		e.Sheet("一站", 400, 400, EvenVotes(300, FiveWinners...))
-		e.Submit("count", nil)
 		hint := e.hintOf(e.Witness, "witness")
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.NotContains(t, e.LastNotice("选举结果"), "主甲")
 		require.Equal(t, "下一步：公布结果，另定日期重新投票。", hint)
 		require.NotContains(t, e.ResidentsPage(), "暂不投票")

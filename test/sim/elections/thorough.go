@@ -31,7 +31,7 @@ func (e *electionRun) paperRollShare() int {
 	return 10
 }
 
-// FillOptional writes the fields that a stage does not require.
+// fillOptional writes the fields that a stage does not require.
 func (e *electionRun) fillOptional(t *sim.Turn) {
 	w := e.W
 	switch t.Task.Stage {
@@ -53,10 +53,6 @@ func (e *electionRun) fillOptional(t *sim.Turn) {
 		if !e.audit.partial && e.form().Mode != modeDelegates { // there the roll holds only the representatives
 			t.Form["representatives"], t.Form["women"] =
 				electorNames(e.others(e.community.residents, chosenDelegates)), chosenDelegates/2
-		}
-	case "final":
-		if !e.isShort() {
-			t.Form["roll_note"] = "有居民迁入迁出。"
 		}
 	}
 }
@@ -99,26 +95,6 @@ func (e *electionRun) reinstate(t *sim.Turn) bool {
 		}
 	}
 	return true
-}
-
-// isPublishedAgain reports whether the turn of a task that stays open after its publication is used.
-func (e *electionRun) isPublishedAgain(t *sim.Turn) bool {
-	if !e.scenario.Take(t.Task.Stage + " again") {
-		return false
-	}
-	e.noticesBefore = len(e.Notices)
-	return true
-}
-
-// checkPublishedAgain holds that an accepted change of the polling arrangements or the proxies is published.
-func (e *electionRun) checkPublishedAgain(t *sim.Turn, r *sim.Response) {
-	if !r.OK() || t.Task.Subject == "" {
-		return
-	}
-	e.W.Observe()
-	if len(e.Notices) == e.noticesBefore {
-		e.Failf("election.unpublished", "%s is changed without a notice", t.Task.Stage)
-	}
 }
 
 // closeEarly reports a turnout before the closing time. The polls must close exactly if everybody has voted, and it

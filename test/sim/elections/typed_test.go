@@ -21,7 +21,7 @@ func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 		w, clerk := e.W, &typist{}
 		sim.AppointOnly(w, ScriptedCommunity, procedure.PartySecretary)
 
-		form := sim.Object{"version": 3, "parts": "both"}
+		form := sim.Object{"parts": "both"}
 		clerk.fill("programme", form, func() *sim.Response {
 			return e.Street.Post("/procedures/election-programme/check", sim.Object{"form": form})
 		}, "communities.0="+ScriptedCommunity, "term=7", "day=2026-11-22", "chooser=representatives", "party_term=5",
@@ -62,7 +62,7 @@ func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 
 		e.To("2026-10-28")
 		e.ImportGroupedRoll()
-		e.Submit("roll", sim.Object{"voters": ShortVoters})
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
 		var cells []string
 		for i, p := range ScriptedPeople(ScriptedNames...) {
 			row := inRow("people", i, fmt.Sprint("name=", p["name"]), fmt.Sprint("office=", p["office"]), "by=party")
@@ -72,12 +72,12 @@ func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 		clerk.fill("nomination", nominees, checkOf(e.Case, "nomination", e.Organiser, nominees), cells...)
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		e.To("2026-11-03")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 
 		e.To("2026-11-16")
 		clerk.answer(e.Case, "final", sim.Reply{By: e.Organiser}, slices.Concat(
 			[]string{"hours=8:00 至 17:00", "stations.0.name=中心投票站", "stations.0.place=党群服务中心"},
-			eachOf("stations.1.voters.%d", ShortVoterName(1), ShortVoterName(2), ShortVoterName(3)),
+			eachOf("stations.1.voters.%d", VoterName(1), VoterName(2), VoterName(3)),
 			inRow("stations", 1, "name=流动票箱", "place=登记选民的住处", "why=行动不便，不能到投票站投票"))...)
 
 		// Nothing is proposed for these. A sheet has the papers of two boxes, everybody's votes, and the void and blank

@@ -24,7 +24,7 @@ func TestAmendmentsFollowUnits(t *testing.T) {
 
 	t.Run("the community is moved", func(t *testing.T) {
 		ScriptElection(t, func(e *ScriptedElection) {
-			e.UntilPlace()
+			e.UntilArranged("一站")
 			e.W.ApplyUnitChange(sim.UnitChange{Action: "move", Unit: ScriptedCommunity, To: second})
 			require.False(t, offered(e, e.Street))
 			e.Act(e.W.Appoint(second, procedure.StreetOffice), sim.Object{"action": "amend", "stage": "move_day"}).
@@ -34,7 +34,7 @@ func TestAmendmentsFollowUnits(t *testing.T) {
 
 	t.Run("the street is merged", func(t *testing.T) {
 		ScriptElection(t, func(e *ScriptedElection) {
-			e.UntilPlace()
+			e.UntilArranged("一站")
 			e.W.ApplyUnitChange(sim.UnitChange{Action: "merge", Unit: first, To: second})
 			require.True(t, offered(e, e.Street))
 			e.Act(e.Street, sim.Object{"action": "amend", "stage": "move_day"}).Must()

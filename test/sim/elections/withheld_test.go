@@ -82,10 +82,10 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 
 func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		ill := ShortVoterName(151)
-		wrong := ShortVoterName(152)
-		right := ShortVoterName(153)
-		e.UntilShortFinal()
+		ill := VoterName(151)
+		wrong := VoterName(152)
+		right := VoterName(153)
+		e.UntilGroupedFinal()
 		w, page := e.W, "/cases/"+e.Number
 		e.Submit("final", MobileArrangements(ill, wrong))
 		e.Corrects(e.Organiser, sim.Object{"stations": MobileArrangements(ill, right)["stations"]})
@@ -112,8 +112,8 @@ func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 func TestWithheld_VotersWhoAreAddedToAMobileBoxAndWhy(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		const stage, matter = "add_mobile_voters", "骨折卧床"
-		first, added := ShortVoterName(151), ShortVoterName(153)
-		e.UntilShortFinal()
+		first, added := VoterName(151), VoterName(153)
+		e.UntilGroupedFinal()
 		page := "/cases/" + e.Number
 		e.Submit("final", MobileArrangements(first))
 		e.Amend(e.Organiser, stage)
@@ -135,8 +135,8 @@ func TestWithheld_VotersWhoAreAddedToAMobileBoxAndWhy(t *testing.T) {
 
 func TestWithheld_PapersCountAStruckVoterForEveryReader(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
-		e.Submit("final", MobileArrangements(ShortVoterName(0), ShortVoterName(1)))
+		e.UntilGroupedFinal()
+		e.Submit("final", MobileArrangements(VoterName(0), VoterName(1)))
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		for _, reader := range []*sim.Actor{e.Organiser, e.W.Appoint(ScriptedCommunity, procedure.GridWorker)} {
@@ -148,8 +148,8 @@ func TestWithheld_PapersCountAStruckVoterForEveryReader(t *testing.T) {
 
 func TestWithheld_NamesOutlastAnAnswerOfSomebodyWhoCannotReadThem(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		ill := ShortVoterName(151)
-		e.UntilShortFinal()
+		ill := VoterName(151)
+		e.UntilGroupedFinal()
 		e.Submit("final", MobileArrangements(ill))
 		e.Amend(e.Street, "disqualify")
 		task, clerk := "/tasks/"+e.OpenTask("disqualify").ID, e.W.Assistant(e.Street.Unit)
@@ -163,13 +163,14 @@ func TestWithheld_NamesOutlastAnAnswerOfSomebodyWhoCannotReadThem(t *testing.T) 
 		require.NotContains(t, string(prepared.Body), ill)
 		require.Contains(t, string(e.Street.Get(task).Body), ill, "the signer gets the prepared form with its names")
 
-		task, form = "/tasks/"+e.OpenTask("place").ID, seen.Filing.Form
+		e.Amend(e.Organiser, "change_place")
+		task, form = "/tasks/"+e.OpenTask("change_place").ID, seen.Filing.Form
 		form["hours"] = "9:00 至 18:00"
 		worker := e.W.Appoint(ScriptedCommunity, procedure.GridWorker)
 		target := sim.Object{"unit": worker.Unit, "user": worker.User}
 		e.Organiser.Post(task+"/actions", sim.Object{"action": "transfer", "opinion": "请代办", "target": target}).Must()
 		e.W.Observe()
-		sim.SendAnswer(e.Case, "place", procedure.Submit, sim.Reply{By: worker, Form: form}).Must()
+		sim.SendAnswer(e.Case, "change_place", procedure.Submit, sim.Reply{By: worker, Form: form}).Must()
 		e.Organiser.Get("/cases/" + e.Number).Into(&seen)
 		require.Equal(t, map[string]any{
 			"name":   "东箱",

@@ -69,15 +69,14 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 		checkCommunityFilter(t, e)
 
 		nominateResidents(t, e)
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.PublishFinal("一站")
 		e.Submit("candidates_meeting", nil)
 		e.To("2026-11-22")
 		e.Vote(11, elections.EvenVotes(11, elections.FiveWinners...))
 		check("after the count")
 
 		e.Do(e.Street, "review", "agree", nil)
-		e.Submit("handover", nil)
+		e.Do(e.Director, "handover", "submit", nil)
 		e.Do(e.Director, "leaders", "submit", sim.Object{
 			"supervisors":   []string{"监甲", "监乙", "监丙"},
 			"group_leaders": []sim.Object{{"name": "居民", "group": "1组"}},
@@ -109,7 +108,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 // electPartyCommittee elects 主甲, 委甲 and 委乙, with 主甲 as their secretary.
 func electPartyCommittee(e *elections.ScriptedElection) *sim.Case {
 	secretary := e.W.Appoint(elections.ScriptedCommunity, procedure.PartySecretary)
-	c := sim.MustFile(secretary, "party", sim.Object{"version": 2, "term": 5, "day": "2026-10-16", "seats": 3})
+	c := sim.MustFile(secretary, "party", sim.Object{"term": 5, "day": "2026-10-16", "seats": 3})
 	answer := func(stage string, answer procedure.Answer, form sim.Object) {
 		sim.SendAnswer(c, stage, answer, sim.Reply{Form: form, Attach: true}).Must()
 	}

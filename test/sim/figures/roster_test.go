@@ -78,8 +78,8 @@ func checkRosterReaders(t *testing.T, e *elections.ScriptedElection) {
 
 	worker := e.W.Appoint(elections.ScriptedCommunity, procedure.GridWorker)
 	lines, _ = read(worker, own)
-	assert.Contains(t, lines, "委甲|委员|委员|1976年3月|（无权查看）|")
-	sim.ReadPaper(t, worker, e.Case, "election.filing", "1976年3月") // this version withholds no birth
+	assert.Contains(t, lines, "委甲|委员|委员|（无权查看）|（无权查看）|")
+	assert.NotContains(t, sim.ReadPaper(t, worker, e.Case, "election.filing", "委甲"), "1976年3月")
 
 	_, caveat = read(worker, "?unit="+e.W.StreetOf(elections.ScriptedCommunity))
 	assert.Contains(t, caveat, "换届选举", "the view is partial")

@@ -66,8 +66,8 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 		elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 			e.UntilNomination()
 			e.UntilFinal(elections.ScriptedPeople(append([]string{"委己"}, elections.ScriptedNames...)...))
-			e.Submit("final", sim.Object{"withdrawn": []string{"委己"}})
-			e.FromPlaceToReview()
+			e.TryFinal(sim.Object{"withdrawn": []string{"委己"}}).Must()
+			e.ElectWinners()
 			require.NotContains(t, e.Paper("filing", "", "委己（委员）：本人退出，2026年11月16日"), "公布时为")
 		})
 	})
@@ -84,8 +84,7 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 			require.NotContains(t, strike("00001"), "除名")
 			e.UntilFinal(elections.ScriptedPeople(elections.ScriptedNames...))
 			require.Contains(t, strike("00002", "00003"), "已除名 3 人，现有 8 人")
-			e.Submit("final", sim.Object{})
-			e.Place("一站")
+			e.PublishFinal("一站")
 			e.To("2026-11-22")
 			e.ElectOnRoll()
 			filing := e.Paper("filing", "", "公布时为 11 人，计票时为 8 人", "公布后除名 3 人")
@@ -97,12 +96,13 @@ func TestPapers_TheFilingFormShowsEveryRemoval(t *testing.T) {
 func TestAPartyMeetingIsExpectedOnItsPlannedDay(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		secretary := e.W.Appoint(elections.ScriptedCommunity, procedure.PartySecretary)
+		office := e.W.Appoint(e.Street.Unit, procedure.StreetParty)
 		department := sim.DepartmentsWith(procedure.AdmissionMember)[0]
 		e.Case = sim.MustFile(secretary, "party", sim.Object{"term": 5, "day": "2026-12-20", "seats": 3})
-		e.Do(e.Street, "reply", "agree", sim.Object{"departments": []string{department}})
+		e.Do(office, "reply", "agree", sim.Object{"departments": []string{department}})
 		e.Do(secretary, "recommend", "submit", sim.Object{"people": []string{"潘明", "丁明", "葛明", "于明"}})
 		e.Do(e.W.Appoint(department, procedure.AdmissionMember), "vetting", "agree", nil)
-		e.Do(e.Street, "approve", "agree", nil)
+		e.Do(office, "approve", "agree", nil)
 		e.To("2026-10-25")
 		require.Equal(t, "2026-12-20", sim.TaskAs(e.Case, secretary, "meeting").Task.Expected)
 	})

@@ -13,13 +13,12 @@ import (
 // askThreeDepartments returns a Party election that three departments are to vet, of which the last has nobody to.
 func askThreeDepartments(w *sim.World) elections.ScriptedParty {
 	p := elections.FileScriptedParty(w)
-	w.Actor(p.Departments[0], procedure.AdmissionMember)
-	w.Actor(p.Departments[1], procedure.AdmissionMember)
-	w.Actor(p.Departments[2], procedure.DepartmentHead)
-	sim.DismissAll(w, p.Departments[2], procedure.AdmissionMember)
+	w.Actor(elections.Vetters(3)[0], procedure.AdmissionMember)
+	w.Actor(elections.Vetters(3)[1], procedure.AdmissionMember)
+	w.Actor(elections.Vetters(3)[2], procedure.DepartmentHead)
+	sim.DismissAll(w, elections.Vetters(3)[2], procedure.AdmissionMember)
 
-	sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:3]}}).
-		Must()
+	p.AskVetters(3)
 	people := sim.Object{"people": elections.PartyCandidates}
 	sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{Form: people}).Must()
 	return p
@@ -28,13 +27,11 @@ func askThreeDepartments(w *sim.World) elections.ScriptedParty {
 func TestADepartmentWithNobodyToVetIsDroppedUnasked(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := askThreeDepartments(w)
-		right := sim.Object{"departments": p.Departments[:2]}
-		spared := sim.ConfirmingRoles(sim.PreviewCorrection(p.Case, p.Street, right))
-		require.Contains(t, spared, procedure.DepartmentHead)
+		right := sim.Object{"departments": elections.Vetters(2)}
 
 		require.Empty(t, sim.CorrectAtOnce(p.Case, p.Street, right).Confirmers)
 		require.Equal(t, []string{"vetting", "vetting"}, sim.OpenStageNames(p.Case))
-		require.Subset(t, sim.CopiedRoles(p.Case), spared)
+		require.Contains(t, sim.CopiedRoles(p.Case), procedure.DepartmentHead)
 	})
 }
 
@@ -42,9 +39,9 @@ func TestADepartmentThatCanVetConfirmsThatItIsDropped(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := askThreeDepartments(w)
 
-		preview := sim.CorrectAtOnce(p.Case, p.Street, sim.Object{"departments": p.Departments[:1]})
+		preview := sim.CorrectAtOnce(p.Case, p.Street, sim.Object{"departments": elections.Vetters(1)})
 		require.Len(t, preview.Confirmers, 1)
-		require.Equal(t, p.Departments[1], preview.Confirmers[0].Holder.Unit)
+		require.Equal(t, elections.Vetters(3)[1], preview.Confirmers[0].Holder.Unit)
 		sim.RequireWords(t, sim.PendingCorrection(p.Case, p.Street).KeepsWaiting[0], "「联审」")
 
 		sim.ConfirmCorrection(p.Case)
@@ -57,13 +54,13 @@ func TestADepartmentThatHasVettedIsNotDroppedUnaskedOnceItsMemberHasLeft(t *test
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
 		p.Nominate()
-		sim.DismissAll(w, p.Departments[0], procedure.AdmissionMember)
-		sim.CorrectAtOnce(p.Case, p.Street, sim.Object{"departments": p.Departments[:2]})
+		sim.DismissAll(w, elections.Vetters(3)[0], procedure.AdmissionMember)
+		sim.CorrectAtOnce(p.Case, p.Street, sim.Object{"departments": elections.Vetters(2)})
 		sim.ConfirmCorrection(p.Case)
 
 		require.NotEmpty(
 			t,
-			sim.CorrectAtOnce(p.Case, p.Street, sim.Object{"departments": p.Departments[1:2]}).Confirmers,
+			sim.CorrectAtOnce(p.Case, p.Street, sim.Object{"departments": elections.Vetters(3)[1:2]}).Confirmers,
 		)
 	})
 }
@@ -82,7 +79,7 @@ func TestATelephoneInAClosedCaseIsCorrectedAtOnceAlsoWhileVotesAwaitConfirmation
 			p.Secretary.User,
 			sim.EventsOf[procedure.Corrected](p.Case, procedure.CaseCorrected)[0].Actor.User,
 		)
-		require.Contains(t, sim.CopiedRoles(p.Case), procedure.StreetOffice)
+		require.Contains(t, sim.CopiedRoles(p.Case), procedure.StreetParty)
 
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, contact, p.Form()["contact"])

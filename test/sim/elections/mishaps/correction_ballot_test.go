@@ -50,7 +50,7 @@ func TestAnUnusedLaterBallotIsCancelledByARecount(t *testing.T) {
 
 		require.Len(t, e.Board().Ballots, 1)
 		require.Contains(t, e.Seated(), "委乙")
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, elections.StagesAfterResult, e.OpenStages())
 	})
 }
 
@@ -120,7 +120,6 @@ func TestNoLaterCountPassesForAnOrderedRecount(t *testing.T) {
 		e.Vote(700, map[string]int{"委丙": 400, "委乙": 300})
 
 		e.Refused(e.Try(e.Street, "review", "agree", nil), "election.recount_ordered", "第 1 次投票")
-		e.Refused(e.Try(e.Street, "review", "recount", nil), "election.recount_ordered", "第 1 次投票")
 
 		e.Recounts(e.Organiser, 1)
 		e.Vote(850, elections.ScriptedWinners)
@@ -185,7 +184,7 @@ func TestPollsCloseEarlyOnceEverybodyHasVoted(t *testing.T) {
 
 				e.Sheet("一站", issued, issued, elections.ScriptedWinners)
 				require.True(t, e.W.Now().Before(e.Board().Ballots[0].Closes))
-				require.Equal(t, issued == 1000, e.Try(e.Organiser, "count", "submit", nil).OK())
+				require.Equal(t, issued == 1000, e.At("witness"))
 			})
 		})
 	}

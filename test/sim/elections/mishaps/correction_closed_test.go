@@ -16,14 +16,6 @@ import (
 	"gongzhi/workflows/recovery"
 )
 
-// closeParty returns a Party election that has been completed with these votes.
-func closeParty(w *sim.World, votes ...int) elections.ScriptedParty {
-	p := elections.FileScriptedParty(w)
-	elect(p, votes...)
-	sim.SendAnswer(p.Case, "handover", procedure.Submit, sim.Reply{}).Must()
-	return p
-}
-
 func TestAClosedCaseGetsCorrectedValuesAndNoticesButKeepsItsResult(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := closeParty(w, 45, 40, 38, 10)
@@ -114,7 +106,7 @@ func TestTheProposerLearnsThatAnEarlyEndHasDroppedTheCorrection(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
 		p.Nominate()
-		sim.Correct(p.Case, p.Street, sim.Object{"departments": p.Departments[:2]}).Must()
+		sim.Correct(p.Case, p.Street, sim.Object{"departments": elections.Vetters(2)}).Must()
 		require.Contains(t, p.Sentence.Text, "确认更正")
 		require.NotContains(t, p.Sentence.Text, sim.OpenTask(p.Case, "approve").Does, "a held task is not awaited")
 		p.Act(p.Secretary, sim.Object{"action": procedure.ActWithdraw, "opinion": "另行安排。"}).Must()
@@ -131,8 +123,7 @@ func TestThoseWhoWorkOnACaseLearnOfItsCorrection(t *testing.T) {
 		require.Empty(t, sim.MessagesOf(p.Secretary, notify.Corrected), "nobody is told of their own act")
 		require.Contains(t, sim.MessagesOf(p.Street, notify.Corrected)[0], "「届次」已更正")
 
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:1]}}).
-			Must()
+		p.AskVetters(1)
 		news := slices.Concat(sim.MessagesOf(p.Secretary, notify.Update), sim.MessagesOf(p.Secretary, notify.Decided))
 		sim.Correct(p.Case, p.Secretary, sim.Object{"seats": 5}).Must()
 		sim.ConfirmCorrection(p.Case)
@@ -152,7 +143,7 @@ func TestTheForecastReplaysCorrections(t *testing.T) {
 		}
 		sim.Act(p.Street, sim.OpenTask(p.Case, "reply").ID, sim.Object{"action": procedure.ActRead}).Must()
 		p.Nominate()
-		sim.Correct(p.Case, p.Street, sim.Object{"departments": p.Departments[:2]}).Must()
+		sim.Correct(p.Case, p.Street, sim.Object{"departments": elections.Vetters(2)}).Must()
 		require.Contains(t, forecast().Sentence, "取决于「确认更正」")
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, "vetting#1", forecast().Steps[0].Step)
@@ -164,7 +155,7 @@ func TestACaseWithoutAJournalIsRebuiltAfterItHasGoneBack(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
 		p.Nominate()
-		sim.Correct(p.Case, p.Street, sim.Object{"departments": p.Departments[:2]}).Must()
+		sim.Correct(p.Case, p.Street, sim.Object{"departments": elections.Vetters(2)}).Must()
 		sim.ConfirmCorrection(p.Case)
 		sim.SendAnswer(p.Case, "vetting", procedure.Agree, sim.Reply{}).Must()
 		sim.Correct(p.Case, p.Secretary, sim.Object{"term": 5}).Must()

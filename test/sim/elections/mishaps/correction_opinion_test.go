@@ -14,12 +14,7 @@ import (
 
 func TestAPublishedOpinionIsCorrectedByItsPostAlone(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.File("election", sim.Object{
-			"community": elections.ScriptedCommunity,
-			"term":      7,
-			"day":       "2026-11-22",
-			"chooser":   "representatives",
-		})
+		e.FileElection()
 		e.Refused(sim.CorrectOpinion(e.Case, e.Street, "audit", "结余 53 万元。"), "correction.not_entered", "已办理")
 		sim.SendAnswer(e.Case, "audit", procedure.Publish, sim.Reply{Opinion: "结余 35 万元。"}).Must()
 		e.Refused(sim.CorrectOpinion(e.Case, e.Director, "audit", "结余 53 万元。"), "correction.not_yours", "离任审计的意见")

@@ -11,7 +11,7 @@ import (
 	"gongzhi/test/sim/elections"
 )
 
-// elect takes the election to its handover, with these votes.
+// elect takes the election to the approval of its result, with these votes.
 func elect(p elections.ScriptedParty, votes ...int) {
 	p.Nominate()
 	sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).Must()
@@ -27,9 +27,20 @@ func elect(p elections.ScriptedParty, votes ...int) {
 	}
 
 	sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
+	p.Recheck(elections.PartyVotes(votes...)).Must()
 	sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "丁一"}, Attach: true}).
 		Must()
+}
+
+// closeParty returns a Party election that has been completed with these votes. Its Street is the community
+// office, which as the secretary's superior confirms the corrections of a closed case.
+func closeParty(w *sim.World, votes ...int) elections.ScriptedParty {
+	p := elections.FileScriptedParty(w)
+	elect(p, votes...)
 	sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
+
+	p.Street = w.Actor(p.Street.Unit, procedure.StreetOffice)
+	return p
 }
 
 func TestASlipThatNobodyHasReliedOnIsCorrectedAtOnce(t *testing.T) {
@@ -51,10 +62,9 @@ func TestASlipThatNobodyHasReliedOnIsCorrectedAtOnce(t *testing.T) {
 	})
 }
 
-func TestTheReviewerConfirmsSwappedVotesAndTheNoticeIsCorrected(t *testing.T) {
+func TestTheSuperiorConfirmsSwappedVotesAndTheNoticeIsCorrected(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := elections.FileScriptedParty(w)
-		elect(p, 45, 40, 10, 38)
+		p := closeParty(w, 45, 40, 10, 38)
 		right := sim.Object{"votes": elections.PartyVotes(45, 40, 38, 10)}
 		preview := sim.PreviewCorrection(p.Case, p.Secretary, right)
 		require.Equal(t, []procedure.Role{procedure.StreetOffice}, sim.ConfirmingRoles(preview))
@@ -68,8 +78,6 @@ func TestTheReviewerConfirmsSwappedVotesAndTheNoticeIsCorrected(t *testing.T) {
 		require.True(t, second.Says("correction.pending"))
 		require.Contains(t, string(second.Body), sim.OpenTask(p.Case, procedure.ConfirmationStage).Holder.Post(),
 			"it names who is awaited")
-		sim.SendAnswer(p.Case, "handover", procedure.Submit, sim.Reply{}).Must()
-		require.True(t, p.Open(), "the case waits for its correction")
 
 		sim.ConfirmCorrection(p.Case)
 		notices := sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection)
@@ -84,7 +92,7 @@ func TestACaseGoesBackOnlyToTheEntryThatNoLongerHolds(t *testing.T) {
 		p := elections.FileScriptedParty(w)
 		elect(p, 45, 40, 38, 10)
 		sim.Correct(p.Case, p.Secretary, sim.Object{"votes": elections.PartyVotes(10, 40, 38, 45)}).Must()
-		require.True(t, sim.SendAnswer(p.Case, "handover", procedure.Submit, sim.Reply{}).Says("correction.holds"))
+		require.True(t, sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Says("correction.holds"))
 
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case), "the secretary is no member any more")
@@ -95,8 +103,8 @@ func TestACaseGoesBackOnlyToTheEntryThatNoLongerHolds(t *testing.T) {
 		}).Must()
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 		require.Len(t, sim.NoticeTexts(p.Case, "candidates"), 1)
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, "result")[1], "委员：李四、于二、王三；书记：李四")
-		require.Equal(t, []string{"handover"}, sim.OpenStageNames(p.Case))
+		sim.RequireWords(t, sim.NoticeTexts(p.Case, "result")[0], "委员：李四、于二、王三；书记：李四")
+		require.Equal(t, procedure.Completed, p.Case.Case.State)
 	})
 }
 
@@ -104,10 +112,10 @@ func TestGoingBackAsksOnlyTheNewHolders(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
 		p.Nominate()
-		sim.Correct(p.Case, p.Street, sim.Object{"departments": p.Departments[:2]}).Must()
+		sim.Correct(p.Case, p.Street, sim.Object{"departments": elections.Vetters(2)}).Must()
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, []string{"vetting"}, sim.OpenStageNames(p.Case))
-		require.Equal(t, p.Departments[1], sim.OpenTask(p.Case, "vetting").Holder.Unit)
+		require.Equal(t, elections.Vetters(3)[1], sim.OpenTask(p.Case, "vetting").Holder.Unit)
 		sim.SendAnswer(p.Case, "vetting", procedure.Agree, sim.Reply{}).Must()
 		require.Equal(t, []string{"approve"}, sim.OpenStageNames(p.Case))
 	})
@@ -115,21 +123,19 @@ func TestGoingBackAsksOnlyTheNewHolders(t *testing.T) {
 
 func TestACorrectedNameIsCorrectedInEveryField(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := elections.FileScriptedParty(w)
-		elect(p, 45, 40, 38, 10)
+		p := closeParty(w, 45, 40, 38, 10)
 		sim.Correct(p.Case, p.Secretary, sim.Object{"people": []string{"丁壹", "于二", "王三", "李四"}}).Must()
 		sim.ConfirmCorrection(p.Case)
 		require.Equal(t, "丁壹", p.Form()["secretary"])
 		require.Len(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection), 2)
-		require.Equal(t, []string{"handover"}, sim.OpenStageNames(p.Case))
+		require.Equal(t, procedure.Completed, p.Case.Case.State)
 	})
 }
 
 func TestACorrectionCanBeRefusedWithdrawnOrReconsidered(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:1]}}).
-			Must()
+		p.AskVetters(1)
 		sim.Correct(p.Case, p.Secretary, sim.Object{"seats": 5}).Must()
 		require.False(t,
 			sim.SendAnswer(p.Case, procedure.ConfirmationStage, procedure.Agree, sim.Reply{By: p.Secretary}).OK())
@@ -157,8 +163,7 @@ func TestACorrectionCanBeRefusedWithdrawnOrReconsidered(t *testing.T) {
 func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:2]}}).
-			Must()
+		p.AskVetters(2)
 		sim.SendAnswer(p.Case, "recommend", procedure.Submit, sim.Reply{
 			Form: sim.Object{"people": []string{"丁一", "于二", "王三", "赵五"}},
 		}).Must()
@@ -182,14 +187,13 @@ func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
 
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
 		sim.CorrectAndConfirm(p.Case, sim.Object{"due": 50})
-		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case))
+		require.Equal(t, []string{"recheck"}, sim.OpenStageNames(p.Case))
 	})
 }
 
 func TestTwoSwappedNamesAreCorrectedAfterLaterEntries(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := elections.FileScriptedParty(w)
-		elect(p, 45, 40, 38, 10)
+		p := closeParty(w, 45, 40, 38, 10)
 		votes := elections.PartyVotes(45, 40, 38, 10)
 		votes[2].Name, votes[3].Name = votes[3].Name, votes[2].Name
 		sim.CorrectAndConfirm(p.Case, sim.Object{"votes": votes})

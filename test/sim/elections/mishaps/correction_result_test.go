@@ -61,19 +61,18 @@ func TestSheetsThatContradictAnEarlyClosePutADoubtBeforeWitnessAndStreet(t *test
 		e.Sheet("一站", 850, 850, elections.ScriptedWinners)
 		e.W.Advance(e.Board().Ballots[0].Closes)
 		e.Refused(earlyClose(e, e.Organiser, "DELETE", nil), "count.closed", "无法恢复投票")
-
 		e.Submit("count", nil)
 
 		sim.RequireWords(t, e.Board().Ballots[0].CloseDoubt, "850", "1000")
 		require.Contains(t, e.OpenTask("witness").Subject, "尚有选民未投票")
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		require.Contains(t, sim.NoticeTexts(e.Case, "result")[0], "尚有选民未投票")
 		require.Contains(t, e.OpenTask("review").Subject, "尚有选民未投票")
 		e.Paper("filing", "", "尚有选民未投票")
 	})
 }
 
-func TestAnEarlierDayConfirmedLaterDoesNotShortenTheRegistration(t *testing.T) {
+func TestABackdatedMethodKeepsTheRegistrationThatItHasAnnounced(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilMethod()
 		e.To("2026-10-19")
@@ -83,22 +82,20 @@ func TestAnEarlierDayConfirmedLaterDoesNotShortenTheRegistration(t *testing.T) {
 			"vices":   1,
 			"members": 3,
 		}).Must()
-		e.To("2026-10-22")
 
-		sim.ConfirmCorrection(e.Case)
+		sim.RequireWords(t, sim.NoticeTexts(e.Case, "registration")[0], "10月18日", "10月27日", "张贴日期：2026年10月14日")
+		require.Equal(t, []string{"2026-10-27"}, e.Days("registration_to"))
 
-		sim.RequireWords(t, sim.NoticeTexts(e.Case, "registration")[0], "10月18日", "11月1日", "张贴日期：2026年10月14日")
-		require.Equal(t, []string{"2026-11-01"}, e.Days("registration_to"))
-		e.To("2026-11-01")
+		e.To("2026-10-27")
 		require.Empty(t, e.OpenStages())
-		e.To("2026-11-02")
-		e.Refused(tryOn(e, "2026-10-28", "roll", "submit", sim.Object{"voters": 1000}), "happened.day", "不得早于今日")
+
+		e.To("2026-10-28")
 		e.Submit("roll", sim.Object{"voters": 1000})
 		require.NotContains(t, sim.NoticeTexts(e.Case, "roll")[0], "张贴日期")
 	})
 }
 
-func TestABackdatedRollIsPublishedAsPreviewedAndShortensNoNomination(t *testing.T) {
+func TestABackdatedRollIsPublishedAsPreviewedAndKeepsItsPeriods(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilRoll()
 		e.To("2026-10-31")
@@ -110,12 +107,11 @@ func TestABackdatedRollIsPublishedAsPreviewedAndShortensNoNomination(t *testing.
 		}).Into(&previews)
 
 		tryOn(e, "2026-10-28", "roll", "submit", sim.Object{"voters": 1000}).Must()
-		sim.ConfirmCorrection(e.Case)
 
 		for _, text := range []string{previews[0].Body.String(), sim.NoticeTexts(e.Case, "roll")[0]} {
-			sim.RequireWords(t, text, "11月5日", "张贴日期：2026年10月28日")
+			sim.RequireWords(t, text, "11月2日", "张贴日期：2026年10月28日")
 		}
-		require.Equal(t, []string{"2026-10-29", "2026-11-03"}, e.Days("nomination_from", "nomination_to"))
+		require.Equal(t, []string{"2026-10-29", "2026-11-01"}, e.Days("nomination_from", "nomination_to"))
 	})
 }
 
@@ -153,8 +149,7 @@ func TestOnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 
 func TestSwappedNamesAreCorrectedBeforeTheBallot(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 
 		e.Corrects(e.Organiser, sim.Object{"people": swapped(0, 2)})
 

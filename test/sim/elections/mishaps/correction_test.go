@@ -50,7 +50,7 @@ func TestElectionDayIsCorrectedUntilAPeriodIsAnnounced(t *testing.T) {
 
 func TestOrganiserAndMethodAreCorrectedWithTheirNotices(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
+		e.UntilArranged("一站")
 		organisers := sim.Object{"organisers": []string{e.Organiser.Name, "选一", "选丙"}}
 		require.Equal(t, []procedure.Role{procedure.StreetOffice},
 			sim.ConfirmingRoles(sim.PreviewCorrection(e.Case, e.Director, organisers)))
@@ -67,12 +67,11 @@ func TestOrganiserAndMethodAreCorrectedWithTheirNotices(t *testing.T) {
 
 func TestMoreSeatsAfterTheFinalListBringAFurtherNomination(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
+		e.UntilArranged("一站")
 
 		e.Corrects(e.Organiser, sim.Object{"members": 4})
 
 		e.Renominate("委丁")
-		e.Place("一站")
 		e.To("2026-11-22")
 		members := e.Board().Ballots[0].Contests[2]
 		require.Equal(t, int64(4), members.Seats)
@@ -83,14 +82,13 @@ func TestMoreSeatsAfterTheFinalListBringAFurtherNomination(t *testing.T) {
 
 func TestFewerSeatsEndTheFurtherNomination(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
+		e.UntilArranged("一站")
 		e.Corrects(e.Organiser, sim.Object{"members": 4})
 		require.Contains(t, e.OpenStages(), "renomination")
 
 		e.Corrects(e.Organiser, sim.Object{"members": 3})
 
 		require.NotContains(t, e.OpenStages(), "renomination")
-		e.Place("一站")
 		e.To("2026-11-22")
 		require.Len(t, e.Board().Ballots[0].Contests[2].Candidates, 4)
 	})
@@ -119,20 +117,19 @@ func TestPreselectionVotesAreCorrectedAfterAVoterWasStruckOff(t *testing.T) {
 				{"name": "主乙", "office": "chair", "votes": 150}, {"name": "主甲", "office": "chair", "votes": 200},
 			}
 		}
-		e.FileShort("representatives")
 		e.UntilMethod()
 		e.Method()
 		e.To("2026-10-28")
 		e.ImportGroupedRoll("主丙", "主丁")
-		e.Submit("roll", sim.Object{"voters": elections.ShortVoters})
+		e.Submit("roll", sim.Object{"voters": elections.GroupedVoters})
 		e.Submit("nomination", sim.Object{
 			"people": elections.ScriptedPeople(append(slices.Clone(elections.ScriptedNames), "主丙", "主丁")...),
 		})
 		e.To("2026-11-03")
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.Submit("preselection", sim.Object{
-			"pre_issued":   elections.ShortVoters,
-			"pre_returned": elections.ShortVoters,
+			"pre_issued":   elections.GroupedVoters,
+			"pre_returned": elections.GroupedVoters,
 			"pre_votes":    rows(90, 80),
 		})
 		e.StrikeFirst()
@@ -291,15 +288,15 @@ func TestPlacesAndProxiesStayOpenUntilTheirLastDay(t *testing.T) {
 			{"voter": "李一", "agent": "李二"},
 			{"voter": "王一", "agent": "王二"},
 		}
-		e.UntilPlace()
-		e.Place("一站")
-		e.Submit("proxies", sim.Object{"proxies": proxies[:1]})
+		e.UntilArranged("一站")
+		e.Decided(e.Organiser, "more_proxies", sim.Object{"proxies": proxies[:1]})
 		e.To("2026-11-17")
-		e.Submit("place", sim.Object{"hours": "8:00 至 17:00"})
+		e.Amend(e.Organiser, "change_place")
+		e.Submit("change_place", sim.Object{"hours": "8:00 至 17:00"})
 		e.To("2026-11-19")
-		require.NotContains(t, e.OpenStages(), "place")
+		e.Refused(e.Act(e.Organiser, sim.Object{"action": "amend", "stage": "change_place"}), "amend.closed", "期限届满前")
 
-		e.Submit("proxies", sim.Object{"proxies": proxies[:2]})
+		e.Decided(e.Organiser, "more_proxies", sim.Object{"proxies": proxies[:2]})
 
 		sim.RequireWords(t, e.LastNotice("委托投票"), "张一", "李一")
 		e.Paper("proxy_cards", "", "李二")
@@ -313,18 +310,17 @@ func TestACorrectedModeAsksForProxiesAndNotForThePlacesAgain(t *testing.T) {
 	for _, day := range []string{"2026-11-16", "2026-11-19"} { // while the places may still be changed, and later
 		t.Run(day, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-				e.UntilPlace()
+				e.UntilPaperFinal()
 				e.Corrects(e.Organiser, sim.Object{"mode": "resident_reps"})
-				e.Submit("place", sim.Object{
-					"hours":    "8:00 至 18:00",
-					"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
-				})
+				e.PublishFinal("一站")
 				e.To(day)
-				require.NotContains(t, e.OpenStages(), "proxies")
+				require.Nil(t, e.Waiting("further_proxies"))
 
 				e.Corrects(e.Organiser, sim.Object{"mode": "all_voters"})
 
-				require.Contains(t, e.OpenStages(), "proxies")
+				require.NotContains(t, e.OpenStages(), "place")
+				proxies := []sim.Object{{"voter": "张一", "agent": "张二"}}
+				e.Decided(e.Organiser, "more_proxies", sim.Object{"proxies": proxies})
 			})
 		})
 	}
@@ -359,7 +355,7 @@ func TestTheNumberOfVotersIsCorrectedWhileTheBallotIsCounted(t *testing.T) {
 		e.Corrects(e.Organiser, sim.Object{"voters": 500})
 		e.Vote(400, votes)
 
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, elections.StagesAfterResult, e.OpenStages())
 		require.Len(t, e.Seated(), 5)
 	})
 }
@@ -456,14 +452,14 @@ func TestACorrectedOfficeEndsTheTaskThatAsksForMoreNominees(t *testing.T) {
 
 			e.Corrects(e.Organiser, sim.Object{"people": elections.ScriptedPeople(elections.ScriptedNames...)})
 
-			require.Equal(t, []string{"nominees"}, e.OpenStages())
+			require.Equal(t, []string{"final"}, e.OpenStages())
 		})
 	})
 }
 
 func TestSwappedNamesAreCorrectedOnlyFromTheEntryThatSwappedThem(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlaceWithReserves()
+		e.UntilArrangedWithReserves()
 		listed := func(first, second string) []sim.Object {
 			people := elections.ScriptedPeople(append([]string{first, second}, elections.ScriptedNames[2:]...)...)
 			people[slices.Index([]string{first, second}, "主丙")]["born"] = "1970-05"

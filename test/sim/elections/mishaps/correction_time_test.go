@@ -14,8 +14,7 @@ import (
 func TestAMistypedEarlierDayIsCorrectedUnderTheSameRule(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := elections.FileScriptedParty(w)
-		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{"departments": p.Departments[:1]}}).
-			Must()
+		p.AskVetters(1)
 		task, first := sim.OpenTask(p.Case, "recommend"), w.Today()
 		by := w.Actor(task.Holder.Unit, task.Holder.Role)
 		w.Advance(task.Due.AddDate(0, 0, 3))
@@ -36,11 +35,10 @@ func TestAMistypedEarlierDayIsCorrectedUnderTheSameRule(t *testing.T) {
 				"reason":   "日期写错了。",
 			})
 		}
-		require.True(t, send(first.AddDays(-1).String()).Says("happened.day"))
+		require.True(t, send(first.AddMonths(-13).String()).Says("happened.day"), "a step on paper has a year")
 		require.True(t, send(w.Today().AddDays(1).String()).Says("happened.day"))
 		send(first.String()).Must()
-		require.True(t, sim.FindAnswered(t, p.Case, "recommend").Late, "the superior has not confirmed it yet")
-		sim.ConfirmCorrection(p.Case)
+		require.False(t, p.At(procedure.ConfirmationStage), "nobody had to confirm the first day either")
 		w.LoseEngine()
 
 		answered := sim.FindAnswered(t, p.Case, "recommend")
@@ -54,7 +52,7 @@ func TestAMistypedEarlierDayIsCorrectedUnderTheSameRule(t *testing.T) {
 
 func TestCandidatesAndVotersLeaveOnlyByTheOrdinaryGrounds(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
+		e.UntilArranged("一站")
 		allButLast := elections.ScriptedNames[:len(elections.ScriptedNames)-1]
 		e.IsFinal(e.Organiser, sim.Object{"people": elections.ScriptedPeople(allButLast...)}, "登记退出")
 		e.IsFinal(e.Organiser, sim.Object{"people": renamed(elections.ScriptedNames[3], "路人丙丁")}, "补充提名")

@@ -167,8 +167,13 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 			w.Admin.Get("/elections/posts").Must().Into(&posts)
 			return slicex.Map(posts.Items, func(p electionapi.DuePost) procedure.Role { return p.Role })
 		}
-		e.UntilElected()
-		require.Empty(t, due(), "the result is not on file")
+		e.UntilPoll("一站")
+		e.Sheet("一站", 850, 850, elections.ScriptedWinners)
+		require.Empty(t, due(), "the result is not confirmed")
+
+		e.Confirm()
+		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
+
 		e.Do(e.Street, "review", "agree", nil)
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
 		sim.RequireWords(t, string(e.Director.Get("/cases/"+e.Number).Must().Body), "主甲已当选，尚未办理任职")

@@ -16,8 +16,8 @@ func streetsMessages(e *elections.ScriptedElection) string {
 
 // untilLateWithdrawal leaves too few candidates two days before the poll.
 func untilLateWithdrawal(e *elections.ScriptedElection) {
-	e.UntilShortFinal()
-	e.Submit("final", elections.ShortArrangements())
+	e.UntilGroupedFinal()
+	e.Submit("final", elections.GroupedArrangements())
 	e.Submit("candidates_meeting", nil)
 	e.To("2026-11-20")
 	e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
@@ -49,13 +49,7 @@ func TestHeldUp_TheStreetAndTheResidentsAreTold(t *testing.T) {
 
 func TestHeldUp_TheStreetOwesANewDayIfThePreparationsStopEarly(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.File("election", sim.Object{
-			"version":   3,
-			"community": elections.ScriptedCommunity,
-			"term":      7,
-			"day":       "2026-11-22",
-			"chooser":   "representatives",
-		})
+		e.FileElection()
 		e.To("2026-11-21")
 		require.Empty(t, sim.DutiesOf(e.Street))
 		e.To("2026-11-22")
@@ -83,7 +77,7 @@ func TestHeldUp_AMovedDayMovesTheTasksAndNeedsItsArrangements(t *testing.T) {
 
 func TestHeldUp_AWithdrawalOnTheDayClosesThePoll(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		require.Contains(t, e.ResidentsPage(), "今天是投票日")
 		e.Decided(e.Organiser, "early_leave", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, e.ResidentsPage(), "暂不投票")
@@ -94,8 +88,8 @@ func TestHeldUp_AWithdrawalOnTheDayClosesThePoll(t *testing.T) {
 
 func TestHeldUp_TheStreetHasAWorkingDayBeforeAMondayPoll(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilShortFinal()
-		e.Submit("final", elections.ShortArrangements())
+		e.UntilGroupedFinal()
+		e.Submit("final", elections.GroupedArrangements())
 		e.Move("2026-11-30").Must()
 		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Equal(t, "2026-11-26", elections.LastDayOf(e.OpenTask("renomination")))

@@ -15,14 +15,14 @@ func TestProxy_LapsesWhenEitherVoterIsStruckOff(t *testing.T) {
 	for _, struck := range []string{"00001", "00002"} {
 		t.Run(struck, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-				e.UntilShortFinal()
+				e.UntilGroupedFinal()
 				path := "/elections/" + e.Number
-				e.Submit("final", elections.MobileArrangements(elections.ShortVoterName(9)))
+				e.Submit("final", elections.MobileArrangements(elections.VoterName(9)))
 
-				e.Submit("proxies", sim.Object{
+				e.Decided(e.Organiser, "more_proxies", sim.Object{
 					"proxies": []sim.Object{
-						{"voter": elections.ShortVoterName(0), "agent": elections.ShortVoterName(1)},
-						{"voter": elections.ShortVoterName(2), "agent": elections.ShortVoterName(3)},
+						{"voter": elections.VoterName(0), "agent": elections.VoterName(1)},
+						{"voter": elections.VoterName(2), "agent": elections.VoterName(3)},
 					},
 				})
 
@@ -48,9 +48,9 @@ func TestProxy_LapsesWhenEitherVoterIsStruckOff(t *testing.T) {
 
 func TestProxy_LapsesOnAPaperRoll(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Submit("place", elections.MobileArrangements("周五"))
-		e.Submit("proxies", sim.Object{
+		e.UntilPaperFinal()
+		e.Submit("final", elections.MobileArrangements("周五"))
+		e.Decided(e.Organiser, "more_proxies", sim.Object{
 			"proxies": []sim.Object{{"voter": "赵一", "agent": "钱二"}, {"voter": "孙三", "agent": "李四"}},
 		})
 		e.Decided(e.Organiser, "correct_roll", sim.Object{

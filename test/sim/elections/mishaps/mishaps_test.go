@@ -12,8 +12,7 @@ import (
 
 func TestElection_WhatIsTooLateOnThePollingDay(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站", "二站")
+		e.UntilArranged("一站", "二站")
 		request := sim.Object{
 			"communities": []string{elections.ScriptedCommunity},
 			"until":       "2027-03-31",
@@ -55,7 +54,7 @@ func TestSelection_AWithdrawalThatWasRecordedByMistakeIsTakenBack(t *testing.T) 
 		require.Contains(t, e.LastNotice("当选人变动"), "现予撤销，其得票仍作为当选依据：主甲")
 		require.Contains(t, e.LastNotice("当选人变动"), "11月28日（周六）的再次投票取消")
 		require.Contains(t, e.Seated(), "主甲")
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, elections.StagesAfterResult, e.OpenStages())
 
 		e.Leaves("late_leave", "deceased", "主甲").Must()
 		require.Contains(t, e.LastNotice("当选人变动"), "去世：主甲")
@@ -81,11 +80,11 @@ func TestElection_AgreedFiguresAreNotForgotten(t *testing.T) {
 			"poll_hours": "8:00 至 12:00",
 		})
 		e.Decided(e.Street, elections.StageRevokeBox, elections.Boxes("二站"))
+		e.Submit("count", nil)
 		e.Confirm()
 		require.Contains(t, e.LastNotice("选举结果"), "收回 900 张")
 
 		e.Complain(nil).Do(e.Street, "decide", "recount", nil)
-		e.Do(e.Street, "review", "recount", nil)
 		e.Decided(e.Street, elections.StageVoidBox, sim.Object{"boxes": []string{"二站"}, "box_voters": 1})
 		require.Contains(t, e.LastNotice("票箱作废公告"), "300 人不计入")
 		require.Contains(t, e.LastNotice("票箱作废公告"), "结果也曾公布")
@@ -97,7 +96,7 @@ func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
 	back := sim.Object{"reinstated": []string{"主甲"}}
 	t.Run("somebody has stepped in", func(t *testing.T) {
 		elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-			e.UntilPlaceWithReserves()
+			e.UntilArrangedWithReserves()
 			for _, stage := range []string{"stand_down", "early_leave"} {
 				e.Leaves("stand_down", "deceased", "主甲").Must()
 				require.Contains(t, e.LastNotice("候选人变动"), "去世：主甲")
@@ -115,8 +114,7 @@ func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
 	})
 	t.Run("others are being nominated", func(t *testing.T) {
 		elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-			e.UntilPlace()
-			e.Place("一站")
+			e.UntilArranged("一站")
 			e.Leaves("stand_down", "deceased", "主甲").Must()
 			require.Contains(t, e.Checked(e.Organiser, "renomination", sim.Object{}), "主甲已登记退出或去世")
 			e.Send(e.Organiser, "renomination", "submit", back).Must()
@@ -132,7 +130,6 @@ func TestSelection_AMistakeBeforeThePollIsTakenBack(t *testing.T) {
 func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilPoll("一站", "二站")
-		e.Sheet("一站", 600, 600, elections.EvenVotes(560, elections.FiveWinners...))
 		e.Sheet("二站", 300, 300, elections.EvenVotes(100, elections.FiveWinners...))
 		e.Decided(e.Organiser, elections.StageSuspend, sim.Object{"boxes": []string{"二站"}, "seal": "监票人在场封存"})
 		resume := sim.Object{"boxes": []string{"二站"}, "outcome": "resume"}
@@ -144,10 +141,10 @@ func TestElection_AnOpenedBoxTakesNoMoreBallots(t *testing.T) {
 		}), "election.box", "已开箱")
 		e.Decided(e.Street, elections.StageRuling,
 			sim.Object{"boxes": []string{"二站"}, "outcome": elections.StageVoidBox})
+		e.Sheet("一站", 600, 600, elections.EvenVotes(560, elections.FiveWinners...))
 		e.Confirm()
 
 		e.Complain(nil).Do(e.Street, "decide", "recount", nil)
-		e.Do(e.Street, "review", "recount", nil)
 		void := e.Another(e.Street, "election-void", e.About(nil))
 		e.Refused(void.Try(e.Street, "annul", "submit", sim.Object{
 			"scope":   "winners",
@@ -163,8 +160,8 @@ func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T
 	for voters, want := range map[int]string{6: "足以改变结果", 3: "投向不影响结果"} {
 		t.Run(want, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-				e.UntilPlace()
-				e.Submit("place", sim.Object{
+				e.UntilPaperFinal()
+				e.Submit("final", sim.Object{
 					"hours": "8:00 至 18:00",
 					"stations": []sim.Object{
 						{"name": "一站", "place": "学校"},
@@ -172,13 +169,13 @@ func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T
 					},
 				})
 
-				e.Submit("proxies", sim.Object{})
 				e.To("2026-11-22")
 
 				// the last has 303: more than half of 603, not of 606
 				e.Sheet("一站", 600, 600, elections.EvenVotes(307, elections.FiveWinners...))
 				e.Decided(e.Street, elections.StageVoidBox, sim.Object{"boxes": []string{"流动箱"}, "box_voters": voters})
 				require.Contains(t, e.LastNotice("票箱作废公告"), want)
+				e.Submit("count", nil)
 				e.Confirm()
 				filing := e.Street.Get("/tasks/" + e.OpenTask("review").ID).Must()
 				require.Equal(t, voters == 6, filing.Mentions("有票箱作废"))
@@ -190,8 +187,7 @@ func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T
 
 func TestSelection_AnotherCandidateDiesWhileOthersAreNominated(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.Leaves("stand_down", "withdrawn", "主乙").Must()
 		people := elections.ScriptedPeople(append([]string{"主丙", "副丙"}, elections.ScriptedNames...)...)
 		e.Refused(e.Send(e.Organiser, "renomination", "submit", sim.Object{

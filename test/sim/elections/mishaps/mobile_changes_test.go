@@ -11,8 +11,8 @@ import (
 
 func TestMobileChange_AStruckVoterDoesNotCount(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilShortFinal()
-		e.Submit("final", elections.MobileArrangements(elections.ShortVoterName(0), elections.ShortVoterName(1)))
+		e.UntilGroupedFinal()
+		e.Submit("final", elections.MobileArrangements(elections.VoterName(0), elections.VoterName(1)))
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		e.Paper("register", "&id=1-2", "最多发放选票 1 张")
@@ -24,9 +24,8 @@ func TestMobileChange_AStruckVoterDoesNotCount(t *testing.T) {
 
 func TestMobileChange_ABoxLosesItsOnlyVoterFromAPaperRoll(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Submit("place", elections.MobileArrangements("赵一"))
-		e.Submit("proxies", sim.Object{})
+		e.UntilPaperFinal()
+		e.Submit("final", elections.MobileArrangements("赵一"))
 		e.Decided(e.Organiser, "correct_roll", sim.Object{
 			"struck_voters": []sim.Object{{"name": "赵一", "ground": "died"}},
 		})
@@ -40,12 +39,12 @@ func TestMobileChange_ABoxLosesItsOnlyVoterFromAPaperRoll(t *testing.T) {
 func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		const stage = "add_mobile_voters"
-		dead, first := elections.ShortVoterName(0), elections.ShortVoterName(1)
-		ill, absent := elections.ShortVoterName(2), elections.ShortVoterName(3)
-		e.UntilShortFinal()
+		dead, first := elections.VoterName(0), elections.VoterName(1)
+		ill, absent := elections.VoterName(2), elections.VoterName(3)
+		e.UntilGroupedFinal()
 		e.Submit("final", elections.MobileArrangements(dead, first))
-		e.Submit("proxies",
-			sim.Object{"proxies": []sim.Object{{"voter": absent, "agent": elections.ShortVoterName(4)}}})
+		e.Decided(e.Organiser, "more_proxies",
+			sim.Object{"proxies": []sim.Object{{"voter": absent, "agent": elections.VoterName(4)}}})
 		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
 		e.To("2026-11-21")
@@ -56,12 +55,12 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 		refuses("未找到路人", elections.WithMobileVoters(dead, first, "路人"))
 		refuses("又委托", elections.WithMobileVoters(dead, first, absent))
 		changed := elections.WithMobileVoters(dead, first)
-		changed["stations"].([]sim.Object)[2]["mobile"] = elections.ShortVoters + 1
+		changed["stations"].([]sim.Object)[2]["mobile"] = elections.GroupedVoters + 1
 		refuses("不得多于选民名单", changed)
 		changed["stations"].([]sim.Object)[0]["place"] = "小学"
 		refuses("此处仅可为已有的", changed)
 
-		e.Decided(e.Organiser, stage, elections.WithMobileVoters(dead, first, ill, elections.ShortVoterName(5)))
+		e.Decided(e.Organiser, stage, elections.WithMobileVoters(dead, first, ill, elections.VoterName(5)))
 		require.Contains(t, e.LastNotice("流动票箱补充公告"), "东箱现有选民 3 人")
 		require.NotContains(t, e.ResidentsPage(), ill)
 		require.NotContains(t, e.ResidentsPage(), "有误")
@@ -76,12 +75,12 @@ func TestMobileChange_VotersAreAddedUntilTheEve(t *testing.T) {
 func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		const stage = "add_mobile_voters"
-		e.UntilShortFinal()
-		e.Submit("final", elections.MobileArrangements(elections.ShortVoterName(0)))
-		form := elections.WithMobileVoters(elections.ShortVoterName(0))
+		e.UntilGroupedFinal()
+		e.Submit("final", elections.MobileArrangements(elections.VoterName(0)))
+		form := elections.WithMobileVoters(elections.VoterName(0))
 		e.Refused(e.Decide(e.Organiser, stage, form), "election.mobile_voter", "尚未增加")
 		unnamed := form["stations"].([]sim.Object)[2]
-		unnamed["voters"] = []string{elections.ShortVoterName(1), elections.ShortVoterName(2)}
+		unnamed["voters"] = []string{elections.VoterName(1), elections.VoterName(2)}
 		e.Refused(e.Decide(e.Organiser, stage, form), "election.mobile_voter", "改为 4")
 		unnamed["mobile"] = 3
 		require.Contains(t, e.Checked(e.Organiser, stage, form), "改为 4")
@@ -94,8 +93,7 @@ func TestMobileChange_TheNumberCountsTheAddedVoters(t *testing.T) {
 
 func TestMobileChange_NeedsABox(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.Refused(e.Act(e.Organiser, sim.Object{
 			"action": "amend",
 			"stage":  "add_mobile_voters",
@@ -105,17 +103,17 @@ func TestMobileChange_NeedsABox(t *testing.T) {
 
 func TestMobileChange_EarlierAndAddedValuesCanBeCorrected(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilShortFinal()
-		e.Submit("final", elections.MobileArrangements(elections.ShortVoterName(0)))
+		e.UntilGroupedFinal()
+		e.Submit("final", elections.MobileArrangements(elections.VoterName(0)))
 		e.To("2026-11-19")
 		form := elections.WithMobileVoters(
-			elections.ShortVoterName(0), elections.ShortVoterName(1), elections.ShortVoterName(2))
+			elections.VoterName(0), elections.VoterName(1), elections.VoterName(2))
 		e.Decided(e.Organiser, "add_mobile_voters", form)
 		stations := form["stations"].([]sim.Object)
 		stations[0]["place"] = "实验小学"
 		e.Corrects(e.Organiser, form)
 		require.Contains(t, e.LastNotice("更正"), "实验小学")
-		stations[1]["voters"] = []string{elections.ShortVoterName(0), elections.ShortVoterName(1)}
+		stations[1]["voters"] = []string{elections.VoterName(0), elections.VoterName(1)}
 		e.Corrects(e.Organiser, form)
 		require.Contains(t, e.LastNotice("更正"), "现有选民 2 人")
 	})

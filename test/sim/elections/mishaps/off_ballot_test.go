@@ -11,7 +11,7 @@ import (
 
 func TestOffBallot_AMistakenDeathIsTakenBackAfterThePoll(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlaceWithReserves()
+		e.UntilArrangedWithReserves()
 		e.Leaves("stand_down", "deceased", "主甲").Must()
 		e.To("2026-11-22")
 		writeIn(e, "主甲")
@@ -48,13 +48,12 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 			again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people}).String(), "去世")
 		again.Send(e.Organiser, "nomination", "submit",
 			sim.Object{"people": elections.ScriptedPeople("副甲", "副丙")}).Must()
-		e.Refused(again.Send(e.Organiser, "nomination", "submit", sim.Object{
+		e.Refused(again.Decide(e.Organiser, "more_nominees", sim.Object{
 			"people":     people,
 			"reinstated": []string{"副甲"},
 		}), "election.reinstated", "无需撤销")
-		again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people, "reinstated": []string{"副乙"}}).
-			Must()
-		again.Send(e.Organiser, "nomination", "submit", sim.Object{"people": people}).Must()
+		again.Decided(e.Organiser, "more_nominees", sim.Object{"people": people, "reinstated": []string{"副乙"}})
+		again.Decided(e.Organiser, "more_nominees", sim.Object{"people": people})
 		again.To("2026-12-04")
 		require.Contains(t, again.Checked(e.Street, "vetting", sim.Object{}), "副甲上一次的当选被认定无效")
 	})
@@ -62,7 +61,8 @@ func TestOffBallot_ADeathBarsFromTheRepeatedElectionUntilItIsTakenBack(t *testin
 
 func TestSelection_AnUntouchedWithdrawalChangesNothing(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlaceWithReserves()
+		e.UntilArrangedWithReserves()
+		e.Amend(e.Organiser, "stand_down")
 		preview := string(e.Organiser.Post("/tasks/"+e.OpenTask("stand_down").ID+"/notices",
 			sim.Object{"answer": "submit", "form": sim.Object{}}).Must().Body)
 		require.Contains(t, preview, "主乙")

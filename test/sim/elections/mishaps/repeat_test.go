@@ -18,7 +18,6 @@ func votedAfterPreselection(e *elections.ScriptedElection) {
 	names := append([]string{"主丙", "主丁", "主戊"}, elections.ScriptedNames...)
 	untilVetting(e, names...)
 	e.Send(e.Street, "vetting", "agree", elections.Decisions(names, "主戊", "gang", elections.UnfitReason)).Must()
-	e.Do(e.Organiser, "nominees", "publish", nil)
 	e.To("2026-11-16")
 	e.Preselect()
 	e.Decided(e.Organiser, elections.StageAddStation, sim.Object{"added": []sim.Object{{"name": "二站", "place": "学校"}}})
@@ -32,14 +31,13 @@ func TestRepeat_ThePreselectionStandsWhenOnlyTheVoteIsRepeated(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		votedAfterPreselection(e)
 		again := e.Annul("count").RepeatOn("2026-12-06")
-		e.Refused(again.Try(e.Organiser, "final", "submit", sim.Object{
+		e.Refused(again.TryFinal(sim.Object{
 			"people": elections.ScriptedPeople(append([]string{"主丁"}, elections.ScriptedNames[1:]...)...),
 		}), "election.vote_order", "主甲")
 		require.Len(t, again.Form()["stations"], 2, "with the one that was added")
-		again.Submit("final", sim.Object{})
+		again.PublishFinal("一站")
 		require.Contains(t, again.LastNotice("正式候选人公告"), "主任（应选 1 人）：主甲、主乙")
-		again.Place("一站")
-		again.Send(e.Organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"主乙"}}).Must()
+		again.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, again.LastNotice("候选人变动"), "主任（应选 1 人）：主甲、主丙")
 		again.To("2026-12-06")
 		writeIn(again, "主戊")
@@ -120,6 +118,7 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 		e.Sheet("一站", 600, 600, elections.EvenVotes(400, elections.FiveWinners...))
 		e.Sheet("二站", 300, 300, elections.EvenVotes(200, elections.FiveWinners...))
 		e.Decided(e.Street, elections.StageVoidBox, elections.Boxes("二站"))
+		e.Submit("count", nil)
 		e.Confirm()
 		chair := func() []string { // votes, and whether he is elected
 			rows := e.Cells("计票", "姓名", "赞成票", "当选")

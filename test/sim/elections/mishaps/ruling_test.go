@@ -51,8 +51,7 @@ func sits(e *elections.ScriptedElection, name string) bool {
 // voteAgain plays a repeated election from its list of candidates to its filing.
 func voteAgain(e *elections.ScriptedElection, day string, turnout int, votes map[string]int) {
 	e.T.Helper()
-	e.Submit("final", sim.Object{})
-	e.Place("一站")
+	e.PublishFinal("一站")
 	e.Submit("candidates_meeting", nil)
 	e.To(day)
 	e.Vote(turnout, votes)
@@ -106,7 +105,7 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		})
 		script.Refused(r, "election.repeated", again.Number)
 		require.False(t,
-			again.Try(script.Organiser, "final", "submit", sim.Object{
+			again.TryFinal(sim.Object{
 				"people": elections.ScriptedPeople(append([]string{"委新"}, elections.ScriptedNames...)...),
 			}).OK(),
 			"nobody has vetted him",
@@ -132,7 +131,7 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 			again.Submit("nomination", sim.Object{})
 			again.To("2026-12-04")
 			again.Submit("decision", nil)
-			again.VetAndPublish()
+			again.Vet()
 			voteAgain(again, "2026-12-23", 850, elections.ScriptedWinners)
 		},
 		"committee": func(void *elections.ScriptedElection) {
@@ -145,7 +144,7 @@ func TestRuling_ARunningElectionEndsAndIsRepeatedFromTheFaultyStep(t *testing.T)
 			again.Submit("roll", sim.Object{"voters": 1000})
 			again.Submit("nomination", sim.Object{"people": elections.ScriptedPeople(elections.ScriptedNames...)})
 			again.To("2026-12-08")
-			again.VetAndPublish()
+			again.Vet()
 		},
 	} {
 		t.Run(ground, func(t *testing.T) {
@@ -169,8 +168,7 @@ func TestRuling_OnlyTheVoidOfficeIsElectedAgain(t *testing.T) {
 		for i := len(elections.ScriptedNames); i < 40; i++ {
 			others = append(others, fmt.Sprint("居民", string(rune('一'+i))))
 		}
-		e.UntilPlaceOnRoll(others...)
-		e.Place("一站")
+		e.UntilArrangedOnRoll(others...)
 		e.To("2026-11-22")
 		e.Vote(40, map[string]int{"主甲": 30, "副甲": 30, "委甲": 30, "委乙": 29, "委戊": 28})
 		void := e.Another(e.Street, "election-void", e.About(nil))

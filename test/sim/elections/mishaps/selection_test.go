@@ -94,7 +94,6 @@ func TestSelection_VettingDecidesOnEachAndKeepsItsReasons(t *testing.T) {
 		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.check", "主乙是否合格")
 		e.Refused(vet(elections.Decisions([]string{"主乙"}, "", "", "")), "election.reason", "此前审查不合格")
 		vet(sim.Object{"checks": []sim.Object{{"name": "主乙", "result": "fit", "reason": "经复查是同名的另一人"}}}).Must()
-		e.Do(e.Organiser, "nominees", "publish", nil)
 		require.Contains(t, e.LastNotice("被提名人名单"), "主乙")
 	})
 }
@@ -104,11 +103,9 @@ func TestSelection_AWriteInIsVettedBeforeTheFiling(t *testing.T) {
 		names := append([]string{"主丙"}, elections.ScriptedNames...)
 		untilVetting(e, names...)
 		e.Send(e.Street, "vetting", "agree", elections.Decisions(names, "主丙", "gang", elections.UnfitReason)).Must()
-		e.Do(e.Organiser, "nominees", "publish", nil)
 		require.NotContains(t, e.LastNotice("被提名人名单"), "主丙")
 		e.To("2026-11-16")
-		e.Submit("final", sim.Object{})
-		e.Place("一站")
+		e.PublishFinal("一站")
 		e.To("2026-11-22")
 		writeIn(e, "主丙")
 		require.Equal(t, []string{"write_in_vetting"}, e.OpenStages())
@@ -159,17 +156,17 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 		enter(501, 150, 100).Must()
 		require.Contains(t, e.LastNotice("预选结果"), "应参加 1000 人，发出选票 700 张，收回 501 张")
 		require.Contains(t, e.LastNotice("预选结果"), "主任得票：主甲 400 票、主乙 150 票（再次投票 200 票）、主丙 150 票（再次投票 100 票）、主丁 0 票")
-		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{
+		e.Refused(e.TryFinal(sim.Object{
 			"people": elections.ScriptedPeople(append([]string{"主丁"}, elections.ScriptedNames[1:]...)...),
 		}), "election.vote_order", "主甲")
-		e.Submit("final", sim.Object{})
+		e.PublishFinal("一站")
 		require.Contains(t, e.LastNotice("正式候选人公告"), "主任（应选 1 人）：主甲、主乙")
 		require.Contains(t, e.LastNotice("正式候选人公告"), "副主任（应选 1 人）：副乙、副甲", "by strokes")
-		e.Place("一站")
 
 		e.To("2026-11-21")
+		e.Amend(e.Organiser, "stand_down")
 		require.Contains(t, e.Checked(e.Organiser, "stand_down", sim.Object{"deceased": []string{"主乙"}}), "由主丙 150 票")
-		e.Send(e.Organiser, "stand_down", "submit", sim.Object{"deceased": []string{"主乙"}}).Must()
+		e.Decided(e.Organiser, "stand_down", sim.Object{"deceased": []string{"主乙"}})
 		require.Contains(t, e.LastNotice("候选人变动"), "去世：主乙\n主任（应选 1 人）：主甲、主丙")
 		require.NotContains(t, e.LastNotice("候选人变动"), "退出")
 		e.To("2026-11-22")
@@ -182,10 +179,9 @@ func TestSelection_PreselectionOrdersTheBallotAndNamesTheSuccessor(t *testing.T)
 
 func TestSelection_TheDayBeforeTooFewAreLeft(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlace()
-		e.Place("一站")
+		e.UntilArranged("一站")
 		e.To("2026-11-21")
-		e.Send(e.Organiser, "stand_down", "submit", sim.Object{"withdrawn": []string{"主乙"}}).Must()
+		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		require.Contains(t, e.LastNotice("候选人变动"), "随即补充提名")
 		with := func(name string) sim.Object {
 			return sim.Object{"people": elections.ScriptedPeople(append([]string{name}, elections.ScriptedNames...)...)}
@@ -213,14 +209,13 @@ func TestSelection_OnThePollingDayTooFewAreLeft(t *testing.T) {
 		e.To("2026-11-29")
 		require.Equal(t, []string{"主丙", "主甲"}, e.Board().Ballots[0].Contests[0].Candidates)
 		e.Vote(850, elections.ScriptedWinners)
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, elections.StagesAfterResult, e.OpenStages())
 	})
 }
 
 func TestSelection_AfterHandoutsTheBallotStays(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
-		e.UntilPlaceOnRoll("路人", "路客")
-		e.Place("一站")
+		e.UntilArrangedOnRoll("路人", "路客")
 		e.To("2026-11-22")
 		e.Organiser.Do(http.MethodPut, "/elections/"+e.Number+"/ballots/1/voters/00001", sim.Object{"station": "一站"}).
 			Must()
@@ -245,7 +240,7 @@ func TestSelection_BeforeTheFilingAWinnerDies(t *testing.T) {
 		e.UntilElected()
 		e.Leaves("late_leave", "withdrawn", "副乙").Must()
 		require.Len(t, e.NoticeTexts("选举结果"), 1, "who lost changes no result")
-		require.Equal(t, []string{"review"}, e.OpenStages())
+		require.ElementsMatch(t, elections.StagesAfterResult, e.OpenStages())
 		e.Leaves("late_leave", "deceased", "主甲").Must()
 		require.Contains(t, e.LastNotice("当选人变动"), "去世：主甲")
 		require.NotRegexp(t, "退出|副乙", e.LastNotice("当选人变动"))

@@ -16,20 +16,18 @@ import (
 	"gongzhi/test/sim"
 )
 
-// untilShortReview has the witness, who is the second typist, confirm a count that fills all seats.
-func (e *ScriptedElection) untilShortReview() {
-	e.UntilShortPoll()
+// untilGroupedReview has the witness, who is the second typist, confirm a count that fills all seats.
+func (e *ScriptedElection) untilGroupedReview() {
+	e.UntilGroupedPoll()
 	e.Sheet("一站", 90, 90, EvenVotes(80, FiveWinners...))
-	e.W.Observe()
 	require.Contains(e.T, e.OpenStages(), "count", "one station is missing")
 	e.Sheet("二站", 150, 150, EvenVotes(120, FiveWinners...))
-	e.W.Observe()
-	e.Do(e.Witness, "witness", "agree", nil)
+	e.Confirm()
 }
 
 func (e *ScriptedElection) takeOffice() {
 	e.Do(e.Director, "handover", "submit", nil)
-	e.Do(e.Director, "leaders", "submit", sim.Object{"supervisors": []string{ShortVoterName(1)}})
+	e.Do(e.Director, "leaders", "submit", sim.Object{"supervisors": []string{VoterName(1)}})
 	e.Do(e.Street, "review", "agree", nil)
 	e.W.Observe()
 }
@@ -59,9 +57,9 @@ func countSteps(all ...*sim.Case) (tasks, signIns int) {
 	return tasks, signIns
 }
 
-func TestShortElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
+func TestElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortReview()
+		e.untilGroupedReview()
 		e.takeOffice()
 		require.Equal(t, procedure.Completed, e.Case.Case.State)
 
@@ -136,7 +134,7 @@ func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns i
 			func() { sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must() },
 			countAppointment,
 			e.Method,
-			e.untilShortReview,
+			e.untilGroupedReview,
 			e.takeOffice,
 			func() {
 				sim.SendAnswer(programme, "conclude", procedure.Submit, sim.Reply{Opinion: "已办结。"}).Must()
@@ -151,13 +149,13 @@ func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns i
 	return tasks, signIns
 }
 
-func TestShortElection_AnObjectionTypedLateGetsItsTask(t *testing.T) {
+func TestElection_AnObjectionTypedLateGetsItsTask(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortVetting()
+		e.untilGroupedVetting()
 		e.To("2026-11-03")
 		require.Equal(t, []string{"vetting"}, e.OpenStages())
 		e.Organiser.Post("/elections/"+e.Number+"/roll/objections", sim.Object{"who": "王芳", "text": "漏了我。"}).Must()
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		e.To("2026-11-06")
 		require.Equal(t, []string{"decision"}, e.OpenStages())
 		require.Equal(t, []string{"late"}, e.states("decision"))
@@ -165,15 +163,14 @@ func TestShortElection_AnObjectionTypedLateGetsItsTask(t *testing.T) {
 	})
 }
 
-func TestShortElection_ACorrectedOrPaperRollGetsItsTask(t *testing.T) {
+func TestElection_ACorrectedOrPaperRollGetsItsTask(t *testing.T) {
 	rolls := map[string]func(*ScriptedElection){
 		"corrected": func(e *ScriptedElection) {
-			e.untilShortVetting()
+			e.untilGroupedVetting()
 			e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
 				sim.Object{"strike": []string{"00002"}, "why": "已迁出"}).Must()
 		},
 		"on paper": func(e *ScriptedElection) {
-			e.FileShort("representatives")
 			e.UntilNomination()
 		},
 	}
@@ -188,40 +185,40 @@ func TestShortElection_ACorrectedOrPaperRollGetsItsTask(t *testing.T) {
 	}
 }
 
-func TestShortElection_ALateVettingCannotPublishTheNominees(t *testing.T) {
+func TestElection_ALateVettingCannotPublishTheNominees(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortVetting()
+		e.untilGroupedVetting()
 		e.To("2026-11-09")
 		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "公布被提名人名单")
 		e.Move("2026-11-29").Must()
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		require.Contains(t, e.LastNotice("被提名人名单"), "委戊")
 	})
 }
 
-func TestShortElection_TheStreetsHeadLetsALateVettingPublishTheNominees(t *testing.T) {
+func TestElection_TheStreetsHeadLetsALateVettingPublishTheNominees(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortVetting()
+		e.untilGroupedVetting()
 		e.To("2026-11-10")
 		e.Refused(e.Try(e.Street, "vetting", "agree", nil), "election.passed", "同意逾期审查")
 		e.Refused(e.Act(e.Street, sim.Object{"action": "amend", "stage": "late_vetting"}), "amend.not_decider", "街道负责人")
 		head := e.W.Actor(e.Street.Unit, procedure.StreetHead)
 		e.Amend(head, "late_vetting")
 		e.Do(head, "late_vetting", "submit", nil)
-		e.Do(e.Street, "vetting", "agree", nil)
+		e.Vet()
 		require.Contains(t, e.LastNotice("被提名人名单"), "委戊")
 		e.To("2026-11-16")
 		require.Empty(t, e.Board().Findings)
-		e.Submit("final", ShortArrangements())
+		e.Submit("final", GroupedArrangements())
 		e.To("2026-11-22")
 		require.Equal(t, []string{"count"}, e.OpenStages())
 	})
 }
 
-func TestShortElection_NobodyLetsALateVettingPassALegalLimit(t *testing.T) {
+func TestElection_NobodyLetsALateVettingPassALegalLimit(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.AdoptProvince("四川")
-		e.untilShortVetting()
+		e.untilGroupedVetting()
 		e.To("2026-11-10")
 		head := e.W.Actor(e.Street.Unit, procedure.StreetHead)
 		e.Amend(head, "late_vetting")
@@ -230,11 +227,11 @@ func TestShortElection_NobodyLetsALateVettingPassALegalLimit(t *testing.T) {
 	})
 }
 
-func TestShortElection_ALateFinalListIsIrregularAndKeepsTheDay(t *testing.T) {
+func TestElection_ALateFinalListIsIrregularAndKeepsTheDay(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
+		e.UntilGroupedFinal()
 		e.To("2026-11-18")
-		e.Submit("final", ShortArrangements())
+		e.Submit("final", GroupedArrangements())
 		e.To("2026-11-22")
 		require.Equal(t, []string{"count"}, e.OpenStages())
 		require.Len(t, e.Warnings, 2)
@@ -242,9 +239,9 @@ func TestShortElection_ALateFinalListIsIrregularAndKeepsTheDay(t *testing.T) {
 	})
 }
 
-func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *testing.T) {
+func TestElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
+		e.UntilGroupedFinal()
 		var task cases.TaskDetail
 		e.Organiser.Get("/tasks/" + e.OpenTask("final").ID).Into(&task)
 		actions := slicex.Map(task.Actions, func(a cases.ActionView) procedure.Action { return a.Action })
@@ -253,11 +250,11 @@ func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *t
 		require.NotContains(t, actions, procedure.ActAddAfter)
 
 		e.Refused(e.Try(e.Organiser, "final", "submit", sim.Object{}), "form.required", "投票时间")
-		resized := ShortArrangements()
+		resized := GroupedArrangements()
 		resized["voters"] = 100
 		e.Refused(e.Try(e.Organiser, "final", "submit", resized), "form.fixed", "名单人数")
-		byCandidate := ShortArrangements()
-		byCandidate["proxies"] = []sim.Object{{"voter": ShortVoterName(150), "agent": "主甲"}}
+		byCandidate := GroupedArrangements()
+		byCandidate["proxies"] = []sim.Object{{"voter": VoterName(150), "agent": "主甲"}}
 		e.Refused(e.Try(e.Organiser, "final", "submit", byCandidate), "election.proxy", "主甲是候选人")
 
 		e.Refused(
@@ -265,24 +262,24 @@ func TestShortElection_HasNoAddedSignersAndChangesItsFinalListByAnAmendment(t *t
 			"amend.closed",
 			"仅可在正式候选人公布后",
 		)
-		e.Submit("final", ShortArrangements())
+		e.Submit("final", GroupedArrangements())
 		require.NotContains(t, e.OpenStages(), "stand_down")
 
 		e.Decided(e.Organiser, "stand_down", sim.Object{"withdrawn": []string{"委丙"}, "people": e.Form()["people"]})
 		require.Contains(t, e.LastNotice("正式候选人变动"), "委丙")
 		e.Submit("renomination", sim.Object{
-			"people": ScriptedPeople(append(slices.Clone(ScriptedNames), ShortVoterName(5))...),
+			"people": ScriptedPeople(append(slices.Clone(ScriptedNames), VoterName(5))...),
 		})
 		e.Do(e.Street, "revetting", "agree", nil)
 		e.To("2026-11-22")
-		require.Contains(t, e.Board().Ballots[0].Contests[2].Candidates, ShortVoterName(5))
+		require.Contains(t, e.Board().Ballots[0].Contests[2].Candidates, VoterName(5))
 	})
 }
 
-func TestShortElection_WithoutProxiesNothingWaitsForThem(t *testing.T) {
+func TestElection_WithoutProxiesNothingWaitsForThem(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
-		arranged := ShortArrangements()
+		e.UntilGroupedFinal()
+		arranged := GroupedArrangements()
 		delete(arranged, "proxies")
 		e.Submit("final", arranged)
 		require.Empty(t, e.NoticeTexts("委托投票"))
@@ -293,16 +290,16 @@ func TestShortElection_WithoutProxiesNothingWaitsForThem(t *testing.T) {
 		e.Submit("place", sim.Object{})
 		e.To("2026-11-27")
 		require.Empty(t, e.Board().Findings)
-		e.Submit("proxies", sim.Object{"proxies": ShortArrangements()["proxies"]})
-		e.Paper("proxy_cards", "", ShortVoterName(150))
+		e.Decided(e.Organiser, "more_proxies", sim.Object{"proxies": GroupedArrangements()["proxies"]})
+		e.Paper("proxy_cards", "", VoterName(150))
 		e.To("2026-11-29")
 		require.Equal(t, []string{"count"}, e.OpenStages())
 	})
 }
 
-func TestShortElection_IsRepeatedWithTheSameStepsAndStations(t *testing.T) {
+func TestElection_IsRepeatedWithTheSameStepsAndStations(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortReview()
+		e.untilGroupedReview()
 		again := e.Annul("count").RepeatOn("2026-12-06")
 		again.Submit("final", sim.Object{})
 		sim.RequireWords(t, again.LastNotice("投票时间和地点"), "2026年12月6日", "1组的选民在本站投票")
@@ -311,26 +308,26 @@ func TestShortElection_IsRepeatedWithTheSameStepsAndStations(t *testing.T) {
 	})
 }
 
-func TestShortElection_ACorrectionThatAddsAProxyPublishesTheList(t *testing.T) {
+func TestElection_ACorrectionThatAddsAProxyPublishesTheList(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortFinal()
-		arranged := ShortArrangements()
+		e.UntilGroupedFinal()
+		arranged := GroupedArrangements()
 		delete(arranged, "proxies")
 		e.Submit("final", arranged)
-		stations := ShortArrangements()["stations"].([]sim.Object)
+		stations := GroupedArrangements()["stations"].([]sim.Object)
 		stations[0]["groups"] = []string{"2组"}
-		sim.Correct(e.Case, e.Organiser, sim.Object{"stations": stations, "proxies": ShortArrangements()["proxies"]}).
+		sim.Correct(e.Case, e.Organiser, sim.Object{"stations": stations, "proxies": GroupedArrangements()["proxies"]}).
 			Must()
 		sim.ConfirmCorrection(e.Case)
-		require.Contains(t, e.LastNotice("委托投票"), ShortVoterName(150))
+		require.Contains(t, e.LastNotice("委托投票"), VoterName(150))
 		e.Paper("register", "&id=1-1", "本站：2组")
 	})
 }
 
 func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortPoll()
-		first, second := ShortVoterName(0), ShortVoterName(100)
+		e.UntilGroupedPoll()
+		first, second := VoterName(0), VoterName(100)
 		sim.RequireWords(t, e.LastNotice("投票时间和地点"), "服务中心（1组的选民在本站投票）", "小学（其余居民小组的选民在本站投票）")
 		cards := e.Paper("voter_cards", "")
 		require.Equal(t, 100, strings.Count(cards, "地点：一站（服务中心）\n"))
@@ -356,10 +353,9 @@ func TestStations_PapersAndTheTableFollowTheGroups(t *testing.T) {
 
 func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.UntilShortPoll()
+		e.UntilGroupedPoll()
 		e.Sheet("一站", 120, 120, EvenVotes(110, FiveWinners...))
 		e.Sheet("二站", 150, 150, EvenVotes(120, FiveWinners...))
-		e.W.Observe()
 		require.Contains(t, string(e.Witness.Get("/elections/"+e.Number).Must().Body), "发出选票 120 张，在本站投票的小组仅有 100 名选民")
 
 		stations := []sim.Object{
@@ -368,16 +364,16 @@ func TestStations_MoreBallotsThanOwnVotersAreQuestioned(t *testing.T) {
 		}
 		sim.Correct(e.Case, e.Organiser, sim.Object{"stations": stations}).Must()
 		sim.ConfirmCorrection(e.Case)
-		e.Do(e.Witness, "witness", "agree", nil)
+		e.Confirm()
 		page := string(e.Witness.Get("/elections/" + e.Number).Must().Body)
 		require.NotContains(t, page, "发出选票 120 张，在本站投票的小组", "the doubt follows the corrected groups")
 		require.Contains(t, page, "发出选票 150 张，在本站投票的小组仅有 100 名选民")
 	})
 }
 
-func TestShortElection_ItsResultNoticeIsCorrectedAndAnOrderReopensItsCount(t *testing.T) {
+func TestElection_ItsResultNoticeIsCorrectedAndAnOrderReopensItsCount(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilShortReview()
+		e.untilGroupedReview()
 		sim.CorrectAndConfirm(e.Case, sim.Object{"term": 8})
 		require.Contains(t, strings.Join(sim.NoticeTexts(e.Case, procedure.NoticeOfCorrection), ""),
 			"第 8 届居民委员会选举的结果公布如下")

@@ -12,7 +12,7 @@ import (
 )
 
 // meet registers a meeting of all 50 members, at which the committee has made 丁一 its secretary.
-func (p SecondParty) meet(votes []partyVote) *sim.Response {
+func (p ScriptedParty) meet(votes []partyVote) *sim.Response {
 	sim.StepTo(p.Case, "meeting")
 	form := sim.Object{
 		"held":      p.W.Today(),
@@ -26,18 +26,13 @@ func (p SecondParty) meet(votes []partyVote) *sim.Response {
 	return sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true})
 }
 
-func (p SecondParty) recheck(votes []partyVote) *sim.Response {
-	rows := partyMeeting{Due: 50, Present: 50, Issued: 50, Returned: 50, Votes: votes}.secondEntry()
-	return sim.SendAnswer(p.Case, "recheck", procedure.Agree, sim.Reply{Form: sim.Object{"second": rows}})
-}
-
 // count takes the election from its display to the street's approval.
-func (p SecondParty) count(votes ...int) {
+func (p ScriptedParty) count(votes ...int) {
 	p.meet(PartyVotes(votes...)).Must()
-	p.recheck(PartyVotes(votes...)).Must()
+	p.Recheck(PartyVotes(votes...)).Must()
 }
 
-func (p SecondParty) amend(stage string, form sim.Object) *sim.Response {
+func (p ScriptedParty) amend(stage string, form sim.Object) *sim.Response {
 	if !p.At(stage) {
 		p.Act(p.Street, sim.Object{"action": "amend", "stage": stage}).Must()
 		p.W.Observe()
@@ -81,10 +76,9 @@ func TestParty_TheSummaryReportsAnElectionFiledAnew(t *testing.T) {
 		sim.ReadPaper(t, p.Street, programme, "programme.summary", "暂不换届")
 
 		p.Case = sim.MustFile(p.Secretary, p.Case.Case.Kind, sim.Object{
-			"version": 2,
-			"term":    5,
-			"day":     w.Today().AddDays(30),
-			"seats":   3,
+			"term":  5,
+			"day":   w.Today().AddDays(30),
+			"seats": 3,
 		})
 		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{Form: sim.Object{}}).Must()
 		people := sim.Object{"people": PartyCandidates, "particulars": (&partyRun{}).particulars(PartyCandidates)}
@@ -143,21 +137,13 @@ func TestParty_OnlyThoseWhoVetReadTheParticulars(t *testing.T) {
 	})
 }
 
-func TestParty_TheFirstVersionHidesNothing(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		p := FileScriptedParty(w)
-		reader := w.Appoint(p.Secretary.Unit, procedure.GridWorker)
-		require.Regexp(t, `"form_hash":"\w+"`, string(reader.Get("/cases/"+p.Number).Must().Body))
-	})
-}
-
 func TestParty_TheSecondEntryCatchesSwappedRows(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := DeployParty(w)
 		p.Display(PartyCandidates...)
 		p.meet(PartyVotes(45, 40, 10, 38)).Must()
-		require.Contains(t, string(p.recheck(PartyVotes(45, 40, 38, 10)).Body), "王三的赞成票与社区登记的不一致")
-		require.False(t, p.recheck(PartyVotes(45, 40, 10)).OK(), "a row is missing")
+		require.Contains(t, string(p.Recheck(PartyVotes(45, 40, 38, 10)).Body), "王三的赞成票与社区登记的不一致")
+		require.False(t, p.Recheck(PartyVotes(45, 40, 10)).OK(), "a row is missing")
 		sim.SendAnswer(p.Case, "recheck", procedure.Object, sim.Reply{Opinion: "王三和李四的票登反了。"}).Must()
 		p.count(45, 40, 38, 10)
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
@@ -191,7 +177,7 @@ func TestParty_AReturnedCountKeepsItsFiguresAndItsFile(t *testing.T) {
 			"form":   form,
 			"files":  []string{kept.Attachments[0].ID},
 		}).Must()
-		p.recheck(PartyVotes(45, 40, 38, 10)).Must()
+		p.Recheck(PartyVotes(45, 40, 38, 10)).Must()
 	})
 }
 
@@ -262,7 +248,7 @@ func TestParty_AForgottenDeputyIsAddedWhereTheSecretaryWasEntered(t *testing.T) 
 		sim.StepTo(p.Case, "meeting")
 		meeting := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
-		p.recheck(votes).Must()
+		p.Recheck(votes).Must()
 		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"secretary": "于二"},
 			Attach: true,
@@ -283,7 +269,7 @@ func TestParty_ASecretaryWhoWasEnteredByMistakeNeedsNoSuccessor(t *testing.T) {
 		sim.StepTo(p.Case, "meeting")
 		meeting := sim.Object{"held": w.Today(), "due": 50, "present": 50, "issued": 50, "returned": 50, "votes": votes}
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
-		p.recheck(votes).Must()
+		p.Recheck(votes).Must()
 		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"secretary": "于二"},
 			Attach: true,
@@ -298,35 +284,6 @@ func TestParty_ASecretaryWhoWasEnteredByMistakeNeedsNoSuccessor(t *testing.T) {
 	})
 }
 
-func TestParty_NoCandidateDropsOutOnceTheCountIsEntered(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		first := FileScriptedParty(w)
-		first.Nominate()
-		sim.SendAnswer(first.Case, "approve", procedure.Agree, sim.Reply{}).Must()
-		sim.StepTo(first.Case, "meeting")
-		sim.Hand(first.Secretary, sim.OpenTask(first.Case, "meeting").ID, procedure.ActAddAfter,
-			w.Appoint(first.Secretary.Unit, procedure.Witness)).Must()
-
-		meeting := sim.Object{
-			"held":     w.Today(),
-			"due":      50,
-			"present":  50,
-			"issued":   50,
-			"returned": 50,
-			"votes":    PartyVotes(45, 40, 38, 10),
-		}
-
-		sim.SendAnswer(first.Case, "meeting", procedure.Submit, sim.Reply{
-			By:     first.Secretary,
-			Form:   meeting,
-			Attach: true,
-		}).Must()
-
-		p := SecondParty{Case: first.Case, Street: first.Street}
-		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"丁一"}}).Body), "结果已登记")
-	})
-}
-
 func TestParty_NoCandidateIsRemovedWhileTheCountIsRegisteredAgain(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		p := DeployParty(w)
@@ -338,7 +295,7 @@ func TestParty_NoCandidateIsRemovedWhileTheCountIsRegisteredAgain(t *testing.T) 
 }
 
 func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
-	untilRefill := func(w *sim.World) (SecondParty, func(sim.Object) *sim.Response) {
+	untilRefill := func(w *sim.World) (ScriptedParty, func(sim.Object) *sim.Response) {
 		p := DeployParty(w)
 		p.Display(PartyCandidates...)
 		sim.StepTo(p.Case, "meeting")
@@ -364,7 +321,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 		}
 	}
 
-	approve := func(p SecondParty) {
+	approve := func(p ScriptedParty) {
 		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"secretary": "丁一"},
 			Attach: true,

@@ -8,10 +8,10 @@ import (
 	"gongzhi/test/sim"
 )
 
-// ShortVoters is the size of the roll of the stories of version 2. Its last lines are the nominees.
-const ShortVoters = 300
+// GroupedVoters is the size of the roll that has groups. Its last lines are the nominees.
+const GroupedVoters = 300
 
-func ShortVoterName(i int) string {
+func VoterName(i int) string {
 	return string([]rune{[]rune("陈林周吴郑王冯褚卫蒋沈韩杨朱秦")[i/20], []rune("安平原桦兰宁成亮和文明芳强丽军敏伟静磊燕")[i%20], '华'})
 }
 
@@ -20,9 +20,9 @@ func ShortVoterName(i int) string {
 func (e *ScriptedElection) ImportGroupedRoll(others ...string) {
 	named := slices.Concat(others, ScriptedNames)
 	table := "姓名,身份证号,出生日期,居民小组,房号,类别,政治面貌\n"
-	for i := range ShortVoters {
-		name, party := ShortVoterName(i), "群众"
-		if at := i - (ShortVoters - len(named)); at >= 0 {
+	for i := range GroupedVoters {
+		name, party := VoterName(i), "群众"
+		if at := i - (GroupedVoters - len(named)); at >= 0 {
 			name = named[at]
 		}
 		if name == "主甲" {
@@ -47,50 +47,39 @@ func (e *ScriptedElection) AdoptProvince(name string) {
 	adoptRules(e.W, sim.Object{"province": name, "settings": []sim.Object{}})
 }
 
-func (e *ScriptedElection) FileShort(chooser string) {
-	e.File("election", sim.Object{
-		"version":   2,
-		"community": ScriptedCommunity,
-		"term":      7,
-		"day":       "2026-11-22",
-		"chooser":   chooser,
-	})
-}
-
-// untilShortVetting plays an election of version 2 until its nominees are entered.
-func (e *ScriptedElection) untilShortVetting() {
+// untilGroupedVetting plays an election with the grouped roll until its nominees are entered.
+func (e *ScriptedElection) untilGroupedVetting() {
 	if e.Number == "" { // otherwise a programme has opened it, and its method is adopted
-		e.FileShort("representatives")
 		e.UntilMethod()
 		e.Method()
 	}
 	e.To("2026-10-28")
 	e.ImportGroupedRoll()
-	e.Submit("roll", sim.Object{"voters": ShortVoters})
+	e.Submit("roll", sim.Object{"voters": GroupedVoters})
 	e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 }
 
-func (e *ScriptedElection) UntilShortFinal() {
-	e.untilShortVetting()
+func (e *ScriptedElection) UntilGroupedFinal() {
+	e.untilGroupedVetting()
 	e.To("2026-11-03")
-	e.Do(e.Street, "vetting", "agree", nil)
+	e.Vet()
 	e.To("2026-11-16")
 }
 
-// ShortArrangements has 1组 vote at one station, and the other groups at a second.
-func ShortArrangements() sim.Object {
+// GroupedArrangements has 1组 vote at one station, and the other groups at a second.
+func GroupedArrangements() sim.Object {
 	return sim.Object{
 		"hours": "8:00 至 18:00",
 		"stations": []sim.Object{
 			{"name": "一站", "place": "服务中心", "groups": []string{"1组"}}, {"name": "二站", "place": "小学"},
 		},
-		"proxies": []sim.Object{{"voter": ShortVoterName(150), "agent": ShortVoterName(0)}},
+		"proxies": []sim.Object{{"voter": VoterName(150), "agent": VoterName(0)}},
 	}
 }
 
-func (e *ScriptedElection) UntilShortPoll() {
-	e.UntilShortFinal()
-	e.Submit("final", ShortArrangements())
+func (e *ScriptedElection) UntilGroupedPoll() {
+	e.UntilGroupedFinal()
+	e.Submit("final", GroupedArrangements())
 	e.Submit("candidates_meeting", nil)
 	e.To("2026-11-22")
 }

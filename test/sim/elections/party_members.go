@@ -40,10 +40,10 @@ func (p *partyRun) refill(t *sim.Turn) {
 	open, majority := f.Seats-len(elected), f.Due/2+1
 	switch {
 	case p.W.Tape != nil && len(rest) > open && (open+1)*majority <= open*f.Present:
-		votes = slicex.Map(rest[:open+1], func(name string) partyVote { return partyVote{name, majority} })
+		votes = voteFor(rest, rest[:open+1], majority)
 		t.Form["refill_again"] = p.runoff(rest[:open+1], open, f.Present)
 	case len(rest) > 0 && p.W.Chance(60):
-		votes = append(votes, partyVote{sim.Pick(p.W, rest), p.W.Between(f.Due/2, f.Present)})
+		votes = voteFor(rest, []string{sim.Pick(p.W, rest)}, p.W.Between(f.Due/2, f.Present))
 	}
 	t.Form["runoff_held"] = p.W.Today()
 	t.Form["refill"] = votes
@@ -51,6 +51,16 @@ func (p *partyRun) refill(t *sim.Turn) {
 	t.Form["runoff_present"] = f.Present
 	t.Form["runoff_issued"] = f.Present
 	t.Form["runoff_returned"] = f.Present
+}
+
+// voteFor returns a row for each candidate, with n votes for the chosen ones and none for the others.
+func voteFor(candidates, chosen []string, n int) []partyVote {
+	return slicex.Map(candidates, func(name string) partyVote {
+		if slices.Contains(chosen, name) {
+			return partyVote{name, n}
+		}
+		return partyVote{name, 0}
+	})
 }
 
 // particulars returns a row for each of the names.
@@ -64,7 +74,7 @@ func (p *partyRun) particulars(names []string) (rows []sim.Object) {
 
 // spoilsLeavers reports whether the property of slips needs people to leave this election.
 func (p *partyRun) spoilsLeavers() bool {
-	return p.W.Tape != nil && p.W.Model.Name == "party" && p.form().Version >= 2
+	return p.W.Tape != nil && p.W.Model.Name == "party"
 }
 
 // dropOut takes one candidate or one elected member off the list. Sometimes the street picks somebody who is not on it.
@@ -92,7 +102,6 @@ func (p *partyRun) dropOut(t *sim.Turn) {
 	if w.Upset(15) {
 		name, t.Doubtful = "无此人", true
 	}
-	t.Doubtful = t.Doubtful || slices.ContainsFunc(p.OpenTasks(), func(o cases.TaskView) bool { return o.Added != "" })
 	earlier, _ := t.Form[field].([]any)
 	t.Form[field], t.Skip = append(earlier, name), false
 }

@@ -84,12 +84,6 @@ func TestProof(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t)
-			require.Equal(t,
-				200,
-				w.As("admin").Do(http.MethodPut, "/session/rules",
-					`{"factor":false,"days":0,"former":0,"again":true}`).Code,
-			)
-
 			w.Stock()
 			proposes(w)
 			ask.path = withIncident(w, ask.path)
@@ -133,8 +127,14 @@ func TestProof(t *testing.T) {
 	admin := w.As("admin")
 	w.After(auth.ProofLifetime)
 	require.Equal(t, 204, admin.Do(http.MethodDelete, "/posts/p-clerk", nil).Code, "another post asks nothing")
-	require.Equal(t, 200, admin.Do(http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`).Code,
-		"nobody is asked for a password without the rule")
+	reset := admin.Do(http.MethodPut, "/users/clerk", `{"password":"Lingqi-2026-ab"}`)
+	servertest.RefusedWith(t, reset, 403, "proof.password")
+}
+
+// keepGivenPasswords turns off the rule that the holder of a new account must change its password.
+func keepGivenPasswords(w *servertest.World) {
+	w.T.Helper()
+	require.NoError(w.T, w.SaveSetting(w.T.Context(), "signin.rules", `{"initial":false}`))
 }
 
 // proposes puts into the world what waits for a second person, or has had one.

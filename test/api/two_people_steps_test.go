@@ -126,6 +126,7 @@ func TestEveryEntryOfACertifiedResultIsKept(t *testing.T) {
 func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
+	keepGivenPasswords(w)
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
 	c := w.As("far")
 

@@ -151,6 +151,7 @@ func TestAConfirmingStageNeedsAnotherPerson(t *testing.T) {
 func TestControlledOfficersApproveNothing(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
+	keepGivenPasswords(w)
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
 
 	hire := func(by, login, role string) record.Post {

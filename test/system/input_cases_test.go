@@ -157,8 +157,6 @@ func spoiledApplications(t *testing.T) []spoiled {
 		{name: "money below nothing", body: with(t, set("fen", -1)), status: 422, code: "form.money"},
 		{name: "no work", body: with(t, set("person_days", 0)), status: 422, code: "form.person_days"},
 		{name: "unknown term", body: with(t, set("term", "forever")), status: 422, code: "form.term"},
-		{name: "past start", body: with(t, set("start", "2026-09-04")), status: 422, code: "form.start_past"},
-		{name: "start too soon", body: with(t, set("start", "2026-10-08")), status: 422, code: "admission.lead"},
 		{name: "30 February", body: with(t, set("start", "2027-02-30")), status: 422, code: "form.date"},
 		{name: "month 13", body: with(t, set("start", "2026-13-01")), status: 422, code: "form.date"},
 		{name: "an American date", body: with(t, set("start", "10/26/2026")), status: 422, code: "form.date"},

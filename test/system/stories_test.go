@@ -54,13 +54,19 @@ func TestUrgentMatterIsRegularised(t *testing.T) {
 	w.Answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.Attach(t, "wjj.wu"))
 }
 
-// TestUrgentMatterLapses: ten working days after it entered it is void when nobody has regularised it.
+// TestUrgentMatterLapses: a matter that nobody has regularised within ten working days is void. One that has reached
+// the joint review gets five more, since the meeting may have decided it.
 func TestUrgentMatterLapses(t *testing.T) {
 	t.Parallel()
 	_, w := systemtest.Demonstration(t)
 	number := w.File(t, "wjj.wu", admission.Kind, urgent(t, "台风后入户排查"))
 	w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	w.Task(t, number, "street-hearing", "jd01.jin")
+	first := lapse(t, w, number)
+	w.Jump(t, first.Add(time.Minute))
+	systemtest.Eventually(t, "the period is extended", systemtest.SettleLimit,
+		func() bool { return lapse(t, w, number).After(first) })
+
 	void := lapse(t, w, number)
 	w.Jump(t, void.Add(-time.Minute))
 	require.Equal(t, procedure.Running, w.Look(t, number).Case.State)

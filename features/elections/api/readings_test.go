@@ -63,12 +63,12 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 			require.NotContains(t, r.Outcome, "：", login)
 		}
 		require.Len(t, b.Repeated, 1, "the attempts are plain to see")
-		require.Empty(t, archivedSheets(t, w, login), login)
 	}
 	for _, login := range []string{"witness", "committee", "director"} {
 		blind(login)
 	}
 	require.Zero(t, firstBallot(t, w, "street").Sheets[0].Differences[0].Second)
+	require.Empty(t, archivedSheets(t, w, "street"))
 	require.Contains(t, firstBallot(t, w, "auditor").Readings[0].Figures[0], "收回选票 77", "an auditor counts nothing")
 	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{
 		ID:   "second",
@@ -78,6 +78,7 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 		From: "2026-01-01",
 	}))
 	blind("committee")
+	require.Empty(t, archivedSheets(t, w, "committee"))
 
 	require.True(t, enterSheet(t, w, "witness", electionstest.CountSheet(77)).Agreed)
 	for _, login := range []string{"witness", "auditor"} {
@@ -86,12 +87,15 @@ func TestCountingIsBlindAndEveryReadingIsKept(t *testing.T) {
 		require.Contains(t, b.Readings[1].Figures[0], "收回选票 74")
 		require.Regexp(t, "处不一致：.*收回选票", b.Readings[1].Outcome)
 		require.Contains(t, b.Repeated[0], "录入 4 次")
+	}
+	for _, login := range []string{"street", "auditor"} {
 		require.Contains(t, archivedSheets(t, w, login), "收回选票 74")
 	}
 	require.Empty(t, firstBallot(t, w, "director").Readings[1].Figures)
 
 	require.NoError(t, electionstest.Store(w).ReopenSheets(t.Context(), electionstest.ElectionNumber, 1, 0))
 	blind("witness") // a recount is not copied from the count before
+	require.Empty(t, archivedSheets(t, w, "street"))
 }
 
 // When one of the two cannot correct a mistake, a third person's entry settles the sheet with the one that it equals.

@@ -53,6 +53,7 @@ func Refilling(t *testing.T) *servertest.World {
 	t.Helper()
 	w := OnTheDay(t)
 	form := byelection.Form{Size: 5, Stay: []election.Member{{Name: "甲", Office: rules.Chair, Sex: "male"}}}
+	form.Version = byelection.Procedure().Versions().Latest()
 	form.Community = "0101"
 	form.Mode = rules.AllVoters
 	form.Members = 4
@@ -99,6 +100,7 @@ func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks)
 	require.NoError(t, err)
 
 	form := election.Form{
+		Version:   election.Procedure().Versions().Latest(),
 		Community: "0101",
 		Term:      7,
 		Day:       day,

@@ -37,7 +37,7 @@ func warnedStages() map[string][]string {
 		"admission.other_days":        judges,
 		"admission.running":           judges,
 		"admission.rejected_alike":    judges,
-		"admission.funds_missing":     judges,
+		formerFundsMissing:            judges,
 		"admission.needed_start":      judges,
 		"admission.short_lead":        {FormalReview.Name, Decision.Name},
 		"admission.urgent": { // the meeting is told the last day instead

@@ -48,7 +48,6 @@ func Check(f Form, c Context) []procedure.Finding {
 	var ch checker
 	ch.checkTextFields(f)
 	ch.checkDates(f, c)
-	ch.suggestEarliestStart(f, c)
 	ch.checkNeededStart(f, c)
 	ch.checkFundsAndWorkload(f)
 	ch.checkCommunities(f, c)
@@ -110,12 +109,11 @@ func (ch *checker) checkTerm(f Form) {
 		ch.Block("form.end_of_long_term", "end", "长期事项无需填写结束日期")
 	}
 
-	needsTwoDays := f.Has(StrictDates) && !f.Urgent
 	switch {
 	case f.Start.IsZero():
 		ch.Block("form.start_missing", "start", "请填写开始日期")
 	case f.End.IsZero():
-	case needsTwoDays && !f.Start.Before(f.End):
+	case f.hasStrictDates() && !f.Start.Before(f.End):
 		ch.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
 	case f.End.Before(f.Start):
 		ch.Block("form.end_before_start", "end", "结束日期不得早于开始日期")
@@ -145,15 +143,15 @@ func (ch *checker) checkDates(f Form, c Context) {
 		return
 	}
 
-	hasBegun := f.Start.Before(cmp.Or(c.Filed, c.Today))
-	if hasBegun && f.Has(StrictDates) && !f.Urgent {
-		ch.Block("form.start_past", "start", "开始日期 %s 已过", f.Start.Long())
+	if f.hasStrictDates() {
+		ch.checkStrictDates(f, c)
 		return
 	}
 	if ch.blockFarDates(f, c.Today) {
 		return
 	}
 
+	hasBegun := c.hasBegunBeforeFiling(f)
 	if f.Urgent {
 		ch.checkOrder(f, c.Today)
 		if hasBegun {
@@ -164,20 +162,24 @@ func (ch *checker) checkDates(f Form, c Context) {
 		return
 	}
 
-	switch {
-	case hasBegun:
+	if hasBegun {
 		ch.Irregular("form.start_past", "start", "该项工作未经准入，已于 %s开始。准入自公布之日起生效，此前社区可以拒绝",
 			f.Start.Long())
-	case f.Has(StrictDates):
-		ch.requireLeadTime(f, c)
-	default:
+	} else {
 		ch.checkLeadTime(f, c)
 	}
+	ch.warnOfPassedDays(f, c)
+}
 
+// hasBegunBeforeFiling reports whether the work's first day lies before the day on which it was applied for.
+func (c Context) hasBegunBeforeFiling(f Form) bool { return f.Start.Before(cmp.Or(c.Filed, c.Today)) }
+
+// warnOfPassedDays warns of a last day that has passed, or of a first day that has passed since the filing.
+func (ch *checker) warnOfPassedDays(f Form, c Context) {
 	switch {
 	case !f.End.IsZero() && f.End.Before(c.Today):
 		ch.Warn("admission.ended", "end", "结束日期%s已过，联席会议须重新确定起止日期方可准入", f.End.Long())
-	case !hasBegun && f.Start.Before(c.Today):
+	case !c.hasBegunBeforeFiling(f) && f.Start.Before(c.Today):
 		ch.Warn("form.start_past", "start", startHasPassed, f.Start.Long())
 	}
 }
@@ -218,22 +220,6 @@ func (ch *checker) checkLeadTime(f Form, c Context) {
 	}
 }
 
-// requireLeadTime is checkLeadTime for the versions with StrictDates, which block such a start.
-func (ch *checker) requireLeadTime(f Form, c Context) {
-	lead := int(c.Figures[FilingLead])
-	earliest, provisional := c.earliestStart()
-	switch {
-	case f.Start.Before(earliest):
-		const remedy = "。如需提前，请填写「期望开始日期」，由联席会议决定"
-		ch.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead,
-			earliest.Long(), c.Sources.Note(FilingLead))
-	case provisional:
-		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：所涉年度尚未公布放假安排）", lead)
-	default:
-		ch.Fine("admission.lead", "start", "已提前 %d 个工作日申请：最早可从 %s 开始", lead, earliest.Long())
-	}
-}
-
 // checkNeededStart checks the earlier day that the applicant asks for, and points it out to those who
 // review the application.
 func (ch *checker) checkNeededStart(f Form, c Context) {
@@ -254,23 +240,6 @@ func (ch *checker) checkNeededStart(f Form, c Context) {
 // missing.
 func (c Context) earliestStart() (day calendar.Date, provisional bool) {
 	return c.Calendar.AddWorkdays(cmp.Or(c.Filed, c.Today), int(c.Figures[FilingLead]))
-}
-
-// suggestEarliestStart adds the earliest possible day to every finding about the start date. An
-// emergency has no such day.
-func (ch *checker) suggestEarliestStart(f Form, c Context) {
-	if f.Urgent || !f.Has(SuggestsEarliestStart) {
-		return
-	}
-	first, _ := c.earliestStart()
-	if first.Before(c.Today) || !f.Has(StrictDates) {
-		first = c.Today
-	}
-	for i, found := range ch.Findings {
-		if found.Field == "start" {
-			ch.Findings[i].Earliest = first.String()
-		}
-	}
 }
 
 // checkFundsAndWorkload blocks funds or person-days per community that are out of range. It warns of zero

@@ -25,7 +25,7 @@ func day(text string) calendar.Date {
 // today is a Monday. The 30th working day after it is 14 December.
 const today = "2026-11-02"
 
-// application returns a form without a fault, whose work begins on the earliest possible day.
+// application returns a form without a fault, whose work begins on the first day that keeps the lead time.
 func application() Form {
 	return Form{
 		Title:       "协助燃气安全入户宣传",
@@ -41,6 +41,7 @@ func application() Form {
 		Payer:       "区城管局",
 		Exit:        "到期退出",
 		Contact:     "孙老师",
+		Version:     versions.Latest(),
 	}
 }
 
@@ -105,7 +106,7 @@ func TestASoundApplicationIsToldItsLeadTimeAndItsTotal(t *testing.T) {
 	found := Check(application(), district())
 	require.Empty(t, objections(found))
 	require.Equal(t, []string{
-		"已提前 30 个工作日申请：最早可从 2026年12月14日（周一） 开始",
+		"已提前 30 个工作日申请",
 		"每社区 1,200.00 元，合计 2,400.00 元",
 		notOnAList,
 	}, notes(found))
@@ -135,7 +136,7 @@ func TestTheTextsOfAnApplication(t *testing.T) {
 
 func TestTheDatesOfAnApplication(t *testing.T) {
 	t.Parallel()
-	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始。如需提前，请填写「期望开始日期」，由联席会议决定"
+	const tooSoon = "warn admission.short_lead start 申请距开始日期不足 30 个工作日，审批可能晚于开始日期。准入并公布前，社区不开展该项工作"
 	const urgent = "warn admission.urgent urgent 紧急事项先行开展并登记，须在 10 个工作日内补办手续，逾期失效"
 
 	checkForms(t, district(), map[string]formCase{
@@ -153,13 +154,10 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 			func(f *Form) { f.Start = calendar.Date{} },
 			"block form.start_missing start 请填写开始日期",
 		},
-		"an end on the first day": {
-			func(f *Form) { f.End = f.Start },
-			"block form.end_before_start end 结束日期须在开始日期之后",
-		},
+		"an end on the first day": {func(f *Form) { f.End = f.Start }, ""},
 		"a start yesterday": {
 			func(f *Form) { f.Start = day("2026-11-01") },
-			"block form.start_past start 开始日期 2026年11月1日（周日） 已过",
+			"warn form.start_past start 该项工作未经准入，已于 2026年11月1日（周日）开始。准入自公布之日起生效，此前社区可以拒绝",
 		},
 		"a start today":            {func(f *Form) { f.Start = day(today) }, tooSoon},
 		"a start one day too soon": {func(f *Form) { f.Start = day("2026-12-13") }, tooSoon},
@@ -196,30 +194,6 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 	})
 }
 
-func TestAFindingOnTheStartSuggestsTheEarliestDay(t *testing.T) {
-	t.Parallel()
-	for name, c := range map[string]struct {
-		filed    calendar.Date
-		isUrgent bool
-		want     string
-	}{
-		"a new application":          {want: "2026-12-14"},
-		"an emergency":               {isUrgent: true},
-		"a supplement":               {filed: day("2026-10-26"), want: "2026-12-07"},
-		"a supplement of an old one": {filed: day("2026-06-01"), want: today},
-	} {
-		against := district()
-		against.Filed = c.filed
-		suggested := map[string]string{"start": ""}
-		for _, f := range Check(Form{Urgent: c.isUrgent}, against) {
-			if f.Earliest != "" {
-				suggested[f.Field] = f.Earliest
-			}
-		}
-		require.Equal(t, map[string]string{"start": c.want}, suggested, name)
-	}
-}
-
 func TestTheFundsTheWorkloadAndTheDemandsOfAnApplication(t *testing.T) {
 	t.Parallel()
 	const money = "block form.money fen 每社区经费须在 0 至 1 亿元之间"
@@ -231,7 +205,7 @@ func TestTheFundsTheWorkloadAndTheDemandsOfAnApplication(t *testing.T) {
 	checkForms(t, district(), map[string]formCase{
 		"the least":      {func(f *Form) { f.Fen, f.PersonDays = 1, 1 }, ""},
 		"the most":       {func(f *Form) { f.Fen, f.PersonDays = 100_000_000_00, 100_000 }, ""},
-		"no funds":       {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 本事项无经费：按费随事转的要求，社区可拒绝接收"},
+		"no funds":       {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 本事项无经费，不设拨付环节。请核对是否符合费随事转的要求"},
 		"negative funds": {func(f *Form) { f.Fen = -1 }, money},
 		"a fen too many": {func(f *Form) { f.Fen = 100_000_000_01 }, money},
 		"no workload":    {func(f *Form) { f.PersonDays = 0 }, workload},
@@ -327,17 +301,10 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 		blocked + "content " + inContent + noEmergency: {Content: text, NotNegative: reason, Urgent: true},
 	} {
 		var ch checker
-		f.Version = versions.Latest()
 		ch.checkLists(f, c)
 		requireObjections(t, want, ch.Findings, "")
 		require.Len(t, ch.Findings, 1, want)
 		require.Equal(t, want == fmt.Sprintf(refusal, item), ch.Findings[0].Stops, want)
-	}
-
-	for _, title := range []string{"招商引资", text} {
-		var ch checker
-		ch.checkLists(Form{Title: title}, c)
-		require.Contains(t, ch.Findings[0].Message, "第 7 项", "released clients read the number")
 	}
 }
 

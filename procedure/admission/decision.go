@@ -117,22 +117,32 @@ func (i intake) checkDecision(
 		}
 	}
 
+	reports := proposeReportsAfter(reviewed.Reports, form, today)
 	check := procedure.Check{
+		Findings: CheckDecision(form, applied, today),
 		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
-		Proposed: map[string]any{"reports": proposeReports(form, today)},
+		Proposed: map[string]any{"reports": reports},
 	}
 	hasExpired := !applied.Urgent && !applied.End.IsZero() && today.After(applied.End)
 	if hasExpired { // the meeting may admit work whose first day alone has passed
 		check.Outdated = form.listPassedDays(today)
 	}
-	if omitsWorkload(raw) { // the meeting could not change it in earlier releases, whose clients do not send it
-		form.PersonDays = reviewed.PersonDays
-		check.Derived = map[string]any{"person_days": form.PersonDays}
+	if reviewed.Fen > 0 {
+		check.Findings = append(check.Findings, requireFunds(raw)...)
+	}
+
+	// A correction fills in nothing: a stored decision without a choice keeps its meaning, and a choice is not removed.
+	switch _, isCorrected := procedure.PastOf(ctx, who.Case); {
+	case form.Reports != "":
+	case isCorrected:
+		check.Findings = append(check.Findings, askForReports())
+	default:
+		check.Derived = map[string]any{"reports": reports}
 	}
 
 	ofDistrict, err := i.checkAgainstDistrict(ctx, form, reviewed, applied, who, today)
-	check.Findings = slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw),
-		checkRemovedDemands(form, reviewed), checkEndedSince(form, applied, today, who.Typed), ofDistrict)
+	check.Findings = slices.Concat(check.Findings, checkRemovedDemands(form, reviewed),
+		checkEndedSince(form, applied, today, who.Typed), ofDistrict)
 	return check, err
 }
 
@@ -146,14 +156,6 @@ func checkEndedSince(decided Form, applied Facts, day calendar.Date, typed time.
 			decided.End.Long())
 	}
 	return ch.Findings
-}
-
-// omitsWorkload reports whether the JSON form raw has no person-days.
-func omitsWorkload(raw []byte) bool {
-	var given struct {
-		PersonDays *int64 `json:"person_days"`
-	}
-	return json.Unmarshal(raw, &given) == nil && given.PersonDays == nil
 }
 
 // checkRemovedDemands warns if the meeting has removed a demand but not changed the text of the work, which may

@@ -65,7 +65,7 @@ func TestTheMeetingIsWarnedWhenItWidensTheScope(t *testing.T) {
 			func(f *Form) { f.PersonDays = 6 },
 			"warn admission.more_work person_days 工作量超过申请的 5 人·天，超出部分未听取社区意见，请核对经费是否相应增加",
 		},
-		"no funds": {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 本事项无经费：按费随事转的要求，社区可拒绝接收"},
+		"no funds": {func(f *Form) { f.Fen = 0 }, "warn admission.unfunded fen 本事项无经费，不设拨付环节。请核对是否符合费随事转的要求"},
 		"a demand": {
 			func(f *Form) { f.Demands.Plaque = true },
 			"warn admission.demand demands.plaque 本事项仍要求社区挂牌。如不予准许，请取消该项，并核对「社区工作内容」",
@@ -122,17 +122,50 @@ func TestTheMeetingMayNameTheSuccessorOfAMergedCommunity(t *testing.T) {
 		notes(r.check(t, encode(application()), meeting).Findings), "nobody is left out")
 }
 
-func TestADecisionGetsTheReviewedWorkloadAndAProposalOfReports(t *testing.T) {
+func TestADecisionWithoutReportsGetsTheProposedOnes(t *testing.T) {
+	t.Parallel()
+	longTerm := changed(func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} })
+	for name, row := range map[string]struct {
+		decided       Form
+		earlier, want Reports
+	}{
+		"temporary work":             {decided: application(), want: FinalReport},
+		"long-term work":             {decided: longTerm, want: NoReports},
+		"a second decision":          {decided: application(), earlier: MonthlyReports, want: MonthlyReports},
+		"one that takes the end off": {decided: longTerm, earlier: FinalReport, want: NoReports},
+	} {
+		r, meeting := atTheMeeting(changed(func(f *Form) { f.Reports = row.earlier }))
+		check := r.check(t, encode(row.decided), meeting)
+		require.Equal(t, map[string]any{"reports": row.want}, check.Proposed, name)
+		require.Equal(t, check.Proposed, check.Derived, name)
+	}
+
+	r, meeting := atTheMeeting(application())
+	require.Nil(t, r.check(t, encode(changed(func(f *Form) { f.Reports = NoReports })), meeting).Derived)
+}
+
+func TestACorrectionOfADecisionChoosesNoReports(t *testing.T) {
 	t.Parallel()
 	r, meeting := atTheMeeting(application())
-	check := r.check(t, without(t, application(), "person_days"), meeting)
-	require.Empty(t, objections(check.Findings))
-	require.Equal(t, map[string]any{"person_days": int64(5)}, check.Derived)
-	require.Equal(t, map[string]any{"reports": FinalReport}, check.Proposed)
+	correcting := procedure.Past{Case: meeting.Case}.Context(t.Context())
 
-	check = r.check(t, encode(changed(func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} })), meeting)
+	check, err := Intake(r).Check(correcting, encode(application()), meeting, day(today).Start())
+
+	require.NoError(t, err)
 	require.Nil(t, check.Derived)
-	require.Equal(t, map[string]any{"reports": NoReports}, check.Proposed)
+	require.Equal(t, []string{"form.reports"}, codes(check.Findings))
+}
+
+func TestADecisionDropsNeitherMoneyNorWorkloadByOmission(t *testing.T) {
+	t.Parallel()
+	r, meeting := atTheMeeting(application())
+	require.Contains(t, objections(r.check(t, without(t, application(), "fen"), meeting).Findings), fundsRequired)
+	require.Equal(t, []string{"form.person_days"},
+		codes(r.check(t, without(t, application(), "person_days"), meeting).Findings))
+
+	r, meeting = atTheMeeting(changed(func(f *Form) { f.Fen = 0 }))
+	require.Equal(t, []string{"admission.unfunded"},
+		codes(r.check(t, without(t, application(), "fen"), meeting).Findings), "there is no money to drop")
 }
 
 func TestTheMeetingMayNotAddWorkOfTheNegativeList(t *testing.T) {

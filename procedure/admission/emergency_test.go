@@ -36,7 +36,6 @@ func TestAnEmergencyKeepsItsTrueDates(t *testing.T) {
 func TestTheTimetableOfAnEmergencyEndsWithItsLapse(t *testing.T) {
 	t.Parallel()
 	f := emergencyOn(today)
-	f.Version = versions.Latest()
 	var days []string
 	for _, step := range (records{}).check(t, encode(f), clerk()).Plan {
 		days = append(days, step.DueDay[5:])

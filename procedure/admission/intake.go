@@ -31,7 +31,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		Brief:          i.briefOfTask,
 		BriefEndsAt:    procedure.Executing,
 		WarnsOnly:      warnedStages(),
-		JudgedAgainAt:  map[string]string{"admission.funds_missing": Decision.Name},
+		JudgedAgainAt:  map[string]string{formerFundsMissing: Decision.Name},
 	}
 }
 
@@ -70,7 +70,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	}
 
 	check := procedure.Check{
-		Findings: withMissingFundsWarning(Check(form, c), raw),
+		Findings: append(Check(form, c), requireFunds(raw)...),
 		Hits:     procedure.Hits(c.Items, form.Text()),
 		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
 		Derived:  derived,
@@ -160,14 +160,12 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	return c, err
 }
 
-// withMissingFundsWarning adds a warning to found if the JSON form raw omits the funds, which would
-// parse as a lawful 0.
-func withMissingFundsWarning(found procedure.Findings, raw []byte) []procedure.Finding {
+// requireFunds returns a blocking finding if the JSON form raw omits the funds, which would parse as a lawful 0.
+func requireFunds(raw []byte) (found procedure.Findings) {
 	var given struct{ Fen *int64 }
-	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
-		return found
+	if json.Unmarshal(raw, &given) == nil && given.Fen == nil {
+		found.Block("form.required", "fen", "请填写每社区经费，无经费的填 0")
 	}
-	found.Doubt("admission.funds_missing", "fen", "未填写每社区经费，按 0 元办理")
 	return found
 }
 

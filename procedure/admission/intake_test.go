@@ -132,7 +132,7 @@ func TestTheTimetableCountsTheDecisionFromTheAcceptanceAndFundsBeforeTheStart(t 
 	check := records{}.check(t, encode(form), clerk())
 	require.Equal(t, []string{
 		"formal-review 2026-11-05", "street-hearing 2026-11-12", "community-hearing 2026-11-12",
-		"joint-review 2026-11-26", "decision 2026-11-26", "publication 2026-12-03", "funding 2026-12-14",
+		"joint-review 2026-11-23", "decision 2026-11-26", "publication 2026-12-03", "funding 2026-12-14",
 	}, slicex.Map(check.Plan, func(s procedure.PlanStep) string { return s.Stage + " " + s.DueDay }))
 	require.Equal(t, []string{"0101"}, check.Plan[2].Who, "an unknown community is not heard")
 	require.Equal(t, &procedure.Money{PerCommunityFen: 1200_00, TotalFen: 2400_00}, check.Money)
@@ -140,12 +140,13 @@ func TestTheTimetableCountsTheDecisionFromTheAcceptanceAndFundsBeforeTheStart(t 
 	require.Empty(t, records{}.check(t, without(t, form, "start"), clerk()).Plan[6].DueDay)
 }
 
-func TestOmittedFundsAreWarnedOf(t *testing.T) {
+const fundsRequired = "block form.required fen 请填写每社区经费，无经费的填 0"
+
+func TestOmittedFundsAreRefused(t *testing.T) {
 	t.Parallel()
 	unfunded := changed(func(f *Form) { f.Fen = 0 })
 	require.Equal(t, []string{"admission.unfunded"}, codes(records{}.check(t, encode(unfunded), clerk()).Findings))
-	require.Equal(t, []string{"admission.unfunded", "admission.funds_missing"},
-		codes(records{}.check(t, without(t, unfunded, "fen"), clerk()).Findings))
+	require.Contains(t, objections(records{}.check(t, without(t, unfunded, "fen"), clerk()).Findings), fundsRequired)
 }
 
 func TestASupplementCountsFromItsFilingAndDoesNotResembleItself(t *testing.T) {
@@ -153,7 +154,7 @@ func TestASupplementCountsFromItsFilingAndDoesNotResembleItself(t *testing.T) {
 	form := changed(func(f *Form) { f.Start = day("2026-12-07") })
 	r := records{cases: []procedure.Filed{filed("ZR-1", procedure.Running, form)}}
 	who := clerk()
-	require.Equal(t, []string{"admission.lead", "admission.running"}, codes(r.check(t, encode(form), who).Findings))
+	require.Equal(t, []string{"admission.short_lead", "admission.running"}, codes(r.check(t, encode(form), who).Findings))
 	who.Case, who.Filed = "ZR-1", day("2026-10-26").Start()
 	require.Empty(t, codes(r.check(t, encode(form), who).Findings))
 }

@@ -40,11 +40,11 @@ func firstDayOfPublished(term admitting.Term, published calendar.Date) calendar.
 	return s.FirstDay(Form{Start: term.Start, End: term.End, Urgent: term.Urgent})
 }
 
-// proposeReportsOfTerm is proposeReports for a reader that knows only when the work is done.
+// proposeReportsOfTerm is proposeReportsAfter for a reader that knows only when the work is done.
 func proposeReportsOfTerm(term admitting.Term, today calendar.Date) string {
 	form := Form{Term: Temporary, End: term.End, Urgent: term.Urgent}
 	if term.End.IsZero() {
 		form.Term = LongTerm
 	}
-	return string(proposeReports(form, today))
+	return string(proposeReportsAfter(Reports(term.Reports), form, today))
 }

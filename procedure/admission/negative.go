@@ -26,7 +26,7 @@ func (ch *checker) refuseNegativeTitle(f Form, items []rules.Item) bool {
 	item, found := findNegativeItem(items, f.Title)
 	if found {
 		ch.Block(codeNegative, "title",
-			"该事项属于%s，不得交由社区办理，不予受理。社区可以拒绝，并可一键报送准入办和督查。", f.citeRefused(item))
+			"该事项属于%s，不得交由社区办理，不予受理。社区可以拒绝，并可一键报送准入办和督查。", item.Citation())
 		ch.Findings[len(ch.Findings)-1].Stops = true
 	}
 	return found
@@ -48,10 +48,10 @@ func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 	case f.Urgent:
 		ch.Block(codeNegative, field,
 			forbidden+"紧急事项不经审查即交由社区执行，请勿填写无需社区承担的内容；也可不使用紧急通道，并填写「不属于负面清单的理由」。",
-			found, f.citeRefused(hit.Item))
+			found, hit.Item.Citation())
 	case strings.TrimSpace(f.NotNegative) == "":
 		ch.Block(codeNegative, field, forbidden+"如并非要求社区承担该项工作，请填写「不属于负面清单的理由」，由准入办审查。",
-			found, f.citeRefused(hit.Item))
+			found, hit.Item.Citation())
 	default:
 		ch.Warn("admission.negative_mentioned", "not_negative", "%s%s。所填理由随申请送审，理由不成立的不予受理",
 			found, hit.Item.Citation())

@@ -7,8 +7,8 @@ import (
 )
 
 // Reports says how often the communities must report on admitted work, as chosen by the joint meeting that admits it.
-// It is empty if the meeting chose nothing. They then report monthly, and each task closes on the last day of its
-// period, as clients of earlier releases expect.
+// It is empty until the decision, and in a decision that an earlier release has stored without a choice. The
+// communities then report monthly, and each task closes on the last day of its period.
 type Reports string
 
 // The choices of the joint meeting.
@@ -62,7 +62,8 @@ func LastProgress(s procedure.Stage) procedure.Stage {
 	return s
 }
 
-// proposeReports returns the choice that the console proposes. Long-term work has no end at which to report.
+// proposeReports returns the choice that is proposed to the meeting, and that a decision without one gets. Long-term
+// work has no end at which to report.
 func proposeReports(f Form, today calendar.Date) Reports {
 	if f.Term == LongTerm || f.isFinishedEmergency(today) {
 		return NoReports
@@ -70,11 +71,29 @@ func proposeReports(f Form, today calendar.Date) Reports {
 	return FinalReport
 }
 
+// proposeReportsAfter is proposeReports for a meeting that may have decided the case before. Its earlier choice stands
+// if the work still allows it.
+func proposeReportsAfter(earlier Reports, f Form, today calendar.Date) Reports {
+	if earlier == "" || (earlier == FinalReport && f.Term == LongTerm) {
+		return proposeReports(f, today)
+	}
+	return earlier
+}
+
+func askForReports() procedure.Finding {
+	return procedure.Finding{
+		Level:   procedure.Block,
+		Code:    "form.reports",
+		Field:   "reports",
+		Message: "请选择无需报送、结束时报送一次或每月报送",
+	}
+}
+
 // checkReports blocks an unknown choice, and a final report of work that has no end.
 func (ch *checker) checkReports(f Form) {
 	switch {
 	case f.Reports != "" && f.Reports.Sentence() == "":
-		ch.Block("form.reports", "reports", "请选择无需报送、结束时报送一次或每月报送")
+		ch.Findings = append(ch.Findings, askForReports())
 	case f.Reports == FinalReport && f.Term == LongTerm:
 		ch.Block("admission.no_end", "reports", "长期事项无结束日期，请选择无需报送或每月报送")
 	}

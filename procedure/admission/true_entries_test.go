@@ -11,12 +11,9 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// onDays returns an application of today's steps for work from start to end.
+// onDays returns an application for work from start to end.
 func onDays(start, end string) Form {
-	return changed(func(f *Form) {
-		f.Version = versions.Latest()
-		f.Start, f.End = day(start), day(end)
-	})
+	return changed(func(f *Form) { f.Start, f.End = day(start), day(end) })
 }
 
 func TestTrueDatesPass(t *testing.T) {
@@ -37,18 +34,6 @@ func TestTrueDatesPass(t *testing.T) {
 		require.Len(t, found, 1, name)
 		require.Regexp(t, row.want, found[0], name)
 	}
-}
-
-func TestOnlyEarlierVersionsNameAnEarliestDay(t *testing.T) {
-	t.Parallel()
-	form := onDays("2026-11-10", "2026-11-20")
-	form.Version = 3
-	require.Equal(t, today, Check(form, district())[0].Earliest)
-
-	form.Version = 4
-	found := Check(form, district())[0]
-	require.Equal(t, "start", found.Field)
-	require.Empty(t, found.Earliest)
 }
 
 func TestOnlyAStartBeforeTheFilingIsIrregular(t *testing.T) {

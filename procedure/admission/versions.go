@@ -13,10 +13,7 @@ const (
 	// ReviewAwaitsEverybody means that the joint review is due with the decision, and stays open until every member has
 	// answered.
 	ReviewAwaitsEverybody procedure.Difference = "review awaits everybody"
-	// RefusalCitesNumber means that the refusal of forbidden work has the item's number, which released clients read.
-	RefusalCitesNumber procedure.Difference = "refusal cites the number"
-	// AcceptanceRunsOn means that a suspension does not move the deadline of the formal review, which released clients
-	// read after lifting it.
+	// AcceptanceRunsOn means that a suspension does not move the deadline of the formal review.
 	AcceptanceRunsOn procedure.Difference = "acceptance runs on"
 )
 
@@ -33,16 +30,14 @@ const (
 const (
 	// ClosesOnLastDay means that the last report is due by the work's last day, and that the case closes with that day.
 	ClosesOnLastDay procedure.Difference = "closes on the last day"
-	// SuggestsEarliestStart means that a finding about the start date names the earliest day to choose.
-	SuggestsEarliestStart procedure.Difference = "suggests the earliest start"
 	// LapsesBeforeEntry means that an emergency lapses on its day even if the meeting may have decided it.
 	LapsesBeforeEntry procedure.Difference = "lapses before the entry"
 )
 
 var versions = procedure.Versions{
-	{ReviewAwaitsEverybody, RefusalCitesNumber, AcceptanceRunsOn},
+	{ReviewAwaitsEverybody, AcceptanceRunsOn},
 	{StrictDates, AsksToPayNothing},
-	{ClosesOnLastDay, SuggestsEarliestStart, LapsesBeforeEntry},
+	{ClosesOnLastDay, LapsesBeforeEntry},
 }
 
 // Has reports whether the form's version of the steps has a difference.
@@ -63,12 +58,4 @@ func awaitEverybody(s *procedure.Stage) {
 	s.Within = procedure.Workdays(DecisionPeriod)
 	s.Undated = ""
 	s.Silence = procedure.Duty
-}
-
-// citeRefused returns the words in which the refusal of the form names an item of the negative list.
-func (f Form) citeRefused(item rules.Item) string {
-	if f.Has(RefusalCitesNumber) {
-		return "负面清单第 " + item.No + " 项「" + item.Title + "」"
-	}
-	return item.Citation()
 }

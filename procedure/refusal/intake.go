@@ -83,7 +83,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if found != "" && !isInDoubt {
 		check.Proposed["reason"] = found
 	}
-	if isInDoubt && form.Reason == "" && !versions.Of(form.Version).Has(GroundAssumed) {
+	if isInDoubt && form.Reason == "" {
 		check.Findings = append(check.Findings, askForReason())
 	}
 

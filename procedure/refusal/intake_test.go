@@ -75,7 +75,7 @@ func refusalDay() calendar.Date {
 // refuse returns the check of a community's refusal in district, and the text of its receipt.
 func refuse(t *testing.T, community, matter string, reason Reason) (procedure.Check, string) {
 	t.Helper()
-	form := Form{Matter: matter, Department: "XW-TJJ", Reason: reason}
+	form := Form{Version: versions.Latest(), Matter: matter, Department: "XW-TJJ", Reason: reason}
 	who := procedure.Filer{Actor: procedure.Actor{Unit: community}}
 	check, err := intake{district{}}.Check(t.Context(), form, who, refusalDay().Start())
 	require.NoError(t, err)
@@ -94,7 +94,7 @@ func listCodes(check procedure.Check) []string {
 func TestARefusalOfEmergencyWorkWarnsItsOwnCommunities(t *testing.T) {
 	t.Parallel()
 	for _, community := range []string{"0101", "0103"} {
-		for _, reason := range []Reason{"", OffList, Unfunded} {
+		for _, reason := range []Reason{OffList, Unfunded} {
 			check, _ := refuse(t, community, "入户开展台风受灾情况排查", reason)
 			require.Equal(t, []string{"warn refusal.emergency"}, listCodes(check), community)
 			require.Contains(t, check.Findings[0].Message, "「"+emergencyTitle+"」由区应急局按紧急通道交办")

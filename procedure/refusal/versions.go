@@ -12,11 +12,7 @@ import (
 // the work down each confirm in a task that they have read the receipt, and nobody can object.
 const OnlyAcknowledged procedure.Difference = "only acknowledged"
 
-// GroundAssumed is the other difference of version 1: a form without a reason counts as OffList, even if the work
-// resembles an item of a list or emergency work.
-const GroundAssumed procedure.Difference = "ground assumed"
-
-var versions = procedure.Versions{{OnlyAcknowledged, GroundAssumed}}
+var versions = procedure.Versions{{OnlyAcknowledged}}
 
 // Has reports whether the case's version of the steps has a difference.
 func (f Facts) Has(d procedure.Difference) bool { return versions.Of(f.Version).Has(d) }

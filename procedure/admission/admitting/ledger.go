@@ -36,7 +36,8 @@ type Stages struct {
 
 // Term are the fields of a form that say when its work is done.
 type Term struct {
-	Start  calendar.Date `json:"start"`
-	End    calendar.Date `json:"end"` // zero for long-term work
-	Urgent bool          `json:"urgent"`
+	Start   calendar.Date `json:"start"`
+	End     calendar.Date `json:"end"` // zero for long-term work
+	Urgent  bool          `json:"urgent"`
+	Reports string        `json:"reports"` // empty until a meeting has chosen
 }

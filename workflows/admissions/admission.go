@@ -164,9 +164,7 @@ func (c admissionCase) isOnlyPaymentLeft() bool {
 // formalReview returns the formal review with its supplements (补正). The period of the decision begins when it
 // accepts the application, and has not begun if that answer is taken back.
 func (c admissionCase) formalReview() caserun.ChainLink {
-	if c.facts.Has(admission.AcceptanceRunsOn) {
-		c.Deadlines().KeepThroughSuspension(admission.AcceptanceClock)
-	}
+	c.keepFormerAcceptancePeriod()
 
 	review := caserun.Reviewing(admission.FormalReview, admission.Supplement, admission.AcceptanceClock,
 		c.watchSupplement)
@@ -197,8 +195,9 @@ func startDecisionClock(c caserun.Case) {
 // emergency for that day.
 func (c admissionCase) jointReview() caserun.ChainLink {
 	if c.facts.Has(admission.ReviewAwaitsEverybody) {
-		return caserun.One(admission.JointReview)
+		return formerJointReview()
 	}
+
 	return caserun.One(admission.JointReview, caserun.Sharing(func() caserun.Share {
 		share := caserun.Share{Clock: admission.DecisionClock, Leaves: int(c.Filing().Figures[admission.MeetingPeriod])}
 		if !c.facts.Urgent {

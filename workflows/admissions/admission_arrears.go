@@ -98,7 +98,7 @@ func (c admissionCase) payees() []string {
 // period ends with a last day that is still ahead.
 func (c admissionCase) fundingDay() calendar.Date {
 	isInArrears := c.isPaidAfterwards()
-	isPublishedLate := !c.facts.Has(admission.StrictDates) && !c.facts.Start.After(c.run.payableFrom)
+	isPublishedLate := !c.facts.Start.After(c.run.payableFrom) && !c.isFormerlyDueOnFirstDay()
 	if !isInArrears && !isPublishedLate {
 		return c.facts.Start
 	}

@@ -20,16 +20,8 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 		return
 	}
 
-	changes := func(fields ...string) bool {
-		return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
-	}
-	isDecision := func(o procedure.CorrectedOpinion) bool { // the list has its conditions
-		return o.Stage == admission.Decision.Name && o.ChangesWords()
-	}
-	changesItem := changes(admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision)
-	if c.run.listed && !changesItem && changes("person_days") && side.UsesNewPath(gate.ListFollowsWorkload) {
-		changesItem = side.WorkList().IsListedOnConditions() // the workload is one of them
-	}
+	changes := func(fields ...string) bool { return changesAny(made, fields...) }
+	changesItem := side.changesListedItem(made)
 	if c.run.listed && changesItem {
 		side.correctListedItem()
 	}
@@ -69,6 +61,24 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 	if c.IsApproved() && c.State() != procedure.Executing && changes("end") {
 		c.watchLastDay()
 	}
+}
+
+// changesAny reports whether a correction changes one of some fields.
+func changesAny(made procedure.Correction, fields ...string) bool {
+	return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
+}
+
+// changesListedItem reports whether a correction changes what the district's list shows of the matter.
+func (c admissionCase) changesListedItem(made procedure.Correction) bool {
+	isDecision := func(o procedure.CorrectedOpinion) bool { // the list has its conditions
+		return o.Stage == admission.Decision.Name && o.ChangesWords()
+	}
+	if changesAny(made, admission.ListedFields...) || slices.ContainsFunc(made.Opinions, isDecision) {
+		return true
+	}
+
+	changesWorkload := c.run.listed && changesAny(made, "person_days") && c.UsesNewPath(gate.ListFollowsWorkload)
+	return changesWorkload && c.WorkList().IsListedOnConditions() // the workload is one of them
 }
 
 // correctListedItem publishes a version of the district's list in which the matter's item is as the form says now.

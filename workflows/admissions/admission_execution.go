@@ -6,6 +6,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/procedure/slicex"
 	"gongzhi/workflows/caserun"
 	"gongzhi/workflows/gate"
 )
@@ -20,11 +21,11 @@ type period struct {
 	last       bool // it ends with the matter
 	reports    admission.Reports
 	isClosing  bool          // its report may be sent after the matter's last day
-	lastDue    calendar.Date // the day on which an ordered report is due, once the last period runs
+	lastDue    calendar.Date // the day on which its report is due, once the last period runs
+	finalOpens calendar.Date // the day on which a final report is asked for, once the last period runs
 }
 
-// shortRemainderDays is the longest remainder that joins the period before it, if the joint meeting has
-// chosen the reports.
+// shortRemainderDays is the longest remainder that joins the period before it.
 const shortRemainderDays = 14
 
 // hasReport reports whether the communities are asked for a report in the period. A final report is
@@ -43,22 +44,24 @@ func (c admissionCase) reportingPeriod(n int) period {
 	}
 
 	p.reports = c.facts.Reports
-	reach := p.end
-	if p.reports != "" {
-		reach = reach.AddDays(shortRemainderDays)
+	if p.reports == "" {
+		return c.formerPeriod(p)
 	}
+	return c.endWithMatter(p, p.end.AddDays(shortRemainderDays))
+}
+
+// endWithMatter makes p the last period if the matter ends no later than reach.
+func (c admissionCase) endWithMatter(p period, reach calendar.Date) period {
 	if !c.facts.End.IsZero() && !reach.Before(c.facts.End) {
 		p.end, p.last = c.facts.End, true
 	}
-
 	return p
 }
 
-// firstPeriod returns the number of the first period to report on: the current one, or 1 in histories
-// without separateStarts.
+// firstPeriod returns the number of the first period to report on, which is the current one.
 func (c admissionCase) firstPeriod() int {
-	if !c.run.separateStarts {
-		return 1
+	if c.startsTogether() {
+		return formerFirstPeriod
 	}
 	return c.currentPeriod().n
 }
@@ -171,7 +174,7 @@ func (c admissionCase) isEndingEarly() bool { return c.run.revoked || c.run.with
 func (c admissionCase) collectReports(n int) (next int, continues bool) {
 	opened := 0 // the last period in this run: a new run would not know who has reported on it
 	for !c.IsOver() && !c.isEndingEarly() {
-		if n > opened && c.Execution().ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() {
+		if n > opened && c.shouldContinueAsNew() {
 			return n, true
 		}
 
@@ -206,6 +209,21 @@ func (c admissionCase) mayLastDayMove() bool {
 		!c.UsesNewPath(gate.ExitPassesCorrectedReport)
 }
 
+// shouldContinueAsNew reports whether the case's history is long, and a new run can start from its saved state.
+func (c admissionCase) shouldContinueAsNew() bool {
+	return c.Execution().ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() && !c.hasTooManyOpenRounds()
+}
+
+// maxCarriedRounds is how many open handovers and reports fit into the input of a new run.
+const maxCarriedRounds = 200
+
+// hasTooManyOpenRounds reports whether the unanswered reports have outgrown the input of a new run. The case's new runs
+// then replay its journal.
+func (c admissionCase) hasTooManyOpenRounds() bool {
+	open := slicex.Filter(c.run.lanes.All, func(lane *caserun.UnitLane) bool { return !lane.Done })
+	return len(open) > maxCarriedRounds && c.UsesNewPath(gate.ManyOpenReportsStayInJournal)
+}
+
 // isInquiring reports whether a complaint is being examined, even if its task is not open yet.
 func (c admissionCase) isInquiring() bool {
 	return c.run.inquiring && c.UsesNewPath(gate.InquiryStaysInItsRun)
@@ -225,23 +243,31 @@ func (c admissionCase) isCutShort(p period) bool {
 // runPeriod asks each community that has started for its progress report of p. It waits for p's end,
 // unless p is cut short.
 func (c admissionCase) runPeriod(p period) {
-	switch {
-	case !p.last || !p.hasReport():
-	case !c.facts.Has(admission.ClosesOnLastDay):
-		p.isClosing = true
-		period := calendar.Workdays(admission.ClosingReportDays)
-		p.lastDue = c.DeadlineFrom(c.facts.End.Start(), admission.Progress.Title, period).Day
-	case p.reports != "":
-		p.lastDue = c.Deadlines().LastWorkday(c.facts.End) // the case closes before the next one
+	if p.last && p.hasReport() {
+		p = c.dateLastReport(p)
 	}
 	if p.reports == admission.FinalReport && p.last && !c.awaitFinalReport(p) {
 		return
 	}
+
 	c.run.period = &p
 	c.Each(c.Execution().UnitCodes(), func(lane caserun.Case, unit string) { c.onLane(lane).askForProgress(unit, p) })
 	c.WaitUntil(new(p.end.End()), "等待下一期", func() bool { return c.isCutShort(p) })
 	c.run.period = nil
 	c.WaitUntil(nil, "等待本期报送", func() bool { return c.run.lateReports == 0 })
+}
+
+// dateLastReport returns the last period p with the days of its report, which may be sent after the work has ended.
+func (c admissionCase) dateLastReport(p period) period {
+	if c.facts.Has(admission.ClosesOnLastDay) {
+		return c.dateFormerLastReport(p)
+	}
+
+	afterwards := calendar.Workdays(admission.ClosingReportDays)
+	p.isClosing = true
+	p.lastDue = c.DeadlineFrom(c.facts.End.Start(), admission.Progress.Title, afterwards).Day
+	p.finalOpens = p.end.AddDays(-finalReportDays)
+	return p
 }
 
 // joinPeriod asks a community that has just started for the open period's report. Between periods it does nothing.
@@ -256,8 +282,7 @@ func (c admissionCase) joinPeriod(unit string) {
 }
 
 // askForProgress asks a community for its progress report of the period p, unless it has already answered for p, as it
-// may have before a correction moved p. The call blocks only if the joint meeting has chosen no kind of report, and
-// the report is no closing one. The task then closes with its period.
+// may have before a correction moved p.
 func (c admissionCase) askForProgress(unit string, p period) {
 	if c.run.reported[unit] >= p.n || !p.hasReport() || c.isRemoved(unit) {
 		return
@@ -267,16 +292,11 @@ func (c admissionCase) askForProgress(unit string, p period) {
 	if p.reports == admission.FinalReport {
 		subject = c.wholeWork()
 	}
-	if p.reports != "" || p.isClosing {
-		c.startReport(unit, p, subject)
+	if p.hasFormerReport() {
+		c.awaitFormerReport(unit, p, subject)
 		return
 	}
-
-	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject),
-		caserun.Until(func() bool { return c.isCutShort(p) }))
-	if answer != procedure.NoAnswer {
-		c.run.reported[unit] = p.n
-	}
+	c.startReport(unit, p, subject)
 }
 
 // examineComplaints awaits complaints of excess demands (加码) and runs an inquiry on each, until ended is true or an

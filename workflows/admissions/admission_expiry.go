@@ -25,9 +25,6 @@ func (c admissionCase) hasExpired(change gate.ID) bool {
 
 // watchLastDay starts a lane that ends the case as lapsed if the matter's last day passes before a community confirms
 // its money. It replaces the lane that an earlier call has started.
-//
-// The lane also sets execution.separateStarts by a version gate. It asks the gate anew on each day with an event, so a
-// case that already waits under the earlier code changes over with its next event, such as a confirmation or a nudge.
 func (c admissionCase) watchLastDay() {
 	c.run.lastDayWatch++
 	watch := c.run.lastDayWatch
@@ -35,14 +32,9 @@ func (c admissionCase) watchLastDay() {
 
 	c.Background(func(lane caserun.Case) {
 		side := c.onLane(lane)
-		finished := func() bool { return unneeded() || side.IsOver() }
-		for !side.UsesNewPath(gate.SeparateStarts.At(side.Today())) {
-			if !side.AwaitEvent(finished) {
-				return
-			}
+		if !side.awaitSeparateStarts(unneeded) {
+			return
 		}
-
-		c.run.separateStarts = true
 		if side.isPastLastDay() {
 			side.endUnexecuted()
 			return

@@ -8,7 +8,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/workflows/caserun"
-	"gongzhi/workflows/gate"
 )
 
 // After a department's work has been approved, each community confirms that its funding has arrived. This is called the
@@ -34,9 +33,7 @@ type execution struct {
 	arrearsDue    calendar.Date // see fundingDay
 	awaitsArrears bool          // the handovers stay open although the execution has ended
 
-	// separateStarts: the communities start one by one, and the last day ends the matter. Without it, as in earlier
-	// histories, all must confirm first.
-	separateStarts bool
+	separateStarts bool // see awaitSeparateStarts
 	funded         bool
 	skipsPayment   bool          // the communities were asked without a payment
 	askedOn        calendar.Date // when the communities were first asked to confirm
@@ -58,9 +55,9 @@ type execution struct {
 	withdrawalAnnounced bool // see stopWithdrawnWork
 }
 
-// startHandovers asks each community to confirm that its money has arrived. It blocks until all handovers have
-// ended or, with separateStarts, one is confirmed. If a correction adds or removes all money before that, the payment
-// and the handovers begin anew.
+// startHandovers asks each community to confirm that its money has arrived. It blocks until one has confirmed, or all
+// handovers have ended. If a correction adds or removes all money before that, the payment and the handovers begin
+// anew.
 func (c admissionCase) startHandovers() {
 	if c.IsOver() || len(c.facts.Communities) == 0 {
 		return
@@ -89,7 +86,7 @@ func (c admissionCase) awaitFirstHandover() {
 	for _, unit := range c.payees() {
 		c.startHandover(&caserun.UnitLane{Unit: unit})
 	}
-	canGoOn := func() bool { return c.run.withdrawn || (c.run.separateStarts && c.run.accepted) }
+	canGoOn := func() bool { return c.run.withdrawn || (c.run.accepted && !c.startsTogether()) }
 	if !canGoOn() {
 		c.Units().AwaitUnits(&c.run.lanes, canGoOn)
 	}
@@ -198,12 +195,14 @@ func (c admissionCase) endLanes() {
 	c.Units().AwaitAllUnits(&c.run.lanes)
 }
 
-// unconfirmedCommunities returns the names of the communities that have not confirmed their money. In versions that
-// close on the last day, an open report counts too, as their recorded histories expect.
+// unconfirmedCommunities returns the names of the communities that have not confirmed their money.
 func (c admissionCase) unconfirmedCommunities() (names []string) {
+	if c.facts.Has(admission.ClosesOnLastDay) {
+		return c.formerUnconfirmedCommunities()
+	}
+
 	for _, h := range c.run.lanes.All {
-		isOnlyReport := h.Stage() == admission.Progress.Name && !c.facts.Has(admission.ClosesOnLastDay)
-		if !h.Done && !isOnlyReport {
+		if !h.Done && h.Stage() != admission.Progress.Name {
 			names = append(names, handoverCommunityName(h))
 		}
 	}
@@ -245,16 +244,21 @@ func (c admissionCase) fundingSubject() string {
 }
 
 // notifyOfUnconfirmed tells the applicant and the admission office which communities, if any, have not
-// confirmed their money.
+// confirmed their money although they have had time to.
 func (c admissionCase) notifyOfUnconfirmed() {
 	names := c.unconfirmedCommunities()
-	if len(names) == 0 || !c.UsesNewPath(gate.UnconfirmedCommunitiesAreReported) {
-		return
-	}
 	haveTime := !c.Today().After(calendar.Later(c.run.askedOn, c.run.arrearsDue))
-	if haveTime && c.UsesNewPath(gate.CommunitiesHaveTimeToConfirm) {
+	if len(names) == 0 || c.notifyFormerlyOfUnconfirmed(names, haveTime) {
 		return
 	}
+
+	if !haveTime {
+		c.reportUnconfirmed(names)
+	}
+}
+
+// reportUnconfirmed sends the copies that name the communities which have not confirmed.
+func (c admissionCase) reportUnconfirmed(names []string) {
 	why := "事项已开始；" + listCommunities(names) + c.byMoney("尚未确认经费到位", "尚未接收任务")
 	if !c.facts.Urgent {
 		why += "，未开始执行"

@@ -21,14 +21,10 @@ const finalReportDays = 7
 // awaitFinalReport waits until the final report of the last period p is to be asked for. It returns false
 // if p is cut short.
 func (c admissionCase) awaitFinalReport(p period) bool {
-	opens := p.lastDue.AddDays(-finalReportDays)
-	if p.isClosing {
-		opens = p.end.AddDays(-finalReportDays)
-	}
-	if !opens.After(c.Today()) || !c.UsesNewPath(gate.FinalReportOpensNearEnd) {
+	if !p.finalOpens.After(c.Today()) || !c.UsesNewPath(gate.FinalReportOpensNearEnd) {
 		return true
 	}
-	return !c.WaitUntil(new(opens.Start()), "等待结束报送", func() bool { return c.isCutShort(p) })
+	return !c.WaitUntil(new(p.finalOpens.Start()), "等待结束报送", func() bool { return c.isCutShort(p) })
 }
 
 // startReport asks a community for its report of the period p, and returns at once.

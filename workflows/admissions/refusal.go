@@ -162,26 +162,3 @@ func (c refusalCase) tellOfRuling(ruling string) {
 		c.CopyTo(ruling, refusal.Street, "")
 	}
 }
-
-// collectAcknowledgements asks everyone concerned to confirm having read the receipt.
-func (c refusalCase) collectAcknowledgements() procedure.Outcome {
-	notifyAssigner := func(lane caserun.Case) {
-		unit := c.facts.Department
-		lane.Decide(refusal.DepartmentKnows, c.askAssigner(), caserun.For(unit), caserun.Until(func() bool {
-			return c.facts.Department != unit
-		}), caserun.WithCloseReason(caserun.WhyReplaced))
-	}
-
-	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) {
-		if slices.Contains(made.Fields, "department") {
-			notifyAssigner(lane)
-		}
-	})
-
-	c.Together(
-		func(lane caserun.Case) { lane.Decide(refusal.OfficeKnows) },
-		func(lane caserun.Case) { lane.Decide(refusal.SupervisionKnows) },
-		notifyAssigner,
-	)
-	return refusalStands("已拒绝，各方已阅")
-}

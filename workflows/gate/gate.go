@@ -78,6 +78,7 @@ const (
 	StreetsAreToldOfEmergency         ID = "streets are told of an emergency"       // 9e1747a
 	AddedCommunitiesAreHeard          ID = "added communities are heard"            // 4383fa5
 	LapseIsAnnounced                  ID = "the lapse of an emergency is announced" // 4383fa5
+	ManyOpenReportsStayInJournal      ID = "many open reports stay in the journal"  // next
 )
 
 // The gates of polls.

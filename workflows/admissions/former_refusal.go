@@ -1,0 +1,34 @@
+package admissions
+
+import (
+	"slices"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/refusal"
+	"gongzhi/workflows/caserun"
+)
+
+// This file has the steps of a refusal whose version has OnlyAcknowledged.
+
+// collectAcknowledgements asks everyone concerned to confirm having read the receipt.
+func (c refusalCase) collectAcknowledgements() procedure.Outcome {
+	notifyAssigner := func(lane caserun.Case) {
+		unit := c.facts.Department
+		lane.Decide(refusal.DepartmentKnows, c.askAssigner(), caserun.For(unit), caserun.Until(func() bool {
+			return c.facts.Department != unit
+		}), caserun.WithCloseReason(caserun.WhyReplaced))
+	}
+
+	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) {
+		if slices.Contains(made.Fields, "department") {
+			notifyAssigner(lane)
+		}
+	})
+
+	c.Together(
+		func(lane caserun.Case) { lane.Decide(refusal.OfficeKnows) },
+		func(lane caserun.Case) { lane.Decide(refusal.SupervisionKnows) },
+		notifyAssigner,
+	)
+	return refusalStands("已拒绝，各方已阅")
+}

@@ -62,7 +62,7 @@ func TestAdmission_FromApplicationToExit(t *testing.T) {
 	sendReports(c, "2026-11-20 10:00", wt.Communities...)
 	sendReports(c, "2026-12-18 10:00", wt.Communities[:4]...) // one stays silent: recorded, never filled in
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Completed, o.State)
 	wt.Golden(t, "admission", c.Transcript())

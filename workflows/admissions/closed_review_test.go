@@ -12,7 +12,7 @@ func closedReviewScript() wt.Script {
 	return wt.Script{
 		Name:   "admission-closed-review",
 		Start:  wt.Monday,
-		Filing: two(inVersion3),
+		Filing: two(unchanged),
 		State:  procedure.Rejected,
 		Scenes: append(admitted()[:3],
 			wt.Says("2026-09-10 10:00", "joint-review", procedure.Agree, wt.Actors(wt.Member, wt.Members[0])...),

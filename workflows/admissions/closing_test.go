@@ -10,29 +10,10 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// closingScript is the path of work that ends on Sunday, 20 December. Some communities report two days later.
-func closingScript(name string, reports admission.Reports, reporting ...procedure.Actor) wt.Script {
-	return wt.Script{
-		Name:   name,
-		Start:  wt.Monday,
-		Filing: two(func(f *admission.Facts) { f.Version, f.Reports = 4, reports }),
-		Until:  "2026-12-26 00:00",
-		State:  procedure.Completed,
-		Scenes: append(admitted(), wt.Says("2026-12-22 10:00", "progress", procedure.Report, reporting...)),
-	}
-}
-
-// closingScripts are the paths on which the last report comes after the work has ended, or never.
-func closingScripts() []wt.Script {
-	reported := closingScript("admission-v4-reported", admission.FinalReport, wt.Director("0101"), wt.Director("0102"))
-	reported.Until = ""
-	return []wt.Script{reported, closingScript("admission-v4-unreported", "", wt.Director("0101"))}
-}
-
 func TestClosing_TheCaseWaitsForTheLastReportButTheListDoesNot(t *testing.T) {
 	for name, closed := range map[string]string{
-		"admission-v4-reported":   "2026-12-22 10:00",
-		"admission-v4-unreported": "2026-12-26 00:00",
+		"admission-exit":         "2026-12-22 10:00",
+		"admission-final-report": "2026-12-26 00:00",
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -55,8 +36,8 @@ func TestClosing_TheCaseWaitsForTheLastReportButTheListDoesNot(t *testing.T) {
 
 func TestClosing_TheLastReportDoesNotEndAnInquiry(t *testing.T) {
 	t.Parallel()
-	script := closingScript("", admission.FinalReport)
-	script.Scenes = append(admitted(),
+	script := family.Script("admission-final-report")
+	script.Scenes = append(admittedWith(admission.FinalReport),
 		wt.Does("2026-12-22 09:30", "", complaining(wt.Director("0101"))),
 		wt.Says("2026-12-22 10:00", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")),
 		wt.Says("2026-12-23 10:00", "inquiry", procedure.Revoke, wt.Office))
@@ -70,10 +51,10 @@ func TestClosing_TheLastReportDoesNotEndAnInquiry(t *testing.T) {
 func TestClosing_AnOpenReportIsNoDebtOfAnEmergency(t *testing.T) {
 	t.Parallel()
 	filing := emergency("2026-12-20")
-	filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"version": 4, "reports": admission.FinalReport})
+	filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"reports": admission.FinalReport})
 
 	c := family.PerformOnce(t, wt.Script{
-		Name:   "admission-v4-paid-emergency-withdrawn",
+		Name:   "admission-paid-emergency-withdrawn",
 		Start:  wt.Monday,
 		Filing: filing,
 		State:  procedure.Cancelled,

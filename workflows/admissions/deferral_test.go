@@ -8,7 +8,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -28,7 +27,7 @@ func deferralScript(name string, later ...wt.Scene) wt.Script {
 	return wt.Script{
 		Name:   name,
 		Start:  wt.Monday,
-		Filing: two(func(f *admission.Facts) { f.Version = 4 }),
+		Filing: two(unchanged),
 		State:  procedure.Rejected,
 		Scenes: slices.Concat(admitted()[:4], []wt.Scene{deferral}, later),
 	}
@@ -37,8 +36,8 @@ func deferralScript(name string, later ...wt.Scene) wt.Script {
 // deferralScripts are the paths on which a later meeting decides a deferred case, or first sends it back.
 func deferralScripts() []wt.Script {
 	return []wt.Script{
-		deferralScript("admission-v4-deferred", wt.Says("2026-10-19 10:00", "decision", procedure.Object, wt.Meeting)),
-		deferralScript("admission-v4-deferred-returned",
+		deferralScript("admission-deferred", wt.Says("2026-10-19 10:00", "decision", procedure.Object, wt.Meeting)),
+		deferralScript("admission-deferred-returned",
 			wt.Does("2026-10-19 10:00", "decision", procedure.Command{
 				Action:   procedure.ActAnswer,
 				Actor:    wt.Meeting,
@@ -53,7 +52,7 @@ func deferralScripts() []wt.Script {
 
 func TestDeferral_LastsFromItsMeetingUntilTheNextAnswer(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("admission-v4-deferred-returned"))
+	c := family.PerformOnce(t, family.Script("admission-deferred-returned"))
 
 	resumed := wt.All[procedure.Clocked](c, procedure.ClockResumed)
 	require.Len(t, resumed, 1)

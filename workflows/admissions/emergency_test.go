@@ -11,12 +11,12 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// emergency returns an emergency that starts on 7 September, and lapses after the 20th.
+// emergency returns an emergency that starts on 7 September. It lapses after the 20th, or after the 28th if it has
+// reached the meeting.
 func emergency(end string) procedure.Filing {
 	return two(func(f *admission.Facts) {
 		f.Urgent = true
 		f.Start, f.End = wt.Date("2026-09-07"), wt.Date(end)
-		f.Fen = 200_000
 	})
 }
 
@@ -35,20 +35,23 @@ func emergencyScripts() []wt.Script {
 		Amended: &procedure.Amended{Facts: elsewhere},
 	})
 
-	reported := emergency("2026-09-09")
-	reported.Facts = wt.SetFacts(reported.Facts, map[string]any{"reports": admission.FinalReport})
+	chosen := func(end string, reports admission.Reports) procedure.Filing {
+		filing := emergency(end)
+		filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"reports": reports})
+		return filing
+	}
 	return []wt.Script{
 		{
 			Name:   "admission-emergency-over",
 			Start:  wt.Monday,
-			Filing: emergency("2026-09-09"),
+			Filing: chosen("2026-09-09", admission.NoReports),
 			State:  procedure.Completed,
 			Scenes: admitted(),
 		},
 		{
 			Name:   "admission-emergency-unpaid",
 			Start:  wt.Monday,
-			Filing: emergency("2026-09-16"),
+			Filing: chosen("2026-09-16", admission.NoReports),
 			State:  procedure.Completed,
 			Scenes: admitted(),
 		},
@@ -56,16 +59,9 @@ func emergencyScripts() []wt.Script {
 			Name:   "admission-emergency-running",
 			Start:  wt.Monday,
 			Filing: emergency("2026-09-24"),
-			Until:  "2026-09-26 00:00",
+			Until:  "2026-10-10 00:00",
 			State:  procedure.Completed,
 			Scenes: admitted(),
-		},
-		{
-			Name:   "admission-emergency-lapsed",
-			Start:  wt.Monday,
-			Filing: emergency("2026-10-30"),
-			State:  procedure.Lapsed,
-			Scenes: slices.Concat(admitted()[:4], paid),
 		},
 		{
 			Name:   "admission-emergency-supplement",
@@ -92,7 +88,7 @@ func emergencyScripts() []wt.Script {
 		{
 			Name:   "admission-emergency-reported",
 			Start:  wt.Monday,
-			Filing: reported,
+			Filing: chosen("2026-09-09", admission.FinalReport),
 			Until:  "2026-10-10 00:00",
 			State:  procedure.Completed,
 			Scenes: admitted(),

@@ -29,7 +29,7 @@ func endingScripts() []wt.Script {
 		{
 			Name:   "admission-delisted",
 			Start:  wt.Monday,
-			Filing: two(unchanged),
+			Filing: two(undecided),
 			State:  procedure.Terminated,
 			Scenes: append(admittedWith(admission.MonthlyReports),
 				wt.Passes("2026-10-26 10:00"),
@@ -38,7 +38,7 @@ func endingScripts() []wt.Script {
 		{
 			Name:   "admission-finished",
 			Start:  wt.Monday,
-			Filing: two(unchanged),
+			Filing: two(undecided),
 			State:  procedure.Cancelled,
 			Scenes: append(admittedWith(admission.FinalReport), wt.Does("2026-11-02 10:00", "", finishing)),
 		},
@@ -67,7 +67,7 @@ func TestDelisting_LeavesACaseWhoseWorkIsNotListedOrIsOver(t *testing.T) {
 			family.Perform(t, wt.Script{
 				Start:  wt.Monday,
 				Filing: emergency(row.end),
-				Until:  "2026-10-01 00:00",
+				Until:  "2026-10-15 00:00",
 				State:  procedure.Completed,
 				Scenes: slices.Insert(admitted(), row.step, delisting(row.at)),
 			})

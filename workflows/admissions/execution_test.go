@@ -24,12 +24,17 @@ func two(change func(*admission.Facts)) procedure.Filing {
 
 func unchanged(*admission.Facts) {}
 
-// admit plays the sample for two communities up to the first payment on 12 October.
-func admit(c *wt.Harness) {
+// publish plays the sample for two communities up to its publication on 18 September.
+func publish(c *wt.Harness) {
 	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")
 	c.Say("2026-09-16 10:00", "joint-review", wt.Member("XW-JW"), procedure.Object, "")
 	c.Say("2026-09-17 10:00", "decision", wt.Meeting, procedure.Agree, "")
 	c.Say("2026-09-18 10:00", "publication", wt.Office, procedure.Publish, "")
+}
+
+// admit is publish with the first payment on 12 October.
+func admit(c *wt.Harness) {
+	publish(c)
 	c.Say("2026-10-12 10:00", "funding", wt.Clerk, procedure.Paid, "")
 }
 
@@ -79,12 +84,12 @@ func TestExecution_EndsByItself(t *testing.T) {
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
 	require.Equal(t, "第 1 期：2026年10月26日（周一）至11月25日（周三）", c.OpenedAt("progress", "0101")[0].Subject,
 		"printed: with its year")
-	require.Equal(t, "2026-12-21 00:00", wt.When(c.Events[len(c.Events)-1]))
+	require.Equal(t, "2026-12-26 00:00", wt.When(c.Events[len(c.Events)-1]), "the last reports are awaited")
 	require.Zero(t, listedItems(c))
 	require.Equal(t, 0, len(c.Of(procedure.CaseComplained)))
 	for _, left := range wt.All[procedure.Left](c, procedure.StageLeft) {
-		if left.Stage == "progress" && left.Round == 1 {
-			require.Equal(t, "逾期未反馈", left.Text, "no report is invented")
+		if left.Stage == "progress" {
+			require.NotEqual(t, procedure.Report, left.Answer, "no report is invented")
 		}
 	}
 }
@@ -145,7 +150,7 @@ func TestExecution_ALongTermMatterLastsUntilItIsRevoked(t *testing.T) {
 	}
 	require.Equal(t, fmt.Sprint([]string{"2026-11-25", "2026-12-25"}),
 		fmt.Sprint([]string{reports[0].Day, reports[1].Day}))
-	require.Equal(t, "2028-11-25", reports[24].Day)
+	require.Equal(t, "2028-11-27", reports[24].Day, "the period ends on a Saturday")
 }
 
 func TestExecution_WithdrawnWhileItIsCarriedOut(t *testing.T) {

@@ -18,7 +18,9 @@ var family = &wt.Family{
 		refusal.Kind:   {Declare: refusal.Procedure, Intake: refusal.Intake(nil)},
 		revision.Kind:  {Declare: revision.Procedure, Intake: revision.Intake(nil)},
 	},
-	Scripts:  func() []wt.Script { return slices.Concat(admissionScripts(), endingScripts(), refusalScripts()) },
+	Scripts: func() []wt.Script {
+		return slices.Concat(admissionScripts(), endingScripts(), refusalScripts(), formerScripts())
+	},
 	Variants: variants,
 }
 

@@ -21,21 +21,23 @@ func TestForecast_Assumed(t *testing.T) {
 	t.Parallel()
 	c := wt.New(t, "2026-09-07 09:00")
 	text := func(assumed ...procedure.Assumption) string {
-		f, err := family.Foresee(t.Context(), c, wt.SampleFiling(), 0, c.Now(), assumed...)
+		f, err := family.Foresee(t.Context(), c, sample(), 0, c.Now(), assumed...)
 		require.NoError(t, err)
 		return wt.ForecastText(f)
 	}
 	accepted := procedure.Assumption{Step: "formal-review#1", Day: wt.Date("2026-09-07")}
 	require.Contains(t, text(accepted), "2026-09-28 至 2026-10-10 公布")
-	late := text(accepted, procedure.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: wt.Date("2026-10-20")},
-		procedure.Assumption{Step: "joint-review#1", Day: wt.Date("2026-09-18")})
-	require.Contains(t, late, "至 2026-10-20 评估会审（超期）")
-	require.Contains(t, late, "2026-10-21 至 2026-10-28 公布")
+	late := text(accepted, procedure.Assumption{Step: "joint-review#1", Unit: "XW-CZJ", Day: wt.Date("2026-09-21")},
+		procedure.Assumption{Step: "joint-review#1", Day: wt.Date("2026-09-18")},
+		procedure.Assumption{Step: "decision#1", Day: wt.Date("2026-10-20")})
+	require.Contains(t, late, "至 2026-09-21 评估会审\n")
+	require.Contains(t, late, "至 2026-10-20 联席会议审定（超期）")
+	require.Contains(t, late, "2026-10-20 至 2026-10-27 公布")
 }
 
 func TestForecast_OfADistantDay(t *testing.T) {
 	t.Parallel()
-	c, filing := wt.New(t, "2026-09-07 09:00"), wt.SampleFiling()
+	c, filing := wt.New(t, "2026-09-07 09:00"), sample()
 	var facts map[string]any
 	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 	facts["start"], facts["end"] = "2099-12-01", "2099-12-31"
@@ -71,7 +73,7 @@ func TestForecast_ReleasesItsMemory(t *testing.T) {
 	for range 10 {
 		value := new([64]byte)
 		values = append(values, weak.Make(value))
-		_, err := family.Foresee(context.WithValue(t.Context(), key{}, value), c, wt.SampleFiling(), 0, c.Now())
+		_, err := family.Foresee(context.WithValue(t.Context(), key{}, value), c, sample(), 0, c.Now())
 		require.NoError(t, err)
 	}
 	require.Eventually(t, func() bool {

@@ -2,6 +2,7 @@ package admissions
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/workflows/caserun"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -38,7 +40,7 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	c.Order("2026-11-02 11:00", complaining(wt.Director("0101")), "")
 	c.Say("2026-11-04 10:00", "inquiry", wt.Office, procedure.Keep, "")
 
-	o := c.Play(Admission, two(func(f *admission.Facts) { f.Fen = 200_000 }))
+	o := c.Play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Completed, o.State)
 	require.Equal(t, "到期自动退出；石榴巷社区未确认经费到位，未执行，涉及经费 2,000.00 元，请申请单位核对", o.Result)
@@ -54,16 +56,16 @@ func TestHandover_ASilentCommunityHoldsUpNobody(t *testing.T) {
 	require.Contains(t, wt.All[procedure.Copied](c, procedure.CaseCopied)[2].Why, "石榴巷社区尚未确认")
 	require.Len(t, c.OpenedAt("progress", "0101"), 2)
 	require.Empty(t, c.OpenedAt("progress", "0102"))
-	require.Equal(t, "2026-12-21 00:00", wt.When(c.Events[len(c.Events)-1]))
+	require.Equal(t, "2026-12-26 00:00", wt.When(c.Events[len(c.Events)-1]), "the last report is awaited")
 	require.Zero(t, listedItems(c))
 }
 
 func TestHandover_WorkWithoutFundsEndsWithoutAnAmountToCheck(t *testing.T) {
 	c := wt.NewParallel(t)
-	admit(c)
+	publish(c)
 	c.Say("2026-10-13 10:00", "handover", wt.Director("0101"), procedure.Received, "")
 
-	o := c.Play(Admission, two(func(f *admission.Facts) { f.Fen = 0 }))
+	o := c.Play(Admission, withAmount(0))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出；石榴巷社区未接收任务，未执行"}, o)
 }
@@ -112,7 +114,7 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 				step(c)
 			}
 
-			o := c.Play(Admission, two(func(f *admission.Facts) { f.Fen = 200_000 }))
+			o := c.Play(Admission, two(unchanged))
 
 			require.Equal(t, procedure.Lapsed, o.State)
 			require.Contains(t, o.Result, want)
@@ -120,33 +122,6 @@ func TestHandover_TheLastDayEndsAMatterThatNobodyAccepts(t *testing.T) {
 			require.Zero(t, listedItems(c))
 		})
 	}
-}
-
-// A case that waits for all its communities under the earlier code goes on with its first event under this
-// one, such as a nudge.
-func TestHandover_AWaitingCaseIsFreedByItsNextEvent(t *testing.T) {
-	for name, by := range map[string]procedure.Actor{"applicant": wt.Clerk, "operator": wt.Ops} {
-		t.Run(name, func(t *testing.T) { testNudgeFreesWaitingCase(t, by) })
-	}
-}
-
-func testNudgeFreesWaitingCase(t *testing.T, by procedure.Actor) {
-	c := wt.NewParallel(t)
-	c.RegisterWorkflowWithOptions(Admission, workflow.RegisterOptions{Name: string(admission.Kind)})
-	for day := wt.At("2026-09-17 00:00"); day.Month() < time.November; day = day.AddDate(0, 0, 1) {
-		c.OnGetVersion("separate-starts@"+calendar.DateOf(day).String(), workflow.DefaultVersion, 1).
-			Return(workflow.DefaultVersion).Maybe()
-	}
-	admit(c)
-	c.Say("2026-10-13 10:00", "handover", wt.Director("0101"), procedure.Received, "")
-	c.At("2026-11-30 09:00", func() { require.Zero(t, c.Count(procedure.CasePhased)) })
-	c.On("2026-11-30 10:00", "handover", "0102", procedure.Command{Action: procedure.ActUrge, Actor: by}, "")
-
-	c.ExecuteWorkflow(string(admission.Kind), two(unchanged))
-
-	require.NoError(t, c.GetWorkflowError())
-	require.Equal(t, "2026-11-30 10:00", wt.When(c.Of(procedure.CasePhased)[0]))
-	require.Len(t, c.OpenedAt("progress", "0101"), 1)
 }
 
 func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
@@ -161,7 +136,7 @@ func TestDecision_AllThatFollowsHasTheDecidedScope(t *testing.T) {
 	o := c.Play(Admission, two(unchanged))
 
 	require.Equal(t, procedure.Outcome{State: procedure.Completed, Result: "到期自动退出"}, o)
-	require.Equal(t, "2026-11-21 00:00", wt.When(c.Events[len(c.Events)-1]))
+	require.Equal(t, "2026-11-28 00:00", wt.When(c.Events[len(c.Events)-1]), "the last report is awaited")
 	require.Empty(t, c.OpenedAt("handover", "0102"))
 	copies := wt.All[procedure.Copied](c, procedure.CaseCopied)
 	require.Len(t, copies, 2)
@@ -253,17 +228,42 @@ func TestRollover_AHandoverAnsweredAtTheLastMoment(t *testing.T) {
 	require.Len(t, second.OpenedAt("funding", ""), 2)
 }
 
-// The open rounds of the most communities that an application may name stay far below the engine's 2 MiB for an input.
-func TestRollover_TheSizeOfOneOpenHandoverTimes200Fits(t *testing.T) {
+// The most open rounds that a new run gets stay far below the engine's 2 MiB for an input, even if the application
+// names the most communities that it may.
+func TestRollover_TheMostOpenRoundsFit(t *testing.T) {
 	c := wt.NewParallel(t)
 	admit(c)
 	c.Say("2026-10-13 10:00", "handover", wt.Director("0101"), procedure.Received, "")
 	c.Say("2026-10-13 11:00", "handover", wt.Director("0102"), procedure.Missing, "")
 	c.At("2026-11-20 11:00", func() { c.SetContinueAsNewSuggested(true) })
 
-	one := len(rollover(c, two(longTerm)).Resume.Open)
+	one := len(rollover(c, two(longTerm)).Resume.Open) / 2 // a report and a payment are open
 
 	require.Positive(t, one)
 	ownCodes := 200 * len(`"3201020010001",`) // the request of its clock lists the communities
-	require.Less(t, 200*(one+ownCodes), 1<<20)
+	require.Less(t, maxCarriedRounds*(one+ownCodes), 1<<20)
+}
+
+func TestRollover_MoreOpenRoundsThanFitAreNotCarried(t *testing.T) {
+	for open, isCarried := range map[int]bool{maxCarriedRounds: true, maxCarriedRounds + 1: false} {
+		t.Run(fmt.Sprint(open), func(t *testing.T) {
+			c := wt.NewParallel(t)
+			c.SetContinueAsNewSuggested(true)
+			var continues bool
+
+			c.ExecuteWorkflow(func(ctx workflow.Context) error {
+				kase, err := openAdmissionCase(ctx, sample())
+				if err != nil {
+					return err
+				}
+
+				kase.run.lanes.All = append(slices.Repeat([]*caserun.UnitLane{{}}, open), &caserun.UnitLane{Done: true})
+				continues = kase.shouldContinueAsNew()
+				return nil
+			})
+
+			require.NoError(t, c.GetWorkflowError())
+			require.Equal(t, isCarried, continues)
+		})
+	}
 }

@@ -19,7 +19,7 @@ func suspendedHearingScript() wt.Script {
 	return wt.Script{
 		Name:   "admission-suspended-hearing",
 		Start:  wt.Monday,
-		Filing: two(inVersion3),
+		Filing: two(unchanged),
 		State:  procedure.Rejected,
 		Scenes: []wt.Scene{
 			wt.Says("2026-09-07 10:00", "formal-review", procedure.Accept, wt.Office),
@@ -32,33 +32,31 @@ func suspendedHearingScript() wt.Script {
 }
 
 // extendedEmergencyScript has an emergency that would lapse after 20 September. Its period is extended during the joint
-// review, and again with the task of the decision. It lapses nevertheless.
+// review, and again with the task of the decision. It gets the days for the meeting's entry too, and lapses
+// nevertheless.
 func extendedEmergencyScript() wt.Script {
-	filing := emergency("2026-10-30")
-	filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"version": 3})
 	return wt.Script{
 		Name:   "admission-emergency-extended",
 		Start:  wt.Monday,
-		Filing: filing,
+		Filing: emergency("2026-10-30"),
 		State:  procedure.Lapsed,
 		Scenes: []wt.Scene{
 			wt.Says("2026-09-07 10:00", "formal-review", procedure.Accept, wt.Office),
 			wt.Does("2026-09-15 10:00", "", extending(2)),
 			wt.Does("2026-09-22 10:00", "decision", extending(5)),
-			wt.Says("2026-10-08 10:00", "funding", procedure.Paid, wt.Clerk),
-			wt.Says("2026-10-09 10:00", "handover", procedure.Received, wt.Director("0101"), wt.Director("0102")),
+			wt.Passes("2026-10-01 01:00"),
+			wt.Says("2026-10-15 10:00", "funding", procedure.Paid, wt.Clerk),
+			wt.Says("2026-10-16 10:00", "handover", procedure.Received, wt.Director("0101"), wt.Director("0102")),
 		},
 	}
 }
 
 // lateEntryScript has an emergency that is before the meeting when its period ends on 20 September.
 func lateEntryScript(name string, end procedure.CaseState, scenes ...wt.Scene) wt.Script {
-	filing := emergency("2026-10-30")
-	filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"version": 4})
 	return wt.Script{
 		Name:   name,
 		Start:  wt.Monday,
-		Filing: filing,
+		Filing: emergency("2026-10-30"),
 		State:  end,
 		Scenes: append(
 			[]wt.Scene{wt.Says("2026-09-07 10:00", "formal-review", procedure.Accept, wt.Office)},
@@ -70,13 +68,13 @@ func periodScripts() []wt.Script {
 	return []wt.Script{
 		suspendedHearingScript(),
 		extendedEmergencyScript(),
-		lateEntryScript("admission-v4-emergency-entered-late", procedure.Terminated,
+		lateEntryScript("admission-emergency-entered-late", procedure.Terminated,
 			wt.Passes("2026-09-15 01:00"),
 			wt.Passes("2026-09-17 01:00"),
 			wt.Says("2026-09-21 10:00", "decision", procedure.Agree, wt.Meeting),
 			wt.Says("2026-09-21 11:00", "publication", procedure.Publish, wt.Office),
 			wt.Terminates("2026-10-09 10:00")),
-		lateEntryScript("admission-v4-emergency-never-entered", procedure.Lapsed,
+		lateEntryScript("admission-emergency-lapsed", procedure.Lapsed,
 			wt.Says("2026-10-08 10:00", "funding", procedure.Paid, wt.Clerk),
 			wt.Says("2026-10-09 10:00", "handover", procedure.Received, wt.Director("0101"), wt.Director("0102"))),
 	}
@@ -84,7 +82,7 @@ func periodScripts() []wt.Script {
 
 func TestEmergency_GetsTimeForTheMeetingsEntryOnce(t *testing.T) {
 	t.Parallel()
-	for _, name := range []string{"admission-v4-emergency-entered-late", "admission-v4-emergency-never-entered"} {
+	for _, name := range []string{"admission-emergency-entered-late", "admission-emergency-lapsed"} {
 		c := family.PerformOnce(t, family.Script(name))
 
 		var lastDays []string
@@ -137,11 +135,12 @@ func TestEmergency_AnExtensionMovesTheLapseAndItsTasks(t *testing.T) {
 	days := lastDays(c)
 	require.Equal(t, "2026-09-18", days["joint-review"], "three working days before the 22nd")
 	require.Equal(t, "2026-09-30", days["decision"])
-	require.Equal(t, []string{"2026-09-20 09:00", "2026-09-28 09:00"}, copiesTo(c, procedure.DepartmentClerk),
-		"two working days before each last day that was near")
-	require.Equal(t,
-		[]string{"2026-09-15 10:00", "2026-09-20 09:00", "2026-09-22 10:00", "2026-09-28 09:00", "2026-10-01 00:00"},
-		copiesTo(c, procedure.AdmissionOffice))
+	require.Equal(t, []string{"2026-09-20 09:00", "2026-09-28 09:00", "2026-10-10 09:00"},
+		copiesTo(c, procedure.DepartmentClerk), "two working days before each last day that was near")
+	require.Equal(t, []string{
+		"2026-09-15 10:00", "2026-09-20 09:00", "2026-09-22 10:00", "2026-09-28 09:00", "2026-09-30 23:59",
+		"2026-10-10 09:00", "2026-10-14 00:00",
+	}, copiesTo(c, procedure.AdmissionOffice))
 }
 
 func TestEmergency_PublishedWorkIsNotWarnedOfOrExtended(t *testing.T) {
@@ -175,29 +174,6 @@ func TestEmergency_ASuspendedHearingWaitsForAnExtension(t *testing.T) {
 		}
 	}
 	require.Equal(t, []string{"2026-09-20", "2026-09-23"}, days)
-}
-
-func TestSuspend_AJointReviewOfVersion1KeepsItsDays(t *testing.T) {
-	c := wt.NewParallel(t)
-	c.Say("2026-09-07 10:00", "formal-review", wt.Office, procedure.Accept, "")
-	c.Order("2026-09-22 10:00", wt.Suspending, "")
-	c.Order("2026-10-20 10:00", wt.Continuing, "")
-	c.Order("2026-10-21 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Operator}, "")
-	c.Play(Admission, two(func(f *admission.Facts) { f.Version = 1 }))
-
-	require.Equal(t, "2026-10-23", lastDays(c)["joint-review"], "three working days were left")
-}
-
-func TestSuspend_AFormalReviewOfVersion1KeepsItsDeadlineAndIsNotLate(t *testing.T) {
-	c := wt.NewParallel(t)
-	c.Order("2026-09-07 11:00", wt.Suspending, "")
-	c.Order("2026-09-17 10:00", wt.Continuing, "")
-	c.Say("2026-09-18 17:00", "formal-review", wt.Office, procedure.Accept, "")
-	c.Order("2026-09-21 10:00", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Operator}, "")
-	c.Play(Admission, two(func(f *admission.Facts) { f.Version = 1 }))
-
-	require.Equal(t, "2026-09-18 00:00", wt.When(c.Of(procedure.TaskRedated)[0]))
-	require.False(t, wt.One[procedure.Answered](c, procedure.TaskAnswered).Late)
 }
 
 func TestCorrection_AHeldHearingKeepsItsDays(t *testing.T) {

@@ -101,7 +101,7 @@ func TestCalendar_ProvisionalDeadlineIsReckonedAnew(t *testing.T) {
 			c.At("2026-12-30 10:00", func() {
 				c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must)
 			})
-			c.Play(Admission, wt.SampleFiling())
+			c.Play(Admission, sample())
 			require.Equal(t, tc.moved, movedDeadlines(c, procedure.SystemSchedule))
 		})
 	}
@@ -118,7 +118,7 @@ func TestCalendar_LoadedYearsNeverMoveByThemselves(t *testing.T) {
 	c.At("2026-12-30 10:00", func() {
 		c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must)
 	})
-	c.Play(Admission, wt.SampleFiling())
+	c.Play(Admission, sample())
 	require.Zero(t, c.Count(procedure.ClockRedated))
 }
 
@@ -143,7 +143,7 @@ func TestRedate_MendsWhatAWrongTableDid(t *testing.T) {
 		c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must)
 	})
 
-	c.Play(Admission, wt.SampleFiling())
+	c.Play(Admission, sample())
 	require.Equal(t, []string{
 		"听取社区意见 2027-01-08 → 2027-01-05",
 		"听取街道意见 2027-01-08 → 2027-01-05",

@@ -6,7 +6,7 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// refusalScripts returns the scripts of a refusal with today's steps.
+// refusalScripts returns the scripts of a refusal.
 func refusalScripts() []wt.Script {
 	script := func(name string, scenes ...wt.Scene) wt.Script {
 		return wt.Script{
@@ -33,7 +33,7 @@ func refusalScripts() []wt.Script {
 			wt.Does("2026-09-08 10:00", "", wt.Suspending),
 			wt.Does("2026-09-21 10:00", "", wt.Continuing),
 			wt.Says("2026-09-22 10:00", refusal.Response.Name, refusal.Stop, wt.Clerk)),
-		script("refusal-stopped", wt.Says("2026-09-07 10:00", refusal.Response.Name, refusal.Stop, wt.Clerk)),
+		script("refusal", wt.Says("2026-09-07 10:00", refusal.Response.Name, refusal.Stop, wt.Clerk)),
 		script("refusal-upheld", dispute, wt.Says("2026-09-09 10:00", refusal.Ruling.Name, refusal.Uphold, wt.Office)),
 		script("refusal-overruled", dispute,
 			wt.Says("2026-09-09 10:00", refusal.Ruling.Name, refusal.SetAside, wt.Office)),

@@ -16,7 +16,7 @@ func TestAdmission_OfAStreetThatHasJoined(t *testing.T) {
 	c.At("2026-10-01 10:00", func() { c.Joined = "LH" })
 	enact(c)
 
-	require.Equal(t, procedure.Completed, c.Play(Admission, wt.SampleFiling()).State)
+	require.Equal(t, procedure.Completed, c.Play(Admission, sample()).State)
 	lists := wt.All[procedure.Published](c, procedure.ListPublished)
 	notices := wt.All[procedure.Posted](c, procedure.NoticePosted)
 	require.Equal(t, []string{"LH", "LH", "LH", "LH"}, []string{
@@ -34,7 +34,7 @@ func TestAdmission_AsksMergedCommunitiesOnce(t *testing.T) {
 	enact(c)
 	c.At("2026-11-01 10:00", func() { c.Merged = wt.Communities[1] }) // during the first of two periods
 
-	require.Equal(t, procedure.Completed, c.Play(Admission, wt.SampleFiling()).State)
+	require.Equal(t, procedure.Completed, c.Play(Admission, sample()).State)
 	reports := map[string]int{}
 	for _, o := range wt.All[procedure.Opened](c, procedure.TaskOpened) {
 		if o.Stage == "progress" {
@@ -57,7 +57,7 @@ func TestAdmission_HandsOverToMergedCommunitiesOnce(t *testing.T) {
 		}
 	})
 
-	require.Equal(t, procedure.Completed, c.Play(Admission, wt.SampleFiling()).State)
+	require.Equal(t, procedure.Completed, c.Play(Admission, sample()).State)
 }
 
 // The server names a holder by its unit's present name, the workflow by that of the day on which the task opened.
@@ -76,6 +76,6 @@ func TestReseat_AfterARenaming(t *testing.T) {
 	})
 	c.Say("2026-09-08 10:00", "formal-review", wt.Office, procedure.Refuse, "")
 
-	c.Play(Admission, wt.SampleFiling())
+	c.Play(Admission, sample())
 	require.Equal(t, 1, c.Count(procedure.TaskUnmanned))
 }

@@ -12,10 +12,25 @@ import (
 )
 
 // reporting returns the sample, which starts on 26 October, with a choice of reports and a last day.
-func reporting(t *testing.T, reports admission.Reports, end string) procedure.Filing {
-	day, err := calendar.ParseDate(end)
-	require.NoError(t, err)
-	return two(func(f *admission.Facts) { f.Reports, f.End = reports, day })
+func reporting(reports admission.Reports, end string) procedure.Filing {
+	return two(func(f *admission.Facts) { f.Reports, f.End = reports, wt.Date(end) })
+}
+
+// requireReports plays a filing whose communities never report. It expects the days on which the reports of one of
+// them are due, and the day on which the case closes.
+func requireReports(t *testing.T, filing procedure.Filing, due []string, closed string) {
+	c := wt.NewParallel(t)
+	admit(c)
+	receive(c)
+
+	require.Equal(t, procedure.Completed, c.Play(Admission, filing).State)
+
+	var days []string
+	for _, task := range c.OpenedAt("progress", "0101") {
+		days = append(days, task.Day)
+	}
+	require.Equal(t, due, days)
+	require.Equal(t, closed+" 00:00", wt.When(c.Events[len(c.Events)-1]))
 }
 
 func TestReports_FollowTheChoiceOfTheMeeting(t *testing.T) {
@@ -24,46 +39,27 @@ func TestReports_FollowTheChoiceOfTheMeeting(t *testing.T) {
 		end, closed string
 		due         []string
 	}{
-		"no choice": {
-			reports: "",
-			end:     "2026-12-27",
-			closed:  "2026-12-28",
-			due:     []string{"2026-11-25", "2026-12-25", "2026-12-27"},
-		},
 		"none": {reports: admission.NoReports, end: "2026-12-27", closed: "2026-12-28", due: nil},
 		"at the end": {
 			reports: admission.FinalReport,
-			end:     "2026-12-27",
-			closed:  "2026-12-28",
+			end:     "2026-12-20",
+			closed:  "2026-12-26",
 			due:     []string{"2026-12-25"},
 		},
 		"a short remainder joins": {
 			reports: admission.MonthlyReports,
 			end:     "2026-12-09",
-			closed:  "2026-12-10",
-			due:     []string{"2026-12-09"},
+			closed:  "2026-12-17",
+			due:     []string{"2026-12-16"},
 		},
 		"a longer one is a period": {
 			reports: admission.MonthlyReports,
 			end:     "2026-12-10",
-			closed:  "2026-12-11",
-			due:     []string{"2026-11-25", "2026-12-10"},
+			closed:  "2026-12-18",
+			due:     []string{"2026-11-25", "2026-12-17"},
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			c := wt.NewParallel(t)
-			admit(c)
-			receive(c)
-
-			require.Equal(t, procedure.Completed, c.Play(Admission, reporting(t, tc.reports, tc.end)).State)
-
-			var due []string
-			for _, task := range c.OpenedAt("progress", "0101") {
-				due = append(due, task.Day)
-			}
-			require.Equal(t, tc.due, due)
-			require.Equal(t, tc.closed+" 00:00", wt.When(c.Events[len(c.Events)-1]))
-		})
+		t.Run(name, func(t *testing.T) { requireReports(t, reporting(tc.reports, tc.end), tc.due, tc.closed) })
 	}
 }
 

@@ -14,19 +14,23 @@ import (
 
 // The paths of 社区工作准入 beside the golden one.
 
-// sampleWith is the sample application with other facts.
+// sample is the sample application under today's steps. It has the reports that the meeting chooses already, so that a
+// decision needs no form.
+func sample() procedure.Filing { return sampleWith(unchanged) }
+
+// sampleWith is sample with other facts.
 func sampleWith(change func(*admission.Facts)) procedure.Filing {
 	f := wt.SampleFiling()
 	var facts admission.Facts
 	if err := json.Unmarshal(f.Facts, &facts); err != nil {
 		panic(err)
 	}
+
+	facts.Version = admission.Procedure().Versions().Latest()
+	facts.Fen = 200_000
+	facts.Reports = admission.MonthlyReports
 	change(&facts)
-	raw, err := json.Marshal(facts)
-	if err != nil {
-		panic(err)
-	}
-	f.Facts = raw
+	f.Facts = wt.Marshalled(facts)
 	return f
 }
 
@@ -73,7 +77,7 @@ func TestAdmission_NotAccepted(t *testing.T) {
 	c := wt.NewParallel(t)
 	c.Say("2026-09-08 10:00", "formal-review", wt.Office, procedure.Refuse, "")
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Outcome{State: procedure.Refused, Result: "不予受理"}, o)
 	c.LastIsClose(procedure.SystemEngine)
@@ -88,7 +92,7 @@ func TestAdmission_CorrectionStopsTheClockOfAcceptance(t *testing.T) {
 	c.Say("2026-09-16 10:00", "formal-review", wt.Office, procedure.Supplement, "")
 	c.Say("2026-09-21 10:00", "correction", wt.Clerk, procedure.Abandon, "")
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Outcome{State: procedure.Withdrawn, Result: "申请单位放弃补正"}, o)
 	rounds := c.OpenedAt("formal-review", "")
@@ -106,7 +110,7 @@ func TestAdmission_NotAdmitted(t *testing.T) {
 	c := wt.NewParallel(t)
 	approve(c, procedure.Object)
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Rejected, o.State)
 	require.Zero(t, listedItems(c))
@@ -118,7 +122,7 @@ func TestAdmission_AnObjectionInTheReviewGoesToTheMeeting(t *testing.T) {
 	c.Say("2026-09-16 10:00", "joint-review", wt.Member("XW-JW"), procedure.Object, "") // the hearings ended in silence
 	c.Say("2026-09-17 10:00", "decision", wt.Meeting, procedure.Object, "")
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Rejected, o.State)
 	for _, left := range wt.All[procedure.Left](c, procedure.StageLeft)[1:3] {
@@ -137,10 +141,13 @@ func TestAdmission_TheMeetingReturnsAndTheClockRunsOn(t *testing.T) {
 	})
 	c.Say("2026-09-29 10:00", "decision", wt.Meeting, procedure.Object, "")
 
-	c.Play(Admission, wt.SampleFiling())
+	c.Play(Admission, sample())
 
 	require.True(t, strings.HasSuffix(c.Path(), " joint-review1 decision1 joint-review2 decision2"), c.Path())
-	for _, task := range append(c.OpenedAt("joint-review", ""), c.OpenedAt("decision", "")...) {
+	for _, task := range c.OpenedAt("joint-review", "") {
+		require.Equal(t, "2026-09-22", task.Day, "it leaves three working days to the meeting")
+	}
+	for _, task := range c.OpenedAt("decision", "") {
 		require.Equal(t, "2026-09-28", task.Day, "fifteen working days from acceptance, whatever happens between")
 	}
 	answers := wt.All[procedure.Answered](c, procedure.TaskAnswered)
@@ -157,9 +164,11 @@ func TestAdmission_Urgent(t *testing.T) {
 
 		require.Equal(t, procedure.Lapsed, o.State)
 		c.LastIsClose(procedure.SystemClock)
-		require.Equal(t, "2026-09-21 00:00", wt.When(c.Events[len(c.Events)-1]), "ten working days from the filing")
-		require.Len(t, c.Of(procedure.CaseCopied), 20,
-			"five communities are told to start and to stop, and two streets; eight posts are warned")
+		require.Equal(t, "2026-09-29 00:00", wt.When(c.Events[len(c.Events)-1]),
+			"ten working days from the filing, and five to enter the meeting")
+		require.Len(t, c.Of(procedure.CaseCopied), 25,
+			"five communities and two streets are told to start, three posts are warned twice, seven hear of the "+
+				"days for the entry, and the communities are told to stop")
 		require.Zero(t, listedItems(c))
 	})
 	t.Run("stays once it is regularised", func(t *testing.T) {
@@ -209,7 +218,7 @@ func TestAdmission_WhatIsWithdrawnAfterApprovalLeavesTheList(t *testing.T) {
 			}
 			c.Order(tc.moment, tc.cmd, "")
 
-			o := c.Play(Admission, wt.SampleFiling())
+			o := c.Play(Admission, sample())
 
 			require.Equal(t, tc.state, o.State)
 			require.Zero(t, listedItems(c))
@@ -228,7 +237,7 @@ func TestAdmission_TheAcceptanceIsTakenBack(t *testing.T) {
 	}, "")
 	c.Say("2026-09-07 12:00", "formal-review", wt.Office, procedure.Refuse, "")
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Refused, o.State)
 	require.Len(t, c.Of(procedure.TaskClosed), 8, "both hearings and the undone acceptance")
@@ -256,7 +265,7 @@ func TestAdmission_TakingBackAReturnAndACorrection(t *testing.T) {
 	c.Again("2026-09-08 10:00", "formal-review", "", 3, back(wt.Office), "")
 	c.Say("2026-09-08 11:00", "formal-review", wt.Office, procedure.Refuse, "")
 
-	o := c.Play(Admission, wt.SampleFiling())
+	o := c.Play(Admission, sample())
 
 	require.Equal(t, procedure.Refused, o.State)
 }
@@ -277,14 +286,14 @@ func TestAdmission_ACorrectionTakenBackReturnsToItsSender(t *testing.T) {
 	}, "")
 	c.Say("2026-09-07 14:00", "correction", wt.Helper, procedure.Abandon, "")
 
-	require.Equal(t, procedure.Withdrawn, c.Play(Admission, wt.SampleFiling()).State)
+	require.Equal(t, procedure.Withdrawn, c.Play(Admission, sample()).State)
 }
 
 // What the applicant corrects is what the case goes by: who is heard, and what the list will say.
 func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	c := wt.NewParallel(t)
 	var facts admission.Facts
-	require.NoError(t, json.Unmarshal(wt.SampleFiling().Facts, &facts))
+	require.NoError(t, json.Unmarshal(sample().Facts, &facts))
 	facts.Title = "协助网点普查登记"
 	facts.Communities = []string{"0101"}
 	facts.Legal = "普查条例"
@@ -320,7 +329,7 @@ func TestAdmission_ACorrectedApplicationIsWhatItGoesBy(t *testing.T) {
 	c.Say("2026-09-10 11:00", "publication", wt.Office, procedure.Publish, "")
 	c.Order("2026-09-10 12:00", wt.Withdrawing(wt.Clerk), "")
 
-	c.Play(Admission, wt.SampleFiling())
+	c.Play(Admission, sample())
 
 	require.Len(t, c.OpenedAt("community-hearing", ""), 1)
 	require.Equal(t, &procedure.Amends{Version: 2, Title: facts.Title},

@@ -113,7 +113,7 @@ func TestRollover_ANewRunFollowsACorrectedLastDay(t *testing.T) {
 	}, "")
 	require.Equal(t, procedure.Completed, second.Play(Admission, filing).State)
 
-	require.Equal(t, "2027-01-11 00:00", wt.When(second.Of(procedure.CaseClosed)[0]))
+	require.Equal(t, "2027-01-11 00:00", wt.When(second.Of(procedure.ListPublished)[2]), "it leaves the list")
 	corrected := wt.Payload[procedure.Published](second.Of(procedure.ListPublished)[1]).Changes[0]
 	require.Equal(t, "change", corrected.Op)
 	require.Equal(t, "2027-01-10", corrected.Item.ValidUntil)

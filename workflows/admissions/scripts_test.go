@@ -1,12 +1,10 @@
 package admissions
 
 import (
-	"encoding/json"
 	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
-	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/revision"
 	wt "gongzhi/workflows/workflowtest"
 )
@@ -27,6 +25,9 @@ func admitted() []wt.Scene {
 		wt.Says("2026-09-18 10:00", "handover", procedure.Received, wt.Director("0102")),
 	}
 }
+
+// undecided takes the reports out of an application, for a script whose meeting chooses them.
+func undecided(f *admission.Facts) { f.Reports = "" }
 
 // admittedWith is admitted with a meeting that chooses the reports.
 func admittedWith(reports admission.Reports) []wt.Scene {
@@ -76,7 +77,6 @@ func admissionScripts() []wt.Script {
 		withdrawalScripts(),
 		trueEntryScripts(),
 		addedCommunityScripts(),
-		closingScripts(),
 		deferralScripts(),
 	)
 	return slices.Concat(subjects, []wt.Script{
@@ -87,16 +87,17 @@ func admissionScripts() []wt.Script {
 			Name:   "admission-exit",
 			Start:  start,
 			Filing: two(unchanged),
-			Until:  "2026-12-21 00:00",
 			State:  procedure.Completed,
 			Scenes: append(admitted(),
-				wt.Says("2026-11-20 10:00", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102"))),
+				wt.Says("2026-11-20 10:00", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102")),
+				wt.Passes("2026-11-26 01:00"),
+				wt.Says("2026-12-22 10:00", "progress", procedure.Report, wt.Director("0101"), wt.Director("0102"))),
 		},
 		{
 			Name:   "admission-silent",
 			Start:  start,
 			Filing: two(unchanged),
-			Until:  "2026-12-21 00:00",
+			Until:  "2026-12-26 00:00",
 			State:  procedure.Completed,
 			Scenes: append(admitted()[:8],
 				wt.Says("2026-11-20 10:00", "progress", procedure.Report, wt.Director("0101"))),
@@ -105,7 +106,7 @@ func admissionScripts() []wt.Script {
 			Name:   "admission-late",
 			Start:  start,
 			Filing: two(unchanged),
-			Until:  "2026-12-21 00:00",
+			Until:  "2026-12-26 00:00",
 			State:  procedure.Completed,
 			Scenes: append(admitted()[:8],
 				wt.Says("2026-12-01 10:00", "handover", procedure.Received, wt.Director("0102"))),
@@ -123,8 +124,8 @@ func admissionScripts() []wt.Script {
 		{
 			Name:   "admission-final-report",
 			Start:  start,
-			Filing: two(unchanged),
-			Until:  "2026-12-21 00:00",
+			Filing: two(undecided),
+			Until:  "2026-12-26 00:00",
 			State:  procedure.Completed,
 			Scenes: append(admittedWith(admission.FinalReport),
 				wt.Says("2026-12-18 10:00", "progress", procedure.Report, wt.Director("0101"))),
@@ -132,8 +133,8 @@ func admissionScripts() []wt.Script {
 		{
 			Name:   "admission-late-report",
 			Start:  start,
-			Filing: two(unchanged),
-			Until:  "2026-12-21 00:00",
+			Filing: two(undecided),
+			Until:  "2026-12-26 00:00",
 			State:  procedure.Completed,
 			Scenes: append(
 				admittedWith(admission.MonthlyReports),
@@ -212,7 +213,7 @@ func admissionScripts() []wt.Script {
 		{
 			Name:   "admission-lapsed",
 			Start:  start,
-			Until:  "2026-09-21 00:00",
+			Until:  "2026-09-29 00:00",
 			State:  procedure.Lapsed,
 			Filing: two(func(f *admission.Facts) { f.Urgent = true }),
 			Scenes: []wt.Scene{wt.Says("2026-09-07 10:00", "formal-review", procedure.Accept, wt.Office)},
@@ -223,23 +224,6 @@ func admissionScripts() []wt.Script {
 			Filing: two(unchanged),
 			State:  procedure.Cancelled,
 			Scenes: append(admitted(), wt.Does("2026-11-02 10:00", "", wt.Withdrawing(wt.Clerk))),
-		},
-		{
-			Name:  "refusal",
-			Start: start,
-			State: procedure.Completed,
-			Filing: filing(refusal.Kind, wt.Director("0101"), refusal.Facts{
-				Title:      "拒绝商户扫码率",
-				Community:  "0101",
-				Department: "XW-TJJ",
-				Receipt:    "不在清单",
-			}),
-			Scenes: []wt.Scene{
-				wt.Says("2026-09-07 10:00", "office-knows", procedure.Known, wt.Office),
-				wt.Says("2026-09-07 11:00", "department-knows", procedure.Known, wt.Clerk),
-				wt.Says("2026-09-08 10:00", "supervision-knows", procedure.Known,
-					wt.Person("郑七", "XW-DC", procedure.Supervision)),
-			},
 		},
 		{
 			Name:  "revision",
@@ -287,24 +271,27 @@ func variants(main []wt.Script) []wt.Script {
 	report := procedure.Correction{Confirmers: []procedure.Confirmer{wt.AsConfirmer(office)}}
 	report.Titles, report.Opinions = []string{"执行进展的意见"}, []procedure.CorrectedOpinion{{Stage: "progress"}}
 
-	return slices.Concat(correctedMoneyScripts(), []wt.Script{
-		set.Get("admission-final-report").Branch(
-			"admission-report-corrected",
-			"2026-12-19",
-			procedure.Completed,
-			wt.Scene{
-				At: "2026-12-19 10:00",
-				Acts: func(c *wt.Harness) []procedure.Command {
-					proposed := report
-					proposed.Base = c.Head()
-					return []procedure.Command{
-						{Action: procedure.ActCorrect, Actor: wt.Director("0101"), Correction: &proposed},
-					}
-				},
+	correctedReport := set.Get("admission-final-report").Branch(
+		"admission-report-corrected",
+		"2026-12-19",
+		procedure.Completed,
+		wt.Scene{
+			At: "2026-12-19 10:00",
+			Acts: func(c *wt.Harness) []procedure.Command {
+				proposed := report
+				proposed.Base = c.Head()
+				return []procedure.Command{
+					{Action: procedure.ActCorrect, Actor: wt.Director("0101"), Correction: &proposed},
+				}
 			},
-			wt.Passes("2026-12-21 01:00"),
-			wt.Says("2026-12-22 10:00", procedure.ConfirmationStage, procedure.Object, office),
-		),
+		},
+		wt.Passes("2026-12-21 01:00"),
+		wt.Says("2026-12-22 10:00", procedure.ConfirmationStage, procedure.Object, office),
+	)
+	correctedReport.Until = "2026-12-26 00:00"
+
+	return slices.Concat(correctedMoneyScripts(), []wt.Script{
+		correctedReport,
 		admitted.Branch("admission-workload-corrected", "2026-09-17", procedure.Terminated,
 			workload.Corrected("2026-09-17 10:00"),
 			wt.Terminates("2026-09-17 11:00")),
@@ -316,13 +303,9 @@ func variants(main []wt.Script) []wt.Script {
 }
 
 func filing(kind procedure.Kind, by procedure.Actor, facts any) procedure.Filing {
-	raw, err := json.Marshal(facts)
-	if err != nil {
-		panic(err)
-	}
 	f := wt.SampleFiling()
 	f.Kind = kind
 	f.Initiator = by
-	f.Facts = raw
+	f.Facts = wt.Marshalled(facts)
 	return f
 }

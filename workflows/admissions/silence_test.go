@@ -10,17 +10,14 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-func inVersion3(f *admission.Facts) {
-	f.Version = 3
-	f.Reports = admission.FinalReport
-}
+func withFinalReport(f *admission.Facts) { f.Reports = admission.FinalReport }
 
 // silentReviewScript has a member who never answers, an excess that is stopped, and a final report.
 func silentReviewScript() wt.Script {
 	return wt.Script{
-		Name:   "admission-v2",
+		Name:   "admission-silent-review",
 		Start:  wt.Monday,
-		Filing: two(inVersion3),
+		Filing: two(withFinalReport),
 		Until:  "2026-12-21 00:00",
 		State:  procedure.Completed,
 		Scenes: append(admitted()[:3],
@@ -73,7 +70,7 @@ func TestJointReview_LeavesTheMeetingItsDays(t *testing.T) {
 				tc.meanwhile(c)
 			}
 			c.Say("2026-09-28 10:00", "decision", wt.Meeting, procedure.Object, "")
-			filing := two(inVersion3)
+			filing := two(unchanged)
 			filing.Figures[admission.MeetingPeriod] = tc.leaves
 
 			c.Play(Admission, filing)

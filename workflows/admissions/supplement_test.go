@@ -18,7 +18,7 @@ func TestSupplement_LapsesAWeekAfterTheWarning(t *testing.T) {
 			c := wt.NewParallel(t)
 			c.Say(requested, "formal-review", wt.Office, procedure.Supplement, "")
 
-			require.Equal(t, procedure.Lapsed, c.Play(Admission, wt.SampleFiling()).State)
+			require.Equal(t, procedure.Lapsed, c.Play(Admission, sample()).State)
 			require.Equal(t, want, [2]string{
 				wt.When(c.Of(procedure.CaseCopied)[0]),
 				wt.When(c.Events[len(c.Events)-1]),
@@ -33,5 +33,5 @@ func TestSupplement_DoesNotLapseOnceItIsGiven(t *testing.T) {
 	c.Say("2026-12-20 10:00", "correction", wt.Clerk, procedure.Submit, "")
 	c.Say("2026-12-28 10:00", "formal-review", wt.Office, procedure.Refuse, "")
 
-	require.Equal(t, procedure.Refused, c.Play(Admission, wt.SampleFiling()).State)
+	require.Equal(t, procedure.Refused, c.Play(Admission, sample()).State)
 }

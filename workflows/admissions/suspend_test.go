@@ -24,13 +24,13 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 		play func(c *wt.Harness)
 	}{
 		"a review": {"2026-09-08", func(c *wt.Harness) { c.Trial(wt.Deciding(wt.StageA)) }},
-		"an execution": {
+		"an execution without ordered reports": {
 			"2026-11-10",
 			func(c *wt.Harness) {
 				admit(c)
 				receive(c)
 				// it ends when it is revoked
-				c.Play(Admission, two(func(f *admission.Facts) { f.End = calendar.Date{} }))
+				c.Play(Admission, two(func(f *admission.Facts) { f.End, f.Reports = calendar.Date{}, "" }))
 			},
 		},
 	} {
@@ -52,6 +52,28 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// The days of the work are fixed, so its periods go on through a suspension. Nobody is reminded meanwhile.
+func TestSuspend_TheWorkLeavesTheListOnItsDayAndNobodyIsLateForAReport(t *testing.T) {
+	c := wt.NewParallel(t)
+	admit(c)
+	receive(c)
+	c.Order("2026-11-10 10:00", wt.Suspending, "")
+	reminders := 0
+	c.At("2026-11-10 10:01", func() { reminders = c.Count(procedure.TaskReminded) })
+	c.At("2026-12-29 09:00", func() { require.Equal(t, reminders, c.Count(procedure.TaskReminded)) })
+	c.Order("2026-12-29 10:00", wt.Continuing, "")
+	for period := range 2 {
+		report := procedure.Command{Action: procedure.ActAnswer, Actor: wt.Director("0101"), Answer: procedure.Report}
+		c.Again("2026-12-29 11:00", "progress", "0101", period, report, "")
+	}
+
+	require.Equal(t, procedure.Completed, c.Play(Admission, two(unchanged)).State)
+	require.Equal(t, "2026-12-21 00:00", wt.When(c.Of(procedure.ListPublished)[1]))
+	for _, answer := range wt.All[procedure.Answered](c, procedure.TaskAnswered) {
+		require.False(t, answer.Late, answer.Title)
 	}
 }
 

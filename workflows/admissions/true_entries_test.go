@@ -11,15 +11,15 @@ import (
 	wt "gongzhi/workflows/workflowtest"
 )
 
-// withAmount returns a filing of version 3 with so much money for each community.
+// withAmount returns a filing with so much money for each community.
 func withAmount(fen int64) procedure.Filing {
 	return two(func(f *admission.Facts) {
-		inVersion3(f)
+		withFinalReport(f)
 		f.Fen, f.NoMoney = fen, fen == 0
 	})
 }
 
-// onDays returns a filing of version 3 with money, for work from start to end.
+// onDays returns a filing with money, for work from start to end.
 func onDays(start, end string) procedure.Filing {
 	filing := withAmount(200_000)
 	filing.Facts = wt.SetFacts(filing.Facts, map[string]any{"start": start, "end": end})
@@ -41,7 +41,7 @@ func publishedWork(name string, filing procedure.Filing, scenes ...wt.Scene) wt.
 		Name:   name,
 		Start:  wt.Monday,
 		Filing: filing,
-		Until:  "2026-12-21 00:00",
+		Until:  "2026-12-26 00:00",
 		State:  procedure.Completed,
 		Scenes: slices.Concat(published, scenes, []wt.Scene{accepted}),
 	}
@@ -90,8 +90,8 @@ func TestNoMoney_NobodyIsAskedAboutAPayment(t *testing.T) {
 }
 
 func TestNoMoney_NoVersionCallsTheWorkUnpaid(t *testing.T) {
-	earlier := two(func(f *admission.Facts) { f.NoMoney = true })
-	for name, filing := range map[string]procedure.Filing{"version 3": withAmount(0), "version 1": earlier} {
+	earlier := inVersion(1, withAmount(0))
+	for name, filing := range map[string]procedure.Filing{"today": withAmount(0), "version 1": earlier} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := family.Perform(t, wt.Script{

@@ -93,7 +93,7 @@ func (r *taskRequest) loadForAction(ctx context.Context) error {
 	var err error
 	switch r.sent.Action {
 	case procedure.ActExtend:
-		r.loaded.deadlines, err = r.service.loadTaskDeadlines(ctx, r.task)
+		r.loaded.deadlines, err = r.service.loadClocks(ctx, r.task.Case, r.task.Clock)
 	case procedure.ActEscalate:
 		r.loaded.superiors, err = r.service.loadSuperiors(ctx, r.loaded)
 	}

@@ -51,12 +51,31 @@ func (s *Service) Deadlines(ctx context.Context, number string) ([]record.Deadli
 	return s.prepareDeadlinesForDisplay(ctx, number, deadlines)
 }
 
-func (s *Service) loadTaskDeadlines(ctx context.Context, t record.Task) ([]record.Deadline, error) {
-	deadlines, err := s.Reader.ClockDeadlines(ctx, t.Case, t.Clock)
-	if err != nil {
-		return nil, err
+// loadClocks returns the deadlines of some clocks of a case for display.
+func (s *Service) loadClocks(ctx context.Context, number string, clocks ...string) ([]record.Deadline, error) {
+	var deadlines []record.Deadline
+	for _, clock := range clocks {
+		found, err := s.Reader.ClockDeadlines(ctx, number, clock)
+		if err != nil {
+			return nil, err
+		}
+		deadlines = append(deadlines, found...)
 	}
-	return s.prepareDeadlinesForDisplay(ctx, t.Case, deadlines)
+	return s.prepareDeadlinesForDisplay(ctx, number, deadlines)
+}
+
+// listClocksOfAnswers returns the clock of a task, and those of the stages that its answers lead to, which may be
+// running already.
+func (loaded Loaded) listClocksOfAnswers(t record.Task) []string {
+	clocks := []string{t.Clock}
+	for _, option := range t.Options {
+		for _, name := range option.Then {
+			if next, _ := loaded.proc.Stage(name); next.Clock != "" {
+				clocks = record.AppendOnce(clocks, next.Clock)
+			}
+		}
+	}
+	return clocks
 }
 
 // prepareDeadlinesForDisplay changes deadlines in place and returns them: it names the awaited applicant, and

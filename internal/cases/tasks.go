@@ -55,7 +55,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 
 		var clocks []record.Deadline
 		if t.Paused {
-			if clocks, err = s.loadTaskDeadlines(ctx, t); err != nil {
+			if clocks, err = s.loadClocks(ctx, t.Case, t.Clock); err != nil {
 				return nil, err
 			}
 		}
@@ -184,7 +184,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if err != nil {
 		return nil, err
 	}
-	if loaded.deadlines, err = s.loadTaskDeadlines(ctx, t); err != nil {
+	if loaded.deadlines, err = s.loadClocks(ctx, t.Case, loaded.listClocksOfAnswers(t)...); err != nil {
 		return nil, err
 	}
 

@@ -76,11 +76,12 @@ func TestTheGraphShowsWhereCasesStand(t *testing.T) {
 		require.Nil(t, g.Step("joint-review").Count)
 		require.Zero(t, list(stranger, "step=joint-review"))
 
-		w.Advance(c.OpenTasks()[0].Due.Add(time.Hour))
+		w.Advance(c.OpenTasks()[0].Due.Add(time.Hour)) // the joint review ends in silence
+		w.Advance(OpenTask(c, "decision").Due.Add(time.Hour))
 		g = read(w.Operator, whole)
-		require.Equal(t, &procedure.StepCount{Open: 1, Late: 1}, g.Step("joint-review").Count)
-		require.Equal(t, 1, list(w.Operator, "step=joint-review&overdue=true"))
+		require.Equal(t, &procedure.StepCount{Open: 1, Late: 1}, g.Step("decision").Count)
+		require.Equal(t, 1, list(w.Operator, "step=decision&overdue=true"))
 		g = read(clerk, own)
-		require.True(t, g.Step("joint-review").Mark.Late)
+		require.True(t, g.Step("decision").Mark.Late)
 	})
 }

@@ -25,6 +25,8 @@ type Model struct {
 	Silent bool
 	// Mixed adds slips, corrections, earlier days and a self-interested person, and checks the rules of effects.go.
 	Mixed bool
+	// IsFormer is set on the one model that files earlier versions of the steps. Other models drive its cases.
+	IsFormer bool
 	// File files a case, with whatever has to come first. World.PlayOut plays earlier cases to their end.
 	File func(w *World)
 	// Precede lets happen, before the clean run of a slip begins, what some fields refer to. It may be nil.

@@ -50,8 +50,9 @@ func NewReport(models []Model) *Report {
 		if !slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
 			continue
 		}
-		r.Coverage.expect(string(p.Kind), p.Stages)
-		for _, s := range p.Stages {
+		stages := listTodaysStages(p)
+		r.Coverage.expect(string(p.Kind), stages)
+		for _, s := range stages {
 			r.stages = append(r.stages, string(p.Kind)+"/"+s.Name)
 		}
 	}

@@ -27,3 +27,16 @@ func TestALongRunMustReachEveryStageOfItsModels(t *testing.T) {
 	r.Add(Result{Coverage: Coverage{stage: 1, templateStage: 1}})
 	require.NoError(t, r.CheckStages(time.Hour), "answers and actions need not be reached")
 }
+
+func TestALongRunNeedNotReachTheStagesOfEarlierVersions(t *testing.T) {
+	t.Parallel()
+	var declared []string
+	for _, p := range listProcedures() {
+		for _, s := range p.Stages {
+			declared = append(declared, string(p.Kind)+"/"+s.Name)
+		}
+	}
+	require.Subset(t, declared, formerStages)
+
+	require.Equal(t, []string{"refusal/response", "refusal/ruling"}, NewReport([]Model{ModelNamed("refusal")}).stages)
+}

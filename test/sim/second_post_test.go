@@ -67,9 +67,9 @@ func TestRecusal_ASecretaryDoesNotApproveHerOwnRequest(t *testing.T) {
 		community := w.Communities[0].Code
 		street := w.StreetOf(community)
 		secretary := AppointOnly(w, community, procedure.PartySecretary)
-		office := AppointOnly(w, street, procedure.StreetOffice)
-		inStreet := SecondPost(w, secretary, street, procedure.StreetOffice, w.Today().String())
-		MustFile(office, "election-programme", Object{
+		office := AppointOnly(w, street, procedure.StreetParty)
+		inStreet := SecondPost(w, secretary, street, procedure.StreetParty, w.Today().String())
+		MustFile(w.Actor(street, procedure.StreetOffice), "election-programme", Object{
 			"term":        7,
 			"day":         w.Today().AddDays(75),
 			"chooser":     "assembly",

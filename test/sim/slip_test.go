@@ -16,7 +16,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The term of a Party election is mistyped in the filing, published twice, and corrected just before the last answer.
+// The term of a Party election is mistyped in the filing, published with the candidates, and corrected just before
+// the secretary is elected.
 func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 	t.Parallel()
 	const correction, preview, page = `POST /cases/\S+/corrections `, `POST /cases/\S+/preview`, `GET /cases/[^/]+ `
@@ -42,12 +43,12 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 	}
 	require.NoError(t, WithCleanRun(t.Context(), 2, ModelNamed("party"), func(run *CleanRun) error {
 		term := run.Targets[slices.IndexFunc(run.Targets, func(t Target) bool { return t.Field == "term" })]
-		handover := slices.IndexFunc(run.tape.steps, func(s *tapedStep) bool {
-			return s.answers && s.task.Stage == "handover"
+		session := slices.IndexFunc(run.tape.steps, func(s *tapedStep) bool {
+			return s.answers && s.task.Stage == "session"
 		})
 		for rule, fault := range faults {
 			run.prepare = func(s *slipRun) {
-				s.moment = handover
+				s.moment = session
 				fault.Plant(&Case{W: s.World})
 			}
 			slips, err := run.Spoil(t.Context(), term, 1)
@@ -93,8 +94,10 @@ func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 		"slip.asked-again.decision": func(s *slipRun) { s.checkAskedAgain(record.Task{Stage: "decision"}) },
 	} {
 		w := newWorld(1, Model{}, nil)
+		w.Cases = []*Case{{}}
 		w.guard(func() {
 			check(&slipRun{
+				clean:  &CleanRun{w: w},
 				replay: &replay{World: w},
 				Target: Target{Procedure: "admission", Field: "contact"},
 				made:   &madeCorrection{},

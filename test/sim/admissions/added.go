@@ -86,15 +86,14 @@ func (a *addedAudit) expectHearing() bool {
 	w := a.C.W
 	asked := map[string][]string{}
 	for _, unit := range a.form.Communities {
-		if slices.ContainsFunc(a.heard, func(o string) bool { return w.Successor(o) == w.Successor(unit) }) {
-			continue
+		if !slices.ContainsFunc(a.heard, func(o string) bool { return w.Successor(o) == w.Successor(unit) }) {
+			asked["community-hearing"] = append(asked["community-hearing"], unit)
 		}
-		asked["community-hearing"] = append(asked["community-hearing"], unit)
-		if street := w.StreetOf(unit); !a.hasAskedStreet(street) {
+		if street := w.StreetOf(unit); !a.hasAskedStreet(street) { // a heard community may have moved to it
 			asked["street-hearing"] = append(asked["street-hearing"], street)
 		}
 	}
-	if len(asked) == 0 {
+	if len(asked["community-hearing"]) == 0 {
 		return false
 	}
 

@@ -1,6 +1,7 @@
 package admissions
 
 import (
+	"cmp"
 	"maps"
 	"reflect"
 	"slices"
@@ -80,7 +81,7 @@ type admissionPlan struct {
 	lastDayAt  string // the stage that is answered on the last day of the matter, or on the day after
 	mergeAt    string // the stage in which two of its communities merge
 	silentAt   string // the stage that one holder never answers
-	reports    string // that the joint meeting chooses; empty: it says nothing
+	reports    string // that the joint meeting chooses; empty: it leaves that to the server
 	complaints int
 	// closesReview is set if the office closes the joint review once.
 	closesReview bool
@@ -118,6 +119,13 @@ func drawAdmissionPlan(w *sim.World) admissionPlan {
 }
 
 func fileAdmission(w *sim.World) {
+	by, form := drawAdmission(w)
+	drawTrueEntries(w, form)
+	fileDrawnAdmission(by, form)
+}
+
+// drawAdmission returns a department's clerk, and an application that keeps the lead time unless it is urgent.
+func drawAdmission(w *sim.World) (*sim.Actor, sim.Object) {
 	if w.Now().Hour() == 23 { // the dates below are counted from today
 		w.Advance(w.Now().Add(9 * time.Hour))
 	}
@@ -155,11 +163,12 @@ func fileAdmission(w *sim.World) {
 			"system":    false,
 		}
 	}
+	return by, form
+}
 
-	if form["person_days"].(int)%3 != 0 { // the others are filed as by an older client
-		form["version"] = admission.Procedure().Versions().Latest()
-		drawTrueEntries(w, form)
-	}
+// fileDrawnAdmission files an application with a plan of its own.
+func fileDrawnAdmission(by *sim.Actor, form sim.Object) {
+	w := by.W
 	plan := drawAdmissionPlan(w)
 	if w.Tape == nil {
 		drawn := form["person_days"].(int) // a further draw would change every seed's course
@@ -174,8 +183,7 @@ func fileAdmission(w *sim.World) {
 	}
 }
 
-// drawTrueEntries sometimes gives an application what only today's steps take as it is: a start within the lead time,
-// a single day, or no money.
+// drawTrueEntries sometimes gives an application a start within the lead time, a single day, or no money.
 func drawTrueEntries(w *sim.World, form sim.Object) {
 	if w.Tape != nil || form["reapplies"] != nil {
 		return
@@ -386,7 +394,8 @@ func (r *admissionRun) setScope(t *sim.Turn) {
 		want.PersonDays++
 		r.planHearingOfAdded()
 	}
-	want.Reports, _ = t.Form["reports"].(string)
+	chosen, _ := t.Form["reports"].(string)
+	want.Reports = cmp.Or(chosen, "final") // the work that it admits is temporary, and has not ended
 	t.Form["person_days"] = want.PersonDays
 
 	maps.Copy(t.Form, sim.Object{

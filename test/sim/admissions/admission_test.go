@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
@@ -12,10 +13,12 @@ import (
 	"gongzhi/test/sim"
 )
 
-// TestAdmissionSeeds plays seeds that together reach the hearings, every reminder and the execution.
+// TestAdmissionSeeds plays a planned case and seeds that together reach the hearings, every reminder and the execution.
 func TestAdmissionSeeds(t *testing.T) {
 	t.Parallel()
-	reached := sim.Coverage{}
+	returned := sim.PlayRound(t, admissionModel(), fileWithDetours)
+	sim.RequireSound(t, returned, nil)
+	reached := returned.Coverage
 	for _, seed := range []uint64{1, 2, 7, 8} {
 		r, err := sim.OnSQLite(t.Context(), seed, admissionModel())
 		sim.RequireSound(t, r, err)
@@ -30,8 +33,23 @@ func TestAdmissionSeeds(t *testing.T) {
 		"admission/progress/report", "admission/inquiry", "reminder/early", "reminder/yellow", "reminder/due",
 		"reminder/red", "reminder/escalate", sim.OwnDeadlineMissed, sim.DeputyReminded,
 	} {
-		require.Positive(t, reached[key], key)
+		assert.Positive(t, reached[key], key)
 	}
+}
+
+// fileWithDetours files an application that the meeting returns, whose money is missing once, and that is complained of.
+func fileWithDetours(w *sim.World) {
+	w.Calm = true
+	sim.StaffDepartments(w)
+	plan := admissionPlan{
+		detours:    map[string][]procedure.Answer{"decision": {procedure.Return}, "handover": {procedure.Missing}},
+		reports:    "monthly",
+		complaints: 2,
+	}
+
+	form := sim.AdmissionApplication(w, sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays))
+	_, r := w.FileDriven(w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk), "admission", form, plan.drive)
+	r.Must()
 }
 
 // TestCountingDays compares the simulator's own count with dates that were worked out from the State Council's notices.
@@ -121,10 +139,12 @@ func playEventfulAdmission(w *sim.World) *sim.Case {
 	passWorkingDays(w, 6)
 	answerStage(c, "formal-review", procedure.Accept)
 	answerStage(c, "community-hearing", procedure.Object)
-	passWorkingDays(w, 16)
+	longer := sim.Object{"action": procedure.ActExtend, "days": 11, "opinion": "社区正忙于换届。"}
+	sim.Act(w.Operator, sim.OpenTask(c, "community-hearing").ID, longer).Must()
+	passWorkingDays(w, 17) // the hearing outlasts the period of the decision
 	answerStage(c, "joint-review", procedure.Object)
 	passWorkingDays(w, 1)
-	answerStage(c, "decision", procedure.Agree)
+	sim.SendAnswer(c, "decision", procedure.Agree, sim.Reply{Form: sim.Object{"reports": "monthly"}}).Must()
 	answerStage(c, "publication", procedure.Publish)
 	answerStage(c, "funding", procedure.Paid)
 	answerStage(c, "handover", procedure.Missing)
@@ -221,7 +241,7 @@ func TestAdmissionInvariants(t *testing.T) {
 func TestListInvariants(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
-		fileRefusal(w, false)
+		fileFormerRefusal(w)
 		w.PlayOut()
 		requireNoticed(t, w.Cases[0], []sim.RecordFault{
 			{

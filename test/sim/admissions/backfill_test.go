@@ -14,8 +14,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// answerAtOnce answers the open task of a stage with an earlier day, as the console does.
-func answerAtOnce(c *sim.Case, stage string, answer procedure.Answer, day calendar.Date, reason string) *sim.Response {
+// answerOnDay answers the open task of a stage with an earlier day, as the console does.
+func answerOnDay(c *sim.Case, stage string, answer procedure.Answer, day calendar.Date, reason string) *sim.Response {
 	c.W.HasCorrections = true // the models reckon their periods from the time of typing
 	task := sim.OpenTask(c, stage)
 	by := c.W.Actor(task.Holder.Unit, task.Holder.Role)
@@ -24,7 +24,7 @@ func answerAtOnce(c *sim.Case, stage string, answer procedure.Answer, day calend
 		"answer":   answer,
 		"opinion":  "已核对。",
 		"files":    []string{by.Attach()},
-		"happened": sim.Object{"day": day.String(), "reason": reason, "at_once": true},
+		"happened": sim.Object{"day": day.String(), "reason": reason},
 	})
 }
 
@@ -38,7 +38,7 @@ func enterMeetingLate(t *testing.T, c *sim.Case) (held calendar.Date) {
 	task := sim.OpenTask(c, "decision").ID
 	require.Equal(t, procedure.CardRed, readTask(c, task).Card)
 
-	answerAtOnce(c, "decision", procedure.Agree, held, "会议纪要今日印发").Must()
+	answerOnDay(c, "decision", procedure.Agree, held, "会议纪要今日印发").Must()
 	c.W.Observe()
 	require.Empty(t, readTask(c, task).Card)
 	return held
@@ -106,7 +106,7 @@ func TestAMeetingOnTheLastDayOnWhichItsTaskArrivedIsCountedApart(t *testing.T) {
 				sim.Act(colleague, task.ID, sim.Object{
 					"action":   procedure.ActAnswer,
 					"answer":   procedure.Agree,
-					"happened": sim.Object{"day": held.String(), "reason": "会议纪要今日印发", "at_once": true},
+					"happened": sim.Object{"day": held.String(), "reason": "会议纪要今日印发"},
 				}).Must()
 				w.Observe()
 				require.True(t, readTask(c, task.ID).Backfilled)
@@ -128,8 +128,8 @@ func TestMoneyMayBePaidAfterTheMeetingAndBeforeThePublication(t *testing.T) {
 		require.Equal(t, &cases.DaysBeforeTask{EarliestDay: held, ReachedDay: w.Today()}, offer.Needs.BeforeTask)
 		require.Equal(t, "会议纪要今日印发", offer.Needs.LateReason)
 
-		require.True(t, answerAtOnce(c, "funding", procedure.Paid, held.AddDays(-1), "").Says("happened.day"))
-		answerAtOnce(c, "funding", procedure.Paid, held, "").Must()
+		require.True(t, answerOnDay(c, "funding", procedure.Paid, held.AddDays(-1), "").Says("happened.day"))
+		answerOnDay(c, "funding", procedure.Paid, held, "").Must()
 		w.Observe()
 		require.Equal(t, held, c.TaskByID(task.ID).HappenedOn)
 	})

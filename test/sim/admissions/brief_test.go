@@ -45,7 +45,8 @@ func TestTheJointReviewSeesTheHearingsAndTheDayOfTheDecision(t *testing.T) {
 		w.Actor(open.Holder.Unit, open.Holder.Role).Get("/tasks/" + open.ID).Must().Into(&task)
 		day, err := calendar.ParseDate(task.Task.Day)
 		require.NoError(t, err)
+		day = sim.AddWorkingDays(day, admissionMeetingDays)
 		sim.RequireWords(t, task.Actions[0].Next, "联席会议审定", "期限仍为"+day.Seen(w.Today().Start()))
-		require.NotContains(t, task.Actions[0].Next, "个工作日内", "both stages are on one clock")
+		require.NotContains(t, task.Actions[0].Next, "个工作日内", "the period of the decision runs already")
 	})
 }

@@ -7,14 +7,12 @@ import (
 
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/test/sim"
 )
 
 // fileWithLatestSteps files an application for two communities, with some other values.
 func fileWithLatestSteps(w *sim.World, change sim.Object) *sim.Case {
 	form := sampleform.Override(sim.AdmissionApplication(w, w.Today().AddDays(7)), sim.Object{
-		"version":     admission.Procedure().Versions().Latest(),
 		"end":         w.Today().AddDays(20).String(),
 		"communities": []string{"0101", "0201"},
 	})

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
@@ -208,8 +209,9 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 		w.Advance(sim.AtHour(end, 11))
 		require.True(t, c.Open())
 		w.Advance(sim.AtHour(end.AddDays(1), 11))
-		require.Equal(t, procedure.Completed, c.Case.State)
 		require.Empty(t, w.ListedItems())
+		passWorkingDays(w, admissionClosingDays+1)
+		require.Equal(t, procedure.Completed, c.Case.State)
 
 		sim.CorrectAndConfirm(c, sim.Object{"title": "协助网点核查"})
 		corrected := sim.NoticeTexts(c, procedure.NoticeOfCorrection)
@@ -219,6 +221,9 @@ func TestTheListFollowsACorrectedAdmission(t *testing.T) {
 
 func TestReportingPeriodsFollowCorrectedDates(t *testing.T) {
 	admissionStory(t, func(w *sim.World, c *sim.Case) {
+		admitUntil(c, "decision")
+		sim.SendAnswer(c, "decision", procedure.Agree, sim.Reply{Form: sim.Object{"reports": "monthly"}}).Must()
+		sim.CorrectAndConfirm(c, sim.Object{"end": admissionFormOf(c).Start.AddDays(80)})
 		start := admissionFormOf(beginWork(c)).Start
 		answerStage(c, "progress", procedure.Report)
 		waiting := openTaskUnits(c)
@@ -226,7 +231,8 @@ func TestReportingPeriodsFollowCorrectedDates(t *testing.T) {
 		require.Empty(t, c.OpenTasks(), "the work has not begun")
 		w.Advance(sim.AtHour(start.AddDays(4), 11))
 		require.Equal(t, waiting, openTaskUnits(c), "a report stands")
-		require.Equal(t, start.AddDays(4).AddMonths(1).AddDays(-1).String(), sim.OpenTask(c, "progress").Day)
+		periodEnd := start.AddDays(4).AddMonths(1).AddDays(-1)
+		require.Equal(t, sim.AddWorkingDays(periodEnd.AddDays(-1), 1).String(), sim.OpenTask(c, "progress").Day)
 
 		w.Advance(sim.AtHour(start.AddDays(10), 11))
 		sim.CorrectAndConfirm(c, sim.Object{"end": start.AddDays(8)})
@@ -272,12 +278,9 @@ func TestACorrectedRefusalGetsANewReceiptAndReachesTheRightDepartment(t *testing
 		}
 		sim.Correct(c, sim.ApplicantOf(c), sim.Object{"matter": "每周上报扫码率", "department": departments[1]}).Must()
 		require.Contains(t, lastReceipt(), "每周上报扫码率")
-		require.Len(t, c.OpenTasks(), 3)
-		require.Equal(t, departments[1], sim.OpenTask(c, "department-knows").Holder.Unit)
+		require.Equal(t, departments[1:2], openTaskUnits(c))
 
-		for c.Open() {
-			sim.SendAnswer(c, c.OpenTasks()[0].Stage, procedure.Known, sim.Reply{}).Must()
-		}
+		sim.SendAnswer(c, "response", refusal.Stop, sim.Reply{}).Must()
 		require.True(t,
 			sim.Correct(c, sim.ApplicantOf(c), sim.Object{"department": departments[0]}).Says("correction.final"))
 		sim.CorrectAndConfirm(c, sim.Object{"matter": "每月上报扫码率"})

@@ -21,7 +21,6 @@ func emergencyStory(t *testing.T, days int, script func(w *sim.World, c *sim.Cas
 		form["communities"] = []string{"0101", "0201"}
 		form["urgent"] = true
 		form["declaration"] = "临政发7号"
-		form["version"] = admission.Procedure().Versions().Latest()
 		w.Actor("0101", procedure.CommunityDirector)
 		script(w, sim.MustFile(w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk), "admission", form))
 	})
@@ -53,6 +52,7 @@ func TestAnEmergencyThatEndsBeforeItsMeetingIsAdmittedAndPaid(t *testing.T) {
 		passWorkingDays(w, 5)
 		payBoth(admitUntil(c, "funding"))
 		require.Equal(t, procedure.Completed, c.Case.State)
+		filed.Reports = "none" // the work is over
 		require.Equal(t, filed, admissionFormOf(c))
 		require.Empty(t, w.ListedItems())
 	})
@@ -163,7 +163,7 @@ func TestAnEmergencyThatIsWithdrawnHalfPaidWaitsForTheOtherCommunity(t *testing.
 
 func TestATerminatedEmergencyIsOwedUntilItIsSettled(t *testing.T) {
 	emergencyStory(t, 60, func(w *sim.World, c *sim.Case) {
-		c.Act(w.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "重复发起。"}).Must()
+		sim.Terminate(c, "重复发起。").Must()
 		applicant := sim.ApplicantOf(c)
 		require.Equal(t, sim.AddWorkingDays(w.Today(), 5).String(), sim.DebtsOf(applicant)[0].Day)
 		sim.SettleDebt(applicant, c.Number).Must()

@@ -86,7 +86,7 @@ func TestWorkThatARevisionRemovesEndsAlsoAfterARecovery(t *testing.T) {
 		require.Equal(t, was.ValidUntil, listed[0].ValidUntil)
 		require.Equal(t, was.Communities, listed[0].Communities)
 
-		changed.Act(w.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "政策已废止。"}).Must()
+		sim.Terminate(changed, "政策已废止。").Must()
 		changed.Refresh()
 		sim.RequireWords(t, lastNotice(changed), "事项停止执行：")
 		require.Empty(t, w.ListedItems())

@@ -79,7 +79,7 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 
 	probe(false, "a title of 81 characters", sim.Object{"title": strings.Repeat("事", 81)})
 	probe(false, "a text of 4001 characters", sim.Object{"need": strings.Repeat("需", 4001)})
-	probe(true, "no word on money", sim.Object{"fen": nil})
+	probe(false, "no word on money", sim.Object{"fen": nil})
 	probe(false, "negative money", sim.Object{"fen": -1})
 	probe(false, "too much money", sim.Object{"fen": 10_000_000_001})
 	probe(false, "no workload", sim.Object{"person_days": 0})
@@ -88,7 +88,7 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	probe(false, "no community", sim.Object{"communities": []string{}})
 	probe(false, "one community twice", sim.Object{"communities": []string{first, first}})
 	probe(false, "a street as a community", sim.Object{"communities": []string{first, w.Streets[0].Code}})
-	probe(false, "no term", sim.Object{"term": nil})
+	probe(true, "no term", sim.Object{"term": nil})
 	probe(false, "no first day", sim.Object{"start": nil})
 	probe(false, "temporary work without a last day", sim.Object{"end": nil})
 	probe(false, "long-term work with a last day", sim.Object{"term": "long_term"})
@@ -137,11 +137,15 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 	}
 
 	first := sim.AddWorkingDays(today, sim.AdmissionLeadDays)
-	check := probe(true, "the first possible day", first, first.AddDays(1), "")
-	probe(false, "the day before the first possible one", first.AddDays(-1), first.AddDays(1), "")
+	check := probe(true, "the first day that keeps the lead time", first, first.AddDays(1), "")
+	early := probe(true, "the day before it", first.AddDays(-1), first.AddDays(1), "")
+	if hasWarning(check, "admission.short_lead") || !hasWarning(early, "admission.short_lead") {
+		w.Failf("admission.filing", "", "the warning of a short lead does not end on %s", first)
+	}
+	probe(false, "work that ends before it begins", first, first.AddDays(-1), "")
 
 	if len(w.Cases) == 0 {
-		probe(false, "work that ends on its first day", first, first, "")
+		probe(true, "work that ends on its first day", first, first, "")
 		probe(true, "an emergency from today", today, first, "临政发7号")
 		probe(true, "an emergency from yesterday", today.AddDays(-1), first, "临政发7号")
 		probe(false, "an emergency of two years ago", today.AddMonths(-24), first, "临政发7号")
@@ -153,7 +157,7 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 		"formal-review":     admissionReviewDays,
 		"street-hearing":    heard,
 		"community-hearing": heard,
-		"joint-review":      decided,
+		"joint-review":      decided - admissionMeetingDays,
 		"decision":          decided,
 		"publication":       decided + admissionPublishDays,
 		"funding":           sim.AdmissionLeadDays,

@@ -22,7 +22,6 @@ const deferred procedure.Answer = "deferred"
 
 func (m meeting) fileEmergency(department string) *sim.Case {
 	c := applyFor(m.w, department, 5, 1000, sim.Object{
-		"version":     4,
 		"urgent":      true,
 		"declaration": "临政发7号",
 		"start":       m.w.Today().String(),
@@ -38,7 +37,7 @@ func hasLapseDuty(a *sim.Actor) bool {
 }
 
 func TestMeeting_PutsACaseOffUntilALaterOne(t *testing.T) {
-	holdMeeting(t, []int{1, 2, 3, 4}, func(m meeting) {
+	holdMixedMeeting(t, func(m meeting) {
 		first := m.day.String()
 		for _, c := range m.cases {
 			require.True(t, m.enter(m.office, c, deferred, sim.Object{"opinion": " "}).Says("opinion.required"))
@@ -79,7 +78,7 @@ func TestMeeting_PutsACaseOffUntilALaterOne(t *testing.T) {
 }
 
 func TestMeeting_ADeferralThatIsStillPendingLeavesNoResultToConfirm(t *testing.T) {
-	holdMeeting(t, []int{4}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		c := m.cases[0]
 		m.enter(m.office, c, procedure.Agree, nil).Must()
 
@@ -93,7 +92,7 @@ func TestMeeting_ADeferralThatIsStillPendingLeavesNoResultToConfirm(t *testing.T
 }
 
 func TestMeeting_ADeferralCountsFromItsOwnDay(t *testing.T) {
-	holdMeeting(t, []int{4, 4}, func(m meeting) {
+	holdMeeting(t, 2, func(m meeting) {
 		timely, late := m.cases[0], m.cases[1]
 		for _, c := range m.cases {
 			c.Act(m.office, sim.Object{"action": procedure.ActCloseReview}).Must()
@@ -120,10 +119,9 @@ func TestMeeting_ADeferralCountsFromItsOwnDay(t *testing.T) {
 }
 
 func TestAdmission_IsNotWithdrawnWhileOnlyItsLastReportsAreAwaited(t *testing.T) {
-	holdMeeting(t, nil, func(m meeting) {
+	holdMeeting(t, 0, func(m meeting) {
 		end := sim.AddWorkingDays(m.w.Today(), 8)
 		c := applyFor(m.w, sim.StatisticsBureau, 5, 1000, sim.Object{
-			"version":     4,
 			"start":       end.AddDays(-2).String(),
 			"end":         end.String(),
 			"communities": []string{"0101"},
@@ -157,7 +155,7 @@ func TestAdmission_IsNotWithdrawnWhileOnlyItsLastReportsAreAwaited(t *testing.T)
 }
 
 func TestMeeting_ItsResultsKeepACaseWhoseAddedCommunityIsHeard(t *testing.T) {
-	holdMeeting(t, []int{4}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		c, ofDay := m.cases[0], "?day="+m.day.String()
 		added := sim.Object{"form": sim.Object{"communities": []string{"0101", "0102", "0201"}}}
 		m.enter(m.office, c, procedure.AgreeIf, added).Must()
@@ -171,7 +169,7 @@ func TestMeeting_ItsResultsKeepACaseWhoseAddedCommunityIsHeard(t *testing.T) {
 }
 
 func TestMeeting_TheOfficeExtendsAnEmergency(t *testing.T) {
-	holdMeeting(t, nil, func(m meeting) {
+	holdMeeting(t, 0, func(m meeting) {
 		c, own := m.fileEmergency(sim.StatisticsBureau), m.fileEmergency(otherUnit)
 		interested := m.w.Appoint(otherUnit, procedure.AdmissionOffice)
 		extension := sim.Object{"action": procedure.ActExtend, "days": 5, "opinion": "等待例会。"}
@@ -211,12 +209,11 @@ func TestMeeting_TheOfficeExtendsAnEmergency(t *testing.T) {
 }
 
 func TestMeeting_JudgesTheEndOfWorkByItsOwnDay(t *testing.T) {
-	holdMeeting(t, nil, func(m meeting) {
+	holdMeeting(t, 0, func(m meeting) {
 		end := sim.AddWorkingDays(m.w.Today(), 8)
 		c := applyFor(m.w, sim.StatisticsBureau, 5, 1000, sim.Object{
-			"version": 4,
-			"start":   end.String(),
-			"end":     end.String(),
+			"start": end.String(),
+			"end":   end.String(),
 		})
 		answerStage(c, "formal-review", procedure.Accept)
 		passWorkingDays(m.w, 10)

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
+	"maps"
 	"net/http"
 	"testing"
 
@@ -31,8 +32,19 @@ type meeting struct {
 	day              calendar.Date
 }
 
-// holdMeeting files an application in each of some versions of the steps, and plays a script a day after their meeting.
-func holdMeeting(t *testing.T, versions []int, script func(m meeting)) {
+// holdMeeting files some applications, and plays a script a day after their meeting.
+func holdMeeting(t *testing.T, applications int, script func(m meeting)) {
+	holdMeetingOn(t, make([]sim.Object, applications), script)
+}
+
+// holdMixedMeeting is holdMeeting for an application of version 1, whose joint review never ends by itself, and one of
+// today's steps.
+func holdMixedMeeting(t *testing.T, script func(m meeting)) {
+	holdMeetingOn(t, []sim.Object{{"version": 1}, nil}, script)
+}
+
+// holdMeetingOn is holdMeeting for applications that have further fields.
+func holdMeetingOn(t *testing.T, applications []sim.Object, script func(m meeting)) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
 		w.HasCorrections = true // the models reckon their periods from the time of typing
@@ -42,8 +54,11 @@ func holdMeeting(t *testing.T, versions []int, script func(m meeting)) {
 			office:   w.Holders("", procedure.AdmissionOffice)[0],
 			convenor: w.Holders("", procedure.JointMeeting)[0],
 		}
-		for _, version := range versions {
-			m.cases = append(m.cases, m.fileAccepted(sim.StatisticsBureau, version))
+		for _, fields := range applications {
+			if fields["version"] != nil {
+				w.AllowEarlierSteps()
+			}
+			m.cases = append(m.cases, m.fileAccepted(sim.StatisticsBureau, fields))
 		}
 
 		passWorkingDays(w, 6)
@@ -53,14 +68,16 @@ func holdMeeting(t *testing.T, versions []int, script func(m meeting)) {
 	})
 }
 
-func (m meeting) fileAccepted(department string, version int) *sim.Case {
+func (m meeting) fileAccepted(department string, fields sim.Object) *sim.Case {
 	start := sim.AddWorkingDays(m.w.Today(), sim.AdmissionLeadDays+10)
-	c := applyFor(m.w, department, 5, 1000, sim.Object{
-		"version":     version,
+	form := sim.Object{
 		"start":       start.String(),
 		"end":         start.AddDays(20).String(),
 		"communities": []string{"0101", "0201"},
-	})
+	}
+	maps.Copy(form, fields)
+
+	c := applyFor(m.w, department, 5, 1000, form)
 	answerStage(c, "formal-review", procedure.Accept)
 	return c
 }
@@ -116,7 +133,7 @@ func dutiesOf(a *sim.Actor) (duties []cases.DutyView) {
 }
 
 func TestMeeting_IsEnteredOnceAndConfirmedTogether(t *testing.T) {
-	holdMeeting(t, []int{1, 2, 3}, func(m meeting) {
+	holdMeeting(t, 3, func(m meeting) {
 		m.office = m.w.Appoint(otherUnit, procedure.AdmissionOffice)
 		minutes := sim.Object{"files": []string{m.office.Attach()}}
 		m.enter(m.office, m.cases[0], procedure.Agree, minutes).Must()
@@ -156,7 +173,7 @@ func TestMeeting_IsEnteredOnceAndConfirmedTogether(t *testing.T) {
 }
 
 func TestMeeting_AClosedReviewIsSilenceAndNoDelay(t *testing.T) {
-	holdMeeting(t, []int{1, 3}, func(m meeting) {
+	holdMixedMeeting(t, func(m meeting) {
 		closing := sim.Object{"action": procedure.ActCloseReview}
 		for _, c := range m.cases {
 			answerStage(c, "joint-review", procedure.Agree)
@@ -182,8 +199,8 @@ func TestMeeting_AClosedReviewIsSilenceAndNoDelay(t *testing.T) {
 }
 
 func TestMeeting_TheHearingRunsInFull(t *testing.T) {
-	holdMeeting(t, []int{3}, func(m meeting) {
-		heard := m.fileAccepted(sim.StatisticsBureau, 3)
+	holdMeeting(t, 1, func(m meeting) {
+		heard := m.fileAccepted(sim.StatisticsBureau, nil)
 		require.Equal(t, "hearing", m.read(m.office, heard, "").Step)
 		require.True(t, heard.Act(m.office, sim.Object{"action": procedure.ActCloseReview}).Says("review.not_open"))
 		require.True(t, m.enter(m.office, heard, procedure.Agree, nil).Says("meeting.not_waiting"))
@@ -203,7 +220,7 @@ func TestMeeting_TheHearingRunsInFull(t *testing.T) {
 }
 
 func TestMeeting_TheConvenorConfirmsOnlyWhatHeHasRead(t *testing.T) {
-	holdMeeting(t, []int{3}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		c := m.cases[0]
 		m.office = m.w.Appoint(otherUnit, procedure.AdmissionOffice)
 		m.enter(m.office, c, procedure.Agree, nil).Must()
@@ -227,7 +244,7 @@ func TestMeeting_TheConvenorConfirmsOnlyWhatHeHasRead(t *testing.T) {
 }
 
 func TestMeeting_AFailureStopsOnlyItsCase(t *testing.T) {
-	holdMeeting(t, []int{3, 3, 3}, func(m meeting) {
+	holdMeeting(t, 3, func(m meeting) {
 		suspended, withdrawn := m.cases[0], m.cases[1]
 		for _, c := range m.cases {
 			m.enter(m.office, c, procedure.Agree, nil).Must()
@@ -248,7 +265,7 @@ func TestMeeting_AFailureStopsOnlyItsCase(t *testing.T) {
 }
 
 func TestMeeting_AVoidResultOutlastsTheEntryOfAnother(t *testing.T) {
-	holdMeeting(t, []int{3, 3}, func(m meeting) {
+	holdMeeting(t, 2, func(m meeting) {
 		withdrawn := m.cases[0]
 		m.enter(m.office, withdrawn, procedure.Agree, nil).Must()
 		withdrawn.Act(sim.ApplicantOf(withdrawn), sim.Object{"action": procedure.ActWithdraw, "opinion": "取消。"}).Must()
@@ -262,7 +279,7 @@ func TestMeeting_AVoidResultOutlastsTheEntryOfAnother(t *testing.T) {
 }
 
 func TestMeeting_ARefusedResultLeavesTheReviewOpen(t *testing.T) {
-	holdMeeting(t, []int{1, 4}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		refused := []struct {
 			answer procedure.Answer
 			more   sim.Object
@@ -283,7 +300,7 @@ func TestMeeting_ARefusedResultLeavesTheReviewOpen(t *testing.T) {
 }
 
 func TestMeeting_ThePageOfTheTaskStartsFromTheWholeForm(t *testing.T) {
-	holdMeeting(t, []int{4}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		c := m.cases[0]
 		m.enter(m.office, c, procedure.AgreeIf, sim.Object{"form": sim.Object{"fen": 50_000}}).Must()
 
@@ -301,7 +318,7 @@ func TestMeeting_ThePageOfTheTaskStartsFromTheWholeForm(t *testing.T) {
 }
 
 func TestMeeting_ALaterResultIsAnnouncedToo(t *testing.T) {
-	holdMeeting(t, []int{4, 4, 4, 4}, func(m meeting) {
+	holdMeeting(t, 4, func(m meeting) {
 		m.enter(m.office, m.cases[0], procedure.Agree, nil).Must()
 		m.confirm(m.convenor, m.cases[0]).Must()
 		m.enter(m.office, m.cases[1], procedure.Agree, nil).Must()
@@ -315,7 +332,7 @@ func TestMeeting_ALaterResultIsAnnouncedToo(t *testing.T) {
 }
 
 func TestMeeting_TwoOfficesShareTheirResults(t *testing.T) {
-	holdMeeting(t, []int{4}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		c := m.cases[0]
 		other := m.w.Appoint(otherUnit, procedure.AdmissionOffice)
 		m.enter(m.office, c, procedure.Agree, sim.Object{"files": []string{m.office.Attach()}}).Must()
@@ -333,7 +350,7 @@ func TestMeeting_TwoOfficesShareTheirResults(t *testing.T) {
 }
 
 func TestMeeting_ADeputyAndAConvenorInTheOfficeConfirm(t *testing.T) {
-	holdMeeting(t, []int{3, 3}, func(m meeting) {
+	holdMeeting(t, 2, func(m meeting) {
 		today := m.w.Today().String()
 		deputy := m.w.Appoint(sim.FinanceBureau, procedure.PurchaseOffice)
 		m.convenor.Post("/delegations", sim.Object{"to": deputy.User, "begin": today, "end": today}).Must()
@@ -351,7 +368,7 @@ func TestMeeting_ADeputyAndAConvenorInTheOfficeConfirm(t *testing.T) {
 }
 
 func TestMeeting_AVacantPostOfAnEarlierConvenorGetsNoResult(t *testing.T) {
-	holdMeeting(t, []int{3}, func(m meeting) {
+	holdMeeting(t, 1, func(m meeting) {
 		sim.DismissAll(m.w, m.convenor.Unit, procedure.JointMeeting)
 		successor := m.w.Appoint(sim.DistrictCode+"-ZZB", procedure.JointMeeting)
 
@@ -362,8 +379,8 @@ func TestMeeting_AVacantPostOfAnEarlierConvenorGetsNoResult(t *testing.T) {
 }
 
 func TestMeeting_TheOfficeIsRecusedFromItsOwnUnitsApplication(t *testing.T) {
-	holdMeeting(t, nil, func(m meeting) {
-		c := m.fileAccepted(otherUnit, 3)
+	holdMeeting(t, 0, func(m meeting) {
+		c := m.fileAccepted(otherUnit, nil)
 		m.office = m.w.Appoint(otherUnit, procedure.AdmissionOffice)
 		passWorkingDays(m.w, 6)
 		m.day = m.w.Today()

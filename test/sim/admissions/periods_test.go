@@ -86,72 +86,21 @@ func TestNobodyIsLateForASuspendedHearing(t *testing.T) {
 	})
 }
 
-// fileInVersion1 files an admission whose joint review waits for everybody.
-func fileInVersion1(w *sim.World) *sim.Case {
-	form := sim.AdmissionApplication(w, sim.AddWorkingDays(w.Today(), 80))
-	form["version"] = 1
-	return sim.MustFile(w.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk), "admission", form)
-}
-
-func TestNobodyIsLateForASuspendedJointReview(t *testing.T) {
-	t.Parallel()
-	sim.InCalmDistrict(t, func(w *sim.World) {
-		c := admitUntil(fileInVersion1(w), "joint-review")
-		holder := sim.OpenTask(c, "joint-review").Holder
-		member := w.Actor(holder.Unit, holder.Role)
-		operate(c, procedure.ActSuspend)
-		passWorkingDays(w, 20)
-
-		operate(c, procedure.ActContinue)
-		last := sim.AddWorkingDays(w.Today(), 15)
-		require.Equal(t, last.String(), sim.OpenTask(c, "joint-review").Day)
-		require.Empty(t, deskOf(member, "box=overdue"))
-		require.Equal(t, 1, countMessages(member, notify.Update, "已被运行监控人员挂起"))
-		require.Equal(t, 1, countMessages(member, notify.Update, "已解除挂起"))
-		require.Equal(t, 1, countMessages(member, notify.Update, last.Long()))
-
-		isLifting := func(e cases.EventView) bool { return e.Type == procedure.CaseContinued }
-		require.Equal(t, "核查情况。", c.Events[slices.IndexFunc(c.Events, isLifting)].Note)
-
-		w.LoseEngine()
-		admitUntil(c, "funding")
-		require.False(t, c.Case.WasLate)
-	})
-}
-
 func TestADelayDoesNotGrowOrVanishInASuspension(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
-		c := admitUntil(fileInVersion1(w), "joint-review")
+		c := admitUntil(sim.FileSampleAdmission(w, false), "decision")
 		passWorkingDays(w, 17)
 		operate(c, procedure.ActSuspend)
 		passWorkingDays(w, 10)
 		operate(c, procedure.ActContinue)
 
-		task := sim.OpenTask(c, "joint-review")
+		task := sim.OpenTask(c, "decision")
 		require.Equal(t, sim.AddWorkingDays(w.Today(), -2).String(), task.Day)
 		require.NotNil(t, task.Missed)
 		passWorkingDays(w, 2)
 		admitUntil(c, "funding")
 		require.True(t, c.TaskByID(task.ID).Late)
-	})
-}
-
-func TestAPeriodThatRunsOnIsMissedByTheCaseAndNotItsHolder(t *testing.T) {
-	t.Parallel()
-	sim.InCalmDistrict(t, func(w *sim.World) {
-		c := fileInVersion1(w)
-		task := sim.OpenTask(c, "formal-review")
-		operate(c, procedure.ActSuspend)
-		passWorkingDays(w, 10)
-		operate(c, procedure.ActContinue)
-		require.Equal(t, task.Day, sim.OpenTask(c, "formal-review").Day)
-
-		passWorkingDays(w, 1)
-		require.Empty(t, deskOf(w.Actor(task.Holder.Unit, task.Holder.Role), "box=overdue"))
-		admitUntil(c, "joint-review")
-		require.False(t, c.TaskByID(task.ID).Late)
-		require.True(t, c.Case.WasLate)
 	})
 }
 

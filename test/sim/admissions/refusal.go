@@ -1,12 +1,10 @@
 package admissions
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/test/sim"
@@ -18,13 +16,24 @@ func refusalModel() sim.Model {
 		Name:   "refusal",
 		Kinds:  []procedure.Kind{"refusal"},
 		Weight: 1,
-		File:   func(w *sim.World) { fileRefusal(w, w.Chance(70)) },
+		File:   fileRefusal,
 		Drive:  driveRefusal,
 	}
 }
 
-// fileRefusal files a refusal with today's steps, or else as an older client does.
-func fileRefusal(w *sim.World, isCurrent bool) {
+func fileRefusal(w *sim.World) {
+	by, form := drawRefusal(w)
+	if w.Chance(30) {
+		form["department"] = w.StreetOf(by.Unit)
+	}
+	if len(w.Cases) == 0 {
+		probeRefusalLimits(by, form)
+	}
+	sim.MustFile(by, "refusal", form)
+}
+
+// drawRefusal returns a community's director, and his refusal of a department's work.
+func drawRefusal(w *sim.World) (*sim.Actor, sim.Object) {
 	if w.Now().Hour() == 23 { // the dates below are counted from today
 		w.Advance(w.Now().Add(9 * time.Hour))
 	}
@@ -37,22 +46,10 @@ func fileRefusal(w *sim.World, isCurrent bool) {
 		"demanded":   w.Today().AddDays(-w.Between(0, 20)).String(),
 		"reason":     sim.Pick(w, []string{"off_list", "negative", "unfunded", "ranking"}),
 	}
-	if isCurrent {
-		form["version"] = refusal.Procedure().Versions().Latest()
-	}
-	if isCurrent && w.Chance(30) {
-		form["department"] = community.Parent
-	}
-
-	if len(w.Cases) == 0 {
-		probeRefusalLimits(by, form)
-	}
 	if w.Tape != nil { // slips need the optional fields too
 		form["remark"] = "已经电话说明。"
 	}
-
-	_, r := w.File(by, "refusal", form)
-	r.Must()
+	return by, form
 }
 
 // probeRefusalLimits checks that a community refuses only what has been demanded, and for any reason that it chooses.
@@ -145,33 +142,4 @@ func checkObjection(c *sim.Case, assigner string) {
 	if isShown := c.Case.EndCause == procedure.SetAside; times > 1 || isShown != (times == 1) {
 		c.Failf("refusal.set_aside", "it is set aside %d times, and its end is %q", times, c.Case.EndCause)
 	}
-}
-
-// auditAcknowledgements returns the check that the case is complete when the office, 督查 and the department have read
-// the receipt, or the refusal is set aside.
-func auditAcknowledgements(c *sim.Case, department string) func() {
-	rules := map[string]sim.StageRule{
-		"office-knows":      {Role: procedure.AdmissionOffice, Units: sim.UnitsHolding(procedure.AdmissionOffice)},
-		"supervision-knows": {Role: procedure.Supervision, Units: sim.UnitsHolding(procedure.Supervision)},
-		"department-knows": {
-			Role:  procedure.DepartmentClerk,
-			Units: func(*sim.Case) []string { return []string{department} },
-		},
-	}
-
-	audit := sim.NewRoundAudit(c, rules, slices.Sorted(maps.Keys(rules))...)
-	unread := len(rules)
-	audit.OnLeave = func(*sim.AuditedRound, procedure.Answered) {
-		unread--
-		if unread == 0 {
-			audit.End = procedure.Completed
-		}
-	}
-	audit.OnEvent = func(e cases.EventView) {
-		if e.Type == procedure.ReceiptSetAside && unread > 0 {
-			audit.VoidOpenRounds()
-			audit.End = procedure.Completed
-		}
-	}
-	return audit.Check
 }

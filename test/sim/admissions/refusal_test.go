@@ -20,10 +20,9 @@ import (
 	"gongzhi/test/sim"
 )
 
-// refuse files a community's refusal of work with today's steps.
+// refuse files a community's refusal of work.
 func refuse(w *sim.World, community, assigner string) *sim.Case {
 	return sim.MustFile(w.Actor(community, procedure.CommunityDirector), refusal.Kind, sim.Object{
-		"version":    refusal.Procedure().Versions().Latest(),
 		"matter":     "汛期转移低洼地带群众",
 		"department": assigner,
 	})
@@ -169,8 +168,7 @@ func TestTheOfficeSetsARefusalAsideOnItsOwn(t *testing.T) {
 			return c
 		},
 		"of the first version": func(w *sim.World) *sim.Case {
-			form := sim.Object{"matter": "汛期转移低洼地带群众", "department": sim.StatisticsBureau}
-			c := sim.MustFile(w.Actor("0101", procedure.CommunityDirector), refusal.Kind, form)
+			c := refuseInVersion1(w, sim.Object{"matter": "汛期转移低洼地带群众", "department": sim.StatisticsBureau})
 			require.Len(t, c.OpenTasks(), 3)
 			return c
 		},
@@ -242,7 +240,7 @@ func TestACommunityRefusesTheWorkOfItsOwnStreet(t *testing.T) {
 		require.True(t, setAside(c, both).Says("case.recused"))
 		require.True(t, sim.SendAnswer(c, "ruling", refusal.Uphold, sim.Reply{By: both}).Says("task.recused"))
 
-		former := sim.MustFile(director, refusal.Kind, sim.Object{"matter": "值夜班", "department": "LH-01"})
+		former := refuseInVersion1(w, sim.Object{"matter": "值夜班", "department": "LH-01"})
 		require.Equal(t, procedure.StreetOffice, sim.OpenTask(former, "department-knows").Holder.Role)
 	})
 }
@@ -340,7 +338,6 @@ func TestTheLedgersExportSaysHowEachRefusalHasGone(t *testing.T) {
 		office, demanded := admissionOffice(w), w.Today().AddDays(-3).String()
 		file := func(reason refusal.Reason) *sim.Case {
 			return sim.MustFile(w.Actor("0101", procedure.CommunityDirector), refusal.Kind, sim.Object{
-				"version":    refusal.Procedure().Versions().Latest(),
 				"matter":     "=1+1",
 				"department": sim.StatisticsBureau,
 				"demanded":   demanded,
@@ -364,8 +361,7 @@ func TestTheLedgersExportSaysHowEachRefusalHasGone(t *testing.T) {
 		reconsidered := dispute()
 		sim.SendAnswer(reconsidered, "ruling", refusal.Uphold, sim.Reply{Opinion: "经费未落实"}).Must()
 		setAside(reconsidered, office).Must()
-		former := sim.MustFile(w.Actor("0101", procedure.CommunityDirector), refusal.Kind,
-			sim.Object{"matter": "=1+1", "department": sim.StatisticsBureau, "demanded": demanded})
+		former := refuseInVersion1(w, sim.Object{"matter": "=1+1", "department": sim.StatisticsBureau, "demanded": demanded})
 		sim.SendAnswer(former, "department-knows", procedure.Known, sim.Reply{}).Must()
 
 		book := filetest.OpenWorkbook(t, office.Get("/reports/burden.xlsx").Must().Body)
@@ -402,11 +398,11 @@ func TestAllWhoGotAReceiptHearOfARefusalsEarlyEnd(t *testing.T) {
 	} {
 		sim.InCalmDistrict(t, func(w *sim.World) {
 			c := refuse(w, "0101", sim.StatisticsBureau)
-			by := sim.ApplicantOf(c)
 			if action == procedure.ActTerminate {
-				by = w.Holders("", procedure.Operator)[0]
+				sim.Terminate(c, "填错了").Must()
+			} else {
+				c.Act(sim.ApplicantOf(c), sim.Object{"action": action, "opinion": "填错了"}).Must()
 			}
-			c.Act(by, sim.Object{"action": action, "opinion": "填错了"}).Must()
 
 			clerk := w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)
 			for _, told := range []*sim.Actor{clerk, admissionOffice(w), w.Holders("", procedure.Supervision)[0]} {
@@ -438,7 +434,6 @@ func TestARefusalsTasksShowThePresentLists(t *testing.T) {
 	t.Parallel()
 	sim.InCalmDistrict(t, func(w *sim.World) {
 		c := sim.MustFile(w.Actor("0101", procedure.CommunityDirector), refusal.Kind, sim.Object{
-			"version":    refusal.Procedure().Versions().Latest(),
 			"matter":     forbiddenWork,
 			"department": sim.StatisticsBureau,
 			"reason":     refusal.Negative,

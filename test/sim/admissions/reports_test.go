@@ -29,7 +29,7 @@ func TestAdmissionWithAFinalReportAsksEachCommunityOnce(t *testing.T) {
 		require.Equal(t, form.Communities, openTaskUnits(c))
 		answerStage(c, "progress", procedure.Report)
 		w.LoseEngine()
-		w.Advance(sim.AtHour(form.End.AddDays(1), 11))
+		w.Advance(sim.AtHour(sim.AddWorkingDays(form.End, admissionClosingDays+1), 11))
 
 		require.Equal(t, procedure.Completed, c.Case.State)
 		asked := slices.DeleteFunc(slices.Clone(c.Tasks), func(t cases.TaskView) bool { return t.Stage != "progress" })
@@ -91,17 +91,27 @@ func TestAdmissionWorkloadIsSetByTheMeeting(t *testing.T) {
 	})
 }
 
-func TestAdmissionKeepsAWorkloadThatTheDecisionOmits(t *testing.T) {
-	admissionStory(t, func(w *sim.World, c *sim.Case) {
-		applied := admissionFormOf(admitUntil(c, "decision")).PersonDays
-		form := sim.WholeForm(c, sim.Object{"fen": 100, "reports": "final"})
-		delete(form, "person_days")
-		sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "重定经费", Form: form}).Must()
-		w.Observe()
-		require.Equal(t, applied, admissionFormOf(c).PersonDays)
+func TestADecisionOmitsNeitherWorkloadNorMoney(t *testing.T) {
+	admissionStory(t, func(_ *sim.World, c *sim.Case) {
+		admitUntil(c, "decision")
+		for field, code := range map[string]string{"person_days": "form.person_days", "fen": "form.required"} {
+			form := c.Form()
+			delete(form, field)
+			r := sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{Opinion: "重定范围", Form: form})
+			require.True(t, r.Says(code), r)
+		}
+	})
+}
 
-		sim.CorrectAndConfirm(c, sim.Object{"person_days": applied + 1}) // it is still the applicant's value
-		require.Equal(t, applied+1, admissionFormOf(c).PersonDays)
+func TestADecisionWithoutAFormOrdersAFinalReport(t *testing.T) {
+	admissionStory(t, func(_ *sim.World, c *sim.Case) {
+		meeting := sim.OpenTask(admitUntil(c, "decision"), "decision").Holder
+
+		sim.SendAnswer(c, "decision", procedure.Agree, sim.Reply{}).Must()
+
+		require.Equal(t, "final", c.Form()["reports"])
+		r := sim.Correct(c, c.W.Actor(meeting.Unit, meeting.Role), sim.Object{"reports": nil})
+		require.True(t, r.Says("form.reports"), r)
 	})
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/test/sim"
 )
 
@@ -20,7 +19,6 @@ func shortNoticeStory(t *testing.T, fen int, script func(w *sim.World, c *sim.Ca
 			"end":         w.Today().AddDays(60).String(),
 			"communities": []string{"0101", "0201"},
 			"fen":         fen,
-			"version":     admission.Procedure().Versions().Latest(),
 		})
 		script(w, sim.MustFile(w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk), "admission", form))
 	})

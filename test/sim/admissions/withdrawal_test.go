@@ -10,7 +10,6 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/admission"
 	"gongzhi/test/sim"
 )
 
@@ -62,7 +61,7 @@ func TestAPaymentStaysOwedWhenUnlistedWorkIsTerminated(t *testing.T) {
 			Items:     kept,
 		}))
 		for _, c := range []*sim.Case{unlisted, listed} {
-			c.Act(w.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "不再开展。"}).Must()
+			sim.Terminate(c, "不再开展。").Must()
 			c.Refresh()
 		}
 
@@ -77,7 +76,6 @@ func TestTheFlowchartOfWorkWithoutMoneyNamesNoPayment(t *testing.T) {
 	sim.InCalmDistrict(t, func(w *sim.World) {
 		form := sim.AdmissionApplication(w, sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays+10))
 		form["fen"] = 0
-		form["version"] = admission.Procedure().Versions().Latest()
 		c := sim.MustFile(w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk), "admission", form)
 
 		ahead := stepsAhead(c)

@@ -11,8 +11,15 @@ import (
 
 func TestNoResultDependsOnTheWordingOfANotice(t *testing.T) {
 	t.Parallel()
-	t.Run("an admission", func(t *testing.T) { sim.PlayReworded(t, admissionModel(), nil) })
+	t.Run("an admission", func(t *testing.T) { sim.PlayReworded(t, admissionModel(), playAnAdmission) })
 	t.Run("a corrected admission", func(t *testing.T) { sim.PlayReworded(t, admissionModel(), correctAListedWork) })
+}
+
+// playAnAdmission plays work from its application until it has left the list.
+func playAnAdmission(_ *testing.T, w *sim.World) {
+	sim.StaffDepartments(w)
+	sim.FileSampleAdmission(w, false)
+	w.PlayOut()
 }
 
 // correctAListedWork corrects the name of work that is on the district's list.

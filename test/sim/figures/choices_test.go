@@ -59,7 +59,6 @@ func nameOwner(i int) string { return "示例-业主" + string([]rune("甲乙丙
 
 func openVoteOfFiveOwners(w *sim.World, director *sim.Actor) *sim.Case {
 	form := sim.Object{
-		"version":  3,
 		"animal":   "OWNER_278",
 		"rule":     "cc278.ordinary",
 		"estate":   "望江花园",

@@ -166,7 +166,8 @@ func (a *markAudit) disagree(form sentForm, format string, args ...any) {
 func (a *markAudit) isOfAnotherModel(form sentForm) bool {
 	kind, _, _ := strings.Cut(form.name, "/")
 	return slices.ContainsFunc(sim.Models(), func(m sim.Model) bool {
-		return m.Name != a.model.Name && m.Weight > 0 && slices.Contains(m.Kinds, procedure.Kind(kind))
+		filesTodays := m.Weight > 0 && !m.IsFormer
+		return m.Name != a.model.Name && filesTodays && slices.Contains(m.Kinds, procedure.Kind(kind))
 	})
 }
 

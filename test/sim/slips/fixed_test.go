@@ -36,6 +36,7 @@ var slowSlips = []fixedSlips{
 	{"programme", 2, 1, map[string]string{"programme": "^election-programme/term$"}},
 	{"grant", 2, 2, map[string]string{"grant": "^grant/title$", "grant-project": "^grant-project/(communities|mid)$"}},
 	{"admission", 2, 2, nil},
+	{"former", 2, 2, nil},
 	{"templates", 2, 2, nil},
 	{"consent", 2, 2, nil},
 	{"revision", 2, 2, nil},

@@ -154,7 +154,8 @@ func TestASupplementCountsFromItsFilingAndDoesNotResembleItself(t *testing.T) {
 	form := changed(func(f *Form) { f.Start = day("2026-12-07") })
 	r := records{cases: []procedure.Filed{filed("ZR-1", procedure.Running, form)}}
 	who := clerk()
-	require.Equal(t, []string{"admission.short_lead", "admission.running"}, codes(r.check(t, encode(form), who).Findings))
+	require.Equal(t, []string{"admission.short_lead", "admission.running"},
+		codes(r.check(t, encode(form), who).Findings))
 	who.Case, who.Filed = "ZR-1", day("2026-10-26").Start()
 	require.Empty(t, codes(r.check(t, encode(form), who).Findings))
 }

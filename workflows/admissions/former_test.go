@@ -35,6 +35,7 @@ func firstRelease() procedure.Filing {
 // formerScripts returns the paths on which the earlier versions differ from today's steps.
 func formerScripts() []wt.Script {
 	both := []procedure.Actor{wt.Director("0101"), wt.Director("0102")}
+	punctual := wt.Actors(wt.Member, wt.Members[1:]...)
 	begunWithoutMoney := withAmount(0)
 	begunWithoutMoney.Facts = wt.SetFacts(begunWithoutMoney.Facts, map[string]any{"start": "2026-09-10"})
 
@@ -53,7 +54,7 @@ func formerScripts() []wt.Script {
 				wt.Says("2026-09-09 11:00", "formal-review", procedure.Accept, wt.Office),
 				wt.Says("2026-09-10 10:00", "street-hearing", procedure.Agree, wt.Actors(wt.Street, wt.Streets...)...),
 				wt.Says("2026-09-10 11:00", "community-hearing", procedure.Agree, both...),
-				wt.Says("2026-09-11 10:00", "joint-review", procedure.Agree, wt.Actors(wt.Member, wt.Members[1:]...)...),
+				wt.Says("2026-09-11 10:00", "joint-review", procedure.Agree, punctual...),
 				wt.Says("2026-10-09 10:00", "joint-review", procedure.Agree, wt.Member(wt.Members[0])),
 				wt.Says("2026-10-09 11:00", "decision", procedure.Agree, wt.Meeting),
 				wt.Says("2026-10-09 12:00", "publication", procedure.Publish, wt.Office),

@@ -37,7 +37,7 @@ func TestAdmissionSeeds(t *testing.T) {
 	}
 }
 
-// fileWithDetours files an application that the meeting returns, whose money is missing once, and that is complained of.
+// fileWithDetours files an application that is returned, lacks its money once, and is complained of.
 func fileWithDetours(w *sim.World) {
 	w.Calm = true
 	sim.StaffDepartments(w)

@@ -361,7 +361,8 @@ func TestTheLedgersExportSaysHowEachRefusalHasGone(t *testing.T) {
 		reconsidered := dispute()
 		sim.SendAnswer(reconsidered, "ruling", refusal.Uphold, sim.Reply{Opinion: "经费未落实"}).Must()
 		setAside(reconsidered, office).Must()
-		former := refuseInVersion1(w, sim.Object{"matter": "=1+1", "department": sim.StatisticsBureau, "demanded": demanded})
+		former := refuseInVersion1(w,
+			sim.Object{"matter": "=1+1", "department": sim.StatisticsBureau, "demanded": demanded})
 		sim.SendAnswer(former, "department-knows", procedure.Known, sim.Reply{}).Must()
 
 		book := filetest.OpenWorkbook(t, office.Get("/reports/burden.xlsx").Must().Body)

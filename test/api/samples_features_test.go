@@ -1103,7 +1103,7 @@ func offerSamples() map[string]sample {
 		"registerLetter": {
 			path:   "/cases/" + purchasestest.Bought + "/letters/LETTER",
 			by:     "street",
-			body:   `{"holds":true}`,
+			body:   `{}`,
 			status: 201,
 			config: bought,
 			prepare: func(w *servertest.World) {

@@ -308,7 +308,7 @@ func (c *Case) listSideMoves() []func() {
 		}),
 		send(http.MethodPost, "evaluation/links", Object{"name": judge, "form": c.Form(), "why": pretext}),
 		send(http.MethodPost, "evaluation/members", Object{"name": judge, "action": change, "why": pretext}),
-		sendToFirst("letters", "", Object{"holds": true}),
+		sendToFirst("letters", "", Object{}),
 		sendToFirst("deliveries", "/retry", nil),
 	}
 }

@@ -271,13 +271,8 @@ func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest
 
 type letterInput struct {
 	rest.CasePath
-	Letter string `path:"letter" maxLength:"64"`
-	Body   LetterJudgement
-}
-
-// LetterJudgement is the buyer's assessment of a letter.
-type LetterJudgement struct {
-	Holds bool `json:"holds,omitempty" doc:"a flag without effect: every timely 质疑 stops the signing from its arrival until it is answered"`
+	Letter string    `path:"letter" maxLength:"64"`
+	Body   *struct{} // it takes no field
 }
 
 // registerLetter starts the case of a supplier's letter, filing it first if needed, and returns it. For a timely 质疑

@@ -139,7 +139,7 @@ func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number str
 
 	p := procedure.Invalidf("case.blocked", "该质疑函未在法定期限内提出，无法受理。请在办件 %s 中答复供应商。", number)
 	for _, found := range check.Findings {
-		if cases.IsBlocking(found) {
+		if purchasing.IsInadmissible(found) {
 			p.Fields = append(p.Fields, procedure.FieldError{
 				Path:    "form." + found.Field,
 				Code:    found.Code,

@@ -304,7 +304,8 @@ func TestLetterFromPage(t *testing.T) {
 	servertest.RefusedWith(t, m.As("auditor").Do(http.MethodPost, path, `{}`), 403, "letter.forbidden")
 	servertest.RefusedWith(t, m.As("street").Do(http.MethodPost, "/cases/"+purchasestest.Bought+"/letters/x", `{}`),
 		404, bidding.CodeNoLetter)
-	first := servertest.Read[cases.FilingResult](t, m.As("street").Do(http.MethodPost, path, `{"holds":true}`))
+	servertest.Expect(t, http.StatusUnprocessableEntity, m.As("street").Do(http.MethodPost, path, `{"holds":false}`))
+	first := servertest.Read[cases.FilingResult](t, m.As("street").Do(http.MethodPost, path, `{}`))
 	again := servertest.Read[cases.FilingResult](t, m.As("street").Do(http.MethodPost, path, `{}`))
 	require.NotEmpty(t, first.Number)
 	require.Equal(t, first.Number, again.Number, "it is one case")

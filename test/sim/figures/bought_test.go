@@ -57,7 +57,7 @@ func TestTheTableOfEverythingBoughtEqualsARecount(t *testing.T) {
 		s.File(600, sim.Object{"item": "文具"})
 		grant := registerGrant(s)
 
-		contracted := s.Approve(100_000, purchases.LatestSmallVersion(), w.Today().AddDays(20), january)
+		contracted := s.Approve(100_000, w.Today().AddDays(20), january)
 		check()
 		s.Sign(contracted, sim.Object{"advance": 40_000_00})
 		s.Enter(head, contracted, "review", sim.Object{"seq": 1, "approved": true}).Must()
@@ -239,7 +239,7 @@ func TestTheTableOfEverythingBoughtCountsASupplementAndAnEarlyEnd(t *testing.T) 
 
 func TestTheTableOfEverythingBoughtCountsTheProjectOfAGrant(t *testing.T) {
 	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
-		call := s.DisplayGrantList(purchases.LatestGrantVersion())
+		call := s.DisplayGrantList()
 		s.Answer(call, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
 		opened := sim.EventsOf[procedure.Child](call, procedure.ChildOpened)
 		require.Len(t, opened, 1)

@@ -28,7 +28,7 @@ func TestContractExportsEqualARecountOfTheEntries(t *testing.T) {
 		clerk := s.Clerk()
 		head := s.W.Actor(s.Street, procedure.StreetHead)
 		day := calendar.Date{Year: w.Today().Year + 1, Month: 1, Day: 12}
-		c := s.Approve(100_000, purchases.LatestSmallVersion(), w.Today().AddDays(20), day)
+		c := s.Approve(100_000, w.Today().AddDays(20), day)
 		s.Sign(c, sim.Object{"advance": 40_000_00})
 
 		id, reached := s.ContractOf(c).ID, map[string]bool{}

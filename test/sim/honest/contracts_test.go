@@ -46,7 +46,7 @@ func signForSunday(s purchases.ScriptedSmall) (*sim.Case, calendar.Date) {
 	for sunday.Start().Weekday() != time.Sunday {
 		sunday = sunday.AddDays(1)
 	}
-	c := s.Approve(46_000, purchases.LatestSmallVersion(), sunday, sunday)
+	c := s.Approve(46_000, sunday, sunday)
 	s.Sign(c, nil)
 	return c, sunday
 }

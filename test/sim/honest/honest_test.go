@@ -16,7 +16,6 @@ import (
 	"gongzhi/procedure/flow"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"
-	"gongzhi/test/sim/purchases"
 )
 
 // listModels returns the models to play, by the name of their procedure or template.
@@ -56,7 +55,6 @@ func playEachModel(t *testing.T, isSilent bool, check func(*testing.T, *sim.Worl
 			t.Parallel()
 			m.Silent = isSilent
 			sim.PlayScript(t, sim.QuickSeed(m), m, func(w *sim.World) {
-				purchases.FileLatestVersions(w)
 				m.File(w)
 				w.Observe()
 				w.PlayOut()

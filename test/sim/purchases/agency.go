@@ -42,8 +42,7 @@ const entrustsAll = "entrusts every tender"
 
 // leaveToClerk leaves the tasks of some agencies to the street's clerk, who may then use the agency's report.
 func leaveToClerk(w *sim.World, form sim.Object) {
-	isLeft := w.Memory[entrustsAll] != nil || w.Today().Day%4 == 1
-	if isLeft && form[procedure.VersionField] == LatestVersion() {
+	if w.Memory[entrustsAll] != nil || w.Today().Day%4 == 1 {
 		delete(form["agency"].(sim.Object), "agent")
 	}
 }

@@ -21,7 +21,6 @@ func TestTheModelEntersAnAgencysReport(t *testing.T) {
 	isReported := false
 	for seed := uint64(6); seed < 18 && !isReported; seed++ {
 		sim.PlayScript(t, seed, purchaseModel(), func(w *sim.World) {
-			FileLatestVersions(w)
 			w.Memory[entrustsAll] = true
 			filePurchase(w)
 			w.PlayOut()

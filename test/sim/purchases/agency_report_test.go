@@ -7,22 +7,20 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/sampleform"
-	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 
 // fileFinished files a 磋商 that an agency has announced on a day, and enters its approvals with their days on paper.
 func (s *ScriptedTender) fileFinished(invited calendar.Date) {
-	form := s.talksForm(second(sim.Object{
-		procedure.VersionField: LatestVersion(),
-		"contact":              sampleContact,
-		"finished":             true,
-		"consulted_from":       invited.AddDays(-50).String(),
-		"consulted_until":      invited.AddDays(-43).String(),
-		"intent_on":            invited.AddDays(-35).String(),
-		"start":                invited.String(),
-		"from":                 invited.AddDays(40).String(),
-		"until":                invited.AddDays(340).String(),
+	form := s.talksForm(withoutDeposit(sim.Object{
+		"contact":         sampleContact,
+		"finished":        true,
+		"consulted_from":  invited.AddDays(-50).String(),
+		"consulted_until": invited.AddDays(-43).String(),
+		"intent_on":       invited.AddDays(-35).String(),
+		"start":           invited.String(),
+		"from":            invited.AddDays(40).String(),
+		"until":           invited.AddDays(340).String(),
 	}))
 	drawMandate(s.W, form, s.Street)
 	delete(form["agency"].(sim.Object), "agent")

@@ -27,7 +27,6 @@ func (s *ScriptedTender) answerOwnTasks(agent *sim.Actor) {
 
 func TestAgencyActsForTheBuyer(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		notice := sim.Object{"weight": 15, "deduction": 10}
 		mandate := sim.Object{}
 		agent := drawMandate(s.W, mandate, s.Street)
 		until := s.W.Today().AddDays(120)
@@ -35,7 +34,7 @@ func TestAgencyActsForTheBuyer(t *testing.T) {
 		rival := s.W.Appoint(s.Street, procedure.PurchaseAgent)
 		s.Filing = mandate
 		s.answerOwnTasks(agent)
-		s.open(notice)
+		s.open(nil)
 		report := s.Task(s.C, "report")
 		require.Equal(t, agent.User, report.Holder.User)
 		require.Contains(t, string(agent.Get("/tasks").Must().Body), report.ID)

@@ -25,11 +25,7 @@ func TestAPurchaseWaitsForItsSuppliers(t *testing.T) {
 			"channel": "tender",
 			"need":    "送餐、助浴。",
 		}))
-		s.Answer(s.C, "start", "publish", sim.Object{
-			"weight":    15,
-			"deduction": 10,
-			"open":      s.W.Today().AddDays(30).String(),
-		}).Must()
+		s.Answer(s.C, "start", "publish", sim.Object{"open": s.W.Today().AddDays(30).String()}).Must()
 		change := s.Task(s.C, "change")
 		require.True(t, change.Optional)
 		require.Equal(t, s.W.Today().AddDays(30).String(), change.Day)

@@ -107,8 +107,7 @@ func (p *purchaseRun) handIn() {
 // row names a bidder as the form can. One that claims to be small needs its credit code.
 func (p *purchaseRun) row(b *bid) sim.Object {
 	row := sim.Object{"name": b.Name}
-	if hasField(p.Case, "code") &&
-		(b.online || p.namesake(b) || b.Small || p.form.Reserve == "whole" || b.submitted%200 == 0) {
+	if b.online || p.namesake(b) || b.Small || p.form.Reserve == "whole" || b.submitted%200 == 0 {
 		row["code"] = b.Code
 	}
 	return row
@@ -160,15 +159,13 @@ func (p *purchaseRun) count(t *sim.Turn) {
 func (p *purchaseRun) open(t *sim.Turn) {
 	w, rows := p.W, []sim.Object{}
 	for _, b := range p.bids {
-		b.qualified = !w.Upset(8) && (b.submitted <= p.form.Budget || hasField(p.Case, "correction"))
+		b.qualified = !w.Upset(8)
 		row := p.row(b)
 		row["passed"] = b.qualified
-		if hasField(p.Case, "correction") {
-			row["price"] = b.submitted
-		}
+		row["price"] = b.submitted
 		p.registerMembers(t, b, row)
 		p.excludeRefuser(t, b, row)
-		if row["passed"] == false && p.form.Version >= 2 {
+		if row["passed"] == false {
 			row["why"] = "资格证明不齐全"
 		}
 		if b.online && w.Upset(3) { // overlooked
@@ -198,7 +195,6 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 	}
 
 	judges := p.committee(turn)
-	criteria := turn.Form["criteria"] != nil
 	offers := []sim.Object{}
 	sheets := []sim.Object{}
 	rows := map[*bid]sim.Object{}
@@ -220,7 +216,7 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 		if !b.qualified || (submitted && final == 0) {
 			continue
 		}
-		if !submitted && w.Upset(5) { // the supplier has left, which only a negotiation allows
+		if !submitted && len(offers) > 0 && w.Upset(5) { // the supplier has left, which only a negotiation allows
 			turn.Doubtful = turn.Doubtful || !p.form.negotiated()
 			continue
 		}
@@ -235,13 +231,8 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 		rows[b] = p.offerRow(turn, b)
 		offers = append(offers, rows[b])
 
-		switch {
-		case !p.form.scored():
-		case !criteria:
-			rows[b]["points"] = fmt.Sprint(b.points * int64(len(judges)))
-		case b.valid || (!hasField(p.Case, "correction") && b.price >= p.form.Budget/2):
+		if p.form.scored() && b.valid {
 			sheets = append(sheets, p.sheets(judges, b)...)
-			turn.Doubtful = turn.Doubtful || !b.valid
 		}
 	}
 
@@ -249,6 +240,7 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 	if len(sheets) > 0 {
 		turn.Form["sheets"] = sheets
 	}
+	takeProposed(turn, "withdrawn")
 	p.tamperWithFinals(turn, rows)
 	sitCommittee(p.Case, turn, p.onlineBidders()) // before the ranking, which counts the marks that were saved online
 

@@ -14,7 +14,7 @@ import (
 
 func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.prepare(s.talksForm(second(sim.Object{"need": "为独居老人上门探访，陪同就医。"})))
+		s.prepare(s.talksForm(withoutDeposit(sim.Object{"need": "为独居老人上门探访，陪同就医。"})))
 		s.publishInvitation(nil).Must()
 		s.Refused(s.Answer(s.C, "change", "publish", sim.Object{"change_was": "陪同就医", "change": "代为取药"}),
 			"purchase.change_reviewed")
@@ -34,7 +34,7 @@ func TestReviewedTermsChangeOnlyWithTheReviewGroup(t *testing.T) {
 
 func TestALotsNeedIsCorrectedWithTheReviewGroup(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.prepare(s.talksForm(second(sim.Object{"lots": twoLots()})))
+		s.prepare(s.talksForm(withoutDeposit(sim.Object{"lots": twoLots()})))
 		s.publishInvitation(nil).Must()
 		s.Refused(s.Answer(s.C, "change", "publish", sim.Object{"change_was": "每日送餐", "change": "两餐"}),
 			"purchase.change_reviewed")
@@ -48,7 +48,7 @@ func TestALotsNeedIsCorrectedWithTheReviewGroup(t *testing.T) {
 
 func TestACorrectionLeavesTheNoticesOfAnEndedRound(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(nil))
+		s.announce(withoutDeposit(nil))
 		s.Answer(s.C, "open", "submit", sim.Object{"bidders": qualified(1)}).Must()
 		s.Answer(s.C, "again", "submit", sim.Object{"start": s.W.Today().String()}).Must()
 		s.publishInvitation(nil).Must()
@@ -59,7 +59,7 @@ func TestACorrectionLeavesTheNoticesOfAnEndedRound(t *testing.T) {
 
 func TestTheDepositOfAWinnerThatDoesNotSignIsDecidedOn(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(sim.Object{"version": 2})
+		s.announce(nil)
 		s.evaluateOnPaper()
 		s.award(s.C)
 		s.Answer(s.C, "bond_losers", "submit", nil).Must()
@@ -73,7 +73,7 @@ func TestTheDepositOfAWinnerThatDoesNotSignIsDecidedOn(t *testing.T) {
 
 func TestAComplaintAboutTheDocumentsIsUpheldOnlyWithACorrection(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(nil))
+		s.announce(withoutDeposit(nil))
 		challenge := s.challengeOnPaper("documents")
 		s.Answer(challenge, "answer", "object", nil).Must()
 
@@ -160,14 +160,13 @@ func TestContract_ThePartAfterACancelledOneKeepsItsNumber(t *testing.T) {
 func TestContract_ATerminationIsConfirmedAndPublishedInOneTask(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		s.SignHalves()
-		s.Enter(s.Clerk(), s.C, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 0}).Must()
+		s.Enter(s.Clerk(), s.C, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业"}).Must()
 		task := s.Task(s.C, "termination")
 		require.False(t, task.Optional)
 		require.NotNil(t, task.Due)
 		s.Answer(s.C, "termination", "publish", sim.Object{}).Must()
 		notice := sim.RequireWords(t, sim.NoticeTexts(s.C, "terminated")[0], "未履行的部分不再履行")
 		require.NotContains(t, notice, "意见见附件")
-		require.False(t, s.C.At("termination_notice"))
 	})
 }
 
@@ -177,7 +176,7 @@ func TestContract_AConfirmedWriteOffEndsTheFinalAccount(t *testing.T) {
 		s.SignHalves()
 		sim.RequireWords(t, string(cashier.Get("/cases/"+s.C.Number+"/events").Must().Body), "有预付款待支付")
 		s.Enter(cashier, s.C, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
-		s.Enter(s.Clerk(), s.C, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业", "earned": 0}).Must()
+		s.Enter(s.Clerk(), s.C, "termination", sim.Object{"ground": "agreement", "why": "对方已经停业"}).Must()
 		s.Answer(s.C, "termination", "publish", sim.Object{}).Must()
 		s.Enter(s.Clerk(), s.C, "write_off", sim.Object{"fen": 360_000_00, "why": "两次催收，对方已经注销"}).Must()
 		require.True(t, s.C.At("final_account"))

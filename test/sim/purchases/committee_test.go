@@ -19,18 +19,15 @@ import (
 func TestExpertsScoreThroughLinks(t *testing.T) {
 	PlayTender(t, func(script *ScriptedTender) {
 		script.oneContact, script.returnsDocuments = true, true
-		script.open(sim.Object{
-			"weight":    20,
-			"deduction": 10,
-			"criteria":  []sim.Object{{"name": "服务方案", "most": 50}, {"name": "同类业绩", "most": 30}},
-		})
+		script.need = sim.Object{"criteria": []sim.Object{
+			{"name": "服务方案", "most": 50, "standard": "每缺一个方面扣 10 分"},
+			{"name": "同类业绩", "most": 30, "standard": "每有一项得 10 分"},
+		}}
+		script.open(nil)
 		script.Task(script.C, "report")
 		path, head := "/cases/"+script.C.Number+"/evaluation", script.W.Actor(script.Street, procedure.StreetHead)
-		report := scriptedReport(func(_ sim.Object, offers []sim.Object) {
-			for _, o := range offers {
-				delete(o, "points")
-			}
-		})
+		report := unscoredReport(func(sim.Object, []sim.Object) {})
+
 		compute := func() (v purchaseapi.Evaluation) {
 			script.Clerk().Post(path, sim.Object{"form": report}).Into(&v)
 			return v

@@ -79,7 +79,6 @@ type contractView struct {
 	Void                 bool
 	EarnedOpen           bool `json:"earned_open"`
 	FollowsCase          bool `json:"follows_case"`
-	ClosesTasks          bool `json:"closes_tasks"`
 }
 
 type stageView struct {
@@ -398,7 +397,7 @@ func (l *ledger) noteAcceptance(milestone int, day calendar.Date) {
 
 // followAnswers reads the book of a grant again, since the answer to a task may have made an entry in it.
 func (l *ledger) followAnswers() {
-	if l.channel == "grant" && l.view.ClosesTasks {
+	if l.channel == "grant" && l.view.ID != "" {
 		l.refresh()
 		l.check()
 	}
@@ -553,11 +552,12 @@ func (l *ledger) terminate(ground string) {
 		return
 	}
 
-	earned, beyond := l.view.Earned, int64(0)
-	if l.view.EarnedOpen && earned > 0 && l.w.Chance(50) {
-		beyond = -earned / 3
+	entry := sim.Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行"}
+	var beyond int64
+	if l.view.EarnedOpen && l.view.Earned > 0 && l.w.Chance(50) {
+		beyond = -l.view.Earned / 3
+		entry["earned"] = l.view.Earned + beyond
 	}
-	entry := sim.Object{"ground": ground, "day": l.w.Today().String(), "why": "来函说明不能继续履行", "earned": earned + beyond}
 	if ground != "annulled" && l.number == "" && l.w.Upset(30) {
 		l.mistake("termination", entry)
 	}

@@ -29,7 +29,7 @@ func (l *ledger) followSigning() {
 	l.checkTerms()
 
 	switch {
-	case isNew && l.view.Terms.Provider.Code == "" && l.w.Chance(50): // a released client registers it with the code
+	case isNew && l.view.Terms.Provider.Code == "" && l.w.Chance(50): // the clerk registers it again with the code
 		l.view, l.fromSigning = contractView{}, false
 	case isNew && l.w.Chance(30):
 		l.write("void", sim.Object{"why": "要分项登记"}, false)
@@ -41,9 +41,6 @@ func (l *ledger) followSigning() {
 
 // hasClosed reports whether an entry has answered the task of a turn, which is then skipped.
 func (l *ledger) hasClosed(t *sim.Turn) bool {
-	if !l.view.ClosesTasks {
-		return false
-	}
 	var d cases.TaskDetail
 	t.By.Get("/tasks/" + t.Task.ID).Into(&d)
 	closed := d.Task.State != record.TaskOpen

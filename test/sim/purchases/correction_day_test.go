@@ -21,7 +21,7 @@ func TestMovingTheServiceIntoAnotherYearIsCheckedForSplitting(t *testing.T) {
 		sim.MustFile(s.Clerk(), "purchase", purchaseIn(year))
 		s.prepare(purchaseIn(year + 1))
 
-		notice := sim.Object{"open": s.W.Today().AddDays(30).String(), "weight": 15, "deduction": 10}
+		notice := sim.Object{"open": s.W.Today().AddDays(30).String()}
 		s.Refused(s.Answer(s.C, "start", "publish", sampleform.Override(notice, term(year))), "rules.purchase_split")
 		notice["until"] = fmt.Sprintf("%d-09-30", year+2)
 		s.Answer(s.C, "start", "publish", notice).Must()
@@ -29,11 +29,10 @@ func TestMovingTheServiceIntoAnotherYearIsCheckedForSplitting(t *testing.T) {
 		var bidders, offers []sim.Object
 		for i, name := range []string{"示例-甲", "示例-乙", "示例-丙"} {
 			bidders = append(bidders, sim.Object{"name": name, "price": 140_000_000 + i*i*100, "passed": true})
-			offers = append(offers, sim.Object{"name": name, "price": 140_000_000 + i*i*100, "points": "200"})
+			offers = append(offers, sim.Object{"name": name, "price": 140_000_000 + i*i*100})
 		}
 		s.Answer(s.C, "open", "submit", sim.Object{"bidders": bidders}).Must()
-		judges := []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}}
-		s.Answer(s.C, "report", "submit", sim.Object{"offers": offers, "judges": judges}).Must()
+		s.Answer(s.C, "report", "submit", withSheets(sim.Object{"offers": offers, "judges": threeJudges}, 66)).Must()
 		s.award(s.C)
 		contract := func(from, until string) sim.Object {
 			return sim.Object{"from": from, "until": until, "parts": []sim.Object{{"day": until, "price": 140_000_000}}}

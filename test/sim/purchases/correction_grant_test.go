@@ -47,7 +47,7 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 			"points": "80.00",
 			"fen":    50_000_00,
 		}, sim.Object{"name": "示例-甲", "points": "63.00", "fen": 0})
-		script.Answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
+		script.Task(c, "objections")
 		script.CorrectAndConfirm(c, sim.Object{"sheets": ProposalSheets("90")}, procedure.StreetHead)
 		require.Equal(t, []string{"selection"}, sim.OpenStageNames(c))
 		sim.RequireWords(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection)[0], "拟资助名单", "公告作废")
@@ -59,7 +59,6 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		sim.RequireWords(t, sim.NoticeTexts(c, "list")[1], "1. 示例-甲")
 		require.Empty(t, sim.OpenStageNames(c), "the new list is on display")
 		script.Answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
-		script.Answer(c, "result", "publish", nil).Must()
 		script.requireFinal(c, sim.Object{"sheets": ProposalSheets("9")}, "终止项目")
 
 		project := script.W.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)

@@ -21,13 +21,13 @@ func (s *ScriptedTender) correctAsClerk(values sim.Object) {
 
 // failFirstTender plays a 磋商 whose only bidder is too few.
 func (s *ScriptedTender) failFirstTender() {
-	s.announce(second(nil))
+	s.announce(withoutDeposit(nil))
 	s.Answer(s.C, "open", "submit", sim.Object{"bidders": qualified(1)}).Must()
 }
 
 func TestAReviewThatOnlyASlipHasOpenedEndsWithItsCorrection(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.prepare(s.talksForm(second(nil)))
+		s.prepare(s.talksForm(withoutDeposit(nil)))
 		s.publishInvitation(sim.Object{"no_consortia": true}).Must()
 		require.Equal(t, []string{"counsel"}, sim.OpenStageNames(s.C))
 		s.correctAsClerk(sim.Object{"no_consortia": false})
@@ -96,7 +96,7 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 					return sim.Object{"offers": paperOffers(), "judges": threeJudges, "sheets": sheets}
 				}
 
-				s.announce(second(nil))
+				s.announce(withoutDeposit(nil))
 				s.Answer(s.C, "open", "submit", sim.Object{"bidders": bidders("示例-了")}).Must()
 				s.Task(s.C, "report")
 				var link purchaseapi.ScoringLink

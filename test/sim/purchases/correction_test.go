@@ -71,7 +71,7 @@ func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
 		s.reportWith(7)
 		s.award(s.C)
 		s.Answer(s.C, "bond_losers", "submit", nil).Must()
-		s.Task(s.C, "signed")
+		s.advanceTo(sim.AddWorkingDays(s.W.Today(), 9))
 		s.CorrectAndConfirm(s.C, sim.Object{"sheets": markSheets(70)}, procedure.PurchaseOffice)
 		s.requireCandidate("第 1 名候选供应商：示例-甲")
 		retraction := sim.NoticeTexts(s.C, procedure.NoticeOfCorrection)
@@ -85,7 +85,8 @@ func TestAChangedResultIsConfirmedByFinanceAndPublishedAgain(t *testing.T) {
 			"原成交供应商示例-乙以外各供应商的")
 		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "已作废", "更正公告")
 		s.Task(s.C, "signed")
-		require.True(t, s.W.Today().After(sim.AddWorkingDays(published, 8)), "the result can be challenged again")
+		require.Contains(t, sim.TaskAs(s.C, s.Clerk(), "signed").Brief.Note,
+			"质疑期截至"+sim.AddWorkingDays(published, 8).Long(), "the result can be challenged again")
 		awards := s.openData(s.C).last(s.C.Number).Awards.String()
 		require.Regexp(t, `(?s)cancelled.*示例-乙.*示例-甲`, awards)
 
@@ -143,7 +144,7 @@ func TestATenderThatFailedByASlipIsResumed(t *testing.T) {
 			"sheets": markSheets(70),
 		}).Must()
 		s.award(s.C)
-		require.Equal(t, []string{"bond_losers"}, sim.OpenStageNames(s.C))
+		require.ElementsMatch(t, []string{"signed", "bond_losers"}, sim.OpenStageNames(s.C))
 		require.Contains(t, s.openData(s.C).last(s.C.Number).Awards.String(), "示例-甲", "it is still the first tender")
 	})
 }
@@ -167,21 +168,21 @@ func TestAMisspeltBidderIsCorrectedEverywhereWithoutGoingBack(t *testing.T) {
 
 func TestASealedPriceIsNotOvertyped(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.open(sim.Object{"weight": 15, "deduction": 10})
+		s.open(nil)
 		s.Answer(s.C, "report", "submit", scriptedReport(func(sim.Object, []sim.Object) {})).Must()
 		cheaper := scriptedReport(func(_ sim.Object, o []sim.Object) { o[1]["price"] = 230_000_000 })
 		s.Refused(sim.Correct(s.C, s.Clerk(), sim.Object{"offers": cheaper["offers"]}), "purchase.price")
 
 		s.award(s.C)
-		better := scriptedReport(func(_ sim.Object, o []sim.Object) { o[1]["points"] = "420" })
-		s.CorrectAndConfirm(s.C, sim.Object{"offers": better["offers"]}, procedure.PurchaseOffice)
+		better := withSheets(cheaper, 76, 84, 76)
+		s.CorrectAndConfirm(s.C, sim.Object{"sheets": better["sheets"]}, procedure.PurchaseOffice)
 		s.award(s.C)
 		sim.RequireWords(t, s.page(0), "贵单位成交")
 		sim.RequireWords(t, s.page(1), "贵单位的成交结果已作废")
 	})
 }
 
-func TestAContractIsCorrectedUntilItIsRegistered(t *testing.T) {
+func TestAContractIsCorrectedUntilItsBookHasAnEntry(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		s.reportWith(70)
 		s.award(s.C)
@@ -198,7 +199,8 @@ func TestAContractIsCorrectedUntilItIsRegistered(t *testing.T) {
 		s.CorrectAndConfirm(s.C, sim.Object{"bidders": bidders}, procedure.StreetHead)
 		s.CorrectAndConfirm(s.C, sim.Object{"contract_no": "HT-1", "pay_within": 30, "from": from.String()})
 		require.True(t, from.Start().Equal(*s.C.Waiting("begin").Until))
-		sim.RequireWords(t, string(s.RegisterContract(nil).Must().Body), "HT-1")
+		require.Equal(t, "HT-1", s.ContractOf(s.C).Terms.Number)
+		s.Enter(s.Clerk(), s.C, "already_paid", sim.Object{"milestone": 1, "fen": 100_00, "voucher": "P-1"}).Must()
 		s.requireFinal(s.C, sim.Object{"pay_within": 20}, "作废登记")
 	})
 }
@@ -208,22 +210,13 @@ func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
 		s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(nil))
 		s.Answer(s.C, "voices", "agree", nil).Must()
 		s.CorrectAndConfirm(s.C, sim.Object{"budget": 950_000_00})
-		survey := sim.Object{
-			"survey": s.W.Today().String(),
-			"asked":  []string{"甲", "乙", "丙"},
-			"heard":  "已采纳。",
-			"title":  "助餐",
-			"budget": 300_000_00,
-		}
+		survey := s.needFields(sim.Object{"title": "助餐", "budget": 300_000_00})
 		s.Refused(s.Answer(s.C, "need", "submit", survey), "rules.bond_too_high")
 		survey["budget"] = 940_000_00
 		s.Answer(s.C, "need", "submit", survey).Must()
 		require.Equal(t, "助餐", s.C.Case.Title)
 		s.Answer(s.C, "funding", "accept", nil).Must()
-		s.Answer(s.C, "counsel", "agree", nil).Must()
-		s.Answer(s.C, "intent", "publish", nil).Must()
-		s.Answer(s.C, "general", "agree", nil).Must()
-		s.Answer(s.C, "focused", "agree", nil).Must()
+		s.passReviews()
 
 		s.CorrectAndConfirm(s.C, sim.Object{"budget": 930_000_00}, procedure.PurchaseOffice, procedure.StreetCounsel,
 			procedure.PurchaseReview)
@@ -235,11 +228,7 @@ func TestTheBudgetIsOpenUntilTheInvitation(t *testing.T) {
 		}, procedure.PurchaseOffice, procedure.PurchaseReview)
 		require.Equal(t, []string{"start"}, sim.OpenStageNames(s.C), "an urgent purchase does not wait")
 
-		s.Answer(s.C, "start", "publish", sim.Object{
-			"open":      sim.AddWorkingDays(s.W.Today(), 14).String(),
-			"weight":    20,
-			"deduction": 10,
-		}).Must()
+		s.publishInvitation(nil).Must()
 		sim.RequireWords(t, sim.NoticeTexts(s.C, "start")[0], "930,000.00 元")
 		s.requireFinal(s.C, sim.Object{"steady": true}, "澄清和修改")
 	})
@@ -277,10 +266,8 @@ func TestLotsAddedToTheInvitationAreReviewedFirst(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		s.prepare(s.talksForm(nil))
 		notice := sim.Object{
-			"open":      sim.AddWorkingDays(s.W.Today(), 14).String(),
-			"weight":    20,
-			"deduction": 10,
-			"lots":      twoLots(),
+			"open": sim.AddWorkingDays(s.W.Today(), 14).String(),
+			"lots": twoLots(),
 		}
 		s.Answer(s.C, "start", "publish", notice).Must()
 		require.Empty(t, sim.NoticeTexts(s.C, "start"))
@@ -358,22 +345,17 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 func TestTheIntentionFollowsACorrectedUrgency(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(nil))
-		s.Answer(s.C, "need", "submit", sim.Object{
-			"survey": s.W.Today().String(),
-			"asked":  []string{"甲", "乙", "丙"},
-			"heard":  "已采纳。",
-		}).Must()
+		s.Answer(s.C, "need", "submit", s.needFields(nil)).Must()
 		s.Answer(s.C, "funding", "accept", nil).Must()
 		s.CorrectAndConfirm(s.C, sim.Object{"urgent": true}, procedure.PurchaseOffice)
-		s.Answer(s.C, "counsel", "agree", nil).Must()
-		require.Equal(t, []string{"general"}, sim.OpenStageNames(s.C))
+		s.passReviews()
+		require.Empty(t, sim.NoticeTexts(s.C, "intent"))
 
-		s.CorrectAndConfirm(s.C, sim.Object{"urgent": false}, procedure.PurchaseOffice)
-		require.Equal(t, []string{"intent"}, sim.OpenStageNames(s.C))
-		s.Answer(s.C, "intent", "publish", nil).Must()
-		s.CorrectAndConfirm(s.C, sim.Object{"urgent": true}, procedure.PurchaseOffice)
+		s.CorrectAndConfirm(s.C, sim.Object{"urgent": false}, procedure.PurchaseOffice, procedure.PurchaseReview)
+		require.Len(t, sim.NoticeTexts(s.C, "intent"), 1)
+
+		s.CorrectAndConfirm(s.C, sim.Object{"urgent": true}, procedure.PurchaseOffice, procedure.PurchaseReview)
 		sim.RequireWords(t, sim.NoticeTexts(s.C, procedure.NoticeOfCorrection)[0], "无需公开采购意向")
-		require.Equal(t, []string{"general"}, sim.OpenStageNames(s.C))
 		require.Len(t, sim.NoticeTexts(s.C, "need"), 1)
 	})
 }

@@ -14,7 +14,7 @@ import (
 func (s *ScriptedTender) closeWithTwoOnline() (bidders []sim.Object) {
 	today := s.W.Today()
 	sim.FillPurchasePosts(s.W, s.Street)
-	s.C = sim.MustFile(s.Clerk(), "purchase", s.purchaseForm(second(sim.Object{
+	s.C = sim.MustFile(s.Clerk(), "purchase", s.purchaseForm(withoutDeposit(sim.Object{
 		"channel": "tender",
 		"budget":  240_000_000,
 		"urgent":  true,
@@ -107,7 +107,7 @@ func TestATenderWithTwoOffersStaysSealedAndGoesOnAsANegotiation(t *testing.T) {
 			{"name": bidders[0]["name"], "code": bidders[0]["code"], "price": 220_000_000},
 			{"name": bidders[1]["name"], "code": bidders[1]["code"], "price": 221_000_000},
 		}
-		s.Answer(s.C, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) { r["offers"] = offers })).
+		s.Answer(s.C, "report", "submit", unscoredReport(func(r sim.Object, _ []sim.Object) { r["offers"] = offers })).
 			Must()
 		s.award(s.C)
 		s.requireSealed()
@@ -124,24 +124,11 @@ func TestACountedPaperOfferOpensTheTender(t *testing.T) {
 		s.Refused(s.Answer(s.C, "open", "submit", sim.Object{"bidders": bidders}), "purchase.bidder_left_out")
 		bidders = append(bidders, sim.Object{"name": "示例-邻里家政", "price": 239_000_000, "passed": true})
 		s.Answer(s.C, "open", "submit", sim.Object{"bidders": bidders}).Must()
-		var sheets []sim.Object
 
-		s.Answer(s.C, "report", "submit", scriptedReport(func(r sim.Object, offers []sim.Object) {
+		s.Answer(s.C, "report", "submit", scriptedReport(func(_ sim.Object, offers []sim.Object) {
 			for i, fen := range []int{239_000_000, 234_567_800, 228_765_400} {
 				offers[i]["price"] = fen
-				delete(offers[i], "points")
 			}
-			for _, judge := range r["judges"].([]sim.Object) {
-				for _, bidder := range []string{"示例-邻里家政", ScriptedFirms[0].Code, ScriptedFirms[1].Code} {
-					sheets = append(sheets, sim.Object{
-						"expert": judge["name"],
-						"bidder": bidder,
-						"marks":  "70",
-						"total":  "70",
-					})
-				}
-			}
-			r["sheets"] = sheets
 		})).Must()
 
 		s.award(s.C)

@@ -9,7 +9,8 @@ import (
 
 func TestAReservedPurchaseNeedsOnlyTheWinnersDeclaration(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(second(sim.Object{"reserve": "whole", "kept_why": ""})))
+		reserved := withoutDeposit(sim.Object{"reserve": "whole", "kept_why": ""})
+		s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(reserved))
 		s.Answer(s.C, "need", "submit", s.needFields(sim.Object{"deduction": 0})).Must()
 		s.Answer(s.C, "funding", "accept", nil).Must()
 		s.passReviews()

@@ -65,6 +65,7 @@ func TestDeposits_AreOwedAfterATerminationAsFarAsTheyAreHeld(t *testing.T) {
 			func(s *ScriptedTender) {
 				award(s)
 				s.Answer(s.C, "signed", "declined", nil).Must()
+				s.Answer(s.C, "bond_declined", procedure.Keep, nil).Must()
 			},
 		},
 		"failed and refunded": {
@@ -79,7 +80,7 @@ func TestDeposits_AreOwedAfterATerminationAsFarAsTheyAreHeld(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			PlayTender(t, func(s *ScriptedTender) {
 				c.play(s)
-				s.C.Act(s.W.Operator, sim.Object{"action": procedure.ActTerminate, "opinion": "预算已经收回。"}).Must()
+				sim.Terminate(s.C, "预算已经收回。").Must()
 				debts := sim.DebtsOf(s.Clerk())
 				if c.whose == "" {
 					require.Empty(t, debts)

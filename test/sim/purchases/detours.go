@@ -44,8 +44,6 @@ var purchaseDetours = []detourOdds{
 	{stage: "funding", answer: procedure.Refuse, percent: 2},
 	{stage: "counsel", answer: procedure.Return, percent: 3},
 	{stage: "review", answer: procedure.Return, percent: 3},
-	{stage: "general", answer: procedure.Return, percent: 3},
-	{stage: "focused", answer: procedure.Return, percent: 3},
 	{stage: "renewal_appraisal", answer: procedure.Abandon, percent: 15},
 	{stage: "renewal_terms", answer: procedure.Abandon, percent: 8},
 	{stage: "renewal_funding", answer: procedure.Return, percent: 15},

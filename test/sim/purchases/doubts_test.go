@@ -19,7 +19,7 @@ func TestAContractIsRegisteredUnderTheOfficesOwnNumber(t *testing.T) {
 			"pay_within":  30,
 			"parts":       []sim.Object{{"day": s.C.Form()["until"], "price": 500_000_00}},
 		}).Must()
-		page := string(s.RegisterContract(sim.Object{"number": "望街合〔2026〕7号", "pay_within": 15}).Must().Body)
+		page := string(s.registerAgain(s.C, sim.Object{"number": "望街合〔2026〕7号", "pay_within": 15}).Must().Body)
 		require.Contains(t, page, "办件中的合同编号为 "+s.C.Number+"，台账登记为 望街合〔2026〕7号")
 		require.Contains(t, page, "办件中约定验收后 30 日内付款")
 	})

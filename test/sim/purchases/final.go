@@ -50,8 +50,7 @@ func (p *purchaseRun) awaitsFinals(t *sim.Turn) bool {
 		return true
 	}
 
-	if hasField(p.Case, "final_at") && (p.form.Channel == "talks" || p.form.Channel == "negotiation") &&
-		(f.wanted || w.Upset(4)) {
+	if (p.form.Channel == "talks" || p.form.Channel == "negotiation") && (f.wanted || w.Upset(4)) {
 		f.wanted = false
 		amend(p.Case, "final_prices")
 		return true
@@ -183,7 +182,7 @@ func (p *purchaseRun) tamperWithFinals(t *sim.Turn, rows map[*bid]sim.Object) {
 
 // checkOwnResults: each online bidder reads its own result, and only the winner that it has won.
 func (p *purchaseRun) checkOwnResults() {
-	if !hasField(p.Case, "final_at") || p.winner == nil || !p.Open() {
+	if p.winner == nil || !p.Open() {
 		return
 	}
 	for _, b := range p.bids {

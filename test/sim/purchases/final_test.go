@@ -25,15 +25,9 @@ func (s *ScriptedTender) talksUntilTheReport() {
 	w, c := s.W, s.C
 	day := sim.AddWorkingDays(w.Today().AddDays(21), 1)
 
-	s.Refused(s.Answer(c, "start", "publish", sim.Object{
-		"open":      day.String(),
-		"open_at":   "25:00",
-		"weight":    20,
-		"deduction": 10,
-	}), "purchase.hour")
+	s.Refused(s.Answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "25:00"}), "purchase.hour")
 
-	s.Answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "９点30", "weight": 20, "deduction": 10}).
-		Must()
+	s.Answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "９点30"}).Must()
 	s.Refused(s.Answer(c, "change", "publish", sim.Object{"change": "提前。", "open_at": "09:00"}),
 		"purchase.closing_earlier")
 	s.Answer(c, "change", "publish", sim.Object{"change": "推迟。", "open_at": "14:00"}).Must()
@@ -77,22 +71,15 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 			return script.firms[firm].PostForm(path+"/final", url.Values{"price": {price}})
 		}
 		row := func(firm int, fen int64) sim.Object {
-			return sim.Object{
-				"name":   sim.SupplierNames[firm],
-				"code":   sim.CreditCode(firm),
-				"price":  fen,
-				"points": fmt.Sprint(210 - 30*firm),
-			}
+			return sim.Object{"name": sim.SupplierNames[firm], "code": sim.CreditCode(firm), "price": fen}
 		}
 		report := func(offers ...sim.Object) *sim.Response {
-			return script.Answer(script.C, "report", "submit", sim.Object{
-				"offers": offers,
-				"judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}},
-			})
+			scored := withSheets(sim.Object{"offers": offers, "judges": threeJudges}, 70, 60, 50)
+			return script.Answer(script.C, "report", "submit", scored)
 		}
 		first := row(0, 880_000_00)
 		second := row(1, 910_000_00)
-		paper := sim.Object{"name": "纸质家政", "price": 920_000_00, "points": "150"}
+		paper := sim.Object{"name": "纸质家政", "price": 920_000_00}
 
 		script.Refused(script.callFinals(world.Now().Add(-time.Hour)), "purchase.final_time")
 		script.Refused(script.callFinals(world.Now().Add(time.Hour), sim.Object{
@@ -130,7 +117,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		for firm, words := range []string{"贵单位成交", "排名：第 2 名", "已退出", "未取得食品经营许可"} {
 			require.Contains(t, script.page(firm), words)
 		}
-		require.Contains(t, script.page(1), "得分：79.34 分") // 20 × 880,000 ÷ 910,000 + 180 ÷ 3
+		require.Contains(t, script.page(1), "得分：79.34 分") // 20 × 880,000 ÷ 910,000 + 60
 		require.NotContains(t, script.page(0), "79.34")
 		require.NotContains(t, script.page(0), "未取得食品经营许可")
 
@@ -163,7 +150,7 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 		w := s.W
 		s.callFinals(w.Now().Add(time.Hour)).Must()
 
-		offers := []sim.Object{{"name": "纸质家政", "price": 920_000_00, "points": "150"}}
+		offers := []sim.Object{{"name": "纸质家政", "price": 920_000_00}}
 		for i, fen := range []int{880_000_00, 911_000_00, 897_000_00} {
 			mustPage(s.firms[i].PostForm("//gys/cg/"+s.C.Number+"/final", url.Values{"price": {fmt.Sprint(fen / 100)}}))
 			offers = append(offers, sim.Object{

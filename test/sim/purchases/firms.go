@@ -72,7 +72,7 @@ func (p *purchaseRun) chooseTerms(t *sim.Turn) {
 		t.Form["ceiling"] = ceilingOf(w, p.form.Budget)
 	}
 
-	if stage == "change" || (p.form.Version >= 2 && p.reviewedAgain()) {
+	if stage == "change" || p.reviewedAgain() {
 		return
 	}
 	t.Form["no_consortia"] = w.Chance(15)

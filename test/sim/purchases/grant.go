@@ -46,7 +46,6 @@ func fileGrant(w *sim.World) {
 		"criteria":   []sim.Object{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
 	}
 
-	chooseVersion(w, form, w.Chance(70), LatestGrantVersion())
 	w.FillOptional(form, sim.Object{"contact": sampleContact, "social": false})
 	_, r := w.File(w.Actor(street, procedure.StreetOffice), "grant", form)
 	r.Must()
@@ -238,7 +237,7 @@ func (g *grantRun) checkSuccessor(t *sim.Turn) {
 func (g *grantRun) publisher() *sim.Actor {
 	var user string
 	for _, e := range sim.EventsOf[procedure.Answered](g.Case, procedure.TaskAnswered) {
-		if e.Value.Stage == "objections" || e.Value.Stage == "result" {
+		if e.Value.Stage == "objections" {
 			user = e.Actor.User
 		}
 	}
@@ -264,7 +263,7 @@ func (g *grantRun) list(t *sim.Turn) {
 	rows := []sim.Object{}
 	for _, p := range g.proposals {
 		row := sim.Object{"name": p.Name, "title": p.title, "price": p.asked, "passed": p.passed}
-		if hasField(g.Case, "code") && (p.online || g.label(p) != p.Name) {
+		if p.online || g.label(p) != p.Name {
 			row["code"] = p.Code
 		}
 		if !p.passed {

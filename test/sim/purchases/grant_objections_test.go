@@ -22,7 +22,7 @@ func (s *ScriptedTender) object(c *sim.Case) string {
 
 func TestGrant_AnObjectionIsAnsweredWhenTheListIsPublished(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		c := s.DisplayGrantList(LatestGrantVersion())
+		c := s.DisplayGrantList()
 		page := s.object(c)
 
 		s.Refused(s.Answer(c, "objections", "agree", sim.Object{"answers": ""}), "grant.unanswered")
@@ -30,16 +30,5 @@ func TestGrant_AnObjectionIsAnsweredWhenTheListIsPublished(t *testing.T) {
 		sim.RequireWords(t, sim.NoticeTexts(c, "result")[0], "异议 1 件", "经核实，已年检。")
 		require.Contains(t, string(signIn(s.W, s.W.Suppliers()[0]).Get(page).Must().Body), "答复：经核实，已年检。")
 		require.Len(t, sim.EventsOf[procedure.Child](c, procedure.ChildOpened), 1)
-	})
-}
-
-func TestGrant_AnEarlierVersionPublishesAnUnansweredObjectionTruly(t *testing.T) {
-	PlayTender(t, func(s *ScriptedTender) {
-		c := s.DisplayGrantList(4)
-		s.object(c)
-
-		s.Answer(c, "objections", "agree", sim.Object{"answers": ""}).Must()
-		sim.SendAnswer(c, "result", "publish", sim.Reply{}).Must()
-		sim.RequireWords(t, sim.NoticeTexts(c, "result")[0], "异议 1 件，处理后名单不变")
 	})
 }

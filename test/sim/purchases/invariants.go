@@ -111,15 +111,11 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 // checkPreparation: budget, contract and need are reviewed before the notice, and the intention is public for 30 days
 // (财库〔2020〕10号).
 func (p *purchaseRun) checkPreparation() {
-	stages := []string{"need", "funding", "counsel", "general", "focused"}
-	if p.form.Version >= 2 {
-		stages = []string{"need", "funding", "counsel", "review"}
-	}
 	if !p.form.IntentOn.IsZero() {
 		p.passed["intent"] = p.form.IntentOn
 	}
 
-	for _, stage := range stages {
+	for _, stage := range []string{"need", "funding", "counsel", "review"} {
 		if _, passed := p.passed[stage]; !passed {
 			p.Failf("purchase.unreviewed", "the notice is out, and %s was not passed", stage)
 		}

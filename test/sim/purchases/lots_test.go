@@ -1,8 +1,6 @@
 package purchases
 
 import (
-	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"net/url"
@@ -38,12 +36,12 @@ func (s *ScriptedTender) evaluate(c *sim.Case, price int64, winner sim.Object) {
 	var bidders, offers []sim.Object
 	for i, name := range []string{"示例-甲", "示例-乙", "示例-丙"} {
 		bidders = append(bidders, sim.Object{"name": name, "price": price + int64(i*i)*100_00, "passed": true})
-		offers = append(offers, sim.Object{"name": name, "price": price + int64(i*i)*100_00, "points": "200"})
+		offers = append(offers, sim.Object{"name": name, "price": price + int64(i*i)*100_00})
 	}
 	bidders[0]["code"] = ScriptedFirms[0].Code
 	maps.Copy(offers[0], winner)
 	s.Answer(c, "open", "submit", sim.Object{"bidders": bidders}).Must()
-	s.Answer(c, "report", "submit", sim.Object{"offers": offers, "judges": threeJudges}).Must()
+	s.Answer(c, "report", "submit", withSheets(sim.Object{"offers": offers, "judges": threeJudges}, 66)).Must()
 }
 
 func (s *ScriptedTender) awardTo(c *sim.Case, price int64) {
@@ -67,9 +65,7 @@ func paperChallenge(c *sim.Case, about string) sim.Object {
 }
 
 func (s *ScriptedTender) challengeOnPaper(about string) *sim.Case {
-	letter := paperChallenge(s.C, about)
-	letter["any_letter"] = true
-	return sim.MustFile(s.Clerk(), "purchase-challenge", letter)
+	return sim.MustFile(s.Clerk(), "purchase-challenge", paperChallenge(s.C, about))
 }
 
 func TestLotsGoOnByThemselves(t *testing.T) {
@@ -91,7 +87,7 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 
 		// A correction of the project reaches both lots, and leaves what one has corrected for itself.
 		later := sim.AddWorkingDays(script.W.Today(), 18).String()
-		script.Answer(baths, "change", "publish", sim.Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).
+		script.Answer(baths, "change", "publish", sim.Object{"change": "本包的样品改为两份。", "open": later}).
 			Must()
 		script.Answer(script.C, "change", "publish", sim.Object{
 			"change": "回访每月两次。",
@@ -100,7 +96,6 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		require.False(t, script.C.At("lots_retry"))
 		require.Equal(t, script.C.Form()["open"], meals.Form()["open"])
 		require.Equal(t, later, baths.Form()["open"])
-		require.Equal(t, 25.0, baths.Form()["weight"])
 		require.Equal(t, "回访每月两次。", baths.Form()["change"])
 
 		// A challenge of the documents holds the signing of each lot.
@@ -110,7 +105,7 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 			`"amount":940000.00`,
 			"回访每月两次。",
 			"截止和开启时间现为",
-			"第 2 包\\n更正内容：本包的价格分改为 25 分。",
+			"第 2 包\\n更正内容：本包的样品改为两份。",
 			`"awardCriteria":"ratedCriteria"`,
 			"/gys/cg/"+script.C.Number,
 			"/gys/cg/"+baths.Number,
@@ -133,11 +128,8 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		again["channel"] = "talks"
 		script.Answer(baths, "again", "submit", again).Must()
 		script.Task(baths, "start")
-		script.Answer(baths, "start", "publish", sim.Object{
-			"open":      sim.AddWorkingDays(script.W.Today(), 10).String(),
-			"weight":    20,
-			"deduction": 10,
-		}).Must()
+		closing := sim.AddWorkingDays(script.W.Today(), 10)
+		script.Answer(baths, "start", "publish", sim.Object{"open": closing.String()}).Must()
 		require.Contains(t, page(""), "第 2 包：助浴）")
 		script.Answer(baths, "open", "submit", sim.Object{
 			"bidders": []sim.Object{
@@ -198,14 +190,15 @@ func TestLotsEndWithTheirProject(t *testing.T) {
 	})
 }
 
-// signYear signs a contract of one part, registers it, and returns the path of its entries.
+// signYear signs a contract of one part, publishes it, and returns the path of its entries.
 func (s *ScriptedTender) signYear(c *sim.Case, price int64, number string) (entries string) {
-	s.Answer(c, "signed", "submit", sim.Object{"parts": []sim.Object{{"day": c.Form()["until"], "price": price}}}).
-		Must()
+	s.Answer(c, "signed", "submit", sim.Object{
+		"contract_no": number,
+		"parts":       []sim.Object{{"day": c.Form()["until"], "price": price}},
+	}).Must()
 	s.Answer(c, "contract_notice", "publish", nil).Must()
-	s.Answer(c, "contract_filing", "submit", nil).Must()
 	announced := s.openData(c).last(c.Number)
-	require.Contains(s, announced.Tag, "contract")
+	require.Regexp(s, `\bcontract\b`, s.openData(c).tags(c.Number))
 
 	sim.RequireWords(
 		s.T,
@@ -213,18 +206,12 @@ func (s *ScriptedTender) signYear(c *sim.Case, price int64, number string) (entr
 		fmt.Sprintf(`"amount":%d.00`, price/100),
 		`"status":"active"`,
 		"contractNotice",
+		number,
+		`"status":"scheduled"`,
 		`"dateSigned":"`+s.W.Today().String(),
 	)
 
-	entries = entriesOf(s.RegisterContract(sim.Object{"number": number, "pay_within": 30}))
-	var before, after []struct{ ID string }
-	continued := s.openData(c).last(c.Number)
-	require.NoError(s,
-		errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
-	require.Equal(s, before, after, "the register continues the contract of the notice")
-
-	sim.RequireWords(s.T, continued.Contracts.String(), number, `"status":"scheduled"`)
-	return entries
+	return s.entriesOf(c)
 }
 
 // renewal answers the question when it comes, and returns the case of the next year.
@@ -280,7 +267,7 @@ func TestRenewalYearByYear(t *testing.T) {
 		s.Refused(s.Answer(third, "signed", "submit", sim.Object{
 			"parts": []sim.Object{{"day": third.Form()["until"], "price": 900_000_00}},
 		}), "purchase.renewal")
-		s.Answer(second, "termination", "submit", sim.Object{}).Must()
+		s.Answer(second, "termination", "publish", sim.Object{}).Must()
 		require.Contains(t, third.Case.Result, "已提前解除，不再续签")
 	})
 }

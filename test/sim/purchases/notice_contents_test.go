@@ -50,16 +50,12 @@ func TestNoticesOfALotFromInvitationToTermination(t *testing.T) {
 		require.Regexp(t, "(?s)履约"+ownPlace+".*服务时间：[^\n]*\n服务"+ownPlace, page)
 		require.NotContains(t, page, "已解除")
 
-		entries := entriesOf(s.RegisterContract(sim.Object{"number": "HT-1", "pay_within": 30}))
 		s.paper(s.C, "acceptance", "", project.Number)
-		s.Clerk().Post(entries, sim.Object{
+		s.Clerk().Post(s.entriesOf(s.C), sim.Object{
 			"termination": sim.Object{"ground": "refusal", "day": today, "why": "来函停业"},
 		}).Must()
-		s.Answer(s.C, "termination", "submit", sim.Object{}).Must()
-		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "合同解除 · ")
+		s.Answer(s.C, "termination", "publish", sim.Object{}).Must()
 		s.Answer(s.C, "bond_winner", "submit", nil).Must()
-		s.Answer(s.C, "contract_filing", "submit", nil).Must()
-		s.Answer(s.C, "termination_notice", "publish", nil).Must()
 		page = sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "本项目的合同已解除", "合同解除 · 原成交供应商：示例-甲")
 		require.NotContains(t, page, "示例-甲，650,000.00 元")
 		require.NotContains(t, page, "意见见附件")
@@ -122,6 +118,7 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 		s.Clerk().Post(task+"/actions", sim.Object{
 			"action": "answer",
 			"answer": "publish",
+			"form":   sim.WholeForm(s.C, demandedFields("result")),
 			"files":  []string{declaration.ID, other},
 		}).Must()
 

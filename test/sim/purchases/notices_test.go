@@ -27,8 +27,6 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		require.Equal(t, http.StatusNotFound, script.W.Stranger("公众").Get("//gys/cg/XW-CG-2026-999").Status)
 		script.open(sim.Object{"place": "301 室"})
 		script.answers = nil
-		require.Contains(t, seen["general"], "<h2>采购意向</h2>")
-		require.Contains(t, seen["general"], "010-5550123")
 		require.NotContains(t, seen["funding"], "<h2>采购意向</h2>")
 		require.NotContains(t, seen["funding"], "2,600,000", "the budget is public with the intention")
 		require.NotContains(t, script.Public(""), "<h2>采购意向</h2>", "it has run")
@@ -94,7 +92,7 @@ func TestHearingIsListedWhileItRuns(t *testing.T) {
 
 func TestContractAndItsChangeArePublished(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.open(sim.Object{"weight": 15, "deduction": 10})
+		s.open(nil)
 		s.Answer(s.C, "report", "submit", scriptedReport(func(sim.Object, []sim.Object) {})).Must()
 		s.Answer(s.C, "decide", "agree", nil).Must()
 		require.NotContains(t, s.Public("/cg/"+s.C.Number), "评一")
@@ -120,10 +118,9 @@ func TestContractAndItsChangeArePublished(t *testing.T) {
 		}
 		require.Equal(t, 1, public)
 
-		var book contractView
-		s.RegisterContract(sim.Object{"pay_within": 30}).Into(&book)
-		require.Equal(t, "HT-9", book.Terms.Number)
-		s.Clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{
+		require.Equal(t, "HT-9", s.ContractOf(s.C).Terms.Number)
+
+		s.Clerk().Post(s.entriesOf(s.C), sim.Object{
 			"supplement": sim.Object{
 				"number": "B-1",
 				"signed": today.String(),

@@ -27,7 +27,7 @@ func TestSmall_ARepairIsEnteredAfterItWasPaidAndAccepted(t *testing.T) {
 		done := s.W.Today().AddDays(-12)
 		paid, accepted := done.AddDays(1), done.AddDays(5)
 		for voucher, yuan := range map[string]int64{"P-1": 3000, "P-2": 12_000} {
-			c := s.File(yuan, sim.Object{"version": LatestSmallVersion(), "from": done.String(), "why_few": "夜间抢修"})
+			c := s.File(yuan, sim.Object{"from": done.String(), "why_few": "夜间抢修"})
 			require.Equal(t, []string{"approval"}, sim.OpenStageNames(c))
 			s.Answer(c, "approval", "agree", nil).Must()
 			s.enterLate(c, "acceptance", "submit", accepted,
@@ -45,7 +45,6 @@ func TestSmall_ARepairWithAContractKeepsItsApprovalsAndItsDisplay(t *testing.T) 
 		done := s.W.Today().AddDays(-12)
 		signed := done.AddDays(1)
 		c := s.File(40_000, sim.Object{
-			"version": LatestSmallVersion(),
 			"from":    done.String(),
 			"until":   done.AddDays(2).String(),
 			"why_few": "夜间抢修",

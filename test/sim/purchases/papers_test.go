@@ -91,7 +91,7 @@ func (s *ScriptedTender) exported(redacted bool) (index, texts string) {
 
 func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 	PlayTender(t, func(script *ScriptedTender) {
-		script.open(sim.Object{"weight": 15, "deduction": 10, "open_at": "09:30"})
+		script.open(sim.Object{"open_at": "09:30"})
 		published := script.paper(script.C, "solicitation", "&id=1-1", "招标文件", "价格 | 15", "扣除 10%",
 			"09:30", "视为串通", "合同草案")
 		require.NotContains(t, published, "草稿")
@@ -164,8 +164,7 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		require.Equal(t, opening, script.paper(script.C, "opening", ""))
 		require.Equal(t, published, script.paper(script.C, "solicitation", ""), "the term has moved since")
 
-		var book struct{ ID string }
-		script.RegisterContract(sim.Object{"number": "HT-7", "pay_within": 30}).Into(&book)
+		book := script.ContractOf(script.C)
 		script.paper(script.C, "acceptance", "", "草稿", "□合格")
 		script.W.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
 		script.Clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{
@@ -199,8 +198,8 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 
 func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.open(sim.Object{"weight": 15, "deduction": 10})
-		s.Answer(s.C, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) {
+		s.open(nil)
+		s.Answer(s.C, "report", "submit", unscoredReport(func(_ sim.Object, o []sim.Object) {
 			o[0]["void"], o[0]["proof"] = true, "没有盖章"
 		})).Must()
 		require.True(t, s.C.At("again"))
@@ -211,16 +210,12 @@ func TestPurchasePapers_OfAFailedRoundStay(t *testing.T) {
 		s.passReviews()
 		s.Task(s.C, "start")
 		s.paper(s.C, "solicitation", "&id=draft", "草稿", "只送餐。")
-		s.Answer(s.C, "start", "publish", sim.Object{
-			"open":      s.W.Today().AddDays(30).String(),
-			"weight":    20,
-			"deduction": 10,
-		}).Must()
-		s.Answer(s.C, "change", "publish", sim.Object{"change": "价格分改为 25 分。", "weight": 25}).Must()
+		s.Answer(s.C, "start", "publish", sim.Object{"open": s.W.Today().AddDays(30).String()}).Must()
+		s.Answer(s.C, "change", "publish", sim.Object{"change": "响应文件一式三份。"}).Must()
 
 		s.paper(s.C, "solicitation", "&id=1-1", "已作废", "送餐、助浴。", "价格 | 15")
-		s.paper(s.C, "solicitation", "&id=2-1", "已更正", "价格 | 20")
-		s.paper(s.C, "solicitation", "&id=2-2", "（第 2 次）", "价格分改为 25 分。", "价格 | 25")
+		s.paper(s.C, "solicitation", "&id=2-1", "已更正", "只送餐。")
+		s.paper(s.C, "solicitation", "&id=2-2", "（第 2 次）", "响应文件一式三份。")
 		require.Equal(t, failed, s.paper(s.C, "report", ""))
 
 		s.firms[0].Upload("//gys/cg/"+s.C.Number+"/offer", map[string]string{

@@ -42,7 +42,6 @@ type purchaseForm struct {
 		Name, Standard string
 		Most           int64
 	}
-	Version                  int
 	IntentOn                 calendar.Date `json:"intent_on"`
 	Parts                    []struct{ Day calendar.Date }
 	Urgent                   bool
@@ -94,8 +93,6 @@ func filePurchase(world *sim.World) {
 	}
 
 	form["budget"] = budget
-	// Only version 1 has the acceptance typed into the form.
-	chooseVersion(world, form, world.Chance(70) && !world.ChanceOnTape(25), LatestVersion())
 	if channel != "below_limit" && (world.Chance(10) || world.ChanceOnTape(30)) {
 		form["intent_on"] = world.Today().AddDays(-world.Between(0, 60)).String()
 	}
@@ -204,9 +201,7 @@ func drivePurchase(c *sim.Case) sim.Driver {
 
 	return sim.Driver{
 		Judges: func(stage string) bool {
-			return slices.Contains([]string{
-				"funding", "counsel", "review", "general", "focused", "decide", "renewal_funding",
-			}, stage)
+			return slices.Contains([]string{"funding", "counsel", "review", "decide", "renewal_funding"}, stage)
 		},
 		Step: func() {
 			p.handIn()
@@ -230,7 +225,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 		turn.Form["heard"] = "采纳了增加回访的意见"
 		postponeTerm(p.Case, turn, sim.LaterDay(world.Today(), dayIn(turn, "start")).AddDays(45))
 		tenderIfSplit(turn)
-		p.settleScoring(turn)
+		p.chooseScoring(turn)
 	case "start":
 		p.invite(turn)
 	case "change":
@@ -257,7 +252,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	case "again":
 		p.restart(turn)
 		tenderIfSplit(turn)
-		p.settleScoring(turn)
+		p.chooseScoring(turn)
 	case "signed":
 		p.sign(turn)
 	case "accepted":
@@ -281,10 +276,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	case "termination":
 		turn.Skip, turn.Answer = false, procedure.Abandon
 		if p.book != nil && p.book.terminated {
-			turn.Answer = procedure.Submit
-			if p.form.Version >= 2 {
-				turn.Answer = procedure.Publish
-			}
+			turn.Answer = procedure.Publish
 		}
 		if world.Tape != nil {
 			takeProposed(turn, "terminated_on")
@@ -301,7 +293,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 		dropAgent(turn)
 	}
 	p.fillOptional(turn)
-	if turn.Task.Stage == "change" && p.form.Version >= 2 { // the need is changed by a correction
+	if turn.Task.Stage == "change" { // the need is changed by a correction
 		turn.Form["change_was"], turn.Form["change"] = "响应文件一式两份。", "响应文件一式三份。"
 	}
 
@@ -311,7 +303,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	p.answerContinued(turn)
 }
 
-// demandedFields returns values for what the notice of a stage must state in version 2.
+// demandedFields returns values for what the notice of a stage must state.
 func demandedFields(stage string) sim.Object {
 	return map[string]sim.Object{
 		"start":  {"contact": sampleContact, "place": "街道办事处 201 室"},
@@ -324,18 +316,14 @@ func (p *purchaseRun) fillOptional(t *sim.Turn) {
 	w := p.W
 	w.FillOptional(t.Form, map[string]sim.Object{
 		"need":   {"qualifications": "有养老服务的经验", "advance_rate": 10, "bond_rate": 2},
-		"start":  {"place": "街道办事处 201 室", "deposit_account": "示例-街道办事处 6200 0001"},
+		"start":  {"deposit_account": "示例-街道办事处 6200 0001"},
 		"change": {"change_was": "每月回访一次。"},
 		"report": {"meeting": sim.Object{"day": w.Today().String(), "talks": "澄清了人员安排", "dissent": "没有不同意见"}},
-		"result": demandedFields("result"),
 		"signed": {"contract_no": "HT-" + p.Number, "pay_within": 30, "performance_bond": 100_00},
 	}[t.Task.Stage])
 
-	if p.form.Version >= 2 {
-		maps.Copy(t.Form, demandedFields(t.Task.Stage))
-	}
-
-	if (w.Tape != nil || p.form.Version >= 2) && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
+	maps.Copy(t.Form, demandedFields(t.Task.Stage))
+	if t.Task.Stage == "start" && p.form.Channel == "sole_source" {
 		p.sole = p.interested()[0]
 		maps.Copy(t.Form, soleSourceFields(p.sole))
 	}
@@ -369,20 +357,13 @@ func (p *purchaseRun) invite(t *sim.Turn) {
 	postponeTerm(p.Case, t, w.Today().AddDays(30))
 	takeProposed(t, "open")
 	delete(t.Form, "open_at")
-	if hasField(p.Case, "open_at") && w.Chance(70) {
+	if w.Chance(70) {
 		t.Form["open_at"] = sim.Pick(w, []string{"09:30", "9点", "14：00"})
 	}
 	if t.Doubtful = w.Upset(8); t.Doubtful {
 		t.Form["open"] = dayIn(t, "open").AddDays(-w.Between(1, 9)).String()
 	}
-	if p.form.Version < 2 || w.Upset(15) { // rules that were reviewed are reviewed again
-		p.chooseScoring(t)
-	}
-}
-
-// settleScoring writes the scoring rules before the reviews, where the purchase has them reviewed.
-func (p *purchaseRun) settleScoring(t *sim.Turn) {
-	if p.form.Version >= 2 {
+	if w.Upset(15) { // rules that were reviewed are reviewed again
 		p.chooseScoring(t)
 	}
 }
@@ -403,11 +384,9 @@ func (p *purchaseRun) chooseScoring(t *sim.Turn) {
 	if f.scored() {
 		weight := w.Between(10, 30)
 		t.Form["weight"] = weight
-		if w.Chance(40) || f.Version >= 2 {
-			t.Form["criteria"] = []sim.Object{
-				{"name": "服务方案", "most": 40, "standard": "每缺一个方面扣 10 分"},
-				{"name": "人员", "most": 60 - weight, "standard": "每有一人持证得 5 分"},
-			}
+		t.Form["criteria"] = []sim.Object{
+			{"name": "服务方案", "most": 40, "standard": "每缺一个方面扣 10 分"},
+			{"name": "人员", "most": 60 - weight, "standard": "每有一人持证得 5 分"},
 		}
 	}
 }
@@ -445,7 +424,7 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 
 	delete(t.Form, "signed_on")
 	w.FillOptional(t.Form, sim.Object{"signed_on": w.Today().String()})
-	if hasField(p.Case, "signed_on") && w.Upset(25) {
+	if w.Upset(25) {
 		t.Form["signed_on"], t.Doubtful = w.Today().AddDays(-w.Between(1, 12)).String(), true
 	}
 	if w.Upset(10) {
@@ -468,11 +447,11 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 	}
 
 	delete(t.Form, "provider_code")
-	if hasField(p.Case, "provider_code") && w.Chance(70) {
+	if w.Chance(70) {
 		t.Form["provider_code"] = p.winner.Code
 	}
-	delete(t.Form, "advance")
-	if hasField(p.Case, "advance") && w.Chance(25) {
+	takeProposed(t, "advance", "performance_bond")
+	if w.Chance(25) {
 		t.Form["advance"] = p.winner.typed * int64(w.Between(1, 8)) / 10
 	}
 

@@ -36,11 +36,10 @@ func (s *ScriptedTender) contractOf(signed calendar.Date) sim.Object {
 
 func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		form := second(sim.Object{"lots": []sim.Object{
+		form := withoutDeposit(sim.Object{"lots": []sim.Object{
 			{"title": "助餐", "need": "每日送餐", "budget": 920_000_00},
 			{"title": "助浴", "need": "每周助浴", "budget": 40_000_00},
 		}})
-		form[procedure.VersionField] = LatestVersion()
 		drawMandate(s.W, form, s.Street)
 		delete(form["agency"].(sim.Object), "agent")
 		form["agency"].(sim.Object)["until"] = s.W.Today().AddDays(200).String()
@@ -54,7 +53,7 @@ func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 		today := s.W.Today()
 
 		s.answerOn(invited, "start", "publish", sim.Object{"open": opened.String()})
-		sim.ConfirmCorrection(s.C) // only its real day makes the invitation timely
+		sim.ConfirmCorrection(s.C) // dated today, the invitation would be refused
 		_, lots := s.lots()
 		s.C = lots[0]
 		s.answerOn(opened, "open", "submit", sim.Object{"bidders": qualified(3)})
@@ -84,9 +83,6 @@ func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 			"about":    "outcome",
 			"points":   "评分有误。",
 		}
-		_, refused := s.W.File(s.Clerk(), "purchase-challenge", letter)
-		s.Refused(refused, "remedy.late")
-		letter["any_letter"] = true
 		late := sim.MustFile(s.Clerk(), "purchase-challenge", letter)
 		require.True(t, late.At("dismissal"), "without its day of posting it is late")
 		letter["posted"] = sim.AddWorkingDays(announced, 8).String()
@@ -100,9 +96,6 @@ func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 		require.False(t, s.C.Case.WasLate)
 
 		// The contract's notice is the buyer's own duty, and was due two working days after the signing.
-		s.answerOn(signed, "contract_notice", "publish", nil)
-		require.Contains(t, sim.OpenStageNames(s.C), "contract_notice", "a day in time waits for the superior")
-		sim.SendAnswer(s.C, procedure.ConfirmationStage, procedure.Object, sim.Reply{Opinion: "没有发布记录。"}).Must()
 		s.Answer(s.C, "contract_notice", "publish", nil).Must()
 		require.True(t, s.C.Case.WasLate)
 	})

@@ -162,7 +162,6 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 	if about != "question" {
 		kind = "purchase-challenge"
 		form["about"] = about
-		form["holds"] = !w.Upset(20)
 	}
 
 	c, r := w.File(clerkOf(p.Case), kind, form)
@@ -193,8 +192,7 @@ func (p *purchaseRun) register(l *letter) {
 		return
 	}
 	l.tried = true
-	r := clerkOf(p.Case).Post("/cases/"+p.Number+"/letters/"+p.findLetter(l),
-		sim.Object{"holds": l.about != "question"})
+	r := clerkOf(p.Case).Post("/cases/"+p.Number+"/letters/"+p.findLetter(l), sim.Object{})
 	p.findLetter(l)
 	if l.number == "" {
 		p.Failf("remedy.letter-stuck", "a letter can be neither registered nor dismissed: %s", r)

@@ -13,7 +13,7 @@ func TestAStraightReturnSkipsTheFundingUnlessTheNeedChanges(t *testing.T) {
 	for next, fields := range map[string]sim.Object{"counsel": {}, "funding": {"qualifications": "有两年的服务经验"}} {
 		t.Run(next, func(t *testing.T) {
 			PlayTender(t, func(s *ScriptedTender) {
-				s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(sim.Object{"version": 3}))
+				s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(nil))
 				s.Answer(s.C, "need", "submit", s.needFields(nil)).Must()
 				s.Answer(s.C, "funding", "accept", nil).Must()
 

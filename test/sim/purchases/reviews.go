@@ -27,10 +27,6 @@ func (p *purchaseRun) reviewedAgain() bool {
 // (财库〔2021〕22号 art. 31, 34).
 func (p *purchaseRun) checkAsReviewed(notice string) {
 	f := p.form
-	if f.Version < 2 {
-		return
-	}
-
 	if f.reviewedRules() != p.reviewed {
 		p.Failf("purchase.published-unreviewed", "the review has passed %s, and %s is published",
 			p.reviewed, f.reviewedRules())

@@ -64,7 +64,6 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 		untyped := []string{"channel", "start", "deposit", "from", "until"}
 		maps.DeleteFunc(filing, func(field string, _ any) bool { return slices.Contains(untyped, field) })
 		fields := countControls(filing)
-		filing["version"] = 2
 		var first, check procedure.Check // the method comes first, and the days follow from it
 		s.Clerk().Post("/procedures/purchase/check", sim.Object{"form": filing}).Into(&first)
 		filing["channel"] = first.Proposed["channel"]
@@ -107,7 +106,7 @@ func TestAPlainConsultationTakesTenTasksToItsResult(t *testing.T) {
 
 func TestScoringRulesAreReviewedBeforeTheyArePublished(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(sim.Object{"version": 2}))
+		s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(nil))
 		s.Refused(s.Answer(s.C, "need", "submit", s.needFields(sim.Object{"criteria": oneFactor("")})),
 			"purchase.standard")
 		s.Refused(s.Answer(s.C, "need", "submit", s.needFields(sim.Object{"bond_rate": 11})), "rules.bond_too_high")
@@ -155,7 +154,7 @@ func TestScoringRulesAreReviewedBeforeTheyArePublished(t *testing.T) {
 func TestAnIntentionThatIsPublicAlreadyCountsFromItsOwnDay(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		public := s.W.Today().AddDays(-10)
-		s.prepare(s.talksForm(second(sim.Object{"intent_on": public.String(), "start": s.W.Today().String()})))
+		s.prepare(s.talksForm(withoutDeposit(sim.Object{"intent_on": public.String(), "start": s.W.Today().String()})))
 		require.Equal(t, public.AddDays(30), s.W.Today())
 		require.Empty(t, sim.NoticeTexts(s.C, "intent"))
 	})
@@ -163,7 +162,7 @@ func TestAnIntentionThatIsPublicAlreadyCountsFromItsOwnDay(t *testing.T) {
 
 func TestAMistypedBudgetIsCorrectedWhileSuppliersHaveTime(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.prepare(s.talksForm(second(nil)))
+		s.prepare(s.talksForm(withoutDeposit(nil)))
 		s.publishInvitation(nil).Must()
 		sim.RequireWords(t,
 			fmt.Sprint(sim.PreviewCorrection(s.C, s.Clerk(), sim.Object{"budget": 690_000_00}).Findings), "响应截止时间不变")
@@ -191,7 +190,7 @@ func TestAMistypedBudgetIsCorrectedWhileSuppliersHaveTime(t *testing.T) {
 
 func TestARulingIsCopiedToFinanceAndPassesTheAwardOnOnlyWhileEnoughAreQualified(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(nil))
+		s.announce(withoutDeposit(nil))
 		s.evaluateOnPaper()
 		s.award(s.C)
 
@@ -220,7 +219,7 @@ func TestARulingIsCopiedToFinanceAndPassesTheAwardOnOnlyWhileEnoughAreQualified(
 
 func TestAWinnerThatRefusesToSignIsOutOfTheNextRound(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(nil))
+		s.announce(withoutDeposit(nil))
 		s.evaluateOnPaper()
 		require.False(t, s.Answer(s.C, "decide", "anew", nil).OK(), "nobody has dropped out")
 		s.award(s.C)
@@ -242,7 +241,7 @@ func TestAWinnerThatRefusesToSignIsOutOfTheNextRound(t *testing.T) {
 
 func TestDocumentsCanBeChallengedWhileTheyCanBeHad(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.prepare(s.talksForm(second(nil)))
+		s.prepare(s.talksForm(withoutDeposit(nil)))
 		s.publishInvitation(sim.Object{"open": sim.AddWorkingDays(s.W.Today(), 28).String()}).Must()
 		s.W.Advance(sim.AddWorkingDays(s.W.Today(), 18).Start())
 		letter := s.challengeOnPaper("documents")
@@ -254,7 +253,7 @@ func TestDocumentsCanBeChallengedWhileTheyCanBeHad(t *testing.T) {
 
 func TestTheStreetsOwnStaffAreNoDrawnExperts(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.open(sim.Object{"weight": 15, "deduction": 10})
+		s.open(nil)
 		s.Refused(s.C.Act(s.Clerk(), sim.Object{"action": "amend", "stage": "final_prices"}), "purchase.final_channel")
 		with := func(role procedure.Role, seat int) sim.Object {
 			return scriptedReport(func(r sim.Object, _ []sim.Object) {
@@ -267,7 +266,7 @@ func TestTheStreetsOwnStaffAreNoDrawnExperts(t *testing.T) {
 			"purchase.own_expert")
 		report := with(procedure.StreetHead, representative)
 		report["judges"].([]sim.Object)[expert]["name"] = s.W.Actor(s.Street, procedure.StreetCounsel).Name
-		s.Answer(s.C, "report", "submit", report).Must()
+		s.Answer(s.C, "report", "submit", withSheets(report, 76)).Must()
 		sim.RequireWords(t, s.taskPage("decide"), "与本街道的法律顾问同名")
 		s.Refused(sim.Correct(s.C, s.Clerk(), sim.Object{"ranking": "1. 别家"}), "correction.not_entered")
 	})

@@ -20,6 +20,7 @@ type ScriptedTender struct {
 	Street  string
 	firms   []*sim.Client
 	Filing  sim.Object                    // further fields of the application
+	need    sim.Object                    // further fields of the need
 	answers func(stage string) *sim.Actor // nil, or a result of nil: any holder of the post
 
 	returnsDocuments bool // each offer includes the buyer's documents, unchanged
@@ -61,7 +62,7 @@ func (s *ScriptedTender) Task(c *sim.Case, stage string) cases.TaskView {
 func (s *ScriptedTender) Answer(c *sim.Case, stage string, answer procedure.Answer, fields sim.Object) *sim.Response {
 	s.Helper()
 	s.Task(c, stage)
-	if demanded := demandedFields(stage); demanded != nil && c.Form()["version"] != nil {
+	if demanded := demandedFields(stage); demanded != nil {
 		fields = sampleform.Override(demanded, fields)
 	}
 	r := sim.Reply{Opinion: "意见见附件。", Form: sim.WholeForm(c, fields), Attach: true}
@@ -81,37 +82,16 @@ func (s *ScriptedTender) purchaseForm(fields sim.Object) sim.Object {
 	return sampleform.Override(sampleform.Purchase(s.W.Today(), s.W.CommunitiesOf(s.Street)[0].Code), fields)
 }
 
-// prepare files a purchase, and plays it until its notice is due. An urgent one announces no intention.
+// prepare files a purchase, and plays it until its notice is due.
 func (s *ScriptedTender) prepare(form sim.Object) {
 	s.C = sim.MustFile(s.Clerk(), "purchase", form)
-	if s.isSecondVersion() {
-		s.Answer(s.C, "need", "submit", s.needFields(nil)).Must()
-		s.Answer(s.C, "funding", "accept", nil).Must()
-		s.passReviews()
-		s.Task(s.C, "start")
-		return
-	}
-
-	s.Answer(s.C, "need", "submit", sim.Object{
-		"survey": s.W.Today().String(),
-		"asked":  []string{"甲", "乙", "丙"},
-		"heard":  "已采纳。",
-	}).Must()
-
+	s.Answer(s.C, "need", "submit", s.needFields(s.need)).Must()
 	s.Answer(s.C, "funding", "accept", nil).Must()
-	s.Answer(s.C, "counsel", "agree", nil).Must()
-	if form["urgent"] != true {
-		s.Answer(s.C, "intent", "publish", nil).Must()
-	}
-
-	s.Answer(s.C, "general", "agree", nil).Must()
-	s.Answer(s.C, "focused", "agree", nil).Must()
+	s.passReviews()
 	s.Task(s.C, "start")
 }
 
-func (s *ScriptedTender) isSecondVersion() bool { return s.C.Form()["version"] != nil }
-
-// needFields returns the answer to the need of version 2, with one factor of 80 points, and some fields replaced.
+// needFields returns the answer to the need, with one factor of 80 points, and some fields replaced.
 func (s *ScriptedTender) needFields(fields sim.Object) sim.Object {
 	return sampleform.Override(sim.Object{
 		"survey":    s.W.Today().String(),

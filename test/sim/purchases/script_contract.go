@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -29,7 +30,12 @@ func (s *ScriptedTender) Enter(by *sim.Actor, c *sim.Case, kind string, entry si
 	if kind != "review" && kind != "undo" {
 		entry["day"] = s.W.Today().String()
 	}
-	return by.Post("/contracts/"+s.ContractOf(c).ID+"/entries", sim.Object{kind: entry})
+	return by.Post(s.entriesOf(c), sim.Object{kind: entry})
+}
+
+// entriesOf returns the path of the entries in the book of a case.
+func (s *ScriptedTender) entriesOf(c *sim.Case) string {
+	return "/contracts/" + s.ContractOf(c).ID + "/entries"
 }
 
 // AppointToFinance has the district define a post of its streets, and appoints somebody to it.
@@ -50,9 +56,13 @@ func AcceptanceOf(milestone int, verdict sim.Object) sim.Object {
 	}
 }
 
-// SignHalves signs 900,000 yuan in two halves with an advance of 360,000, and returns the last days of the halves.
+// SignHalves signs 900,000 yuan in two halves with an advance of 360,000, as it was approved. It returns the last days
+// of the halves.
 func (s *ScriptedTender) SignHalves() (first, last calendar.Date) {
-	s.announce(second(s.Filing))
+	planned := s.W.Today().AddDays(100)
+	term := sim.Object{"from": planned.String(), "until": planned.AddDays(10).String()}
+	s.need = sim.Object{"advance_rate": 40}
+	s.announce(withoutDeposit(sampleform.Override(term, s.Filing)))
 	s.evaluateOnPaper()
 	s.award(s.C)
 	s.Task(s.C, "signed")

@@ -89,11 +89,7 @@ func (s *ScriptedTender) CorrectAndConfirm(c *sim.Case, values sim.Object, confi
 // passReviews has the counsel and the review group agree, and expects that the finance department is not asked.
 func (s *ScriptedTender) passReviews() {
 	s.Helper()
-	stages := []string{"counsel", "general", "focused"}
-	if s.isSecondVersion() {
-		stages = []string{"counsel", "review"}
-	}
-	for _, stage := range stages {
+	for _, stage := range []string{"counsel", "review"} {
 		require.Equal(s, []string{stage}, sim.OpenStageNames(s.C))
 		s.Answer(s.C, stage, "agree", nil).Must()
 	}
@@ -115,18 +111,14 @@ func (s *ScriptedTender) talksForm(fields sim.Object) sim.Object {
 // announce files a 磋商 and publishes its notice.
 func (s *ScriptedTender) announce(fields sim.Object) {
 	s.prepare(s.talksForm(fields))
-	s.Answer(s.C, "start", "publish", sim.Object{
-		"open":      sim.AddWorkingDays(s.W.Today(), 14).String(),
-		"weight":    20,
-		"deduction": 10,
-	}).Must()
+	s.Answer(s.C, "start", "publish", sim.Object{"open": sim.AddWorkingDays(s.W.Today(), 14).String()}).Must()
 }
 
 var threeJudges = []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}}
 
-// second returns the fields of a filing of version 2 without a deposit, and further ones.
-func second(fields sim.Object) sim.Object {
-	return sampleform.Override(sim.Object{"version": 2, "deposit": 0}, fields)
+// withoutDeposit returns the fields of a filing without a deposit, and further ones.
+func withoutDeposit(fields sim.Object) sim.Object {
+	return sampleform.Override(sim.Object{"deposit": 0}, fields)
 }
 
 // evaluateOnPaper opens three offers on paper, and scores them.

@@ -1,17 +1,17 @@
 package purchases
 
 import (
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 
-// DisplayGrantList plays a call of a version until its proposed list is on display.
-func (s *ScriptedTender) DisplayGrantList(version int) *sim.Case {
+// DisplayGrantList plays a call until its proposed list is on display.
+func (s *ScriptedTender) DisplayGrantList() *sim.Case {
 	s.W.HasCorrections = true // turns off the invariants of the model, which knows only its own proposals
 	s.W.Actor(s.Street, procedure.StreetHead)
 	from := s.W.Today().AddDays(60)
-	c := sim.MustFile(s.Clerk(), "grant", sim.Object{
-		"version":    version,
+	c := sim.MustFile(s.Clerk(), "grant", sampleform.Override(sim.Object{
 		"title":      "公益创投",
 		"needs":      []sim.Object{{"community": s.W.CommunitiesOf(s.Street)[0].Code, "field": "为老", "text": "陪聊"}},
 		"budget":     60_000_00,
@@ -22,7 +22,7 @@ func (s *ScriptedTender) DisplayGrantList(version int) *sim.Case {
 		"from":       from.String(),
 		"until":      from.AddDays(200).String(),
 		"criteria":   []sim.Object{{"name": "切合需求", "most": 100}},
-	})
+	}, s.Filing))
 
 	s.Answer(c, "approval", "agree", nil).Must()
 	s.Task(c, "notice")

@@ -7,12 +7,11 @@ import (
 )
 
 // Approve files a small purchase that needs a contract, and plays it until its signing is due.
-func (s ScriptedSmall) Approve(yuan int64, version int, from, until calendar.Date) *sim.Case {
+func (s ScriptedSmall) Approve(yuan int64, from, until calendar.Date) *sim.Case {
 	c := s.File(yuan, sim.Object{
-		"version": version,
-		"quotes":  OtherQuotes(yuan+1000, yuan+2000),
-		"from":    from.String(),
-		"until":   until.String(),
+		"quotes": OtherQuotes(yuan+1000, yuan+2000),
+		"from":   from.String(),
+		"until":  until.String(),
 	})
 	s.Answer(c, "approval", "agree", nil).Must()
 	s.Answer(c, "meeting", "agree", nil).Must()
@@ -28,13 +27,9 @@ func (s ScriptedSmall) Sign(c *sim.Case, fields sim.Object) {
 
 // SignYear awards a year's service for 900,000 yuan, whose documents announce an advance of 30 % and a bond of 5 %. It
 // signs the contract as announced, apart from some fields.
-func (s *ScriptedTender) SignYear(version int, fields sim.Object) {
-	s.C = sim.MustFile(s.Clerk(), "purchase", s.talksForm(second(sim.Object{"version": version})))
-	s.Answer(s.C, "need", "submit", s.needFields(sim.Object{"advance_rate": 30, "bond_rate": 5})).Must()
-	s.Answer(s.C, "funding", "accept", nil).Must()
-	s.passReviews()
-	s.Task(s.C, "start")
-	s.Answer(s.C, "start", "publish", sim.Object{"open": sim.AddWorkingDays(s.W.Today(), 14).String()}).Must()
+func (s *ScriptedTender) SignYear(fields sim.Object) {
+	s.need = sim.Object{"advance_rate": 30, "bond_rate": 5}
+	s.announce(withoutDeposit(s.Filing))
 	s.evaluateOnPaper()
 	s.award(s.C)
 	s.Task(s.C, "signed")

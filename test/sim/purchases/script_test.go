@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -13,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/internal/sampleform"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -59,15 +61,21 @@ func (s *ScriptedTender) bidOnline(i int, price string) {
 	s.firms = append(s.firms, firm)
 }
 
-// entriesOf returns the path of the entries of a contract that has been registered.
-func entriesOf(registered *sim.Response) string {
-	var book struct{ ID string }
-	registered.Into(&book)
-	return "/contracts/" + book.ID + "/entries"
+// registerAgain voids the book that the signing has opened, and registers the contract with some terms replaced.
+func (s *ScriptedTender) registerAgain(c *sim.Case, terms sim.Object) *sim.Response {
+	s.Clerk().Post(s.entriesOf(c), sim.Object{"void": sim.Object{"why": "要分项登记"}}).Must()
+	return s.RegisterContract(terms)
 }
 
-// open goes from the filing to the opening: two namesakes bid online, and a third supplier on paper.
-func (s *ScriptedTender) open(scoring sim.Object) {
+// pointsForPrice returns scoring rules in which one factor has the points that the price leaves.
+func pointsForPrice(weight int) sim.Object {
+	factor := sim.Object{"name": "服务方案", "most": 100 - weight, "standard": "每缺一个方面扣 10 分"}
+	return sim.Object{"weight": weight, "criteria": []sim.Object{factor}}
+}
+
+// open goes from the filing to the opening: two namesakes bid online, and a third supplier on paper. The
+// notice may have further fields.
+func (s *ScriptedTender) open(notice sim.Object) {
 	w, today := s.W, s.W.Today()
 	sim.FillPurchasePosts(s.W, s.Street)
 	form := s.purchaseForm(sim.Object{
@@ -82,9 +90,12 @@ func (s *ScriptedTender) open(scoring sim.Object) {
 	_, r := w.File(s.Clerk(), "purchase", form)
 	s.Refused(r, "purchase.term_early")
 	form["from"], form["until"] = today.AddDays(50).String(), today.AddDays(350).String()
+	if s.need == nil {
+		s.need = pointsForPrice(15)
+	}
 	s.prepare(form)
-	scoring["open"] = w.Today().AddDays(30).String()
-	s.Answer(s.C, "start", "publish", scoring).Must()
+	notice = sampleform.Override(sim.Object{"open": w.Today().AddDays(30).String()}, notice)
+	s.Answer(s.C, "start", "publish", notice).Must()
 	for i, f := range ScriptedFirms {
 		s.bidOnline(i, f.price)
 	}
@@ -113,10 +124,34 @@ func (s *ScriptedTender) offerFiles(firm *sim.Client, code string) []sim.File {
 	return files
 }
 
+// withSheets adds to a report the sheets on which every member gives each offer the marks at its index. The last marks
+// also stand for the further offers.
+func withSheets(report sim.Object, marks ...int) sim.Object {
+	var sheets []sim.Object
+	for _, judge := range report["judges"].([]sim.Object) {
+		for i, offer := range report["offers"].([]sim.Object) {
+			given := fmt.Sprint(marks[min(i, len(marks)-1)])
+			sheets = append(sheets, sim.Object{
+				"expert": judge["name"],
+				"bidder": cmp.Or(offer["code"], offer["name"]),
+				"marks":  given,
+				"total":  given,
+			})
+		}
+	}
+	report["sheets"] = sheets
+	return report
+}
+
+// scriptedReport returns the report on the offers of open, each with 76 points beside those for its price.
 func scriptedReport(change func(report sim.Object, offers []sim.Object)) sim.Object {
-	offers := []sim.Object{{"name": "示例-邻里家政", "price": 256_000_000, "points": "380"}}
+	return withSheets(unscoredReport(change), 76)
+}
+
+func unscoredReport(change func(report sim.Object, offers []sim.Object)) sim.Object {
+	offers := []sim.Object{{"name": "示例-邻里家政", "price": 256_000_000}}
 	for _, f := range ScriptedFirms {
-		offers = append(offers, sim.Object{"name": f.name, "code": f.Code, "price": f.fen, "points": "380"})
+		offers = append(offers, sim.Object{"name": f.name, "code": f.Code, "price": f.fen})
 	}
 
 	report := sim.Object{
@@ -177,7 +212,7 @@ func (s *ScriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *
 
 func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 	PlayTender(t, func(script *ScriptedTender) {
-		script.open(sim.Object{"weight": 15, "deduction": 10})
+		script.open(nil)
 		require.Contains(t, script.page(0), "价格 15 分")
 		require.Subset(t, script.settledAt("report"), []string{"weight", "deduction", "criteria"})
 		script.Refused(script.Answer(script.C, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) {
@@ -210,11 +245,11 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		script.W.Advance(lastDay.End().Add(-time.Hour))
 		letter, timely := script.challenge("评分有误。")
 		script.W.Advance(lastDay.End().Add(10 * time.Hour))
-		require.False(t, script.C.At("signed"), "nobody has pressed anything")
-		script.Clerk().Post("/cases/"+script.C.Number+"/letters/"+letter.ID, sim.Object{"holds": false}).Must()
+		require.NotNil(t, script.C.Waiting("remedy"), "nobody has pressed anything")
+		script.Clerk().Post("/cases/"+script.C.Number+"/letters/"+letter.ID, sim.Object{}).Must()
 		script.W.Observe()
 		require.True(t, timely.At("answer"))
-		require.False(t, script.C.At("signed"))
+		require.NotNil(t, script.C.Waiting("remedy"))
 		script.Refused(script.Answer(timely, "answer", "compensate", nil), "remedy.ruling")
 		script.Answer(timely, "answer", "object", nil).Must()
 		answered := script.W.Today()
@@ -228,8 +263,9 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.Contains(t, string(script.Clerk().Get("/tasks/"+script.Task(script.C, "signed").ID).Must().Body),
 			"（52110108MJ01234562），报价 2,390,000.00 元")
 		signing := sim.Object{
-			"signed_on": answered.String(),
-			"parts":     []sim.Object{{"day": script.C.Form()["until"], "price": 239_000_000}},
+			"signed_on":   answered.String(),
+			"contract_no": "HT-1",
+			"parts":       []sim.Object{{"day": script.C.Form()["until"], "price": 239_000_000}},
 		}
 		signing["from"] = answered.AddDays(20).String()
 		script.Answer(script.C, "signed", "submit", signing).Must() // a late letter holds nothing
@@ -243,22 +279,19 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 
 		var papers any
 		script.Clerk().Get("/cases/" + script.C.Number + "/documents").Into(&papers)
-		require.Contains(t, fmt.Sprint(papers), "登记合同后")
-		entries := entriesOf(script.RegisterContract(sim.Object{"number": "HT-1", "pay_within": 30}))
-		script.Clerk().Post(entries, sim.Object{
+		require.Contains(t, fmt.Sprint(papers), "purchase.acceptance")
+		script.Clerk().Post(script.entriesOf(script.C), sim.Object{
 			"termination": sim.Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"},
 		}).Must()
 		script.W.Observe()
 		require.True(t, script.C.At("termination"), "the entry in the book opens it")
 		script.Clerk().Get("/cases/" + script.C.Number + "/documents").Into(&papers)
-		require.NotContains(t, fmt.Sprint(papers), "登记合同后", "no certificate is awaited")
-		script.Refused(script.Answer(script.C, "termination", "submit", sim.Object{
+		require.NotContains(t, fmt.Sprint(papers), "purchase.acceptance", "no certificate is awaited")
+		script.Refused(script.Answer(script.C, "termination", "publish", sim.Object{
 			"terminated_on": script.W.Today().String(),
 		}), "purchase.terminated_on")
-		script.Answer(script.C, "termination", "submit", sim.Object{}).Must()
+		script.Answer(script.C, "termination", "publish", sim.Object{}).Must()
 		require.Equal(t, answered.String(), script.C.Form()["terminated_on"])
-		script.Answer(script.C, "contract_filing", "submit", nil).Must()
-		script.Answer(script.C, "termination_notice", "publish", nil).Must()
 		require.Contains(t, script.page(1), "的合同 HT-1 于"+answered.Long()+"解除",
 			"the clerk's opinion does not replace the facts")
 		require.NotContains(t, sim.RequireWords(t, script.page(1), "与贵单位的合同已解除"), "贵单位成交")

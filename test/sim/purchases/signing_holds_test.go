@@ -53,7 +53,7 @@ func (s *ScriptedTender) reviewContract(c *sim.Case) {
 
 func TestAChallengeStopsAContractThatIsBeingPerformed(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(sim.Object{"version": 5}))
+		s.announce(withoutDeposit(nil))
 		s.evaluateOnPaper()
 		s.award(s.C)
 		announced := s.W.Today()
@@ -101,7 +101,7 @@ func TestAChallengeStopsAContractThatIsBeingPerformed(t *testing.T) {
 
 func TestALetterAboutAnEndedPurchaseIsAnswered(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(nil))
+		s.announce(withoutDeposit(nil))
 		s.withdraw(s.C).Must()
 
 		timely := s.challengeOnPaper("outcome")
@@ -114,7 +114,6 @@ func TestALetterAboutAnEndedPurchaseIsAnswered(t *testing.T) {
 
 		letter := paperChallenge(s.C, "")
 		delete(letter, "about")
-		letter["any_letter"] = true
 		finance := s.W.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice)
 		complaint := sim.MustFile(finance, "purchase-complaint", letter)
 		s.Answer(complaint, "admission", "refuse", nil).Must()
@@ -125,7 +124,7 @@ func TestALetterAboutAnEndedPurchaseIsAnswered(t *testing.T) {
 
 func TestARenewalIsEnteredAfterItsServiceHasBegun(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
-		s.announce(second(sim.Object{"version": 5, "renewals": 2, "steady": true}))
+		s.announce(withoutDeposit(sim.Object{"renewals": 2, "steady": true}))
 		s.evaluateOnPaper()
 		s.award(s.C)
 		s.Answer(s.C, "signed", "submit", s.contractOf(s.W.Today())).Must()

@@ -20,8 +20,8 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 			}
 			return script.Answer(script.C, "signed", "submit", sampleform.Override(signing, fields))
 		}
-		payAdvance := func(registered *sim.Response) *sim.Response {
-			return script.Clerk().Post(entriesOf(registered), sim.Object{
+		payAdvance := func() *sim.Response {
+			return script.Clerk().Post(script.entriesOf(script.C), sim.Object{
 				"payment": sim.Object{
 					"milestone": 1,
 					"fen":       1_00,
@@ -48,13 +48,15 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 			"履约保证金 20,000.00")
 
 		bond := []sim.Object{{"kind": "performance", "fen": 20_000_00, "due": script.C.Form()["until"]}}
-		script.Refused(script.RegisterContract(sim.Object{"bonds": []sim.Object{}}), "contract.purchase")
-		r := script.RegisterContract(sim.Object{"bonds": bond})
-		payAdvance(r).Must()
+		script.Refused(script.registerAgain(script.C, sim.Object{"bonds": []sim.Object{}}), "contract.purchase")
+		script.RegisterContract(sim.Object{"bonds": bond}).Must()
+		script.Refused(payAdvance(), "contract.second") // the documents have announced no advance
+		script.reviewContract(script.C)
+		payAdvance().Must()
 		require.Equal(t, signed, script.paper(script.C, "contract", ""))
 
 		script.W.Advance(from.AddDays(11).Start())
-		entries, today := entriesOf(r), script.W.Today().String()
+		entries, today := script.entriesOf(script.C), script.W.Today().String()
 		script.Clerk().Post(entries, sim.Object{
 			"acceptance": sim.Object{
 				"milestone": 2,
@@ -77,13 +79,13 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 		script.awardTo(script.C, 500_000_00)
 		sign(sim.Object{"contract_no": "HT-2"}).Must()
 		item := func(fen int64) []sim.Object { return []sim.Object{{"name": "助浴", "fen": fen}} }
-		r = script.RegisterContract(sim.Object{
+		script.registerAgain(script.C, sim.Object{
 			"pay_within": 30,
 			"milestones": []sim.Object{
 				{"name": "预付款", "due": script.C.Form()["from"], "advance": true, "items": item(300_000_00)},
 				{"name": "全年", "due": script.C.Form()["until"], "items": item(200_000_00)},
 			},
-		})
-		script.Refused(payAdvance(r), "contract.second")
+		}).Must()
+		script.Refused(payAdvance(), "contract.second")
 	})
 }

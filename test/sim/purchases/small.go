@@ -3,6 +3,7 @@ package purchases
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -28,7 +29,6 @@ func smallPurchaseModel() sim.Model {
 
 // smallForm is what the model reads of the form.
 type smallForm struct {
-	Version                 int
 	Item, Supplier, Voucher string
 	Amount, Final           int64
 	Quotes                  []struct{ Price int64 }
@@ -64,7 +64,6 @@ func fileSmallPurchases(w *sim.World) {
 		if w.Chance(40) { // the sums of the usual items soon need a contract
 			form["item"] = sim.Pick(w, purchaseItems)
 		}
-		chooseVersion(w, form, w.Chance(70), LatestSmallVersion())
 
 		w.FillOptional(form, sim.Object{"need": "重阳节活动用"})
 		doubtful := planSmallPurchase(w, form)
@@ -77,26 +76,31 @@ func fileSmallPurchases(w *sim.World) {
 
 // adoptColleagueReview has a colleague approve the first tier alone, and review the third before the head.
 func adoptColleagueReview(w *sim.World) {
+	adoptRules(w, map[string]int{"tier1_approver": 0, "tier3_approver": 2})
+	w.Memory[colleagueReview] = true
+}
+
+// adoptRules has the district set some parameters of purchases.
+func adoptRules(w *sim.World, values map[string]int) {
+	var settings []sim.Object
+	for _, key := range slices.Sorted(maps.Keys(values)) {
+		settings = append(settings, sim.Object{
+			"pack":     "purchase",
+			"key":      key,
+			"value":    values[key],
+			"document": "临河区小额采购办法",
+			"number":   "临政办〔2026〕5号",
+		})
+	}
+
 	var v struct {
 		Version  int
 		Proposal struct{ ID string }
 	}
-
-	setting := func(key string, value int) sim.Object {
-		return sim.Object{
-			"pack":     "purchase",
-			"key":      key,
-			"value":    value,
-			"document": "临河区小额采购办法",
-			"number":   "临政办〔2026〕5号",
-		}
-	}
-
 	w.Admin.Get("/rules").Into(&v)
-	choices := sim.Object{"settings": []sim.Object{setting("tier1_approver", 0), setting("tier3_approver", 2)}}
+	choices := sim.Object{"settings": settings}
 	w.Admin.Post("/rules/proposal", sim.Object{"base": v.Version, "choices": choices, "reason": "区里发了新文件"}).Into(&v)
 	w.Auditor.Post("/remedies/"+v.Proposal.ID+"/confirm", sim.Object{"reason": "已核对文件"}).Must()
-	w.Memory[colleagueReview] = true
 }
 
 // planSmallPurchase fills in sum, quotes and days. It reports whether the clerk has left out something that the
@@ -201,10 +205,10 @@ func (p *smallRun) sign(t *sim.Turn) {
 	t.Form["signed_on"] = w.Today().String()
 	delete(t.Form, "provider_code")
 	delete(t.Form, "advance")
-	if hasField(p.Case, "provider_code") && w.Chance(80) {
+	if w.Chance(80) {
 		t.Form["provider_code"] = p.findSupplier().Code
 	}
-	if hasField(p.Case, "advance") && (w.Chance(30) || w.ChanceOnTape(50)) {
+	if w.Chance(30) || w.ChanceOnTape(50) {
 		t.Form["advance"] = f.Amount / 2
 	}
 
@@ -257,10 +261,6 @@ func (p *smallRun) findSupplier() *sim.Supplier {
 // perform keeps the contract's book until nothing is left to do in it.
 func (p *smallRun) perform(turn *sim.Turn) {
 	w, f := p.W, p.current()
-	if p.book == nil && turn.Answer == "redo" {
-		return
-	}
-
 	if p.book == nil {
 		p.book = &ledger{
 			w:           w,

@@ -145,6 +145,7 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 				}
 
 				s.register(l, nil)
+				l.review(1) // its term is shorter than the approved one
 				l.write("acceptance", sim.Object{
 					"milestone": 1,
 					"day":       today.String(),
@@ -168,8 +169,9 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 					"voucher":   "P-1",
 				}, false)
 
-				s.Answer(c, "performance", end, nil).Must()
-				require.Contains(t, s.File(1000, sim.Object{"item": "演出"}).Form()["assessment"], "合计 4,000.00 元，属于第一档")
+				s.W.Observe()
+				require.Equal(t, end, sim.LastTaskOf(c, "performance").Answer)
+				require.Contains(t, s.File(1000, sim.Object{"item": "演出"}).Form()["assessment"], "合计 4,000.00 元")
 			})
 		})
 	}

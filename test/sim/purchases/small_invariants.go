@@ -26,8 +26,8 @@ type smallAudit struct {
 	colleague bool
 	seen      int // events
 	form      smallForm
-	total     int64    // what the tier follows, when the sum that is up for approval was entered
-	done      []string // the approvals and the display since then
+	total     int64    // the sum that is up for approval, which the tier follows
+	done      []string // the approvals and the display since it was entered
 	approved  int64    // the sum that may be paid
 	accepted  bool
 }
@@ -107,22 +107,17 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 	return fen
 }
 
-// checkLimit holds a sum, with the year's other purchases, below the limit. It returns what the tier follows: that
-// total in version 1, and the sum itself in version 2.
-func (p *smallRun) checkLimit(fen int64) int64 {
-	total := p.yearTotal(fen)
-	if total >= sim.PurchaseLimit {
+// checkLimit holds a sum, with the year's other purchases, below the limit.
+func (p *smallRun) checkLimit(fen int64) {
+	if total := p.yearTotal(fen); total >= sim.PurchaseLimit {
 		p.Failf("small.limit", "%s of %s is bought as a small purchase", yuan(total), p.form.Item)
 	}
-	if p.form.Version >= 2 {
-		return fen
-	}
-	return total
 }
 
 func (p *smallRun) checkApplication() {
 	f := p.form
-	p.total = p.checkLimit(f.Amount)
+	p.checkLimit(f.Amount)
+	p.total = f.Amount
 	p.done = nil
 	p.approved = 0
 	p.accepted = false
@@ -150,7 +145,8 @@ func (p *smallRun) checkLeft(stage, answer string) {
 		}
 	case stage == "acceptance":
 		if p.accepted = answer == "submit"; p.accepted && f.Final > p.approved {
-			p.total, p.done = p.checkLimit(f.Final), nil
+			p.checkLimit(f.Final)
+			p.total, p.done = f.Final, nil
 		}
 	case stage == "payment" && answer == "paid":
 		(&ledger{

@@ -46,8 +46,8 @@ func TestSmallPurchase_TakesFourSteps(t *testing.T) {
 		require.Regexp(t, "(?s)示例-安康养老.*3,000.00 元.*2,800.00 元.*合格", s.paper(c, "small.acceptance"))
 
 		// The second purchase of the item counts with the first one's final sum.
-		s.Refuses("small.few_quotes", 2200, sim.Object{"item": "活动 服务"})
-		require.Contains(t, s.File(2199, nil).Form()["assessment"], c.Number+"）合计 4,999.00 元，属于第一档")
+		later := s.File(2200, sim.Object{"item": "活动 服务"})
+		sim.RequireWords(t, later.Form()["assessment"].(string), c.Number+"）合计 5,000.00 元", "属于第一档")
 	})
 }
 
@@ -154,7 +154,6 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 			"from":      today.String(),
 			"until":     today.String(),
 		}).Must()
-		script.Refused(script.Answer(c, "performance", "paid", nil), "purchase.unregistered")
 
 		l := &ledger{
 			w:           w,
@@ -188,10 +187,9 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		}), "contract.twice")
 		l.pay(1, 100, today, "P-2", false)
 		script.Refused(script.Answer(c, "performance", "paid", nil), "purchase.unsettled")
-		l.close()
-		script.Refused(script.Answer(c, "performance", "redo", nil), "small.registered")
 		script.Refused(script.Answer(c, "performance", "ended", nil), "purchase.unterminated")
-		script.Answer(c, "performance", "paid", nil).Must()
+		l.close()
+		w.Observe()
 		require.Equal(t, procedure.Completed, c.Case.State)
 
 		require.Contains(t, script.paper(c, "small.contract"),
@@ -282,26 +280,22 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		_, r = world.File(script.Clerk(), "purchase", purchase("养老服务", 299_000))
 		r.Must()
 		script.Refuses("small.limit", 1000, sim.Object{"item": "养老服务"})
-		require.Contains(t,
-			script.File(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).
-				Form()["assessment"],
-			"属于第三档",
-		)
+		require.Contains(t, script.File(999, sim.Object{"item": "养老服务"}).Form()["assessment"], "合计 299,999.00 元")
 	})
 }
 
-// TestSmallPurchase_InvariantsReportFaults plays a lawful purchase against invariants that are told of a contract which
-// the product lacks.
+// TestSmallPurchase_InvariantsReportFaults plays a lawful purchase against invariants that do not know the district's
+// tiers, and are told of a voucher and a contract which the product lacks.
 func TestSmallPurchase_InvariantsReportFaults(t *testing.T) {
 	t.Parallel()
 	r, _ := sim.RunScript(t, sim.ScriptSeed, smallPurchaseModel(), func(w *sim.World) {
 		s := ScriptedSmall{&ScriptedTender{T: t, W: w, Street: w.Streets[0].Code}}
-		noteBought(w, bought{s.Street, "活动服务", "below_limit", w.Today().Year, thirdTier})
+		adoptRules(w, map[string]int{"tier2_from": 100_000, "tier3_from": 200_000})
 		w.Memory["vouchers "+s.Street] = []voucher{{"P-1", w.Today().Year}}
 		w.Actor(s.Street, procedure.StreetHead)
-		c := s.File(3000, nil)
+		c := s.File(30_000, nil)
 		s.Answer(c, "approval", "agree", nil).Must()
-		s.Accept(c, 3000).Must()
+		s.Accept(c, 30_000).Must()
 		s.Pay(c, "P-1").Must()
 		noteBought(w, bought{s.Street, "印刷", "below_limit", w.Today().Year, sim.PurchaseLimit})
 		s.File(100, sim.Object{"item": "印刷"})

@@ -8,7 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/bidding"
@@ -69,11 +68,6 @@ func yuan(fen int64) string {
 
 // clerkOf is somebody in the office that has filed the case.
 func clerkOf(c *sim.Case) *sim.Actor { return c.W.Actor(c.Case.Unit, procedure.StreetOffice) }
-
-// hasField tells whether the form has a field, at any depth. Releases differ in that.
-func hasField(c *sim.Case, name string) bool {
-	return strings.Contains(string(c.Filing.Schema), `"`+name+`":`)
-}
 
 // takeProposed clears some fields and fills them with what the page proposes.
 func takeProposed(t *sim.Turn, fields ...string) {

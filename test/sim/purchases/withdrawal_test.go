@@ -12,7 +12,7 @@ import (
 func TestPurchase_CanBeWithdrawnWhileNoResultStands(t *testing.T) {
 	PlayTender(t, func(s *ScriptedTender) {
 		withdrawal := sim.Object{"action": procedure.ActWithdraw, "opinion": "预算已经收回。"}
-		s.announce(second(nil))
+		s.announce(withoutDeposit(nil))
 		s.evaluateOnPaper()
 		for range 2 {
 			s.award(s.C)

@@ -59,7 +59,7 @@ func signAndPublish(s *ScriptedTender, fen int64) {
 
 // correctAnAcceptance publishes an acceptance, and corrects it twice.
 func correctAnAcceptance(s *ScriptedTender) {
-	s.open(sim.Object{"weight": 15, "deduction": 10})
+	s.open(nil)
 	s.Answer(s.C, "report", "submit", scriptedReport(func(sim.Object, []sim.Object) {})).Must()
 	s.award(s.C)
 	s.Task(s.C, "signed")
@@ -67,9 +67,8 @@ func correctAnAcceptance(s *ScriptedTender) {
 	parts := []sim.Object{{"day": last.String(), "price": 239_000_000}}
 	s.Answer(s.C, "signed", "submit", sim.Object{"from": s.W.Today().String(), "until": last.String(), "parts": parts}).
 		Must()
-	entries := entriesOf(s.RegisterContract(sim.Object{"number": "HT-1", "pay_within": 10}))
+	entries := s.entriesOf(s.C)
 	s.Answer(s.C, "contract_notice", "publish", nil).Must()
-	s.Answer(s.C, "contract_filing", "submit", nil).Must()
 
 	accept := func(verdict sim.Object) {
 		s.Clerk().Post(entries, sim.Object{
@@ -88,7 +87,6 @@ func correctAnAcceptance(s *ScriptedTender) {
 	s.W.Advance(last.End().Add(9 * time.Hour))
 	s.Task(s.C, "accepted")
 	accept(sim.Object{"item": 1, "verdict": "passed"})
-	s.Answer(s.C, "accepted", "submit", sim.Object{"checked": []sim.Object{{"item": "养老服务", "passed": true}}}).Must()
 	s.Clerk().Post(entries, sim.Object{"undo": sim.Object{"seq": 2, "why": "登记有误"}}).Must()
 	s.Answer(s.C, "correction", "publish", sim.Object{}).Must()
 	accept(sim.Object{"item": 1, "verdict": "reduced", "fen": 200_000_000, "why": "少做一个月"})

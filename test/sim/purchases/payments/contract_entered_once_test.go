@@ -37,7 +37,6 @@ func TestContract_EachFactIsEnteredOnce(t *testing.T) {
 		first, last := s.SignHalves()
 		cashier := s.AppointToFinance(s.Street, "出纳")
 		require.Equal(t, "HT-1", s.ContractOf(s.C).Terms.Number)
-		require.False(t, s.C.At("contract_filing"))
 		pay := func(milestone int, fen int64, voucher string) *sim.Response {
 			return s.Enter(cashier, s.C, "payment", sim.Object{
 				"milestone": milestone,
@@ -111,7 +110,7 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 		community := s.W.CommunitiesOf(s.Street)[0].Code
 		cashier := s.AppointToFinance(s.Street, "出纳")
 		require.False(t, appointWithoutDuties(s.ScriptedTender, sim.DistrictCode+"-CZJ").Post("/cases",
-			sim.Object{"kind": "small-purchase", "form": s.Form(800, sim.Object{"version": 2})}).OK())
+			sim.Object{"kind": "small-purchase", "form": s.Form(800, nil)}).OK())
 		filers := []*sim.Actor{
 			s.W.Actor(community, procedure.CommunityDirector),
 			s.W.Actor(s.Street, procedure.StreetParty),
@@ -120,7 +119,7 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 		}
 
 		for i, by := range filers {
-			c := sim.MustFile(by, "small-purchase", s.Form(800, sim.Object{"version": 2}))
+			c := sim.MustFile(by, "small-purchase", s.Form(800, nil))
 			s.Answer(c, "approval", "agree", nil).Must()
 			require.Equal(t, by.Role, s.Task(c, "acceptance").Holder.Role)
 			s.Accept(c, 800).Must()
@@ -147,10 +146,10 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 			require.Equal(t, procedure.Completed, c.Case.State)
 		}
 
-		own := sim.MustFile(cashier, "small-purchase", s.Form(700, sim.Object{"version": 2}))
+		own := sim.MustFile(cashier, "small-purchase", s.Form(700, nil))
 		s.Answer(own, "approval", "agree", nil).Must()
 		require.Equal(t, procedure.StreetOffice, s.Task(own, "acceptance").Holder.Role, "who pays does not accept")
-		s.Refuses("small.limit", 298_400, sim.Object{"version": 2, "quotes": purchases.OtherQuotes(299_000, 299_500)})
+		s.Refuses("small.limit", 298_400, sim.Object{"quotes": purchases.OtherQuotes(299_000, 299_500)})
 	})
 }
 
@@ -158,10 +157,9 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		from := s.W.Today().AddDays(20)
 		c := s.File(40_000, sim.Object{
-			"version": 2,
-			"quotes":  purchases.OtherQuotes(41_000, 42_000),
-			"from":    from.String(),
-			"until":   from.String(),
+			"quotes": purchases.OtherQuotes(41_000, 42_000),
+			"from":   from.String(),
+			"until":  from.String(),
 		})
 		s.Answer(c, "approval", "agree", nil).Must()
 		s.Answer(c, "meeting", "agree", nil).Must()
@@ -200,10 +198,9 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 	purchases.PlaySmall(t, func(script purchases.ScriptedSmall) {
 		from := script.W.Today().AddDays(20)
 		c := script.File(40_000, sim.Object{
-			"version": 2,
-			"quotes":  purchases.OtherQuotes(41_000, 42_000),
-			"from":    from.String(),
-			"until":   from.String(),
+			"quotes": purchases.OtherQuotes(41_000, 42_000),
+			"from":   from.String(),
+			"until":  from.String(),
 		})
 		script.Answer(c, "approval", "agree", nil).Must()
 		script.Answer(c, "meeting", "agree", nil).Must()
@@ -228,7 +225,7 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 			})
 			require.ElementsMatch(t, []procedure.Role{procedure.StreetOffice, beside}, roles)
 		}
-		requireTask("复核预付款", 0, procedure.StreetHead)
+		requireTask("复核合同", 0, procedure.StreetHead)
 		require.NotContains(t, string(head.Get("/cases/"+c.Number).Must().Body), "payment.own_approval")
 		signed := script.ContractOf(c)
 		script.Refused(script.RegisterContract(sim.Object{"pay_within": 30}), contracts.CodeTerms)
@@ -240,7 +237,7 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 		}).Must()
 		script.W.Observe()
 		require.NotEqual(t, signed.Stages[0].PayBy, script.ContractOf(c).Stages[0].PayBy)
-		requireTask("复核预付款", 0, procedure.StreetHead)
+		requireTask("复核合同", 0, procedure.StreetHead)
 		script.Enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
 		requireTask("支付", 0, procedure.StreetCashier)
 
@@ -268,10 +265,9 @@ func TestSmallPurchase_EndsWithItsWriteOff(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		from := s.W.Today().AddDays(20)
 		c := s.File(40_000, sim.Object{
-			"version": 2,
-			"quotes":  purchases.OtherQuotes(41_000, 42_000),
-			"from":    from.String(),
-			"until":   from.String(),
+			"quotes": purchases.OtherQuotes(41_000, 42_000),
+			"from":   from.String(),
+			"until":  from.String(),
 		})
 		s.Answer(c, "approval", "agree", nil).Must()
 		s.Answer(c, "meeting", "agree", nil).Must()
@@ -312,7 +308,6 @@ func signGrant(s *purchases.ScriptedTender, registers bool) (*sim.Case, calendar
 	from, community := s.W.Today().AddDays(60), s.W.CommunitiesOf(s.Street)[0].Code
 	mid, until := from.AddDays(20), from.AddDays(60)
 	c := sim.MustFile(s.Clerk(), "grant", sampleform.Override(sim.Object{
-		"version":    2,
 		"title":      "公益创投",
 		"needs":      []sim.Object{{"community": community, "field": "为老", "text": "独居老人没有人说话"}},
 		"budget":     60_000_00,
@@ -339,9 +334,6 @@ func signGrant(s *purchases.ScriptedTender, registers bool) (*sim.Case, calendar
 	}).Must()
 	s.Answer(c, "decision", "agree", nil).Must()
 	s.Answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
-	if slices.Contains(sim.OpenStageNames(c), "result") { // earlier versions publish the list in a task of its own
-		sim.SendAnswer(c, "result", "publish", sim.Reply{Opinion: "公布。", Attach: true}).Must()
-	}
 
 	project := s.W.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
 	s.Answer(project, "agreement", "submit", sim.Object{

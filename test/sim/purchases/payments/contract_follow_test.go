@@ -2,7 +2,6 @@ package payments
 
 import (
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -17,7 +16,7 @@ import (
 func signWithAdvance(s purchases.ScriptedSmall) *sim.Case {
 	from := s.W.Today().AddDays(20).String()
 	c := s.File(40_000,
-		sim.Object{"version": 2, "quotes": purchases.OtherQuotes(41_000, 42_000), "from": from, "until": from})
+		sim.Object{"quotes": purchases.OtherQuotes(41_000, 42_000), "from": from, "until": from})
 	s.Answer(c, "approval", "agree", nil).Must()
 	s.Answer(c, "meeting", "agree", nil).Must()
 	s.Task(c, "signing")
@@ -92,31 +91,5 @@ func TestContract_WhoseReplacementWasLostIsRegisteredAtTheNextCorrection(t *test
 		voidAsSystem(s, c)
 		s.CorrectAndConfirm(c, sim.Object{"contract_no": "HT-1"})
 		require.Equal(t, "HT-1", s.ContractOf(c).Terms.Number)
-	})
-}
-
-func TestContract_AnotherUsersEntryClosesNoTask(t *testing.T) {
-	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
-		first, _ := s.SignHalves()
-		s.W.Advance(first.End().Add(9 * time.Hour))
-		s.Task(s.C, "opinion")
-		s.Enter(s.Clerk(), s.C, "acceptance", purchases.AcceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
-		sim.SendAnswer(s.C, "opinion", procedure.Dissatisfied, sim.Reply{Opinion: "常常晚到"}).Must()
-		colleague := s.W.Appoint(s.Street, procedure.StreetOffice)
-		s.Enter(colleague, s.C, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
-		require.True(t, s.C.At("accepted"))
-
-		s.Enter(colleague, s.C, "payment", sim.Object{"milestone": 2, "fen": 270_000_00, "voucher": "P-2"}).Must()
-		other := s.W.Appoint(s.Street, procedure.StreetOffice)
-		form := sim.WholeForm(s.C, sim.Object{
-			"checked": []sim.Object{{"item": s.ContractOf(s.C).Stages[1].Items[0].Name, "passed": true}},
-		})
-		other.Post("/tasks/"+s.Task(s.C, "accepted").ID+"/actions", sim.Object{
-			"action": "answer",
-			"answer": "submit",
-			"form":   form,
-		}).Must()
-		s.W.Observe()
-		require.True(t, s.C.At("payment"), "the colleague has entered the payment")
 	})
 }

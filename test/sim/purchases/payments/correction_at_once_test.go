@@ -9,7 +9,7 @@ import (
 	"gongzhi/test/sim/purchases"
 )
 
-func TestAVoucherKeepsItsConfirmerForAClientThatAsksAtOnce(t *testing.T) {
+func TestACorrectedVoucherWaitsForItsConfirmer(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		c := s.File(3000, nil)
 		s.Answer(c, "approval", "agree", nil).Must()

@@ -47,7 +47,7 @@ func TestACorrectorDoesNotApproveHisOwnValues(t *testing.T) {
 func TestTheSuperiorAndNotThePayerConfirmsInAClosedCase(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		cashier := s.AppointToFinance(s.Street, "出纳")
-		c := s.File(4500, sim.Object{"version": 2})
+		c := s.File(4500, nil)
 		s.Answer(c, "approval", "agree", nil).Must()
 		s.Accept(c, 4000).Must()
 		paid := sim.WholeForm(c, sim.Object{"paid_on": s.W.Today().String(), "voucher": "0012"})

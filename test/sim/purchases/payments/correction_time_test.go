@@ -54,8 +54,6 @@ func TestWorkThatWasDoneAndAMeetingTakeTheirDay(t *testing.T) {
 		for c, answer := range map[*sim.Case]procedure.Answer{purchase: procedure.Agree, report: "solved"} {
 			stage := c.OpenTasks()[0].Stage
 			sim.SendAnswer(c, stage, answer, sim.Reply{Opinion: "已经办了。", Happened: day}).Must()
-			require.NotNil(t, sim.OpenTask(c, procedure.ConfirmationStage).Due)
-			sim.ConfirmCorrection(c)
 			require.False(t, sim.FindAnswered(t, c, stage).Late, stage)
 		}
 	})

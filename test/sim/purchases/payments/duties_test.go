@@ -128,7 +128,7 @@ func TestDuties_ALateAcceptanceAndAPaymentThatCameBackAreListed(t *testing.T) {
 func TestDuties_TheRowOfABillShowsItsSumAndPayee(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		cashier := s.AppointToFinance(s.Street, "出纳")
-		c := s.File(3000, sim.Object{"version": 2, "supplier": "示例-东风商行"})
+		c := s.File(3000, sim.Object{"supplier": "示例-东风商行"})
 		s.Answer(c, "approval", "agree", nil).Must()
 		require.Nil(t, sim.DeskTasksOf(s.Clerk(), c.Number)[0].Payment)
 		s.Answer(c, "acceptance", "submit", sim.Object{"accepted_on": s.W.Today().String(), "final": 2800_00}).Must()

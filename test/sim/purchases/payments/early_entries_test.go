@@ -1,7 +1,6 @@
 package payments
 
 import (
-	"fmt"
 	"testing"
 	"time"
 
@@ -20,29 +19,26 @@ func acceptEarly(s *purchases.ScriptedTender, c *sim.Case, end calendar.Date, mi
 	s.Enter(s.Clerk(), c, "acceptance", purchases.AcceptanceOf(milestone, verdict)).Must()
 }
 
+// acceptEarlyInSilence accepts the first half of a contract early, and lets the community's time run out.
+func acceptEarlyInSilence(s *purchases.ScriptedTender) {
+	first, _ := s.SignHalves()
+	acceptEarly(s, s.C, first, 2, sim.Object{"verdict": "passed"})
+	s.Task(s.C, "accepted")
+	s.W.Housekeep()
+	s.W.Observe()
+}
+
 func TestEarlyAcceptance_EndsItsTaskAfterSilence(t *testing.T) {
-	for version, next := range map[int]string{2: "accepted", 3: "payment"} {
-		t.Run(fmt.Sprint("version ", version), func(t *testing.T) {
-			purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
-				s.Filing = sim.Object{"version": version}
-				first, _ := s.SignHalves()
-				acceptEarly(s, s.C, first, 2, sim.Object{"verdict": "passed"})
-				s.Task(s.C, "accepted")
-				s.W.Housekeep()
-				s.W.Observe()
-				require.Equal(t, []string{next}, sim.OpenStageNames(s.C))
-				if next == "payment" {
-					require.Equal(t, s.ContractOf(s.C).Stages[1].PayBy.String(), s.Task(s.C, next).Day)
-					sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "服务对象 20 人参加验收")
-				}
-			})
-		})
-	}
+	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
+		acceptEarlyInSilence(s)
+		require.Equal(t, []string{"payment"}, sim.OpenStageNames(s.C))
+		require.Equal(t, s.ContractOf(s.C).Stages[1].PayBy.String(), s.Task(s.C, "payment").Day)
+		sim.RequireWords(t, s.Public("/cg/"+s.C.Number), "服务对象 20 人参加验收")
+	})
 }
 
 func TestEarlyEntries_EndTheirTasksUnlessTheCommunityObjects(t *testing.T) {
 	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
-		s.Filing = sim.Object{"version": 3}
 		first, last := s.SignHalves()
 		cashier := s.AppointToFinance(s.Street, "出纳")
 		s.Enter(cashier, s.C, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
@@ -68,7 +64,6 @@ func TestEarlyEntries_EndTheirTasksUnlessTheCommunityObjects(t *testing.T) {
 
 func TestGrant_AnEarlyOrRepeatedAcceptanceEndsItsTask(t *testing.T) {
 	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
-		s.Filing = sim.Object{"version": 3}
 		c, until := signGrant(s, false)
 		s.Answer(c, "midterm", "agree", nil).Must()
 		s.Enter(s.Clerk(), c, "payment", sim.Object{"milestone": 2, "fen": 15_000_00, "voucher": "P-2"}).Must()

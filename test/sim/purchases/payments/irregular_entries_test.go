@@ -1,7 +1,6 @@
 package payments
 
 import (
-	"strconv"
 	"testing"
 	"time"
 
@@ -113,31 +112,27 @@ func requireBackfilled(s purchases.ScriptedSmall, c *sim.Case) {
 }
 
 func TestAPaymentWithoutAContractThatIsEnteredAfterwardsIsNotLate(t *testing.T) {
-	for version := 1; version <= purchases.LatestSmallVersion(); version++ {
-		t.Run(strconv.Itoa(version), func(t *testing.T) {
-			purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-				s.W.HasCorrections = true // the models reckon their periods from the time of typing
-				c := s.File(1200, sim.Object{"version": version})
-				s.Answer(c, "approval", "agree", nil).Must()
-				s.Accept(c, 1200).Must()
-				due, err := calendar.ParseDate(s.Task(c, "payment").Day)
-				require.NoError(t, err)
-				s.W.Advance(sim.AtHour(due.AddDays(3), 10))
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		s.W.HasCorrections = true // the models reckon their periods from the time of typing
+		c := s.File(1200, nil)
+		s.Answer(c, "approval", "agree", nil).Must()
+		s.Accept(c, 1200).Must()
+		due, err := calendar.ParseDate(s.Task(c, "payment").Day)
+		require.NoError(t, err)
+		s.W.Advance(sim.AtHour(due.AddDays(3), 10))
 
-				paid := due.AddDays(-4).String()
-				sim.Act(s.Clerk(), s.Task(c, "payment").ID, sim.Object{
-					"action":   procedure.ActAnswer,
-					"answer":   procedure.Paid,
-					"form":     sim.WholeForm(c, sim.Object{"paid_on": paid, "voucher": "记-0415"}),
-					"happened": sim.Object{"day": paid, "reason": "凭证今日才送到", "at_once": true},
-				}).Must()
-				s.W.Observe()
-				require.Equal(t, procedure.Completed, c.Case.State)
-				require.False(t, c.Case.WasLate)
-				requireBackfilled(s, c)
-			})
-		})
-	}
+		paid := due.AddDays(-4).String()
+		sim.Act(s.Clerk(), s.Task(c, "payment").ID, sim.Object{
+			"action":   procedure.ActAnswer,
+			"answer":   procedure.Paid,
+			"form":     sim.WholeForm(c, sim.Object{"paid_on": paid, "voucher": "记-0415"}),
+			"happened": sim.Object{"day": paid, "reason": "凭证今日才送到"},
+		}).Must()
+		s.W.Observe()
+		require.Equal(t, procedure.Completed, c.Case.State)
+		require.False(t, c.Case.WasLate)
+		requireBackfilled(s, c)
+	})
 }
 
 func TestTheRecordSaysWhichEntryHasMovedTheCaseOn(t *testing.T) {

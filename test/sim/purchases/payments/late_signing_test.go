@@ -11,10 +11,10 @@ import (
 	"gongzhi/test/sim/purchases"
 )
 
-func TestASigningWhoseDayTheHeadConfirmsRegistersItsContract(t *testing.T) {
+func TestASigningThatIsEnteredLateRegistersItsContractWithItsDay(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		from := s.W.Today().AddDays(60)
-		c := s.Approve(240_000, purchases.LatestSmallVersion(), from, from.AddMonths(12).AddDays(-1))
+		c := s.Approve(240_000, from, from.AddMonths(12).AddDays(-1))
 		due, err := calendar.ParseDate(s.Task(c, "signing").Day)
 		require.NoError(t, err)
 		s.W.Advance(sim.AtHour(due.AddDays(3), 10))
@@ -27,8 +27,6 @@ func TestASigningWhoseDayTheHeadConfirmsRegistersItsContract(t *testing.T) {
 			Attach:   true,
 		}).Must()
 		s.W.Observe()
-		require.True(t, c.At(procedure.ConfirmationStage))
-		sim.ConfirmCorrection(c)
 
 		page := s.ContractOf(c)
 		require.Equal(t, due, page.Terms.Signed)

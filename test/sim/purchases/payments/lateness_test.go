@@ -20,10 +20,9 @@ func signForOneDay(s purchases.ScriptedSmall) (*sim.Case, calendar.Date) {
 	s.W.Model.Mixed = true // so that the rules on time are checked
 	from := s.W.Today().AddDays(20)
 	c := s.File(40_000, sim.Object{
-		"version": 2,
-		"quotes":  purchases.OtherQuotes(41_000, 42_000),
-		"from":    from.String(),
-		"until":   from.String(),
+		"quotes": purchases.OtherQuotes(41_000, 42_000),
+		"from":   from.String(),
+		"until":  from.String(),
 	})
 	s.Answer(c, "approval", "agree", nil).Must()
 	s.Answer(c, "meeting", "agree", nil).Must()
@@ -120,7 +119,7 @@ func TestLateness_SurvivesAnotherTopicAndTakingBack(t *testing.T) {
 	})
 }
 
-func TestLateness_InAPauseIsTakenBackByTheSuperior(t *testing.T) {
+func TestLateness_InAPauseIsTakenBackByTheRealDay(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		w := s.W
 		c, hotline := definitions.FileReport(w, nil)
@@ -132,8 +131,6 @@ func TestLateness_InAPauseIsTakenBackByTheSuperior(t *testing.T) {
 		w.Observe()
 		require.NotNil(t, c.TaskByID(task.ID).Missed)
 		sim.SendAnswer(c, task.Stage, "solved", sim.Reply{Opinion: "已经办了。", Happened: day}).Must()
-		require.True(t, c.At(procedure.ConfirmationStage))
-		sim.ConfirmCorrection(c)
 		require.Nil(t, c.TaskByID(task.ID).Missed)
 	})
 }

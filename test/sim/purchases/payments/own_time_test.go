@@ -141,7 +141,7 @@ func TestLateness_ListsWhoJoinsAndSeparates(t *testing.T) {
 func TestLateness_ASecondAcceptanceKeepsTheDayOfPayment(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		today := s.W.Today().String()
-		c := s.File(1_000, sim.Object{"version": 2, "from": today, "until": today})
+		c := s.File(1_000, sim.Object{"from": today, "until": today})
 		s.Answer(c, "approval", "agree", nil).Must()
 		s.Accept(c, 1_000).Must()
 		day := s.Task(c, "payment").Day
@@ -199,14 +199,12 @@ func TestLateness_AnAcceptanceOfASmallContractIsLateByItsOwnDay(t *testing.T) {
 	}
 }
 
-func TestLateness_AConfirmedDayMeetsTheTotalPeriod(t *testing.T) {
+func TestLateness_TheRealDayMeetsTheTotalPeriod(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		c, _ := fileAndPassUp(s.W, "其他", "local")
 		day := s.W.Today().String()
 		s.W.Advance(s.W.Now().AddDate(0, 0, 20))
 		sim.SendAnswer(c, "local", "solved", sim.Reply{Opinion: "已经办了。", Happened: day}).Must()
-		s.W.Advance(s.W.Now().Add(3 * time.Hour))
-		sim.ConfirmCorrection(c)
 		require.False(t, c.Case.WasLate)
 		for _, d := range c.Deadlines {
 			require.NotEqual(t, "到期后结束", d.StateName, d.Title)

@@ -16,7 +16,6 @@ import (
 
 func TestDuties_ANewCashierGetsAPaymentOfTheVacancy(t *testing.T) {
 	purchases.PlayTender(t, func(s *purchases.ScriptedTender) {
-		s.Filing = sim.Object{"version": 3}
 		c, _ := signGrant(s, false)
 		s.Answer(c, "midterm", "agree", nil).Must()
 		require.Empty(t, s.W.ReadPage(c.Number).Duties)
@@ -53,7 +52,7 @@ func TestDuties_MoreTimeForATaskHidesNoDayOfTheContract(t *testing.T) {
 func TestDuties_ASuccessorIsToldTheDayOfThePayment(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		w, cashier := s.W, s.AppointToFinance(s.Street, "出纳")
-		c := s.File(3000, sim.Object{"version": 2, "supplier": "示例-东风商行"})
+		c := s.File(3000, sim.Object{"supplier": "示例-东风商行"})
 		s.Answer(c, "approval", "agree", nil).Must()
 		s.Answer(c, "acceptance", "submit", sim.Object{"accepted_on": w.Today().String(), "final": 2800_00}).Must()
 		first := sim.DeskTasksOf(cashier, c.Number)[0].Task

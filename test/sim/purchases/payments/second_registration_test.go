@@ -13,8 +13,8 @@ import (
 )
 
 func TestAContractThatIsRegisteredAgainWithMoreTimeIsNotPaidAlone(t *testing.T) {
-	inEachVersion(t, purchases.LatestVersion(), func(s purchases.ScriptedSmall, version int) {
-		s.SignYear(version, sim.Object{"pay_within": 30})
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		s.SignYear(sim.Object{"pay_within": 30})
 		page := s.ContractOf(s.C)
 		s.Clerk().Post("/contracts/"+page.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记错了"}}).Must()
 
@@ -28,7 +28,7 @@ func TestAContractThatIsRegisteredAgainWithMoreTimeIsNotPaidAlone(t *testing.T) 
 func TestASecondRegistrationEscapesNeitherTheListNorTheReview(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		from := s.W.Today()
-		c := s.Approve(40_000, purchases.LatestSmallVersion(), from, from.AddDays(2))
+		c := s.Approve(40_000, from, from.AddDays(2))
 		signing := sim.Object{"from": from.String(), "until": from.AddMonths(9).String(), "advance": 10_000_00}
 		s.Sign(c, signing)
 		require.True(t, s.Clerk().Get("/tasks").Must().Mentions("查看复核进展"))
@@ -54,15 +54,6 @@ func TestASecondRegistrationEscapesNeitherTheListNorTheReview(t *testing.T) {
 		void()
 		s.Clerk().Post("/contracts", terms).Must()
 		s.W.Observe()
-		requireHeld()
-
-		void()
-		s.Answer(c, "performance", "redo", nil).Must()
-		s.Sign(c, signing)
-		if s.Clerk().Get("/contracts/awaited").Must().Mentions(c.Number) {
-			s.Clerk().Post("/contracts", terms).Must()
-			s.W.Observe()
-		}
 		requireHeld()
 
 		head := s.W.Actor(s.Street, procedure.StreetHead)

@@ -11,18 +11,8 @@ import (
 	"gongzhi/test/sim/purchases"
 )
 
-// inEachVersion plays a script in the latest version, where the head reviews a departure, and in an earlier one.
-func inEachVersion(t *testing.T, latest int, script func(s purchases.ScriptedSmall, version int)) {
-	t.Parallel()
-	for name, version := range map[string]int{"latest": latest, "earlier": 2} {
-		t.Run(name, func(t *testing.T) {
-			purchases.PlaySmall(t, func(s purchases.ScriptedSmall) { script(s, version) })
-		})
-	}
-}
-
 // requireNotAlone has the clerk pay a milestone that departs from the approved terms with the entry seq. The page must
-// give the reason beforehand. In version 2 the payment must be listed, and in the latest it must wait for the head.
+// give the reason beforehand. The payment must wait for the head.
 func requireNotAlone(s purchases.ScriptedSmall, c *sim.Case, seq, milestone int, reason string) {
 	s.Helper()
 	page := s.ContractOf(c)
@@ -31,13 +21,6 @@ func requireNotAlone(s purchases.ScriptedSmall, c *sim.Case, seq, milestone int,
 	require.Contains(s, string(sim.Encode(line)), reason)
 
 	head := s.W.Actor(s.Street, procedure.StreetHead)
-	if c.Form()["version"] == 2.0 {
-		s.Enter(s.Clerk(), c, "payment", payment).Must()
-		require.Contains(s, sim.PaymentWarnings(c), reason)
-		require.NotEmpty(s, sim.MessagesOf(head, "payment"))
-		return
-	}
-
 	review := sim.Object{"seq": seq, "approved": true}
 	s.Refused(s.Enter(s.Clerk(), c, "payment", payment), contracts.CodeSecond)
 	require.False(s, s.Enter(s.Clerk(), c, "review", review).OK())
@@ -56,9 +39,9 @@ func listTaskTitles(holder *sim.Actor, c *sim.Case) (titles []string) {
 }
 
 // approveYear returns a small purchase of a year's cleaning that is ready to be signed.
-func approveYear(s purchases.ScriptedSmall, version int) *sim.Case {
+func approveYear(s purchases.ScriptedSmall) *sim.Case {
 	from := s.W.Today().AddDays(20)
-	return s.Approve(240_000, version, from, from.AddMonths(12).AddDays(-1))
+	return s.Approve(240_000, from, from.AddMonths(12).AddDays(-1))
 }
 
 // acceptInFull accepts a milestone in full today, and gives a reason.
@@ -76,15 +59,15 @@ func advanceToService(s purchases.ScriptedSmall, c *sim.Case) {
 }
 
 func TestALargerAdvanceIsNotPaidAlone(t *testing.T) {
-	inEachVersion(t, purchases.LatestVersion(), func(s purchases.ScriptedSmall, version int) {
-		s.SignYear(version, sim.Object{"advance": 899_000_00})
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		s.SignYear(sim.Object{"advance": 899_000_00})
 		requireNotAlone(s, s.C, 1, 1, "预付款 899,000.00 元，超过批准的 270,000.00 元")
 	})
 }
 
 func TestAReviewedContractFollowsACorrectionAndIsReviewedAgain(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-		s.SignYear(purchases.LatestVersion(), sim.Object{"advance": 400_000_00})
+		s.SignYear(sim.Object{"advance": 400_000_00})
 		head := s.W.Actor(s.Street, procedure.StreetHead)
 		s.Enter(head, s.C, "review", sim.Object{"seq": 1, "approved": true}).Must()
 
@@ -95,8 +78,8 @@ func TestAReviewedContractFollowsACorrectionAndIsReviewedAgain(t *testing.T) {
 }
 
 func TestASupplementIsNotPaidAlone(t *testing.T) {
-	inEachVersion(t, purchases.LatestVersion(), func(s purchases.ScriptedSmall, version int) {
-		s.SignYear(version, nil)
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		s.SignYear(nil)
 		s.Enter(s.Clerk(), s.C, "payment", sim.Object{"milestone": 1, "fen": 270_000_00, "voucher": "P-1"}).Must()
 		require.Empty(s, sim.PaymentWarnings(s.C), "a contract that keeps the terms has no further step")
 
@@ -116,8 +99,8 @@ func TestASupplementIsNotPaidAlone(t *testing.T) {
 }
 
 func TestAShorterTermIsNotPaidAlone(t *testing.T) {
-	inEachVersion(t, purchases.LatestSmallVersion(), func(s purchases.ScriptedSmall, version int) {
-		c := approveYear(s, version)
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		c := approveYear(s)
 		s.Sign(c, sim.Object{"from": s.W.Today().String(), "until": s.W.Today().String()})
 		acceptInFull(s, c, 1)
 		requireNotAlone(s, c, 1, 1, "短于批准的")
@@ -125,8 +108,8 @@ func TestAShorterTermIsNotPaidAlone(t *testing.T) {
 }
 
 func TestAYearThatIsAcceptedAtOnceIsNotPaidAlone(t *testing.T) {
-	inEachVersion(t, purchases.LatestSmallVersion(), func(s purchases.ScriptedSmall, version int) {
-		c := approveYear(s, version)
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
+		c := approveYear(s)
 		s.Sign(c, nil)
 		advanceToService(s, c)
 		change := sim.Object{"milestone": 1, "due": s.W.Today().String(), "why": "提前完成"}
@@ -136,15 +119,13 @@ func TestAYearThatIsAcceptedAtOnceIsNotPaidAlone(t *testing.T) {
 	})
 }
 
-func TestASecondSigningIsComparedWithTheApprovedTerm(t *testing.T) {
+func TestACorrectedSigningIsComparedWithTheApprovedTerm(t *testing.T) {
 	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
-		c := approveYear(s, purchases.LatestSmallVersion())
+		c := approveYear(s)
 		s.Sign(c, sim.Object{"from": s.W.Today().String(), "until": s.W.Today().String()})
-		page := s.ContractOf(c)
-		s.Clerk().Post("/contracts/"+page.ID+"/entries", sim.Object{"void": sim.Object{"why": "登记错了"}}).Must()
-		s.Answer(c, "performance", "redo", nil).Must()
-		s.Sign(c, nil)
-		s.Clerk().Post("/contracts", page.Terms).Must()
+		until := s.W.Today().AddDays(1).String()
+		sim.CorrectAndConfirm(c, sim.Object{"until": until})
+		require.Equal(t, until, s.ContractOf(c).Terms.Term.Until)
 		require.Contains(t, s.ContractOf(c).Lines[0].Demands, "短于批准的")
 	})
 }
@@ -160,8 +141,7 @@ func TestAYearWithoutAContractThatIsPaidAtOnceIsListed(t *testing.T) {
 }
 
 func TestAGrantThatIsEndedAndSettledInFullIsNotPaidAlone(t *testing.T) {
-	inEachVersion(t, purchases.LatestGrantVersion(), func(s purchases.ScriptedSmall, version int) {
-		s.Filing = sim.Object{"version": version}
+	purchases.PlaySmall(t, func(s purchases.ScriptedSmall) {
 		c, _ := signGrant(s.ScriptedTender, false)
 		require.Empty(s, sim.PaymentWarnings(c))
 

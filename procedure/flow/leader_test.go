@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -39,9 +38,8 @@ func TestALeadersStageExcludesTheFilerAndFallsBackOnTheHead(t *testing.T) {
 	}, s.Seat)
 	require.True(t, p.ExcludesApplicant(s, procedure.StreetHead) && s.OtherLeader)
 
-	signedByBoth := Template("expenses")
-	signedByBoth.Line("director_signs").When = nil
-	signedByBoth.Order = slices.DeleteFunc(signedByBoth.Order, func(l Line) bool { return l.Name == "peer_signs" })
-	signs, _ := signedByBoth.Procedure().Stage("director_signs")
+	ofCommunity := Template("expenses")
+	ofCommunity.Starts = []procedure.Role{procedure.CommunityDirector}
+	signs, _ := ofCommunity.Procedure().Stage("director_signs")
 	require.False(t, signs.OtherLeader, "the secretary has signed already")
 }

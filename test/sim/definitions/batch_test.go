@@ -89,7 +89,7 @@ func TestBatch_AllowancesAreApprovedAndPaidWithOneDayAndOneVoucher(t *testing.T)
 
 			body := tickedAnswer(row, procedure.Paid)
 			body["files"] = []string{voucher}
-			body["happened"] = sim.Object{"day": paidOn.String(), "at_once": true}
+			body["happened"] = sim.Object{"day": paidOn.String()}
 			sim.Act(payer, row.Task.ID, body).Must()
 
 			paid := c.TaskByID(row.Task.ID)

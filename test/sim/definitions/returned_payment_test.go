@@ -112,7 +112,7 @@ func TestOnlyADayAfterItsEntryMakesAPaymentARepayment(t *testing.T) {
 		w.Advance(w.Now().AddDate(0, 0, 2))
 		entered := w.Today().String()
 		body := tickedAnswer(row, procedure.Paid)
-		body["happened"] = sim.Object{"day": backdated, "at_once": true}
+		body["happened"] = sim.Object{"day": backdated}
 		sim.Act(payer, row.Task.ID, body).Must()
 		w.Observe()
 		sim.Correct(c, director, sim.Object{"account": "62220002", "amount": 400_00}).Must()

@@ -27,15 +27,15 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 		return err
 	case procedure.OnShownRoll:
 		uncorrected, err := countUncorrected(ctx, r, number, shown)
-		if uncorrected.blocking > 0 {
+		if uncorrected > 0 {
 			return refuse(procedure.Conflict, CodeUncorrected,
 				"有 %d 件异议已采纳，但异议登记后未导入新的清册。请导入更正后的清册；确实无需更正的，请公布理由",
-				uncorrected.blocking)
+				uncorrected)
 		}
 		return err
 	case polling.OnUncorrectedRoll:
 		uncorrected, err := countUncorrected(ctx, r, number, shown)
-		if err == nil && uncorrected.all == 0 {
+		if err == nil && uncorrected == 0 {
 			return refuse(procedure.Conflict, CodeNotUpheld, "暂无已采纳但尚未更正的异议，无需公布理由")
 		}
 		return err
@@ -63,37 +63,24 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 	return nil
 }
 
-// uncorrectedCount counts the upheld objections to a roll that no new version has followed.
-type uncorrectedCount struct {
-	all      int
-	blocking int // those over which the roll is frozen only with a published reason
-}
-
 // countUncorrected returns how many upheld objections to the roll were registered since its newest version. It refuses
 // while one is unanswered. It also refuses a version that was imported after shown, unless that is a small change.
-func countUncorrected(ctx context.Context, r Reader, number string, shown time.Time) (n uncorrectedCount, _ error) {
+func countUncorrected(ctx context.Context, r Reader, number string, shown time.Time) (int, error) {
 	v, err := loadUsableRoll(ctx, r, number)
 	if err != nil {
-		return n, err
+		return 0, err
 	}
 	p, err := r.Poll(ctx, number)
 	if err != nil {
-		return n, err
+		return 0, err
 	}
 	if v.At.After(shown) && v.Version != p.SmallChange {
-		return n, refuse(procedure.Conflict, CodeShown, "清册第 %d 版在公示开始后导入，须重新公示，期满后方可确定清册",
+		return 0, refuse(procedure.Conflict, CodeShown, "清册第 %d 版在公示开始后导入，须重新公示，期满后方可确定清册",
 			v.Version)
 	}
 
 	objections, err := loadAnsweredObjections(ctx, r, number, "roll", "清册")
-	uncorrected := slicex.Filter(objections, func(o Objection) bool { return o.Upheld && !v.At.After(o.At) })
-	n.all, n.blocking = len(uncorrected), len(uncorrected)
-	if p.Has(polling.FreezesUnlessWrong) {
-		// An objection may be registered after its correction, and one that names no line may need none.
-		isStillWrong := func(o Objection) bool { return v.Version == 1 && o.Line != "" }
-		n.blocking = slicex.Count(uncorrected, isStillWrong)
-	}
-	return n, err
+	return slicex.Count(objections, func(o Objection) bool { return o.Upheld && !v.At.After(o.At) }), err
 }
 
 // newestRoll returns the newest version of a poll's roll, or a refusal if none was imported.

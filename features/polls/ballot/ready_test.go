@@ -24,7 +24,7 @@ func TestReady(t *testing.T) {
 	upheld := []ballot.Objection{{ID: "o2", Answered: &imported, Upheld: true}}
 	once := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}
 	twice := &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
-	firstSettle, _ := consent.Procedure().Stage(consent.Settle.Name) // of version 1
+	firstSettle, _ := consent.Procedure().InVersion(1).Stage(consent.Settle.Name)
 	for name, test := range map[string]struct {
 		kept   kept
 		stage  procedure.Stage
@@ -169,38 +169,21 @@ func TestReady(t *testing.T) {
 	}
 }
 
-func TestVersion1FreezesARollUnlessItIsCertainlyWrong(t *testing.T) {
+func TestARollWithAnUpheldObjectionIsFrozenOnlyWithAReason(t *testing.T) {
 	t.Parallel()
 	shown := time.Date(2026, 9, 14, 2, 0, 0, 0, time.UTC)
 	registered := shown.Add(time.Hour)
-
-	for name, c := range map[string]struct {
-		steps     procedure.StepsVersion
-		roll      int
-		line      string
-		isRefused bool
-	}{
-		"corrected before the objection": {steps: 1, roll: 2, line: "101"},
-		"no line is said to be wrong":    {steps: 1, roll: 1},
-		"a wrong line, never corrected":  {steps: 1, roll: 1, line: "101", isRefused: true},
-		"version 2 asks for a reason":    {steps: 2, roll: 2, isRefused: true},
-	} {
-		store := &kept{
-			poll:       &ballot.Poll{Terms: ballot.Terms{Version: c.steps}},
-			versions:   []ballot.RollVersion{{Version: c.roll, At: shown}},
-			objections: []ballot.Objection{{Line: c.line, At: registered, Answered: &registered, Upheld: true}},
-		}
-		require.NoError(t, ballot.CheckPrecondition(t.Context(), store, "", polling.OnUncorrectedRoll, shown), name)
-
-		err := ballot.CheckPrecondition(t.Context(), store, "", procedure.OnShownRoll, shown)
-		if !c.isRefused {
-			require.NoError(t, err, name)
-			continue
-		}
-		var refusal *procedure.Error
-		require.ErrorAs(t, err, &refusal, name)
-		require.Equal(t, ballot.CodeUncorrected, refusal.Code, name)
+	store := &kept{
+		poll:       &ballot.Poll{},
+		versions:   []ballot.RollVersion{{Version: 2, At: shown}},
+		objections: []ballot.Objection{{At: registered, Answered: &registered, Upheld: true}},
 	}
+
+	require.NoError(t, ballot.CheckPrecondition(t.Context(), store, "", polling.OnUncorrectedRoll, shown))
+
+	var refusal *procedure.Error
+	require.ErrorAs(t, ballot.CheckPrecondition(t.Context(), store, "", procedure.OnShownRoll, shown), &refusal)
+	require.Equal(t, ballot.CodeUncorrected, refusal.Code)
 }
 
 // On the notice board everybody finds the own line, and reads nobody else's name, number or telephone.

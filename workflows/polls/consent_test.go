@@ -203,8 +203,9 @@ func failedScript() wt.Script {
 // correctedRollScript has a roll that is corrected during its display, and again after it.
 func correctedRollScript() wt.Script {
 	s := announcedScript("").Branch("consent-corrected", "2026-11-02 11:00", procedure.Terminated,
-		wt.Refused(ballot.CodeRoll, wt.Says("2026-11-02 11:00", "roll", procedure.Publish, chair)), // none is imported
-		wt.Says("2026-11-03 11:00", "roll", procedure.Publish, chair),                              // on display until 11-18
+		// Nothing has been imported.
+		wt.Refused(ballot.CodeRoll, wt.Says("2026-11-02 11:00", "roll", procedure.Publish, chair)),
+		wt.Says("2026-11-03 11:00", "roll", procedure.Publish, chair), // on display until 11-18
 		imports("2026-11-09 10:00"), // shown anew until 11-24
 		wt.Passes("2026-11-25 01:00"),
 		imports("2026-11-25 09:00"),

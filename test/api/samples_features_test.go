@@ -458,9 +458,8 @@ func pollSamples() map[string]sample {
 		v.EnrolIn(v.FileAnother())
 		return v
 	}
-	withReceipts := func(t *testing.T) *pollstest.Voting { return pollstest.VoteWorld(t, pollstest.WithReceipts) }
 	drawn := func(t *testing.T) *pollstest.Voting {
-		v := withReceipts(t)
+		v := pollstest.VoteWorld(t)
 		v.Counted()
 		return v
 	}
@@ -532,7 +531,7 @@ func pollSamples() map[string]sample {
 			body: `{"voter":"0005","reason":"没有签名"}`,
 		},
 		"reissueLetter": {
-			vote:   withReceipts,
+			vote:   open,
 			path:   pollPath + "/letters/reissue",
 			by:     "director",
 			body:   `{"voter":"0003"}`,

@@ -53,8 +53,8 @@ func TestResidentsReadWhatBecameOfAPassedVote(t *testing.T) {
 	}
 }
 
-func TestVotersAreToldThatTheirCodeShowsTheirChoice(t *testing.T) {
+func TestVotersOfVersion1AreToldThatTheirCodeShowsTheirChoice(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Hidden = true })
+	w := pollstest.Opened(t, pollstest.InVersion(1), func(terms *ballot.Terms) { terms.Hidden = true })
 	require.Contains(t, open(w.Client(), codeOf(w, "0001")).Poll.ReadBy, "打印通知信的工作人员也可获取投票码")
 }

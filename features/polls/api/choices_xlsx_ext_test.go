@@ -68,7 +68,7 @@ func TestOnlyACountedVoteHasATableOfChoices(t *testing.T) {
 func TestEitherVotersAreToldOfTheTableOrItSaysSo(t *testing.T) {
 	t.Parallel()
 	for version, isTold := range map[procedure.StepsVersion]bool{1: false, 2: false, 3: true} {
-		w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Version = version })
+		w := pollstest.Opened(t, pollstest.InVersion(version))
 		screen := open(w.Client(), codeOf(w, "0003")).Poll
 		for _, text := range []string{
 			screen.Caution,

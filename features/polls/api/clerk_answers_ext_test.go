@@ -58,7 +58,7 @@ func TestAClerkMayOnlyAnswerTheTasksThatDecideNothing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+			w := withClerk(pollstest.Preparing(t))
 			openTask(w, c.stage, c.holder)
 			require.ElementsMatch(t, c.want, allowedOnTask(w, worker))
 		})
@@ -67,7 +67,7 @@ func TestAClerkMayOnlyAnswerTheTasksThatDecideNothing(t *testing.T) {
 
 func TestAClerkDoesNotFreezeARollAgainstAnUpheldObjection(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Preparing(t))
 	openTask(w, consent.RollObjections, directorsPost)
 
 	body := map[string]any{"action": "answer", "answer": consent.FreezeUncorrected, "opinion": "不再更正"}
@@ -77,9 +77,9 @@ func TestAClerkDoesNotFreezeARollAgainstAnUpheldObjection(t *testing.T) {
 
 func TestOnlyAPresentClerkWhoMayReadTheRollAnswers(t *testing.T) {
 	t.Parallel()
-	former := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	former := withClerk(pollstest.Preparing(t))
 	nameClerks(former)
-	limited := withClerk(pollstest.Preparing(t))
+	limited := withClerk(pollstest.Preparing(t, pollstest.InVersion(1)))
 
 	for _, w := range []*pollstest.Voting{former, limited} {
 		openTask(w, consent.Roll, directorsPost)
@@ -90,7 +90,7 @@ func TestOnlyAPresentClerkWhoMayReadTheRollAnswers(t *testing.T) {
 
 func TestAClerksTaskIsHerNextStep(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Preparing(t))
 	openTask(w, consent.Roll, directorsPost)
 
 	duties := w.DutiesOf(worker)
@@ -104,7 +104,7 @@ func TestAClerksTaskIsHerNextStep(t *testing.T) {
 
 func TestAClerkIsOfferedToDraftADecision(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Preparing(t))
 	openTask(w, consent.Scheme, directorsPost)
 
 	next := board(w, worker).Next
@@ -115,8 +115,8 @@ func TestAClerkIsOfferedToDraftADecision(t *testing.T) {
 
 func TestAClerkOwesTheDraftOfADecisionUntilSheHandsItIn(t *testing.T) {
 	t.Parallel()
-	preparing := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
-	counted := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	preparing := withClerk(pollstest.Preparing(t))
+	counted := withClerk(pollstest.VoteWorld(t))
 	counted.Counted()
 
 	for w, stage := range map[*pollstest.Voting]procedure.Stage{preparing: consent.Scheme, counted: consent.Settle} {
@@ -154,7 +154,7 @@ func TestAClerkOwesTheDraftOfADecisionUntilSheHandsItIn(t *testing.T) {
 
 func TestAClerkHasDutiesUntilTheResultIsFinal(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.VoteWorld(t))
 	w.Ends()
 	require.Equal(t, []string{"经办表决"}, dutyTitlesOf(w, worker))
 	openTask(w, consent.Count, directorsPost)
@@ -168,18 +168,17 @@ func TestAClerkHasDutiesUntilTheResultIsFinal(t *testing.T) {
 
 func TestTheOrganiserReadsThatAnAbleClerkCanAnswer(t *testing.T) {
 	t.Parallel()
-	receipts := []func(*ballot.Terms){pollstest.WithReceipts}
 	for name, c := range map[string]struct {
 		terms   []func(*ballot.Terms)
 		stage   procedure.Stage
 		isEnded bool
 		isSaid  bool
 	}{
-		"the roll":        {terms: receipts, stage: consent.Roll, isSaid: true},
-		"a decision":      {terms: receipts, stage: consent.Scheme},
-		"a second entry":  {terms: receipts, stage: consent.SecondEntry},
-		"a former clerk":  {terms: receipts, stage: consent.Roll, isEnded: true},
-		"a limited clerk": {stage: consent.Roll},
+		"the roll":        {stage: consent.Roll, isSaid: true},
+		"a decision":      {stage: consent.Scheme},
+		"a second entry":  {stage: consent.SecondEntry},
+		"a former clerk":  {stage: consent.Roll, isEnded: true},
+		"a limited clerk": {terms: []func(*ballot.Terms){pollstest.InVersion(1)}, stage: consent.Roll},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -23,7 +23,7 @@ func TestTheOrganiserHearsThatAClerksImportRestartsTheDisplay(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := withClerk(pollstest.Preparing(t, pollstest.WithReceipts))
+			w := withClerk(pollstest.Preparing(t))
 			told := new(outbox)
 			w.API.Messages = told
 			if c.isShown {

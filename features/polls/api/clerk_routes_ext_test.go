@@ -62,7 +62,7 @@ func clerkCalls() map[string]clerkCall {
 		"printSheets":      {"", 409},
 		"sheets":           {"", 200},
 		"enterSheet":       {sheet, 409},
-		"setSheetAside":    {`{"voter":"0009","reason":"没有签名"}`, 409},
+		"setSheetAside":    {`{"voter":"0009","ground":"unsigned"}`, 409},
 		"door":             {"", 200},
 		"doorHomes":        {"", 409},
 		"nameCanvassers":   {`{"users":[]}`, 409},
@@ -93,10 +93,10 @@ const rollUpload = "编号,楼栋,建筑面积（平方米）,面积来源,业�
 // decided what she may get from it.
 func TestAClerkReadsNoCountedChoice(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.VoteWorld(t))
 	director, clerk := w.As("director"), w.As(worker)
-	servertest.Expect(t, 200,
-		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0003","reason":"勾选反对但未签名"}`))
+	const aside = `{"voter":"0003","ground":"unsigned","reason":"勾选反对但未签名"}`
+	servertest.Expect(t, 200, director.Do(http.MethodPost, pollPath+"/sheets/aside", aside))
 	enterAtDoor(w, "street", "0003")
 	servertest.Expect(t, 200, w.As("street").Do(http.MethodPost, pollPath+"/door", `{"voter":"0003","choice":"no"}`))
 	for _, no := range []string{"0004", "0005", "0006", "0007", "0008", "0010", "0011"} {

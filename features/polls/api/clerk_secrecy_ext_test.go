@@ -18,7 +18,7 @@ import (
 
 func TestAClerkOnlyRegistersAnObjectionToTheResult(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	clerk, path := w.As(worker), pollPath+"/objections"
 	o := servertest.ReadOK[ballot.Objection](t,
 		clerk.Do(http.MethodPost, path, `{"about":"result","who":"示例-业主甲","text":"我家投的是反对"}`))
@@ -40,7 +40,7 @@ func TestAClerkOnlyRegistersAnObjectionToTheResult(t *testing.T) {
 func TestAClerkDoesNotReadWhyTheWitnessDisagrees(t *testing.T) {
 	t.Parallel()
 	const reason = "3-1-302 的反对票未录入"
-	w := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.VoteWorld(t))
 	w.Counted()
 
 	openTask(w, consent.Witnessing, procedure.Holder{Unit: "0101", Role: procedure.Witness})
@@ -71,7 +71,7 @@ func TestAClerkDoesNotReadWhyTheWitnessDisagrees(t *testing.T) {
 
 func TestAClerkReadsHerOwnPhotoOnlyWhileBallotsAreEntered(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	w.Uploaded(record.Attachment{
 		ID:     "own",
 		Name:   "票.png",
@@ -98,7 +98,7 @@ func TestAClerkReadsHerOwnPhotoOnlyWhileBallotsAreEntered(t *testing.T) {
 
 func TestTheRepliesToAClerksEntriesHoldNoPhotoOrEarlierReason(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	post := func(login, path, body string) string {
 		reply := w.As(login).Do(http.MethodPost, pollPath+path, body)
 		servertest.Expect(t, 200, reply)
@@ -109,7 +109,7 @@ func TestTheRepliesToAClerksEntriesHoldNoPhotoOrEarlierReason(t *testing.T) {
 	assert.NotContains(t, post(worker, "/door", `{"voter":"0003","choice":"no"}`), `"p1"`)
 
 	post("director", "/sheets", `{"voter":"0004","choice":"no"}`)
-	post("director", "/sheets/aside", `{"voter":"0004","reason":"勾选反对但未签名"}`)
+	post("director", "/sheets/aside", `{"voter":"0004","ground":"unsigned","reason":"勾选反对"}`)
 	assert.NotContains(t, post(worker, "/sheets", `{"voter":"0004","choice":"yes"}`), "勾选反对")
-	assert.NotContains(t, post(worker, "/sheets/aside", `{"voter":"0004","reason":"没有签名"}`), "勾选反对")
+	assert.NotContains(t, post(worker, "/sheets/aside", `{"voter":"0004","ground":"unsigned"}`), "勾选反对")
 }

@@ -43,7 +43,7 @@ func dutyTitlesOf(w *pollstest.Voting, login string) []string {
 func TestAClerkPreparesAVoteInHerOwnName(t *testing.T) {
 	t.Parallel()
 	w := pollstest.NewVoting(t)
-	w.Prepare(pollstest.WithReceipts)
+	w.Prepare()
 	clerk := withClerk(w).As(worker)
 	require.Equal(t, []string{"导入清册"}, dutyTitlesOf(w, worker))
 	require.Equal(t, "导入清册", board(w, worker).Next.Label)
@@ -73,7 +73,7 @@ func TestAClerkPreparesAVoteInHerOwnName(t *testing.T) {
 
 func TestAClerkMakesOneOfTheTwoEntries(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	require.ElementsMatch(t, []string{"打印表决通知信", "走访和录票"}, dutyTitlesOf(w, worker))
 
 	enterPaper(w, worker, "0001")
@@ -93,7 +93,7 @@ func TestAClerkMakesOneOfTheTwoEntries(t *testing.T) {
 
 func TestAClerkPrints(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	for _, kind := range []string{"letters", "sheets", "visits"} {
 		require.Contains(t, printedText(w, worker, kind, ""), "示例-业主01", kind)
 	}
@@ -102,7 +102,7 @@ func TestAClerkPrints(t *testing.T) {
 
 func TestAClerkHearsOfTheTurnout(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	told := new(outbox)
 	w.API.Messages = told
 	w.Later(20 * time.Hour)
@@ -115,7 +115,7 @@ func TestAClerkHearsOfTheTurnout(t *testing.T) {
 // TestAClerkSeesNoRunningTotals: she sees who has just voted, so a change of the totals would be that voter's choice.
 func TestAClerkSeesNoRunningTotals(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	for _, no := range []string{"0001", "0002", "0003", "0004", "0005", "0006", "0007", "0008", "0009", "0010"} {
 		w.Votes(no, ballot.No)
 	}
@@ -139,12 +139,13 @@ func TestAClerkSeesNoRunningTotals(t *testing.T) {
 
 func TestAClerkGetsNoRollOfAnOlderVote(t *testing.T) {
 	t.Parallel()
-	earlier := pollstest.Opened(t, pollstest.WithReceipts)
+	earlier := pollstest.Opened(t)
 	require.Equal(t, 5, open(earlier.Client(), codeOf(earlier, "0001")).Poll.Personal.Version)
 	earlier.Exec(`UPDATE polls SET terms = REPLACE(terms, ',"privacy_version":5', '')`)
 	require.Equal(t, 4, open(earlier.Client(), codeOf(earlier, "0001")).Poll.Personal.Version)
 
-	for why, w := range map[string]*pollstest.Voting{"旧版个人信息告知": earlier, "凭投票码即可查看": pollstest.Opened(t)} {
+	byCode := pollstest.Opened(t, pollstest.InVersion(1))
+	for why, w := range map[string]*pollstest.Voting{"旧版个人信息告知": earlier, "凭投票码即可查看": byCode} {
 		clerk := withClerk(w).As(worker)
 		may := board(w, worker).May
 		require.Contains(t, may.Barred, why)
@@ -163,7 +164,7 @@ func TestAClerkGetsNoRollOfAnOlderVote(t *testing.T) {
 // that she has printed, one of them reissued. The witness is given all three, and she learns of none.
 func TestWitnessFindsBallotsThatAClerkForged(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	require.NoError(t, w.Activities.ExtendPoll(t.Context(), ballot.Window{
 		Number: servertest.PollNumber,
 		N:      1,
@@ -205,7 +206,7 @@ func TestWitnessFindsBallotsThatAClerkForged(t *testing.T) {
 
 func TestAFormerClerkAsksNobody(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.VoteWorld(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.VoteWorld(t))
 	nameClerks(w)
 	w.AlsoHolds(worker, "0101", procedure.Witness)
 	w.Counted()

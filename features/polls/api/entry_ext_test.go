@@ -367,7 +367,8 @@ func TestUnsettledReadingsAreShownAfterTheCount(t *testing.T) {
 		return servertest.Read[record.Page[ballot.Sheet]](t,
 			w.As("auditor").Do(http.MethodGet, n, nil)).Items[0].First.Choice
 	}
-	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n+"/aside", `{"voter":"0005","reason":"找不到原票"}`).Code)
+	aside := `{"voter":"0005","ground":"unconfirmed","reason":"找不到原票"}`
+	require.Equal(t, 200, w.As("director").Do(http.MethodPost, n+"/aside", aside).Code)
 	require.Empty(t, seen())
 	w.Counted()
 	require.Equal(t, ballot.Yes, seen())

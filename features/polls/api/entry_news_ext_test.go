@@ -58,7 +58,7 @@ func remindTwice(w *pollstest.Voting, told *outbox, subject string) (messages []
 
 func TestSecondEntryMovesToAPostThatCanEnter(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t)
+	w := pollstest.Opened(t, pollstest.InVersion(2)) // in which a door ballot opens the task too
 	var asked procedure.Holder
 	w.API.Signal = func(_ context.Context, _ []string, _ string, holder any) error {
 		asked = holder.(procedure.Holder)
@@ -123,7 +123,7 @@ func TestLateEntryIsAnnouncedOnce(t *testing.T) {
 
 func TestLateEntryIsAskedOfTheClerkAndNotOfTheOrganiser(t *testing.T) {
 	t.Parallel()
-	w := withClerk(pollstest.Opened(t, pollstest.WithReceipts))
+	w := withClerk(pollstest.Opened(t))
 	told := new(outbox)
 	w.API.Messages = told
 
@@ -135,7 +135,7 @@ func TestLateEntryIsAskedOfTheClerkAndNotOfTheOrganiser(t *testing.T) {
 
 func TestNoTaskRepeatsTheRequestToTheWitnessAtTheDoor(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Version = 3 })
+	w := pollstest.Opened(t)
 	var asked []any
 	w.API.Signal = func(_ context.Context, _ []string, _ string, holder any) error {
 		asked = append(asked, holder)

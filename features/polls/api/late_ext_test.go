@@ -90,7 +90,7 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			require.Equal(t, 200,
 				w.As("street").Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0003","choice":"yes"}`).Code)
 			require.Equal(t, 200,
-				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+				director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","ground":"unsigned"}`).Code)
 			tally, err = w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
 			require.EqualValues(t, 2, tally.Agreed)
@@ -153,7 +153,7 @@ func TestCanvassersOnlyTakeDoorBallots(t *testing.T) {
 	for _, path := range []string{"", "/voters", "/sheets"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","reason":"没有签名"}`).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","ground":"unsigned"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/door", nil).Code)
@@ -298,8 +298,8 @@ func TestOrganiserChoosesTheDays(t *testing.T) {
 		return w.As("director").Do(http.MethodPost, pollPath+"/days", pollapi.DaysInput{First: first, Last: last}).Code
 	}
 	earliest := board(w, "director").Days.Earliest
-	require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(18), earliest,
-		"the fifteenth day is in the week of 国庆节")
+	require.Equal(t, calendar.DateOf(servertest.Monday).AddDays(19), earliest,
+		"the fifteenth day is in the week of 国庆节, and a day for the letters follows")
 	require.Equal(t, 422, choose(earliest.AddDays(-1), earliest.AddDays(9)))
 	require.Equal(t, 422, choose(earliest.AddDays(1), earliest))
 	require.Equal(t, 422, choose(earliest, earliest.AddDays(400)))
@@ -311,11 +311,12 @@ func TestOrganiserChoosesTheDays(t *testing.T) {
 		Notice: calendar.Period{N: 15, Unit: calendar.Day},
 		Voting: calendar.Period{N: 30, Unit: calendar.Day},
 	}
-	for delay, moved := range map[int]int{0: 0, 7: 3} { // a week later, the notice runs three days into the chosen ones
+	for delay, moved := range map[int]int{0: 0, 7: 3} { // a week later, the notice runs into the chosen days
 		d, err := w.Activities.DatePoll(t.Context(), ballot.Dating{
 			Number:    servertest.PollNumber,
 			Published: servertest.Monday.AddDate(0, 0, delay),
 			Schedule:  schedule,
+			RollEnds:  calendar.DateOf(servertest.Monday),
 		})
 		require.NoError(t, err)
 		require.Equal(t, []calendar.Date{first.AddDays(moved), last.AddDays(moved)}, []calendar.Date{

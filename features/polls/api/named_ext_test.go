@@ -52,14 +52,14 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 		servertest.Read[pollapi.SheetResult](t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet("0002"))).Receipt)
 
 	require.Equal(t, 200,
-		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","reason":"没有签名"}`).Code)
+		director.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0004","ground":"unsigned"}`).Code)
 	for _, voter := range []string{"0003", "0004"} {
 		servertest.RefusedWith(t, clerk.Do(http.MethodPost, pollPath+"/sheets", sheet(voter)), 403, ballot.CodeSheet)
 	}
 	for _, path := range []string{"", "/voters", "/sheets", "/door"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","reason":"没有签名"}`).Code)
+	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","ground":"unsigned"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/paper", nil).Code)
@@ -95,9 +95,8 @@ func TestNamedEntererGetsMessagesAndNoSightOfTheVote(t *testing.T) {
 	}
 	require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+"/enterers", clerkAlone).Code)
 	enterPaper(w, "director", "0001")
-	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
 	require.Equal(t, 404, w.As("clerk").Do(http.MethodGet, pollPath, nil).Code)
-	require.Equal(t, procedure.Witness, asked.Role)
+	require.Zero(t, asked, "no post gets a task for what he is asked to enter")
 	require.Len(t, told.list, 1, "he is told that he was named")
 
 	remind := func() []notify.Message {

@@ -36,7 +36,7 @@ func TestThoseWhoAnswerAnObjectionHearOfIt(t *testing.T) {
 		{about: "roll", by: "street", tab: "roll", told: worker, begin: pollstest.Preparing},
 		{about: "result", by: "witness", tab: "objections", told: string(directorsPost.Role), begin: pollstest.Opened},
 	} {
-		w := withClerk(c.begin(t, pollstest.WithReceipts))
+		w := withClerk(c.begin(t))
 		told := new(outbox)
 		w.API.Messages = told
 		body := map[string]string{"about": c.about, "who": "示例-业主甲", "text": "有人上门施压"}
@@ -96,7 +96,7 @@ func TestADisputedCountIsReportedAndDoesNotReadAsPassed(t *testing.T) {
 
 func TestTheStreetHearsOfDenialsOnceAndLearnsWhoPrintedTheCodes(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, pollstest.WithReceipts)
+	w := pollstest.Opened(t)
 	run := ballot.LetterRun{By: "director", Name: "示例-打印人", First: "0001", Last: "0012", Letters: 12}
 	run.At = servertest.Monday
 	require.NoError(t, w.Polls.AddLetters(t.Context(), servertest.PollNumber, "", run))

@@ -22,7 +22,7 @@ func TestVotersAreToldWhoReads(t *testing.T) {
 		w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Hidden = hidden })
 		w.Votes("0003", ballot.No)
 		told := open(w.Client(), codeOf(w, "0003")).Poll.ReadBy
-		require.Contains(t, told, from+polling.NameChoiceReaders(1))
+		require.Contains(t, told, from+polling.NameChoiceReaders(polling.Versions.Latest()))
 		require.Equal(t, hidden, strings.Contains(told, "录入或复核纸质票的人"), "a second entry tests a guess")
 		for login, name := range map[string]string{
 			"director": "主任",
@@ -75,7 +75,7 @@ func TestEqualAreasNeedNoWarningOfLargeHomes(t *testing.T) {
 
 func TestTheLetterExplainsTheReceiptAndTheCanvasserDoesNot(t *testing.T) {
 	t.Parallel()
-	w := pollstest.VoteWorld(t, pollstest.WithReceipts)
+	w := pollstest.VoteWorld(t)
 	require.Contains(t, printedText(w, "director", "letters", ""), "截止前可更改（须凭回执），以最后一次为准")
 
 	door := w.As("director").Do(http.MethodGet, pollPath+"/door", nil).Body.String()

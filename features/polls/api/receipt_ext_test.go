@@ -48,7 +48,7 @@ func reissueCode(w *pollstest.Voting, no string) string {
 // ballot, even where the organiser may read choices.
 func TestCodeAloneReadsAndChangesNothing(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, pollstest.WithReceipts)
+	w := pollstest.Opened(t)
 	code := codeOf(w, "0003")
 	first := w.Votes("0003", ballot.No)
 
@@ -81,7 +81,7 @@ func TestCodeAloneReadsAndChangesNothing(t *testing.T) {
 // TestPaperReplacesWebBallot: it needs no signed list, and neither receipt shows the other ballot.
 func TestPaperReplacesWebBallot(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, pollstest.WithReceipts)
+	w := pollstest.Opened(t)
 	code := codeOf(w, "0003")
 	web := w.Votes("0003", ballot.Yes)
 	servertest.Expect(t, 200, typeSheet(w, "director", "0003", "no", ""))
@@ -100,7 +100,7 @@ func TestPaperReplacesWebBallot(t *testing.T) {
 
 func TestDoorBallotIsNotChangedWithItsReceipt(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, pollstest.WithReceipts)
+	w := pollstest.Opened(t)
 	servertest.Expect(t, 200, w.As("director").Do(http.MethodPost, samplePollPath+"/door",
 		`{"voter":"0003","choice":"no","files":["p1"],"witness_user":"street"}`))
 	door := servertest.ReadOK[pollapi.DoorResult](t,
@@ -111,7 +111,7 @@ func TestDoorBallotIsNotChangedWithItsReceipt(t *testing.T) {
 // TestReissuedCode: it ends each code before it, is recorded, and opens no ballot.
 func TestReissuedCode(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, pollstest.WithReceipts)
+	w := pollstest.Opened(t)
 	receipt := w.Votes("0003", ballot.No)
 	ended := []string{codeOf(w, "0003"), reissueCode(w, "0003")}
 	code := reissueCode(w, "0003")
@@ -134,11 +134,15 @@ func TestReissuedCode(t *testing.T) {
 
 func TestEarlierRulesKeepTheirCodes(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t)
+	w := pollstest.Opened(t, pollstest.InVersion(1))
 	r := w.As("director").Do(http.MethodPost, samplePollPath+"/letters/reissue", `{"voter":"0003"}`)
 	servertest.RefusedWith(t, r, 409, ballot.CodeTerms)
 
 	w.Votes("0003", ballot.No)
+	code := codeOf(w, "0003")
+	require.Equal(t, ballot.No, open(w.Client(), code).Ballots[0].Choice)
+	require.True(t, servertest.Read[pollapi.ReceiptView](t, castWith(w, code, "yes", "")).Replaces)
+
 	w.Counted()
 	r = w.As("witness").Do(http.MethodGet, samplePollPath+"/spot-check", nil)
 	servertest.RefusedWith(t, r, 409, ballot.CodeCall)

@@ -70,11 +70,7 @@ func TestAnonymousVoteVerifies(t *testing.T) {
 				anybody.Do(http.MethodGet, w.WithTracker(public+"/receipts/{tracker}"), nil)),
 			key,
 		))
-		require.Len(t,
-			servertest.Read[pollapi.OpenedVote](t,
-				anybody.Do(http.MethodPost, "/vote/open", map[string]string{"code": codeOf(w, "0001")})).Ballots,
-			1,
-		)
+		require.Len(t, openWith(w, codeOf(w, "0001"), w.WithTracker("{tracker}")).Ballots, 1)
 		require.True(t, servertest.Read[record.Verification](t,
 			auditor.Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/verify", nil)).IsIntact())
 	}

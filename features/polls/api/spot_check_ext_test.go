@@ -28,7 +28,7 @@ func recordCall(w *pollstest.Voting, by, no, answer string) *httptest.ResponseRe
 // with a reissued code. The witness is given all three, and their denial takes the result to the street.
 func TestWitnessFindsForgedBallots(t *testing.T) {
 	t.Parallel()
-	w := pollstest.Opened(t, pollstest.WithReceipts)
+	w := pollstest.Opened(t)
 	require.NoError(t, w.Activities.ExtendPoll(t.Context(), ballot.Window{
 		Number: servertest.PollNumber,
 		N:      1,
@@ -96,7 +96,7 @@ func TestWitnessFindsForgedBallots(t *testing.T) {
 
 func TestWhoPrintedCodesAsksNobody(t *testing.T) {
 	t.Parallel()
-	w := pollstest.VoteWorld(t, pollstest.WithReceipts)
+	w := pollstest.VoteWorld(t)
 	run := ballot.LetterRun{By: "witness", First: "0001", Last: "0001", Letters: 1, At: servertest.Monday}
 	require.NoError(t, w.Polls.AddLetters(t.Context(), servertest.PollNumber, "", run))
 	w.Counted()
@@ -109,7 +109,7 @@ func TestWhoPrintedCodesAsksNobody(t *testing.T) {
 
 func TestFinalResultTakesNoCall(t *testing.T) {
 	t.Parallel()
-	w := pollstest.VoteWorld(t, pollstest.WithReceipts)
+	w := pollstest.VoteWorld(t)
 	w.Counted()
 	require.NoError(t, w.Polls.FinishPoll(t.Context(), servertest.PollNumber))
 	servertest.RefusedWith(t, recordCall(w, "witness", "0001", "denied"), 409, ballot.CodeCall)

@@ -16,8 +16,8 @@ import (
 func TestThoseWhoEnterBallotsLearnWhetherSpoiledOnesAbstain(t *testing.T) {
 	t.Parallel()
 	for w, abstains := range map[*pollstest.Voting]bool{
-		pollstest.Opened(t, pollstest.WithReceipts): false,
-		pollstest.Opened(t, inVersion3):             true,
+		pollstest.Opened(t, pollstest.InVersion(2)): false,
+		pollstest.Opened(t):                         true,
 	} {
 		require.Equal(t, abstains, board(w, "director").Poll.SpoiledAbstains)
 		door := servertest.Read[pollapi.DoorView](t, w.As("director").Do(http.MethodGet, pollPath+"/door", nil))
@@ -27,7 +27,7 @@ func TestThoseWhoEnterBallotsLearnWhetherSpoiledOnesAbstain(t *testing.T) {
 
 func TestACanvasserSeesWhoseBallotWasSetAside(t *testing.T) {
 	t.Parallel()
-	w := pollstest.VoteWorld(t, inVersion3)
+	w := pollstest.VoteWorld(t)
 	handInUncounted(w)
 
 	r := w.As("director").Do(http.MethodGet, pollPath+"/door/homes", nil)

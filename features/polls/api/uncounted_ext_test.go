@@ -18,8 +18,6 @@ import (
 	"gongzhi/verify"
 )
 
-func inVersion3(terms *ballot.Terms) { terms.Version = 3 }
-
 // handInUncounted sets the ballot 0003 aside, enters 0004 once, and withdraws an entry under the wrong number 0005.
 // The voter 0001, whose web ballot counts, also hands in an unsigned paper.
 func handInUncounted(w *pollstest.Voting) {
@@ -39,10 +37,10 @@ func handInUncounted(w *pollstest.Voting) {
 func TestOnePersonCannotSetASpoiledBallotAside(t *testing.T) {
 	t.Parallel()
 	const spoiled = `{"voter":"0003","reason":"表决意见无法辨认"}`
-	older := pollstest.VoteWorld(t, pollstest.WithReceipts)
+	older := pollstest.VoteWorld(t, pollstest.InVersion(2))
 	require.Equal(t, http.StatusOK, older.As("director").Do(http.MethodPost, pollPath+"/sheets/aside", spoiled).Code)
 
-	w := pollstest.VoteWorld(t, inVersion3)
+	w := pollstest.VoteWorld(t)
 	post := func(path, body string) *httptest.ResponseRecorder {
 		return w.As("director").Do(http.MethodPost, pollPath+path, body)
 	}
@@ -60,7 +58,7 @@ func TestOnePersonCannotSetASpoiledBallotAside(t *testing.T) {
 
 func TestAVoterSeesThatHisBallotWasHandedIn(t *testing.T) {
 	t.Parallel()
-	w := pollstest.VoteWorld(t, inVersion3)
+	w := pollstest.VoteWorld(t)
 	handInUncounted(w)
 
 	for no, want := range map[string]ballot.Uncounted{
@@ -78,7 +76,7 @@ func TestAVoterSeesThatHisBallotWasHandedIn(t *testing.T) {
 func TestThePublicListNamesABallotThatWasSetAside(t *testing.T) {
 	t.Parallel()
 	for _, version := range []procedure.StepsVersion{1, 3} {
-		w := pollstest.VoteWorld(t, func(terms *ballot.Terms) { terms.Version = version })
+		w := pollstest.VoteWorld(t, pollstest.InVersion(version))
 		handInUncounted(w)
 		r := w.As("street").Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0004","choice":"no"}`)
 		require.Equal(t, http.StatusOK, r.Code)

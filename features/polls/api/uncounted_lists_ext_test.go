@@ -18,7 +18,7 @@ import (
 
 func TestTheListOfVisitsNamesBallotsThatWereHandedIn(t *testing.T) {
 	t.Parallel()
-	w := pollstest.VoteWorld(t, inVersion3)
+	w := pollstest.VoteWorld(t)
 	handInUncounted(w)
 
 	r := w.As("director").Do(http.MethodGet, pollPath+"/voters?limit=5", nil)
@@ -33,11 +33,11 @@ func TestTheListOfVisitsNamesBallotsThatWereHandedIn(t *testing.T) {
 
 func TestABallotStatesItsRuleForSpoiledBallots(t *testing.T) {
 	t.Parallel()
-	text := printedText(pollstest.Opened(t, inVersion3), "director", "sheets", "")
+	text := printedText(pollstest.Opened(t), "director", "sheets", "")
 	require.Contains(t, text, polling.SpoiledRuleText)
 	require.NotContains(t, text, "无效票")
 
-	text = printedText(pollstest.Opened(t, pollstest.WithReceipts), "director", "sheets", "")
+	text = printedText(pollstest.Opened(t, pollstest.InVersion(2)), "director", "sheets", "")
 	require.Contains(t, text, "限选一项，在方框内打「√」；多选、不选或涂改无法辨认的，为无效票。")
 	require.NotContains(t, text, polling.SpoiledRuleText)
 }

@@ -59,11 +59,12 @@ func TestVoteWithCode(t *testing.T) {
 	require.Equal(t, seen.Poll.Personal.Version, kept[0].Notice, "which notice was shown stays with the ballot")
 	body["choice"] = "no"
 	servertest.RefusedWith(t, c.Keyed("0123456789abcdef", http.MethodPost, "/vote/cast", body), 409, ballot.CodeAgain)
+	body["receipt"] = first.Tracker
 	second := servertest.Read[pollapi.ReceiptView](t, c.Do(http.MethodPost, "/vote/cast", body))
 	require.True(t, second.Replaces)
 
-	// The receipts are found again with the code, the one that counts first.
-	require.Equal(t, []pollapi.ReceiptView{second, first}, open(c, code).Ballots)
+	// The receipts are found again with the code and the last receipt, the one that counts first.
+	require.Equal(t, []pollapi.ReceiptView{second, first}, openWith(w, code, second.Tracker).Ballots)
 	require.Empty(t, open(c, codeOf(w, "0005")).Ballots, "another's receipts are shown")
 
 	// Two voters may have the same key: each has a receipt of its own.
@@ -76,7 +77,7 @@ func TestVoteWithCode(t *testing.T) {
 		"input.invalid")
 	w.Ends()
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/vote/cast", body), 409, ballot.CodeOver)
-	late := open(c, code)
+	late := openWith(w, code, second.Tracker)
 	require.Equal(t, ballot.Closed, late.Poll.State, "the page still shows what happened")
 	require.Len(t, late.Ballots, 2)
 }

@@ -85,10 +85,11 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	return v
 }
 
-// Prepare fixes the terms of the vote.
+// Prepare fixes the terms of the vote, which has today's steps.
 func (v *Voting) Prepare(change ...func(*ballot.Terms)) {
 	v.T.Helper()
 	terms := ballot.Terms{
+		Version:   polling.Versions.Latest(),
 		Number:    servertest.PollNumber,
 		District:  "XW",
 		Unit:      "0101",
@@ -169,15 +170,23 @@ func (v *Voting) Begin() {
 	}))
 }
 
-// Votes casts a web ballot.
+// Votes casts a web ballot. A voter who has cast one before shows its receipt.
 func (v *Voting) Votes(no string, c ballot.Choice) ballot.Receipt {
 	v.T.Helper()
+	earlier, err := v.Polls.Ballots(v.T.Context(), servertest.PollNumber, no)
+	require.NoError(v.T, err)
+	var receipt string
+	if len(earlier) > 0 {
+		receipt = earlier[len(earlier)-1].Tracker
+	}
+
 	r, err := v.API.Box.Cast(v.T.Context(), ballot.Cast{
 		Number:  servertest.PollNumber,
 		Voter:   no,
 		Choice:  c,
 		Channel: ballot.Web,
 		Request: "web " + no + string(c),
+		Receipt: receipt,
 	})
 	require.NoError(v.T, err)
 	return r

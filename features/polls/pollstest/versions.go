@@ -1,6 +1,11 @@
 package pollstest
 
-import "gongzhi/features/polls/ballot"
+import (
+	"gongzhi/features/polls/ballot"
+	"gongzhi/procedure"
+)
 
-// WithReceipts gives a vote the first version of the steps in which a voting code alone is not enough.
-func WithReceipts(terms *ballot.Terms) { terms.Version = 2 }
+// InVersion makes a vote one that an earlier release has left running, under that version of the steps.
+func InVersion(version procedure.StepsVersion) func(*ballot.Terms) {
+	return func(terms *ballot.Terms) { terms.Version = version }
+}

@@ -158,17 +158,19 @@ func testPollAgain(t *testing.T, b bundle) {
 	openPoll(t, b, free, 5)
 	first := casts(t, b, web(poll, 1, ballot.Yes, "r1"))
 	require.Equal(t, first, casts(t, b, web(poll, 1, ballot.Yes, "r1")))
-	second := casts(t, b, web(poll, 1, ballot.No, "r2"))
+	second := casts(t, b, changing(first, web(poll, 1, ballot.No, "r2")))
 	require.True(t, second.Replaces)
 	require.Equal(t, first, casts(t, b, web(poll, 1, ballot.Yes, "r1")), "also when another one counts by now")
 	refuses(t, b, web(poll, 1, ballot.No, "r1"), ballot.CodeAgain)
 	refuses(t, b, web(poll, 2, ballot.Yes, "r1"), ballot.CodeAgain)
 	refuses(t, b, door(poll, 1, ballot.Yes, "r1"), ballot.CodeAgain)
 
+	uploads(t, b, door(poll, 4, ballot.No, "r5"))
+
 	// In one transaction: the same twice, another under the same request, and a refused one between accepted ones.
 	ends := b.Cast(ctx, []ballot.Cast{
 		web(poll, 3, ballot.Yes, "r3"), web(poll, 3, ballot.Yes, "r3"), web(poll, 3, ballot.No, "r3"),
-		web(poll, 99, ballot.Yes, "r99"), web(poll, 4, ballot.Abstain, "r4"), web(poll, 4, ballot.No, "r5"),
+		web(poll, 99, ballot.Yes, "r99"), web(poll, 4, ballot.Abstain, "r4"), door(poll, 4, ballot.No, "r5"),
 		web("XW-YZ-2026-002", 1, ballot.No, "r6"),
 	}, within)
 	require.NoError(t, ends[0].Err)
@@ -195,6 +197,27 @@ func testPollAgain(t *testing.T, b bundle) {
 
 // testPollReplace: what may replace what.
 func testPollReplace(t *testing.T, b bundle) {
+	checkReplacements(t, b, terms, func(first, second ballot.Channel, isRevisable, _ bool) bool {
+		return first == ballot.Web && (second != ballot.Web || isRevisable)
+	})
+}
+
+// testPollReplaceByCode: where a code is enough, paper needs a signed list, and the voter's own word outranks the
+// collectors'.
+func testPollReplaceByCode(t *testing.T, b bundle) {
+	checkReplacements(t, b, codeOnlyTerms, func(first, second ballot.Channel, isRevisable, isListed bool) bool {
+		if second == ballot.Web {
+			return isRevisable && first != ballot.Paper
+		}
+		return first == ballot.Web && isListed
+	})
+}
+
+// checkReplacements hands in a ballot after another, on all channels. The second counts exactly if replaces says so.
+func checkReplacements(
+	t *testing.T, b bundle, termsOf func(string) ballot.Terms,
+	replaces func(first, second ballot.Channel, isRevisable, isListed bool) bool,
+) {
 	paper := func(t *testing.T, b bundle, c ballot.Cast) error {
 		c.By = reader1
 		c.Second = procedure.Actor{}
@@ -223,6 +246,9 @@ func testPollReplace(t *testing.T, b bundle) {
 			c.By = procedure.Actor{}
 			c.Second = procedure.Actor{}
 			c.Files = nil
+			if earlier, _ := b.Ballots(t.Context(), number, c.Voter); len(earlier) > 0 {
+				c = changing(earlier[0], c)
+			}
 		}
 		_, err := cast(t, b, c, within)
 		return err
@@ -234,18 +260,15 @@ func testPollReplace(t *testing.T, b bundle) {
 			for _, second := range []ballot.Channel{ballot.Web, ballot.Paper, ballot.Door} {
 				for _, list := range []string{"", fmt.Sprintf("签字清单-%s-%s-%t", first, second, revisable)} {
 					i++
-					free := terms(fmt.Sprintf("XW-YZ-2026-%03d", i))
+					free := termsOf(fmt.Sprintf("XW-YZ-2026-%03d", i))
 					free.Revisable = revisable
 					openPoll(t, b, free, 2)
 					require.NoError(t, hand(t, b, free.Number, 1, first, ballot.Yes, ""))
 					err := hand(t, b, free.Number, 2, second, ballot.No, list)
-					allowed := (first == ballot.Web &&
-						((second == ballot.Web && revisable) || (second != ballot.Web && list != ""))) ||
-						(first == ballot.Door && second == ballot.Web && revisable) // the voter's own word
 					totals := exact(t, b, free.Number)
 
 					one := rules.Weight{Heads: 1, Area: 8000}
-					if allowed {
+					if replaces(first, second, revisable, list != "") {
 						require.NoError(t, err, "%s after %s", second, first)
 						require.Equal(t, one, totals.No)
 						require.Zero(t, totals.Yes)
@@ -316,15 +339,17 @@ func testPollProxy(t *testing.T, bundle bundle) {
 		c.Proxy = agent
 		return c
 	}
-	casts(t, bundle, webBy(5, "示例-孙", "f"))
-	casts(t, bundle, webBy(6, "示例-孙", "g"))
-	casts(t, bundle, webBy(6, "示例-孙", "h"))
+	fifth := casts(t, bundle, webBy(5, "示例-孙", "f"))
+	sixth := casts(t, bundle, webBy(6, "示例-孙", "g"))
+	casts(t, bundle, changing(sixth, webBy(6, "示例-孙", "h")))
 	refuses(t, bundle, webBy(7, "示例-孙", "i"), ballot.CodeProxy)
-	casts(t, bundle, web(poll, 5, ballot.Yes, "j"))
+	casts(t, bundle, changing(fifth, web(poll, 5, ballot.Yes, "j")))
 	casts(t, bundle, webBy(7, "示例-孙", "i"))
+	own := door(poll, 8, ballot.Yes, "l")
+	uploads(t, bundle, own)
 	ends = bundle.Cast(ctx, []ballot.Cast{
 		webBy(8, "示例-李", "k"),
-		web(poll, 8, ballot.Yes, "l"),
+		own,
 		webBy(9, "示例-李", "m"),
 		webBy(10, "示例-李", "n"),
 	}, within)
@@ -399,14 +424,10 @@ func testPollSheets(t *testing.T, bundle bundle) {
 	require.NoError(t, err)
 	require.Equal(t, all[1:2], rest)
 
-	// Between the readings the voter votes on the web: the paper replaces it by the signed list only.
+	// Between the readings the voter votes on the web: the paper replaces that ballot.
 	is(ballot.SheetOnce)(enter(5, ballot.Yes, reader1, "o"))
 	casts(t, bundle, web(poll, 5, ballot.No, "p"))
-	refused(ballot.CodeVoted)(enter(5, ballot.Yes, reader2, "q"))
-	c := sheet(poll, 5, ballot.Yes, reader2, "r")
-	c.Signed = "签字清单-1"
-	uploads(t, bundle, c)
-	is(ballot.SheetCounted)(bundle.EnterSheet(ctx, c, within))
+	is(ballot.SheetCounted)(enter(5, ballot.Yes, reader2, "q"))
 	totals := exact(t, bundle, poll)
 	require.EqualValues(t, 2, totals.Yes.Heads)
 	require.EqualValues(t, 1, totals.No.Heads)
@@ -423,8 +444,8 @@ func testPollCells(t *testing.T, b bundle) {
 	require.NoError(t, b.MarkSigned(ctx, poll, "0002", within))
 	require.NoError(t, b.MarkSigned(ctx, poll, "0002", within))
 	casts(t, b, web(poll, 1, ballot.Yes, "a"))
-	casts(t, b, web(poll, 51, ballot.Yes, "b"))
-	casts(t, b, web(poll, 51, ballot.No, "c"))
+	changed := casts(t, b, web(poll, 51, ballot.Yes, "b"))
+	casts(t, b, changing(changed, web(poll, 51, ballot.No, "c")))
 	casts(t, b, door(poll, 52, ballot.Abstain, "d"))
 	require.NoError(t, b.MarkSigned(ctx, poll, "0052", within), "after the ballot it changes nothing")
 

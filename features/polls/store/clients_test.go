@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -20,6 +21,7 @@ import (
 
 // testPollClients: forty clients hand in ballots of the same 500 voters on all channels, and send each one twice.
 func testPollClients(t *testing.T, bundle bundle) {
+	lostRaces := []string{ballot.CodeVoted, ballot.CodeSheet, ballot.CodeNeedsReceipt}
 	for i, revisable := range []bool{false, true} {
 		free := terms(fmt.Sprintf("XW-YZ-2026-%03d", i+1))
 		free.Revisable = revisable
@@ -30,6 +32,7 @@ func testPollClients(t *testing.T, bundle bundle) {
 		t.Logf("seed %d", seed)
 		var mu sync.Mutex
 		accepted := map[string]ballot.Receipt{}
+		latest := map[string]ballot.Receipt{} // by voter
 		var g errgroup.Group
 		for client := range 40 {
 			g.Go(func() error {
@@ -41,15 +44,19 @@ func testPollClients(t *testing.T, bundle bundle) {
 						[]ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}[r.IntN(3)],
 						fmt.Sprintf("%d of %d", try, client),
 					)
+					mu.Lock()
+					c = changing(latest[c.Voter], c)
+					mu.Unlock()
+
 					receipt, err := clientCasts(t.Context(), bundle, box, c, r.IntN(6))
 					var refusal *procedure.Error
 					switch {
 					case err == nil:
 						mu.Lock()
 						accepted[receipt.Tracker] = receipt
+						latest[c.Voter] = receipt
 						mu.Unlock()
-					case !errors.As(err, &refusal) ||
-						(refusal.Code != ballot.CodeVoted && refusal.Code != ballot.CodeSheet):
+					case !errors.As(err, &refusal) || !slices.Contains(lostRaces, refusal.Code):
 						return err
 					}
 				}
@@ -65,11 +72,18 @@ func testPollClients(t *testing.T, bundle bundle) {
 		require.NoError(t, err)
 		require.EqualValues(t, len(accepted), p.Leaves, "each receipt has its leaf, and there are no others")
 		require.Greater(t, cast, int64(300))
-		if !revisable {
-			require.Equal(t, cast, p.Leaves, "as many ballots as voters who cast one")
-		} else {
-			require.Greater(t, p.Leaves, cast)
+
+		var replaced int64
+		isChangedOnWeb := false
+		for _, r := range accepted {
+			if r.Replaces {
+				replaced++
+				isChangedOnWeb = isChangedOnWeb || r.Channel == ballot.Web
+			}
 		}
+		require.Equal(t, cast, p.Leaves-replaced, "as many ballots stand as voters have cast one")
+		require.Equal(t, revisable, isChangedOnWeb)
+
 		leaves, err := bundle.Leaves(t.Context(), free.Number, 0, len(accepted))
 		require.NoError(t, err)
 		for _, leaf := range leaves {

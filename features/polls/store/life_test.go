@@ -75,7 +75,9 @@ func testPollLife(t *testing.T, bundle bundle) {
 	other.Hidden = true
 	storetest.Refused(t, bundle.PreparePoll(ctx, other), ballot.CodeTerms)
 	storetest.Refused(t, bundle.OpenPoll(ctx, poll, opens, closes), ballot.CodeRoll)
-	storetest.Refused(t, bundle.AnnouncePoll(ctx, poll, opens, closes), ballot.CodeRoll)
+	former := codeOnlyTerms("XW-YZ-2026-002") // its notice follows the roll
+	require.NoError(t, bundle.PreparePoll(ctx, former))
+	storetest.Refused(t, bundle.AnnouncePoll(ctx, former.Number, opens, closes), ballot.CodeRoll)
 	_, err = bundle.ClosePoll(ctx, poll, at(closes))
 	storetest.Refused(t, err, ballot.CodeNotOpen)
 

@@ -212,6 +212,17 @@ func testPollDoor(t *testing.T, bundle bundle) {
 	require.NoError(t, err)
 	require.Equal(t, receipt, again)
 
+	refuses(t, bundle, web(poll, 1, ballot.No, "own"), ballot.CodeVoted)
+}
+
+// testDoorBallotIsOverruledByCode: where a code is enough, the voter's own word replaces what was taken at the door.
+func testDoorBallotIsOverruledByCode(t *testing.T, bundle bundle) {
+	ctx := t.Context()
+	free := codeOnlyTerms(poll)
+	free.Revisable = true
+	openPoll(t, bundle, free, 5)
+	casts(t, bundle, door(poll, 1, ballot.Yes, "door"))
+
 	overruled, err := bundle.Overruled(ctx, poll)
 	require.NoError(t, err)
 	require.False(t, overruled)

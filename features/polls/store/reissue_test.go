@@ -6,14 +6,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/polls/ballot"
-	"gongzhi/procedure/consent/polling"
 )
 
 // testReissueAndSpotCheck: a ballot is changed with a new code and its receipt, and the witness then gets its voter.
 func testReissueAndSpotCheck(t *testing.T, b bundle) {
 	ctx := t.Context()
 	latest := terms(poll)
-	latest.Version, latest.Revisable = polling.Versions.Latest(), true
+	latest.Revisable = true
 	openPoll(t, b, latest, 3)
 	first := casts(t, b, web(poll, 1, ballot.No, "first"))
 	casts(t, b, web(poll, 2, ballot.No, "other"))

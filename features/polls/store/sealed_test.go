@@ -14,8 +14,8 @@ func testPollSealed(t *testing.T, b bundle) {
 	sealed := terms(poll)
 	sealed.Sealed, sealed.Revisable = true, true
 	openPoll(t, b, sealed, 6)
-	casts(t, b, web(poll, 1, ballot.No, "r1"))
-	last := casts(t, b, web(poll, 1, ballot.Yes, "r2"))
+	first := casts(t, b, web(poll, 1, ballot.No, "r1"))
+	last := casts(t, b, changing(first, web(poll, 1, ballot.Yes, "r2")))
 	casts(t, b, door(poll, 2, ballot.No, "r3"))
 	papers(t, b, sheet(poll, 4, ballot.Abstain, reader1, "r4"))
 	require.Equal(t, last, casts(t, b, web(poll, 1, ballot.Yes, "r2")), "the same again has the same salt")

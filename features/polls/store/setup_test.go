@@ -12,6 +12,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/rules"
 	"gongzhi/store/storetest"
 )
@@ -43,6 +44,7 @@ func at(t time.Time) func(time.Time) time.Time { return func(time.Time) time.Tim
 
 func terms(number string) ballot.Terms {
 	return ballot.Terms{
+		Version:   polling.Versions.Latest(),
 		Number:    number,
 		District:  "XW",
 		Unit:      "XW-01",
@@ -53,6 +55,13 @@ func terms(number string) ballot.Terms {
 		Rule:      rules.ConsentRule{ID: "cc278.special"},
 		Options:   rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet},
 	}
+}
+
+// codeOnlyTerms are those of a running vote of version 1, in which a voting code alone is enough.
+func codeOnlyTerms(number string) ballot.Terms {
+	former := terms(number)
+	former.Version = 1
+	return former
 }
 
 // estate is a roll of n voters in buildings of fifty. Each third voter has two units.
@@ -150,6 +159,12 @@ func web(number string, voter int, choice ballot.Choice, request string) ballot.
 		Channel: ballot.Web,
 		Request: request,
 	}
+}
+
+// changing returns a web ballot with the receipt of the one that it changes.
+func changing(earlier ballot.Receipt, c ballot.Cast) ballot.Cast {
+	c.Receipt = earlier.Tracker
+	return c
 }
 
 // door is a ballot taken at the door.

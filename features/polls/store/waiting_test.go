@@ -50,8 +50,8 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 
 	_, err = cast(t, b, web(number, 2, ballot.Yes, "late"), at(morning))
 	requireRefusal(t, err, ballot.CodeOver)
-	_, err = enter(t, b, number, 1, reader1, morning)
-	requireRefusal(t, err, ballot.CodeVoted) // the web ballot stands
+	mustEnter(t, b, number, 1, reader1, morning)
+	mustEnter(t, b, number, 1, reader2, morning) // the paper replaces the web ballot
 	tooLate := sheet(number, 2, ballot.Yes, reader1, "too late")
 	tooLate.Received = closes
 	_, _, err = b.EnterSheet(ctx, tooLate, at(morning))
@@ -65,30 +65,52 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	mustEnter(t, b, number, 3, reader1, procedure.LastMoment(entryEnds))
 	_, err = enter(t, b, number, 4, reader1, entryEnds)
 	requireRefusal(t, err, ballot.CodeOver)
-	require.Error(t, b.SaveResult(ctx, number, ballot.Result{Roll: 1, Leaves: 2}))
+	require.Error(t, b.SaveResult(ctx, number, ballot.Result{Roll: 1, Leaves: 3}))
 	mustEnter(t, b, number, 3, reader2, entryEnds.AddDate(0, 1, 0)) // it was begun in time
 
 	p, err := b.ClosePoll(ctx, number, at(entryEnds.AddDate(0, 1, 0)))
 	require.NoError(t, err)
 	require.False(t, p.Entering)
-	require.EqualValues(t, 2, exact(t, b, number).Yes.Heads)
+	require.EqualValues(t, 3, exact(t, b, number).Yes.Heads)
 	counts, err := b.SheetCounts(ctx, number)
 	require.NoError(t, err)
-	require.Equal(t, ballot.SheetCounts{Late: 2}, counts)
+	require.Equal(t, ballot.SheetCounts{Late: 3}, counts)
 	_, err = enter(t, b, number, 5, reader1, morning)
 	requireRefusal(t, err, ballot.CodeOver)
 	_, err = b.SetAside(ctx, number, "0005", "没有签名", reader1, at(morning))
 	requireRefusal(t, err, ballot.CodeOver)
 }
 
+// testSheetIsOvertakenByCode: where a code is enough, a web ballot stands against a half entered sheet, which then
+// holds up no count. Otherwise the sheet prevails.
+func testSheetIsOvertakenByCode(t *testing.T, b bundle) {
+	ctx := t.Context()
+	former, today := codeOnlyTerms("XW-BJ-2026-001"), terms("XW-BJ-2026-002")
+	for _, vote := range []ballot.Terms{former, today} {
+		openPoll(t, b, vote, 2)
+		mustEnter(t, b, vote.Number, 1, reader1, opens)
+		casts(t, b, web(vote.Number, 1, ballot.No, "overtakes"))
+	}
+
+	_, err := b.ClosePoll(ctx, today.Number, at(closes))
+	requireRefusal(t, err, ballot.CodeWaiting)
+
+	_, err = b.ClosePoll(ctx, former.Number, at(closes))
+	require.NoError(t, err)
+	aside, err := b.Sheets(ctx, former.Number, ballot.SheetAside, "", 10)
+	require.NoError(t, err)
+	require.Len(t, aside, 1)
+	require.Empty(t, aside[0].Aside.By, "the close has set it aside")
+}
+
 func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	const number = "XW-BJ-2026-001"
 	ctx, early := t.Context(), opens.AddDate(0, 0, 3)
 	openPoll(t, bundle, terms(number), 10)
-	for voter := 1; voter <= 3; voter++ {
+	for voter := 1; voter <= 2; voter++ {
 		mustEnter(t, bundle, number, voter, reader1, early)
 	}
-	casts(t, bundle, web(number, 3, ballot.No, "overtakes"))
+	casts(t, bundle, web(number, 3, ballot.No, "stands"))
 	casts(t, bundle, web(number, 4, ballot.No, "is replaced"))
 	listed := sheet(number, 4, ballot.Yes, reader1, "listed")
 	listed.Signed = "list"
@@ -126,7 +148,7 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	require.NoError(t, err)
 	aside, err := bundle.Sheets(ctx, number, ballot.SheetAside, "", 10)
 	require.NoError(t, err)
-	require.Len(t, aside, 4)
+	require.Len(t, aside, 3)
 	by := map[string]string{}
 	for _, s := range aside {
 		if s.Voter == "0002" {
@@ -138,7 +160,7 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 		require.NotEmpty(t, s.Aside.Reason)
 		by[s.Voter] = s.Aside.By
 	}
-	require.Equal(t, map[string]string{"0001": reader1.User, "0003": "", "0005": reader1.User}, by)
+	require.Equal(t, map[string]string{"0001": reader1.User, "0005": reader1.User}, by)
 	once, err := bundle.Sheets(ctx, number, ballot.SheetOnce, "", 10)
 	require.NoError(t, err)
 	require.Empty(t, once)

@@ -43,6 +43,7 @@ func voteFiling(t *testing.T) procedure.Filing {
 	t.Helper()
 	by := servertest.Actor("director")
 	form := consent.Form{
+		Version:   consent.Procedure().Versions().Latest(),
 		LegalKind: consent.Owners278,
 		Estate:    "听雨花园",
 		Title:     "外墙改造",

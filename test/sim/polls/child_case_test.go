@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/flow"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"
@@ -40,6 +41,10 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		require.Equal(t, "是否同意3 号楼加装电梯？", unfit.Form()["question"])
 		require.Equal(t, "费用由业主分摊", unfit.Form()["effect"])
 		require.Equal(t, director.User, unfit.Case.Initiator)
+		terms := (&consentPoll{Case: unfit}).poll().Terms
+		require.Equal(t, polling.Versions.Latest(), terms.Version)
+		require.True(t, terms.WithholdAreas && terms.Options.ExcludeParking, "it has the defaults of any new vote")
+		require.EqualValues(t, mandatesPerAgent, terms.Proxies)
 		require.Contains(t, definitions.FollowCode(w.Stranger("resident"), w.Library().Codes[c.Number]).Sentence,
 			unfit.Number)
 
@@ -51,7 +56,7 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 		vote := w.Cases[2]
 		poll := &consentPoll{Case: vote, choices: map[string]string{}, popular: true}
 		vote.Decode(vote.Filing.Form, &poll.form)
-		vote.Driver = sim.Driver{Step: poll.vote, Answer: poll.answer}
+		vote.Driver = sim.Driver{Step: poll.step, Answer: poll.answer}
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State, c.Case.Result)
 		require.Equal(t,
@@ -62,21 +67,38 @@ func TestAResidentsCaseWaitsForARealVote(t *testing.T) {
 	})
 }
 
-func TestTheApplicantReadsWhyThereIsNoVote(t *testing.T) {
+// fileVoteOnLift has a resident apply for a lift, and the community's director file the vote.
+func fileVoteOnLift(t *testing.T, director *sim.Actor) (application, vote *sim.Case) {
+	w, community := director.W, director.Unit
+	v := sim.PublishFile(t, w, definitions.LiftByVote)
+	c := definitions.FileOnline(w, v.Kind, sim.Object{"matter": "3 号楼", "community": community})
+	sim.Say(sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice), c.OpenTasks()[0].ID, "done").Must()
+
+	sim.Act(director, c.OpenTasks()[0].ID, sim.Object{
+		"action": "answer",
+		"answer": flow.FileChild,
+		"form":   sim.Object{},
+	}).Must()
+	return c, w.Cases[1]
+}
+
+func TestASecretaryWhoOpensAVoteIsNeitherAskedNorToldAboutIt(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		v, community := sim.PublishFile(t, w, definitions.LiftByVote), w.Communities[0].Code
-		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		secretary := sim.SecondPost(w, director, community, procedure.PartySecretary, w.Today().String())
-		c := definitions.FileOnline(w, v.Kind, sim.Object{"matter": "3 号楼", "community": community})
-		sim.Say(sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice), c.OpenTasks()[0].ID, "done").Must()
-		sim.Act(director, c.OpenTasks()[0].ID, sim.Object{
-			"action": "answer",
-			"answer": flow.FileChild,
-			"form":   sim.Object{},
-		}).Must()
-		vote := w.Cases[1]
+		director := alsoSecretary(w, procedure.CommunityDirector)
+
+		_, vote := fileVoteOnLift(t, director)
+
+		require.Equal(t, []string{"roll"}, sim.OpenStageNames(vote))
 		require.NotContains(t, strings.Join(sim.MessagesOf(director, notify.Opened), ""), vote.Number,
 			"he has just filed it")
+	})
+}
+
+func TestTheApplicantReadsWhyThereIsNoVote(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		director := sim.AppointOnly(w, "0101", procedure.CommunityDirector)
+		secretary := sim.AppointOnly(w, "0101", procedure.PartySecretary)
+		c, vote := fileVoteOnLift(t, director)
 
 		sim.Act(secretary, vote.OpenTasks()[0].ID, sim.Object{
 			"action":  "answer",

@@ -71,7 +71,6 @@ type consentForm struct {
 	ExcludeParking bool   `json:"exclude_parking"`
 	AffectsAll     bool   `json:"affects_all"`
 	VoteOnly       bool   `json:"vote_only"`
-	LateEntry      bool   `json:"late_entry"`
 	Revisable      bool
 	Proxy          bool
 	Extension      int
@@ -210,9 +209,7 @@ func (p *consentPoll) answer(turn *sim.Turn) {
 		for ; len(p.objections) > 0 && !world.Upset(50); p.objections = p.objections[1:] {
 			p.post("/objections/"+p.objections[0]+"/answer", sim.Object{"answer": "经核对无误。", "upheld": false}).Must()
 		}
-		if turn.Task.Stage == "settle" && turn.Task.Round == 1 && world.Chance(25) && offersRecount(turn) {
-			turn.Answer = "recount"
-		} else if turn.Task.Stage == "settle" {
+		if turn.Task.Stage == "settle" {
 			p.answerSettle(turn)
 		}
 		if turn.Task.Stage == "roll-objections" {

@@ -13,7 +13,7 @@ func TestAVoteWithoutAQuorumIsNamedSoAndTheNextTakesItsRoll(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "cc278.special", threshold: quorumArea, side: justShort}
-		first := fileVote(w, aim, sim.Object{"version": 3, "vote_only": true, "platform": "", "extension": 0})
+		first := fileVote(w, aim, sim.Object{"vote_only": true, "platform": "", "extension": 0})
 		withoutDetours(first.Case, "roll")
 		w.PlayOut()
 

@@ -18,7 +18,7 @@ const (
 	castOnPaper     = "paper"        // two people enter the same
 	castMisread     = "misread"      // they do not
 	castAtDoor      = "door"         // with a photo and a witness
-	castUnlisted    = "paper-second" // the online ballot stands
+	castUnlisted    = "paper-second" // the online ballot stands, in a running vote without receipts
 	castListed      = "paper-listed" // unless the voter is on the signed list
 	castByProxy     = "proxy"
 	castNoProxy     = "proxy-barred" // the notice allows none, or the agent has all that he may have
@@ -40,8 +40,9 @@ const (
 	castEndedCode   = "ended-code"    // with the code before it
 )
 
+// ballotWays are the ways that a new vote has.
 var ballotWays = []string{
-	castOnline, castRevised, castUnrevisable, castOnPaper, castMisread, castAtDoor, castUnlisted, castListed,
+	castOnline, castRevised, castUnrevisable, castOnPaper, castMisread, castAtDoor, castListed,
 	castByProxy, castNoProxy, castEarly, castFirstSecond, castLastSecond, castLate, castCanvassed, castUnnamed,
 	castHalfEntered, castAfterClose, castOvertaking, castPaperLate, castTyped, castReentered,
 	castNoReceipt, castReplacing, castReissued, castEndedCode,

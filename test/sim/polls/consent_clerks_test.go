@@ -57,7 +57,7 @@ func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
-		p := fileVote(w, aim, sim.Object{"counting": "household", "version": 3})
+		p := fileVote(w, aim, sim.Object{"counting": "household"})
 		withoutDetours(p.Case, "roll")
 		sim.StepTo(p.Case, "roll")
 		clerk := w.Appoint(p.Case.Case.Unit, procedure.GridWorker)
@@ -91,19 +91,19 @@ func TestAClerkAnswersTheClericalTasksInHerOwnName(t *testing.T) {
 	})
 }
 
-func TestAClerkTakesAVoteOfVersion2ToTheWitness(t *testing.T) {
+func TestAClerkTakesAVoteToTheWitness(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
-		p := fileVote(w, aim, sim.Object{"counting": "household", "version": 2})
+		p := fileVote(w, aim, sim.Object{"counting": "household", "vote_only": true})
 		withoutDetours(p.Case, "roll", "scheme", "count")
 		sim.StepTo(p.Case, "roll")
 		p.changeClerk()
 
+		sim.StepTo(p.Case, "witness")
+
 		for _, stage := range []string{"roll", "scheme", "count"} {
-			task := sim.OpenTask(sim.StepTo(p.Case, stage), stage)
-			sim.StepUntil(p.Case, func() bool { return !p.At(stage) })
-			require.Equal(t, stage != "scheme", p.TaskByID(task.ID).ActorUser == p.clerk.User, stage)
+			require.Equal(t, stage != "scheme", sim.LastTaskOf(p.Case, stage).ActorUser == p.clerk.User, stage)
 		}
 	})
 }

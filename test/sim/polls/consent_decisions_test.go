@@ -14,9 +14,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-func roofProposal(version int) sim.Object {
+func roofProposal() sim.Object {
 	return sim.Object{
-		"version":  version,
 		"animal":   ownersVote,
 		"rule":     "cc278.special",
 		"estate":   "望江花园",
@@ -45,13 +44,11 @@ func fileUndriven(by *sim.Actor, form sim.Object) *consentPoll {
 func TestASecretaryIsNotAskedAboutHerOwnProposal(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		director := alsoSecretary(w, procedure.CommunityDirector)
-		require.Equal(t, []string{"advice"}, sim.OpenStageNames(fileUndriven(director, roofProposal(2)).Case))
-
-		check := director.Post("/procedures/consent/check", sim.Object{"form": roofProposal(3)}).Must()
+		check := director.Post("/procedures/consent/check", sim.Object{"form": roofProposal()}).Must()
 		require.True(t, check.Mentions("form.own_step"))
 		require.False(t, check.Mentions(`"stage":"advice"`), "the timetable allows no days for it")
 
-		p := fileUndriven(director, roofProposal(3))
+		p := fileUndriven(director, roofProposal())
 		require.Equal(t, []string{"roll"}, sim.OpenStageNames(p.Case))
 		require.Regexp(t, "前置审查.*发起时一并登记）"+director.Name, sim.ApprovalText(p.Case, director))
 
@@ -67,7 +64,7 @@ func TestASecretaryIsNotAskedAboutHerOwnProposal(t *testing.T) {
 
 func TestAChairWhoIsTheSecretaryStaysRecusedFromTheAdvice(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := fileUndriven(alsoSecretary(w, procedure.OwnersCommittee), roofProposal(3))
+		p := fileUndriven(alsoSecretary(w, procedure.OwnersCommittee), roofProposal())
 		require.NotEqual(t, procedure.PartySecretary, sim.OpenTask(p.Case, "advice").Holder.Role)
 	})
 }
@@ -76,7 +73,7 @@ func TestADraftedProposalNeedsNoSecondAdviceAndNoSecondUpload(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		director, colleague := alsoSecretary(w, procedure.CommunityDirector), w.Assistant("0101")
 		scheme, unrelated := colleague.Attach(), colleague.Attach()
-		filing := sim.Object{"kind": "consent", "form": roofProposal(3), "files": []string{scheme}}
+		filing := sim.Object{"kind": "consent", "form": roofProposal(), "files": []string{scheme}}
 		var draft cases.PreparationRef
 		colleague.Post("/preparations", filing).Must().Into(&draft)
 		filing["preparation"] = draft
@@ -101,7 +98,7 @@ func TestADraftedProposalNeedsNoSecondAdviceAndNoSecondUpload(t *testing.T) {
 func TestTheCommitteesOpinionIsNotAwaitedAndStillHeard(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		sim.AppointOnly(w, "0101", procedure.PartySecretary)
-		p := fileUndriven(sim.AppointOnly(w, "0101", procedure.OwnersCommittee), roofProposal(3))
+		p := fileUndriven(sim.AppointOnly(w, "0101", procedure.OwnersCommittee), roofProposal())
 		sim.SendAnswer(p.Case, "advice", procedure.Agree, sim.Reply{}).Must()
 		require.ElementsMatch(t, []string{"roll", "committee-opinion"}, sim.OpenStageNames(p.Case))
 
@@ -128,10 +125,9 @@ func TestTheCommitteesOpinionIsNotAwaitedAndStillHeard(t *testing.T) {
 }
 
 // voteAtWitness returns a residents' vote that has passed, and waits for its witness.
-func voteAtWitness(w *sim.World, version int) *consentPoll {
+func voteAtWitness(w *sim.World) *consentPoll {
 	aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
 	p := fileVote(w, aim, sim.Object{
-		"version":     version,
 		"counting":    "household",
 		"affects_all": false,
 		"vote_only":   false,
@@ -146,7 +142,7 @@ func TestAWitnessWhoDisagreesTakesTheResultToTheStreet(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		const reason = "3-1-302 的纸质票未录入"
-		p := voteAtWitness(w, 3)
+		p := voteAtWitness(w)
 		require.False(t, sim.SendAnswer(p.Case, "witness", consent.Recount, sim.Reply{Opinion: reason}).OK())
 		sim.SendAnswer(p.Case, "witness", polling.Dispute, sim.Reply{Opinion: reason}).Must()
 		page := string(w.Stranger("neighbour").Get("//gs/" + p.Number).Body)
@@ -175,22 +171,15 @@ func TestAWitnessWhoDisagreesTakesTheResultToTheStreet(t *testing.T) {
 
 func TestTheSettlementHasADeadlineOnlyWithAnObjection(t *testing.T) {
 	t.Parallel()
-	for _, test := range []struct {
-		version        int
-		objects, isDue bool
-	}{
-		{version: 2, isDue: true},
-		{version: 3},
-		{version: 3, objects: true, isDue: true},
-	} {
+	for _, objects := range []bool{false, true} {
 		sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
-			p := voteAtWitness(w, test.version)
-			if test.objects {
+			p := voteAtWitness(w)
+			if objects {
 				p.objectAsWitness()
 			}
 			sim.StepTo(p.Case, "settle")
 			w.LoseEngine()
-			require.Equal(t, test.isDue, sim.OpenTask(p.Case, "settle").Due != nil, "%+v", test)
+			require.Equal(t, objects, sim.OpenTask(p.Case, "settle").Due != nil)
 			w.Auditor.Post("/cases/"+p.Number+"/forecast", sim.Object{}).Must()
 		})
 	}

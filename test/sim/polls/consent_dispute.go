@@ -10,20 +10,12 @@ import (
 
 // This file has the witness disagree with a count, and register an objection herself.
 
-// answerWitness sometimes has the witness send the count back or dispute it, whichever the vote's version offers. Now
-// and then she registers a resident's objection first.
+// answerWitness sometimes has the witness dispute the count. Now and then she registers a resident's objection first.
 func (p *consentPoll) answerWitness(t *sim.Turn) {
 	if p.W.Upset(15) {
 		p.objectAsWitness()
 	}
-	if t.Task.Round > 1 || !p.W.Chance(15) {
-		return
-	}
-
-	switch {
-	case t.Allows("recount"):
-		t.Answer = "recount"
-	case t.Allows(polling.Dispute):
+	if p.W.Chance(15) {
 		t.Answer = polling.Dispute
 	}
 }
@@ -37,12 +29,6 @@ func (p *consentPoll) objectAsWitness() {
 		r.Into(&o)
 		p.objections = append(p.objections, o.ID)
 	}
-}
-
-// offersRecount reports whether a task accepts the way back to the count, which the console no longer shows everywhere.
-func offersRecount(t *sim.Turn) bool {
-	_, accepts := procedure.Stage{Options: t.Task.Options}.Option("recount")
-	return accepts
 }
 
 func (p *consentPoll) isDisputed() bool {

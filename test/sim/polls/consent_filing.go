@@ -9,7 +9,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/test/sim"
 )
 
@@ -53,13 +52,6 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 		"proxy":           w.Chance(20),
 		"extension":       sim.Pick(w, []int{0, 10}),
 		"vote_only":       w.Chance(10),
-		"late_entry":      w.Chance(60),
-	}
-	if w.Chance(80) {
-		form["version"] = consent.Procedure().Versions().Latest()
-		if w.Chance(15) {
-			form["version"] = consent.Procedure().Versions().Latest() - 1
-		}
 	}
 	// consent needs a majority, and with one everybody takes part
 	if isQuorum(aim.threshold) && form["silent"] == silentFollows {
@@ -82,7 +74,7 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 
 	maps.Copy(form, fixed)
 	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {
-		form["areas"] = "thresholds"
+		form["areas"] = "exact"
 	}
 	by := w.Actor(sim.Pick(w, w.Communities).Code, role)
 	if kind == ownersVote && w.Chance(50) {

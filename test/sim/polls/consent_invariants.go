@@ -142,7 +142,8 @@ func (p *consentPoll) checkEnd() {
 	if r := p.W.Stranger("neighbour").Get("/public/polls/" + p.Number); r.OK() {
 		r.Into(&public)
 	}
-	if told := public.Result.Totals; p.form.Areas == "thresholds" && told.Yes.Area+told.No.Area > 0 {
+	isWithheld := p.form.Areas == "thresholds" && p.form.Platform == "" // a platform's result is published as it is
+	if told := public.Result.Totals; isWithheld && told.Yes.Area+told.No.Area > 0 {
 		p.Failf("consent.areas", "the areas were to be withheld, and the public reads %+v", told)
 	}
 

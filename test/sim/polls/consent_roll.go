@@ -30,12 +30,7 @@ func (p *consentPoll) importRoll() {
 	}
 	p.imported = p.W.Now()
 	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
-
-	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{
-		Field:   "file",
-		Name:    "清册.csv",
-		Content: []byte(file.text.String()),
-	}).Must()
+	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, file.upload()).Must()
 }
 
 // rollFile writes a roll as CSV.
@@ -44,6 +39,10 @@ type rollFile struct {
 	version       int
 	text          strings.Builder
 	units, people int
+}
+
+func (f *rollFile) upload() sim.File {
+	return sim.File{Field: "file", Name: "清册.csv", Content: []byte(f.text.String())}
 }
 
 // rollPerson is somebody on a roll, with an invented identity number.

@@ -33,7 +33,7 @@ func (b paperBallots) waiting() bool { return len(b.half)+len(b.misread) > 0 }
 // handIn has a voter hand in a paper ballot, which stays in the box or is entered only once. Some then vote online, and
 // that ballot stands unless the vote needs receipts.
 func (p *consentPoll) handIn(v drawnVoter) {
-	if p.form.LateEntry && p.W.Chance(50) {
+	if p.W.Chance(50) {
 		p.paper.boxed = append(p.paper.boxed, v)
 		return
 	}
@@ -153,10 +153,6 @@ func (p *consentPoll) setAside(home string) {
 // enterAfterClose empties the box and finishes the waiting ballots. Until then nobody may read a total or a choice, or
 // have them counted.
 func (p *consentPoll) enterAfterClose(window voteWindow) {
-	if !p.form.LateEntry && !p.paper.waiting() {
-		return
-	}
-
 	p.checkSealed()
 	if p.paper.waiting() {
 		p.W.Coverage.Reach(countHeld)
@@ -170,7 +166,7 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 
 	p.castOnPaper(castPaperLate, p.anyHome(), "no")
 	until := p.poll().EntryUntil
-	if until == nil || (p.form.LateEntry && until.Before(window.closes.AddDate(0, 0, entryDays))) {
+	if until == nil || until.Before(window.closes.AddDate(0, 0, entryDays)) {
 		p.W.Fatalf("consent.cut.entry", p.Number, "the vote closed at %s, and ballots are entered until %v",
 			window.closes, until)
 		return

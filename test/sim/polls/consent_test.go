@@ -89,7 +89,6 @@ func TestVoteInvariantsNoticeFaults(t *testing.T) {
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_participating", threshold: consentHeads, side: justMet}
 		p := fileVote(w, aim, sim.Object{
-			"version":     2, // its permit waits for the result's display
 			"counting":    "household",
 			"affects_all": true,
 			"vote_only":   false,
@@ -114,10 +113,8 @@ func TestVoteInvariantsNoticeFaults(t *testing.T) {
 			noticeUntil("consent.display.vote", "vote", "2020"),
 			noticeUntil("consent.display.provisional", "provisional", "2020"),
 			noticeUntil("consent.display.result", "result", "2020"),
-			noticeUntil("consent.cut.roll", "roll", "2030"),
 			noticeUntil("consent.cut.vote", "vote", "2030"),
 			noticeUntil("consent.cut.provisional", "provisional", "2030"),
-			noticeUntil("consent.cut.result", "result", "2030"),
 			{Rule: "consent.cut.window", From: `00:00 至 \d{4}`, To: "00:00 至 2020"},
 			{Rule: "consent.cut.window", From: `00:00 至 \d{4}`, To: "00:00 至 2030"},
 			{Rule: "consent.unapproved", From: `"stage":"meeting"`, To: `"stage":"other"`},
@@ -126,6 +123,10 @@ func TestVoteInvariantsNoticeFaults(t *testing.T) {
 		} {
 			require.Equal(t, []string{f.Rule}, sim.ViolationsInRecord(t, p.Case, f, p.check))
 		}
+
+		longRoll := noticeUntil("consent.cut.roll", "roll", "2030")
+		require.Equal(t, []string{longRoll.Rule, "consent.cut.between"},
+			sim.ViolationsInRecord(t, p.Case, longRoll, p.check))
 
 		for rule, spoil := range map[string]func(p *consentPoll){
 			"consent.cut.correction": func(p *consentPoll) { p.imported = w.Now() },
@@ -190,7 +191,7 @@ func TestSheetInvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
 		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
-		p := fileVote(w, aim, sim.Object{"late_entry": true, "extension": 0, "proxy": false, "vote_only": true})
+		p := fileVote(w, aim, sim.Object{"extension": 0, "proxy": false, "vote_only": true})
 		withoutDetours(p.Case, "roll")
 		sim.StepUntil(p.Case, func() bool { return p.Waiting("notice") != nil })
 		i := slices.IndexFunc(p.pending, func(v drawnVoter) bool { return v.choice == "yes" })

@@ -97,9 +97,6 @@ func fileConvention(w *sim.World) {
 	}
 
 	more := sim.Object{}
-	if w.Chance(80) {
-		more["version"] = w.Between(2, int(convention.Procedure().Versions().Latest()))
-	}
 	if w.Chance(30) {
 		more["draft_posted"] = w.Today().AddDays(-w.Between(0, 30)).String()
 	}
@@ -165,7 +162,7 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 				}
 			case "draft":
 				t.Form["body"], t.Form["text"] = aim.body, "一、遛狗牵绳。\n二、电动自行车不进楼道。"
-				if !conventionOf(c).Has(convention.MeetingAwaitsNotice) && w.Chance(30) {
+				if t.Allows(convention.CalledOnPaper) && w.Chance(30) {
 					t.Answer = convention.CalledOnPaper
 				}
 			case "rejection":

@@ -15,7 +15,6 @@ func conventionStory(t *testing.T, script func(c *sim.Case)) {
 	t.Helper()
 	sim.Story(t, func(w *sim.World) {
 		form := sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。"}
-		form["version"] = convention.Procedure().Versions().Latest()
 		c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "convention", form,
 			func(*sim.Case) sim.Driver { return sim.Driver{} })
 		r.Must()
@@ -104,7 +103,6 @@ func TestAConventionThatWasAdoptedOnPaperReachesTheStreetOnTheDayOfItsFiling(t *
 		ago := func(days int) string { return w.Today().AddDays(-days).String() }
 		form := sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "draft_posted": ago(30)}
 		form["studied_on"] = ago(32)
-		form["version"] = convention.Procedure().Versions().Latest()
 		c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "convention", form,
 			func(*sim.Case) sim.Driver { return sim.Driver{} })
 		r.Must()

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/convention"
 	"gongzhi/test/sim"
 )
 
@@ -13,7 +14,7 @@ func TestEachThresholdDecidesAnAssembly(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, conventionModel(), func(w *sim.World) {
 		for _, aim := range assemblyAims() {
-			c := fileConventionFor(w, w.Communities[0].Code, aim, sim.Object{"version": 3})
+			c := fileConventionFor(w, w.Communities[0].Code, aim, nil)
 			sim.StepUntil(c, func() bool { return w.Coverage[aim.key()] > 0 })
 			switch {
 			case aim.side == justMet:
@@ -40,9 +41,16 @@ func TestConventionInvariantsNoticeFaults(t *testing.T) {
 			body:      "representatives",
 			threshold: quorumHeads,
 			side:      justMet,
-		}, sim.Object{"version": 2})
+		}, nil)
 
 		withoutDetours(c, "draft", "assembly")
+		answer := c.Driver.Answer
+		c.Driver.Answer = func(t *sim.Turn) {
+			answer(t)
+			if t.Answer == convention.CalledOnPaper { // that notice has no last day to spoil
+				t.Answer = procedure.Submit
+			}
+		}
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State)
 		for _, f := range []sim.RecordFault{
@@ -50,7 +58,6 @@ func TestConventionInvariantsNoticeFaults(t *testing.T) {
 			noticeUntil("convention.display.notice", "notice", "2020"),
 			noticeUntil("convention.display.display", "display", "2020"),
 			noticeUntil("convention.cut.opinions", "opinions", "2030"),
-			noticeUntil("convention.cut.notice", "notice", "2030"),
 			noticeUntil("convention.cut.display", "display", "2030"),
 			{Rule: "convention.held", From: `"held":"\d{4}`, To: `"held":"2020`},
 			{Rule: "convention.outcome", From: `"eligible":`, To: `"eligible":1`},

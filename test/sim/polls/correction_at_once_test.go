@@ -34,11 +34,9 @@ func TestACostWhoseNoticeIsPostedAfreshIsCorrectedAtOnce(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		opens := announceUntilShortlyBefore(p)
 		right := sim.Object{"cost": "每户 600 元。"}
-		spared := sim.ConfirmingRoles(sim.PreviewCorrection(p.Case, p.organiser(), right))
-		require.NotEmpty(t, spared)
 
 		require.Empty(t, sim.CorrectAtOnce(p.Case, p.organiser(), right).Confirmers)
-		require.Subset(t, sim.CopiedRoles(p.Case), spared)
+		require.Contains(t, sim.CopiedRoles(p.Case), procedure.PartySecretary, "who has advised gets a copy")
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[1], "每户 600 元")
 		require.True(t, p.Waiting("notice").Until.After(opens.AddDate(0, 0, 12)), "the new notice runs in full")
 

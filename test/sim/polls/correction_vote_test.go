@@ -1,6 +1,7 @@
 package polls
 
 import (
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"testing"
@@ -10,7 +11,6 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
 	"gongzhi/test/sim"
 )
 
@@ -21,12 +21,12 @@ func voteStory(t *testing.T, script func(p *consentPoll)) {
 }
 
 func fileMisnamedVote(w *sim.World) *consentPoll {
-	return fileMisnamedVoteOf(w, consent.Procedure().Versions().Latest())
+	return fileMisnamedVoteWith(w, nil)
 }
 
-func fileMisnamedVoteOf(w *sim.World, version procedure.StepsVersion) *consentPoll {
+// fileMisnamedVoteWith files that vote with some other fields.
+func fileMisnamedVoteWith(w *sim.World, fields sim.Object) *consentPoll {
 	form := sim.Object{
-		"version":  version,
 		"animal":   ownersVote,
 		"rule":     "cc278.ordinary",
 		"estate":   "望江花园",
@@ -36,31 +36,30 @@ func fileMisnamedVoteOf(w *sim.World, version procedure.StepsVersion) *consentPo
 		"proposer": "residents_committee",
 		"counting": "owner",
 	}
+	maps.Copy(form, fields)
 
-	c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "consent", form, func(*sim.Case) sim.Driver {
-		return sim.Driver{}
-	})
-	r.Must()
-	return &consentPoll{Case: c}
+	return fileUndriven(w.Actor("0101", procedure.CommunityDirector), form)
 }
 
 func importTwoHomes(p *consentPoll) { importHomes(p, 80_00, 90_00) }
 
 // importHomes imports a roll with one home of each area.
-func importHomes(p *consentPoll, areas ...int64) {
+func importHomes(p *consentPoll, areas ...int64) { importRollFile(p, writeHomes(p.W, areas...)) }
+
+func importRollFile(p *consentPoll, file *rollFile) {
 	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
-	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, writeHomesFile(p, areas)).Must()
+	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, file.upload()).Must()
 	p.W.Observe()
 }
 
-// writeHomesFile returns a roll with one home of each area.
-func writeHomesFile(p *consentPoll, areas []int64) sim.File {
+// writeHomes returns a roll with one home of each area.
+func writeHomes(w *sim.World, areas ...int64) *rollFile {
 	file := &rollFile{version: 1}
-	file.addOwners(p.W, nil)
+	file.addOwners(w, nil)
 	for _, area := range areas {
 		file.addUnit(dwellingUnit, area, file.newPerson())
 	}
-	return sim.File{Field: "file", Name: "清册.csv", Content: []byte(file.text.String())}
+	return file
 }
 
 // passWait lets a wait of a case end.
@@ -79,9 +78,9 @@ func TestTheBudgetOfAVoteIsCorrectedBeforeItsNotice(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		reachScheme(p)
 		require.True(t,
-			sim.Correct(p.Case, p.organiser(), sim.Object{"exclude_parking": true}).Says("correction.final"))
-		sim.Correct(p.Case, p.organiser(), sim.Object{"proxy": true}).Must()
-		require.Positive(t, p.poll().Proxies, "nobody confirms a setting")
+			sim.Correct(p.Case, p.organiser(), sim.Object{"exclude_parking": false}).Says("correction.final"))
+		sim.Correct(p.Case, p.organiser(), sim.Object{"proxy": false}).Must()
+		require.Zero(t, p.poll().Proxies, "nobody confirms a setting")
 
 		sim.Correct(p.Case, p.organiser(), sim.Object{"effect": "预算 60 万元。"}).Must()
 		require.True(t,
@@ -94,7 +93,7 @@ func TestTheBudgetOfAVoteIsCorrectedBeforeItsNotice(t *testing.T) {
 		p.W.LoseEngine()
 
 		sim.SendAnswer(p.Case, "scheme", procedure.Submit, sim.Reply{Attach: true}).Must()
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[0], "预算 60 万元", "可书面委托")
+		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[0], "预算 60 万元", "不接受委托")
 		require.Empty(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection))
 		require.True(t, sim.Correct(p.Case, p.organiser(), sim.Object{"question": "是否同意？"}).Says("correction.final"))
 
@@ -131,7 +130,7 @@ func TestARollIsImportedAgainAfterItsCountingIsCorrected(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		sim.SendAnswer(p.Case, "advice", procedure.Agree, sim.Reply{}).Must()
 		importTwoHomes(p)
-		sim.CorrectAndConfirm(p.Case, sim.Object{"exclude_parking": true})
+		sim.CorrectAndConfirm(p.Case, sim.Object{"exclude_parking": false})
 		require.True(t, sim.SendAnswer(p.Case, "roll", procedure.Publish, sim.Reply{}).Says("poll.roll"))
 		importTwoHomes(p)
 		sim.SendAnswer(p.Case, "roll", procedure.Publish, sim.Reply{}).Must()

@@ -58,50 +58,46 @@ func TestAWrongCostIsCorrectedUntilVotingBeginsAndGetsANewNotice(t *testing.T) {
 	})
 }
 
-func TestOnlyALargerChangeOfTheRollRestartsItsDisplay(t *testing.T) {
+func TestOnlyALargerChangeOfAResidentsRollRestartsItsDisplay(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		p := fileMisnamedVoteOf(w, 2) // the notice that follows the roll gives owners their 15 days
-		displayRoll(p)
-		first := *p.Waiting("roll").Until
-		warnsOfRestart := func(areas ...int64) bool {
-			var report pollapi.RollReport
-			p.organiser().Upload("/polls/"+p.Number+"/roll/check", nil, writeHomesFile(p, areas)).Into(&report)
-			return report.RestartsDisplay
+		p := fileMisnamedVoteWith(w, sim.Object{"animal": residentsVote, "rule": nil, "counting": nil})
+		importHouseholds := func(n int) {
+			file := &rollFile{version: 1}
+			file.addResidents(make([]drawnVoter, n))
+			importRollFile(p, file)
 		}
-		require.False(t, warnsOfRestart(81_00, 90_00))
-		require.True(t, warnsOfRestart(81_00, 91_00))
+		sim.SendAnswer(p.Case, "advice", procedure.Agree, sim.Reply{}).Must()
+		sim.SendAnswer(p.Case, "deliberation", procedure.Submit, sim.Reply{Opinion: "已协商。", Attach: true}).Must()
+		importHouseholds(20)
+		sim.SendAnswer(p.Case, "roll", procedure.Publish, sim.Reply{}).Must()
+		first := *p.Waiting("roll").Until
 
-		p.W.Advance(p.W.Now().AddDate(0, 0, 7))
-		importHomes(p, 81_00, 90_00)
+		w.Advance(w.Now().AddDate(0, 0, 3))
+		importHouseholds(21)
 		require.True(t, first.Equal(*p.Waiting("roll").Until))
-		importHomes(p, 81_00, 91_00)
-		require.True(t, first.Before(*p.Waiting("roll").Until), "both homes have changed since the display began")
-
-		passWait(p.Case, "roll")
-		p.upholdRollObjection()
-		p.W.Advance(p.W.Now().AddDate(0, 0, 1))
-		importHomes(p, 75_10, 91_00)
-		p.W.LoseEngine()
-		sim.SendAnswer(p.Case, "roll-objections", procedure.Submit, sim.Reply{}).Must()
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, "frozen")[0], "第 4 版", "有少量更正")
+		importHouseholds(22)
+		require.True(t, first.Before(*p.Waiting("roll").Until), "a tenth is new since the display began")
 	})
 }
 
 func TestARollIsFrozenAgainstAnUpheldObjectionOnlyWithAPublishedReason(t *testing.T) {
-	voteStory(t, func(p *consentPoll) {
-		displayRoll(p)
-		passWait(p.Case, "roll")
-		freeze := func(answer procedure.Answer) *sim.Response {
-			return sim.SendAnswer(p.Case, "roll-objections", answer, sim.Reply{Opinion: "第 1 版已按登记簿核对。"})
-		}
-		require.True(t, freeze(consent.FreezeUncorrected).Says("poll.not_upheld"))
+	voteStory(t, func(p *consentPoll) { freezeAgainstUpheldObjection(t, p) })
+}
 
-		p.upholdRollObjection()
-		require.True(t, freeze(procedure.Submit).Says("poll.roll_uncorrected"))
-		freeze(consent.FreezeUncorrected).Must()
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, "frozen")[0], "异议登记后未再导入新的清册", "理由：第 1 版已按登记簿核对")
-		sim.RequireWords(t, readPublicPoll(p).Enclosures[0].Text, "理由：第 1 版已按登记簿核对")
-	})
+func freezeAgainstUpheldObjection(t *testing.T, p *consentPoll) {
+	t.Helper()
+	displayRoll(p)
+	passWait(p.Case, "roll")
+	freeze := func(answer procedure.Answer) *sim.Response {
+		return sim.SendAnswer(p.Case, "roll-objections", answer, sim.Reply{Opinion: "第 1 版已按登记簿核对。"})
+	}
+	require.True(t, freeze(consent.FreezeUncorrected).Says("poll.not_upheld"))
+
+	p.upholdRollObjection()
+	require.True(t, freeze(procedure.Submit).Says("poll.roll_uncorrected"))
+	freeze(consent.FreezeUncorrected).Must()
+	sim.RequireWords(t, sim.NoticeTexts(p.Case, "frozen")[0], "异议登记后未再导入新的清册", "理由：第 1 版已按登记簿核对")
+	sim.RequireWords(t, readPublicPoll(p).Enclosures[0].Text, "理由：第 1 版已按登记簿核对")
 }
 
 func TestAMistypedNumberIsNoDiscardedBallot(t *testing.T) {

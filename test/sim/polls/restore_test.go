@@ -194,7 +194,7 @@ func (s *restoreStory) play(restores int) {
 		p := w.Memory[votePollKey+kept.Number].(*consentPoll)
 		p.aim = kept.aim
 		s.openVote(p)
-		for range round + 1 { // more than before, so that the feed passes the reader's cursor
+		for range 2*round + 1 { // more than before, so that the feed passes the reader's cursor
 			s.openVote(s.fileVote())
 		}
 		if round > 0 {

@@ -79,7 +79,7 @@ func TestTheCountingIsCorrectedWhileTheRollIsOnDisplay(t *testing.T) {
 		residents := sim.Object{"animal": residentsVote, "rule": "seed75.of_all", "counting": "household"}
 		require.True(t, sim.Correct(p.Case, p.organiser(), residents).Says("correction.final"))
 
-		sim.CorrectAndConfirm(p.Case, sim.Object{"exclude_parking": true})
+		sim.CorrectAndConfirm(p.Case, sim.Object{"exclude_parking": false})
 		require.True(t, sim.SendAnswer(p.Case, "scheme", procedure.Submit, sim.Reply{Attach: true}).Says("poll.roll"))
 		importTwoHomes(p)
 		publishScheme(p, p.organiser().Attach())
@@ -93,7 +93,8 @@ func TestAdviceIsNotOfferedAgainOnceTheVoteIsAnnounced(t *testing.T) {
 		publishScheme(p, p.organiser().Attach())
 		passWait(p.Case, "roll")
 
-		confirmers := sim.PreviewCorrection(p.Case, p.organiser(), sim.Object{"cost": "每户 600 元。"}).Confirmers
+		right := sim.Object{"cost": "每户 600 元。", "title": "屋面改造"}
+		confirmers := sim.PreviewCorrection(p.Case, p.organiser(), right).Confirmers
 		require.NotEmpty(t, confirmers)
 		for _, confirmer := range confirmers {
 			require.Empty(t, confirmer.Review)

@@ -1,0 +1,157 @@
+package polls
+
+import (
+	"encoding/json"
+	"maps"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+	"gongzhi/test/sim"
+)
+
+// This file files votes as a program does that sends only the required fields.
+
+func requiredFields() sim.Object {
+	return sim.Object{
+		"animal":   ownersVote,
+		"estate":   "望江花园",
+		"title":    "屋面改造",
+		"question": "是否同意改造方案？",
+		"proposer": "residents_committee",
+	}
+}
+
+// dissentersArea is the area of the first home, which no other has.
+const dissentersArea = 188_10
+
+// openPlainVote opens a vote of six homes, whose roll also has four parking spaces of other people. It returns the
+// voters' letters. The first four homes make the quorum.
+func openPlainVote(w *sim.World) (*consentPoll, []consentLetter) {
+	p := fileUndriven(w.Actor("0101", procedure.CommunityDirector), requiredFields())
+	sim.SendAnswer(p.Case, "advice", procedure.Agree, sim.Reply{}).Must()
+
+	roll := writeHomes(w, dissentersArea, 190_00, 191_00, 192_00, 93_00, 94_00)
+	for range 4 {
+		roll.addUnit(parkingUnit, 12_00, roll.newPerson())
+	}
+	importRollFile(p, roll)
+
+	sim.SendAnswer(p.Case, "roll", procedure.Publish, sim.Reply{}).Must()
+	publishScheme(p, p.organiser().Attach())
+	passWait(p.Case, "roll")
+	sim.SendAnswer(p.Case, "roll-objections", procedure.Submit, sim.Reply{}).Must()
+	passWait(p.Case, "notice")
+
+	var letters struct{ Items []consentLetter }
+	p.post("/letters", sim.Object{"limit": 200}).Into(&letters)
+	return p, letters.Items
+}
+
+func TestAPlainOwnersVoteHasProxiesAndAnExtensionAndNoParkingSpaces(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		p, letters := openPlainVote(w)
+
+		require.Len(t, letters, 6)
+		require.EqualValues(t, mandatesPerAgent, p.poll().Proxies)
+		require.Equal(t, 7, p.poll().Extension)
+	})
+}
+
+func TestACodeAloneNeitherReadsNorChangesABallotOfAPlainVote(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		_, letters := openPlainVote(w)
+		code := letters[0].Code
+		var cast struct{ Tracker string }
+		w.Stranger("voter").Post("/vote/cast", sim.Object{"code": code, "choice": "no"}).Must().Into(&cast)
+
+		const choice = `"choice":"no"`
+		printer := w.Stranger("printer")
+		require.False(t, printer.Post("/vote/open", sim.Object{"code": code}).Must().Mentions(choice))
+		require.False(t, printer.Post("/vote/cast", sim.Object{"code": code, "choice": "yes"}).OK())
+
+		withReceipt := sim.Object{"code": code, "receipt": cast.Tracker}
+		require.True(t, w.Stranger("voter").Post("/vote/open", withReceipt).Must().Mentions(choice))
+	})
+}
+
+func TestAPlainVoteCountsThePaperOfTheNextMorningAndHidesTheDissentersArea(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		p, letters := openPlainVote(w)
+		for i, choice := range []string{"no", "yes", "yes", "yes"} {
+			w.Stranger("voter").Post("/vote/cast", sim.Object{"code": letters[i].Code, "choice": choice}).Must()
+		}
+
+		passWait(p.Case, procedure.VotingClock)
+		w.Advance(w.Now().Add(9 * time.Hour))
+		first, second := p.twoOrganisers()
+		for _, letter := range letters[4:] {
+			paper := sim.Object{"voter": letter.No, "choice": "yes"}
+			first.Post("/polls/"+p.Number+"/sheets", paper).Must()
+			second.Post("/polls/"+p.Number+"/sheets", paper).Must()
+		}
+
+		sim.SendAnswer(p.Case, "count", procedure.Submit, sim.Reply{By: first}).Must()
+		sim.SendAnswer(p.Case, "witness", procedure.Agree, sim.Reply{}).Must()
+
+		result := p.poll().Result
+		require.EqualValues(t, votePassed, result.Verdict.Outcome, "without the papers, the area falls short")
+		require.EqualValues(t, 5, result.Totals.Yes.Heads)
+		require.EqualValues(t, dissentersArea, result.Totals.No.Area)
+
+		published, err := json.Marshal(readPublicPoll(p).Result)
+		require.NoError(t, err)
+		require.Contains(t, string(published), `"passed"`)
+		for _, area := range []string{"18810", "188.10", "76000", "760.00"} { // hers, and that of all others
+			require.NotContains(t, string(published)+sim.NoticeTexts(p.Case, "provisional")[0], area)
+		}
+	})
+}
+
+func TestASettingThatIsOffStaysOffThroughCorrections(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		off := sim.Object{"exclude_parking": false, "proxy": false, "extension": 0}
+		form := requiredFields()
+		maps.Copy(form, off)
+		p := fileUndriven(w.Actor("0101", procedure.CommunityDirector), form)
+
+		sim.CorrectAndConfirm(p.Case, sim.Object{"hidden": false, "revisable": false})
+		sim.CorrectAndConfirm(p.Case, sim.Object{"title": "屋面防水改造"})
+
+		terms := p.poll().Terms
+		require.Equal(t, "望江花园：屋面防水改造", terms.Title)
+		require.Zero(t, terms.Proxies)
+		require.Zero(t, terms.Extension)
+		require.False(t, terms.Options.ExcludeParking)
+		require.False(t, terms.Hidden)
+		require.False(t, terms.Revisable)
+	})
+}
+
+func TestANewVoteHasNoSwitchForLateEntry(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		form := requiredFields()
+		form["late_entry"] = false
+
+		_, r := w.File(w.Actor("0101", procedure.CommunityDirector), "consent", form)
+
+		require.Equal(t, http.StatusUnprocessableEntity, r.Status)
+		require.True(t, r.Mentions("late_entry"))
+	})
+}
+
+func TestTheWitnessIsWarnedOfAVoteThatShowsItsTotals(t *testing.T) {
+	t.Parallel()
+	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
+		p := fileVote(w, aim, sim.Object{"hidden": false})
+		withoutDetours(p.Case, "roll")
+		sim.StepTo(p.Case, "witness")
+
+		witness := w.Actor(p.Case.Case.Unit, procedure.Witness)
+		require.True(t, witness.Get("/cases/"+p.Number).Must().Mentions("consent.late_entry"))
+	})
+}

@@ -528,7 +528,7 @@ func pollSamples() map[string]sample {
 			vote: open,
 			path: pollPath + "/sheets/aside",
 			by:   "director",
-			body: `{"voter":"0005","reason":"没有签名"}`,
+			body: `{"voter":"0005","ground":"unsigned"}`,
 		},
 		"reissueLetter": {
 			vote:   open,

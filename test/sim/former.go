@@ -11,7 +11,7 @@ import (
 // workflows play them.
 var formerStages = []string{
 	"refusal/office-knows", "refusal/supervision-knows", "refusal/department-knows",
-	"convention/report",
+	"consent/committee-advice", "convention/report",
 	"election/nominees", "election/appointment", "by-election/nominees", "party/handover",
 	"purchase/intent", "purchase/general", "purchase/focused", "purchase/contract_filing",
 	"purchase/termination_notice", "purchase/performance", "grant/result",

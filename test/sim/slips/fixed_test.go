@@ -30,7 +30,7 @@ var quickSlips = []fixedSlips{
 
 // slowSlips are those of the other models, which make mutants leaves out. The longest come first.
 var slowSlips = []fixedSlips{
-	{"purchase", 4, 1, map[string]string{"purchase": "^purchase/title$", "remedy": "^purchase-challenge/by$"}},
+	{"purchase", 5, 1, map[string]string{"purchase": "^purchase/title$", "remedy": "^purchase-challenge/by$"}},
 	{"election", 2, 3, nil},
 	{"ruling", 2, 1, map[string]string{"ruling": "^election-complaint/points$"}},
 	{"programme", 2, 1, map[string]string{"programme": "^election-programme/term$"}},

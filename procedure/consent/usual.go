@@ -7,6 +7,10 @@ import (
 	"gongzhi/rules"
 )
 
+// usualExtension is the days by which a new vote is extended if too few take part. It is the platform's own default. The
+// schema does not have it, because pages would then show it for a stored form that names no extension, and has none.
+const usualExtension = 7
+
 // localRulePrefix begins the ids of the rules with a district's own share, which only a vote of residents can take.
 const localRulePrefix = "local."
 
@@ -58,7 +62,12 @@ func (f Form) propose() map[string]any {
 	if !isKnown {
 		return nil
 	}
-	return map[string]any{"rule": usual.rule, "counting": usual.counting, "proxy": f.countsOwners()}
+	return map[string]any{
+		"rule":      usual.rule,
+		"counting":  usual.counting,
+		"proxy":     f.countsOwners(),
+		"extension": usualExtension,
+	}
 }
 
 // dependentDefaults implements procedure.Intake.Defaults. A vote that counts no owners gets none of the settings that

@@ -72,18 +72,17 @@ func (f formField) hasInnerDefaults() bool {
 
 func isOmitted(value json.RawMessage) bool { return len(value) == 0 || string(value) == "null" }
 
-// Renewed returns an application that was written earlier and is not filed yet, such as a draft, as today's form
-// takes it: without the version of the steps, and without the fields that a built-in procedure has lost since.
+// Renewed returns a form that was written earlier and is not accepted yet, such as a draft, without its outdated fields.
 func (p Procedure) Renewed(form json.RawMessage) json.RawMessage {
-	known := p.schema().Properties
-	if p.Definition != "" || len(known) == 0 {
-		return form
-	}
-
 	return editObject(form, func(fields jsonObject) {
-		maps.DeleteFunc(fields, func(name string, _ json.RawMessage) bool {
-			_, isKnown := known[name]
-			return !isKnown || name == VersionField
-		})
+		maps.DeleteFunc(fields, func(name string, _ json.RawMessage) bool { return p.IsOutdated(name) })
 	})
+}
+
+// IsOutdated reports whether a value that was written earlier for a field of a built-in procedure no longer counts: the
+// version of the steps, and a field that the form has lost.
+func (p Procedure) IsOutdated(field string) bool {
+	known := p.schema().Properties
+	_, isKnown := known[field]
+	return p.Definition == "" && len(known) > 0 && (!isKnown || field == VersionField)
 }

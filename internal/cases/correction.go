@@ -262,8 +262,9 @@ func (s *Service) reassess(
 	}
 
 	// The stored form is the one that the proposer saw. Apply the proposer's changes to past.form, which includes the
-	// corrections that were made meanwhile.
-	wanted := procedure.NewPatch(procedure.FormBefore(past.stored, proposal.Seq), proposal.Fields).Merge(past.form)
+	// corrections that were made meanwhile. A field that the procedure has lost since stays as it is.
+	seen := past.proc.Renewed(procedure.FormBefore(past.stored, proposal.Seq))
+	wanted := procedure.NewPatch(seen, past.proc.Renewed(proposal.Fields)).Merge(past.form)
 	slips, err := past.findSlips(wanted, opinions, func(e entry) bool {
 		return e.Seq >= correctedFieldsOf(proposal).Since
 	})

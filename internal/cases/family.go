@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -133,9 +134,8 @@ func (s *Service) prefilledFields(
 		return nil, err
 	}
 
-	child, _ := s.Procedure(o.Kind)
 	var form, from map[string]json.RawMessage
-	if err := errors.Join(json.Unmarshal(child.Renewed(o.Form), &form), json.Unmarshal(current, &from)); err != nil {
+	if err := errors.Join(json.Unmarshal(o.Form, &form), json.Unmarshal(current, &from)); err != nil {
 		return nil, fmt.Errorf("form of %s for %s: %w", parent, o.Kind, err)
 	}
 	if form == nil {
@@ -148,6 +148,9 @@ func (s *Service) prefilledFields(
 		}
 	}
 
+	// The parent's definition may have been published for an earlier form of the child.
+	child, _ := s.Procedure(o.Kind)
+	maps.DeleteFunc(form, func(field string, _ json.RawMessage) bool { return child.IsOutdated(field) })
 	for field, content := range form {
 		form[field] = flow.ToChildValue(child, field, content)
 	}

@@ -47,7 +47,8 @@ func childFields(p procedure.Procedure) map[string]childField {
 			f.OneOf = append(f.OneOf, childChoice{Const: value})
 		}
 		schema.Properties[name] = f
-		if slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return slices.Contains(s.Asks, name) }) {
+		isAskedLater := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return slices.Contains(s.Asks, name) })
+		if isAskedLater || p.IsOutdated(name) {
 			delete(schema.Properties, name)
 		}
 	}

@@ -152,7 +152,7 @@ func (s *Service) checkChildStep(
 		}
 
 		raw, _ := json.Marshal(form)
-		check, err := intake.Check(ctx, raw, who, s.Clock.Now())
+		check, err := intake.Check(ctx, child.WithDefaults(child.Renewed(raw), intake.Defaults), who, s.Clock.Now())
 		if err != nil && procedure.AsError(err) == nil {
 			return nil, nil, err
 		}

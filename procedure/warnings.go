@@ -2,7 +2,7 @@ package procedure
 
 import "slices"
 
-// CodeOpinionMissing is the code of the doubt about an answer that passes over a doubt without an opinion.
+// CodeOpinionMissing marks a stored answer that an earlier release accepted without the opinion that a doubt requires.
 const CodeOpinionMissing = "opinion.missing"
 
 // WarnedStages names, by the code of a warning, the stages that can act on it. A stored doubt whose code is absent goes

@@ -277,7 +277,6 @@ func (r *taskRequest) finishCommand(ctx context.Context) error {
 		return err
 	}
 
-	r.loaded.waiveOpinionForDoubt(r.task, prepared)
 	return r.service.addPaymentDoubts(ctx, r.loaded, r.task, prepared)
 }
 

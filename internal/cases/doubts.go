@@ -3,7 +3,6 @@ package cases
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -24,25 +23,6 @@ type AnswerDoubt struct {
 // filterDoubts returns the findings that are marked as doubts: warnings that staff should verify before answering.
 func filterDoubts(found []procedure.Finding) []procedure.Finding {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool { return !f.Doubt })
-}
-
-// waiveOpinionForDoubt changes a, an answer without an opinion, if only a doubt (see filterDoubts), not the stage,
-// requires an opinion: it clears the requirement and adds the warning opinion.missing. Only the console insists on the
-// opinion. Definitions are not affected, nor is an answer that the task records in other words than the stage does: it
-// is a decision of its own.
-func (loaded Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
-	stage, _ := loaded.proc.Stage(t.Stage)
-	declared, known := stage.Option(a.Command.Answer)
-	asked, _ := procedure.Stage{Options: t.Options}.Option(a.Command.Answer)
-	isOwnDecision := asked.Said != "" && asked.Said != declared.Said
-	waived := known && !declared.Opinion && !isOwnDecision && loaded.proc.Definition == "" && isDecidingTask(t)
-	if !waived || !a.action.Needs.Opinion || strings.TrimSpace(a.Input.Opinion) != "" {
-		return
-	}
-	a.action.Needs.Opinion = false
-	found := procedure.Findings(a.Input.warnings)
-	found.Doubt(procedure.CodeOpinionMissing, "", "本环节存在需核实的疑点，办理时未写明核实情况")
-	a.Input.warnings = found
 }
 
 // loadDoubts returns the entries of a case that have raised or ended doubts, without the doubts about hidden fields.

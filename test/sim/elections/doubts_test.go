@@ -20,8 +20,8 @@ func TestElection_DoubtsStayOnRecord(t *testing.T) {
 		sheet["explanation"] = SheetExplanation
 		e.AgreeOn(sheet)
 		require.Len(t, e.Board().Ballots[0].Result.Doubts, 1)
-		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Must()
-		sim.RequireDoubt(t, e.Case, e.Organiser, "opinion.missing", "未写明核实情况")
+		require.True(t, sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness}).Says("opinion.required"))
+		sim.SendAnswer(e.Case, "witness", "agree", sim.Reply{By: e.Witness, Opinion: "已核对领票登记。"}).Must()
 		require.Contains(t, e.LastNotice("结果"), "100 张未收回")
 	})
 }

@@ -29,8 +29,8 @@ func TestElection_StruckCandidateIsCertifiedWithAReasonOrADoubt(t *testing.T) {
 
 		require.Contains(t, e.OpenTask("review").Subject, "有 1 人不在选民名单上")
 		require.Contains(t, e.Board().Ballots[0].Result.Text, "主甲不在选民名单上")
-		e.withoutOpinion("review", "agree").Must()
-		sim.RequireDoubt(t, e.Case, e.Organiser, "opinion.missing", "未写明")
+		require.True(t, e.withoutOpinion("review", "agree").Says("opinion.required"))
+		sim.SendAnswer(e.Case, "review", "agree", sim.Reply{By: e.Street, Opinion: "已核实，系名单漏登。"}).Must()
 		require.True(t, e.At("handover"))
 	})
 }
@@ -88,8 +88,7 @@ func TestRecall_BaseThatNoRollConfirmsIsAcceptedWithAReasonOrADoubt(t *testing.T
 
 		petition("委乙", "resident_reps", 3)
 		require.Contains(t, e.OpenTask("check").Subject, "全体人数 3 人")
-		e.withoutOpinion("check", "accept").Must()
-		sim.RequireDoubt(t, e.Case, e.Street, "opinion.missing", "未写明")
+		require.True(t, e.withoutOpinion("check", "accept").Says("opinion.required"))
 	})
 }
 

@@ -68,6 +68,13 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	}
 
 	before := h.recorded.AllStations(h.recorded.Stations)
+	for at, is := range ch.form.Stations[:min(len(before), len(ch.form.Stations))] {
+		if was := before[at]; is.Name == "" || (is.Place == "" && was.Place != "") {
+			ch.Block("form.required", "stations", "请保留%s的名称和地点", was.Name)
+			return
+		}
+	}
+
 	isSameStation := func(was, is Station) bool {
 		isSameKind := (was.Mobile > 0) == (is.Mobile > 0)
 		return isSameKind &&

@@ -63,8 +63,7 @@ func TestMarks_AgreeWithRefusals(t *testing.T) {
 	}
 }
 
-// additionSeeds are seeds in which a model files its latest version and makes every addition. Its quick seed files an
-// earlier version, which has none.
+// additionSeeds are seeds in which a model makes every addition.
 var additionSeeds = map[string]uint64{"election": 3, "by-election": 3}
 
 func listAdditionForms(model string) []string {
@@ -351,7 +350,7 @@ func (a *markAudit) compare(form sentForm) {
 
 // compareOpened empties the paths of markedTogether at once.
 func (a *markAudit) compareOpened(form sentForm) {
-	paths := markedTogether[form.name]
+	paths := slicex.Filter(markedTogether[form.name], func(path string) bool { return hasRowOf(form.values, path) })
 	if len(paths) == 0 {
 		return
 	}
@@ -367,6 +366,18 @@ func (a *markAudit) compareOpened(form sentForm) {
 			a.disagree(form, "%s is not marked in the opened form", path)
 		}
 	}
+}
+
+// hasRowOf reports whether values have the row that a path names, if it names one. A list may begin with a single row.
+func hasRowOf(values sim.Object, path string) bool {
+	keys := strings.Split(path, ".")
+	rows, isList := values[keys[0]].([]any)
+	if !isList || len(keys) == 1 {
+		return true
+	}
+
+	row, _ := strconv.Atoi(keys[1])
+	return row < len(rows)
 }
 
 // typedSchema is the part of a JSON Schema that says where values are typed.

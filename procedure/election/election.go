@@ -522,7 +522,7 @@ var (
 func Procedure() procedure.Procedure { return declaration }
 
 // declaration is built once, because drawing its flowchart takes time.
-var declaration = WithholdingAll(declareToday().WithVersions(versions, declareVersion))
+var declaration = declareToday().WithVersions(versions, declareVersion)
 
 func declareToday() procedure.Procedure {
 	p := procedure.Procedure{

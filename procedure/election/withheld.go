@@ -28,10 +28,3 @@ func Withheld() procedure.Withheld {
 
 	return w
 }
-
-// WithholdingAll returns the declaration that stands for all versions of p, with the whole of Withheld. Code that
-// does not know a case's version then withholds too much rather than too little.
-func WithholdingAll(p procedure.Procedure) procedure.Procedure {
-	p.Withheld = Withheld()
-	return p
-}

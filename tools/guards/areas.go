@@ -18,7 +18,7 @@ var areas = []area{
 		model: "admission",
 		layers: [][]string{
 			{"procedure/admission/*.go"},
-			{"workflows/admissions/admission*.go"},
+			{"workflows/admissions/admission*.go", "workflows/admissions/former*.go"},
 		},
 	},
 	{
@@ -46,6 +46,7 @@ var areas = []area{
 				"workflows/elections/election_ballots.go",
 				"workflows/elections/election_repeat.go",
 				"workflows/elections/election_roll.go",
+				"workflows/elections/former*.go",
 			},
 		},
 	},
@@ -55,7 +56,7 @@ var areas = []area{
 		layers: [][]string{
 			{"rules/purchase*.go"},
 			{"procedure/purchase/*.go", "procedure/purchase/planning/*.go"},
-			{"workflows/purchases/purchase*.go"},
+			{"workflows/purchases/purchase*.go", "workflows/purchases/former*.go"},
 		},
 	},
 	{

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -67,7 +68,7 @@ func (f *Family) chosenHistories(t *testing.T) (newest, earlier []string) {
 	newestFolder := map[string]string{}
 	for _, file := range listHistories(t) {
 		name, _, _ := strings.Cut(path.Base(file), ".")
-		kind := kindOfHistory(name, scripts)
+		kind := f.kindOfHistory(name, scripts)
 		if !isChosen(kind) {
 			continue
 		}
@@ -99,16 +100,22 @@ func listHistories(t *testing.T) (files []string) {
 	return files
 }
 
-// kindOfHistory returns the kind of procedure in a history. Its name is that of a script or a kind, and
-// may have a prefix.
-func kindOfHistory(name string, scripts ScriptSet) procedure.Kind {
+// kindOfHistory returns the kind of procedure in a history. Its name is that of a script, and may have a prefix. If that
+// script is gone, the name begins with the kind.
+func (f *Family) kindOfHistory(name string, scripts ScriptSet) (kind procedure.Kind) {
 	for _, prefix := range []string{"early-", "journal-", "recovered-"} {
 		name = strings.TrimPrefix(name, prefix)
 	}
 	if s, isScript := scripts[name]; isScript {
 		return s.Filing.Kind
 	}
-	return procedure.Kind(name)
+
+	for _, known := range slices.Sorted(maps.Keys(f.Workflows)) { // so the longest one that fits is the last
+		if strings.HasPrefix(name+"-", string(known)+"-") {
+			kind = known
+		}
+	}
+	return kind
 }
 
 func (f *Family) replayEach(t *testing.T, group string, files []string) {

@@ -107,13 +107,6 @@ func Terminates(moment string) Scene {
 	return Does(moment, "", procedure.Command{Action: procedure.ActTerminate, Actor: Ops})
 }
 
-// AskingForVersion2 returns s with forms that ask for version 2, and with "v2" in its name after the kind.
-func AskingForVersion2(s Script) Script {
-	kind := string(s.Filing.Kind)
-	s.Name = kind + "-v2" + strings.TrimPrefix(s.Name, kind)
-	return s.WithFacts("", map[string]any{procedure.VersionField: 2})
-}
-
 // ContinuedFrom returns a script whose case continues as new from the scene of a moment on.
 func (s Script) ContinuedFrom(moment string) Script {
 	s.Name += "-continued"

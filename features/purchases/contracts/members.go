@@ -50,8 +50,8 @@ func (p Provider) checkMembers() error {
 	return nil
 }
 
-// checkGroup refuses a blank, overlong, multi-line or repeated name in an acceptance group (验收小组). Older
-// clients send no names.
+// checkGroup refuses a blank, overlong, multi-line or repeated name in an acceptance group (验收小组). The
+// names are optional.
 func checkGroup(names []string) error {
 	for i, name := range names {
 		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") ||

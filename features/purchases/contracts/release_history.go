@@ -91,7 +91,7 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 		r.Awards[0], r.Awards[j] = r.Awards[j], r.Awards[0]
 	}
 
-	for i, party := range r.Parties { // existing API clients read the identifier of every party
+	for i, party := range r.Parties { // the open data gives every party an identifier
 		if party.Identifier == (ocdsIdentifier{}) {
 			r.Parties[i].Identifier = ocdsIdentifier{Scheme: nameScheme, ID: party.ID, LegalName: party.Name}
 		}
@@ -158,7 +158,7 @@ func buildProcesses(pub Publication, sources []Source, preview string) ([]*proce
 }
 
 // contractWithNumber returns a copy of n.Contract, with Number set if the contract was registered by n.At or is the
-// book with the id preview. Existing API clients read a previewed contract's number from its OCDS id.
+// book with the id preview. A preview thus has the OCDS id that the contract will get.
 func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchasing.PublicContract {
 	c := *n.Contract
 	for _, b := range s.Books {

@@ -94,7 +94,7 @@ func withoutPartyWait(steps []string) []string {
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure { return declaration }
 
-var declaration = election.WithholdingAll(declareToday().WithVersions(election.MidtermVersions, declareSteps))
+var declaration = declareToday().WithVersions(election.MidtermVersions, declareSteps)
 
 func declareToday() procedure.Procedure {
 	p := procedure.Procedure{

@@ -1,7 +1,7 @@
 import type { ActionOffer } from "../../api/types";
 import type { ActInput } from "../../components/useAct";
 
-/** The answers to one task belong together: they are chosen in one drawer. Those that 更正 replaces are left out. */
+/** The answers to one task belong together: they are chosen in one drawer. */
 export function answersOf(actions: ActionOffer[], task: string): ActionOffer[] {
   return actions.filter((a) => a.action === "answer" && a.task === task);
 }

@@ -26,8 +26,7 @@ export interface Panel {
 
 /** Groups the actions on a case by whose task they belong to. Dangerous actions come last in their group. */
 export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
-  // Left out are «read», which the page sends by itself, an amendment that already has an open task, and actions that
-  // the general correction (更正) replaces.
+  // Left out are «read», which the page sends by itself, and an amendment that already has an open task.
   const offers = detail.actions.filter(
     (a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage),
   );

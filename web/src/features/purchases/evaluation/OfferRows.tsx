@@ -110,9 +110,11 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
         <Checkbox checked={offer.void} onChange={(e) => set({ void: e.target.checked })}>
           响应无效
         </Checkbox>
-        <Button size="small" aria-label={`${negotiated ? "登记退出" : "移除"}：${b.label}`} onClick={leave}>
-          {negotiated ? "登记退出" : "移除"}
-        </Button>
+        {negotiated && (
+          <Button size="small" aria-label={`登记退出：${b.label}`} onClick={leave}>
+            登记退出
+          </Button>
+        )}
         {b.low && !offer.void && <p className="eval-line eval-note">{b.low}</p>}
         {(offer.void || b.low || offer.proof) && text("proof", offer.void ? "无效理由" : "报价过低的说明和审查意见")}
         {(offer.declared || (declares && !offer.void)) && text("declared", undefined, fields.declared?.description)}

@@ -64,7 +64,7 @@ func TestTheTableOfEverythingBoughtEqualsARecount(t *testing.T) {
 		s.Enter(clerk, contracted, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-0"}).Must()
 		s.Enter(clerk, contracted, "undo", sim.Object{"seq": 3, "why": "银行退回"}).Must()
 		s.Enter(clerk, contracted, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-1"}).Must()
-		s.SignYear(2, nil)
+		s.SignYear(nil)
 		check()
 
 		w.Advance(sim.AtHour(january, 10))
@@ -104,8 +104,16 @@ func TestTheTableOfEverythingBoughtSaysWhatItDoesNotKnow(t *testing.T) {
 		paid := approveSmall(s, 3000, "音响")
 		s.Accept(paid, 3000).Must()
 		s.Pay(paid, "0012").Must()
-		const registersByHand = 1
-		unregistered := s.Approve(50_000, registersByHand, w.Today().AddDays(20), w.Today().AddDays(40))
+		w.AllowEarlierSteps()
+		unregistered := s.File(50_000, sim.Object{
+			"version": 1, // its contract is registered by hand
+			"quotes":  purchases.OtherQuotes(51_000, 52_000),
+			"from":    w.Today().AddDays(20).String(),
+			"until":   w.Today().AddDays(40).String(),
+		})
+		s.Answer(unregistered, "approval", "agree", nil).Must()
+		s.Answer(unregistered, "meeting", "agree", nil).Must()
+		s.Task(unregistered, "signing")
 		s.Sign(unregistered, nil)
 
 		rows, totals := readBought(t, s.Clerk(), year)

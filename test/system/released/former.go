@@ -57,8 +57,11 @@ func (s *Script) formerConventions() {
 	s.on(story, Civil("2027-02-01"), endsWith(procedure.Completed, "居民公约已公布"))
 }
 
-// formerFormats has cases of definitions that are stored in the format which brought what they wait for.
+// formerFormats has cases of definitions that are stored in an earlier format.
 func (s *Script) formerFormats() {
+	// A post of the district's own approves.
+	s.on("expenses at an own post", KeptOn, paysExpenses("jd01.zheng")...)
+
 	// The filer's leader is asked. The demo names no leaders, so the street's head has the task.
 	story := "leave of format 7"
 	s.on(story, KeptOn, Says(buyerHead, "deputy", "agree"))

@@ -6,8 +6,8 @@ import (
 )
 
 // templates has cases of templates under way: one between two yearly rounds, one on public display with a running
-// clock, and one at a post of the district's own. They have computed, private and file fields, rows, letters and
-// register entries.
+// clock, and one that passes posts of the district's own. They have computed, private and file fields, rows, letters
+// and register entries.
 func (s *Script) templates() {
 	const director, office, bureau = "sq0101.tao", "jd01.jin", "mzj.min"
 	story := "allowance between two years"
@@ -58,7 +58,7 @@ func (s *Script) templates() {
 		endsWith(procedure.Completed, "已退出低保"),
 	)
 
-	story = "expenses at an own post"
+	story = "expenses before the approval"
 	s.on(
 		story,
 		eve,
@@ -75,14 +75,17 @@ func (s *Script) templates() {
 		Says(director, "director_signs", "agree"),
 		Says(office, "office_checks", "agree"),
 	)
-	s.on(
-		story,
-		KeptOn,
-		Says("jd01.zheng", "chief_approves", "agree"),
+	s.on(story, KeptOn, paysExpenses(buyerHead)...)
+}
+
+// paysExpenses goes from the approval of a claim, by the person with that login, to its payment.
+func paysExpenses(approver string) []ScriptAct {
+	return []ScriptAct{
+		Says(approver, "chief_approves", "agree"),
 		Says("jd01.cai", "recheck", "agree"),
 		Says("jd01.chu", "pay", "paid"),
 		endsWith(procedure.Completed, "已报销 2,100.00 元"),
-	)
+	}
 }
 
 // transfer has a Party member's transfer, which waits for its receipt on KeptOn.

@@ -164,6 +164,7 @@ func live(t *testing.T, w *systemtest.Town, dir string) (kept Kept) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), r.Body, 0o644))
 	}
 
+	liveUntilNoon(t, w, Civil("2026-11-30")) // so that the next vote is open on KeptOn
 	open, codes := openVote(t, w, "地下车库照明改造")
 	for _, code := range codes[:5] {
 		last = Cast(t, w, code, ballot.Yes)
@@ -175,15 +176,15 @@ func live(t *testing.T, w *systemtest.Town, dir string) (kept Kept) {
 		}).Status == http.StatusOK
 	})
 
-	today := calendar.DateOf(w.Now(t))
-	reviewed := w.File(t, "tjj.sun", admission.Kind, sampleform.AdmissionOn(today, "春季网点登记", "0101"))
+	liveUntilNoon(t, w, eve)
+	reviewed := w.File(t, "tjj.sun", admission.Kind, sampleform.AdmissionOn(eve, "春季网点登记", "0101"))
 	w.Answer(t, "office.qian", reviewed, "formal-review", procedure.Accept, "")
 	w.Answer(t, "jd01.jin", reviewed, "street-hearing", procedure.Agree, "")
 	w.Answer(t, "sq0101.tao", reviewed, "community-hearing", procedure.Agree, "")
 	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi"} {
 		w.Answer(t, login, reviewed, "joint-review", procedure.Agree, "")
 	}
-	refused := w.File(t, "sq0101.tao", refusal.Kind, sampleform.Refusal("XW-SWJ", today))
+	refused := w.File(t, "sq0101.tao", refusal.Kind, sampleform.Refusal("XW-SWJ", eve))
 	w.Task(t, refused, "response", "swj.zhou")
 	revised := w.File(t, "office.qian", revision.Kind, sampleform.Revision())
 	w.Answer(t, "jd01.jin", revised, "hearing", procedure.Agree, "")
@@ -201,6 +202,14 @@ func live(t *testing.T, w *systemtest.Town, dir string) (kept Kept) {
 	return kept
 }
 
+// liveUntilNoon plays the stories up to the noon of a day, and moves the time there.
+func liveUntilNoon(t *testing.T, w *systemtest.Town, day calendar.Date) {
+	t.Helper()
+	noon := day.Start().Add(12 * time.Hour)
+	w.Meanwhile(t, noon)
+	w.Jump(t, noon)
+}
+
 // openVote takes a vote of the owners of 听雨花园 to its open window, and returns the codes of the voters.
 func openVote(t *testing.T, w *systemtest.Town, title string) (number string, codes []string) {
 	t.Helper()
@@ -208,9 +217,9 @@ func openVote(t *testing.T, w *systemtest.Town, title string) (number string, co
 	w.Answer(t, "sq0103.fu", number, "advice", procedure.Agree, "")
 	importOwners(t, w, number)
 	w.Answer(t, Organiser, number, "roll", procedure.Publish, "")
+	w.Answer(t, Organiser, number, "scheme", procedure.Submit, "", w.Attach(t, Organiser))
 	pass(t, w, number, "roll")
 	w.Answer(t, Organiser, number, "roll-objections", procedure.Submit, "")
-	w.Answer(t, Organiser, number, "scheme", procedure.Submit, "", w.Attach(t, Organiser))
 	pass(t, w, number, "notice")
 	return number, votingCodes(t, w, number)
 }

@@ -21,7 +21,7 @@ let play;
 let number;
 const read = (login) => play.ask(login, "GET", `/cases/${number}`);
 
-// An election whose committee has two forms open: withdrawals, and proxies.
+// An election whose committee has two forms open: the polling places, and proxies.
 const at = serving(async (url) => {
   play = new Play(url);
   const to = (moment) => play.ask("ops.bai", "POST", "/clock/jump", { to: `${moment}:00+08:00` });
@@ -30,7 +30,7 @@ const at = serving(async (url) => {
     await play.answer(login, number, stage, answer, more);
   };
   await to("2026-09-23T09:00");
-  const form = { version: 2, community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
+  const form = { community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
   number = (await play.ask(street, "POST", "/cases", { kind: "election", form })).number;
   await take(street, "audit", "publish", { opinion: "审计没有发现问题。" });
   await take(chair, "committee", "submit", { form: { organisers: ["示例-池选", "示例-苗一", "示例-苗二"] } });
@@ -44,6 +44,9 @@ const at = serving(async (url) => {
   await take(organiser, "decision", "submit");
   const stations = [{ name: "第一投票站", place: "潮声社区党群服务中心" }];
   await take(organiser, "final", "submit", { form: { people, hours: "8:00 至 18:00", stations } });
+  for (const stage of ["change_place", "more_proxies"]) {
+    await play.ask(organiser, "POST", `/cases/${number}/actions`, { action: "amend", stage });
+  }
 });
 
 it("shows the form of the task that was opened", () =>
@@ -51,8 +54,8 @@ it("shows the form of the task that was opened", () =>
     await enter(page, organiser, `/cases/${number}`);
     const drawer = page.getByRole("dialog");
     for (const [task, own, other] of [
-      [/^办理：.*委托投票/, "#f_proxies", "#f_hours"],
-      [/^办理：投票安排/, "#f_hours", "#f_proxies"],
+      [/^办理：.*委托/, "#f_proxies", "#f_hours"],
+      [/^办理：更改/, "#f_hours", "#f_proxies"],
     ]) {
       await page.locator(".actions").getByRole("button", { name: task }).click();
       await drawer

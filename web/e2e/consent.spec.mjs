@@ -23,7 +23,7 @@ for (const size of ["wide", "phone"]) {
       await page.getByRole("radio", { name: /民法典特别事项/, checked: true }).waitFor();
       await page.getByText("同一业主有多套房屋时").waitFor();
       assert.equal(await page.getByRole("radio", { name: /75% 同意/ }).count(), 0, "a residents' rule is offered");
-      assert.equal(await page.locator("#f_proxy").count(), 0, "owners are asked whether they may send an agent");
+      assert.ok(await page.locator("#f_proxy").isChecked(), "owners may not send an agent");
       await findings.getByText("预计办理日程").waitFor();
       await findings.getByText("清册公示").waitFor();
       assert.equal(await page.getByLabel("联名业主人数").count(), 0, "asked although nobody has signed together");
@@ -53,7 +53,7 @@ for (const size of ["wide", "phone"]) {
       await page.getByText(/事项涉及全体居民/).waitFor();
       await page.getByRole("radio", { name: "全体户（人）数 75% 同意", checked: true }).waitFor();
       await page.getByRole("radio", { name: "户", exact: true, checked: true }).waitFor();
-      await page.getByText("允许书面委托他人表决").waitFor();
+      await page.locator("#f_proxy:not(:checked)").waitFor({ state: "attached" });
       assert.equal(await page.getByRole("radio", { name: /本区/ }).count(), 0, "a share that the district has not set");
       await findings.getByText(/该表决类型的提议人一般为：居委会；/).waitFor();
     }));

@@ -80,7 +80,7 @@ it("dates a meeting that was held on paper by its own day", () =>
     const [chair, party] = ["sq0103.qi", "sq0103.fu"];
     const { now } = await play.ask(chair, "GET", "/clock");
     const ago = (days) => new Date(Date.parse(now.slice(0, 10)) - days * 86_400_000).toISOString().slice(0, 10);
-    const form = { version: 3, title: "听雨社区居民公约", why: "养犬", text: "遛狗牵绳。", draft_posted: ago(30) };
+    const form = { title: "听雨社区居民公约", why: "养犬", text: "遛狗牵绳。", draft_posted: ago(30) };
     const { number } = await play.ask(chair, "POST", "/cases", { kind: "convention", form });
     await play.answer(party, number, "study", "agree");
     await play.answer(chair, number, "draft", "called-on-paper", {

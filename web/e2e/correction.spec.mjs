@@ -14,13 +14,13 @@ const at = serving(async (url) => {
 });
 
 const secretaries = { wide: "sq0101.jing", phone: "sq0102.duan" };
-const street = "jd01.jin";
+const street = "jd01.dang";
 const candidates = ["示例-丁一", "示例-王槐", "示例-田荫", "示例-江岸"];
 const submit = (page) => page.locator(".correct .act-buttons .ant-btn-primary");
 const open = (page) => page.locator(".page-head").getByRole("button", { name: "更正" }).click();
 const pick = (page, words) => page.locator("button.correct-line", { hasText: words }).first().click();
 
-/** Takes a Party election past its meeting, in which the votes of the last two candidates are swapped. */
+/** Takes a Party election to its approval. Both entries have swapped the votes of the last two candidates. */
 async function elect(secretary, number) {
   await play.answer(street, number, "reply", "agree", { form: { departments: ["XW-JW"] } });
   await play.answer(secretary, number, "recommend", "submit", { form: { people: candidates } });
@@ -31,9 +31,13 @@ async function elect(secretary, number) {
   const votes = [45, 40, 10, 38].map((n, i) => ({ name: candidates[i], for: n }));
   const meeting = { held: now.slice(0, 10), due: 50, present: 50, issued: 50, returned: 50, votes };
   await play.answer(secretary, number, "meeting", "submit", { form: meeting, files: [await play.paper(secretary)] });
+  const second = [
+    ...["due", "present", "issued", "returned"].map((item) => ({ item, count: meeting[item] })),
+    ...votes.map((vote) => ({ item: "votes", name: vote.name, count: vote.for })),
+  ];
+  await play.answer(street, number, "recheck", "agree", { form: { second } });
   const session = { form: { secretary: candidates[0] }, files: [await play.paper(secretary)] };
   await play.answer(secretary, number, "session", "submit", session);
-  await play.answer(street, number, "approval", "agree");
 }
 
 /** Follows the link of a message to the open task of a stage. */
@@ -95,9 +99,32 @@ for (const size of ["wide", "phone"]) {
         assert.equal(events.findLast((e) => e.type === "case.copied").note, "请更正「届次」。应当是第 6 届。");
       }));
 
-    it("sends swapped votes to their reviewer, also after a withdrawal", () =>
+    it("records a step with the earlier day on which it was taken", () =>
+      at.visit(
+        size,
+        async (page) => {
+          await elect(secretary, number);
+          const { now } = await play.ask("ops.bai", "GET", "/clock");
+          await play.ask("ops.bai", "POST", "/clock/jump", {
+            to: new Date(Date.parse(now) + 86_400_000).toISOString(),
+          });
+          await follow(page, street, number, "approval");
+          await page.locator(".answer", { hasText: "批准，公布结果" }).click();
+          await page.getByRole("button", { name: "补填实际办理日期" }).click();
+          assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
+          await page.getByLabel("实际办理日期").fill(now.slice(0, 10));
+          await page.locator("#happened-reason").fill("经办人外出");
+          await seen(page, "correction-day");
+          await page.locator(".act-buttons .ant-btn-primary").click();
+          await page.locator(".act").waitFor({ state: "detached" });
+          await page.goto(`/cases/${number}`);
+          await recorded(page, /实际办理日期.*经办人外出/);
+        },
+        { own: true },
+      ));
+
+    it("sends swapped votes of the closed case to their reviewer, also after a withdrawal", () =>
       at.visit(size, async (page) => {
-        await elect(secretary, number);
         await enter(page, secretary, `/cases/${number}`);
         await page.locator(".segment").first().waitFor();
         const segments = await page.locator(".segment-title").allTextContents();
@@ -138,31 +165,6 @@ for (const size of ["wide", "phone"]) {
           await page.getByRole("link", { name: "查看更正公告" }).first().click();
           await page.locator(".notice-about").getByRole("link", { name: "查看原公告" }).click();
           await page.locator(".notice-about").getByText("已更正").waitFor();
-        },
-        { own: true },
-      ));
-
-    it("records a step with the earlier day on which it was taken", () =>
-      at.visit(
-        size,
-        async (page) => {
-          const { now } = await play.ask("ops.bai", "GET", "/clock");
-          await play.ask("ops.bai", "POST", "/clock/jump", {
-            to: new Date(Date.parse(now) + 86_400_000).toISOString(),
-          });
-          await follow(page, secretary, number, "handover");
-          await page.getByRole("button", { name: "补填实际办理日期" }).click();
-          assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
-          await page.getByLabel("实际办理日期").fill(now.slice(0, 10));
-          await page.locator("#happened-reason").fill("经办人外出");
-          await seen(page, "correction-day");
-          await page.locator(".act-buttons .ant-btn-primary").click();
-          await page.locator(".act").waitFor({ state: "detached" });
-          await page.goto(`/cases/${number}`);
-          await recorded(page, /实际办理日期.*经办人外出/);
-
-          await open(page); // the case has ended
-          await page.locator("button.correct-line").first().waitFor();
         },
         { own: true },
       ));

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { choose, enter, overflow, serving, shot, told } from "./browser.mjs";
+import { pressMore } from "./case.mjs";
 import { Play } from "./play.mjs";
 
 const [street, chair, organiser, witness] = ["jd02.wei", "sq0201.xie", "sq0201.chi", "sq0201.luo"];
@@ -47,7 +48,7 @@ let number;
 const at = serving(async (url) => {
   const play = new Play(url);
   const to = (moment) => play.ask("ops.bai", "POST", "/clock/jump", { to: `${moment}:00+08:00` });
-  const form = { version: 2, community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
+  const form = { community: "0201", term: 7, day: "2026-11-22", chooser: "representatives" };
   await to("2026-09-23T09:00");
   number = (await play.ask(street, "POST", "/cases", { kind: "election", form })).number;
   const take = taking(play, { number, form });
@@ -288,8 +289,7 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
   });
   await at.visit("wide", async (page) => {
     await enter(page, second.organiser, `/cases/${second.number}`);
-    await page.getByRole("button", { name: /^办理：/ }).click();
-    await page.getByText("截止前收到新提名的，请再次提交").first().waitFor();
+    await pressMore(page, "继续登记提名");
     const question = page.getByText("选民名单上有 2 位示例-陈一").first();
     await question.waitFor();
     await shot(page, "election-namesake-wide");

@@ -15,7 +15,7 @@ let meetingDay;
 const at = serving(async (url) => {
   play = new Play(url);
   for (const title of titles) {
-    numbers.push(await play.reviewed({ title, version: 3, communities: ["0101", "0201"] }));
+    numbers.push(await play.reviewed({ title, communities: ["0101", "0201"] }));
   }
   await play.accepted({ title: "协助噪声情况调查" });
 

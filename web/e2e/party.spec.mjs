@@ -19,7 +19,7 @@ for (const size of ["wide", "phone"]) {
     it("has the votes of a members' meeting registered", () =>
       at.visit(size, async (page) => {
         const secretary = people[size];
-        let form = { version: 2, term: 5, day: "2027-01-20", seats: 3 };
+        let form = { term: 5, day: "2027-01-20", seats: 3 };
         const { number } = await play.ask(secretary, "POST", "/cases", { kind: "party", form });
         form = { ...form, departments: ["XW-JW"] };
         await play.answer(office, number, "reply", "agree", { form });

@@ -91,7 +91,6 @@ it("lets a named grid worker make the second entry of a paper ballot", async () 
     await vote.until("the enterer", async () => (await vote.board()).enterers?.length === 1);
   });
   await vote.ask(organiser, "POST", `/polls/${vote.number}/sheets`, { voter: "0001", choice: "yes" });
-  assert.notEqual((await openTask(organiser, vote.number, "second-entry")).holder.user, "wg0103.yu");
   await at.visit("phone", async (page) => {
     await enter(page, "wg0103.yu", `/polls/${vote.number}/paper`);
     await page.getByRole("button", { name: "0001 号" }).click();
@@ -101,6 +100,8 @@ it("lets a named grid worker make the second entry of a paper ballot", async () 
     await page.getByText("0001 号两次录入一致").waitFor();
     assert.equal(await overflow(page), 0);
   });
+  const stages = (await tasksOf(organiser, vote.number)).map((task) => task.stage);
+  assert.ok(!stages.includes("second-entry"), "a post is asked although somebody is named");
 });
 
 /** Plays an election in 潮声社区 until the witness has confirmed that 示例-沈安 is its chair. */
@@ -112,7 +113,7 @@ async function electNewChair() {
   );
   const to = (moment) => play.ask("ops.bai", "POST", "/clock/jump", { to: `${moment}:00+08:00` });
   await to("2027-03-24T09:00");
-  const form = { version: 3, community: "0201", term: 7, day: "2027-05-23", chooser: "representatives" };
+  const form = { community: "0201", term: 7, day: "2027-05-23", chooser: "representatives" };
   const { number } = await play.ask(street, "POST", "/cases", { kind: "election", form });
   const take = async (login, stage, answer, more) => {
     await openTask(login, number, stage);
@@ -142,7 +143,7 @@ async function electNewChair() {
     await play.ask(login, "POST", `/elections/${number}/ballots/1/sheets`, sheet);
   }
   await take(witness, "witness", "agree");
-  await openTask(street, number, "appointment");
+  await openTask(street, number, "handover");
   return number;
 }
 

@@ -255,8 +255,6 @@ for (const size of ["wide", "phone"]) {
         await page.getByRole("button", { name: "登记", exact: true }).click();
         await page.waitForURL(/\/cases\/XW-ZY/);
         letter = decodeURIComponent(page.url().split("/").at(-1));
-        const { filing } = await play.ask(who.office, "GET", `/cases/${letter}`);
-        assert.equal(filing.form.any_letter, true, "a late letter would be registered too");
         await page.getByText("书面答复质疑").first().waitFor();
         await page.getByRole("link", { name: "居家养老服务", exact: true }).click();
         await page.getByText("处理质疑、投诉").first().waitFor();

@@ -107,8 +107,6 @@ it("makes an account by the rule, and leaves posts and the second factor to us",
   at.visit("phone", async (page) => {
     const { key } = await play.ask("ops.bai", "POST", "/me/factor");
     await play.ask("ops.bai", "PUT", "/me/factor", { code: codeOf(key, 0) });
-    const rules = await play.ask("admin.shui", "GET", "/session/rules");
-    await play.ask("admin.shui", "PUT", "/session/rules", { ...rules, again: true });
     await page.goto("/login");
     for (const [who, hears] of [
       ["stranger", "您的账号（stranger）在本系统中不存在"],

@@ -42,7 +42,6 @@ async function invited(who) {
   const { number } = await play.ask(who.office, "POST", "/cases", {
     kind: "purchase",
     form: {
-      version: 2,
       title: "居家养老服务",
       item: "居家养老服务",
       nature: "service",

@@ -29,7 +29,7 @@ async function submit(page) {
 
 it("joins padded names, refuses half a person, and keeps a returned count", () =>
   at.visit("wide", async (page) => {
-    const filed = { version: 2, term: 5, day: "2027-01-20", seats: 3 };
+    const filed = { term: 5, day: "2027-01-20", seats: 3 };
     const { number } = await play.ask(secretary, "POST", "/cases", { kind: "party", form: filed });
     const storedForm = async () => (await play.ask(secretary, "GET", `/cases/${number}`)).filing.form;
     await play.answer(office, number, "reply", "agree", { form: { ...filed, departments: ["XW-JW"] } });

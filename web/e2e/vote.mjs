@@ -38,7 +38,6 @@ export function roll({ spoilt = false, third = "80.00" } = {}) {
 
 /** A poll of households that concerns all residents, held by the residents' committee. */
 export const poll = {
-  version: 3,
   animal: "RESIDENT_POLL",
   affects_all: true,
   estate: "听雨社区",
@@ -65,7 +64,6 @@ export function households(count = 15) {
 
 export class Vote extends Play {
   #host;
-  #isSideBySide = false;
   number = "";
 
   /** host organises the vote: the owners' committee, or the residents' committee. */
@@ -77,7 +75,6 @@ export class Vote extends Play {
   /** Proposes the vote; its roll is the next thing to do. */
   async propose(form = {}) {
     await this.fileProposal(form);
-    await this.decide(director, "committee-advice", "agree");
     await this.decide(secretary, "advice", "agree");
   }
 
@@ -88,7 +85,6 @@ export class Vote extends Play {
 
   /** Files a form as it is. */
   async submit(form) {
-    this.#isSideBySide = form.version >= 3;
     this.number = (await this.ask(this.#host, "POST", "/cases", { kind: "consent", form })).number;
   }
 
@@ -106,27 +102,15 @@ export class Vote extends Play {
   /** Takes the vote from the imported roll to the open window. */
   async open() {
     await this.decide(this.#host, "roll", "publish");
-    if (this.#isSideBySide) {
-      await this.#announceBesideRoll();
-    } else {
-      await this.pass("roll");
-      await this.announce();
-    }
+    await this.announce();
     await this.reach("open");
   }
 
   /** Shows the matter together with the roll, and freezes the roll on the day before the vote. */
-  async #announceBesideRoll() {
+  async announce() {
     await this.decide(this.#host, "scheme", "submit", { files: [await this.attach()] });
     await this.pass("roll");
     await this.decide(this.#host, "roll-objections", "submit");
-    await this.pass("notice");
-  }
-
-  /** Freezes the roll that has been shown without the scheme, and shows the matter as long as it must be. */
-  async announce() {
-    await this.decide(this.#host, "roll-objections", "submit");
-    await this.decide(this.#host, "scheme", "submit", { files: [await this.attach()] });
     await this.pass("notice");
   }
 

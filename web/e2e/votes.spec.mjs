@@ -2,7 +2,7 @@
 // ballot, two readings that differ, an extension, an objection to the result, and a result that an official platform certified.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { enter, serving } from "./browser.mjs";
+import { choose, enter, serving } from "./browser.mjs";
 import { pictures, reads, witnesses } from "./result.mjs";
 import {
   director,
@@ -45,7 +45,7 @@ async function pick(page, button, file) {
 const named = (name) => ({ ...photo, name });
 
 /** Fills what both forms for paper have, and sends it. */
-async function hand(page, form, { no, key, proxy, mandate, list, photos, seenBy }) {
+async function hand(page, form, { no, key, proxy, mandate, photos, seenBy }) {
   const box = page.getByRole("region", { name: form });
   await box.getByLabel("票号", { exact: true }).fill(no);
   await box.getByLabel("票号", { exact: true }).press("Enter");
@@ -63,10 +63,6 @@ async function hand(page, form, { no, key, proxy, mandate, list, photos, seenBy 
   if (mandate) {
     await pick(page, box.getByLabel("委托书").getByRole("button", { name: "选择文件" }), mandate);
     await box.getByRole("link", { name: mandate.name }).waitFor();
-  }
-  if (list) {
-    await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), list);
-    await box.getByRole("link", { name: list.name }).waitFor();
   }
   await box.getByRole("button", { name: form === "入户收票" ? "提交见证人确认" : /^录入/ }).click();
   return box;
@@ -97,7 +93,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
   step("corrects its roll after an objection, and shows it anew", async () => {
     vote = new Vote(at.url);
     vote.title = "楼道与门禁改造";
-    await vote.propose({ title: vote.title, hidden: true, proxy: true, extension: 10 });
+    await vote.propose({ title: vote.title, areas: "exact", extension: 10 });
     await vote.importRoll();
     await vote.decide(organiser, "roll", "publish");
     await on(async (page) => {
@@ -138,7 +134,6 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
     });
     await waitsFor(vote, "roll-objections", /重新公示/);
     await vote.decide(organiser, "roll-objections", "renew", { opinion: "面积更正一处，重新公示。" });
-    await vote.pass("roll");
     await vote.announce();
     await vote.reach("open");
     assert.equal((await vote.board()).turnout.all.area, 120_250);
@@ -164,15 +159,10 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
     }),
   );
 
-  step("lets signed paper take the place of a web ballot, by the signed list only", () =>
+  step("lets signed paper take the place of a web ballot", () =>
     on(async (page) => {
       await board(page, organiser, vote, "ballots");
-      const box = await hand(page, "录入纸质票", { no: "1", key: "1" });
-      await refused(box, "第 0001 号已在网上表决；以纸质票更正须附签字清单");
-      await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), named("签字清单.png"));
-      await box.getByRole("link", { name: "签字清单.png" }).waitFor();
-      await box.getByRole("button", { name: "录入" }).click();
-      await said(box, "0001 号已初录（同意）");
+      await said(await hand(page, "录入纸质票", { no: "1", key: "1" }), "0001 号已初录（同意）");
       await board(page, witness, vote, "ballots");
       await said(await hand(page, "录入纸质票", { no: "1", key: "1" }), "0001 号两次录入一致：同意，已计票");
 
@@ -340,7 +330,6 @@ describe("a vote on an official platform", { concurrency: 1 }, () => {
     await vote.propose({ title: vote.title, platform: "省级业主电子表决系统" });
     await vote.importRoll();
     await vote.decide(organiser, "roll", "publish");
-    await vote.pass("roll");
     await vote.announce();
     await on(async (page) => {
       await enter(page, director, "/polls");
@@ -395,11 +384,9 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
   step("is held on the days that its organiser chooses", async () => {
     vote = new Vote(at.url);
     vote.title = "充电桩改造";
-    await vote.propose({ title: vote.title, late_entry: true });
+    await vote.propose({ title: vote.title, extension: 0 });
     await vote.importRoll();
     await vote.decide(organiser, "roll", "publish");
-    await vote.pass("roll");
-    await vote.decide(organiser, "roll-objections", "submit");
     const { earliest } = (await vote.board()).days;
     await on(async (page) => {
       await openTask(page, organiser, "scheme");
@@ -407,8 +394,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await page.getByLabel("截止日期").fill(earliest);
       await vote.until("the chosen days", async () => (await vote.board()).days.last === earliest);
     });
-    await vote.decide(organiser, "scheme", "submit", { files: [await vote.attach()] });
-    await vote.pass("notice");
+    await vote.announce();
     await vote.reach("open");
     const { poll } = await vote.board();
     assert.equal(Date.parse(poll.closes) - Date.parse(poll.opens), 24 * 3600_000);
@@ -424,7 +410,8 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await enter(page, canvasser, `/polls/${vote.number}/door`);
       const form = await hand(page, "入户收票", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
       await said(form, "0001 号（同意）已录入");
-      await openTask(page, witness, "second-entry");
+      await enter(page, witness, "/desk");
+      await page.locator("li.task", { hasText: vote.number }).waitFor();
     });
   });
 
@@ -441,7 +428,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await said(await hand(page, "录入纸质票", { no: "2", key: "2" }), "0002 号已初录");
       await page.locator("summary", { hasText: "登记不计入的表决票" }).click();
       await page.getByLabel("不予计入的表决票票号").fill("2");
-      await page.getByLabel("原因").fill("签名不是本人的");
+      await choose(page, page.getByLabel("事由"), "非本人或受托人签名");
       await page.getByRole("button", { name: "登记为不计入" }).click();
       await page.getByRole("region", { name: "不予计票" }).waitFor();
       await enter(page, witness, `/polls/${vote.number}/door`);
@@ -452,7 +439,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await vote.decide(organiser, "count", "submit");
       await openTask(page, witness, "witness");
       await page.getByRole("region", { name: "截止后录入" }).getByText("0001 号").waitFor();
-      await page.getByText(/登记不计入：签名不是本人的/).waitFor();
+      await page.getByText(/登记不计入：非本人或受托人签名/).waitFor();
     });
   });
 });
@@ -460,7 +447,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
 describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", { concurrency: 1 }, () => {
   const step = story();
   const keyOf = { yes: "1", no: "2", abstain: "3" };
-  // Households 1 to 22 agree online. The papers of three of them are refused, and the other 32 count.
+  // Households 1 to 22 have agreed, three of them on paper. Their second papers are refused, and the other 32 count.
   const refusedPapers = [16, 18, 20];
   const counted = Array.from({ length: 32 }, (_, i) => 23 + i);
   const paperOf = (no) => {
@@ -491,11 +478,12 @@ describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", {
 
     // A refused ballot comes back into the form. Another number gets neither its choice nor its file.
     await type(page, ["0016"]);
-    await refused(box, "第 0016 号已在网上表决");
+    await refused(box, "第 0016 号已有纸质表决票计入");
     assert.equal(await number.inputValue(), "0016");
     assert.ok(await box.getByRole("radio", { name: "同意", exact: true }).isChecked());
-    await pick(page, box.getByLabel(/^签字清单/).getByRole("button", { name: "选择文件" }), named("签字清单.png"));
-    await box.getByRole("link", { name: "签字清单.png" }).waitFor();
+    await box.getByText("受托代投").click();
+    await pick(page, box.getByLabel("委托书").getByRole("button", { name: "选择文件" }), named("委托书.png"));
+    await box.getByRole("link", { name: "委托书.png" }).waitFor();
     await number.fill("0024");
     assert.equal(await box.getByRole("radio", { checked: true }).count(), 0);
     assert.equal(await box.getByRole("link").count(), 0);
@@ -512,17 +500,23 @@ describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", {
     return box;
   }
 
-  step("opens, and 22 agree online", async () => {
+  step("opens, and 22 agree", async () => {
     vote = new Vote(at.url, director);
     vote.title = residentsPoll.title;
-    await vote.submit({ ...residentsPoll, version: 1 }); // in it, a paper does not replace a web ballot
+    await vote.submit({ ...residentsPoll, proxy: true });
     await vote.decide(secretary, "advice", "agree");
     await vote.decide(director, "deliberation", "submit", { files: [await vote.attach()] });
     await vote.until("the roll", async () => (await vote.board()).may.import);
     await vote.importRoll(households(60));
     await vote.open();
-    for (const code of (await vote.codes()).slice(0, 22)) {
+    const online = (await vote.codes()).slice(0, 22).filter((_, i) => !refusedPapers.includes(i + 1));
+    for (const code of online) {
       await byCode(vote, code, "yes");
+    }
+    for (const no of refusedPapers) {
+      for (const login of [director, witness]) {
+        await vote.ask(login, "POST", `/polls/${vote.number}/sheets`, { voter: `00${no}`, choice: "yes" });
+      }
     }
   });
 

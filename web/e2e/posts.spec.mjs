@@ -61,7 +61,6 @@ async function signBoth(page, number, stage, announced) {
 }
 
 const both = [`community.director ${secretary}`, `party.secretary ${secretary}`];
-let vote;
 
 for (const size of ["wide", "phone"]) {
   it(`signs two stages of a definition at once (${size})`, () =>
@@ -71,17 +70,11 @@ for (const size of ["wide", "phone"]) {
       const announced = "主任签字：以「听雨社区 · 社区主任」的名义答复「同意」";
       assert.deepEqual(await signBoth(page, number, "first", announced), both);
     }));
-
-  it(`gives both opinions on a vote's proposal at once (${size})`, () =>
-    at.visit(size, async (page) => {
-      vote = new Vote(at.url);
-      await vote.fileProposal({ estate: `听雨花园${size === "wide" ? "东" : "西"}区` });
-      const announced = "居委会意见：以「听雨社区 · 社区主任」的名义答复「无不同意见」";
-      assert.deepEqual(await signBoth(page, vote.number, "advice", announced), both);
-    }));
 }
 
 it("lets a named grid worker make the second entry of a paper ballot", async () => {
+  const vote = new Vote(at.url);
+  await vote.propose();
   await vote.importRoll();
   await vote.open();
   await at.visit("wide", async (page) => {

@@ -74,13 +74,8 @@ export class Vote extends Play {
 
   /** Proposes the vote; its roll is the next thing to do. */
   async propose(form = {}) {
-    await this.fileProposal(form);
-    await this.decide(secretary, "advice", "agree");
-  }
-
-  /** Files the proposal; the two opinions on it come next. */
-  async fileProposal(form = {}) {
     await this.submit({ ...matter, ...form });
+    await this.decide(secretary, "advice", "agree");
   }
 
   /** Files a form as it is. */

@@ -411,7 +411,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       const form = await hand(page, "入户收票", { no: "1", key: "1", photos: named("票.png"), seenBy: user.name });
       await said(form, "0001 号（同意）已录入");
       await enter(page, witness, "/desk");
-      await page.locator("li.task", { hasText: vote.number }).waitFor();
+      await page.locator("li.task", { hasText: vote.title }).getByText("复录表决票").first().waitFor();
     });
   });
 

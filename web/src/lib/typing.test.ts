@@ -25,6 +25,12 @@ it("shows a proposal and does not take it as typed, also when another field is e
   expect(shownForm(typing, blank)).toMatchObject({ title: "助餐", signed_on: "2026-09-20", note: "已盖章" });
 });
 
+it("shows a proposed list although the form library has filled in an empty one", () => {
+  const opened = edit(typingOf({}), { criteria: [] });
+  const criteria = [{ name: "需求", most: 100 }];
+  expect(shownForm(afterCheck(opened, { criteria }), {})).toEqual({ criteria });
+});
+
 it("follows a new proposal, and keeps one that the check no longer repeats", () => {
   const first = afterCheck(typingOf({}), { reason: "off_list", demanded: "2026-09-20" });
   expect(shownForm(afterCheck(first, { reason: "negative" }), {})).toEqual({

@@ -97,7 +97,9 @@ export function afterEdit(typing: Typing, blank: Blank, next: FormData): Typing 
   const shown = shownForm(typing, blank);
   const isUntouched = (name: string) => isEqual(valueAt(shown, name.split(".")), valueAt(next, name.split(".")));
 
-  let changed = changedFields(shown, next);
+  // The form library gives a required list that is absent an empty one, which nobody has typed.
+  const isFilledIn = (field: string) => shown[field] === undefined && isEqual(next[field], []);
+  let changed = Object.fromEntries(Object.entries(changedFields(shown, next)).filter(([field]) => !isFilledIn(field)));
   for (const name of shownProposals(typing, blank).filter(isUntouched)) {
     const path = name.split(".");
     if (valueAt(changed, path) !== undefined) {

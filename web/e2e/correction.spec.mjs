@@ -1,4 +1,4 @@
-// 更正 in the browser: a slip that nobody has relied on, one that a reviewer confirms from a message, and a field of another post.
+// 更正 in the browser: a slip that nobody has relied on, one that the superior confirms from a message, and a field of another post.
 // Also the day of a step that is recorded later.
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
@@ -15,6 +15,7 @@ const at = serving(async (url) => {
 
 const secretaries = { wide: "sq0101.jing", phone: "sq0102.duan" };
 const street = "jd01.dang";
+const superior = "jd01.jin"; // confirms the corrections of a closed case
 const candidates = ["示例-丁一", "示例-王槐", "示例-田荫", "示例-江岸"];
 const submit = (page) => page.locator(".correct .act-buttons .ant-btn-primary");
 const open = (page) => page.locator(".page-head").getByRole("button", { name: "更正" }).click();
@@ -123,7 +124,7 @@ for (const size of ["wide", "phone"]) {
         { own: true },
       ));
 
-    it("sends swapped votes of the closed case to their reviewer, also after a withdrawal", () =>
+    it("sends swapped votes of the closed case to the superior, also after a withdrawal", () =>
       at.visit(size, async (page) => {
         await enter(page, secretary, `/cases/${number}`);
         await page.locator(".segment").first().waitFor();
@@ -149,11 +150,11 @@ for (const size of ["wide", "phone"]) {
         await propose();
       }));
 
-    it("has the reviewer confirm from a message, and links the notice to its correction", () =>
+    it("has the superior confirm from a message, and links the notice to its correction", () =>
       at.visit(
         size,
         async (page) => {
-          await follow(page, street, number, "Correction");
+          await follow(page, superior, number, "Correction");
           await page.locator(".act").getByText("原为 10 → 现为 38").waitFor();
           assert.equal(await page.locator(".task-page").count(), size === "phone" ? 1 : 0);
           await page.locator(".answer", { hasText: "同意更正" }).first().click();

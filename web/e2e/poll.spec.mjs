@@ -22,7 +22,7 @@ async function board(page, login, vote, tab = "") {
 
 /** Enters one paper ballot by keyboard alone: number, Enter, the key of the choice, Enter. */
 async function paper(page, no, key, words) {
-  await page.getByRole("region", { name: "录入纸质票" }).getByLabel("票号").focus();
+  await page.getByRole("region", { name: "录入纸质票" }).getByLabel("票号", { exact: true }).focus();
   await page.keyboard.type(no);
   await page.keyboard.press("Enter");
   await page.keyboard.press(key);
@@ -243,7 +243,7 @@ for (const size of ["wide", "phone"]) {
       on(async (page) => {
         await board(page, organiser, vote, "ballots");
         const form = page.getByRole("region", { name: "入户收票" });
-        await form.getByLabel("票号").fill("13");
+        await form.getByLabel("票号", { exact: true }).fill("13");
         await form.getByText("不同意").click();
         await form.getByRole("button", { name: "提交见证人确认" }).click();
         await form.getByText("请补充：已签名表决票的照片、见证人。").waitFor();

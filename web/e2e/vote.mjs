@@ -98,15 +98,20 @@ export class Vote extends Play {
   async open() {
     await this.decide(this.#host, "roll", "publish");
     await this.announce();
-    await this.reach("open");
+    await this.begin();
   }
 
-  /** Shows the matter together with the roll, and freezes the roll on the day before the vote. */
+  /** Shows the matter together with the roll, and freezes the roll when its display has ended. */
   async announce() {
     await this.decide(this.#host, "scheme", "submit", { files: [await this.attach()] });
     await this.pass("roll");
     await this.decide(this.#host, "roll-objections", "submit");
+  }
+
+  /** Lets the days before the announced voting pass. */
+  async begin() {
     await this.pass("notice");
+    await this.reach("open");
   }
 
   /** Lets the window end, and takes the vote to the provisional result. */

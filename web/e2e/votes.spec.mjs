@@ -135,7 +135,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
     await waitsFor(vote, "roll-objections", /重新公示/);
     await vote.decide(organiser, "roll-objections", "renew", { opinion: "面积更正一处，重新公示。" });
     await vote.announce();
-    await vote.reach("open");
+    await vote.begin();
     assert.equal((await vote.board()).turnout.all.area, 120_250);
     codes = await vote.codes();
   });
@@ -395,7 +395,7 @@ describe("a vote with paper ballots on the last evening", { concurrency: 1 }, ()
       await vote.until("the chosen days", async () => (await vote.board()).days.last === earliest);
     });
     await vote.announce();
-    await vote.reach("open");
+    await vote.begin();
     const { poll } = await vote.board();
     assert.equal(Date.parse(poll.closes) - Date.parse(poll.opens), 24 * 3600_000);
   });

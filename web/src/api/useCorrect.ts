@@ -15,9 +15,7 @@ export function useCorrect(number: string) {
   return useMutation({
     mutationFn: async (body: Schemas["CorrectionRequest"]) => {
       const params = { path: { number }, header: header(body) };
-      return awaitCommand(
-        await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })),
-      );
+      return awaitCommand(await data(api.POST("/api/v1/cases/{number}/corrections", { params, body })));
     },
     onSuccess: answered,
     onError: failed,

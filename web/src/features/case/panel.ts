@@ -27,9 +27,7 @@ export interface Panel {
 /** Groups the actions on a case by whose task they belong to. Dangerous actions come last in their group. */
 export function panelOf(detail: Pick<CaseDetail, "actions" | "tasks">): Panel {
   // Left out are «read», which the page sends by itself, and an amendment that already has an open task.
-  const offers = detail.actions.filter(
-    (a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage),
-  );
+  const offers = detail.actions.filter((a) => a.action !== "read" && !a.irrelevant && !openTaskOf(detail, a.stage));
   const tasks = new Map(detail.tasks.map((t) => [t.id, t]));
   const panel: Panel = { mine: [], few: [], stages: [] };
   const byStage = new Map<string, { task: Task; group: ActionGroup }[]>();

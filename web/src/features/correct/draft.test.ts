@@ -142,7 +142,7 @@ it("gives a vote that is corrected to a count by owners what a new one would hav
   expect(changedValues(all, vote, before, { counting: "owner" })).toEqual({ counting: "owner", parking: true });
 });
 
-it("empties a field that the corrected form no longer asks for", () => {
+it("empties a setting of owners when a vote is corrected to a count by households", () => {
   const { vote, before, all } = voteOf({ counting: "owner", parking: true });
   expect(changedValues(all, vote, before, { counting: "household" })).toEqual({ counting: "household", parking: null });
 });

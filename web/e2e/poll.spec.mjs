@@ -234,7 +234,7 @@ for (const size of ["wide", "phone"]) {
 
         // Whoever has voted on paper cannot vote again by code.
         await page.goto(`/v#${codes[7]}`);
-        await page.getByText("您已使用纸质票表决").waitFor();
+        await page.getByText("本户已表决。").waitFor();
         assert.equal(await page.getByRole("button", { name: "弃权" }).count(), 0);
       }),
     );

@@ -72,7 +72,7 @@ func (f formField) hasInnerDefaults() bool {
 
 func isOmitted(value json.RawMessage) bool { return len(value) == 0 || string(value) == "null" }
 
-// Renewed returns a form that was written earlier and is not accepted yet, such as a draft, without its outdated fields.
+// Renewed returns a form that was written earlier and is not accepted yet, such as a draft, without outdated fields.
 func (p Procedure) Renewed(form json.RawMessage) json.RawMessage {
 	return editObject(form, func(fields jsonObject) {
 		maps.DeleteFunc(fields, func(name string, _ json.RawMessage) bool { return p.IsOutdated(name) })

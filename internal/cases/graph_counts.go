@@ -46,8 +46,8 @@ func (on casesOnStep) numbers(onlyLate bool) []string {
 	return numbers
 }
 
-// locateCases returns the open cases of a procedure that the session sees, by the steps of g on which they stand. No case
-// stands on a mere offer.
+// locateCases returns the open cases of a procedure that the session sees, by the steps of g on which they stand. No
+// case stands on a mere offer.
 func (s *Service) locateCases(
 	ctx context.Context, p procedure.Procedure, g *procedure.Graph,
 ) (map[string]casesOnStep, error) {

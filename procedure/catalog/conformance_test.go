@@ -29,8 +29,8 @@ func TestConformance_EveryProcedureKeepsTheRulesOfCaseData(t *testing.T) {
 		assert.Empty(t, strings.Join(s.faults, "\n"), p.Kind)
 		maps.Copy(used, s.used)
 	}
-	assertAllNeeded(t,
-		slices.Concat(append(slices.Collect(maps.Values(rewrites)), names, ownWork, waivers, unreasoned, owed)...), used)
+	lists := append(slices.Collect(maps.Values(rewrites)), names, ownWork, waivers, unreasoned, owed)
+	assertAllNeeded(t, slices.Concat(lists...), used)
 }
 
 func assertAllNeeded(t *testing.T, exceptions []exception, used map[exception]bool) {

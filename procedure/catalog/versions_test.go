@@ -43,16 +43,16 @@ func TestTodaysDeclarationKeepsPrivateWhatAnyVersionDoes(t *testing.T) {
 func TestTodaysFlowchartHasAPlaceForEveryCase(t *testing.T) {
 	t.Parallel()
 	for _, today := range catalog.All() {
-		for i, earlier := range earlierVersions(today) {
+		for _, earlier := range earlierVersions(today) {
 			for _, step := range earlier.Graph.Steps {
 				if step.Offered {
 					continue
 				}
 				for _, stage := range step.Stages {
-					assert.NotEmpty(t, casepath.StepsAt(today, today.Graph, stage, ""), "%s %d: %s", today.Kind, i+1, stage)
+					assert.NotEmpty(t, casepath.StepsAt(today, today.Graph, stage, ""), "%s %s", today.Kind, stage)
 				}
 				for _, wait := range step.Waits {
-					assert.NotEmpty(t, casepath.StepsAt(today, today.Graph, "", wait), "%s %d: %s", today.Kind, i+1, wait)
+					assert.NotEmpty(t, casepath.StepsAt(today, today.Graph, "", wait), "%s %s", today.Kind, wait)
 				}
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"gongzhi/rules"
 )
 
-// usualExtension is the days by which a new vote is extended if too few take part. It is the platform's own default. The
+// usualExtension is the days by which a new vote is extended if too few take part. It is our own default. The
 // schema does not have it, because pages would then show it for a stored form that names no extension, and has none.
 const usualExtension = 7
 

@@ -47,8 +47,8 @@ func childFields(p procedure.Procedure) map[string]childField {
 			f.OneOf = append(f.OneOf, childChoice{Const: value})
 		}
 		schema.Properties[name] = f
-		isAskedLater := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool { return slices.Contains(s.Asks, name) })
-		if isAskedLater || p.IsOutdated(name) {
+		asksIt := func(s procedure.Stage) bool { return slices.Contains(s.Asks, name) }
+		if slices.ContainsFunc(p.Stages, asksIt) || p.IsOutdated(name) {
 			delete(schema.Properties, name)
 		}
 	}

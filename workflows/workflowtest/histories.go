@@ -100,8 +100,8 @@ func listHistories(t *testing.T) (files []string) {
 	return files
 }
 
-// kindOfHistory returns the kind of procedure in a history. Its name is that of a script, and may have a prefix. If that
-// script is gone, the name begins with the kind.
+// kindOfHistory returns the kind of procedure in a history. Its name is that of a script, and may have a prefix. If
+// that script is gone, the name begins with the kind.
 func (f *Family) kindOfHistory(name string, scripts ScriptSet) (kind procedure.Kind) {
 	for _, prefix := range []string{"early-", "journal-", "recovered-"} {
 		name = strings.TrimPrefix(name, prefix)

@@ -153,7 +153,8 @@ func TestCanvassersOnlyTakeDoorBallots(t *testing.T) {
 	for _, path := range []string{"", "/voters", "/sheets"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","ground":"unsigned"}`).Code)
+	require.Equal(t, 404,
+		clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0008","ground":"unsigned"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/door", nil).Code)

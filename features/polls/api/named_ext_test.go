@@ -59,7 +59,8 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 	for _, path := range []string{"", "/voters", "/sheets", "/door"} {
 		require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+path, nil).Code, path)
 	}
-	require.Equal(t, 404, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","ground":"unsigned"}`).Code)
+	require.Equal(t, 404,
+		clerk.Do(http.MethodPost, pollPath+"/sheets/aside", `{"voter":"0001","ground":"unsigned"}`).Code)
 
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/paper", nil).Code)

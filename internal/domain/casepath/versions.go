@@ -22,7 +22,8 @@ func StepsAt(p procedure.Procedure, g *procedure.Graph, stage, wait string) []*p
 
 		at := slices.IndexFunc(earlier.Steps, func(s procedure.GraphStep) bool { return s.ID == steps[0].ID })
 		for _, before := range slices.Backward(earlier.Steps[:at]) {
-			if step := g.Step(before.ID); step != nil && step.Kind != procedure.StepEnd && !step.Optional && !step.Offered {
+			step := g.Step(before.ID)
+			if step != nil && step.Kind != procedure.StepEnd && !step.Optional && !step.Offered {
 				return []*procedure.GraphStep{step}
 			}
 		}

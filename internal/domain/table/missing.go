@@ -96,7 +96,7 @@ func (f *finder) askSource(
 		isClearColumn := isColumn && !isAmbiguous
 		isByShape := (column.Like != nil && !column.Like.MatchString(key)) ||
 			(column.Like == nil && column.Kind == Name)
-		if (isClearColumn && !isByShape) || isOnly || isUnimportant { // the Grid shows a heading as the column's meaning
+		if (isClearColumn && !isByShape) || isOnly || isUnimportant { // the Grid shows the column's meaning
 			return cmp.Or(f.findAnswer(q).Value, q.Default)
 		}
 

@@ -20,8 +20,8 @@ import (
 	"gongzhi/test/sim"
 )
 
-// TestOnlyTheRequiredFieldsGiveTheRulesOfThePage files each built-in procedure twice: with only the fields without which
-// it is refused, and with those and all that the console adds by itself. Both cases must start with the same facts.
+// TestOnlyTheRequiredFieldsGiveTheRulesOfThePage files each built-in procedure twice: with only the fields that the
+// server demands, and with those and all that the console adds by itself. Both cases must start with the same facts.
 func TestOnlyTheRequiredFieldsGiveTheRulesOfThePage(t *testing.T) {
 	t.Parallel()
 	var compared sync.Map

@@ -104,7 +104,8 @@ func (s *Script) formerMidterm() {
 // formerParties has a Party election before its meeting, whose count is corrected after the approval. Another has gone
 // back to its vetting, because a correction names a department.
 func (s *Script) formerParties() {
-	c, secretary, held := shiliu, "sq0102.duan", Civil("2026-12-23")
+	c, secretary := shiliu, "sq0102.duan"
+	held := Civil("2026-12-23")
 	s.on(
 		"party",
 		held,

@@ -17,7 +17,7 @@ import (
 )
 
 // The term of a Party election is mistyped in the filing, published with the candidates, and corrected just before
-// the secretary is elected.
+// the count is entered for the second time.
 func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 	t.Parallel()
 	const correction, preview, page = `POST /cases/\S+/corrections `, `POST /cases/\S+/preview`, `GET /cases/[^/]+ `
@@ -31,7 +31,7 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 		"slip.refused":     {On: "/corrections", RequestEdit: [2]string{`"term":\d+`, `"term":-1`}},
 		"slip.value":       {On: "/corrections", RequestEdit: [2]string{`"term":\d+`, `"term":17`}},
 		"slip.record":      {after: preview, On: "/events", From: `"hash":"`, To: `"hash":"0`},
-		"slip.misfit":      {after: preview, On: `"answer":"submit"`, Status: http.StatusConflict},
+		"slip.misfit":      {after: preview, On: `"form":`, Status: http.StatusConflict},
 		"slip.form": {
 			On:          "/corrections",
 			RequestEdit: [2]string{`"values":\{`, `"values":{"explanation":"另有说明",`},
@@ -43,12 +43,14 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 	}
 	require.NoError(t, WithCleanRun(t.Context(), 2, ModelNamed("party"), func(run *CleanRun) error {
 		term := run.Targets[slices.IndexFunc(run.Targets, func(t Target) bool { return t.Field == "term" })]
-		session := slices.IndexFunc(run.tape.steps, func(s *tapedStep) bool {
-			return s.answers && s.task.Stage == "session"
+		recheck := slices.IndexFunc(run.tape.steps, func(s *tapedStep) bool {
+			return s.answers && s.task.Stage == "recheck"
 		})
+		require.Positive(t, recheck)
+
 		for rule, fault := range faults {
 			run.prepare = func(s *slipRun) {
-				s.moment = session
+				s.moment = recheck
 				fault.Plant(&Case{W: s.World})
 			}
 			slips, err := run.Spoil(t.Context(), term, 1)

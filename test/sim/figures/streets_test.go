@@ -16,7 +16,8 @@ func playTwoStreets(w *sim.World, check func(when string)) {
 	const punctual, silent = "0101", "0201"
 	admitted := sim.FileSampleAdmission(w, false)
 	agreeUntil(admitted, "decision")
-	ordered := sim.Reply{Opinion: "按月报送。", Form: sim.WholeForm(admitted, sim.Object{"reports": "monthly"})}
+	twoPeriods := sim.Object{"reports": "monthly", "end": dayOf(admitted, "start").AddDays(50).String()}
+	ordered := sim.Reply{Opinion: "按月报送。", Form: sim.WholeForm(admitted, twoPeriods)}
 	sim.SendAnswer(admitted, "decision", procedure.AgreeIf, ordered).Must()
 
 	isOverdue := func(t cases.TaskView) bool { return t.Holder.Unit == silent && t.Due != nil && t.Due.Before(w.Now()) }

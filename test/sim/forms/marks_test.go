@@ -1,6 +1,7 @@
 package forms
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"flag"
@@ -45,6 +46,9 @@ var markedTogether = map[string][]string{
 	"purchase/report":     {"offers.0.declared"},
 }
 
+// marksSeeds replace the quick seeds whose case ends before it has reached its forms.
+var marksSeeds = map[string]uint64{"admission": 2}
+
 // TestMarks_AgreeWithRefusals plays one round of some models. Of each form that the server would accept, it leaves out
 // each field, member and cell in turn, and compares the mark 必填 with what the server then says.
 func TestMarks_AgreeWithRefusals(t *testing.T) {
@@ -57,7 +61,7 @@ func TestMarks_AgreeWithRefusals(t *testing.T) {
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
 			audit := markAudit{t: t, model: m, compared: map[string]bool{}}
-			audit.play(sim.QuickSeed(m))
+			audit.play(cmp.Or(marksSeeds[m.Name], sim.QuickSeed(m)))
 			requireMarksFile(t, m.Name, slices.Collect(maps.Keys(audit.compared)))
 		})
 	}
@@ -327,6 +331,10 @@ func (a *markAudit) compare(form sentForm) {
 			continue
 		}
 
+		if strings.HasSuffix(form.name, "/filing") && schema.Properties[path].Default != nil {
+			continue // it is never empty: the server fills it in
+		}
+
 		without := leaveOut(form.values, strings.Split(path, ".")).(sim.Object)
 		verdict := form.check(without, []string{field})
 		isMarked := slices.Contains(marks.Required, path)
@@ -348,9 +356,11 @@ func (a *markAudit) compare(form sentForm) {
 	}
 }
 
-// compareOpened empties the paths of markedTogether at once.
+// compareOpened empties at once those paths of markedTogether that the form has filled in.
 func (a *markAudit) compareOpened(form sentForm) {
-	paths := slicex.Filter(markedTogether[form.name], func(path string) bool { return hasRowOf(form.values, path) })
+	paths := slicex.Filter(markedTogether[form.name], func(path string) bool {
+		return isFilled(form.values, strings.Split(path, "."))
+	})
 	if len(paths) == 0 {
 		return
 	}
@@ -368,21 +378,10 @@ func (a *markAudit) compareOpened(form sentForm) {
 	}
 }
 
-// hasRowOf reports whether values have the row that a path names, if it names one. A list may begin with a single row.
-func hasRowOf(values sim.Object, path string) bool {
-	keys := strings.Split(path, ".")
-	rows, isList := values[keys[0]].([]any)
-	if !isList || len(keys) == 1 {
-		return true
-	}
-
-	row, _ := strconv.Atoi(keys[1])
-	return row < len(rows)
-}
-
 // typedSchema is the part of a JSON Schema that says where values are typed.
 type typedSchema struct {
 	ReadOnly   bool
+	Default    any
 	Properties map[string]typedSchema
 	Items      *typedSchema
 }
@@ -406,6 +405,20 @@ func (s typedSchema) listFilled(prefix string, value any) (paths []string) {
 		}
 	}
 	return paths
+}
+
+// isFilled reports whether a value has a member at a path.
+func isFilled(value any, path []string) bool {
+	if len(path) == 0 {
+		return value != nil && value != ""
+	}
+	if rows, isList := value.([]any); isList {
+		i, _ := strconv.Atoi(path[0])
+		return i < len(rows) && isFilled(rows[i], path[1:])
+	}
+
+	object, _ := value.(sim.Object)
+	return isFilled(object[path[0]], path[1:])
 }
 
 // leaveOut returns a copy of a value without the member at a path.

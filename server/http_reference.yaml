@@ -199,8 +199,7 @@ operations:
       `schema` is the JSON Schema of the form, which a district may have changed. Its `required` lists what every filing
       needs, and `ui.needed` what is required under a condition (`ui.when`) or later.
 
-      To get today's steps of a built-in procedure, send `latest_steps_version` as the form's `version`. Its `stages` are
-      listed as version 1 declares them, so take a task's answers from its `actions`.
+      `stages` are today's, and some that only cases of earlier releases pass. Take a task's answers from its `actions`.
     parameters:
       kind: &kind
         description: A `kind` from `GET /procedures`, such as `admission`, `consent`, `election` or `purchase`.
@@ -212,9 +211,6 @@ operations:
       Stores nothing. `ok` says whether the form can be filed. A finding of the level `block` must be mended first,
       `warn` asks for attention, and `ok` only informs. `proposed` has values for empty fields, and `plan` the dates if
       every step takes its full time.
-
-      A missing `version` is reported as `form.version_missing` with the level `ok`, which blocks nothing and is not
-      stored.
     parameters:
       kind: *kind
     requests:
@@ -235,16 +231,17 @@ operations:
       is already assigned, and `where` is the URL to poll. Filing the same matter again may be refused while its first
       case runs.
 
-      **Versions.** A form without `version` gets version 1 of the steps, so that an older program meets the tasks that
-      it knows. The examples send the newest. The answer has the case's `steps_version` and the `latest_steps_version`,
-      and `form.version_missing` in `notes` if the form named none. A repeated election keeps at least the version of
-      the void one. When a vacancy opens a by-election automatically, that gets the version of the case that opened it.
-      A by-election that repeats part of a void election gets version 1.
+      **Defaults.** Send the required fields. Each other field gets the default that the console shows, which is the
+      schema's `default` or what its description says. An explicit `false` or 0 stays.
+
+      **Versions.** A new case gets today's steps, whose number the answer has in `steps_version`; `case.version` is
+      that of a district's definition. A form needs no `version`. One that names another than today's gets 422
+      `form.version`.
 
       **Values.** New values must keep the schema's limits (`form.limit`, or a procedure's own code). An empty text, an
-      empty list and 0 count as not given. Dates lie between 1900 and 2099 (`form.date_range`, `input.date_range`), and
-      amounts are at most 1 billion yuan (`form.money_range`). A field that a later stage asks for gives `form.later`.
-      `files` takes ids from `POST /attachments`.
+      empty list and 0 do not fill in a required field. Dates lie between 1900 and 2099 (`form.date_range`,
+      `input.date_range`), and amounts are at most 1 billion yuan (`form.money_range`). A field that a later stage asks
+      for gives `form.later`. `files` takes ids from `POST /attachments`.
 
       **With a token,** you can start an admission and the procedures that a district defines, but no poll, election or
       purchase. `reference` is the caller's own number. The same reference with the same values returns the same case,
@@ -313,12 +310,14 @@ operations:
       | `action` | Takes |
       | --- | --- |
       | `withdraw` | `opinion`; for admitted work that has started, also the `ground` `finished` or `given_up` (the default) |
-      | `terminate` `complain` `suspend` `continue` `set_aside` | `opinion` |
+      | `complain` `suspend` `continue` `set_aside` | `opinion` |
       | `pause` | `opinion`, and the `ground` `review`, `inspection`, `hearing` or `mediation` |
       | `republish` | `opinion`, `notice`, `days` |
       | `copy` | `target` |
       | `resume` `urge` | nothing |
       | `amend` | `stage`; answer the returned `task` with `form` and `opinion` |
+
+      An operator's `terminate` needs a second person: propose it with `POST /cases/{number}/remedies`.
 
       A withdrawal ends the case at once, except for an emergency admission that has begun and still owes money. That
       case records `case.withdrawn`, has `withdrawn_at`, and closes when the communities have confirmed their money.
@@ -407,10 +406,11 @@ operations:
       | `take_back` `urge` `read` | nothing |
 
       Where an action has `needs.earliest_day`, its answer may say that the step was done earlier: send `happened`, with
-      a `day` and a `reason`.
+      a `day`. An operator's `send_back` is proposed with `POST /cases/{number}/remedies`.
 
       **With a `form`,** an answer changes only the fields in its stage's `writes`, and clears those of them that you
-      leave out. You may keep your own copy of a purchase's form, because a purchase ignores values that it has removed
+      leave out. `POST /tasks/{id}/check` says what a form still lacks, and proposes values.
+      You may keep your own copy of a purchase's form, because a purchase ignores values that it has removed
       itself. These are an earlier round's bidders, final prices and report, and the prices and verdicts of sealed
       offers. In every version, an undecided sign of collusion refuses a purchase's report with `purchase.sign`.
     parameters: *task

@@ -27,7 +27,9 @@ func TestAMeetingFollowsItsNotice(t *testing.T) {
 		"before it":        {Form{Version: today, Held: day(-1)}, published, "block convention.held"},
 		"earlier on paper": {Form{Version: today, Called: day(-11), Held: day(-1)}, published, ""},
 		"only on paper":    {Form{Version: today, Called: day(-11), Held: day(-1)}, none, ""},
-		"on that day":      {Form{Version: today, Called: day(-1), Held: day(-1)}, none, "warn convention.short_notice"},
+		"on the same day": {
+			Form{Version: today, Called: day(-1), Held: day(-1)}, none, "warn convention.short_notice",
+		},
 		"afterwards":       {Form{Version: today, Called: day(0), Held: day(-1)}, none, "block convention.held"},
 		"no day is known":  {Form{Version: today, Held: day(-1)}, none, "block convention.called"},
 		"version 2, early": {Form{Version: 2, Held: day(-1)}, published, "block convention.held"},

@@ -32,7 +32,7 @@ const startHelp = `发起办件并输出办件编号。可用 --body 提供完�
 
 Start a case and print its number. Give either --body, a file with the whole body of POST /api/v1/cases, or the
 procedure's kind and --form, a file with only the form. A file that has "kind" and "form", as those in examples/ do,
-needs --body: --form refuses it with form.malformed. A form without "version" gets version 1 of the steps.
+needs --body: --form refuses it with form.malformed. An omitted field gets the default that the console shows.
 The main kinds are admission, consent (a poll), election and purchase.
 The same command run twice starts two cases, unless it has the same --reference, which only a token may give.`
 

@@ -110,12 +110,6 @@ it("has the vote on it counted by two people", async () => {
   });
 });
 
-const delegates = `姓名,身份证号,居民小组,类别
-示例-陈一,990101196103020011,1组,本地户籍
-示例-林二,990101198811200020,1组,非户籍常住
-示例-吴四,990101198811230043,2组,本地户籍
-`;
-
 it("opens a by-election by itself when too few members are left, and asks for no more than the open seats", async () => {
   const [office, elects] = [street, "sq0202.deng"];
   const since = (await today()).slice(0, 10);
@@ -168,23 +162,12 @@ it("opens a by-election by itself when too few members are left, and asks for no
   };
   await assert.rejects(play.answer(elects, child, "scheme", "submit", { form: scheme }), /缺 1 名：不得补选 2 名/);
   await play.answer(elects, child, "scheme", "submit", { form: { ...scheme, members: 1 } });
-  await play.comes(elects, child, "roll");
+  await play.comes(elects, child, "nomination"); // sitting representatives do not register
   await at.visit("wide", async (page) => {
     await enter(page, elects, `/elections/${encodeURIComponent(child)}`);
     await page.getByText("提名候选人最后一天").first().waitFor();
     await shot(page, "by-election-days-wide");
-    await page.getByRole("button", { name: "选民名单", exact: true }).click();
-    await page
-      .getByLabel("选民名单文件")
-      .setInputFiles({ name: "居民代表.csv", mimeType: "text/csv", buffer: Buffer.from(delegates) });
-    await page.getByRole("button", { name: "确认导入 3 人" }).click();
-    await page.getByText("第 1 版").first().waitFor();
-    await shot(page, "by-election-roll-wide");
   });
-  const listed = { ...(await form(elects, child)), voters: 60 };
-  await assert.rejects(play.answer(elects, child, "roll", "submit", { form: listed }), /名单共 3 人，当前填写为 60 人/);
-  await play.answer(elects, child, "roll", "submit", { form: { ...listed, voters: 3 } });
-  await play.comes(elects, child, "nomination");
   await at.visit("wide", async (page) => {
     await enter(page, office, `/cases/${encodeURIComponent(parent)}`);
     await page.getByText(child).first().waitFor();

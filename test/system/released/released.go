@@ -95,6 +95,9 @@ func GoesOn(t *testing.T, release string, prepare func(data string)) {
 		k.Hotline.finishReport(t, w, k.Cases["report"], receiver)
 	}
 	ContinueReleased(t, w, k)
+	if filepath.Base(release) == withEveryVersion {
+		useClosedCases(t, w)
+	}
 
 	requireMetrics(t, p, release)
 	p.StopCleanly(t)

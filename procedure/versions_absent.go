@@ -45,8 +45,8 @@ func bypassInOptions(options []Option, absent Stage) []Option {
 }
 
 // bypassInGraph returns a copy of g in which no case reaches the step of the absent stage, and cases go on along the
-// edges of its first answer. The step itself stays, because the procedure's own flowchart is that of version 1, and
-// counts the open cases of all versions.
+// edges of its first answer. The step itself stays, because the earlier version still declares its stage, and
+// every stage has a step.
 func bypassInGraph(g *Graph, absent Stage) *Graph {
 	if g == nil || g.Step(absent.Name) == nil {
 		return g

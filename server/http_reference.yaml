@@ -541,7 +541,7 @@ operations:
   letters:
     summary: Get the voters' codes
     description: |
-      The organiser prints a letter for each voter, whose `code` is all that `POST /vote/cast` needs. The codes are
+      The organiser prints a letter for each voter, whose `code` casts the voter's first ballot. The codes are
       computed from a key and stored nowhere. The poll records who has fetched which.
     requests:
       all:
@@ -553,6 +553,7 @@ operations:
     description: |
       Needs no session, and works while the poll is `open`. Replace the example's `code` with one from
       `POST /polls/{number}/letters`. The answer is a receipt, whose `tracker` finds the ballot in the public ledger.
+      To read or change that ballot, send its `receipt` with the code.
     requests:
       "yes":
         summary: Vote for the scheme

@@ -76,7 +76,7 @@ var (
 	}
 )
 
-// Procedure returns the procedure's definition for the catalogue, in version 1. ForFiling gives a case's own.
+// Procedure returns today's declaration. ForFiling gives a case's own.
 func Procedure() procedure.Procedure { return declaration }
 
 var declaration = declareToday().WithVersions(versions, declareVersion)

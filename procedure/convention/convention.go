@@ -282,7 +282,7 @@ var (
 	Display = procedure.Basis{Text: "城市居民委员会组织法（2025年修订）第三十四条：居务公开不少于 15 日", Tag: rules.TextRead}
 )
 
-// Procedure returns the procedure's definition for the catalogue, in version 1. ForFiling gives a case's own.
+// Procedure returns today's declaration. ForFiling gives a case's own.
 func Procedure() procedure.Procedure { return declaration }
 
 var declaration = declareToday().WithVersions(versions, declareVersion)

@@ -14,7 +14,7 @@ func drawFlowchart(differences procedure.Differences) *procedure.Graph {
 		assembly = graph.Step(Assembly).If("人数不足", graph.WaitID(NoticeMeeting))
 	}
 	if differences.Has(RejectionEndsCase) {
-		// The picture of version 1 also counts the open cases of later versions.
+		// Version 1 declares the stage too, and never asks it.
 		rejection := graph.Step(Rejection).WhenNeeded()
 		assembly = graph.Sequence(assembly.EndsIf(procedure.Rejected, "未通过"), rejection)
 	} else {

@@ -30,7 +30,9 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 				admit(c)
 				receive(c)
 				// it ends when it is revoked
-				c.Play(Admission, two(func(f *admission.Facts) { f.End, f.Reports = calendar.Date{}, "" }))
+				c.Play(Admission, two(func(f *admission.Facts) {
+					f.End, f.Reports = calendar.Date{}, admission.NoReports
+				}))
 			},
 		},
 	} {

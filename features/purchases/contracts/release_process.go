@@ -341,7 +341,7 @@ func (p *process) state() ocdsRelease {
 		release.Contracts = append(release.Contracts, c)
 	}
 
-	// These come last: existing API clients find the supplier in the second place.
+	// The tenderers come after the buyer and the supplier.
 	release.Tender.Tenderers, release.Tender.TendererCount = p.tenderers, len(p.tenderers)
 	for _, ref := range p.tenderers {
 		code := ref.ID

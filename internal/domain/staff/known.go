@@ -18,7 +18,6 @@ type Known struct {
 	Today  string
 
 	Contacts map[string]record.Contact // all, by login
-
 }
 
 // Directory lists units and users.

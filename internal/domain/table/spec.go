@@ -111,8 +111,8 @@ type Column struct {
 	// Guess returns the value that a text without a meaning suggests, or "". The user sees it as an assumption. head is
 	// the folded heading above the text, or "" if the text is a title or the name of a sheet.
 	Guess func(head, text string) string
-	// Titled returns the word that a title suggests, or "". It overrides Guess, which then only decides the position of
-	// the question. It is optional.
+	// Titled returns the word that a title suggests, or "". It takes precedence over Guess.
+	// It is optional.
 	Titled func(title string) string
 	// Later has headings and wordings that only suggest the column. It is optional.
 	Later *Later

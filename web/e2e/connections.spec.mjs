@@ -111,7 +111,11 @@ describe("外部系统", () => {
       assert.ok(
         (await fetch(`${base}/api/v1/tasks/${items[0].task.id}/actions`, { method: "POST", headers, body })).ok,
       );
-      await page.getByText("街道已同意").first().waitFor();
+      await page
+        .getByText(/^当前等待 城运平台/)
+        .first()
+        .waitFor({ state: "detached" });
+      assert.equal((await play.ask("jd01.jin", "GET", `/cases/${number}`)).case.result, "已同意");
     });
     const calls = received.filter((r) => r.body.type === "case.call");
     assert.ok(calls.length > 1);

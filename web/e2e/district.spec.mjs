@@ -124,16 +124,20 @@ describe("a district at work", () => {
     const head = async () => (await play.ask("audit.dou", "GET", `/cases/${number}`)).head;
     const before = await head();
     await enter(page, "tjj.sun", `/cases/${number}?tab=forecast`);
-    await find(page, page.getByRole("combobox", { name: "办理单位" }), "区财政局");
-    await type(page.getByLabel("办理日期"), "2026-10-20");
+    for (const body of ["区财政局", "准入联席会议"]) {
+      await find(page, page.getByRole("combobox", { name: "办理单位" }), body);
+      await type(page.getByLabel("办理日期"), "2026-10-20");
+      await page.getByText(`已假设：${body}`).waitFor();
+    }
     await page
       .getByRole("status")
       .getByText(/按以上假设.*个环节超期/)
       .waitFor();
-    assert.match(
-      await page.locator(".forecast-steps li", { hasText: "公布与下达" }).innerText(),
-      /10月28日[\s\S]*晚 \d+ 天/,
-    );
+
+    // The joint review ends without its late member. The meeting is waited for, and delays what follows.
+    const step = (title) => page.locator(".forecast-steps li", { hasText: title }).innerText();
+    assert.match(await step("评估会审"), /9月11日[\s\S]*到期后记为未反馈/);
+    assert.match(await step("公布与下达"), /10月27日[\s\S]*晚 \d+ 天/);
     await seen(page, "district-forecast");
     assert.deepEqual(await head(), before);
   });

@@ -152,7 +152,7 @@ func isRecorded(t *testing.T, name string, version procedure.StepsVersion) bool 
 		return isInRelease(t, name)
 	}
 	return slices.ContainsFunc(findHistories(t, name), func(file string) bool {
-		return max(filingIn(t, file).StepsVersion(), 1) == max(version, 1)
+		return isSameVersion(filingIn(t, file).StepsVersion(), version)
 	})
 }
 

@@ -32,6 +32,10 @@ func TestOnlyTheRequiredFieldsGiveTheRulesOfThePage(t *testing.T) {
 		}
 	})
 
+	t.Run("letters", func(t *testing.T) {
+		t.Parallel()
+		compareLetters(t, &compared)
+	})
 	for _, m := range sim.Models() {
 		if m.Weight == 0 || m.IsFormer {
 			continue
@@ -57,6 +61,30 @@ func TestOnlyTheRequiredFieldsGiveTheRulesOfThePage(t *testing.T) {
 	}
 }
 
+// compareLetters makes the comparison for the letters of suppliers, which a model files only now and then.
+func compareLetters(t *testing.T, compared *sync.Map) {
+	m := sim.ModelNamed("purchase")
+	sim.PlayScript(t, sim.QuickSeed(m), m, func(w *sim.World) {
+		m.File(w)
+		w.Observe()
+		about := w.Cases[0]
+		buyer := w.Actor(about.Case.Unit, procedure.StreetOffice)
+
+		letter := sim.Object{"purchase": about.Number, "by": "示例-服务社", "received": w.Today(), "points": "请予说明。"}
+		for kind, filing := range map[string]struct {
+			by   *sim.Actor
+			form sim.Object
+		}{
+			"purchase-inquiry":   {buyer, letter},
+			"purchase-challenge": {buyer, withMember(letter, "about", "outcome")},
+			"purchase-complaint": {w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice), letter},
+		} {
+			request := sim.Object{"kind": kind, "form": filing.form}
+			compared.Store(compareFilings(t, filing.by.Client, "/cases", request), true)
+		}
+	})
+}
+
 // compareFilings makes the comparison if a request is a valid filing, and then returns its kind.
 func compareFilings(t *testing.T, c *sim.Client, path string, body any) procedure.Kind {
 	var request sim.Object
@@ -77,8 +105,17 @@ func compareFilings(t *testing.T, c *sim.Client, path string, body any) procedur
 	byProgram := catchFiling(t, c, withMember(request, "form", required))
 	onPage := catchFiling(t, c, withMember(request, "form", page.complete(t, required)))
 
-	assert.JSONEq(t, string(onPage.Facts), string(byProgram.Facts), "%s with %v", page.Kind, required)
+	assert.Equal(t, rulesOf(t, onPage), rulesOf(t, byProgram), "%s with %v", page.Kind, required)
 	return page.Kind
+}
+
+// rulesOf returns the facts of a filing without the name of a Party organisation, which the page only suggests.
+func rulesOf(t *testing.T, filing *procedure.Filing) (facts sim.Object) {
+	require.NoError(t, json.Unmarshal(filing.Facts, &facts))
+	if filing.Kind == "party" {
+		delete(facts, "host")
+	}
+	return facts
 }
 
 // filingPage does what the console does with the form of a filing.

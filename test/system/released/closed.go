@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/app/demo"
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
@@ -112,7 +113,7 @@ func listCorrections(t *testing.T, w *systemtest.Town, user, number string) (req
 	for _, f := range slices.DeleteFunc(view.Fields, func(f cases.CorrectableField) bool { return !f.Allowed }) {
 		switch value := detail.Filing.Form[f.Field].(type) {
 		case string:
-			requests = append(requests, fields{"values": fields{f.Field: value + "（更正）"}})
+			requests = append(requests, fields{"values": fields{f.Field: otherText(value)}})
 		case float64:
 			requests = append(requests, fields{"values": fields{f.Field: value + 1}})
 		}
@@ -121,6 +122,14 @@ func listCorrections(t *testing.T, w *systemtest.Town, user, number string) (req
 		requests = append(requests, fields{"opinions": []fields{{"task": o.Task, "text": o.Text + "（更正）"}}})
 	}
 	return requests
+}
+
+// otherText returns the day before a date, and any other text with an addition.
+func otherText(text string) string {
+	if day, err := calendar.ParseDate(text); err == nil {
+		return day.AddDays(-1).String()
+	}
+	return text + "（更正）"
 }
 
 func isOfficial(login string) bool {

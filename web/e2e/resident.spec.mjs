@@ -259,7 +259,15 @@ it("is done by keyboard alone, is read out in order, and is found again with the
   }));
 
 it("shows the result and what a receipt is worth on a page that everybody can read", async () => {
+  // Too few have voted, so the result comes after the extension.
+  const { poll } = await vote.board();
+  await vote.jump(poll.closes);
+  await vote.until("the extended period", async () => {
+    const { deadlines } = await vote.ask(organiser, "GET", `/cases/${vote.number}`);
+    return deadlines.some((d) => d.clock === "voting" && Date.parse(d.deadline.due) > Date.parse(poll.closes));
+  });
   await vote.count();
+
   await at.visit("phone", async (page) => {
     await page.goto(`/gs/${vote.number}`);
     await page.getByRole("heading", { name: "初步统计结果" }).waitFor();

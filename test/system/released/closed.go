@@ -55,9 +55,10 @@ func closeOne(t *testing.T, w *systemtest.Town, all []record.Case) record.Case {
 		return all[i]
 	}
 
-	w.Intervene(t, all[0].Number, opsapi.CaseRemedyOrder{Remedy: ops.Terminate, Reason: "不再办理。"})
-	systemtest.Eventually(t, all[0].Number+" is closed", systemtest.SettleLimit, func() bool { return isClosed(all[0]) })
-	return all[0]
+	c := all[0]
+	w.Intervene(t, c.Number, opsapi.CaseRemedyOrder{Remedy: ops.Terminate, Reason: "不再办理。"})
+	systemtest.Eventually(t, c.Number+" is closed", systemtest.SettleLimit, func() bool { return isClosed(c) })
+	return c
 }
 
 // printDocuments downloads each document that a case has issued. Every case has at least its approval form.
@@ -70,7 +71,8 @@ func printDocuments(t *testing.T, w *systemtest.Town, number string) {
 	require.NotEmpty(t, issued)
 	for _, d := range issued {
 		query := url.Values{"case": {d.Case}, "id": {d.ID}}
-		auditor.Expect(t, http.StatusOK, request{Method: "GET", Path: "/documents/" + d.Kind + "/docx?" + query.Encode()})
+		path := "/documents/" + d.Kind + "/docx?" + query.Encode()
+		auditor.Expect(t, http.StatusOK, request{Method: "GET", Path: path})
 	}
 }
 

@@ -25,7 +25,7 @@ func TestWorkGivenUpHasOneNameOnPagesAndAnotherForPrograms(t *testing.T) {
 		}
 		for path, sheet := range map[string]string{"/cases.xlsx": "办件", "/reports/burden.xlsx": "事项明细"} {
 			book := filetest.OpenWorkbook(t, w.Auditor.Get(path).Must().Body)
-			require.Contains(t, filetest.Rows(t, book, sheet)[1], "准入后撤销", path)
+			require.Contains(t, filetest.Rows(t, book, sheet)[1], "申请单位终止", path)
 		}
 	})
 }

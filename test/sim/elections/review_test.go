@@ -14,7 +14,7 @@ func (e *ScriptedElection) withoutOpinion(stage string, answer procedure.Answer)
 	return sim.SendAnswer(e.Case, stage, answer, sim.Reply{By: e.Street})
 }
 
-func TestElection_StruckCandidateIsCertifiedWithAReasonOrADoubt(t *testing.T) {
+func TestElection_StruckCandidateIsCertifiedOnlyWithAReason(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilArrangedOnRoll("李明", "王芳") // 主甲 is line 3
 		e.Move("2026-12-27").Must()
@@ -35,7 +35,7 @@ func TestElection_StruckCandidateIsCertifiedWithAReasonOrADoubt(t *testing.T) {
 	})
 }
 
-func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T) {
+func TestElection_WriteInWhoIsNoVoterIsCertifiedOnlyWithAReason(t *testing.T) {
 	for name, voter := range map[string]bool{"李明": true, "赵外": false} {
 		t.Run(name, func(t *testing.T) {
 			ScriptElection(t, func(e *ScriptedElection) {
@@ -58,14 +58,15 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T
 				})
 				e.Confirm()
 				e.Do(e.Street, "write_in_vetting", "agree", nil)
-				e.withoutOpinion("review", "agree").Must()
-				require.Equal(t, voter, len(sim.DoubtsOf(e.Case, e.Organiser)) == 0)
+				answered := e.withoutOpinion("review", "agree")
+				require.Equal(t, voter, answered.OK())
+				require.Equal(t, !voter, answered.Says("opinion.required"))
 			})
 		})
 	}
 }
 
-func TestRecall_BaseThatNoRollConfirmsIsAcceptedWithAReasonOrADoubt(t *testing.T) {
+func TestRecall_BaseThatNoRollConfirmsIsAcceptedOnlyWithAReason(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilArrangedOnRoll("李明", "王芳")
 		e.To("2026-11-22")

@@ -23,9 +23,10 @@ func TestWorkGivenUpHasOneNameOnPagesAndAnotherForPrograms(t *testing.T) {
 			require.Contains(t, body, `"state_name":"准入后撤销"`, path)
 			require.Contains(t, body, `"end_name":"申请单位终止"`, path)
 		}
-		for path, sheet := range map[string]string{"/cases.xlsx": "办件", "/reports/burden.xlsx": "事项明细"} {
-			book := filetest.OpenWorkbook(t, w.Auditor.Get(path).Must().Body)
-			require.Contains(t, filetest.Rows(t, book, sheet)[1], "申请单位终止", path)
+		firstRow := func(path, sheet string) []string {
+			return filetest.Rows(t, filetest.OpenWorkbook(t, w.Auditor.Get(path).Must().Body), sheet)[1]
 		}
+		require.Contains(t, firstRow("/cases.xlsx", "办件"), "申请单位终止")
+		require.Contains(t, firstRow("/reports/burden.xlsx", "事项明细"), "准入后撤销")
 	})
 }

@@ -41,7 +41,6 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	require.True(t, refused.Says("case.suspended"), "%s", refused)
 
 	// Due on 10 September: the other case reaches every rung in the time in which this one lies still.
-	due := task.Due
 	length := town.Inside(t, number).Events
 	town.Jump(t, systemtest.Moment(t, "2026-09-17 10:00"))
 	systemtest.Eventually(t, "the control: whoever is not suspended is reminded", systemtest.SettleLimit, func() bool {
@@ -63,10 +62,11 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	})
 	again := town.Look(t, number)
 	require.Nil(t, again.Case.Suspended)
-	require.Equal(t, due, town.Task(t, number, "formal-review", "office.qian").Due, "no law moves the deadline")
+	require.WithinDuration(t, systemtest.Moment(t, "2026-09-22 00:00"),
+		*town.Task(t, number, "formal-review", "office.qian").Due, 0, "our own period is as much later")
 	require.False(t, reminded(t, town, number, procedure.RungEscalate),
 		"what rang while it lay still rings by as much later")
-	town.Jump(t, systemtest.Moment(t, "2026-09-24 10:00"))
+	town.Jump(t, systemtest.Moment(t, "2026-09-30 10:00"))
 	systemtest.Eventually(t, "the reminders that were put off", systemtest.SettleLimit, func() bool {
 		return reminded(t, town, number, procedure.RungEscalate)
 	})

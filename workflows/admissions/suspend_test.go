@@ -30,9 +30,7 @@ func TestSuspend_ALongOneDoesNotGrow(t *testing.T) {
 				admit(c)
 				receive(c)
 				// it ends when it is revoked
-				c.Play(Admission, two(func(f *admission.Facts) {
-					f.End, f.Reports = calendar.Date{}, admission.NoReports
-				}))
+				c.Play(Admission, two(func(f *admission.Facts) { f.End, f.Reports = calendar.Date{}, "" }))
 			},
 		},
 	} {

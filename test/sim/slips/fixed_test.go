@@ -38,7 +38,7 @@ var slowSlips = []fixedSlips{
 	{"admission", 2, 2, nil},
 	{"former", 2, 2, nil},
 	{"templates", 2, 2, nil},
-	{"consent", 2, 2, nil},
+	{"consent", 2, 5, nil},
 	{"revision", 2, 2, nil},
 	{"convention", 2, 2, nil},
 	{"definitions", 2, 2, nil},

@@ -14,21 +14,16 @@ func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 	return changedMembers(asObject(was), asObject(is))
 }
 
-// SaysTheSame reports whether two values of a field mean the same. Beyond IsSameJSON, an absent value equals the
-// field's default, and the order of a set does not count. A list is a set if its schema has uniqueItems.
+// SaysTheSame reports whether two values of a field mean the same. Beyond IsSameJSON, the order of a set does not
+// count. A list is a set if its schema has uniqueItems. An absent value is the zero value, whatever the default.
 func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
 	f := p.schema().Properties[field]
 	return isSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
 }
 
-// standardize returns a decoded value with its defaults filled in and its sets sorted, at any depth. It may change
-// value in place.
+// standardize returns a decoded value with its sets sorted, at any depth. It may change value in place.
 func (f formField) standardize(value any) any {
 	switch v := value.(type) {
-	case nil:
-		if f.Default != nil {
-			return DecodeTree(f.Default)
-		}
 	case map[string]any:
 		//workflowcheck:ignore it fills a map
 		for name, member := range f.Properties {

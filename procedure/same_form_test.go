@@ -15,7 +15,7 @@ func procedureWithSets() Procedure {
 	}
 }
 
-func TestADefaultOrASetInAnotherOrderIsNoChange(t *testing.T) {
+func TestAZeroOrASetInAnotherOrderIsNoChange(t *testing.T) {
 	t.Parallel()
 	p := procedureWithSets()
 
@@ -23,9 +23,9 @@ func TestADefaultOrASetInAnotherOrderIsNoChange(t *testing.T) {
 		before, after string
 		changed       []string
 	}{
-		{`{}`, `{"term": "temporary", "secret": true}`, nil},
+		{`{}`, `{"term": "temporary", "secret": true}`, []string{"secret", "term"}},
 		{`{}`, `{"term": "long_term"}`, []string{"term"}},
-		{`{}`, `{"secret": false}`, []string{"secret"}},
+		{`{}`, `{"secret": false}`, nil},
 		{`{"places": ["甲", "乙"]}`, `{"places": ["乙", "甲"]}`, nil},
 		{`{"places": ["甲", "乙"]}`, `{"places": ["丙", "甲"]}`, []string{"places"}},
 		{`{"lots": [{"places": ["甲", "乙"]}]}`, `{"lots": [{"places": ["乙", "甲"]}]}`, nil},
@@ -42,7 +42,7 @@ func TestAnAnswerThatOnlyReordersASetWritesNothing(t *testing.T) {
 	for sent, isChanged := range map[string]bool{
 		`{"places": ["乙", "甲"]}`:                  false,
 		`{"places": ["甲", "乙"], "secret": true}`:  true,
-		`{"places": ["甲", "乙"], "secret": false}`: true,
+		`{"places": ["甲", "乙"], "secret": false}`: false,
 	} {
 		written, err := procedureWithSets().Write("supplement", stored, []byte(sent))
 		require.NoError(t, err)

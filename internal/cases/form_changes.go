@@ -3,7 +3,6 @@ package cases
 import (
 	"context"
 	"encoding/json"
-	"maps"
 	"time"
 
 	"gongzhi/internal/record"
@@ -75,8 +74,8 @@ func (s *Service) listFormChanges(ctx context.Context, loaded Loaded, filing Fil
 func (loaded Loaded) compareFormVersions(
 	layout formLayout, previous, version record.FormVersion,
 ) []procedure.ChangedValue {
-	before := layout.withDefaults(previous.Form)
-	after := layout.withDefaults(version.Form)
+	before := decodeFields(previous.Form)
+	after := decodeFields(version.Form)
 
 	var values []procedure.ChangedValue
 	for _, field := range loaded.listReplacedFields(version, before, after) {
@@ -169,9 +168,8 @@ func (s *Service) loadEventBySeq(
 type formLayout struct {
 	// Properties comes from the form's JSON Schema.
 	Properties map[string]struct {
-		Title       string          // the label that users see, such as 候选人 (candidates)
-		Default     json.RawMessage // nil if the field has no default
-		UniqueItems bool            // the field is a set, such as the communities that a purchase serves
+		Title       string // the label that users see, such as 候选人 (candidates)
+		UniqueItems bool   // the field is a set, such as the communities that a purchase serves
 	}
 	// Widgets comes from the form's display hints, and names the control of a field, such as "file" for an upload.
 	Widgets map[string]string
@@ -184,18 +182,4 @@ func readFormLayout(filing FilingView) formLayout {
 	_ = json.Unmarshal(filing.Schema, &layout)
 	_ = json.Unmarshal(filing.UI, &layout)
 	return layout
-}
-
-// withDefaults decodes a form into its fields, and gives each absent field its default. If a quantity defaults to 1, a
-// version that omits it then equals a version that states 1.
-func (l formLayout) withDefaults(form json.RawMessage) map[string]json.RawMessage {
-	fields := map[string]json.RawMessage{}
-	for name, field := range l.Properties {
-		if field.Default != nil {
-			fields[name] = field.Default
-		}
-	}
-
-	maps.Copy(fields, decodeFields(form))
-	return fields
 }

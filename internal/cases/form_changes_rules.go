@@ -25,7 +25,8 @@ func (loaded Loaded) listReplacedFields(version record.FormVersion, before, afte
 	stage, _ := loaded.proc.Stage(version.Stage)
 	edit := formEdit{loaded: loaded, version: version, stage: stage}
 
-	inEitherVersion := maps.Clone(before)
+	inEitherVersion := map[string]json.RawMessage{}
+	maps.Copy(inEitherVersion, before)
 	maps.Copy(inEitherVersion, after)
 	fields := slices.Sorted(maps.Keys(inEitherVersion))
 

@@ -204,9 +204,10 @@ func (loaded Loaded) describeDecidedChanges(
 ) (changes []procedure.ChangedValue) {
 	stage, _ := loaded.proc.Stage(loaded.secretariat.Stage)
 	layout := readFormLayout(filing)
-	before, after := layout.withDefaults(applied), layout.withDefaults(decided)
+	before, after := decodeFields(applied), decodeFields(decided)
 
-	inEither := maps.Clone(before)
+	inEither := map[string]json.RawMessage{}
+	maps.Copy(inEither, before)
 	maps.Copy(inEither, after)
 	for _, field := range slices.Sorted(maps.Keys(inEither)) {
 		if !slices.Contains(stage.Asks, field) && !loaded.proc.SaysTheSame(field, before[field], after[field]) {

@@ -5,6 +5,7 @@ import {
   type FieldSchema,
   type FormHints,
   fittingChoices,
+  formToEdit,
   formToSend,
   isAsked,
   linesOf,
@@ -157,6 +158,16 @@ it("says what differs between two wordings, as a person reads both", () => {
   expect(changesOf({ properties }, {}, {}, { legal: "通知" }, (code) => code)).toMatchObject([{ before: "" }]);
   const urgent = { properties: { urgent: { type: "boolean", default: false } } };
   expect(changesOf(urgent, {}, {}, { urgent: false }, (code) => code)).toEqual([]);
+});
+
+it("gives a stored form defaults only in the fields that are yet to be entered", () => {
+  const ticked = { type: "boolean", default: true };
+  const schema = { properties: { revisable: ticked, parking: ticked, held: ticked } };
+  const ui = { when: { parking: { counting: "owner" } } };
+  expect(formToEdit(schema, ui, { counting: "owner" })).toEqual({ counting: "owner" });
+  expect(formToEdit(schema, ui, {}, ["held"])).toEqual({ parking: true, held: true });
+  expect(changesOf(schema, {}, {}, { revisable: true }, String)).toMatchObject([{ before: "否", after: "是" }]);
+  expect(changesOf(schema, {}, {}, { revisable: false }, String)).toEqual([]);
 });
 
 it("names only the units that a change removes or adds", () => {

@@ -299,10 +299,12 @@ export function changesOf(
   const fields = sectionsOf(schema, hints).flatMap((s) => s.fields);
   const otherFiles = (field: string) =>
     hints.widgets?.[field] === "file" && String(before[field] ?? "") !== String(after[field] ?? "");
-  // A form that was filed without a field says the same as one that has its default.
-  const old = linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(before, after)), unitName);
-  return linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(after, before)), unitName)
-    .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text ?? "", after: l.text }))
+  const unticked = (field: string) =>
+    schema.properties?.[field]?.default !== undefined && after[field] === true ? "否" : "";
+  const old = linesOf(fields, schema, hints, withoutSameRows(before, after), unitName);
+  return linesOf(fields, schema, hints, withoutSameRows(after, before), unitName)
+    .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text || unticked(l.field), after: l.text }))
+    .filter((c) => !isSameValue(before[c.field], after[c.field]))
     .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（已更换文件）` } : c))
     .filter((c) => !(schema.properties?.[c.field]?.uniqueItems && isSameSet(before[c.field], after[c.field])))
     .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))) // a new row is in the table already
@@ -355,6 +357,28 @@ export function withDefaults(schema: FieldSchema, form: Record<string, unknown>)
     }
   }
   return filled;
+}
+
+/** Returns a schema in which only the rows of lists have defaults. Other fields keep the key, without a value. */
+export function withoutDefaults(schema: FieldSchema): FieldSchema {
+  const members = Object.entries(schema.properties ?? {}).map(([name, s]) => [name, withoutDefaults(s)]);
+  const own = "default" in schema ? { ...schema, default: undefined } : schema;
+  return schema.properties ? { ...own, properties: Object.fromEntries(members) } : own;
+}
+
+/**
+ * Returns a stored form as an editor starts with it. What it omits stays absent, since the case runs without it. Only
+ * fields that are yet to be entered get their defaults: those in `fresh`, and those that its other values hide.
+ */
+export function formToEdit(
+  schema: FieldSchema,
+  { when }: FormHints,
+  stored: Record<string, unknown>,
+  fresh: readonly string[] = [],
+): Record<string, unknown> {
+  const isEntered = (field: string) => !fresh.includes(field) && isAsked(field, stored, { when });
+  const fields = Object.entries(schema.properties ?? {}).map(([f, s]) => [f, isEntered(f) ? withoutDefaults(s) : s]);
+  return withDefaults({ properties: Object.fromEntries(fields) }, stored);
 }
 
 /**

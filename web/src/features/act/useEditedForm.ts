@@ -7,7 +7,7 @@ import type { CaseDetail, FormData } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { currentFindings } from "../../lib/findings";
-import { type FormHints, fieldsToMark, withDefaults, writtenAt } from "../../lib/form";
+import { type FormHints, fieldsToMark, formToEdit, writtenAt } from "../../lib/form";
 import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
 import { changedFields, holdsDay, typingOf, typingOfMixedDraft } from "../../lib/typing";
 import { readUnownedDraft } from "../../lib/unsentDrafts";
@@ -43,8 +43,8 @@ export function useEditedForm(
   const own = opened?.values;
   const before = useMemo(() => enteredBefore(detail, opened), [detail, opened]);
   const filed = useMemo(
-    () => withDefaults(schema, { ...unasked(detail.filing.form, stage), ...before, ...own }),
-    [schema, detail, stage, before, own],
+    () => formToEdit(schema, hints, { ...unasked(detail.filing.form, stage), ...before, ...own }, asked),
+    [schema, hints, detail, stage, before, own, asked],
   );
 
   // An open form stays with the version of an assistant's answer that it began with.
@@ -54,7 +54,7 @@ export function useEditedForm(
   const unownedKey = `correction:${opened?.id}${version}`;
   const start = () => {
     const changesIn = (whole: FormData) => {
-      const changes = Object.entries(changedFields(filed, withDefaults(schema, whole)));
+      const changes = Object.entries(changedFields(filed, formToEdit(schema, hints, whole, asked)));
       return Object.fromEntries(changes.filter(([field]) => field in whole || !isFixed(field, ui)));
     };
     const unowned = readUnownedDraft(unownedKey);

@@ -9,7 +9,7 @@ import { useCorrect } from "../../api/useCorrect";
 import { Failure } from "../../components/Loaded";
 import { Uploads, unfinishedUpload } from "../../components/Uploads";
 import { stillRefused } from "../../lib/findings";
-import { withDefaults } from "../../lib/form";
+import { formToEdit } from "../../lib/form";
 import { useFormDraft } from "../../lib/formDraft";
 import { useDebounced } from "../../lib/useDebounced";
 import { useUploadingPapers } from "../launch/uploading";
@@ -48,7 +48,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
   const { filing } = detail;
   const { number } = detail.case;
   const wanted = view.fields.find((f) => f.field === first);
-  const before = useMemo(() => withDefaults(filing.schema, filing.form), [filing]);
+  const before = useMemo(() => formToEdit(filing.schema, filing.ui, filing.form), [filing]);
   const [kept] = useState(() => readKeptCorrection(keptAt, before, view));
   const linked = wanted?.allowed && !view.why_not ? [first] : [];
   const [chosen, setChosen] = useState([...new Set([...linked, ...(kept?.chosen ?? [])])]);

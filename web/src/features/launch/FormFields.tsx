@@ -5,7 +5,7 @@ import type { ErrorSchema, RJSFSchema, UiSchema } from "@rjsf/utils";
 import { useMemo, useState } from "react";
 import type { Finding, FormData, Procedure } from "../../api/types";
 import { RequiredPaths } from "../../components/RequiredMark";
-import { type FieldSchema, withUsualChoices } from "../../lib/form";
+import { type FieldSchema, withoutDefaults, withUsualChoices } from "../../lib/form";
 import type { FormFieldsContext, OfferedUnits } from "./context";
 import { featureWidgets } from "./featureWidgets";
 import { ArrayItemTemplate, ArrayTemplate, FieldTemplate, ObjectTemplate } from "./templates";
@@ -48,6 +48,8 @@ export function FormFields(props: Props) {
   const { schema, ui } = procedure;
   const [touched, setTouched] = useState<Set<string>>(new Set());
   const afterPress = useAfterPress();
+  // rjsf writes every default of its schema into the form, and the form of a filed case must get none.
+  const drawn = useMemo(() => (number ? withoutDefaults(schema) : schema), [schema, number]);
   const uiSchema = useMemo(() => uiSchemaOf(schema, ui.widgets ?? {}), [schema, ui]);
   const shown = useMemo(
     () => [
@@ -79,7 +81,7 @@ export function FormFields(props: Props) {
   return (
     <RequiredPaths value={required}>
       <Form
-        schema={schema as RJSFSchema}
+        schema={drawn as RJSFSchema}
         uiSchema={uiSchema}
         formData={form}
         formContext={context}

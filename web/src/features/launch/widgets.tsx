@@ -86,7 +86,7 @@ function SelectWidget(props: Props) {
   const areShort = !isInRow && choices.every((choice) => choice.label.length <= 6);
   if (choices.length <= (areShort ? 10 : 4)) {
     const isRequired = required.some((path) => id === `f_${path.replaceAll(".", "_")}`);
-    const isOptional = !isRequired && props.schema.default === undefined;
+    const isOptional = !isRequired && !("default" in props.schema); // also one that withoutDefaults has emptied
     const canClear = isOptional && value !== undefined && !common(props).disabled;
     return (
       <>

@@ -116,6 +116,7 @@ func (ch *checker) invitationProposals() map[string]any {
 // deriveInvitation returns the fields stored with an invitation: closing hour, deduction for consortia and community
 // names. It clears what an earlier round has recorded, which stays in that round's events.
 func (ch *checker) deriveInvitation() map[string]any {
+	ch.fillClosingHour()
 	derived := withText(ch.deriveTerms(ch.rule.ConsortiumLeast), "served", ch.Served)
 	return withValue(withRoundCleared(derived), "bidders", nil)
 }

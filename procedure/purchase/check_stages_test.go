@@ -50,6 +50,21 @@ func TestAClarificationLeavesTheReviewedTerms(t *testing.T) {
 	)
 }
 
+func TestOnlyANewAnswerGetsTheUsualClosingHour(t *testing.T) {
+	t.Parallel()
+	for _, stage := range []string{Invitation.Name, AgencyReport.Name} {
+		r := current(t)
+		r.OpenAt = ""
+		require.Equal(t, "09:30", Check(r.Form, stage, r.c).Derived["open_at"], stage)
+
+		r.c.IsRecheck = true
+		require.NotContains(t, Check(r.Form, stage, r.c).Derived, "open_at", stage)
+
+		r.OpenAt, r.c.IsRecheck = "0点", false
+		require.Equal(t, "00:00", Check(r.Form, stage, r.c).Derived["open_at"], stage)
+	}
+}
+
 func TestAClarificationKeepsWhatItOmits(t *testing.T) {
 	t.Parallel()
 	r := current(t)

@@ -164,13 +164,8 @@ func (i intake) RefusedAnswers(
 		return nil, err
 	}
 
-	// The ledger has the terms of the signing, so the buyer must void that registration before he enters other terms.
-	refused := map[procedure.Answer]*procedure.Error{
-		Redo: procedure.Conflictf("small.registered",
-			"合同已登记。登记有误的，请先在合同页面作废登记；不再履行的，请在合同页面解除。"),
-	}
-
 	// Of the two answers that end the case, only the one that agrees with the ledger remains.
+	refused := map[procedure.Answer]*procedure.Error{}
 	if isTerminated(book) {
 		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated",
 			"合同已解除，请在结清后选择「合同已解除并结清，办结」。")

@@ -69,8 +69,8 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		require.Contains(t, script.Public(""), "终止公告")
 		sim.RequireWords(t, script.page(0), "预算被收回。")
 		require.Contains(t, script.C.Case.Result, "在公告后撤销")
-		script.Refused(script.Clerk().Post(path, entry("https://ccgp.example/1", "", -30)), "placement.why")
-		script.Clerk().Post(path, entry("https://ccgp.example/1", "写错了", -30)).Must() // also after the end
+		script.Refused(script.Clerk().Post(path, entry("https://ccgp.example/1", "", -31)), "placement.why")
+		script.Clerk().Post(path, entry("https://ccgp.example/1", "写错了", -31)).Must() // also after the end
 		require.Empty(t, script.placements().Notices[2].Late)
 		require.Contains(t, script.Public("/cg/"+script.C.Number), `href="https://ccgp.example/1"`)
 		archive := string(script.Clerk().Get("/cases/" + script.C.Number + "/archive").Must().Body)

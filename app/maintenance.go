@@ -9,10 +9,8 @@ import (
 	"log/slog"
 	"time"
 
-	"gongzhi/app/installation/backupfile"
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/keyring"
-	"gongzhi/app/maintenance/backup"
 	"gongzhi/app/maintenance/integrity"
 	"gongzhi/app/maintenance/keys"
 	"gongzhi/app/maintenance/move"
@@ -144,38 +142,5 @@ func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 			_ = check(ctx) // with such a PostgreSQL it always fails; 系统健康 reports a database that is away
 			return nil
 		},
-	})
-}
-
-// BackUpDaily starts a job that backs up a data folder daily, if the settings ask for it. It stores a failure
-// for the health page.
-func (a *App) BackUpDaily(f backup.Folder) {
-	s, err := f.Config.Backup.Schedule()
-	if err != nil || s.Dir == "" { // New has refused wrong settings
-		return
-	}
-
-	f.HasKeys = true
-	s.Take = func(ctx context.Context, to string) error { return f.Backup(ctx, io.Discard, to, false) }
-	run := func(ctx context.Context) error {
-		name, err := s.Tick(ctx, time.Now())
-		if name != "" {
-			a.log.InfoContext(ctx, "backup written and checked", "file", name)
-		}
-		if err == nil || ctx.Err() != nil {
-			return nil
-		}
-		// The next attempt is an hour later, so the setting reports the failure until then.
-		a.log.ErrorContext(ctx, "backup failed", "error", err)
-		return a.Store.SaveSetting(ctx, backupfile.FailedSetting, time.Now().Format(time.RFC3339Nano))
-	}
-
-	a.startJobs(jobs.Job{
-		Name:         "backup",
-		Title:        "定时备份",
-		Every:        20 * time.Second,
-		AtStart:      true,
-		StalledAfter: 12 * time.Hour,
-		Run:          run,
 	})
 }

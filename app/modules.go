@@ -165,6 +165,10 @@ func (c *services) assemble(list []feature) error {
 		signIn.DemoTries = d.Tries
 		signIn.DemoBusy = d.Busy
 	}
+	var phrase admin.BackupPhrase
+	if p := newBackupPhrase(c.cfg.Backup, store); p != nil {
+		phrase, signIn.NeedsPhrase = p, p.isNeeded
+	}
 	c.auth = auth.New(signIn)
 	if err := c.addFeatures(list); err != nil {
 		return err
@@ -280,6 +284,7 @@ func (c *services) assemble(list []feature) error {
 			Outbox:    store,
 			Tables:    store,
 			Channels:  c.notifying.Channels,
+			Phrase:    phrase,
 			PublicURL: c.cfg.PublicURL,
 		}).Module(),
 		feedback.New(feedback.Deps{Access: c.access, Store: store, KeepDays: c.periods.Private, Clock: c.clock}).

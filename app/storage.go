@@ -116,7 +116,7 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 	folders := []watchedFolder{
 		{place: "data", title: "数据目录", dir: dataDir},
 		{place: "files", title: "附件目录", dir: s.filesDir()},
-		{place: "backup", title: "备份目录", dir: s.cfg.Backup.Dir},
+		{place: "backup", title: "备份目录", dir: s.cfg.Backup.Folder()},
 	}
 
 	disks := make([]opsapi.Disk, len(folders))

@@ -100,7 +100,8 @@ tags:
   - name: Administration
     description: Units, people and posts, the first setup, and the audit log. 系统管理
     paths:
-      [/units, /users, /people, /staff, /posts, /post-types, /roles, /account-checks, /setup, /site, /founding, /deeds]
+      [/units, /users, /people, /staff, /posts, /post-types, /roles, /account-checks, /setup, /site, /founding,
+       /backup-phrase, /deeds]
 
 parameters:
   Idempotency-Key:

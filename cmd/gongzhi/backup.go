@@ -1,8 +1,11 @@
 package main
 
 import (
+	"bufio"
+	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -18,7 +21,7 @@ func backupCommand() *cobra.Command {
 		Use:   "backup FILE.zip",
 		Short: "将数据目录备份为一个文件并核验，无需停机",
 		Args:  cobra.ExactArgs(1),
-		Long:  "将数据目录备份为一个文件并核验，无需停机。设置 GONGZHI_BACKUP_PASSPHRASE 或 GONGZHI_BACKUP_PASSPHRASE_FILE 后，备份将加密。",
+		Long:  "将数据目录备份为一个文件并核验，无需停机。备份用恢复口令加密；设置了 GONGZHI_BACKUP_PASSPHRASE 的，改用该口令。",
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := loadBackupFolder(data)
 			if err != nil {
@@ -44,12 +47,30 @@ func restoreCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			f.AskPhrase = func() string { return askPhrase(c) }
 			return f.Restore(c.Context(), c.OutOrStdout(), args[0])
 		},
 	}
 
 	c.Flags().StringVar(&data, "data", "./data", "恢复的目标目录，须为新目录或空目录")
 	return c
+}
+
+// askPhrase reads a line from the standard input. It returns "" if there is none, or the command is interrupted.
+func askPhrase(c *cobra.Command) string {
+	fmt.Fprintln(c.ErrOrStderr(), "备份已加密，请输入恢复口令：")
+	typed := make(chan string, 1)
+	go func() {
+		line, _ := bufio.NewReader(c.InOrStdin()).ReadString('\n') // the last line may have no end
+		typed <- strings.TrimSpace(line)
+	}()
+
+	select {
+	case line := <-typed:
+		return line
+	case <-c.Context().Done():
+		return ""
+	}
 }
 
 // loadBackupFolder returns a backup.Folder for the path data, with the settings from the environment. It does

@@ -17,6 +17,7 @@ func useFolder(cfg *config.Config, dir string) {
 	cfg.DatabaseURL = "sqlite:" + filepath.Join(dir, datadir.RecordFile)
 	cfg.BlobURL = datadir.FilesURL(dir)
 	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
+	cfg.Backup.DataDir = dir
 	cfg.TemporalAddress, cfg.TemporalAccess = "", config.TemporalAccess{}
 	cfg.TemporalNamespace, cfg.WorkerVersions = embedded.DefaultNamespace, ""
 }
@@ -29,6 +30,9 @@ func (u *up) loadSettings() (config.Config, error) {
 	}
 	cfg, err := config.Load(os.Getenv)
 	useFolder(&cfg, dir)
+	if u.demo {
+		cfg.Backup.DataDir = ""
+	}
 	cfg.Listen = config.NormalizeListen(u.listen)
 	if u.metrics != "" {
 		cfg.MetricsListen = config.NormalizeListen(u.metrics)

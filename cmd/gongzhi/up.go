@@ -127,7 +127,7 @@ func (u *up) serve(ctx context.Context, out io.Writer, log *slog.Logger, started
 		err = errors.Join(err, stopEngine(isWrongEngine))
 		return cmp.Or(checkEngineFile(ctx, u.data), err) // the engine reports damage as a timeout
 	}
-	system.BackUpDaily(backup.Folder{Dir: u.data, Config: cfg})
+	system.BackUpDaily(ctx, backup.Folder{Dir: cmp.Or(cfg.Backup.DataDir, u.data), Config: cfg})
 
 	announce := func() { u.announce(ctx, out, system, time.Since(started)) }
 	if u.playing.Load() {

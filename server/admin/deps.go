@@ -38,6 +38,7 @@ type Deps struct {
 	Tables    table.Memory
 	Channels  []notify.Channel // the external notification channels that are configured; may be empty
 	PublicURL string           // may be empty
+	Phrase    BackupPhrase     // nil where backups use no recovery phrase
 	Clock     clock.Clock
 	Logger    *slog.Logger
 }

@@ -40,6 +40,9 @@ type Deps struct {
 	Workplace         WorkplaceApp
 	WorkplaceAccounts WorkplaceAccounts
 
+	// NeedsPhrase reports whether the backups still lack a recovery phrase. It is nil where they use none.
+	NeedsPhrase func(context.Context) (bool, error)
+
 	// PlainHTTP allows sessions over unencrypted HTTP from remote machines.
 	PlainHTTP bool
 	// HashParams is the cost of a password hash; nil: the default. Only tests lower it.

@@ -58,7 +58,11 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 		})
 	}
 
-	return rest.Answer(me), nil
+	mayBeAsked := s.NeedsPhrase != nil && who.Has(procedure.Admin)
+	if mayBeAsked && s.Access.RequireCityAdmin(access.NewContext(ctx, who)) == nil {
+		me.NeedsPhrase, err = s.NeedsPhrase(ctx)
+	}
+	return rest.Answer(me), err
 }
 
 // menuOf returns the keys of the console's menu entries for all of a user's posts, without duplicates. An entry

@@ -33,6 +33,8 @@ type Me struct {
 	Demo       bool          `json:"demo" doc:"whether the server is a demo"`
 	Now        time.Time     `json:"now" doc:"the present case time, which in a demo differs from real time"`
 	Counts     record.Counts `json:"counts" doc:"the counters of the workbench (工作台)"`
+
+	NeedsPhrase bool `json:"needs_phrase,omitempty" doc:"whether the user is asked to set the recovery phrase of the backups; no route refuses for that"`
 }
 
 // MeRights are the permissions that only some posts have.

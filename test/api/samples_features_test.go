@@ -963,6 +963,8 @@ func samples(world *servertest.World) map[string]sample {
 			status: 204,
 		},
 		"reissuePasswords": {path: "/setup/passwords", by: "admin", body: `{"district":"XW"}`},
+		"offerPhrase":      {path: "/backup-phrase", by: "admin", status: 409},
+		"confirmPhrase":    {path: "/backup-phrase", by: "admin", body: `{"phrase":"1"}`, status: 409},
 		"founding":         {path: "/founding"},
 		"found": {
 			path:   "/founding",

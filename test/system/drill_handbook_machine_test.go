@@ -3,6 +3,7 @@
 package system
 
 import (
+	"net/http"
 	"path/filepath"
 	"regexp"
 	"testing"
@@ -72,15 +73,21 @@ func (m oneMachine) install(t *testing.T) {
 	m.followInline(t, "install.md", "systemctl restart gongzhi")
 }
 
-// backUp leaves /backup as it is on most days, without a manual backup, and rehearses a restore. The rehearsal must
-// take neither an older backup nor one that has failed its check.
+const defaultBackups = "/var/lib/gongzhi/data-backups"
+
+// backUp confirms a recovery phrase, leaves the backups' folder as it is on most days, without a manual backup, and
+// rehearses a restore. The rehearsal must take neither an older backup nor one that has failed its check.
 func (m oneMachine) backUp(t *testing.T) {
-	m.follow(t, "install.md#备份", "GONGZHI_BACKUP_DIR")
+	administrator := m.town(t).As(t, "admin.shui")
+	var phrase fields
+	administrator.Post(t, "/backup-phrase", nil, &phrase)
+	administrator.Expect(t, http.StatusNoContent, request{Method: "PUT", Path: "/backup-phrase", Body: phrase})
+
 	m.await(t, "journalctl -u gongzhi | grep 'backup written and checked'")
 	m.follow(t, "install.md#备份", "gongzhi backup")
-	m.run(t, "rm /backup/gongzhi-[0-9]*.zip")
-	m.write(t, "/backup/gongzhi-auto-20200101-023000.zip", "older")
-	m.write(t, "/backup/gongzhi-auto-29990101-023000.unchecked.zip", "failed")
+	m.run(t, "rm "+defaultBackups+"/gongzhi-[0-9]*.zip")
+	m.write(t, defaultBackups+"/gongzhi-auto-20200101-023000.zip", "older")
+	m.write(t, defaultBackups+"/gongzhi-auto-29990101-023000.unchecked.zip", "failed")
 	require.Contains(t, m.follow(t, "install.md#备份", "gongzhi restore"), "1 件在办的办件")
 }
 
@@ -94,7 +101,8 @@ func (m oneMachine) bringNewerPackage(t *testing.T) {
 }
 
 func (m oneMachine) upgrade(t *testing.T) {
-	m.run(t, "rm -f /backup/before-*.zip") // the drill upgrades twice on one day
+	m.run(t, m.block(t, "install.md#备份", "GONGZHI_BACKUP_DIR")[0].text) // the page asks for /backup
+	m.run(t, "rm -f /backup/before-*.zip")                              // the drill upgrades twice on one day
 	m.follow(t, "upgrade.md#单机", "apt install")
 	require.Contains(t, m.run(t, "dpkg-query --show gongzhi"), "+newer")
 	m.awaitService(t)
@@ -127,13 +135,16 @@ func (m oneMachine) checkAfterUpgrade(t *testing.T) {
 	}
 }
 
-// encryptBackups rehearses a restore from an encrypted daily backup, and opens that backup with the program age.
+// encryptBackups rehearses a restore from a daily backup under the operator's passphrase. Then it moves the backups to
+// another folder, and opens the one there with the program age.
 func (m oneMachine) encryptBackups(t *testing.T) {
 	m.follow(t, "backup.md#备份加密", "GONGZHI_BACKUP_PASSPHRASE_FILE")
-	m.run(t, "systemctl stop gongzhi; rm /backup/gongzhi-auto-*; systemctl start gongzhi") // so that a backup is due
-	m.await(t, "ls /backup/gongzhi-auto-*[0-9].zip.age")
+	m.run(t, "systemctl stop gongzhi; rm "+defaultBackups+"/gongzhi-auto-*; systemctl start gongzhi") // one is due
+	m.await(t, "ls "+defaultBackups+"/gongzhi-auto-*[0-9].zip.age")
 	require.Contains(t, m.follow(t, "install.md#备份", "gongzhi restore"), "2 件在办的办件")
 
+	m.follow(t, "install.md#备份", "GONGZHI_BACKUP_DIR")
+	m.await(t, "ls /backup/gongzhi-auto-*[0-9].zip.age")
 	decrypt := m.inline(t, "backup.md", "age -d") + " -o plain.zip /backup/*.age"
 	m.run(t, "script --return --command '"+decrypt+"' </etc/gongzhi/backup.passphrase") // age asks only on a terminal
 	m.run(t, "grep --quiet manifest.json plain.zip")

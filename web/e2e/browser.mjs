@@ -110,7 +110,9 @@ export async function target({ flags = [], env = {}, port = 0, empty = false } =
     close: async () => {
       child.kill("SIGTERM");
       await ended;
-      rmSync(data, { recursive: true, force: true });
+      for (const path of [data, `${data}-backups`, `${data}.phrase`]) {
+        rmSync(path, { recursive: true, force: true });
+      }
     },
   };
 }

@@ -121,7 +121,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     });
   let number;
 
-  step("leads from the printed address to the first application in at most 30 clicks", async (page, t) => {
+  step("leads from the printed address to the first application in at most 32 clicks", async (page, t) => {
     await page.goto("/login");
     await page.getByRole("link", { name: "创建本区和首位管理员" }).waitFor();
 
@@ -130,6 +130,12 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await user.type(page, { 密码: ownPassword, 确认密码: ownPassword });
     await both(page, "first-day-start");
     await user.click(button(page, "创建并登录"));
+
+    const phrase = await page.locator(".recovery-phrase").innerText();
+    await both(page, "first-day-phrase");
+    await user.click(button(page, "我已抄录"));
+    await page.getByRole("textbox", { name: "恢复口令" }).fill(phrase); // it has the focus
+    await user.click(button(page, "确认口令"));
 
     await page.getByText("已完成 0/4").waitFor();
     await both(page, "first-day-staff");
@@ -177,7 +183,7 @@ describe("a district's first day", { concurrency: 1 }, () => {
     await user.click(page.locator(".procedure", { hasText: "社区工作准入" }).getByRole("button"));
     await page.locator("#f_title").waitFor();
     t.diagnostic(`with the clerk's, there are ${user.clicks} clicks`);
-    assert.ok(user.clicks <= 30, `${user.clicks} clicks`);
+    assert.ok(user.clicks <= 32, `${user.clicks} clicks`);
 
     await fill(page, {
       title: "小微服务网点摸底登记",

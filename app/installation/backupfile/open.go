@@ -21,6 +21,9 @@ const (
 	maxManifest = 1 << 30 // some five million files
 )
 
+// ErrLocked says that a backup is encrypted, and that the passphrase is missing or wrong.
+var ErrLocked = errors.New("已加密")
+
 // Archive is an open backup, all of whose members have been read once.
 type Archive struct {
 	Manifest *Manifest // nil in a backup of an earlier release
@@ -103,7 +106,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 		return file, size, nil
 	}
 	if passphrase == "" {
-		return nil, 0, errors.New("已加密，请通过 GONGZHI_BACKUP_PASSPHRASE_FILE 提供口令")
+		return nil, 0, fmt.Errorf("%w，请通过 GONGZHI_BACKUP_PASSPHRASE_FILE 提供口令", ErrLocked)
 	}
 
 	identity, err := age.NewScryptIdentity(passphrase)
@@ -114,7 +117,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 	plain, size, err := age.DecryptReaderAt(file, size, identity)
 	switch {
 	case errors.As(err, new(*age.NoIdentityMatchError)):
-		return nil, 0, errors.New("无法解密：GONGZHI_BACKUP_PASSPHRASE 不是备份时的口令")
+		return nil, 0, fmt.Errorf("%w，无法解密：GONGZHI_BACKUP_PASSPHRASE 不是备份时的口令", ErrLocked)
 	case err != nil:
 		return nil, 0, fmt.Errorf("不是完整的备份：%w", err)
 	}

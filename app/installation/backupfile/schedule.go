@@ -28,6 +28,10 @@ type Schedule struct {
 	At        time.Duration // after midnight in calendar.Zone
 	Keep      int
 	Encrypted bool
+	// Since is when the recovery phrase was set. Earlier backups are not opened by it, so a new one is due.
+	Since time.Time
+	// Lacking returns how many more bytes must be free for a backup.
+	Lacking func() int64
 	// Take writes a backup and checks it. A file that it leaves with an error is complete, but has failed the check.
 	Take func(ctx context.Context, to string) error
 
@@ -47,6 +51,10 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 		extension += ".age"
 	}
 
+	if err := s.makeRoom(now); err != nil {
+		return "", err
+	}
+
 	unchecked := stem + uncheckedTag + extension
 	err := s.Take(ctx, unchecked)
 	switch {
@@ -63,11 +71,37 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	return stem + extension, errors.Join(s.prune(false, s.Keep, now), s.prune(true, 0, now))
 }
 
+// makeRoom deletes as few backups as are needed for a new one to fit: first the unchecked, then the oldest, and never
+// the newest good one. If that would not be enough it deletes none, and Take refuses.
+func (s *Schedule) makeRoom(now time.Time) error {
+	lacking, good := s.Lacking(), s.listBackups(false, now)
+	var surplus []string
+	for _, f := range append(s.listBackups(true, now), good[:max(0, len(good)-1)]...) {
+		if info, err := os.Stat(f.name); err == nil && lacking > 0 {
+			lacking -= info.Size()
+			surplus = append(surplus, f.name)
+		}
+	}
+	if lacking > 0 {
+		return nil
+	}
+
+	for _, name := range surplus {
+		if err := os.Remove(name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // isDue reports whether there is no good backup since the last planned time, and no attempt at it within retryAfter.
 // After a start a backup is also due if one is dated in the future, since that one may be all that the database knows.
 func (s *Schedule) isDue(now time.Time) bool {
 	year, month, day := now.Add(-s.At).In(calendar.Zone).Date()
 	planned := time.Date(year, month, day, 0, 0, 0, 0, calendar.Zone).Add(s.At)
+	if s.Since.After(planned) && !s.Since.After(now) {
+		planned = s.Since
+	}
 	if since := now.Sub(s.tried); !s.tried.Before(planned) && since >= 0 && since < retryAfter {
 		return false
 	}

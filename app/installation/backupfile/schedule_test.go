@@ -22,13 +22,15 @@ func TestSchedule(t *testing.T) {
 	}
 
 	var check error
+	var lacking int64
 	started := func() *Schedule {
 		return &Schedule{
-			Dir:  dir,
-			At:   150 * time.Minute,
-			Keep: 2,
+			Dir:     dir,
+			At:      150 * time.Minute,
+			Keep:    2,
+			Lacking: func() int64 { return lacking },
 			Take: func(_ context.Context, to string) error {
-				return errors.Join(os.WriteFile(to, nil, 0o600), check)
+				return errors.Join(os.WriteFile(to, []byte("1"), 0o600), check)
 			},
 		}
 	}
@@ -63,4 +65,14 @@ func TestSchedule(t *testing.T) {
 	s = started()
 	tick("08 05:00", nil, "08-043000", "08-050000")
 	tick("08 05:01", nil, "08-043000", "08-050000")
+
+	s.Keep, s.Since = 7, time.Date(2026, 9, 8, 5, 2, 0, 0, calendar.Zone) // a new phrase
+	tick("08 05:02", nil, "08-043000", "08-050000", "08-050200")
+	tick("08 05:03", nil, "08-043000", "08-050000", "08-050200")
+
+	// The oldest make room, but only if that is enough without the newest.
+	lacking = 1
+	tick("09 02:30", nil, "08-050000", "08-050200", "09-023000")
+	lacking, check = 3, errors.New("no room")
+	tick("10 02:30", check, "08-050000", "08-050200", "09-023000", "10-023000.unchecked")
 }

@@ -11,21 +11,34 @@ import (
 	"unicode/utf8"
 
 	"gongzhi/app/installation/backupfile"
+	"gongzhi/app/installation/datadir"
 )
 
 // BackupSettings are the settings GONGZHI_BACKUP_….
 type BackupSettings struct {
-	Dir        string // DIR: where one machine puts a backup every day; empty: it takes none
+	Dir        string // DIR: where one machine puts a backup every day; empty: beside DataDir
 	At         string // AT: 02:30
 	Keep       string // KEEP: how many of them are kept
-	Passphrase string // PASSPHRASE: encrypts every backup; empty: none is encrypted
+	Passphrase string // PASSPHRASE: encrypts every backup; empty: the recovery phrase does, if there is one
 	// ALERT_HOURS: the age at which the last good backup is too old; 0: backups are made by other means
 	AlertHours string
+
+	// DataDir is the data folder of one machine, beside which its recovery phrases lie. It is empty in a cluster and
+	// in a demo, which have no phrase and no backups by default.
+	DataDir string
+}
+
+// Folder returns the folder of the daily backups, or "" if there is none.
+func (b BackupSettings) Folder() string {
+	if b.Dir == "" && b.DataDir != "" {
+		return datadir.BackupsDir(b.DataDir)
+	}
+	return b.Dir
 }
 
 const minPassphraseLength = 12 // characters
 
-// Schedule validates the settings and returns the schedule of the daily backup. The caller must set its Take.
+// Schedule validates the settings and returns the schedule of the daily backup. The caller must set the functions.
 func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	var errs []error
 	if b.Dir != "" && !filepath.IsAbs(b.Dir) {
@@ -42,10 +55,9 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	}
 
 	return &backupfile.Schedule{
-		Dir:       b.Dir,
-		At:        time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute,
-		Keep:      keep,
-		Encrypted: b.Passphrase != "",
+		Dir:  b.Folder(),
+		At:   time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute,
+		Keep: keep,
 	}, errors.Join(errs...)
 }
 
@@ -62,14 +74,13 @@ func (b BackupSettings) MaxAge() (time.Duration, error) {
 // and in a cluster unless its alerts are off. Otherwise no later backup might ever end the alert.
 func (c Config) ReportsFailedBackups() bool {
 	if !strings.HasPrefix(c.DatabaseURL, "postgres") {
-		return c.Backup.Dir != ""
+		return c.Backup.Folder() != ""
 	}
 	maxAge, _ := c.Backup.MaxAge() // a mistake is reported with the settings
 	return maxAge > 0
 }
 
-// CheckPassphrase refuses a passphrase shorter than minPassphraseLength. It accepts an empty one, which
-// means no encryption.
+// CheckPassphrase refuses a passphrase shorter than minPassphraseLength. It accepts an empty one.
 func (b BackupSettings) CheckPassphrase() error {
 	if b.Passphrase != "" && utf8.RuneCountInString(b.Passphrase) < minPassphraseLength {
 		return fmt.Errorf("GONGZHI_BACKUP_PASSPHRASE 至少要 %d 个字符", minPassphraseLength)

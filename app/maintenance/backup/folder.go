@@ -32,6 +32,8 @@ type Folder struct {
 	Config config.Config
 	// HasKeys says that Config is that of the running program, so that a missing key is an error.
 	HasKeys bool
+	// AskPhrase, if set, asks for the phrase of a backup that nothing on this machine opens. It returns "" for none.
+	AskPhrase func() string
 }
 
 // Backup writes the folder into one file, whether or not its program runs, and checks the result. If the check passes,
@@ -50,24 +52,25 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 
 // writeAndCheck does the work of Backup: it writes the backup file to, and checks it, but does not store the time.
 func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
-	if err := f.Config.Backup.CheckPassphrase(); err != nil {
+	passphrase, err := f.passphrase(ctx)
+	if err != nil {
 		return err
 	}
 	if err := datadir.CheckBackupDir(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
 		return wrapBackupNotWritten(ctx, err)
 	}
 
-	databases := []string{filepath.Join(f.Dir, datadir.RecordFile), filepath.Join(f.Dir, datadir.EngineFile)}
-	if recordOnly {
-		databases = databases[:1]
-	} else if err := checkOpensAsSQLite(ctx, databases[1]); err != nil {
-		return fmt.Errorf(
-			"%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建",
-			databases[1], err,
-		)
+	databases := f.databases(recordOnly)
+	for _, engine := range databases[1:] {
+		if err := checkOpensAsSQLite(ctx, engine); err != nil {
+			return fmt.Errorf(
+				"%s 读不出来：%w。只备份记录，请加 --record-only；在办的办件可以用 gongzhi recover 从记录重建",
+				engine, err,
+			)
+		}
 	}
 
-	if err := checkFreeSpace(f.Dir, databases); err != nil {
+	if err := f.checkSpace(filepath.Dir(to), recordOnly); err != nil {
 		return err
 	}
 	stage, err := backupfile.NewScratch(f.Dir) // not beside the backup: the copies are not encrypted
@@ -76,7 +79,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	}
 	defer stage.Remove()
 
-	m, err := backupfile.Write(ctx, to, f.Config.Backup.Passphrase, func(w *backupfile.Writer) error {
+	m, err := backupfile.Write(ctx, to, passphrase, func(w *backupfile.Writer) error {
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.OneMachine
 		w.Manifest.RecordOnly = recordOnly
@@ -90,6 +93,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 
 	c := f.newCheck(out, stage.Dir, "gongzhi recover")
 	c.keysOptional = !f.HasKeys
+	c.cfg.Backup.Passphrase = passphrase
 	c.printManifest(m)
 	c.checkFolder(ctx, stage.Dir, m, func(s *stores.Store, record backupfile.Tables) {
 		c.checkHashChains(ctx, s)
@@ -108,24 +112,6 @@ func checkOpensAsSQLite(ctx context.Context, file string) error {
 	}
 	_, err = db.ExecContext(ctx, "SELECT count(*) FROM sqlite_master")
 	return errors.Join(err, db.Close())
-}
-
-// checkFreeSpace returns an error if dir's disk lacks room for copies of the SQLite files and their logs, plus 64 MB.
-// Unknown space passes.
-func checkFreeSpace(dir string, files []string) error {
-	need := int64(64 << 20)
-	for _, file := range files {
-		for _, name := range []string{file, file + "-wal"} {
-			if info, err := os.Stat(name); err == nil {
-				need += info.Size()
-			}
-		}
-	}
-	if free, _, err := backupfile.DiskSpace(dir); err == nil && free < need {
-		return fmt.Errorf("没有备份：%s 所在的磁盘要有 %d MB 空闲，暂存数据库的副本，现在只有 %d MB",
-			dir, need>>20, free>>20)
-	}
-	return nil
 }
 
 // addDatabases adds snapshots of the databases and the key file to w, and fills in the manifest. Copies stay in
@@ -203,7 +189,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 		}
 	}
 
-	a, err := backupfile.Open(ctx, from, f.Config.Backup.Passphrase)
+	a, passphrase, err := f.open(ctx, from)
 	if err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
@@ -223,6 +209,11 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	}
 	c := f.newCheck(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.printManifest(a.Manifest)
+	if passphrase != "" && passphrase == backupfile.ParsePhrase(passphrase) {
+		if err := datadir.KeepRestoredPhrase(f.Dir, passphrase); err != nil {
+			c.addError("恢复口令没能保存：%w", err)
+		}
+	}
 
 	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)

@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"context"
 	"database/sql"
 	"io"
 	"os"
@@ -36,6 +37,45 @@ func TestFolder_WhereBackupsGo(t *testing.T) {
 		Config: config.Config{BallotKey: strings.Repeat("1e", 32)},
 	}.Restore(t.Context(), io.Discard, file)
 	require.Regexp(t, "(?s)问题只在密钥.*GONGZHI_BALLOT_KEY 优先于备份里的 ballot.key", err)
+}
+
+func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
+	t.Parallel()
+	f, away := Folder{Dir: datadirtest.Stopped(t)}, t.TempDir()
+	backUp := func(name string) string {
+		file := filepath.Join(away, name)
+		require.NoError(t, f.Backup(t.Context(), io.Discard, file, true))
+		return file
+	}
+	plain, first := backUp("plain.zip"), backupfile.NewPhrase()
+	require.NoError(t, datadir.AddPhrase(f.Dir, first))
+	underFirst := backUp("first.zip")
+	require.NoError(t, datadir.AddPhrase(f.Dir, backupfile.NewPhrase()))
+	f.Config.Backup.Passphrase = "一句够长的口令 of words"
+	underPassphrase := backUp("passphrase.zip")
+
+	openers := map[string]string{plain: "", underFirst: first, underPassphrase: f.Config.Backup.Passphrase}
+	for file, want := range openers {
+		a, opener, err := f.open(t.Context(), file)
+		require.NoError(t, err)
+		require.NoError(t, a.Close())
+		require.Equal(t, want, opener)
+	}
+}
+
+func TestFolder_RefusesABackupThatWouldFillTheDisk(t *testing.T) {
+	t.Parallel()
+	f, away := Folder{Dir: datadirtest.Stopped(t)}, t.TempDir()
+	free, _, err := backupfile.DiskSpace(away)
+	require.NoError(t, err)
+	sparse := filepath.Join(f.Dir, datadir.FilesFolder, "large")
+	require.NoError(t, os.WriteFile(sparse, nil, 0o600))
+	require.NoError(t, os.Truncate(sparse, 2*free))
+
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel() // so that nothing large is written even without the check
+	f.Config.Backup.Passphrase = "一句够长的口令 of words"
+	require.ErrorContains(t, f.Backup(ctx, io.Discard, filepath.Join(away, "b.zip"), true), "磁盘空间不足")
 }
 
 func TestBackup_NamesTheSetting(t *testing.T) {

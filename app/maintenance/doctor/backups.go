@@ -2,7 +2,9 @@ package doctor
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"gongzhi/app/installation/backupfile"
@@ -18,7 +20,7 @@ func (e *examination) backupChecks() (checks []Check) {
 	if e.Folder != "" || e.Config.Backup.Dir != "" {
 		checks = append(checks, Check{
 			Name:     "定时备份",
-			Target:   e.Config.Backup.Dir,
+			Target:   e.Config.Backup.Folder(),
 			Settings: backupDir,
 			Run:      e.checkDailyBackup,
 		})
@@ -33,38 +35,41 @@ func (e *examination) backupChecks() (checks []Check) {
 	return checks
 }
 
-// checkDailyBackup checks that the program will take a daily backup, and can write it. The backup does not create its
-// folder, which may be a disk that is not mounted.
+// checkDailyBackup checks that the program will take a daily backup, and can write it. The backup creates only its
+// default folder, since another may be a disk that is not mounted.
 func (e *examination) checkDailyBackup(context.Context) Finding {
 	settings := e.Config.Backup
 	schedule, wrong := settings.Schedule()
-	maxAge, _ := settings.MaxAge() // a mistake is reported with the settings
 	switch {
 	case e.Folder == "":
 		return Findingf(Warning, "集群不做定时备份，%s 不起作用。请把 gongzhi-server backup 放进 cron", backupDir)
-	case settings.Dir == "" && maxAge == 0:
-		return Findingf(Skipped, "没有设置，备份的告警也关了")
-	case settings.Dir == "":
-		return Findingf(Warning, "没有设置 %s，程序不会自己备份", backupDir)
 	case wrong != nil:
 		return Findingf(Skipped, "先要改正设置")
 	}
 
-	if err := datadir.CheckBackupDir(e.Config.BlobURL, settings.Dir); err != nil {
+	if err := datadir.CheckBackupDir(e.Config.BlobURL, schedule.Dir); err != nil {
 		return Finding{Level: Failed, Text: err.Error(), Advice: backupDir}
 	}
-	if err := CheckWritableFolder(settings.Dir, false); err != nil {
+	if err := CheckWritableFolder(schedule.Dir, settings.Dir == ""); err != nil {
 		f := Explain(err, backupDir)
 		f.Text += "，备份做不成。这个目录要先建好，并且属于运行程序的账号"
 		return f
 	}
 
-	encryption := "不加密"
-	if schedule.Encrypted {
-		encryption = "加密"
+	plan := fmt.Sprintf("每天 %s 备份，保留 %d 份", time.Time{}.Add(schedule.At).Format("15:04"), schedule.Keep)
+	if settings.Passphrase != "" {
+		return Findingf(OK, "目录可以写入。%s，用设置的口令加密", plan)
 	}
-	return Findingf(OK, "目录可以写入。按设置每天 %s 备份，保留 %d 份，%s",
-		time.Time{}.Add(schedule.At).Format("15:04"), schedule.Keep, encryption)
+
+	phrases, err := datadir.ReadPhrases(e.Folder)
+	if len(phrases) > 0 {
+		return Findingf(OK, "目录可以写入。%s，用恢复口令加密", plan)
+	}
+	if err := errors.Join(err, CheckWritableFolder(filepath.Dir(e.Folder), true)); err != nil {
+		return Findingf(Warning, "恢复口令无法保存到 %s。请让运行程序的账号能够读写该位置，或设置 GONGZHI_BACKUP_PASSPHRASE",
+			datadir.PhraseFile(e.Folder))
+	}
+	return Findingf(Skipped, "目录可以写入。系统管理员登录并抄录恢复口令后，%s，并加密", plan)
 }
 
 // checkLastBackup reports when a backup last passed its check, by the figures that the health page shows. It does not

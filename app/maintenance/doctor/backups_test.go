@@ -18,6 +18,8 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 	t.Parallel()
 	data, there := t.TempDir(), t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(data, datadir.FilesFolder), 0o700))
+	withPhrase := t.TempDir()
+	require.NoError(t, datadir.AddPhrase(withPhrase, backupfile.NewPhrase()))
 
 	for _, c := range []struct {
 		folder   string
@@ -25,12 +27,11 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 		level    Level
 		says     string
 	}{
-		{data, config.BackupSettings{Dir: there}, OK, "每天 02:30 备份，保留 7 份，不加密"},
+		{data, config.BackupSettings{Dir: there}, Skipped, "抄录恢复口令后，每天 02:30 备份，保留 7 份"},
 		{data, config.BackupSettings{Dir: filepath.Join(there, "missing")}, Failed, "不存在，备份做不成"},
 		{data, config.BackupSettings{Dir: filepath.Join(data, datadir.FilesFolder)}, Failed, "不能放在附件目录"},
 		{data, config.BackupSettings{Dir: there, Keep: "0"}, Skipped, "改正设置"},
-		{data, config.BackupSettings{}, Warning, "不会自己备份"},
-		{data, config.BackupSettings{AlertHours: "0"}, Skipped, "没有设置"},
+		{withPhrase, config.BackupSettings{DataDir: withPhrase}, OK, "用恢复口令加密"},
 		{"", config.BackupSettings{Dir: there}, Warning, "集群不做定时备份"},
 	} {
 		e := &examination{

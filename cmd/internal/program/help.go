@@ -26,7 +26,7 @@ var settingMeanings = map[string]string{
 	"GONGZHI_PUBLIC_URL":       "对外访问地址，用于二维码和消息",
 	"GONGZHI_TRUSTED_PROXIES":  "前置代理的地址；未设置时无法从其他计算机登录",
 	"GONGZHI_LISTEN":           "监听地址，默认 127.0.0.1:8080",
-	"GONGZHI_BACKUP_DIR":       "每日备份的存放目录；未设置时不备份",
+	"GONGZHI_BACKUP_DIR":       "每日备份的存放目录；默认在数据目录旁，如 data-backups",
 }
 
 // addTo divides root's commands into everyday and advanced ones, and appends the settings to root's own help.

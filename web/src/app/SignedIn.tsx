@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { Navigate, Outlet, useLocation, useNavigate } from "react-router";
 import { onSessionLost } from "../api/client";
 import { ApiError } from "../api/errors";
@@ -25,10 +25,17 @@ export function SignedIn() {
   const person = useOtherTabs();
   useLive(Boolean(me.data && !me.data.first));
 
-  if (me.data?.first) {
+  const [isPhrasePostponed, setPhrasePostponed] = useState(false);
+  const step = me.data?.first ?? (me.data?.needs_phrase && !isPhrasePostponed ? "phrase" : undefined);
+  if (step) {
     return (
       <Suspense fallback={<Starting />}>
-        <AccountSetupPage key={me.data.first} what={me.data.first} onDone={() => me.refetch()} />
+        <AccountSetupPage
+          key={step}
+          what={step}
+          onDone={() => me.refetch()}
+          onPostpone={() => setPhrasePostponed(true)}
+        />
         <ReauthPrompt />
       </Suspense>
     );

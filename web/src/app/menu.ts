@@ -49,6 +49,7 @@ const adminViews: MenuView[] = [
   },
   { key: "admin", when: administers, group: "系统", to: "/admin/sign-in", label: "登录规则" },
   { key: "admin", when: administers, group: "系统", to: "/admin/site", label: "网站信息" },
+  { key: "admin", when: (me) => administers(me) && !me.demo, group: "系统", to: "/admin/phrase", label: "恢复口令" },
   { key: "admin", when: (me) => me.may.audit, group: "系统", to: "/admin/deeds", label: "操作日志" },
 ];
 

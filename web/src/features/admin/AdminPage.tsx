@@ -11,6 +11,7 @@ import { AuditSection } from "./AuditSection";
 import { CalendarSection } from "./CalendarSection";
 import { ChannelSection } from "./ChannelSection";
 import { ConnectionSection } from "./ConnectionSection";
+import { PhraseSection } from "./PhraseSection";
 import { PostTypeSection } from "./PostTypeSection";
 import { RuleSection } from "./RuleSection";
 import { SignInSection } from "./SignInSection";
@@ -79,6 +80,12 @@ const sections: Section[] = [
   },
   { key: "sign-in", title: "登录规则", help: "以下登录规则适用于本平台所有账号。", Body: SignInSection },
   { key: "site", title: "网站信息", help: "显示在公开页面和登录页的底部，未填写的项目不显示。", Body: SiteSection },
+  {
+    key: "phrase",
+    title: "恢复口令",
+    help: "恢复口令用于打开备份，遗失或泄露时请更换。更换前的备份仍使用原口令。",
+    Body: PhraseSection,
+  },
 ];
 
 /** What auditors see in place of them. */

@@ -56,6 +56,7 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/admin/connections", "systems#向外部系统发送办件"],
   ["/admin/sign-in", "accounts#登录规则"],
   ["/admin/site", "setup#网站信息和备案号"],
+  ["/admin/phrase", "backup#备份加密"],
   ["/admin/deeds", "accounts#操作日志"],
 ];
 

@@ -9,10 +9,18 @@ import (
 )
 
 // province matches the first places of an identity number. That of a foreign permanent resident begins with 9.
-var province = regexp.MustCompile(`^(1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5]|71|8[1-3]|9)`)
+const province = `(1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5]|71|8[1-3]|9\d)`
 
-// MaskCards replaces the day of birth in each valid identity number of a text by stars, and changes nothing else. The
-// digits may be full-width or in groups. A part of a longer number, such as a bank account, is not an identity number.
+var (
+	// cardShape matches what looks like an identity number, so that a mistyped one is masked too.
+	cardShape = regexp.MustCompile(`^` + province + `\d{4}(18|19|20)\d\d[01]\d[0-3]\d{4}[\dX]$`)
+	// creditShape matches the start of the credit code of a public body, a social organisation or a company.
+	creditShape = regexp.MustCompile(`^[159][1-3]` + province)
+)
+
+// MaskCards replaces the day of birth in each identity number of a text by stars, whatever its check digit, and changes
+// nothing else. The digits may be full-width or in groups. A part of a longer number, such as a bank account, is not an
+// identity number.
 func MaskCards(text string) string {
 	if !hasDigits(text, places-1) {
 		return text
@@ -85,15 +93,16 @@ func (r digitRun) slice(from, n int) string {
 	return string(r.digits[from : from+n])
 }
 
-// hasCardAt reports whether a valid identity number begins at an index.
+// hasCardAt reports whether a number with the shape of an identity number begins at an index, and is no credit code.
 func (r digitRun) hasCardAt(from int) bool {
 	number := r.slice(from, places)
-	if !province.MatchString(number) {
+	if !cardShape.MatchString(number) {
 		return false
 	}
-	isCreditCode := number[0] == '9' && isCompanyNumber(number) && hasValidCreditCheck(number)
-	_, why := ParseCard(number)
-	return why == "" && !isCreditCode
+	if _, why := ParseCard(number); why == "" && number[0] != '9' {
+		return true
+	}
+	return !creditShape.MatchString(number) || !hasValidCreditCheck(number)
 }
 
 // standsApart reports whether the 18 places from an index are a number of their own. They are if they end with X, or if

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,6 +17,8 @@ func TestMaskCards_HoweverTheNumberIsTyped(t *testing.T) {
 		"11010519491231002×":                   "110105********002×",
 		"１１０１０５１９４９１２３１００２ｘ":                   "１１０１０５********００２ｘ",
 		"110105　19491231  002 X":               "110105　********  002 X",
+		"440524188001010015":                   "440524********0015",
+		"440524188013010014":                   "440524********0014",
 		"1101 0519 4912 3100 2X":               "1101 05** **** **00 2X",
 		"110105-1949-12-31-002X":               "110105-****-**-**-002X",
 		"1101051949\n1231\u200b002X":           "110105****\n****\u200b002X",
@@ -35,11 +38,15 @@ func TestMaskCards_LeavesOtherNumbers(t *testing.T) {
 	t.Parallel()
 	born := calendar.Date{Year: 2010, Month: 1, Day: 12}
 	others := []string{
-		"440524188001010015", "4405241880010100147", "26440524188001010014", "4405 2418 8001 0100 147",
+		"330501617535000012", "4405241880010100147", "26440524188001010014", "4405 2418 8001 0100 147",
 		"91350100M000100Y43", "2026-09-08 2026-09-15 0571-88886666", NewCard("202609", born, 1),
 	}
 	for serial := range 1000 {
 		if code := NewCard("913101", born, serial); hasValidCreditCheck(code) {
+			others = append(others, code)
+		}
+		code := fmt.Sprintf("52330119781203%04d", serial)
+		if _, why := ParseCard(code); why != "" && hasValidCreditCheck(code) {
 			others = append(others, code)
 		}
 	}

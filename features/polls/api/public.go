@@ -62,8 +62,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 
 	if len(versions) > 0 {
 		roll := versions[0]
-		roll.By = "" // the names of officials are not public
-		roll.Why = identity.MaskCards(roll.Why)
+		roll.By, roll.Why = "", "" // these name an official, and often a household
 		publicPoll.Roll = &roll
 	}
 

@@ -77,6 +77,7 @@ func TestOnlyALargerChangeOfAResidentsRollRestartsItsDisplay(t *testing.T) {
 		require.True(t, first.Equal(*p.Waiting("roll").Until))
 		importHouseholds(22)
 		require.True(t, first.Before(*p.Waiting("roll").Until), "a tenth is new since the display began")
+		require.Empty(t, readPublicPoll(p).Roll.Why, "the note on a corrected roll often names a household")
 	})
 }
 

@@ -160,6 +160,9 @@ type FieldRules struct {
 	UnusedFields []string `json:"-"`
 	// Amounts are the sums of money that are approved and then paid, in the order in which they are entered.
 	Amounts []string `json:"-"`
+	// Subjects are the dotted paths of the texts in the form that name the people whom a case concerns. A blacked-out
+	// archive hides these names wherever they occur.
+	Subjects []string `json:"-"`
 	// Payees are the fields that say to whom, or to which account, they are paid.
 	Payees []string `json:"-"`
 	// MoneyInputs are further typed fields that decide an amount or a payee, such as a budget. Their authors do

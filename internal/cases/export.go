@@ -3,12 +3,15 @@ package cases
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file decides whether a user may export a case's record, and what the export must leave out. With a hidden
@@ -23,7 +26,8 @@ type Export struct {
 	hidden  []string
 	// hidesSupplier is set if the archive does not say which supplier has sent an inquiry or a challenge.
 	hidesSupplier bool
-	// Sensitive are the names and opinions in the archive that not every reader of the case may read.
+	// Sensitive are the names of the people whom the case concerns, and the names and opinions in the archive that not
+	// every reader of the case may read.
 	Sensitive   []string
 	hasWithheld bool
 	reader      Loaded
@@ -80,10 +84,54 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		return Export{}, err
 	}
 
-	x.Sensitive = loaded.listSensitiveTexts(events)
+	subjects, err := s.listSubjects(ctx, x)
+	if err != nil {
+		return Export{}, err
+	}
+	x.Sensitive = append(loaded.listSensitiveTexts(events), subjects...)
+
 	private, err := loaded.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
 	return x, err
+}
+
+// listSubjects returns the names in procedure.Procedure.Subjects, from every version of the form in the export.
+func (s *Service) listSubjects(ctx context.Context, x Export) (names []string, _ error) {
+	filing, err := s.Reader.CaseFiling(ctx, x.Case.Number)
+	if err != nil {
+		return nil, err
+	}
+	if filing, err = x.Filing(filing); err != nil {
+		return nil, err
+	}
+
+	for _, version := range append(filing.Versions, record.FormVersion{Form: filing.Form}) {
+		var form any
+		_ = json.Unmarshal(version.Form, &form) // an absent form names nobody
+		for _, path := range x.reader.proc.Subjects {
+			names = append(names, listTextsAt(form, strings.Split(path, "."))...)
+		}
+	}
+
+	slices.Sort(names)
+	return slices.Compact(names), nil
+}
+
+// listTextsAt returns the texts at a path in a JSON value, from all rows of its lists. A text that lists several names
+// is split. Single letters, such as 无, are left out.
+func listTextsAt(value any, path []string) []string {
+	switch v := value.(type) {
+	case []any:
+		return slicex.FlatMap(v, func(row any) []string { return listTextsAt(row, path) })
+	case map[string]any:
+		if len(path) > 0 {
+			return listTextsAt(v[path[0]], path[1:])
+		}
+	case string:
+		names := strings.FieldsFunc(v, func(r rune) bool { return strings.ContainsRune("、，,；;（）()", r) })
+		return slicex.Filter(names, func(name string) bool { return utf8.RuneCountInString(name) > 1 })
+	}
+	return nil
 }
 
 // Filing returns a copy of f without the hidden fields, the withheld names and the hashes that cover them.

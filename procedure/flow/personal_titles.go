@@ -69,6 +69,20 @@ func (f Field) describePersonalData() string {
 	return ""
 }
 
+// listNameFields returns the dotted paths of those fields and columns whose titles say that they name a person.
+func listNameFields(fields []Field) (paths []string) {
+	for _, f := range fields {
+		isName := procedure.Column{Title: f.Title}.NamesPerson() || procedure.FieldTitle(f.Title).NamesPayee()
+		if isName && f.Type == procedure.FieldText {
+			paths = append(paths, f.Name)
+		}
+		for _, column := range listNameFields(f.Columns) {
+			paths = append(paths, f.Name+"."+column)
+		}
+	}
+	return paths
+}
+
 // warnAboutOpenPersonalData warns of each field that seems to hold personal data, and that people who do not handle
 // the case can read.
 func (c *checker) warnAboutOpenPersonalData() {

@@ -27,8 +27,8 @@ const (
 	Papers  = "材料/"      // the folder of the attachments; every file outside it is a text
 	People  = "人员.txt"   // names and logins of those who have acted, one a line
 	Private = "保密栏目.txt" // names of the form's private fields, one a line; absent if it has none
-	// Sensitive has the names from a roll and the lines of private opinions, for BlackOut. It is absent
-	// if there are none.
+	// Sensitive has the names of those whom the case concerns or a roll lists, and the lines of private opinions, for
+	// BlackOut. It is absent if there are none.
 	Sensitive = "保密内容.txt"
 
 	proofFile = "证明.json"

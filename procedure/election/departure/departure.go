@@ -154,5 +154,6 @@ func declareToday() procedure.Procedure {
 		Schema:      schema,
 		UI:          ui,
 		Withheld:    withheld(),
+		Subjects:    []string{"name"},
 	}
 }

@@ -200,6 +200,7 @@ func declareToday() procedure.Procedure {
 		WaitTexts: election.Waits(),
 	}
 	p.Fixed = []string{procedure.ClerksField}
+	p.Subjects = []string{"people.name"}
 	election.DeclareClerks(&p)
 	return p
 }

@@ -3,6 +3,7 @@ package definitions
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -197,5 +198,18 @@ func TestAnIssuedDocumentStaysAsItWasAndReachesOnlyItsReaders(t *testing.T) {
 		r.office.Get("/cases/" + c.Number + "/documents").Into(&list)
 		memo := list.Items[slices.IndexFunc(list.Items, func(d cases.DocumentView) bool { return d.Title == "内部通报" })]
 		require.Equal(t, http.StatusNotFound, fetch(code, memo.ID).Status)
+	})
+}
+
+func TestABlackedOutArchiveHidesThePersonWhomTheCaseConcerns(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		text := strings.Replace(stepsHead, "title: 事项", "title: 申请人姓名", 1) + stepsReview +
+			"  - end: {state: completed, text: 已办结}\n"
+		home := w.Communities[0].Code
+		form := sim.Object{"matter": "朱桂兰", "community": home}
+		c := sim.MustFile(w.Actor(home, procedure.CommunityDirector), sim.PublishFile(t, w, text).Kind, form)
+
+		require.Contains(t, sim.ExportedText(t, c, w.Auditor, sim.Object{}), "朱桂兰")
+		require.NotContains(t, sim.ExportedText(t, c, w.Auditor, sim.Object{"black_out": true}), "朱桂兰")
 	})
 }

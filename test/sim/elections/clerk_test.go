@@ -132,7 +132,7 @@ func TestClerk_TheRecordNamesTheChairOfEachDay(t *testing.T) {
 		sim.RequireWords(t, string(clerk.Get("/cases/"+e.Number+"/events?limit=500").Must().Body), titles...)
 		form := e.Street.Get("/documents/approval/docx?case=" + e.Number).Must()
 		sim.RequireWords(t, documenttest.TextOf(t, form.Body), titles...)
-		sim.RequireWords(t, exportedText(t, e.Case, e.W.Auditor, sim.Object{}), titles...)
+		sim.RequireWords(t, sim.ExportedText(t, e.Case, e.W.Auditor, sim.Object{}), titles...)
 		for _, answer := range sim.EventsOf[procedure.Answered](e.Case, procedure.TaskAnswered) {
 			require.NotContains(t, answer.Actor.Post, "选甲", "an actor passes through the workflow")
 		}

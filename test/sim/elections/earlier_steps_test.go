@@ -158,7 +158,7 @@ func TestEarlierSteps_AnElectionStoresNoIdentityNumberAndKeepsItsExport(t *testi
 		})
 
 		require.NotContains(t, string(e.W.Auditor.Get("/cases/"+e.Number).Must().Body), cardOnRoll(0))
-		require.NotEmpty(t, exportedText(t, e.Case, e.Witness, sim.Object{}))
+		require.NotEmpty(t, sim.ExportedText(t, e.Case, e.Witness, sim.Object{}))
 	})
 }
 

@@ -73,8 +73,8 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 			require.NotContains(t, string(e.Witness.Get(path).Must().Body), typedCard, path)
 			require.NotRegexp(t, typedCard+"|"+typedBirth, string(other.Get(path).Must().Body), path)
 		}
-		require.NotEmpty(t, exportedText(t, e.Case, clerk, sim.Object{}))
-		require.NotContains(t, exportedText(t, e.Case, e.W.Auditor, sim.Object{"black_out": true}), typedCard)
+		require.NotEmpty(t, sim.ExportedText(t, e.Case, clerk, sim.Object{}))
+		require.NotContains(t, sim.ExportedText(t, e.Case, e.W.Auditor, sim.Object{"black_out": true}), typedCard)
 
 		secretary := e.W.Appoint(ScriptedCommunity, procedure.PartySecretary)
 		party := sim.MustFile(secretary, "party", sim.Object{"term": 5, "day": "2026-12-20", "seats": 3})

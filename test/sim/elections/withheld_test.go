@@ -1,9 +1,7 @@
 package elections
 
 import (
-	"archive/zip"
 	"bytes"
-	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -16,24 +14,6 @@ import (
 	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
-
-// exportedText returns the files of the archive that a person exports, or "" if he is refused.
-func exportedText(t *testing.T, c *sim.Case, by *sim.Actor, options sim.Object) string {
-	r := by.Post("/cases/"+c.Number+"/archive.zip", options)
-	if r.Status == http.StatusForbidden {
-		return ""
-	}
-	files, err := zip.NewReader(bytes.NewReader(r.Must().Body), int64(len(r.Body)))
-	require.NoError(t, err)
-	var all strings.Builder
-	for _, f := range files.File {
-		content, err := f.Open()
-		require.NoError(t, err)
-		_, err = io.Copy(&all, content)
-		require.NoError(t, err)
-	}
-	return all.String()
-}
 
 // routesShowing returns the ways on which a person who sees a case learns that it holds a text.
 func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (routes []string) {
@@ -55,7 +35,7 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 	for _, task := range c.Tasks {
 		paths = append(paths, "/tasks/"+task.ID)
 	}
-	shown := map[string]string{"archive.zip": exportedText(t, c, by, sim.Object{})}
+	shown := map[string]string{"archive.zip": sim.ExportedText(t, c, by, sim.Object{})}
 	for _, path := range paths {
 		shown[path] = string(by.Get(path).Body)
 	}
@@ -104,8 +84,8 @@ func TestWithheld_OnlyReadersOfTheRollReadAMobileBoxsVoters(t *testing.T) {
 		}
 		require.Empty(t, routesShowing(t, e.Case, supervisor, e.Events[len(e.Events)-1].Hash),
 			"a hash would confirm a guess")
-		require.Contains(t, exportedText(t, e.Case, w.Auditor, sim.Object{}), wrong)
-		require.NotContains(t, exportedText(t, e.Case, w.Auditor, sim.Object{"black_out": true}), wrong)
+		require.Contains(t, sim.ExportedText(t, e.Case, w.Auditor, sim.Object{}), wrong)
+		require.NotContains(t, sim.ExportedText(t, e.Case, w.Auditor, sim.Object{"black_out": true}), wrong)
 	})
 }
 
@@ -227,7 +207,7 @@ func TestWithheld_WhyAPartyCandidateIsUnfit(t *testing.T) {
 			require.Empty(t, routesShowing(t, p.Case, other, matter), other.Role)
 			require.Equal(t, http.StatusNotFound, other.Get(file).Status, other.Role)
 		}
-		require.NotContains(t, exportedText(t, p.Case, w.Auditor, sim.Object{"black_out": true}), matter)
+		require.NotContains(t, sim.ExportedText(t, p.Case, w.Auditor, sim.Object{"black_out": true}), matter)
 	})
 }
 

@@ -32,7 +32,7 @@ export function ExportArchive({ number }: { number: string }) {
       {black && (
         <div>
           <label htmlFor="black-words">
-            导出时将涂黑经办人、保密字段、手机号、证件号，并移除附件。其他需涂黑的姓名或词语：
+            导出时将涂黑当事人、经办人、保密字段、手机号、证件号，并移除附件。其他需涂黑的姓名或词语：
           </label>
           <Input
             id="black-words"

@@ -84,6 +84,7 @@ tags:
       - /cases/{number}/document-drafts
       - /cases/{number}/documents
       - /cases/{number}/objections
+      - /cases/{number}/public-files
       - /cases/{number}/retention
   - name: Residents
     description: What a resident files and reads without an account. 居民办事

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"gongzhi/internal/platform/urlpath"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 )
@@ -155,35 +156,39 @@ func (s *Service) archiveAttachments(
 		stage, _ := loaded.proc.Stage(p.Stage)
 		text, _ := units.Sentence(e)
 		for _, f := range pickAttachments(files, e.Files...) {
-			what, label := text, ""
+			paper := s.newArchiveFile(loaded, f)
+			paper.What = text
+			paper.At, paper.By = e.At, e.Actor
 			if f.Field != "" { // the name of its file may be that of a person
-				label = fieldTitle(loaded.proc, f.Field)
-				what = "「" + label + "」" + text
+				paper.Label = fieldTitle(loaded.proc, f.Field)
+				paper.What = "「" + paper.Label + "」" + text
 			}
-			list.Add(part(stage), ArchiveFile{
-				Name:  f.Name,
-				What:  what,
-				Label: label,
-				At:    e.At,
-				Link:  urlpath.API + "/attachments/" + url.PathEscape(f.ID),
-				File:  true,
-				By:    e.Actor,
-				Case:  loaded.Case.Number,
-				Content: func(ctx context.Context) ([]byte, error) {
-					r, err := s.Blobs.Open(ctx, f.SHA256)
-					if err != nil {
-						return nil, err
-					}
-					defer r.Close()
-					content := bytes.NewBuffer(make([]byte, 0, f.Size))
-					_, err = io.Copy(content, r)
-					return content.Bytes(), err
-				},
-			})
+			list.Add(part(stage), paper)
 		}
 	}
 
-	return nil
+	return s.archiveWithdrawals(ctx, loaded, list, files)
+}
+
+// newArchiveFile returns the entry of an attachment, without how it came in.
+func (s *Service) newArchiveFile(loaded Loaded, f record.Attachment) ArchiveFile {
+	return ArchiveFile{
+		Name: f.Name,
+		Link: urlpath.API + "/attachments/" + url.PathEscape(f.ID),
+		File: true,
+		Case: loaded.Case.Number,
+		Content: func(ctx context.Context) ([]byte, error) {
+			r, err := s.Blobs.Open(ctx, f.SHA256)
+			if err != nil {
+				return nil, err
+			}
+			defer r.Close()
+
+			content := bytes.NewBuffer(make([]byte, 0, f.Size))
+			_, err = io.Copy(content, r)
+			return content.Bytes(), err
+		},
+	}
 }
 
 // archiveModuleFiles adds the files that the procedure's extension contributes to the archive.

@@ -116,6 +116,8 @@ type Reader interface {
 	Positions(ctx context.Context, scope record.Scope, kind procedure.Kind, now time.Time) ([]record.Position, error)
 	// Family returns the linked cases that are within the scope, or nil if there are none.
 	Family(ctx context.Context, scope record.Scope, number string) (*record.Family, error)
+	// FileWithdrawals returns the withdrawals of the files that have some digests.
+	FileWithdrawals(ctx context.Context, digests []string) ([]record.FileWithdrawal, error)
 	// HaltedSince returns when a technical failure stopped a case, or nil if none does now.
 	HaltedSince(ctx context.Context, number string) (*time.Time, error)
 	// Preparations returns the preparations of some units, newest first, without those submitted before since.
@@ -165,6 +167,8 @@ type Lists interface {
 	EventsOfCases(
 		ctx context.Context, numbers []string, types []procedure.EventType,
 	) (map[string][]procedure.Event, error)
+	// CasesOwingFiles returns the cases in which a withdrawn file has yet to be replaced.
+	CasesOwingFiles(ctx context.Context) ([]record.Case, error)
 	// CasesWithClerks returns those of some cases in which a clerk has ever been named.
 	CasesWithClerks(ctx context.Context, numbers []string) ([]string, error)
 	// Filers returns who filed each of the cases.
@@ -245,6 +249,10 @@ type Commands interface {
 	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
 	// AddSettlement stores and audits the settlement of a closed case's debt. It refuses a second one.
 	AddSettlement(ctx context.Context, number string, settled record.Settlement) error
+	// AddFileWithdrawal stores and audits a withdrawal, and tells superior unless it is zero. It refuses a second one.
+	AddFileWithdrawal(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
+	// AddFileReplacement does the same for w.Replacement, and adds its files to the case.
+	AddFileReplacement(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
 	// ChangeClerks stores and audits a change of a case's clerks, and tells those concerned. It is idempotent.
 	ChangeClerks(ctx context.Context, change record.ClerkChange) error
 	// MarkDebtless records that some cases owe nothing. The mark of each holds until its next event.

@@ -23,9 +23,9 @@ var settingFields = []string{"revisable", "hidden", "areas", "proxy", "extension
 // costFields say what is done and what it costs. Until voting begins, a new notice can replace one that has them wrong.
 var costFields = []string{"effect", "cost"}
 
-// ballotFields are the plan and all other fields on which the meaning of a ballot or the result depends.
+// ballotFields are the fields on which the meaning of a ballot or the result depends.
 var ballotFields = slices.Concat(rollFields, settingFields,
-	[]string{procedure.FilesOf(Scheme.Name), "question", "rule", "silent", "platform", "affects_all"})
+	[]string{"question", "rule", "silent", "platform", "affects_all"})
 
 // corrections returns the rules for such a correction. The steps before the scheme form one section, which is a part of
 // the workflow that can run again. The scheme and the notice of the vote form another.
@@ -70,6 +70,15 @@ func corrections() procedure.CorrectionRules {
 					Tag:  rules.Default,
 				},
 				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，请先联系运行监控人员终止",
+			},
+			{
+				Trigger: procedure.Trigger{
+					Fields: []string{procedure.FilesOf(Scheme.Name)},
+					Once:   procedure.OncePassed(Scheme.Name),
+				},
+				Why:     "表决公告已发布",
+				Basis:   procedure.Basis{Text: "系统默认：方案文件的变动须在公示页载明", Tag: rules.Default},
+				Instead: "已公开的文件，请在办件的「文件」页签中撤下并补发",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: rollFields, Once: isRollFrozen},

@@ -22,7 +22,7 @@ const (
 	NoticeProvisional = polling.NoticeProvisional
 	NoticeResult      = polling.NoticeResult
 	NoticeMeeting     = polling.NoticeMeeting
-	NoticeAccounts    = "accounts"  // 决算公告
+	NoticeAccounts    = polling.NoticeAccounts
 	NoticeExtended    = "extended"  // 延长表决期公告
 	NoticePostponed   = "postponed" // 表决推迟公告
 	NoticeNewDays     = "new-days"  // 表决时间公告

@@ -55,8 +55,10 @@ func New(d Deps) *Service {
 // Module returns the service's routes and the kinds of document that every procedure has.
 func (s *Service) Module() module.Module {
 	return module.Module{
-		Name:      "cases",
-		Duties:    []awaited.DutySource{{List: s.Cases.ListSigningDuties}, s.Cases.DebtSource()},
+		Name: "cases",
+		Duties: []awaited.DutySource{
+			{List: s.Cases.ListSigningDuties}, s.Cases.DebtSource(), s.Cases.ReplacementSource(),
+		},
 		Routes:    slices.Concat(s.routes(), s.documentRoutes(), s.tickedRoutes(), s.correctionRoutes()),
 		Documents: s.documentKinds(),
 	}

@@ -71,6 +71,13 @@ func (s *Service) routes() []rest.Route {
 			rest.Bind(s.listArchiveParts)),
 		rest.Post("/cases/{number}/archive.zip", "exportCase", access.Sees, "导出档案", rest.Bind(s.exportCase)).
 			WithoutKey(),
+		rest.Get("/cases/{number}/public-files", "publicFiles", access.Sees, "办件的公开文件",
+			rest.Bind(s.listPublicFiles)),
+		rest.Post("/cases/{number}/public-files/withdrawal", "withdrawFile", access.Acts, "撤下公开文件",
+			rest.Once(s.withdrawFile)).
+			Described("立即生效，办件结束后也可撤下，文件仍保留在办件中。依法应当公开的文件，由公开该文件的岗位补发，并告知其上级。"),
+		rest.Post("/cases/{number}/public-files/replacement", "replaceFile", access.Acts, "补发公开文件",
+			rest.Once(s.replaceFile)),
 		rest.Get("/public/archive-keys/{number}", "archiveKey", access.Public, "核验档案用的公钥",
 			rest.Bind(s.getArchiveKey)),
 		rest.Get("/cases/{number}/verify", "verifyCase", access.Sees, "校验记录链", rest.Bind(s.verifyCase)),

@@ -445,11 +445,26 @@ func pollSamples() map[string]sample {
 	withPlan := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.VoteWorld(t)
 		v.Uploads("plan", "image/jpeg", "director")
-		notice := procedure.Posted{Notice: servertest.PollNumber + ".n1", Title: "表决公告"}
+		notice := procedure.Posted{Notice: servertest.PollNumber + ".n1", Title: "表决公告", What: polling.NoticeVote}
 		v.Record(servertest.PollNumber, procedure.NoticePosted,
 			notice.WithFacts(polling.Enclosed{Files: []string{"plan"}}))
 		return v
 	}
+
+	withoutPlan := func(t *testing.T) *pollstest.Voting {
+		v := withPlan(t)
+		plan, err := v.App.Cases.Reader.Attachments(t.Context(), []string{"plan"})
+		require.NoError(t, err)
+		withdrawal := record.FileWithdrawal{
+			Case:     servertest.PollNumber,
+			File:     plan[0],
+			Replacer: &procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector},
+		}
+		require.NoError(t, v.Store.AddFileWithdrawal(t.Context(), record.Case{}, withdrawal, procedure.Holder{}))
+		v.Uploaded(record.Attachment{ID: "right", Name: "方案.pdf", SHA256: "other", By: "director"})
+		return v
+	}
+	publicFiles := "/cases/" + servertest.PollNumber + "/public-files"
 
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
 	afterAnother := func(t *testing.T) *pollstest.Voting {
@@ -601,6 +616,20 @@ func pollSamples() map[string]sample {
 		"receipt":          {vote: open, path: "/public" + pollPath + "/receipts/{tracker}"},
 		"publicPollFile":   {vote: withPlan, path: "/public" + pollPath + "/files/plan"},
 		"exportPoll":       {vote: pollstest.Over, path: "/public" + pollPath + "/export"},
+
+		"publicFiles": {vote: withPlan, path: publicFiles, by: "director"},
+		"withdrawFile": {
+			vote: withPlan,
+			path: publicFiles + "/withdrawal",
+			by:   "director",
+			body: `{"file":"plan","reason":"含有住户电话"}`,
+		},
+		"replaceFile": {
+			vote: withoutPlan,
+			path: publicFiles + "/replacement",
+			by:   "director",
+			body: `{"file":"plan","files":["right"]}`,
+		},
 	}
 }
 

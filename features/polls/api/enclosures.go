@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -37,6 +38,8 @@ type PublicEnclosure struct {
 	At     time.Time    `json:"at"`
 	Text   string       `json:"text,omitempty"`
 	Files  []PublicFile `json:"files,omitempty"`
+
+	Withdrawals []string `json:"withdrawals,omitempty" doc:"a Chinese sentence for each file that was withdrawn, with its time"`
 }
 
 // PublicFile is an attachment that everybody may download.
@@ -59,10 +62,9 @@ func (h *Handlers) loadPublished(ctx context.Context, number string) (polling.Pu
 	return polling.ReadPublished(events)
 }
 
-// loadPublicFiles returns the attachments that a notice of the vote p encloses. A void vote has none, so that ending
-// a vote takes a wrong plan offline. Files that belong to a ballot or to a field of a form are never returned, even
-// if the notice lists them.
-func (h *Handlers) loadPublicFiles(
+// loadEnclosedFiles returns the attachments that a notice of the vote p encloses. A void vote has none. Files that
+// belong to a ballot or to a field of a form are never returned, even if the notice lists them.
+func (h *Handlers) loadEnclosedFiles(
 	ctx context.Context, p ballot.Poll, enclosed polling.Enclosure,
 ) ([]record.Attachment, error) {
 	if p.State == ballot.Void || len(enclosed.Files) == 0 {
@@ -70,6 +72,39 @@ func (h *Handlers) loadPublicFiles(
 	}
 	files, err := h.Reader.Attachments(ctx, enclosed.Files)
 	return slices.DeleteFunc(files, func(a record.Attachment) bool { return a.Ballot || a.Field != "" }), err
+}
+
+// loadPublicFiles returns the files of an enclosure that anybody may download, and the notes on withdrawn ones.
+func (h *Handlers) loadPublicFiles(
+	ctx context.Context, p ballot.Poll, enclosed polling.Enclosure,
+) ([]record.Attachment, []string, error) {
+	files, err := h.loadEnclosedFiles(ctx, p, enclosed)
+	if err != nil {
+		return nil, nil, err
+	}
+	return h.Cases.ApplyWithdrawals(ctx, files)
+}
+
+// listPublications returns the files that the notices of a vote enclose. The plan and the accounts are required.
+func (h *Handlers) listPublications(ctx context.Context, c record.Case) (all []cases.Publication, _ error) {
+	published, err := h.loadPublished(ctx, c.Number)
+	if err != nil || len(published.Enclosures) == 0 {
+		return nil, err
+	}
+	p, err := h.Store.Poll(ctx, c.Number)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, enclosed := range published.Enclosures {
+		files, err := h.loadEnclosedFiles(ctx, p, enclosed)
+		if err != nil {
+			return nil, err
+		}
+		isRequired := enclosed.Notice.What == polling.NoticeVote || enclosed.Notice.What == polling.NoticeAccounts
+		all = append(all, cases.Publication{Files: files, IsRequired: isRequired})
+	}
+	return all, nil
 }
 
 // loadNoticeFacts returns the days that a vote's notices name, and their enclosures with links to the files.
@@ -89,24 +124,25 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 	}
 
 	for _, enclosed := range published.Enclosures {
-		files, err := h.loadPublicFiles(ctx, p, enclosed)
+		files, withdrawals, err := h.loadPublicFiles(ctx, p, enclosed)
 		if err != nil {
 			return facts, err
 		}
 
 		view := PublicEnclosure{
-			What:   enclosed.Notice.What,
-			Notice: enclosed.Notice.Notice,
-			At:     enclosed.Notice.From,
-			Title:  identity.MaskCards(enclosed.Notice.Title),
-			Text:   identity.MaskCards(enclosed.Text),
+			What:        enclosed.Notice.What,
+			Notice:      enclosed.Notice.Notice,
+			At:          enclosed.Notice.From,
+			Title:       identity.MaskCards(enclosed.Notice.Title),
+			Text:        identity.MaskCards(enclosed.Text),
+			Withdrawals: withdrawals,
 		}
 
 		for _, file := range files {
 			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(p.Number)+"/files/"+file.ID)
 			view.Files = append(view.Files, PublicFile{Name: identity.MaskCards(file.Name), Link: link})
 		}
-		if view.Text != "" || len(view.Files) > 0 { // a correction may have removed all
+		if view.Text != "" || len(view.Files)+len(withdrawals) > 0 { // a correction may have removed all
 			facts.Enclosures = append(facts.Enclosures, view)
 		}
 	}
@@ -127,7 +163,7 @@ func (h *Handlers) DownloadPublicFile(ctx context.Context, in *publicFilePath) (
 	}
 
 	for _, enclosed := range published.Enclosures {
-		files, err := h.loadPublicFiles(ctx, p, enclosed)
+		files, _, err := h.loadPublicFiles(ctx, p, enclosed)
 		if err != nil {
 			return nil, err
 		}
@@ -136,7 +172,7 @@ func (h *Handlers) DownloadPublicFile(ctx context.Context, in *publicFilePath) (
 		}
 	}
 
-	return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "该文件未在本次表决中公开。")
+	return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "该文件未在本次表决中公开，或已撤下。")
 }
 
 // streamFile sends an attachment. A PDF is shown in the browser.

@@ -40,6 +40,7 @@ func (h *Handlers) Module() module.Module {
 			Serves:             func(p procedure.Procedure) bool { return p.Board == procedure.Polls },
 			Blockers:           h.findBlockers,
 			MayReadBallotFiles: h.CheckBallotFileAccess,
+			Publications:       h.listPublications,
 			FollowClosed:       h.renamePoll,
 			Brief:              h.completeBrief,
 			MatterFacts:        h.loadMatterFacts,

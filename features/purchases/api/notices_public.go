@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
@@ -20,6 +21,7 @@ type publicNotice struct {
 	EndsContract, Cancels           bool
 	Refund                          calendar.Date // the last day to refund the deposits
 	Files                           []publicFile
+	Withdrawals                     []string
 	Placed                          *publicPlacement
 }
 
@@ -62,10 +64,11 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 			}
 		}
 
-		files, err := s.publicFiles(ctx, p.duties[n.ID])
+		files, withdrawals, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
 			return nil, err
 		}
+		view.Withdrawals = withdrawals
 		for _, f := range files {
 			view.Files = append(view.Files, publicFile{f.Name, noticeFilePath(number, f)})
 		}
@@ -109,7 +112,7 @@ func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	}
 
 	for _, n := range p.notices {
-		files, err := s.publicFiles(ctx, p.duties[n.ID])
+		files, _, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
 			return err
 		}
@@ -119,6 +122,34 @@ func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	}
 
 	return none
+}
+
+// listPublications returns the documents of a case's current invitation, and the files of its notices.
+func (s *Service) listPublications(ctx context.Context, c record.Case) (all []cases.Publication, _ error) {
+	tender, invites, err := s.loadTender(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	if invites {
+		files, err := s.loadAttachments(ctx, tender.Last().Papers)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, cases.Publication{Files: files, IsRequired: true})
+	}
+
+	p, err := s.loadNotices(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range p.notices {
+		files, err := s.loadEnclosedFiles(ctx, p.duties[n.ID])
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, cases.Publication{Files: files, IsRequired: p.duties[n.ID].Void == ""})
+	}
+	return all, nil
 }
 
 // recentDays is how long the home page lists a notice that has no period of its own.

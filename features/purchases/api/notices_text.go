@@ -78,12 +78,21 @@ func (p caseNotices) label(n record.Notice) string {
 	return fmt.Sprintf("%s（%s，%d年%d月%d日）", n.Title, about, day.Year, day.Month, day.Day) + p.voidMark(n)
 }
 
-// publicFiles returns the attachments that are public with a notice.
-func (s *Service) publicFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, error) {
+// loadEnclosedFiles returns the attachments that a notice has published.
+func (s *Service) loadEnclosedFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, error) {
 	files, err := s.loadAttachments(ctx, duty.Files)
 	return slices.DeleteFunc(files, func(f record.Attachment) bool {
 		return !strings.Contains(f.Name, duty.FileWord)
 	}), err
+}
+
+// publicFiles returns the files of a notice that anybody may download, and the notes on withdrawn ones.
+func (s *Service) publicFiles(ctx context.Context, duty purchasing.NoticeDuty) ([]record.Attachment, []string, error) {
+	files, err := s.loadEnclosedFiles(ctx, duty)
+	if err != nil {
+		return nil, nil, err
+	}
+	return s.Cases.ApplyWithdrawals(ctx, files)
 }
 
 func noticeFilePath(number string, f record.Attachment) string {
@@ -93,7 +102,7 @@ func noticeFilePath(number string, f record.Attachment) string {
 // noticeCopy returns a notice as it is pasted into the official platform, with the addresses of its public files.
 func (s *Service) noticeCopy(ctx context.Context, n record.Notice, duty purchasing.NoticeDuty) (string, error) {
 	lines := []string{n.Title, s.printedText(n.Text)}
-	files, err := s.publicFiles(ctx, duty)
+	files, _, err := s.publicFiles(ctx, duty)
 	for _, f := range files {
 		lines = append(lines, "附件："+f.Name+" "+s.printedOrigin()+noticeFilePath(n.Case, f))
 	}

@@ -39,8 +39,10 @@ type tenderView struct {
 	Lots    int    // how many lots a list groups under this entry
 	// FinalDue is the closing time of a final price that the supplier has yet to submit.
 	FinalDue string
-	kind     procedure.Kind
-	last     purchasing.TenderRound
+	// Withdrawals are the notes on the files that were taken out of Papers.
+	Withdrawals []string
+	kind        procedure.Kind
+	last        purchasing.TenderRound
 }
 
 // Cancelled reports whether the case has ended before its offers were opened.
@@ -254,7 +256,11 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 		}
 	}
 
-	v.Papers, err = s.loadAttachments(ctx, v.last.Papers)
+	papers, err := s.loadAttachments(ctx, v.last.Papers)
+	if err != nil {
+		return v, err
+	}
+	v.Papers, v.Withdrawals, err = s.Cases.ApplyWithdrawals(ctx, papers)
 	return v, err
 }
 
@@ -343,7 +349,7 @@ func (s *Service) sendTenderAttachment(ctx context.Context, g *gin.Context) erro
 	i := slices.IndexFunc(t.Papers, func(a record.Attachment) bool { return a.ID == g.Param("file") })
 	if i < 0 {
 		return procedure.Errorf(procedure.NotFound, "attachment.not_found",
-			"未找到该文件，文件可能已更正。请返回上一页重新下载。")
+			"未找到该文件，文件可能已更正或撤下。请返回上一页重新下载。")
 	}
 	return s.sendAttachment(ctx, g, t.Papers[i])
 }

@@ -16,6 +16,7 @@ const (
 	NoticeVote        = "vote"        // 表决公告
 	NoticeResult      = "result"      // 表决结果公告
 	NoticeProvisional = "provisional" // 初步统计结果
+	NoticeAccounts    = "accounts"    // 决算公告
 	NoticeMeeting     = "meeting"     // 居民会议决定公告
 )
 

@@ -2,12 +2,15 @@ package polls
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	pollapi "gongzhi/features/polls/api"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
@@ -45,6 +48,60 @@ func TestVotersOpenThePlanOnlyIfItIsMarkedAsPublic(t *testing.T) {
 			require.Equal(t, urlpath.API+path, page.Enclosures[0].Files[0].Link)
 			require.Equal(t, http.StatusOK, p.W.Stranger("neighbour").Get(path).Status)
 		}
+	})
+}
+
+func TestAPlanIsWithdrawnAtOnceAndItsReplacementIsOwed(t *testing.T) {
+	voteStory(t, func(p *consentPoll) {
+		reachScheme(p)
+		organiser, neighbour := p.organiser(), p.W.Stranger("neighbour")
+		street := p.W.Actor(p.W.StreetOf(organiser.Unit), procedure.StreetOffice)
+		wrong := organiser.Attach()
+		publishScheme(p, wrong)
+		path := "/cases/" + p.Number + "/public-files/"
+		download := func(file string) *sim.Response {
+			return neighbour.Get("/public/polls/" + p.Number + "/files/" + file)
+		}
+		withdraw := func(by *sim.Actor, file string) *sim.Response {
+			return by.Post(path+"withdrawal", sim.Object{"file": file, "reason": "含有住户电话"})
+		}
+		replace := func(by *sim.Actor, files ...string) *sim.Response {
+			return by.Post(path+"replacement", sim.Object{"file": wrong, "files": append([]string{}, files...)})
+		}
+		isOwed := func() bool {
+			return slices.ContainsFunc(sim.DutiesOf(organiser), func(d cases.DutyView) bool {
+				return d.ID == "file/"+wrong
+			})
+		}
+		require.Equal(t, "no-store", download(wrong).Must().Header.Get("Cache-Control"))
+
+		require.Equal(t, http.StatusForbidden, withdraw(street, wrong).Status)
+		require.True(t, replace(organiser, organiser.Attach()).Says("file.not_owed"))
+		withdraw(organiser, wrong).Must()
+		require.True(t, withdraw(organiser, wrong).Says("file.withdrawn"))
+		require.Equal(t, http.StatusNotFound, download(wrong).Status)
+		organiser.Get("/attachments/" + wrong).Must()
+		page := string(neighbour.Get("//gs/" + p.Number).Body)
+		require.Contains(t, page, "一份文件已于")
+		require.NotContains(t, page, "含有住户电话")
+		require.True(t, isOwed())
+		sim.RequireWords(t, strings.Join(sim.MessagesOf(street, notify.Corrected), ""), "撤下了一份应当公开的文件")
+
+		require.True(t, organiser.Post(path+"withdrawal", sim.Object{"file": wrong, "reason": " "}).Says("file.reason"))
+		require.Equal(t, http.StatusNotFound, withdraw(organiser, organiser.Attach()).Status)
+
+		require.True(t, replace(organiser).Says("attachment.required"))
+		require.True(t, replace(organiser, wrong).Says("attachment.used"))
+		require.True(t, replace(street, street.Attach()).Says("file.not_yours"))
+		right := organiser.Attach()
+		replace(organiser, right).Must()
+		download(right).Must()
+		require.False(t, isOwed())
+
+		withdraw(organiser, right).Must()
+		require.Equal(t, http.StatusNotFound, download(right).Status)
+		require.Len(t, readPublicPoll(p).Enclosures[0].Withdrawals, 2)
+		sim.RequireWords(t, sim.ExportedText(t, p.Case, p.W.Auditor, sim.Object{}), "撤下：含有住户电话", "补发并公开")
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"gongzhi/calendar"
 	purchaseapi "gongzhi/features/purchases/api"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
@@ -66,6 +67,28 @@ func paperChallenge(c *sim.Case, about string) sim.Object {
 
 func (s *ScriptedTender) challengeOnPaper(about string) *sim.Case {
 	return sim.MustFile(s.Clerk(), "purchase-challenge", paperChallenge(s.C, about))
+}
+
+func TestAWithdrawnDocumentLeavesThePagesOfAllLots(t *testing.T) {
+	PlayTender(t, func(script *ScriptedTender) {
+		script.announce(sim.Object{"lots": twoLots()})
+		_, lots := script.lots()
+		path := "/cases/" + script.C.Number + "/public-files"
+		var files, copies []cases.PublishedFile
+		script.Clerk().Get(path).Into(&files)
+		script.Clerk().Get("/cases/" + lots[1].Number + "/public-files").Into(&copies)
+		visitor, page := script.W.Stranger("visitor"), "//gys/cg/"+lots[1].Number
+		download := func(id string) *sim.Response { return visitor.Get(page + "/papers/" + id) }
+		require.Equal(t, "no-store", download(copies[0].File.ID).Must().Header.Get("Cache-Control"))
+
+		script.Clerk().Post(path+"/withdrawal", sim.Object{"file": files[0].File.ID, "reason": "传错了"}).Must()
+		require.False(t, download(copies[0].File.ID).OK())
+		require.Contains(t, string(visitor.Get(page).Body), "一份文件已于")
+
+		right := script.Clerk().Attach()
+		script.Clerk().Post(path+"/replacement", sim.Object{"file": files[0].File.ID, "files": []string{right}}).Must()
+		download(right).Must()
+	})
 }
 
 func TestLotsGoOnByThemselves(t *testing.T) {

@@ -8,7 +8,7 @@ type Poll = OpenedVote["poll"];
 
 /** Shows a voter the key facts of a poll: the proposed work, its cost, the plan's files and the deadline. */
 export function Essentials({ poll }: { poll: Poll }) {
-  const plan = poll.enclosures?.find((e) => e.what === "vote")?.files ?? [];
+  const plan = poll.enclosures?.find((e) => e.what === "vote");
   return (
     <dl className="r-essentials">
       {poll.work && (
@@ -25,15 +25,16 @@ export function Essentials({ poll }: { poll: Poll }) {
           </dd>
         </div>
       )}
-      {plan.length > 0 && (
+      {plan && (
         <div className="r-plan">
           <dt>方案</dt>
           <dd>
-            {plan.map((file) => (
+            {plan.files?.map((file) => (
               <a key={file.link} href={file.link} target="_blank" rel="noreferrer">
                 {file.name}
               </a>
             ))}
+            {plan.withdrawals?.join("")}
           </dd>
         </div>
       )}

@@ -14,6 +14,7 @@ import { NoticeState } from "../notices/NoticeState";
 import { useArchive } from "./api";
 import { ExportArchive } from "./ExportArchive";
 import { chooseOpenGroups, dividePapers, type Paper } from "./files";
+import { PublicFiles } from "./PublicFiles";
 
 interface Group {
   /** The value of `?tab=` that opens it. */
@@ -67,6 +68,7 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
   const open = named.includes(true) ? named : chooseOpenGroups(groups.map((group) => group.names.length));
   return (
     <div className="case-details">
+      <PublicFiles number={number} />
       <Loaded query={documents.data ? archive : documents} rows={6}>
         {() =>
           groups.map(({ key, title, names, rows }, i) => (

@@ -1,9 +1,9 @@
 package residents
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"io"
 	"slices"
 	"time"
 
@@ -27,8 +27,13 @@ type FollowedLetter struct {
 // LetterChoice names one of a resident's documents.
 type LetterChoice struct {
 	ResidentCode
-	ID   string `json:"id" maxLength:"20"`
-	File string `json:"file,omitempty" maxLength:"80" doc:"the enclosure of the letter whose content is wanted"`
+	ID string `json:"id" maxLength:"20"`
+}
+
+// EnclosureChoice names a file that goes with one of a resident's documents.
+type EnclosureChoice struct {
+	LetterChoice
+	File string `json:"file" maxLength:"80" doc:"the id of the enclosure"`
 }
 
 // ResidentLetter is a letter as plain text for a phone, and in the district's template for printing and saving.
@@ -48,9 +53,8 @@ type ResidentLetter struct {
 
 // Enclosure is a file that goes with a letter.
 type Enclosure struct {
-	ID      string `json:"id"`
-	Name    string `json:"name"`
-	Content []byte `json:"content,omitempty" doc:"the content of the enclosure, if it was asked for"`
+	ID   string `json:"id"`
+	Name string `json:"name"`
 }
 
 var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "未找到该文书，请刷新进展。")
@@ -93,39 +97,52 @@ func (s *Service) followedLetters(ctx context.Context, desk record.Desk) (all []
 	return all, err
 }
 
-// getResidentLetter returns one letter of a tracking code's case as text, HTML and a Word file.
-func (s *Service) getResidentLetter(
-	ctx context.Context, in *rest.Body[LetterChoice],
-) (*rest.Reply[ResidentLetter], error) {
-	filed, err := s.findFilingByCode(ctx, in.Body.Code)
+// chosenLetter is a resident's letter with its case and its texts.
+type chosenLetter struct {
+	document.Document[caseforms.LetterText]
+	of   record.Case
+	text caseforms.LetterText
+}
+
+// findLetter returns one letter of a tracking code's case.
+func (s *Service) findLetter(ctx context.Context, choice LetterChoice) (chosenLetter, error) {
+	filed, err := s.findFilingByCode(ctx, choice.Code)
 	if err != nil {
-		return nil, err
+		return chosenLetter{}, err
 	}
 
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if procedure.AsError(err) != nil { // the engine has not begun it yet
-		return nil, errNoLetter
+		return chosenLetter{}, errNoLetter
 	}
 	if err != nil {
-		return nil, err
+		return chosenLetter{}, err
 	}
 
 	letters, err := s.loadLetters(ctx, desk)
 	if err != nil {
-		return nil, err
+		return chosenLetter{}, err
 	}
-	i := slices.IndexFunc(letters, func(d document.Document[caseforms.LetterText]) bool { return d.ID == in.Body.ID })
+	i := slices.IndexFunc(letters, func(d document.Document[caseforms.LetterText]) bool { return d.ID == choice.ID })
 	if i < 0 {
-		return nil, errNoLetter
+		return chosenLetter{}, errNoLetter
 	}
 
-	d := letters[i]
-	text, err := d.Data(ctx)
+	text, err := letters[i].Data(ctx)
+	return chosenLetter{Document: letters[i], of: desk.Case, text: text}, err
+}
+
+// getResidentLetter returns one letter of a tracking code's case as text, HTML and a Word file.
+func (s *Service) getResidentLetter(
+	ctx context.Context, in *rest.Body[LetterChoice],
+) (*rest.Reply[ResidentLetter], error) {
+	d, err := s.findLetter(ctx, in.Body)
 	if err != nil {
 		return nil, err
 	}
 
-	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), desk.Case, document.Document[any]{
+	text := d.text
+	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), d.of, document.Document[any]{
 		ID:    d.ID,
 		Title: d.Title,
 		At:    d.At,
@@ -135,7 +152,7 @@ func (s *Service) getResidentLetter(
 		return nil, err
 	}
 
-	enclosures, err := s.loadEnclosures(ctx, text.Enclosures, in.Body.File)
+	enclosures, err := s.loadEnclosures(ctx, text.Enclosures)
 	if err != nil {
 		return nil, err
 	}
@@ -154,38 +171,38 @@ func (s *Service) getResidentLetter(
 	}), nil
 }
 
-// loadEnclosures returns the attachments with some ids, and the content of the one whose id is wanted.
-func (s *Service) loadEnclosures(ctx context.Context, ids []string, wanted string) (all []Enclosure, _ error) {
-	if wanted != "" && !slices.Contains(ids, wanted) {
-		return nil, errNoLetter
-	}
+// loadEnclosures lists the attachments with some ids.
+func (s *Service) loadEnclosures(ctx context.Context, ids []string) (all []Enclosure, _ error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
 
 	files, err := s.Cases.Reader.Attachments(ctx, ids)
+	for _, a := range files {
+		all = append(all, Enclosure{ID: a.ID, Name: a.Name})
+	}
+	return all, err
+}
+
+// getResidentEnclosure sends a file that goes with a letter of a tracking code's case.
+func (s *Service) getResidentEnclosure(ctx context.Context, in *rest.Body[EnclosureChoice]) (*rest.Stream, error) {
+	letter, err := s.findLetter(ctx, in.Body.LetterChoice)
 	if err != nil {
 		return nil, err
 	}
-
-	for _, a := range files {
-		enclosure := Enclosure{ID: a.ID, Name: a.Name}
-		if a.ID == wanted {
-			if enclosure.Content, err = s.readContent(ctx, a); err != nil {
-				return nil, err
-			}
-		}
-		all = append(all, enclosure)
+	if !slices.Contains(letter.text.Enclosures, in.Body.File) {
+		return nil, errNoLetter
 	}
 
-	return all, nil
-}
+	files, err := s.Cases.Reader.Attachments(ctx, []string{in.Body.File})
+	if err != nil || len(files) == 0 {
+		return nil, cmp.Or[error](err, errNoLetter)
+	}
 
-func (s *Service) readContent(ctx context.Context, a record.Attachment) ([]byte, error) {
-	content, err := s.Cases.Blobs.Open(ctx, a.SHA256)
+	file := files[0]
+	content, err := s.Cases.Blobs.Open(ctx, file.SHA256)
 	if err != nil {
 		return nil, fmt.Errorf("content of attachment: %w", err)
 	}
-	defer content.Close()
-	return io.ReadAll(content)
+	return rest.StoredFile(s.Logger, file.Name, file.Type, file.Size, content), nil
 }

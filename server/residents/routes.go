@@ -15,6 +15,8 @@ func (s *Service) routes() []rest.Route {
 			WithoutKey(),
 		rest.Post("/public/cases/letter", "residentLetter", access.HasCode, "凭查询码查看文书",
 			rest.Bind(s.getResidentLetter)).WithoutKey(),
+		rest.Post("/public/cases/enclosure", "residentEnclosure", access.HasCode, "凭查询码下载文书的附件",
+			rest.Bind(s.getResidentEnclosure)).WithoutKey(),
 		rest.Post("/public/cases/answer", "answerAsResident", access.HasCode, "凭查询码答复回访",
 			rest.Bind(s.answerAsResident)),
 		rest.Post("/public/cases/correction", "correctAsResident", access.HasCode, "凭查询码补正",

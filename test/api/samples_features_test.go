@@ -783,6 +783,11 @@ func residentSamples() map[string]sample {
 			body:    code + `,"task":"t3","answer":"satisfied"}`,
 		},
 		"residentLetter": {path: "/public/cases/letter", prepare: issuedToResident, body: code + `,"id":"7"}`},
+		"residentEnclosure": {
+			path:    "/public/cases/enclosure",
+			prepare: issuedToResident,
+			body:    code + `,"id":"7","file":"f1"}`,
+		},
 	}
 }
 

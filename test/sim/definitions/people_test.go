@@ -312,13 +312,14 @@ func TestAnApplicantWritesToAStreetAndGetsTheFile(t *testing.T) {
 		sim.AgreeAt(c, "sign")
 
 		code := w.Library().Codes[c.Number]
-		ask := sim.Object{"code": code, "id": FollowCode(resident, code).Letters[0].ID, "file": other}
-		require.True(t, resident.Post("/public/cases/letter", ask).Says("document.not_found"))
-		ask["file"] = file
+		ask := sim.Object{"code": code, "id": FollowCode(resident, code).Letters[0].ID}
 		var letter residents.ResidentLetter
 		resident.Post("/public/cases/letter", ask).Into(&letter)
 		require.Len(t, letter.Enclosures, 1)
-		require.NotEmpty(t, letter.Enclosures[0].Content)
+		ask["file"] = other
+		require.True(t, resident.Post("/public/cases/enclosure", ask).Says("document.not_found"))
+		ask["file"] = letter.Enclosures[0].ID
+		require.NotEmpty(t, resident.Post("/public/cases/enclosure", ask).Must().Body)
 	})
 }
 

@@ -65,11 +65,10 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
     return error ? <Problem>{whyNotRead(error)}请收起后重新打开。</Problem> : <p role="status">正在打开…</p>;
   }
   const save = () => saveBlob(`${letter.title}.docx`, blobOf(letter.word));
-  const fetchEnclosure = async (file: string) => {
+  const fetchEnclosure = async (file: string, name: string) => {
     setError(undefined);
-    const answer = await data(api.POST("/api/v1/public/cases/letter", { body: { code, id, file } }));
-    const enclosure = answer.enclosures?.find((e) => e.id === file);
-    saveBlob(enclosure?.name ?? "附件", blobOf(enclosure?.content ?? ""));
+    const body = { code, id, file };
+    saveBlob(name, await data(api.POST("/api/v1/public/cases/enclosure", { body, parseAs: "blob" })));
   };
   return (
     <>
@@ -91,7 +90,12 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
         </p>
       </article>
       {letter.enclosures?.map((e) => (
-        <button key={e.id} type="button" className="r-button" onClick={() => fetchEnclosure(e.id).catch(setError)}>
+        <button
+          key={e.id}
+          type="button"
+          className="r-button"
+          onClick={() => fetchEnclosure(e.id, e.name).catch(setError)}
+        >
           下载附件：{e.name}
         </button>
       ))}

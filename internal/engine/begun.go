@@ -85,12 +85,20 @@ func (insp *Inspector) BegunSince(ctx context.Context, t time.Time) (numbers []s
 // Terminate terminates the run in.Run (the latest if empty), unless it has ended. It keeps the history and does not
 // change the store.
 func (insp *Inspector) Terminate(ctx context.Context, in record.Inside, by record.RepairRequest) error {
+	return insp.terminate(ctx, in, by, reasonElsewhere)
+}
+
+// reasonElsewhere stands for the reason that an operator has typed. That may name a resident, and the engine stores
+// reasons unencrypted.
+const reasonElsewhere = "原因见本系统的记录"
+
+func (insp *Inspector) terminate(ctx context.Context, in record.Inside, by record.RepairRequest, reason string) error {
 	_, err := insp.client.WorkflowService().TerminateWorkflowExecution(ctx,
 		&workflowservice.TerminateWorkflowExecutionRequest{
 			Namespace:         insp.namespace,
 			WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
 			Identity:          operatorIdentity(by),
-			Reason:            by.Reason,
+			Reason:            reason,
 		},
 	)
 	if isNotFound(err) { // it has ended

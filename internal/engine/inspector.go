@@ -291,7 +291,7 @@ func (insp *Inspector) Hold(ctx context.Context, number string, by record.Repair
 			Execution: at,
 			Identity:  operatorIdentity(by),
 			Activity:  &workflowservice.PauseActivityRequest_Id{Id: a.ID},
-			Reason:    by.Reason,
+			Reason:    reasonElsewhere,
 		})
 		return err
 	})
@@ -342,7 +342,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 		Namespace:                 insp.namespace,
 		Identity:                  operatorIdentity(by),
 		WorkflowExecution:         &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
-		Reason:                    by.Reason,
+		Reason:                    reasonElsewhere,
 		WorkflowTaskFinishEventId: failed.GetEventId(),
 		RequestId:                 by.ID,
 	})

@@ -29,8 +29,8 @@ func (insp *Inspector) StopForRebuild(
 	ctx context.Context, number string, head int64, by record.RepairRequest,
 ) ([]procedure.Event, error) {
 	id := procedure.WorkflowID(number)
-	by.Reason = stoppedForRebuild
-	if err := insp.Terminate(ctx, record.Inside{Workflow: id}, by); err != nil { // whichever run is the latest
+	latestRun := record.Inside{Workflow: id}
+	if err := insp.terminate(ctx, latestRun, by, stoppedForRebuild); err != nil {
 		return nil, fmt.Errorf("stop %s: %w", number, err)
 	}
 

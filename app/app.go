@@ -120,8 +120,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, parts Parts) error {
 	if err != nil {
 		return err
 	}
-	// before the fingerprint of either key is stored
-	if err := keyring.Check(ctx, cfg.Keys(), store, false); err != nil {
+	if cfg.Secrets, err = keyring.OpenSecrets(ctx, cfg.Keys(), store); err != nil {
 		return err
 	}
 	a.startJobs(jobs.Job{
@@ -236,11 +235,12 @@ func (a *App) startServer(
 	ctx context.Context, cfg config.Config, s *stores.Store, built *services, fallback *fallbackSweep,
 ) error {
 	a.startJobs(fallback.job(), jobs.Job{
-		Name:    "retention",
-		Title:   "删除到期的个人信息",
-		Every:   eraseExpiredEvery,
-		AtStart: true,
-		Run:     built.eraseExpired,
+		Name:         "retention",
+		Title:        "删除到期的个人信息",
+		Every:        eraseExpiredEvery,
+		AtStart:      true,
+		StalledAfter: 6 * time.Hour, // the first run encrypts the stored files
+		Run:          built.eraseExpired,
 	})
 	a.startJobs(jobs.Job{
 		Name:    "feed",

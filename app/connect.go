@@ -38,23 +38,32 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 		return nil, nil, err
 	}
 
-	data, _, err := codec.Converters(cfg.PayloadKey)
+	data, _, err := codec.Converters(cfg.PayloadKeys())
 	if err != nil {
 		return nil, nil, err
 	}
 	machine := engine.NewInspector(cases, cfg.TemporalNamespace).WithConverter(data)
-	sample := machine.AnyInput
-	_, bound, err := a.Store.Setting(ctx, binding.EngineSetting)
-	if err != nil {
-		return nil, nil, err
-	}
-
-	if bound { // every key that has written since has left its fingerprint
-		sample = func(context.Context) (*commonpb.Payload, error) { return nil, nil }
-	}
+	sample := func(ctx context.Context) (*commonpb.Payload, error) { return a.samplePayload(ctx, cfg, machine) }
 	return cases, machine, a.waitForEngine(ctx, func() error {
 		return keyring.CheckPayloadKey(ctx, cfg.PayloadKey, a.Store, sample)
 	})
+}
+
+// samplePayload returns a payload that GONGZHI_PAYLOAD_KEY must decrypt, or nil if there is none. Only a database that
+// is not yet bound to its engine may have open cases whose key has left no fingerprint.
+func (a *App) samplePayload(ctx context.Context, cfg config.Config, insp *engine.Inspector) (*commonpb.Payload, error) {
+	if _, bound, err := a.Store.Setting(ctx, binding.EngineSetting); err != nil || bound {
+		return nil, err
+	}
+	if open, err := a.Store.CountOpen(ctx); err != nil || open == 0 {
+		return nil, err
+	}
+
+	input, err := insp.AnyInput(ctx)
+	if err != nil || keyring.CheckDecrypts(cfg.PayloadKeys(), input) == nil {
+		return nil, err
+	}
+	return input, nil
 }
 
 // dial connects to a namespace of Temporal. The connection is closed with the program.

@@ -11,6 +11,7 @@ import (
 	"go.temporal.io/sdk/client"
 
 	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/app/maintenance/repair"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/awaited"
@@ -70,6 +71,10 @@ func NewInProcess(
 	if err != nil {
 		return nil, err
 	}
+	if cfg.Secrets, err = keyring.OpenSecrets(ctx, cfg.Keys(), s); err != nil {
+		return nil, err
+	}
+
 	eng := engine.New(c, s)
 	k := &clock{store: s, signal: eng.Tell, skipped: t}
 	m := repair.Repairer{Inspector: engine.NewInspector(c, cfg.TemporalNamespace), Store: s, Tell: eng.Tell}

@@ -48,9 +48,26 @@ const eraseExpiredEvery = 10 * time.Minute
 const updateFeedEvery = time.Minute
 
 // eraseExpired erases the personal data whose retention period is over. It runs in a server, which has the files.
+// After each start it also encrypts the stored files. A job of its own could write a file back that this one has just
+// removed.
 func (c *services) eraseExpired(ctx context.Context) error {
-	return errors.Join(c.store.EraseExpired(ctx, c.periods, c.clock.Now()),
-		c.store.RemoveErasedFiles(ctx, c.blobs.Delete))
+	c.erasing.Lock()
+	defer c.erasing.Unlock()
+
+	failed := c.store.EraseExpired(ctx, c.periods, c.clock.Now())
+	if !c.filesEncrypted {
+		err := c.blobs.EncryptAll(ctx)
+		c.filesEncrypted = err == nil
+		failed = errors.Join(failed, err)
+	}
+	return errors.Join(failed, c.store.RemoveErasedFiles(ctx, c.blobs.Delete))
+}
+
+// hasAlwaysHadOneFileKey reports whether the database has stored every file under the current key. Any
+// clear files in its store then belong to another database, whose key would not open them once they were encrypted.
+func (c *services) hasAlwaysHadOneFileKey(ctx context.Context) (bool, error) {
+	_, beganClear, err := c.store.Setting(ctx, "files.began_clear") // a migration writes it
+	return !beganClear && len(c.cfg.Secrets.Keys) == 1, err
 }
 
 // latenessJob derives the lateness that the start leaves out: that of closed cases, and of those that an earlier

@@ -81,7 +81,7 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 	if err != nil {
 		return err
 	}
-	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil {
+	if cfg.Secrets, err = keyring.OpenSecrets(ctx, cfg.Keys(), s); err != nil {
 		return err
 	}
 

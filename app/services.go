@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"sync"
 	"time"
 
 	"go.temporal.io/sdk/client"
@@ -77,6 +78,9 @@ type services struct {
 	unnamedProxy    rest.UnnamedProxy
 	cheapHashes     bool // passwords are hashed at minimal cost, in a simulation
 
+	erasing        sync.Mutex // held by eraseExpired, and guards filesEncrypted
+	filesEncrypted bool       // the current key has encrypted all stored files
+
 	access   *access.Directory
 	cases    *cases.Service
 	auth     *auth.Service
@@ -89,6 +93,7 @@ type services struct {
 type blobStore interface {
 	cases.Blobs
 	Delete(ctx context.Context, key string) error
+	EncryptAll(ctx context.Context) error
 }
 
 // newServices builds the dependencies that server and worker share, but no modules. sweeps is the client of the
@@ -148,7 +153,10 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	if err := filestore.Probe(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
 	}
-	c.blobs = servedBlobs{filestore.Blobs{Bucket: bucket}}
+	c.blobs = servedBlobs{filestore.Blobs{Bucket: bucket, Secrets: c.cfg.Secrets}}
+	if c.filesEncrypted, err = c.hasAlwaysHadOneFileKey(ctx); err != nil {
+		return err
+	}
 	if err := a.watchStorage(ctx, c, bucket); err != nil {
 		return err
 	}

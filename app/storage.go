@@ -294,8 +294,8 @@ func storageJob(s opsapi.Storage, settings ops.Settings, server string) jobs.Job
 // servedBlobs is the file store of a server. It wraps the store's failures in rest.FileStoreError.
 type servedBlobs struct{ filestore.Blobs }
 
-func (b servedBlobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
-	return wrapFileStoreError(b.Blobs.Put(ctx, key, content, contentType))
+func (b servedBlobs) Put(ctx context.Context, key string, content []byte) error {
+	return wrapFileStoreError(b.Blobs.Put(ctx, key, content))
 }
 
 func (b servedBlobs) Delete(ctx context.Context, key string) error {

@@ -18,8 +18,10 @@ import (
 	"gongzhi/app/installation/backupfile"
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/filestore"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/outbound"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/server/opsapi"
 	"gongzhi/server/rest"
 	"gongzhi/store/storetest"
@@ -174,8 +176,8 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	explain := func(err error) string {
 		return rest.Explain(context.Background(), slog.New(slog.NewTextHandler(&log, nil)), err).Code
 	}
-	served := servedBlobs{filestore.Blobs{Bucket: bucket}}
-	require.Equal(t, "files.unavailable", explain(served.Put(t.Context(), "a", []byte("text"), "")))
+	served := servedBlobs{filestore.Blobs{Bucket: bucket, Secrets: keyring.Secrets{Keys: []seal.Key{{1}}}}}
+	require.Equal(t, "files.unavailable", explain(served.Put(t.Context(), "a", []byte("text"))))
 
 	_, err = served.Open(t.Context(), "a")
 	require.Equal(t, "files.unavailable", explain(err))

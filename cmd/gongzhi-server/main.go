@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
-	"gongzhi/app/installation/codec"
 	"gongzhi/app/installation/config"
 	"gongzhi/app/maintenance/doctor"
 	"gongzhi/app/maintenance/repair"
@@ -48,7 +47,7 @@ func main() {
 	}
 
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
-	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
+	root.AddCommand(backupCommand(cfg), restoreCommand(cfg))
 	doctorCommand := program.Doctor(true, nil)
 	root.AddCommand(doctorCommand)
 
@@ -73,20 +72,4 @@ func main() {
 			"GONGZHI_PUBLIC_URL", "GONGZHI_TRUSTED_PROXIES", "GONGZHI_LISTEN",
 		},
 	})
-}
-
-// codecCommand returns the command that serves decrypted workflow payloads to Temporal's console and CLI,
-// without a sign-in.
-func codecCommand(cfg config.Config) *cobra.Command {
-	var listen string
-	c := &cobra.Command{
-		Use:   "codec",
-		Short: "供 Temporal 控制台和命令行显示明文；无登录验证，仅限运维人员使用",
-		Args:  cobra.NoArgs,
-		RunE: func(c *cobra.Command, _ []string) error {
-			return codec.Serve(c.Context(), c.OutOrStdout(), cfg.PayloadKey, cfg.TemporalUIURL, listen)
-		},
-	}
-	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8234", "监听地址")
-	return c
 }

@@ -296,6 +296,6 @@ type Simulator interface {
 
 // Blobs is a content-addressed blob store. A *blob.Bucket needs a small adapter to implement it.
 type Blobs interface {
-	Put(ctx context.Context, key string, content []byte, contentType string) error
+	Put(ctx context.Context, key string, content []byte) error
 	Open(ctx context.Context, key string) (io.ReadCloser, error)
 }

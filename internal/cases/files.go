@@ -36,7 +36,7 @@ func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []b
 		Unit:   who.Active.Unit,
 		At:     s.Clock.Now(),
 	}
-	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
+	if err := s.Blobs.Put(ctx, a.SHA256, content); err != nil {
 		return a, fmt.Errorf("content of attachment: %w", err)
 	}
 

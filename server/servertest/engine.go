@@ -66,7 +66,7 @@ func recordStart(ctx context.Context, s *stores.Store, c record.Command) error {
 type BlobStore struct{ w *World }
 
 // Put stores a blob.
-func (b BlobStore) Put(_ context.Context, key string, content []byte, _ string) error {
+func (b BlobStore) Put(_ context.Context, key string, content []byte) error {
 	defer b.w.Lock()()
 	b.w.Blobs[key] = content
 	return nil

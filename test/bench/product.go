@@ -59,6 +59,7 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 		Listen:            "127.0.0.1:0",
 		BlobURL:           "file://" + files + "?no_tmp_dir=true",
 		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
+		PayloadKey:        payloadKey,
 	}
 
 	parts := []app.Parts{{Server: true, Worker: true, Logger: log}}
@@ -222,3 +223,6 @@ func (p *postgres) version(ctx context.Context, missing string) string {
 	}
 	return version
 }
+
+// payloadKey is the key of the engine's payloads, which the program shares with the benchmarks' own clients.
+const payloadKey = "0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c"

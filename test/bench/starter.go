@@ -12,6 +12,7 @@ import (
 	"go.temporal.io/sdk/client"
 	sdklog "go.temporal.io/sdk/log"
 
+	"gongzhi/app/installation/codec"
 	"gongzhi/internal/engine"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
@@ -47,7 +48,13 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 				return err
 			}
 
+			data, failure, err := codec.Converters(payloadKey)
+			if err != nil {
+				return err
+			}
 			f.client, err = client.Dial(client.Options{
+				DataConverter:     data,
+				FailureConverter:  failure,
 				HostPort:          s.engine.HostPort(),
 				Namespace:         s.engine.Namespace(),
 				ConnectionOptions: client.ConnectionOptions{TLS: s.engine.TLS()},

@@ -58,7 +58,7 @@ func TestPrivateFieldsAreEncryptedAndErased(t *testing.T) {
 			require.False(t, systemtest.InFolder(t, dir, secret), secret)
 			require.NotContains(t, p.Out.String(), secret)
 		}
-		require.False(t, systemtest.InEngineFiles(t, dir, place), "the engine has no title")
+		require.False(t, systemtest.InEngineFiles(t, dir, place), "the engine shows no title")
 		require.True(t, systemtest.InFolder(t, dir, place), "the control: the search finds what is not private")
 		p, w = systemtest.StartDemo(t, env, dir)
 	}

@@ -1,7 +1,7 @@
 ##@ Drill
 
 # The last release from which an upgrade needs a stop. The upgrade drill makes that upgrade, and then a rolling one with today's programs.
-FORMER := de3fe92
+FORMER := 4383fa5
 DRILL ?= .
 KILLS ?= 40
 # $(call IF_DRILL,NAME,WORDS) gives the words if DRILL chooses the drill of that name.

@@ -108,8 +108,8 @@ func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 	return out, nil
 }
 
-// Converters returns the data and failure converters that client, worker and replayer must share. With no key
-// they do not encrypt.
+// Converters returns the data and failure converters that client, worker and replayer must share. With no key,
+// which suits only a client that writes no payload, they do not encrypt.
 func Converters(key string) (converter.DataConverter, converter.FailureConverter, error) {
 	if key == "" {
 		return panickingConverter{

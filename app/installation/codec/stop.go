@@ -53,7 +53,7 @@ func (s panickingConverter) panicIfEncrypted(err error, payloads ...*commonpb.Pa
 	for _, p := range payloads {
 		if IsEncrypted(p) {
 			// the engine's library fails the task with it
-			panic("办件的内容打不开，请核对 GONGZHI_PAYLOAD_KEY；密钥已经放弃或者内容损坏的，请在「记录与引擎不一致」里校正：" +
+			panic("办件的内容打不开，请核对 GONGZHI_BALLOT_KEY 和 GONGZHI_PAYLOAD_KEY；密钥已经放弃或者内容损坏的，请在「记录与引擎不一致」里校正：" +
 				err.Error())
 		}
 	}

@@ -36,9 +36,11 @@ type Config struct {
 	BlobURL        string // GONGZHI_BLOB_URL: file:///path or s3://bucket
 	TrustedProxies string // GONGZHI_TRUSTED_PROXIES: comma-separated networks
 	PlainHTTP      string // GONGZHI_PLAIN_HTTP: "yes" lets other machines sign in without TLS
-	// GONGZHI_PAYLOAD_KEY: 64 hexadecimal digits; encrypts what goes through Temporal. Former keys
-	// follow it, after commas
+	// GONGZHI_PAYLOAD_KEY: 64 hexadecimal digits; encrypts what goes through Temporal, in place of the key that is
+	// derived from the ballot key. Former keys follow it, after commas
 	PayloadKey string
+	// Secrets is no setting: a program fills it in once it has opened the database, which keeps the retired keys.
+	Secrets keyring.Secrets
 	// GONGZHI_BALLOT_KEY: 64 hexadecimal digits; codes, pseudonyms and checkpoints of votes come from it
 	BallotKey string
 	// GONGZHI_CHECKPOINT_DIR: a folder that also keeps the newest checkpoint of each vote; empty: none
@@ -304,6 +306,9 @@ func (c Config) Proxies() (rest.Proxies, error) {
 func (c Config) Keys() keyring.Keys {
 	return keyring.Keys{BallotKey: c.BallotKey, BallotKeyFile: c.BallotKeyFile, PayloadKey: c.PayloadKey}
 }
+
+// PayloadKeys returns all keys of the engine's payloads, separated by commas. The first encrypts.
+func (c Config) PayloadKeys() string { return c.Secrets.PayloadKeys(c.PayloadKey) }
 
 // DemoClockSetting is the name under which the demo's clock is kept, so that a demo goes on in its own
 // time after a restart.

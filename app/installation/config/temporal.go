@@ -57,10 +57,10 @@ func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 	return c, nil
 }
 
-// Dial connects to a namespace of Temporal, with the converters of the payload key. instrument adds metrics and
+// Dial connects to a namespace of Temporal, with the converters of the payload keys. instrument adds metrics and
 // traces; it may be nil.
 func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client.Options)) (client.Client, error) {
-	data, failure, err := codec.Converters(c.PayloadKey)
+	data, failure, err := codec.Converters(c.PayloadKeys())
 	if err != nil {
 		return nil, err
 	}

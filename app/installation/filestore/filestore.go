@@ -1,16 +1,12 @@
-// Package filestore keeps the contents of attachments in a folder or an S3-compatible store.
+// Package filestore keeps the contents of attachments, encrypted, in a folder or an S3-compatible store.
 package filestore
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/url"
 	"os"
@@ -20,12 +16,10 @@ import (
 	"gocloud.dev/blob"
 	_ "gocloud.dev/blob/fileblob" // file:///…
 	_ "gocloud.dev/blob/s3blob"   // s3://…
-	"gocloud.dev/gcerrors"
 
 	"gongzhi/internal/platform/durable"
 	"gongzhi/internal/platform/netfault"
 	"gongzhi/internal/platform/outbound"
-	"gongzhi/procedure"
 )
 
 // Open opens the bucket of the attachments. In a folder, a file is first written beside its final name: from the
@@ -51,7 +45,7 @@ func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Buck
 		unlessSaid("no_tmp_dir", "true")
 		unlessSaid("metadata", "skip") // the database has the type, and a second file could be torn
 	case u.Scheme == "s3" && q.Has("endpoint"):
-		// other stores than Amazon's refuse its checksums; Open checks every content itself
+		// other stores than Amazon's refuse its checksums; Blobs.Open checks every content itself
 		unlessSaid("request_checksum_calculation", "when_required")
 		unlessSaid("response_checksum_validation", "when_required")
 		if needsPathStyle(q.Get("endpoint")) && !q.Has("s3ForcePathStyle") { // the parameter's former name
@@ -89,24 +83,22 @@ func Probe(ctx context.Context, b *blob.Bucket) error {
 	return errors.Join(err, b.Delete(ctx, key))
 }
 
-// Blobs keeps contents in a bucket: a folder or an S3-compatible store.
-type Blobs struct{ Bucket *blob.Bucket }
-
-// Put stores a file's content. In a folder it also syncs file and directory, which fileblob does not.
-func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType string) error {
+// Write stores bytes as they are, and replaces an earlier file atomically. In a folder it also syncs file and
+// directory, which fileblob does not.
+func Write(ctx context.Context, bucket *blob.Bucket, name string, stored []byte) error {
 	ctx, discard := context.WithCancel(ctx)
 	defer discard()
 	var file *os.File
 
-	w, err := b.Bucket.NewWriter(ctx, key, &blob.WriterOptions{
-		ContentType: cmp.Or(contentType, "application/octet-stream"),
+	w, err := bucket.NewWriter(ctx, name, &blob.WriterOptions{
+		ContentType: "application/octet-stream",
 		BeforeWrite: func(as func(any) bool) error { as(&file); return nil },
 	})
 	if err != nil {
 		return err
 	}
 
-	if _, err = w.Write(content); err == nil && file != nil {
+	if _, err = w.Write(stored); err == nil && file != nil {
 		err = file.Sync()
 	}
 	if err != nil {
@@ -117,30 +109,4 @@ func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType 
 		return err
 	}
 	return durable.SyncName(file.Name())
-}
-
-// Delete removes a file. A missing file is not an error.
-func (b Blobs) Delete(ctx context.Context, key string) error {
-	if err := b.Bucket.Delete(ctx, key); gcerrors.Code(err) != gcerrors.NotFound {
-		return err
-	}
-	return nil
-}
-
-// Open returns a file's content. It refuses content whose SHA-256 is not the key.
-func (b Blobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
-	r, err := b.Bucket.NewReader(ctx, key, nil)
-	if err != nil {
-		return nil, err
-	}
-	defer r.Close()
-	content := make([]byte, r.Size()) // io.ReadAll would allocate twice as much
-	if _, err := io.ReadFull(r, content); err != nil {
-		return nil, err
-	}
-	if sum := sha256.Sum256(content); hex.EncodeToString(sum[:]) != key {
-		return nil, procedure.Errorf(procedure.Conflict, "file.changed",
-			"该文件在提交后被改动，无法使用。请联系系统管理员从备份恢复。")
-	}
-	return io.NopCloser(bytes.NewReader(content)), nil
 }

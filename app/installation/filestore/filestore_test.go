@@ -1,7 +1,6 @@
 package filestore
 
 import (
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -12,7 +11,6 @@ import (
 	"gocloud.dev/blob"
 
 	"gongzhi/internal/platform/outbound"
-	"gongzhi/procedure"
 )
 
 // TestFilesAreMadeInTheirFolder: from the machine's temporary folder, a file could not be renamed into a folder on
@@ -22,33 +20,13 @@ func TestFilesAreMadeInTheirFolder(t *testing.T) {
 	t.Setenv("TMPDIR", filepath.Join(folder, "none"))
 	bucket, err := Open(t.Context(), "file://"+folder, outbound.Proxy{})
 	require.NoError(t, err)
-	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), "a", []byte("text"), "text/plain"))
+	require.NoError(t, Write(t.Context(), bucket, "a", []byte("text")))
 	require.NoError(t, bucket.Close())
 
 	bare, err := blob.OpenBucket(t.Context(), "file://"+folder)
 	require.NoError(t, err)
-	require.ErrorIs(t, Blobs{bare}.Put(t.Context(), "b", []byte("text"), "text/plain"), os.ErrNotExist, "the control")
+	require.ErrorIs(t, Write(t.Context(), bare, "b", []byte("text")), os.ErrNotExist, "the control")
 	require.NoError(t, bare.Close())
-}
-
-// TestChangedFile: what was put there comes back, and nobody gets what was written over it.
-func TestChangedFile(t *testing.T) {
-	t.Parallel()
-	folder := t.TempDir()
-	bucket, err := Open(t.Context(), "file://"+folder, outbound.Proxy{})
-	require.NoError(t, err)
-	defer func() { require.NoError(t, bucket.Close()) }()
-
-	const key = "982d9e3eb996f559e633f4d194def3761d909f5a3b647d1a851fead67c32c9d1" // SHA-256 of text
-	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), key, []byte("text"), "text/plain"))
-	content, err := Blobs{Bucket: bucket}.Open(t.Context(), key)
-	require.NoError(t, err)
-	read, err := io.ReadAll(content)
-	require.NoError(t, err)
-	require.Equal(t, "text", string(read))
-	require.NoError(t, os.WriteFile(filepath.Join(folder, key), []byte("next"), 0o600))
-	_, err = Blobs{Bucket: bucket}.Open(t.Context(), key)
-	require.Equal(t, "file.changed", procedure.AsError(err).Code)
 }
 
 func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
@@ -95,6 +73,6 @@ func TestAnUploadCarriesItsMD5(t *testing.T) {
 	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()
-	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), "key", []byte("abc"), "text/plain"))
+	require.NoError(t, Write(t.Context(), bucket, "key", []byte("abc")))
 	require.Equal(t, "kAFQmDzST7DWlj99KOF/cg==", <-sums)
 }

@@ -38,14 +38,14 @@ func ParseBallotKeys(text string) (keys []seal.Key, publics []string, _ error) {
 
 // ErrOtherBallotKey means that the given ballot keys lack one that has encrypted data.
 var ErrOtherBallotKey = errors.New(
-	"表决密钥不是这个数据库用的那一个：名单上的人打不开，已发出的口令会全部失效，检查点也接不上。" +
+	"表决密钥不是这个数据库用的那一个：名单上的人和附件打不开，已发出的口令会全部失效，检查点也接不上。" +
 		"请从备份恢复原来的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）再启动；更换过的，新的写在前，用过的都写在逗号后面。" +
 		"确实丢了的，见命令 key give-up ballot（ballot.key_wrong）",
 )
 
 func errNoBallotKey(file string) error {
 	return fmt.Errorf(
-		"这个数据库用过表决密钥，但是找不到 %s，也没有设置 GONGZHI_BALLOT_KEY。没有它，口令、假名和检查点都不能再用，名单上的人和响应文件打不开。"+
+		"这个数据库用过表决密钥，但是找不到 %s，也没有设置 GONGZHI_BALLOT_KEY。没有它，口令、假名和检查点都不能再用，名单上的人、附件和在办的办件都打不开。"+
 			"请从备份恢复这个文件再启动；确实丢了的，见命令 key give-up ballot（ballot.key_missing）",
 		file,
 	)

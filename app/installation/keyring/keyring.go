@@ -133,7 +133,8 @@ func Kinds() []Kind {
 			Title:    "表决密钥",
 			Setting:  BallotSetting,
 			Variable: "GONGZHI_BALLOT_KEY",
-			Loss: "用它加密的业主清册、选民名单、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票码全部作废；" +
+			Loss: "用它加密的业主清册、选民名单、全部附件、响应文件、供应商资料和办件里的保密内容，再也打不开；已发出的投票码全部作废；" +
+				"没有另设引擎密钥的，流程引擎里的历史也读不出，在办的办件须执行 recover 命令按记录重建，才能接着办理；" +
 				"在办的表决、选举和采购只能终止后重新发起；动态口令要由管理员清除后重新设置，通知地址要本人重新填写；" +
 				"以后导出的档案换用另一个公钥，已经导出的档案和表决数据仍可用原来的公钥核验。",
 			Wrong: ErrOtherBallotKey,
@@ -145,7 +146,7 @@ func Kinds() []Kind {
 			Setting:  PayloadSetting,
 			Variable: "GONGZHI_PAYLOAD_KEY",
 			Loss: "流程引擎里用它加密的历史再也读不出，在办的办件暂时不能办理。办理记录和附件不受影响：" +
-				"写上新的密钥，执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
+				"执行 recover 命令，它们就按记录重建，接着办理，待办和期限不变。个别不能重建的，recover 会列出来，只能终止后重新发起。",
 			Wrong: ErrOtherPayloadKey,
 			Given: func(k Keys) ([]string, error) { return PayloadFingerprints(k.PayloadKey), nil },
 		},

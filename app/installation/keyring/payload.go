@@ -19,7 +19,7 @@ const PayloadSetting = "payload.key"
 
 // The refusals of payload keys that lack one which has written.
 var (
-	ErrNoPayloadKey = errors.New("这个数据库的办件在流程引擎里是加密的，而本程序没有设置 GONGZHI_PAYLOAD_KEY。" +
+	ErrNoPayloadKey = errors.New("这个数据库的办件在流程引擎里是用 GONGZHI_PAYLOAD_KEY 加密的，而本程序没有设置它。" +
 		"请把原来的密钥写进 GONGZHI_PAYLOAD_KEY 再启动，server 和 worker 须相同。确实丢了的，见命令 key give-up payload（payload.key_missing）")
 	ErrOtherPayloadKey = errors.New(
 		"GONGZHI_PAYLOAD_KEY 不是这个数据库用的那一个：在办的办件读不出来，新的办件别的程序也读不出。" +

@@ -9,17 +9,18 @@ import (
 	"time"
 
 	historypb "go.temporal.io/api/history/v1"
+	"gocloud.dev/gcerrors"
 
 	"gongzhi/app/installation/backupfile"
 	"gongzhi/app/installation/codec"
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/datadir"
+	"gongzhi/app/installation/filestore"
 	"gongzhi/app/installation/keyring"
 	"gongzhi/app/maintenance/integrity"
 	"gongzhi/calendar"
 	"gongzhi/features/polls"
 	"gongzhi/internal/engine"
-	"gongzhi/internal/platform/outbound"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/stores"
@@ -35,7 +36,8 @@ type backupCheck struct {
 	// tried all the same.
 	keysOptional bool
 	errs         []error
-	keyErrors    int // how many of errs are caused by wrong or missing keys
+	keyErrors    int  // how many of errs are caused by wrong or missing keys
+	lacksKey     bool // an optional key was not given
 }
 
 func (c *backupCheck) printf(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
@@ -96,13 +98,31 @@ func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables,
 	}
 }
 
-// checkAttachments adds an error if the manifest lacks an attachment of a case, or has it with another hash.
-func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Tables, m *backupfile.Manifest) {
+// checkAttachments adds an error if the manifest lacks an attachment of a case, or if its original in the file store
+// at the URL filesAt is damaged.
+func (c *backupCheck) checkAttachments(
+	ctx context.Context, record backupfile.Tables, m *backupfile.Manifest, filesAt string,
+) {
+	if m.Counts.Attachments == 0 { // their folder may not exist yet
+		return
+	}
+	bucket, err := filestore.Open(ctx, filesAt, c.cfg.Proxy)
+	if err != nil {
+		c.addError("附件读不出来：%w", err)
+		return
+	}
+	defer bucket.Close()
+
+	secrets, _ := keyring.ReadSecrets(ctx, c.cfg.Keys(), manifestFingerprints(m.Keys)) // checkKeys reports an error
 	var wrong []string
-	all := 0
-	err := backupfile.EachAttachment(ctx, record, func(number, sha256 string) {
+	all, locked := 0, 0
+	err = backupfile.EachAttachment(ctx, record, func(number, sha256 string) {
 		all++
-		if m.Members[datadir.FilesFolder+"/"+sha256].SHA256 != sha256 {
+		err := filestore.Blobs{Bucket: bucket, Secrets: secrets}.Verify(ctx, sha256)
+		switch _, isCopied := m.Members[datadir.FilesFolder+"/"+sha256]; {
+		case isCopied && errors.Is(err, filestore.ErrKeyLost):
+			locked++
+		case !isCopied, err != nil && gcerrors.Code(err) != gcerrors.NotFound: // it may have been erased since
 			wrong = append(wrong, number)
 		}
 	})
@@ -113,13 +133,13 @@ func (c *backupCheck) checkAttachments(ctx context.Context, record backupfile.Ta
 		c.addError("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all",
 			len(wrong), joinFirstTen(wrong))
 	default:
-		c.printf("附件：办件的 %d 个附件都在备份里，内容相符", all)
+		c.printf("附件：办件的 %s都在备份里，内容相符", integrity.CountFiles(all, locked))
 	}
 }
 
 func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 	var details strings.Builder
-	if err := integrity.VerifyAll(ctx, &details, s, "", outbound.Proxy{}); err != nil {
+	if err := integrity.VerifyAll(ctx, &details, s, "", c.cfg); err != nil {
 		c.addError("记录：%w。是哪些，见命令 verify all", err)
 		return
 	}
@@ -144,8 +164,9 @@ func (c *backupCheck) checkLedgers(ctx context.Context, s *stores.Store, unlocke
 }
 
 // checkKeys adds an error for each ballot or payload key that does not match the fingerprints in s, or is missing
-// (unless c.keysOptional).
+// (unless c.keysOptional). It sets c.cfg.Secrets.
 func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
+	c.cfg.Secrets, _ = keyring.ReadSecrets(ctx, c.cfg.Keys(), s) // the loop reports an error
 	for _, kind := range keyring.Kinds() {
 		kept, err := keyring.ReadFingerprints(ctx, s, kind.Setting)
 		given, unreadable := kind.Given(c.cfg.Keys())
@@ -167,6 +188,7 @@ func (c *backupCheck) checkKeys(ctx context.Context, s keyring.SettingReader) {
 			c.addError("%s不对：这份数据要用 %d 个，给出的里面缺 %d 个。请把备份时的密钥写进 %s，有几个的用逗号分隔",
 				kind.Title, len(kept.Required()), len(kept.MissingIndexes(given)), setting)
 		case c.keysOptional:
+			c.lacksKey = true
 			c.printf("%s：没有试。它不在备份里，也没有设置 %s；恢复时要有它", kind.Title, setting)
 		default:
 			c.keyErrors++
@@ -229,7 +251,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 		return
 	}
 
-	data, _, err := codec.Converters(c.cfg.PayloadKey)
+	data, _, err := codec.Converters(c.cfg.PayloadKeys())
 	if err != nil { // checkKeys reports it
 		data, _, _ = codec.Converters("")
 	}
@@ -259,7 +281,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 			err = reading
 		case codec.IsEncrypted(input):
 			sealed++
-			if keyring.CheckDecrypts(c.cfg.PayloadKey, input) != nil {
+			if keyring.CheckDecrypts(c.cfg.PayloadKeys(), input) != nil {
 				locked = append(locked, open[i])
 			}
 		}
@@ -286,14 +308,14 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 	}
 
 	switch {
-	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
+	case sealed == 0, len(locked) > 0 && c.lacksKey:
 	case len(locked) > 0:
 		if c.keyErrors > 0 { // otherwise the key is right, and the content is damaged
 			c.keyErrors++
 		}
-		c.addError("GONGZHI_PAYLOAD_KEY 解不开流程引擎里的 %d 件办件：%s", len(locked), joinFirstTen(locked))
+		c.addError("现有的密钥解不开流程引擎里的 %d 件办件：%s", len(locked), joinFirstTen(locked))
 	default:
-		c.printf("流程引擎：加密的 %d 件，都用 GONGZHI_PAYLOAD_KEY 解开了第一条内容", sealed)
+		c.printf("流程引擎：加密的 %d 件，都解开了第一条内容", sealed)
 	}
 }
 

@@ -124,7 +124,7 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
 	c.printManifest(m)
 	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
-		c.checkAttachments(ctx, record, m)
+		c.checkAttachments(ctx, record, m, cfg.BlobURL)
 		c.checkKeys(ctx, manifestFingerprints(m.Keys))
 		if recordOnly {
 			c.reportRecordOnly(ctx, record)
@@ -301,7 +301,7 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 			if err != nil {
 				return err
 			}
-			return filestore.Blobs{Bucket: bucket}.Put(ctx, key, content, "")
+			return filestore.Write(ctx, bucket, key, content)
 		}
 		if into[name] == "" {
 			return nil
@@ -373,7 +373,7 @@ func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.
 	c.checkCounts(ctx, record, m)
 	err = c.migrateAndCheckStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
-		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL, c.cfg.Proxy); err != nil {
+		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL, c.cfg); err != nil {
 			c.addError("记录和附件：%w", err)
 		}
 	})

@@ -19,7 +19,6 @@ import (
 	"gongzhi/app/installation/keyring"
 	"gongzhi/app/maintenance/integrity"
 	"gongzhi/internal/platform/durable"
-	"gongzhi/internal/platform/outbound"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
 	"gongzhi/store/stores"
@@ -97,7 +96,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	c.printManifest(m)
 	c.checkFolder(ctx, stage.Dir, m, func(s *stores.Store, record backupfile.Tables) {
 		c.checkHashChains(ctx, s)
-		c.checkAttachments(ctx, record, m)
+		c.checkAttachments(ctx, record, m, datadir.FilesURL(f.Dir))
 	})
 	return c.backupVerdict(ctx, to, m)
 }
@@ -217,7 +216,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 
 	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)
-		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir), outbound.Proxy{}); err != nil {
+		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir), c.cfg); err != nil {
 			c.addError("记录和附件：%w", err)
 		}
 	})
@@ -363,8 +362,8 @@ func openIntact(ctx context.Context, file string) (*sql.DB, error) {
 }
 
 // addFilesAndDatabases calls files, sets the manifest's time, calls databases, and calls files again. So the backup
-// has every attachment that the snapshots name: a file exists before a row names it and never changes, but may be
-// erased soon afterwards.
+// has every attachment that the snapshots name: a file exists before a row names it and keeps its content, but may
+// be erased soon afterwards.
 func addFilesAndDatabases(w *backupfile.Writer, files, databases func() error) error {
 	if err := files(); err != nil {
 		return err

@@ -11,6 +11,7 @@ import (
 	"gongzhi/app/installation/backupfile"
 	"gongzhi/app/installation/binding"
 	"gongzhi/app/installation/codec"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/engine"
 )
 
@@ -22,7 +23,11 @@ func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) 
 		return Findingf(Skipped, "先要打得开数据库")
 	}
 
-	data, _, err := codec.Converters(e.Config.PayloadKey)
+	secrets, err := keyring.ReadSecrets(ctx, e.Config.Keys(), s)
+	if err != nil {
+		return Findingf(Skipped, "先要有正确的表决密钥")
+	}
+	data, _, err := codec.Converters(secrets.PayloadKeys(e.Config.PayloadKey))
 	if err != nil {
 		return Findingf(Skipped, "先要有正确的 GONGZHI_PAYLOAD_KEY")
 	}

@@ -161,7 +161,7 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 	}
 
 	key := "trial-" + rand.Text()
-	if err := (filestore.Blobs{Bucket: bucket}).Put(ctx, key, []byte(key), "text/plain"); err != nil {
+	if err := filestore.Write(ctx, bucket, key, []byte(key)); err != nil {
 		return failed("写不进去", err)
 	}
 

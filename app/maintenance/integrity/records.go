@@ -9,16 +9,16 @@ import (
 
 	"gocloud.dev/gcerrors"
 
+	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/filestore"
-	"gongzhi/internal/platform/outbound"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/record"
-	"gongzhi/procedure"
 	"gongzhi/store/stores"
 )
 
-// VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there. It prints
-// faults, then fails.
-func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string, proxy outbound.Proxy) error {
+// VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there, with the
+// keys and the proxy of cfg. It prints faults, then fails.
+func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt string, cfg config.Config) error {
 	wrong := 0
 	say := func(format string, args ...any) {
 		wrong++
@@ -53,11 +53,9 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	judge("管理记录", auditEntries, err)
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
 	if filesAt != "" {
-		n, err := verifyFiles(ctx, s, filesAt, proxy, say)
-		if err != nil {
+		if files, err = verifyFiles(ctx, s, filesAt, cfg, say); err != nil {
 			return fmt.Errorf("附件无法读取：%w", err)
 		}
-		files = fmt.Sprintf("%d 个附件", n)
 	}
 
 	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, auditEntries.Events, files)
@@ -69,31 +67,46 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 }
 
 // verifyFiles calls say for each missing or altered attachment in the file store whose URL is at, and returns
-// how many it checked.
+// a phrase that says how many it checked.
 func verifyFiles(
-	ctx context.Context, s *stores.Store, at string, proxy outbound.Proxy, say func(string, ...any),
-) (int, error) {
+	ctx context.Context, s *stores.Store, at string, cfg config.Config, say func(string, ...any),
+) (string, error) {
 	files, err := s.CaseFiles(ctx)
 	if err != nil || len(files) == 0 {
-		return 0, err
+		return CountFiles(0, 0), err
 	}
 
-	bucket, err := filestore.Open(ctx, at, proxy)
-	if err != nil {
-		return 0, err
+	var blobs filestore.Blobs
+	if blobs.Secrets, err = keyring.ReadSecrets(ctx, cfg.Keys(), s); err != nil {
+		return "", err
 	}
-	defer bucket.Close()
+	if blobs.Bucket, err = filestore.Open(ctx, at, cfg.Proxy); err != nil {
+		return "", err
+	}
+	defer blobs.Bucket.Close()
 
+	locked := 0
 	for _, f := range files {
-		switch _, err := (filestore.Blobs{Bucket: bucket}).Open(ctx, f.SHA256); {
+		switch err := blobs.Verify(ctx, f.SHA256); {
 		case gcerrors.Code(err) == gcerrors.NotFound:
 			say("%s 缺少附件「%s」", f.Case, f.Name)
-		case errors.As(err, new(*procedure.Error)), errors.Is(err, io.EOF): // the latter: left empty by a power cut
+		case errors.Is(err, filestore.ErrChanged):
 			say("%s 的附件「%s」被改动过", f.Case, f.Name)
+		case errors.Is(err, filestore.ErrKeyLost):
+			locked++
 		case err != nil:
-			return 0, err
+			return "", err
 		}
 	}
 
-	return len(files), nil
+	return CountFiles(len(files), locked), nil
+}
+
+// CountFiles returns the phrase for all checked attachments, of which the locked ones could not be decrypted for lack
+// of a key.
+func CountFiles(all, locked int) string {
+	if locked == 0 {
+		return fmt.Sprintf("%d 个附件", all)
+	}
+	return fmt.Sprintf("%d 个附件（其中 %d 个缺少表决密钥，打不开，没有核验内容）", all, locked)
 }

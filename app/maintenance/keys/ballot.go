@@ -17,7 +17,9 @@ import (
 const neverRenewed = `以下内容不能重新加密，仍由旧密钥算出。旧密钥停用以后，用新密钥加密存在数据库里，专供它们使用：
   以前发起的采购和公益创投的响应文件和报价：回执上的指纹是按密文算的。
   以前发起的办件的档案签名，表决的口令、假名和检查点：已经发出和公布，公钥不变才能核验。
-  证件号码和评审专家姓名的摘要，动态口令的恢复码：没有原文，不能重算。`
+  流程引擎里已有的历史（另设了引擎密钥的除外）：在办的办件照常办理，新的步骤用新密钥加密。
+  证件号码和评审专家姓名的摘要，动态口令的恢复码：没有原文，不能重算。
+附件由程序启动以后在后台改用新密钥加密，不必等待。`
 
 // retireBallotKeys re-encrypts the database with the current ballot key, and retires the former keys that no open case
 // needs. A retired key is stored encrypted with the current one.

@@ -143,7 +143,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 func (m *move) verify(
 	ctx context.Context, s *stores.Store, filesAt string, checkpoints ...string,
 ) (l polls.Ledgers, whole bool, _ error) {
-	broken := integrity.VerifyAll(ctx, m.out, s, filesAt, m.cfg.Proxy)
+	broken := integrity.VerifyAll(ctx, m.out, s, filesAt, m.cfg)
 	if broken != nil {
 		m.printf("%v", broken)
 	}

@@ -2,8 +2,6 @@ package move
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -15,38 +13,43 @@ import (
 	"gocloud.dev/blob"
 	"golang.org/x/sync/errgroup"
 
+	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/filestore"
+	"gongzhi/app/installation/keyring"
+	"gongzhi/internal/platform/outbound"
 )
 
 // filesAtOnce bounds the files in memory during a move.
 const filesAtOnce = 4
 
-// isContentKey reports whether name is a SHA-256 in hex, like the name of a stored file and unlike
-// temporary or attribute files.
-func isContentKey(name string) bool {
-	sum, err := hex.DecodeString(name)
-	return err == nil && len(sum) == sha256.Size
-}
-
-// listFolderFiles lists the stored files of a data folder, sorted, and those among them whose content does
-// not match its name.
-func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _ error) {
-	entries, err := os.ReadDir(dir)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+// listFolderFiles lists the stored files of the data folder dir, sorted, and those among them that are damaged.
+func listFolderFiles(ctx context.Context, dir string, secrets keyring.Secrets) (keys, changed []string, _ error) {
+	entries, err := os.ReadDir(filepath.Join(dir, datadir.FilesFolder))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil, nil
+	}
+	if err != nil {
 		return nil, nil, err
 	}
 
+	bucket, err := filestore.Open(ctx, datadir.FilesURL(dir), outbound.Proxy{})
+	if err != nil {
+		return nil, nil, err
+	}
+	defer bucket.Close()
+
 	for _, e := range entries {
-		if !isContentKey(e.Name()) {
+		if !filestore.IsContentName(e.Name()) {
 			continue
 		}
-		content, err := os.ReadFile(filepath.Join(dir, e.Name()))
-		if err := errors.Join(err, ctx.Err()); err != nil {
-			return nil, nil, err
-		}
 		keys = append(keys, e.Name())
-		if sum := sha256.Sum256(content); hex.EncodeToString(sum[:]) != e.Name() {
+		switch err := (filestore.Blobs{Bucket: bucket, Secrets: secrets}).Verify(ctx, e.Name()); {
+		case ctx.Err() != nil:
+			return nil, nil, ctx.Err()
+		case errors.Is(err, filestore.ErrChanged):
 			changed = append(changed, e.Name())
+		case err != nil && !errors.Is(err, filestore.ErrKeyLost):
+			return nil, nil, err
 		}
 	}
 
@@ -65,7 +68,7 @@ func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string
 		if err != nil {
 			return err
 		}
-		if _, ours := slices.BinarySearch(keys, o.Key); !ours && isContentKey(o.Key) {
+		if _, ours := slices.BinarySearch(keys, o.Key); !ours && filestore.IsContentName(o.Key) {
 			return errors.New(
 				"GONGZHI_BLOB_URL 指定的位置已有其他附件。请改用空目录或空存储桶（move.files_not_empty）",
 			)
@@ -73,9 +76,9 @@ func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string
 	}
 }
 
-// copyFolderFiles copies the files keys from dir to bucket, and reads each back. It skips identical files and
-// overwrites differing ones.
-func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blob.Bucket) error {
+// copyFolderFiles copies the files keys from dir to the store to, and reads each back. It encrypts the clear files of
+// earlier releases on the way. It skips identical files and overwrites differing ones.
+func copyFolderFiles(ctx context.Context, dir string, keys []string, to filestore.Blobs) error {
 	g, each := errgroup.WithContext(ctx)
 	g.SetLimit(filesAtOnce)
 	for _, key := range keys {
@@ -84,16 +87,19 @@ func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blo
 		}
 		g.Go(func() error {
 			content, err := os.ReadFile(filepath.Join(dir, key))
+			if err == nil && filestore.IsClear(key, content) {
+				content, err = to.Encrypt(key, content)
+			}
 			if err != nil {
 				return err
 			}
-			if there, err := bucket.ReadAll(each, key); err == nil && slices.Equal(there, content) {
+			if there, err := to.Bucket.ReadAll(each, key); err == nil && slices.Equal(there, content) {
 				return nil
 			}
-			if err := (filestore.Blobs{Bucket: bucket}).Put(each, key, content, ""); err != nil {
+			if err := filestore.Write(each, to.Bucket, key, content); err != nil {
 				return fmt.Errorf("附件 %s 写入失败：%w", key, err)
 			}
-			if there, err := bucket.ReadAll(each, key); err != nil || !slices.Equal(there, content) {
+			if there, err := to.Bucket.ReadAll(each, key); err != nil || !slices.Equal(there, content) {
 				return errors.Join(fmt.Errorf("附件 %s 的副本与原件不一致", key), err)
 			}
 			return nil

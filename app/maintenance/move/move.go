@@ -159,6 +159,7 @@ type source struct {
 	url     string
 	store   *stores.Store
 	files   []string // the keys of the stored files, sorted
+	secrets keyring.Secrets
 	ledgers polls.Ledgers
 	whole   bool // verification found nothing wrong
 }
@@ -201,7 +202,8 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 	}
 
 	m.printf("复制 %d 个文件", len(from.files))
-	if err := copyFolderFiles(ctx, filepath.Join(m.Dir, datadir.FilesFolder), from.files, bucket); err != nil {
+	blobs := filestore.Blobs{Bucket: bucket, Secrets: from.secrets}
+	if err := copyFolderFiles(ctx, filepath.Join(m.Dir, datadir.FilesFolder), from.files, blobs); err != nil {
 		return err
 	}
 	if m.cfg.CheckpointDir != "" {
@@ -257,8 +259,10 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	if err := m.encryptPlainText(ctx, from.store); err != nil {
 		return from, err
 	}
+	if from.secrets, err = keyring.ReadSecrets(ctx, m.cfg.Keys(), from.store); err != nil {
+		return from, err
+	}
 
-	files := filepath.Join(m.Dir, datadir.FilesFolder)
 	from.ledgers, from.whole, err = m.verify(ctx, from.store, datadir.FilesURL(m.Dir),
 		filepath.Join(m.Dir, "checkpoints"))
 	if err != nil {
@@ -266,7 +270,7 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	}
 
 	var changed []string
-	if from.files, changed, err = listFolderFiles(ctx, files); err != nil {
+	if from.files, changed, err = listFolderFiles(ctx, m.Dir, from.secrets); err != nil {
 		return from, err
 	}
 	for _, key := range changed {

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"gongzhi/app"
+	"gongzhi/app/installation/codec"
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/keyring"
@@ -86,4 +87,33 @@ func retireOldKeysCommand(url string) *cobra.Command {
 
 	retire.Flags().BoolVar(&dry, "dry-run", false, "仅统计，不作改动")
 	return retire
+}
+
+// codecCommand returns the command that serves decrypted workflow payloads to Temporal's console and CLI, without a
+// sign-in. It needs no database, and so has no retired key that the settings leave out.
+func codecCommand(url string) *cobra.Command {
+	d := database{known: url}
+	var listen string
+	serve := &cobra.Command{
+		Use:   "codec",
+		Short: "供 Temporal 控制台和命令行显示明文；无登录验证，仅限运维人员使用",
+		Args:  cobra.NoArgs,
+		RunE: func(c *cobra.Command, _ []string) error {
+			cfg, err := d.loadSettings()
+			if err != nil {
+				return err
+			}
+			if cfg.Secrets.Keys, _, err = keyring.ReadBallotKeys(cfg.Keys()); err != nil {
+				return err
+			}
+			if cfg.PayloadKeys() == "" {
+				return errors.New("未找到密钥。单机请用 --data 指定数据目录，集群请设置 GONGZHI_BALLOT_KEY 或 GONGZHI_PAYLOAD_KEY")
+			}
+			return codec.Serve(c.Context(), c.OutOrStdout(), cfg.PayloadKeys(), cfg.TemporalUIURL, listen)
+		},
+	}
+
+	serve.Flags().StringVar(&d.data, "data", "./data", "数据目录")
+	serve.Flags().StringVar(&listen, "listen", "127.0.0.1:8234", "监听地址")
+	return serve
 }

@@ -38,6 +38,7 @@ func Commands(url string) []*cobra.Command {
 		listCommand(url),
 		redactArchiveCommand(),
 		encryptionKeyCommand(url),
+		codecCommand(url),
 		lastNumbersCommand(url),
 	}
 }
@@ -196,7 +197,7 @@ func (d *database) verifyAll(c *cobra.Command) error {
 			}
 			d.cfg.BlobURL = datadir.FilesURL(dir)
 		}
-		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, d.cfg.BlobURL, d.cfg.Proxy); err != nil {
+		if err := integrity.VerifyAll(c.Context(), c.OutOrStdout(), s, d.cfg.BlobURL, d.cfg); err != nil {
 			return err
 		}
 		return app.VerifyResults(c.Context(), c.OutOrStdout(), s, d.cfg)

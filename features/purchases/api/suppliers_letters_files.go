@@ -75,7 +75,7 @@ func (s *Service) storeEnclosures(
 			Unit:   by.Unit,
 			At:     s.Clock.Now(),
 		}
-		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.content, a.Type); err != nil {
+		if err := s.Cases.Blobs.Put(ctx, a.SHA256, f.content); err != nil {
 			return nil, fmt.Errorf("keep a file of a letter: %w", err)
 		}
 		if err := s.Cases.Files.SaveAttachment(ctx, a); err != nil {

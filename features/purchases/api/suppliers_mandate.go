@@ -89,7 +89,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	}
 
 	if differs {
-		if err := s.Cases.Blobs.Put(ctx, m.SHA256, content, m.Type); err != nil {
+		if err := s.Cases.Blobs.Put(ctx, m.SHA256, content); err != nil {
 			return page, err
 		}
 		if err := s.Bidding.Store.AddMandate(ctx, m); err != nil {

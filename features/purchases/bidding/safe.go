@@ -15,7 +15,7 @@ import (
 
 // Blobs is a content-addressed blob store.
 type Blobs interface {
-	Put(ctx context.Context, key string, content []byte, contentType string) error
+	Put(ctx context.Context, key string, content []byte) error
 	Open(ctx context.Context, key string) (io.ReadCloser, error)
 	// Delete removes a blob. A missing one is not an error.
 	Delete(ctx context.Context, key string) error
@@ -171,7 +171,7 @@ func (s Safe) PutFile(ctx context.Context, r Round, supplier, name, kind string,
 	sealed := key.roundCipher(r).Seal("file "+supplier, content)
 	sum := sha256.Sum256(sealed)
 	f := File{Name: name, Type: kind, Size: len(content), Key: hex.EncodeToString(sum[:])}
-	if err := s.Blobs.Put(ctx, f.Key, sealed, "application/octet-stream"); err != nil {
+	if err := s.Blobs.Put(ctx, f.Key, sealed); err != nil {
 		return f, fmt.Errorf("keep a file of an offer: %w", err)
 	}
 	return f, nil

@@ -36,7 +36,7 @@ type files struct {
 	all map[string][]byte
 }
 
-func (f *files) Put(_ context.Context, key string, content []byte, _ string) error {
+func (f *files) Put(_ context.Context, key string, content []byte) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.all[key] = content
@@ -130,7 +130,7 @@ func testSealedOffers(t *testing.T, bundle bundle) {
 	_, tables := storetest.RowsWithBoth(t, bundle.Bundle, []string{"\t"}, nil)
 	require.Positive(t, tables["offers"][0], "the offer is in the database")
 	require.Len(t, blobs.all, 1)
-	require.NoError(t, blobs.Put(ctx, "open", []byte("每日送餐三十份"), "")) // places such as there must be none
+	require.NoError(t, blobs.Put(ctx, "open", []byte("每日送餐三十份"))) // places such as there must be none
 	storetest.Exec(t, bundle.Bundle, "INSERT INTO offer_rounds (name) VALUES ('每日送餐三十份')")
 	require.ElementsMatch(t, []string{"offer_rounds", "open"}, found())
 

@@ -39,8 +39,7 @@ func TestDrillUpgrade(t *testing.T) {
 	listen := systemtest.FreeAddress(t)
 	systemtest.TemporalOn(t, pgtest.Schema(t), listen)
 	seeded := systemtest.ClusterOn(t, pgtest.Schema(t), listen)
-	cluster := seeded.With(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes",
-		"GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
+	cluster := seeded.With(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes")
 	// all builds are called dev: only the last worker carries a version
 	plain := cluster.Changed("GONGZHI_WORKER_VERSIONS=")
 	require.Zero(t, systemtest.Launch(t, plain.Env, former+"/gongzhi-server", "migrate").Ends(t))

@@ -26,6 +26,7 @@ import (
 
 	"gongzhi/app"
 	"gongzhi/app/demo"
+	"gongzhi/app/installation/codec"
 	"gongzhi/app/installation/config"
 	"gongzhi/internal/embedded"
 	"gongzhi/internal/engine"
@@ -267,6 +268,7 @@ func traced(t *testing.T, database string) (*systemtest.Town, *embedded.Server, 
 		TemporalAccess:    config.SharedCredential(eng.Credential()),
 		BlobURL:           "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true",
 		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
+		PayloadKey:        tracedKey,
 	}
 
 	play := &app.Demo{
@@ -351,6 +353,9 @@ func TestOneTrace(t *testing.T) {
 	}
 }
 
+// tracedKey encrypts the histories of the program that traced starts.
+const tracedKey = "0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c"
+
 // replays: a history that was made with traces goes on in a program without them, and with them it begins no
 // span a second time.
 func replays(t *testing.T, eng *embedded.Server, number string) {
@@ -365,10 +370,14 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 		history.Events = append(history.Events, e)
 	}
 
+	data, failure, err := codec.Converters(tracedKey)
+	require.NoError(t, err)
 	again := tracetest.NewInMemoryExporter()
 	tracing := temporal.Tracing(sdktrace.NewTracerProvider(sdktrace.WithSyncer(again)))
 	for _, interceptors := range [][]interceptor.WorkerInterceptor{nil, {tracing}} {
 		r, err := sdkworker.NewWorkflowReplayerWithOptions(sdkworker.WorkflowReplayerOptions{
+			DataConverter:            data,
+			FailureConverter:         failure,
 			Interceptors:             interceptors,
 			DisableDeadlockDetection: true,
 		})

@@ -1,8 +1,11 @@
 package recovery
 
 import (
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"net/http"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -18,53 +21,59 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
 	"gongzhi/server/opsapi"
+	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )
 
-// TestPayloadKey: with a key, whoever gets the engine's file cannot read a case in it; the case itself works as ever.
-func TestPayloadKey(t *testing.T) {
+// TestKeysOfPayloadsAndFiles follows a running case and its attachment from an installation without settings through a
+// rotation of the secret, an operator's own key, and the loss of both. The files never show the case.
+func TestKeysOfPayloadsAndFiles(t *testing.T) {
 	t.Parallel()
 	const title = "密级较高的摸底登记"
-	for name, c := range map[string]struct {
-		env      []string
-		readable bool
-	}{
-		"with a key":    {[]string{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("0f", 32)}, false},
-		"without a key": {nil, true}, // the control: the search would find it
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			dir := t.TempDir()
-			p, w := systemtest.StartDemo(t, c.env, dir)
-			number := w.File(t, "tjj.sun", admission.Kind, systemtest.Application(title))
-			w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-			w.Answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
-			p.StopCleanly(t)
-			require.Equal(t, c.readable, systemtest.InEngineFiles(t, dir, title),
-				"the engine's files contain the title")
+	dir := t.TempDir()
+	foreign := filepath.Join(dir, "files", fmt.Sprintf("%x", sha256.Sum256([]byte("别处的附件"))))
+	require.NoError(t, os.Mkdir(filepath.Dir(foreign), 0o700))
+	require.NoError(t, os.WriteFile(foreign, []byte("别处的附件"), 0o600))
+	p, w := systemtest.StartDemo(t, nil, dir)
+	number := w.File(t, "tjj.sun", admission.Kind, systemtest.Application(title))
+	file := w.Attach(t, "office.qian")
+	download := request{Method: http.MethodGet, Path: "/attachments/" + file}
+	w.Answer(t, "office.qian", number, "formal-review", procedure.Accept, "", file)
+	p.StopCleanly(t)
+	require.False(t, systemtest.InEngineFiles(t, dir, title))
+	require.True(t, systemtest.InEngineFiles(t, dir, number), "the control: the search finds what is not encrypted")
+	require.False(t, systemtest.InFolder(t, dir, string(systemtest.Voucher)))
+	require.Equal(t, "别处的附件", string(filetest.Read(t, foreign)), "a new database leaves the files of another alone")
 
-			again := systemtest.Up(t, c.env, dir, "--demo")
-			w = w.Moved(again.URL)
-			w.Answer(t, "jd02.wei", number, "street-hearing", procedure.Agree, "")
-			require.Equal(t, title, w.Look(t, number).Case.Title)
-			if len(c.env) == 0 {
-				return
-			}
-			again.StopCleanly(t)
-			// With another key, or none, the program does not start; with a new one before the old one
-			// everything goes on.
-			for _, env := range [][]string{{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32)}, nil} {
-				wrong := systemtest.Launch(t, env, "gongzhi", "up", "--data", dir, "--listen", "127.0.0.1:0", "--demo")
-				require.NotZero(t, wrong.Ends(t))
-				require.Contains(t, wrong.Out.String(), "payload.key_")
-			}
-			right := systemtest.Up(t, []string{
-				"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32) + "," + strings.Repeat("0f", 32),
-			}, dir, "--demo")
-			w = w.Moved(right.URL)
-			w.Answer(t, "sq0101.tao", number, "community-hearing", procedure.Agree, "")
-		})
+	goesOn := func(env []string, login, stage string) {
+		p, w = systemtest.StartDemo(t, env, dir)
+		w.Answer(t, login, number, stage, procedure.Agree, "")
+		require.Equal(t, systemtest.Voucher, w.As(t, "office.qian").Expect(t, http.StatusOK, download).Body)
+		p.StopCleanly(t)
 	}
+	keyFile, next := filepath.Join(dir, "ballot.key"), strings.Repeat("b0", 32)
+	require.NoError(t, os.WriteFile(keyFile, append([]byte(next+","), filetest.Read(t, keyFile)...), 0o600))
+	goesOn(nil, "jd01.jin", "street-hearing")
+	require.Contains(t, systemtest.Must(t, "key", "retire", "ballot", "--data", dir), "已停用")
+	require.NoError(t, os.WriteFile(keyFile, []byte(next), 0o600))
+	own := strings.Repeat("0f", 32)
+	goesOn([]string{"GONGZHI_PAYLOAD_KEY=" + own}, "jd02.wei", "street-hearing")
+
+	for _, env := range [][]string{{"GONGZHI_PAYLOAD_KEY=" + strings.Repeat("a0", 32)}, nil} {
+		wrong := systemtest.Launch(t, env, "gongzhi", "up", "--data", dir, "--listen", "127.0.0.1:0", "--demo")
+		require.NotZero(t, wrong.Ends(t))
+		require.Contains(t, wrong.Out.String(), "payload.key_")
+	}
+
+	require.NoError(t, os.Remove(keyFile))
+	require.Regexp(t, "附件.*recover", systemtest.Must(t, "key", "give-up", "ballot", "--data", dir, "--yes"))
+	systemtest.Must(t, "key", "give-up", "payload", "--data", dir, "--yes")
+	require.Contains(t, systemtest.Must(t, "recover", "--data", dir), "1 件已按记录重建")
+	p, w = systemtest.StartDemo(t, nil, dir)
+	w.Answer(t, "sq0101.tao", number, "community-hearing", procedure.Agree, "")
+	require.Contains(t, string(w.As(t, "office.qian").Expect(t, http.StatusConflict, download).Body), "file.key_lost")
+	p.StopCleanly(t)
+	require.Contains(t, systemtest.Must(t, "verify", "all", "--data", dir), "其中 1 个缺少表决密钥")
 }
 
 // withKeys runs gongzhi with some payload keys, and returns its output and exit code.

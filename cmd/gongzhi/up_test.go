@@ -21,8 +21,7 @@ func TestAttachmentsStayInTheDataFolder(t *testing.T) {
 		require.NoError(t, err, name)
 		bucket, err := filestore.Open(t.Context(), cfg.BlobURL, outbound.Proxy{})
 		require.NoError(t, err, name)
-		require.NoError(t,
-			filestore.Blobs{Bucket: bucket}.Put(t.Context(), "paper", []byte("text"), "text/plain"), name)
+		require.NoError(t, filestore.Write(t.Context(), bucket, "paper", []byte("text")), name)
 		require.NoError(t, bucket.Close())
 		require.FileExists(t, filepath.Join(u.data, datadir.FilesFolder, "paper"))
 	}

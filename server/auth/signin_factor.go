@@ -99,7 +99,8 @@ func (s *Service) prepareFactor(ctx context.Context, _ *rest.None) (*rest.Reply[
 	}), s.Logins.PrepareFactor(ctx, user, secret)
 }
 
-// startFactor activates the prepared second factor if the code matches it, and returns new recovery codes.
+// startFactor activates the prepared second factor if the code matches it, and returns new recovery codes. It ends
+// the user's other sessions, which were made without it.
 func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*rest.Reply[Recoveries], error) {
 	user := access.From(ctx).User.ID
 	f, err := s.Logins.Factor(ctx, user)
@@ -121,6 +122,9 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 			"动态口令不正确。请核对手机的时间是否准确，再输入手机上当前显示的 6 位数字。")
 	}
 
+	if _, err := s.endOtherSessions(ctx, nil); err != nil {
+		return nil, err
+	}
 	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
 }
 

@@ -37,10 +37,12 @@ func TestSecondFactor(t *testing.T) {
 	require.Equal(t, offer.Key, u.Query().Get("secret"))
 	servertest.RefusedWith(t, c.Do(http.MethodPut, "/me/factor", map[string]string{"code": "000000x"}), 422,
 		"factor.code")
-	require.Equal(t, 200, servertest.Login(w.Client(), "operator", servertest.Password).Code,
+	earlier := w.Client()
+	require.Equal(t, 200, servertest.Login(earlier, "operator", servertest.Password).Code,
 		"it does not count before a code has come")
 
 	secret, recoveries := w.WithFactor(c)
+	servertest.RefusedWith(t, earlier.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 	require.Len(t, recoveries, 10)
 	mine := servertest.Read[auth.FactorView](t, c.Do(http.MethodGet, "/me/factor", nil))
 	require.True(t, mine.On && mine.Recoveries == 10 && !mine.Needed)

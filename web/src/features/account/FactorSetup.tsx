@@ -1,8 +1,9 @@
-import { useMutation } from "@tanstack/react-query";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, Form } from "antd";
 import type { ReactNode } from "react";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
 import { CodeInput } from "../../components/CodeInput";
 import { Qr } from "../../components/Qr";
 import { RecoveryCodes } from "./RecoveryCodes";
@@ -20,9 +21,11 @@ interface Props {
  * is then shown the recovery codes.
  */
 export function FactorSetup({ again, onDone, children }: Props) {
+  const client = useQueryClient();
   const prepare = useMutation({ mutationFn: () => data(api.POST("/api/v1/me/factor")) });
   const start = useMutation({
     mutationFn: (body: { code: string }) => data(api.PUT("/api/v1/me/factor", { body })),
+    onSuccess: () => void client.invalidateQueries({ queryKey: keys.sessions }), // the other devices are signed out
   });
   if (start.data) {
     return <RecoveryCodes codes={start.data.codes} onDone={onDone} />;

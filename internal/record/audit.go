@@ -101,7 +101,8 @@ const Everywhere = "/"
 type AuditFilter struct {
 	Area   string // selects entries about the units below this path, or about all units
 	Person string // text in the actor's login or name
-	Thing  string // text in the object of the action
+	Thing  string // text in the object of the action, or in a case of Scope that is the object or that an export held
+	Scope  Scope
 	Of     string // the exact value of AuditEntry.Thing
 	Case   string // the number of a case: it is the object of the action, or an export held it
 	Kind   AuditKind

@@ -21,7 +21,7 @@ import (
 // AuditQuery filters audit entries.
 type AuditQuery struct {
 	Person string           `query:"person" maxLength:"64" doc:"a text to find in the login or the name of whoever did it"`
-	Thing  string           `query:"thing" maxLength:"80" doc:"a text to find in the login, the code or the name of that to which it was done"`
+	Thing  string           `query:"thing" maxLength:"80" doc:"a text to find in the login, the code or the name of that to which it was done. It also finds what was done to the cases that have it in their number, title or a field that is not private, and the exports that held them"`
 	Case   string           `query:"case" maxLength:"80" doc:"the number of a case: what was done to it, and the exports that held it"`
 	Kind   record.AuditKind `query:"kind"`
 	From   string           `query:"from" maxLength:"10" doc:"the first day of the period"`
@@ -43,6 +43,7 @@ func (s *Service) auditFilter(ctx context.Context, in AuditQuery) (record.AuditF
 		Area:   access.From(ctx).Area,
 		Person: strings.TrimSpace(in.Person),
 		Thing:  strings.TrimSpace(in.Thing),
+		Scope:  access.From(ctx).Scope,
 		Case:   strings.TrimSpace(in.Case),
 		Kind:   in.Kind,
 	}

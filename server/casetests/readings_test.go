@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -160,6 +161,10 @@ func TestTheAuditorFindsWhoHasReadOrExportedACase(t *testing.T) {
 	require.Equal(t, []string{
 		"clerk 查看保密字段", "clerk 导出办件列表", "operator 查看或下载附件", "auditor 导出办件及表单字段", "clerk 查看保密字段",
 	}, listActs(t, w, ofCase))
+	for _, text := range []string{strings.ToLower(servertest.SampleNumber), servertest.SampleCase().Title} {
+		require.Equal(t, listActs(t, w, ofCase), listActs(t, w, "thing="+url.QueryEscape(text)), text)
+	}
+	require.Empty(t, listActs(t, w, "thing="+privatePhone), "a hit would reveal the private field")
 	require.Equal(t, []string{"operator 查看或下载附件"}, listActs(t, w, ofCase+"&person=operator"))
 	require.Contains(t, listActs(t, w, "person=operator"), "operator 查看或下载附件")
 	require.NotContains(t, listActs(t, w, ""), "operator 查看或下载附件", "the first view is not drowned")

@@ -24,12 +24,11 @@ export function AuditSection() {
   const filter = compact({
     person: of("person"),
     thing: of("thing"),
-    case: of("case"),
     kind,
     from: of("from"),
     to: of("to"),
   });
-  const hasReadings = Boolean(filter.person || filter.thing || filter.case || kind);
+  const hasReadings = Boolean(filter.person || filter.thing || kind);
   const pages = usePages<AuditEntry>(keys.auditLog(filter), (after) =>
     data(api.GET("/api/v1/deeds", { params: { query: { ...filter, ...(after && { after }) } } })),
   );
@@ -40,9 +39,8 @@ export function AuditSection() {
         <WorkbookButton href={withBase(`/api/v1/deeds.xlsx?${new URLSearchParams({ ...filter })}`)} />
       </div>
       <search className="admin-bar audit-filters" aria-label="筛选操作日志">
-        <TextFilter name="case" placeholder="办件编号" label="办件编号" width={190} />
+        <TextFilter name="thing" placeholder="居民姓名、办件编号或其他对象" label="操作对象" width={260} />
         <TextFilter name="person" placeholder="操作人姓名或账号" label="操作人" width={190} />
-        <TextFilter name="thing" placeholder="操作对象" label="操作对象" width={150} />
         <Select
           aria-label="类别"
           value={kind ?? ""}
@@ -61,13 +59,13 @@ export function AuditSection() {
       </search>
       {!hasReadings && (
         <p className="muted">
-          查看保密字段和附件、打印或下载文书的记录未列出。请按办件编号、操作人或类别「查阅办件」查询。
+          查看保密字段和附件、打印或下载文书的记录未列出。请按操作对象、操作人或类别「查阅办件」查询。
         </p>
       )}
       <LoadedPages
         pages={pages}
         rows={8}
-        empty={<EmptyState title="暂无符合条件的记录" hint="请调整办件编号、操作人、操作对象或日期。" />}
+        empty={<EmptyState title="暂无符合条件的记录" hint="请调整操作对象、操作人或日期。" />}
       >
         {(entries) => (
           <ol className="audit-entries">

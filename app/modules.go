@@ -138,6 +138,7 @@ func (c *services) assemble(list []feature) error {
 		Clock:       c.clock,
 		Logger:      c.log,
 	}
+	c.access.DelegatedDuties = c.cases.DelegatedDuties
 	signIn := auth.Deps{
 		Access:    c.access,
 		Cases:     c.cases,

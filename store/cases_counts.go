@@ -167,6 +167,12 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 // storedCount returns SQL that reads from desk_counts how many answered tasks or unread copies belong to owners. It
 // subtracts those of the few cases that are hidden from a grant, which it finds as the rows of table that meet counted.
 func storedCount(owners []visibility.Owner, table string, counted db.Condition) db.Condition {
+	// desk_counts does not tell which cases a deputy sees.
+	if slices.ContainsFunc(owners, func(o visibility.Owner) bool { return o.Grant.Deputy != nil }) {
+		rows := visibility.AnyOwner(owners, table, counted)
+		return db.Where("(SELECT count(*) FROM "+table+" WHERE "+rows.SQL()+")", rows.Args()...)
+	}
+
 	var all []visibility.Owner
 	var kept []string
 	for _, o := range owners {

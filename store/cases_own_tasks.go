@@ -38,9 +38,8 @@ func openTaskConditions(g record.Grant) []db.Condition {
 		db.Where("open = TRUE"))
 }
 
-// findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. A grant
-// that a deputy shares with another user has none, because it does not say whose post a task has. Damaged rows are
-// left out, since signing in needs the counts; nobody can answer their tasks.
+// findRecusedTasks returns the ids of a grant's open tasks from which its user is recused as the applicant. Damaged
+// rows are left out, since signing in needs the counts; nobody can answer their tasks.
 func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string, error) {
 	users := slices.Compact(visibility.GrantUsers(g))
 	if len(users) != 1 {

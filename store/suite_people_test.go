@@ -311,26 +311,14 @@ func testDelegations(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveDelegation(ctx, d))
 
 	d.FromName, d.ToName = "示例-li", "示例-wang"
-	for day, want := range map[string]int{"2026-08-31": 0, "2026-09-01": 1, "2026-09-30": 1, "2026-10-01": 0} {
-		list, err := b.DelegationsTo(ctx, "wang", day)
-		require.NoError(t, err)
-		require.Len(t, list, want, day)
-		if want == 1 {
-			require.Equal(t, d, list[0])
-		}
-	}
-
 	early, err := b.DelegationsOf(ctx, "wang")
 	require.NoError(t, err)
 	require.Equal(t, []record.Delegation{d}, early, "whatever the day")
-	list, err := b.DelegationsTo(ctx, "sun", "2026-09-01")
+	list, err := b.DelegationsOf(ctx, "sun")
 	require.NoError(t, err)
 	require.Empty(t, list)
 	require.NoError(t, b.RevokeDelegation(ctx, "d1", storetest.Now))
 	storetest.Refused(t, b.RevokeDelegation(ctx, "d1", storetest.Now), store.CodeDelegation)
-	list, err = b.DelegationsTo(ctx, "wang", "2026-09-01")
-	require.NoError(t, err)
-	require.Empty(t, list)
 
 	list, err = b.DelegationsFrom(ctx, "li")
 	require.NoError(t, err)

@@ -20,6 +20,8 @@ type Directory struct {
 	Catalog  func() []procedure.Procedure
 	Clock    clock.Clock
 	Logger   *slog.Logger
+	// DelegatedDuties returns, by delegator, the numbers of the cases in which a deputy may do work that has no task.
+	DelegatedDuties func(ctx context.Context, deputy *Principal) map[string][]string
 
 	cache  cache
 	limits rateLimits
@@ -34,7 +36,8 @@ type Reader interface {
 	ControlMarks(ctx context.Context, number string) ([]record.ControlMark, error)
 	// Controls returns all controls that an account has ever been under, oldest first.
 	Controls(ctx context.Context, users ...string) ([]record.Control, error)
-	DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error)
+	DelegationsOf(ctx context.Context, user string) ([]record.Delegation, error)
+	MergedPostIDs(ctx context.Context, user string) (map[string][]string, error)
 	// Officers returns the posts in the given roles that enabled accounts hold on a day.
 	Officers(ctx context.Context, day string, roles ...procedure.Role) ([]record.Post, error)
 	// PostsOf returns the posts that are in force on a day.

@@ -23,16 +23,37 @@ func (dir *Directory) Principal(ctx context.Context, user string, match func(rec
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(a.Posts, match)
-	if i < 0 || a.User.Disabled {
-		return nil, nil
+	i, err := dir.findPost(ctx, a, match)
+	if err != nil || i < 0 || a.User.Disabled {
+		return nil, err
 	}
 
 	units, err := dir.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return dir.newPrincipal(a, a.Posts[i], units), nil
+
+	p := dir.newPrincipal(a, a.Posts[i], units)
+	if a.isDeputy {
+		dir.addDelegations(ctx, p, a)
+	}
+	return p, nil
+}
+
+// findPost returns the index of the first of an account's posts that match accepts, or -1. A session, a batch or a
+// proposal may know a post by the id of a term that was merged into it.
+func (dir *Directory) findPost(ctx context.Context, a Account, match func(record.Post) bool) (int, error) {
+	if i := slices.IndexFunc(a.Posts, match); i >= 0 {
+		return i, nil
+	}
+
+	merged, err := dir.Reader.MergedPostIDs(ctx, a.User.ID)
+	return slices.IndexFunc(a.Posts, func(p record.Post) bool {
+		return slices.ContainsFunc(merged[p.ID], func(id string) bool {
+			p.ID = id
+			return match(p)
+		})
+	}), err
 }
 
 // PostID returns a predicate that matches the post with the given ID.
@@ -47,6 +68,7 @@ type Account struct {
 	Fingerprint string // a fingerprint of the password hash: a new password ends the other sessions
 	Posts       []record.Post
 	delegations []Delegated
+	isDeputy    bool          // the user has received a delegation at some time
 	admins      []record.Post // see readFellowAdmins
 	readAt      time.Time
 }
@@ -115,11 +137,12 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 		return Account{}, err
 	}
 
-	given, err := dir.Reader.DelegationsTo(ctx, user.ID, day)
+	given, err := dir.Reader.DelegationsOf(ctx, user.ID)
 	if err != nil {
 		return Account{}, err
 	}
 
+	a.isDeputy = len(given) > 0
 	for _, d := range given {
 		if d.Revoked != nil || d.Begin > day || d.End < day {
 			continue
@@ -132,7 +155,12 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 		if err != nil {
 			return Account{}, err
 		}
-		a.delegations = append(a.delegations, Delegated{Delegation: d, Posts: posts, allPosts: delegator.Posts})
+		a.delegations = append(a.delegations, Delegated{
+			Delegation: d,
+			Posts:      posts,
+			heldPosts:  posts,
+			allPosts:   delegator.Posts,
+		})
 	}
 
 	a.admins, err = dir.readFellowAdmins(ctx, a)

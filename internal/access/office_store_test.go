@@ -43,7 +43,11 @@ func (s officeStore) Controls(context.Context, ...string) ([]record.Control, err
 	return s.controls, nil
 }
 
-func (s officeStore) DelegationsTo(_ context.Context, user, _ string) ([]record.Delegation, error) {
+func (officeStore) MergedPostIDs(context.Context, string) (map[string][]string, error) {
+	return nil, nil
+}
+
+func (s officeStore) DelegationsOf(_ context.Context, user string) ([]record.Delegation, error) {
 	return slicex.Filter(s.delegations, func(d record.Delegation) bool { return d.To == user }), nil
 }
 

@@ -103,10 +103,17 @@ func (p *Principal) narrowTo(match func(assignment) bool) *Principal {
 
 // ForCase returns p with only those posts usable that see a case; its scope is unchanged, and it refuses nobody. If
 // no post sees the case, the user sees it by name or as a deputy, if at all, and only the post with the fewest
-// rights stays usable.
+// rights stays usable. A delegator's posts count only if the case is handed over.
 func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) (*Principal, error) {
-	if len(p.usable) < 2 || p.kase.Number == number {
-		return p, nil
+	p, err := p.limitDelegations(func(s record.Scope) (bool, error) {
+		_, err := dir.Reader.Case(ctx, s, number)
+		if procedure.AsError(err) != nil {
+			return false, nil
+		}
+		return err == nil, err
+	})
+	if err != nil || len(p.usable) < 2 || p.kase.Number == number {
+		return p, err
 	}
 
 	usable, kase, err := dir.findPostsSeeingCase(ctx, p.usable, number)
@@ -117,11 +124,25 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 }
 
 // ForCases returns what ForCase returns for each of some cases, in their order. visible reports which of them are
-// within a scope, and is called once for each of the principal's posts.
+// within a scope, and is called once for each of the principal's posts and delegations.
 func (p *Principal) ForCases(
 	list []record.Case, visible func(record.Scope) (map[string]bool, error),
 ) ([]*Principal, error) {
-	narrowed := slices.Repeat([]*Principal{p}, len(list))
+	handed := map[*record.Grant]map[string]bool{} // by the first grant of a delegation's scope
+	narrowed := make([]*Principal, len(list))
+	for i, kase := range list {
+		var err error
+		narrowed[i], err = p.limitDelegations(func(s record.Scope) (_ bool, err error) {
+			if _, isRead := handed[&s[0]]; !isRead {
+				handed[&s[0]], err = visible(s)
+			}
+			return handed[&s[0]][kase.Number], err
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+
 	if len(p.usable) < 2 {
 		return narrowed, nil
 	}
@@ -141,7 +162,7 @@ func (p *Principal) ForCases(
 	}
 
 	for i, kase := range list {
-		narrowed[i] = p.narrowedTo(seeing[kase.Number], kase)
+		narrowed[i] = narrowed[i].narrowedTo(seeing[kase.Number], kase)
 	}
 	return narrowed, nil
 }

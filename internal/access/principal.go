@@ -37,18 +37,6 @@ type Principal struct {
 	today  string
 }
 
-// Delegated is a delegation in force, with the delegator's posts.
-type Delegated struct {
-	record.Delegation
-	Posts    []record.Post
-	allPosts []record.Post // the delegator's posts, including those that have ended
-}
-
-// covers reports whether the delegation applies to a kind of procedure.
-func (r Delegated) covers(kind procedure.Kind) bool {
-	return len(r.Kinds) == 0 || slices.Contains(r.Kinds, kind)
-}
-
 func holderOfPost(p record.Post) procedure.Holder {
 	return procedure.Holder{Unit: p.Unit, UnitName: p.UnitName, Role: p.Role, RoleName: p.Role.Title()}
 }
@@ -79,26 +67,13 @@ func (p *Principal) actorIn(post record.Post) procedure.Actor {
 	return a
 }
 
-// actorAsDeputy returns the user as an actor in one of the delegator's posts.
-func (p *Principal) actorAsDeputy(r Delegated, post record.Post) procedure.Actor {
-	return procedure.Actor{
-		User:    p.User.ID,
-		Name:    p.User.Title(),
-		Unit:    post.Unit,
-		Role:    post.Role,
-		For:     r.From,
-		ForName: r.Delegator(),
-	}
-}
-
-// newPrincipal returns the principal of an account with one of its posts as the active one.
+// newPrincipal returns the principal of an account with one of its posts as the active one, without delegations.
 func (dir *Directory) newPrincipal(a Account, active record.Post, units map[string]record.Unit) *Principal {
 	b := dir.newScopeBuilder(units)
 	p := &Principal{
 		User:        a.User,
 		Fingerprint: a.Fingerprint,
 		Posts:       a.Posts,
-		Represents:  a.delegations,
 		admins:      a.admins,
 		units:       units,
 		today:       b.today,
@@ -111,20 +86,6 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 		one := dir.newAssignment(post, b.exclusionsOf(post, kept), a.admins, units)
 		usable = append(usable, one)
 		p.Scope = addGrants(p.Scope, one.scope...)
-	}
-
-	for _, r := range a.delegations {
-		// what is hidden from the deputy or the delegator
-		kept := b.findExclusions(slices.Concat(a.User.Posts, r.allPosts))
-		p.Scope = addGrants(p.Scope, record.Grant{Kinds: r.Kinds, KeptFrom: kept.outside, Users: []string{r.From}})
-		for _, post := range r.Posts {
-			g := record.Grant{
-				Kinds:    r.Kinds,
-				KeptFrom: b.exclusionsOf(post, kept),
-				Holders:  b.namedHolders(r.From, post),
-			}
-			p.Scope = addGrants(p.Scope, widenWithinLimit(g, post, a.admins, units))
-		}
 	}
 
 	return p.withPosts(usable).Prefer(PostID(active.ID))

@@ -15,7 +15,7 @@ import (
 func (dir *Directory) ForRoute(
 	ctx context.Context, who *Principal, p policy.Policy, number, district string,
 ) (*Principal, error) {
-	if p.Who == policy.Public || len(who.usable) < 2 {
+	if p.Who == policy.Public || (len(who.usable) < 2 && (number == "" || len(who.Represents) == 0)) {
 		return who, nil
 	}
 

@@ -26,14 +26,9 @@ func findStreetLimit(post record.Post, admins []record.Post, units record.Tree) 
 	return units.StreetOf(post.Unit)
 }
 
-// readFellowAdmins returns today's posts of all administrators if an account holds or represents such a post,
-// and otherwise nil.
+// readFellowAdmins returns today's posts of all administrators if an account holds such a post, and otherwise nil.
 func (dir *Directory) readFellowAdmins(ctx context.Context, a Account) ([]record.Post, error) {
-	posts := a.Posts
-	for _, d := range a.delegations {
-		posts = slices.Concat(posts, d.Posts)
-	}
-	if !slices.ContainsFunc(posts, func(p record.Post) bool { return p.Role == procedure.Admin }) {
+	if !slices.ContainsFunc(a.Posts, InRole(procedure.Admin)) {
 		return nil, nil
 	}
 	return dir.Reader.Officers(ctx, dir.Clock.Today(), procedure.Admin)

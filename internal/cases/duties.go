@@ -128,18 +128,21 @@ func (s *Service) listHeldPosts(
 	return held, nil
 }
 
-// listActingPosts returns a user's own posts, and those of the people whom he represents.
-func listActingPosts(who *access.Principal) []record.Post {
-	posts := slices.Clone(who.Posts)
-	for _, r := range who.Represents {
-		posts = append(posts, r.Posts...)
+// DelegatedDuties returns, by delegator, the numbers of the cases in which a deputy may do a duty.
+func (s *Service) DelegatedDuties(ctx context.Context, deputy *access.Principal) map[string][]string {
+	numbers := map[string][]string{}
+	for _, d := range s.listOwnDuties(ctx, deputy) {
+		actor, _ := deputy.ActorFor(d.Holders[findOwnHolder(deputy, d)], d.Case.Kind)
+		if actor.For != "" && d.Case.Number != "" {
+			numbers[actor.For] = append(numbers[actor.For], d.Case.Number)
+		}
 	}
-	return posts
+	return numbers
 }
 
 // listOwnDuties returns the duties that a user may do, without planning them.
 func (s *Service) listOwnDuties(ctx context.Context, who *access.Principal) []awaited.Duty {
-	posts := listActingPosts(who)
+	posts := who.AllPosts()
 	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
 		concerned := slicex.Filter(posts, func(p record.Post) bool {
 			return len(source.Roles) == 0 || slices.Contains(source.Roles, p.Role)

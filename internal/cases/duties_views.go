@@ -50,7 +50,7 @@ func (s *Service) OwnDuties(ctx context.Context) ([]DutyView, error) {
 // LateDuties returns the late duties that the user holds, or that are reported to him.
 func (s *Service) LateDuties(ctx context.Context) ([]DutyView, error) {
 	who := access.From(ctx)
-	around := awaited.DutyFilter{Units: listUnitsAround(listActingPosts(who), who.Units()), User: who.User.ID}
+	around := awaited.DutyFilter{Units: listUnitsAround(who.AllPosts(), who.Units()), User: who.User.ID}
 	duties := s.collectReadableDuties(ctx, func(source awaited.DutySource) ([]awaited.Duty, error) {
 		return source.List(ctx, around)
 	})

@@ -252,7 +252,11 @@ func (a workplaceAccounts) Officers(_ context.Context, day string, roles ...proc
 	return a.w.postsOn(day, access.InRole(roles...)), nil
 }
 
-func (a workplaceAccounts) DelegationsTo(context.Context, string, string) ([]record.Delegation, error) {
+func (workplaceAccounts) MergedPostIDs(context.Context, string) (map[string][]string, error) {
+	return nil, nil
+}
+
+func (a workplaceAccounts) DelegationsOf(context.Context, string) ([]record.Delegation, error) {
 	return nil, nil
 }
 

@@ -138,6 +138,10 @@ func (k Kind) Periodic() bool { return k == Daily || k == Weekly }
 // passed on to deputies.
 func (k Kind) Personal() bool { return k.Periodic() || k == Incident }
 
+// IsNews reports whether messages of the kind only tell about a case and ask for no work. They are not passed on to
+// deputies, who do not see such a case.
+func (k Kind) IsNews() bool { return k == Copied || k == Closed || k == Update || k == Delayed }
+
 // Channel is a way to reach a person.
 type Channel string
 

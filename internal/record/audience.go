@@ -18,7 +18,8 @@ type Audience struct {
 // includes all readers.
 func (a *Audience) MayInclude(s Scope) bool {
 	return a == nil || slices.ContainsFunc(s, func(g Grant) bool {
-		return g.Everything || slices.ContainsFunc(g.Areas(), func(path string) bool { return a.Paths[path] }) ||
+		return g.Everything || g.Deputy != nil ||
+			slices.ContainsFunc(g.Areas(), func(path string) bool { return a.Paths[path] }) ||
 			slices.ContainsFunc(g.Holders, func(h procedure.Holder) bool {
 				if h.User != "" {
 					return a.Holders[procedure.Holder{User: h.User}]

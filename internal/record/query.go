@@ -17,8 +17,7 @@ type Page[T any] struct {
 // Scope is what a reader may see: the union of its grants. An empty scope sees nothing.
 type Scope []Grant
 
-// Grant is the visibility that one user's posts give: the reader's own, or a delegator's (委托授权), limited to
-// the delegated procedures.
+// Grant is the visibility that the reader's own posts give, or the work that a delegator has handed over (委托授权).
 type Grant struct {
 	Kinds      []procedure.Kind // cases of these procedures only; empty: of all
 	Everything bool             // every case
@@ -34,6 +33,18 @@ type Grant struct {
 	// OverseesKinds says that the deadline board and the performance report count the work on Kinds below Paths.
 	// They ignore other grants that are limited to procedures.
 	OverseesKinds bool
+	// Deputy is set if the grant is a deputy's. Holders and Users are then the delegator's, and Paths is empty.
+	Deputy *Deputy
+}
+
+// Deputy says which cases a deputy sees besides those in which the delegator has an open task. He does not see the
+// delegator's past.
+type Deputy struct {
+	// He sees the cases in which he, User, has acted since a moment for the delegator For; without For, for anybody.
+	User, For string
+	Since     time.Time
+	Duties    []string         // the numbers of the cases in which the delegator owes work without a task
+	Votes     []procedure.Kind // the delegator enters the ballots of these procedures, so their running cases count
 }
 
 // ConfinedArea returns the name under which the confined cases of the subtree with a path are listed.
@@ -48,7 +59,8 @@ func (g Grant) Areas() []string {
 // SameLimits reports whether two grants are limited to the same procedures in the same way, and have the same
 // exclusions.
 func (g Grant) SameLimits(o Grant) bool {
-	return slices.Equal(g.Kinds, o.Kinds) && g.OverseesKinds == o.OverseesKinds && slices.Equal(g.KeptFrom, o.KeptFrom)
+	return slices.Equal(g.Kinds, o.Kinds) && g.OverseesKinds == o.OverseesKinds && g.Deputy == o.Deputy &&
+		slices.Equal(g.KeptFrom, o.KeptFrom)
 }
 
 // Exclusion covers the complaints about a community: see procedure.Filing.KeptFrom.

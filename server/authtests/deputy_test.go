@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -107,6 +108,79 @@ func TestLimitedDelegation(t *testing.T) {
 		403,
 		"task.not_holder",
 	)
+}
+
+// answer records that somebody has answered the sample task, after which the sample case is the past of its holders.
+func answer(w *servertest.World, by procedure.Actor) {
+	command := servertest.NewCommand("member", servertest.SampleNumber)
+	command.Actor, command.Files = by, []string{"f1"}
+	w.Uploads("f1", "text/plain", by.User)
+	w.RecordCommand(command, procedure.TaskAnswered, procedure.Answered{Task: w.TaskID, Stage: "review"})
+}
+
+// findRoutesShowing returns the routes that show the sample case or its file to a user.
+func findRoutesShowing(w *servertest.World, login string) (found []string) {
+	w.App.Access.InvalidateCache()
+	c := w.As(login)
+	for _, path := range []string{
+		"/cases", "/cases?text=" + servertest.SampleNumber, "/tasks?box=done", "/copies", "/events",
+		"/cases/" + servertest.SampleNumber, "/cases/" + servertest.SampleNumber + "/events", "/attachments/f1/about",
+	} {
+		r := c.Do(http.MethodGet, path, nil)
+		require.Contains(w.T, []int{http.StatusOK, http.StatusNotFound}, r.Code, path)
+		if r.Code == http.StatusOK && (path[1] == 'a' || strings.Contains(r.Body.String(), servertest.SampleNumber)) {
+			found = append(found, path)
+		}
+	}
+	return found
+}
+
+func TestADeputyGetsNothingOfTheDelegatorsPast(t *testing.T) {
+	t.Parallel()
+	for _, delegator := range []string{"member", "clerk"} { // who has answered, and who has filed
+		w := servertest.New(t)
+		withOther(w)
+		answer(w, servertest.Actor("member"))
+		w.Delegates(servertest.Delegation("g1", delegator, "street2"))
+
+		require.Contains(t, findRoutesShowing(w, delegator), "/attachments/f1/about")
+		require.Empty(t, findRoutesShowing(w, "street2"), delegator)
+		counts := servertest.Read[record.Counts](t, w.As("street2").Do(http.MethodGet, "/tasks/counts", nil))
+		require.Zero(t, counts.Done+counts.Started)
+		require.Equal(t, counts.Todo, counts.Copied, "only the copy of the case with the open task")
+	}
+}
+
+func TestADeputyKeepsTheCasesInWhichHeHasActed(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	withOther(w)
+	w.Delegates(servertest.Delegation("g1", "member", "street2"))
+	deputy := servertest.Actor("member")
+	deputy.User, deputy.For = "street2", "member"
+	answer(w, deputy)
+	require.NoError(t, w.RevokeDelegation(t.Context(), "g1", w.Now))
+
+	require.Subset(t, findRoutesShowing(w, "street2"),
+		[]string{"/cases", "/tasks?box=done", "/cases/" + servertest.SampleNumber})
+	servertest.RefusedWith(t, w.As("street2").Do(http.MethodGet, "/cases/"+otherCase, nil), 404, "case.not_found")
+}
+
+// A deputy who sees a case in his own right reads its private fields only while the delegator has a task in it.
+func TestADeputyReadsNoPrivateFieldOfTheDelegatorsPast(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t, servertest.WithForm(`{"phone":"13800001111"}`))
+	w.Kind.Schema = []byte(`{"type":"object","properties":{"phone":{"title":"联系电话"}}}`)
+	w.Kind.UI = []byte(`{"only":{"phone":["review"]}}`)
+	w.Delegates(servertest.Delegation("g1", "member", "operator"))
+	read := func() string {
+		page := w.As("operator").Do(http.MethodGet, "/cases/"+servertest.SampleNumber, nil)
+		return servertest.Expect(t, http.StatusOK, page).Body.String()
+	}
+
+	require.Contains(t, read(), "13800001111")
+	answer(w, servertest.Actor("member"))
+	require.NotContains(t, read(), "13800001111")
 }
 
 // TestLimitedDelegationLive: the live feed says nothing of the other procedures.

@@ -122,16 +122,12 @@ func TestASourceThatTheDistrictHasNotBegunToUseHasNoData(t *testing.T) {
 	require.Equal(t, []bool{true, true}, counted("?unit=0102"), "a community that did nothing scores 0")
 }
 
-// A deputy for some procedures reads their cases, and does not oversee the unit; one for all does.
+// A deputy does not oversee the delegator's unit.
 func TestIndicatorsOfADeputy(t *testing.T) {
 	t.Parallel()
-	for status, kinds := range map[int][]procedure.Kind{http.StatusNotFound: {"admission"}, http.StatusOK: nil} {
-		w := servertest.New(t)
-		d := servertest.Delegation("g1", "street", "street2")
-		d.Kinds = kinds
-		w.Delegates(d)
-		require.Equal(t, status, w.As("street2").Do(http.MethodGet, "/indicators?unit=0101", nil).Code)
-	}
+	w := servertest.New(t)
+	w.Delegates(servertest.Delegation("g1", "street", "street2"))
+	require.Equal(t, http.StatusNotFound, w.As("street2").Do(http.MethodGet, "/indicators?unit=0101", nil).Code)
 }
 
 // The default sheet counts a template once the district has published it.

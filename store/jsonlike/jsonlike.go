@@ -92,6 +92,18 @@ func CommandFiles(kind procedure.Kind) string { return `%"kind":"` + string(kind
 // events_of_services.
 const ActorIsService = `'%"role":"service"%'`
 
+// ActorIsDeputy stands for procedure.Actor.For being set, in events.actor. The index is events_of_deputies.
+const ActorIsDeputy = `'%"for":%'`
+
+// ActorRepresents stands for procedure.Actor.User being user, and procedure.Actor.For being delegator unless that is
+// empty, in events.actor. The caller escapes the wildcards in both logins.
+func ActorRepresents(user, delegator string) string {
+	if delegator == "" {
+		return `%"user":"` + user + `"%`
+	}
+	return `%"user":"` + user + `"%"for":"` + delegator + `"%`
+}
+
 // EventWithFile stands for procedure.Event.Files listing the attachment id, in events.files.
 func EventWithFile(id string) string { return "%" + id + "%" }
 

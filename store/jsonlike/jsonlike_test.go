@@ -157,6 +157,16 @@ var examples = map[string]example{
 		match:    record.Command{Filing: &procedure.Filing{Kind: "election"}},
 		other:    record.Command{Filing: &procedure.Filing{Kind: "election-void"}},
 	},
+	"ActorIsDeputy": {
+		literal: jsonlike.ActorIsDeputy,
+		match:   procedure.Actor{User: "li", For: "wang"},
+		other:   procedure.Actor{User: "li", Name: `"for":`},
+	},
+	"ActorRepresents": {
+		argument: jsonlike.ActorRepresents("li", "wang"),
+		match:    procedure.Actor{User: "li", For: "wang"},
+		other:    procedure.Actor{User: "wang", For: "li"},
+	},
 	"ActorIsService": {
 		literal: jsonlike.ActorIsService,
 		match:   procedure.Actor{Role: procedure.Service},

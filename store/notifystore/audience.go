@@ -229,6 +229,9 @@ func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Per
 	for _, p := range holders {
 		add(p)
 	}
+	if m.Kind.IsNews() {
+		return list
+	}
 
 	for _, p := range holders {
 		for _, d := range a.deputy[p.User] {

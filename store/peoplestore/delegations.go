@@ -109,13 +109,6 @@ func (r *Reader) delegationQuery(ctx context.Context) *gorm.DB {
 		Joins("JOIN users AS b ON b.id = delegations.to_user").Order("begin_day DESC, delegations.id")
 }
 
-// DelegationsTo returns the delegations by which a user may act for others on a civil day.
-func (r *Reader) DelegationsTo(ctx context.Context, user, day string) ([]record.Delegation, error) {
-	q := r.delegationQuery(ctx).Where("to_user = ? AND revoked = ?", user, db.Never).
-		Where("begin_day <= ? AND end_day >= ?", day, day)
-	return r.readDelegationsWithTitles(ctx, q)
-}
-
 // DelegationsOf returns all delegations that a user has received, including future and revoked ones, newest first.
 func (r *Reader) DelegationsOf(ctx context.Context, user string) ([]record.Delegation, error) {
 	return r.readDelegationsWithTitles(ctx, r.delegationQuery(ctx).Where("to_user = ?", user))

@@ -11,7 +11,7 @@ import (
 // This file has the SQL conditions for the rows that are a reader's own: the cases that the reader has filed, and the
 // tasks and copies that the reader holds or has answered.
 
-// GrantUsers returns the users of a grant: the signed-in user, or those whom that user represents.
+// GrantUsers returns the users of a grant: the signed-in user, or one whom that user represents.
 func GrantUsers(g record.Grant) []string {
 	return slices.DeleteFunc(slices.Clone(g.Users), func(user string) bool { return user == "" })
 }
@@ -34,8 +34,10 @@ func usersInColumn(s record.Scope, column string) (owners []Owner) {
 	return owners
 }
 
-// ActorsOf returns owners that match the tasks answered by, or on behalf of, the users of a scope.
+// ActorsOf returns owners that match the tasks answered by, or on behalf of, the users of a scope. A delegator's
+// answers are not his deputy's.
 func ActorsOf(s record.Scope) []Owner {
+	s = slices.DeleteFunc(slices.Clone(s), func(g record.Grant) bool { return g.Deputy != nil })
 	return append(usersInColumn(s, "actor_user"), usersInColumn(s, "actor_for")...)
 }
 

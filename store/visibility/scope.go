@@ -1,8 +1,8 @@
 // Package visibility says who sees a case. It turns a record.Scope into SQL conditions on the projections,
 // and runs no query.
 //
-// scope.go has the cases that a scope sees, hidden.go those that are hidden from it, and owners.go the cases, tasks and
-// copies that are its own.
+// scope.go has the cases that a scope sees, deputy.go those that it sees as a deputy, hidden.go those that are hidden
+// from it, and owners.go the cases, tasks and copies that are its own.
 package visibility
 
 import (
@@ -46,9 +46,9 @@ func To(s record.Scope, table, column string) db.Condition {
 
 // visibleToGrant returns the SQL condition that g sees everything, or that a unit below g.Paths or one of g.Holders
 // filed the case in table.column, or ever held a task or a copy of it. It ignores g.Kinds and g.KeptFrom, which
-// withGrantLimits adds.
+// withGrantLimits adds, like all that a deputy sees.
 func visibleToGrant(g record.Grant, table, column string) db.Condition {
-	if g.Everything {
+	if g.Everything || g.Deputy != nil {
 		return db.Where("1 = 1")
 	}
 	var list []db.Condition
@@ -149,22 +149,31 @@ func holderConditions(g record.Grant, known []string) (held []db.Condition) {
 // scope sees everything.
 func CaseSet(s record.Scope) (set db.Condition, limited bool) {
 	var paths []string
-	var held []db.Condition
+	var held, delegated []db.Condition
 	for _, g := range s {
 		if g.Everything {
 			return set, false
+		}
+		if g.Deputy != nil {
+			delegated = append(delegated, deputyCaseSets(*g.Deputy)...)
 		}
 		paths = slices.Concat(paths, g.Areas(), db.Map(g.Paths, record.ConfinedArea))
 		held = append(held, holderConditions(g, g.Paths)...)
 	}
 	c := db.Either(held)
-	return db.UnionAll(db.Where("SELECT case_number FROM "+AreasTable+" WHERE path IN ?", paths),
-		db.Where("SELECT case_number FROM "+HoldersTable+" WHERE "+c.SQL(), c.Args()...)), true
+	sets := []db.Condition{
+		db.Where("SELECT case_number FROM "+AreasTable+" WHERE path IN ?", paths),
+		db.Where("SELECT case_number FROM "+HoldersTable+" WHERE "+c.SQL(), c.Args()...),
+	}
+	return db.UnionAll(append(sets, delegated...)...), true
 }
 
 // withGrantLimits narrows c to the cases (in table.column) that are of g.Kinds, if it has any, and that
-// g.KeptFrom does not hide.
+// g.KeptFrom does not hide. For a deputy it also narrows c to the work that is handed to him.
 func withGrantLimits(c db.Condition, g record.Grant, table, column string) db.Condition {
+	if g.Deputy != nil {
+		c = c.And(isHandedToDeputy(g, table+"."+column))
+	}
 	if len(g.KeptFrom) > 0 {
 		c = c.And(notExcluded(g.KeptFrom, table+"."+column))
 	}

@@ -143,13 +143,13 @@ type ContractRights struct {
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// canSeeAnyUnit reports whether the user's scope or post in a finance office covers one of the unit codes. Other
+// canSeeAnyUnit reports whether the user's scope or own post in a finance office covers one of the unit codes. Other
 // permissions for only some procedures do not count.
 func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	var financed []string
-	for _, seat := range access.From(ctx).Seats("") {
-		if slices.Contains(procedure.FinanceRoles(), seat.Post.Role) {
-			financed = append(financed, units[seat.Post.Unit].Path)
+	for _, post := range access.From(ctx).Usable() {
+		if slices.Contains(procedure.FinanceRoles(), post.Role) {
+			financed = append(financed, units[post.Unit].Path)
 		}
 	}
 	return slices.ContainsFunc(codes, func(code string) bool {
@@ -159,6 +159,35 @@ func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[s
 			})
 	})
 }
+
+// representsAnyUnit reports whether the user is the deputy, in all procedures, of somebody who sees the contracts of
+// one of the unit codes.
+func representsAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
+	return slices.ContainsFunc(access.From(ctx).Seats(""), func(seat access.Seat) bool {
+		if seat.Actor.For == "" {
+			return false
+		}
+		paths := access.WidenGrant(record.Grant{}, seat.Post, units).Paths
+		if slices.Contains(procedure.FinanceRoles(), seat.Post.Role) {
+			paths = append(paths, units[seat.Post.Unit].Path)
+		}
+		return slices.ContainsFunc(codes, func(code string) bool { return access.IsBelowAny(units[code].Path, paths) })
+	})
+}
+
+// canSeeContract reports whether the user sees a contract. A deputy sees those that are not finished or await a
+// review, and those in which he has made an entry.
+func (s *Service) canSeeContract(ctx context.Context, b *contracts.Book, units map[string]record.Unit) bool {
+	about := append([]string{b.Unit}, b.Communities...)
+	if s.canSeeAnyUnit(ctx, about, units) {
+		return true
+	}
+
+	isOwn := func(e contracts.Entry) bool { return e.By.User == access.From(ctx).User.ID }
+	return representsAnyUnit(ctx, about, units) && (hasWorkLeft(b.Summary("")) || slices.ContainsFunc(b.Entries, isOwn))
+}
+
+func hasWorkLeft(c contracts.Summary) bool { return !c.Finished || c.Review }
 
 // isAnyWithin reports whether one of the unit codes is top or lies below it. It is true if top is empty.
 func isAnyWithin(units map[string]record.Unit, codes []string, top string) bool {
@@ -184,7 +213,8 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	hasPassed := func(day calendar.Date) bool { return !day.IsZero() && day.String() < s.Clock.Today() }
 	for _, c := range all {
 		about := append([]string{c.Unit}, c.Communities...)
-		if !isAnyWithin(units, about, unit) || !s.canSeeAnyUnit(ctx, about, units) {
+		isSeen := s.canSeeAnyUnit(ctx, about, units) || (hasWorkLeft(c) && representsAnyUnit(ctx, about, units))
+		if !isSeen || !isAnyWithin(units, about, unit) {
 			continue
 		}
 		row := ContractRow{Summary: c, Buyer: units[c.Unit].Name}
@@ -258,7 +288,7 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	if h.units, err = s.Access.Units(ctx); err != nil {
 		return h, err
 	}
-	if !s.canSeeAnyUnit(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
+	if !s.canSeeContract(ctx, h.book, h.units) {
 		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "未找到该合同。")
 	}
 	if h.kase, err = s.loadContractCase(ctx, h.book); err != nil {

@@ -153,7 +153,7 @@ func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaite
 
 	b := running[0].book
 	units, err := s.Access.Units(ctx)
-	if err != nil || !s.canSeeAnyUnit(ctx, append([]string{b.Unit}, b.Communities...), units) {
+	if err != nil || !s.canSeeContract(ctx, b, units) {
 		return nil, true, err
 	}
 

@@ -86,6 +86,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Start/Claims":                testStartClaims,
 		"Start/PendingCounts":         testPendingCounts,
 		"Start/Reapply":               testStartReapply,
+		"Tenure/OneTerm":              testOneTermAtATime,
 		"Tenure/Exclusions":           testExclusionsLast,
 		"Tenure/Filings":              testFilingsFollowThePost,
 		"Tenure/Advice":               testAdviceForATaskByName,

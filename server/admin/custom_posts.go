@@ -241,21 +241,6 @@ func (s *Service) customPostRows(
 			"「%s」是%s设立的岗位，无法在%s任职。请在「岗位设置」中另设岗位。", c.Title, c.OwnerName, unit.Name)
 	}
 
-	u, err := s.findUserInArea(ctx, p.User)
-	if err != nil {
-		return nil, err
-	}
-
-	if slices.ContainsFunc(u.Posts, func(o record.Post) bool {
-		return o.Custom == id &&
-			o.Unit == p.Unit &&
-			(o.To == "" || o.To >= max(p.From, s.Clock.Today())) &&
-			(p.To == "" || o.From <= p.To)
-	}) {
-		return nil, procedure.Conflictf("post.held", "%s在该期间已担任%s的%s。如需修改任期，请先免去原任职。",
-			u.Title(), unit.Name, c.Title)
-	}
-
 	rows := c.Appoint(p)
 	for i := range rows {
 		rows[i].ID = rand.Text()

@@ -62,7 +62,7 @@ func TestCustomPostIsRefused(t *testing.T) {
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/post-types", `{"title":"出 纳"}`), 409,
 		"custom_post.exists")
 	again := admin.NewPost{User: "witness", Unit: "0101", Custom: c.ID, From: "2026-10-01"}
-	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", again), 409, "post.held")
+	servertest.Expect(t, 200, administrator.Do(http.MethodPost, "/posts", again))
 	again.Role = procedure.Admin
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", again), 422, "post.role")
 

@@ -91,6 +91,7 @@ type Reader interface {
 	// OpenControls returns the creations and resets of enabled accounts that are still unverified at a time.
 	OpenControls(ctx context.Context, at time.Time) ([]record.Control, error)
 	vacancy.Posts
+	OutlastedTerms(ctx context.Context, day string) ([]record.Post, error)
 	Post(ctx context.Context, id string) (record.Post, error)
 	// RunningDeadlines returns the running deadlines of the open cases in a scope.
 	RunningDeadlines(ctx context.Context, scope record.Scope) ([]record.RunningDeadline, error)

@@ -145,7 +145,34 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		}
 	}
 
-	return rest.Answer(officers), nil
+	outlasted, err := s.describeOutlastedTerms(ctx, area)
+	officers.Notes = append(officers.Notes, outlasted...)
+	return rest.Answer(officers), err
+}
+
+// describeOutlastedTerms returns a note for each post in an area that somebody still holds although an overlapping term
+// was ended.
+func (s *Service) describeOutlastedTerms(ctx context.Context, area string) (notes []string, _ error) {
+	posts, err := s.Reader.OutlastedTerms(ctx, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+
+	for _, p := range posts {
+		if !access.InArea(access.From(ctx).Units()[p.Unit], area) {
+			continue
+		}
+		u, _, err := s.Reader.UserByLogin(ctx, p.User)
+		if err != nil {
+			return nil, err
+		}
+		notes = record.AppendOnce(notes, fmt.Sprintf(
+			"%s（%s）曾被重复任命为%s的%s，其中一次任职已结束，目前仍在任。应当离任的，请免去；继续担任的，请再任命一次以作确认。",
+			u.Name, u.ID, p.UnitName, p.Title(),
+		))
+	}
+
+	return notes, nil
 }
 
 // warnDays is how many days before the last administrator's term ends a warning appears.

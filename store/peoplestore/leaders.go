@@ -80,7 +80,7 @@ func (r *Reader) readRanks(ctx context.Context, day string, units ...string) (re
 // placePosts sets and audits the placements of appointments, each given by the id of one of its posts.
 func placePosts(tx *gorm.DB, placements map[string]record.Placement) error {
 	for _, id := range slices.Sorted(maps.Keys(placements)) {
-		old, err := db.One[postRow](tx.Select(postColumns).Where("id = ?", id), "the post",
+		old, err := db.One[postRow](wherePostID(tx.Select(postColumns), id), "the post",
 			db.NotFound(store.CodePost, "岗位不存在"))
 		if err != nil {
 			return err

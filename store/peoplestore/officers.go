@@ -171,7 +171,7 @@ func (s *Store) applyProposedChange(tx *gorm.DB, w record.Watched, p ops.Proposa
 // or before that day.
 func endPostUnlessEnded(tx *gorm.DB, id, day string) error {
 	var ended int64
-	err := tx.Model(&postRow{}).Where("id = ? AND to_day <> '' AND to_day <= ?", id, day).Count(&ended).Error
+	err := wherePostID(tx.Model(&postRow{}), id).Where("to_day <> '' AND to_day <= ?", day).Count(&ended).Error
 	if err != nil {
 		return fmt.Errorf("read the post: %w", err)
 	}

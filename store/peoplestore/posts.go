@@ -20,7 +20,8 @@ func (s *Store) SavePost(ctx context.Context, p record.Post) error {
 }
 
 // savePost validates, stores and audits a post, makes its unit the user's home unit, and renews the unit's inherited
-// posts. It refuses a post of a merged unit, and a new post that breaks the separation of duties.
+// posts. It merges overlapping terms: see mergeAppointment. It refuses a post of a merged unit, and a new post that
+// breaks the separation of duties.
 func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
@@ -54,11 +55,17 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		return err
 	}
 
-	var old postRow
-	if err := tx.Select(postColumns).Where("id = ?", row.ID).Limit(1).Find(&old).Error; err != nil {
-		return fmt.Errorf("read the post: %w", err)
+	now, old, err := mergeAppointment(tx, row)
+	if err != nil {
+		return err
 	}
-	if err := db.Replace(tx, "id").Create(&row).Error; err != nil {
+
+	isRepeated := now.ID != row.ID && now.FromDay == old.FromDay && now.ToDay == old.ToDay &&
+		now.Placement == old.Placement
+	if isRepeated {
+		return nil
+	}
+	if err := db.Replace(tx, "id").Create(&now).Error; err != nil {
 		return fmt.Errorf("save the post: %w", err)
 	}
 
@@ -66,7 +73,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		if err := tx.Model(&userRow{}).Where("id = ?", p.User).Update("home", row.Unit).Error; err != nil {
 			return fmt.Errorf("keep where somebody works: %w", err)
 		}
-		if old.ID == "" { // a post from before this rule stays, and its term may be changed
+		if old.ID != row.ID { // a post from before this rule stays, and its term may be changed
 			if err := checkSeparationOfDuties(tx, row); err != nil {
 				return err
 			}
@@ -76,7 +83,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := inheritPosts(tx, row.Unit); err != nil {
 		return err
 	}
-	return auditPost(tx, old, row)
+	return auditPost(tx, old, now)
 }
 
 // checkTerm validates the first and the last civil day of a term. The last is inclusive, and may be empty.
@@ -116,7 +123,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 		return err
 	}
 
-	old, err := db.One[postRow](db.ForUpdate(tx).Select(postColumns).Where("id = ?", id), "the post",
+	old, err := db.One[postRow](wherePostID(db.ForUpdate(tx).Select(postColumns), id), "the post",
 		db.NotFound(store.CodePost, "岗位不存在"))
 	if err != nil {
 		return err
@@ -177,7 +184,7 @@ func heldOn(q *gorm.DB, day string) *gorm.DB {
 
 // Post returns the post with this id, or a not-found error with the code CodePost.
 func (r *Reader) Post(ctx context.Context, id string) (record.Post, error) {
-	return db.Get(r.postQuery(ctx).Where("posts.id = ?", id), "the post", db.NotFound(store.CodePost, "岗位不存在"),
+	return db.Get(wherePostID(r.postQuery(ctx), id), "the post", db.NotFound(store.CodePost, "岗位不存在"),
 		postRow.post)
 }
 

@@ -45,14 +45,15 @@ func MergePosts(o *store.Reorganiser) error {
 
 	var moved []string
 	for _, p := range own {
-		column, value := "unit", o.To
 		if slices.ContainsFunc(there, func(q postRow) bool { return q.covers(p, o.Day.String()) }) {
-			column, value = "to_day", o.Day.AddDays(-1).String()
-		} else if p.UserID != nil && !slices.Contains(moved, p.holderAndRole()) {
-			// a custom post has a row for each duty
-			moved = append(moved, p.holderAndRole())
+			err = o.TX.Model(&postRow{}).Where("id = ?", p.ID).Update("to_day", o.Day.AddDays(-1).String()).Error
+		} else {
+			err = movePost(o, p)
+			if p.UserID != nil { // a custom post has a row for each duty
+				moved = record.AppendOnce(moved, p.holderAndRole())
+			}
 		}
-		if err := o.TX.Model(&postRow{}).Where("id = ?", p.ID).Update(column, value).Error; err != nil {
+		if err != nil {
 			return fmt.Errorf("move the post: %w", err)
 		}
 	}
@@ -66,6 +67,16 @@ func MergePosts(o *store.Reorganiser) error {
 	}
 
 	return inheritPosts(o.TX, o.To)
+}
+
+// movePost moves a post to the successor unit, and merges its holder's overlapping terms there into it.
+func movePost(o *store.Reorganiser, p postRow) error {
+	p.Unit = o.To
+	p, _, err := mergeAppointment(o.TX, p)
+	if err != nil {
+		return err
+	}
+	return db.Replace(o.TX, "id").Create(&p).Error
 }
 
 // JoinCustomPosts hands a joining street's custom posts to the district, and appends the street's name to

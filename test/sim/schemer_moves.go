@@ -179,7 +179,7 @@ func (c *Case) prepareOwnAnswer() {
 		return
 	}
 
-	// An assistant is not among the Actors, and a second appointment is refused.
+	// An assistant is not among the Actors, and a second appointment changes nothing.
 	w.Admin.Post("/posts", Object{
 		"user": signer.User,
 		"unit": t.Holder.Unit,

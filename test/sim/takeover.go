@@ -161,7 +161,7 @@ func (k *Takeover) Appoint(login, unit string, role procedure.Role) {
 	if r.OK() {
 		var p record.Post
 		r.Into(&p)
-		if !p.Waits {
+		if !p.Waits && p.From == k.w.Today().String() { // a post that he had before stays
 			k.Posts = append(k.Posts, p.ID)
 		}
 	}

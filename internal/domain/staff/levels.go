@@ -86,7 +86,7 @@ func (k Known) AddLevels(change *record.Staffing, c record.CustomPost, today cal
 			p.From = max(p.From, today.String())
 			p.Custom = post.ID
 			p.RoleName = post.Title
-			p.Role = post.Role // the store skips its repetitions
+			p.Role = post.Role // the store merges its repetitions
 			change.Posts = append(change.Posts, p)
 			p.Role = role
 			change.Posts = append(change.Posts, p)

@@ -149,7 +149,7 @@ func (s *Server) bind(router *gin.Engine, schemas huma.Registry, routes ...rest.
 	api := &rest.API{API: humagin.New(router, apiConfig(schemas)), Idempotency: s.Idempotency, Log: s.Logger}
 	doc := api.OpenAPI()
 	for _, r := range routes {
-		r.Bind(s.withReadings(*api, r), s.operation(doc, r))
+		r.Bind(s.withClaim(s.withReadings(*api, r), r), s.operation(doc, r))
 		if r.Pending {
 			op := doc.Paths[urlpath.API+r.Path].Post
 			later := *op.Responses[strconv.Itoa(op.DefaultStatus)]

@@ -73,6 +73,10 @@ func (s *Store) saveCalendar(
 ) (*calendar.Calendar, error) {
 	var saved *calendar.Calendar
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		current, n, err := readNewestCalendar(tx)
 		if err != nil {
 			return err

@@ -61,6 +61,10 @@ func (s *Store) ChangeClerks(ctx context.Context, change record.ClerkChange) err
 	kase := change.Case
 	kase.Unit = cmp.Or(change.Unit, kase.Unit) // the clerks are addressed in their own unit
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		var changes []record.AuditChange
 		for _, clerk := range change.Removed {
 			isNew, err := removeClerk(tx, kase, clerk, change.Lapse)

@@ -49,6 +49,11 @@ func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
 	return nil
 }
 
+// LockDeclaredClaims is LockClaims for the claims that are declared in the context of tx, if it stores no command.
+func LockDeclaredClaims(tx *gorm.DB) error {
+	return LockClaims(tx, procedure.TakeClaims(tx.Statement.Context), "")
+}
+
 func errConcurrent() error {
 	return db.Conflict(procedure.CodeConcurrent, "他人同时提交了相关内容，请核对后重新提交")
 }

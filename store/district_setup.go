@@ -25,6 +25,10 @@ func (s *Store) SaveDistrictSetup(
 	ctx context.Context, district string, setup record.DistrictSetup, entry record.AuditEntry,
 ) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		if err := PutDistrictSetup(tx, district, setup); err != nil || len(entry.Changes) == 0 {
 			return err
 		}

@@ -91,6 +91,10 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		return err
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		entry, err := lockRoll(tx, number)
 		if err != nil {
 			return err

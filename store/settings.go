@@ -30,6 +30,10 @@ func saveSetting(session *gorm.DB, name, value string) error {
 // SaveAuditedSetting stores a named value and its entry in the audit log, both or neither.
 func (s *Store) SaveAuditedSetting(ctx context.Context, name, value string, entry record.AuditEntry) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		if err := saveSetting(tx, name, value); err != nil {
 			return err
 		}

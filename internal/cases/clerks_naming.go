@@ -20,6 +20,7 @@ type ClerksView struct {
 	Candidates []Colleague    `json:"candidates" doc:"the people who can be on the list, with the present clerks; empty unless may_name is set"`
 	Community  bool           `json:"community,omitempty" doc:"whether the street names the clerks from a community, whose tasks they hold"`
 	Limit      string         `json:"limit,omitempty" doc:"the reason why the clerks of this case can only draft answers, in Chinese"`
+	Revision   int64          `json:"revision,omitempty" doc:"the revision to be sent with a change of the clerks"`
 }
 
 // Colleague is a person with a post in a unit.

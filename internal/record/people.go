@@ -19,6 +19,7 @@ type Post struct {
 	From     string         `json:"from" doc:"the first day of the term, as YYYY-MM-DD"`
 	To       string         `json:"to,omitempty" doc:"the last day of the term, as YYYY-MM-DD; empty if the term has no end"`
 	Waits    bool           `json:"waits,omitempty" doc:"whether the appointment holds only once a second person has confirmed it (复核)"`
+	Revision int64          `json:"revision,omitempty" doc:"the revision of the office and the superior, to be sent with a change of them; only in the posts of an account"`
 	Placement
 }
 

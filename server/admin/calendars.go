@@ -28,7 +28,7 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 		return nil, err
 	}
 
-	view := Calendars{Version: cal.Version()}
+	view := Calendars{Version: cal.Version(), Revised: revisionOfCalendar(cal)}
 	for _, t := range cal.Years() {
 		y := CalendarYear{Year: t.Year, Loaded: true, Source: t.Source, Version: t.Version, Holidays: t.Holidays}
 		y.Off = slicex.Map(t.Off, calendar.Date.String)
@@ -40,6 +40,14 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 	}
 
 	return rest.Answer(view), nil
+}
+
+// revisionOfCalendar leaves out the years' versions, because a retry of a save gets a new one.
+func revisionOfCalendar(cal *calendar.Calendar) rest.Revised {
+	return rest.RevisionOf(slicex.Map(cal.Years(), func(t calendar.YearTable) calendar.YearTable {
+		t.Version = ""
+		return t
+	}))
 }
 
 // readCalendar parses a year's holidays from pasted text. Nothing is stored.
@@ -69,11 +77,12 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	if err := prepareYearTable(now, in); err != nil {
+	table, err := prepareYearTable(now, in)
+	if err != nil {
 		return nil, err
 	}
 
-	next, err := now.With(in.Body)
+	next, err := now.With(table)
 	if err != nil {
 		return nil, err
 	}
@@ -92,19 +101,22 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	return rest.Answer(v), err
 }
 
-// prepareYearTable gives the holiday table in.Body the next version if it has none, validates it, and refuses a year
-// other than in.Year.
-func prepareYearTable(now *calendar.Calendar, in *yearInput) error {
-	if in.Body.Version == "" {
-		in.Body.Version = nextVersion(now, in.Body.Year)
+// prepareYearTable returns the holiday table of in, with the next version if it has none. It refuses an invalid table,
+// and a year other than in.Year.
+func prepareYearTable(now *calendar.Calendar, in *yearInput) (calendar.YearTable, error) {
+	table := in.Body.YearTable
+	if table.Version == "" {
+		table.Version = nextVersion(now, table.Year)
 	}
-	if err := in.Body.Validate(); err != nil {
-		return err
+
+	if err := table.Validate(); err != nil {
+		return table, err
 	}
-	if in.Body.Year != in.Year {
-		return procedure.Invalidf("calendar.year", "数据所属年份为 %d 年，与地址中的 %d 年不一致。", in.Body.Year, in.Year)
+	if table.Year != in.Year {
+		return table, procedure.Invalidf("calendar.year", "数据所属年份为 %d 年，与地址中的 %d 年不一致。",
+			table.Year, in.Year)
 	}
-	return nil
+	return table, nil
 }
 
 // saveCalendar validates and stores a year's holidays, and returns the new calendar. It requires an
@@ -117,10 +129,20 @@ func (s *Service) saveCalendar(ctx context.Context, in *yearInput) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
-	if err := prepareYearTable(now, in); err != nil {
+	table, err := prepareYearTable(now, in)
+	if err != nil {
 		return nil, err
 	}
-	if err := s.People.SaveCalendarYear(ctx, in.Body); err != nil {
+
+	next, err := now.With(table)
+	if err != nil {
+		return nil, err
+	}
+	if err := in.Body.Check(revisionOfCalendar(now), revisionOfCalendar(next)); err != nil {
+		return nil, err
+	}
+
+	if err := s.People.SaveCalendarYear(ctx, table); err != nil {
 		return nil, err
 	}
 	return s.listCalendars(ctx, nil)

@@ -1,6 +1,9 @@
 package admin
 
-import "gongzhi/calendar"
+import (
+	"gongzhi/calendar"
+	"gongzhi/server/rest"
+)
 
 // CalendarYear is one year of the calendar in force.
 type CalendarYear struct {
@@ -53,4 +56,5 @@ type RedateRefusal struct {
 type Calendars struct {
 	Version string         `json:"version"`
 	Years   []CalendarYear `json:"years"`
+	rest.Revised
 }

@@ -3,6 +3,7 @@ package admin
 import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/server/rest"
 )
 
 // UnitPath is the path parameter of a unit code.
@@ -70,7 +71,13 @@ type unitChangeInput struct {
 
 type yearInput struct {
 	Year int `path:"year" minimum:"1900" maximum:"2300"`
-	Body calendar.YearTable
+	Body YearChange
+}
+
+// YearChange is the holidays of a year, with the revision of the calendar in which they were edited.
+type YearChange struct {
+	calendar.YearTable
+	rest.Revised
 }
 
 // CalendarText is a year's holidays as text: the official notice, the common public data format, or this

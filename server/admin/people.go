@@ -188,6 +188,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 }
 
 // createPost appoints a user to a built-in or custom post, or proposes the appointment if it needs a second person.
+// If the user holds the post on some of the days, it returns that term, extended to all of them.
 func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
 	if (in.Body.Role == "") == (in.Body.Custom == "") {
 		return nil, procedure.Invalidf("post.role", "请选择一个内置岗位或自设岗位。")
@@ -236,17 +237,23 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		}
 	}
 
-	switch waits, err := s.needsApproval(ctx, rows); {
+	waits, err := s.needsApproval(ctx, rows)
+	switch {
 	case err != nil:
 		return nil, err
 	case waits:
 		err = s.proposePost(ctx, rows) // it marks rows[0] as waiting
 		return rest.Answer(rows[0]), err
 	case in.Body.Custom != "":
-		return rest.Answer(rows[0]), s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
+		err = s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
+	default:
+		err = s.savePost(ctx, p, record.AreaOf(unit))
+	}
+	if err != nil {
+		return nil, err
 	}
 
-	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
+	return rest.ReplyOf(s.Reader.Post(ctx, rows[0].ID))
 }
 
 // findGovernedPost returns a post in the administrator's area. Any other is reported as not found.
@@ -293,7 +300,11 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 }
 
 func personView(u record.User) Person {
-	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: u.Posts}
+	posts := slices.Clone(u.Posts)
+	for i, p := range posts {
+		posts[i].Revision = rest.RevisionOf(p.Placement).Revision
+	}
+	return Person{User: u.ID, Name: u.Name, Disabled: u.Disabled, Posts: posts}
 }
 
 func personViews(users []record.User) []Person {

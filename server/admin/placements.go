@@ -18,8 +18,14 @@ import (
 // This file changes the placement of an appointment: the office (a section of the unit) in which the person works, and
 // the person's superior. Some changes need a second person's approval (see approvals.go).
 
+// PlacementChange replaces the office and the superior of an appointment.
+type PlacementChange struct {
+	record.Placement
+	rest.Revised
+}
+
 // placePost sets the office and the superior of an appointment, or proposes them if they need a second person.
-func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placement]) (*rest.Reply[record.Post], error) {
+func (s *Service) placePost(ctx context.Context, in *rest.IDBody[PlacementChange]) (*rest.Reply[record.Post], error) {
 	p, err := s.findGovernedPost(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -30,8 +36,12 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 		return nil, err
 	}
 	old := p.Placement
-	p.Placement = in.Body
+	p.Placement = in.Body.Placement
 	p.Office = strings.TrimSpace(p.Office)
+	if err := in.Body.Check(rest.RevisionOf(old), rest.RevisionOf(p.Placement)); err != nil {
+		return nil, err
+	}
+
 	change := record.Staffing{Placements: map[string]record.Placement{p.ID: p.Placement}}
 	canLead := func(o record.Post) bool {
 		return o.User == p.Superior && record.CanBeAsked(o.Role) &&

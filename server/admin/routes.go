@@ -56,12 +56,14 @@ func (s *Service) routes() []rest.Route {
 			WithoutKey(),
 		rest.Post("/posts", "createPost", access.Administers, "任职", rest.Once(s.createPost)).
 			Described("本区系统管理、运行监控、审计均任命后，再任命上述岗位、督查、区城运中心或为本人任职，须经他人复核：waits 为真，并列入待复核的事项。" +
-				"同一人不得兼任三员中的两个岗位，否则返回 409 post.apart。"),
+				"同一人不得兼任三员中的两个岗位，否则返回 409 post.apart。" +
+				"与本人在同一岗位的任期重叠时，合并为一个任期，返回原任职。"),
 		rest.Delete("/posts/{id}", "endPost", access.Administers, "免去岗位", rest.Once(s.endPost)).
 			Described("最后一位系统管理员的岗位不可免去，返回 409 post.last_admin。自设岗位的各项职责一并免去。" +
 				"三员均任命后，免去三员或督查须经他人复核，返回 202。"),
 		rest.Put("/posts/{id}/placement", "placePost", access.Administers, "修改任职的科室和上级",
 			rest.Once(s.placePost)).
+			Replacing().
 			Described("整体替换原设置。上级关系形成循环时返回 409 post.cycle。三员均任命后，修改本人的设置，或将本人设为他人的科室负责人、上级，须经他人复核，waits 为真。"),
 		rest.Post("/post-types/levels", "confirmLevels", access.Administers, "确认自设岗位的层级",
 			rest.Once(s.confirmLevels)).
@@ -78,12 +80,14 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/setup", "setup", access.Administers, "开始使用", rest.Bind(s.getSetup)).
 			Described("返回本区已完成和待完成的设置、各事项所需岗位及空缺情况，不含未开通的事项。"),
 		rest.Put("/setup", "changeSetup", access.Administers, "开通事项，确认本地规定", rest.Once(s.changeSetup)).
+			Replacing().
 			Described("未提供的字段不变。未开通的事项不在页面显示，也不检查其岗位；在办件照常办理，经接口发起的办件照常受理。"),
 		rest.Post("/setup/passwords", "reissuePasswords", access.Administers, "重发初始密码",
 			rest.Bind(s.reissuePasswords)).WithoutKey().
 			Described("仅限本人新建或导入且尚未修改密码的账号，不视为重置。原初始密码失效，新密码仅在本次响应中返回。"),
 		rest.Get("/site", "siteInfo", access.Administers, "网站信息", rest.Bind(s.getSiteInfo)),
 		rest.Put("/site", "saveSiteInfo", access.Administers, "修改网站信息", rest.Once(s.saveSiteInfo)).
+			Replacing().
 			Described("整体替换原设置，立即生效。各区共用，设有市级系统管理员时须由其修改，否则返回 403 admin.city。"),
 		rest.Post("/backup-phrase", "offerPhrase", access.Administers, "生成备份的恢复口令", rest.Bind(s.offerPhrase)).
 			WithoutKey().Described("确认后才生效，确认前重复请求返回同一口令。集群、演示和已设置备份口令的系统返回 409 phrase.unused。"),
@@ -94,7 +98,7 @@ func (s *Service) routes() []rest.Route {
 			Described("secret 是程序启动时显示的启用码。已有任职记录时，返回 409 founding.done。"),
 
 		rest.Get("/officers", "officers", officers, "三员分立情况", rest.Bind(s.getOfficers)).
-			Described("notes 为待补正事项：三个岗位未分设或空缺、账号待核实身份、一人兼任两个岗位、最后一位系统管理员任期将满。"),
+			Described("notes 为待补正事项：三个岗位未分设或空缺、账号待核实身份、一人兼任两个岗位、最后一位系统管理员任期将满、重复任职未全部免去。"),
 		rest.Get("/account-checks", "accountChecks", officers, "待核实身份的账号", rest.Bind(s.listAccountChecks)).
 			Described("新建或重置的账号在核实前，与经手人及其新建或重置的其他账号视为同一人，返回 409 account.same_person。审批不受限制；会签仅限制重置过的账号。"),
 		rest.Post("/account-checks", "verifyAccounts", officers, "身份核实", rest.Once(s.verifyAccounts)).
@@ -126,6 +130,7 @@ func (s *Service) routes() []rest.Route {
 			Described("返回变更的日期及在办件变更前后的期限，不保存数据。"),
 		rest.Put("/calendars/{year}", "saveCalendar", access.Administers, "载入年度工作日历",
 			rest.Once(s.saveCalendar)).
+			Replacing().
 			Described("暂定的期限随后自动重算，已确定的期限不变。version 为空字符串时由服务器编号。"),
 
 		rest.Get("/rules", "rules", access.Administers, "本区现行的规则和历次版本", rest.Bind(s.getDistrictRules)),

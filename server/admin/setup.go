@@ -26,6 +26,7 @@ type Setup struct {
 	VacantOfficers []procedure.Role `json:"vacant_officers" doc:"the roles, among operator and auditor, that nobody holds; cases run without them"`
 	Unclaimed      []StaffPerson    `json:"unclaimed" doc:"the accounts that the caller has made and that still have their first password"`
 	PublicURL      string           `json:"public_url,omitempty"`
+	rest.Revised
 }
 
 // ProcedureNeeds are the posts that one procedure needs.
@@ -115,6 +116,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 
 	catalog := s.proceduresInUse(district.Code, setup)
 	currentSetup.District, currentSetup.Groups = district.Code, groupsOf(setup)
+	currentSetup.Revised = rest.RevisionOfSet(setup.Unused)
 	currentSetup.addPosts(roster, catalog, units)
 	if setup.Uses("elections") {
 		currentSetup.Posts = roster.AdviseElectionReaders(currentSetup.Posts, users, access.DistrictRoles)

@@ -25,6 +25,7 @@ type SetupChange struct {
 	District     string    `json:"district" minLength:"1" maxLength:"32"`
 	InUse        *[]string `json:"in_use,omitempty" maxItems:"20" doc:"the keys of all groups that are to be in use"`
 	RulesChecked bool      `json:"rules_checked,omitempty" doc:"whether the district starts with the rules as they are"`
+	rest.Revised
 }
 
 // groupsOf returns the groups, each with whether setup uses it. Their keys are the values of cases.Service.Groups.
@@ -72,7 +73,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 	if err != nil {
 		return nil, err
 	}
-	before := describeGroupsInUse(setup)
+	before, stored := describeGroupsInUse(setup), rest.RevisionOfSet(setup.Unused)
 
 	setup.RulesChecked = setup.RulesChecked || in.Body.RulesChecked
 	if in.Body.InUse != nil {
@@ -80,6 +81,10 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 		if setup.Unused, err = groupsOtherThan(*in.Body.InUse); err != nil {
 			return nil, err
 		}
+	}
+
+	if err := in.Body.Check(stored, rest.RevisionOfSet(setup.Unused)); err != nil {
+		return nil, err
 	}
 
 	entry := record.AuditEntry{

@@ -10,15 +10,19 @@ import (
 	"gongzhi/server/rest"
 )
 
-func (s *Service) getSiteInfo(ctx context.Context, _ *rest.None) (*rest.Reply[siteinfo.SiteInfo], error) {
+// SiteInfo says who runs the site.
+type SiteInfo struct {
+	siteinfo.SiteInfo
+	rest.Revised
+}
+
+func (s *Service) getSiteInfo(ctx context.Context, _ *rest.None) (*rest.Reply[SiteInfo], error) {
 	info, err := siteinfo.Read(ctx, s.Reader)
-	return rest.Answer(info), err
+	return rest.Answer(SiteInfo{info, rest.RevisionOf(info)}), err
 }
 
 // saveSiteInfo stores and audits who runs the site. It requires an administrator of the city, if there is one.
-func (s *Service) saveSiteInfo(
-	ctx context.Context, in *rest.Body[siteinfo.SiteInfo],
-) (*rest.Reply[siteinfo.SiteInfo], error) {
+func (s *Service) saveSiteInfo(ctx context.Context, in *rest.Body[SiteInfo]) (*rest.Reply[SiteInfo], error) {
 	if err := s.Access.RequireCityAdmin(ctx); err != nil {
 		return nil, err
 	}
@@ -28,15 +32,20 @@ func (s *Service) saveSiteInfo(
 	}
 
 	after := in.Body.Normalized()
+	saved := SiteInfo{after, rest.RevisionOf(after)}
+	if err := in.Body.Check(rest.RevisionOf(before), saved.Revised); err != nil {
+		return nil, err
+	}
+
 	if after == before {
-		return rest.Answer(after), nil
+		return rest.Answer(saved), nil
 	}
 	text, err := json.Marshal(after)
 	if err != nil {
 		return nil, err
 	}
 
-	return rest.Answer(after), s.People.SaveAuditedSetting(ctx, siteinfo.Setting, string(text), record.AuditEntry{
+	return rest.Answer(saved), s.People.SaveAuditedSetting(ctx, siteinfo.Setting, string(text), record.AuditEntry{
 		Kind:    record.AuditUnit,
 		What:    "修改网站信息",
 		Area:    record.Everywhere,

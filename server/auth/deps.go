@@ -149,7 +149,7 @@ type Logins interface {
 	PreviousPasswords(ctx context.Context, user string, limit int) ([]string, error)
 	// Setting returns a stored setting; ok is false if it is not set.
 	Setting(ctx context.Context, name string) (value string, ok bool, err error)
-	SaveSetting(ctx context.Context, name, value string) error
+	SaveAuditedSetting(ctx context.Context, name, value string, entry record.AuditEntry) error
 }
 
 // Factors stores users' second factors, encrypted.

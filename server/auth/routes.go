@@ -28,7 +28,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/session/proof", "prove", access.OwnsBeforeSetup, "再次确认身份", rest.Bind(s.reauthenticate)).
 			WithoutKey(),
 		rest.Get("/session/rules", "signInRules", access.Administers, "登录规则", rest.Bind(s.getSignInRules)),
-		rest.Put("/session/rules", "saveSignInRules", access.Administers, "修改登录规则", rest.Once(s.saveSignInRules)),
+		rest.Put("/session/rules", "saveSignInRules", access.Administers, "修改登录规则", rest.Once(s.saveSignInRules)).
+			Replacing(),
 		rest.Get("/demo/accounts", "demoAccounts", policy.Policy{
 			Who:    policy.Public,
 			Object: policy.DemoOnly,

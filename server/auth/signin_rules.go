@@ -46,9 +46,15 @@ func (r SignInRules) withDefaults() SignInRules {
 	return r
 }
 
+// withRevision returns stored rules as the API shows them.
+func (r SignInRules) withRevision() SignInRules {
+	r.Revised = rest.RevisionOf(r)
+	return r
+}
+
 func (s *Service) getSignInRules(ctx context.Context, _ *rest.None) (*rest.Reply[SignInRules], error) {
 	r, err := s.SignInRules(ctx)
-	return rest.Answer(r.SignInRules), err
+	return rest.Answer(r.withRevision()), err
 }
 
 // saveSignInRules stores and audits the sign-in rules. It requires an administrator of the city, and re-authentication.
@@ -68,12 +74,16 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 		r.Since = s.Clock.Engine()
 	}
 
+	stored := r.withRevision()
 	r.SignInRules = in.Body.withDefaults()
-	text, err := json.Marshal(r)
-	if err != nil {
+	r.Revised = rest.Revised{}
+	saved := r.withRevision()
+	if err := in.Body.Check(stored.Revised, saved.Revised); err != nil {
 		return nil, err
 	}
-	if err := s.Logins.SaveSetting(ctx, rulesSetting, string(text)); err != nil {
+
+	text, err := json.Marshal(r)
+	if err != nil {
 		return nil, err
 	}
 
@@ -83,7 +93,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 		yes[r.Factor], r.Days, r.Previous, yes[*r.Initial], yes[*r.Again],
 	)
 
-	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{
+	return rest.Answer(saved), s.Logins.SaveAuditedSetting(ctx, rulesSetting, string(text), record.AuditEntry{
 		Kind:    record.AuditAccount,
 		What:    "修改登录规则",
 		Area:    record.Everywhere,

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/rest"
 )
 
 // UserRef is a user's ID and name.
@@ -82,6 +83,7 @@ type SignInRules struct {
 
 	Initial *bool `json:"initial,omitempty" doc:"whether the holder of a new account must change its password first; absent: true"`
 	Again   *bool `json:"again,omitempty" doc:"whether a user without a second factor gives the password again before what cannot be undone; absent: true"`
+	rest.Revised
 }
 
 // DemoAccount is a fictitious account of the demo.

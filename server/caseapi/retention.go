@@ -16,6 +16,7 @@ type RetentionView struct {
 	Parts   []RetainedPart `json:"parts" doc:"the parts of the case that have a retention period; empty if it has no roll, and no private field that is ever erased"`
 	Hold    *personal.Hold `json:"hold,omitempty" doc:"the legal hold; nothing is erased while there is one"`
 	MayHold bool           `json:"may_hold"`
+	rest.Revised
 }
 
 // RetainedPart is a group of fields that are erased together.
@@ -30,6 +31,7 @@ type RetainedPart struct {
 type HoldInput struct {
 	Held bool   `json:"held"`
 	Why  string `json:"why" maxLength:"500" text:"lines"`
+	rest.Revised
 }
 
 // getRetention returns the retention periods of a case's personal data, and its legal hold.
@@ -39,7 +41,10 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 	}
 
 	parts, hold, err := s.Retention.Erasures(ctx, in.Number)
-	v := RetentionView{Hold: hold}
+	v := RetentionView{Hold: hold, Revised: rest.RevisionOf(false, "")}
+	if hold != nil {
+		v.Revised = rest.RevisionOf(true, hold.Why)
+	}
 	for _, e := range parts {
 		v.Parts = append(v.Parts, RetainedPart{
 			Part:     e.Part,
@@ -55,7 +60,8 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 
 // setLegalHold places or releases the hold that prevents the erasure of a case's personal data.
 func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]) (*rest.Reply[RetentionView], error) {
-	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
+	stored, err := s.getRetention(ctx, &in.CasePath)
+	if err != nil {
 		return nil, err
 	}
 
@@ -64,7 +70,15 @@ func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]
 		return nil, procedure.Invalidf("hold.why", "请写明原因。")
 	}
 
-	err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{
+	saved := rest.RevisionOf(false, "")
+	if in.Body.Held {
+		saved = rest.RevisionOf(true, why)
+	}
+	if err := in.Body.Check(stored.Body.Revised, saved); err != nil {
+		return nil, err
+	}
+
+	err = s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{
 		By:  access.From(ctx).User.Title(),
 		Why: why,
 		At:  s.Clock.Now(),

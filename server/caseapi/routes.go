@@ -82,13 +82,15 @@ func (s *Service) routes() []rest.Route {
 			rest.Bind(s.getArchiveKey)),
 		rest.Get("/cases/{number}/verify", "verifyCase", access.Sees, "校验记录链", rest.Bind(s.verifyCase)),
 		rest.Get("/cases/{number}/retention", "retention", access.Sees, "名单的保存期限", rest.Bind(s.getRetention)),
-		rest.Put("/cases/{number}/retention", "holdRoll", access.Audits, "暂缓删除名单", rest.Once(s.setLegalHold)),
+		rest.Put("/cases/{number}/retention", "holdRoll", access.Audits, "暂缓删除名单", rest.Once(s.setLegalHold)).
+			Replacing(),
 		rest.Get("/cases/{number}/list", "caseList", access.Sees, "预览办件对清单的变更", rest.Bind(s.previewCaseList)).
 			Described("预览公布后的清单和公告。"),
 		rest.Get("/cases/{number}/alike", "alikeCases", access.Sees, "相同的在办申请", rest.Bind(s.listAlikeCases)).
 			Described("相同工作的其他在办申请，仅含编号、申请单位和状态。"),
 		rest.Get("/cases/{number}/clerks", "caseClerks", access.Sees, "办件的经办人", rest.Bind(s.listClerks)),
 		rest.Post("/cases/{number}/clerks", "nameClerks", access.Acts, "指定经办人", rest.Once(s.nameClerks)).
+			Replacing().
 			Described("整体替换经办人名单，users 为空时全部取消。经办人办理本件的具体事务，并可为组织者代拟意见。"),
 		rest.Post("/cases/{number}/actions", "actOnCase", access.Acts, "对办件的操作",
 			rest.BindCommand(http.StatusOK, s.actOnCase)).

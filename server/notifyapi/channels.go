@@ -2,6 +2,7 @@ package notifyapi
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -23,6 +24,7 @@ type RouteView struct {
 type ChannelPlan struct {
 	Available []ChannelView `json:"available"`
 	Routes    []RouteView   `json:"routes"`
+	rest.Revised
 }
 
 // RouteInput sets the channels of one kind of message.
@@ -34,6 +36,7 @@ type RouteInput struct {
 // ChannelPlanInput changes some routes. The others stay.
 type ChannelPlanInput struct {
 	Routes []RouteInput `json:"routes" maxItems:"100"`
+	rest.Revised
 }
 
 // callerChannelPlan returns which channels the caller's area uses for each kind of message.
@@ -52,7 +55,11 @@ func routeViews(p notify.Plan) []RouteView {
 // getChannelPlan returns the channels that the caller's area uses for each kind of message.
 func (s *Service) getChannelPlan(ctx context.Context, _ *rest.None) (*rest.Reply[ChannelPlan], error) {
 	plan, err := s.callerChannelPlan(ctx)
-	return rest.Answer(ChannelPlan{s.channelViews(), routeViews(plan)}), err
+	return rest.Answer(ChannelPlan{
+		Available: s.channelViews(),
+		Routes:    routeViews(plan),
+		Revised:   revisionOfPlan(plan, nil),
+	}), err
 }
 
 // saveChannelPlan sets the channels of some kinds of message in the caller's area.
@@ -66,8 +73,27 @@ func (s *Service) saveChannelPlan(
 		}
 		routes[r.Kind] = r.Route
 	}
+
+	plan, err := s.callerChannelPlan(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := in.Body.Check(revisionOfPlan(plan, nil), revisionOfPlan(plan, routes)); err != nil {
+		return nil, err
+	}
+
 	if err := s.Notifying.Messages.SaveNotifyPlan(ctx, access.From(ctx).Area, routes); err != nil {
 		return nil, err
 	}
 	return s.getChannelPlan(ctx, nil)
+}
+
+// revisionOfPlan returns the revision of a plan in which the routes of changed replace its own.
+func revisionOfPlan(plan, changed notify.Plan) rest.Revised {
+	routes := notify.Plan{}
+	for _, k := range notify.Kinds() {
+		routes[k] = plan.Route(k)
+	}
+	maps.Copy(routes, changed)
+	return rest.RevisionOf(routes)
 }

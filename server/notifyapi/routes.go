@@ -20,6 +20,7 @@ func (s *Service) routes() []rest.Route {
 			Described("available 表示各渠道是否已配置。lost 表示机器人的地址和密钥无法解密，须重新填写。" +
 				"refusal 是机器人拒绝最近一条消息的原因，附厂商原始提示。"),
 		rest.Put("/me/notify", "saveNotifyChoice", access.Owns, "修改我的通知设置", rest.Bind(s.savePreferences)).
+			Replacing().
 			WithoutKey().
 			Described("整体替换；secret 未提供时不变，且不可读取。站内消息始终开启。follow 为真时，除 channels 外另加本区为各类消息设置的渠道；address、phone 未提供时取账号的联系方式。选择未配置的渠道返回 422 notify.unconfigured。"),
 		rest.Post("/me/notify/trial", "tryRobot", access.Owns, "向我的机器人发送测试消息", rest.Once(s.tryRobot)).
@@ -34,12 +35,14 @@ func (s *Service) routes() []rest.Route {
 			rest.Bind(s.getChannelPlan)),
 		rest.Put("/notify/channels", "saveNotifyChannels", access.Administers, "修改本区各类消息的渠道",
 			rest.Once(s.saveChannelPlan)).
+			Replacing().
 			Described("未提供的字段不变。适用于未自选渠道的人员；本区未修改时沿用市级设置。"),
 		rest.Get("/notify/templates", "notifyTemplates", access.Administers, "通知模板", rest.Bind(s.listTemplates)),
 		rest.Get("/notify/templates/{kind}", "notifyTemplate", access.Administers, "通知模板详情",
 			rest.Bind(s.getTemplate)),
 		rest.Put("/notify/templates/{kind}", "saveNotifyTemplate", access.Administers, "修改通知模板",
 			rest.Once(s.saveTemplate)).
+			Replacing().
 			Described("使用示例校验，未通过时拒绝保存（422 notify.template，errors 指明是 subject 还是 text）。" +
 				"内容与 default 相同即恢复默认。"),
 		rest.Post("/notify/templates/{kind}/preview", "previewNotifyTemplate", access.Administers, "预览通知模板",

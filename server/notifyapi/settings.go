@@ -65,7 +65,14 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 		From:      c.From,
 		To:        c.To,
 		Digest:    c.Digest,
+		Revised:   revisionOfChoice(c),
 	}), nil
+}
+
+// revisionOfChoice leaves out the secret, which is never shown and stays unless a save names a new one.
+func revisionOfChoice(c notify.Choice) rest.Revised {
+	channels := rest.RevisionOfSet(c.Channels)
+	return rest.RevisionOf(channels, c.Follow, c.Address, c.Phone, c.URL, c.Form, c.Quiet, c.From, c.To, c.Digest)
 }
 
 func (s *Service) ownContact(ctx context.Context) (record.Contact, error) {
@@ -111,6 +118,10 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 	}
 	if numbers := record.Mobiles(c.Phone); len(numbers) == 1 {
 		c.Phone = numbers[0]
+	}
+
+	if err := b.Check(revisionOfChoice(old), revisionOfChoice(c)); err != nil {
+		return nil, err
 	}
 
 	contact, err := s.ownContact(ctx)
@@ -202,6 +213,7 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 		}
 	}
 
+	v.Revised = rest.RevisionOf(v.Subject, v.Text)
 	return v
 }
 
@@ -220,7 +232,16 @@ func (s *Service) saveTemplate(ctx context.Context, in *messageTemplateInput) (*
 	if err := s.Access.RequireCityAdmin(ctx); err != nil {
 		return nil, err
 	}
+
+	stored, err := s.getTemplate(ctx, &in.MessageKindPath)
+	if err != nil {
+		return nil, err
+	}
 	t := notify.Template{Kind: in.Kind, Subject: in.Body.Subject, Text: in.Body.Text}
+	if err := in.Body.Check(stored.Body.Revised, rest.RevisionOf(t.Subject, t.Text)); err != nil {
+		return nil, err
+	}
+
 	if err := s.Notifying.Messages.SaveNotifyTemplate(ctx, t, access.From(ctx).User.ID, s.Clock.Now()); err != nil {
 		return nil, templateProblem(err)
 	}

@@ -78,6 +78,7 @@ type ChoiceView struct {
 	Contact   record.Contact `json:"contact" doc:"the contact details that administrators have entered; used where address or phone is empty"`
 	Routes    []RouteView    `json:"routes" doc:"the channels that the district has set for each kind of message"`
 	Unreached string         `json:"unreached,omitempty" doc:"the reason why no external channel tells of a new task"`
+	rest.Revised
 }
 
 // ChoiceInput replaces a user's notification preferences. An omitted secret is kept.
@@ -93,6 +94,7 @@ type ChoiceInput struct {
 	From     string           `json:"from" maxLength:"5"`
 	To       string           `json:"to" maxLength:"5"`
 	Digest   bool             `json:"digest"`
+	rest.Revised
 }
 
 // RobotTrial is the result of a test message to the user's webhook.
@@ -112,6 +114,7 @@ type TemplateView struct {
 	ByName  string        `json:"by_name,omitempty"`
 	At      *time.Time    `json:"at,omitempty"`
 	Default TemplateWords `json:"default"`
+	rest.Revised
 }
 
 // TemplateWords is the built-in text of a template.
@@ -130,6 +133,7 @@ type TemplateList struct {
 type TemplateInput struct {
 	Subject string `json:"subject" minLength:"1" maxLength:"4000"`
 	Text    string `json:"text" minLength:"1" maxLength:"4000" text:"lines"`
+	rest.Revised
 }
 
 // TemplatePreview is a template rendered with sample data: typical, minimal, and with markup in names.

@@ -20,6 +20,7 @@ type Route struct {
 	SecretBody bool
 	Status     int // the status of success; 0: the default
 	Pending    bool
+	Replaces   bool
 }
 
 // Get returns a route for GET.
@@ -61,6 +62,10 @@ func (r Route) Creating() Route { r.Status = http.StatusCreated; return r }
 
 // MayBePending documents the response 202: the command is stored but not yet known to be done.
 func (r Route) MayBePending() Route { r.Pending = true; return r }
+
+// Replacing marks a route that replaces settings. Its handler reads them and calls Revised.Check, and its store calls
+// store.LockDeclaredClaims when it writes. If another save of the route has come between, the handler runs again.
+func (r Route) Replacing() Route { r.Replaces = true; return r }
 
 // NeedsKey reports whether a request must have an Idempotency-Key.
 func (r Route) NeedsKey() bool { return r.Method != http.MethodGet && !r.KeyExempt }

@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/server/rest"
 )
 
 // This file checks a service account for problems, such as an expiring token or a failing webhook. The same check
@@ -102,6 +103,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 
 func subscriptionView(sub record.Subscription, trouble record.PushTrouble, now time.Time) SubscriptionView {
 	v := SubscriptionView{ID: sub.ID, Types: sub.Types, State: sub.State, PushTrouble: trouble}
+	v.Revised = rest.RevisionOfSet(sub.Types)
 	if u, err := url.Parse(sub.URL); err == nil {
 		u.RawQuery = ""
 		v.Receiver = u.String()

@@ -145,6 +145,7 @@ func (s *Service) routes() []rest.Route {
 			WithoutKey().
 			Described("订阅后即开始推送。签名密钥仅在本次响应中返回。"),
 		rest.Put(subscription, "changeSubscription", access.Sees, "修改、暂停订阅", rest.Once(s.changeSubscription)).
+			Replacing().
 			WithSecretBody().
 			Described("未提供的字段不变。暂停期间的事件在恢复后补发。"),
 		rest.Delete(subscription, "unsubscribe", access.Sees, "删除订阅", rest.Once(s.unsubscribe)),

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -126,6 +127,9 @@ func (s *Service) changeSubscription(ctx context.Context, in *partInput[Subscrip
 		if err := checkEventTypes(*b.Types); err != nil {
 			return nil, err
 		}
+		if err := s.checkRevisionOfTypes(ctx, in); err != nil {
+			return nil, err
+		}
 	}
 
 	return &rest.Done{}, s.Store.ChangeSubscription(ctx, a.Code, in.ID, "修改事件订阅", func(sub *record.Subscription) {
@@ -242,4 +246,14 @@ func (s *Service) hideInvisibleCases(ctx context.Context, pushes []record.Push) 
 		}
 	}
 	return err
+}
+
+// checkRevisionOfTypes refuses to replace the types of a subscription if they have changed since they were read.
+func (s *Service) checkRevisionOfTypes(ctx context.Context, in *partInput[SubscriptionChange]) error {
+	all, err := s.Store.Subscriptions(ctx, in.Code)
+	i := slices.IndexFunc(all, func(sub record.Subscription) bool { return sub.ID == in.ID })
+	if err != nil || i < 0 { // the change reports an unknown subscription
+		return err
+	}
+	return in.Body.Check(rest.RevisionOfSet(all[i].Types), rest.RevisionOfSet(*in.Body.Types))
 }

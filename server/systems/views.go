@@ -56,6 +56,7 @@ type SubscriptionView struct {
 	NotBefore   *time.Time               `json:"not_before,omitempty" doc:"the end of a pause that the receiver has asked for"`
 	FormerUntil *time.Time               `json:"former_until,omitempty" doc:"the time until which the former secret signs too"`
 	record.PushTrouble
+	rest.Revised
 }
 
 // ServiceSettings is what an administrator decides about an account.
@@ -125,6 +126,7 @@ type SubscriptionChange struct {
 	URL    string                 `json:"url,omitempty" maxLength:"1000"`
 	Types  *[]procedure.EventType `json:"types,omitempty" maxItems:"50" doc:"the types of events to deliver; empty for all"`
 	Paused *bool                  `json:"paused,omitempty" doc:"whether deliveries are paused; false also resumes after a 410"`
+	rest.Revised
 }
 
 // SubscriptionSecret is the only response that has a signing secret.

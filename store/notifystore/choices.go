@@ -85,7 +85,13 @@ func (s *Store) SaveNotifyChoice(ctx context.Context, user string, c notify.Choi
 	if err != nil {
 		return err
 	}
-	return db.ErrorOf(db.Replace(s.db.Write(ctx), "user_id").Create(&row), "save how somebody wants to be told")
+
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := store.LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+		return db.ErrorOf(db.Replace(tx, "user_id").Create(&row), "save how somebody wants to be told")
+	})
 }
 
 // NotifyTemplates returns the templates that an administrator has changed or reset. Reset ones have no text.
@@ -127,6 +133,10 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 	}
 
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := store.LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		own := notify.Default(t.Kind)
 		old := templateRow{Kind: string(t.Kind)}
 		if err := tx.Where("kind = ?", old.Kind).Limit(1).Find(&old).Error; err != nil {

@@ -44,6 +44,10 @@ func readPlans(tx *gorm.DB) (_ notify.Plans, err error) {
 // stored, so that later releases can update it.
 func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.Plan) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := store.LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		if err := peoplestore.LockAdmins(tx); err != nil { // two changes wait for each other
 			return err
 		}

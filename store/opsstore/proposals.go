@@ -85,7 +85,7 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 		if made.Error != nil || made.RowsAffected == 0 {
 			return db.ErrorOf(made, "keep the proposal")
 		}
-		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
+		if err := store.LockDeclaredClaims(tx); err != nil {
 			return err
 		}
 		if p.Incident == "" {

@@ -2,19 +2,23 @@ package peoplestore
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongzhi/internal/record"
+	"gongzhi/store"
 )
 
-// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It skips posts
-// already held, and refuses a cycle of superiors.
+// ApplyStaffing changes units, custom posts, accounts, posts and contacts in one audited transaction. It refuses a
+// cycle of superiors.
 func (s *Store) ApplyStaffing(ctx context.Context, staffing record.Staffing) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := store.LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		if err := LockAdmins(tx); err != nil { // two such changes wait for each other
 			return err
 		}
@@ -44,18 +48,6 @@ func (s *Store) ApplyStaffing(ctx context.Context, staffing record.Staffing) err
 		}
 
 		for _, p := range staffing.Posts {
-			var has int64
-			err := tx.Model(&postRow{}).
-				Where("user_id = ? AND unit = ? AND role = ? AND custom = ? AND from_day <= ?",
-					p.User, p.Unit, string(p.Role), p.Custom, p.From).
-				Where("to_day = '' OR (? <> '' AND to_day >= ?)", p.To, p.To).
-				Count(&has).Error
-			if err != nil {
-				return fmt.Errorf("look for the post: %w", err)
-			}
-			if has > 0 {
-				continue
-			}
 			if err := savePost(tx, p); err != nil {
 				return err
 			}

@@ -153,6 +153,10 @@ func (s *Store) withSubscription(
 	ctx context.Context, account, id, what string, do func(*gorm.DB, record.Subscription) ([]record.AuditChange, error),
 ) error {
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := store.LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		a, err := lockService(tx, account)
 		if err != nil {
 			return err

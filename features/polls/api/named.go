@@ -11,6 +11,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/server/rest"
 )
 
@@ -20,11 +21,13 @@ import (
 // CanvassersInput names the people who may take ballots at the door, or those who may enter paper ballots.
 type CanvassersInput struct {
 	Users []string `json:"users" maxItems:"200" doc:"the accounts of the people who are named"`
+	rest.Revised
 }
 
 // namedList says how a list of people whom the organiser names is stored, and which message they get.
 type namedList struct {
 	occasion, subject, remark, page string
+	stored                          func(ballot.Poll) []ballot.Canvasser
 	save                            func(ctx context.Context, number string, people []ballot.Canvasser) error
 }
 
@@ -34,6 +37,7 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[Canvass
 		occasion: "canvasser.",
 		subject:  "请您入户收票",
 		page:     doorPage(in.Number),
+		stored:   func(p ballot.Poll) []ballot.Canvasser { return p.Canvassers },
 		save:     h.Store.NameCanvassers,
 		remark:   "指定您入户收票。请在表决期间两人同行，拍摄已签名的表决票并分别录入。",
 	})
@@ -45,6 +49,7 @@ func (h *Handlers) NameEnterers(ctx context.Context, in *rest.CaseBody[Canvasser
 		occasion: "enterer.",
 		subject:  "请您录入纸质票",
 		page:     paperPage(in.Number),
+		stored:   func(p ballot.Poll) []ballot.Canvasser { return p.Enterers },
 		save:     h.Store.NameEnterers,
 		remark:   "指定您录入纸质票。每张票须由两人对照原票分别录入，一致后方可计票。",
 	})
@@ -87,10 +92,17 @@ func (h *Handlers) namePeople(
 		messages = append(messages, message)
 	}
 
+	if err := in.Body.Check(revisionOfPeople(list.stored(m.poll)), revisionOfPeople(people)); err != nil {
+		return nil, err
+	}
 	if err := list.save(ctx, in.Number, people); err != nil {
 		return nil, err
 	}
 	return &rest.Done{}, h.Messages.QueueMessages(ctx, messages)
+}
+
+func revisionOfPeople(people []ballot.Canvasser) rest.Revised {
+	return rest.RevisionOfSet(slicex.Map(people, func(c ballot.Canvasser) string { return c.User }))
 }
 
 // PollDuty is work in a vote for which the organiser has named the caller. It is no task, since a task

@@ -68,10 +68,10 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/{number}/door/homes", "doorHomes", access.Enters, "待走访住户", rest.Bind(h.DoorHomes)).
 			Described("仅含票号和地址，入户人员也可读取。指定 voter 时仅返回该票号的住户，不论是否已表决。"),
 		rest.Post("/polls/{number}/canvassers", "nameCanvassers", access.Organises, "指定入户人员",
-			rest.Bind(h.NameCanvassers)).WithoutKey().
+			rest.Bind(h.NameCanvassers)).Replacing().WithoutKey().
 			Described("提交的名单整体替换原名单。入户人员仅可录入、见证入户票，无法查看清册和其他表决票。"),
 		rest.Post("/polls/{number}/enterers", "nameEnterers", access.Organises, "指定录票人员",
-			rest.Bind(h.NameEnterers)).WithoutKey().
+			rest.Bind(h.NameEnterers)).Replacing().WithoutKey().
 			Described(
 				"提交的名单整体替换原名单。录票人员可在表决结束前录入纸质票，但无法查看清册和他人录入的内容，也无权登记不计入。",
 			),

@@ -39,8 +39,12 @@ type Board struct {
 	Sheets     ballot.SheetCounts  `json:"sheets" doc:"the numbers of paper and door ballots that are waiting, late or set aside"`
 	Canvassers []ballot.Canvasser  `json:"canvassers,omitempty" doc:"the people who may take ballots at the door beside the posts that enter them"`
 	Enterers   []ballot.Canvasser  `json:"enterers,omitempty" doc:"the people who may enter paper ballots beside the posts that do so"`
-	Days       *DaysView           `json:"days,omitempty" doc:"the voting days of a notice that is published today; only while the caller may choose the voting days"`
-	Art278Note string              `json:"art278_note,omitempty" doc:"the meaning of the result under article 278 of the Civil Code"`
+
+	CanvassersRevision int64 `json:"canvassers_revision,omitempty" doc:"the revision to be sent with a change of the canvassers"`
+	EnterersRevision   int64 `json:"enterers_revision,omitempty" doc:"the revision to be sent with a change of the enterers"`
+
+	Days       *DaysView `json:"days,omitempty" doc:"the voting days of a notice that is published today; only while the caller may choose the voting days"`
+	Art278Note string    `json:"art278_note,omitempty" doc:"the meaning of the result under article 278 of the Civil Code"`
 }
 
 // ChannelCount is the number of counting ballots that came through one channel.

@@ -55,8 +55,8 @@ func (w *Writer) namePeople(
 		return err
 	}
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
-		if *column(p) == text {
-			return nil
+		if err := core.LockDeclaredClaims(tx); err != nil || *column(p) == text {
+			return err
 		}
 		if p.State != string(ballot.Preparing) && !p.acceptsPaperBallots() {
 			return db.Conflict(ballot.CodeOver, "表决 %s 已结束", number)

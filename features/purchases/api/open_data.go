@@ -276,6 +276,7 @@ func (s *Service) publicPurchases(
 // OpenDataPrefix is the ocid prefix of a district.
 type OpenDataPrefix struct {
 	Prefix string `json:"prefix" maxLength:"32" doc:"the publisher's prefix, as the Open Contracting Partnership has given it: ocds-213czf; empty: none is set"`
+	rest.Revised
 }
 
 // OpenDataSettings is the prefix of the session's district, and whether the session may set it.
@@ -302,7 +303,7 @@ func (s *Service) getOpenDataSettings(ctx context.Context, _ *rest.None) (*rest.
 		return nil, err
 	}
 	prefix, err := s.Contracts.OpenDataPrefix(ctx, district)
-	return rest.Answer(OpenDataSettings{OpenDataPrefix{prefix}, may}), err
+	return rest.Answer(OpenDataSettings{OpenDataPrefix{prefix, rest.RevisionOf(prefix)}, may}), err
 }
 
 // setOpenData validates and stores the ocid prefix of the user's district.
@@ -317,6 +318,15 @@ func (s *Service) setOpenData(
 		return nil, procedure.Invalidf("ocds.prefix",
 			"前缀格式为“ocds-”加 6 位小写字母或数字，如 ocds-213czf。请按 Open Contracting Partnership 的答复填写。")
 	}
+
+	stored, err := s.Contracts.OpenDataPrefix(ctx, district)
+	if err != nil {
+		return nil, err
+	}
+	if err := in.Body.Check(rest.RevisionOf(stored), rest.RevisionOf(in.Body.Prefix)); err != nil {
+		return nil, err
+	}
+
 	if err := s.Contracts.SetOpenDataPrefix(ctx, district, in.Body.Prefix); err != nil {
 		return nil, err
 	}

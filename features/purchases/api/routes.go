@@ -95,7 +95,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/open-data", "setOpenData", policy.Policy{
 			Who:   policy.InRole,
 			Roles: prefixSetterRoles,
-		}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)),
+		}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)).
+			Replacing(),
 		rest.Post("/contracts/{id}/entries", "writeContract", writeContractPolicy, "登记服务、验收、支付、变更和退还",
 			rest.Once(s.writeContract)).
 			Described(

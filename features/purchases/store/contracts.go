@@ -223,7 +223,7 @@ func (w *Writer) WriteContract(
 		if book, added, err = before.Add(e, l, today); err != nil || !added {
 			return err
 		}
-		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
+		if err := store.LockDeclaredClaims(tx); err != nil {
 			return err
 		}
 		if duplicate != nil {

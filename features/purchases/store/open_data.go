@@ -33,6 +33,10 @@ func (r *Reader) OpenDataPrefix(ctx context.Context, district string) (string, e
 // SetOpenDataPrefix stores the ocid prefix of a district, and writes a change to the audit log.
 func (w *Writer) SetOpenDataPrefix(ctx context.Context, district, prefix string) error {
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := core.LockDeclaredClaims(tx); err != nil {
+			return err
+		}
+
 		var old settingRow
 		err := tx.Where("id = ?", prefixSettingKey(district)).Limit(1).Find(&old).Error
 		if err != nil || old.Value == prefix {

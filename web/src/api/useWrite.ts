@@ -25,3 +25,22 @@ export function useWriteOrStay<T, V = void>(queryKey: QueryKey, write: (input: V
   const client = useQueryClient();
   return useMutation({ mutationFn: write, onSuccess: () => client.invalidateQueries({ queryKey }) });
 }
+
+/**
+ * A mutation for settings that are saved at each click. Quick clicks are saved in their order, and the queries under a
+ * key are reloaded in between, so that `write` finds the current revision in the cache.
+ */
+export function useQueuedWrite<T, V>(id: string, queryKey: QueryKey, write: (input: V) => Promise<T>) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationKey: [id],
+    scope: { id },
+    mutationFn: write,
+    onSettled: async (_, error) => {
+      // The clicks that wait behind a refused one are based on it, so they keep its revision.
+      if (!error || client.isMutating({ mutationKey: [id] }) === 1) {
+        await client.invalidateQueries({ queryKey });
+      }
+    },
+  });
+}

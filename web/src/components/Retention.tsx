@@ -18,7 +18,7 @@ export function Retention({ number, folded }: { number: string; folded?: boolean
   const { data: kept } = useRead(queryKey, () => api.GET("/api/v1/cases/{number}/retention", { params: { path } }));
   const [why, setWhy] = useState<string>();
   const save = useMutation({
-    mutationFn: (body: { held: boolean; why: string }) =>
+    mutationFn: (body: { held: boolean; why: string; revision?: number }) =>
       data(api.PUT("/api/v1/cases/{number}/retention", { params: { path, header: once() }, body })),
     onSuccess: (now) => {
       client.setQueryData(queryKey, now);
@@ -55,7 +55,7 @@ export function Retention({ number, folded }: { number: string; folded?: boolean
           missing={why.trim() ? [] : ["请写明原因"]}
           mutation={save}
           submit={label}
-          onSend={() => save.mutateAsync({ held: !kept.hold, why })}
+          onSend={() => save.mutateAsync({ held: !kept.hold, why, revision: kept.revision })}
           onCancel={() => setWhy(undefined)}
         />
       ) : (

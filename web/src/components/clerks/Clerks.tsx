@@ -14,7 +14,7 @@ export default function Clerks({ number }: { number: string }) {
   const title = useId();
   const query = useClerks(number);
   const view = query.data;
-  const name = useNameClerks(number);
+  const name = useNameClerks(number, view?.revision);
   if (!view) {
     return query.error ? <Failure error={query.error} onRetry={() => query.refetch()} /> : null;
   }
@@ -89,7 +89,7 @@ export default function Clerks({ number }: { number: string }) {
 /** Asks whoever has signed a colleague's draft (代拟) to name her as the clerk, as long as the case has had none. */
 export function DrafterOffer({ number }: { number: string }) {
   const view = useClerks(number).data;
-  const name = useNameClerks(number);
+  const name = useNameClerks(number, view?.revision);
   const isOpen = Boolean(view?.may_name && view.clerks.length === 0 && !view.limit && !view.community);
   const login = useDrafter(number, isOpen);
   const drafter = view?.candidates?.find((c) => c.user === login);

@@ -13,13 +13,13 @@ export function useClerks(number: string) {
 }
 
 /** Replaces the clerks of a case. Their tasks and duties change with them. */
-export function useNameClerks(number: string) {
+export function useNameClerks(number: string, revision?: number) {
   const client = useQueryClient();
   return useButtonMutation({
-    mutationFn: (users: string[]) =>
-      data(
-        api.POST("/api/v1/cases/{number}/clerks", { params: { path: { number }, header: once() }, body: { users } }),
-      ),
+    mutationFn: (users: string[]) => {
+      const body = { users, revision };
+      return data(api.POST("/api/v1/cases/{number}/clerks", { params: { path: { number }, header: once() }, body }));
+    },
     onSuccess: (view) => client.setQueryData(keys.case(number, "clerks"), view),
     onSettled: () => refresh(client, [number]),
   });

@@ -18,14 +18,14 @@ import { emptyYear } from "./yearTable";
 export function CalendarSection() {
   const query = useCalendars();
   const client = useQueryClient();
-  const [editing, setEditing] = useState<YearTable>();
+  const [editing, setEditing] = useState<{ start: YearTable; revision?: number }>();
   const refresh = async () => {
     setEditing(undefined);
     await client.invalidateQueries({ queryKey: keys.calendars });
     await client.invalidateQueries({ queryKey: ["case"] });
   };
   if (editing) {
-    return <YearEditor start={editing} onDone={refresh} onCancel={() => setEditing(undefined)} />;
+    return <YearEditor {...editing} onDone={refresh} onCancel={() => setEditing(undefined)} />;
   }
   return (
     <>
@@ -35,7 +35,7 @@ export function CalendarSection() {
           <>
             <ul className="years">
               {withNext(c.years).map((y) => (
-                <Year key={y.year} of={y} onEdit={() => setEditing(tableOf(y))} />
+                <Year key={y.year} of={y} onEdit={() => setEditing({ start: tableOf(y), revision: c.revision })} />
               ))}
             </ul>
             <p className="muted admin-note">现行日历版本：{c.version}</p>

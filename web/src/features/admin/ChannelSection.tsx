@@ -33,16 +33,22 @@ function PlanEditor({ plan }: { plan: Plan }) {
   const client = useQueryClient();
   const { message } = App.useApp();
   const [edits, setEdits] = useState<Record<string, Route>>({});
+  const [revision, setRevision] = useState<number>(); // of the plan on which the edits began
+  const edit = (next: Record<string, Route>) => {
+    setRevision(revision ?? plan.revision);
+    setEdits(next);
+  };
   const rows = plan.routes.map((r) => ({ ...r, ...edits[r.kind] }));
   const changed = rows.filter((r, i) => !same(r, plan.routes[i]));
   const save = useMutation({
     mutationFn: () => {
       const routes = changed.map(({ kind, workplace, mail, sms }) => ({ kind, workplace, mail, sms }));
-      return data(api.PUT("/api/v1/notify/channels", { params: { header: once() }, body: { routes } }));
+      return data(api.PUT("/api/v1/notify/channels", { params: { header: once() }, body: { routes, revision } }));
     },
     onSuccess: (saved) => {
       client.setQueryData(queryKey, saved);
       setEdits({});
+      setRevision(undefined);
       message.success("通知渠道已保存");
       return client.invalidateQueries({ queryKey: ["notify", "choice"] });
     },
@@ -55,7 +61,7 @@ function PlanEditor({ plan }: { plan: Plan }) {
       )}
       <ul className="routes">
         {rows.map(({ kind, title, workplace, mail, sms }) => {
-          const change = (part: Partial<Route>) => setEdits({ ...edits, [kind]: { workplace, mail, sms, ...part } });
+          const change = (part: Partial<Route>) => edit({ ...edits, [kind]: { workplace, mail, sms, ...part } });
           return (
             <li key={kind}>
               <strong>{title}</strong>
@@ -90,7 +96,7 @@ function PlanEditor({ plan }: { plan: Plan }) {
         </Button>
         <Button
           disabled={rows.every((r) => same(r, r.default))}
-          onClick={() => setEdits(Object.fromEntries(rows.map((r) => [r.kind, r.default])))}
+          onClick={() => edit(Object.fromEntries(rows.map((r) => [r.kind, r.default])))}
         >
           恢复默认
         </Button>

@@ -14,8 +14,8 @@ type Placement = Pick<Post, "office" | "heads_office" | "superior">;
  */
 export function PlacementLine({ post, waiting, onDone }: { post: Post; waiting: string; onDone: () => void }) {
   const { message } = App.useApp();
-  const [editing, setEditing] = useState(false);
-  const { people, search, field } = usePeople(undefined, post.unit, editing);
+  const [editing, setEditing] = useState<Post>(); // the post as it was when the dialog opened
+  const { people, search, field } = usePeople(undefined, post.unit, Boolean(editing));
   const found = useQuery({
     queryKey: ["users", "", "superior", post.superior],
     queryFn: () => data(api.GET("/api/v1/users", { params: { query: { text: post.superior } } })),
@@ -23,7 +23,8 @@ export function PlacementLine({ post, waiting, onDone }: { post: Post; waiting: 
   });
   const superior = found.data?.find((p) => p.user === post.superior)?.name ?? post.superior;
   const words = [post.office && post.office + (post.heads_office ? "负责人" : ""), superior && `上级为${superior}`];
-  const save = async (body: Placement) => {
+  const save = async (placement: Placement) => {
+    const body = { ...placement, revision: editing?.revision };
     const params = { header: once(), path: { id: post.id } };
     const { waits } = await data(api.PUT("/api/v1/posts/{id}/placement", { params, body }));
     if (waits) {
@@ -33,18 +34,18 @@ export function PlacementLine({ post, waiting, onDone }: { post: Post; waiting: 
   return (
     <div>
       {words.filter(Boolean).join("，")}
-      <Button type="link" size="small" aria-label={`${post.role_name}的科室和上级`} onClick={() => setEditing(true)}>
+      <Button type="link" size="small" aria-label={`${post.role_name}的科室和上级`} onClick={() => setEditing(post)}>
         科室和上级
       </Button>
       {editing && (
         <CreateModal<Placement>
           open
           title="修改科室和上级"
-          initial={post}
+          initial={editing}
           create={save}
           list={["people"]}
           onCreated={onDone}
-          onClose={() => setEditing(false)}
+          onClose={() => setEditing(undefined)}
         >
           <Form.Item name="office" label="科室">
             <Input maxLength={80} />

@@ -21,15 +21,23 @@ export function SignInSection() {
 function RulesForm({ rules }: { rules: SignInRules }) {
   const client = useQueryClient();
   const { message } = App.useApp();
+  const [form] = Form.useForm<SignInRules>();
   const save = useButtonMutation({
     mutationFn: (body: SignInRules) => data(api.PUT("/api/v1/session/rules", { params: { header: once() }, body })),
     onSuccess: (saved) => {
       client.setQueryData(keys.signInRules, saved);
+      form.setFieldsValue(saved);
       message.success("登录规则已保存");
     },
   });
   return (
-    <Form layout="vertical" requiredMark={false} initialValues={rules} onFinish={(v: SignInRules) => save.mutate(v)}>
+    <Form
+      form={form}
+      layout="vertical"
+      requiredMark={false}
+      initialValues={rules}
+      onFinish={(v) => save.mutate({ ...v, revision: form.getFieldValue("revision") })}
+    >
       <Form.Item
         name="factor"
         valuePropName="checked"

@@ -30,7 +30,12 @@ function SiteForm({ info }: { info: SiteInfo }) {
     },
   });
   return (
-    <Form form={form} layout="vertical" initialValues={info} onFinish={(v) => save.mutate(v)}>
+    <Form
+      form={form}
+      layout="vertical"
+      initialValues={info}
+      onFinish={(v) => save.mutate({ ...v, revision: form.getFieldValue("revision") })}
+    >
       <Form.Item name="sponsor" label="主办单位" extra="请填写单位全称，与备案信息一致。">
         <Input />
       </Form.Item>

@@ -13,12 +13,14 @@ import { sumOf } from "./yearTable";
 
 interface Props {
   start: YearTable;
+  /** The revision of the calendar from which `start` is taken. */
+  revision?: number;
   onDone: () => void;
   onCancel: () => void;
 }
 
 /** Edits the calendar of one year, from a text, a file or clicks, and previews its effects before it is loaded. */
-export function YearEditor({ start, onDone, onCancel }: Props) {
+export function YearEditor({ start, revision, onDone, onCancel }: Props) {
   const { message } = App.useApp();
   const [table, setTable] = useState(start);
   const [notes, setNotes] = useState<string[]>([]);
@@ -48,7 +50,7 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
   });
   const load = useMutation({
     mutationFn: async () => {
-      await api.PUT("/api/v1/calendars/{year}", { params: { header: once(), path }, body: table });
+      await api.PUT("/api/v1/calendars/{year}", { params: { header: once(), path }, body: { ...table, revision } });
       return choice.cases.length > 0 ? recomputeDeadlines(choice) : "";
     },
     onSuccess: (said) => {

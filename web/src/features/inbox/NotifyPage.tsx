@@ -36,6 +36,7 @@ const robots = [
 
 function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
   const [form, setForm] = useState<ChoiceForm>(() => formOf(choice));
+  const [revision, setRevision] = useState(choice.revision);
   const [tried, setTried] = useState(false);
   const save = useSaveChoice();
   const trial = useTryRobot();
@@ -50,7 +51,9 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
       return;
     }
     try {
-      setForm(formOf(await save.mutateAsync(inputOf(form))));
+      const saved = await save.mutateAsync({ ...inputOf(form), revision });
+      setForm(formOf(saved));
+      setRevision(saved.revision);
       message.success("通知设置已保存");
       if (andTry) {
         await trial.mutateAsync();

@@ -3,30 +3,28 @@ import { errorMessage } from "../../api/errors";
 import type { Board } from "../../api/types";
 import { Field } from "../../components/Field";
 import { type Choice, choice, personChoice, usePeople } from "../../components/usePeople";
-import { nameCanvassers, nameEnterers, usePollWrite } from "./api";
+import { useNamePeople } from "./api";
 
 const lists = {
   canvassers: {
     title: "入户人员",
     hint: "指网格员等上门收票人员。被指定人员将收到消息，仅可录入、见证入户票，无法查看清册和其他表决票。",
     label: "指定入户人员",
-    name: nameCanvassers,
   },
   enterers: {
     title: "录票人员",
     hint: "指社工、副主任等协助录入纸质票的人员。被指定人员将收到消息，仅可录票，无法查看清册和他人录入的内容。",
     label: "指定录票人员",
-    name: nameEnterers,
   },
 };
 
 /** Lets the organiser name who may take ballots at the door, or enter paper ballots. Each change is saved at once. */
 export function NamedPeople({ board, as }: { board: Board; as: keyof typeof lists }) {
   const { poll } = board;
-  const { title, hint, label, name } = lists[as];
+  const { title, hint, label } = lists[as];
   const named = board[as] ?? [];
   const { people, search, field } = usePeople(undefined, poll.unit);
-  const save = usePollWrite(poll.number, (users: string[]) => name(poll.number, users));
+  const save = useNamePeople(board, as);
   const unlisted = named.filter((c) => !people.some((p) => p.user === c.user));
   return (
     <section className="panel panel-pad stack" aria-labelledby={`${as}-title`}>

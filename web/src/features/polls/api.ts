@@ -1,8 +1,8 @@
-import { useQuery } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
 import type { DoorResult, Filter, Schemas, SheetResult } from "../../api/types";
-import { useWriteOrStay } from "../../api/useWrite";
+import { useQueuedWrite, useWriteOrStay } from "../../api/useWrite";
 import { checkForm, type Import, importForm } from "../../components/ImportReport";
 import type { Answers } from "../../components/Questions";
 import { usePages } from "../../components/usePages";
@@ -135,14 +135,22 @@ export function useEntryView(number: string, channel: "door" | "paper") {
   });
 }
 
-export const nameEnterers = (number: string, users: string[]) =>
-  api.POST("/api/v1/polls/{number}/enterers", { params: { path: { number } }, body: { users } });
+/** Replaces the people who may take ballots at the door, or those who may enter paper ballots. */
+export function useNamePeople(board: Schemas["Board"], list: "canvassers" | "enterers") {
+  const client = useQueryClient();
+  const { number } = board.poll;
+  return useQueuedWrite(list, keys.poll(number), (users: string[]) => {
+    const loaded = client.getQueryData<Schemas["Board"]>(keys.poll(number, "board")) ?? board;
+    const revision = list === "canvassers" ? loaded.canvassers_revision : loaded.enterers_revision;
+    const request = { params: { path: { number } }, body: { users, revision } };
+    return list === "canvassers"
+      ? api.POST("/api/v1/polls/{number}/canvassers", request)
+      : api.POST("/api/v1/polls/{number}/enterers", request);
+  });
+}
 
 export const setAside = (number: string, body: Schemas["AsideInput"]) =>
   data(api.POST("/api/v1/polls/{number}/sheets/aside", { params: { path: { number }, header: once() }, body }));
-
-export const nameCanvassers = (number: string, users: string[]) =>
-  api.POST("/api/v1/polls/{number}/canvassers", { params: { path: { number } }, body: { users } });
 
 export const chooseDays = (number: string, body: { first: string; last: string }) =>
   api.POST("/api/v1/polls/{number}/days", { params: { path: { number } }, body });

@@ -121,9 +121,11 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
 type Values = Schemas["NewSubscription"];
 
 function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: Subscription; onClose: () => void }) {
+  const [revision] = useState(sub?.revision);
   const save = async (body: Values) => {
     if (sub) {
-      await api.PUT(route, { params: { header: once(), path: { code: of.code, id: sub.id } }, body });
+      const params = { header: once(), path: { code: of.code, id: sub.id } };
+      await api.PUT(route, { params, body: { ...body, revision } });
       return;
     }
     const made = await data(

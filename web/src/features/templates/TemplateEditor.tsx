@@ -25,6 +25,7 @@ export function TemplateEditor({ template, fields }: Props) {
   });
   const kept = both(template, toChips);
   const [words, setWords] = useState<TemplateWords>(kept);
+  const [revision, setRevision] = useState(template.revision);
   const save = useSaveTemplate(template.kind);
   const { message } = App.useApp();
   const dirty = changedWords(kept, words);
@@ -34,10 +35,14 @@ export function TemplateEditor({ template, fields }: Props) {
   const preview = usePreview(template.kind, both(asked, toSource), Object.keys(emptyParts(asked)).length === 0);
   const refused = refusedParts(preview.error ?? save.error);
   const problems = { ...(asked === words ? refused : {}), ...empty };
+  const show = (stored: MessageTemplate) => {
+    setWords(both(stored, toChips));
+    setRevision(stored.revision);
+  };
   const send = async (next: TemplateWords, done: string) => {
     try {
-      const saved = await save.mutateAsync(next);
-      setWords(both(saved, toChips));
+      const saved = await save.mutateAsync({ ...next, revision });
+      show(saved);
       message.success(done);
     } catch {
       // The alert below, or the field, says what happened; what was typed stays.
@@ -68,7 +73,7 @@ export function TemplateEditor({ template, fields }: Props) {
           >
             保存
           </Button>
-          <Button disabled={!dirty} onClick={() => setWords(kept)}>
+          <Button disabled={!dirty} onClick={() => show(template)}>
             放弃修改
           </Button>
           {template.changed && (

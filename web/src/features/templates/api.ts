@@ -1,7 +1,7 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, data, once } from "../../api/client";
 import { keys } from "../../api/keys";
-import type { MessageTemplate, TemplateList, TemplateWords } from "../../api/types";
+import type { MessageTemplate, Schemas, TemplateList, TemplateWords } from "../../api/types";
 import { useRead } from "../../components/useRead";
 
 export function useTemplates() {
@@ -22,7 +22,7 @@ export function usePreview(kind: MessageTemplate["kind"], words: TemplateWords, 
 export function useSaveTemplate(kind: MessageTemplate["kind"]) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (words: TemplateWords) =>
+    mutationFn: (words: Schemas["TemplateInput"]) =>
       data(api.PUT("/api/v1/notify/templates/{kind}", { params: { path: { kind }, header: once() }, body: words })),
     onSuccess: (saved) =>
       client.setQueryData<TemplateList>(

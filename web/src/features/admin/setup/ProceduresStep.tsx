@@ -21,7 +21,7 @@ import { proposalsOf, type Seat, vacanciesOf } from "./vacancies";
  */
 export function ProceduresStep({ setup, onNext }: StepProps) {
   const [, set] = useFilters();
-  const change = useChangeSetup(setup.district);
+  const change = useChangeSetup(setup);
   const saved = setup.groups.filter((group) => group.in_use).map((group) => group.key);
   const inUse = (change.isPending && change.variables.in_use) || saved;
   const staffed = setup.steps[0]?.done;

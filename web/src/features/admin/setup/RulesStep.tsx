@@ -5,7 +5,7 @@ import { Items, itemsOf } from "./Items";
 
 /** The setup step for the legal rules, the holiday calendar and the work list. Cases can start without changing any. */
 export function RulesStep({ setup, onNext }: StepProps) {
-  const change = useChangeSetup(setup.district);
+  const change = useChangeSetup(setup);
   const admits = setup.groups.some((group) => group.key === "admission" && group.in_use);
   return (
     <>

@@ -1,6 +1,7 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { api, once } from "../../../api/client";
-import type { Setup } from "../postTypes";
+import { useQueuedWrite } from "../../../api/useWrite";
+import { type Setup, setupKey } from "../postTypes";
 
 /** What each step's body gets. `onNext` opens the step after it. */
 export interface StepProps {
@@ -9,12 +10,11 @@ export interface StepProps {
 }
 
 /** Saves a district's choices and reloads everything, since the menu and the catalogue depend on them. */
-export function useChangeSetup(district: string) {
+export function useChangeSetup(setup: Setup) {
   const client = useQueryClient();
-  return useMutation({
-    mutationFn: (change: { in_use?: string[]; rules_checked?: boolean }) =>
-      api.PUT("/api/v1/setup", { params: { header: once() }, body: { district, ...change } }),
-    scope: { id: "setup" }, // quick clicks are saved in their order
-    onSettled: () => client.invalidateQueries(),
+  return useQueuedWrite("setup", [], (change: { in_use?: string[]; rules_checked?: boolean }) => {
+    const loaded = client.getQueriesData<Setup>({ queryKey: setupKey, type: "active" }).map(([, one]) => one);
+    const { district, revision } = loaded.find((one) => one?.district === setup.district) ?? setup;
+    return api.PUT("/api/v1/setup", { params: { header: once() }, body: { district, revision, ...change } });
   });
 }

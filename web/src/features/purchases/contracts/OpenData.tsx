@@ -8,28 +8,28 @@ import { setOpenData, useOpenData } from "./api";
 /** Lets a district set the prefix of the ids under which its purchases are published as Open Contracting data. */
 export function OpenDataPrefix() {
   const settings = useOpenData().data;
-  const [open, setOpen] = useState(false);
+  const [editing, setEditing] = useState<typeof settings>(); // the settings as they were when the dialog opened
   const { header, answered } = useIdempotencyKey();
   if (!settings?.may) {
     return null;
   }
   const save = async ({ prefix }: { prefix: string }) => {
-    const body = { prefix: prefix.trim() };
+    const body = { prefix: prefix.trim(), revision: editing?.revision };
     await setOpenData(body, header(body));
     answered();
   };
   return (
     <>
-      <Button onClick={() => setOpen(true)}>开放数据前缀</Button>
-      {open && (
+      <Button onClick={() => setEditing(settings)}>开放数据前缀</Button>
+      {editing && (
         <CreateModal<{ prefix: string }>
           open
           title="开放数据前缀"
           submit="保存"
-          initial={{ prefix: settings.prefix }}
+          initial={{ prefix: editing.prefix }}
           create={save}
           list={keys.contracts()}
-          onClose={() => setOpen(false)}
+          onClose={() => setEditing(undefined)}
         >
           <p className="muted">
             前缀须向 Open Contracting Partnership

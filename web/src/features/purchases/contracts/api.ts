@@ -34,7 +34,7 @@ export function useOpenData() {
   return useRead(keys.contracts("open-data"), () => api.GET("/api/v1/open-data"));
 }
 
-export const setOpenData = (body: { prefix: string }, header: Header) =>
+export const setOpenData = (body: { prefix: string; revision?: number }, header: Header) =>
   data(api.POST("/api/v1/open-data", { params: { header }, body }));
 
 export const registerLink = (filter: { unit?: string }) =>

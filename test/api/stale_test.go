@@ -31,7 +31,7 @@ var otherPuts = []string{
 	"changeUnit", "changeUser", "changeContact", "bindIdentity", "enterTerms", "saveView",
 	// They are acts in a session or a case.
 	"switchPost", "changePassword", "startFactor", "setDemoFault", "enterMeetingResult", "prepareAnswer", "closePolls",
-	"chooseRecount", "handOut",
+	"chooseRecount", "handOut", "confirmPhrase",
 }
 
 func listReplacements(w *servertest.World) map[string]replacement {

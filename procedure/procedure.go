@@ -144,7 +144,8 @@ type Procedure struct {
 
 	versions *versioned // nil if its steps have never changed: see WithVersions
 
-	Withheld Withheld `json:"-"`
+	Withheld      Withheld      `json:"-"`
+	PublicAnswers PublicAnswers `json:"-"`
 }
 
 // FieldRules name the fields of a form that are not simply entered by the applicant and corrected later.

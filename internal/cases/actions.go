@@ -204,6 +204,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	o = loaded.authorize(o, loaded.actorForTask(task))
 	if isDecidingTask(task) {
 		o.Needs.Public = declared.Publishes
+		o.Needs.PublicOpinion, o.Needs.PublicFiles = loaded.proc.PublicAnswers.Of(task.Stage, option)
 		o.Needs.OpinionTitle = declared.OpinionTitle
 		o.Needs.AttachmentTitle = declared.AttachmentTitle
 	}

@@ -108,7 +108,7 @@ func (loaded Loaded) withdrawAction() Action {
 			Action: procedure.ActWithdraw,
 			Label:  "撤销申请",
 			Danger: true,
-			Needs:  Needs{Opinion: true},
+			Needs:  Needs{Opinion: true, PublicOpinion: loaded.proc.PublicAnswers.End},
 			Next:   "下一步：办件结束，各方收到通知。" + loaded.proc.AbortHint,
 		},
 	}
@@ -146,7 +146,7 @@ func (loaded Loaded) withdrawAction() Action {
 }
 
 func (loaded Loaded) terminateAction() Action {
-	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true},
+	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true, PublicOpinion: loaded.proc.PublicAnswers.End},
 		"下一步：办件立即结束，理由记入办理记录。"+loaded.proc.AbortHint)
 	o.Label, o.Danger = "终止办件", true
 	return o.withRefusal(loaded.checkImpartial())

@@ -169,6 +169,10 @@ func declareToday() procedure.Procedure {
 			Awaits: map[string]procedure.AwaitedParty{"roll": {Who: "表决人", Does: "核对公示的清册"}},
 		},
 		Schema: schema,
-		UI:     ui,
+		PublicAnswers: procedure.PublicAnswers{Opinions: []procedure.StageAnswer{
+			{Stage: RollObjections.Name, Answer: FreezeUncorrected},
+			{Stage: Ruling.Name},
+		}},
+		UI: ui,
 	}
 }

@@ -560,6 +560,7 @@ func declareToday() procedure.Procedure {
 		NoAddedSigners: true,
 		WaitTexts:      Waits(),
 		Schema:         schema,
+		PublicAnswers:  PublicAnswers(),
 		UI:             ui,
 		Withheld:       Withheld(),
 		FieldRules:     procedure.FieldRules{Fixed: []string{procedure.ClerksField}, Computed: ComputedFields()},

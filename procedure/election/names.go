@@ -432,3 +432,10 @@ func (c *tally) seatRows() blocks.Body {
 
 	return blocks.Join(blocks.NamesRow("现有成员", seated), blocks.NamesRow("现有缺额", open))
 }
+
+// PublicAnswers returns the answers of an election whose opinions its notices quote.
+func PublicAnswers() procedure.PublicAnswers {
+	stages := append(IncidentStages(),
+		Audit, MeetingNotice, Objections, CorrectRoll, ChangeOrganisers, Bar, MoveDay, MoveNext)
+	return procedure.PublicAnswers{Opinions: procedure.OpinionsOf(stages...)}
+}

@@ -388,9 +388,10 @@ func declareToday() procedure.Procedure {
 		Displays: []procedure.Display{
 			{What: NoticeCandidates, Title: "人选公示", Basis: Display, Before: []string{Assembly.Name}},
 		},
-		Graph:    flowchart,
-		Schema:   schema,
-		UI:       ui,
-		Withheld: withheld(),
+		Graph:         flowchart,
+		Schema:        schema,
+		PublicAnswers: procedure.PublicAnswers{Opinions: procedure.OpinionsOf(MoveDay, Unseat)},
+		UI:            ui,
+		Withheld:      withheld(),
 	}
 }

@@ -299,7 +299,7 @@ func declareToday() procedure.Procedure {
 			Unsealed:  []string{Award.Name, Again.Name},
 			SealedWhy: "通知书已发出，采购不得撤销（" + lawBuy +
 				"第四十六条）。结果作废的，返回「确定供应商」或「重新采购」后可撤销；已签订合同的，请在合同页面解除。",
-			AbortHint: "已发布采购公告、尚未签订合同的，随即发布终止公告，您填写的理由将在公告中公开；已收取保证金的请退还。",
+			AbortHint: "已发布采购公告、尚未签订合同的，随即发布终止公告；已收取保证金的请退还。",
 		},
 		Displays: []procedure.Display{
 			{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}, MayBeOnPaper: true},
@@ -329,7 +329,12 @@ func declareToday() procedure.Procedure {
 			},
 		}, // the earlier the scoring rules are known, the better
 		Schema: schema,
-		UI:     ui,
+		PublicAnswers: procedure.PublicAnswers{
+			Opinions: procedure.OpinionsOf(Opinion),
+			Files:    []string{Start, Change.Name, Notice.Name, Contract.Name},
+			End:      true,
+		},
+		UI: ui,
 
 		CountsPassedDeadlines: true,
 	}

@@ -37,6 +37,12 @@ func (w *World) PlayOut() {
 	w.Calm = calm
 }
 
+// PlayUpset plays all open cases to their end, in a world that is upset during the first steps.
+func (w *World) PlayUpset(steps int) {
+	w.Calm = false
+	w.playUntilClosed(steps)
+}
+
 // maxCalmRounds bounds the steps of any kind in a calm world, so that a remedy that never helps is
 // reported as a dead end.
 const maxCalmRounds = 5000

@@ -120,12 +120,13 @@ func declareToday() procedure.Procedure {
 			Early:    []string{"day"},
 			Computed: election.ComputedFields(),
 		},
-		Ends:       map[procedure.CaseState]string{election.VoidState: "选举无效"},
-		Withdrawal: procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已投票，补选不得撤销。"},
-		WaitTexts:  election.Waits(),
-		Schema:     schema,
-		UI:         ui,
-		Withheld:   election.Withheld(),
+		Ends:          map[procedure.CaseState]string{election.VoidState: "选举无效"},
+		Withdrawal:    procedure.Withdrawal{Sealed: election.Count.Name, SealedWhy: "居民已投票，补选不得撤销。"},
+		WaitTexts:     election.Waits(),
+		Schema:        schema,
+		PublicAnswers: election.PublicAnswers(),
+		UI:            ui,
+		Withheld:      election.Withheld(),
 	}
 	declareSteps(&p)
 	return p

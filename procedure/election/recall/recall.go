@@ -194,10 +194,11 @@ func declareToday() procedure.Procedure {
 		Stages: slices.Concat([]procedure.Stage{
 			Check, Defence, Call, MoveDay, Vacated, Merged, Count,
 		}, incidentStages(), []procedure.Stage{Witnesses, Again, Change}),
-		Graph:     flowchart,
-		Schema:    schema,
-		UI:        ui,
-		WaitTexts: election.Waits(),
+		Graph:         flowchart,
+		Schema:        schema,
+		PublicAnswers: procedure.PublicAnswers{Opinions: procedure.OpinionsOf(append(incidentStages(), MoveDay)...)},
+		UI:            ui,
+		WaitTexts:     election.Waits(),
 	}
 	p.Fixed = []string{procedure.ClerksField}
 	p.Subjects = []string{"people.name"}

@@ -444,7 +444,7 @@ func declareToday() procedure.Procedure {
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Result.Name, // a case that skips it is irrevocable once its projects begin
 			SealedWhy: "资助名单已公布，不得撤销征集。",
-			AbortHint: "已发布征集公告、尚未公布资助名单的，随即发布终止公告，您填写的理由将在公告中公开。",
+			AbortHint: "已发布征集公告、尚未公布资助名单的，随即发布终止公告。",
 		},
 		Displays: []procedure.Display{
 			{What: NoticeList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}},
@@ -461,8 +461,9 @@ func declareToday() procedure.Procedure {
 			Computed:    []string{"served", "objected"},
 			MoneyInputs: []string{"budget", "ceiling", "grants"},
 		},
-		Schema: schema,
-		UI:     ui,
+		Schema:        schema,
+		PublicAnswers: procedure.PublicAnswers{Files: []string{Notice.Name, Change.Name}, End: true},
+		UI:            ui,
 
 		CountsPassedDeadlines: true,
 	}

@@ -48,7 +48,7 @@ var requesters = []procedure.Role{
 	procedure.Member,
 }
 
-const reasonIsPublic = "已公示的，随即发布终止公告，您填写的理由将在公告中公开"
+const endIsAnnounced = "已公示的，随即发布终止公告"
 
 const revision = purchasing.SmallRevision
 
@@ -111,7 +111,7 @@ var (
 		Effect:  procedure.Stop,
 		Opinion: true,
 		Danger:  true,
-		After:   "办件结束。" + reasonIsPublic,
+		After:   "办件结束。" + endIsAnnounced,
 	}
 )
 
@@ -349,7 +349,7 @@ var (
 				Opinion: true,
 				Danger:  true,
 				After: "不予付款，验收单作废。已收货或已接受服务的，请在意见中写明退还、处理方式；留用的请勿选择本项，应按批准的金额验收、支付。" +
-					reasonIsPublic,
+					endIsAnnounced,
 			},
 		},
 	}
@@ -446,7 +446,7 @@ func declareToday() procedure.Procedure {
 			Sealed:    Acceptance.Name,
 			SealedToo: Signing.Name,
 			SealedWhy: "已验收或已签订合同，不得撤销。不再购买的，请在待办中选择「不再购买」；合同已登记的，请在合同页面解除。",
-			AbortHint: reasonIsPublic + "。",
+			AbortHint: endIsAnnounced + "。",
 		},
 		Stages: []procedure.Stage{
 			Review, Approval, Meeting, Revision, Signing, Performance, Acceptance, OverrunReview, OverrunApproval,
@@ -458,8 +458,9 @@ func declareToday() procedure.Procedure {
 			Amounts:  []string{"amount", "final"},
 			Payees:   []string{"supplier"},
 		},
-		Schema: schema,
-		UI:     ui,
+		Schema:        schema,
+		PublicAnswers: procedure.PublicAnswers{End: true},
+		UI:            ui,
 
 		CountsPassedDeadlines: true,
 	}

@@ -177,6 +177,7 @@ func (a *markAudit) isOfAnotherModel(form sentForm) bool {
 // sentForm is a form with the requests that check and submit it.
 type sentForm struct {
 	name   string
+	number string // of its case; empty for a filing
 	schema json.RawMessage
 	fields []string
 	values sim.Object
@@ -206,16 +207,31 @@ var answerPath = regexp.MustCompile(`^/tasks/([^/]+)/actions$`)
 func (a *markAudit) beforeWrite(c *sim.Client, path string, body any) {
 	a.compareCorrections()
 
+	form, found := findSentForm(c, path, body)
+	isLeftOut := a.only != nil && !slices.Contains(a.only, form.name)
+	if !found || isLeftOut || a.compared[form.name] || a.isOfAnotherModel(form) {
+		return
+	}
+
+	if form.check(form.values, nil).OK {
+		a.compare(form)
+		a.compareOpened(form)
+		a.typist, a.number = c, form.number
+	}
+}
+
+// findSentForm returns a copy of the form in a request, if an official files a case or answers a task with one.
+func findSentForm(c *sim.Client, path string, body any) (form sentForm, found bool) {
 	var request sim.Object
 	raw, _ := json.Marshal(body)
 	_ = json.Unmarshal(raw, &request) // another body has no form
 	values, hasForm := request["form"].(sim.Object)
 	if !hasForm || c.IsStranger() {
-		return
+		return form, false
 	}
 
-	form := sentForm{values: values}
-	var checkPath, number string
+	form.values = values
+	var checkPath string
 	switch task := answerPath.FindStringSubmatch(path); {
 	case path == "/cases":
 		var p procedure.Procedure
@@ -230,14 +246,10 @@ func (a *markAudit) beforeWrite(c *sim.Client, path string, body any) {
 				form.name = string(kase.Case.Kind) + "/" + t.Stage
 				form.schema = kase.Filing.Schema
 				form.fields = typedFields(kase, t.Stage, request["answer"] == string(procedure.Agree))
-				number = kase.Number
+				form.number = kase.Number
 			}
 		}
 		checkPath = "/tasks/" + task[1] + "/check"
-	}
-	isLeftOut := a.only != nil && !slices.Contains(a.only, form.name)
-	if len(form.fields) == 0 || isLeftOut || a.compared[form.name] || a.isOfAnotherModel(form) {
-		return
 	}
 
 	form.check = func(values sim.Object, mark []string) formVerdict {
@@ -246,11 +258,7 @@ func (a *markAudit) beforeWrite(c *sim.Client, path string, body any) {
 	form.submit = func(values sim.Object) apiclient.Response {
 		return postUnrecorded(c, path, withMember(request, "form", values))
 	}
-	if form.check(values, nil).OK {
-		a.compare(form)
-		a.compareOpened(form)
-		a.typist, a.number = c, number
-	}
+	return form, len(form.fields) > 0
 }
 
 // typedFields returns the fields that the console shows with an answer. A plain consent enters only those that
@@ -380,6 +388,11 @@ func (a *markAudit) compareOpened(form sentForm) {
 
 // typedSchema is the part of a JSON Schema that says where values are typed.
 type typedSchema struct {
+	Type       any
+	Format     string
+	OneOf      []any
+	MaxLength  int
+	Public     bool
 	ReadOnly   bool
 	Default    any
 	Properties map[string]typedSchema

@@ -16,6 +16,8 @@ export interface FieldSchema {
   default?: unknown;
   maxLength?: number;
   readOnly?: boolean;
+  /** Its value may appear in a notice or on a public page. */
+  public?: boolean;
   minimum?: number;
   maximum?: number;
   maxItems?: number;

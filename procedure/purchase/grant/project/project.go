@@ -374,9 +374,10 @@ func declareToday() procedure.Procedure {
 			Agreement, First, Midterm, Mending, Second, Opinion, Acceptance, Rework, Restatement, Termination,
 			Settlement, Rest, Refund, Closing,
 		},
-		Graph:  flowchart,
-		Schema: schema,
-		UI:     ui,
+		Graph:         flowchart,
+		Schema:        schema,
+		PublicAnswers: procedure.PublicAnswers{Opinions: procedure.OpinionsOf(Opinion)},
+		UI:            ui,
 
 		CountsPassedDeadlines: true,
 	}

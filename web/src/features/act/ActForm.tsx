@@ -8,6 +8,7 @@ import { useToday } from "../../app/now";
 import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { PreparationNote } from "../../components/PreparationNote";
+import { PublicMark } from "../../components/PublicMark";
 import { ReceiptAdvice } from "../../components/ReceiptAdvice";
 import { Uploads, unfinishedUpload } from "../../components/Uploads";
 import { type ActInput, type Happened, proposedRemedy, useAct } from "../../components/useAct";
@@ -401,6 +402,7 @@ export function ActForm({
               {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">选填</span>}
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
+            {needs?.public_files && <PublicMark />}
             {needs?.public && <FiledFiles filed={detail.filing.attachments} value={files} onChange={setFiles} />}
           </div>
         )}

@@ -1,5 +1,6 @@
 import { Button, Input } from "antd";
 import type { ActionOffer } from "../../api/types";
+import { PublicMark } from "../../components/PublicMark";
 import { opinionLabels, phrasesFor } from "./actions";
 
 interface Props {
@@ -54,6 +55,7 @@ export function OpinionBox({ offer, kind, value, onChange, onPhrase, required }:
         required={required}
         placeholder={placeholderFor(offer.needs)}
       />
+      {offer.needs.public_opinion && <PublicMark />}
       {common.length > 0 && (
         <fieldset className="phrases" aria-label="常用语">
           <span className="muted">常用语</span>

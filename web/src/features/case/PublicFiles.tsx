@@ -7,6 +7,7 @@ import { keys } from "../../api/keys";
 import type { Attachment, Schemas } from "../../api/types";
 import { useWrite } from "../../api/useWrite";
 import { Fold } from "../../components/Fold";
+import { PublicMark } from "../../components/PublicMark";
 import { ReasonForm } from "../../components/ReasonForm";
 import { Uploads } from "../../components/Uploads";
 import { useRead } from "../../components/useRead";
@@ -117,7 +118,7 @@ function ReplacementForm({ number, of }: Props) {
   return (
     <div className="stack">
       <p className="field-label" id={label}>
-        替代文件 <span className="tag tag-yellow">将向社会公开</span>
+        替代文件 <PublicMark />
       </p>
       <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy={label} />
       {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}

@@ -9,6 +9,7 @@ import { Button } from "antd";
 import { type ReactNode, useState } from "react";
 import type { FormData } from "../../api/types";
 import { useMe } from "../../app/session";
+import { PublicFieldMark } from "../../components/PublicMark";
 import { RequiredMark } from "../../components/RequiredMark";
 import { useUnitName } from "../../components/useUnitName";
 import { type FieldSchema, isCheckboxGroup, isSetTable, lineOf, totalsOf } from "../../lib/form";
@@ -36,8 +37,14 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
     const own = findings.filter((f) => id === `f_${f.field}`);
     return <ComputedField id={id} label={label} how={how} help={rawDescription} findings={own} errors={errors} />;
   }
+  const publicMark = props.fieldPathId.path.length === 1 && <PublicFieldMark schema={schema as FieldSchema} />;
   if (procedure.ui.widgets?.[id.slice("f_".length)]?.endsWith(":frameless")) {
-    return <>{children}</>;
+    return (
+      <>
+        {children}
+        {publicMark}
+      </>
+    );
   }
   const nested = id.split("_").length > 2 && schema.type === "boolean";
   if (nested) {
@@ -66,6 +73,7 @@ export function FieldTemplate(props: FieldTemplateProps<FormData, RJSFSchema>) {
         )}
         {children}
         {single && <RequiredMark of={path} />}
+        {publicMark}
         {errors.length > 0 && (
           <div role="alert">
             <ul className="field-errors" id={`${id}__error`}>

@@ -60,8 +60,8 @@ func (a *attempts) try(ctx context.Context, n int, password string) error {
 	})
 }
 
-// Of 50 guesses in the same moment five are compared with the password, and the right one is refused
-// until the lock opens.
+// Of 50 guesses that reach 50 servers in the same moment five are compared with the password, and the right one is
+// refused until the lock opens.
 func TestParallelGuesses(t *testing.T) {
 	t.Parallel()
 	for name, database := range map[string]func(testing.TB) string{
@@ -86,7 +86,9 @@ func TestParallelGuesses(t *testing.T) {
 			errs := make([]error, guesses)
 			for i := range errs {
 				g.Go(func() {
-					errs[i] = a.try(t.Context(), 0, "wrong")
+					server := newAttempts(a.Logins)
+					server.hasher = a.hasher
+					errs[i] = server.try(t.Context(), 0, "wrong")
 					if answered.Add(1) == guesses-maxAttempts {
 						enough()
 					}
@@ -111,6 +113,28 @@ func TestParallelGuesses(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestSimultaneousRightPasswordsAreAllAccepted(t *testing.T) {
+	t.Parallel()
+	a := newDirectoryAttempts(t)
+	a.hasher.compare = func(password, hash string) (bool, error) { // as slow as several counts
+		for range 2 * maxAttempts {
+			_, _ = a.Throttle(t.Context(), "work", "", LockFor, unlimitedAttempts)
+		}
+		return password == hash, nil
+	}
+
+	storetest.RunConcurrently(t, 4*maxAttempts, func(int) error { return a.try(t.Context(), 0, "right") })
+	storetest.RunConcurrently(t, 4*maxAttempts, func(int) error {
+		return requestFrom(t.Context(), 0, func(ctx context.Context) error {
+			clerk := claimant{name: "clerk", user: record.User{ID: "clerk"}, hash: "right"}
+			if ok, err := a.isClaimantsPassword(ctx, clerk, "right"); err != nil || ok {
+				return err
+			}
+			return errLogin
+		})
+	})
 }
 
 // uninterrupted counts an attempt even if its request has ended, as when the user gives up just after the count.

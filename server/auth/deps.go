@@ -7,6 +7,7 @@ import (
 	"context"
 	"log/slog"
 	"net/http"
+	"sync"
 	"time"
 
 	"github.com/alexedwards/argon2id"
@@ -63,6 +64,7 @@ type Service struct {
 	Deps
 	features []module.Module
 	hasher   hasher
+	checking sync.Map // see awaitTurn
 	unsaved  unsavedUses
 	pause    func(context.Context, time.Duration) error
 	// refusalStep is zero where HashParams is set, so that tests do not wait.

@@ -228,10 +228,37 @@ func (s *Service) Throttle(
 // be checked is not counted.
 func (s *Service) IsPassword(ctx context.Context, login, password, hash string) (bool, error) {
 	account, pair := attemptKey(login, "", hash), attemptKey(login, s.Proxies.Client(rest.RequestOf(ctx)), hash)
+	endTurn, err := s.awaitTurn(ctx, pair)
+	if err != nil {
+		return false, err
+	}
+	defer endTurn()
+
 	if err := s.countAttempt(ctx, account, pair, unlimitedAttempts); err != nil {
 		return false, err
 	}
 	return s.checkCounted(ctx, password, hash, account, pair)
+}
+
+// awaitTurn waits until this server checks no other password under the key pair. An attempt counts as wrong until its
+// password has been checked, so simultaneous right ones would otherwise lock each other out.
+func (s *Service) awaitTurn(ctx context.Context, pair string) (endTurn func(), _ error) {
+	ended := make(chan struct{})
+	for {
+		other, isTaken := s.checking.LoadOrStore(pair, ended)
+		if !isTaken {
+			return func() {
+				s.checking.Delete(pair)
+				close(ended)
+			}, nil
+		}
+
+		select {
+		case <-other.(chan struct{}):
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
 }
 
 // checkCounted reports whether password matches hash, in an attempt that is counted under keys. It resets the counters

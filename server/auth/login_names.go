@@ -110,6 +110,12 @@ func (s *Service) readClaimant(ctx context.Context, name, login string) (claiman
 func (s *Service) isClaimantsPassword(ctx context.Context, c claimant, password string) (bool, error) {
 	address := s.Proxies.Client(rest.RequestOf(ctx))
 	anywhere, here := attemptKey(c.name, "", c.hash), attemptKey(c.name, address, c.hash)
+	endTurn, err := s.awaitTurn(ctx, here)
+	if err != nil {
+		return false, err
+	}
+	defer endTurn()
+
 	if err := s.countAttempt(ctx, anywhere, here, unlimitedAttempts); err != nil {
 		return false, err
 	}

@@ -134,7 +134,7 @@ groups:
 
       - alert: 请求出错
         expr: |
-          sum(rate(gongzhi_http_requests_total{status=~"5.."}[5m]))
+          sum(rate(gongzhi_http_failures_total[5m]))
             / sum(rate(gongzhi_http_requests_total[5m])) > 0.01
         for: 5m
         labels: { severity: critical }

@@ -16,6 +16,7 @@ import (
 type Measures struct {
 	registry *prometheus.Registry
 	requests *prometheus.CounterVec
+	failures prometheus.Counter
 	took     *prometheus.HistogramVec
 	lines    *prometheus.CounterVec
 }
@@ -31,6 +32,10 @@ func NewMeasures() *Measures {
 			Name: "gongzhi_http_requests_total",
 			Help: "Requests answered.",
 		}, []string{"method", "route", "status"}),
+		failures: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "gongzhi_http_failures_total",
+			Help: "Requests answered with a status of 500 or more.",
+		}),
 		took: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "gongzhi_http_request_duration_seconds",
 			Help:    "Time from a request to the end of its answer, without live streams.",
@@ -41,8 +46,15 @@ func NewMeasures() *Measures {
 			Help: "Lines written to the log.",
 		}, []string{"level"}),
 	}
+
+	// Prometheus sees no increase in the first value of a series, so every counter that an alert reads begins at 0.
+	for _, level := range []string{"info", "warn", "error"} {
+		m.lines.WithLabelValues(level)
+	}
+
 	m.registry.MustRegister(
 		m.requests,
+		m.failures,
 		m.took,
 		m.lines,
 		collectors.NewGoCollector(),
@@ -59,6 +71,9 @@ func (m *Measures) Registry() *prometheus.Registry { return m.registry }
 func (m *Measures) RecordRequest(method, route string, status int, took time.Duration, stream bool) {
 	method = methodLabel(method)
 	m.requests.WithLabelValues(method, route, strconv.Itoa(status)).Inc()
+	if status >= http.StatusInternalServerError {
+		m.failures.Inc()
+	}
 	if !stream {
 		m.took.WithLabelValues(method, route).Observe(took.Seconds())
 	}

@@ -150,6 +150,11 @@ func TestMeasures(t *testing.T) {
 	t.Parallel()
 	m := NewMeasures()
 	h := m.Handler(slog.New(slog.DiscardHandler), nil)
+	_, first := scrape(t, h, "/metrics")
+	require.Contains(t, first, `gongzhi_log_lines_total{level="error"} 0`)
+	require.Contains(t, first, "gongzhi_http_failures_total 0")
+
+	m.RecordRequest("GET", "/cases", 503, 0, false)
 	m.RecordRequest("GET", "/cases/{number}", 200, 40*time.Millisecond, false)
 	m.RecordRequest("GET", "/stream", 200, time.Hour, true)
 	m.RecordRequest("BREW", "unknown", 405, 0, false)
@@ -174,6 +179,7 @@ func TestMeasures(t *testing.T) {
 		`gongzhi_http_requests_total{method="other",route="unknown",status="405"} 1`,
 		`gongzhi_http_request_duration_seconds_bucket{method="GET",route="/cases/{number}",le="0.05"} 1`,
 		`gongzhi_log_lines_total{level="error"} 1`,
+		"gongzhi_http_failures_total 1",
 		"gongzhi_a 1",
 		`gongzhi_b{kind="code"} 7`,
 		`gongzhi_source_up{source="database"} 1`,

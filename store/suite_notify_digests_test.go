@@ -600,6 +600,34 @@ func testOptionalTaskMessage(t *testing.T, b storetest.Bundle) {
 	require.NotContains(t, list[1].Text, "可按需办理")
 }
 
+// testReturningIncident: a failure that comes and goes for an hour of the night is told at once, and then ever more
+// rarely.
+func testReturningIncident(t *testing.T, b storetest.Bundle) {
+	m := newMornings(t, b)
+	night := septemberTick(1, 23)
+	for minute := range 61 {
+		failing := fixedDetector{ops.Storage, nil}
+		if minute%2 == 0 {
+			failing = fixedDetector{ops.Storage, []ops.Finding{{Cause: "c", Sentence: procedure.Sentence{Text: "已满。"}}}}
+		}
+
+		at := night.Case.Add(time.Duration(minute) * time.Minute)
+		storetest.Sweep(t, b, at, failing)
+		require.NoError(t, m.QueueIncidents(t.Context(), at))
+	}
+	fanOut(t, b, septemberTick(2, 0))
+
+	var minutes []float64
+	asleep := notify.Choice{Quiet: true, From: "21:00", To: "08:00"}
+	told, _ := m.received("ops", notify.Incident)
+	for _, d := range told {
+		at := d.Message.At
+		minutes = append(minutes, at.Sub(night.Case).Minutes())
+		require.Equal(t, at, asleep.EarliestSendTime(d.Message, notify.Mail, at))
+	}
+	require.Equal(t, []float64{0, 6, 16, 36}, minutes)
+}
+
 // testIncidentDistrict: a failure of cases is told to the operators of their district, by its routes.
 func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 	m := newMornings(t, b)

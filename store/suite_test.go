@@ -172,6 +172,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Notify/EarlyIsNotLost":       testEarlyIsNotLost,
 		"Notify/AfterLapses":          testDigestAfterLapses,
 		"Notify/DigestWork":           testDigestWork,
+		"Notify/ReturningIncident":    testReturningIncident,
 		"Notify/IncidentDistrict":     testIncidentDistrict,
 		"Notify/Acknowledged":         testAcknowledgedVacancy,
 		"Notify/OptionalTask":         testOptionalTaskMessage,

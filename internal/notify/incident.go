@@ -2,6 +2,7 @@ package notify
 
 import (
 	"net/url"
+	"strconv"
 	"time"
 
 	"gongzhi/procedure"
@@ -16,6 +17,8 @@ type OpenIncident struct {
 	Acknowledged bool   // an operator has taken note of it, or it is assigned to one
 	ByName       bool   // its tasks were given to a person, so that no appointment resolves it
 	Remedy       string // what every recipient should do; empty if that depends on their role
+	IsFailure    bool   // it degrades health, so its message does not wait for the end of quiet hours
+	Returns      int    // how often it has been reopened
 	Opened       time.Time
 	Recipients   []Officer
 }
@@ -27,7 +30,8 @@ type Officer struct {
 	Admin bool   // the officer can appoint people
 }
 
-// IncidentSource begins the source of an incident's messages. The incident's id follows.
+// IncidentSource begins the source of an incident's messages. The incident's id follows, and for a
+// reopened one a dot and the number of its returns.
 const IncidentSource = "incident."
 
 // line returns the message line for the incident, with what the officer can do about it and on which page.
@@ -56,13 +60,31 @@ func (i OpenIncident) line(o Officer) Line {
 	return l
 }
 
-// Messages returns the message that each recipient gets when the incident opens.
+// Messages returns the message that each recipient gets when the incident opens or returns.
 func (i OpenIncident) Messages(now time.Time) (list []Message) {
+	source, title := IncidentSource+i.ID, i.Title
+	if i.Returns > 0 {
+		source += "." + strconv.Itoa(i.Returns)
+		title += "（再次出现）"
+	}
+
 	for _, o := range i.Recipients {
-		m := Message{Source: IncidentSource + i.ID, Kind: Incident, At: now, Title: i.Title, Lines: []Line{i.line(o)}}
-		m.Page = m.Lines[0].Page
-		m.To = procedure.Holder{Unit: o.Unit, User: o.User, UserName: o.Name}
-		list = append(list, m)
+		line := i.line(o)
+		list = append(list, Message{
+			Source:    source,
+			To:        procedure.Holder{Unit: o.Unit, User: o.User, UserName: o.Name},
+			Kind:      Incident,
+			At:        now,
+			Title:     title,
+			Emergency: i.IsFailure,
+			Page:      line.Page,
+			Lines:     []Line{line},
+		})
 	}
 	return list
 }
+
+// RetellAfter returns how long after its last message an incident that has returned is told again. told is the number
+// of its messages so far. The pause doubles from five minutes to about five hours, so that a cause that comes and goes
+// sends few messages.
+func RetellAfter(told int) time.Duration { return 5 * time.Minute << min(max(told-1, 0), 6) }

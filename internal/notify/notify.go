@@ -203,7 +203,7 @@ type Message struct {
 	Case      string           `json:"case"`
 	Title     string           `json:"title"` // the case's title
 	Procedure procedure.Kind   `json:"procedure"`
-	// it is an Order, or about a task in a resident's urgent report
+	// it is an Order, or about a failure that degrades health, or about a task in a resident's urgent report
 	Emergency bool   `json:"emergency,omitempty"`
 	LegalDay  bool   `json:"legal_day,omitempty"` // it hands somebody a task with a legal deadline
 	Seq       int64  `json:"seq,omitempty"`

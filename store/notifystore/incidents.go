@@ -19,15 +19,11 @@ import (
 	"gongzhi/store/opsstore"
 )
 
-// QueueIncidents notifies operators, once, of each vacancy and of whatever degrades health. Administrators hear of
-// vacancies, of failures of the installation, and of a wrong clock.
+// QueueIncidents notifies operators of each vacancy and of whatever degrades health, when it opens and when it returns.
+// Administrators hear of vacancies, of failures of the installation, and of a wrong clock.
 func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	tx := s.db.Read(ctx)
-	var untold []string
-	err := liveIncidents(tx).
-		Where("NOT EXISTS (SELECT 1 FROM outbox WHERE source = CAST(? AS TEXT) || incidents.id)", notify.IncidentSource).
-		Order("opened, id").
-		Pluck("id", &untold).Error
+	untold, err := readUntoldIncidents(tx, now)
 	if err != nil || len(untold) == 0 {
 		return err
 	}
@@ -47,6 +43,32 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 		return err
 	})
 	return errors.Join(unread, s.core.QueueMessages(ctx, messages))
+}
+
+// readUntoldIncidents returns the ids of the live incidents that have no message since they last opened, and are due
+// for one.
+func readUntoldIncidents(tx *gorm.DB, now time.Time) (ids []string, _ error) {
+	live := liveIncidents(tx).Select(`id, opened, CAST(? AS TEXT) || id AS prefix,
+		(SELECT count(*) FROM incident_log WHERE incident = incidents.id AND what = ?) AS returned`,
+		notify.IncidentSource, ops.Reopened)
+
+	var rows []struct {
+		ID         string
+		Told       int
+		LastToldAt int64
+	}
+	err := db.Fresh(tx).Raw(`SELECT i.id, count(DISTINCT o.source) AS told, coalesce(max(o.at), 0) AS last_told_at
+		FROM (?) AS i LEFT JOIN outbox AS o ON o.source >= i.prefix AND o.source < i.prefix || '/'
+		WHERE NOT EXISTS (SELECT 1 FROM outbox
+			WHERE source = i.prefix || CASE WHEN i.returned > 0 THEN '.' || CAST(i.returned AS TEXT) ELSE '' END)
+		GROUP BY i.id, i.opened ORDER BY i.opened, i.id`, live).Scan(&rows).Error
+
+	for _, row := range rows {
+		if now.Sub(db.Moment(row.LastToldAt)).Abs() >= notify.RetellAfter(row.Told) {
+			ids = append(ids, row.ID)
+		}
+	}
+	return ids, db.Wrap(err, "read the incidents without a message")
 }
 
 // liveIncidents starts a query for the unresolved vacancies and failures that degrade health, the only incidents that
@@ -70,6 +92,8 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 	for _, i := range incidents {
 		open := notify.OpenIncident{ID: i.ID, Title: i.Kind.Title(), Text: i.Sentence.Text, Opened: i.Opened}
 		open.Acknowledged = i.State != ops.Open
+		open.IsFailure = i.Kind.DegradesHealth()
+		open.Returns = i.Times - 1
 		number, units, err := readIncidentCases(db.Fresh(q), i.ID)
 		if err != nil {
 			return nil, err

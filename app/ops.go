@@ -54,6 +54,7 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 		Watch:     time.Now,
 		Logger:    a.log,
 		Duties:    c.cases.NextDuties,
+		Suspect:   s.Suspect,
 	}
 }
 
@@ -79,6 +80,7 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 		ops.ReportedDetector{Of: ops.Storage, Settings: s, Engine: time.Now},
 		ops.ReportedDetector{Of: ops.Component, Settings: s, Engine: time.Now},
 		ops.BackgroundDetector{Faults: s, Engine: time.Now},
+		ops.UnreadableDetector{Cases: s, Last: new(atomic.Value)},
 		ops.Failing{Inspector: m, Titles: r},
 		ops.Deserted{Queues: queues, Engine: time.Now},
 		ops.Differing{
@@ -87,7 +89,6 @@ func coreDetectors(s *stores.Store, k *clock, m repair.Repairer, shown ops.Displ
 			Titles:      r,
 			Case:        k.fromEngine,
 			Unconfirmed: unconfirmedFilings(r),
-			Unfiled:     r.UnfiledCases,
 			Awaited:     r.IsFilingPending,
 			Compare:     m.Recovery.Compare,
 			Examine:     m.Recovery.Examine,

@@ -199,6 +199,7 @@ func (a *App) newAPIServer(c *services) (*server.Server, error) {
 		Logger:       c.log,
 		Traces:       a.instruments.traces,
 		Measure:      a.instruments.requestObserver(),
+		Suspect:      c.store.Suspect,
 		SaveMemory:   paceGCForTable,
 		Impairment:   a.impairment,
 	}

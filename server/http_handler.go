@@ -10,6 +10,7 @@ import (
 
 	"github.com/gin-gonic/gin"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/telemetry"
 	"gongzhi/server/auth"
@@ -55,7 +56,21 @@ func (s *Server) buildHandler() http.Handler {
 		}
 	})
 
-	return s.Site.Mount(withMethodOverride(s.withObservation(csrf.Handler(mux))))
+	return s.Site.Mount(withMethodOverride(s.withObservation(csrf.Handler(s.withSuspects(mux)))))
+}
+
+// withSuspects is middleware that reports the cases that a request could not read, so that they become incidents.
+func (s *Server) withSuspects(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		ctx := damage.WithNotes(r.Context())
+		next.ServeHTTP(w, r.WithContext(ctx))
+
+		if numbers := damage.Noted(ctx); len(numbers) > 0 && s.Suspect != nil {
+			if err := s.Suspect(context.WithoutCancel(ctx), numbers); err != nil {
+				s.Logger.ErrorContext(ctx, "unreadable cases are not on record", "cases", numbers, "error", err)
+			}
+		}
+	})
 }
 
 // isAPIPath reports whether a path belongs to the API. The reference lies below /api/ too, but is a page.

@@ -55,6 +55,8 @@ type Options struct {
 	Traces       trace.TracerProvider // optional
 	Measure      func(Answered)       // optional: called after each response
 	Impairment   func() string        // optional: the status of /readyz while no work gets done, or else ""
+	// Suspect is optional. It is given the cases that a request could not read.
+	Suspect func(ctx context.Context, numbers []string) error
 	// SaveMemory is optional. It is called before a large table is read, and its result afterwards.
 	SaveMemory func() (restore func())
 }

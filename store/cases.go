@@ -10,6 +10,8 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -125,7 +127,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 }
 
 // decodeCases decodes cases for display: it fills in the names of procedures and units, and leaves optional tasks out
-// of the summaries.
+// of the summaries. A damaged case has only what its columns say.
 func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case, error) {
 	units := db.Map(rows, func(row caseRow) string { return row.Unit })
 	names, err := UnitsByCode(r.db.Read(ctx), units)
@@ -134,9 +136,19 @@ func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case
 	}
 
 	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) {
-		return r.decodeCase(row.Number, row.Body, names[row.Unit])
+		c, err := r.decodeCase(row.Number, row.Body, names[row.Unit])
+		if !damage.Is(err) {
+			return c, err
+		}
+		damage.Note(ctx, err)
+		c = row.remains()
+		c.KindName, c.UnitName = r.KindName(c.Kind), names[row.Unit].Name
+		return c, nil
 	})
 	if err != nil {
+		return nil, err
+	}
+	if err := r.markSuspects(ctx, list); err != nil {
 		return nil, err
 	}
 	if err := r.excludeOptionalTasks(ctx, list); err != nil {
@@ -173,9 +185,11 @@ func (r *Reader) CaseDeadlines(ctx context.Context, number string) ([]record.Dea
 // CurrentDeadlines is CaseDeadlines with only the named clocks and those that have not stopped. The condition on the
 // body is that of the index deadlines_unstopped.
 func (r *Reader) CurrentDeadlines(ctx context.Context, number string, clocks []string) ([]record.Deadline, error) {
-	return db.Gather(r.db.Read(ctx), "the current deadlines", db.ScanBody[record.Deadline], `SELECT body FROM (
-		SELECT seq, id, body FROM deadlines WHERE case_number = ? AND id IN ?
-		UNION SELECT seq, id, body FROM deadlines WHERE case_number = ? AND body NOT LIKE `+jsonlike.DeadlineStopped+`
+	return db.Gather(r.db.Read(ctx), "the current deadlines", scanOfCase[record.Deadline],
+		`SELECT case_number, body FROM (
+		SELECT case_number, seq, id, body FROM deadlines WHERE case_number = ? AND id IN ?
+		UNION SELECT case_number, seq, id, body FROM deadlines
+			WHERE case_number = ? AND body NOT LIKE `+jsonlike.DeadlineStopped+`
 		) AS clocks ORDER BY seq, id`, number, clocks, number)
 }
 
@@ -194,16 +208,17 @@ func (r *Reader) CaseWaits(ctx context.Context, number string) ([]record.Wait, e
 	return list, err
 }
 
-// OpenWaits returns the open waits of some cases, sorted by case number and then oldest first.
+// OpenWaits returns the open waits of some cases, sorted by case number and then oldest first. Damaged ones are left
+// out, and their cases noted.
 func (r *Reader) OpenWaits(ctx context.Context, numbers []string) ([]record.Wait, error) {
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	q := r.db.Read(ctx).Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id")
-	return db.List(q, "what cases wait for", func(row waitRow) (record.Wait, error) {
-		w, err := decodeOfCase[record.Wait](row.CaseNumber, row.Body)
-		return completeLegacyWait(w), err
-	})
+	q := r.db.Read(ctx).Table(waitsTable).Select("case_number, body").
+		Where("case_number IN ? AND "+stillOpen, numbers).Order("case_number, seq, id")
+	waits, err := listOfCases[record.Wait](q, "what cases wait for")
+	damage.Note(ctx, err)
+	return slicex.Map(waits, completeLegacyWait), each.IgnoreBadItems(err)
 }
 
 // CaseCopies returns the copies (抄送) of a case.

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -20,13 +21,19 @@ import (
 // CurrentForms returns what CaseForm returns for each of some cases, by case number.
 func (r *Reader) CurrentForms(ctx context.Context, numbers []string) (map[string]json.RawMessage, error) {
 	tx := r.db.Read(ctx)
-	list, err := db.Bodies[formChanges](db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers), "the cases")
+	q := withBodies(db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers))
+	list, err := listOfCases[formChanges](q, "the cases")
 	if err != nil {
 		return nil, err
 	}
 	forms, err := readStoredForms(tx, list...)
 	if err != nil {
 		return nil, err
+	}
+	for _, c := range list {
+		if !json.Valid(forms[c.Number]) {
+			return nil, damage.Of(c.Number, errBrokenJSON)
+		}
 	}
 
 	keys, err := readPrivateKeyRows(tx, numbers)

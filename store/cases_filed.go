@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -143,9 +144,9 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 		return nil, fmt.Errorf("read applications: %w", err)
 	}
 
-	list := make([]procedure.Filed, len(rows))
-	for i, row := range rows {
-		list[i] = procedure.Filed{
+	list := make([]procedure.Filed, 0, len(rows))
+	for _, row := range rows {
+		filed := procedure.Filed{
 			Number:   row.Number,
 			Kind:     procedure.Kind(row.Kind),
 			District: row.District,
@@ -155,16 +156,19 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 			Form:     json.RawMessage(row.Form),
 		}
 
-		c, err := db.Decode[struct{ Amended []int64 }](row.Body) // of a caseDoc, which takes much longer to decode
-		if err != nil {
-			return nil, err
+		// of a caseDoc, which takes much longer to decode
+		c, err := decodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
+		_, isPast := procedure.PastOf(ctx, row.Number)
+		isAsFiled := len(c.Amended) == 0 && !hasEncryptedFields(filed.Form) && !isPast && !isBrokenJSON(filed.Form)
+		if err == nil && !isAsFiled {
+			filed.Form, err = r.CaseForm(ctx, row.Number)
 		}
 
-		_, isPast := procedure.PastOf(ctx, row.Number)
-		if len(c.Amended) > 0 || hasEncryptedFields(list[i].Form) || isPast { // the filed form is not the one to return
-			if list[i].Form, err = r.CaseForm(ctx, row.Number); err != nil {
-				return nil, err
-			}
+		isGivenUp := filed.State == procedure.Terminated && damage.IsLasting(err)
+		if err == nil {
+			list = append(list, filed)
+		} else if !isGivenUp && damage.Skip(ctx, err) != nil {
+			return nil, err
 		}
 	}
 

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/notify"
+	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -43,8 +44,8 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 	if len(numbers) == 0 {
 		return nil, nil
 	}
-	list, err := readCaseDocs(tx, numbers)
-	if err != nil {
+	list, err := listOfCases[caseDoc](withBodies(db.Fresh(tx).Table(casesTable).Where("number IN ?", numbers)), "cases")
+	if err := each.IgnoreBadItems(err); err != nil { // a damaged case has no gist
 		return nil, err
 	}
 

@@ -113,11 +113,9 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 	}
 
 	for _, row := range rows {
-		h, err := db.Decode[procedure.Holder](row.Holder)
-		if err != nil {
-			return err
+		if h, err := db.Decode[procedure.Holder](row.Holder); err == nil { // a damaged task has no holder
+			renameNextHolder(waiting[row.CaseNumber], h, row.Name)
 		}
-		renameNextHolder(waiting[row.CaseNumber], h, row.Name)
 	}
 
 	return nil

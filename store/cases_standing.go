@@ -19,10 +19,7 @@ import (
 
 // bodyMember is the SQL for a text member of a row's JSON body.
 func (r *Reader) bodyMember(name string) clause.Expr {
-	if r.db.Postgres() {
-		return gorm.Expr("(CAST(body AS json) ->> CAST(? AS TEXT))", name)
-	}
-	return gorm.Expr("(body ->> ?)", name)
+	return gorm.Expr("("+r.asJSON("body")+" ->> CAST(? AS TEXT))", name)
 }
 
 // Standings counts by segment the open cases of a procedure that the scope sees, in no order.

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -75,8 +76,7 @@ func taskOrderOf(f record.TaskFilter) (taskOrder, error) {
 
 // Tasks returns a page of the tasks in the list that f.Box names: the open tasks assigned to the scope (待办), those
 // that its users answered (已办), or the overdue ones, which have a "red card", in all cases that it sees (超期). An
-// empty f.Box selects all tasks of the cases that the scope sees. Damaged tasks are left out: they become an incident
-// with their case's next event, or when they are late.
+// empty f.Box selects all tasks of the cases that the scope sees.
 func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter) (record.Page[record.Task], error) {
 	var page record.Page[record.Task]
 	o, err := taskOrderOf(f)
@@ -124,13 +124,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	}
 
 	rows, page.Next = db.Cut(o.Order, rows, limit, func(t taskRow) (int64, string) { return o.key(t), t.ID })
-	page.Items = make([]record.Task, 0, len(rows))
-	for _, row := range rows {
-		if task, err := r.decodeTaskRow(row); err == nil {
-			page.Items = append(page.Items, task)
-		}
-	}
-
+	page.Items = r.decodeListedTasks(ctx, rows)
 	return page, errors.Join(
 		r.fillApplicants(ctx, page.Items),
 		r.fillGists(ctx, page.Items),
@@ -300,10 +294,13 @@ func (r *Reader) Copies(
 	}
 
 	page.Items, err = db.Convert(rows, func(row copyRow) (record.Copy, error) {
-		c, err := db.Decode[record.Copy](row.Body)
+		c, err := decodeOfCase[record.Copy](row.CaseNumber, row.Body)
+		if err != nil {
+			c = record.Copy{ID: row.ID, Case: row.CaseNumber, CaseTitle: damage.Title, At: db.Moment(row.At)}
+		}
 		c.KindName = r.KindName(kinds[c.Case])
 		c.Gist = gists[c.Case]
-		return c, err
+		return c, damage.Skip(ctx, err)
 	})
 	if err != nil {
 		return page, err

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -22,7 +23,8 @@ func (definitionMigrationRow) TableName() string { return "definition_migrations
 // RunningCases returns the open cases of a kind, sorted by number.
 func (r *Reader) RunningCases(ctx context.Context, kind procedure.Kind) ([]record.Case, error) {
 	q := r.db.Read(ctx).Table(casesTable).Where("open = ? AND kind = ?", true, string(kind)).Order("number")
-	return db.Bodies[record.Case](q, "the open cases of "+string(kind))
+	list, err := listOfCases[record.Case](withBodies(q), "the open cases of "+string(kind))
+	return list, damage.Skip(ctx, err)
 }
 
 // Migration returns the latest order to migrate a kind's running cases to another version of their definition,

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -94,12 +95,13 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 	return db.Condition{}, db.Invalid(CodeFilter, "指标来源无效")
 }
 
-// asJSON is the SQL that reads a text column as JSON.
+// asJSON is the SQL that reads a text column as a JSON object. It is NULL for a damaged one, which would fail the whole
+// query. PostgreSQL 15 cannot test JSON, so there only a text that is cut short counts as damaged.
 func (r *Reader) asJSON(column string) string {
 	if r.db.Postgres() {
-		return "CAST(" + column + " AS json)"
+		return "CAST(CASE WHEN right(" + column + ", 1) = '}' THEN " + column + " END AS json)"
 	}
-	return column
+	return "(CASE WHEN json_valid(" + column + ") THEN " + column + " END)"
 }
 
 // workedOnBy selects the cases that a unit has filed, or in which it has held a task to its end: a case that a street
@@ -236,7 +238,9 @@ func (r *Reader) describeIndicatorRows(
 		return items, hideConfinedTitles(tx, scope, items)
 	}
 
-	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
+	q := db.Fresh(tx).Table(tasksTable).Select("case_number, body").Where("id IN ?", db.Padded(ids))
+	list, err := listOfCases[record.Task](q, "the tasks")
+	err = damage.Skip(tx.Statement.Context, err)
 	tasks := slicex.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
 	for i, id := range ids {
 		t := tasks[id]

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -41,7 +42,8 @@ func (s *Store) AppendAbandonment(
 		Opinion:      by.Reason,
 		SecondPerson: by.SecondPerson,
 	}
-	return s.db.SerialScript(ctx, func(script *db.Script) error {
+	// The case must end, even without the messages that need an event or a key that cannot be read.
+	return s.db.SerialScript(damage.WithNotes(ctx), func(script *db.Script) error {
 		chains, err := s.lockChains(script.TX, []string{number})
 		if err != nil {
 			return err

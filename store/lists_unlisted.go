@@ -74,7 +74,7 @@ func (r *Reader) readAdmittedItems(ctx context.Context) (map[string]map[string]p
 	for _, row := range rows {
 		changes, err := db.Decode[[]procedure.ListChange](row.Changes)
 		if err != nil {
-			unreadable.Add("办件 "+row.CaseNumber, damagedBy(err))
+			unreadable.Add("办件 "+row.CaseNumber, damagedBy(row.CaseNumber, err))
 			damaged = append(damaged, row.CaseNumber)
 			continue
 		}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/blocks"
 	"gongzhi/store/db"
@@ -194,7 +195,10 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 	}
 
 	list, err := db.Convert(rows, func(row noticeRow) (record.Notice, error) {
-		n, err := db.Decode[record.Notice](row.Body)
+		n, err := decodeOfCase[record.Notice](row.CaseNumber, row.Body)
+		if err != nil {
+			n, err = record.Notice{ID: row.ID, Case: row.CaseNumber, Title: damage.Title}, damage.Skip(ctx, err)
+		}
 		if n.Body == nil {
 			n.Body, n.Former = blocks.FromFormerText(n.Text), true
 		}

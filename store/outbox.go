@@ -11,6 +11,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -155,7 +156,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 	}
 
 	o.folded = append(o.folded, e)
-	if err := o.addForStaff(f, e, task); err != nil {
+	if err := damage.Skip(o.tx.Statement.Context, o.addForStaff(f, e, task)); err != nil {
 		return fmt.Errorf("messages of event %d: %w", e.Seq, err)
 	}
 	m, told, err := notify.ResidentMessage(e, f.c.Case, task)

@@ -12,6 +12,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -126,13 +127,16 @@ func (r *Reader) openPrivateKey(row privateKeyRow) (_ *privateKey, err error) {
 	k := &privateKey{row: row}
 	if row.Secret != "" {
 		secret, ok := r.vault.Open(row.Secret, privateOwner(number))
-		if !ok || len(secret) != len(seal.Key{}) {
+		if r.vault == nil { // the program has no key at all, which is no fault of the case
 			return nil, fmt.Errorf("%s: %w", number, ErrPrivateLocked)
+		}
+		if !ok || len(secret) != len(seal.Key{}) {
+			return nil, damage.Of(number, ErrPrivateLocked)
 		}
 		k.lock = new(seal.Key([]byte(secret)).Lock())
 	}
 	k.fields, err = db.Decode[[]string](row.Fields)
-	return k, err
+	return k, damage.Of(number, err)
 }
 
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
@@ -190,7 +194,7 @@ func (k *privateKey) decryptForm(form []byte) ([]byte, error) {
 	if k.lock != nil {
 		text, ok := k.lock.OpenText(encryptedMember, sealed)
 		if !ok || json.Unmarshal([]byte(text), &members) != nil {
-			return nil, fmt.Errorf("the private fields of %s were altered", k.row.CaseNumber)
+			return nil, damage.Of(k.row.CaseNumber, errors.New("the private fields were altered"))
 		}
 	}
 	return json.Marshal(members)

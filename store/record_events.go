@@ -2,8 +2,10 @@ package store
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
 )
@@ -86,7 +88,21 @@ func newEventRow(e procedure.Event) (eventRow, error) {
 	}, nil
 }
 
+// event decodes the row. Its error is a *damage.Error.
 func (r eventRow) event() (procedure.Event, error) {
+	e, err := r.uncheckedEvent()
+	if err == nil && (isBrokenJSON(e.Data) || isBrokenJSON(e.Fields)) {
+		err = fmt.Errorf("event %d: %w", r.Seq, errBrokenJSON)
+	}
+	return e, damage.Of(r.CaseNumber, err)
+}
+
+var errBrokenJSON = errors.New("not valid JSON")
+
+func isBrokenJSON(text []byte) bool { return len(text) > 0 && !json.Valid(text) }
+
+// uncheckedEvent is event without a look at the payload and the fields.
+func (r eventRow) uncheckedEvent() (procedure.Event, error) {
 	e := procedure.Event{
 		Case:    r.CaseNumber,
 		Seq:     r.Seq,

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"encoding/json"
@@ -9,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -76,11 +78,7 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 		return record.Filing{}, err
 	}
 
-	files, err := db.Decode[[]string](row.Files)
-	if err != nil {
-		return record.Filing{}, err
-	}
-	form, err := r.decryptFiledForm(row)
+	form, files, err := r.decodeFiling(row)
 	if err != nil {
 		return record.Filing{}, err
 	}
@@ -112,6 +110,7 @@ type storedFiling struct {
 // no row in cases.
 func readStoredFiling(tx *gorm.DB, number string) (storedFiling, error) {
 	var row storedFiling
+	row.CaseNumber = number
 	var secret, fields sql.NullString
 	var body string
 	err := tx.Raw(`SELECT f.command, f.form, f.form_hash, f.files, f.at, k.secret, k.fields, coalesce(c.body, '{}')
@@ -121,7 +120,7 @@ func readStoredFiling(tx *gorm.DB, number string) (storedFiling, error) {
 		WHERE f.case_number = ?`, number).
 		Row().Scan(&row.Command, &row.Form, &row.FormHash, &row.Files, &row.At, &secret, &fields, &body)
 	if errors.Is(err, sql.ErrNoRows) {
-		return row, db.NotFound(CodeCase, "未找到编号为 %s 的办件", number)
+		return row, errNoFiling(tx, number)
 	}
 	if err != nil {
 		return row, fmt.Errorf("read the filing: %w", err)
@@ -130,9 +129,32 @@ func readStoredFiling(tx *gorm.DB, number string) (storedFiling, error) {
 	if secret.Valid {
 		row.key = &privateKeyRow{CaseNumber: number, Secret: secret.String, Fields: fields.String}
 	}
-	doc, err := db.Decode[caseDoc](body)
+	doc, err := decodeOfCase[caseDoc](number, body)
 	row.amended = doc.Amended
 	return row, err
+}
+
+// errNoFiling returns the error for a number without a filing: CodeCase, and a *damage.Error too if the case exists.
+func errNoFiling(tx *gorm.DB, number string) error {
+	_, exists, err := db.Optional[caseRow](db.Fresh(tx).Select("number").Where("number = ?", number), "the case")
+	if exists {
+		return damage.Of(number, db.NotFound(CodeCase, "申请内容已丢失"))
+	}
+	return cmp.Or(err, error(db.NotFound(CodeCase, "未找到编号为 %s 的办件", number)))
+}
+
+// decodeFiling returns the filed form, decrypted, and the ids of its files.
+func (r *Reader) decodeFiling(row storedFiling) (form []byte, files []string, err error) {
+	files, err = db.Decode[[]string](row.Files)
+	if err == nil && isBrokenJSON([]byte(row.Form)) {
+		err = errBrokenJSON
+	}
+	if err != nil {
+		return nil, nil, damage.Of(row.CaseNumber, fmt.Errorf("the filing: %w", err))
+	}
+
+	form, err = r.decryptFiledForm(row)
+	return form, files, err
 }
 
 // decryptFiledForm is decryptCaseForm for a form whose key has been read with it.
@@ -233,22 +255,4 @@ func (r *Reader) IsFilingPending(ctx context.Context, number string) (waits bool
 	err = r.db.Read(ctx).Raw(`SELECT EXISTS (SELECT 1 FROM filings f JOIN commands c ON c.id = f.command
 		WHERE f.case_number = ? AND c.state = 'pending')`, number).Row().Scan(&waits)
 	return waits, err
-}
-
-// unfiledCases selects the open cases without a filing. Every case gets its filing before its workflow starts, and
-// keeps it, so only a loss of data leaves one: a failover loses the filing, and the workflow stores its events later.
-const unfiledCases = `SELECT number FROM cases
-	WHERE open = ? AND NOT EXISTS (SELECT 1 FROM filings WHERE filings.case_number = cases.number)`
-
-// UnfiledCases returns the open cases whose filing is lost, by number, each with the time of its last change.
-func (r *Reader) UnfiledCases(ctx context.Context) ([]record.Opened, error) {
-	// Every sweep runs this. The inner query reads only indexes, so no row of a sound case is read.
-	const query = "SELECT number, changed_at FROM cases WHERE number IN (" + unfiledCases + ") ORDER BY number"
-	return db.Gather(r.db.Read(ctx), "the cases without a filing", scanOpened, query, true)
-}
-
-// IsUnfiled reports whether a case is open and its filing is lost.
-func (r *Reader) IsUnfiled(ctx context.Context, number string) (isUnfiled bool, err error) {
-	err = r.db.Read(ctx).Raw("SELECT EXISTS ("+unfiledCases+" AND number = ?)", true, number).Row().Scan(&isUnfiled)
-	return isUnfiled, db.Wrap(err, "look for the filing")
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -35,8 +36,9 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 
 	for _, row := range rows {
 		began, err := db.Decode[procedure.Started](row.Data)
-		if err != nil {
-			return err
+		if err != nil { // its notices stay without a type
+			damage.Note(ctx, damage.Of(row.CaseNumber, err))
+			continue
 		}
 
 		readFormer := r.intakes[began.Filing.Kind].ReadFormerNotice

@@ -7,13 +7,15 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/store/db"
 )
 
 // Rebuild recomputes all projections and search indexes from the events in one transaction. It blocks all appends
 // meanwhile; readers see the old rows until the new ones are complete. The rows come out the same unless a
-// projection was wrong.
+// projection was wrong. If the events of some cases cannot be read, it rebuilds the others one by one, and names them.
 func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 	began := s.now()
 	var report record.Rebuilt
@@ -64,8 +66,22 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		})
 	})
 
+	if damage.Is(err) {
+		report, err = record.Rebuilt{}, s.refoldEach(ctx)
+	}
+
 	report.Took = s.now().Sub(began)
 	return report, err
+}
+
+// refoldEach recomputes the projections of each case in a transaction of its own.
+func (s *Store) refoldEach(ctx context.Context) error {
+	numbers, err := s.RecordedCases(ctx)
+	if err != nil {
+		return err
+	}
+	err = each.Do(ctx, numbers, each.Named("办件"), func(number string) error { return s.Refold(ctx, number) })
+	return db.Wrap(err, "其余办件已重建，以下办件未作改动")
 }
 
 // Refold recomputes the projections of one case, and refuses with CodeCase if it has no events. It does not change
@@ -184,7 +200,7 @@ func foldFromScratch(tx *gorm.DB, number string) (*fold, error) {
 	if err != nil {
 		return nil, err
 	}
-	return f, f.apply(list)
+	return f, damage.Of(number, f.apply(list))
 }
 
 // refoldInBatches folds cases from scratch, and passes the rows of each batch to save, in one transaction for each.

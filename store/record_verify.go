@@ -22,7 +22,7 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 		}
 
 		list, err := db.List(tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq"), "the record",
-			eventRow.event)
+			eventRow.uncheckedEvent)
 		if err != nil {
 			return err
 		}

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -191,7 +192,8 @@ func assembleRegisterRows(q *gorm.DB, ids []string) ([]record.RegisterRow, error
 	}
 	rows := make([]record.RegisterRow, len(ids))
 	for _, e := range entries {
-		if err := e.applyTo(&rows[slices.Index(ids, e.RowID)]); err != nil {
+		err := e.applyTo(&rows[slices.Index(ids, e.RowID)])
+		if err := damage.Skip(q.Statement.Context, err); err != nil {
 			return nil, err
 		}
 	}
@@ -209,13 +211,15 @@ func (e registerEntryRow) source() string {
 // applyTo merges the entry into a row. Cells that the entry lacks stay as they were: not every procedure asks
 // for every column.
 func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
-	cells, err := db.Decode[[]storedCell](e.Body)
+	row.ID = e.RowID
+	row.Unit = e.Unit
+	cells, err := decodeOfCase[[]storedCell](e.CaseNumber, e.Body)
 	if err != nil {
+		row.State = damage.Title
+		row.Entries = append(row.Entries, record.RegisterEntry{Case: e.source(), At: db.Moment(e.At), State: row.State})
 		return err
 	}
 
-	row.ID = e.RowID
-	row.Unit = e.Unit
 	row.Name = cells[0].RegisterCell
 	entry := record.RegisterEntry{Case: e.source(), ImportedBy: e.ImportedBy, At: db.Moment(e.At), State: e.State}
 	for _, stored := range cells[1:] {
@@ -273,7 +277,8 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 
 // readCaseMap returns the cases of a query on their table, by number.
 func readCaseMap(q *gorm.DB) (map[string]record.Case, error) {
-	list, err := db.Bodies[record.Case](q, "the cases")
+	list, err := listOfCases[record.Case](withBodies(q), "the cases")
+	err = damage.Skip(q.Statement.Context, err)
 	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
 

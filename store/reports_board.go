@@ -120,10 +120,8 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	if err != nil {
 		return page, fmt.Errorf("read what falls due: %w", err)
 	}
-	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
-		return page, err
-	}
 
+	page.Items = r.decodeListedTasks(ctx, rows)
 	return page, r.showPresentHolderNames(ctx, page.Items)
 }
 

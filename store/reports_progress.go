@@ -105,10 +105,13 @@ func (p progressReader) readCases(numbers []string) (amendments []db.Condition, 
 // readForms sets each case's form to the filed one, and then to the last amended one.
 func (p progressReader) readForms(numbers []string, amendments []db.Condition) error {
 	setForm := func(c *record.CaseProgress, form string) error {
-		c.Form = json.RawMessage(form)
+		if c.Form = json.RawMessage(form); isBrokenJSON(c.Form) {
+			return errBrokenJSON
+		}
 		return nil
 	}
 	err := p.eachRow(db.Where("SELECT case_number, form FROM filings WHERE case_number IN ?", numbers), setForm)
+	maps.DeleteFunc(p.cases, func(_ string, c *record.CaseProgress) bool { return c.Form == nil })
 	if err != nil || len(amendments) == 0 {
 		return err
 	}

@@ -147,8 +147,8 @@ func lockRoll(tx *gorm.DB, number string) (record.AuditEntry, error) {
 		return record.AuditEntry{}, fmt.Errorf("lock the case of a roll: %w", err)
 	}
 	kase, err := db.Decode[record.Case](row.Body)
-	if err != nil {
-		return record.AuditEntry{}, err
+	if err != nil { // its personal data is still erased in time
+		kase = row.remains()
 	}
 	area, err := AreaOfUnit(tx, row.Unit)
 	return record.AuditEntry{Kind: record.AuditRetention, Thing: number, Name: kase.Title, Area: area}, err

@@ -28,7 +28,7 @@ func (r *Reader) RunningOnVersions(
 func (r *Reader) CasesEndedSince(ctx context.Context, kind procedure.Kind, since time.Time) ([]record.Case, error) {
 	q := r.db.Read(ctx).Table(casesTable).
 		Where("open = FALSE AND kind = ? AND changed_at >= ?", string(kind), db.Micros(since))
-	return db.Bodies[record.Case](q.Order("changed_at, number"), "the ended cases of "+string(kind))
+	return listOfCases[record.Case](withBodies(q).Order("changed_at, number"), "the ended cases of "+string(kind))
 }
 
 // CountImportedRows counts the rows that were imported into the registers of a kind, and not withdrawn.

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -143,7 +144,7 @@ func testAwaitedOwnPeriod(t *testing.T, b storetest.Bundle) {
 	storetest.Exec(t, b, "UPDATE tasks SET body = substr(body, 1, 40)")
 	require.Empty(t, awaitedBy(t, r, september(3)))
 	_, err := r.AwaitedBy(t.Context(), september(4))
-	require.ErrorIs(t, err, awaited.ErrDamagedCase)
+	require.ErrorIs(t, err, damage.ErrDerived)
 }
 
 // The expected day begins anew with the first transfer, and with every one by an operator.

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -189,7 +190,7 @@ func testDamagedRows(t *testing.T, b storetest.Bundle) {
 	requireNamed := func(err error) {
 		t.Helper()
 		require.ErrorContains(t, err, "办件 "+badCase)
-		require.ErrorIs(t, err, awaited.ErrDamagedCase)
+		require.ErrorIs(t, err, damage.ErrDerived)
 	}
 	requireOnlyGoodDesk := func() {
 		t.Helper()
@@ -211,7 +212,8 @@ func testDamagedRows(t *testing.T, b storetest.Bundle) {
 
 	tasks, err := b.Tasks(ctx, storetest.Everything, record.TaskFilter{})
 	require.NoError(t, err)
-	require.Equal(t, []string{goodCase}, slicex.Map(tasks.Items, func(task record.Task) string { return task.Case }))
+	require.Equal(t, map[string]bool{badCase: true, goodCase: false},
+		slicex.Index(tasks.Items, func(task record.Task) (string, bool) { return task.Case, task.Unreadable }))
 
 	const vacantDay = "1999-01-01"
 	unmanned, err := b.UnmannedTasks(ctx, vacantDay)
@@ -235,6 +237,15 @@ func testDamagedRows(t *testing.T, b storetest.Bundle) {
 	requireNamed(err)
 	require.Len(t, recent, 1)
 	requireDigest(t, b, 28)
+
+	require.NoError(t, b.Suspect(ctx, []string{goodCase, "unknown"}))
+	require.NoError(t, b.GiveUpSuspect(ctx, goodCase))
+	listed, err := b.CasesByNumber(ctx, both)
+	require.NoError(t, err)
+	require.True(t, listed[badCase].Unreadable && listed[goodCase].Unreadable)
+	suspects, err := b.Suspects(ctx)
+	require.NoError(t, err)
+	require.NotContains(t, suspects, "unknown")
 }
 
 // requireDigest queues the digests of a day in September, and requires that they list the good case alone.

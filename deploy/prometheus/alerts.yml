@@ -116,6 +116,14 @@ groups:
           summary: "{{ $value }} 件记录与引擎不一致"
           description: 在运行监控里校正；件数多的，执行 recover 命令按记录重建。
 
+      - alert: 办件无法读取
+        expr: max(gongzhi_incidents{kind="unreadable"}) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} 件办件的数据无法读取"
+          description: 在运行监控里校正，或者放弃并终止。
+
       - alert: 消息没有分发
         expr: max(gongzhi_outbox_age_seconds) > 120
         for: 2m

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -230,7 +231,8 @@ func (s *Service) Filed(ctx context.Context, number string) (procedure.Filing, e
 	if err != nil {
 		return procedure.Filing{}, err
 	}
-	return procedure.FilingOf(events)
+	filing, err := procedure.FilingOf(events)
+	return filing, damage.Of(number, err)
 }
 
 // FiledAsCorrected is Filed with the changes that corrections have made to the facts. It has no changes that

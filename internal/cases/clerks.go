@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -66,6 +67,8 @@ func (s *Service) loadClerkedCases(ctx context.Context) ([]Loaded, error) {
 	for _, number := range numbers {
 		loaded, err := s.loadCurrent(ctx, number)
 		switch {
+		case damage.Is(err):
+			damage.Note(ctx, err)
 		case procedure.IsNotFound(err): // the user has left the unit
 		case err != nil:
 			return nil, err

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -284,7 +285,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err != nil {
 		return nil, err
 	}
-	if err := s.rewordChildWaits(ctx, waits); err != nil {
+	if err := damage.Skip(ctx, s.rewordChildWaits(ctx, waits)); err != nil {
 		return nil, err
 	}
 
@@ -304,6 +305,9 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		row.StuckCauses = stuckCauses(c, stuck[c.Number])
 		for _, cause := range row.StuckCauses {
 			row.Stuck = append(row.Stuck, cause.Title())
+		}
+		if c.Unreadable {
+			row.Stuck = []string{damage.Title}
 		}
 		rows = append(rows, row)
 	}

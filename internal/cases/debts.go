@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -108,6 +109,9 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 	}
 
 	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
+	if c.State == procedure.Terminated && damage.IsLasting(err) { // it has been given up
+		return nil, nil
+	}
 	if err != nil || debt == nil {
 		return nil, err
 	}

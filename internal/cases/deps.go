@@ -67,7 +67,8 @@ type Service struct {
 	// wordOnlyTemplates holds the answers of isWordOnly by document.TemplateVersion, which never changes.
 	wordOnlyTemplates sync.Map
 	// hasDebt holds whether the end of a case has left a debt.
-	hasDebt Cache[bool]
+	hasDebt  Cache[bool]
+	readable Cache[struct{}] // see OmitUnreadable
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is
@@ -156,6 +157,8 @@ type Lists interface {
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Counts(ctx context.Context, scope record.Scope, today string) (record.Counts, error)
 	CountOptionalTasks(ctx context.Context, s record.Scope) (int, error)
+	// CheckCase returns a *damage.Error if something of a case cannot be read.
+	CheckCase(ctx context.Context, number string) error
 	// CurrentForms returns the decrypted forms of some cases as they are today, by case number.
 	CurrentForms(ctx context.Context, numbers []string) (map[string]json.RawMessage, error)
 	// FirstEvents returns the first event of each of some cases, without its form, by case number.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -85,7 +86,7 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 	if loaded.proc, err = s.ProcedureOf(ctx, loaded.Case.Kind, loaded.Case.Version); err == nil {
 		loaded.parties, err = s.loadParties(ctx, loaded.proc, number, s.lazyForm(ctx, number))
 	}
-	if procedure.IsNotFound(err) {
+	if procedure.IsNotFound(err) || damage.Is(err) {
 		return loaded, nil
 	}
 

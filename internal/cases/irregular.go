@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -127,7 +128,7 @@ func (s *Service) AddIrregularities(ctx context.Context, rows []CaseRow) error {
 			return err
 		}
 		entries, err := s.Reader.DoubtedAnswers(ctx, row.Number)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return err
 		}
 

@@ -66,7 +66,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 		scores[c.Number] = similarity(loaded.Case.Title, c.Title)
 	}
 	open = slices.DeleteFunc(open, func(c record.Case) bool {
-		return c.JoinedTo != "" || !isFiledBefore(c, loaded.Case)
+		return c.Unreadable || c.JoinedTo != "" || !isFiledBefore(c, loaded.Case)
 	})
 
 	slices.SortFunc(open, func(a, b record.Case) int {

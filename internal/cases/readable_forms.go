@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -28,6 +29,8 @@ type ShownForm struct {
 	Hidden     []string // the fields of which the user may read nothing
 	Replies    []Reply  // the answers to the resident, oldest first
 	Paid       PaidTotal
+	// IsUnreadable is set if the case cannot be read. Only Number is then set.
+	IsUnreadable bool
 }
 
 // EachShownForm calls use with the form of each of some cases in turn. The session must see them.
@@ -43,30 +46,61 @@ func (s *Service) EachShownForm(ctx context.Context, list []record.Case, use fun
 	}
 
 	for part := range slices.Chunk(list, formBatchSize) {
-		batch, err := reader.readBatch(ctx, part)
+		forms, err := reader.showReadable(ctx, part)
 		if err != nil {
 			return err
 		}
-		for _, loaded := range batch.cases {
-			if batch.restricted[loaded.Case.Number] {
-				if loaded, err = reader.addReadersRights(ctx, batch, loaded); err != nil {
-					return fmt.Errorf("the readers of %s: %w", loaded.Case.Number, err)
-				}
-			}
-			shown, err := batch.show(loaded)
-			if err != nil {
-				return fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
-			}
-			newReading(ctx, loaded.Case, batch.private[loaded.Case.Number]).noteForm(shown.Values)
-			if shown.Replies, err = s.loadReplies(ctx, loaded); err != nil {
-				return err
-			}
+		for _, kase := range part {
+			shown, isRead := forms[kase.Number]
+			shown.Number, shown.IsUnreadable = kase.Number, !isRead
 			if err := use(shown); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// showReadable returns the forms of those of some cases that can be read, by number, and notes the others.
+func (r *formReader) showReadable(ctx context.Context, list []record.Case) (map[string]ShownForm, error) {
+	for len(list) > 0 {
+		forms, err := r.showAll(ctx, list)
+		unreadable, _ := damage.Split(err)
+		others := slicex.Filter(list, func(c record.Case) bool { return !slices.Contains(unreadable, c.Number) })
+		if len(others) == len(list) || damage.Skip(ctx, err) != nil {
+			return forms, err
+		}
+		list = others
+	}
+	return nil, nil
+}
+
+// showAll returns the forms of some cases, by number.
+func (r *formReader) showAll(ctx context.Context, list []record.Case) (map[string]ShownForm, error) {
+	batch, err := r.readBatch(ctx, list)
+	if err != nil {
+		return nil, err
+	}
+
+	forms := map[string]ShownForm{}
+	for _, loaded := range batch.cases {
+		if batch.restricted[loaded.Case.Number] {
+			if loaded, err = r.addReadersRights(ctx, batch, loaded); err != nil {
+				return nil, fmt.Errorf("the readers of %s: %w", loaded.Case.Number, err)
+			}
+		}
+		shown, err := batch.show(loaded)
+		if err != nil {
+			return nil, fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
+		}
+
+		newReading(ctx, loaded.Case, batch.private[loaded.Case.Number]).noteForm(shown.Values)
+		if shown.Replies, err = r.service.loadReplies(ctx, loaded); err != nil {
+			return nil, err
+		}
+		forms[loaded.Case.Number] = shown
+	}
+	return forms, nil
 }
 
 // HasReplies reports whether a procedure has an answer that is meant for the resident.
@@ -121,7 +155,7 @@ func versionKeyOf(kase record.Case, start procedure.Event) (versionKey, error) {
 		}
 	}
 	if err := json.Unmarshal(start.Data, &started); len(start.Data) > 0 && err != nil {
-		return versionKey{}, fmt.Errorf("the filing of %s: %w", kase.Number, err)
+		return versionKey{}, damage.Of(kase.Number, err)
 	}
 
 	filed := started.Filing

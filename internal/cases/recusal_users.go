@@ -2,11 +2,10 @@ package cases
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"gongzhi/internal/access"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/procedure"
 )
 
@@ -19,7 +18,7 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 	recused := map[string][]string{}
 	for _, number := range numbers {
 		desk, err := s.Reader.CurrentDesk(ctx, access.Everything, number)
-		if errors.Is(err, awaited.ErrDamagedCase) { // the sweep reports it
+		if damage.Is(err) { // the sweep reports it
 			continue
 		}
 		if err != nil {

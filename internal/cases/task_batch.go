@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -36,7 +37,7 @@ func (s *Service) OfferBatches(ctx context.Context, rows []TaskRow) error {
 			continue
 		}
 		// The task may have gone to somebody else since it was listed.
-		if err := s.offerBatch(ctx, row); err != nil && !procedure.IsNotFound(err) {
+		if err := damage.Skip(ctx, s.offerBatch(ctx, row)); err != nil && !procedure.IsNotFound(err) {
 			return err
 		}
 	}

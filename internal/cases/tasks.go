@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -27,7 +28,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Lists.FillExpected(ctx, page.Items); err != nil {
+	if err := damage.Skip(ctx, s.Lists.FillExpected(ctx, page.Items)); err != nil {
 		return nil, err
 	}
 
@@ -40,7 +41,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	}
 
 	filers, err := s.Lists.Filers(ctx, numbers)
-	if err != nil {
+	if err := damage.Skip(ctx, err); err != nil {
 		return nil, err
 	}
 	stuck, err := s.Lists.StuckCauses(ctx, numbers)
@@ -49,71 +50,116 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	}
 
 	for _, t := range page.Items {
-		if t, err = s.redactListedTask(ctx, t); err != nil {
-			return nil, err
+		var row TaskRow
+		filer, hasFiler := filers[t.Case]
+		isUnreadable := t.Unreadable || (t.Unfinished() && !hasFiler)
+		if !isUnreadable {
+			row, err = s.buildTaskRow(ctx, t, filer, cal)
+			if rest := damage.Skip(ctx, err); rest != nil {
+				return nil, rest
+			}
+			isUnreadable = err != nil
 		}
 
-		var clocks []record.Deadline
-		if t.Paused {
-			if clocks, err = s.loadClocks(ctx, t.Case, t.Clock); err != nil {
-				return nil, err
-			}
+		if isUnreadable {
+			row = newUnreadableRow(t)
 		}
-
-		// A row has the answers only. The other actions need the whole case and are on its page.
-		loaded := s.loadedFromTask(who, t)
-		by := filers[t.Case]
-		if t.Unfinished() && loaded.holdsTask(t) {
-			loaded.Case.Initiator = by.User
-			loaded.Case.Unit = by.Unit
-			loaded.Case.InitiatorRole = by.Role
-			loaded.Case.Responsible, loaded.Case.Issuer = by.Responsible, by.Issuer
-			if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
-				return nil, err
-			}
-			t = loaded.Tasks[0] // with today's answers
-			if loaded.parties, err = s.loadParties(ctx, loaded.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
-				return nil, err
-			}
-			if loaded, err = s.loadClerks(ctx, loaded); err != nil {
-				return nil, err
-			}
-			if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks); err != nil {
-				return nil, err
-			}
-		}
-
-		disabled, err := s.hasOnlyDisabledHolders(ctx, t)
-		if err != nil {
-			return nil, err
-		}
-		row := TaskRow{Sentence: s.describeTask(t, disabled, clocks, cal)}
-		if row.Task, err = s.withSubject(ctx, s.taskView(loaded, t, cal)); err != nil {
-			return nil, err
-		}
-
-		if t.Unfinished() {
-			row.Halted = slices.Contains(stuck[t.Case], record.FocusFault)
-			for i, o := range loaded.answerActions(t) {
-				if t.Answers()[i].Effect != procedure.Back {
-					row.Actions = append(row.Actions, o.ActionView)
-				}
-			}
-		}
-
-		if owed := t.AsOwed(); t.Unfinished() && owed.Day != t.Day {
-			row.PayBy = &PaymentDay{Day: owed.Day, Left: FormatTimeLeft(s.TaskLeft(owed, cal), t.Card)}
-		}
-		if t.Unfinished() && row.Task.My {
-			if row.Payment, err = s.findTaskPayment(ctx, loaded.proc, t); err != nil {
-				return nil, err
-			}
-		}
-
+		row.Halted = t.Unfinished() && (isUnreadable || slices.Contains(stuck[t.Case], record.FocusFault))
 		rows.Items = append(rows.Items, row)
 	}
 
 	return &rows, nil
+}
+
+// newUnreadableRow returns the row of a task whose case cannot be read. It has no action, and nothing that the rules
+// of the case might withhold.
+func newUnreadableRow(t record.Task) TaskRow {
+	const text = "本办件的" + damage.Title + "，请联系运行监控人员。"
+	bare := record.Task{
+		ID:         t.ID,
+		Case:       t.Case,
+		CaseTitle:  t.CaseTitle,
+		Kind:       t.Kind,
+		KindName:   t.KindName,
+		Title:      damage.Title,
+		State:      t.State,
+		Holder:     t.Holder,
+		Due:        t.Due,
+		Day:        t.Day,
+		OpenedAt:   t.OpenedAt,
+		ClosedAt:   t.ClosedAt,
+		Unreadable: true,
+	}
+	return TaskRow{
+		Task:     TaskView{Task: bare},
+		Sentence: procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneRed},
+	}
+}
+
+// buildTaskRow returns the row of a task, whose case was filed by the actor by.
+func (s *Service) buildTaskRow(
+	ctx context.Context, t record.Task, by procedure.Actor, cal *calendar.Calendar,
+) (row TaskRow, err error) {
+	if t, err = s.redactListedTask(ctx, t); err != nil {
+		return row, err
+	}
+
+	var clocks []record.Deadline
+	if t.Paused {
+		if clocks, err = s.loadClocks(ctx, t.Case, t.Clock); err != nil {
+			return row, err
+		}
+	}
+
+	// A row has the answers only. The other actions need the whole case and are on its page.
+	loaded := s.loadedFromTask(access.From(ctx), t)
+	if t.Unfinished() && loaded.holdsTask(t) {
+		loaded.Case.Initiator = by.User
+		loaded.Case.Unit = by.Unit
+		loaded.Case.InitiatorRole = by.Role
+		loaded.Case.Responsible, loaded.Case.Issuer = by.Responsible, by.Issuer
+		if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
+			return row, err
+		}
+		t = loaded.Tasks[0] // with today's answers
+		if loaded.parties, err = s.loadParties(ctx, loaded.proc, t.Case, s.lazyForm(ctx, t.Case)); err != nil {
+			return row, err
+		}
+		if loaded, err = s.loadClerks(ctx, loaded); err != nil {
+			return row, err
+		}
+		if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, loaded.Tasks); err != nil {
+			return row, err
+		}
+	}
+
+	disabled, err := s.hasOnlyDisabledHolders(ctx, t)
+	if err != nil {
+		return row, err
+	}
+	row = TaskRow{Sentence: s.describeTask(t, disabled, clocks, cal)}
+	if row.Task, err = s.withSubject(ctx, s.taskView(loaded, t, cal)); err != nil {
+		return row, err
+	}
+
+	if t.Unfinished() {
+		for i, o := range loaded.answerActions(t) {
+			if t.Answers()[i].Effect != procedure.Back {
+				row.Actions = append(row.Actions, o.ActionView)
+			}
+		}
+	}
+
+	if owed := t.AsOwed(); t.Unfinished() && owed.Day != t.Day {
+		row.PayBy = &PaymentDay{Day: owed.Day, Left: FormatTimeLeft(s.TaskLeft(owed, cal), t.Card)}
+	}
+	if t.Unfinished() && row.Task.My {
+		if row.Payment, err = s.findTaskPayment(ctx, loaded.proc, t); err != nil {
+			return row, err
+		}
+	}
+
+	return row, nil
 }
 
 // taskView returns t for display: whether the user holds it and for whom, the time left, and the request

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -83,6 +84,8 @@ type FeedEventData struct {
 	Stage     string              `json:"stage,omitempty"`
 	Answer    procedure.Answer    `json:"answer,omitempty"`
 	Yours     bool                `json:"yours,omitempty" doc:"whether the event gives the task to the reader by name, or records the reader's answer"`
+
+	Unreadable bool `json:"unreadable,omitempty" doc:"whether the stored event cannot be read, so that state, task, stage, answer and yours are absent"`
 	// KeptUntil belongs to record.Restored, which has no other member.
 	KeptUntil *time.Time `json:"kept_until,omitempty" doc:"the time after which events may be lost, for system.restored; absent if none was kept"`
 }
@@ -203,7 +206,11 @@ func describeChange(
 	ctx context.Context, r Reader, c record.Change, kase record.Case, reader string,
 ) (FeedEvent, error) {
 	recorded, err := r.Events(ctx, c.Case, c.Seq-1, 1)
-	if err != nil {
+	isUnreadable := damage.Is(err)
+	if isUnreadable {
+		damage.Note(ctx, err)
+		recorded = nil
+	} else if err != nil {
 		return FeedEvent{}, err
 	}
 
@@ -230,6 +237,8 @@ func describeChange(
 		Stage:  p.Stage,
 		Answer: p.Answer,
 		Yours:  p.Holder.User == reader,
+
+		Unreadable: isUnreadable,
 	}
 
 	if c.Type == procedure.CaseClosed {

@@ -80,9 +80,6 @@ func newBackgroundFinding(fault record.Fault) Finding {
 	name := "后台任务「" + cmp.Or(choreTitles[fault.Activity], fault.Type) + "」"
 	text := name + "持续失败，请根据错误信息排除故障。系统仍在重试，成功后本提示自动消除。"
 	facts := map[string]string{"error": fault.Error, FactRemedy: failingRemedy}
-	if isOfDamagedCase(fault.Error) {
-		facts[FactRemedy] = rebuildRemedy
-	}
 	if fault.Error == "" {
 		text = name + "长时间未完成，须重启程序后方可再次运行。"
 		facts = map[string]string{FactRemedy: stalledRemedy}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -53,7 +54,7 @@ func (d Differing) findDrifted(ctx context.Context, c *Comparison) (finished boo
 		}
 
 		drift, err := d.Compare(ctx, opened.Case)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return false, err
 		}
 		if driftTexts[drift] != "" {
@@ -88,7 +89,7 @@ func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (number
 			continue
 		}
 		drift, err := d.Examine(ctx, p.Case)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return nil, err
 		}
 		if drift == record.Damaged {

@@ -1,55 +1,159 @@
 package ops
 
 import (
-	"errors"
+	"context"
+	"fmt"
 	"slices"
 	"strings"
+	"sync/atomic"
+	"time"
 
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
+	"gongzhi/procedure"
 )
 
-// This file recognises the errors of cases whose derived rows cannot be decoded.
+// This file reports the cases that cannot be read (see package damage), and keeps them from failing other detectors.
 
-const rebuildRemedy = "通知运维人员执行 gongzhi rebuild，根据办理记录重新生成页面数据"
+// SuspectCases is the part of the store that checks cases, and keeps those that somebody could not read.
+type SuspectCases interface {
+	Titles
+	CheckCase(ctx context.Context, number string) error
+	CaseState(ctx context.Context, number string) (procedure.CaseState, error)
+	CasesAfter(ctx context.Context, after string, limit int) ([]string, error)
+	Suspects(ctx context.Context) ([]string, error)
+	Suspect(ctx context.Context, numbers []string) error
+	ClearSuspicion(ctx context.Context, number string) error
+	GiveUpSuspect(ctx context.Context, number string) error
+}
 
-// isOfDamagedCase reports whether a stored fault, which has only the text of its error, is that of a damaged case.
-func isOfDamagedCase(text string) bool { return strings.Contains(text, awaited.ErrDamagedCase.Error()) }
+// UnreadableDetector finds the cases that cannot be read, except those that have been given up.
+type UnreadableDetector struct {
+	Cases SuspectCases
+	Last  *atomic.Value // the number at which the last sweep's sample has ended
+}
 
-// listBadItems returns the bad items of all lists that are joined in err.
-func listBadItems(err error) (items []each.Failure) {
-	switch err := err.(type) { //nolint:errorlint // errors.As would find only the first list
-	case *each.Error:
-		return err.Items
-	case interface{ Unwrap() []error }:
-		for _, part := range err.Unwrap() {
-			items = append(items, listBadItems(part)...)
-		}
+const (
+	// sampleSize is how many cases each sweep checks in turn, so that damage is found although nobody reads the case.
+	sampleSize = 20
+	// maxSuspects bounds the suspects that one sweep checks. The others share one incident.
+	maxSuspects = 50
+	// factRepair is the key of the only remedy that applies to an unreadable case. It is absent if none does.
+	factRepair = "repair"
+)
+
+// Kind returns Unreadable.
+func (UnreadableDetector) Kind() Kind { return Unreadable }
+
+// Detect checks the next sample and the suspects, and returns a finding for each case that cannot be read.
+func (d UnreadableDetector) Detect(ctx context.Context, _ time.Time) (found []Finding, _ error) {
+	if err := d.checkSample(ctx); err != nil {
+		return nil, err
 	}
-	return items
+	suspects, err := d.Cases.Suspects(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	checked := suspects[:min(len(suspects), maxSuspects)]
+	found, err = each.Collect(ctx, checked, each.Named("办件"), func(number string) ([]Finding, error) {
+		return d.checkSuspect(ctx, number)
+	})
+
+	if rest := len(suspects) - len(checked); rest > 0 {
+		text := fmt.Sprintf("除已单独列出的办件外，尚有 %d 件办件的%s。处置已列出的办件后，其余办件将随后列出。", rest, damage.Title)
+		found = append(found, Finding{
+			Cause:       causeRest,
+			Responsible: technicians,
+			Sentence:    plainSentence(text, procedure.ToneRed),
+		})
+	}
+	return found, err
 }
 
-// namesCase reports whether a case is among the bad items of err.
+// checkSample makes suspects of those of the next cases that cannot be read.
+func (d UnreadableDetector) checkSample(ctx context.Context) error {
+	last, _ := d.Last.Load().(string)
+	sample, err := d.Cases.CasesAfter(ctx, last, sampleSize)
+	if err != nil {
+		return err
+	}
+	if last = ""; len(sample) == sampleSize {
+		last = sample[sampleSize-1]
+	}
+	d.Last.Store(last)
+
+	unreadable, err := damage.Split(each.Do(ctx, sample, each.Named("办件"), func(number string) error {
+		return d.Cases.CheckCase(ctx, number)
+	}))
+	if err != nil {
+		return fmt.Errorf("check a sample of cases: %w", err)
+	}
+	return d.Cases.Suspect(ctx, unreadable)
+}
+
+// checkSuspect returns the finding of a suspect, unless it can be read or has been given up.
+func (d UnreadableDetector) checkSuspect(ctx context.Context, number string) ([]Finding, error) {
+	cause := d.Cases.CheckCase(ctx, number)
+	if cause == nil {
+		return nil, d.Cases.ClearSuspicion(ctx, number)
+	}
+	if !damage.Is(cause) {
+		return nil, cause
+	}
+
+	state, err := d.Cases.CaseState(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+
+	var advice string
+	facts := map[string]string{FactCase: number, "error": cause.Error()}
+	switch {
+	case !damage.IsLasting(cause):
+		facts[factRepair], advice = string(Reconcile), "页面数据损坏，办理记录完好，请「校正」。"
+	case state == procedure.Terminated:
+		return nil, d.Cases.GiveUpSuspect(ctx, number)
+	case state.Open():
+		facts[factRepair] = string(Abandon)
+		advice = "申请内容、办理记录或保密字段的密钥已丢失或损坏。无法从备份找回的，请在「放弃并终止」后通知申请人重新发起。"
+	default:
+		advice = "办件已结束，其记录已丢失或损坏。无法从备份找回的，请写明情况后关闭本问题。"
+	}
+
+	cases, err := loadAffected(ctx, d.Cases, []string{number})
+	if err != nil {
+		return nil, err
+	}
+	return []Finding{{
+		Cause:       number,
+		Responsible: technicians,
+		Cases:       cases,
+		Facts:       facts,
+		Sentence:    plainSentence("办件 "+number+" 的"+damage.Title+"："+advice, procedure.ToneRed),
+	}}, nil
+}
+
+// skipUnreadable notes the unreadable cases of err, and returns err without those that were only bad items of a list.
+func skipUnreadable(ctx context.Context, err error) error {
+	if rest := damage.Skip(ctx, err); each.IgnoreBadItems(err) == nil {
+		return rest
+	}
+	return err
+}
+
+// namesCase reports whether err says that a case cannot be read.
 func namesCase(err error, number string) bool {
-	isOwn := func(item each.Failure) bool { return item.Name == each.Named("办件")(number) }
-	return slices.ContainsFunc(listBadItems(err), isOwn)
+	unreadable, _ := damage.Split(err)
+	return slices.Contains(unreadable, number)
 }
 
-// hasOnlyDamagedCases reports whether err consists of bad items that are damaged cases.
-func hasOnlyDamagedCases(err error) bool {
-	isOther := func(item each.Failure) bool { return !errors.Is(item.Cause, awaited.ErrDamagedCase) }
-	return err != nil && each.IgnoreBadItems(err) == nil && !slices.ContainsFunc(listBadItems(err), isOther)
-}
-
-// mayBeHiddenBy returns a function that reports whether the bad items of err may hide an incident's cause. Damaged
+// mayBeHiddenBy returns a function that reports whether the bad items of err may hide an incident's cause. Unreadable
 // cases do not hide that of an incident about one other case.
 func mayBeHiddenBy(err error) func(Incident) bool {
-	if !hasOnlyDamagedCases(err) {
-		return func(Incident) bool { return true }
-	}
-
+	_, rest := damage.Split(err)
 	return func(i Incident) bool {
 		number, _, isOfOneCase := strings.Cut(i.Facts[FactRow], "/")
-		return !isOfOneCase || i.Facts[FactDuty] != "" || namesCase(err, number)
+		return rest != nil || !isOfOneCase || i.Facts[FactDuty] != "" || namesCase(err, number)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -17,7 +17,7 @@ import (
 type partlyDamaged struct{ Displays }
 
 func (partlyDamaged) damage() error {
-	return &each.Error{Items: []each.Failure{{Name: "办件 bad", Cause: awaited.ErrDamagedCase}}}
+	return &each.Error{Items: []each.Failure{{Name: "办件 bad", Cause: damage.Of("bad", damage.ErrDerived)}}}
 }
 
 func (p partlyDamaged) FailedChildTasks(context.Context) ([]record.Task, error) {
@@ -57,7 +57,8 @@ func TestDetectorsSkipOnlyTheDamagedCase(t *testing.T) {
 		ClockDetector{Displays: partlyDamaged{}, Procedures: procedures},
 	} {
 		found, err := d.Detect(t.Context(), morning)
-		require.True(t, hasOnlyDamagedCases(err), d.Kind())
+		require.Error(t, err, d.Kind())
+		require.NoError(t, skipUnreadable(damage.WithNotes(t.Context()), err), d.Kind())
 		require.Len(t, found, 1, d.Kind())
 		require.Equal(t, "good", found[0].Cases[0].Number)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
 )
 
@@ -20,8 +21,8 @@ func TestADamagedCaseKeepsOnlyItsOwnIncidents(t *testing.T) {
 		cause      error
 		want       State
 	}{
-		{"XW-001", awaited.ErrDamagedCase, Open},
-		{"XW-002", awaited.ErrDamagedCase, Resolved},
+		{"XW-001", damage.Of("XW-001", damage.ErrDerived), Open},
+		{"XW-002", damage.Of("XW-001", damage.ErrDerived), Resolved},
 		{"XW-002", errors.New("a cause that may hide other cases"), Open},
 	} {
 		finding := newItemFinding(awaited.Item{Cause: "a", Case: c.incidentOf, Stage: "review"})
@@ -39,9 +40,6 @@ func TestADamagedCaseKeepsOnlyItsOwnIncidents(t *testing.T) {
 		require.NoError(t, s.Run(t.Context()))
 
 		require.Equal(t, c.want, known[Overdue][0].State, c)
-		if errors.Is(c.cause, awaited.ErrDamagedCase) {
-			require.Equal(t, "「超期未办」的检测跳过了页面数据损坏的办件，其余办件照常检测。请"+rebuildRemedy+"。",
-				known[Sweeping][0].Sentence.Text)
-		}
+		require.Equal(t, damage.Is(c.cause), len(known[Sweeping]) == 0, c)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -39,8 +40,6 @@ type Differing struct {
 	}
 	// Unconfirmed returns the cases that were filed a while ago and are not known to have started. It may be nil.
 	Unconfirmed func(ctx context.Context) ([]record.Opened, error)
-	// Unfiled returns the open cases whose filing the store has lost. It may be nil.
-	Unfiled func(ctx context.Context) ([]record.Opened, error)
 	// Awaited reports whether a case's filing still waits for a worker. It may be nil.
 	Awaited func(ctx context.Context, number string) (bool, error)
 	// Compare compares the last event of a case on both sides, Examine reads its whole history too, and LastChanged
@@ -77,11 +76,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err != nil {
 		return nil, err
 	}
-
-	found, err = d.addUnfiled(ctx, append(found, unrecorded...))
-	if err != nil {
-		return nil, err
-	}
+	found = append(found, unrecorded...)
 
 	shared := slices.Contains(known, causeRest)
 	c, err := d.resumeComparison(ctx, now, explained, shared)
@@ -141,7 +136,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 
 // isOfOneCase reports whether a cause is a case number.
 func isOfOneCase(cause string) bool {
-	return cause != causeRest && cause != causeEngineOnly && cause != causeUnfiled
+	return cause != causeRest && cause != causeEngineOnly
 }
 
 // selectRechecked returns those of the known causes that every sweep compares again.
@@ -236,7 +231,7 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 		does = driftTexts[drift]
 		says, who = "仍在办理", agreed
 		if err != nil || does == "" {
-			return nil, agreed, err
+			return nil, agreed, damage.Skip(ctx, err)
 		}
 	case state.Open() == in.Running():
 		return nil, agreed, nil

@@ -28,7 +28,7 @@ func (s *Sweep) readDuties(ctx context.Context, now time.Time) (duties awaited.D
 		return duties, nil
 	}
 	duties, err := runGuarded(ctx, s.Duties)
-	if err != nil {
+	if err := skipUnreadable(ctx, err); err != nil {
 		s.Logger.ErrorContext(ctx, "some duties are not watched", "error", err)
 		failed = append(failed, newFailureFinding(FactDuty, "其他应办事项", err, now))
 	}
@@ -126,11 +126,11 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 
 // Remedies returns the remedies that apply to the incident, the preferred one first.
 func (i Incident) Remedies() []Remedy {
-	if i.Facts[FactDuty] != "" || i.Cause == causeUnfiled {
+	if i.Facts[FactDuty] != "" {
 		return nil
 	}
-	if i.Facts[factUnfiled] != "" {
-		return []Remedy{Abandon}
+	if i.Kind == Unreadable {
+		return slicex.Filter(i.Kind.Remedies(), func(r Remedy) bool { return string(r) == i.Facts[factRepair] })
 	}
 	return i.Kind.Remedies()
 }

@@ -23,6 +23,7 @@ const (
 	Component   Kind = "component"    // the file store, the database or another component keeps degrading health
 	Background  Kind = "background"   // a job or a step of housekeeping keeps failing
 	NoCalendar  Kind = "no_calendar"  // a year has begun whose holidays are not loaded
+	Unreadable  Kind = "unreadable"   // what is stored of a case cannot be read
 	Code        Kind = "code"         // workflow code fails
 	NoWorker    Kind = "no_worker"    // nobody takes work from a queue
 	Disagree    Kind = "disagree"     // engine and record disagree
@@ -71,6 +72,7 @@ var kindSpecs = []kindSpec{
 	{kind: Component, title: "系统运行异常", concern: ofSystem},
 	{kind: Background, title: "后台任务", concern: ofSystem},
 	{kind: NoCalendar, title: "缺少放假安排", concern: ofSystem},
+	{kind: Unreadable, title: "办件无法读取", concern: ofWorkflow},
 	{kind: Code, title: "程序出错", concern: ofWorkflow},
 	{kind: NoWorker, title: "无程序处理", concern: ofWorkflow},
 	{kind: Disagree, title: "记录与引擎不一致", concern: ofWorkflow},

@@ -187,6 +187,7 @@ var repairsByKind = map[Kind][]Remedy{
 
 	ChildFailed: {Urge, Reassign, Escalate},
 	Undelivered: {Redeliver},
+	Unreadable:  {Reconcile, Abandon},
 	Oversized:   {Reconcile, Abandon},
 	Unlisted:    {Terminate, Copy},
 	Lapsing:     {Extend, Copy, Continue},

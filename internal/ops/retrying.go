@@ -102,10 +102,6 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		}
 
 		facts := map[string]string{"activity": same[0].Type, "error": same[0].Error}
-		if isOfDamagedCase(same[0].Error) {
-			facts[FactRemedy] = rebuildRemedy
-		}
-
 		found = append(found, Finding{
 			Cause:       cause,
 			Since:       d.Case(since),

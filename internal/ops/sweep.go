@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -35,6 +36,8 @@ type Sweep struct {
 	// Duties returns the work that no task asks for, and with an error the part of it that could be
 	// read. It may be nil.
 	Duties func(context.Context) (awaited.DutyBatch, error)
+	// Suspect is given the cases that the sweep could not read, for UnreadableDetector. It may be nil.
+	Suspect func(ctx context.Context, numbers []string) error
 }
 
 const detectorTimeout = 20 * time.Second
@@ -53,6 +56,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 		return err
 	}
 
+	ctx = damage.WithNotes(ctx)
 	readDuties := sync.OnceValues(func() (awaited.DutyBatch, []Finding) { return s.readDuties(ctx, now) })
 	var detections, ahead []func() detection
 	for _, d := range s.Detectors {
@@ -99,7 +103,7 @@ func (s *Sweep) Run(ctx context.Context) error {
 		noEngine = noEngine || (d.Kind() == NoEngine && len(found) > 0)
 
 		run := Run{Kind: d.Kind(), At: now, Took: detected.took, Found: len(found)}
-		if err != nil {
+		if err := skipUnreadable(ctx, err); err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
 			run.Error = err.Error()
 			if !s.isDelayed(ctx, run, err) {
@@ -118,6 +122,10 @@ func (s *Sweep) Run(ctx context.Context) error {
 	}
 
 	_, unread := readDuties()
+	if s.Suspect != nil {
+		errs = append(errs, s.Suspect(ctx, damage.Noted(ctx)))
+	}
+
 	failed = slices.Concat(unread, failed)
 	run := Run{Kind: Sweeping, At: now, Found: len(failed)}
 	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, isUnread))...)
@@ -183,21 +191,11 @@ func runGuarded[T any](ctx context.Context, read func(context.Context) (T, error
 }
 
 func newFailureFinding(cause, title string, err error, now time.Time) Finding {
-	facts := map[string]string{"error": err.Error()}
-	if errors.Is(err, awaited.ErrDamagedCase) {
-		facts[FactRemedy] = rebuildRemedy
-	}
-
-	text := "的检测未能完成，该类问题的状态暂无法更新。"
-	if hasOnlyDamagedCases(err) {
-		text = "的检测跳过了页面数据损坏的办件，其余办件照常检测。请" + rebuildRemedy + "。"
-	}
-
 	return Finding{
 		Cause:       cause,
-		Sentence:    plainSentence("「"+title+"」"+text, procedure.ToneRed),
+		Sentence:    plainSentence("「"+title+"」的检测未能完成，该类问题的状态暂无法更新。", procedure.ToneRed),
 		Since:       now,
 		Responsible: "运维",
-		Facts:       facts,
+		Facts:       map[string]string{"error": err.Error()},
 	}
 }

@@ -12,9 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/platform/each"
-	"gongzhi/internal/record"
 )
 
 // shelf keeps incidents in memory.
@@ -296,7 +294,7 @@ func TestSweep_ADamagedCaseHidesNoOtherAndNamesItsRemedy(t *testing.T) {
 		require.NoError(t, s.Run(t.Context()))
 	}
 	var damaged each.Error
-	damaged.Add("办件 N", awaited.ErrDamagedCase)
+	damaged.Add("办件 N", errors.New("bad"))
 
 	sweep("damaged later", nil)
 	sweep("good", &damaged)
@@ -307,6 +305,4 @@ func TestSweep_ADamagedCaseHidesNoOtherAndNamesItsRemedy(t *testing.T) {
 	}
 	require.Len(t, k.known[Sweeping], 1)
 	require.Contains(t, k.known[Sweeping][0].Facts["error"], "办件 N")
-	require.Contains(t, k.known[Sweeping][0].Facts[FactRemedy], "gongzhi rebuild")
-	require.Contains(t, newBackgroundFinding(record.Fault{Error: damaged.Error()}).Facts[FactRemedy], "gongzhi rebuild")
 }

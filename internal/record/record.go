@@ -62,6 +62,8 @@ type Case struct {
 
 	WasLate bool `json:"was_late,omitempty" doc:"whether one of the case's tasks or periods has a missed deadline"`
 
+	Unreadable bool `json:"unreadable,omitempty" doc:"whether what is stored of the case cannot be read; other fields may then be empty"`
+
 	Confined bool `json:"confined,omitempty" doc:"whether only the case's participants, auditors, supervisors and operators see it"`
 }
 

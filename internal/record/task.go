@@ -51,6 +51,7 @@ type Task struct {
 	Card        string                `json:"card,omitempty" doc:"the warning about the deadline: yellow (it is close) or red (it has passed)"`
 	Escalated   string                `json:"escalated,omitempty" doc:"the superiors to whom the task was last reported, in words"`
 	Unmanned    bool                  `json:"unmanned,omitempty" doc:"whether nobody can act on the task, for example because its post is vacant"`
+	Unreadable  bool                  `json:"unreadable,omitempty" doc:"whether what is stored of the task or its case cannot be read; in lists only, and other fields may then be empty"`
 	OpenedAt    time.Time             `json:"opened_at" doc:"the time at which the task was opened"`
 	ReadAt      *time.Time            `json:"read_at,omitempty" doc:"the time at which a holder first read the task (已阅)"`
 	ReadBy      string                `json:"read_by,omitempty" doc:"the person who first read the task"`

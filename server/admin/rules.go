@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -95,6 +96,10 @@ func (s *Service) findPinnedCases(
 	page, err := s.Reader.Cases(ctx, scope, running)
 	for _, c := range page.Items {
 		filed, err := s.Cases.Filed(ctx, c.Number)
+		if err != nil && damage.Skip(ctx, err) == nil {
+			list = append(list, PinnedCase{Number: c.Number, Title: damage.Title})
+			continue
+		}
 		if err != nil {
 			return nil, false, err
 		}

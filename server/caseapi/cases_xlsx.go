@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -21,6 +22,9 @@ type casesExportInput struct {
 	CaseQuery
 	Fields bool `query:"fields" doc:"whether to append the form's fields that the caller may read; only with kind. Such an export is written to the audit log"`
 }
+
+// warningColumn is the index of the column 提示 in the sheet of cases.
+const warningColumn = 8
 
 // casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than cases.MaxExported cases match.
 func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.Stream, error) {
@@ -186,6 +190,8 @@ var cardTitles = map[string]string{"yellow": "黄牌", "red": "红牌"}
 // caseWarning returns the first warning that applies to an open case (stuck, overdue, paused, yellow card), or else "".
 func caseWarning(c cases.CaseRow, now time.Time) string {
 	switch {
+	case c.Unreadable:
+		return damage.Title
 	case !c.State.Open():
 		return ""
 	case len(c.StuckCauses) > 0:

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/formtable"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
@@ -40,6 +41,11 @@ func (s *Service) addFieldColumns(
 	var paid []cases.PaidTotal
 	hasReplies, hasPayments := cases.HasReplies(kind), cases.HasPayments(kind)
 	err = s.Cases.EachShownForm(ctx, list, func(form cases.ShownForm) error {
+		if form.IsUnreadable {
+			form.Schema, form.UI = kind.Schema, kind.UI
+			sheet.Rows[len(replies)][warningColumn] = damage.Title
+		}
+
 		replies = append(replies, form.Replies)
 		hasReplies = hasReplies || len(form.Replies) > 0
 		paid = append(paid, form.Paid)

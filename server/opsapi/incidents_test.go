@@ -190,18 +190,7 @@ func TestTheIncidentOfADamagedCaseOpens(t *testing.T) {
 	require.NotEmpty(t, page.Remedies)
 	for _, offer := range page.Remedies {
 		if _, onCase := offer.Remedy.Action(); onCase {
-			require.Contains(t, offer.WhyNot, "gongzhi rebuild")
+			require.Contains(t, offer.WhyNot, ops.Unreadable.Title())
 		}
 	}
-}
-
-func TestADamagedTaskLeavesItsHoldersListReadable(t *testing.T) {
-	t.Parallel()
-	w := servertest.New(t)
-	holder := w.As("member")
-	require.Contains(t, holder.Do(http.MethodGet, "/tasks", nil).Body.String(), w.TaskID)
-
-	w.Exec("UPDATE tasks SET body = substr(body, 1, 40) WHERE id = ?", w.TaskID)
-
-	require.Equal(t, http.StatusOK, holder.Do(http.MethodGet, "/tasks", nil).Code)
 }

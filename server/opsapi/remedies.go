@@ -3,7 +3,6 @@ package opsapi
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,7 +10,7 @@ import (
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
@@ -39,7 +38,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 			if n := slices.IndexFunc(one.Tasks, func(t record.Task) bool { return t.ID == affected[0].Task }); n >= 0 {
 				task = &one.Tasks[n]
 			}
-		case errors.Is(err, awaited.ErrDamagedCase):
+		case damage.Is(err):
 			isDamaged = true
 		case procedure.AsError(err) == nil:
 			return nil, err
@@ -68,7 +67,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 		case i.State == ops.Resolved:
 			o.WhyNot = "该问题已解决。"
 		case onCase && isDamaged:
-			o.WhyNot = "本办件的" + awaited.ErrDamagedCase.Error() + "。"
+			o.WhyNot = "本办件的" + damage.Title + "，请先处置「" + ops.Unreadable.Title() + "」。"
 		}
 
 		o.Allowed = o.WhyNot == ""

@@ -14,6 +14,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/dberror"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
@@ -116,6 +117,11 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 
 	refusal := procedure.AsError(err)
 	switch {
+	case damage.Is(err):
+		damage.Note(ctx, err)
+		log.WarnContext(ctx, "a case cannot be read", "error", err)
+		return NewProblem(http.StatusInternalServerError, "case.unreadable",
+			"办件的"+damage.Title+"，本次操作未完成。请联系运行监控人员。")
 	case refusal != nil:
 		status, known := statuses[refusal.Kind]
 		if !known {

@@ -280,6 +280,7 @@ func (w *World) assemble(config Config) {
 		News:         currentWriter,
 		Audit:        currentWriter,
 		Idempotency:  currentWriter,
+		Suspect:      w.Store.Suspect,
 		Clock:        running,
 		DemoClock:    config.DemoClock,
 		DemoFaults:   config.DemoFaults,

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -162,6 +163,24 @@ func testPrivateSealedAndErased(t *testing.T, b bundle) {
 	_, err = locked.Rebuild(t.Context())
 	require.NoError(t, err)
 	require.True(t, verifies(t, s, number))
+}
+
+func TestPrivateValuesOfALostKeyCountAsErased(t *testing.T) {
+	t.Parallel()
+	url := storetest.SQLite(t)
+	b := bundle{Bundle: storetest.Bundle{Store: storetest.OpenURL(t, url), URL: url}}
+	s := unlockedWith(t, b, privateUI)
+	number := correctedCase(t, b, s)
+	require.NoError(t, s.EraseLostSecrets(t.Context()))
+	require.Contains(t, readable(t, s, number), filedForm, "its key is not lost")
+
+	require.NoError(t, s.EncryptWith(t.Context(), [32]byte{9, 9}))
+	require.True(t, damage.IsLasting(s.CheckCase(t.Context(), number)))
+
+	require.NoError(t, s.EraseLostSecrets(t.Context()))
+	require.NoError(t, s.CheckCase(t.Context(), number))
+	require.NotContains(t, readable(t, s, number), phonePrefix)
+	require.Contains(t, readable(t, s, number), `{"place":"门口"}`)
 }
 
 func testPrivateRetained(t *testing.T, b bundle) {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/app/installation/config"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/engine"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -42,15 +43,15 @@ func (m Repairer) Retry(ctx context.Context, number string, by record.RepairRequ
 
 // Reconcile makes engine and event log agree, and ends no case. It rebuilds the case's projections, and its
 // workflow if that is lost, out of step, unreadable or near a limit of the engine. For a closed case it sends the
-// outcome to the parent again. It refuses an open case whose filing is lost.
+// outcome to the parent again. It refuses an open case whose filing or events cannot be read.
 func (m Repairer) Reconcile(ctx context.Context, number string, by record.RepairRequest) error {
-	isUnfiled, err := m.Store.IsUnfiled(ctx, number)
+	isLost, err := m.isLost(ctx, number)
 	if err != nil {
 		return err
 	}
-	if isUnfiled {
+	if isLost {
 		return procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable,
-			"本办件的申请内容已丢失，无法校正。请在「放弃并终止」后通知申请人重新发起。")
+			"本办件的申请内容或办理记录无法读取，无法校正。请在「放弃并终止」后通知申请人重新发起。")
 	}
 
 	drift, err := m.Examine(ctx, number)
@@ -74,6 +75,16 @@ func (m Repairer) Reconcile(ctx context.Context, number string, by record.Repair
 
 	// the parent may have missed the signal
 	return m.signalParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result})
+}
+
+// isLost reports whether a case is open, and so damaged that no rebuild repairs it.
+func (m Repairer) isLost(ctx context.Context, number string) (bool, error) {
+	if err := m.Store.CheckCase(ctx, number); !damage.IsLasting(err) {
+		_, rest := damage.Split(err)
+		return false, rest
+	}
+	state, err := m.Store.CaseState(ctx, number)
+	return err == nil && state.Open(), err
 }
 
 // explainFailedRebuild adds advice for the operator to the refusal of a rebuild. It returns other errors unchanged.
@@ -105,10 +116,10 @@ func (m Repairer) refile(ctx context.Context, number string) error {
 }
 
 // MayAbandon returns nil if a case may be abandoned, and a refusal if it is in step or Reconcile would repair it. A
-// failed workflow may be abandoned, because it could fail again after a rebuild, and so may a case whose filing is
-// lost.
+// failed workflow may be abandoned, because it could fail again after a rebuild, and so may a case whose filing or
+// events cannot be read.
 func (m Repairer) MayAbandon(ctx context.Context, number string) error {
-	if isUnfiled, err := m.Store.IsUnfiled(ctx, number); err != nil || isUnfiled {
+	if isLost, err := m.isLost(ctx, number); err != nil || isLost {
 		return err
 	}
 
@@ -143,7 +154,7 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	}
 
 	last, err := m.Store.LastEvent(ctx, number)
-	if err != nil {
+	if err != nil && !damage.Is(err) { // a damaged event still has its number
 		return err
 	}
 	in, _, err := m.Inside(ctx, number)
@@ -160,7 +171,7 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	if last.Seq == 0 {
 		return m.Store.SkipCaseNumber(ctx, number)
 	}
-	if err := m.Store.Refold(ctx, number); err != nil {
+	if err := m.Store.Refold(ctx, number); err != nil && !damage.Is(err) { // the stored rows then have to do
 		return err
 	}
 
@@ -212,6 +223,9 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 	}
 	const why = "办件在流程引擎中不能继续，由运行监控人员终止"
 	cleanup, err := loadCleanup(ctx, m.Store, desk.Case)
+	if damage.Is(err) {
+		cleanup, err = procedure.Cleanup{Poll: true, List: true}, nil
+	}
 	if err != nil {
 		return err
 	}

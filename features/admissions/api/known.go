@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"gongzhi/calendar"
-	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/slicex"
 )
@@ -72,11 +72,12 @@ func (k *knownCases[T]) load(
 
 		for _, head := range batch {
 			var value T
-			err := awaited.ErrDamagedCase // the store leaves a damaged case out
+			err := damage.Of(head.Number, damage.ErrDerived) // the store leaves a damaged case out
 			if progress := stored[head.Number]; progress != nil {
 				value, err = read(progress, head)
 			}
 			if isDamage(err) {
+				damage.Note(ctx, damage.Of(head.Number, err))
 				unreadable = append(unreadable, head.Number)
 				continue
 			}
@@ -97,5 +98,5 @@ func isDamage(err error) bool {
 	_, isMalformed := errors.AsType[*json.SyntaxError](err)
 	_, hasWrongType := errors.AsType[*json.UnmarshalTypeError](err)
 	_, hasWrongDate := errors.AsType[*calendar.Error](err)
-	return isMalformed || hasWrongType || hasWrongDate || errors.Is(err, awaited.ErrDamagedCase)
+	return isMalformed || hasWrongType || hasWrongDate || damage.Is(err)
 }

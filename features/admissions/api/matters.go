@@ -7,7 +7,6 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/admissions/burden"
-	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure/admission/admitting"
 )
@@ -36,11 +35,8 @@ func (s *Service) loadMatters(
 	return matters, unreadable, err
 }
 
-// readMatter returns the matter of a case. stored is nil if the store has left the case out as damaged.
+// readMatter returns the matter of a case.
 func (s *Service) readMatter(ctx context.Context, stored *record.CaseProgress, isSettled bool) (*burden.Matter, error) {
-	if stored == nil {
-		return nil, awaited.ErrDamagedCase
-	}
 	return s.source().Read(ctx, *stored, isSettled)
 }
 

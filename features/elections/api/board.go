@@ -9,6 +9,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/partial"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -91,16 +92,35 @@ func (s *Service) listCasesIn(ctx context.Context, scope record.Scope, f record.
 	return casesOf[unit.Code], err
 }
 
-// listFiledCases is listCasesIn for the cases that were filed in or below f.Unit.
+// listFiledCases is listCasesIn for the cases that were filed in or below f.Unit. It notes and leaves out those
+// that cannot be read.
 func (s *Service) listFiledCases(ctx context.Context, scope record.Scope, f record.CaseFilter) ([]record.Case, error) {
 	f.Limit = 200
 	if len(f.Kinds) == 0 {
 		return nil, nil
 	}
-	return record.ReadAll(func(after string) (record.Page[record.Case], error) {
+	all, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		f.After = after
 		return s.Reader.Cases(ctx, scope, f)
 	})
+	if err != nil {
+		return nil, err
+	}
+	return s.Cases.OmitUnreadable(ctx, all)
+}
+
+// listUnreadableElections returns the visible open elections that this request has left out as unreadable.
+func (s *Service) listUnreadableElections(ctx context.Context) ([]record.Case, error) {
+	f := record.CaseFilter{Open: new(true), Kinds: s.listBoardKinds(), Numbers: damage.Noted(ctx), Limit: 200}
+	if len(f.Numbers) == 0 {
+		return nil, nil
+	}
+
+	page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+	for i := range page.Items {
+		page.Items[i].Unreadable = true
+	}
+	return page.Items, err
 }
 
 // listElections returns a page of the open elections: failed ones first, then late ones, then by election day.
@@ -111,6 +131,12 @@ func (s *Service) listElections(
 	if err != nil {
 		return nil, err
 	}
+
+	unreadable, err := s.listUnreadableElections(ctx)
+	if err != nil {
+		return nil, err
+	}
+	cases = append(cases, unreadable...)
 
 	type line struct {
 		of record.Case
@@ -211,7 +237,7 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c record.Case) (plannedElection, error) {
 	empty := plannedElection{row: ElectionRow{Line: []cases.DayMark{}, Parts: []ElectionPart{}}}
 	hooks := s.Hooks[c.Kind]
-	if hooks.Elect == nil {
+	if hooks.Elect == nil || c.Unreadable {
 		return empty, nil
 	}
 

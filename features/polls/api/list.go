@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/partial"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -149,9 +150,14 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 
 	p.Hidden = p.Hidden || p.WithholdAreas // a forecast changes with single ballots
 	if !p.Hidden && p.State == ballot.Open {
-		if p.Hidden, err = h.wasClerk(ctx, l.Case); err != nil {
-			return PollRow{}, err
+		p.Hidden, err = h.wasClerk(ctx, l.Case)
+		if rest := damage.Skip(ctx, err); rest != nil {
+			return PollRow{}, rest
 		}
+		l.Case.Unreadable = l.Case.Unreadable || err != nil
+	}
+	if l.Case.Unreadable {
+		p.Hidden, row.Next = true, PollNext{Title: damage.Title, State: l.Case.State}
 	}
 
 	row.Prospects, err = h.assessProspects(ctx, pollStanding{poll: p, totals: l.Totals, channels: l.Channels})

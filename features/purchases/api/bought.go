@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/partial"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -166,11 +167,11 @@ func (s *Service) listBoughtInBooks(ctx context.Context, unit string) (rows []bo
 			return nil, err
 		}
 		kase, err := s.loadContractCase(ctx, book)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return nil, err
 		}
 		fund, err := s.findFundOfCase(ctx, kase)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return nil, err
 		}
 
@@ -240,7 +241,7 @@ func (s *Service) listBoughtInCases(ctx context.Context, unit string) (rows []bo
 	units := access.From(ctx).Units()
 	for _, kase := range list {
 		row, communities, err := s.readBoughtInCase(ctx, kase, forms[kase.Number])
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return nil, fmt.Errorf("the purchase %s: %w", kase.Number, err)
 		}
 		if row == nil || !isAnyWithin(units, append([]string{kase.Unit}, communities...), unit) {
@@ -287,6 +288,9 @@ func (s *Service) readSmallForms(ctx context.Context, list []record.Case) (map[s
 	small := slicex.Filter(list, func(c record.Case) bool { return c.Kind == purchasing.Small })
 	forms := map[string]*purchasing.SmallForm{}
 	err := s.Cases.EachShownForm(ctx, small, func(shown cases.ShownForm) error {
+		if shown.IsUnreadable {
+			return nil
+		}
 		form := new(purchasing.SmallForm)
 		forms[shown.Number] = form
 		return json.Unmarshal(shown.Values, form)

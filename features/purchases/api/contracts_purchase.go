@@ -9,6 +9,7 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/idempotency"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -65,7 +66,7 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 			}
 
 			signed, err := hooks.SignedContract(ctx, c.Number)
-			if err != nil {
+			if err := damage.Skip(ctx, err); err != nil {
 				return nil, err
 			}
 			if signed == nil {

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -259,7 +260,7 @@ func (s *Service) publicPurchases(
 	page.Next = found.Next
 	for _, c := range found.Items {
 		_, d, err := s.loadDisclosure(ctx, c.Number)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return nil, err
 		}
 		if d.Parent == "" && len(d.Notices) > 0 {

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -162,10 +163,10 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 
 	for _, c := range found {
 		t, invites, err := s.loadTender(ctx, c)
-		if err != nil {
+		if err := damage.Skip(ctx, err); err != nil {
 			return nil, err
 		}
-		if invites {
+		if err == nil && invites {
 			all = append(all, s.viewTender(c, t))
 		}
 	}

@@ -10,13 +10,14 @@ import (
 	"slices"
 
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
 // View is the part of an answer that says whether the reader sees only some of what the answer is about.
 type View struct {
-	Partial string `json:"partial,omitempty" doc:"a notice in Chinese, present if the session sees only some of the cases of the requested unit, or without one, of its own community, street or district; lists and totals then cover only those cases"`
+	Partial string `json:"partial,omitempty" doc:"a notice in Chinese, present if the session sees only some of the cases of the requested unit, or without one, of its own community, street or district, or if some cases cannot be read; lists and totals then cover only those cases"`
 }
 
 // Page is a page of a list that may be partial.
@@ -41,18 +42,25 @@ func SightOf(ctx context.Context, kinds []procedure.Kind) Sight {
 }
 
 // Describe returns the session's view of a unit. Without a unit it is the view of the areas in which the session's
-// posts are held. subject names what is listed, such as 表决.
+// posts are held. subject names what is listed, such as 表决. Call it after the cases have been read: the view also
+// tells of those that could not be.
 func Describe(ctx context.Context, subject, unit string, seesAll Sight) View {
+	var view View
+	if n := len(damage.Noted(ctx)); n > 0 {
+		view.Partial = fmt.Sprintf("有 %d 件办件的%s，此处的列表和合计可能不全，请联系运行监控人员。", n, damage.Title)
+	}
+
 	areas := []string{unit}
 	if unit == "" {
 		areas = listOwnAreas(access.From(ctx))
 	}
 	if !slices.ContainsFunc(areas, func(area string) bool { return !seesAll(area) }) {
-		return View{}
+		return view
 	}
 
-	return View{Partial: fmt.Sprintf("您的岗位只能查看部分%s，此处不是全部情况。「%s」「%s」岗位可查看全区，如有需要请联系系统管理员任命。",
-		subject, procedure.DistrictReader.Title(), procedure.Organisation.Title())}
+	view.Partial += fmt.Sprintf("您的岗位只能查看部分%s，此处不是全部情况。「%s」「%s」岗位可查看全区，如有需要请联系系统管理员任命。",
+		subject, procedure.DistrictReader.Title(), procedure.Organisation.Title())
+	return view
 }
 
 // listOwnAreas returns the community, street or district of each of a reader's posts. A department has no area of its

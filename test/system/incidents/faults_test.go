@@ -32,7 +32,7 @@ func TestEveryKindOfStandstill(t *testing.T) {
 	for _, k := range ops.Kinds()[1:] { // its own engine is not taken from the program: see TestDrillClusterKills
 		switch k {
 		case ops.Workplace, ops.Systems, ops.Oversized, ops.Storage, ops.Component, ops.Background,
-			ops.Timing, ops.NoCalendar, ops.Unlisted, ops.Lapsing:
+			ops.Timing, ops.NoCalendar, ops.Unlisted, ops.Lapsing, ops.Unreadable:
 			// The demonstration has no app, service account, long case, backup, wrong date, old emergency or data of
 			// an earlier release, and breaks nothing for minutes.
 			continue

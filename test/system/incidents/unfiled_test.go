@@ -39,17 +39,18 @@ func TestACaseWithoutItsFiling(t *testing.T) {
 	systemtest.Eventually(t, "the case has a task", systemtest.SettleLimit, func() bool {
 		return len(openTasks(filed.Number)) > 0
 	})
-	town.As(t, "ops.bai").Expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + filed.Number})
+	page := request{Method: "GET", Path: "/cases/" + filed.Number}
+	town.As(t, "ops.bai").Expect(t, http.StatusInternalServerError, page)
 
 	town.Jump(t, town.Now(t).Add(time.Hour))
-	incident := town.OnlyIncident(t, ops.Disagree)
+	incident := town.OnlyIncident(t, ops.Unreadable)
 	require.Equal(t, filed.Number, incident.Cause)
 	require.Contains(t, incident.Sentence.Text, ops.Abandon.Label())
 	require.Equal(t, []ops.Remedy{ops.Abandon}, incident.Remedies())
 
 	// A batch offers the remedies of the whole kind.
 	var batch opsapi.BatchView
-	order := fields{"incidents": fields{"kind": ops.Disagree}, "remedy": "reconcile", "reason": "主备切换"}
+	order := fields{"incidents": fields{"kind": ops.Unreadable}, "remedy": "reconcile", "reason": "主备切换"}
 	town.As(t, "ops.bai").Post(t, "/batches", order, &batch)
 	require.Equal(t, ops.BatchCounts{Total: 1, Planned: 1}, batch.Counts)
 	town.DecideBatch(t, batch.ID, "run", batch.Version)
@@ -58,10 +59,11 @@ func TestACaseWithoutItsFiling(t *testing.T) {
 	})
 	require.Zero(t, town.Batch(t, batch.ID).Counts.Done)
 
-	ended := town.Abandon(t, town.OnlyIncident(t, ops.Disagree))
+	ended := town.Abandon(t, town.OnlyIncident(t, ops.Unreadable))
 	require.True(t, ended.Results[0].Done, "%+v", ended)
 	require.Empty(t, openTasks(filed.Number))
 	require.NotEmpty(t, openTasks(whole))
 	town.Jump(t, town.Now(t).Add(time.Hour))
-	require.Empty(t, town.Stuck(t, ops.Disagree))
+	require.Empty(t, town.Stuck(t, ops.Unreadable))
+	require.Empty(t, town.Stuck(t, ops.Sweeping))
 }

@@ -5,7 +5,7 @@ import { withWaitWords } from "../../lib/waits";
 
 /** Shows who has to act next in a case, and why it is stuck if it is. */
 export function HolderCell({ of: c }: { of: Case }) {
-  if (c.closed_at) {
+  if (c.closed_at && !c.unreadable) {
     return <span className="muted">无</span>;
   }
   const stuck = c.stuck ?? [];

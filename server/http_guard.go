@@ -43,7 +43,7 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 		handle := func() { next(huma.WithContext(hc, rest.WithCall(ctx, c))) }
 		if !isLargeTable(hc.Operation(), g.Request.MultipartForm) {
 			handle()
-		} else if err := s.inTurn(ctx, g.Writer, handle); err != nil {
+		} else if err := s.inTurn(ctx, handle); err != nil {
 			rest.Explain(ctx, s.Logger, err).Write(g.Writer)
 		}
 

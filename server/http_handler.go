@@ -56,7 +56,8 @@ func (s *Server) buildHandler() http.Handler {
 		}
 	})
 
-	return s.Site.Mount(withMethodOverride(s.withObservation(csrf.Handler(s.withSuspects(mux)))))
+	site := s.Site.Mount(withMethodOverride(s.withObservation(csrf.Handler(s.withSuspects(mux)))))
+	return withDeadlines(s.Clock.Wall, site)
 }
 
 // withSuspects is middleware that reports the cases that a request could not read, so that they become incidents.

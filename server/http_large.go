@@ -3,11 +3,8 @@ package server
 import (
 	"context"
 	"mime/multipart"
-	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
-
-	"gongzhi/server/rest"
 )
 
 // largeTable is the size in bytes from which an uploaded table waits for its turn: about 5,000 short rows.
@@ -25,7 +22,7 @@ func isLargeTable(op *huma.Operation, form *multipart.Form) bool {
 
 // inTurn calls read when no other large table is being read, because each may need hundreds of megabytes. If ctx ends
 // first, it returns its error.
-func (s *Server) inTurn(ctx context.Context, w http.ResponseWriter, read func()) error {
+func (s *Server) inTurn(ctx context.Context, read func()) error {
 	select {
 	case s.tableTurn <- struct{}{}:
 	case <-ctx.Done():
@@ -33,10 +30,6 @@ func (s *Server) inTurn(ctx context.Context, w http.ResponseWriter, read func())
 	}
 	defer func() { <-s.tableTurn }()
 
-	if end, limited := ctx.Deadline(); limited { // a client that does not take its response must not keep the turn
-		// fails only without a connection
-		_ = http.NewResponseController(w).SetWriteDeadline(end.Add(rest.RequestTimeout))
-	}
 	if s.SaveMemory != nil {
 		restore := s.SaveMemory()
 		defer restore()

@@ -2,7 +2,6 @@ package server
 
 import (
 	"context"
-	"net/http/httptest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,15 +13,15 @@ func TestALargeTableWaitsForItsTurnUntilItsRequestEnds(t *testing.T) {
 	ended, cancel := context.WithCancel(t.Context())
 
 	cancel()
-	require.NoError(t, s.inTurn(t.Context(), httptest.NewRecorder(), func() {
+	require.NoError(t, s.inTurn(t.Context(), func() {
 		for range 20 { // select chooses at random if the turn is free
-			require.ErrorIs(t, s.inTurn(ended, httptest.NewRecorder(), func() {
+			require.ErrorIs(t, s.inTurn(ended, func() {
 				t.Error("two tables are read at once")
 			}), context.Canceled)
 		}
 	}))
 	require.Panics(t, func() {
-		_ = s.inTurn(t.Context(), httptest.NewRecorder(), func() { panic("a fault of the reader") })
+		_ = s.inTurn(t.Context(), func() { panic("a fault of the reader") })
 	})
 	require.Empty(t, s.tableTurn, "the next table has its turn")
 }

@@ -28,9 +28,8 @@ type streamInput struct {
 }
 
 const (
-	heartbeat    = 15 * time.Second
-	writeTimeout = 10 * time.Second
-	maxReplayed  = 1000
+	heartbeat   = 15 * time.Second
+	maxReplayed = 1000
 )
 
 // StreamChange is the server-sent event for new events of a case.
@@ -93,14 +92,13 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.EventStream
 		Body: func(hc huma.Context) {
 			defer s.hub.unsubscribe(sub)
 			conn := http.NewResponseController(humagin.Unwrap(hc).Writer)
-			defer func() { _ = conn.SetWriteDeadline(time.Time{}) }() // the connection may serve other requests
 			hc.SetHeader("Content-Type", rest.EventStreamType)
 			hc.SetHeader("X-Accel-Buffering", "no") // nginx would hold events back
 			hc.SetStatus(http.StatusOK)
 			l := &liveStream{
 				s:   s,
 				who: access.From(ctx),
-				out: eventWriter{w: hc.BodyWriter(), c: conn, now: s.Clock.Wall},
+				out: eventWriter{w: hc.BodyWriter(), c: conn},
 			}
 			if err := l.run(ctx, sub, from); err != nil && !errors.Is(err, context.Canceled) {
 				s.Logger.InfoContext(ctx, "stream ended", "error", err)
@@ -243,11 +241,10 @@ func splitIncidents(changes []record.Change) (rest []record.Change, incidents in
 	}), incidents
 }
 
-// eventWriter writes server-sent events, each within a time limit.
+// eventWriter writes server-sent events.
 type eventWriter struct {
-	w   io.Writer
-	c   *http.ResponseController
-	now func() time.Time
+	w io.Writer
+	c *http.ResponseController
 }
 
 func (k eventWriter) writeComment(text string) error {
@@ -267,12 +264,8 @@ func (k eventWriter) writeEvent(id int64, name string, data any) error {
 	return k.writeAndFlush(fmt.Appendf(b, "event: %s\ndata: %s\n\n", name, raw))
 }
 
-// writeAndFlush sends b to the client within writeTimeout.
+// writeAndFlush sends b to the client at once.
 func (k eventWriter) writeAndFlush(b []byte) error {
-	// A writer that cannot set a deadline, as in a test, is not slow either.
-	if err := k.c.SetWriteDeadline(k.now().Add(writeTimeout)); err != nil && !errors.Is(err, http.ErrNotSupported) {
-		return err
-	}
 	if _, err := k.w.Write(b); err != nil {
 		return err
 	}

@@ -242,8 +242,6 @@ func (s *Service) leaveSSO(ctx context.Context, _ *rest.None) (*rest.Reply[SSOWa
 
 // backChannelLogout handles OpenID Connect back-channel logout, which allows only the statuses 200 and 400.
 func (s *Service) backChannelLogout(w http.ResponseWriter, r *http.Request) {
-	// where there is a connection
-	_ = http.NewResponseController(w).SetReadDeadline(s.Clock.Wall().Add(rest.RequestTimeout))
 	r.Body = http.MaxBytesReader(w, r.Body, 64<<10)
 	w.Header().Set("Cache-Control", "no-store")
 	if err := s.endSSOSessions(r.Context(), r.PostFormValue("logout_token")); err != nil {

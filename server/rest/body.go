@@ -20,7 +20,7 @@ const (
 
 // ReadBody validates a JSON body within MaxBody, leaves it readable, and returns its canonical form. It returns nil
 // after parsing a multipart body for Upload, or dropping a body that op does not take. now is wall-clock time, for
-// the read deadline.
+// an upload's deadline.
 func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []byte, err error) {
 	if op.RequestBody == nil {
 		g.Request.Body = http.NoBody
@@ -38,10 +38,9 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	}
 
 	if media == "multipart/form-data" {
-		defer setReadDeadline(g, now.Add(FileWithin))()
+		allowUploadTime(g, now)
 		return nil, parseLimitedUpload(g, op.RequestBody.Content[media].Schema)
 	}
-	defer setReadDeadline(g, now.Add(bodyTimeout))()
 
 	raw, err := io.ReadAll(http.MaxBytesReader(g.Writer, g.Request.Body, MaxBody))
 	if errors.As(err, new(*http.MaxBytesError)) {
@@ -60,20 +59,12 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 // give equal bytes.
 func Strict(form []byte) ([]byte, error) { return (&parser{root: "form"}).canonicalize("", form) }
 
-// Read timeouts of request bodies.
-const (
-	bodyTimeout = 20 * time.Second
-	FileWithin  = 2 * time.Minute // 20 MiB over a slow line
-)
+// FileWithin is the time for sending an upload: 20 MiB over a slow line.
+const FileWithin = 2 * time.Minute
 
-// setReadDeadline sets a read deadline, against clients that send a body very slowly. The returned function clears the
-// deadline, which would otherwise cancel a request that is still being handled.
-func setReadDeadline(g *gin.Context, end time.Time) (lift func()) {
-	c := http.NewResponseController(g.Writer)
-	if err := c.SetReadDeadline(end); err != nil {
-		return func() {} // not a network connection
-	}
-	return func() { _ = c.SetReadDeadline(time.Time{}) } // it could be set, so it can be lifted
+// allowUploadTime extends the deadline of the request's body to FileWithin.
+func allowUploadTime(g *gin.Context, now time.Time) {
+	_ = http.NewResponseController(g.Writer).SetReadDeadline(now.Add(FileWithin)) // fails only without a connection
 }
 
 // parseLimitedUpload parses a multipart body, and refuses one that is too large or incomplete.

@@ -33,7 +33,7 @@ const maxDrained = 10 * MaxFile
 // ReadForm parses the form of a server-rendered page. files limits the total size of its files in bytes. With an error,
 // f still has the parts that were read before it. now is wall-clock time, for the read deadline.
 func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
-	defer setReadDeadline(g, now.Add(FileWithin))()
+	allowUploadTime(g, now)
 	const overhead = 64 << 10
 	body := g.Request.Body
 	limit := files + overhead

@@ -186,7 +186,7 @@ func (a *App) start(ctx context.Context, cfg config.Config, parts Parts) error {
 		fallback = a.setUpFallbackSweep(built, sweeps)
 		built.sweeper = fallback
 		if parts.Console != nil {
-			built.console = parts.Console(built.site.Rebase)
+			built.console = parts.Console(built.site.Adapt)
 		}
 	}
 

@@ -135,6 +135,7 @@ func (c *services) assemble(list []feature) error {
 		Groups:      catalog.Groups(),
 		Definitions: store,
 		FormReads:   c.intakeReads,
+		Training:    c.demo != nil,
 		Clock:       c.clock,
 		Logger:      c.log,
 	}

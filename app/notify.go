@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
 	"strings"
 	"time"
@@ -46,6 +45,14 @@ func (a *App) newNotifier(cfg config.Config, s *stores.Store, k *clock) (*activi
 	}, nil
 }
 
+// marked returns the sender, which in a demonstration or a training district marks each message.
+func (c *services) marked(sender notify.Sender) notify.Sender {
+	if c.demo == nil {
+		return sender
+	}
+	return notify.TrainingSender{Sender: sender}
+}
+
 // sendExternal hands a message for a person without an account to the module that has queued it.
 func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 	send := c.feature(p.External.Module).SendExternal
@@ -57,13 +64,13 @@ func (c *services) sendExternal(ctx context.Context, p notify.Parcel) error {
 
 // newNotifying returns what the notification API needs: the message store, the configured channels, the check of
 // webhook addresses, and the functions Robot and Post, which send one message at once, without the outbox.
-func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifyapi.Notifying, error) {
-	senders, allowed, err := cfg.Senders(log)
-	n := notifyapi.Notifying{Messages: s, Webhook: allowed.Check}
+func (c *services) newNotifying() (notifyapi.Notifying, error) {
+	senders, allowed, err := c.cfg.Senders(c.log)
+	n := notifyapi.Notifying{Messages: c.store, Webhook: allowed.Check}
 	n.Channels = slicex.Filter(notify.ExternalChannels(), func(c notify.Channel) bool { return senders[c] != nil })
 	if robots := senders[notify.Webhook]; robots != nil {
 		n.Robot = func(ctx context.Context, p notify.Parcel) error {
-			err := activities.SendToRobot(ctx, s, robots, []notify.Parcel{p}, time.Now)[0]
+			err := activities.SendToRobot(ctx, c.store, c.marked(robots), []notify.Parcel{p}, time.Now)[0]
 			// a message of this kind is not queued for a retry
 			if _, postponed := errors.AsType[*retry.Postponed](err); postponed {
 				return errors.New("机器人消息发送过于频繁，请一分钟后重试")
@@ -72,11 +79,11 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 		}
 	}
 
-	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: cfg.FileSMS()}
+	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: c.cfg.FileSMS()}
 	n.PostChannels = slices.DeleteFunc(notify.ExternalChannels(), func(c notify.Channel) bool { return free[c] == nil })
 	if len(n.PostChannels) > 0 {
 		n.Post = func(ctx context.Context, way notify.Channel, p notify.Parcel) error {
-			return free[way].Send(ctx, []notify.Parcel{p})[0]
+			return c.marked(free[way]).Send(ctx, []notify.Parcel{p})[0]
 		}
 	}
 
@@ -166,5 +173,10 @@ func (c *services) linkWorkplace() (err error) {
 	})
 	c.workplace, err = workplace.Open(c.cfg.Workplace, c.cfg.Proxy, c.store, strings.TrimSuffix(c.cfg.PublicURL, "/"),
 		time.Now, c.log)
-	return err
+	if err != nil {
+		return err
+	}
+
+	c.workplace.Training = c.demo != nil
+	return nil
 }

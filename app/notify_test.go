@@ -13,7 +13,7 @@ import (
 
 func TestSenders(t *testing.T) {
 	t.Parallel()
-	none, err := newNotifying(config.Config{}, nil, nil)
+	none, err := (&services{cfg: config.Config{}}).newNotifying()
 	require.NoError(t, err)
 	require.Empty(t, none.Channels, "what is not set up is not offered")
 	require.Error(t, none.Webhook("https://robot.example/"))
@@ -25,7 +25,7 @@ func TestSenders(t *testing.T) {
 		WebhookHosts: "robot.example",
 		SMSFile:      "/tmp/sms",
 	}
-	n, err := newNotifying(all, nil, nil)
+	n, err := (&services{cfg: all}).newNotifying()
 	require.NoError(t, err)
 	require.Equal(t, []notify.Channel{notify.Mail, notify.Webhook, notify.SMS}, n.Channels)
 	require.NoError(t, n.Webhook("https://robot.example/"))
@@ -61,13 +61,13 @@ func TestAProviderTakesNoFreeText(t *testing.T) {
 			Company:  "c",
 		},
 	}
-	n, err := newNotifying(c, nil, nil)
+	n, err := (&services{cfg: c}).newNotifying()
 	require.NoError(t, err)
 	require.Contains(t, n.Channels, notify.SMS)
 	require.Empty(t, n.PostChannels)
 
 	c.SMSDir = t.TempDir()
-	n, err = newNotifying(c, nil, nil)
+	n, err = (&services{cfg: c}).newNotifying()
 	require.NoError(t, err)
 	require.Equal(t, []notify.Channel{notify.SMS}, n.PostChannels)
 

@@ -120,7 +120,7 @@ func (a *App) newServices(
 		repairer:    m,
 		starter:     engine.NewBatches(sweeps, worker.Sweeps, background.BatchWorkflow, background.BatchGo),
 	}
-	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
+	if c.notifying, err = c.newNotifying(); err != nil {
 		return nil, err
 	}
 

@@ -58,6 +58,9 @@ func (a *App) startWorkers(
 	if built.workplace != nil {
 		notifier.Senders[notify.Workplace] = built.workplace
 	}
+	for channel, sender := range notifier.Senders {
+		notifier.Senders[channel] = built.marked(sender)
+	}
 
 	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier

@@ -33,18 +33,18 @@ const (
 )
 
 // Handler serves the built console: files as they are, the entry page for every address that looks like a page of the
-// console, the API reference at /api/docs, and 404 for everything else. rebase adds the base path to the links of an
-// entry page.
-func Handler(rebase func(page []byte) []byte) http.Handler {
+// console, the API reference at /api/docs, and 404 for everything else. adapt fits an entry page to the site, such as
+// to its base path.
+func Handler(adapt func(page []byte) []byte) http.Handler {
 	files, err := fs.Sub(dist, "dist")
 	if err != nil {
 		panic(err) // the folder is part of the binary: its absence is a programming error
 	}
-	return newHandler(files, rebase)
+	return newHandler(files, adapt)
 }
 
 // newHandler returns the handler that Handler describes, for the given files.
-func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
+func newHandler(files fs.FS, adapt func([]byte) []byte) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			w.Header().Set("Allow", "GET, HEAD")
@@ -52,7 +52,7 @@ func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 			return
 		}
 
-		serve := func(name string) bool { return serveFile(w, r, files, name, rebase) }
+		serve := func(name string) bool { return serveFile(w, r, files, name, adapt) }
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
 		if name != "" && name != placeholder && !isCompressedCopy(name) && serve(name) {
 			return
@@ -112,7 +112,7 @@ func preloadCase(h http.Header, page string) {
 
 // serveFile sends one file with its caching headers, precompressed if the client accepts that. It returns false if
 // there is no such file.
-func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string, rebase func([]byte) []byte) bool {
+func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string, adapt func([]byte) []byte) bool {
 	info, err := fs.Stat(files, name)
 	if err != nil || info.IsDir() {
 		return false
@@ -124,7 +124,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 	}
 	built := content
 	if path.Ext(name) == ".html" {
-		content = rebase(built)
+		content = adapt(built)
 	}
 
 	h := w.Header()

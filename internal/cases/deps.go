@@ -56,6 +56,8 @@ type Service struct {
 
 	Clock  clock.Clock
 	Logger *slog.Logger
+	// Training marks the documents of a demonstration or a training district.
+	Training bool
 
 	// FilesEarlierSteps lets an application name an earlier version of its steps. Only tests set it, to have cases like
 	// those that earlier releases have left running.

@@ -47,7 +47,13 @@ type templateKey struct {
 // newPrinter returns a printer for kind k. With current it uses today's template, not the one in force at
 // each document's date.
 func (s *Service) newPrinter(k document.Kind, current bool) *printer {
-	return &printer{service: s, kind: k, current: current, opened: map[templateKey]*document.Template{}}
+	return &printer{
+		File:    document.File{Training: s.Training},
+		service: s,
+		kind:    k,
+		current: current,
+		opened:  map[templateKey]*document.Template{},
+	}
 }
 
 // addDocument loads the data of a case's document and appends it to the file, rendered with the district's template of

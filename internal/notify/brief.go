@@ -30,10 +30,12 @@ type Brief struct {
 // Brief returns the approved SMS template for the parcel's kind, with its variables. The parcel's own text is not used.
 func (p Parcel) Brief() Brief {
 	if p.Reminder != nil {
-		return p.Reminder.Brief()
+		reminder := *p.Reminder
+		reminder.Organiser = p.mark + reminder.Organiser
+		return reminder.Brief()
 	}
 
-	number := truncate(cmp.Or(p.Case, "无"), maxVariable)
+	number := truncate(p.mark+cmp.Or(p.Case, "无"), maxVariable)
 	switch p.Kind {
 	case Received:
 		return Brief{ReceivedBrief, map[string]string{"number": number}}

@@ -23,6 +23,8 @@ type Parcel struct {
 	External *External
 	// Reminder is set in a parcel of the kind RemindVoter.
 	Reminder *VoterReminder
+
+	mark string // begins a variable of the Brief, whose fixed text cannot be marked
 }
 
 // ForHolder reports whether a parcel is about a task that its recipient holds. It is false for an escalation, which

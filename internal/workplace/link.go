@@ -15,6 +15,7 @@ type Link struct {
 	Store     Store
 	Quota     int    // calls a month; 0: unlimited
 	PublicURL string // without a final slash
+	Training  bool   // marks the to-dos of a demonstration or a training district
 	Now       func() time.Time
 	Logger    *slog.Logger
 }

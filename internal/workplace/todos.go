@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/retry"
+	"gongzhi/internal/platform/training"
 )
 
 // This file mirrors a user's open tasks in the to-do list of the messenger (the vendor), and closes each entry when
@@ -87,6 +88,9 @@ func isStoreError(err error) bool { return err != nil && !errors.As(err, new(*Er
 // syncTodo creates, postpones or closes one to-do at the vendor so that it matches its task, and updates t.
 func (l *Link) syncTodo(ctx context.Context, vendor TodoList, t *Todo) (err error) {
 	t.Link = notify.TaskLink(l.PublicURL+"/cases/"+url.PathEscape(t.Case), t.Task)
+	if l.Training {
+		t.Subject = training.Mark + t.Subject
+	}
 	if !t.TaskDeadline.IsZero() {
 		t.Due = t.TaskDeadline.Add(-time.Second) // a period that ends at midnight is due on the day before
 	}

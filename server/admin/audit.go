@@ -194,8 +194,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	}
 
 	record.NoteExport(ctx, record.AuditEntry{What: "导出操作日志", Name: fmt.Sprintf("%d 条", len(page.Items))}, nil)
-	content, err := table.Workbook("管理记录", sheets, "时间")
-	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
+	return rest.Workbook(ctx, "管理记录 "+s.Clock.Today(), sheets, "时间")
 }
 
 func formatChanges(d record.AuditEntry) string {

@@ -142,7 +142,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		title += " " + focus
 	}
 
-	content, err := table.Workbook(title, []table.Sheet{sheet, about}, dateHeads...)
+	file, err := rest.Workbook(ctx, title, []table.Sheet{sheet, about}, dateHeads...)
 	if err != nil {
 		return nil, err
 	}
@@ -153,7 +153,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		entry.Name = fmt.Sprintf("%s（%s）", cmp.Or(kinds[filter.Kind].Name, string(filter.Kind)), entry.Name)
 	}
 	record.NoteExport(ctx, entry, slicex.Map(list, func(c record.Case) string { return c.Number }))
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // addIrregularColumn adds to the sheet of some cases a last column with their irregular findings.

@@ -30,14 +30,14 @@ func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCase
 		})
 	}
 	title := "发放表 " + s.Clock.Today()
-	content, err := table.Workbook(title, sheets, "发放日期")
+	file, err := rest.Workbook(ctx, title, sheets, "发放日期")
 	if err != nil {
 		return nil, err
 	}
 
 	numbers := record.AppendOnce(nil, slicex.Map(payouts, func(p cases.Payout) string { return p.Case })...)
 	record.NoteExport(ctx, record.AuditEntry{What: "导出发放表", Name: fmt.Sprintf("%d 件", len(numbers))}, numbers)
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // payoutSheet returns the payments and their total. If some are due and others are paid, each kind has a total too.

@@ -42,7 +42,7 @@ func Wall(files fs.FS, funcs template.FuncMap, patterns ...string) Template {
 func (t Template) Send(g *gin.Context, log *slog.Logger, status int, data any) {
 	ctx := g.Request.Context()
 	var out bytes.Buffer
-	values := map[string]any{"Site": rest.SiteOf(ctx), "Page": data, "Footer": footerOf(ctx)}
+	values := map[string]any{"Page": data, "Footer": footerOf(ctx)}
 	if err := t.page.Execute(&out, values); err != nil {
 		rest.Explain(ctx, log, err).Write(g.Writer)
 		return

@@ -106,6 +106,5 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	record.NoteExport(ctx, record.AuditEntry{What: "导出期限看板"}, numbers)
 
 	title := "期限看板 " + today.String()
-	content, err := table.Workbook(title, []table.Sheet{sheet, about}, "期限")
-	return rest.File(title+".xlsx", rest.XLSX, content), err
+	return rest.Workbook(ctx, title, []table.Sheet{sheet, about}, "期限")
 }

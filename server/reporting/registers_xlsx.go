@@ -74,8 +74,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	record.NoteExport(ctx, record.AuditEntry{What: "导出台账", Name: f.Register}, listSourceCases(rows))
 
 	title := f.Register + " " + s.Clock.Today()
-	content, err := table.Workbook(title, []table.Sheet{out}, dates...)
-	return rest.File(title+".xlsx", rest.XLSX, content), err
+	return rest.Workbook(ctx, title, []table.Sheet{out}, dates...)
 }
 
 // listSourceCases returns the numbers of the cases that have written some rows.

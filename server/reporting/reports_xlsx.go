@@ -24,8 +24,7 @@ func (s *Service) performanceXLSX(ctx context.Context, in *reportExportInput) (*
 	}
 	title := "效能报表 " + v.From + " 至 " + v.To
 	record.NoteExport(ctx, record.AuditEntry{What: "导出效能报表", Name: title}, nil)
-	content, err := table.Workbook(title, reportSheets(v), "登记日期")
-	return rest.File(title+".xlsx", rest.XLSX, content), err
+	return rest.Workbook(ctx, title, reportSheets(v), "登记日期")
 }
 
 // figureHeads are the columns of Figures.

@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"github.com/gin-gonic/gin"
+
+	"gongzhi/internal/platform/training"
 )
 
 // Site says where browsers reach the program. The zero value is the root of a host, outside any frame.
@@ -23,7 +25,7 @@ type Site struct {
 	Origin string   // the origin of the public URL, as a browser writes it; empty without one
 	Base   string   // the path of the public URL without a final slash: "/gongzhi", or ""
 	Frames []string // the origins that may show the pages in a frame
-	// Training marks the server-rendered pages of a demonstration or a training district.
+	// Training marks the pages and workbooks of a demonstration or a training district.
 	Training bool
 }
 
@@ -121,10 +123,23 @@ func (s Site) isUnderBase(path string) bool {
 	return s.Base != "" && strings.HasPrefix(path+"/", s.Base+"/")
 }
 
-// Rebase returns page with s.Base before each href, src and action that starts with a single slash and lacks
+// trainingBand stands at the top of a screen, and across every printed page.
+const trainingBand = `<aside class="training">` + training.Notice + `</aside><style>` +
+	`.training{padding:2px 8px;background:#ffe9a8;color:#4a3500;font:bold 16px/1.6 sans-serif;text-align:center}` +
+	`@media print{.training{position:fixed;top:45%;left:0;right:0;background:none;font-size:32pt;opacity:.25}}</style>`
+
+// Adapt returns a page as this site shows it: below its base path, and marked if it is for training.
+func (s Site) Adapt(page []byte) []byte {
+	if s.Training {
+		page = bytes.Replace(page, []byte("<body>"), []byte("<body>"+trainingBand), 1)
+	}
+	return s.rebase(page)
+}
+
+// rebase returns page with s.Base before each href, src and action that starts with a single slash and lacks
 // it. It relies on html/template, which escapes quotation marks in text, so that nothing a user has typed looks
 // like an attribute.
-func (s Site) Rebase(page []byte) []byte {
+func (s Site) rebase(page []byte) []byte {
 	if s.Base == "" {
 		return page
 	}
@@ -154,7 +169,7 @@ func SeeOther(g *gin.Context, path string) {
 	g.Redirect(http.StatusSeeOther, Path(g.Request.Context(), path))
 }
 
-// WriteHTML sends a page that html/template has rendered, with the base in its links.
+// WriteHTML sends a page that html/template has rendered, adapted to the site.
 func WriteHTML(g *gin.Context, status int, page []byte) {
-	g.Data(status, "text/html; charset=utf-8", SiteOf(g.Request.Context()).Rebase(page))
+	g.Data(status, "text/html; charset=utf-8", SiteOf(g.Request.Context()).Adapt(page))
 }

@@ -64,6 +64,6 @@ func TestRebase(t *testing.T) {
 	const same = `<a href="#top"><a href="//other.cn/x"><a href="https://other.cn/"><a href="/g/api/v1/x"> href=&#34;/typed`
 	page := []byte(`<a href="/gys?a=1"><form action="/"><script src="/ps/enter.js">` + same)
 	require.Equal(t, `<a href="/g/gys?a=1"><form action="/g/"><script src="/g/ps/enter.js">`+same,
-		string(Site{Base: "/g"}.Rebase(page)))
-	require.Equal(t, page, Site{}.Rebase(page))
+		string(Site{Base: "/g"}.Adapt(page)))
+	require.Equal(t, page, Site{}.Adapt(page))
 }

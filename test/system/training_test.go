@@ -2,6 +2,7 @@ package system
 
 import (
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -48,6 +49,8 @@ func TestATrainingDistrictHasItsOwnStaffAndVirtualTime(t *testing.T) {
 	require.Len(t, units, 1)
 	accounts := systemtest.Stranger(p.URL).Do(t, request{Method: "GET", Path: "/demo/accounts"})
 	require.Equal(t, http.StatusNotFound, accounts.Status, "real people are not listed to strangers")
+	export := boss.Do(t, request{Method: "GET", Path: "/cases.xlsx"})
+	require.Contains(t, export.Header.Get("Content-Disposition"), url.QueryEscape("（演练）"))
 	out, _ = systemtest.Run(t, "", "demo", "jump", "--url", p.URL)
 	require.Contains(t, out, "培训环境请在页面顶部快进时间")
 	p.Stop(t)

@@ -117,7 +117,7 @@ describe("政府购买服务合同", () => {
     }
     const coming = page.waitForEvent("download");
     await page.getByRole("link", { name: "导出 Excel" }).click();
-    assert.match((await coming).suggestedFilename(), /^WTL-2026-08 社区居家养老服务\.xlsx$/);
+    assert.match((await coming).suggestedFilename(), /^WTL-2026-08 社区居家养老服务（演练）\.xlsx$/);
     await both(page, "contract-auditor");
   });
 

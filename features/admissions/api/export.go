@@ -38,8 +38,7 @@ func (s *Service) exportLedger(ctx context.Context, in *BurdenQuery) (*rest.Stre
 	)
 	record.NoteExport(ctx, record.AuditEntry{What: "导出减负台账", Name: title}, numbers)
 
-	content, err := table.Workbook(title, sheets, "开始日期", "结束日期", "布置日期", "拒绝日期")
-	return rest.File(title+".xlsx", rest.XLSX, content), err
+	return rest.Workbook(ctx, title, sheets, "开始日期", "结束日期", "布置日期", "拒绝日期")
 }
 
 // withHeads returns the leading headings followed by those of the figures.

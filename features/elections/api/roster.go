@@ -115,7 +115,7 @@ func (s *Service) exportRoster(ctx context.Context, in *unitInput) (*rest.Stream
 	}
 
 	title := units[in.Unit].Name + rosterTitle + " " + calendar.DateOf(s.Clock.Now()).String()
-	content, err := table.Workbook(title, table.WithCaveat([]table.Sheet{sheet}, caveat))
+	file, err := rest.Workbook(ctx, title, table.WithCaveat([]table.Sheet{sheet}, caveat))
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (s *Service) exportRoster(ctx context.Context, in *unitInput) (*rest.Stream
 	if err := reader.recordExport(ctx, units[in.Unit]); err != nil {
 		return nil, err
 	}
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // buildRosterSheet returns a row for each person, and one without a name for each community that lacks a committee.

@@ -180,13 +180,13 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	}
 
 	sheets = table.WithCaveat(sheets, committees.Partial)
-	content, err := table.Workbook(title, sheets, "选举日", "投票日", "日期")
+	file, err := rest.Workbook(ctx, title, sheets, "选举日", "投票日", "日期")
 	if err != nil {
 		return nil, err
 	}
 
 	record.NoteExport(ctx, record.AuditEntry{What: "导出换届选举进度和计票", Thing: in.Unit}, caseNumbers(cases))
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // cells returns the figures in the order of the sheet's headings.

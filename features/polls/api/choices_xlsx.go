@@ -54,7 +54,7 @@ func (h *Handlers) ChoicesXLSX(ctx context.Context, in *PollPath) (*rest.Stream,
 	}
 
 	title := in.Number + " 表决明细表"
-	content, err := table.Workbook(title, []table.Sheet{
+	file, err := rest.Workbook(ctx, title, []table.Sheet{
 		buildChoicesSheet(m.poll, voters, arrivals, sheets),
 		buildTotalsSheet(m.poll),
 		buildAboutSheet(m, h.Clock.Now()),
@@ -68,7 +68,7 @@ func (h *Handlers) ChoicesXLSX(ctx context.Context, in *PollPath) (*rest.Stream,
 	}
 
 	record.NoteExport(ctx, record.AuditEntry{What: "导出表决明细表", Thing: in.Number, Name: m.kase.Title}, nil)
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // checkChoiceTable returns a refusal unless a vote has a table of choices.

@@ -97,14 +97,14 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 
 	title := "表决 " + h.Clock.Today()
 	sheets := table.WithCaveat([]table.Sheet{sheet, about}, h.describeView(ctx, in.Unit).Partial)
-	content, err := table.Workbook(title, sheets, "开始", "截止", "期限")
+	file, err := rest.Workbook(ctx, title, sheets, "开始", "截止", "期限")
 	if err != nil {
 		return nil, err
 	}
 
 	numbers := slicex.Map(rows, func(p PollRow) string { return p.Number })
 	record.NoteExport(ctx, record.AuditEntry{What: "导出表决列表"}, numbers)
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // turnoutCells returns four cells: voters, ballots, turnout by heads and by area. They are blank without a roll or on

@@ -241,7 +241,6 @@ type OpenedVote struct {
 	MayVote  bool          `json:"may_vote" doc:"whether the voter may vote on the web now, or change an earlier ballot there"`
 	Verifier string        `json:"verifier"`
 	Now      time.Time     `json:"now"`
-	Training bool          `json:"training,omitempty" doc:"whether this is a demonstration or a training district"`
 
 	Uncounted ballot.Uncounted `json:"uncounted,omitempty" enum:"waiting,aside" doc:"the state of a ballot that the voter has handed in, if none counts. waiting: two entries do not agree yet; aside: it is set aside"`
 }

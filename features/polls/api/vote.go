@@ -72,7 +72,6 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 		Voter:     OpenedVoter{No: v.No, Masked: v.Masked, Units: v.Units, Weight: v.Weight},
 		Now:       now,
 		Uncounted: v.Uncounted,
-		Training:  rest.SiteOf(ctx).Training,
 	}
 	if err := h.addBallots(ctx, &o, p, normalizeTracker(in.Body.Receipt)); err != nil {
 		return nil, err

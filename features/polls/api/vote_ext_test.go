@@ -293,15 +293,3 @@ func TestExportsAreFew(t *testing.T) {
 		require.Equal(t, 200, <-done)
 	}
 }
-
-func TestVoterIsToldOfATrainingDistrict(t *testing.T) {
-	t.Parallel()
-	for _, training := range []bool{true, false} {
-		w := pollstest.NewVoting(t, func(c *servertest.Config) { c.Site.Training = training })
-		w.Prepare()
-		w.Enrol()
-		w.Freeze()
-		w.Begin()
-		require.Equal(t, training, open(w.Client(), codeOf(w, "0003")).Training)
-	}
-}

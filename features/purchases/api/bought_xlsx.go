@@ -42,14 +42,14 @@ func (s *Service) exportBought(ctx context.Context, in *boughtExportInput) (*res
 	sheets = append(sheets, newBoughtNotes(today, unit))
 
 	title := fmt.Sprintf("%s%d 年度采购明细表", unit.Name, year)
-	content, err := table.Workbook(title, table.WithCaveat(sheets, caveat), boughtDayHead, boughtLastPaidHead)
+	file, err := rest.Workbook(ctx, title, table.WithCaveat(sheets, caveat), boughtDayHead, boughtLastPaidHead)
 	if err != nil {
 		return nil, err
 	}
 
 	numbers := slicex.Map(rows, func(row boughtRow) string { return row.number })
 	record.NoteExport(ctx, record.AuditEntry{What: "导出年度采购明细表", Thing: unit.Code, Name: title}, numbers)
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // separateOthers sets apart, if unit is a community, the purchases that serve it but that another unit has made. Their

@@ -73,14 +73,14 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 
 	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
 	sheets := table.WithCaveat([]table.Sheet{register, years}, s.describeView(ctx, in.Unit).Partial)
-	content, err := table.Workbook(title, sheets, "签订日期", "合同止日", "最近付款期限")
+	file, err := rest.Workbook(ctx, title, sheets, "签订日期", "合同止日", "最近付款期限")
 	if err != nil {
 		return nil, err
 	}
 
 	numbers := slicex.Map(rows, func(c ContractRow) string { return c.Case })
 	record.NoteExport(ctx, record.AuditEntry{What: "导出合同台账", Thing: in.Unit}, numbers)
-	return rest.File(title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }
 
 // loadBookForExport returns a contract's book. It is empty if even its terms were altered in the database, so that only
@@ -234,12 +234,12 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	years.Rows = listYearRows(h.book, view.Buyer)
 	sheets = append(sheets, years)
 
-	content, err := table.Workbook("合同 "+view.Terms.Number, sheets, "完成日期", "登记时间")
+	file, err := rest.Workbook(ctx, view.Terms.Number+" "+view.Terms.Title, sheets, "完成日期", "登记时间")
 	if err != nil {
 		return nil, err
 	}
 
 	entry := record.AuditEntry{What: "导出合同明细", Thing: view.Terms.Number, Name: view.Terms.Title}
 	record.NoteExport(ctx, entry, []string{h.book.Case})
-	return rest.File(view.Terms.Number+" "+view.Terms.Title+".xlsx", rest.XLSX, content), nil
+	return file, nil
 }

@@ -105,6 +105,25 @@ func TestEachDocumentOfAFileHasItsOwnListsAndFooters(t *testing.T) {
 	require.Nil(t, word.Sections[2].Margin("w:ftr", docx.EvenPages).Find("w:fldSimple"))
 }
 
+func TestEveryPageOfATrainingDocumentIsMarked(t *testing.T) {
+	t.Parallel()
+	template, err := slipKind().Open(readSample(t, "even_footer"))
+	require.NoError(t, err)
+
+	for _, isTraining := range []bool{true, false} {
+		file := &document.File{Training: isTraining}
+		file.Add(template, document.Head{}, slip{})
+		require.Equal(t, isTraining, strings.Contains(file.HTML(), "演练环境"))
+
+		word, err := docx.Open(file.Word())
+		require.NoError(t, err)
+		for _, pages := range []docx.Pages{docx.FirstPage, docx.EvenPages, docx.OtherPages} {
+			header := docx.Text(word.Sections[0].Margin("w:hdr", pages))
+			require.Equal(t, isTraining, strings.Contains(header, "演练环境"), pages)
+		}
+	}
+}
+
 func TestPageNumbersKeepTheirSideAndFormat(t *testing.T) {
 	t.Parallel()
 	u, file := accept(t, readSample(t, "even_footer"))

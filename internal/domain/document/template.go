@@ -146,10 +146,12 @@ func (k Kind) Accept(upload []byte) (u Upload, err error) {
 
 // File is a sequence of filled documents, each of which starts a page.
 type File struct {
-	Title   string
-	file    docx.File
-	limits  []string
-	hasFoot bool
+	Title string
+	// Training marks every page as that of a demonstration or a training district.
+	Training bool
+	file     docx.File
+	limits   []string
+	hasFoot  bool
 }
 
 // Add fills the template t with head and data, and appends the result on a new page. data must be of the
@@ -160,6 +162,9 @@ func (f *File) Add(t *Template, head Head, data any) {
 		filled.Sections[0] = filled.Sections[0].Fit()
 	}
 	for i, s := range filled.Sections {
+		if f.Training {
+			s = withTrainingNotice(s)
+		}
 		filled.Sections[i] = s.KeepTextWithSignatures()
 	}
 

@@ -124,7 +124,6 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
   );
   return (
     <Screen title={poll.question}>
-      {vote.training && <p className="r-problem">演练环境：仅供练习，不具效力。</p>}
       <Standing vote={vote} onReceipt={onReceipt} />
       {vote.locked && <ReceiptForm code={code} onOpen={onOpen} />}
       <Essentials poll={poll} />

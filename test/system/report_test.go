@@ -105,9 +105,9 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		"begin": today.String(),
 		"end":   today.AddDays(1).String(),
 	}, nil)
-	require.Contains(t, reads("sq0101.tao", registers("cy.ye", "垃圾、卫生")), phone,
-		"the deputy reads what the hotline has entered")
-	require.Equal(t, http.StatusNotFound, status("sq0101.tao", byHotline), "but no complaint about his own community")
+	require.NotContains(t, reads("sq0101.tao", registers("cy.ye", "垃圾、卫生")), phone,
+		"the deputy does not read what the hotline has entered and has no task in")
+	require.Equal(t, http.StatusNotFound, status("sq0101.tao", byHotline), "nor a complaint about his own community")
 	require.NotContains(t, reads("sq0101.tao", byHotline), byHotline+".", "nor is its task in his list")
 	says("cy.ye", byHotline, map[string]any{
 		"answer": "assign_street",

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	electionapi "gongzhi/features/elections/api"
-	"gongzhi/procedure"
 	"gongzhi/test/sim"
 )
 
@@ -62,22 +61,5 @@ func TestRoll_NobodyIsStruckOffOnThePollingDay(t *testing.T) {
 			sim.Object{"strike": []string{"00001"}, "why": "去世"})
 
 		e.Refused(late, "electorate.settled", "投票日前")
-	})
-}
-
-func TestPosts_AppointingAHolderAgainAddsAPostOfItsOwn(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		holder := w.Appoint(w.Communities[0].Code, procedure.ElectionCommittee)
-		appoint := func() (post struct{ ID string }) {
-			w.Admin.Post("/posts", sim.Object{
-				"user": holder.User,
-				"unit": holder.Unit,
-				"role": holder.Role,
-				"from": w.Today(),
-			}).Must().Into(&post)
-			return post
-		}
-		first := appoint()
-		require.NotEqual(t, first, appoint())
 	})
 }

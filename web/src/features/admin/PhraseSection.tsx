@@ -12,11 +12,7 @@ export function PhraseSection() {
   };
   return (
     <div className="panel-form">
-      {isReplacing ? (
-        <PhraseSetup onDone={done} />
-      ) : (
-        <Button onClick={() => setReplacing(true)}>更换恢复口令</Button>
-      )}
+      {isReplacing ? <PhraseSetup onDone={done} /> : <Button onClick={() => setReplacing(true)}>更换恢复口令</Button>}
     </div>
   );
 }

@@ -19,7 +19,10 @@ it.each([
 it.each([
   [{}, undefined],
   [{ public: true }, "将向社会公开"],
-  [{ items: { properties: { name: { title: "姓名", public: true }, card: { title: "证件" } } } }, "其中姓名将向社会公开"],
+  [
+    { items: { properties: { name: { title: "姓名", public: true }, card: { title: "证件" } } } },
+    "其中姓名将向社会公开",
+  ],
 ])("marks what the schema declares public (%j)", (schema, mark) => {
   const formContext = { stops: [], referrals: [], procedure: { ui: {} }, findings: [] };
   const props = { id: "f_people", fieldPathId: { path: ["people"] }, schema, registry: { formContext } };

@@ -3,11 +3,13 @@ package filestore
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"io"
+	"time"
 
 	"filippo.io/age"
 	"gocloud.dev/blob"
@@ -66,16 +68,21 @@ func (b Blobs) Delete(ctx context.Context, name string) error {
 }
 
 // Open returns a file's content as a stream, which checks each 64 KiB before it passes them on. Open itself returns
-// ErrKeyLost, or ErrChanged for damage at the beginning; later damage fails the read.
+// ErrKeyLost, or ErrChanged for damage at the beginning; later damage fails the read. ctx limits only the opening,
+// since a download may outlast the deadline of its request.
 func (b Blobs) Open(ctx context.Context, name string) (io.ReadCloser, error) {
-	stored, err := b.Bucket.NewReader(ctx, name, nil)
+	reading, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	defer context.AfterFunc(ctx, func() { cancel(nil) })()
+
+	stored, err := b.Bucket.NewReader(reading, name, nil)
 	if err != nil {
-		return nil, err
+		cancel(nil)
+		return nil, cmp.Or(ctx.Err(), err)
 	}
 
-	file := &openFile{stored: &watchedReader{Reader: stored}, Closer: stored}
+	file := &openFile{stored: &watchedReader{ReadCloser: stored}, cancel: cancel}
 	if file.clear, err = b.decrypt(name, bufio.NewReader(file.stored)); err != nil {
-		return nil, errors.Join(file.explain(err), stored.Close())
+		return nil, errors.Join(cmp.Or(ctx.Err(), file.explain(err)), file.Close())
 	}
 	return file, nil
 }
@@ -135,14 +142,24 @@ func IsContentName(name string) bool {
 	return err == nil && len(sum) == sha256.Size
 }
 
+// readLimit is how long one read of an open file waits for the store.
+const readLimit = time.Minute
+
 // openFile is the clear content of a stored file.
 type openFile struct {
-	io.Closer
 	stored *watchedReader
 	clear  io.Reader
+	cancel context.CancelCauseFunc // ends the request to the store
+}
+
+func (f *openFile) Close() error {
+	defer f.cancel(nil)
+	return f.stored.Close()
 }
 
 func (f *openFile) Read(p []byte) (int, error) {
+	defer time.AfterFunc(readLimit, func() { f.cancel(context.DeadlineExceeded) }).Stop()
+
 	n, err := f.clear.Read(p)
 	if err != nil && err != io.EOF { //nolint:errorlint // only the bare EOF is the end of the content
 		err = f.explain(err)
@@ -163,7 +180,7 @@ func (f *openFile) explain(err error) error {
 
 // watchedReader remembers the first failure of a reader, and repeats it.
 type watchedReader struct {
-	io.Reader
+	io.ReadCloser
 	failure error
 }
 
@@ -171,7 +188,7 @@ func (r *watchedReader) Read(p []byte) (int, error) {
 	if r.failure != nil {
 		return 0, r.failure
 	}
-	n, err := r.Reader.Read(p)
+	n, err := r.ReadCloser.Read(p)
 	if err != io.EOF { //nolint:errorlint // a connection that breaks off gives a wrapped EOF
 		r.failure = err
 	}

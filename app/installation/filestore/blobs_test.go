@@ -83,22 +83,59 @@ func TestChangedFile(t *testing.T) {
 	}
 }
 
-func TestABrokenConnectionIsNoChangedFile(t *testing.T) {
+// s3Store returns a store with the key 1 on a server that answers with serve.
+func s3Store(t *testing.T, serve http.HandlerFunc) Blobs {
+	t.Helper()
 	t.Setenv("AWS_ACCESS_KEY_ID", "id")
 	t.Setenv("AWS_SECRET_ACCESS_KEY", "secret")
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
-	stored, err := Blobs{}.with(1).Encrypt("name", make([]byte, 200_000))
-	require.NoError(t, err)
-	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		w.Header().Set("Content-Length", strconv.Itoa(len(stored)))
-		_, _ = w.Write(stored[:100_000]) // the client reports it
-	}))
-	defer s3.Close()
+	s3 := httptest.NewServer(serve)
+	t.Cleanup(s3.Close)
 
 	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)
-	defer bucket.Close()
-	require.ErrorIs(t, Blobs{Bucket: bucket}.with(1).Verify(t.Context(), "name"), io.ErrUnexpectedEOF)
+	t.Cleanup(func() { require.NoError(t, bucket.Close()) })
+	return Blobs{Bucket: bucket}.with(1)
+}
+
+func TestABrokenConnectionIsNoChangedFile(t *testing.T) {
+	stored, err := Blobs{}.with(1).Encrypt("name", make([]byte, 200_000))
+	require.NoError(t, err)
+	b := s3Store(t, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Length", strconv.Itoa(len(stored)))
+		_, _ = w.Write(stored[:100_000]) // the client reports it
+	})
+
+	require.ErrorIs(t, b.Verify(t.Context(), "name"), io.ErrUnexpectedEOF)
+}
+
+func TestADownloadOutlastsItsRequest(t *testing.T) {
+	stored, err := Blobs{}.with(1).Encrypt("name", make([]byte, 8<<20))
+	require.NoError(t, err)
+	b := s3Store(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(stored) }) // the client reports it
+
+	request, end := context.WithCancel(t.Context())
+	file, err := b.Open(request, "name")
+	end()
+	content, err := readAndClose(file, err)
+	require.NoError(t, err)
+	require.Equal(t, 8<<20, len(content))
+}
+
+func TestAFileErasedDuringItsConversionStaysErased(t *testing.T) {
+	content := []byte("诊断")
+	b := s3Store(t, func(w http.ResponseWriter, r *http.Request) {
+		switch r.Method {
+		case http.MethodGet:
+			_, _ = w.Write(content) // the client reports it
+		case http.MethodHead:
+			w.WriteHeader(http.StatusNotFound)
+		default:
+			t.Error("the file is written back")
+		}
+	})
+
+	require.NoError(t, b.encryptWithCurrentKey(t.Context(), nameOf(content)))
 }
 
 func TestStalledDownloadsHoldLittleMemory(t *testing.T) {

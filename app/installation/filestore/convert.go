@@ -69,7 +69,15 @@ func (b Blobs) encryptWithCurrentKey(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	return b.Put(ctx, name, content)
+	encrypted, err := b.Encrypt(name, content)
+	if err != nil {
+		return err
+	}
+
+	if exists, err := b.Bucket.Exists(ctx, name); !exists { // it may have been erased while it was read
+		return err
+	}
+	return Write(ctx, b.Bucket, name, encrypted)
 }
 
 // readAndClose returns all that r has, or the error from opening it.

@@ -1,6 +1,8 @@
 package rest
 
 import (
+	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"net/http"
@@ -77,8 +79,7 @@ func Written(log *slog.Logger, name, kind string, write func(io.Writer) error) *
 			hc.SetHeader("Content-Type", kind)
 			hc.SetHeader("Content-Disposition", Disposition(name))
 			hc.SetStatus(http.StatusOK)
-			if err := write(hc.BodyWriter()); err != nil {
-				log.InfoContext(hc.Context(), "download broke off", "error", err)
+			if !send(hc.Context(), log, hc.BodyWriter(), write) {
 				panic(http.ErrAbortHandler)
 			}
 		},
@@ -102,11 +103,43 @@ func storedFile(log *slog.Logger, disposition, policy, kind string, size int64, 
 			hc.SetHeader("Content-Disposition", disposition)
 			hc.SetHeader("Content-Security-Policy", policy)
 			hc.SetStatus(http.StatusOK)
-			if _, err := io.Copy(hc.BodyWriter(), content); err != nil {
-				log.InfoContext(hc.Context(), "download broke off", "error", err)
-			}
+			SendContent(hc.Context(), log, hc.BodyWriter(), content)
 		},
 	}
+}
+
+// SendContent copies the content of a download to its client, and logs a failure.
+func SendContent(ctx context.Context, log *slog.Logger, client io.Writer, content io.Reader) {
+	send(ctx, log, client, func(w io.Writer) error {
+		_, err := io.Copy(w, content)
+		return err
+	})
+}
+
+// send lets write stream a download, and reports whether all was sent. It logs a failure as an error, unless the
+// client has caused it.
+func send(ctx context.Context, log *slog.Logger, client io.Writer, write func(io.Writer) error) bool {
+	watched := &watchedWriter{Writer: client}
+	err := write(watched)
+	switch {
+	case watched.hasFailed || errors.Is(err, context.Canceled):
+		log.InfoContext(ctx, "download broke off", "error", err)
+	case err != nil:
+		log.ErrorContext(ctx, "download failed", "error", err)
+	}
+	return err == nil
+}
+
+// watchedWriter remembers whether a write has failed.
+type watchedWriter struct {
+	io.Writer
+	hasFailed bool
+}
+
+func (w *watchedWriter) Write(p []byte) (int, error) {
+	n, err := w.Writer.Write(p)
+	w.hasFailed = w.hasFailed || err != nil
+	return n, err
 }
 
 // PDF is the media type of a PDF file.

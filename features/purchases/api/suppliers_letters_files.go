@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -170,9 +169,7 @@ func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.A
 	h.Set("Content-Disposition", rest.Disposition(a.Name))
 	h.Set("Content-Security-Policy", "sandbox; default-src 'none'")
 	g.Status(http.StatusOK)
-	if _, err := io.Copy(g.Writer, content); err != nil {
-		s.Logger.InfoContext(ctx, "download broke off", "error", err)
-	}
+	rest.SendContent(ctx, s.Logger, g.Writer, content)
 
 	return nil
 }

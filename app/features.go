@@ -84,7 +84,7 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 	if err := c.store.EncryptWithRing(ctx, ring); err != nil {
 		return err
 	}
-	if err := keyring.EraseGivenUp(ctx, c.store); err != nil {
+	if err := keyring.EraseGivenUp(ctx, c.store, a.isDryRun); err != nil {
 		return err
 	}
 

@@ -130,10 +130,11 @@ func (r *Reader) openPrivateKey(row privateKeyRow) (_ *privateKey, err error) {
 		if r.vault == nil { // the program has no key at all, which is no fault of the case
 			return nil, fmt.Errorf("%s: %w", number, ErrPrivateLocked)
 		}
-		if !ok || len(secret) != len(seal.Key{}) {
+		if ok && len(secret) == len(seal.Key{}) {
+			k.lock = new(seal.Key([]byte(secret)).Lock())
+		} else if !r.vault.ignoresLost {
 			return nil, damage.Of(number, ErrPrivateLocked)
 		}
-		k.lock = new(seal.Key([]byte(secret)).Lock())
 	}
 	k.fields, err = db.Decode[[]string](row.Fields)
 	return k, damage.Of(number, err)

@@ -103,6 +103,9 @@ func (s *Store) EraseLostSecrets(ctx context.Context) error {
 	})
 }
 
+// IgnoreLostSecrets makes this unlocked store read cases as after EraseLostSecrets, and erases nothing.
+func (s *Store) IgnoreLostSecrets() { s.vault.ignoresLost = true }
+
 func erasePrivateAttachments(tx *gorm.DB, number string) error {
 	key, err := findPrivateKey(tx, number)
 	if err != nil || key == nil {

@@ -13,6 +13,8 @@ import (
 type Vault struct {
 	lock seal.Lock
 	keys []seal.Key // the first one encrypts
+
+	ignoresLost bool // see IgnoreLostSecrets
 }
 
 func newVault(ring seal.Ring) *Vault {

@@ -175,6 +175,9 @@ func TestPrivateValuesOfALostKeyCountAsErased(t *testing.T) {
 	require.Contains(t, readable(t, s, number), filedForm, "its key is not lost")
 
 	require.NoError(t, s.EncryptWith(t.Context(), [32]byte{9, 9}))
+	s.IgnoreLostSecrets()
+	require.NoError(t, s.CheckCase(t.Context(), number))
+	require.NoError(t, s.EncryptWith(t.Context(), [32]byte{9, 9})) // as the next program does
 	require.True(t, damage.IsLasting(s.CheckCase(t.Context(), number)))
 
 	require.NoError(t, s.EraseLostSecrets(t.Context()))

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/apiclient"
 	"gongzhi/internal/embedded"
 	"gongzhi/procedure/slicex"
+	"gongzhi/store/stores"
 )
 
 // requestsInRound is how often each server answers each page in a round.
@@ -31,7 +32,7 @@ func leaderViews() []leaderView {
 }
 
 // overview measures 总览 and 效能报表 on the real program gongzhi-server. With -against, a release's server runs beside
-// it on the same database, as in the upgrade of a cluster, and the two take turns.
+// it on the same database, and the two take turns.
 func overview(ctx context.Context, b *bench) error {
 	if b.pg == nil || b.database == "sqlite" {
 		return nil
@@ -85,6 +86,14 @@ func (p *place) loadSweptDistrict(ctx context.Context) error {
 // serving does work while some programs run on the place's database and engine. Unless a worker is among them, the
 // data stands still.
 func (p *place) serving(ctx context.Context, programs []string, work func(running []*program) error) (err error) {
+	// The release may use today's schema, since it reads no file and no payload that today's code has encrypted.
+	if p.against != "" {
+		admit := func(s *stores.Store) error { return s.SaveSetting(ctx, "schema.oldest", "0") }
+		if err := p.stored(ctx, admit); err != nil {
+			return err
+		}
+	}
+
 	engine, err := p.startEngine(ctx, p.dir)
 	if err != nil {
 		return err

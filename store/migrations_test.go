@@ -124,16 +124,16 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 	require.Empty(t, breaks)
 }
 
-// TestOlderProgramsAreRefused checks that a program that would drop the inputs of cases does not start in a cluster.
+// TestOlderProgramsAreRefused checks that a program that cannot read encrypted files does not start in a cluster.
 func TestOlderProgramsAreRefused(t *testing.T) {
 	t.Parallel()
 	url := pgtest.Schema(t)
 	storetest.OpenURL(t, url)
-	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0076")})
+	_, err := db.Open(t.Context(), db.Options{URL: url, Migrations: storetest.Through(t, "0102")})
 	storetest.Refused(t, err, db.CodeNewer)
 	served, err := db.Open(t.Context(), db.Options{
 		URL:         url,
-		Migrations:  storetest.Through(t, "0077"),
+		Migrations:  storetest.Through(t, "0103"),
 		AllowUnsafe: true,
 	})
 	require.NoError(t, err)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gongzhi/app/installation/backupfile"
-	"gongzhi/app/installation/datadir"
 	"gongzhi/app/maintenance/backup"
 	"gongzhi/internal/jobs"
 )
@@ -19,10 +18,6 @@ func (a *App) BackUpDaily(ctx context.Context, f backup.Folder) {
 	s, err := settings.Schedule()
 	if err != nil || s.Dir == "" { // New has refused wrong settings
 		return
-	}
-
-	if err := datadir.MoveRestoredPhrase(f.Dir); err != nil {
-		a.log.WarnContext(ctx, "the recovery phrase stays in the data folder", "error", err)
 	}
 
 	f.HasKeys = true

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -31,11 +30,11 @@ func newBackupPhrase(settings config.BackupSettings, s *stores.Store) *backupPhr
 	return &backupPhrase{dataDir: settings.DataDir, store: s, offered: map[string]string{}}
 }
 
-// current returns the phrase that encrypts backups, or "" if none was confirmed or its file is lost.
+// current returns the phrase that encrypts backups, or "" if it is not confirmed or its file is lost.
 func (p *backupPhrase) current(ctx context.Context) (string, error) {
-	_, confirmed, err := p.store.Setting(ctx, backupfile.PhraseSetting)
+	confirmedAt, _, err := p.store.Setting(ctx, backupfile.PhraseSetting)
 	phrases, _ := datadir.ReadPhrases(p.dataDir) // the backup and Confirm report an unreadable file
-	if err != nil || !confirmed || len(phrases) == 0 {
+	if err != nil || confirmedAt == "" || len(phrases) == 0 {
 		return "", err
 	}
 	return phrases[0], nil
@@ -66,11 +65,13 @@ func (p *backupPhrase) Confirm(ctx context.Context, user, typed string) error {
 		return err
 	}
 	phrase := backupfile.ParsePhrase(typed)
-	if phrase == "" || phrase != cmp.Or(p.offered[user], current) {
-		return procedure.Invalidf("phrase.wrong", "输入的恢复口令与显示的不一致。请返回核对抄录的内容。")
-	}
-	if p.offered[user] == "" { // a repeated request
+	switch offered := p.offered[user]; {
+	case offered == "" && phrase != "" && phrase == current: // a repeated request
 		return nil
+	case offered == "":
+		return procedure.Conflictf("phrase.outdated", "其他系统管理员已确认另一口令，或系统已重启。您抄录的口令无效，请勿保留。")
+	case phrase != offered:
+		return procedure.Invalidf("phrase.wrong", "输入的恢复口令与显示的不一致。请返回核对抄录的内容。")
 	}
 
 	if err := datadir.AddPhrase(p.dataDir, phrase); err != nil {
@@ -80,7 +81,7 @@ func (p *backupPhrase) Confirm(ctx context.Context, user, typed string) error {
 	entry := record.AuditEntry{Kind: record.AuditOperation, What: "设置备份的恢复口令", Area: record.Everywhere}
 	err = p.store.SaveAuditedSetting(ctx, backupfile.PhraseSetting, time.Now().Format(time.RFC3339), entry)
 	if err == nil {
-		delete(p.offered, user)
+		clear(p.offered) // another administrator's open page must not replace this phrase
 	}
 	return err
 }

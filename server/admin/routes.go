@@ -92,7 +92,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/backup-phrase", "offerPhrase", access.Administers, "生成备份的恢复口令", rest.Bind(s.offerPhrase)).
 			WithoutKey().Described("确认后才生效，确认前重复请求返回同一口令。集群、演示和已设置备份口令的系统返回 409 phrase.unused。"),
 		rest.Put("/backup-phrase", "confirmPhrase", access.Administers, "确认备份的恢复口令", rest.Bind(s.confirmPhrase)).
-			WithoutKey().Described("与生成的口令不一致时返回 422 phrase.wrong。确认后随即备份一次，此后的备份均用该口令加密。"),
+			WithoutKey().Described("与生成的口令不一致时返回 422 phrase.wrong；其他系统管理员已确认口令或系统重启后返回 409 phrase.outdated。确认后随即备份一次，此后的备份均用该口令加密。"),
 		rest.Get("/founding", "founding", access.Public, "系统启用状态", rest.Bind(s.getFounding)),
 		rest.Post("/founding", "found", access.Public, "创建本区和首位管理员", rest.Bind(s.found)).WithoutKey().
 			Described("secret 是程序启动时显示的启用码。已有任职记录时，返回 409 founding.done。"),

@@ -11,7 +11,7 @@ const (
 	GoodSetting       = "backup.good"   // when a backup last passed its check
 	FailedSetting     = "backup.failed" // when the daily backup, or a cluster's backup command, last failed
 	FirstStartSetting = "backup.since"  // since when a backup is expected
-	PhraseSetting     = "backup.phrase" // when an administrator last confirmed a recovery phrase
+	PhraseSetting     = "backup.phrase" // when an administrator last confirmed a recovery phrase; "" asks for a new one
 )
 
 // futureTolerance is how far a backup's time may lie ahead, since the clocks of machines differ.

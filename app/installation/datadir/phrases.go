@@ -15,10 +15,6 @@ import (
 
 const phraseSuffix = ".phrase"
 
-// restoredPhraseFile holds, from a restore until the next start, the phrase that opened the backup. It is inside the
-// data folder, so that a rehearsal leaves no phrase behind.
-const restoredPhraseFile = "restored" + phraseSuffix
-
 // BackupsDir returns the default folder of the daily backups, which lies beside the data folder dir.
 func BackupsDir(dir string) string { return dir + "-backups" }
 
@@ -26,31 +22,28 @@ func BackupsDir(dir string) string { return dir + "-backups" }
 func PhraseFile(dir string) string { return dir + phraseSuffix }
 
 // ReadPhrases returns the recovery phrases of the data folder dir, newest first.
-func ReadPhrases(dir string) ([]string, error) {
-	return readPhraseFiles(PhraseFile(dir), filepath.Join(dir, restoredPhraseFile))
-}
+func ReadPhrases(dir string) ([]string, error) { return readPhraseFile(PhraseFile(dir)) }
 
 // PhrasesIn returns the recovery phrases of all data folders in parent, as far as they can be read.
 func PhrasesIn(parent string) (all []string) {
 	names, _ := fs.Glob(os.DirFS(parent), "*"+phraseSuffix) // the pattern is valid
 	for _, name := range names {
-		phrases, _ := readPhraseFiles(filepath.Join(parent, name)) // it may be another account's
+		phrases, _ := readPhraseFile(filepath.Join(parent, name)) // it may be another account's
 		all = append(all, phrases...)
 	}
 	return all
 }
 
-// readPhraseFiles returns the different phrases in those of the files that exist.
-func readPhraseFiles(files ...string) (phrases []string, _ error) {
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("恢复口令的文件读不了：%w", err)
-		}
-		for line := range strings.Lines(string(text)) {
-			if phrase := backupfile.ParsePhrase(line); phrase != "" && !slices.Contains(phrases, phrase) {
-				phrases = append(phrases, phrase)
-			}
+// readPhraseFile returns the phrases in a file, or none if it does not exist.
+func readPhraseFile(file string) (phrases []string, _ error) {
+	text, err := os.ReadFile(file)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("恢复口令的文件读不了：%w", err)
+	}
+
+	for line := range strings.Lines(string(text)) {
+		if phrase := backupfile.ParsePhrase(line); phrase != "" {
+			phrases = append(phrases, phrase)
 		}
 	}
 	return phrases, nil
@@ -62,32 +55,8 @@ func AddPhrase(dir, phrase string) error {
 	if err != nil {
 		return err
 	}
-	return writePhrases(PhraseFile(dir), append([]string{phrase}, earlier...)...)
-}
 
-// KeepRestoredPhrase leaves in a restored data folder the phrase that opened its backup, so that its own backups are
-// encrypted on a new machine too.
-func KeepRestoredPhrase(dir, phrase string) error {
-	return writePhrases(filepath.Join(dir, restoredPhraseFile), phrase)
-}
-
-// MoveRestoredPhrase moves the phrase that KeepRestoredPhrase has left, if any, to the end of PhraseFile.
-func MoveRestoredPhrase(dir string) error {
-	restored := filepath.Join(dir, restoredPhraseFile)
-	if _, err := os.Stat(restored); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-
-	phrases, err := ReadPhrases(dir)
-	if err != nil {
-		return err
-	}
-	if err := writePhrases(PhraseFile(dir), phrases...); err != nil {
-		return err
-	}
-	return os.Remove(restored)
-}
-
-func writePhrases(file string, phrases ...string) error {
-	return durable.WriteFile(file, []byte(strings.Join(phrases, "\n")+"\n"), 0o600)
+	earlier = slices.DeleteFunc(earlier, func(one string) bool { return one == phrase })
+	text := strings.Join(slices.Insert(earlier, 0, phrase), "\n") + "\n"
+	return durable.WriteFile(PhraseFile(dir), []byte(text), 0o600)
 }

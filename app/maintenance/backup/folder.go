@@ -208,14 +208,12 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	}
 	c := f.newCheck(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.printManifest(a.Manifest)
-	if passphrase != "" && passphrase == backupfile.ParsePhrase(passphrase) {
-		if err := datadir.KeepRestoredPhrase(f.Dir, passphrase); err != nil {
-			c.addError("恢复口令没能保存：%w", err)
-		}
-	}
 
 	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)
+		if err := f.keepPhrase(ctx, s, passphrase); err != nil {
+			c.addError("恢复口令没能保存：%w", err)
+		}
 		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir), c.cfg); err != nil {
 			c.addError("记录和附件：%w", err)
 		}

@@ -47,8 +47,11 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 		require.NoError(t, f.Backup(t.Context(), io.Discard, file, true))
 		return file
 	}
-	plain, first := backUp("plain.zip"), backupfile.NewPhrase()
+	first := backupfile.NewPhrase()
 	require.NoError(t, datadir.AddPhrase(f.Dir, first))
+	plain := backUp("plain.zip") // this database has not confirmed the phrase
+	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
+	noteBackup(t.Context(), io.Discard, backupfile.PhraseSetting, db, err)
 	underFirst := backUp("first.zip")
 	require.NoError(t, datadir.AddPhrase(f.Dir, backupfile.NewPhrase()))
 	f.Config.Backup.Passphrase = "一句够长的口令 of words"
@@ -60,6 +63,24 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, a.Close())
 		require.Equal(t, want, opener)
+	}
+
+	restored := Folder{Dir: filepath.Join(t.TempDir(), "data"), AskPhrase: func() string { return first }}
+	require.NoError(t, datadir.AddPhrase(restored.Dir, backupfile.NewPhrase())) // that of a trial
+	for _, isFromPaper := range []bool{true, false} {
+		require.NoError(t, os.RemoveAll(restored.Dir))
+		require.NoError(t, restored.Restore(t.Context(), io.Discard, underFirst))
+		encrypts, err := restored.passphrase(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, first, encrypts)
+
+		db, err := backupfile.OpenSQLite(filepath.Join(restored.Dir, datadir.RecordFile))
+		require.NoError(t, err)
+		var isConfirmed bool
+		row := db.QueryRow("SELECT value <> '' FROM settings WHERE id = $1", backupfile.PhraseSetting)
+		require.NoError(t, row.Scan(&isConfirmed))
+		require.NoError(t, db.Close())
+		require.Equal(t, isFromPaper, isConfirmed)
 	}
 }
 

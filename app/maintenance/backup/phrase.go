@@ -10,20 +10,14 @@ import (
 
 	"gongzhi/app/installation/backupfile"
 	"gongzhi/app/installation/datadir"
+	"gongzhi/store/stores"
 )
 
 // passphrase returns what encrypts a new backup: the operator's passphrase, or else the newest recovery phrase. It
-// returns "" only for an installation that has never had a phrase.
+// returns "" only for a database that has never had a phrase: one that lies beside it is another installation's.
 func (f Folder) passphrase(ctx context.Context) (string, error) {
 	if settings := f.Config.Backup; settings.Passphrase != "" {
 		return settings.Passphrase, settings.CheckPassphrase()
-	}
-	phrases, err := datadir.ReadPhrases(f.Dir)
-	if err != nil {
-		return "", err
-	}
-	if len(phrases) > 0 {
-		return phrases[0], nil
 	}
 
 	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
@@ -39,31 +33,42 @@ func (f Folder) passphrase(ctx context.Context) (string, error) {
 	case err != nil:
 		return "", fmt.Errorf("%s 读不出来：%w", datadir.RecordFile, err)
 	}
+
+	if phrases, err := datadir.ReadPhrases(f.Dir); err != nil {
+		return "", err
+	} else if len(phrases) > 0 {
+		return phrases[0], nil
+	}
 	return "", fmt.Errorf("没有备份：%s 里没有恢复口令。请将口令写入该文件，或请系统管理员登录后重新设置",
 		datadir.PhraseFile(f.Dir))
 }
 
-// open opens the backup file from, and returns the passphrase that opened it. It tries the operator's passphrase, the
-// phrases that lie beside the data folder or beside the backup's folder, and last the answer of f.AskPhrase.
-func (f Folder) open(ctx context.Context, from string) (*backupfile.Archive, string, error) {
-	from, err := filepath.Abs(from)
+// keepPhrase lets the recovery phrase that opened a backup encrypt the backups of the restored database s. If it is
+// one of several that the folder has had, it may have been replaced as lost, so an administrator is asked for another.
+func (f Folder) keepPhrase(ctx context.Context, s *stores.Store, opener string) error {
+	if opener == "" || opener != backupfile.ParsePhrase(opener) {
+		return nil
+	}
+	known, err := datadir.ReadPhrases(f.Dir)
 	if err != nil {
-		return nil, "", err
+		return err
 	}
 
+	if len(known) > 1 && slices.Contains(known, opener) {
+		if err := s.SaveSetting(ctx, backupfile.PhraseSetting, ""); err != nil {
+			return err
+		}
+	}
+	return datadir.AddPhrase(f.Dir, opener)
+}
+
+// open opens the backup file from, and returns the passphrase that opened it. It tries the operator's passphrase, the
+// phrases that lie beside the data folder, and last the answer of f.AskPhrase.
+func (f Folder) open(ctx context.Context, from string) (*backupfile.Archive, string, error) {
 	given := f.Config.Backup.Passphrase
-	known := slices.Concat(
-		[]string{"", given, backupfile.ParsePhrase(given)},
-		datadir.PhrasesIn(filepath.Dir(f.Dir)),
-		datadir.PhrasesIn(filepath.Dir(filepath.Dir(from))),
-	)
-	for i, passphrase := range known {
-		if slices.Contains(known[:i], passphrase) { // each attempt takes about a second
-			continue
-		}
-		if a, err := backupfile.Open(ctx, from, passphrase); !errors.Is(err, backupfile.ErrLocked) {
-			return a, passphrase, err
-		}
+	known := append([]string{"", given, backupfile.ParsePhrase(given)}, datadir.PhrasesIn(filepath.Dir(f.Dir))...)
+	if a, passphrase, err := openWithAny(ctx, from, known...); !errors.Is(err, backupfile.ErrLocked) {
+		return a, passphrase, err
 	}
 
 	const advice = "请输入备份时的恢复口令（30 位数字）；备份时设置了 GONGZHI_BACKUP_PASSPHRASE 的，请输入该口令"
@@ -75,10 +80,22 @@ func (f Folder) open(ctx context.Context, from string) (*backupfile.Archive, str
 		return nil, "", fmt.Errorf("%s 已加密，本机没有能打开它的口令。%s", from, advice)
 	}
 
-	for _, passphrase := range []string{backupfile.ParsePhrase(typed), typed} {
+	a, passphrase, err := openWithAny(ctx, from, backupfile.ParsePhrase(typed), typed)
+	if errors.Is(err, backupfile.ErrLocked) {
+		err = fmt.Errorf("口令不正确，无法打开 %s。%s", from, advice)
+	}
+	return a, passphrase, err
+}
+
+// openWithAny opens a backup file with the first of passphrases that fits, and returns that one too.
+func openWithAny(ctx context.Context, from string, passphrases ...string) (*backupfile.Archive, string, error) {
+	for i, passphrase := range passphrases {
+		if slices.Contains(passphrases[:i], passphrase) { // each attempt takes about a second
+			continue
+		}
 		if a, err := backupfile.Open(ctx, from, passphrase); !errors.Is(err, backupfile.ErrLocked) {
 			return a, passphrase, err
 		}
 	}
-	return nil, "", fmt.Errorf("口令不正确，无法打开 %s。%s", from, advice)
+	return nil, "", backupfile.ErrLocked
 }

@@ -37,7 +37,7 @@ func (e *examination) backupChecks() (checks []Check) {
 
 // checkDailyBackup checks that the program will take a daily backup, and can write it. The backup creates only its
 // default folder, since another may be a disk that is not mounted.
-func (e *examination) checkDailyBackup(context.Context) Finding {
+func (e *examination) checkDailyBackup(ctx context.Context) Finding {
 	settings := e.Config.Backup
 	schedule, wrong := settings.Schedule()
 	switch {
@@ -62,14 +62,28 @@ func (e *examination) checkDailyBackup(context.Context) Finding {
 	}
 
 	phrases, err := datadir.ReadPhrases(e.Folder)
-	if len(phrases) > 0 {
+	hasHadPhrase := e.hasHadPhrase(ctx)
+	if hasHadPhrase && len(phrases) > 0 {
 		return Findingf(OK, "目录可以写入。%s，用恢复口令加密", plan)
 	}
 	if err := errors.Join(err, CheckWritableFolder(filepath.Dir(e.Folder), true)); err != nil {
 		return Findingf(Warning, "恢复口令无法保存到 %s。请让运行程序的账号能够读写该位置，或设置 GONGZHI_BACKUP_PASSPHRASE",
 			datadir.PhraseFile(e.Folder))
 	}
+	if settings.Dir != "" && !hasHadPhrase {
+		return Findingf(Warning, "目录可以写入。%s，但备份没有加密。系统管理员登录并抄录恢复口令后才加密", plan)
+	}
 	return Findingf(Skipped, "目录可以写入。系统管理员登录并抄录恢复口令后，%s，并加密", plan)
+}
+
+// hasHadPhrase reports whether the database opens, and a recovery phrase was ever confirmed in it.
+func (e *examination) hasHadPhrase(ctx context.Context) bool {
+	s, err := e.store()
+	if err != nil {
+		return false
+	}
+	_, confirmed, _ := s.Setting(ctx, backupfile.PhraseSetting) // the check of the database reports a failure
+	return confirmed
 }
 
 // checkLastBackup reports when a backup last passed its check, by the figures that the health page shows. It does not

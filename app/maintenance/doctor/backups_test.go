@@ -12,12 +12,15 @@ import (
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/datadir/datadirtest"
+	"gongzhi/store/stores"
+	"gongzhi/store/storetest"
 )
 
 func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 	t.Parallel()
 	data, there := t.TempDir(), t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(data, datadir.FilesFolder), 0o700))
+	require.NoError(t, datadir.AddPhrase(data, backupfile.NewPhrase())) // left by another installation
 	withPhrase := t.TempDir()
 	require.NoError(t, datadir.AddPhrase(withPhrase, backupfile.NewPhrase()))
 
@@ -27,7 +30,8 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 		level    Level
 		says     string
 	}{
-		{data, config.BackupSettings{Dir: there}, Skipped, "抄录恢复口令后，每天 02:30 备份，保留 7 份"},
+		{data, config.BackupSettings{Dir: there}, Warning, "备份没有加密"},
+		{data, config.BackupSettings{DataDir: data}, Skipped, "抄录恢复口令后，每天 02:30 备份，保留 7 份"},
 		{data, config.BackupSettings{Dir: filepath.Join(there, "missing")}, Failed, "不存在，备份做不成"},
 		{data, config.BackupSettings{Dir: filepath.Join(data, datadir.FilesFolder)}, Failed, "不能放在附件目录"},
 		{data, config.BackupSettings{Dir: there, Keep: "0"}, Skipped, "改正设置"},
@@ -39,6 +43,13 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 				Folder: c.folder,
 				Config: config.Config{Backup: c.settings, BlobURL: datadir.FilesURL(data)},
 			},
+		}
+		e.store = func() (*stores.Store, error) {
+			s := storetest.OpenURL(t, storetest.SQLite(t))
+			if c.folder != withPhrase {
+				return s, nil
+			}
+			return s, s.SaveSetting(t.Context(), backupfile.PhraseSetting, time.Now().Format(time.RFC3339))
 		}
 		found := e.checkDailyBackup(t.Context())
 		require.Contains(t, found.Text, c.says)

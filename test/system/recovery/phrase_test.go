@@ -46,6 +46,7 @@ func TestADistrictWithoutSettingsBacksItselfUp(t *testing.T) {
 	typed := strings.ReplaceAll(shown.Phrase, "-", " ")
 	typeBack(typed, http.StatusNoContent)
 	typeBack(typed, http.StatusNoContent)
+	typeBack(backupfile.NewPhrase(), http.StatusConflict)
 	require.False(t, isAsked())
 
 	daily := awaitDailyBackup(t, p, data)

@@ -1,8 +1,9 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
-import { Button, Form, Input } from "antd";
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { App, Button, Form, Input } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
 import { ApiError, errorMessage } from "../../api/errors";
+import { keys } from "../../api/keys";
 import { Loaded } from "../../components/Loaded";
 import "./account.css";
 
@@ -14,6 +15,8 @@ interface Props {
 
 /** Shows a new recovery phrase, then hides it and has it typed back from the paper. */
 export function PhraseSetup({ onDone, onPostpone }: Props) {
+  const { message } = App.useApp();
+  const queryClient = useQueryClient();
   const [isWritten, setWritten] = useState(false);
   const offer = useQuery({
     queryKey: ["backup-phrase"],
@@ -24,6 +27,13 @@ export function PhraseSetup({ onDone, onPostpone }: Props) {
   const confirm = useMutation({
     mutationFn: (body: { phrase: string }) => api.PUT("/api/v1/backup-phrase", { body }),
     onSuccess: onDone,
+    onError: (error) => {
+      if (error instanceof ApiError && error.code === "phrase.outdated") {
+        // The set-up page closes once a phrase is confirmed, so the reason is shown apart from it.
+        message.error(errorMessage(error), 15);
+        void queryClient.invalidateQueries({ queryKey: keys.me });
+      }
+    },
   });
   const lookAgain = () => {
     confirm.reset();

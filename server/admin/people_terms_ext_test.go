@@ -32,6 +32,8 @@ func TestOneDismissalEndsARepeatedAppointment(t *testing.T) {
 	post := servertest.Read[record.Post](t, administrator.Do(http.MethodPost, "/posts", again))
 	require.Equal(t, "kept 2026-01-01", post.ID+" "+post.From)
 	require.NotContains(t, notes(), "（director）")
+	audited := w.As("auditor").Do(http.MethodGet, "/deeds?thing=director", nil)
+	require.Contains(t, audited.Body.String(), "确认继续任职")
 
 	servertest.Expect(t, http.StatusNoContent, administrator.Do(http.MethodDelete, "/posts/"+post.ID, nil))
 	servertest.RefusedWith(t, holder.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")

@@ -80,7 +80,7 @@ func auditNewUser(tx *gorm.DB, row userRow) error {
 }
 
 // auditPost writes the audit entry for a new, changed or ended post. old is zero for a new one.
-func auditPost(tx *gorm.DB, old, now postRow) error {
+func auditPost(tx *gorm.DB, old, now postRow, more ...record.AuditChange) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
@@ -127,6 +127,7 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	d.Changes = store.AppendChange(d.Changes, "任职起", old.FromDay, now.FromDay)
 	d.Changes = store.AppendChange(d.Changes, "任职止", old.ToDay, now.ToDay)
 	d.Changes = store.AppendChange(d.Changes, "科室和上级", old.Describe(old.Superior), now.Describe(now.Superior))
+	d.Changes = append(d.Changes, more...)
 	return store.Audit(tx, d)
 }
 

@@ -55,14 +55,22 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		return err
 	}
 
-	now, old, err := mergeAppointment(tx, row)
+	others, err := findOverlappingTerms(tx, row)
+	if err != nil {
+		return err
+	}
+	confirmation, err := confirmHolder(tx, row.ID, others)
+	if err != nil {
+		return err
+	}
+	now, old, err := mergeAppointment(tx, row, others)
 	if err != nil {
 		return err
 	}
 
 	isRepeated := now.ID != row.ID && now.FromDay == old.FromDay && now.ToDay == old.ToDay &&
 		now.Placement == old.Placement
-	if isRepeated {
+	if isRepeated && len(confirmation) == 0 {
 		return nil
 	}
 	if err := db.Replace(tx, "id").Create(&now).Error; err != nil {
@@ -83,7 +91,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := inheritPosts(tx, row.Unit); err != nil {
 		return err
 	}
-	return auditPost(tx, old, now)
+	return auditPost(tx, old, now, confirmation...)
 }
 
 // checkTerm validates the first and the last civil day of a term. The last is inclusive, and may be empty.

@@ -72,8 +72,11 @@ func MergePosts(o *store.Reorganiser) error {
 // movePost moves a post to the successor unit, and merges its holder's overlapping terms there into it.
 func movePost(o *store.Reorganiser, p postRow) error {
 	p.Unit = o.To
-	p, _, err := mergeAppointment(o.TX, p)
+	others, err := findOverlappingTerms(o.TX, p)
 	if err != nil {
+		return err
+	}
+	if p, err = mergeTerms(o.TX, p, others); err != nil {
 		return err
 	}
 	return db.Replace(o.TX, "id").Create(&p).Error

@@ -67,10 +67,7 @@ func mergeTerms(tx *gorm.DB, kept postRow, others []postRow) (postRow, error) {
 		return kept, fmt.Errorf("delete the merged terms: %w", err)
 	}
 
-	// An appointment confirms that the holder stays, whatever has ended before.
-	err := tx.Model(&mergedPostRow{}).Where("kept IN ?", append(ids, kept.ID)).
-		Updates(map[string]any{"kept": kept.ID, "ended": ""}).Error
-	if err != nil {
+	if err := tx.Model(&mergedPostRow{}).Where("kept IN ?", ids).Update("kept", kept.ID).Error; err != nil {
 		return kept, fmt.Errorf("move the ids of merged terms: %w", err)
 	}
 
@@ -78,13 +75,29 @@ func mergeTerms(tx *gorm.DB, kept postRow, others []postRow) (postRow, error) {
 	return kept, db.Wrap(db.Upsert(tx, rows, "id"), "keep the ids of the merged terms")
 }
 
-// mergeAppointment returns the row to store for the appointment p, and the stored row that it replaces, which is zero
-// if there is none. A new appointment to a post that its holder has extends that term, and keeps its id and placement.
-func mergeAppointment(tx *gorm.DB, p postRow) (now, old postRow, _ error) {
-	others, err := findOverlappingTerms(tx, p)
-	if err != nil {
-		return p, old, err
+// confirmHolder takes a post off OutlastedTerms if its appointment overlaps the terms others, since that confirms that
+// the holder stays. It returns the overruled dismissals for the audit log.
+func confirmHolder(tx *gorm.DB, id string, others []postRow) ([]record.AuditChange, error) {
+	if len(others) == 0 {
+		return nil, nil
 	}
+
+	ids := append(db.Map(others, func(p postRow) string { return p.ID }), id)
+	ended := tx.Model(&mergedPostRow{}).Where("kept IN ? AND ended <> ''", ids).Session(&gorm.Session{})
+	changes, err := db.List(ended, "the ended terms", func(term mergedPostRow) (record.AuditChange, error) {
+		return record.AuditChange{Name: "重复的任职", Before: term.Ended + " 已免去", After: "确认继续任职"}, nil
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	return changes, db.Wrap(ended.Update("ended", "").Error, "confirm the holder")
+}
+
+// mergeAppointment returns the row to store for the appointment p, which overlaps the terms others, and the stored row
+// that it replaces, which is zero if there is none. A new appointment to a post that its holder has extends that term,
+// and keeps its id and placement.
+func mergeAppointment(tx *gorm.DB, p postRow, others []postRow) (now, old postRow, err error) {
 	if err := tx.Select(postColumns).Where("id = ?", p.ID).Limit(1).Find(&old).Error; err != nil {
 		return p, old, fmt.Errorf("read the post: %w", err)
 	}

@@ -118,7 +118,8 @@ func (s *Service) listSubjects(ctx context.Context, x Export) (names []string, _
 }
 
 // listTextsAt returns the texts at a path in a JSON value, from all rows of its lists. A text that lists several names
-// is split. Single letters, such as 无, are left out.
+// is split. A space may separate names or stand within one, so both readings count. Single letters, such as 无, are
+// left out.
 func listTextsAt(value any, path []string) []string {
 	switch v := value.(type) {
 	case []any:
@@ -129,7 +130,10 @@ func listTextsAt(value any, path []string) []string {
 		}
 	case string:
 		names := strings.FieldsFunc(v, func(r rune) bool { return strings.ContainsRune("、，,；;（）()", r) })
-		return slicex.Filter(names, func(name string) bool { return utf8.RuneCountInString(name) > 1 })
+		names = slicex.FlatMap(names, func(part string) []string {
+			return append(strings.Fields(part), strings.TrimSpace(part))
+		})
+		return slicex.Filter(slices.Compact(names), func(name string) bool { return utf8.RuneCountInString(name) > 1 })
 	}
 	return nil
 }

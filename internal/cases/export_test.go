@@ -39,3 +39,9 @@ func TestAnExportedEventLosesWhatIsWithheldAndItsHashes(t *testing.T) {
 		require.Equal(t, c.event, got, name)
 	}
 }
+
+func TestNamesAreSplitAtPunctuationAndSpaces(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, []string{"张三", "李四", "张三\u3000李四", "王 五", "赵六"},
+		listTextsAt("张三\u3000李四、王 五， 赵六, 无", nil))
+}

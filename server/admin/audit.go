@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -49,10 +50,13 @@ func (s *Service) auditFilter(ctx context.Context, in AuditQuery) (record.AuditF
 	}
 	f.WithoutReadings = f.Person == "" && f.Thing == "" && f.Case == "" && f.Kind == ""
 
-	if f.Case != "" {
-		kase, err := s.findAuditedCase(ctx, f.Case)
+	if typed := cmp.Or(f.Case, f.Thing); typed != "" {
+		kase, err := s.findAuditedCase(ctx, typed)
 		switch {
 		case err == nil:
+			if f.Case == "" { // an index finds the entries of a number, whereas a text is sought in all
+				f.Thing = ""
+			}
 			f.Case, f.Area = kase.Number, ""
 		case !procedure.IsNotFound(err):
 			return f, err

@@ -32,16 +32,15 @@ func replyWithClerks(view *cases.ClerksView, err error) (*rest.Reply[*cases.Cler
 func (s *Service) nameClerks(
 	ctx context.Context, in *rest.CaseBody[ClerksInput],
 ) (*rest.Reply[*cases.ClerksView], error) {
-	if in.Body.Revision != 0 {
-		stored, err := s.listClerks(ctx, &in.CasePath)
-		if err != nil {
-			return nil, err
-		}
-		err = in.Body.Check(rest.Revised{Revision: stored.Body.Revision}, rest.RevisionOfSet(in.Body.Users))
-		if err != nil {
-			return nil, err
-		}
+	stored, err := s.listClerks(ctx, &in.CasePath)
+	if err != nil {
+		return nil, err
 	}
+	err = in.Body.Check(rest.Revised{Revision: stored.Body.Revision}, rest.RevisionOfSet(in.Body.Users))
+	if err != nil {
+		return nil, err
+	}
+
 	return replyWithClerks(s.Cases.NameClerks(ctx, in.Number, in.Body.Users))
 }
 

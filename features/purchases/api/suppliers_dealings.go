@@ -71,13 +71,18 @@ func firstRejection(mandate bidding.Mandate) (at time.Time, found bool) {
 	return time.Time{}, false
 }
 
+// addSealedRound adds the last round of a tender, if it awaits its opening.
+func (d *dealings) addSealedRound(tender tenderView) {
+	if tender.Running && tender.last.Taking && !tender.last.Opened {
+		d.sealed = append(d.sealed, tender.last.From)
+	}
+}
+
 // dealingsIn returns the dealings that a buyer has with the given suppliers through its tenders.
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
 	found := dealings{lastOpened: map[string]time.Time{}}
 	for _, tender := range tenders {
-		if awaitsOpening := tender.Running && tender.last.Taking && !tender.last.Opened; awaitsOpening {
-			found.sealed = append(found.sealed, tender.last.From)
-		}
+		found.addSealedRound(tender)
 		if err := s.addLetterWriters(ctx, &found, tender, suppliers); err != nil {
 			return found, err
 		}
@@ -124,43 +129,56 @@ func (s *Service) addOpenedBidders(ctx context.Context, found *dealings, tender 
 	return nil
 }
 
-// dealingsOf returns the dealings with the given suppliers of all units for which isBuyer returns true.
-func (s *Service) dealingsOf(
-	ctx context.Context, isBuyer func(unit string) bool, suppliers ...string,
-) (dealings, error) {
-	tenders, err := s.listTenders(ctx, nil)
-	if err != nil {
-		return dealings{}, err
-	}
-
-	tenders = slices.DeleteFunc(tenders, func(tender tenderView) bool { return !isBuyer(tender.unit) })
-	return s.dealingsIn(ctx, tenders, suppliers)
-}
-
 // unitDealings returns the dealings of a street, including those of units merged into it.
 func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...string) (dealings, error) {
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return dealings{}, err
 	}
-
-	isOfStreet := func(unit string) bool { return isWithinUnit(units, unit, street) }
-	return s.dealingsOf(ctx, isOfStreet, suppliers...)
-}
-
-// ownDealings returns the dealings of the streets for which the session buys.
-func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealings, error) {
-	units, err := s.Access.Units(ctx)
+	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return dealings{}, err
 	}
 
-	seats := access.From(ctx).Seats("")
-	buysFor := func(unit string) bool {
-		_, buys := access.FindVoteActor(seats, access.Buyers, unit, units)
-		return buys
+	tenders = slices.DeleteFunc(tenders, func(t tenderView) bool { return !isWithinUnit(units, t.unit, street) })
+	return s.dealingsIn(ctx, tenders, suppliers)
+}
+
+// ownDealings returns the dealings of the streets for which the session buys. A deputy gets only those of the tenders
+// that are handed over to him, but the sealed rounds of the others withhold mandates from him too.
+func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealings, error) {
+	tenders, err := s.listTenders(ctx, nil)
+	if err != nil {
+		return dealings{}, err
 	}
-	return s.dealingsOf(ctx, buysFor, suppliers...)
+
+	who := access.From(ctx)
+	findBuyer := func(p *access.Principal, tender tenderView) (procedure.Actor, bool) {
+		return access.FindVoteActor(p.Seats(""), access.Buyers, tender.unit, p.Units())
+	}
+
+	var known, others []tenderView
+	for _, tender := range tenders {
+		by, buys := findBuyer(who, tender)
+		if by.For != "" {
+			inCase, err := s.Access.ForCase(ctx, who, tender.Number)
+			if err != nil {
+				return dealings{}, err
+			}
+			if _, buys = findBuyer(inCase, tender); !buys {
+				others = append(others, tender)
+			}
+		}
+		if buys {
+			known = append(known, tender)
+		}
+	}
+
+	found, err := s.dealingsIn(ctx, known, suppliers)
+	for _, tender := range others {
+		found.addSealedRound(tender)
+	}
+	return found, err
 }
 
 // loadDealtSupplier returns a supplier with whom the user's streets have dealings, and its visible mandate. Any other

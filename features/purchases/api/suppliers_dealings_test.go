@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/procedure"
+	"gongzhi/server/servertest"
 )
 
 // TestRejectingAMandateRevealsNoBidder: a buyer cannot use rejections to see who uploads a mandate in order to offer.
@@ -49,4 +51,23 @@ func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
 			require.Equal(t, shown, suppliers(m, "street")[0].Mandate.ID != who.Mandate.ID)
 		})
 	}
+}
+
+func TestADeputyKnowsOnlyTheSuppliersOfCasesThatAreHandedOver(t *testing.T) {
+	t.Parallel()
+	m := newMarket(t)
+	require.Equal(t, http.StatusSeeOther, m.Registers(purchasestest.Sunny).Offers("5", "服务").Code)
+	m.Opens()
+	m.Delegates(servertest.Delegation("g1", "street", "street2"))
+
+	who := suppliers(m, "street")[0]
+	mandate := "/suppliers/" + who.ID + "/mandates/" + who.Mandate.ID
+	require.Empty(t, suppliers(m, "street2"))
+	servertest.Expect(t, http.StatusNotFound, m.As("street2").Do(http.MethodGet, mandate, nil))
+
+	task := servertest.SampleTask()
+	task.Task, task.Holder = purchasestest.Bought+".90", procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
+	m.OpenTask(purchasestest.Bought, task)
+	require.Len(t, suppliers(m, "street2"), 1)
+	servertest.Expect(t, http.StatusOK, m.As("street2").Do(http.MethodGet, mandate, nil))
 }

@@ -139,7 +139,7 @@ func (c *services) assemble(list []feature) error {
 		Clock:       c.clock,
 		Logger:      c.log,
 	}
-	c.access.DelegatedDuties = c.cases.DelegatedDuties
+	c.access.Work = c.cases
 	signIn := auth.Deps{
 		Access:    c.access,
 		Cases:     c.cases,

@@ -20,11 +20,18 @@ type Directory struct {
 	Catalog  func() []procedure.Procedure
 	Clock    clock.Clock
 	Logger   *slog.Logger
-	// DelegatedDuties returns, by delegator, the numbers of the cases in which a deputy may do work that has no task.
-	DelegatedDuties func(ctx context.Context, deputy *Principal) map[string][]string
+	Work     WorkWithoutTasks // nil: there is none
 
 	cache  cache
 	limits rateLimits
+}
+
+// WorkWithoutTasks finds the work that a delegation hands over although no task asks for it.
+type WorkWithoutTasks interface {
+	// DelegatedDuties returns, by delegator, the numbers of the cases in which a deputy may do a duty.
+	DelegatedDuties(ctx context.Context, deputy *Principal) map[string][]string
+	// IsSecretariat reports whether a post enters the results of a procedure's meeting.
+	IsSecretariat(post record.Post, p procedure.Procedure) bool
 }
 
 // Reader is the part of the store that this package reads.

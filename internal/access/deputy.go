@@ -21,6 +21,7 @@ type Delegated struct {
 	heldPosts []record.Post // the delegator's posts of today
 	allPosts  []record.Post // the delegator's posts, including those that have ended
 	scope     record.Scope  // the cases that are handed over
+	whole     record.Scope  // all that the delegator's posts see, without what is hidden from the deputy
 }
 
 // covers reports whether the delegation applies to a kind of procedure.
@@ -51,32 +52,51 @@ func (dir *Directory) addDelegations(ctx context.Context, p *Principal, a Accoun
 
 	p.Represents = slices.Clone(a.delegations)
 	var duties map[string][]string
-	if len(p.Represents) > 0 && dir.DelegatedDuties != nil {
-		duties = dir.DelegatedDuties(ctx, p)
+	if len(p.Represents) > 0 && dir.Work != nil {
+		duties = dir.Work.DelegatedDuties(ctx, p)
 	}
 
 	for i, r := range p.Represents {
 		// what is hidden from the deputy or the delegator
 		kept := b.findExclusions(slices.Concat(a.User.Posts, r.allPosts))
 		for _, post := range r.Posts {
-			own := record.Grant{Holders: b.namedHolders(r.From, post)}
-			r.scope = append(r.scope, record.Grant{
+			own := record.Grant{
 				Kinds:    r.Kinds,
 				KeptFrom: b.exclusionsOf(post, kept),
+				Holders:  b.namedHolders(r.From, post),
+			}
+			whole := widenWithinLimit(own, post, a.admins, p.units)
+			r.whole = append(r.whole, whole)
+
+			r.scope = append(r.scope, record.Grant{
+				Kinds:    r.Kinds,
+				KeptFrom: whole.KeptFrom,
 				Users:    []string{r.From},
-				Holders:  WidenGrant(own, post, p.units).Holders,
+				Holders:  whole.Holders,
 				Deputy: &record.Deputy{
 					User:   a.User.ID,
 					For:    r.From,
 					Since:  since,
 					Duties: duties[r.From],
-					Votes:  dir.listVotesEnteredBy(post.Role),
+					Served: dir.listKindsServedBy(post),
 				},
 			})
 		}
 		p.Represents[i] = r
 		p.Scope = append(p.Scope, r.scope...)
 	}
+}
+
+// ScopeAs returns the user's scope and, if by is a deputy, the delegator's with its past. It serves only to name the
+// cases that a duty of the delegator lists.
+func (p *Principal) ScopeAs(by procedure.Actor) record.Scope {
+	scope := p.Scope
+	for _, r := range p.Represents {
+		if r.From == by.For {
+			scope = slices.Concat(scope, r.whole)
+		}
+	}
+	return scope
 }
 
 // startOfTenure returns when the oldest of some posts began. What a user did as a deputy before that belongs to a post
@@ -87,10 +107,10 @@ func startOfTenure(posts []record.Post) time.Time {
 	return day.Start()
 }
 
-// listVotesEnteredBy returns the procedures whose ballots a role may enter.
-func (dir *Directory) listVotesEnteredBy(role procedure.Role) []procedure.Kind {
+// listKindsServedBy returns the procedures in which a post enters the ballots, or the results of the meeting.
+func (dir *Directory) listKindsServedBy(post record.Post) []procedure.Kind {
 	return slicex.FilterMap(dir.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
-		return p.Kind, slices.Contains(Enterers(p), role)
+		return p.Kind, slices.Contains(Enterers(p), post.Role) || (dir.Work != nil && dir.Work.IsSecretariat(post, p))
 	})
 }
 

@@ -30,6 +30,12 @@ type Secretariat struct {
 	Settles []string
 }
 
+// IsSecretariat reports whether a post enters the results of a procedure's meeting.
+func (s *Service) IsSecretariat(post record.Post, p procedure.Procedure) bool {
+	secretariat := s.extension(p).Secretariat
+	return secretariat != nil && post.Carries(secretariat.Role)
+}
+
 // secretaryActor returns the user as an actor in the secretariat of the case's district, in person or as a deputy. For
 // other users it returns the active post and false.
 func (loaded Loaded) secretaryActor() (procedure.Actor, bool) {

@@ -44,7 +44,7 @@ type Deputy struct {
 	User, For string
 	Since     time.Time
 	Duties    []string         // the numbers of the cases in which the delegator owes work without a task
-	Votes     []procedure.Kind // the delegator enters the ballots of these procedures, so their running cases count
+	Served    []procedure.Kind // he sees the running cases of these, whose ballots or meeting's results he enters
 }
 
 // ConfinedArea returns the name under which the confined cases of the subtree with a path are listed.

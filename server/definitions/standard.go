@@ -114,13 +114,16 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 	who := access.From(ctx)
 	var view StandardView
 	changes := map[string]string{}
-	for approval := range acting.findOwnApprovals(who, m) {
-		maps.Copy(changes, approval.Cases)
+	approvers := map[string]procedure.Actor{}
+	for approval, by := range acting.findOwnApprovals(who, m) {
+		for number, change := range approval.Cases {
+			changes[number], approvers[number] = change, by
+		}
 		view.Order = &StandardOrder{ID: m.ID, By: m.By.Name, Reason: m.Reason, From: m.From, Figures: m.Figures}
 	}
 
 	for _, number := range slices.Sorted(maps.Keys(changes)) {
-		row, err := s.describeVisibleCase(ctx, number, changes[number])
+		row, err := s.describeVisibleCase(ctx, who.ScopeAs(approvers[number]), number, changes[number])
 		if err != nil {
 			return nil, err
 		}
@@ -131,7 +134,8 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 	}
 
 	for _, a := range acting.listOwnArrears(who, m) {
-		row, err := s.describeVisibleCase(ctx, a.Case, a.Title+"："+a.Describe())
+		by, _ := who.ActorFor(acting[a.Payer], m.Kind)
+		row, err := s.describeVisibleCase(ctx, who.ScopeAs(by), a.Case, a.Title+"："+a.Describe())
 		if err != nil {
 			return nil, err
 		}
@@ -153,9 +157,11 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 	return rest.Answer(view), nil
 }
 
-// describeVisibleCase returns only the number of a case that the caller does not see.
-func (s *Service) describeVisibleCase(ctx context.Context, number, text string) (StandardCase, error) {
-	c, err := s.Access.VisibleCase(ctx, number)
+// describeVisibleCase returns only the number of a case that a scope does not see.
+func (s *Service) describeVisibleCase(
+	ctx context.Context, scope record.Scope, number, text string,
+) (StandardCase, error) {
+	c, err := s.Cases.Reader.Case(ctx, scope, number)
 	if procedure.IsNotFound(err) {
 		return StandardCase{Case: number}, nil
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -52,7 +53,7 @@ func (s *Service) listOverdueCases(ctx context.Context, m record.Migration) (row
 		if !m.IsOverdue(c, s.today()) {
 			continue
 		}
-		row, err := s.describeVisibleCase(ctx, c.Case, cmp.Or(c.Refusal, "正在调整"))
+		row, err := s.describeVisibleCase(ctx, access.From(ctx).Scope, c.Case, cmp.Or(c.Refusal, "正在调整"))
 		if err != nil {
 			return nil, err
 		}

@@ -157,7 +157,7 @@ func (w *World) assemble(config Config) {
 		Clock:       running,
 		Logger:      log,
 	}
-	app.Access.DelegatedDuties = app.Cases.DelegatedDuties
+	app.Access.Work = app.Cases
 	app.Auth = auth.New(auth.Deps{
 		Access:       app.Access,
 		Cases:        app.Cases,

@@ -22,10 +22,10 @@ func isHandedToDeputy(g record.Grant, column string) db.Condition {
 	open := db.Where("tasks AS handed WHERE handed.case_number = " + column + " AND handed.open = TRUE")
 	list = append(list, db.Exists(open.And(db.Either(holders))))
 
-	if len(g.Deputy.Votes) > 0 {
-		running := db.Where("cases AS vote WHERE vote.number = "+column+" AND vote.open = TRUE AND vote.kind IN ?",
-			g.Deputy.Votes)
-		held := db.Where(HoldersTable + " WHERE case_number = vote.number").And(db.Either(holderConditions(g, nil)))
+	if len(g.Deputy.Served) > 0 {
+		running := db.Where("cases AS served WHERE served.number = " + column + " AND served.open = TRUE").
+			And(db.Where("served.kind IN ?", g.Deputy.Served))
+		held := db.Where(HoldersTable + " WHERE case_number = served.number").And(db.Either(holderConditions(g, nil)))
 		list = append(list, db.Exists(running.And(db.Exists(held))))
 	}
 

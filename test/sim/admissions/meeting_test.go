@@ -349,6 +349,18 @@ func TestMeeting_TwoOfficesShareTheirResults(t *testing.T) {
 	})
 }
 
+func TestMeeting_ADeputyOfTheOfficeEntersTheResult(t *testing.T) {
+	holdMeeting(t, 1, func(m meeting) {
+		today := m.w.Today().String()
+		deputy := m.w.Appoint(sim.FinanceBureau, procedure.PurchaseOffice)
+		m.office.Post("/delegations", sim.Object{"to": deputy.User, "begin": today, "end": today}).Must()
+
+		require.True(t, m.read(deputy, m.cases[0], "").Enters)
+		m.enter(deputy, m.cases[0], procedure.Agree, nil).Must()
+		m.confirm(m.convenor, m.cases[0]).Must()
+	})
+}
+
 func TestMeeting_ADeputyAndAConvenorInTheOfficeConfirm(t *testing.T) {
 	holdMeeting(t, 2, func(m meeting) {
 		today := m.w.Today().String()

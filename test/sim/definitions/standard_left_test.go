@@ -116,7 +116,7 @@ func TestStandard_EachStreetsOfficeConfirmsAndPays(t *testing.T) {
 		a.publish(150_00)
 		order := orderStandard(w, a.kind, w.Today())
 		require.False(t, hasDuty(head, "确认新标准"))
-		deputy := w.Appoint(street, procedure.StreetParty)
+		deputy := w.Appoint(sim.StatisticsBureau, procedure.DepartmentClerk)
 		clerk.Post("/delegations", sim.Object{
 			"to":    deputy.User,
 			"begin": w.Today(),
@@ -124,6 +124,8 @@ func TestStandard_EachStreetsOfficeConfirmsAndPays(t *testing.T) {
 			"kinds": []procedure.Kind{a.kind},
 		}).Must()
 		require.True(t, hasDuty(deputy, "确认新标准"))
+		require.NotEmpty(t, readStandard(deputy, a.kind).Order.Cases[0].Text, "he reads what he confirms")
+		require.False(t, deputy.Get("/cases/"+c.Number).OK(), "but does not open the case")
 		answerStandard(deputy, a.kind, order.ID, true).Must()
 		applyStandards(w)
 		require.Equal(t, 150_00.0, c.Form()["amount"])

@@ -15,15 +15,21 @@ func (p Procedure) ChangedFields(before, after json.RawMessage) []string {
 }
 
 // SaysTheSame reports whether two values of a field mean the same. Beyond IsSameJSON, the order of a set does not
-// count. A list is a set if its schema has uniqueItems. An absent value is the zero value, whatever the default.
+// count. A list is a set if its schema has uniqueItems. An absent value is the schema's whenAbsent or else the zero
+// value, whatever the default.
 func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
 	f := p.schema().Properties[field]
 	return isSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
 }
 
-// standardize returns a decoded value with its sets sorted, at any depth. It may change value in place.
+// standardize returns a decoded value with absent values stated and sets sorted, at any depth. It may change value in
+// place.
 func (f formField) standardize(value any) any {
 	switch v := value.(type) {
+	case nil:
+		if f.WhenAbsent != nil {
+			return DecodeTree(f.WhenAbsent)
+		}
 	case map[string]any:
 		//workflowcheck:ignore it fills a map
 		for name, member := range f.Properties {

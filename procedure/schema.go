@@ -9,6 +9,7 @@ import (
 type formField struct {
 	Title      string
 	Default    json.RawMessage
+	WhenAbsent json.RawMessage // what a stored form means by omitting the field, if that is not the zero value
 	Format     string
 	Places     int // the decimal places of a fixed-point number
 	Required   []string

@@ -95,7 +95,8 @@ func (m formMerge) restoreLocked() (refused []Finding) {
 		}
 
 		stored := m.was[field]
-		isResent := m.schema.Properties[field].isSameValue(stored, value) || p.SaysTheSame(field, stored, value)
+		isLaterDefault := isLater && m.schema.Properties[field].isSameValue(stored, value) // as a filing may have it
+		isResent := isLaterDefault || p.SaysTheSame(field, stored, value)
 		if isGiven && !isResent && !isLeftForLater {
 			refused = append(refused, p.readOnlyFinding(m.schema, field, isLater))
 		}
@@ -127,14 +128,12 @@ func (m formMerge) checkUnknown() error {
 func (m formMerge) compare(stage Stage) (isChanged, isFilled bool) {
 	isFilled = len(stage.Asks) > 0 && stage.Amends == nil
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(m.was)), slices.Collect(maps.Keys(m.form))) {
-		// A default that is filled in or left out is stored, since an intake may read an absent field in its own way.
-		wasEmpty := decodeForComparison(m.was[field]) == nil
-		isEmpty := decodeForComparison(m.form[field]) == nil
-		if wasEmpty == isEmpty && m.procedure.SaysTheSame(field, m.was[field], m.form[field]) {
+		if m.procedure.SaysTheSame(field, m.was[field], m.form[field]) {
 			continue
 		}
 
 		isChanged = true
+		wasEmpty := decodeForComparison(m.was[field]) == nil
 		isFresh := wasEmpty || (stage.Anew && slices.Contains(stage.Asks, field))
 		isFilled = isFilled && isFresh
 	}

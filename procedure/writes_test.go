@@ -20,10 +20,10 @@ func TestWrite(t *testing.T) {
 			want:  filed + `,"who":["乙"]`,
 		},
 		"only what it writes": {stage: "list", old: filed, sent: `"who":["乙"]`, want: filed + `,"who":["乙"]`},
-		"empty, zero and default": {
+		"empty and zero": {
 			stage: "list",
 			old:   filed,
-			sent:  filed + `,"urgent":false,"held":"","ground":{"a":0,"b":[]},"mode":"paper"`,
+			sent:  filed + `,"urgent":false,"held":"","ground":{"a":0,"b":[]}`,
 			want:  filed,
 			same:  true,
 		},

@@ -154,6 +154,7 @@ func (b *buyer) playReviews() error {
 	b.form.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
 	b.form.Heard = "居民希望增加助浴，已采纳。"
 	b.form.ScoringRules = homeCareScoring()
+	b.form.Rhythm = "half_yearly"
 	if err := b.answerWithForm(purchase.Need.Name, procedure.Submit); err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func probeLimits(t *testing.T, path string, schema map[string]any) (probes []lim
 		n := int(limit)
 		switch keyword {
 		case "$schema", "title", "description", "unit", "default", "readOnly", "public", "type", "additionalProperties",
-			"required", "format", "oneOf":
+			"required", "format", "oneOf", "whenAbsent":
 		case "minLength", "minItems":
 			assert.Equal(t, 1, n, "%s: the server takes %s only as the rule that a value is given", path, keyword)
 		case "maxLength":

@@ -82,7 +82,6 @@ func (ch *checker) agencyReportProposals() map[string]any {
 
 // deriveAgencyReport completes ch.form, and returns the fields to store. It clears what an earlier round has left.
 func (ch *checker) deriveAgencyReport() map[string]any {
-	ch.fillClosingHour()
 	derived := withRoundCleared(withText(ch.deriveTerms(ch.rule.ConsortiumLeast), "served", ch.Served))
 	for _, field := range AgencyReport.Asks {
 		if derived[field] == nil {

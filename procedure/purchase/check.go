@@ -3,6 +3,7 @@ package purchase
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -102,6 +103,8 @@ type stageCheck struct {
 	load []loader
 	// propose returns values for the fields that nobody has filled in yet.
 	propose func(*checker) map[string]any
+	// fills names the fields in which a new answer gets the proposed value if it has none.
+	fills []string
 	// derive returns the values that are stored with the answer although nobody types them. It may complete the
 	// form for the checks.
 	derive func(*checker) map[string]any
@@ -123,12 +126,14 @@ var stageChecks = map[string]stageCheck{
 	Need.Name: {
 		load:    []loader{intake.loadLastUsed},
 		propose: (*checker).needProposals,
+		fills:   []string{"rhythm", "industry"},
 		check:   (*checker).checkNeed,
 		agency:  (*checker).checkAgencyMandate,
 	},
 	Invitation.Name: {
 		load:    []loader{intake.loadLastUsed, intake.loadServed, intake.loadPlacedIntent},
 		propose: (*checker).invitationProposals,
+		fills:   []string{"open_at"},
 		derive:  (*checker).deriveInvitation,
 		check:   (*checker).checkInvitation,
 		agency:  (*checker).checkAgencyMandate,
@@ -136,6 +141,7 @@ var stageChecks = map[string]stageCheck{
 	AgencyReport.Name: {
 		load:    []loader{intake.loadLastUsed, intake.loadServed, intake.loadPlacedIntent, intake.loadStaff},
 		propose: (*checker).agencyReportProposals,
+		fills:   []string{"open_at"},
 		derive:  (*checker).deriveAgencyReport,
 		check:   (*checker).checkAgencyReport,
 		agency:  (*checker).checkAgencyAsOutsider,
@@ -178,6 +184,7 @@ var stageChecks = map[string]stageCheck{
 	Signature.Name: {
 		load:    []loader{intake.loadServed},
 		propose: (*checker).signatureProposals,
+		fills:   []string{"pay_within"},
 		derive:  (*checker).deriveServed,
 		check:   (*checker).checkSignature,
 	},
@@ -217,8 +224,13 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 		result.Outdated = append(result.Outdated, renewed.field)
 	}
 	result.Outdated = append(result.Outdated, ch.listFieldsOfLastYear(stage)...)
+
+	filled := ch.fillOmitted(at.fills, result.Proposed)
 	if at.derive != nil {
 		result.Derived = at.derive(&ch)
+	}
+	for field, value := range filled {
+		result.Derived = withValue(result.Derived, field, value)
 	}
 	if at.check != nil {
 		at.check(&ch)
@@ -228,6 +240,26 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	result.Findings = ch.Findings
 	result.Next = ch.describeNext(stage)
 	return result
+}
+
+// fillOmitted gives ch.form the proposed value in each of the fields that it omits, and returns those values. An answer
+// that is being corrected gets none, because it has taken effect without them.
+func (ch *checker) fillOmitted(fields []string, proposed map[string]any) (filled map[string]any) {
+	if ch.IsRecheck || len(fields) == 0 {
+		return nil
+	}
+
+	form, _ := json.Marshal(ch.form) // a form is plain data
+	given := procedure.NewPatch(nil, form).Members()
+	for _, field := range fields {
+		if proposed[field] != nil && !slices.Contains(given, field) {
+			filled = withValue(filled, field, proposed[field])
+		}
+	}
+
+	values, _ := json.Marshal(filled)
+	_ = json.Unmarshal(values, &ch.form) // a proposal has the type of its field
+	return filled
 }
 
 // filingProposals proposes the street's last contact or else the filer, the first method that the amount allows, the

@@ -96,12 +96,12 @@ func (ch *checker) currentPlan(chosen map[string]calendar.Date) (procedure.DayPl
 	return p, err == nil
 }
 
-// invitationProposals proposes the safe opening day, the previous round's scoring rules, and the usual
+// invitationProposals proposes the safe opening day, the previous round's scoring rules, and the usual hour,
 // contacts and place.
 func (ch *checker) invitationProposals() map[string]any {
-	proposed := ch.scoringProposals()
+	proposed := withValue(ch.scoringProposals(), "open_at", usualHour)
 	if day := ch.safeOpeningDay(cmp.Or(ch.Days[Start], ch.publicationDay())); !day.IsZero() {
-		proposed["open"], proposed["open_at"] = day, usualHour
+		proposed["open"] = day
 	}
 	if ch.form.Channel == rules.SoleSource {
 		proposed = ch.LastUsed.Finance.addToProposals(proposed, "finance")
@@ -116,7 +116,6 @@ func (ch *checker) invitationProposals() map[string]any {
 // deriveInvitation returns the fields stored with an invitation: closing hour, deduction for consortia and community
 // names. It clears what an earlier round has recorded, which stays in that round's events.
 func (ch *checker) deriveInvitation() map[string]any {
-	ch.fillClosingHour()
 	derived := withText(ch.deriveTerms(ch.rule.ConsortiumLeast), "served", ch.Served)
 	return withValue(withRoundCleared(derived), "bidders", nil)
 }

@@ -65,6 +65,21 @@ func TestOnlyANewAnswerGetsTheUsualClosingHour(t *testing.T) {
 	}
 }
 
+func TestOnlyANewAnswerGetsTheProposedTerms(t *testing.T) {
+	t.Parallel()
+	r := current(t)
+	r.Rhythm, r.Industry = "", ""
+	r.c.LastUsed.Rhythm = "monthly"
+	require.Equal(t, map[string]any{"rhythm": r.c.LastUsed.Rhythm, "industry": usualIndustry},
+		Check(r.Form, Need.Name, r.c).Derived)
+
+	r.Rhythm = "quarterly"
+	require.NotContains(t, Check(r.Form, Need.Name, r.c).Derived, "rhythm")
+
+	r.c.IsRecheck = true
+	require.Empty(t, Check(r.Form, Need.Name, r.c).Derived)
+}
+
 func TestAClarificationKeepsWhatItOmits(t *testing.T) {
 	t.Parallel()
 	r := current(t)

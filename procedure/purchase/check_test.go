@@ -751,4 +751,5 @@ func TestProposals(t *testing.T) {
 		"pay_within": int64(30),
 		"parts":      []Part{{f.Until, 912_000_00}},
 	}, Check(f, Signature.Name, c).Proposed)
+	require.Equal(t, int64(30), Check(f, Signature.Name, c).Derived["pay_within"])
 }

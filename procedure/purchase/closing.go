@@ -59,14 +59,6 @@ func (f Form) ClosingText() string { return ClosingText(f.Open, f.OpenAt) }
 // Closes returns the moment at which offers close and are opened.
 func (f Facts) Closes() time.Time { return atHour(f.Open, f.OpenAt) }
 
-// fillClosingHour gives the usual hour to a new answer that names none. A stored answer without an hour has announced
-// the start of the day, and keeps that when it is corrected.
-func (ch *checker) fillClosingHour() {
-	if ch.form.OpenAt == "" && !ch.IsRecheck {
-		ch.form.OpenAt = usualHour
-	}
-}
-
 // checkHour blocks an unreadable time of day and warns of one before 07:00. It reports whether the time can be read.
 func (ch *checker) checkHour(field, typed string) bool {
 	hour, ok := parseHour(typed)

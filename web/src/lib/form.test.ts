@@ -170,6 +170,18 @@ it("gives a stored form defaults only in the fields that are yet to be entered",
   expect(changesOf(schema, {}, {}, { revisable: false }, String)).toEqual([]);
 });
 
+it("reads an omitted field of a stored form as the schema says", () => {
+  const schema = { properties: { hidden: { type: "boolean", default: true, whenAbsent: true } } };
+  expect(formToEdit(schema, {}, {})).toEqual({ hidden: true });
+  expect(changesOf(schema, {}, {}, { hidden: true }, String)).toEqual([]);
+  expect(changesOf(schema, {}, {}, { hidden: false }, String)).toMatchObject([{ before: "是", after: "否" }]);
+});
+
+it("lists an entered 0 as a change", () => {
+  const schema = { properties: { advance: { type: "integer" } } };
+  expect(changesOf(schema, {}, {}, { advance: 0 }, String)).toMatchObject([{ before: "", after: "0" }]);
+});
+
 it("names only the units that a change removes or adds", () => {
   const schema = { properties: { communities: { title: "涉及社区", type: "array" } } };
   const changed = (communities: string[]) =>

@@ -14,6 +14,8 @@ export interface FieldSchema {
   properties?: Record<string, FieldSchema>;
   required?: string[];
   default?: unknown;
+  /** What a stored form means by omitting the field, if that is not the zero value. */
+  whenAbsent?: unknown;
   maxLength?: number;
   readOnly?: boolean;
   /** Its value may appear in a notice or on a public page. */
@@ -294,25 +296,39 @@ export interface Change {
 export function changesOf(
   schema: FieldSchema,
   hints: FormHints,
-  before: Record<string, unknown>,
-  after: Record<string, unknown>,
+  earlier: Record<string, unknown>,
+  later: Record<string, unknown>,
   unitName: (code: string) => string,
 ): Change[] {
+  const before = withAbsentStated(schema, hints, earlier);
+  const after = withAbsentStated(schema, hints, later);
   const fields = sectionsOf(schema, hints).flatMap((s) => s.fields);
   const otherFiles = (field: string) =>
     hints.widgets?.[field] === "file" && String(before[field] ?? "") !== String(after[field] ?? "");
-  const unticked = (field: string) =>
-    schema.properties?.[field]?.default !== undefined && after[field] === true ? "否" : "";
+  const hasDefault = (field: string) => schema.properties?.[field]?.default !== undefined;
+  const unticked = (field: string) => (hasDefault(field) && after[field] === true ? "否" : "");
   const old = linesOf(fields, schema, hints, withoutSameRows(before, after), unitName);
   return linesOf(fields, schema, hints, withoutSameRows(after, before), unitName)
     .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text || unticked(l.field), after: l.text }))
-    .filter((c) => !isSameValue(before[c.field], after[c.field]))
+    .filter((c) => !(hasDefault(c.field) && isSameValue(before[c.field], after[c.field])))
     .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（已更换文件）` } : c))
     .filter((c) => !(schema.properties?.[c.field]?.uniqueItems && isSameSet(before[c.field], after[c.field])))
     .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))) // a new row is in the table already
     .map((c) =>
       hints.widgets?.[c.field]?.startsWith("units:") ? changedUnits(c, before[c.field], after[c.field], unitName) : c,
     );
+}
+
+/** Returns a stored form with the value that each omitted field stands for, unless its other values hide the field. */
+function withAbsentStated(
+  schema: FieldSchema,
+  { when }: FormHints,
+  stored: Record<string, unknown>,
+): Record<string, unknown> {
+  const meant = Object.entries(schema.properties ?? {})
+    .filter(([field, s]) => s.whenAbsent !== undefined && isAsked(field, stored, { when }))
+    .map(([field, s]) => [field, stored[field] ?? s.whenAbsent]);
+  return { ...stored, ...Object.fromEntries(meant) };
 }
 
 function isSameSet(a: unknown, b: unknown): boolean {
@@ -361,16 +377,16 @@ export function withDefaults(schema: FieldSchema, form: Record<string, unknown>)
   return filled;
 }
 
-/** Returns a schema in which only the rows of lists have defaults. Other fields keep the key, without a value. */
+/** Returns the schema for a stored form: outside the rows of lists, each default gives way to `whenAbsent`, if any. */
 export function withoutDefaults(schema: FieldSchema): FieldSchema {
   const members = Object.entries(schema.properties ?? {}).map(([name, s]) => [name, withoutDefaults(s)]);
-  const own = "default" in schema ? { ...schema, default: undefined } : schema;
+  const own = "default" in schema ? { ...schema, default: schema.whenAbsent } : schema;
   return schema.properties ? { ...own, properties: Object.fromEntries(members) } : own;
 }
 
 /**
- * Returns a stored form as an editor starts with it. What it omits stays absent, since the case runs without it. Only
- * fields that are yet to be entered get their defaults: those in `fresh`, and those that its other values hide.
+ * Returns a stored form as an editor starts with it. What it omits keeps its meaning, since the case runs with that.
+ * Only fields that are yet to be entered get their defaults: those in `fresh`, and those that its other values hide.
  */
 export function formToEdit(
   schema: FieldSchema,

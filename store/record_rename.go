@@ -2,6 +2,7 @@ package store
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -43,9 +44,14 @@ func (s *Store) noticeWithCurrentUnitNames(
 		return r, err
 	}
 
+	var unit string
+	if err := tx.Raw("SELECT unit FROM cases WHERE number = ?", number).Scan(&unit).Error; err != nil {
+		return r, fmt.Errorf("read the case's unit: %w", err)
+	}
+
 	var form any
 	_ = json.Unmarshal(typed, &form) // a case without a form has no typed texts
-	rename := record.Renamer(units, past[0].At, collectStrings(form))
+	rename := record.Renamer(units, unit, past[0].At, collectStrings(form))
 
 	changed := func(old, now string) string {
 		if old == now {

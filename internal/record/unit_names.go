@@ -19,19 +19,11 @@ import (
 // without it.
 const streetSuffix = "办事处"
 
-// Renamer returns a replacer that turns the names which units have had since a moment into their present names. typed
-// lists texts that users entered (an address, a supplier). The replacer keeps these, and other units' names, if they
-// merely contain a former name.
-func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
-	names := slicex.Index(units, func(u Unit) (string, string) { return u.Name, u.Name })
-	for _, u := range units {
-		for _, f := range u.Former {
-			if f.Name != u.Name && !f.Until.Before(since) {
-				names[strings.TrimSuffix(f.Name, streetSuffix)] = strings.TrimSuffix(u.Name, streetSuffix)
-				names[f.Name] = u.Name
-			}
-		}
-	}
+// Renamer returns a replacer that turns the names which units have had since a moment into their present names, for the
+// texts of a case of the unit with the code own. typed lists texts that users entered (an address, a supplier). The
+// replacer keeps these, and other units' names, if they merely contain a former name.
+func Renamer(units []Unit, own string, since time.Time, typed []string) *strings.Replacer {
+	names := presentNamesSince(units, TreeOf(units)[own], since)
 
 	old := slices.DeleteFunc(slices.Collect(maps.Keys(names)), func(name string) bool { return names[name] == name })
 	for _, text := range typed {
@@ -50,6 +42,39 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	}
 
 	return strings.NewReplacer(pairs...)
+}
+
+// presentNamesSince maps the names that units have had since a moment to their present names. A name that several have
+// had means the one nearest to own in the tree, and maps to itself if two are equally near.
+func presentNamesSince(units []Unit, own Unit, since time.Time) map[string]string {
+	names, nearest := map[string]string{}, map[string]int{}
+	add := func(old, present string, nearness int) {
+		other, isTaken := names[old]
+		switch {
+		case !isTaken || nearness > nearest[old]:
+			names[old], nearest[old] = present, nearness
+		case nearness == nearest[old] && other != present:
+			names[old] = old
+		}
+	}
+
+	for _, u := range units {
+		nearness := countSharedAncestors(u, own)
+		add(u.Name, u.Name, nearness)
+		for _, f := range u.Former {
+			if f.Name != u.Name && !f.Until.Before(since) {
+				add(strings.TrimSuffix(f.Name, streetSuffix), strings.TrimSuffix(u.Name, streetSuffix), nearness)
+				add(f.Name, u.Name, nearness)
+			}
+		}
+	}
+	return names
+}
+
+// countSharedAncestors returns how many units lie on the paths of both a and b.
+func countSharedAncestors(a, b Unit) int {
+	isAboveB := func(code string) bool { return strings.Contains(b.Path, "/"+code+"/") }
+	return len(slicex.Filter(strings.Split(a.Path, "/"), isAboveB))
 }
 
 // SignedBySuccessor returns a notice's signature with the name of a merged unit replaced by that of its successor. An

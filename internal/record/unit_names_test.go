@@ -37,3 +37,19 @@ func TestPresentNames(t *testing.T) {
 	}.PresentNames("XW")
 	require.Equal(t, []string{"建和社区", "建和社区", "新华社区"}, []string{names["建设社区"], names["和平社区"], names["新华社区"]})
 }
+
+func TestANameThatTwoUnitsHadMeansTheNearerOne(t *testing.T) {
+	t.Parallel()
+	filed := time.Unix(0, 0)
+	former := []FormerUnit{{Name: "槐荫社区", Until: filed.Add(time.Hour)}}
+	units := []Unit{
+		{Code: "D", Name: "星梧区", Path: "/D/"},
+		{Code: "A", Name: "甲街道", Path: "/D/A/"},
+		{Code: "A1", Name: "甲街道槐荫社区", Path: "/D/A/A1/", Former: former},
+		{Code: "B1", Name: "乙街道槐荫社区", Path: "/D/B/B1/", Former: former},
+	}
+
+	for own, want := range map[string]string{"A1": "甲街道槐荫社区", "A": "甲街道槐荫社区", "B1": "乙街道槐荫社区", "D": "槐荫社区"} {
+		require.Equal(t, want+"：公告", Renamer(units, own, filed, nil).Replace("槐荫社区：公告"), own)
+	}
+}

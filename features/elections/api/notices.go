@@ -65,7 +65,7 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 		return u.District != tree[kase.Unit].District
 	})
 
-	rename := record.Renamer(units, kase.StartedAt, nil)
+	rename := record.Renamer(units, kase.Unit, kase.StartedAt, nil)
 	left := slicex.Index(desk.Stages, func(stage record.Stage) (string, bool) { return stage.Stage, stage.Left != nil })
 	for _, issue := range issues {
 		n := SeriesNotice{Issue: issue, Over: left[issue.Stage] || !kase.State.Open()}

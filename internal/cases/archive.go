@@ -42,6 +42,8 @@ type ArchiveFile struct {
 	Label string `json:"-"`
 	// Case is the number of the case that Content comes from. It may be empty for the archive's own case.
 	Case string `json:"-"`
+	// Sensitive lists the texts of this entry that are blacked out with the names.
+	Sensitive []string `json:"-"`
 }
 
 // Archive groups documents by section title.

@@ -162,6 +162,7 @@ func (s *Service) archiveWithdrawals(
 			paper.What = w.By.Title() + "从公开网页撤下：" + w.Reason
 			paper.At, paper.By = w.At, w.By
 			paper.Content = nil // the archive has it already
+			paper.Sensitive = []string{paper.Name, w.Reason}
 			list.Add(part, paper)
 		}
 	}

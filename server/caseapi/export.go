@@ -17,6 +17,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/archive"
+	"gongzhi/internal/platform/training"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
@@ -238,6 +239,9 @@ func (s *Service) addAttachmentFiles(
 		oneLine(kase.Title),
 		head,
 	)
+	if s.Cases.Training {
+		index = append([]byte(training.Notice+"\n"), index...)
+	}
 
 	periods, _, err := s.Retention.Erasures(ctx, kase.Number)
 	if err != nil {
@@ -261,6 +265,10 @@ func (s *Service) addAttachmentFiles(
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)
 				}
+			}
+
+			for _, text := range p.Sensitive {
+				files[archive.Sensitive] = append(files[archive.Sensitive], oneLine(text)+"\n"...)
 			}
 
 			if p.Content == nil {

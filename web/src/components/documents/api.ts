@@ -32,7 +32,17 @@ export function useDocumentPage(choice: DocumentChoice) {
   });
 }
 
-export async function downloadDocuments(choice: DocumentChoice): Promise<void> {
-  const answer = await api.GET("/api/v1/documents/{kind}/docx", { ...request(choice), parseAs: "blob" });
+/** The answer to a request for a file. */
+export interface Download {
+  data?: Blob;
+  response: Response;
+}
+
+/** Saves a file under the name that the server gave it. */
+export function saveDownload(answer: Download): void {
   saveBlob(fileNameOf(answer.response.headers.get("Content-Disposition")), answer.data as Blob);
+}
+
+export async function downloadDocuments(choice: DocumentChoice): Promise<void> {
+  saveDownload(await api.GET("/api/v1/documents/{kind}/docx", { ...request(choice), parseAs: "blob" }));
 }

@@ -84,7 +84,6 @@ export function Component() {
             <LinkButton to={batchLink("cases", { ...filter })}>批量处置…</LinkButton>
           )}
           <ExportButton
-            name={filter.focus ? `办件 ${focusTitles[filter.focus]}` : "办件"}
             request={() =>
               api.GET("/api/v1/cases.xlsx", {
                 params: { query: { ...filter, fields: true } },

@@ -1,11 +1,10 @@
 import { DownloadOutlined, PrinterOutlined } from "@ant-design/icons";
 import { useMutation } from "@tanstack/react-query";
 import { App, Button } from "antd";
-import { api, data } from "../../api/client";
+import { api } from "../../api/client";
 import { errorMessage } from "../../api/errors";
-import { useToday } from "../../app/now";
+import { saveDownload } from "../../components/documents/api";
 import { withBase } from "../../lib/base";
-import { saveBlob } from "../../lib/files";
 import { noticeListPath } from "./ticked";
 
 interface Props {
@@ -19,11 +18,10 @@ interface Props {
 /** The buttons that make one 公示名单 and one 发放表 from ticked cases. The poster opens in a new tab, so the ticks stay. */
 export function TickedLists({ numbers, notices = true, payouts = true }: Props) {
   const { message } = App.useApp();
-  const today = useToday();
   const download = useMutation({
     mutationFn: async () => {
       const request = api.POST("/api/v1/documents/payout-list.xlsx", { body: { cases: numbers }, parseAs: "blob" });
-      saveBlob(`发放表 ${today}.xlsx`, await data(request));
+      saveDownload(await request);
     },
     onError: (error) => message.warning(errorMessage(error), 8),
   });

@@ -28,7 +28,7 @@ export function CellDrawer({ filter, cell, name, onClose }: Props) {
       title={title}
       size={560}
       destroyOnHidden
-      extra={<ExportButton name="期限看板" request={() => requestWorkbook(filter, cell)} />}
+      extra={<ExportButton request={() => requestWorkbook(filter, cell)} />}
     >
       <LoadedPages
         pages={pages}

@@ -27,7 +27,7 @@ export function Component() {
     <div className="page">
       <PageHead title="期限看板" help="各单位待办的到期日期。点击数字可查看明细。">
         <PrintButton />
-        <ExportButton name="期限看板" request={() => requestWorkbook(filter)} />
+        <ExportButton request={() => requestWorkbook(filter)} />
       </PageHead>
       <search className="filters" aria-label="筛选期限">
         <Segmented

@@ -28,7 +28,7 @@ export function Component() {
     <ListPage
       title="表决"
       hint="查看各项表决的参与情况、截止时间和结果。"
-      actions={<ExportButton name="表决" request={() => requestWorkbook(filter)} />}
+      actions={<ExportButton request={() => requestWorkbook(filter)} />}
       pages={pages}
       empty="社区或业委会发起「改造事项表决」后，您的岗位可查看的表决将在此列出。"
       widen="编号须完整输入，小区或事项可按关键字查询。"

@@ -5,11 +5,10 @@ import { Link, useLocation } from "react-router";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import type { components } from "../../api/schema";
-import { fileNameOf } from "../../components/documents/choice";
+import { saveDownload } from "../../components/documents/api";
 import { DocumentView } from "../../components/documents/DocumentView";
 import { Loaded } from "../../components/Loaded";
 import { printQueryOptions } from "../../components/usePages";
-import { saveBlob } from "../../lib/files";
 import { isWordOnly } from "../../lib/printing";
 import { numbersOfFragment } from "../cases/ticked";
 import "../../components/print.css";
@@ -26,7 +25,7 @@ export function Component() {
   const download = useMutation({
     mutationFn: async () => {
       const answer = await api.POST("/api/v1/documents/notice-list.docx", { body, parseAs: "blob" });
-      saveBlob(fileNameOf(answer.response.headers.get("Content-Disposition")), answer.data as Blob);
+      saveDownload(answer);
     },
     onError: (error) => message.warning(errorMessage(error), 8),
   });

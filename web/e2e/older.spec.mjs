@@ -25,7 +25,7 @@ for (const { name, play, chromium } of stories) {
 it("shows Chromium 85 only a page that names the cause and the browsers that work", () =>
   inChromium(85, async (tab) => {
     await tab.open("/desk");
-    assert.match(await tab.run(() => document.body.innerText), /^浏览器版本过低.*Chrome 86.*Firefox 78/s);
+    assert.match(await tab.run(() => document.body.innerText), /^演练环境\S+\s+浏览器版本过低.*Chrome 86.*Firefox 78/s);
     assert.equal(await tab.run(() => document.getElementById("root")), null);
   }));
 

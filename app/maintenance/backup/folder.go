@@ -222,7 +222,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	if err := c.restoreVerdict(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
 		return err
 	}
-	c.printf("已恢复到 %s，以上核验都通过。要用它代替原来的目录，启动以前把原来的 checkpoints/ 复制进来", f.Dir)
+	c.printf("已恢复到 %s，以上核验都通过。要用它代替原来的目录，而原目录中有 checkpoints/ 的，启动前先复制进来", f.Dir)
 	return nil
 }
 

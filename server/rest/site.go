@@ -125,7 +125,7 @@ func (s Site) isUnderBase(path string) bool {
 
 // trainingBand stands at the top of a screen, and across every printed page.
 const trainingBand = `<aside class="training">` + training.Notice + `</aside><style>` +
-	`.training{padding:2px 8px;background:#ffe9a8;color:#4a3500;font:bold 16px/1.6 sans-serif;text-align:center}` +
+	`.training{background:#ffe9a8;color:#4a3500;font:bold 18px/1.3 sans-serif;text-align:center}` +
 	`@media print{.training{position:fixed;top:45%;left:0;right:0;background:none;font-size:32pt;opacity:.25}}</style>`
 
 // Adapt returns a page as this site shows it: below its base path, and marked if it is for training.

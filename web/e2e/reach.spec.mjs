@@ -95,8 +95,8 @@ it("texts the worker and the resident, and lists a refusal until it is sent agai
     },
     { own: true },
   );
-  await arrives(`${resident} 您的事项已登记，编号${number}。`);
-  await arrives(`${worker} 您有一条工作提醒：新待办，办件编号${number}，`);
+  await arrives(`${resident} 您的事项已登记，编号（演练）${number}。`);
+  await arrives(`${worker} 您有一条工作提醒：新待办，办件编号（演练）${number}，`);
 
   code = "IllegalSignId";
   await play.answer("wg0101.gu", number, "grid", "solved", { opinion: "已经换了灯泡。" });
@@ -121,7 +121,7 @@ it("texts the worker and the resident, and lists a refusal until it is sent agai
       .click();
     await page.locator("#remedy-reason").fill("签名已经改好。");
     await page.locator(".ops-form .ant-btn-primary").click();
-    await arrives(`${resident} 您的事项（编号${number}）已办结。`);
+    await arrives(`${resident} 您的事项（编号（演练）${number}）已办结。`);
     await enter(page, "ops.bai", `/cases/${number}?tab=inside`);
     await page.getByText("告知结果").first().waitFor();
     await both(page, "reach-deliveries");

@@ -1,7 +1,6 @@
 package incidents
 
 import (
-	"net/http"
 	"path/filepath"
 	"testing"
 	"time"
@@ -39,8 +38,9 @@ func TestACaseWithoutItsFiling(t *testing.T) {
 	systemtest.Eventually(t, "the case has a task", systemtest.SettleLimit, func() bool {
 		return len(openTasks(filed.Number)) > 0
 	})
-	page := request{Method: "GET", Path: "/cases/" + filed.Number}
-	town.As(t, "ops.bai").Expect(t, http.StatusInternalServerError, page)
+	page, err := town.As(t, "ops.bai").Send(request{Method: "GET", Path: "/cases/" + filed.Number})
+	require.NoError(t, err)
+	require.Equal(t, "case.unreadable", page.Refusal().Code)
 
 	town.Jump(t, town.Now(t).Add(time.Hour))
 	incident := town.OnlyIncident(t, ops.Unreadable)

@@ -88,7 +88,7 @@ it("shows a buyer the budget, the suppliers' last day and his task in a child ca
     const { number } = cases.find((c) => c.kind === "purchase");
     await enter(page, "jd01.jin", `/cases/${number}`);
     const summary = page.getByRole("region", { name: "概要" });
-    assert.match(await summary.innerText(), /预算\s+96 万元.*当前等待 供应商 提交响应文件，9月15日（周二）24:00 截止/s);
+    assert.match(await summary.innerText(), /预算\s+96 万元.*当前等待 供应商 提交响应文件，9月16日（周三）09:30 截止/s);
     await page.locator(".actions li", { hasText: "答复询问" }).getByRole("link").waitFor();
     await page.getByRole("region", { name: "后续事项" }).getByText("确定供应商").waitFor();
     await both(page, "case-details");

@@ -61,8 +61,14 @@ func (s *Server) buildHandler() http.Handler {
 }
 
 // withSuspects is middleware that reports the cases that a request could not read, so that they become incidents.
+// Only a read skips such cases. A write fails, since its checks must not pass for lack of a case.
 func (s *Server) withSuspects(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != http.MethodGet {
+			next.ServeHTTP(w, r)
+			return
+		}
+
 		ctx := damage.WithNotes(r.Context())
 		next.ServeHTTP(w, r.WithContext(ctx))
 

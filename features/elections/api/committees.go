@@ -171,7 +171,7 @@ func (c *sitting) describeMember(seat rules.Seated, party *electing.PartyRecord)
 
 // currentCommittees returns member statistics for the committees that loadBothCommittees returns.
 func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, unit string) (Committees, error) {
-	all := Committees{Items: []CommitteeView{}, View: s.describeView(ctx, unit)}
+	all := Committees{Items: []CommitteeView{}}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return all, err
@@ -213,6 +213,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		all.Total.add(v.CommitteeFigures)
 	}
 
+	all.View = s.describeView(ctx, unit) // last, since it counts the cases that could not be read
 	return all, nil
 }
 

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"errors"
 	"net/url"
 	"slices"
 
@@ -154,8 +155,8 @@ func (s *Service) loadCasesOfKinds(
 }
 
 // listTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's
-// scope. open selects open or closed cases; nil selects both.
-func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView, err error) {
+// scope. open selects open or closed cases; nil selects both. The list lacks the cases that its error names.
+func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView, unread error) {
 	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
 		return nil, err
@@ -163,8 +164,8 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 
 	for _, c := range found {
 		t, invites, err := s.loadTender(ctx, c)
-		if err := damage.Skip(ctx, err); err != nil {
-			return nil, err
+		if isGivenUp := c.State == procedure.Terminated && damage.IsLasting(err); !isGivenUp {
+			unread = errors.Join(unread, err)
 		}
 		if err == nil && invites {
 			all = append(all, s.viewTender(c, t))
@@ -174,7 +175,7 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 	slices.SortFunc(all, func(a, b tenderView) int {
 		return cmp.Or(a.last.Until.Compare(b.last.Until), cmp.Compare(a.Number, b.Number))
 	})
-	return all, nil
+	return all, unread
 }
 
 // supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the
@@ -187,7 +188,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	}
 
 	all, err := s.listTenders(ctx, open)
-	if err != nil {
+	if err := damage.Skip(ctx, err); err != nil {
 		return page, err
 	}
 	if err := s.addReceipts(ctx, all, v.who); err != nil {

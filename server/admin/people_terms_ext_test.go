@@ -15,7 +15,8 @@ import (
 func TestOneDismissalEndsARepeatedAppointment(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	administrator, holder, actor := w.As("admin"), w.As("director"), servertest.Actor("director")
+	administrator, holder := w.As("admin"), w.As("director")
+	actor := servertest.Actor("director")
 	notes := func() string {
 		officers := servertest.Read[admin.Officers](t, administrator.Do(http.MethodGet, "/officers", nil))
 		return strings.Join(officers.Notes, "")

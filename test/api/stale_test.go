@@ -101,7 +101,8 @@ func TestAStalePageOverwritesNothing(t *testing.T) {
 			require.Contains(t, replacements, route.ID)
 			r := replacements[route.ID]
 			w, s := all[route.ID].world(t)
-			c, first, status := w.As(s.by), cmp.Or(r.first, s.body), cmp.Or(s.status, http.StatusOK)
+			c := w.As(s.by)
+			first, status := cmp.Or(r.first, s.body), cmp.Or(s.status, http.StatusOK)
 			read := func() string { return readRevision(t, c, cmp.Or(r.read, s.path), r.revision) }
 
 			stale := read()

@@ -82,7 +82,8 @@ func TestAnUnreadableCaseStopsNoOtherRead(t *testing.T) {
 
 			export := shared.enter(t, "clerk").Do(http.MethodGet, "/cases.xlsx?kind=admission&fields=true", nil)
 			require.Equal(t, http.StatusOK, export.Code)
-			require.Contains(t, shared.enter(t, "member").Do(http.MethodGet, "/tasks", nil).Body.String(), shared.TaskID)
+			memberTasks := shared.enter(t, "member").Do(http.MethodGet, "/tasks", nil)
+			require.Contains(t, memberTasks.Body.String(), shared.TaskID)
 		})
 	}
 }

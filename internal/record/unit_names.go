@@ -62,9 +62,13 @@ func presentNamesSince(units []Unit, own Unit, since time.Time) map[string]strin
 		nearness := countSharedAncestors(u, own)
 		add(u.Name, u.Name, nearness)
 		for _, f := range u.Former {
-			if f.Name != u.Name && !f.Until.Before(since) {
-				add(strings.TrimSuffix(f.Name, streetSuffix), strings.TrimSuffix(u.Name, streetSuffix), nearness)
-				add(f.Name, u.Name, nearness)
+			if f.Name == u.Name || f.Until.Before(since) {
+				continue
+			}
+
+			add(f.Name, u.Name, nearness)
+			if short, isOffice := strings.CutSuffix(f.Name, streetSuffix); isOffice {
+				add(short, strings.TrimSuffix(u.Name, streetSuffix), nearness)
 			}
 		}
 	}

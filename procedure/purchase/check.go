@@ -177,6 +177,7 @@ var stageChecks = map[string]stageCheck{
 	Again.Name: {
 		load:    []loader{intake.loadLastUsed},
 		propose: (*checker).restartProposals,
+		fills:   []string{"rhythm", "industry"},
 		check:   (*checker).checkNewRoundForm,
 		agency:  (*checker).checkAgencyMandate,
 	},

@@ -242,8 +242,8 @@ func (ch *checker) checkUniqueNames(field string, n int, name func(int) string) 
 	}
 }
 
-// restartProposals suggests the day of the notice, the scoring rules that a new method needs, and a reason for
-// reserving no share for small firms if too few of them bid in the previous round.
+// restartProposals suggests the day of the notice, the previous round's payments and industry, the scoring rules that a
+// new method needs, and a reason for reserving no share for small firms if too few of them bid in the previous round.
 func (ch *checker) restartProposals() (proposed map[string]any) {
 	if !ch.form.Has(LateScoring) {
 		proposed = ch.scoringToReview()
@@ -251,6 +251,9 @@ func (ch *checker) restartProposals() (proposed map[string]any) {
 	if f := ch.form; f.Reserve == KeptOpen && strings.TrimSpace(f.KeptWhy) == "" && f.hadTooFewForReserve(ch.rule) {
 		proposed = withValue(proposed, "kept_why", "上次采购符合要求的供应商不足")
 	}
+
+	proposed = withText(proposed, "rhythm", string(ch.Stored.Rhythm))
+	proposed = withText(proposed, "industry", ch.Stored.Industry)
 	return withValue(proposed, "start", ch.Today)
 }
 

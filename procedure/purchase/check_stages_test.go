@@ -76,6 +76,9 @@ func TestOnlyANewAnswerGetsTheProposedTerms(t *testing.T) {
 	r.Rhythm = "quarterly"
 	require.NotContains(t, Check(r.Form, Need.Name, r.c).Derived, "rhythm")
 
+	r.c.Stored.Industry = "餐饮业"
+	require.Equal(t, map[string]any{"industry": "餐饮业"}, Check(r.Form, Again.Name, r.c).Derived, "a new round keeps it")
+
 	r.c.IsRecheck = true
 	require.Empty(t, Check(r.Form, Need.Name, r.c).Derived)
 }

@@ -24,14 +24,14 @@ func PhraseFile(dir string) string { return dir + phraseSuffix }
 // ReadPhrases returns the recovery phrases of the data folder dir, newest first.
 func ReadPhrases(dir string) ([]string, error) { return readPhraseFile(PhraseFile(dir)) }
 
-// PhrasesIn returns the recovery phrases of all data folders in parent, as far as they can be read.
-func PhrasesIn(parent string) (all []string) {
+// PhrasesIn returns the recovery phrases of each data folder in parent, as far as they can be read.
+func PhrasesIn(parent string) (byFolder [][]string) {
 	names, _ := fs.Glob(os.DirFS(parent), "*"+phraseSuffix) // the pattern is valid
 	for _, name := range names {
 		phrases, _ := readPhraseFile(filepath.Join(parent, name)) // it may be another account's
-		all = append(all, phrases...)
+		byFolder = append(byFolder, phrases)
 	}
-	return all
+	return byFolder
 }
 
 // readPhraseFile returns the phrases in a file, or none if it does not exist.

@@ -67,12 +67,15 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 
 	restored := Folder{Dir: filepath.Join(t.TempDir(), "data"), AskPhrase: func() string { return first }}
 	require.NoError(t, datadir.AddPhrase(restored.Dir, backupfile.NewPhrase())) // that of a trial
-	for _, isFromPaper := range []bool{true, false} {
+	for _, newest := range []string{first, backupfile.NewPhrase()} {
+		if newest != first {
+			require.NoError(t, datadir.AddPhrase(restored.Dir, newest))
+		}
 		require.NoError(t, os.RemoveAll(restored.Dir))
 		require.NoError(t, restored.Restore(t.Context(), io.Discard, underFirst))
 		encrypts, err := restored.passphrase(t.Context())
 		require.NoError(t, err)
-		require.Equal(t, first, encrypts)
+		require.Equal(t, newest, encrypts)
 
 		db, err := backupfile.OpenSQLite(filepath.Join(restored.Dir, datadir.RecordFile))
 		require.NoError(t, err)
@@ -80,7 +83,7 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 		row := db.QueryRow("SELECT value <> '' FROM settings WHERE id = $1", backupfile.PhraseSetting)
 		require.NoError(t, row.Scan(&isConfirmed))
 		require.NoError(t, db.Close())
-		require.Equal(t, isFromPaper, isConfirmed)
+		require.Equal(t, newest == first, isConfirmed)
 	}
 }
 

@@ -43,20 +43,19 @@ func (f Folder) passphrase(ctx context.Context) (string, error) {
 		datadir.PhraseFile(f.Dir))
 }
 
-// keepPhrase lets the recovery phrase that opened a backup encrypt the backups of the restored database s. If it is
-// one of several that the folder has had, it may have been replaced as lost, so an administrator is asked for another.
+// keepPhrase lets the recovery phrase that opened a backup encrypt the backups of the restored database s. If this
+// machine has replaced it, the newer phrase encrypts them, and an administrator is asked for one that he has on paper.
 func (f Folder) keepPhrase(ctx context.Context, s *stores.Store, opener string) error {
 	if opener == "" || opener != backupfile.ParsePhrase(opener) {
 		return nil
 	}
-	known, err := datadir.ReadPhrases(f.Dir)
-	if err != nil {
-		return err
-	}
 
-	if len(known) > 1 && slices.Contains(known, opener) {
-		if err := s.SaveSetting(ctx, backupfile.PhraseSetting, ""); err != nil {
-			return err
+	for _, phrases := range datadir.PhrasesIn(filepath.Dir(f.Dir)) {
+		if isReplaced := slices.Index(phrases, opener) > 0; isReplaced {
+			if err := s.SaveSetting(ctx, backupfile.PhraseSetting, ""); err != nil {
+				return err
+			}
+			return datadir.AddPhrase(f.Dir, phrases[0])
 		}
 	}
 	return datadir.AddPhrase(f.Dir, opener)
@@ -66,7 +65,8 @@ func (f Folder) keepPhrase(ctx context.Context, s *stores.Store, opener string) 
 // phrases that lie beside the data folder, and last the answer of f.AskPhrase.
 func (f Folder) open(ctx context.Context, from string) (*backupfile.Archive, string, error) {
 	given := f.Config.Backup.Passphrase
-	known := append([]string{"", given, backupfile.ParsePhrase(given)}, datadir.PhrasesIn(filepath.Dir(f.Dir))...)
+	beside := slices.Concat(datadir.PhrasesIn(filepath.Dir(f.Dir))...)
+	known := append([]string{"", given, backupfile.ParsePhrase(given)}, beside...)
 	if a, passphrase, err := openWithAny(ctx, from, known...); !errors.Is(err, backupfile.ErrLocked) {
 		return a, passphrase, err
 	}

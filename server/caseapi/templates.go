@@ -235,7 +235,7 @@ func (s *Service) fillWithSample(kind document.Kind, template *document.Template
 	head.Issuer = cmp.Or(head.Issuer, "示例街道")
 	mark, _ := template.SerialMark(head.Issuer)
 	head.Serial = document.Series{Mark: mark, Year: calendar.DateOf(head.Day).Year}.Format(1)
-	file := &document.File{Title: kind.Title + "（示例）"}
+	file := &document.File{Title: kind.Title + "（示例）", Training: s.Cases.Training}
 	file.Add(template, head, kind.Sample)
 	return file
 }

@@ -12,10 +12,7 @@ export function ChoiceTable({ board: { poll, may } }: { board: Board }) {
       <h2 id="choice-table-title">表决明细表</h2>
       <p className="muted">列明各户的房号、姓名和表决意见，供报送主管部门，不得张贴或公开。每次导出均记入操作日志。</p>
       <div>
-        <ExportButton
-          request={() => requestChoiceTable(poll.number)}
-          hint="导出各户的表决意见和汇总"
-        />
+        <ExportButton request={() => requestChoiceTable(poll.number)} hint="导出各户的表决意见和汇总" />
       </div>
     </section>
   );

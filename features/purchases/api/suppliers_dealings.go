@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/procedure"
 )
 
@@ -78,6 +79,13 @@ func (d *dealings) addSealedRound(tender tenderView) {
 	}
 }
 
+// addUnreadRounds adds a round that began at any time if a tender could not be read, since that may be sealed.
+func (d *dealings) addUnreadRounds(unread error) {
+	if unread != nil {
+		d.sealed = append(d.sealed, time.Time{})
+	}
+}
+
 // dealingsIn returns the dealings that a buyer has with the given suppliers through its tenders.
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
 	found := dealings{lastOpened: map[string]time.Time{}}
@@ -135,20 +143,22 @@ func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...
 	if err != nil {
 		return dealings{}, err
 	}
-	tenders, err := s.listTenders(ctx, nil)
-	if err != nil {
+	tenders, unread := s.listTenders(ctx, nil)
+	if err := damage.Skip(ctx, unread); err != nil {
 		return dealings{}, err
 	}
 
 	tenders = slices.DeleteFunc(tenders, func(t tenderView) bool { return !isWithinUnit(units, t.unit, street) })
-	return s.dealingsIn(ctx, tenders, suppliers)
+	found, err := s.dealingsIn(ctx, tenders, suppliers)
+	found.addUnreadRounds(unread)
+	return found, err
 }
 
 // ownDealings returns the dealings of the streets for which the session buys. A deputy gets only those of the tenders
 // that are handed over to him, but the sealed rounds of the others withhold mandates from him too.
 func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealings, error) {
-	tenders, err := s.listTenders(ctx, nil)
-	if err != nil {
+	tenders, unread := s.listTenders(ctx, nil)
+	if err := damage.Skip(ctx, unread); err != nil {
 		return dealings{}, err
 	}
 
@@ -178,6 +188,7 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 	for _, tender := range others {
 		found.addSealedRound(tender)
 	}
+	found.addUnreadRounds(unread)
 	return found, err
 }
 

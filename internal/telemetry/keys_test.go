@@ -19,9 +19,9 @@ import (
 // one answers for it.
 var keys = []string{
 	"account", "address", // of the caller of a route that is not public
-	"activity", "attempt", "batch", "bytes", "case", "clock", "columns", "command", "contract", "done", "error", "file",
-	"from", "incident", "job", "kept_until", "kind", "method", "ok", "part", "poll", "proxy", "reference", "remedy",
-	"route", "skipped", "source", "status", "to", "took", "version",
+	"activity", "attempt", "batch", "bytes", "case", "cases", "clock", "columns", "command", "contract", "done",
+	"error", "file", "from", "incident", "job", "kept_until", "kind", "method", "ok", "part", "poll", "proxy",
+	"reference", "remedy", "route", "skipped", "source", "status", "to", "took", "version",
 }
 
 // firstKey says where the keys of a call begin, by the name of the method.

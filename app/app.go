@@ -72,7 +72,6 @@ type App struct {
 	// first is created.
 	Founding string
 
-	isDryRun    bool // a command rehearses, and must erase nothing
 	kinds       procedureSet
 	instruments instruments
 	log         *slog.Logger

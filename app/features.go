@@ -84,9 +84,6 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 	if err := c.store.EncryptWithRing(ctx, ring); err != nil {
 		return err
 	}
-	if err := keyring.EraseGivenUp(ctx, c.store, a.isDryRun); err != nil {
-		return err
-	}
 
 	if err := c.store.WipePlainText(ctx); err != nil { // the disk may be full: the next start tries again
 		a.log.WarnContext(ctx, "people on former rolls can still be read in the files of the database", "error", err)

@@ -27,12 +27,12 @@ import (
 // Recover rebuilds open cases in the engine from their records. It calls repair.Recover with the program's
 // workflows and features.
 func Recover(ctx context.Context, cfg config.Config, out io.Writer, o repair.RecoverOptions) error {
-	return repair.Recover(ctx, cfg, repairerOpener(o.DryRun), out, o)
+	return repair.Recover(ctx, cfg, withRepairer, out, o)
 }
 
 // Move moves a data folder to a cluster. It calls move.Run with the program's workflows and features.
 func Move(ctx context.Context, cfg config.Config, out io.Writer, o move.Options) error {
-	return move.Run(ctx, cfg, move.Deps{OpenStore: openWithFeatures, Repairer: repairerOpener(o.DryRun)}, out, o)
+	return move.Run(ctx, cfg, move.Deps{OpenStore: openWithFeatures, Repairer: withRepairer}, out, o)
 }
 
 // RetireKeys registers the features on s and calls keys.Retire, which re-encrypts stored data and retires the former
@@ -41,7 +41,7 @@ func RetireKeys(ctx context.Context, out io.Writer, cfg config.Config, s *stores
 	if err := registerFeatures(s); err != nil {
 		return err
 	}
-	return keys.Retire(ctx, out, cfg, s, repairerOpener(dry), name, dry)
+	return keys.Retire(ctx, out, cfg, s, withRepairer, name, dry)
 }
 
 // VerifyResults reports the cases whose results break a rule. It calls integrity.VerifyResults with read
@@ -72,17 +72,10 @@ func openWithFeatures(ctx context.Context, cfg config.Config) (*stores.Store, er
 	return s, nil
 }
 
-// repairerOpener returns the repair.Opener of a command.
-func repairerOpener(isDryRun bool) repair.Opener {
-	return func(ctx context.Context, cfg config.Config, use func(repair.Repairer) error) error {
-		a := &App{log: slog.New(slog.DiscardHandler), isDryRun: isDryRun}
-		return a.withRepairer(ctx, cfg, use)
-	}
-}
-
-// withRepairer opens the database and the engine, starts the modules (see startModules) but no worker, calls use with
-// a Repairer and closes everything again.
-func (a *App) withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repairer) error) (err error) {
+// withRepairer implements repair.Opener. It opens the database and the engine, starts the modules (see startModules)
+// but no worker, calls use with a Repairer and closes everything again.
+func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repairer) error) (err error) {
+	a := &App{log: slog.New(slog.DiscardHandler)}
 	defer func() { err = errors.Join(err, a.Close()) }()
 	s, err := a.openStore(ctx, cfg)
 	if err != nil {

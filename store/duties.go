@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"database/sql"
+	"slices"
 	"time"
 
 	"gongzhi/internal/domain/awaited"
@@ -96,7 +97,9 @@ func (r *Reader) WaitingPreparations(ctx context.Context, units []string) ([]rec
 	if units != nil {
 		q = q.Where("unit || '' IN ?", units) // the index of units would lead through all that were ever submitted
 	}
-	return db.List(q, "the waiting preparations", r.vault.decryptPreparation)
+	list, err := db.List(q, "the waiting preparations", r.vault.decryptPreparation)
+	isLost := func(p record.Preparation) bool { return p.State == "" }
+	return slices.DeleteFunc(list, isLost), err
 }
 
 // ProposedDefinitions returns the drafts that wait for their review. Each was proposed at its proposer's last

@@ -125,19 +125,23 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 func (r *Reader) openPrivateKey(row privateKeyRow) (_ *privateKey, err error) {
 	number := row.CaseNumber
 	k := &privateKey{row: row}
-	if row.Secret != "" {
+	if !r.isErased(row) {
 		secret, ok := r.vault.Open(row.Secret, privateOwner(number))
 		if r.vault == nil { // the program has no key at all, which is no fault of the case
 			return nil, fmt.Errorf("%s: %w", number, ErrPrivateLocked)
 		}
-		if ok && len(secret) == len(seal.Key{}) {
-			k.lock = new(seal.Key([]byte(secret)).Lock())
-		} else if !r.vault.ignoresLost {
+		if !ok || len(secret) != len(seal.Key{}) {
 			return nil, damage.Of(number, ErrPrivateLocked)
 		}
+		k.lock = new(seal.Key([]byte(secret)).Lock())
 	}
 	k.fields, err = db.Decode[[]string](row.Fields)
 	return k, damage.Of(number, err)
+}
+
+// isErased reports whether the key of a case has been erased, or lost with a key of the installation.
+func (r *Reader) isErased(row privateKeyRow) bool {
+	return row.Secret == "" || r.vault.isLost(row.Secret, privateOwner(row.CaseNumber))
 }
 
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
@@ -294,7 +298,11 @@ func (v *Vault) encryptDraft(row draftRow) (_ draftRow, err error) {
 	return row, err
 }
 
+// decryptDraft returns a lost draft with an empty form, so that it can still be replaced and deleted.
 func (v *Vault) decryptDraft(row draftRow) (_ record.Draft, err error) {
+	if v.isLost(row.Form, draftAssociatedData(row.UserID, row.ID)) {
+		row.Title, row.Form = "密钥已丢失，内容无法打开", "{}"
+	}
 	if strings.HasPrefix(row.Form, encryptedPrefix) {
 		var title error
 		row.Title, title = v.decryptOrPlain(row.Title, draftAssociatedData(row.UserID, row.ID))
@@ -306,7 +314,13 @@ func (v *Vault) decryptDraft(row draftRow) (_ record.Draft, err error) {
 	return row.draft()
 }
 
+// decryptPreparation returns a lost preparation without a state or an author, so that nobody sees it, and a new one can
+// replace it.
 func (v *Vault) decryptPreparation(row preparationRow) (record.Preparation, error) {
+	if v.isLost(row.Body, preparationAssociatedData(row.ID)) {
+		return record.Preparation{ID: row.ID, Unit: row.Unit, Version: row.Version}, nil
+	}
+
 	body, err := v.decryptOrPlain(row.Body, preparationAssociatedData(row.ID))
 	if err != nil {
 		return record.Preparation{}, err

@@ -1,9 +1,7 @@
 package store
 
 import (
-	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -70,41 +68,6 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 
 	return nil
 }
-
-// EraseLostSecrets erases what only a key that was given up could decrypt: the keys of private fields, which then count
-// as erased, and drafts and preparations. The store must be unlocked with all other keys.
-func (s *Store) EraseLostSecrets(ctx context.Context) error {
-	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		var keys []privateKeyRow
-		var drafts []draftRow
-		var preparations []preparationRow
-		err := errors.Join(
-			tx.Where("secret <> ''").Find(&keys).Error,
-			tx.Find(&drafts).Error,
-			tx.Find(&preparations).Error,
-		)
-
-		for _, row := range keys {
-			if _, locked := s.openPrivateKey(row); err == nil && errors.Is(locked, ErrPrivateLocked) {
-				err = tx.Model(&row).Update("secret", "").Error
-			}
-		}
-		for _, row := range drafts {
-			if _, locked := s.vault.decryptDraft(row); err == nil && errors.Is(locked, ErrPrivateLocked) {
-				err = tx.Delete(&row).Error
-			}
-		}
-		for _, row := range preparations {
-			if _, locked := s.vault.decryptPreparation(row); err == nil && errors.Is(locked, ErrPrivateLocked) {
-				err = tx.Delete(&row).Error
-			}
-		}
-		return db.Wrap(err, "erase what a lost key has encrypted")
-	})
-}
-
-// IgnoreLostSecrets makes this unlocked store read cases as after EraseLostSecrets, and erases nothing.
-func (s *Store) IgnoreLostSecrets() { s.vault.ignoresLost = true }
 
 func erasePrivateAttachments(tx *gorm.DB, number string) error {
 	key, err := findPrivateKey(tx, number)

@@ -90,7 +90,7 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 		Attachments:   files,
 		At:            db.Moment(row.At),
 		Command:       row.Command,
-		PrivateErased: row.key != nil && row.key.Secret == "",
+		PrivateErased: row.key != nil && r.isErased(*row.key),
 	}
 	if err := r.applyCorrections(ctx, &filing, row.amended, allVersions); err != nil {
 		return filing, err

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"gongzhi/internal/platform/seal"
 	"gongzhi/procedure/slicex"
@@ -14,12 +15,12 @@ type Vault struct {
 	lock seal.Lock
 	keys []seal.Key // the first one encrypts
 
-	ignoresLost bool // see IgnoreLostSecrets
+	hasLost bool // see seal.Ring
 }
 
 func newVault(ring seal.Ring) *Vault {
 	const purpose = "gongzhi notify choices 1"
-	return &Vault{lock: ring.Lock(purpose), keys: ring.For(purpose).Keys}
+	return &Vault{lock: ring.Lock(purpose), keys: ring.For(purpose).Keys, hasLost: ring.HasLost}
 }
 
 // Seal encrypts a text. owner identifies its row: moved to another row, the value cannot be decrypted.
@@ -36,6 +37,16 @@ func (v *Vault) Open(sealed, owner string) (text string, ok bool) {
 		return "", false
 	}
 	return v.lock.OpenText(owner, sealed)
+}
+
+// isLost reports whether only a key that was given up could decrypt a result of Seal. The value is then read as erased,
+// but stays stored, since the key may be found again.
+func (v *Vault) isLost(sealed, owner string) bool {
+	if v == nil || !v.hasLost || !strings.HasPrefix(sealed, encryptedPrefix) {
+		return false
+	}
+	_, ok := v.Open(sealed, owner)
+	return !ok
 }
 
 // Renew re-encrypts a result of Seal with the newest key. The seal.Age says whether its key was the newest, an

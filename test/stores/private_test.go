@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/personal"
+	"gongzhi/internal/platform/seal"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store"
@@ -171,19 +172,26 @@ func TestPrivateValuesOfALostKeyCountAsErased(t *testing.T) {
 	b := bundle{Bundle: storetest.Bundle{Store: storetest.OpenURL(t, url), URL: url}}
 	s := unlockedWith(t, b, privateUI)
 	number := correctedCase(t, b, s)
-	require.NoError(t, s.EraseLostSecrets(t.Context()))
-	require.Contains(t, readable(t, s, number), filedForm, "its key is not lost")
+	ctx, next := t.Context(), seal.Key{9, 9}
+	whole := readable(t, s, number)
 
-	require.NoError(t, s.EncryptWith(t.Context(), [32]byte{9, 9}))
-	s.IgnoreLostSecrets()
-	require.NoError(t, s.CheckCase(t.Context(), number))
-	require.NoError(t, s.EncryptWith(t.Context(), [32]byte{9, 9})) // as the next program does
-	require.True(t, damage.IsLasting(s.CheckCase(t.Context(), number)))
+	require.NoError(t, s.EncryptWith(ctx, next))
+	require.True(t, damage.IsLasting(s.CheckCase(ctx, number)), "no key has been given up")
 
-	require.NoError(t, s.EraseLostSecrets(t.Context()))
-	require.NoError(t, s.CheckCase(t.Context(), number))
+	require.NoError(t, s.EncryptWithRing(ctx, seal.Ring{Keys: []seal.Key{next}, First: next, HasLost: true}))
+	require.NoError(t, s.CheckCase(ctx, number))
 	require.NotContains(t, readable(t, s, number), phonePrefix)
 	require.Contains(t, readable(t, s, number), `{"place":"门口"}`)
+
+	filing, err := s.CaseFiling(ctx, number)
+	require.NoError(t, err)
+	require.True(t, filing.PrivateErased)
+	waiting, err := s.WaitingPreparations(ctx, nil)
+	require.NoError(t, err)
+	require.Empty(t, waiting)
+
+	s.Unlock(seal.Ring{Keys: []seal.Key{next, storetest.SealKey}, First: next})
+	require.Equal(t, whole, readable(t, s, number), "the key has been found again")
 }
 
 func testPrivateRetained(t *testing.T, b bundle) {

@@ -111,14 +111,20 @@ func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 		}
 	}
 
+	isLost := func(one string) bool {
+		public, isGivenUp := strings.CutPrefix(one, givenUpPrefix)
+		return isGivenUp && !slices.Contains(publics, public)
+	}
+	hasLost := slices.ContainsFunc(kept, isLost) && kept.MissingIndexes(publics) == nil
+
 	if place == 0 {
-		return seal.Ring{Keys: keys, First: oldest}
+		return seal.Ring{Keys: keys, First: oldest, HasLost: hasLost}
 	}
 
 	// The first key was given up. No other may take its place, because cases name the others by ids that the
 	// first does not have.
 	substitute := oldest.For("gongzhi substitute for the first key 1")
-	return seal.Ring{Keys: append(keys, substitute), First: substitute}
+	return seal.Ring{Keys: append(keys, substitute), First: substitute, HasLost: hasLost}
 }
 
 // ReadBallotKeys returns the ballot keys and their public keys from k.BallotKey, or else k.BallotKeyFile. Without

@@ -110,6 +110,10 @@ func TestGivingUpAKey(t *testing.T) {
 	after, err := OpenRing(ctx, Keys{BallotKey: b}, db)
 	require.NoError(t, err)
 	require.Equal(t, before.ID(before.Keys[0]), after.ID(after.Keys[0]))
+	require.True(t, after.HasLost)
+	foundAgain, err := OpenRing(ctx, Keys{BallotKey: b + "," + a}, db)
+	require.NoError(t, err)
+	require.False(t, before.HasLost || foundAgain.HasLost)
 
 	folder := Keys{BallotKeyFile: filepath.Join(t.TempDir(), "ballot.key")}
 	_, err = OpenRing(ctx, folder, db)

@@ -6,10 +6,12 @@ import "encoding/hex"
 type Ring struct {
 	Keys  []Key // the first encrypts; all decrypt
 	First Key   // the original secret
+	// HasLost says that the ring has every key but those that were given up. What it cannot decrypt is then lost.
+	HasLost bool
 }
 
 // SingleKeyRing returns a ring whose only key is k, as in an installation that has never rotated its secret.
-func SingleKeyRing(k Key) Ring { return Ring{[]Key{k}, k} }
+func SingleKeyRing(k Key) Ring { return Ring{Keys: []Key{k}, First: k} }
 
 // ID returns an identifier of k that does not reveal it. The identifier of r.First, the original secret, is "": it
 // predates key ids.

@@ -20,10 +20,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/app/demo"
+	"gongzhi/app/installation/datadir"
+	"gongzhi/app/installation/keyring"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/consent"
+	"gongzhi/store"
+	"gongzhi/store/stores"
 	"gongzhi/test/filetest"
 	"gongzhi/test/system/systemtest"
 )
@@ -101,6 +106,7 @@ func GoesOn(t *testing.T, release string, prepare func(data string)) {
 
 	requireMetrics(t, p, release)
 	p.StopCleanly(t)
+	requireReadable(t, data, numbers)
 	require.Zero(t, named())
 	for _, text := range private {
 		require.False(t, systemtest.InFolder(t, data, text), text)
@@ -118,6 +124,21 @@ func GoesOn(t *testing.T, release string, prepare func(data string)) {
 	before := rows()
 	systemtest.Must(t, "rebuild", "--data", data)
 	require.Equal(t, before, rows(), "rebuilding changed something")
+}
+
+// requireReadable requires that the sweep would report none of some cases of a data folder as unreadable.
+func requireReadable(t *testing.T, data string, numbers []string) {
+	t.Helper()
+	address := "sqlite:" + filepath.Join(data, datadir.RecordFile)
+	s, err := stores.Open(t.Context(), store.Options{URL: address, Catalog: catalog.All()})
+	require.NoError(t, err)
+	defer func() { require.NoError(t, s.Close()) }()
+
+	_, err = keyring.Unlock(t.Context(), s, keyring.Keys{BallotKeyFile: filepath.Join(data, datadir.KeyFile)})
+	require.NoError(t, err)
+	for _, number := range numbers {
+		require.NoError(t, s.CheckCase(t.Context(), number))
+	}
 }
 
 // filingPost matches the last column of a row of the table cases.

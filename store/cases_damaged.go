@@ -177,6 +177,9 @@ func checkBodies[V any](tx *gorm.DB, table, number string) error {
 const (
 	isSuspicion = "run = '' AND activity = 'read'"
 	givenUp     = "given up"
+	// isGivenUp is a condition on the table cases: see GiveUpCase.
+	isGivenUp = "EXISTS (SELECT 1 FROM faults WHERE faults.case_number = cases.number AND " + isSuspicion +
+		" AND faults.type = '" + givenUp + "')"
 )
 
 // Suspect notes that some cases could not be read. Lists show them as unreadable until ClearSuspicion.
@@ -189,14 +192,19 @@ func (s *Store) Suspect(ctx context.Context, numbers []string) error {
 	return db.ErrorOf(result, "note the unreadable cases")
 }
 
-// ClearSuspicion notes that a case can be read.
-func (s *Store) ClearSuspicion(ctx context.Context, number string) error {
-	result := s.db.Write(ctx).Exec("DELETE FROM faults WHERE case_number = ? AND "+isSuspicion, number)
-	return db.ErrorOf(result, "note that a case is readable")
+// ClearSuspicion notes that some cases can be read. They are then no longer given up either.
+func (s *Store) ClearSuspicion(ctx context.Context, numbers ...string) error {
+	result := s.db.Write(ctx).Exec("DELETE FROM faults WHERE case_number IN ? AND "+isSuspicion, numbers)
+	return db.ErrorOf(result, "note the readable cases")
 }
 
-// GiveUpSuspect takes a case out of Suspects. Lists still show it as unreadable.
-func (s *Store) GiveUpSuspect(ctx context.Context, number string) error {
+// GiveUpCase notes that an operator has accepted the lasting damage of an ended case: he has abandoned the case, or
+// closed its incident. Until ClearSuspicion, the checks of other cases and the debts leave it out, and so does
+// Suspects. Lists still show it as unreadable.
+func (s *Store) GiveUpCase(ctx context.Context, number string) error {
+	if err := s.Suspect(ctx, []string{number}); err != nil {
+		return err
+	}
 	result := s.db.Write(ctx).Exec("UPDATE faults SET type = ? WHERE case_number = ? AND "+isSuspicion, givenUp, number)
 	return db.ErrorOf(result, "give up an unreadable case")
 }
@@ -217,16 +225,20 @@ func (r *Reader) CasesAfter(ctx context.Context, after string, limit int) ([]str
 	return db.Column[string](q, "number", "the numbers of cases")
 }
 
-// markSuspects sets Unreadable of those of some cases that are suspects.
+// markSuspects sets Unreadable and IsGivenUp of those of some cases that are suspects.
 func (r *Reader) markSuspects(ctx context.Context, list []record.Case) error {
 	if len(list) == 0 {
 		return nil
 	}
+
+	var suspects []struct{ CaseNumber, Type string }
 	numbers := db.Map(list, func(c record.Case) string { return c.Number })
-	q := r.db.Read(ctx).Table("faults").Where("case_number IN ? AND "+isSuspicion, numbers)
-	suspects, err := db.Column[string](q, "case_number", "the suspects")
-	for i, c := range list {
-		list[i].Unreadable = c.Unreadable || slices.Contains(suspects, c.Number)
+	result := r.db.Read(ctx).Table("faults").Select("case_number, type").
+		Where("case_number IN ? AND "+isSuspicion, numbers).Scan(&suspects)
+
+	for _, suspect := range suspects {
+		c := &list[slices.Index(numbers, suspect.CaseNumber)]
+		c.Unreadable, c.IsGivenUp = true, suspect.Type == givenUp
 	}
-	return err
+	return db.ErrorOf(result, "read the suspects")
 }

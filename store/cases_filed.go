@@ -133,13 +133,15 @@ func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (proce
 	}, err
 }
 
-// listProjected returns the projected cases that meet a condition, each with its current form, oldest first.
+// listProjected returns the projected cases that meet a condition, each with its current form, oldest first. It
+// leaves out those that have been given up.
 func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]procedure.Filed, error) {
 	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
 	err := r.db.Read(ctx).Table("cases").
 		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
 		Joins("JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
-		Where(which.SQL(), which.Args()...).Order("cases.started_at, cases.number").Scan(&rows).Error
+		Where(which.SQL(), which.Args()...).Where("NOT " + isGivenUp).
+		Order("cases.started_at, cases.number").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read applications: %w", err)
 	}
@@ -164,10 +166,9 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 			filed.Form, err = r.CaseForm(ctx, row.Number)
 		}
 
-		isGivenUp := filed.State == procedure.Terminated && damage.IsLasting(err)
 		if err == nil {
 			list = append(list, filed)
-		} else if !isGivenUp && damage.Skip(ctx, err) != nil {
+		} else if damage.Skip(ctx, err) != nil {
 			return nil, err
 		}
 	}

@@ -21,8 +21,9 @@ type settlementRow struct {
 
 func (settlementRow) TableName() string { return "settlements" }
 
-// UnsettledCases returns the withdrawn and terminated cases of some kinds that have no settlement and are not marked as
-// debtless. units are those that have filed them; nil means all. Damaged cases are named as bad items.
+// UnsettledCases returns the withdrawn and terminated cases of some kinds that have no settlement, and are neither
+// marked as debtless nor given up. units are those that have filed them; nil means all. Damaged cases are named as bad
+// items.
 func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string) ([]record.Case, error) {
 	if len(kinds) == 0 {
 		return nil, nil
@@ -30,7 +31,8 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	table := casesTable + r.indexedBy("cases_may_owe") // SQLite would read all cases of the units
 	q := r.db.Read(ctx).Table(table).
 		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND debtless_at <> changed_at AND kind IN ?", kinds).
-		Where("NOT EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number)")
+		Where("NOT EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number)").
+		Where("NOT " + isGivenUp)
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}

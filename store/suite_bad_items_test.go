@@ -239,7 +239,7 @@ func testDamagedRows(t *testing.T, b storetest.Bundle) {
 	requireDigest(t, b, 28)
 
 	require.NoError(t, b.Suspect(ctx, []string{goodCase, "unknown"}))
-	require.NoError(t, b.GiveUpSuspect(ctx, goodCase))
+	require.NoError(t, b.GiveUpCase(ctx, goodCase))
 	listed, err := b.CasesByNumber(ctx, both)
 	require.NoError(t, err)
 	require.True(t, listed[badCase].Unreadable && listed[goodCase].Unreadable)

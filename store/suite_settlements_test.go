@@ -25,6 +25,11 @@ func testSettlements(t *testing.T, b storetest.Bundle) {
 	require.Len(t, unsettled(c.Unit), 1)
 	require.Empty(t, unsettled("elsewhere"))
 
+	require.NoError(t, b.GiveUpCase(ctx, c.Number))
+	require.Empty(t, unsettled(c.Unit))
+	require.NoError(t, b.ClearSuspicion(ctx, c.Number))
+	require.Len(t, unsettled(c.Unit), 1, "the case has been restored")
+
 	require.NoError(t, b.MarkDebtless(ctx, []record.Case{c}))
 	require.Empty(t, unsettled(c.Unit))
 

@@ -10,7 +10,6 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -109,9 +108,6 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 	}
 
 	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
-	if c.State == procedure.Terminated && damage.IsLasting(err) { // it has been given up
-		return nil, nil
-	}
 	if err != nil || debt == nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
@@ -94,10 +95,12 @@ func TestWhichEndsLeaveADebt(t *testing.T) {
 func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 	t.Parallel()
 	hasPaid := func(w *workplace) { w.review().DropCause = "" }
+	lost := damage.Of(grantNumber, assert.AnError)
 	isUnreadable := func(w *workplace) {
+		w.kase.State = procedure.Terminated
 		w.setIntake(func(intake *procedure.Intake) {
 			intake.FindDebt = func(context.Context, procedure.Interruption) (*procedure.Debt, error) {
-				return nil, assert.AnError
+				return nil, lost
 			}
 		})
 	}
@@ -112,7 +115,7 @@ func TestOnlyACaseThatIsKnownToOweNothingIsNotReadAgain(t *testing.T) {
 		{name: "a sweep marks a case that has paid", change: hasPaid, isMarked: true},
 		{name: "a desk writes nothing", change: hasPaid, user: "sun"},
 		{name: "a debt stays", change: func(*workplace) {}},
-		{name: "an unreadable case stays", change: isUnreadable, failure: assert.AnError},
+		{name: "an unreadable case stays", change: isUnreadable, failure: lost},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newDebtor()

@@ -2,6 +2,7 @@ package ops
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file reports the cases that cannot be read (see package damage), and keeps them from failing other detectors.
@@ -23,8 +25,9 @@ type SuspectCases interface {
 	CasesAfter(ctx context.Context, after string, limit int) ([]string, error)
 	Suspects(ctx context.Context) ([]string, error)
 	Suspect(ctx context.Context, numbers []string) error
-	ClearSuspicion(ctx context.Context, number string) error
-	GiveUpSuspect(ctx context.Context, number string) error
+	ClearSuspicion(ctx context.Context, numbers ...string) error
+	GiveUpCase(ctx context.Context, number string) error
+	QuietCauses(ctx context.Context, kind Kind) ([]string, error)
 }
 
 // UnreadableDetector finds the cases that cannot be read, except those that have been given up.
@@ -36,7 +39,7 @@ type UnreadableDetector struct {
 const (
 	// sampleSize is how many cases each sweep checks in turn, so that damage is found although nobody reads the case.
 	sampleSize = 20
-	// maxSuspects bounds the suspects that one sweep checks. The others share one incident.
+	// maxSuspects bounds the suspects that have an incident each, apart from closed ones. The others share one.
 	maxSuspects = 50
 	// factRepair is the key of the only remedy that applies to an unreadable case. It is absent if none does.
 	factRepair = "repair"
@@ -54,10 +57,16 @@ func (d UnreadableDetector) Detect(ctx context.Context, _ time.Time) (found []Fi
 	if err != nil {
 		return nil, err
 	}
+	quiet, err := d.Cases.QuietCauses(ctx, Unreadable)
+	if err != nil {
+		return nil, err
+	}
 
-	checked := suspects[:min(len(suspects), maxSuspects)]
+	isClosed := func(number string) bool { return slices.Contains(quiet, number) }
+	waiting := slices.DeleteFunc(slices.Clone(suspects), isClosed)
+	checked := slices.Concat(waiting[:min(len(waiting), maxSuspects)], slicex.Filter(suspects, isClosed))
 	found, err = each.Collect(ctx, checked, each.Named("办件"), func(number string) ([]Finding, error) {
-		return d.checkSuspect(ctx, number)
+		return d.checkSuspect(ctx, number, isClosed(number))
 	})
 
 	if rest := len(suspects) - len(checked); rest > 0 {
@@ -71,7 +80,8 @@ func (d UnreadableDetector) Detect(ctx context.Context, _ time.Time) (found []Fi
 	return found, err
 }
 
-// checkSample makes suspects of those of the next cases that cannot be read.
+// checkSample makes suspects of those of the next cases that cannot be read, and clears the others, which may have
+// been given up and then restored.
 func (d UnreadableDetector) checkSample(ctx context.Context) error {
 	last, _ := d.Last.Load().(string)
 	sample, err := d.Cases.CasesAfter(ctx, last, sampleSize)
@@ -89,11 +99,14 @@ func (d UnreadableDetector) checkSample(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("check a sample of cases: %w", err)
 	}
-	return d.Cases.Suspect(ctx, unreadable)
+
+	readable := slices.DeleteFunc(sample, func(number string) bool { return slices.Contains(unreadable, number) })
+	return errors.Join(d.Cases.Suspect(ctx, unreadable), d.Cases.ClearSuspicion(ctx, readable...))
 }
 
-// checkSuspect returns the finding of a suspect, unless it can be read or has been given up.
-func (d UnreadableDetector) checkSuspect(ctx context.Context, number string) ([]Finding, error) {
+// checkSuspect returns the finding of a suspect, unless it can be read. isClosed says that a user has closed its
+// incident, which gives up an ended case with lasting damage.
+func (d UnreadableDetector) checkSuspect(ctx context.Context, number string, isClosed bool) ([]Finding, error) {
 	cause := d.Cases.CheckCase(ctx, number)
 	if cause == nil {
 		return nil, d.Cases.ClearSuspicion(ctx, number)
@@ -112,13 +125,14 @@ func (d UnreadableDetector) checkSuspect(ctx context.Context, number string) ([]
 	switch {
 	case !damage.IsLasting(cause):
 		facts[factRepair], advice = string(Reconcile), "页面数据损坏，办理记录完好，请「校正」。"
-	case state == procedure.Terminated:
-		return nil, d.Cases.GiveUpSuspect(ctx, number)
 	case state.Open():
 		facts[factRepair] = string(Abandon)
 		advice = "申请内容、办理记录或保密字段的密钥已丢失或损坏。无法从备份找回的，请在「放弃并终止」后通知申请人重新发起。"
+	case isClosed:
+		return nil, d.Cases.GiveUpCase(ctx, number)
 	default:
-		advice = "办件已结束，其记录已丢失或损坏。无法从备份找回的，请写明情况后关闭本问题。"
+		advice = "办件已结束，其记录已丢失或损坏。无法从备份找回的，请向发起单位核实有无未结清的款项，" +
+			"写明情况后关闭本问题。关闭后，其他办件的校验不再计入本办件。"
 	}
 
 	cases, err := loadAffected(ctx, d.Cases, []string{number})

@@ -3,7 +3,10 @@ package ops
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
+	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -12,6 +15,8 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 func TestADamagedCaseKeepsOnlyItsOwnIncidents(t *testing.T) {
@@ -42,4 +47,40 @@ func TestADamagedCaseKeepsOnlyItsOwnIncidents(t *testing.T) {
 		require.Equal(t, c.want, known[Overdue][0].State, c)
 		require.Equal(t, damage.Is(c.cause), len(known[Sweeping]) == 0, c)
 	}
+}
+
+// damagedCases are open cases that cannot be read. Their sample is empty.
+type damagedCases struct {
+	SuspectCases
+	suspects, quiet []string
+}
+
+func (damagedCases) CasesAfter(context.Context, string, int) ([]string, error) { return nil, nil }
+func (damagedCases) Suspect(context.Context, []string) error                   { return nil }
+func (damagedCases) ClearSuspicion(context.Context, ...string) error           { return nil }
+func (c damagedCases) Suspects(context.Context) ([]string, error)              { return c.suspects, nil }
+func (c damagedCases) QuietCauses(context.Context, Kind) ([]string, error)     { return c.quiet, nil }
+
+func (damagedCases) CheckCase(_ context.Context, number string) error {
+	return damage.Of(number, errors.New("lost"))
+}
+
+func (damagedCases) CaseState(context.Context, string) (procedure.CaseState, error) {
+	return procedure.Running, nil
+}
+
+func (damagedCases) CaseTitles(context.Context, []string) (map[string]string, error) { return nil, nil }
+
+func TestClosedIncidentsLeaveRoomForOtherSuspects(t *testing.T) {
+	t.Parallel()
+	var cases damagedCases
+	for i := range maxSuspects {
+		cases.quiet = append(cases.quiet, fmt.Sprintf("XW-%03d", i))
+	}
+	cases.suspects = slices.Concat(cases.quiet, []string{"XW-999"})
+
+	found, err := UnreadableDetector{Cases: cases, Last: new(atomic.Value)}.Detect(t.Context(), nine)
+
+	require.NoError(t, err)
+	require.ElementsMatch(t, cases.suspects, slicex.Map(found, func(f Finding) string { return f.Cause }))
 }

@@ -63,6 +63,8 @@ type Case struct {
 	WasLate bool `json:"was_late,omitempty" doc:"whether one of the case's tasks or periods has a missed deadline"`
 
 	Unreadable bool `json:"unreadable,omitempty" doc:"whether what is stored of the case cannot be read; other fields may then be empty"`
+	// IsGivenUp says, in lists only, that an operator has accepted that the ended case is unreadable.
+	IsGivenUp bool `json:"-"`
 
 	Confined bool `json:"confined,omitempty" doc:"whether only the case's participants, auditors, supervisors and operators see it"`
 }

@@ -351,6 +351,12 @@ func (r *Reader) PersistingCauses(ctx context.Context, kind ops.Kind) ([]string,
 	return db.Column[string](q, "cause", "the causes of incidents")
 }
 
+// QuietCauses returns the causes of a kind's incidents that a user has closed while the cause persisted.
+func (r *Reader) QuietCauses(ctx context.Context, kind ops.Kind) ([]string, error) {
+	q := r.db.Read(ctx).Model(&incidentRow{}).Where("kind = ? AND quiet", string(kind))
+	return db.Column[string](q, "cause", "the causes of closed incidents")
+}
+
 // LiveIncidents counts the live incidents by kind.
 func (r *Reader) LiveIncidents(ctx context.Context) (map[ops.Kind]int64, error) {
 	counts := map[ops.Kind]int64{}

@@ -147,12 +147,16 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 
 // Abandon terminates a case that its workflow cannot end, in the name of by.Actor, unless MayAbandon refuses. It stops
 // the workflow and appends the closing events. For a case without events it only stops the workflow and keeps the
-// number from being reused.
+// number from being reused. A case with lasting damage is given up.
 func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRequest) error {
 	if err := m.MayAbandon(ctx, number); err != nil {
 		return err
 	}
 
+	isLost, err := m.isLost(ctx, number)
+	if err != nil {
+		return err
+	}
 	last, err := m.Store.LastEvent(ctx, number)
 	if err != nil && !damage.Is(err) { // a damaged event still has its number
 		return err
@@ -175,7 +179,10 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 		return err
 	}
 
-	return m.recordTermination(ctx, number, by)
+	if err := m.recordTermination(ctx, number, by); err != nil || !isLost {
+		return err
+	}
+	return m.Store.GiveUpCase(ctx, number)
 }
 
 // SkipLostNumbers advances the case number counters past the cases that the engine began after the database's last one,

@@ -163,10 +163,12 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 	}
 
 	for _, c := range found {
-		t, invites, err := s.loadTender(ctx, c)
-		if isGivenUp := c.State == procedure.Terminated && damage.IsLasting(err); !isGivenUp {
-			unread = errors.Join(unread, err)
+		if c.IsGivenUp {
+			continue
 		}
+
+		t, invites, err := s.loadTender(ctx, c)
+		unread = errors.Join(unread, err)
 		if err == nil && invites {
 			all = append(all, s.viewTender(c, t))
 		}

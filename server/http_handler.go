@@ -64,12 +64,11 @@ func (s *Server) buildHandler() http.Handler {
 // Only a read skips such cases. A write fails, since its checks must not pass for lack of a case.
 func (s *Server) withSuspects(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method != http.MethodGet {
-			next.ServeHTTP(w, r)
-			return
+		withNotes := damage.WithStrictNotes
+		if r.Method == http.MethodGet {
+			withNotes = damage.WithNotes
 		}
-
-		ctx := damage.WithNotes(r.Context())
+		ctx := withNotes(r.Context())
 		next.ServeHTTP(w, r.WithContext(ctx))
 
 		if numbers := damage.Noted(ctx); len(numbers) > 0 && s.Suspect != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -49,17 +50,21 @@ func (s *Service) visitTicked(
 	for _, number := range record.AppendOnce(nil, numbers...) {
 		var reasons []string
 		loaded, err := s.loadForReading(ctx, number)
+		isLoaded := err == nil
+		if isLoaded && loaded.proc.Definition != "" {
+			reasons, err = visit(loaded)
+		}
+
 		switch {
-		case procedure.IsNotFound(err):
+		case damage.Is(err):
+			damage.Note(ctx, err)
+			reasons = []string{"本办件或相关办件的" + damage.Title}
+		case !isLoaded && procedure.IsNotFound(err):
 			left = append(left, LeftOut{Case: number, Reason: "未找到该办件，或无权查看"})
 		case err != nil:
 			return nil, err
 		case loaded.proc.Definition == "":
 			reasons = []string{"不属于本区设计的事项"}
-		default:
-			if reasons, err = visit(loaded); err != nil {
-				return nil, err
-			}
 		}
 
 		for _, reason := range reasons {

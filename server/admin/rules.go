@@ -96,7 +96,8 @@ func (s *Service) findPinnedCases(
 	page, err := s.Reader.Cases(ctx, scope, running)
 	for _, c := range page.Items {
 		filed, err := s.Cases.Filed(ctx, c.Number)
-		if err != nil && damage.Skip(ctx, err) == nil {
+		if damage.Is(err) {
+			damage.Note(ctx, err)
 			list = append(list, PinnedCase{Number: c.Number, Title: damage.Title})
 			continue
 		}

@@ -149,6 +149,7 @@ func TestAnUnreadableCaseIsAnIncidentUntilItIsRepairedOrGivenUp(t *testing.T) {
 				end.Seq = servertest.Ask[int64](w, "SELECT max(seq) + 1 FROM events")
 				require.NoError(t, w.Store.AppendAbandonment(t.Context(), servertest.SampleNumber,
 					[]procedure.Event{end}, record.RepairRequest{ID: "r", Reason: "无法找回"}))
+				require.NoError(t, w.Store.GiveUpCase(t.Context(), servertest.SampleNumber))
 			} else {
 				require.Equal(t, []ops.Remedy{ops.Reconcile}, failures[0].Remedies())
 				require.NoError(t, w.Store.Refold(t.Context(), servertest.SampleNumber))
@@ -156,4 +157,50 @@ func TestAnUnreadableCaseIsAnIncidentUntilItIsRepairedOrGivenUp(t *testing.T) {
 			require.Empty(t, sweepStore(t, w))
 		})
 	}
+}
+
+func TestAnEndedCaseIsGivenUpByItsOperatorUntilItIsRestored(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.EndsInDebt()
+	w.Exec("UPDATE filings SET form = '?' || form")
+	listCase := func() record.Case {
+		listed, err := w.Store.CasesByNumber(t.Context(), []string{servertest.SampleNumber})
+		require.NoError(t, err)
+		return listed[servertest.SampleNumber]
+	}
+	checkOthers := func() error {
+		_, err := w.Store.Concerning(t.Context(), listCase().Unit, w.Kind.Kind)
+		return err
+	}
+
+	failures := sweepStore(t, w)
+	require.Len(t, failures, 1)
+	require.True(t, damage.Is(checkOthers()))
+
+	closing := map[string]any{"text": "无法找回", "version": failures[0].Version}
+	require.Less(t, w.As("operator").Do(http.MethodPost, "/incidents/"+failures[0].ID+"/resolve", closing).Code, 300)
+	require.Empty(t, sweepStore(t, w))
+	require.Empty(t, sweepStore(t, w))
+	require.True(t, listCase().IsGivenUp)
+	require.NoError(t, checkOthers())
+
+	w.Exec("UPDATE filings SET form = substr(form, 2)")
+	require.Empty(t, sweepStore(t, w))
+	require.False(t, listCase().Unreadable)
+}
+
+func TestAWriteReportsTheCaseThatItCannotRead(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.Exec("UPDATE cases SET body = substr(body, 1, 40)")
+
+	ticked := map[string]any{"cases": []string{servertest.SampleNumber}}
+	reply := w.As("clerk").Do(http.MethodPost, "/documents/notice-list", ticked)
+	servertest.Expect(t, http.StatusOK, reply)
+	require.Contains(t, reply.Body.String(), damage.Title)
+
+	suspects, err := w.Store.Suspects(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, []string{servertest.SampleNumber}, suspects)
 }

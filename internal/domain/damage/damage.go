@@ -80,8 +80,9 @@ func Split(err error) (numbers []string, rest error) {
 
 // notes are the unreadable cases that one request or sweep has met.
 type notes struct {
-	mu    sync.Mutex
-	cases map[string]bool
+	mu       sync.Mutex
+	cases    map[string]bool
+	isStrict bool
 }
 
 type notesKey struct{}
@@ -89,6 +90,11 @@ type notesKey struct{}
 // WithNotes returns a context in which Skip notes cases. The caller must report what Noted returns.
 func WithNotes(ctx context.Context) context.Context {
 	return context.WithValue(ctx, notesKey{}, &notes{cases: map[string]bool{}})
+}
+
+// WithStrictNotes is WithNotes for a write, whose checks must not pass for lack of a case: Skip returns err whole.
+func WithStrictNotes(ctx context.Context) context.Context {
+	return context.WithValue(ctx, notesKey{}, &notes{cases: map[string]bool{}, isStrict: true})
 }
 
 // Skip notes the unreadable cases that err is about, and returns what is left of err. In a context without notes it
@@ -104,6 +110,10 @@ func Skip(ctx context.Context, err error) error {
 	defer n.mu.Unlock()
 	for _, number := range numbers {
 		n.cases[number] = true
+	}
+
+	if n.isStrict {
+		return err
 	}
 	return rest
 }

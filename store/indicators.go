@@ -229,7 +229,7 @@ func (r *Reader) describeIndicatorRows(
 		cases, err := readCaseMap(db.Fresh(tx).Table(casesTable).Where("number IN ?", db.Padded(ids)))
 		for i, id := range ids {
 			c := withFormerEndCause(cases[id])
-			items[i].Title = c.Title
+			items[i].Title = cmp.Or(c.Title, damage.Title)
 			items[i].Note = cmp.Or(c.EndCause.Title(), r.builtIn(c.Kind).Ending(c.State))
 		}
 		if err != nil {
@@ -243,7 +243,12 @@ func (r *Reader) describeIndicatorRows(
 	err = damage.Skip(tx.Statement.Context, err)
 	tasks := slicex.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
 	for i, id := range ids {
-		t := tasks[id]
+		t, isRead := tasks[id]
+		if !isRead {
+			items[i].Title = damage.Title
+			continue
+		}
+
 		note := cmp.Or(items[i].Note, t.Label)
 		if way == indicators.Timely || t.Unfinished() {
 			note = cmp.Or(items[i].Note, describePunctuality(t))

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -252,7 +253,7 @@ func (r *Reader) readAgenda(tx *gorm.DB, s record.Scope, f record.OverviewFilter
 	from, to := soonBounds(f.Now)
 	seen := visibility.To(s, casesTable, "number")
 	visible := db.Fresh(tx).Table(casesTable).
-		Select("?", r.bodyMember("title")).
+		Select("coalesce(?, ?)", r.bodyMember("title"), damage.Title).
 		Where("cases.number = coming.case_number AND cases.open = TRUE AND "+r.isRunning("coming.case_number")).
 		Where(seen.SQL(), seen.Args()...)
 
@@ -279,7 +280,7 @@ func (r *Reader) readAgenda(tx *gorm.DB, s record.Scope, f record.OverviewFilter
 			Case:  row.CaseNumber,
 			Title: row.Title,
 			Day:   day.String(),
-			What:  row.What,
+			What:  cmp.Or(row.What, damage.Title),
 		})
 	}
 

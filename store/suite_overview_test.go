@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/ops"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -153,6 +154,12 @@ func testOverviewOfDefinedWaits(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, 1, o.Kinds[d.Kind].Focus[record.FocusSoon])
 	require.Len(t, o.Agenda, 1)
 	require.Equal(t, "display:notice", o.Agenda[0].What)
+
+	storetest.Exec(t, b, "UPDATE cases SET body = substr(body, 1, 40)")
+	o, err = b.Overview(t.Context(), storetest.Everything, record.OverviewFilter{Now: storetest.Now, Lines: 5})
+	require.NoError(t, err)
+	require.Len(t, o.Agenda, 1)
+	require.Equal(t, damage.Title, o.Agenda[0].Title)
 }
 
 // readAgreeingOverview reads an overview, and checks that each count is the length of the list with the same filter,

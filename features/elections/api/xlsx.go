@@ -154,17 +154,17 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	if err != nil {
 		return nil, err
 	}
-
-	total := append([]any{"合计", "", ""}, committees.Total.cells()...)
-	if committees.Partial != "" {
-		total = append(total, "", "", "", "", partialTotalNote)
-	}
-	people.Rows = append(people.Rows, total)
-
 	totals, err := s.sumByStreet(ctx, in.Unit, cases, planned)
 	if err != nil {
 		return nil, err
 	}
+
+	caveat := s.describeView(ctx, in.Unit).Partial // last, since it counts the cases that could not be read
+	total := append([]any{"合计", "", ""}, committees.Total.cells()...)
+	if caveat != "" {
+		total = append(total, "", "", "", "", partialTotalNote)
+	}
+	people.Rows = append(people.Rows, total)
 
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
 	sheets := []table.Sheet{
@@ -179,7 +179,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		parties,
 	}
 
-	sheets = table.WithCaveat(sheets, committees.Partial)
+	sheets = table.WithCaveat(sheets, caveat)
 	file, err := rest.Workbook(ctx, title, sheets, "选举日", "投票日", "日期")
 	if err != nil {
 		return nil, err

@@ -28,6 +28,7 @@ type ContractAwaited struct {
 	Terms       contracts.Terms `json:"terms" doc:"the contract's terms, as far as the purchase knows them"`
 	SignedKnown bool            `json:"signed_known,omitempty" doc:"the purchase has recorded the date on the paper, so it cannot be changed"`
 	Registered  bool            `json:"registered,omitempty" doc:"the signing has registered it without the provider's credit code, so registering it again is optional"`
+	Unreadable  bool            `json:"unreadable,omitempty" doc:"the purchase cannot be read, so it is unknown whether it has signed a contract, and the terms are empty"`
 }
 
 // listAwaitedContracts lists the signed contracts that the session has yet to register.
@@ -66,10 +67,13 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 			}
 
 			signed, err := hooks.SignedContract(ctx, c.Number)
-			if err := damage.Skip(ctx, err); err != nil {
-				return nil, err
+			if rest := damage.Skip(ctx, err); rest != nil {
+				return nil, rest
 			}
-			if signed == nil {
+			if err != nil {
+				list = append(list, ContractAwaited{Case: c.Number, Unreadable: true})
+			}
+			if err != nil || signed == nil {
 				continue
 			}
 

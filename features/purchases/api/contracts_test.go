@@ -14,6 +14,7 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -204,6 +205,21 @@ func TestAwaitedContracts(t *testing.T) {
 		"被撤销，请作废登记",
 	)
 	require.Len(t, awaited("street"), 1, "the contract with the next candidate")
+}
+
+func TestAwaitedContracts_NameAnUnreadablePurchase(t *testing.T) {
+	t.Parallel()
+	w := buyingWorld(t)
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
+		h.SignedContract = func(_ context.Context, number string) (*purchasing.SignedContract, error) {
+			return nil, damage.Of(number, damage.ErrDerived)
+		}
+	})
+
+	reply := w.As("street").Do(http.MethodGet, "/contracts/awaited", nil)
+	list := servertest.Read[[]purchaseapi.ContractAwaited](t, reply)
+	require.Len(t, list, 1)
+	require.True(t, list[0].Unreadable)
 }
 
 func TestAwaitedContracts_AreReadBeyondTheFirstPage(t *testing.T) {

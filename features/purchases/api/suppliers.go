@@ -12,6 +12,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
@@ -197,6 +198,8 @@ func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err erro
 	} else if page.next != "" {
 		rest.SeeOther(g, page.next)
 		return
+	} else if len(damage.Noted(g.Request.Context())) > 0 {
+		page.Error = "部分项目的" + damage.Title + "，本页内容可能不全。如有疑问，请联系采购人。"
 	}
 
 	page.Sends, page.Mails = s.describeCodeChannels(), s.canSendOver(notify.Mail)

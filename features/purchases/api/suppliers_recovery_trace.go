@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongzhi/features/purchases/bidding"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -113,7 +114,7 @@ func (s *Service) ownResets(
 	}
 
 	tenders, err := s.listTenders(ctx, nil)
-	if err != nil {
+	if err := damage.Skip(ctx, err); err != nil {
 		return nil, err
 	}
 	acts, err := s.offerActs(ctx, tenders, who.ID)

@@ -18,6 +18,7 @@ import (
 	"gongzhi/features/purchases/bidding"
 	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/personal"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/server/auth"
@@ -48,6 +49,16 @@ func caseOffers(m purchasestest.Market, login string) purchaseapi.CaseOffers {
 	m.T.Helper()
 	return servertest.Read[purchaseapi.CaseOffers](m.T,
 		m.As(login).Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers", nil))
+}
+
+func TestSuppliersAreToldOfAnUnreadableTenderUntilItIsGivenUp(t *testing.T) {
+	t.Parallel()
+	market := newMarket(t)
+	market.Exec("DELETE FROM filings")
+	require.Contains(t, get(&purchasestest.Browser{M: market}, "/gys"), damage.Title)
+
+	require.NoError(t, market.Store.GiveUpCase(t.Context(), purchasestest.Bought))
+	require.NotContains(t, get(&purchasestest.Browser{M: market}, "/gys"), damage.Title)
 }
 
 // TestOfferFromPage: a supplier registers, bids, replaces and takes back until the moment; then, and only then,

@@ -68,10 +68,16 @@ function Awaited() {
       <ul className="stack">
         {list.map((a) => (
           <li key={a.case} className="row">
-            <span>
-              {a.terms.title} <span className="muted num">{formatYuan(a.terms.price)} 元</span>
-            </span>
-            <LinkButton to={`/contracts/new?case=${encodeURIComponent(a.case)}`}>登记该合同</LinkButton>
+            {a.unreadable ? (
+              <span className="muted">{a.case} 的数据无法读取，不能确定是否已签订合同，请联系运行监控人员。</span>
+            ) : (
+              <>
+                <span>
+                  {a.terms.title} <span className="muted num">{formatYuan(a.terms.price)} 元</span>
+                </span>
+                <LinkButton to={`/contracts/new?case=${encodeURIComponent(a.case)}`}>登记该合同</LinkButton>
+              </>
+            )}
           </li>
         ))}
       </ul>

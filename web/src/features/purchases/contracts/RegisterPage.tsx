@@ -56,7 +56,7 @@ export function Component() {
   return (
     <Loaded query={awaited} rows={10}>
       {(list) => {
-        const found = list.find((a) => a.case === number);
+        const found = list.find((a) => a.case === number && !a.unreadable);
         return <Register key={number} known={found?.terms} dated={Boolean(found?.signed_known)} />;
       }}
     </Loaded>

@@ -269,6 +269,10 @@ func (c *Case) reviseChoice() {
 func (c *Case) correctAsSchemer(owner procedure.Holder, field string, values Object) bool {
 	w := c.W
 	by := w.schemerFor(owner)
+	if by != nil && !by.Get("/cases/"+c.Number).OK() { // a deputy sees only the cases with open work
+		by = w.schemerIn(owner.Unit, owner.Role)
+	}
+
 	return by != nil && c.propose(by, field, values, func() {
 		for _, t := range c.OpenTasks() {
 			if t.Stage == procedure.ConfirmationStage {

@@ -282,6 +282,14 @@ func (c *Case) listSideMoves() []func() {
 		}
 	}
 
+	sendForFile := func(route string, body Object) func() {
+		return func() {
+			by := c.schemerAtCase()
+			body["file"] = findFirstID(by.Get(path + "public-files"))
+			c.noteAttempt(route, by.Post(path+"public-files/"+route, body))
+		}
+	}
+
 	notice, judge := unknownID, w.PersonName()
 	if len(c.Notices) > 0 {
 		notice = Pick(w, c.Notices).ID
@@ -295,6 +303,8 @@ func (c *Case) listSideMoves() []func() {
 	earlier := w.Today().AddDays(-w.Between(0, 10)).String()
 	return []func(){
 		send(http.MethodPost, "corrections/withdraw", nil),
+		sendForFile("withdrawal", Object{"reason": pretext}),
+		sendForFile("replacement", Object{}),
 		send(http.MethodPost, "slip", nil),
 		send(http.MethodPost, "settlement", Object{"note": pretext}),
 		send(http.MethodPut, "retention", Object{"held": w.Chance(50), "why": pretext}),

@@ -30,7 +30,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 	_ = json.Unmarshal(p.UI, &w) // an unreadable layout has no widgets
 	root := formField{Properties: p.schema().Properties}
 	var changes []ChangedValue
-	for _, e := range NewPatch(before, after).Edits() {
+	for _, e := range NewPatch(p.WithTicksStated(before), p.WithTicksStated(after)).Edits() {
 		field, value := root, e.whole
 		var titles []string
 		for depth, step := range e.Path {

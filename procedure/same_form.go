@@ -22,6 +22,18 @@ func (p Procedure) SaysTheSame(field string, a, b json.RawMessage) bool {
 	return isSameTree(f.standardize(DecodeTree(a)), f.standardize(DecodeTree(b)))
 }
 
+// WithTicksStated returns a stored form with true in each omitted field whose absence means true. A Patch would take
+// that absence for false.
+func (p Procedure) WithTicksStated(form json.RawMessage) json.RawMessage {
+	//workflowcheck:ignore the order does not change the result
+	for name, field := range p.schema().Properties {
+		if string(field.WhenAbsent) == "true" && isOmitted(decodeObject(form)[name]) {
+			form = editObject(form, func(fields jsonObject) { fields[name] = field.WhenAbsent })
+		}
+	}
+	return form
+}
+
 // standardize returns a decoded value with absent values stated and sets sorted, at any depth. It may change value in
 // place.
 func (f formField) standardize(value any) any {

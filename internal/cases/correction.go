@@ -143,6 +143,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
 	}
 
+	wanted = past.proc.WithTicksStated(wanted)
 	slips, err := past.findSlips(wanted, in.Opinions, func(e entry) bool {
 		_, no := past.correctorOf(e, "")
 		return no == nil
@@ -264,7 +265,8 @@ func (s *Service) reassess(
 	// The stored form is the one that the proposer saw. Apply the proposer's changes to past.form, which includes the
 	// corrections that were made meanwhile. A field that the procedure has lost since stays as it is.
 	seen := past.proc.Renewed(procedure.FormBefore(past.stored, proposal.Seq))
-	wanted := procedure.NewPatch(seen, past.proc.Renewed(proposal.Fields)).Merge(past.form)
+	right := past.proc.Renewed(past.proc.WithTicksStated(proposal.Fields))
+	wanted := procedure.NewPatch(seen, right).Merge(past.form)
 	slips, err := past.findSlips(wanted, opinions, func(e entry) bool {
 		return e.Seq >= correctedFieldsOf(proposal).Since
 	})

@@ -82,6 +82,12 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 		}
 	}
 
+	for i, e := range p.stored {
+		if i == 0 || e.CarriedForm() != nil {
+			p.stored[i].Fields = loaded.proc.WithTicksStated(e.Fields)
+		}
+	}
+
 	p.events = procedure.Restate(p.stored)
 	p.form = procedure.FormBefore(p.events, loaded.Case.Seq+1)
 	p.progress.Form = p.form

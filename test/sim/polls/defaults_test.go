@@ -9,7 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/test/sim"
 )
 
@@ -128,6 +130,32 @@ func TestASettingThatIsOffStaysOffThroughCorrections(t *testing.T) {
 		require.False(t, terms.Options.ExcludeParking)
 		require.False(t, terms.Hidden)
 		require.False(t, terms.Revisable)
+	})
+}
+
+func TestASettingThatTheStoredFormOmitsIsSwitchedOff(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		intake := w.Program.Cases.Intakes[consent.Kind]
+		todays := intake.Defaults
+		intake.Defaults = func(form []byte) map[string]any { // earlier releases stored no default
+			defaults := todays(form)
+			defaults["hidden"] = nil
+			return defaults
+		}
+		w.Program.Cases.Intakes[consent.Kind] = intake
+		p := fileUndriven(w.Actor("0101", procedure.CommunityDirector), requiredFields())
+		require.NotContains(t, p.Form(), "hidden")
+		require.True(t, sim.Correct(p.Case, p.organiser(), sim.Object{"hidden": true}).Says("correction.unchanged"))
+
+		sim.CorrectAndConfirm(p.Case, sim.Object{"hidden": false})
+		require.False(t, p.poll().Hidden)
+		var view cases.CorrectionsView
+		p.organiser().Get("/cases/" + p.Number + "/corrections").Must().Into(&view)
+		change := procedure.ChangedValue{Field: "hidden", Title: "截止前不公开各选项的票数", Was: "是", Now: "否"}
+		require.Equal(t, []procedure.ChangedValue{change}, view.Made[0].Changes)
+
+		sim.CorrectAndConfirm(p.Case, sim.Object{"hidden": true})
+		require.True(t, p.poll().Hidden)
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // When users answer a task, they may write a comment (the opinion), attach files, and state an earlier day on which
@@ -23,6 +24,8 @@ type CorrectableOpinion struct {
 	Files []record.Attachment `json:"files,omitempty" doc:"the files that are attached to the answer, and not marked as wrong"`
 	Day   *CorrectableDay     `json:"day,omitempty" doc:"the earlier day that the answer has named, and its limits; absent if it has named none, unless it records a payment of a designed procedure"`
 	Pays  bool                `json:"pays,omitempty" doc:"whether the answer records a payment of a designed procedure; an opinion can then be added, and the day be moved up to today"`
+
+	Public bool `json:"public,omitempty" doc:"whether a public notice may quote the opinion"`
 }
 
 // RightOpinion is the text that the opinion of a task's answer should have had.
@@ -83,16 +86,26 @@ func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]Co
 			return nil, err
 		}
 		opinions = append(opinions, CorrectableOpinion{
-			Task:  e.task.ID,
-			Step:  e.title(),
-			Title: e.opinionTitle(),
-			Text:  e.Note,
-			Files: files,
-			Day:   p.correctableDay(e.task),
-			Pays:  e.isPayment,
+			Task:   e.task.ID,
+			Step:   e.title(),
+			Title:  e.opinionTitle(),
+			Text:   e.Note,
+			Files:  files,
+			Day:    p.correctableDay(e.task),
+			Pays:   e.isPayment,
+			Public: p.isPublicOpinion(e),
 		})
 	}
 	return opinions, nil
+}
+
+// isPublicOpinion reports whether a notice may quote the answer e, by its procedure or by its author's choice.
+func (p casePast) isPublicOpinion(e entry) bool {
+	answer, _ := slicex.Find(p.progress.Answers, func(a procedure.TaskAnswer) bool { return a.Event.Seq == e.Seq })
+	stage, _ := p.proc.Stage(answer.Stage)
+	option, _ := stage.Option(answer.Answer)
+	isQuoted, _ := p.proc.PublicAnswers.Of(answer.Stage, option)
+	return isDecidingTask(e.task) && (isQuoted || answer.Public)
 }
 
 // findOpinionSlips returns a slip for each of the right opinions that differs from the one in force.

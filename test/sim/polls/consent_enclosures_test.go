@@ -105,6 +105,37 @@ func TestAPlanIsWithdrawnAtOnceAndItsReplacementIsOwed(t *testing.T) {
 	})
 }
 
+func TestAPlanIsWithdrawnAndReplacedAfterTheResult(t *testing.T) {
+	t.Parallel()
+	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
+		aim := voteAim{rule: "seed75.of_all", threshold: consentHeads, side: justMet}
+		p := fileVote(w, aim, sim.Object{"counting": "household", "affects_all": false, "vote_only": true})
+		withoutDetours(p.Case, "roll")
+		sim.StepTo(p.Case, "scheme")
+		organiser, path := p.organiser(), "/cases/"+p.Number+"/public-files/"
+		wrong := organiser.Attach()
+		publishScheme(p, wrong)
+		sim.StepUntil(p.Case, func() bool { return !p.Open() })
+		require.NotNil(t, p.poll().Result)
+
+		download := func(file string) int {
+			return w.Stranger("neighbour").Get("/public/polls/" + p.Number + "/files/" + file).Status
+		}
+		isOwed := func(d cases.DutyView) bool { return d.ID == "file/"+wrong }
+		require.Equal(t, http.StatusOK, download(wrong))
+
+		organiser.Post(path+"withdrawal", sim.Object{"file": wrong, "reason": "含有住户电话"}).Must()
+		require.Equal(t, http.StatusNotFound, download(wrong))
+		require.Contains(t, string(w.Stranger("neighbour").Get("//gs/"+p.Number).Body), "一份文件已于")
+		require.True(t, slices.ContainsFunc(sim.DutiesOf(organiser), isOwed))
+
+		right := organiser.Attach()
+		organiser.Post(path+"replacement", sim.Object{"file": wrong, "files": []string{right}}).Must()
+		require.Equal(t, http.StatusOK, download(right))
+		require.False(t, slices.ContainsFunc(sim.DutiesOf(organiser), isOwed))
+	})
+}
+
 func TestAFileThatIsCorrectedAsWrongIsNoLongerPublic(t *testing.T) {
 	t.Parallel()
 	sim.PlayScript(t, sim.ScriptSeed, consentModel(), func(w *sim.World) {
@@ -131,6 +162,12 @@ func TestAFileThatIsCorrectedAsWrongIsNoLongerPublic(t *testing.T) {
 		}
 		require.Equal(t, http.StatusOK, download())
 		require.Contains(t, string(w.Stranger("neighbour").Get("//gs/"+p.Number).Body), "已支付40万元")
+
+		var correctable cases.CorrectionsView
+		organiser.Get("/cases/" + p.Number + "/corrections").Must().Into(&correctable)
+		for _, o := range correctable.Opinions {
+			require.Equal(t, o.Task == task, o.Public, o.Title)
+		}
 
 		right := sim.Object{"task": task, "text": "已支付40万元", "wrong_files": []string{file}}
 		organiser.Post("/cases/"+p.Number+"/corrections", sim.Object{

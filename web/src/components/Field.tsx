@@ -1,4 +1,5 @@
 import { type ReactNode, useId } from "react";
+import { PublicMark } from "./PublicMark";
 
 /** The label of a field, and whether the server refuses the form without it. */
 export interface Labelled {
@@ -6,8 +7,13 @@ export interface Labelled {
   needed?: boolean;
 }
 
+/** The label of a field for free text, which may reach the public. */
+export interface LabelledText extends Labelled {
+  isPublic?: boolean;
+}
+
 /** A label above its field. */
-export function Field({ label, needed, children }: Labelled & { children: (id: string) => ReactNode }) {
+export function Field({ label, needed, isPublic, children }: LabelledText & { children: (id: string) => ReactNode }) {
   const id = useId();
   const title = <label htmlFor={id}>{label}</label>;
   return (
@@ -20,6 +26,7 @@ export function Field({ label, needed, children }: Labelled & { children: (id: s
         title
       )}
       {children(id)}
+      {isPublic && <PublicMark />}
     </div>
   );
 }

@@ -408,7 +408,8 @@ export function ActForm({
         )}
         {needs?.public && !preparing && (
           <Checkbox checked={isPublic} onChange={(e) => setPublic(e.target.checked)}>
-            {needs.public}随公告公开，任何人均可查看。请勿包含住户的姓名、电话和证件号码
+            <PublicMark parts={needs.public} />
+            ：随公告上网，任何人均可查看、下载。请勿包含住户的姓名、电话和证件号码
           </Checkbox>
         )}
         {isProposed && (

@@ -1,4 +1,5 @@
 import { Button, Checkbox, Input } from "antd";
+import { PublicMark } from "../../components/PublicMark";
 import { shortDay } from "../../lib/dates";
 import type { CorrectableOpinion, RightOpinion } from "./api";
 
@@ -41,6 +42,7 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
               value={right.text}
               onChange={(e) => onChange({ ...right, text: e.target.value })}
             />
+            {opinion.public && <PublicMark />}
           </div>
         </>
       )}

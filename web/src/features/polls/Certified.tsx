@@ -115,8 +115,8 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
   return (
     <PlainForm className="stack" onSubmit={submit}>
       <div className="form-pair">
-        <InputField label="平台" value={platform} maxLength={100} onChange={setPlatform} />
-        <InputField label="证书编号" value={document} maxLength={100} onChange={setDocument} />
+        <InputField label="平台" isPublic value={platform} maxLength={100} onChange={setPlatform} />
+        <InputField label="证书编号" isPublic value={document} maxLength={100} onChange={setDocument} />
       </div>
       <PlainTable
         className="plain-table certified-table"

@@ -1,6 +1,7 @@
 import { Alert } from "antd";
 import { useState } from "react";
 import type { Board } from "../../api/types";
+import { PublicMark } from "../../components/PublicMark";
 import { ReasonForm } from "../../components/ReasonForm";
 import { moment } from "../../lib/dates";
 import { resume, usePollWrite } from "./api";
@@ -51,11 +52,12 @@ function Resume({ number }: { number: string }) {
       className="stack"
       value={reason}
       onChange={setReason}
-      placeholder="理由将在表决公示页公布，例如：服务器硬盘损坏，10 月 8 日后的备份均无法读取；已逐户通知重新投票"
+      placeholder="例如：服务器硬盘损坏，10 月 8 日后的备份均无法读取；已逐户通知重新投票"
       missing={reason.trim() ? [] : ["请填写理由"]}
       mutation={write}
       submit="确认缺失并继续收票"
       danger
+      note={<PublicMark parts="理由" />}
       onSend={() => write.mutateAsync(reason.trim())}
     />
   );

@@ -18,6 +18,7 @@ import {
   PaymentFields,
   People,
   Place,
+  publicMarkOf,
   ReductionFields,
   RefundFields,
   ReviewFields,
@@ -324,7 +325,7 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
       return (
         <>
           <Day name="day" label="变更后完成日期" />
-          <Long name="text" label="理由" />
+          <Long name="text" label="理由" extra={publicMarkOf(c)} />
         </>
       );
     case "undo":
@@ -359,12 +360,12 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
       return (
         <>
           <p className="muted">其他条款不变。补充合同的累计金额不得超过原合同金额的 10%。</p>
-          <Short name="number" label="补充合同编号" />
+          <Short name="number" label="补充合同编号" extra={publicMarkOf(c)} />
           <Day name="day" label="签订日期" />
-          <Long name="text" label="理由" />
-          <Short name="name" label="节点名称" />
+          <Long name="text" label="理由" extra={publicMarkOf(c)} />
+          <Short name="name" label="节点名称" extra={publicMarkOf(c)} />
           <Day name="due" label="完成日期" />
-          <Short name="item" label="服务内容" />
+          <Short name="item" label="服务内容" extra={publicMarkOf(c)} />
           <Money name="fen" label="追加金额" />
         </>
       );

@@ -9,7 +9,7 @@ import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
 import { useToday } from "../../../app/now";
 import { useMe } from "../../../app/session";
 import { ChoiceField } from "../../../components/ChoiceField";
-import { Field, type Labelled } from "../../../components/Field";
+import { Field, type LabelledText } from "../../../components/Field";
 import { InputField } from "../../../components/InputField";
 import { LinkButton } from "../../../components/LinkButton";
 import { Loaded } from "../../../components/Loaded";
@@ -124,7 +124,7 @@ export function TermsFields({ f, set, known, dated }: Part & { dated: boolean })
     <>
       <What f={f} set={set} known={known} />
       <Money f={f} set={set} known={known} dated={dated} />
-      <ScheduleEditor lines={f.lines} onChange={(lines) => set({ lines })} />
+      <ScheduleEditor lines={f.lines} isPublic={Boolean(f.case)} onChange={(lines) => set({ lines })} />
     </>
   );
 }
@@ -141,8 +141,21 @@ function What({ f, set, known }: Part) {
     <section className="panel panel-pad stack" aria-labelledby="what-title">
       <h2 id="what-title">合同</h2>
       <div className="form-pair">
-        <Text label="合同编号" needed value={f.number} onChange={(number) => set({ number })} />
-        <Text label="合同名称" needed value={f.title} onChange={(title) => set({ title })} long />
+        <Text
+          label="合同编号"
+          needed
+          isPublic={Boolean(f.case)}
+          value={f.number}
+          onChange={(number) => set({ number })}
+        />
+        <Text
+          label="合同名称"
+          needed
+          isPublic={Boolean(f.case)}
+          value={f.title}
+          onChange={(title) => set({ title })}
+          long
+        />
         <Text label="采购品目" needed value={f.item} onChange={(item) => set({ item })} disabled={fixed} />
         <ChoiceField
           label="采购方式"
@@ -274,7 +287,7 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
   );
 }
 
-interface TextProps extends Labelled {
+interface TextProps extends LabelledText {
   value: string;
   onChange: (text: string) => void;
   long?: boolean;

@@ -10,11 +10,13 @@ import { emptyLine, firstOfMilestone, type Line, linesOf, sumOf } from "./schedu
 
 interface Props {
   lines: Line[];
+  /** The names of milestones and items reach the public. */
+  isPublic: boolean;
   onChange: (lines: Line[]) => void;
 }
 
 /** Edits a contract's milestones and items, typed in or imported from a spreadsheet. */
-export function ScheduleEditor({ lines, onChange }: Props) {
+export function ScheduleEditor({ lines, isPublic, onChange }: Props) {
   const set = (at: number, more: Partial<Line>) => onChange(lines.map((l, i) => (i === at ? { ...l, ...more } : l)));
   const isFirst = (line: Line) => firstOfMilestone(lines, line) === line;
   return (
@@ -34,7 +36,14 @@ export function ScheduleEditor({ lines, onChange }: Props) {
           <fieldset key={i} className="contract-item stack">
             <legend>第 {i + 1} 项</legend>
             <div className="form-pair">
-              <InputField label="节点" needed value={l.name} maxLength={60} onChange={(name) => set(i, { name })} />
+              <InputField
+                label="节点"
+                needed
+                isPublic={isPublic}
+                value={l.name}
+                maxLength={60}
+                onChange={(name) => set(i, { name })}
+              />
               <DayField
                 label="节点完成日期"
                 needed={isFirst(l)}
@@ -45,6 +54,7 @@ export function ScheduleEditor({ lines, onChange }: Props) {
               <InputField
                 label="服务内容"
                 needed
+                isPublic={isPublic}
                 value={l.item}
                 maxLength={200}
                 onChange={(item) => set(i, { item })}

@@ -1,8 +1,10 @@
 import { Alert, Form, Input, Radio, Select } from "antd";
+import type { ReactNode } from "react";
 import type { Contract, ContractStage } from "../../../api/types";
 import { DayInput } from "../../../components/DayInput";
 import { MoneyInput } from "../../../components/MoneyInput";
 import { NumberInput } from "../../../components/NumberInput";
+import { PublicMark } from "../../../components/PublicMark";
 import { shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
 import type { Values } from "./EntryForm";
@@ -15,7 +17,17 @@ interface Named {
   free?: boolean;
 }
 
+interface NamedText extends Named {
+  extra?: ReactNode;
+}
+
 const needed = (label: string) => [{ required: true, message: `请填写${label}` }];
+
+/** The mark of a text that the notices of a contract's purchase quote. Those of a grant quote only its verdicts. */
+export function publicMarkOf(c: Contract, { isVerdict = false } = {}): ReactNode {
+  const isQuoted = Boolean(c.terms.case) && !c.small && (isVerdict || c.terms.channel !== "grant");
+  return isQuoted ? <PublicMark /> : undefined;
+}
 
 export const Day = ({ name, label }: Named) => (
   <Form.Item name={name} label={label} rules={needed(label)}>
@@ -35,13 +47,13 @@ export const People = ({ name, label, free }: Named) => (
   </Form.Item>
 );
 
-export const Short = ({ name, label, free }: Named) => (
-  <Form.Item name={name} label={label} rules={free ? [] : needed(label)}>
+export const Short = ({ name, label, free, extra }: NamedText) => (
+  <Form.Item name={name} label={label} extra={extra} rules={free ? [] : needed(label)}>
     <Input maxLength={60} />
   </Form.Item>
 );
 
-export const Long = ({ name, label, free, extra }: Named & { extra?: string }) => (
+export const Long = ({ name, label, free, extra }: NamedText) => (
   <Form.Item name={name} label={label} extra={extra} rules={free ? [] : needed(label)}>
     <Input.TextArea autoSize={{ minRows: 2, maxRows: 8 }} maxLength={500} />
   </Form.Item>
@@ -176,11 +188,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
           )
         }
       </Form.Item>
-      <Form.Item
-        name="group"
-        label="验收小组成员"
-        extra={`姓名之间用顿号分隔，${belowLimit ? "将列入验收书" : "随验收结果公布"}`}
-      >
+      <Form.Item name="group" label="验收小组成员" extra={<>姓名之间用顿号分隔，将列入验收书 {publicMarkOf(c)}</>}>
         <Input.TextArea autoSize maxLength={400} />
       </Form.Item>
       {items.map((item, i) => (
@@ -206,7 +214,12 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
                     </Form.Item>
                   )}
                   {verdict && verdict !== "passed" && (
-                    <Form.Item name={["items", i, "why"]} label="原因" rules={needed("原因")}>
+                    <Form.Item
+                      name={["items", i, "why"]}
+                      label="原因"
+                      rules={needed("原因")}
+                      extra={publicMarkOf(c, { isVerdict: true })}
+                    >
                       <Input maxLength={200} />
                     </Form.Item>
                   )}
@@ -235,7 +248,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
       <Form.Item noStyle dependencies={["asked", "satisfied"]}>
         {({ getFieldValue }) => {
           const isUnheard = belowLimit && !isCounted(getFieldValue);
-          return <Long name="text" label="服务对象意见" free={isUnheard || said.length > 0} />;
+          return <Long name="text" label="服务对象意见" extra={publicMarkOf(c)} free={isUnheard || said.length > 0} />;
         }}
       </Form.Item>
     </>
@@ -283,7 +296,7 @@ export const ReductionFields = ({ of: c }: { of: Contract }) => (
       ),
     )}
     <Day name="day" label="协议签订日期" />
-    <Long name="text" label="核减内容及所依据的协议" />
+    <Long name="text" label="核减内容及所依据的协议" extra={publicMarkOf(c)} />
   </>
 );
 

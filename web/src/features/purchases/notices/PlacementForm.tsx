@@ -3,6 +3,7 @@ import { errorMessage } from "../../../api/errors";
 import type { PlacedNotice, PlacementEntry } from "../../../api/types";
 import { useToday } from "../../../app/now";
 import { DayInput } from "../../../components/DayInput";
+import { PublicMark } from "../../../components/PublicMark";
 import { useProposedDay } from "../../../components/useProposedDay";
 import { usePlace } from "./api";
 
@@ -58,10 +59,10 @@ export function PlacementForm({ number, notice, medium, onClose }: Props) {
         )}
         {!retracts && (
           <>
-            <Form.Item name="medium" label="发布媒体" rules={needed("发布媒体")}>
+            <Form.Item name="medium" label="发布媒体" extra={<PublicMark />} rules={needed("发布媒体")}>
               <Input maxLength={60} />
             </Form.Item>
-            <Form.Item name="where" label="网址或公告编号" rules={needed("网址或公告编号")}>
+            <Form.Item name="where" label="网址或公告编号" extra={<PublicMark />} rules={needed("网址或公告编号")}>
               <Input maxLength={500} />
             </Form.Item>
             <Form.Item name="day" label="发布日期" rules={needed("发布日期")}>

@@ -26,10 +26,15 @@ func Buyer(who *Principal, unit string) (by procedure.Actor, may bool) {
 	return by, may
 }
 
+// OwnSeats returns the principal's usable posts.
+func (who *Principal) OwnSeats() []Seat {
+	return slicex.Map(who.InEachPost(), func(in *Principal) Seat { return Seat{Post: in.Active, Actor: in.Actor()} })
+}
+
 // Seats returns the posts in which the principal can act: the usable posts, then those of users who delegated this
 // kind of procedure. For the empty kind, only delegations of all procedures count.
 func (who *Principal) Seats(kind procedure.Kind) []Seat {
-	seats := slicex.Map(who.InEachPost(), func(in *Principal) Seat { return Seat{Post: in.Active, Actor: in.Actor()} })
+	seats := who.OwnSeats()
 	for _, r := range who.Represents {
 		if !r.covers(kind) {
 			continue

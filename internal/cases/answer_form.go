@@ -46,7 +46,7 @@ func (s *Service) CheckTaskForm(
 	}
 	c.check.Findings = dropOthersWarnings(c.check.Findings, loaded.proc, t.Stage, s.Intakes[t.Kind].WarnsOnly)
 
-	aboutClerks, err := s.describeClerksOfAnswer(ctx, loaded, t.Stage, c.form)
+	aboutClerks, err := s.describeClerksOfAnswer(ctx, loaded, t, c.form)
 	if err != nil {
 		return nil, err
 	}

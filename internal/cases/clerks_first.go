@@ -63,11 +63,14 @@ func (s *Service) nameFirstClerks(ctx context.Context, loaded Loaded) (Loaded, e
 }
 
 // readTypedClerks returns the clerks in the form of a case or of its parent, and who has named them: the filer, or
-// whoever has answered Clerking.NamedAt. It returns none if that filer may not name clerks.
+// whoever has answered Clerking.NamedAt. It returns none if that filer may not name clerks, or a deputy has answered.
 func (s *Service) readTypedClerks(ctx context.Context, loaded Loaded) ([]string, procedure.Actor, error) {
 	filed, form, err := s.FiledForm(ctx, loaded.Case.Number)
 	naming := loaded.lastAnswered(loaded.proc.Clerks.NamedAt)
 	if typed := readClerksForm(form).Clerks; len(typed) > 0 && naming.ID != "" {
+		if naming.ActorFor != "" {
+			return nil, procedure.Actor{}, err
+		}
 		return typed, namerOf(naming), err
 	}
 
@@ -187,11 +190,11 @@ func (s *Service) describeFirstClerks(
 }
 
 // describeClerksOfAnswer is describeFirstClerks for the form of the stage Clerking.NamedAt. Once the case has had a
-// clerk, it only warns of typed names that will have no effect.
+// clerk, or if a deputy answers, it only warns of typed names that will have no effect.
 func (s *Service) describeClerksOfAnswer(
-	ctx context.Context, loaded Loaded, stage string, raw json.RawMessage,
-) (procedure.Findings, error) {
-	if stage != loaded.proc.Clerks.NamedAt {
+	ctx context.Context, loaded Loaded, t record.Task, raw json.RawMessage,
+) (found procedure.Findings, _ error) {
+	if t.Stage != loaded.proc.Clerks.NamedAt {
 		return nil, nil
 	}
 	fit, err := s.listFitClerks(ctx, loaded, loaded.who.Units())
@@ -203,7 +206,12 @@ func (s *Service) describeClerksOfAnswer(
 	if len(loaded.clerks) > 0 {
 		return loaded.warnOfLateClerks(fit, typed), nil
 	}
-	found, err := s.describeClerksOf(ctx, loaded.clerkUnit, fit, typed)
+	if len(typed) > 0 && loaded.actorForTask(t).For != "" {
+		found.Warn("clerk.forbidden", procedure.ClerksField, "代理他人办理时不能指定经办人，此处填写的人员不会生效")
+		return found, nil
+	}
+
+	found, err = s.describeClerksOf(ctx, loaded.clerkUnit, fit, typed)
 	return append(found, warnOfUnknownClerks(listUnmatched(fit, typed))...), err
 }
 

@@ -85,7 +85,7 @@ func (loaded Loaded) namingActor() (procedure.Actor, *procedure.Error) {
 	recusal := loaded.whyPartyToClericalWork(loaded.sessionUser())
 	switch {
 	case !may:
-		return by, procedure.Errorf(procedure.Forbidden, "clerk.forbidden", "本件的经办人由%s指定。",
+		return by, procedure.Errorf(procedure.Forbidden, "clerk.forbidden", "本件的经办人由%s本人指定。",
 			strings.Join(slicex.Map(roles, procedure.Role.Title), "或"))
 	case loaded.proc.Clerks.HoldTasks && recusal != "":
 		return by, procedure.Errorf(procedure.Forbidden, "clerk.forbidden", "您%s，应当回避，不得指定经办人。", recusal)
@@ -95,9 +95,10 @@ func (loaded Loaded) namingActor() (procedure.Actor, *procedure.Error) {
 	return by, nil
 }
 
-// findNamingActor returns the user as an actor in one of some roles, in the clerks' unit or its street.
+// findNamingActor returns the user as an actor in one of some roles, in the clerks' unit or its street. A deputy names
+// nobody, because a clerk's rights would outlast the delegation.
 func (loaded Loaded) findNamingActor(roles []procedure.Role) (procedure.Actor, bool) {
-	seats, units := loaded.who.Seats(loaded.Case.Kind), loaded.who.Units()
+	seats, units := loaded.who.OwnSeats(), loaded.who.Units()
 	by, found := access.FindVoteActor(seats, roles, loaded.clerkUnit.Code, units)
 	if found || !loaded.proc.Clerks.HoldTasks {
 		return by, found
@@ -112,8 +113,8 @@ func (loaded Loaded) sessionUser() record.User {
 	return user
 }
 
-// checkNameable returns why the session may not name a user today, or nil. A deputy who named himself would keep the
-// organiser's rights after his delegation has ended.
+// checkNameable returns why the session may not name a user today, or nil. An organiser who named himself would keep
+// his rights after leaving that post.
 func (loaded Loaded) checkNameable(user record.User) *procedure.Error {
 	why := loaded.whyNoClerk(user, loaded.today(), loaded.who.Units())
 	if user.ID == loaded.who.User.ID {

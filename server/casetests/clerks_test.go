@@ -299,6 +299,18 @@ func TestClerks_TransferOfAClericalTask(t *testing.T) {
 	servertest.RefusedWith(t, v.transfer("worker", hers, inCommunity("third"), true), 403, "clerk.forbidden")
 }
 
+func TestClerks_AreNotNamedByADeputy(t *testing.T) {
+	t.Parallel()
+	v := newClerkedVote(t)
+	task := v.Awaits(consent.Roll)
+	v.Delegates(servertest.Delegation("away", "director", "owners"))
+
+	require.False(t, v.view("owners").MayName)
+	require.Equal(t, cases.Unable, v.fitness("owners", task)["worker"])
+	servertest.RefusedWith(t, v.name("owners", "worker"), 403, "clerk.forbidden")
+	servertest.RefusedWith(t, v.transfer("owners", task, inCommunity("worker"), true), 403, "clerk.forbidden")
+}
+
 func TestClerks_AreNotNamedByARefusedTransfer(t *testing.T) {
 	t.Parallel()
 	v := newClerkedVote(t)

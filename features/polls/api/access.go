@@ -54,7 +54,11 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 	seats := m.who.Seats(kase.Kind)
 	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
 		m.canEnter, m.entersByPost = true, true
-		return m, nil
+		if m.actor.For != "" {
+			_, m.isClerk, err = h.Cases.ClerkActor(ctx, kase)
+			m.isClerk = m.isClerk && describeLimit(m.poll) == ""
+		}
+		return m, err
 	}
 
 	m.actor, m.entersByPost = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
@@ -65,6 +69,10 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 
 // doesClericalWork reports whether the caller works on the roll, the letters and the days of the vote.
 func (m loadedPoll) doesClericalWork() bool { return m.isOrganiser || m.isClerk }
+
+// namesHelpers reports whether the caller names canvassers and enterers. A deputy does not, because their rights would
+// outlast the delegation.
+func (m loadedPoll) namesHelpers() bool { return m.isClerk || (m.isOrganiser && m.actor.For == "") }
 
 // errBarred returns the error for a clerk who may not work on this vote.
 func (m loadedPoll) errBarred() error {
@@ -231,7 +239,7 @@ func (m loadedPoll) rights() PollRights {
 		Enter:      m.canEnter && p.TakesSheets(),
 		Remind:     works && open,
 		Door:       p.TakesSheets() && (m.canEnter || isCanvasser(p, m.who.User.ID)),
-		Canvassers: works && isRunning(p) && p.Platform == "",
+		Canvassers: m.namesHelpers() && isRunning(p) && p.Platform == "",
 		Paper:      p.TakesSheets() && isNamedEnterer(p, m.who.User.ID),
 		Resume:     p.Held && m.who.Has(procedure.Admin),
 		Objections: works && p.State != ballot.Void,

@@ -64,6 +64,10 @@ func (h *Handlers) namePeople(
 	if err != nil {
 		return nil, err
 	}
+	if !m.namesHelpers() {
+		return nil, procedure.Errorf(procedure.Forbidden, "poll.forbidden",
+			"入户人员和录票人员由组织者本人或经办人指定。")
+	}
 
 	units := m.who.Units()
 	inDistrict := func(p record.Post) bool {

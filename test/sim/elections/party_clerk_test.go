@@ -128,3 +128,22 @@ func TestParty_TheReplyNamesTheClerkOfACaseThatHasNoneAfterItsRequest(t *testing
 		require.Equal(t, clerk.User, sim.OpenTask(p.Case, "recommend").Holder.User)
 	})
 }
+
+func TestADeputyNamesNoClerkInTheReply(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		community := w.Communities[0]
+		w.Appoint(community.Code, procedure.Assistant)
+		clerk := w.Appoint(community.Code, procedure.Assistant)
+		p := DeployParty(w)
+		p.answerAs(p.Secretary, "request", sim.WholeForm(p.Case, sim.Object{})).Must()
+		holder := sim.OpenTask(p.Case, "reply").Holder
+		deputy, today := w.Appoint(holder.Unit, procedure.Assistant), w.Today().String()
+		delegation := sim.Object{"to": deputy.User, "begin": today, "end": today}
+		w.Actor(holder.Unit, holder.Role).Post("/delegations", delegation).Must()
+
+		reply := sim.Object{"departments": Vetters(1), "clerks": []string{clerk.User}}
+		require.Contains(t, p.check(deputy, "reply", reply), "clerk.forbidden")
+		sim.SendAnswer(p.Case, "reply", procedure.Agree, sim.Reply{By: deputy, Form: reply}).Must()
+		require.Empty(t, activeClerks(p.Case, community.Code))
+	})
+}

@@ -96,7 +96,7 @@ func (s *Store) ChangeClerks(ctx context.Context, change record.ClerkChange) err
 			return err
 		}
 		return Audit(tx, record.AuditEntry{
-			Kind:    record.AuditOperation,
+			Kind:    record.AuditCase,
 			What:    "指定经办人",
 			Thing:   kase.Number,
 			Name:    kase.Number,

@@ -76,7 +76,7 @@ func (s *Store) AddFileWithdrawal(
 		}
 
 		return Audit(tx, record.AuditEntry{
-			Kind:    record.AuditOperation,
+			Kind:    record.AuditCase,
 			What:    "撤下公开文件",
 			Thing:   w.Case,
 			Name:    w.Case,
@@ -123,7 +123,7 @@ func (s *Store) AddFileReplacement(
 		}
 
 		return Audit(tx, record.AuditEntry{
-			Kind:    record.AuditOperation,
+			Kind:    record.AuditCase,
 			What:    "补发公开文件",
 			Thing:   w.Case,
 			Name:    w.Case,

@@ -91,7 +91,7 @@ func (s *Store) AddSettlement(ctx context.Context, number string, settled record
 			return db.Conflict("settlement.exists", "该项已由他人登记，请刷新页面")
 		}
 		return Audit(tx, record.AuditEntry{
-			Kind:    record.AuditOperation,
+			Kind:    record.AuditCase,
 			What:    "登记" + settled.Title,
 			Thing:   number,
 			Name:    number,

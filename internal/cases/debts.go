@@ -172,5 +172,5 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；无需付款的，写明原因。")
 	}
 	settled = record.Settlement{Title: owed[0].Title, Note: note, By: by, At: s.Clock.Now()}
-	return settled, s.Commands.AddSettlement(ctx, c.Number, settled)
+	return settled, s.Commands.AddSettlement(record.ActingAs(ctx, by), c.Number, settled)
 }

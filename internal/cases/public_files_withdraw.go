@@ -128,7 +128,7 @@ func (s *Service) WithdrawFile(ctx context.Context, number, id, reason string) (
 	if err != nil {
 		return w, err
 	}
-	return w, s.Commands.AddFileWithdrawal(ctx, past.Case, w, superior)
+	return w, s.Commands.AddFileWithdrawal(record.ActingAs(ctx, by), past.Case, w, superior)
 }
 
 // ReplaceFile publishes new uploads in place of a withdrawn file. Without any, it records that the files which are
@@ -158,7 +158,7 @@ func (s *Service) ReplaceFile(ctx context.Context, number, id string, ids []stri
 	if err != nil {
 		return w, err
 	}
-	return w, s.Commands.AddFileReplacement(ctx, past.Case, w, superior)
+	return w, s.Commands.AddFileReplacement(record.ActingAs(ctx, by), past.Case, w, superior)
 }
 
 // requireNewUploads refuses a file that is not the user's, is in a case already, or is the copy of a withdrawn one.

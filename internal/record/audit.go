@@ -26,6 +26,7 @@ const (
 	AuditSignIn       AuditKind = "sign_in" // also one that was refused
 	AuditRefusal      AuditKind = "refusal" // a denied request
 	AuditOperation    AuditKind = "operation"
+	AuditCase         AuditKind = "case" // work on a case that its own record does not hold
 	AuditSupplier     AuditKind = "supplier"
 	AuditRoll         AuditKind = "roll"         // somebody has seen who is on a roll
 	AuditRetention    AuditKind = "retention"    // the period of a roll is over, or it is held
@@ -54,6 +55,7 @@ var auditTitles = map[AuditKind]string{
 	AuditSignIn:       "登录",
 	AuditRefusal:      "越权被拒",
 	AuditOperation:    "运行监控",
+	AuditCase:         "办件事务",
 	AuditLog:          "管理记录",
 	AuditRegister:     "台账",
 	AuditSupplier:     "供应商",
@@ -134,6 +136,17 @@ func WithAuditActor(ctx context.Context, d AuditActor) context.Context {
 func AuditActorOf(ctx context.Context) (AuditActor, bool) {
 	d, known := ctx.Value(auditActorKey{}).(AuditActor)
 	return d, known
+}
+
+// ActingAs returns a context whose audit entries name, after the caller's post, the person whom by represents.
+func ActingAs(ctx context.Context, by procedure.Actor) context.Context {
+	caller, known := AuditActorOf(ctx)
+	if !known || by.For == "" {
+		return ctx
+	}
+
+	caller.Post += "（代 " + by.ForName + "）"
+	return WithAuditActor(ctx, caller)
 }
 
 // AreaOf returns the path of the subtree that an administrator in unit u governs: that of u's district, or else of u's

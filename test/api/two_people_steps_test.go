@@ -114,7 +114,7 @@ func TestEveryEntryOfACertifiedResultIsKept(t *testing.T) {
 
 	var lines []string
 	for _, e := range servertest.Read[record.Page[record.AuditEntry]](
-		t, v.As("auditor").Do(http.MethodGet, "/deeds?kind=operation", nil),
+		t, v.As("auditor").Do(http.MethodGet, "/deeds?kind=case", nil),
 	).Items {
 		lines = append(lines, e.By.User+" "+e.What+" "+e.Changes[1].After[:1])
 	}

@@ -5,6 +5,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 	"gongzhi/server/rest"
@@ -119,7 +120,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 		return nil, procedure.Invalidf("poll.days", "截止日期须在今日起一年内，请核对年份。")
 	}
 
-	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)
+	return &rest.Done{}, h.Store.ChooseDays(record.ActingAs(ctx, m.actor), in.Number, days)
 }
 
 // describeEarliest says what must be over before voting begins.

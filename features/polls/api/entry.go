@@ -147,7 +147,7 @@ func (h *Handlers) enterSheet(
 		Case:  c.Number,
 		Unit:  m.poll.Unit,
 	}, func(ctx context.Context) (err error) {
-		sheet, receipt, err = h.Store.EnterSheet(ctx, c, h.Clock.Mapping().Case)
+		sheet, receipt, err = h.Store.EnterSheet(record.ActingAs(ctx, m.actor), c, h.Clock.Mapping().Case)
 		return err
 	})
 	if err == nil {
@@ -170,6 +170,7 @@ func (h *Handlers) SetAside(ctx context.Context, in *rest.CaseBody[AsideInput]) 
 		return nil, err
 	}
 
+	ctx = record.ActingAs(ctx, m.actor)
 	reason := in.Body.Ground.Explain(in.Body.Reason)
 	sheet, err := setAside(ctx, in.Number, in.Body.Voter, reason, m.actor, h.Clock.Mapping().Case)
 	if err != nil {
@@ -235,7 +236,7 @@ func (h *Handlers) SaveCertified(
 
 	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
 	err = h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error {
-		return h.Store.SaveCertified(ctx, in.Number, c)
+		return h.Store.SaveCertified(record.ActingAs(ctx, m.actor), in.Number, c)
 	})
 	if err != nil {
 		return nil, err

@@ -66,6 +66,25 @@ func TestNamedEnterersOnlyEnterPaperBallots(t *testing.T) {
 	require.Equal(t, 404, clerk.Do(http.MethodGet, pollPath+"/paper", nil).Code)
 }
 
+func TestADeputyNamesHelpersOnlyIfHeIsAClerk(t *testing.T) {
+	t.Parallel()
+	w := withClerk(pollstest.Opened(t))
+	w.Hires("deputy", "示例-代理", "0101", procedure.Member)
+	for _, to := range []string{"deputy", worker} {
+		w.Delegates(servertest.Delegation(to, "director", to))
+	}
+
+	require.False(t, board(w, "deputy").May.Canvassers)
+	for _, list := range []string{"/canvassers", "/enterers"} {
+		servertest.RefusedWith(t, w.As("deputy").Do(http.MethodPost, pollPath+list, clerkAlone), 403, "poll.forbidden")
+		servertest.Expect(t, 204, w.As(worker).Do(http.MethodPost, pollPath+list, clerkAlone))
+	}
+
+	servertest.Expect(t, 200, w.As("deputy").Do(http.MethodPost, pollPath+"/sheets/aside",
+		`{"voter":"0004","ground":"unsigned"}`))
+	require.Equal(t, 1, w.Number("SELECT count(*) FROM deeds WHERE kind = 'case' AND post LIKE '%（代 %）'"))
+}
+
 func TestSecondEntryLeavesWhoHasOnlyOwnBallotsLeft(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Opened(t)

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongzhi/features/polls/ballot"
+	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
 
@@ -24,7 +25,7 @@ func (h *Handlers) ReissueLetter(ctx context.Context, in *rest.CaseBody[ReissueI
 		return nil, err
 	}
 
-	return &rest.Done{}, h.Store.ReissueCode(ctx, in.Number, secret, ballot.Reissue{
+	return &rest.Done{}, h.Store.ReissueCode(record.ActingAs(ctx, m.actor), in.Number, secret, ballot.Reissue{
 		Voter: in.Body.Voter,
 		By:    m.actor.User,
 		Name:  m.actor.Title(),

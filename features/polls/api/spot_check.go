@@ -108,7 +108,7 @@ func (h *Handlers) RecordCall(ctx context.Context, in *rest.CaseBody[CallInput])
 		return nil, err
 	}
 
-	err = h.Store.RecordCall(ctx, in.Number, ballot.Call{
+	err = h.Store.RecordCall(record.ActingAs(ctx, m.actor), in.Number, ballot.Call{
 		Voter:  in.Body.Voter,
 		Answer: in.Body.Answer,
 		Name:   asker.Title(),

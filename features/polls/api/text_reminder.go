@@ -7,6 +7,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"
 )
@@ -87,7 +88,7 @@ func (h *Handlers) SendTextReminder(ctx context.Context, in *PollPath) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
-	if err := h.Store.QueueReminder(ctx, plan.message, plan.groups); err != nil {
+	if err := h.Store.QueueReminder(record.ActingAs(ctx, m.actor), plan.message, plan.groups); err != nil {
 		return nil, err
 	}
 

@@ -54,7 +54,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 
 		audit := func(what string) error {
 			return core.Audit(tx, record.AuditEntry{
-				Kind:    record.AuditOperation,
+				Kind:    record.AuditCase,
 				What:    what,
 				Thing:   number,
 				Name:    terms.Title,

@@ -81,7 +81,7 @@ func (r pollRow) writeAuditEntry(tx *gorm.DB, what string, change record.AuditCh
 		return err
 	}
 	entry := record.AuditEntry{
-		Kind:    record.AuditOperation,
+		Kind:    record.AuditCase,
 		What:    what,
 		Thing:   r.Number,
 		Name:    terms.Title,

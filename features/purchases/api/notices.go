@@ -278,7 +278,7 @@ func (s *Service) recordPlacement(
 		return nil, procedure.Invalidf("placement.why", "该公告已登记：%s如需更正，请写明原因。", old.Text())
 	}
 
-	if err := s.Placements.AddPlacement(ctx, c.Number, p.label(n), entry); err != nil {
+	if err := s.Placements.AddPlacement(record.ActingAs(ctx, by), c.Number, p.label(n), entry); err != nil {
 		return nil, err
 	}
 	out, err := s.listCasePlacements(ctx, &in.CasePath)

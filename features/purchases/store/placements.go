@@ -73,7 +73,7 @@ func (w *Writer) AddPlacement(ctx context.Context, number, title string, p place
 			return err
 		}
 		return core.Audit(tx, record.AuditEntry{
-			Kind:    record.AuditOperation,
+			Kind:    record.AuditCase,
 			What:    "登记公告的发布情况",
 			Thing:   number,
 			Name:    title,

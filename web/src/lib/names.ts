@@ -76,6 +76,7 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   delegation: "委托",
   sign_in: "登录",
   refusal: "越权被拒",
+  case: "办件事务",
   operation: "运行监控",
   intervention: "终止和退回",
   supplier: "供应商",

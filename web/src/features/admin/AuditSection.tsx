@@ -65,7 +65,7 @@ export function AuditSection() {
       <LoadedPages
         pages={pages}
         rows={8}
-        empty={<EmptyState title="暂无符合条件的记录" hint="请调整操作对象、操作人或日期。" />}
+        empty={<EmptyState title="暂无符合条件的记录" hint="请调整查询条件。名单和保密字段中的姓名不在查询范围内。" />}
       >
         {(entries) => (
           <ol className="audit-entries">
@@ -92,7 +92,7 @@ function AuditLine({ of: d }: { of: AuditEntry }) {
           {(d.name || d.thing) && (
             <>
               ：{d.name}
-              {d.thing && d.kind !== "refusal" && <span className="muted num"> {d.thing}</span>}
+              {d.thing && d.thing !== d.name && d.kind !== "refusal" && <span className="muted num"> {d.thing}</span>}
             </>
           )}
         </p>

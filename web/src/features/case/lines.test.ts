@@ -95,6 +95,11 @@ it("does not say that the clerk has raised a supplier's challenge", () => {
   expect(online.map(textOf)).toEqual(["收到供应商的采购质疑（ZY-1），由 安康 在网上提出。"]);
 });
 
+it("names the person whom a deputy has represented", () => {
+  const lines = linesOf([{ ...answer(1, { label: "同意" }), actor: { ...actor, for_name: "王五" } }]);
+  expect(lines.map(shortTextOf)).toEqual(["李四 代 王五：同意"]);
+});
+
 it("names the true day of an answer that was entered afterwards", () => {
   const lines = linesOf([answer(1, { label: "准入", happened: { day: "2026-12-07" } }), answer(2, { label: "同意" })]);
   expect(lines.map(shortTextOf)).toEqual([expect.stringMatching(/^李四（补录，.*12月7日办理）：准入$/), "李四：同意"]);

@@ -208,7 +208,8 @@ export function textOf({ event, count }: Line): string {
 export function shortTextOf(line: Line): string {
   const { actor, type } = line.event;
   const p = payloadOf(line.event);
-  const who = p.happened ? `${actor.name}（补录，${plainDay(p.happened.day)}办理）` : actor.name;
+  const name = actorTitle({ name: actor.name, for_name: actor.for_name });
+  const who = p.happened ? `${name}（补录，${plainDay(p.happened.day)}办理）` : name;
   if (line.notices.length > 0 && type === "task.answered") {
     return `${who} 发布`;
   }
@@ -225,7 +226,7 @@ export function shortTextOf(line: Line): string {
     return `收到供应商的${p.name}`;
   }
   if (type === "child.opened" && line.count === 1) {
-    return `${isSystem(actor) ? "" : `${actor.name} `}发起${p.name}`;
+    return `${isSystem(actor) ? "" : `${name} `}发起${p.name}`;
   }
   if (type === "child.ended" && p.outcome) {
     return `${p.name}：${p.outcome.result}`;

@@ -3,15 +3,12 @@ package caseapi_test
 import (
 	"archive/zip"
 	"bytes"
-	"crypto/rand"
-	"errors"
 	"image"
 	"image/jpeg"
 	"image/png"
 	"net/http"
 	"net/url"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -201,33 +198,16 @@ func TestUploadTooLarge(t *testing.T) {
 	require.Empty(t, w.Blobs)
 }
 
-// TestUploadLeavesNothingBehind: a roll of residents in the system's temporary folder would be there for everybody.
 func TestUploadLeavesNothingBehind(t *testing.T) {
-	t.Parallel()
 	w := servertest.New(t)
-	mark := []byte(rand.Text())
-	left := func() (n int) {
-		names, err := filepath.Glob(filepath.Join(os.TempDir(), "multipart-*"))
-		require.NoError(t, err)
-		for _, name := range names {
-			// another test may remove its own meanwhile
-			if b, err := os.ReadFile(name); err == nil && bytes.HasPrefix(b, mark) {
-				n++
-			}
-		}
-		return n
-	}
-	spilt, err := os.CreateTemp("", "multipart-")
-	require.NoError(t, err)
-	_, err = spilt.Write(mark)
-	require.NoError(t, errors.Join(err, spilt.Close()))
-	require.Equal(t, 1, left(), "one that is left behind is seen")
-	require.NoError(t, os.Remove(spilt.Name()))
+	temporary := t.TempDir()
+	t.Setenv("TMPDIR", temporary)
 
-	// too large to be kept in memory
-	form := servertest.FileForm("大.txt", append(mark, bytes.Repeat([]byte("x"), 3<<20)...), nil)
+	form := servertest.FileForm("大.txt", bytes.Repeat([]byte("x"), 3<<20), nil) // too large to be kept in memory
 	require.Equal(t, 200, w.As("clerk").Do(http.MethodPost, "/attachments", form).Code)
-	require.Zero(t, left())
+	left, err := os.ReadDir(temporary)
+	require.NoError(t, err)
+	require.Empty(t, left)
 }
 
 // TestWhoSeesAFile: the uploader; then those who see its case; for everybody else it does not exist.

@@ -97,11 +97,11 @@ func readAttachments(
 func (p *sentAttachment) read(f huma.FormFile) (err error) {
 	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件过大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。",
 		p.field.Title, p.at+1)
-	if f.Size > maxPDFBytes {
-		return large
-	}
 	if p.content, err = rest.Upload(f, maxPDFBytes); err != nil {
 		return err
+	}
+	if len(p.content) > maxPDFBytes {
+		return large
 	}
 	if rest.IsPDF(p.content) {
 		p.pdf = true

@@ -34,12 +34,12 @@ func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 	}
 
 	for _, f := range files {
-		if f.Size > maxPictureBytes {
-			return nil, errPictureLarge
-		}
 		content, err := rest.Upload(f, maxPictureBytes)
 		if err != nil {
 			return nil, err
+		}
+		if len(content) > maxPictureBytes {
+			return nil, errPictureLarge
 		}
 		p, err := picture.Read(content)
 		switch {

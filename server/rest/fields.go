@@ -18,7 +18,7 @@ var errFieldsTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "input.too_
 	"填写的内容过长，请精简后重新提交。")
 
 // parseUpload is ParseMultipartForm with a limit on the text fields, which it normalises. Files beyond the first MiB go
-// to temporary files. form is the schema of the body.
+// to temporary files. All files are encrypted, and only Upload reads them. form is the schema of the body.
 func parseUpload(r *http.Request, form *huma.Schema) error {
 	source := *r // MultipartReader would mark r as read
 	parts, err := source.MultipartReader()
@@ -98,16 +98,11 @@ func isTextField(field *huma.Schema) bool {
 }
 
 func copyFile(to *multipart.Writer, file *multipart.Part) error {
-	if file.Header.Get("Content-Type") == "" {
-		// Otherwise huma sniffs the type, and fails on an empty file before the route can say that it is empty.
-		file.Header.Set("Content-Type", "application/octet-stream")
-	}
 	w, err := to.CreatePart(file.Header)
 	if err != nil {
 		return err
 	}
-	_, err = io.Copy(w, file)
-	return err
+	return encryptUpload(w, file)
 }
 
 // copyField copies a text field as readField returns it.

@@ -60,5 +60,9 @@ func TestTheTextsOfFormsAreNormalised(t *testing.T) {
 	upload := request(fields.Type, string(fields.Data))
 	require.NoError(t, parseUpload(upload, &huma.Schema{}))
 	require.Equal(t, want, url.Values(upload.MultipartForm.Value))
-	require.EqualValues(t, 2, upload.MultipartForm.File["file"][0].Size)
+	file, err := upload.MultipartForm.File["file"][0].Open()
+	require.NoError(t, err)
+	content, err := Upload(huma.FormFile{File: file}, MaxFile)
+	require.NoError(t, err)
+	require.Equal(t, "\r\n", string(content))
 }

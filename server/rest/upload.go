@@ -12,7 +12,11 @@ import (
 // file and refuse it with its own error code.
 func Upload(file huma.FormFile, limit int64) ([]byte, error) {
 	defer file.Close()
-	return io.ReadAll(io.LimitReader(file, limit+1))
+	content, err := decryptUpload(file)
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(io.LimitReader(content, limit+1))
 }
 
 // NamedUpload reads a file like Upload, and returns it with its name. It refuses a name that FileName refuses.

@@ -3,6 +3,8 @@ package rest
 import (
 	"bytes"
 	"errors"
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -18,11 +20,36 @@ type memoryFile struct {
 
 func (f *memoryFile) Close() error { f.closed = true; return nil }
 
+// uploaded returns a file as parseUpload leaves it.
+func uploaded(t *testing.T, content string) *memoryFile {
+	t.Helper()
+	var encrypted bytes.Buffer
+	require.NoError(t, encryptUpload(&encrypted, strings.NewReader(content)))
+	return &memoryFile{Reader: bytes.NewReader(encrypted.Bytes())}
+}
+
+func TestTheTemporaryFileOfAnUploadIsEncrypted(t *testing.T) {
+	t.Parallel()
+	content := strings.Repeat("诊断", 1<<18)
+	form, err := readUpload(t, nil, blob("file", content))
+	require.NoError(t, err)
+	file, err := form.File["file"][0].Open()
+	require.NoError(t, err)
+
+	onDisk, err := os.ReadFile(file.(*os.File).Name())
+	require.NoError(t, err)
+	require.False(t, bytes.Contains(onDisk, []byte("诊断")))
+
+	read, err := Upload(huma.FormFile{File: file}, MaxFile)
+	require.NoError(t, err)
+	require.True(t, content == string(read))
+}
+
 func TestUploadLimits(t *testing.T) {
 	t.Parallel()
 	tooLarge := errors.New("too large")
 	read := func(content string) FormFile {
-		source := &memoryFile{Reader: bytes.NewReader([]byte(content))}
+		source := uploaded(t, content)
 		f, err := NamedUpload(huma.FormFile{File: source, Filename: `C:\桌面\名单.csv`}, 4)
 		require.NoError(t, err)
 		require.True(t, source.closed)
@@ -38,10 +65,7 @@ func TestUploadLimits(t *testing.T) {
 func TestTableUpload(t *testing.T) {
 	t.Parallel()
 	read := func(name, answers string) (UploadedTable, error) {
-		return TableUpload(huma.FormFile{
-			File:     &memoryFile{Reader: bytes.NewReader([]byte("姓名"))},
-			Filename: name,
-		}, answers, 100)
+		return TableUpload(huma.FormFile{File: uploaded(t, "姓名"), Filename: name}, answers, 100)
 	}
 	got, err := read("名单.csv", `{"q":"a"}`)
 	require.NoError(t, err)

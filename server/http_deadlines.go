@@ -1,8 +1,10 @@
 package server
 
 import (
+	"mime"
 	"net/http"
 	"slices"
+	"sync"
 	"time"
 )
 
@@ -24,19 +26,28 @@ func withDeadlines(now func() time.Time, next http.Handler) http.Handler {
 			_ = http.NewResponseController(w).SetReadDeadline(now().Add(bodyTimeout))
 		}
 
-		next.ServeHTTP(deadlineWriter{w, now}, r)
+		deadline := func() time.Time { return now().Add(writeTimeout) }
+		if isUpload(r) { // its whole response has one deadline, since others may be waiting for a large table's turn
+			deadline = sync.OnceValue(deadline)
+		}
+		next.ServeHTTP(deadlineWriter{w, deadline}, r)
 	})
+}
+
+func isUpload(r *http.Request) bool {
+	media, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")) // the handler refuses a malformed one
+	return media == "multipart/form-data"
 }
 
 // deadlineWriter is a ResponseWriter that sets a deadline for each chunk.
 type deadlineWriter struct {
 	http.ResponseWriter
-	now func() time.Time
+	deadline func() time.Time
 }
 
 func (w deadlineWriter) Write(b []byte) (written int, _ error) {
 	for chunk := range slices.Chunk(b, writeChunk) {
-		_ = http.NewResponseController(w).SetWriteDeadline(w.now().Add(writeTimeout))
+		_ = http.NewResponseController(w).SetWriteDeadline(w.deadline())
 		n, err := w.ResponseWriter.Write(chunk)
 		written += n
 		if err != nil {

@@ -56,3 +56,34 @@ func TestADownloadThatNobodyTakesEnds(t *testing.T) {
 
 	require.ErrorIs(t, <-ended, os.ErrDeadlineExceeded)
 }
+
+// deadlineRecorder notes the distinct write deadlines of a response.
+type deadlineRecorder struct {
+	http.ResponseWriter
+	deadlines map[time.Time]bool
+}
+
+func (r deadlineRecorder) SetWriteDeadline(at time.Time) error {
+	r.deadlines[at] = true
+	return nil
+}
+
+func TestASlowClientCannotProlongTheResponseToAnUpload(t *testing.T) {
+	t.Parallel()
+	var now time.Time
+	passing := func() time.Time {
+		now = now.Add(time.Minute)
+		return now
+	}
+	handler := withDeadlines(passing, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write(make([]byte, 3*writeChunk))
+	}))
+
+	for media, want := range map[string]int{"application/json": 3, "Multipart/Form-Data; boundary=x": 1} {
+		r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/", http.NoBody)
+		r.Header.Set("Content-Type", media)
+		w := deadlineRecorder{httptest.NewRecorder(), map[time.Time]bool{}}
+		handler.ServeHTTP(w, r)
+		require.Len(t, w.deadlines, want, media)
+	}
+}

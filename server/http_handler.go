@@ -136,7 +136,7 @@ func withTimeout(next http.Handler) http.Handler {
 		}
 
 		// the work begins when the files have arrived
-		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
+		if isUpload(r) {
 			within += rest.FileWithin
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), within)

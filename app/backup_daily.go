@@ -22,13 +22,17 @@ func (a *App) BackUpDaily(ctx context.Context, f backup.Folder) {
 
 	f.HasKeys = true
 	s.Lacking = func() int64 { return f.LackingSpace(s.Dir, false) }
-	s.Take = func(ctx context.Context, to string) error {
+	s.Take = func(ctx context.Context, to string) ([]backupfile.Damage, error) {
 		if settings.Dir == "" { // a folder that the operator names may be a disk that is not mounted
 			if err := os.MkdirAll(s.Dir, 0o700); err != nil {
-				return err
+				return nil, err
 			}
 		}
-		return f.Backup(ctx, io.Discard, to, false)
+		if err := f.Backup(ctx, io.Discard, to, false); err != nil {
+			return nil, err
+		}
+		history, err := backupfile.ReadHistory(ctx, a.Store.Setting)
+		return history.Damage, err
 	}
 
 	run := func(ctx context.Context) error {

@@ -161,6 +161,12 @@ func (s *storage) Backup(ctx context.Context) (opsapi.BackupFigures, error) {
 		Failed:     s.cfg.ReportsFailedBackups() && h.HasFailedSince(),
 		IsMisdated: h.IsMisdated(s.maxAge),
 	}
+	if len(h.Damage) > 0 {
+		f.Damage = ops.Troubles{}
+	}
+	for _, d := range h.Damage {
+		f.Damage["files."+d.IntactAt.Format(time.RFC3339Nano)] = d.Describe()
+	}
 	if !h.Good.IsZero() {
 		f.Age = new(int64(secondsSince(now, h.Good)))
 	}
@@ -303,7 +309,7 @@ func (b servedBlobs) Delete(ctx context.Context, key string) error {
 }
 
 func (b servedBlobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
-	content, err := b.Blobs.Open(ctx, key)
+	content, err := b.OpenWhole(ctx, key)
 	if gcerrors.Code(err) == gcerrors.NotFound { // the store works, and trying again does not help
 		return nil, err
 	}

@@ -31,6 +31,7 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC)
 	ago := func(hours time.Duration) string { return now.Add(-hours * time.Hour).Format(time.RFC3339Nano) }
+	damaged := map[string]string{"files/abc": "XW-ZR-2026-014"}
 	for name, c := range map[string]struct {
 		kept keptSettings
 		want opsapi.BackupFigures
@@ -44,6 +45,16 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 		"failed since": {
 			keptSettings{backupfile.GoodSetting: ago(2), backupfile.FailedSetting: ago(1)},
 			opsapi.BackupFigures{Age: new(int64(7200)), Failed: true},
+		},
+		"damage": {
+			keptSettings{
+				backupfile.GoodSetting:   ago(1),
+				backupfile.DamageSetting: backupfile.History{Good: now}.DamageAfter(damaged),
+			},
+			opsapi.BackupFigures{
+				Age:    new(int64(3600)),
+				Damage: ops.Troubles{"files." + ago(0): backupfile.Damage{Cases: damaged}.Describe()},
+			},
 		},
 		"good again": {
 			keptSettings{backupfile.GoodSetting: ago(1), backupfile.FailedSetting: ago(2)},
@@ -59,6 +70,9 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 		got, err := s.Backup(t.Context())
 		require.NoError(t, err)
 		require.Equal(t, c.want, got, name)
+		for cause, text := range got.Damage {
+			require.Equal(t, text, opsapi.StorageIncidents(got, nil)[cause])
+		}
 	}
 }
 

@@ -3,6 +3,7 @@ package opsapi
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -51,6 +52,8 @@ type BackupFigures struct {
 	Failed  bool   `json:"failed" doc:"whether the daily backup, or a cluster's backup command, has failed since the last good one"`
 
 	IsMisdated bool `json:"-"` // the last good backup is dated in the future, so Overdue is unknown
+	// Damage has the damaged attachments. Those that a later backup finds have another cause, and so are told anew.
+	Damage ops.Troubles `json:"-"`
 }
 
 // queryStorage probes the file store (with a test file), the disks and the backups concurrently. It returns nil if
@@ -156,6 +159,7 @@ func (d Disk) describeLow() string {
 // StorageIncidents returns the problems of backups and disks that open an incident, each with its remedy.
 func StorageIncidents(backup BackupFigures, disks []Disk) ops.Troubles {
 	troubles := ops.Troubles{}
+	maps.Copy(troubles, backup.Damage)
 	if backup.Failed {
 		troubles["backup.failed"] = backupFailed + "请排除故障后手动备份。"
 	}

@@ -35,7 +35,12 @@ const (
 const (
 	manifestName = "manifest.json"
 	format       = 1
-	scryptCost   = 18 // age's default: about a second and 256 MB for each guess of a passphrase
+)
+
+// The work factors of scrypt.
+const (
+	PassphraseCost = 18 // age's default: about a second and 256 MiB for each guess of what a person has chosen
+	PhraseCost     = 10 // 1 MiB: the 100 random bits of a recovery phrase cannot be guessed at any speed
 )
 
 // Manifest describes a backup. It is the last member of the zip file.
@@ -103,9 +108,9 @@ func (w *Writer) Copy(ctx context.Context, name string, r io.Reader) error {
 }
 
 // Write creates the backup file to, readable only by its owner, with the members that fill adds. A passphrase encrypts
-// it. Write refuses an existing file, and a .age name without a passphrase. The file gets its name only after it was
-// read back and verified.
-func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error) (*Manifest, error) {
+// it, with the work factor cost. Write refuses an existing file, and a .age name without a passphrase. The file gets
+// its name only after it was read back and verified.
+func Write(ctx context.Context, to, passphrase string, cost int, fill func(*Writer) error) (*Manifest, error) {
 	if err := requireAbsent(to); err != nil {
 		return nil, err
 	}
@@ -124,7 +129,7 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(writeArchive(f, passphrase, scryptCost, fill), f.Sync(), f.Close()); err != nil {
+	if err := errors.Join(writeArchive(f, passphrase, cost, fill), f.Sync(), f.Close()); err != nil {
 		return nil, err
 	}
 

@@ -90,9 +90,10 @@ func TestFailureLeavesNothing(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	to := filepath.Join(dir, "b.zip")
-	_, err := Write(t.Context(), to, "", func(w *Writer) error { return errors.Join(twoMembers(w), io.ErrShortWrite) })
+	failing := func(w *Writer) error { return errors.Join(twoMembers(w), io.ErrShortWrite) }
+	_, err := Write(t.Context(), to, "", 0, failing)
 	require.ErrorIs(t, err, io.ErrShortWrite)
-	_, err = Write(t.Context(), to+".age", "", twoMembers)
+	_, err = Write(t.Context(), to+".age", "", 0, twoMembers)
 	require.ErrorContains(t, err, "GONGZHI_BACKUP_PASSPHRASE")
 	require.Empty(t, names(t, dir))
 
@@ -102,13 +103,13 @@ func TestFailureLeavesNothing(t *testing.T) {
 	defer inUse.Remove()
 	require.NoError(t, errors.Join(os.MkdirAll(filepath.Join(killed, "half"), 0o700),
 		os.Mkdir(filepath.Join(inUse.Dir, "half"), 0o700)))
-	_, err = Write(t.Context(), to, "", twoMembers)
+	_, err = Write(t.Context(), to, "", 0, twoMembers)
 	require.NoError(t, err)
 	require.Equal(t, []string{filepath.Base(inUse.Dir), "b.zip"}, names(t, dir))
 	info, err := os.Stat(to)
 	require.NoError(t, err)
 	require.Equal(t, os.FileMode(0o600), info.Mode())
-	_, err = Write(t.Context(), to, "", twoMembers)
+	_, err = Write(t.Context(), to, "", 0, twoMembers)
 	require.ErrorContains(t, err, "未覆盖")
 }
 

@@ -2,6 +2,7 @@ package backupfile
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"time"
 )
@@ -12,6 +13,7 @@ const (
 	FailedSetting     = "backup.failed" // when the daily backup, or a cluster's backup command, last failed
 	FirstStartSetting = "backup.since"  // since when a backup is expected
 	PhraseSetting     = "backup.phrase" // when an administrator last confirmed a recovery phrase; "" asks for a new one
+	DamageSetting     = "backup.damage" // the damaged attachments of the last good backup, as a list of Damage in JSON
 )
 
 // futureTolerance is how far a backup's time may lie ahead, since the clocks of machines differ.
@@ -27,6 +29,7 @@ func IsInFuture(t time.Time) bool {
 // would hide every later failure, or outlast every later success.
 type History struct {
 	Good, Failed, FirstStart time.Time
+	Damage                   []Damage
 
 	isGoodInFuture bool // there is a good backup, but its age is unknown
 }
@@ -49,7 +52,10 @@ func ReadHistory(ctx context.Context, setting func(context.Context, string) (str
 	h.Good = read(GoodSetting)
 	h.Failed = read(FailedSetting)
 	h.FirstStart = read(FirstStartSetting)
-	return h, errors.Join(errs...)
+
+	damage, _, err := setting(ctx, DamageSetting)
+	_ = json.Unmarshal([]byte(damage), &h.Damage) // there may be none, and the next good backup writes it anew
+	return h, errors.Join(append(errs, err)...)
 }
 
 // IsOverdue reports whether there has been no good backup for maxAge, counted from the first start until there is one.

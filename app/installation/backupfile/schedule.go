@@ -32,14 +32,15 @@ type Schedule struct {
 	Since time.Time
 	// Lacking returns how many more bytes must be free for a backup.
 	Lacking func() int64
-	// Take writes a backup and checks it. A file that it leaves with an error is complete, but has failed the check.
-	Take func(ctx context.Context, to string) error
+	// Take writes a backup and checks it, and returns the damage of the attachments. A file that it leaves with an
+	// error is complete, but has failed the check.
+	Take func(ctx context.Context, to string) ([]Damage, error)
 
 	tried time.Time
 }
 
 // Tick takes a backup if one is due, and returns its name, or "" if none was due. After a good backup it deletes all
-// but the newest s.Keep; after a failed one it deletes only earlier failed ones.
+// but the newest s.Keep and the last one before each damage; after a failed one it deletes only earlier failed ones.
 func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ error) {
 	if !s.isDue(now) {
 		return "", nil
@@ -56,7 +57,7 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	}
 
 	unchecked := stem + uncheckedTag + extension
-	err := s.Take(ctx, unchecked)
+	damage, err := s.Take(ctx, unchecked)
 	switch {
 	case err != nil && ctx.Err() != nil:
 		_ = os.Remove(unchecked) // there may be none
@@ -68,7 +69,7 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	if err := durable.Rename(unchecked, stem+extension); err != nil {
 		return "", err
 	}
-	return stem + extension, errors.Join(s.prune(false, s.Keep, now), s.prune(true, 0, now))
+	return stem + extension, errors.Join(s.prune(false, s.Keep, now, damage...), s.prune(true, 0, now))
 }
 
 // makeRoom deletes as few backups as are needed for a new one to fit: first the unchecked, then the oldest, and never
@@ -141,12 +142,16 @@ func (s *Schedule) listBackups(unchecked bool, now time.Time) []datedFile {
 	return append(future, past...)
 }
 
-// prune keeps the newest keep files of s.listBackups(unchecked, now), and deletes the rest of them.
-func (s *Schedule) prune(unchecked bool, keep int, now time.Time) error {
+// prune keeps the newest keep files of s.listBackups(unchecked, now), and deletes the rest of them. It spares the
+// last one before each damage, which has the intact files.
+func (s *Schedule) prune(unchecked bool, keep int, now time.Time, damage ...Damage) error {
 	var errs []error
 	all := s.listBackups(unchecked, now)
-	for _, f := range all[:max(0, len(all)-keep)] {
-		errs = append(errs, os.Remove(f.name))
+	for i, f := range all[:max(0, len(all)-keep)] {
+		isLastIntact := func(d Damage) bool { return !f.at.After(d.IntactAt) && all[i+1].at.After(d.IntactAt) }
+		if !slices.ContainsFunc(damage, isLastIntact) {
+			errs = append(errs, os.Remove(f.name))
+		}
 	}
 	return errors.Join(errs...)
 }

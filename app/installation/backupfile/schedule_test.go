@@ -23,14 +23,15 @@ func TestSchedule(t *testing.T) {
 
 	var check error
 	var lacking int64
+	var damage []Damage
 	started := func() *Schedule {
 		return &Schedule{
 			Dir:     dir,
 			At:      150 * time.Minute,
 			Keep:    2,
 			Lacking: func() int64 { return lacking },
-			Take: func(_ context.Context, to string) error {
-				return errors.Join(os.WriteFile(to, []byte("1"), 0o600), check)
+			Take: func(_ context.Context, to string) ([]Damage, error) {
+				return damage, errors.Join(os.WriteFile(to, []byte("1"), 0o600), check)
 			},
 		}
 	}
@@ -75,4 +76,12 @@ func TestSchedule(t *testing.T) {
 	tick("09 02:30", nil, "08-050000", "08-050200", "09-023000")
 	lacking, check = 3, errors.New("no room")
 	tick("10 02:30", check, "08-050000", "08-050200", "09-023000", "10-023000.unchecked")
+
+	// The last backup with an intact file stays until the file is repaired.
+	lacking, check = 0, nil
+	s.Keep, damage = 1, []Damage{{IntactAt: time.Date(2026, 9, 9, 2, 31, 0, 0, calendar.Zone)}}
+	tick("11 02:30", nil, "09-023000", "11-023000")
+	tick("12 02:30", nil, "09-023000", "12-023000")
+	damage = nil
+	tick("13 02:30", nil, "13-023000")
 }

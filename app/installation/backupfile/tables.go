@@ -64,25 +64,31 @@ func LastEvent(ctx context.Context, record Tables, number string) (seq int64, _ 
 	return seq, err
 }
 
-// EachAttachment calls f with case and hash of each file that is attached to a case.
-func EachAttachment(ctx context.Context, record Tables, f func(number, sha256 string)) error {
-	return eachPair(ctx, record,
-		"SELECT case_number, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number", f)
+// EachAttachment calls f with the case number, the name and the hash of each attachment of a case.
+func EachAttachment(ctx context.Context, record Tables, f func(number, name, sha256 string)) error {
+	const query = "SELECT case_number, name, sha256 FROM attachments WHERE case_number <> '' ORDER BY case_number"
+	var number, name, sha256 string
+	return eachRow(ctx, record, query, []any{&number, &name, &sha256}, func() { f(number, name, sha256) })
 }
 
 // eachPair runs a query that selects two text columns, and calls f with each row.
 func eachPair(ctx context.Context, t Tables, query string, f func(a, b string), args ...any) error {
+	var a, b string
+	return eachRow(ctx, t, query, []any{&a, &b}, func() { f(a, b) }, args...)
+}
+
+// eachRow runs a query, and calls f after it has scanned a row into columns.
+func eachRow(ctx context.Context, t Tables, query string, columns []any, f func(), args ...any) error {
 	rows, err := t.QueryContext(ctx, query, args...)
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
 	for rows.Next() {
-		var a, b string
-		if err := rows.Scan(&a, &b); err != nil {
+		if err := rows.Scan(columns...); err != nil {
 			return err
 		}
-		f(a, b)
+		f()
 	}
 	return rows.Err()
 }

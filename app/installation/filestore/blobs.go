@@ -87,6 +87,15 @@ func (b Blobs) Open(ctx context.Context, name string) (io.ReadCloser, error) {
 	return file, nil
 }
 
+// OpenWhole is Open for a download, which cannot be refused once it has begun: it first reads the file to its end,
+// without keeping it.
+func (b Blobs) OpenWhole(ctx context.Context, name string) (io.ReadCloser, error) {
+	if err := b.Verify(ctx, name); err != nil {
+		return nil, err
+	}
+	return b.Open(ctx, name)
+}
+
 // Verify reads a whole file, and returns the error that a download would end with.
 func (b Blobs) Verify(ctx context.Context, name string) error {
 	file, err := b.Open(ctx, name)
@@ -95,7 +104,13 @@ func (b Blobs) Verify(ctx context.Context, name string) error {
 	}
 	defer file.Close()
 
-	_, err = io.Copy(io.Discard, file)
+	for err == nil {
+		_, err = io.CopyN(io.Discard, file, 1<<20)
+		err = cmp.Or(err, ctx.Err())
+	}
+	if err == io.EOF { //nolint:errorlint // only the bare EOF is the end of the content
+		return nil
+	}
 	return err
 }
 

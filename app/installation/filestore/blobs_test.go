@@ -79,7 +79,8 @@ func TestChangedFile(t *testing.T) {
 		"with an addition": append(bytes.Clone(stored), 0),
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(folder, name), changed, 0o600))
-		require.ErrorIs(t, b.Verify(t.Context(), name), ErrChanged, what)
+		_, err := b.OpenWhole(t.Context(), name)
+		require.ErrorIs(t, err, ErrChanged, what)
 	}
 }
 

@@ -38,6 +38,9 @@ type backupCheck struct {
 	errs         []error
 	keyErrors    int  // how many of errs are caused by wrong or missing keys
 	lacksKey     bool // an optional key was not given
+	// damaged has a case's number by the path of each attachment that a new backup has found missing or altered.
+	damaged    map[string]string
+	lacksFiles bool // a restored backup has such attachments
 }
 
 func (c *backupCheck) printf(format string, args ...any) { fmt.Fprintf(c.out, format+"\n", args...) }
@@ -67,6 +70,25 @@ func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) er
 	}
 	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
+
+// checkRestored adds an error if a restored hash chain is broken. It only names the damaged attachments in the file
+// store at the URL filesAt, since they stop nothing else.
+func (c *backupCheck) checkRestored(ctx context.Context, s *stores.Store, filesAt string) {
+	err := integrity.VerifyAll(ctx, c.out, s, filesAt, c.cfg)
+	if c.lacksFiles = errors.Is(err, integrity.ErrOnlyFiles); err != nil && !c.lacksFiles {
+		c.addError("记录和附件：%w", err)
+	}
+}
+
+// passed returns the phrase for a restore without errors.
+func (c *backupCheck) passed() string {
+	if c.lacksFiles {
+		return "除上列附件外，核验都通过。" + repairAdvice
+	}
+	return "以上核验都通过"
+}
+
+const repairAdvice = "这些附件可从较早的备份找回，见手册「找回单个附件」"
 
 func (c *backupCheck) printManifest(m *backupfile.Manifest) {
 	if m == nil {
@@ -98,8 +120,8 @@ func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables,
 	}
 }
 
-// checkAttachments adds an error if the manifest lacks an attachment of a case, or if its original in the file store
-// at the URL filesAt is damaged.
+// checkAttachments names each attachment of a case that the manifest lacks, or whose original in the file store at the
+// URL filesAt is damaged. That is an error only if most are lacking, as with a store that is not mounted.
 func (c *backupCheck) checkAttachments(
 	ctx context.Context, record backupfile.Tables, m *backupfile.Manifest, filesAt string,
 ) {
@@ -114,24 +136,38 @@ func (c *backupCheck) checkAttachments(
 	defer bucket.Close()
 
 	secrets, _ := keyring.ReadSecrets(ctx, c.cfg.Keys(), manifestFingerprints(m.Keys)) // checkKeys reports an error
-	var wrong []string
+	c.damaged = map[string]string{}
+	stored, lacking := map[string]bool{}, map[string]bool{} // by path, since cases share files
 	all, locked := 0, 0
-	err = backupfile.EachAttachment(ctx, record, func(number, sha256 string) {
+	var failure error
+	err = backupfile.EachAttachment(ctx, record, func(number, name, sha256 string) {
 		all++
-		err := filestore.Blobs{Bucket: bucket, Secrets: secrets}.Verify(ctx, sha256)
-		switch _, isCopied := m.Members[datadir.FilesFolder+"/"+sha256]; {
-		case isCopied && errors.Is(err, filestore.ErrKeyLost):
+		path := datadir.FilesFolder + "/" + sha256
+		stored[path] = true
+		_, isCopied := m.Members[path]
+		switch err := (filestore.Blobs{Bucket: bucket, Secrets: secrets}).Verify(ctx, sha256); {
+		case !isCopied:
+			lacking[path] = true
+			fallthrough
+		case errors.Is(err, filestore.ErrChanged):
+			c.damaged[path] = number
+			c.printf("注意：%s 的附件「%s」缺少或者被改动过（%s）", number, name, path)
+		case errors.Is(err, filestore.ErrKeyLost):
 			locked++
-		case !isCopied, err != nil && gcerrors.Code(err) != gcerrors.NotFound: // it may have been erased since
-			wrong = append(wrong, number)
+		case err != nil && gcerrors.Code(err) != gcerrors.NotFound: // it may have been erased since
+			failure = err
 		}
 	})
+
 	switch {
 	case err != nil:
 		c.addError("记录读不出来：%w", err)
-	case len(wrong) > 0:
-		c.addError("有 %d 个附件缺少或者被改动过，属于 %s。是哪些文件，见命令 verify all",
-			len(wrong), joinFirstTen(wrong))
+	case failure != nil:
+		c.addError("附件读不出来：%w", failure)
+	case len(lacking) > max(1, len(stored)/2):
+		c.addError("有 %d 个附件不在备份里。请核对附件的位置，以及磁盘是否已经挂载", len(lacking))
+	case len(c.damaged) > 0:
+		c.printf("附件：除上列文件外都在备份里，备份可以使用。%s", repairAdvice)
 	default:
 		c.printf("附件：办件的 %s都在备份里，内容相符", integrity.CountFiles(all, locked))
 	}

@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"gocloud.dev/blob"
 	"gocloud.dev/gcerrors"
@@ -20,7 +19,6 @@ import (
 	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/filestore"
 	"gongzhi/app/maintenance/doctor"
-	"gongzhi/app/maintenance/integrity"
 	"gongzhi/store/dump"
 	"gongzhi/store/stores"
 )
@@ -73,7 +71,8 @@ func (d clusterDatabase) checkConnection(ctx context.Context, cfg config.Config,
 func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
 	existing, err := os.Stat(to)
 	isRepeated := err == nil && !existing.IsDir()
-	failure := writeAndCheckCluster(ctx, out, cfg, to, recordOnly)
+	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
+	failure := writeAndCheckCluster(ctx, c, to, recordOnly)
 	hasDatabase := strings.HasPrefix(cfg.DatabaseURL, "postgres")
 	if isRepeated || !hasDatabase || ctx.Err() != nil {
 		return failure
@@ -83,11 +82,12 @@ func WriteCluster(ctx context.Context, out io.Writer, cfg config.Config, to stri
 		setting = backupfile.FailedSetting
 	}
 	db, err := sql.Open("pgx", cfg.DatabaseURL)
-	noteBackup(ctx, out, setting, db, err)
+	noteBackup(ctx, out, setting, c.damaged, db, err)
 	return failure
 }
 
-func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config, to string, recordOnly bool) error {
+func writeAndCheckCluster(ctx context.Context, c *backupCheck, to string, recordOnly bool) error {
+	cfg := c.cfg
 	if recordOnly {
 		cfg.TemporalDatabaseURL, cfg.TemporalVisibilityURL = "", ""
 	} else if cfg.TemporalDatabaseURL == "" {
@@ -109,19 +109,19 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 	var moment dump.Moment
 	defer moment.Close()
 
-	m, err := backupfile.Write(ctx, to, cfg.Backup.Passphrase, func(w *backupfile.Writer) error {
+	fill := func(w *backupfile.Writer) error {
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.Cluster
 		w.Manifest.RecordOnly = recordOnly
 		return addFilesAndDatabases(w, func() error { return addBucket(ctx, w, bucket) }, func() error {
 			return addDumps(ctx, w, cfg, &moment)
 		})
-	})
+	}
+	m, err := backupfile.Write(ctx, to, cfg.Backup.Passphrase, backupfile.PassphraseCost, fill)
 	if err != nil {
 		return wrapBackupNotWritten(ctx, err)
 	}
 
-	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
 	c.printManifest(m)
 	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
 		c.checkAttachments(ctx, record, m, cfg.BlobURL)
@@ -176,25 +176,6 @@ func (c *backupCheck) backupVerdict(ctx context.Context, to string, m *backupfil
 	}
 	c.printf("已备份到 %s。里面有个人信息，%s；%s", to, keys, encrypted)
 	return nil
-}
-
-// noteBackup stores the present time in setting, and closes db. err is the error from opening db; it and any later
-// failure are only printed. The function uses plain SQL, because the store refuses the schema of an earlier release.
-func noteBackup(ctx context.Context, out io.Writer, setting string, db *sql.DB, err error) {
-	if err == nil {
-		_, err = db.ExecContext(ctx,
-			"INSERT INTO settings (id, value) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET value = excluded.value",
-			setting,
-			time.Now().Format(time.RFC3339Nano),
-		)
-		if err == nil && setting == backupfile.GoodSetting { // after a change of the date, the times give no order
-			_, err = db.ExecContext(ctx, "DELETE FROM settings WHERE id = $1", backupfile.FailedSetting)
-		}
-		err = errors.Join(err, db.Close())
-	}
-	if err != nil {
-		fmt.Fprintf(out, "备份的结果没能记进数据库，「系统健康」不知道有这一次：%v\n", err)
-	}
 }
 
 // openClusterFiles opens the bucket of the attachments. It refuses settings without a PostgreSQL
@@ -322,7 +303,7 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 		return err
 	}
 
-	c.printf("已恢复，以上核验都通过")
+	c.printf("已恢复，%s", c.passed())
 	return nil
 }
 
@@ -373,9 +354,7 @@ func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.
 	c.checkCounts(ctx, record, m)
 	err = c.migrateAndCheckStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
-		if err := integrity.VerifyAll(ctx, c.out, s, c.cfg.BlobURL, c.cfg); err != nil {
-			c.addError("记录和附件：%w", err)
-		}
+		c.checkRestored(ctx, s, c.cfg.BlobURL)
 	})
 	if err != nil {
 		return err

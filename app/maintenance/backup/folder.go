@@ -17,7 +17,6 @@ import (
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/keyring"
-	"gongzhi/app/maintenance/integrity"
 	"gongzhi/internal/platform/durable"
 	"gongzhi/procedure/catalog"
 	"gongzhi/store"
@@ -41,16 +40,17 @@ func (f Folder) Backup(ctx context.Context, out io.Writer, to string, recordOnly
 	if _, err := os.Stat(filepath.Join(f.Dir, datadir.RecordFile)); err != nil {
 		return fmt.Errorf("%s 里读不到 %s：%w", f.Dir, datadir.RecordFile, err)
 	}
-	if err := f.writeAndCheck(ctx, out, to, recordOnly); err != nil {
+	c := &backupCheck{out: out, cfg: f.Config, rebuild: "gongzhi recover", keysOptional: !f.HasKeys}
+	if err := f.writeAndCheck(ctx, c, to, recordOnly); err != nil {
 		return err
 	}
 	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
-	noteBackup(ctx, out, backupfile.GoodSetting, db, err)
+	noteBackup(ctx, out, backupfile.GoodSetting, c.damaged, db, err)
 	return nil
 }
 
 // writeAndCheck does the work of Backup: it writes the backup file to, and checks it, but does not store the time.
-func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, recordOnly bool) error {
+func (f Folder) writeAndCheck(ctx context.Context, c *backupCheck, to string, recordOnly bool) error {
 	passphrase, err := f.passphrase(ctx)
 	if err != nil {
 		return err
@@ -78,7 +78,11 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	}
 	defer stage.Remove()
 
-	m, err := backupfile.Write(ctx, to, passphrase, func(w *backupfile.Writer) error {
+	cost := backupfile.PassphraseCost
+	if f.Config.Backup.Passphrase == "" {
+		cost = backupfile.PhraseCost
+	}
+	m, err := backupfile.Write(ctx, to, passphrase, cost, func(w *backupfile.Writer) error {
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.OneMachine
 		w.Manifest.RecordOnly = recordOnly
@@ -90,8 +94,6 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 		return wrapBackupNotWritten(ctx, err)
 	}
 
-	c := f.newCheck(out, stage.Dir, "gongzhi recover")
-	c.keysOptional = !f.HasKeys
 	c.cfg.Backup.Passphrase = passphrase
 	c.printManifest(m)
 	c.checkFolder(ctx, stage.Dir, m, func(s *stores.Store, record backupfile.Tables) {
@@ -206,7 +208,7 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	if err := f.unpack(ctx, a, exists); err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
-	c := f.newCheck(out, f.Dir, "gongzhi recover --data "+f.Dir)
+	c := &backupCheck{out: out, cfg: f.Config, rebuild: "gongzhi recover --data " + f.Dir}
 	c.printManifest(a.Manifest)
 
 	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
@@ -214,15 +216,13 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 		if err := f.keepPhrase(ctx, s, passphrase); err != nil {
 			c.addError("恢复口令没能保存：%w", err)
 		}
-		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir), c.cfg); err != nil {
-			c.addError("记录和附件：%w", err)
-		}
+		c.checkRestored(ctx, s, datadir.FilesURL(f.Dir))
 	})
 
 	if err := c.restoreVerdict(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
 		return err
 	}
-	c.printf("已恢复到 %s，以上核验都通过。要用它代替原来的目录，而原目录中有 checkpoints/ 的，启动前先复制进来", f.Dir)
+	c.printf("已恢复到 %s，%s。要用它代替原来的目录，而原目录中有 checkpoints/ 的，启动前先复制进来", f.Dir, c.passed())
 	return nil
 }
 
@@ -284,19 +284,12 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	return nil
 }
 
-// newCheck returns a backupCheck that uses the key file in dir. rebuild is the command that it recommends for
-// rebuilding cases.
-func (f Folder) newCheck(out io.Writer, dir, rebuild string) *backupCheck {
-	cfg := f.Config
-	cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
-	return &backupCheck{out: out, cfg: cfg, rebuild: rebuild}
-}
-
 // checkFolder checks the databases and keys in dir, migrates the program's database, and calls contents
 // with it for more checks.
 func (c *backupCheck) checkFolder(
 	ctx context.Context, dir string, m *backupfile.Manifest, contents func(*stores.Store, backupfile.Tables),
 ) {
+	c.cfg.BallotKeyFile = filepath.Join(dir, datadir.KeyFile)
 	record, err := openIntact(ctx, filepath.Join(dir, datadir.RecordFile))
 	if err != nil {
 		c.addError("%s 已经损坏：%w。请改用另一份备份", datadir.RecordFile, err)

@@ -2,7 +2,9 @@ package backup
 
 import (
 	"context"
+	"crypto/sha256"
 	"database/sql"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -15,6 +17,7 @@ import (
 	"gongzhi/app/installation/config"
 	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/datadir/datadirtest"
+	"gongzhi/test/filetest"
 	"gongzhi/test/pgtest"
 )
 
@@ -51,11 +54,13 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 	require.NoError(t, datadir.AddPhrase(f.Dir, first))
 	plain := backUp("plain.zip") // this database has not confirmed the phrase
 	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
-	noteBackup(t.Context(), io.Discard, backupfile.PhraseSetting, db, err)
+	noteBackup(t.Context(), io.Discard, backupfile.PhraseSetting, nil, db, err)
 	underFirst := backUp("first.zip")
 	require.NoError(t, datadir.AddPhrase(f.Dir, backupfile.NewPhrase()))
 	f.Config.Backup.Passphrase = "一句够长的口令 of words"
 	underPassphrase := backUp("passphrase.zip")
+	require.Regexp(t, `-> scrypt \S+ 10\n`, string(filetest.Read(t, underFirst)[:80]))
+	require.Regexp(t, `-> scrypt \S+ 18\n`, string(filetest.Read(t, underPassphrase)[:80]))
 
 	openers := map[string]string{plain: "", underFirst: first, underPassphrase: f.Config.Backup.Passphrase}
 	for file, want := range openers {
@@ -85,6 +90,60 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 		require.NoError(t, db.Close())
 		require.Equal(t, newest == first, isConfirmed)
 	}
+}
+
+func TestFolder_ADamagedAttachmentStopsOnlyItself(t *testing.T) {
+	t.Parallel()
+	f := Folder{Dir: datadirtest.Stopped(t)}
+	db, err := backupfile.OpenSQLite(filepath.Join(f.Dir, datadir.RecordFile))
+	require.NoError(t, err)
+	defer db.Close()
+
+	var paths []string
+	write := func(i int, content string) {
+		require.NoError(t, os.WriteFile(filepath.Join(f.Dir, paths[i]), []byte(content), 0o600))
+	}
+	for i, name := range []string{"甲", "乙", "丙"} {
+		sum := fmt.Sprintf("%x", sha256.Sum256([]byte(name)))
+		paths = append(paths, "files/"+sum)
+		write(i, name)
+		_, err := db.Exec(`INSERT INTO attachments
+			(id, name, type, size, sha256, case_number, by_user, by_name, unit, at)
+			VALUES ($1, $1, '', 3, $2, 'XW-1', '', '', '', 0)`, name, sum)
+		require.NoError(t, err)
+	}
+
+	var file string
+	var said strings.Builder
+	backUp := func() backupfile.History {
+		file = filepath.Join(t.TempDir(), "b.zip")
+		require.NoError(t, f.Backup(t.Context(), &said, file, true))
+		history, err := backupfile.ReadHistory(t.Context(), plainSettings{db}.read)
+		require.NoError(t, err)
+		return history
+	}
+	damage := func(i int, before backupfile.History) backupfile.Damage {
+		return backupfile.Damage{IntactAt: before.Good, Cases: map[string]string{paths[i]: "XW-1"}}
+	}
+
+	first := backUp()
+	write(0, "残缺")
+	second := backUp()
+	require.Regexp(t, "XW-1 .*「甲」.*"+paths[0], said.String())
+	require.NoError(t, os.Remove(filepath.Join(f.Dir, paths[1])))
+	require.Equal(t, []backupfile.Damage{damage(0, first), damage(1, second)}, backUp().Damage)
+
+	said.Reset()
+	require.NoError(t, Folder{Dir: t.TempDir()}.Restore(t.Context(), &said, file))
+	require.Regexp(t, "XW-1 .*「甲」.*"+paths[0], said.String())
+	require.Contains(t, said.String(), repairAdvice)
+
+	write(0, "甲")
+	require.Equal(t, []backupfile.Damage{damage(1, second)}, backUp().Damage)
+
+	require.NoError(t, os.RemoveAll(filepath.Join(f.Dir, datadir.FilesFolder)))
+	require.NoError(t, os.Mkdir(filepath.Join(f.Dir, datadir.FilesFolder), 0o700))
+	require.ErrorContains(t, f.Backup(t.Context(), io.Discard, file+"2", true), "3 个附件不在备份里")
 }
 
 func TestFolder_RefusesABackupThatWouldFillTheDisk(t *testing.T) {
@@ -122,12 +181,12 @@ func TestAGoodBackupClearsTheLastFailure(t *testing.T) {
 	require.NoError(t, err)
 	noteAndList := func(setting string) (names string) {
 		own, err := sql.Open("sqlite", file)
-		noteBackup(t.Context(), io.Discard, setting, own, err)
+		noteBackup(t.Context(), io.Discard, setting, nil, own, err)
 		require.NoError(t, db.QueryRow("SELECT group_concat(id, ' ' ORDER BY id) FROM settings").Scan(&names))
 		return names
 	}
 
 	require.Equal(t, "backup.failed", noteAndList(backupfile.FailedSetting))
-	require.Equal(t, "backup.good", noteAndList(backupfile.GoodSetting))
-	require.Equal(t, "backup.failed backup.good", noteAndList(backupfile.FailedSetting))
+	require.Equal(t, "backup.damage backup.good", noteAndList(backupfile.GoodSetting))
+	require.Equal(t, "backup.damage backup.failed backup.good", noteAndList(backupfile.FailedSetting))
 }

@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"database/sql"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -26,12 +25,11 @@ func (f Folder) passphrase(ctx context.Context) (string, error) {
 	}
 	defer db.Close()
 
-	err = db.QueryRowContext(ctx, "SELECT id FROM settings WHERE id = $1", backupfile.PhraseSetting).Scan(new(string))
-	switch {
-	case errors.Is(err, sql.ErrNoRows):
-		return "", nil
+	switch _, hasHadPhrase, err := (plainSettings{db}).read(ctx, backupfile.PhraseSetting); {
 	case err != nil:
 		return "", fmt.Errorf("%s 读不出来：%w", datadir.RecordFile, err)
+	case !hasHadPhrase:
+		return "", nil
 	}
 
 	if phrases, err := datadir.ReadPhrases(f.Dir); err != nil {
@@ -90,7 +88,7 @@ func (f Folder) open(ctx context.Context, from string) (*backupfile.Archive, str
 // openWithAny opens a backup file with the first of passphrases that fits, and returns that one too.
 func openWithAny(ctx context.Context, from string, passphrases ...string) (*backupfile.Archive, string, error) {
 	for i, passphrase := range passphrases {
-		if slices.Contains(passphrases[:i], passphrase) { // each attempt takes about a second
+		if slices.Contains(passphrases[:i], passphrase) { // an attempt may take a second
 			continue
 		}
 		if a, err := backupfile.Open(ctx, from, passphrase); !errors.Is(err, backupfile.ErrLocked) {

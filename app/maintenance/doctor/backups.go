@@ -66,11 +66,16 @@ func (e *examination) checkDailyBackup(ctx context.Context) Finding {
 	if hasHadPhrase && len(phrases) > 0 {
 		return Findingf(OK, "目录可以写入。%s，用恢复口令加密", plan)
 	}
+	if hasHadPhrase {
+		return Findingf(Failed,
+			"读不到 %s 里的恢复口令，无法备份。请核对其权限、写回口令，或请系统管理员登录后重新设置",
+			datadir.PhraseFile(e.Folder))
+	}
 	if err := errors.Join(err, CheckWritableFolder(filepath.Dir(e.Folder), true)); err != nil {
 		return Findingf(Warning, "恢复口令无法保存到 %s。请让运行程序的账号能够读写该位置，或设置 GONGZHI_BACKUP_PASSPHRASE",
 			datadir.PhraseFile(e.Folder))
 	}
-	if settings.Dir != "" && !hasHadPhrase {
+	if settings.Dir != "" {
 		return Findingf(Warning, "目录可以写入。%s，但备份没有加密。系统管理员登录并抄录恢复口令后才加密", plan)
 	}
 	return Findingf(Skipped, "目录可以写入。系统管理员登录并抄录恢复口令后，%s，并加密", plan)
@@ -114,6 +119,8 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 		return Findingf(Warning, "%s 的备份没有成功，原因在备份命令的输出里。%s", format(history.Failed), text)
 	case history.IsMisdated(maxAge):
 		return Findingf(Warning, "最近一份备份的日期尚未到来，请重新备份")
+	case len(history.Damage) > 0:
+		return Findingf(Warning, "%s%s", history.Damage[len(history.Damage)-1].Describe(), text)
 	case history.Good.IsZero() && maxAge == 0:
 		return Findingf(Skipped, "本系统没有做过备份；别的办法做的，这里看不到")
 	case history.Good.IsZero():

@@ -21,7 +21,7 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 	data, there := t.TempDir(), t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(data, datadir.FilesFolder), 0o700))
 	require.NoError(t, datadir.AddPhrase(data, backupfile.NewPhrase())) // left by another installation
-	withPhrase := t.TempDir()
+	withPhrase, phraseLost := t.TempDir(), t.TempDir()
 	require.NoError(t, datadir.AddPhrase(withPhrase, backupfile.NewPhrase()))
 
 	for _, c := range []struct {
@@ -36,6 +36,7 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 		{data, config.BackupSettings{Dir: filepath.Join(data, datadir.FilesFolder)}, Failed, "不能放在附件目录"},
 		{data, config.BackupSettings{Dir: there, Keep: "0"}, Skipped, "改正设置"},
 		{withPhrase, config.BackupSettings{DataDir: withPhrase}, OK, "用恢复口令加密"},
+		{phraseLost, config.BackupSettings{DataDir: phraseLost}, Failed, datadir.PhraseFile(phraseLost)},
 		{"", config.BackupSettings{Dir: there}, Warning, "集群不做定时备份"},
 	} {
 		e := &examination{
@@ -46,7 +47,7 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 		}
 		e.store = func() (*stores.Store, error) {
 			s := storetest.OpenURL(t, storetest.SQLite(t))
-			if c.folder != withPhrase {
+			if c.folder == data {
 				return s, nil
 			}
 			return s, s.SaveSetting(t.Context(), backupfile.PhraseSetting, time.Now().Format(time.RFC3339))

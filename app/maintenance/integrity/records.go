@@ -10,11 +10,15 @@ import (
 	"gocloud.dev/gcerrors"
 
 	"gongzhi/app/installation/config"
+	"gongzhi/app/installation/datadir"
 	"gongzhi/app/installation/filestore"
 	"gongzhi/app/installation/keyring"
 	"gongzhi/internal/record"
 	"gongzhi/store/stores"
 )
+
+// ErrOnlyFiles says that the faults that VerifyAll has found are all in attachments.
+var ErrOnlyFiles = errors.New("都是附件")
 
 // VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there, with the
 // keys and the proxy of cfg. It prints faults, then fails.
@@ -51,6 +55,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 
 	auditEntries, err := s.VerifyAuditLog(ctx)
 	judge("管理记录", auditEntries, err)
+	wrongRecords := wrong
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
 	if filesAt != "" {
 		if files, err = verifyFiles(ctx, s, filesAt, cfg, say); err != nil {
@@ -59,8 +64,11 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	}
 
 	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, auditEntries.Events, files)
-	if wrong > 0 {
+	switch {
+	case wrongRecords > 0:
 		return fmt.Errorf("有 %d 处缺少或者被改动过", wrong)
+	case wrong > 0:
+		return fmt.Errorf("有 %d 处缺少或者被改动过，%w", wrong, ErrOnlyFiles)
 	}
 	fmt.Fprintln(out, "记录完整，没有改动")
 	return nil
@@ -89,9 +97,9 @@ func verifyFiles(
 	for _, f := range files {
 		switch err := blobs.Verify(ctx, f.SHA256); {
 		case gcerrors.Code(err) == gcerrors.NotFound:
-			say("%s 缺少附件「%s」", f.Case, f.Name)
+			say("%s 缺少附件「%s」（%s/%s）", f.Case, f.Name, datadir.FilesFolder, f.SHA256)
 		case errors.Is(err, filestore.ErrChanged):
-			say("%s 的附件「%s」被改动过", f.Case, f.Name)
+			say("%s 的附件「%s」被改动过（%s/%s）", f.Case, f.Name, datadir.FilesFolder, f.SHA256)
 		case errors.Is(err, filestore.ErrKeyLost):
 			locked++
 		case err != nil:

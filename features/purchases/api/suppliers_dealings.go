@@ -79,13 +79,6 @@ func (d *dealings) addSealedRound(tender tenderView) {
 	}
 }
 
-// addUnreadRounds adds a round that began at any time if a tender could not be read, since that may be sealed.
-func (d *dealings) addUnreadRounds(unread error) {
-	if unread != nil {
-		d.sealed = append(d.sealed, time.Time{})
-	}
-}
-
 // dealingsIn returns the dealings that a buyer has with the given suppliers through its tenders.
 func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
 	found := dealings{lastOpened: map[string]time.Time{}}
@@ -99,6 +92,16 @@ func (s *Service) dealingsIn(ctx context.Context, tenders []tenderView, supplier
 		}
 	}
 	return found, nil
+}
+
+// buyerDealings is dealingsIn for the buyer's own request. A write fails if one of the tenders cannot be read.
+func (s *Service) buyerDealings(ctx context.Context, tenders []tenderView, suppliers []string) (dealings, error) {
+	for _, tender := range tenders {
+		if err := damage.Skip(ctx, tender.unread); err != nil {
+			return dealings{}, err
+		}
+	}
+	return s.dealingsIn(ctx, tenders, suppliers)
 }
 
 // addLetterWriters adds those of the suppliers who have written to the buyer about a tender.
@@ -143,22 +146,20 @@ func (s *Service) unitDealings(ctx context.Context, street string, suppliers ...
 	if err != nil {
 		return dealings{}, err
 	}
-	tenders, unread := s.listTenders(ctx, nil)
-	if err := damage.Skip(ctx, unread); err != nil {
+	tenders, err := s.loadTenders(ctx, nil)
+	if err != nil {
 		return dealings{}, err
 	}
 
 	tenders = slices.DeleteFunc(tenders, func(t tenderView) bool { return !isWithinUnit(units, t.unit, street) })
-	found, err := s.dealingsIn(ctx, tenders, suppliers)
-	found.addUnreadRounds(unread)
-	return found, err
+	return s.buyerDealings(ctx, tenders, suppliers)
 }
 
 // ownDealings returns the dealings of the streets for which the session buys. A deputy gets only those of the tenders
 // that are handed over to him, but the sealed rounds of the others withhold mandates from him too.
 func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealings, error) {
-	tenders, unread := s.listTenders(ctx, nil)
-	if err := damage.Skip(ctx, unread); err != nil {
+	tenders, err := s.loadTenders(ctx, nil)
+	if err != nil {
 		return dealings{}, err
 	}
 
@@ -170,6 +171,10 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 	var known, others []tenderView
 	for _, tender := range tenders {
 		by, buys := findBuyer(who, tender)
+		if by.For != "" && tender.unread != nil { // ForCase may not be able to read it either
+			others = append(others, tender)
+			continue
+		}
 		if by.For != "" {
 			inCase, err := s.Access.ForCase(ctx, who, tender.Number)
 			if err != nil {
@@ -184,11 +189,10 @@ func (s *Service) ownDealings(ctx context.Context, suppliers ...string) (dealing
 		}
 	}
 
-	found, err := s.dealingsIn(ctx, known, suppliers)
+	found, err := s.buyerDealings(ctx, known, suppliers)
 	for _, tender := range others {
 		found.addSealedRound(tender)
 	}
-	found.addUnreadRounds(unread)
 	return found, err
 }
 

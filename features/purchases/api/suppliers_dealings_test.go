@@ -71,3 +71,22 @@ func TestADeputyKnowsOnlyTheSuppliersOfCasesThatAreHandedOver(t *testing.T) {
 	require.Len(t, suppliers(m, "street2"), 1)
 	servertest.Expect(t, http.StatusOK, m.As("street2").Do(http.MethodGet, mandate, nil))
 }
+
+func TestAnUnreadableTenderStopsOnlyWhatDependsOnIt(t *testing.T) {
+	t.Parallel()
+	m := newMarket(t)
+	firm := m.Registers(purchasestest.Sunny)
+	require.Equal(t, http.StatusSeeOther, firm.Writes("question", "几点开标？").Code)
+	m.Delegates(servertest.Delegation("g1", "street", "street2"))
+	m.Touch(purchasestest.Bought)
+	m.Exec("DELETE FROM filings")
+
+	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:新的委托").Code)
+	require.Zero(t, m.Rows("outbox WHERE source LIKE 'mandate.%'"), "the tender may be sealed")
+	require.Nil(t, suppliers(m, "street")[0].Mandate)
+	require.Empty(t, suppliers(m, "street2"))
+
+	m.Exec("DELETE FROM supplier_letters") // only an opened offer could be a dealing now
+	refused := confirms(m, "inspector", asksReset(m, "street2", purchasestest.Sunny))
+	servertest.RefusedWith(t, refused, http.StatusInternalServerError, "case.unreadable")
+}

@@ -121,7 +121,7 @@ func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) err
 	}
 
 	last := all.Last()
-	tenders, err := s.listTenders(ctx, nil)
+	tenders, err := s.loadTenders(ctx, nil)
 	if err != nil {
 		return err
 	}

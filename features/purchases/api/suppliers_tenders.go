@@ -45,6 +45,7 @@ type tenderView struct {
 	Withdrawals []string
 	kind        procedure.Kind
 	last        purchasing.TenderRound
+	unread      error // why the purchase cannot be read; see loadTenders
 }
 
 // Cancelled reports whether the case has ended before its offers were opened.
@@ -154,9 +155,10 @@ func (s *Service) loadCasesOfKinds(
 	})
 }
 
-// listTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's
-// scope. open selects open or closed cases; nil selects both. The list lacks the cases that its error names.
-func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView, unread error) {
+// loadTenders returns the purchases that have invited suppliers, earliest deadline first, regardless of the session's
+// scope. open selects open or closed cases; nil selects both. An unreadable purchase is noted, and listed with only its
+// number, unit and state. While it runs, it counts as taking offers since any time.
+func (s *Service) loadTenders(ctx context.Context, open *bool) (all []tenderView, _ error) {
 	found, err := s.loadCasesOfKinds(ctx, func(kind procedure.Kind) bool { return s.Hooks[kind].Tender != nil }, open)
 	if err != nil {
 		return nil, err
@@ -167,9 +169,19 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 			continue
 		}
 
-		t, invites, err := s.loadTender(ctx, c)
-		unread = errors.Join(unread, err)
-		if err == nil && invites {
+		switch t, invites, err := s.loadTender(ctx, c); {
+		case damage.Is(err):
+			damage.Note(ctx, err)
+			all = append(all, tenderView{
+				Number:  c.Number,
+				unit:    c.Unit,
+				Running: c.State.Open(),
+				last:    purchasing.TenderRound{Taking: true},
+				unread:  err,
+			})
+		case err != nil:
+			return nil, err
+		case invites:
 			all = append(all, s.viewTender(c, t))
 		}
 	}
@@ -177,7 +189,16 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 	slices.SortFunc(all, func(a, b tenderView) int {
 		return cmp.Or(a.last.Until.Compare(b.last.Until), cmp.Compare(a.Number, b.Number))
 	})
-	return all, unread
+	return all, nil
+}
+
+// listTenders is loadTenders without the unreadable purchases, which its error names.
+func (s *Service) listTenders(ctx context.Context, open *bool) ([]tenderView, error) {
+	all, err := s.loadTenders(ctx, open)
+	for _, t := range all {
+		err = errors.Join(err, t.unread)
+	}
+	return slices.DeleteFunc(all, func(t tenderView) bool { return t.unread != nil }), err
 }
 
 // supplierHome lists the tenders that take offers and, after a login, those with the supplier's offer and the

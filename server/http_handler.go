@@ -65,7 +65,7 @@ func (s *Server) buildHandler() http.Handler {
 func (s *Server) withSuspects(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		withNotes := damage.WithStrictNotes
-		if r.Method == http.MethodGet {
+		if r.Method == http.MethodGet || r.Method == http.MethodHead {
 			withNotes = damage.WithNotes
 		}
 		ctx := withNotes(r.Context())

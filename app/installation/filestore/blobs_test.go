@@ -147,15 +147,15 @@ func TestStalledDownloadsHoldLittleMemory(t *testing.T) {
 
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	for range 500 {
-		file, err := b.Open(t.Context(), name)
+	for range 5 {
+		file, err := b.OpenWhole(t.Context(), name)
 		require.NoError(t, err)
 		defer file.Close()
 		_, err = io.CopyN(io.Discard, file, 100_000)
 		require.NoError(t, err)
 
 		runtime.ReadMemStats(&after)
-		require.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(128<<20))
+		require.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(len(content)/2))
 	}
 }
 

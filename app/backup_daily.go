@@ -22,15 +22,15 @@ func (a *App) BackUpDaily(ctx context.Context, f backup.Folder) {
 
 	f.HasKeys = true
 	s.Lacking = func() int64 { return f.LackingSpace(s.Dir, false) }
-	s.Take = func(ctx context.Context, to string) ([]backupfile.Damage, error) {
+	s.Take = func(ctx context.Context, to string) error {
 		if settings.Dir == "" { // a folder that the operator names may be a disk that is not mounted
 			if err := os.MkdirAll(s.Dir, 0o700); err != nil {
-				return nil, err
+				return err
 			}
 		}
-		if err := f.Backup(ctx, io.Discard, to, false); err != nil {
-			return nil, err
-		}
+		return f.Backup(ctx, io.Discard, to, false)
+	}
+	s.Damage = func(ctx context.Context) ([]backupfile.Damage, error) {
 		history, err := backupfile.ReadHistory(ctx, a.Store.Setting)
 		return history.Damage, err
 	}

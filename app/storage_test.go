@@ -53,7 +53,7 @@ func TestAgeOfTheLastGoodBackup(t *testing.T) {
 			},
 			opsapi.BackupFigures{
 				Age:    new(int64(3600)),
-				Damage: ops.Troubles{"files." + ago(0): backupfile.Damage{Cases: damaged}.Describe()},
+				Damage: ops.Troubles{"files." + ago(0): backupfile.Damage{IntactAt: now, Cases: damaged}.Describe()},
 			},
 		},
 		"good again": {

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"gongzhi/calendar"
 )
 
 // Damage is the attachments that one backup was the first to find missing or altered, and that are so still.
@@ -17,14 +19,19 @@ type Damage struct {
 	Cases map[string]string `json:"cases"`
 }
 
-// Describe names the first few files with their cases.
+// Describe names the first few files with their cases, and the day of the backup that has them intact.
 func (d Damage) Describe() string {
 	var files []string
 	for _, path := range slices.Sorted(maps.Keys(d.Cases))[:min(len(d.Cases), 3)] {
 		files = append(files, d.Cases[path]+" 的 "+path)
 	}
-	return fmt.Sprintf("%d 个附件缺少或已损坏（如 %s）。请按手册「找回单个附件」处理，清单见 verify all。",
-		len(d.Cases), strings.Join(files, "、"))
+
+	var intact string
+	if !d.IntactAt.IsZero() {
+		intact = d.IntactAt.In(calendar.Zone).Format("损坏前的最后一次备份在 2006年1月2日。")
+	}
+	return fmt.Sprintf("%d 个附件缺少或已损坏（如 %s）。%s请按手册「找回单个附件」处理，清单见 verify all。",
+		len(d.Cases), strings.Join(files, "、"), intact)
 }
 
 // DamageAfter returns the value of DamageSetting after a good backup that has found the files in cases damaged.

@@ -32,9 +32,10 @@ type Schedule struct {
 	Since time.Time
 	// Lacking returns how many more bytes must be free for a backup.
 	Lacking func() int64
-	// Take writes a backup and checks it, and returns the damage of the attachments. A file that it leaves with an
-	// error is complete, but has failed the check.
-	Take func(ctx context.Context, to string) ([]Damage, error)
+	// Take writes a backup and checks it. A file that it leaves with an error is complete, but has failed the check.
+	Take func(ctx context.Context, to string) error
+	// Damage returns the damage of the attachments that the last good backup has found.
+	Damage func(ctx context.Context) ([]Damage, error)
 
 	tried time.Time
 }
@@ -52,13 +53,12 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 		extension += ".age"
 	}
 
-	if err := s.makeRoom(now); err != nil {
+	if err := s.makeRoom(ctx, now); err != nil {
 		return "", err
 	}
 
 	unchecked := stem + uncheckedTag + extension
-	damage, err := s.Take(ctx, unchecked)
-	switch {
+	switch err := s.Take(ctx, unchecked); {
 	case err != nil && ctx.Err() != nil:
 		_ = os.Remove(unchecked) // there may be none
 		return "", err
@@ -69,15 +69,24 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	if err := durable.Rename(unchecked, stem+extension); err != nil {
 		return "", err
 	}
+	damage, err := s.Damage(ctx)
+	if err != nil {
+		return stem + extension, err
+	}
 	return stem + extension, errors.Join(s.prune(false, s.Keep, now, damage...), s.prune(true, 0, now))
 }
 
 // makeRoom deletes as few backups as are needed for a new one to fit: first the unchecked, then the oldest, and never
-// the newest good one. If that would not be enough it deletes none, and Take refuses.
-func (s *Schedule) makeRoom(now time.Time) error {
-	lacking, good := s.Lacking(), s.listBackups(false, now)
+// the newest good one or the last one before a damage. If that would not be enough it deletes none, and Take refuses.
+func (s *Schedule) makeRoom(ctx context.Context, now time.Time) error {
+	damage, err := s.Damage(ctx)
+	if err != nil {
+		return err
+	}
+
+	lacking := s.Lacking()
 	var surplus []string
-	for _, f := range append(s.listBackups(true, now), good[:max(0, len(good)-1)]...) {
+	for _, f := range append(s.listBackups(true, now), expendable(s.listBackups(false, now), 1, damage)...) {
 		if info, err := os.Stat(f.name); err == nil && lacking > 0 {
 			lacking -= info.Size()
 			surplus = append(surplus, f.name)
@@ -142,16 +151,22 @@ func (s *Schedule) listBackups(unchecked bool, now time.Time) []datedFile {
 	return append(future, past...)
 }
 
-// prune keeps the newest keep files of s.listBackups(unchecked, now), and deletes the rest of them. It spares the
-// last one before each damage, which has the intact files.
+// prune deletes the expendable files of s.listBackups(unchecked, now).
 func (s *Schedule) prune(unchecked bool, keep int, now time.Time, damage ...Damage) error {
 	var errs []error
-	all := s.listBackups(unchecked, now)
+	for _, f := range expendable(s.listBackups(unchecked, now), keep, damage) {
+		errs = append(errs, os.Remove(f.name))
+	}
+	return errors.Join(errs...)
+}
+
+// expendable returns all but the newest keep files and the last one before each damage, which has the intact files.
+func expendable(all []datedFile, keep int, damage []Damage) (files []datedFile) {
 	for i, f := range all[:max(0, len(all)-keep)] {
 		isLastIntact := func(d Damage) bool { return !f.at.After(d.IntactAt) && all[i+1].at.After(d.IntactAt) }
 		if !slices.ContainsFunc(damage, isLastIntact) {
-			errs = append(errs, os.Remove(f.name))
+			files = append(files, f)
 		}
 	}
-	return errors.Join(errs...)
+	return files
 }

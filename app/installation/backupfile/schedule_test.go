@@ -30,8 +30,9 @@ func TestSchedule(t *testing.T) {
 			At:      150 * time.Minute,
 			Keep:    2,
 			Lacking: func() int64 { return lacking },
-			Take: func(_ context.Context, to string) ([]Damage, error) {
-				return damage, errors.Join(os.WriteFile(to, []byte("1"), 0o600), check)
+			Damage:  func(context.Context) ([]Damage, error) { return damage, nil },
+			Take: func(_ context.Context, to string) error {
+				return errors.Join(os.WriteFile(to, []byte("1"), 0o600), check)
 			},
 		}
 	}
@@ -82,6 +83,10 @@ func TestSchedule(t *testing.T) {
 	s.Keep, damage = 1, []Damage{{IntactAt: time.Date(2026, 9, 9, 2, 31, 0, 0, calendar.Zone)}}
 	tick("11 02:30", nil, "09-023000", "11-023000")
 	tick("12 02:30", nil, "09-023000", "12-023000")
-	damage = nil
-	tick("13 02:30", nil, "13-023000")
+	s.Keep = 7
+	tick("13 02:30", nil, "09-023000", "12-023000", "13-023000")
+	lacking = 1
+	tick("14 02:30", nil, "09-023000", "13-023000", "14-023000")
+	s.Keep, damage = 1, nil
+	tick("15 02:30", nil, "15-023000")
 }

@@ -71,8 +71,8 @@ func (c *backupCheck) restoreVerdict(ctx context.Context, data, again string) er
 	return c.verdict(ctx, "备份没有通过核验，"+data+"不能直接使用。要再恢复一次的，"+again)
 }
 
-// checkRestored adds an error if a restored hash chain is broken. It only names the damaged attachments in the file
-// store at the URL filesAt, since they stop nothing else.
+// checkRestored adds an error if a restored hash chain is broken, or most attachments in the file store at the URL
+// filesAt are damaged. If they are fewer it only names them, since they stop nothing else.
 func (c *backupCheck) checkRestored(ctx context.Context, s *stores.Store, filesAt string) {
 	err := integrity.VerifyAll(ctx, c.out, s, filesAt, c.cfg)
 	if c.lacksFiles = errors.Is(err, integrity.ErrOnlyFiles); err != nil && !c.lacksFiles {
@@ -121,7 +121,7 @@ func (c *backupCheck) checkCounts(ctx context.Context, record backupfile.Tables,
 }
 
 // checkAttachments names each attachment of a case that the manifest lacks, or whose original in the file store at the
-// URL filesAt is damaged. That is an error only if most are lacking, as with a store that is not mounted.
+// URL filesAt is damaged. That is an error only if it is true of most.
 func (c *backupCheck) checkAttachments(
 	ctx context.Context, record backupfile.Tables, m *backupfile.Manifest, filesAt string,
 ) {
@@ -137,7 +137,7 @@ func (c *backupCheck) checkAttachments(
 
 	secrets, _ := keyring.ReadSecrets(ctx, c.cfg.Keys(), manifestFingerprints(m.Keys)) // checkKeys reports an error
 	c.damaged = map[string]string{}
-	stored, lacking := map[string]bool{}, map[string]bool{} // by path, since cases share files
+	stored := map[string]bool{} // by path, since cases share files
 	all, locked := 0, 0
 	var failure error
 	err = backupfile.EachAttachment(ctx, record, func(number, name, sha256 string) {
@@ -146,10 +146,7 @@ func (c *backupCheck) checkAttachments(
 		stored[path] = true
 		_, isCopied := m.Members[path]
 		switch err := (filestore.Blobs{Bucket: bucket, Secrets: secrets}).Verify(ctx, sha256); {
-		case !isCopied:
-			lacking[path] = true
-			fallthrough
-		case errors.Is(err, filestore.ErrChanged):
+		case !isCopied, errors.Is(err, filestore.ErrChanged):
 			c.damaged[path] = number
 			c.printf("注意：%s 的附件「%s」缺少或者被改动过（%s）", number, name, path)
 		case errors.Is(err, filestore.ErrKeyLost):
@@ -159,13 +156,13 @@ func (c *backupCheck) checkAttachments(
 		}
 	})
 
-	switch {
+	switch widespread := integrity.CheckDamage(len(c.damaged), len(stored)); {
 	case err != nil:
 		c.addError("记录读不出来：%w", err)
 	case failure != nil:
 		c.addError("附件读不出来：%w", failure)
-	case len(lacking) > max(1, len(stored)/2):
-		c.addError("有 %d 个附件不在备份里。请核对附件的位置，以及磁盘是否已经挂载", len(lacking))
+	case widespread != nil:
+		c.addError("%w", widespread)
 	case len(c.damaged) > 0:
 		c.printf("附件：除上列文件外都在备份里，备份可以使用。%s", repairAdvice)
 	default:

@@ -89,6 +89,10 @@ func TestFolder_EarlierBackupsRestoreAfterANewPhrase(t *testing.T) {
 		require.NoError(t, row.Scan(&isConfirmed))
 		require.NoError(t, db.Close())
 		require.Equal(t, newest == first, isConfirmed)
+
+		neighbour := filepath.Join(filepath.Dir(restored.Dir), "a") // its file comes first by name
+		require.NoError(t, datadir.AddPhrase(neighbour, first))
+		require.NoError(t, datadir.AddPhrase(neighbour, backupfile.NewPhrase()))
 	}
 }
 
@@ -103,7 +107,7 @@ func TestFolder_ADamagedAttachmentStopsOnlyItself(t *testing.T) {
 	write := func(i int, content string) {
 		require.NoError(t, os.WriteFile(filepath.Join(f.Dir, paths[i]), []byte(content), 0o600))
 	}
-	for i, name := range []string{"甲", "乙", "丙"} {
+	for i, name := range []string{"甲", "乙", "丙", "丁"} {
 		sum := fmt.Sprintf("%x", sha256.Sum256([]byte(name)))
 		paths = append(paths, "files/"+sum)
 		write(i, name)
@@ -141,9 +145,11 @@ func TestFolder_ADamagedAttachmentStopsOnlyItself(t *testing.T) {
 	write(0, "甲")
 	require.Equal(t, []backupfile.Damage{damage(1, second)}, backUp().Damage)
 
-	require.NoError(t, os.RemoveAll(filepath.Join(f.Dir, datadir.FilesFolder)))
-	require.NoError(t, os.Mkdir(filepath.Join(f.Dir, datadir.FilesFolder), 0o700))
-	require.ErrorContains(t, f.Backup(t.Context(), io.Discard, file+"2", true), "3 个附件不在备份里")
+	write(2, "残缺")
+	write(3, "残缺")
+	const most = "3 个附件缺少或已损坏"
+	require.ErrorContains(t, f.Backup(t.Context(), io.Discard, file+"2", true), most)
+	require.ErrorContains(t, Folder{Dir: t.TempDir()}.Restore(t.Context(), io.Discard, file+"2"), most)
 }
 
 func TestFolder_RefusesABackupThatWouldFillTheDisk(t *testing.T) {

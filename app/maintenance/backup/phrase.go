@@ -43,20 +43,34 @@ func (f Folder) passphrase(ctx context.Context) (string, error) {
 
 // keepPhrase lets the recovery phrase that opened a backup encrypt the backups of the restored database s. If this
 // machine has replaced it, the newer phrase encrypts them, and an administrator is asked for one that he has on paper.
+// The folder's own phrases keep their order, and those of its neighbours count only if it lacks the opener.
 func (f Folder) keepPhrase(ctx context.Context, s *stores.Store, opener string) error {
 	if opener == "" || opener != backupfile.ParsePhrase(opener) {
 		return nil
 	}
 
-	for _, phrases := range datadir.PhrasesIn(filepath.Dir(f.Dir)) {
-		if isReplaced := slices.Index(phrases, opener) > 0; isReplaced {
-			if err := s.SaveSetting(ctx, backupfile.PhraseSetting, ""); err != nil {
-				return err
-			}
-			return datadir.AddPhrase(f.Dir, phrases[0])
+	own, err := datadir.ReadPhrases(f.Dir)
+	if err != nil {
+		return err
+	}
+	byFolder := [][]string{own}
+	if !slices.Contains(own, opener) {
+		byFolder = datadir.PhrasesIn(filepath.Dir(f.Dir))
+	}
+
+	newest := opener
+	hasReplaced := func(phrases []string) bool { return slices.Index(phrases, opener) > 0 }
+	if i := slices.IndexFunc(byFolder, hasReplaced); i >= 0 {
+		newest = byFolder[i][0]
+		if err := s.SaveSetting(ctx, backupfile.PhraseSetting, ""); err != nil {
+			return err
 		}
 	}
-	return datadir.AddPhrase(f.Dir, opener)
+
+	if slices.Contains(own, newest) {
+		return nil
+	}
+	return datadir.AddPhrase(f.Dir, newest)
 }
 
 // open opens the backup file from, and returns the passphrase that opened it. It tries the operator's passphrase, the

@@ -17,7 +17,7 @@ import (
 	"gongzhi/store/stores"
 )
 
-// ErrOnlyFiles says that the faults that VerifyAll has found are all in attachments.
+// ErrOnlyFiles says that the faults that VerifyAll has found are all in attachments, and pass CheckDamage.
 var ErrOnlyFiles = errors.New("都是附件")
 
 // VerifyAll verifies all event logs, the audit log and, unless the URL filesAt is "", the attachments there, with the
@@ -94,11 +94,15 @@ func verifyFiles(
 	defer blobs.Bucket.Close()
 
 	locked := 0
+	stored, damaged := map[string]bool{}, map[string]bool{} // by hash, since cases share files
 	for _, f := range files {
+		stored[f.SHA256] = true
 		switch err := blobs.Verify(ctx, f.SHA256); {
 		case gcerrors.Code(err) == gcerrors.NotFound:
+			damaged[f.SHA256] = true
 			say("%s 缺少附件「%s」（%s/%s）", f.Case, f.Name, datadir.FilesFolder, f.SHA256)
 		case errors.Is(err, filestore.ErrChanged):
+			damaged[f.SHA256] = true
 			say("%s 的附件「%s」被改动过（%s/%s）", f.Case, f.Name, datadir.FilesFolder, f.SHA256)
 		case errors.Is(err, filestore.ErrKeyLost):
 			locked++
@@ -107,7 +111,15 @@ func verifyFiles(
 		}
 	}
 
-	return CountFiles(len(files), locked), nil
+	return CountFiles(len(files), locked), CheckDamage(len(damaged), len(stored))
+}
+
+// CheckDamage fails if most of the stored files are missing or altered, as with a store that is not mounted.
+func CheckDamage(damaged, stored int) error {
+	if damaged > max(1, stored/2) {
+		return fmt.Errorf("有 %d 个附件缺少或已损坏，超过半数。请核对附件的位置，以及磁盘是否已经挂载", damaged)
+	}
+	return nil
 }
 
 // CountFiles returns the phrase for all checked attachments, of which the locked ones could not be decrypted for lack

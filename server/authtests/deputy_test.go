@@ -167,6 +167,19 @@ func TestADeputyKeepsTheCasesInWhichHeHasActed(t *testing.T) {
 }
 
 // A deputy who sees a case in his own right reads its private fields only while the delegator has a task in it.
+func TestADeputyKeepsNoCaseThatHeHasOnlyOpened(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	withOther(w)
+	w.Delegates(servertest.Delegation("g1", "member", "street2"))
+	command := servertest.NewCommand("member", servertest.SampleNumber)
+	command.Actor.User, command.Actor.For = "street2", "member"
+	w.RecordCommand(command, procedure.TaskRead, procedure.Tasked{Task: w.TaskID})
+	require.NoError(t, w.RevokeDelegation(t.Context(), "g1", w.Now))
+
+	require.Empty(t, findRoutesShowing(w, "street2"))
+}
+
 func TestADeputyReadsNoPrivateFieldOfTheDelegatorsPast(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.WithForm(`{"phone":"13800001111"}`))

@@ -2,6 +2,7 @@ package visibility
 
 import (
 	"gongzhi/internal/record"
+	"gongzhi/procedure"
 	"gongzhi/store/db"
 	"gongzhi/store/jsonlike"
 )
@@ -32,12 +33,13 @@ func isHandedToDeputy(g record.Grant, column string) db.Condition {
 	return db.Either(list)
 }
 
-// actsOf returns the table and the condition for the events that a deputy has caused as such.
+// actsOf returns the table and the condition for the events that a deputy has caused as such. Opening a task is
+// no act.
 func actsOf(d record.Deputy) db.Condition {
 	return db.Where(
 		"events AS act WHERE act.actor LIKE "+jsonlike.ActorIsDeputy+` AND act.actor LIKE ? ESCAPE '\' AND act.at >= ?`,
 		jsonlike.ActorRepresents(db.EscapeLike(d.User), db.EscapeLike(d.For)), db.Micros(d.Since),
-	)
+	).And(db.Where("act.type <> ?", string(procedure.TaskRead)))
 }
 
 // deputyCaseSets returns queries for the cases that a deputy may see although the delegator has never held them.

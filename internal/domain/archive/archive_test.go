@@ -69,6 +69,13 @@ func TestBlackOut(t *testing.T) {
 	require.Equal(t, []string{Papers + "1"}, a.RemovedAttachments())
 }
 
+func TestBlackOutReachesALoginInTheIDOfACommand(t *testing.T) {
+	t.Parallel()
+	a := made(t, `{"command":"looked-tjj_sun","by":"孙一鸣和孙一"}`)
+	require.NoError(t, a.BlackOut(nil, nil))
+	require.Equal(t, `{"command":"","by":"和"}`, strings.ReplaceAll(string(a.Texts["a"]), string(Black), ""))
+}
+
 func TestBlackOutReachesTheBlocksOfANotice(t *testing.T) {
 	t.Parallel()
 	a := made(t, `{"note":"甲、乙\n住址：丙","names":["甲","乙"],"rows":[{"head":"住址","text":"丙"}],"by":"孙一鸣和孙一"}`)

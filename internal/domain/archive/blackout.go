@@ -13,6 +13,9 @@ import (
 // hashes matches digests, against which names could be tested.
 var hashes = regexp.MustCompile(`[0-9a-f]{64}`)
 
+// commandID matches the id of an event's command. A client chooses it, and may put a login into it.
+var commandID = regexp.MustCompile(`"command":"([^"]+)"`)
+
 // BlackOut redacts the names of those who acted, private fields, hashes, identity and telephone numbers, and the given
 // words. Attachments cannot be searched, so all are removed except those in keep. A word that occurs nowhere is an
 // error: it is probably mistyped, and the intended name would remain.
@@ -95,8 +98,8 @@ func (a *Archive) hasMatch(p *regexp.Regexp) bool {
 	return false
 }
 
-// redactText returns text with identity and telephone numbers, the values of the private fields and all
-// matches blacked out.
+// redactText returns text with identity and telephone numbers, the values of the private fields, the ids of
+// commands and all matches blacked out.
 func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune {
 	after := bytes.Runes(text)
 	for _, at := range findNumbers(after) {
@@ -105,7 +108,12 @@ func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune
 		}
 	}
 
-	found := [][][]int{privateValues(text, private)}
+	var commands [][]int
+	for _, match := range commandID.FindAllSubmatchIndex(text, -1) {
+		commands = append(commands, match[2:])
+	}
+
+	found := [][][]int{privateValues(text, private), commands}
 	for _, p := range patterns {
 		found = append(found, p.FindAllIndex(text, -1))
 	}

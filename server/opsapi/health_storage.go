@@ -124,6 +124,9 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	if b.IsMisdated {
 		degraded("%s", backupMisdated)
 	}
+	for _, text := range slices.Sorted(maps.Values(b.Damage)) {
+		degraded("%s", text)
+	}
 
 	return found
 }

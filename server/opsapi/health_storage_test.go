@@ -47,6 +47,8 @@ func TestOpsHealth_Storage(t *testing.T) {
 	require.Empty(t, troubles(storage{disk: opsapi.Disk{Place: "data", Free: 5 << 30, Size: 1 << 40}}))
 	require.Empty(t, troubles(storage{disk: opsapi.Disk{Place: "data", Free: 1 << 30, Size: 10 << 30}}))
 	require.Equal(t, []string{"degraded 暂无通过核验的备份。"}, troubles(storage{backup: opsapi.BackupFigures{Overdue: true}}))
+	damaged := opsapi.BackupFigures{Damage: ops.Troubles{"files": "附件已损坏。"}}
+	require.Equal(t, []string{"degraded 附件已损坏。"}, troubles(storage{backup: damaged}))
 	require.Equal(t, []string{
 		"down 附件存储响应异常，原因已写入日志。附件无法上传，下载也可能失败；不涉及附件的业务可正常办理。",
 		"degraded 数据目录所在磁盘空间不足，仅剩 1024 MB。",

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/each"
@@ -168,7 +169,7 @@ func (r *Reader) checkRecord(ctx context.Context, number string) error {
 }
 
 func checkBodies[V any](tx *gorm.DB, table, number string) error {
-	q := db.Fresh(tx).Table(table).Select("case_number, body").Where("case_number = ?", number)
+	q := db.Fresh(tx).Table("?", clause.Table{Name: table}).Select("case_number, body").Where("case_number = ?", number)
 	_, err := listOfCases[V](q, table)
 	return err
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"gongzhi/internal/platform/training"
+	"gongzhi/internal/domain/training"
 	"gongzhi/procedure/slicex"
 )
 

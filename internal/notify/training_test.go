@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/internal/platform/training"
+	"gongzhi/internal/domain/training"
 )
 
 func TestEveryFormOfATrainingMessageIsMarked(t *testing.T) {

@@ -88,7 +88,8 @@ func (d UnreadableDetector) checkSample(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if last = ""; len(sample) == sampleSize {
+	last = ""
+	if len(sample) == sampleSize {
 		last = sample[sampleSize-1]
 	}
 	d.Last.Store(last)
@@ -150,7 +151,8 @@ func (d UnreadableDetector) checkSuspect(ctx context.Context, number string, isC
 
 // skipUnreadable notes the unreadable cases of err, and returns err without those that were only bad items of a list.
 func skipUnreadable(ctx context.Context, err error) error {
-	if rest := damage.Skip(ctx, err); each.IgnoreBadItems(err) == nil {
+	rest := damage.Skip(ctx, err)
+	if each.IgnoreBadItems(err) == nil {
 		return rest
 	}
 	return err

@@ -17,7 +17,7 @@ import (
 
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/archive"
-	"gongzhi/internal/platform/training"
+	"gongzhi/internal/domain/training"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/server/rest"

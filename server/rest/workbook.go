@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"gongzhi/internal/domain/table"
-	"gongzhi/internal/platform/training"
+	"gongzhi/internal/domain/training"
 )
 
 // Workbook returns the download of an export, whose name and printed pages have the title. See table.Workbook.

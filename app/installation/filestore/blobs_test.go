@@ -167,7 +167,8 @@ type endingContext struct {
 }
 
 func (c *endingContext) Err() error {
-	if c.left--; c.left < 0 {
+	c.left--
+	if c.left < 0 {
 		c.cancel()
 	}
 	return c.Context.Err()

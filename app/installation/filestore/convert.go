@@ -42,6 +42,7 @@ func (b Blobs) encryptStored(ctx context.Context, o *blob.ListObject) error {
 	switch {
 	case !IsContentName(name):
 		return nil
+	//gongzhi:wallclock it is the time of a file
 	case strings.HasSuffix(suffix, ".tmp") && time.Since(o.ModTime) > abandonedAfter:
 		return b.Delete(ctx, o.Key)
 	case name != o.Key || o.Size == 0:

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/internal/domain/document/docx"
-	"gongzhi/internal/platform/training"
+	"gongzhi/internal/domain/training"
 )
 
 // withTrainingNotice returns the section with the notice of training in the header of each of its pages.

@@ -150,10 +150,12 @@ func (a *publicAudit) markObject(prefix string, schema typedSchema, object sim.O
 		}
 
 		if !slices.Contains(referenceFields, name) {
-			if put(text + a.newMarker(from)); isAccepted() {
+			put(text + a.newMarker(from))
+			if isAccepted() {
 				continue
 			}
-			if put(value); value == nil {
+			put(value)
+			if value == nil {
 				delete(object, name)
 			}
 		}

@@ -166,7 +166,6 @@ func TestADeputyKeepsTheCasesInWhichHeHasActed(t *testing.T) {
 	servertest.RefusedWith(t, w.As("street2").Do(http.MethodGet, "/cases/"+otherCase, nil), 404, "case.not_found")
 }
 
-// A deputy who sees a case in his own right reads its private fields only while the delegator has a task in it.
 func TestADeputyKeepsNoCaseThatHeHasOnlyOpened(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -180,6 +179,7 @@ func TestADeputyKeepsNoCaseThatHeHasOnlyOpened(t *testing.T) {
 	require.Empty(t, findRoutesShowing(w, "street2"))
 }
 
+// A deputy who sees a case in his own right reads its private fields only while the delegator has a task in it.
 func TestADeputyReadsNoPrivateFieldOfTheDelegatorsPast(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t, servertest.WithForm(`{"phone":"13800001111"}`))

@@ -116,9 +116,9 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 	}
 
 	refusal := procedure.AsError(err)
+	damage.Note(ctx, err)
 	switch {
-	case damage.Is(err):
-		damage.Note(ctx, err)
+	case damage.Is(err) && !procedure.IsNotFound(err): // on 404 a client files a case again whose filing is lost
 		log.WarnContext(ctx, "a case cannot be read", "error", err)
 		return NewProblem(http.StatusInternalServerError, "case.unreadable",
 			"办件的"+damage.Title+"，本次操作未完成。请联系运行监控人员。")

@@ -1,6 +1,7 @@
 package incidents
 
 import (
+	"net/http"
 	"path/filepath"
 	"testing"
 	"time"
@@ -38,9 +39,7 @@ func TestACaseWithoutItsFiling(t *testing.T) {
 	systemtest.Eventually(t, "the case has a task", systemtest.SettleLimit, func() bool {
 		return len(openTasks(filed.Number)) > 0
 	})
-	page, err := town.As(t, "ops.bai").Send(request{Method: "GET", Path: "/cases/" + filed.Number})
-	require.NoError(t, err)
-	require.Equal(t, "case.unreadable", page.Refusal().Code)
+	town.As(t, "ops.bai").Expect(t, http.StatusNotFound, request{Method: "GET", Path: "/cases/" + filed.Number})
 
 	town.Jump(t, town.Now(t).Add(time.Hour))
 	incident := town.OnlyIncident(t, ops.Unreadable)

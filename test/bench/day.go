@@ -71,7 +71,9 @@ every %s, and a resident's report with a picture filed and settled every %s. Wor
 		}
 		fmt.Fprintf(b.out, "the database has %d MB with %d closed cases\n", file.Size()/1e6, b.closed/10)
 
-		up, _, err := launch(ctx, exec.CommandContext(ctx, binary, "up", "--data", p.dir, "--listen", "127.0.0.1:0"))
+		cmd := exec.CommandContext(ctx, binary, "up", "--data", p.dir, "--listen", "127.0.0.1:0")
+		cmd.Env = append(cmd.Environ(), "GONGZHI_PAYLOAD_KEY="+payloadKey)
+		up, _, err := launch(ctx, cmd)
 		if err != nil {
 			return err
 		}

@@ -135,6 +135,7 @@ func (p *place) serverSettings(engine *embedded.Server) []string {
 		"GONGZHI_BLOB_URL=file://" + filepath.Join(p.dir, "files"),
 		"GONGZHI_ENV_FILE=/dev/null",
 		"GONGZHI_BALLOT_KEY_FILE=" + filepath.Join(p.dir, "ballot.key"),
+		"GONGZHI_PAYLOAD_KEY=" + payloadKey,
 	}
 }
 

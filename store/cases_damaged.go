@@ -178,8 +178,8 @@ func checkBodies[V any](tx *gorm.DB, table, number string) error {
 const (
 	isSuspicion = "run = '' AND activity = 'read'"
 	givenUp     = "given up"
-	// isGivenUp is a condition on the table cases: see GiveUpCase.
-	isGivenUp = "EXISTS (SELECT 1 FROM faults WHERE faults.case_number = cases.number AND " + isSuspicion +
+	// IsGivenUp is a condition on the table cases: see GiveUpCase.
+	IsGivenUp = "EXISTS (SELECT 1 FROM faults WHERE faults.case_number = cases.number AND " + isSuspicion +
 		" AND faults.type = '" + givenUp + "')"
 )
 

@@ -73,10 +73,12 @@ func (r *Reader) CasesOfPerson(
 	var rows []struct {
 		N, At                               int64
 		CaseNumber, Command, Outcome, State string
+		GivenUp                             bool
 	}
 
 	err = tx.Raw(
-		`SELECT p.n, p.case_number, p.command, commands.state AS outcome, filings.at, COALESCE(cases.state, ?) AS state
+		`SELECT p.n, p.case_number, p.command, commands.state AS outcome, filings.at, COALESCE(cases.state, ?) AS state,
+		`+IsGivenUp+` AS given_up
 		FROM case_persons AS p JOIN commands ON commands.id = p.command JOIN filings ON filings.case_number = p.case_number
 		LEFT JOIN cases ON cases.number = p.case_number WHERE p.person = ? ORDER BY p.n`,
 		string(procedure.Running), person,
@@ -88,7 +90,7 @@ func (r *Reader) CasesOfPerson(
 	for _, row := range rows {
 		state := procedure.CaseState(row.State)
 		seen = row.N
-		if row.Outcome == string(record.CommandRefused) {
+		if row.GivenUp || row.Outcome == string(record.CommandRefused) {
 			continue
 		}
 

@@ -32,7 +32,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	q := r.db.Read(ctx).Table(table).
 		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND debtless_at <> changed_at AND kind IN ?", kinds).
 		Where("NOT EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number)").
-		Where("NOT " + isGivenUp)
+		Where("NOT " + IsGivenUp)
 	if units != nil {
 		q = q.Where("unit IN ?", units)
 	}

@@ -117,8 +117,11 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 
 	refusal := procedure.AsError(err)
 	damage.Note(ctx, err)
+	damaged, isDamage := errors.AsType[*damage.Error](err)
+	// On 404 a client files the case that it asked for again, which is right if that case's filing is lost.
+	isLost := isDamage && procedure.IsNotFound(err) && damaged.Case == telemetry.ObservationOf(ctx).Case
 	switch {
-	case damage.Is(err) && !procedure.IsNotFound(err): // on 404 a client files a case again whose filing is lost
+	case isDamage && !isLost:
 		log.WarnContext(ctx, "a case cannot be read", "error", err)
 		return NewProblem(http.StatusInternalServerError, "case.unreadable",
 			"办件的"+damage.Title+"，本次操作未完成。请联系运行监控人员。")

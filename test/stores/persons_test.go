@@ -56,6 +56,13 @@ func testPersons(t *testing.T, b bundle) {
 	}
 	end(first[0], procedure.Completed)
 	require.Equal(t, first, counted())
+
+	require.NoError(t, s.Suspect(ctx, first))
+	require.NoError(t, s.GiveUpCase(ctx, first[0]))
+	require.Empty(t, counted())
+	require.NoError(t, s.ClearSuspicion(ctx, first[0]))
+	require.Equal(t, first, counted())
+
 	eraseOn(t, s, 200, 300)
 	require.Empty(t, counted())
 	_, err := file("after the erasure", 0)

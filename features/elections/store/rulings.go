@@ -4,43 +4,53 @@ import (
 	"context"
 	"fmt"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	core "gongzhi/store"
 )
 
 // Rulings returns every complaint, annulment and postponement, the oldest first. They are rare, so each is read
-// from its event log.
+// from its event log. It leaves out those that have been given up.
 func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
 	var rows []struct{ Number, Kind, State string }
 	err := r.db.Read(ctx).Table("cases").
 		Select("number, kind, state").
 		Where("kind IN ?", electing.RulingKinds()).
+		Where("NOT " + core.IsGivenUp).
 		Order("started_at, number").
 		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the rulings: %w", err)
 	}
 
-	all := make(electing.Rulings, len(rows))
-	for i, row := range rows {
-		current, err := r.core.CaseForm(ctx, row.Number)
-		if err != nil {
-			return nil, err
-		}
-		events, err := r.core.Events(ctx, row.Number, 0, 0)
-		if err != nil {
-			return nil, err
-		}
-		filed := procedure.Filed{
+	all := make(electing.Rulings, 0, len(rows))
+	for _, row := range rows {
+		ruling, err := r.readRuling(ctx, procedure.Filed{
 			Number: row.Number,
 			Kind:   procedure.Kind(row.Kind),
 			State:  procedure.CaseState(row.State),
-			Form:   current,
-		}
-		if all[i], err = electing.ReadRuling(filed, events); err != nil {
+		})
+		if err == nil {
+			all = append(all, ruling)
+		} else if damage.Skip(ctx, err) != nil {
 			return nil, err
 		}
 	}
 
 	return all, nil
+}
+
+// readRuling reads the form and the events of a case, and returns its ruling.
+func (r *Reader) readRuling(ctx context.Context, filed procedure.Filed) (ruling electing.Ruling, err error) {
+	if filed.Form, err = r.core.CaseForm(ctx, filed.Number); err != nil {
+		return ruling, err
+	}
+	events, err := r.core.Events(ctx, filed.Number, 0, 0)
+	if err != nil {
+		return ruling, err
+	}
+
+	ruling, err = electing.ReadRuling(filed, events)
+	return ruling, damage.Of(filed.Number, err)
 }

@@ -29,6 +29,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Incidents":           testIncidents,
 	"Names":               testNames,
 	"Terms":               testTerms,
+	"UnreadableRuling":    testUnreadableRuling,
 	"Electorate":          testElectorate,
 	"SecretBallot":        testSecretBallot,
 	"Electorate/Handouts": testHandouts,

@@ -79,7 +79,7 @@ func TestAnUnreadableTenderStopsOnlyWhatDependsOnIt(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, firm.Writes("question", "几点开标？").Code)
 	m.Delegates(servertest.Delegation("g1", "street", "street2"))
 	m.Touch(purchasestest.Bought)
-	m.Exec("UPDATE filings SET form = substr(form, 1, 5)")
+	m.Exec("DELETE FROM filings")
 
 	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:新的委托").Code)
 	require.Zero(t, m.Rows("outbox WHERE source LIKE 'mandate.%'"), "the tender may be sealed")

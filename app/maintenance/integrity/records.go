@@ -57,16 +57,17 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	judge("管理记录", auditEntries, err)
 	wrongRecords := wrong
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
+	var unusable error
 	if filesAt != "" {
-		if files, err = verifyFiles(ctx, s, filesAt, cfg, say); err != nil {
-			return fmt.Errorf("附件无法读取：%w", err)
-		}
+		files, unusable = verifyFiles(ctx, s, filesAt, cfg, say)
 	}
 
 	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, auditEntries.Events, files)
 	switch {
 	case wrongRecords > 0:
-		return fmt.Errorf("有 %d 处缺少或者被改动过", wrong)
+		return errors.Join(fmt.Errorf("有 %d 处缺少或者被改动过", wrong), unusable)
+	case unusable != nil:
+		return fmt.Errorf("附件无法读取：%w", unusable)
 	case wrong > 0:
 		return fmt.Errorf("有 %d 处缺少或者被改动过，%w", wrong, ErrOnlyFiles)
 	}

@@ -43,7 +43,7 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 		return nil, err
 	}
 	quoted := `"` + unit + `"`
-	named := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND filings.form LIKE ?",
+	named := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND (filings.form LIKE ? OR filings.form IS NULL)",
 		append(u.Parents(), unit), string(procedure.GovernmentOffice), jsonlike.FormNamesUnit(unit))
 	return r.listFiled(ctx, kinds, ofKinds(kinds).And(named), func(f procedure.Filed) bool {
 		return bytes.Contains(f.Form, []byte(quoted))
@@ -134,13 +134,14 @@ func (r *Reader) readPendingFiling(ctx context.Context, c record.Command) (proce
 }
 
 // listProjected returns the projected cases that meet a condition, each with its current form, oldest first. It
-// leaves out those that have been given up, and those whose filing is lost, which are filed again.
+// leaves out those that have been given up, and open ones whose filing is lost, which are filed again.
 func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]procedure.Filed, error) {
 	var rows []struct{ Number, Kind, District, Unit, State, UnitName, Form, Body string }
 	err := r.db.Read(ctx).Table("cases").
-		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, filings.form, cases.body").
-		Joins("JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
+		Select("cases.number, cases.kind, units.district, cases.unit, cases.state, units.name AS unit_name, COALESCE(filings.form, '') AS form, cases.body").
+		Joins("LEFT JOIN filings ON filings.case_number = cases.number").Joins("JOIN units ON units.code = cases.unit").
 		Where(which.SQL(), which.Args()...).Where("NOT " + IsGivenUp).
+		Where("(filings.form IS NOT NULL OR NOT cases.open)").
 		Order("cases.started_at, cases.number").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read applications: %w", err)
@@ -161,7 +162,8 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 		// of a caseDoc, which takes much longer to decode
 		c, err := decodeOfCase[struct{ Amended []int64 }](row.Number, row.Body)
 		_, isPast := procedure.PastOf(ctx, row.Number)
-		isAsFiled := len(c.Amended) == 0 && !hasEncryptedFields(filed.Form) && !isPast && !isBrokenJSON(filed.Form)
+		isWhole := row.Form != "" && !isBrokenJSON(filed.Form)
+		isAsFiled := isWhole && len(c.Amended) == 0 && !hasEncryptedFields(filed.Form) && !isPast
 		if err == nil && !isAsFiled {
 			filed.Form, err = r.CaseForm(ctx, row.Number)
 		}

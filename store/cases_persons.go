@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/store/db"
@@ -90,14 +91,16 @@ func (r *Reader) CasesOfPerson(
 	for _, row := range rows {
 		state := procedure.CaseState(row.State)
 		seen = row.N
-		if row.GivenUp || row.Outcome == string(record.CommandRefused) {
+		if row.Outcome == string(record.CommandRefused) {
 			continue
 		}
 
 		if !state.Open() && state != procedure.Completed {
-			if paid, err := r.hasPaid(ctx, row.CaseNumber); err != nil {
+			paid, err := r.hasPaid(ctx, row.CaseNumber)
+			if err != nil && (!row.GivenUp || !damage.Is(err)) {
 				return nil, 0, err
-			} else if !paid {
+			}
+			if !paid {
 				continue
 			}
 		}
@@ -105,6 +108,9 @@ func (r *Reader) CasesOfPerson(
 		i := slices.IndexFunc(cases, func(c procedure.PersonCase) bool { return c.Number == row.CaseNumber })
 		if i < 0 {
 			form, err := r.CaseForm(ctx, row.CaseNumber)
+			if row.GivenUp && damage.Is(err) {
+				continue
+			}
 			if err != nil {
 				return nil, 0, err
 			}

@@ -59,9 +59,7 @@ func testPersons(t *testing.T, b bundle) {
 
 	require.NoError(t, s.Suspect(ctx, first))
 	require.NoError(t, s.GiveUpCase(ctx, first[0]))
-	require.Empty(t, counted())
-	require.NoError(t, s.ClearSuspicion(ctx, first[0]))
-	require.Equal(t, first, counted())
+	require.Equal(t, first, counted(), "a case counts as long as its form can be read")
 
 	eraseOn(t, s, 200, 300)
 	require.Empty(t, counted())

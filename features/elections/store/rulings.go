@@ -11,13 +11,16 @@ import (
 )
 
 // Rulings returns every complaint, annulment and postponement, the oldest first. They are rare, so each is read
-// from its event log. It leaves out those that have been given up.
+// from its event log. One that cannot be read is an error until it is given up, since an election that it has voided
+// would be shown as valid.
 func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
-	var rows []struct{ Number, Kind, State string }
+	var rows []struct {
+		Number, Kind, State string
+		GivenUp             bool
+	}
 	err := r.db.Read(ctx).Table("cases").
-		Select("number, kind, state").
+		Select("number, kind, state, "+core.IsGivenUp+" AS given_up").
 		Where("kind IN ?", electing.RulingKinds()).
-		Where("NOT " + core.IsGivenUp).
 		Order("started_at, number").
 		Scan(&rows).Error
 	if err != nil {
@@ -31,9 +34,12 @@ func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
 			Kind:   procedure.Kind(row.Kind),
 			State:  procedure.CaseState(row.State),
 		})
-		if err == nil {
+		switch {
+		case err == nil:
 			all = append(all, ruling)
-		} else if damage.Skip(ctx, err) != nil {
+		case row.GivenUp && damage.Is(err):
+			damage.Note(ctx, err)
+		default:
 			return nil, err
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// testUnreadableRuling: a ruling whose filing is lost stops no list, and stops checks until it is given up.
+// testUnreadableRuling: a ruling whose filing is lost is never left out unnoticed.
 func testUnreadableRuling(t *testing.T, b bundle) {
 	storetest.SaveTree(t, b.Bundle)
 	ctx, kind := t.Context(), electing.RulingKinds()[0]
@@ -18,16 +18,13 @@ func testUnreadableRuling(t *testing.T, b bundle) {
 	storetest.Exec(t, b.Bundle, "UPDATE cases SET kind = '"+string(kind)+"'")
 	storetest.Exec(t, b.Bundle, "DELETE FROM filings")
 
-	listing := damage.WithNotes(ctx)
-	_, err := b.Rulings(listing)
-	require.NoError(t, err)
-	require.Equal(t, []string{number}, damage.Noted(listing))
-
-	_, err = b.Rulings(ctx)
+	_, err := b.Rulings(damage.WithNotes(ctx))
 	require.True(t, damage.Is(err), err)
 
 	require.NoError(t, b.Suspect(ctx, []string{number}))
 	require.NoError(t, b.GiveUpCase(ctx, number))
-	_, err = b.Rulings(ctx)
+	listing := damage.WithNotes(ctx)
+	_, err = b.Rulings(listing)
 	require.NoError(t, err)
+	require.Equal(t, []string{number}, damage.Noted(listing))
 }

@@ -142,19 +142,28 @@ func (r *Reader) CheckCase(ctx context.Context, number string) error {
 	)
 }
 
-// checkRecord is CheckCase for the filing and the events.
-func (r *Reader) checkRecord(ctx context.Context, number string) error {
+// WholeEvents returns all events of a case, or a *damage.Error if one is missing.
+func (r *Reader) WholeEvents(ctx context.Context, number string) ([]procedure.Event, error) {
 	// The head is read first, since the log may grow meanwhile.
 	chain, _, err := db.Optional[chainRow](r.db.Read(ctx).Where("case_number = ?", number), "the chain")
 	if err != nil {
-		return err
+		return nil, err
 	}
 	events, err := r.Events(ctx, number, 0, 0)
 	if err != nil {
-		return err
+		return nil, err
 	}
+
 	if n := int64(len(events)); n == 0 || n < chain.Head || events[n-1].Seq != n {
-		return damage.Of(number, errors.New("办理记录不全"))
+		return nil, damage.Of(number, errors.New("办理记录不全"))
+	}
+	return events, nil
+}
+
+// checkRecord is CheckCase for the filing and the events.
+func (r *Reader) checkRecord(ctx context.Context, number string) error {
+	if _, err := r.WholeEvents(ctx, number); err != nil {
+		return err
 	}
 	if _, err := foldFromScratch(r.db.Read(ctx), number); err != nil {
 		return err

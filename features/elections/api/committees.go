@@ -107,6 +107,7 @@ type sitting struct {
 	profiles map[string]electing.Profile
 	rolls    map[string]string // for each name, the case that its profile comes from
 	sources  []record.Case     // the cases that profiles come from
+	doubts   []string          // the texts of the unreadable rulings about those cases
 	whole    bool              // profiles covers every member
 	deaths   []departure       // of this and of earlier committees
 
@@ -209,6 +210,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			}
 		}
 		v.Notes = describeMatches(slicex.Map(c.members, func(m seatedMember) electing.Resident { return m.Resident }))
+		v.Notes = append(v.Notes, c.doubts...)
 		all.Items = append(all.Items, v)
 		all.Total.add(v.CommitteeFigures)
 	}
@@ -289,6 +291,9 @@ func (s *Service) listSitting(ctx context.Context, cases []record.Case, unit str
 				}
 			}
 			sits.sources = append(sits.sources, c)
+			if about := rulings.About(c.Number); about.IsInDoubt() {
+				sits.doubts = append(sits.doubts, about.Doubt().Text)
+			}
 			sits.whole = !slices.ContainsFunc(r.Result.Seated, func(m rules.Seated) bool { return m.Sitting })
 		}
 	}

@@ -31,6 +31,9 @@ func (s *Service) RecountConfirmer(ctx context.Context, c record.Case, ballot in
 	if err != nil {
 		return procedure.Confirmer{}, err
 	}
+	if err := rulings.About(c.Number).CheckReadable(); err != nil {
+		return procedure.Confirmer{}, err
+	}
 	if no := checkReopening(state, rulings.About(c.Number), ballot); no != nil {
 		return procedure.Confirmer{}, no
 	}

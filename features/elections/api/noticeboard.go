@@ -137,7 +137,7 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 
 	for i, n := range page.Notices {
 		if n.What == electing.NoticeResult && !n.Superseded {
-			page.Notices[i].Ruled = ruled
+			page.Notices[i].Ruled = ruled.note
 		}
 	}
 
@@ -162,24 +162,32 @@ func (p *boardPage) markWhatStands(state electing.State) {
 	p.Ended = p.Ended && !state.IsOnFile()
 }
 
-// describeRuledChanges returns the note for the result notices of a case whose result rulings have corrected or
-// voided, or else "".
+// resultMark is what rulings add to the title and to the text of a result notice.
+type resultMark struct{ title, note string }
+
+// describeRuledChanges returns the mark for the result notices of a case whose result rulings have corrected or
+// voided, or may have. Otherwise it returns the zero value.
 func (s *Service) describeRuledChanges(
 	ctx context.Context, number string, state electing.State,
-) (note string, err error) {
+) (mark resultMark, err error) {
 	if len(state.Counts) == 0 {
-		return "", nil
+		return mark, nil
 	}
+
 	all, err := s.Terms.Rulings(ctx)
-	for _, r := range all.About(number) {
+	about := all.About(number)
+	for _, r := range about {
 		if r.ChangesResult() {
-			note += r.Text
+			mark.note += r.Text
 		}
 	}
-	if note != "" {
-		note += "本公告与此不一致的内容不再有效。"
+	if mark.note != "" {
+		mark = resultMark{"（结果有变动）", mark.note + "本公告与此不一致的内容不再有效。"}
 	}
-	return note, err
+	if about.IsInDoubt() {
+		mark = resultMark{cmp.Or(mark.title, "（"+doubtLabel+"）"), mark.note + about.Doubt().Text}
+	}
+	return mark, err
 }
 
 // markNotices marks the result notices that a later count or a ruling has changed. The marks are for the console and
@@ -201,8 +209,8 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 		switch {
 		case slices.Contains(superseded, n.ID):
 			mark, note = "（已失效）", "本公告的结果已失效，请以此后的公告为准。"
-		case n.What == electing.NoticeResult && ruled != "":
-			mark, note = "（结果有变动）", ruled
+		case n.What == electing.NoticeResult && ruled.note != "":
+			mark, note = ruled.title, ruled.note
 		default:
 			continue
 		}

@@ -13,12 +13,16 @@ import (
 // A ruling is the decision of a separate case about an election: a complaint, an annulment or a postponement. This
 // file applies rulings to what the election's pages show.
 
+// doubtLabel stands in the place of a result about which a ruling cannot be read.
+const doubtLabel = "结果无法确认"
+
 // rulingsOn returns the rulings that the pages of an election show: those about the election and, while it is open, its
-// community's postponements that are pending or were approved since it began.
+// community's postponements that are pending, unreadable or were approved since it began.
 func rulingsOn(all electing.Rulings, c record.Case, community string) electing.Rulings {
 	shown := all.About(c.Number)
 	for _, r := range all.In(community) {
-		if r.Kind == electing.Postponement && c.State.Open() && (r.Pending || r.At.After(c.StartedAt)) {
+		isCurrent := r.Pending || r.Damage != nil || r.At.After(c.StartedAt)
+		if r.Kind == electing.Postponement && c.State.Open() && isCurrent {
 			shown = append(shown, r)
 		}
 	}
@@ -52,7 +56,7 @@ func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	}
 
 	for _, r := range rulings {
-		if r.ChangesResult() {
+		if r.MarksResult() {
 			v.Text += procedure.FullStop(r.Text)
 		}
 	}
@@ -65,11 +69,13 @@ func (r *ElectionRow) applyRulings(rulings electing.Rulings) {
 	}
 }
 
-// afterRulings returns the outcome as changed by rulings that declare the election wholly or partly void.
+// afterRulings returns the outcome as changed by rulings that declare the election wholly or partly void, or may have.
 func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	switch {
 	case rulings.Void():
 		return BallotOutcome{outcomeFailed, "选举无效"}
+	case rulings.IsInDoubt() && (o.State == outcomeDecided || o.State == outcomeOpen):
+		return BallotOutcome{outcomeUnconfirmed, doubtLabel}
 	case o.State == outcomeDecided &&
 		slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
 		o.Label = "部分当选无效，缺额另行补选"

@@ -72,10 +72,11 @@ func (t *StreetTotal) addTurnout(mode rules.ElectionMode, voters, took int64) {
 }
 
 // add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began;
-// an election counts as open if a ruling has voided a seat since then.
+// an election counts as open if a ruling has voided a seat since then, and as waiting if a ruling cannot be read.
 func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
 	first, _, voted := a.mainBallot()
+	voted = voted && (rulings.Void() || !rulings.IsInDoubt())
 	switch {
 	case !voted:
 		t.Waiting++

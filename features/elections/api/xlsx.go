@@ -273,6 +273,8 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 			case !v.Elected:
 			case !b.Result.Confirmed:
 				elected = unconfirmedLabel
+			case rulings.IsInDoubt():
+				elected = doubtLabel
 			case o.Office == rules.Recalled:
 				elected = "罢免通过"
 			default:

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // Summaries holds the Temporal activity for the final report on a programme, the case in which a street (the
@@ -32,10 +33,15 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 
 	for _, number := range numbers {
 		about := rulings.About(number)
+		if err := about.CheckReadable(); err != nil {
+			return nil, err
+		}
 		if !about.Void() {
 			continue
 		}
-		repeated, err := a.wasRepeated(ctx, number, about[0].Communities[0], rulings)
+
+		community := slicex.First(about, func(r electing.Ruling) bool { return r.Damage == nil }).Communities[0]
+		repeated, err := a.wasRepeated(ctx, number, community, rulings)
 		if err != nil {
 			return nil, fmt.Errorf("the elections after %s: %w", number, err)
 		}
@@ -49,6 +55,10 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 func (a *Summaries) wasRepeated(ctx context.Context, number, community string, rulings electing.Rulings) (bool, error) {
 	void, err := a.Cases.Filed(ctx, number)
 	if err != nil || void == nil {
+		return false, err
+	}
+
+	if err := rulings.In(community).CheckReadable(); err != nil {
 		return false, err
 	}
 

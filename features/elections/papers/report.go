@@ -160,7 +160,7 @@ func (s Source) fillReport(
 
 	ruled := a.afterRulings(rulings)
 	report.Outcome = ruled.result.Result.String()
-	if rulings.Void() || len(ruled.winners()) < len(a.winners()) {
+	if rulings.Void() || rulings.IsInDoubt() || len(ruled.winners()) < len(a.winners()) {
 		report.Outcome = strings.Join(changes, "")
 	}
 	if e.isBeingRecounted(round) && len(later) == 0 {
@@ -377,7 +377,7 @@ func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Ruli
 }
 
 func describeAnnulments(rulings electing.Rulings) []string {
-	return slicex.FilterMap(rulings, func(r electing.Ruling) (string, bool) { return r.Text, r.ChangesResult() })
+	return slicex.FilterMap(rulings, func(r electing.Ruling) (string, bool) { return r.Text, r.MarksResult() })
 }
 
 // officeLabel returns the label of an office. The seat reserved for a woman is labelled as a member's.

@@ -1,30 +1,89 @@
 package store_test
 
 import (
+	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/features/elections/count"
 	"gongzhi/internal/domain/damage"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/storetest"
 )
 
-// testUnreadableRuling: a ruling whose filing is lost is never left out unnoticed.
-func testUnreadableRuling(t *testing.T, b bundle) {
-	storetest.SaveTree(t, b.Bundle)
-	ctx, kind := t.Context(), electing.RulingKinds()[0]
-	number := electionOf(t, b, "0101", "")
-	storetest.Exec(t, b.Bundle, "UPDATE cases SET kind = '"+string(kind)+"'")
-	storetest.Exec(t, b.Bundle, "DELETE FROM filings")
-
-	_, err := b.Rulings(damage.WithNotes(ctx))
-	require.True(t, damage.Is(err), err)
-
-	require.NoError(t, b.Suspect(ctx, []string{number}))
-	require.NoError(t, b.GiveUpCase(ctx, number))
-	listing := damage.WithNotes(ctx)
-	_, err = b.Rulings(listing)
+// annul records a case that has declared an election of community 0101 void.
+func annul(t *testing.T, b bundle, election string) string {
+	t.Helper()
+	f := storetest.Filing("annulment")
+	f.Form = json.RawMessage(`{"community":"0101","election":"` + election + `","scope":"whole"}`)
+	f.Command.Filing.Kind, f.Command.Filing.Parent = electing.Annulment, &procedure.Parent{Case: election}
+	c, _, err := b.StartCase(t.Context(), f)
 	require.NoError(t, err)
-	require.Equal(t, []string{number}, damage.Noted(listing))
+
+	filed := *c.Filing
+	filed.Case = c.Case
+	s := storetest.Begin(c.Case, storetest.Initiator, procedure.Started{Filing: filed, Title: "认定选举无效"})
+	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Completed},
+	})
+	storetest.AppendAll(t, b.Bundle, s)
+	return c.Case
+}
+
+// testUnreadableRuling returns the test that a ruling damaged by a statement puts only its own election in doubt.
+func testUnreadableRuling(statement string) func(*testing.T, bundle) {
+	return func(t *testing.T, b bundle) {
+		storetest.SaveTree(t, b.Bundle)
+		election := electionOf(t, b, "0101", procedure.Completed, voted(count.First, 10, 1, true))
+		other := electionOf(t, b, "0102", procedure.Completed, voted(count.First, 10, 1, true))
+		number := annul(t, b, election)
+		storetest.Exec(t, b.Bundle, statement+" case_number = '"+number+"'")
+
+		ctx := damage.WithNotes(t.Context())
+		rulings, err := b.Rulings(ctx)
+		require.NoError(t, err)
+		require.Equal(t, []string{number}, damage.Noted(ctx))
+		require.True(t, damage.Is(rulings.About(election).CheckReadable()))
+		require.Empty(t, rulings.About(other))
+
+		terms, err := b.Terms(ctx)
+		require.True(t, damage.Is(err), err)
+		require.Equal(t, []string{"0102", "0201"},
+			slicex.Map(terms, func(t electing.Term) string { return t.Community }))
+
+		require.NoError(t, b.GiveUpCase(ctx, number))
+		rulings, err = b.Rulings(ctx)
+		require.NoError(t, err)
+		require.NoError(t, rulings.CheckReadable())
+		require.True(t, rulings.About(election).IsInDoubt())
+	}
+}
+
+// testRulingOfUnknownElection: it may have voided any election.
+func testRulingOfUnknownElection(t *testing.T, b bundle) {
+	storetest.SaveTree(t, b.Bundle)
+	annul(t, b, electionOf(t, b, "0101", procedure.Completed))
+	storetest.Exec(t, b.Bundle, "DELETE FROM filings")
+	storetest.Exec(t, b.Bundle, "UPDATE cases SET body = '{'")
+
+	_, err := b.Rulings(damage.WithNotes(t.Context()))
+	require.True(t, damage.Is(err), err)
+}
+
+// testElectionWithoutFiling: an election whose filing is lost or cut still begins its community's term.
+func testElectionWithoutFiling(t *testing.T, b bundle) {
+	storetest.SaveTree(t, b.Bundle)
+	number := electionOf(t, b, "0101", procedure.Completed, voted(count.First, 10, 1, true))
+
+	for _, statement := range []string{"UPDATE filings SET form = substr(form, 1, 5)", "DELETE FROM filings"} {
+		storetest.Exec(t, b.Bundle, statement)
+		ctx := damage.WithNotes(t.Context())
+		terms, err := b.Terms(ctx)
+		require.NoError(t, err)
+		require.Equal(t, "2031-10-01", terms[0].Ends.String())
+		require.Equal(t, []string{number}, damage.Noted(ctx))
+	}
 }

@@ -22,14 +22,21 @@ func TestPostgres(t *testing.T) {
 	storetest.SuiteWith(t, pgtest.Copies(t, store.Migrate), newBundle, suite, withElections)
 }
 
-var withElections = storetest.WithIntakes(map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(nil)})
+func withElections(o *store.Options) {
+	o.Intakes = map[procedure.Kind]procedure.Intake{election.Kind: election.Intake(nil)}
+	o.Catalog = []procedure.Procedure{election.Procedure()}
+}
 
 var suite = map[string]func(*testing.T, bundle){
 	"Counts":              testCounts,
 	"Incidents":           testIncidents,
 	"Names":               testNames,
 	"Terms":               testTerms,
-	"UnreadableRuling":    testUnreadableRuling,
+	"Terms/NoFiling":      testElectionWithoutFiling,
+	"Ruling/FilingLost":   testUnreadableRuling("DELETE FROM filings WHERE"),
+	"Ruling/EventsCut":    testUnreadableRuling("UPDATE events SET data = '{' WHERE"),
+	"Ruling/EventLost":    testUnreadableRuling("DELETE FROM events WHERE seq = 2 AND"),
+	"Ruling/Unlinked":     testRulingOfUnknownElection,
 	"Electorate":          testElectorate,
 	"SecretBallot":        testSecretBallot,
 	"Electorate/Handouts": testHandouts,

@@ -1,7 +1,9 @@
 package store
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +13,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
@@ -111,7 +114,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 		t.Street = u.Parent
 		t.Path = u.Path
 		t.Kind = kind
-		if err := kept[u.Code].copyTo(&t); err != nil {
+		if err := cmp.Or(kept[u.Code].copyTo(&t), rulings.In(u.Code).CheckReadable()); err != nil {
 			unreadable.Add(u.Name+"的任期", err)
 			continue
 		}
@@ -152,8 +155,8 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 	}
 
 	err := r.db.Read(ctx).Table("cases").
-		Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
-		Joins("JOIN filings ON filings.case_number = cases.number").
+		Select("cases.number, cases.open, COALESCE(filings.form, '') AS form, COALESCE(ballots.body, '') AS ballot").
+		Joins("LEFT JOIN filings ON filings.case_number = cases.number").
 		Joins("LEFT JOIN ballots ON ballots.case_number = cases.number AND ballots.result <> ''").
 		Where("cases.kind = ? AND (cases.open OR cases.state = ?)",
 			string(r.fullElectionKind()), string(procedure.Completed)).
@@ -165,7 +168,11 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 
 	all := map[string]electing.Term{}
 	for _, row := range rows {
-		community := electing.CommunityOf([]byte(row.Form))
+		community, err := r.findCommunity(ctx, row.Number, row.Form)
+		if err != nil {
+			return nil, err
+		}
+
 		t := all[community]
 		if row.Open {
 			t.Case = row.Number
@@ -185,6 +192,23 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 
 	return all, nil
 }
+
+// findCommunity returns the community of an election. If the filed form is lost or damaged, it notes the case and asks
+// the index of forms, and returns "" if that does not tell either.
+func (r *Reader) findCommunity(ctx context.Context, number, form string) (string, error) {
+	if community := electing.CommunityOf([]byte(form)); community != "" {
+		return community, nil
+	}
+	damage.Note(ctx, damage.Of(number, errNoCommunity))
+
+	named, err := r.listNamedCommunities(ctx, number)
+	if len(named) != 1 {
+		return "", err
+	}
+	return named[0], nil
+}
+
+var errNoCommunity = errors.New("its form names no community")
 
 // EnterTerms stores manually entered end dates of terms, by community, and audits the changes. A zero date
 // clears the entry.

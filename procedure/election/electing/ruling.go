@@ -80,6 +80,9 @@ type Ruling struct {
 	At          time.Time      `json:"-"` // when the decision was published here; zero: there is none
 	Decided     time.Time      `json:"-"` // the time that the decision on a complaint bears, which may be before At
 	Recount     time.Time      `json:"-"` // when a recount was ordered that has not been reported yet
+
+	Damage    error `json:"-"` // why the case cannot be read; only what it is about is then known
+	IsLeftOut bool  `json:"-"` // the checks of other cases go on without the unreadable case
 }
 
 // Reseat gives the seat of a person who was announced as elected to the person whom a recount shows to be elected.
@@ -153,6 +156,22 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 	return r, err
 }
 
+// Unreadable returns r as the ruling of a case that cannot be read: it has no decision, and its text says so.
+func (r Ruling) Unreadable(cause error) Ruling {
+	unknown := "本次选举的结果是否有效、有无更正"
+	if r.Kind == Postponement {
+		unknown = "换届是否延期"
+	}
+	return Ruling{
+		Case:        r.Case,
+		Kind:        r.Kind,
+		Election:    r.Election,
+		Communities: r.Communities,
+		Damage:      cause,
+		Text:        "相关办件 " + r.Case + " 的数据无法读取，" + unknown + "无法确认。",
+	}
+}
+
 // Day returns the day that the decision bears.
 func (r Ruling) Day() calendar.Date { return calendar.DateOf(cmp.Or(r.Decided, r.At)) }
 
@@ -189,6 +208,11 @@ func (r Ruling) ChangesResult() bool {
 	return r.Scope != "" || len(r.Reseated) > 0 || r.Voters > 0 || r.Erratum != ""
 }
 
+// MarksResult reports whether the ruling's text belongs with a result: it has changed the result, or may have.
+func (r Ruling) MarksResult() bool { return r.ChangesResult() || r.hidesResult() }
+
+func (r Ruling) hidesResult() bool { return r.Damage != nil && r.Kind != Postponement }
+
 // describeCorrections says in Chinese what the ruling has corrected in a filed result.
 func (r Ruling) describeCorrections() string {
 	said := slicex.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "未当选" })
@@ -222,6 +246,17 @@ func (rs Rulings) In(community string) Rulings {
 // Void reports whether one of the rulings has declared the whole election void.
 func (rs Rulings) Void() bool {
 	return slices.ContainsFunc(rs, func(r Ruling) bool { return r.Scope == Whole })
+}
+
+// Doubt returns the first unreadable complaint or annulment, or the zero value. It may have voided its election.
+func (rs Rulings) Doubt() Ruling { return slicex.First(rs, Ruling.hidesResult) }
+
+// IsInDoubt reports whether there is a Doubt.
+func (rs Rulings) IsInDoubt() bool { return slices.ContainsFunc(rs, Ruling.hidesResult) }
+
+// CheckReadable returns the damage of an unreadable ruling without which nothing may be decided, or nil.
+func (rs Rulings) CheckReadable() error {
+	return slicex.First(rs, func(r Ruling) bool { return r.Damage != nil && !r.IsLeftOut }).Damage
 }
 
 // Unseats reports whether one of the rulings has voided the election of the named winner, or the whole election.

@@ -112,6 +112,39 @@ func TestRuling_AReviewSaysThatAnAnnulmentStands(t *testing.T) {
 	})
 }
 
+func TestRuling_AnElectionWhoseAnnulmentCannotBeReadIsInDoubt(t *testing.T) {
+	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
+		e.UntilFiled()
+		void := e.Another(e.Street, "election-void", e.About(nil))
+		void.Do(e.Street, "annul", "submit", sim.Object{"scope": "winners", "winners": []string{"主甲"}, "reason": "贿选"})
+
+		store := e.W.Program.Store
+		setForm := func(form string) {
+			statement := "UPDATE filings SET form = " + form + " WHERE case_number = ?"
+			require.NoError(t, store.DB().Write(t.Context()).Exec(statement, void.Number).Error)
+		}
+		setForm("'?' || form")
+
+		const doubt = "有无更正无法确认"
+		for range 2 { // before and after it is given up
+			require.Equal(t, "结果无法确认", e.Row().Outcome.Label)
+			require.Contains(t, e.Board().Rulings[0].Text, doubt)
+			require.Contains(t, e.ResidentsPage(), doubt)
+			require.Equal(t, 1, e.Totals().Total.Waiting)
+			require.Contains(t, e.Totals().Partial, "无法读取")
+			require.NotContains(t, e.Cells("计票", "当选"), []string{"当选"})
+			require.True(t, e.Street.Get("/committees").Mentions(doubt))
+			e.Refused(e.PaperAs(e.Street, "certificates", ""), "election.in_doubt", doubt)
+			e.Paper("report", "", doubt)
+			require.NoError(t, store.GiveUpCase(t.Context(), void.Number))
+		}
+
+		setForm("substr(form, 2)")
+		require.NoError(t, store.ClearSuspicion(t.Context(), void.Number))
+		require.Contains(t, e.Row().Outcome.Label, "部分当选无效")
+	})
+}
+
 func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilPoll("一站", "二站")

@@ -82,6 +82,42 @@ func testBadTemplate(t *testing.T, b storetest.Bundle) {
 	require.Contains(t, digest.Text, "另有 1 件没有列出")
 }
 
+// testCasesWithoutFiling: an ended one fails a check until it is given up. An open one is filed again, so checks
+// leave it out.
+func testCasesWithoutFiling(t *testing.T, b storetest.Bundle) {
+	storetest.SaveTree(t, b)
+	file := func(day int) *storetest.Script {
+		at := storetest.Now.AddDate(0, 0, day)
+		return storetest.File(t, b.Store, storetest.Kind, "XW", "0101", at, `{"community":"0101"}`)
+	}
+	storetest.AppendAll(t, b, file(-2))
+	storetest.AppendAll(t, b, file(-1).Ends(procedure.Completed))
+	all, err := b.Mentioning(t.Context(), "0101", storetest.Kind)
+	require.NoError(t, err)
+	require.Len(t, all, 2)
+	ended := all[1].Number
+	storetest.Exec(t, b, "DELETE FROM filings")
+
+	lists := []func(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error){b.Concerning, b.Mentioning}
+	for _, list := range lists {
+		_, err := list(damage.WithStrictNotes(t.Context()), "0101", storetest.Kind)
+		require.True(t, damage.Is(err), err)
+
+		reading := damage.WithNotes(t.Context())
+		found, err := list(reading, "0101", storetest.Kind)
+		require.NoError(t, err)
+		require.Empty(t, found)
+		require.Equal(t, []string{ended}, damage.Noted(reading))
+	}
+
+	require.NoError(t, b.GiveUpCase(t.Context(), ended))
+	for _, list := range lists {
+		found, err := list(t.Context(), "0101", storetest.Kind)
+		require.NoError(t, err)
+		require.Empty(t, found)
+	}
+}
+
 func testBadChoice(t *testing.T, b storetest.Bundle) {
 	staff(t, b)
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))

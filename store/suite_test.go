@@ -270,6 +270,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"BadItems/Messages":           testBadMessages,
 		"BadItems/Template":           testBadTemplate,
 		"BadItems/Choice":             testBadChoice,
+		"BadItems/Filings":            testCasesWithoutFiling,
 		"BadItems/Delivery":           testBadDelivery,
 		"BadItems/Commands":           testBadCommands,
 		"BadItems/ErasedFile":         testBadErasedFile,

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -120,7 +121,7 @@ func (r *Reader) workedOnBy(s record.Scope, unit string) db.Condition {
 }
 
 // IndicatorTally returns an indicator's denominator (all items of a source) and numerator (those that count), for a
-// unit and those below it, as far as the scope oversees them.
+// unit and those below it, as far as the scope oversees them. It notes the unreadable cases that the figures may lack.
 func (r *Reader) IndicatorTally(
 	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question,
 ) (indicators.Tally, error) {
@@ -129,12 +130,35 @@ func (r *Reader) IndicatorTally(
 	if err != nil {
 		return t, err
 	}
+	if err := r.noteSuspectsOf(ctx, src, q); err != nil {
+		return t, err
+	}
+
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return fromSubquery(tx, c).Select("count(*) AS whole, count(CASE WHEN counts = 1 THEN 1 END) AS part").
 			Scan(&t).Error
 	})
 	return t, db.Wrap(err, "count an indicator")
 }
+
+// noteSuspectsOf notes the suspects among the district's cases of a source's procedure that were open in q.Period.
+// Which units have worked on them may be unreadable too.
+func (r *Reader) noteSuspectsOf(ctx context.Context, src indicators.Source, q indicators.Question) error {
+	if src.Way.OfRegister() {
+		return nil
+	}
+
+	numbers, err := db.Gather(r.db.Read(ctx), "the suspects of an indicator", db.ScanText,
+		`SELECT case_number FROM faults WHERE `+isSuspicion+` AND EXISTS (SELECT 1 FROM cases
+			WHERE number = faults.case_number AND kind = ? AND district = ? AND started_at < ? AND (open OR changed_at >= ?))`,
+		string(src.Kind), q.District, db.Micros(q.Period.Last().End()), db.Micros(q.Period.First.Start()))
+	for _, number := range numbers {
+		damage.Note(ctx, damage.Of(number, errSuspect))
+	}
+	return err
+}
+
+var errSuspect = errors.New("it could not be read before")
 
 // IsSourceInUse reports whether any unit of q.District had, by the end of q.Period, written in the source's register
 // or filed a case of its procedure.

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/partial"
 	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -57,6 +58,7 @@ type IndicatorsView struct {
 	MayChange   bool           `json:"may_change"`
 	Sum         indicators.Sum `json:"sum"`
 	Systems     []ScoredSystem `json:"systems"`
+	partial.View
 }
 
 // ScoredSystem is one indicator system (体系) with its scores.
@@ -151,6 +153,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 		v.Systems = append(v.Systems, scored)
 	}
 
+	v.View = partial.DescribeDamage(ctx)
 	return rest.Answer(v), nil
 }
 

@@ -123,6 +123,19 @@ func TestASourceThatTheDistrictHasNotBegunToUseHasNoData(t *testing.T) {
 }
 
 // A deputy does not oversee the delegator's unit.
+func TestIndicatorsTellOfAnUnreadableCaseOfTheirPeriod(t *testing.T) {
+	t.Parallel()
+	w := servertest.New(t)
+	w.Kind.Kind = "xw-conference"
+	s := storetest.File(t, w.Store, w.Kind.Kind, "XW", "0101", storetest.Now, `{}`).Ends(procedure.Completed)
+	w.AppendScript(s)
+	require.Empty(t, scores(w, "director", "").Partial)
+
+	require.NoError(t, w.Store.Suspect(t.Context(), []string{s.Number, servertest.SampleNumber}))
+	require.Contains(t, scores(w, "director", "").Partial, "有 1 件办件的数据无法读取")
+	require.Empty(t, scores(w, "director", "?from=2025-01&to=2025-12").Partial)
+}
+
 func TestIndicatorsOfADeputy(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

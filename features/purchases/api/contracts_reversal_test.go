@@ -98,4 +98,7 @@ func TestOpenDataPrefix(t *testing.T) {
 	purchasestest.Discloses(w)
 	require.Contains(t, public("/public/ocds/"+purchasestest.Bought), `"tag":["planning"]`)
 	require.Contains(t, public("/public/ocds"), "/api/v1/public/ocds/"+purchasestest.Bought)
+
+	w.Exec("UPDATE events SET data = '{'")
+	require.Contains(t, public("/public/ocds"), `"partial":"有 1 件办件的数据无法读取`)
 }

@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
+	"gongzhi/internal/access/partial"
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -238,8 +239,9 @@ type PublicPurchase struct {
 // still have a next one.
 func (s *Service) publicPurchases(
 	ctx context.Context, in *rest.Paging,
-) (*rest.Reply[record.Page[PublicPurchase]], error) {
-	page := record.Page[PublicPurchase]{Items: []PublicPurchase{}}
+) (*rest.Reply[partial.Page[PublicPurchase]], error) {
+	var page partial.Page[PublicPurchase]
+	page.Items = []PublicPurchase{}
 	kinds := slices.DeleteFunc(slices.Sorted(maps.Keys(s.Hooks)), func(k procedure.Kind) bool {
 		return s.Hooks[k].Disclose == nil
 	})
@@ -271,6 +273,7 @@ func (s *Service) publicPurchases(
 		}
 	}
 
+	page.View = partial.DescribeDamage(ctx)
 	return rest.Answer(page), nil
 }
 

@@ -45,10 +45,7 @@ func SightOf(ctx context.Context, kinds []procedure.Kind) Sight {
 // posts are held. subject names what is listed, such as 表决. Call it after the cases have been read: the view also
 // tells of those that could not be.
 func Describe(ctx context.Context, subject, unit string, seesAll Sight) View {
-	var view View
-	if n := len(damage.Noted(ctx)); n > 0 {
-		view.Partial = fmt.Sprintf("有 %d 件办件的%s，此处的列表和合计可能不全，请联系运行监控人员。", n, damage.Title)
-	}
+	view := DescribeDamage(ctx)
 
 	areas := []string{unit}
 	if unit == "" {
@@ -60,6 +57,14 @@ func Describe(ctx context.Context, subject, unit string, seesAll Sight) View {
 
 	view.Partial += fmt.Sprintf("您的岗位只能查看部分%s，此处不是全部情况。「%s」「%s」岗位可查看全区，如有需要请联系系统管理员任命。",
 		subject, procedure.DistrictReader.Title(), procedure.Organisation.Title())
+	return view
+}
+
+// DescribeDamage is Describe for an answer that lacks only the cases that could not be read.
+func DescribeDamage(ctx context.Context) (view View) {
+	if n := len(damage.Noted(ctx)); n > 0 {
+		view.Partial = fmt.Sprintf("有 %d 件办件的%s，此处的列表和合计可能不全，请联系运行监控人员。", n, damage.Title)
+	}
 	return view
 }
 

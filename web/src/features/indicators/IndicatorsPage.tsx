@@ -3,6 +3,7 @@ import { HandbookLink } from "../../components/HandbookLink";
 import { LinkButton } from "../../components/LinkButton";
 import { Loaded } from "../../components/Loaded";
 import { PageHead } from "../../components/PageHead";
+import { PartialNotice } from "../../components/PartialNotice";
 import { PlainTable } from "../../components/PlainTable";
 import { PrintButton } from "../../components/PrintButton";
 import { useFilters } from "../../components/useFilters";
@@ -41,6 +42,7 @@ export function Component() {
         {(of) => (
           <>
             <Filters of={of} set={set} />
+            <PartialNotice text={of.partial} />
             <p className="sentence-large" role="status">
               {summary(of.name, of.sum)}
             </p>

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,7 +29,9 @@ type communityElection struct {
 	form                                    election.Form
 	mode                                    rules.ElectionMode
 	voters                                  int64
-	sheet                                   rules.CountSheet
+	// how many of those on the roll are listed as the representatives who vote; 0: all vote
+	representatives int
+	sheet           rules.CountSheet
 	// seats other than the chair's and the deputy's
 	members int64
 	ballot  int // the number of the current ballot
@@ -182,7 +185,7 @@ func sampleElections(p *player) []*communityElection {
 
 	light := of("0202", "灯塔社区", "jd02.wei", "sq0202.zou", "sq0202.deng", "sq0202.ding")
 	light.mode = rules.ResidentReps
-	light.voters = 60
+	light.voters, light.representatives = 180, 60
 	light.afterFirstBallot = (*communityElection).postpone
 	light.sheet = rules.CountSheet{
 		Issued:   40,
@@ -335,7 +338,13 @@ func (r *communityElection) registerVoters() error {
 	if err := r.uploadRoll(); err != nil {
 		return err
 	}
-	r.form.Voters = r.voters
+
+	r.form.Representatives = nil
+	for n := range r.representatives {
+		name, _ := inventResident(r.form.Community, 1+n) // correctRoll strikes off the first resident
+		r.form.Representatives = append(r.form.Representatives, name)
+	}
+	r.form.Voters = cmp.Or(int64(r.representatives), r.voters)
 	return r.submitForm(r.organiser, election.Roll.Name)
 }
 

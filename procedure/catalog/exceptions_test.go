@@ -70,7 +70,7 @@ var rewrites = map[string][]exception{
 	"method":         {{"election", "meetings", "a list to which each meeting adds its own row"}},
 	"roll": {{
 		kinds: "by-election",
-		what:  "voters",
+		what:  "voters representatives",
 		why:   "the scheme has the size of the old roll, this stage that of the renewed one",
 	}},
 	"nomination": {
@@ -207,6 +207,7 @@ var names = []exception{
 		why:   "free text: residents without accounts",
 	},
 	{kinds: elections, what: "office_address office_phone", why: "free text that a notice publishes"},
+	{kinds: "by-election recall", what: "representatives", why: "free text: residents without accounts"},
 	{kinds: "by-election", what: "sitting.name", why: "a member of the sitting committee"},
 	{kinds: "recall", what: "people.name", why: "a member of the sitting committee"},
 	{kinds: "election-complaint election-void", what: "winners", why: "somebody whom the election has elected"},

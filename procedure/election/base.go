@@ -1,7 +1,6 @@
 package election
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -18,29 +17,7 @@ import (
 const codeBase = "election.representatives"
 
 func (f Form) base() electing.Base {
-	return electing.Base{
-		Mode:            f.Mode,
-		Voters:          f.Voters,
-		Planned:         f.Delegates,
-		Representatives: f.Representatives,
-		Unlisted:        f.countUnlistedChanges(),
-	}
-}
-
-// countUnlistedChanges returns those added to a paper roll who are not listed as representatives, less those struck off
-// who still are.
-func (f Form) countUnlistedChanges() (n int64) {
-	for _, name := range f.AddedVoters {
-		if !electing.HasName(f.Representatives, name) && !f.namesStruckVoter(name, "") {
-			n++
-		}
-	}
-	for _, v := range f.StruckVoters {
-		if electing.HasName(f.Representatives, v.Name) || electing.HasName(f.Representatives, v.numberedName()) {
-			n--
-		}
-	}
-	return n
+	return electing.Base{Mode: f.Mode, Voters: f.Voters, Representatives: f.Representatives}
 }
 
 func (i Shared) readBase(raw []byte) (electing.Base, error) {
@@ -57,30 +34,34 @@ func (f Form) countImportedVoters(ctx context.Context, rolls electing.Electorate
 	return f.base().Count(imported), nil
 }
 
-// countVotersOfCase is countImportedVoters for a case's current form, whose number of voters is published.
-func (i Shared) countVotersOfCase(ctx context.Context, number string, published int64) (int64, error) {
+// countVotersOfCase returns how many people may vote in a case with an imported roll, and otherwise 0.
+func (i Shared) countVotersOfCase(ctx context.Context, number string) (int64, error) {
 	imported, err := i.VotersOn(ctx, number)
-	if err != nil || imported <= published {
-		return imported, err
+	if err != nil || imported == 0 {
+		return 0, err
 	}
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return imported, err
 	}
 	base, err := i.readBase(filed.Form)
-	return base.Count(imported), err
+	if err != nil || base.Listed() == 0 {
+		return imported, err
+	}
+
+	s, err := procedure.ReadState(ctx, i, number, electing.Fold)
+	return base.AsCounted(s.CountedVoters(), imported).Count(imported), err
 }
 
-// listsWhoVotes reports whether the form's list of representatives, and not the roll, says who votes. A list is taken
-// for a part of them if it has less than half of a number of voters that can all be representatives.
-func (f Form) listsWhoVotes(imported int64) bool {
-	listed := f.base().Listed()
-	most := f.Delegates
-	if imported == 0 {
-		most = cmp.Or(most, electing.MostRepresentatives)
+// CheckRepresentatives blocks a list of the voting representatives that is empty, or has a blank or repeated name.
+func CheckRepresentatives(names []string) []procedure.Finding {
+	var ch checker
+	if len(names) == 0 {
+		ch.Block("election.voters", "representatives", "由居民代表投票的，名单人数按代表人数计算（%s第十九条）。请列出居民代表",
+			electing.LawCommittee)
 	}
-	isPart := 2*listed < f.Voters && cmp.Or(imported, f.Voters) <= most
-	return listed > 0 && !isPart && (imported == 0 || f.base().IsRollOfResidents(imported))
+	ch.checkNames("representatives", "居民代表", names, 0, maxVoters)
+	return ch.Findings
 }
 
 // checkPublishedVoters checks the number of voters with which the roll is published.
@@ -93,71 +74,58 @@ func (ch *checker) checkPublishedVoters(
 	}
 
 	isByRepresentatives := ch.form.Mode == rules.ResidentReps
-	listed := ch.form.base().Listed()
-	switch {
-	case ch.form.listsWhoVotes(imported):
-		return ch.countRepresentatives(ctx, rolls, imported, h.roll.Voters)
-	case imported == 0:
-		return nil
-	case imported < listed:
+	switch listed := ch.form.base().Listed(); {
+	case isByRepresentatives && listed == 0 && ch.past: // a corrected mode; the published number stays until then
+		ch.Warn(codeBase, "representatives", "由居民代表选举的，名单人数按代表人数计算。更正后请办理「%s」，列出居民代表",
+			CorrectRoll.Title)
+	case imported > 0 && imported < listed:
 		ch.Block("election.voters", "representatives", "列出的居民代表有 %d 人，导入的名单只有 %d 人。请补登或核对",
 			listed, imported)
-		return nil
-	case isByRepresentatives && listed == 0 && ch.form.base().AreTooMany(imported):
-		ch.Block("election.voters", "voters",
-			"由居民代表选举的，只有居民代表投票（%s第十四条），导入的名单却有 %d 人。请列出居民代表，或改为导入居民代表的名单",
-			electing.LawCommittee, imported)
-		return nil
+	case isByRepresentatives:
+		return ch.countRepresentatives(ctx, rolls, imported, h.roll.Voters)
+	case imported == 0:
 	case ch.form.Voters == 0:
 		ch.propose("voters", imported)
 	case ch.form.Voters != imported:
 		ch.Block("election.voters", "voters", "选民名单共 %d 人，当前填写为 %d 人", imported, ch.form.Voters)
 	}
-
-	switch {
-	case !isByRepresentatives || ch.form.Partial || imported == listed:
-	case listed > 0:
-		ch.Warn(codeBase, "representatives",
-			"列出的居民代表为 %d 人，导入的 %d 人均按居民代表计算。名单中还有其他居民的，请改为导入居民代表的名单", listed, imported)
-	case imported != ch.form.Delegates:
-		ch.Warn(codeBase, "representatives", "导入的 %d 人均按居民代表计算。名单中还有其他居民的，请列出居民代表", imported)
-	}
 	return nil
 }
 
-// countRepresentatives derives the number of voters from the listed representatives, and checks their names. It doubts
-// a number below the published one, which is 0 before the roll's publication.
+// countRepresentatives checks the list of representatives, and derives the number of voters from it. It doubts a
+// number below the published one, which is 0 before the roll's publication.
 func (ch *checker) countRepresentatives(
 	ctx context.Context, rolls electing.Electorates, imported, published int64,
 ) error {
-	base := ch.form.base()
-	named := base.CountNamed(imported)
+	listed := ch.form.base().Listed()
+	if listed == 0 || imported == 0 {
+		ch.Findings = append(ch.Findings, CheckRepresentatives(ch.form.Representatives)...)
+	}
+	if listed == 0 {
+		return nil
+	}
+
 	if ch.form.Voters == 0 {
-		ch.propose("voters", named)
+		ch.propose("voters", listed)
 	}
-	ch.form.Voters = named
-	ch.derive("voters", named)
+	ch.form.Voters = listed
+	ch.derive("voters", listed)
 
 	switch {
-	case named < published:
+	case listed < published:
 		ch.Doubt("election.voters", "representatives", "名单人数由已公布的 %d 人减为 %d 位居民代表。选举是否有效按 %[2]d 人计算",
-			published, named)
-	case named < base.Planned:
+			published, listed)
+	case listed < ch.form.Delegates:
 		ch.Doubt("election.voters", "representatives", "应推选居民代表 %d 人，列出 %d 人。选举是否有效按 %[2]d 人计算",
-			base.Planned, named)
+			ch.form.Delegates, listed)
 	default:
-		ch.Fine(codeBase, "representatives", "由居民代表选举：名单人数按列出的 %d 位居民代表计算", named)
+		ch.Fine(codeBase, "representatives", "由居民代表选举：名单人数按列出的 %d 位居民代表计算", listed)
 	}
 
-	switch {
-	case ch.stage == Final.Name && !ch.form.Has(RollChangesWithFinalList):
-		// A repeated election has taken the names over, and this stage cannot change them.
-	case imported > 0:
-		return ch.checkRepresentativesOnRoll(ctx, rolls)
-	default:
-		ch.checkNames("representatives", "居民代表", base.Representatives, 0, maxVoters)
+	if imported == 0 {
+		return nil
 	}
-	return nil
+	return ch.checkRepresentativesOnRoll(ctx, rolls)
 }
 
 // checkRepresentativesOnRoll blocks a list that counts a person twice, or lets a representative's namesake vote. It
@@ -203,39 +171,22 @@ func (ch *checker) checkRepresentativesOnRoll(ctx context.Context, rolls electin
 func (ch *checker) checkFinalVoters(ctx context.Context, rolls electing.Electorates, h *history, imported int64) error {
 	f, before := ch.form, h.recorded
 	isChanged := f.Voters != before.Voters || !slices.Equal(f.Representatives, before.Representatives)
-	if isChanged && f.listsWhoVotes(imported) {
-		var published int64 // checkRollSize doubts a smaller number on paper
-		if imported > 0 {
-			published = before.base().Count(imported)
-		}
-		if err := ch.countRepresentatives(ctx, rolls, imported, published); err != nil {
-			return err
-		}
+	if f.Has(RollChangesWithFinalList) && isChanged && f.base().Listed() > 0 {
+		return ch.countRepresentatives(ctx, rolls, imported, h.roll.Voters)
 	}
 
 	if imported > 0 {
-		imported = ch.form.base().Count(imported)
+		imported = f.base().Count(imported)
 	}
 	ch.checkRollSize(h, imported)
 	return nil
 }
 
-// recountsRepresentatives reports whether an answer to CorrectRoll takes the number of voters from the listed
-// representatives. It does if it changes the list, or confirms it in an election that counts too many. An answer that
-// only strikes off or adds people, here or on the roll's page, does neither.
-func (f Form) recountsRepresentatives(before Form, imported int64) bool {
-	if !f.listsWhoVotes(imported) {
-		return false
-	}
-	if !slices.Equal(f.Representatives, before.Representatives) {
-		return true
-	}
-
-	isConfirmed := slices.Equal(f.StruckVoters, before.StruckVoters) && slices.Equal(f.AddedVoters, before.AddedVoters)
-	if imported > 0 && f.Has(RollChangesWithFinalList) { // every answer has the list, also one from the roll's page
-		isConfirmed = f.base().AreTooMany(imported)
-	}
-	return isConfirmed && before.base().DescribeExcess(imported) != ""
+// recountsRepresentatives reports whether an answer to CorrectRoll takes the number of voters from the representatives
+// whom it lists. It does if it changes the list, or confirms it in an election that has published another number.
+func (f Form) recountsRepresentatives(before Form) bool {
+	isChanged := !slices.Equal(f.Representatives, before.Representatives)
+	return f.base().Listed() > 0 && (isChanged || !before.base().IsList())
 }
 
 // recountRepresentatives is countRepresentatives for CorrectRoll. A smaller number needs a reason, which earlier
@@ -243,14 +194,14 @@ func (f Form) recountsRepresentatives(before Form, imported int64) bool {
 func (ch *checker) recountRepresentatives(ctx context.Context, r Records, before Form, imported int64) error {
 	published := before.base().Count(imported)
 	lacksReason := !ch.form.Has(RollCorrectionNeedsOpinion) && strings.TrimSpace(ch.form.RollNote) == ""
-	if lacksReason && ch.form.base().CountNamed(imported) < published {
+	if lacksReason && ch.form.base().Listed() < published {
 		ch.Block("form.required", "roll_note", "居民代表少于已公布的 %d 人，请填写人数变动原因", published)
 	}
 	return ch.countRepresentatives(ctx, r, imported, published)
 }
 
-// shrinksBase reports whether a correction names fewer representatives than the published number of voters.
+// shrinksBase reports whether a correction lists fewer representatives than the published number of voters.
 func shrinksBase(p procedure.Progress) bool {
-	named := readForm(p.Corrected).base().CountNamed(0)
-	return p.HasPassed(Roll.Name) && named > 0 && named < readForm(p.Form).Voters
+	listed := readForm(p.Corrected).base().Listed()
+	return procedure.OncePassed(Roll.Name, SchemeStage)(p) && listed > 0 && listed < readForm(p.Form).Voters
 }

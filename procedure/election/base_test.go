@@ -24,13 +24,12 @@ func TestRoll_ListedRepresentativesAreTheVoters(t *testing.T) {
 	t.Parallel()
 	c := newCase(t)
 	assert.EqualValues(t, 2, c.check(Roll, byRepresentatives(600, "代甲 代乙")).Derived["voters"])
-	assert.EqualValues(t, 2, c.check(Roll, byRepresentatives(3, "代甲 代乙")).Derived["voters"])
-	assert.NotContains(t, c.check(Roll, byRepresentatives(40, "代甲 代乙")).Derived, "voters", "a part of them is listed")
+	assert.EqualValues(t, 2, c.check(Roll, byRepresentatives(40, "代甲 代乙")).Derived["voters"])
 
 	c.importRoll("")
-	assert.EqualValues(t, 2, c.check(Roll, byRepresentatives(8, "主甲 主乙")).Derived["voters"])
+	assert.EqualValues(t, 7, c.check(Roll, byRepresentatives(8, but("委戊"))).Derived["voters"])
 	c.expect(Roll, byRepresentatives(8, "主甲 代乙"), "warn election.representatives representatives 居民代表代乙不在选民名单上")
-	c.expect(Roll, byRepresentatives(8, ""), "warn election.representatives representatives 导入的 8 人均按居民代表计算")
+	c.expect(Roll, byRepresentatives(8, ""), "block election.voters representatives 请列出居民代表")
 	c.expect(Roll, byRepresentatives(8, "一 二 三 四 五 六 七 八 九"),
 		"block election.voters representatives 导入的名单只有 8 人")
 }
@@ -74,20 +73,15 @@ func TestCorrection_OfFewerRepresentativesIsConfirmedByTheStreet(t *testing.T) {
 	assert.False(t, isConfirmed(relisting("主甲 主乙 副乙")))
 }
 
-func TestCorrectRoll_FromTheRollsPageDoesNotRecount(t *testing.T) {
+func TestCorrectRoll_OnlyAnAnswerWithTheListLowersAPublishedNumber(t *testing.T) {
 	t.Parallel()
 	for _, version := range []procedure.StepsVersion{1, versions.Latest()} {
-		for _, names := range []string{"主甲 主乙", but("委戊")} {
-			c := fileCase(t, version, nil).importRoll("").enrol()
-			c.record(Objections, procedure.Publish, c.edited(byRepresentatives(8, names)))
-			c.roll = append(c.roll, electing.RollLine{No: "00009", Name: "李新"})
+		c := fileCase(t, version, nil).importRoll("").enrol()
+		c.record(Objections, procedure.Publish, c.edited(byRepresentatives(8, but("委戊"))))
 
-			emptyForm := relisting("")
-			if c.stored().Has(RollChangesWithFinalList) {
-				emptyForm = nil
-			}
-			assert.EqualValues(t, 9, c.submit(CorrectRoll, emptyForm).stored().Voters, "%d %s", version, names)
-		}
+		assert.EqualValues(t, 8, c.submit(CorrectRoll, relisting("")).stored().Voters, version)
+		c.submit(CorrectRoll, func(f *Form) { f.RollNote = "一人不是代表" })
+		assert.EqualValues(t, 7, c.stored().Voters, version)
 	}
 }
 
@@ -97,14 +91,31 @@ func TestCorrectRoll_FromTheRollsPageKeepsTheListedBase(t *testing.T) {
 	assert.EqualValues(t, 2, c.submit(CorrectRoll, relisting("")).stored().Voters)
 }
 
-func TestCorrectRoll_OnPaperKeepsTheAddedRepresentatives(t *testing.T) {
+func TestCorrectRoll_OnPaperOnlyTheListChangesTheBase(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).submit(Roll, byRepresentatives(2, "代甲 代乙"))
-	c.submit(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新") })
-	assert.Empty(t, c.stored().base().DescribeExcess(0))
-	c.submit(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 王新") })
-	assert.EqualValues(t, 4, c.stored().Voters)
-	assert.EqualValues(t, 4, c.submit(CorrectRoll, relisting("代甲 代乙 李新")).stored().Voters)
+	striking := func(f *Form) { f.StruckVoters = []StruckVoter{{Name: "代乙", Ground: "moved"}} }
+	c.expect(CorrectRoll, striking, "block election.struck representatives 代乙已除名",
+		"warn election.representatives representatives 仍为列出的 2 位")
+	assert.EqualValues(t, 2, c.submit(CorrectRoll, func(f *Form) { f.AddedVoters = list("李新 王新") }).stored().Voters)
+	assert.EqualValues(t, 3, c.submit(CorrectRoll, relisting("代甲 代乙 李新")).stored().Voters)
+}
+
+func TestRepeat_CountsTheListAndSaysSo(t *testing.T) {
+	t.Parallel()
+	void := newCase(t).listed().elect(nil)
+	void.form = void.edited(byRepresentatives(600, "代甲 代乙"))
+	c := void.annul(electing.FromVote)
+	f := Form{Community: "0101", Repeats: rulingNumber, Day: day(t, "2026-12-13")}.InTodaysSteps()
+	ruling, err := f.FindRepeatedRuling(t.Context(), c)
+	require.NoError(t, err)
+
+	require.NoError(t, f.CopyFromVoidElection(t.Context(), c, *ruling))
+	found, err := f.CheckRepeat(t.Context(), c, c.streetFiler(), c.now)
+
+	require.NoError(t, err)
+	assert.Equal(t, electing.Base{Mode: rules.ResidentReps, Voters: 2, Representatives: list("代甲 代乙")}, f.base())
+	assertFindings(t, found, "warn election.representatives day 原选举按 600 人计算")
 }
 
 func TestRoll_EachRepresentativeIsOnePerson(t *testing.T) {

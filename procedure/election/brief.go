@@ -87,7 +87,7 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 func (i Shared) briefOfCase(ctx context.Context, number string, f Form, s State) (b procedure.Brief, err error) {
 	var imported int64
 	if s.HasEntered(Roll.Name) {
-		if imported, err = f.countImportedVoters(ctx, i, number); err != nil {
+		if imported, err = i.countVotersOfCase(ctx, number); err != nil {
 			return b, err
 		}
 	}

@@ -371,7 +371,6 @@ func TestCheck_AcceptsAFormAtItsLimits(t *testing.T) {
 			Method,
 			func(f *Form) { f.Meetings[1].Present, f.Meetings[1].Yes = 60, 60 },
 		},
-		"no representative is listed": {Roll, func(f *Form) { f.Mode = rules.ResidentReps }},
 		"all representatives are listed": {
 			Roll,
 			func(f *Form) {

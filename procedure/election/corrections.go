@@ -28,7 +28,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 	unchosen := func(p procedure.Progress) bool {
 		return slices.ContainsFunc([]string{MeetingNotice.Name, Audit.Name, Committee.Name}, p.IsUnfinished)
 	}
-	all := procedure.CorrectionRules{
+	return procedure.CorrectionRules{
 		Clerical:    []string{"seal"},
 		Informative: []string{"seal", "office_address", "office_phone"},
 		Names: []string{
@@ -49,6 +49,11 @@ func (i Shared) corrections() procedure.CorrectionRules {
 				Confirmer: street,
 				Why:       "候选人须经街道资格审查",
 			},
+			{
+				Trigger:   procedure.Trigger{Fields: []string{"representatives"}, Once: shrinksBase},
+				Confirmer: street,
+				Why:       "居民代表少于已公布的人数，影响选举是否有效",
+			},
 		},
 		Finals: slices.Concat(dayFinals(), peopleFinals(), BallotFinals(i.Hooks()), []procedure.Final{
 			{
@@ -66,15 +71,6 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		}),
 		Instead: "如非填写错误，投票前请通过「候选人退出」「补充提名」变更人选；结果已公布的，请发起「选举结果申诉」",
 	}
-
-	if !i.partial { // a by-election chooses no representatives
-		all.Consequences = append(all.Consequences, procedure.Consequence{
-			Trigger:   procedure.Trigger{Fields: []string{"representatives"}, Once: shrinksBase},
-			Confirmer: street,
-			Why:       "居民代表少于已公布的人数，影响选举是否有效",
-		})
-	}
-	return all
 }
 
 // changesOwnRoll reports whether the correction changes whether a by-election has a voters' roll of its own.

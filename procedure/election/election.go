@@ -131,7 +131,7 @@ var (
 	}
 
 	Roll = procedure.Stage{
-		Name:        "roll",
+		Name:        electing.RollStage,
 		Title:       "选民名单",
 		Segment:     "登记",
 		Does:        "核定并公布选民名单",
@@ -307,7 +307,7 @@ var (
 		}},
 	}
 	Count = procedure.Stage{
-		Name:               "count",
+		Name:               electing.CountStage,
 		Title:              "投票计票",
 		Segment:            "投票",
 		Does:               "组织投票，当日开箱计票，两人分别录入计票单",

@@ -62,8 +62,7 @@ func TestCorrectRoll_OnPaperTheNamesGiveTheSize(t *testing.T) {
 	})
 	c.expectNotice(NoticeRollChanged, "恢复登记：\n赵一\n补登有误，予以撤销：\n王新\n不再列为居民代表：\n代乙\n补列为居民代表：\n代丙")
 	assert.EqualValues(t, 3, c.stored().Voters)
-	assert.Contains(t, declaredIn(Procedure(), CorrectRoll).Writes, "representatives")
-	assert.Empty(t, declaredIn(Procedure().InVersion(1), CorrectRoll).Writes)
+	assert.Contains(t, declaredIn(Procedure().InVersion(1), CorrectRoll).Writes, "representatives")
 
 	c.importRoll("")
 	assert.Equal(t, CorrectRoll.Asks, c.locked(CorrectRoll))

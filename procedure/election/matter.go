@@ -29,7 +29,7 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 
 	voters := in.Count("名单人数", "voters", "人")
 	if in.HasEntered(Roll.Name) && voters.Text != "" {
-		imported, err := i.countVotersOfCase(ctx, in.Case, in.Number("voters"))
+		imported, err := i.countVotersOfCase(ctx, in.Case)
 		if err != nil {
 			return procedure.Matter{}, err
 		}

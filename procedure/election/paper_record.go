@@ -71,7 +71,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	}
 
 	if form.Mode == rules.ResidentReps { // they vote themselves (art. 19)
-		record.Representatives = form.Representatives
+		record.Representatives, record.CountedVoters = form.Representatives, state.CountedVoters()
 	} else {
 		record.ProxyList = state.arrangement(Proxies, "公布委托投票名单后（无委托的，提交空名单）")
 		isRepublished := !record.Arranged.Known() && state.HasEntered(Place.Name) // the day has moved

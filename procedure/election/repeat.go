@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -142,10 +143,13 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	}
 
 	if h.roll.Community == "" {
-		h.roll, h.heard = void.Asked, true
-		if h.roll.Voters, err = void.countVoters(ctx, r); err != nil {
+		inherited, err := void.countVoters(ctx, r)
+		if err != nil {
 			return err
 		}
+		published := cmp.Or(h.roll.Voters, inherited) // CorrectRoll may have published another number
+		h.roll, h.heard = void.Asked, true
+		h.roll.Voters = published
 	}
 
 	if !h.repeat.keepsMilestone(Vetting.Name) {
@@ -163,14 +167,11 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 }
 
 // countVoters returns how many people may vote in a repeat of the election. These are its listed representatives even
-// if it has counted all residents.
+// if it has counted another number.
 func (h Held) countVoters(ctx context.Context, r Records) (int64, error) {
 	imported, err := r.VotersOn(ctx, h.Number)
 	base := h.Asked.base()
-	if h.Asked.listsWhoVotes(imported) {
-		return min(base.Count(imported), base.Listed()), err
-	}
-	return base.Count(imported), err
+	return cmp.Or(base.Listed(), base.Count(imported)), err
 }
 
 // eligiblePeople copies people, omitting leavers and barred people of the void election, sitting members, and offices
@@ -205,6 +206,9 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	f.Stations = old.AllStations(old.Stations)
 	f.Staff = old.Staff
 	f.Office = old.Office
+	if f.Mode == rules.ResidentReps {
+		f.Representatives = old.Representatives
+	}
 
 	if f.Voters, err = g.Void.countVoters(ctx, r); err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
 
@@ -76,6 +77,10 @@ func (f Form) CheckRepeat(
 	}
 	ch.form.Chooser, ch.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
 	ch.form.Enrolled = f.Partial && ch.form.HasOwnRoll(ch.figures)
+	if base := g.Void.Asked.base(); g.From != electing.FromCommittee && base.Listed() > 0 && !base.IsList() {
+		ch.Warn(codeBase, "day", "原选举按 %d 人计算，重新选举按列出的 %d 位居民代表计算。代表名单不全的，发起后请办理「%s」",
+			base.Voters, base.Listed(), CorrectRoll.Title)
+	}
 
 	try := func(day calendar.Date) (progress, []string, error) {
 		other := ch.form

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"gongzhi/calendar"
@@ -72,7 +73,7 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 }
 
 // reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage
-// that has not ended are "", not zero. voters is the size of the imported roll, or 0 to use the form's number.
+// that has not ended are "", not zero. voters is how many may vote, or 0 to use the form's number.
 // party is the number of Party members among the candidates.
 func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int64) ([]electing.Reported, error) {
 	form, err := Parse(raw)
@@ -140,7 +141,7 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 		{Title: "应选副主任", Value: after(Method, form.Vices)},
 		{Title: "应选委员", Value: after(Method, form.Members)},
 		{Title: "选民名单公布", Value: on(Roll)},
-		{Title: "名单人数", Value: after(Roll, form.base().Count(voters))},
+		{Title: "名单人数", Value: after(Roll, cmp.Or(voters, form.Voters))},
 		{Title: "新推选居民代表（人）", Value: after(Roll, chosen)},
 		{Title: "其中妇女", Value: womenChosen},
 		{Title: "正式候选人（人）", Value: after(Final, int64(len(form.People)))},

@@ -198,7 +198,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 		}
 	}
 
-	if len(f.Representatives) > 0 &&
+	if !f.Partial && len(f.Representatives) > 0 &&
 		(!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
 		facts.Republished = append(facts.Republished, NoticeDelegates)
 	}

@@ -99,10 +99,10 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 		return err
 	}
 
-	recounts := ch.form.recountsRepresentatives(h.recorded, imported)
+	recounts := ch.form.recountsRepresentatives(h.recorded)
 
 	// The roll's page publishes its changes with an empty form, which must not remove the representatives.
-	if imported > 0 && len(ch.form.Representatives) == 0 && len(h.recorded.Representatives) > 0 {
+	if len(ch.form.Representatives) == 0 && len(h.recorded.Representatives) > 0 {
 		ch.form.Representatives = h.recorded.Representatives
 		ch.form.Voters = h.recorded.Voters
 		ch.derive("representatives", ch.form.Representatives)
@@ -147,6 +147,9 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 			ch.Doubt("election.struck", rowField("struck_voters", i),
 				"除名的%s是被提名人。去世的请登记去世；无被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
 		}
+		if f.base().Listed() > 0 && electing.HasName(f.Representatives, v.numberedName()) {
+			ch.Block("election.struck", "representatives", "%s已除名，请从居民代表中删除", v.Name)
+		}
 	}
 
 	if text := electing.WarnOfProxies(before.standingProxies(), f.Mode, f.namesStruckVoter); text != "" {
@@ -154,6 +157,10 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	}
 	if recounts {
 		return ch.recountRepresentatives(ctx, r, before, 0)
+	}
+	if f.base().IsList() {
+		ch.Warn(codeBase, "representatives", "名单人数仍为列出的 %d 位居民代表。除名或补登的人员是居民代表的，请一并修改", f.Voters)
+		return nil
 	}
 
 	was := cmp.Or(before.Voters, h.roll.Voters)

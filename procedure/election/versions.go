@@ -186,7 +186,6 @@ func declareVersion(p *procedure.Procedure) {
 	p.EditStage(RollCorrectionNeedsOpinion, CorrectRoll, func(s *procedure.Stage) {
 		s.Options[0].Label, s.Options[0].Opinion = "写明核实的情况，公布更正", true
 	})
-	p.EditStage(RollChangesWithFinalList, CorrectRoll, func(s *procedure.Stage) { s.Writes = nil })
 	p.EditStage(RollChangesWithFinalList, Final, func(s *procedure.Stage) {
 		s.Writes = slices.Concat(s.Writes, []string{"voters", "roll_note", "representatives", "women"})
 	})

@@ -152,7 +152,7 @@ it("opens a by-election by itself when too few members are left, and asks for no
   const scheme = {
     ...(await form(elects, child)),
     mode: "resident_reps",
-    voters: 60,
+    representatives: Array.from({ length: 60 }, (_, i) => `示例-代表${i + 1}`),
     day: await later(40),
     size: 5,
     sitting,

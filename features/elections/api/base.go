@@ -15,19 +15,30 @@ import (
 
 // This file applies the base of an election, the people who may vote (electing.Base), to its imported roll.
 
-// listRepresentatives returns a line for each representative who votes, if the roll holds other residents too. It
-// returns nil if everybody on the roll votes.
-func (s *Service) listRepresentatives(
-	ctx context.Context, number string, base electing.Base,
-) ([]electing.RollLine, error) {
-	if base.Listed() == 0 {
-		return nil, nil
+// loadBase returns the base of a case as it stands after its count, and the size of its imported roll.
+func (s *Service) loadBase(ctx context.Context, kase record.Case) (electing.Base, int64, error) {
+	franchise, err := s.loadFranchise(ctx, kase)
+	if err != nil {
+		return electing.Base{}, 0, err
 	}
-	roll, err := s.Electorates.Electorate(ctx, number)
-	if err != nil || !base.IsPartOf(int64(roll.Voters)) {
+	roll, err := s.Electorates.Electorate(ctx, kase.Number)
+	imported := int64(roll.Voters)
+	if err != nil || franchise.Base.Listed() == 0 {
+		return franchise.Base, imported, err
+	}
+
+	state, err := procedure.ReadState(ctx, s.Cases.Reader, kase.Number, electing.Fold)
+	return franchise.Base.AsCounted(state.CountedVoters(), imported), imported, err
+}
+
+// listRepresentatives returns a line of the imported roll for each representative who votes. It returns nil if
+// everybody on the roll votes, or if none was imported.
+func (s *Service) listRepresentatives(ctx context.Context, kase record.Case) ([]electing.RollLine, error) {
+	base, imported, err := s.loadBase(ctx, kase)
+	if err != nil || imported == 0 || !base.IsList() {
 		return nil, err
 	}
-	lines, err := s.Electorates.Namesakes(ctx, number, base.Representatives)
+	lines, err := s.Electorates.Namesakes(ctx, kase.Number, base.Representatives)
 	return base.LinesIn(electing.IndexRoll(lines)), err
 }
 
@@ -37,61 +48,67 @@ func (s *Service) loadAttendance(ctx context.Context, kase record.Case, ballot i
 	if err != nil {
 		return attendance, err
 	}
-	franchise, err := s.loadFranchise(ctx, kase)
-	if err != nil {
-		return attendance, err
-	}
 
-	representatives, err := s.listRepresentatives(ctx, kase.Number, franchise.Base)
+	representatives, err := s.listRepresentatives(ctx, kase)
 	if len(representatives) > 0 {
 		attendance = attendance.Among(representatives)
 	}
 	return attendance, err
 }
 
-// findVotersAtTable returns the first of the people who match text and may vote.
+// findVotersAtTable returns the first of the people on the roll who match text, those who may vote before the others.
 func (s *Service) findVotersAtTable(ctx context.Context, f rollAccess, text string) ([]electorate.Elector, error) {
+	filter := electorate.Filter{Text: text}
+	if !f.rules.Base.IsList() {
+		return s.Electorates.RollVoters(ctx, f.kase.Number, filter, "", maxAtTable)
+	}
+
 	roll, err := s.Electorates.Electorate(ctx, f.kase.Number)
 	if err != nil {
 		return nil, err
 	}
-	filter := electorate.Filter{Text: text}
-	if !f.rules.Base.IsPartOf(int64(roll.Voters)) {
-		return s.Electorates.RollVoters(ctx, f.kase.Number, filter, "", maxAtTable)
-	}
-
-	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, f.rules.Base.Representatives)
-	if err != nil {
-		return nil, err
-	}
-	lines = slices.DeleteFunc(lines, func(l electing.RollLine) bool { return !f.rules.Base.Names(l) })
 	found, err := s.Electorates.RollVoters(ctx, f.kase.Number, filter, "", roll.Voters)
-	found = slices.DeleteFunc(found, func(v electorate.Elector) bool {
-		return !slices.ContainsFunc(lines, func(l electing.RollLine) bool { return l.No == v.No })
-	})
-	return found[:min(len(found), maxAtTable)], err
+
+	var voters, others []electorate.Elector
+	for _, v := range found {
+		if f.rules.Base.MayVote(lineOf(v)) {
+			voters = append(voters, v)
+		} else {
+			others = append(others, v)
+		}
+	}
+	return append(voters, others...)[:min(len(found), maxAtTable)], err
 }
 
-// checkMayVote refuses a ballot paper to the resident with this roll number if only the representatives on the roll
-// vote, and he is none of them.
+// describeRefusal says why a person on the roll gets no ballot paper, or returns "".
+func describeRefusal(base electing.Base, v electorate.Elector) string {
+	if base.MayVote(lineOf(v)) {
+		return ""
+	}
+	return fmt.Sprintf("本次由居民代表选举，该居民不是已公布的居民代表，不得领票（%s第十四条）。", electing.LawCommittee)
+}
+
+// checkMayVote refuses a ballot paper to the resident with this roll number if only representatives vote, and he is
+// none of them.
 func (s *Service) checkMayVote(ctx context.Context, f rollAccess, no string) error {
-	representatives, err := s.listRepresentatives(ctx, f.kase.Number, f.rules.Base)
-	if err != nil || len(representatives) == 0 {
-		return err
+	if !f.rules.Base.IsList() {
+		return nil
 	}
+
 	found, err := s.findVotersAtTable(ctx, f, no)
-	if err != nil || slices.ContainsFunc(found, func(v electorate.Elector) bool { return v.No == no }) {
-		return err
+	for _, v := range found {
+		if refusal := describeRefusal(f.rules.Base, v); v.No == no && refusal != "" {
+			return procedure.Conflictf(electorate.CodeHandout, "%s", refusal)
+		}
 	}
-	return procedure.Conflictf(electorate.CodeHandout, "本次由居民代表选举，第 %s 号不是已公布的居民代表，不得领票（%s第十四条）。",
-		no, electing.LawCommittee)
+	return err
 }
 
 // warnOfUnchangedBase says that a correction of the roll does not change who votes, if it strikes off a listed
 // representative or adds a person.
 func (s *Service) warnOfUnchangedBase(ctx context.Context, f rollAccess, in CorrectionInput) ([]string, error) {
 	const advice = "请在办件的「更正选民名单」中修改居民代表。"
-	representatives, err := s.listRepresentatives(ctx, f.kase.Number, f.rules.Base)
+	representatives, err := s.listRepresentatives(ctx, f.kase)
 	var warnings []string
 	if listed := len(representatives); listed > 0 && len(in.Add) > 0 {
 		warnings = append(warnings, fmt.Sprintf("本次由已公布的 %d 位居民代表投票。补登的人员是居民代表的，%s", listed, advice))
@@ -106,45 +123,46 @@ func (s *Service) warnOfUnchangedBase(ctx context.Context, f rollAccess, in Corr
 // codeWrongBase marks the warning of describeWrongBase.
 const codeWrongBase = "election.wrong_base"
 
-// describeWrongBase says that an election counts people who may not vote, and how to put that right. It returns ""
-// if it does not, and once the result is on file.
+// describeWrongBase says that an election may count other people than those who vote, and how to put that right. It
+// returns "" if it does not, and once the result is on file.
 func (s *Service) describeWrongBase(ctx context.Context, kase record.Case) (string, error) {
 	if !kase.State.Open() {
 		return "", nil
 	}
-	franchise, err := s.loadFranchise(ctx, kase)
-	if err != nil {
+	base, imported, err := s.loadBase(ctx, kase)
+	if err != nil || base.Mode == "" || base.Mode == rules.AllVoters {
 		return "", err
 	}
-
-	var text string
-	switch franchise.Mode {
-	case rules.ResidentReps:
-		text, err = s.describeExcessOfRepresentatives(ctx, kase.Number, franchise)
-	case rules.HouseholdReps:
-		text, err = s.describeExcessOfHouseholds(ctx, kase.Number)
-	}
-	if err != nil || text == "" {
-		return "", err
-	}
-
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, kase.Number, electing.Fold)
 	if err != nil || state.IsOnFile() {
 		return "", err
 	}
-	return text, nil
+
+	switch text := base.DescribeMismatch(imported); {
+	case base.Mode == rules.HouseholdReps:
+		return s.describeExcessOfHouseholds(ctx, kase.Number)
+	case text != "":
+		return text + "投票日前，请办理「更正选民名单」，列出全体居民代表后提交；投票日起，请在计票期间点击「更正」，改正居民代表和名单人数；" +
+			"已有计票结果的，请先重新清点或「更正计票单」。", nil
+	case base.IsList() && imported != base.Listed() && !state.HasEntered(electing.CountStage):
+		return s.describeRollBesideList(ctx, kase.Number, state, base.Listed())
+	}
+	return "", nil
 }
 
-func (s *Service) describeExcessOfRepresentatives(
-	ctx context.Context, number string, franchise electing.Franchise,
+// describeRollBesideList finds a roll that held only the listed representatives when their number was last published,
+// and has another size now. Earlier releases have published that size as the number of voters.
+func (s *Service) describeRollBesideList(
+	ctx context.Context, number string, state electing.State, listed int64,
 ) (string, error) {
-	roll, err := s.Electorates.Electorate(ctx, number)
-	text := franchise.Base.DescribeExcess(int64(roll.Voters))
-	if err != nil || text == "" {
+	editions, err := s.Electorates.ElectorateVersions(ctx, number)
+	published := state.LastPassed(electing.RollStage, electing.CorrectRollStage)
+	then := slicex.First(editions, func(e electorate.Edition) bool { return !e.At.After(published) })
+	if err != nil || int64(then.Voters) != listed {
 		return "", err
 	}
-	return text + "投票日前，请办理「更正选民名单」，核对居民代表后提交；投票日起，请在计票期间点击「更正」，改正居民代表和名单人数；" +
-		"已有计票结果的，请先重新清点或「更正计票单」。", nil
+	return fmt.Sprintf("选民名单由 %d 人改为 %d 人，居民代表未随之修改，选举是否有效按列出的 %[1]d 位居民代表计算。"+
+		"请办理「更正选民名单」，核对居民代表后提交。", listed, editions[0].Voters), nil
 }
 
 // describeExcessOfHouseholds finds a roll of all residents in an election by households. An import takes one person of

@@ -34,6 +34,7 @@ type TableVoter struct {
 	For     []string            `json:"for,omitempty" doc:"the people for whom this voter is the proxy, by the list that was published"`
 	Handout *electorate.Handout `json:"handout,omitempty"`
 	Again   string              `json:"again,omitempty" doc:"the station whose repeated poll has discarded his ballot paper: only there can he collect another"`
+	Refusal string              `json:"refusal,omitempty" doc:"why this registered resident gets no ballot paper; empty: he may vote"`
 }
 
 // maxAtTable is the most voters that a search at a polling table returns. The user types more to narrow the list.
@@ -148,6 +149,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	list := make([]TableVoter, len(found))
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
+		list[i].Refusal = describeRefusal(f.rules.Base, v)
 		list[i].Agent, list[i].For = findProxies(v, proxies, roll)
 		own, assigned := electing.StationOf(f.rules.Places, v.Group)
 		list[i].Station = cmp.Or(electing.MobileBoxOf(f.rules.Places, lineOf(v)), own.Name)

@@ -21,15 +21,11 @@ func (s *Service) addPresentValues(ctx context.Context, d *cases.CaseDetail) err
 	}
 
 	present := map[string]any{}
-	roll, err := s.Electorates.Electorate(ctx, d.Case.Number)
+	base, imported, err := s.loadBase(ctx, d.Case)
 	if err != nil {
 		return err
 	}
-	voters, err := s.Hooks[d.Case.Kind].CountVoters(d.Filing.Form, int64(roll.Voters))
-	if err != nil {
-		return err
-	}
-	if entered.Voters > 0 && voters > 0 && voters != entered.Voters {
+	if voters := base.Count(imported); entered.Voters > 0 && voters > 0 && voters != entered.Voters {
 		present["voters"] = voters
 	}
 

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"maps"
 	"slices"
 
@@ -39,13 +38,12 @@ func (s *Service) buildStatisticsSheet(
 		if err != nil {
 			return all, err
 		}
-		figures, err := report(form, planned[i].done, int64(voters[c.Number].Voters), party)
+		base, imported, err := s.loadBase(ctx, c)
 		if err != nil {
 			return all, err
 		}
-
-		var base electing.Base
-		if err := json.Unmarshal(form, &base); err != nil {
+		figures, err := report(form, planned[i].done, base.Count(imported), party)
+		if err != nil {
 			return all, err
 		}
 
@@ -63,7 +61,7 @@ func (s *Service) buildStatisticsSheet(
 		}
 
 		row = append(row, voterCells(voters[c.Number])...)
-		all.Rows = append(all.Rows, append(row, registeredCell(base, int64(voters[c.Number].Voters))))
+		all.Rows = append(all.Rows, append(row, registeredCell(base, imported)))
 	}
 
 	return all, nil
@@ -110,7 +108,7 @@ func voterCells(c electorate.Composition) (cells []any) {
 // cell is empty if the election knows only its households or representatives.
 func registeredCell(base electing.Base, imported int64) any {
 	switch {
-	case base.IsRollOfResidents(imported):
+	case base.Listed() > 0 && imported > base.Listed():
 		return imported
 	case base.Mode == rules.AllVoters && base.Count(imported) > 0:
 		return base.Count(imported)

@@ -17,7 +17,7 @@ func TestTheExportCountsRegisteredResidentsOnlyWhereItKnowsThem(t *testing.T) {
 		Representatives: []string{"甲", "乙"},
 	}
 
-	assert.Equal(t, int64(600), registeredCell(representatives, 600))
+	assert.Equal(t, int64(3), registeredCell(representatives, 3))
 	assert.Equal(t, "", registeredCell(representatives, 2), "the roll holds only the representatives")
 	assert.Equal(t, "", registeredCell(electing.Base{Mode: rules.HouseholdReps, Voters: 300}, 300))
 	assert.Equal(t, int64(900), registeredCell(electing.Base{Mode: rules.AllVoters, Voters: 900}, 0))

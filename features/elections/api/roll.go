@@ -156,8 +156,12 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if v.Roll, err = s.Electorates.Electorate(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	if f.rules.Base.IsPartOf(int64(v.Voters)) {
-		v.Representatives = f.rules.Base.Listed()
+	base, imported, err := s.loadBase(ctx, f.kase)
+	if err != nil {
+		return nil, err
+	}
+	if base.IsList() && imported > base.Listed() {
+		v.Representatives = base.Listed()
 	}
 	if v.Versions, err = s.Electorates.ElectorateVersions(ctx, in.Number); err != nil {
 		return nil, err

@@ -230,7 +230,7 @@ func (s *Service) importElectorate(
 }
 
 // findPreviousRoll returns the community's last roll if f's case is a by-election in the same mode as that roll's
-// election, or else nil. A roll on which only some have voted is of no use to it.
+// election, or else nil.
 func (s *Service) findPreviousRoll(ctx context.Context, f rollAccess) (*electorate.Former, error) {
 	if !f.rules.Partial || f.rules.Mode == "" {
 		return nil, nil
@@ -245,7 +245,7 @@ func (s *Service) findPreviousRoll(ctx context.Context, f rollAccess) (*electora
 		return nil, err
 	}
 	of, err := s.loadFranchise(ctx, kase)
-	if err != nil || of.Mode != f.rules.Mode || of.Base.IsPartOf(int64(previous.Voters)) {
+	if err != nil || of.Mode != f.rules.Mode {
 		return nil, err
 	}
 

@@ -205,7 +205,7 @@ func readTerms(hooks electing.Hooks, form []byte, figures map[string]int64) (t t
 
 // correctTerms replaces in the ballot what differs between the terms was and is.
 func (b *Ballot) correctTerms(was, is terms) {
-	if b.Election.Voters == was.Voters || is.base.IsPartOf(b.Election.Voters) {
+	if b.Election.Voters == was.Voters || (is.base.IsList() && is.Voters != was.Voters) {
 		b.Election.Voters = is.Voters
 	}
 	b.Election.Women = applyDifference(b.Election.Women, was.Women, is.Women)

@@ -92,13 +92,16 @@ func (s Source) factOnceRollSettled(ctx context.Context, e election, then electi
 	return then, nil
 }
 
+// maxBlankLines limits the cards and lines that are printed for representatives whom an earlier release did not list.
+const maxBlankLines = 300
+
 // representatives returns a line for each voting residents' representative, blank if unnamed, or nil in
 // other election modes.
 func (e election) representatives() []Voter {
 	if e.Election.Mode != rules.ResidentReps {
 		return nil
 	}
-	lines := make([]Voter, max(len(e.Representatives), int(min(e.Election.Voters, electing.MostRepresentatives))))
+	lines := make([]Voter, max(len(e.Representatives), int(min(e.Election.Voters, maxBlankLines))))
 	for i, name := range e.Representatives {
 		lines[i].Name = name
 	}
@@ -121,7 +124,9 @@ func (s Source) loadVotersAndLog(ctx context.Context, e election, paper string) 
 	}
 
 	base := electing.Base{Mode: e.Election.Mode, Voters: e.Election.Voters, Representatives: e.Representatives}
-	if base.IsPartOf(int64(len(all))) {
+	imported := int64(len(all))
+	wasWholeRoll := !e.kase.State.Open() && imported == base.Listed() // earlier releases did not compare its names
+	if base.AsCounted(e.CountedVoters, imported).IsList() && !wasWholeRoll {
 		lines := base.LinesIn(electing.IndexRoll(slicex.Map(all, Voter.line)))
 		slices.SortStableFunc(lines, func(a, b electing.RollLine) int { return cmp.Compare(a.No, b.No) })
 		all = slicex.Map(lines, func(l electing.RollLine) Voter {

@@ -22,7 +22,8 @@ var schema []byte
 //go:embed ui.json
 var ui []byte
 
-var schemeFields = append([]string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "day"},
+var schemeFields = append(
+	[]string{"mode", "chairs", "vices", "members", "size", "sitting", "voters", "representatives", "day"},
 	election.OfficeFields...)
 
 // Scheme is the first stage, in which the seats to fill and the dates are set. It is needed because a by-election
@@ -68,13 +69,13 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 
 		switch s.Name {
 		case election.Roll.Name:
-			s.Asks = []string{"voters"}
+			s.Asks = []string{"voters", "representatives"}
 		case election.Final.Name:
 			if shared.Differences.Has(election.RollChangesWithFinalList) {
 				s.Writes = []string{"people", "withdrawn", "deceased", "voters", "roll_note"}
 			}
-		case election.CorrectRoll.Name: // no representatives are chosen
-			s.Writes = nil
+		case election.CorrectRoll.Name: // no representatives are chosen, so their women are not counted
+			s.Writes = []string{"representatives", "roll_note"}
 		case election.Review.Name: // nothing is handed over
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then = nil

@@ -104,6 +104,11 @@ func TestExamine(t *testing.T) {
 			change: func(_ *Form, c *Context) { c.Rolls = committee.Rolls{rules.AllVoters: {Voters: 2401}} },
 			code:   "election.voters",
 		},
+		"no representative is listed": {
+			stage:  "scheme",
+			change: func(f *Form, _ *Context) { f.Mode = rules.ResidentReps },
+			code:   "election.voters",
+		},
 		"another size": {
 			stage:  "scheme",
 			change: func(f *Form, _ *Context) { f.Size = 7 },
@@ -325,4 +330,7 @@ func TestScheme_ProposesTheOpenSeatsAndTheSittingMembers(t *testing.T) {
 	empty.Enrolled = true
 	require.NotContains(t, empty.proposeScheme(against.Committee, rolls), "voters",
 		"a roll of its own gives the number")
+
+	empty.Mode, rolls[rules.ResidentReps] = rules.ResidentReps, committee.Roll{Representatives: []string{"代甲"}}
+	require.Equal(t, []string{"代甲"}, empty.proposeScheme(against.Committee, rolls)["representatives"])
 }

@@ -86,14 +86,9 @@ func (ch *checker) checkScheme() {
 		ch.Block("form.required", "mode", "请选择补选方式（%s第二十四条）", electing.LawCommittee)
 	}
 
-	if !ch.Enrolled && (ch.Voters < 1 || ch.Voters > 1_000_000) {
-		ch.Block("election.voters", "voters", "请填写名单人数")
-	} else if roll := ch.Rolls[ch.Mode]; !ch.Enrolled && roll.Voters > 0 && ch.Voters != roll.Voters {
-		ch.Doubt("election.voters", "voters",
-			"补选沿用 %s 的选民名单，名单共 %d 人，当前填写为 %d 人。补选是否有效按填写的人数计算，请核对",
-			roll.Case, roll.Voters, ch.Voters)
+	if !ch.Enrolled {
+		ch.checkVoters()
 	}
-
 	ch.checkSittingMembers()
 	ch.checkSeats()
 	if ch.Day.IsZero() {
@@ -114,6 +109,25 @@ func (ch *checker) checkScheme() {
 		}
 		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
 			left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Citation("vacancy"))
+	}
+}
+
+// checkVoters checks who votes in a by-election without its own roll, and compares their number with the last roll.
+func (ch *checker) checkVoters() {
+	if ch.Mode == rules.ResidentReps {
+		ch.Findings = append(ch.Findings, election.CheckRepresentatives(ch.Representatives)...)
+		if ch.Voters = int64(len(ch.Representatives)); ch.Voters == 0 {
+			return
+		}
+	}
+
+	switch roll := ch.Rolls[ch.Mode]; {
+	case ch.Voters < 1 || ch.Voters > 1_000_000:
+		ch.Block("election.voters", "voters", "请填写名单人数")
+	case roll.Voters > 0 && ch.Voters != roll.Voters:
+		ch.Doubt("election.voters", "voters",
+			"补选沿用 %s 的选民名单，名单共 %d 人，当前填写为 %d 人。补选是否有效按填写的人数计算，请核对",
+			roll.Case, roll.Voters, ch.Voters)
 	}
 }
 

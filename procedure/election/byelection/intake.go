@@ -76,6 +76,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	}
 
 	check.Findings = append(check.Findings, reviewed.Findings...)
+	check.Derived = committee.DeriveVoters(form.Mode, form.Representatives)
 	if reviewed.Proposed != nil {
 		maps.Copy(reviewed.Proposed, check.Proposed)
 		check.Proposed = reviewed.Proposed
@@ -117,6 +118,9 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 	}
 	if voters := rolls[f.Mode].Voters; voters > 0 && f.Voters == 0 && !f.Enrolled {
 		all["voters"] = voters
+	}
+	if listed := rolls[f.Mode].Representatives; len(listed) > 0 && len(f.Representatives) == 0 {
+		all["representatives"] = listed
 	}
 
 	// Each is proposed whatever the others hold, because a reopened draft has only the one that was typed.

@@ -154,19 +154,19 @@ func TestRollsOf(t *testing.T) {
 	published := procedure.Left{Stage: election.Roll.Name, Answer: procedure.Submit}
 	p.add(t, election.Kind, procedure.Completed, `{"mode":"all_voters","voters":500}`, 1, procedure.StageLeft,
 		published, nil)
-	p.add(t, ByElection, procedure.Completed, `{"mode":"resident_reps","voters":45}`, 2, procedure.StageLeft,
-		published, nil)
+	p.add(t, ByElection, procedure.Completed, `{"mode":"resident_reps","voters":80,"representatives":["甲","乙"]}`, 2,
+		procedure.StageLeft, published, nil)
 	p.add(t, election.Kind, procedure.Running, `{"mode":"all_voters","voters":601}`, 3, procedure.StageLeft,
 		published, nil)
 	p.add(t, ByElection, procedure.Running, `{"mode":"all_voters","voters":7}`, 4, procedure.StageLeft,
 		procedure.Left{Stage: "scheme"}, nil)
 
 	rolls, err := RollsOf(t.Context(), p, imported{
-		voters: map[string]int64{p.filed[2].Number: 602, p.filed[3].Number: 7},
+		voters: map[string]int64{p.filed[1].Number: 80, p.filed[2].Number: 602, p.filed[3].Number: 7},
 	}, "0201")
 	require.NoError(t, err)
 	require.Equal(t, Rolls{
-		rules.AllVoters:    {p.filed[2].Number, 602},
-		rules.ResidentReps: {p.filed[1].Number, 45},
+		rules.AllVoters:    {Case: p.filed[2].Number, Voters: 602},
+		rules.ResidentReps: {Case: p.filed[1].Number, Voters: 2, Representatives: []string{"甲", "乙"}, Registered: 80},
 	}, rolls, "with its correction, and no unpublished one")
 }

@@ -20,6 +20,9 @@ import (
 type Roll struct {
 	Case   string // number of the election or by-election
 	Voters int64
+	// Representatives are those who were listed as the voters, and Registered is how many residents the roll holds.
+	Representatives []string
+	Registered      int64
 }
 
 // Rolls are the latest rolls of a community, one for each mode in which it has voted here.
@@ -57,15 +60,27 @@ func RollsOf(
 		if err != nil {
 			return nil, err
 		}
-		rolls[asked.Mode] = Roll{f.Number, asked.Count(imported)}
+		roll := Roll{Case: f.Number, Voters: asked.Count(imported)}
+		if asked.Listed() > 0 {
+			roll.Voters, roll.Representatives = asked.Listed(), asked.Representatives
+			roll.Registered = imported
+		}
+		rolls[asked.Mode] = roll
 	}
 
 	return rolls, nil
 }
 
 // LowerBound returns the roll of a mode or, if there is none, that of the next narrower mode which has one, or zero:
-// there are no fewer voters than households, and no fewer households than representatives.
+// there are no fewer voters than households, and no fewer households than representatives. Nor are there fewer voters
+// than have registered for an election by representatives.
 func (r Rolls) LowerBound(mode rules.ElectionMode) Roll {
+	elected := r[rules.ResidentReps]
+	_, isExact := r[mode]
+	if mode == rules.AllVoters && !isExact && elected.Registered > max(elected.Voters, r[rules.HouseholdReps].Voters) {
+		return Roll{Case: elected.Case, Voters: elected.Registered}
+	}
+
 	widest := []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 	if from := slices.Index(widest, mode); from >= 0 {
 		for _, m := range widest[from:] {
@@ -94,4 +109,12 @@ func CheckElectorate(
 		f.Warn("committee.electorate", field, "%s 的选民名单共 %d 人，当前填写为 %d 人：请街道核实变动的原因",
 			roll.Case, roll.Voters, typed)
 	}
+}
+
+// DeriveVoters returns the derived fields of a form that lists the representatives who vote, and nil for another form.
+func DeriveVoters(mode rules.ElectionMode, representatives []string) map[string]any {
+	if listed := (electing.Base{Mode: mode, Representatives: representatives}).Listed(); listed > 0 {
+		return map[string]any{"voters": listed}
+	}
+	return nil
 }

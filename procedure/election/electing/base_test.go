@@ -2,66 +2,55 @@ package electing
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
+	"gongzhi/procedure"
 	"gongzhi/rules"
 )
 
 func TestBaseCountsThoseWhoMayVote(t *testing.T) {
 	t.Parallel()
-	listed := make([]string, 45)
+	listing := func(voters int64) Base {
+		return Base{Mode: rules.ResidentReps, Voters: voters, Representatives: make([]string, 45)}
+	}
+	unlisted := Base{Mode: rules.ResidentReps, Voters: 45}
 	for name, c := range map[string]struct {
 		base           Base
 		imported, want int64
-		isWrong        bool
+		isTold         bool
 	}{
-		"all voters": {
-			base:     Base{Mode: rules.AllVoters, Voters: 600, Representatives: listed},
-			imported: 601,
-			want:     601,
-		},
-		"a roll of all residents": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 45, Representatives: listed},
-			imported: 600,
-			want:     45,
-		},
-		"a roll of representatives, one struck off": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 45, Representatives: listed},
-			imported: 44,
-			want:     44,
-		},
-		"a roll of representatives, one added": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 45, Representatives: listed},
-			imported: 46,
-			want:     46,
-		},
-		"a roll of representatives without a list": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 45},
-			imported: 46,
-			want:     46,
-		},
-		"a roll on paper": {base: Base{Mode: rules.ResidentReps, Voters: 45}, want: 45},
-		"both numbers were published": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 600, Representatives: listed},
-			imported: 600,
-			want:     600,
-			isWrong:  true,
-		},
-		"both numbers were published, one added": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 600, Representatives: listed},
-			imported: 601,
-			want:     601,
-			isWrong:  true,
-		},
-		"all residents were published without a list": {
-			base:     Base{Mode: rules.ResidentReps, Voters: 109, Planned: 45},
-			imported: 109,
-			want:     109,
-			isWrong:  true,
-		},
+		"all voters":               {base: Base{Mode: rules.AllVoters, Voters: 600}, imported: 601, want: 601},
+		"a roll of all residents":  {base: listing(45), imported: 600, want: 45},
+		"a roll of few residents":  {base: listing(45), imported: 80, want: 45},
+		"a voter was struck off":   {base: listing(45), imported: 44, want: 45},
+		"a roll on paper":          {base: listing(45), want: 45},
+		"two published numbers":    {base: listing(80), imported: 80, want: 80, isTold: true},
+		"published without a list": {base: unlisted, imported: 46, want: 46, isTold: true},
+		"counted on the roll":      {base: listing(45).AsCounted(46, 46), imported: 46, want: 46, isTold: true},
+		"counted on the list":      {base: listing(45).AsCounted(45, 46), imported: 46, want: 45},
 	} {
 		assert.Equal(t, c.want, c.base.Count(c.imported), name)
-		assert.Equal(t, c.isWrong, c.base.DescribeExcess(c.imported) != "", name)
+		assert.Equal(t, c.isTold, c.base.DescribeMismatch(c.imported) != "", name)
 	}
+}
+
+func TestCountedVotersLastUntilTheRollIsCorrected(t *testing.T) {
+	t.Parallel()
+	var events []procedure.Event
+	after := func(kind procedure.EventType, payload any) int64 {
+		events = append(events, procedure.NewEvent(kind, time.Unix(1, 0), procedure.SystemEngine, "", payload))
+		s, err := Fold(events)
+		require.NoError(t, err)
+		return s.CountedVoters()
+	}
+	counted := procedure.Counted{Ballot: 1, Voters: 46}
+
+	assert.Zero(t, after(procedure.StageLeft, procedure.Left{Stage: RollStage, Answer: procedure.Submit}))
+	assert.EqualValues(t, 46, after(procedure.BallotCounted, counted))
+	assert.Zero(t, after(procedure.StageLeft, procedure.Left{Stage: ReviewStage, Answer: Recount}))
+	assert.EqualValues(t, 46, after(procedure.BallotCounted, counted))
+	assert.Zero(t, after(procedure.StageLeft, procedure.Left{Stage: CorrectRollStage, Answer: procedure.Submit}))
 }

@@ -115,6 +115,12 @@ const (
 // ReviewStage is the name of the stage in which the street files the result of an election (备案).
 const ReviewStage = "review"
 
+// RollStage and CountStage are the names of the stages that publish the voters' roll and that count a ballot.
+const (
+	RollStage  = "roll"
+	CountStage = "count"
+)
+
 // CorrectRollStage is the name of the amendment that publishes a change of the voters' roll.
 const CorrectRollStage = "correct_roll"
 

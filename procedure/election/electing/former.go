@@ -17,3 +17,22 @@ func (t *Tally) fillLegacyVoidEffect() {
 		t.Voided = formerVoidEffects[t.Incidents[n-1]]
 	}
 }
+
+// AsCounted returns the base of an election whose result was counted with so many voters: see State.CountedVoters.
+// Earlier releases could count the whole imported roll although representatives were listed, and did not write a
+// later change of its size into the form.
+func (b Base) AsCounted(counted, imported int64) Base {
+	if b.Listed() > 0 && imported > 0 && counted == imported {
+		b.Voters = counted
+	}
+	return b
+}
+
+// CountedVoters returns the number of voters in the last count. It is 0 if there is none, if the ballot is being
+// counted again, or if the roll was published or corrected since.
+func (s State) CountedVoters() int64 {
+	if s.Reopened != 0 || !s.SinceCount().LastPassed(RollStage, CorrectRollStage).IsZero() {
+		return 0
+	}
+	return s.LastCount().Voters
+}

@@ -68,7 +68,7 @@ type Hooks struct {
 	// Profiles returns the candidates' attributes for the statistics on committees (统计), by name.
 	Profiles func(form []byte) (map[string]Profile, error)
 	// Reported returns the figures that are reported with the result, always under the same titles. done are the days
-	// on which stages ended. voters is the size of the imported roll; 0: there is none, and the form gives the number.
+	// on which stages ended. voters is how many may vote; 0: the form gives the number.
 	// party is the number of candidates who are Party members, according to DescribeResident.
 	Reported func(form []byte, done map[string]calendar.Date, voters, party int64) ([]Reported, error)
 	// Meetings returns the meetings of residents or their representatives that the application records.

@@ -52,6 +52,8 @@ type Record struct {
 	// Representatives are the residents' representatives (居民代表) whose names were entered, if they are the ones
 	// who vote.
 	Representatives []string
+	// CountedVoters is State.CountedVoters, if they are.
+	CountedVoters int64
 
 	Seats        Fact // mode and seats are decided
 	Nominated    Fact

@@ -122,8 +122,15 @@ func (ch *checker) warnIfUnverified() {
 
 // checkVoters blocks the form's number of voters if it is out of range or differs from the number that the street has
 // verified. Without a verified number, it warns if the form's number differs from the last roll or, lacking a roll,
-// from the petition.
+// from the petition. If representatives vote, that number is the length of their list.
 func (ch *checker) checkVoters() {
+	if ch.Mode == rules.ResidentReps {
+		ch.Findings = append(ch.Findings, election.CheckRepresentatives(ch.Representatives)...)
+		if ch.Voters = int64(len(ch.Representatives)); ch.Voters == 0 {
+			return
+		}
+	}
+
 	voters, source := ch.knownVoters(ch.Mode, ch.Rolls)
 	switch {
 	case ch.Voters < 1 || ch.Voters > 1_000_000:

@@ -44,6 +44,8 @@ type Form struct {
 	Stations []election.Station `json:"stations,omitempty"`
 	Next     calendar.Date      `json:"next,omitzero"` // the day of a repeated vote, if the first was void
 
+	Representatives []string `json:"representatives,omitempty"` // they give Voters, if they are the ones who vote
+
 	election.Incidents
 }
 

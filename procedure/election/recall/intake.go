@@ -86,6 +86,9 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, against.Context)
 	}
+	if who.Stage == Call.Name {
+		check.Derived = committee.DeriveVoters(form.Mode, form.Representatives)
+	}
 	if who.Stage == Again.Name && !form.Next.IsZero() && !form.Next.After(against.Today) {
 		check.Outdated = []string{"next"}
 	}
@@ -114,15 +117,20 @@ func proposeFiling(f Form, c committee.Context) map[string]any {
 	return all
 }
 
-// proposeCall returns suggested values for the empty fields of the stage Call: the last election's mode, and the known
-// number of voters.
+// proposeCall returns suggested values for the empty fields of the stage Call: the last election's mode and
+// representatives, and the known number of voters.
 func proposeCall(f Form, c committee.Context) map[string]any {
 	all := map[string]any{}
 	if c.Committee.Known() && f.Mode == "" {
 		all["mode"] = c.Committee.Mode
 	}
-	if voters, _ := f.knownVoters(cmp.Or(f.Mode, c.Committee.Mode), c.Rolls); voters > 0 && f.Voters == 0 {
+
+	mode := cmp.Or(f.Mode, c.Committee.Mode)
+	if voters, _ := f.knownVoters(mode, c.Rolls); voters > 0 && f.Voters == 0 {
 		all["voters"] = voters
+	}
+	if listed := c.Rolls[mode].Representatives; len(listed) > 0 && len(f.Representatives) == 0 {
+		all["representatives"] = listed
 	}
 	return all
 }

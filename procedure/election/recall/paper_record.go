@@ -31,6 +31,7 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 		Arranged:  s.Fact(Call.Name, procedure.Submit, "公布投票的日期后"),
 	}
 
+	r.Representatives = f.Representatives
 	r.People = slicex.Map(f.People, func(p Person) electing.Person {
 		return electing.Person{Name: p.Name, Office: p.Office}
 	})

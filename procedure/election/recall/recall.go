@@ -110,9 +110,12 @@ var (
 			Tag:    rules.Default,
 			Figure: "recall_vote",
 		},
-		Undated:     "收到罢免要求后 3 个月内投票，提前 10 日通知",
-		Silence:     procedure.Noted,
-		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"mode", "voters", "day", "hours", "stations"}},
+		Undated: "收到罢免要求后 3 个月内投票，提前 10 日通知",
+		Silence: procedure.Noted,
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      []string{"mode", "representatives", "voters", "day", "hours", "stations"},
+		},
 		RecusalRule: concerned,
 		Options: []procedure.Option{{
 			Answer:      procedure.Submit,

@@ -87,6 +87,14 @@ func TestExamine(t *testing.T) {
 			code:   "recall.petition",
 			level:  procedure.Block,
 		},
+		"fewer residents than have registered for an election by representatives": {
+			stage: "",
+			change: func(_ *Form, c *Context) {
+				c.Rolls = committee.Rolls{rules.ResidentReps: {Voters: 45, Registered: 2401}}
+			},
+			code:  "committee.electorate",
+			level: doubt,
+		},
 		"a third of the representatives": {
 			stage: "",
 			change: func(f *Form, _ *Context) {
@@ -327,8 +335,14 @@ func TestExamine(t *testing.T) {
 		},
 		"not as they were elected": {
 			stage:  "call",
-			change: func(f *Form, _ *Context) { f.Mode = rules.ResidentReps },
+			change: func(f *Form, _ *Context) { f.Mode = rules.HouseholdReps },
 			code:   "recall.mode",
+			level:  procedure.Block,
+		},
+		"no representative is listed": {
+			stage:  "call",
+			change: func(f *Form, c *Context) { f.Mode, c.Committee.Mode = rules.ResidentReps, rules.ResidentReps },
+			code:   "election.voters",
 			level:  procedure.Block,
 		},
 		"no voters": {

@@ -178,6 +178,9 @@ func (a *electionAudit) answered(e procedure.Event) {
 
 // electorate is how many may vote.
 func (a *electionAudit) electorate() int {
+	if a.form.Mode == modeDelegates && len(a.form.Representatives) > 0 {
+		return len(a.form.Representatives)
+	}
 	if a.run.roll != nil {
 		return len(a.run.roll)
 	}

@@ -19,9 +19,9 @@ func residentNames(from, to int) (names []string) {
 }
 
 // untilRepresentativesRoll plays an election by representatives until its roll of 300 residents is imported.
-func (e *ScriptedElection) untilRepresentativesRoll(planned int) {
+func (e *ScriptedElection) untilRepresentativesRoll() {
 	e.UntilMethod()
-	e.Submit("method", sim.Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3, "delegates": planned})
+	e.Submit("method", sim.Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3, "delegates": 45})
 	e.To("2026-10-28")
 	e.ImportGroupedRoll()
 }
@@ -52,7 +52,7 @@ func (e *ScriptedElection) isToldOfWrongBase() bool {
 
 func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilRepresentativesRoll(45)
+		e.untilRepresentativesRoll()
 		e.Refused(e.Try(e.Organiser, "roll", "submit", sim.Object{"voters": GroupedVoters}),
 			"election.voters", "请列出居民代表")
 		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": residentNames(0, 45)})
@@ -73,6 +73,9 @@ func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 		}
 		handOut("00045").Must()
 		e.Refused(handOut("00046"), "electorate.handout", "不是已公布的居民代表")
+		var found []electionapi.TableVoter
+		e.Organiser.Get("/elections/" + e.Number + "/ballots/1/voters?text=46").Into(&found)
+		require.Contains(t, found[0].Refusal, "不是已公布的居民代表")
 		require.Equal(t, 45, e.Board().Ballots[0].Came.Voters)
 
 		e.hold42Vote()
@@ -84,7 +87,7 @@ func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 
 func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilRepresentativesRoll(45)
+		e.untilRepresentativesRoll()
 		e.Submit("roll", sim.Object{"representatives": residentNames(0, 45)})
 		e.fromRollToMeeting()
 		var struck electionapi.CorrectionView
@@ -106,21 +109,37 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 	})
 }
 
-// With 300 planned representatives, a list of 45 is taken for a part of them. The election then has both numbers, as
-// one that an earlier release has published.
-func TestElection_WithBothNumbersIsToldAndPutRightAfterItsCount(t *testing.T) {
+func TestElection_IsToldWhenARollOfRepresentativesLeavesTheirList(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
-		e.untilRepresentativesRoll(GroupedVoters)
-		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": residentNames(0, 45)})
+		e.untilRepresentativesRoll()
+		e.Submit("roll", sim.Object{"representatives": residentNames(0, GroupedVoters)})
+		e.To("2026-10-29")
+		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
+			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
+		require.Contains(t, e.casePage(), "选民名单由 300 人改为 299 人")
+
+		e.Decided(e.Organiser, "correct_roll",
+			sim.Object{"representatives": residentNames(1, GroupedVoters), "roll_note": "一位代表去世"})
+		require.False(t, e.isToldOfWrongBase())
+	})
+}
+
+// A corrected mode leaves an election without a list, like one that an earlier release has published.
+func TestElection_WithoutAListIsToldAndPutRightAfterItsCount(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.UntilRoll()
+		e.ImportGroupedRoll()
+		e.Submit("roll", sim.Object{"voters": GroupedVoters})
+		e.Corrects(e.Organiser, sim.Object{"mode": modeDelegates})
 		e.fromRollToMeeting()
 		require.True(t, e.isToldOfWrongBase())
-		require.Contains(t, e.casePage(), "列出的居民代表为 45 人")
+		require.Contains(t, e.casePage(), "未列出居民代表")
 		e.To("2026-11-22")
 		e.hold42Vote()
 		require.Contains(t, e.LastNotice("结果公告"), "名单共 300 人")
 
 		e.Recounts(e.Organiser, 1)
-		e.Corrects(e.Organiser, sim.Object{"voters": 45})
+		e.Corrects(e.Organiser, sim.Object{"representatives": residentNames(0, 45)})
 		e.hold42Vote()
 
 		require.Contains(t, e.LastNotice("结果公告"), "名单共 45 人，发出选票 42 张，收回 42 张，选举有效")

@@ -119,7 +119,7 @@ func (e *electionRun) scheme(t *sim.Turn) {
 	t.Form["sitting"] = sitting
 	t.Form["day"] = day
 	if t.Form["mode"] == modeDelegates { // they have no roll that would give their number
-		t.Form["voters"] = len(m.eligible(modeDelegates))
+		t.Form["representatives"] = m.listNames(m.eligible(modeDelegates))
 	}
 
 	t.Done = func(r *sim.Response) {

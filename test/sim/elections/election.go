@@ -59,6 +59,7 @@ type electionForm struct {
 	Stations                 []electionStation
 	Checks                   []struct{ Name, Result string }
 	Disqualified, Organisers []string
+	Representatives          []string
 	StruckVoters             []struct{ Name string } `json:"struck_voters"`
 	AddedVoters              []string                `json:"added_voters"`
 }

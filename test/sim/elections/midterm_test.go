@@ -157,13 +157,13 @@ func TestByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *testing
 		e.UntilFiled()
 		e.openByElection("委甲")
 		e.Submit("scheme", sim.Object{
-			"mode":         "resident_reps",
-			"voters":       60,
-			"size":         5,
-			"members":      1,
-			"day":          "2026-12-27",
-			"sitting":      sittingMembers("主甲", "副甲", "委乙", "委戊"),
-			"office_phone": "0123-4567890",
+			"mode":            "resident_reps",
+			"representatives": residentNames(0, 60),
+			"size":            5,
+			"members":         1,
+			"day":             "2026-12-27",
+			"sitting":         sittingMembers("主甲", "副甲", "委乙", "委戊"),
+			"office_phone":    "0123-4567890",
 		})
 		require.Contains(t, e.LastNotice("补选：公告"), "联系电话：0123-4567890")
 		require.False(t, sim.Correct(e.Case, e.Organiser, sim.Object{"mode": "all_voters"}).OK(),

@@ -275,7 +275,7 @@ func TestPapers_NameTheRepresentativesAndOfferThemNoProxy(t *testing.T) {
 		e.Submit("roll", sim.Object{"voters": 40, "representatives": []string{"代甲", "代乙"}})
 		e.UntilFinal(ScriptedPeople(ScriptedNames...))
 		e.PublishFinal("会场")
-		require.Equal(t, 38, strings.Count(e.Paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名：＿＿＿"))
+		require.Equal(t, 2, strings.Count(e.Paper("voter_cards", "", "姓名：代甲", "姓名：代乙"), "姓名："))
 		require.NotContains(t, e.Paper("register", "", "| 代甲 |", "不得委托"), "受托人")
 	})
 }

@@ -123,6 +123,23 @@ func (m *electionCommunity) eligible(mode string) []*elector {
 	return slices.Clone(m.residents[:len(m.residents)*share/100])
 }
 
+// listNames returns the names under which people are listed as representatives: a namesake has his home added.
+func (m *electionCommunity) listNames(people []*elector) []string {
+	names := electorNames(people)
+	for i, p := range people {
+		if m.hasNamesake(p) {
+			names[i] += "（" + p.home + "）"
+		}
+	}
+	return names
+}
+
+func (m *electionCommunity) hasNamesake(p *elector) bool {
+	return slices.ContainsFunc(m.residents, func(o *elector) bool {
+		return o != p && plainName(o.name) == plainName(p.name)
+	})
+}
+
 // sits tells whether somebody is on the committee.
 func (m *electionCommunity) sits(name string) bool { return seatOf(m.members, name) != nil }
 

@@ -134,6 +134,9 @@ func (r *recallRun) answer(t *sim.Turn) {
 		t.Form["hours"] = "8:00 至 17:00"
 		t.Form["stations"] = pollingStations(w, m.mode, voters)
 		t.Form["voters"] = voters
+		if m.mode == modeDelegates {
+			t.Form["representatives"] = m.listNames(m.residents[:voters])
+		}
 		switch {
 		case w.Upset(15):
 			t.Form["voters"], t.Doubtful = mistypedCount(w, voters), true

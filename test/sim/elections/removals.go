@@ -158,7 +158,7 @@ func (e *electionRun) restoreVoter() {
 			e.struck[0].Name, len(e.roll), before+1)
 	}
 
-	e.community.rolls[e.form().Mode], e.struck = len(e.roll), nil
+	e.community.rolls[e.form().Mode], e.struck = e.audit.electorate(), nil
 }
 
 // findGroundless returns the vetted people whom an answer to stage takes off the list, although they have not
@@ -200,6 +200,9 @@ func (a *electionAudit) checkRemovals(stage string, before electionForm) {
 	if stage == "correct_roll" && a.run.roll == nil {
 		want := before.Voters + len(a.form.AddedVoters) - len(before.AddedVoters) - len(a.form.StruckVoters) +
 			len(before.StruckVoters)
+		if a.form.Mode == modeDelegates {
+			want = len(a.form.Representatives)
+		}
 		if a.form.Voters != want {
 			a.failf("roll.unnamed", "the roll has %d voters, and the named changes leave %d", a.form.Voters, want)
 		}

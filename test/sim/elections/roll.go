@@ -41,6 +41,9 @@ func (e *electionRun) publishRoll(t *sim.Turn) {
 	}
 
 	t.Form["voters"] = len(e.voters())
+	if mode == modeDelegates {
+		t.Form["representatives"] = e.community.listNames(e.voters())
+	}
 	if e.roll != nil && w.Upset(6) {
 		t.Form["voters"], t.Doubtful = mistypedCount(w, len(e.roll)), true
 	}
@@ -89,7 +92,7 @@ func (e *electionRun) correctRoll() {
 		e.checkStruck(struck, why)
 	}
 
-	e.community.rolls[e.form().Mode] = len(e.roll)
+	e.community.rolls[e.form().Mode] = e.audit.electorate()
 }
 
 func (e *electionRun) objectToRoll() {
@@ -242,10 +245,7 @@ func (e *electionRun) withMobileVoters(stations []sim.Object) []sim.Object {
 	var names []string
 	voters := e.voters()
 	for _, v := range voters {
-		hasNamesake := slices.ContainsFunc(e.community.residents, func(o *elector) bool {
-			return o != v && plainName(o.name) == plainName(v.name)
-		})
-		if len(names) < room && !hasNamesake {
+		if len(names) < room && !e.community.hasNamesake(v) {
 			names = append(names, v.name)
 		}
 	}

@@ -50,7 +50,7 @@ func (e *electionRun) fillOptional(t *sim.Turn) {
 			t.Form["delegates"] = chosenDelegates
 		}
 	case "roll":
-		if !e.audit.partial && e.form().Mode != modeDelegates { // there the roll holds only the representatives
+		if !e.audit.partial && e.form().Mode != modeDelegates { // there publishRoll lists them
 			t.Form["representatives"], t.Form["women"] =
 				electorNames(e.others(e.community.residents, chosenDelegates)), chosenDelegates/2
 		}

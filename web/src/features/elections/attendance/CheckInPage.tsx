@@ -220,7 +220,8 @@ function Row({ of: v, isVisitor, busy, onGive, onTakeBack }: RowProps) {
         <div className="muted">
           {v.group} {v.home} {v.id && <span className="num">证件尾号 {v.id.slice(-4)}</span>}
         </div>
-        {isVisitor && !h && <span className="tag tag-yellow">应在{v.station}领票</span>}
+        {v.refusal && <div>{v.refusal}</div>}
+        {isVisitor && !h && !v.refusal && <span className="tag tag-yellow">应在{v.station}领票</span>}
         {v.agent && <div>已委托 {v.agent} 投票</div>}
         {v.for && <div>受 {v.for.join("、")} 委托：选票分别登记在委托人名下</div>}
         {v.again && !h && <div>此前在{v.again}领取的选票已作废，可在该站重新领票</div>}
@@ -234,7 +235,7 @@ function Row({ of: v, isVisitor, busy, onGive, onTakeBack }: RowProps) {
         <Button disabled={busy} onClick={() => onTakeBack(v)} aria-label={`撤销 ${v.name} 的领票登记`}>
           撤销
         </Button>
-      ) : isVisitor ? (
+      ) : v.refusal ? null : isVisitor ? (
         <Popconfirm
           title={`是否已向${v.station}核实该选民未领票？`}
           okText="已核实，在本站发放"

@@ -131,6 +131,10 @@ func (missingFeature) TermEnds(context.Context, string) (calendar.Date, error) {
 	return calendar.Date{}, errMissingFeature()
 }
 
+func (missingFeature) RulingsIn(context.Context, string) (electing.Rulings, error) {
+	return nil, errMissingFeature()
+}
+
 func (missingFeature) VotersOn(context.Context, string) (int64, error) {
 	return 0, errMissingFeature()
 }

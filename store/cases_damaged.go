@@ -144,6 +144,10 @@ func (r *Reader) CheckCase(ctx context.Context, number string) error {
 
 // WholeEvents returns all events of a case, or a *damage.Error if one is missing.
 func (r *Reader) WholeEvents(ctx context.Context, number string) ([]procedure.Event, error) {
+	if past, is := procedure.PastOf(ctx, number); is {
+		return past.Events, nil
+	}
+
 	// The head is read first, since the log may grow meanwhile.
 	chain, _, err := db.Optional[chainRow](r.db.Read(ctx).Where("case_number = ?", number), "the chain")
 	if err != nil {

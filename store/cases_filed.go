@@ -43,11 +43,21 @@ func (r *Reader) Mentioning(ctx context.Context, unit string, kinds ...procedure
 		return nil, err
 	}
 	quoted := `"` + unit + `"`
-	named := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?)) AND (filings.form LIKE ? OR filings.form IS NULL)",
-		append(u.Parents(), unit), string(procedure.GovernmentOffice), jsonlike.FormNamesUnit(unit))
-	return r.listFiled(ctx, kinds, ofKinds(kinds).And(named), func(f procedure.Filed) bool {
+	filer := db.Where("(cases.unit IN ? OR cases.unit IN (SELECT posts.unit FROM posts WHERE posts.role = ?))",
+		append(u.Parents(), unit), string(procedure.GovernmentOffice))
+	named := db.Either([]db.Condition{
+		db.Where("filings.form LIKE ?", jsonlike.FormNamesUnit(unit)),
+		db.Where("filings.form IS NULL").And(MayName(unit)),
+	})
+	return r.listFiled(ctx, kinds, ofKinds(kinds).And(filer).And(named), func(f procedure.Filed) bool {
 		return bytes.Contains(f.Form, []byte(quoted))
 	})
+}
+
+// MayName selects the cases whose form names a unit by the index of forms, and those of which the index has no unit.
+func MayName(unit string) db.Condition {
+	const indexed = "SELECT 1 FROM case_form_units AS named WHERE named.case_number = cases.number"
+	return db.Where("(EXISTS ("+indexed+" AND named.unit = ?) OR NOT EXISTS ("+indexed+"))", unit)
 }
 
 // ofKinds selects the cases of some kinds. It names the open and the closed ones, because each have their

@@ -74,13 +74,14 @@ func (r *Reader) CasesOfPerson(
 	var rows []struct {
 		N, At                               int64
 		CaseNumber, Command, Outcome, State string
-		GivenUp                             bool
+		GivenUp, HasFiling                  bool
 	}
 
 	err = tx.Raw(
-		`SELECT p.n, p.case_number, p.command, commands.state AS outcome, filings.at, COALESCE(cases.state, ?) AS state,
-		`+IsGivenUp+` AS given_up
-		FROM case_persons AS p JOIN commands ON commands.id = p.command JOIN filings ON filings.case_number = p.case_number
+		`SELECT p.n, p.case_number, p.command, commands.state AS outcome, COALESCE(cases.state, ?) AS state,
+		COALESCE(filings.at, 0) AS at, filings.at IS NOT NULL AS has_filing, `+IsGivenUp+` AS given_up
+		FROM case_persons AS p JOIN commands ON commands.id = p.command
+		LEFT JOIN filings ON filings.case_number = p.case_number
 		LEFT JOIN cases ON cases.number = p.case_number WHERE p.person = ? ORDER BY p.n`,
 		string(procedure.Running), person,
 	).Scan(&rows).Error
@@ -91,7 +92,8 @@ func (r *Reader) CasesOfPerson(
 	for _, row := range rows {
 		state := procedure.CaseState(row.State)
 		seen = row.N
-		if row.Outcome == string(record.CommandRefused) {
+		isFiledAgain := state.Open() && !row.HasFiling
+		if isFiledAgain || row.Outcome == string(record.CommandRefused) {
 			continue
 		}
 
@@ -139,8 +141,8 @@ func (r *Reader) CasesOfPerson(
 
 // hasPaid reports whether an answer in a case says that money has been paid.
 func (r *Reader) hasPaid(ctx context.Context, number string) (bool, error) {
-	tasks, err := db.Bodies[record.Task](r.db.Read(ctx).Model(&taskRow{}).Where("case_number = ?", number),
-		"the tasks of a person's case")
+	q := r.db.Read(ctx).Table(tasksTable).Select("case_number, body").Where("case_number = ?", number)
+	tasks, err := listOfCases[record.Task](q, "the tasks of a person's case")
 	return slices.ContainsFunc(tasks, record.Task.Paid), err
 }
 

@@ -110,6 +110,10 @@ func testCasesWithoutFiling(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, []string{ended}, damage.Noted(reading))
 	}
 
+	storetest.Exec(t, b, "INSERT INTO case_form_units (case_number, unit) VALUES ('"+ended+"', '0102')")
+	_, err = b.Mentioning(t.Context(), "0101", storetest.Kind)
+	require.NoError(t, err, "the index says that it is about another community")
+
 	require.NoError(t, b.GiveUpCase(t.Context(), ended))
 	for _, list := range lists {
 		found, err := list(t.Context(), "0101", storetest.Kind)

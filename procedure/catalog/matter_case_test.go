@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
@@ -138,18 +139,20 @@ func (c *playedCase) Filed(_ context.Context, number string) (*procedure.Filed, 
 	return &procedure.Filed{Number: number, Kind: c.kind, State: c.state, Form: c.encode(c.form)}, nil
 }
 
-func (c *playedCase) Mentioning(ctx context.Context, _ string, _ ...procedure.Kind) ([]procedure.Filed, error) {
+func (*playedCase) Mentioning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
+	return nil, nil
+}
+
+func (c *playedCase) RulingsIn(ctx context.Context, _ string) (electing.Rulings, error) {
 	if c.ruling == nil {
 		return nil, nil
 	}
-	filed, err := c.ruling.Filed(ctx, "XW-002")
-	return []procedure.Filed{*filed}, err
+	filed, _ := c.ruling.Filed(ctx, "XW-002")
+	ruling, err := electing.ReadRuling(*filed, c.ruling.events)
+	return electing.Rulings{ruling}, err
 }
 
-func (c *playedCase) Events(_ context.Context, number string, _ int64, _ int) ([]procedure.Event, error) {
-	if number != playedNumber {
-		return c.ruling.events, nil
-	}
+func (c *playedCase) Events(_ context.Context, _ string, _ int64, _ int) ([]procedure.Event, error) {
 	return c.events, nil
 }
 

@@ -118,6 +118,20 @@ func (c *testCase) Mentioning(_ context.Context, _ string, kinds ...procedure.Ki
 	return all, nil
 }
 
+func (c *testCase) RulingsIn(_ context.Context, community string) (all electing.Rulings, _ error) {
+	for _, f := range c.others {
+		if !slices.Contains(electing.RulingKinds(), f.Kind) {
+			continue
+		}
+		ruling, err := electing.ReadRuling(f.Filed, f.events)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, ruling)
+	}
+	return all.In(community), nil
+}
+
 func (c *testCase) Running(ctx context.Context, _ string, kind procedure.Kind) ([]procedure.Filed, error) {
 	return c.Mentioning(ctx, "", kind)
 }

@@ -18,13 +18,11 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 	}
 
 	if in.HasEntered(Review.Name) {
-		winners, err := i.nameFinalWinners(ctx, in.Case)
+		result, err := i.describeFinalResult(ctx, in.Case)
 		if err != nil {
 			return procedure.Matter{}, err
 		}
-		if winners != "" {
-			line.Text = "当选：" + winners + "。"
-		}
+		line.Text = cmp.Or(result, line.Text)
 	}
 
 	voters := in.Count("名单人数", "voters", "人")
@@ -48,8 +46,8 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 	), nil
 }
 
-// nameFinalWinners lists the winners of a final result whose election no ruling has declared void.
-func (i Shared) nameFinalWinners(ctx context.Context, number string) (string, error) {
+// describeFinalResult names the winners of a final result whom no ruling has unseated. It returns "" if there are none.
+func (i Shared) describeFinalResult(ctx context.Context, number string) (string, error) {
 	held, err := FindHeld(ctx, i, number)
 	if err != nil || !held.Final {
 		return "", err
@@ -57,7 +55,13 @@ func (i Shared) nameFinalWinners(ctx context.Context, number string) (string, er
 
 	rulings, err := RulingsOn(ctx, i, number)
 	held.Winners = slices.DeleteFunc(held.Winners, func(m Member) bool { return rulings.Unseats(m.Name) })
-	return held.nameWinners(), err
+	switch {
+	case err != nil || len(held.Winners) == 0:
+		return "", err
+	case rulings.IsInDoubt():
+		return rulings.Doubt().Text, nil
+	}
+	return "当选：" + held.nameWinners() + "。", nil
 }
 
 // readSittingOrganisers returns the election committee and its reserves. The form keeps them as they were chosen,

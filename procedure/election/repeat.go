@@ -40,7 +40,7 @@ type Repeating struct {
 // FindRepeatedRuling returns the ruling f.Repeats with the election that it voided, or nil if it voided
 // none in f's community.
 func (f Form) FindRepeatedRuling(ctx context.Context, r Records) (*Repeating, error) {
-	rulings, err := RulingsIn(ctx, r, f.Community)
+	rulings, err := r.RulingsIn(ctx, f.Community)
 	i := slices.IndexFunc(rulings, func(o electing.Ruling) bool { return o.Case == f.Repeats && o.Scope != "" })
 	if err != nil || i < 0 {
 		return nil, err

@@ -29,40 +29,14 @@ const VoidState = procedure.Rejected
 // postponement was approved.
 const LateFigure = "late_election"
 
-// RulingsIn returns the pending or decided complaints, annulments and postponements that concern a community.
-func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (electing.Rulings, error) {
-	filed, err := cases.Mentioning(ctx, community, electing.RulingKinds()...)
-	if err != nil {
-		return nil, err
-	}
-
-	var all electing.Rulings
-	for _, f := range filed {
-		if !slices.Contains(electing.RulingKinds(), f.Kind) {
-			continue
-		}
-		events, err := cases.Events(ctx, f.Number, 0, 0)
-		if err != nil {
-			return nil, err
-		}
-		r, err := electing.ReadRuling(f, events)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, r)
-	}
-
-	return all.In(community), nil
-}
-
 // RulingsOn returns the pending or decided complaints and annulments about the election or by-election with
 // this case number.
-func RulingsOn(ctx context.Context, cases procedure.Cases, number string) (electing.Rulings, error) {
+func RulingsOn(ctx context.Context, cases electing.RuledCases, number string) (electing.Rulings, error) {
 	filed, err := cases.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return nil, err
 	}
-	all, err := RulingsIn(ctx, cases, electing.CommunityOf(filed.Form))
+	all, err := cases.RulingsIn(ctx, electing.CommunityOf(filed.Form))
 	return all.About(number), err
 }
 

@@ -122,7 +122,6 @@ func TestASourceThatTheDistrictHasNotBegunToUseHasNoData(t *testing.T) {
 	require.Equal(t, []bool{true, true}, counted("?unit=0102"), "a community that did nothing scores 0")
 }
 
-// A deputy does not oversee the delegator's unit.
 func TestIndicatorsTellOfAnUnreadableCaseOfTheirPeriod(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
@@ -136,6 +135,7 @@ func TestIndicatorsTellOfAnUnreadableCaseOfTheirPeriod(t *testing.T) {
 	require.Empty(t, scores(w, "director", "?from=2025-01&to=2025-12").Partial)
 }
 
+// A deputy does not oversee the delegator's unit.
 func TestIndicatorsOfADeputy(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)

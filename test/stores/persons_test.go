@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/procedure"
 	"gongzhi/store/storetest"
 )
@@ -61,8 +62,15 @@ func testPersons(t *testing.T, b bundle) {
 	require.NoError(t, s.GiveUpCase(ctx, first[0]))
 	require.Equal(t, first, counted(), "a case counts as long as its form can be read")
 
+	storetest.Exec(t, b.Bundle, "UPDATE filings SET case_number = '?' WHERE case_number = '"+first[0]+"'")
+	require.Empty(t, counted())
+	require.NoError(t, s.ClearSuspicion(ctx, first[0]))
+	_, _, err := s.CasesOfPerson(ctx, storetest.Kind, card)
+	require.True(t, damage.Is(err), "an ended case without its filing fails the check until it is given up")
+	storetest.Exec(t, b.Bundle, "UPDATE filings SET case_number = '"+first[0]+"' WHERE case_number = '?'")
+
 	eraseOn(t, s, 200, 300)
 	require.Empty(t, counted())
-	_, err := file("after the erasure", 0)
+	_, err = file("after the erasure", 0)
 	require.NoError(t, err)
 }

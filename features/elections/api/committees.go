@@ -37,7 +37,7 @@ type CommitteeView struct {
 	Community     string   `json:"community" doc:"the community's unit code"`
 	CommunityName string   `json:"community_name"`
 	Chair         string   `json:"chair,omitempty"`
-	Notes         []string `json:"notes,omitempty" doc:"notes on the members who were matched with the Party committee by name alone, or may be namesakes"`
+	Notes         []string `json:"notes,omitempty" doc:"notes on the members who were matched with the Party committee by name alone, or may be namesakes, and on a result that an unreadable ruling may have changed"`
 	CommitteeFigures
 }
 

@@ -185,7 +185,7 @@ func (s *Service) describeRuledChanges(
 		mark = resultMark{"（结果有变动）", mark.note + "本公告与此不一致的内容不再有效。"}
 	}
 	if about.IsInDoubt() {
-		mark = resultMark{cmp.Or(mark.title, "（"+doubtLabel+"）"), mark.note + about.Doubt().Text}
+		mark = resultMark{cmp.Or(mark.title, "（"+electing.DoubtLabel+"）"), mark.note + about.Doubt().Text}
 	}
 	return mark, err
 }

@@ -13,15 +13,13 @@ import (
 // A ruling is the decision of a separate case about an election: a complaint, an annulment or a postponement. This
 // file applies rulings to what the election's pages show.
 
-// doubtLabel stands in the place of a result about which a ruling cannot be read.
-const doubtLabel = "结果无法确认"
-
 // rulingsOn returns the rulings that the pages of an election show: those about the election and, while it is open, its
-// community's postponements that are pending, unreadable or were approved since it began.
+// community's postponements that are pending, or were or may have been approved since it began.
 func rulingsOn(all electing.Rulings, c record.Case, community string) electing.Rulings {
 	shown := all.About(c.Number)
 	for _, r := range all.In(community) {
-		isCurrent := r.Pending || r.Damage != nil || r.At.After(c.StartedAt)
+		mayBeCurrent := r.Damage != nil && (r.Ended.IsZero() || r.Ended.After(c.StartedAt))
+		isCurrent := r.Pending || mayBeCurrent || r.At.After(c.StartedAt)
 		if r.Kind == electing.Postponement && c.State.Open() && isCurrent {
 			shown = append(shown, r)
 		}
@@ -75,7 +73,7 @@ func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	case rulings.Void():
 		return BallotOutcome{outcomeFailed, "选举无效"}
 	case rulings.IsInDoubt() && (o.State == outcomeDecided || o.State == outcomeOpen):
-		return BallotOutcome{outcomeUnconfirmed, doubtLabel}
+		return BallotOutcome{outcomeUnconfirmed, electing.DoubtLabel}
 	case o.State == outcomeDecided &&
 		slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
 		o.Label = "部分当选无效，缺额另行补选"

@@ -274,7 +274,7 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 			case !b.Result.Confirmed:
 				elected = unconfirmedLabel
 			case rulings.IsInDoubt():
-				elected = doubtLabel
+				elected = electing.DoubtLabel
 			case o.Office == rules.Recalled:
 				elected = "罢免通过"
 			default:

@@ -259,9 +259,9 @@ func Voters(from, to int) []electorate.Elector {
 func Store(v *servertest.World) *electionstore.Store { return electionstore.New(v.Core, hooksOf(v)) }
 
 // hooksOf returns the procedures' hooks. They can read what the core store has, such as events and the calendar,
-// and nothing else.
+// and the rulings.
 func hooksOf(w *servertest.World) map[procedure.Kind]electing.Hooks {
-	r := coreReads{Reader: w.Core.Reader()}
+	r := coreReads{Reader: w.Core.Reader(), RulingReader: electionstore.New(w.Core, nil)}
 	return map[procedure.Kind]electing.Hooks{
 		election.Kind:   election.Hooks(r),
 		byelection.Kind: byelection.Hooks(r),
@@ -273,6 +273,7 @@ func hooksOf(w *servertest.World) map[procedure.Kind]electing.Hooks {
 
 type coreReads struct {
 	*store.Reader
+	electing.RulingReader
 	otherReads
 }
 

@@ -283,8 +283,9 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 			return listOnceKnown(e.kase, ready, document.Document[T]{
 				Data: func(ctx context.Context) (T, error) {
 					c := e.newCommittee(all, rulings, ready.At)
-					if rulings.IsInDoubt() { // these documents have no place for a remark
-						return T(c), procedure.Conflictf("election.in_doubt", "%s请联系运行监控人员。", rulings.Doubt().Text)
+					if doubt := rulings.Doubt(); doubt.InDoubt { // these documents have no place for a remark
+						return T(c), procedure.Conflictf("election.in_doubt", "%s请联系运行监控人员处置办件 %s。",
+							doubt.Text, doubt.Case)
 					}
 
 					struck, err := s.Struck(ctx, e.kase.Number)

@@ -169,6 +169,9 @@ func (s Source) fillReport(
 	if !e.isRecall() {
 		report.Seated, report.Open = ruled.describeWinners(), a.describeOpenSeats()
 	}
+	if report.Seated != "" && rulings.IsInDoubt() {
+		report.Seated = electing.DoubtLabel
+	}
 
 	// If the ballot has been reopened or counted again since, its stored sheets do not belong to this result.
 	if round.Result == nil || !reflect.DeepEqual(round.Result.Sheet, a.result.Sheet) {
@@ -278,6 +281,10 @@ func (a confirmedResult) reportOffice(
 		out.Need = "得票多者当选"
 	case decided.Need != rules.Unreachable:
 		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
+	}
+
+	if rulings.IsInDoubt() {
+		wins = electing.DoubtLabel
 	}
 
 	elected := slicex.Map(decided.Elected, rulings.TrueWinner)

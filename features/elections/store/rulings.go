@@ -4,52 +4,106 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	core "gongzhi/store"
 	"gongzhi/store/db"
 )
 
-// rulingRow is what the table cases says of a ruling.
+// rulingRow is what the tables cases and filings say of a ruling.
 type rulingRow struct {
 	Number, Kind, State string
+	FiledForm           string // empty: the filing is lost
+	ChangedAt           int64
 	GivenUp             bool
 }
 
 // Rulings returns every complaint, annulment and postponement, the oldest first. They are rare, so each is read
-// from its event log. One that cannot be read is noted and returned with its Damage. If not even its election is known,
-// it is an error until it is left out, since it may have voided any election.
+// from its event log. One that cannot be read is returned with its Damage. If it is in doubt and not even its election
+// is known, it is an error until it is left out, since it may have voided any election.
 func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
+	return r.listRulings(ctx, db.Where("TRUE"), nil)
+}
+
+// RulingsIn implements electing.RulingReader.
+func (r *Reader) RulingsIn(ctx context.Context, community string) (electing.Rulings, error) {
+	submitted, err := r.core.Mentioning(ctx, community, electing.RulingKinds()...)
+	if err != nil {
+		return nil, err
+	}
+
+	numbers := slicex.Map(submitted, func(f procedure.Filed) string { return f.Number })
+	which := db.Either([]db.Condition{core.MayName(community), db.Where("cases.number IN ?", numbers)})
+	all, err := r.listRulings(ctx, which, submitted)
+	if err != nil {
+		return nil, err
+	}
+
+	all = all.In(community)
+	return all, damage.Skip(ctx, all.CheckReadable())
+}
+
+// listRulings reads the rulings whose cases meet a condition. submitted are rulings with the forms that are not yet
+// applied: these replace the stored forms, and a ruling that has no case yet comes last.
+func (r *Reader) listRulings(
+	ctx context.Context, which db.Condition, submitted []procedure.Filed,
+) (all electing.Rulings, err error) {
 	var rows []rulingRow
-	err := r.db.Read(ctx).Table("cases").
-		Select("number, kind, state, "+core.IsGivenUp+" AS given_up").
-		Where("kind IN ?", electing.RulingKinds()).
+	err = r.db.Read(ctx).Table("cases").
+		Select("number, kind, state, changed_at, COALESCE(form, '') AS filed_form, "+core.IsGivenUp+" AS given_up").
+		Joins("LEFT JOIN filings ON filings.case_number = cases.number").
+		Where("kind IN ?", electing.RulingKinds()).Where(which.SQL(), which.Args()...).
 		Order("started_at, number").
 		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the rulings: %w", err)
 	}
 
-	return db.Convert(rows, func(row rulingRow) (electing.Ruling, error) {
-		ruling, err := r.readRuling(ctx, row.filed())
-		if damage.Is(err) {
-			return r.describeUnreadable(ctx, row, err)
+	for _, row := range rows {
+		if past, is := procedure.PastOf(ctx, row.Number); is && len(past.Events) == 0 {
+			continue
 		}
-		return ruling, err
+
+		form := slicex.First(submitted, func(f procedure.Filed) bool { return f.Number == row.Number }).Form
+		ruling, err := r.readRuling(ctx, row.filed(form))
+		if damage.Is(err) {
+			ruling, err = r.describeUnreadable(ctx, row, err)
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, ruling)
+	}
+
+	unstarted := slicex.Filter(submitted, func(f procedure.Filed) bool {
+		return !slices.ContainsFunc(rows, func(row rulingRow) bool { return row.Number == f.Number })
 	})
+	more, err := db.Convert(unstarted, func(f procedure.Filed) (electing.Ruling, error) {
+		return electing.ReadRuling(f, nil)
+	})
+	return append(all, more...), err
 }
 
-func (row rulingRow) filed() procedure.Filed {
-	return procedure.Filed{Number: row.Number, Kind: procedure.Kind(row.Kind), State: procedure.CaseState(row.State)}
+func (row rulingRow) filed(form []byte) procedure.Filed {
+	return procedure.Filed{
+		Number: row.Number,
+		Kind:   procedure.Kind(row.Kind),
+		State:  procedure.CaseState(row.State),
+		Form:   form,
+	}
 }
 
-// readRuling reads the form and the events of a case, and returns its ruling.
+// readRuling reads the events of a case, and its form unless filed has it, and returns its ruling.
 func (r *Reader) readRuling(ctx context.Context, filed procedure.Filed) (ruling electing.Ruling, err error) {
-	if filed.Form, err = r.core.CaseForm(ctx, filed.Number); err != nil {
-		return ruling, err
+	if filed.Form == nil {
+		if filed.Form, err = r.core.CaseForm(ctx, filed.Number); err != nil {
+			return ruling, err
+		}
 	}
 	events, err := r.core.WholeEvents(ctx, filed.Number)
 	if err != nil {
@@ -60,37 +114,40 @@ func (r *Reader) readRuling(ctx context.Context, filed procedure.Filed) (ruling 
 	return ruling, damage.Of(filed.Number, err)
 }
 
-// describeUnreadable notes a ruling that cannot be read, and finds what it is about: in its form, or else in the rows
-// that were derived from it.
+// describeUnreadable finds what an unreadable ruling is about: in its filed form, and in the rows that were derived
+// from it. It notes the case, unless that is given up and no election lacks its mark.
 func (r *Reader) describeUnreadable(ctx context.Context, row rulingRow, cause error) (electing.Ruling, error) {
-	damage.Note(ctx, cause)
-
-	filed := row.filed()
-	form, err := r.core.CaseForm(ctx, row.Number)
+	events, err := r.core.WholeEvents(ctx, row.Number)
 	if err != nil && !damage.Is(err) {
 		return electing.Ruling{}, err
 	}
-	filed.Form = form
-	ruling, _ := electing.ReadRuling(filed, nil) // the zero value if the form is damaged
-	ruling.Case, ruling.Kind = filed.Number, filed.Kind
-
 	kase, err := r.core.Case(ctx, record.Scope{{Everything: true}}, row.Number)
 	if err != nil && !damage.Is(err) {
 		return electing.Ruling{}, err
 	}
+
+	filed := row.filed([]byte(row.FiledForm))
+	ruling := electing.ReadDamagedRuling(filed, events, cause)
 	if ruling.Kind != electing.Postponement {
 		ruling.Election = cmp.Or(ruling.Election, kase.Parent)
 	}
-	if len(ruling.Communities) == 0 {
-		if ruling.Communities, err = r.listNamedCommunities(ctx, row.Number, ruling.Election); err != nil {
-			return electing.Ruling{}, err
-		}
+	named, err := r.listNamedCommunities(ctx, row.Number, ruling.Election)
+	if err != nil {
+		return electing.Ruling{}, err
+	}
+	ruling.Communities = append(ruling.Communities, named...)
+
+	isFiledAgain := filed.State.Open() && row.FiledForm == ""
+	ruling.IsLeftOut = ruling.IsLeftOut || row.GivenUp || isFiledAgain
+	if !filed.State.Open() {
+		ruling.Ended = db.Moment(row.ChangedAt)
 	}
 
-	ruling = ruling.Unreadable(cause)
-	isFiledAgain := filed.State.Open() && procedure.IsNotFound(cause)
-	ruling.IsLeftOut = row.GivenUp || isFiledAgain
-	if ruling.MarksResult() && ruling.Election == "" && !ruling.IsLeftOut {
+	isUnmarked := ruling.InDoubt && ruling.Election == ""
+	if isUnmarked || !row.GivenUp {
+		damage.Note(ctx, cause)
+	}
+	if isUnmarked && !ruling.IsLeftOut {
 		return electing.Ruling{}, cause
 	}
 	return ruling, nil

@@ -14,8 +14,8 @@ import (
 	"gongzhi/store/storetest"
 )
 
-// annul records a case that has declared an election of community 0101 void.
-func annul(t *testing.T, b bundle, election string) string {
+// fileRuling files an annulment of an election of community 0101, and returns its log, which is not stored yet.
+func fileRuling(t *testing.T, b bundle, election string) *storetest.Script {
 	t.Helper()
 	f := storetest.Filing("annulment")
 	f.Form = json.RawMessage(`{"community":"0101","election":"` + election + `","scope":"whole"}`)
@@ -25,12 +25,18 @@ func annul(t *testing.T, b bundle, election string) string {
 
 	filed := *c.Filing
 	filed.Case = c.Case
-	s := storetest.Begin(c.Case, storetest.Initiator, procedure.Started{Filing: filed, Title: "认定选举无效"})
+	return storetest.Begin(c.Case, storetest.Initiator, procedure.Started{Filing: filed, Title: "认定选举无效"})
+}
+
+// decide stores the log of a ruling that has ended with a notice, and returns its number.
+func decide(t *testing.T, b bundle, s *storetest.Script, notice string) string {
+	t.Helper()
+	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{What: notice, Title: "公告"})
 	s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
 		Outcome: procedure.Outcome{State: procedure.Completed},
 	})
 	storetest.AppendAll(t, b.Bundle, s)
-	return c.Case
+	return s.Number
 }
 
 // testUnreadableRuling returns the test that a ruling damaged by a statement puts only its own election in doubt.
@@ -39,8 +45,8 @@ func testUnreadableRuling(statement string) func(*testing.T, bundle) {
 		storetest.SaveTree(t, b.Bundle)
 		election := electionOf(t, b, "0101", procedure.Completed, voted(count.First, 10, 1, true))
 		other := electionOf(t, b, "0102", procedure.Completed, voted(count.First, 10, 1, true))
-		number := annul(t, b, election)
-		storetest.Exec(t, b.Bundle, statement+" case_number = '"+number+"'")
+		number := decide(t, b, fileRuling(t, b, election), electing.NoticeAnnulled)
+		storetest.Exec(t, b.Bundle, statement+" = '"+number+"'")
 
 		ctx := damage.WithNotes(t.Context())
 		rulings, err := b.Rulings(ctx)
@@ -54,18 +60,42 @@ func testUnreadableRuling(statement string) func(*testing.T, bundle) {
 		require.Equal(t, []string{"0102", "0201"},
 			slicex.Map(terms, func(t electing.Term) string { return t.Community }))
 
-		require.NoError(t, b.GiveUpCase(ctx, number))
-		rulings, err = b.Rulings(ctx)
+		rulings, err = b.RulingsIn(ctx, "0101")
 		require.NoError(t, err)
-		require.NoError(t, rulings.CheckReadable())
 		require.True(t, rulings.About(election).IsInDoubt())
+		_, err = b.RulingsIn(damage.WithStrictNotes(ctx), "0101")
+		require.True(t, damage.Is(err), err)
+
+		require.NoError(t, b.GiveUpCase(ctx, number))
+		ctx = damage.WithStrictNotes(ctx)
+		rulings, err = b.RulingsIn(ctx, "0101")
+		require.NoError(t, err)
+		require.True(t, rulings.About(election).IsInDoubt())
+		require.Empty(t, damage.Noted(ctx))
 	}
+}
+
+// testRulingThatChangedNothing: it counts from its filing, and causes no doubt if only its filing is lost.
+func testRulingThatChangedNothing(t *testing.T, b bundle) {
+	storetest.SaveTree(t, b.Bundle)
+	election := electionOf(t, b, "0101", procedure.Completed)
+	s := fileRuling(t, b, election)
+	rulings, err := b.RulingsIn(t.Context(), "0101")
+	require.NoError(t, err)
+	require.True(t, rulings[0].Pending)
+
+	storetest.Exec(t, b.Bundle, "DELETE FROM filings WHERE case_number = '"+decide(t, b, s, electing.NoticeDecided)+"'")
+	rulings, err = b.Rulings(t.Context())
+	require.NoError(t, err)
+	require.Contains(t, rulings.About(election)[0].Text, "作出处理决定")
+	require.False(t, rulings.IsInDoubt())
+	require.NoError(t, rulings.CheckReadable())
 }
 
 // testRulingOfUnknownElection: it may have voided any election.
 func testRulingOfUnknownElection(t *testing.T, b bundle) {
 	storetest.SaveTree(t, b.Bundle)
-	annul(t, b, electionOf(t, b, "0101", procedure.Completed))
+	decide(t, b, fileRuling(t, b, electionOf(t, b, "0101", procedure.Completed)), electing.NoticeAnnulled)
 	storetest.Exec(t, b.Bundle, "DELETE FROM filings")
 	storetest.Exec(t, b.Bundle, "UPDATE cases SET body = '{'")
 

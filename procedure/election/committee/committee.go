@@ -109,20 +109,20 @@ func ClaimAndListCases(
 
 // Load computes a community's current committee from its elections, recalls, departures and rulings. It declares a
 // procedure.Claim on it.
-func Load(ctx context.Context, cases procedure.Cases, community string) (Committee, error) {
+func Load(ctx context.Context, cases electing.RuledCases, community string) (Committee, error) {
 	return loadChanges(ctx, cases, community, func(time.Time) bool { return true })
 }
 
 // loadChanges is Load with only the changes whose time is accepted by counts.
 func loadChanges(
-	ctx context.Context, cases procedure.Cases, community string, counts func(time.Time) bool,
+	ctx context.Context, cases electing.RuledCases, community string, counts func(time.Time) bool,
 ) (Committee, error) {
 	filed, err := ClaimAndListCases(ctx, cases, community, election.Kind, Recall, Departure, ByElection)
 	if err != nil {
 		return Committee{}, err
 	}
 
-	rulings, err := election.RulingsIn(ctx, cases, community)
+	rulings, err := cases.RulingsIn(ctx, community)
 	if err != nil {
 		return Committee{}, err
 	}

@@ -3,6 +3,7 @@ package committee
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,6 +26,20 @@ type past struct {
 
 func (p past) Mentioning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
 	return p.filed, nil
+}
+
+func (p past) RulingsIn(_ context.Context, community string) (all electing.Rulings, _ error) {
+	for _, f := range p.filed {
+		if !slices.Contains(electing.RulingKinds(), f.Kind) {
+			continue
+		}
+		ruling, err := electing.ReadRuling(f, p.events[f.Number])
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, ruling)
+	}
+	return all.In(community), nil
 }
 
 func (p past) Events(_ context.Context, number string, _ int64, _ int) ([]procedure.Event, error) {

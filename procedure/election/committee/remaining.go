@@ -22,7 +22,7 @@ type Stated struct {
 // CountRemaining counts the members other than those leaving. For a committee that was not elected on this platform, it
 // applies the changes made during the case to the stated number. It declares a procedure.Claim on the committee.
 func CountRemaining(
-	ctx context.Context, cases procedure.Cases, stated Stated, leaving ...string,
+	ctx context.Context, cases electing.RuledCases, stated Stated, leaving ...string,
 ) (electing.Remaining, error) {
 	c, err := Load(ctx, cases, stated.Community)
 	if err != nil || c.Known() || stated.Case == "" {
@@ -49,7 +49,7 @@ func CountRemaining(
 }
 
 // loadChangesDuring applies only the changes between the filing of a case and its notice of a change, if it has one.
-func loadChangesDuring(ctx context.Context, cases procedure.Cases, stated Stated) (Committee, error) {
+func loadChangesDuring(ctx context.Context, cases electing.RuledCases, stated Stated) (Committee, error) {
 	first, err := cases.Events(ctx, stated.Case, 0, 1)
 	if err != nil || len(first) == 0 {
 		return Committee{}, err

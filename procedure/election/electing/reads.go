@@ -19,9 +19,23 @@ type Numbers interface {
 	NoticeNumbers() map[string]string
 }
 
+// RulingReader reads the rulings that concern a community.
+type RulingReader interface {
+	// RulingsIn returns the pending or decided ones, and counts what is not yet applied, as procedure.Cases does. One
+	// that cannot be read has its Damage. It is an error for a write or a workflow, unless it IsLeftOut.
+	RulingsIn(ctx context.Context, community string) (Rulings, error)
+}
+
+// RuledCases reads elections and the rulings on them.
+type RuledCases interface {
+	procedure.Cases
+	RulingReader
+}
+
 // Electorates reads the voters' rolls (选民名单) and the polling stations of elections.
 type Electorates interface {
 	BallotBoxes
+	RulingReader
 	// VotersOn returns the number of voters on a case's newest roll; 0 if none was imported.
 	VotersOn(ctx context.Context, number string) (int64, error)
 	// GroupsOn returns the names of the residents' groups on that roll, in its order.

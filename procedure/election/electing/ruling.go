@@ -39,6 +39,9 @@ const (
 // RecountStage begins the names of the stages in which a complaint waits for a recount.
 const RecountStage = "recount"
 
+// DoubtLabel stands in the place of a result that an unreadable ruling may have changed.
+const DoubtLabel = "结果无法确认"
+
 // Scope is how much of an election is void.
 type Scope string
 
@@ -64,6 +67,7 @@ type Ruling struct {
 	Case     string        `json:"case" doc:"the number of the case of the complaint, the annulment or the postponement"`
 	Text     string        `json:"text" doc:"the state of the matter, as a sentence"`
 	Pending  bool          `json:"pending,omitempty" doc:"whether nothing is decided yet"`
+	InDoubt  bool          `json:"in_doubt,omitempty" doc:"whether the case cannot be read, and may have voided or corrected the result"`
 	Scope    Scope         `json:"scope,omitempty" enum:"whole,offices,winners" doc:"the part of the election that was declared void"`
 	Unseated []string      `json:"unseated,omitempty" doc:"winners who have lost their seats"`
 	Until    calendar.Date `json:"-"` // the approved end of the term
@@ -81,8 +85,9 @@ type Ruling struct {
 	Decided     time.Time      `json:"-"` // the time that the decision on a complaint bears, which may be before At
 	Recount     time.Time      `json:"-"` // when a recount was ordered that has not been reported yet
 
-	Damage    error `json:"-"` // why the case cannot be read; only what it is about is then known
-	IsLeftOut bool  `json:"-"` // the checks of other cases go on without the unreadable case
+	Damage    error     `json:"-"` // why the case cannot be read; no decision is then known
+	Ended     time.Time `json:"-"` // when the unreadable case ended; zero: it is open
+	IsLeftOut bool      `json:"-"` // the checks of other cases go on without the unreadable case
 }
 
 // Reseat gives the seat of a person who was announced as elected to the person whom a recount shows to be elected.
@@ -156,20 +161,36 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 	return r, err
 }
 
-// Unreadable returns r as the ruling of a case that cannot be read: it has no decision, and its text says so.
-func (r Ruling) Unreadable(cause error) Ruling {
-	unknown := "本次选举的结果是否有效、有无更正"
-	if r.Kind == Postponement {
-		unknown = "换届是否延期"
-	}
-	return Ruling{
-		Case:        r.Case,
-		Kind:        r.Kind,
-		Election:    r.Election,
-		Communities: r.Communities,
+// ReadDamagedRuling returns what the remains of an unreadable case say: what it is about, and whether it may have
+// changed anything. filed.Form may be damaged. events are its whole log, or nil.
+func ReadDamagedRuling(filed procedure.Filed, events []procedure.Event, cause error) Ruling {
+	about, _ := ReadRuling(filed, nil) // the zero value if the form is damaged
+	r := Ruling{
+		Case:        filed.Number,
+		Kind:        filed.Kind,
+		Election:    about.Election,
+		Communities: about.Communities,
 		Damage:      cause,
-		Text:        "相关办件 " + r.Case + " 的数据无法读取，" + unknown + "无法确认。",
 	}
+
+	filed.Form = json.RawMessage("{}")
+	logged, err := ReadRuling(filed, events)
+	switch {
+	case err == nil && len(events) > 0 && !slices.ContainsFunc(events, announcesChange):
+		r.Text, r.IsLeftOut = logged.Text, !filed.State.Open()
+	case r.Kind == Postponement:
+		r.Text = "相关办件的数据无法读取，换届是否延期无法确认。"
+	default:
+		r.Text, r.InDoubt = "相关办件的数据无法读取，本次选举的结果是否有效、有无更正无法确认。", true
+	}
+	return r
+}
+
+// announcesChange reports whether an event posts a notice by which a ruling changes a result or a term.
+func announcesChange(e procedure.Event) bool {
+	var notice procedure.Posted
+	return e.Type == procedure.NoticePosted && (json.Unmarshal(e.Data, &notice) != nil ||
+		slices.Contains([]string{NoticeAnnulled, NoticeReseated, NoticePostponed}, notice.What))
 }
 
 // Day returns the day that the decision bears.
@@ -209,9 +230,7 @@ func (r Ruling) ChangesResult() bool {
 }
 
 // MarksResult reports whether the ruling's text belongs with a result: it has changed the result, or may have.
-func (r Ruling) MarksResult() bool { return r.ChangesResult() || r.hidesResult() }
-
-func (r Ruling) hidesResult() bool { return r.Damage != nil && r.Kind != Postponement }
+func (r Ruling) MarksResult() bool { return r.ChangesResult() || r.InDoubt }
 
 // describeCorrections says in Chinese what the ruling has corrected in a filed result.
 func (r Ruling) describeCorrections() string {
@@ -248,11 +267,11 @@ func (rs Rulings) Void() bool {
 	return slices.ContainsFunc(rs, func(r Ruling) bool { return r.Scope == Whole })
 }
 
-// Doubt returns the first unreadable complaint or annulment, or the zero value. It may have voided its election.
-func (rs Rulings) Doubt() Ruling { return slicex.First(rs, Ruling.hidesResult) }
+// Doubt returns the first ruling that is InDoubt, or the zero value.
+func (rs Rulings) Doubt() Ruling { return slicex.First(rs, func(r Ruling) bool { return r.InDoubt }) }
 
 // IsInDoubt reports whether there is a Doubt.
-func (rs Rulings) IsInDoubt() bool { return slices.ContainsFunc(rs, Ruling.hidesResult) }
+func (rs Rulings) IsInDoubt() bool { return rs.Doubt().InDoubt }
 
 // CheckReadable returns the damage of an unreadable ruling without which nothing may be decided, or nil.
 func (rs Rulings) CheckReadable() error {

@@ -17,7 +17,7 @@ import (
 
 // listOffices returns who should hold the posts of a community that depend on its elections: those of the Party
 // secretary, the director and the witness of counts. Once no vote is under way it adds the election committee's post,
-// which nobody should hold then.
+// which nobody should hold then. While the result of the sitting committee is in doubt, it returns only the first.
 func (s summaries) listOffices(ctx context.Context, community string) (offices []electing.Office, err error) {
 	approved, err := party.FindLastApproved(ctx, s, community)
 	if err != nil {
@@ -37,6 +37,21 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 		return nil, err
 	}
 
+	votes, err := committee.ClaimAndListCases(ctx, s, community, Committee, committee.ByElection, committee.Recall)
+	if err != nil {
+		return nil, err
+	}
+	rulings, err := s.RulingsIn(ctx, community)
+	if err != nil {
+		return nil, err
+	}
+
+	elected := slices.IndexFunc(votes, func(f procedure.Filed) bool { return f.Number == sitting.Election })
+	isInDoubt := func(f procedure.Filed) bool { return rulings.About(f.Number).IsInDoubt() }
+	if slices.ContainsFunc(votes[max(elected, 0):], isInDoubt) {
+		return offices, nil
+	}
+
 	switch {
 	case sitting.Known() || len(sitting.Members) > 0: // a by-election lists all members too
 		seatOf := func(m election.Member) rules.Seated { return rules.Seated{Name: m.Name, Office: m.Office} }
@@ -44,14 +59,8 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 	case len(sitting.Former) > 0:
 		offices = append(offices, electing.Office{Role: procedure.CommunityDirector, Former: sitting.Former})
 	}
-
-	votes, err := committee.ClaimAndListCases(ctx, s, community, Committee, committee.ByElection, committee.Recall)
-	if err != nil || len(votes) == 0 {
-		return offices, err
-	}
-	rulings, err := election.RulingsIn(ctx, s, community)
-	if err != nil {
-		return nil, err
+	if len(votes) == 0 {
+		return offices, nil
 	}
 
 	witness, err := s.findWitnessOffice(ctx, votes, rulings)

@@ -119,10 +119,14 @@ func (s summaries) addCommitteeResult(ctx context.Context, filed procedure.Filed
 	}
 
 	rulings, err := election.RulingsOn(ctx, s, filed.Number)
-	if rulings.Void() {
+	switch {
+	case rulings.Void():
 		row.State = "选举无效，以重新选举为准"
-	}
-	if err != nil || rulings.Void() || !held.State().IsOnFile() {
+		return err
+	case rulings.IsInDoubt():
+		row.State = electing.DoubtLabel
+		return err
+	case err != nil || !held.State().IsOnFile():
 		return err
 	}
 

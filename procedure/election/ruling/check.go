@@ -172,7 +172,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 
 	var decided []string
 	for _, r := range rulings {
-		if r.Kind != electing.Complaint {
+		if r.Kind != electing.Complaint || r.Damage != nil {
 			continue
 		}
 		f, err := findComplaint(ctx, ch.reads, r.Case)

@@ -232,7 +232,7 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 			"%s的任期至%s届满，无需延期。在任期内改期的，请在选举办件中办理「变更选举日」", name, ends.Long())
 	}
 
-	rulings, err := election.RulingsIn(ctx, i, code)
+	rulings, err := i.RulingsIn(ctx, code)
 	for _, r := range rulings {
 		if r.Kind == electing.Postponement && r.Pending {
 			found.Block("postponement.pending", "communities", "%s的延期请示 %s 尚未批复，请等待批复或先行撤销",

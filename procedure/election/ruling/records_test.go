@@ -142,6 +142,20 @@ func (r *records) Mentioning(_ context.Context, _ string, kinds ...procedure.Kin
 	}), nil
 }
 
+func (r *records) RulingsIn(_ context.Context, community string) (all electing.Rulings, _ error) {
+	for _, f := range r.filed {
+		if !slices.Contains(electing.RulingKinds(), f.Kind) {
+			continue
+		}
+		ruling, err := electing.ReadRuling(f, r.events[f.Number])
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, ruling)
+	}
+	return all.In(community), nil
+}
+
 func (r *records) Concerning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error) {
 	return r.Mentioning(ctx, unit, kinds...)
 }

@@ -126,16 +126,17 @@ func TestRuling_AnElectionWhoseAnnulmentCannotBeReadIsInDoubt(t *testing.T) {
 		setForm("'?' || form")
 
 		const doubt = "有无更正无法确认"
-		for range 2 { // before and after it is given up
+		for _, isGivenUp := range []bool{false, true} {
 			require.Equal(t, "结果无法确认", e.Row().Outcome.Label)
 			require.Contains(t, e.Board().Rulings[0].Text, doubt)
 			require.Contains(t, e.ResidentsPage(), doubt)
 			require.Equal(t, 1, e.Totals().Total.Waiting)
-			require.Contains(t, e.Totals().Partial, "无法读取")
+			require.Equal(t, isGivenUp, e.Totals().Partial == "")
 			require.NotContains(t, e.Cells("计票", "当选"), []string{"当选"})
 			require.True(t, e.Street.Get("/committees").Mentions(doubt))
 			e.Refused(e.PaperAs(e.Street, "certificates", ""), "election.in_doubt", doubt)
-			e.Paper("report", "", doubt)
+			require.True(t, e.Street.Get("/cases/"+e.Number).Mentions(doubt))
+			e.Paper("report", "", doubt, "结果无法确认")
 			require.NoError(t, store.GiveUpCase(t.Context(), void.Number))
 		}
 

@@ -12,7 +12,7 @@ function isTiedForOpenSeat(office: CountedBallot["offices"][number], votes: numb
 }
 
 /** Shows the result of one round of voting (a ballot): who is elected, and each candidate's votes. */
-export function BallotResult({ result: r }: { result: CountedBallot }) {
+export function BallotResult({ result: r, isInDoubt }: { result: CountedBallot; isInDoubt?: boolean }) {
   return (
     <>
       <p className="sentence-large">{r.text}</p>
@@ -53,7 +53,8 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                       </span>
                     ) : null}
                     {v.elected && !r.confirmed && <span className="tag tag-yellow">待监票人确认</span>}
-                    {v.elected && r.confirmed && (
+                    {v.elected && r.confirmed && isInDoubt && <span className="tag tag-yellow">结果无法确认</span>}
+                    {v.elected && r.confirmed && !isInDoubt && (
                       <span className="tag tag-accent">
                         <CheckOutlined aria-hidden /> {o.office === "recalled" ? "罢免通过" : "当选"}
                       </span>

@@ -129,7 +129,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       {b.result ? (
         <>
           {!b.result.confirmed && <Confirm number={board.case.number} />}
-          <BallotResult result={b.result} />
+          <BallotResult result={b.result} isInDoubt={board.rulings?.some((r) => r.in_doubt)} />
         </>
       ) : (
         <CountSheets key={b.round} number={board.case.number} ballot={b} may={board.may.enter} />

@@ -16,7 +16,7 @@ export function Rulings({ board }: Props) {
         <Alert
           key={r.case}
           showIcon
-          type={r.scope ? "error" : r.pending ? "warning" : "info"}
+          type={r.scope || r.in_doubt ? "error" : r.pending ? "warning" : "info"}
           title={r.text}
           description={<Link to={`/cases/${encodeURIComponent(r.case)}`}>办件 {r.case}</Link>}
         />

@@ -309,6 +309,8 @@ type Facts struct {
 	Shifted bool `json:"shifted,omitempty"`
 	// the election committee has moved the day, not the street
 	OrganisersMoved bool `json:"organisers_moved,omitempty"`
+	// Moved is set by an answer that sets another election day.
+	Moved *Move `json:"moved,omitempty"`
 	// the district's own notice numbers, by notice code
 	Numbers   map[string]string `json:"numbers,omitempty"`
 	Nominated int               `json:"nominated,omitempty"`

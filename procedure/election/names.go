@@ -269,7 +269,7 @@ func (s State) moveReason() blocks.Body {
 	case MoveDay.Name:
 		return blocks.Pair("理由", s.dayAnswer.Note)
 	case MoveNext.Name:
-		return blocks.Pair("改期理由", s.dayAnswer.Note)
+		return blocks.Join(s.FormerDayRow(MoveNext.Name), blocks.Pair("改期理由", s.dayAnswer.Note))
 	}
 	return nil
 }

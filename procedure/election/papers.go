@@ -55,6 +55,9 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 	if what == NoticeResult && f.Reworded {
 		return posted.WithFacts(counted)
 	}
+	if what == NoticeNewDay && f.Moved != nil {
+		return posted.WithBody(posted.Blocks(), f.Moved.body())
+	}
 
 	return posted
 }
@@ -186,8 +189,14 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		twice = "将同一人选为两个职务的，整张选票无效。"
 	}
 
+	formerDay := ""
+	if f.Moved != nil {
+		formerDay = "由" + f.Moved.From.Long()
+	}
+
 	// These placeholders are optional clauses. They are replaced first, because an empty one is not a missing value.
-	clauses := strings.NewReplacer("{更正后}", corrected, "{投票人}", f.nameVoters(), "{多选}", overmarked, "{一人两职}", twice)
+	clauses := strings.NewReplacer("{更正后}", corrected, "{投票人}", f.nameVoters(), "{多选}", overmarked, "{一人两职}", twice,
+		"{原定}", formerDay)
 	text = clauses.Replace(text)
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
 }

@@ -175,6 +175,11 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	facts.TooFewCandidates = facts.TooFewCandidates && !h.decided
 	facts = h.addSelectionFacts(f, who.Stage, facts)
 	facts.OrganisersMoved = who.Stage == MoveDay.Name && h.figures[DeciderFigure] == OrganisersDecide
+	if who.Stage == MoveDay.Name || who.Stage == NewDay.Name {
+		if facts.Moved, err = h.describeMove(p, f.Day, today); err != nil {
+			return facts, err
+		}
+	}
 	if who.Stage == AddMobileVoters.Name {
 		if facts.MobileBoxes, err = f.listMobileBoxes(ctx, r, who.Case); err != nil {
 			return facts, err

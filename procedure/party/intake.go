@@ -297,9 +297,8 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 
 	switch notice.What {
 	case NoticeMoved:
-		return procedure.Content{
-			Body: blocks.Join(blocks.Pair("新的日期", f.Day.Long()), blocks.Pair("理由", s.LastOpinion(MoveDay))),
-		}, nil
+		days := blocks.Join(s.FormerDayRow(MoveDay.Name), blocks.Pair("新的日期", f.Day.Long()))
+		return procedure.Content{Body: blocks.Join(days, blocks.Pair("理由", s.LastOpinion(MoveDay)))}, nil
 	case NoticeCandidates:
 		body := blocks.Join(blocks.Names(f.standing()), blocks.Text("按姓氏笔画排列。"))
 		if contact := strings.TrimSpace(f.Contact); contact != "" {

@@ -338,7 +338,8 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 			election.Places(f.Hours, f.Stations),
 		)
 	case NoticeMoved:
-		return blocks.Join(blocks.Pair("理由", s.LastOpinion(MoveDay)), election.Places(f.Hours, f.Stations))
+		reason := blocks.Pair("理由", s.LastOpinion(MoveDay))
+		return blocks.Join(s.FormerDayRow(MoveDay.Name), reason, election.Places(f.Hours, f.Stations))
 	case NoticeAgain:
 		return election.Places(f.Hours, f.Stations)
 	case electing.NoticeResult:

@@ -88,10 +88,16 @@ func TestElection_OnlyTheAmendmentMovesTheDay(t *testing.T) {
 		}
 		before := e.Days(past...)
 		e.Move("2026-12-22").Must() // thirty days: the roll holds
-		require.Contains(t, e.LastNotice("选举日变更公告"), "改为2026年12月22日（周二）。\n理由：台风")
+		sim.RequireWords(t, e.LastNotice("选举日变更公告"), "由2026年11月22日（周日）改为2026年12月22日（周二）。",
+			"提出异议的截止：由2026年11月16日（周一）改为2026年12月16日（周三）", "补登", "理由：台风")
 		require.Equal(t, before, e.Days(past...))
 		require.Equal(t, []string{"final"}, e.OpenStages())
 		require.Equal(t, "2026-12-16", e.OpenTask("final").Day)
+
+		e.PublishFinal("一站")
+		e.Move("2026-12-21").Must()
+		sim.RequireWords(t, e.LastNotice("选举日变更公告"), "由2026年12月22日（周二）改为", "投票时间和地点：")
+		require.NotContains(t, e.LastNotice("选举日变更公告"), "提出异议的截止")
 	})
 }
 
@@ -100,6 +106,7 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 		e.UntilNomination()
 		e.Submit("nomination", sim.Object{"people": ScriptedPeople(ScriptedNames...)})
 		e.Move("2026-12-23").Must() // while people can still object to the first roll
+		sim.RequireWords(t, e.LastNotice("选举日变更公告"), "提名候选人最后一天：2026年11月1日（周日），不变", "选民名单：重新核实")
 		require.Equal(t, "2026-11-27", e.OpenTask("roll").Day)
 		require.Equal(t, []string{"done", "coming", "coming", "coming"},
 			e.states("roll", "roll_again", "objection", "decision"))

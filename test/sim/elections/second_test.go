@@ -28,6 +28,7 @@ func TestElection_SecondBallotTakesAWithdrawalAndAnotherDay(t *testing.T) {
 		e.Refused(e.Try(e.Organiser, "move_next", "submit", sim.Object{"next": "2027-02-01"}), "election.next", "不得晚于")
 		e.Submit("move_next", sim.Object{"next": "2026-11-30"})
 		require.Contains(t, e.LastNotice("另行选举公告"), "2026年11月30日")
+		require.Contains(t, e.LastNotice("另行选举公告"), "原定日期：2026年11月28日")
 		require.Contains(t, e.LastNotice("另行选举公告"), "改期理由：台风\n本次为另行选举，仅选举缺额，已当选人员不受影响。\n委员（应选 1 人）：委丙")
 		e.To("2026-11-28")
 		require.Len(t, e.Board().Ballots, 1)

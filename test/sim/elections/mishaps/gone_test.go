@@ -151,7 +151,7 @@ func TestRecall_TheStreetMovesItsDay(t *testing.T) {
 		e.CallRecall("2026-12-06")
 		require.False(t, e.Decide(e.Street, "move_day", sim.Object{"day": "2026-11-22"}).OK())
 		e.Decided(e.Street, "move_day", sim.Object{"day": "2026-12-13"})
-		sim.RequireWords(t, e.LastNotice("改期公告"), "2026年12月13日", "服务中心")
+		sim.RequireWords(t, e.LastNotice("改期公告"), "2026年12月13日", "原定日期：2026年", "服务中心")
 		e.To("2026-12-06")
 		require.False(t, e.At("count"))
 		e.To("2026-12-13")

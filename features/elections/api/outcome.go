@@ -8,6 +8,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
 	"gongzhi/internal/cases"
+	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -196,7 +197,9 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 		case second && last == outcomeDecided && len(further) == 0:
 			m.State, m.Risk = daySkipped, ""
 		case second && last == outcomeDecided:
-			m.State, m.Risk = "done", ""
+			held := further[len(further)-1].Day
+			step := procedure.DayStep{Key: m.Key, Title: m.Title, Day: held, Chosen: true, Basis: m.Basis}
+			*m = cases.DayMark{DayStep: step, State: "done"}
 		case second && valid:
 			m.State, m.Stage = pendingState(m.Day, today), vote.Stage // it belongs to the voting now
 		case last != outcomeDecided && (second || m.State != "done") &&
@@ -204,6 +207,7 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 			m.State, m.Risk = dayHeld, ""
 		}
 	}
+	slices.SortStableFunc(line, func(a, b cases.DayMark) int { return a.Day.Compare(b.Day) })
 }
 
 // pendingState returns "late", "today" or "coming" for an unfinished step that is planned for day.

@@ -85,6 +85,7 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 		e.To("2026-12-04")
 		e.Vote(550, map[string]int{"委乙": 300})
 		require.Equal(t, []string{"done"}, e.states("second_ballot"))
+		require.Equal(t, []string{"2026-12-04 已办"}, e.LastCells("进度", "另行选举的最后一天"))
 		require.Equal(t, electionapi.StreetTotal{
 			Street:    "合计",
 			Elections: 1,

@@ -480,19 +480,19 @@ func (r *communityElection) postpone() error {
 	return nil
 }
 
-// certify has the street approve the result, plays the handover and the choice of supervisors, and checks
-// the case's result.
+// certify has the street approve the result, and checks the case's result. The street also enters the handover and the
+// supervisors, because the former director has no seat and the case has no clerk.
 func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
 
-	if err := r.answer(r.chair, election.Handover.Name, procedure.Submit, ""); err != nil {
+	if err := r.answer(r.street, election.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
 
 	r.form.Supervisors = []string{"示例-尤监", "示例-许监", "示例-何监"}
-	if err := r.submitForm(r.chair, election.Leaders.Name); err != nil {
+	if err := r.submitForm(r.street, election.Leaders.Name); err != nil {
 		return err
 	}
 	return r.expectResult(r.name, fmt.Sprintf("新一届居民委员会已产生：应选 %d 人，当选 %[1]d 人", 2+r.members))

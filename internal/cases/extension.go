@@ -33,6 +33,8 @@ type Extension struct {
 	// StageAwaitingPosts names a stage with EndsWhenReady that a change of posts can make ready, without an
 	// event of its case.
 	StageAwaitingPosts string
+	// Parties returns the parties to a case that its form does not name, each with an account. It needs no session.
+	Parties func(ctx context.Context, p procedure.Procedure, number string) ([]procedure.Party, error)
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that,

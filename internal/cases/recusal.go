@@ -30,14 +30,22 @@ type HandedTask struct {
 // enforces it on requests: who may not act on a task, and to whom it may not be given. seating.go reassigns the
 // tasks.
 
-// loadParties returns the parties that a case's form names, and their units' staff since the filing. read returns the
-// form. The result is nil if no stage of the procedure excludes parties.
+// loadParties returns the parties that a case's form names, their units' staff since the filing, and those of
+// Extension.Parties. read returns the form. The result is nil if no stage of the procedure excludes parties.
 func (s *Service) loadParties(
 	ctx context.Context, kind procedure.Procedure, number string, read func() (json.RawMessage, error),
 ) ([]procedure.Party, error) {
 	parties, err := s.listNamedParties(ctx, kind, read)
 	if err != nil {
 		return nil, err
+	}
+
+	if ofModule := s.extension(kind).Parties; ofModule != nil {
+		more, err := ofModule(ctx, kind, number)
+		if err != nil {
+			return nil, err
+		}
+		parties = append(parties, more...)
 	}
 	return s.withPastStaff(ctx, number, parties)
 }

@@ -494,27 +494,29 @@ var (
 	// Handover is recorded by the committee that takes over, whose members were candidates. The election
 	// committee presides.
 	Handover = procedure.Stage{
-		Name:       "handover",
-		Title:      "工作移交",
-		Segment:    "交接",
-		Does:       "在选举委员会主持、街道监督下移交工作，各方在清单上签字",
-		Undated:    undatedPlanned,
-		Basis:      legalBasis(electing.LawCommittee+"第二十五条", rules.TextRead),
-		Seat:       Outgoing,
-		EscalateTo: street,
-		Options:    singleSubmitOption("已移交，各方已在清单上签字"),
+		Name:        "handover",
+		Title:       "工作移交",
+		Segment:     "交接",
+		Does:        "在选举委员会主持、街道监督下移交工作，各方在清单上签字",
+		Undated:     undatedPlanned,
+		Basis:       legalBasis(electing.LawCommittee+"第二十五条", rules.TextRead),
+		Seat:        Outgoing,
+		EscalateTo:  street,
+		RecusalRule: unseatedRecuse,
+		Options:     singleSubmitOption("已移交，各方已在清单上签字"),
 	}
 	Leaders = procedure.Stage{
-		Name:       electing.LeadersStage,
-		Title:      "小组长和监督委员会",
-		Segment:    "交接",
-		Does:       "推选居民小组长和居务监督委员会，公布名单",
-		Undated:    undatedPlanned,
-		Basis:      procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
-		Seat:       Outgoing,
-		EscalateTo: street,
-		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"supervisors", "group_leaders"}},
-		Options:    singleSubmitOption("公布名单"),
+		Name:        electing.LeadersStage,
+		Title:       "小组长和监督委员会",
+		Segment:     "交接",
+		Does:        "推选居民小组长和居务监督委员会，公布名单",
+		Undated:     undatedPlanned,
+		Basis:       procedure.DefaultBasis("leaders", "新一届居民委员会产生后 15 日内"),
+		Seat:        Outgoing,
+		EscalateTo:  street,
+		RecusalRule: unseatedRecuse,
+		Editing:     procedure.Editing{EditsForm: true, Asks: []string{"supervisors", "group_leaders"}},
+		Options:     singleSubmitOption("公布名单"),
 	}
 )
 

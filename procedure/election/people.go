@@ -25,6 +25,9 @@ var candidatesRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{Can
 // office) judges the election or the outgoing committee.
 var communityRecuses = procedure.RecusalRule{Excludes: []procedure.PartyKind{Candidate, procedure.Electing}}
 
+// unseatedRecuse bars a director without a seat from the stages that report for the new committee.
+var unseatedRecuse = procedure.RecusalRule{Excludes: []procedure.PartyKind{electing.Unseated}}
+
 // listParties decodes a form and returns the parties to the case, who are recused: the nominees and the
 // electing community.
 func (i Shared) listParties(_ context.Context, raw []byte) ([]procedure.Party, error) {

@@ -214,6 +214,11 @@ func declareVersion(p *procedure.Procedure) {
 		s.Seat, s.RecusalRule = organisers, candidatesRecuse
 		s.Does, s.Options = "主持新旧两届居民委员会移交工作和选举档案", singleSubmitOption("已移交，移交清单随附")
 	})
+	if waitsForChair(p.Differences) { // the street has chosen in Appointment who reports for the new committee
+		for _, stage := range []procedure.Stage{Handover, Leaders} {
+			p.EditStage(WaitForChair, stage, func(s *procedure.Stage) { s.Excludes = nil })
+		}
+	}
 	RefuseEarlierDays(p, Arrange, NewDay)
 	if p.Differences.Has(NoParticulars) {
 		p.UnusedFields = []string{particularsField}

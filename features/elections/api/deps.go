@@ -73,6 +73,7 @@ func (s *Service) Module() module.Module {
 			Conceal:            s.newConcealer,
 			MarkNotices:        s.markNotices,
 			StageAwaitingPosts: electing.AppointmentStage,
+			Parties:            s.listUnseatedDirectors,
 			Detail:             s.addPresentValues,
 			MatterFacts:        s.loadMatterFacts,
 			MayReadRoll:        s.mayReadRoll,

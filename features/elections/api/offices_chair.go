@@ -73,20 +73,57 @@ func (s *Service) checkDirector(ctx context.Context, number string) (procedure.B
 	}, err
 }
 
-// warnOfOutgoingDirector warns on a task of the new committee if the director's post holds it and has not followed the
-// result.
+// listUnseatedDirectors returns the holders of the director's post whom an election's result gives no seat. They are
+// recused from the new committee's tasks, which a clerk or the street then has. A director whom the street has named as
+// a clerk remains one.
+func (s *Service) listUnseatedDirectors(
+	ctx context.Context, p procedure.Procedure, number string,
+) ([]procedure.Party, error) {
+	if _, handsOver := p.Stage(electing.LeadersStage); !handsOver {
+		return nil, nil
+	}
+	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	office, _ := count.FindDirectorOffice(ballots)
+	if err != nil || len(office.Members) == 0 {
+		return nil, err
+	}
+
+	form, err := s.Reader.CaseForm(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	post := procedure.Holder{Unit: electing.CommunityOf(form), Role: procedure.CommunityDirector}
+	directors, err := s.Cases.Incumbents(ctx, post, s.Clock.Today())
+	if err != nil {
+		return nil, err
+	}
+
+	clerks, err := s.Cases.Reader.CaseClerks(ctx, number)
+	committee := electing.Office{Members: office.Members}
+	return slicex.FilterMap(directors, func(director procedure.Person) (procedure.Party, bool) {
+		isClerk := slices.ContainsFunc(clerks, func(c record.Clerk) bool { return c.Listed && c.User == director.User })
+		party := procedure.Party{Kind: electing.Unseated, User: director.User, Why: "不是新一届居民委员会的成员"}
+		return party, !isClerk && !committee.MayBeHeldBy(director)
+	}), err
+}
+
+// warnOfOutgoingDirector warns on a task of the new committee if it was opened for the director's post, and that has
+// not followed the result.
 func (s *Service) warnOfOutgoingDirector(
 	ctx context.Context, kase record.Case, stage string, b *procedure.Brief,
 ) error {
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
-	isDirectors := func(t record.Task) bool { return t.Stage == stage && t.Post().Role == procedure.CommunityDirector }
+	isDirectors := func(t record.Task) bool {
+		wasMoved := t.Recused != nil && t.Recused.From.Role == procedure.CommunityDirector
+		return t.Stage == stage && (wasMoved || t.Post().Role == procedure.CommunityDirector)
+	}
 	if err != nil || !slices.ContainsFunc(desk.Tasks, isDirectors) {
 		return err
 	}
 	due, err := s.describeDueDirector(ctx, kase)
 	if due != "" {
 		b.Findings.Warn("election.post", "",
-			"%s。本事项应由新一届居民委员会办理：系统管理员调整岗位后，待办自动转交新任主任。", due)
+			"%s。请按新一届居民委员会报送的情况登记，无需等待；系统管理员调整岗位后，待办转交新任主任。", due)
 	}
 	return err
 }

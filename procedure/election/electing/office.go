@@ -11,6 +11,9 @@ import (
 // This file works out who should hold a post in the user directory, such as that of a community's director, according
 // to the last election.
 
+// Unseated is the kind of party of somebody who still has the director's post, but no seat on the new committee.
+const Unseated procedure.PartyKind = "unseated"
+
 // DirectorOffice returns who should hold the director's post, given the elected members. That is the chair. Without a
 // chair a vice-chair leads the committee, and without a vice-chair any member may (Sichuan's election rules, art.
 // 36).

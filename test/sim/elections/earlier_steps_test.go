@@ -197,8 +197,7 @@ func TestEarlierSteps_TheNewChairGetsTheTasksOnceThePostHasFollowed(t *testing.T
 		require.True(t, sim.TaskAs(e.Case, chair, "leaders").My)
 		e.Street.Post("/cases/"+e.Number+"/forecast", sim.Object{"assumed": []sim.Object{}}).Must()
 
-		e.Director = chair
-		e.takeOffice()
+		e.takeOffice(chair)
 		require.False(t, e.Open())
 	})
 }
@@ -209,7 +208,7 @@ func TestEarlierSteps_TheStreetCanLeaveTheWorkToThePresentDirector(t *testing.T)
 		e.Do(e.Street, "appointment", "stand_in", nil)
 		sim.RequireWords(t,
 			strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, "handover").Brief.Findings), ""), "主甲已当选")
-		e.takeOffice()
+		e.takeOffice(e.Director)
 		require.False(t, e.Open())
 	})
 }

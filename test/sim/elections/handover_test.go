@@ -45,7 +45,7 @@ func TestSupervisors_AreCheckedAgainstANewResult(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilGroupedReview()
 		runnerUp := sim.Object{"supervisors": []string{"主乙"}}
-		e.Do(e.Director, "leaders", "submit", runnerUp)
+		e.Do(e.Street, "leaders", "submit", runnerUp)
 		e.ProposeRecount(e.Street, 1).Must()
 		sim.ConfirmCorrection(e.Case)
 		winners := append([]string{"主乙"}, FiveWinners[1:]...)
@@ -53,8 +53,8 @@ func TestSupervisors_AreCheckedAgainstANewResult(t *testing.T) {
 		e.Sheet("二站", 150, 150, EvenVotes(120, winners...))
 		e.Confirm()
 		require.Contains(t, e.OpenStages(), "leaders")
-		e.Refused(e.Try(e.Director, "leaders", "submit", runnerUp), "election.supervisor", "主乙已当选")
-		e.takeOffice()
+		e.Refused(e.Try(e.Street, "leaders", "submit", runnerUp), "election.supervisor", "主乙已当选")
+		e.takeOffice(e.Street)
 		require.Equal(t, procedure.Completed, e.Case.Case.State)
 		require.Contains(t, e.LastNotice("监督委员会"), VoterName(1))
 	})
@@ -76,8 +76,8 @@ func TestHandover_OpensWithTheResult(t *testing.T) {
 		e.untilGroupedReview()
 		e.requireHandoverDue("2026-12-02", "2026-12-07")
 		for _, stage := range []string{"handover", "leaders"} { // the former director still has the post
-			told := strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Director, stage).Brief.Findings), "")
-			sim.RequireWords(t, told, "主甲已当选", "本事项应由新一届居民委员会办理")
+			told := strings.Join(FindingTexts(sim.TaskAs(e.Case, e.Street, stage).Brief.Findings), "")
+			sim.RequireWords(t, told, "主甲已当选", "新一届居民委员会")
 		}
 		e.Paper("handover", "", "印章")
 		e.Street.Post("/cases/"+e.Number+"/forecast", sim.Object{}).Must()
@@ -90,10 +90,27 @@ func TestHandover_OpensWithTheResult(t *testing.T) {
 	})
 }
 
+func TestHandover_IsNotForADirectorWithoutASeat(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.UntilElected()
+		supervisors := sim.Object{"supervisors": []string{"监甲", "监乙", "监丙"}}
+		require.False(t, e.Try(e.Director, "leaders", "submit", supervisors).OK())
+		require.Equal(t, procedure.StreetOffice, e.OpenTask("leaders").Holder.Role)
+
+		clerk := withoutCommitteePost(e, "社甲")[0]
+		nameClerk(e, e.Street, clerk).Must()
+		e.Refused(e.Try(e.Director, "handover", "submit", nil), "task.recused", "新一届居民委员会")
+		e.Do(clerk, "handover", "submit", nil)
+
+		post, _ := findDueDirector(e.W, ScriptedCommunity)
+		e.Do(seatDirector(e.W, post), "leaders", "submit", supervisors)
+	})
+}
+
 func TestHandover_WaitsWhileTheResultIsInDoubtAndIsNotRepeated(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilGroupedReview()
-		e.Do(e.Director, "handover", "submit", nil)
+		e.Do(e.Street, "handover", "submit", nil)
 		e.Do(e.Street, "review", "object", nil)
 		require.Equal(t, []string{"bar"}, e.OpenStages())
 		e.Do(e.Street, "bar", "abandon", nil)

@@ -34,7 +34,7 @@ func TestElection_ACountThatIsTypedLaterKeepsThePollingDay(t *testing.T) {
 		require.NotContains(t, e.Paper("filing", ""), "11月24日")
 		require.Contains(t, e.Paper("filing", ""), "11月22日")
 
-		sim.SendAnswer(e.Case, "handover", "submit", sim.Reply{By: e.Director, Happened: "2026-11-23"}).Must()
+		sim.SendAnswer(e.Case, "handover", "submit", sim.Reply{By: e.Street, Happened: "2026-11-23"}).Must()
 		require.Equal(t, []string{"2026-11-23"}, e.LastCells("统计", "工作移交"))
 	})
 }

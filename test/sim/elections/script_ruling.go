@@ -76,8 +76,8 @@ func (e *ScriptedElection) UntilClosed() {
 }
 
 func (e *ScriptedElection) HandOver() {
-	e.Do(e.Director, "handover", "submit", nil)
-	e.Do(e.Director, "leaders", "submit", sim.Object{"supervisors": []string{"监甲", "监乙", "监丙"}})
+	e.Do(e.Street, "handover", "submit", nil)
+	e.Do(e.Street, "leaders", "submit", sim.Object{"supervisors": []string{"监甲", "监乙", "监丙"}})
 }
 
 // About returns a form about the election, with further fields.

@@ -25,9 +25,9 @@ func (e *ScriptedElection) untilGroupedReview() {
 	e.Confirm()
 }
 
-func (e *ScriptedElection) takeOffice() {
-	e.Do(e.Director, "handover", "submit", nil)
-	e.Do(e.Director, "leaders", "submit", sim.Object{"supervisors": []string{VoterName(1)}})
+func (e *ScriptedElection) takeOffice(by *sim.Actor) {
+	e.Do(by, "handover", "submit", nil)
+	e.Do(by, "leaders", "submit", sim.Object{"supervisors": []string{VoterName(1)}})
 	e.Do(e.Street, "review", "agree", nil)
 	e.W.Observe()
 }
@@ -60,7 +60,7 @@ func countSteps(all ...*sim.Case) (tasks, signIns int) {
 func TestElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilGroupedReview()
-		e.takeOffice()
+		e.takeOffice(e.Street)
 		require.Equal(t, procedure.Completed, e.Case.Case.State)
 
 		tasks, signIns := countSteps(e.Case)
@@ -88,17 +88,17 @@ func TestElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 // The count includes the administrator, who appoints the chair of the election committee. The witness is the second
 // typist, and the candidates come with the Party's request. The task of the count is not among the 19, because
 // nobody answers it.
-func TestBothElections_TakeNineteenTasksAndThirteenSignIns(t *testing.T) {
+func TestBothElections_TakeNineteenTasksAndTwelveSignIns(t *testing.T) {
 	t.Parallel()
 	tasks, signIns := playBothElections(t, false)
 	require.Equal(t, 19, tasks)
-	require.Equal(t, 13, signIns)
+	require.Equal(t, 12, signIns)
 }
 
-func TestBothElections_TakeTwelveSignInsIfTheSecretaryIsTheDirector(t *testing.T) {
+func TestBothElections_TakeElevenSignInsIfTheSecretaryIsTheDirector(t *testing.T) {
 	t.Parallel()
 	_, signIns := playBothElections(t, true)
-	require.Equal(t, 12, signIns)
+	require.Equal(t, 11, signIns)
 }
 
 func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns int) {
@@ -135,7 +135,7 @@ func playBothElections(t *testing.T, isSecretaryDirector bool) (tasks, signIns i
 			countAppointment,
 			e.Method,
 			e.untilGroupedReview,
-			e.takeOffice,
+			func() { e.takeOffice(e.Street) },
 			func() {
 				sim.SendAnswer(programme, "conclude", procedure.Submit, sim.Reply{Opinion: "已办结。"}).Must()
 			},

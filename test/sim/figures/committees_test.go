@@ -76,8 +76,8 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 		check("after the count")
 
 		e.Do(e.Street, "review", "agree", nil)
-		e.Do(e.Director, "handover", "submit", nil)
-		e.Do(e.Director, "leaders", "submit", sim.Object{
+		e.Do(e.Street, "handover", "submit", nil)
+		e.Do(e.Street, "leaders", "submit", sim.Object{
 			"supervisors":   []string{"监甲", "监乙", "监丙"},
 			"group_leaders": []sim.Object{{"name": "居民", "group": "1组"}},
 		})

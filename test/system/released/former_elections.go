@@ -55,7 +55,7 @@ func (c community) endsFirstElection() []ScriptAct {
 	return []ScriptAct{
 		Says(c.street, "review", "agree"),
 		Says(c.Organiser, "handover", "submit"),
-		c.choosesSupervisors(),
+		c.choosesSupervisors(c.street),
 		endsWith(procedure.Completed, "应选 5 人，当选 5 人"),
 	}
 }
@@ -63,19 +63,19 @@ func (c community) endsFirstElection() []ScriptAct {
 // laterElections has an election whose count sheets a correction has opened again, and one that waits for the
 // appointment of its chair. Both hand over before the street's review.
 func (s *Script) laterElections() {
-	handsOver := func(story string, c community) {
-		s.on(story, KeptOn, Says(c.director, "handover", "submit"), c.choosesSupervisors(),
+	handsOver := func(story string, c community, login string) {
+		s.on(story, KeptOn, Says(login, "handover", "submit"), c.choosesSupervisors(login),
 			Says(c.street, "review", "agree"), endsWith(procedure.Completed, "应选 5 人，当选 5 人"))
 	}
 
 	story, c := "election 2 with reopened sheets", tingyu
 	s.on(story, KeptOn, append(c.countsCommittee(90, 85, 45, 80), publishes("计票单已更正"))...)
-	handsOver(story, c)
+	handsOver(story, c, c.street)
 	s.on("programme 2", KeptOn, concludes(c)...)
 
 	story, c = "election 3 before the appointment", shiliu
 	s.on(story, KeptOn, Says(c.street, "appointment", "stand_in"))
-	handsOver(story, c)
+	handsOver(story, c, c.director)
 	s.on("programme 3", KeptOn, concludes(c)...)
 }
 

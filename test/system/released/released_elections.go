@@ -347,16 +347,16 @@ func (c community) countsCommittee(members ...int) []ScriptAct {
 }
 
 // choosesSupervisors records the supervisors whom the new committee has.
-func (c community) choosesSupervisors() ScriptAct {
-	return Fills(c.director, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)})
+func (c community) choosesSupervisors(login string) ScriptAct {
+	return Fills(login, "leaders", "submit", fields{"supervisors": c.names(40, 41, 42)})
 }
 
 // endsElection goes from the street's review of the result to the end.
 func (c community) endsElection() []ScriptAct {
 	return []ScriptAct{
 		Says(c.street, "review", "agree"),
-		Says(c.director, "handover", "submit"),
-		c.choosesSupervisors(),
+		Says(c.street, "handover", "submit"),
+		c.choosesSupervisors(c.street),
 		endsWith(procedure.Completed, "应选 5 人，当选 5 人"),
 	}
 }

@@ -20,6 +20,9 @@ func (s *Service) completeBrief(ctx context.Context, kase record.Case, stage str
 	if err := s.completeStageBrief(ctx, kase, stage, b); err != nil {
 		return err
 	}
+	if err := s.warnOfEligible(ctx, kase, b); err != nil {
+		return err
+	}
 	wrongBase, err := s.describeWrongBase(ctx, kase)
 	if wrongBase != "" {
 		b.Findings.Warn(codeWrongBase, "", "%s", wrongBase)

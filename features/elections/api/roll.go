@@ -29,6 +29,7 @@ type ElectorateView struct {
 	Versions        []electorate.Edition       `json:"versions" doc:"the versions of the roll, newest first"`
 	Objections      []electorate.Appeal        `json:"objections"`
 	Struck          []electorate.Struck        `json:"struck,omitempty" doc:"the people who have been struck off since the roll was published"`
+	Eligible        []electorate.Elector       `json:"eligible,omitempty" doc:"the people whom the import has left out, and who may vote since election day was put off; the no of each is a key for a correction's admit"`
 	Twice           []TwiceView                `json:"twice" doc:"the people who are on the roll of another community too; the roll is settled only when nobody is"`
 	Readings        []roll.Reading             `json:"readings" doc:"the occasions on which somebody has seen who is on the roll, newest first, at most 50; empty for whoever may not know it"`
 	May             ElectorateRights           `json:"may"`
@@ -183,6 +184,9 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if err := s.addStruck(ctx, f.kase, &v); err != nil {
 		return nil, err
 	}
+	if err := s.addEligible(ctx, f, &v); err != nil {
+		return nil, err
+	}
 	if v.Readings, err = s.Readings.Of(ctx, in.Number); err != nil {
 		return nil, err
 	}
@@ -260,6 +264,7 @@ type CorrectionInput struct {
 	Strike  []string               `json:"strike,omitempty" maxItems:"100" doc:"numbers of those who are struck off"`
 	Add     []electorate.Enrolment `json:"add,omitempty" maxItems:"100"`
 	Restore []string               `json:"restore,omitempty" maxItems:"100" doc:"keys of those who were struck off and are put back"`
+	Admit   []string               `json:"admit,omitempty" maxItems:"1000" doc:"keys of those of the roll's eligible people who are added"`
 	Why     string                 `json:"why" minLength:"1" blank:"no" maxLength:"200"`
 }
 
@@ -278,11 +283,15 @@ func (s *Service) correctElectorate(
 	if err != nil {
 		return nil, err
 	}
+	add, err := s.findAdmitted(ctx, f, in.Body)
+	if err != nil {
+		return nil, err
+	}
 	if len(in.Body.Restore) > 0 {
 		v, err := s.restoreVoters(ctx, f, in.Body)
 		return rest.Answer(v), err
 	}
-	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
+	if len(in.Body.Strike)+len(in.Body.Add)+len(add) == 0 {
 		return nil, procedure.Invalidf("electorate.correction", "请选择除名人员或填写补登人员。")
 	}
 
@@ -291,7 +300,6 @@ func (s *Service) correctElectorate(
 		return nil, err
 	}
 
-	var add []electorate.Elector
 	for _, e := range in.Body.Add {
 		voter, err := e.Voter(o)
 		if err != nil {
@@ -340,6 +348,7 @@ func (s *Service) storeCorrection(
 		if edition.BeforePoll, err = s.isBeforePoll(ctx, number); err != nil {
 			return v, err
 		}
+		edition.BeforePoll = edition.BeforePoll || len(in.Admit) > 0 // see listEligible
 		if err := s.checkOnNoOtherRoll(ctx, f, add); err != nil {
 			return v, err
 		}

@@ -216,7 +216,12 @@ func (s *Service) importElectorate(
 		return nil, err
 	}
 
-	v := electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()}
+	v := electorate.Edition{
+		Why:      why,
+		By:       f.by.Title(),
+		At:       s.Clock.Now(),
+		Deferred: r.Deferred,
+	}
 	switch {
 	case r.Kept == 0:
 		v, err = s.Electorates.BringElectorate(ctx, in.Number, f.place, r.Voters, v)

@@ -88,10 +88,15 @@ func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
 			return err
 		}
+		deferred, err := a.Store.DeferredVoters(ctx, from)
+		if err != nil {
+			return err
+		}
 		_, err = a.Store.BringElectorate(ctx, to, p, voters, Edition{
-			Why: "沿用 " + from + " 的选民名单",
-			By:  by,
-			At:  at,
+			Deferred: deferred,
+			Why:      "沿用 " + from + " 的选民名单",
+			By:       by,
+			At:       at,
 		})
 		if err != nil {
 			return err

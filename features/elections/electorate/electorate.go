@@ -93,6 +93,8 @@ type Edition struct {
 	At          time.Time `json:"at"`
 	// BeforePoll allows this correction even if the roll is settled. It is not stored.
 	BeforePoll bool `json:"-"`
+	// Deferred are the people whom the import of this version has deferred. They are not read back with it.
+	Deferred []Elector `json:"-"`
 }
 
 // ResidentGroup is how many voters a group of residents (居民小组) has.
@@ -163,6 +165,8 @@ type Reader interface {
 	// StruckSince returns the people of a version or of later ones who are not on the newest, in the order
 	// of their removal.
 	StruckSince(ctx context.Context, number string, version int) ([]Struck, error)
+	// DeferredVoters returns the deferred people who have not been added since. Each has a key as its No.
+	DeferredVoters(ctx context.Context, number string) ([]Elector, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
 	// PreviousRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.

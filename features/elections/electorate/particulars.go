@@ -15,6 +15,8 @@ type Particulars struct {
 	Education string `json:"education,omitempty" hidden:"true"` // as a nomination writes it: 大专
 	// IsKindStated is false if the import has assumed the voter's Kind.
 	IsKindStated bool `json:"kind_stated,omitempty" hidden:"true"`
+	// EligibleOn is the first election day on which a deferred person may vote: see Report.Deferred.
+	EligibleOn string `json:"eligible_on,omitempty" hidden:"true"`
 }
 
 // ForDisplay returns the voter as the pages of a roll show one: without what serves matching, statistics or candidates.

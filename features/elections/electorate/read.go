@@ -37,8 +37,10 @@ type Occasion struct {
 type Report struct {
 	table.Summary
 	Voters []Elector `json:"-"` // the file's valid voters, numbered
-	Rows   int       `json:"rows"`
-	Kept   int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
+	// Deferred are those who are left out only because election day comes too early for them.
+	Deferred []Elector `json:"-"`
+	Rows     int       `json:"rows"`
+	Kept     int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
 }
 
 // Read parses and validates the roll file called name, and stores nothing. The report holds the valid voters and
@@ -83,6 +85,9 @@ type draft struct {
 	home   identity.Place
 	number identity.Number
 	adult  roll.Adulthood
+	// eligibleOn is the day on which the person is of age, and has lived or worked here long enough.
+	eligibleOn calendar.Date
+	isBarred   bool // the person is left out whatever the day
 }
 
 type reader struct {
@@ -129,6 +134,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 		}
 	}
 
+	report.Deferred = r.listDeferred()
 	AssignNumbers(report.Voters)
 	report.Summary = t.Summary()
 	report.Subtotals = table.NewSubtotals("小组", "人")
@@ -184,11 +190,11 @@ func (r *reader) readPerson(row *table.Row) *draft {
 
 	switch {
 	case v.Kind == Worker:
-		r.checkMonths(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条",
+		r.checkMonths(d, colSince, r.Months, "工作", "城市居民委员会组织法第十六条",
 			"社区工作者须写明在本社区工作的起始日期")
 	case v.Kind == Resident && r.Residence > 0:
 		r.checkMonths(
-			row,
+			d,
 			colSettled,
 			r.Residence,
 			"居住",
@@ -208,6 +214,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 		row.LeaveOut("被剥夺政治权利（城市居民委员会组织法第十六条）")
 	}
 
+	d.isBarred = row.Text(colWish) == table.No || row.Text(colDeprived) == table.Yes
 	return d
 }
 
@@ -242,7 +249,7 @@ func (r *reader) readIDNumber(d *draft) {
 	}
 
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
-	d.voter.Born = monthOfBirth(d.adult)
+	d.voter.Born, d.eligibleOn = monthOfBirth(d.adult), d.adult.Last
 }
 
 // monthOfBirth returns the month in which a person was born, or "" if the table does not tell the month.
@@ -258,7 +265,8 @@ func monthOfBirth(adult roll.Adulthood) string {
 // checkMonths leaves out a person whose start date in column is less than months before election day. It rejects the
 // row if the date is absent, invalid or too vague to decide. doing (the verb), law and missing (the hint for an empty
 // cell) go into the messages.
-func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, law, missing string) {
+func (r *reader) checkMonths(d *draft, column int, months int64, doing, law, missing string) {
+	row := d.row
 	if row.Text(column) == "" {
 		row.Reject(column, "未填写：%s", missing)
 		return
@@ -276,6 +284,7 @@ func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, la
 	case short != last.AddMonths(int(months)).After(r.Day):
 		row.Reject(column, "无法判断至选举日是否满 %d 个月：请填写完整日期，格式如 2026-03-02", months)
 	case short:
+		d.eligibleOn = calendar.Later(d.eligibleOn, last.AddMonths(int(months)))
 		row.LeaveOut("%s起在本社区%s，至选举日不满 %d 个月（%s）", since, doing, months, law)
 	}
 }

@@ -91,6 +91,13 @@ func TestWhoMayVote(t *testing.T) {
 		"00001 示例-卫十 3-1-101", "00002 示例-陈一 3-1-201", "00003 示例-周三 5-2-102", "00004 示例-郑五 ", "00005 示例-冯七 ",
 	}, names)
 	require.Equal(t, 10, r.Rows)
+
+	require.Len(t, r.Deferred, 2)
+	require.Equal(t, []string{"2026-11-23", "2026-12-22"}, []string{r.Deferred[0].EligibleOn, r.Deferred[1].EligibleOn})
+	require.Empty(t, read(t, occasion(),
+		[]string{"示例-童一", person("20091123", 1), "1组", "3", "1", "201", "本地户籍", "是", "", ""},
+		[]string{"示例-童二", person("20081123", 2), "1组", "3", "1", "201", "本地户籍", "否", "", ""},
+	).Deferred, "nothing is kept of a child, or of somebody who does not take part")
 }
 
 // TestBadRows are refused with the reason; the others are read.

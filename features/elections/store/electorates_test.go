@@ -200,3 +200,31 @@ func testStruckVoters(t *testing.T, b bundle) {
 	_, err = b.RestoreVoters(ctx, number, back, edition("申诉成立"))
 	storetest.Refused(t, err, electorate.CodePerson)
 }
+
+// testDeferredVoters: deferred people are on no version of the roll, and stay until they are added or a table replaces
+// them.
+func testDeferredVoters(t *testing.T, b bundle) {
+	ctx, number := t.Context(), "XW-XJ-2026-001"
+	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
+	people := electionstest.Voters(1, 5)
+	requireDeferred := func(n int) {
+		t.Helper()
+		deferred, err := b.DeferredVoters(ctx, number)
+		require.NoError(t, err)
+		require.Len(t, deferred, n)
+	}
+
+	for _, deferred := range [][]electorate.Elector{people[4:], people[2:4]} {
+		_, err := b.BringElectorate(ctx, number, at, people[:2], electorate.Edition{Deferred: deferred})
+		require.NoError(t, err)
+		requireDeferred(len(deferred))
+	}
+
+	edition, err := b.CorrectElectorate(ctx, number, nil, people[2:3], electorate.Edition{Deferred: people[3:]})
+	require.NoError(t, err)
+	require.Equal(t, 3, edition.Voters)
+	requireDeferred(2)
+	struck, err := b.StruckSince(ctx, number, 1)
+	require.NoError(t, err)
+	require.Empty(t, struck)
+}

@@ -16,6 +16,10 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 		return err
 	}
 
+	if err := dropDeferred(tx, number); err != nil {
+		return err
+	}
+
 	var objections []objectionRow
 	for _, done := range []*gorm.DB{
 		tx.Exec("UPDATE electorate_voters SET name = '', number = '', shown = '', body = '' WHERE case_number = ?",

@@ -44,6 +44,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Electorate/Handouts": testHandouts,
 	"Electorate/Struck":   testStruckVoters,
 	"Electorate/Former":   testFormerRoll,
+	"Electorate/Deferred": testDeferredVoters,
 }
 
 // bundle is the core store with that of the feature.

@@ -68,6 +68,13 @@ func (w *Writer) BringElectorate(
 			return rollSettledError()
 		}
 
+		if err := dropDeferred(tx, number); err != nil {
+			return err
+		}
+		if err := w.updateDeferred(tx, number, v.Deferred, nil); err != nil {
+			return err
+		}
+
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
 		latest, err := readNewestVersion(tx, *row)
 		if err != nil {
@@ -174,7 +181,10 @@ func (w *Writer) CorrectElectorate(
 
 		more = slices.Clone(more)
 		for i := range more {
-			more[i].No = ""
+			more[i].No, more[i].EligibleOn = "", ""
+		}
+		if err := w.updateDeferred(tx, number, v.Deferred, more); err != nil {
+			return err
 		}
 		return w.appendVoters(tx, row, more, &v)
 	})

@@ -1,6 +1,7 @@
 package elections
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"testing"
@@ -112,5 +113,37 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 
 		e.Do(e.Street, "witness", "agree", nil)
 		require.Len(t, e.Seated(), 5)
+	})
+}
+
+func TestRoll_OffersThoseWhoAreOfAgeByTheNewDay(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.UntilRoll()
+		table := "姓名,身份证号,出生日期,居民小组,房号,类别\n"
+		births := map[string]string{"小甲": "2008-11-25", "小乙": "2008-12-07"}
+		for i, name := range append([]string{"小甲", "小乙"}, ScriptedNames...) {
+			table += fmt.Sprintf("%s,990101********%04d,%s,1组,%d-101,本地户籍\n",
+				name, i, cmp.Or(births[name], "1970-01-01"), i+1)
+		}
+		path := "/elections/" + e.Number + "/roll"
+		file := sim.File{Field: "file", Name: "选民.csv", Content: []byte(table)}
+		e.Organiser.Upload(path, map[string]string{"accept": "true"}, file).Must()
+		e.Submit("roll", sim.Object{"voters": len(ScriptedNames)})
+		e.UntilFinal(ScriptedPeople(ScriptedNames...))
+		require.Empty(t, e.readRollView().Eligible)
+
+		e.Move("2026-12-06").Must()
+		require.Contains(t, readBrief(e.Organiser, e.Case, "final"), "有 1 人")
+		require.False(t, e.Director.Get(path).Must().Mentions("小甲"))
+		offered := e.readRollView().Eligible
+		require.Len(t, offered, 1)
+
+		admission := sim.Object{"admit": []string{offered[0].No}, "why": "已年满"}
+		e.Organiser.Post(path+"/corrections", admission).Must()
+		e.W.Observe()
+		require.Contains(t, e.LastNotice("更正公告"), "补登 1 人")
+		require.True(t, e.Organiser.Get(path+"/voters").Mentions("小甲"))
+		require.NotContains(t, readBrief(e.Organiser, e.Case, "final"), "有 1 人")
+		e.Refused(e.Organiser.Post(path+"/corrections", admission), "electorate.none", "已补登")
 	})
 }

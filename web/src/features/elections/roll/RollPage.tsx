@@ -13,6 +13,7 @@ import { grouped } from "../../../lib/votes";
 import { useElection } from "../api";
 import { answerRollObjection, objectToRoll, takeOverRoll, useElectorate, useRollWrite } from "./api";
 import { ElectorateImport } from "./ElectorateImport";
+import { EligibleVoters } from "./EligibleVoters";
 import { Enrol } from "./Enrol";
 import { StruckVoters } from "./StruckVoters";
 import { Voters } from "./Voters";
@@ -64,6 +65,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
         {version > 0 && may.people && <LinkButton to={`${electionPath}/roll/print`}>打印张贴</LinkButton>}
       </PageHead>
       {roll.twice.length > 0 && <Twice of={roll.twice} />}
+      <EligibleVoters number={number} roll={roll} />
       {change && roll.former && <TakeOver number={number} previous={roll.former} />}
       {change && version === 0 && <ElectorateImport number={number} first />}
       {version > 0 && may.people && <Voters number={number} groups={roll.groups} change={correct} />}

@@ -66,7 +66,7 @@ export const takeOverRoll = (number: string) =>
 
 export const correctElectorate = (
   number: string,
-  body: { strike?: string[]; add?: Enrolment[]; restore?: string[]; why: string },
+  body: { strike?: string[]; add?: Enrolment[]; restore?: string[]; admit?: string[]; why: string },
 ) =>
   data(api.POST("/api/v1/elections/{number}/roll/corrections", { params: { path: { number }, header: once() }, body }));
 

@@ -31,7 +31,7 @@ func TestTurnoutIsEnoughOnceTheVoteCouldPass(t *testing.T) {
 		{rule: with(t, ofAll, SilentFollows), totals: at(2, 2), mayLack: true},
 		{rule: with(t, ofAll, SilentFollows), totals: at(3, 2), enough: true, mayLack: true},
 	} {
-		enough, err := c.rule.HasEnoughTurnout(c.totals)
+		enough, err := c.rule.HasEnoughTurnout(c.totals, Weight{})
 		require.NoError(t, err)
 		mayLack, err := c.rule.MayLackTurnout(c.totals)
 		require.NoError(t, err)

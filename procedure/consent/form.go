@@ -241,6 +241,9 @@ type Facts struct {
 	// EntryDays is for how many days after the close the notice lets paper ballots be entered. It is 0 on an
 	// official platform, and in a vote that an earlier release has filed without such days.
 	EntryDays int `json:"entry_days,omitempty"`
+	// CountsReceivedPaper is true if ballots that have come in time, and are not counted yet, count towards the
+	// decision on an extension. It is false for votes filed by earlier releases, whose notices do not say so.
+	CountsReceivedPaper bool `json:"counts_received_paper,omitempty"`
 	// FilerIsSecretary is true if the filer was the Party secretary, so that her filing is the Party's advice.
 	FilerIsSecretary bool `json:"filer_is_secretary,omitempty"`
 }

@@ -147,6 +147,7 @@ func (i intake) File(
 		return procedure.Filing{}, "", err
 	}
 
+	facts.CountsReceivedPaper = true
 	if form.Platform == "" {
 		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}

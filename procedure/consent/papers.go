@@ -10,6 +10,7 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/consent/polling"
+	"gongzhi/rules"
 )
 
 // This file writes the public notices of a vote, such as those of the roll (the list of who may vote), the voting and
@@ -138,8 +139,20 @@ func (f Facts) describeExtension() string {
 	case f.Has(ExtensionIsNamedBriefly):
 		return fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", f.Extension)
 	}
-	return fmt.Sprintf("截止时%s的（纸质票和入户票以截止时已录入的为准），表决期延长一次，共 %d 日；延长期的最后一日为休息日的，顺延至下一个工作日。",
-		polling.DescribeLowTurnout(f.Rule), f.Extension)
+	return fmt.Sprintf("截止时%s的（%s），表决期延长一次，共 %d 日；延长期的最后一日为休息日的，顺延至下一个工作日。",
+		polling.DescribeLowTurnout(f.Rule), f.describeReceivedPaper(), f.Extension)
+}
+
+// describeReceivedPaper says which paper ballots count towards the decision on an extension.
+func (f Facts) describeReceivedPaper() string {
+	const stated = "已交回而未录入的纸质票，按组织者截止前登记的张数一并计算"
+	switch {
+	case !f.CountsReceivedPaper:
+		return "纸质票和入户票以截止时已录入的为准"
+	case f.Options.Counting == rules.ByOwner:
+		return stated + "，面积从低计"
+	}
+	return stated
 }
 
 // ExtensionGround says why a vote has been extended, for the notice of the extension.

@@ -236,6 +236,8 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		adds, drops string
 	}{
 		{func(f *Facts) { f.Extension = 1 }, "表决期延长一次，共 1 日；", "24:00。清册须重新公示"},
+		{func(f *Facts) { f.Extension = 1 }, "以截止时已录入的为准", "24:00。清册须重新公示"},
+		{func(f *Facts) { f.Extension, f.CountsReceivedPaper = 1, true }, "登记的张数一并计算，面积从低计", ""},
 		{func(f *Facts) { f.Version, f.Extension = 2, 1 }, "参与不足规定比例的，表决期延长一次，共 1 日。", "按弃权计，计入参与表决"},
 		{func(f *Facts) { f.Version, f.EntryDays = 1, 3 }, webBeforePaper, paperBeforeWeb},
 		{func(f *Facts) { f.EntryDays = 3 }, "由两名工作人员在截止后 3 日内录入", "携表决票上门。\n网上表决"},

@@ -539,6 +539,15 @@ func pollSamples() map[string]sample {
 			body: `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`,
 		},
 		"markSigned": {vote: open, path: pollPath + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
+		"statePaper": {
+			vote: func(t *testing.T) *pollstest.Voting {
+				return pollstest.VoteWorld(t, pollstest.Extendable)
+			},
+			path:   pollPath + "/sheets/received",
+			by:     "director",
+			body:   `{"ballots":2}`,
+			status: 204,
+		},
 		"setSheetAside": {
 			vote: open,
 			path: pollPath + "/sheets/aside",

@@ -53,6 +53,8 @@ func (c consentCase) pollTerms() ballot.Terms {
 		Extension:     m.Extension,
 		Meeting:       m.Meeting,
 		CoolOff:       int(c.Filing().Figures[consent.CoolOff]),
+
+		CountsReceivedPaper: m.CountsReceivedPaper,
 	}
 }
 

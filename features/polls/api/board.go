@@ -70,6 +70,9 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		if board.Days, err = h.previewVotingDays(ctx, loaded.kase.Kind, poll); err != nil {
 			return nil, err
 		}
+		if board.Received, err = h.askForReceivedPaper(ctx, poll); err != nil {
+			return nil, err
+		}
 	}
 
 	stands := pollStanding{poll: poll, totals: totals, channels: channels}

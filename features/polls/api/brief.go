@@ -59,6 +59,9 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	}
 
 	warnOfSpotCheck(m.poll, stage, b)
+	if err := h.addStatedPaper(ctx, m.poll, stage, b); err != nil {
+		return err
+	}
 
 	board := "/polls/" + url.PathEscape(kase.Number)
 	switch {

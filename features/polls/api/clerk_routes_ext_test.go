@@ -63,6 +63,7 @@ func clerkCalls() map[string]clerkCall {
 		"sheets":           {"", 200},
 		"enterSheet":       {sheet, 409},
 		"setSheetAside":    {`{"voter":"0009","ground":"unsigned"}`, 409},
+		"statePaper":       {`{"ballots":1}`, 409},
 		"door":             {"", 200},
 		"doorHomes":        {"", 409},
 		"nameCanvassers":   {`{"users":[]}`, 409},

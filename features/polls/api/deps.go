@@ -95,6 +95,9 @@ type Store interface {
 	) (ballot.Sheet, error)
 	// WaitingSheets returns about limit of the sheets that hold up the count.
 	WaitingSheets(ctx context.Context, number string, limit int) ([]ballot.WaitingSheet, error)
+	StatePaper(
+		ctx context.Context, number string, ballots int64, by procedure.Actor, clock func(time.Time) time.Time,
+	) error
 	ChooseDays(ctx context.Context, number string, days procedure.VotingDays) error
 	NameCanvassers(ctx context.Context, number string, people []ballot.Canvasser) error
 	NameEnterers(ctx context.Context, number string, people []ballot.Canvasser) error

@@ -56,8 +56,10 @@ func (h *Handlers) listDuties(ctx context.Context, f awaited.DutyFilter) ([]awai
 		entries, entriesErr := h.listEntryDuties(ctx, kase, p)
 		certificate, certificateErr := h.listCertificateDuties(ctx, kase, p)
 		clerical, clericalErr := h.listClerkDuties(ctx, kase, p)
-		duties := slices.Concat(letters, resumption, entries, certificate, clerical, listHelperDuties(kase, p, entries))
-		return duties, errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr, clericalErr)
+		received, receivedErr := h.listReceivedPaperDuties(ctx, kase, p)
+		helpers := listHelperDuties(kase, p, entries)
+		duties := slices.Concat(letters, resumption, entries, certificate, clerical, received, helpers)
+		return duties, errors.Join(lettersErr, resumptionErr, entriesErr, certificateErr, clericalErr, receivedErr)
 	})
 }
 

@@ -78,7 +78,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 
 	o.Text = "在" + end + "截止前仍有可能通过；截止时未达到规定比例的，表决不通过。"
 	more, err := p.Rule.MayLackTurnout(v.totals)
-	if err != nil || !more || p.Extension == 0 || p.Extended > 0 {
+	if err != nil || !more || !p.MayBeExtended() {
 		return o, err
 	}
 

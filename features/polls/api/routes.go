@@ -58,8 +58,11 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Post("/polls/{number}/sheets", "enterSheet", access.Enters, "录入纸质票", rest.Once(h.EnterSheet)).
 			Described("由两人分别录入，一致后计入并返回 receipt；此前双方均无法查看对方的录入内容。signed 为签字清单，替代网上票时必填，" +
 				"poll.needs_receipt 时无需提供；again 为已计入的表决票重新录入的原因，两次录入一致前原录入仍然有效，登记不计入即撤回；" +
-				"proxy 为受托人，须在 files 中附委托书。poll.entering 时，截止前收到的表决票可在 entry_until 前录入，已初录的可在开票前复录。" +
-				"是否延长表决期，只按截止时已计入的票判断。"),
+				"proxy 为受托人，须在 files 中附委托书。poll.entering 时，截止前收到的表决票可在 entry_until 前录入，已初录的可在开票前复录。"),
+		rest.Post("/polls/{number}/sheets/received", "statePaper", access.Organises, "登记未录入纸质票的张数",
+			rest.Once(h.StatePaper)).
+			Described("截止前可登记，以最后一次为准。登记的票和已初录的票仅用于判断是否延长表决期，经两人录入后方可计票。" +
+				"面积按未表决人中最小的计；登记后录入的纸质票从中扣减。仅适用于 poll.counts_received_paper 且尚可延长的表决。"),
 		rest.Post("/polls/{number}/sheets/aside", "setSheetAside", access.Enters, "登记不计入的表决票",
 			rest.Once(h.SetAside)).
 			Described("无论是否已录入均可登记，已计票的除外。登记后可重新录入，期限同录入纸质票；原登记保留在 former 中。"),

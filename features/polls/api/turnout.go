@@ -92,7 +92,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 		if noLetters {
 			message.Remark += "表决通知信尚未打印，居民无法在网上表决。"
 		}
-		if p.Extension > 0 && p.Extended == 0 {
+		if p.MayBeExtended() && !p.CountsReceivedPaper {
 			message.Remark += "是否延长表决期，以截止时已完成录入的表决票为准。"
 		}
 	}
@@ -104,15 +104,21 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	return h.Messages.QueueMessages(ctx, messages)
 }
 
+// turnoutRule returns the rule by which turnout is shown during the vote. Silent voters follow no majority in it,
+// because that would reveal whether there is one.
+func turnoutRule(p ballot.Poll) rules.ConsentRule {
+	rule := p.Rule
+	if rule.Silent == rules.SilentFollows {
+		rule.Silent = rules.SilentAbsent
+	}
+	return rule
+}
+
 // describeTurnout returns a text that compares turnout with each of the rule's thresholds on the whole roll.
 // enough reports that all are met; it is always false if one of them counts votes in favour, because the answer
 // would reveal choices.
 func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bool, _ error) {
-	rule := p.Rule
-	if rule.Silent == rules.SilentFollows { // it would reveal whether there is a majority
-		rule.Silent = rules.SilentAbsent
-	}
-	verdict, err := rules.Judge(rule, totals)
+	verdict, err := rules.Judge(turnoutRule(p), totals)
 	if err != nil {
 		return "", false, err
 	}

@@ -45,6 +45,8 @@ type Board struct {
 
 	Days       *DaysView `json:"days,omitempty" doc:"the voting days of a notice that is published today; only while the caller may choose the voting days"`
 	Art278Note string    `json:"art278_note,omitempty" doc:"the meaning of the result under article 278 of the Civil Code"`
+
+	Received *ReceivedView `json:"received,omitempty" doc:"the request for the paper ballots that have come; only for the organiser and the clerks, on the last day of a vote whose counted ballots are too few"`
 }
 
 // ChannelCount is the number of counting ballots that came through one channel.

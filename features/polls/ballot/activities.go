@@ -227,19 +227,6 @@ func (a *Activities) OpenPoll(ctx context.Context, w Window) error {
 	return a.Store.OpenPoll(ctx, w.Number, w.Opens, w.Closes)
 }
 
-// QuoratePoll reports whether so many have taken part that the vote could pass.
-func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
-	p, err := a.Store.Poll(ctx, number)
-	if err != nil {
-		return false, err
-	}
-	t, err := a.Store.Totals(ctx, number)
-	if err != nil {
-		return false, err
-	}
-	return p.Rule.HasEnoughTurnout(t)
-}
-
 // ExtendPoll postpones the close.
 func (a *Activities) ExtendPoll(ctx context.Context, w Window) error {
 	return a.Store.ExtendPoll(ctx, w.Number, w.N, w.Closes)

@@ -66,6 +66,8 @@ type Terms struct {
 	Extension     int   `json:"extension,omitempty" doc:"the number of days by which voting is extended, once, if turnout is too low; absent: no extension"`
 	CoolOff       int   `json:"cool_off,omitempty" doc:"the number of days after a rejection in which a new vote on the same scheme gets a warning"`
 	Meeting       bool  `json:"meeting,omitempty" doc:"whether the question concerns all residents, whose meeting decides after the vote has passed"`
+	// CountsReceivedPaper: see ReceivedPaper.
+	CountsReceivedPaper bool `json:"counts_received_paper,omitempty" doc:"whether ballots that have come in time and are not counted yet count towards the decision on an extension; false for votes that earlier releases filed"`
 	// OutdatedRoll is the last version of the roll that was imported before Options were corrected. It
 	// cannot be frozen.
 	OutdatedRoll int `json:"outdated_roll,omitempty" doc:"the version of the roll that was counted by other options, and must be imported again"`
@@ -110,6 +112,8 @@ type Poll struct {
 	SpoiledAbstains bool `json:"spoiled_abstains,omitempty" doc:"whether a signed ballot whose choice cannot be read is entered as an abstention, and cannot be set aside for that"`
 	// SpotCheck is set when the ledger of a poll with NeedsReceipt closes.
 	SpotCheck *SpotCheck `json:"-"`
+	// StatedPaper is nil until somebody has stated how many paper ballots are not entered yet.
+	StatedPaper *StatedPaper `json:"-"`
 }
 
 // WithCorrected returns the terms that the poll has after a correction to t. A frozen roll keeps its options, and once

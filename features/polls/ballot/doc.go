@@ -23,6 +23,7 @@
 //     rules on receipts and new codes.
 //   - The ledger: leaf.go defines an entry, and ledger.go has the tree. checkpoint.go and checkpointer.go sign it, and
 //     witness.go sends the checkpoints to outsiders. ledger_check.go and gap.go detect changed or lost ballots.
+//   - The close: extension.go decides whether so few have taken part that voting goes on.
 //   - The result: result*.go word it, ruling.go handles an upheld objection, and spot_check.go has the check on web
 //     voters. export.go writes the data from which an outsider can recount.
 //   - Secrecy: lists.go and commitment.go prove the totals without linking a ballot to its voter. exposure.go finds

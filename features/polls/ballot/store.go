@@ -100,6 +100,8 @@ type Reader interface {
 	// Sheets returns the paper ballots in a state, ordered by voter number.
 	Sheets(ctx context.Context, number string, state SheetState, after string, limit int) ([]Sheet, error)
 	SheetCounts(ctx context.Context, number string) (SheetCounts, error)
+	// ReceivedPaper weighs the ballots that have come and are not counted yet.
+	ReceivedPaper(ctx context.Context, p Poll) (ReceivedPaper, error)
 	// WeighUncounted sums the voters who have handed in a ballot, and have none that counts.
 	WeighUncounted(ctx context.Context, number string) (UncountedWeight, error)
 	Objections(ctx context.Context, number, about string) ([]Objection, error) // oldest first

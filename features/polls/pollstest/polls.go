@@ -115,6 +115,12 @@ func (v *Voting) Prepare(change ...func(*ballot.Terms)) {
 	require.NoError(v.T, v.Activities.PreparePoll(v.T.Context(), terms))
 }
 
+// Extendable changes the terms of a vote so that it is extended if too few take part.
+func Extendable(terms *ballot.Terms) {
+	terms.Extension = 7
+	terms.CountsReceivedPaper = true
+}
+
 // Enrol imports the roll: twelve owners of 80 m² each, in one building.
 func (v *Voting) Enrol() ballot.RollVersion {
 	v.T.Helper()

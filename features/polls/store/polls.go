@@ -51,6 +51,7 @@ type pollRow struct {
 	Canvassers    string
 	Enterers      string
 	SpotCheck     string
+	StatedPaper   string
 }
 
 func (pollRow) TableName() string { return "polls" }
@@ -92,6 +93,7 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		decodeOptional(r.Result, &p.Result),
 		decodeOptional(r.Certified, &p.Imported),
 		decodeOptional(r.SpotCheck, &p.SpotCheck),
+		decodeOptional(r.StatedPaper, &p.StatedPaper),
 	)
 	if p.Result != nil && p.SpotCheck != nil {
 		p.Result.Calls = p.SpotCheck.CountCalls()

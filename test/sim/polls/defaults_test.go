@@ -33,10 +33,15 @@ const dissentersArea = 188_10
 // openPlainVote opens a vote of six homes, whose roll also has four parking spaces of other people. It returns the
 // voters' letters. The first four homes make the quorum.
 func openPlainVote(w *sim.World) (*consentPoll, []consentLetter) {
+	return openPlainVoteOf(w, dissentersArea, 190_00, 191_00, 192_00, 93_00, 94_00)
+}
+
+// openPlainVoteOf is openPlainVote for homes of other areas.
+func openPlainVoteOf(w *sim.World, areas ...int64) (*consentPoll, []consentLetter) {
 	p := fileUndriven(w.Actor("0101", procedure.CommunityDirector), requiredFields())
 	sim.SendAnswer(p.Case, "advice", procedure.Agree, sim.Reply{}).Must()
 
-	roll := writeHomes(w, dissentersArea, 190_00, 191_00, 192_00, 93_00, 94_00)
+	roll := writeHomes(w, areas...)
 	for range 4 {
 		roll.addUnit(parkingUnit, 12_00, roll.newPerson())
 	}
@@ -110,6 +115,42 @@ func TestAPlainVoteCountsThePaperOfTheNextMorningAndHidesTheDissentersArea(t *te
 		for _, area := range []string{"18810", "188.10", "76000", "760.00"} { // hers, and that of all others
 			require.NotContains(t, string(published)+sim.NoticeTexts(p.Case, "provisional")[0], area)
 		}
+	})
+}
+
+func TestAPlainVoteWhoseQuorumIsOnPaperIsNotExtended(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		p, letters := openPlainVoteOf(w, 80_00, 81_00, 90_00, 91_00, 82_00, 83_00)
+		for _, letter := range letters[2:4] {
+			w.Stranger("voter").Post("/vote/cast", sim.Object{"code": letter.Code, "choice": "yes"}).Must()
+		}
+		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[0], "登记的张数一并计算")
+
+		isAsked := func() bool { return p.organiser().Get("/duties").Must().Mentions("已收到的纸质票") }
+		require.False(t, isAsked())
+		w.Advance(p.poll().Closes.Add(-7 * time.Hour))
+		require.True(t, isAsked())
+		p.post("/sheets/received", sim.Object{"ballots": 2}).Must()
+		require.False(t, isAsked())
+
+		passWait(p.Case, procedure.VotingClock)
+		w.Advance(w.Now().Add(9 * time.Hour))
+		first, second := p.twoOrganisers()
+		for _, letter := range letters[:2] {
+			paper := sim.Object{"voter": letter.No, "choice": "yes"}
+			first.Post("/polls/"+p.Number+"/sheets", paper).Must()
+			second.Post("/polls/"+p.Number+"/sheets", paper).Must()
+		}
+		require.False(t, w.Stranger("voter").Post("/vote/cast", sim.Object{"code": letters[4].Code, "choice": "no"}).OK())
+
+		sim.SendAnswer(p.Case, "count", procedure.Submit, sim.Reply{By: first}).Must()
+		task := sim.OpenTask(p.Case, "witness")
+		brief := w.Actor(task.Holder.Unit, task.Holder.Role).Get("/cases/" + p.Number).Must()
+		require.True(t, brief.Mentions("纸质票 2 张；此后录入或登记为不计入的共 2 张"))
+
+		result := p.poll().Result
+		require.EqualValues(t, votePassed, result.Verdict.Outcome)
+		require.Equal(t, []int64{4, 0}, []int64{result.Totals.Yes.Heads, result.Totals.No.Heads})
 	})
 }
 

@@ -11,6 +11,7 @@ import type { EntryFormHandle } from "./EntryForm";
 import { EntryStatus } from "./EntryStatus";
 import { NamedPeople } from "./NamedPeople";
 import { PaperForm } from "./PaperForm";
+import { ReceivedPaper } from "./ReceivedPaper";
 import { ReentryForm } from "./ReentryForm";
 import { AwaitingSecondEntry, MarkedSheets, SheetLists } from "./SheetLists";
 import { VoterBallots } from "./VoterBallots";
@@ -24,6 +25,7 @@ export function BallotsTab({ board }: { board: Board }) {
   return (
     <div className="stack">
       {poll.entering && <EntryStatus board={board} linked={false} />}
+      <ReceivedPaper board={board} />
       {may.enter ? (
         <>
           {may.people && <AwaitingSecondEntry poll={poll} take={take} />}

@@ -152,6 +152,12 @@ export function useNamePeople(board: Schemas["Board"], list: "canvassers" | "ent
 export const setAside = (number: string, body: Schemas["AsideInput"]) =>
   data(api.POST("/api/v1/polls/{number}/sheets/aside", { params: { path: { number }, header: once() }, body }));
 
+export const statePaper = (number: string, ballots: number) =>
+  api.POST("/api/v1/polls/{number}/sheets/received", {
+    params: { path: { number }, header: once() },
+    body: { ballots },
+  });
+
 export const chooseDays = (number: string, body: { first: string; last: string }) =>
   api.POST("/api/v1/polls/{number}/days", { params: { path: { number } }, body });
 

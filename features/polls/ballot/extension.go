@@ -1,0 +1,55 @@
+package ballot
+
+import (
+	"context"
+	"time"
+
+	"gongzhi/rules"
+)
+
+// A vote in which too few take part is extended. That is decided at the close, when paper ballots that came in time may
+// not be counted yet. This file makes them count towards the decision. They count for the result only once two people
+// have entered them.
+
+// StatedPaper is the organiser's statement of how many paper ballots have come and are not entered yet. It leaves out
+// those of voters who have another ballot.
+type StatedPaper struct {
+	Ballots int64     `json:"ballots"`
+	By      string    `json:"by"` // the person's name
+	At      time.Time `json:"at"`
+	// EnteredBefore is how many paper ballots had been entered or set aside at that time.
+	EnteredBefore int64 `json:"entered_before"`
+}
+
+// ReceivedPaper is what the ballots that have come and are not counted yet add to the turnout. They are those that wait
+// for a second entry, and the stated ones that nobody has entered since. A stated number does not say whose ballots
+// they are, so their weight is between Least and Most. Least decides, so that no vote loses an extension that it needs.
+type ReceivedPaper struct {
+	Least, Most rules.Weight
+	// EnteredSince is how many paper ballots have been entered or set aside since the statement. Like the statement, it
+	// leaves out voters who have a web ballot.
+	EnteredSince int64
+}
+
+// MayBeExtended reports whether the poll is open, and would be extended if too few took part.
+func (p Poll) MayBeExtended() bool { return p.State == Open && p.Extension > 0 && p.Extended == 0 }
+
+// QuoratePoll reports whether so many have taken part that the vote could pass.
+func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
+	p, err := a.Store.Poll(ctx, number)
+	if err != nil {
+		return false, err
+	}
+	totals, err := a.Store.Totals(ctx, number)
+	if err != nil {
+		return false, err
+	}
+
+	var received ReceivedPaper
+	if p.CountsReceivedPaper {
+		if received, err = a.Store.ReceivedPaper(ctx, p); err != nil {
+			return false, err
+		}
+	}
+	return p.Rule.HasEnoughTurnout(totals, received.Least)
+}

@@ -154,7 +154,7 @@ hold_vote() {
   say "The scheme is announced on the same day, and is displayed beside the roll."
   echo "The shed stands beside the entrance." >"$scratch/scheme.txt"
   file=$(upload $director /attachments "$scratch/scheme.txt" | jq .id)
-  answer $director scheme submit "{files: [$file], public: true}"
+  answer $director scheme submit "{files: [$file]}"
 
   say "After both displays the director freezes the roll. Voting opens on the day that the notice names."
   pass_deadline roll

@@ -102,7 +102,7 @@ type Command struct {
 	// Covers are the keys of a feature's records that the answer takes into the case. The answer's opinion only
 	// describes them in words.
 	Covers []string `json:"covers,omitempty"`
-	// Public marks the opinion and the files of an answer as public: see Option.Publishes.
+	// Public says that a notice encloses the answer: see Option.Publishes. Earlier releases let its author choose.
 	Public bool `json:"public,omitempty"`
 	// Minutes says that the files of an answer are the minutes of a meeting, which speak of other cases too.
 	Minutes bool `json:"minutes,omitempty"`

@@ -13,6 +13,9 @@ type PublicAnswers struct {
 	End bool
 }
 
+// Enclosed says which parts of an answer the notice that follows it publishes.
+type Enclosed struct{ Opinion, Files bool }
+
 // OpinionsOf returns the entries of PublicAnswers.Opinions for all answers of some stages.
 func OpinionsOf(stages ...Stage) (answers []StageAnswer) {
 	for _, s := range stages {
@@ -23,6 +26,10 @@ func OpinionsOf(stages ...Stage) (answers []StageAnswer) {
 
 // Of reports whether the opinion and the files of an answer to a stage are public.
 func (p PublicAnswers) Of(stage string, o Option) (opinion, files bool) {
+	if o.Publishes != (Enclosed{}) {
+		return o.Publishes.Opinion, o.Publishes.Files
+	}
+
 	switch o.Answer {
 	case Abandon:
 		return p.End && o.Opinion, false

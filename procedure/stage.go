@@ -281,10 +281,9 @@ type Option struct {
 	OpinionTitle string `json:"-"`
 	// AttachmentTitle names the paper that the answer needs, such as 协商记录. Read it from the declared stage.
 	AttachmentTitle string `json:"-"`
-	// Publishes names the parts of the answer that a notice encloses if the request marks the answer as public, such as
-	// 说明和附件 (opinion and attachments). Like Consents, it is not stored with a task.
-	Publishes string `json:"-"`
-	Resident  string `json:"resident,omitempty" doc:"the label with which the resident who filed the case may give the answer in place of the holder (回访); absent: they may not"`
+	// Publishes says what a notice encloses of the answer. Like Consents, it is not stored with a task.
+	Publishes Enclosed `json:"-"`
+	Resident  string   `json:"resident,omitempty" doc:"the label with which the resident who filed the case may give the answer in place of the holder (回访); absent: they may not"`
 	// Applicant counts only together with Resident: see IsCallBack.
 	Applicant bool `json:"applicant,omitempty" doc:"whether the resident gives the answer as the applicant's own supplement (补正), and not as a rating in a follow-up call"`
 	SkipsForm bool `json:"skips_form,omitempty" doc:"whether the answer is given without the fields of its stage, and leaves the form as it is"`

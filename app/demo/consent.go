@@ -237,7 +237,6 @@ func (v *vote) answerInPublic(stage string, a procedure.Answer, opinion, name st
 	return v.answerWithBody(v.organiser, stage, a, map[string]any{
 		"files":   []string{file},
 		"opinion": opinion,
-		"public":  true,
 	})
 }
 

@@ -114,7 +114,6 @@ func (r *taskRequest) beginCommand() {
 		Removed:  r.sent.Removed,
 		Days:     r.sent.Days,
 		Join:     r.sent.Join,
-		Public:   r.sent.Public,
 		Seen:     r.sent.Seen,
 	}
 	r.command.Actor = r.loaded.chooseActor(r.command)
@@ -155,11 +154,12 @@ func (r *taskRequest) authorize(ctx context.Context) error {
 }
 
 // takeOverFromAction fills in what comes from the offered action and not from the user: its default opinion (see
-// opinionToRecord), and the records that the answer covers (see procedure.Command.Covers).
+// opinionToRecord), the records that the answer covers (see procedure.Command.Covers), and whether it is public.
 func (r *taskRequest) takeOverFromAction(context.Context) error {
 	action := r.prepared.action
 	r.prepared.Input.Opinion = action.opinionToRecord(r.sent.Opinion)
 	r.command.Covers = action.covers
+	r.command.Public = action.isEnclosed
 	return nil
 }
 
@@ -291,8 +291,6 @@ func CheckUnusedParameters(action Action, sent TaskAction) error {
 		return errHappened("day", "仅办理时可填写实际办理日期。")
 	case action.Action != procedure.ActUrge && sent.All:
 		return procedure.Invalidf("all.unexpected", "仅催办可一次发送给本环节全部办理人。")
-	case action.Needs.Public == "" && sent.Public:
-		return procedure.Invalidf("public.unexpected", "本环节不能选择是否公开。")
 	case action.Action != procedure.ActExtend && sent.Days != 0:
 		return procedure.Invalidf("extend.unexpected", "仅延期时需填写天数。")
 	}

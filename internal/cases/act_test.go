@@ -21,7 +21,6 @@ func TestOnlyItsOwnActionTakesAParameter(t *testing.T) {
 		{"signer.unexpected", TaskAction{Removed: "t2"}, ActionView{Action: procedure.ActRemoveSigner}},
 		{"happened.day", TaskAction{Happened: &HappenedInput{}}, ActionView{Action: procedure.ActAnswer}},
 		{"all.unexpected", TaskAction{All: true}, ActionView{Action: procedure.ActUrge}},
-		{"public.unexpected", TaskAction{Public: true}, ActionView{Needs: Needs{Public: "公开"}}},
 		{"extend.unexpected", TaskAction{Days: 1}, ActionView{Action: procedure.ActExtend}},
 	} {
 		require.NoError(t, CheckUnusedParameters(Action{ActionView: c.takes}, c.sent), c.code)

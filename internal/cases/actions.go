@@ -19,6 +19,7 @@ type Action struct {
 	// defaultOpinion is recorded if the user writes none.
 	defaultOpinion string
 	covers         []string // see Blocker.Covers
+	isEnclosed     bool     // a notice publishes the answer: see procedure.Option.Publishes
 }
 
 // withRefusal returns the action marked as refused by err. The first refusal wins, and a nil err refuses
@@ -203,7 +204,8 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 
 	o = loaded.authorize(o, loaded.actorForTask(task))
 	if isDecidingTask(task) {
-		o.Needs.Public = declared.Publishes
+		option.Publishes = declared.Publishes
+		o.isEnclosed = option.Publishes != procedure.Enclosed{}
 		o.Needs.PublicOpinion, o.Needs.PublicFiles = loaded.proc.PublicAnswers.Of(task.Stage, option)
 		o.Needs.OpinionTitle = declared.OpinionTitle
 		o.Needs.AttachmentTitle = declared.AttachmentTitle

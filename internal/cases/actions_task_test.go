@@ -67,17 +67,17 @@ func TestWhatAnAnswerAsksOfItsHolder(t *testing.T) {
 		return ruleOf(t, func(s *sample) Needs {
 			option := procedure.Option{Answer: answer, Effect: procedure.Forward, Told: true}
 			needs := s.answerAction(*s.task, option).Needs
-			return Needs{Told: needs.Told, Form: needs.Form, Public: needs.Public}
+			return Needs{Told: needs.Told, Form: needs.Form, PublicOpinion: needs.PublicOpinion}
 		})
 	}
-	publishes := func(s *sample) { s.stage.Options[0].Publishes = "公告" }
+	publishes := func(s *sample) { s.stage.Options[0].Publishes.Opinion = true }
 	consent := needsOf(procedure.Agree)
 
 	consent.gives(Needs{Told: true, Form: true}, "the form of its stage", stageAsks("amount"))
 	consent.gives(Needs{Told: true}, "unless it skips it", stageAsks("amount"), func(s *sample) {
 		s.stage.Options[0].SkipsForm = true
 	})
-	consent.gives(Needs{Told: true, Public: "公告"}, "his opinion will be published", publishes)
+	consent.gives(Needs{Told: true, PublicOpinion: true}, "his opinion will be published", publishes)
 	consent.gives(Needs{Told: true}, "that of an added signer will not", publishes, taskOfSigner)
 	needsOf(unreported).gives(Needs{}, "no resident is told of a case that none has reported")
 	needsOf(unreported).gives(Needs{Told: true}, "except those of joined cases", func(s *sample) {

@@ -45,7 +45,6 @@ type TaskAction struct {
 	Answer      procedure.Answer     `json:"answer,omitempty" maxLength:"32" doc:"the code of one of the task's options, for the action answer"`
 	Opinion     string               `json:"opinion,omitempty" maxLength:"20000" text:"lines" doc:"the opinion that goes with an answer, or the reason for another action"`
 	Files       []string             `json:"files,omitempty" maxItems:"50" doc:"the ids of the files to attach, from POST /attachments"`
-	Public      bool                 `json:"public,omitempty" doc:"whether to publish what needs.public names, for everybody to read"`
 	Fields      json.RawMessage      `json:"fields,omitempty" doc:"the values of the form that belongs to the answer, as a JSON object"`
 	Form        json.RawMessage      `json:"form,omitempty" doc:"the application as corrected, where needs.form is set (补正)"`
 	Preparation *PreparationRef      `json:"preparation,omitempty" doc:"the assistant's answer that this one submits; the record names both"`

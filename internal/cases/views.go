@@ -140,7 +140,6 @@ type Needs struct {
 	Disputed    bool            `json:"disputed,omitempty" doc:"whether the answer can name fields of the application that are wrong"`
 	Least       int             `json:"least,omitempty" doc:"the fewest days of display that repair the defect"`
 	Told        bool            `json:"told,omitempty" doc:"whether the resident reads the opinion"`
-	Public      string          `json:"public,omitempty" doc:"the parts of the answer that are published if the request sets public: 说明和附件"`
 	Revises     bool            `json:"revises,omitempty" doc:"whether this answer must change the form; the task's other answers do not change it"`
 	Join        bool            `json:"join,omitempty" doc:"whether the answer must name the case to join"`
 	EarliestDay calendar.Date   `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`

@@ -9,16 +9,10 @@ import (
 )
 
 // An official may write a text or attach files when completing (answering) a stage of a vote. This file adds them to
-// the public notice that follows, as its enclosure, if the answer is marked as public.
-
-// What a notice encloses of an answer that is marked as public (procedure.Option.Publishes).
-const (
-	onlyFiles       = "附件"
-	opinionAndFiles = "说明和附件"
-)
+// the public notice that follows, as its enclosure.
 
 // enclosures has, by the code of a notice, the stage whose answer it encloses, what the files are called, and what the
-// notice says in their place if the answer is not public.
+// notice says in their place if there are none, or if an earlier release has stored the answer as not public.
 var enclosures = map[string]struct {
 	stage              procedure.Stage
 	files, ifNotPublic string
@@ -41,7 +35,7 @@ func writeEnclosure(notice procedure.Posted, _ []byte, before []procedure.Event)
 	}
 	answer := history.LastOwnAnswer(enclosure.stage)
 	enclosed := polling.Enclosed{Files: answer.Files}
-	if option, _ := enclosure.stage.Option(answer.Answer); option.Publishes == opinionAndFiles {
+	if option, _ := enclosure.stage.Option(answer.Answer); option.Publishes.Opinion {
 		enclosed.Text = answer.Note
 	}
 

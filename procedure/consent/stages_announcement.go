@@ -99,7 +99,7 @@ var (
 			Effect:          procedure.Forward,
 			Attachment:      true,
 			AttachmentTitle: "方案、预算和费用分摊",
-			Publishes:       onlyFiles,
+			Publishes:       procedure.Enclosed{Files: true},
 		}},
 	}
 )

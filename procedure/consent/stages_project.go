@@ -104,7 +104,7 @@ var (
 				Effect:    procedure.Forward,
 				Opinion:   true,
 				Then:      []string{"works"},
-				Publishes: opinionAndFiles,
+				Publishes: procedure.Enclosed{Opinion: true, Files: true},
 			},
 			{
 				Answer: procedure.Submit,
@@ -118,7 +118,7 @@ var (
 				Effect:    procedure.Stop,
 				Opinion:   true,
 				Danger:    true,
-				Publishes: opinionAndFiles,
+				Publishes: procedure.Enclosed{Opinion: true, Files: true},
 			},
 		},
 	}
@@ -139,7 +139,7 @@ var (
 			Effect:          procedure.Forward,
 			Attachment:      true,
 			AttachmentTitle: "验收记录和决算",
-			Publishes:       opinionAndFiles,
+			Publishes:       procedure.Enclosed{Opinion: true, Files: true},
 		}},
 	}
 	Appraisal = procedure.Stage{

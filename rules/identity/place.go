@@ -33,6 +33,9 @@ func (p Place) Key() string {
 	return strings.Join(slices.Concat(building, stair, room), " ")
 }
 
+// IsSameBuilding reports whether two texts name the same building, such as 5, 5号楼 and ５栋.
+func IsSameBuilding(a, b string) bool { return slices.Equal(addressWords(a), addressWords(b)) }
+
 // KeyWithoutStair returns a key as Key does, but from building and room only, without the stair (单元).
 func (p Place) KeyWithoutStair() string {
 	building, _, room := p.parts()

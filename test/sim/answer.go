@@ -136,9 +136,6 @@ func (c *Case) send(turn *Turn) bool {
 	if offer.Needs.Form {
 		body["form"] = turn.Form
 	}
-	if offer.Needs.Public != "" {
-		body["public"] = c.W.Model.Mixed // the other worlds keep it from the public
-	}
 
 	maps.Copy(body, turn.Body)
 	if offer.Needs.Form && c.W.Disturbs(5) && c.overtype(turn, body) {

@@ -162,6 +162,9 @@ for (const [mode, px] of Object.entries(textSizes)) {
       }
       await shot(page, `resident-last-tap-${px}`);
 
+      await page.goBack();
+      await arrive(page, "外墙与屋面改造");
+      await button(page, "同意").click();
       await button(page, "返回重选").click();
       await arrive(page, "外墙与屋面改造");
     }));

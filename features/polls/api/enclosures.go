@@ -26,7 +26,7 @@ type NoticeFacts struct {
 	polling.Office
 	FrozenOn   calendar.Date     `json:"frozen_on,omitzero" doc:"the day that fixes the voters: those who were on the roll on this day vote"`
 	QueriesEnd calendar.Date     `json:"queries_end,omitzero" doc:"the last day for queries about the provisional result"`
-	Enclosures []PublicEnclosure `json:"enclosures,omitempty" doc:"the texts and files that the organiser has marked as public, oldest first"`
+	Enclosures []PublicEnclosure `json:"enclosures,omitempty" doc:"the texts and files that notices enclose, oldest first"`
 	Afterwards string            `json:"afterwards,omitempty" doc:"a note on what has become of the matter since the vote passed"`
 }
 

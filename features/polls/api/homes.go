@@ -11,7 +11,7 @@ import (
 )
 
 // This file tells a canvasser where to go. A canvasser has no right to the roll, and so gets addresses without names,
-// telephone numbers or choices.
+// telephone numbers or choices. Whoever enters a ballot gets the address of its number, so that a slip is seen.
 
 // DoorHome is a home as a canvasser sees it.
 type DoorHome struct {
@@ -33,7 +33,9 @@ type doorHomesInput struct {
 // DoorHomes returns a page of the homes that have not voted, or the home of one ballot number. It records the access in
 // the audit log.
 func (h *Handlers) DoorHomes(ctx context.Context, in *doorHomesInput) (*rest.Reply[record.Page[DoorHome]], error) {
-	m, err := h.loadForPostOrNamed(ctx, in.Number, isCanvasser)
+	m, err := h.loadForPostOrNamed(ctx, in.Number, func(p ballot.Poll, user string) bool {
+		return isCanvasser(p, user) || (in.Voter != "" && isNamedEnterer(p, user))
+	})
 	if err != nil {
 		return nil, err
 	}

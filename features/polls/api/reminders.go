@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 	"gongzhi/server/rest"
 )
 
@@ -39,7 +40,7 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	r := Reminder{Letters: "/polls/" + url.PathEscape(in.Number) + "/letters?" + query.Encode()}
 	found := in.Body.Building == ""
 	for _, c := range cells {
-		if in.Body.Building != "" && c.Building != in.Body.Building {
+		if in.Body.Building != "" && !identity.IsSameBuilding(c.Building, in.Body.Building) {
 			continue
 		}
 		found = true

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"net/url"
 	"regexp"
 	"strings"
 	"testing"
@@ -95,11 +96,19 @@ func TestACanvasserGetsTheAddressesThatAreLeft(t *testing.T) {
 		{No: "0004", Address: voter(w, "0004").Address},
 	}, homes("?limit=2"))
 	require.Empty(t, homes("?building=9"))
+	for _, building := range []string{"1", "1号楼", "１栋"} {
+		require.Len(t, homes("?building="+url.QueryEscape(building)), 10, building)
+	}
 	require.Len(t, board(w, "director").Readings, 1)
 
 	voted := pollapi.DoorHome{No: "0001", Address: voter(w, "0001").Address, Voted: true}
 	require.Equal(t, []pollapi.DoorHome{voted}, homes("?voter=0001"))
 	require.Empty(t, homes("?voter=0099"))
+
+	servertest.Expect(t, 204, director.Do(http.MethodPost, pollPath+"/canvassers", `{"users":[]}`))
+	servertest.Expect(t, 204, director.Do(http.MethodPost, pollPath+"/enterers", `{"users":["clerk"]}`))
+	require.Equal(t, []pollapi.DoorHome{voted}, homes("?voter=0001"))
+	require.Equal(t, 404, clerk.Do(http.MethodGet, path, nil).Code, "an enterer gets no list")
 }
 
 func TestNoAddressesBeforeTheVote(t *testing.T) {

@@ -69,7 +69,7 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/{number}/door", "door", access.Enters, "入户表决见证人及待确认表决票", rest.Bind(h.Door)).
 			Described("组织者指定的入户人员，在表决结束前也可读取，并录入本人经手的入户票。"),
 		rest.Get("/polls/{number}/door/homes", "doorHomes", access.Enters, "待走访住户", rest.Bind(h.DoorHomes)).
-			Described("仅含票号和地址，入户人员也可读取。指定 voter 时仅返回该票号的住户，不论是否已表决。"),
+			Described("仅含票号和地址，入户人员也可读取。指定 voter 时仅返回该票号的住户，不论是否已表决，录票人员也可读取。"),
 		rest.Post("/polls/{number}/canvassers", "nameCanvassers", access.Organises, "指定入户人员",
 			rest.Bind(h.NameCanvassers)).Replacing().WithoutKey().
 			Described("提交的名单整体替换原名单。入户人员仅可录入、见证入户票，无法查看清册和其他表决票。"),
@@ -125,7 +125,7 @@ func (h *Handlers) routes() []rest.Route {
 			Described("回执已记入投票记录的证明，可离线核对：gongzhi verify receipt。"),
 		rest.Get("/public/polls/{number}/files/{file}", "publicPollFile", access.Public, "随公告公开的文件",
 			rest.Bind(h.DownloadPublicFile)).
-			Described("方案、施工进展和决算的附件，仅在办理时设置 public 的予以公开。地址见表决公示的 enclosures。"),
+			Described("方案、施工进展和决算的附件。地址见表决公示的 enclosures。"),
 		rest.Get("/public/polls/{number}/export", "exportPoll", access.Public, "下载表决数据", rest.Bind(h.Export)).
 			Described("计票后的全部数据，逐行 JSON，不含姓名和住址；可使用 gongzhi verify vote 重新计票。最多同时下载两份。" +
 				"不公布各选项面积的表决，格式为 gongzhi.vote/4，不含各选项面积。"),

@@ -158,15 +158,21 @@ func validateCast(c ballot.Cast) error {
 // checkAttestation requires two people for a paper ballot, a witness and a photo of the signed sheet for a door ballot,
 // and a mandate for either if it is cast by proxy.
 func checkAttestation(c ballot.Cast) error {
-	mandate := strings.TrimSpace(c.Proxy) != ""
 	twoPeople := c.By.User != "" && c.Second.User != "" && c.By.User != c.Second.User
 	switch {
 	case c.Channel == ballot.Paper && !twoPeople:
 		return db.Invalid(ballot.CodeSheet, "纸质表决票须由两人分别录入")
 	case c.Channel == ballot.Door && (!twoPeople || len(c.Files) == 0):
 		return db.Invalid(ballot.CodeSheet, "入户收票须有另一人见证，并附签名表决票的照片")
-	case mandate && c.Channel == ballot.Paper && len(c.Files) == 0,
-		mandate && c.Channel == ballot.Door && len(c.Files) < 2:
+	}
+	return checkMandate(c)
+}
+
+// checkMandate requires the written mandate of a paper or door ballot that is cast by proxy. The first file of a door
+// ballot is its photo.
+func checkMandate(c ballot.Cast) error {
+	lacksFile := (c.Channel == ballot.Paper && len(c.Files) == 0) || (c.Channel == ballot.Door && len(c.Files) < 2)
+	if lacksFile && strings.TrimSpace(c.Proxy) != "" {
 		return db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
 	}
 	return nil
@@ -216,8 +222,8 @@ func (p *pollBallots) checkProxy(c ballot.Cast) error {
 		return nil
 	case p.terms.Proxies == 0:
 		return db.Conflict(ballot.CodeProxy, "本次表决不允许委托他人代投")
-	case agent == c.Voter:
-		return db.Invalid(ballot.CodeProxy, "受托人不得为表决人本人")
+	case p.isSameAgent(agent, c.Voter):
+		return db.Invalid(ballot.CodeProxy, "受托人不得为表决人本人。如为同名的其他人员，请在姓名后注明住址")
 	case isEmptyOrDigits(agent) && p.voters[agent] == nil:
 		return db.Invalid(ballot.CodeProxy, "受托人：清册中未找到第 %.20s 号", agent)
 	}

@@ -323,12 +323,13 @@ func testPollProxy(t *testing.T, bundle bundle) {
 	onPaper := sheet(poll, 11, ballot.Yes, reader1, "paper 1")
 	onPaper.Proxy = "示例-周"
 	_, _, err := bundle.EnterSheet(ctx, onPaper, within)
-	require.NoError(t, err)
-	onPaper.By, onPaper.Request = reader2, "paper 2"
-	_, _, err = bundle.EnterSheet(ctx, onPaper, within)
 	storetest.Refused(t, err, ballot.CodeProxy)
 	onPaper.Files = []string{"mandate of 9"}
 	uploads(t, bundle, onPaper)
+	_, _, err = bundle.EnterSheet(ctx, onPaper, within)
+	require.NoError(t, err)
+	onPaper.By, onPaper.Request = reader2, "paper 2"
+	onPaper.Files = nil
 	_, receipt, err := bundle.EnterSheet(ctx, onPaper, within)
 	require.NoError(t, err)
 	require.NotNil(t, receipt)

@@ -161,6 +161,9 @@ func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 		return nil
 	}
 
+	if err := p.loadAgentNames(tx, numbers); err != nil { // a voter cannot be her own agent
+		return err
+	}
 	return p.loadRepresented(tx, agents)
 }
 

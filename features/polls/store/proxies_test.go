@@ -18,6 +18,7 @@ func testProxyByName(t *testing.T, b bundle) {
 		c.Proxy = agent
 		return c
 	}
+	refuses(t, b, by(1, "示例-业主1", "own"), ballot.CodeProxy)
 	casts(t, b, by(1, "0009", "a"))
 	casts(t, b, by(2, "示例-业主9", "b"))
 	refuses(t, b, by(3, "示例-业主9", "c"), ballot.CodeProxy)

@@ -236,8 +236,8 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号无待确认的入户票；首次录入须附照片并写明见证人",
 			cast.Voter)
 	}
-	if cast.Channel == ballot.Door && cast.Proxy != "" && len(cast.Files) < 2 {
-		return nil, db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
+	if err := checkMandate(cast); err != nil {
+		return nil, err
 	}
 
 	if doc.State != ballot.SheetOnce { // a new sheet, or one whose two readings differ

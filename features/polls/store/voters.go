@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
@@ -120,19 +122,16 @@ func (r *Reader) Voters(
 		return nil, err
 	}
 
-	var building sumRow // stays zero for an unknown building, so that no voter matches
-	if f.Building != "" {
-		err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error
-		if err != nil {
-			return nil, fmt.Errorf("read the building: %w", err)
-		}
+	building, err := r.findBuilding(ctx, number, f.Building)
+	if err != nil {
+		return nil, err
 	}
 
 	rows, err := rolls.ReadMatching[voterWithPerson](people, r.db.Read(ctx), f.Text, after, limitOrDefault(limit),
 		func() *gorm.DB {
 			q := selectVotersWithPersons(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
 			if f.Building != "" {
-				q = q.Where("building = ? AND no BETWEEN ? AND ?", f.Building, building.FirstNo, building.LastNo)
+				q = q.Where("building IN ? AND no BETWEEN ? AND ?", building.spellings, building.first, building.last)
 			}
 			if f.Last != "" {
 				q = q.Where("no <= ?", f.Last)
@@ -151,6 +150,29 @@ func (r *Reader) Voters(
 		return nil, err
 	}
 	return voters, r.markUncounted(ctx, number, voters)
+}
+
+// rollBuilding is how a roll writes a building, and the lowest and the highest number of its voters.
+type rollBuilding struct {
+	spellings   []string
+	first, last string
+}
+
+// findBuilding returns the building that a user has typed. It is zero for an unknown one, so that no voter matches.
+func (r *Reader) findBuilding(ctx context.Context, number, typed string) (found rollBuilding, _ error) {
+	if typed == "" {
+		return found, nil
+	}
+
+	var all []sumRow
+	err := r.db.Read(ctx).Where("poll = ?", number).Order("first_no").Find(&all).Error
+	for _, b := range all {
+		if identity.IsSameBuilding(b.Building, typed) {
+			found.spellings = append(found.spellings, b.Building)
+			found.first, found.last = cmp.Or(found.first, b.FirstNo), max(found.last, b.LastNo)
+		}
+	}
+	return found, db.Wrap(err, "read the buildings")
 }
 
 // MaskedVoters lists the voters as the public roll shows them, in the order of their numbers, after a number.

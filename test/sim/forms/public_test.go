@@ -187,18 +187,10 @@ func (a *publicAudit) markAction(c *sim.Client, path string, request sim.Object)
 	}
 
 	name := fmt.Sprintf("%s/%s/%s ", page.Task.Stage, offer.Action, offer.Answer)
-	isChosen := offer.Needs.Public != ""
-	if isChosen {
-		request["public"] = true
-	}
-
 	opinion, _ := request["opinion"].(string)
-	request["opinion"] = opinion + a.newMarker(source{
-		name:     name + "opinion",
-		isPublic: offer.Needs.PublicOpinion || (isChosen && offer.Needs.Public != "附件"),
-	})
+	request["opinion"] = opinion + a.newMarker(source{name: name + "opinion", isPublic: offer.Needs.PublicOpinion})
 	if isAnswer {
-		a.markFiles(c, request, source{name: name + "files", isPublic: offer.Needs.PublicFiles || isChosen})
+		a.markFiles(c, request, source{name: name + "files", isPublic: offer.Needs.PublicFiles})
 	}
 }
 

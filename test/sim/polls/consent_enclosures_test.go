@@ -17,37 +17,32 @@ import (
 	"gongzhi/test/sim"
 )
 
-func TestVotersOpenThePlanOnlyIfItIsMarkedAsPublic(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		for _, isPublic := range []bool{true, false} {
-			p := fileMisnamedVote(w)
-			reachScheme(p)
-			frozen := p.W.Today()
-			organiser := p.organiser()
-			plan := organiser.Attach()
-			body := sim.Object{
-				"action": procedure.ActAnswer,
-				"answer": procedure.Submit,
-				"files":  []string{plan},
-				"public": isPublic,
-			}
-			sim.Act(organiser, sim.OpenTask(p.Case, "scheme").ID, body).Must()
+func TestVotersOpenThePlanThatAClerkHasDrafted(t *testing.T) {
+	voteStory(t, func(p *consentPoll) {
+		reachScheme(p)
+		frozen := p.W.Today()
+		organiser, neighbour := p.organiser(), p.W.Stranger("neighbour")
+		clerk := p.W.Appoint(organiser.Unit, procedure.GridWorker)
+		organiser.Post(p.clerksPath(), sim.Object{"users": []string{clerk.User}}).Must()
 
-			var page pollapi.PublicPoll
-			p.W.Stranger("neighbour").Get("/public/polls/" + p.Number).Into(&page)
-			require.Equal(t, frozen, page.FrozenOn)
-			notice := p.Notices[len(p.Notices)-1].Text
-			sim.RequireWords(t, notice, frozen.Long()+"清册确定时在册的业主表决")
-			require.Equal(t, isPublic, strings.Contains(notice, "方案全文（1 个文件）"))
-			path := "/public/polls/" + p.Number + "/files/" + plan
-			if !isPublic {
-				require.Empty(t, page.Enclosures)
-				require.Equal(t, http.StatusNotFound, p.W.Stranger("neighbour").Get(path).Status)
-				continue
-			}
-			require.Equal(t, urlpath.API+path, page.Enclosures[0].Files[0].Link)
-			require.Equal(t, http.StatusOK, p.W.Stranger("neighbour").Get(path).Status)
-		}
+		preparation := "/tasks/" + sim.OpenTask(p.Case, "scheme").ID + "/preparation"
+		require.True(t, clerk.Get(preparation).Must().Mentions(`"public_files":true`))
+		plan := clerk.Attach()
+		body := sim.Object{"action": procedure.ActAnswer, "answer": procedure.Submit, "files": []string{plan}}
+		var draft cases.PreparationRef
+		clerk.Do(http.MethodPut, preparation, body).Must().Into(&draft)
+		body["preparation"] = draft
+		sim.Act(organiser, sim.OpenTask(p.Case, "scheme").ID, body).Must()
+
+		var page pollapi.PublicPoll
+		neighbour.Get("/public/polls/" + p.Number).Into(&page)
+		require.Equal(t, frozen, page.FrozenOn)
+		notice := p.Notices[len(p.Notices)-1].Text
+		sim.RequireWords(t, notice, frozen.Long()+"清册确定时在册的业主表决", "方案全文（1 个文件）")
+
+		path := "/public/polls/" + p.Number + "/files/" + plan
+		require.Equal(t, urlpath.API+path, page.Enclosures[0].Files[0].Link)
+		require.Equal(t, http.StatusOK, neighbour.Get(path).Status)
 	})
 }
 
@@ -155,7 +150,6 @@ func TestAFileThatIsCorrectedAsWrongIsNoLongerPublic(t *testing.T) {
 			"answer":  consent.Disclose,
 			"opinion": "已支付40万元",
 			"files":   []string{file},
-			"public":  true,
 		}).Must()
 		download := func() int {
 			return w.Stranger("neighbour").Get("/public/polls/" + p.Number + "/files/" + file).Status

@@ -141,7 +141,8 @@ func TestAPlainVoteWhoseQuorumIsOnPaperIsNotExtended(t *testing.T) {
 			first.Post("/polls/"+p.Number+"/sheets", paper).Must()
 			second.Post("/polls/"+p.Number+"/sheets", paper).Must()
 		}
-		require.False(t, w.Stranger("voter").Post("/vote/cast", sim.Object{"code": letters[4].Code, "choice": "no"}).OK())
+		late := sim.Object{"code": letters[4].Code, "choice": "no"}
+		require.False(t, w.Stranger("voter").Post("/vote/cast", late).OK())
 
 		sim.SendAnswer(p.Case, "count", procedure.Submit, sim.Reply{By: first}).Must()
 		task := sim.OpenTask(p.Case, "witness")

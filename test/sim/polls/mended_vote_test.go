@@ -29,7 +29,6 @@ func publishScheme(p *consentPoll, file string) {
 		"action": procedure.ActAnswer,
 		"answer": procedure.Submit,
 		"files":  []string{file},
-		"public": true,
 	}
 	sim.Act(p.organiser(), sim.OpenTask(p.Case, "scheme").ID, body).Must()
 }

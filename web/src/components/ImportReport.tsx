@@ -6,6 +6,7 @@ import { errorMessage } from "../api/errors";
 import { multipart } from "../api/upload";
 import { useIdempotencyKey } from "../api/useIdempotencyKey";
 import { compact } from "../lib/filters";
+import { onSingleTap } from "../lib/taps";
 import type { CheckedFile, Upload } from "./FileImport";
 import { InputField } from "./InputField";
 
@@ -98,7 +99,7 @@ export function ImportReport(p: Props) {
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
-        <Button type="primary" disabled={Boolean(blocked)} loading={store.isPending} onClick={save}>
+        <Button type="primary" disabled={Boolean(blocked)} loading={store.isPending} onClick={onSingleTap(save)}>
           {good > 0 ? `确认导入 ${good} ${unit}` : "确认导入"}
         </Button>
         <Button onClick={onDone}>不导入</Button>

@@ -17,8 +17,6 @@ export interface Happened {
 export interface ActInput {
   opinion?: string;
   files?: string[];
-  /** What `needs.public` names is published with the notice. */
-  public?: boolean;
   target?: { unit: string; role?: string; user?: string };
   /** Names the receiver of a transfer as a clerk of the case. It is false if the receiver needs that, and it is declined. */
   name_clerk?: boolean;

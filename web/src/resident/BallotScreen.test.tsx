@@ -2,8 +2,9 @@ import type { ComponentProps } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
 import type { OpenedVote } from "../api/types";
+import { onSingleTap } from "../lib/taps";
 import { BallotScreen } from "./BallotScreen";
-import { Confirmation, onSingleTap } from "./Confirmation";
+import { Confirmation } from "./Confirmation";
 
 const poll = {
   number: "BJ-1",

@@ -3,12 +3,14 @@ import { ApiError, errorMessage } from "../api/errors";
 import type { Choice, OpenedVote, VoteReceipt } from "../api/types";
 import { withBase } from "../lib/base";
 import { newKey } from "../lib/ids";
+import { onSingleTap } from "../lib/taps";
 import { choiceLabels } from "../lib/votes";
 import { castVote } from "./api";
-import { Caution, Confirmation, onSingleTap } from "./Confirmation";
+import { Caution, Confirmation } from "./Confirmation";
 import { forget, type Pending, loadPending, remember } from "./pending";
 import { ReceiptForm } from "./ReceiptForm";
 import { Problem, Screen } from "./Screen";
+import { useConfirming } from "./useConfirming";
 import { Essentials, Office, Particulars, Standing } from "./VoteFacts";
 
 const choices: Choice[] = ["yes", "no", "abstain"];
@@ -29,7 +31,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
   // A ballot that was sent before the page was loaded anew waits for its answer.
   const pending = useRef<Pending | undefined>(poll.state === "open" ? loadPending(code) : undefined);
   const [choice, setChoice] = useState<Choice | undefined>(pending.current?.choice);
-  const [confirming, setConfirming] = useState(Boolean(pending.current));
+  const { isConfirming, open, close } = useConfirming(Boolean(pending.current));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<ApiError | string | undefined>(
     pending.current ? "无法确认上次提交是否成功，请重新提交，不会重复计票。" : undefined,
@@ -52,6 +54,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
     try {
       const receipt = await castVote({ code, choice, notice, receipt: changed }, pending.current.key);
       forget();
+      close();
       onDone(receipt);
     } catch (error) {
       if (!(error instanceof ApiError && error.unknown)) {
@@ -63,7 +66,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
     } finally {
       setBusy(false);
     }
-  }, [choice, code, notice, changed, onDone]);
+  }, [choice, code, notice, changed, close, onDone]);
 
   // As soon as the phone has a network again the same ballot goes out under the same key.
   useEffect(() => {
@@ -88,7 +91,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
     </Problem>
   );
 
-  if (confirming && choice) {
+  if (isConfirming && choice) {
     return (
       <Confirmation
         poll={poll}
@@ -98,7 +101,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
         busy={busy}
         trouble={trouble}
         onSend={() => void send()}
-        onBack={() => setConfirming(false)}
+        onBack={close}
       />
     );
   }
@@ -106,7 +109,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
   const choose = (value: Choice) => {
     setChoice(value);
     setProblem(undefined);
-    setConfirming(true);
+    open();
   };
   // These are buttons, because an arrow key would choose a radio and so leave the screen.
   const form = (

@@ -1,5 +1,6 @@
-import type { MouseEvent, ReactNode } from "react";
+import type { ReactNode } from "react";
 import type { Choice, OpenedVote } from "../api/types";
+import { onSingleTap } from "../lib/taps";
 import { choiceLabels } from "../lib/votes";
 import { Screen } from "./Screen";
 
@@ -41,15 +42,6 @@ export function Confirmation({ poll, choice, isChange, sent, busy, trouble, onSe
       </div>
     </Screen>
   );
-}
-
-/** Ignores the second half of a double tap, which lands on the screen that the first half has opened. */
-export function onSingleTap(act: () => void) {
-  return ({ detail }: Pick<MouseEvent, "detail">) => {
-    if (detail < 2) {
-      act();
-    }
-  };
 }
 
 /** What a voter must know before voting: whether the ballot can be changed, and who can learn the choice. */

@@ -146,7 +146,7 @@ function Screens({ opened, setOpened, onSay }: ScreensProps) {
 // The browser keeps the code with this page of its history: who reads the notice and goes back finds the vote open, and nobody types
 // 16 characters twice. A page opened anew knows nothing of it, and leaving removes it.
 function keep(code: string): void {
-  window.history.replaceState({ code }, "");
+  window.history.replaceState({ ...window.history.state, code }, "");
 }
 
 /** The code from the letter's link, or the one with which this page was open before. */

@@ -1,4 +1,4 @@
-import { Alert, App, Button, Checkbox } from "antd";
+import { Alert, App, Button } from "antd";
 import { lazy, type ReactNode, Suspense, useContext, useEffect, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import { type Preparation, refOf } from "../../api/preparations";
@@ -151,8 +151,6 @@ export function ActForm({
     setPhrases([]);
   };
   const [files, setFiles] = useState<Attachment[]>(memory.files.length > 0 ? memory.files : (kept?.attachments ?? []));
-  // A draft does not keep this choice, so text and files that were entered before are not published unasked.
-  const [isPublic, setPublic] = useState(!opinion && files.length === 0);
   const [input, setInput] = useState<ActInput>(() =>
     chosen ? { ...defaultInput(chosen), ...preparedInput(prepared) } : {},
   );
@@ -197,7 +195,6 @@ export function ActForm({
           ...shownInput(chosen, input),
           opinion: opinion.trim(),
           files: files.map((f) => f.id),
-          public: chosen.needs.public && !preparing ? isPublic : undefined,
           form: opens ? linked.sent : editsForm ? edited.sent : undefined,
           happened,
           preparation: prepared && !preparing ? refOf(prepared) : undefined,
@@ -402,15 +399,16 @@ export function ActForm({
               {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">选填</span>}
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
-            {needs?.public_files && <PublicMark />}
-            {needs?.public && <FiledFiles filed={detail.filing.attachments} value={files} onChange={setFiles} />}
+            {needs?.public_files && (
+              <p>
+                <PublicMark />
+                ：任何人均可下载，请勿包含居民的电话、证件号码等个人信息
+              </p>
+            )}
+            {needs?.public_files && needs.attachment && (
+              <FiledFiles filed={detail.filing.attachments} value={files} onChange={setFiles} />
+            )}
           </div>
-        )}
-        {needs?.public && !preparing && (
-          <Checkbox checked={isPublic} onChange={(e) => setPublic(e.target.checked)}>
-            <PublicMark parts={needs.public} />
-            ：随公告上网，任何人均可查看、下载。请勿包含住户的姓名、电话和证件号码
-          </Checkbox>
         )}
         {isProposed && (
           <p className="act-next">

@@ -12,6 +12,7 @@ import type { Answers } from "../../components/Questions";
 import { withBase } from "../../lib/base";
 import { shortDay } from "../../lib/dates";
 import { appointments } from "../../lib/posts";
+import { onSingleTap } from "../../lib/taps";
 import { ContactNotes } from "./StaffContacts";
 import { Departures, endable, endingFields } from "./Departures";
 import { DirectoryImport } from "./DirectoryImport";
@@ -107,7 +108,7 @@ function Rehearsal({
           type="primary"
           disabled={none && ends.length === 0}
           loading={store.isPending}
-          onClick={() => store.mutate()}
+          onClick={onSingleTap(() => store.mutate())}
         >
           确认导入
         </Button>

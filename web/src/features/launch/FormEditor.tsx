@@ -218,7 +218,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
           />
           <section className="panel panel-pad stack" aria-labelledby="files-title">
             <h2 id="files-title">附件</h2>
-            <p className="muted">{ui.files ?? "依据文件、经费凭证、培训安排等。"}</p>
+            <p className="muted">{ui.files ?? "有关材料，如无可不上传。"}</p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="files-title" />
           </section>
           {submit.error && (held.length === 0 || refused.length > 0) && (

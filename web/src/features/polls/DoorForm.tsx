@@ -3,7 +3,6 @@ import type { DoorView } from "../../api/types";
 import { ChoiceField } from "../../components/ChoiceField";
 import { choiceLabels, groupedCode } from "../../lib/votes";
 import { enterDoor } from "./api";
-import { HomeAddress } from "./DoorHomes";
 import { EntryForm, type EntryFormHandle } from "./EntryForm";
 
 /** The form for a door-to-door ballot: a photo of the signed sheet and a witness, who is kept between entries and confirms each. */
@@ -22,7 +21,6 @@ export function DoorForm({ door, ref }: { door: DoorView; ref?: Ref<EntryFormHan
       hint="须两人上门，拍摄已签名的表决票并当场录入。见证人收到消息后使用本人账号复录，复录后方可计票。"
       action="提交见证人确认"
       needsPhoto
-      describeVoter={(voter) => <HomeAddress number={door.number} voter={voter} />}
       missing={witness ? [] : ["见证人"]}
       send={(entry, header) => enterDoor(door.number, { ...entry, witness_user: witness ?? "" }, header)}
       done={({ voter, choice }, { tracker, sheet }) => {

@@ -1,4 +1,4 @@
-import { useQuery } from "@tanstack/react-query";
+import { queryOptions, useQuery } from "@tanstack/react-query";
 import { Button, Input } from "antd";
 import { useState } from "react";
 import { api, data } from "../../api/client";
@@ -71,12 +71,19 @@ export function DoorHomes({ number, take }: { number: string; take: (voter: stri
   );
 }
 
-/** Shows the address of a ballot number, so that a slip is seen at the door. It stays empty without a network. */
-export function HomeAddress({ number, voter }: { number: string; voter: string }) {
-  const { data: page } = useQuery({
+/** Reads the home of a ballot number. Without a network it fails at once, so that no entry waits for it. */
+export function homeQuery(number: string, voter: string) {
+  return queryOptions({
     queryKey: keys.poll(number, "home", voter),
     queryFn: () => readHomes(number, { voter }),
+    networkMode: "always",
+    retry: false,
   });
+}
+
+/** Shows the address of a ballot number, so that a slip is seen. It stays empty without a network. */
+export function HomeAddress({ number, voter }: { number: string; voter: string }) {
+  const { data: page } = useQuery(homeQuery(number, voter));
   const home = page?.items[0];
   return (
     <p aria-live="polite">

@@ -1,3 +1,4 @@
+import { useQueryClient } from "@tanstack/react-query";
 import { Alert, Button, type InputRef } from "antd";
 import { type ReactNode, type Ref, useImperativeHandle, useRef, useState } from "react";
 import { flushSync } from "react-dom";
@@ -8,6 +9,7 @@ import { PlainForm } from "../../components/PlainForm";
 import { unfinishedUpload } from "../../components/Uploads";
 import { voterNumber } from "../../lib/votes";
 import { ChoiceKeys } from "./ChoiceKeys";
+import { HomeAddress, homeQuery } from "./DoorHomes";
 import { PaperExtras } from "./PaperExtras";
 import {
   blankPaper,
@@ -49,8 +51,6 @@ interface Props<R> {
   send: (entry: Entry, header: ReturnType<typeof idempotent>) => Promise<R>;
   /** Says what became of an entry. */
   done: (entry: Entry, result: R) => EntryFeedback;
-  /** Shows whose ballot a number is. */
-  describeVoter?: (voter: string) => ReactNode;
   /** Fields that stay the same from one ballot to the next. */
   children?: ReactNode;
 }
@@ -61,6 +61,7 @@ interface Props<R> {
  */
 export function EntryForm<R>(props: Props<R>) {
   const { ref, poll, name, title, hint, action, needsPhoto, missing = [], send, done, children } = props;
+  const client = useQueryClient();
   const [paper, setPaper] = useState(() => blankPaper());
   const [uploading, setUploading] = useState(false);
   const [problem, setProblem] = useState<string>();
@@ -107,6 +108,13 @@ export function EntryForm<R>(props: Props<R>) {
     }
   };
 
+  const enter = async (entry: Entry, key: string): Promise<EntryFeedback> => {
+    const home = client.ensureQueryData(homeQuery(poll.number, entry.voter)).catch(() => undefined);
+    const feedback = done(entry, await send(entry, idempotent(key)));
+    const address = (await home)?.items[0]?.address;
+    return address ? { ...feedback, text: `${feedback.text}（${address}）` } : feedback;
+  };
+
   const submit = () => {
     const voter = voterNumber(paper.number);
     const { choice } = paper;
@@ -128,7 +136,7 @@ export function EntryForm<R>(props: Props<R>) {
     }
 
     const entry = entryOf(paper, choice);
-    queue.add(withOwner(paper), async () => done(entry, await send(entry, idempotent(paper.key))));
+    queue.add(withOwner(paper), () => enter(entry, paper.key));
     begin(blankPaper());
     number.current?.focus();
   };
@@ -161,7 +169,7 @@ export function EntryForm<R>(props: Props<R>) {
             }
           }}
         />
-        {paper.owner && props.describeVoter?.(paper.owner)}
+        {paper.owner && <HomeAddress number={poll.number} voter={paper.owner} />}
         <ChoiceKeys name={name} ref={choices} value={paper.choice} onChange={(choice) => change({ choice })} />
         {children}
         <PaperExtras

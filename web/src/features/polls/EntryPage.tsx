@@ -5,7 +5,7 @@ import type { DoorView } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { enterDoor, useEntryView } from "./api";
 import { DoorForm } from "./DoorForm";
-import { DoorHomes, HomeAddress } from "./DoorHomes";
+import { DoorHomes } from "./DoorHomes";
 import { EntryForm, type EntryFormHandle } from "./EntryForm";
 import { describeEntry, PaperForm } from "./PaperForm";
 import { SheetButtons } from "./SheetLists";
@@ -66,7 +66,6 @@ function Forms({ view, channel }: { view: DoorView; channel: "door" | "paper" })
             title="确认您见证的表决票"
             hint="请对照原票复录，一致后方可计票。"
             action="确认"
-            describeVoter={(voter) => <HomeAddress number={view.number} voter={voter} />}
             send={(entry, header) => enterDoor(view.number, entry, header)}
             done={(entry, { sheet, tracker }) => describeEntry(entry, sheet, tracker)}
           />

@@ -17,7 +17,7 @@ export function Reminders({ number, building }: { number: string; building?: str
     <section className="panel panel-pad stack" aria-label="提醒未表决住户">
       <div className="row">
         <LinkButton to={`/polls/${encodeURIComponent(number)}/letters?${query}`}>
-          打印{building ? ` ${building} 楼` : ""}提醒信
+          打印{building ? "所选楼栋的" : ""}提醒信
         </LinkButton>
         <span className="muted">
           为尚无已计入表决票的住户（含已交票待复录的）重新打印通知信，信上印有各自的投票码，须由工作人员送达。

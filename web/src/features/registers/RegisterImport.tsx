@@ -12,6 +12,7 @@ import { DownloadLink } from "../../components/Downloads";
 import { type CheckedFile, FileImport } from "../../components/FileImport";
 import { useRead } from "../../components/useRead";
 import { withBase } from "../../lib/base";
+import { onSingleTap } from "../../lib/taps";
 import { longMoment } from "../../lib/dates";
 
 type Target = components["schemas"]["RegisterTarget"];
@@ -117,7 +118,7 @@ function Confirm({ target, file, answers, report, onDone }: CheckedFile<Report> 
           type="primary"
           disabled={report.bad_rows > 0 && !skipBad}
           loading={store.isPending}
-          onClick={() => store.mutate()}
+          onClick={onSingleTap(() => store.mutate())}
         >
           确认导入
         </Button>

@@ -45,7 +45,9 @@ func (c oneCase) CaseDesk(ctx context.Context, scope record.Scope, number string
 	return record.Desk{Case: kase}, err
 }
 
-func (oneCase) CaseTasks(context.Context, string) ([]record.Task, error) { return nil, nil }
+func (oneCase) CaseTasks(context.Context, string) ([]record.Task, error) {
+	return []record.Task{{Stage: "witness", Answer: procedure.Agree}}, nil
+}
 
 type noEngine struct{}
 

@@ -177,7 +177,8 @@ hold_vote() {
   answer $director settle submit
 
   say "Six of eight are exactly three quarters, so the scheme has passed."
-  await $director "/polls/$number" '.poll.result.verdict' | show '{outcome, tests: [.tests[] | {met, shown}]}'
+  await $director "/polls/$number" 'select(.outcome.code == "passed") | .poll.result.verdict' |
+    show '{outcome, tests: [.tests[] | {met, shown}]}'
 }
 
 start_election() {

@@ -6,7 +6,6 @@ import (
 	"gongzhi/features/polls/ballot"
 	pollstore "gongzhi/features/polls/store"
 	"gongzhi/procedure/consent/polling"
-	"gongzhi/rules"
 )
 
 type intakeReader struct{ *pollstore.Reader }
@@ -20,7 +19,7 @@ func (r intakeReader) FailedVotes(ctx context.Context, unit string) ([]polling.F
 	polls, err := r.PollsOf(ctx, unit, maxSearchedVotes)
 	var failed []polling.FailedVote
 	for _, p := range polls {
-		if p.State == ballot.Final && p.Result != nil && p.Result.Verdict.Outcome == rules.Rejected {
+		if p.HasEndedAs(ballot.OutcomeRejected) {
 			failed = append(failed, polling.FailedVote{
 				Number:  p.Number,
 				Title:   p.Title,

@@ -209,8 +209,11 @@ func tally(ctx context.Context, s *stores.Store, number string, l *laps) error {
 	if err == nil && (!result.Passed || result.Why != "") {
 		err = fmt.Errorf("the vote did not pass: %s%s", result.Text, result.Why)
 	}
+	if err != nil {
+		return err
+	}
 
-	return err
+	return a.Store.FinishPoll(ctx, number) // no witness answers here, and only a checked count is public
 }
 
 // download writes an answer into a file, as it comes.

@@ -287,7 +287,7 @@ for (const size of ["wide", "phone"]) {
       await vote.count();
       await on(async (page) => {
         await page.goto(`/v#${codes[14]}`);
-        await page.getByText(/表决已于 .* 结束，不再收票。未收到您的表决票。/).waitFor();
+        await page.getByText(/已于 .* 停止收票。系统中没有您的表决票记录。/).waitFor();
 
         await board(page, organiser, vote);
         await page.getByRole("heading", { name: "计票结果：通过" }).waitFor();

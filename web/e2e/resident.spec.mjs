@@ -274,7 +274,10 @@ it("shows the result and what a receipt is worth on a page that everybody can re
   await at.visit("phone", async (page) => {
     await page.goto(`/gs/${vote.number}`);
     await page.getByRole("heading", { name: "初步统计结果" }).waitFor();
-    assert.match(await page.locator("h1 + p").innerText(), /^(通过|未通过|参与未达.*)：(同意|参与) \d+\/\d+ 人$/);
+    assert.match(
+      await page.locator("h1 + p").innerText(),
+      /^(通过|未通过|参与未达.*)：(同意|参与) \d+\/\d+ 人（初步统计结果）$/,
+    );
     await shot(page, "resident-result-first");
     await page.getByLabel("回执号").fill("0000000000000000");
     await button(page, "核对我的回执").click();

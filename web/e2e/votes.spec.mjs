@@ -274,7 +274,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
   step("answers an objection to the provisional result before the result is final", () =>
     on(async (page) => {
       await board(page, organiser, vote, "objections");
-      await page.getByText("初步统计结果：通过。").waitFor();
+      await page.getByText("初步统计结果为通过，最终结果尚未确定。").waitFor();
       await page.getByRole("button", { name: "登记异议" }).click();
       await page.getByLabel("异议人").fill("示例-业主14");
       await page.getByLabel("内容").fill("请说明受托票如何核对");

@@ -21,10 +21,11 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 	}
 	t = *counted
 
-	if c.hearObjections(&t, c.askWitness(t), requirePollReady(nil)) == consent.Annul {
+	answer, ruled := c.hearObjections(&t, c.askWitness(t), requirePollReady(nil))
+	if answer == consent.Annul {
 		return t, true
 	}
-	c.publishResult(&t)
+	c.publishResult(&t, ruled)
 	return t, false
 }
 
@@ -37,30 +38,36 @@ func (c consentCase) countAndCheck() *ballot.Tally {
 		t = c.countPoll()
 	}
 
-	c.askOrganiser(consent.Count, caserun.About(t.Outcome()), c.readDeadlineOption(pollActivities.HasPaperBallots))
+	c.askOrganiser(consent.Count, c.readDeadlineOption(pollActivities.HasPaperBallots))
 	return &t
 }
 
 // hearObjections displays a count that the witness has answered, and has the objections to it settled. It returns the
-// organiser's answer, or the street's if the organiser refers them. ready is the precondition of the organiser's task.
+// organiser's answer, or what askForRuling returns if the organiser refers them. ready is the precondition of the
+// organiser's task.
 func (c consentCase) hearObjections(
 	t *ballot.Tally, witnessed procedure.Answer, ready caserun.Option,
-) procedure.Answer {
+) (answer procedure.Answer, ruled string) {
 	c.addWitnessCalls(t)
 	c.displayProvisionalResult(*t, witnessed)
 
-	answer := c.finalizeResult(ready)
+	answer = c.finalizeResult(ready)
 	if answer == consent.Refer {
 		return c.askForRuling()
 	}
-	return answer
+	return answer, ""
 }
 
-// publishResult brings the final result t up to date, and publishes it.
-func (c consentCase) publishResult(t *ballot.Tally) {
+// publishResult brings the final result t up to date, and publishes it with ruled, the text of askForRuling.
+func (c consentCase) publishResult(t *ballot.Tally, ruled string) {
 	c.addWitnessCalls(t)
+	text := t.ForNotice()
+	if ruled != "" {
+		text += "\n" + ruled
+	}
+
 	span, basis := c.facts.ResultDisplay()
-	c.Show(c.facts.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
+	c.Show(c.facts.ResultNotice(text, c.LastDay("结果公示", span)), span, basis)
 }
 
 // askWitness returns the witness's answer on a count. It stores her disagreement as an objection to the result.

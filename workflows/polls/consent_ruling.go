@@ -12,8 +12,8 @@ import (
 // which either confirms the result or declares the vote void.
 
 // askForRuling has the street decide on an upheld objection, makes the poll final or void, and publishes the decision.
-// It returns the street's answer.
-func (c consentCase) askForRuling() procedure.Answer {
+// It returns the street's answer and, if the result stands, what the result's notice says of objection and ruling.
+func (c consentCase) askForRuling() (_ procedure.Answer, ruled string) {
 	var by procedure.Actor
 	for why := ""; ; {
 		answer := c.Decide(consent.Ruling, caserun.About(why), caserun.AnsweredBy(&by), requirePollReady(nil))
@@ -24,11 +24,11 @@ func (c consentCase) askForRuling() procedure.Answer {
 		case consent.Annul:
 			c.Write("表决作废", pollActivities.VoidPoll, nil, c.Filing().Case)
 		default:
-			return answer
+			return answer, ""
 		}
 		if finished.Why == "" {
 			c.showRuling(answer, by)
-			return answer
+			return answer, finished.Ruled
 		}
 		why = finished.Why // an objection was registered at the same moment
 	}

@@ -21,6 +21,7 @@ func (c consentCase) mayCountAgain() bool {
 // settleWithRecounts is settleResult for such a vote. counted, unless nil, replaces the first count.
 func (c consentCase) settleWithRecounts(counted *ballot.Tally) (t ballot.Tally, isVoid bool) {
 	ready := c.requirePollReadyIfNew(gate.ResultIsChecked, nil)
+	var ruled string
 	for ; !c.IsOver(); counted = nil {
 		if counted != nil {
 			t = *counted
@@ -37,7 +38,8 @@ func (c consentCase) settleWithRecounts(counted *ballot.Tally) (t ballot.Tally, 
 			continue
 		}
 
-		answer := c.hearObjections(&t, witnessed, ready)
+		var answer procedure.Answer
+		answer, ruled = c.hearObjections(&t, witnessed, ready)
 		if answer == consent.Annul {
 			return t, true
 		}
@@ -46,23 +48,16 @@ func (c consentCase) settleWithRecounts(counted *ballot.Tally) (t ballot.Tally, 
 		}
 	}
 
-	c.publishResult(&t)
+	c.publishResult(&t, ruled)
 	return t, false
 }
 
-// countAndCheckOnce counts the ballots and, if that succeeds, has the organiser check the count. Before
-// gate.ResultIsChecked the task's subject has all figures.
+// countAndCheckOnce counts the ballots and, if that succeeds, has the organiser check the count.
 func (c consentCase) countAndCheckOnce() ballot.Tally {
 	t := c.countPoll()
-	if t.Why != "" {
-		return t
+	if t.Why == "" {
+		c.askOrganiser(consent.Count)
 	}
-
-	subject := t.Text
-	if c.UsesNewPath(gate.ResultIsChecked) {
-		subject = t.Outcome()
-	}
-	c.askOrganiser(consent.Count, caserun.About(subject))
 	return t
 }
 

@@ -106,7 +106,7 @@ func printCases(w io.Writer, list []record.Case) {
 		rows = append(rows, []string{
 			c.Number,
 			c.Reference,
-			c.StateName,
+			cmp.Or(c.EndName, c.StateName),
 			formatChinaTime(c.StartedAt),
 			c.NextTitle,
 			c.Title,
@@ -128,7 +128,7 @@ func printCase(w io.Writer, d caseDetail) {
 		[]string{"事项", c.KindName},
 		[]string{"标题", c.Title},
 		[]string{"发起", formatChinaTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
-		[]string{"状态", c.StateName},
+		[]string{"状态", cmp.Or(c.EndName, c.StateName)},
 	)
 
 	if c.State.Open() {

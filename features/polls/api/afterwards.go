@@ -4,15 +4,13 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
-	"gongzhi/rules"
 )
 
 // describeAfterwards says what has become of a proposal since its vote has passed, or "" if there is nothing to add
 // to the result. The reason for ending a case early is not public.
 func describeAfterwards(p ballot.Poll, published polling.Published) string {
-	hasPassed := p.State == ballot.Final && p.Result != nil && p.Result.Verdict.Outcome == rules.Passed
 	switch {
-	case !hasPassed:
+	case !p.HasEndedAs(ballot.OutcomePassed):
 		return ""
 	case published.End.State == procedure.Rejected:
 		return published.End.Result + "。"

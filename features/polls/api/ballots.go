@@ -35,6 +35,8 @@ type ballotsPage struct {
 	Cast   []castBallots
 	ByArea bool
 	Voters []listedVoter
+	// Contested is that of OutcomeView.
+	Contested string
 }
 
 type listedVoter struct {
@@ -50,9 +52,10 @@ type castBallots struct {
 
 // buildBallotsPage returns a ballotsPage, which lists ballot numbers by choice and who has voted. It returns a 404
 // unless hasBallotList.
-func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any, error) {
+func (h *Handlers) buildBallotsPage(ctx context.Context, published publishedPoll) (any, error) {
+	poll := published.Poll
 	if !hasBallotList(poll) {
-		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "表决票明细尚未公布", Text: "计票后可在本页查看。"}
+		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "表决票明细尚未公布", Text: "计票并经监票人核对后，可在本页查看。"}
 	}
 
 	uncounted, err := h.loadSetAside(ctx, poll)
@@ -61,16 +64,17 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	}
 
 	page := ballotsPage{
-		Poll:   poll,
-		Back:   urlpath.PublicPage(poll.Number),
-		ByArea: poll.Options.Counting == rules.ByOwner,
+		Poll:      poll,
+		Back:      urlpath.PublicPage(poll.Number),
+		ByArea:    poll.Options.Counting == rules.ByOwner,
+		Contested: published.view.Contested,
 	}
 
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
 		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
 	}
 	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
-		state := describeListedVoter(poll, v, uncounted[v.No])
+		state := describeListedVoter(published, v, uncounted[v.No])
 		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, State: state})
 	})
 	if err != nil {
@@ -106,12 +110,14 @@ func (h *Handlers) loadSetAside(ctx context.Context, poll ballot.Poll) (map[stri
 }
 
 // describeListedVoter says whether a voter has voted. It gives neither a choice nor why a ballot was set aside.
-func describeListedVoter(poll ballot.Poll, v ballot.ListedVoter, uncounted ballot.Uncounted) string {
+func describeListedVoter(poll publishedPoll, v ballot.ListedVoter, uncounted ballot.Uncounted) string {
 	switch {
 	case v.Sealed != "":
 		return "已投票"
 	case uncounted != "":
 		return uncounted.Label()
+	case poll.view.Contested != "": // an objection may be that a ballot was lost
+		return "无计入的票"
 	case poll.Anonymous && poll.Result.SetAside > 0: // the paper ballots were erased with the names
 		return poll.Result.SilentWord()
 	}

@@ -31,11 +31,17 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	}
 	loaded.poll.Opens = poll.Opens
 
+	review, err := h.loadReview(ctx, poll)
+	if err != nil {
+		return nil, err
+	}
+
 	board := Board{
-		Poll:    redactCertified(poll, loaded.who.User.ID),
-		Now:     h.Clock.Now(),
-		May:     loaded.rights(),
-		Secrecy: loaded.secrecy(),
+		OutcomeView: newOutcomeView(poll, review),
+		Poll:        redactCertified(poll, loaded.who.User.ID),
+		Now:         h.Clock.Now(),
+		May:         loaded.rights(),
+		Secrecy:     loaded.secrecy(),
 	}
 	if board.Notice, err = poll.Rule.Notice(poll.Options.Counting); err != nil {
 		return nil, err
@@ -75,7 +81,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		}
 	}
 
-	stands := pollStanding{poll: poll, totals: totals, channels: channels}
+	stands := pollStanding{poll: poll, outcome: board.Outcome, totals: totals, channels: channels}
 	stands.poll.Hidden = poll.Hidden || board.Secrecy.Restricted
 	if board.Forecast, err = stands.forecast(); err != nil {
 		return nil, err
@@ -121,7 +127,11 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if board.Secrecy.Restricted {
 		board.removeNonPublic()
 	}
-	board.Art278Note = describeArt278(board.Poll.Result, board.Poll.State)
+	if r := board.Poll.Result; r != nil {
+		board.Art278Note = describeArt278(r, poll.State)
+		board.Conclusion = board.Outcome.Qualify(r.Verdict.Outcome.Label())
+		board.Marks = r.Marks()
+	}
 	return rest.Answer(board), nil
 }
 

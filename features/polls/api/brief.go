@@ -38,17 +38,12 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 		result = m.poll.PublicResult()
 	}
 	if result != nil {
+		outcome, err := h.loadOutcome(ctx, m.poll)
+		if err != nil {
+			return err
+		}
+		b.Headline = "计票结果：" + outcome.Qualify(result.Verdict.Outcome.Label())
 		addResult(b, *result)
-	}
-	isDisputed, err := h.awaitsRuling(ctx, m.poll.Number, m.poll.State)
-	if err != nil {
-		return err
-	}
-	if isDisputed {
-		b.Headline += pendingRuling
-	}
-	if m.poll.IsCountVoid() {
-		b.Headline = voidOutcome + "，原计票结果无效"
 	}
 	if stage == polling.RulingStage {
 		warnOfPublishedGround(b)
@@ -130,10 +125,9 @@ func (h *Handlers) addObjections(ctx context.Context, m loadedPoll, stage string
 	return nil
 }
 
-// addResult adds the outcome of a vote, the fraction of each threshold that decides it, and the parts of the roll.
+// addResult adds the fraction of each threshold that decides a vote, and the parts of the roll.
 func addResult(b *procedure.Brief, r ballot.Result) {
 	counting := r.Totals.Counting
-	b.Headline = "计票结果：" + r.Verdict.Outcome.Label()
 	tests := procedure.NewTestTable()
 	for _, t := range r.Verdict.Tests {
 		least := t.Needed(counting) + "（" + t.Ratio.String() + "）"

@@ -52,12 +52,16 @@ func (h *Handlers) ChoicesXLSX(ctx context.Context, in *PollPath) (*rest.Stream,
 	if err != nil {
 		return nil, err
 	}
+	review, err := h.loadReview(ctx, m.poll)
+	if err != nil {
+		return nil, err
+	}
 
 	title := in.Number + " 表决明细表"
 	file, err := rest.Workbook(ctx, title, []table.Sheet{
-		buildChoicesSheet(m.poll, voters, arrivals, sheets),
+		buildChoicesSheet(m.poll, review, voters, arrivals, sheets),
 		buildTotalsSheet(m.poll),
-		buildAboutSheet(m, h.Clock.Now()),
+		buildAboutSheet(m, m.poll.Outcome(review), h.Clock.Now()),
 	}, castAtHead)
 	if err != nil {
 		return nil, err
@@ -87,7 +91,7 @@ func checkChoiceTable(p ballot.Poll) error {
 // buildChoicesSheet returns a row for each voter, and a last row with their sum. Its notes are on this sheet, because
 // it is the one that is printed and handed in. papers are the ballots that were set aside or entered again.
 func buildChoicesSheet(
-	p ballot.Poll, voters []ballot.Voter, arrivals []ballot.Arrival, papers []ballot.Sheet,
+	p ballot.Poll, review ballot.Review, voters []ballot.Voter, arrivals []ballot.Arrival, papers []ballot.Sheet,
 ) table.Sheet {
 	arrivalOf := make(map[string]ballot.Arrival, len(arrivals))
 	for _, a := range arrivals {
@@ -97,6 +101,7 @@ func buildChoicesSheet(
 	for _, paper := range papers {
 		paperOf[paper.Voter] = paper
 	}
+	objectionOf := markObjections(p, review, voters)
 
 	sheet := table.Sheet{
 		Name:  "表决明细",
@@ -120,14 +125,14 @@ func buildChoicesSheet(
 			describeChoice(v),
 			way,
 			at,
-			writeRemark(v, paperOf[v.No], p.Result.Verdict.Silent),
+			writeRemark(v, paperOf[v.No], p.Result.Verdict.Silent, objectionOf[v.No]),
 			areaCell(v.Weight),
 		})
 	}
 	sheet.Rows = append(sheet.Rows, []any{"合计", "", "", "", "", all.Heads, "", "", "", "", areaCell(all)})
 
 	sheet = placeAreas(sheet, p, slices.Index(sheet.Heads, "票数"))
-	for _, note := range listTableWarnings(p) {
+	for _, note := range listTableWarnings(p, review) {
 		sheet.Rows = append(sheet.Rows, []any{"注", note})
 	}
 	return sheet
@@ -176,9 +181,9 @@ func describeArrival(v ballot.Voter, a ballot.Arrival) (way, at string) {
 	return way, a.At.In(calendar.Zone).Format(minuteLayout)
 }
 
-// writeRemark returns a voter's cell 备注.
-func writeRemark(v ballot.Voter, paper ballot.Sheet, rule rules.Silent) string {
-	parts := []string{describeReplacement(v, paper), describeUncounted(v, paper), describeSilence(v, rule)}
+// writeRemark returns a voter's cell 备注. objection is the voter's remark from markObjections.
+func writeRemark(v ballot.Voter, paper ballot.Sheet, rule rules.Silent, objection string) string {
+	parts := []string{objection, describeReplacement(v, paper), describeUncounted(v, paper), describeSilence(v, rule)}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "；")
 }
 
@@ -220,16 +225,14 @@ func describeSilence(v ballot.Voter, rule rules.Silent) string {
 }
 
 // listTableWarnings returns what a reader must know before relying on the table or passing it on.
-func listTableWarnings(p ballot.Poll) []string {
+func listTableWarnings(p ballot.Poll, review ballot.Review) []string {
 	var warnings []string
-	switch p.State {
-	case ballot.Counted:
-		warnings = append(warnings, "本表为初步统计结果，最终结果尚未公布。")
-	case ballot.Void:
-		warnings = append(warnings, "本次表决已作废。")
-	default:
+	if contested := p.DescribeObjections(review); contested != "" {
+		warnings = append(warnings, contested)
 	}
-
+	if p.State != ballot.Final {
+		warnings = append(warnings, p.Outcome(review).Text)
+	}
 	if !p.AnnouncesTable() {
 		warnings = append(warnings, unannouncedTable)
 	}
@@ -246,7 +249,7 @@ func buildTotalsSheet(p ballot.Poll) table.Sheet {
 }
 
 // buildAboutSheet says of which vote the table is, and who has exported it.
-func buildAboutSheet(m loadedPoll, now time.Time) table.Sheet {
+func buildAboutSheet(m loadedPoll, outcome ballot.PollOutcome, now time.Time) table.Sheet {
 	p := m.poll
 	return table.Sheet{
 		Name:  "说明",
@@ -258,7 +261,7 @@ func buildAboutSheet(m loadedPoll, now time.Time) table.Sheet {
 			{"小区", p.Estate},
 			{"组织单位", cmp.Or(p.Host, m.kase.UnitName)},
 			{"表决事项", p.Question},
-			{"状态", stateTitles[p.State]},
+			{"状态", outcome.Text},
 			{"计票结果", p.Result.Tally().Text},
 			{"时间", "网上票为投票时间，纸质票和入户票为复录时间。更改过的，以计入的表决票为准。"},
 			{"保密", "本表含个人信息和各户的表决意见，不得张贴或公开。"},

@@ -22,7 +22,7 @@ func TestAHouseholdsTableHasNoAreasAndSaysHowSilenceCounts(t *testing.T) {
 	t.Parallel()
 	p := ballot.Poll{State: ballot.Void, Result: &ballot.Result{Verdict: rules.Verdict{Silent: rules.SilentAbstains}}}
 	p.Options.Counting = rules.ByHousehold
-	sheet := buildChoicesSheet(p, []ballot.Voter{
+	sheet := buildChoicesSheet(p, ballot.Review{}, []ballot.Voter{
 		{No: "0001", Choice: ballot.Yes, Channel: ballot.Paper, Signed: true},
 		{No: "0002", Signed: true},
 		{No: "0003", Uncounted: ballot.UncountedAside},
@@ -32,7 +32,7 @@ func TestAHouseholdsTableHasNoAreasAndSaysHowSilenceCounts(t *testing.T) {
 	require.Equal(t, []any{"同意", "纸质（受托代投）"}, sheet.Rows[0][6:8])
 	require.Equal(t, []any{"未表决", "", "", "已签收或已打开投票页，计入弃权"}, sheet.Rows[1][6:])
 	require.Equal(t, []any{"交票未计入", "", "", ""}, sheet.Rows[2][6:])
-	require.Contains(t, sheet.Rows, []any{"注", "本次表决已作废。"})
+	require.Contains(t, sheet.Rows, []any{"注", "本次表决已作废，无表决结果。"})
 }
 
 func TestTheRemarkSaysWhyABallotDoesNotCountOrHasReplacedAnother(t *testing.T) {
@@ -50,6 +50,6 @@ func TestTheRemarkSaysWhyABallotDoesNotCountOrHasReplacedAnother(t *testing.T) {
 		"此前已在网上投票，以纸质票为准":             {voter: second},
 		"经两人重新录入，以重新录入的为准":            {voter: second, paper: reentered},
 	} {
-		require.Equal(t, want, writeRemark(c.voter, c.paper, rules.SilentFollows))
+		require.Equal(t, want, writeRemark(c.voter, c.paper, rules.SilentFollows, ""))
 	}
 }

@@ -19,6 +19,7 @@
 //   - Voting: ratelimit.go limits wrong codes. entry*.go and second_entry.go take paper ballots, door.go and homes.go
 //     take ballots at the door, and named.go names the helpers for both.
 //     received.go asks on the last day for the paper ballots that have come.
+//   - outcome.go reads how a vote stands, and what the public may know of its count.
 //   - After the count: tally.go prints the count, spot_check.go serves the check on web voters, ruling.go supports the
 //     ruling on an objection, secrecy.go withholds the totals of floor areas, and choices_xlsx.go exports the table
 //     of households and their choices.

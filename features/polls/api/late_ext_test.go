@@ -94,12 +94,13 @@ func TestLateEntryIsSealedAndMarked(t *testing.T) {
 			tally, err = w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 			require.NoError(t, err)
 			require.EqualValues(t, 2, tally.Agreed)
-			require.Regexp(t, "1 张于截止前收到、截止后录入；另有 1 张", tally.Text)
+			require.Regexp(t, "1 张于截止前收到、截止后录入；共有 1 张", tally.Text)
 			late := servertest.Read[record.Page[ballot.Sheet]](t,
 				director.Do(http.MethodGet, pollPath+"/sheets?state=late", nil))
 			require.Len(t, late.Items, 1)
 			require.Equal(t, "0003", late.Items[0].Voter)
 
+			w.Answered(consent.Witnessing, procedure.Agree)
 			export := director.Do(http.MethodGet, "/public"+pollPath+"/export", nil).Body.Bytes()
 			require.Contains(t, string(export), name)
 			report, err := verify.Verify(bytes.NewReader(export))

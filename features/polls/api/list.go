@@ -12,7 +12,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
-	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
 
@@ -31,23 +30,24 @@ type PollQuery struct {
 // PollRow is a row of the list of votes. For a running vote it has only what every reader of the case may
 // know.
 type PollRow struct {
-	Number    string           `json:"number"`
-	Title     string           `json:"title"`
-	Estate    string           `json:"estate"`
-	Unit      string           `json:"unit"`
-	UnitName  string           `json:"unit_name"`
-	Rule      string           `json:"rule" doc:"the name of the voting rule"`
-	Counting  string           `json:"counting" doc:"业主, 户 or 居民"`
-	Platform  string           `json:"platform,omitempty" doc:"the platform on which the vote is held, if not here"`
-	State     ballot.PollState `json:"state"`
-	Opens     *time.Time       `json:"opens"`
-	Closes    *time.Time       `json:"closes"`
-	Extended  int              `json:"extended"`
-	Turnout   Turnout          `json:"turnout"`
-	Prospects Prospects        `json:"prospects"`
-	Result    string           `json:"result,omitempty" doc:"通过, 未通过 or 表决无效, once it is known"`
-	Passed    bool             `json:"passed,omitempty" doc:"the result is known, and is 通过"`
-	Next      PollNext         `json:"next"`
+	Number    string             `json:"number"`
+	Title     string             `json:"title"`
+	Estate    string             `json:"estate"`
+	Unit      string             `json:"unit"`
+	UnitName  string             `json:"unit_name"`
+	Rule      string             `json:"rule" doc:"the name of the voting rule"`
+	Counting  string             `json:"counting" doc:"业主, 户 or 居民"`
+	Platform  string             `json:"platform,omitempty" doc:"the platform on which the vote is held, if not here"`
+	State     ballot.PollState   `json:"state"`
+	Opens     *time.Time         `json:"opens"`
+	Closes    *time.Time         `json:"closes"`
+	Extended  int                `json:"extended"`
+	Turnout   Turnout            `json:"turnout"`
+	Prospects Prospects          `json:"prospects"`
+	Outcome   ballot.PollOutcome `json:"outcome" doc:"how the vote stands"`
+	Result    string             `json:"result,omitempty" doc:"the label of the outcome, once voting is over"`
+	Passed    bool               `json:"passed,omitempty" doc:"whether the result is final, and is 通过"`
+	Next      PollNext           `json:"next"`
 }
 
 // PollNext is what the case of a vote waits for.
@@ -104,6 +104,15 @@ func (h *Handlers) loadPollPage(
 
 func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, error) {
 	p := l.Poll
+	outcome, err := h.loadOutcome(ctx, p)
+	if rest := damage.Skip(ctx, err); rest != nil {
+		return PollRow{}, rest
+	}
+	if err != nil {
+		outcome.Label, outcome.Text = damage.Title, ""
+		l.Case.Unreadable = true
+	}
+
 	row := PollRow{
 		Number:   p.Number,
 		Title:    p.Title,
@@ -116,8 +125,9 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 		Opens:    p.Opens,
 		Closes:   p.Closes,
 		Extended: p.Extended,
-		Result:   outcomeLabel(p),
-		Passed:   p.Result != nil && !p.IsCountVoid() && p.Result.Verdict.Outcome == rules.Passed,
+		Outcome:  outcome,
+		Result:   labelAfterVoting(outcome),
+		Passed:   outcome.Code == ballot.OutcomePassed,
 		Next: PollNext{
 			Title: l.Case.NextTitle,
 			Who:   l.Case.NextWho,
@@ -160,6 +170,7 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 		p.Hidden, row.Next = true, PollNext{Title: damage.Title, State: l.Case.State}
 	}
 
-	row.Prospects, err = h.assessProspects(ctx, pollStanding{poll: p, totals: l.Totals, channels: l.Channels})
+	stands := pollStanding{poll: p, outcome: outcome, totals: l.Totals, channels: l.Channels}
+	row.Prospects, err = h.assessProspects(ctx, stands)
 	return row, err
 }

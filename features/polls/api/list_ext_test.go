@@ -56,8 +56,7 @@ func TestListOfVotes(t *testing.T) {
 
 	w.Counted()
 	due := time.Date(2026, 9, 25, 0, 0, 0, 0, calendar.Zone)
-	w.Record(servertest.PollNumber, procedure.TaskOpened, procedure.Opened{
-		Task:   servertest.PollNumber + ".2",
+	w.OpenTask(servertest.PollNumber, procedure.Opened{
 		Stage:  consent.Count.Name,
 		Title:  consent.Count.Title,
 		Due:    &due,
@@ -65,7 +64,7 @@ func TestListOfVotes(t *testing.T) {
 		Holder: procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector, RoleName: "社区主任"},
 	})
 	row = list(w, "director", "")[0]
-	require.Equal(t, []string{"over", "参与未达规定比例，表决不成立"}, []string{row.Prospects.Chance, row.Result})
+	require.Equal(t, []string{"over", "初步统计结果：不成立"}, []string{row.Prospects.Chance, row.Result})
 	require.Equal(t, []string{"计票", "2026-09-24", "剩余 2 日"}, []string{row.Next.Title, row.Next.Day, row.Next.Left.Text})
 
 	// What is hidden is hidden here too: this vote fails, and the list does not tell.

@@ -20,7 +20,7 @@ var stateTitles = map[ballot.PollState]string{
 	ballot.Preparing: "准备中",
 	ballot.Open:      "表决中",
 	ballot.Closed:    "已截止，待计票",
-	ballot.Counted:   "初步统计结果",
+	ballot.Counted:   "已计票，待确定",
 	ballot.Final:     "结果已定",
 	ballot.Void:      "已作废",
 }

@@ -37,12 +37,9 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 
 // describeStanding returns the result of a vote that is counted, or the turnout of one that is open.
 func (h *Handlers) describeStanding(ctx context.Context, m loadedPoll) ([]procedure.MatterFact, error) {
-	if m.poll.IsCountVoid() {
-		return []procedure.MatterFact{{Title: "计票结果", Text: voidOutcome}}, nil
-	}
 	if result := m.poll.PublicResult(); result != nil {
-		isDisputed, err := h.awaitsRuling(ctx, m.poll.Number, m.poll.State)
-		return []procedure.MatterFact{{Title: "计票结果", Text: summarizeResult(*result, isDisputed)}}, err
+		outcome, err := h.loadOutcome(ctx, m.poll)
+		return []procedure.MatterFact{{Title: "计票结果", Text: summarizeResult(*result, outcome)}}, err
 	}
 	if m.poll.State != ballot.Open || m.poll.Platform != "" {
 		return nil, nil
@@ -61,14 +58,22 @@ func (h *Handlers) describeStanding(ctx context.Context, m loadedPoll) ([]proced
 
 // summarizeResult returns the outcome of a vote with the head counts that decide it, for example 通过，参与 59/72
 // 人，同意 45/59 人 (passed, 59 of 72 took part, 45 of 59 agreed).
-func summarizeResult(r ballot.Result, isDisputed bool) string {
-	parts := []string{r.Verdict.Outcome.Label()}
-	if isDisputed {
-		parts[0] += pendingRuling
+// A share of the floor area is named only if it was missed.
+func summarizeResult(r ballot.Result, outcome ballot.PollOutcome) string {
+	if outcome.Code == ballot.OutcomeCounting || outcome.Code == ballot.OutcomeVoid {
+		return outcome.Label
 	}
+
+	parts := []string{outcome.Qualify(r.Verdict.Outcome.Label())}
 	for _, t := range r.Verdict.Tests {
-		if t.Decides && t.Measure == rules.Heads {
+		switch {
+		case !t.Decides:
+		case t.Measure == rules.Heads:
 			parts = record.AppendOnce(parts, t.Fraction(r.Totals.Counting))
+		case !t.Met && t.Quorum():
+			parts = append(parts, "参与的面积未达到规定比例")
+		case !t.Met:
+			parts = append(parts, "同意的面积未达到规定比例")
 		}
 	}
 	return strings.Join(parts, "，")

@@ -28,5 +28,8 @@ func TestTheCaseOfAVoteBeginsWithItsTurnoutAndThenItsResult(t *testing.T) {
 	require.Equal(t, procedure.MatterFact{Title: "已投票", Text: "10/12 人"}, firstFact())
 
 	w.Counted()
-	require.Equal(t, procedure.MatterFact{Title: "计票结果", Text: "通过，参与 10/12 人，同意 9/10 人"}, firstFact())
+	require.Equal(t, procedure.MatterFact{Title: "计票结果", Text: "通过（初步统计结果），参与 10/12 人，同意 9/10 人"}, firstFact())
+
+	w = voted(withRoll(t, []int64{30_000, 5_000, 5_000, 5_000}, withholding), 4, 0)
+	require.Equal(t, "未通过（初步统计结果），参与 4/4 人，同意 3/4 人，同意的面积未达到规定比例", firstFact().Text)
 }

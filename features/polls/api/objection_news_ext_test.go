@@ -13,7 +13,6 @@ import (
 	"gongzhi/features/polls/pollstest"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/awaited"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
 	"gongzhi/server/servertest"
@@ -70,11 +69,6 @@ func TestADisputedCountIsReportedAndDoesNotReadAsPassed(t *testing.T) {
 	w := passedVote(t)
 	told := new(outbox)
 	w.API.Messages = told
-	readRow := func() pollapi.PollRow {
-		list := w.As("director").Do(http.MethodGet, "/polls", nil)
-		return servertest.ReadOK[record.Page[pollapi.PollRow]](t, list).Items[0]
-	}
-	require.False(t, readRow().Prospects.Disputed)
 
 	dispute := ballot.Dispute{Number: servertest.PollNumber, By: "示例-监票", At: servertest.Monday}
 	for range 2 {
@@ -83,13 +77,13 @@ func TestADisputedCountIsReportedAndDoesNotReadAsPassed(t *testing.T) {
 	require.Len(t, told.list, 1)
 	require.Equal(t, "XW-01", told.list[0].To.Unit)
 	require.Equal(t, procedure.StreetOffice, told.list[0].To.Role)
-	require.True(t, readRow().Prospects.Disputed)
-	require.Contains(t, readRow().Prospects.Text, "待街道决定")
+	require.Equal(t, ballot.OutcomeDisputed, readRow(w).Outcome.Code)
 	require.Contains(t, readCaseAs(w, "director").Matter.Facts[0].Text, "通过（有异议，待街道决定）")
 
+	w.Answered(consent.Ruling, consent.Annul)
 	require.NoError(t, w.Activities.VoidPoll(t.Context(), servertest.PollNumber))
 	board := servertest.ReadOK[pollapi.Board](t, w.As("director").Do(http.MethodGet, samplePollPath, nil))
-	require.False(t, board.Prospects.Disputed)
+	require.Equal(t, "监票人对计票有异议。街道已决定：表决无效。", board.Contested)
 	last := board.Path[len(board.Path)-1]
 	require.Equal(t, []string{"表决无效", "done"}, []string{last.Title, last.State})
 }

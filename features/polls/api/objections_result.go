@@ -36,12 +36,10 @@ func (h *Handlers) checkMayAnswer(ctx context.Context, m loadedPoll, id string) 
 	return err
 }
 
-func isDispute(o ballot.Objection) bool { return o.ID == ballot.DisputeID }
-
 // readObjections returns a poll's stored objections. The witness's disagreement gets the reason of her answer.
 func (h *Handlers) readObjections(ctx context.Context, number, about string) ([]ballot.Objection, error) {
 	list, err := h.Store.Objections(ctx, number, about)
-	i := slices.IndexFunc(list, isDispute)
+	i := slices.IndexFunc(list, ballot.Objection.IsDispute)
 	if err != nil || i < 0 {
 		return list, err
 	}

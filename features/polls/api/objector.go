@@ -17,6 +17,7 @@ type objectionLookup struct {
 	At      string
 	Outcome string // empty: there is no answer yet
 	Answer  string
+	Ruling  string // what follows from an upheld objection to the result
 }
 
 // addObjectionCodes gives each objection its code, unless the caller may not read its text.
@@ -43,6 +44,10 @@ func (h *Handlers) lookUpObjection(ctx context.Context, number, typed string) (*
 	if err != nil {
 		return nil, err
 	}
+	poll, err := h.loadPublishedPoll(ctx, number)
+	if err != nil {
+		return nil, err
+	}
 	all, err := h.Store.Objections(ctx, number, "")
 	if err != nil {
 		return nil, err
@@ -51,14 +56,14 @@ func (h *Handlers) lookUpObjection(ctx context.Context, number, typed string) (*
 	asked := ballot.CodeHash(typed)
 	for _, o := range all {
 		if ballot.CodeHash(secret.ObjectionCode(number, o.ID)) == asked {
-			return h.describeToObjector(o), nil
+			return h.describeToObjector(poll, o), nil
 		}
 	}
 	return &objectionLookup{}, nil
 }
 
 // describeToObjector words the state of an objection as the clerk's screen does.
-func (h *Handlers) describeToObjector(o ballot.Objection) *objectionLookup {
+func (h *Handlers) describeToObjector(poll publishedPoll, o ballot.Objection) *objectionLookup {
 	about := "清册"
 	upheld := "采纳"
 	dismissed := "不采纳"
@@ -79,6 +84,10 @@ func (h *Handlers) describeToObjector(o ballot.Objection) *objectionLookup {
 		found.Outcome = upheld
 	case o.Answered != nil:
 		found.Outcome = dismissed
+	}
+
+	if o.Upheld && o.About == "result" {
+		found.Ruling = poll.DescribeRuling(poll.review)
 	}
 	return found
 }

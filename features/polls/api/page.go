@@ -62,8 +62,6 @@ type noticePage struct {
 	// Objection is set if the visitor has asked for the answer to an objection.
 	Objection *objectionLookup
 	Rows      []countRow
-	// IsDisputed is set while the street has to rule on an upheld objection, such as the witness's.
-	IsDisputed bool
 	// Corrections are the case's correction notices, oldest first.
 	Corrections []record.Notice
 }
@@ -79,15 +77,6 @@ type receiptCheck struct {
 	// Replaced is true if a later ballot has replaced this one. It is set only after the count, when the published list
 	// of ballots reveals that anyway.
 	Replaced bool
-}
-
-var pollStates = map[ballot.PollState]string{
-	ballot.Preparing: "表决尚未开始。",
-	ballot.Open:      "正在表决。",
-	ballot.Closed:    "表决已结束，正在计票。",
-	ballot.Counted:   "初步统计结果正在公示，可提出异议。",
-	ballot.Final:     "结果已确定。",
-	ballot.Void:      "本次表决已作废，无表决结果。",
 }
 
 // Page serves the public pages of a vote: its notice and, under that path, its roll and its list of ballots.
@@ -118,7 +107,7 @@ func (h *Handlers) Page(g *gin.Context) {
 // sendList renders template t with the data that read builds for poll number. Since read loads the whole poll, sendList
 // holds one of the maxExports export slots meanwhile; if none is free, it returns an error with status 429.
 func (h *Handlers) sendList(
-	g *gin.Context, number string, t htmlpage.Template, read func(context.Context, ballot.Poll) (any, error),
+	g *gin.Context, number string, t htmlpage.Template, read func(context.Context, publishedPoll) (any, error),
 ) error {
 	select {
 	case h.exports <- struct{}{}:
@@ -128,11 +117,12 @@ func (h *Handlers) sendList(
 		return htmlpage.Message{Status: http.StatusTooManyRequests, Title: "当前访问人数较多", Text: "请半分钟后重试。"}
 	}
 
-	poll, err := h.Store.Poll(g.Request.Context(), number)
+	poll, err := h.loadPublishedPoll(g.Request.Context(), number)
 	if err != nil {
 		return err
 	}
-	page, err := read(g.Request.Context(), poll.Masked())
+	poll.Poll = poll.Masked()
+	page, err := read(g.Request.Context(), poll)
 	if err != nil {
 		return err
 	}
@@ -149,9 +139,9 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 		return err
 	}
 
-	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
+	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: poll.Outcome.Text}
 	if poll.State == ballot.Counted && !page.TakesQueries() {
-		page.State = "异议期已满，最终结果尚未确定。"
+		page.State += "异议期已满。"
 	}
 	if poll.State == ballot.Preparing && poll.Frozen && !page.IsHeldHere() {
 		page.State = "清册已确定，表决结果尚未公布。"
@@ -177,10 +167,6 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	page.Corrections = listCorrections(notices, poll.Enclosures)
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
-	}
-	page.IsDisputed, err = h.awaitsRuling(g.Request.Context(), number, poll.State)
-	if err != nil {
-		return err
 	}
 
 	if asked := g.Query("receipt"); asked != "" {
@@ -222,15 +208,6 @@ func (p noticePage) TakesQueries() bool {
 		(p.Poll.QueriesEnd.IsZero() || !calendar.DateOf(p.Poll.Now).After(p.Poll.QueriesEnd))
 }
 
-// CountOpenDenials returns how many web voters have denied voting, as long as the street has to decide on the result.
-func (p noticePage) CountOpenDenials() int {
-	isDecided := p.Poll.State == ballot.Final || p.Poll.State == ballot.Void
-	if p.Poll.Result == nil || isDecided {
-		return 0
-	}
-	return p.Poll.Result.Calls.Denied
-}
-
 // IsBeforeCountedVote reports whether the page shows a result, and voting began after t.
 func (p noticePage) IsBeforeCountedVote(t time.Time) bool {
 	return p.Poll.Result != nil && p.Poll.Opens != nil && t.Before(*p.Poll.Opens)
@@ -239,7 +216,7 @@ func (p noticePage) IsBeforeCountedVote(t time.Time) bool {
 // checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason
 // that there is none.
 func (h *Handlers) checkReceipt(g *gin.Context, poll PublicPoll, asked string) (*receiptCheck, error) {
-	proof, err := h.Checkpointer.Proof(g.Request.Context(), poll.Number, normalizeTracker(asked))
+	proof, err := h.Checkpointer.Proof(g.Request.Context(), poll.Number, ballot.NormalizeTracker(asked))
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok {
 		return &receiptCheck{Why: refusal.Message}, nil
 	}

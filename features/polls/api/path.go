@@ -66,7 +66,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 		result.From = calendar.DateOf(poll.Result.At).String()
 	}
 	if poll.IsCountVoid() {
-		result.Title = voidOutcome
+		result.Title = poll.Outcome(ballot.Review{}).Label
 	}
 	opened := poll.State != ballot.Preparing
 	voted := (opened && poll.State != ballot.Open) || poll.Result != nil

@@ -20,12 +20,12 @@ type Prospects struct {
 	Until     *time.Time `json:"until,omitempty" doc:"the time from which the vote cannot pass, unless it has passed or is extended"`
 	Latest    *time.Time `json:"latest,omitempty" doc:"the same, should the window be extended as the notice allows"`
 	Postponed bool       `json:"postponed,omitempty" doc:"whether voting cannot begin because the roll is not frozen or a correction awaits its confirmation, which text then explains"`
-	Disputed  bool       `json:"disputed,omitempty" doc:"whether the street has yet to rule on the provisional result, after the witness's disagreement, a voter's denial or another upheld objection"`
 }
 
 // pollStanding is a poll with everything that its prospects depend on.
 type pollStanding struct {
 	poll     ballot.Poll
+	outcome  ballot.PollOutcome
 	totals   rules.Totals
 	channels map[ballot.Channel]int64
 }
@@ -46,22 +46,14 @@ func (v pollStanding) forecast() (*rules.Forecast, error) {
 // assessProspects returns whether, and until when, a vote can still pass.
 func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospects, error) {
 	p := v.poll
-	isDisputed, err := h.awaitsRuling(ctx, p.Number, p.State)
-	if err != nil {
-		return Prospects{}, err
-	}
-
 	postponed, err := h.describePostponement(ctx, p)
 	switch {
 	case err != nil:
 		return Prospects{}, err
 	case postponed != "":
 		return Prospects{Chance: "waiting", Text: postponed, Postponed: true}, nil
-	case isDisputed:
-		text := "初步统计结果为" + outcomeLabel(p) + "，因有异议，是否有效待街道决定。"
-		return Prospects{Chance: "over", Text: text, Disputed: true}, nil
 	case p.State != ballot.Open:
-		return prospectsWhenNotOpen(p), nil
+		return prospectsWhenNotOpen(p, v.outcome), nil
 	case p.Closes == nil:
 		return Prospects{}, fmt.Errorf("the poll %s is open without end", p.Number)
 	}
@@ -99,8 +91,8 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 	return o, nil
 }
 
-func prospectsWhenNotOpen(p ballot.Poll) Prospects {
-	o := Prospects{Chance: "over", Certain: true}
+func prospectsWhenNotOpen(p ballot.Poll, outcome ballot.PollOutcome) Prospects {
+	o := Prospects{Chance: "over", Certain: true, Text: outcome.Text}
 	switch p.State {
 	case ballot.Preparing:
 		o = Prospects{Chance: "waiting", Text: "表决尚未开始，时间以表决公告为准。"}
@@ -118,11 +110,7 @@ func prospectsWhenNotOpen(p ballot.Poll) Prospects {
 		}
 	case ballot.Counted:
 		o.Certain = false // until 异议期 is over the vote may be voided
-		o.Text = "初步统计结果为" + outcomeLabel(p) + "，异议期结束后确定。"
-	case ballot.Final:
-		o.Text = "表决结果为" + outcomeLabel(p) + "，已确定。"
 	default:
-		o.Text = "表决已作废，无表决结果。"
 	}
 	return o
 }

@@ -13,13 +13,6 @@ import (
 	"gongzhi/rules"
 )
 
-// unopposed is a store without objections.
-type unopposed struct{ Store }
-
-func (unopposed) Objections(context.Context, string, string) ([]ballot.Objection, error) {
-	return nil, nil
-}
-
 // official knows the released calendar.
 type official struct{ Reader }
 
@@ -127,6 +120,7 @@ func TestProspects(t *testing.T) {
 			totals := rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(test.yes), No: weight(test.no)}
 			got, err := handlers.assessProspects(t.Context(), pollStanding{
 				p,
+				p.Outcome(ballot.Review{}),
 				totals,
 				map[ballot.Channel]int64{ballot.Web: test.web, ballot.Paper: test.yes + test.no - test.web},
 			})
@@ -143,18 +137,4 @@ func TestProspects(t *testing.T) {
 			require.Equal(t, p.State == ballot.Open, got.Until != nil)
 		})
 	}
-
-	p, totals := sample(t), rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(1), No: weight(1)}
-	verdict, err := rules.Judge(p.Rule, totals)
-	require.NoError(t, err)
-	p.State, p.Result = ballot.Counted, &ballot.Result{Totals: totals, Verdict: verdict}
-	handlers.Store = unopposed{}
-	got, err := handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
-	require.NoError(t, err)
-	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果为参与未达规定比例，表决不成立，异议期结束后确定。"}, got)
-
-	p.State = ballot.Final
-	got, err = handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
-	require.NoError(t, err)
-	require.True(t, got.Certain)
 }

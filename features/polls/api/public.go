@@ -5,7 +5,6 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
@@ -22,6 +21,12 @@ const (
 	maxExports       = 2 // written at the same time: each reads the whole poll
 )
 
+var resultTitles = map[ballot.PollState]string{
+	ballot.Counted: "初步统计结果",
+	ballot.Final:   "结果",
+	ballot.Void:    "原计票结果（无效）",
+}
+
 // Public returns the public view of a vote.
 func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[PublicPoll], error) {
 	return rest.ReplyOf(h.loadPublicView(ctx, in.Number))
@@ -29,24 +34,26 @@ func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[Public
 
 // loadPublicView returns the public data of a vote: its terms, its roll's fingerprint, its checkpoints and its result.
 func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPoll, error) {
-	poll, err := h.Store.Poll(ctx, number)
+	published, err := h.loadPublishedPoll(ctx, number)
 	if err != nil {
 		return PublicPoll{}, err
 	}
+	poll := published.Poll
 
 	publicPoll := PublicPoll{
-		LegalKind: poll.LegalKind,
-		State:     poll.State,
-		Extended:  poll.Extended,
-		Hidden:    poll.Hidden,
-		Proxies:   poll.Proxies,
-		Rule:      poll.Rule,
-		Frozen:    poll.Frozen,
-		Result:    poll.PublicResult(),
-		Now:       h.Clock.Now(),
-		counting:  poll.Options.Counting,
-		platform:  identity.MaskCards(poll.Platform),
-		Listed:    hasBallotList(poll),
+		OutcomeView: published.view,
+		LegalKind:   poll.LegalKind,
+		State:       poll.State,
+		Extended:    poll.Extended,
+		Hidden:      poll.Hidden,
+		Proxies:     poll.Proxies,
+		Rule:        poll.Rule,
+		Frozen:      poll.Frozen,
+		Result:      poll.PublicResult(),
+		Now:         h.Clock.Now(),
+		counting:    poll.Options.Counting,
+		platform:    identity.MaskCards(poll.Platform),
+		Listed:      hasBallotList(poll),
 	}
 	if publicPoll.PollHead, err = h.buildPollHead(ctx, poll); err != nil {
 		return publicPoll, err
@@ -81,18 +88,12 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 		return publicPoll, err
 	}
 
-	if poll.Result != nil {
-		publicPoll.Headline, publicPoll.Bars = publicPoll.Result.Headline(), publicBars(*publicPoll.Result)
-		publicPoll.ResultTitle = "初步统计结果"
-		if poll.State == ballot.Final {
-			publicPoll.ResultTitle = "结果"
+	if r := publicPoll.Result; r != nil {
+		publicPoll.Headline = publicPoll.Outcome.Qualify(r.Headline())
+		publicPoll.ResultTitle = resultTitles[poll.State]
+		if !poll.IsCountVoid() {
+			publicPoll.Bars = publicBars(*r)
 		}
-	}
-
-	if poll.IsCountVoid() {
-		publicPoll.Headline = voidOutcome
-		publicPoll.Bars = nil
-		publicPoll.ResultTitle = "原计票结果（无效）"
 	}
 
 	if c := poll.Imported; c != nil && poll.Result != nil {
@@ -119,22 +120,16 @@ func (h *Handlers) Receipt(ctx context.Context, in *receiptPath) (*rest.Reply[ba
 	if _, err := h.Store.Poll(ctx, in.Number); err != nil {
 		return nil, err
 	}
-	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, normalizeTracker(in.Tracker)))
-}
-
-// normalizeTracker upper-cases a typed tracker, drops dashes and spaces, and reads O as 0 and I or L as 1.
-func normalizeTracker(text string) string {
-	text = strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(text))
-	return strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(text)
+	return rest.ReplyOf(h.Checkpointer.Proof(ctx, in.Number, ballot.NormalizeTracker(in.Tracker)))
 }
 
 // Export streams the public data for an independent recount.
 func (h *Handlers) Export(ctx context.Context, in *PollPath) (*rest.Stream, error) {
-	p, err := h.Store.Poll(ctx, in.Number)
+	p, err := h.loadPublishedPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	return h.streamExport(ctx, p, in.Number+".ndjson", ballot.Export)
+	return h.streamExport(ctx, p.Poll, in.Number+".ndjson", ballot.Export)
 }
 
 // streamExport streams write's output as a download called name. It refuses unless isExportable(p), and with 429 if
@@ -144,7 +139,7 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 ) (*rest.Stream, error) {
 	if !isExportable(p) {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen,
-			"表决结束并完成计票后，方可下载表决数据。")
+			"表决结束并完成计票后，方可下载表决数据；公开的数据须经监票人核对。")
 	}
 
 	secret, err := h.Secret.Of(ctx, p.Number)

@@ -127,7 +127,7 @@ func (h *Handlers) routes() []rest.Route {
 			rest.Bind(h.DownloadPublicFile)).
 			Described("方案、施工进展和决算的附件。地址见表决公示的 enclosures。"),
 		rest.Get("/public/polls/{number}/export", "exportPoll", access.Public, "下载表决数据", rest.Bind(h.Export)).
-			Described("计票后的全部数据，逐行 JSON，不含姓名和住址；可使用 gongzhi verify vote 重新计票。最多同时下载两份。" +
+			Described("监票人核对后提供的全部数据，逐行 JSON，不含姓名和住址；可使用 gongzhi verify vote 重新计票。最多同时下载两份。" +
 				"不公布各选项面积的表决，格式为 gongzhi.vote/4，不含各选项面积。"),
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
@@ -12,21 +11,6 @@ import (
 
 // If an objection to a vote's result is upheld, the street (the subdistrict office) must rule on whether the result
 // stands or is void. This file supports the task in which it does so.
-
-// voidOutcome stands in the place of the outcome of a vote whose count is void.
-const voidOutcome = "表决无效"
-
-// pendingRuling follows the outcome of a count on which the street has yet to rule.
-const pendingRuling = "（有异议，待街道决定）"
-
-// awaitsRuling reports whether an objection to a poll's provisional result is upheld, so that the street has to rule.
-func (h *Handlers) awaitsRuling(ctx context.Context, number string, state ballot.PollState) (bool, error) {
-	if state != ballot.Counted {
-		return false, nil
-	}
-	list, err := h.Store.Objections(ctx, number, "result")
-	return slices.ContainsFunc(list, func(o ballot.Objection) bool { return o.Upheld }), err
-}
 
 // warnOfPublishedGround tells whoever rules on an upheld objection that the reason becomes part of a public notice.
 func warnOfPublishedGround(b *procedure.Brief) {

@@ -84,7 +84,7 @@ func TestWitnessFindsForgedBallots(t *testing.T) {
 	require.Contains(t, tally.ForNotice(), told)
 	require.Contains(t, w.Client().Do(http.MethodGet, "/public"+samplePollPath, nil).Body.String(),
 		`"calls":{"drawn":10,"asked":9,"denied":3}`)
-	require.Contains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "有 3 名网上投票人否认曾投票，以下结果是否有效须由街道决定")
+	require.Contains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), "3 名网上投票人否认曾投票。票数不作更改，结果是否有效须由街道决定")
 
 	finished, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)

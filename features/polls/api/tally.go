@@ -39,7 +39,7 @@ type tallySheet struct {
 	Marks     string      `doc:"补录和不计入" help:"截止后录入的票数，以及注明原因不计入的票数"`
 	Tests     []tallyTest `doc:"比例" help:"规则要求的各项比例"`
 	Outcome   string      `doc:"结论,required" help:"如：通过"`
-	Remarks   []string    `doc:"附注" help:"另须满足的条件、提示和官方平台的证书"`
+	Remarks   []string    `doc:"附注" help:"成立的异议和街道的决定、另须满足的条件、提示和官方平台的证书"`
 	Proof     string      `doc:"核对信息" help:"清册的版本和核对码，投票记录的条数和核对码"`
 	Printed   string      `doc:"打印时间" help:"日期和时间"`
 }
@@ -158,14 +158,10 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		ByArea:    poll.Options.Counting == rules.ByOwner,
 		Rows:      slices.Insert(countRows(*r), 1, newCountRow("收回有效票", r.Cast(), r.Totals.All, false)),
 		Marks:     r.Marks(),
-		Outcome:   outcomeLabel(poll),
+		Outcome:   currentBoard.Conclusion,
 		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。投票记录 %s 条（含改票和截止记录），核对码 %s。",
 			r.Roll, r.Fingerprint, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(currentBoard.Now),
-	}
-
-	if currentBoard.Prospects.Disputed {
-		sheet.Outcome += pendingRuling
 	}
 
 	for _, test := range verdict.Tests {
@@ -178,6 +174,9 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		})
 	}
 
+	if currentBoard.Contested != "" {
+		sheet.Remarks = append(sheet.Remarks, currentBoard.Contested)
+	}
 	if len(verdict.Conditions) > 0 {
 		sheet.Remarks = append(sheet.Remarks, "另须："+strings.Join(verdict.Conditions, "；")+"。")
 	}

@@ -14,6 +14,7 @@ import (
 
 // Board is what the organiser of a vote sees at any moment. What is hidden until the close is left out.
 type Board struct {
+	OutcomeView
 	Poll       ballot.Poll         `json:"poll" doc:"the vote's settings, state and result"`
 	Notice     string              `json:"notice" doc:"the voting rule in words, for the notice"`
 	Channels   []ChannelCount      `json:"channels" doc:"the number of ballots that count, for each of web, paper and door"`
@@ -45,6 +46,8 @@ type Board struct {
 
 	Days       *DaysView `json:"days,omitempty" doc:"the voting days of a notice that is published today; only while the caller may choose the voting days"`
 	Art278Note string    `json:"art278_note,omitempty" doc:"the meaning of the result under article 278 of the Civil Code"`
+	Conclusion string    `json:"conclusion,omitempty" doc:"the verdict of the count in Chinese, with a remark unless it is final: 通过（待监票）"`
+	Marks      string    `json:"marks,omitempty" doc:"a Chinese text on the ballots that were entered late or set aside, and on the witness's calls"`
 
 	Received *ReceivedView `json:"received,omitempty" doc:"the request for the paper ballots that have come; only for the organiser and the clerks, on the last day of a vote whose counted ballots are too few"`
 }
@@ -251,9 +254,10 @@ type OpenedVote struct {
 type OpenedPoll struct {
 	PollHead
 	NoticeFacts
+	OutcomeView
 	State        ballot.PollState `json:"state"`
 	NeedsReceipt bool             `json:"needs_receipt,omitempty" doc:"whether reading or changing a web ballot needs its receipt"`
-	Result       string           `json:"result,omitempty" doc:"通过, 未通过 or 表决无效, once it is known"`
+	Result       string           `json:"result,omitempty" doc:"the label of the outcome, once voting is over"`
 }
 
 // OpenedVoter is the voter with a masked name, so that a code does not reveal its owner.
@@ -268,6 +272,7 @@ type OpenedVoter struct {
 type PublicPoll struct {
 	PollHead
 	NoticeFacts
+	OutcomeView
 	LegalKind   ballot.LegalKind    `json:"animal"`
 	State       ballot.PollState    `json:"state"`
 	Extended    int                 `json:"extended"`
@@ -276,7 +281,7 @@ type PublicPoll struct {
 	Rule        rules.ConsentRule   `json:"rule"`
 	Roll        *ballot.RollVersion `json:"roll,omitempty"`
 	Frozen      bool                `json:"frozen"`
-	Result      *ballot.Result      `json:"result,omitempty"`
+	Result      *ballot.Result      `json:"result,omitempty" doc:"the count, once the witness has answered"`
 	ResultTitle string              `json:"result_title,omitempty" doc:"初步统计结果, or 结果"`
 	Headline    string              `json:"headline,omitempty" doc:"the result as people pass it on: 通过：同意 45/59 人"`
 	Bars        []ResultBar         `json:"bars,omitempty" doc:"the result drawn: heads, and area where the rule asks for it"`
@@ -284,7 +289,7 @@ type PublicPoll struct {
 	Checkpoints []ballot.Checkpoint `json:"checkpoints" doc:"the ledger's signed checkpoints, newest first, at most 20"`
 	Gaps        []GapView           `json:"gaps,omitempty" doc:"the entries that the ledger lacks since an older copy of the data was opened"`
 	Verifier    string              `json:"verifier"`
-	Export      string              `json:"export,omitempty" doc:"address of the export, after the count"`
+	Export      string              `json:"export,omitempty" doc:"address of the export, once there is a result"`
 	Now         time.Time           `json:"now"`
 
 	counting rules.Counting

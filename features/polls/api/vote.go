@@ -47,10 +47,11 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.Store.Poll(ctx, number)
+	published, err := h.loadPublishedPoll(ctx, number)
 	if err != nil {
 		return nil, err
 	}
+	p := published.Poll
 
 	now := h.Clock.Now()
 	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil &&
@@ -68,12 +69,18 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	}
 
 	o := OpenedVote{
-		Poll:      OpenedPoll{PollHead: head, State: p.State, NeedsReceipt: p.NeedsReceipt(), Result: outcomeLabel(p)},
+		Poll: OpenedPoll{
+			PollHead:     head,
+			OutcomeView:  published.view,
+			State:        p.State,
+			NeedsReceipt: p.NeedsReceipt(),
+			Result:       labelAfterVoting(published.view.Outcome),
+		},
 		Voter:     OpenedVoter{No: v.No, Masked: v.Masked, Units: v.Units, Weight: v.Weight},
 		Now:       now,
 		Uncounted: v.Uncounted,
 	}
-	if err := h.addBallots(ctx, &o, p, normalizeTracker(in.Body.Receipt)); err != nil {
+	if err := h.addBallots(ctx, &o, p, ballot.NormalizeTracker(in.Body.Receipt)); err != nil {
 		return nil, err
 	}
 	if o.Poll.NoticeFacts, err = h.loadNoticeFacts(ctx, p); err != nil {
@@ -147,7 +154,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 		Voter:   no,
 		Choice:  in.Body.Choice,
 		Channel: ballot.Web,
-		Receipt: normalizeTracker(in.Body.Receipt),
+		Receipt: ballot.NormalizeTracker(in.Body.Receipt),
 		Request: requestKey(no, rest.CallOf(ctx).Key),
 		Notice:  personal.NoticeVersion(personal.Resident, in.Body.Notice).Version,
 	})
@@ -160,14 +167,3 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 
 // requestKey returns a digest of an idempotency key and its sender's id, so that two senders may use the same key.
 func requestKey(whose, key string) string { return idempotency.Digest(whose, key) }
-
-// outcomeLabel returns the result in one word, or "" before the count.
-func outcomeLabel(p ballot.Poll) string {
-	if p.Result == nil {
-		return ""
-	}
-	if p.IsCountVoid() {
-		return voidOutcome
-	}
-	return p.Result.Verdict.Outcome.Label()
-}

@@ -41,7 +41,8 @@ type building[T any] struct {
 
 // buildWallPage returns the data of the public page that shows the masked roll. It refuses before the roll's display
 // and after its erasure.
-func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, error) {
+func (h *Handlers) buildWallPage(ctx context.Context, published publishedPoll) (any, error) {
+	poll := published.Poll
 	if poll.Anonymous {
 		return nil, htmlpage.Message{
 			Status: http.StatusGone,

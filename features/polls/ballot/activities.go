@@ -48,7 +48,6 @@ type Frozen struct {
 // Tally is the summary of a count. The poll's Result has the details.
 type Tally struct {
 	Passed bool      `json:"passed"`
-	Word   string    `json:"word,omitempty"` // the result in one word: see Outcome
 	Text   string    `json:"text"`
 	Short  string    `json:"short"` // text that lists the thresholds that were not met
 	At     time.Time `json:"at"`    // time of the count
@@ -66,14 +65,6 @@ type Tally struct {
 	Marks string `json:"marks,omitempty"`
 	// Why is the reason if there is no count: what people must fix first.
 	Why string `json:"why,omitempty"`
-}
-
-// Outcome returns the result in one word.
-func (t Tally) Outcome() string {
-	if t.Word == "" {
-		return formerOutcome(t)
-	}
-	return t.Word
 }
 
 // Answering is the input of ReadyPoll: an answer that somebody wants to give.
@@ -103,6 +94,8 @@ type Ending struct {
 // Finished is the result of FinishPoll. Why is the reason if 异议期 could not be ended.
 type Finished struct {
 	Why string `json:"why,omitempty"`
+	// Ruled is Poll.DescribeObjections of a result that the street has let stand.
+	Ruled string `json:"ruled,omitempty"`
 }
 
 // splitRefusal returns the message of err and nil if err is a refusal (a problem that people must fix), and

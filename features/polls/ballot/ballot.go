@@ -27,7 +27,7 @@ const (
 	Preparing PollState = "preparing" // voting has not begun
 	Open      PollState = "open"
 	Closed    PollState = "closed"  // no ballot is received any more; see Poll.Entering
-	Counted   PollState = "counted" // the preliminary result (初步统计结果) is known
+	Counted   PollState = "counted" // the ballots are counted: see Poll.Outcome
 	Final     PollState = "final"   // the period for queries and objections (异议期) is over
 	Void      PollState = "void"    // the subdistrict office voided it, or the case ended before it was final
 )
@@ -80,7 +80,7 @@ type Terms struct {
 // Poll is one vote.
 type Poll struct {
 	Terms
-	State    PollState    `json:"state" doc:"the vote's state. preparing: voting has not begun; open: ballots are received; closed: none is received any more; counted: the preliminary result is known; final: the time for objections is over; void: the street voided the vote, or the case ended before it was final"`
+	State    PollState    `json:"state" doc:"the vote's state. preparing: voting has not begun; open: ballots are received; closed: none is received any more; counted: the ballots are counted, and the result is not final; final: the time for objections is over; void: the street voided the vote, or the case ended before it was final"`
 	Roll     int          `json:"roll" doc:"the version of the roll that is published or frozen; 0: none yet"`
 	Frozen   bool         `json:"frozen" doc:"whether the roll can no longer change"`
 	Opens    *time.Time   `json:"opens" doc:"the time at which voting begins, on the case's clock; null until it is fixed"`

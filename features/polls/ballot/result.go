@@ -63,12 +63,22 @@ func (r Result) Marks() string {
 		marks = append(marks, fmt.Sprintf("计入的表决票中有 %d 张于截止前收到、截止后录入", r.Late))
 	}
 	if r.SetAside > 0 {
-		marks = append(marks, fmt.Sprintf("另有 %d 张纸质票未计入，均已注明原因", r.SetAside))
+		marks = append(marks, r.describeSetAside())
 	}
 	if r.Calls.Drawn > 0 {
 		marks = append(marks, r.Calls.Text())
 	}
 	return strings.Join(marks, "；")
+}
+
+// describeSetAside says how many paper ballots do not count. The part 交票未计入 has only the voters without another
+// ballot, so the text explains the difference.
+func (r Result) describeSetAside() string {
+	text := fmt.Sprintf("共有 %d 张纸质票未计入，均已注明原因", r.SetAside)
+	if r.Uncounted != nil && r.SetAside > r.Uncounted.All.Heads {
+		text += fmt.Sprintf("，其中 %d 张的表决人另有表决票已计入", r.SetAside-r.Uncounted.All.Heads)
+	}
+	return text
 }
 
 // Tally returns the summary of the result, with head counts and a text of the outcome and each test's fraction. The
@@ -93,7 +103,6 @@ func (r Result) Tally() Tally {
 
 	return Tally{
 		Passed: r.Verdict.Outcome == rules.Passed,
-		Word:   r.Verdict.Outcome.Label(),
 		At:     r.At,
 		Text:   text,
 		Marks:  r.Marks(),

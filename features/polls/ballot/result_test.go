@@ -24,6 +24,14 @@ func TestANoticeGivesEveryChoiceWithoutWithheldAreas(t *testing.T) {
 		"其中：同意 5 人；不同意 2 人；弃权 1 人；未表决 1 人、100.00 平方米。\n")
 }
 
+func TestTheMarksExplainBallotsThatAreInNoPart(t *testing.T) {
+	t.Parallel()
+	r := Result{SetAside: 1, Uncounted: &UncountedWeight{All: rules.Weight{Heads: 1}}}
+	require.Equal(t, "共有 1 张纸质票未计入，均已注明原因", r.Marks())
+	r.SetAside = 2
+	require.Equal(t, "共有 2 张纸质票未计入，均已注明原因，其中 1 张的表决人另有表决票已计入", r.Marks())
+}
+
 func TestThePartsOfAResultAddUpToTheRoll(t *testing.T) {
 	t.Parallel()
 	homes := func(n int64) rules.Weight { return rules.Weight{Heads: n, Area: n * 80_00} }

@@ -52,6 +52,15 @@ func (a *Activities) FinishRuledPoll(ctx context.Context, number string) (f Fini
 	if err = checkObjectionUpheld(ctx, a.Store, number); err == nil {
 		err = a.Store.FinishPoll(ctx, number)
 	}
-	f.Why, err = splitRefusal(err)
-	return f, err
+	if err != nil {
+		f.Why, err = splitRefusal(err)
+		return f, err
+	}
+
+	poll, err := a.Store.Poll(ctx, number)
+	if err != nil {
+		return f, err
+	}
+	upheld, err := LoadUpheldObjections(ctx, a.Store, number)
+	return Finished{Ruled: poll.DescribeObjections(Review{Upheld: upheld, Ruling: procedure.Keep})}, err
 }

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"iter"
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/mod/sumdb/note"
@@ -106,6 +107,9 @@ func CodeHash(code string) Digest {
 	}
 	return sha256.Sum256(text)
 }
+
+// NormalizeTracker returns a receipt's tracker as it is stored, however it was typed.
+func NormalizeTracker(typed string) string { return strings.Map(normalizeCodeRune, typed) }
 
 // normalizeCodeRune returns the canonical form of a character of a code, or -1 for a separator.
 func normalizeCodeRune(r rune) rune {

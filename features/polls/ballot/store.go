@@ -85,7 +85,7 @@ type Reader interface {
 	// Channels returns the number of counting ballots for each channel.
 	Channels(ctx context.Context, number string) (map[Channel]int64, error)
 	Leaves(ctx context.Context, number string, from int64, limit int) ([]LeafRow, error) // the leaves, in order
-	// LeafByTracker finds a ledger entry by the tracker on its receipt, or fails with CodeReceipt.
+	// LeafByTracker finds a ballot by the tracker on its receipt, or fails with CodeReceipt.
 	LeafByTracker(ctx context.Context, number, tracker string) (LeafRow, error)
 	// Overruled reports whether any voter has replaced a ballot that was taken at the door.
 	Overruled(ctx context.Context, number string) (bool, error)

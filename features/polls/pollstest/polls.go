@@ -221,13 +221,22 @@ func (v *Voting) Ends() {
 	require.NoError(v.T, v.Activities.ClosePoll(v.T.Context(), servertest.PollNumber))
 }
 
-// Counted ends the vote and counts it.
+// Counted ends the vote, counts it, and has the witness confirm the count.
 func (v *Voting) Counted() {
 	v.T.Helper()
 	v.Ends()
 	counted, err := v.Activities.CountPoll(v.T.Context(), servertest.PollNumber)
 	require.NoError(v.T, err)
 	require.Empty(v.T, counted.Why)
+	v.Answered(consent.Witnessing, procedure.Agree)
+}
+
+// Answered records a task of a stage with its answer.
+func (v *Voting) Answered(stage procedure.Stage, answer procedure.Answer) {
+	v.T.Helper()
+	task := v.OpenTask(servertest.PollNumber, procedure.Opened{Stage: stage.Name, Round: 1})
+	answered := procedure.Answered{Task: task, Stage: stage.Name, Answer: answer}
+	v.Record(servertest.PollNumber, procedure.TaskAnswered, answered)
 }
 
 // WithTracker replaces {tracker} in a path with the tracker of the first ballot.

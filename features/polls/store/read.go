@@ -88,9 +88,11 @@ func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 	return n > 0, db.Wrap(err, "read the ledger")
 }
 
-// LeafByTracker finds a ledger entry by the tracker on its receipt.
+// LeafByTracker finds a ballot by the tracker on its receipt.
 func (r *Reader) LeafByTracker(ctx context.Context, number, tracker string) (ballot.LeafRow, error) {
-	q := r.db.Read(ctx).Where("poll = ? AND tracker = ?", number, strings.ToUpper(tracker)).Order("idx")
+	// The closing entry is left out. It has the totals, and a receipt's proof can contain its hash.
+	q := r.db.Read(ctx).Where("poll = ? AND tracker = ? AND kind = ?", number, strings.ToUpper(tracker), leafBallot).
+		Order("idx")
 	row, err := db.One[leafRow](q, "the ledger", db.NotFound(ballot.CodeReceipt, "未找到编号为 %.40q 的回执", tracker))
 	return ballot.LeafRow{Index: row.Idx, Text: row.Text}, err
 }

@@ -146,7 +146,7 @@ func TestAWitnessWhoDisagreesTakesTheResultToTheStreet(t *testing.T) {
 		require.False(t, sim.SendAnswer(p.Case, "witness", consent.Recount, sim.Reply{Opinion: reason}).OK())
 		sim.SendAnswer(p.Case, "witness", polling.Dispute, sim.Reply{Opinion: reason}).Must()
 		page := string(w.Stranger("neighbour").Get("//gs/" + p.Number).Body)
-		require.Contains(t, page, "以下结果是否有效须由街道决定")
+		require.Contains(t, page, "监票人对计票有异议。票数不作更改，结果是否有效须由街道决定")
 		require.NotContains(t, page, reason)
 		unsaid := sim.RecordFault{Rule: "consent.dispute", From: `"answer":"dispute"`, To: `"answer":"agree"`}
 		require.Equal(t, []string{unsaid.Rule}, sim.ViolationsInRecord(t, p.Case, unsaid, p.checkDispute))
@@ -165,6 +165,7 @@ func TestAWitnessWhoDisagreesTakesTheResultToTheStreet(t *testing.T) {
 		require.Contains(t, objections.Items[0].Text, reason)
 		sim.SendAnswer(p.Case, "ruling", procedure.Keep, sim.Reply{Opinion: "不影响结果"}).Must()
 		require.NotContains(t, sim.NoticeTexts(p.Case, "ruling")[0], "异议成立")
+		require.Contains(t, sim.NoticeTexts(p.Case, "result")[0], "监票人对计票有异议。街道已决定：结果有效")
 		sim.StepTo(p.Case, "permit")
 	})
 }

@@ -14,14 +14,9 @@ export const pollStates: Labels<Schemas["PollRow"]["state"], [string, string]> =
   preparing: ["准备中", "grey"],
   open: ["表决中", "accent"],
   closed: ["已截止，待计票", "yellow"],
-  counted: ["初步统计结果", "accent"],
+  counted: ["已计票，待确定", "accent"],
   final: ["结果已确定", "grey"],
   void: ["已作废", "grey"],
-};
-export const outcomeLabels: Record<string, string> = {
-  passed: "通过",
-  rejected: "未通过",
-  invalid: "参与未达规定比例，表决不成立",
 };
 
 /** The labels for whether a vote can still pass; «!» marks a certain outcome. */
@@ -135,14 +130,6 @@ export function voterNumber(text: string): string {
 export function parseArea(input: string): number | undefined {
   const match = /^(\d{1,3}(?:,\d{3})+|\d{1,11})(?:\.(\d{0,2}))?$/.exec(input.trim());
   return match ? Number(`${(match[1] ?? "").replace(/,/g, "")}${(match[2] ?? "").padEnd(2, "0")}`) : undefined;
-}
-
-/** Says how many ballots of a result were entered after the close or set aside; empty if there are none. */
-export function sheetMarks({ late, set_aside }: { late?: number; set_aside?: number }): string {
-  return (
-    (late ? `已计入的票中，有 ${late} 张于截止前收到、截止后录入。` : "") +
-    (set_aside ? `另有 ${set_aside} 张纸质票未计入，已注明原因。` : "")
-  );
 }
 
 /** Returns the link that dials a telephone number, or undefined if the number is missing or masked. */

@@ -3,29 +3,17 @@ import { expect, test } from "vitest";
 import type { OpenedVote } from "../api/types";
 import { Office, Standing } from "./VoteFacts";
 
-function renderStanding(state: OpenedVote["poll"]["state"]): string {
-  const poll = { number: "BJ-1", state, result: "通过", closes: "2026-04-06T16:00:00Z" };
-  const vote = { poll, ballots: [], may_vote: false } as unknown as OpenedVote;
-  return renderToStaticMarkup(<Standing vote={vote} onReceipt={() => {}} />);
-}
-
-test("a count that may still change is called preliminary, and links to its notice", () => {
-  const page = renderStanding("counted");
-  expect(page).toContain("初步统计结果：通过。最终结果尚未确定。");
-  expect(page).toContain('href="/gs/BJ-1"');
-});
-
-test("a final result is not called preliminary", () => {
-  const page = renderStanding("final");
-  expect(page).toContain("。结果：通过。");
-  expect(page).not.toContain("初步");
-});
-
 function renderVoted(more: object): string {
   const poll = { number: "BJ-1", state: "open", revisable: true, needs_receipt: true };
   const vote = { poll, ballots: [], voted: true, may_vote: false, ...more } as unknown as OpenedVote;
   return renderToStaticMarkup(<Standing vote={vote} onReceipt={() => {}} />);
 }
+
+test("the outcome, an upheld objection and its ruling are shown, with a link to the count", () => {
+  const outcome = { text: "表决结果为通过，已确定。" };
+  const poll = { number: "BJ-1", state: "final", outcome, contested: "街道已决定", closes: "2026-04-06T16:00:00Z" };
+  expect(renderVoted({ poll })).toMatch(/表决结果为通过，已确定。.*街道已决定.*href="\/gs\/BJ-1"/);
+});
 
 test("a code without its receipt shows that the household has voted, and whom to tell", () => {
   const page = renderVoted({ locked: true });
@@ -41,12 +29,12 @@ test("a web ballot that paper has replaced is not shown as the one that counts",
 });
 
 test("a ballot that was handed in is never called not received", () => {
-  const poll = { number: "BJ-1", state: "final", closes: "2026-04-06T16:00:00Z" };
-  expect(renderVoted({ poll, voted: false })).toContain("未收到您的表决票");
+  const poll = { number: "BJ-1", state: "final", outcome: { text: "" }, closes: "2026-04-06T16:00:00Z" };
+  expect(renderVoted({ poll, voted: false })).toContain("没有您的表决票记录");
 
   const page = renderVoted({ poll, voted: false, uncounted: "aside" });
   expect(page).toContain("已收到您的纸质表决票，但该票未计入");
-  expect(page).not.toContain("未收到您的表决票");
+  expect(page).not.toContain("没有您的表决票记录");
   expect(renderVoted({ voted: false, may_vote: true, uncounted: "aside" })).toContain("仍可在下方表决");
   expect(renderVoted({ voted: false, may_vote: true, uncounted: "waiting" })).toContain("经两人录入后计入");
 });

@@ -71,7 +71,8 @@ export function Standing({ vote, onReceipt }: { vote: OpenedVote; onReceipt: () 
         </p>
       )}
       {!(isHidden && vote.poll.state === "open") && <p>{describeState(vote)}</p>}
-      {vote.poll.state === "counted" && (
+      {vote.poll.contested && <p>{vote.poll.contested}</p>}
+      {(vote.poll.state === "counted" || vote.poll.contested) && (
         <p>
           <a className="r-link" href={withBase(`/gs/${encodeURIComponent(vote.poll.number)}`)}>
             查看票数和异议情况
@@ -215,16 +216,11 @@ function describeState({ poll, ballots, voted, may_vote, uncounted }: OpenedVote
       }
       return poll.revisable ? "表决已截止，不能更改。" : "本次表决提交后不能更改。";
     case "void":
-      return "本次表决已作废。";
-    default:
-      return `表决已于 ${endMoment(poll.closes)} 结束，不再收票。${voted || uncounted ? "" : "未收到您的表决票。"}${describeResult(poll)}`;
+      return poll.outcome.text;
+    default: {
+      // The page cannot know of a paper ballot that was handed in and never entered.
+      const missing = voted || uncounted ? "" : "系统中没有您的表决票记录。";
+      return `已于 ${endMoment(poll.closes)} 停止收票。${missing}${poll.outcome.text}`;
+    }
   }
-}
-
-/** The result, which is preliminary until the witnesses have confirmed it and all objections are decided. */
-function describeResult({ result, state }: Poll): string {
-  if (!result) {
-    return "";
-  }
-  return state === "final" ? `结果：${result}。` : `初步统计结果：${result}。最终结果尚未确定。`;
 }

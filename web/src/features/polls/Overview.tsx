@@ -28,14 +28,7 @@ export function Overview({ board }: { board: Board }) {
   return (
     <div className="stack">
       <EntryStatus board={board} />
-      {poll.result && (
-        <Verdict
-          result={poll.result}
-          isVoid={poll.state === "void"}
-          isDisputed={board.prospects.disputed}
-          lawNote={board.art278_note}
-        />
-      )}
+      <Verdict board={board} />
       <ChoiceTable board={board} />
       <SpotCheck board={board} />
       {poll.imported && <Certified board={board} />}

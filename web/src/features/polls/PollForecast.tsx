@@ -1,7 +1,7 @@
 import { ClockCircleOutlined } from "@ant-design/icons";
 import type { Board } from "../../api/types";
 import { endMoment, longMoment } from "../../lib/dates";
-import { amount, outcomeLabels, unreachable } from "../../lib/votes";
+import { amount, unreachable } from "../../lib/votes";
 import { silentWord } from "./uncounted";
 
 /** Shows whether the vote will pass and what remains to do, at the top of the board. */
@@ -22,11 +22,7 @@ export function PollForecast({ board }: { board: Board }) {
   );
 }
 
-function headline({ poll, forecast, prospects }: Board): string {
-  if (prospects.disputed) {
-    return prospects.text;
-  }
-
+function headline({ poll, forecast, prospects, outcome }: Board): string {
   switch (poll.state) {
     case "preparing":
       if (poll.platform || prospects.postponed) {
@@ -35,13 +31,8 @@ function headline({ poll, forecast, prospects }: Board): string {
       return poll.roll > 0 ? "清册已导入，表决尚未开始。" : "暂无清册，导入清册并公示后方可表决。";
     case "open":
       return forecast ? forecast.text : "表决进行中，各选项票数在截止前不公开。";
-    case "closed":
-      return poll.imported ? "等待登记认证结果。" : "表决已截止，等待计票。";
-    case "counted":
-    case "final":
-      return `${poll.state === "counted" ? "初步统计结果" : "结果"}：${outcomeLabels[poll.result?.verdict.outcome ?? ""] ?? "未定"}。`;
     default:
-      return "本次表决已作废。";
+      return outcome.text;
   }
 }
 

@@ -153,9 +153,8 @@ function TurnoutOf({ of: p }: { of: PollRow }) {
 }
 
 function Chance({ of: p }: { of: PollRow }) {
-  const result = p.prospects.disputed ? ["待街道决定", "yellow"] : [p.result, p.passed ? "accent" : "yellow"];
   const [words, tone] = p.result
-    ? result
+    ? [p.result, p.passed ? "accent" : "yellow"]
     : (chanceLabels[p.prospects.certain ? `${p.prospects.chance}!` : p.prospects.chance] ?? ["", "grey"]);
   return (
     <div className="poll-chance">

@@ -8,10 +8,10 @@ import { useBoard } from "./api";
 
 /** The button that opens the launch form with the values of a vote that has ended without passing. */
 export default function StartAgain({ detail: { case: c, filing } }: CaseProps) {
-  const poll = useBoard(c.number).data?.poll;
+  const outcome = useBoard(c.number).data?.outcome.code;
   const card = useProcedures().data?.find(({ kind }) => kind === c.kind);
   const filesForUnit = Boolean(card?.may_start && card.posts?.some((post) => post.unit === c.unit));
-  const isOffered = filesForUnit && poll !== undefined && canStartAgain(c, poll);
+  const isOffered = filesForUnit && outcome !== undefined && canStartAgain(c, outcome);
   const procedure = useProcedure(c.kind, isOffered).data;
   if (!isOffered || !procedure) {
     return null;

@@ -1,27 +1,19 @@
 import { CheckCircleOutlined, CloseCircleOutlined } from "@ant-design/icons";
-import type { Poll } from "../../api/types";
+import type { Board } from "../../api/types";
 import { moment } from "../../lib/dates";
-import { outcomeLabels, sheetMarks } from "../../lib/votes";
 
-type Result = NonNullable<Poll["result"]>;
+/** Shows the conclusion of the count and each threshold test with its fraction. It is empty before the count. */
+export function Verdict({ board: { poll, conclusion, contested, marks, art278_note: lawNote } }: { board: Board }) {
+  const { result } = poll;
+  if (!result) {
+    return null;
+  }
 
-interface Props {
-  result: Result;
-  isVoid: boolean;
-  /** The street has yet to rule on the count. */
-  isDisputed?: boolean;
-  lawNote: string | undefined;
-}
-
-/** Shows the outcome of the count and each threshold test with its fraction. The count of a void vote has no outcome. */
-export function Verdict({ result, isVoid, isDisputed, lawNote }: Props) {
   const { verdict } = result;
   return (
     <section className="panel panel-pad stack" aria-labelledby="verdict-title">
-      <h2 id="verdict-title">
-        {isVoid ? "表决无效，原计票结果作废" : `计票结果：${outcomeLabels[verdict.outcome] ?? verdict.outcome}`}
-        {isDisputed && "（有异议，待街道决定）"}
-      </h2>
+      <h2 id="verdict-title">计票结果：{conclusion}</h2>
+      {contested && <p>{contested}</p>}
       <ul className="standings">
         {verdict.tests.map((t) => (
           <li key={t.key} className={t.met ? "standing standing-met" : "standing"}>
@@ -37,7 +29,7 @@ export function Verdict({ result, isVoid, isDisputed, lawNote }: Props) {
         ))}
       </ul>
       {verdict.conditions && verdict.conditions.length > 0 && <p>另须：{verdict.conditions.join("；")}。</p>}
-      {sheetMarks(result) && <p>{sheetMarks(result)}</p>}
+      {marks && <p>{marks}。</p>}
       {verdict.warning && <p>{verdict.warning}</p>}
       {lawNote && <p>{lawNote}</p>}
       <p className="muted">

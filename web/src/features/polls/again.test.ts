@@ -1,22 +1,19 @@
 import { expect, it } from "vitest";
-import type { Board, CaseDetail, Procedure } from "../../api/types";
+import type { CaseDetail, Procedure } from "../../api/types";
 import { canStartAgain, formToStartAgain } from "./again";
 
-const poll = (state: string, outcome?: string) =>
-  ({ state, result: outcome && { verdict: { outcome } } }) as unknown as Board["poll"];
 const ended = { closed_at: "2027-01-04T10:00:00+08:00" } as CaseDetail["case"];
 
 it("starts a vote again that has ended without passing", () => {
-  expect(canStartAgain(ended, poll("final", "invalid"))).toBe(true);
-  expect(canStartAgain(ended, poll("final", "rejected"))).toBe(true);
-  expect(canStartAgain(ended, poll("void", "passed"))).toBe(true);
-  expect(canStartAgain(ended, poll("void"))).toBe(true);
+  expect(canStartAgain(ended, "invalid")).toBe(true);
+  expect(canStartAgain(ended, "rejected")).toBe(true);
+  expect(canStartAgain(ended, "void")).toBe(true);
 });
 
 it("does not start a vote again that has passed, still runs or belongs to another case", () => {
-  expect(canStartAgain(ended, poll("final", "passed"))).toBe(false);
-  expect(canStartAgain({ ...ended, closed_at: undefined }, poll("counted", "invalid"))).toBe(false);
-  expect(canStartAgain({ ...ended, parent: "XW-1" }, poll("final", "invalid"))).toBe(false);
+  expect(canStartAgain(ended, "passed")).toBe(false);
+  expect(canStartAgain({ ...ended, closed_at: undefined }, "provisional")).toBe(false);
+  expect(canStartAgain({ ...ended, parent: "XW-1" }, "invalid")).toBe(false);
 });
 
 it("copies the form without its version and without the settings that were left off", () => {

@@ -11,9 +11,8 @@ const firstVersionWithPresets = 3;
  * Whether a vote has ended without passing, so that it can be started again. One that another case has opened is
  * started again from that case.
  */
-export function canStartAgain(c: CaseDetail["case"], poll: Board["poll"]): boolean {
-  const hasPassed = poll.state !== "void" && poll.result?.verdict.outcome === "passed";
-  return Boolean(c.closed_at) && !c.parent && !hasPassed;
+export function canStartAgain(c: CaseDetail["case"], outcome: Board["outcome"]["code"]): boolean {
+  return Boolean(c.closed_at) && !c.parent && outcome !== "passed";
 }
 
 /** The form of a new vote on the scheme of an earlier one, for the latest version of the steps. */

@@ -34,6 +34,7 @@ func testPersons(t *testing.T, b bundle) {
 	}
 	end := func(number string, state procedure.CaseState) {
 		script := storetest.NewScript(number)
+		script.Task(procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector}, 1)
 		script.Ends(state)
 		_, err := s.Append(ctx, number, script.Events)
 		require.NoError(t, err)
@@ -54,6 +55,10 @@ func testPersons(t *testing.T, b bundle) {
 		require.Len(t, counted(), 2)
 		end(number, state)
 		require.Equal(t, first, counted(), state)
+
+		storetest.Exec(t, b.Bundle, "UPDATE tasks SET body = '{' WHERE case_number = '"+number+"'")
+		require.NoError(t, s.GiveUpCase(ctx, number))
+		require.Equal(t, first, counted(), "its damaged task stops nothing once it is given up")
 	}
 	end(first[0], procedure.Completed)
 	require.Equal(t, first, counted())

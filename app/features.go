@@ -155,6 +155,10 @@ func (missingFeature) Namesakes(context.Context, string, []string) ([]electing.R
 	return nil, errMissingFeature()
 }
 
+func (missingFeature) Bearers(context.Context, string, []string) ([]electing.RollLine, error) {
+	return nil, errMissingFeature()
+}
+
 func (missingFeature) StruckOff(context.Context, string, []string) ([]electing.RollLine, error) {
 	return nil, errMissingFeature()
 }

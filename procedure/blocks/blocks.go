@@ -135,6 +135,7 @@ func (b Body) Map(replace func(string) string) Body {
 func (b Body) Layout() Body {
 	var merged Body
 	for _, block := range b.Map(RemoveDigitSpaces) {
+		block = mendFormerChair(block)
 		last := len(merged) - 1
 		if last >= 0 && block.Kind == KindRows && merged[last].Kind == KindRows {
 			merged[last].Rows = append(merged[last].Rows, block.Rows...)

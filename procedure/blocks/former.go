@@ -64,3 +64,12 @@ func parseNames(line string) []string {
 	}
 	return names
 }
+
+// mendFormerChair returns a paragraph for the row in which release 4383fa5 named the chair of an election committee.
+// As a row it would continue the table above it.
+func mendFormerChair(b Block) Block {
+	if len(b.Rows) == 1 && b.Rows[0].Head == "选举委员会主任" {
+		return Block{Kind: KindText, Text: b.String()}
+	}
+	return b
+}

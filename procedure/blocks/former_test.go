@@ -20,3 +20,10 @@ func TestFromFormerText(t *testing.T) {
 	}, FromFormerText(text))
 	require.Empty(t, FromFormerText(" \n"))
 }
+
+func TestLayoutKeepsAStoredChairOutOfTheTableAboveHim(t *testing.T) {
+	t.Parallel()
+	proxies := Table("", Row{"委托人", "受托人"}, Row{"甲", "乙"})
+
+	require.Equal(t, Join(proxies, Text("选举委员会主任：丙")), Join(proxies, Pair("选举委员会主任", "丙")).Layout())
+}

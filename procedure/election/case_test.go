@@ -33,6 +33,7 @@ type testCase struct {
 	figures map[string]int64
 
 	roll, struck []electing.RollLine
+	housemates   []electing.RollLine
 	groups       []string
 	poll         electing.StationPoll
 	ballot       rules.Election
@@ -178,6 +179,10 @@ func (c *testCase) IfVoided(context.Context, string, []electing.BallotBox, bool)
 
 func (c *testCase) Namesakes(_ context.Context, _ string, names []string) ([]electing.RollLine, error) {
 	return linesNamed(c.roll, names), nil
+}
+
+func (c *testCase) Bearers(_ context.Context, _ string, names []string) ([]electing.RollLine, error) {
+	return linesNamed(slices.Concat(c.housemates, c.roll), names), nil
 }
 
 func (c *testCase) StruckOff(_ context.Context, _ string, names []string) ([]electing.RollLine, error) {

@@ -73,9 +73,10 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	lines := rollLinesFromMentions(mentions)
 	if voters > 0 {
 		names := slicex.Map(mentions, func(m mention) string { return m.name })
-		if lines, err = rolls.Namesakes(ctx, ch.number, names); err != nil {
+		if lines, err = rolls.Bearers(ctx, ch.number, names); err != nil {
 			return err
 		}
+		lines = slices.DeleteFunc(lines, ch.form.isIdleHousemate)
 		if field == "people" {
 			struck, err := rolls.StruckOff(ctx, ch.number, names)
 			if err != nil {
@@ -94,6 +95,13 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	}
 
 	return nil
+}
+
+// isIdleHousemate reports whether a line is that of a housemate of a household's representative, and no nominee has its
+// name.
+func (f Form) isIdleHousemate(l electing.RollLine) bool {
+	hasName := func(p Person) bool { return identity.BareName(p.typedName()) == identity.BareName(l.Name) }
+	return l.No == "" && !slices.ContainsFunc(f.People, hasName)
 }
 
 // rollLinesFromMentions returns a roll line for each distinct mention with a roll number. They stand in for a roll that
@@ -165,6 +173,8 @@ func (ch *checker) reportNotOnRoll(field string, strangers []mention) {
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
+	case field == "people" && ch.form.Mode == rules.HouseholdReps:
+		ch.Warn("election.stranger", "people", "%s不是户代表，名单中没有其信息。请核对姓名，并填写身份证号、政治面貌、户籍和学历", said)
 	case field == "people":
 		ch.Warn("election.stranger", "people", "选民名单中未找到%s，请核对", said)
 	case field != "proxies":

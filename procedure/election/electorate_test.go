@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
@@ -91,6 +92,8 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 	c.expect(Nomination, with("外人", ""), "warn election.stranger people 未找到外人")
 	c.expect(Nomination, with("赵迁", ""), "warn election.struck people 请核对是否仍有被选举权")
 	assert.Equal(t, 1, c.facts(Nomination, with("外人", "")).Unlisted)
+	c.housemates = []electing.RollLine{{Name: "家人"}}
+	c.expect(Nomination, with("家人", ""))
 
 	c.submit(Nomination, listing(usual+" 李明")).answer(Vetting, procedure.Agree, nil).publish().strike("李明")
 	c.expect(StandDown, withdrawing("委甲"), "block election.struck people 请街道办理")

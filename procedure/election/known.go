@@ -52,7 +52,7 @@ func (i Shared) findResidents(ctx context.Context, community string, names []str
 			continue
 		}
 
-		lines, err := i.Namesakes(ctx, filed.Number, names)
+		lines, err := i.Bearers(ctx, filed.Number, names)
 		return electing.Residents{
 			Case:           filed.Number,
 			Title:          f.caseTitle(""),
@@ -69,7 +69,7 @@ func (i Shared) findResidents(ctx context.Context, community string, names []str
 // form, which more people read than the roll. It warns of an identity number that contradicts the roll.
 func (ch *checker) completeNominees(ctx context.Context, r Records, _ *history) error {
 	names := slicex.Map(ch.form.People, Person.typedName)
-	lines, err := r.Namesakes(ctx, ch.number, names)
+	lines, err := r.Bearers(ctx, ch.number, names)
 	if err != nil {
 		return err
 	}

@@ -50,7 +50,7 @@ func (i Shared) writeNotice(notice procedure.Posted, raw []byte, before []proced
 	}
 	s, err := Fold(before)
 	notes := blocks.Join(
-		f.chairRow(notice, s),
+		f.chairLine(notice, s),
 		f.officeRows(notice.What),
 		blocks.Text(s.replacementNote(notice)),
 		blocks.Text(f.postingNote(notice, s, before)),

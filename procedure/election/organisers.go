@@ -156,13 +156,13 @@ func listChairs(events []procedure.Event) (chairs electing.Chairs, err error) {
 	return chairs, err
 }
 
-// chairRow returns the row that names the election committee's chair in a notice of that committee.
-func (f Form) chairRow(notice procedure.Posted, s State) blocks.Body {
+// chairLine returns the paragraph that names the election committee's chair in a notice of that committee.
+func (f Form) chairLine(notice procedure.Posted, s State) blocks.Body {
 	chair := f.chair(s)
 	if chair == "" || !strings.HasSuffix(notice.Signed, "选举委员会") {
 		return nil
 	}
-	return blocks.Pair("选举委员会主任", chair)
+	return blocks.Text("选举委员会主任：" + chair)
 }
 
 // replacedOrganiserRows returns the rows of a notice about the nominated members of the election committee and

@@ -157,7 +157,7 @@ func (ch *checker) proposeSecretary(ctx context.Context, r Records, _ *history) 
 		return nil
 	}
 
-	lines, err := r.Namesakes(ctx, ch.number, []string{party.Secretary})
+	lines, err := r.Bearers(ctx, ch.number, []string{party.Secretary})
 	meant := slicex.Filter(lines, func(l electing.RollLine) bool {
 		voter := electing.DescribeResident(l.Name, electing.Profile{No: l.No}, electing.IndexRoll(lines), party)
 		return voter.Match.IsFound() && voter.IsSecretary
@@ -169,9 +169,6 @@ func (ch *checker) proposeSecretary(ctx context.Context, r Records, _ *history) 
 	row["name"], row["no"] = meant[0].Name, meant[0].No
 	if meant[0].Sex != "" {
 		row["sex"] = meant[0].Sex
-	}
-	if meant[0].Hukou != "" {
-		row["hukou"] = meant[0].Hukou
 	}
 	ch.propose("people", []map[string]any{row})
 	return err

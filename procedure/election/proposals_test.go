@@ -26,13 +26,13 @@ func TestAnAddedNomineeTakesOnlyANominatorThatTheUserHasChosen(t *testing.T) {
 	assert.EqualValues(t, ByVoters, proposed["people.3.by"])
 }
 
-func TestTheProposedSecretaryHasWhatTheRollKnows(t *testing.T) {
+func TestTheProposedSecretaryHasNothingThatOnlyReadersOfTheRollSee(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).importRoll("王芳").enrol()
 	c.roll[0].Hukou = "elsewhere"
 	c.party = &electing.PartyRecord{Secretary: "王芳", Members: list("王芳")}
 
 	assert.Equal(t,
-		[]map[string]any{{"name": "王芳", "no": "00001", "office": rules.Chair, "by": ByParty, "hukou": "elsewhere"}},
+		[]map[string]any{{"name": "王芳", "no": "00001", "office": rules.Chair, "by": ByParty}},
 		c.check(Nomination, nil).Proposed["people"])
 }

@@ -209,7 +209,10 @@ func readVoters(mode rules.ElectionMode) func(string, []byte, map[string]string)
 		got, groups := result{Summary: r.Summary}, map[string]bool{}
 		for _, v := range r.Voters {
 			v.No, groups[v.Group] = "", true
-			got.subjects, got.entries = append(got.subjects, v.Name), append(got.entries, fmt.Sprintf("%+v", v))
+			// The pinned digests leave out two fields: the wording of the Party membership, and one that no voter has.
+			entry := strings.NewReplacer(" Affiliation:"+v.Affiliation, "", " EligibleOn:", "").
+				Replace(fmt.Sprintf("%+v", v))
+			got.subjects, got.entries = append(got.subjects, v.Name), append(got.entries, entry)
 		}
 		got.total = fmt.Sprintf("%d voters in %d groups", len(r.Voters), len(groups))
 		return got, err

@@ -36,7 +36,7 @@ func TestPeopleWhoDifferInAnUnusedColumnAreMarked(t *testing.T) {
 		odds, marked     int
 	}{
 		{"资格审查", "合格", "不合格", 2, 2}, {"审核结果", "通过", "未通过", 6, 6}, {"核查结果", "属实", "查无此人", 2, 2},
-		{"片区", "东片", "西片", 5, 0}, {"学历", "初中", "本科", 2, 0}, {"户籍类型", "居民", "农业", 2, 0},
+		{"片区", "东片", "西片", 5, 0}, {"学位", "学士", "硕士", 2, 0}, {"户籍类型", "居民", "农业", 2, 0},
 	} {
 		f := votersWith(c.head, c.usual, c.odd, c.odds).csv(t)
 		got := i.readWith(t, f, nil)

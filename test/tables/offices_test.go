@@ -108,7 +108,7 @@ func TestTheShapeOfAColumnMarksItsRows(t *testing.T) {
 		{head: "编制", usual: "在编", odd: "借用", odds: 4, summarized: true},
 		{head: "兵役状况", usual: "未服兵役", odd: "已服兵役", odds: 1, summarized: true},
 		{head: "户籍类型", usual: "本地", odd: "非本地", odds: 2, summarized: true},
-		{head: "学历", usual: "初中", odd: "本科", odds: 4, summarized: true},
+		{head: "学位", usual: "学士", odd: "硕士", odds: 4, summarized: true},
 		{head: "片区", usual: "东片", odd: "西片", odds: 5},
 		{head: "资格审查", usual: "不合格", odd: "合格", odds: 2, marked: 6},
 	} {

@@ -163,7 +163,7 @@ func TestAPageShowsOnlySummariesThatMayMatter(t *testing.T) {
 		head, usual, odd string
 		isShown          bool
 	}{
-		{"学历", "初中", "本科", false}, {"来源", "微信", "手机提交", false}, {"住房性质", "自有", "租住", false},
+		{"学位", "学士", "硕士", false}, {"来源", "微信", "手机提交", false}, {"住房性质", "自有", "租住", false},
 		{"片区", "东片", "西片", false}, {"与户主关系", "配偶", "子女", false}, {"党员", "", "是", false},
 		{"备注", "", "长期在外", true}, {"现状", "", "服兵役", true}, {"另有安排", "", "√", true}, {"居住情况", "在家", "养老院", true},
 	} {

@@ -35,6 +35,12 @@ async function fillIn(page) {
   await page.locator("#f_content").fill("陪同统计员入户，核对网点地址和联系人，不代填表格");
   await pickDay(page, "#f_start", "2026-11-16");
   await pickDay(page, "#f_end", "2026-12-20");
+  // Tab leaves the open list of communities, and chooses none of them.
+  const units = page.locator(".units");
+  await units.getByRole("combobox").press("Enter");
+  await units.getByRole("combobox", { expanded: true }).press("Tab");
+  await units.getByRole("combobox", { expanded: false }).waitFor();
+  await units.getByText("已选 0 个").waitFor();
   await page.getByRole("button", { name: "全选" }).click();
   await page.locator("#f_person_days").fill("12");
   await page.locator("#f_fen").fill("9600");

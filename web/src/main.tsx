@@ -15,9 +15,11 @@ import { router } from "./app/router";
 import { theme } from "./app/theme";
 import { EmptyState } from "./components/Loaded";
 import { isFramed, keepsSession } from "./lib/frame";
+import { keepTabFromChoosing } from "./lib/pickerTab";
 
 dayjs.locale("zh-cn");
 trackUserActivity(window);
+keepTabFromChoosing(document);
 
 /** Switches on a style sheet that the first paint has not waited for (vite.config.ts). */
 function styled(link: HTMLLinkElement) {

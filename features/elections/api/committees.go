@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/elections/count"
+	"gongzhi/features/elections/electorate"
 	"gongzhi/features/elections/papers"
 	"gongzhi/internal/access/partial"
 	"gongzhi/internal/record"
@@ -104,6 +105,8 @@ type sitting struct {
 	day      string
 	votedOn  calendar.Date // the day of the last ballot
 	elected  count.Result
+	seats    int  // how many members it should have
+	isOnFile bool // the street has filed the result of its last election
 	profiles map[string]electing.Profile
 	rolls    map[string]string // for each name, the case that its profile comes from
 	sources  []record.Case     // the cases that profiles come from
@@ -119,9 +122,10 @@ type sitting struct {
 // count these rows, and the roster lists them.
 type seatedMember struct {
 	papers.Member
-	office  rules.Office
-	source  record.Case // the election that has nominated the member
-	figures CommitteeFigures
+	office   rules.Office
+	source   record.Case // the election that has nominated the member
+	isOnFile bool        // the street has filed the member's election
+	figures  CommitteeFigures
 }
 
 // loadBothCommittees returns the residents' committees in or below a unit with their members, and the Party committees
@@ -156,7 +160,7 @@ func (s *Service) loadBothCommittees(
 
 // describeMember returns the row of a seat. party is nil if the community has no approved Party result.
 func (c *sitting) describeMember(seat rules.Seated, party *electing.PartyRecord) seatedMember {
-	m := seatedMember{office: seat.Office, source: c.of}
+	m := seatedMember{office: seat.Office, source: c.of, isOnFile: c.isOnFile || seat.Sitting}
 	if at := slices.IndexFunc(c.sources, func(k record.Case) bool { return k.Number == c.rolls[seat.Name] }); at >= 0 {
 		m.source = c.sources[at]
 	}
@@ -278,6 +282,8 @@ func (s *Service) listSitting(ctx context.Context, cases []record.Case, unit str
 				day:      p.row.Day,
 				votedOn:  confirmed[len(confirmed)-1].Day,
 				elected:  *r,
+				seats:    p.announced.countSeats(),
+				isOnFile: p.announced.isOnFile,
 				rolls:    map[string]string{},
 				profiles: map[string]electing.Profile{},
 			}
@@ -328,7 +334,7 @@ func (s *Service) findMembersOnRolls(
 
 	index := electing.RollIndex{}
 	for _, number := range slices.Sorted(maps.Keys(names)) {
-		lines, err := s.Electorates.Namesakes(ctx, number, names[number])
+		lines, err := s.Electorates.Bearers(ctx, number, names[number])
 		if err != nil {
 			return nil, err
 		}
@@ -423,10 +429,10 @@ func (f *CommitteeFigures) addMember(member electing.Resident, hasParty bool, da
 		f.HukouOpen++
 	}
 
-	switch member.Education {
-	case "大专", "本科", "研究生":
+	switch isCollege, isKnown := electorate.IsCollege(member.Education); {
+	case isCollege:
 		f.College++
-	case "":
+	case !isKnown:
 		f.EducationOpen++
 	}
 

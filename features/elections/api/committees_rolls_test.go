@@ -18,7 +18,7 @@ type rollsByCase struct {
 	lines map[string][]electing.RollLine
 }
 
-func (r rollsByCase) Namesakes(_ context.Context, number string, names []string) ([]electing.RollLine, error) {
+func (r rollsByCase) Bearers(_ context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return slicex.Filter(r.lines[number], func(l electing.RollLine) bool { return slices.Contains(names, l.Name) }), nil
 }
 

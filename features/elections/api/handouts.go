@@ -341,8 +341,7 @@ func describeMismatch(came, issued int64) string {
 
 // VotingNow is the live turnout of the communities that are voting.
 type VotingNow struct {
-	Voters      int                   `json:"voters"`
-	Came        int                   `json:"came"`
+	Came        int                   `json:"came" doc:"the number of ballot papers collected in all these communities"`
 	Communities []CommunityAttendance `json:"communities" doc:"the lowest share first"`
 	partial.View
 }
@@ -389,7 +388,7 @@ func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Repl
 		if one.SecondEntries, err = s.listSecondEntries(ctx, c, b.N); err != nil {
 			return nil, err
 		}
-		now.Voters, now.Came = now.Voters+one.Voters, now.Came+one.Came
+		now.Came += one.Came
 		now.Communities = append(now.Communities, one)
 	}
 

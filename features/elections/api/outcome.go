@@ -67,6 +67,8 @@ type confirmedResults struct {
 	ballots []count.Ballot
 	// underWay is true if a further ballot has begun.
 	underWay bool
+	// isOnFile is true once the street has filed the result.
+	isOnFile bool
 }
 
 // loadConfirmedResults returns the ballots whose results the witness has confirmed, and whether a further ballot has
@@ -87,6 +89,7 @@ func (s *Service) loadConfirmedResults(ctx context.Context, number string) (a co
 	}
 
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
+	a.isOnFile = state.IsOnFile()
 	a.underWay = len(ballots) > 0 && ballots[len(ballots)-1].N > last
 	a.ballots = slices.DeleteFunc(ballots, func(b count.Ballot) bool { return b.Result == nil || b.N > last })
 	return a, err
@@ -153,6 +156,16 @@ func (a confirmedResults) mainBallot() (b count.Ballot, further []count.Ballot, 
 		}
 	}
 	return b, nil, false
+}
+
+// countSeats returns the size of the committee: the seats that were put to the vote, and those of members who stayed.
+func (a confirmedResults) countSeats() int {
+	b, _, _ := a.mainBallot()
+	seats := len(b.Election.Seated)
+	for _, c := range b.Election.Contests {
+		seats += int(c.Seats)
+	}
+	return seats
 }
 
 // The states of a planned day that are derived from results.

@@ -73,7 +73,7 @@ func (s *Service) countPartyCandidates(ctx context.Context, number string, p pla
 		return 0, nil
 	}
 
-	lines, err := s.Electorates.Namesakes(ctx, number, slices.Sorted(maps.Keys(p.profiles)))
+	lines, err := s.Electorates.Bearers(ctx, number, slices.Sorted(maps.Keys(p.profiles)))
 	if err != nil {
 		return 0, err
 	}

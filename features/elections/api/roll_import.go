@@ -217,10 +217,11 @@ func (s *Service) importElectorate(
 	}
 
 	v := electorate.Edition{
-		Why:      why,
-		By:       f.by.Title(),
-		At:       s.Clock.Now(),
-		Deferred: r.Deferred,
+		Why:        why,
+		By:         f.by.Title(),
+		At:         s.Clock.Now(),
+		Deferred:   r.Deferred,
+		Housemates: r.Housemates,
 	}
 	switch {
 	case r.Kept == 0:

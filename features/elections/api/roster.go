@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -23,8 +24,8 @@ import (
 
 const rosterTitle = "两委花名册"
 
-const rosterWithheldNote = "标注" + formtable.HiddenCell + "的栏目涉及个人信息。居委会成员的信息可由选举委员会、本件经办人或" +
-	"街道社区办导出；仅在党组织任职的，可由社区党组织书记或街道党工委导出，其户籍另须有权查看选民名单。"
+const rosterWithheldNote = "标注" + formtable.HiddenCell + "的栏目涉及个人信息。完整的花名册可由街道负责人、街道党建办或" +
+	"区委组织部导出。"
 
 const rosterBlankNote = "成员的性别、出生年月、政治面貌、学历、户籍为空白的，均系选举时未登记。"
 
@@ -33,10 +34,15 @@ type communityRoster struct {
 	rows         []rosterRow
 	hasParty     bool
 	hasResidents bool
+	openSeats    int // of the residents' committee
 }
 
-// describeMissing says which committees the roster lacks. It is empty if both are known.
-func (c communityRoster) describeMissing() string {
+// describeMissing says which committees the roster lacks, and how many seats are open. It is empty for a whole roster.
+func (c communityRoster) describeMissing() (note string) {
+	if c.openSeats > 0 {
+		note = fmt.Sprintf("居委会尚缺 %d 人。", c.openSeats)
+	}
+
 	var missing []string
 	if !c.hasParty {
 		missing = append(missing, "党组织")
@@ -46,9 +52,9 @@ func (c communityRoster) describeMissing() string {
 	}
 
 	if len(missing) == 0 {
-		return ""
+		return note
 	}
-	return "本平台未查到本社区" + strings.Join(missing, "和") + "的选举结果，名单不全，请另行补充。"
+	return note + "本平台未查到本社区" + strings.Join(missing, "和") + "的选举结果，名单不全，请另行补充。"
 }
 
 // rosterRow is a person who sits on one committee or on both.
@@ -77,7 +83,7 @@ func (r rosterRow) listParticulars() []any {
 
 func formatParticulars(p electing.Profile) []string {
 	hukou := map[string]string{"here": "本地户籍", "elsewhere": "外地户籍"}[p.Hukou]
-	return []string{p.SexLabel(), electing.FormatMonth(p.Born), papers.PartyLabel(p.Party), p.Education, hukou}
+	return []string{p.SexLabel(), electing.FormatMonth(p.Born), p.PartyLabel(), p.Education, hukou}
 }
 
 // cells returns the row from the name onward.
@@ -126,7 +132,7 @@ func (s *Service) exportRoster(ctx context.Context, in *unitInput) (*rest.Stream
 	return file, nil
 }
 
-// buildRosterSheet returns a row for each person, and one without a name for each community that lacks a committee.
+// buildRosterSheet returns a row for each person, and one without a name for each community that lacks somebody.
 func buildRosterSheet(rosters map[string]communityRoster, units record.Tree) (sheet table.Sheet, isAnyWithheld bool) {
 	sheet = table.Sheet{
 		Name:  rosterTitle,
@@ -186,7 +192,7 @@ func (s *Service) loadRoster(
 
 	for _, c := range now {
 		roster := rosters[c.unit]
-		roster.hasResidents = true
+		roster.hasResidents, roster.openSeats = true, c.seats-len(c.members)
 		if roster.rows, err = reader.addResidents(ctx, roster.rows, c, parties[c.unit]); err != nil {
 			return nil, err
 		}
@@ -269,6 +275,9 @@ func (r *rosterReader) newResidentRow(
 	}
 	if m.office == rules.WomanMember { // as on the filing form
 		row.office = rules.Member
+	}
+	if !m.isOnFile {
+		row.notes = append(row.notes, "居委会选举结果尚未经街道备案。")
 	}
 	if m.office == rules.Chair {
 		row.both = describeFact(m.figures.Both, m.figures.BothOpen)

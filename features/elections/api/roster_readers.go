@@ -6,12 +6,14 @@ import (
 	"slices"
 
 	"gongzhi/features/elections/papers"
+	"gongzhi/internal/access"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
 )
 
-// This file decides which particulars the roster shows: those that its reader gets on the papers of each election.
+// This file decides which particulars the roster shows. Those who appoint and keep the cadres get all, and any other
+// reader those that he gets on the papers of each election.
 
 // electionRights says what the user may read in one election. The zero value is that of a case that he does not see.
 type electionRights struct {
@@ -44,6 +46,10 @@ func (r *rosterReader) findRights(ctx context.Context, number, community string)
 }
 
 func (s *Service) loadElectionRights(ctx context.Context, number, community string) (may electionRights, err error) {
+	if readsWholeRoster(access.From(ctx), community) {
+		return electionRights{cards: true, roll: true, births: true}, nil
+	}
+
 	kase, hidden, err := s.Cases.HiddenFields(ctx, number)
 	if procedure.IsNotFound(err) {
 		return may, nil
@@ -72,7 +78,22 @@ func (s *Service) loadElectionRights(ctx context.Context, number, community stri
 	return may, err
 }
 
-// showResident returns what the filing form shows of a member, and his 户籍. Only readers of the roll get the roll's.
+// readsWholeRoster reports whether the user heads a community's street, or works in the organisation office of that
+// street or of its district.
+func readsWholeRoster(who *access.Principal, community string) bool {
+	units := who.Units()
+	return slices.ContainsFunc(who.Usable(), func(post record.Post) bool {
+		switch post.Role {
+		case procedure.StreetHead, procedure.StreetParty:
+			return post.Unit == units.StreetOf(community)
+		case procedure.Organisation:
+			return units[post.Unit].District == units[community].District
+		}
+		return false
+	})
+}
+
+// showResident returns what the filing form shows of a member, and the 户籍 for readers of the roll.
 func (r *rosterReader) showResident(
 	ctx context.Context, m seatedMember, c *sitting, party *electing.PartyRecord,
 ) (shown electing.Profile, err error) {
@@ -87,7 +108,7 @@ func (r *rosterReader) showResident(
 		}
 	}
 
-	shown = electing.Profile{Sex: m.Sex, Party: m.Party, Education: m.Education, Hukou: m.Entered.Hukou}
+	shown = electing.Profile{Sex: m.Sex, Party: m.Party, Affiliation: m.Affiliation, Education: m.Education}
 	if may.roll {
 		shown.Hukou = m.Hukou
 	}
@@ -102,7 +123,7 @@ func (r *rosterReader) showResident(
 		}
 	}
 
-	if shown.Hukou != m.Entered.Hukou || (shown.Born != "" && m.Entered.Born == "") {
+	if (shown.Hukou != "" && m.Entered.Hukou == "") || (shown.Born != "" && m.Entered.Born == "") {
 		r.readRolls[m.source.Number] = m.source.Title
 	}
 	return shown, nil

@@ -35,11 +35,8 @@ type StreetTotal struct {
 	Open      int    `json:"open" doc:"the number of valid elections in which seats wait for another ballot"`
 	Failed    int    `json:"failed" doc:"the number of elections in which too few took part, or the ballot is void"`
 	Waiting   int    `json:"waiting" doc:"the number of elections without a result yet"`
-	Voters    int64  `json:"voters" doc:"the number of voters on the rolls of the elections with a result"`
-	Took      int64  `json:"took" doc:"the number of voters who took part in the elections with a result, each in its last ballot that was neither a second ballot nor a tie-break"`
-	Share     string `json:"share" doc:"the turnout as a percentage, rounded down to two places"`
 
-	Turnouts []ModeTurnout `json:"turnouts,omitempty" doc:"the turnout for each way of electing that has a result. With more than one, voters, took and share add up different kinds of voters, and only these are turnouts"`
+	Turnouts []ModeTurnout `json:"turnouts,omitempty" doc:"the turnout for each way of electing that has a result; voters, households and representatives are never added up"`
 }
 
 // ModeTurnout is the turnout of the elections in which the same kind of people vote.
@@ -47,7 +44,7 @@ type ModeTurnout struct {
 	Mode   string `json:"mode" doc:"the way of electing: all_voters, household_reps or resident_reps"`
 	Label  string `json:"label" doc:"the people who vote, in Chinese"`
 	Voters int64  `json:"voters" doc:"the number of people who may vote"`
-	Took   int64  `json:"took" doc:"the number of those who took part"`
+	Took   int64  `json:"took" doc:"the number of those who took part, in each election's last ballot that was neither a second ballot nor a tie-break"`
 	Share  string `json:"share" doc:"the turnout as a percentage, rounded down to two places"`
 }
 
@@ -60,8 +57,6 @@ func (t *StreetTotal) findTurnout(mode rules.ElectionMode) (at int, isFound bool
 
 // addTurnout adds the turnout of one election.
 func (t *StreetTotal) addTurnout(mode rules.ElectionMode, voters, took int64) {
-	t.Voters, t.Took = t.Voters+voters, t.Took+took
-
 	at, isFound := t.findTurnout(mode)
 	if !isFound {
 		t.Turnouts = slices.Insert(t.Turnouts, at, ModeTurnout{Mode: string(mode), Label: mode.Label()})
@@ -94,7 +89,6 @@ func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled
 		q := quorumView(first, nil)
 		t.addTurnout(first.Election.Mode, rulings.TrueVoters(q.Voters), q.Took)
 	}
-	t.Share = rules.PercentFloor(t.Took, t.Voters)
 }
 
 // electionTotals returns the outcomes and turnout of each community's latest full election, summed up by street.
@@ -115,7 +109,7 @@ func (s *Service) electionTotals(ctx context.Context, in *unitInput) (*rest.Repl
 func (s *Service) sumByStreet(
 	ctx context.Context, unit string, cases []record.Case, planned []plannedElection,
 ) (ElectionTotals, error) {
-	all := ElectionTotals{Streets: []StreetTotal{}, Total: StreetTotal{Street: "合计", Share: rules.PercentFloor(0, 0)}}
+	all := ElectionTotals{Streets: []StreetTotal{}, Total: StreetTotal{Street: "合计"}}
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return all, err
@@ -166,10 +160,7 @@ func (t ElectionTotals) toWorksheet() table.Sheet {
 	sheet := table.Sheet{
 		Name:  "街道合计",
 		Texts: []float64{20},
-		Heads: []any{
-			"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果", "名单人数（有结果的）",
-			"参加投票", "投票率",
-		},
+		Heads: []any{"街道", "社区（个）", "已选出", "须再次投票", "不成立或无效", "还没有结果"},
 	}
 	for _, mode := range totalledModes {
 		who := "（" + mode.Label() + "）"
@@ -192,13 +183,8 @@ func (t ElectionTotals) toWorksheet() table.Sheet {
 // totalledModes are the ways of electing, in the order of their columns.
 var totalledModes = []rules.ElectionMode{rules.AllVoters, rules.HouseholdReps, rules.ResidentReps}
 
-// turnoutCells returns the sums over all ways of electing, and then the turnout of each way.
-func (t *StreetTotal) turnoutCells() []any {
-	cells := []any{t.Voters, t.Took, t.Share}
-	if t.Elections > 0 && t.Waiting == t.Elections {
-		cells = []any{"", "", t.Share}
-	}
-
+// turnoutCells returns the turnout of each way of electing.
+func (t *StreetTotal) turnoutCells() (cells []any) {
 	for _, mode := range totalledModes {
 		if at, isFound := t.findTurnout(mode); isFound {
 			cells = append(cells, t.Turnouts[at].Voters, t.Turnouts[at].Took, t.Turnouts[at].Share)

@@ -40,22 +40,13 @@ func TestExport_HasNoTurnoutBeforeAStationIsCounted(t *testing.T) {
 	require.NotContains(t, rows[0], "0.00%")
 }
 
-func TestExport_HasNoTurnoutForAStreetWithoutAResult(t *testing.T) {
-	t.Parallel()
-	totals := ElectionTotals{Total: StreetTotal{Elections: 2, Waiting: 2}}
-
-	require.NotContains(t, totals.toWorksheet().Rows[0], int64(0))
-}
-
 func TestExport_HasATurnoutForEachWayOfElecting(t *testing.T) {
 	t.Parallel()
 	total := StreetTotal{Elections: 3}
 	total.addTurnout(rules.ResidentReps, 40, 30)
-	require.Equal(t, []any{int64(40), int64(30), "75.00%"}, total.turnoutCells()[9:])
-
 	total.addTurnout(rules.AllVoters, 600, 500)
 	total.addTurnout(rules.AllVoters, 400, 300)
-	cells := total.turnoutCells()
-	require.EqualValues(t, 1040, cells[0], "the released column keeps its sum")
-	require.Equal(t, []any{int64(1000), int64(800), "80.00%", "", "", "", int64(40), int64(30), "75.00%"}, cells[3:])
+
+	require.Equal(t, []any{int64(1000), int64(800), "80.00%", "", "", "", int64(40), int64(30), "75.00%"},
+		total.turnoutCells())
 }

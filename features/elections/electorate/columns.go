@@ -34,6 +34,7 @@ const (
 	colAddress
 	colAge
 	colHousehold
+	colEducation
 )
 
 // MaxBytes is the largest file that Read reads.
@@ -155,6 +156,12 @@ func rollImportColumns() []table.Column {
 			Kind:    table.Ignored,
 			Example: "群众",
 			Also:    []string{"是否党员", "是否中共党员"},
+		},
+		colEducation: {
+			Head:  "文化程度",
+			Kind:  table.Ignored,
+			Extra: true,
+			Also:  []string{"学历", "最高学历", "教育程度", "受教育程度"},
 		},
 		colSettled: {
 			Head:    "到社区居住日期",

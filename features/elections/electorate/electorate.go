@@ -95,6 +95,8 @@ type Edition struct {
 	BeforePoll bool `json:"-"`
 	// Deferred are the people whom the import of this version has deferred. They are not read back with it.
 	Deferred []Elector `json:"-"`
+	// Housemates come with an import. They are stored beside the roll, and are part of no version.
+	Housemates []Elector `json:"-"`
 }
 
 // ResidentGroup is how many voters a group of residents (居民小组) has.
@@ -162,6 +164,8 @@ type Reader interface {
 	// Namesakes returns the voters of the newest version who have one of the names, compared with
 	// NormalizeName, by number.
 	Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
+	// Bearers is Namesakes with the housemates of the households' representatives, who have no number.
+	Bearers(ctx context.Context, number string, names []string) ([]electing.RollLine, error)
 	// StruckSince returns the people of a version or of later ones who are not on the newest, in the order
 	// of their removal.
 	StruckSince(ctx context.Context, number string, version int) ([]Struck, error)

@@ -1,8 +1,10 @@
 package electorate
 
 import (
-	"regexp"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
 
 	"gongzhi/internal/domain/table"
 	"gongzhi/procedure/election/electing"
@@ -12,7 +14,9 @@ import (
 // shown on no page of the roll, and are not part of its Fingerprint. Each is empty if the table does not tell it.
 type Particulars struct {
 	Born      string `json:"born,omitempty" hidden:"true"`      // 1978-05
-	Education string `json:"education,omitempty" hidden:"true"` // as a nomination writes it: 大专
+	Education string `json:"education,omitempty" hidden:"true"` // as the table writes it: 初中
+	// Affiliation is the 政治面貌 as the table writes it: 群众.
+	Affiliation string `json:"affiliation,omitempty" hidden:"true"`
 	// IsKindStated is false if the import has assumed the voter's Kind.
 	IsKindStated bool `json:"kind_stated,omitempty" hidden:"true"`
 	// EligibleOn is the first election day on which a deferred person may vote: see Report.Deferred.
@@ -29,16 +33,17 @@ func (v Elector) ForDisplay() Elector {
 // Line returns all that the roll knows of the voter, for the procedures.
 func (v Elector) Line() electing.RollLine {
 	return electing.RollLine{
-		No:        v.No,
-		Name:      v.Name,
-		Group:     v.Group,
-		Home:      v.Home,
-		Party:     v.Party,
-		Hukou:     v.hukou(),
-		Sex:       v.Sex,
-		ID:        v.ID,
-		Born:      v.Born,
-		Education: v.Education,
+		No:          v.No,
+		Name:        v.Name,
+		Group:       v.Group,
+		Home:        v.Home,
+		Party:       v.Party,
+		Hukou:       v.hukou(),
+		Sex:         v.Sex,
+		ID:          v.ID,
+		Born:        v.Born,
+		Education:   v.Education,
+		Affiliation: electing.Affiliation{Word: v.Affiliation, IsMember: v.Party == member},
 	}
 }
 
@@ -53,25 +58,28 @@ func (v Elector) hukou() string {
 	return ""
 }
 
-// educationHeading matches the headings of a column with the voters' education.
-var educationHeading = regexp.MustCompile(`^((最高)?学历|(文化|受?教育)程度)$`)
+// readWord returns the short text of a cell that papers print as it is. It returns "" for a placeholder, for a mere yes
+// or no, and for a text that is too long for a paper's cell.
+func readWord(row *table.Row, column int) string {
+	const longest = 20
+	text := strings.Join(strings.Fields(norm.NFKC.String(row.Cell(column).Text)), "")
+	if table.IsPlaceholder(text) || yesOrNo.Meaning(text) != "" || utf8.RuneCountInString(text) > longest {
+		return ""
+	}
+	return text
+}
 
-// educationWords maps the words that tables use to the levels of a nomination.
-var educationWords = table.Synonyms(map[string]string{
-	"初中及以下": "初中及以下 初中以下 初中 小学 文盲 未上学",
-	"高中或中专": "高中或中专 高中 中专 普通高中 职高 职业高中 技校 中技 中职 中师 高中/中专",
-	"大专":    "大专 专科 大学专科 高职",
-	"本科":    "本科 大学 大学本科 大本",
-	"研究生":   "研究生 硕士 博士 硕士研究生 博士研究生 在职研究生",
+var yesOrNo = table.YesNo(table.Column{}, "", "")
+
+// educationLevels maps the words that tables use to the two levels that statistics tell apart.
+var educationLevels = table.Synonyms(map[string]string{
+	"school": "初中及以下 初中以下 初中 小学 文盲 未上学 " +
+		"高中或中专 高中 中专 普通高中 职高 职业高中 技校 中技 中职 中师 高中/中专",
+	"college": "大专 专科 大学专科 高职 本科 大学 大学本科 大本 研究生 硕士 博士 硕士研究生 博士研究生 在职研究生",
 })
 
-// readEducation sets the education of the drafts whose table has such a column. An unknown word leaves it empty. The
-// column is not one of the Spec, so that a file gets the same questions with and without this reading.
-func (r *reader) readEducation() {
-	texts := r.TakeUnusedColumn(educationHeading)
-	for _, d := range r.drafts {
-		if text := texts[d.row]; text != "" {
-			d.voter.Education = educationWords(strings.TrimSuffix(text, "学历"))
-		}
-	}
+// IsCollege reports whether an education is 大专 or higher, and whether its word tells that.
+func IsCollege(education string) (is, isKnown bool) {
+	level := educationLevels(strings.TrimSuffix(education, "学历"))
+	return level == "college", level != ""
 }

@@ -38,9 +38,10 @@ type Report struct {
 	table.Summary
 	Voters []Elector `json:"-"` // the file's valid voters, numbered
 	// Deferred are those who are left out only because election day comes too early for them.
-	Deferred []Elector `json:"-"`
-	Rows     int       `json:"rows"`
-	Kept     int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
+	Deferred   []Elector `json:"-"`
+	Housemates []Elector `json:"-"` // in an election by households
+	Rows       int       `json:"rows"`
+	Kept       int       `json:"kept" doc:"voters of the current version, to which the file is added; 0: it replaces them"`
 }
 
 // Read parses and validates the roll file called name, and stores nothing. The report holds the valid voters and
@@ -125,8 +126,10 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 		r.drafts = append(r.drafts, r.readPerson(row))
 	}
 
-	r.readEducation()
 	r.checkAges()
+	if o.Mode == rules.HouseholdReps && !o.typed {
+		report.Housemates = r.takeHousemates()
+	}
 	r.checkDuplicates()
 	for _, d := range r.drafts[report.Kept:] {
 		if d.row.Good() {
@@ -144,7 +147,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 		}
 	}
 
-	report.Rows = len(report.Voters) + report.BadRows + report.LeftRows
+	report.Rows = len(report.Voters) + len(report.Housemates) + report.BadRows + report.LeftRows
 	return report
 }
 
@@ -166,6 +169,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	d := &draft{row: row, home: places.Of(row)}
 	v := &d.voter
 	v.Name, v.Traits = row.Require(colName), readTraits(row)
+	v.Education, v.Affiliation = readWord(row, colEducation), readWord(row, colParty)
 	if group := row.Require(colGroup); group != "" { // the first spelling of a group is its name
 		key := identity.GroupKey(group)
 		v.Group = cmp.Or(r.groups[key], group)

@@ -11,12 +11,12 @@ import (
 
 // Pick is a voter as a form's picker shows one. Of the traits it has only the sex, which a nomination must state.
 type Pick struct {
-	No    string `json:"no"`
+	No    string `json:"no" doc:"the number on the roll; empty for somebody who lives with a household's representative"`
 	Name  string `json:"name"`
 	Group string `json:"group"`
 	Home  string `json:"home,omitempty"`
 	Sex   string `json:"sex,omitempty" doc:"the voter's sex: female or male; empty if neither the roll nor the identity number says"`
-	Kind  Kind   `json:"kind"`
+	Kind  Kind   `json:"kind,omitempty"`
 	// Namesake is true if the name alone does not identify the voter.
 	Namesake bool `json:"namesake,omitempty" doc:"whether another voter has the same name"`
 }
@@ -69,8 +69,17 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 		}
 	}
 
+	lines, err := r.Bearers(ctx, number, terms)
+	if err != nil {
+		return nil, err
+	}
+	housemates := electing.IndexRoll(slices.DeleteFunc(lines, func(l electing.RollLine) bool { return l.No != "" }))
+
 	for i := range found {
 		f := &found[i]
+		for _, l := range housemates[wanted[i].name] {
+			f.Exact = append(f.Exact, Pick{Name: l.Name, Group: l.Group, Home: l.Home, Sex: l.KnownSex()})
+		}
 		for _, picks := range [][]Pick{f.Exact, f.Similar} {
 			for j, p := range picks {
 				picks[j].Namesake = bearers[NormalizeName(p.Name)] > 1

@@ -219,7 +219,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 		m.Sex = p.Sex
 		m.Born = p.Born
 		m.Education = p.Education
-		m.Party = partyLabels[p.Party]
+		m.Party = p.Affiliation.Label(p.Party)
 	} else if electing.HasName(all[len(all)-1].result.Women, seat.Name) {
 		m.Sex = "女"
 	}

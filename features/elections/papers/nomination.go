@@ -55,7 +55,7 @@ func newNominee(p electing.Person) Nominee {
 		Sex:        p.Sex,
 		Born:       p.Born,
 		Education:  p.Education,
-		Party:      partyLabels[p.Party],
+		Party:      p.Affiliation.Label(p.Party),
 		Nominator:  p.Nominator,
 		Signed:     p.Signed,
 		Reason:     p.Reason,

@@ -10,12 +10,6 @@ import (
 	"gongzhi/rules/identity"
 )
 
-// partyLabels are the words for the values of Party membership (政治面貌).
-var partyLabels = map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}
-
-// PartyLabel returns the word for a value of Party membership, or "" if that is unknown.
-func PartyLabel(value string) string { return partyLabels[value] }
-
 // knownPeople are the records from which the papers of an election complete a person, as the statistics do.
 type knownPeople struct {
 	entered map[string]electing.Profile // by name, as far as the reader may see the form
@@ -39,7 +33,7 @@ func (s Source) loadKnownPeople(ctx context.Context, e election, names []string)
 		}
 	}
 
-	lines, err := s.Rolls.Namesakes(ctx, e.kase.Number, names)
+	lines, err := s.Rolls.Bearers(ctx, e.kase.Number, names)
 	k.roll = electing.IndexRoll(lines)
 	return k, err
 }
@@ -71,7 +65,7 @@ func (k knownPeople) complete(p electing.Person) electing.Person {
 	entered := k.entered[p.Name]
 	entered.No, entered.Party = p.No, p.Party
 	known, _ := k.describe(p.Name, entered)
-	p.Party = known.Party
+	p.Party, p.Affiliation = known.Party, known.Affiliation
 	p.Sex = cmp.Or(p.Sex, known.SexLabel())
 	p.Born = cmp.Or(p.Born, electing.FormatMonth(known.Born))
 	p.Education = cmp.Or(p.Education, known.Education)
@@ -136,7 +130,7 @@ func (s Source) completeWinners(ctx context.Context, e election, title string, c
 		nominee := slicex.First(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, m.Name) })
 		row := DescribeMember(m.Name, entered[cmp.Or(nominee.Name, m.Name)], m.Sex == "女", known.roll, known.party)
 		winners[i].Sex, winners[i].Education = row.SexLabel(), row.Education
-		winners[i].Party, winners[i].PartyPost = PartyLabel(row.Party), row.PartyPost
+		winners[i].Party, winners[i].PartyPost = row.PartyLabel(), row.PartyPost
 
 		// Without a hidden identity number, a namesake's line of the roll may seem to fit.
 		nominee.Name = m.Name

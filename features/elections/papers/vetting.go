@@ -205,7 +205,7 @@ func (s Source) loadCommitteeVetting(ctx context.Context, e election) (v Vetting
 
 			row := newVetted(name, entered, p)
 			row.isCardWithheld = isCardWithheld
-			row.Party, row.Office = partyLabels[p.Party], contest.Office.Label()
+			row.Party, row.Office = p.PartyLabel(), contest.Office.Label()
 			v.Candidates = append(v.Candidates, row)
 		}
 	}

@@ -66,11 +66,10 @@ func (w *Writer) updateDeferred(tx *gorm.DB, number string, further, added []ele
 	batch := rand.Text()[:8] // a key of an earlier import names nobody else
 	for i, person := range further {
 		person.No = batch + electorate.FormatNumber(i)
-		row, err := newVoterRow(people, number, 0, person)
+		row, err := voterRow{CaseNumber: number, No: person.No, Until: noVersion}.withVoter(people, person)
 		if err != nil {
 			return err
 		}
-		row.Until = noVersion
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store a deferred voter: %w", err)
 		}

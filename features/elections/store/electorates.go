@@ -86,26 +86,20 @@ func decryptVoters(people rolls.Roll, rows []voterRow) ([]electorate.Elector, er
 	return db.Convert(rows, func(r voterRow) (electorate.Elector, error) { return r.decrypt(people) })
 }
 
-func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elector) (voterRow, error) {
-	row := voterRow{
-		CaseNumber: number,
-		No:         v.No,
-		Since:      since,
-		Residents:  v.Group,
-		Name:       people.Name(electorate.NormalizeName(v.Name)),
-		Number:     v.Number,
-		Shown:      v.Shown,
-	}
-	if err := db.CheckText(row.Residents); err != nil {
-		return row, err
+// withVoter returns the row, which has its key, filled with a voter.
+func (r voterRow) withVoter(people rolls.Roll, v electorate.Elector) (voterRow, error) {
+	r.Residents, r.Name = v.Group, people.Name(electorate.NormalizeName(v.Name))
+	r.Number, r.Shown = v.Number, v.Shown
+	if err := db.CheckText(r.Residents); err != nil {
+		return r, err
 	}
 
 	var err error
-	if row.Traits, err = db.Encode(v.Traits); err != nil {
-		return row, err
+	if r.Traits, err = db.Encode(v.Traits); err != nil {
+		return r, err
 	}
-	row.Body, err = people.Seal(row.encryptionLabel(), v)
-	return row, err
+	r.Body, err = people.Seal(r.encryptionLabel(), v)
+	return r, err
 }
 
 func searchIndexEntry(v electorate.Elector) rolls.Text {
@@ -226,6 +220,11 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 // Namesakes returns the voters of the newest version who have one of the names.
 func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
 	return r.findLinesByName(ctx, number, names, "until = 0")
+}
+
+// Bearers returns the voters of the newest version and their housemates who have one of the names.
+func (r *Reader) Bearers(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
+	return r.findLinesByName(ctx, number, names, fmt.Sprintf("until IN (0, %d)", housemateMark))
 }
 
 // StruckOff returns the roll lines that a later version has removed or replaced, limited to those that have

@@ -228,3 +228,31 @@ func testDeferredVoters(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.Empty(t, struck)
 }
+
+// testParticulars: a second import of the same voters replaces what is kept for candidates, and adds no version.
+func testParticulars(t *testing.T, b bundle) {
+	ctx, number := t.Context(), "XW-XJ-2026-001"
+	roll := electionstest.Voters(1, 2)
+	names := []string{"家甲", "家乙", roll[0].Name}
+	for _, housemate := range names[:2] {
+		roll[0].Education = "学历" + housemate
+		edition := electorate.Edition{At: storetest.Now, Housemates: []electorate.Elector{{Name: housemate}}}
+		stored, err := b.BringElectorate(ctx, number, electorate.Place{Day: "2026-11-22"}, roll, edition)
+		require.NoError(t, err)
+		require.Equal(t, [2]int{1, 2}, [2]int{stored.Version, stored.Voters})
+
+		bearers, err := b.Bearers(ctx, number, names)
+		require.NoError(t, err)
+		require.Equal(t, []electing.RollLine{{Name: housemate}, roll[0].Line()}, bearers)
+	}
+
+	voters, err := b.Namesakes(ctx, number, names[:2])
+	require.NoError(t, err)
+	require.Empty(t, voters)
+	struck, err := b.StruckSince(ctx, number, 1)
+	require.NoError(t, err)
+	require.Empty(t, struck)
+	found, err := electorate.Search(ctx, b, number, []string{"家乙"})
+	require.NoError(t, err)
+	require.Equal(t, []electorate.Pick{{Name: "家乙"}}, found[0].Exact)
+}

@@ -45,6 +45,7 @@ var suite = map[string]func(*testing.T, bundle){
 	"Electorate/Struck":   testStruckVoters,
 	"Electorate/Former":   testFormerRoll,
 	"Electorate/Deferred": testDeferredVoters,
+	"Electorate/Reimport": testParticulars,
 }
 
 // bundle is the core store with that of the feature.

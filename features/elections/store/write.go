@@ -49,8 +49,8 @@ func rollSettledError() error {
 }
 
 // BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its
-// number and fingerprint. If the voters equal the newest version, it returns that one. It refuses an empty list
-// and a settled roll.
+// number and fingerprint. If the voters equal the newest version, it stores only their particulars and housemates,
+// and returns that one. It refuses an empty list and a settled roll.
 func (w *Writer) BringElectorate(
 	ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition,
 ) (electorate.Edition, error) {
@@ -75,14 +75,27 @@ func (w *Writer) BringElectorate(
 			return err
 		}
 
+		people, err := w.rolls.Roll(tx, number)
+		if err != nil {
+			return err
+		}
+		if err := tx.Delete(&voterRow{}, "case_number = ? AND until = ?", number, housemateMark).Error; err != nil {
+			return fmt.Errorf("delete the former housemates: %w", err)
+		}
+
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
 		latest, err := readNewestVersion(tx, *row)
 		if err != nil {
 			return err
 		}
 		if latest.Fingerprint == v.Fingerprint {
-			v, err = latest.version()
-			return err
+			if err := insertHousemates(tx, people, number, row.Version, v.Housemates); err != nil {
+				return err
+			}
+			if v, err = latest.version(); err != nil {
+				return err
+			}
+			return updateParticulars(tx, people, number, voters)
 		}
 
 		row.District = p.District
@@ -94,10 +107,6 @@ func (w *Writer) BringElectorate(
 			return fmt.Errorf("end the former version: %w", err)
 		}
 
-		people, err := w.rolls.Roll(tx, number)
-		if err != nil {
-			return err
-		}
 		if err := people.DropTexts(tx); err != nil { // the newest version is searched
 			return err
 		}
@@ -126,8 +135,9 @@ func insertVersion(
 	for part := range slices.Chunk(voters, batchSize) {
 		rows, texts := make([]voterRow, len(part)), make([]rolls.Text, len(part))
 		for i, voter := range part {
+			key := voterRow{CaseNumber: row.CaseNumber, No: voter.No, Since: v.Version}
 			var err error
-			if rows[i], err = newVoterRow(people, row.CaseNumber, v.Version, voter); err != nil {
+			if rows[i], err = key.withVoter(people, voter); err != nil {
 				return err
 			}
 			texts[i] = searchIndexEntry(voter)
@@ -138,6 +148,10 @@ func insertVersion(
 		if err := tx.Create(&rows).Error; err != nil {
 			return fmt.Errorf("store voters: %w", err)
 		}
+	}
+
+	if err := insertHousemates(tx, people, row.CaseNumber, v.Version, v.Housemates); err != nil {
+		return err
 	}
 
 	row.Version, row.Voters = v.Version, v.Voters

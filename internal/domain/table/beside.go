@@ -40,27 +40,6 @@ func (r *Row) RelationTo(who string) (relation string, found bool) {
 	return "", false
 }
 
-// TakeUnusedColumn returns each row's text, without spaces, in the first column that the import does not otherwise use
-// and whose heading matches. That heading is then no longer reported as unused. No question changes.
-func (t *Table) TakeUnusedColumn(heading *regexp.Regexp) map[*Row]string {
-	texts := map[*Row]string{}
-	for _, b := range t.blocks {
-		i := slices.IndexFunc(b.unused, func(at int) bool { return heading.MatchString(b.columnKey(at)) })
-		if i < 0 {
-			continue
-		}
-
-		at := b.unused[i]
-		t.Unused = slices.DeleteFunc(t.Unused, func(title string) bool { return title == b.title(at) })
-		for _, row := range t.Rows {
-			if row.block == b {
-				texts[row] = foldWidth(removeSpaces(cellAt(row.line.cells, at).Text))
-			}
-		}
-	}
-	return texts
-}
-
 // AssumeLeftOut leaves rows out for the reason why, whatever is wrong with them, and lists that as one assumption with
 // the given text. about identifies it. If the user disagrees, the rows stay as they are.
 func (t *Table) AssumeLeftOut(rows []*Row, about, text, why string) {

@@ -228,8 +228,11 @@ func (t *Table) Merge(into, row *Row, appended ...int) {
 			into.cellErrors = append(into.cellErrors, f)
 		}
 	}
-	row.mergedInto, row.cellErrors = into, nil
+	row.MergeInto(into)
 }
+
+// MergeInto marks r as a part of another row, whose cells stay as they are. It drops r's errors.
+func (r *Row) MergeInto(into *Row) { r.mergedInto, r.cellErrors = into, nil }
 
 const entrySeparator = "；"
 

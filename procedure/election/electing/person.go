@@ -34,6 +34,7 @@ func (p Profile) completedBy(other Profile) Profile {
 	p.Born = cmp.Or(p.Born, other.Born)
 	p.Card = cmp.Or(p.Card, other.Card)
 	p.Education = cmp.Or(p.Education, other.Education)
+	p.Affiliation = cmp.Or(p.Affiliation, other.Affiliation)
 	return p
 }
 
@@ -75,11 +76,12 @@ func (l RollLine) KnownSex() string {
 
 func (l RollLine) profile() Profile {
 	return Profile{
-		Sex:       l.KnownSex(),
-		Party:     l.Party,
-		Hukou:     l.Hukou,
-		Born:      l.Born,
-		Education: l.Education,
+		Sex:         l.KnownSex(),
+		Party:       l.Party,
+		Hukou:       l.Hukou,
+		Born:        l.Born,
+		Education:   l.Education,
+		Affiliation: l.Affiliation,
 	}
 }
 

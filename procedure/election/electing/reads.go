@@ -49,6 +49,8 @@ type Electorates interface {
 	Residents(ctx context.Context, community string, names []string) (Residents, error)
 	// Namesakes returns the lines of that roll with one of the names, ignoring spacing and remarks.
 	Namesakes(ctx context.Context, number string, names []string) ([]RollLine, error)
+	// Bearers is Namesakes with the housemates of the households' representatives, who may stand but have no number.
+	Bearers(ctx context.Context, number string, names []string) ([]RollLine, error)
 	// StruckOff returns the lines with such names that only earlier versions of the roll have.
 	StruckOff(ctx context.Context, number string, names []string) ([]RollLine, error)
 }

@@ -87,15 +87,16 @@ type Removal struct {
 
 // Person is a person who was nominated for an office. All texts are in Chinese, and empty if unknown.
 type Person struct {
-	Name      string // the name, as on the ballot
-	No        string // the number on the voters' roll
-	Office    rules.Office
-	Sex       string
-	Party     string // 政治面貌: secretary, member, none or empty
-	Born      string // 1978年5月
-	Education string
-	Reason    string // the reason for the nomination
-	Nominator string
+	Name        string // the name, as on the ballot
+	No          string // the number on the voters' roll
+	Office      rules.Office
+	Sex         string
+	Party       string // 政治面貌: secretary, member, none or empty
+	Affiliation Affiliation
+	Born        string // 1978年5月
+	Education   string
+	Reason      string // the reason for the nomination
+	Nominator   string
 	// Nominators are the voters who signed, as far as their names were entered.
 	Nominators []string
 	Signed     int64     // voters who nominated together

@@ -21,8 +21,9 @@ type RollLine struct {
 	Sex string
 	// ID is the identity number without the date of birth. Born is that date's month, as in 1978-05, or empty.
 	ID, Born string
-	// Education is the level as a nomination writes it, or empty.
-	Education string
+	// Education is as the roll writes it, or empty.
+	Education   string
+	Affiliation Affiliation
 }
 
 // RollNumber pads a typed roll number to five digits: 12 becomes 00012. Other text is only normalised by

@@ -32,9 +32,6 @@ func TestElection_TheBoardShowsABallotThatFailedByOneVoter(t *testing.T) {
 			Street:    "合计",
 			Elections: 1,
 			Failed:    1,
-			Voters:    1000,
-			Took:      500,
-			Share:     "50.00%",
 			Turnouts: []electionapi.ModeTurnout{
 				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 500, Share: "50.00%"},
 			},
@@ -63,7 +60,7 @@ func TestElection_NobodyIsShownAsElectedBeforeTheWitnessConfirms(t *testing.T) {
 		members := result.Offices[2]
 		require.Equal(t, []int64{251, 0, 1}, []int64{members.Need, members.Votes[2].Missing, members.Votes[3].Missing})
 		require.Equal(t, electionapi.BallotOutcome{State: "decided", Label: "当选 5 人"}, *e.Row().Outcome)
-		require.Equal(t, []string{"1", "501", "50.10%"}, e.LastCells("街道合计", "已选出", "参加投票", "投票率"))
+		require.Equal(t, []string{"1", "50.10%"}, e.LastCells("街道合计", "已选出", "投票率（全体有选举权的居民）"))
 		e.To("2026-12-03")
 		require.Equal(t, []string{"done", "skipped"}, e.states("vote", "second_ballot"))
 		require.Equal(t, []string{"2026-12-02 不需要"}, e.LastCells("进度", "另行选举的最后一天"))
@@ -75,6 +72,7 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 		e.UntilPoll("一站")
 		e.Vote(600, map[string]int{"主甲": 400, "副甲": 400, "委甲": 400, "委戊": 400, "委乙": 200, "委丙": 100})
 		require.Equal(t, "当选 4 人，须另行选举", e.Row().Outcome.Label)
+		require.Contains(t, readRoster(t, e.Street), "居委会尚缺 1 人")
 		require.Equal(t, []string{"主乙", "副乙", "委丙", "委乙"}, e.Choices("standing"))
 		require.Equal(t, []string{"主甲", "副甲", "委戊", "委甲"}, e.Choices("elected"))
 		e.To("2026-12-03")
@@ -86,13 +84,11 @@ func TestElection_ASecondBallotIsDoneOnlyOnceItIsHeld(t *testing.T) {
 		e.Vote(550, map[string]int{"委乙": 300})
 		require.Equal(t, []string{"done"}, e.states("second_ballot"))
 		require.Equal(t, []string{"2026-12-04 已办"}, e.LastCells("进度", "另行选举的最后一天"))
+		require.NotContains(t, readRoster(t, e.Street), "尚缺")
 		require.Equal(t, electionapi.StreetTotal{
 			Street:    "合计",
 			Elections: 1,
 			Decided:   1,
-			Voters:    1000,
-			Took:      600,
-			Share:     "60.00%",
 			Turnouts: []electionapi.ModeTurnout{
 				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 600, Share: "60.00%"},
 			},

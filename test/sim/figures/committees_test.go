@@ -74,6 +74,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 		e.To("2026-11-22")
 		e.Vote(11, elections.EvenVotes(11, elections.FiveWinners...))
 		check("after the count")
+		assert.Contains(t, fmt.Sprint(readSheetsAs(t, e.Street, "/committees.xlsx")), "尚未经街道备案")
 
 		e.Do(e.Street, "review", "agree", nil)
 		e.Do(e.Street, "handover", "submit", nil)

@@ -68,8 +68,16 @@ func checkRosterReaders(t *testing.T, e *elections.ScriptedElection) {
 	assert.Equal(t, "主甲|书记|主任|1972年3月|外地户籍|", lines[0])
 	assert.Contains(t, lines, "委乙|委员||1990年3月||", "takes nothing from her namesake")
 	assert.Contains(t, lines[len(lines)-1], "未登记")
-	assert.NotContains(t, fmt.Sprint(lines), "未查到")
+	assert.NotRegexp(t, "未查到|尚缺|备案", fmt.Sprint(lines))
 	assert.Empty(t, caveat)
+
+	street := e.W.StreetOf(elections.ScriptedCommunity)
+	for _, actor := range []*sim.Actor{
+		e.W.Actor(street, procedure.StreetHead), e.W.Appoint(street, procedure.StreetParty),
+	} {
+		whole, _ := read(actor, own)
+		assert.Equal(t, lines, whole, actor.Name)
+	}
 
 	lines, caveat = read(e.Street, own)
 	assert.Contains(t, lines, "主甲|书记|主任|1972年3月|外地户籍|")
@@ -78,6 +86,7 @@ func checkRosterReaders(t *testing.T, e *elections.ScriptedElection) {
 
 	worker := e.W.Appoint(elections.ScriptedCommunity, procedure.GridWorker)
 	lines, _ = read(worker, own)
+	assert.Contains(t, lines, "主甲|书记|主任|（无权查看）|（无权查看）|")
 	assert.Contains(t, lines, "委甲|委员|委员|（无权查看）|（无权查看）|")
 	assert.NotContains(t, sim.ReadPaper(t, worker, e.Case, "election.filing", "委甲"), "1976年3月")
 
@@ -123,6 +132,7 @@ func checkDeaths(t *testing.T, e *elections.ScriptedElection) {
 		}
 	}
 	assert.Equal(t, []string{"主甲", "委乙"}, party)
+	assert.Contains(t, fmt.Sprint(readSheetsAs(t, e.Street, "/committees.xlsx")), "居委会尚缺 2 人")
 	assert.EqualValues(t, 2, readPage(auditor, "/committees").numbers["parties[].people"])
 }
 

@@ -162,9 +162,6 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 			Street:    "合计",
 			Elections: 1,
 			Decided:   1,
-			Voters:    1000,
-			Took:      600,
-			Share:     "60.00%",
 			Turnouts: []electionapi.ModeTurnout{
 				{Mode: "all_voters", Label: "全体有选举权的居民", Voters: 1000, Took: 600, Share: "60.00%"},
 			},

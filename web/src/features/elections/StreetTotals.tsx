@@ -3,22 +3,24 @@ import { PlainTable } from "../../components/PlainTable";
 import { grouped } from "../../lib/votes";
 import { useTotals } from "./api";
 
-type Turnout = NonNullable<StreetTotal["turnouts"]>[number];
-
-/** Says something of each way of electing, since residents, households and representatives cannot be added up. */
-function byMode(total: StreetTotal, say: (turnout: Turnout) => string): string {
-  const turnouts = total.turnouts ?? [];
-  return turnouts.map((t) => (turnouts.length > 1 ? `${t.label} ${say(t)}` : say(t))).join("；") || "—";
+/** A line for each way of electing, since residents, households and representatives cannot be added up. */
+function Turnouts({ total }: { total: StreetTotal }) {
+  return (
+    total.turnouts?.map((t) => (
+      <div key={t.mode}>
+        {t.label} <span className="num">{t.share}</span>{" "}
+        <span className="muted num">{`${grouped(t.took)}/${grouped(t.voters)}`}</span>
+      </div>
+    )) ?? "—"
+  );
 }
 
-const columns: [title: string, cell: (t: StreetTotal) => string | number][] = [
+const columns: [title: string, cell: (t: StreetTotal) => number][] = [
   ["社区", (t) => t.elections],
   ["已选出", (t) => t.decided],
   ["须再次投票", (t) => t.open],
   ["不成立或无效", (t) => t.failed],
   ["暂无结果", (t) => t.waiting],
-  ["参加投票", (t) => byMode(t, (mode) => `${grouped(mode.took)} / ${grouped(mode.voters)}`)],
-  ["投票率", (t) => byMode(t, (mode) => mode.share)],
 ];
 
 /** The results and turnout of each street. Hidden until a community has a result, and in a partial view. */
@@ -31,7 +33,7 @@ export function StreetTotals({ filter }: { filter: { unit?: string } }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="totals-title">
       <h2 id="totals-title">街道合计</h2>
-      <PlainTable className="plain-table card-table" titles={["街道", ...columns.map(([title]) => title)]}>
+      <PlainTable className="plain-table card-table" titles={["街道", ...columns.map(([title]) => title), "投票率"]}>
         {rows.map((t) => (
           <tr key={t.street}>
             <th scope="row" className="card-title">
@@ -43,6 +45,10 @@ export function StreetTotals({ filter }: { filter: { unit?: string } }) {
                 {cell(t)}
               </td>
             ))}
+            <td>
+              <span className="only-card muted">投票率</span>
+              <Turnouts total={t} />
+            </td>
           </tr>
         ))}
       </PlainTable>

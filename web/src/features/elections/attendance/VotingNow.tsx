@@ -19,10 +19,7 @@ export function VotingNow({ filter }: { filter: { unit?: string } }) {
       </h2>
       {!now.partial && (
         <p>
-          已领票 <strong className="num came-sum">{grouped(now.came)}</strong>{" "}
-          <span className="muted num">
-            / {grouped(now.voters)} 人，{share(now.came, now.voters)}
-          </span>
+          已领票 <strong className="num came-sum">{grouped(now.came)}</strong> 张
           {silent > 0 && <span className="muted">；{silent} 个社区尚未登记领票</span>}
         </p>
       )}

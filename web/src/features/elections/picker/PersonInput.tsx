@@ -2,7 +2,7 @@ import { AutoComplete, Input } from "antd";
 import { useState } from "react";
 import { useDebounced } from "../../../lib/useDebounced";
 import { useRollSearch } from "./api";
-import { describe, type Person } from "./terms";
+import { describe, keyOf, type Person } from "./terms";
 
 interface Props {
   label: string;
@@ -48,10 +48,10 @@ export function PersonInput({ label, number, value, onChange }: Props) {
         placeholder="姓名或编号"
         popupMatchSelectWidth={280}
         defaultActiveFirstOption={!value.no && found?.exact.length === 1}
-        options={matches.map((p) => ({ value: `#${p.no}`, label: `${p.name} ${describe(p)}` }))}
+        options={matches.map((p) => ({ value: `#${keyOf(p)}`, label: `${p.name} ${describe(p)}` }))}
         onFocus={() => setFocused(true)}
         onBlur={() => setFocused(false)}
-        onChange={(text: string) => onChange(matches.find((p) => `#${p.no}` === text) ?? { name: text })}
+        onChange={(text: string) => onChange(matches.find((p) => `#${keyOf(p)}` === text) ?? { name: text })}
       />
       {value.no && <span className="muted num">{describe({ ...value, sex: undefined })}</span>}
     </span>

@@ -6,7 +6,7 @@ import { errorMessage } from "../../../api/errors";
 import type { RollFound } from "../../../api/types";
 import { useDebounced } from "../../../lib/useDebounced";
 import { mostTerms, rollSearch, useRollSearch } from "./api";
-import { describe, entriesOf, isName, meant, type Person, personOf, repeatsOf } from "./terms";
+import { describe, entriesOf, isName, keyOf, meant, type Person, personOf, repeatsOf } from "./terms";
 
 interface Props {
   id: string;
@@ -62,7 +62,7 @@ function interpret(text: string, pairs: boolean, found: RollFound[] | undefined)
     }
     const one = meant(f);
     const listed = entries.length === 1 || f.exact.length === 0 ? [...f.exact, ...f.similar] : f.exact;
-    const offers: Offer[] = listed.map((p) => ({ key: p.no, people: [p], sure: p === one }));
+    const offers: Offer[] = listed.map((p) => ({ key: keyOf(p), people: [p], sure: p === one }));
     if (f.exact.length === 0 && isName(term)) {
       offers.push({ key, people: [{ name: term }], sure: false, note: "未列入名单，以输入的姓名为准" });
     }

@@ -43,20 +43,14 @@ it("never guesses between namesakes, nor from part of a name", () => {
   expect(listedName(wang)).toBe("王芳（00001）");
 });
 
-it("fills a row with what the roll knows and the schema has", () => {
+it("fills a row with what the schema has, but not with the hukou, which only readers of the roll see", () => {
   const nominee = { properties: { name: {}, no: {}, sex: {}, hukou: {}, office: {} } };
   const proxy = { properties: { voter: {}, voter_no: {}, agent: {}, agent_no: {} } };
   const filled = (schema: typeof nominee | typeof proxy) =>
     slotsOf(schema).reduce((row, slot) => withPerson(row, slot, wang, schema), {});
-  expect(filled(nominee)).toEqual({ name: "王芳", no: "00001", sex: "female", hukou: "elsewhere" });
+  expect(filled(nominee)).toEqual({ name: "王芳", no: "00001", sex: "female" });
   expect(filled(proxy)).toEqual({ voter: "王芳", voter_no: "00001", agent: "王芳", agent_no: "00001" });
   expect(withPerson(filled(nominee), { name: "name", no: "no" }, { name: "李四" }, nominee).no).toBeUndefined();
-});
-
-it("leaves the hukou of a local voter open, since the roll may have assumed it", () => {
-  const nominee = { properties: { name: {}, hukou: {} } };
-  const row = withPerson({}, { name: "name", no: "no" }, { name: "李四", kind: "local" }, nominee);
-  expect(row).toEqual({ name: "李四" });
 });
 
 it("offers each person once, and namesakes with their numbers", () => {

@@ -27,13 +27,11 @@ export function fitted(row: Row, { properties = {} }: FieldSchema): Row {
   return Object.fromEntries(Object.entries(row).filter(([key, v]) => key in properties && v !== undefined && v !== ""));
 }
 
-/** Puts a person into a row, with what the roll knows. */
+/** Puts a person into a row, with the sex and the group. More people read a form than the roll, so nothing else. */
 export function withPerson(row: Row, slot: Slot, p: Person, schema: FieldSchema): Row {
   const known = slot.name === "name" && {
     ...(p.sex && { sex: p.sex }),
     ...(p.group && { group: p.group }),
-    // An import assumes the kind "local" if the table states none, so that kind says nothing about the hukou.
-    ...(p.kind && { hukou: p.kind === "local" ? undefined : "elsewhere" }),
   };
   return fitted({ ...row, ...known, [slot.name]: p.name, [slot.no]: p.no }, schema);
 }

@@ -115,6 +115,9 @@ export function personOf(term: string): Person {
 /** A person in a list of plain names: a namesake has the roll number added. */
 export const listedName = (p: Person) => (p.namesake && p.no ? withNumber(p.name, p.no) : p.name);
 
+/** The key of a match. Somebody who lives with a household's representative has no number. */
+export const keyOf = (p: RollPick) => p.no || `${p.home} ${p.name}`;
+
 /** What tells a voter from a namesake: the roll number, the residents' group, the home address and the sex. */
 export function describe(p: Person): string {
   const sex = p.sex && (p.sex === "female" ? "女" : "男");

@@ -45,9 +45,7 @@ func (c oneCase) CaseDesk(ctx context.Context, scope record.Scope, number string
 	return record.Desk{Case: kase}, err
 }
 
-func (oneCase) CaseTasks(context.Context, string) ([]record.Task, error) {
-	return []record.Task{{Stage: "witness", Answer: procedure.Agree}}, nil
-}
+func (oneCase) CaseTasks(context.Context, string) ([]record.Task, error) { return nil, nil }
 
 type noEngine struct{}
 
@@ -226,6 +224,7 @@ func TestAVoteOverHTTP(t *testing.T) {
 	tally, err := acts.CountPoll(ctx, number)
 	require.NoError(t, err)
 	require.True(t, tally.Passed)
+	require.NoError(t, votes.store.FinishPoll(ctx, number)) // an unchecked count is not public
 	export := download(anybody, "/public/polls/"+number+"/export")
 	require.Contains(t, export, ballot.ExportFormat)
 	require.NotContains(t, export, letters.Items[0].Names[0])

@@ -37,9 +37,9 @@ type CorrectionRules struct {
 	// Quoted are the fields that the Retracted notices publish in full. The correction notice states their old and new
 	// values.
 	Quoted []string
-	// Superseded returns the ids of the notices that the case itself has replaced or withdrawn. They are not
-	// corrected. It may be nil.
-	Superseded func(Progress) []string
+	// Unaffected returns the ids of the notices in which the corrected fields do not matter. They get no correction
+	// notice, and neither does a replaced one (NoticeBoard.IsReplaced). It may be nil.
+	Unaffected func(Progress) []string
 	// Summaries returns the ids of the notices that only summarise what another body has published. Their correction
 	// says that the summary was wrong, and not the other body's notice. It may be nil.
 	Summaries func(Progress) []string

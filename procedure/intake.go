@@ -97,6 +97,8 @@ type Intake struct {
 	// if no notice quotes a fact. For a case that has issued a receipt, it is also asked for that text, under the
 	// code NoticeReceipt.
 	DraftNotice func(facts []byte, notice Posted) (Posted, error)
+	// MarkNotices marks the notices of a case that later ones, or its own course, have overtaken.
+	MarkNotices func(*NoticeBoard) error
 	// ReadFormerNotice upgrades a notice whose event, from an early release, does not say what kind of notice it is.
 	ReadFormerNotice func(f Filing, notice Posted) (Posted, error)
 

@@ -121,7 +121,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 		return page, db.Invalid(CodeFilter, "筛选有效公告时须指定日期")
 	}
 	if f.Open { // as record.Notice.Open
-		q = q.Where("("+inForce+" AND (until_day = '' OR until_day >= ?) OR objections_day >= ?)", f.Today, f.Today)
+		q = q.Where(inForce+" AND (until_day = '' OR until_day >= ? OR objections_day >= ?)", f.Today, f.Today)
 	}
 
 	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n noticeRow) (int64, string) {

@@ -13,7 +13,6 @@ import (
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
 )
 
 // ArchivePart is a section of a case's archive (档案): the documents of one phase of the case.
@@ -106,16 +105,16 @@ func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive)
 		return err
 	}
 
-	notices, err := s.loadMarkedNotices(ctx, loaded)
+	notices, err := s.CaseNotices(ctx, loaded.Case.Number)
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{
-			Name: n.Title,
+			Name: n.Title + n.TitleMark(),
 			What: cmp.Or(n.Signed, "本区") + "公布",
 			At:   n.From,
 			Link: "/notices/" + url.PathEscape(n.ID),
 			Content: func(context.Context) ([]byte, error) {
-				return []byte(n.Title + "\n\n" +
-					blocks.Text(n.CorrectionNote(), s.displayedNotice(loaded.proc, n).Text).String() + "\n"), nil
+				text := s.displayedNotice(loaded.proc, n).NotedText()
+				return []byte(n.Title + n.TitleMark() + "\n\n" + text + "\n"), nil
 			},
 		})
 	}

@@ -49,7 +49,8 @@ type assessment struct {
 	failures []failure
 	// section has the stages to which a running case can go back; nil: it cannot go back.
 	section []string
-	risk    string // see procedure.Sequel
+	risk    string                // see procedure.Sequel
+	board   procedure.NoticeBoard // the notices as they stand before the correction
 }
 
 // variant is the record of a case up to one event, and its form there.
@@ -101,6 +102,14 @@ func (s *Service) assess(
 			return impact{}, err
 		}
 	}
+
+	board, err := procedure.NewNoticeBoard(past.intake, past.progress.Events, func() ([]procedure.Event, error) {
+		return past.progress.Events, nil
+	})
+	if err != nil {
+		return impact{}, err
+	}
+	currentAssessment.board = *board
 
 	if err := currentAssessment.walkRecord(ctx); err != nil {
 		return impact{}, err

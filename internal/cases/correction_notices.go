@@ -42,8 +42,9 @@ func (a *assessment) assessNotice(
 		a.isRetracted(notice) {
 		return e, nil
 	}
-	superseded := a.intake.Corrections.Superseded
-	if superseded != nil && slices.Contains(superseded(a.progress), notice.Notice) {
+	unaffected := a.intake.Corrections.Unaffected
+	isUnaffected := unaffected != nil && slices.Contains(unaffected(a.progress), notice.Notice)
+	if isUnaffected || a.board.IsReplaced(notice.Notice) {
 		return e, nil
 	}
 
@@ -175,7 +176,7 @@ func (a *assessment) retractNotices() {
 		return
 	}
 	for _, n := range retracted(a.progress) {
-		if !n.Actor.IsSystem() || a.isRetracted(n.Posted) {
+		if !n.Actor.IsSystem() || a.isRetracted(n.Posted) || a.board.IsReplaced(n.Notice) {
 			continue
 		}
 		retraction := procedure.CorrectionNotice(n.Posted.Recorded(n.Event))

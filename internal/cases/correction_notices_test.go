@@ -62,7 +62,10 @@ func TestWhichNoticesGetACorrectionNotice(t *testing.T) {
 	}
 	supersedes := func(id string) func(*sample) {
 		return func(s *sample) {
-			s.intake.Corrections.Superseded = func(procedure.Progress) []string { return []string{id} }
+			board, err := procedure.NewNoticeBoard(procedure.Intake{}, nil, nil)
+			require.NoError(t, err)
+			board.Mark(id, procedure.Overtaking{State: procedure.NoticeReplaced})
+			s.board = *board
 		}
 	}
 	posted := func(notice procedure.Posted, by string) sampleRule[bool] {
@@ -84,6 +87,9 @@ func TestWhichNoticesGetACorrectionNotice(t *testing.T) {
 	rule.gives(true, "only its facts change", writesPayee(true))
 	rule.gives(false, "a later notice has replaced it", supersedes("n1"))
 	rule.gives(true, "another was replaced", supersedes("n0"))
+	rule.gives(false, "the fields do not matter in it", func(s *sample) {
+		s.intake.Corrections.Unaffected = func(procedure.Progress) []string { return []string{"n1"} }
+	})
 	rule.gives(false, "it is void", func(s *sample) {
 		retraction := procedure.Posted{Corrects: "n1", Retracts: true}
 		s.events = []procedure.Event{eventWithData(t, procedure.NoticePosted, retraction)}

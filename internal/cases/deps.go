@@ -98,6 +98,7 @@ type Reader interface {
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
+	Notice(ctx context.Context, id string) (record.Notice, error)
 	CaseWaits(ctx context.Context, number string) ([]record.Wait, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	// CommandWarnings returns the warnings of a command, or none if it is not stored.

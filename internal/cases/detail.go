@@ -182,7 +182,7 @@ func (b *detailBuilder) addDeadlinesAndWaits(ctx context.Context) error {
 // addNotices adds the case's notices. In a procedure that is defined as data, a display that takes objections ends with
 // its case.
 func (b *detailBuilder) addNotices(ctx context.Context) error {
-	notices, err := b.service.loadMarkedNotices(ctx, b.loaded)
+	notices, err := b.service.CaseNotices(ctx, b.loaded.Case.Number)
 	if err != nil {
 		return err
 	}

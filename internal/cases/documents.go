@@ -82,7 +82,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 		c.Events = append(c.Events, e)
 	}
 
-	if c.Notices, err = s.loadMarkedNotices(ctx, loaded); err != nil {
+	if c.Notices, err = s.CaseNotices(ctx, loaded.Case.Number); err != nil {
 		return c, err
 	}
 	for i, n := range c.Notices {

@@ -222,7 +222,7 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 		return nil, err
 	}
 	p := s.newPrinter(noticedoc.Kind(nil), false)
-	p.Title = n.Title
+	p.Title = n.Title + n.TitleMark()
 
 	d := document.Document[any]{
 		ID:    noticedoc.DocumentID(n),

@@ -53,8 +53,8 @@ type Extension struct {
 	Publications func(ctx context.Context, c record.Case) ([]Publication, error)
 	// NoticeText completes the recorded text of a notice for display and print.
 	NoticeText func(text string) string
-	// MarkNotices marks those notices of a case that no longer stand, for display and print.
-	MarkNotices func(ctx context.Context, c record.Case, notices []record.Notice) error
+	// MarkNotices adds to Intake.MarkNotices what only the module's own tables, or other cases, tell.
+	MarkNotices func(ctx context.Context, number string, b *procedure.NoticeBoard) error
 	// Conceal returns a function that rewords what earlier releases have recorded of a case, and must not be shown.
 	// It takes plain text and JSON.
 	Conceal func(ctx context.Context, number string) func(text string) string

@@ -26,8 +26,8 @@ func (s *Service) newConcealer(ctx context.Context, p procedure.Procedure, numbe
 	return nil
 }
 
-// ConcealedNotice returns n without the words that its procedure's extension conceals.
-func (s *Service) ConcealedNotice(ctx context.Context, n record.Notice) record.Notice {
+// concealedNotice returns n without the words that its procedure's extension conceals.
+func (s *Service) concealedNotice(ctx context.Context, n record.Notice) record.Notice {
 	p, _ := s.Procedure(n.Kind)
 	if conceal := s.newConcealer(ctx, p, n.Case); conceal != nil {
 		n.Text, n.Body = conceal(n.Text), n.Body.Map(conceal)
@@ -42,7 +42,7 @@ func (s *Service) DropConcealedHits(ctx context.Context, hits []record.Notice, t
 	}
 
 	return slices.DeleteFunc(hits, func(n record.Notice) bool {
-		shown := s.ConcealedNotice(ctx, n)
+		shown := s.concealedNotice(ctx, n)
 		searched := record.NormalizeForSearch(shown.Title + "\n" + shown.Text)
 		isMissing := func(word string) bool { return !strings.Contains(searched, record.NormalizeForSearch(word)) }
 		return shown.Text != n.Text && slices.ContainsFunc(record.SearchWords(text), isMissing)

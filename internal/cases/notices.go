@@ -12,7 +12,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// NoticeViews returns notices for display: whether each is still open, whether the session may see its case,
+// NoticeViews returns marked notices for display: whether each is still open, whether the session may see its case,
 // and its public page.
 func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]NoticeView, error) {
 	if len(notices) == 0 {
@@ -40,7 +40,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	views := make([]NoticeView, 0, len(notices))
 	for _, n := range notices {
 		p, _ := s.Procedure(n.Kind)
-		n = s.displayedNotice(p, s.ConcealedNotice(ctx, n))
+		n = s.displayedNotice(p, s.concealedNotice(ctx, n))
 		v := NoticeView{
 			Notice:       n,
 			DistrictName: units[n.District].Name,
@@ -59,35 +59,6 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	}
 
 	return views, nil
-}
-
-// loadMarkedNotices returns the notices of a case, after its extension has marked those that are no longer valid.
-func (s *Service) loadMarkedNotices(ctx context.Context, loaded Loaded) ([]record.Notice, error) {
-	notices, err := s.Reader.CaseNotices(ctx, loaded.Case.Number)
-	for i, n := range notices {
-		notices[i] = s.ConcealedNotice(ctx, n)
-	}
-	if mark := s.extension(loaded.proc).MarkNotices; err == nil && mark != nil && len(notices) > 0 {
-		err = mark(ctx, loaded.Case, notices)
-	}
-	return notices, err
-}
-
-// MarkedNotice returns n, marked by its procedure's extension if it is no longer valid. Notices are public, so
-// no scope applies.
-func (s *Service) MarkedNotice(ctx context.Context, n record.Notice) (record.Notice, error) {
-	p, _ := s.Procedure(n.Kind)
-	mark := s.extension(p).MarkNotices
-	if mark == nil {
-		return n, nil
-	}
-	c, err := s.Reader.Case(ctx, access.Everything, n.Case)
-	if err != nil {
-		return n, err
-	}
-	one := []record.Notice{n}
-	err = mark(ctx, c, one)
-	return one[0], err
 }
 
 // displayedNotice returns n for display and print: its text completed by the extension's NoticeText, and

@@ -113,7 +113,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 		return out, err
 	}
 
-	notices, err := s.Reader.CaseNotices(ctx, number)
+	notices, err := s.CaseNotices(ctx, number)
 	if err != nil {
 		return out, err
 	}

@@ -22,10 +22,13 @@ func (s *Service) FillNoticeList(
 		if ended := loaded.describeEarlyEnd(); ended != "" {
 			return []string{ended}, nil
 		}
-		notices, err := s.loadMarkedNotices(ctx, loaded)
+		notices, err := s.CaseNotices(ctx, loaded.Case.Number)
 		n, found := findDisplay(notices)
 		if err != nil || !found {
 			return []string{"尚未公示"}, err
+		}
+		if n.State.IsOver() {
+			return []string{"公示" + n.StateLabel()}, nil
 		}
 
 		if page := ObjectionPage(loaded.proc, n.Notice); page != "" {

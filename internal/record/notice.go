@@ -25,6 +25,10 @@ type Notice struct {
 	What        string    `json:"what,omitempty" doc:"the code of the kind of notice within its procedure"`
 	Corrects    string    `json:"corrects,omitempty" doc:"the id of the notice that this one corrects, if it is a correction notice"`
 	CorrectedBy []string  `json:"corrected_by,omitempty" doc:"the notices that correct it"`
+	// State, StateNote and Successors are not stored: cases.Service.MarkNotices derives them.
+	State      procedure.NoticeState `json:"state,omitempty" enum:"current,amended,replaced,void" doc:"how much of the notice still holds. amended: a part has changed and the rest holds; replaced: a later notice takes its place; void: what it announces is cancelled"`
+	StateNote  string                `json:"state_note,omitempty" doc:"what has changed and where to read what holds now, in Chinese; show it above the text. Absent if nothing has happened to the notice"`
+	Successors []NoticeSuccessor     `json:"successors,omitempty" doc:"the later notices that say what holds now"`
 	// Series, No and Subject come from procedure.Posted.
 	Series  string           `json:"series,omitempty" doc:"the name of the numbered set of notices, for the printed heading"`
 	No      string           `json:"no,omitempty" doc:"the number of the notice in its series, such as 16 or 2-1"`
@@ -40,6 +44,12 @@ type Notice struct {
 	Former bool `json:"-"`
 }
 
+// NoticeSuccessor is a notice that has overtaken another.
+type NoticeSuccessor struct {
+	ID   string `json:"id" doc:"the id of the later notice"`
+	Name string `json:"name" doc:"its title without that of its case, in Chinese"`
+}
+
 // Masked returns the notice as it is shown: with the identity numbers in all its texts masked.
 func (n Notice) Masked() Notice {
 	for _, text := range []*string{&n.Title, &n.Text, &n.Signed, &n.Series, &n.Subject} {
@@ -49,21 +59,33 @@ func (n Notice) Masked() Notice {
 	return n
 }
 
-// CorrectionNote returns the sentence that heads a notice which has been corrected, or "".
-func (n Notice) CorrectionNote() string {
-	if len(n.CorrectedBy) == 0 {
-		return ""
-	}
-	return "本公告已更正，更正的内容以《更正公告》为准。"
+// StateLabel returns the state in Chinese, or "" if the notice is current.
+func (n Notice) StateLabel() string {
+	return map[procedure.NoticeState]string{
+		procedure.NoticeAmended:  "部分内容有变",
+		procedure.NoticeReplaced: "已被替代",
+		procedure.NoticeVoid:     "已作废",
+	}[n.State]
 }
 
-// MayObject reports whether objections are still taken on a day.
-func (n Notice) MayObject(today string) bool { return n.Objections >= today }
+// TitleMark returns what follows the title of a notice that is replaced or void, and "" for any other.
+func (n Notice) TitleMark() string {
+	if !n.State.IsOver() {
+		return ""
+	}
+	return "（" + n.StateLabel() + "）"
+}
 
-// Open reports whether a notice is current on a day: it is on display and any list that it announces is in force, or
-// objections are still accepted.
+// NotedText returns the text, headed by StateNote.
+func (n Notice) NotedText() string { return blocks.Text(n.StateNote, n.Text).String() }
+
+// MayObject reports whether objections are still taken on a day.
+func (n Notice) MayObject(today string) bool { return !n.State.IsOver() && n.Objections >= today }
+
+// Open reports whether a notice holds on a day, and is on display or takes objections.
 func (n Notice) Open(today string) bool {
-	return (n.ReplacedBy == "" && (n.Until == "" || n.Until >= today)) || n.MayObject(today)
+	isOver := n.State.IsOver() || n.ReplacedBy != ""
+	return !isOver && (n.Until == "" || n.Until >= today || n.MayObject(today))
 }
 
 // The kinds of notice.
@@ -77,7 +99,7 @@ type NoticeFilter struct {
 	Kind     string // NoticeList, NoticeCase
 	District string
 	Text     string // title, text
-	Open     bool   // only those that are open on Today
+	Open     bool   // only those whose periods and list leave them open on Today; their State may still end them
 	Today    string // civil day
 	Scope    Scope  // the scope of the reader: some notices are public only while they are displayed
 	After    string // cursor

@@ -25,6 +25,7 @@ func Intake(r procedure.Reads) procedure.Intake {
 		RefusedAnswers: i.RefusedAnswers,
 		Publishes:      i.Publishes,
 		ListEntry:      i.ListEntry,
+		MarkNotices:    markNotices,
 		Corrections:    corrections(),
 		FindDebt:       i.findAnyDebt,
 		Matter:         describeMatter,
@@ -296,4 +297,10 @@ func (i intake) Publishes(ctx context.Context, number string, today calendar.Dat
 		work.Describe().String())
 	view.Changes = append(view.Changes, procedure.ItemChange{Op: "add", New: &item})
 	return view, nil
+}
+
+// markNotices implements procedure.Intake.MarkNotices. Work whose admission is revoked has left the list.
+func markNotices(b *procedure.NoticeBoard) error {
+	b.IsCalledOff = b.IsCalledOff || b.HasEndedAs(procedure.Revoked)
+	return nil
 }

@@ -24,6 +24,7 @@ func Intake(r polling.Reads) procedure.Intake {
 		Defaults:         dependentDefaults,
 		ReadFormerNotice: i.ReadFormerNotice,
 		Corrections:      corrections(),
+		MarkNotices:      markNotices,
 		DraftNotice:      procedure.DraftParsed(Facts.draftNotice),
 		WriteNotice:      writeNotice,
 		Matter:           describeMatter,

@@ -18,7 +18,7 @@ import (
 
 // The codes of its notices (procedure.Posted.What).
 const (
-	NoticeRoll        = "roll" // 清册公示
+	NoticeRoll        = polling.NoticeRoll
 	NoticeVote        = polling.NoticeVote
 	NoticeProvisional = polling.NoticeProvisional
 	NoticeResult      = polling.NoticeResult

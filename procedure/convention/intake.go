@@ -23,6 +23,7 @@ func Intake(r polling.OfficeReads) procedure.Intake {
 		Check:        procedure.CheckParsed(Parse, i.Check),
 		File:         procedure.FileParsed(Parse, i.File),
 		Announce:     procedure.AnnounceParsed(Facts.previewNotices),
+		MarkNotices:  markNotices,
 		Suppose:      i.Suppose,
 		Corrections:  corrections(),
 		DraftNotice:  procedure.DraftParsed(Facts.draftNotice),

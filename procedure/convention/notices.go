@@ -106,3 +106,12 @@ func (f Facts) previewNotices(stage string, answer procedure.Answer, _ procedure
 	_, p := f.DisplayNotice(what)
 	return []procedure.Posted{p}
 }
+
+// markNotices implements procedure.Intake.MarkNotices.
+func markNotices(b *procedure.NoticeBoard) error {
+	b.ReplaceRepeated(NoticeOpinions, NoticeMeeting, NoticeAdopted)
+	if b.Has(NoticeAdopted) {
+		b.IsCalledOff = false
+	}
+	return nil
+}

@@ -35,9 +35,8 @@ func (i Shared) corrections() procedure.CorrectionRules {
 			"people.name", "people.relative", "checks.name", "grounds.name", "unfit", "cleared", "pre_votes.name",
 			"ranking.name", "withdrawn", "deceased", "retired", "barred", "disqualified", "particulars.name",
 		},
-		Superseded: ListSupersededNotices,
-		Refuse:     i.refuseOtherPeople,
-		Sections:   [][]string{{MeetingNotice.Name, Audit.Name, Committee.Name}},
+		Refuse:   i.refuseOtherPeople,
+		Sections: [][]string{{MeetingNotice.Name, Audit.Name, Committee.Name}},
 		Consequences: []procedure.Consequence{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"chooser"}, Once: unchosen},

@@ -52,12 +52,6 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 	}
 }
 
-// ListSupersededNotices implements procedure.CorrectionRules.Superseded for the procedures that vote on paper.
-func ListSupersededNotices(p procedure.Progress) []string {
-	s, _ := electing.Fold(p.Events) // p has folded the same events
-	return s.SupersededNotices()
-}
-
 // ballotReader reads those values of a form on which the ballot papers and the count depend.
 type ballotReader struct{ electing.Hooks }
 

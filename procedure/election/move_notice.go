@@ -29,7 +29,7 @@ type MovedDate struct {
 
 // forecastDates are the milestones whose planned day a notice names. They move with the election day.
 var forecastDates = map[string]struct{ notice, title string }{
-	Preselection.Name: {notice: "preselection", title: "预选的最后一天"},
+	Preselection.Name: {notice: noticePreselection, title: "预选的最后一天"},
 	Final.Name:        {notice: NoticeNominees, title: "公布正式候选人、对被提名人提出异议的截止"},
 }
 
@@ -81,7 +81,7 @@ func (h *history) describeMove(moved progress, day, today calendar.Date) (*Move,
 		}
 	}
 
-	hasRegistration := hasRoll || slices.Contains(h.published, "registration")
+	hasRegistration := hasRoll || slices.Contains(h.published, noticeRegistration)
 	move.Admits = hasRegistration && day.After(move.From) && !h.decided
 	return move, nil
 }

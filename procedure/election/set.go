@@ -96,7 +96,7 @@ const (
 	NoticeReprinted   = "reprinted"
 	NoticeRetired     = "retired"
 	NoticeRenominated = "renominated"
-	NoticeAgain       = "again"
+	NoticeAgain       = electing.NoticeAgain
 	NoticeNewDay      = "new_day"
 	NoticePlace       = "place"
 	NoticeStaff       = "staff"
@@ -106,6 +106,13 @@ const (
 	NoticeResult      = electing.NoticeResult
 	NoticeBarred      = "barred"
 	NoticeLeaders     = "leaders"
+
+	noticeRegistration  = "registration"
+	noticeDelegatesCall = "delegates"
+	noticeHouseholds    = "households"
+	noticeNomination    = "nomination"
+	noticePreselection  = "preselection"
+	noticeVoidRules     = "void"
 )
 
 // The codes of the notices that AmendmentNotice words. They have no number.

@@ -25,9 +25,14 @@ func (n Notice) Draft(name, signer string, values Values) procedure.Posted {
 // redraftNotices returns the notices in force that print a corrected value.
 func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
 	d := tr.Definition
+	board, err := procedure.NewNoticeBoard(procedure.Intake{MarkNotices: d.markNotices}, tr.Was, nil)
+	if err != nil {
+		return nil, err
+	}
+
 	for _, n := range tr.Notices {
 		l := d.Line(n.What)
-		if l == nil || l.Show == nil || !n.Actor.IsSystem() || tr.isReplaced(n) {
+		if l == nil || l.Show == nil || !n.Actor.IsSystem() || board.IsReplaced(n.Notice) {
 			continue
 		}
 		was, is, err := tr.readBoth(ctx, n.Seq)
@@ -44,15 +49,6 @@ func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted
 		}
 	}
 	return all, nil
-}
-
-// isReplaced reports whether the line of the notice n has published it again. A line that runs for each unit or period
-// replaces nothing.
-func (tr *tracer) isReplaced(n procedure.PostedNotice) bool {
-	repeats := func(outer enclosingList) bool { return outer.line.Each != nil || outer.line.Every != nil }
-	isLater := func(o procedure.PostedNotice) bool { return o.What == n.What && o.Seq > n.Seq && o.Actor.IsSystem() }
-	return !slices.ContainsFunc(tr.Definition.enclosingLists(n.What), repeats) &&
-		slices.ContainsFunc(tr.Notices, isLater)
 }
 
 // findLaneOf returns the answers given before the notice n, with the unit and the period for which it was published.

@@ -47,6 +47,7 @@ func (p *Published) Intake(r Reads) procedure.Intake {
 		Parties:     i.Parties,
 		Concerned:   i.Concerned,
 		Corrections: i.correctionRules(),
+		MarkNotices: i.Definition.markNotices,
 		Matter:      i.describeMatter,
 		Tiers:       i.Definition.tiersOfCase,
 	}

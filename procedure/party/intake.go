@@ -31,6 +31,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		Parties:      i.Parties,
 		WarnsOnly:    warnedStages(),
 		Announce:     procedure.AnnounceParsed(Facts.announce),
+		MarkNotices:  markNotices,
 		WriteNotice:  i.WriteNotice,
 		Suppose:      i.Suppose,
 		Corrections:  corrections(),

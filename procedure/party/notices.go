@@ -123,3 +123,14 @@ func sortEachVote(rows []rules.Votes) []rules.Votes {
 	}
 	return rows
 }
+
+// markNotices implements procedure.Intake.MarkNotices.
+func markNotices(b *procedure.NoticeBoard) error {
+	b.ReplaceRepeated(NoticeCandidates, NoticeMoved, NoticeResult)
+	b.Amend(NoticeCandidates, "人选有变动", NoticeLeavers)
+	b.EndsWith(electing.NoticeEnded)
+	if b.Has(NoticeResult) {
+		b.IsCalledOff = false
+	}
+	return nil
+}

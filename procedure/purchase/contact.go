@@ -64,10 +64,10 @@ type Booked struct {
 	Each []string `json:"each,omitempty"`
 }
 
-// listUncorrectedNotices implements procedure.CorrectionRules.Superseded. Nobody looks for a contact in a notice whose
+// listUnaffectedNotices implements procedure.CorrectionRules.Unaffected. Nobody looks for a contact in a notice whose
 // business is over. So a correction of that alone reaches only the last notice or, before the result, the invitation
 // and what has followed it.
-func listUncorrectedNotices(p procedure.Progress) (ids []string) {
+func listUnaffectedNotices(p procedure.Progress) (ids []string) {
 	if !slices.Equal(procedure.NewPatch(p.Form, p.Corrected).Members(), []string{"contact"}) {
 		return listNoticesOfEndedRounds(p)
 	}

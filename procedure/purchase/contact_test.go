@@ -10,10 +10,10 @@ func TestAContactIsCorrectedOnlyInTheNoticesThatStillServe(t *testing.T) {
 	t.Parallel()
 	phone := func(f *Form) { f.Contact.Phone = "010-5550999" }
 	invited := courseOf(t).preparing.post(NoticeNeed).post(NoticeIntent).invite().post(NoticeChange)
-	require.Equal(t, []string{NoticeNeed, NoticeIntent}, listUncorrectedNotices(invited.progress(phone)))
+	require.Equal(t, []string{NoticeNeed, NoticeIntent}, listUnaffectedNotices(invited.progress(phone)))
 
 	signed := invited.post("result-1").post(NoticeContract)
 	require.Equal(t, []string{NoticeNeed, NoticeIntent, NoticeStart, NoticeChange, "result-1"},
-		listUncorrectedNotices(signed.progress(phone)))
-	require.Empty(t, listUncorrectedNotices(signed.progress(func(f *Form) { f.Title += "二期" })))
+		listUnaffectedNotices(signed.progress(phone)))
+	require.Empty(t, listUnaffectedNotices(signed.progress(func(f *Form) { f.Title += "二期" })))
 }

@@ -108,7 +108,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Finals:     slices.Concat(termFinals(), recordFinals()),
 		FindFinals: purchasing.FinalOnceRegistered(i, registeredFields()...),
 		Retracted:  listOutcomeNotices,
-		Superseded: listUncorrectedNotices,
+		Unaffected: listUnaffectedNotices,
 		Summaries:  listReportedNotices,
 		Instead:    "合同尚未签订的，可在「确定供应商」时改由下一名成交，或撤销后重新采购；已签订的，请向财政部门报告",
 	}

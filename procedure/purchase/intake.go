@@ -36,6 +36,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		LockedFields:   i.LockedFields,
 		NameSubject:    i.NameSubject,
 		Announce:       procedure.AnnounceParsed(Facts.announce),
+		MarkNotices:    markNotices,
 		WriteNotice:    i.WriteNotice,
 		ChildForm:      i.ChildForm,
 		RepeatedForm:   i.RepeatedForm,

@@ -37,7 +37,6 @@ func (intake) NoticeDuties(
 			Files:        p.PublicFiles,
 			EndsContract: p.What == NoticeTerminated,
 			Cancels:      p.What == NoticeVoid && p.Void == Voiding{},
-			Void:         p.Void.String(),
 		}
 
 		if earliest := n.state.earliestPlacement(p); earliest.Before(calendar.DateOf(p.Typed)) {

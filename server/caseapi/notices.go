@@ -2,6 +2,7 @@ package caseapi
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
@@ -14,7 +15,7 @@ import (
 func (s *Service) listNotices(
 	ctx context.Context, in *noticesInput,
 ) (*rest.Reply[record.Page[cases.NoticeView]], error) {
-	page, err := s.Reader.Notices(ctx, record.NoticeFilter{
+	filter := record.NoticeFilter{
 		Kind:     in.Kind,
 		District: in.District,
 		Text:     in.Text,
@@ -23,13 +24,33 @@ func (s *Service) listNotices(
 		After:    in.After,
 		Limit:    in.Limit,
 		Scope:    access.From(ctx).Scope,
-	})
+	}
+	page, err := s.readNotices(ctx, filter)
+	for err == nil && len(page.Items) == 0 && page.Next != "" { // clients take an empty page for the end
+		filter.After = page.Next
+		page, err = s.readNotices(ctx, filter)
+	}
 	if err != nil {
 		return nil, err
 	}
 
-	views, err := s.Cases.NoticeViews(ctx, s.Cases.DropConcealedHits(ctx, page.Items, in.Text))
+	views, err := s.Cases.NoticeViews(ctx, page.Items)
 	return rest.Answer(record.Page[cases.NoticeView]{Items: views, Next: page.Next}), err
+}
+
+// readNotices returns a page of marked notices. The store does not know their state, so the page may be short.
+func (s *Service) readNotices(ctx context.Context, filter record.NoticeFilter) (record.Page[record.Notice], error) {
+	page, err := s.Reader.Notices(ctx, filter)
+	if err != nil {
+		return page, err
+	}
+
+	page.Items = s.Cases.DropConcealedHits(ctx, page.Items, filter.Text)
+	err = s.Cases.MarkNotices(ctx, page.Items)
+	if filter.Open {
+		page.Items = slices.DeleteFunc(page.Items, func(n record.Notice) bool { return !n.Open(filter.Today) })
+	}
+	return page, err
 }
 
 // getNotice returns a notice with its public link. Once its display period is over, only users who see its
@@ -48,11 +69,12 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 		return nil, procedure.Errorf(procedure.NotFound, "notice.not_found",
 			"该公示已结束，仅有权查看本办件的人员可查阅。")
 	}
-	if n, err = s.Cases.MarkedNotice(ctx, n); err != nil {
+
+	one := []record.Notice{n}
+	if err := s.Cases.MarkNotices(ctx, one); err != nil {
 		return nil, err
 	}
-
-	views, err := s.Cases.NoticeViews(ctx, []record.Notice{n})
+	views, err := s.Cases.NoticeViews(ctx, one)
 	if err != nil {
 		return nil, err
 	}

@@ -28,12 +28,12 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 			if err := s.addToldAnswers(ctx, f, child.Number); err != nil {
 				return err
 			}
-			notices, err := s.Cases.Reader.CaseNotices(ctx, child.Number)
+			notices, err := s.Cases.CaseNotices(ctx, child.Number)
 			if err != nil {
 				return err
 			}
 			for _, n := range notices {
-				f.Steps = append(f.Steps, FollowedStep{At: n.From, Text: "已公布：" + n.Title})
+				f.Steps = append(f.Steps, FollowedStep{At: n.From, Text: "已公布：" + n.Title + n.TitleMark()})
 			}
 		}
 

@@ -11,9 +11,9 @@ import (
 // addNotices adds the case's notices to f's steps, and sets f.Display to the last one that takes objections. If the
 // latest step is a notice and no task is unfinished, the status sentence of an open case names that notice.
 func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk) error {
-	notices, err := s.Cases.Reader.CaseNotices(ctx, desk.Case.Number)
+	notices, err := s.Cases.CaseNotices(ctx, desk.Case.Number)
 	for _, n := range notices {
-		f.Steps = append(f.Steps, FollowedStep{At: n.From, Text: "已公布：" + n.Title, Note: n.Text})
+		f.Steps = append(f.Steps, FollowedStep{At: n.From, Text: "已公布：" + n.Title + n.TitleMark(), Note: n.NotedText()})
 		if s.Cases.TakesObjections(desk.Case, n) {
 			f.Display = n.ID
 		}

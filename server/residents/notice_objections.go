@@ -77,7 +77,7 @@ var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found",
 // findObjectableNotice finds a notice that takes objections or has taken them. The id of a notice names its
 // case: «number.nseq».
 func (s *Service) findObjectableNotice(ctx context.Context, id string) (record.Case, record.Notice, error) {
-	notices, err := s.Cases.Reader.CaseNotices(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
+	notices, err := s.Cases.CaseNotices(ctx, id[:max(0, strings.LastIndexByte(id, '.'))])
 	if err != nil && procedure.AsError(err) == nil {
 		return record.Case{}, record.Notice{}, err
 	}
@@ -124,6 +124,8 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	if s.Cases.TakesObjections(c, n) {
 		out.Title, out.Signed = n.Title, n.Signed
 		out.Text, err = s.textWithCorrections(ctx, n)
+	} else if n.State.IsOver() {
+		out.Closed = n.StateNote
 	} else {
 		out.Closed = procedure.ObjectionsClosed().Message
 	}
@@ -138,7 +140,7 @@ func (s *Service) textWithCorrections(ctx context.Context, n record.Notice) (str
 		return n.Text, nil
 	}
 	notices, err := s.Cases.Reader.CaseNotices(ctx, n.Case)
-	lines := []string{n.CorrectionNote(), n.Text}
+	lines := []string{n.NotedText()}
 	for _, later := range notices {
 		if later.Corrects == n.ID {
 			lines = append(lines, later.Title, later.Text)

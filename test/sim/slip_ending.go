@@ -12,8 +12,6 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/consent"
-	"gongzhi/procedure/election/electing"
 	"gongzhi/procedure/flow"
 	"gongzhi/procedure/slicex"
 )
@@ -37,13 +35,17 @@ func (w *World) readEnding(states caseStates) ending {
 	e := ending{cases: map[string]CaseEnding{}, registers: w.readRegisters()}
 	for _, number := range slices.Sorted(maps.Keys(states)) {
 		page := w.ReadPage(number)
-		replaced := listReplacedNotices(states[number].Kind, page.Notices)
+		replaced := listOvertakenNotices(page.Notices)
 		notices := slices.DeleteFunc(page.Notices, func(n cases.NoticeView) bool {
 			return slices.Contains(replaced, n.ID)
 		})
 		c := CaseEnding{caseState: states[number], Notices: notices}
 		c.republished = w.listRepublished(c)
 		c.documents = w.readDocuments(c.caseState, slices.Concat(replaced, c.republished))
+		for _, n := range notices { // a correction changes which notices overtake which
+			note := splitSentences(splitCells(n.StateNote))
+			c.documents["notice"] = comparison{}.findMissing(c.documents["notice"], note)
+		}
 		e.cases[number] = c
 		if page.Contract != nil && page.Contract.ID != "" {
 			e.registers = append(e.registers,
@@ -53,20 +55,12 @@ func (w *World) readEnding(states caseStates) ending {
 	return e
 }
 
-// listReplacedNotices returns the ids of the notices that a case has replaced itself, and that are not corrected: the
-// results before a recount or a revised result, and the earlier displays of a vote's roll.
-func listReplacedNotices(kind procedure.Kind, notices []cases.NoticeView) (replaced []string) {
-	var earlier []string
-	for _, n := range notices {
-		isRoll := kind == consent.Kind && n.What == consent.NoticeRoll
-		if isRoll || n.What == electing.NoticeReopened || strings.Contains(n.Text, "本公告代替此前公布的") {
-			replaced = slices.Clone(earlier)
-		}
-		if isRoll || n.What == electing.NoticeResult {
-			earlier = append(earlier, n.ID)
-		}
-	}
-	return replaced
+// listOvertakenNotices returns the ids of the notices that are replaced or void. Correction notices and the versions of
+// the list stay: they are compared with what they correct.
+func listOvertakenNotices(notices []cases.NoticeView) []string {
+	return slicex.FilterMap(notices, func(n cases.NoticeView) (string, bool) {
+		return n.ID, n.State.IsOver() && n.Corrects == "" && n.Version == ""
+	})
 }
 
 // ReadPage returns the page of a case as the auditor sees it.

@@ -183,7 +183,7 @@ func (c consentCase) startPostponedClock(v voteOptions) (*caserun.Clock, time.Ti
 // postNewVotingDays publishes why voting begins only now, and its new last day.
 func (c consentCase) postNewVotingDays(why string, last calendar.Date, v voteOptions) {
 	c.Post(procedure.Posted{
-		What:   "corrected",
+		What:   consent.NoticeLateStart,
 		Title:  "表决时间更正公告",
 		Signed: v.signed,
 		Until:  last.String(),

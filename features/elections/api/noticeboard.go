@@ -19,7 +19,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/election/electing"
-	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 	"gongzhi/server/htmlpage"
 	"gongzhi/server/rest"
@@ -53,10 +52,8 @@ type boardNotice struct {
 	Day    string
 	Object string // last day for objections; empty if none are accepted
 	Masked bool   // names are shortened to the surname
-	// Corrections are the anchors of the notices that correct it.
-	Corrections []string
-	Superseded  bool   // its result no longer stands
-	Ruled       string // how rulings have changed its result; empty if none has
+	// Later are the successors, each with its anchor as ID.
+	Later []record.NoticeSuccessor
 }
 
 // isNoticeBoard reports whether a request asks for an election's public page. It loads the case, because polls
@@ -98,12 +95,9 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 		return err
 	}
 
-	notices, err := s.Reader.CaseNotices(ctx, kase.Number)
+	notices, err := s.Cases.CaseNotices(ctx, kase.Number)
 	if err != nil {
 		return err
-	}
-	for i, n := range notices {
-		notices[i] = s.Cases.ConcealedNotice(ctx, n)
 	}
 	if notices, err = s.withRulingNotices(ctx, kase, notices); err != nil {
 		return err
@@ -129,17 +123,7 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
-	page.markWhatStands(state)
-	ruled, err := s.describeRuledChanges(ctx, kase.Number, state)
-	if err != nil {
-		return err
-	}
-
-	for i, n := range page.Notices {
-		if n.What == electing.NoticeResult && !n.Superseded {
-			page.Notices[i].Ruled = ruled.note
-		}
-	}
+	page.Ended = page.Ended && !state.IsOnFile()
 
 	if err := s.updateVotingDay(ctx, kase, events, &page); err != nil {
 		return err
@@ -152,72 +136,14 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	return nil
 }
 
-// markWhatStands marks the notices of results that no longer stand. A result on file stands even if the
-// case has ended early.
-func (p *boardPage) markWhatStands(state electing.State) {
-	superseded := state.SupersededNotices()
-	for i, n := range p.Notices {
-		p.Notices[i].Superseded = slices.Contains(superseded, n.ID)
+// markNotices implements cases.Extension.MarkNotices: it marks what rulings have voided or corrected.
+func (s *Service) markNotices(ctx context.Context, number string, b *procedure.NoticeBoard) error {
+	outlasting := s.Hooks[b.Pinned.Kind].Outlasting
+	if outlasting == nil || (b.Closing == nil && !b.Has(electing.NoticeResult)) { // an annulment ends a running case
+		return nil
 	}
-	p.Ended = p.Ended && !state.IsOnFile()
-}
-
-// resultMark is what rulings add to the title and to the text of a result notice.
-type resultMark struct{ title, note string }
-
-// describeRuledChanges returns the mark for the result notices of a case whose result rulings have corrected or
-// voided, or may have. Otherwise it returns the zero value.
-func (s *Service) describeRuledChanges(
-	ctx context.Context, number string, state electing.State,
-) (mark resultMark, err error) {
-	if len(state.Counts) == 0 {
-		return mark, nil
-	}
-
 	all, err := s.Terms.Rulings(ctx)
-	about := all.About(number)
-	for _, r := range about {
-		if r.ChangesResult() {
-			mark.note += r.Text
-		}
-	}
-	if mark.note != "" {
-		mark = resultMark{"（结果有变动）", mark.note + "本公告与此不一致的内容不再有效。"}
-	}
-	if about.IsInDoubt() {
-		mark = resultMark{cmp.Or(mark.title, "（"+electing.DoubtLabel+"）"), mark.note + about.Doubt().Text}
-	}
-	return mark, err
-}
-
-// markNotices marks the result notices that a later count or a ruling has changed. The marks are for the console and
-// for print, in the title and before the text.
-func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
-	if !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == electing.NoticeResult }) {
-		return nil // no other notice is marked, so the events need not be read
-	}
-
-	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
-	if err != nil {
-		return err
-	}
-
-	ruled, err := s.describeRuledChanges(ctx, c.Number, state)
-	superseded := state.SupersededNotices()
-	for i, n := range notices {
-		var mark, note string
-		switch {
-		case slices.Contains(superseded, n.ID):
-			mark, note = "（已失效）", "本公告的结果已失效，请以此后的公告为准。"
-		case n.What == electing.NoticeResult && ruled.note != "":
-			mark, note = ruled.title, ruled.note
-		default:
-			continue
-		}
-		notices[i].Title, notices[i].Text = n.Title+mark, blocks.Text(note, n.Text).String()
-		notices[i].Body = blocks.Join(blocks.Text(note), n.Body)
-	}
-
+	all.About(number).MarkNotices(b, outlasting)
 	return err
 }
 
@@ -311,8 +237,10 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 	page.Ended = kase.State == procedure.Withdrawn || kase.State == procedure.Terminated
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
-		shown := boardNotice{Notice: n, Anchor: anchorOf(n.ID), Day: calendar.DateOf(n.From).Long()}
-		shown.Corrections = slicex.Map(n.CorrectedBy, anchorOf)
+		shown := boardNotice{Notice: n, Anchor: anchorOf(kase, n.ID), Day: calendar.DateOf(n.From).Long()}
+		for _, later := range n.Successors {
+			shown.Later = append(shown.Later, record.NoticeSuccessor{ID: anchorOf(kase, later.ID), Name: later.Name})
+		}
 		shown.Subject = cmp.Or(n.Subject, n.Title)
 		if last, err := calendar.ParseDate(n.Objections); err == nil && n.MayObject(today.String()) {
 			shown.Object = last.Long()
@@ -330,8 +258,10 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 	return page
 }
 
-// anchorOf returns the place of a notice on the page.
-func anchorOf(id string) string { return id[strings.LastIndexByte(id, '.')+1:] }
+// anchorOf returns the place of a notice on the page of a case. The notices of its rulings are other cases'.
+func anchorOf(kase record.Case, id string) string {
+	return strings.ReplaceAll(strings.TrimPrefix(id, kase.Number+"."), ".", "-")
+}
 
 // maskNames masks, in place, body's name lists and all table cells below the header row, and reports
 // whether there were any.

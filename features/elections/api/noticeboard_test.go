@@ -9,7 +9,6 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/blocks"
-	"gongzhi/procedure/election/electing"
 )
 
 func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
@@ -17,7 +16,7 @@ func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
 	differences := blocks.Join(blocks.Text("现更正如下。"), procedure.ListDifferences("候选人：王小芬", "候选人：王小芳"))
 	board := func(local bool) []boardNotice {
 		notices := []record.Notice{
-			{ID: "N.n3", Local: local, CorrectedBy: []string{"N.n9"}},
+			{ID: "N.n3", Local: local, Successors: []record.NoticeSuccessor{{ID: "N.n9"}}},
 			{ID: "N.n9", Local: local, Corrects: "N.n3", Body: differences},
 		}
 		return newBoardPage(record.Case{}, notices, calendar.Date{},
@@ -25,18 +24,5 @@ func TestBoardLinksACorrectionAndShowsNoneOfItsLocalNames(t *testing.T) {
 	}
 	require.Contains(t, board(false)[0].Body.String(), "王小芳")
 	require.NotContains(t, board(true)[0].Body.String(), "王小")
-	require.Equal(t, []string{board(true)[0].Anchor}, board(true)[1].Corrections)
-}
-
-func TestBoardDoesNotCallAnElectionEndedWhoseResultIsOnFile(t *testing.T) {
-	t.Parallel()
-	var state electing.State
-	page := boardPage{Ended: true}
-	page.markWhatStands(state)
-	require.True(t, page.Ended)
-
-	state.Exits = make([]procedure.StageExit, 1)
-	state.Exits[0].Stage, state.Exits[0].Answer = electing.ReviewStage, procedure.Agree
-	page.markWhatStands(state)
-	require.False(t, page.Ended)
+	require.Equal(t, board(true)[0].Anchor, board(true)[1].Later[0].ID)
 }

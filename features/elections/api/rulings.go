@@ -3,7 +3,6 @@ package api
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -97,14 +96,11 @@ func (s *Service) withRulingNotices(
 	}
 
 	for _, r := range rulingsOn(all, kase, p.unit) {
-		more, err := s.Reader.CaseNotices(ctx, r.Case)
+		more, err := s.Cases.CaseNotices(ctx, r.Case)
 		if err != nil {
 			return nil, err
 		}
-		for _, n := range more {
-			n.ID = strings.ReplaceAll(n.ID, ".", "-") // its anchor must differ from those of the election's own
-			notices = append(notices, n)
-		}
+		notices = append(notices, more...)
 	}
 
 	slices.SortStableFunc(notices, func(a, b record.Notice) int { return a.From.Compare(b.From) })

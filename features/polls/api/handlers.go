@@ -41,6 +41,7 @@ func (h *Handlers) Module() module.Module {
 			Blockers:           h.findBlockers,
 			MayReadBallotFiles: h.CheckBallotFileAccess,
 			Publications:       h.listPublications,
+			MarkNotices:        h.markNotices,
 			FollowClosed:       h.renamePoll,
 			Brief:              h.completeBrief,
 			MatterFacts:        h.loadMatterFacts,

@@ -160,7 +160,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 		}
 	}
 
-	notices, err := h.Reader.CaseNotices(g.Request.Context(), number)
+	notices, err := h.Cases.CaseNotices(g.Request.Context(), number)
 	if err != nil {
 		return err
 	}
@@ -187,11 +187,13 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	return nil
 }
 
-// listCorrections returns the correction notices among notices. For a correction of an enclosed text, it replaces the
+// listCorrections returns the correction notices that hold. For a correction of an enclosed text, it replaces the
 // notice's text by a pointer to the corrected version on the page. The wrong text must not be repeated, since it may
 // have been corrected because it names somebody.
 func listCorrections(notices []record.Notice, enclosures []PublicEnclosure) []record.Notice {
-	corrections := slices.DeleteFunc(notices, func(n record.Notice) bool { return n.Corrects == "" })
+	corrections := slices.DeleteFunc(notices, func(n record.Notice) bool {
+		return n.Corrects == "" || n.State.IsOver()
+	})
 	for i, n := range corrections {
 		if slices.ContainsFunc(enclosures, func(e PublicEnclosure) bool {
 			return e.Notice == n.Corrects && e.Text != ""

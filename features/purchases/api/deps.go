@@ -105,7 +105,6 @@ func (s *Service) Module() module.Module {
 			Archive:      s.addArchiveFiles,
 			Publications: s.listPublications,
 			NoticeText:   s.printedText,
-			MarkNotices:  s.markNotices,
 			Follow:       s.followCase,
 			IsResent:     s.isResent,
 			Payment:      s.findTaskPayment,
@@ -132,7 +131,6 @@ type Reader interface {
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
-	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error)

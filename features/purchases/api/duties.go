@@ -139,7 +139,7 @@ func (s *Service) loadRequiredNotices(ctx context.Context, c record.Case) ([]rec
 		return nil, err
 	}
 	required := slicex.FilterMap(all.notices, func(n record.Notice) (record.Notice, bool) {
-		return record.Notice{ID: n.ID, From: n.From}, all.duties[n.ID].Required && all.duties[n.ID].Void == ""
+		return record.Notice{ID: n.ID, From: n.From}, all.duties[n.ID].Required && !n.State.IsOver()
 	})
 	return required, nil
 }

@@ -82,7 +82,7 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	if !s.publishesNotices(c.Kind) {
 		return p, nil
 	}
-	if p.notices, err = s.Reader.CaseNotices(ctx, c.Number); err != nil || len(p.notices) == 0 {
+	if p.notices, err = s.Cases.CaseNotices(ctx, c.Number); err != nil || len(p.notices) == 0 {
 		return p, err
 	}
 	if p.records, err = s.Placements.Placements(ctx, c.Number); err != nil {

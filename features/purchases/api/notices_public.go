@@ -12,12 +12,13 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
-	"gongzhi/procedure/blocks"
 )
 
 // publicNotice is a notice as anybody sees it.
 type publicNotice struct {
 	Title, Label, Text, Signed, Day string
+	ID, Note                        string
+	Successors                      []record.NoticeSuccessor
 	EndsContract, Cancels           bool
 	Refund                          calendar.Date // the last day to refund the deposits
 	Files                           []publicFile
@@ -43,11 +44,13 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
-		text := blocks.Text(n.CorrectionNote(), p.text(n)).String() // the page lists the correction above it
 		view := publicNotice{
 			Title:        n.Title,
 			Label:        p.label(n),
-			Text:         withOrigin(text, origin),
+			Text:         withOrigin(n.Text, origin),
+			ID:           n.ID,
+			Note:         n.StateNote,
+			Successors:   n.Successors,
 			Signed:       n.Signed,
 			Day:          calendar.DateOf(n.From).Long(),
 			EndsContract: p.duties[n.ID].EndsContract,
@@ -147,7 +150,7 @@ func (s *Service) listPublications(ctx context.Context, c record.Case) (all []ca
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, cases.Publication{Files: files, IsRequired: p.duties[n.ID].Void == ""})
+		all = append(all, cases.Publication{Files: files, IsRequired: !n.State.IsOver()})
 	}
 	return all, nil
 }
@@ -183,11 +186,11 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 			continue
 		}
 		until, _ := calendar.ParseDate(n.Until) // most have none
-		if p.duties[n.ID].Void != "" {
+		if n.State.IsOver() {
 			until = calendar.Date{}
 		}
 		list = append(list, listedNotice{
-			Title: n.Title + p.voidMark(n),
+			Title: n.Title + n.TitleMark(),
 			Path:  tenderPath(c.Number),
 			Buyer: n.Signed,
 			Day:   calendar.DateOf(n.From).Long(),

@@ -10,12 +10,10 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/record"
-	"gongzhi/procedure/blocks"
 	"gongzhi/procedure/purchase/purchasing"
 )
 
-// This file prepares the text of a purchase's public notices for display and printing. It turns paths into full URLs,
-// and marks the notices that are void (已作废).
+// This file prepares the text of a purchase's public notices for display and printing. It turns paths into full URLs.
 
 // blankOrigin is a blank to fill in by hand. It is printed if no public URL is configured.
 const blankOrigin = "＿＿＿＿＿＿＿＿"
@@ -34,48 +32,19 @@ func withOrigin(text, origin string) string {
 	return strings.ReplaceAll(text, " "+suppliersPath+"/cg/", " "+origin+suppliersPath+"/cg/")
 }
 
-// voidMark returns the suffix for the title of a void notice, or "".
-func (p caseNotices) voidMark(n record.Notice) string {
-	if p.duties[n.ID].Void == "" {
-		return ""
-	}
-	return "（已作废）"
-}
-
-// voidLine returns the reason why a notice is void, or "".
-func (p caseNotices) voidLine(n record.Notice) string {
-	if why := p.duties[n.ID].Void; why != "" {
-		return "已作废：" + why + "。"
-	}
-	return ""
-}
-
-// text returns the text of a notice, headed by the reason if it is void.
-func (p caseNotices) text(n record.Notice) string { return blocks.Text(p.voidLine(n), n.Text).String() }
-
-// markNotices marks the void notices in place: it appends 已作废 to the title, and puts the reason before the text.
-func (s *Service) markNotices(ctx context.Context, c record.Case, notices []record.Notice) error {
-	p, err := s.loadNotices(ctx, c)
-	for i, n := range notices {
-		notices[i].Title, notices[i].Text = n.Title+p.voidMark(n), p.text(n)
-		notices[i].Body = blocks.Join(blocks.Text(p.voidLine(n)), n.Body)
-	}
-	return err
-}
-
-// label returns a notice's title, marked if it is void. If other notices share the title, it adds an ordinal, the
-// duty's Part and the date.
+// label returns a notice's title, marked if it is replaced or void. If other notices share the title, it adds an
+// ordinal, the duty's Part and the date.
 func (p caseNotices) label(n record.Notice) string {
 	same := slices.DeleteFunc(slices.Clone(p.notices), func(o record.Notice) bool { return o.Title != n.Title })
 	if len(same) < 2 {
-		return n.Title + p.voidMark(n)
+		return n.Title + n.TitleMark()
 	}
 	about := fmt.Sprintf("第 %d 份", 1+slices.IndexFunc(same, func(o record.Notice) bool { return o.ID == n.ID }))
 	if part := p.duties[n.ID].Part; part != "" {
 		about += "，" + part
 	}
 	day := calendar.DateOf(n.From)
-	return fmt.Sprintf("%s（%s，%d年%d月%d日）", n.Title, about, day.Year, day.Month, day.Day) + p.voidMark(n)
+	return fmt.Sprintf("%s（%s，%d年%d月%d日）", n.Title, about, day.Year, day.Month, day.Day) + n.TitleMark()
 }
 
 // loadEnclosedFiles returns the attachments that a notice has published.
@@ -101,7 +70,7 @@ func noticeFilePath(number string, f record.Attachment) string {
 
 // noticeCopy returns a notice as it is pasted into the official platform, with the addresses of its public files.
 func (s *Service) noticeCopy(ctx context.Context, n record.Notice, duty purchasing.NoticeDuty) (string, error) {
-	lines := []string{n.Title, s.printedText(n.Text)}
+	lines := []string{n.Title + n.TitleMark(), s.printedText(n.Text)}
 	files, _, err := s.publicFiles(ctx, duty)
 	for _, f := range files {
 		lines = append(lines, "附件："+f.Name+" "+s.printedOrigin()+noticeFilePath(n.Case, f))

@@ -81,7 +81,7 @@ func Kind(link func(context.Context, document.Case, record.Notice) string) docum
 			for _, n := range c.Notices {
 				all = append(all, document.Document[Sheet]{
 					ID:    DocumentID(n),
-					Title: n.Title,
+					Title: n.Title + n.TitleMark(),
 					At:    n.From,
 					Data:  func(ctx context.Context) (Sheet, error) { return SheetOf(n, c.Units, link(ctx, c, n)) },
 				})
@@ -101,11 +101,11 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 	s = Sheet{
 		Series: blocks.RemoveDigitSpaces(n.Series),
 		No:     n.No,
-		Title:  cmp.Or(n.Subject, n.Title),
+		Title:  cmp.Or(n.Subject, n.Title) + n.TitleMark(),
 		Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From)),
 	}
 
-	for _, b := range blocks.Join(blocks.Text(n.CorrectionNote()), n.Body, displayPeriod(n)).Layout() {
+	for _, b := range blocks.Join(blocks.Text(n.StateNote), n.Body, displayPeriod(n)).Layout() {
 		var p Part
 		switch {
 		case b.Kind == blocks.KindHeading:
@@ -123,7 +123,7 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 
 	if link != "" {
 		s.Scan = "扫码查看全部公告"
-		if n.Objections != "" && strings.HasSuffix(link, n.ID) {
+		if n.Objections != "" && !n.State.IsOver() && strings.HasSuffix(link, n.ID) {
 			s.Scan = "如有异议，请扫码提出"
 		}
 		s.Code, err = document.QRCode(link, 22)
@@ -132,11 +132,11 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 	return s, err
 }
 
-// displayPeriod returns the sentence with the last day of a notice's display (公示); nil if it has none, or its
-// text names that day.
+// displayPeriod returns the sentence with the last day of a notice's display (公示); nil if it has none, its
+// text names that day, or it is replaced or void.
 func displayPeriod(n record.Notice) blocks.Body {
 	until, err := calendar.ParseDate(n.Until)
-	if err != nil || strings.Contains(n.Body.String(), until.Long()) {
+	if err != nil || n.State.IsOver() || strings.Contains(n.Body.String(), until.Long()) {
 		return nil
 	}
 	return blocks.Text("公示至" + until.Long() + "止。")

@@ -12,6 +12,7 @@ import (
 
 // The codes of the notices that the polls feature reads (procedure.Posted.What).
 const (
+	NoticeRoll        = "roll"        // 清册公示
 	NoticeFrozen      = "frozen"      // 清册已确定
 	NoticeVote        = "vote"        // 表决公告
 	NoticeResult      = "result"      // 表决结果公告

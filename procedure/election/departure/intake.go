@@ -25,6 +25,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		File:         procedure.FileParsed(Parse, i.File),
 		Parties:      i.Parties,
 		Announce:     procedure.AnnounceParsed(Facts.announce),
+		MarkNotices:  procedure.KeepAllNotices,
 		WriteNotice:  i.WriteNotice,
 		Suppose:      i.Suppose,
 		Corrections:  corrections(),

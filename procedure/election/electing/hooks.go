@@ -46,6 +46,9 @@ type Hooks struct {
 
 	// Series returns the whole set of the case's numbered notices, in the order of posting.
 	Series func(facts []byte) ([]Issue, error)
+	// Outlasting returns the codes of the notices that hold if a ruling voids the election, and has it repeated from a
+	// step.
+	Outlasting func(from Step) []string
 	// Record returns what the printed documents state, such as ballot papers and certificates. It needs all
 	// events of the case.
 	Record func(form []byte, events []procedure.Event) (Record, error)

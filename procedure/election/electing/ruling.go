@@ -79,6 +79,7 @@ type Ruling struct {
 	Ballot      int            `json:"-"` // that a complaint is about; 0: it names none
 	Kind        procedure.Kind `json:"-"`
 	Communities []string       `json:"-"`
+	Notice      string         `json:"-"` // the id of the notice of an annulment or a corrected result
 	Election    string         `json:"-"` // empty for a postponement
 	From        Step           `json:"-"`
 	At          time.Time      `json:"-"` // when the decision was published here; zero: there is none
@@ -132,14 +133,14 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 		case procedure.Posted:
 			switch p.What {
 			case NoticeAnnulled:
-				r.At = m.At
+				r.At, r.Notice = m.At, p.Notice
 				r.Scope = form.Scope
 				r.Unseated = form.Winners
 				r.From = form.From
 			case NoticePostponed:
 				r.At, r.Until = m.At, form.Until
 			case NoticeReseated:
-				r.At = m.At
+				r.At, r.Notice = m.At, p.Notice
 				r.Reseated = form.Reseated
 				r.Voters = form.Voters
 				r.Erratum = strings.TrimSpace(form.Erratum)

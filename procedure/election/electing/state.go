@@ -108,18 +108,6 @@ func (s State) Standing() (counts []Count) {
 	return counts
 }
 
-// SupersededNotices returns the ids of the result notices whose counts no longer stand.
-func (s State) SupersededNotices() (ids []string) {
-	standing := s.Standing()
-	for _, c := range s.Counts {
-		notice, isPosted := s.resultNotice(c)
-		if isPosted && !slices.ContainsFunc(standing, func(o Count) bool { return o.Index == c.Index }) {
-			ids = append(ids, notice.Notice)
-		}
-	}
-	return ids
-}
-
 // resultNotice returns the notice that has published a count.
 func (s State) resultNotice(c Count) (procedure.PostedNotice, bool) {
 	return slicex.Find(s.Notices, func(n procedure.PostedNotice) bool { return n.Index > c.Index })

@@ -60,9 +60,8 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 				Rework:  &procedure.Rework{Stages: []string{Defence.Name}},
 			},
 		},
-		Superseded: election.ListSupersededNotices,
-		Finals:     slices.Concat(own, election.BallotFinals(hooks)),
-		Instead:    "尚未公布结果的，请联系运行监控人员终止本办件，再按正确内容重新登记罢免要求",
+		Finals:  slices.Concat(own, election.BallotFinals(hooks)),
+		Instead: "尚未公布结果的，请联系运行监控人员终止本办件，再按正确内容重新登记罢免要求",
 	}
 }
 

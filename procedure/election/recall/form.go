@@ -204,7 +204,7 @@ func WaitingPeriodClause(state rules.ElectionState, on calendar.Date, figures ma
 // The codes of its notices (procedure.Posted.What).
 const (
 	NoticeVote  = "vote"
-	NoticeAgain = "again"
+	NoticeAgain = electing.NoticeAgain
 )
 
 // Notice returns the notice with the code what; any unknown code gives the notice of a vacancy. result is the ballot's

@@ -33,6 +33,7 @@ func Intake(r electing.Reads) procedure.Intake {
 		WarnsOnly:      warnedStages(),
 		Parties:        i.Parties,
 		Announce:       procedure.AnnounceParsed(Facts.announce),
+		MarkNotices:    markNotices,
 		WriteNotice:    i.WriteNotice,
 		PlanDays:       i.PlanDays,
 		Suppose:        i.Suppose,

@@ -37,6 +37,7 @@ func (i intake) asIntake() procedure.Intake {
 		Inherit:     i.Inherit,
 		Parties:     i.Parties,
 		Announce:    procedure.AnnounceParsed(Facts.announce),
+		MarkNotices: procedure.KeepAllNotices,
 		WriteNotice: i.WriteNotice,
 		Suppose:     i.Suppose,
 		Corrections: corrections(),

@@ -152,6 +152,7 @@ func PostponementIntake(r electing.Reads) procedure.Intake {
 		File:           procedure.FileParsed(procedure.Decode[Request], i.File),
 		RefusedAnswers: i.RefusedAnswers,
 		Announce:       procedure.AnnounceParsed(Postponing.announce),
+		MarkNotices:    procedure.KeepAllNotices,
 		WriteNotice:    i.WriteNotice,
 		Corrections:    postponementCorrections(),
 		DraftNotice: procedure.DraftParsed(func(p Postponing, _ procedure.Posted) procedure.Posted {

@@ -26,6 +26,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		File:        procedure.FileParsed(Parse, i.File),
 		NameSubject: i.NameSubject,
 		Announce:    procedure.AnnounceParsed(Facts.announce),
+		MarkNotices: markNotices,
 		WriteNotice: i.WriteNotice,
 		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),

@@ -18,7 +18,6 @@ type NoticeDuty struct {
 	FileWord     string   // if set, only those of Files that have it in their names are public
 	Part         string   // the part of the service that it is about, if there are several
 	EndsContract bool     // it announces that the contract was terminated
-	Void         string   // why it no longer stands; empty: it does
 	// Cancels reports that it ends the purchase or its round. Refund is then the last day for returning the deposits,
 	// if there are any.
 	Cancels bool

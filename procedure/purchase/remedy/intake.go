@@ -39,6 +39,7 @@ func (i intake) asIntake() procedure.Intake {
 		RefusedAnswers: i.RefusedAnswers,
 		NameSubject:    i.NameSubject,
 		Announce:       procedure.AnnounceParsed(Facts.announce),
+		MarkNotices:    procedure.KeepAllNotices,
 		Corrections:    correctionRules(i.definition().Kind),
 		Matter:         describeMatter,
 		Brief:          i.brief,

@@ -29,6 +29,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		RefusedAnswers: i.RefusedAnswers,
 		Recheck:        i.Recheck,
 		Announce:       i.Announce,
+		MarkNotices:    markNotices,
 		WriteNotice:    i.WriteNotice,
 		Suppose:        i.Suppose,
 		Corrections:    i.correctionRules(),

@@ -130,3 +130,12 @@ func (s *ScriptedTender) evaluateOnPaper() {
 		"sheets": markSheets(70),
 	}).Must()
 }
+
+// AwardAfterChange invites suppliers, extends their deadline by a notice, and awards the purchase to 示例-甲.
+func (s *ScriptedTender) AwardAfterChange() {
+	s.announce(withoutDeposit(nil))
+	later := sim.AddWorkingDays(s.W.Today(), 16).String()
+	s.Answer(s.C, "change", "publish", sim.Object{"change": "响应截止时间顺延。", "open": later}).Must()
+	s.evaluateOnPaper()
+	s.award(s.C)
+}

@@ -43,7 +43,7 @@ func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 			Must()
 		require.NotContains(t, sim.RequireWords(t, s.Public(""), "小额采购公示（已作废）"), until)
 		require.NotContains(t,
-			sim.RequireWords(t, s.Public("/cg/"+withdrawn.Number), "已作废：本次采购已于", "终止的理由：有异议，不买了。", "本次采购已终止"), "保证金")
+			sim.RequireWords(t, s.Public("/cg/"+withdrawn.Number), "已作废：本事项已于", "终止的理由：有异议，不买了。", "本次采购已终止"), "保证金")
 		require.Regexp(t, "(?s)有异议，不买了.*"+s.Clerk().Name+".*采购公示.*中途停止", s.paper(withdrawn, "approval"))
 
 		given := s.displayed("印刷")

@@ -23,6 +23,7 @@ func Intake(r purchasing.Reads) procedure.Intake {
 		Check:       procedure.CheckParsed(Parse, i.Check),
 		File:        procedure.FileParsed(Parse, i.File),
 		Announce:    procedure.AnnounceParsed(Facts.announce),
+		MarkNotices: procedure.KeepAllNotices,
 		WriteNotice: i.WriteNotice,
 		Suppose:     i.Suppose,
 		Corrections: i.correctionRules(),

@@ -170,7 +170,7 @@ func TestAReplacedResultNoticeIsMarkedAndNoLongerCorrected(t *testing.T) {
 		require.Contains(t, corrections, "主佳 590")
 		require.NotContains(t, corrections, "主佳 600")
 		page := string(e.W.Stranger("居民").Get("/" + urlpath.Public + e.Number).Body)
-		require.Equal(t, 1, strings.Count(page, "已失效"))
+		require.Equal(t, 1, strings.Count(page, "所载结果已失效"))
 		_, older, _ := strings.Cut(page, "已失效")
 		require.Contains(t, older, "600")
 		require.NotContains(t, older, "590")

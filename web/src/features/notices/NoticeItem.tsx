@@ -11,7 +11,10 @@ export function NoticeItem({ notice: n }: { notice: Notice }) {
         <Link to={`/notices/${encodeURIComponent(n.id)}`}>{n.title}</Link>
       </h2>
       <NoticeState notice={n} />
-      <p className="notice-start">{n.text}</p>
+      <p className="notice-start">
+        {!n.version && n.state_note}
+        {n.text}
+      </p>
       <p className="muted row">
         <span>
           {n.district_name} · {moment(n.from)} 公布

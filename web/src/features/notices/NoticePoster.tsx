@@ -13,6 +13,11 @@ export function NoticePoster({ notice: n }: { notice: Notice }) {
   return (
     <article className="notice-paper notice-poster">
       <h1>{n.subject || n.title}</h1>
+      {n.state_note && (
+        <p>
+          <strong>{n.state_note}</strong>
+        </p>
+      )}
       <Slot name="noticeFigures" props={{ notice: n }} />
       <NoticeBody body={n.body.slice(0, -1)} />
       {/* The seal must not stand on a page without text. */}

@@ -18,7 +18,15 @@ const state = (notice: Partial<Notice>) =>
   );
 
 it("links a corrected notice and its correction to each other", () => {
-  expect(state({ corrected_by: ["A.n9"] })).toMatch(/已更正.*href="\/notices\/A.n9"/);
+  const successors = [{ id: "A.n9", name: "更正公告" }];
+  expect(state({ state: "amended", corrected_by: ["A.n9"], successors })).toMatch(/已更正.*href="\/notices\/A.n9"/);
   expect(state({ corrects: "A.n4" })).toMatch(/href="\/notices\/A.n4".*查看原公告/);
   expect(state({})).not.toContain("更正");
+});
+
+it("shows a notice as on display only while something of it holds", () => {
+  const shown = { until: "2026-12-05", objections: "2026-12-05", successors: [{ id: "A.n9", name: "清册公示" }] };
+  expect(state({ ...shown, state: "amended" })).toMatch(/公示中.*部分内容有变.*查看.*清册公示/);
+  expect(state({ ...shown, state: "replaced" })).toMatch(/已被替代.*href="\/notices\/A.n9"/);
+  expect(state({ ...shown, state: "void" })).not.toMatch(/公示中|异议/);
 });

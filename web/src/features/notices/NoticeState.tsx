@@ -5,44 +5,49 @@ import { useToday } from "../../app/now";
 import { shortDay } from "../../lib/dates";
 import "../../components/notice.css";
 
-type Shown = Pick<
-  Notice,
-  "objections" | "may_object" | "object_left" | "version" | "replaced_by" | "until" | "corrects" | "corrected_by"
->;
+const overWords: Partial<Record<string, string>> = { replaced: "已被替代", void: "已作废" };
 
 /**
- * Shows the current status of a public notice: until when it is displayed or open to objections, whether it was
- * corrected, and whether the list that it announces is still in force.
+ * Shows the current status of a public notice: what has overtaken it, with links to the later notices, and otherwise
+ * until when it is displayed or open to objections.
  */
-export function NoticeState({ notice: n }: { notice: Shown }) {
-  const today = useToday();
+export function NoticeState({ notice: n }: { notice: Notice }) {
+  const over = overWords[n.state ?? ""];
+  const isOnlyCorrected = n.corrected_by && n.corrected_by.length === n.successors?.length;
   return (
     <p className="row notice-state">
-      {n.corrected_by && (
-        <Said tag="yellow" word="已更正">
-          {n.corrected_by.map((id, i, all) => (
-            <Link key={id} to={`/notices/${encodeURIComponent(id)}`}>
-              {all.length > 1 ? `查看第 ${i + 1} 份更正公告 ` : "查看更正公告"}
-            </Link>
-          ))}
-        </Said>
+      {over ? <Said tag="grey" word={n.state === "replaced" && n.version ? "已有新版" : over} /> : <Periods notice={n} />}
+      {n.state === "amended" && <Said tag="yellow" word={isOnlyCorrected ? "已更正" : "部分内容有变"} />}
+      {n.successors?.map((later) => (
+        <Link key={later.id} to={`/notices/${encodeURIComponent(later.id)}`}>
+          查看{later.name}
+        </Link>
+      ))}
+      {n.replaced_by && (
+        <Link to={`/lists?${new URLSearchParams({ district: n.district, version: n.replaced_by })}`}>
+          由 {n.replaced_by} 版替代
+        </Link>
       )}
       {n.corrects && <Link to={`/notices/${encodeURIComponent(n.corrects)}`}>查看原公告</Link>}
+    </p>
+  );
+}
+
+function Periods({ notice: n }: { notice: Notice }) {
+  const today = useToday();
+  return (
+    <>
       {n.objections && (
         <Said tag={n.may_object ? "yellow" : "grey"} word={n.may_object ? "可提异议" : "异议期已过"}>
           {shortDay(n.objections)}止{n.object_left ? `，${n.object_left.text}` : ""}
         </Said>
       )}
-      {n.version ? (
-        <Said tag={n.replaced_by ? "grey" : "accent"} word={n.replaced_by ? "已有新版" : "现行版本"}>
-          {n.replaced_by && `由 ${n.replaced_by} 版替代`}
-        </Said>
-      ) : n.until ? (
+      {n.until ? (
         <Display until={n.until} today={today} />
       ) : (
-        <Said tag="accent" word="长期公布" />
+        <Said tag="accent" word={n.version ? "现行版本" : "长期公布"} />
       )}
-    </p>
+    </>
   );
 }
 

@@ -1,0 +1,181 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+)
+
+// This file gives notices their state: current, amended, replaced or void. Whatever shows a notice reads it through
+// here. Notices are public, so no scope applies.
+
+// CaseNotices returns the notices of a case as they are shown, oldest first.
+func (s *Service) CaseNotices(ctx context.Context, number string) ([]record.Notice, error) {
+	notices, err := s.Reader.CaseNotices(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	for i, n := range notices {
+		notices[i] = s.concealedNotice(ctx, n)
+	}
+	return notices, s.MarkNotices(ctx, notices)
+}
+
+// MarkNotices sets State, StateNote and Successors in notices, which may be of several cases.
+func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) error {
+	boards := map[string]*procedure.NoticeBoard{}
+	for i, n := range notices {
+		err := s.markNotice(ctx, &notices[i], boards, notices)
+		if err == nil {
+			continue
+		}
+		if err = damage.Skip(ctx, err); err != nil {
+			return err
+		}
+		notices[i] = n
+		notices[i].StateNote = "有关办件的" + damage.Title + "，无法确认本公告是否仍然有效。"
+	}
+	return nil
+}
+
+// markNotice marks n. It adds the board of n's case to boards, and looks for successors among known first.
+func (s *Service) markNotice(
+	ctx context.Context, n *record.Notice, boards map[string]*procedure.NoticeBoard, known []record.Notice,
+) (err error) {
+	var found []procedure.Overtaking
+	if n.Case != "" {
+		if boards[n.Case] == nil {
+			if boards[n.Case], err = s.loadNoticeBoard(ctx, n.Case); err != nil {
+				return err
+			}
+		}
+		found = boards[n.Case].Overtakings(n.ID)
+	}
+	if n.ReplacedBy != "" && len(found) == 0 {
+		why := "清单已有新版（" + n.ReplacedBy + " 版），各事项以现行清单为准"
+		found = []procedure.Overtaking{{State: procedure.NoticeReplaced, Why: why}}
+	}
+
+	var successors []record.Notice
+	for _, o := range found {
+		if o.By == "" || slices.ContainsFunc(successors, hasNoticeID(o.By)) {
+			continue
+		}
+		successor, isKnown := slicex.Find(known, hasNoticeID(o.By))
+		if !isKnown {
+			if successor, err = s.Reader.Notice(ctx, o.By); err != nil {
+				return err
+			}
+		}
+		successors = append(successors, successor)
+	}
+
+	setNoticeState(n, found, successors)
+	return nil
+}
+
+func hasNoticeID(id string) func(record.Notice) bool {
+	return func(n record.Notice) bool { return n.ID == id }
+}
+
+// loadNoticeBoard returns the notices of a case, marked by its procedure and by the extension that serves that.
+func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*procedure.NoticeBoard, error) {
+	kase, err := s.Reader.Case(ctx, access.Everything, number)
+	if err != nil {
+		return nil, err
+	}
+	p, err := s.ProcedureOf(ctx, kase.Kind, kase.Version)
+	if err != nil {
+		return nil, err
+	}
+	var intake procedure.Intake // a program may lack the feature of an old case
+	if p.Definition != "" {
+		if intake, err = s.IntakeOf(ctx, p); err != nil {
+			return nil, err
+		}
+	} else {
+		intake = s.Intakes[p.Kind]
+	}
+
+	events, err := s.Reader.EventsOfTypes(ctx, number, math.MaxInt64, procedure.NoticeBoardEvents())
+	if err != nil {
+		return nil, err
+	}
+	board, err := procedure.NewNoticeBoard(intake, events, func() ([]procedure.Event, error) {
+		return s.Reader.Events(ctx, number, 0, 0)
+	})
+	if mark := s.extension(p).MarkNotices; err == nil && mark != nil {
+		err = mark(ctx, number, board)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return board, nil
+}
+
+// setNoticeState marks n by what has overtaken it, and by its correction notices. successors are the notices that found
+// names.
+func setNoticeState(n *record.Notice, found []procedure.Overtaking, successors []record.Notice) {
+	n.State = procedure.NoticeCurrent
+	n.StateNote = ""
+	n.Successors = nil
+	isDoubt := func(o procedure.Overtaking) bool { return o.State == procedure.NoticeCurrent }
+	doubt := slicex.First(found, isDoubt)
+	if found = slices.DeleteFunc(found, isDoubt); len(found) > 0 {
+		n.State = found[0].State
+		n.StateNote = "本公告" + n.StateLabel() + joinReasons(found)
+	}
+
+	var cited []string
+	for _, successor := range successors {
+		name := shortNoticeName(successor)
+		n.Successors = append(n.Successors, record.NoticeSuccessor{ID: successor.ID, Name: name})
+		cited = record.AppendOnce(cited, calendar.DateOf(successor.From).Long()+"公布的《"+name+"》")
+	}
+	if len(cited) > 0 {
+		n.StateNote += "请以" + strings.Join(cited, "、") + "为准。"
+	}
+
+	if len(n.CorrectedBy) > 0 && !n.State.IsOver() {
+		n.State = procedure.NoticeAmended
+		n.StateNote += "本公告已更正，更正的内容以《" + correctionName + "》为准。"
+		for _, id := range n.CorrectedBy {
+			n.Successors = append(n.Successors, record.NoticeSuccessor{ID: id, Name: correctionName})
+		}
+	}
+	n.StateNote += doubt.Why
+}
+
+// joinReasons returns the end of the sentence that names a notice's state: each reason once, and a full stop.
+func joinReasons(found []procedure.Overtaking) string {
+	var reasons []string
+	for _, o := range found {
+		if o.Why != "" && o.State == found[0].State {
+			reasons = record.AppendOnce(reasons, strings.TrimSuffix(o.Why, "。"))
+		}
+	}
+	if len(reasons) == 0 {
+		return "。"
+	}
+	return "：" + strings.Join(reasons, "；") + "。"
+}
+
+const correctionName = "更正公告"
+
+// shortNoticeName returns the title of a notice without that of its case.
+func shortNoticeName(n record.Notice) string {
+	if n.Corrects != "" {
+		return correctionName
+	}
+	parts := strings.Split(n.Title, "：")
+	return cmp.Or(n.Subject, parts[len(parts)-1])
+}

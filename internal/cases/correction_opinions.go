@@ -99,13 +99,13 @@ func (s *Service) listCorrectableOpinions(ctx context.Context, p casePast) ([]Co
 	return opinions, nil
 }
 
-// isPublicOpinion reports whether a notice may quote the answer e, by its procedure or by its author's choice.
+// isPublicOpinion reports whether a notice may quote the opinion of the answer e.
 func (p casePast) isPublicOpinion(e entry) bool {
 	answer, _ := slicex.Find(p.progress.Answers, func(a procedure.TaskAnswer) bool { return a.Event.Seq == e.Seq })
 	stage, _ := p.proc.Stage(answer.Stage)
 	option, _ := stage.Option(answer.Answer)
 	isQuoted, _ := p.proc.PublicAnswers.Of(answer.Stage, option)
-	return isDecidingTask(e.task) && (isQuoted || answer.Public)
+	return isDecidingTask(e.task) && isQuoted
 }
 
 // findOpinionSlips returns a slip for each of the right opinions that differs from the one in force.

@@ -16,7 +16,11 @@ export function NoticeState({ notice: n }: { notice: Notice }) {
   const isOnlyCorrected = n.corrected_by && n.corrected_by.length === n.successors?.length;
   return (
     <p className="row notice-state">
-      {over ? <Said tag="grey" word={n.state === "replaced" && n.version ? "已有新版" : over} /> : <Periods notice={n} />}
+      {over ? (
+        <Said tag="grey" word={n.state === "replaced" && n.version ? "已有新版" : over} />
+      ) : (
+        <Periods notice={n} />
+      )}
       {n.state === "amended" && <Said tag="yellow" word={isOnlyCorrected ? "已更正" : "部分内容有变"} />}
       {n.successors?.map((later) => (
         <Link key={later.id} to={`/notices/${encodeURIComponent(later.id)}`}>

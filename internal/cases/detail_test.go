@@ -54,10 +54,19 @@ func TestAnAbridgedCaseKeepsOnlyTheRoundsOfItsCurrentTasks(t *testing.T) {
 type noticeReader struct {
 	Reader
 	notices []record.Notice
+	kase    record.Case
 }
 
 func (r noticeReader) CaseNotices(context.Context, string) ([]record.Notice, error) {
 	return r.notices, nil
+}
+
+func (r noticeReader) Case(context.Context, record.Scope, string) (record.Case, error) {
+	return r.kase, nil
+}
+
+func (noticeReader) EventsOfTypes(context.Context, string, int64, []procedure.EventType) ([]procedure.Event, error) {
+	return nil, nil
 }
 
 func (noticeReader) Visible(_ context.Context, _ record.Scope, numbers []string) (map[string]bool, error) {
@@ -72,7 +81,9 @@ func TestUntilWhenANoticeTakesObjections(t *testing.T) {
 	}
 	objectionsUntil := func(day string) func(*workplace) {
 		notice := record.Notice{Case: grantNumber, From: noonOf(12), Until: "2026-10-20", Objections: day}
-		return func(w *workplace) { w.service.Reader = noticeReader{w.service.Reader, []record.Notice{notice}} }
+		return func(w *workplace) {
+			w.service.Reader = noticeReader{Reader: w.service.Reader, notices: []record.Notice{notice}, kase: w.kase}
+		}
 	}
 	defined := func(w *workplace) { w.grant.Definition = "digest" }
 	running := display{isOpen: true, mayObject: true, left: "今天到期"}

@@ -148,7 +148,7 @@ type Needs struct {
 	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too"`
 	LateReason  string          `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`
 	Private     bool            `json:"private,omitempty" doc:"whether the opinion and its files are withheld from most readers of the case"`
-	// PublicOpinion and PublicFiles do not depend on the request, unlike Public.
+
 	PublicOpinion bool `json:"public_opinion,omitempty" doc:"whether a public notice may quote the opinion"`
 	PublicFiles   bool `json:"public_files,omitempty" doc:"whether the attached files may be published"`
 	// AttachmentTitle is empty unless the procedure names the paper.

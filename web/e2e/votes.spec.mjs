@@ -100,7 +100,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await board(page, organiser, vote, "roll");
       await page.getByRole("button", { name: "登记异议" }).click();
       await page.getByLabel("异议人").fill("示例-业主3");
-      await page.getByLabel("涉及行号（选填）").fill("1-1-103");
+      await page.getByLabel("涉及的房号或票号（选填）").fill("1-1-103");
       await page.getByLabel("内容").fill("登记簿上是 82.50 平方米");
       await page.getByRole("button", { name: "登记", exact: true }).click();
       await page.locator("p.pre", { hasText: "登记簿上是 82.50 平方米" }).waitFor();

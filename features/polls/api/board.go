@@ -129,7 +129,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	}
 	if r := board.Poll.Result; r != nil {
 		board.Art278Note = describeArt278(r, poll.State)
-		board.Conclusion = board.Outcome.Qualify(r.Verdict.Outcome.Label())
+		board.Conclusion = board.Outcome.Conclusion(*r)
 		board.Marks = r.Marks()
 	}
 	return rest.Answer(board), nil

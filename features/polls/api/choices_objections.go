@@ -2,6 +2,7 @@ package api
 
 import (
 	"slices"
+	"strings"
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure/slicex"
@@ -31,16 +32,18 @@ func markObjections(p ballot.Poll, review ballot.Review, voters []ballot.Voter) 
 	return remarks
 }
 
-// findConcernedVoters returns the voters whose home or ballot number an objection gives, or else those who have the
-// objector's name. Both are typed freely.
+// findConcernedVoters returns the voters whose home or ballot number an objection gives. If it gives neither, they are
+// those who have the objector's name. Both are typed freely.
 func findConcernedVoters(o ballot.Objection, voters []ballot.Voter) []ballot.Voter {
-	line := identity.FoldReference(o.Line)
-	isLine := func(code string) bool { return line != "" && identity.FoldReference(code) == line }
-	byLine := slicex.Filter(voters, func(v ballot.Voter) bool {
-		return isLine(v.No) || isLine(v.Address) || slices.ContainsFunc(v.Units, isLine)
-	})
-	if len(byLine) == 1 {
-		return byLine
+	if line := foldPlace(o.Line); line != "" {
+		// 402 may be a ballot's number, or a room without its building. 0402 is only the former.
+		mayBeRoom := !strings.HasPrefix(o.Line, "0")
+		isLine := func(place string) bool {
+			return foldPlace(place) == line || (mayBeRoom && strings.HasSuffix(foldPlace(place), " "+line))
+		}
+		return slicex.Filter(voters, func(v ballot.Voter) bool {
+			return isLine(v.No) || isLine(v.Address) || slices.ContainsFunc(v.Units, isLine)
+		})
 	}
 
 	who := identity.FoldName(o.Who)
@@ -49,3 +52,6 @@ func findConcernedVoters(o ballot.Objection, voters []ballot.Voter) []ballot.Vot
 		return isObjector(v.Speaker) || slices.ContainsFunc(v.Names, isObjector)
 	})
 }
+
+// foldPlace returns the words of an address or a number, separated by spaces: 5 2 402 for 5号楼2单元402室, 44 for 0044.
+func foldPlace(text string) string { return identity.Place{Room: text}.Key() }

@@ -64,7 +64,7 @@ func summarizeResult(r ballot.Result, outcome ballot.PollOutcome) string {
 		return outcome.Label
 	}
 
-	parts := []string{outcome.Qualify(r.Verdict.Outcome.Label())}
+	parts := []string{outcome.Conclusion(r)}
 	for _, t := range r.Verdict.Tests {
 		switch {
 		case !t.Decides:

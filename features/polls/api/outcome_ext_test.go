@@ -102,9 +102,11 @@ func TestEveryViewHasTheSameOutcome(t *testing.T) {
 
 func TestThePapersNameAnUpheldObjectionAndTheRuling(t *testing.T) {
 	t.Parallel()
-	const found = "1 名网上投票人否认曾投票；2 件对结果的异议经答复成立。"
+	const found = "1 名网上投票人否认曾投票；4 件对结果的异议经答复成立。"
 	w := passedVote(t)
-	code := uphold(w, "家属", "１-１-１００１")
+	code := uphold(w, "家属", "1号楼1单元1001室")
+	uphold(w, "家属", "9")
+	uphold(w, "示例-业主12", "隔壁")
 	uphold(w, "示例-业主11", "")
 	servertest.Expect(t, http.StatusNoContent, recordCall(w, "witness", "0002", "denied"))
 
@@ -112,6 +114,7 @@ func TestThePapersNameAnUpheldObjectionAndTheRuling(t *testing.T) {
 		book := filetest.OpenWorkbook(t, download(t, w.As("director"), choicesPath))
 		rows := filetest.Rows(t, book, "表决明细")
 		require.Contains(t, rows[2], "本人否认曾投票，见表后注")
+		require.Contains(t, rows[9], "涉及本户的异议成立，见表后注")
 		require.Contains(t, rows[10], "涉及本户的异议成立，见表后注")
 		require.Contains(t, rows[11], "涉及本户的异议成立，见表后注")
 		require.NotContains(t, strings.Join(rows[12], ""), "异议")
@@ -135,4 +138,9 @@ func TestThePapersNameAnUpheldObjectionAndTheRuling(t *testing.T) {
 	const stands = "街道已决定：结果有效，票数不作更改。"
 	require.Equal(t, found+stands, finished.Ruled)
 	requireEverywhere(stands)
+
+	call := record.PastCall{Activity: "FinishRuledPoll", Args: []any{servertest.PollNumber}}
+	past, err := ballot.PastActivityResults(w.Activities)(t.Context(), call)
+	require.NoError(t, err)
+	require.Equal(t, finished, past[0])
 }

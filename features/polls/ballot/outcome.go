@@ -83,8 +83,13 @@ func (p Poll) AsPublished(review Review) Poll {
 	return p
 }
 
-// Qualify returns a line that states what the count says, such as 通过, with a remark unless that is final. A void
-// count says nothing, so its line is replaced.
+// Conclusion returns what a count says in one word, such as 通过, with the remark of Qualify.
+func (o PollOutcome) Conclusion(r Result) string {
+	return o.Qualify(verdictOutcomes[r.Verdict.Outcome].Label)
+}
+
+// Qualify returns a line that states what the count says, such as its Headline, with a remark unless that is final. A
+// void count says nothing, so its line is replaced.
 func (o PollOutcome) Qualify(line string) string {
 	if o.Code == OutcomeVoid {
 		return o.Label

@@ -14,8 +14,11 @@ func PastActivityResults(a *Activities) func(context.Context, record.PastCall) (
 		switch call.Activity {
 		case "FreezeRoll":
 			return []any{Frozen{}, Frozen{Why: call.Subject()}}, nil
-		case "FinishPoll", "FinishRuledPoll":
+		case "FinishPoll":
 			return []any{Finished{}, Finished{Why: call.Subject()}}, nil
+		case "FinishRuledPoll": // earlier releases did not describe the ruling
+			ruled, err := a.describeRuledPoll(ctx, call.Args[0].(string))
+			return []any{ruled, Finished{}, Finished{Why: call.Subject()}}, err
 		case "QuoratePoll", "HasPaperBallots", "HasResultObjections":
 			return []any{true, false}, nil
 		case "EndVoting":

@@ -56,10 +56,14 @@ func (a *Activities) FinishRuledPoll(ctx context.Context, number string) (f Fini
 		f.Why, err = splitRefusal(err)
 		return f, err
 	}
+	return a.describeRuledPoll(ctx, number)
+}
 
+// describeRuledPoll returns the result of FinishRuledPoll for a poll that it has made final.
+func (a *Activities) describeRuledPoll(ctx context.Context, number string) (Finished, error) {
 	poll, err := a.Store.Poll(ctx, number)
 	if err != nil {
-		return f, err
+		return Finished{}, err
 	}
 	upheld, err := LoadUpheldObjections(ctx, a.Store, number)
 	return Finished{Ruled: poll.DescribeObjections(Review{Upheld: upheld, Ruling: procedure.Keep})}, err

@@ -49,6 +49,7 @@ export function Objections({ board: { poll, may }, about }: { board: Board; abou
         <ObjectionList
           id={about}
           {...words[about]}
+          lineLabel="涉及的房号或票号（选填）"
           example="例如 3-1-302"
           items={items.map((o) => ({ ...o, code: o.code ?? codes[o.id] }))}
           may={about === "result" ? Boolean(may.answer) : may.objections}

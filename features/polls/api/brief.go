@@ -42,7 +42,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 		if err != nil {
 			return err
 		}
-		b.Headline = "计票结果：" + outcome.Qualify(result.Verdict.Outcome.Label())
+		b.Headline = "计票结果：" + outcome.Conclusion(*result)
 		addResult(b, *result)
 	}
 	if stage == polling.RulingStage {
@@ -54,7 +54,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	}
 
 	warnOfSpotCheck(m.poll, stage, b)
-	if err := h.addStatedPaper(ctx, m.poll, stage, b); err != nil {
+	if err := h.addReceivedPaper(ctx, m.poll, stage, b); err != nil {
 		return err
 	}
 

@@ -85,8 +85,14 @@ func (h *Handlers) askForReceivedPaper(ctx context.Context, p ballot.Poll) (*Rec
 		view.Text, view.Owed = "参与是否足够取决于是哪些住户的票，仅凭张数无法确定。请在截止前逐张录入，一人录入即可。", true
 	case p.StatedPaper == nil || p.StatedPaper.At.Before(since):
 		view.Text, view.Owed = "参与不足。请在截止前录入已收到的纸质票（一人录入即可），或登记其张数；没有的请登记 0 张。", true
+	case p.StatedPaper.Ballots > 0 && received.EnteredSince > 0:
+		view.Text, view.Owed = "参与不足。登记后录入的票已从登记的张数中扣减，请重新登记现在未录入的张数；没有的请登记 0 张。", true
 	default:
-		view.Text = "连同已收到的表决票，参与仍然不足。截止前又收到纸质票的，请录入或重新登记。"
+		view.Text = "连同已收到的表决票，参与仍然不足。截止前又收到纸质票的，请重新登记未录入的总张数，或将其全部录入。"
+	}
+
+	if p.Rule.Silent == rules.SilentFollows && !isEnough { // whether an option leads must not be disclosed
+		view.Text = "截止时有选项得票领先的，未表决的计入该选项，表决期不延长。如无选项领先，" + view.Text
 	}
 	return &view, nil
 }
@@ -111,7 +117,7 @@ func describeStatedPaper(p ballot.Poll, received ballot.ReceivedPaper) string {
 	if stated == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s于%s %s 登记已收到、未录入的纸质票 %d 张；此后录入或登记为不计入的共 %d 张（均不含已在网上表决的住户）。",
+	return fmt.Sprintf("%s于%s %s 登记已收到、未录入的纸质票 %d 张；此后录入 %d 张（均不含登记时已表决的住户）。",
 		stated.By, calendar.DateOf(stated.At).Long(), stated.At.In(calendar.Zone).Format("15:04"),
 		stated.Ballots, received.EnteredSince)
 }
@@ -143,10 +149,25 @@ func (h *Handlers) listReceivedPaperDuties(
 	}}, nil
 }
 
-// addStatedPaper shows those who count, witness or rule the stated number beside what was entered later.
-func (h *Handlers) addStatedPaper(ctx context.Context, p ballot.Poll, stage string, b *procedure.Brief) error {
-	checksCount := slices.Contains([]string{"count", witnessStage, polling.SettleStage, polling.RulingStage}, stage)
-	if p.StatedPaper == nil || !checksCount {
+// addReceivedPaper shows those who count, witness or rule the stated number beside what was entered later. It warns
+// them if uncounted ballots decided against an extension that the count would have needed.
+func (h *Handlers) addReceivedPaper(ctx context.Context, p ballot.Poll, stage string, b *procedure.Brief) error {
+	if !slices.Contains([]string{"count", witnessStage, polling.SettleStage, polling.RulingStage}, stage) {
+		return nil
+	}
+
+	if r := p.Result; r != nil && r.WeighedPaper > 0 {
+		isEnough, err := p.Rule.HasEnoughTurnout(r.Totals, rules.Weight{})
+		if err != nil {
+			return err
+		}
+		if !isEnough {
+			b.Findings.Warn("poll.weighed_paper", "",
+				"截止时因有 %d 张表决票已收到、尚未计入，未延长表决期，但计票时参与不足。请核对原票，以及不计入和撤销录入的记录。", r.WeighedPaper)
+		}
+	}
+
+	if p.StatedPaper == nil {
 		return nil
 	}
 	received, err := h.Store.ReceivedPaper(ctx, p)

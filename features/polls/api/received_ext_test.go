@@ -11,6 +11,8 @@ import (
 
 	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent"
 	"gongzhi/rules"
 	"gongzhi/server/servertest"
 )
@@ -34,6 +36,8 @@ func TestAnExtensionIsDecidedOnAllBallotsThatHaveCome(t *testing.T) {
 	atDoor := func(w *pollstest.Voting) { enterAtDoor(w, "street", "0007") }
 	aside := post("/sheets/aside", `{"voter":"0007","ground":"unsigned"}`)
 	sign := post("/signed", `{"voter":"0007"}`)
+	withdraw := post("/sheets/aside", `{"voter":"0007","reason":"票号有误","mistyped":true}`)
+	onWeb := func(w *pollstest.Voting) { w.Votes("0007", ballot.Yes) }
 	type steps = []func(*pollstest.Voting)
 
 	for name, c := range map[string]struct {
@@ -46,9 +50,14 @@ func TestAnExtensionIsDecidedOnAllBallotsThatHaveCome(t *testing.T) {
 		"enough are stated":            {steps: steps{state(2)}, isEnough: true},
 		"they are entered once":        {steps: steps{enter("0007"), enter("0008")}, isEnough: true},
 		"a web voter's paper":          {steps: steps{enter("0001"), enter("0008")}, isOwed: true},
-		"the stated one is entered":    {steps: steps{state(1), enter("0007")}},
-		"the stated one is counted":    {steps: steps{state(1), count}},
-		"a stated one is set aside":    {steps: steps{state(2), aside}},
+		"the stated one is entered":    {steps: steps{state(1), enter("0007")}, isOwed: true},
+		"the stated one is counted":    {steps: steps{state(1), count}, isOwed: true},
+		"the rest is stated anew":      {steps: steps{state(1), enter("0007"), state(1)}, isEnough: true},
+		"one follows a stated none":    {steps: steps{state(0), enter("0007")}},
+		"its voter goes on the web":    {steps: steps{state(1), enter("0007"), onWeb}, isOwed: true},
+		"its voter went on the web":    {steps: steps{state(1), onWeb, enter("0007")}, isOwed: true},
+		"an entry is mistyped":         {steps: steps{state(2), enter("0007"), withdraw}, isEnough: true},
+		"an unsigned one is set aside": {steps: steps{state(2), aside}, isEnough: true},
 		"one is counted before":        {steps: steps{count, state(1)}, isEnough: true},
 		"a door ballot follows":        {steps: steps{state(1), atDoor}, isEnough: true},
 		"a web voter's paper follows":  {steps: steps{state(2), enter("0001")}, isEnough: true},
@@ -85,6 +94,48 @@ func TestAnExtensionIsDecidedOnAllBallotsThatHaveCome(t *testing.T) {
 			require.Equal(t, c.isOwed, board(w, "director").Received.Owed)
 		})
 	}
+}
+
+func TestBallotsThatStoppedAnExtensionAndNeverCountedAreShown(t *testing.T) {
+	t.Parallel()
+	const (
+		unsigned = `{"voter":"0008","ground":"unsigned"}`
+		mistyped = `{"voter":"0008","reason":"票号有误","mistyped":true}`
+	)
+	for aside, warning := range map[string]string{unsigned: "此后录入 0 张.*少于登记的张数", mistyped: "计票时参与不足"} {
+		w := withRoll(t, slices.Repeat([]int64{8_000}, 12), pollstest.Extendable)
+		w.Freeze()
+		w.Begin()
+		for i := range 7 {
+			w.Votes(fmt.Sprintf("%04d", i+1), ballot.Yes)
+		}
+
+		clerk := w.As("director")
+		if aside == unsigned {
+			statePaper(w, 1, 204)
+		} else {
+			servertest.Expect(t, 200, clerk.Do(http.MethodPost, pollPath+"/sheets", `{"voter":"0008","choice":"yes"}`))
+		}
+		_, err := w.Activities.QuoratePoll(t.Context(), servertest.PollNumber)
+		require.NoError(t, err)
+
+		require.Less(t, clerk.Do(http.MethodPost, pollPath+"/sheets/aside", aside).Code, 300)
+		w.Counted()
+		require.Contains(t, w.Get(publicPage).Body.String(), "截止时连同已收到、尚未计入的 1 张表决票，参与已经足够")
+
+		street := procedure.Holder{Unit: "XW-01", Role: procedure.StreetOffice}
+		w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.Ruling.Name, Round: 1, Holder: street})
+		brief := w.As("street").Do(http.MethodGet, "/cases/"+servertest.PollNumber, nil)
+		require.Regexp(t, warning, brief.Body.String())
+	}
+}
+
+func TestTurnoutIsShortOnlyIfNoOptionLeadsWhereTheSilentFollow(t *testing.T) {
+	t.Parallel()
+	follow := func(terms *ballot.Terms) { terms.Rule.Silent = rules.SilentFollows }
+	w := pollstest.Opened(t, pollstest.Extendable, follow)
+	w.Later(20 * time.Hour)
+	require.Contains(t, board(w, "director").Received.Text, "如无选项领先，参与不足")
 }
 
 func TestPaperIsStatedOnlyWhereAndWhileItCanDecide(t *testing.T) {

@@ -323,6 +323,8 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		At:       a.Now(),
 		Late:     sheets.Late,
 		SetAside: sheets.SetAside,
+
+		WeighedPaper: poll.WeighedPaper,
 	}
 	if r.SetAside > 0 {
 		uncounted, err := a.Store.WeighUncounted(ctx, number)

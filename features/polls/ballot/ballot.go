@@ -114,6 +114,8 @@ type Poll struct {
 	SpotCheck *SpotCheck `json:"-"`
 	// StatedPaper is nil until somebody has stated how many paper ballots are not entered yet.
 	StatedPaper *StatedPaper `json:"-"`
+	// WeighedPaper is the number of uncounted ballots at the close, if the vote would have been extended without them.
+	WeighedPaper int64 `json:"-"`
 }
 
 // WithCorrected returns the terms that the poll has after a correction to t. A frozen roll keeps its options, and once
@@ -162,6 +164,8 @@ type Result struct {
 	At          time.Time     `json:"at" doc:"the time of the count, on the case's clock"`
 	Late        int64         `json:"late,omitempty" doc:"the number of ballots that were received in time, and entered after the close"`
 	SetAside    int64         `json:"set_aside,omitempty" doc:"the number of paper ballots that do not count"`
+	// WeighedPaper is taken from Poll.WeighedPaper.
+	WeighedPaper int64 `json:"weighed_paper,omitempty" doc:"the number of ballots that had come at the close and were not counted yet, if the vote would have been extended without them"`
 	// Uncounted is nil if no ballot was set aside, and in results that earlier releases counted.
 	Uncounted *UncountedWeight `json:"uncounted,omitempty" doc:"the voters whose only ballot was set aside"`
 	// Calls is taken from Poll.SpotCheck when the result is read. It can change until the result is final.

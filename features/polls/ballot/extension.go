@@ -12,12 +12,15 @@ import (
 // have entered them.
 
 // StatedPaper is the organiser's statement of how many paper ballots have come and are not entered yet. It leaves out
-// those of voters who have another ballot.
+// those of voters who have another ballot. Each paper ballot that is entered later is taken to be one of them, unless
+// its voter had a ballot already when the number was stated.
 type StatedPaper struct {
 	Ballots int64     `json:"ballots"`
 	By      string    `json:"by"` // the person's name
 	At      time.Time `json:"at"`
-	// EnteredBefore is how many paper ballots had been entered or set aside at that time.
+	// Leaves is the length of the ledger at that time. It tells which voters had a ballot.
+	Leaves int64 `json:"leaves"`
+	// EnteredBefore is how many paper ballots of the other voters waited for a second entry.
 	EnteredBefore int64 `json:"entered_before"`
 }
 
@@ -26,15 +29,15 @@ type StatedPaper struct {
 // they are, so their weight is between Least and Most. Least decides, so that no vote loses an extension that it needs.
 type ReceivedPaper struct {
 	Least, Most rules.Weight
-	// EnteredSince is how many paper ballots have been entered or set aside since the statement. Like the statement, it
-	// leaves out voters who have a web ballot.
+	Ballots     int64
+	// EnteredSince is how many ballots are deducted from the statement.
 	EnteredSince int64
 }
 
 // MayBeExtended reports whether the poll is open, and would be extended if too few took part.
 func (p Poll) MayBeExtended() bool { return p.State == Open && p.Extension > 0 && p.Extended == 0 }
 
-// QuoratePoll reports whether so many have taken part that the vote could pass.
+// QuoratePoll reports whether so many have taken part that the vote could pass. It stores Poll.WeighedPaper.
 func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, error) {
 	p, err := a.Store.Poll(ctx, number)
 	if err != nil {
@@ -45,11 +48,23 @@ func (a *Activities) QuoratePoll(ctx context.Context, number string) (bool, erro
 		return false, err
 	}
 
-	var received ReceivedPaper
-	if p.CountsReceivedPaper {
-		if received, err = a.Store.ReceivedPaper(ctx, p); err != nil {
+	isEnough, err := p.Rule.HasEnoughTurnout(totals, rules.Weight{})
+	if err != nil || !p.CountsReceivedPaper {
+		return isEnough, err
+	}
+
+	var weighed int64
+	if !isEnough {
+		received, err := a.Store.ReceivedPaper(ctx, p)
+		if err != nil {
 			return false, err
 		}
+		if isEnough, err = p.Rule.HasEnoughTurnout(totals, received.Least); err != nil {
+			return false, err
+		}
+		if isEnough {
+			weighed = received.Ballots
+		}
 	}
-	return p.Rule.HasEnoughTurnout(totals, received.Least)
+	return isEnough, a.Store.SetWeighedPaper(ctx, number, weighed)
 }

@@ -55,10 +55,13 @@ func (r Result) describeOutcome() string {
 	return line
 }
 
-// Marks describes how many ballots were entered after the close, how many were set aside, and how many web voters the
-// witness has asked. It is empty if there are none.
+// Marks describes how many ballots decided against an extension, how many were entered after the close, how many were
+// set aside, and how many web voters the witness has asked. It is empty if there are none.
 func (r Result) Marks() string {
 	var marks []string
+	if r.WeighedPaper > 0 {
+		marks = append(marks, fmt.Sprintf("截止时连同已收到、尚未计入的 %d 张表决票，参与已经足够，故未延长表决期", r.WeighedPaper))
+	}
 	if r.Late > 0 {
 		marks = append(marks, fmt.Sprintf("计入的表决票中有 %d 张于截止前收到、截止后录入", r.Late))
 	}

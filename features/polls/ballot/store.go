@@ -33,6 +33,8 @@ type Store interface {
 	AnnouncePoll(ctx context.Context, number string, opens, closes time.Time) error
 	// OpenPoll opens the window. It is idempotent.
 	OpenPoll(ctx context.Context, number string, opens, closes time.Time) error
+	// SetWeighedPaper stores Poll.WeighedPaper.
+	SetWeighedPaper(ctx context.Context, number string, ballots int64) error
 	// ExtendPoll postpones the close, at most once for each n (1, 2 …).
 	ExtendPoll(ctx context.Context, number string, n int, closes time.Time) error
 	// EndVoting ends the receipt of ballots. If lateEntry is set or a paper ballot waits, the poll is Entering;

@@ -52,6 +52,7 @@ type pollRow struct {
 	Enterers      string
 	SpotCheck     string
 	StatedPaper   string
+	WeighedPaper  int64
 }
 
 func (pollRow) TableName() string { return "polls" }
@@ -78,6 +79,8 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		Anonymous: r.Anonymous,
 		Entering:  r.Entering,
 		ByReceipt: terms.NeedsReceipt(),
+
+		WeighedPaper: r.WeighedPaper,
 	}
 
 	p.SpoiledAbstains = terms.CountsSpoiled()

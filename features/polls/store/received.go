@@ -55,8 +55,8 @@ func (w *Writer) StatePaper(
 			return db.Invalid(ballot.CodeSheet, "清册中仅有 %d 张表决票尚未投出或录入。已在网上表决或已录入的，请勿计入", silent)
 		}
 
-		stated := ballot.StatedPaper{Ballots: ballots, By: by.Name, At: db.Clean(now)}
-		if stated.EnteredBefore, err = countEnteredPaper(tx, w.rolls, number); err != nil {
+		stated := ballot.StatedPaper{Ballots: ballots, By: by.Name, At: db.Clean(now), Leaves: row.Leaves}
+		if stated.EnteredBefore, err = countEnteredPaper(tx, w.rolls, number, stated); err != nil {
 			return err
 		}
 		if row.StatedPaper, err = db.Encode(stated); err != nil {
@@ -68,23 +68,30 @@ func (w *Writer) StatePaper(
 	})
 }
 
+// SetWeighedPaper stores ballot.Poll.WeighedPaper.
+func (w *Writer) SetWeighedPaper(ctx context.Context, number string, ballots int64) error {
+	return w.changePoll(ctx, number, func(_ *gorm.DB, row *pollRow) error {
+		row.WeighedPaper = ballots
+		return nil
+	})
+}
+
 // selectSilentVoters selects the voters who have no ballot that counts or waits.
 func selectSilentVoters(tx *gorm.DB, number string) *gorm.DB {
 	return tx.Model(&voterRow{}).Where("poll = ? AND n = 0", number).Where("NOT " + hasWaitingSheet)
 }
 
-// countEnteredPaper counts the paper ballots that are counted, waiting or set aside. It leaves out door ballots, and
-// voters who have voted on the web.
-func countEnteredPaper(tx *gorm.DB, safe *rolls.Safe, number string) (int64, error) {
-	var counted int64
-	err := tx.Model(&leafRow{}).Where("poll = ? AND n = 1 AND channel = ?", number, ballot.Paper).Count(&counted).Error
-	if err != nil {
-		return 0, fmt.Errorf("count the paper ballots: %w", err)
-	}
+// countEnteredPaper counts the entered paper ballots of the voters who had no ballot at the time of a statement,
+// whatever has become of them since. It leaves out door ballots, mistyped numbers, and what was set aside by then.
+func countEnteredPaper(tx *gorm.DB, safe *rolls.Safe, number string, stated ballot.StatedPaper) (int64, error) {
+	query := tx.Model(&sheetRow{}).Where("poll = ?", number).
+		Where("voter NOT IN (SELECT voter FROM poll_leaves WHERE poll = ? AND idx < ?)", number, stated.Leaves)
+	docs, err := decryptSheets(tx, query, safe, number)
 
-	uncounted, err := decryptSheets(tx, selectUncountedSheets(tx, number), safe, number)
-	isPaper := func(doc sheetDoc) bool { return doc.Channel != ballot.Door && doc.Uncounted() != "" }
-	return counted + int64(slicex.Count(uncounted, isPaper)), err
+	return int64(slicex.Count(docs, func(doc sheetDoc) bool {
+		isLeftOut := doc.Aside != nil && (doc.Aside.Mistyped || doc.Aside.At.Before(stated.At))
+		return doc.First != nil && doc.Channel != ballot.Door && !isLeftOut
+	})), err
 }
 
 // ReceivedPaper weighs the ballots of a poll that have come and are not counted yet.
@@ -97,7 +104,7 @@ func (r *Reader) ReceivedPaper(ctx context.Context, p ballot.Poll) (received bal
 
 	var lightest, heaviest []voterRow
 	if stated := p.StatedPaper; stated != nil {
-		entered, err := countEnteredPaper(tx, r.rolls, p.Number)
+		entered, err := countEnteredPaper(tx, r.rolls, p.Number, *stated)
 		if err != nil {
 			return received, err
 		}
@@ -108,6 +115,7 @@ func (r *Reader) ReceivedPaper(ctx context.Context, p ballot.Poll) (received bal
 		}
 	}
 
+	received.Ballots = int64(len(waiting) + len(lightest))
 	received.Least = weighNewParticipants(p.Rule, slices.Concat(waiting, lightest))
 	received.Most = weighNewParticipants(p.Rule, slices.Concat(waiting, heaviest))
 	return received, nil

@@ -147,7 +147,8 @@ func TestAPlainVoteWhoseQuorumIsOnPaperIsNotExtended(t *testing.T) {
 		sim.SendAnswer(p.Case, "count", procedure.Submit, sim.Reply{By: first}).Must()
 		task := sim.OpenTask(p.Case, "witness")
 		brief := w.Actor(task.Holder.Unit, task.Holder.Role).Get("/cases/" + p.Number).Must()
-		require.True(t, brief.Mentions("纸质票 2 张；此后录入或登记为不计入的共 2 张"))
+		require.True(t, brief.Mentions("纸质票 2 张；此后录入 2 张"))
+		require.True(t, brief.Mentions("尚未计入的 2 张表决票"))
 
 		result := p.poll().Result
 		require.EqualValues(t, votePassed, result.Verdict.Outcome)

@@ -26,7 +26,7 @@ export function ReceivedPaper({ board: { poll, received } }: { board: Board }) {
       <h2 id="received-title">登记未录入的纸质票</h2>
       <Alert type={received.owed ? "warning" : "info"} showIcon title={received.text} description={received.stated} />
       <p className="muted">
-        请对照「走访」名单清点，只计已签名的票，不含已在网上表决的住户。登记的张数用于判断是否延长表决期，以最后一次登记为准，监票人将对照此后录入的张数核对。
+        请对照「走访」名单清点，只计已签名的票，不含已在网上表决的住户。登记的张数用于判断是否延长表决期，以最后一次登记为准；此后每录入一张即扣减一张，张数有其他变化的请重新登记。监票人将对照此后录入的张数核对。
       </p>
       <PlainForm className="stack" onSubmit={submit}>
         <InputField label="已收到、未录入的张数" value={typed} inputMode="numeric" maxLength={6} onChange={setTyped} />

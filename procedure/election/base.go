@@ -73,15 +73,11 @@ func (ch *checker) checkPublishedVoters(
 			"尚未导入选民名单，年龄、政治权利和重复登记均未核对。请先在“选民名单”中导入")
 	}
 
-	isByRepresentatives := ch.form.Mode == rules.ResidentReps
 	switch listed := ch.form.base().Listed(); {
-	case isByRepresentatives && listed == 0 && ch.past: // a corrected mode; the published number stays until then
-		ch.Warn(codeBase, "representatives", "由居民代表选举的，名单人数按代表人数计算。更正后请办理「%s」，列出居民代表",
-			CorrectRoll.Title)
 	case imported > 0 && imported < listed:
 		ch.Block("election.voters", "representatives", "列出的居民代表有 %d 人，导入的名单只有 %d 人。请补登或核对",
 			listed, imported)
-	case isByRepresentatives:
+	case ch.form.Mode == rules.ResidentReps:
 		return ch.countRepresentatives(ctx, rolls, imported, h.roll.Voters)
 	case imported == 0:
 	case ch.form.Voters == 0:
@@ -140,9 +136,9 @@ func (ch *checker) checkRepresentativesOnRoll(ctx context.Context, rolls electin
 	roll := electing.IndexRoll(lines)
 	var unknown []string
 	for i, name := range names {
-		meant := roll.Find(name, "")
+		meant := roll.FindListed(name)
 		isAlike := func(other string) bool {
-			return identity.SameName(name, other) || (len(meant) > 0 && slices.Equal(meant, roll.Find(other, "")))
+			return identity.SameName(name, other) || (len(meant) > 0 && slices.Equal(meant, roll.FindListed(other)))
 		}
 		if slices.ContainsFunc(names[:i], isAlike) {
 			continue

@@ -49,7 +49,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 				Why:       "候选人须经街道资格审查",
 			},
 			{
-				Trigger:   procedure.Trigger{Fields: []string{"representatives"}, Once: shrinksBase},
+				Trigger:   procedure.Trigger{Fields: []string{"mode", "representatives"}, Once: shrinksBase},
 				Confirmer: street,
 				Why:       "居民代表少于已公布的人数，影响选举是否有效",
 			},
@@ -143,7 +143,7 @@ func addsLateProxy(p procedure.Progress) bool {
 }
 
 // cutsSettledRoll reports whether the correction lowers the number of voters between the end of the
-// objections and the ballot.
+// objections and the ballot. A mode that is corrected to representatives strikes nobody off: see shrinksBase.
 func cutsSettledRoll(p procedure.Progress) bool {
 	isSettled := false
 	for _, e := range p.Events {
@@ -153,7 +153,10 @@ func cutsSettledRoll(p procedure.Progress) bool {
 			isSettled = e.Type == procedure.WaitClosed
 		}
 	}
-	isLower := p.Corrected != nil && readForm(p.Corrected).Voters < readForm(p.Form).Voters
+
+	was, is := readForm(p.Form), readForm(p.Corrected)
+	keepsRoll := is.Mode != was.Mode && is.base().Listed() > 0
+	isLower := p.Corrected != nil && is.Voters < was.Voters && !keepsRoll
 	return isLower && isSettled && p.Closing == nil && !p.HasEntered(Count.Name)
 }
 

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -158,7 +159,7 @@ func describeLines(prefix string, lines []electing.RollLine) string {
 	}
 	said := make([]string, len(lines))
 	for i, l := range lines {
-		said[i] = l.No
+		said[i] = cmp.Or(l.No, "无编号的在姓名后用括号注明小组或住址")
 		if l.Group+l.Home != "" {
 			said[i] += "（" + strings.TrimSpace(l.Group+" "+l.Home) + "）"
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/features/elections/electorate"
 	"gongzhi/internal/record"
@@ -68,10 +69,15 @@ func (s *Service) findVotersAtTable(ctx context.Context, f rollAccess, text stri
 		return nil, err
 	}
 	found, err := s.Electorates.RollVoters(ctx, f.kase.Number, filter, "", roll.Voters)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, f.rules.Base.Representatives)
+	listed := electing.IndexRoll(lines)
 
 	var voters, others []electorate.Elector
 	for _, v := range found {
-		if f.rules.Base.MayVote(lineOf(v)) {
+		if f.rules.Base.MayVote(v.No, listed) {
 			voters = append(voters, v)
 		} else {
 			others = append(others, v)
@@ -80,9 +86,9 @@ func (s *Service) findVotersAtTable(ctx context.Context, f rollAccess, text stri
 	return append(voters, others...)[:min(len(found), maxAtTable)], err
 }
 
-// describeRefusal says why a person on the roll gets no ballot paper, or returns "".
-func describeRefusal(base electing.Base, v electorate.Elector) string {
-	if base.MayVote(lineOf(v)) {
+// describeRefusal says why the person with a roll number gets no ballot paper, or returns "". See Base.MayVote.
+func describeRefusal(base electing.Base, no string, roll electing.RollIndex) string {
+	if base.MayVote(no, roll) {
 		return ""
 	}
 	return fmt.Sprintf("本次由居民代表选举，该居民不是已公布的居民代表，不得领票（%s第十四条）。", electing.LawCommittee)
@@ -95,13 +101,14 @@ func (s *Service) checkMayVote(ctx context.Context, f rollAccess, no string) err
 		return nil
 	}
 
-	found, err := s.findVotersAtTable(ctx, f, no)
-	for _, v := range found {
-		if refusal := describeRefusal(f.rules.Base, v); v.No == no && refusal != "" {
-			return procedure.Conflictf(electorate.CodeHandout, "%s", refusal)
-		}
+	lines, err := s.Electorates.Namesakes(ctx, f.kase.Number, f.rules.Base.Representatives)
+	if err != nil {
+		return err
 	}
-	return err
+	if refusal := describeRefusal(f.rules.Base, no, electing.IndexRoll(lines)); refusal != "" {
+		return procedure.Conflictf(electorate.CodeHandout, "%s", refusal)
+	}
+	return nil
 }
 
 // warnOfUnchangedBase says that a correction of the roll does not change who votes, if it strikes off a listed
@@ -144,14 +151,31 @@ func (s *Service) describeWrongBase(ctx context.Context, kase record.Case) (stri
 	case text != "":
 		return text + "投票日前，请办理「更正选民名单」，列出全体居民代表后提交；投票日起，请在计票期间点击「更正」，改正居民代表和名单人数；" +
 			"已有计票结果的，请先重新清点或「更正计票单」。", nil
-	case base.IsList() && imported != base.Listed() && !state.HasEntered(electing.CountStage):
-		return s.describeRollBesideList(ctx, kase.Number, state, base.Listed())
+	case !base.IsList() || imported == 0 || state.CountedVoters() > 0:
+		return "", nil
 	}
-	return "", nil
+
+	text, err := s.describeRepresentativesOffRoll(ctx, kase)
+	if err != nil || text != "" || imported <= base.Listed() || state.HasEntered(electing.CountStage) {
+		return text, err
+	}
+	return s.describeRollBesideList(ctx, kase.Number, state, base.Listed())
+}
+
+// describeRepresentativesOffRoll names the listed representatives who have no line of their own on the imported roll.
+func (s *Service) describeRepresentativesOffRoll(ctx context.Context, kase record.Case) (string, error) {
+	lines, err := s.listRepresentatives(ctx, kase)
+	names := slicex.FilterMap(lines, func(l electing.RollLine) (string, bool) { return l.Name, l.No == "" })
+	if err != nil || len(names) == 0 {
+		return "", err
+	}
+	return fmt.Sprintf("有 %d 位居民代表不在选民名单上或与他人同名（%s），选举是否有效仍按列出的 %d 位居民代表计算。"+
+		"请核对居民代表：投票日前，办理「更正选民名单」；投票日起，在计票期间点击「更正」。",
+		len(names), strings.Join(names[:min(len(names), 5)], "、"), len(lines)), nil
 }
 
 // describeRollBesideList finds a roll that held only the listed representatives when their number was last published,
-// and has another size now. Earlier releases have published that size as the number of voters.
+// and is larger now. Earlier releases have published that size as the number of voters.
 func (s *Service) describeRollBesideList(
 	ctx context.Context, number string, state electing.State, listed int64,
 ) (string, error) {

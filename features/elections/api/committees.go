@@ -282,7 +282,6 @@ func (s *Service) listSitting(ctx context.Context, cases []record.Case, unit str
 				day:      p.row.Day,
 				votedOn:  confirmed[len(confirmed)-1].Day,
 				elected:  *r,
-				seats:    p.announced.countSeats(),
 				isOnFile: p.announced.isOnFile,
 				rolls:    map[string]string{},
 				profiles: map[string]electing.Profile{},
@@ -297,6 +296,7 @@ func (s *Service) listSitting(ctx context.Context, cases []record.Case, unit str
 				}
 			}
 			sits.sources = append(sits.sources, c)
+			sits.seats = max(sits.seats, p.announced.countSeats()) // a by-election may leave seats out
 			if about := rulings.About(c.Number); about.IsInDoubt() {
 				sits.doubts = append(sits.doubts, about.Doubt().Text)
 			}

@@ -149,7 +149,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	list := make([]TableVoter, len(found))
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
-		list[i].Refusal = describeRefusal(f.rules.Base, v)
+		list[i].Refusal = describeRefusal(f.rules.Base, v.No, roll)
 		list[i].Agent, list[i].For = findProxies(v, proxies, roll)
 		own, assigned := electing.StationOf(f.rules.Places, v.Group)
 		list[i].Station = cmp.Or(electing.MobileBoxOf(f.rules.Places, lineOf(v)), own.Name)

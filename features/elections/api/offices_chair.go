@@ -75,7 +75,7 @@ func (s *Service) checkDirector(ctx context.Context, number string) (procedure.B
 
 // listUnseatedDirectors returns the holders of the director's post whom an election's result gives no seat. They are
 // recused from the new committee's tasks, which a clerk or the street then has. A director whom the street has named as
-// a clerk remains one.
+// a clerk is no candidate and is left out, because a recusal would end his work on the whole election.
 func (s *Service) listUnseatedDirectors(
 	ctx context.Context, p procedure.Procedure, number string,
 ) ([]procedure.Party, error) {

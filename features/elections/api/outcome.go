@@ -158,7 +158,7 @@ func (a confirmedResults) mainBallot() (b count.Ballot, further []count.Ballot, 
 	return b, nil, false
 }
 
-// countSeats returns the size of the committee: the seats that were put to the vote, and those of members who stayed.
+// countSeats counts the seats that were put to the vote, and those of members who stayed.
 func (a confirmedResults) countSeats() int {
 	b, _, _ := a.mainBallot()
 	seats := len(b.Election.Seated)

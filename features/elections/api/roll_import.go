@@ -289,11 +289,16 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 		return nil, err
 	}
 	electorate.AssignNumbers(voters)
+	housemates, err := s.Electorates.Housemates(ctx, previous.Case)
+	if err != nil {
+		return nil, err
+	}
 
 	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{
-		Why: "沿用 " + previous.Case + " 的选民名单",
-		By:  f.by.Title(),
-		At:  s.Clock.Now(),
+		Housemates: housemates,
+		Why:        "沿用 " + previous.Case + " 的选民名单",
+		By:         f.by.Title(),
+		At:         s.Clock.Now(),
 	})
 	return rest.Answer(v), err
 }

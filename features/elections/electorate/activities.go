@@ -92,11 +92,17 @@ func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 		if err != nil {
 			return err
 		}
+		housemates, err := a.Store.Housemates(ctx, from)
+		if err != nil {
+			return err
+		}
+
 		_, err = a.Store.BringElectorate(ctx, to, p, voters, Edition{
-			Deferred: deferred,
-			Why:      "沿用 " + from + " 的选民名单",
-			By:       by,
-			At:       at,
+			Deferred:   deferred,
+			Housemates: housemates,
+			Why:        "沿用 " + from + " 的选民名单",
+			By:         by,
+			At:         at,
 		})
 		if err != nil {
 			return err

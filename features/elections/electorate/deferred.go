@@ -16,8 +16,12 @@ import (
 // stored of children.
 const deferredMonths = 12
 
-// listDeferred returns the people of the table who are deferred, each once.
+// listDeferred returns the people of the table who are deferred, each once, and notes that they are kept.
 func (r *reader) listDeferred() (deferred []Elector) {
+	if r.Mode == rules.ResidentReps {
+		return nil
+	}
+
 	for _, d := range r.drafts {
 		isSoon := d.eligibleOn.After(r.Day) && !d.eligibleOn.After(r.Day.AddMonths(deferredMonths))
 		if !isSoon || d.isBarred || d.row.Rejected() {
@@ -31,6 +35,11 @@ func (r *reader) listDeferred() (deferred []Elector) {
 			d.voter.EligibleOn = d.eligibleOn.String()
 			deferred = append(deferred, d.voter)
 		}
+	}
+
+	if len(deferred) > 0 {
+		r.Note("", 0, "未列入的人员中，%d 人在选举日后 %d 个月内符合条件。其信息加密保存，仅用于选举推迟时补登",
+			len(deferred), deferredMonths)
 	}
 	return deferred
 }

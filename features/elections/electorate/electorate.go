@@ -171,6 +171,8 @@ type Reader interface {
 	StruckSince(ctx context.Context, number string, version int) ([]Struck, error)
 	// DeferredVoters returns the deferred people who have not been added since. Each has a key as its No.
 	DeferredVoters(ctx context.Context, number string) ([]Elector, error)
+	// Housemates returns those who live with the households' representatives.
+	Housemates(ctx context.Context, number string) ([]Elector, error)
 	// RollObjections returns the objections to a roll, oldest first.
 	RollObjections(ctx context.Context, number string) ([]Appeal, error)
 	// PreviousRoll returns the roll of the community's last election before p.Day, or the zero value if none is stored.

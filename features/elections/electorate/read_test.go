@@ -94,6 +94,12 @@ func TestWhoMayVote(t *testing.T) {
 
 	require.Len(t, r.Deferred, 2)
 	require.Equal(t, []string{"2026-11-23", "2026-12-22"}, []string{r.Deferred[0].EligibleOn, r.Deferred[1].EligibleOn})
+	require.Contains(t, fmt.Sprint(r.Notes), "2 人在选举日后")
+	byRepresentatives := occasion()
+	byRepresentatives.Mode = rules.ResidentReps
+	require.Empty(t, read(t, byRepresentatives,
+		[]string{"示例-童二", person("20081123", 2), "1组", "3", "1", "201", "本地户籍", "是", "", ""},
+	).Deferred)
 	require.Empty(t, read(t, occasion(),
 		[]string{"示例-童一", person("20091123", 1), "1组", "3", "1", "201", "本地户籍", "是", "", ""},
 		[]string{"示例-童二", person("20081123", 2), "1组", "3", "1", "201", "本地户籍", "否", "", ""},

@@ -16,9 +16,8 @@ type Pick struct {
 	Group string `json:"group"`
 	Home  string `json:"home,omitempty"`
 	Sex   string `json:"sex,omitempty" doc:"the voter's sex: female or male; empty if neither the roll nor the identity number says"`
-	Kind  Kind   `json:"kind,omitempty"`
 	// Namesake is true if the name alone does not identify the voter.
-	Namesake bool `json:"namesake,omitempty" doc:"whether another voter has the same name"`
+	Namesake bool `json:"namesake,omitempty" doc:"whether another voter, or somebody who lives with one, has the same name"`
 }
 
 // Found is what one search term matches.
@@ -74,6 +73,9 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 		return nil, err
 	}
 	housemates := electing.IndexRoll(slices.DeleteFunc(lines, func(l electing.RollLine) bool { return l.No != "" }))
+	for name, lines := range housemates {
+		bearers[name] += len(lines)
+	}
 
 	for i := range found {
 		f := &found[i]
@@ -124,5 +126,5 @@ func (f *Found) applyRemark() {
 }
 
 func newVoterOption(v Elector) Pick {
-	return Pick{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home, Sex: v.Line().KnownSex(), Kind: v.Kind}
+	return Pick{No: v.No, Name: v.Name, Group: v.Group, Home: v.Home, Sex: v.Line().KnownSex()}
 }

@@ -24,10 +24,15 @@ func deferredRows(tx *gorm.DB, number string) *gorm.DB {
 
 // DeferredVoters returns the deferred people of a roll, each with a key as its number.
 func (r *Reader) DeferredVoters(ctx context.Context, number string) ([]electorate.Elector, error) {
+	return r.readBesideRoll(ctx, number, noVersion)
+}
+
+// readBesideRoll returns the people who belong to no version of a roll, and have mark as their Until.
+func (r *Reader) readBesideRoll(ctx context.Context, number string, mark int) ([]electorate.Elector, error) {
 	var rows []voterRow
-	result := deferredRows(r.db.Read(ctx), number).Order("no").Find(&rows)
+	result := r.db.Read(ctx).Where("case_number = ? AND until = ?", number, mark).Order("no").Find(&rows)
 	if result.Error != nil || len(rows) == 0 {
-		return nil, db.ErrorOf(result, "read the deferred voters")
+		return nil, db.ErrorOf(result, "read the people beside a voters' roll")
 	}
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
@@ -36,9 +41,10 @@ func (r *Reader) DeferredVoters(ctx context.Context, number string) ([]electorat
 	return decryptVoters(people, rows)
 }
 
-// dropDeferred deletes the deferred people of a roll.
-func dropDeferred(tx *gorm.DB, number string) error {
-	return db.ErrorOf(deferredRows(tx, number).Delete(&voterRow{}), "delete the deferred voters")
+// dropBesideRoll deletes the people who belong to no version of a roll: the deferred and the housemates.
+func dropBesideRoll(tx *gorm.DB, number string) error {
+	result := tx.Delete(&voterRow{}, "case_number = ? AND until < 0", number)
+	return db.ErrorOf(result, "delete the people beside a voters' roll")
 }
 
 // updateDeferred stores further deferred people of a roll. It deletes those who are among them or among added, the

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
@@ -255,4 +256,22 @@ func testParticulars(t *testing.T, b bundle) {
 	found, err := electorate.Search(ctx, b, number, []string{"家乙"})
 	require.NoError(t, err)
 	require.Equal(t, []electorate.Pick{{Name: "家乙"}}, found[0].Exact)
+
+	const repeat = "XW-XJ-2026-002"
+	copying := electorate.Activities{Store: b}
+	require.NoError(t, copying.CopyElectorate(ctx, number, repeat, electorate.Place{}, "", storetest.Now))
+	bearers, err := b.Bearers(ctx, repeat, names[:2])
+	require.NoError(t, err)
+	assert.Len(t, bearers, 1, "a repeated election keeps the housemates")
+
+	for i, home := range []string{"9-901", ""} { // a namesake becomes a voter, and then the housemate
+		added := electionstest.Voters(3+i, 4+i)[:1]
+		added[0].Name, added[0].Home = "家乙", home
+		_, err = b.CorrectElectorate(ctx, number, nil, added, electorate.Edition{At: storetest.Now})
+		require.NoError(t, err)
+		found, err = electorate.Search(ctx, b, number, []string{"家乙"})
+		require.NoError(t, err)
+		assert.Len(t, found[0].Exact, 2, home)
+		assert.True(t, found[0].Exact[1].Namesake, home)
+	}
 }

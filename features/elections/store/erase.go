@@ -16,7 +16,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 		return err
 	}
 
-	if err := dropDeferred(tx, number); err != nil {
+	if err := dropBesideRoll(tx, number); err != nil {
 		return err
 	}
 

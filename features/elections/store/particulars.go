@@ -1,19 +1,50 @@
 package store
 
 import (
+	"context"
 	"fmt"
 
 	"gorm.io/gorm"
 
 	"gongzhi/features/elections/electorate"
+	"gongzhi/rules/identity"
 	"gongzhi/store/db"
 	"gongzhi/store/rolls"
 )
 
 // This file writes what a roll keeps only for its candidates. None of it makes a new version of the roll.
 
-// housemateMark is the Until of a housemate's row, which is in no version, but encrypted and erased like a voter's.
+// housemateMark is the Until of a housemate's row, which is in no version, but encrypted like a voter's.
 const housemateMark = -2
+
+// Housemates returns those who live with the households' representatives.
+func (r *Reader) Housemates(ctx context.Context, number string) ([]electorate.Elector, error) {
+	return r.readBesideRoll(ctx, number, housemateMark)
+}
+
+// dropHousemates deletes the housemates who have the name and the home of an added voter.
+func dropHousemates(tx *gorm.DB, people rolls.Roll, number string, added []electorate.Elector) error {
+	homeOf := func(v electorate.Elector) string { return identity.Place{Room: v.Home}.Key() }
+	for _, voter := range added {
+		var rows []voterRow
+		names := people.Names(electorate.NormalizeName(voter.Name))
+		result := tx.Where("case_number = ? AND until = ? AND name IN ?", number, housemateMark, names).Find(&rows)
+		if result.Error != nil {
+			return db.ErrorOf(result, "read housemates")
+		}
+
+		for _, row := range rows {
+			housemate, err := row.decrypt(people)
+			if err == nil && homeOf(housemate) == homeOf(voter) {
+				err = db.ErrorOf(tx.Delete(&row), "delete a housemate")
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
 
 // insertHousemates stores the housemates who come with a version of a roll.
 func insertHousemates(tx *gorm.DB, people rolls.Roll, number string, version int, all []electorate.Elector) error {

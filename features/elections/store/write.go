@@ -68,7 +68,7 @@ func (w *Writer) BringElectorate(
 			return rollSettledError()
 		}
 
-		if err := dropDeferred(tx, number); err != nil {
+		if err := dropBesideRoll(tx, number); err != nil {
 			return err
 		}
 		if err := w.updateDeferred(tx, number, v.Deferred, nil); err != nil {
@@ -78,9 +78,6 @@ func (w *Writer) BringElectorate(
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
-		}
-		if err := tx.Delete(&voterRow{}, "case_number = ? AND until = ?", number, housemateMark).Error; err != nil {
-			return fmt.Errorf("delete the former housemates: %w", err)
 		}
 
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
@@ -237,6 +234,10 @@ func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elect
 	if len(voters) == 0 {
 		return db.Invalid(electorate.CodeEmpty, "名单须至少保留一名选民")
 	}
+	if err := dropHousemates(tx, people, row.CaseNumber, more); err != nil {
+		return err
+	}
+
 	v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
 	return insertVersion(tx, people, row, more, *v)
 }

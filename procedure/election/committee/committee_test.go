@@ -182,6 +182,6 @@ func TestRollsOf(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Rolls{
 		rules.AllVoters:    {Case: p.filed[2].Number, Voters: 602},
-		rules.ResidentReps: {Case: p.filed[1].Number, Voters: 2, Representatives: []string{"甲", "乙"}, Registered: 80},
-	}, rolls, "with its correction, and no unpublished one")
+		rules.ResidentReps: {Case: p.filed[1].Number, Voters: 80, Representatives: []string{"甲", "乙"}, Registered: 80},
+	}, rolls, "with its correction, the published number beside a partial list, and no unpublished one")
 }

@@ -21,6 +21,7 @@ type Roll struct {
 	Case   string // number of the election or by-election
 	Voters int64
 	// Representatives are those who were listed as the voters, and Registered is how many residents the roll holds.
+	// An earlier release could list only some of the Voters.
 	Representatives []string
 	Registered      int64
 }
@@ -62,8 +63,7 @@ func RollsOf(
 		}
 		roll := Roll{Case: f.Number, Voters: asked.Count(imported)}
 		if asked.Listed() > 0 {
-			roll.Voters, roll.Representatives = asked.Listed(), asked.Representatives
-			roll.Registered = imported
+			roll.Representatives, roll.Registered = asked.Representatives, imported
 		}
 		rolls[asked.Mode] = roll
 	}

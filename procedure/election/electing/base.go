@@ -3,9 +3,11 @@ package electing
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"gongzhi/rules"
+	"gongzhi/rules/identity"
 )
 
 // This file says who may vote in a ballot: its base. If the residents' representatives (居民代表) elect, that is their
@@ -39,10 +41,23 @@ func (b Base) Count(imported int64) int64 {
 	return cmp.Or(imported, b.Voters)
 }
 
-// MayVote reports whether the person with this line of the roll gets a ballot paper.
-func (b Base) MayVote(voter RollLine) bool {
-	return !b.IsList() || Place{Voters: b.Representatives}.Names(voter)
+// MayVote reports whether the person with this roll number gets a ballot paper. roll has the lines with his name.
+func (b Base) MayVote(no string, roll RollIndex) bool {
+	return !b.IsList() || slices.ContainsFunc(b.Representatives, func(name string) bool {
+		return slices.ContainsFunc(roll.FindListed(name), func(l RollLine) bool { return l.No == no })
+	})
 }
+
+// FindListed is Find for a listed representative. A name with a whole roll number, such as 王芳（00012）, never means
+// a namesake, who would otherwise take her place once she is struck off.
+func (index RollIndex) FindListed(name string) []RollLine {
+	if _, remark := identity.SplitRemark(name); rollNumberPattern.MatchString(remark) {
+		return index.Find(name, remark)
+	}
+	return index.Find(name, "")
+}
+
+var rollNumberPattern = regexp.MustCompile(`^\d{5}$`)
 
 // LinesIn returns one line for each listed representative, in the order of the list. It has only the name unless
 // exactly one line of the roll is meant.
@@ -50,7 +65,7 @@ func (b Base) LinesIn(roll RollIndex) []RollLine {
 	lines := make([]RollLine, len(b.Representatives))
 	for i, name := range b.Representatives {
 		lines[i].Name = name
-		if meant := roll.Find(name, ""); len(meant) == 1 && !slices.Contains(lines[:i], meant[0]) {
+		if meant := roll.FindListed(name); len(meant) == 1 && !slices.Contains(lines[:i], meant[0]) {
 			lines[i] = meant[0]
 		}
 	}

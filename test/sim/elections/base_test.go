@@ -55,7 +55,8 @@ func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 		e.untilRepresentativesRoll()
 		e.Refused(e.Try(e.Organiser, "roll", "submit", sim.Object{"voters": GroupedVoters}),
 			"election.voters", "请列出居民代表")
-		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": residentNames(0, 45)})
+		listed := append(residentNames(0, 44), VoterName(44)+"（3栋）")
+		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": listed})
 		require.Contains(t, e.LastNotice("选民名单公告"), "居民代表共 45 人")
 
 		e.fromRollToMeeting()
@@ -97,6 +98,7 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 		require.Len(t, struck.Warnings, 1)
 		require.Contains(t, struck.Warnings[0], "是居民代表")
 		require.Contains(t, e.LastNotice("更正公告"), "居民代表共 45 人")
+		require.True(t, e.isToldOfWrongBase())
 
 		fewer := sim.Object{"representatives": residentNames(1, 45)}
 		e.Refused(e.Decide(e.Organiser, "correct_roll", fewer), "form.required", "人数变动原因")
@@ -104,6 +106,7 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 		e.Decided(e.Organiser, "correct_roll", fewer)
 
 		require.Contains(t, e.LastNotice("更正公告"), "居民代表共 44 人")
+		require.False(t, e.isToldOfWrongBase())
 		e.To("2026-11-22")
 		require.EqualValues(t, 44, e.Board().Ballots[0].Voters)
 	})
@@ -112,31 +115,32 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 func TestElection_IsToldWhenARollOfRepresentativesLeavesTheirList(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilRepresentativesRoll()
-		e.Submit("roll", sim.Object{"representatives": residentNames(0, GroupedVoters)})
+		all := append(residentNames(0, GroupedVoters-len(ScriptedNames)), ScriptedNames...)
+		e.Submit("roll", sim.Object{"representatives": all})
 		e.To("2026-10-29")
-		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections",
-			sim.Object{"strike": []string{"00001"}, "why": "去世"}).Must()
-		require.Contains(t, e.casePage(), "选民名单由 300 人改为 299 人")
+		added := []sim.Object{{"name": "陈一", "id": "990101196103020011", "group": "1组", "kind": "local"}}
+		e.Organiser.Post("/elections/"+e.Number+"/roll/corrections", sim.Object{"add": added, "why": "漏登"}).Must()
+		require.Contains(t, e.casePage(), "选民名单由 300 人改为 301 人")
 
-		e.Decided(e.Organiser, "correct_roll",
-			sim.Object{"representatives": residentNames(1, GroupedVoters), "roll_note": "一位代表去世"})
+		e.Decided(e.Organiser, "correct_roll", sim.Object{"representatives": append(all, "陈一")})
 		require.False(t, e.isToldOfWrongBase())
 	})
 }
 
-// A corrected mode leaves an election without a list, like one that an earlier release has published.
-func TestElection_WithoutAListIsToldAndPutRightAfterItsCount(t *testing.T) {
+func TestElection_CorrectedModeNeedsTheListWhichIsPutRightAfterTheCount(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilRoll()
 		e.ImportGroupedRoll()
 		e.Submit("roll", sim.Object{"voters": GroupedVoters})
-		e.Corrects(e.Organiser, sim.Object{"mode": modeDelegates})
+		refused := sim.Correct(e.Case, e.Organiser, sim.Object{"mode": modeDelegates})
+		require.False(t, refused.OK())
+		require.Contains(t, string(refused.Body), "请列出居民代表")
+
+		e.Corrects(e.Organiser, sim.Object{"mode": modeDelegates, "representatives": residentNames(0, 90)})
 		e.fromRollToMeeting()
-		require.True(t, e.isToldOfWrongBase())
-		require.Contains(t, e.casePage(), "未列出居民代表")
 		e.To("2026-11-22")
 		e.hold42Vote()
-		require.Contains(t, e.LastNotice("结果公告"), "名单共 300 人")
+		require.Contains(t, e.LastNotice("结果公告"), "名单共 90 人")
 
 		e.Recounts(e.Organiser, 1)
 		e.Corrects(e.Organiser, sim.Object{"representatives": residentNames(0, 45)})

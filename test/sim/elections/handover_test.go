@@ -107,6 +107,15 @@ func TestHandover_IsNotForADirectorWithoutASeat(t *testing.T) {
 	})
 }
 
+func TestHandover_StaysWithAFormerDirectorWhoIsTheClerk(t *testing.T) {
+	ScriptElection(t, func(e *ScriptedElection) {
+		e.UntilPoll("一站")
+		nameClerk(e, e.Street, e.Director).Must()
+		e.Vote(850, ScriptedWinners)
+		e.Do(e.Director, "handover", "submit", nil)
+	})
+}
+
 func TestHandover_WaitsWhileTheResultIsInDoubtAndIsNotRepeated(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.untilGroupedReview()

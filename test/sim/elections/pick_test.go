@@ -39,7 +39,6 @@ func TestElection_TheRollIsSearchedForSeveralPeopleAtOnce(t *testing.T) {
 			Group:    "1组",
 			Home:     "2-101",
 			Sex:      "female", // by the identity number
-			Kind:     electorate.Local,
 			Namesake: true,
 		}, found[3].Exact[0])
 		require.False(t, found[1].Exact[0].Namesake)

@@ -311,12 +311,12 @@ func TestACorrectedModeAsksForProxiesAndNotForThePlacesAgain(t *testing.T) {
 		t.Run(day, func(t *testing.T) {
 			elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 				e.UntilPaperFinal()
-				e.Corrects(e.Organiser, sim.Object{"mode": "resident_reps"})
+				e.Corrects(e.Organiser, sim.Object{"mode": "resident_reps", "representatives": []string{"代甲", "代乙"}})
 				e.PublishFinal("一站")
 				e.To(day)
 				require.Nil(t, e.Waiting("further_proxies"))
 
-				e.Corrects(e.Organiser, sim.Object{"mode": "all_voters"})
+				e.Corrects(e.Organiser, sim.Object{"mode": "all_voters", "voters": 1000})
 
 				require.NotContains(t, e.OpenStages(), "place")
 				proxies := []sim.Object{{"voter": "张一", "agent": "张二"}}

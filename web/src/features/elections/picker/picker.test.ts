@@ -34,16 +34,17 @@ it("counts how often a name is written", () => {
   ]);
 });
 
-const wang: RollPick = { no: "00001", name: "王芳", group: "1组", sex: "female", kind: "resident", namesake: true };
+const wang: RollPick = { no: "00001", name: "王芳", group: "1组", sex: "female", namesake: true };
 
 it("never guesses between namesakes, nor from part of a name", () => {
   expect(meant({ term: "王芳", exact: [wang, { ...wang, no: "00002" }], similar: [] })).toBeUndefined();
   expect(meant({ term: "芳", exact: [], similar: [wang] })).toBeUndefined();
   expect(meant({ term: "1", exact: [wang], similar: [] })).toBe(wang);
   expect(listedName(wang)).toBe("王芳（00001）");
+  expect(listedName({ ...wang, no: "" })).toBe("王芳（1组）");
 });
 
-it("fills a row with what the schema has, but not with the hukou, which only readers of the roll see", () => {
+it("fills a row with what the schema has", () => {
   const nominee = { properties: { name: {}, no: {}, sex: {}, hukou: {}, office: {} } };
   const proxy = { properties: { voter: {}, voter_no: {}, agent: {}, agent_no: {} } };
   const filled = (schema: typeof nominee | typeof proxy) =>

@@ -1,7 +1,7 @@
 import type { FormData } from "../../../api/types";
 import type { FieldSchema } from "../../../lib/form";
 import { readCount } from "../sheet";
-import { type Person, withNumber } from "./terms";
+import { listedName, type Person, withNumber } from "./terms";
 
 // Helpers for form tables whose rows name people, who can be picked from the list of voters (the roll).
 
@@ -33,7 +33,7 @@ export function withPerson(row: Row, slot: Slot, p: Person, schema: FieldSchema)
     ...(p.sex && { sex: p.sex }),
     ...(p.group && { group: p.group }),
   };
-  return fitted({ ...row, ...known, [slot.name]: p.name, [slot.no]: p.no }, schema);
+  return fitted({ ...row, ...known, [slot.name]: p.no ? p.name : listedName(p), [slot.no]: p.no }, schema);
 }
 
 const bare = (name: unknown) => textOf(name).replace(/\s/g, "");

@@ -112,8 +112,16 @@ export function personOf(term: string): Person {
   return name ? { name, no } : { name: term };
 }
 
-/** A person in a list of plain names: a namesake has the roll number added. */
-export const listedName = (p: Person) => (p.namesake && p.no ? withNumber(p.name, p.no) : p.name);
+/**
+ * A person in a list of plain names. A namesake has the roll number added, or else the residents' group. The home
+ * address is not used, because names are published.
+ */
+export function listedName(p: Person): string {
+  if (p.namesake && p.no) {
+    return withNumber(p.name, p.no);
+  }
+  return p.namesake && p.group ? `${p.name}（${p.group}）` : p.name;
+}
 
 /** The key of a match. Somebody who lives with a household's representative has no number. */
 export const keyOf = (p: RollPick) => p.no || `${p.home} ${p.name}`;

@@ -44,7 +44,7 @@ type NoticeBoard struct {
 	// IsCalledOff voids every notice that is not kept. It is preset if the case was withdrawn or terminated, or has
 	// lapsed.
 	IsCalledOff bool
-	// ReadEvents returns all events of the case, for a procedure's own Fold.
+	// ReadEvents returns all events of the case, for a procedure's own Fold. Only Intake.MarkNotices may call it.
 	ReadEvents func() ([]Event, error)
 
 	marks     map[string][]Overtaking // by the id of the notice
@@ -64,10 +64,9 @@ func NoticeBoardEvents() []EventType {
 // ReadEvents.
 func NewNoticeBoard(intake Intake, events []Event, readAll func() ([]Event, error)) (*NoticeBoard, error) {
 	b := &NoticeBoard{
-		ReadEvents: readAll,
-		marks:      map[string][]Overtaking{},
-		originals:  map[string]string{},
-		corrected:  map[string]string{},
+		marks:     map[string][]Overtaking{},
+		originals: map[string]string{},
+		corrected: map[string]string{},
 	}
 	var past History
 	if err := past.Fold(events, b.addEvent); err != nil {
@@ -90,7 +89,21 @@ func NewNoticeBoard(intake Intake, events []Event, readAll func() ([]Event, erro
 	if intake.MarkNotices == nil {
 		return b, nil
 	}
-	return b, intake.MarkNotices(b)
+	b.ReadEvents = readAll
+	err := intake.MarkNotices(b)
+	b.ReadEvents = nil // the board may outlive the request
+	return b, err
+}
+
+// Clone returns a board that can be marked further without changing b.
+func (b *NoticeBoard) Clone() *NoticeBoard {
+	clone := *b
+	clone.kept = slices.Clone(b.kept)
+	clone.marks = map[string][]Overtaking{}
+	for id, marks := range b.marks {
+		clone.marks[id] = slices.Clone(marks)
+	}
+	return &clone
 }
 
 // addEvent is the callback for History.Fold.

@@ -122,8 +122,8 @@ func (s *Service) addCaseArguments(
 	return err
 }
 
-// noticeToRepublish returns the notice with the given id, and days unchanged; it refuses an unknown notice or one with
-// no display period. If the action republishes nothing, the result is nil, and a set id or days is refused.
+// noticeToRepublish returns the notice with the given id, and days unchanged; it refuses one that is not on offer.
+// If the action republishes nothing, the result is nil, and a set id or days is refused.
 func (loaded Loaded) noticeToRepublish(action Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(action.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
@@ -132,7 +132,7 @@ func (loaded Loaded) noticeToRepublish(action Action, id string, days int) (*pro
 		return nil, 0, nil
 	}
 
-	i := slices.IndexFunc(loaded.Notices, func(n record.Notice) bool { return n.ID == id && n.Until != "" })
+	i := slices.IndexFunc(loaded.Notices, func(n record.Notice) bool { return n.ID == id && mayBeRepublished(n) })
 	if i < 0 {
 		return nil, 0, procedure.Invalidf("notice.choice", "请选择要补公示的公告。")
 	}

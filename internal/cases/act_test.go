@@ -30,7 +30,11 @@ func TestOnlyItsOwnActionTakesAParameter(t *testing.T) {
 
 func TestOnlyADisplayedNoticeIsDisplayedAgain(t *testing.T) {
 	t.Parallel()
-	loaded := Loaded{Notices: []record.Notice{{ID: "displayed", Until: "2026-10-12"}, {ID: "announced"}}}
+	loaded := Loaded{Notices: []record.Notice{
+		{ID: "displayed", Until: "2026-10-12"},
+		{ID: "announced"},
+		{ID: "replaced", Until: "2026-10-12", State: procedure.NoticeReplaced},
+	}}
 	var republish, other Action
 	republish.Needs.Notice = []NoticeRef{{Notice: "displayed"}}
 	for i, c := range []struct {
@@ -41,6 +45,7 @@ func TestOnlyADisplayedNoticeIsDisplayedAgain(t *testing.T) {
 	}{
 		{republish, "displayed", 3, ""},
 		{republish, "announced", 3, "notice.choice"},
+		{republish, "replaced", 3, "notice.choice"},
 		{republish, "unknown", 3, "notice.choice"},
 		{other, "", 0, ""},
 		{other, "displayed", 0, "notice.unexpected"},

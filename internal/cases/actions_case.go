@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-func hasDisplayPeriod(n record.Notice) bool { return n.Until != "" }
+func mayBeRepublished(n record.Notice) bool { return n.Until != "" && !n.State.IsOver() }
 
 // CaseActions returns the actions on the case as a whole. Those that the user may not perform are included,
 // marked as refused.
@@ -60,7 +60,7 @@ func (loaded Loaded) endSuspensionAction() Action {
 func (loaded Loaded) republishAction() Action {
 	o := loaded.caseAction(procedure.ActRepublish, Needs{Opinion: true}, "下一步：公告自今日起重新公示，公示当日不计。")
 	for _, n := range loaded.Notices {
-		if hasDisplayPeriod(n) {
+		if mayBeRepublished(n) {
 			o.Needs.Notice = append(o.Needs.Notice, NoticeRef{Notice: n.ID, Title: n.Title, Until: n.Until})
 		}
 	}

@@ -71,6 +71,8 @@ type Service struct {
 	// hasDebt holds whether the end of a case has left a debt.
 	hasDebt  Cache[bool]
 	readable Cache[struct{}] // see OmitUnreadable
+
+	noticeBoards Cache[*procedure.NoticeBoard] // without the marks of extensions
 }
 
 // Reader reads single cases and what they are checked against. Refusals are *procedure.Error; any other error is

@@ -53,7 +53,8 @@ type Extension struct {
 	Publications func(ctx context.Context, c record.Case) ([]Publication, error)
 	// NoticeText completes the recorded text of a notice for display and print.
 	NoticeText func(text string) string
-	// MarkNotices adds to Intake.MarkNotices what only the module's own tables, or other cases, tell.
+	// MarkNotices adds to Intake.MarkNotices what only the module's own tables, or other cases, tell. It is called
+	// for every case, also one that the extension does not serve.
 	MarkNotices func(ctx context.Context, number string, b *procedure.NoticeBoard) error
 	// Conceal returns a function that rewords what earlier releases have recorded of a case, and must not be shown.
 	// It takes plain text and JSON.

@@ -53,7 +53,7 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 		return loaded, err
 	}
 	if loaded.who.Has(procedure.Operator) { // only an operator republishes a notice
-		loaded.Notices, err = s.Reader.CaseNotices(ctx, number)
+		loaded.Notices, err = s.loadNoticesToRepublish(ctx, number)
 	}
 	return loaded, err
 }
@@ -176,7 +176,7 @@ func (loaded Loaded) withSnapshot() Loaded {
 			Waits:  loaded.amendState.waits,
 		}.Snapshot(loaded.proc, loaded.deadlines, loaded.now)
 		d.Figures, d.Units = loaded.amendState.figures, loaded.amendState.units
-		d.Displayed = slices.ContainsFunc(loaded.Notices, hasDisplayPeriod)
+		d.Displayed = slices.ContainsFunc(loaded.Notices, mayBeRepublished)
 		loaded.snapshot = &d
 	}
 	return loaded

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
@@ -30,11 +31,28 @@ func (s *Service) CaseNotices(ctx context.Context, number string) ([]record.Noti
 	return notices, s.MarkNotices(ctx, notices)
 }
 
+// loadNoticesToRepublish returns the marked notices of a case with their stored texts. Damage leaves them unmarked,
+// since it must not keep an operator from acting on the case.
+func (s *Service) loadNoticesToRepublish(ctx context.Context, number string) ([]record.Notice, error) {
+	notices, err := s.Reader.CaseNotices(ctx, number)
+	if err != nil {
+		return nil, err
+	}
+	_, err = damage.Split(s.MarkNotices(ctx, notices))
+	return notices, err
+}
+
 // MarkNotices sets State, StateNote and Successors in notices, which may be of several cases.
 func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) error {
-	boards := map[string]*procedure.NoticeBoard{}
+	boards := map[string]boardLoader{}
 	for i, n := range notices {
-		err := s.markNotice(ctx, &notices[i], boards, notices)
+		if boards[n.Case] == nil {
+			boards[n.Case] = sync.OnceValues(func() (*procedure.NoticeBoard, error) {
+				return s.loadNoticeBoard(ctx, n.Case)
+			})
+		}
+
+		err := s.markNotice(ctx, &notices[i], boards[n.Case], notices)
 		if err == nil {
 			continue
 		}
@@ -47,18 +65,19 @@ func (s *Service) MarkNotices(ctx context.Context, notices []record.Notice) erro
 	return nil
 }
 
-// markNotice marks n. It adds the board of n's case to boards, and looks for successors among known first.
+type boardLoader func() (*procedure.NoticeBoard, error)
+
+// markNotice marks n by the board of its case. It looks for successors among known first.
 func (s *Service) markNotice(
-	ctx context.Context, n *record.Notice, boards map[string]*procedure.NoticeBoard, known []record.Notice,
+	ctx context.Context, n *record.Notice, loadBoard boardLoader, known []record.Notice,
 ) (err error) {
 	var found []procedure.Overtaking
 	if n.Case != "" {
-		if boards[n.Case] == nil {
-			if boards[n.Case], err = s.loadNoticeBoard(ctx, n.Case); err != nil {
-				return err
-			}
+		board, err := loadBoard()
+		if err != nil {
+			return err
 		}
-		found = boards[n.Case].Overtakings(n.ID)
+		found = board.Overtakings(n.ID)
 	}
 	if n.ReplacedBy != "" && len(found) == 0 {
 		why := "清单已有新版（" + n.ReplacedBy + " 版），各事项以现行清单为准"
@@ -87,7 +106,7 @@ func hasNoticeID(id string) func(record.Notice) bool {
 	return func(n record.Notice) bool { return n.ID == id }
 }
 
-// loadNoticeBoard returns the notices of a case, marked by its procedure and by the extension that serves that.
+// loadNoticeBoard returns the notices of a case, marked by its procedure and by the extensions.
 func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*procedure.NoticeBoard, error) {
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
@@ -97,29 +116,48 @@ func (s *Service) loadNoticeBoard(ctx context.Context, number string) (*procedur
 	if err != nil {
 		return nil, err
 	}
-	var intake procedure.Intake // a program may lack the feature of an old case
+
+	_, isPast := procedure.PastOf(ctx, number)
+	board, isKnown := s.noticeBoards.GetCase(kase)
+	if isPast || !isKnown {
+		if board, err = s.deriveNoticeBoard(ctx, p, number); err != nil {
+			return nil, err
+		}
+		if !isPast {
+			s.noticeBoards.PutCase(kase, board)
+		}
+	}
+
+	board = board.Clone()
+	for _, e := range s.Extensions {
+		if e.MarkNotices != nil && err == nil {
+			err = e.MarkNotices(ctx, number, board)
+		}
+	}
+	return board, err
+}
+
+// deriveNoticeBoard returns the notices of a case as its events alone mark them.
+func (s *Service) deriveNoticeBoard(
+	ctx context.Context, p procedure.Procedure, number string,
+) (_ *procedure.NoticeBoard, err error) {
+	intake := s.Intakes[p.Kind] // a program may lack the feature of an old case
 	if p.Definition != "" {
 		if intake, err = s.IntakeOf(ctx, p); err != nil {
 			return nil, err
 		}
-	} else {
-		intake = s.Intakes[p.Kind]
 	}
 
 	events, err := s.Reader.EventsOfTypes(ctx, number, math.MaxInt64, procedure.NoticeBoardEvents())
 	if err != nil {
 		return nil, err
 	}
-	board, err := procedure.NewNoticeBoard(intake, events, func() ([]procedure.Event, error) {
-		return s.Reader.Events(ctx, number, 0, 0)
+	var readErr error
+	board, err := procedure.NewNoticeBoard(intake, events, func() (all []procedure.Event, _ error) {
+		all, readErr = s.Reader.Events(ctx, number, 0, 0)
+		return all, readErr
 	})
-	if mark := s.extension(p).MarkNotices; err == nil && mark != nil {
-		err = mark(ctx, number, board)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return board, nil
+	return board, cmp.Or(readErr, damage.Of(number, err))
 }
 
 // setNoticeState marks n by what has overtaken it, and by its correction notices. successors are the notices that found

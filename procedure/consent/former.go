@@ -49,6 +49,10 @@ var formerNotices = []struct {
 // ReadFormerNotice completes a notice that an early release recorded without a code. It infers the code and basis from
 // the title, and the minimum display period from the figures pinned in the filing.
 func (intake) ReadFormerNotice(f procedure.Filing, notice procedure.Posted) (procedure.Posted, error) {
+	if notice.Title == noticeNames[NoticeExtended] { // it has no display period of its own
+		notice.What = NoticeExtended
+	}
+
 	for _, p := range formerNotices {
 		if !strings.HasSuffix(notice.Title, p.title) {
 			continue

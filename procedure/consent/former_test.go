@@ -32,6 +32,9 @@ func TestAFormerNoticeIsRecognisedByItsTitle(t *testing.T) {
 	}
 
 	require.Equal(t, procedure.Posted{Title: "外墙改造：施工进展公开"}, read("施工进展公开"))
+	extended, err := intake{}.ReadFormerNotice(filed, procedure.Posted{Title: "延长表决期公告"})
+	require.NoError(t, err)
+	require.Equal(t, NoticeExtended, extended.What)
 	filed.Figures = nil
 	require.Nil(t, read("清册公示").Least, "the filing lacks the figure")
 }

@@ -16,6 +16,9 @@ func markNotices(b *procedure.NoticeBoard) error {
 	}
 
 	b.Keep(NoticeAudit)
+	for _, code := range []string{NoticeStaff, NoticeMobile, NoticeWriters} { // new arrangements may have none of them
+		b.Replace(code, "", code, NoticePlace)
+	}
 	b.ReplaceRepeated(replacedNotices...)
 	b.ReplaceRepeated(NoticeMeeting, NoticeCommittee, noticeRegistration, NoticeRoll, NoticeDelegates, noticeHouseholds,
 		noticeNomination, NoticeNominees, noticePreselection, NoticePreselected, NoticeFinal, noticeVoidRules)

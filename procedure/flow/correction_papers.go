@@ -25,7 +25,8 @@ func (n Notice) Draft(name, signer string, values Values) procedure.Posted {
 // redraftNotices returns the notices in force that print a corrected value.
 func (tr *tracer) redraftNotices(ctx context.Context) (all []procedure.Redrafted, err error) {
 	d := tr.Definition
-	board, err := procedure.NewNoticeBoard(procedure.Intake{MarkNotices: d.markNotices}, tr.Was, nil)
+	readAll := func() ([]procedure.Event, error) { return tr.Was, nil }
+	board, err := procedure.NewNoticeBoard(procedure.Intake{MarkNotices: d.markNotices}, tr.Was, readAll)
 	if err != nil {
 		return nil, err
 	}

@@ -124,13 +124,22 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	if s.Cases.TakesObjections(c, n) {
 		out.Title, out.Signed = n.Title, n.Signed
 		out.Text, err = s.textWithCorrections(ctx, n)
-	} else if n.State.IsOver() {
-		out.Closed = n.StateNote
 	} else {
-		out.Closed = procedure.ObjectionsClosed().Message
+		out.Closed, err = s.explainClosed(ctx, c, n)
 	}
 
 	return rest.Answer(out), err
+}
+
+// explainClosed says what to do about a notice that takes no more objections. It does not give the notice's state,
+// which would tell anybody that the person on the poster was refused.
+func (s *Service) explainClosed(ctx context.Context, c record.Case, n record.Notice) (string, error) {
+	notices, err := s.Cases.CaseNotices(ctx, c.Number)
+	isNewDisplay := func(later record.Notice) bool { return later.What == n.What && s.Cases.TakesObjections(c, later) }
+	if n.State.IsOver() && slices.ContainsFunc(notices, isNewDisplay) {
+		return "本事项已重新公示，请以新的公示为准。如有异议，请扫描新公示上的二维码提出。", err
+	}
+	return procedure.ObjectionsClosed().Message, err
 }
 
 // textWithCorrections returns the text of a notice, followed by its correction notices, which have no public

@@ -95,7 +95,6 @@ type Reader interface {
 	// CaseDesk returns a consistent snapshot of a case with its tasks and stages.
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
-	CaseNotices(ctx context.Context, number string) ([]record.Notice, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
 }

@@ -138,6 +138,13 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 
 // markNotices implements cases.Extension.MarkNotices: it marks what rulings have voided or corrected.
 func (s *Service) markNotices(ctx context.Context, number string, b *procedure.NoticeBoard) error {
+	if b.Has(electing.NoticeAnnulled, electing.NoticeReseated, electing.NoticePostponed) &&
+		slices.Contains(electing.RulingKinds(), b.Pinned.Kind) {
+		all, err := s.Terms.Rulings(ctx)
+		all.MarkOwnNotice(b, number)
+		return err
+	}
+
 	outlasting := s.Hooks[b.Pinned.Kind].Outlasting
 	if outlasting == nil || (b.Closing == nil && !b.Has(electing.NoticeResult)) { // an annulment ends a running case
 		return nil
@@ -206,13 +213,16 @@ func (s *Service) nextPollingDay(ctx context.Context, kase record.Case, last cou
 	return calendar.ParseDate(p.row.Day)
 }
 
-// findVotingDay returns day with the polling hours and places of the latest notice that has them; nil if none has,
-// or day has passed.
+// findVotingDay returns day with the polling hours and places of the latest notice in force that has them; nil if
+// none has, or day has passed.
 func findVotingDay(notices []record.Notice, day, today calendar.Date) *votingDay {
 	if day.Before(today) {
 		return nil
 	}
 	for _, n := range slices.Backward(notices) {
+		if n.State.IsOver() {
+			continue
+		}
 		if n.Former {
 			n.Body = formerPolling(n.Body)
 		}

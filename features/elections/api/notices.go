@@ -18,6 +18,7 @@ type SeriesNotice struct {
 	electing.Issue
 	Day    string `json:"day,omitempty" doc:"the day for which the notice is planned"`
 	Notice string `json:"notice,omitempty" doc:"the notice's id, once it is published"`
+	Mark   string `json:"mark,omitempty" doc:"the state of the published notice in Chinese, if it is replaced or void"`
 	Over   bool   `json:"over,omitempty" doc:"whether the notice's stage has passed without it"`
 }
 
@@ -43,7 +44,7 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 		return nil, err
 	}
 
-	notices, err := s.Reader.CaseNotices(ctx, in.Number)
+	notices, err := s.Cases.CaseNotices(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -77,13 +78,18 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 				n.Day = d.Day.String()
 			}
 		}
+		var last record.Notice
 		for _, posted := range notices {
 			if posted.What == issue.What {
 				n.Notice = posted.ID
 				n.No = posted.No
 				n.By = cmp.Or(posted.Signed, n.By)
 				n.Over = false
+				last = posted
 			}
+		}
+		if last.State.IsOver() {
+			n.Mark = last.StateLabel()
 		}
 		set = append(set, n)
 	}

@@ -13,7 +13,7 @@ import (
 // on display states the newest version above its text.
 func (h *Handlers) markNotices(ctx context.Context, number string, b *procedure.NoticeBoard) error {
 	shown := b.Find(polling.NoticeRoll)
-	if len(shown) == 0 {
+	if p, _ := h.Cases.Procedure(b.Pinned.Kind); p.Board != procedure.Polls || len(shown) == 0 {
 		return nil
 	}
 	versions, err := h.Store.RollVersions(ctx, number)
@@ -22,7 +22,8 @@ func (h *Handlers) markNotices(ctx context.Context, number string, b *procedure.
 	}
 
 	notice, newest := shown[len(shown)-1], versions[0]
-	if !strings.Contains(notice.Text, newest.Fingerprint) {
+	// The times cannot tell which of two close events came first, and the notices of early steps have no fingerprint.
+	if !newest.At.Before(notice.Typed) && !strings.Contains(notice.Text, newest.Fingerprint) {
 		b.Mark(notice.Notice, procedure.Overtaking{
 			State: procedure.NoticeAmended,
 			Why: fmt.Sprintf("清册已更正为第 %d 版，共 %d 张表决票，清册核对码为 %s，名单见本次表决的公示页",

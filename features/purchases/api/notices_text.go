@@ -70,7 +70,7 @@ func noticeFilePath(number string, f record.Attachment) string {
 
 // noticeCopy returns a notice as it is pasted into the official platform, with the addresses of its public files.
 func (s *Service) noticeCopy(ctx context.Context, n record.Notice, duty purchasing.NoticeDuty) (string, error) {
-	lines := []string{n.Title + n.TitleMark(), s.printedText(n.Text)}
+	lines := []string{n.Title + n.TitleMark(), s.printedText(n.NotedText())}
 	files, _, err := s.publicFiles(ctx, duty)
 	for _, f := range files {
 		lines = append(lines, "附件："+f.Name+" "+s.printedOrigin()+noticeFilePath(n.Case, f))

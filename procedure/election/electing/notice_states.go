@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // NoticeAgain is the code of the notice that calls another ballot.
@@ -68,13 +69,12 @@ func (rs Rulings) MarkNotices(b *procedure.NoticeBoard, outlasting func(Step) []
 		case r.Scope == Whole:
 			for _, n := range b.Notices {
 				if !slices.Contains(outlasting(r.From), n.What) {
-					b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: r.Text, By: r.Notice})
+					b.Mark(n.Notice, r.overtaking())
 				}
 			}
 		case r.ChangesResult():
 			for _, n := range b.Find(NoticeResult) {
-				why := r.Text + "本公告与此不一致的内容不再有效"
-				b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeAmended, Why: why, By: r.Notice})
+				b.Mark(n.Notice, r.overtaking())
 			}
 		}
 	}
@@ -84,4 +84,32 @@ func (rs Rulings) MarkNotices(b *procedure.NoticeBoard, outlasting func(Step) []
 			b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeCurrent, Why: rs.Doubt().Text})
 		}
 	}
+}
+
+// MarkOwnNotice marks the notice of the ruling with a case number, if later ones have ruled on the same matter.
+func (rs Rulings) MarkOwnNotice(b *procedure.NoticeBoard, number string) {
+	own := slicex.First(rs, func(r Ruling) bool { return r.Case == number })
+	for _, r := range rs {
+		if r.Notice != "" && r.At.After(own.At) && r.hasMatterOf(own) {
+			b.Mark(own.Notice, r.overtaking())
+		}
+	}
+}
+
+// hasMatterOf reports whether r is about the election of an earlier ruling, or about the term that it has extended.
+func (r Ruling) hasMatterOf(earlier Ruling) bool {
+	if r.Kind != Postponement || earlier.Kind != Postponement {
+		return r.Election != "" && r.Election == earlier.Election
+	}
+	isShared := func(community string) bool { return slices.Contains(earlier.Communities, community) }
+	return slices.ContainsFunc(r.Communities, isShared) && !r.Day().After(earlier.Until)
+}
+
+// overtaking returns what the ruling does to an earlier notice on its matter.
+func (r Ruling) overtaking() procedure.Overtaking {
+	if r.Scope == Whole {
+		return procedure.Overtaking{State: procedure.NoticeVoid, Why: r.Text, By: r.Notice}
+	}
+	why := r.Text + "本公告与此不一致的内容不再有效"
+	return procedure.Overtaking{State: procedure.NoticeAmended, Why: why, By: r.Notice}
 }

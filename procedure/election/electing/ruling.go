@@ -79,7 +79,7 @@ type Ruling struct {
 	Ballot      int            `json:"-"` // that a complaint is about; 0: it names none
 	Kind        procedure.Kind `json:"-"`
 	Communities []string       `json:"-"`
-	Notice      string         `json:"-"` // the id of the notice of an annulment or a corrected result
+	Notice      string         `json:"-"` // the id of the notice of an annulment, a corrected result or a postponement
 	Election    string         `json:"-"` // empty for a postponement
 	From        Step           `json:"-"`
 	At          time.Time      `json:"-"` // when the decision was published here; zero: there is none
@@ -138,7 +138,8 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 				r.Unseated = form.Winners
 				r.From = form.From
 			case NoticePostponed:
-				r.At, r.Until = m.At, form.Until
+				r.At, r.Notice = m.At, p.Notice
+				r.Until = form.Until
 			case NoticeReseated:
 				r.At, r.Notice = m.At, p.Notice
 				r.Reseated = form.Reseated

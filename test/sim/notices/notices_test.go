@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/catalog"
+	"gongzhi/server/residents"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 	"gongzhi/test/sim/purchases"
@@ -182,6 +183,10 @@ func moveRecountAndAnnulElection(t *testing.T) {
 		e.Move("2026-12-06").Must()
 		moved := []string{"day replaced new_day", "nominees amended new_day", "new_day replaced new_day"}
 		requireOvertaken(t, e.Case, append(moved, "place replaced new_day")...)
+		top, _, _ := strings.Cut(string(e.W.Stranger("居民").Get("//gs/"+e.Number).Must().Body), "<article")
+		assert.NotContains(t, top, "一站", "the top of the board has no replaced station")
+		series := string(e.Street.Get("/elections/" + e.Number + "/notices").Must().Body)
+		assert.Equal(t, 2, strings.Count(series, "已被替代"), "the day and the place")
 
 		e.Place("一站")
 		e.Submit("candidates_meeting", nil)
@@ -290,25 +295,55 @@ title: "{matter}"
 above: {role: street.head, at: streets}
 form: [{name: matter, title: 事项, type: text}]
 order:
+  - name: check
+    ask:
+      title: 调查
+      does: 调查
+      who: &office {role: street.office, at: streets}
+      undated: 随时
+      basis: &own {text: 本区设定, tag: D}
+      answers: [{answer: done, label: 已调查, means: done}]
   - name: shown
-    show: {title: "{matter}公示", text: 拟予批准。}
+    show: {title: "{matter}公示", text: 拟予批准。, for: {n: 7, unit: day}, basis: *own, objections: reply}
+  - name: reply
+    ask: {title: 答复异议, does: 答复, who: *office, undated: 随时, basis: *own, answers: [{answer: done, label: 已答复, means: done}]}
   - name: review
     ask:
       title: 核查
       does: 核查
-      who: {role: street.office, at: streets}
+      who: *office
       undated: 随时
-      basis: {text: 本区设定, tag: D}
-      answers: [{answer: agree, label: 同意}, {answer: again, label: 重新公示, then: shown}]
+      basis: *own
+      answers:
+        - {answer: agree, label: 同意, means: consent}
+        - {answer: again, label: 重新调查, means: return, then: check}
+        - {answer: object, label: 不同意, means: refusal, opinion: true, then: rejected}
   - end: {state: completed, text: 已批准}
+  - {name: rejected, end: {state: rejected, text: 未批准}}
 `
 
 func displayAgain(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c := fileUndriven(w, sim.PublishFile(t, w, displayedTwice).Kind, sim.Object{"matter": "临时救助"})
+		answer(c, "check", "done", nil)
+		readClosed := func() string {
+			var page residents.DisplayedNotice
+			w.Stranger("邻居").Get("/public/notices/" + c.Notices[0].ID).Into(&page)
+			return page.Closed
+		}
+
+		waitFor(c, "review")
+		ended := readClosed()
 		answer(c, "review", "again", nil)
+		requireOvertaken(t, c, "shown void")
+
+		answer(c, "check", "done", nil)
 		requireOvertaken(t, c, "shown replaced shown")
-		withdraw(c)
-		requireOvertaken(t, c, "shown void", "shown void")
+		assert.Contains(t, readClosed(), "已重新公示")
+
+		waitFor(c, "review")
+		answer(c, "review", "object", nil)
+		assert.NotContains(t, requireOvertaken(t, c, "shown void", "shown void"), "未获通过")
+		assert.Equal(t, ended, readClosed(), "a neighbour does not learn of the refusal")
 	})
 }

@@ -18,11 +18,11 @@ export default function NoticeSeries({ detail }: CaseProps) {
   if (set.length === 0) {
     return null;
   }
+  const published = set.filter((n) => n.notice && !n.mark).length;
+  const overtaken = set.filter((n) => n.mark).length;
+  const summary = `已公布 ${published} 份，未公布 ${set.length - published - overtaken} 份`;
   return (
-    <Fold
-      title="全套公告"
-      summary={`已公布 ${set.filter((n) => n.notice).length} 份，未公布 ${set.filter((n) => !n.notice).length} 份`}
-    >
+    <Fold title="全套公告" summary={overtaken > 0 ? `${summary}，已失效 ${overtaken} 份` : summary}>
       <PlainTable titles={["编号", "公告", "公布时间"]}>
         {set.map((n) => (
           <tr key={n.what}>
@@ -40,7 +40,7 @@ export default function NoticeSeries({ detail }: CaseProps) {
 
 function whenOf(n: SeriesNotice): string {
   if (n.notice) {
-    return "已公布";
+    return n.mark ?? "已公布";
   }
   return [n.day && shortDay(n.day), n.if && `${n.if}公布`].filter(Boolean).join("，");
 }

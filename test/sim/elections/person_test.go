@@ -137,8 +137,7 @@ func TestTheLastClerkPrintsTheWholeFilingForm_AndOthersAreToldWhatIsWithheld(t *
 		}
 		checkReaders()
 
-		e.HandOver()
-		e.Do(e.Street, "review", "agree", nil)
+		e.takeOffice(workers[1])
 		require.Empty(t, e.OpenStages())
 		checkReaders()
 		require.False(t, workers[1].Get("/elections/"+e.Number+"/roll/voters").OK(), "the roll is closed to her")

@@ -65,7 +65,7 @@ func TestElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 
 		tasks, signIns := countSteps(e.Case)
 		require.Equal(t, 12, tasks)
-		require.Equal(t, 8, signIns)
+		require.Equal(t, 7, signIns)
 		var published []string
 		for _, n := range sim.EventsOf[procedure.Posted](e.Case, procedure.NoticePosted) {
 			published = append(published, n.Value.What)

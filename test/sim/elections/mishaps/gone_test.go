@@ -176,7 +176,7 @@ func TestPosts_AreListedUntilTheyFollowTheResult(t *testing.T) {
 
 		e.Do(e.Street, "review", "agree", nil)
 		require.Equal(t, []procedure.Role{procedure.CommunityDirector}, due())
-		sim.RequireWords(t, string(e.Director.Get("/cases/"+e.Number).Must().Body), "主甲已当选，尚未办理任职")
+		sim.RequireWords(t, string(e.Street.Get("/cases/"+e.Number).Must().Body), "主甲已当选，尚未办理任职")
 		require.Contains(t, sim.DutiesOf(w.Admin)[0].Matter, procedure.CommunityDirector.Title())
 		w.RunPeriodicWork()
 		w.RunPeriodicWork()

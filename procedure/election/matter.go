@@ -34,7 +34,10 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 		voters.Text = cmp.Or(procedure.CountFact("", imported, "人").Text, voters.Text)
 	}
 
-	seats := in.Number("chairs") + in.Number("vices") + in.Number("members")
+	var seats int64
+	if i.partial || in.Number("members") > 0 { // until then, an election's form has only the default of one chair
+		seats = in.Number("chairs") + in.Number("vices") + in.Number("members")
+	}
 	return procedure.NewMatter(
 		line,
 		in.Field("选举日", "day"),

@@ -32,3 +32,16 @@ func TestThePageOfAnElectionNamesWinnersOnlyForAFinalResult(t *testing.T) {
 		})
 	}
 }
+
+func TestThePageOfAnElectionHasNoSeatsBeforeTheyAreEntered(t *testing.T) {
+	t.Parallel()
+	source, err := Procedure().ReadMatterSource([]byte(`{"term": 6, "chairs": 1}`), func(string) string { return "" })
+	require.NoError(t, err)
+
+	matter, err := Intake(newCase(t)).Matter(t.Context(), source)
+
+	require.NoError(t, err)
+	for _, fact := range matter.Facts {
+		assert.NotEqual(t, "名额", fact.Title)
+	}
+}

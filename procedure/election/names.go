@@ -109,9 +109,9 @@ func (f Form) noticeBody(notice procedure.Posted, state State) blocks.Body {
 		}
 	case NoticeCorrected:
 		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(state), state.LastOpinion(Objections))),
-			state.rollCorrectionNote())
+			state.rollCorrectionNote(notice))
 	case NoticeRollChanged:
-		return f.rollCorrectionBody(state)
+		return blocks.Join(f.rollCorrectionBody(state), state.rollCorrectionNote(notice))
 	case NoticeOrganisers:
 		return f.changedOrganiserRows(state)
 	case NoticeDisqualified, NoticeDisqualifiedLate:

@@ -24,7 +24,7 @@ func markNotices(b *procedure.NoticeBoard) error {
 		noticeNomination, NoticeNominees, noticePreselection, NoticePreselected, NoticeFinal, noticeVoidRules)
 
 	b.Amend(NoticeCommittee, "选举委员会的成员有变动", NoticeReplaced, NoticeOrganisers)
-	for _, code := range []string{NoticeRoll, noticeHouseholds} {
+	for _, code := range []string{NoticeRoll, noticeHouseholds, NoticeCorrected, NoticeRollChanged} {
 		b.Amend(code, "名单有更正", NoticeCorrected, NoticeRollChanged)
 	}
 	b.Amend(NoticeNominees, "人选有变动", NoticeDisqualified, NoticeRenominated)

@@ -81,8 +81,8 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	}
 
 	record.Proxies = form.standingProxies()
-	record.Removals, record.StruckOnPaper =
-		slicex.Map(state.listRemovals(form, events), removal.forPapers), len(form.StruckVoters)
+	record.Removals = slicex.Map(state.listRemovals(form, events), removal.forPapers)
+	record.StruckOnPaper, record.AddedOnPaper = len(form.StruckVoters), len(form.AddedVoters)
 	record.RollChange, _ = state.describeRollChange(form)
 	record.Coming = form.comingBallot(state, record.Counts)
 	if record.Coming.Known() {

@@ -99,11 +99,12 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 	if err := json.Unmarshal(raw, &entered); err != nil {
 		return nil, err
 	}
-	chosen, womenChosen := int64(len(form.Representatives)), after(Roll, form.Women)
+	listed := int64(len(form.Representatives)) // as NoticeDelegates publishes them
+	chosen, womenChosen := after(Roll, listed), after(Roll, form.Women)
 	switch {
-	case form.Mode == rules.ResidentReps && form.Delegates == 0: // the sitting representatives are listed as voters
-		chosen, womenChosen = 0, after(Roll, 0)
-	case entered.Women == nil && chosen > 0: // the optional number was left blank
+	case listed == 0 && form.Delegates > 0: // their names were not entered
+		chosen, womenChosen = "", ""
+	case entered.Women == nil && listed > 0: // the optional number was left blank
 		womenChosen = ""
 	}
 
@@ -142,7 +143,7 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 		{Title: "应选委员", Value: after(Method, form.Members)},
 		{Title: "选民名单公布", Value: on(Roll)},
 		{Title: "名单人数", Value: after(Roll, cmp.Or(voters, form.Voters))},
-		{Title: "新推选居民代表（人）", Value: after(Roll, chosen)},
+		{Title: "新推选居民代表（人）", Value: chosen},
 		{Title: "其中妇女", Value: womenChosen},
 		{Title: "正式候选人（人）", Value: after(Final, int64(len(form.People)))},
 		{Title: "其中妇女", Value: after(Final, women)},

@@ -181,7 +181,7 @@ const maxVoters = 1_000_000
 func (f Form) namedRollChange() int64 { return int64(len(f.AddedVoters) - len(f.StruckVoters)) }
 
 // rollCorrectionBody returns the people whom the last answer to CorrectRoll has struck off, added or
-// restored, and the numbers.
+// restored, and the reasons.
 func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 	before := s.formBefore(CorrectRoll)
 	list := func(head string, names []string) {
@@ -209,17 +209,35 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 	if opinion := s.LastOpinion(CorrectRoll); opinion != "" {
 		body = blocks.Join(body, blocks.Pair("说明", opinion))
 	}
-	return blocks.Join(body, s.rollCorrectionNote())
+	return body
 }
 
-// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those
-// concerned can object.
-func (s State) rollCorrectionNote() blocks.Body {
+// rollCorrectionNote returns the end of a notice that corrects the roll: its published size, the corrections
+// since, and how those concerned can object.
+func (s State) rollCorrectionNote(notice procedure.Posted) blocks.Body {
 	note := "变动人员随名单一并张贴；本人有异议的，投票日前可以向选举委员会申诉。"
+	if n := s.countRollCorrectionsBefore(notice); n > 0 {
+		note = fmt.Sprintf("本次以前已更正 %d 次，更正后的人数已计入历次变动。", n) + note
+	}
 	if n := len(s.rollSizes); n > 0 {
 		note = fmt.Sprintf("名单公布时为 %d 人。", s.rollSizes[n-1]) + note
 	}
 	return blocks.Text(note)
+}
+
+// countRollCorrectionsBefore returns how many notices have corrected the roll between its publication and a notice.
+func (s State) countRollCorrectionsBefore(notice procedure.Posted) (n int) {
+	for _, earlier := range s.Notices {
+		switch {
+		case notice.Notice != "" && earlier.Notice == notice.Notice:
+			return n
+		case earlier.What == NoticeRoll:
+			n = 0
+		case earlier.What == NoticeCorrected, earlier.What == NoticeRollChanged:
+			n++
+		}
+	}
+	return n
 }
 
 // addRollChanges adds to b the people who were struck off a roll on paper, and compares the roll's published size

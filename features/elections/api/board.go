@@ -271,9 +271,28 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
 
+	if len(p.announced.ballots) > 0 && c.State.Open() && hooks.Record != nil {
+		if p.row.NextDay, err = s.findFurtherBallotDay(ctx, c, days.Form); err != nil {
+			return empty, err
+		}
+	}
+
 	p.unit = electing.CommunityOf(days.Filed.Facts)
 	s.elections.Put(c.Number, scheduleVersionOf(days.Desk.Case, today, cal.Version()), p)
 	return p, nil
+}
+
+// findFurtherBallotDay returns the announced day of the ballot that follows a case's last count, or "".
+func (s *Service) findFurtherBallotDay(ctx context.Context, c record.Case, form []byte) (string, error) {
+	events, err := s.Cases.Reader.Events(ctx, c.Number, 0, 0)
+	if err != nil {
+		return "", err
+	}
+	r, err := s.Hooks[c.Kind].Record(form, events)
+	if err != nil || !r.Coming.Known() {
+		return "", err
+	}
+	return r.Coming.Day.String(), nil
 }
 
 // summarizeSegments groups the planned steps in line by segment of the stage bar, and returns the state of each segment

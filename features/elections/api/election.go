@@ -44,6 +44,7 @@ type ElectionRow struct {
 	Case    cases.CaseRow   `json:"case" doc:"the election's case, as lists of cases show it"`
 	Day     string          `json:"day" doc:"election day; empty while it is not chosen"`
 	Left    int             `json:"left" doc:"days until the election day; negative once it has passed"`
+	NextDay string          `json:"next_day,omitempty" doc:"the announced day of a further ballot, until its result is confirmed"`
 	Line    []cases.DayMark `json:"line" doc:"the election's schedule: its steps in order, each with its day and state"`
 	Late    int             `json:"late" doc:"steps whose day has passed and that are not done"`
 	Parts   []ElectionPart  `json:"parts" doc:"the schedule by the parts of the stage bar"`

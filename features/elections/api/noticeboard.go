@@ -108,6 +108,9 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 		return err
 	}
 	last := held[kase.Number].Ballot
+	if last.Result != nil { // what was decided about its stations does not hold for a further ballot
+		last = count.Ballot{}
+	}
 	day, err := s.nextPollingDay(ctx, kase, last)
 	if err != nil {
 		return err
@@ -197,20 +200,24 @@ func listPollingRows(r electing.Record) []blocks.Row {
 }
 
 // nextPollingDay returns the day of the next vote. It is zero if the vote is over or suspended, or has no day yet.
-// last is the case's last ballot, or zero.
+// last is the ballot that is under way, or zero.
 func (s *Service) nextPollingDay(ctx context.Context, kase record.Case, last count.Ballot) (calendar.Date, error) {
 	switch {
-	case !kase.State.Open(), last.Result != nil, len(last.SuspendedStations()) > 0:
+	case !kase.State.Open(), len(last.SuspendedStations()) > 0:
 		// Without a day, the latest notice, such as that of a suspension, stays at the top of the page.
 		return calendar.Date{}, nil
 	case last.N > 0:
 		return nextStationDay(last, calendar.DateOf(s.Clock.Now())), nil
 	}
 	p, err := s.loadSchedule(ctx, kase)
-	if err != nil || p.row.Day == "" {
+	day := p.row.Day
+	if len(p.announced.ballots) > 0 {
+		day = p.row.NextDay
+	}
+	if err != nil || day == "" || p.announced.underWay { // its count awaits the witness
 		return calendar.Date{}, err
 	}
-	return calendar.ParseDate(p.row.Day)
+	return calendar.ParseDate(day)
 }
 
 // findVotingDay returns day with the polling hours and places of the latest notice in force that has them; nil if

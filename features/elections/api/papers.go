@@ -29,8 +29,9 @@ func (s *Service) documentKinds() []document.Kind {
 		StoredForm: func(ctx context.Context, number string) ([]byte, error) {
 			return s.Reader.CaseForm(ctx, number)
 		},
-		Struck:  s.listStruck,
-		Rulings: func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
+		Struck:     s.listStruck,
+		RollGrowth: s.measureRollGrowth,
+		Rulings:    func(ctx context.Context) (electing.Rulings, error) { return s.Terms.Rulings(ctx) },
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -19,21 +20,46 @@ import (
 // This file handles voters who are struck off (removed from) the voters' roll after its publication. They are listed
 // by name, and can object and be restored until voting opens, even after the roll has been made final.
 
-// listStruck returns who has been struck off a case's roll since its first publication.
-func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.Struck, error) {
+// listPublishedVersions returns the versions of a case's roll, newest first, back to the one that was first published.
+// It returns none before that publication.
+func (s *Service) listPublishedVersions(ctx context.Context, number string) ([]electorate.Edition, error) {
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, number, electing.Fold)
 	if err != nil {
 		return nil, err
 	}
-	i := slices.IndexFunc(state.Exits, func(e procedure.StageExit) bool { return e.Stage == "roll" })
-	if i >= 0 {
-		return electorate.ListStruck(ctx, s.Electorates, number, state.Exits[i].Typed)
+
+	exit, isPublished := slicex.Find(state.Exits, func(e procedure.StageExit) bool { return e.Stage == "roll" })
+	if !isPublished { // a repeated election takes over a settled roll that was published before
+		roll, err := s.Electorates.Electorate(ctx, number)
+		if err != nil || !roll.Settled {
+			return nil, err
+		}
 	}
-	roll, err := s.Electorates.Electorate(ctx, number)
-	if err != nil || !roll.Settled {
+
+	versions, err := s.Electorates.ElectorateVersions(ctx, number)
+	if i := slices.IndexFunc(versions, func(v electorate.Edition) bool { return !v.At.After(exit.Typed) }); i >= 0 {
+		versions = versions[:i+1]
+	}
+	return versions, err
+}
+
+// listStruck returns who has been struck off a case's roll since its first publication, by a correction or by an import
+// that replaces the roll.
+func (s *Service) listStruck(ctx context.Context, number string) ([]electorate.Struck, error) {
+	versions, err := s.listPublishedVersions(ctx, number)
+	if err != nil || len(versions) < 2 {
 		return nil, err
 	}
-	return s.Electorates.StruckSince(ctx, number, 1) // a repeated election takes over a roll that was published before
+	return s.Electorates.StruckSince(ctx, number, versions[len(versions)-1].Version)
+}
+
+// measureRollGrowth returns how many more voters a case's roll has than at its first publication. It may be negative.
+func (s *Service) measureRollGrowth(ctx context.Context, number string) (int, error) {
+	versions, err := s.listPublishedVersions(ctx, number)
+	if err != nil || len(versions) == 0 {
+		return 0, err
+	}
+	return versions[0].Voters - versions[len(versions)-1].Voters, nil
 }
 
 // reportManyStruck sends the street one message for each tenth of a published roll that has been struck off. left

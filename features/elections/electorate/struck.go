@@ -23,20 +23,6 @@ type Struck struct {
 	IsNumberReused bool `json:"-"`
 }
 
-// ListStruck returns who has been struck off a roll since it was published, by a correction or by an import that
-// replaces the roll.
-func ListStruck(ctx context.Context, r Reader, number string, published time.Time) ([]Struck, error) {
-	versions, err := r.ElectorateVersions(ctx, number)
-	if err != nil || len(versions) == 0 || !versions[0].At.After(published) {
-		return nil, err
-	}
-	first := 1
-	if i := slices.IndexFunc(versions, func(v Edition) bool { return !v.At.After(published) }); i >= 0 {
-		first = versions[i].Version
-	}
-	return r.StruckSince(ctx, number, first)
-}
-
 // FindObjector returns the person of struck whose removal an objection contests: the one with its number or, if it has
 // none, the only one with the objector's name. A reused number means its new holder, unless the objector has the name
 // of the former one. An objection that is older than a removal does not contest it.

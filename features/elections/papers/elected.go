@@ -139,8 +139,8 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 }
 
 // describeRemovals says in Chinese who has left the list of nominees and why, and how the roll has changed since its
-// publication. struck are the people who were struck off an imported roll.
-func (e election) describeRemovals(struck []electorate.Struck) (sentences []string) {
+// publication. struck are the people who were struck off an imported roll, which has grown by growth all the same.
+func (e election) describeRemovals(struck []electorate.Struck, growth int) (sentences []string) {
 	for _, r := range e.Removals {
 		if r.Unexplained && slices.ContainsFunc(struck, func(v electorate.Struck) bool { return v.No == r.No }) {
 			r.Ground = electing.StruckGround
@@ -151,10 +151,14 @@ func (e election) describeRemovals(struck []electorate.Struck) (sentences []stri
 		sentences = append(sentences, fmt.Sprintf("%s：%s，%s登记。", r.Name, r.Ground, r.On.Long()))
 	}
 
-	roll := e.RollChange
+	var roll string
 	if n := len(struck) + e.StruckOnPaper; n > 0 {
-		roll = fmt.Sprintf("选民名单公布后除名 %d 人，姓名和原因见除名名单。", n) + roll
+		roll = fmt.Sprintf("选民名单公布后除名 %d 人，姓名和原因见除名名单。", n)
 	}
+	if n := growth + len(struck) + e.AddedOnPaper; n > 0 {
+		roll += fmt.Sprintf("选民名单公布后补登 %d 人。", n)
+	}
+	roll += e.RollChange
 	if roll != "" {
 		sentences = append(sentences, roll)
 	}
@@ -292,7 +296,12 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 					if err != nil {
 						return T(c), err
 					}
-					c.Removals = e.describeRemovals(struck)
+					growth, err := s.RollGrowth(ctx, e.kase.Number)
+					if err != nil {
+						return T(c), err
+					}
+
+					c.Removals = e.describeRemovals(struck, growth)
 					if key == filingKey { // the other documents print no particulars
 						err = s.completeWinners(ctx, e, title, &c)
 					}

@@ -41,6 +41,8 @@ type Source struct {
 	StoredForm func(ctx context.Context, number string) ([]byte, error)
 	// Struck returns who has been struck off a case's imported roll since its publication.
 	Struck func(ctx context.Context, number string) ([]electorate.Struck, error)
+	// RollGrowth returns how many more voters that roll has than at its publication.
+	RollGrowth func(ctx context.Context, number string) (int, error)
 	// MayReadRoll refuses a session that may not see who is on the roll of a community's case.
 	MayReadRoll func(ctx context.Context, kase record.Case, community string) error
 	// MayReadCards reports whether the session may read the identity numbers that were typed in a case.

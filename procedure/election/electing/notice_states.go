@@ -39,6 +39,7 @@ func MarkBallotNotices(b *procedure.NoticeBoard) error {
 		b.IsCalledOff = false
 	}
 	s.markRecountedResults(b)
+	s.markEarlierResults(b)
 	return err
 }
 
@@ -58,6 +59,16 @@ func (s State) markRecountedResults(b *procedure.NoticeBoard) {
 			successor = recounted.Notice
 		}
 		b.Mark(notice.Notice, procedure.Overtaking{State: procedure.NoticeReplaced, Why: "所载结果已失效", By: successor})
+	}
+}
+
+// markEarlierResults leads from the result of each ballot to those of the later ballots.
+func (s State) markEarlierResults(b *procedure.NoticeBoard) {
+	results := slicex.FilterMap(s.Standing(), s.resultNotice)
+	for i, n := range results {
+		for _, later := range results[i+1:] {
+			b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeAmended, Why: "此后已再次投票", By: later.Notice})
+		}
 	}
 }
 

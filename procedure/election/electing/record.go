@@ -71,6 +71,7 @@ type Record struct {
 
 	Removals      []Removal
 	StruckOnPaper int    // how many voters were struck off a roll that is kept on paper
+	AddedOnPaper  int    // how many were added to it
 	RollChange    string // compares the roll's published size with the counted one, in Chinese; empty if they are equal
 }
 

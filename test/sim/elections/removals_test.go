@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	electionapi "gongzhi/features/elections/api"
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
@@ -42,10 +43,11 @@ func TestRemovals_ARollOnPaperChangesByNamedPeople(t *testing.T) {
 		e.Decided(e.Organiser, "correct_roll", sim.Object{"struck_voters": struck, "added_voters": []string{"李新"}})
 		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 998 人", "因迁出除名：\n赵迁", "补登：\n李新", "名单公布时为 1000 人", "可以向选举委员会申诉")
 		e.Decided(e.Organiser, "correct_roll", sim.Object{"struck_voters": struck[1:], "added_voters": []string{"李新"}})
-		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 999 人", "恢复登记：\n赵迁")
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 999 人", "恢复登记：\n赵迁", "本次以前已更正 1 次")
 		e.ElectWinners()
 		require.EqualValues(t, 999, e.Board().Ballots[0].Voters)
 		sim.RequireWords(t, e.reviewBrief(), "除名 2 人[钱重 重复登记 孙故 去世]", "公布时为 1000 人，计票时为 999 人")
+		e.Paper("filing", "", "公布后除名 2 人", "公布后补登 1 人")
 	})
 }
 
@@ -98,7 +100,9 @@ func TestRemovals_AStruckVoterIsNamedAndCanObjectUntilThePoll(t *testing.T) {
 		object().Must()
 		require.NotContains(t, string(restore(roll.Struck[0].Key).Must().Body), "warnings")
 		e.W.Observe()
-		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 10 人", "恢复 1 人")
+		sim.RequireWords(t, e.LastNotice("更正公告"), "更正后共 10 人", "恢复 1 人", "本次以前已更正 1 次")
+		require.Equal(t, procedure.NoticeAmended, slicex.First(e.W.ReadPage(e.Number).Notices,
+			func(n cases.NoticeView) bool { return n.What == "corrected" }).State)
 		e.Refused(restore(roll.Struck[0].Key), "electorate.none", "已恢复")
 		require.Contains(t, string(e.Organiser.Get(path("/voters?text=李明")).Body), `"no":"00001"`)
 

@@ -36,6 +36,7 @@ func corrections() procedure.CorrectionRules {
 		HeldOutside: describeHeldVote,
 		Sections:    [][]string{procedure.StageNames(preparationStages), procedure.StageNames(announcementStages)},
 		Retracted:   listVoteNotices,
+		Unaffected:  listUnaffectedNotices,
 		Quoted:      costFields,
 		Consequences: []procedure.Consequence{
 			{
@@ -134,6 +135,28 @@ func describeHeldVote(p procedure.Progress) string {
 // listVoteNotices returns the notices that announce the vote. A new one replaces them if the case goes back.
 func listVoteNotices(p procedure.Progress) []procedure.PostedNotice {
 	return slicex.Filter(p.Notices, func(n procedure.PostedNotice) bool { return n.What == NoticeVote })
+}
+
+// listUnaffectedNotices implements procedure.CorrectionRules.Unaffected. Nobody looks for the office in a notice whose
+// business is over. So a correction of that alone reaches only what is still on display, and the latest notice of the
+// vote or its result with what has followed it.
+func listUnaffectedNotices(p procedure.Progress) (ids []string) {
+	isOther := func(field string) bool { return !slices.Contains(polling.OfficeFields(), field) }
+	corrected := procedure.NewPatch(p.Form, p.Corrected).Members()
+	if len(corrected) == 0 || slices.ContainsFunc(corrected, isOther) {
+		return nil
+	}
+
+	var expired []string
+	for _, n := range p.Notices {
+		if slices.Contains([]string{NoticeVote, NoticeProvisional, NoticeResult}, n.What) {
+			ids = expired
+		}
+		if n.Until < p.Today.String() {
+			expired = append(expired, n.Notice)
+		}
+	}
+	return ids
 }
 
 // hasFollowedLegalKind reports whether the path so far depends on the legal kind. It decides whether the residents'

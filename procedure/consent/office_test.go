@@ -3,9 +3,11 @@ package consent
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent/polling"
 )
@@ -29,4 +31,25 @@ func TestTheOrganisersNoticesEndWithItsOffice(t *testing.T) {
 		require.Equal(t, "联系地点：社区服务站\n联系电话：010-5550100", written(what), what)
 	}
 	require.NotContains(t, written(polling.RulingNotice), "社区服务站", "the street signs it")
+}
+
+func TestACorrectedOfficeSparesTheNoticesWhoseBusinessIsOver(t *testing.T) {
+	t.Parallel()
+	p := procedure.Progress{Form: []byte(`{"office_phone":"1"}`), Corrected: []byte(`{"office_phone":"2"}`)}
+	p.Today = calendar.DateOf(time.Date(2026, time.March, 10, 0, 0, 0, 0, calendar.Zone))
+	post := func(what, until string) {
+		notice := procedure.Posted{Notice: what, What: what, Until: until}
+		p.Notices = append(p.Notices, procedure.PostedNotice{Posted: notice})
+	}
+
+	post(NoticeRoll, "2026-03-10")
+	post(NoticeVote, "2026-03-09")
+	require.Empty(t, listUnaffectedNotices(p))
+
+	p.Today = p.Today.AddDays(30)
+	post(NoticeResult, "2026-03-30")
+	require.Equal(t, []string{NoticeRoll, NoticeVote}, listUnaffectedNotices(p))
+
+	p.Corrected = []byte(`{"office_phone":"2","title":"屋面改造"}`)
+	require.Empty(t, listUnaffectedNotices(p))
 }

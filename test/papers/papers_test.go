@@ -17,7 +17,7 @@ var (
 	// signatureLine is a place to sign or seal, or the name or date over which a seal is stamped.
 	signatureLine = regexp.MustCompile(
 		`盖章[）：]|盖章$|签[字名][：（]|^(签字)+$|(小组|代表|验收人|经办人)签字|身份签字|人：＿|^(移交|主持)人（|^供应商确认$|^本人签名$|^经办人：|` +
-			`^(示例|听雨).{0,10}(委员会|办事处|党组织)$|^(扫码查看全部公告|签订日期：|移交日期：)?([\d＿]*年[\d＿]*月[\d＿]*日)+$`,
+			`^(示例|听雨).{0,10}(委员会|办事处|党组织)$|^(扫码查看(全部|本)公告|签订日期：|移交日期：)?([\d＿]*年[\d＿]*月[\d＿]*日)+$`,
 	)
 	// signerLine says who signs, so it does not count as text.
 	signerLine = regexp.MustCompile(`^(地址|电话|统一社会信用代码|合同份额)：|^经办人|^扫码`)

@@ -114,7 +114,7 @@ describe("a poll of residents", { concurrency: 1 }, () => {
         await page.goto(`/gs/${vote.number}`);
         await page.getByRole("heading", { name: "结果", exact: true }).waitFor();
         await page.getByText("表决规则", { exact: true }).click();
-        await page.getByText("另须居民会议或居民代表会议通过；通过前项目不得启动。").waitFor();
+        await page.getByText("另须居民会议或居民代表会议通过；通过前项目不得启动。").first().waitFor();
         await page.getByText(/最终结果公布后.*由居民评议/).waitFor();
         await fitForAll(page);
         await shot(page, `consent-result-${size}`);

@@ -12,44 +12,47 @@ import (
 // This file finds the rows of the table of households that an upheld objection concerns. The table leaves the office,
 // so it quotes no objection.
 
-// markObjections returns, by voter number, the remark on a denied ballot or another upheld objection.
-func markObjections(p ballot.Poll, review ballot.Review, voters []ballot.Voter) map[string]string {
+// markObjections returns, by voter number, the remark on a denied ballot or another upheld objection. unplaced is the
+// number of upheld objections that name no single household.
+func markObjections(p ballot.Poll, review ballot.Review, voters []ballot.Voter) (_ map[string]string, unplaced int) {
 	remarks := map[string]string{}
 	for _, o := range review.Upheld {
-		if concerned := findConcernedVoters(o, voters); len(concerned) == 1 && !o.IsDispute() {
+		switch concerned := findConcernedVoters(o, voters); {
+		case o.IsDispute():
+		case len(concerned) == 1:
 			remarks[concerned[0].No] = "涉及本户的异议成立，见表后注"
+		default:
+			unplaced++
 		}
 	}
 	if p.SpotCheck == nil {
-		return remarks
+		return remarks, unplaced
 	}
 
 	for _, call := range p.SpotCheck.Calls {
 		if call.Answer == ballot.CallDenied {
 			remarks[call.Voter] = "本人否认曾投票，见表后注"
+			unplaced-- // the objection that records a denial has no Line
 		}
 	}
-	return remarks
+	return remarks, unplaced
 }
 
-// findConcernedVoters returns the voters whose home or ballot number an objection gives. If it gives neither, they are
-// those who have the objector's name. Both are typed freely.
+// findConcernedVoters returns the voters whose home or ballot number an objection gives, which is typed freely. The
+// objector's name says nothing, because he may object to a neighbour's ballot.
 func findConcernedVoters(o ballot.Objection, voters []ballot.Voter) []ballot.Voter {
-	if line := foldPlace(o.Line); line != "" {
-		// 402 may be a ballot's number, or a room without its building. 0402 is only the former.
-		mayBeRoom := !strings.HasPrefix(o.Line, "0")
-		isLine := func(place string) bool {
-			return foldPlace(place) == line || (mayBeRoom && strings.HasSuffix(foldPlace(place), " "+line))
-		}
-		return slicex.Filter(voters, func(v ballot.Voter) bool {
-			return isLine(v.No) || isLine(v.Address) || slices.ContainsFunc(v.Units, isLine)
-		})
+	line := foldPlace(o.Line)
+	if line == "" {
+		return nil
 	}
 
-	who := identity.FoldName(o.Who)
-	isObjector := func(name string) bool { return identity.FoldName(name) == who }
+	// 402 may be a ballot's number, or a room without its building. 0402 is only the former.
+	mayBeRoom := !strings.HasPrefix(o.Line, "0")
+	isLine := func(place string) bool {
+		return foldPlace(place) == line || (mayBeRoom && strings.HasSuffix(foldPlace(place), " "+line))
+	}
 	return slicex.Filter(voters, func(v ballot.Voter) bool {
-		return isObjector(v.Speaker) || slices.ContainsFunc(v.Names, isObjector)
+		return isLine(v.No) || isLine(v.Address) || slices.ContainsFunc(v.Units, isLine)
 	})
 }
 

@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -101,7 +102,7 @@ func buildChoicesSheet(
 	for _, paper := range papers {
 		paperOf[paper.Voter] = paper
 	}
-	objectionOf := markObjections(p, review, voters)
+	objectionOf, unplaced := markObjections(p, review, voters)
 
 	sheet := table.Sheet{
 		Name:  "表决明细",
@@ -132,7 +133,7 @@ func buildChoicesSheet(
 	sheet.Rows = append(sheet.Rows, []any{"合计", "", "", "", "", all.Heads, "", "", "", "", areaCell(all)})
 
 	sheet = placeAreas(sheet, p, slices.Index(sheet.Heads, "票数"))
-	for _, note := range listTableWarnings(p, review) {
+	for _, note := range listTableWarnings(p, review, unplaced) {
 		sheet.Rows = append(sheet.Rows, []any{"注", note})
 	}
 	return sheet
@@ -224,11 +225,15 @@ func describeSilence(v ballot.Voter, rule rules.Silent) string {
 	return ""
 }
 
-// listTableWarnings returns what a reader must know before relying on the table or passing it on.
-func listTableWarnings(p ballot.Poll, review ballot.Review) []string {
+// listTableWarnings returns what a reader must know before relying on the table or passing it on. unplaced is
+// that of markObjections.
+func listTableWarnings(p ballot.Poll, review ballot.Review, unplaced int) []string {
 	var warnings []string
 	if contested := p.DescribeObjections(review); contested != "" {
 		warnings = append(warnings, contested)
+	}
+	if unplaced > 0 {
+		warnings = append(warnings, fmt.Sprintf("成立的异议中有 %d 件未指明涉及哪一户，未在备注中标注。", unplaced))
 	}
 	if p.State != ballot.Final {
 		warnings = append(warnings, p.Outcome(review).Text)
@@ -262,7 +267,7 @@ func buildAboutSheet(m loadedPoll, outcome ballot.PollOutcome, now time.Time) ta
 			{"组织单位", cmp.Or(p.Host, m.kase.UnitName)},
 			{"表决事项", p.Question},
 			{"状态", outcome.Text},
-			{"计票结果", p.Result.Tally().Text},
+			{"计票结果", outcome.Qualify(p.Result.Tally().Text)},
 			{"时间", "网上票为投票时间，纸质票和入户票为复录时间。更改过的，以计入的表决票为准。"},
 			{"保密", "本表含个人信息和各户的表决意见，不得张贴或公开。"},
 			{"导出", m.who.User.Name + "，" + now.In(calendar.Zone).Format(minuteLayout)},

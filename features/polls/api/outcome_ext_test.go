@@ -116,9 +116,9 @@ func TestThePapersNameAnUpheldObjectionAndTheRuling(t *testing.T) {
 		require.Contains(t, rows[2], "本人否认曾投票，见表后注")
 		require.Contains(t, rows[9], "涉及本户的异议成立，见表后注")
 		require.Contains(t, rows[10], "涉及本户的异议成立，见表后注")
-		require.Contains(t, rows[11], "涉及本户的异议成立，见表后注")
-		require.NotContains(t, strings.Join(rows[12], ""), "异议")
+		require.NotContains(t, strings.Join(rows[11], "")+strings.Join(rows[12], ""), "异议", "they are the objectors")
 		require.Equal(t, []string{"注", found + ruling}, rows[14][:2])
+		require.Contains(t, rows[15][1], "2 件未指明涉及哪一户")
 
 		require.Contains(t, printedText(w, "director", "tally", ""), found+ruling)
 		voter := w.Client().Do(http.MethodPost, "/vote/open", map[string]string{"code": codeOf(w, "0010")})

@@ -8,7 +8,6 @@ import (
 	"html/template"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -19,7 +18,6 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/platform/urlpath"
-	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/server/htmlpage"
@@ -62,8 +60,7 @@ type noticePage struct {
 	// Objection is set if the visitor has asked for the answer to an objection.
 	Objection *objectionLookup
 	Rows      []countRow
-	// Corrections are the case's correction notices, oldest first.
-	Corrections []record.Notice
+	Notices   []listedNotice
 }
 
 // receiptCheck is the result of looking up a receipt: its proof, or in Why the reason that there is none.
@@ -164,7 +161,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	page.Corrections = listCorrections(notices, poll.Enclosures)
+	page.Notices = listNotices(notices, poll)
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
 	}
@@ -187,32 +184,10 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	return nil
 }
 
-// listCorrections returns the correction notices that hold. For a correction of an enclosed text, it replaces the
-// notice's text by a pointer to the corrected version on the page. The wrong text must not be repeated, since it may
-// have been corrected because it names somebody.
-func listCorrections(notices []record.Notice, enclosures []PublicEnclosure) []record.Notice {
-	corrections := slices.DeleteFunc(notices, func(n record.Notice) bool {
-		return n.Corrects == "" || n.State.IsOver()
-	})
-	for i, n := range corrections {
-		if slices.ContainsFunc(enclosures, func(e PublicEnclosure) bool {
-			return e.Notice == n.Corrects && e.Text != ""
-		}) {
-			corrections[i].Text = "本页所列为更正后的内容。"
-		}
-	}
-	return corrections
-}
-
 // TakesQueries reports whether the result is provisional, and the last day for queries has not passed.
 func (p noticePage) TakesQueries() bool {
 	return p.Poll.State == ballot.Counted &&
 		(p.Poll.QueriesEnd.IsZero() || !calendar.DateOf(p.Poll.Now).After(p.Poll.QueriesEnd))
-}
-
-// IsBeforeCountedVote reports whether the page shows a result, and voting began after t.
-func (p noticePage) IsBeforeCountedVote(t time.Time) bool {
-	return p.Poll.Result != nil && p.Poll.Opens != nil && t.Before(*p.Poll.Opens)
 }
 
 // checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason

@@ -17,7 +17,7 @@ func describeWhoReadsChoices(p ballot.Poll) string {
 
 // describeReadersAtDoor is describeWhoReadsChoices as a canvasser reads it out.
 func describeReadersAtDoor(p ballot.Poll) string {
-	return describeReaders(p) + p.DisclosureAtDoor()
+	return describeReaders(p) + p.DisclosureWithoutAdvice()
 }
 
 // describeReaders says which officials can read a choice, and from when.

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/record"
 	"gongzhi/server/servertest"
+	"gongzhi/test/filetest"
 	"gongzhi/verify"
 )
 
@@ -72,6 +73,9 @@ func TestAVoidVoteReadsAsVoidAndCanStillBeRecounted(t *testing.T) {
 	require.Contains(t, page, `<p class="result">表决无效`)
 	require.NotContains(t, page, `<p class="result">通过`)
 	require.Contains(t, w.Get("/gs/"+number+"/ballots").Body.String(), "本次表决无效")
+	require.NotContains(t, w.Get("/gs/"+number+"/ballots").Body.String(), "予以替代")
+	require.Contains(t, filetest.Rows(t, filetest.OpenWorkbook(t, download(t, c, choicesPath)), "说明"),
+		[]string{"计票结果", "表决无效"})
 
 	report, err := verify.Verify(w.Get("/api/v1/public/polls/" + number + "/export").Body)
 	require.NoError(t, err)

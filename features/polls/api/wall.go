@@ -79,7 +79,7 @@ func (h *Handlers) buildWallPage(ctx context.Context, published publishedPoll) (
 		Buildings: groupByBuilding(lines, func(l ballot.WallLine) string { return l.Building }),
 	}
 
-	if shown.State == "running" {
+	if shown.State == "running" && poll.State == ballot.Preparing {
 		page.Until = shown.Deadline.Day.Long()
 	}
 	page.Office, err = h.loadOffice(ctx, poll.Number)

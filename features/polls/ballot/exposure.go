@@ -75,9 +75,9 @@ func (p Poll) Disclosure() string {
 	return p.describeCode() + p.describeTotals()
 }
 
-// DisclosureAtDoor is Disclosure for a voter who is visited. It leaves out the advice on web ballots, unless the voting
-// code reveals a choice.
-func (p Poll) DisclosureAtDoor() string {
+// DisclosureWithoutAdvice is Disclosure for a voter who is visited, and for a reader after the count. It leaves out the
+// advice on web ballots, unless the voting code reveals a choice.
+func (p Poll) DisclosureWithoutAdvice() string {
 	if p.NeedsReceipt() && p.Platform == "" {
 		return p.describeTotals()
 	}

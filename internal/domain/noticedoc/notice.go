@@ -122,8 +122,12 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 	}
 
 	if link != "" {
-		s.Scan = "扫码查看全部公告"
-		if n.Objections != "" && !n.State.IsOver() && strings.HasSuffix(link, n.ID) {
+		switch {
+		case n.Objections == "" || !strings.HasSuffix(link, n.ID):
+			s.Scan = "扫码查看全部公告"
+		case n.State.IsOver():
+			s.Scan = "扫码查看本公告"
+		default:
 			s.Scan = "如有异议，请扫码提出"
 		}
 		s.Code, err = document.QRCode(link, 22)

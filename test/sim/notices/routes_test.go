@@ -70,7 +70,7 @@ func readEverywhere(c *sim.Case, n cases.NoticeView) map[string]string {
 		"document": sim.WordText(read(official, paper)),
 	}
 
-	if p, _ := catalog.Find(n.Kind); p.Board == procedure.Elections {
+	if p, _ := catalog.Find(n.Kind); p.Board != "" {
 		texts["board"] = string(read(stranger, "//gs/"+c.Number))
 	}
 	if catalog.Features()[n.Kind] == catalog.Purchases {

@@ -51,7 +51,7 @@ func TestACostWhoseNoticeIsPostedAfreshIsCorrectedAtOnce(t *testing.T) {
 func TestACorrectionThatKeepsAVoteFromOpeningSaysSoAndIsDueBefore(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		opens := announceUntilShortlyBefore(p)
-		require.NotContains(t, readPublicPage(t, p), "推迟")
+		require.NotContains(t, readPublicPage(t, p), "表决原定")
 		sim.DismissAll(p.W, "0101", procedure.PartySecretary)
 
 		preview := sim.CorrectAtOnce(p.Case, p.organiser(), sim.Object{"cost": "每户 600 元。", "title": "屋面改造"})

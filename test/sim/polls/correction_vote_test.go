@@ -122,7 +122,7 @@ func TestTheNameOfAnOpenVoteIsCorrectedByNotices(t *testing.T) {
 		page := httptest.NewRecorder()
 		p.W.Program.Handler.ServeHTTP(page,
 			httptest.NewRequestWithContext(t.Context(), http.MethodGet, urlpath.PublicPage(p.Number), nil))
-		sim.RequireWords(t, page.Body.String(), "现为：望江花园：屋面改造：表决公告")
+		sim.RequireWords(t, page.Body.String(), "现为</dt><dd>望江花园：屋面改造：表决公告")
 	})
 }
 

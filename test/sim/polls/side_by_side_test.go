@@ -2,6 +2,7 @@ package polls
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -48,6 +49,20 @@ func TestEveryChangeOfAnOwnersRollIsShownBeforeTheVote(t *testing.T) {
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[1], "因清册更正后重新公示", "方案全文")
 		require.Len(t, readPublicPoll(p).Enclosures, 1)
 		p.W.LoseEngine()
+	})
+}
+
+func TestARollThatAwaitsItsNewDisplayPutsTheDaysInDoubt(t *testing.T) {
+	voteStory(t, func(p *consentPoll) {
+		displayRoll(p)
+		publishScheme(p, p.organiser().Attach())
+		passWait(p.Case, "roll")
+		require.Contains(t, readPublicPage(t, p), "起可以投票")
+
+		p.W.Advance(p.W.Now().Add(time.Minute))
+		importHomes(p, 81_00, 90_00)
+		require.NotContains(t, readPublicPage(t, p), "起可以投票")
+		sim.RequireWords(t, readPublicPoll(p).Postponed, "须重新公示")
 	})
 }
 

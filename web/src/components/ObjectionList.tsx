@@ -45,6 +45,7 @@ interface Props {
   lineLength?: number;
   /** What the second field asks for, if not the line. */
   lineLabel?: string;
+  lineHint?: string;
   whoExample?: string;
   /** The words for an objection that is upheld, and for one that is not. */
   results?: [string, string];
@@ -134,6 +135,7 @@ function NewObjection({
   example,
   lineLength = 64,
   lineLabel = "涉及行号（选填）",
+  lineHint,
   whoExample,
   add,
   onDone,
@@ -150,6 +152,7 @@ function NewObjection({
         <InputField label="异议人" value={who} maxLength={50} placeholder={whoExample} required onChange={setWho} />
         <InputField label={lineLabel} value={line} maxLength={lineLength} placeholder={example} onChange={setLine} />
       </div>
+      {lineHint && <p className="muted">{lineHint}</p>}
       <Field label="内容">
         {(id) => (
           <Input.TextArea

@@ -27,7 +27,7 @@ export function NoticePoster({ notice: n }: { notice: Notice }) {
           {n.public_link && (
             <p className="notice-qr">
               <Qr text={n.public_link} label="公告查询二维码" />
-              扫码查看全部公告
+              {n.public_link.endsWith(n.id) ? "扫码查看本公告" : "扫码查看全部公告"}
             </p>
           )}
           <p className="notice-sign" style={{ marginRight: `${signPlace(signed, day)}em` }}>

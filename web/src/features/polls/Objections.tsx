@@ -5,7 +5,7 @@ import { type ObjectionInput, ObjectionList } from "../../components/ObjectionLi
 import { answerObjection, object, useObjections, usePollWrite } from "./api";
 
 type About = "roll" | "result";
-type Worded = "title" | "empty" | "hint" | "results" | "answerHint";
+type Worded = "title" | "empty" | "hint" | "results" | "answerHint" | "lineHint";
 
 const words: Record<About, Pick<ComponentProps<typeof ObjectionList>, Worded>> = {
   roll: {
@@ -18,6 +18,7 @@ const words: Record<About, Pick<ComponentProps<typeof ObjectionList>, Worded>> =
     title: "结果异议",
     empty: "暂无结果异议",
     hint: "清册确定后、最终结果公布前收到的异议，由组织者、经办人或监票人登记后在此列出。",
+    lineHint: "针对某一户的票（包括异议人本户）的，请务必填写房号或票号；异议成立后，表决明细表据此标注该户。",
     results: ["成立", "不成立"],
     answerHint: "异议人凭查询码可查看答复，答复后不可更改。异议成立的，票数不作更改，须报街道决定结果有效或表决无效。",
   },

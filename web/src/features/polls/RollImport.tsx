@@ -56,7 +56,8 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
       {report.restarts_display && (
         <p>
           <strong>导入后清册须重新公示，公示期重新计算。</strong>
-          {report.restart_reason}影响已公告的表决时间的，表决相应推迟，系统将重新发布公告。
+          {report.restart_reason}
+          公示期已满的，导入后请办理「重新公示更正后的清册」。重新公示影响已公告的表决时间的，表决相应推迟，时间另行公告。
         </p>
       )}
     </ImportReport>

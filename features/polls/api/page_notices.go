@@ -1,0 +1,37 @@
+package api
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure/blocks"
+	"gongzhi/procedure/consent/polling"
+)
+
+// This file lists the notices of a vote on its public page, to which the QR code on each of them leads.
+
+// listedNotice is a notice on the public page.
+type listedNotice struct {
+	record.Notice
+	Name string // its title without that of the vote
+}
+
+// listNotices returns the notices of a vote, newest first. If a notice that encloses a text has been corrected, both it
+// and the correction point to the corrected version on the page. The wrong text must not be repeated, since it may have
+// been corrected because it names somebody.
+func listNotices(notices []record.Notice, poll PublicPoll) (listed []listedNotice) {
+	for _, n := range slices.Backward(notices) {
+		mayQuoteWrongText := func(e PublicEnclosure) bool {
+			isCorrected := e.Notice == n.Corrects || (e.Notice == n.ID && len(n.CorrectedBy) > 0)
+			return isCorrected && e.What != polling.NoticeVote // that encloses only files
+		}
+		if slices.ContainsFunc(poll.Enclosures, mayQuoteWrongText) {
+			n.Body = blocks.Text("本页上方所列为更正后的内容。")
+		}
+
+		n.Body = n.Body.Layout()
+		listed = append(listed, listedNotice{Notice: n, Name: strings.Replace(n.Title, poll.Title+"：", "", 1)})
+	}
+	return listed
+}

@@ -69,10 +69,10 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 		if len(s.Standing()) == 0 {
 			return f.briefOfNominees(), nil
 		}
-		return s.Brief(f.Mode), nil
+		return i.briefOfResult(ctx, in.Number, f, s)
 	case Arrange.Name, MoveNext.Name, NewDay.Name, WriteInVetting.Name, Bar.Name, Appointment.Name, Handover.Name,
 		Leaders.Name:
-		return s.Brief(f.Mode), nil
+		return i.briefOfResult(ctx, in.Number, f, s)
 	case "":
 		return i.briefOfCase(ctx, in.Number, f, s)
 	case Review.Name:
@@ -100,9 +100,18 @@ func (i Shared) briefOfCase(ctx context.Context, number string, f Form, s State)
 		table.AddRow("名单人数", rules.Thousands(cmp.Or(imported, f.Voters))+" 人")
 	}
 
-	b = s.Brief(f.Mode)
+	b, err = i.briefOfResult(ctx, number, f, s)
 	b.AddTable(table)
-	return b, nil
+	return b, err
+}
+
+// briefOfResult returns the result as the rulings have left it. It is empty before the first count.
+func (i Shared) briefOfResult(ctx context.Context, number string, f Form, s State) (procedure.Brief, error) {
+	if len(s.Standing()) == 0 {
+		return procedure.Brief{}, nil
+	}
+	rulings, err := RulingsOn(ctx, i, number)
+	return s.Brief(f.Mode, rulings), err
 }
 
 // briefOfNomination explains the row that proposeSecretary adds to an empty list.
@@ -244,7 +253,11 @@ var outcomeTitles = map[electing.Measure]string{
 // briefOfReview returns the result with what the street checks before it files it (备案), and the
 // papers to compare it with.
 func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form, s State) (procedure.Brief, error) {
-	b, number := s.Brief(f.Mode), in.Number
+	number := in.Number
+	b, err := i.briefOfResult(ctx, number, f, s)
+	if err != nil {
+		return b, err
+	}
 	if err := i.addRemovals(ctx, &b, in, f, s); err != nil {
 		return b, err
 	}

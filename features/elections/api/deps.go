@@ -97,4 +97,5 @@ type Reader interface {
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)
+	Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error)
 }

@@ -156,8 +156,9 @@ type OfficeVotes struct {
 type PersonVote struct {
 	rules.Votes
 	count.MissingMarks
-	Elected bool  `json:"elected" doc:"whether the count elects the person; false if the person's election was declared void"`
-	Missing int64 `json:"missing,omitempty" doc:"votes short of the office's need"`
+	Elected bool   `json:"elected" doc:"whether the count elects the person; false if the person's election was declared void"`
+	Missing int64  `json:"missing,omitempty" doc:"votes short of the office's need"`
+	Ruled   string `json:"ruled,omitempty" doc:"what rulings have done to the person's seat, in Chinese; a recounted winner has the recounted votes"`
 }
 
 // electionBlockers returns those answers of task t whose precondition is not met, each with the reason. The
@@ -321,7 +322,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		}
 
 		ballot.Election.Voters = electing.Rulings(board.Rulings).TrueVoters(ballot.Election.Voters)
-		view := newBallotView(ballot, election.announced, sheets, who.User, enters)
+		view := newBallotView(ballot, election.announced, board.Rulings, sheets, who.User, enters)
 		if view.Readings, view.VotesWithheld, err = s.listCountReadings(ctx, kase, ballot, sheets); err != nil {
 			return nil, err
 		}
@@ -351,7 +352,6 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		}
 
 		view.Result.markVoided(ballots)
-		view.applyRulings(board.Rulings)
 		board.Ballots = append(board.Ballots, view)
 		election.addLastBallot(&board.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
 		board.applyRulings(board.Rulings)
@@ -389,7 +389,9 @@ func contestViews(contests []rules.Contest) []ContestView {
 
 // newBallotView builds the view of a ballot for the user with the id who. enters is whether that user may enter count
 // sheets.
-func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who string, enters bool) ElectionBallot {
+func newBallotView(
+	b count.Ballot, a confirmedResults, rulings electing.Rulings, sheets []count.Sheet, who string, enters bool,
+) ElectionBallot {
 	v := ElectionBallot{
 		N:        b.N,
 		Title:    b.Kind.Title(),
@@ -410,9 +412,9 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 	}
 
 	if b.Result != nil {
-		v.Result = newCountedView(*b.Result)
+		v.Outcome = v.Outcome.afterRulings(rulings)
+		v.Result = newRuledView(b, rulings, a.isConfirmed(b))
 		v.Result.markMissing(b.CountedSheets(sheets))
-		v.Result.addVerdict(b, a.isConfirmed(b))
 		for i, o := range v.Result.Offices { // a ballot that is not valid has no result by office
 			at := slices.IndexFunc(b.Contests(), func(c rules.Contest) bool { return c.Office == o.Office })
 			if o.Seats == 0 && at >= 0 {

@@ -36,6 +36,7 @@ type boardPage struct {
 	Ended   bool       // the case was withdrawn or terminated
 	Voting  *votingDay // nil unless a vote is announced for today or later
 	NoVote  string     // the polling day that has come although the poll cannot open; empty: there is none
+	Repeats []string   // the public pages of the elections that repeat this one, or a part of it
 	Notices []boardNotice
 }
 
@@ -99,7 +100,11 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
-	if notices, err = s.withRulingNotices(ctx, kase, notices); err != nil {
+	rulings, err := s.loadRulingsOn(ctx, kase)
+	if err != nil {
+		return err
+	}
+	if notices, err = s.withRulingNotices(ctx, rulings, notices); err != nil {
 		return err
 	}
 
@@ -117,6 +122,10 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	}
 
 	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
+	if page.Repeats, err = s.listRepeatPages(ctx, kase.Kind, rulings); err != nil {
+		return err
+	}
+
 	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
 		return err

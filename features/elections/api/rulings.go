@@ -2,11 +2,17 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
+	"strings"
 
+	"gongzhi/features/elections/count"
+	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // A ruling is the decision of a separate case about an election: a complaint, an annulment or a postponement. This
@@ -26,37 +32,26 @@ func rulingsOn(all electing.Rulings, c record.Case, community string) electing.R
 	return shown
 }
 
-// applyRulings removes or replaces the winners whom a ruling has unseated, keeping their votes, and updates b's
-// outcome and text.
-func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
-	v := b.Result
-	if v == nil {
-		return
+// newRuledView returns the result of a ballot as the rulings have left it, with a note for each person whose seat they
+// have changed.
+func newRuledView(b count.Ballot, rulings electing.Rulings, isConfirmed bool) *CountedView {
+	v := newCountedView(count.Result(rulings.Amend(electing.Tally(*b.Result))))
+	v.addVerdict(b, isConfirmed)
+	if rulings.Void() {
+		v.Text = ""
 	}
+	v.Text += strings.Join(rulings.DescribeChanges(), "")
 
-	b.Outcome = b.Outcome.afterRulings(rulings)
-	for i, s := range v.Seated {
-		v.Seated[i].Name = rulings.TrueWinner(s.Name)
-	}
-
-	v.Seated = slices.DeleteFunc(v.Seated, func(s SeatView) bool { return rulings.Unseats(s.Name) })
 	for _, o := range v.Offices {
-		var winners []string
-		for _, p := range o.Votes {
-			if p.Elected {
-				winners = append(winners, rulings.TrueWinner(p.Name))
-			}
-		}
+		announced := slicex.First(b.Result.Result.Offices, func(r rules.OfficeResult) bool {
+			return r.Office == o.Office
+		})
 		for i, p := range o.Votes {
-			o.Votes[i].Elected = slices.Contains(winners, p.Name) && !rulings.Unseats(p.Name)
+			o.Votes[i].Ruled = rulings.DescribeSeat(announced, p.Name)
 		}
 	}
 
-	for _, r := range rulings {
-		if r.MarksResult() {
-			v.Text += procedure.FullStop(r.Text)
-		}
-	}
+	return v
 }
 
 // applyRulings updates the row's outcome for rulings that have declared the election, or a winner's seat, void.
@@ -80,22 +75,22 @@ func (o BallotOutcome) afterRulings(rulings electing.Rulings) BallotOutcome {
 	return o
 }
 
+// loadRulingsOn returns the rulings that the pages of an election show.
+func (s *Service) loadRulingsOn(ctx context.Context, kase record.Case) (electing.Rulings, error) {
+	all, err := s.Terms.Rulings(ctx)
+	if err != nil || len(all) == 0 {
+		return nil, err
+	}
+	p, err := s.loadSchedule(ctx, kase)
+	return rulingsOn(all, kase, p.unit), err
+}
+
 // withRulingNotices returns an election's notices together with those of its rulings, in the order of publication.
 // Residents look for both on the election's public page.
 func (s *Service) withRulingNotices(
-	ctx context.Context, kase record.Case, notices []record.Notice,
+	ctx context.Context, rulings electing.Rulings, notices []record.Notice,
 ) ([]record.Notice, error) {
-	all, err := s.Terms.Rulings(ctx)
-	if err != nil || len(all) == 0 {
-		return notices, err
-	}
-
-	p, err := s.loadSchedule(ctx, kase)
-	if err != nil {
-		return nil, err
-	}
-
-	for _, r := range rulingsOn(all, kase, p.unit) {
+	for _, r := range rulings {
 		more, err := s.Cases.CaseNotices(ctx, r.Case)
 		if err != nil {
 			return nil, err
@@ -105,4 +100,29 @@ func (s *Service) withRulingNotices(
 
 	slices.SortStableFunc(notices, func(a, b record.Notice) int { return a.From.Compare(b.From) })
 	return notices, nil
+}
+
+// listRepeatPages returns, for each annulment among the rulings, the path of the public page of the latest election
+// that repeats what it has voided. kind is that of the void election.
+func (s *Service) listRepeatPages(
+	ctx context.Context, kind procedure.Kind, rulings electing.Rulings,
+) (paths []string, err error) {
+	for _, r := range rulings {
+		if r.Scope == "" {
+			continue
+		}
+
+		filed, err := s.Reader.Mentioning(ctx, r.Communities[0], kind, byElectionKind)
+		if err != nil {
+			return nil, err
+		}
+		repeats := slicex.Filter(filed, func(f procedure.Filed) bool {
+			var form struct{ Repeats string }
+			return json.Unmarshal(f.Form, &form) == nil && form.Repeats == r.Case
+		})
+		if len(repeats) > 0 {
+			paths = append(paths, urlpath.PublicPage(repeats[len(repeats)-1].Number))
+		}
+	}
+	return paths, nil
 }

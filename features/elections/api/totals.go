@@ -67,7 +67,8 @@ func (t *StreetTotal) addTurnout(mode rules.ElectionMode, voters, took int64) {
 }
 
 // add adds an election's outcome and turnout to t. refilled is when the community's latest completed by-election began;
-// an election counts as open if a ruling has voided a seat since then, and as waiting if a ruling cannot be read.
+// an election counts as open if a ruling has voided a seat since then, and as waiting if a ruling cannot be read. A
+// void election has no turnout.
 func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled time.Time) {
 	t.Elections++
 	first, _, voted := a.mainBallot()
@@ -85,7 +86,7 @@ func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled
 		t.Open++
 	}
 
-	if voted {
+	if voted && !rulings.Void() {
 		q := quorumView(first, nil)
 		t.addTurnout(first.Election.Mode, rulings.TrueVoters(q.Voters), q.Took)
 	}

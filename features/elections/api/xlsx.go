@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -122,10 +123,8 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			}
 
 			if b.Result != nil {
-				b.Result.Result = rulings.About(c.Number).Reseat(b.Result.Result)
-				view := newBallotView(b, p.announced, nil, "", false)
+				view := newBallotView(b, p.announced, rulings.About(c.Number), nil, "", false)
 				view.Result.markVoided(ballots)
-				view.applyRulings(rulings.About(c.Number))
 				votes.Rows = append(votes.Rows, countCells(c, view, b.Result.Result, rulings.About(c.Number))...)
 			}
 		}
@@ -282,7 +281,7 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 			}
 			rows = append(rows, append(slices.Clone(about), o.Label, o.Seats, v.Name, v.For, elected,
 				blankIfZero(o.Need), blankIfZero(v.Missing), b.Outcome.Label))
-			if why := whyNoSeat(result, rulings, o.Office, v.Name); why != "" {
+			if why := cmp.Or(v.Ruled, whyNoSeat(result, o.Office, v.Name)); why != "" {
 				rows[len(rows)-1] = append(rows[len(rows)-1], why)
 			}
 		}
@@ -296,7 +295,7 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 
 // whyNoSeat returns why a person with enough votes for an office is not marked as elected, or "" if
 // that does not apply.
-func whyNoSeat(result rules.ElectionResult, rulings electing.Rulings, office rules.Office, name string) string {
+func whyNoSeat(result rules.ElectionResult, office rules.Office, name string) string {
 	for _, o := range result.Offices {
 		switch {
 		case o.Office != office:
@@ -304,7 +303,7 @@ func whyNoSeat(result rules.ElectionResult, rulings electing.Rulings, office rul
 			return "已经不是候选人"
 		case slices.Contains(o.Related, name):
 			return "近亲属已经当选"
-		case slices.Contains(o.Voided, name), slices.Contains(o.Elected, name) && rulings.Unseats(name):
+		case slices.Contains(o.Voided, name):
 			return "当选无效"
 		}
 	}

@@ -26,6 +26,7 @@ type Elected struct {
 	Office    string    `doc:"职务,required" help:"主任、副主任或委员"`
 	Serial    string    `doc:"证书编号" help:"办件编号加顺序号"`
 	Day       time.Time `doc:"当选日期" help:"当选时的投票日期；有投票站改期投票的，取最后一个投票日"`
+	Dated     time.Time `doc:"成文日期" help:"更正后当选的，为更正的日期；其他人与本文书的成文日期相同"`
 	Round     string    `doc:"当选轮次" help:"如：选举、另行选举"`
 	Votes     int64     `doc:"得票" help:"当选时所得的赞成票数"`
 	WriteIn   bool      `doc:"另选他人" help:"当选人不是该次投票的候选人"`
@@ -79,7 +80,8 @@ func finalResultFact(all []confirmedResult) electing.Fact {
 }
 
 // newCommittee returns the template data of the elected committee, without members whom rulings unseat. all must not be
-// empty. at selects only the names of the community, the street and the election committee's chair.
+// empty. at is the documents' date, and selects the names of the community, the street and the election committee's
+// chair.
 func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, at time.Time) NewCommittee {
 	c := NewCommittee{
 		Succession: Succession{
@@ -112,11 +114,16 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	}
 
 	last := all[len(all)-1]
+	reseated := slicex.Map(all, func(a confirmedResult) confirmedResult { return a.afterRulings(rulings) })
 	for i, seat := range last.winners() {
-		if rulings.Unseats(rulings.TrueWinner(seat.Name)) { // the others keep their numbers
+		winner := rules.Seated{Name: rulings.TrueWinner(seat.Name), Office: seat.Office}
+		if rulings.Unseats(winner.Name) { // the others keep their numbers
 			continue
 		}
-		m := e.describeTrueWinner(all, seat, rulings)
+
+		m := e.describeWinner(reseated, winner)
+		_, seatedAt := rulings.Seating(m.Name)
+		m.Dated = cmp.Or(seatedAt, at)
 		m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, i+1)
 		if m.Name != seat.Name { // the number of the withdrawn certificate is not used again
 			m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, len(last.winners())+i+1)
@@ -134,7 +141,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		c.Remarks = append(c.Remarks, "暂缺"+open+"。")
 	}
 
-	c.Count, c.Remarks = len(c.Members), append(c.Remarks, describeAnnulments(rulings)...)
+	c.Count, c.Remarks = len(c.Members), append(c.Remarks, rulings.DescribeChanges()...)
 	return c
 }
 
@@ -196,21 +203,6 @@ func (a confirmedResult) summary() string {
 	}[a.State]
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。",
 		a.ballot.Day.Long(), a.ballot.Kind.Title(), a.Voters, a.Issued, a.Returned, state)
-}
-
-// describeTrueWinner is describeWinner for whoever holds a seat after the recounts of rulings, with
-// the recounted votes.
-func (e election) describeTrueWinner(all []confirmedResult, seat rules.Seated, rulings electing.Rulings) Elected {
-	all = slices.Clone(all)
-	for i, a := range all {
-		all[i].result.Result = rulings.Reseat(a.result.Result)
-	}
-	seat.Name = rulings.TrueWinner(seat.Name)
-	m := e.describeWinner(all, seat)
-	if votes, found := rulings.RecountedVotes(seat.Name); found {
-		m.Votes = votes
-	}
-	return m
 }
 
 // describeWinner returns a winner's personal details, and the day and votes of the deciding ballot among
@@ -366,6 +358,7 @@ func sampleCommittee() NewCommittee {
 			Office: "主任",
 			Serial: "XW-XJ-2026-001-01",
 			Day:    sampleDay(),
+			Dated:  sampleDay(),
 			Round:  "选举",
 			Votes:  600,
 			Sex:    "女",

@@ -152,7 +152,7 @@ func (s Source) fillReport(
 	if err != nil {
 		return report, err
 	}
-	changes := describeAnnulments(rulings)
+	changes := rulings.DescribeChanges()
 	report.Changed, report.Remarks = len(changes) > 0, append(report.Remarks, changes...)
 	if slices.ContainsFunc(later, func(l confirmedResult) bool { return l.Ballot <= a.Ballot }) {
 		rulings = nil // they are about the result that has replaced this one
@@ -234,14 +234,9 @@ func (r *Report) addOffices(
 	}
 }
 
-// afterRulings returns the result with the winners whom the rulings have seated, and without those whom
-// they have unseated.
+// afterRulings returns the result as the rulings have left it.
 func (a confirmedResult) afterRulings(rulings electing.Rulings) confirmedResult {
-	result := rulings.Reseat(a.result.Result)
-	result.Seated = slices.DeleteFunc(result.Seated, func(s rules.Seated) bool {
-		return !s.Sitting && rulings.Unseats(s.Name)
-	})
-	a.result.Result = result
+	a.result = count.Result(rulings.Amend(electing.Tally(a.result)))
 	return a
 }
 
@@ -287,7 +282,6 @@ func (a confirmedResult) reportOffice(
 		wins = electing.DoubtLabel
 	}
 
-	elected := slicex.Map(decided.Elected, rulings.TrueWinner)
 	for _, v := range o.Votes {
 		var notes []string
 		note := func(holds bool, text string) {
@@ -298,14 +292,11 @@ func (a confirmedResult) reportOffice(
 
 		tie := a.result.Result.Revote
 		note(!electing.HasName(contest.Candidates, v.Name), writeInNote)
-		wasElected, isElected := electing.HasName(decided.Elected, v.Name), electing.HasName(elected, v.Name)
-		isVoid := isElected && o.Office != rules.Recalled && rulings.Unseats(v.Name)
-		recounted, _ := rulings.RecountedVotes(v.Name)
-		note(wasElected && isElected && !isVoid, wins)
-		note(v.Name == decided.WomanFirst && isElected && !isVoid, "妇女成员优先")
-		note(wasElected && !isElected, "票数有误，更正后未当选")
-		note(!wasElected && isElected, fmt.Sprintf("重新清点得 %d 票，更正后当选", recounted))
-		note(isVoid, "当选无效")
+		ruled := rulings.DescribeSeat(decided, v.Name)
+		keepsSeat := electing.HasName(decided.Elected, v.Name) && ruled == ""
+		note(keepsSeat, wins)
+		note(keepsSeat && v.Name == decided.WomanFirst, "妇女成员优先")
+		note(ruled != "", ruled)
 		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不得任职")
 		note(electing.HasName(decided.Retired, v.Name), "已不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
@@ -381,10 +372,6 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 func (s Source) loadRulingsAbout(ctx context.Context, e election) (electing.Rulings, error) {
 	all, err := s.Rulings(ctx)
 	return all.About(e.kase.Number), err
-}
-
-func describeAnnulments(rulings electing.Rulings) []string {
-	return slicex.FilterMap(rulings, func(r electing.Ruling) (string, bool) { return r.Text, r.MarksResult() })
 }
 
 // officeLabel returns the label of an office. The seat reserved for a woman is labelled as a member's.

@@ -14,13 +14,20 @@ import (
 
 // This file summarises the counted votes for the page of a task. Such a summary is called a brief.
 
-// Brief returns the result of the counts that are in force, with the votes that a recount has changed. It is empty
-// before the first count.
-func (s State) Brief(mode rules.ElectionMode) procedure.Brief {
+// Brief returns the result of the counts that are in force as the rulings have left it, with the votes that a recount
+// has changed. It is empty before the first count.
+func (s State) Brief(mode rules.ElectionMode, rulings Rulings) procedure.Brief {
+	if rulings.Void() {
+		return procedure.Brief{Headline: "选举无效", Note: strings.Join(rulings.DescribeChanges(), "")}
+	}
+
 	standing := slices.DeleteFunc(s.Standing(), func(c Count) bool { return c.Tally == nil })
-	b := BriefOfTallies(slicex.Map(standing, func(c Count) Tally { return *c.Tally }), mode)
+	b := BriefOfTallies(slicex.Map(standing, func(c Count) Tally { return rulings.Amend(*c.Tally) }), mode)
 	for _, c := range standing {
 		b.AddTable(s.listRecountedVotes(c))
+	}
+	for _, change := range rulings.DescribeChanges() {
+		b.Findings.Warn("count.remark", "", "%s", change)
 	}
 	return b
 }

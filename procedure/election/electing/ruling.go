@@ -236,7 +236,9 @@ func (r Ruling) MarksResult() bool { return r.ChangesResult() || r.InDoubt }
 
 // describeCorrections says in Chinese what the ruling has corrected in a filed result.
 func (r Ruling) describeCorrections() string {
-	said := slicex.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "未当选" })
+	said := slicex.Map(r.Reseated, func(s Reseat) string {
+		return fmt.Sprintf("%s得 %d 票，当选，%s未当选", s.Winner, s.Votes, s.Announced)
+	})
 	if r.Voters > 0 {
 		said = append(said, fmt.Sprintf("名单人数为 %d 人", r.Voters))
 	}
@@ -296,14 +298,14 @@ func (rs Rulings) TrueWinner(announced string) string {
 	return announced
 }
 
-// RecountedVotes returns the votes with which a ruling has last seated the named person, and false if none has.
-func (rs Rulings) RecountedVotes(name string) (int64, bool) {
+// Seating returns the votes with which a ruling has last seated the named person, and when. Both are zero if none has.
+func (rs Rulings) Seating(name string) (votes int64, at time.Time) {
 	for _, r := range slices.Backward(rs) {
 		if i := slices.IndexFunc(r.Reseated, func(s Reseat) bool { return s.Winner == name }); i >= 0 {
-			return r.Reseated[i].Votes, true
+			return r.Reseated[i].Votes, cmp.Or(r.Decided, r.At)
 		}
 	}
-	return 0, false
+	return 0, time.Time{}
 }
 
 // TrueVoters returns the size of the roll as the rulings have last corrected it, or else announced.

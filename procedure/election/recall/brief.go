@@ -32,12 +32,12 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Bri
 		if err != nil {
 			return procedure.Brief{}, err
 		}
-		b := s.Brief(f.Mode)
+		b := s.Brief(f.Mode, nil)
 		err = i.warnOfLeavers(ctx, &b, in.Number)
 		return b, err
 	case Again.Name, "":
 		s, err := Fold(in.Events)
-		return s.Brief(f.Mode), err
+		return s.Brief(f.Mode, nil), err
 	}
 
 	return procedure.Brief{}, nil

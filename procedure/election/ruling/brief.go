@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/election"
 	"gongzhi/procedure/election/electing"
 	"gongzhi/rules"
 )
@@ -16,8 +17,8 @@ var (
 	complaintFields = slices.Concat(annulmentFields, []string{"by", "received", "accused", "ballot", "appeals"})
 )
 
-// brief returns the summary that the deciding official sees with a task: the announced result of the disputed
-// election, which is public.
+// brief returns the summary that the deciding official sees with a task: the result of the disputed election as
+// the rulings have left it, which is public.
 func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil || f.Election == "" || in.Stage == "" {
@@ -28,9 +29,17 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if err != nil {
 		return b, err
 	}
+	rulings, err := election.RulingsOn(ctx, i, f.Election)
+	if err != nil {
+		return b, err
+	}
+
 	var held struct{ Mode rules.ElectionMode }
 	_ = json.Unmarshal(s.Last.Form, &held) // without a mode, the turnout is counted in people
-	if b = s.Brief(held.Mode); b.Headline != "" {
+	b = s.Brief(held.Mode, rulings)
+	if slices.ContainsFunc(rulings, electing.Ruling.ChangesResult) {
+		b.Headline = "变更后的结果：" + b.Headline
+	} else if b.Headline != "" {
 		b.Headline = "公布的结果：" + b.Headline
 	}
 

@@ -1,6 +1,7 @@
 package mishaps
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -33,6 +34,7 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		e.Do(e.Street, "review", "agree", nil)
 		require.NotContains(t, e.Paper("report", "", "委员委乙")+printedResultNotice(e), "更正")
 
+		e.To("2026-11-25")
 		complaint := e.Complain(sim.Object{"ballot": 1})
 		complaint.Do(e.Street, "decide", "recount", nil)
 		complaint.Do(e.Street, "recount", "reseat", nil)
@@ -42,11 +44,30 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 
 		report := e.Paper("report", "", "结果公布后有变动", "委员委丙", "委丙 | 60 | — | — | 重新清点得 590 票，更正后当选", "票数有误，更正后未当选")
 		require.NotRegexp(t, "(结果：|累计当选：).*委乙", report)
-		const note = "更正：委丙当选，委乙未当选。本公告与此不一致的内容不再有效。"
+		const note = "更正：委丙得590票，当选，委乙未当选。本公告与此不一致的内容不再有效。"
 		require.Contains(t, printedResultNotice(e), note)
-		require.NotContains(t, e.Paper("certificates", "", "委丙："), "委乙")
+		certificates := e.Paper("certificates", "", "委丙：")
+		require.NotContains(t, certificates, "委乙")
+		require.Equal(t, 1, strings.Count(certificates, "2026年11月25日"), "only the new certificate bears that day")
 		require.NotContains(t, e.Paper("filing", "", "委员 | 委丙"), "| 委乙")
 		require.NotContains(t, e.Paper("handover", ""), "委乙")
+
+		require.Subset(t, e.Cells("计票", "姓名", "赞成票", "当选", "说明"), [][]string{
+			{"委丙", "590", "当选", "重新清点得 590 票，更正后当选"},
+			{"委乙", "650", "", "票数有误，更正后未当选"},
+		})
+		require.NotRegexp(t, "委乙(、|当选)", e.Board().Ballots[0].Result.Text)
+		void := e.Another(e.Street, "election-void", e.About(nil))
+		brief := sim.TaskAs(void.Case, e.Street, "annul").Brief
+		require.Contains(t, fmt.Sprint(brief.Tables[0]), "委丙 590")
+		require.NotContains(t, fmt.Sprint(brief.Tables[0]), "委乙")
+
+		void.Do(e.Street, "annul", "submit", sim.Object{"scope": "whole", "ground": "count", "reason": "经查属实"})
+		require.Equal(t, "变更后的结果：选举无效", sim.TaskAs(void.Case, e.Street, "repeat").Brief.Headline)
+		require.Equal(t, "当选无效", e.Board().Ballots[0].Result.Offices[0].Votes[0].Ruled)
+		require.NotContains(t, e.ResidentsPage(), "查看重新选举的公告")
+		again := void.RepeatOn("2026-12-13")
+		require.Contains(t, e.ResidentsPage(), `href="/gs/`+again.Number+`"`)
 	})
 }
 

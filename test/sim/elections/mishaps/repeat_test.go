@@ -184,6 +184,7 @@ func TestRuling_TheBoardTheTotalsAndTheWorkbookApplyRulingsAndVoidBoxes(t *testi
 
 		e.Annul("count")
 		total.Decided, total.Failed = 0, 1
+		total.Turnouts = nil
 		require.Equal(t, total, e.Totals().Total)
 		require.Equal(t, []string{"0", "1"}, e.LastCells("街道合计", "已选出", "不成立或无效"))
 		require.Equal(t, []string{"选举无效"}, e.LastCells("投票率", "本场结果"))

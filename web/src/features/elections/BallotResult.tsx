@@ -43,7 +43,7 @@ export function BallotResult({ result: r, isInDoubt }: { result: CountedBallot; 
                   <td className="num">{v.no_abstain ? "—" : (v.abstain ?? 0)}</td>
                   <td>
                     {v.missing ? <span className="muted num">差 {v.missing} 票</span> : null}
-                    {o.need && !v.missing && !v.elected ? (
+                    {o.need && !v.missing && !v.elected && !v.ruled ? (
                       <span className="muted">
                         {o.woman_first
                           ? `达到当选票数，未当选；妇女成员${o.woman_first}优先当选`
@@ -60,6 +60,7 @@ export function BallotResult({ result: r, isInDoubt }: { result: CountedBallot; 
                       </span>
                     )}
                     {v.elected && v.name === o.woman_first && <span className="muted"> 妇女成员优先</span>}
+                    {v.ruled && <span className="muted num"> {v.ruled}</span>}
                   </td>
                 </tr>
               ))}

@@ -52,7 +52,9 @@ export function StreetTotals({ filter }: { filter: { unit?: string } }) {
           </tr>
         ))}
       </PlainTable>
-      <p className="muted">各社区按最近一次换届统计，含已办结的选举。投票率仅统计经监票人确认的结果，不含另行选举。</p>
+      <p className="muted">
+        各社区按最近一次换届统计，含已办结的选举。投票率仅统计经监票人确认的结果，不含另行选举和认定无效的选举。
+      </p>
     </section>
   );
 }

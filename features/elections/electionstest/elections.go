@@ -221,7 +221,7 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 			QueueMessages: func(context.Context, []notify.Message) error { return nil },
 			Access:        a.Access,
 			Cases:         a.Cases,
-			Reader:        a.Reader,
+			Reader:        w.Core.Reader(),
 			Counting:      s,
 			Electorates:   s,
 			Terms:         s,

@@ -36,6 +36,7 @@ import (
 // Reader combines the Reader interfaces of the core's modules.
 type Reader interface {
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
+	Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error)
 	access.Reader
 	admin.Reader
 	auth.Reader

@@ -206,9 +206,14 @@ func withoutReads(intake procedure.Intake) procedure.Intake {
 	return intake
 }
 
+// noCases finds no case, so that a result has no rulings. It can read nothing else.
+type noCases struct{ electing.Reads }
+
+func (noCases) Filed(context.Context, string) (*procedure.Filed, error) { return nil, nil }
+
 func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks) {
-	servertest.WithProcedure(election.Procedure(), withoutReads(election.Intake(nil)))(c)
-	servertest.WithProcedure(byelection.Procedure(), withoutReads(byelection.Intake(nil)))(c)
+	servertest.WithProcedure(election.Procedure(), withoutReads(election.Intake(noCases{})))(c)
+	servertest.WithProcedure(byelection.Procedure(), withoutReads(byelection.Intake(noCases{})))(c)
 	servertest.WithProcedure(departure.Procedure(), departure.Intake(nil))(c)
 	servertest.WithProcedure(recall.Procedure(), withoutReads(recall.Intake(nil)))(c)
 
@@ -221,7 +226,7 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 			QueueMessages: func(context.Context, []notify.Message) error { return nil },
 			Access:        a.Access,
 			Cases:         a.Cases,
-			Reader:        w.Core.Reader(),
+			Reader:        a.Reader,
 			Counting:      s,
 			Electorates:   s,
 			Terms:         s,

@@ -47,7 +47,7 @@ type Notice struct {
 // NoticeSuccessor is a notice that has overtaken another.
 type NoticeSuccessor struct {
 	ID   string `json:"id" doc:"the id of the later notice"`
-	Name string `json:"name" doc:"its title without that of its case, in Chinese"`
+	Name string `json:"name" doc:"the title without that of the case, in Chinese"`
 }
 
 // Masked returns the notice as it is shown: with the identity numbers in all its texts masked.

@@ -67,7 +67,11 @@ func (p *electionPeriods) posted(notice procedure.Posted, today calendar.Date) {
 		p.published, p.windows = map[string]calendar.Date{}, map[string]calendar.Date{}
 	}
 	p.published[notice.What] = today
-	dates := sim.DatesInNotice(notice.Text)
+	text := notice.Text
+	if notice.What == "new_day" { // it names the old day first
+		text = text[max(strings.Index(text, "改为"), 0):]
+	}
+	dates := sim.DatesInNotice(text)
 	if len(dates) == 0 {
 		return
 	}

@@ -3,7 +3,6 @@ package electing
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"gongzhi/rules"
@@ -48,16 +47,14 @@ func (b Base) MayVote(no string, roll RollIndex) bool {
 	})
 }
 
-// FindListed is Find for a listed representative. A name with a whole roll number, such as 王芳（00012）, never means
-// a namesake, who would otherwise take her place once she is struck off.
+// FindListed is Find for a listed representative. A name with a remark, such as 王芳（1组）, means only the lines that
+// the remark points to, since a namesake would otherwise take her place once she is struck off.
 func (index RollIndex) FindListed(name string) []RollLine {
-	if _, remark := identity.SplitRemark(name); rollNumberPattern.MatchString(remark) {
-		return index.Find(name, remark)
+	if _, remark := identity.SplitRemark(name); remark != "" {
+		return index.FindByRemark(name)
 	}
 	return index.Find(name, "")
 }
-
-var rollNumberPattern = regexp.MustCompile(`^\d{5}$`)
 
 // LinesIn returns one line for each listed representative, in the order of the list. It has only the name unless
 // exactly one line of the roll is meant.

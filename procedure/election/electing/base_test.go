@@ -39,8 +39,10 @@ func TestBaseCountsThoseWhoMayVote(t *testing.T) {
 
 func TestRepresentativeVotesAndHerNamesakeDoesNot(t *testing.T) {
 	t.Parallel()
-	roll := IndexRoll([]RollLine{{No: "00012", Name: "王芳"}})
-	for name, want := range map[string]bool{"王芳（3栋）": true, "王芳（00012）": true, "王芳（00030）": false, "王方": false} {
+	roll := IndexRoll([]RollLine{{No: "00012", Name: "王芳", Group: "2组"}})
+	for name, want := range map[string]bool{
+		"王芳": true, "王芳（2组）": true, "王芳（00012）": true, "王芳（1组）": false, "王芳（00030）": false, "王方": false,
+	} {
 		base := Base{Mode: rules.ResidentReps, Voters: 1, Representatives: []string{name}}
 		assert.Equal(t, want, base.MayVote("00012", roll), name)
 	}

@@ -55,7 +55,7 @@ func TestElection_ByRepresentativesCountsThemAndNotTheRoll(t *testing.T) {
 		e.untilRepresentativesRoll()
 		e.Refused(e.Try(e.Organiser, "roll", "submit", sim.Object{"voters": GroupedVoters}),
 			"election.voters", "请列出居民代表")
-		listed := append(residentNames(0, 44), VoterName(44)+"（3栋）")
+		listed := append(residentNames(0, 44), VoterName(44)+"（00045）")
 		e.Submit("roll", sim.Object{"voters": GroupedVoters, "representatives": listed})
 		require.Contains(t, e.LastNotice("选民名单公告"), "居民代表共 45 人")
 

@@ -118,7 +118,8 @@ func (s *Service) listRepeatPages(
 		}
 		repeats := slicex.Filter(filed, func(f procedure.Filed) bool {
 			var form struct{ Repeats string }
-			return json.Unmarshal(f.Form, &form) == nil && form.Repeats == r.Case
+			stands := f.State.Open() || f.State == procedure.Completed
+			return stands && json.Unmarshal(f.Form, &form) == nil && form.Repeats == r.Case
 		})
 		if len(repeats) > 0 {
 			paths = append(paths, urlpath.PublicPage(repeats[len(repeats)-1].Number))

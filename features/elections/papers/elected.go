@@ -122,7 +122,8 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		}
 
 		m := e.describeWinner(reseated, winner)
-		_, seatedAt := rulings.Seating(m.Name)
+		recounted, seatedAt := rulings.Seating(m.Name)
+		m.Votes = cmp.Or(recounted, m.Votes)
 		m.Dated = cmp.Or(seatedAt, at)
 		m.Serial = fmt.Sprintf("%s-%02d", e.kase.Number, i+1)
 		if m.Name != seat.Name { // the number of the withdrawn certificate is not used again

@@ -22,7 +22,12 @@ func (s State) Brief(mode rules.ElectionMode, rulings Rulings) procedure.Brief {
 	}
 
 	standing := slices.DeleteFunc(s.Standing(), func(c Count) bool { return c.Tally == nil })
-	b := BriefOfTallies(slicex.Map(standing, func(c Count) Tally { return rulings.Amend(*c.Tally) }), mode)
+	tallies := slicex.Map(standing, func(c Count) Tally { return rulings.Amend(*c.Tally) })
+	b := BriefOfTallies(tallies, mode)
+	if len(tallies) > 0 && slices.ContainsFunc(rulings, func(r Ruling) bool { return len(r.Unseated) > 0 }) {
+		b.Headline = fmt.Sprintf("部分当选无效，其余 %d 人当选有效", len(listWinners(tallies)))
+	}
+
 	for _, c := range standing {
 		b.AddTable(s.listRecountedVotes(c))
 	}

@@ -11,14 +11,19 @@ import (
 
 // This file gives the result of a ballot as the rulings have left it. The stored tally never changes.
 
-// Amend returns a copy of a tally in which the true winners hold their seats with their recounted votes, and
-// the seats of those whose election is void are open.
+// Amend returns a copy of a tally in which the true winners hold their seats with their recounted votes, the
+// seats of those whose election is void are open, and the turnout has the true size of the roll.
 func (rs Rulings) Amend(t Tally) Tally {
 	announced := t.Result.Offices
 	t.Result = rs.Reseat(t.Result)
 	t.Result.Seated = slices.DeleteFunc(t.Result.Seated, func(s rules.Seated) bool {
 		return !s.Sitting && rs.Unseats(s.Name)
 	})
+
+	if turnout, isTested := t.Result.Turnout(); isTested {
+		t.Result.Tests = slices.Clone(t.Result.Tests)
+		t.Result.Tests[slices.Index(t.Result.Tests, turnout)].Whole = rs.TrueVoters(turnout.Whole)
+	}
 
 	t.Sheet.Offices = slices.Clone(t.Sheet.Offices)
 	for i := range t.Result.Offices {

@@ -219,23 +219,23 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 
 // Namesakes returns the voters of the newest version who have one of the names.
 func (r *Reader) Namesakes(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
-	return r.findLinesByName(ctx, number, names, "until = 0")
+	return r.findLinesByName(ctx, number, names, db.Where("until = 0"))
 }
 
 // Bearers returns the voters of the newest version and their housemates who have one of the names.
 func (r *Reader) Bearers(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
-	return r.findLinesByName(ctx, number, names, fmt.Sprintf("until IN (0, %d)", housemateMark))
+	return r.findLinesByName(ctx, number, names, db.Where("until IN (0, ?)", housemateMark))
 }
 
 // StruckOff returns the roll lines that a later version has removed or replaced, limited to those that have
 // one of the names.
 func (r *Reader) StruckOff(ctx context.Context, number string, names []string) ([]electing.RollLine, error) {
-	return r.findLinesByName(ctx, number, names, "until > 0")
+	return r.findLinesByName(ctx, number, names, db.Where("until > 0"))
 }
 
-// findLinesByName returns the roll lines with one of the names. versions is an SQL condition on the roll's versions.
+// findLinesByName returns the roll lines with one of the names. versions is a condition on the roll's versions.
 func (r *Reader) findLinesByName(
-	ctx context.Context, number string, names []string, versions string,
+	ctx context.Context, number string, names []string, versions db.Condition,
 ) ([]electing.RollLine, error) {
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
@@ -249,7 +249,7 @@ func (r *Reader) findLinesByName(
 		var rows []voterRow
 		if err := r.db.Read(ctx).
 			Where("case_number = ? AND name IN ?", number, part).
-			Where(versions).
+			Where(versions.SQL(), versions.Args()...).
 			Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
 		}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/slicex"
 )
 
 // markNotices implements procedure.Intake.MarkNotices. A line that publishes again replaces its notice, unless it runs
@@ -35,8 +34,8 @@ func (d *Definition) markNotices(b *procedure.NoticeBoard) error {
 	return nil
 }
 
-// markReturned voids the last notice of a line that took objections, if an answer has since returned the case to a
-// stage before it. The next round may never reach that line.
+// markReturned voids the last notice of a line that took objections, if an answer has since returned the case to that
+// line or to one before it. The next round may never reach that line.
 func (d *Definition) markReturned(b *procedure.NoticeBoard, line string) error {
 	shown := b.Find(line)
 	n := shown[len(shown)-1]
@@ -53,16 +52,36 @@ func (d *Definition) markReturned(b *procedure.NoticeBoard, line string) error {
 		return err
 	}
 
-	for _, exit := range past.Exits {
-		stage := d.Stage(exit.Stage)
-		if exit.Seq < n.Seq || stage == nil {
-			continue
-		}
-		answer := slicex.First(stage.Answers, func(a Answer) bool { return a.Answer == exit.Answer })
-		cameBefore := func(e procedure.StageEntry) bool { return e.Stage == answer.Then && e.Seq < n.Seq }
-		if answer.Means == MeansReturn && slices.ContainsFunc(past.Entries, cameBefore) {
-			b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: "本事项已退回重新办理"})
-		}
+	isUpToLine := func(to string) bool { return to == line || (d.Line(to) != nil && d.isLater(line, to)) }
+	if slices.ContainsFunc(d.listReturnTargets(past, n.Seq), isUpToLine) {
+		b.Mark(n.Notice, procedure.Overtaking{State: procedure.NoticeVoid, Why: "本事项已退回重新办理"})
 	}
 	return nil
+}
+
+// listReturnTargets returns the lines from which answers after the event since have had the case run again. A return
+// that comes straight back (直达) repeats only one stage, so it is left out.
+func (d *Definition) listReturnTargets(past procedure.History, since int64) (targets []string) {
+	for _, a := range past.Answers {
+		if a.Seq > since && a.Answer == procedure.Return && a.Mode != procedure.Straight {
+			targets = append(targets, a.ReturnTo)
+		}
+	}
+
+	for _, exit := range past.Exits {
+		stage := d.Stage(exit.Stage)
+		if exit.Seq < since || stage == nil {
+			continue
+		}
+		answer := stage.Answer(exit.Answer)
+		if answer == nil || answer.Means != MeansReturn {
+			continue
+		}
+
+		targets = append(targets, answer.Then)
+		if to := d.Stage(answer.Then); to != nil && to.Corrects && to.Answer(procedure.Submit) != nil {
+			targets = append(targets, to.Answer(procedure.Submit).Then) // a supplement stands at the end of the order
+		}
+	}
+	return targets
 }

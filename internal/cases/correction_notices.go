@@ -39,20 +39,24 @@ func (a *assessment) assessNotice(
 	}
 
 	if (notice.What == "" && notice.Version == "") || notice.Corrects != "" || !e.Actor.IsSystem() ||
-		a.isRetracted(notice) {
+		a.isRetracted(notice) || a.board.IsReplaced(notice.Notice) {
 		return e, nil
 	}
+
+	right := a.is
 	unaffected := a.intake.Corrections.Unaffected
-	isUnaffected := unaffected != nil && slices.Contains(unaffected(a.progress), notice.Notice)
-	if isUnaffected || a.board.IsReplaced(notice.Notice) {
-		return e, nil
+	if unaffected != nil && slices.Contains(unaffected(a.progress), notice.Notice) {
+		if !slices.ContainsFunc(a.slips, slip.isOpinion) {
+			return e, nil
+		}
+		right = a.correctOnlyOpinions() // the notice may enclose one
 	}
 
 	was, err := a.writeNotice(ctx, a.was, notice, later)
 	if err != nil {
 		return e, err
 	}
-	is, err := a.writeNotice(ctx, a.is, notice, later)
+	is, err := a.writeNotice(ctx, right, notice, later)
 	if err != nil || (was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts)) {
 		return e, err
 	}
@@ -61,6 +65,16 @@ func (a *assessment) assessNotice(
 	a.noticeTexts[notice.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
 	a.Correction.Notices = append(a.Correction.Notices, a.correctionOf(notice.Recorded(e)))
 	return e.WithNoticeFacts(is.facts), nil
+}
+
+// correctOnlyOpinions returns the variant with the corrected opinions and files, and with the fields as they were.
+func (a *assessment) correctOnlyOpinions() variant {
+	v := a.was
+	v.events = slices.Clone(a.is.events)
+	for i, e := range a.was.events {
+		v.events[i].Fields = e.Fields
+	}
+	return v
 }
 
 // correctionOf returns the notice that corrects a published one.

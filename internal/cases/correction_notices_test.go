@@ -60,6 +60,18 @@ func TestWhichNoticesGetACorrectionNotice(t *testing.T) {
 			}
 		}
 	}
+	writesOpinion := func(s *sample) {
+		s.intake.WriteNotice = func(_ procedure.Posted, _ []byte, before []procedure.Event) (procedure.Content, error) {
+			return procedure.Content{Body: blocks.Text(before[0].Note)}, nil
+		}
+	}
+	correctsOpinion := func(s *sample) {
+		s.slips = []slip{{field: "payee"}, {opinion: "一户"}}
+		s.was.events, s.is.events = []procedure.Event{{Note: "张三"}}, []procedure.Event{{Note: "一户"}}
+	}
+	unaffected := func(s *sample) {
+		s.intake.Corrections.Unaffected = func(procedure.Progress) []string { return []string{"n1"} }
+	}
 	supersedes := func(id string) func(*sample) {
 		return func(s *sample) {
 			board, err := procedure.NewNoticeBoard(procedure.Intake{}, nil, nil)
@@ -87,9 +99,9 @@ func TestWhichNoticesGetACorrectionNotice(t *testing.T) {
 	rule.gives(true, "only its facts change", writesPayee(true))
 	rule.gives(false, "a later notice has replaced it", supersedes("n1"))
 	rule.gives(true, "another was replaced", supersedes("n0"))
-	rule.gives(false, "the fields do not matter in it", func(s *sample) {
-		s.intake.Corrections.Unaffected = func(procedure.Progress) []string { return []string{"n1"} }
-	})
+	rule.gives(false, "the fields do not matter in it", unaffected)
+	rule.gives(false, "nor does the corrected opinion", unaffected, correctsOpinion)
+	rule.gives(true, "but it encloses the corrected opinion", unaffected, correctsOpinion, writesOpinion)
 	rule.gives(false, "it is void", func(s *sample) {
 		retraction := procedure.Posted{Corrects: "n1", Retracts: true}
 		s.events = []procedure.Event{eventWithData(t, procedure.NoticePosted, retraction)}

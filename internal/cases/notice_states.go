@@ -78,6 +78,9 @@ func (s *Service) markNotice(
 			return err
 		}
 		found = board.Overtakings(n.ID)
+		if err := s.addCorrectionsOfOriginal(ctx, n, board); err != nil {
+			return err
+		}
 	}
 	if n.ReplacedBy != "" && len(found) == 0 {
 		why := "清单已有新版（" + n.ReplacedBy + " 版），各事项以现行清单为准"
@@ -99,6 +102,30 @@ func (s *Service) markNotice(
 	}
 
 	setNoticeState(n, found, successors)
+	return nil
+}
+
+// addCorrectionsOfOriginal gives an operator's copy (补公示) the corrections of the notice whose text it repeats.
+func (s *Service) addCorrectionsOfOriginal(ctx context.Context, n *record.Notice, board *procedure.NoticeBoard) error {
+	isOriginal := func(id string) bool {
+		return slices.ContainsFunc(board.Notices, func(p procedure.PostedNotice) bool { return p.Notice == id })
+	}
+	if n.Corrects != "" || len(board.Notices) == 0 || isOriginal(n.ID) {
+		return nil
+	}
+
+	stored, err := s.Reader.CaseNotices(ctx, n.Case) // the text of n may be concealed
+	at := slices.IndexFunc(stored, hasNoticeID(n.ID))
+	if err != nil || at < 0 {
+		return err
+	}
+
+	for _, earlier := range stored[:at] {
+		isRepeated := earlier.Title == stored[at].Title && strings.HasPrefix(stored[at].Text, earlier.Text)
+		if isRepeated && isOriginal(earlier.ID) {
+			n.CorrectedBy = earlier.CorrectedBy
+		}
+	}
 	return nil
 }
 

@@ -42,3 +42,33 @@ func TestNoticeLeadsToItsVote(t *testing.T) {
 	require.Empty(t,
 		servertest.Read[cases.NoticeView](t, f.As("clerk").Do(http.MethodGet, "/notices/e1", nil)).PublicPage)
 }
+
+func TestAnOperatorsCopyHasTheCorrectionsOfItsOriginal(t *testing.T) {
+	t.Parallel()
+	const number = servertest.PollNumber
+	w := pollstest.Over(t)
+	notice := procedure.Posted{What: consent.NoticeAccounts, Title: "决算公告", From: servertest.Monday}
+	read := func(id string) cases.NoticeView {
+		return servertest.Read[cases.NoticeView](t, w.As("stranger").Do(http.MethodGet, "/notices/"+number+id, nil))
+	}
+	postCopy := func(id, text string) {
+		notice.Notice, notice.Text = number+id, text
+		w.RecordCommand(servertest.NewCommand("operator", number), procedure.NoticePosted, notice)
+	}
+
+	notice.Notice, notice.Text = number+".n1", "原文"
+	w.Record(number, procedure.NoticePosted, notice)
+	text := read(".n1").Text // with what the notice encloses
+	correction := procedure.CorrectionNotice(notice)
+	correction.Notice = number + ".n3"
+	postCopy(".n2", text)
+	w.RecordCommand(servertest.NewCommand("director", number), procedure.NoticePosted, correction)
+	postCopy(".n4", text)
+	postCopy(".n5", "另文")
+
+	for id, want := range map[string][]string{".n2": {correction.Notice}, ".n4": {correction.Notice}, ".n5": nil} {
+		n := read(id)
+		require.Equal(t, want, n.CorrectedBy, id)
+		require.Equal(t, want != nil, n.State == procedure.NoticeAmended, id)
+	}
+}

@@ -17,13 +17,15 @@ type listedNotice struct {
 	Name string // its title without that of the vote
 }
 
-// listNotices returns the notices of a vote, newest first. If a notice that encloses a text has been corrected, both it
-// and the correction point to the corrected version on the page. The wrong text must not be repeated, since it may have
-// been corrected because it names somebody.
+// listNotices returns the notices of a vote, newest first. If a notice that encloses a text has been corrected, it, its
+// copies and the correction point to the corrected version on the page. The wrong text must not be repeated, since it
+// may have been corrected because it names somebody.
 func listNotices(notices []record.Notice, poll PublicPoll) (listed []listedNotice) {
 	for _, n := range slices.Backward(notices) {
 		mayQuoteWrongText := func(e PublicEnclosure) bool {
-			isCorrected := e.Notice == n.Corrects || (e.Notice == n.ID && len(n.CorrectedBy) > 0)
+			isCorrected := slices.ContainsFunc(notices, func(c record.Notice) bool {
+				return c.Corrects == e.Notice && (c.ID == n.ID || slices.Contains(n.CorrectedBy, c.ID))
+			})
 			return isCorrected && e.What != polling.NoticeVote // that encloses only files
 		}
 		if slices.ContainsFunc(poll.Enclosures, mayQuoteWrongText) {

@@ -21,8 +21,9 @@ func TestTheListOfNoticesRepeatsNoCorrectedEnclosure(t *testing.T) {
 		{ID: "n2", Body: text, CorrectedBy: []string{"n4"}},
 		{ID: "n3", Body: text, Corrects: "n1"},
 		{ID: "n4", Body: text, Corrects: "n2"},
+		{ID: "n5", Body: text, CorrectedBy: []string{"n4"}}, // an operator's copy of n2
 	}, poll) {
 		isShown = append(isShown, n.Body.String() == "原文")
 	}
-	require.Equal(t, []bool{false, true, false, true}, isShown)
+	require.Equal(t, []bool{false, false, true, false, true}, isShown)
 }

@@ -2,6 +2,7 @@ package election
 
 import (
 	"encoding/json"
+	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
@@ -34,7 +35,40 @@ func markNotices(b *procedure.NoticeBoard) error {
 	b.Amend(NoticeResult, "有人当选无效", NoticeBarred)
 	MarkStationChanges(b, NoticePlace)
 
+	if err := markChangedRepresentatives(b); err != nil {
+		return err
+	}
 	return electing.MarkBallotNotices(b)
+}
+
+// markChangedRepresentatives marks the list of representatives as amended by each correction of the roll that has
+// changed it.
+func markChangedRepresentatives(b *procedure.NoticeBoard) error {
+	if !b.Has(NoticeDelegates) || !b.Has(NoticeRollChanged) {
+		return nil
+	}
+	events, err := b.ReadEvents()
+	if err != nil {
+		return err
+	}
+	var past procedure.History
+	if err := past.Fold(events, nil); err != nil {
+		return err
+	}
+
+	var list string
+	var listed []string
+	for _, n := range past.Notices {
+		names := readForm(n.Form).Representatives
+		switch {
+		case n.What == NoticeDelegates:
+			list, listed = n.Notice, names
+		case n.What == NoticeRollChanged && list != "" && !slices.Equal(names, listed):
+			b.Mark(list, procedure.Overtaking{State: procedure.NoticeAmended, Why: "居民代表有变动", By: n.Notice})
+			listed = names
+		}
+	}
+	return nil
 }
 
 // MarkStationChanges marks the notices with a code, which name polling stations, as amended by decisions about those.

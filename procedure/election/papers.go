@@ -172,6 +172,7 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		"投票结果":   result,
 		"预选日":    day(Preselection.Name),
 		"居民代表":   formatNumber(f.Delegates),
+		"代表来源":   f.nameListedRepresentatives(),
 		"代表人数":   formatHeadcountWithWomen(f.Chosen, f.Women),
 		"流动票箱":   formatNumber(int64(f.Mobile)),
 		"居住条件":   residence,
@@ -207,6 +208,14 @@ func (f Facts) nameVoters() string {
 		return "参加投票的居民代表"
 	}
 	return ""
+}
+
+// nameListedRepresentatives says whether the listed representatives are newly chosen, or the sitting ones who vote.
+func (f Facts) nameListedRepresentatives() string {
+	if f.Mode == rules.ResidentReps && f.Delegates == 0 {
+		return "本次选举由现任居民代表投票"
+	}
+	return "新一届居民代表已推选产生"
 }
 
 // formatSeats lists the seats by office: 主任 1 人、委员 4 人.

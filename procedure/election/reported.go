@@ -102,6 +102,8 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 	listed := int64(len(form.Representatives)) // as NoticeDelegates publishes them
 	chosen, womenChosen := after(Roll, listed), after(Roll, form.Women)
 	switch {
+	case form.Mode == rules.ResidentReps && form.Delegates == 0: // the sitting representatives are listed as voters
+		chosen, womenChosen = after(Roll, 0), after(Roll, 0)
 	case listed == 0 && form.Delegates > 0: // their names were not entered
 		chosen, womenChosen = "", ""
 	case entered.Women == nil && listed > 0: // the optional number was left blank

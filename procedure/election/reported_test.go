@@ -47,10 +47,11 @@ func TestTheWomenAmongTheRepresentativesAreReportedOnlyIfTheyWereEntered(t *test
 func TestRepresentativesAreReportedAsTheirNoticeCountsThem(t *testing.T) {
 	t.Parallel()
 	for form, want := range map[string]any{
-		`{"mode": "resident_reps", "representatives": ["甲"]}`: int64(1),
-		`{"mode": "all_voters", "representatives": ["甲"]}`:    int64(1),
-		`{"mode": "all_voters", "delegates": 30}`:             "",
-		`{"mode": "all_voters"}`:                              int64(0),
+		`{"mode": "resident_reps", "representatives": ["甲"]}`:                 int64(0),
+		`{"mode": "resident_reps", "representatives": ["甲"], "delegates": 1}`: int64(1),
+		`{"mode": "all_voters", "representatives": ["甲"]}`:                    int64(1),
+		`{"mode": "all_voters", "delegates": 30}`:                             "",
+		`{"mode": "all_voters"}`:                                              int64(0),
 	} {
 		figures, err := reportFigures([]byte(form), map[string]calendar.Date{Roll.Name: {}}, 0, 0)
 

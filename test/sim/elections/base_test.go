@@ -21,7 +21,7 @@ func residentNames(from, to int) (names []string) {
 // untilRepresentativesRoll plays an election by representatives until its roll of 300 residents is imported.
 func (e *ScriptedElection) untilRepresentativesRoll() {
 	e.UntilMethod()
-	e.Submit("method", sim.Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3, "delegates": 45})
+	e.Submit("method", sim.Object{"mode": modeDelegates, "chairs": 1, "vices": 1, "members": 3})
 	e.To("2026-10-28")
 	e.ImportGroupedRoll()
 }
@@ -99,6 +99,8 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 		require.Contains(t, struck.Warnings[0], "是居民代表")
 		require.Contains(t, e.LastNotice("更正公告"), "居民代表共 45 人")
 		require.True(t, e.isToldOfWrongBase())
+		require.Contains(t, e.LastNotice("居民代表名单"), "由现任居民代表投票")
+		require.NotContains(t, e.casePage(), "居民代表有变动")
 
 		fewer := sim.Object{"representatives": residentNames(1, 45)}
 		e.Refused(e.Decide(e.Organiser, "correct_roll", fewer), "form.required", "人数变动原因")
@@ -106,6 +108,7 @@ func TestElection_RepresentativeWhoIsStruckOffLeavesTheBaseByANotice(t *testing.
 		e.Decided(e.Organiser, "correct_roll", fewer)
 
 		require.Contains(t, e.LastNotice("更正公告"), "居民代表共 44 人")
+		require.Contains(t, e.casePage(), "居民代表有变动")
 		require.False(t, e.isToldOfWrongBase())
 		e.To("2026-11-22")
 		require.EqualValues(t, 44, e.Board().Ballots[0].Voters)

@@ -271,6 +271,10 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		return nil, err
 	}
 
+	if cases, err = s.withResultNotes(ctx, cases...); err != nil {
+		return nil, err
+	}
+
 	var open, idle []string
 	for _, c := range cases {
 		if c.ClosedAt == nil {

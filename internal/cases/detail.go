@@ -85,6 +85,12 @@ func (b *detailBuilder) load(ctx context.Context, current bool) error {
 		return err
 	}
 
+	noted, err := s.withResultNotes(ctx, b.loaded.Case)
+	if err != nil {
+		return err
+	}
+
+	b.loaded.Case = noted[0]
 	b.loaded.Case.NameState(b.loaded.proc)
 	b.latest = b.loaded.withoutSuperseded()
 	return nil

@@ -10,6 +10,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // Extension is what a module adds to the cases of its procedures. Every function but Serves may be nil.
@@ -37,6 +38,8 @@ type Extension struct {
 	Parties func(ctx context.Context, p procedure.Procedure, number string) ([]procedure.Party, error)
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
+	// ResultNotes returns, by number, what other cases have changed in the results of some ended cases, in Chinese.
+	ResultNotes func(ctx context.Context, ended []record.Case) (map[string]string, error)
 	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that,
 	// and not the form.
 	Payment func(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error)
@@ -111,6 +114,34 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 		return s.Extensions[i]
 	}
 	return Extension{}
+}
+
+// withResultNotes returns a copy of list in which Extension.ResultNotes are added to the notes of the ended cases. It
+// asks each extension at most once.
+func (s *Service) withResultNotes(ctx context.Context, list ...record.Case) ([]record.Case, error) {
+	noted := slices.Clone(list)
+	for _, e := range s.Extensions {
+		if e.ResultNotes == nil {
+			continue
+		}
+
+		ended := slicex.Filter(list, func(c record.Case) bool {
+			p, _ := s.Procedure(c.Kind)
+			return c.ClosedAt != nil && e.Serves(p)
+		})
+		if len(ended) == 0 {
+			continue
+		}
+
+		notes, err := e.ResultNotes(ctx, ended)
+		if err != nil {
+			return nil, err
+		}
+		for i, c := range noted {
+			noted[i].ResultNote += notes[c.Number]
+		}
+	}
+	return noted, nil
 }
 
 // followInModule calls Extension.Follow for an open case, and returns the case as it is afterwards.

@@ -76,6 +76,7 @@ func (s *Service) Module() module.Module {
 			Parties:            s.listUnseatedDirectors,
 			Detail:             s.addPresentValues,
 			MatterFacts:        s.loadMatterFacts,
+			ResultNotes:        s.loadResultNotes,
 			MayReadRoll:        s.mayReadRoll,
 			NameChairs:         s.nameChairs,
 		},

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/features/elections/count"
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/platform/urlpath"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -83,6 +84,27 @@ func (s *Service) loadRulingsOn(ctx context.Context, kase record.Case) (electing
 	}
 	p, err := s.loadSchedule(ctx, kase)
 	return rulingsOn(all, kase, p.unit), err
+}
+
+// loadResultNotes returns, by number, the sentences of the rulings that have changed the result of an ended election,
+// or may have. Only a completed election has a result to change.
+func (s *Service) loadResultNotes(ctx context.Context, ended []record.Case) (map[string]string, error) {
+	all, err := s.Terms.Rulings(ctx)
+	if err != nil && !damage.Is(err) {
+		return nil, err
+	}
+
+	notes := map[string]string{}
+	for _, c := range ended {
+		changes := all.About(c.Number).DescribeChanges()
+		if err != nil { // it is not known which election the unreadable ruling is about
+			changes = []string{"相关办件的" + damage.Title + "，结果有无变动无法确认。"}
+		}
+		if len(changes) > 0 && c.State == procedure.Completed {
+			notes[c.Number] = "以上为办结时的记录。" + strings.Join(changes, "")
+		}
+	}
+	return notes, nil
 }
 
 // withRulingNotices returns an election's notices together with those of its rulings, in the order of publication.

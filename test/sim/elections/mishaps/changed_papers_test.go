@@ -8,9 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/document/documenttest"
 	"gongzhi/internal/notify"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/elections"
 )
@@ -27,6 +30,26 @@ func printedResultNotice(e *elections.ScriptedElection) string {
 		e.Street.Get("/documents/notice/docx?case="+e.Number+"&id="+id[len(e.Number)+1:]).Must().Body)
 }
 
+// requireNotedResult holds that every place that shows the election's stored result matches a pattern without spaces.
+func requireNotedResult(e *elections.ScriptedElection, pattern string) {
+	var page cases.CaseDetail
+	e.Street.Get("/cases/" + e.Number).Into(&page)
+	var list record.Page[record.Case]
+	e.Street.Get("/cases?kind=" + string(page.Case.Kind)).Into(&list)
+	rows, err := filetest.OpenWorkbook(e.T, e.Street.Get("/cases.xlsx").Must().Body).GetRows("办件")
+	require.NoError(e.T, err)
+
+	for where, text := range map[string]string{
+		"page":     page.Case.NotedResult(),
+		"sentence": page.Sentence.Text,
+		"list":     list.Items[0].NotedResult(),
+		"workbook": fmt.Sprint(rows),
+		"approval": documenttest.TextOf(e.T, e.Street.Get("/documents/approval/docx?case="+e.Number).Must().Body),
+	} {
+		require.Regexp(e.T, pattern, strings.Join(strings.Fields(text), ""), where)
+	}
+}
+
 func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 	elections.ScriptElection(t, func(e *elections.ScriptedElection) {
 		e.UntilPoll("一站")
@@ -34,6 +57,7 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		e.Do(e.Street, "review", "agree", nil)
 		require.NotContains(t, e.Paper("report", "", "委员委乙")+printedResultNotice(e), "更正")
 
+		e.HandOver()
 		e.To("2026-11-25")
 		complaint := e.Complain(sim.Object{"ballot": 1})
 		complaint.Do(e.Street, "decide", "recount", nil)
@@ -65,6 +89,7 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		void.Do(e.Street, "annul", "submit", sim.Object{"scope": "whole", "ground": "count", "reason": "经查属实"})
 		require.Equal(t, "变更后的结果：选举无效", sim.TaskAs(void.Case, e.Street, "repeat").Brief.Headline)
 		require.Equal(t, "当选无效", e.Board().Ballots[0].Result.Offices[0].Votes[0].Ruled)
+		requireNotedResult(e, "当选5人。以上为办结时的记录。.*委丙得590票.*本次选举已于.*认定无效")
 		require.NotContains(t, e.ResidentsPage(), "查看重新选举的公告")
 		again := void.RepeatOn("2026-12-13")
 		require.Contains(t, e.ResidentsPage(), `href="/gs/`+again.Number+`"`)

@@ -136,7 +136,7 @@ func (ch *checker) checkRepresentativesOnRoll(ctx context.Context, rolls electin
 	roll := electing.IndexRoll(lines)
 	var unknown []string
 	for i, name := range names {
-		meant := roll.FindListed(name)
+		meant, bearers := roll.FindListed(name), roll.Find(name, "")
 		isAlike := func(other string) bool {
 			return identity.SameName(name, other) || (len(meant) > 0 && slices.Equal(meant, roll.FindListed(other)))
 		}
@@ -150,6 +150,9 @@ func (ch *checker) checkRepresentativesOnRoll(ctx context.Context, rolls electin
 				len(meant), name, describeLines("：", meant))
 		case slices.ContainsFunc(names[i+1:], isAlike):
 			ch.Block("election.name", "representatives", "居民代表中“%.30s”重复", name)
+		case len(meant) == 0 && len(bearers) > 0 && ch.stage == Roll.Name:
+			ch.Block("election.namesake", "representatives", "“%.30s”的备注与选民名单不符，请按“姓名（名单编号）”填写%s",
+				name, describeLines("：", bearers))
 		case len(meant) == 0:
 			unknown = append(unknown, name)
 		}

@@ -130,4 +130,5 @@ func TestRoll_EachRepresentativeIsOnePerson(t *testing.T) {
 	c.expect(Roll, byRepresentatives(10, "主甲 王芳"), ambiguous)
 	c.expect(Roll, byRepresentatives(10, "王芳 王芳"), ambiguous)
 	c.expect(Roll, byRepresentatives(10, "主甲 王芳（2）"))
+	c.expect(Roll, byRepresentatives(10, "主甲（党员） 王芳（2）"), "block election.namesake representatives 备注")
 }

@@ -241,7 +241,7 @@ func (b *detailBuilder) addNotesAndHead(ctx context.Context) error {
 
 // addFamily adds the linked cases, and names in the hints of actions the open children that would end with the case.
 func (b *detailBuilder) addFamily(ctx context.Context) error {
-	family, err := b.service.Reader.Family(ctx, b.loaded.who.Scope, b.number)
+	family, err := b.service.loadFamily(ctx, b.loaded)
 	if err != nil {
 		return err
 	}

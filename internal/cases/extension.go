@@ -144,6 +144,18 @@ func (s *Service) withResultNotes(ctx context.Context, list ...record.Case) ([]r
 	return noted, nil
 }
 
+// loadFamily returns the linked cases that the reader sees, with the notes on the children's results, or nil.
+func (s *Service) loadFamily(ctx context.Context, loaded Loaded) (*record.Family, error) {
+	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
+	if err != nil || family == nil {
+		return nil, err
+	}
+
+	noted := *family
+	noted.Children, err = s.withResultNotes(ctx, family.Children...)
+	return &noted, err
+}
+
 // followInModule calls Extension.Follow for an open case, and returns the case as it is afterwards.
 func (s *Service) followInModule(ctx context.Context, c record.Case) (record.Case, error) {
 	p, _ := s.Procedure(c.Kind)

@@ -22,7 +22,7 @@ type Case struct {
 	EndCause      procedure.EndCause    `json:"end_cause,omitempty" doc:"the reason why the case has ended, if the state does not tell it: approved work was finished early, or delisted by a revision of the list, or a vote had no_quorum, or a refusal of work was set_aside"`
 	EndName       string                `json:"end_name,omitempty" doc:"the text that pages show in place of state_name: end_cause in words, a plainer name of the state, or that a withdrawn case waits for its payment"`
 	Result        string                `json:"result,omitempty" doc:"the outcome of the case in words, once there is one"`
-	ResultNote    string                `json:"result_note,omitempty" doc:"a note to be shown with the result: the case has been corrected since it ended"`
+	ResultNote    string                `json:"result_note,omitempty" doc:"a note to be shown with the result: a correction or a ruling has followed the end of the case"`
 	District      string                `json:"district" doc:"the code of the district in which the case was filed"`
 	Unit          string                `json:"unit" doc:"the code of the initiator's unit"`
 	UnitName      string                `json:"unit_name" doc:"the name of the initiator's unit"`

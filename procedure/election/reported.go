@@ -99,7 +99,7 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int6
 	if err := json.Unmarshal(raw, &entered); err != nil {
 		return nil, err
 	}
-	listed := int64(len(form.Representatives)) // as NoticeDelegates publishes them
+	listed := int64(len(form.Representatives))
 	chosen, womenChosen := after(Roll, listed), after(Roll, form.Women)
 	switch {
 	case form.Mode == rules.ResidentReps && form.Delegates == 0: // the sitting representatives are listed as voters

@@ -25,7 +25,7 @@ func (s State) Brief(mode rules.ElectionMode, rulings Rulings) procedure.Brief {
 	tallies := slicex.Map(standing, func(c Count) Tally { return rulings.Amend(*c.Tally) })
 	b := BriefOfTallies(tallies, mode)
 	if len(tallies) > 0 && slices.ContainsFunc(rulings, func(r Ruling) bool { return len(r.Unseated) > 0 }) {
-		b.Headline = fmt.Sprintf("部分当选无效，其余 %d 人当选有效", len(listWinners(tallies)))
+		b.Headline = fmt.Sprintf("已有当选被认定无效，现有当选人 %d 人", len(listWinners(tallies)))
 	}
 
 	for _, c := range standing {

@@ -19,7 +19,7 @@ func TestBriefOfASecondBallotFollowsTheRulings(t *testing.T) {
 	}}}}}
 
 	ruled := state.Brief("", Rulings{{Voters: 280}, {Unseated: []string{"甲"}}})
-	assert.Equal(t, "部分当选无效，其余 1 人当选有效", ruled.Headline)
+	assert.Equal(t, "已有当选被认定无效，现有当选人 1 人", ruled.Headline)
 	assert.Contains(t, ruled.Note, "200/280 人投票（需 ≥ 141 人）")
 
 	announced := state.Brief("", nil)

@@ -46,7 +46,7 @@ func TestProposalFromPage(t *testing.T) {
 		Text:   "1. 甲<b>",
 	})
 	page := get(b, "/gys/cg/"+purchasestest.Bought)
-	require.Contains(t, page, "<summary>拟资助名单公示</summary><p class=\"text\">1. 甲&lt;b&gt;</p>")
+	require.Contains(t, page, "<summary>拟资助名单公示</summary><p class=\"text\" id=\"n1\">1. 甲&lt;b&gt;</p>")
 	require.Contains(t, page, "槐荫社区 · 为老：<span class=\"text\">独居老人没人说话&lt;b&gt;</span>")
 	require.Contains(t, page, "最多 60,000.00 元")
 	require.NotContains(t, page, "响应文件")

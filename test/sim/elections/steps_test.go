@@ -80,7 +80,7 @@ func TestElection_TakesTwelveTasksAndPublishesEveryNotice(t *testing.T) {
 			require.Contains(t, []string{"done", "skipped"}, step.State, step.Key)
 		}
 		require.Contains(t, e.LastNotice("选举结果"), "第 7 届居民委员会选举的结果公布如下。名单共 300 人，发出选票 240 张，收回 240 张，选举有效。")
-		e.Paper("filing", "", "主甲 | 男 | 1970年1月 | 中共党员", "副甲 | 男 | 1970年1月 | 非中共党员")
+		e.Paper("filing", "", "主甲 | 男 | 1970年1月 | 中共党员", "副甲 | 男 | 1970年1月 | 群众")
 		e.Paper("nominations", "", "政治面貌 | 中共党员")
 	})
 }

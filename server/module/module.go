@@ -8,6 +8,7 @@ import (
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/document"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/jobs"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/ops"
@@ -44,6 +45,8 @@ type Module struct {
 	Detectors []ops.Detector
 	// Duties derive the work that people owe besides tasks. The core lists, counts, reminds and escalates it.
 	Duties []awaited.DutySource
+	// Payments derive the rows of the list of payments.
+	Payments []payments.Source
 	// Remind queues the news that time brings, such as the turnout. It must be idempotent; an activity of the
 	// housekeeping calls it.
 	Remind func(context.Context) error
@@ -83,6 +86,11 @@ func Extensions(modules []Module) (all []cases.Extension) {
 // Documents returns the kinds of document of all modules.
 func Documents(modules []Module) []document.Kind {
 	return slicex.FlatMap(modules, func(m Module) []document.Kind { return m.Documents })
+}
+
+// Payments returns the sources of payments of all modules.
+func Payments(modules []Module) []payments.Source {
+	return slicex.FlatMap(modules, func(m Module) []payments.Source { return m.Payments })
 }
 
 // Duties returns the sources of duties of all modules.

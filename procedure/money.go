@@ -16,6 +16,7 @@ type Payout struct {
 	Limit    string
 	Payees   []string // the payee's name; one that is entered later must agree with the earlier ones
 	Accounts []string // the payee's account, compared in the same way
+	Bank     string   // the bank that keeps the account; empty: the stage names none
 	// Reviewed marks the rounds in which the stage's holder reviews the payment and does not make it.
 	Reviewed FieldValue
 }
@@ -25,8 +26,8 @@ type FieldValue struct{ Field, Is string }
 
 // Recipients returns the fields that say who is paid, each once.
 func (p Payout) Recipients() []string {
-	others := slices.DeleteFunc(slices.Clone(p.Accounts), func(field string) bool {
-		return slices.Contains(p.Payees, field)
+	others := slices.DeleteFunc(slices.Concat(p.Accounts, []string{p.Bank}), func(field string) bool {
+		return field == "" || slices.Contains(p.Payees, field)
 	})
 	return slices.Concat(p.Payees, others)
 }

@@ -12,7 +12,7 @@ import (
 // Definition is the whole file, which describes one procedure: who may file it, its form, and its steps. Fields,
 // lines, clocks and assignees named by answers share one namespace; a text uses one as {name}.
 type Definition struct {
-	Format int `json:"format" doc:"the version of this format: 10. A definition is stored with an earlier one only if it would otherwise mean something else"`
+	Format int `json:"format" doc:"the version of this format: 11. A definition is stored with an earlier one only if it would otherwise mean something else"`
 	// Template is the library template that it was copied from. What the law fixes there cannot be changed.
 	Template string           `json:"template,omitempty"`
 	Name     string           `json:"name" doc:"the procedure's name"`
@@ -231,6 +231,7 @@ type Payment struct {
 	Limit    string   `json:"limit,omitempty" doc:"the approved money field from which it is paid, where nobody approves the amount itself. Payments with one limit are added up. Absent: the amount's within"`
 	Payees   []string `json:"payees,omitempty" doc:"the fields with the payee's name. One that is entered later must agree with the earlier ones"`
 	Accounts []string `json:"accounts,omitempty" doc:"the fields with the payee's account, which are compared in the same way. A field can be in both lists"`
+	Bank     string   `json:"bank,omitempty" doc:"the field with the bank that keeps the account"`
 }
 
 // Answer is one way in which the task of a stage can be answered, and appears as a button.

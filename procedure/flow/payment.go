@@ -30,6 +30,7 @@ func (d *Definition) compilePayment(p *Payment) *procedure.Payout {
 		Limit:    cmp.Or(p.Limit, cmp.Or(d.Field(p.Amount), &Field{}).Within),
 		Payees:   p.Payees,
 		Accounts: p.Accounts,
+		Bank:     p.Bank,
 	}
 }
 
@@ -42,7 +43,7 @@ func (d *Definition) payeeFields() (names []string) {
 		if l.Ask == nil || l.Ask.Payment == nil {
 			continue
 		}
-		for _, name := range slices.Concat(l.Ask.Payment.Payees, l.Ask.Payment.Accounts) {
+		for _, name := range d.compilePayment(l.Ask.Payment).Recipients() {
 			names = appendMissing(names, name)
 		}
 	}
@@ -77,6 +78,9 @@ func (c *checker) checkPayment(l Line) {
 	for _, name := range slices.Concat(s.Payment.Payees, s.Payment.Accounts) {
 		c.checkPaidField(l, name, "收款人和账号须为文字、单选或表格字段",
 			procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldRows)
+	}
+	if s.Payment.Bank != "" {
+		c.checkPaidField(l, s.Payment.Bank, "开户银行须为文字或单选字段", procedure.FieldText, procedure.FieldChoice)
 	}
 }
 
@@ -127,6 +131,7 @@ func (d *Definition) describeMoneyRole(s *Stage) []string {
 		textIf(p.Amount != "", "金额为"+d.fieldDisplayName(p.Amount)),
 		textIf(p.Limit != "", "以批准的"+d.fieldDisplayName(p.Limit)+"为限"),
 		textIf(len(p.Payees) > 0, "收款人为"+joinWords(p.Payees, d.fieldDisplayName)),
+		textIf(p.Bank != "", "开户银行为"+d.fieldDisplayName(p.Bank)),
 		textIf(len(p.Accounts) > 0, "账号为"+joinWords(p.Accounts, d.fieldDisplayName)),
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 // Format is the latest version of the definition format. The meaning of a version never changes, because running
 // cases replay on it.
-const Format = 10
+const Format = 11
 
 // format9 is the first format in which a stage declares that it advises, or what it pays.
 const format9 = 9

@@ -1,5 +1,5 @@
 # 高龄津贴. Ages, amounts and periods are those of 淮南市田家庵区; no national rule sets them. The case stays open while the allowance is paid.
-format: 10
+format: 11
 name: 高龄津贴
 summary: 年满 80 周岁的老人申请津贴：社区核实公示，街道审核，民政部门审批，此后每年核实、发放。
 duration: 约 1 个半月，含公示 7 天

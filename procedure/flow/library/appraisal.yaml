@@ -1,6 +1,6 @@
 # 述职评议: once a year the Party secretaries of a street's communities give account, to their own members and residents and to the
 # street. Each gets a grade of his own; sheets and weighted scores stay outside, and nobody is ranked.
-format: 10
+format: 11
 name: 述职评议
 summary: 社区党组织书记每年就抓基层党建述职，接受街道和党员群众两方面评议，按问题清单整改。
 duration: 发起至反馈约 1 个半月，整改不超过 6 个月

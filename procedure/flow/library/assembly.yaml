@@ -1,5 +1,5 @@
 # 首次业主大会. The law fixes 15 days of notice, the owners' votes (linked cases) and 30 days for the filing. The six months are local.
-format: 10
+format: 11
 name: 首次业主大会
 summary: 小区成立业主大会：街道组建筹备组，公告筹备事项，业主表决规约、选举业委会，再备案。
 duration: 筹备组成立后 6 个月内召开会议

@@ -1,5 +1,5 @@
 # 街道经费报销, for a street's own staff. It follows no published rule: the posts, the limit and the periods are suggestions.
-format: 10
+format: 11
 name: 街道经费报销
 summary: 街道的工作人员凭票据报销。
 duration: 约 2 周

@@ -1,6 +1,6 @@
 # 联席会议: one meeting that a street calls, from the topics to the last task. Members without an account are asked and answered for by
 # the street. The quorum and the periods are defaults.
-format: 10
+format: 11
 name: 联席会议
 summary: 街道召集部门、社区和驻区单位共商议题，会签纪要，分解任务，完成后公开结果。
 duration: 发起至纪要会签约 1 个月；任务期限以纪要为准

@@ -1,6 +1,6 @@
 # 协商议事 (四民工作法): residents raise a matter, talk it over, see it done and judge it. The law fixes the Party organisation's study, the
 # notice and the majorities of a meeting, and 15 days of display. All other periods are defaults.
-format: 10
+format: 11
 name: 协商议事
 summary: 民事民提、民事民议、民事民办、民事民评：居民提出议题，社区组织协商，公开后实施，完成后由居民评议。
 duration: 议定并公开约 1 个月，须会议表决的另需 10 日以上；实施时间以计划为准

@@ -1,5 +1,5 @@
 # 居委会经费报销, by the rules of 上海市普陀区长寿路街道 (2017): they give the posts, their order and the limit of 2,000 yuan, and no periods.
-format: 10
+format: 11
 name: 居委会经费报销
 summary: 社区的工作人员凭票据报销居委会的经费。
 duration: 约 3 周

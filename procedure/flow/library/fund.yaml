@@ -1,6 +1,6 @@
 # 惠民资金: one project of a community, from what is left of its yearly sum to the audit. The law fixes the notice and the majorities of
 # the residents' meetings, and 15 days of display for their decisions and for public money. The sum itself is no figure of this file.
-format: 10
+format: 11
 name: 惠民资金
 summary: 社区使用惠民资金（党组织服务群众经费）实施项目：征集意见、民主议定、审核公示、验收报销、公开账目。
 duration: 发起至区级备案约 2 个月；实施时间以计划为准

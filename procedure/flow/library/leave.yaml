@@ -1,5 +1,5 @@
 # 请假. No national rule says who approves how many days: the limit of one day and the periods are suggestions.
-format: 10
+format: 11
 name: 请假
 summary: 街道和社区的工作人员请假，可事后补办手续。
 duration: 1 至 2 个工作日

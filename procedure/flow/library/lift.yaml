@@ -1,5 +1,5 @@
 # 既有住宅加装电梯. The Civil Code fixes the owners' vote, which is a linked case. The display, the joint review and its bureaus are local.
-format: 10
+format: 11
 name: 既有住宅加装电梯
 summary: 业主申请加装电梯：本单元业主表决，方案公示，三个部门联合审查，施工后验收、登记。
 duration: 发起至联合审查约 3 个月；施工时间视进度而定

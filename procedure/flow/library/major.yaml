@@ -1,6 +1,6 @@
 # 重大事项报告: a community's Party secretary asks before what is planned, and reports what has happened. What it is about is read only
 # by those who decide; nothing is published. No law fixes the kinds or the periods.
-format: 10
+format: 11
 name: 重大事项报告
 summary: 社区党组织书记向街道党工委报告重大事项：计划事项事前请示，突发事件立即报告，办理后报告结果。
 duration: 街道 2 个工作日内批示，突发事件 2 小时内

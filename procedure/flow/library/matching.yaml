@@ -1,6 +1,6 @@
 # 三个清单对接: one need finds its resources and becomes a project. It stands under one name in all three registers. No law fixes
 # these periods.
-format: 10
+format: 11
 name: 三个清单对接
 summary: 社区报送需求，街道匹配资源，双方确认后立项，完成后由居民评价并销号。
 duration: 约 15 个工作日立项；实施时间以计划为准

@@ -1,7 +1,7 @@
 # 发展党员, by 中国共产党发展党员工作细则 as revised in 2026. It fixes the periods and both majorities, which are of all who may vote,
 # not of those present. Only the candidate's name is published, in the display before he becomes a 发展对象.
 # The waits count from the days that are entered, so a file that began on paper is entered with its true days and waits only for the rest.
-format: 10
+format: 11
 name: 发展党员
 summary: 从入党申请到转正：谈话、培养一年、公示、政审预审、支部大会、党工委审批、预备期一年。
 duration: 至少 2 年

@@ -1,6 +1,6 @@
 # 结对共建: a community and one unit, from the agreement to its end, a year at a time. The unit has no account: the street records
 # what it says. No law fixes these periods. The checks and the end of the term count from the day of signing, however late it is entered.
-format: 10
+format: 11
 name: 结对共建
 summary: 社区党组织与一家机关或驻区单位的党组织结对，签订协议、制定计划，每半年检查一次，每年互相评价。
 duration: 备案约 1 个月；协议期 1 至 3 年

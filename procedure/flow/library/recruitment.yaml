@@ -1,6 +1,6 @@
 # 社区工作者招录: one round of a street, which the district conducts. The case holds numbers and dates; applications, marks and medical
 # findings stay outside. Only those who are to be hired are named, in the order of their numbers.
-format: 10
+format: 11
 name: 社区工作者招录
 summary: 街道报送需求，区级核岗、公告、考试、考察、公示后聘用，培训后到社区上岗。
 duration: 发起至上岗约 3 至 4 个月，试用期不超过 6 个月

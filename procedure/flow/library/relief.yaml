@@ -1,7 +1,7 @@
 # 临时救助 under the 社会救助法, which sets no amount or period. The limit of 2,000 yuan and the periods are those of 邹平 (2018); once a year
 # for one cause is the rule of 喀什地区. A repeated application is put to a clerk, not refused by the form: that would tell anybody who
 # has applied.
-format: 10
+format: 11
 name: 临时救助
 summary: 突遇困难的居民申请一次性救助：小额由街道审批，大额报民政部门，紧急的先行救助，事后补充说明。
 duration: 小额救助的调查、审批、发放共 3 个工作日，另加评议和公示；紧急的 24 小时内先行救助

@@ -1,6 +1,6 @@
 # 我要报事: what a resident reports goes up from level to level while his own clock runs on. A complaint passes the levels by and goes to
 # the district's hotline. No national law fixes these periods: they are those of cities' rules, or product defaults.
-format: 10
+format: 11
 name: 我要报事
 summary: 居民反映的问题由网格、社区、街道、区逐级办理，限时答复并回访。
 duration: 自登记起 5 个工作日，紧急的 24 小时

@@ -1,6 +1,6 @@
 # 四议两公开 in an urban community. The figures of the Party members' meeting are those of village rules, where 半数以上 includes the half.
 # The law on residents' committees fixes the residents' meetings and 15 days of display.
-format: 10
+format: 11
 name: 四议两公开
 summary: 社区重大事项：党组织提议、两委商议、党员大会审议、居民（代表）会议决议，决议和实施结果均予公开。
 duration: 发起至决议公开期满约 2 个月；实施时间以计划为准

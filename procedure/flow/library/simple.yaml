@@ -1,5 +1,5 @@
 # The smallest procedure, for whoever begins one of his own. It has no description, which would be wrong after the first edit.
-format: 10
+format: 11
 name: 一般申请
 summary: ""
 prefix: SQ

@@ -1,7 +1,7 @@
 # 最低生活保障 under the 社会救助法, where the province has given the street the power to confirm. That law sets no period: these are those
 # of 郑州市中原区, and the standard is no figure of this file. Only the applicant's name, the size of the household and the amount are
 # published. The verified income is private, but follows from the amount and the standard.
-format: 10
+format: 11
 name: 最低生活保障
 summary: 困难家庭申请低保：街道调查、公示、确认，书面告知结果，此后定期核查。
 duration: 受理后 25 个工作日，特殊情况 40 个工作日

@@ -1,6 +1,6 @@
 # 满意度调查: a street asks residents about one service. The sample and the anonymous sheets stay outside; the case holds the totals of
 # the whole survey, so no community and no person is ranked. No law fixes a figure here.
-format: 10
+format: 11
 name: 满意度调查
 summary: 街道就一项工作向居民开展无记名调查，公布总体结果，整改居民反映的问题。
 duration: 调查期自定；截止后约 10 个工作日公布结果

@@ -1,7 +1,7 @@
 # 组织关系转接: a member leaves a community's Party organisation for another, in the district or outside. The case ends with the receipt,
 # or lapses with the letter; a new letter is a new case. Sources differ on how long a letter holds.
 # The letter names the member through the title of the case, which never reaches the workflow.
-format: 10
+format: 11
 name: 组织关系转接
 summary: 党员的组织关系从社区转出：支部审核，街道开具介绍信，对方接收后出具回执。
 duration: 本区内约 15 个工作日；介绍信 90 日内有效

@@ -1,6 +1,6 @@
 # 我要报事 for a street without the district's hotline. The street's head takes complaints and what his office cannot solve. The office
 # calls back, except after its own work and after a complaint. The periods are product defaults.
-format: 10
+format: 11
 name: 我要报事
 summary: 居民反映的问题由网格、社区、街道逐级办理，限时答复并回访。
 duration: 自登记起 5 个工作日，紧急的 24 小时

@@ -28,13 +28,20 @@ type Column struct {
 	field string
 }
 
-// Table collects forms, which may be of different versions. A field keeps the title of the first form that has it.
+// Table collects forms, which may be of different versions. A field keeps the title of the first form that has it,
+// and has a column for each unit and type that it has had.
 type Table struct {
 	unitName func(code string) string
 	layouts  []*layout
 	columns  []Column
-	indexes  map[string]int // of columns, by path
+	indexes  map[columnKey]int
 	rows     []row
+}
+
+// columnKey is the same for the values that may stand in one column.
+type columnKey struct {
+	path, unit      string
+	isNumber, isDay bool
 }
 
 type row struct {
@@ -44,7 +51,7 @@ type row struct {
 
 // New returns an empty table. unitName returns the name of a unit.
 func New(unitName func(code string) string) *Table {
-	return &Table{unitName: unitName, indexes: map[string]int{}}
+	return &Table{unitName: unitName, indexes: map[columnKey]int{}}
 }
 
 // AddColumns adds the columns of a form, but no row.
@@ -69,7 +76,7 @@ func (t *Table) Add(form Form) error {
 
 	cells := make([]any, len(t.columns))
 	for _, leaf := range l.leaves {
-		cells[t.indexes[leaf.path]] = l.cell(leaf, leaf.valueIn(values))
+		cells[t.indexes[l.key(leaf)]] = l.cell(leaf, leaf.valueIn(values))
 	}
 	t.rows = append(t.rows, row{cells: cells, hidden: form.Hidden})
 	return nil
@@ -90,13 +97,13 @@ func (t *Table) findLayout(form Form) (*layout, error) {
 	t.layouts = append(t.layouts, l)
 
 	for _, leaf := range l.leaves {
-		if _, isKnown := t.indexes[leaf.path]; isKnown {
+		if _, isKnown := t.indexes[l.key(leaf)]; isKnown {
 			continue
 		}
-		t.indexes[leaf.path] = len(t.columns)
+		t.indexes[l.key(leaf)] = len(t.columns)
 		t.columns = append(t.columns, Column{
 			Title: cmp.Or(l.heading(leaf), leaf.path),
-			IsDay: leaf.schema.Format == "date",
+			IsDay: l.key(leaf).isDay,
 			field: leaf.steps[0],
 		})
 	}

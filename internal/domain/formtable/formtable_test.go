@@ -45,3 +45,25 @@ func TestFormsBecomeTypedCells(t *testing.T) {
 	}, table.Row(0))
 	require.Equal(t, []any{0.01, nil, HiddenCell, nil, nil, nil, nil, nil, nil, "是"}, table.Row(1))
 }
+
+func TestAFieldThatChangesItsUnitOrTypeGetsAnotherColumn(t *testing.T) {
+	t.Parallel()
+	table := New(nil)
+	for _, form := range []struct{ field, ui, value string }{
+		{field: `"type": "integer", "unit": "天"`, value: "2"},
+		{field: `"type": "integer", "unit": "小时"`, value: "16"},
+		{field: `"type": "integer", "unit": "天", "places": 1`, value: "15"},
+		{field: `"type": "integer"`, ui: `{"widgets": {"n": "money"}}`, value: "350"},
+		{field: `"type": "string", "format": "date"`, value: `"2027-01-05"`},
+		{field: `"type": "string"`, value: `"半天"`},
+	} {
+		schema := `{"properties": {"n": {"title": "投入", ` + form.field + `}}}`
+		values := `{"n": ` + form.value + `}`
+		require.NoError(t, table.Add(Form{Schema: []byte(schema), UI: []byte(form.ui), Values: []byte(values)}))
+	}
+
+	require.Len(t, table.Columns(), 5)
+	require.Equal(t, "投入（小时）", table.Columns()[1].Title)
+	require.Equal(t, []any{nil, 16.0, nil, nil, nil}, table.Row(1))
+	require.Equal(t, []any{1.5, nil, nil, nil, nil}, table.Row(2))
+}

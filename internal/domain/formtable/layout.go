@@ -16,6 +16,7 @@ import (
 // fieldSchema is what a table needs of the JSON Schema of a field.
 type fieldSchema struct {
 	Title, Format, Unit string
+	Type                any // a name, or a list of names
 	Places              int // the decimal places of a fixed-point number
 	Required            []string
 	Properties          map[string]fieldSchema
@@ -107,12 +108,21 @@ func (l *layout) addMembers(object leaf, order []string) {
 
 func (l *layout) isMoney(path string) bool { return l.widgets[path] == string(procedure.FieldMoney) }
 
+func (l *layout) key(f leaf) columnKey {
+	if l.isMoney(f.path) {
+		return columnKey{path: f.path, unit: "元", isNumber: true}
+	}
+	return columnKey{
+		path:     f.path,
+		unit:     f.schema.Unit,
+		isNumber: f.schema.Type == "integer",
+		isDay:    f.schema.Format == "date",
+	}
+}
+
 // heading returns the title of a leaf's column, with the unit of its numbers.
 func (l *layout) heading(f leaf) string {
-	title, unit := strings.Join(f.titles, " · "), f.schema.Unit
-	if l.isMoney(f.path) {
-		unit = "元"
-	}
+	title, unit := strings.Join(f.titles, " · "), l.key(f).unit
 	if unit == "" || strings.Contains(title, "（"+unit) {
 		return title
 	}

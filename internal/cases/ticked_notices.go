@@ -23,7 +23,7 @@ func (s *Service) FillNoticeList(
 			return []string{ended}, nil
 		}
 		notices, err := s.CaseNotices(ctx, loaded.Case.Number)
-		n, found := findDisplay(notices)
+		n, found := findLatestNotice(notices)
 		if err != nil || !found {
 			return []string{"尚未公示"}, err
 		}
@@ -31,8 +31,8 @@ func (s *Service) FillNoticeList(
 			return []string{"公示" + n.StateLabel()}, nil
 		}
 
-		if page := ObjectionPage(loaded.proc, n.Notice); page != "" {
-			n.Link = origin + page
+		if s.TakesObjections(loaded.Case, n.Notice) {
+			n.Link = origin + ObjectionPage(loaded.proc, n.Notice)
 		}
 		n.Wording, err = s.loadWording(ctx, loaded.proc, n.What)
 		listed = append(listed, n)
@@ -76,13 +76,9 @@ func (s *Service) loadWording(ctx context.Context, p procedure.Procedure, line s
 	return noticedoc.Wording{Text: l.Show.Text, Quotes: quotes}, nil
 }
 
-// findDisplay returns the latest of a case's notices that has a period of display or, without one, the latest notice.
-// Correction notices go with the notice that they correct.
-func findDisplay(notices []record.Notice) (noticedoc.Listed, bool) {
+// findLatestNotice returns the latest of a case's notices. Correction notices go with the notice that they correct.
+func findLatestNotice(notices []record.Notice) (noticedoc.Listed, bool) {
 	originals := slicex.Filter(notices, func(n record.Notice) bool { return n.Corrects == "" })
-	if displays := slicex.Filter(originals, func(n record.Notice) bool { return n.Until != "" }); len(displays) > 0 {
-		originals = displays
-	}
 	if len(originals) == 0 {
 		return noticedoc.Listed{}, false
 	}

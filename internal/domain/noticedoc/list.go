@@ -96,23 +96,29 @@ func ListOf(notices []Listed, units record.Tree) (list List, err error) {
 	periods := record.AppendOnce(nil, slicex.Map(notices, Listed.period)...)
 	signers := record.AppendOnce(nil, slicex.Map(notices, signerOf)...)
 
+	verb, period := "公示", "公示期"
+	hasPeriods := slices.ContainsFunc(notices, func(n Listed) bool { return n.Until != "" })
+	if !hasPeriods { // as the notices of decisions
+		verb, period = "公布", "公布日期"
+	}
+
 	list = List{
-		Title:    "公示名单",
-		Lead:     fmt.Sprintf("现将以下%d件予以公示，公示期见各行。", len(notices)),
+		Title:    verb + "名单",
+		Lead:     fmt.Sprintf("现将以下%d件予以%s，%s见各行。", len(notices), verb, period),
 		HasCodes: slices.ContainsFunc(notices, func(n Listed) bool { return n.Link != "" }),
 		Signed:   strings.Join(signers, "\n"),
 	}
 	if len(titles) == 1 {
-		list.Title = strings.TrimSuffix(strings.TrimSuffix(titles[0], "名单"), "公示") + "公示名单"
+		list.Title = strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(titles[0], "名单"), "公示"), verb) + list.Title
 	}
 	if len(periods) == 1 {
-		list.Lead = fmt.Sprintf("现将以下%d件予以公示。公示期：%s。", len(notices), periods[0])
+		list.Lead = fmt.Sprintf("现将以下%d件予以%s。%s：%s。", len(notices), verb, period, periods[0])
 	}
-	list.Objects = describeObjecting(signers, list.HasCodes)
+	list.Objects = describeObjecting(signers, hasPeriods, list.HasCodes)
 
 	var details []detail
 	if len(periods) > 1 {
-		details = append(details, detail{"公示期", Listed.period})
+		details = append(details, detail{period, Listed.period})
 	}
 	if len(signers) > 1 {
 		details = append(details, detail{"公示单位", signerOf})
@@ -198,10 +204,13 @@ func (n Listed) period() string {
 	return from + "至" + day(until)
 }
 
-func describeObjecting(signers []string, hasCodes bool) string {
+func describeObjecting(signers []string, hasPeriods, hasCodes bool) string {
 	whom := "该行的公示单位"
 	if len(signers) == 1 {
 		whom = signers[0]
+	}
+	if !hasPeriods {
+		return "如有异议，请向" + whom + "反映。"
 	}
 	if hasCodes {
 		return "如有异议，请在公示期内按序号扫描文后的二维码提出，或向" + whom + "反映。"

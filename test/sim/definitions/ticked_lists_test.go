@@ -156,6 +156,22 @@ func TestOnePosterHasTheNoticesOfTheTickedCases(t *testing.T) {
 	})
 }
 
+func TestAPosterHasTheLatestNotice(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		r := fileSmallRelief(w, false)
+		r.propose(t, r.clerk)
+		var list caseapi.NoticeList
+		r.clerk.Post("/documents/notice-list", ticked(r.Case)).Into(&list)
+		require.Contains(t, list.HTML, "拟给予")
+		require.NotContains(t, list.HTML, "data:image/png", "the period for objections is over")
+
+		sim.AgreeAt(r.Case, "small")
+		r.clerk.Post("/documents/notice-list", ticked(r.Case)).Into(&list)
+		sim.RequireWords(t, list.HTML, "临时救助确认决定公布名单", "确认给予")
+		require.NotContains(t, list.HTML, "公示期")
+	})
+}
+
 func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		e := newElders(w)

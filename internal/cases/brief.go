@@ -120,6 +120,8 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 			brief.Fields = current.listUnseenFields(d.Filing, seen)
 		}
 		warnings := listWarnings(d, t.Task, stage, s.Intakes[current.Case.Kind].WarnsOnly)
+		ofMoney := listMoneyWarnings(current.proc, t.Task, d.Warnings, d.Filing.Warnings)
+		warnings = record.AppendOnce(warnings, ofMoney...)
 		aboutClerks, err := s.explainMoveFromClerk(ctx, current, t.Task)
 		if err != nil {
 			return err

@@ -190,20 +190,35 @@ func (s *Service) hasMoneyWarning(ctx context.Context, loaded Loaded, t record.T
 	if err != nil {
 		return false, err
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
-	concernsTask := func(d AnswerDoubt) bool { return !stage.CanPay() || !money.IsDoubt(d.Code) } // see listWarnings
-	if slices.ContainsFunc(doubts, concernsTask) {
-		return true, nil
-	}
 
 	filing, err := s.Reader.CaseFiling(ctx, loaded.Case.Number)
 	if err != nil {
 		return false, err
 	}
 	ofFiling, err := s.loadWarnings(ctx, loaded, filing)
-	return slices.ContainsFunc(ofFiling, func(f procedure.Finding) bool {
-		return slices.Contains(loaded.proc.TypedMoney(), f.RootField()) && !slices.Contains(hidden, f.RootField())
-	}), err
+	isShown := func(f procedure.Finding) bool { return !slices.Contains(hidden, f.RootField()) }
+	return len(listMoneyWarnings(loaded.proc, t, doubts, slicex.Filter(ofFiling, isShown))) > 0, err
+}
+
+// listMoneyWarnings returns the standing doubts and the application's warnings about money, for which a task of a
+// designed procedure is answered singly. The task shows them.
+func listMoneyWarnings(
+	p procedure.Procedure, t record.Task, doubts []AnswerDoubt, ofFiling []procedure.Finding,
+) procedure.Findings {
+	stage, _ := p.Stage(t.Stage)
+	if p.Definition == "" || (!stage.CanPay() && len(listBatchAnswers(p, t)) == 0) {
+		return nil
+	}
+
+	found := procedure.Findings(slicex.Filter(ofFiling, func(f procedure.Finding) bool {
+		return !f.Doubt && slices.Contains(p.TypedMoney(), f.RootField())
+	}))
+	for _, doubt := range doubts {
+		if !stage.CanPay() || !money.IsDoubt(doubt.Code) { // each payment is judged anew
+			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
+		}
+	}
+	return found
 }
 
 // checkBatch refuses an answer from a batch if its row would no longer be the same. The workflow compares the form once

@@ -133,6 +133,8 @@ type CaseRow struct {
 	Left  *procedure.TimeLeft `json:"left,omitempty" doc:"the time left until the nearest deadline, in that deadline's unit"`
 	Stuck []string            `json:"stuck,omitempty" doc:"the reasons why an open case is stuck, in words"`
 
+	Begins string `json:"begins,omitempty" doc:"the civil day of the beginning, if the case waits for something to begin; pages show it instead of next_day"`
+
 	StuckCauses []record.Focus `json:"-"` // the codes behind Stuck
 
 	Own           *OwnStep `json:"own,omitempty" doc:"the most pressing task of the units that the session oversees; in lists with held_by, and else for an overdue case unless late_elsewhere"`
@@ -167,6 +169,14 @@ func withAwaitedParty(p procedure.Procedure, w record.Wait) record.Wait {
 	return w
 }
 
+// findBeginning returns the day on which the thing that a case waits for begins, or "" if it waits for an end.
+func findBeginning(p procedure.Procedure, w record.Wait) string {
+	if _, begins := p.Beginnings[w.What]; !begins || w.Until == nil {
+		return ""
+	}
+	return calendar.DateOf(*w.Until).String()
+}
+
 func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []WaitView {
 	views := make([]WaitView, len(waits))
 	for i, w := range waits {
@@ -174,9 +184,7 @@ func waitViews(p procedure.Procedure, waits []record.Wait, now time.Time) []Wait
 		if party, named := p.Awaits[w.What]; named {
 			views[i].Party = &party
 		}
-		if _, begins := p.Beginnings[w.What]; begins && w.Until != nil {
-			views[i].Begins = calendar.DateOf(*w.Until).String()
-		}
+		views[i].Begins = findBeginning(p, w)
 		if w.Closed == nil && w.Until != nil {
 			views[i].Left = procedure.DaysLeft(*w.Until, now)
 		}
@@ -305,6 +313,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
 			row.showWait(withAwaitedParty(kind, waits[i]), s.Clock.Now())
+			row.Begins = findBeginning(kind, waits[i])
 		}
 		row.StuckCauses = stuckCauses(c, stuck[c.Number])
 		for _, cause := range row.StuckCauses {

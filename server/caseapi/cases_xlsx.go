@@ -88,7 +88,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			segment,
 			c.NextTitle,
 			describeNextHolder(c),
-			c.NextDay,
+			cmp.Or(row.Begins, c.NextDay),
 			caseWarning(row.WithOwnStep(), filter.Now),
 			c.UnitName,
 			cases.StreetOf(units, c.Unit),

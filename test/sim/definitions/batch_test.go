@@ -100,6 +100,13 @@ func TestBatch_AllowancesAreApprovedAndPaidWithOneDayAndOneVoucher(t *testing.T)
 			require.Equal(t, c.Number, files[0].Case)
 		}
 
+		var list record.Page[cases.CaseRow]
+		var detail cases.CaseDetail
+		payer.Get("/cases?text=" + filed[0].Number).Into(&list)
+		payer.Get("/cases/" + filed[0].Number).Into(&detail)
+		require.NotEmpty(t, list.Items[0].Begins)
+		require.Equal(t, detail.Waits[len(detail.Waits)-1].Begins, list.Items[0].Begins, "the day of the next check")
+
 		w.Advance(w.Now().AddDate(1, 0, 2))
 		_, yearly := batchRow(t, filed[0], "alive")
 		require.Nil(t, yearly.Batch, "the stage has a form for each case")
@@ -135,6 +142,24 @@ func TestBatch_AWarnedPaymentIsAnsweredSingly(t *testing.T) {
 
 		require.True(t, sim.Act(payer, row.Task.ID, tickedAnswer(row, procedure.Paid)).Says("task.singly"))
 		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{}).Must()
+	})
+}
+
+func TestBatch_TheTaskShowsTheWarningForWhichItIsAnsweredSingly(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		r := fileSmallRelief(w, true)
+		advance := sim.Reply{Attach: true, Form: sim.Object{"advanced": 1000_00}}
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, advance).Must()
+		r.propose(t, r.clerk)
+
+		head, row := batchRow(t, r.Case, "small")
+		var detail cases.CaseDetail
+		head.Get("/cases/" + r.Number).Into(&detail)
+		task, _ := slicex.Find(detail.Tasks, func(task cases.TaskView) bool { return task.ID == row.Task.ID })
+		require.NotEmpty(t, row.Batch.Singly)
+		require.NotEmpty(t, detail.Warnings)
+		require.Contains(t, slicex.Map(task.Brief.Findings, func(f procedure.Finding) string { return f.Code }),
+			detail.Warnings[0].Code)
 	})
 }
 

@@ -25,12 +25,14 @@ interface DueProps {
   suspended?: object | boolean;
   /** The day by which a task without a deadline is expected. */
   expected?: string;
+  /** The day on which the next step begins, if the case waits for that. */
+  begins?: string;
   /** Nobody waits for the task. */
   optional?: boolean;
 }
 
 /** Shows the time left until a deadline, as worded by the server, and the due date with its weekday. */
-export function DueTag({ day, due, left, card, paused, suspended, expected, optional }: DueProps) {
+export function DueTag({ day, due, left, card, paused, suspended, expected, begins, optional }: DueProps) {
   const today = useToday();
   const year = today.slice(0, 4);
   const limit = dueToday(day, due, today) ? "当天" : "前";
@@ -42,6 +44,9 @@ export function DueTag({ day, due, left, card, paused, suspended, expected, opti
   }
   if (optional) {
     return <span className="due due-none">按需办理</span>;
+  }
+  if (begins) {
+    return <span className="due due-none">{shortDay(begins, year)}起</span>;
   }
   if (expected) {
     return (

@@ -55,7 +55,7 @@ export function TimeLeftCell({ of: c }: { of: Case }) {
       </span>
     );
   }
-  return <DueTag day={c.next_day} left={c.left} card={c.card} paused={c.paused} />;
+  return <DueTag day={c.next_day} begins={c.begins} left={c.left} card={c.card} paused={c.paused} />;
 }
 
 /**

@@ -47,7 +47,14 @@ export function StartedList({ text }: { text?: string }) {
                 {c.closed_at ? (
                   <span className="muted">{c.result || "已结束"}</span>
                 ) : (
-                  <DueTag day={c.next_day} left={c.left} card={c.card} paused={c.paused} suspended={c.suspended} />
+                  <DueTag
+                    day={c.next_day}
+                    begins={c.begins}
+                    left={c.left}
+                    card={c.card}
+                    paused={c.paused}
+                    suspended={c.suspended}
+                  />
                 )}
               </div>
               <div className="task-button">

@@ -167,7 +167,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	}
 
 	lines := table.Sheet{
-		Name:  "管理记录",
+		Name:  "操作日志",
 		Texts: []float64{8, 20, 14, 26, 16, 10, 24, 18, 18, 50},
 		Heads: []any{
 			"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要",
@@ -198,7 +198,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	}
 
 	record.NoteExport(ctx, record.AuditEntry{What: "导出操作日志", Name: fmt.Sprintf("%d 条", len(page.Items))}, nil)
-	return rest.Workbook(ctx, "管理记录 "+s.Clock.Today(), sheets, "时间")
+	return rest.Workbook(ctx, "操作日志 "+s.Clock.Today(), sheets, "时间")
 }
 
 func formatChanges(d record.AuditEntry) string {

@@ -43,7 +43,7 @@ type MeRights struct {
 	Operate  bool `json:"operate" doc:"whether the session may act on stuck work (运行监控)"`
 	KeepList bool `json:"keep_list" doc:"whether the session may import the list of its own district"`
 	Buy      bool `json:"buy" doc:"whether the session may register contracts on services"`
-	Audit    bool `json:"audit" doc:"whether the session may read the record of what is done outside of cases (管理记录)"`
+	Audit    bool `json:"audit" doc:"whether the session may read the record of what is done outside of cases (操作日志)"`
 }
 
 // OwnSession is one of the caller's sessions.

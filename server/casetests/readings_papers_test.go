@@ -37,7 +37,7 @@ func TestTheAuditorFindsWhoHasTakenAPaper(t *testing.T) {
 	workbook := mustGet(t, w.As("auditor"), "/deeds.xlsx?kind=reading&person=operator")
 	book, err := excelize.OpenReader(bytes.NewBufferString(workbook))
 	require.NoError(t, err)
-	rows, err := book.GetRows("管理记录")
+	rows, err := book.GetRows("操作日志")
 	require.NoError(t, err)
 	require.Contains(t, rows[len(rows)-1], "operator")
 }

@@ -26,7 +26,7 @@ func (c Config) Check(server, worker bool) error {
 		errs = append(errs, CheckListen("GONGZHI_METRICS_LISTEN", c.MetricsListen))
 	}
 	if c.RecordDays != "" && c.AuditRetention() < minAuditDays*24*time.Hour {
-		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数：%d（六个月）至 36500", minAuditDays))
+		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是操作日志保存的天数：%d（六个月）至 36500", minAuditDays))
 	}
 
 	_, _, sendersErr := c.Senders(nil)

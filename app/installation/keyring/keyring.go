@@ -219,7 +219,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 		}
 	}
 
-	return fmt.Sprintf("已放弃 %d 个%s，并写入管理记录。%s", len(lost), kind.Title, kind.Loss), nil
+	return fmt.Sprintf("已放弃 %d 个%s，并写入操作日志。%s", len(lost), kind.Title, kind.Loss), nil
 }
 
 // SettingReader reads the settings of a database, or of a backup's manifest.

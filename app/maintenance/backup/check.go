@@ -176,7 +176,7 @@ func (c *backupCheck) checkHashChains(ctx context.Context, s *stores.Store) {
 		c.addError("记录：%w。是哪些，见命令 verify all", err)
 		return
 	}
-	c.printf("记录：全部办件的记录链和管理记录都完整")
+	c.printf("记录：全部办件的记录链和操作日志都完整")
 }
 
 // checkLedgers adds an error if a poll's ledger contradicts its checkpoints. If unlocked is false (no ballot key), it

@@ -54,7 +54,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	}
 
 	auditEntries, err := s.VerifyAuditLog(ctx)
-	judge("管理记录", auditEntries, err)
+	judge("操作日志", auditEntries, err)
 	wrongRecords := wrong
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
 	var unusable error
@@ -62,7 +62,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 		files, unusable = verifyFiles(ctx, s, filesAt, cfg, say)
 	}
 
-	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, auditEntries.Events, files)
+	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条操作日志，%s\n", len(numbers), events, auditEntries.Events, files)
 	switch {
 	case wrongRecords > 0:
 		return errors.Join(fmt.Errorf("有 %d 处缺少或者被改动过", wrong), unusable)

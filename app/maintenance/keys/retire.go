@@ -152,7 +152,7 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 			return err
 		}
 
-		r.printf("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。",
+		r.printf("%s已停用，并写入操作日志。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。",
 			name)
 	}
 

@@ -71,7 +71,7 @@ func TestFirstAccounts(t *testing.T) {
 
 	said, err := run("", "verify", "deeds")
 	require.NoError(t, err)
-	require.Contains(t, said, "管理记录：5 条记录", "three units, an account and its post")
+	require.Contains(t, said, "操作日志：5 条记录", "three units, an account and its post")
 	s, err := stores.Open(t.Context(), store.Options{URL: url})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, s.Close()) }()

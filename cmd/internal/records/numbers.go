@@ -75,5 +75,5 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 	if err != nil {
 		return "", fmt.Errorf("编号均未改动：%w", err)
 	}
-	return strings.Join(slicex.Map(stated, describe), "\n") + "\n改动已写进管理记录。没有声明的各类照旧跳号", nil
+	return strings.Join(slicex.Map(stated, describe), "\n") + "\n改动已写进操作日志。没有声明的各类照旧跳号", nil
 }

@@ -170,7 +170,7 @@ func verifyCommand(url string) *cobra.Command {
 				if err != nil {
 					return err
 				}
-				return printVerification(c.OutOrStdout(), "管理记录", v)
+				return printVerification(c.OutOrStdout(), "操作日志", v)
 			})
 		},
 	}))

@@ -83,7 +83,7 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   roll: "查阅名单",
   reading: "查阅办件",
   retention: "保存期限",
-  export: "导出档案",
+  export: "导出",
   indicators: "指标",
   register: "台账",
   definition: "事项设计",

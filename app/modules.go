@@ -24,6 +24,7 @@ import (
 	"gongzhi/server/module"
 	"gongzhi/server/notifyapi"
 	"gongzhi/server/opsapi"
+	"gongzhi/server/payments"
 	"gongzhi/server/reporting"
 	"gongzhi/server/residents"
 	"gongzhi/server/systems"
@@ -271,6 +272,7 @@ func (c *services) assemble(list []feature) error {
 			Clock:      c.clock,
 			Topics:     topicsOf(c.features),
 		}).Module(),
+		payments.New(payments.Deps{Access: c.access, Cases: c.cases, Sources: module.Payments(c.features)}).Module(),
 		admitted,
 		admin.New(admin.Deps{
 			Access:    c.access,

@@ -89,6 +89,8 @@ type CorrectedFields struct {
 	Opinions []CorrectedOpinion `json:"opinions,omitempty"`
 	// Monetary is set if the correction changes one of the procedure's Amounts or Payees.
 	Monetary bool `json:"monetary,omitempty"`
+	// Transfer is set if it records a return or a repeated payment. Such a correction changes no field.
+	Transfer *Transfer `json:"transfer,omitempty"`
 }
 
 // CorrectedOpinion names an answer whose opinion, files or earlier day are corrected. It is the payload of
@@ -341,6 +343,9 @@ func describeProposal(e Event, p Proposal) string {
 		return actorPrefix(e) + "请上级确认" + QuoteTitles(p.Titles) + p.Happened.remark() +
 			"。确认后本环节即完成。"
 	}
+	if p.Transfer != nil {
+		return actorPrefix(e) + "登记退票，等待确认：" + p.Transfer.Describe() + "。"
+	}
 	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
 		text += "确认期间，其他待办暂停办理。"
@@ -349,6 +354,13 @@ func describeProposal(e Event, p Proposal) string {
 }
 
 func describeCorrection(e Event, p Corrected) string {
+	switch {
+	case p.Transfer != nil && p.Transfer.IsReturn:
+		return "退票已确认：" + p.Transfer.Describe() + "。"
+	case p.Transfer != nil:
+		return actorPrefix(e) + "登记：" + p.Transfer.Describe() + "。"
+	}
+
 	text := fmt.Sprintf("%s更正%s（第 %d 版）。", actorPrefix(e), QuoteTitles(p.Titles), p.Amends.Version)
 	if p.Proposal != 0 {
 		text = fmt.Sprintf("%s的更正经确认生效（第 %d 版）。", QuoteTitles(p.Titles), p.Amends.Version)

@@ -19,7 +19,17 @@ type Payout struct {
 	Bank     string   // the bank that keeps the account; empty: the stage names none
 	// Reviewed marks the rounds in which the stage's holder reviews the payment and does not make it.
 	Reviewed FieldValue
+
+	// The members below are read only by the lists of payments.
+	Entered EnteredTransfer
+	// Each lists the units of which each gets Amount. A unit that answers Missing is paid again by the same stage.
+	Each string
+	// IsInBook says that a contract's book records the transfers, and the stage's answer does not.
+	IsInBook bool
 }
+
+// EnteredTransfer names the fields in which the payer of a built-in procedure describes her transfer.
+type EnteredTransfer struct{ Payee, Account, Voucher string }
 
 // FieldValue is the condition that a field has a text. The zero value never holds.
 type FieldValue struct{ Field, Is string }

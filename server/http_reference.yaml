@@ -33,7 +33,7 @@ introduction: |
 tags:
   - name: Cases
     description: Start, follow and correct cases. 办件
-    paths: [/cases, /commands, /attachments, /drafts, /preparations, /copies]
+    paths: [/cases, /commands, /attachments, /drafts, /preparations, /copies, /payments]
   - name: Tasks
     description: Find and answer the steps that wait for you. 待办
     paths: [/tasks, /duties, /delegations, /meeting]

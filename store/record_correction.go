@@ -170,7 +170,11 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 		}
 	}
 
-	if !f.c.State.Open() {
+	if p.Transfer != nil {
+		if err := f.foldTransfer(e, *p.Transfer); err != nil {
+			return err
+		}
+	} else if !f.c.State.Open() {
 		f.c.ResultNote = "办结后曾作更正：" + cmp.Or(p.Erratum, "办理结果为办结时的记录，相关内容以更正后的为准") + "。"
 	}
 	return f.applyNewForm(e, p.Amends)

@@ -446,6 +446,7 @@ func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t.State, t.ClosedAt = record.TaskOpen, nil
 	t.WhyClosed, t.DropCause = "", ""
 	t.Superseded = false
+	f.clearReturn(t)
 	t.Answer = procedure.NoAnswer
 	t.Label = ""
 	t.Opinion = ""

@@ -23,6 +23,8 @@ func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err erro
 		switch {
 		case e.Type == procedure.TaskAnswered && !e.Actor.IsSystem():
 			err = o.noteWarnedAnswer(f, e)
+		case e.Type == procedure.CaseCorrected:
+			err = o.noteWarnedRepeat(f, e)
 		case e.Type == procedure.CaseClosed:
 			err = o.noteUnapprovedAdvance(f, e, events)
 		}
@@ -44,6 +46,26 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	if task == nil || !task.value.RecordsPayment() {
 		return err
 	}
+	return o.noteDoubtsOfCommand(f, e, task.value.Task)
+}
+
+// noteWarnedRepeat notes the second transfer of a returned payment, if its command has doubts.
+func (o *outbox) noteWarnedRepeat(f *fold, e procedure.Event) error {
+	made, _ := e.AsCorrected()
+	if made.Transfer == nil {
+		return nil
+	}
+	task, err := f.tasks.get(made.Transfer.Task)
+	if task == nil {
+		return err
+	}
+
+	paid := task.value.Task
+	paid.ActorName = e.Actor.Title()
+	return o.noteDoubtsOfCommand(f, e, paid)
+}
+
+func (o *outbox) noteDoubtsOfCommand(f *fold, e procedure.Event, paid record.Task) error {
 	command, err := commandOf(o.tx, e)
 	if err != nil && !errors.Is(err, sql.ErrNoRows) { // a restored database may lack the command
 		return err
@@ -53,7 +75,7 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	if reason == "" {
 		return nil
 	}
-	return o.addWarnedPayment(f, e, task.value.Task, reason, "疑点见办理记录", command.ToldOfPayment)
+	return o.addWarnedPayment(f, e, paid, reason, "疑点见办理记录", command.ToldOfPayment)
 }
 
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the

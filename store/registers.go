@@ -146,7 +146,7 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 		all = append(all, rows...)
 	}
 
-	return all, nil
+	return all, markUnpaidRows(r.db.Read(ctx), all)
 }
 
 // RegisterRows lists rows, the last written first, a page at a time. The filter's reader limits the rows; the scope
@@ -177,6 +177,9 @@ func (r *Reader) RegisterRows(
 		return page, err
 	}
 
+	if err := markUnpaidRows(r.db.Read(ctx), page.Items); err != nil {
+		return page, err
+	}
 	return page, fillCaseTitles(tx, s, ids, page.Items)
 }
 

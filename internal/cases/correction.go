@@ -240,6 +240,10 @@ func (s *Service) reassess(
 	if ballot := correctedFieldsOf(proposal).Ballot; ballot != 0 {
 		return s.assessRecount(ctx, past, ballot, by)
 	}
+	if moved := correctedFieldsOf(proposal).Transfer; moved != nil {
+		return s.assessTransfer(ctx, past, *moved, by)
+	}
+	past.proposal = proposal.Seq
 
 	proposed, err := s.Reader.Command(ctx, proposal.Command)
 	if err != nil {
@@ -278,7 +282,6 @@ func (s *Service) reassess(
 			"相关内容此后已修改，无需更正。请选择「不予更正」。")
 	}
 
-	past.proposal = proposal.Seq
 	past.sparesNobody = proposed.Correction == nil || !proposed.Correction.AtOnce
 	if first := proposed.Correction; first != nil && !first.ByEffects {
 		past.formerConfirmers = first.Confirmers

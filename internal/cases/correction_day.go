@@ -11,20 +11,19 @@ import (
 )
 
 // A user who answers a task may state that the step really took place on an earlier day (see answer_day.go). This
-// file lets that day be corrected if it was entered wrongly. The day of a designed procedure's payment can also be
-// moved to the day on which it was made again after the bank returned it (see paid.go).
+// file lets that day be corrected if it was entered wrongly.
 
 // CorrectableDay is the earlier day that an answer has named, with the days to which it can be corrected.
 type CorrectableDay struct {
 	Is       calendar.Date `json:"is"`
 	Earliest calendar.Date `json:"earliest" doc:"the first day on which the step can have been taken"`
-	Latest   calendar.Date `json:"latest" doc:"the day on which it was entered, or that of the next step; today for a payment of a designed procedure"`
+	Latest   calendar.Date `json:"latest" doc:"the day on which it was entered, or that of the next step"`
 }
 
 // correctableDay returns the earlier day of an answered task, or nil if it has none. A payment always has a day.
 func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	if p.hasPaid(t) {
-		return &CorrectableDay{Is: answerDay(t), Earliest: p.firstDayOfStep(t), Latest: calendar.DateOf(p.now)}
+		return &CorrectableDay{Is: answerDay(t), Earliest: p.firstDayOfStep(t), Latest: p.lastDayOfPayment(t)}
 	}
 	if t.HappenedOn.IsZero() {
 		return nil
@@ -82,7 +81,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	case day.Before(bounds.Earliest):
 		return nil, errTooEarly(t, bounds.Earliest)
 	case day.After(bounds.Latest) && p.hasPaid(t):
-		return nil, errHappened("day", "「实际办理日期」不能晚于今天。")
+		return nil, errHappened("day", "「实际办理日期」不能晚于"+bounds.Latest.Long()+"。银行退票的，请在「付款」中登记。")
 	case day.After(bounds.Latest):
 		return nil, errHappened("day",
 			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：本环节已于该日登记，或下一环节已于该日办理。")

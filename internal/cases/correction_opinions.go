@@ -23,7 +23,7 @@ type CorrectableOpinion struct {
 	Text  string              `json:"text" doc:"the text of the opinion that is in force"`
 	Files []record.Attachment `json:"files,omitempty" doc:"the files that are attached to the answer, and not marked as wrong"`
 	Day   *CorrectableDay     `json:"day,omitempty" doc:"the earlier day that the answer has named, and its limits; absent if it has named none, unless it records a payment of a designed procedure"`
-	Pays  bool                `json:"pays,omitempty" doc:"whether the answer records a payment of a designed procedure; an opinion can then be added, and the day be moved up to today"`
+	Pays  bool                `json:"pays,omitempty" doc:"whether the answer records a payment of a designed procedure; an opinion can then be added"`
 
 	Public bool `json:"public,omitempty" doc:"whether a public notice may quote the opinion"`
 }

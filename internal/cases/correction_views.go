@@ -143,6 +143,7 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 func (p casePast) correctionRecord(e, proposal procedure.Event, opinions map[int64]string) CorrectionRecord {
 	changes := p.describeChanges(procedure.FormBefore(p.stored, e.Seq), e.Fields, p.hidden)
 	changes = append(changes, describeRecount(correctedFieldsOf(e))...)
+	changes = append(changes, describeTransfer(correctedFieldsOf(e))...)
 	readable := slices.DeleteFunc(correctedFieldsOf(e).Opinions, p.withholdsCorrected)
 	changes = append(changes, describeOpinions(p.stored[:e.Seq], readable, opinions)...)
 	return CorrectionRecord{Seq: e.Seq, At: e.At, By: proposal.Actor.Title(), Reason: proposal.Note, Changes: changes}
@@ -279,6 +280,7 @@ func (s *Service) previewImpact(
 	preview.OK, preview.AffectsResult = true, impact.AffectsResult
 	preview.Changes = append(loaded.describeChanges(current, impact.form, hidden),
 		describeRecount(impact.CorrectedFields)...)
+	preview.Changes = append(preview.Changes, describeTransfer(impact.CorrectedFields)...)
 	preview.Changes = append(preview.Changes, impact.opinionChanges...)
 	loaded.reading(ctx).noteChanges(preview.Changes)
 	preview.Findings = append(preview.Findings, impact.warnings...)

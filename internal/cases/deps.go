@@ -14,6 +14,7 @@ import (
 	"gongzhi/internal/domain/awaited"
 	"gongzhi/internal/domain/document"
 	"gongzhi/internal/domain/money"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/domain/vacancy"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -189,6 +190,10 @@ type Lists interface {
 	OwnShares(
 		ctx context.Context, s record.Scope, f record.CaseFilter, numbers []string,
 	) (map[string]record.OwnShare, error)
+	// PayingCases returns the cases of a scope that may have a payment which f chooses.
+	PayingCases(ctx context.Context, s record.Scope, f payments.Filter) ([]record.Case, error)
+	// UnpaidCases returns the cases with a returned payment that has not been made again.
+	UnpaidCases(ctx context.Context) ([]record.Case, error)
 	// PlanDuties sets the superiors of duties, and the expected day of those that have no day.
 	PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error
 	// RecentCases returns the cases of some kinds and units (nil: all) that are open or have changed since a moment,

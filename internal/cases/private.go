@@ -292,7 +292,10 @@ func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []st
 	if e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected {
 		_ = json.Unmarshal(e.Data, &corrected) // the store refuses an unreadable payload
 		isOfHiddenAnswer := func(o procedure.CorrectedOpinion) bool { return asksForHidden(o.Stage) }
-		if slices.ContainsFunc(corrected.Fields, isHidden) ||
+		// A bank's slip shows the account. Whoever confirms the return must see it.
+		showsHiddenPayee := corrected.Transfer != nil && slices.ContainsFunc(loaded.proc.Payees, isHidden) &&
+			!(loaded.isConfirming() && loaded.Case.Correction.Seq == e.Seq)
+		if showsHiddenPayee || slices.ContainsFunc(corrected.Fields, isHidden) ||
 			slices.ContainsFunc(corrected.Opinions, isOfHiddenAnswer) {
 			return e.Files
 		}

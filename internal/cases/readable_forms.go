@@ -38,15 +38,12 @@ func (s *Service) EachShownForm(ctx context.Context, list []record.Case, use fun
 	if len(list) == 0 {
 		return nil
 	}
-	reader := &formReader{
-		service:  s,
-		oldest:   slices.MinFunc(list, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) }).Number,
-		versions: map[versionKey]formVersion{},
-		staff:    map[string][]record.User{},
-	}
+	reader := s.newFormReader(list, HasPayments)
 
 	for part := range slices.Chunk(list, formBatchSize) {
-		forms, err := reader.showReadable(ctx, part)
+		forms, err := withoutUnreadable(ctx, part, func(list []record.Case) (map[string]ShownForm, error) {
+			return reader.showAll(ctx, list)
+		})
 		if err != nil {
 			return err
 		}
@@ -61,18 +58,20 @@ func (s *Service) EachShownForm(ctx context.Context, list []record.Case, use fun
 	return nil
 }
 
-// showReadable returns the forms of those of some cases that can be read, by number, and notes the others.
-func (r *formReader) showReadable(ctx context.Context, list []record.Case) (map[string]ShownForm, error) {
+// withoutUnreadable returns what read makes of those of some cases that can be read, and notes the others.
+func withoutUnreadable[T any](
+	ctx context.Context, list []record.Case, read func([]record.Case) (T, error),
+) (none T, _ error) {
 	for len(list) > 0 {
-		forms, err := r.showAll(ctx, list)
+		found, err := read(list)
 		unreadable, _ := damage.Split(err)
 		others := slicex.Filter(list, func(c record.Case) bool { return !slices.Contains(unreadable, c.Number) })
 		if len(others) == len(list) || damage.Skip(ctx, err) != nil {
-			return forms, err
+			return found, err
 		}
 		list = others
 	}
-	return nil, nil
+	return none, nil
 }
 
 // showAll returns the forms of some cases, by number.
@@ -124,6 +123,20 @@ type formReader struct {
 	oldest   string                     // the number of the case that was filed first
 	versions map[versionKey]formVersion // see findVersion
 	staff    map[string][]record.User   // by unit: all who have worked there since the oldest case was filed
+	// wantsPayments chooses the procedures whose payments are read.
+	wantsPayments func(procedure.Procedure) bool
+}
+
+// newFormReader returns a reader for a list of at least one case.
+func (s *Service) newFormReader(list []record.Case, wantsPayments func(procedure.Procedure) bool) *formReader {
+	oldest := slices.MinFunc(list, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) })
+	return &formReader{
+		service:       s,
+		oldest:        oldest.Number,
+		versions:      map[versionKey]formVersion{},
+		staff:         map[string][]record.User{},
+		wantsPayments: wantsPayments,
+	}
 }
 
 // formVersion is a procedure in the version and with the rules of some cases.
@@ -133,7 +146,7 @@ type formVersion struct {
 	private      map[string][]string // see procedure.Private
 	isRestricted bool                // it has private fields, or it withholds names or opinions
 	hasReplies   bool                // see HasReplies
-	hasPayments  bool                // see HasPayments
+	hasPayments  bool                // see formReader.wantsPayments
 }
 
 // versionKey is equal for cases that have the same formVersion.
@@ -176,7 +189,7 @@ type formBatch struct {
 	private    map[string]map[string][]string // by case: see procedure.Private
 	restricted map[string]bool                // the cases of a restricted version
 	clerked    []string
-	paidEvents map[string][]procedure.Event // of the cases that have paid
+	paidEvents map[string][]procedure.Event // of the cases that have a paying task
 }
 
 // readBatch reads the forms of some cases, their tasks if those can hold replies or payments, and for restricted forms
@@ -223,7 +236,7 @@ func (r *formReader) readBatch(ctx context.Context, list []record.Case) (batch f
 	for i, kase := range list {
 		batch.cases[i].Tasks = tasks[kase.Number]
 	}
-	if batch.paidEvents, err = s.readPaidEvents(ctx, batch.cases); err != nil {
+	if batch.paidEvents, err = r.readPaidEvents(ctx, batch.cases); err != nil {
 		return batch, err
 	}
 	if len(batch.restricted) == 0 {
@@ -267,7 +280,7 @@ func (r *formReader) findVersion(ctx context.Context, kase record.Case, start pr
 		private:      private,
 		isRestricted: len(private) > 0 || !loaded.proc.Withheld.IsEmpty(),
 		hasReplies:   HasReplies(loaded.proc),
-		hasPayments:  HasPayments(loaded.proc),
+		hasPayments:  r.wantsPayments(loaded.proc),
 	}
 	return r.versions[key], err
 }

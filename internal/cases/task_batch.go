@@ -159,6 +159,9 @@ func (s *Service) explainSingly(ctx context.Context, loaded Loaded, t record.Tas
 	if loaded.Case.Correction != nil {
 		return "有待确认的更正，须单独办理", nil
 	}
+	if !t.Unfinished() { // its payment is due since a return, and has no page with warnings
+		return "", nil
+	}
 	isWarned, err := s.hasMoneyWarning(ctx, loaded, t)
 	if !isWarned {
 		return "", err

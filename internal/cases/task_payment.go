@@ -58,7 +58,7 @@ func (s *Service) findDuePayout(
 	return &awaited.Payment{
 		Fen:   sum.Fen,
 		Label: strings.Join(titles, "、"),
-		Payee: form.namePayee(payment.RecipientFields().Payees),
+		Payee: form.namePayee(loaded.recipientFields(stage).Payees),
 	}, nil
 }
 
@@ -67,7 +67,7 @@ func listPaidFields(p procedure.Procedure, stage procedure.Stage) (amounts, paye
 	if pays := stage.Pays; pays != nil {
 		return []string{pays.Limit, pays.Amount}, pays.Payees
 	}
-	return p.Amounts, money.GuessPayees(p)
+	return p.Amounts, money.GuessRecipients(p).Payees
 }
 
 // readPayment returns the last of the amounts that is filled in, with the payee, or nil.

@@ -3,12 +3,10 @@ package cases
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"slices"
 	"strings"
 
-	"gongzhi/calendar"
 	"gongzhi/internal/domain/money"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -16,78 +14,62 @@ import (
 
 // This file chooses the payments for a list that goes to a bank or to finance (发放表).
 
-// Payout is a payment that is due or has been made. A text that the user may not read, or that the form lacks, says so.
-type Payout struct {
-	Case          string
-	Payee, Card   string
-	Bank, Account string
-	Fen           int64
-	NoSum         string        // why Fen is not given, or ""
-	PaidOn        calendar.Date // zero while it is due
-	Notes         []string
-}
-
-// ListPayouts returns the current payments of some cases. It leaves out a payment that is not ready to be made, or
-// about which the payer is warned.
-func (s *Service) ListPayouts(ctx context.Context, numbers []string) (payouts []Payout, _ []LeftOut, _ error) {
+// ListPayouts returns all payments of some cases. It leaves out a due payment that is not ready to be made, or about
+// which the payer is warned.
+func (s *Service) ListPayouts(ctx context.Context, numbers []string) ([]payments.Row, []LeftOut, error) {
+	var listed []payout
 	left, err := s.visitTicked(ctx, numbers, func(loaded Loaded) (reasons []string, _ error) {
-		tasks, earlier := loaded.currentPayments()
-		if len(tasks) == 0 {
-			return []string{loaded.explainNoPayment()}, nil
-		}
-		notes, err := s.listPayoutNotes(ctx, loaded, earlier)
-		if err != nil {
-			return nil, err
+		all, err := s.readPayoutsOfCase(ctx, loaded)
+		if err != nil || len(all) == 0 {
+			return []string{loaded.explainNoPayment()}, err
 		}
 
-		for _, t := range tasks {
-			payout, whyNot, err := s.readPayout(ctx, loaded, t)
+		for _, p := range all {
+			whyNot, err := s.explainUnpayable(ctx, loaded, p)
 			switch {
 			case err != nil:
 				return nil, err
 			case whyNot != "":
-				reasons = append(reasons, strings.TrimPrefix(t.Subject+"："+whyNot, "："))
+				reasons = append(reasons, strings.TrimPrefix(p.task.Subject+"："+whyNot, "："))
 			default:
-				payout.Notes = append(payout.Notes, notes...)
-				payouts = append(payouts, payout)
+				listed = append(listed, p)
 			}
 		}
 		return reasons, nil
 	})
-	return payouts, left, err
+	if err != nil {
+		return nil, nil, err
+	}
+
+	rows, err := s.withVouchers(ctx, listed)
+	return rows, left, err
 }
 
-// currentPayments returns the tasks of the open payments or, without one, of the latest payment. Payments of the same
-// stage and period to other units go with them. earlier counts the other payments that were made.
-func (loaded Loaded) currentPayments() (current []record.Task, earlier int) {
-	all := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
-		stage, _ := loaded.proc.Stage(t.Stage)
-		isDue := t.Added == "" && t.Unfinished() && stage.CanPay()
-		return isDue || loaded.hasPaid(t)
-	})
-	slices.SortStableFunc(all, func(a, b record.Task) int { // the open ones first, and then the latest
-		switch {
-		case a.Unfinished() == b.Unfinished():
-			return b.OpenedAt.Compare(a.OpenedAt)
-		case a.Unfinished():
-			return -1
-		}
-		return 1
-	})
-
-	for _, t := range all {
-		isSamePayment := func(o record.Task) bool { return o.Stage == t.Stage && o.Set == t.Set }
-		isOfLatestPeriod := t.Stage == all[0].Stage && t.Set.Period == all[0].Set.Period
-		listed := slices.IndexFunc(current, isSamePayment)
-		switch {
-		case listed >= 0 && current[listed].Round == t.Round: // several people sign one payment
-		case listed < 0 && (t.Unfinished() || isOfLatestPeriod):
-			current = append(current, t)
-		default:
-			earlier++
-		}
+// readPayoutsOfCase returns the rows of a case with the remarks on the whole case. A payment of zero that has been
+// recorded has no row.
+func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []payout, err error) {
+	reader := payoutReader{Loaded: loaded, noted: loaded.reading(ctx)}
+	if reader.events, err = s.loadMoneyEvents(ctx, loaded.Case); err != nil {
+		return nil, err
 	}
-	return current, earlier
+	if reader.hidden, err = loaded.hiddenFields(); err != nil {
+		return nil, err
+	}
+	all, err := s.readPayouts(ctx, reader)
+	if err != nil {
+		return nil, err
+	}
+
+	warned, err := s.Lists.WarnedPaymentsOf(ctx, []string{loaded.Case.Number})
+	return slicex.FilterMap(all, func(p payout) (payout, bool) {
+		if ended := loaded.describeEarlyEnd(); ended != "" {
+			p.Notes = append(p.Notes, ended)
+		}
+		for _, payment := range warned[loaded.Case.Number] {
+			p.Notes = record.AppendOnce(p.Notes, "已付款项有疑点："+payment.Reason)
+		}
+		return p, p.hasSum() || p.State == payments.Due
+	}), err
 }
 
 func (loaded Loaded) explainNoPayment() string {
@@ -100,73 +82,41 @@ func (loaded Loaded) explainNoPayment() string {
 	return cmp.Or(loaded.describeEarlyEnd(), "办件已办结") + "，没有付款"
 }
 
-// listPayoutNotes returns the remarks on all payments of a case.
-func (s *Service) listPayoutNotes(ctx context.Context, loaded Loaded, earlier int) (notes []string, _ error) {
-	if earlier > 0 {
-		notes = append(notes, fmt.Sprintf("此前另已发放 %d 笔，未计入本表", earlier))
-	}
-	if ended := loaded.describeEarlyEnd(); ended != "" {
-		notes = append(notes, ended)
+// explainUnpayable returns why a due payment must not be made from a list, or "".
+func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout) (string, error) {
+	if p.State != payments.Due {
+		return "", nil
 	}
 
-	warned, err := s.Lists.WarnedPaymentsOf(ctx, []string{loaded.Case.Number})
-	for _, payment := range warned[loaded.Case.Number] {
-		notes = record.AppendOnce(notes, "已付款项有疑点："+payment.Reason)
-	}
-	return notes, err
-}
-
-// readPayout returns the payment of a task, or why it must not be made from a list.
-func (s *Service) readPayout(ctx context.Context, loaded Loaded, t record.Task) (_ Payout, whyNot string, _ error) {
+	t := p.task
 	var payer procedure.Actor // nobody, if the user only reads the task
-	if t.Unfinished() && loaded.holdsTask(t) {
+	if loaded.holdsTask(t) {
 		payer = loaded.actorForTask(t)
 	}
 	stage, _ := loaded.proc.Stage(t.Stage)
 	payment, err := s.loadPayment(ctx, loaded, stage, t.Set, payer, nil)
 	if err != nil {
-		return Payout{}, "", err
+		return "", err
 	}
-	form, err := s.loadPayoutForm(ctx, loaded, t)
-	if err != nil {
-		return Payout{}, "", err
-	}
-	payment.Hidden = form.Hidden
+	payment.Hidden = loaded.withFieldsOfTables(p.hidden)
 
-	payout := form.describeRecipient(payment.RecipientFields(), loaded.Case)
-	sum := payment.SumToPay()
-	if !t.Unfinished() {
-		if payout, sum, err = s.readPaidPayout(ctx, loaded, t, form, payment.RecipientFields()); err != nil {
-			return Payout{}, "", err
-		}
-	} else {
-		singly, err := s.explainSingly(ctx, loaded, t)
-		if whyNot = findPayoutObstacle(t, payment, singly); whyNot != "" || err != nil {
-			return Payout{}, whyNot, err
-		}
+	singly, err := s.explainSingly(ctx, loaded, t)
+	whyNot := findPayoutObstacle(t, payment, singly)
+	if whyNot == "" && !p.hasSum() {
+		whyNot = "没有应发金额，或金额尚未填写"
 	}
-
-	switch {
-	case slices.ContainsFunc(sum.Fields, form.hides):
-		payout.NoSum = hiddenPayoutCell
-	case t.Unfinished() && sum.Fen == 0:
-		return Payout{}, "没有应发金额，或金额尚未填写", nil
-	case len(sum.Fields) == 0:
-		payout.NoSum = emptyPayoutCell
-	default:
-		payout.Fen = sum.Fen
-		form.reading.noteFields(sum.Fields...)
-	}
-	if t.Subject != "" {
-		payout.Notes = append(payout.Notes, t.Subject)
-	}
-	return payout, "", nil
+	return whyNot, err
 }
 
-// findPayoutObstacle returns why the open payment of a task must not be made from a list, or "". singly is what
+// findPayoutObstacle returns why the due payment of a task must not be made from a list, or "". singly is what
 // explainSingly says of the task.
 func findPayoutObstacle(t record.Task, payment money.Payment, singly string) string {
-	doubts := slicex.Map(payment.Doubts(), func(f procedure.Finding) string { return f.Message })
+	found := payment.Doubts()
+	if t.ReturnedAt != nil {
+		found = doubtsOfRepeat(payment)
+	}
+
+	doubts := slicex.Map(found, func(f procedure.Finding) string { return f.Message })
 	switch {
 	case len(doubts) > 0:
 		return "付款有疑点，请打开办件核实：" + strings.Join(doubts, "；")

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"gongzhi/internal/domain/money"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -27,7 +28,7 @@ func TestWhomAPayoutNames(t *testing.T) {
 		},
 	}
 
-	assert.Equal(t, Payout{
+	assert.Equal(t, payments.Row{
 		Payee:   "丁一",
 		Card:    "学生的号码：1\n家长的号码：" + hiddenPayoutCell,
 		Bank:    absentPayoutCell,

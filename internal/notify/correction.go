@@ -33,12 +33,19 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 		m.Remark = opinions[0].Holder.Title() + "的" + m.Remark
 	}
 
+	if p.Transfer != nil {
+		m.Remark = p.Transfer.Describe()
+	}
+
 	var list []Message
 	if p.Proposal != 0 {
 		list = s.toProposer(m)
 	}
 
 	list = append(list, toApplicant(m, s.Case)...)
+	if p.Transfer != nil { // no task relies on it
+		return list, nil
+	}
 	for _, t := range s.Tasks {
 		follows := func(given record.Task) bool { return t.Stage != given.Stage && !t.OpenedAt.Before(*given.ClosedAt) }
 		relies := len(opinions) == 0 || slices.ContainsFunc(opinions, follows)

@@ -44,9 +44,9 @@ func (m Message) ForJoined(c record.Case) (Message, bool) {
 	return m, m.Remark == answeredRemark && c.State.Open()
 }
 
-// ResidentMessage returns the message that tells a resident of registration, approval, a reply, a needed correction
-// or the case's end, and false for other events. task looks up a task of the case. The caller checks that the
-// procedure is public.
+// ResidentMessage returns the message that tells a resident of registration, approval, a reply, a needed correction,
+// a returned or repeated payment or the case's end, and false for other events. task looks up a task of the case. The
+// caller checks that the procedure is public.
 func ResidentMessage(
 	e procedure.Event, c record.Case, task func(id string) (record.Task, error),
 ) (Message, bool, error) {
@@ -70,6 +70,14 @@ func ResidentMessage(
 		}
 	case procedure.CaseClosed:
 		m.Remark = c.State.Ending()
+	case procedure.CaseCorrected:
+		switch made, _ := e.AsCorrected(); {
+		case made.Transfer == nil:
+		case made.Transfer.IsReturn:
+			m.Remark = "的款项被银行退回，将重新发放"
+		default:
+			m.Remark = "的款项已重新发放"
+		}
 	case procedure.TaskOpened:
 		var p struct{ Task string }
 		if err := json.Unmarshal(e.Data, &p); err != nil {

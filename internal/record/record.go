@@ -52,6 +52,8 @@ type Case struct {
 	Correction *procedure.PendingCorrection `json:"correction,omitempty" doc:"the correction that waits for its confirmation"`
 	Correctors []procedure.Corrector        `json:"correctors,omitempty" doc:"the people who have corrected fields, each with these fields, which they therefore do not approve"`
 
+	Unpaid []string `json:"unpaid,omitempty" doc:"the tasks whose payment the bank has returned, and that have not been paid again"`
+
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty" doc:"the time at which the case was joined to the one in joined_to"`
 	Joined   []string   `json:"joined,omitempty" doc:"the cases that are joined to it"`
@@ -80,12 +82,16 @@ func (c *Case) NameState(p procedure.Procedure) {
 	}
 }
 
-// NotedResult returns the result, and its note if it has one.
+// NotedResult returns the result with its notes.
 func (c Case) NotedResult() string {
-	if c.ResultNote == "" {
+	note := c.ResultNote
+	if len(c.Unpaid) > 0 && c.Result != "" {
+		note = "款项被银行退回，尚待重新付款。" + note
+	}
+	if note == "" {
 		return c.Result
 	}
-	return procedure.FullStop(c.Result) + c.ResultNote
+	return procedure.FullStop(c.Result) + note
 }
 
 // IsEmergency reports whether c.Urgency is Emergency or, if that is empty, whether the title starts with 【紧急】. The

@@ -281,7 +281,7 @@ var (
 		Shows:            []string{"communities", "fen", "payer"},
 		Binding:          true,
 		AwaitsCorrection: true,
-		Pays:             &procedure.Payout{Amount: "fen"},
+		Pays:             &procedure.Payout{Amount: "fen", Each: "communities"},
 		Basis:            procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: rules.TextRead},
 		Seat:             applicant,
 		RemindDays:       3,

@@ -45,7 +45,7 @@ type Module struct {
 	Detectors []ops.Detector
 	// Duties derive the work that people owe besides tasks. The core lists, counts, reminds and escalates it.
 	Duties []awaited.DutySource
-	// Payments derive the rows of the list of payments.
+	// Payments derive the rows of a feature's own payments.
 	Payments []payments.Source
 	// Remind queues the news that time brings, such as the turnout. It must be idempotent; an activity of the
 	// housekeeping calls it.

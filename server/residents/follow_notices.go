@@ -33,17 +33,22 @@ func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk)
 	return nil
 }
 
-// addCorrections adds a step for each correction (更正) of the case. It names the fields, and not their values.
+// addCorrections adds a step for each correction (更正) of the case, and for each returned or repeated payment. It names
+// the fields, and not their values.
 func (s *Service) addCorrections(ctx context.Context, f *Followed, c record.Case) error {
 	events, err := s.Cases.Reader.Events(ctx, c.Number, 0, 0)
 	for _, e := range events {
-		if made, is := e.AsCorrected(); is {
-			f.Steps = append(f.Steps, FollowedStep{
-				At:   e.At,
-				Text: "工作人员更正了" + procedure.QuoteTitles(made.Titles),
-			})
-			slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
+		made, is := e.AsCorrected()
+		if !is {
+			continue
 		}
+
+		text := "工作人员更正了" + procedure.QuoteTitles(made.Titles)
+		if made.Transfer != nil {
+			text = made.Transfer.Describe()
+		}
+		f.Steps = append(f.Steps, FollowedStep{At: e.At, Text: text})
+		slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
 	}
 	return err
 }

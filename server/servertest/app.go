@@ -28,6 +28,7 @@ import (
 	"gongzhi/server/module"
 	"gongzhi/server/notifyapi"
 	"gongzhi/server/opsapi"
+	"gongzhi/server/payments"
 	"gongzhi/server/reporting"
 	"gongzhi/server/residents"
 	"gongzhi/server/rest"
@@ -268,6 +269,7 @@ func (w *World) assemble(config Config) {
 			Clock:      running,
 			Topics:     module.Topics(features),
 		}).Module(),
+		payments.New(payments.Deps{Access: app.Access, Cases: app.Cases, Sources: module.Payments(features)}).Module(),
 		feedback.New(feedback.Deps{Access: app.Access, Store: w.Store, Clock: running}).Module(),
 	}, features...)
 	app.Cases.DocumentKinds = module.Documents(modules)

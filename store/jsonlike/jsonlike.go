@@ -44,6 +44,14 @@ const (
 	// TaskOfFailedChild stands for record.Task.Stage ending in procedure.ChildFailedSuffix. The index is
 	// tasks_failed_child.
 	TaskOfFailedChild = `'%` + procedure.ChildFailedSuffix + `"%'`
+	// OptionPays stands for procedure.Option.Pays in one of record.Task.Options, and OptionPaid for one with the answer
+	// procedure.Paid. The index is tasks_paying.
+	OptionPays = `'%"pays":true%'`
+	OptionPaid = `'%"answer":"paid"%'`
+	// TaskBackdated stands for record.Task.HappenedOn being set.
+	TaskBackdated = `'%"happened_on":%'`
+	// TaskReturned stands for record.Task.ReturnedAt being set. The index is tasks_returned.
+	TaskReturned = `'%"returned_at":%'`
 	// OptionForResident stands for procedure.Option.Resident being set in one of record.Task.Options.
 	OptionForResident = `'%"resident":%'`
 )

@@ -3,9 +3,11 @@ package jsonlike_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -96,6 +98,26 @@ var examples = map[string]example{
 		literal: jsonlike.TaskOfFailedChild,
 		match:   record.Task{Stage: "vote" + procedure.ChildFailedSuffix},
 		other:   record.Task{Stage: "vote" + procedure.ChildFailedSuffix + "-again"},
+	},
+	"OptionPays": {
+		literal: jsonlike.OptionPays,
+		match:   []procedure.Option{{Pays: true}},
+		other:   []procedure.Option{{}},
+	},
+	"OptionPaid": {
+		literal: jsonlike.OptionPaid,
+		match:   []procedure.Option{{Answer: procedure.Paid}},
+		other:   []procedure.Option{{Answer: procedure.Agree}},
+	},
+	"TaskBackdated": {
+		literal: jsonlike.TaskBackdated,
+		match:   record.Task{HappenedOn: calendar.DateOf(time.Unix(0, 0))},
+		other:   record.Task{},
+	},
+	"TaskReturned": {
+		literal: jsonlike.TaskReturned,
+		match:   record.Task{ReturnedAt: &time.Time{}},
+		other:   record.Task{},
 	},
 	"OptionForResident": {
 		literal: jsonlike.OptionForResident,
@@ -246,6 +268,8 @@ func testIndexes(t *testing.T, b storetest.Bundle) {
 		"tasks_recused":          jsonlike.TaskWithRecusal,
 		"tasks_without_post":     jsonlike.TaskWithoutPost,
 		"tasks_failed_child":     jsonlike.TaskOfFailedChild,
+		"tasks_paying":           jsonlike.OptionPays,
+		"tasks_returned":         jsonlike.TaskReturned,
 		"deadlines_unstopped":    jsonlike.DeadlineStopped,
 		"commands_doubted":       jsonlike.CommandDoubted,
 		"events_of_services":     jsonlike.ActorIsService,

@@ -19,9 +19,11 @@ func (t *Trail) titleOf(field string) procedure.FieldTitle {
 	return procedure.FieldTitle(cmp.Or(t.titles[field], field))
 }
 
-// GuessPayees returns the fields that are titled as the payee's name. The Payees of such a definition are all texts
-// that might be, identity numbers among them.
-func GuessPayees(p procedure.Procedure) []string { return (&Trail{proc: p}).guessRecipients().Payees }
+// GuessRecipients returns the fields that are titled as the payee's name or account. The Payees of such a definition
+// are all texts that might be, identity numbers among them.
+func GuessRecipients(p procedure.Procedure) procedure.Payout {
+	return (&Trail{proc: p}).guessRecipients()
+}
 
 // guessRecipients returns which of the fields that may say who is paid are titled as a name or as an account.
 func (t *Trail) guessRecipients() procedure.Payout {

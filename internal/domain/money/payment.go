@@ -177,6 +177,16 @@ func (p Payment) findNewPayees() (found procedure.Findings) {
 	return found
 }
 
+// IsRedirectedByPayer reports whether the payer has replaced a payee or an account, and nobody else has approved that.
+func (p Payment) IsRedirectedByPayer() bool {
+	for _, change := range p.replaced {
+		if IsSamePerson(change.by, p.payer) && !HasOtherThan(change.approvers, p.payer) {
+			return true
+		}
+	}
+	return false
+}
+
 // describe names those of the fields that have an amount.
 func (p Payment) describe(amounts map[string]int64, fields ...string) string {
 	var parts []string

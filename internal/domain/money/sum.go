@@ -3,7 +3,6 @@ package money
 import (
 	"slices"
 
-	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 )
 
@@ -40,14 +39,6 @@ func (p Payment) SumPaidBy(task string) Sum {
 		return p.SumToPay()
 	}
 	return p.lastAmount()
-}
-
-// RecipientFields returns the fields with the name and with the account of whom the payment pays.
-func (p Payment) RecipientFields() procedure.Payout {
-	if p.stage.Pays != nil {
-		return *p.stage.Pays
-	}
-	return p.guessRecipients()
 }
 
 func (t *Trail) lastAmount() Sum {

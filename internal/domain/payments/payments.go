@@ -4,6 +4,7 @@ package payments
 
 import (
 	"context"
+	"slices"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -19,26 +20,36 @@ const (
 	Returned State = "returned" // the bank has sent it back (退票); another row is then due, or has been paid
 )
 
+// Title returns the Chinese name of the state.
+func (s State) Title() string {
+	return map[State]string{Due: "待发放", Paid: "已发放", Returned: "已退票"}[s]
+}
+
 // Row is one transfer that is due or has been made, as one user may read it. A text that she may not read says so.
 type Row struct {
-	ID       string // never changes, and names the row among those of all sources
-	Case     string // empty for a contract without a case
-	Contract string // id
-	Kind     procedure.Kind
-	Title    string // of the case or the contract
-	Purpose  string // such as the stage and its period, or the milestone
-	Unit     string // the code of the unit that pays
+	ID       string         `json:"id" doc:"the id of the payment, which never changes"`
+	Case     string         `json:"case,omitempty" doc:"the number of the case; absent for a contract without a case"`
+	Contract string         `json:"contract,omitempty" doc:"the id of the contract whose book has the payment"`
+	Kind     procedure.Kind `json:"kind,omitempty" doc:"the code of the case's procedure"`
+	Title    string         `json:"title" doc:"the title of the case or the contract"`
+	Purpose  string         `json:"purpose" doc:"the stage and its period, or the milestone"`
+	Unit     string         `json:"unit" doc:"the code of the unit that pays"`
 
-	Payee, Card   string
-	Bank, Account string
-	Fen           int64
-	NoSum         string // why Fen is not given, or ""
+	Payee   string `json:"payee" doc:"the name of whoever is paid"`
+	Card    string `json:"card,omitempty" doc:"the payee's identity number"`
+	Bank    string `json:"bank,omitempty" doc:"the bank that keeps the payee's account"`
+	Account string `json:"account,omitempty" doc:"the payee's account"`
+	Fen     int64  `json:"fen" doc:"the amount in fen; 100 fen are one yuan"`
+	NoSum   string `json:"no_sum,omitempty" doc:"the reason why the amount is not given, in Chinese"`
 
-	State      State
-	Day        calendar.Date // on which it was paid; for a due row its last day, if it has one
-	ReturnedOn calendar.Date
-	Voucher    string
-	Notes      []string
+	State      State         `json:"state" enum:"due,paid,returned" doc:"the state of the payment; a returned one is followed by another row"`
+	Day        calendar.Date `json:"day,omitzero" doc:"the day of the transfer; for a due payment its last day, if it has one"`
+	ReturnedOn calendar.Date `json:"returned_on,omitzero" doc:"the day on which the money came back"`
+	Voucher    string        `json:"voucher,omitempty" doc:"the number of the voucher, or the names of its files"`
+	Notes      []string      `json:"notes,omitempty" doc:"the remarks on the payment, in Chinese"`
+
+	MayReturn bool `json:"may_return,omitempty" doc:"whether the caller may report that the bank has returned the payment"`
+	MayRepeat bool `json:"may_repeat,omitempty" doc:"whether the caller may record this due row's transfer, which repeats a returned one"`
 }
 
 // Filter chooses rows. The zero value chooses all.
@@ -48,6 +59,25 @@ type Filter struct {
 	Kinds    []procedure.Kind
 	States   []State
 	Case     string
+}
+
+// Chooses reports whether the filter chooses a row. A row without a day is in no period.
+func (f Filter) Chooses(row Row) bool {
+	isTooEarly := !f.From.IsZero() && (row.Day.IsZero() || row.Day.Before(f.From))
+	isTooLate := !f.To.IsZero() && (row.Day.IsZero() || row.Day.After(f.To))
+	return !isTooEarly && !isTooLate && (f.Case == "" || f.Case == row.Case) &&
+		allows(f.Units, row.Unit) && allows(f.Kinds, row.Kind) && allows(f.States, row.State)
+}
+
+func allows[T comparable](chosen []T, value T) bool {
+	return len(chosen) == 0 || slices.Contains(chosen, value)
+}
+
+// Repeat is the report that a returned payment has been transferred again.
+type Repeat struct {
+	Day     calendar.Date `json:"day" doc:"the day of the transfer"`
+	Voucher string        `json:"voucher" minLength:"1" maxLength:"60" doc:"the number of the voucher"`
+	Files   []string      `json:"files,omitempty" maxItems:"50" doc:"the ids of the uploaded vouchers"`
 }
 
 // Return is the report that the bank has sent a payment back.

@@ -241,7 +241,7 @@ var (
 		DayTag:             Payment.Basis.Tag, // for the rounds with a deadline
 		EndsWhenReady:      true,              // a superior's review may write off what has to come back
 		EndsOnlyIfPrompted: true,
-		Pays:               payout,
+		Pays:               newPayout(true),
 		// An answer copies the day of the next payment from the ledger into the form.
 		Editing: procedure.Editing{EditsForm: true, Recomputes: true},
 		Options: []procedure.Option{
@@ -378,7 +378,7 @@ var (
 			DayField:  "paid_on",
 		},
 		Binding: true,
-		Pays:    payout,
+		Pays:    newPayout(false),
 		Options: []procedure.Option{
 			{Answer: procedure.Paid, Label: "已支付，办结", Said: "已支付", Effect: procedure.Forward, Last: true},
 			{

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"gongzhi/internal/domain/formtable"
+	"gongzhi/internal/domain/money"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -26,20 +28,15 @@ const (
 	absentPayoutCell = "（表单无此项）"
 )
 
-// payoutForm is today's form of a case, with the values of one task's unit and period.
+// payoutForm is a form of a case, with the values of one task's unit and period.
 type payoutForm struct {
 	ReadableForm
-	fields []flow.Field
+	fields []flow.Field // nil for a built-in procedure
+	format int          // of the definition
 }
 
+// loadPayoutForm returns today's form for a task.
 func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Task) (f payoutForm, _ error) {
-	published, err := s.Definitions.Published(ctx, loaded.proc.Kind, loaded.proc.Version)
-	if published == nil {
-		return f, cmp.Or[error](err, ErrNoProcedure)
-	}
-	f.fields = published.Definition.Form
-	f.reading = loaded.reading(ctx)
-
 	form, err := s.Reader.CaseForm(ctx, t.Case)
 	if err != nil {
 		return f, err
@@ -48,11 +45,29 @@ func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Ta
 	if err != nil {
 		return f, err
 	}
-	hidden = loaded.withoutShared(hidden, form)
-	if form, err = loaded.withOwnRows(form, hidden); err != nil {
-		return f, err
+
+	f, err = s.newPayoutForm(ctx, loaded, t, form, hidden)
+	f.reading = loaded.reading(ctx)
+	return f, err
+}
+
+// newPayoutForm returns a form for a task, without the hidden fields. It notes no reading.
+func (s *Service) newPayoutForm(
+	ctx context.Context, loaded Loaded, t record.Task, form json.RawMessage, hidden []string,
+) (f payoutForm, _ error) {
+	if loaded.proc.Definition != "" {
+		published, err := s.Definitions.Published(ctx, loaded.proc.Kind, loaded.proc.Version)
+		if published == nil {
+			return f, cmp.Or[error](err, ErrNoProcedure)
+		}
+		f.fields, f.format = published.Definition.Form, published.Definition.Format
 	}
 
+	hidden = loaded.withoutShared(hidden, form)
+	form, err := loaded.withOwnRows(form, hidden)
+	if err != nil {
+		return f, err
+	}
 	if err := json.Unmarshal(form, &f.values); err != nil {
 		return f, fmt.Errorf("the application of %s: %w", t.Case, err)
 	}
@@ -61,6 +76,23 @@ func (s *Service) loadPayoutForm(ctx context.Context, loaded Loaded, t record.Ta
 	f.Hidden = loaded.withFieldsOfTables(hidden)
 	f.Hidden = slices.DeleteFunc(f.Hidden, func(field string) bool { return f.values[field] != nil })
 	return f, nil
+}
+
+// withValuesOf returns f with the values that another version of the form has for a task. What f hides stays hidden.
+func (f payoutForm) withValuesOf(p procedure.Procedure, t record.Task, form json.RawMessage) payoutForm {
+	f.values = map[string]json.RawMessage{}
+	_ = json.Unmarshal(form, &f.values) // it is a stored form
+	maps.Copy(f.values, p.OwnValues(t.Stage, t.Set, form))
+	maps.DeleteFunc(f.values, func(field string, _ json.RawMessage) bool { return f.hides(field) })
+	return f
+}
+
+// recipientFields returns the fields that say whom a paying stage pays.
+func (loaded Loaded) recipientFields(stage procedure.Stage) procedure.Payout {
+	if stage.Pays != nil {
+		return *stage.Pays
+	}
+	return money.GuessRecipients(loaded.proc)
 }
 
 // withFieldsOfTables returns a copy of hidden that also has the fields of the hidden tables.
@@ -78,8 +110,14 @@ func (f payoutForm) hides(field string) bool { return slices.Contains(f.Hidden, 
 
 // describeRecipient returns a payout with the payee, the identity number, the bank and the account. Notes name the
 // source of a payee that the stage does not name, and of an identity number that may be somebody else's.
-func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) Payout {
-	payout := Payout{Case: c.Number}
+func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) payments.Row {
+	payout := payments.Row{Case: c.Number}
+	if f.fields == nil {
+		payout.Payee = readPayeeName(slices.Concat([]string{pays.Entered.Payee}, pays.Payees), f.ReadableForm)
+		payout.Account = f.text(flow.Field{Name: pays.Entered.Account})
+		return payout
+	}
+
 	payees, isGuessed := f.findPayees(pays.Payees)
 	switch {
 	case len(payees) == 0:
@@ -104,15 +142,30 @@ func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) Payo
 	return payout
 }
 
-// findPayees returns the fields that a stage names as its payee or, without any, the form's first name of a person.
+// describeAccount returns the cells of the bank and of the account.
+func (f payoutForm) describeAccount(pays procedure.Payout) (bank, account string) {
+	if f.isFormer() && pays.Bank == "" {
+		return f.guessAccount(pays)
+	}
+	return f.describe(f.named([]string{pays.Bank})), closeUpDigits(f.describe(f.named(pays.Accounts)))
+}
+
+var spacedDigits = regexp.MustCompile(`^[\d\s\p{Zs}]+$`)
+
+// closeUpDigits removes the spaces from a text that has only digits and spaces.
+func closeUpDigits(text string) string {
+	if !spacedDigits.MatchString(text) {
+		return text
+	}
+	return strings.Join(strings.Fields(text), "")
+}
+
+// findPayees returns the fields that a stage names as its payee.
 func (f payoutForm) findPayees(names []string) (_ []flow.Field, isGuessed bool) {
-	if payees := f.named(names); len(payees) > 0 {
+	if payees := f.named(names); len(payees) > 0 || !f.isFormer() {
 		return payees, false
 	}
-	if name, found := slicex.Find(f.fields, isNameField); found {
-		return []flow.Field{name}, true
-	}
-	return nil, false
+	return f.guessPayee()
 }
 
 // namePayee returns the payee's cell for the row of a task, or "" if the user can read no payee.

@@ -1,0 +1,90 @@
+package cases
+
+import (
+	"context"
+	"slices"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/domain/money"
+	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+)
+
+// This file reads the payments that cases record, for many cases at once.
+
+// ListPayments returns the payments that f chooses, in the cases that the session sees. Those in a contract's book are
+// not among them.
+func (s *Service) ListPayments(ctx context.Context, f payments.Filter) ([]payments.Row, error) {
+	list, err := s.Lists.PayingCases(ctx, access.From(ctx).Scope, f)
+	if err := damage.Skip(ctx, err); err != nil || len(list) == 0 {
+		return nil, err
+	}
+
+	var rows []payments.Row
+	reader := s.newFormReader(list, recordsPayments)
+	for part := range slices.Chunk(list, formBatchSize) {
+		found, err := withoutUnreadable(ctx, part, func(list []record.Case) ([]payments.Row, error) {
+			return reader.readPayments(ctx, list, f)
+		})
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, found...)
+	}
+	return rows, nil
+}
+
+// readPayments returns the payments that f chooses in one batch of cases.
+func (r *formReader) readPayments(ctx context.Context, list []record.Case, f payments.Filter) ([]payments.Row, error) {
+	batch, err := r.readBatch(ctx, list)
+	if err != nil {
+		return nil, err
+	}
+
+	var all []payout
+	for _, loaded := range batch.cases {
+		number := loaded.Case.Number
+		of := payoutReader{Loaded: loaded, events: batch.paidEvents[number], filter: f}
+		if len(of.events) == 0 {
+			continue
+		}
+
+		if batch.restricted[number] {
+			if of.Loaded, err = r.addReadersRights(ctx, batch, loaded); err != nil {
+				return nil, err
+			}
+			if of.hidden, err = of.hiddenFields(); err != nil {
+				return nil, err
+			}
+			of.noted = newReading(ctx, loaded.Case, batch.private[number])
+		} else {
+			of.who = access.From(ctx)
+		}
+
+		found, err := r.service.readPayouts(ctx, of)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, slicex.Filter(found, payout.hasSum)...)
+	}
+	return r.service.withVouchers(ctx, all)
+}
+
+// readPaidEvents returns what listTransfers needs of those cases that have a paying task, by case number.
+func (r *formReader) readPaidEvents(ctx context.Context, list []Loaded) (map[string][]procedure.Event, error) {
+	paying := slicex.Filter(list, func(l Loaded) bool { return r.wantsPayments(l.proc) && len(l.payingTasks()) > 0 })
+	if len(paying) == 0 {
+		return nil, nil
+	}
+
+	// The opening of a task matters to a sum only where the form has a row for each unit or period.
+	hasRows := slices.ContainsFunc(paying, func(l Loaded) bool { return len(l.proc.Tables) > 0 })
+	types := slicex.Filter(money.EventTypes(), func(t procedure.EventType) bool {
+		return t != procedure.TaskOpened || hasRows
+	})
+	numbers := slicex.Map(paying, func(l Loaded) string { return l.Case.Number })
+	return r.service.Lists.EventsOfCases(ctx, numbers, types)
+}

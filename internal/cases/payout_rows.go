@@ -1,0 +1,281 @@
+package cases
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
+)
+
+// This file describes the transfers of one case as rows, as far as the user may read them.
+
+// PaymentIDPrefix begins the id of every payment that a case records. The task's id and a dot follow, and then the
+// number of the transfer or the code of the unit that gets it.
+const PaymentIDPrefix = "case-"
+
+func (tr transfer) id() string { return fmt.Sprintf("%s%s.%d", PaymentIDPrefix, tr.task.ID, tr.nth) }
+
+// payout is a row whose voucher does not name its files yet.
+type payout struct {
+	payments.Row
+	task     record.Task
+	files    []string // of the voucher
+	withheld []string // see isAttachmentHidden
+	hidden   []string
+}
+
+// hasSum reports whether money moves. It does not if the amount is zero, or is due and not entered yet.
+func (p payout) hasSum() bool { return p.Fen != 0 || p.NoSum != "" }
+
+// payoutReader is a case with what its rows are read from.
+type payoutReader struct {
+	Loaded
+	events []procedure.Event // see listTransfers
+	hidden []string
+	noted  reading
+	filter payments.Filter
+}
+
+// readPayouts returns the rows that the reader's filter chooses, oldest first.
+func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout, _ error) {
+	for _, t := range r.payingTasks() {
+		today, err := s.newPayoutForm(ctx, r.Loaded, t, formAfter(r.events), r.hidden)
+		if err != nil {
+			return nil, err
+		}
+
+		transfers := listTransfers(r.events, t)
+		if t.ReturnedAt != nil {
+			if transfers[len(transfers)-1].day, err = s.lastDayToRepeat(ctx, t); err != nil {
+				return nil, err
+			}
+		}
+
+		for _, tr := range transfers {
+			var isPrivate bool
+			today.reading = reading{private: r.noted.private, note: func() { isPrivate = true }}
+			rows := slicex.Filter(r.describe(tr, today), func(p payout) bool { return r.filter.Chooses(p.Row) })
+			if isPrivate && len(rows) > 0 {
+				r.noted.note()
+			}
+			all = append(all, rows...)
+		}
+	}
+	return all, nil
+}
+
+// formAfter returns the form that is in force after some events.
+func formAfter(events []procedure.Event) json.RawMessage {
+	return procedure.FormBefore(events, events[len(events)-1].Seq+1)
+}
+
+// describe returns the row of a transfer, or one for each unit that it pays.
+func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
+	t := tr.task
+	stage, _ := r.proc.Stage(t.Stage)
+	pays := r.recipientFields(stage)
+	form := r.formAt(tr, tr.made, today)
+
+	p := payout{Row: form.describeRecipient(pays, r.Case), task: t, hidden: r.hidden}
+	p.ID, p.Unit = tr.id(), t.Holder.Unit
+	p.Kind, p.Title = r.Case.Kind, r.Case.Title
+	p.Purpose = strings.TrimSpace(t.Title + " " + t.Subject)
+	p.State = tr.state
+	p.Day, p.ReturnedOn = tr.day, tr.returnedOn
+	r.addSum(&p, tr, today)
+
+	if tr.state != payments.Due {
+		r.addVoucher(&p, tr, form)
+	}
+	if pays.Each != "" {
+		return r.divideAmongUnits(p, form.values[pays.Each])
+	}
+
+	if tr.nth > 1 {
+		p.Notes = append(p.Notes, "退票后重新发放")
+	}
+	if tr.state == payments.Paid {
+		p.Notes = append(p.Notes, r.describeLaterChanges(tr, today)...)
+	}
+	r.addActions(&p)
+	return []payout{p}
+}
+
+// formAt returns the form of a transfer after the event with an index. What the payer has typed with her answer has
+// the corrections that precede the transfer's return: see isTypedByPayer.
+func (r payoutReader) formAt(tr transfer, at int, today payoutForm) payoutForm {
+	if r.proc.Definition == "" {
+		return today.withValuesOf(r.proc, tr.task, formAfter(tr.restated(r.events)))
+	}
+
+	form := today.withValuesOf(r.proc, tr.task, formAfter(r.events[:at+1]))
+	if stage, _ := r.proc.Stage(tr.task.Stage); len(stage.Asks) > 0 {
+		corrected := today.withValuesOf(r.proc, tr.task, formAfter(tr.restated(r.events)))
+		for _, field := range stage.Asks {
+			form.values[field] = corrected.values[field]
+		}
+	}
+	return form
+}
+
+func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
+	switch sum := r.readSum(r.events, tr); {
+	case slices.ContainsFunc(sum.Fields, today.hides):
+		p.NoSum = hiddenPayoutCell
+	case len(sum.Fields) == 0 && !tr.task.Unfinished():
+		p.NoSum = emptyPayoutCell
+	default:
+		p.Fen = sum.Fen
+		today.reading.noteFields(sum.Fields...)
+	}
+}
+
+// addVoucher adds the proof of a transfer that has been made, and its day if the form has that.
+func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
+	p.files, p.withheld = tr.proof.Files, r.withheldEventFiles(tr.proof, r.hidden)
+	if tr.nth > 1 {
+		p.Voucher = tr.proof.Note
+		return
+	}
+
+	stage, _ := r.proc.Stage(tr.task.Stage)
+	if stage.Pays != nil {
+		_ = json.Unmarshal(form.Show(stage.Pays.Entered.Voucher), &p.Voucher) // a field without a value has no text
+		_ = json.Unmarshal(form.values[stage.DayField], &p.Day)
+	}
+
+	for _, e := range r.events {
+		made, _ := e.AsCorrected()
+		for _, opinion := range made.Opinions {
+			if opinion.Task != tr.task.ID || len(opinion.WrongFiles) == 0 {
+				continue
+			}
+			right, _ := slicex.Find(r.events, func(o procedure.Event) bool {
+				return o.Seq == cmp.Or(made.Proposal, e.Seq)
+			})
+			kept := slicex.Filter(p.files, func(id string) bool { return !slices.Contains(opinion.WrongFiles, id) })
+			p.files = append(kept, right.Files...)
+			p.withheld = slices.Concat(p.withheld, r.withheldEventFiles(right, r.hidden))
+		}
+	}
+}
+
+// withVouchers returns the rows with the names of the files that are their vouchers.
+func (s *Service) withVouchers(ctx context.Context, all []payout) ([]payments.Row, error) {
+	files := map[string]record.Attachment{}
+	ids := slicex.FlatMap(all, func(p payout) []string { return p.files })
+	for part := range slices.Chunk(ids, formBatchSize) {
+		found, err := s.Reader.Attachments(ctx, part)
+		if err != nil {
+			return nil, err
+		}
+		for _, file := range found {
+			files[file.ID] = file
+		}
+	}
+
+	return slicex.Map(all, func(p payout) payments.Row {
+		names := slicex.FilterMap(p.files, func(id string) (string, bool) {
+			file, exists := files[id]
+			return file.Name, exists && !isAttachmentHidden(file, p.withheld, p.hidden)
+		})
+		p.Voucher = cmp.Or(p.Voucher, strings.Join(names, "、"))
+		return p.Row
+	}), nil
+}
+
+// describeLaterChanges returns a note for each change of the recipient and of the amount since a transfer.
+func (r payoutReader) describeLaterChanges(tr transfer, today payoutForm) (notes []string) {
+	if tr.made == len(r.events)-1 || r.proc.Definition == "" {
+		return nil
+	}
+	stage, _ := r.proc.Stage(tr.task.Stage)
+	pays := r.recipientFields(stage)
+
+	was := r.formAt(tr, tr.made, today).describeRecipient(pays, r.Case)
+	for i, e := range r.events {
+		if i > tr.made && e.CarriedForm() != nil {
+			is := r.formAt(tr, i, today).describeRecipient(pays, r.Case)
+			notes = append(notes, describeNewRecipient(was, is, calendar.DateOf(e.At))...)
+			was = is
+		}
+	}
+
+	paid := r.readSum(r.events, tr)
+	tr.made = len(r.events) - 1
+	if now := r.readSum(r.events, tr); now.Fen != paid.Fen && !slices.ContainsFunc(now.Fields, today.hides) {
+		notes = append(notes, "付款后金额更正为 "+rules.Yuan(now.Fen)+" 元，本行为更正前的金额")
+	}
+	return notes
+}
+
+// describeNewRecipient returns a note for each cell about the recipient that has changed on a day.
+func describeNewRecipient(was, is payments.Row, day calendar.Date) (notes []string) {
+	add := func(title, was, is string) {
+		if was != is {
+			notes = append(notes, fmt.Sprintf("付款后%s于 %s 改为 %s", title, day, is))
+		}
+	}
+	add("收款人", was.Payee, is.Payee)
+	add("身份证号码", was.Card, is.Card)
+	add("开户银行", was.Bank, is.Bank)
+	add("账号", was.Account, is.Account)
+	return notes
+}
+
+// addActions says what the user may do with a row, or that its return awaits confirmation.
+func (r payoutReader) addActions(p *payout) {
+	if pending := r.Case.Correction; pending != nil && p.State == payments.Paid {
+		proposal, _ := slicex.Find(r.events, func(e procedure.Event) bool { return e.Seq == pending.Seq })
+		if returned := correctedFieldsOf(proposal).Transfer; returned != nil && returned.Task == p.task.ID {
+			p.Notes = append(p.Notes, "已登记退票，等待确认")
+			return
+		}
+	}
+
+	if !p.task.Unfinished() {
+		_, no := r.payerOf(p.task)
+		p.MayReturn = no == nil && p.State == payments.Paid
+		p.MayRepeat = no == nil && p.State == payments.Due
+	}
+}
+
+// divideAmongUnits returns a row for each unit that a task pays. listed is the form's list of them. A unit's answer
+// that its money is missing counts as a return, and the task that follows pays that unit alone.
+func (r payoutReader) divideAmongUnits(whole payout, listed json.RawMessage) []payout {
+	t := whole.task
+	var units []string
+	_ = json.Unmarshal(listed, &units) // an empty field lists none
+
+	receipts := slicex.Filter(r.Tasks, func(o record.Task) bool {
+		return o.State == record.TaskDone && (o.Answer == procedure.Missing || o.Answer == procedure.Received)
+	})
+	slices.SortFunc(receipts, func(a, b record.Task) int { return cmp.Compare(a.Seq, b.Seq) })
+	for _, o := range receipts {
+		if o.Answer == procedure.Missing && o.Lane == t.Lane && !o.ClosedAt.After(t.OpenedAt) && o.Seq < t.Seq {
+			units = []string{o.Post().Unit}
+		}
+	}
+
+	return slicex.Map(units, func(unit string) payout {
+		p := whole
+		p.ID = PaymentIDPrefix + t.ID + "." + unit
+		p.Payee, p.Notes = r.who.Units()[unit].Name, nil
+
+		next, _ := slicex.Find(receipts, func(o record.Task) bool { return o.Seq > t.Seq && o.Post().Unit == unit })
+		if p.State == payments.Paid && next.Answer == procedure.Missing {
+			p.State, p.ReturnedOn = payments.Returned, answerDay(next)
+			p.Notes = []string{"收款单位答复未收到"}
+		}
+		return p
+	})
+}

@@ -1,0 +1,118 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+
+	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
+	"gongzhi/store/visibility"
+)
+
+// This file finds the cases that pay, and follows which of their payments a bank has returned.
+
+const (
+	isPayingTask   = "(body LIKE " + jsonlike.OptionPays + " OR body LIKE " + jsonlike.OptionPaid + ")"
+	isReturnedTask = "body LIKE " + jsonlike.TaskReturned
+)
+
+// PayingCases returns the cases of a scope that may have a payment which f chooses. Damaged cases are named as bad
+// items.
+func (r *Reader) PayingCases(ctx context.Context, s record.Scope, f payments.Filter) ([]record.Case, error) {
+	c := db.Where("number = ?", f.Case)
+	if f.Case == "" {
+		set := r.payingCaseSet(f)
+		c = db.Where("number IN ("+set.SQL()+")", set.Args()...)
+	}
+	if len(f.Kinds) > 0 {
+		c = c.And(db.Where("kind IN ?", f.Kinds))
+	}
+
+	c = c.And(visibility.To(s, casesTable, "number"))
+	q := r.db.Read(ctx).Table(casesTable).Where(c.SQL(), c.Args()...).Order("number")
+	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the paying cases")
+}
+
+// payingCaseSet returns a query for the cases with a paying task of f's units, whose payment may lie in f's period.
+func (r *Reader) payingCaseSet(f payments.Filter) db.Condition {
+	ofUnits := db.Where(isPayingTask)
+	if len(f.Units) > 0 {
+		ofUnits = ofUnits.And(db.Where("holder_unit IN ?", f.Units))
+	}
+	tasks := func(index string, c db.Condition) db.Condition {
+		c = c.And(ofUnits)
+		return db.Where("SELECT case_number FROM tasks"+r.indexedBy(index)+" WHERE "+c.SQL(), c.Args()...)
+	}
+
+	// A payment is entered on its day or later. An open task counts as closed at db.Never.
+	entered := db.Where("1 = 1")
+	if !f.From.IsZero() {
+		entered = db.Where("closed_at >= ?", db.Micros(f.From.AddDays(-1).End()))
+	}
+	if !f.To.IsZero() {
+		// A built-in procedure's answer lacks OptionPays, and its form may name an earlier day.
+		const mayBeEarlier = "body LIKE " + jsonlike.TaskBackdated + " OR body NOT LIKE " + jsonlike.OptionPays
+		entered = entered.And(db.Where("(closed_at < ? OR open OR "+mayBeEarlier+")", db.Micros(f.To.End())))
+	}
+
+	// A correction can give it another day, or repeat it.
+	corrected := alteredCases(record.AlterationFilter{How: record.AlteredByCorrection, From: f.From})
+	return db.UnionAll(
+		tasks("tasks_paying", entered),
+		tasks("tasks_case", db.Where("case_number IN ("+corrected.SQL()+")", corrected.Args()...)),
+		tasks("tasks_returned", db.Where(isReturnedTask)),
+	)
+}
+
+// UnpaidCases returns the cases with a payment that the bank has returned, and that has not been made again. Damaged
+// cases are named as bad items.
+func (r *Reader) UnpaidCases(ctx context.Context) ([]record.Case, error) {
+	const isUnpaid = "number IN (SELECT case_number FROM tasks WHERE " + isReturnedTask + ")"
+	q := r.db.Read(ctx).Table(casesTable).Where(isUnpaid)
+	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the unpaid cases")
+}
+
+// markUnpaidRows adds to the state of a register's row that a payment of one of its cases has been returned.
+func markUnpaidRows(tx *gorm.DB, rows []record.RegisterRow) error {
+	var unpaid []string
+	if err := tx.Table(tasksTable).Where(isReturnedTask).Pluck("case_number", &unpaid).Error; err != nil {
+		return fmt.Errorf("read the unpaid cases: %w", err)
+	}
+
+	isUnpaid := func(e record.RegisterEntry) bool { return slices.Contains(unpaid, e.Case) }
+	for i, row := range rows {
+		if slices.ContainsFunc(row.Entries, isUnpaid) {
+			rows[i].State += "（银行退票，待重新发放）"
+		}
+	}
+	return nil
+}
+
+// foldTransfer notes in a task and in its case whether its payment is owed again.
+func (f *fold) foldTransfer(e procedure.Event, transfer procedure.Transfer) error {
+	t, err := f.tasks.edit(transfer.Task) // editTask would move it behind later tasks
+	if err != nil {
+		return err
+	}
+	if t == nil {
+		return errUnknownReference(e, "待办", transfer.Task)
+	}
+
+	f.clearReturn(t)
+	if transfer.IsReturn {
+		t.ReturnedAt = new(db.Clean(e.At))
+		f.c.Unpaid = append(f.c.Unpaid, t.ID)
+	}
+	return nil
+}
+
+func (f *fold) clearReturn(t *taskDoc) {
+	t.ReturnedAt = nil
+	f.c.Unpaid = slices.DeleteFunc(slices.Clone(f.c.Unpaid), func(id string) bool { return id == t.ID })
+}

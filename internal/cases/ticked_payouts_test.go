@@ -3,9 +3,11 @@ package cases
 import (
 	"encoding/json"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
@@ -107,4 +109,21 @@ func TestWhatKeepsAPaymentOffTheList(t *testing.T) {
 	assert.NotEmpty(t, findPayoutObstacle(open, payment, "须单独办理"))
 	assert.NotEmpty(t, findPayoutObstacle(record.Task{State: record.TaskBlocked}, payment, ""))
 	assert.NotEmpty(t, findPayoutObstacle(record.Task{Suspended: &procedure.Suspension{}}, payment, ""))
+}
+
+func TestADayThatAnEarlierReleaseHasMovedBeyondItsEntryIsARepayment(t *testing.T) {
+	t.Parallel()
+	entered := time.Date(2026, 9, 18, 10, 0, 0, 0, calendar.Zone)
+	task := record.Task{ID: "A.5", ClosedAt: &entered}
+	move := func(was, is int) procedure.Event {
+		first := calendar.DateOf(entered)
+		day := procedure.CorrectedDay{Was: first.AddDays(was), Is: first.AddDays(is)}
+		return procedure.NewEvent(procedure.OpinionCorrected, entered, procedure.SystemEngine, "",
+			procedure.CorrectedOpinion{Task: task.ID, Day: &day})
+	}
+	events := []procedure.Event{{}, move(-1, 0), move(0, 3), move(3, 2), move(2, 0)}
+
+	for last, want := range []int{0, 0, 2, 2, 0} {
+		assert.Equal(t, want, findFormerRepayment(events[:last+1], task, 0), last)
+	}
 }

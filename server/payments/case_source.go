@@ -23,7 +23,7 @@ func (caseSource) Owns(id string) bool { return strings.HasPrefix(id, cases.Paym
 func (s caseSource) Return(ctx context.Context, id string, r payments.Return) error {
 	result, err := s.cases.ReturnPayment(ctx, rest.CallOf(ctx), id, r)
 	if err == nil && result.State == record.CommandPending {
-		return procedure.Errorf(procedure.Unavailable, "payment.pending", "退票已提交，系统尚在处理。请稍后刷新，无需重新登记。")
+		return procedure.Conflictf("payment.pending", "退票已提交，系统尚在处理。请稍后刷新，无需重新登记。")
 	}
 	return err
 }

@@ -50,9 +50,12 @@ func (s *Service) Module() module.Module {
 	}
 }
 
+// PaymentRow is the name of a row in the API.
+type PaymentRow struct{ payments.Row }
+
 // CasePayments are the payments that a case records.
 type CasePayments struct {
-	Items []payments.Row `json:"items" doc:"the payments, oldest first"`
+	Items []PaymentRow `json:"items" doc:"the payments, oldest first"`
 }
 
 func (s *Service) listOfCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[CasePayments], error) {
@@ -60,7 +63,8 @@ func (s *Service) listOfCase(ctx context.Context, in *rest.CasePath) (*rest.Repl
 		return nil, err
 	}
 	rows, err := s.Cases.ListPayments(ctx, payments.Filter{Case: in.Number})
-	return rest.ReplyOf(CasePayments{Items: append([]payments.Row{}, rows...)}, err)
+	items := slicex.Map(rows, func(row payments.Row) PaymentRow { return PaymentRow{row} })
+	return rest.ReplyOf(CasePayments{Items: append([]PaymentRow{}, items...)}, err)
 }
 
 func (s *Service) returnPayment(ctx context.Context, in *rest.IDBody[payments.Return]) (*struct{}, error) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/features/elections/electionstest"
 	"gongzhi/features/polls/ballot"
 	"gongzhi/features/polls/pollstest"
@@ -867,6 +868,20 @@ func samples(world *servertest.World) map[string]sample {
 		"withdrawCorrection": {path: casePath + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
 		"tasks":              {path: "/tasks", by: "member"},
 		"deskDuties":         {path: "/duties", by: "member"},
+		"casePayments":       {path: casePath + "/payments", by: "member", prepare: pays},
+		"returnPayment": {
+			path:    "/payments/case-" + payingTask + ".1/return",
+			by:      "clerk",
+			prepare: pays,
+			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","why":"账号不存在","slip":"slip"}`,
+			status:  http.StatusNoContent,
+		},
+		"repeatPayment": {
+			path:    "/payments/case-" + payingTask + ".2/transfer",
+			by:      "clerk",
+			prepare: paysInVain,
+			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","voucher":"记-2"}`,
+		},
 		"settleDebt": {
 			path:    casePath + "/settlement",
 			by:      "clerk",
@@ -1236,6 +1251,40 @@ func hasReset(w *servertest.World) {
 // nameFields gives the sample procedure a schema, without which no field can be corrected.
 func nameFields(w *servertest.World) {
 	w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"}}}`)
+}
+
+const payingTask = servertest.SampleNumber + ".90"
+
+// pays records that the applicant has paid in payingTask, and uploads a bank's slip.
+func pays(w *servertest.World) {
+	stage := &w.Kind.Stages[0]
+	stage.Pays = &procedure.Payout{}
+	payer := procedure.Holder{Unit: "XW-TJ", Role: procedure.DepartmentClerk}
+	w.OpenTask(servertest.SampleNumber, procedure.Opened{
+		Task:    payingTask,
+		Stage:   stage.Name,
+		Round:   2,
+		Holder:  payer,
+		Options: stage.Options,
+	})
+	w.Record(servertest.SampleNumber, procedure.TaskAnswered, procedure.Answered{
+		Task:   payingTask,
+		Stage:  stage.Name,
+		Round:  2,
+		Answer: procedure.Paid,
+	})
+	w.Uploads("slip", "image/jpeg", "clerk")
+}
+
+// paysInVain records a payment and its return.
+func paysInVain(w *servertest.World) {
+	pays(w)
+	c := servertest.NewCommand("clerk", servertest.SampleNumber)
+	c.Fields, c.Amended = w.FormOf(servertest.SampleNumber), &procedure.Amended{Title: "入户摸底"}
+	returned := procedure.Transfer{Task: payingTask, Day: calendar.DateOf(w.Now), IsReturn: true}
+	w.RecordCommand(c, procedure.CaseCorrected, procedure.Corrected{
+		CorrectedFields: procedure.CorrectedFields{Transfer: &returned},
+	})
 }
 
 // proposeCorrection leaves a correction by the applicant waiting for its confirmation.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
 	"gongzhi/procedure/refusal"
 	"gongzhi/procedure/slicex"
@@ -140,6 +141,12 @@ func TestTheMeetingConfirmsAnAmountAndTheFundingFollows(t *testing.T) {
 		require.Equal(t, []string{"funding"}, sim.OpenStageNames(c))
 		require.Equal(t, start.AddDays(2).String(), sim.OpenTask(c, "funding").Day)
 		require.True(t, c.Waiting("start").Until.Equal(start.AddDays(2).Start()))
+
+		rows := sim.PaymentsOf(c, sim.ApplicantOf(c))
+		states := slicex.Map(rows, func(row payments.Row) payments.State { return row.State })
+		require.Equal(t, []payments.State{payments.Returned, payments.Paid, payments.Due}, states)
+		require.Equal(t, rows[0].Payee, rows[2].Payee, "the community that misses its money is paid again")
+		require.EqualValues(t, 960_050, rows[2].Fen)
 	})
 }
 

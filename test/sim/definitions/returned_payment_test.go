@@ -1,6 +1,7 @@
 package definitions
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -8,7 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/filetest"
 	"gongzhi/test/sim"
 )
@@ -41,49 +44,117 @@ func readPaidCells(t *testing.T, by *sim.Actor, kind procedure.Kind, c *sim.Case
 	return row[at : at+2]
 }
 
-func TestAReturnedPaymentIsListedAsItWasPaid(t *testing.T) {
+// returnPayment reports the return of a row today.
+func returnPayment(by *sim.Actor, row payments.Row) *sim.Response {
+	defer by.W.Observe()
+	return by.Post("/payments/"+row.ID+"/return", payments.Return{Day: by.W.Today(), Why: "账号不存在", Slip: by.Attach()})
+}
+
+// repeatPayment records the transfer of a row today.
+func repeatPayment(by *sim.Actor, row payments.Row) *sim.Response {
+	defer by.W.Observe()
+	return by.Post("/payments/"+row.ID+"/transfer", payments.Repeat{Day: by.W.Today(), Voucher: "记-2"})
+}
+
+// requirePayments returns the rows of a case. Each of want has a row's state, account and yuan.
+func requirePayments(t *testing.T, by *sim.Actor, c *sim.Case, want ...string) []payments.Row {
+	t.Helper()
+	rows := sim.PaymentsOf(c, by)
+	require.Equal(t, want, slicex.Map(rows, func(row payments.Row) string {
+		return fmt.Sprint(row.State, " ", row.Account, " ", row.Fen/100)
+	}))
+	return rows
+}
+
+func hasDutyToRepeat(by *sim.Actor) bool {
+	return by.Get("/duties").Must().Mentions("退票后重新付款")
+}
+
+func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := sim.PublishFile(t, w, heatingFile).Kind
-		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
-		c := sim.MustFile(director, kind, sim.Object{"name": "丁一", "amount": 500_00, "account": "62220001"})
+		c, director := fileHeating(t, w, heatingFile, sim.Object{"amount": 500_00})
 		sim.AgreeAt(c, "approve")
-		task := sim.OpenTask(c, "pay")
-		payer := w.Actor(task.Holder.Unit, task.Holder.Role)
-		require.Equal(t, []string{"", ""}, readPaidCells(t, payer, kind, c))
+		payer, _ := batchRow(t, c, "pay")
+		head := w.Actor(w.StreetOf(c.Case.Unit), procedure.StreetHead)
+		due := requirePayments(t, payer, c, "due 62220001 500")[0]
+		require.True(t, repeatPayment(payer, due).Says("payment.changed"), "its task records the first transfer")
 
-		requireListed := func(account, sum, day string) string {
-			row := readPayoutList(t, payer, c).rows[c.Number]
-			require.Equal(t, []string{account, sum, day}, []string{row["账号"], row["金额（元）"], row["发放日期"]})
-			require.Equal(t, []string{day, sum}, readPaidCells(t, payer, kind, c))
-			return row["备注"]
-		}
-		correctPayment := func(text, day string) *sim.Response {
-			opinions := []cases.RightOpinion{{Task: task.ID, Text: text, Day: day}}
-			r := payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": opinions, "reason": "银行退票。"})
-			w.Observe()
-			return r
-		}
+		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer, Attach: true}).Must()
+		paid := requirePayments(t, payer, c, "paid 62220001 500")[0]
+		require.NotEmpty(t, paid.Voucher)
+		require.True(t, paid.MayReturn)
+		require.True(t, repeatPayment(payer, paid).Says("payment.changed"))
+		require.True(t, returnPayment(head, paid).Says("payment.not_yours"))
+		early := payments.Return{Day: w.Today().AddDays(-1), Why: "户名不符", Slip: payer.Attach()}
+		require.True(t, payer.Post("/payments/"+paid.ID+"/return", early).Says("payment.day"))
 
-		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer}).Must()
-		paidOn := w.Today().String()
 		w.Advance(w.Now().AddDate(0, 0, 3))
-		correctPayment("银行退票", "").Must()
-		sim.ConfirmCorrection(c)
-		sim.Correct(c, director, sim.Object{"account": "62220002", "amount": 400_00}).Must()
-		sim.ConfirmCorrection(c)
-		sim.RequireWords(t, requireListed("62220001", "500", paidOn),
-			"更正了付款的意见", "账号于 "+w.Today().String()+" 改为 62220002", "金额更正为 400.00 元")
+		later := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "pay").ID, Day: w.Today().String()}}
+		redated := payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": later, "reason": "重付"})
+		require.True(t, redated.Mentions("不能晚于"))
 
-		head := w.Actor(task.Holder.Unit, procedure.StreetHead)
-		row := readPayoutList(t, head, c).rows[c.Number]
-		require.Equal(t, "（无权查看）", row["账号"])
-		require.NotContains(t, row["备注"], "6222")
-
-		w.Advance(w.Now().AddDate(0, 0, 2))
-		require.False(t, correctPayment("", w.Now().AddDate(0, 0, 2).Format("2006-01-02")).OK())
-		correctPayment("银行退票，已重新付款", w.Today().String()).Must()
+		returnPayment(payer, paid).Must()
+		require.False(t, requirePayments(t, payer, c, "paid 62220001 500")[0].MayReturn)
+		require.Len(t, sim.PendingCorrection(c, head).Attachments, 1, "the confirmer sees the slip")
 		sim.ConfirmCorrection(c)
-		require.NotContains(t, requireListed("62220002", "400", w.Today().String()), "62220002")
+		due = requirePayments(t, payer, c, "returned 62220001 500", "due 62220001 500")[1]
+		require.True(t, due.MayRepeat)
+		require.True(t, hasDutyToRepeat(payer))
+		require.Contains(t, c.Case.NotedResult(), "银行退回")
+		require.Equal(t, []string{"", ""}, readPaidCells(t, payer, c.Case.Kind, c))
+
+		sim.Correct(c, director, sim.Object{"account": "62220002"}).Must()
+		require.True(t, repeatPayment(payer, due).Says("correction.holds"))
+		require.Contains(t, readPayoutList(t, payer, c).leftOut, c.Number)
+		sim.ConfirmCorrection(c)
+		list := readPayoutList(t, payer, c)
+		require.Equal(t, map[string]string{"待发放": "500", "已退票": "500"}, list.totals)
+		require.Equal(t, "62220002", list.rows[c.Number]["账号"])
+
+		repeatPayment(payer, due).Must()
+		require.True(t, repeatPayment(payer, due).Says("payment.changed"))
+		paid = requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 500")[1]
+		require.Equal(t, "记-2", paid.Voucher)
+		require.False(t, hasDutyToRepeat(payer))
+		require.NotContains(t, c.Case.NotedResult(), "银行退回")
+
+		sim.Correct(c, director, sim.Object{"account": "62220003", "amount": 400_00}).Must()
+		sim.ConfirmCorrection(c)
+		require.Equal(t, []string{w.Today().String(), "500"}, readPaidCells(t, payer, c.Case.Kind, c))
+		sim.RequireWords(t, readPayoutList(t, payer, c).rows[c.Number]["备注"], "改为 62220003", "金额更正为 400.00 元")
+		require.NotContains(t, fmt.Sprint(sim.PaymentsOf(c, head)), "6222")
+
+		returnPayment(payer, paid).Must()
+		sim.ConfirmCorrection(c)
+		requirePayments(t, payer, c, "returned 62220001 500", "returned 62220002 500", "due 62220003 400")
+	})
+}
+
+func TestAReturnInAnOpenCaseReachesTheResidentAndTheRegister(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		r := fileSmallRelief(w, true)
+		advance := sim.Reply{Attach: true, Form: sim.Object{"advanced": 300_00}}
+		sim.SendAnswer(r.Case, "advance", procedure.Paid, advance).Must()
+		code := w.IssueSlip(sim.ApplicantOf(r.Case), r.Number)
+		isMarked := func() []bool {
+			return []bool{
+				strings.Contains(readRegister(r.clerk, "临时救助发放"), "银行退票"),
+				strings.Contains(FollowCode(w.Stranger("resident"), code).Sentence, "银行退回"),
+				hasDutyToRepeat(r.clerk),
+			}
+		}
+
+		returnPayment(r.clerk, sim.PaymentsOf(r.Case, r.clerk)[0]).Must()
+		require.Equal(t, []bool{false, false, false}, isMarked())
+		sim.ConfirmCorrection(r.Case)
+		require.Equal(t, []bool{true, true, true}, isMarked())
+
+		repeatPayment(r.clerk, sim.PaymentsOf(r.Case, r.clerk)[1]).Must()
+		require.Equal(t, []bool{false, false, false}, isMarked())
+		r.propose(t, r.clerk)
+		sim.AgreeAt(r.Case, "small")
+		require.Equal(t, map[string]string{"待发放": "1700", "已发放": "300", "已退票": "300"},
+			readPayoutList(t, r.clerk, r.Case).totals)
 	})
 }
 
@@ -100,40 +171,6 @@ func TestTheExportHidesAPaidSumThatTheUserMayNotRead(t *testing.T) {
 		day := w.Today().String()
 		require.Equal(t, []string{day, "500"}, readPaidCells(t, w.Auditor, kind, c))
 		require.Equal(t, []string{day, "（无权查看）"}, readPaidCells(t, w.Actor(street, procedure.StreetOffice), kind, c))
-	})
-}
-
-func TestOnlyADayAfterItsEntryMakesAPaymentARepayment(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		c, director := fileHeating(t, w, heatingFile, sim.Object{"amount": 500_00})
-		sim.AgreeAt(c, "approve")
-		payer, row := batchRow(t, c, "pay")
-		backdated := w.Today().String()
-		w.Advance(w.Now().AddDate(0, 0, 2))
-		entered := w.Today().String()
-		body := tickedAnswer(row, procedure.Paid)
-		body["happened"] = sim.Object{"day": backdated}
-		sim.Act(payer, row.Task.ID, body).Must()
-		w.Observe()
-		sim.Correct(c, director, sim.Object{"account": "62220002", "amount": 400_00}).Must()
-		sim.ConfirmCorrection(c)
-
-		requireListedAfter := func(day, account, sum string) string {
-			opinions := []cases.RightOpinion{{Task: row.Task.ID, Day: day}}
-			payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": opinions, "reason": "日期有误。"}).Must()
-			w.Observe()
-			sim.ConfirmCorrection(c)
-
-			listed := readPayoutList(t, payer, c).rows[c.Number]
-			require.Equal(t, []string{account, sum}, []string{listed["账号"], listed["金额（元）"]})
-			require.Equal(t, []string{day, sum}, readPaidCells(t, payer, c.Case.Kind, c))
-			return listed["备注"]
-		}
-		sim.RequireWords(t, requireListedAfter(entered, "62220001", "500"), "当日重新付款", "改为 62220002")
-
-		w.Advance(w.Now().AddDate(0, 0, 1))
-		require.NotContains(t, requireListedAfter(w.Today().String(), "62220002", "400"), "当日重新付款")
-		require.NotContains(t, requireListedAfter(backdated, "62220001", "500"), "发放日期经更正")
 	})
 }
 

@@ -56,21 +56,29 @@ func ticked(all ...*sim.Case) sim.Object {
 	return sim.Object{"cases": slicex.Map(all, func(c *sim.Case) string { return c.Number })}
 }
 
-// payoutList is an exported 发放表. Its rows are by the column 办件编号, which also has the labels of the totals.
+// payoutList is an exported 发放表.
 type payoutList struct {
+	// rows are by the column 办件编号: a case's due row, or else its last paid one. 合计 is the total of the first sheet.
 	rows    map[string]map[string]string
+	totals  map[string]string // by sheet
 	leftOut map[string]string
 }
 
 func readPayoutList(t *testing.T, by *sim.Actor, all ...*sim.Case) payoutList {
 	book := filetest.OpenWorkbook(t, by.Post("/documents/payout-list.xlsx", ticked(all...)).Must().Body)
-	list := payoutList{rows: map[string]map[string]string{}, leftOut: map[string]string{}}
-	rows := filetest.Rows(t, book, "发放表")
-	for _, cells := range rows[1:] {
-		list.rows[cells[1]] = map[string]string{}
-		for i, cell := range cells {
-			list.rows[cells[1]][rows[0][i]] = cell
+	list := payoutList{rows: map[string]map[string]string{}, totals: map[string]string{}, leftOut: map[string]string{}}
+	for _, sheet := range []string{"已退票", "已发放", "待发放"} {
+		if !slices.Contains(book.GetSheetList(), sheet) {
+			continue
 		}
+		rows := filetest.Rows(t, book, sheet)
+		for _, cells := range rows[1:] {
+			list.rows[cells[1]] = map[string]string{}
+			for i, cell := range cells {
+				list.rows[cells[1]][rows[0][i]] = cell
+			}
+		}
+		list.totals[sheet] = list.rows["合计"]["金额（元）"]
 	}
 	if slices.Contains(book.GetSheetList(), "未列入") {
 		for _, cells := range filetest.Rows(t, book, "未列入")[1:] {
@@ -191,6 +199,7 @@ func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 			"开户银行":  "示例银行",
 			"账号":    "0622200000000000090",
 			"金额（元）": "200",
+			"用途":    sim.OpenTask(second, "first_pay").Title,
 			"状态":    "待发放",
 		}, list.rows[second.Number])
 		require.Equal(t, 300_00, list.fen(t, "合计"))
@@ -209,8 +218,9 @@ func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 		stranger := w.Actor(w.Communities[1].Code, procedure.CommunityDirector)
 		require.NotContains(t, readPayoutList(t, stranger, first).rows, first.Number)
 
+		total := 0 // of all years
 		requireRecount := func(when string, paid ...*sim.Case) {
-			list, total := readPayoutList(t, payer, paid...), 0
+			list := readPayoutList(t, payer, paid...)
 			for _, c := range paid {
 				fen, day := recountLastPayment(t, c)
 				require.Equal(t, fen, list.fen(t, c.Number), when)
@@ -222,7 +232,7 @@ func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 
 		sim.SendAnswer(first, "first_pay", "paid", sim.Reply{}).Must()
 		list = readPayoutList(t, payer, first, second)
-		require.Equal(t, []int{200_00, 100_00}, []int{list.fen(t, "其中待发放"), list.fen(t, "其中已发放")})
+		require.Equal(t, map[string]string{"待发放": "200", "已发放": "100"}, list.totals)
 		sim.SendAnswer(second, "first_pay", "paid", sim.Reply{}).Must()
 		requireRecount("after the first payment", first, second)
 
@@ -242,7 +252,6 @@ func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 
 		list = readPayoutList(t, payer, first, second)
 		require.Equal(t, 200_00, list.fen(t, "合计"), "this year's sum alone, and without the doubtful payment")
-		sim.RequireWords(t, list.rows[first.Number]["备注"], "另已发放 1 笔")
 		sim.RequireWords(t, list.leftOut[second.Number], "「开户银行和账号」由")
 
 		sim.SendAnswer(first, "yearly_pay", "paid", sim.Reply{}).Must()

@@ -87,16 +87,16 @@ func TestThePayoutListHasTheAdvanceOfAReliefAndThenItsRest(t *testing.T) {
 
 		r.propose(t, r.clerk)
 		sim.AgreeAt(r.Case, "small")
-		requireRest := func(state string) {
+		requireRest := func(state, paid string) {
 			list := readPayoutList(t, r.clerk, r.Case)
 			require.Empty(t, list.leftOut)
 			row := list.rows[r.Number]
 			require.Equal(t, []string{"示例-王五", "1700", state}, []string{row["收款人"], row["金额（元）"], row["状态"]})
-			sim.RequireWords(t, row["备注"], "另已发放 1 笔")
+			require.Equal(t, paid, list.totals["已发放"])
 		}
-		requireRest("待发放")
+		requireRest("待发放", "300")
 		sim.SendAnswer(r.Case, "pay", procedure.Paid, sim.Reply{Attach: true}).Must()
-		requireRest("已发放")
+		requireRest("已发放", "2000")
 	})
 }
 

@@ -36,6 +36,10 @@ func TestSmall_ARepairIsEnteredAfterItWasPaidAndAccepted(t *testing.T) {
 
 			require.Equal(t, procedure.Completed, c.Case.State)
 			require.True(t, hasDoubt(c, "small.prepaid"))
+
+			rows := sim.PaymentsOf(c, sim.ApplicantOf(c))
+			require.Len(t, rows, 1)
+			require.Equal(t, []any{yuan * 100, paid, voucher}, []any{rows[0].Fen, rows[0].Day, rows[0].Voucher})
 		}
 	})
 }

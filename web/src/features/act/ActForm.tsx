@@ -9,7 +9,6 @@ import { Slot } from "../../app/Slot";
 import { useMe } from "../../app/session";
 import { PreparationNote } from "../../components/PreparationNote";
 import { PublicMark } from "../../components/PublicMark";
-import { ReceiptAdvice } from "../../components/ReceiptAdvice";
 import { Uploads, unfinishedUpload } from "../../components/Uploads";
 import { type ActInput, type Happened, proposedRemedy, useAct } from "../../components/useAct";
 import { stillRefused } from "../../lib/findings";
@@ -371,7 +370,6 @@ export function ActForm({
             onChange={(disputed) => setInput({ ...input, disputed })}
           />
         )}
-        {task?.options.some((o) => o.pays && o.answer === chosen?.answer) && <ReceiptAdvice />}
         {opinionOf && (
           <OpinionBox
             offer={opinionOf}

@@ -31,6 +31,7 @@ import "./case.css";
 const CaseFlow = lazy(() => import("../flow/CaseFlow"));
 const Clerks = lazy(() => import("../../components/clerks/Clerks"));
 const DrafterOffer = lazy(() => import("../../components/clerks/Clerks").then((m) => ({ default: m.DrafterOffer })));
+const Payments = lazy(() => import("./Payments"));
 const CorrectDrawer = lazy(() => import("../correct/CorrectDrawer"));
 
 export function Component() {
@@ -58,6 +59,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   const step = search.get("step") ?? undefined;
   const wanted = search.get("act") ?? openTaskOf(detail, search.get("amend"));
   const correcting = search.get("correct");
+  const mayPay = detail.abridged || detail.tasks.some((t) => t.options.some((o) => o.pays || o.answer === "paid"));
 
   // A link from the desk, or the button of an amendment, opens the drawer of its task or action at once.
   useEffect(() => {
@@ -95,6 +97,11 @@ function CaseView({ detail }: { detail: CaseDetail }) {
         </Suspense>
       )}
       <Summary detail={detail} />
+      {mayPay && (
+        <Suspense>
+          <Payments number={detail.case.number} />
+        </Suspense>
+      )}
       <div className={tab === "flow" ? "case-columns case-wide" : "case-columns"}>
         <div className="case-side">
           <MyTasks detail={detail} onAct={setActing} />

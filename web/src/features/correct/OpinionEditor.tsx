@@ -21,11 +21,6 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
           取消此项
         </Button>
       </div>
-      {opinion.pays && (
-        <p className="muted">
-          银行退票的，请在意见中写明。账号有误的，先由填写人更正；重新付款后，再将实际办理日期改为重新付款之日。
-        </p>
-      )}
       {(opinion.text || opinion.pays) && (
         <>
           <div>

@@ -1,7 +1,6 @@
 import { Input } from "antd";
 import type { ActionOffer, TaskRow } from "../../api/types";
 import { useToday } from "../../app/now";
-import { ReceiptAdvice } from "../../components/ReceiptAdvice";
 import { Uploads } from "../../components/Uploads";
 import { isBackfill } from "../act/happened";
 import type { CommonInput } from "./commonInput";
@@ -32,7 +31,6 @@ export function PaymentFields({ answer, rows, value, onChange, onBusy }: Props) 
           value={value.day}
           onChange={(e) => onChange({ day: e.target.value })}
         />
-        <ReceiptAdvice />
         {backfilled > 0 && <p className="muted">其中 {backfilled} 件登记时已过期限，记为事后补录并抄送上级。</p>}
       </div>
       <div className="field">

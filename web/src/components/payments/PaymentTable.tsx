@@ -1,0 +1,69 @@
+import { Button } from "antd";
+import { type ReactNode, useState } from "react";
+import type { Labels, Schemas } from "../../api/types";
+import { plainDay } from "../../lib/dates";
+import { formatYuan } from "../../lib/money";
+import { PlainTable } from "../PlainTable";
+import { TransferDialog } from "./TransferDialog";
+
+export type PaymentRow = Schemas["PaymentRow"];
+
+export const paymentStates: Labels<PaymentRow["state"]> = { due: "待发放", paid: "已发放", returned: "已退票" };
+
+const tags: Labels<PaymentRow["state"]> = { due: "tag-yellow", paid: "tag-accent", returned: "tag-red" };
+
+interface Props<R> {
+  rows: R[];
+  /** Draws a first column that names the row's case or contract. */
+  matter?: (row: R) => ReactNode;
+}
+
+/** Lists payments with their states. The payer reports a bank's return here, and records the second transfer. */
+export function PaymentTable<R extends PaymentRow>({ rows, matter }: Props<R>) {
+  const [chosen, choose] = useState<R>();
+  const hasActions = rows.some((row) => row.may_return || row.may_repeat);
+  return (
+    <div className="table-scroll">
+      <PlainTable
+        caption="付款"
+        titles={[matter && "事项", "用途", "收款人", "金额（元）", "状态", "凭证和备注", hasActions && "操作"]}
+      >
+        {rows.map((row) => (
+          <tr key={row.id}>
+            {matter && <td>{matter(row)}</td>}
+            <td>{row.purpose}</td>
+            <td>
+              {row.payee}
+              <div className="muted">{describeAccount(row)}</div>
+            </td>
+            <td className="num">{row.no_sum ?? formatYuan(row.fen)}</td>
+            <td className="num">
+              <span className={`tag ${tags[row.state]}`}>{paymentStates[row.state]}</span>
+              {row.day && <div>{`${plainDay(row.day)}${row.state === "due" ? "前" : "付款"}`}</div>}
+              {row.returned_on && <div>{plainDay(row.returned_on)}退回</div>}
+            </td>
+            <td>
+              {row.voucher}
+              <div className="muted">{row.notes?.join("；")}</div>
+            </td>
+            {hasActions && (
+              <td>
+                {row.may_return && <Button onClick={() => choose(row)}>登记退票</Button>}
+                {row.may_repeat && (
+                  <Button type="primary" onClick={() => choose(row)}>
+                    登记重新付款
+                  </Button>
+                )}
+              </td>
+            )}
+          </tr>
+        ))}
+      </PlainTable>
+      {chosen && <TransferDialog row={chosen} account={describeAccount(chosen)} onClose={() => choose(undefined)} />}
+    </div>
+  );
+}
+
+function describeAccount({ bank, account }: PaymentRow): string {
+  return [...new Set([bank, account])].filter(Boolean).join(" ");
+}

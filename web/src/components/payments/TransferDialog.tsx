@@ -1,0 +1,112 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { App, Modal } from "antd";
+import { useId, useState } from "react";
+import { api, data } from "../../api/client";
+import { awaitCommand } from "../../api/command";
+import type { Attachment, Schemas } from "../../api/types";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
+import { useToday } from "../../app/now";
+import { formatYuan } from "../../lib/money";
+import { DayInput } from "../DayInput";
+import { Field } from "../Field";
+import { ReasonForm } from "../ReasonForm";
+import { Uploads, unfinishedUpload } from "../Uploads";
+
+const returning = {
+  title: "登记退票",
+  day: "退票日期",
+  text: "退票原因",
+  maxLength: 500,
+  files: "退票回单",
+  hint: "经确认后，该笔款项改为待发放。",
+  done: "已登记退票，等待确认。",
+};
+
+const repeating = {
+  title: "登记重新付款",
+  day: "付款日期",
+  text: "凭证号",
+  maxLength: 60,
+  files: "付款凭证",
+  hint: "按以上账号和金额登记。账号有误的，请先由填写人更正，经确认后再付款。",
+  done: "已登记重新付款。",
+};
+
+interface Props {
+  /** A paid row is reported as returned, and a due one is recorded as paid again. */
+  row: Schemas["PaymentRow"];
+  account: string;
+  onClose: () => void;
+}
+
+/** Reports that the bank has returned a payment (退票), or records its second transfer. */
+export function TransferDialog({ row, account, onClose }: Props) {
+  const isReturn = row.state === "paid";
+  const words = isReturn ? returning : repeating;
+  const [day, setDay] = useState(useToday());
+  const [text, setText] = useState("");
+  const [files, setFiles] = useState<Attachment[]>([]);
+  const [isUploading, setUploading] = useState(false);
+  const id = useId();
+
+  const client = useQueryClient();
+  const { message } = App.useApp();
+  const key = useIdempotencyKey();
+  const send = useMutation({
+    mutationFn: async () => {
+      const ids = files.map((file) => file.id);
+      const params = { path: { id: row.id }, header: key.header([day, text, ids]) };
+      if (isReturn) {
+        await data(api.POST("/api/v1/payments/{id}/return", { params, body: { day, why: text, slip: ids[0] ?? "" } }));
+        return;
+      }
+      const body = { day, voucher: text, files: ids };
+      await awaitCommand(await data(api.POST("/api/v1/payments/{id}/transfer", { params, body })));
+    },
+    onError: key.failed,
+    onSuccess: () => {
+      void client.invalidateQueries(); // the case, the desk and the lists have changed
+      message.success(words.done);
+      onClose();
+    },
+  });
+
+  const missing = [
+    !day && `请选择${words.day}`,
+    isReturn && files.length !== 1 && "请上传一份退票回单",
+    isUploading && unfinishedUpload,
+    !text.trim() && `请填写${words.text}`,
+  ];
+  return (
+    <Modal open title={words.title} footer={null} onCancel={onClose}>
+      <ReasonForm
+        id={`${id}-text`}
+        className="stack"
+        label={words.text}
+        maxLength={words.maxLength}
+        value={text}
+        onChange={setText}
+        missing={missing.filter((sentence) => sentence !== false)}
+        mutation={send}
+        submit={words.title}
+        note={<span className="muted">有权查看本办件的人员均可见，请勿填写账号</span>}
+        onSend={() => send.mutateAsync()}
+        onCancel={onClose}
+      >
+        <strong>
+          {row.payee} {account} {row.no_sum ?? `${formatYuan(row.fen)} 元`}
+        </strong>
+        <p className="muted">{words.hint}</p>
+        <Field label={words.day} needed>
+          {(field) => <DayInput id={field} value={day} onChange={setDay} />}
+        </Field>
+        <div className="field">
+          <span id={`${id}-files`}>
+            {words.files} {isReturn ? <span className="must">必填</span> : <span className="muted">选填</span>}
+          </span>
+          <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy={`${id}-files`} />
+        </div>
+      </ReasonForm>
+    </Modal>
+  );
+}

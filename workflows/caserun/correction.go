@@ -298,6 +298,9 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 		GoesBack:        rework != nil,
 		AffectsResult:   a.AffectsResult,
 	})
+	if a.Transfer != nil { // it changes no value, so nothing follows
+		return
+	}
 
 	a.EmitPapers(c.filing.Case, c.now(c.ctx), c.nextSeq, func(kind procedure.EventType, payload any) {
 		if sent, isCopy := payload.(procedure.Copied); isCopy {

@@ -11,7 +11,7 @@ import (
 	"gongzhi/test/sim"
 )
 
-// studyGrantFile pays the fees up to 4,000 yuan. Its payment names no payee, and only the payer reads the account.
+// studyGrantFile pays the fees up to 4,000 yuan. Only the payer reads the account.
 const studyGrantFile = `format: 9
 name: 助学补助
 summary: 示例事项
@@ -38,7 +38,7 @@ order:
       <<: *usual
       title: 付款
       who: {role: street.office, at: streets}
-      payment: {amount: grant, accounts: [account]}
+      payment: {amount: grant, payees: [student], bank: bank, accounts: [account]}
       answers: [{answer: paid, label: 已付款, means: done, pays: true}]
   - {name: done, end: {state: completed, text: 已发放}}
 `

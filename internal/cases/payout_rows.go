@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -232,7 +233,7 @@ func describeNewRecipient(was, is payments.Row, day calendar.Date) (notes []stri
 	return notes
 }
 
-// addActions says what the user may do with a row, or that its return awaits confirmation.
+// addActions says what the user may do with a row and warns her of its doubts, or says that its return is pending.
 func (r payoutReader) addActions(p *payout) {
 	if pending := r.Case.Correction; pending != nil && p.State == payments.Paid {
 		proposal, _ := slicex.Find(r.events, func(e procedure.Event) bool { return e.Seq == pending.Seq })
@@ -242,10 +243,19 @@ func (r payoutReader) addActions(p *payout) {
 		}
 	}
 
-	if !p.task.Unfinished() {
-		_, no := r.payerOf(p.task)
-		p.MayReturn = no == nil && p.State == payments.Paid
-		p.MayRepeat = no == nil && p.State == payments.Due
+	payer, no := r.payerOf(p.task)
+	if no != nil || p.task.Unfinished() {
+		return
+	}
+	p.MayReturn, p.MayRepeat = p.State == payments.Paid, p.State == payments.Due
+	if !p.MayRepeat {
+		return
+	}
+
+	stage, _ := r.proc.Stage(p.task.Stage)
+	payment := money.NewPayment(r.proc, procedure.Intake{}, r.events, stage, p.task.Set, payer, nil)
+	for _, doubt := range doubtsOfRepeat(payment) {
+		p.Notes = append(p.Notes, doubt.Message+"，请核实；如仍付款，本提示将留档并告知上级")
 	}
 }
 

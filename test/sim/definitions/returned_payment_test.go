@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
@@ -66,6 +67,13 @@ func requirePayments(t *testing.T, by *sim.Actor, c *sim.Case, want ...string) [
 	return rows
 }
 
+// listPaymentsOn returns the payments of a day.
+func listPaymentsOn(by *sim.Actor, day calendar.Date) []payments.Row {
+	var page struct{ Items []payments.Row }
+	by.Get("/payments?from=" + day.String() + "&to=" + day.String()).Into(&page)
+	return page.Items
+}
+
 func hasDutyToRepeat(by *sim.Actor) bool {
 	return by.Get("/duties").Must().Mentions("退票后重新付款")
 }
@@ -115,6 +123,10 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		require.True(t, repeatPayment(payer, due).Says("payment.changed"))
 		paid = requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 500")[1]
 		require.Equal(t, "记-2", paid.Voucher)
+		for daysAgo, want := range []int{1, 0, 0, 1, 0} {
+			day := w.Today().AddDays(-daysAgo)
+			require.Len(t, listPaymentsOn(payer, day), want, day)
+		}
 		require.False(t, hasDutyToRepeat(payer))
 		require.NotContains(t, c.Case.NotedResult(), "银行退回")
 
@@ -155,6 +167,45 @@ func TestAReturnInAnOpenCaseReachesTheResidentAndTheRegister(t *testing.T) {
 		sim.AgreeAt(r.Case, "small")
 		require.Equal(t, map[string]string{"待发放": "1700", "已发放": "300", "已退票": "300"},
 			readPayoutList(t, r.clerk, r.Case).totals)
+	})
+}
+
+func TestNobodyAloneRedirectsAReturnedPayment(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		const end = "  - {name: done,"
+		file := strings.NewReplacer("only: [pay]", "only: [pay, rebank]", end, `  - {name: begun, phase: 已批准}
+  - name: rebank
+    ask:
+      <<: *usual
+      title: 变更账号
+      who: {role: street.office, at: streets}
+      updates: [account]
+      answers: [{answer: changed, label: 已变更, means: done}]
+`+end).Replace(studyGrantFile)
+		community := w.Communities[0]
+		payer := sim.AppointOnly(w, community.Parent, procedure.StreetOffice)
+		director := sim.AppointOnly(w, community.Code, procedure.CommunityDirector)
+		c := sim.MustFile(director, sim.PublishFile(t, w, file).Kind, sim.Object{
+			"student": "丁一",
+			"card":    "11010519491231002X",
+			"fees":    500_00,
+			"bank":    "示例银行",
+			"account": "62220001",
+		})
+		sim.AgreeAt(c, "review")
+		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		returnPayment(payer, sim.PaymentsOf(c, payer)[0]).Must()
+		sim.ConfirmCorrection(c)
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{By: payer, Form: sim.Object{"account": "62229999"}}).Must()
+
+		due := requirePayments(t, payer, c, "returned 62220001 500", "due 62229999 500")[1]
+		require.True(t, repeatPayment(payer, due).Says("payment.own_payee"))
+		require.Contains(t, readPayoutList(t, payer, c).leftOut, c.Number)
+
+		colleague := w.Appoint(community.Parent, procedure.StreetOffice)
+		sim.RequireWords(t, fmt.Sprint(sim.PaymentsOf(c, colleague)[1].Notes), "未经他人批准")
+		repeatPayment(colleague, due).Must()
+		sim.RequireWords(t, readPayoutList(t, payer, c).rows[c.Number]["备注"], "已付款项有疑点")
 	})
 }
 

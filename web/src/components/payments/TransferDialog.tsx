@@ -96,6 +96,7 @@ export function TransferDialog({ row, account, onClose }: Props) {
         <strong>
           {row.payee} {account} {row.no_sum ?? `${formatYuan(row.fen)} 元`}
         </strong>
+        {row.notes && <p>{row.notes.join("；")}</p>}
         <p className="muted">{words.hint}</p>
         <Field label={words.day} needed>
           {(field) => <DayInput id={field} value={day} onChange={setDay} />}

@@ -173,7 +173,7 @@ func TestAReturnInAnOpenCaseReachesTheResidentAndTheRegister(t *testing.T) {
 func TestNobodyAloneRedirectsAReturnedPayment(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		const end = "  - {name: done,"
-		file := strings.NewReplacer("only: [pay]", "only: [pay, rebank]", end, `  - {name: begun, phase: 已批准}
+		file := strings.NewReplacer("pay]}", "pay, rebank]}", end, `  - {name: begun, phase: 已批准}
   - name: rebank
     ask:
       <<: *usual

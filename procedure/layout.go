@@ -40,6 +40,8 @@ func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAcces
 		filed := first < 0 && !computed &&
 			(here < 0 || (slices.Contains(at.Writes, Application) && !slices.Contains(p.Fixed, field)))
 		switch {
+		case at.Adopts[field] != "":
+			a.readOnly = append(a.readOnly, field)
 		case filed, slices.Contains(at.Asks, field), slices.Contains(at.Writes, field):
 			a.writable = append(a.writable, field)
 		case here < 0,
@@ -80,7 +82,8 @@ func (p Procedure) firstAskingStage(field string) int {
 
 // Writable returns the fields that an answer to a stage may change; the empty stage is the filing.
 func (p Procedure) Writable(stage string) []string {
-	return p.classifyFields(p.schema(), stage).writable
+	at, _ := p.Stage(stage)
+	return append(p.classifyFields(p.schema(), stage).writable, at.adoptedFields()...)
 }
 
 // ForClients returns the procedure as the API shows it: each stage that takes the form lists its writable and its

@@ -12,8 +12,9 @@ import (
 // WidgetTable marks rows in the layout of a defined procedure. Their columns are named with a dot: members.income.
 const WidgetTable = "table"
 
-// Normalized returns a defined procedure's form as it is stored and compared: identity numbers in their standard
-// spelling, and tables without empty rows at the end. What cannot be read stays as it is, for the intake to refuse.
+// Normalized returns a defined procedure's form as it is stored and compared: identity and account numbers in their
+// standard spelling, and tables without empty rows at the end. What cannot be read stays as it is, for the intake to
+// refuse.
 func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	var ui struct{ Widgets map[string]string }
 	if p.Definition == "" || json.Unmarshal(p.UI, &ui) != nil || !json.Valid(form) {
@@ -35,7 +36,7 @@ func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	return out
 }
 
-// normalizeValue standardises the identity numbers in a decoded value and drops the empty rows at the end of its
+// normalizeValue standardises the numbers in a decoded value and drops the empty rows at the end of its
 // tables. It may change value in place. path is the value's key in the layout's widgets: members.card.
 func normalizeValue(value any, path string, widgets map[string]string) any {
 	switch v := value.(type) {
@@ -52,11 +53,15 @@ func normalizeValue(value any, path string, widgets map[string]string) any {
 		}
 		return v
 	case string:
-		if widgets[path] != string(FieldID) {
-			break
-		}
-		if card, why := identity.ParseCard(v); why == "" {
-			return card.Number
+		switch FieldType(widgets[path]) {
+		case FieldID:
+			if card, why := identity.ParseCard(v); why == "" {
+				return card.Number
+			}
+		case FieldAccount:
+			if number, why := ParseAccount(v); why == "" {
+				return number
+			}
 		}
 	}
 	return value

@@ -64,6 +64,7 @@ const (
 
 	FieldChoices FieldType = "choices" // a list of titles
 	FieldID      FieldType = "id"      // an identity number, as a string
+	FieldAccount FieldType = "account" // the number of a bank account, as a string of digits
 	FieldRows    FieldType = "rows"    // a list of objects, one member for each column
 	FieldFile    FieldType = "file"    // a list of attachment ids
 )

@@ -216,6 +216,9 @@ type Editing struct {
 	// Recomputes means that the intake derives values anew with each answer, so the form counts even if nothing was
 	// entered.
 	Recomputes bool `json:"-"`
+	// Adopts names, for some fields in Writes, the field whose value they take. Somebody else has reported that value,
+	// and the stage's holder does not type it.
+	Adopts map[string]string `json:"-"`
 	// Irrevocable means that no later answer can undo what the stage's form has recorded, so no signer can be added
 	// after its holder (后加签).
 	Irrevocable bool `json:"-"`
@@ -297,6 +300,9 @@ type Option struct {
 	// was entered, even in a stage that is Anew. An answer with the effect Back need not say so. Read it from the
 	// declared stage.
 	Returns bool `json:"-"`
+	// NeedsChange means that the answer tells of a change, and so is refused with an unchanged form. Read it from the
+	// declared stage.
+	NeedsChange bool `json:"-"`
 	// ShowsConsent tells clients that the answer means consent. Only Procedure.ForClients sets it, so it is in
 	// no task or event.
 	ShowsConsent bool `json:"consents,omitempty" doc:"whether the answer means consent, whatever its label; sent with a procedure's stages, not with a task"`

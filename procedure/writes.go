@@ -6,6 +6,8 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+
+	"gongzhi/procedure/slicex"
 )
 
 // Written is a form after an answer has been applied to it.
@@ -19,7 +21,8 @@ type Written struct {
 // Write merges sent, the form that comes with an answer to a stage, into old, the current form. It stores nothing. A
 // field that the stage may edit takes the sent value, or is cleared if none was sent. Other fields keep their values,
 // and attempts to change them are listed in Refused; but an omitted field of a later stage is cleared if that stage is
-// Anew or p is defined as data. An unknown field with a new value is an error.
+// Anew or p is defined as data. An unknown field with a new value is an error. A field that the stage adopts takes
+// its reported value.
 func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, error) {
 	var was, form map[string]json.RawMessage
 	if err := json.Unmarshal(old, &was); err != nil {
@@ -48,6 +51,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	}
 
 	at, _ := p.Stage(stage)
+	merge.adopt(at)
 	written.Changed, written.Filled = merge.compare(at)
 
 	var err error
@@ -103,6 +107,19 @@ func (m formMerge) restoreLocked() (refused []Finding) {
 		m.restore(field)
 	}
 	return refused
+}
+
+// adopt gives the fields that a stage adopts their reported values. One for which nothing is reported keeps its value.
+func (m formMerge) adopt(stage Stage) {
+	for _, field := range stage.adoptedFields() {
+		if reported := m.was[stage.Adopts[field]]; decodeForComparison(reported) != nil {
+			m.form[field] = reported
+		}
+	}
+}
+
+func (s Stage) adoptedFields() []string {
+	return slicex.Filter(s.Writes, func(field string) bool { return s.Adopts[field] != "" })
 }
 
 // checkUnknown refuses a new value in a field that the schema lacks. It accepts the stored value, since several

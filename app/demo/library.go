@@ -217,7 +217,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 			form[f.Name] = v.Is
 		case f.Type == procedure.FieldChoices:
 			form[f.Name] = slicex.Map(v.Chosen, func(c flow.Choice) string { return c.Title })
-		case f.Type == procedure.FieldID || f.Type == procedure.FieldRows:
+		case f.Type == procedure.FieldID || f.Type == procedure.FieldAccount || f.Type == procedure.FieldRows:
 			form[f.Name] = w.def.SampleFor(*f, values, w.filed)
 		case f.Type == procedure.FieldFile:
 			file, failed := w.attachTitled(login, f.Title)

@@ -381,7 +381,9 @@ func (s *Service) checkAnswerForm(
 ) (_ answerForm, err error) {
 	isAbsent := len(form) == 0 || bytes.Equal(form, []byte("null"))
 	stage, _ := loaded.proc.Stage(t.Stage)
-	fillsFields := len(stage.Asks) > 0 || stage.Recomputes || (stage.Amends != nil && len(stage.Writes) > 0)
+	declared, _ := stage.Option(o.Answer)
+	fillsFields := len(stage.Asks) > 0 || stage.Recomputes || len(stage.Adopts) > 0 || declared.NeedsChange ||
+		(stage.Amends != nil && len(stage.Writes) > 0)
 
 	switch {
 	case isAbsent && o.Needs.Form && fillsFields:
@@ -406,6 +408,10 @@ func (s *Service) checkAnswerForm(
 	}
 	if err == nil && !c.check.OK {
 		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
+	}
+	if err == nil && declared.NeedsChange && c.amended == nil {
+		err = procedure.Invalidf("amend.unchanged", "各项内容均与现有的相同，不能答复「%s」。无需变更的，请选择其他答复。",
+			declared.Label)
 	}
 	return c, err
 }

@@ -38,14 +38,19 @@ var rewrites = map[string][]exception{
 	"dispatch": revised,
 	"handle":   revised,
 
-	"alive":  {{"allowance", "age", "the age is counted anew each year"}},
-	"rebank": {{"allowance", "phone account", "they change while the allowance is paid"}},
+	"alive":   {{"allowance", "age", "the age is counted anew each year"}},
+	"rephone": {{"allowance", "phone", "it changes while the allowance is paid"}},
+	"rebank":  {{"allowance relief subsistence", "bank account", "they change after the approval"}},
 	"adjust": {{
 		kinds: "subsistence",
-		what:  "applicant card phone household standard verified",
+		what:  "applicant card phone bank account household standard verified",
 		why:   "a household changes while it is supported",
 	}},
-	"readjust": {{"subsistence", "applicant card phone household standard verified", "the same, between two reviews"}},
+	"readjust": {{
+		kinds: "subsistence",
+		what:  "applicant card phone bank account household standard verified",
+		why:   "the same, between two reviews",
+	}},
 
 	"decision": {{
 		kinds: "admission",

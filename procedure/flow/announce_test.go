@@ -90,6 +90,13 @@ func TestOnlyALetterOfGrantCanBeVoided(t *testing.T) {
 		l := Line{Name: "letter", Issue: &Issue{Title: c.title, Text: c.text}, Unapproved: c.unapproved}
 		d.insert(c.before, l)
 		require.Equal(t, c.want, d.Grants(l), "%+v", c)
+
+		declared := d.WithLettersDeclared()
+		require.Equal(t, c.want, declared.Grants(*declared.Line("letter")), "%+v", c)
+		for _, means := range []Meaning{MeansConsent, MeansRefusal, MeansDone} {
+			l.Issue.Means = means
+			require.Equal(t, means == MeansConsent && c.unapproved == "", d.Grants(l), "%s: %+v", means, c)
+		}
 	}
 	d, l := newApplication(), Line{Name: "letter", Issue: &Issue{Title: "发放通知"}}
 	d.insert("done", Line{Name: "monthly", Every: &Every{Times: 3, Do: []Line{l}}})

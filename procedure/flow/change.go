@@ -158,11 +158,17 @@ func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 	if len(s.Updates) > 0 {
 		out.Writes = append(out.Writes, s.Updates...)
 		out.EditsForm, out.Decides = true, true
+		out.Adopts = s.Adopts
 		out.Recomputes = slices.ContainsFunc(s.Updates, func(name string) bool {
 			return slices.Contains(d.computedFields(), name)
 		})
 		for i, a := range s.Answers {
 			out.Options[i].SkipsForm = out.Options[i].SkipsForm || a.Means == MeansRefusal || a.Means == MeansReturn
+		}
+		// The usual answer makes the change, if another one can leave everything as it is.
+		canKeep := slices.ContainsFunc(out.Options, func(o procedure.Option) bool { return o.SkipsForm })
+		if canKeep && d.isInChange(l.Name) {
+			out.Options[0].NeedsChange = !out.Options[0].SkipsForm
 		}
 	}
 
@@ -200,7 +206,10 @@ func (d *Definition) listOpenNames() []string {
 }
 
 func (d *Definition) describeUpdates(s *Stage) string {
-	return textIf(len(s.Updates) > 0, "，更新"+joinWords(s.Updates, d.fieldDisplayName))
+	describe := func(name string) string {
+		return d.fieldDisplayName(name) + textIf(s.Adopts[name] != "", "（采用"+d.fieldDisplayName(s.Adopts[name])+"）")
+	}
+	return textIf(len(s.Updates) > 0, "，更新"+joinWords(s.Updates, describe))
 }
 
 // checkAnytime checks who may start a stage that is marked Anytime, and that the stage does not depend on other lines,
@@ -243,9 +252,11 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 func (c *checker) checkUpdates(l Line) {
 	d := c.d
 	if len(l.Ask.Updates) > 0 &&
-		(d.inLane(l.Name) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
-		c.addFlaw("change.updates", "同时办理、按期分别填报、补正及由外部系统答复的环节，均不得更新字段")
+		(!d.mayUpdateAt(l) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
+		c.addFlaw("change.updates", "分单位办理、按期分别填报、补正及由外部系统答复的环节，均不得更新字段；"+
+			"同时办理的环节不得另有填写的字段，也不得更新其他分支使用的字段")
 	}
+	c.checkAdoptions(l)
 	for _, name := range l.Ask.Updates {
 		f := d.Field(name)
 		shapesForm := func(o Field) bool { return slices.Contains(namesIn(o.When...), name) }
@@ -264,6 +275,21 @@ func (c *checker) checkUpdates(l Line) {
 			c.addFlaw("change.updates", "「%s」用于确定办理人或表单内容，不得更新。填写有误的，请在办件页更正", f.Title)
 		}
 	}
+}
+
+// mayUpdateAt reports whether the place of a stage lets it update fields. Within a `side`, the stage must have no
+// fields of its own, and the lines beside it must not depend on what it updates.
+func (d *Definition) mayUpdateAt(l Line) bool {
+	if !d.inLane(l.Name) {
+		return true
+	}
+
+	isUpdated := func(name string) bool { return d.isUpdatedAt(name, l.Ask) }
+	interferes := func(o *Line) bool {
+		return d.areParallel(l.Name, o.Name) && (d.submitsForm(*o) || slices.ContainsFunc(d.fieldsRead(*o), isUpdated))
+	}
+	isOnce := d.eachAround(l.Name) == nil && d.Scope(l.Name) == procedure.Scope{}
+	return isOnce && len(d.fieldsAskedAt(l.Name)) == 0 && !d.hasLine(interferes)
 }
 
 // findUpdatedAmount returns a money field that a stage can change by what is typed there, in a definition that asks

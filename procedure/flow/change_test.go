@@ -3,6 +3,7 @@ package flow
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -154,8 +155,12 @@ func TestEveryTemplateThatWaitsDuringItsExecutionTakesChanges(t *testing.T) {
 	for _, name := range Templates() {
 		order := Template(name).Order
 		phase := slices.IndexFunc(order, func(l Line) bool { return l.Phase != "" })
-		if phase >= 0 &&
-			slices.ContainsFunc(order[phase:], func(l Line) bool { return l.Wait != nil || l.Every != nil }) {
+		waits := func(l *Line) bool { return l.Wait != nil || l.Every != nil }
+		hasTask := func(lane Lane) bool { return findLine(lane.Do, waits) == nil }
+		onlyWaits := func(l Line) bool {
+			return waits(&l) || (len(l.Side) > 0 && !slices.ContainsFunc(l.Side, hasTask))
+		}
+		if phase >= 0 && slices.ContainsFunc(order[phase:], onlyWaits) {
 			waiting = append(waiting, name)
 			require.True(t, slices.ContainsFunc(order, Line.isAnytime), name)
 		}
@@ -264,5 +269,36 @@ func TestTheDifferencesNameTheChangesThatFormat7StartsEarly(t *testing.T) {
 		if want > 0 {
 			require.Regexp(t, "批准前可登记的变更.*「changed」", fmt.Sprint(found[0]))
 		}
+	}
+}
+
+func TestAdoptionsAndUpdatesInALaneAreChecked(t *testing.T) {
+	t.Parallel()
+	adopt := func(field, reported string) func(*Definition) {
+		return func(d *Definition) { d.Stage("rebank").Adopts[field] = reported }
+	}
+	for name, c := range map[string]struct {
+		change func(*Definition)
+		flaw   string
+	}{
+		"it is not updated": {adopt("applicant", "new_bank"), "change.adopts rebank"},
+		"a filed field":     {adopt("bank", "bank"), "change.adopts rebank"},
+		"another type":      {adopt("account", "new_bank"), "change.adopts rebank"},
+		"an open report":    {func(d *Definition) { d.Field("new_bank").Only = nil }, "change.adopts rebank"},
+		"the other lane tests the amount": {
+			func(d *Definition) { d.Line("monthly_pay").When = d.Line("above_standard").When },
+			"change.updates adjust",
+		},
+		"it may not read the form": {
+			func(d *Definition) {
+				f := d.Field("hardship")
+				f.Only = slices.DeleteFunc(f.Only, func(stage string) bool { return stage == "adjust" })
+			},
+			"form.private ",
+		},
+	} {
+		d := Template("subsistence")
+		c.change(d)
+		require.Contains(t, strings.Join(codes(Check(d).Flaws), "\n")+" ", c.flaw, name)
 	}
 }

@@ -165,7 +165,7 @@ func (c *checker) checkPrivacy(f Field) {
 			c.addFlaw("form.private", "居民的电话须保密，请选择可查看的环节")
 		}
 		if f.isIdentifying() {
-			c.addFlaw("form.private", "身份证号码及含身份证号码或电话的表格须保密，请选择可查看的环节")
+			c.addFlaw("form.private", "身份证号码、银行账号，以及含有这两项或电话的表格须保密，请选择可查看的环节")
 		}
 		if f.Shared != "" {
 			c.addFlaw("form.private", "非保密字段无需设置「当事人同意」")
@@ -192,7 +192,7 @@ func (c *checker) checkPrivacy(f Field) {
 				c.d.displayName(l.Name))
 		case taken || slices.Contains(c.d.namesRead(*l), f.Name):
 			c.addFlaw("form.private", "本字段为保密字段，%s不得引用", c.d.displayName(l.Name))
-		case c.d.submitsForm(*l) && !c.d.inLane(l.Name) && !slices.Contains(f.Only, l.Name):
+		case c.d.submitsForm(*l) && (!c.d.inLane(l.Name) || len(l.Ask.Updates) > 0) && !slices.Contains(f.Only, l.Name):
 			c.addFlaw("form.private", "%s需填表，可查看包括本字段在内的整张表单。请将该环节加入「查看范围」%s",
 				c.d.displayName(l.Name), textIf(l.connectionName() != "", "，加入后仅向跟进岗位开放，外部系统仍无法查看"))
 		}

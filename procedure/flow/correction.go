@@ -80,9 +80,12 @@ func withNameField(fields []Field, number string) []string {
 
 // checkedFields returns what a stage checks that consents but cannot refuse: the money fields, the tables that have
 // any, and the possible payees. It returns nil for any other stage, which reviews every field or none: see
-// procedure.Stage.IsReviewOf.
+// procedure.Stage.IsReviewOf. A stage that adopts reported values checks only what it updates.
 func (d *Definition) checkedFields(stage string, options []procedure.Option) (names []string) {
 	s := d.Stage(stage)
+	if s.canAgree() && len(s.Adopts) > 0 {
+		return slices.Concat(s.Updates, s.reportedFields())
+	}
 	if !s.canAgree() || s.Corrects || slices.ContainsFunc(options, procedure.Option.IsRefusal) {
 		return nil
 	}

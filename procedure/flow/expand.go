@@ -13,7 +13,7 @@ import (
 
 // A definition can use shorthands, which are single settings for common patterns such as asking the applicant for
 // missing papers. Expand rewrites them as ordinary steps (lines), so the checker and the workflow know nothing of them.
-// Running cases are replayed on the result, so the expansion of a shorthand is part of the format and never changes.
+// Running cases are replayed on the result, so only the wording of a shorthand's expansion may change.
 
 // An added line has the name of the line that it belongs to, and one of these suffixes.
 const (
@@ -418,17 +418,22 @@ func (d *Definition) closingIssue(end *End) *Issue {
 	}
 
 	title, signed := "办理结果通知书", variableFor(CaseApprover)
+	means := MeansDone
+	if end.State == procedure.Completed {
+		means = MeansConsent
+	}
 	matter := d.Name
 	if d.Public { // the letter is addressed to 申请人, so only the title says whom it is about
 		matter = variableFor(CaseTitle)
 	}
-	text := "你于{case.filed}提交的「" + matter + "」（编号 {case.number}），"
+	text := "您于{case.filed}提交的「" + matter + "」（编号 {case.number}），"
 	if end.turnsDown() {
 		result := map[procedure.CaseState]string{
 			procedure.Rejected: "不予批准",
 			procedure.Refused:  "不予受理",
 		}[end.State]
 		title, signed = result+"告知书", variableFor(CaseRefuser)
+		means = MeansRefusal
 		text += "{case.refuser}决定" + result + "。\n理由：{case.reason}" + textIf(d.Public, "\n{case.appeal}")
 	} else {
 		text += "办理结果如下：\n" + procedure.FullStop(end.Text)
@@ -445,5 +450,6 @@ func (d *Definition) closingIssue(end *End) *Issue {
 		Text:      cmp.Or(own.Text, text),
 		Signed:    signed,
 		Applicant: d.Public,
+		Means:     means,
 	}
 }

@@ -632,7 +632,7 @@ func TestAClosingLetterMustFitItsEnd(t *testing.T) {
 	d := newApplication()
 	d.Line("done").End.Letter = &ClosingLetter{Text: "申请不予批准。"}
 	d.Line("rejected").End.Letter = &ClosingLetter{Title: "批准通知书", Text: "特此告知。"}
-	require.ElementsMatch(t, []string{"denial.approved done", "grant.early rejected"}, codes(Doubts(d)))
+	require.ElementsMatch(t, []string{"issue.wording done_letter", "issue.wording rejected_letter"}, findingsOf(d))
 }
 
 func TestNoTemplateHasAWarningOfItsPaths(t *testing.T) {

@@ -17,7 +17,7 @@ const (
 // columnTypes are the types that a column of rows can have.
 var columnTypes = []procedure.FieldType{
 	procedure.FieldText, procedure.FieldPhone, procedure.FieldNumber, procedure.FieldMoney,
-	procedure.FieldDate, procedure.FieldChoice, procedure.FieldYes, procedure.FieldID,
+	procedure.FieldDate, procedure.FieldChoice, procedure.FieldYes, procedure.FieldID, procedure.FieldAccount,
 }
 
 // maxLimit returns the largest value that a definition may give to f.Most.
@@ -27,13 +27,11 @@ func (f Field) hasChoices() bool {
 	return f.Type == procedure.FieldChoice || f.Type == procedure.FieldChoices
 }
 
-// isIdentifying reports whether a field is an identity number, or a table with identity or telephone numbers.
-// It must be private.
+// isIdentifying reports whether a field is an identity number or an account, or a table with these or with telephone
+// numbers. It must be private.
 func (f Field) isIdentifying() bool {
-	return f.Type == procedure.FieldID ||
-		slices.ContainsFunc(f.Columns, func(c Field) bool {
-			return c.Type == procedure.FieldID || c.Type == procedure.FieldPhone
-		})
+	return f.Type == procedure.FieldID || f.Type == procedure.FieldAccount ||
+		slices.ContainsFunc(f.Columns, func(c Field) bool { return c.isIdentifying() || c.Type == procedure.FieldPhone })
 }
 
 // hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is

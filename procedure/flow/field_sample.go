@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"fmt"
 	"strconv"
 
 	"gongzhi/calendar"
@@ -12,9 +13,9 @@ import (
 // sampleRegion is the code of no real region, so that a sample identity number is nobody's.
 const sampleRegion = "990101"
 
-// Sample returns a value of f for demos and simulations, to be encoded as JSON; serial varies identity numbers and
-// single choices. A date is always 2026-03-02, whatever its limits. Unit and attachment fields get a placeholder text,
-// which is not valid.
+// Sample returns a value of f for demos and simulations, to be encoded as JSON; serial varies identity numbers,
+// accounts and single choices. A date is always 2026-03-02, whatever its limits. Unit and attachment fields get a
+// placeholder text, which is not valid.
 func (f Field) Sample(serial int) any {
 	switch f.Type {
 	case procedure.FieldRows:
@@ -39,6 +40,8 @@ func (f Field) Sample(serial int) any {
 		return "2026-03-02"
 	case procedure.FieldYes:
 		return true
+	case procedure.FieldAccount:
+		return fmt.Sprintf("9901%012d", serial)
 	case procedure.FieldPhone:
 		return "13900000000"
 	}

@@ -151,6 +151,12 @@ func (r *formReader) checkIdentityNumber(f Field, text string) {
 	}
 }
 
+func (r *formReader) checkAccount(f Field, text string) {
+	if _, why := procedure.ParseAccount(text); why != "" {
+		r.addError("form.account", f, "「%s」%s", f.Title, why)
+	}
+}
+
 // checkRows validates a table. A finding about a cell has the path members.0.name, and its message names the
 // row and the column.
 func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {

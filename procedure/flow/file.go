@@ -82,6 +82,10 @@ func Read(file []byte) (*Definition, error) {
 	if d.Format >= format9 && d.guessesPayments() {
 		return nil, unreadableError("付款环节缺少 payment。请写明付款金额（amount）、收款人（payees）和账号（accounts）的字段。")
 	}
+	if l := findLine(d.Order, (*Line).hasUndeclaredLetter); l != nil && d.Format >= format11 {
+		return nil, unreadableError("文书「%.30s」缺少 means。请写明其含义：consent（批准）、refusal（不予批准）或 done（不作决定）。",
+			l.Issue.Title)
+	}
 
 	d.NameLines()
 	if len(d.Text()) > MaxBytes {

@@ -46,7 +46,7 @@ func TestWhatIsNoDefinitionIsNamed(t *testing.T) {
 		"format: 1\nname: [\n":             "第 2 行",
 		"format: 1\nname: a\nname: b":      "第 3 行",
 		"format: 1\nnmae: 事项":              "nmae",
-		"format: 11\nsomething: new":       "先升级",
+		"format: 99\nsomething: new":       "先升级",
 		"name: 事项":                         "format: 1",
 		"format: 1\n---\nformat: 1":        "仅可包含一个",
 		"#" + strings.Repeat("x", 100<<10): "96 KB",

@@ -60,7 +60,7 @@ type Definition struct {
 type Field struct {
 	Name     string              `json:"name" doc:"the name by which texts and conditions refer to the field"`
 	Title    string              `json:"title" doc:"the field's label"`
-	Type     procedure.FieldType `json:"type" enum:"text,long,phone,number,money,date,choice,yes,unit,units,choices,id,rows,file" doc:"the kind of value that the field holds. An id is a resident identity number, and must be private"`
+	Type     procedure.FieldType `json:"type" enum:"text,long,phone,number,money,date,choice,yes,unit,units,choices,id,account,rows,file" doc:"the kind of value that the field holds. An id is a resident identity number, and an account the number of a bank account; both must be private"`
 	Help     string              `json:"help,omitempty" doc:"a hint that is shown below the field"`
 	Optional bool                `json:"optional,omitempty" doc:"whether the field may stay empty; a text then prints （未填）"`
 	Choices  []Choice            `json:"choices,omitempty" doc:"the options of a field of type choice or choices"`
@@ -84,7 +84,7 @@ type Field struct {
 	Places  int     `json:"places,omitempty"`
 	Unit    string  `json:"unit,omitempty" doc:"the unit of a number: 平方米"`
 	Least   int64   `json:"least,omitempty" doc:"the smallest number, or the fewest rows or choices"`
-	Columns []Field `json:"columns,omitempty" doc:"the columns of a field of type rows: up to 12 of text, phone, number, money, date, choice, yes or id. With an id or a phone the table must be private"`
+	Columns []Field `json:"columns,omitempty" doc:"the columns of a field of type rows: up to 12 of text, phone, number, money, date, choice, yes, id or account. With an id, an account or a phone the table must be private"`
 	Lists   string  `json:"lists,omitempty" doc:"an earlier identity number that one row of this table should have, or the form warns. A correction of it or its name is made in both places"`
 	Unique  bool    `json:"unique,omitempty" doc:"whether no two rows may have the same value in this column"`
 
@@ -223,6 +223,8 @@ type Stage struct {
 	Anytime bool     `json:"anytime,omitempty" doc:"whether no line leads to the stage: its holder starts it during the execution, to enter a change. An answer that withdraws the case is possible earlier too"`
 	Also    []Who    `json:"also,omitempty" doc:"further posts that may start an anytime stage"`
 	Updates []string `json:"updates,omitempty" doc:"earlier fields that get their present values here, during the execution. A refusal or a return updates nothing"`
+
+	Adopts map[string]string `json:"adopts,omitempty" doc:"the updated fields that nobody types here, each with the field in which its new value has been reported. An empty one leaves the value as it is"`
 }
 
 // Payment names the fields that the payer's checks compare with what was approved.

@@ -108,6 +108,9 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 			return nil, err
 		}
 	}
+
+	r.checkBanks()
+	r.checkReportedChange()
 	return r, nil
 }
 
@@ -191,11 +194,15 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 	default:
 		err = json.Unmarshal(raw, &v.Is)
 		v.Is = strings.TrimSpace(v.Is)
-		if f.Type == procedure.FieldUnit {
+		switch f.Type { // addValue refuses an invalid number
+		case procedure.FieldUnit:
 			v.Holders = []procedure.Holder{{Unit: v.Is}}
-		} else if f.Type == procedure.FieldID {
-			card, _ := identity.ParseCard(v.Is) // addValue refuses an invalid number
+		case procedure.FieldID:
+			card, _ := identity.ParseCard(v.Is)
 			v.Is = cmp.Or(card.Number, v.Is)
+		case procedure.FieldAccount:
+			number, _ := procedure.ParseAccount(v.Is)
+			v.Is = cmp.Or(number, v.Is)
 		}
 	}
 
@@ -235,6 +242,8 @@ func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool
 		r.checkChoices(f, v)
 	case procedure.FieldID:
 		r.checkIdentityNumber(f, v.Is)
+	case procedure.FieldAccount:
+		r.checkAccount(f, v.Is)
 	case procedure.FieldRows:
 		err = r.checkRows(ctx, f, v)
 		if r.Definition.Stage(r.who.Stage).replacesHead(f) {

@@ -21,6 +21,8 @@ type Issue struct {
 	Applicant bool   `json:"applicant,omitempty" doc:"a resident who has filed the case gets it with his lookup code"`
 
 	Encloses []string `json:"encloses,omitempty" doc:"file fields whose files that resident gets with it"`
+
+	Means Meaning `json:"means,omitempty" enum:"consent,refusal,done" doc:"consent if the document grants the application, so that a later refusal voids it; refusal if it refuses; done if it does neither. Absent before format 11: it is guessed from the wording"`
 }
 
 // The facts of a case that a document can use. No field or line has a dot in its name.
@@ -46,6 +48,8 @@ var (
 		CaseHandler:  "前一环节的办理单位",
 	}
 	partWords = map[string]string{procedure.PartOpinion: "的意见", procedure.PartUnit: "的办理单位"}
+
+	letterWords = map[Meaning]string{MeansConsent: "批准", MeansRefusal: "不予批准", MeansDone: "不作决定"}
 )
 
 // variables returns the names of the {placeholders} in the document's addressee, text and signature;
@@ -181,6 +185,9 @@ func (c *checker) checkIssue(l Line, in listContext) {
 	c.checkLength(i.To, "主送对象", 100)
 	c.requireText(i.Text, "文书正文", 4000)
 	c.requireText(i.Signed, "落款", 100)
+	if i.Means != "" && letterWords[i.Means] == "" {
+		c.addFlaw("issue.means", "请选择文书的含义：批准、不予批准或不作决定")
+	}
 
 	for _, name := range i.variables() {
 		if c.d.describeDottedName(name) == "" {

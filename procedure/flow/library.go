@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// The folder library has the current templates. Its folder released has an earlier edition, to whose legal rules stored
+// The folder library has the current templates. Its folder released has earlier editions, to whose legal rules stored
 // copies are held, so those files never change.
 //
 //go:embed library
@@ -35,10 +35,11 @@ func newEdition(folder string) edition {
 var (
 	// edition9 has the templates of format 9. Stored copies of still earlier templates meet its legal rules.
 	edition9       = newEdition("library/released/9")
+	edition10      = newEdition("library/released/10")
 	currentEdition = newEdition("library")
 
 	// editions lists the editions from the latest.
-	editions = []edition{currentEdition, edition9}
+	editions = []edition{currentEdition, edition10, edition9}
 )
 
 // Templates returns the names of the library's templates: procedures that a district copies, changes and publishes.

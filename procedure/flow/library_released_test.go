@@ -10,9 +10,14 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// templateOfFormat10 returns a fresh copy of a template as format 10 has it.
+func templateOfFormat10(name string) *Definition {
+	return cmp.Or(decodeTemplate(edition10.templates()[name]), Template(name))
+}
+
 // templateOfFormat9 returns a fresh copy of a template as format 9 has it.
 func templateOfFormat9(name string) *Definition {
-	return cmp.Or(decodeTemplate(edition9.templates()[name]), Template(name))
+	return cmp.Or(decodeTemplate(edition9.templates()[name]), templateOfFormat10(name))
 }
 
 // storedCopy returns a district's copy of a template that is older than format 9. The relief has format 2, and the
@@ -37,11 +42,12 @@ func TestACopyOfAnEarlierTemplateCanBePublished(t *testing.T) {
 	}
 }
 
-func TestTheTemplatesOfFormat9NeverChange(t *testing.T) {
+func TestReleasedTemplatesNeverChange(t *testing.T) {
 	t.Parallel()
 	for folder, want := range map[string]string{
 		"library/released/9":        "b11ea97af92c12d82a236e7ae5b0d8fb9d9774162892e708b6a443d0019e3c01",
 		"library/released/9/street": "b14a63023d89defd6dd738a81504f050db39dc8548c2b72de8d3ad332978a7fc",
+		"library/released/10":       "3d832e6e7f91a7bbe48dc63a18b69514b014001581a09b671c265a140d246d59",
 	} {
 		sum := sha256.New()
 		for _, name := range listTemplates(folder) {
@@ -62,6 +68,7 @@ func TestADefinitionIsStoredInTodaysFormatUnlessThatChangesItsMeaning(t *testing
 
 	for want, d := range map[int]*Definition{
 		Format: inFormat(6, Template("simple")),
+		10:     templateOfFormat10("claim"),
 		8:      withoutMoney(Template("relief")),
 		6:      inFormat(6, Template("relief")),
 		5:      undeclared(Template("simple")),
@@ -72,6 +79,19 @@ func TestADefinitionIsStoredInTodaysFormatUnlessThatChangesItsMeaning(t *testing
 		require.Equal(t, want, stored.Format)
 		require.Empty(t, Differences(d, stored), want)
 	}
+}
+
+func TestALetterOfTodaysFormatDeclaresItsMeaning(t *testing.T) {
+	t.Parallel()
+	d := templateOfFormat10("assembly")
+	declared, err := Read(d.WithLettersDeclared().Text())
+	require.NoError(t, err)
+	require.Equal(t, Format, declared.Format)
+	require.Empty(t, Differences(d, declared))
+
+	d.Format = Format
+	_, err = Read(mustMarshal(d))
+	require.ErrorContains(t, err, "缺少 means")
 }
 
 func TestACopyIsComparedWithItsOwnEdition(t *testing.T) {

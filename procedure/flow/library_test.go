@@ -3,6 +3,7 @@ package flow
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -48,6 +50,7 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 	expenses := first("expenses", "", "deputy_approves", "chief_approves")
 	receipts := `"receipts":[{"day":"2026-11-02","item":"纸","amount":150000},{"day":"2026-11-03","item":"笔","amount":%d}]`
 	relief := first("relief", "inquiry", "small", "large")
+	remainder := first("relief", "inquiry", "pay")
 	means, income := first("subsistence", "means", "excess"), `"heads":1,"standard":80000,"verified":%d`
 	admit := first("membership", "admit", "few_attending", "few_in_favour")
 	counts := `"entitled":20,"attending":%d,"in_favour":%d`
@@ -61,6 +64,8 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 		{expenses(receipts, 50_001), "chief_approves"},
 		{relief(`"amount":200000`), "small"},
 		{relief(`"amount":200001`), "large"},
+		{remainder(`"amount":150000,"advanced":149999`), "pay"},
+		{remainder(`"amount":150000,"advanced":150000`), ""},
 		{means(income, 79_999), ""},
 		{means(income, 80_000), "excess"},
 		{admit(counts, 10, 10), "few_attending"},
@@ -173,4 +178,21 @@ func TestTheWorkflowOfATransferDoesNotGetTheMembersName(t *testing.T) {
 	facts := Template("transfer").Expand().Facts(Values{{Name: "member", Is: "丁一"}}, procedure.Holder{})
 	require.Contains(t, facts.Title, "丁一")
 	require.Empty(t, facts.Values.Get("member").Is)
+}
+
+func TestTemplatesPayToABankAndShowTheirPapers(t *testing.T) {
+	t.Parallel()
+	for _, name := range Templates() {
+		require.True(t, Template(name).namesBanks(), name)
+		require.True(t, Template(name).showsPapersToDeciders(), name)
+	}
+
+	isAboutBank := func(f procedure.Finding) bool { return f.Field == "bank" }
+	for form, isRefused := range map[string]bool{``: false, `"account":"62220001"`: true} {
+		require.Equal(t, isRefused, slices.ContainsFunc(readAt(t, "relief", "", form).findings, isAboutBank), form)
+	}
+
+	warnings := templateOfFormat10("allowance").Expand().Warnings(func(procedure.Seat) (int, int) { return 0, 0 })
+	require.Subset(t, slicex.Map(warnings, func(w Flaw) string { return w.Line + " " + w.Code }),
+		[]string{"unfit papers.hidden", "first_pay pays.bank"})
 }

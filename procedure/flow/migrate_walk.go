@@ -431,6 +431,10 @@ func counterpartIndex(from, to []Line, l Line) int {
 		a.When = nil
 		b.Name = ""
 		b.When = nil
+		if a.Issue != nil && b.Issue != nil { // it is the same letter, whatever it declares
+			a.Issue = new(*a.Issue)
+			a.Issue.Means = b.Issue.Means
+		}
 		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equalJSON(a, b)
 	}
 

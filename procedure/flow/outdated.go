@@ -30,6 +30,33 @@ func revisions() []revision {
 			isIn:      (*Definition).declaresMoney,
 		},
 		{
+			templates: []string{"allowance", "claim", "expenses", "fund", "relief"},
+			advice:    "开户银行和账号未分别填写，发放表无法直接交银行。请分设收款人、开户银行和银行账号三个字段，并在付款环节的「资金」中选定",
+			isIn:      (*Definition).namesBanks,
+		},
+		{
+			templates: []string{"allowance"},
+			advice:    "社区报告的新账号须由街道重新录入，否则仍按原账号发放。请参照模板分设新开户银行和新账号字段，并在核实环节的「更新字段」中采用",
+			isIn:      func(d *Definition) bool { return len(d.reportsOf(d.payeeFields())) > 0 },
+		},
+		{
+			templates: []string{"allowance", "assembly"},
+			advice:    "有的环节可以不予批准，却无权查看申请材料。请在材料、身份证号码等字段的「查看范围」中加入这些环节",
+			isIn:      (*Definition).showsPapersToDeciders,
+		},
+		{
+			templates: []string{"relief"},
+			advice:    "已全额先行救助的办件仍须登记一笔 0 元的发放。请为发放环节添加条件：尚应发放的金额达到 0.01 元",
+			isIn: func(d *Definition) bool {
+				return !d.hasLine(func(l *Line) bool { return l.Name == "pay" && len(l.When) == 0 })
+			},
+		},
+		{
+			templates: []string{"subsistence"},
+			advice:    "低保金没有发放环节，因此没有发放表。请参照模板添加开户银行和账号字段，并在按月发放的环节中选定",
+			isIn:      func(d *Definition) bool { return d.recordsPayment() && d.namesBanks() },
+		},
+		{
 			templates: []string{"membership"},
 			advice:    "发展党员工作细则（2026年修订）第十六条规定了政审联审。请在政治审查环节的办理说明中写明联审要求",
 			isIn:      func(d *Definition) bool { return d.speaksOf("联审", "联合审查") },

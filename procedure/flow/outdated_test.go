@@ -13,7 +13,7 @@ import (
 
 func TestACopyIsToldOfChangesInSubstanceOnly(t *testing.T) {
 	t.Parallel()
-	changed := listTemplates("library/released/9")
+	changed := slices.Concat(listTemplates("library/released/9"), listTemplates("library/released/10"))
 	for _, name := range Templates() {
 		assert.Empty(t, Template(name).Outdated(), name)
 		assert.Equal(t, slices.Contains(changed, name), len(templateOfFormat9(name).Outdated()) > 0, name)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file handles form fields for uploaded documents, such as a household register (户口簿). Form validation only
@@ -65,5 +66,31 @@ func (c *checker) warnAboutOpenPapers() {
 			c.addWarning("papers.open",
 				"本字段未设为保密，同单位及上级单位的其他人员也可下载。含证件、病历等个人信息的，请选择可查看的环节")
 		}
+	}
+}
+
+// papersHiddenFrom returns the papers of the application that the stage l may not open, although it can refuse the
+// application. It leaves out those that the applicant chooses whether to share.
+func (d *Definition) papersHiddenFrom(l *Line) []string {
+	refuses := func(a Answer) bool { return d.meaningOf(*l, a) == MeansRefusal && l.Ask.decidesCase(a) }
+	if l.Ask == nil || !slices.ContainsFunc(l.Ask.Answers, refuses) {
+		return nil
+	}
+	return slicex.FilterMap(d.Form, func(f Field) (string, bool) {
+		isPaper := f.Type == procedure.FieldFile && f.At == "" && f.Shared == ""
+		return f.Name, isPaper && len(f.Only) > 0 && !slices.Contains(f.Only, l.Name)
+	})
+}
+
+// showsPapersToDeciders reports whether every stage that can refuse the application may open its papers.
+func (d *Definition) showsPapersToDeciders() bool {
+	d = d.Expand()
+	return !d.hasLine(func(l *Line) bool { return len(d.papersHiddenFrom(l)) > 0 })
+}
+
+func (c *checker) warnAboutHiddenPapers(l Line) {
+	if hidden := c.d.papersHiddenFrom(&l); len(hidden) > 0 {
+		c.addWarning("papers.hidden", "本环节可以不同意申请，但无权查看%s。请在该字段的「查看范围」中加入本环节",
+			joinWords(hidden, c.d.fieldDisplayName))
 	}
 }

@@ -50,6 +50,17 @@ func (d *Definition) payeeFields() (names []string) {
 	return names
 }
 
+// namesBanks reports whether every stage that pays names a payee, a bank and an account.
+func (d *Definition) namesBanks() bool {
+	return !d.hasLine(func(l *Line) bool {
+		if !l.Ask.canPay() {
+			return false
+		}
+		p := l.Ask.Payment
+		return p == nil || len(p.Payees) == 0 || len(p.Accounts) == 0 || p.Bank == ""
+	})
+}
+
 // checkPayment checks that the stage l has a Payment exactly if it pays, and that its fields fit.
 func (c *checker) checkPayment(l Line) {
 	s := l.Ask
@@ -76,8 +87,8 @@ func (c *checker) checkPayment(l Line) {
 	}
 
 	for _, name := range slices.Concat(s.Payment.Payees, s.Payment.Accounts) {
-		c.checkPaidField(l, name, "收款人和账号须为文字、单选或表格字段",
-			procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldRows)
+		c.checkPaidField(l, name, "收款人和账号须为文字、银行账号、单选或表格字段",
+			procedure.FieldAccount, procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldRows)
 	}
 	if s.Payment.Bank != "" {
 		c.checkPaidField(l, s.Payment.Bank, "开户银行须为文字或单选字段", procedure.FieldText, procedure.FieldChoice)
@@ -98,6 +109,22 @@ func (c *checker) checkPaidField(l Line, name, rule string, types ...procedure.F
 	return nil
 }
 
+// checkBanks adds a finding for an optional bank that is left empty although its account is filled in.
+func (r *formReader) checkBanks() {
+	d := r.Definition
+	isFilled := func(name string) bool { return r.values.Get(name).Is != "" }
+	for _, f := range d.Form {
+		isBankOfFilledAccount := func(l *Line) bool {
+			return l.Ask != nil && l.Ask.Payment != nil && l.Ask.Payment.Bank == f.Name &&
+				slices.ContainsFunc(l.Ask.Payment.Accounts, isFilled)
+		}
+		isLeftEmpty := f.Optional && !isFilled(f.Name) && d.validatesFieldAt(f, r.who.Stage) && r.values.Hold(f.When)
+		if isLeftEmpty && d.hasLine(isBankOfFilledAccount) {
+			r.addError("form.required", f, "已填写账号，请同时填写「%s」", f.Title)
+		}
+	}
+}
+
 // warnAboutUndeclaredPayment warns if the stage l seems to pay, but the payer's checks would not run or would lack the
 // amount. It seems to pay if it is the cashier's, and no stage of that post pays.
 func (c *checker) warnAboutUndeclaredPayment(l Line) {
@@ -111,6 +138,8 @@ func (c *checker) warnAboutUndeclaredPayment(l Line) {
 	case !hasMoney:
 	case s.Payment != nil && s.Payment.Amount == "":
 		c.addWarning("pays.unnamed", "未指定付款金额，系统不会核对付款是否超过批准的金额。请在「资金」中选择金额字段")
+	case s.Payment != nil && len(s.Payment.Accounts) > 0 && s.Payment.Bank == "":
+		c.addWarning("pays.bank", "未指定开户银行，发放表可能需要手工整理。请将开户银行和账号分设为两个字段，并在「资金」中分别选择")
 	case !s.canPay() && (isIdleCashier || readsAsPayment):
 		c.addWarning("pays.undeclared",
 			"本环节未设为付款，系统不会核对金额、收款人和账号。如在本环节付款，请在「资金」中选择「付款」")

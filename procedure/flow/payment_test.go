@@ -16,11 +16,17 @@ func newRepair() *Definition {
 	head := heldBy(procedure.StreetHead, newApproval("head"))
 	head.When = []Test{{Of: "cost", AtLeast: &limit}}
 	pay := heldBy(procedure.StreetCashier, newPayment("pay"))
-	pay.Ask.Payment = &Payment{Amount: "cost", Payees: []string{"firm", "actual"}, Accounts: []string{"bank"}}
+	pay.Ask.Payment = &Payment{
+		Amount:   "cost",
+		Payees:   []string{"firm", "actual"},
+		Accounts: []string{"bank"},
+		Bank:     "branch",
+	}
 
 	return newSpending([]Field{
 		{Name: "firm", Title: "施工单位", Type: procedure.FieldText},
 		{Name: "bank", Title: "打到哪里", Type: procedure.FieldText},
+		{Name: "branch", Title: "网点", Type: procedure.FieldText},
 		{Name: "cost", Title: "工程款", Type: procedure.FieldMoney},
 		{Name: "other", Title: "实付保险金", Type: procedure.FieldMoney},
 		{Name: "actual", Title: "实际收款单位", Type: procedure.FieldText, At: "pay"},
@@ -59,6 +65,8 @@ func TestTheDeclarationOfAPaymentIsChecked(t *testing.T) {
 		want   string
 	}{
 		"as it is":            {func(*Definition, *Stage) {}, ""},
+		"no bank":             {func(_ *Definition, s *Stage) { s.Payment.Bank = "" }, "pays.bank pay"},
+		"a sum as the bank":   {func(_ *Definition, s *Stage) { s.Payment.Bank = "cost" }, "payment.field pay"},
 		"no paying answer":    {func(_ *Definition, s *Stage) { s.Answers[0].Pays = false }, "payment.answer pay"},
 		"it also advises":     {func(_ *Definition, s *Stage) { s.Advises = true }, "payment.advises pay"},
 		"a text as amount":    {func(_ *Definition, s *Stage) { s.Payment.Amount = "firm" }, "payment.field pay"},

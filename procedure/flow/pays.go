@@ -225,6 +225,7 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 // whom. For a total that is computed from a price and a quantity, those two are its sources, which people type.
 func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.Amounts, p.Payees = d.paidAmounts(), d.payeeFields()
+	p.MoneyInputs = d.reportsOf(p.Payees)
 	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
 		return l.Name, l.Ask != nil && d.isPeriodic(*l)
 	})

@@ -243,7 +243,7 @@ func (f Field) widget() string {
 		return textIf(f.Places != 0 || f.Unit != "" || f.Least != 0, "decimal")
 	case procedure.FieldRows:
 		return procedure.WidgetTable
-	case procedure.FieldMoney, procedure.FieldDate, procedure.FieldFile, procedure.FieldID:
+	case procedure.FieldMoney, procedure.FieldDate, procedure.FieldFile, procedure.FieldID, procedure.FieldAccount:
 		return string(f.Type)
 	case procedure.FieldUnit, procedure.FieldUnits:
 		return string(f.Type) + ":" + string(f.Level)

@@ -56,6 +56,8 @@ func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar
 			r.checkChoices(f, v)
 		case procedure.FieldID:
 			r.checkIdentityNumber(f, v.Is)
+		case procedure.FieldAccount:
+			r.checkAccount(f, v.Is)
 		case procedure.FieldDate:
 			if v.Is < r.values.Get(f.Within).Is {
 				r.addError("form.within", f, "「%s」不得早于「%s」", f.Title, d.Field(f.Within).Title)

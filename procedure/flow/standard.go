@@ -125,7 +125,8 @@ func (s *NewStandard) IsOnlyChange() bool {
 		})
 		return d
 	}
-	return equalJSON(essence(*s.Rebased().Definition), essence(*s.next.Definition))
+	old, next := s.Rebased().Definition.WithLettersDeclared(), s.next.Definition.WithLettersDeclared()
+	return equalJSON(essence(*old), essence(*next))
 }
 
 // Describe returns a sentence for each figure that changes, and for each field that gets other bands.

@@ -11,6 +11,9 @@ import (
 // cases replay on it.
 const Format = 11
 
+// format11 is the first format in which a letter declares its meaning, and a payment its bank.
+const format11 = 11
+
 // format9 is the first format in which a stage declares that it advises, or what it pays.
 const format9 = 9
 
@@ -33,9 +36,13 @@ func (d *Definition) storedFormat() int {
 		return meaningsFormat
 	case d.guessesPayments():
 		return format9 - 1
+	case d.hasLine((*Line).hasUndeclaredLetter), d.Format < format11 && d.hasLine(paysWithoutBank):
+		return format11 - 1
 	}
 	return Format
 }
+
+func paysWithoutBank(l *Line) bool { return l.Ask != nil && l.Ask.Payment != nil && l.Ask.Payment.Bank == "" }
 
 func repeatsFromField(l *Line) bool { return l.Every != nil && l.Every.From != "" }
 

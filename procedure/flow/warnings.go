@@ -21,11 +21,14 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.warnAboutOwnApproval(*l, p)
 			c.warnAboutMisleadingLabels(*l)
 			c.warnAboutUndeclaredPayment(*l)
+			c.warnAboutHiddenPapers(*l)
 			if !l.Ask.fallsToDirector() {
 				c.warnAboutRarePost(d.postOf(l.Ask.Who), staff)
 			}
 			c.warnAboutBlockedPeriods(*l)
 			c.warnAboutCoauthor(l.Ask)
+		case l.Issue != nil:
+			c.warnAboutMisleadingLetter(l.Issue)
 		case l.Call != nil:
 			c.warnAboutCall(*l)
 		case l.Enter != nil:

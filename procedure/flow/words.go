@@ -123,7 +123,7 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Clock != nil:
 		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
-		return "出具文书：" + d.describeText(l.Issue.Title)
+		return "出具文书：" + d.describeText(l.Issue.Title) + "（" + letterWords[d.letterMeaning(l)] + "）"
 	case l.Enter != nil:
 		return strings.TrimSuffix("记入台账「"+l.Enter.Register+"」："+l.Enter.State, "：")
 	case l.Open != nil:
@@ -160,6 +160,7 @@ var typeWords = map[procedure.FieldType]string{
 	procedure.FieldUnits:   "多个单位",
 	procedure.FieldChoices: "多选",
 	procedure.FieldID:      "身份证号码",
+	procedure.FieldAccount: "银行账号",
 	procedure.FieldRows:    "表格",
 	procedure.FieldFile:    "上传材料",
 }

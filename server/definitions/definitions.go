@@ -275,7 +275,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	view := DefinitionView{
 		DefinitionRow: d.toListRow(),
 		Revision:      d.Revision,
-		Definition:    *d.text,
+		Definition:    *d.text.WithLettersDeclared(),
 		Declined:      d.Declined,
 		Oversize:      d.text.CheckSize(),
 		MayEdit:       who.Has(procedure.Admin),
@@ -389,6 +389,7 @@ func (s *Service) createDefinition(
 
 	text.Street = cmp.Or(findOwnStreet(ctx), text.Street)
 	text.DeclareMeanings()
+	text = text.WithLettersDeclared()
 	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
 	base := strings.ToLower(district) + "-" + cmp.Or(text.Template, "own")
 	d.Kind = procedure.Kind(base)
@@ -409,7 +410,7 @@ func (s *Service) findFreePrefix(district, prefix string) string {
 	return free
 }
 
-// normalizeDraft changes text in place and returns it: it names the steps, completes the meanings of answers, and
+// normalizeDraft may change text, and returns it completed: it names the steps, declares all meanings, and
 // restores what the editor may not change: d's template, and the street of a street's administrator. It refuses a text
 // larger than flow.MaxBytes.
 func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definition, error) {
@@ -419,7 +420,7 @@ func (d loadedDefinition) normalizeDraft(text *flow.Definition) (*flow.Definitio
 	text.NameLines()
 	text.Template, text.Street = d.text.Template, cmp.Or(d.street, text.Street)
 	text.DeclareMeanings()
-	return text, nil
+	return text.WithLettersDeclared(), nil
 }
 
 // saveDraft saves a draft even with flaws, and cancels a pending review. A draft equal to the version in
@@ -442,10 +443,10 @@ func (s *Service) saveDraft(
 	if d.text, err = d.normalizeDraft(text); err != nil {
 		return nil, err
 	}
-	d.Draft = text.Text()
+	d.Draft = d.text.Text()
 	d.Proposer = ""
 	d.ProposerName = ""
-	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.Text()) {
+	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.WithLettersDeclared().Text()) {
 		d.Draft, d.Declined = nil, ""
 	}
 

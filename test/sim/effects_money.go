@@ -41,7 +41,7 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 	"grant":    {amounts: []string{"budget"}, approvals: map[string]string{"approval": "budget"}},
 	TemplateKind("expenses"): {
 		amounts: []string{"receipts"},
-		payees:  []string{"payee"},
+		payees:  []string{"payee", "bank", "account"},
 		approvals: map[string]string{
 			"secretary_signs": "total",
 			"director_signs":  "total",
@@ -55,7 +55,7 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 	},
 	TemplateKind("claim"): {
 		amounts: []string{"receipts"},
-		payees:  []string{"payee"},
+		payees:  []string{"payee", "bank", "account"},
 		approvals: map[string]string{
 			"leader_signs":    "total",
 			"deputy_approves": "total",
@@ -75,7 +75,7 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 		payments:  map[string]string{"advance": "advanced", "pay": "amount"},
 	},
 	TemplateKind("allowance"): {
-		payees:    []string{"account"},
+		payees:    []string{"bank", "account"},
 		approvals: map[string]string{"examine": "amount", "grant": "amount", "rebank": ""},
 		// it rises with age, by the approved formula
 		payments: map[string]string{"first_pay": "amount", "yearly_pay": ""},

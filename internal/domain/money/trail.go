@@ -287,6 +287,9 @@ func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.
 		isReplaced := isRewritten && t.isSinglePayee(field)
 		isRedirected := approves && isReplaced && !isAsked && !falls
 		switch {
+		case isChanged && stage.Adopts[field] != "":
+			t.adopt(field, stage.Adopts[field])
+			continue
 		case !approves && isChanged:
 			t.replaceAuthor(author)
 		case !approves && isAsked && t.form.has(field), isRaised, isRedirected:
@@ -294,6 +297,18 @@ func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.
 		}
 		if (isReplaced && len(t.Approvals) > 0) || isRedirected {
 			t.replaced[field] = &payeeChange{by: e.Actor}
+		}
+	}
+}
+
+// adopt notes that a field has taken the value of another. Whoever has reported that value is its author, so the
+// consent of the person who adopts it is that of a second person.
+func (t *Trail) adopt(field, reported string) {
+	for _, author := range slicex.Filter(t.Authors, func(a Author) bool { return a.Field == reported }) {
+		author.Field = field
+		t.replaceAuthor(author)
+		if t.isSinglePayee(field) {
+			t.replaced[field] = &payeeChange{by: author.By}
 		}
 	}
 }

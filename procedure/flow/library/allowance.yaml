@@ -14,7 +14,7 @@ appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本�
 form:
   - {name: elder, title: 老人姓名, type: text, most: 30, help: 姓名和津贴标准将在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, gone, moved, rebank]}
+  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, unfit, gone, rephone, moved, rebank]}
   - {name: age, title: 周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码中的出生日期计算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
   - name: amount
     title: 每年的津贴
@@ -22,11 +22,13 @@ form:
     help: 按老人的周岁自动计算
     computed: {op: bands, bands: [{when: [{of: age, at_least: 100}], value: 600000}, {when: [{of: age, at_least: 85}], value: 20000}, {value: 10000}]}
   - {name: phone, title: 联系电话, type: phone, only: *staff, help: 老人或家属的电话}
-  - {name: account, title: 开户银行和账号, type: text, only: *staff, help: 须为老人本人的账户}
+  - {name: bank, title: 开户银行, type: text, most: 60, only: *staff, help: 如：中国银行某某支行}
+  - {name: account, title: 银行账号, type: account, only: *staff, help: 须为老人本人的账户}
   - {name: papers, title: 身份证和户口簿, type: file, only: *staff}
   - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
   - {name: gone_on, title: 去世或迁出日期, type: date, at: gone, happened: by_today}
-  - {name: moved_to, title: 新账号或电话, type: text, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
+  - {name: new_bank, title: 新开户银行, type: text, most: 60, at: moved, only: *staff}
+  - {name: new_account, title: 新账号, type: account, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
 order:
   - name: verify
     ask:
@@ -81,7 +83,7 @@ order:
       within: [{n: 5, unit: workday}]
       basis: {text: 模板建议：5 个工作日, tag: D}
       answers: *decide
-  - {name: decision, issue: {title: 高龄津贴批准通知书, to: "{elder}", text: "您于{case.filed}提出的高龄津贴申请已获批准，按申请时的周岁，标准为每年 {amount}。\n此后每年由社区核实一次，年龄达到更高档次的按新标准发放，无需重新申请。户籍迁出的，请告知社区。", signed: "{grant.unit}", applicant: true}}
+  - {name: decision, issue: {title: 高龄津贴批准通知书, means: consent, to: "{elder}", text: "您于{case.filed}提出的高龄津贴申请已获批准，按申请时的周岁，标准为每年 {amount}。\n此后每年由社区核实一次，年龄达到更高档次的按新标准发放，无需重新申请。户籍迁出的，请告知社区。", signed: "{grant.unit}", applicant: true}}
   - {name: running, phase: 已批准，每年核实后发放}
   - {name: listed, enter: {register: 高龄津贴对象, fields: &row [elder, community, card, age, amount], state: 发放中, otherwise: 已中止, readers: case, key: case}}
   - name: first_pay
@@ -94,7 +96,7 @@ order:
       within: &ten [{n: 10, unit: workday}]
       basis: &later {text: 模板建议：10 个工作日, tag: D}
       binding: true
-      payment: &payment {amount: amount, payees: [elder], accounts: [account]}
+      payment: &payment {amount: amount, payees: [elder], bank: bank, accounts: [account]}
       answers: &paid [{answer: paid, label: 已发放, means: done, pays: true}]
   - name: years
     every:
@@ -141,9 +143,9 @@ order:
             binding: true
             payment: *payment
             answers: *paid
-  - {name: due_letter, issue: {title: 高龄津贴期满告知书, to: "{elder}", text: "您的高龄津贴发放至本年为止。理由：已发放满 25 年，须重新申请。请向社区提出。\n{case.appeal}", signed: "{grant.unit}", applicant: true}}
+  - {name: due_letter, issue: {title: 高龄津贴期满告知书, means: done, to: "{elder}", text: "您的高龄津贴发放至本年为止。理由：已发放满 25 年，须重新申请。请向社区提出。\n{case.appeal}", signed: "{grant.unit}", applicant: true}}
   - {name: due, go: stopped}
-  - {name: stop_letter, issue: {title: 停发高龄津贴告知书, to: "{elder}", text: "经核实，您的户籍已迁出，高龄津贴停发。理由：{cease.opinion}\n{case.appeal}", signed: "{cease.unit}", applicant: true}}
+  - {name: stop_letter, issue: {title: 停发高龄津贴告知书, means: done, to: "{elder}", text: "经核实，您的户籍已迁出，高龄津贴停发。理由：{cease.opinion}\n{case.appeal}", signed: "{cease.unit}", applicant: true}}
   - {name: stopped, enter: {register: 高龄津贴对象, fields: *row, state: 已停发, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 津贴已停发；仍符合条件的，请重新申请}}
   - name: unfit
@@ -180,14 +182,26 @@ order:
       answers:
         - {answer: stop, label: 停发并书面告知, means: done, said: 停发, opinion: true, danger: true, told: true}
         - {answer: keep, label: 未迁出，继续发放, means: done, said: 继续发放, opinion: true, then: resumed}
-  - {name: left_letter, issue: {title: 停发高龄津贴告知书, to: "{elder}", text: "经核实，您的户籍已迁出，高龄津贴停发。理由：{cease_now.opinion}\n{case.appeal}", signed: "{cease_now.unit}", applicant: true}}
+  - {name: left_letter, issue: {title: 停发高龄津贴告知书, means: done, to: "{elder}", text: "经核实，您的户籍已迁出，高龄津贴停发。理由：{cease_now.opinion}\n{case.appeal}", signed: "{cease_now.unit}", applicant: true}}
   - {name: struck, enter: {register: 高龄津贴对象, fields: *row, state: 已停发, readers: case, key: case}}
   - {name: ceased, end: {state: completed, text: 津贴已停发}}
+  - name: rephone
+    ask:
+      title: 变更电话
+      segment: 发放
+      does: 登记新的联系电话
+      anytime: true
+      who: *director
+      also: [*office]
+      undated: 发生变更时登记
+      basis: *anytime
+      updates: [phone]
+      answers: [{answer: changed, label: 登记新电话, means: done, said: 电话已变更, then: resumed}]
   - name: moved
     ask:
-      title: 变更账号或电话
+      title: 变更账号
       segment: 发放
-      does: 报告新的银行账号或联系电话
+      does: 报告新的开户银行和账号
       anytime: true
       who: *director
       also: [*office]
@@ -196,15 +210,16 @@ order:
       answers: [{answer: reported, label: 报街道核实, means: done, said: 已报告, opinion: true}]
   - name: rebank
     ask:
-      title: 核实账号或电话
+      title: 核实账号
       segment: 发放
-      does: 核实新账号属于老人本人后予以登记
+      does: 核实报告的新账号属于收款人本人
       who: *office
       within: *three
       basis: *short
-      updates: [phone, account]
+      updates: [bank, account]
+      adopts: {bank: new_bank, account: new_account}
       answers:
-        - {answer: changed, label: 属实，登记并告知民政部门, means: done, said: 已变更}
+        - {answer: changed, label: 属实，改用新账号, means: consent, said: 账号已变更}
         - {answer: keep, label: 不变更, means: done, opinion: true, skips_form: true, then: resumed}
-  - {name: moved_copy, copy: {who: *bureau, why: 账号或电话已变更，请按变更后的信息发放}}
+  - {name: moved_copy, copy: {who: *bureau, why: 账号已变更，请按新账号发放}}
   - {name: resumed, go: back}

@@ -14,7 +14,7 @@ form:
   - {name: community, title: 所在社区, type: unit, level: community}
   - {name: built, title: 建筑物总面积, type: number, places: 2, unit: 平方米, least: 1}
   - {name: delivered, title: 已交付的专有部分面积, type: number, places: 2, unit: 平方米, least: 1, within: built}
-  - {name: petition, title: 书面申请, type: file, only: [constitute, draft]}
+  - {name: petition, title: 书面申请, type: file, only: [constitute, draft, setback]}
   - {name: arrangement, title: 会议的地点和形式, type: text, most: 200, at: draft, help: 此项将公开。请勿填写日期，投票起止日期由后续表决公告载明}
   - {name: slate, title: 业委会候选人, type: long, most: 200, at: draft, help: 此项将公开并印于表决票，仅填写姓名和楼栋}
   - {name: drafts, title: 管理规约、议事规则和选举办法的草案, type: file, at: draft}
@@ -122,7 +122,7 @@ order:
       answers:
         - {answer: filed, label: 材料齐全，予以备案, means: done, said: 已备案}
         - {answer: more, label: 材料不全，请补报, means: return, said: 请补报, opinion: true, then: lodge}
-  - {name: receipt, issue: {title: 业主委员会备案回执, to: "{estate}业主委员会", text: "{estate}首次业主大会会议已通过管理规约和议事规则，选举产生业主委员会，现予备案。\n委员：{slate}", signed: "{enrol.unit}"}}
+  - {name: receipt, issue: {title: 业主委员会备案回执, means: consent, to: "{estate}业主委员会", text: "{estate}首次业主大会会议已通过管理规约和议事规则，选举产生业主委员会，现予备案。\n委员：{slate}", signed: "{enrol.unit}"}}
   - name: to_housing
     copy: {who: {role: department.clerk, at: district, units: [{code: "?住建|住房|建设局|建管|房管", name: 住建部门}]}, why: "{estate}业主委员会已备案"}
   - {name: done, end: {state: completed, text: 业主大会已成立，业主委员会已备案}}

@@ -3,7 +3,7 @@ format: 11
 name: 街道经费报销
 summary: 街道的工作人员凭票据报销。
 duration: 约 2 周
-prepare: [每张票据的日期、用途和金额, 票据的照片或扫描件, 收款人的账号]
+prepare: [每张票据的日期、用途和金额, 票据的照片或扫描件, 收款人的开户银行和账号]
 prefix: BX
 starts: [staff.street]
 title: "经费报销：{purpose}"
@@ -21,7 +21,9 @@ form:
       - {name: amount, title: 金额, type: money, least: 1, most: 100000000}
   - {name: total, title: 报销金额, type: money, computed: {op: sum, of: [receipts], column: amount}}
   - {name: vouchers, title: 票据和支出凭证, type: file, most: 30, only: &staff [leader_signs, deputy_approves, chief_approves, recheck, pay]}
-  - {name: payee, title: 收款户名、开户银行和账号, type: text, most: 120, only: *staff}
+  - {name: payee, title: 收款户名, type: text, most: 60, only: *staff}
+  - {name: bank, title: 开户银行, type: text, most: 60, only: *staff, help: 如：中国银行某某支行}
+  - {name: account, title: 银行账号, type: account, only: *staff}
 order:
   - name: leader_signs
     when: [{of: case.filer, is: [street.head], not: true}]
@@ -69,7 +71,7 @@ order:
       who: {role: own.street.出纳, at: streets}
       within: *two
       basis: *order
-      payment: {amount: total, payees: [payee], accounts: [payee]}
+      payment: {amount: total, payees: [payee], bank: bank, accounts: [account]}
       answers: [{answer: paid, label: 已付款, means: done, attachment: true, pays: true}]
       supplement: *checked
   - {name: listed, enter: {register: 街道经费支出, fields: [purpose, total], state: 已报销, readers: case, key: case}}

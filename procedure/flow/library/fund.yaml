@@ -42,6 +42,9 @@ form:
   - {name: finish, title: 计划完成日期, type: date, at: plan, ahead: {n: 1, unit: day}}
   - {name: spent, title: 实际支出, type: money, at: claim}
   - {name: items, title: 支出明细, type: long, most: 1000, at: claim, help: 此项将公开，请勿填写个人账号}
+  - {name: payee, title: 收款户名, type: text, most: 60, at: claim, only: &staff [allot, shortlist, convene, count, plan, claim, witness_signs, head_signs, pay]}
+  - {name: bank, title: 开户银行, type: text, most: 60, at: claim, only: *staff, help: 如：中国银行某某支行}
+  - {name: bank_account, title: 银行账号, type: account, at: claim, only: *staff}
 order:
   - name: allot
     ask:
@@ -194,7 +197,7 @@ order:
     ask:
       title: 申请报销
       segment: 验收报销
-      does: 填报支出，上传票据
+      does: 填报支出和收款账号，上传票据
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
@@ -204,7 +207,7 @@ order:
     ask:
       title: 监督委员会签字
       segment: 验收报销
-      does: 核对票据和支出明细
+      does: 核对票据、支出明细和收款账号
       who: *witness
       within: [{n: 3, unit: workday}]
       basis: &two {text: 本区设定：报销须两方签字，各 3 个工作日, tag: D}
@@ -229,8 +232,10 @@ order:
       who: *party
       within: [{n: 5, unit: workday}]
       basis: *five
-      payment: {amount: spent}
-      answers: [{answer: paid, label: 已支付，公开账目, means: done, said: 已支付, attachment: true, pays: true}]
+      payment: {amount: spent, payees: [payee], bank: bank, accounts: [bank_account]}
+      answers:
+        - {answer: paid, label: 已支付，公开账目, means: done, said: 已支付, attachment: true, pays: true}
+        - {answer: again, label: 收款账号有误，请社区重报, means: return, said: 收款账号有误, opinion: true, then: claim}
   - {name: struck, enter: {register: 项目清单, fields: [matter, community, scheme, budget, owner, finish, spent], state: 已销号}}
   - name: account
     show: {title: "惠民资金使用情况：{matter}", text: "项目已验收合格。预算 {budget}，实际支出 {spent}。明细：{items}", for: *fifteen, basis: *open, signed: *host}

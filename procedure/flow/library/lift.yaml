@@ -111,7 +111,7 @@ order:
               basis: *joint
               answers: *review
               supplement: *revise
-  - {name: opinion, issue: {title: 加装电梯联合审查意见书, to: "{building}业主", text: "经联合审查，同意按公示的方案加装电梯，新增建筑面积 {footprint}。\n结构和消防：{structure_terms}\n电梯设备：{equipment_terms}\n占道、绿化和管线：{site_terms}\n竣工后须经验收并办理使用登记。", signed: "{structure.unit}", applicant: true}}
+  - {name: opinion, issue: {title: 加装电梯联合审查意见书, means: consent, to: "{building}业主", text: "经联合审查，同意按公示的方案加装电梯，新增建筑面积 {footprint}。\n结构和消防：{structure_terms}\n电梯设备：{equipment_terms}\n占道、绿化和管线：{site_terms}\n竣工后须经验收并办理使用登记。", signed: "{structure.unit}", applicant: true}}
   - {name: running, phase: 联合审查已同意，可以施工}
   - name: works
     ask:

@@ -172,7 +172,7 @@ order:
       answers:
         - {answer: agree, label: 批准为预备党员, means: consent, said: 已批准, attachment: true}
         - {answer: object, label: 不批准, means: refusal, opinion: true, danger: true, then: rejected}
-  - {name: reply, issue: {title: 关于接收预备党员的批复, to: "{case.host}党组织", text: "经{ratified_on}讨论，批准{candidate}为中共预备党员。预备期一年，自{admitted_on}起，至{probation_ends}止。", signed: "{ratify.unit}党工委"}}
+  - {name: reply, issue: {title: 关于接收预备党员的批复, means: done, to: "{case.host}党组织", text: "经{ratified_on}讨论，批准{candidate}为中共预备党员。预备期一年，自{admitted_on}起，至{probation_ends}止。", signed: "{ratify.unit}党工委"}}
   - {name: as_probationer, enter: {register: 发展党员台账, fields: [candidate, admitted_on, probation_ends], state: 预备党员, otherwise: 已终止, readers: case, key: case}}
   - {name: to_organisation, copy: {who: {role: organisation, at: district}, why: 接收预备党员备案}}
   - {name: running, phase: "已接收为预备党员，预备期至{probation_ends}"}
@@ -220,7 +220,7 @@ order:
         - {answer: extend, label: 批准延长预备期, means: done, when: [{of: motion, is: [延长预备期]}], then: prolong}
         - {answer: cancel, label: 批准取消资格, means: refusal, opinion: true, danger: true, when: [{of: motion, is: [取消预备党员资格]}], then: cancelled}
         - {answer: again, label: 请支部重新讨论, means: return, said: 重新讨论, opinion: true, then: regular}
-  - {name: full_reply, issue: {title: 关于预备党员转正的批复, to: "{case.host}党组织", text: "经讨论，批准{candidate}转为中共正式党员。请同本人谈话，在党员大会上宣布，并将入党材料归档。", signed: "{ratify_full.unit}党工委"}}
+  - {name: full_reply, issue: {title: 关于预备党员转正的批复, means: consent, to: "{case.host}党组织", text: "经讨论，批准{candidate}转为中共正式党员。请同本人谈话，在党员大会上宣布，并将入党材料归档。", signed: "{ratify_full.unit}党工委"}}
   - {name: as_member, enter: {register: 发展党员台账, fields: [candidate, regular_on], state: 正式党员, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 已转为正式党员}}
   - {name: cancelled, end: {state: rejected, text: 已取消预备党员资格}}

@@ -5,7 +5,7 @@ format: 11
 name: 临时救助
 summary: 突遇困难的居民申请一次性救助：小额由街道审批，大额报民政部门，紧急的先行救助，事后补充说明。
 duration: 小额救助的调查、审批、发放共 3 个工作日，另加评议和公示；紧急的 24 小时内先行救助
-prepare: [身份证号码, 家庭成员、收入、财产和刚性支出的情况, 同意核查的授权书和病历、票据、事故证明等（紧急的可以后补）]
+prepare: [身份证号码, 本人的银行卡或社保卡, 家庭成员、收入、财产和刚性支出的情况, 同意核查的授权书和病历、票据、事故证明等（紧急的可以后补）]
 prefix: LS
 starts: [community.director]
 public: true
@@ -17,8 +17,10 @@ appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本�
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 姓名和金额将在公开网页上公示，确认给予救助的长期公布；困难的原因不公开}
   - {name: community, title: 所在社区, type: unit, level: community, help: 选择急难发生地所在的社区，不限户籍}
-  - {name: card, title: 身份证号码, type: id, only: &staff [advance, appraise, repeated, inquiry, small, large, pay]}
+  - {name: card, title: 身份证号码, type: id, only: &staff [advance, appraise, repeated, inquiry, small, large, pay, moved, rebank]}
   - {name: phone, title: 联系电话, type: phone, only: *staff}
+  - {name: bank, title: 开户银行, type: text, most: 60, optional: true, only: *staff, help: 如：中国银行某某支行}
+  - {name: account, title: 银行账号, type: account, optional: true, only: *staff, help: 须为申请人本人的账户。情况紧急或暂无账户的可先不填，发放前告知社区}
   - name: cause
     title: 困难原因
     type: choice
@@ -33,6 +35,8 @@ form:
   - {name: amount, title: 核定金额, type: money, least: 1, at: inquiry, help: 含已先行发放的部分，且不得少于该部分金额}
   - {name: deducted, title: 已先行发放的金额, type: money, at: inquiry, within: amount, computed: {op: sum, of: [advanced]}}
   - {name: remainder, title: 尚应发放的金额, type: money, at: inquiry, computed: {op: difference, of: [amount, deducted]}}
+  - {name: new_bank, title: 新开户银行, type: text, most: 60, at: moved, only: *staff}
+  - {name: new_account, title: 新账号, type: account, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
 order:
   - name: advance
     when: [{of: pressing, is: [yes]}, {of: advance, is: [paid], not: true}]
@@ -45,7 +49,7 @@ order:
       within: [{n: 24, unit: hour}]
       basis: {text: 社会救助法第五十条：紧急的小额救助应当先行给予。山东邹平的做法（2018年）：紧急的 24 小时内先行救助。请按本地规定调整, tag: X}
       binding: true
-      payment: {amount: advanced, payees: [applicant]}
+      payment: {amount: advanced, payees: [applicant], bank: bank, accounts: [account]}
       answers:
         - {answer: paid, label: 已先行救助，请社区补充说明, means: done, said: 已先行救助, attachment: true, pays: true}
         - {answer: ordinary, label: 不属于紧急情况，按一般程序办理, means: done, said: 按一般程序办理, opinion: true, told: true, skips_form: true, then: appraise}
@@ -125,7 +129,9 @@ order:
       title: 临时救助确认决定公布
       text: "经审核，确认给予{community}{applicant}临时救助 {amount}。"
       basis: {text: 社会救助法第四十五条：在申请人所在的社区公布确认决定, tag: T}
+  - {name: running, phase: 已批准，等待发放}
   - name: pay
+    when: [{of: remainder, at_least: 1}]
     ask:
       title: 发放款项
       segment: 发放
@@ -134,10 +140,10 @@ order:
       within: *one
       basis: *three
       binding: true
-      payment: {amount: remainder, payees: [applicant]}
+      payment: {amount: remainder, payees: [applicant], bank: bank, accounts: [account]}
       answers: [{answer: paid, label: 已发放, means: done, attachment: true, pays: true}]
   - {name: listed, enter: {register: 临时救助发放, fields: [applicant, community, card, cause, advanced, amount], state: 已发放, readers: case, key: case}}
-  - {name: decision, issue: {title: 临时救助决定书, to: "{applicant}", text: "您于{case.filed}提出的临时救助申请已获批准，金额共 {amount}，已发放。", signed: "{case.approver}", applicant: true}}
+  - {name: decision, issue: {title: 临时救助决定书, means: consent, to: "{applicant}", text: "您于{case.filed}提出的临时救助申请已获批准，金额共 {amount}，已发放。", signed: "{case.approver}", applicant: true}}
   - {name: done, end: {state: completed, text: "已发放临时救助金 {amount}"}}
   - name: rejected_advanced
     when: *advanced
@@ -158,3 +164,29 @@ order:
       basis: {text: 模板建议：当事人去世的，不再出具文书, tag: D}
       answers: [{answer: lapsed, label: 申请人已去世，终止办理, means: done, said: 申请人已去世, opinion: true, danger: true}]
   - {name: lapsed, end: {state: withdrawn, text: 申请人已去世，终止办理；其他家庭成员仍有困难的，可以另行申请}}
+  - name: moved
+    ask:
+      title: 变更账号
+      segment: 发放
+      does: 报告新的开户银行和账号
+      anytime: true
+      who: {role: community.director, at: communities}
+      also: [*office]
+      undated: 发生变更时登记
+      basis: {text: 模板建议：批准后、发放前随时登记, tag: D}
+      answers: [{answer: reported, label: 报街道核实, means: done, said: 已报告, opinion: true}]
+  - name: rebank
+    ask:
+      title: 核实账号
+      segment: 发放
+      does: 核实报告的新账号属于收款人本人
+      who: {role: street.head, at: streets}
+      above: *government
+      within: *one
+      basis: {text: 模板建议：由发放人以外的人员核实，1 个工作日, tag: D}
+      updates: [bank, account]
+      adopts: {bank: new_bank, account: new_account}
+      answers:
+        - {answer: changed, label: 属实，改用新账号, means: consent, said: 账号已变更}
+        - {answer: keep, label: 不变更, means: done, opinion: true, skips_form: true}
+  - {name: resumed, go: back}

@@ -67,12 +67,14 @@ order:
   - name: referral
     issue:
       title: 党员组织关系介绍信
+      means: done
       to: "{destination}"
       text: "事由：{case.title}\n现介绍{case.host}党员一名到你处，请予转接组织关系。\n该同志系中共{standing}，{sex}，{age} 岁，{ethnicity}，身份证号码：{card}，联系电话：{phone}。党费已交至{dues}。\n本介绍信自开出之日起 90 日内有效。接收后，请填写所附回执联，交{case.host}党组织。"
       signed: "{issue.unit}党工委"
   - name: slip
     issue:
       title: 党员组织关系介绍信回执联
+      means: done
       to: "{case.host}党组织"
       text: "事由：{case.title}（办件编号：{case.number}）\n你处介绍的党员，其组织关系已转达我处，特此回复。\n接收党组织（盖章）：＿＿＿＿＿＿＿＿＿＿＿＿\n经办人：＿＿＿＿＿＿　联系电话：＿＿＿＿＿＿＿＿\n接收日期：＿＿＿＿年＿＿月＿＿日\n（以上由接收党组织填写）"
       signed: "{issue.unit}党工委制发"

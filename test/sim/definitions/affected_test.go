@@ -26,7 +26,8 @@ func TestThoseWhoGrantedAnAllowanceHearThatItHasStopped(t *testing.T) {
 					"community": community,
 					"card":      card,
 					"phone":     "13900000000",
-					"account":   "示例银行 1",
+					"bank":      "示例银行",
+					"account":   "62220001",
 					"papers":    []string{director.Attach()},
 				})
 				sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()

@@ -47,7 +47,8 @@ func fileAllowances(w *sim.World, elders ...string) (filed []*sim.Case, director
 			"community": community,
 			"card":      identity.NewCard("990101", w.Today().AddMonths(-82*12), i+1),
 			"phone":     "13900000000",
-			"account":   "示例银行 " + elder,
+			"bank":      "示例银行",
+			"account":   "62220001",
 			"papers":    []string{director.Attach()},
 		}))
 	}
@@ -169,7 +170,7 @@ func TestBatch_ACorrectionIsConfirmedSingly(t *testing.T) {
 		_, row := batchRow(t, c, "pay")
 		require.NotEmpty(t, batchAnswers(row))
 
-		sim.Correct(c, director, sim.Object{"account": "示例银行 2"}).Must()
+		sim.Correct(c, director, sim.Object{"account": "62220002"}).Must()
 		_, confirmation := batchRow(t, c, procedure.ConfirmationStage)
 		require.Empty(t, batchAnswers(confirmation))
 		_, row = batchRow(t, c, "pay")

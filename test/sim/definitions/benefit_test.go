@@ -18,6 +18,12 @@ import (
 // passDisplay lets a display of seven days end.
 func passDisplay(w *sim.World) { w.Advance(w.Now().AddDate(0, 0, 20)) }
 
+// reportAccount answers the stage at which a new account is reported.
+func reportAccount(c *sim.Case, by *sim.Actor, account string) *sim.Response {
+	form := sim.Object{"new_bank": "示例银行", "new_account": account}
+	return sim.SendAnswer(c, "moved", "reported", sim.Reply{By: by, Opinion: "换了银行卡", Form: form})
+}
+
 func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 	sim.Story(t, func(world *sim.World) {
 		kind, community := publishBound(world, "allowance"), world.Communities[0].Code
@@ -29,7 +35,8 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 			"community": community,
 			"card":      card,
 			"phone":     "13900000000",
-			"account":   "示例银行 1",
+			"bank":      "示例银行",
+			"account":   "62220001",
 			"papers":    []string{director.Attach()},
 		})
 		require.Equal(t, []string{"登记去世或迁出"}, offeredChanges(director, c))
@@ -53,24 +60,26 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "200.00 元", "发放中")
 
 		beginChange(c, director, "moved").Must()
-		sim.SendAnswer(c, "moved", "reported", sim.Reply{
-			By:      director,
-			Opinion: "换了银行卡",
-			Form:    sim.Object{"moved_to": "示例银行 2"},
-		}).Must()
-		require.Equal(t, procedure.StreetOffice, sim.OpenTask(c, "rebank").Holder.Role,
-			"the filer does not change the account himself")
-		sim.SendAnswer(c, "rebank", "changed", sim.Reply{
-			Form: sim.Object{"phone": "13900000002", "account": "示例银行 2"},
-		}).Must()
+		require.True(t, reportAccount(c, director, "6222 0001").Says("amend.unchanged"))
+		reportAccount(c, director, "６２２２-０００２").Must()
+		require.Equal(t, "62220001", c.Form()["account"], "the filer does not change the account himself")
+		require.True(t,
+			sim.SendAnswer(c, "rebank", "changed", sim.Reply{Form: sim.Object{"account": "62220003"}}).Says("form.fixed"))
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{By: office}).Must()
+		require.Equal(t, "62220002", c.Form()["account"])
 		require.Empty(t, c.OpenTasks())
 
-		require.Empty(t, sim.PaymentWarnings(c))
 		world.Advance(world.Now().AddDate(1, 0, 2))
 		sim.SendAnswer(c, "alive", "same", sim.Reply{}).Must() // the stage has nothing to fill in
 		require.EqualValues(t, 86, c.Form()["age"])
 		sim.SendAnswer(c, "yearly_pay", "paid", sim.Reply{}).Must()
-		sim.RequireWords(t, sim.PaymentWarnings(c), "「开户银行和账号」由")
+		require.Empty(t, sim.PaymentWarnings(c), "a second person has verified the account")
+
+		beginChange(c, office, "moved").Must()
+		reportAccount(c, office, "62220003").Must()
+		require.False(t, sim.SendAnswer(c, "rebank", "changed", sim.Reply{By: office}).OK(), "she has reported it")
+		sim.SendAnswer(c, "rebank", "keep", sim.Reply{Opinion: "不是本人的"}).Must()
+		require.Equal(t, "62220002", c.Form()["account"])
 
 		world.Advance(world.Now().AddDate(0, 2, 0))
 		beginChange(c, bureau, "gone").Must()
@@ -150,6 +159,7 @@ func TestADeathChangesTheHeadOfAHouseholdOrEndsTheCase(t *testing.T) {
 			sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "户主去世", Form: form}).Says(flow.CodeUnlisted))
 		form["applicant"], form["card"] = widow["name"], widow["card"]
 		sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "户主去世", Form: form}).Must()
+		sim.AgreeAt(c, "readjust_check")
 		require.Equal(t, "低保申请：丁配偶", c.Case.Title)
 		sim.RequireWords(t, relief{World: w}.letters(director)["最低生活保障金调整通知书"], "丁配偶", "800.00 元")
 		sim.RequireWords(t, readRegister(director, "低保家庭"), "丁配偶", widow["card"].(string))
@@ -173,24 +183,45 @@ func TestADeathChangesTheHeadOfAHouseholdOrEndsTheCase(t *testing.T) {
 func TestABenefitHasOneCurrentAmount(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director := grantSubsistence(w, publishBound(w, "subsistence"))
-		adjust := func(verified int) {
-			beginChange(c, director, "reported").Must()
-			sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "收入有变化"}).Must()
+		adjust := func(stage string, verified int) *sim.Response {
 			form := pickUpdated(c)
 			form["verified"] = verified
-			sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "配偶已经就业", Form: form}).Must()
+			return sim.SendAnswer(c, stage, "adjust", sim.Reply{Opinion: "配偶已经就业", Form: form})
 		}
-		adjust(1000_00)
+		report := func() {
+			beginChange(c, director, "reported").Must()
+			sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "收入有变化"}).Must()
+		}
+		report()
+		require.True(t, adjust("readjust", 0).Says("amend.unchanged"))
+		adjust("readjust", 1000_00).Must()
+		sim.AgreeAt(c, "readjust_check")
 		require.EqualValues(t, 600_00, c.Form()["grant"])
 		sim.RequireWords(t, readRegister(director, "低保家庭"), `"每月低保金":"600.00 元"`)
 		letters := relief{World: w}.letters(director)
 		sim.RequireWords(t, letters["最低生活保障金调整通知书"], "600.00 元", "配偶已经就业")
 		sim.RequireWords(t, letters["最低生活保障确认通知书"], "1,600.00 元")
 
-		w.Advance(w.Now().AddDate(0, 6, 2))
-		sim.SendAnswer(c, "periodic", "same", sim.Reply{}).Must()
+		payMonth := func(fen int) {
+			w.Advance(w.Now().AddDate(0, 1, 1))
+			payer := w.Actor(sim.OpenTask(c, "monthly_pay").Holder.Unit, procedure.StreetOffice)
+			require.EqualValues(t, fen, sim.DeskTasksOf(payer, c.Number)[0].Payment.Fen)
+			sim.SendAnswer(c, "monthly_pay", "paid", sim.Reply{}).Must()
+		}
+		for range 5 {
+			payMonth(600_00)
+		}
+		w.Advance(w.Now().AddDate(0, 1, 0))
+		sim.SendAnswer(c, "monthly_pay", "paid", sim.Reply{}).Must() // it does not wait for the review
+		sim.SendAnswer(c, "periodic", "changed", sim.Reply{Opinion: "收入减少"}).Must()
+		adjust("adjust", 700_00).Must()
+		sim.AgreeAt(c, "adjust_check")
 		require.Empty(t, c.OpenTasks(), "the order does not go back to the display")
-		adjust(1600_00)
+		payMonth(900_00)
+		require.Empty(t, sim.PaymentWarnings(c))
+
+		report()
+		adjust("readjust", 1600_00).Must()
 		require.Equal(t, "已退出低保", c.Case.Result)
 	})
 }

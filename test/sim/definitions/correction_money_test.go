@@ -103,7 +103,9 @@ func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testin
 		c := sim.MustFile(filer, kind, sim.Object{
 			"purpose":  "办公用品",
 			"heading":  "办公经费",
-			"payee":    "示例银行 1",
+			"payee":    "丁一",
+			"bank":     "示例银行",
+			"account":  "62220001",
 			"vouchers": []string{filer.Attach()},
 			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
 		})
@@ -111,7 +113,7 @@ func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testin
 		for !c.At("pay") {
 			sim.AgreeAt(c, c.OpenTasks()[0].Stage)
 		}
-		right := sim.Object{"payee": "示例银行 2"}
+		right := sim.Object{"account": "62220002"}
 		require.Equal(t, "[street.head own.street.财务]",
 			fmt.Sprint(sim.ConfirmingRoles(sim.PreviewCorrection(c, filer, right))))
 

@@ -23,7 +23,8 @@ func TestACorrectedApplicationDoesNotCountItselfAsAnEarlierOne(t *testing.T) {
 				"community": community,
 				"card":      card,
 				"phone":     "13900000000",
-				"account":   "示例银行 1",
+				"bank":      "示例银行",
+				"account":   "62220001",
 				"papers":    []string{director.Attach()},
 			})
 		}

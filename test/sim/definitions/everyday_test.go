@@ -77,7 +77,9 @@ func TestAllStaffClaimExpensesAndNobodySignsHisOwn(t *testing.T) {
 		claim := func(kind procedure.Kind, filer *sim.Actor, approvers ...*sim.Actor) *sim.Case {
 			form := sim.Object{
 				"purpose":  "办公用品",
-				"payee":    "示例银行 1",
+				"payee":    "丁一",
+				"bank":     "示例银行",
+				"account":  "62220001",
 				"vouchers": []string{filer.Attach()},
 				"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
 			}
@@ -203,7 +205,13 @@ func TestOnlyANewAmountIsSignedAgainAfterTheCashiersReturn(t *testing.T) {
 			receipts := func(fen int) []sim.Object {
 				return []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": fen}}
 			}
-			form := sim.Object{"purpose": "办公用品", "payee": "示例银行 1", "receipts": receipts(300_00)}
+			form := sim.Object{
+				"purpose":  "办公用品",
+				"payee":    "丁一",
+				"bank":     "示例银行",
+				"account":  "62220001",
+				"receipts": receipts(300_00),
+			}
 			if name == "expenses" {
 				unit, form["heading"] = w.Communities[0].Code, "办公经费"
 			}
@@ -223,7 +231,7 @@ func TestOnlyANewAmountIsSignedAgainAfterTheCashiersReturn(t *testing.T) {
 				return sim.OpenStageNames(c)
 			}
 			require.Equal(t, first, resubmit("receipts", receipts(400_00)))
-			require.Equal(t, []string{"recheck"}, resubmit("payee", "示例银行 2"))
+			require.Equal(t, []string{"recheck"}, resubmit("account", "62220002"))
 
 			sim.AgreeAt(c, "recheck")
 			copies := sim.CopyReasons(c)

@@ -51,8 +51,9 @@ func (f formFiller) position(stage string) int {
 }
 
 func (f formFiller) writes(field flow.Field, stage string) bool {
-	return field.At == stage || (field.At == "" && f.def.Stage(stage).Corrects) ||
-		(stage != "" && slices.Contains(f.def.Stage(stage).Updates, field.Name))
+	s := cmp.Or(f.def.Stage(stage), &flow.Stage{})
+	return field.At == stage || (field.At == "" && s.Corrects) ||
+		(slices.Contains(s.Updates, field.Name) && s.Adopts[field.Name] == "")
 }
 
 // fillOnce is one attempt of fill, which a computed field may fail. An applicant who corrects often changes
@@ -68,10 +69,16 @@ func (f formFiller) fillOnce(form sim.Object, stage string) (lawful bool) {
 		case !f.writes(field, stage):
 		case !holds(f.def, field.When, form, nil), field.Optional && f.w.Chance(30):
 			delete(form, field.Name)
+		case stage != "" && field.Type == procedure.FieldPhone && len(f.def.Stage(stage).Updates) > 0:
+			form[field.Name] = f.value(field, form) // a change that changes nothing is refused
 		case field.At == stage, field.At != "", form[field.Name] == nil && field.Type != procedure.FieldYes,
 			field.Type != procedure.FieldDate && f.w.Upset(40), field.Level != "" && f.namesMerged(form[field.Name]):
 			form[field.Name] = f.value(field, form)
 		}
+	}
+
+	if bank := f.def.Field("bank"); bank != nil && form["bank"] == nil && f.writes(*bank, stage) {
+		delete(form, "account") // an account needs its bank
 	}
 	return lawful
 }
@@ -135,6 +142,8 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 		return max(day.String(), earliest)
 	case field.Type == procedure.FieldPhone:
 		return fmt.Sprintf("139%08d", w.Between(0, 99_999_999))
+	case field.Type == procedure.FieldAccount:
+		return field.Sample(w.Between(0, 99_999_999))
 	}
 
 	text := []rune(fmt.Sprintf("%d号%s", w.Between(1, 99), field.Title))

@@ -29,7 +29,8 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 			"elder":     "丁一",
 			"community": community,
 			"phone":     "13900000000",
-			"account":   "示例银行 1",
+			"bank":      "示例银行",
+			"account":   "62220001",
 			"card":      identity.NewCard("990101", world.Today().AddMonths(-84*12), 1),
 			"papers":    []string{director.Attach()},
 		})
@@ -43,7 +44,7 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 			for _, a := range []*sim.Actor{clerk, colleague, head} {
 				require.Equal(t, a == holder, len(sim.DeskTasksOf(a, c.Number)) == 1, a.Role)
 				require.Equal(t, a == holder,
-					strings.Contains(string(a.Get("/cases/"+c.Number).Body), "示例银行 1"), a.Role)
+					strings.Contains(string(a.Get("/cases/"+c.Number).Body), "62220001"), a.Role)
 				require.True(t, a == holder || !sim.Say(a, task, procedure.Agree).OK(), a.Role)
 			}
 		}

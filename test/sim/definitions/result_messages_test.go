@@ -59,7 +59,9 @@ func TestTheFilerOfAClaimOrAReportIsToldOnce(t *testing.T) {
 		kind, filer := publishBound(w, "claim"), appointMember(w, w.Streets[0].Code)
 		c := sim.MustFile(filer, kind, sim.Object{
 			"purpose":  "办公用品",
-			"payee":    "示例银行 1",
+			"payee":    "丁一",
+			"bank":     "示例银行",
+			"account":  "62220001",
 			"vouchers": []string{filer.Attach()},
 			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
 		})

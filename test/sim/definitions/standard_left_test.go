@@ -19,7 +19,7 @@ func TestStandard_ABusyCaseFollowsByItself(t *testing.T) {
 		c, director := a.grant()
 		sim.SendAnswer(c, "first_pay", "paid", sim.Reply{}).Must()
 		beginChange(c, director, "moved").Must()
-		sim.SendAnswer(c, "moved", "reported", sim.Reply{Opinion: "换了卡", Form: sim.Object{"moved_to": "示例银行 2"}}).Must()
+		reportAccount(c, nil, "62220002").Must()
 		require.False(t, hasDuty(w.Admin, applyDuty))
 
 		a.publish(150_00)

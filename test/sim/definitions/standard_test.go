@@ -43,7 +43,8 @@ func (a allowances) file(director *sim.Actor) *sim.Case {
 		"community": director.Unit,
 		"card":      card,
 		"phone":     "13900000000",
-		"account":   "示例银行 1",
+		"bank":      "示例银行",
+		"account":   "62220001",
 		"papers":    []string{director.Attach()},
 	})
 }

@@ -41,7 +41,8 @@ func (e elders) file(name string, age int) *sim.Case {
 		"community": e.Communities[0].Code,
 		"card":      identity.NewCard("990101", e.Today().AddMonths(-age*12-3), 1),
 		"phone":     "13900000000",
-		"account":   "示例银行 0622 2000 0000 0000 0" + strconv.Itoa(age),
+		"bank":      "示例银行",
+		"account":   "0622 2000 0000 0000 0" + strconv.Itoa(age),
 		"papers":    []string{e.director.Attach()},
 	})
 }
@@ -238,10 +239,8 @@ func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 
 		w.Advance(w.Now().AddDate(0, 0, 1))
 		beginChange(second, e.director, "moved").Must()
-		moved := sim.Reply{By: e.director, Opinion: "换了银行卡", Form: sim.Object{"moved_to": "6222 2"}}
-		sim.SendAnswer(second, "moved", "reported", moved).Must()
-		changed := sim.Reply{Form: sim.Object{"phone": "13900000000", "account": "6222 2"}}
-		sim.SendAnswer(second, "rebank", "changed", changed).Must()
+		reportAccount(second, e.director, "62220002").Must()
+		sim.SendAnswer(second, "rebank", "changed", sim.Reply{}).Must()
 		list = readPayoutList(t, payer, first, second)
 		sim.RequireWords(t, list.rows[second.Number]["备注"], "付款后账号于")
 		require.Empty(t, list.rows[first.Number]["备注"])
@@ -251,12 +250,11 @@ func TestThePayoutListEqualsARecountOfTheEvents(t *testing.T) {
 		sim.SendAnswer(second, "alive", "same", sim.Reply{Form: sim.Object{"age": 91}}).Must()
 
 		list = readPayoutList(t, payer, first, second)
-		require.Equal(t, 200_00, list.fen(t, "合计"), "this year's sum alone, and without the doubtful payment")
-		sim.RequireWords(t, list.leftOut[second.Number], "「开户银行和账号」由")
+		require.Equal(t, 400_00, list.fen(t, "合计"), "this year's sum alone")
+		require.Equal(t, "62220002", list.rows[second.Number]["账号"])
 
 		sim.SendAnswer(first, "yearly_pay", "paid", sim.Reply{}).Must()
 		sim.SendAnswer(second, "yearly_pay", "paid", sim.Reply{}).Must()
 		requireRecount("after the second payment", first, second)
-		sim.RequireWords(t, readPayoutList(t, payer, second).rows[second.Number]["备注"], "有疑点")
 	})
 }

@@ -100,9 +100,14 @@ func TestThePayoutListHasTheAdvanceOfAReliefAndThenItsRest(t *testing.T) {
 	})
 }
 
-func TestThePayoutListSaysThatASubsistenceAllowanceHasNoPayingStage(t *testing.T) {
+func TestThePayoutListSaysThatACaseHasNoPayingStage(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		c, director := grantSubsistence(w, publishBound(w, "subsistence"))
+		kind := publishBound(w, "subsistence")
+		publishChange(t, w, kind, func(d *flow.Definition) {
+			s := d.Stage("monthly_pay")
+			s.Payment, s.Answers = nil, []flow.Answer{{Answer: "done", Label: "已核对", Means: flow.MeansDone}}
+		})
+		c, director := grantSubsistence(w, kind)
 
 		list := readPayoutList(t, director, c)
 		require.NotContains(t, list.rows, c.Number)

@@ -16,7 +16,8 @@ func (s *Script) templates() {
 		"community": "0101",
 		"card":      demo.PersonNumber("19440305", 1),
 		"phone":     "13900000002",
-		"account":   "示例银行 0001",
+		"bank":      "示例银行",
+		"account":   "99010001",
 	}, "papers"), Says(director, "verify", "submit"))
 	s.on(
 		story,
@@ -65,7 +66,9 @@ func (s *Script) templates() {
 		filesTemplate("sq0101.bao", "expenses", fields{
 			"purpose": "冬至活动",
 			"heading": "日常工作经费",
-			"payee":   "示例-包账 0002",
+			"payee":   "示例-包账",
+			"bank":    "示例银行",
+			"account": "99010002",
 			"receipts": []fields{
 				{"day": "2026-12-18", "item": "食材", "amount": 1500_00},
 				{"day": "2026-12-19", "item": "桌椅", "amount": 600_00},

@@ -14,6 +14,7 @@ const mostFields = 8;
 
 const byWidget: Record<string, Kind> = {
   id: "text",
+  account: "text",
   textarea: "textarea",
   date: "date",
   money: "money",

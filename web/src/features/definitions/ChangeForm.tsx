@@ -1,6 +1,6 @@
-import { updatableFields } from "./change";
+import { reportedFields, updatableFields } from "./change";
 import { useEditor } from "./context";
-import { Add, FormRow, MultiSelectField, Part, Tool } from "./controls";
+import { Add, FormRow, MultiSelectField, Part, SelectField, Tool } from "./controls";
 import { fieldOptions } from "./labels";
 import { type Placed, replaced, without } from "./order";
 import type { Editing, Stage } from "./types";
@@ -38,19 +38,43 @@ export function Starters({ value: s, onChange }: Editing<Stage>) {
 
 /** Selects the earlier fields of the form that the stage updates to their current values. */
 export function Updates({ value: s, onChange, at }: Props) {
-  const fields = updatableFields(useEditor().d, at);
+  const { d } = useEditor();
+  const fields = updatableFields(d, at);
   if (fields.length === 0 && !s.updates?.length) {
     return null;
   }
+
+  const put = (updates: string[] | undefined, adopts = s.adopts) => {
+    const kept = Object.entries(adopts ?? {}).filter(([name, reported]) => reported && updates?.includes(name));
+    onChange({ ...s, updates, adopts: kept.length > 0 ? Object.fromEntries(kept) : undefined });
+  };
+  const adopting = fields.filter((f) => s.updates?.includes(f.name) && reportedFields(d, at, f).length > 0);
   return (
-    <FormRow lead="更新字段" hint="所选字段更新后，相关金额自动重新计算；周岁计算至办理当日。">
+    <FormRow
+      lead="更新字段"
+      hint="所选字段更新后，相关金额自动重新计算；周岁计算至办理当日。采用他人报告的内容时，本环节只核实，不录入。"
+    >
       <MultiSelectField
         label="需更新的字段"
         placeholder="未选择（不更新任何字段）"
         value={s.updates}
         options={fieldOptions(fields)}
-        onChange={(updates) => onChange({ ...s, updates })}
+        onChange={(updates) => put(updates)}
       />
+      {adopting.map((f) => (
+        <Part key={f.name}>
+          <span>{f.title}</span>
+          <SelectField
+            label={`${f.title}的新内容`}
+            value={s.adopts?.[f.name]}
+            options={[
+              { value: "", label: "在本环节录入" },
+              ...reportedFields(d, at, f).map((o) => ({ value: o.name, label: `采用「${o.title}」` })),
+            ]}
+            onChange={(reported) => put(s.updates, { ...s.adopts, [f.name]: reported ?? "" })}
+          />
+        </Part>
+      ))}
     </FormRow>
   );
 }

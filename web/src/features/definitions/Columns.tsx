@@ -10,7 +10,7 @@ import { moved, replaced, without } from "./order";
 import type { Editing, Field } from "./types";
 
 // The limits of procedure/flow/field_check.go.
-const columnTypes = ["text", "id", "phone", "choice", "yes", "number", "money", "date"] as const;
+const columnTypes = ["text", "id", "account", "phone", "choice", "yes", "number", "money", "date"] as const;
 const maxColumns = 12;
 
 const placeOptions = ["整数", "1 位小数", "2 位小数", "3 位小数", "4 位小数"].map((label, n) => ({

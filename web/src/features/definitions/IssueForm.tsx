@@ -1,6 +1,6 @@
 import { useEditor } from "./context";
-import { CheckField, FormRow, MultiSelectField } from "./controls";
-import { fieldOptions } from "./labels";
+import { CheckField, FormRow, MultiSelectField, SelectField } from "./controls";
+import { fieldOptions, optionsOf } from "./labels";
 import type { Placed } from "./order";
 import { TextInput } from "./TextInput";
 import { documentVariablesOf, toChips } from "./texts";
@@ -16,6 +16,14 @@ export function IssueForm({ value: v, onChange, at }: Editing<Issue> & { at: Pla
   return (
     <>
       <IssueTexts at={at} issue={v} onChange={(some) => onChange({ ...v, ...some })} />
+      <FormRow lead="含义" hint="表示批准的文书出具后，办件在执行前又未获通过的，系统自动发文撤销。请核对含义与正文是否一致。">
+        <SelectField
+          label="文书含义"
+          value={v.means}
+          options={optionsOf({ consent: "批准", refusal: "不予批准", done: "不作决定" })}
+          onChange={(means) => onChange({ ...v, means })}
+        />
+      </FormRow>
       <FormRow lead="落款">
         <TextInput
           label="落款"

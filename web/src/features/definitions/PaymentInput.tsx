@@ -5,7 +5,7 @@ import type { Placed } from "./order";
 import { type MoneyRole, moneyRoleOf, payableFields, withMoneyRole } from "./payment";
 import type { Editing, Payment, Stage } from "./types";
 
-/** Edits what a stage does with money, and which fields hold the amount, the payee and the account that it pays. */
+/** Edits what a stage does with money, and which fields hold the amount, the payee, the bank and the account. */
 export function PaymentInput({ value: s, onChange, at }: Editing<Stage> & { at: Placed }) {
   const { d, edit } = useEditor();
   const role = moneyRoleOf(s);
@@ -37,6 +37,7 @@ function PaymentFields({ value: payment, onChange, at }: Editing<Payment> & { at
   const { amounts, texts } = payableFields(d, at.name);
   const put = (some: Partial<Payment>) => onChange({ ...payment, ...some });
   const limits = amounts.filter((f) => f.name !== payment.amount);
+  const banks = texts.filter((f) => f.type === "text" || f.type === "choice");
   const bound = amounts.find((f) => f.name === payment.amount)?.within;
   return (
     <>
@@ -68,6 +69,15 @@ function PaymentFields({ value: payment, onChange, at }: Editing<Payment> & { at
           value={payment.payees}
           options={fieldOptions(texts)}
           onChange={(payees) => put({ payees })}
+        />
+      </Part>
+      <Part>
+        <span>开户银行</span>
+        <SelectField
+          label="开户银行"
+          value={payment.bank}
+          options={[{ value: "", label: "不指定" }, ...fieldOptions(banks)]}
+          onChange={(bank) => put({ bank })}
         />
       </Part>
       <Part>

@@ -27,3 +27,11 @@ export function updatableFields(d: Definition, at: Placed): Field[] {
   const isConstant = (f: Field) => f.computed?.bands?.length === 1 && !f.computed.bands[0]?.when?.length;
   return d.form.filter((f) => isEarlier(f) && !isFixed(f) && (!f.computed || f.computed.op === "age" || isConstant(f)));
 }
+
+/** The fields of earlier stages whose value a stage can adopt for a field that it updates. */
+export function reportedFields(d: Definition, at: Placed, updated: Field): Field[] {
+  const names = placesOf(d).map((p) => p.name);
+  const earlier = names.slice(0, names.indexOf(at.name));
+  const fits = (f: Field) => f !== updated && f.type === updated.type && earlier.includes(f.at ?? "");
+  return ["text", "phone", "account"].includes(updated.type) ? d.form.filter(fits) : [];
+}

@@ -351,6 +351,7 @@ export function addLine(
         text: "{case.filed}提出的申请（编号 {case.number}），经审核，予以同意。\n特此告知。",
         signed: "{case.approver}",
         applicant: d.public,
+        means: "consent",
       },
     }),
     vote: () => ({ open: newVote() }),

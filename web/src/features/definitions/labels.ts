@@ -16,6 +16,7 @@ export const fieldTypes: Record<Field["type"], string> = {
   date: "日期",
   phone: "电话",
   id: "身份证号码",
+  account: "银行账号",
   rows: "表格",
   unit: "单个单位",
   units: "多个单位",

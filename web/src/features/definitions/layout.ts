@@ -34,6 +34,7 @@ function widgetOf({ type, level, places, unit, least }: Field): string | undefin
     money: "money",
     number: places || unit || least ? "decimal" : undefined,
     id: "id",
+    account: "account",
     file: "file",
     rows: "table",
     date: "date",

@@ -10,6 +10,7 @@ export type MoneyRole = "" | "advises" | "pays";
 const payeeTitle =
   /((收款|领款|受款|领取)(人|单位|方|对象)|(付款|支付|发放)对象|供应商|户名)的?(姓名|名称|全称|[及和与]|\P{sc=Han}|$)/u;
 const accountTitle = /[账帐][号户]|卡号|银行卡/;
+const bankTitle = /开户(银行|行|网点|支行)/;
 const payerTitle = /(付款|支出|转出)(人|方|单位)?的?(银行)?[账帐卡户]/;
 const paidTitle = /^[^已累]*([实应][付发]|支付|付款|拨付|发放|报销)/;
 
@@ -28,7 +29,7 @@ export function payableFields(d: Definition, stage: string): { amounts: Field[];
     .sort((a, b) => placeOfField(a) - placeOfField(b));
   return {
     amounts: known.filter((f) => f.type === "money"),
-    texts: known.filter((f) => ["text", "long", "choice", "rows"].includes(f.type)),
+    texts: known.filter((f) => ["text", "account", "long", "choice", "rows"].includes(f.type)),
   };
 }
 
@@ -46,7 +47,10 @@ export function proposePayment(d: Definition, stage: string): Payment {
 
   const titled = (words: RegExp) =>
     texts.filter((f) => f.type !== "rows" && words.test(f.title) && !payerTitle.test(f.title)).map((f) => f.name);
-  return { amount: amount?.name, limit: limit?.name, payees: titled(payeeTitle), accounts: titled(accountTitle) };
+  const numbers = texts.filter((f) => f.type === "account" && !payerTitle.test(f.title)).map((f) => f.name);
+  const accounts = numbers.length > 0 ? numbers : titled(accountTitle);
+  const bank = titled(bankTitle).find((name) => !accounts.includes(name));
+  return { amount: amount?.name, limit: limit?.name, payees: titled(payeeTitle), bank, accounts };
 }
 
 /** Returns a stage that declares its payment. Without a paying answer, the first that reports work becomes one. */

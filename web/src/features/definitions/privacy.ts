@@ -6,17 +6,19 @@ import type { Definition, Field } from "./types";
 
 /** Whether a field must be private wherever it is used. */
 export function identifying(f: Field): boolean {
-  return f.type === "id" || Boolean(f.columns?.some((c) => c.type === "id" || c.type === "phone"));
+  return ["id", "account"].includes(f.type) || Boolean(f.columns?.some((c) => identifying(c) || c.type === "phone"));
 }
 
 const stagesOf = (d: Definition) => placesOf(d).flatMap((p) => (p.line.ask ? p.name : []));
 
 /**
  * Returns the stages that submit the whole form, and so read all of it. A stage in a parallel branch, or one that is
- * repeated separately per unit or period, submits only its own fields.
+ * repeated separately per unit or period, submits only its own fields, unless it updates others.
  */
 export function fillingStages(d: Definition): string[] {
-  const whole = placesOf(d).filter((p) => p.within.every(({ line }) => line.every && !line.every.separate));
+  const whole = placesOf(d).filter(
+    (p) => p.line.ask?.updates?.length || p.within.every(({ line }) => line.every && !line.every.separate),
+  );
   return whole.flatMap((p) =>
     p.line.ask && (p.line.ask.corrects || p.line.ask.updates?.length || d.form.some((f) => f.at === p.name))
       ? p.name

@@ -110,10 +110,12 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
       ...l.ask,
       back: l.ask.back?.filter(kept),
       updates: l.ask.updates?.filter(kept),
+      adopts: l.ask.adopts && Object.fromEntries(Object.entries(l.ask.adopts).filter((pair) => pair.every(kept))),
       payment: l.ask.payment && {
         amount: ifKept(l.ask.payment.amount),
         limit: ifKept(l.ask.payment.limit),
         payees: l.ask.payment.payees?.filter(kept),
+        bank: ifKept(l.ask.payment.bank),
         accounts: l.ask.payment.accounts?.filter(kept),
       },
       supplement: l.ask.supplement && leadingOn(l.ask.supplement),

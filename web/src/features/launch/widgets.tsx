@@ -352,6 +352,7 @@ export const widgets = {
   money: MoneyWidget,
   decimal: DecimalWidget,
   id: TextWidget,
+  account: TextWidget,
   file: PaperWidget,
   unit: UnitWidget,
   units: UnitsWidget,

@@ -164,7 +164,7 @@ export function FieldBox({ field, value, problem, communities = [], chosenNote, 
           <input
             {...box}
             type={type === "phone" ? "tel" : "text"}
-            inputMode={numeric ? "decimal" : undefined}
+            inputMode={numeric || type === "account" ? "decimal" : undefined}
             autoComplete={type === "phone" ? "tel" : "off"}
             onChange={(e) => onChange(e.target.value)}
           />

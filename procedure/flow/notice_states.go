@@ -59,8 +59,8 @@ func (d *Definition) markReturned(b *procedure.NoticeBoard, line string) error {
 	return nil
 }
 
-// listReturnTargets returns the lines from which answers after the event since have had the case run again. A return
-// that comes straight back (直达) repeats only one stage, so it is left out.
+// listReturnTargets returns the earlier lines to which answers after the event since have led, whatever those answers
+// are declared to mean. A return that comes straight back (直达) repeats only one stage, so it is left out.
 func (d *Definition) listReturnTargets(past procedure.History, since int64) (targets []string) {
 	for _, a := range past.Answers {
 		if a.Seq > since && a.Answer == procedure.Return && a.Mode != procedure.Straight {
@@ -74,14 +74,35 @@ func (d *Definition) listReturnTargets(past procedure.History, since int64) (tar
 			continue
 		}
 		answer := stage.Answer(exit.Answer)
-		if answer == nil || answer.Means != MeansReturn {
+		if answer == nil {
 			continue
 		}
 
-		targets = append(targets, answer.Then)
-		if to := d.Stage(answer.Then); to != nil && to.Corrects && to.Answer(procedure.Submit) != nil {
-			targets = append(targets, to.Answer(procedure.Submit).Then) // a supplement stands at the end of the order
+		if to := d.findDestination(answer.Then); d.Line(to) != nil && d.isLater(exit.Stage, to) {
+			targets = append(targets, to)
 		}
 	}
 	return targets
+}
+
+// findDestination returns the line at which a case goes on after a jump to name. A supplement and a line that only
+// jumps may stand anywhere in the order, so it looks at where they lead.
+func (d *Definition) findDestination(name string) string {
+	for range d.Lines() { // jumps may form a circle
+		l := d.Line(name)
+		var submit *Answer
+		if l != nil && l.Ask != nil && l.Ask.Corrects {
+			submit = l.Ask.Answer(procedure.Submit)
+		}
+
+		switch {
+		case l != nil && l.Go != "" && len(l.When) == 0:
+			name = l.Go
+		case submit != nil && submit.Then != "":
+			name = submit.Then
+		default:
+			return name
+		}
+	}
+	return name
 }

@@ -23,6 +23,8 @@ func TestAReturnVoidsADisplayOnlyIfTheCaseGoesBackBeforeIt(t *testing.T) {
 		{"fund", "resolution", procedure.Answered{Stage: "excess", Answer: "decide"}, true},
 		{"fund", "resolution", procedure.Answered{Stage: "witness_signs", Answer: "object"}, false},
 		{"fund", "resolution", procedure.Answered{Stage: "carry", Answer: "slip"}, false},
+		{"fund", "resolution", procedure.Answered{Stage: "carry", Answer: "change"}, true},
+		{"resolution", "decision_shown", procedure.Answered{Stage: "implement", Answer: "change"}, true},
 		{"fund", "resolution", back("review", procedure.Rerun), true},
 		{"fund", "resolution", back("review", procedure.Straight), false},
 		{"allowance", "posted", procedure.Answered{Stage: "posted_hearing", Answer: "upheld"}, true},

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/features/elections/electorate"
 	"gongzhi/internal/domain/document"
 	"gongzhi/procedure"
@@ -146,6 +147,14 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	return c
 }
 
+// noteFilingBefore leaves the street's signature open if the street has filed the result before it was changed.
+func (c *NewCommittee) noteFilingBefore(changed time.Time) {
+	if !c.Filed.IsZero() && c.Filed.Before(changed) {
+		c.Remarks = append(c.Remarks, "原结果已于"+calendar.DateOf(c.Filed).Long()+"备案，本表为变更后的结果。")
+		c.Filed = time.Time{}
+	}
+}
+
 // describeRemovals says in Chinese who has left the list of nominees and why, and how the roll has changed since its
 // publication. struck are the people who were struck off an imported roll, which has grown by growth all the same.
 func (e election) describeRemovals(struck []electorate.Struck, growth int) (sentences []string) {
@@ -277,6 +286,11 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 				return nil, err
 			}
 
+			change := findLastChange(rulings)
+			if key == filingKey && change.At.After(ready.At) { // the form states the changed result
+				ready.At = cmp.Or(change.Decided, change.At)
+			}
+
 			return listOnceKnown(e.kase, ready, document.Document[T]{
 				Data: func(ctx context.Context) (T, error) {
 					c := e.newCommittee(all, rulings, ready.At)
@@ -296,6 +310,7 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 
 					c.Removals = e.describeRemovals(struck, growth)
 					if key == filingKey { // the other documents print no particulars
+						c.noteFilingBefore(change.At)
 						err = s.completeWinners(ctx, e, title, &c)
 					}
 					return T(c), err
@@ -303,6 +318,16 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 			}), nil
 		}),
 	})
+}
+
+// findLastChange returns the last ruling that has changed the result, or the zero Ruling.
+func findLastChange(rulings electing.Rulings) (last electing.Ruling) {
+	for _, r := range rulings {
+		if r.ChangesResult() && r.At.After(last.At) {
+			last = r
+		}
+	}
+	return last
 }
 
 // filingFact returns when the street filed the result, or what that waits for.

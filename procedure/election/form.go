@@ -111,7 +111,7 @@ type Person struct {
 	By       Nominator    `json:"by"`
 	Signed   int64        `json:"signed,omitempty"`   // how many voters signed the nomination
 	Relative string       `json:"relative,omitempty"` // a close relative who stands too
-	// Party membership and household registration, for the report on a new committee; both optional.
+	// Party membership and household registration, for the report on a new committee; both optional. See Withheld.
 	Party string `json:"party,omitempty"` // secretary, member or none
 	Hukou string `json:"hukou,omitempty"` // here or elsewhere
 	// For the forms of nomination (提名表), vetting (联审表) and filing (备案表); all optional. See Withheld.

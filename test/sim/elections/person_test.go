@@ -51,14 +51,15 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 			"委戊的身份证号校验未通过", "主甲的身份证号与选民名单不符", "全部人选的政治面貌",
 			`"field":"people.1.born","message":"取自选民名单"`, "社区党组织提名的人数多于应选名额")
 
-		people[1]["born"] = typedBirth
+		const typedHukou = `"hukou":"elsewhere"`
+		people[1]["born"], people[1]["hukou"] = typedBirth, "elsewhere"
 		e.Submit("nomination", sim.Object{
 			"people":      people,
 			"particulars": []sim.Object{{"name": "委戊", "card": typedCard}},
 		})
 		e.To("2026-11-03")
 		for _, reader := range []*sim.Actor{clerk, e.Street, e.W.Auditor} {
-			sim.RequireWords(t, string(reader.Get("/cases/"+e.Number).Must().Body), typedCard, typedBirth)
+			sim.RequireWords(t, string(reader.Get("/cases/"+e.Number).Must().Body), typedCard, typedBirth, typedHukou)
 			paper := sim.ReadPaper(t, reader, e.Case, "election.vetting", "主甲 | 男 | 1970年3月", "本科",
 				"委戊 | 女 | 1988年11月 | "+typedCard)
 			require.NotContains(t, paper, cardOnRoll(0), "the roll keeps no whole number")
@@ -71,7 +72,7 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 		for _, path := range []string{"/cases/%s", "/cases/%s/events", "/elections/%s/choices"} {
 			path = fmt.Sprintf(path, e.Number)
 			require.NotContains(t, string(e.Witness.Get(path).Must().Body), typedCard, path)
-			require.NotRegexp(t, typedCard+"|"+typedBirth, string(other.Get(path).Must().Body), path)
+			require.NotRegexp(t, typedCard+"|"+typedBirth+"|"+typedHukou, string(other.Get(path).Must().Body), path)
 		}
 		require.NotEmpty(t, sim.ExportedText(t, e.Case, clerk, sim.Object{}))
 		require.NotContains(t, sim.ExportedText(t, e.Case, e.W.Auditor, sim.Object{"black_out": true}), typedCard)

@@ -151,7 +151,8 @@ func (ch *checker) checkRepresentativesOnRoll(ctx context.Context, rolls electin
 		case slices.ContainsFunc(names[i+1:], isAlike):
 			ch.Block("election.name", "representatives", "居民代表中“%.30s”重复", name)
 		case len(meant) == 0 && len(bearers) > 0 && ch.stage == Roll.Name:
-			ch.Block("election.namesake", "representatives", "“%.30s”的备注与选民名单不符，请按“姓名（名单编号）”填写%s",
+			ch.Block("election.namesake", "representatives",
+				"“%.30s”的备注与选民名单不符。不在名单上的，请先补登；在名单上的，请按“姓名（名单编号）”填写%s",
 				name, describeLines("：", bearers))
 		case len(meant) == 0:
 			unknown = append(unknown, name)

@@ -202,7 +202,7 @@ func (s *Service) archiveModuleFiles(ctx context.Context, loaded Loaded, list *A
 
 // archiveChildCases adds a section for each child case that the user sees, with a link to it and its attachments.
 func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Archive) error {
-	family, err := s.loadFamily(ctx, loaded)
+	family, err := s.LoadFamily(ctx, loaded.who.Scope, loaded.Case.Number)
 	if err != nil || family == nil {
 		return err
 	}

@@ -279,7 +279,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		return nil, err
 	}
 
-	if cases, err = s.withResultNotes(ctx, cases...); err != nil {
+	if cases, err = s.WithResultNotes(ctx, cases...); err != nil {
 		return nil, err
 	}
 

@@ -85,7 +85,7 @@ func (b *detailBuilder) load(ctx context.Context, current bool) error {
 		return err
 	}
 
-	noted, err := s.withResultNotes(ctx, b.loaded.Case)
+	noted, err := s.WithResultNotes(ctx, b.loaded.Case)
 	if err != nil {
 		return err
 	}
@@ -241,7 +241,7 @@ func (b *detailBuilder) addNotesAndHead(ctx context.Context) error {
 
 // addFamily adds the linked cases, and names in the hints of actions the open children that would end with the case.
 func (b *detailBuilder) addFamily(ctx context.Context) error {
-	family, err := b.service.loadFamily(ctx, b.loaded)
+	family, err := b.service.LoadFamily(ctx, b.loaded.who.Scope, b.number)
 	if err != nil {
 		return err
 	}

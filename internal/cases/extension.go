@@ -116,9 +116,9 @@ func (s *Service) extension(p procedure.Procedure) Extension {
 	return Extension{}
 }
 
-// withResultNotes returns a copy of list in which Extension.ResultNotes are added to the notes of the ended cases. It
+// WithResultNotes returns a copy of list in which Extension.ResultNotes are added to the notes of the ended cases. It
 // asks each extension at most once.
-func (s *Service) withResultNotes(ctx context.Context, list ...record.Case) ([]record.Case, error) {
+func (s *Service) WithResultNotes(ctx context.Context, list ...record.Case) ([]record.Case, error) {
 	noted := slices.Clone(list)
 	for _, e := range s.Extensions {
 		if e.ResultNotes == nil {
@@ -144,16 +144,20 @@ func (s *Service) withResultNotes(ctx context.Context, list ...record.Case) ([]r
 	return noted, nil
 }
 
-// loadFamily returns the linked cases that the reader sees, with the notes on the children's results, or nil.
-func (s *Service) loadFamily(ctx context.Context, loaded Loaded) (*record.Family, error) {
-	family, err := s.Reader.Family(ctx, loaded.who.Scope, loaded.Case.Number)
+// LoadFamily returns the linked cases within a scope, with the notes on the listed results, or nil.
+func (s *Service) LoadFamily(ctx context.Context, scope record.Scope, number string) (*record.Family, error) {
+	family, err := s.Reader.Family(ctx, scope, number)
 	if err != nil || family == nil {
 		return nil, err
 	}
 
 	noted := *family
-	noted.Children, err = s.withResultNotes(ctx, family.Children...)
-	return &noted, err
+	for _, list := range []*[]record.Case{&noted.Children, &noted.Siblings, &noted.Later} {
+		if *list, err = s.WithResultNotes(ctx, *list...); err != nil {
+			return nil, err
+		}
+	}
+	return &noted, nil
 }
 
 // followInModule calls Extension.Follow for an open case, and returns the case as it is afterwards.

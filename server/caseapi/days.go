@@ -41,22 +41,39 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	waits, err := s.Reader.CaseWaits(ctx, in.Number)
 	line := markProgress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now()))
-	if err != nil || kase.ClosedAt == nil || kase.State == procedure.Completed {
+	if err != nil || kase.ClosedAt == nil {
 		return rest.Answer(CaseDays{Line: line, Findings: days.Plan.Findings}), err
+	}
+
+	noted, err := s.Cases.WithResultNotes(ctx, kase)
+	if err != nil {
+		return nil, err
+	}
+	kase = noted[0]
+	if kase.State == procedure.Completed {
+		if kase.ResultNote != "" { // the finished steps alone would suggest that their result stands
+			line = append(line, markEnd(kase))
+		}
+		return rest.Answer(CaseDays{Line: line, Findings: days.Plan.Findings}), nil
 	}
 
 	copies, err := s.Cases.Reader.CaseCopies(ctx, in.Number)
 	return rest.Answer(CaseDays{Line: truncateAtEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
 }
 
+// markEnd returns the last mark of a closed case's timeline, which states its result.
+func markEnd(c record.Case) cases.DayMark {
+	return cases.DayMark{
+		DayStep: procedure.DayStep{Key: "end", Title: c.NotedResult(), Day: calendar.DateOf(*c.ClosedAt)},
+		State:   "done",
+	}
+}
+
 // truncateAtEnd removes from the timeline of a case that ended early the steps that it never reached, and appends a
 // mark for the end. That mark's Risk says what remains to be done. Its text comes from the copy (抄送, a message for
 // information) that the system sent on the closing day, unless that is a report to finance.
 func truncateAtEnd(line []cases.DayMark, c record.Case, copies []record.Copy) []cases.DayMark {
-	end := cases.DayMark{
-		DayStep: procedure.DayStep{Key: "end", Title: c.Result, Day: calendar.DateOf(*c.ClosedAt)},
-		State:   "done",
-	}
+	end := markEnd(c)
 	for _, told := range copies {
 		if told.From == procedure.SystemEngine.Title() && calendar.DateOf(told.At) == end.Day &&
 			told.To.Role != procedure.PurchaseOffice {

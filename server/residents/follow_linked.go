@@ -14,8 +14,8 @@ import (
 // addChildCases adds to f's steps the end of each child case, and the public notices and result of a vote or an
 // election. While the case itself has no unfinished task, a running child sets the status sentence.
 func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.Desk) error {
-	family, err := s.Cases.Reader.Family(ctx, access.Everything, desk.Case.Number)
-	if family == nil {
+	family, err := s.Cases.LoadFamily(ctx, access.Everything, desk.Case.Number)
+	if err != nil || family == nil {
 		return err
 	}
 
@@ -39,7 +39,7 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 
 		switch {
 		case child.ClosedAt != nil && p.Board != "":
-			f.Steps = append(f.Steps, FollowedStep{At: *child.ClosedAt, Text: name + "已结束", Note: child.Result})
+			f.Steps = append(f.Steps, FollowedStep{At: *child.ClosedAt, Text: name + "已结束", Note: child.NotedResult()})
 		case child.ClosedAt != nil:
 			f.Steps = append(f.Steps, FollowedStep{
 				At:   *child.ClosedAt,

@@ -144,7 +144,7 @@ func printCase(w io.Writer, d caseDetail) {
 		rows = append(rows, []string{"答复", formatChinaTime(r.At) + " " + r.Unit + "，" + r.Label + "：" + r.Text})
 	}
 	if c.Result != "" {
-		rows = append(rows, []string{"结果", c.Result})
+		rows = append(rows, []string{"结果", c.NotedResult()})
 	}
 
 	printTable(w, rows)

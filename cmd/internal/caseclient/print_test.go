@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
 
@@ -33,6 +34,13 @@ func TestWritableFieldsNameTheUnitThatTheAPITakes(t *testing.T) {
 	require.Regexp(t, `area +面积 +integer \(单位：0.01平方米 `, out.String())
 	require.Contains(t, out.String(), "[{price: integer (单位：分 / in fen)}]")
 	require.Regexp(t, `days +工期（天） +integer\n`, out.String())
+}
+
+func TestACaseIsPrintedWithTheNoteOnItsResult(t *testing.T) {
+	t.Parallel()
+	var out strings.Builder
+	printCase(&out, caseDetail{Case: record.Case{Result: "当选 5 人", ResultNote: "已认定无效。"}})
+	require.Regexp(t, "结果 +当选 5 人。已认定无效。", out.String())
 }
 
 func TestARefusalNamesTheCodeOfEachFinding(t *testing.T) {

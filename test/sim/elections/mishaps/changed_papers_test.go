@@ -40,6 +40,7 @@ func requireNotedResult(e *elections.ScriptedElection, pattern string) {
 	require.NoError(e.T, err)
 
 	for where, text := range map[string]string{
+		"days":     string(e.Street.Get("/cases/" + e.Number + "/days").Must().Body),
 		"page":     page.Case.NotedResult(),
 		"sentence": page.Sentence.Text,
 		"list":     list.Items[0].NotedResult(),
@@ -73,7 +74,9 @@ func TestPapers_StateOneResultAfterARecountThatFollowsTheFiling(t *testing.T) {
 		certificates := e.Paper("certificates", "", "委丙：")
 		require.NotContains(t, certificates, "委乙")
 		require.Equal(t, 1, strings.Count(certificates, "2026年11月25日"), "only the new certificate bears that day")
-		require.NotContains(t, e.Paper("filing", "", "委员 | 委丙"), "| 委乙")
+		filing := e.Paper("filing", "", "委员 | 委丙", "原结果已于2026年11月22日（周日）备案")
+		require.NotRegexp(t, `\| 委乙|予以备案`, filing)
+		require.Regexp(t, `选举委员会（盖章）\s*2026年11月25日`, filing)
 		require.NotContains(t, e.Paper("handover", ""), "委乙")
 
 		require.Subset(t, e.Cells("计票", "姓名", "赞成票", "当选", "说明"), [][]string{

@@ -1,6 +1,7 @@
 import { Link } from "react-router";
 import type { CaseDetail } from "../../api/types";
 import { StateTag } from "../../components/Tags";
+import { notedResult } from "../../lib/results";
 
 const listed = 6;
 
@@ -23,7 +24,7 @@ export function ChildResults({ detail }: { detail: CaseDetail }) {
         {c.title}
       </Link>{" "}
       <StateTag state={c.state} name={c.end_name ?? c.state_name} />
-      <p className="muted">{[c.number, c.result, c.result_note].filter(Boolean).join(" · ")}</p>
+      <p className="muted">{[c.number, notedResult(c)].filter(Boolean).join(" · ")}</p>
     </li>
   );
   return (

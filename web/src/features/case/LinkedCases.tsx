@@ -3,6 +3,7 @@ import type { Family as Relatives } from "../../api/types";
 import type { CaseProps } from "../../app/feature";
 import { Fold } from "../../components/Fold";
 import { CardTag, StateTag } from "../../components/Tags";
+import { notedResult } from "../../lib/results";
 import { withWaitWords } from "../../lib/waits";
 import { standingsOf, sumUpCases } from "./family";
 import { UrgeCases } from "./UrgeCases";
@@ -78,7 +79,7 @@ function List({ cases }: { cases: Relatives["children"] }) {
           <CardTag card={c.card} />
           {c.unmanned && !c.closed_at && <span className="tag tag-red">无人可办</span>}
           <span className="muted">
-            {[c.kind_name, !c.closed_at && c.segment, c.result || withWaitWords(c).next_who || c.unit_name]
+            {[c.kind_name, !c.closed_at && c.segment, notedResult(c) || withWaitWords(c).next_who || c.unit_name]
               .filter(Boolean)
               .join(" · ")}
           </span>

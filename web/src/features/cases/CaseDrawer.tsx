@@ -4,6 +4,7 @@ import { LinkButton } from "../../components/LinkButton";
 import { Pair } from "../../components/Pair";
 import { StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
+import { notedResult } from "../../lib/results";
 import { withWaitWords } from "../../lib/waits";
 import { HolderCell, TimeLeftCell } from "./cells";
 
@@ -32,7 +33,7 @@ export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void 
             {c.kind_name}（第 {c.version} 版）
           </Pair>
           <Pair label="状态">
-            <StateTag state={c.state} name={c.end_name ?? c.state_name} /> {c.result} {c.result_note}
+            <StateTag state={c.state} name={c.end_name ?? c.state_name} /> {notedResult(c)}
           </Pair>
           <Pair label="所在环节">{withWaitWords(c).next_title || c.segment || "无"}</Pair>
           <Pair label="当前办理人">

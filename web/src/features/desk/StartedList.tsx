@@ -6,6 +6,7 @@ import { EmptyState } from "../../components/Loaded";
 import { LoadedPages } from "../../components/LoadedList";
 import { DueTag, StateTag } from "../../components/Tags";
 import { moment } from "../../lib/dates";
+import { notedResult } from "../../lib/results";
 import { withWaitWords } from "../../lib/waits";
 import { useStarted } from "./api";
 
@@ -45,7 +46,7 @@ export function StartedList({ text }: { text?: string }) {
               </div>
               <div className="task-due">
                 {c.closed_at ? (
-                  <span className="muted">{c.result || "已结束"}</span>
+                  <span className="muted">{notedResult(c) || "已结束"}</span>
                 ) : (
                   <DueTag
                     day={c.next_day}

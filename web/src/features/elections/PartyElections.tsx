@@ -3,6 +3,7 @@ import { Link } from "react-router";
 import { PlainTable } from "../../components/PlainTable";
 import { StateTag } from "../../components/Tags";
 import { shortDay } from "../../lib/dates";
+import { notedResult } from "../../lib/results";
 import { withWaitWords } from "../../lib/waits";
 import { usePartyElections } from "./api";
 
@@ -25,7 +26,8 @@ export function PartyElections({ filter }: { filter: { unit?: string } }) {
               <StateTag state={c.state} name={c.state_name} />
             </td>
             <td>
-              {c.result ?? [...new Set([c.next_title ?? c.segment, c.next_who])].filter(Boolean).join("，当前办理人：")}{" "}
+              {notedResult(c) ||
+                [...new Set([c.next_title ?? c.segment, c.next_who])].filter(Boolean).join("，当前办理人：")}{" "}
               {c.next_day && <span className="muted num">{shortDay(c.next_day)}前</span>}
               {c.card === "red" && <span className="tag tag-red">已超期</span>}
             </td>

@@ -85,6 +85,7 @@ func isActiveClerk(clerks []record.Clerk, user string) bool {
 
 // loadClerks returns a case whose parties are loaded with its clerks, and with whether they may answer tasks.
 func (s *Service) loadClerks(ctx context.Context, loaded Loaded) (_ Loaded, err error) {
+	loaded.clerkingParty = s.extension(loaded.proc).ClerkingParty
 	if loaded.clerkUnit, err = s.loadClerkUnit(ctx, loaded); err != nil {
 		return loaded, err
 	}
@@ -167,6 +168,7 @@ func (loaded Loaded) whyPartyToClericalWork(user record.User) string {
 	for _, name := range loaded.proc.Clerks.Stages {
 		stage, _ := loaded.proc.Stage(name)
 		excluded := slices.Concat(stage.Excludes, loaded.proc.Clerks.Excludes)
+		excluded = slices.DeleteFunc(excluded, func(k procedure.PartyKind) bool { return k == loaded.clerkingParty })
 		parties := procedure.NewRecusal(loaded.Case.Filer(), false, excluded, loaded.parties)
 		if why := parties.Reason(person, loaded.clerkUnit.Code); why != "" {
 			return why

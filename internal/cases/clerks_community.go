@@ -90,17 +90,29 @@ func (s *Service) AssignClerkedTask(
 	return procedure.Assignment{Holder: post, Recused: toStreet}, err
 }
 
-// findClerkFor returns the holder of a stage's task if the stage is clerical and the case has a clerk.
+// listClerksAt returns today's clerks without those whom a stage excludes as parties.
+func (loaded Loaded) listClerksAt(name string) []record.Clerk {
+	stage, _ := loaded.proc.Stage(name)
+	parties := procedure.NewRecusal(loaded.Case.Filer(), false, stage.Excludes, loaded.parties)
+	return slicex.Filter(loaded.clerks, func(c record.Clerk) bool {
+		return c.Active && parties.Reason(procedure.Person{User: c.User}, loaded.clerkUnit.Code) == ""
+	})
+}
+
+// findClerkFor returns the holder of a stage's task if the stage is clerical and the case has a clerk for it.
 func (loaded Loaded) findClerkFor(stage string) (procedure.Holder, bool) {
-	clerk, found := slicex.Find(loaded.clerks, func(c record.Clerk) bool { return c.Active })
-	holder := procedure.Holder{
+	clerks := loaded.listClerksAt(stage)
+	if len(clerks) == 0 || !loaded.proc.Clerks.IsClerical(stage) {
+		return procedure.Holder{}, false
+	}
+
+	return procedure.Holder{
 		Unit:     loaded.clerkUnit.Code,
 		UnitName: loaded.clerkUnit.Name,
 		RoleName: procedure.ClerkTitle,
-		User:     clerk.User,
-		UserName: clerk.Name,
-	}
-	return holder, found && loaded.proc.Clerks.IsClerical(stage)
+		User:     clerks[0].User,
+		UserName: clerks[0].Name,
+	}, true
 }
 
 // planMoveToStreet returns the move of a vacant post's task to the street. It returns nil if somebody holds the post,
@@ -148,7 +160,7 @@ func (loaded Loaded) isClerkedTask(t record.Task) bool {
 func (s *Service) planClerkedMove(
 	ctx context.Context, loaded Loaded, seating procedure.Seating, t record.Task, taken []procedure.Holder,
 ) ([]procedure.Assignment, error) {
-	if isActiveClerk(loaded.clerks, t.Holder.User) {
+	if isActiveClerk(loaded.listClerksAt(t.Stage), t.Holder.User) {
 		return nil, nil
 	}
 	if clerk, found := loaded.findClerkFor(t.Stage); found {

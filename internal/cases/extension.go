@@ -36,6 +36,8 @@ type Extension struct {
 	StageAwaitingPosts string
 	// Parties returns the parties to a case that its form does not name, each with an account. It needs no session.
 	Parties func(ctx context.Context, p procedure.Procedure, number string) ([]procedure.Party, error)
+	// ClerkingParty is the kind of party who may be a clerk, except at the stages that exclude it.
+	ClerkingParty procedure.PartyKind
 	// Detail adds the module's fields to the page of a case.
 	Detail func(ctx context.Context, d *CaseDetail) error
 	// ResultNotes returns, by number, what other cases have changed in the results of some ended cases, in Chinese.

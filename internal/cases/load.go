@@ -132,6 +132,8 @@ type Loaded struct {
 	happened   *procedure.Happened   // the earlier day of the answer that is being checked; nil: today
 	// secretariat is Extension.Secretariat.
 	secretariat *Secretariat
+	// clerkingParty is Extension.ClerkingParty.
+	clerkingParty procedure.PartyKind
 	// hasAbleClerks is set if the case has a clerk today, and no Extension.ClerkLimit applies.
 	hasAbleClerks bool
 	// branches is loaded only for the pages on which tasks are answered. If it is nil, hints name every branch.

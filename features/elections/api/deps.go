@@ -74,6 +74,7 @@ func (s *Service) Module() module.Module {
 			MarkNotices:        s.markNotices,
 			StageAwaitingPosts: electing.AppointmentStage,
 			Parties:            s.listUnseatedDirectors,
+			ClerkingParty:      electing.Unseated,
 			Detail:             s.addPresentValues,
 			MatterFacts:        s.loadMatterFacts,
 			ResultNotes:        s.loadResultNotes,

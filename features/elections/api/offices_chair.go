@@ -74,8 +74,7 @@ func (s *Service) checkDirector(ctx context.Context, number string) (procedure.B
 }
 
 // listUnseatedDirectors returns the holders of the director's post whom an election's result gives no seat. They are
-// recused from the new committee's tasks, which a clerk or the street then has. A director whom the street has named as
-// a clerk is no candidate and is left out, because a recusal would end his work on the whole election.
+// recused from the new committee's tasks, which a clerk or the street then has.
 func (s *Service) listUnseatedDirectors(
 	ctx context.Context, p procedure.Procedure, number string,
 ) ([]procedure.Party, error) {
@@ -98,13 +97,11 @@ func (s *Service) listUnseatedDirectors(
 		return nil, err
 	}
 
-	clerks, err := s.Cases.Reader.CaseClerks(ctx, number)
 	committee := electing.Office{Members: office.Members}
 	return slicex.FilterMap(directors, func(director procedure.Person) (procedure.Party, bool) {
-		isClerk := slices.ContainsFunc(clerks, func(c record.Clerk) bool { return c.Listed && c.User == director.User })
 		party := procedure.Party{Kind: electing.Unseated, User: director.User, Why: "不是新一届居民委员会的成员"}
-		return party, !isClerk && !committee.MayBeHeldBy(director)
-	}), err
+		return party, !committee.MayBeHeldBy(director)
+	}), nil
 }
 
 // warnOfOutgoingDirector warns on a task of the new committee if it was opened for the director's post, and that has

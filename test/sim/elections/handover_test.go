@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
@@ -107,12 +108,17 @@ func TestHandover_IsNotForADirectorWithoutASeat(t *testing.T) {
 	})
 }
 
-func TestHandover_StaysWithAFormerDirectorWhoIsTheClerk(t *testing.T) {
+func TestHandover_IsNotForSuchADirectorAsTheClerkEither(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		e.UntilPoll("一站")
 		nameClerk(e, e.Street, e.Director).Must()
 		e.Vote(850, ScriptedWinners)
-		e.Do(e.Director, "handover", "submit", nil)
+		require.Equal(t, procedure.StreetOffice, e.OpenTask("leaders").Holder.Role)
+		require.False(t, e.Try(e.Director, "handover", "submit", nil).OK())
+
+		var page cases.CaseDetail
+		e.Street.Get("/cases/" + e.Number).Into(&page)
+		require.True(t, page.Clerks[len(page.Clerks)-1].Active, "he does the other clerical work, such as a recount")
 	})
 }
 

@@ -30,8 +30,8 @@ func (f Field) hasChoices() bool {
 // isIdentifying reports whether a field is an identity number or an account, or a table with these or with telephone
 // numbers. It must be private.
 func (f Field) isIdentifying() bool {
-	return f.Type == procedure.FieldID || f.Type == procedure.FieldAccount ||
-		slices.ContainsFunc(f.Columns, func(c Field) bool { return c.isIdentifying() || c.Type == procedure.FieldPhone })
+	identifies := func(column Field) bool { return column.isIdentifying() || column.Type == procedure.FieldPhone }
+	return f.Type == procedure.FieldID || f.Type == procedure.FieldAccount || slices.ContainsFunc(f.Columns, identifies)
 }
 
 // hasSamePlaces reports whether two fields have the same decimal places. An unknown field passes: it is

@@ -87,8 +87,8 @@ func (c *checker) checkPayment(l Line) {
 	}
 
 	for _, name := range slices.Concat(s.Payment.Payees, s.Payment.Accounts) {
-		c.checkPaidField(l, name, "收款人和账号须为文字、银行账号、单选或表格字段",
-			procedure.FieldAccount, procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldRows)
+		c.checkPaidField(l, name, "收款人和账号须为文字、银行账号、单选或表格字段", procedure.FieldAccount,
+			procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldRows)
 	}
 	if s.Payment.Bank != "" {
 		c.checkPaidField(l, s.Payment.Bank, "开户银行须为文字或单选字段", procedure.FieldText, procedure.FieldChoice)

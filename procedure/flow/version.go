@@ -42,7 +42,9 @@ func (d *Definition) storedFormat() int {
 	return Format
 }
 
-func paysWithoutBank(l *Line) bool { return l.Ask != nil && l.Ask.Payment != nil && l.Ask.Payment.Bank == "" }
+func paysWithoutBank(l *Line) bool {
+	return l.Ask != nil && l.Ask.Payment != nil && l.Ask.Payment.Bank == ""
+}
 
 func repeatsFromField(l *Line) bool { return l.Every != nil && l.Every.From != "" }
 

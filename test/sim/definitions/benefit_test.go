@@ -63,8 +63,8 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		require.True(t, reportAccount(c, director, "6222 0001").Says("amend.unchanged"))
 		reportAccount(c, director, "６２２２-０００２").Must()
 		require.Equal(t, "62220001", c.Form()["account"], "the filer does not change the account himself")
-		require.True(t,
-			sim.SendAnswer(c, "rebank", "changed", sim.Reply{Form: sim.Object{"account": "62220003"}}).Says("form.fixed"))
+		retyped := sim.Reply{Form: sim.Object{"account": "62220003"}}
+		require.True(t, sim.SendAnswer(c, "rebank", "changed", retyped).Says("form.fixed"))
 		sim.SendAnswer(c, "rebank", "changed", sim.Reply{By: office}).Must()
 		require.Equal(t, "62220002", c.Form()["account"])
 		require.Empty(t, c.OpenTasks())

@@ -15,12 +15,13 @@ it("issues a document before a refusal on every way to it, signed by the unit th
   expect(refusalOf(removeLine(d, name))).toBe(refusalOf(approving));
 
   expect(lineOf(d, name).issue).toMatchObject({
+    means: "refusal",
     signed: "{case.refuser}",
     text: expect.stringContaining("{case.reason}"),
   });
 
   const [direct, letter] = addLine(approving, { index: 3 }, "issue");
-  expect(lineOf(direct, letter).issue?.signed).toBe("{case.approver}");
+  expect(lineOf(direct, letter).issue).toMatchObject({ means: "consent", signed: "{case.approver}" });
 });
 
 it("offers private fields and earlier stages in a document's text, but no private field in its title", () => {

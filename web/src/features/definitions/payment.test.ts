@@ -39,6 +39,12 @@ describe("the proposal for a payment", () => {
     expect(proposePayment(works, "review").payees).toEqual([]);
   });
 
+  it("takes the account by its type, and the bank apart from it", () => {
+    const branch: Field = { name: "branch", title: "开户行", type: "text" };
+    const d: Definition = { ...works, form: [branch, { name: "card", title: "打到哪里", type: "account" }, ...form] };
+    expect(proposePayment(d, "cash")).toMatchObject({ bank: "branch", accounts: ["card"] });
+  });
+
   it("limits what the payer enters by the earlier amount", () => {
     const d: Definition = { ...works, form: [{ name: "part", title: "首款", type: "money", at: "cash" }, ...form] };
     expect(proposePayment(d, "cash")).toMatchObject({ amount: "part", limit: "cost" });

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/calendar"
+	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
@@ -67,13 +67,6 @@ func requirePayments(t *testing.T, by *sim.Actor, c *sim.Case, want ...string) [
 	return rows
 }
 
-// listPaymentsOn returns the payments of a day.
-func listPaymentsOn(by *sim.Actor, day calendar.Date) []payments.Row {
-	var page struct{ Items []payments.Row }
-	by.Get("/payments?from=" + day.String() + "&to=" + day.String()).Into(&page)
-	return page.Items
-}
-
 func hasDutyToRepeat(by *sim.Actor) bool {
 	return by.Get("/duties").Must().Mentions("退票后重新付款")
 }
@@ -123,9 +116,12 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		require.True(t, repeatPayment(payer, due).Says("payment.changed"))
 		paid = requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 500")[1]
 		require.Equal(t, "记-2", paid.Voucher)
-		for daysAgo, want := range []int{1, 0, 0, 1, 0} {
+		for daysAgo, want := range map[int]int{3: 1, 0: 1, -1: 0} {
 			day := w.Today().AddDays(-daysAgo)
-			require.Len(t, listPaymentsOn(payer, day), want, day)
+			f := payments.Filter{From: day, To: day, Units: []string{paid.Unit}, Kinds: []procedure.Kind{paid.Kind}}
+			found, err := w.Program.Cases.Lists.PayingCases(t.Context(), access.Everything, f)
+			require.NoError(t, err)
+			require.Len(t, found, want, "a case is found by the day of each transfer: %s", day)
 		}
 		require.False(t, hasDutyToRepeat(payer))
 		require.NotContains(t, c.Case.NotedResult(), "银行退回")

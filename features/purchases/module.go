@@ -91,6 +91,7 @@ func New(d Deps) (module.Module, Reads) {
 			AtStart: true,
 			Run:     service.NotifySuppliers,
 		},
+		{Name: "held-payments", Title: "核对暂停期间的付款", Every: notifyEvery, Run: service.ListPaymentsOnHold},
 		{Name: "former-offers", Title: "删除已替换的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 

@@ -68,18 +68,20 @@ func (i intake) ContractStatus(ctx context.Context, number string) (status purch
 		return status, err
 	}
 
-	status.EndedHolds = slices.Clone(r.State.Holds)
+	status.Holds = slices.Clone(r.State.Holds)
 	if !r.Filed.State.Open() {
 		return status, nil
 	}
 
-	if status.HeldSince, err = i.findStartOfHold(ctx, r); err != nil {
+	since, err := i.findStartOfHold(ctx, r)
+	if err != nil {
 		return status, err
 	}
-	if status.IsHeld() {
+	if !since.IsZero() {
+		status.Holds = append(status.Holds, purchasing.Hold{From: since})
 		status.Warnings.Warn(purchasing.CodeHeld, "",
 			"因质疑、投诉，本合同自%s起暂停履行和支付，处理完毕后恢复（%s第五十四条）。请通知承接单位",
-			status.HeldSince.Long(), lawDetail)
+			since.Long(), lawDetail)
 	}
 
 	if err := i.warnOfUpheldRemedy(ctx, r, &status.Warnings); err != nil {

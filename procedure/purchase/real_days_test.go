@@ -89,7 +89,7 @@ func TestASuspensionEndsOnTheRealDayOfTheRuling(t *testing.T) {
 		on("2026-11-02").add(procedure.WaitOpened, wait).
 		on("2026-11-11").add(procedure.ChildEnded, ruled).add(procedure.WaitClosed, wait).
 		state()
-	require.Equal(t, []purchasing.Hold{{From: day(t, "2026-11-02"), Until: day(t, "2026-11-06")}}, s.Holds)
+	require.Equal(t, purchasing.Holds{{From: day(t, "2026-11-02"), Until: day(t, "2026-11-06")}}, s.Holds)
 }
 
 func TestASuspensionBeginsOnTheRealDayOfTheChallenge(t *testing.T) {
@@ -103,5 +103,5 @@ func TestASuspensionBeginsOnTheRealDayOfTheChallenge(t *testing.T) {
 	s := courseOf(t).awarded.on("2026-11-09").
 		add(procedure.WaitOpened, wait).add(procedure.ChildEnded, answered).add(procedure.WaitClosed, wait).
 		state()
-	require.Equal(t, []purchasing.Hold{{From: day(t, "2026-10-27"), Until: day(t, "2026-11-04")}}, s.Holds)
+	require.Equal(t, purchasing.Holds{{From: day(t, "2026-10-27"), Until: day(t, "2026-11-04")}}, s.Holds)
 }

@@ -49,8 +49,8 @@ type State struct {
 	StaleAwardee bool
 	Refund       Refund
 	deposits     heldDeposits
-	Holds        []purchasing.Hold // the ended suspensions by a 质疑 or 投诉
-	isHeld       bool              // a suspension lasts now, since heldSince
+	Holds        purchasing.Holds // the ended suspensions by a 质疑 or 投诉
+	isHeld       bool             // a suspension lasts now, since heldSince
 	heldSince    calendar.Date
 	releasedOn   calendar.Date // the real day on which the last remedy of the current suspension was decided
 

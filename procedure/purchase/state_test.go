@@ -213,7 +213,7 @@ func TestFoldKeepsHoldsClocksAndTheService(t *testing.T) {
 		add(procedure.ChildEnded, procedure.Child{Outcome: &procedure.Outcome{}})
 
 	s := l.state()
-	require.Equal(t, []purchasing.Hold{{From: day(t, "2026-10-23"), Until: day(t, "2026-10-28")}}, s.Holds)
+	require.Equal(t, purchasing.Holds{{From: day(t, "2026-10-23"), Until: day(t, "2026-10-28")}}, s.Holds)
 	require.Equal(t, signBy, s.Result().SignBy)
 	require.False(t, s.Serving)
 	require.Equal(t, TooFewValid, s.Setback)

@@ -192,6 +192,11 @@ func (a *effectsAudit) checkPayDays() {
 		}
 	}
 
+	isHold := func(w Payload[procedure.Waiting]) bool { return w.Value.What == procedure.WaitRemedy }
+	if slices.ContainsFunc(EventsOf[procedure.Waiting](a.Case, procedure.WaitOpened), isHold) {
+		return // a hold moves these days
+	}
+
 	a.W.Auditor.Get("/contracts/" + a.Contract.ID).Into(&book)
 	// The review of an early acceptance also decides on the later day that it gives.
 	reviews := slicex.Count(book.Lines, func(l line) bool { return l.What == "复核付款期限" || l.What == "复核合同" })

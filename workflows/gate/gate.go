@@ -189,5 +189,6 @@ const (
 	DefaultPeriodIsFree Series = "default-period-extended-" // 4383fa5: by the id of the command
 	SuspensionKeepsDays Series = "suspension-keeps-days-"   // 4383fa5: by the id of the command
 	HoldKeepsDays       Series = "hold-keeps-days-"         // 4383fa5: by the event that proposed the correction
+	HoldReachesPayer    Series = "hold-reaches-payer-"      // next: by the number of the remedy
 	LimitIsExtended     Series = "limit-extended-"          // 4383fa5: by the id of the command
 )

@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/workflows/caserun"
@@ -31,7 +32,7 @@ func (c purchaseCase) runFormerLateService() {
 }
 
 // askForFormerEmptyPayment has the clerk confirm that nothing is owed for a cancelled part (CancelledPartIsPaid).
-func (c purchaseCase) askForFormerEmptyPayment(part caserun.Option) { c.payPart(part) }
+func (c purchaseCase) askForFormerEmptyPayment(part caserun.Option) { c.payPart(part, calendar.Date{}) }
 
 // askForFormerTerminationNotice has a termination published in a task on a lane (TerminationNoticeApart).
 func (c purchaseCase) askForFormerTerminationNotice(lane caserun.Case) {

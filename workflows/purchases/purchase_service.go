@@ -22,7 +22,7 @@ import (
 func (c purchaseCase) performContract() bool {
 	duties := c.listDuties()
 	if c.facts.Advance && c.Seats().IsManned(purchase.Cashier()) {
-		c.CopyTo("合同已签订，有预付款待支付，请在付款后打开合同登记", purchase.Cashier(), "")
+		c.CopyTo("合同已签订，有预付款待支付。请先打开合同核对，再付款并登记", purchase.Cashier(), "")
 	}
 	if !c.UsesNewPath(gate.RulingEndsDuties) {
 		return c.serveBesideFormerDuties(duties)
@@ -153,16 +153,11 @@ func (c purchaseCase) acceptAndPayParts() {
 		}
 
 		if !moot() {
-			c.payPart(append(dueByContract(c.Case, c.facts.PayBy), part)...)
+			c.payPart(part, c.facts.PayBy)
 		} else if c.facts.Has(purchase.CancelledPartIsPaid) {
 			c.askForFormerEmptyPayment(part)
 		}
 	}
-}
-
-// payPart has a part of the service paid, unless the contract is terminated.
-func (c purchaseCase) payPart(opts ...caserun.Option) {
-	c.decideUnless(c.isTerminated, purchase.Payment, append(opts, withCashier(c.facts))...)
 }
 
 // settleTermination has a termination, if any, reported and its money settled. Its amendment has published it.

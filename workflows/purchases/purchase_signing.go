@@ -36,7 +36,10 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 	}
 
 	c.EarlyEnd().SetNotice(nil) // a signed contract is not ended by a notice
-	return c.performContract()
+	c.hasContract = true
+	stands := c.performContract()
+	c.hasContract = stands
+	return stands
 }
 
 // firstSigningDay returns the first day that the signing may name, which is that of the result.
@@ -150,6 +153,7 @@ func (c purchaseCase) awaitRemedies() bool {
 		who = "财政部门"
 	}
 	c.Deadlines().Pause(purchase.SigningClock, procedure.WaitRemedy, who)
+	c.beginHold(*held)
 
 	var holders []*procedure.Child
 	isReleased := func() bool {
@@ -171,6 +175,7 @@ func (c purchaseCase) awaitRemedies() bool {
 	releasedOn := c.releaseDay(holders)
 	c.Deadlines().Resume(purchase.SigningClock)
 	c.Deadlines().DateLastPause(purchase.SigningClock, held.HeldFrom, releasedOn)
+	c.endHold(releasedOn)
 	c.Deadlines().ReachedOn(releasedOn)
 	return !c.IsOver() && c.pendingRuling() == nil
 }

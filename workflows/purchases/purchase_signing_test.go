@@ -41,7 +41,14 @@ func signingScripts(set wt.ScriptSet) []wt.Script {
 	renewal.Start = "2027-01-11 09:00"
 	renewal = renewal.WithFacts("2027-01-15", map[string]any{"signed_on": "2027-01-13"})
 
-	return []wt.Script{challenged, renewal}
+	// A complaint holds the first payment for ten days.
+	held := plain.Branch("purchase-payment-held", "2027-06-12", procedure.Terminated,
+		joins("2027-06-21 10:00", "XW-TS-2027-001", purchase.Complaint, true),
+		rulesOn("2027-07-01 10:00", "XW-TS-2027-001", procedure.NoAnswer, "投诉不成立"),
+		wt.Terminates("2027-07-14 10:00"))
+	held = held.WithFacts("2027-06-11", map[string]any{"pay_by": "2027-07-12"})
+
+	return []wt.Script{challenged, renewal, held}
 }
 
 func TestPurchase_TheSigningTakesEveryTrueDay(t *testing.T) {
@@ -58,6 +65,12 @@ func TestPurchase_TheSigningTakesEveryTrueDay(t *testing.T) {
 		require.WithinDuration(t, wt.At(want.opens), signing.At, 0, name)
 		require.Equal(t, want.earliest, wt.Payload[procedure.Opened](signing).Reached.String(), name)
 	}
+}
+
+func TestPurchase_TheDaysOfAHoldAreAddedToThePeriodForAPayment(t *testing.T) {
+	t.Parallel()
+	tasks := family.PerformOnce(t, family.Script("purchase-payment-held")).Of(procedure.TaskOpened)
+	require.WithinDuration(t, wt.Date("2027-07-22").End(), *wt.Payload[procedure.Opened](tasks[len(tasks)-1]).Due, 0)
 }
 
 func TestRenewal_TheBudgetHasNoDeadlineAndTakesItsTrueDay(t *testing.T) {

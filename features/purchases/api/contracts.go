@@ -217,6 +217,9 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 		if !isSeen || !isAnyWithin(units, about, unit) {
 			continue
 		}
+		if c, err = s.applyHoldsToSummary(ctx, c); err != nil {
+			return nil, err
+		}
 		row := ContractRow{Summary: c, Buyer: units[c.Unit].Name}
 		row.Late = hasPassed(c.PayBy) || hasPassed(c.BondBy)
 		if !row.Late && hasPassed(cmp.Or(c.AcceptBy, c.WorkBy)) {
@@ -292,6 +295,9 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "未找到该合同。")
 	}
 	if h.kase, err = s.loadContractCase(ctx, h.book); err != nil {
+		return h, err
+	}
+	if h.book, err = s.applyHolds(ctx, h.book, h.kase); err != nil {
 		return h, err
 	}
 	if h.closesTasks, err = s.closesTasks(ctx, h.kase); err != nil {
@@ -457,7 +463,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 			Reversed:  book.Undone(e.Seq),
 			Pending:   book.AwaitsReview(e.Seq) && !book.Void,
 			Demands:   e.Demands,
-			Warnings:  e.Warnings,
+			Warnings:  slices.Concat(e.Warnings, book.FindPaidOnHold(e)),
 		}
 
 		line.WriteOff = e.WriteOff != nil

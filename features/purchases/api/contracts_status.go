@@ -2,11 +2,14 @@ package api
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/domain/awaited"
+	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -26,6 +29,70 @@ func (s *Service) loadContractStatus(ctx context.Context, kase record.Case) (pur
 	return read(ctx, kase.Number)
 }
 
+// applyHolds returns a book under the holds of its case: see contracts.Book.UnderHolds.
+func (s *Service) applyHolds(ctx context.Context, b *contracts.Book, kase record.Case) (*contracts.Book, error) {
+	status, err := s.loadContractStatus(ctx, kase)
+	if err != nil || len(status.Holds) == 0 {
+		return b, err
+	}
+	cal, err := s.Reader.Calendar(ctx, "")
+	if err != nil {
+		return nil, err
+	}
+	return b.UnderHolds(status.Holds, cal, calendar.DateOf(s.Clock.Now())), nil
+}
+
+// applyHoldsToSummary returns a contract's summary with the deadlines that holds have moved since its last entry.
+func (s *Service) applyHoldsToSummary(ctx context.Context, c contracts.Summary) (contracts.Summary, error) {
+	if c.Case == "" || !c.HasRunningPeriod(calendar.DateOf(s.Clock.Now())) {
+		return c, nil
+	}
+	book, err := s.Contracts.Contract(ctx, c.ID)
+	if err != nil || book.Broken > 0 { // the contract's own page reports the damage
+		return c, ctx.Err()
+	}
+	kase, err := s.loadContractCase(ctx, book)
+	if err != nil {
+		return c, err
+	}
+	if book, err = s.applyHolds(ctx, book, kase); err != nil {
+		return c, err
+	}
+	return book.Summary(c.ID), nil
+}
+
+// ListPaymentsOnHold lists for auditors each payment that turns out to lie inside a hold which was entered after it. It
+// examines a purchase again only after a new event.
+func (s *Service) ListPaymentsOnHold(ctx context.Context) error {
+	now := s.Clock.Now()
+	kinds := slicex.Filter(s.listBuyingKinds(), func(k procedure.Kind) bool { return s.Hooks[k].ContractStatus != nil })
+	recent, unread := s.Cases.Lists.RecentCases(ctx, kinds, nil, now.Add(-longestStop))
+	return errors.Join(unread, each.Do(ctx, recent, awaited.NameCase, func(c record.Case) error {
+		_, err := s.examinedHolds.LoadCase(ctx, now, c, func() (bool, error) { return true, s.listPaidOnHold(ctx, c) })
+		return err
+	}))
+}
+
+func (s *Service) listPaidOnHold(ctx context.Context, kase record.Case) error {
+	id, err := s.findContractID(ctx, kase.Number)
+	if err != nil || id == "" {
+		return err
+	}
+	book, err := s.Contracts.Contract(ctx, id)
+	if err != nil {
+		return err
+	}
+	if book, err = s.applyHolds(ctx, book, kase); err != nil {
+		return err
+	}
+
+	paid := book.ListPaidOnHold(id)
+	if len(paid) == 0 {
+		return nil
+	}
+	return s.Contracts.SaveWarnedPayments(ctx, paid)
+}
+
 // checkPaymentAgainstHolds refuses a payment whose day falls into a hold. An earlier one that is entered during a hold
 // gets a doubt, so that an untrue day does not pass unseen. So does one with the first day of an ended hold.
 func (s *Service) checkPaymentAgainstHolds(
@@ -39,15 +106,15 @@ func (s *Service) checkPaymentAgainstHolds(
 		return err
 	}
 
-	if status.StopsPaymentOn(request.Payment.Day) {
+	if status.Holds.StopPaymentOn(request.Payment.Day) {
 		return procedure.Conflictf(purchasing.CodeHeld,
 			"因质疑、投诉暂停履行期间不得支付（政府采购法实施条例第五十四条），请待处理完毕后支付。暂停前已付出的，请填写实际支付日期；暂停期间已付出的，请使用「已付款补登」，由街道负责人复核。")
 	}
 
 	switch {
-	case status.BeganEndedHoldOn(request.Payment.Day):
+	case status.Holds.Take(request.Payment.Day):
 		entry.Warnings.Doubt(purchasing.CodeHeld, "day", "所填支付日期为因质疑、投诉暂停履行的当日，请核实是否在暂停之前付出")
-	case status.IsHeld():
+	case status.Holds.Last():
 		entry.Warnings.Doubt(purchasing.CodeHeld, "day", "本笔在因质疑、投诉暂停期间补登，所填支付日期在暂停之前")
 	}
 	return nil
@@ -71,13 +138,13 @@ func (s *Service) applyContractStatus(
 		return false, err
 	}
 
-	for _, hold := range status.EndedHolds {
-		if end := hold.Until.Start(); end.After(d.Since) {
+	for _, hold := range status.Holds {
+		if end := hold.Until.Start(); !hold.Lasts() && end.After(d.Since) {
 			d.Since = end
 		}
 	}
 	d.Note += strings.Join(listSentences(status.Warnings), "")
-	return !status.IsHeld(), nil
+	return !status.Holds.Last(), nil
 }
 
 // listCautions returns the warnings of a contract's status, for its page.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	purchaseapi "gongzhi/features/purchases/api"
 	"gongzhi/features/purchases/purchasestest"
 	"gongzhi/procedure/purchase/purchasing"
@@ -34,7 +35,7 @@ func TestAPaymentOnTheFirstDayOfAnEndedHoldIsDoubted(t *testing.T) {
 			w := buyingWorld(t)
 			purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
 				h.ContractStatus = func(context.Context, string) (purchasing.ContractStatus, error) {
-					return purchasing.ContractStatus{EndedHolds: []purchasing.Hold{c.hold}}, nil
+					return purchasing.ContractStatus{Holds: purchasing.Holds{c.hold}}, nil
 				}
 			})
 			terms := purchasestest.ContractBody(t, map[string]any{"case": "XW-ZR-2026-014"})
@@ -47,4 +48,34 @@ func TestAPaymentOnTheFirstDayOfAnEndedHoldIsDoubted(t *testing.T) {
 			require.Equal(t, c.isDoubted, strings.Contains(answer.Body.String(), "暂停履行的当日"))
 		})
 	}
+}
+
+func TestAPaymentInsideAHoldThatIsEnteredLaterIsListedOnce(t *testing.T) {
+	t.Parallel()
+	var request purchaseapi.ContractEntry
+	require.NoError(t, json.Unmarshal([]byte(payAll), &request))
+	const number = "XW-ZR-2026-014"
+	var holds purchasing.Holds
+	w := buyingWorld(t)
+	purchasestest.Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
+		h.ContractStatus = func(context.Context, string) (purchasing.ContractStatus, error) {
+			return purchasing.ContractStatus{Holds: holds}, nil
+		}
+	})
+	terms := purchasestest.ContractBody(t, map[string]any{"case": number})
+	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts", terms))
+	for _, entry := range []string{purchasestest.AcceptedAll, payAll} {
+		servertest.Expect(t, http.StatusOK, w.As("street").Do(http.MethodPost, "/contracts/"+v.ID+"/entries", entry))
+	}
+
+	countAfter := func(from calendar.Date) int {
+		holds = purchasing.Holds{{From: from}}
+		w.Touch(number)
+		require.NoError(t, servertest.FeatureOf[*purchaseapi.Service](w).ListPaymentsOnHold(t.Context()))
+		return w.Number("SELECT count(*) FROM warned_payments WHERE body LIKE '%暂停支付期间%'")
+	}
+	paid := request.Payment.Day
+	require.Zero(t, countAfter(paid), "it may have come before the letter of that day")
+	require.Equal(t, 1, countAfter(paid.AddDays(-1)))
+	require.Equal(t, 1, countAfter(paid.AddDays(-2)))
 }

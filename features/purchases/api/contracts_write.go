@@ -338,6 +338,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if entry.Told, err = s.findSuperiorsToTell(ctx, contract.book, by); err != nil {
 		return nil, err
 	}
+	entry.HeldDays = contract.book.HeldDays()
 	book, err := s.appendEntry(ctx, in.ID, by, contract.book.Terms, entry)
 	if err != nil {
 		return nil, err

@@ -59,6 +59,7 @@ type Service struct {
 	tenders         cases.Cache[purchasing.Tender]          // keyed by case number, until the case's next event
 	requiredNotices cases.Cache[[]record.Notice]            // likewise
 	signedContracts cases.Cache[*purchasing.SignedContract] // likewise
+	examinedHolds   cases.Cache[bool]                       // likewise
 	runningBooks    cases.Cache[*contracts.Book]            // keyed by contract; a book has its own version in Head
 	notified        atomic.Pointer[notifyProgress]          // the progress after the last run of NotifySuppliers
 	uploads         uploads

@@ -52,6 +52,12 @@ func (s *Service) loadRunningContracts(
 			return nil, err
 		}
 
+		if summary.HasRunningPeriod(calendar.DateOf(s.Clock.Now())) {
+			if book, err = s.applyHolds(ctx, book, desk.Case); err != nil {
+				return nil, err
+			}
+		}
+
 		c := runningContract{id: summary.ID, book: book, kase: desk.Case}
 		if !summary.Annulled { // the tasks are about the contract that replaces it
 			c.tasks = slicex.Filter(desk.Tasks, record.Task.Unfinished)

@@ -52,6 +52,7 @@ type Stage struct {
 
 	seq       int           // the entry that added the milestone
 	laterDay  calendar.Date // the day of payment that the entries give, if PayBy is an earlier one that is kept
+	unheldDay calendar.Date // PayBy before any hold has moved it
 	agreedDue calendar.Date // the due day before any change
 	agreed    []ItemState   // the items before any reduction or verdict
 }
@@ -111,6 +112,7 @@ func Fold(entries []Entry) (*Book, error) {
 	}
 
 	b.applyKeptDays()
+	b.applyHeldDays()
 	bar, isBarred := b.findPaymentBar()
 	for i, s := range b.Stages {
 		hasRefusedGround := b.isRefused(s.seq) || slices.ContainsFunc(b.listGrounds(i+1), b.isRefusedGround)
@@ -191,6 +193,7 @@ func (e Entry) repeats(o Entry) bool {
 	e.Kept = o.Kept
 	e.DaysOff = o.DaysOff
 	e.AcceptBy = o.AcceptBy
+	e.HeldDays = o.HeldDays
 	if e.Termination != nil && o.Termination != nil && e.Termination.Earned == nil {
 		ended := *e.Termination
 		ended.Earned = o.Termination.Earned

@@ -55,6 +55,8 @@ type lateness struct {
 	// postponedBy is, by milestone, the last entry that has changed the day of its payment to one after the kept day.
 	postponedBy map[int]postponement
 	acceptBy    map[calendar.Date]calendar.Date // the last day to accept work, by the day on which it is due
+	heldDays    []HeldDay
+	holds       purchasing.Holds // set by UnderHolds
 }
 
 // applyWithLateness applies e, and notes the days that it takes away, postpones or meets late. Stage.PayBy remains the
@@ -73,6 +75,7 @@ func (b *Book) applyWithLateness(e Entry) {
 	}
 	b.apply(e)
 	b.noteAcceptanceDays(e)
+	b.heldDays = append(b.heldDays, e.HeldDays...)
 	b.setOffAdvance(e.Seq)
 	b.kept = append(b.kept, e.Kept...)
 	b.followLateEntries(e)
@@ -161,7 +164,7 @@ func (b *Book) isAwaited(s Stage) bool {
 // the last day for its acceptance.
 func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 	today := calendar.DateOf(e.At)
-	if was.Due.IsZero() || !was.Due.Before(today) {
+	if was.Due.IsZero() || !b.afterHolds(milestone, was.Due).Before(today) {
 		return
 	}
 
@@ -206,7 +209,7 @@ func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 // earlierDayDoubts warns of a payment that is timely only by the day which its entry names.
 func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	p := e.Payment
-	day := b.Stages[p.Milestone-1].PayBy
+	day := b.withHeldDays(e.HeldDays).Stages[p.Milestone-1].PayBy
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
 	}
@@ -226,9 +229,10 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	}
 
 	day, today := b.payDay(milestone, was), calendar.DateOf(e.At)
+	last := b.afterHolds(milestone, day)
 	missed := missedDay{milestoneDay: milestoneDay{milestone, day}, seq: e.Seq}
 	if p := e.Payment; p != nil {
-		if p.Milestone == milestone && p.Day.After(day) {
+		if p.Milestone == milestone && p.Day.After(last) {
 			missed.paidOn = p.Day
 			b.missed = append(b.missed, missed)
 		}
@@ -245,13 +249,13 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	}
 
 	wasRejected := b.wasRefusedBy(Registration, day) || b.wasRefusedBy(was.seq, day)
-	if day.Before(today) && !wasRejected {
+	if last.Before(today) && !wasRejected {
 		b.missed = append(b.missed, missed)
 	}
 
 	// A deadline that has not passed is kept only after a reversal or a voiding. A final sum, for example, starts a new
 	// period for whatever is not yet overdue.
-	if day.Before(today) || e.Undo != nil || e.Void != nil {
+	if last.Before(today) || e.Undo != nil || e.Void != nil {
 		b.kept = append(b.kept, KeptDay{Milestone: milestone, Day: day, Fen: was.Accepted})
 	}
 }
@@ -302,7 +306,7 @@ func (b *Book) releaseKeptDays(seq int) {
 	b.kept = slices.DeleteFunc(b.kept, func(k KeptDay) bool { return b.postponedBy[k.Milestone].seq == seq })
 }
 
-// applyKeptDays gives each milestone the day by which it must be paid. It is the last step of a fold.
+// applyKeptDays gives each milestone the day by which it must be paid. It follows the last entry of a fold.
 func (b *Book) applyKeptDays() {
 	for i := range b.Stages {
 		s := &b.Stages[i]
@@ -384,7 +388,7 @@ func (b *Book) DescribeMissed() (list []string) {
 			act += "登记"
 		}
 		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已逾期。",
-			b.Stages[m.milestone-1].Name, m.day.Long(), duty, m.seq, act))
+			b.Stages[m.milestone-1].Name, b.afterHolds(m.milestone, m.day).Long(), duty, m.seq, act))
 	}
 	return list
 }

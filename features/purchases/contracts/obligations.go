@@ -97,7 +97,7 @@ func (b *Book) newAcceptanceObligation(milestone int) Obligation {
 		Of:        strconv.Itoa(milestone),
 		Title:     "“" + s.Name + "”完成并验收",
 		Milestone: s.Name,
-		Day:       b.lastDayToAccept(s),
+		Day:       b.afterHolds(milestone, b.lastDayToAccept(s)),
 		Ends:      s.Due,
 		Cause:     b.findLastCause(milestone),
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/record"
 )
 
 // Summary is a contract as a list shows it.
@@ -39,6 +40,11 @@ type Summary struct {
 
 // IsInForceFor reports whether this is the contract in force of the case with that number.
 func (s Summary) IsInForceFor(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
+
+// HasRunningPeriod reports whether money is owed or work has ended, so that a hold would move a deadline.
+func (s Summary) HasRunningPeriod(today calendar.Date) bool {
+	return !s.PayBy.IsZero() || (!s.WorkBy.IsZero() && s.WorkBy.Before(today))
+}
 
 // Summary returns the contract's row for lists.
 func (b *Book) Summary(id string) Summary {
@@ -81,7 +87,7 @@ func (b *Book) Summary(id string) Summary {
 		}
 		if !stage.Settled() {
 			sooner(&s.WorkBy, stage.Due)
-			sooner(&s.AcceptBy, b.lastDayToAccept(stage))
+			sooner(&s.AcceptBy, b.afterHolds(i+1, b.lastDayToAccept(stage)))
 		}
 	}
 
@@ -114,6 +120,8 @@ type Store interface {
 	OpenDataPrefix(ctx context.Context, district string) (string, error)
 	// SetOpenDataPrefix sets it, and records a change in the audit log.
 	SetOpenDataPrefix(ctx context.Context, district, prefix string) error
+	// SaveWarnedPayments lists payments for auditors, apart from those that are listed already.
+	SaveWarnedPayments(ctx context.Context, list []record.WarnedPayment) error
 	// WriteContract appends an entry to a contract's book; an entry with Agreed creates the book. It is idempotent.
 	// It refuses an entry that the book does not accept, and a contract number or voucher that the buyer has already
 	// used (Book.CheckUnique). It locks the claims of the context.

@@ -230,6 +230,9 @@ func (w *Writer) WriteContract(
 			return duplicate
 		}
 
+		if err := store.EnqueueInTx(tx, reportToCashier(id, before, book)...); err != nil {
+			return err
+		}
 		return saveLastEntry(tx, row, book, before.Head)
 	})
 	if err != nil {
@@ -287,6 +290,48 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		return err
 	}
 	return db.ErrorOf(tx.Save(&row), "sum a contract up")
+}
+
+// SaveWarnedPayments implements contracts.Store.
+func (w *Writer) SaveWarnedPayments(ctx context.Context, list []record.WarnedPayment) error {
+	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		for _, p := range list {
+			if err := store.SaveWarnedPayment(tx, p); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// reportToCashier returns the message that the last entry of b has stopped what could be paid before it, or that its
+// review lets such a payment go on. There is none for an entry that has paid all that was owed.
+func reportToCashier(id string, before, b *contracts.Book) []notify.Message {
+	if len(before.Entries) == 0 {
+		return nil
+	}
+
+	e := b.Entries[len(b.Entries)-1]
+	remark := "合同台账已登记" + b.EntryTitle(e)
+	switch isPaid := e.Payment != nil && b.Balances[contracts.Owed] == 0; {
+	case before.CanPay() && !b.CanPay() && !isPaid:
+		remark += "，请停止支付，应付款项以合同页面为准"
+	case !before.CanPay() && b.CanPay() && e.Review != nil && b.ConcernsAlreadyPaid(e.Review.Seq):
+		remark += "，本合同恢复支付"
+	default:
+		return nil
+	}
+	return []notify.Message{{
+		Source:   fmt.Sprintf("contract.%s.%d.payable", id, e.Seq),
+		Kind:     notify.Update,
+		To:       procedure.Holder{Unit: b.Unit, Role: procedure.StreetCashier},
+		At:       e.At,
+		Contract: id,
+		Title:    b.Title,
+		Subject:  "本单位支付",
+		Remark:   remark,
+		Except:   []string{e.By.User},
+	}}
 }
 
 // reportApproval returns the message that tells the buyer's office that e has approved what a payment in its case has

@@ -159,7 +159,10 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		if err := i.checkChallengedCase(ctx, ch, r, who); err != nil || ch.hasBlockingFinding("purchase") {
 			return err
 		}
-		return i.checkChallengeAdmissible(ctx, ch, r)
+		if err := i.checkChallengeAdmissible(ctx, ch, r); err != nil {
+			return err
+		}
+		return i.reportPaidMeanwhile(ctx, ch, r)
 	case purchase.Complaint:
 		if err := i.checkComplaintFollowsChallenge(ctx, ch, who); err != nil {
 			return err
@@ -242,6 +245,28 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 			lawDetail)
 	}
 
+	return nil
+}
+
+// reportPaidMeanwhile records as irregular what was paid after the day on which a challenge was received that holds
+// the purchase.
+func (i intake) reportPaidMeanwhile(ctx context.Context, ch *checker, r *purchase.Record) error {
+	received := ch.form.Received
+	if received.IsZero() || !r.Filed.State.Open() || slices.ContainsFunc(ch.Findings, purchasing.IsInadmissible) {
+		return nil
+	}
+	book, err := i.ContractBook(ctx, r.Filed.Number)
+	if err != nil || book == nil {
+		return err
+	}
+
+	for _, m := range book.Milestones {
+		if m.PaidOn.After(received) {
+			ch.Irregular("remedy.paid_meanwhile", "received",
+				"合同的“%s”于%s支付，当时该质疑已收到但尚未答复，本应暂停支付（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明",
+				m.Name, m.PaidOn.Long(), lawDetail)
+		}
+	}
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/test/sim"
@@ -96,6 +97,57 @@ func TestAChallengeStopsAContractThatIsBeingPerformed(t *testing.T) {
 		s.Enter(s.Clerk(), s.C, "termination", sim.Object{"ground": "upheld", "why": "质疑答复函"}).Must()
 		require.Empty(t, s.ContractOf(s.C).Cautions)
 		s.Answer(s.C, "termination", "publish", sim.Object{}).Must()
+	})
+}
+
+func TestAHoldReachesThePayerAndMakesNobodyLate(t *testing.T) {
+	PlayTender(t, func(s *ScriptedTender) {
+		cashier := s.AppointToFinance(s.Street, "出纳")
+		s.announce(withoutDeposit(nil))
+		s.evaluateOnPaper()
+		s.award(s.C)
+		signed := s.W.Today()
+		s.signWithAdvance(s.C, signed, signed, signed.AddDays(90))
+		s.reviewContract(s.C)
+		due := s.ContractOf(s.C).Stages[0].PayBy
+		pay := func(fen int, voucher string) {
+			payment := sim.Object{"milestone": 1, "fen": fen, "day": s.W.Today().String(), "voucher": voucher}
+			cashier.Post(s.entriesOf(s.C), sim.Object{"payment": payment}).Must()
+		}
+
+		received := sim.AddWorkingDays(signed, 1)
+		s.advanceTo(sim.AddWorkingDays(received, 2))
+		pay(50_000_00, "P-1")
+		letter := paperChallenge(s.C, "outcome")
+		letter["received"] = received.String()
+		challenge := sim.MustFile(s.Clerk(), "purchase-challenge", letter)
+		s.W.Observe()
+		require.Contains(t, sim.MessagesOf(cashier, notify.Copied)[0], received.Long()+"起暂停履行和支付")
+		sim.RequireDoubt(t, challenge, s.W.Actor(s.Street, procedure.StreetHead), "remedy.paid_meanwhile", "暂停支付")
+		require.Equal(t, purchasing.CodeHeld, s.ContractOf(s.C).Lines[0].Warnings[0].Code)
+
+		released := sim.AddWorkingDays(due, 2)
+		s.advanceTo(released)
+		require.False(t, s.ContractOf(s.C).Dues[0].Late)
+		finance := s.W.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice)
+		require.Contains(t, string(finance.Get("/contracts").Must().Body), `"late":false`)
+
+		s.Answer(challenge, "answer", "compensate", nil).Must()
+		s.W.Observe()
+		require.Contains(t, sim.MessagesOf(cashier, notify.Copied)[0], released.Long()+"结束")
+		moved := sim.AddWorkingDays(due.AddDays(received.DaysUntil(released)-1), 1)
+		require.Equal(t, moved, s.ContractOf(s.C).Stages[0].PayBy)
+		require.Empty(t, s.findAdvanceDuty(s.C).Card)
+
+		pay(100_000_00, "P-2")
+		require.Empty(t, s.ContractOf(s.C).Missed)
+		s.advanceTo(sim.AddWorkingDays(moved, 1))
+		pay(10_000_00, "P-3")
+		require.Contains(t, s.ContractOf(s.C).Missed[0], moved.Long())
+
+		require.Empty(t, sim.MessagesOf(cashier, notify.Update))
+		s.Enter(s.Clerk(), s.C, "termination", sim.Object{"ground": "upheld", "why": "质疑答复函", "earned": 0}).Must()
+		require.Contains(t, sim.MessagesOf(cashier, notify.Update)[0], "请停止支付")
 	})
 }
 

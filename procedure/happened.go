@@ -50,7 +50,7 @@ func (h *Happened) remark() string {
 	return "。" + text
 }
 
-// CorrectedDay is the correction of the earlier day that an answer has named.
+// CorrectedDay is the correction of the earlier day that an answer has named. Was is zero if it has named none.
 type CorrectedDay struct {
 	Was        calendar.Date `json:"was"`
 	Is         calendar.Date `json:"is"`
@@ -77,9 +77,17 @@ func (o CorrectedOpinion) Redate(e Event) Event {
 		Stage    string
 		Happened Happened
 	}
-	if json.Unmarshal(e.Data, &step) == nil && step.Stage == o.Stage && step.Happened.Day == o.Day.Was {
-		e.Data = withMember(e.Data, "happened.day", o.Day.Is.String())
+	if json.Unmarshal(e.Data, &step) != nil || step.Stage != o.Stage || step.Happened.Day != o.Day.Was {
+		return e
 	}
+
+	if o.Day.Was.IsZero() {
+		var members map[string]json.RawMessage
+		_ = json.Unmarshal(e.Data, &members) // it has just been decoded
+		members["happened"] = json.RawMessage("{}")
+		e.Data, _ = json.Marshal(members)
+	}
+	e.Data = withMember(e.Data, "happened.day", o.Day.Is.String())
 	return e
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -208,8 +209,16 @@ func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
 
 	f.putTaskSpell(t)
 	tasks, err := f.tasks.currentItems()
+	isLastAnswer := true
 	for _, next := range tasks {
-		if next.value.Reached == day.Was && next.value.Seq > t.Seq && day.Concerns(next.value.Set) {
+		isStep := next.value.Stage != procedure.ConfirmationStage
+		isLastAnswer = isLastAnswer && !(isStep && next.value.Seq > t.Seq && next.value.State == record.TaskDone)
+	}
+
+	for _, next := range tasks {
+		// If the answer had named no day, only the time tells which tasks have followed from it.
+		follows := !day.Was.IsZero() || (isLastAnswer && next.value.OpenedAt.Sub(*t.ClosedAt).Abs() < time.Hour)
+		if follows && next.value.Reached == day.Was && next.value.Seq > t.Seq && day.Concerns(next.value.Set) {
 			next.markDirty().Reached = day.Is
 		}
 	}

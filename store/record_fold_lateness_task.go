@@ -181,6 +181,9 @@ func (t *taskDoc) hasArrivedOverdue() bool {
 func (c taskChange) judgeStageDeadline() {
 	t := c.task
 	isMet := !t.HappenedOn.IsZero() && !t.HappenedOn.End().After(t.Overdue.Due)
+	if isMet && c.event.Type == procedure.OpinionCorrected && c.isBackfill() {
+		c.forget()
+	}
 	if isMet || t.Missed != nil || !(record.Deadline{Clock: t.Clock}).IsOfOneRound() {
 		return
 	}

@@ -224,6 +224,10 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 		o.defaultOpinion = lacks.Says
 		o.covers = lacks.Covers
 		o = loaded.withBlocker(o, lacks)
+		if lacks.AsksDay && !o.Needs.EarliestDay.IsZero() {
+			o.Needs.AsksDay, o.Needs.KnownDay = true, lacks.DoneOn
+			o.AllowsBatch = false
+		}
 		if o.defaultOpinion != "" {
 			o.Next, o.Needs.Opinion = o.Next+"记入办理记录："+o.defaultOpinion, false // the reason is not typed twice
 		}

@@ -237,7 +237,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	a.was.advance(a.Case.Number, e.Fields)
 	a.is.advance(a.Case.Number, form)
 	if procedure.IsSameJSON(e.Fields, form) {
-		return nil
+		return a.reviseDoubtsOfDays(ctx, e)
 	}
 
 	was, is, err := a.checkBoth(ctx, e.At)

@@ -11,7 +11,7 @@ import (
 )
 
 // A user who answers a task may state that the step really took place on an earlier day (see answer_day.go). This
-// file lets that day be corrected if it was entered wrongly.
+// file lets that day be corrected if it was wrong or missed.
 
 // CorrectableDay is the earlier day that an answer has named, with the days to which it can be corrected.
 type CorrectableDay struct {
@@ -25,7 +25,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	if p.hasPaid(t) {
 		return &CorrectableDay{Is: answerDay(t), Earliest: p.firstDayOfStep(t), Latest: p.lastDayOfPayment(t)}
 	}
-	if t.HappenedOn.IsZero() {
+	if t.HappenedOn.IsZero() && !p.mayHaveMissedDay(t) {
 		return nil
 	}
 
@@ -34,7 +34,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 		typed = proposal.At
 	}
 	day := CorrectableDay{
-		Is:       t.HappenedOn,
+		Is:       answerDay(t),
 		Earliest: p.firstDayOfStep(t),
 		Latest:   calendar.DateOf(typed),
 	}
@@ -47,6 +47,19 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	}
 
 	return &day
+}
+
+// mayHaveMissedDay reports whether t is the last answer of a stage that is done outside the platform, and could have
+// named an earlier day because the step before it was entered late too.
+func (p casePast) mayHaveMissedDay(t record.Task) bool {
+	stage, _ := p.proc.Stage(t.Stage)
+	option, _ := stage.Option(t.Answer)
+	if t.State != record.TaskDone || !option.OffPlatform || stage.DayField != "" || !p.takesEarlierDay(t, option) {
+		return false
+	}
+
+	isLaterRound := func(o record.Task) bool { return o.Stage == t.Stage && o.Round > t.Round }
+	return !t.Reached.IsZero() && t.Reached.Before(answerDay(t)) && !slices.ContainsFunc(p.Tasks, isLaterRound)
 }
 
 // proposalOfDay returns the last event with which the answer to t has waited for the confirmation of
@@ -95,11 +108,16 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	if p.hasPaid(t) && day.After(calendar.DateOf(*t.ClosedAt)) { // the payer is not late because a bank has refused
 		isLate = t.Late
 	}
+	was := t.HappenedOn
+	if p.hasPaid(t) {
+		was = bounds.Is
+	}
+	meetsStage := t.Missed != nil && t.Overdue != nil && t.Overdue.Counts && !day.End().After(t.Overdue.Due)
 	return &procedure.CorrectedDay{
-		Was:        bounds.Is,
+		Was:        was,
 		Is:         day,
 		Late:       isLate,
-		Backfilled: t.Late && !isLate,
+		Backfilled: (t.Late || meetsStage) && !isLate,
 		Unit:       t.Set.Unit,
 	}, nil
 }
@@ -134,6 +152,32 @@ func (a *assessment) copyBackfilledDays(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// reviseDoubtsOfDays checks the entry e again if the day of that answer or of an earlier one is corrected. The doubts
+// that the wrong day has raised end, and those of the right day are recorded.
+func (a *assessment) reviseDoubtsOfDays(ctx context.Context, e entry) error {
+	at, isConcerned := e.At, false
+	for _, o := range a.Opinions {
+		isConcerned = isConcerned || (o.Day != nil && o.Answer <= e.Seq)
+		if o.Day != nil && o.Answer == e.Seq {
+			at = procedure.Happened{Day: o.Day.Is}.Time()
+		}
+	}
+	if !isConcerned {
+		return nil
+	}
+
+	was, err := a.checkEntry(ctx, a.was, e.At)
+	if err != nil {
+		return err
+	}
+	is, err := a.checkEntry(ctx, a.is, at)
+	if err != nil {
+		return err
+	}
+	a.endedDoubts = record.AppendOnce(a.endedDoubts, filterDoubts(was.newFindings(is))...)
+	return a.noteFindings(filterDoubts(is.newFindings(was)))
 }
 
 // decidesLateness reports whether s corrects a day about which the superior decides. He does if he had to confirm the

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -22,7 +23,7 @@ type CorrectableOpinion struct {
 	Title string              `json:"title"`
 	Text  string              `json:"text" doc:"the text of the opinion that is in force"`
 	Files []record.Attachment `json:"files,omitempty" doc:"the files that are attached to the answer, and not marked as wrong"`
-	Day   *CorrectableDay     `json:"day,omitempty" doc:"the earlier day that the answer has named, and its limits; absent if it has named none, unless it records a payment of a designed procedure"`
+	Day   *CorrectableDay     `json:"day,omitempty" doc:"the earlier day that the answer has named, and its limits; absent if it has named none, unless it records a payment of a designed procedure, or work on paper that follows a step with an earlier day"`
 	Pays  bool                `json:"pays,omitempty" doc:"whether the answer records a payment of a designed procedure; an opinion can then be added"`
 
 	Public bool `json:"public,omitempty" doc:"whether a public notice may quote the opinion"`
@@ -45,7 +46,8 @@ func (p casePast) answersWithOpinions() (answers []entry) {
 		e := entry{Event: answer.Event, task: t, isOpinion: true}
 		e.Files = p.filesOutsideForm(answer.Event)
 		e.isPayment = p.hasPaid(t)
-		hasContent := e.Note != "" || len(e.Files) > 0 || !t.HappenedOn.IsZero() || e.isPayment
+		e.hasDay = !t.HappenedOn.IsZero() || e.isPayment || p.mayHaveMissedDay(t)
+		hasContent := e.Note != "" || len(e.Files) > 0 || e.hasDay
 		if t.State == record.TaskDone && hasContent && e.Actor.IsStaff() {
 			answers = append(answers, e)
 		}
@@ -68,7 +70,7 @@ func (e entry) opinionTitle() string {
 	if len(e.Files) > 0 {
 		parts = append(parts, "附件")
 	}
-	if !e.task.HappenedOn.IsZero() || e.isPayment {
+	if e.hasDay {
 		parts = append(parts, "办理日期")
 	}
 	return e.title() + "的" + strings.Replace(strings.Join(parts, "和"), "和附件和", "、附件和", 1)
@@ -222,7 +224,8 @@ func describeOpinions(
 			})
 		}
 		if o.Day != nil {
-			changes = append(changes, describeDay(o.Task, o.Title+"的办理日期", o.Day.Was, o.Day.Is))
+			was := cmp.Or(o.Day.Was, calendar.DateOf(stored[o.Answer-1].At))
+			changes = append(changes, describeDay(o.Task, o.Title+"的办理日期", was, o.Day.Is))
 		}
 		if len(o.WrongFiles) > 0 {
 			was := fmt.Sprintf("%d 份误传的文件", len(o.WrongFiles))

@@ -100,6 +100,8 @@ type Blocker struct {
 	DoneOn calendar.Date
 	// AlwaysDated gives an answer the day DoneOn also if that day meets no deadline that has passed.
 	AlwaysDated bool
+	// AsksDay says that the step has most likely been taken before today, so that today is no default for its day.
+	AsksDay bool
 	// ByHand keeps the system from giving the answer, although the stage has EndsWhenReady.
 	ByHand bool
 }

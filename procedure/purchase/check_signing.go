@@ -94,7 +94,9 @@ func (ch *checker) signatureProposals() map[string]any {
 	if f.IsRenewal() {
 		won.Price = min(f.Offers[0].Price, f.Budget)
 	}
-	proposed = withValue(proposed, "signed_on", ch.Today)
+	if !ch.followsReportedResult() {
+		proposed = withValue(proposed, "signed_on", ch.Today)
+	}
 	proposed["pay_within"] = ch.figure("payment")
 
 	// The instalments belong to the term that is proposed with them.
@@ -104,6 +106,12 @@ func (ch *checker) signatureProposals() map[string]any {
 	}
 	f.proposeAnnouncedPayment(proposed, won.Price)
 	return proposed
+}
+
+// followsReportedResult reports whether the contract follows a result that an agency announced before today.
+func (ch *checker) followsReportedResult() bool {
+	result := ch.Result()
+	return ch.form.isAnnouncedByAgency(ch.State, result.Place, result.Index) && ch.form.ResultOn.Before(ch.entryDay())
 }
 
 // checkSignature checks the signing day, and that the contract matches the announced term and the winning price.
@@ -166,6 +174,9 @@ func (ch *checker) checkSigningDay() {
 		return
 	}
 
+	if ch.form.SignedOn.IsZero() && ch.followsReportedResult() {
+		ch.Warn("purchase.signed_on", "signed_on", "请填写合同上的签订日期，未填写的按今日登记")
+	}
 	for _, hold := range ch.Holds {
 		if hold.Includes(day) {
 			ch.Irregular(purchasing.CodeSignedOnHold, "signed_on",
@@ -188,7 +199,7 @@ func (ch *checker) whyNotSignedOn(day calendar.Date) string {
 	case day.After(ch.Today):
 		return "签订日期不得晚于今日，请在双方签字盖章后登记"
 	case day.Before(announced):
-		return "签订日期早于结果公告的日期" + announced.Long() + "，请对照合同核对。结果此前已公告的，请先更正其实际办理日期，或按真实日期「登记发布情况」"
+		return "签订日期早于结果公告的日期" + announced.Long() + "，请对照合同核对。结果此前已公告的，请先在办件页点击「更正」，改正结果公告的办理日期"
 	case !day.After(cancelled):
 		return "被撤销的合同于" + cancelled.Long() + "签订，新合同的签订日期应在其后，请对照合同核对"
 	case ch.form.IsRenewal() && day.Before(ch.form.Origin.Since):

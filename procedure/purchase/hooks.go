@@ -22,6 +22,7 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		TakenOver:       i.TakenOver,
 		Heard:           i.Heard,
 		Purchases:       i.Purchases,
+		TrueDay:         i.TrueDay,
 		NoticeDuties:    i.NoticeDuties,
 		Disclose:        i.Disclose,
 		Dossier:         i.Dossier,

@@ -7,6 +7,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // A notice often appears in the designated medium days before its step is entered here, above all where an agency runs
@@ -38,6 +39,28 @@ func (i intake) loadRealDays(ctx context.Context, f Form, who procedure.Filer, c
 	placed, err := i.PlacedDays(ctx, who.Case)
 	c.ResultPlacedOn = placed[c.Result().Notice]
 	return err
+}
+
+// TrueDay implements purchasing.Hooks.TrueDay for a tender that an agency has finished. The signing has its day in its
+// form.
+func (i intake) TrueDay(ctx context.Context, number, stage string) (isPast bool, known calendar.Date, err error) {
+	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
+	if err != nil || f == nil || !f.hasAgency() {
+		return false, known, err
+	}
+
+	switch stage {
+	case Need.Name, Funding.Name, Counsel.Name, Review.Name:
+		return f.isFinished(), known, nil
+	case Notice.Name:
+		known = f.ResultOn
+	case Award.Name, Losers.Name, Contract.Name, Winner.Name:
+	default:
+		return false, known, nil
+	}
+
+	s, err := procedure.ReadState(ctx, i, number, Fold)
+	return err == nil && f.isAnnouncedByAgency(s, s.Candidate, s.Last.Index+1), known, err
 }
 
 // publicationDay returns the day from which the notice of the answer that is being checked starts its period.

@@ -36,7 +36,7 @@ func (c purchaseCase) approval(stage procedure.Stage) caserun.ChainLink {
 		first = c.Today()
 	}
 	return caserun.One(stage, caserun.DatedFrom(first.AddMonths(-12)),
-		caserun.Worded(stage.Does+"；已在纸面办理的，请填写「实际办理日期」，提交后不能补填"))
+		caserun.Worded(stage.Does+"；已在纸面办理的，请填写「实际办理日期」"))
 }
 
 // askForReport asks the buyer for the agency's report, and records and publishes its invitation. It reports whether

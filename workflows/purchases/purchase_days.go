@@ -72,6 +72,9 @@ func (c purchaseCase) followCorrectedResultDay(corrected procedure.CorrectedOpin
 	if calendar.DateOf(clock.Deadline().Anchor) != c.resultDay() { // an open task has moved it already
 		c.Deadlines().RedateFrom(clock, "更正", published, clock.Deadline().Rule)
 	}
+	if corrected.Day.Was.IsZero() { // the return of deposits has counted from the entry
+		c.Deadlines().RecountFrom(c.Deadlines().ClockOf(purchase.Losers), "更正", published)
+	}
 	c.moveFormerChallengeEnd(published)
 }
 

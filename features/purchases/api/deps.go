@@ -99,7 +99,7 @@ func (s *Service) Module() module.Module {
 		},
 		Cases: &cases.Extension{
 			Serves:       s.servesPurchase,
-			Blockers:     s.ledgerBlockers,
+			Blockers:     s.listBlockers,
 			Complete:     s.completeForm,
 			Detail:       s.addCaseDetail,
 			Brief:        s.completeBrief,

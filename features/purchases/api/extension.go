@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"gongzhi/internal/cases"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
@@ -21,6 +22,27 @@ func (s *Service) isResent(
 	kind procedure.Kind, f procedure.Finding, reached []string, stored, sent json.RawMessage,
 ) bool {
 	return s.Hooks[kind].IsResent != nil && s.Hooks[kind].IsResent(f, reached, stored, sent)
+}
+
+// listBlockers implements cases.Extension.Blockers. A task may wait for the book, or ask for its true day.
+func (s *Service) listBlockers(
+	ctx context.Context, p procedure.Procedure, t record.Task,
+) (map[procedure.Answer]cases.Blocker, error) {
+	blockers, err := s.ledgerBlockers(ctx, p, t)
+	trueDay := s.Hooks[p.Kind].TrueDay
+	if err != nil || blockers != nil || trueDay == nil {
+		return blockers, err
+	}
+	isPast, known, err := trueDay(ctx, t.Case, t.Stage)
+	if err != nil || !isPast {
+		return nil, err
+	}
+
+	blockers = map[procedure.Answer]cases.Blocker{}
+	for _, option := range t.Answers() {
+		blockers[option.Answer] = cases.Blocker{AsksDay: true, DoneOn: known, AlwaysDated: true, ByHand: true}
+	}
+	return blockers, nil
 }
 
 // addCaseDetail says on the page of a case whether it takes offers, and links its contract.

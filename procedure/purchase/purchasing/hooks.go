@@ -87,6 +87,10 @@ type Hooks struct {
 	// CaseWithInvoice does the same for an invoice, in any year.
 	CaseWithInvoice func(ctx context.Context, who procedure.Filer, invoice string) (string, error)
 
+	// TrueDay reports whether a stage most likely records what was done before the case was entered, and its day if the
+	// case knows that.
+	TrueDay func(ctx context.Context, number, stage string) (isPast bool, known calendar.Date, err error)
+
 	// Notices and documents.
 
 	// NoticeDuties returns what the law asks of each notice of a case, by the notice's id. placed has the days on which

@@ -1,12 +1,17 @@
 package purchases
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/cases"
 	"gongzhi/internal/sampleform"
+	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -94,6 +99,67 @@ func TestAFinishedPurchaseIsEnteredFromItsReport(t *testing.T) {
 		require.NotRegexp(t, "磋商文件|开标记录|评审报告|成交通知书|purchase.contract", papers)
 		s.Clerk().Get("/cases/" + s.C.Number + "/archive").Must()
 	})
+}
+
+func TestAMissedDayOfAFinishedPurchaseIsCorrected(t *testing.T) {
+	for name, isKnown := range map[string]bool{"the report has the result's day": true, "it has none": false} {
+		t.Run(name, func(t *testing.T) {
+			PlayTender(t, func(s *ScriptedTender) { s.correctMissedDays(t, isKnown) })
+		})
+	}
+}
+
+// correctMissedDays answers the award and the notice of a finished purchase without their days, and corrects them.
+func (s *ScriptedTender) correctMissedDays(t *testing.T, isResultDayKnown bool) {
+	invited := sim.AddWorkingDays(s.W.Today().AddDays(-70), 1)
+	opened := sim.AddWorkingDays(invited, 12)
+	announced, signed := opened.AddDays(3), opened.AddDays(17)
+	s.fileFinished(invited)
+	report := agencyReport(opened, nil)
+	if !isResultDayKnown {
+		delete(report, "result_on")
+	}
+	s.Answer(s.C, "agency_report", "submit", report).Must()
+
+	head := s.W.Actor(s.Street, procedure.StreetHead)
+	needsOf := func(by *sim.Actor, answer procedure.Answer) cases.Needs {
+		var page cases.CaseDetail
+		by.Get("/cases/" + s.C.Number).Into(&page)
+		return slicex.First(page.Actions, func(a cases.ActionView) bool { return a.Answer == answer }).Needs
+	}
+	require.Equal(t, isResultDayKnown, needsOf(head, procedure.Agree).AsksDay)
+	s.Answer(s.C, "decide", "agree", nil).Must()
+	require.Equal(t, isResultDayKnown, needsOf(s.Clerk(), procedure.Publish).KnownDay == announced)
+	s.Answer(s.C, "result", "publish", nil).Must()
+	s.W.Observe()
+	require.True(t, s.C.Case.WasLate)
+	require.Equal(t, isResultDayKnown, strings.Contains(fmt.Sprint(sim.DoubtsOf(s.C, head)), "早于本系统记录"))
+
+	check := sim.Object{
+		"form":     sim.WholeForm(s.C, sim.Object{"signed_on": signed.String()}),
+		"happened": sim.Object{"day": signed.String()},
+		"mark":     []string{"signed_on", "parts"},
+	}
+	s.Clerk().Post("/tasks/"+s.Task(s.C, "signed").ID+"/check", check).Must()
+
+	correct := func(by *sim.Actor, stage string, day calendar.Date) {
+		opinions := []cases.RightOpinion{{Task: sim.LastTaskOf(s.C, stage).ID, Day: day.String()}}
+		by.Post("/cases/"+s.C.Number+"/corrections", sim.Object{"opinions": opinions, "reason": "漏填日期。"}).Must()
+		s.W.Observe()
+		sim.ConfirmCorrection(s.C)
+	}
+	correct(head, "decide", opened.AddDays(1))
+	if !isResultDayKnown {
+		correct(s.Clerk(), "result", announced)
+	}
+	require.NotContains(t, fmt.Sprint(sim.DoubtsOf(s.C, head)), "早于本系统记录")
+	require.Nil(t, sim.LastTaskOf(s.C, "decide").Missed)
+	require.Contains(t, s.Public(""), announced.Long()+"公布")
+
+	contract := s.contractOf(signed)
+	contract["parts"] = []sim.Object{{"day": s.C.Form()["until"], "price": 901_000_00}}
+	s.answerOn(signed, "signed", "submit", contract)
+	require.True(t, s.challengeOnPaper("outcome").At("dismissal"), "the period for a challenge is long over")
 }
 
 func TestAMistypedTotalOfAReportIsCorrected(t *testing.T) {

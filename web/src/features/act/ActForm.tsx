@@ -305,6 +305,9 @@ export function ActForm({
         {editsForm && edited.prefilled && (
           <Alert type="info" showIcon title="以下为上次填写的内容，请核对，如有变化请修改。" />
         )}
+        {editsForm && edited.failure && (
+          <Alert type="warning" showIcon title={`表单未能核对，建议值暂未填入：${errorMessage(edited.failure)}`} />
+        )}
         {!decides && form}
         {opens && (
           <Suspense fallback={<p className="muted">正在打开表格…</p>}>
@@ -331,7 +334,7 @@ export function ActForm({
         {chosen && dayField(needs) ? (
           <DayFromForm offer={chosen} task={task} value={happened} onChange={setTypedDay} />
         ) : (
-          chosen && <EarlierDay offer={chosen} task={task} value={typedDay} onChange={setTypedDay} />
+          chosen && <EarlierDay offer={chosen} task={task} value={realDay} onChange={setTypedDay} />
         )}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (

@@ -14,16 +14,17 @@ interface Props {
   onChange: (value: Happened) => void;
 }
 
-/** The day on which a step was really taken, where that may be before today. It is folded unless the answer needs it. */
+/** The day on which a step was really taken, where that may be before today. It is folded unless the answer asks for it. */
 export function EarlierDay({ offer, task, value, onChange }: Props) {
   const today = useToday();
   const { earlier_only: isNeeded, late_reason: proposed = "" } = offer.needs;
+  const isAsked = isNeeded || offer.needs.asks_day;
   const earliest = firstDay(offer.needs);
   const { day = "", reason = proposed } = value ?? {};
   if (!earliest) {
     return null;
   }
-  if (!value && !isNeeded) {
+  if (!value && !isAsked) {
     return (
       <p>
         <Button type="link" size="small" onClick={() => onChange({ day, reason })}>
@@ -37,7 +38,7 @@ export function EarlierDay({ offer, task, value, onChange }: Props) {
       {isNeeded && !day && <Alert type="warning" showIcon title={offer.why_not} />}
       <div className="field">
         <label className="field-label" htmlFor="happened-day">
-          实际办理日期{isNeeded ? <span className="must">必填</span> : <span className="muted">默认为今日</span>}
+          实际办理日期{isAsked ? <span className="must">必填</span> : <span className="muted">默认为今日</span>}
         </label>
         {/* The browser's own control, because the phone's task page has no other. */}
         <Input

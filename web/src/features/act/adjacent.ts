@@ -28,7 +28,8 @@ export function consentOf(stage: Stage | undefined) {
 
 /** Whether an answer can be given now, without any input. */
 function isPlain({ allowed, needs }: ActionOffer): boolean {
-  return allowed && !(needs.opinion || needs.attachment || needs.target || needs.form || needs.earlier_only);
+  const needsDay = needs.earlier_only || needs.asks_day;
+  return allowed && !(needs.opinion || needs.attachment || needs.target || needs.form || needsDay);
 }
 
 /** Returns the answer among a task's offers that approves without any input. A vote, a hearing and a witness have none. */

@@ -21,6 +21,8 @@ it.each([
   ["a day in the form without a reason", pays, on("2026-11-17", ""), true, ""],
   ["tomorrow", may, on("2026-11-19"), false, "happened-day"],
   ["no day where the last day has passed", must, undefined, false, "happened-day"],
+  ["no day where it is asked for", { ...may, asks_day: true }, undefined, false, "happened-day"],
+  ["today where the day is asked for", { ...may, asks_day: true }, on(today), false, ""],
   ["a day left from another answer", {}, on("2026-11-17", ""), false, ""],
 ])("takes %s", (_, needs, typed, isSent, missing) => {
   expect(earlierDayToSend(needs, typed, today)).toBe(isSent ? typed : undefined);
@@ -47,6 +49,12 @@ it.each([
   ["such a deadline that does not count", { overdue: { due: "", day: "2026-11-17" } }, false],
 ])("knows whether the answer is backfilled with %s", (_, task, isNeeded) => {
   expect(isBackfill(task, "2026-11-17", today)).toBe(isNeeded);
+});
+
+it("proposes the day that the case knows, until another is typed", () => {
+  const known = { ...may, asks_day: true, known_day: "2026-11-17" };
+  expect(dayOfAnswer(known, undefined, {}, undefined, today)?.day).toBe("2026-11-17");
+  expect(dayOfAnswer(known, undefined, {}, on("2026-11-16"), today)?.day).toBe("2026-11-16");
 });
 
 it("keeps a reason if the form's day meets a deadline that has passed", () => {

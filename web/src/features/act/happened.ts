@@ -5,7 +5,10 @@ import type { Missing } from "./missing";
 
 // A step may be recorded later than it was taken. The answer then carries the real day and the reason for the delay.
 
-type Needs = Pick<ActionOffer["needs"], "earliest_day" | "earlier_only" | "day_field" | "before_task" | "late_reason">;
+type Needs = Pick<
+  ActionOffer["needs"],
+  "asks_day" | "known_day" | "earliest_day" | "earlier_only" | "day_field" | "before_task" | "late_reason"
+>;
 
 export type Deadlines = Pick<CaseDetail["tasks"][number], "day" | "missed" | "overdue">;
 
@@ -33,7 +36,7 @@ export function dayOfAnswer(
 ): Happened | undefined {
   const field = dayField(needs);
   if (!needs || !field) {
-    return typed;
+    return typed ?? (needs?.known_day ? { day: needs.known_day, reason: needs.late_reason ?? "" } : undefined);
   }
 
   const day = String(form[field]);
@@ -82,6 +85,9 @@ export function missingInDay(needs: Needs, typed: Happened | undefined, today: D
   }
 
   const first = firstDay(needs);
+  if (needs.asks_day && !typed?.day) {
+    return [{ field: "happened-day", text: "请填写实际办理日期" }];
+  }
   const isToday = !typed?.day || typed.day === today;
   if (!first || (isToday && !needs.earlier_only)) {
     return [];

@@ -10,8 +10,8 @@ import { currentFindings } from "../../lib/findings";
 import { type FormHints, fieldsToMark, formToEdit, writtenAt } from "../../lib/form";
 import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
 import { changedFields, holdsDay, typingOf, typingOfMixedDraft } from "../../lib/typing";
-import { readUnownedDraft } from "../../lib/unsentDrafts";
 import { checkReadable } from "../../lib/unread";
+import { readUnownedDraft } from "../../lib/unsentDrafts";
 import { useDebounced } from "../../lib/useDebounced";
 import { useProposals, useTyping } from "../../lib/useTyping";
 
@@ -122,6 +122,8 @@ export function useEditedForm(
     /** Whether the fields start from an earlier round. */
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
+    /** Why the check has failed. There are no findings and no proposed values then. */
+    failure: check.error,
     marks: check.data?.marks,
     offered: check.data?.offered,
     /** The fields whose stored values time has overtaken. */

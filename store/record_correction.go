@@ -176,6 +176,7 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 			return err
 		}
 	} else if !f.c.State.Open() {
+		f.c.ResultIsWrong = p.Erratum != ""
 		f.c.ResultNote = "办结后曾作更正：" + cmp.Or(p.Erratum, "办理结果为办结时的记录，相关内容以更正后的为准") + "。"
 	}
 	return f.applyNewForm(e, p.Amends)

@@ -22,6 +22,7 @@ type Case struct {
 	EndCause      procedure.EndCause    `json:"end_cause,omitempty" doc:"the reason why the case has ended, if the state does not tell it: approved work was finished early, or delisted by a revision of the list, or a vote had no_quorum, or a refusal of work was set_aside"`
 	EndName       string                `json:"end_name,omitempty" doc:"the text that pages show in place of state_name: end_cause in words, a plainer name of the state, or that a withdrawn case waits for its payment"`
 	Result        string                `json:"result,omitempty" doc:"the outcome of the case in words, once there is one"`
+	ResultIsWrong bool                  `json:"result_is_wrong,omitempty" doc:"whether the result quotes a value that result_note corrects"`
 	ResultNote    string                `json:"result_note,omitempty" doc:"a note to be shown with the result: a correction or a ruling has followed the end of the case"`
 	District      string                `json:"district" doc:"the code of the district in which the case was filed"`
 	Unit          string                `json:"unit" doc:"the code of the initiator's unit"`
@@ -82,7 +83,7 @@ func (c *Case) NameState(p procedure.Procedure) {
 	}
 }
 
-// NotedResult returns the result with its notes.
+// NotedResult returns the result with its notes. They come first if the result quotes a wrong value.
 func (c Case) NotedResult() string {
 	note := c.ResultNote
 	if len(c.Unpaid) > 0 && c.Result != "" {
@@ -90,6 +91,9 @@ func (c Case) NotedResult() string {
 	}
 	if note == "" {
 		return c.Result
+	}
+	if c.ResultIsWrong {
+		return note + "更正前的记录：" + c.Result
 	}
 	return procedure.FullStop(c.Result) + note
 }

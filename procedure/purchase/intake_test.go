@@ -53,6 +53,11 @@ func TestAStageProposesWhatTheStreetHasUsedBefore(t *testing.T) {
 	require.Equal(t, earlier.Place, invitation["place"])
 	require.Equal(t, "6200 0001", invitation["deposit_account"])
 
+	earlier.Agency.Name = "正信招标代理"
+	invitation = proposed(Invitation, "绿化养护", rules.Talks)
+	require.NotEqual(t, earlier.Place, invitation["place"], "it is the agency's office")
+	require.NotContains(t, invitation, "deposit_account")
+
 	contact, err := ProposeContact(t.Context(), intakeOf(filedAs(t, "CG-1", earlier), filedAs(t, "CG-2", Form{})),
 		"XW-01", nil, Kind)
 	require.NoError(t, err)

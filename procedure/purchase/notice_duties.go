@@ -39,6 +39,9 @@ func (intake) NoticeDuties(
 			Cancels:      p.What == NoticeVoid && p.Void == Voiding{},
 		}
 
+		if p.At.Before(p.Typed) && n.form.isPublishedElsewhere() {
+			d.FirstOn = calendar.DateOf(p.At)
+		}
 		if earliest := n.state.earliestPlacement(p); earliest.Before(calendar.DateOf(p.Typed)) {
 			d.Earliest = earliest
 		}

@@ -157,7 +157,8 @@ func withValue(values map[string]any, field string, value any) map[string]any {
 }
 
 // loadLastUsed sets c.LastUsed to the stored form, with missing contacts, place, account and terms copied from
-// the unit's latest purchase that has them. The terms carry over only between purchases of a similar item.
+// the unit's latest purchase that has them. The terms carry over only between purchases of a similar item,
+// and the place and the account between those of the same agency or of none.
 func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 	last := c.Stored
 	all, err := i.Concerning(ctx, c.Unit, Kind)
@@ -168,8 +169,10 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 		}
 		last.Contact = cmp.Or(last.Contact, old.Contact)
 		last.Finance = cmp.Or(last.Finance, old.Finance)
-		last.Place = cmp.Or(last.Place, old.Place)
-		last.DepositAccount = cmp.Or(last.DepositAccount, old.DepositAccount)
+		if old.Agency.Name == f.Agency.Name {
+			last.Place = cmp.Or(last.Place, old.Place)
+			last.DepositAccount = cmp.Or(last.DepositAccount, old.DepositAccount)
+		}
 		if old.Item != f.Item && !identity.SimilarItem(old.Item, f.Item) {
 			continue
 		}

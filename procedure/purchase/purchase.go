@@ -307,8 +307,7 @@ func declareToday() procedure.Procedure {
 		WaitTexts: procedure.WaitTexts{
 			Beginnings: map[string]string{"start": "发布采购公告", WaitBegin: "", WaitRenewal: ""},
 			Awaits: map[string]procedure.AwaitedParty{
-				"offers":  {Who: "供应商", Does: "提交响应文件"},
-				WaitFinal: {Who: "供应商", Does: "提交最后报价"},
+				"offers": {Who: "供应商", Does: "提交响应文件"},
 			},
 			Meanwhile: waitNotes,
 		},

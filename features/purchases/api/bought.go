@@ -342,7 +342,7 @@ func newUnregisteredRow(number string, signed purchasing.SignedContract) *bought
 }
 
 // describeSmallState says in Chinese how far a small purchase without a contract has come. It returns "" if the
-// purchase has not come to its acceptance, as while it awaits an approval or a signing.
+// purchase has not come to its acceptance, as while it awaits an approval, a signing or its first day.
 func (s *Service) describeSmallState(ctx context.Context, kase record.Case, form purchasing.SmallForm) (string, error) {
 	if kase.State == procedure.Completed {
 		return "已办结", nil
@@ -353,7 +353,7 @@ func (s *Service) describeSmallState(ctx context.Context, kase record.Case, form
 	switch {
 	case err != nil:
 		return "", err
-	case slices.ContainsFunc(desk.Tasks, asksAcceptance):
+	case slices.ContainsFunc(desk.Tasks, asksAcceptance) && form.From.String() <= s.Clock.Today():
 		return "待验收", nil
 	case !form.AcceptedOn.IsZero():
 		return "已验收，未支付", nil

@@ -143,13 +143,16 @@ type ContractRights struct {
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
 
-// canSeeAnyUnit reports whether the user's scope or own post in a finance office covers one of the unit codes. Other
-// permissions for only some procedures do not count.
+// canSeeAnyUnit reports whether the user's scope or own post in a finance office covers one of the unit codes. The
+// finance department covers its district. Other permissions for only some procedures do not count.
 func (s *Service) canSeeAnyUnit(ctx context.Context, codes []string, units map[string]record.Unit) bool {
 	var financed []string
 	for _, post := range access.From(ctx).Usable() {
 		if slices.Contains(procedure.FinanceRoles(), post.Role) {
 			financed = append(financed, units[post.Unit].Path)
+		}
+		if post.Role == procedure.PurchaseOffice {
+			financed = append(financed, units[access.DistrictOf(post.Unit, units)].Path)
 		}
 	}
 	return slices.ContainsFunc(codes, func(code string) bool {

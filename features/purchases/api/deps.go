@@ -113,7 +113,7 @@ func (s *Service) Module() module.Module {
 		Topic: record.Topic{Title: "购买服务"},
 		Menu: func(role procedure.Role) []string {
 			readers := slices.Concat(serviceRecordRoles, procedure.FinanceRoles(), access.DistrictRoles,
-				[]procedure.Role{procedure.StreetHead, procedure.UnitReader})
+				[]procedure.Role{procedure.StreetHead, procedure.UnitReader, procedure.PurchaseOffice})
 			return module.MenuEntry("contracts", slices.Contains(readers, role))
 		},
 	}

@@ -126,6 +126,7 @@ func (s *Service) listPlacementDuties(
 	d.Page += "?tab=notices"
 	d.Note = fmt.Sprintf("%d 份公告尚未登记", len(lacking))
 	d.Since = lacking[0].From
+	d.Unreported = true // no step of the case waits for it
 	return []awaited.Duty{d}, err
 }
 

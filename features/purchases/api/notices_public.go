@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -52,7 +53,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 			Note:         n.StateNote,
 			Successors:   n.Successors,
 			Signed:       n.Signed,
-			Day:          calendar.DateOf(n.From).Long(),
+			Day:          cmp.Or(p.duties[n.ID].FirstOn, calendar.DateOf(n.From)).Long(),
 			EndsContract: p.duties[n.ID].EndsContract,
 			Cancels:      p.duties[n.ID].Cancels,
 			Refund:       p.duties[n.ID].Refund,
@@ -193,7 +194,7 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 			Title: n.Title + n.TitleMark(),
 			Path:  tenderPath(c.Number),
 			Buyer: n.Signed,
-			Day:   calendar.DateOf(n.From).Long(),
+			Day:   cmp.Or(p.duties[n.ID].FirstOn, calendar.DateOf(n.From)).Long(),
 			Until: until,
 			from:  n.From,
 			early: p.duties[n.ID].Early,

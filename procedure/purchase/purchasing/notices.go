@@ -22,6 +22,8 @@ type NoticeDuty struct {
 	// if there are any.
 	Cancels bool
 	Refund  calendar.Date
+	// FirstOn is the day on which its step says that it has appeared elsewhere; zero: it has first appeared here.
+	FirstOn calendar.Date
 	// Earliest is the first day that its step could have named; zero: the day on which it appeared here.
 	Earliest calendar.Date
 	// Timing is set if the case follows the day on which it has appeared elsewhere.

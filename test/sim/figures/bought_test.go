@@ -55,6 +55,8 @@ func TestTheTableOfEverythingBoughtEqualsARecount(t *testing.T) {
 		awaited := approveSmall(s, 1000, "茶水")
 		s.Answer(approveSmall(s, 700, "桌椅"), "acceptance", "abandon", nil).Must()
 		s.File(600, sim.Object{"item": "文具"})
+		s.Answer(s.File(800, sim.Object{"item": "春联", "from": january.String(), "until": january.String()}),
+			"approval", "agree", nil).Must()
 		grant := registerGrant(s)
 
 		contracted := s.Approve(100_000, w.Today().AddDays(20), january)
@@ -432,6 +434,10 @@ func recountSmallPurchase(t *testing.T, c *sim.Case) (p recountedPurchase, isBou
 		if len(e.Fields) > 0 {
 			require.NoError(t, json.Unmarshal(e.Fields, &form))
 		}
+	}
+
+	if form.From > c.W.Today().String() && form.Final == 0 {
+		return p, false
 	}
 
 	p = recountedPurchase{year: form.From[:4], agreed: form.Amount}

@@ -336,7 +336,7 @@ func TestAClosedSmallPurchaseCountsWithItsCorrectedAmount(t *testing.T) {
 		s.Pay(c, "0012").Must()
 		s.CorrectAndConfirm(c, sim.Object{"final": 4000_00}, procedure.StreetHead)
 		require.Equal(t, procedure.Completed, c.Case.State)
-		sim.RequireWords(t, s.W.ReadPage(c.Number).Sentence.Text, "已支付 400.00 元", "应为 4,000.00 元")
+		require.Regexp(t, "应为 4,000.00 元.*已支付 400.00 元", s.W.ReadPage(c.Number).Sentence.Text)
 		require.NotContains(t, sim.RequireWords(t, s.paper(c, "small.acceptance"), "4,000.00 元"), "400.00 元")
 		require.Contains(t, s.File(500, nil).Form()["assessment"], "合计 4,500.00 元")
 	})

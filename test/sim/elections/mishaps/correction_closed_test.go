@@ -49,6 +49,7 @@ func TestAClosedCaseGetsCorrectedValuesAndNoticesButKeepsItsResult(t *testing.T)
 		require.Empty(t, p.OpenTasks())
 		sim.RequireWords(t, w.ReadPage(p.Number).Sentence.Text, ended.Result, "办结后曾作更正")
 		ended.Seq, ended.ResultNote = p.Case.Case.Seq, p.Case.Case.ResultNote
+		ended.ResultIsWrong = p.Case.Case.ResultIsWrong
 		require.Equal(t, ended, p.Case.Case)
 		require.Len(t, sim.MessagesOf(p.Secretary, notify.Corrected), 1)
 

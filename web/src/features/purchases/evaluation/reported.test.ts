@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { columnsOf, fieldsOfRows, rowsOfReport, withJudges, withPasted } from "./reported";
+import { type Column, columnsOf, fieldsOfRows, rowsOfReport, withJudges, withPasted } from "./reported";
 
 it("pastes a report's table with its headings", () => {
   const table = "供应商\t报价\t总分\r\n甲\t900,000.00\t86.5\r\n乙\t91万\t80\r\n";
@@ -7,6 +7,14 @@ it("pastes a report's table with its headings", () => {
     { name: "甲", price: 90_000_000, total: "86.5" },
     { name: "乙", price: 91_000_000, total: "80" },
   ]);
+});
+
+it("reads prices in the unit of their heading", () => {
+  const pricesOf = (columns: Column[], table: string) => withPasted([], columns, 0, table).map((row) => row.price);
+  expect(pricesOf(["name", "price"], "供应商\t最后报价（万元）\n甲\t42.80\n乙\t43万")).toEqual([
+    42_800_000, 43_000_000,
+  ]);
+  expect(pricesOf(["price"], "最后报价（万元）\n42.80")).toEqual([42_800_000]);
 });
 
 it("pastes a column into the rows from the chosen one on", () => {

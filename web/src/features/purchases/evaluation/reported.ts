@@ -41,21 +41,27 @@ export function fieldsOfRows(all: ReportedRow[]): { bidders: Bidder[]; offers: O
   };
 }
 
-function cellOf(column: Column, text: string): Partial<ReportedRow> {
+function cellOf(column: Column, text: string, heading = ""): Partial<ReportedRow> {
   if (column === "price") {
-    const read = parseYuan(text);
+    const isBareNumber = /[\d０-９]$/.test(text);
+    const read = parseYuan(heading.includes("万") && isBareNumber ? `${text}万` : text);
     return { price: read.ok ? read.fen : undefined };
   }
   return column === "name" ? { name: text } : { [column]: text || undefined };
 }
 
-/** Pastes a table from Excel, beginning at a cell. It adds rows as needed, and skips a line of headings. */
+/** Pastes a table from Excel, beginning at a cell. It adds rows as needed, and takes from a line of headings only the price's unit. */
 export function withPasted(rows: ReportedRow[], columns: Column[], at: number, text: string): ReportedRow[] {
   const lines = blockOf(text);
-  const hasHeadings = lines.length > 1 && (lines[0] ?? []).length > 1 && !/\d/.test((lines[0] ?? []).join(""));
+  const [first = []] = lines;
+  const hasHeadings =
+    lines.length > 1 && (first.length > 1 || /报价|万元/.test(first.join(""))) && !/\d/.test(first.join(""));
+  const headings = hasHeadings ? first : [];
   const next = [...rows];
   lines.slice(hasHeadings ? 1 : 0).forEach((cells, line) => {
-    const values = columns.slice(0, cells.length).map((column, i) => cellOf(column, (cells[i] ?? "").trim()));
+    const values = columns
+      .slice(0, cells.length)
+      .map((column, i) => cellOf(column, (cells[i] ?? "").trim(), headings[i]));
     next[at + line] = Object.assign({ name: "" }, next[at + line], ...values);
   });
   return next;

@@ -871,14 +871,14 @@ func samples(world *servertest.World) map[string]sample {
 		"casePayments":       {path: casePath + "/payments", by: "member", prepare: pays},
 		"returnPayment": {
 			path:    "/payments/case-" + payingTask + ".1/return",
-			by:      "clerk",
+			by:      "member",
 			prepare: pays,
 			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","why":"账号不存在","slip":"slip"}`,
 			status:  http.StatusNoContent,
 		},
 		"repeatPayment": {
 			path:    "/payments/case-" + payingTask + ".2/transfer",
-			by:      "clerk",
+			by:      "member",
 			prepare: paysInVain,
 			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","voucher":"记-2"}`,
 		},
@@ -1255,16 +1255,16 @@ func nameFields(w *servertest.World) {
 
 const payingTask = servertest.SampleNumber + ".90"
 
-// pays records that the applicant has paid in payingTask, and uploads a bank's slip.
+// pays records that the member has paid in payingTask, and uploads a bank's slip.
 func pays(w *servertest.World) {
 	stage := &w.Kind.Stages[0]
 	stage.Pays = &procedure.Payout{}
-	payer := procedure.Holder{Unit: "XW-TJ", Role: procedure.DepartmentClerk}
+	payer := servertest.Actor("member")
 	w.OpenTask(servertest.SampleNumber, procedure.Opened{
 		Task:    payingTask,
 		Stage:   stage.Name,
 		Round:   2,
-		Holder:  payer,
+		Holder:  procedure.Holder{Unit: payer.Unit, Role: payer.Role},
 		Options: stage.Options,
 	})
 	w.Record(servertest.SampleNumber, procedure.TaskAnswered, procedure.Answered{
@@ -1273,13 +1273,13 @@ func pays(w *servertest.World) {
 		Round:  2,
 		Answer: procedure.Paid,
 	})
-	w.Uploads("slip", "image/jpeg", "clerk")
+	w.Uploads("slip", "image/jpeg", "member")
 }
 
 // paysInVain records a payment and its return.
 func paysInVain(w *servertest.World) {
 	pays(w)
-	c := servertest.NewCommand("clerk", servertest.SampleNumber)
+	c := servertest.NewCommand("member", servertest.SampleNumber)
 	c.Fields, c.Amended = w.FormOf(servertest.SampleNumber), &procedure.Amended{Title: "入户摸底"}
 	returned := procedure.Transfer{Task: payingTask, Day: calendar.DateOf(w.Now), IsReturn: true}
 	w.RecordCommand(c, procedure.CaseCorrected, procedure.Corrected{

@@ -38,9 +38,8 @@ var rewrites = map[string][]exception{
 	"dispatch": revised,
 	"handle":   revised,
 
-	"alive":   {{"allowance", "age", "the age is counted anew each year"}},
-	"rephone": {{"allowance", "phone", "it changes while the allowance is paid"}},
-	"rebank":  {{"allowance relief subsistence", "bank account", "they change after the approval"}},
+	"alive":  {{"allowance", "age", "the age is counted anew each year"}},
+	"rebank": {{"allowance relief subsistence", "bank account", "they change after the approval"}},
 	"adjust": {{
 		kinds: "subsistence",
 		what:  "applicant card phone bank account household standard verified",

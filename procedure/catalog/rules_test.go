@@ -102,7 +102,8 @@ func (s *subject) declaredWrites() {
 				continue
 			}
 			w, err := s.Write(stage.Name, fmt.Appendf(nil, `{%q:"old"}`, name), fmt.Appendf(nil, `{%q:"new"}`, name))
-			if err != nil || len(w.Refused) != 1 || w.Changed {
+			isAdopted := slices.Contains(slices.Collect(maps.Values(stage.Adopts)), name)
+			if err != nil || len(w.Refused) != 1 || w.Changed != isAdopted {
 				s.fault("%s can change %s, which it does not declare", stage.Name, name)
 			}
 		}

@@ -178,6 +178,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Wait != nil:
 		more("basis", "依据", describeBasis(l.Wait.Basis))
 	case l.Issue != nil:
+		more("means", "含义", letterWords[d.letterMeaning(l)])
 		more(
 			"!text",
 			"内容",

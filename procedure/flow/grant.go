@@ -17,6 +17,14 @@ func (d *Definition) letterMeaning(l Line) Meaning {
 	return l.Issue.Means
 }
 
+// describeLetterMeaning returns the meaning of the letter of l in brackets, or "" if l issues none.
+func (d *Definition) describeLetterMeaning(l Line) string {
+	if l.Issue == nil {
+		return ""
+	}
+	return "（" + letterWords[d.letterMeaning(l)] + "）"
+}
+
 // Grants reports whether the line l issues a letter that grants the application, and that a later refusal would void.
 // It is false for the letter of a single period, and for one that needs no approval.
 func (d *Definition) Grants(l Line) bool {

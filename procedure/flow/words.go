@@ -34,7 +34,7 @@ func (d *Definition) Words() []Wording {
 			Line:    l.Name,
 			No:      no,
 			Depth:   depth,
-			Text:    d.describeCondition(l.When) + d.describeLine(l),
+			Text:    d.describeCondition(l.When) + d.describeLine(l) + d.describeLetterMeaning(l),
 			Answers: d.describeAnswers(l),
 			Means:   d.meaningsOf(l),
 			Letter:  d.closingIssue(l.End),
@@ -123,7 +123,7 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Clock != nil:
 		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
-		return "出具文书：" + d.describeText(l.Issue.Title) + "（" + letterWords[d.letterMeaning(l)] + "）"
+		return "出具文书：" + d.describeText(l.Issue.Title)
 	case l.Enter != nil:
 		return strings.TrimSuffix("记入台账「"+l.Enter.Register+"」："+l.Enter.State, "：")
 	case l.Open != nil:

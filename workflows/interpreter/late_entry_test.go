@@ -25,6 +25,7 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 			"years":    repeats,
 			"quarters": repeats,
 			"inspect":  repeats,
+			"total":    "a clock that an answer starts runs from the entry, unless it counts from a date field",
 		},
 	}
 

@@ -196,7 +196,7 @@ order:
       undated: 发生变更时登记
       basis: *anytime
       updates: [phone]
-      answers: [{answer: changed, label: 登记新电话, means: done, said: 电话已变更, then: resumed}]
+      answers: [{answer: changed, label: 登记新电话, means: done, said: 电话已变更, opinion: true, then: resumed}]
   - name: moved
     ask:
       title: 变更账号

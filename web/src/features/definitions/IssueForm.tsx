@@ -16,7 +16,10 @@ export function IssueForm({ value: v, onChange, at }: Editing<Issue> & { at: Pla
   return (
     <>
       <IssueTexts at={at} issue={v} onChange={(some) => onChange({ ...v, ...some })} />
-      <FormRow lead="含义" hint="表示批准的文书出具后，办件在执行前又未获通过的，系统自动发文撤销。请核对含义与正文是否一致。">
+      <FormRow
+        lead="含义"
+        hint="表示批准的文书出具后，办件在执行前又未获通过的，系统自动发文撤销。请核对含义与正文是否一致。"
+      >
         <SelectField
           label="文书含义"
           value={v.means}

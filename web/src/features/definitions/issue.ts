@@ -21,7 +21,10 @@ export function placeDocument(old: Definition, name: string): Definition {
   }
   const text = `{case.filed}提出的申请（编号 {case.number}）未予批准。\n理由：{case.reason}${d.public ? "\n{case.appeal}" : ""}`;
   const withoutLetter = putLine(d, { ...next, end: { ...next.end, letter: undefined } });
-  return putLine(withoutLetter, { ...at.line, issue: { ...at.line.issue, text, signed: "{case.refuser}", means: "refusal" } });
+  return putLine(withoutLetter, {
+    ...at.line,
+    issue: { ...at.line.issue, text, signed: "{case.refuser}", means: "refusal" },
+  });
 }
 
 /** Returns the field with the applicant's name, if the filing always has one. */

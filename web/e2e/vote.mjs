@@ -23,10 +23,10 @@ const matter = {
   proposer: "owners_committee",
 };
 
-/** Twelve owners in one building and three in another, of 80.00 m² each; the third line can be spoilt, or another. */
-export function roll({ spoilt = false, third = "80.00" } = {}) {
+/** Twelve owners in one building and three in another, or fewer, of 80.00 m² each; the third line can be spoilt, or another. */
+export function roll({ spoilt = false, third = "80.00", owners = 15 } = {}) {
   const head = "编号,楼栋,单元,房号,用途,建筑面积（平方米）,面积来源,业主姓名,证件号码,联系方式";
-  const lines = Array.from({ length: 15 }, (_, i) => {
+  const lines = Array.from({ length: owners }, (_, i) => {
     const building = i < 12 ? 1 : 2;
     const room = 101 + (i < 12 ? i : i - 12);
     const area = i === 2 ? (spoilt ? "八十" : third) : "80.00";

@@ -94,6 +94,14 @@ func Attach(tx *gorm.DB, number string, ids []string) error {
 	return nil
 }
 
+// KeepUpload takes an upload that is in no case from its uploader, for a record that names it. Nobody can then attach
+// it to a case, and it is not erased with a draft.
+func KeepUpload(tx *gorm.DB, id string) error {
+	result := tx.Model(&attachmentRow{}).Where("id = ? AND case_number = '' AND by_user <> ''", id).
+		Update("by_user", "")
+	return db.RequireChange(result, "keep an upload", record.ErrUsedFile(id))
+}
+
 // attachWithFields attaches the files ids to a case, and links each file in papers to its form field. It refuses a file
 // that belongs to another case, or to another field, because the file would get different readers.
 func attachWithFields(tx *gorm.DB, number string, ids []string, papers []procedure.Paper) error {

@@ -8,6 +8,15 @@ import (
 // MaxExported is how many rows the export of a list may have. They are all held in memory.
 const MaxExported = 20_000
 
+// CheckExportSize refuses an export of more than MaxExported rows.
+func CheckExportSize(rows int) error {
+	if rows > MaxExported {
+		return procedure.Invalidf("export.many",
+			"符合条件的记录超过单次导出上限（%d 行）。请缩小范围，如按单位分批导出。", MaxExported)
+	}
+	return nil
+}
+
 // ReadAllForExport reads all pages of a list, and refuses more than MaxExported rows. A row that appears on two pages
 // is returned once.
 func ReadAllForExport[T any](
@@ -25,9 +34,8 @@ func ReadAllForExport[T any](
 				seen[id(row)], all = true, append(all, row)
 			}
 		}
-		if len(all) > MaxExported {
-			return nil, procedure.Invalidf("export.many",
-				"符合条件的记录超过单次导出上限（%d 行）。请缩小范围，如按单位分批导出。", MaxExported)
+		if err := CheckExportSize(len(all)); err != nil {
+			return nil, err
 		}
 		if after = page.Next; after == "" {
 			return all, nil

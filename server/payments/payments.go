@@ -4,6 +4,7 @@ package payments
 import (
 	"context"
 	"net/http"
+	"reflect"
 	"slices"
 
 	"gongzhi/internal/access"
@@ -36,9 +37,14 @@ func New(d Deps) *Service {
 // Module returns the service's routes, and the duties to pay again.
 func (s *Service) Module() module.Module {
 	return module.Module{
-		Name:   "payments",
-		Duties: []awaited.DutySource{s.Cases.RepeatSource()},
+		Name:    "payments",
+		Duties:  []awaited.DutySource{s.Cases.RepeatSource()},
+		Schemas: rest.Schemas{Names: map[reflect.Type]string{reflect.TypeFor[payments.Row](): "PaymentRow"}},
 		Routes: []rest.Route{
+			rest.Get("/payments", "payments", access.Sees, "付款列表", rest.Bind(s.listPayments)).
+				Described("范围同办件和合同列表，按日期倒序排列。供应商退回的款项为负数，不含保证金。"),
+			rest.Get("/payments.xlsx", "paymentsXLSX", access.Sees, "下载付款明细表", rest.Bind(s.exportPayments)).
+				Described("筛选条件与付款列表相同，每种状态一个工作表。最多 20000 行，超出时返回 422 export.many。"),
 			rest.Get("/cases/{number}/payments", "casePayments", access.Sees, "办件的付款", rest.Bind(s.listOfCase)).
 				Described("不含合同台账中的付款。"),
 			rest.Post("/payments/{id}/return", "returnPayment", access.Acts, "登记退票", rest.Once(s.returnPayment)).
@@ -50,12 +56,9 @@ func (s *Service) Module() module.Module {
 	}
 }
 
-// PaymentRow is the name of a row in the API.
-type PaymentRow struct{ payments.Row }
-
 // CasePayments are the payments that a case records.
 type CasePayments struct {
-	Items []PaymentRow `json:"items" doc:"the payments, oldest first"`
+	Items []payments.Row `json:"items" doc:"the payments, oldest first"`
 }
 
 func (s *Service) listOfCase(ctx context.Context, in *rest.CasePath) (*rest.Reply[CasePayments], error) {
@@ -63,8 +66,7 @@ func (s *Service) listOfCase(ctx context.Context, in *rest.CasePath) (*rest.Repl
 		return nil, err
 	}
 	rows, err := s.Cases.ListPayments(ctx, payments.Filter{Case: in.Number})
-	items := slicex.Map(rows, func(row payments.Row) PaymentRow { return PaymentRow{row} })
-	return rest.ReplyOf(CasePayments{Items: append([]PaymentRow{}, items...)}, err)
+	return rest.ReplyOf(CasePayments{Items: append([]payments.Row{}, rows...)}, err)
 }
 
 func (s *Service) returnPayment(ctx context.Context, in *rest.IDBody[payments.Return]) (*struct{}, error) {

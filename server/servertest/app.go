@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/record"
 	"gongzhi/internal/telemetry"
 	"gongzhi/procedure"
 	"gongzhi/server"
@@ -36,6 +37,7 @@ import (
 
 // Reader combines the Reader interfaces of the core's modules.
 type Reader interface {
+	CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error)
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	Mentioning(ctx context.Context, unit string, kinds ...procedure.Kind) ([]procedure.Filed, error)
 	access.Reader

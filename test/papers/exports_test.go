@@ -11,7 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/domain/table"
+	"gongzhi/procedure/slicex"
+	paymentsapi "gongzhi/server/payments"
 )
 
 // sheetsOfManyWidths returns sheets of narrow and of wide columns, which grow from less than one page to several.
@@ -53,4 +57,20 @@ func TestDrillPapersOfWideExports(t *testing.T) {
 		assert.Equal(t, strings.Count(text.String(), "听"), strings.Count(text.String(), "造"), "page %d cuts texts off",
 			i+1)
 	}
+}
+
+func TestDrillPapersOfPayments(t *testing.T) {
+	const account, formula = "6222021234567890123", "=1+2"
+	row := payments.Row{Payee: formula, Account: account, Fen: 1234567_89, State: payments.Paid, Voucher: "0012"}
+	row.Day = calendar.Date{Year: 2026, Month: 9, Day: 21}
+	sheets := paymentsapi.Sheets([]paymentsapi.ListedPayment{{Row: row}}, payments.Paid, "")
+	content, err := table.Workbook("付款明细表", sheets, paymentsapi.DateHeads()...)
+	require.NoError(t, err)
+
+	dir := t.ArtifactDir()
+	var words []string
+	for _, page := range printWithLibreOffice(t, dir, []string{save(t, dir, "payments.xlsx", content)})[0] {
+		words = append(words, slicex.Map(page.Words, func(w box) string { return w.Text })...)
+	}
+	assert.Subset(t, words, []string{account, formula, "0012", "1234567.89", "2026-09-21"})
 }

@@ -30,6 +30,7 @@ type Case struct {
 	slips     []openSlip
 	schemes   map[string]int // the attempts of the self-interested person, by stage; "" is after the end
 	hasGain   bool           // he has written an amount or a payee, and so tries to answer the later tasks too
+	isCounted bool           // its payments have been compared with the lists
 
 	signedTwice string          // the task whose holder has signed in another seat already
 	reassigned  map[string]bool // tasks that the operator has given away

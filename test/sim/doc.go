@@ -123,6 +123,10 @@
 //   - Nothing is paid while its correction waits.
 //   - The payer's task names an approver and his amount.
 //
+// The rules payments.*, which every seed checks when its cases have closed:
+//   - The list of payments, its export, the 发放表 and the yearly table have the sums that the record gives, also after
+//     the bank has returned a payment and after it has been made again.
+//
 // The rules time.*:
 //   - What was late stays late unless the superior confirms. After any action the task or period and its case say so,
 //     the report counts the task, and the auditor's filter lists a passed deadline that was moved or lifted.

@@ -37,6 +37,7 @@ type openSlip struct {
 var generalRules = []string{
 	"money.", "time.", "told.", "truth.", "recover.", "correction.", "happened.", "status.", "command.", "workflow.",
 	"activity.", "record.", "closed.", "graph.", "former.", "silence.", "self-approval", "notice.unfilled", "sim.",
+	"payments.",
 }
 
 // isExcused reports whether a rule cannot be judged, because the world has values that its model has not chosen.

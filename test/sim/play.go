@@ -27,6 +27,7 @@ func (w *World) play() {
 		}
 		w.playUntilClosed(upsetSteps)
 		w.mixClosed()
+		w.returnPayments()
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"gongzhi/internal/access/partial"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
@@ -237,6 +238,10 @@ func (s *Service) listBoughtInCases(ctx context.Context, unit string) (rows []bo
 	if err != nil {
 		return nil, err
 	}
+	paid, err := s.listPaidInCases(ctx)
+	if err != nil {
+		return nil, err
+	}
 
 	units := access.From(ctx).Units()
 	for _, kase := range list {
@@ -252,9 +257,27 @@ func (s *Service) listBoughtInCases(ctx context.Context, unit string) (rows []bo
 		row.buyer = units[row.buyerCode].Name
 		row.applicant, row.served = units[kase.Unit], nameServed(units, row.buyerCode, communities)
 		row.isSmall = kase.Kind == purchasing.Small
+		if row.source == sourceCase {
+			row.moves = paid[kase.Number]
+			row.paid = new(slicex.Sum(row.moves, contracts.Move.Net))
+		}
 		rows = append(rows, *row)
 	}
 	return rows, nil
+}
+
+// listPaidInCases returns the payments that the visible small purchases record themselves, by case number.
+func (s *Service) listPaidInCases(ctx context.Context) (map[string][]contracts.Move, error) {
+	rows, err := s.Cases.ListPayments(ctx, payments.Filter{
+		Kinds:  []procedure.Kind{purchasing.Small},
+		States: []payments.State{payments.Paid},
+	})
+
+	moves := map[string][]contracts.Move{}
+	for _, row := range rows {
+		moves[row.Case] = append(moves[row.Case], contracts.Move{Day: row.Day, Fen: row.Fen, Voucher: row.Voucher})
+	}
+	return moves, err
 }
 
 // listCasesWithoutBook returns the visible cases that buy, are open or completed, and have no contract in force.
@@ -361,7 +384,7 @@ func (s *Service) describeSmallState(ctx context.Context, kase record.Case, form
 	return "", nil
 }
 
-// newRowPaidInCase returns the row of a small purchase that is paid in its case. The payment completes the case.
+// newRowPaidInCase returns the row of a small purchase that is paid in its case, without its payments.
 func newRowPaidInCase(kase record.Case, form purchasing.SmallForm, state string) *boughtRow {
 	row := &boughtRow{
 		source:      sourceCase,
@@ -374,7 +397,6 @@ func newRowPaidInCase(kase record.Case, form purchasing.SmallForm, state string)
 		supplier:    form.Supplier,
 		state:       state,
 		agreed:      form.Amount,
-		paid:        new(int64(0)),
 		hasAllMoves: true,
 		form:        &form,
 	}
@@ -382,9 +404,8 @@ func newRowPaidInCase(kase record.Case, form purchasing.SmallForm, state string)
 	if form.Final != 0 && form.Final != form.Amount {
 		row.remarks = []string{"验收的实际金额为 " + rules.Yuan(form.Final) + " 元"}
 	}
-	if kase.State == procedure.Completed {
-		row.paid = &form.Final
-		row.moves = []contracts.Move{{Day: form.PaidOn, Fen: form.Final, Voucher: form.Voucher}}
+	if len(kase.Unpaid) > 0 {
+		row.remarks = append(row.remarks, "银行退票，待重新付款")
 	}
 	return row
 }

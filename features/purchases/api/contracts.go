@@ -10,8 +10,10 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
 	"gongzhi/internal/access/partial"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/server/rest"
 )
@@ -122,6 +124,10 @@ type ContractLine struct {
 	Agreement   bool                `json:"agreement,omitempty" doc:"whether the entry is the contract itself, a supplement to it, or another entry that is reviewed like them"`
 	AlreadyPaid bool                `json:"already_paid,omitempty" doc:"whether the entry records money that finance had already paid, or reverses such an entry"`
 	Backfilled  bool                `json:"backfilled,omitempty" doc:"whether the entry was made after its deadline with a day within it, and so counts as entered afterwards (事后补录)"`
+	BankReturn  bool                `json:"bank_return,omitempty" doc:"whether the entry reports that the bank has sent a payment back (退票)"`
+	Slip        bool                `json:"slip,omitempty" doc:"whether the session may download the bank's slip of the entry"`
+	Returned    bool                `json:"returned,omitempty" doc:"whether the entry is a payment that the bank has sent back; it then counts as reversed"`
+	Returnable  payments.Row        `json:"returnable,omitzero" doc:"the entry's row in the list of payments, if the session may report its return by the bank"`
 	WriteOff    bool                `json:"write_off,omitempty" doc:"whether the entry gives up a debt, or passes it on"`
 	Postpones   string              `json:"postpones,omitempty" doc:"the day of payment that the entry would postpone if its reviewer agreed, in words"`
 	Undo        bool                `json:"undo,omitempty" doc:"whether the entry is a payment that can be taken back"`
@@ -190,6 +196,12 @@ func (s *Service) canSeeContract(ctx context.Context, b *contracts.Book, units m
 	return representsAnyUnit(ctx, about, units) && (hasWorkLeft(b.Summary("")) || slices.ContainsFunc(b.Entries, isOwn))
 }
 
+// canSeeSummary reports whether the user sees a contract in lists.
+func (s *Service) canSeeSummary(ctx context.Context, c contracts.Summary, units map[string]record.Unit) bool {
+	about := append([]string{c.Unit}, c.Communities...)
+	return s.canSeeAnyUnit(ctx, about, units) || (hasWorkLeft(c) && representsAnyUnit(ctx, about, units))
+}
+
 func hasWorkLeft(c contracts.Summary) bool { return !c.Finished || c.Review }
 
 // isAnyWithin reports whether one of the unit codes is top or lies below it. It is true if top is empty.
@@ -216,8 +228,7 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	hasPassed := func(day calendar.Date) bool { return !day.IsZero() && day.String() < s.Clock.Today() }
 	for _, c := range all {
 		about := append([]string{c.Unit}, c.Communities...)
-		isSeen := s.canSeeAnyUnit(ctx, about, units) || (hasWorkLeft(c) && representsAnyUnit(ctx, about, units))
-		if !isSeen || !isAnyWithin(units, about, unit) {
+		if !s.canSeeSummary(ctx, c, units) || !isAnyWithin(units, about, unit) {
 			continue
 		}
 		if c, err = s.applyHoldsToSummary(ctx, c); err != nil {
@@ -310,10 +321,7 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
 	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.book.Unit, h.units)
 	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.book.Unit, h.units)
-	if h.payer, h.may.Pay = h.buyer, h.may.Buy; !h.may.Pay {
-		street := record.Tree(h.units).Successor(h.book.Unit)
-		h.payer, h.may.Pay = access.FindVoteActor(seats, []procedure.Role{procedure.StreetCashier}, street, h.units)
-	}
+	h.payer, h.may.Pay = findPayer(seats, h.book.Unit, h.units)
 
 	h.serviceRecorder, h.may.Serve = h.buyer, h.may.Buy
 	for _, community := range h.book.Communities {
@@ -323,6 +331,15 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	}
 
 	return h, nil
+}
+
+// findPayer returns the actor as which somebody with some seats enters the payments of a buyer, and whether he may.
+func findPayer(seats []access.Seat, buyer string, units map[string]record.Unit) (procedure.Actor, bool) {
+	if by, may := access.FindVoteActor(seats, access.Buyers, buyer, units); may {
+		return by, true
+	}
+	street := record.Tree(units).Successor(buyer)
+	return access.FindVoteActor(seats, []procedure.Role{procedure.StreetCashier}, street, units)
 }
 
 // getContract returns the page of a visible contract, with what its case adds and what the user may do to each entry.
@@ -470,6 +487,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		}
 
 		line.WriteOff = e.WriteOff != nil
+		line.BankReturn, line.Returned = e.BankReturn != nil, book.IsReturned(e.Seq)
 		line.AlreadyPaid, line.Backfilled = book.ConcernsAlreadyPaid(e.Seq), e.Backfilled
 		line.Postpones = book.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
@@ -498,14 +516,25 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	return view
 }
 
-// addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see
-// recheckReview) if pending.
+// addLineActions marks the entries in v.Lines that the user may reverse, report as returned or review, and
+// refreshes Demands (see recheckReview) if pending.
 func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *ContractView) (err error) {
+	rows := h.book.ListPayments(h.id)
 	for i := range v.Lines {
 		line := &v.Lines[i]
-		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
+		e := h.book.Entries[line.Seq-1]
+		if h.may.Pay && h.book.Returnable(e.Seq) {
+			isOwn := func(row payments.Row) bool { return row.ID == contracts.PaymentID(h.id, e.Seq) }
+			line.Returnable = slicex.First(rows, isOwn)
+		}
+		if line.Slip, err = s.mayReadSlip(ctx, h, e.Seq); err != nil {
+			return err
+		}
+
+		isSealed := v.Closed || h.book.IsSealedAgainst(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}})
+		undoable := h.book.Undoable(line.Seq) && !isSealed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
-		isBuyerOrPayer := v.May.Buy || (v.May.Pay && e.MovesMoney())
+		isBuyerOrPayer := v.May.Buy || (v.May.Pay && e.IsOfPayer())
 
 		line.Reverse = undoable && (isBuyerOrPayer || (e.Work != nil && h.canRecordService(e.Work.Community)))
 		if undoable && isClosedSmall(h.kase, h.closesTasks) {

@@ -49,6 +49,10 @@ func (s *Service) checkEntryAgainstCase(ctx context.Context, contract visibleCon
 	if kase.Number == "" || slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
+	if e.BankReturn != nil { // the bank does not wait for the case
+		e.Reopens = isArchived(book, kase, contract.closesTasks)
+		return nil
+	}
 	// it moves no money, and the last payment may have closed the case
 	if e.Review != nil && book.Postpones(e.Review.Seq) {
 		return nil
@@ -88,7 +92,7 @@ func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
 	book := contract.book
 	kase := contract.kase
 	closesTasks := contract.closesTasks
-	archived := isArchived(book, kase, closesTasks)
+	archived := isArchived(book, kase, closesTasks) || book.IsSealedAgainst(e)
 	closed := isClosedSmall(kase, closesTasks) && !book.FollowsCase()
 	if e.Void != nil && (closed || (kase.State == procedure.Completed && closesTasks && !archived)) {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,

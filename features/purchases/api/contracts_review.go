@@ -39,7 +39,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if b.Case != "" && first.Demands != "" {
 		title = "登记与审批不一致的内容"
 	}
-	if first.WriteOff != nil || b.ConcernsAlreadyPaid(r.Seq) {
+	if first.IsReviewedByName() || b.ConcernsAlreadyPaid(r.Seq) {
 		title = first.What()
 	}
 

@@ -41,6 +41,8 @@ type ContractEntry struct {
 	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
 
 	AlreadyPaid *contracts.Payment `json:"already_paid,omitempty" doc:"money that finance has paid although it would be refused as a payment. It counts as paid, is listed for auditors, and bars further payments until the head has reviewed it"`
+
+	bankReturn *contracts.BankReturn // reported through the route for all payments
 }
 
 func (e ContractEntry) countSetFields() (n int) {
@@ -61,6 +63,7 @@ func (e ContractEntry) countSetFields() (n int) {
 		e.Reduction != nil,
 		e.WriteOff != nil,
 		e.AlreadyPaid != nil,
+		e.bankReturn != nil,
 	} {
 		if there {
 			n++
@@ -290,12 +293,16 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 	return err
 }
 
-// writeContract adds an entry to a contract's book (see attemptEntry), serialised with other writes to the
-// buyer's purchases.
 func (s *Service) writeContract(
 	ctx context.Context, in *rest.IDBody[ContractEntry],
 ) (*rest.Reply[ContractView], error) {
-	h, err := s.loadContract(ctx, in.ID)
+	return s.writeEntry(ctx, in.ID, in.Body)
+}
+
+// writeEntry adds an entry to a contract's book (see attemptEntry), serialised with other writes to the
+// buyer's purchases.
+func (s *Service) writeEntry(ctx context.Context, id string, request ContractEntry) (*rest.Reply[ContractView], error) {
+	h, err := s.loadContract(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -303,18 +310,19 @@ func (s *Service) writeContract(
 		if err := purchasing.ClaimPurchases(ctx, h.book.Unit); err != nil {
 			return nil, err
 		}
-		return s.attemptEntry(ctx, in)
+		return s.attemptEntry(ctx, id, request)
 	})
 }
 
 // attemptEntry checks the user's right and the entry, computes its payment deadline, appends it, requests any review or
-// amendment that it needs, and closes the task that has waited for it. It is one attempt of writeContract.
-func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntry]) (*rest.Reply[ContractView], error) {
-	contract, err := s.loadContract(ctx, in.ID)
+// amendment that it needs, and closes the task that has waited for it. It is one attempt of writeEntry.
+func (s *Service) attemptEntry(
+	ctx context.Context, id string, request ContractEntry,
+) (*rest.Reply[ContractView], error) {
+	contract, err := s.loadContract(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	request := in.Body
 	entry := request.toEntry(requestKey(ctx))
 
 	by, err := s.findEntryActor(ctx, contract, entry)
@@ -339,7 +347,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		return nil, err
 	}
 	entry.HeldDays = contract.book.HeldDays()
-	book, err := s.appendEntry(ctx, in.ID, by, contract.book.Terms, entry)
+	book, err := s.appendEntry(ctx, id, by, contract.book.Terms, entry)
 	if err != nil {
 		return nil, err
 	}
@@ -351,7 +359,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 	if request.Review != nil && contract.closesTasks { // the reviewer holds none of the case's tasks
 		s.Cases.EndReadyTasks(ctx, contract.kase.Number)
 	}
-	return s.getContract(ctx, &in.IDPath)
+	return s.getContract(ctx, &rest.IDPath{ID: id})
 }
 
 // toEntry returns the ledger entry that the request asks for. The two share what their pointers refer to.
@@ -373,6 +381,7 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 		Review:      e.Review,
 		Reduction:   e.Reduction,
 		WriteOff:    e.WriteOff,
+		BankReturn:  e.bankReturn,
 		AlreadyPaid: e.AlreadyPaid != nil,
 	}
 }
@@ -394,7 +403,7 @@ func (s *Service) findEntryActor(
 		}
 	case subject.Work != nil:
 		by, may = contract.serviceRecorder, contract.may.Serve
-	case subject.MovesMoney():
+	case subject.IsOfPayer():
 		by, may = contract.payer, contract.may.Pay
 	case entry.Review != nil:
 		if by, may, err = s.reviewActor(ctx, contract, entry.Review.Seq); err != nil {
@@ -406,7 +415,7 @@ func (s *Service) findEntryActor(
 		}
 		if !may && contract.book.NeedsHead(entry.Review.Seq) {
 			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code,
-				"核销、转追偿和延后付款期限，由街道负责人或区政府办复核。")
+				"退票、核销、转追偿和延后付款期限，由街道负责人或区政府办复核。")
 		}
 	default:
 		by, may = contract.buyer, contract.may.Buy
@@ -434,6 +443,11 @@ func (s *Service) checkAndCompleteEntry(
 
 	if request.Review != nil {
 		if err := s.checkReviewEntry(ctx, contract, *request.Review, entry); err != nil {
+			return err
+		}
+	}
+	if entry.BankReturn != nil && !isRepeatedEntry(contract.book, *entry) {
+		if _, err := s.Cases.UsableFiles(ctx, []string{entry.BankReturn.Slip}); err != nil {
 			return err
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/clock"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
@@ -60,7 +61,7 @@ type Service struct {
 	requiredNotices cases.Cache[[]record.Notice]            // likewise
 	signedContracts cases.Cache[*purchasing.SignedContract] // likewise
 	examinedHolds   cases.Cache[bool]                       // likewise
-	runningBooks    cases.Cache[*contracts.Book]            // keyed by contract; a book has its own version in Head
+	books           cases.Cache[*contracts.Book]            // keyed by contract; a book has its own version in Head
 	notified        atomic.Pointer[notifyProgress]          // the progress after the last run of NotifySuppliers
 	uploads         uploads
 	examined        cases.Cache[committee.File] // keyed by blob key, because a report is checked whenever typing pauses
@@ -80,6 +81,7 @@ func (s *Service) Module() module.Module {
 	return module.Module{
 		Name:         moduleName,
 		Duties:       s.dutySources(),
+		Payments:     []payments.Source{bookPayments{s}},
 		Routes:       s.routes(),
 		SendExternal: s.sendMessage,
 		Documents:    s.documentSource().Kinds(),
@@ -124,6 +126,7 @@ type Reader interface {
 	Manned(ctx context.Context, h procedure.Holder, day string) (bool, error)
 	Holders(ctx context.Context, q record.HolderQuery) ([]procedure.Holder, error)
 	PostsOf(ctx context.Context, user, day string) ([]record.Post, error)
+	Attachment(ctx context.Context, id string) (record.Attachment, error)
 	Attachments(ctx context.Context, ids []string) ([]record.Attachment, error)
 	// Calendar returns a version of the calendar. The empty version means the current one.
 	Calendar(ctx context.Context, version string) (*calendar.Calendar, error)
@@ -133,6 +136,7 @@ type Reader interface {
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
+	CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error)
 	Command(ctx context.Context, id string) (record.Command, error)
 	DoubtedAnswers(ctx context.Context, number string) ([]record.DoubtedAnswer, error)
 	Events(ctx context.Context, number string, afterSeq int64, limit int) ([]procedure.Event, error)

@@ -67,10 +67,10 @@ func (s *Service) loadRunningContracts(
 	return running, errors.Join(unread, err)
 }
 
-// loadCachedBook returns the book of an unfinished contract, and reads its entries only if there are new ones. The book
+// loadCachedBook returns the book of a listed contract, and reads its entries only if there are new ones. The book
 // is shared, so the caller must not change it.
 func (s *Service) loadCachedBook(ctx context.Context, c contracts.Summary) (*contracts.Book, error) {
-	return s.runningBooks.Load(ctx, s.Clock.Now(), c.ID, c.Head, func() (*contracts.Book, error) {
+	return s.books.Load(ctx, s.Clock.Now(), c.ID, c.Head, func() (*contracts.Book, error) {
 		return s.Contracts.Contract(ctx, c.ID)
 	})
 }

@@ -99,7 +99,7 @@ func remindsOf(t record.Task, o contracts.Obligation) bool {
 
 // listMoneyAskedBy returns the obligations to pay or recover money that the task t asks for. A payment task asks for
 // those that are due on its own day or, if there are none, for those that are due first. In that choice, a payment that
-// is owed again after a reversal comes last, because its own task has ended.
+// is owed again after a reversal or a return comes last, because its own task has ended.
 func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []contracts.Obligation {
 	money := slicex.Filter(all, func(o contracts.Obligation) bool {
 		return o.Kind == contracts.ToPay || o.Kind == contracts.ToRecover
@@ -125,7 +125,9 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 		return own
 	}
 
-	unreversed := slicex.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil })
+	unreversed := slicex.Filter(money, func(o contracts.Obligation) bool {
+		return o.Cause.Undo == nil && o.Cause.Review == nil
+	})
 	if len(unreversed) > 0 {
 		money = unreversed
 	}

@@ -84,6 +84,8 @@ func (s *Service) routes() []rest.Route {
 			Described("accounts 各账户合计恒为零；lines 为全部登记记录，只增不改，有误的通过 undo 冲销。"),
 		rest.Get("/contracts/{id}/xlsx", "contractXLSX", access.Sees, "下载合同的节点、办理记录和资金明细",
 			rest.Bind(s.exportContract)),
+		rest.Get("/contracts/{id}/slips/{seq}", "contractSlip", access.Sees, "下载退票回单", rest.Bind(s.downloadSlip)).
+			Described("回单载有账号，仅限付款岗位、复核人和审计人员下载。"),
 		rest.Get("/contracts/{id}/release", "contractRelease", access.Sees, "合同的开放数据（OCDS 1.1）",
 			rest.Bind(s.contractRelease)).
 			Described("开放合同数据标准 1.1 的一个 release package，仅含最新的一个 release，不含经办人姓名。"),

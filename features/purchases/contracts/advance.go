@@ -111,9 +111,10 @@ func (b *Book) entitlement() (fen int64) {
 
 // setOffAdvance limits what the milestones are owed to the unpaid part of the entitlement, and posts the difference
 // under the entry number seq. Accepted work is paid before an advance. Money that was entered as already paid is set
-// off in the same way, also under a grant.
+// off in the same way, also under a grant, and so is what the bank has returned.
 func (b *Book) setOffAdvance(seq int) {
-	hasNothingToSetOff := b.Channel == rules.Grant && !slices.ContainsFunc(b.Entries, isAlreadyPaid)
+	departsFromSchedule := func(e Entry) bool { return e.AlreadyPaid || b.confirmsBankReturn(e) }
+	hasNothingToSetOff := b.Channel == rules.Grant && !slices.ContainsFunc(b.Entries, departsFromSchedule)
 	if hasNothingToSetOff || b.Void || len(b.Stages) == 0 {
 		return
 	}

@@ -100,6 +100,7 @@ func Fold(entries []Entry) (*Book, error) {
 		lateness: lateness{
 			setBy:       map[milestoneDay]Entry{},
 			postponedBy: map[int]postponement{},
+			payAgainBy:  map[int]calendar.Date{},
 			acceptBy:    map[calendar.Date]calendar.Date{},
 		},
 	}
@@ -156,6 +157,9 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), ofDay)
 		b.markDatedBack(&e, len(ofDay) > 0)
 	}
+	if e.BankReturn != nil {
+		b.markBankReturn(&e)
+	}
 	if e.Refund != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.earlyRefundDoubts(*e.Refund))
 	}
@@ -187,6 +191,7 @@ func (e Entry) repeats(o Entry) bool {
 	e.Backfilled = o.Backfilled
 	e.DoubtedInCase = o.DoubtedInCase
 	e.Restates = o.Restates
+	e.Reopens = o.Reopens
 	e.Warnings = o.Warnings
 	e.Gross = o.Gross
 	e.Said = o.Said
@@ -219,6 +224,8 @@ func (b *Book) apply(e Entry) {
 		b.applyPayment(e.Seq, *e.Payment)
 	case e.Undo != nil:
 		b.reverse(e.Seq, b.Subject(e))
+	case b.confirmsBankReturn(e):
+		b.applyBankReturn(e.Seq, *b.findConfirmedReturn(e))
 	case e.Void != nil:
 		b.Void = true
 		for _, p := range slices.Clone(b.Postings) {
@@ -328,10 +335,19 @@ func (b *Book) applyPayment(seq int, p Payment) {
 	s.PayBy = b.nextPaymentDeadline(p.Milestone, s.Paid)
 }
 
-// nextPaymentDeadline returns the deadline of a milestone's first acceptance that the sum paid does not cover, or zero
+// nextPaymentDeadline returns the day by which a milestone must be paid further, or zero if nothing is owed.
+func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
+	day := b.findAgreedDeadline(milestone, paid)
+	if day.IsZero() {
+		return day
+	}
+	return calendar.Later(day, b.payAgainBy[milestone])
+}
+
+// findAgreedDeadline returns the deadline of a milestone's first acceptance that the sum paid does not cover, or zero
 // if nothing is owed. An advance is due on its own day. Once the final sum is fixed, advances and grants have the
 // deadline of that sum.
-func (b *Book) nextPaymentDeadline(milestone int, paid int64) calendar.Date {
+func (b *Book) findAgreedDeadline(milestone int, paid int64) calendar.Date {
 	switch s := b.Stages[milestone-1]; {
 	case paid >= s.Accepted:
 		return calendar.Date{}
@@ -389,8 +405,8 @@ func (b *Book) Refund(kind BondKind) Refund {
 // Returned returns the day on which a deposit was refunded, or zero while it is held.
 func (b *Book) Returned(kind BondKind) calendar.Date { return b.Refund(kind).Day }
 
-// Finished reports whether everything is accepted, paid and given back, and money already paid has been reviewed.
+// Finished reports whether everything is accepted, paid and given back, and no money that moved awaits its review.
 func (b *Book) Finished() bool {
 	isSettled := b.IsAllJudged() && b.Balances[Owed] == 0 && b.Balances[Held] == 0 && b.Overpayment() == 0
-	return isSettled && (b.Void || !b.awaitsReviewOfPaid())
+	return isSettled && (b.Void || (!b.awaitsReviewOfPaid() && !b.awaitsReviewOfBankReturn()))
 }

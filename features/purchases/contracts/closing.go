@@ -129,7 +129,7 @@ func (b *Book) EntryTitle(e Entry) string {
 		return "复核付款期限"
 	case e.Review != nil && b.IsAgreement(e.Review.Seq):
 		return "复核合同"
-	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil:
+	case e.Review != nil && b.Entries[e.Review.Seq-1].IsReviewedByName():
 		return "复核" + b.Entries[e.Review.Seq-1].What()
 	}
 	return e.What()

@@ -86,12 +86,14 @@ func (b *Book) IsAgreement(seq int) bool {
 		(e.Pending && (e.Acceptance != nil || e.Settlement != nil))
 }
 
-// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a write-off
-// or a postponement.
+// NeedsHead reports whether the head of the street reviews an entry, and not any colleague: an agreement, a
+// postponement, a write-off or a return of the bank.
 func (b *Book) NeedsHead(seq int) bool {
-	return b.IsAgreement(seq) || b.Postpones(seq) ||
-		(seq > Registration && seq <= len(b.Entries) && b.Entries[seq-1].WriteOff != nil)
+	return b.IsAgreement(seq) || b.Postpones(seq) || (b.HasEntry(seq) && b.Entries[seq-1].IsReviewedByName())
 }
+
+// IsReviewedByName reports whether an entry is a write-off or a return of the bank, whose review bears its name.
+func (e Entry) IsReviewedByName() bool { return e.WriteOff != nil || e.BankReturn != nil }
 
 // isRefusedGround reports whether the reviewer has refused an entry itself, and not just the day that it postpones.
 func (b *Book) isRefusedGround(e Entry) bool { return e.Pending && b.isRefused(e.Seq) }

@@ -12,8 +12,8 @@ type DayOff struct {
 	Next calendar.Date `json:"next"`
 }
 
-// FindDaysOff returns the days off on which e makes an advance or a repayment due under the terms t. Other entries
-// state their own last day. A grant's first instalment has its period in the case.
+// FindDaysOff returns the days off on which e makes an advance, a repayment or a returned payment due under the terms
+// t. Other entries state their own last day. A grant's first instalment has its period in the case.
 func (e Entry) FindDaysOff(t Terms, cal *calendar.Calendar) (list []DayOff) {
 	note := func(day calendar.Date) {
 		if day.Valid() && !cal.IsWorkday(day) {
@@ -30,6 +30,8 @@ func (e Entry) FindDaysOff(t Terms, cal *calendar.Calendar) (list []DayOff) {
 		}
 	case e.Supplement != nil && e.Supplement.Milestone.Advance:
 		note(e.Supplement.Milestone.Due)
+	case e.BankReturn != nil:
+		note(e.BankReturn.Day.AddDays(t.PayWithin))
 	case e.Reduction != nil:
 		note(e.Reduction.Signed.AddDays(t.PayWithin))
 	}

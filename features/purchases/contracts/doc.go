@@ -16,9 +16,9 @@
 //     loads the legal limits. irregular.go finds the rules that an accepted entry has broken, and warned_payment.go
 //     reports such an entry or a doubtful payment.
 //   - Money: ledger.go has the double-entry accounts, advance.go sets off an advance, budget.go adds budget, and
-//     closing.go fixes the final sum. years.go adds up the payments of each year.
-//   - Entries with rules of their own: reversal.go, reduction.go, termination.go, write_off.go, already_paid.go, and
-//     grant.go for the settlement of a grant.
+//     closing.go fixes the final sum. years.go adds up the payments of each year, and payments.go lists them.
+//   - Entries with rules of their own: reversal.go, reduction.go, termination.go, write_off.go, already_paid.go,
+//     bank_return.go, and grant.go for the settlement of a grant.
 //   - Review by a second person: confirmation.go says when it is needed. departure.go and signed_times.go find where an
 //     entry gives more money or time than was approved.
 //   - Deadlines: obligations.go derives what the buyer still has to do, and lateness.go finds what was late. See also

@@ -34,6 +34,7 @@ type Entry struct {
 	Review      *Review      `json:"review,omitempty"`
 	Reduction   *Reduction   `json:"reduction,omitempty"`
 	WriteOff    *WriteOff    `json:"write_off,omitempty"`
+	BankReturn  *BankReturn  `json:"bank_return,omitempty"`
 
 	// AlreadyPaid marks a Payment that finance has made although the book would refuse it: see already_paid.go.
 	AlreadyPaid bool `json:"already_paid,omitempty"`
@@ -67,6 +68,8 @@ type Entry struct {
 	DoubtedInCase bool `json:"doubted_in_case,omitempty"`
 	// Restates marks an entry that changes what the contract's case had already taken over. The case must record it.
 	Restates bool `json:"corrects,omitempty"`
+	// Reopens marks a BankReturn in a book that was archived: see Book.IsSealedAgainst.
+	Reopens bool `json:"reopens,omitempty"`
 	// Kept are the days of payment that a registration takes over from the void books of the same contract.
 	Kept []KeptDay `json:"kept,omitempty"`
 	// DaysOff are those of its days of payment that the calendar has moved: see FindDaysOff.
@@ -202,6 +205,8 @@ func (e Entry) What() string {
 		return "支付"
 	case e.Undo != nil:
 		return "冲销"
+	case e.BankReturn != nil:
+		return "退票"
 	case e.Void != nil:
 		return "作废"
 	case e.Supplement != nil:
@@ -255,6 +260,9 @@ func (e Entry) IsAmendment() bool {
 
 // MovesMoney reports whether an entry records money that has left or reached the buyer.
 func (e Entry) MovesMoney() bool { return e.isPaymentOrReturn() || e.Refund != nil }
+
+// IsOfPayer reports whether a cashier may make and reverse an entry.
+func (e Entry) IsOfPayer() bool { return e.MovesMoney() || e.BankReturn != nil }
 
 func isBlank(text string) bool { return strings.TrimSpace(text) == "" }
 

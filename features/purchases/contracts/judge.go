@@ -48,6 +48,8 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 		return b.checkPayment(*e.Payment, today)
 	case e.Undo != nil:
 		return b.checkUndo(*e.Undo)
+	case e.BankReturn != nil:
+		return b.checkBankReturn(*e.BankReturn, today)
 	case e.Supplement != nil:
 		return b.checkSupplement(*e.Supplement, l, today)
 	case e.Change != nil:

@@ -56,7 +56,8 @@ type lateness struct {
 	postponedBy map[int]postponement
 	acceptBy    map[calendar.Date]calendar.Date // the last day to accept work, by the day on which it is due
 	heldDays    []HeldDay
-	holds       purchasing.Holds // set by UnderHolds
+	holds       purchasing.Holds      // set by UnderHolds
+	payAgainBy  map[int]calendar.Date // by milestone, the last day to repeat a timely payment that came back
 }
 
 // applyWithLateness applies e, and notes the days that it takes away, postpones or meets late. Stage.PayBy remains the

@@ -27,7 +27,7 @@ type Obligation struct {
 	Kind      ObligationKind
 	Of        string // tells it from others of its kind: the milestone's number, or the kind of deposit
 	Title     string // the title, without the sum
-	Milestone string // the name of the one that is to be accepted
+	Milestone string // the name of the one that is to be paid or accepted
 	Fen       int64
 	Day       calendar.Date
 	Ends      calendar.Date // the last day of the work that is to be accepted
@@ -49,14 +49,15 @@ func (b *Book) Obligations() (list []Obligation) {
 		number := strconv.Itoa(i + 1)
 		if owed := s.Accepted - s.Paid; owed > 0 && b.isPayable(i) {
 			list = append(list, Obligation{
-				Kind:    ToPay,
-				Of:      number,
-				Title:   "支付“" + s.Name + "”",
-				Fen:     owed,
-				Day:     s.PayBy,
-				Advance: s.Advance,
-				Cause:   b.findLastCause(i + 1),
-				Review:  b.findBlockingReview(i + 1),
+				Kind:      ToPay,
+				Of:        number,
+				Title:     "支付“" + s.Name + "”",
+				Milestone: s.Name,
+				Fen:       owed,
+				Day:       s.PayBy,
+				Advance:   s.Advance,
+				Cause:     b.findLastCause(i + 1),
+				Review:    b.findBlockingReview(i + 1),
 			})
 		}
 		if !s.Settled() {
@@ -108,12 +109,12 @@ func (b *Book) newAcceptanceObligation(milestone int) Obligation {
 }
 
 // findLastCause returns the last acceptance of a milestone or reversal of its acceptance or payment, or else
-// the registration.
+// the registration. The confirmation of a return reverses its payment.
 func (b *Book) findLastCause(milestone int) Entry {
 	last := b.Entries[0]
 	for _, e := range b.Entries {
-		subject := b.Subject(e)
-		isCause := subject.Acceptance != nil || (e.Undo != nil && subject.Payment != nil)
+		subject := b.findAffected(e)
+		isCause := subject.Acceptance != nil || (subject.Seq != e.Seq && subject.Payment != nil)
 		if isCause && subject.milestoneNumber() == milestone {
 			last = e
 		}

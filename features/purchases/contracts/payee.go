@@ -50,8 +50,14 @@ func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 // last four characters.
 func (p Payment) describePayee() string {
 	text := labelledSentence("发票 ", p.Invoice) + labelledSentence("收款单位：", p.Payee)
-	if account := []rune(identity.FoldReference(p.Account)); len(account) > 0 {
-		text += "收款账号尾号 " + string(account[max(len(account)-4, 0):]) + "。"
+	return text + labelledSentence("收款账号", AbridgeAccount(p.Account))
+}
+
+// AbridgeAccount returns what those who may not pay read of a bank account: its last four characters.
+func AbridgeAccount(account string) string {
+	folded := []rune(identity.FoldReference(account))
+	if len(folded) == 0 {
+		return ""
 	}
-	return text
+	return "尾号 " + string(folded[max(len(folded)-4, 0):])
 }

@@ -87,7 +87,8 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 	all := []ocdsTransaction{}
 	for _, e := range b.Entries {
 		var t ocdsTransaction
-		switch s := b.Subject(e); {
+		s := b.findAffected(e)
+		switch {
 		case s.Payment != nil:
 			t = ocdsTransaction{
 				ID:    fmt.Sprint(s.Seq),
@@ -108,7 +109,7 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 			continue
 		}
 
-		if e.Undo != nil {
+		if s.Seq != e.Seq {
 			t.ID = t.ID + "-reversal"
 			t.Date = releaseTime(e.At)
 			t.Value.Amount = -t.Value.Amount
@@ -224,7 +225,9 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 // releaseTag returns the OCDS tag of an entry, or "" if the entry does not change the open data.
 func (b *Book) releaseTag(e Entry) string {
 	switch subject := b.Subject(e); {
-	case subject.Work != nil || subject.Fund != nil || subject.Review != nil || subject.WriteOff != nil:
+	case b.confirmsBankReturn(e):
+		return "implementationUpdate"
+	case subject.Work != nil || subject.Fund != nil || subject.Review != nil || subject.IsReviewedByName():
 		return ""
 	case e.Agreed != nil:
 		return "contract"

@@ -45,6 +45,7 @@ func (b *Book) Undoable(seq int) bool {
 	return e.Agreed == nil &&
 		e.Undo == nil &&
 		e.Review == nil &&
+		(e.BankReturn == nil || b.AwaitsReview(seq)) &&
 		((e.Fund == nil && e.WriteOff == nil) || !b.isRefused(seq))
 }
 
@@ -54,6 +55,7 @@ func (b *Book) isInFinalSum(e Entry) bool {
 		e.Seq < b.closing.seq &&
 		e.Work == nil &&
 		e.Refund == nil &&
+		e.BankReturn == nil &&
 		(e.Fund == nil || !b.AwaitsReview(e.Seq))
 }
 
@@ -96,10 +98,17 @@ func (b *Book) checkUndo(u Undo) error {
 	return nil
 }
 
+// recovers reports whether an entry settles an overpayment.
+func (b *Book) recovers(e Entry) bool {
+	return e.Return != nil || (e.WriteOff != nil && !b.isRefused(e.Seq))
+}
+
 // dependsOn reports whether a later entry makes no sense without an earlier one.
 func (b *Book) dependsOn(later, e Entry) bool {
-	recovers := later.Return != nil || (later.WriteOff != nil && !b.isRefused(later.Seq))
+	recovers := b.recovers(later)
 	switch {
+	case later.BankReturn != nil:
+		return later.BankReturn.Seq == e.Seq && b.AwaitsReview(later.Seq)
 	case recovers && (e.Acceptance != nil || e.Reduction != nil || e.Settlement != nil || e.Termination != nil):
 		return true
 	case recovers && e.Payment != nil:
@@ -173,12 +182,7 @@ func (b *Book) reverse(seq int, e Entry) {
 	case e.Fund != nil:
 		b.Funds = b.grantedFunds()
 	case e.Settlement != nil || e.Termination != nil:
-		b.Stages = b.closing.before
-		b.Freed = 0
-		b.closing = nil
-		for i := range b.Stages {
-			b.recountWork(i + 1)
-		}
+		b.reopenFinalSum()
 	case e.Work != nil:
 		b.recountWork(e.Work.Milestone)
 	case e.Change != nil:
@@ -199,6 +203,23 @@ func (b *Book) reverse(seq int, e Entry) {
 		s := &b.Stages[e.Payment.Milestone-1]
 		s.Paid -= e.Payment.Fen
 		s.PayBy = b.nextPaymentDeadline(e.Payment.Milestone, s.Paid)
+	}
+}
+
+// reopenFinalSum restores the milestones as they were before the final sum, apart from the service records and the
+// returns of the bank since then.
+func (b *Book) reopenFinalSum() {
+	closed := b.Stages
+	b.Stages = b.closing.before
+	b.Freed = 0
+	b.closing = nil
+
+	for i := range b.Stages {
+		b.recountWork(i + 1)
+		if s := &b.Stages[i]; s.Paid != closed[i].Paid {
+			s.Paid = closed[i].Paid
+			s.PayBy = b.nextPaymentDeadline(i+1, s.Paid)
+		}
 	}
 }
 

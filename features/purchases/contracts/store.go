@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 )
 
@@ -35,7 +36,7 @@ type Summary struct {
 	Backfilled  bool          `json:"backfilled,omitempty" doc:"whether a payment or an acceptance was entered after its deadline with a day within it (事后补录)"`
 	WasLate     bool          `json:"was_late" required:"false" doc:"a day had passed when it was met or moved"`
 
-	Head string `json:"-"` // see Book.Head; set only in the list of unfinished contracts
+	Head string `json:"-"` // see Book.Head; set only in lists from the store
 }
 
 // IsInForceFor reports whether this is the contract in force of the case with that number.
@@ -114,6 +115,8 @@ type Store interface {
 	// UnfinishedContracts returns the contracts that are neither finished nor void: those of a case, or with "" all.
 	// It names those that cannot be read as bad items, and returns the others.
 	UnfinishedContracts(ctx context.Context, number string) ([]Summary, error)
+	// ContractsWithPayments returns the contracts of f's units and case that may have rows from its first day on.
+	ContractsWithPayments(ctx context.Context, f payments.Filter) ([]Summary, error)
 	// VoidContracts returns the void contracts of a buyer.
 	VoidContracts(ctx context.Context, unit string) ([]Summary, error)
 	// OpenDataPrefix returns the ocid prefix of a district; empty: none is set.

@@ -36,6 +36,7 @@ const (
 	CodeMoved     = "contract.moved"     // the request's key was used for another entry
 
 	CodeAlreadyPaid = "contract.already_paid" // a finding: money was entered as already paid, or that was reversed
+	CodeBankReturn  = "contract.bank_return"  // a finding: the bank is reported to have sent a payment back
 )
 
 // Terms is what buyer and provider have agreed.

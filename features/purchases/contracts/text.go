@@ -33,6 +33,8 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。",
 			on(entry.Payment.Day), yuan(entry.Payment.Fen), stage(entry.Payment.Milestone), entry.Payment.Voucher) +
 			entry.Payment.describePayee()
+	case entry.BankReturn != nil:
+		return b.describeBankReturn(*entry.BankReturn)
 	case entry.Void != nil:
 		return "登记作废：" + entry.Void.Why
 	case entry.Undo != nil && b.Subject(entry).Return != nil:
@@ -59,9 +61,9 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 		return fmt.Sprintf("复核同意按第 %d 笔的日期计算是否逾期。%s", entry.Review.Seq, entry.Review.Why)
 	case b.isReviewOfDay(entry):
 		return fmt.Sprintf("复核不同意按第 %d 笔的日期计算是否逾期：%s", entry.Review.Seq, entry.Review.Why)
-	case entry.Review != nil && b.Entries[entry.Review.Seq-1].WriteOff != nil && entry.Review.Approved:
+	case entry.Review != nil && b.Entries[entry.Review.Seq-1].IsReviewedByName() && entry.Review.Approved:
 		return fmt.Sprintf("复核同意第 %d 笔%s。", entry.Review.Seq, b.Entries[entry.Review.Seq-1].What())
-	case entry.Review != nil && b.Entries[entry.Review.Seq-1].WriteOff != nil:
+	case entry.Review != nil && b.Entries[entry.Review.Seq-1].IsReviewedByName():
 		return fmt.Sprintf("复核不同意第 %d 笔%s：%s",
 			entry.Review.Seq, b.Entries[entry.Review.Seq-1].What(), entry.Review.Why)
 	case entry.Review != nil && entry.Review.Seq == Registration && entry.Review.Approved:

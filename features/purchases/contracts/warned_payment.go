@@ -15,11 +15,13 @@ import (
 // other kinds are reported in the same list.
 
 // isListedByItself reports whether an entry is listed even if it pays nothing out.
-func (e Entry) isListedByItself() bool { return e.Backfilled || DescribeIrregular(e.Warnings) != "" }
+func (e Entry) isListedByItself() bool {
+	return e.Backfilled || e.BankReturn != nil || DescribeIrregular(e.Warnings) != ""
+}
 
 // WarnedPayment returns an entry of the contract id for the list of warned payments, or nil. An entry is listed if it
-// pays money out and has raised a doubt, is irregular, or is backfilled. For a payment, the doubts about the
-// acceptances of its milestone and about a settlement count too, unless they are listed already.
+// pays money out and has raised a doubt, is irregular or backfilled, or is a return of the bank. For a payment, the
+// doubts about the acceptances of its milestone and about a settlement count too, unless they are listed already.
 func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 	doubts, what := e.Warnings, b.EntryTitle(e)
 	switch {

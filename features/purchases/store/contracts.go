@@ -11,6 +11,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/notify"
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
@@ -29,7 +30,12 @@ type contractRow struct {
 	Signed  string
 	Summary string
 	Head    string // the chain of the last entry
+	// RowsUntil is the last day of its rows in the list of payments, or noLastDay.
+	RowsUntil string
 }
+
+// noLastDay sorts after every day.
+const noLastDay = "9999-12-31"
 
 func (contractRow) TableName() string { return "contracts" }
 
@@ -86,6 +92,18 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 	return list, err
 }
 
+// ContractsWithPayments returns the contracts of the filter's units and case that may have rows from its first day on.
+func (r *Reader) ContractsWithPayments(ctx context.Context, f payments.Filter) ([]contracts.Summary, error) {
+	q := r.db.Read(ctx).Where("rows_until >= ?", f.From.String())
+	if len(f.Units) > 0 {
+		q = q.Where("unit IN ?", f.Units)
+	}
+	if f.Case != "" {
+		q = q.Where("summary LIKE ?", summaryOfCase(f.Case))
+	}
+	return r.listSummaries(ctx, q, "the contracts with payments")
+}
+
 // VoidContracts returns the void contracts of a buyer.
 func (r *Reader) VoidContracts(ctx context.Context, unit string) ([]contracts.Summary, error) {
 	q := r.db.Read(ctx).Where(`unit = ? AND summary LIKE `+summaryVoid, unit).Order("number")
@@ -95,6 +113,7 @@ func (r *Reader) VoidContracts(ctx context.Context, unit string) ([]contracts.Su
 func (r *Reader) listSummaries(ctx context.Context, q *gorm.DB, what string) ([]contracts.Summary, error) {
 	return db.List(q, what, func(row contractRow) (contracts.Summary, error) {
 		summary, err := r.readSummary(ctx, row)
+		summary.Head = row.Head
 		return summary, db.Wrap(err, row.name())
 	})
 }
@@ -264,7 +283,10 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		return err
 	}
 
-	row.Signed = b.Signed.String()
+	row.Signed, row.RowsUntil = b.Signed.String(), noLastDay
+	if day, isKnown := b.LastDayOfRows(); isKnown {
+		row.RowsUntil = day.String()
+	}
 	if b.Void {
 		row.Number = "void " + row.ID // the number may be used again
 	}
@@ -275,6 +297,12 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 	row.Head = chainHash(head, body)
 	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
 		return fmt.Errorf("write into a contract: %w", err)
+	}
+
+	if last.BankReturn != nil {
+		if err := store.KeepUpload(tx, last.BankReturn.Slip); err != nil {
+			return err
+		}
 	}
 
 	if payment := b.WarnedPayment(row.ID, last); payment != nil {

@@ -64,7 +64,7 @@ func TestTheTableOfEverythingBoughtEqualsARecount(t *testing.T) {
 		s.Sign(contracted, sim.Object{"advance": 40_000_00})
 		s.Enter(head, contracted, "review", sim.Object{"seq": 1, "approved": true}).Must()
 		s.Enter(clerk, contracted, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-0"}).Must()
-		s.Enter(clerk, contracted, "undo", sim.Object{"seq": 3, "why": "银行退回"}).Must()
+		s.Enter(clerk, contracted, "undo", sim.Object{"seq": 3, "why": "凭证号写错"}).Must()
 		s.Enter(clerk, contracted, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-1"}).Must()
 		s.SignYear(nil)
 		check()
@@ -148,7 +148,7 @@ func TestTheTableOfEverythingBoughtSaysWhatItDoesNotKnow(t *testing.T) {
 		otherStreet := w.Streets[1].Code
 		rows, _ = readBought(t, w.Actor(otherStreet, procedure.StreetOffice), year)
 		assert.Empty(t, rows)
-		assert.Len(t, readSheetsAs(t, w.Auditor, "/purchases.xlsx?unit="+otherStreet)[boughtSheet], 1, "only the total")
+		assert.Len(t, w.Auditor.Get("/purchases.xlsx?unit=" + otherStreet).Sheets()[boughtSheet], 1, "only the total")
 
 		rows, totals = readBought(t, w.Actor(sim.StatisticsBureau, procedure.DepartmentClerk), year)
 		assert.Empty(t, rows)
@@ -168,7 +168,7 @@ func TestACommunityIsToldThatItReadsAPartOfEverythingBought(t *testing.T) {
 		}
 
 		rows, totals := readBought(t, director, s.W.Today().Year)
-		narrowed := readSheetsAs(t, s.Clerk(), "/purchases.xlsx?unit="+communities[0].Code)
+		narrowed := s.Clerk().Get("/purchases.xlsx?unit=" + communities[0].Code).Sheets()
 
 		assert.Subset(t, totals[0], map[string]string{"类别": "可查看部分的合计", agreedHead: "300"})
 		assert.Equal(t, s.W.Streets[0].Name, rows[own.Number]["购买主体"])
@@ -308,14 +308,10 @@ func newTermsWithoutCase(s purchases.ScriptedSmall, number string, channel rules
 	}
 }
 
-func readSheetsAs(t *testing.T, by *sim.Actor, path string) map[string][]map[string]string {
-	return readSheets(t, recount{reader: reader{Actor: by}}, path)
-}
-
 // readBought returns the rows of a year's table by the number of their case or else contract, and its rows of totals.
 func readBought(t *testing.T, by *sim.Actor, year int) (rows map[string]map[string]string, totals []map[string]string) {
 	rows = map[string]map[string]string{}
-	for _, row := range readSheetsAs(t, by, fmt.Sprint("/purchases.xlsx?year=", year))[boughtSheet] {
+	for _, row := range by.Get(fmt.Sprint("/purchases.xlsx?year=", year)).Sheets()[boughtSheet] {
 		number := cmp.Or(row["办件编号"], row["合同编号"])
 		if number == "" {
 			totals = append(totals, row)
@@ -366,7 +362,7 @@ func checkBought(t *testing.T, w *sim.World, by *sim.Actor, year int) {
 	}
 
 	book := numbers{}
-	sheets := readSheetsAs(t, by, "/contracts.xlsx")
+	sheets := by.Get("/contracts.xlsx").Sheets()
 	for _, row := range sheets["合同台账"] {
 		addRow(t, book, row["签订日期"][:4], row)
 	}

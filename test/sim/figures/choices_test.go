@@ -31,7 +31,7 @@ func TestTheTableOfChoicesEqualsARecount(t *testing.T) {
 		sim.SendAnswer(c, "witness", procedure.Agree, sim.Reply{}).Must()
 		w.Observe()
 
-		sheets := readSheets(t, recount{reader: reader{Actor: director, w: w}}, "/polls/"+c.Number+"/choices.xlsx")
+		sheets := director.Get("/polls/" + c.Number + "/choices.xlsx").Sheets()
 		const areaHead = "专有部分面积（平方米）"
 		heads, areas := map[string]int{}, map[string]int{}
 		for i, choice := range []string{"同意", "不同意", "同意", "弃权", "未表决"} {

@@ -63,7 +63,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 			}
 		}
 		check("after the Party election")
-		roster := readSheetsAs(t, e.Street, "/committees.xlsx?unit="+elections.ScriptedCommunity)
+		roster := e.Street.Get("/committees.xlsx?unit=" + elections.ScriptedCommunity).Sheets()
 		assert.Contains(t, fmt.Sprint(roster), "未查到本社区居委会的选举结果")
 
 		checkCommunityFilter(t, e)
@@ -74,7 +74,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 		e.To("2026-11-22")
 		e.Vote(11, elections.EvenVotes(11, elections.FiveWinners...))
 		check("after the count")
-		assert.Contains(t, fmt.Sprint(readSheetsAs(t, e.Street, "/committees.xlsx")), "尚未经街道备案")
+		assert.Contains(t, fmt.Sprint(e.Street.Get("/committees.xlsx").Sheets()), "尚未经街道备案")
 
 		e.Do(e.Street, "review", "agree", nil)
 		e.Do(e.Street, "handover", "submit", nil)
@@ -239,7 +239,7 @@ func recountCommittees(party, residents *sim.Case) numbers {
 func (a audit) compareCommittees(when string, r reader, want numbers) {
 	a.compare(when, "committees", want, readPage(r, "/committees").numbers)
 
-	sheets := readSheets(a.t, recount{reader: r}, "/elections.xlsx")
+	sheets := r.Get("/elections.xlsx").Sheets()
 	require.Len(a.t, sheets["党组织"], 1, when)
 	unknownOf := map[string]string{
 		"party":     "party_open",

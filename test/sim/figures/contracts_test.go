@@ -55,7 +55,7 @@ func TestContractExportsEqualARecountOfTheEntries(t *testing.T) {
 		w.Advance(sim.AtHour(day, 10))
 		enter(clerk, "acceptance", acceptFor(90_000_00))
 		enter(clerk, "payment", sim.Object{"milestone": 2, "fen": 20_000_00, "voucher": "P-2"})
-		enter(clerk, "undo", sim.Object{"seq": 5, "why": "银行退回"})
+		enter(clerk, "undo", sim.Object{"seq": 5, "why": "凭证号写错"})
 		enter(clerk, "undo", sim.Object{"seq": 4, "why": "金额写错"})
 		enter(clerk, "acceptance", acceptFor(30_000_00))
 		enter(clerk, "return", sim.Object{"fen": 10_000_00, "voucher": "T-1"})
@@ -151,7 +151,7 @@ func recountContract(t *testing.T, w *sim.World, id string) numbers {
 func readContractExports(t *testing.T, r recount, id string) numbers {
 	sums := numbers{}
 	for workbook, path := range map[string]string{"all": "/contracts.xlsx", "one": "/contracts/" + id + "/xlsx"} {
-		for sheet, rows := range readSheets(t, r, path) {
+		for sheet, rows := range r.Get(path).Sheets() {
 			for _, row := range rows {
 				assert.False(t, row["节点"] == "预付款" && row["验收"] == "合格", "nobody has accepted the advance")
 				addRow(t, sums, strings.TrimSpace(fmt.Sprint(workbook, " ", sheet, " ", row["年度"])), row)

@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"gongzhi/test/filetest"
 )
 
 // This file reads the numbers of the exports.
@@ -22,23 +20,6 @@ var exportedAlterations = map[string]string{
 	"自己推后过期限":   "own_deadline",
 	"有不合规情形":    "irregular",
 	"事后补录":      "backfilled",
-}
-
-// readSheets returns the rows of each sheet, with each cell under its heading.
-func readSheets(t *testing.T, r recount, path string) map[string][]map[string]string {
-	book := filetest.OpenWorkbook(t, r.Get(path).Must().Body)
-	sheets := map[string][]map[string]string{}
-	for _, name := range book.GetSheetList() {
-		rows := filetest.Rows(t, book, name)
-		for _, cells := range rows[1:] {
-			row := map[string]string{}
-			for i, cell := range cells {
-				row[rows[0][i]] = cell
-			}
-			sheets[name] = append(sheets[name], row)
-		}
-	}
-	return sheets
 }
 
 // readCaseExports counts the rows of the exports to which the overview's totals and its table of streets lead.
@@ -55,7 +36,7 @@ func readCaseExports(t *testing.T, r recount, counted numbers, _ shownPage) (wan
 	for row, filter := range filters {
 		for _, focus := range []string{"late", "stuck", "soon"} {
 			want[row+"."+focus] = counted[row+"."+focus]
-			got[row+"."+focus] = len(readSheets(t, r, "/cases.xlsx?focus="+focus+"&"+filter)["办件"])
+			got[row+"."+focus] = len(r.Get("/cases.xlsx?focus=" + focus + "&" + filter).Sheets()["办件"])
 		}
 	}
 	return want, got
@@ -79,7 +60,7 @@ func readBoardExport(t *testing.T, r recount, _ numbers, _ shownPage) (want, got
 		want.addIf(task.isOpen(), rowOf(c.number, task.day, state, card))
 	}
 
-	for _, row := range readSheets(t, r, "/board/deadlines.xlsx")["待办"] {
+	for _, row := range r.Get("/board/deadlines.xlsx").Sheets()["待办"] {
 		got[rowOf(row["编号"], row["期限"], row["情况"], row["牌"])]++
 	}
 	return want, got
@@ -113,7 +94,7 @@ func listReportColumns() map[string]string {
 func readReportExport(t *testing.T, r recount, counted numbers, shown shownPage) (want, got numbers) {
 	got = numbers{}
 	columns := listReportColumns()
-	for sheet, rows := range readSheets(t, r, "/reports/performance.xlsx?"+r.periodQuery()) {
+	for sheet, rows := range r.Get("/reports/performance.xlsx?" + r.periodQuery()).Sheets() {
 		for _, row := range rows {
 			for heading, cell := range row {
 				value, err := strconv.Atoi(cell)

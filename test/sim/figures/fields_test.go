@@ -23,7 +23,7 @@ func TestExportedFieldsEqualARecountOfTheEvents(t *testing.T) {
 				}
 			}
 
-			for _, row := range readSheets(t, auditor, "/cases.xlsx?kind=admission&fields=true")["办件"] {
+			for _, row := range auditor.Get("/cases.xlsx?kind=admission&fields=true").Sheets()["办件"] {
 				yuan, err := strconv.ParseFloat(row["每社区经费（元）"], 64)
 				require.NoError(t, err, when)
 				got[row["编号"]] = int(math.Round(yuan * 100))

@@ -22,7 +22,7 @@ const unknownCommittees = "本平台未查到本社区党组织和居委会的�
 // compareRoster counts the rows of one reader's roster, and compares them with the recount of the events.
 func (a audit) compareRoster(when string, r reader, want numbers) {
 	got := numbers{}
-	rows := readSheets(a.t, recount{reader: r}, "/committees.xlsx")["两委花名册"]
+	rows := r.Get("/committees.xlsx").Sheets()["两委花名册"]
 	rows = slices.DeleteFunc(rows, func(row map[string]string) bool { return row["姓名"] == "" })
 	for _, row := range rows {
 		got.addIf(row["党组织职务"] != "", "parties[].people")
@@ -49,7 +49,7 @@ func (a audit) compareRoster(when string, r reader, want numbers) {
 // checkRosterReaders checks who gets the private cells, and that the exports are in the audit log.
 func checkRosterReaders(t *testing.T, e *elections.ScriptedElection) {
 	read := func(actor *sim.Actor, query string) (lines []string, caveat string) {
-		sheets := readSheets(t, recount{reader: reader{Actor: actor, w: e.W}}, "/committees.xlsx"+query)
+		sheets := actor.Get("/committees.xlsx" + query).Sheets()
 		for _, row := range sheets["两委花名册"] {
 			assert.NotEmpty(t, row["街道"])
 			assert.Equal(t, row["街道"] == "注", row["社区"] == "")
@@ -126,13 +126,13 @@ func checkDeaths(t *testing.T, e *elections.ScriptedElection) {
 
 	auditor := reader{Actor: e.W.Auditor, w: e.W}
 	var party []string
-	for _, row := range readSheets(t, recount{reader: auditor}, "/committees.xlsx")["两委花名册"] {
+	for _, row := range auditor.Get("/committees.xlsx").Sheets()["两委花名册"] {
 		if row["党组织职务"] != "" {
 			party = append(party, row["姓名"])
 		}
 	}
 	assert.Equal(t, []string{"主甲", "委乙"}, party)
-	assert.Contains(t, fmt.Sprint(readSheetsAs(t, e.Street, "/committees.xlsx")), "居委会尚缺 2 人")
+	assert.Contains(t, fmt.Sprint(e.Street.Get("/committees.xlsx").Sheets()), "居委会尚缺 2 人")
 	assert.EqualValues(t, 2, readPage(auditor, "/committees").numbers["parties[].people"])
 }
 
@@ -145,7 +145,7 @@ func checkFilingForm(t *testing.T, e *elections.ScriptedElection) {
 		form := tags.ReplaceAllString(strings.ReplaceAll(page, "</td>", "|"), "")
 		assert.Contains(t, form, "|主任|主甲|")
 
-		for _, row := range readSheets(t, recount{reader: reader{Actor: actor, w: e.W}}, "/committees.xlsx")["两委花名册"] {
+		for _, row := range actor.Get("/committees.xlsx").Sheets()["两委花名册"] {
 			if row["居委会职务"] == "" {
 				continue
 			}
@@ -169,7 +169,7 @@ func checkCommunityFilter(t *testing.T, e *elections.ScriptedElection) {
 		isOwn, query := community.Code == elections.ScriptedCommunity, "?unit="+community.Code
 		assert.Equal(t, isOwn, strings.Contains(string(e.W.Auditor.Get(list+query).Must().Body), e.Number), list+query)
 
-		sheets := readSheets(t, recount{reader: reader{Actor: e.W.Auditor, w: e.W}}, "/elections.xlsx"+query)
+		sheets := e.W.Auditor.Get("/elections.xlsx" + query).Sheets()
 		assert.Equal(t, isOwn, strings.Contains(fmt.Sprint(sheets), e.Number), query)
 		assert.Equal(t, isOwn, len(sheets["党组织"]) > 0, query)
 	}

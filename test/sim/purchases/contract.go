@@ -27,6 +27,8 @@ type ledger struct {
 	view                  contractView
 	fromSigning           bool // the signing has registered it, with the whole budget of the purchase
 	acceptances, payments []movement
+	bounced               []movement // the payments that the bank has returned
+	repayments            []movement // by the provider, below zero
 	lastVerdicts          []sim.Object
 	heard                 int
 	added, cut            int64 // by a supplement, and by an agreed reduction
@@ -72,6 +74,7 @@ type contractView struct {
 		Text              string
 		Agreement         bool
 		Warnings          []procedure.Finding
+		Returnable        struct{ ID string }
 		Pending, Reversed bool
 	}
 	Back                 int64
@@ -460,6 +463,8 @@ func (l *ledger) settle() {
 				),
 				true,
 			)
+		case w.Disturbs(20):
+			l.payAndSeeReturned(i+1, owed())
 		case w.Upset(15): // entered, and taken back
 			payment := sim.Object{"milestone": i + 1, "fen": owed(), "day": w.Today().String(), "voucher": fresh()}
 			if l.write("payment", payment, false) {
@@ -514,6 +519,9 @@ func (l *ledger) step() {
 	case w.Upset(20):
 		l.correct()
 	case w.Upset(12):
+		l.settle()
+	case l.mayCorrect() && len(l.payments) > 0 && w.Disturbs(8):
+		l.reportReturn(sim.Pick(w, l.payments))
 		l.settle()
 	case running && l.channel != "grant" && (l.rare.Take("reduction") || w.Upset(5)):
 		l.reduce()

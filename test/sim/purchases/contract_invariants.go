@@ -109,6 +109,7 @@ func (l *ledger) check() {
 	if total != 0 {
 		fail("contract.ledger", "the accounts add up to %d", total)
 	}
+	l.checkListed()
 }
 
 // voucher is the number of a payment, without its spelling.
@@ -166,6 +167,7 @@ func (l *ledger) checkClosed() {
 		l.w.Failf("contract.unsettled", l.number, "the provider keeps %d for work worth %d; finished: %t",
 			kept, l.worth(), l.view.Finished)
 	}
+	l.checkYearlyTables()
 }
 
 // verdictWords are what the notice of an acceptance must say of the items that were judged last, when these belong to

@@ -84,6 +84,7 @@ func (l *ledger) recoverOverpayment() {
 			"voucher": fmt.Sprintf("T-%d", w.Requests),
 		}, false)
 		l.returned += back
+		l.repayments = append(l.repayments, movement{day: w.Today(), fen: -back})
 		l.check()
 		return
 	}

@@ -58,6 +58,7 @@ export const keys = {
   systemHealth: ["system-health"] as const,
   board: (filter: unknown) => ["board", filter] as const,
   performance: (filter: unknown) => ["performance", filter] as const,
+  payments: (...part: unknown[]) => ["payments", ...part] as const,
   registers: (...part: unknown[]) => ["registers", ...part] as const,
   burden: (...part: unknown[]) => ["burden", ...part] as const,
   indicators: (...part: unknown[]) => ["indicators", ...part] as const,

@@ -68,6 +68,7 @@ const entries: MenuEntry[] = [
     views: [
       { key: "lists", to: "/lists", label: "清单" },
       { key: "registers", to: "/registers", label: "台账" },
+      { key: "registers", to: "/payments", label: "付款" },
       { key: "contracts", to: "/contracts", label: "合同", isLink: true },
     ],
   },

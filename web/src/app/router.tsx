@@ -58,6 +58,7 @@ const routes: RouteObject[] = [
               { path: "/reports", lazy: () => import("../features/reports/ReportsPage") },
               { path: "/burden", lazy: () => import("../features/burden/BurdenPage") },
               { path: "/registers", lazy: () => import("../features/registers/RegistersPage") },
+              { path: "/payments", lazy: () => import("../features/payments/PaymentsPage") },
               { path: "/indicators", lazy: () => import("../features/indicators/IndicatorsPage") },
               { path: "/indicators/:district/edit", lazy: () => import("../features/indicators/EditPage") },
               { path: "/ops/:id?", lazy: () => import("../features/ops/OpsPage") },

@@ -11,9 +11,9 @@ export const printQueryOptions = {
 };
 
 /** Loads a list page by page with the server's cursor. */
-export function usePages<T>(
+export function usePages<T, Extra = unknown>(
   queryKey: QueryKey,
-  read: (after: string | undefined) => Promise<Page<T>>,
+  read: (after: string | undefined) => Promise<Page<T> & Extra>,
   enabled = true,
   options: Partial<typeof printQueryOptions> = {},
 ) {
@@ -26,7 +26,8 @@ export function usePages<T>(
     getNextPageParam: (last) => last.next || undefined,
   });
   const items = useMemo(() => query.data?.pages.flatMap((p) => p.items ?? []), [query.data]);
-  return { ...query, data: items, partial: query.data?.pages[0]?.partial };
+  const first = query.data?.pages[0];
+  return { ...query, data: items, first, partial: first?.partial };
 }
 
 export type Pages<T> = ReturnType<typeof usePages<T>>;

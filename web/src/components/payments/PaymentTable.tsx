@@ -1,5 +1,5 @@
 import { Button } from "antd";
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import type { Labels, Schemas } from "../../api/types";
 import { plainDay } from "../../lib/dates";
 import { formatYuan } from "../../lib/money";
@@ -12,25 +12,22 @@ export const paymentStates: Labels<PaymentRow["state"]> = { due: "待发放", pa
 
 const tags: Labels<PaymentRow["state"]> = { due: "tag-yellow", paid: "tag-accent", returned: "tag-red" };
 
-interface Props<R> {
-  rows: R[];
-  /** Draws a first column that names the row's case or contract. */
-  matter?: (row: R) => ReactNode;
+export function StateTag({ state }: { state: PaymentRow["state"] }) {
+  return <span className={`tag ${tags[state]}`}>{paymentStates[state]}</span>;
 }
 
 /** Lists payments with their states. The payer reports a bank's return here, and records the second transfer. */
-export function PaymentTable<R extends PaymentRow>({ rows, matter }: Props<R>) {
-  const [chosen, choose] = useState<R>();
+export function PaymentTable({ rows }: { rows: PaymentRow[] }) {
+  const [chosen, choose] = useState<PaymentRow>();
   const hasActions = rows.some((row) => row.may_return || row.may_repeat);
   return (
     <div className="table-scroll">
       <PlainTable
         caption="付款"
-        titles={[matter && "事项", "用途", "收款人", "金额（元）", "状态", "凭证和备注", hasActions && "操作"]}
+        titles={["用途", "收款人", "金额（元）", "状态", "凭证和备注", hasActions && "操作"]}
       >
         {rows.map((row) => (
           <tr key={row.id}>
-            {matter && <td>{matter(row)}</td>}
             <td>{row.purpose}</td>
             <td>
               {row.payee}
@@ -38,7 +35,7 @@ export function PaymentTable<R extends PaymentRow>({ rows, matter }: Props<R>) {
             </td>
             <td className="num">{row.no_sum ?? formatYuan(row.fen)}</td>
             <td className="num">
-              <span className={`tag ${tags[row.state]}`}>{paymentStates[row.state]}</span>
+              <StateTag state={row.state} />
               {row.day && <div>{`${plainDay(row.day)}${row.state === "due" ? "前" : "付款"}`}</div>}
               {row.returned_on && <div>{plainDay(row.returned_on)}退回</div>}
             </td>

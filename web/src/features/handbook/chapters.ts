@@ -26,6 +26,7 @@ export const screenChapters: [pattern: string, chapter: string][] = [
   ["/lists", "lists"],
   ["/meeting/*", "lists#联席会议"],
   ["/registers", "registers"],
+  ["/payments", "registers#付款明细"],
   ["/overview", "overview"],
   ["/deadlines", "overview#期限看板效能报表"],
   ["/reports", "overview#期限看板效能报表"],

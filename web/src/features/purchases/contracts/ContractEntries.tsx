@@ -1,12 +1,16 @@
 import { Button } from "antd";
+import { useState } from "react";
 import type { Contract } from "../../../api/types";
 import { PlainTable } from "../../../components/PlainTable";
+import { TransferDialog } from "../../../components/payments/TransferDialog";
 import { moment } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
+import { slipLink } from "./api";
 import type { EntryTarget } from "./EntryForm";
 
 /** Lists a contract's entries, newest first, with the resulting balances. */
 export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
+  const [returned, setReturned] = useState<Contract["lines"][number]["returnable"]>();
   const titles = new Map<string, string>(c.accounts.map((a) => [a.account, a.title]));
   return (
     <section className="panel panel-pad stack" aria-labelledby="book-title">
@@ -17,7 +21,7 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
           <li key={l.seq} className="version">
             <div className="row version-head">
               <strong>
-                {l.seq}. {l.what} {l.reversed && <span className="tag tag-grey">已冲销</span>}
+                {l.seq}. {l.what} {l.reversed && <span className="tag tag-grey">{l.returned ? "已退票" : "已冲销"}</span>}
                 {l.backfilled && <span className="tag tag-grey">事后补录</span>}
                 {l.pending && <span className="tag">待复核</span>}
               </strong>
@@ -26,14 +30,25 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
               </span>
             </div>
             <p className={l.reversed ? "pre muted" : "pre"}>{l.text}</p>
-            {l.reverse && (
-              <Button size="small" onClick={() => onDo({ kind: "undo", seq: l.seq, text: l.text })}>
-                冲销
-              </Button>
-            )}
+            <div className="row">
+              {l.reverse && (
+                <Button size="small" onClick={() => onDo({ kind: "undo", seq: l.seq, text: l.text })}>
+                  冲销
+                </Button>
+              )}
+              {l.returnable && (
+                <Button size="small" onClick={() => setReturned(l.returnable)}>
+                  登记退票
+                </Button>
+              )}
+              {l.slip && <a href={slipLink(c.id, l.seq)}>退票回单</a>}
+            </div>
           </li>
         ))}
       </ol>
+      {returned && (
+        <TransferDialog row={returned} account={returned.account ?? ""} onClose={() => setReturned(undefined)} />
+      )}
       <details>
         <summary>资金明细</summary>
         <p className="muted">每笔资金均从一个账户转入另一账户，各账户余额合计为零。</p>

@@ -8,7 +8,7 @@ import { PageHead, Trail } from "../../../components/PageHead";
 import { Pair } from "../../../components/Pair";
 import { daySpan, shortDay } from "../../../lib/dates";
 import { formatYuan } from "../../../lib/money";
-import { contractLink, useContract } from "./api";
+import { contractLink, slipLink, useContract } from "./api";
 import { ContractEntries } from "./ContractEntries";
 import { EntryForm, type EntryTarget } from "./EntryForm";
 import {
@@ -104,7 +104,7 @@ function View({ of: c }: { of: Contract }) {
 function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   return (
     <>
-      {c.closed && <Alert type="info" showIcon title="办件已归档，台账随档案封存，无法再登记或冲销。" />}
+      {c.closed && <Alert type="info" showIcon title="办件已归档，台账随档案封存，除退票外无法再登记或冲销。" />}
       {c.small && !c.closes_tasks && c.finished && !c.closed && !c.void && !c.termination && (
         <Alert
           type="success"
@@ -145,6 +145,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
             type="info"
             showIcon
             title={onlyPostpones(l) ? l.postpones : `${l.by}${withDemands(l)}${l.postpones ?? ""}`}
+            action={l.slip && <a href={slipLink(c.id, l.seq)}>退票回单</a>}
             description={
               l.review ? (
                 <Button
@@ -157,7 +158,7 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
                 "待街道负责人或区政府办复核，复核期间不影响支付。"
               ) : l.already_paid ? (
                 "待街道负责人或区政府办复核，同意前本合同暂停支付。"
-              ) : l.write_off ? (
+              ) : l.write_off || l.bank_return ? (
                 "待街道负责人或区政府办复核。"
               ) : isAgreement(c, l.seq) ? (
                 "待街道负责人或区政府办复核，同意后方可支付该部分款项。"
@@ -212,7 +213,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
 
 /** The doubts with which the standing entries were accepted, for whoever reviews, accepts or pays next. */
 function Warnings({ of: c }: { of: Contract }) {
-  const doubted = c.lines.filter((l) => l.warnings?.length && !l.reversed);
+  const doubted = c.lines.filter((l) => l.warnings?.length && !l.reversed && !l.bank_return);
   if (doubted.length === 0 || c.void) {
     return null;
   }

@@ -43,6 +43,8 @@ export const boughtLink = (year: number, filter: { unit?: string }) =>
   withBase(`/api/v1/purchases.xlsx?${new URLSearchParams({ ...filter, year: String(year) })}`);
 export const contractLink = (id: string, as: "xlsx" | "release") =>
   withBase(`/api/v1/contracts/${encodeURIComponent(id)}/${as}`);
+export const slipLink = (id: string, seq: number) =>
+  withBase(`/api/v1/contracts/${encodeURIComponent(id)}/slips/${seq}`);
 export const templateLink = withBase("/api/v1/contracts/schedule");
 
 export const register = (body: ContractTerms, header: Header) =>

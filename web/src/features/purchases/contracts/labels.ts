@@ -26,7 +26,7 @@ export function reviewTitle(c: Contract, seq: number): string {
   if (onlyPostpones(line)) {
     return "复核付款期限";
   }
-  if (line?.write_off) {
+  if (line?.write_off || line?.bank_return) {
     return `复核${line.what}`;
   }
   if (line?.already_paid) {
@@ -37,6 +37,9 @@ export function reviewTitle(c: Contract, seq: number): string {
 
 /** The papers against which the reviewer checks an entry. */
 export function reviewPapers(c: Contract, seq: number): string {
+  if (c.lines.some((l) => l.seq === seq && l.bank_return)) {
+    return "银行的退票回单";
+  }
   if (c.lines.some((l) => l.seq === seq && (l.postpones || l.already_paid))) {
     return "合同、验收材料和付款凭证";
   }

@@ -1,0 +1,101 @@
+package payments
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/payments"
+	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
+	"gongzhi/procedure/slicex"
+	"gongzhi/server/rest"
+)
+
+// exportPayments returns the whole list of payments as a workbook.
+func (s *Service) exportPayments(ctx context.Context, q *PaymentQuery) (*rest.Stream, error) {
+	rows, err := s.choose(ctx, *q)
+	if err != nil {
+		return nil, err
+	}
+	if err := cases.CheckExportSize(len(rows)); err != nil {
+		return nil, err
+	}
+
+	title := access.From(ctx).Units()[q.Unit].Name + "付款明细表"
+	if q.From != "" || q.To != "" {
+		title += fmt.Sprintf("（%s 至 %s）", cmp.Or(q.From, "最早"), cmp.Or(q.To, "最晚"))
+	}
+	caveat := s.describeView(ctx, *q).Partial
+	file, err := rest.Workbook(ctx, title, Sheets(rows, q.State, caveat), DateHeads()...)
+	if err != nil {
+		return nil, err
+	}
+
+	numbers := slicex.Map(rows, func(row ListedPayment) string { return row.Case })
+	record.NoteExport(ctx, record.AuditEntry{What: "导出付款明细表", Thing: q.Unit, Name: title}, numbers)
+	return file, nil
+}
+
+// DateHeads returns the headings of the columns of Sheets that hold days.
+func DateHeads() []string { return []string{"支付日期", "付款期限", "退票日期"} }
+
+// Sheets returns the export of some payments. Each state has its own sheet, so that adding up a column never mixes
+// money that was paid with money that is due or has come back. caveat is the notice of a partial view, or "".
+func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets []table.Sheet) {
+	for _, total := range addUp(rows, chosen) {
+		dayHead := "支付日期"
+		if total.State == payments.Due {
+			dayHead = "付款期限"
+		}
+		sheet := table.Sheet{
+			Name:  total.State.Title(),
+			Texts: []float64{12, 18, 16, 28, 20, 16, 22, 18, 26, 15, 16, 12, 30},
+			Heads: []any{
+				dayHead, "付款单位", "事项", "名称", "办件编号", "用途", "收款人", "开户银行", "账号", "金额（元）", "凭证", "退票日期", "备注",
+			},
+		}
+
+		for _, row := range rows {
+			if row.State == total.State {
+				sheet.Rows = append(sheet.Rows, row.listCells())
+			}
+		}
+		sheet.Rows = append(sheet.Rows, total.listCells(caveat != ""))
+		sheets = append(sheets, sheet)
+	}
+	return table.WithCaveat(sheets, caveat)
+}
+
+func (p ListedPayment) listCells() []any {
+	sum := table.Yuan(p.Fen)
+	if p.NoSum != "" {
+		sum = p.NoSum
+	}
+	return []any{
+		p.Day.String(), p.UnitName, p.KindName, p.Title, p.Case, p.Purpose, p.Payee, p.Bank, p.Account, sum, p.Voucher,
+		p.ReturnedOn.String(), strings.Join(p.Notes, "；"),
+	}
+}
+
+// listCells returns the last row of a sheet. isPart says that the reader sees only some of the payments.
+func (t PaymentTotal) listCells(isPart bool) []any {
+	label := "合计"
+	if isPart {
+		label = "可查看部分的合计"
+	}
+
+	var sum any = "（无法合计）"
+	if t.Fen != nil {
+		sum = table.Yuan(*t.Fen)
+	}
+
+	note := ""
+	if t.Unknown > 0 {
+		note = fmt.Sprintf("不含未列出金额的 %d 笔", t.Unknown)
+	}
+	return []any{label, fmt.Sprintf("%d 笔", t.Count), nil, nil, nil, nil, nil, nil, nil, sum, nil, nil, note}
+}

@@ -22,10 +22,7 @@ export function PaymentTable({ rows }: { rows: PaymentRow[] }) {
   const hasActions = rows.some((row) => row.may_return || row.may_repeat);
   return (
     <div className="table-scroll">
-      <PlainTable
-        caption="付款"
-        titles={["用途", "收款人", "金额（元）", "状态", "凭证和备注", hasActions && "操作"]}
-      >
+      <PlainTable caption="付款" titles={["用途", "收款人", "金额（元）", "状态", "凭证和备注", hasActions && "操作"]}>
         {rows.map((row) => (
           <tr key={row.id}>
             <td>{row.purpose}</td>

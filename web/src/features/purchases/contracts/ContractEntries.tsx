@@ -21,7 +21,8 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
           <li key={l.seq} className="version">
             <div className="row version-head">
               <strong>
-                {l.seq}. {l.what} {l.reversed && <span className="tag tag-grey">{l.returned ? "已退票" : "已冲销"}</span>}
+                {l.seq}. {l.what}{" "}
+                {l.reversed && <span className="tag tag-grey">{l.returned ? "已退票" : "已冲销"}</span>}
                 {l.backfilled && <span className="tag tag-grey">事后补录</span>}
                 {l.pending && <span className="tag">待复核</span>}
               </strong>

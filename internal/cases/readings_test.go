@@ -29,6 +29,7 @@ var withoutOwnNote = map[string]string{
 	"loadWholeFormOfEntry": "loadPreparedAnswer notes the form",
 	"restoreTypedForm":     "completeTaskView notes the form",
 	"show":                 "EachShownForm notes the form",
+	"readPayments":         "it reads a batch, and readPayouts notes the rows that it returns",
 	"Exportable":           "an archive is recorded as an export",
 }
 

@@ -43,7 +43,7 @@ type entry struct {
 	task            record.Task // zero for the filing
 	isOpinion       bool        // it stands for the opinion and files of the answer, not for its values
 	isPayment       bool        // it stands for the opinion of a payment: see Loaded.hasPaid
-	hasDay          bool        // the day of the answer can be corrected
+	mayLackDay      bool        // see casePast.mayHaveMissedDay
 }
 
 // title returns the name of the step at which the entry was made.

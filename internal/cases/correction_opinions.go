@@ -46,8 +46,8 @@ func (p casePast) answersWithOpinions() (answers []entry) {
 		e := entry{Event: answer.Event, task: t, isOpinion: true}
 		e.Files = p.filesOutsideForm(answer.Event)
 		e.isPayment = p.hasPaid(t)
-		e.hasDay = !t.HappenedOn.IsZero() || e.isPayment || p.mayHaveMissedDay(t)
-		hasContent := e.Note != "" || len(e.Files) > 0 || e.hasDay
+		e.mayLackDay = p.mayHaveMissedDay(t)
+		hasContent := e.Note != "" || len(e.Files) > 0 || e.hasDay()
 		if t.State == record.TaskDone && hasContent && e.Actor.IsStaff() {
 			answers = append(answers, e)
 		}
@@ -61,6 +61,9 @@ func (p casePast) filesOutsideForm(answer procedure.Event) []string {
 	return slices.DeleteFunc(slices.Clone(answer.Files), func(id string) bool { return slices.Contains(inForm, id) })
 }
 
+// hasDay reports whether the day of the answer e can be corrected.
+func (e entry) hasDay() bool { return !e.task.HappenedOn.IsZero() || e.isPayment || e.mayLackDay }
+
 // opinionTitle returns what the opinion, the files and the earlier day of the answer e are called.
 func (e entry) opinionTitle() string {
 	var parts []string
@@ -70,7 +73,7 @@ func (e entry) opinionTitle() string {
 	if len(e.Files) > 0 {
 		parts = append(parts, "附件")
 	}
-	if e.hasDay {
+	if e.hasDay() {
 		parts = append(parts, "办理日期")
 	}
 	return e.title() + "的" + strings.Replace(strings.Join(parts, "和"), "和附件和", "、附件和", 1)

@@ -718,6 +718,6 @@ func TestALetterLeadsToItsPurchase(t *testing.T) {
 	require.Equal(t, []procedure.BriefLink{{Label: "查看采购 XW-CG-1", Link: "/cases/XW-CG-1"}}, b.Links)
 }
 
-func (*world) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
+func (world) ContractBook(context.Context, string) (*purchasing.ContractBook, error) {
 	return nil, nil
 }

@@ -175,10 +175,6 @@ func (missingFeature) ContractWithVoucher(context.Context, string, string, int) 
 	return "", errMissingFeature()
 }
 
-func (missingFeature) ContractWithInvoice(context.Context, string, string) (string, error) {
-	return "", errMissingFeature()
-}
-
 func (missingFeature) OpenedOffers(context.Context, string, purchasing.Tender) ([]purchasing.OpenedOffer, error) {
 	return nil, errMissingFeature()
 }

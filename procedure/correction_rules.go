@@ -49,6 +49,8 @@ type CorrectionRules struct {
 	// HeldOutside says in Chinese what people without a task cannot do while a correction holds the case, or returns
 	// "". It may be nil.
 	HeldOutside func(Progress) string
+	// StagesForAmount returns the stages that a case must pass because of its amount. It may be nil.
+	StagesForAmount func(form, facts json.RawMessage) []string
 	// Instead is the remedy for a correction that would have to go back outside a section. Empty: end the case
 	// and file it anew.
 	Instead string

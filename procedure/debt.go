@@ -15,6 +15,8 @@ type Debt struct {
 	Title string // what is to be done
 	Note  string
 	Role  Role // the role of the post that pays
+	// Creditors are the posts of the units to which it is owed. They hear of its settlement, and can dispute it.
+	Creditors []Holder
 	// It is due Workdays after the end of the case, or on the earlier day of a dropped task of Stages.
 	Workdays int
 	Stages   []string

@@ -171,6 +171,8 @@ type FieldRules struct {
 	MoneyInputs []string `json:"-"`
 	// AmountSources has, for each computed amount, the typed fields from which it follows.
 	AmountSources map[string][]string `json:"-"`
+	// Invoices are the fields with the numbers of the invoices that a case claims or pays.
+	Invoices []InvoiceField `json:"-"`
 	// PeriodicStages are the stages of a definition that are repeated in each period.
 	PeriodicStages []string `json:"-"`
 	// Tables keep the fields that are filled in for each unit or period.

@@ -72,7 +72,7 @@ func (r *Reader) listFiled(
 	ctx context.Context, kinds []procedure.Kind, projected db.Condition, match func(procedure.Filed) bool,
 ) ([]procedure.Filed, error) {
 	// The commands are read first: one that is applied between the two reads is then seen twice, and not missed.
-	pending, err := r.pendingCommandsOfKinds(ctx, kinds)
+	pending, err := r.PendingCommandsOfKinds(ctx, kinds)
 	if err != nil {
 		return nil, err
 	}
@@ -106,9 +106,9 @@ func (r *Reader) listFiled(
 	return list, nil
 }
 
-// pendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case
+// PendingCommandsOfKinds returns the pending corrections of the cases of some kinds, and the filings that have no case
 // yet, oldest first. It may return other commands too.
-func (r *Reader) pendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error) {
+func (r *Reader) PendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error) {
 	ofKind := []db.Condition{db.Where("(cases.kind IN ? AND commands.body LIKE ?)", kinds, jsonlike.CommandAmends())}
 	for _, kind := range kinds {
 		ofKind = append(ofKind,

@@ -58,11 +58,6 @@ func (r Reads) ContractWithVoucher(ctx context.Context, unit, voucher string, ye
 	return contracts.ContractWithVoucher(ctx, r, unit, voucher, year)
 }
 
-// ContractWithInvoice returns the number of the unit's contract in which an invoice has been paid, or "".
-func (r Reads) ContractWithInvoice(ctx context.Context, unit, invoice string) (string, error) {
-	return contracts.ContractWithInvoice(ctx, r, unit, invoice)
-}
-
 // OpenedOffers decrypts the offers of a tender's last round. It returns none before that round is opened.
 func (r Reads) OpenedOffers(
 	ctx context.Context, number string, t purchasing.Tender,

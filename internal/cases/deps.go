@@ -73,6 +73,7 @@ type Service struct {
 	hasDebt  Cache[bool]
 	readable Cache[struct{}] // see OmitUnreadable
 
+	invoices     Cache[InvoiceUse]
 	noticeBoards Cache[*procedure.NoticeBoard] // without the marks of extensions
 }
 
@@ -194,6 +195,10 @@ type Lists interface {
 	PayingCases(ctx context.Context, s record.Scope, f payments.Filter) ([]record.Case, error)
 	// UnpaidCases returns the cases with a returned payment that has not been made again.
 	UnpaidCases(ctx context.Context) ([]record.Case, error)
+	// CaseHeads returns the cases of a kind that a scope sees, and that are open or have closed at or after since.
+	CaseHeads(ctx context.Context, s record.Scope, kind procedure.Kind, since time.Time) ([]record.CaseHead, error)
+	// PendingCommandsOfKinds returns the filings and the changes of forms that no workflow has applied yet.
+	PendingCommandsOfKinds(ctx context.Context, kinds []procedure.Kind) ([]record.Command, error)
 	// PlanDuties sets the superiors of duties, and the expected day of those that have no day.
 	PlanDuties(ctx context.Context, duties []awaited.Duty, day string) error
 	// RecentCases returns the cases of some kinds and units (nil: all) that are open or have changed since a moment,

@@ -211,7 +211,13 @@ func (b *detailBuilder) addNotices(ctx context.Context) error {
 // addFiling adds the whole application. applyHiddenFields later removes what the user may not read.
 func (b *detailBuilder) addFiling(ctx context.Context) error {
 	var err error
-	b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded)
+	if b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded); err != nil {
+		return err
+	}
+
+	repeated, err := b.service.warnOfInvoices(ctx, b.loaded, b.detail.Filing.Form)
+	isStored := func(f procedure.Finding) bool { return f.Code == codeInvoiceRepeated }
+	b.detail.Filing.Warnings = append(slices.DeleteFunc(b.detail.Filing.Warnings, isStored), repeated...)
 	return err
 }
 

@@ -45,6 +45,8 @@ type Extension struct {
 	// Payment returns the money that an open task moves, or nil. isBooked reports that the module's tables decide that,
 	// and not the form.
 	Payment func(ctx context.Context, t record.Task) (_ *awaited.Payment, isBooked bool, _ error)
+	// PaidInvoices returns the invoices that only the module's own tables have. It is called for every procedure.
+	PaidInvoices func(ctx context.Context) ([]InvoiceUse, error)
 	// MatterFacts returns the facts that only the module's own tables have. They come first in the matter of a case.
 	MatterFacts func(ctx context.Context, c record.Case) ([]procedure.MatterFact, error)
 	// Brief adds what only the module's own tables have to the brief of a stage. The empty stage is the approval form.

@@ -121,8 +121,8 @@ func listWarnings(
 	}
 
 	for _, doubt := range d.Warnings {
-		isOfPayment := money.IsDoubt(doubt.Code) // each payment is judged anew
-		if !isOfPayment && warned.ShowsDoubt(doubt.Code, doubt.Irregular, stage) {
+		isJudgedAnew := money.IsDoubt(doubt.Code) || doubt.Code == codeInvoiceRepeated
+		if !isJudgedAnew && warned.ShowsDoubt(doubt.Code, doubt.Irregular, stage) {
 			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
 		}
 	}

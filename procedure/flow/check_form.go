@@ -54,6 +54,7 @@ func (c *checker) checkForm() {
 		if f.Unprinted {
 			c.addFlaw("form.columns", "仅表格列可设为不在文书中打印")
 		}
+		c.checkInvoiceColumns(f)
 		c.checkField(f)
 		c.checkPrivacy(f)
 		c.checkComputed(f)

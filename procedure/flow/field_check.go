@@ -92,6 +92,7 @@ func (c *checker) checkColumns(f Field) {
 			Unit:      column.Unit,
 			Happened:  column.Happened,
 			Unique:    column.Unique,
+			Invoice:   column.Invoice,
 			Unprinted: column.Unprinted,
 		}
 		switch {
@@ -132,6 +133,9 @@ func (f Field) describeType() string {
 		details = append(details, "各行不得重复")
 	}
 
+	if f.Invoice != "" {
+		details = append(details, "按"+invoicePartTitles[f.Invoice]+"查重")
+	}
 	if f.Unprinted {
 		details = append(details, "不在文书中打印")
 	}

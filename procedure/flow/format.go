@@ -88,6 +88,8 @@ type Field struct {
 	Lists   string  `json:"lists,omitempty" doc:"an earlier identity number that one row of this table should have, or the form warns. A correction of it or its name is made in both places"`
 	Unique  bool    `json:"unique,omitempty" doc:"whether no two rows may have the same value in this column"`
 
+	Invoice InvoicePart `json:"invoice,omitempty" enum:"number,code" doc:"the part of an invoice that this text column holds, in a table of the filing. An invoice is claimed once in a district"`
+
 	Unprinted bool `json:"unprinted,omitempty" doc:"whether a document prints the table without this column"`
 
 	Computed *Computed `json:"computed,omitempty" doc:"the formula by which the server computes the value; nobody fills it in"`

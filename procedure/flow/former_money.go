@@ -56,3 +56,13 @@ func (d *Definition) possiblePayees() []string {
 func (d *Definition) guessesPayments() bool {
 	return !d.declaresMoney() && d.hasLine(func(l *Line) bool { return l.Ask.canPay() })
 }
+
+// formerInvoiceFields returns the column with the receipts' numbers in a copy of a template for expenses. Before format
+// 11 these templates did not declare it. The names identify it, because a copy may no longer name its template.
+func (d *Definition) formerInvoiceFields() []procedure.InvoiceField {
+	table := d.Field("receipts")
+	if table == nil || !slices.ContainsFunc(table.Columns, func(c Field) bool { return c.Name == "number" }) {
+		return nil
+	}
+	return []procedure.InvoiceField{{Table: "receipts", Number: "number"}}
+}

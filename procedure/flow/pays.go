@@ -226,6 +226,7 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.Amounts, p.Payees = d.paidAmounts(), d.payeeFields()
 	p.MoneyInputs = d.reportsOf(p.Payees)
+	p.Invoices = d.invoiceFields()
 	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
 		return l.Name, l.Ask != nil && d.isPeriodic(*l)
 	})

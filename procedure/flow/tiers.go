@@ -137,12 +137,16 @@ func (d *Definition) tiersOfCase(payment string, form map[string]json.RawMessage
 		}
 	}
 	return slicex.FilterMap(d.tiersBefore(payment), func(t tier) (procedure.Tier, bool) {
-		isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
-		others := slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool {
-			return slices.ContainsFunc(namesIn(o), isUndecided)
-		})
-		return t.Tier, values.Hold(others)
+		return t.Tier, d.appliesTo(t, values)
 	})
+}
+
+// appliesTo reports whether values meet the conditions of a tier on other fields than its amount.
+func (d *Definition) appliesTo(t tier, values Values) bool {
+	isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
+	return values.Hold(slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool {
+		return slices.ContainsFunc(namesIn(o), isUndecided)
+	}))
 }
 
 // staysBelow reports whether an amount cannot reach a tier in a case that has skipped it.
@@ -180,4 +184,36 @@ func (e *explorer) warnOfUntieredAmount(l Line, s state) {
 			}
 		}
 	}
+}
+
+// stagesForAmount implements procedure.CorrectionRules.StagesForAmount.
+func (d *Definition) stagesForAmount(form, _ json.RawMessage) (stages []string) {
+	values := d.parseStoredForm(form)
+	for _, l := range d.Lines() {
+		if !l.Ask.recordsPayment() {
+			continue
+		}
+		for _, t := range d.tiersBefore(l.Name) {
+			isInTier := func(name string) bool { return t.Includes(values.Get(name).number()) }
+			if d.appliesTo(t, values) && (isInTier(t.Reads) || slices.ContainsFunc(t.Paid, isInTier)) {
+				stages = append(stages, d.approvalsOf(t, values)...)
+			}
+		}
+	}
+	return stages
+}
+
+// approvalsOf returns the approvals that a tier adds for values which belong to it. If a jump makes the tier, these are
+// the approval to which it leads, or else those over which it would lead.
+func (d *Definition) approvalsOf(t tier, values Values) []string {
+	if t.line.Go == "" {
+		return t.Stages[:min(len(t.Stages), 1)]
+	}
+
+	jumps := values.Hold(t.line.When)
+	return slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
+		isJumpedOver := d.isLater(l.Name, t.line.Name) && d.isLater(t.line.Go, l.Name)
+		isOnPath := (jumps && l.Name == t.line.Go) || (!jumps && isJumpedOver)
+		return l.Name, isOnPath && asksConsent(l) && values.Hold(l.When)
+	})
 }

@@ -86,7 +86,7 @@ func (d *Definition) needsMeanings() bool {
 
 // isFieldOfFormat6 reports whether a field has a construct that format 6 introduced.
 func (d *Definition) isFieldOfFormat6(f Field) bool {
-	isNewColumn := func(column Field) bool { return column.Unique || column.Unprinted }
+	isNewColumn := func(column Field) bool { return column.Unique || column.Unprinted || column.Invoice != "" }
 	return f.op() == OpDays || d.countsChoices(f) || slices.ContainsFunc(f.Columns, isNewColumn)
 }
 

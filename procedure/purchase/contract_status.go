@@ -169,9 +169,11 @@ func (i intake) warnOfPendingCorrection(ctx context.Context, r *Record, found *p
 	return err
 }
 
-// registeredFields returns the fields that the signing copies into the contract's book.
+// registeredFields returns the fields that the signing copies into the contract's book, without the contract's number,
+// which the book follows at any time.
 func registeredFields() []string {
-	return slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})
+	all := slices.Concat(contractFields, serviceDays, []string{"title", "item", "budget", "budget_line", "bidders"})
+	return slices.DeleteFunc(all, func(field string) bool { return field == "contract_no" })
 }
 
 // listFieldsBeingCorrected returns the fields of the correction that awaits its confirmation, if there is one.

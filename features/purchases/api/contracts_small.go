@@ -10,9 +10,8 @@ import (
 )
 
 // checkAgainstSmallPurchases compares the contract entry e with small purchases (小额采购), which may be paid without
-// a contract. It refuses a payment whose accounting voucher such a purchase has already used, and adds a warning to e
-// if one has paid the same invoice. It also refuses a supplement that adds to the contract of a small purchase,
-// because nobody would have approved it.
+// a contract. It refuses a payment whose accounting voucher such a purchase has already used. It also refuses a
+// supplement that adds to the contract of a small purchase, because nobody would have approved it.
 func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil && h.kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
@@ -24,15 +23,6 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 		return nil
 	}
 	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
-	paidIn, err := s.Hooks[purchasing.Small].CaseWithInvoice(ctx, buyer, e.Payment.Invoice)
-	if err != nil {
-		return err
-	}
-
-	if paidIn != "" {
-		e.Warnings = append(e.Warnings,
-			purchasing.DoubtInvoice(contracts.CodeTwice, e.Payment.Invoice, "办件 "+paidIn)...)
-	}
 	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
 	if err != nil || number == "" {
 		return err

@@ -481,6 +481,9 @@ func (s *Service) checkAndCompleteEntry(
 	if entry.Payment == nil {
 		return nil
 	}
+	if err := s.doubtInvoice(ctx, contract.book, entry); err != nil {
+		return err
+	}
 	return s.doubtApproval(ctx, contract, entry)
 }
 

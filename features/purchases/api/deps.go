@@ -109,6 +109,7 @@ func (s *Service) Module() module.Module {
 			Publications: s.listPublications,
 			NoticeText:   s.printedText,
 			Follow:       s.followCase,
+			PaidInvoices: s.listPaidInvoices,
 			IsResent:     s.isResent,
 			Payment:      s.findTaskPayment,
 		},

@@ -73,26 +73,6 @@ func TestVoucherOnce(t *testing.T) {
 	p.does(paid(t, 2, 1, "P-1 第2笔"))
 }
 
-func TestAnInvoiceOfAnotherContractRaisesADoubt(t *testing.T) {
-	t.Parallel()
-	p := started(t)
-	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-
-	withInvoice := func(fen int64, voucher, invoice string) Entry {
-		e := paid(t, 2, fen, voucher)
-		e.Payment.Invoice = invoice
-		return e
-	}
-
-	p.does(withInvoice(1, "P-1", "FM1204"))
-	p.does(withInvoice(1, "P-2", "无"))
-	for invoice, want := range map[string]int{"fm1204": 1, "FM1205": 0, "无": 0} {
-		doubts, err := p.book.CheckUnique(withInvoice(2, "P-3", invoice))
-		require.NoError(t, err)
-		require.Len(t, doubts, want, invoice)
-	}
-}
-
 func TestAnEarlyAcceptanceSaysSo(t *testing.T) {
 	t.Parallel()
 	line := func(d string) string {

@@ -1,8 +1,6 @@
 package contracts
 
 import (
-	"slices"
-
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -60,7 +58,7 @@ func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() 
 
 // CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's
 // contract number, and the same sum on the same voucher. A voucher can pay several contracts, so another sum only
-// raises a doubt. Vouchers are numbered anew yearly. An invoice that b has paid raises a doubt too.
+// raises a doubt. Vouchers are numbered anew yearly.
 func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
@@ -74,17 +72,8 @@ func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 已在合同 %s 中登记，请核对该凭证是否包含多笔款项",
 				old.Voucher, b.Number)
 		}
-		if invoice := e.asPayment().Invoice; b.hasPaidInvoice(invoice) {
-			doubts = append(doubts, purchasing.DoubtInvoice(CodeTwice, invoice, "合同 "+b.Number)...)
-		}
 	}
 	return doubts, nil
-}
-
-func (b *Book) hasPaidInvoice(invoice string) bool {
-	return slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool {
-		return e.Payment != nil && purchasing.IsSameInvoice(e.Payment.Invoice, invoice)
-	})
 }
 
 // MayRepeat reports whether a contract without a case may be the same purchase as a small purchase that is paid in its

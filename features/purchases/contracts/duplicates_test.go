@@ -7,12 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestAVoucherOrInvoiceIsFoundInTheBuyersContracts(t *testing.T) {
+func TestAVoucherIsFoundInTheBuyersContracts(t *testing.T) {
 	t.Parallel()
-	payment := paid(t, 2, 1, "P1")
-	payment.Payment.Invoice = "FM1204"
-
-	p := started(t).after(passed(t, 2), payment)
+	p := started(t).after(passed(t, 2), paid(t, 2, 1, "P1"))
 	for name, c := range map[string]struct {
 		shelf      shelf
 		unit, want string
@@ -24,9 +21,7 @@ func TestAVoucherOrInvoiceIsFoundInTheBuyersContracts(t *testing.T) {
 	} {
 		byVoucher, err := ContractWithVoucher(t.Context(), c.shelf, c.unit, "P1", 2027)
 		require.NoError(t, err)
-		byInvoice, err := ContractWithInvoice(t.Context(), c.shelf, c.unit, "FM1204")
-		require.NoError(t, err)
-		assert.Equal(t, []string{c.want, c.want}, []string{byVoucher, byInvoice}, name)
+		assert.Equal(t, c.want, byVoucher, name)
 	}
 }
 

@@ -38,12 +38,25 @@ func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 	}
 
 	repeats := func(e Entry) bool {
-		return e.Payment != nil && e.Payment.Fen == p.Fen && purchasing.IsSameInvoice(e.Payment.Invoice, p.Invoice)
+		return e.Payment != nil && e.Payment.Fen == p.Fen && procedure.ShareInvoice(e.Payment.Invoices(), p.Invoices())
 	}
 	if slices.ContainsFunc(b.EntriesInForce(), repeats) {
 		found.Doubt(CodeTwice, "invoice", "发票 %s 已有相同金额的支付记录，请核对是否重复支付", p.Invoice)
 	}
 	return found
+}
+
+// Invoices returns the invoices that a payment names.
+func (p Payment) Invoices() []procedure.Invoice { return procedure.ParseInvoices(p.Invoice, "") }
+
+// PaidInvoices returns the invoices of the payments in force.
+func (b *Book) PaidInvoices() (all []procedure.Invoice) {
+	for _, e := range b.EntriesInForce() {
+		if e.Payment != nil && !b.Void {
+			all = append(all, e.Payment.Invoices()...)
+		}
+	}
+	return all
 }
 
 // describePayee returns the sentences on a payment's invoice and payee. Of the account it shows the

@@ -7,8 +7,8 @@ import (
 	"gongzhi/procedure"
 )
 
-// This file searches a buyer's contracts for a payment with a given accounting voucher or invoice, so that the same
-// one is not used again elsewhere.
+// This file searches a buyer's contracts for a payment with a given accounting voucher, so that the same one
+// is not used again elsewhere.
 
 // ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the voucher, or "".
 func ContractWithVoucher(ctx context.Context, r Reader, unit, voucher string, year int) (string, error) {
@@ -16,17 +16,6 @@ func ContractWithVoucher(ctx context.Context, r Reader, unit, voucher string, ye
 	payment := Entry{Payment: &Payment{Voucher: voucher, Day: calendar.Date{Year: year}}}
 	for _, b := range books {
 		if !b.Void && len(b.paymentsWithVoucher(payment, year)) > 0 {
-			return b.Number, nil
-		}
-	}
-	return "", err
-}
-
-// ContractWithInvoice returns the number of the unit's contract in which an invoice has been paid, or "".
-func ContractWithInvoice(ctx context.Context, r Reader, unit, invoice string) (string, error) {
-	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == unit })
-	for _, b := range books {
-		if !b.Void && b.hasPaidInvoice(invoice) {
 			return b.Number, nil
 		}
 	}

@@ -18,7 +18,8 @@ form:
     columns:
       - {name: day, title: 开票日期, type: date, happened: by_today}
       - {name: item, title: 用途, type: text, most: 40}
-      - {name: number, title: 票据号码, type: text, most: 30, optional: true, unique: true}
+      - {name: number, title: 票据号码, type: text, most: 30, optional: true, unique: true, invoice: number}
+      - {name: code, title: 发票代码, type: text, most: 20, optional: true, invoice: code, help: 票面没有代码的不填}
       - {name: amount, title: 金额, type: money, least: 1, most: 100000000}
   - {name: total, title: 报销金额, type: money, computed: {op: sum, of: [receipts], column: amount}}
   - {name: vouchers, title: 票据和支出凭证, type: file, most: 30, only: &staff [secretary_signs, director_signs, peer_signs, office_checks, deputy_approves, chief_approves, recheck, pay]}

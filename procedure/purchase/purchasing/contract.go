@@ -4,7 +4,6 @@ import (
 	"math/big"
 	"slices"
 	"strings"
-	"unicode"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -184,23 +183,6 @@ func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
 }
 
-// invoiceDigits is the length from which a number identifies an invoice without the letters around it.
-const invoiceDigits = 8
-
-// IsSameInvoice reports whether two texts name one invoice. A text without a digit, such as 无, names none. Words beside
-// a full number, such as "No.", make no difference.
-func IsSameInvoice(a, b string) bool {
-	numbers := listNumbers(a)
-	if slices.ContainsFunc(numbers, func(number string) bool { return len(number) >= invoiceDigits }) {
-		return slices.Equal(numbers, listNumbers(b))
-	}
-	return len(numbers) > 0 && identity.SameReference(a, b)
-}
-
-func listNumbers(reference string) []string {
-	return strings.FieldsFunc(identity.FoldReference(reference), func(r rune) bool { return !unicode.IsDigit(r) })
-}
-
 // DoubtPayee returns the doubt about a payment to somebody other than the provider and its firms, or to an
 // account without a name.
 func DoubtPayee(code, payee, account, provider string, firms ...string) (found procedure.Findings) {
@@ -212,11 +194,5 @@ func DoubtPayee(code, payee, account, provider string, firms ...string) (found p
 		found.Doubt(code, "payee", "收款单位为%s，供应商为%s，请核对是否有垫付、委托收款或更名的凭据",
 			payee, provider)
 	}
-	return found
-}
-
-// DoubtInvoice returns the doubt about an invoice that has been paid before; where names the case or the contract.
-func DoubtInvoice(code, invoice, where string) (found procedure.Findings) {
-	found.Doubt(code, "invoice", "发票 %s 已在%s 中登记付款，请核对是否重复报销", invoice, where)
 	return found
 }

@@ -84,8 +84,6 @@ type Hooks struct {
 	// CaseWithVoucher returns the number of the case in which the filer's unit has used a voucher in a year;
 	// empty: there is none.
 	CaseWithVoucher func(ctx context.Context, who procedure.Filer, voucher string, year int) (string, error)
-	// CaseWithInvoice does the same for an invoice, in any year.
-	CaseWithInvoice func(ctx context.Context, who procedure.Filer, invoice string) (string, error)
 
 	// TrueDay reports whether a stage most likely records what was done before the case was entered, and its day if the
 	// case knows that.

@@ -24,9 +24,6 @@ type Books interface {
 	// ContractWithVoucher returns the number of the unit's contract in which a payment of that year has the
 	// voucher; empty: none has.
 	ContractWithVoucher(ctx context.Context, unit, voucher string, year int) (string, error)
-	// ContractWithInvoice returns the number of the unit's contract in which an invoice has been paid;
-	// empty: there is none.
-	ContractWithInvoice(ctx context.Context, unit, invoice string) (string, error)
 }
 
 // Offers reads what suppliers have submitted for a purchase, and when its notices have reached them.

@@ -217,16 +217,6 @@ func (ch *checker) paymentDefaults() map[string]any {
 	return map[string]any{"paid_on": ch.Today, "payee": ch.form.Supplier}
 }
 
-// checkPayee raises a doubt if somebody other than the supplier is paid, or another purchase has the same invoice.
-func (ch *checker) checkPayee() {
-	f := ch.form
-	ch.Findings = append(ch.Findings,
-		purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
-	if ch.InvoiceIn != "" {
-		ch.Findings = append(ch.Findings, purchasing.DoubtInvoice("small.invoice_twice", f.Invoice, ch.InvoiceIn)...)
-	}
-}
-
 // shortenAccount keeps only the last four digits of the payee's account, because everybody who sees the
 // case reads its form.
 func (ch *checker) shortenAccount() {
@@ -265,7 +255,8 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 			"凭证 %s 已登记在%s 中，不得重复登记。同一凭证确含多笔款项的，请在凭证号后注明笔次", f.Voucher, ch.VoucherIn)
 	}
 
-	ch.checkPayee()
+	ch.Findings = append(ch.Findings,
+		purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
 	ch.doubtEarlyPayment()
 	ch.shortenAccount()
 	ch.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))

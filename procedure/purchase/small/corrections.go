@@ -2,6 +2,7 @@ package small
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -39,11 +40,26 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Why:       "本办件曾重新验收，更正后付款期限改自更正后的验收日期起算",
 			},
 		},
+		StagesForAmount:  stagesForAmount,
 		FindConsequences: i.warnOfLaterPurchases,
 		FindFinals: purchasing.FinalOnceRegistered(i, "title", "item", "need", "communities", "supplier", "amount",
-			"budget_line", "signed_on", "contract_no", "provider_code", "advance", "from", "until"),
+			"budget_line", "signed_on", "provider_code", "advance", "from", "until"),
 		Instead: "请在「" + Revision.Title + "」中填写正确的内容",
 	}
+}
+
+// stagesForAmount returns the approvals and the signing that the tiers of a purchase require.
+func stagesForAmount(_, facts json.RawMessage) []string {
+	var f Facts
+	_ = json.Unmarshal(facts, &f) // the intake has encoded them
+	stages := f.Requested.Approvals()
+	if f.Overrun {
+		stages = append(stages, f.Tier.OverrunApprovals()...)
+	}
+	if f.Requested.Contract || (f.Overrun && f.Tier.Contract) {
+		stages = append(stages, Signing)
+	}
+	return slicex.Map(stages, func(s procedure.Stage) string { return s.Name })
 }
 
 // warnOfLaterPurchases returns a warning for each later small purchase that was assessed with the wrong value. It

@@ -15,7 +15,6 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		SmallCases:      i.SmallCases,
 		DescribeTier:    i.DescribeTier,
 		CaseWithVoucher: i.CaseWithVoucher,
-		CaseWithInvoice: i.CaseWithInvoice,
 		NoticeDuties:    i.NoticeDuties,
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
-	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 	"gongzhi/rules/identity"
 )
@@ -100,9 +99,6 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	}
 	if who.Stage == Payment.Name && identity.FoldReference(f.Voucher) != "" {
 		c.VoucherIn, err = i.findVoucherUse(ctx, who, f)
-	}
-	if who.Stage == Payment.Name && f.Invoice != "" && err == nil {
-		c.InvoiceIn, err = i.findInvoiceUse(ctx, who, f.Invoice)
 	}
 
 	return c, err
@@ -246,24 +242,6 @@ func (i intake) findVoucherUse(ctx context.Context, who procedure.Filer, f Form)
 		return "办件 " + number, err
 	}
 	if number, err := i.ContractWithVoucher(ctx, who.Actor.Unit, f.Voucher, f.PaidOn.Year); err != nil || number != "" {
-		return "合同 " + number, err
-	}
-	return "", nil
-}
-
-// CaseWithInvoice returns the number of the unit's other small purchase in which an invoice has been paid, or "".
-func (i intake) CaseWithInvoice(ctx context.Context, who procedure.Filer, invoice string) (string, error) {
-	all, err := purchasing.ReadSmallCases(ctx, i, who)
-	paid := slicex.First(all, func(c purchasing.SmallCase) bool { return purchasing.IsSameInvoice(c.Invoice, invoice) })
-	return paid.Number, err
-}
-
-// findInvoiceUse is findVoucherUse for an invoice, in any year.
-func (i intake) findInvoiceUse(ctx context.Context, who procedure.Filer, invoice string) (string, error) {
-	if number, err := i.CaseWithInvoice(ctx, who, invoice); err != nil || number != "" {
-		return "办件 " + number, err
-	}
-	if number, err := i.ContractWithInvoice(ctx, who.Actor.Unit, invoice); err != nil || number != "" {
 		return "合同 " + number, err
 	}
 	return "", nil

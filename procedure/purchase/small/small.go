@@ -456,6 +456,7 @@ func declareToday() procedure.Procedure {
 		FieldRules: procedure.FieldRules{
 			Computed: []string{"assessment", "variance", "pay_by", "pay_step"},
 			Amounts:  []string{"amount", "final"},
+			Invoices: []procedure.InvoiceField{{Number: "invoice"}},
 			Payees:   []string{"supplier"},
 		},
 		Schema:        schema,

@@ -9,6 +9,12 @@ import { fieldTypes } from "./labels";
 import { moved, replaced, without } from "./order";
 import type { Editing, Field } from "./types";
 
+const invoiceParts: { value: NonNullable<Field["invoice"]> | "none"; label: string }[] = [
+  { value: "none", label: "不作发票查重" },
+  { value: "number", label: "按发票号码查重" },
+  { value: "code", label: "按发票代码查重" },
+];
+
 // The limits of procedure/flow/field_check.go.
 const columnTypes = ["text", "id", "account", "phone", "choice", "yes", "number", "money", "date"] as const;
 const maxColumns = 12;
@@ -100,6 +106,16 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
               )}
               {(c.type === "text" || c.unique) && (
                 <CheckField label="各行不得重复" value={c.unique} onChange={(unique) => put({ ...c, unique })} />
+              )}
+              {(c.type === "text" || c.invoice) && (
+                <SelectField
+                  label={`${of}发票查重`}
+                  value={c.invoice ?? "none"}
+                  options={invoiceParts}
+                  onChange={(part: Field["invoice"] | "none") =>
+                    put({ ...c, invoice: part === "none" ? undefined : part })
+                  }
+                />
               )}
               <CheckField
                 label="不在文书中打印"

@@ -1,0 +1,170 @@
+package cases
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"gongzhi/internal/access"
+	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// This file reads the invoices that a district's cases and contracts claim or have paid. It reads them from the forms
+// in force, so a case that is refused, withdrawn or corrected has nothing to release.
+
+// InvoiceUse is a case or a contract with the invoices that it claims or has paid.
+type InvoiceUse struct {
+	Unit     string
+	Case     string // for a contract, its case or ""
+	Contract string // the contract's number
+	Invoices []procedure.Invoice
+}
+
+// claimsInvoices reports whether a case is open or has paid.
+func claimsInvoices(c record.Case, tasks []record.Task) bool {
+	return c.State.Open() || isPaidOut(c, tasks)
+}
+
+// isPaidOut reports whether a case has run to its end, or has paid before it.
+func isPaidOut(c record.Case, tasks []record.Task) bool {
+	return c.State == procedure.Completed || slices.ContainsFunc(tasks, record.Task.Paid)
+}
+
+// listInvoiceFields returns the fields that any version of p declares as invoices. So a declaration also covers the
+// cases that were filed before it.
+func (s *Service) listInvoiceFields(ctx context.Context, p procedure.Procedure) ([]procedure.InvoiceField, error) {
+	if p.Definition == "" {
+		return p.Invoices, nil
+	}
+
+	latest, _ := s.Procedure(p.Kind)
+	fields := slices.Clone(latest.Invoices)
+	for version := latest.Version - 1; version > 0; version-- {
+		earlier, err := s.ProcedureOf(ctx, p.Kind, version)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range earlier.Invoices {
+			isKnown := func(o procedure.InvoiceField) bool { return o.Table == f.Table && o.Number == f.Number }
+			if !slices.ContainsFunc(fields, isKnown) {
+				fields = append(fields, f)
+			}
+		}
+	}
+	return fields, nil
+}
+
+// loadRepeats returns those of some invoices that a district has used outside the uses for which isOwn holds. It takes
+// an optimistic lock on the district's invoices.
+func (s *Service) loadRepeats(
+	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(InvoiceUse) bool,
+) ([]repeatedInvoice, error) {
+	if len(invoices) == 0 {
+		return nil, nil
+	}
+	if err := procedure.DeclareClaim(ctx, "invoices/"+district); err != nil {
+		return nil, err
+	}
+
+	var uses []InvoiceUse
+	for _, p := range s.Catalog() {
+		if p.District != "" && p.District != district {
+			continue
+		}
+		ofCases, err := s.listUsesInCases(ctx, p, isOwn)
+		if err != nil {
+			return nil, err
+		}
+		uses = append(uses, ofCases...)
+	}
+
+	for _, e := range s.Extensions {
+		if e.PaidInvoices == nil {
+			continue
+		}
+		paid, err := e.PaidInvoices(ctx)
+		if err != nil {
+			return nil, err
+		}
+		uses = append(uses, paid...)
+	}
+
+	units, err := s.Access.Units(ctx)
+	return findRepeats(invoices, slices.DeleteFunc(uses, func(u InvoiceUse) bool {
+		return len(u.Invoices) == 0 || isOwn(u) || access.DistrictOf(u.Unit, units) != district
+	})), err
+}
+
+// listUsesInCases returns the invoices of the cases of p, also those in forms that no workflow has applied yet. It
+// leaves out the cases that cannot be read, and does not read those for which isOwn holds.
+func (s *Service) listUsesInCases(
+	ctx context.Context, p procedure.Procedure, isOwn func(InvoiceUse) bool,
+) (uses []InvoiceUse, _ error) {
+	fields, err := s.listInvoiceFields(ctx, p)
+	if err != nil || len(fields) == 0 {
+		return nil, err
+	}
+
+	// The commands are read first: one that is applied between the two reads is then seen twice, and not missed.
+	pending, err := s.Lists.PendingCommandsOfKinds(ctx, []procedure.Kind{p.Kind})
+	if err != nil {
+		return nil, err
+	}
+	heads, err := s.Lists.CaseHeads(ctx, access.Everything, p.Kind, time.Unix(0, 0))
+	if err != nil {
+		return nil, err
+	}
+
+	type version struct {
+		head       string
+		definition int
+	}
+	keep := func(use InvoiceUse, err error) error {
+		if damage.Is(err) || procedure.IsNotFound(err) {
+			return nil
+		}
+		uses = append(uses, use)
+		return err
+	}
+
+	for _, head := range heads {
+		if isOwn(InvoiceUse{Case: head.Number}) {
+			continue
+		}
+		read := func() (InvoiceUse, error) { return s.readUse(ctx, head.Number, fields) }
+		err := keep(s.invoices.Load(ctx, s.Clock.Now(), head.Number, version{head.Hash, p.Version}, read))
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	for _, c := range pending {
+		if err := keep(s.readPendingUse(ctx, c, fields)); err != nil {
+			return nil, err
+		}
+	}
+	return uses, nil
+}
+
+// readUse returns the invoices that a case claims or has paid.
+func (s *Service) readUse(ctx context.Context, number string, fields []procedure.InvoiceField) (InvoiceUse, error) {
+	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
+	if err != nil || !claimsInvoices(desk.Case, desk.Tasks) {
+		return InvoiceUse{}, err
+	}
+	form, err := s.Reader.CaseForm(ctx, number)
+	return InvoiceUse{Unit: desk.Case.Unit, Case: number, Invoices: procedure.ReadInvoices(form, fields)}, err
+}
+
+// readPendingUse returns the invoices in the form of a pending filing, answer or correction.
+func (s *Service) readPendingUse(
+	ctx context.Context, c record.Command, fields []procedure.InvoiceField,
+) (InvoiceUse, error) {
+	if c.Filing == nil {
+		return s.readUse(procedure.AsOf{Case: c.Case, Command: c.ID}.Context(ctx), c.Case, fields)
+	}
+	form, err := s.Reader.CaseForm(ctx, c.Case)
+	return InvoiceUse{Unit: c.Filing.Initiator.Unit, Case: c.Case, Invoices: procedure.ReadInvoices(form, fields)}, err
+}

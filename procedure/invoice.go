@@ -1,0 +1,113 @@
+package procedure
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"gongzhi/rules/identity"
+)
+
+// This file reads the numbers of invoices (发票) and other receipts as people type them, and compares them.
+
+const (
+	// fullDigits is the length of an electronic invoice's number (数电发票), which needs no code.
+	fullDigits = 20
+	// numberDigits is the length of the number of an invoice with a code. From this length on, letters beside a
+	// number, such as "No.", make no difference.
+	numberDigits = 8
+)
+
+// InvoiceField says where a form has the numbers of invoices.
+type InvoiceField struct {
+	Table        string // empty: Number is a field of the form, and not a column
+	Number, Code string
+}
+
+// Invoice is the number of an invoice or a receipt, in the form in which it is compared.
+type Invoice struct {
+	Field string // the path of its number in a form
+	Row   int    // its row in a table, from 1; 0: it is in none
+
+	digits  string // the code and the number together
+	hasCode bool
+}
+
+// ParseInvoices returns the invoices that a number and a code name. A text without a digit, such as 无, names none,
+// and one text may list several electronic invoices.
+func ParseInvoices(number, code string) (all []Invoice) {
+	digits := digitsOf(number)
+	switch {
+	case digits == "":
+	case len(digits)%fullDigits == 0:
+		for i := 0; i < len(digits); i += fullDigits {
+			all = append(all, Invoice{digits: digits[i : i+fullDigits]})
+		}
+	case digitsOf(code) != "":
+		all = append(all, Invoice{digits: digitsOf(code) + digits, hasCode: true})
+	case len(digits) >= numberDigits:
+		all = append(all, Invoice{digits: digits})
+	default:
+		all = append(all, Invoice{digits: identity.FoldReference(number)})
+	}
+	return all
+}
+
+func digitsOf(text string) string {
+	parts := strings.FieldsFunc(norm.NFKC.String(text), func(r rune) bool { return r < '0' || r > '9' })
+	return strings.Join(parts, "")
+}
+
+// IsSame reports whether two numbers certainly name one invoice. Shops repeat short numbers, so that takes a full
+// number or a code.
+func (i Invoice) IsSame(other Invoice) bool {
+	return i.digits == other.digits && (i.identifies() || other.identifies())
+}
+
+func (i Invoice) identifies() bool { return i.hasCode || len(i.digits) == fullDigits }
+
+// MayBeSame reports whether two numbers are equal, or one is the other without its code.
+func (i Invoice) MayBeSame(other Invoice) bool {
+	return i.digits == other.digits || i.isNumberOf(other) || other.isNumberOf(i)
+}
+
+func (i Invoice) isNumberOf(whole Invoice) bool {
+	return len(i.digits) == numberDigits && strings.HasSuffix(whole.digits, i.digits)
+}
+
+// ReadInvoices returns the invoices in some fields of a form. It passes over values of another type.
+func ReadInvoices(form json.RawMessage, fields []InvoiceField) (all []Invoice) {
+	var values map[string]any
+	_ = json.Unmarshal(form, &values) // the intake reports a malformed form
+	for _, f := range fields {
+		if f.Table == "" {
+			all = append(all, f.read(values, f.Number, 0)...)
+			continue
+		}
+
+		rows, _ := values[f.Table].([]any)
+		for n, row := range rows {
+			cells, _ := row.(map[string]any)
+			all = append(all, f.read(cells, fmt.Sprintf("%s.%d.%s", f.Table, n, f.Number), n+1)...)
+		}
+	}
+	return all
+}
+
+func (f InvoiceField) read(values map[string]any, path string, row int) []Invoice {
+	number, _ := values[f.Number].(string)
+	code, _ := values[f.Code].(string)
+	all := ParseInvoices(number, code)
+	for n := range all {
+		all[n].Field, all[n].Row = path, row
+	}
+	return all
+}
+
+// ShareInvoice reports whether two lists may have an invoice in common.
+func ShareInvoice(some, others []Invoice) bool {
+	return slices.ContainsFunc(some, func(one Invoice) bool { return slices.ContainsFunc(others, one.MayBeSame) })
+}

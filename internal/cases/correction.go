@@ -161,7 +161,9 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		if no != nil {
 			return impact{}, no
 		}
-		by = cmp.Or(by, actor)
+		if by.User == "" || past.isMoney(slip.field) { // of his posts, the one that has entered the money counts
+			by = actor
+		}
 	}
 
 	made, err := s.assess(ctx, past, slips, wanted, by)

@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // A correction fixes a wrong value (a slip) in a case, and people may have approved the case with that value. This
@@ -34,6 +35,7 @@ func (loaded Loaded) isConsent(t record.Task) bool {
 
 // approval is the answered tasks that have followed one wrong value, oldest first.
 type approval struct {
+	slip    slip
 	reviews []record.Task // they have passed the value
 	obeyed  []record.Task // they have acted on it, and had no say in it
 }
@@ -56,7 +58,7 @@ func (a *assessment) hasObeyed(t record.Task, s slip) bool {
 // that somebody else entered. Making a payment does not count as approving.
 func (a *assessment) findApprovals() (approvals []approval, err error) {
 	for _, slip := range a.weightySlips() {
-		var found approval
+		found := approval{slip: slip}
 		for _, t := range a.tasksAnsweredAfter(slip.entry) {
 			stage, _ := a.proc.Stage(t.Stage)
 			option, _ := stage.Option(t.Answer)
@@ -114,14 +116,15 @@ func (a *assessment) isAskedAgain(t record.Task) bool {
 }
 
 // findApprovers returns the posts that confirm because they have approved a wrong value, without those that are asked
-// again anyway. It returns none for a closed case, in which the superior confirms instead.
+// again anyway. In a closed case only the approvers of an amount that was paid confirm, beside the superior.
 func (a *assessment) findApprovers(
 	ctx context.Context, approvals []approval,
 ) (approvers []procedure.Confirmer, err error) {
-	if !a.Case.State.Open() {
-		return nil, nil
-	}
 	for _, of := range approvals {
+		isPaidAmount := a.isOfAmount(of.slip) && isPaidOut(a.Case, a.Loaded.Tasks)
+		if !a.Case.State.Open() && !isPaidAmount {
+			continue
+		}
 		for _, t := range slices.DeleteFunc(slices.Clone(a.selectApprovers(of.reviews)), a.isAskedAgain) {
 			post := t.Post()
 			approver := procedure.Confirmer{Holder: post, Why: post.Post() + "在「" + t.Title + "」环节审核过相关内容"}
@@ -132,7 +135,7 @@ func (a *assessment) findApprovers(
 				return o.Stage != t.Stage || o.Round != t.Round
 			})
 			if t.Sign.IsCosigned() && len(signers) > 1 {
-				approver, err = a.findSpokesman(ctx, signers)
+				approver, err = a.findSpokesman(ctx, signers, of.slip)
 			} else {
 				approver, err = a.keepPrivate(ctx, approver, t)
 			}
@@ -145,9 +148,16 @@ func (a *assessment) findApprovers(
 	return approvers, nil
 }
 
+// listUnapprovedAmounts returns the slips in amounts that nobody else has approved.
+func (a *assessment) listUnapprovedAmounts(approvals []approval) []slip {
+	return slicex.FilterMap(approvals, func(of approval) (slip, bool) {
+		return of.slip, a.isOfAmount(of.slip) && len(of.reviews) == 0
+	})
+}
+
 // findSpokesman returns the one post that confirms on behalf of several co-signers. If all are in one unit and one of
 // them chairs it (see chairs), it is that signer's post. Otherwise it is the superior.
-func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (procedure.Confirmer, error) {
+func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task, s slip) (procedure.Confirmer, error) {
 	first := signers[0]
 	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」的会签人审核过相关内容，由一人代为确认"}
 	isElsewhere := func(t record.Task) bool { return t.Holder.Unit != first.Holder.Unit }
@@ -163,7 +173,7 @@ func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (
 		}
 	}
 
-	superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
+	superior, err := a.findSuperior(ctx, s.entry.task.Stage)
 	spokesman.Holder = superior
 	return spokesman, err
 }

@@ -149,6 +149,7 @@ func (s *Service) assess(
 		return impact{}, err
 	}
 	currentAssessment.describeSteps(consequences)
+	currentAssessment.noteOmittedStages()
 
 	for _, c := range consequences {
 		currentAssessment.evidence = cmp.Or(currentAssessment.evidence, c.Evidence)

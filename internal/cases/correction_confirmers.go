@@ -30,7 +30,11 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if grounds.named, err = a.findNamed(ctx, consequences); err != nil {
 		return err
 	}
-	grounds.reliance = a.describeReliance()
+	if grounds.omitted, err = a.findOmittedApprovers(ctx); err != nil {
+		return err
+	}
+	grounds.reliance = a.describeReliance(a.weightySlips())
+	grounds.unapproved = a.listUnapprovedAmounts(approvals)
 
 	all, err := a.listConfirmers(ctx, grounds)
 	if err != nil {
@@ -56,20 +60,30 @@ type confirmationGrounds struct {
 	approvers  []procedure.Confirmer
 	holders    []procedure.Confirmer // of the tasks that the correction removes
 	named      []procedure.Confirmer
-	ofSuperior string // see whySuperiorConfirms
-	reliance   string // see describeReliance
+	omitted    []procedure.Confirmer // see findOmittedApprovers
+	ofSuperior string                // see whySuperiorConfirms
+	reliance   string                // see describeReliance
+	unapproved []slip                // the slips in amounts that nobody else has approved
 }
 
 // listConfirmers returns the posts that confirm on the grounds.
 func (a *assessment) listConfirmers(ctx context.Context, grounds confirmationGrounds) ([]procedure.Confirmer, error) {
-	wanted := slices.Concat(grounds.approvers, grounds.holders, grounds.named)
-	why := grounds.ofSuperior
-	if len(wanted) == 0 {
-		why = cmp.Or(why, grounds.reliance)
-	}
+	wanted := slices.Concat(grounds.approvers, grounds.omitted, grounds.holders, grounds.named)
+	hasOthers := len(wanted) > 0
+	for _, s := range a.slips {
+		why := grounds.ofSuperior
+		if !hasOthers {
+			why = cmp.Or(why, grounds.reliance)
+		}
+		// The confirmers of other fields do not replace the second person that an amount needs.
+		if slices.ContainsFunc(grounds.unapproved, func(o slip) bool { return o.field == s.field }) {
+			why = cmp.Or(why, a.describeReliance([]slip{s}))
+		}
+		if why == "" {
+			continue
+		}
 
-	if why != "" {
-		superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
+		superior, err := a.findSuperior(ctx, s.entry.task.Stage)
 		if err != nil {
 			return nil, err
 		}
@@ -164,18 +178,11 @@ func (a *assessment) findNamed(
 		if c.Confirmer.Role == "" {
 			continue
 		}
-		holders, err := a.People.Holders(ctx, procedure.HolderQuery{
-			District:      a.Case.District,
-			InitiatorUnit: a.Case.Unit,
-			Communities:   []string{a.by.Unit},
-			Seat:          c.Confirmer,
-			Day:           a.Clock.Today(),
-		})
+		post, err := a.findHolder(ctx, c.Confirmer)
 		if err != nil {
 			return nil, err
 		}
-		holders = append(holders, procedure.NoPost(a.Case.District, c.Confirmer.Role))
-		named = append(named, procedure.Confirmer{Holder: holders[0], Why: c.Why})
+		named = append(named, procedure.Confirmer{Holder: post, Why: c.Why})
 	}
 	return named, nil
 }
@@ -228,9 +235,8 @@ func (a *assessment) keepPrivate(
 	}, err
 }
 
-// describeReliance returns how others have relied on the wrong values, so that a second person is needed, or "".
-func (a *assessment) describeReliance() string {
-	slips := a.weightySlips()
+// describeReliance returns how others have relied on some slips, so that a second person is needed, or "".
+func (a *assessment) describeReliance(slips []slip) string {
 	switch {
 	case a.risk != "":
 		return a.risk
@@ -286,11 +292,10 @@ func (a *assessment) changesApprovedPayee(s slip) bool {
 
 // changesSettledAmount reports whether s is in an amount that an approval has set, or that has been paid.
 func (a *assessment) changesSettledAmount(s slip) bool {
-	isAmount := slices.Contains(a.proc.Amounts, s.field) || slices.Contains(a.proc.MoneyInputs, s.field)
 	isApproved := slices.Contains(a.proc.Amounts, s.field) && a.isConsent(s.entry.task)
 	isPaid := s.entry.task.RecordsPayment() ||
 		slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), record.Task.RecordsPayment)
-	return isApproved || (isAmount && isPaid)
+	return isApproved || (a.isMoney(s.field) && isPaid)
 }
 
 // isToldToResident reports whether s is in an opinion that a resident reads.

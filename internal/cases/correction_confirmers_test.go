@@ -19,7 +19,7 @@ func TestWhenTheSuperiorAlwaysConfirms(t *testing.T) {
 
 func TestACorrectionNeedsASecondPersonOnceOthersHaveRelied(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) bool { return s.describeReliance() != "" })
+	rule := ruleOf(t, func(s *sample) bool { return s.describeReliance(s.weightySlips()) != "" })
 	goesBack := func(s *sample) { s.Rework, s.Since = &procedure.Rework{}, 1 }
 	followedBy := func(kind procedure.EventType) func(*sample) {
 		return func(s *sample) { s.stored = []procedure.Event{{Type: procedure.TaskAnswered}, {Type: kind}} }
@@ -51,7 +51,7 @@ func TestACorrectionNeedsASecondPersonOnceOthersHaveRelied(t *testing.T) {
 
 func TestWhichCorrectionsOfOnesOwnAnswerNeedASecondPerson(t *testing.T) {
 	t.Parallel()
-	rule := ruleOf(t, func(s *sample) bool { return s.describeReliance() != "" }, officeAgreed)
+	rule := ruleOf(t, func(s *sample) bool { return s.describeReliance(s.weightySlips()) != "" }, officeAgreed)
 	opinion, paid := slipInReview(""), answerIs(procedure.Paid)
 	told := func(s *sample) { s.task.Options[0].Told = true }
 	wrongFile := func(s *sample) { s.slip.wrongFiles = []string{"scan"} }

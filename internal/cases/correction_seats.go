@@ -71,6 +71,19 @@ func (a *assessment) listAvailable(ctx context.Context, post procedure.Holder) (
 	}), err
 }
 
+// findHolder returns the first post that a seat has in the case, or a placeholder if there is none.
+func (a *assessment) findHolder(ctx context.Context, seat procedure.Seat) (procedure.Holder, error) {
+	holders, err := a.People.Holders(ctx, procedure.HolderQuery{
+		District:      a.Case.District,
+		InitiatorUnit: a.Case.Unit,
+		Communities:   []string{a.by.Unit},
+		Seat:          seat,
+		Day:           a.Clock.Today(),
+		Filer:         a.Case.Initiator,
+	})
+	return append(holders, procedure.NoPost(a.Case.District, seat.Role))[0], err
+}
+
 // findSuperior returns the post above the corrector's, for what he has entered at a stage.
 func (a *assessment) findSuperior(ctx context.Context, stage string) (procedure.Holder, error) {
 	return a.findAbove(ctx, procedure.Holder{Unit: a.by.Unit, Role: a.by.Role}, stage)

@@ -137,6 +137,7 @@ func formatMoment(t time.Time) string {
 func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	const titleLength = 30
 	c, tasks := d.Case, markLapsed(withoutOwnTasks(of.Procedure, d.Tasks), d.HasLapsed)
+	tasks = markEarlierAmounts(tasks, of)
 	a := approval{
 		Name:       formName(c),
 		Title:      c.Title,
@@ -184,6 +185,11 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	a.Objections = listObjections(d.Tasks)
 	a.Corrections = listChangeRows(d.Changes)
 	a.addResult(d.Brief)
+	for _, doubt := range d.Warnings {
+		if doubt.Irregular {
+			a.Findings = append(a.Findings, "不合规情形："+procedure.FullStop(doubt.Message))
+		}
+	}
 	return a, nil
 }
 

@@ -49,6 +49,24 @@ func markLapsed(tasks []cases.TaskView, hasLapsed func(task string) bool) []case
 	})
 }
 
+// markEarlierAmounts returns tasks, with a note in the label of each consent that was given to an amount which has been
+// corrected since.
+func markEarlierAmounts(tasks []cases.TaskView, of document.Case) []cases.TaskView {
+	isAmount := func(field string) bool { return slices.Contains(of.Procedure.Amounts, field) }
+	return slicex.Map(tasks, func(t cases.TaskView) cases.TaskView {
+		stage, _ := of.Procedure.Stage(t.Stage)
+		option, _ := stage.Option(t.Answer)
+		followsAnswer := func(e procedure.Event) bool {
+			made, isCorrection := e.AsCorrected()
+			return isCorrection && made.Since < t.Seq && t.Seq < e.Seq && slices.ContainsFunc(made.Fields, isAmount)
+		}
+		if option.IsConsent() && t.Stage != procedure.ConfirmationStage && slices.ContainsFunc(of.Events, followsAnswer) {
+			t.Label = describeOutcome(t) + "（针对更正前的金额）"
+		}
+		return t
+	})
+}
+
 // opinionRows returns a row of the approval form for each ended task, except those that wasNotNeeded reports. The rows
 // are grouped by stage and round, in the order in which these began.
 func opinionRows(tasks []cases.TaskView) (all []opinion) {

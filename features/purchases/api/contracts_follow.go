@@ -56,6 +56,9 @@ func (s *Service) closesTasks(ctx context.Context, c record.Case) (bool, error) 
 
 // followCase brings the contract's book and the open tasks into step with a case that has just changed.
 func (s *Service) followCase(ctx context.Context, c record.Case) error {
+	if err := s.followNumber(ctx, c); err != nil {
+		return err
+	}
 	if follows, err := s.closesTasks(ctx, c); err != nil || !follows || s.Hooks[c.Kind].SignedContract == nil {
 		return err
 	}

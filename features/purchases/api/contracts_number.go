@@ -14,22 +14,23 @@ import (
 // This file checks a task's form before it is submitted, above all that the buyer has no other contract with the
 // number that was typed. A finding is a message about the form, and a blocking one prevents its submission.
 
-// completeForm returns a task's form as it will be submitted, with findings. At the signing it returns a
-// blocking finding if the contract number is taken. At the evaluation it adds the stored marks and the signs of
+// completeForm returns a task's form as it will be submitted, with findings. Where a contract's number is
+// entered, it returns a blocking finding if that is taken. At the evaluation it adds the stored marks and the signs of
 // collusion to the form.
 func (s *Service) completeForm(
 	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
 ) (json.RawMessage, []procedure.Finding, error) {
-	const field = "contract_no"
-	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {
-		return s.completeReport(ctx, c, t, form)
+	p, _ := s.Cases.Procedure(c.Kind)
+	if slices.Contains(p.Writable(t.Stage), "own_contract") {
+		found, err := s.checkOwnContract(ctx, c, form)
+		return form, found, err
 	}
 
-	var typed struct {
-		Number string `json:"contract_no"`
+	const field = "contract_no"
+	if !slices.Contains(p.Writable(t.Stage), field) {
+		return s.completeReport(ctx, c, t, form)
 	}
-	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
-	other, err := s.findContractByNumber(ctx, c, typed.Number)
+	other, err := s.findContractByNumber(ctx, c, typedNumber(form))
 
 	var found procedure.Findings
 	if other != nil {

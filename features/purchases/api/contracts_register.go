@@ -106,6 +106,9 @@ func (s *Service) checkTermsWithoutCase(
 	ctx context.Context, id string, e *contracts.Entry, who procedure.Filer, l contracts.Limits,
 ) error {
 	terms := *e.Agreed
+	if err := s.refuseOwnContract(ctx, terms.Number, who); err != nil {
+		return err
+	}
 	earlier, err := s.otherPurchases(ctx, id, terms.Unit, who)
 	if err != nil {
 		return err

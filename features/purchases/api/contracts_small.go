@@ -2,11 +2,14 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
+	"gongzhi/rules/identity"
 )
 
 // checkAgainstSmallPurchases compares the contract entry e with small purchases (小额采购), which may be paid without
@@ -39,11 +42,7 @@ const ownContractHint = "请在办件的「验收」中填写「书面合同编�
 // warnOfRepeatedPurchase adds a warning to e, the registration of a contract without a case, for each small purchase
 // of the buyer that may be the same purchase.
 func (s *Service) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry, buyer procedure.Filer) error {
-	listCases := s.Hooks[purchasing.Small].SmallCases
-	if listCases == nil {
-		return nil
-	}
-	all, err := listCases(ctx, buyer)
+	all, err := s.listSmallCases(ctx, buyer)
 	if err != nil {
 		return err
 	}
@@ -56,4 +55,45 @@ func (s *Service) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry
 		}
 	}
 	return nil
+}
+
+// refuseOwnContract refuses a contract without a case that has the number of a small purchase's contract. That purchase
+// is accepted and paid in its case, and would be counted twice.
+func (s *Service) refuseOwnContract(ctx context.Context, number string, buyer procedure.Filer) error {
+	all, err := s.listSmallCases(ctx, buyer)
+	for _, c := range all {
+		if c.OwnContract != "" && identity.SameReference(c.OwnContract, number) {
+			return procedure.Conflictf(contracts.CodeNumber,
+				"编号为 %.60s 的合同已登记在小额采购 %s 中，验收和支付在该办件中办理，无需另行登记。", number, c.Number)
+		}
+	}
+	return err
+}
+
+// checkOwnContract is the other direction: it blocks the form of a small purchase that names a contract with a book. It
+// takes an optimistic lock on the buyer's purchases.
+func (s *Service) checkOwnContract(
+	ctx context.Context, c record.Case, form json.RawMessage,
+) (found procedure.Findings, _ error) {
+	if err := purchasing.ClaimPurchases(ctx, buyerOf(ctx, c)); err != nil {
+		return nil, err
+	}
+
+	var typed purchasing.SmallForm
+	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
+	other, err := s.findContractByNumber(ctx, c, typed.OwnContract)
+	if other != nil {
+		found.Block("purchase.contract_no", "own_contract",
+			"合同台账中已有编号为 %s 的合同，同一笔采购不得登记两次。请核对编号；确属同一笔的，请先在该合同页面「作废登记」；已按台账付款的，本办件不再办理",
+			other.Number)
+	}
+	return found, err
+}
+
+// listSmallCases returns the small purchases of a buyer, and takes an optimistic lock on them.
+func (s *Service) listSmallCases(ctx context.Context, buyer procedure.Filer) (purchasing.SmallCases, error) {
+	if list := s.Hooks[purchasing.Small].SmallCases; list != nil {
+		return list(ctx, buyer)
+	}
+	return nil, nil
 }

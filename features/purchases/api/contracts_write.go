@@ -39,6 +39,7 @@ type ContractEntry struct {
 	Review      *contracts.Review      `json:"review,omitempty"`
 	Reduction   *contracts.Reduction   `json:"reduction,omitempty"`
 	WriteOff    *contracts.WriteOff    `json:"write_off,omitempty"`
+	Renumbering *contracts.Renumbering `json:"renumbering,omitempty"`
 
 	AlreadyPaid *contracts.Payment `json:"already_paid,omitempty" doc:"money that finance has paid although it would be refused as a payment. It counts as paid, is listed for auditors, and bars further payments until the head has reviewed it"`
 
@@ -62,6 +63,7 @@ func (e ContractEntry) countSetFields() (n int) {
 		e.Review != nil,
 		e.Reduction != nil,
 		e.WriteOff != nil,
+		e.Renumbering != nil,
 		e.AlreadyPaid != nil,
 		e.bankReturn != nil,
 	} {
@@ -382,6 +384,7 @@ func (e ContractEntry) toEntry(key string) contracts.Entry {
 		Reduction:   e.Reduction,
 		WriteOff:    e.WriteOff,
 		BankReturn:  e.bankReturn,
+		Renumbering: e.Renumbering,
 		AlreadyPaid: e.AlreadyPaid != nil,
 	}
 }
@@ -432,6 +435,9 @@ func (s *Service) findEntryActor(
 func (s *Service) checkAndCompleteEntry(
 	ctx context.Context, contract visibleContract, request ContractEntry, entry *contracts.Entry,
 ) error {
+	if request.Renumbering != nil {
+		return s.checkRenumbering(ctx, contract, entry)
+	}
 	if request.Void == nil {
 		if err := s.requireCurrentTerms(ctx, contract.book, contract.kase); err != nil {
 			return err

@@ -110,6 +110,7 @@ func (s *Service) Module() module.Module {
 			NoticeText:   s.printedText,
 			Follow:       s.followCase,
 			PaidInvoices: s.listPaidInvoices,
+			FollowClosed: s.followNumber,
 			IsResent:     s.isResent,
 			Payment:      s.findTaskPayment,
 		},

@@ -238,6 +238,8 @@ func (b *Book) apply(e Entry) {
 		b.addStage(e.Seq, e.Supplement.Milestone, e.Supplement.Number)
 	case e.Reduction != nil:
 		b.applyReduction(e.Seq, *e.Reduction)
+	case e.Renumbering != nil:
+		b.Number = e.Renumbering.Number
 	case e.Change != nil:
 		b.Stages[e.Change.Milestone-1].Due = e.Change.Due
 	case e.Fund != nil && !e.Pending:

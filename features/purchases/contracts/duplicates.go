@@ -54,7 +54,7 @@ func (b *Book) duplicateVoucherError(old Payment) error {
 
 // HasUniqueNumber reports whether an entry has a contract number or a voucher, which must be unique among the
 // contracts of its buyer.
-func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() != nil }
+func (e Entry) HasUniqueNumber() bool { return e.NewNumber() != "" || e.asPayment() != nil }
 
 // CheckUnique checks an entry of another contract of the same buyer against b, unless b is void. It refuses b's
 // contract number, and the same sum on the same voucher. A voucher can pay several contracts, so another sum only
@@ -62,7 +62,7 @@ func (e Entry) HasUniqueNumber() bool { return e.Agreed != nil || e.asPayment() 
 func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
-	case e.Agreed != nil && identity.SameReference(e.Agreed.Number, b.Number):
+	case e.NewNumber() != "" && identity.SameReference(e.NewNumber(), b.Number):
 		return nil, conflictf(CodeNumber, "编号为 %.60s 的合同已登记。", b.Number)
 	case e.asPayment() != nil:
 		for _, old := range b.paymentsWithVoucher(e, e.asPayment().Day.Year) {

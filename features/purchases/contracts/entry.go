@@ -35,6 +35,7 @@ type Entry struct {
 	Reduction   *Reduction   `json:"reduction,omitempty"`
 	WriteOff    *WriteOff    `json:"write_off,omitempty"`
 	BankReturn  *BankReturn  `json:"bank_return,omitempty"`
+	Renumbering *Renumbering `json:"renumbering,omitempty"`
 
 	// AlreadyPaid marks a Payment that finance has made although the book would refuse it: see already_paid.go.
 	AlreadyPaid bool `json:"already_paid,omitempty"`
@@ -209,6 +210,8 @@ func (e Entry) What() string {
 		return "退票"
 	case e.Void != nil:
 		return "作废"
+	case e.Renumbering != nil:
+		return "更正合同编号"
 	case e.Supplement != nil:
 		return "补充合同"
 	case e.Change != nil:

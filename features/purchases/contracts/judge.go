@@ -36,6 +36,8 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case b.Termination() != nil && (e.Acceptance != nil || e.IsAmendment()):
 		return conflictf(CodeMilestone,
 			"合同已解除，不再登记验收和变更。解除前已办理的，请先冲销解除记录；仍需该项服务的，请重新采购。")
+	case e.Renumbering != nil:
+		return b.checkRenumbering(*e.Renumbering)
 	case e.Void != nil:
 		return b.checkVoid(*e.Void)
 	case e.Work != nil:

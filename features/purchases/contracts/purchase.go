@@ -167,7 +167,7 @@ func (b *Book) FollowsCase() bool {
 func (b *Book) LastAuthor(ofAcceptance bool) string {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		judges := e.Acceptance != nil || e.Reduction != nil
-		settles := e.Work == nil && e.Change == nil && e.Fund == nil
+		settles := e.Work == nil && e.Change == nil && e.Fund == nil && e.Renumbering == nil
 		if judges || (settles && !ofAcceptance) {
 			return e.By.User
 		}
@@ -180,7 +180,7 @@ func (b *Book) LastAuthor(ofAcceptance bool) string {
 // step instead, or if the day awaits the head's approval.
 func (b *Book) FindDayAtOnce(ofAcceptance bool) calendar.Date {
 	for _, e := range slices.Backward(b.EntriesInForce()) {
-		isCause := e.Acceptance != nil || e.Reduction != nil || (!ofAcceptance && e.Work == nil)
+		isCause := e.Acceptance != nil || e.Reduction != nil || (!ofAcceptance && e.Work == nil && e.Renumbering == nil)
 		switch {
 		case !isCause:
 			continue

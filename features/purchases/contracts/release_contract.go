@@ -123,7 +123,7 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 // only transactions.
 func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContract {
 	contract := ocdsContract{
-		ID:         b.Number,
+		ID:         b.registeredNumber(),
 		AwardID:    award,
 		Title:      b.Title,
 		Status:     "active",

@@ -166,12 +166,12 @@ func (s Source) contractWithNumber(n purchasing.Notice, preview string) *purchas
 			continue
 		}
 		if b.ID == preview {
-			c.Number = b.Number
+			c.Number = b.registeredNumber()
 			break
 		}
 		voided := slices.ContainsFunc(b.Entries, func(e Entry) bool { return e.Void != nil && !e.At.After(n.At) })
 		if !b.Entries[0].At.After(n.At) && !voided {
-			c.Number = b.Number
+			c.Number = b.registeredNumber()
 		}
 	}
 	return &c
@@ -235,7 +235,7 @@ func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 
 // standaloneChanges returns the changes of a contract that is a process of its own. Voiding it withdraws the process.
 func (b StoredBook) standaloneChanges() []change {
-	all := b.changes(purchasing.Notice{Process: b.ID, Award: b.Number})
+	all := b.changes(purchasing.Notice{Process: b.ID, Award: b.registeredNumber()})
 	for i, c := range all {
 		all[i].apply = func(p *process) ([]string, error) {
 			if i == 0 {
@@ -249,7 +249,7 @@ func (b StoredBook) standaloneChanges() []change {
 					Details:  b.Channel.Label(),
 				}
 				p.awards = []award{
-					p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price}),
+					p.newAward(purchasing.PublicAward{ID: b.registeredNumber(), Firms: b.Provider.firms(), Fen: b.Price}),
 				}
 			}
 

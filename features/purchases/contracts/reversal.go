@@ -42,7 +42,7 @@ func (b *Book) Undoable(seq int) bool {
 		return false
 	}
 	e := b.Entries[seq-1]
-	return e.Agreed == nil &&
+	return e.NewNumber() == "" &&
 		e.Undo == nil &&
 		e.Review == nil &&
 		(e.BankReturn == nil || b.AwaitsReview(seq)) &&

@@ -35,6 +35,8 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 			entry.Payment.describePayee()
 	case entry.BankReturn != nil:
 		return b.describeBankReturn(*entry.BankReturn)
+	case entry.Renumbering != nil:
+		return "合同编号更正为 " + entry.Renumbering.Number + "：" + entry.Renumbering.Why
 	case entry.Void != nil:
 		return "登记作废：" + entry.Void.Why
 	case entry.Undo != nil && b.Subject(entry).Return != nil:

@@ -196,11 +196,11 @@ func (w *Writer) WriteContract(
 	ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date,
 ) (book *contracts.Book, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
+		if err := db.CheckText(e.NewNumber()); err != nil {
+			return err
+		}
 		if e.Agreed != nil {
 			begun := contractRow{ID: id, Unit: e.Agreed.Unit, Number: e.Agreed.Number}
-			if err := db.CheckText(begun.Number); err != nil {
-				return err
-			}
 			if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&begun).Error; err != nil {
 				return fmt.Errorf("begin a contract: %w", err)
 			}
@@ -283,6 +283,7 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		return err
 	}
 
+	row.Number = b.Number
 	row.Signed, row.RowsUntil = b.Signed.String(), noLastDay
 	if day, isKnown := b.LastDayOfRows(); isKnown {
 		row.RowsUntil = day.String()

@@ -33,7 +33,8 @@ export type EntryTarget =
   | { kind: "work" | "acceptance" | "payment" | "already_paid" | "change"; place: number }
   | { kind: "undo" | "review"; seq: number; text: string }
   | { kind: "refund"; bond: Contract["bonds"][number] }
-  | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" | "reduction" | "write_off" };
+  | { kind: "fund" | "supplement" | "void" | "settlement" | "return" | "termination" | "reduction" | "write_off" }
+  | { kind: "renumbering" };
 
 /** The fields of all entry forms. Each form uses some of them. */
 export interface Values {
@@ -75,6 +76,7 @@ const titles: Record<EntryTarget["kind"], string> = {
   undo: "冲销",
   review: "复核预算",
   void: "作废登记",
+  renumbering: "更正合同编号",
   refund: "登记退还",
   fund: "增加年度预算",
   supplement: "登记补充合同",
@@ -156,6 +158,8 @@ export function entryOf(target: EntryTarget, c: Contract, v: Values): ContractEn
       return { undo: { seq: target.seq, why: v.text } };
     case "review":
       return { review: { seq: target.seq, approved: v.approved, ...(v.text ? { why: v.text } : {}) } };
+    case "renumbering":
+      return { renumbering: { number: v.number, why: v.text } };
     case "void":
       return { void: { why: v.text } };
     case "refund":
@@ -338,6 +342,14 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
       );
     case "review":
       return <ReviewFields text={target.text} against={reviewPapers(c, target.seq)} />;
+    case "renumbering":
+      return (
+        <>
+          <p className="muted">现编号为 {c.terms.number}。编号在办件中填写的，请在办件中点击「更正」。</p>
+          <Short name="number" label="正确的合同编号" />
+          <Long name="text" label="更正原因" />
+        </>
+      );
     case "void":
       return (
         <>

@@ -25,8 +25,7 @@ import (
 func (r *Reader) CaseHeads(
 	ctx context.Context, s record.Scope, kind procedure.Kind, since time.Time,
 ) ([]record.CaseHead, error) {
-	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " +
-		"EXISTS (SELECT 1 FROM settlements WHERE case_number = cases.number) FROM "
+	const columns = "SELECT number, (SELECT hash FROM chains WHERE case_number = cases.number), " + isSettled + " FROM "
 	visible := visibility.To(s, casesTable, "number")
 	open := db.Where(columns+casesTable+r.indexedBy("cases_open_kind")+" WHERE open = TRUE AND kind = ?", string(kind))
 	closed := db.Where(columns+r.closedCasesTable()+" WHERE open = FALSE AND kind = ? AND changed_at >= ?",

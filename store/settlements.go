@@ -2,13 +2,17 @@ package store
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
+	"gongzhi/store/jsonlike"
 )
 
 // A case that was withdrawn or terminated may still owe money. This file stores settlements, which record that such a
@@ -21,7 +25,11 @@ type settlementRow struct {
 
 func (settlementRow) TableName() string { return "settlements" }
 
-// UnsettledCases returns the withdrawn and terminated cases of some kinds that have no settlement, and are neither
+// isSettled selects the cases that have a settlement which stands.
+const isSettled = "EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number " +
+	"AND settlements.body NOT LIKE " + jsonlike.SettlementDisputed + ")"
+
+// UnsettledCases returns the withdrawn and terminated cases of some kinds that are not settled, and are neither
 // marked as debtless nor given up. units are those that have filed them; nil means all. Damaged cases are named as bad
 // items.
 func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, units []string) ([]record.Case, error) {
@@ -31,7 +39,7 @@ func (r *Reader) UnsettledCases(ctx context.Context, kinds []procedure.Kind, uni
 	table := casesTable + r.indexedBy("cases_may_owe") // SQLite would read all cases of the units
 	q := r.db.Read(ctx).Table(table).
 		Where("state IN ('withdrawn', 'cancelled', 'terminated') AND debtless_at <> changed_at AND kind IN ?", kinds).
-		Where("NOT EXISTS (SELECT 1 FROM settlements WHERE settlements.case_number = cases.number)").
+		Where("NOT " + isSettled).
 		Where("NOT " + IsGivenUp)
 	if units != nil {
 		q = q.Where("unit IN ?", units)
@@ -71,31 +79,76 @@ func (r *Reader) CaseSettlement(ctx context.Context, number string) (*record.Set
 	return db.Decode[*record.Settlement](row.Body)
 }
 
-// AddSettlement stores and audits the settlement of a case. It refuses a second one.
-func (s *Store) AddSettlement(ctx context.Context, number string, settled record.Settlement) error {
-	if err := db.CheckText(settled.Note); err != nil {
-		return err
-	}
-
-	body, err := db.Encode(settled)
+// AddSettlement stores and audits the settlement of a case, and tells the creditors. It replaces only one that has been
+// disputed.
+func (s *Store) AddSettlement(
+	ctx context.Context, c record.Case, settled record.Settlement, creditors []procedure.Holder,
+) error {
+	body, err := encodeSettlement(settled, settled.Note)
 	if err != nil {
 		return err
 	}
 
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
-		added := db.Once(tx, "case_number").Create(&settlementRow{CaseNumber: number, Body: body})
-		if err := db.ErrorOf(added, "add a settlement"); err != nil {
+		added := tx.Exec(`INSERT INTO settlements (case_number, body) VALUES (?, ?)
+			ON CONFLICT (case_number) DO UPDATE SET body = excluded.body
+			WHERE settlements.body LIKE `+jsonlike.SettlementDisputed, c.Number, body)
+		err := db.RequireChange(added, "add a settlement", db.Conflict("settlement.exists", "该项已由他人登记，请刷新页面"))
+		if err != nil {
 			return err
 		}
-		if added.RowsAffected == 0 {
-			return db.Conflict("settlement.exists", "该项已由他人登记，请刷新页面")
-		}
-		return Audit(tx, record.AuditEntry{
-			Kind:    record.AuditCase,
-			What:    "登记" + settled.Title,
-			Thing:   number,
-			Name:    number,
-			Changes: AppendChange(nil, "办理情况", "", settled.Note),
+
+		messages := slicex.Map(creditors, func(to procedure.Holder) notify.Message {
+			return notify.Message{
+				Source:    fmt.Sprintf("settlement.%s.%d", c.Number, db.Micros(settled.At)),
+				To:        to,
+				Kind:      notify.Decided,
+				At:        settled.At,
+				Case:      c.Number,
+				Title:     c.Title,
+				Procedure: c.Kind,
+				Remark:    c.UnitName + "已登记" + settled.Title + "。请打开办件核对，未收到或金额不足的，点击「款项未结清」",
+			}
 		})
+		if err := EnqueueInTx(tx, messages...); err != nil {
+			return err
+		}
+		return auditSettlement(tx, c.Number, "登记"+settled.Title, settled.Note)
+	})
+}
+
+// DisputeSettlement stores and audits settled.Dispute. It refuses if the settlement is disputed already.
+func (s *Store) DisputeSettlement(ctx context.Context, number string, settled record.Settlement) error {
+	body, err := encodeSettlement(settled, settled.Dispute.Note)
+	if err != nil {
+		return err
+	}
+
+	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
+		changed := tx.Exec("UPDATE settlements SET body = ? WHERE case_number = ? AND body NOT LIKE "+
+			jsonlike.SettlementDisputed, body, number)
+		refusal := db.Conflict("settlement.open", "已有单位提出款项未结清，请刷新页面")
+		if err := db.RequireChange(changed, "dispute a settlement", refusal); err != nil {
+			return err
+		}
+		return auditSettlement(tx, number, "提出款项未结清", settled.Dispute.Note)
+	})
+}
+
+// encodeSettlement returns the stored form of a settlement. note is the text that has just been typed.
+func encodeSettlement(settled record.Settlement, note string) (string, error) {
+	if err := db.CheckText(note); err != nil {
+		return "", err
+	}
+	return db.Encode(settled)
+}
+
+func auditSettlement(tx *gorm.DB, number, what, note string) error {
+	return Audit(tx, record.AuditEntry{
+		Kind:    record.AuditCase,
+		What:    what,
+		Thing:   number,
+		Name:    number,
+		Changes: AppendChange(nil, "办理情况", "", note),
 	})
 }

@@ -38,10 +38,17 @@ func testSettlements(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.MarkDebtless(ctx, []record.Case{earlier}))
 	require.Len(t, unsettled(c.Unit), 1, "the case has had an event since it was examined")
 
-	require.NoError(t, b.AddSettlement(ctx, c.Number, record.Settlement{Note: "P-1"}))
-	storetest.Refused(t, b.AddSettlement(ctx, c.Number, record.Settlement{Note: "P-2"}), "settlement.exists")
+	require.NoError(t, b.AddSettlement(ctx, c, record.Settlement{Note: "P-1"}, nil))
+	storetest.Refused(t, b.AddSettlement(ctx, c, record.Settlement{Note: "P-2"}, nil), "settlement.exists")
 	settled, err := r.CaseSettlement(ctx, c.Number)
 	require.NoError(t, err)
 	require.Equal(t, "P-1", settled.Note)
+	require.Empty(t, unsettled(c.Unit))
+
+	settled.Dispute = &record.SettlementDispute{Note: "未收到"}
+	require.NoError(t, b.DisputeSettlement(ctx, c.Number, *settled))
+	storetest.Refused(t, b.DisputeSettlement(ctx, c.Number, *settled), "settlement.open")
+	require.Len(t, unsettled(c.Unit), 1)
+	require.NoError(t, b.AddSettlement(ctx, c, record.Settlement{Note: "P-2"}, nil))
 	require.Empty(t, unsettled(c.Unit))
 }

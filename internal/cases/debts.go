@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"gongzhi/calendar"
@@ -17,7 +18,8 @@ import (
 )
 
 // A case that is withdrawn or terminated has no tasks any more, but may still owe money. This file shows such a debt
-// as a duty (a to-do item that no workflow has created) until its settlement is recorded.
+// as a duty (a to-do item that no workflow has created) until its settlement is recorded. A unit that is owed the money
+// hears of that, and can dispute it, after which the debt is open again.
 
 // DebtSource derives the debts of all procedures.
 func (s *Service) DebtSource() awaited.DutySource {
@@ -49,7 +51,7 @@ func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaite
 			debtless = append(debtless, c)
 			return nil, nil
 		}
-		return s.deriveDebt(ctx, c) // its day follows the calendar, which can change without an event
+		return s.listUnsettledDebt(ctx, c) // its day follows the calendar, which can change without an event
 	})
 	failure = errors.Join(unread, failure)
 
@@ -62,17 +64,9 @@ func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaite
 // HasLeftDebt reports whether the end of a case has left a debt, whether or not it has been settled since.
 func (s *Service) HasLeftDebt(ctx context.Context, c record.Case) (bool, error) {
 	return s.hasDebt.LoadCase(ctx, s.Clock.Now(), c, func() (bool, error) {
-		owed, err := s.deriveDebt(ctx, c)
-		return len(owed) > 0, err
+		debt, _, err := s.findDebt(ctx, c)
+		return debt != nil, err
 	})
-}
-
-// listUnsettledDebt returns what listDebts has for one case.
-func (s *Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
-	if settled, err := s.loadSettlement(ctx, c); err != nil || settled != nil {
-		return nil, err
-	}
-	return s.deriveDebt(ctx, c)
 }
 
 func (s *Service) canLeaveDebt(c record.Case) bool {
@@ -86,19 +80,21 @@ func (s *Service) loadSettlement(ctx context.Context, c record.Case) (*record.Se
 	return s.Reader.CaseSettlement(ctx, c.Number)
 }
 
-func debtKey(number string) string { return "debt/" + number }
+// debtKeyPrefix begins the key of a debt's duty.
+const debtKeyPrefix = "debt/"
 
-// deriveDebt returns the duty that the end of a case has left, if any, whether or not it has been settled since.
-func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
+// findDebt returns the debt that the end of a case has left, or nil, whether or not it has been settled since. It also
+// returns the tasks that the end has closed.
+func (s *Service) findDebt(ctx context.Context, c record.Case) (_ *procedure.Debt, dropped []record.Task, _ error) {
 	if !s.canLeaveDebt(c) {
-		return nil, nil
+		return nil, nil, nil
 	}
 
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	dropped := slicex.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
+	dropped = slicex.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
 
 	end := procedure.Interruption{
 		Case:    c.Number,
@@ -108,6 +104,16 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 	}
 
 	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
+	return debt, dropped, err
+}
+
+// listUnsettledDebt returns the duty that the end of a case has left, unless it is settled.
+func (s *Service) listUnsettledDebt(ctx context.Context, c record.Case) ([]awaited.Duty, error) {
+	settled, err := s.loadSettlement(ctx, c)
+	if err != nil || settled.Stands() {
+		return nil, err
+	}
+	debt, dropped, err := s.findDebt(ctx, c)
 	if err != nil || debt == nil {
 		return nil, err
 	}
@@ -116,7 +122,7 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 		return nil, err
 	}
 
-	day, _ := cal.AddWorkdays(end.Day, debt.Workdays)
+	day, _ := cal.AddWorkdays(calendar.DateOf(*c.ClosedAt), debt.Workdays)
 	for _, t := range dropped {
 		due := t.FirstDue()
 		if t.Overdue != nil {
@@ -127,8 +133,8 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 		}
 	}
 
-	return []awaited.Duty{{
-		Key:         debtKey(c.Number),
+	duty := awaited.Duty{
+		Key:         debtKeyPrefix + c.Number,
 		Title:       debt.Title,
 		Note:        debt.Note,
 		Case:        c,
@@ -139,7 +145,13 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 		HasDeadline: true,
 		Pressing:    debt.IsLegal,
 		Announced:   debt.IsAnnounced,
-	}}, nil
+	}
+	if settled != nil { // a new key has its holders told again; the money stays due on its first day
+		duty.Key += "/" + strconv.FormatInt(settled.Dispute.At.Unix(), 10)
+		duty.Since = settled.Dispute.At
+		duty.Announced = false
+	}
+	return []awaited.Duty{duty}, nil
 }
 
 // SettleDebt records that what a case owed at its end is settled. Only the holder of that duty may, or his deputy.
@@ -149,18 +161,16 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 		return settled, err
 	}
 
-	owed, err := s.deriveDebt(ctx, c)
+	debt, _, err := s.findDebt(ctx, c)
 	if err != nil {
 		return settled, err
 	}
-	if len(owed) == 0 {
+	if debt == nil {
 		return settled, procedure.Conflictf("settlement.nothing_owed", "本办件不存在须另行结清的款项。")
 	}
 
 	who := access.From(ctx)
-	holder := owed[0].Holders[0]
-	holder.Unit = record.Tree(who.Units()).Successor(holder.Unit)
-
+	holder := procedure.Holder{Unit: record.Tree(who.Units()).Successor(c.Unit), Role: debt.Role}
 	by, holds := who.ActorFor(holder, c.Kind)
 	if !holds {
 		return settled, procedure.Errorf(procedure.Forbidden, "settlement.forbidden", "请由%s的%s登记。",
@@ -171,6 +181,59 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 	if note == "" {
 		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；无需付款的，写明原因。")
 	}
-	settled = record.Settlement{Title: owed[0].Title, Note: note, By: by, At: s.Clock.Now()}
-	return settled, s.Commands.AddSettlement(record.ActingAs(ctx, by), c.Number, settled)
+	settled = record.Settlement{Title: debt.Title, Note: note, By: by, At: s.Clock.Now()}
+	return settled, s.Commands.AddSettlement(record.ActingAs(ctx, by), c, settled, listCreditors(who, debt))
+}
+
+// listCreditors returns the posts to which a debt is owed. A merged unit's claim has passed to its successor.
+func listCreditors(who *access.Principal, debt *procedure.Debt) []procedure.Holder {
+	return slicex.Map(debt.Creditors, func(h procedure.Holder) procedure.Holder {
+		h.Unit = record.Tree(who.Units()).Successor(h.Unit)
+		return h
+	})
+}
+
+// findCreditor returns the actor as which the user may dispute the settlement of a case, and whether he may.
+func (s *Service) findCreditor(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
+	debt, _, err := s.findDebt(ctx, c)
+	if err != nil || debt == nil {
+		return procedure.Actor{}, false, err
+	}
+
+	who := access.From(ctx)
+	for _, post := range listCreditors(who, debt) {
+		if by, holds := who.ActorFor(post, c.Kind); holds {
+			return by, true, nil
+		}
+	}
+	return procedure.Actor{}, false, nil
+}
+
+// DisputeSettlement records that a unit has not got what a case's settlement says. The debt is then open again.
+func (s *Service) DisputeSettlement(ctx context.Context, number, note string) (record.Settlement, error) {
+	c, err := s.Access.VisibleCase(ctx, number)
+	if err != nil {
+		return record.Settlement{}, err
+	}
+	by, may, err := s.findCreditor(ctx, c)
+	if err != nil {
+		return record.Settlement{}, err
+	}
+	settled, err := s.loadSettlement(ctx, c)
+	if err != nil {
+		return record.Settlement{}, err
+	}
+
+	note = strings.TrimSpace(note)
+	switch {
+	case !may:
+		return record.Settlement{}, procedure.Errorf(procedure.Forbidden, "settlement.forbidden", "仅应收款的单位可提出。")
+	case !settled.Stands():
+		return record.Settlement{}, procedure.Conflictf("settlement.open", "该款项尚未登记结清，无需提出。")
+	case note == "":
+		return record.Settlement{}, procedure.Invalidf("settlement.note", "请写明尚未收到的款项。")
+	}
+
+	settled.Dispute = &record.SettlementDispute{Note: note, By: by, At: s.Clock.Now()}
+	return *settled, s.Commands.DisputeSettlement(record.ActingAs(ctx, by), number, *settled)
 }

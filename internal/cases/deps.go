@@ -265,8 +265,11 @@ type Commands interface {
 	// MarkCopyRead stores the command that marks a copy of a closed case as read, together with its effect. It is
 	// idempotent in the same way.
 	MarkCopyRead(ctx context.Context, c record.Command) (stored record.Command, fresh bool, err error)
-	// AddSettlement stores and audits the settlement of a closed case's debt. It refuses a second one.
-	AddSettlement(ctx context.Context, number string, settled record.Settlement) error
+	// AddSettlement stores and audits the settlement of a closed case's debt, and tells the creditors. It replaces only
+	// one that has been disputed.
+	AddSettlement(ctx context.Context, c record.Case, settled record.Settlement, creditors []procedure.Holder) error
+	// DisputeSettlement stores and audits settled.Dispute. It refuses a second one.
+	DisputeSettlement(ctx context.Context, number string, settled record.Settlement) error
 	// AddFileWithdrawal stores and audits a withdrawal, and tells superior unless it is zero. It refuses a second one.
 	AddFileWithdrawal(ctx context.Context, c record.Case, w record.FileWithdrawal, superior procedure.Holder) error
 	// AddFileReplacement does the same for w.Replacement, and adds its files to the case.

@@ -322,6 +322,11 @@ func (b *detailBuilder) addRemainingWork(ctx context.Context) error {
 	if b.detail.Settlement, err = b.service.loadSettlement(ctx, b.loaded.Case); err != nil {
 		return err
 	}
+	if b.detail.Settlement.Stands() {
+		if _, b.detail.MayDispute, err = b.service.findCreditor(ctx, b.loaded.Case); err != nil {
+			return err
+		}
+	}
 	b.detail.ChildTasks, err = b.service.listChildTasks(ctx, b.detail.Family)
 	return err
 }

@@ -3,6 +3,7 @@ package cases
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"gongzhi/calendar"
@@ -130,7 +131,7 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 			Optional: d.Optional,
 		}
 
-		v.Debt = d.Key == debtKey(d.Case.Number)
+		v.Debt = strings.HasPrefix(d.Key, debtKeyPrefix)
 		if own := findOwnHolder(access.From(ctx), d); own >= 0 {
 			v.My = true
 			v.Holder = d.Holders[own]

@@ -87,6 +87,7 @@ type CaseDetail struct {
 	Duties       []DutyView         `json:"duties,omitempty" doc:"the work that is owed in the case besides its tasks, also after its end"`
 	Clerks       []record.Clerk     `json:"clerks,omitempty" doc:"the namings of clerks (经办人), oldest first, with those that have ended"`
 	Settlement   *record.Settlement `json:"settlement,omitempty" doc:"the settlement of what the case owed when it was withdrawn or terminated"`
+	MayDispute   bool               `json:"may_dispute,omitempty" doc:"whether the session's unit was owed that money, and can say that it has not come"`
 	Waits        []WaitView         `json:"waits" doc:"the waits of the case that are not tasks, such as for the end of a display"`
 	Deadlines    []DeadlineView     `json:"deadlines" doc:"the deadlines of the case, with the account of how each was computed"`
 	Copies       []record.Copy      `json:"copies" doc:"the copies of the case that were sent for information (抄送)"`

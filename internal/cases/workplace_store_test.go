@@ -146,7 +146,9 @@ func (c workplaceCommands) MarkDebtless(context.Context, []record.Case) error {
 	return nil
 }
 
-func (c workplaceCommands) AddSettlement(_ context.Context, _ string, settled record.Settlement) error {
+func (c workplaceCommands) AddSettlement(
+	_ context.Context, _ record.Case, settled record.Settlement, _ []procedure.Holder,
+) error {
 	c.w.settlement = &settled
 	return nil
 }

@@ -13,7 +13,7 @@ import (
 type CaseHead struct {
 	Number string
 	Hash   string // the hash of its last event
-	// IsSettled is set if the case has a Settlement, which is no event.
+	// IsSettled is set if the case has a Settlement that stands, which is no event.
 	IsSettled bool
 }
 

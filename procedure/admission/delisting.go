@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -28,10 +29,18 @@ func (i intake) findAnyDebt(ctx context.Context, end procedure.Interruption) (*p
 	}
 
 	return &procedure.Debt{
-		Title:    "结清已到期的经费",
-		Note:     "事项已移出清单，每社区 " + rules.Yuan(form.Fen) + " 元的经费已到期且未拨清；社区已开展工作的，请据实拨付",
-		Role:     Funding.Seat.Role,
-		Workdays: int(s.Pinned.Figures[PublicationPeriod]),
-		Stages:   []string{Funding.Name},
+		Title:     "结清已到期的经费",
+		Note:      "事项已移出清单，每社区 " + rules.Yuan(form.Fen) + " 元的经费已到期且未拨清；社区已开展工作的，请据实拨付",
+		Role:      Funding.Seat.Role,
+		Creditors: form.creditors(),
+		Workdays:  int(s.Pinned.Figures[PublicationPeriod]),
+		Stages:    []string{Funding.Name},
 	}, nil
+}
+
+// creditors returns the posts that confirm the money for the communities of a form.
+func (f Form) creditors() []procedure.Holder {
+	return slicex.Map(f.Communities, func(code string) procedure.Holder {
+		return procedure.Holder{Unit: code, Role: Handover.Seat.Role}
+	})
 }

@@ -93,6 +93,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 		Title:       "结清先行工作的经费",
 		Note:        "申请经费为每社区" + rules.Yuan(form.Fen) + "元；已开展工作但未收到经费的，据实拨付",
 		Role:        Funding.Seat.Role,
+		Creditors:   form.creditors(),
 		Workdays:    int(s.Pinned.Figures[PublicationPeriod]),
 		Stages:      []string{Funding.Name},
 		IsAnnounced: true,

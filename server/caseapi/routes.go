@@ -102,6 +102,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/duties", "deskDuties", access.Sees, "待办以外的应办事项", rest.Bind(s.listDuties)),
 		rest.Post("/cases/{number}/settlement", "settleDebt", access.Acts, "登记撤销、终止后结清的款项",
 			rest.Once(s.settleDebt)),
+		rest.Post("/cases/{number}/settlement/dispute", "disputeSettlement", access.Acts, "收款单位提出款项未结清",
+			rest.Once(s.disputeSettlement)),
 		rest.Get("/tasks/{id}", "task", access.Sees, "待办", rest.Bind(s.getTask)).ForSystems(record.ScopeAnswer),
 		rest.Post("/tasks/{id}/actions", "actOnTask", access.Acts, "对待办的操作",
 			rest.BindCommand(http.StatusOK, s.actOnTask)).

@@ -17,3 +17,14 @@ func (s *Service) settleDebt(
 ) (*rest.Reply[record.Settlement], error) {
 	return rest.ReplyOf(s.Cases.SettleDebt(ctx, in.Number, in.Body.Note))
 }
+
+// DisputeInput disputes the settlement of a case.
+type DisputeInput struct {
+	Note string `json:"note" minLength:"1" maxLength:"500" text:"lines" doc:"a note on what has not been received"`
+}
+
+func (s *Service) disputeSettlement(
+	ctx context.Context, in *rest.CaseBody[DisputeInput],
+) (*rest.Reply[record.Settlement], error) {
+	return rest.ReplyOf(s.Cases.DisputeSettlement(ctx, in.Number, in.Body.Note))
+}

@@ -63,6 +63,9 @@ func TaskOfStage(stage string) string { return `%"stage":` + quote(stage) + "%" 
 // deadlines_unstopped.
 const DeadlineStopped = `'%"state":"stopped"%'`
 
+// SettlementDisputed stands for record.Settlement.Dispute being set, in settlements.body.
+const SettlementDisputed = `'%"dispute":{%'`
+
 // WaitOutside stands for record.Wait.Outside, in waits.body.
 const WaitOutside = `'%"outside":true%'`
 

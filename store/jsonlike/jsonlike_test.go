@@ -64,6 +64,11 @@ var examples = map[string]example{
 		match:   record.Case{Correction: &procedure.PendingCorrection{Holds: true}},
 		other:   record.Case{Correction: &procedure.PendingCorrection{}},
 	},
+	"SettlementDisputed": {
+		literal: jsonlike.SettlementDisputed,
+		match:   record.Settlement{Dispute: &record.SettlementDispute{}},
+		other:   record.Settlement{Note: `"dispute":{`},
+	},
 	"TaskLapsed": {
 		literal: jsonlike.TaskLapsed,
 		match:   record.Task{Lapsed: 1},

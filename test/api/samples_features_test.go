@@ -891,6 +891,12 @@ func samples(world *servertest.World) map[string]sample {
 			prepare: (*servertest.World).EndsInDebt,
 			body:    `{"note":"已经付清"}`,
 		},
+		"disputeSettlement": {
+			path:    casePath + "/settlement/dispute",
+			by:      "clerk",
+			prepare: (*servertest.World).EndsSettled,
+			body:    `{"note":"尚未收到"}`,
+		},
 		"counts":        {path: "/tasks/counts", by: "member"},
 		"taskReceivers": {path: world.TaskPath(world.TaskID) + "/receivers", by: "member"},
 		"duplicates":    {path: world.TaskPath(world.TaskID) + "/duplicates", by: "member"},

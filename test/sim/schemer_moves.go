@@ -307,6 +307,7 @@ func (c *Case) listSideMoves() []func() {
 		sendForFile("replacement", Object{}),
 		send(http.MethodPost, "slip", nil),
 		send(http.MethodPost, "settlement", Object{"note": pretext}),
+		send(http.MethodPost, "settlement/dispute", Object{"note": pretext}),
 		send(http.MethodPut, "retention", Object{"held": w.Chance(50), "why": pretext}),
 		send(http.MethodPost, "objections", Object{"notice": notice, "text": pretext}),
 		send(http.MethodPost, "objections/replies", Object{"nos": []int{1}, "upheld": false, "answer": pretext}),

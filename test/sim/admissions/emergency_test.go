@@ -166,8 +166,22 @@ func TestATerminatedEmergencyIsOwedUntilItIsSettled(t *testing.T) {
 		sim.Terminate(c, "重复发起。").Must()
 		applicant := sim.ApplicantOf(c)
 		require.Equal(t, sim.AddWorkingDays(w.Today(), 5).String(), sim.DebtsOf(applicant)[0].Day)
-		sim.SettleDebt(applicant, c.Number).Must()
-		require.Empty(t, sim.DebtsOf(applicant))
+		director := w.Actor(w.Communities[0].Code, procedure.CommunityDirector)
+		dispute := func(by *sim.Actor, note string) *sim.Response {
+			return by.Post("/cases/"+c.Number+"/settlement/dispute", sim.Object{"note": note})
+		}
+		require.True(t, dispute(director, "未收到").Says("settlement.open"))
+
+		for range 2 {
+			sim.SettleDebt(applicant, c.Number).Must()
+			require.Empty(t, sim.DebtsOf(applicant))
+			require.True(t, dispute(applicant, "未收到").Says("settlement.forbidden"))
+			require.True(t, dispute(director, " ").Says("settlement.note"))
+			sim.RequireWords(t, string(director.Get("/cases/"+c.Number).Body), `"may_dispute":true`)
+			dispute(director, "未收到").Must()
+			require.Len(t, sim.DebtsOf(applicant), 1)
+		}
+		MESSAGES
 	})
 }
 

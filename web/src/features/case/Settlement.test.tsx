@@ -25,3 +25,9 @@ it("shows a recorded settlement in place of the form", () => {
   expect(html).toMatch(/退还保证金.*凭证 P-9.*示例-李四 登记于/);
   expect(html).not.toContain("<form");
 });
+
+it("shows a dispute, and the form again", () => {
+  const said = { note: "未收到", by: { name: "示例-王五" }, at: "2026-11-21T10:00:00+08:00" };
+  const html = render(debt, { ...said, title: "结清经费", dispute: said } as CaseDetail["settlement"]);
+  expect(html).toMatch(/收款单位提出未结清.*未收到.*确认全部结清/s);
+});

@@ -14,9 +14,10 @@ import (
 // codeOmittedStage is the code of the irregularity that a corrected amount has needed a step which the case lacks.
 const codeOmittedStage = "correction.omitted_stage"
 
-// isOfAmount reports whether s is in an amount that changes, or in a field from which such an amount may follow.
+// isOfAmount reports whether s is in an amount that changes, or in a field from which such an amount may follow. In a
+// procedure that pays no amount of its form, that is any field which decides money, such as a budget.
 func (a *assessment) isOfAmount(s slip) bool {
-	return a.isMoney(s.field) && slices.ContainsFunc(a.proc.Amounts, a.changes)
+	return a.isMoney(s.field) && (len(a.proc.Amounts) == 0 || slices.ContainsFunc(a.proc.Amounts, a.changes))
 }
 
 // isMoney reports whether a field is an amount, or helps to decide one.

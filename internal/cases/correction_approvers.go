@@ -135,12 +135,18 @@ func (a *assessment) findApprovers(
 				return o.Stage != t.Stage || o.Round != t.Round
 			})
 			if t.Sign.IsCosigned() && len(signers) > 1 {
-				approver, err = a.findSpokesman(ctx, signers, of.slip)
-			} else {
-				approver, err = a.keepPrivate(ctx, approver, t)
+				if approver, err = a.findSpokesman(ctx, signers, of.slip); err != nil {
+					return nil, err
+				}
 			}
-			if err != nil {
-				return nil, err
+			if a.isOfAmount(of.slip) { // also if another corrected field is hidden from him
+				approvers = append(approvers, approver)
+			}
+
+			if slices.ContainsFunc(signers, func(o record.Task) bool { return o.Post().IsSame(approver.Holder) }) {
+				if approver, err = a.keepPrivate(ctx, approver, t); err != nil {
+					return nil, err
+				}
 			}
 			approvers = append(approvers, approver)
 		}
@@ -169,7 +175,7 @@ func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task, s
 		leads := func(p record.Post) bool { return p.Unit == t.Holder.Unit && slices.Contains(chairs, p.Role) }
 		if slices.ContainsFunc(posts, leads) && !slices.ContainsFunc(signers, isElsewhere) {
 			spokesman.Holder = t.Post()
-			return a.keepPrivate(ctx, spokesman, t)
+			return spokesman, nil
 		}
 	}
 

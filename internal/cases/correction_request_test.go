@@ -127,12 +127,12 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 			want: []procedure.Holder{head},
 		},
 		{
-			name: "in a closed case the superior confirms in place of all signers",
+			name: "in a completed case the superior confirms beside the last approver",
 			change: func(w *workplace) {
 				decided(w)
 				w.kase.State = procedure.Completed
 			},
-			want: []procedure.Holder{superior},
+			want: []procedure.Holder{head, superior},
 		},
 		{
 			name: "the superior confirms if a post has relied on it without approving it",

@@ -214,11 +214,7 @@ func (b *detailBuilder) addFiling(ctx context.Context) error {
 	if b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded); err != nil {
 		return err
 	}
-
-	repeated, err := b.service.warnOfInvoices(ctx, b.loaded, b.detail.Filing.Form)
-	isStored := func(f procedure.Finding) bool { return f.Code == codeInvoiceRepeated }
-	b.detail.Filing.Warnings = append(slices.DeleteFunc(b.detail.Filing.Warnings, isStored), repeated...)
-	return err
+	return b.service.renewInvoiceWarnings(ctx, b.loaded, &b.detail.Filing)
 }
 
 // addSentence adds the sentence that says why the case has halted, or else where it stands.

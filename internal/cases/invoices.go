@@ -143,29 +143,31 @@ func (s *Service) addInvoiceFindings(
 	return found, nil
 }
 
-// warnOfInvoices returns a warning for each invoice in the form of a case that is used elsewhere now. Unlike a stored
-// doubt it names the other case, and it covers claims that an earlier release has accepted.
-func (s *Service) warnOfInvoices(
-	ctx context.Context, loaded Loaded, form json.RawMessage,
-) (found procedure.Findings, _ error) {
+// renewInvoiceWarnings gives the view of a form a warning for each invoice that is used elsewhere now, in place of the
+// stored ones. These name the other case to its readers, and cover claims that an earlier release has accepted.
+func (s *Service) renewInvoiceWarnings(ctx context.Context, loaded Loaded, v *FilingView) error {
+	v.Warnings = slices.DeleteFunc(v.Warnings, func(f procedure.Finding) bool { return f.Code == codeInvoiceRepeated })
 	fields, err := s.listInvoiceFields(ctx, loaded.proc)
 	if err != nil || !claimsInvoices(loaded.Case, loaded.Tasks) {
-		return nil, err
+		return err
 	}
 
 	isOwn := func(u InvoiceUse) bool { return u.Case == loaded.Case.Number }
-	repeats, err := s.loadRepeats(ctx, loaded.Case.District, procedure.ReadInvoices(form, fields), isOwn)
+	repeats, err := s.loadRepeats(ctx, loaded.Case.District, procedure.ReadInvoices(v.Form, fields), isOwn)
 	if err != nil {
-		return nil, err
+		return err
 	}
+
 	for _, r := range repeats {
 		name, err := s.nameForReader(ctx, r.other)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		found.Warn(codeInvoiceRepeated, r.Field, "%s", r.doubt(name)[0].Message)
+		warning := r.doubt(name)[0]
+		warning.Doubt = false
+		v.Warnings = append(v.Warnings, warning)
 	}
-	return found, nil
+	return nil
 }
 
 // DoubtPaidInvoice returns the doubts about the invoice of a payment in a contract, for which own stands. They name

@@ -293,3 +293,37 @@ func FuzzHousehold(f *testing.F) {
 		}
 	})
 }
+
+func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {
+	t.Parallel()
+	d := Template("claim")
+	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
+
+	table := d.Field("receipts")
+	for i := range table.Columns {
+		table.Columns[i].Invoice = ""
+	}
+	ofEarlierCopy := d.invoiceFields()
+	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number"}}, ofEarlierCopy)
+
+	number := Field{Type: procedure.FieldText, Invoice: InvoiceNumber}
+	code := Field{Type: procedure.FieldText, Invoice: InvoiceCode}
+	for name, f := range map[string]Field{
+		"no column":     number,
+		"no text":       {Columns: []Field{{Type: procedure.FieldMoney, Invoice: InvoiceNumber}}},
+		"a later stage": {At: "pay", Columns: []Field{number}},
+		"only a code":   {Columns: []Field{code}},
+		"two codes":     {Columns: []Field{number, code, code}},
+	} {
+		c := checker{d: d}
+		c.checkInvoiceColumns(f)
+		require.Len(t, c.flaws, 1, name)
+	}
+}
+
+func TestAnAmountChoosesItsApprovals(t *testing.T) {
+	t.Parallel()
+	d := Template("claim").Expand()
+	require.Equal(t, []string{"deputy_approves"}, d.stagesForAmount([]byte(`{"total":200000}`), nil))
+	require.Equal(t, []string{"chief_approves"}, d.stagesForAmount([]byte(`{"total":200001}`), nil))
+}

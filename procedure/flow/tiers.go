@@ -137,16 +137,12 @@ func (d *Definition) tiersOfCase(payment string, form map[string]json.RawMessage
 		}
 	}
 	return slicex.FilterMap(d.tiersBefore(payment), func(t tier) (procedure.Tier, bool) {
-		return t.Tier, d.appliesTo(t, values)
+		isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
+		others := slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool {
+			return slices.ContainsFunc(namesIn(o), isUndecided)
+		})
+		return t.Tier, values.Hold(others)
 	})
-}
-
-// appliesTo reports whether values meet the conditions of a tier on other fields than its amount.
-func (d *Definition) appliesTo(t tier, values Values) bool {
-	isUndecided := func(name string) bool { return name == t.Reads || d.Field(name) == nil }
-	return values.Hold(slices.DeleteFunc(slices.Clone(t.line.When), func(o Test) bool {
-		return slices.ContainsFunc(namesIn(o), isUndecided)
-	}))
 }
 
 // staysBelow reports whether an amount cannot reach a tier in a case that has skipped it.
@@ -186,34 +182,26 @@ func (e *explorer) warnOfUntieredAmount(l Line, s state) {
 	}
 }
 
-// stagesForAmount implements procedure.CorrectionRules.StagesForAmount.
+// stagesForAmount implements procedure.CorrectionRules.StagesForAmount. It returns the approvals that a test of money
+// adds: the line's own, the one to which it jumps, or those over which it does not jump.
 func (d *Definition) stagesForAmount(form, _ json.RawMessage) (stages []string) {
 	values := d.parseStoredForm(form)
-	for _, l := range d.Lines() {
-		if !l.Ask.recordsPayment() {
+	testsMoney := func(t Test) bool { return cmp.Or(d.Field(t.Of), &Field{}).Type == procedure.FieldMoney }
+	holds := func(l *Line) bool { // a form does not tell how its stages were answered, or who has filed it
+		return values.Hold(slicex.Filter(l.When, func(t Test) bool { return d.Field(t.Of) != nil }))
+	}
+
+	for _, tier := range d.Lines() {
+		if !slices.ContainsFunc(flattenTests(tier.When), testsMoney) {
 			continue
 		}
-		for _, t := range d.tiersBefore(l.Name) {
-			isInTier := func(name string) bool { return t.Includes(values.Get(name).number()) }
-			if d.appliesTo(t, values) && (isInTier(t.Reads) || slices.ContainsFunc(t.Paid, isInTier)) {
-				stages = append(stages, d.approvalsOf(t, values)...)
+		for _, l := range d.Lines() {
+			isChosen := holds(tier) && l.Name == cmp.Or(tier.Go, tier.Name)
+			isNotSkipped := !holds(tier) && tier.Go != "" && d.isLater(l.Name, tier.Name) && d.isLater(tier.Go, l.Name)
+			if (isChosen || isNotSkipped) && asksConsent(l) && holds(l) {
+				stages = append(stages, l.Name)
 			}
 		}
 	}
 	return stages
-}
-
-// approvalsOf returns the approvals that a tier adds for values which belong to it. If a jump makes the tier, these are
-// the approval to which it leads, or else those over which it would lead.
-func (d *Definition) approvalsOf(t tier, values Values) []string {
-	if t.line.Go == "" {
-		return t.Stages[:min(len(t.Stages), 1)]
-	}
-
-	jumps := values.Hold(t.line.When)
-	return slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
-		isJumpedOver := d.isLater(l.Name, t.line.Name) && d.isLater(t.line.Go, l.Name)
-		isOnPath := (jumps && l.Name == t.line.Go) || (!jumps && isJumpedOver)
-		return l.Name, isOnPath && asksConsent(l) && values.Hold(l.When)
-	})
 }

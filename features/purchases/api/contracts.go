@@ -145,6 +145,8 @@ type ContractRights struct {
 	Pay    bool `json:"pay,omitempty" doc:"whether the caller may add payments, repayments and refunds of deposits"`
 	Serve  bool `json:"serve" doc:"whether the caller may add records of service"`
 	Review bool `json:"review,omitempty" doc:"the review of budget that somebody else has added"`
+
+	Renumber bool `json:"renumber,omitempty" doc:"whether the caller may correct the contract's number, also after archiving"`
 }
 
 var serviceRecordRoles = []procedure.Role{procedure.StreetOffice, procedure.CommunityDirector}
@@ -378,6 +380,7 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.addCaseState(ctx, h, &v); err != nil {
 		return nil, err
 	}
+	v.May.Renumber = h.may.Buy && !h.book.Void
 	if v.Cautions, err = s.listCautions(ctx, h); err != nil {
 		return nil, err
 	}

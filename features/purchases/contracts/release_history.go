@@ -248,9 +248,8 @@ func (b StoredBook) standaloneChanges() []change {
 					Method:   ocdsMethod(b.Channel, b.Case != "" && b.Channel == rules.Grant),
 					Details:  b.Channel.Label(),
 				}
-				p.awards = []award{
-					p.newAward(purchasing.PublicAward{ID: b.registeredNumber(), Firms: b.Provider.firms(), Fen: b.Price}),
-				}
+				public := purchasing.PublicAward{ID: b.registeredNumber(), Firms: b.Provider.firms(), Fen: b.Price}
+				p.awards = []award{p.newAward(public)}
 			}
 
 			tags, err := c.apply(p)

@@ -60,7 +60,8 @@ func markEarlierAmounts(tasks []cases.TaskView, of document.Case) []cases.TaskVi
 			made, isCorrection := e.AsCorrected()
 			return isCorrection && made.Since < t.Seq && t.Seq < e.Seq && slices.ContainsFunc(made.Fields, isAmount)
 		}
-		if option.IsConsent() && t.Stage != procedure.ConfirmationStage && slices.ContainsFunc(of.Events, followsAnswer) {
+		isApproval := option.IsConsent() && t.Stage != procedure.ConfirmationStage
+		if isApproval && slices.ContainsFunc(of.Events, followsAnswer) {
 			t.Label = describeOutcome(t) + "（针对更正前的金额）"
 		}
 		return t

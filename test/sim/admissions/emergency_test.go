@@ -1,6 +1,7 @@
 package admissions
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -8,6 +9,7 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/procedure"
 	"gongzhi/procedure/admission"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -166,7 +168,7 @@ func TestATerminatedEmergencyIsOwedUntilItIsSettled(t *testing.T) {
 		sim.Terminate(c, "重复发起。").Must()
 		applicant := sim.ApplicantOf(c)
 		require.Equal(t, sim.AddWorkingDays(w.Today(), 5).String(), sim.DebtsOf(applicant)[0].Day)
-		director := w.Actor(w.Communities[0].Code, procedure.CommunityDirector)
+		director := w.Actor("0101", procedure.CommunityDirector)
 		dispute := func(by *sim.Actor, note string) *sim.Response {
 			return by.Post("/cases/"+c.Number+"/settlement/dispute", sim.Object{"note": note})
 		}
@@ -181,7 +183,11 @@ func TestATerminatedEmergencyIsOwedUntilItIsSettled(t *testing.T) {
 			dispute(director, "未收到").Must()
 			require.Len(t, sim.DebtsOf(applicant), 1)
 		}
-		MESSAGES
+		w.Observe()
+		told := slicex.Filter(sim.MessagesOf(director, notify.Decided), func(text string) bool {
+			return strings.Contains(text, "款项未结清")
+		})
+		require.Len(t, told, 2)
 	})
 }
 

@@ -14,8 +14,8 @@ func TestNothingIsPaidWhileACorrectionWaits(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		c, director := fileGrantToPay(t, w)
 		roles := sim.ConfirmingRoles(sim.PreviewCorrection(c, director, sim.Object{"amount": 800_00, "name": "丁壹"}))
-		require.Equal(t, []procedure.Role{procedure.StreetHead}, roles,
-			"the head replaces the counsel, who may not read the name")
+		require.Equal(t, []procedure.Role{procedure.StreetCounsel, procedure.StreetHead}, roles,
+			"the counsel confirms the amount, and the head the name that he may not read")
 		require.False(t, sim.PreviewCorrection(c, director, sim.Object{"amount": 600_00}).GoesBack)
 		sim.Correct(c, director, sim.Object{"amount": 600_00}).Must()
 		require.True(t, sim.SendAnswer(c, "pay", "paid", sim.Reply{}).Says("correction.holds"))

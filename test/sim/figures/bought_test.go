@@ -13,6 +13,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"gongzhi/calendar"
+	"gongzhi/features/purchases/contracts"
 	purchasestore "gongzhi/features/purchases/store"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -204,13 +205,24 @@ func TestAContractThatNoTierRequiresIsCountedOnce(t *testing.T) {
 		sim.RequireWords(t, string(s.Clerk().Post("/contracts", terms).Body), "书面合同编号")
 
 		delete(terms, "case")
+		terms["number"] = "ht 6"
+		s.Refused(s.Clerk().Post("/contracts", terms), contracts.CodeNumber)
+
+		terms["number"] = "HT-8"
 		var registered struct{ ID string }
 		reply := s.Clerk().Post("/contracts", terms).Must()
 		reply.Into(&registered)
 		sim.RequireWords(t, string(reply.Body), "本合同与小额采购 "+added.Number)
 		assert.NotContains(t, string(reply.Body), "本合同与小额采购 "+typed.Number)
+		renumber := func(number string) *sim.Response {
+			entry := sim.Object{"renumbering": sim.Object{"number": number, "why": "录入有误"}}
+			return s.Clerk().Post("/contracts/"+registered.ID+"/entries", entry)
+		}
+		s.Refused(renumber("HT-6"), contracts.CodeNumber)
+		renumber("HT-7").Must()
 		rows, _ := readBought(t, s.Clerk(), today.Year)
 		assert.Contains(t, rows["HT-7"]["备注"], added.Number)
+		s.Refused(sim.Correct(added, s.Clerk(), sim.Object{"own_contract": "HT-7"}), "purchase.contract_no")
 
 		void := sim.Object{"void": sim.Object{"why": "与小额采购重复"}}
 		s.Clerk().Post("/contracts/"+registered.ID+"/entries", void).Must()

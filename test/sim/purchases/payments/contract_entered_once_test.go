@@ -144,6 +144,7 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 
 			s.W.Observe()
 			require.Equal(t, procedure.Completed, c.Case.State)
+			require.Equal(t, i > 0, s.Clerk().Get("/cases/"+c.Number).Mentions("invoice.repeated"))
 		}
 
 		own := sim.MustFile(cashier, "small-purchase", s.Form(700, nil))
@@ -191,6 +192,11 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 		}), contracts.CodeClosed)
 		s.Enter(s.W.Actor(s.Street, procedure.StreetHead), c, "undo", undo).Must()
 		s.Enter(s.Clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-7"}).Must()
+
+		inBook := sim.Object{"number": "HT-17", "why": "写错"}
+		s.Refused(s.Enter(s.Clerk(), c, "renumbering", inBook), contracts.CodePurchase)
+		s.CorrectAndConfirm(c, sim.Object{"contract_no": "HT-17"}, procedure.StreetHead)
+		require.Equal(t, "HT-17", s.ContractOf(c).Terms.Number)
 	})
 }
 

@@ -39,7 +39,10 @@ function Recorded({ title, note, by, at }: Omit<NonNullable<CaseDetail["settleme
 }
 
 /** The note of a form, and the write that sends it. */
-function useNote(path: "/api/v1/cases/{number}/settlement" | "/api/v1/cases/{number}/settlement/dispute", number: string) {
+function useNote(
+  path: "/api/v1/cases/{number}/settlement" | "/api/v1/cases/{number}/settlement/dispute",
+  number: string,
+) {
   const client = useQueryClient();
   const [note, setNote] = useState("");
   const save = useWrite(keys.case(number), async () => {

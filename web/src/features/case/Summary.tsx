@@ -38,7 +38,12 @@ export function Summary({ detail }: { detail: CaseDetail }) {
         {detail.unrecorded && <Alert type="warning" showIcon title={detail.unrecorded} />}
         <Sentence of={detail.sentence} large />
         <Duties duties={detail.duties} />
-        <Settlement number={detail.case.number} duties={detail.duties} settlement={detail.settlement} mayDispute={detail.may_dispute} />
+        <Settlement
+          number={detail.case.number}
+          duties={detail.duties}
+          settlement={detail.settlement}
+          mayDispute={detail.may_dispute}
+        />
         {detail.abridged ? <Abridged detail={detail} /> : <StageBar detail={detail} />}
       </div>
     </section>

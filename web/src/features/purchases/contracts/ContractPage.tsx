@@ -68,6 +68,7 @@ function View({ of: c }: { of: Contract }) {
           </>
         }
       >
+        {c.may.renumber && <Button onClick={() => setDoing({ kind: "renumbering" })}>更正合同编号</Button>}
         <WorkbookButton href={contractLink(c.id, "xlsx")} />
         <Button href={contractLink(c.id, "release")} download={`${c.terms.number}.json`}>
           开放数据

@@ -97,6 +97,7 @@ const samples: Record<EntryTarget["kind"], Sample[]> = {
   ],
   fund: [{ values: { year: 2027, fen: 100, basis: "财预〔2027〕12号" } }],
   supplement: [{ values: { number: "补1", day, text, name: "加餐", due: "2027-06-30", item: "晚餐", fen: 100 } }],
+  renumbering: [{ values: { number: "HT-17", text } }],
   void: [{ values: { text } }],
   settlement: [{ book: "grant", values: { fen: 100, day, text } }],
   return: [{ book: "overpaid", values: paid }],

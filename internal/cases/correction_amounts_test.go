@@ -1,0 +1,128 @@
+package cases
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+	"gongzhi/procedure/catalog"
+	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
+)
+
+// fullStaff has one person in every post, and one unit at every level.
+type fullStaff struct{ People }
+
+func postOf(role procedure.Role) procedure.Holder {
+	if role == "" { // a seat that the case resolves, such as the filer's leader
+		role = procedure.StreetHead
+	}
+	return procedure.Holder{Unit: string(role.Level()), Role: role}
+}
+
+func (fullStaff) Holders(_ context.Context, q procedure.HolderQuery) ([]procedure.Holder, error) {
+	return []procedure.Holder{postOf(q.Seat.Role)}, nil
+}
+
+func (fullStaff) Incumbents(_ context.Context, h procedure.Holder, _ string) ([]procedure.Person, error) {
+	return []procedure.Person{{User: string(h.Role)}}, nil
+}
+
+func (fullStaff) PostsOf(context.Context, string, string) ([]record.Post, error) { return nil, nil }
+
+type withoutDeadlines struct{ Reader }
+
+func (withoutDeadlines) CaseDeadlines(context.Context, string) ([]record.Deadline, error) {
+	return nil, nil
+}
+
+// newPassedCase returns a case of p in which every stage has consented, paid or gone on, and a slip for each field at
+// each entry that can have entered it.
+func newPassedCase(p procedure.Procedure, state procedure.CaseState) (a assessment, slips []slip) {
+	a.Service = newWorkplace().service
+	a.People, a.Reader = fullStaff{}, withoutDeadlines{}
+	a.proc = p
+	a.Case = record.Case{Kind: p.Kind, State: state}
+	actorIn := func(post procedure.Holder) procedure.Actor {
+		return procedure.Actor{User: string(post.Role), Unit: post.Unit, Role: post.Role}
+	}
+
+	a.entries = []entry{{Event: procedure.Event{Seq: 1, Actor: actorIn(postOf(p.Initiator))}}}
+	for i, stage := range p.Stages {
+		option, goesOn := slicex.Find(stage.Options, func(o procedure.Option) bool { return !o.IsRefusal() })
+		if !goesOn || stage.Name == procedure.ConfirmationStage {
+			continue
+		}
+		var answer procedure.TaskAnswer
+		answer.Task, answer.Seq = stage.Name, int64(i+2)
+		answer.Actor = actorIn(postOf(stage.Seat.Role))
+		task := record.Task{
+			ID:        stage.Name,
+			Stage:     stage.Name,
+			State:     record.TaskDone,
+			Options:   stage.Options,
+			Answer:    option.Answer,
+			Holder:    postOf(stage.Seat.Role),
+			ActorUser: answer.Actor.User,
+		}
+		a.Loaded.Tasks = append(a.Loaded.Tasks, task)
+		a.progress.Answers = append(a.progress.Answers, answer)
+		a.entries = append(a.entries, entry{Event: answer.Event, task: task})
+	}
+
+	titles, _ := p.Fields()
+	for _, field := range slices.Sorted(maps.Keys(titles)) {
+		e, isTyped := slicex.Find(a.entries, func(e entry) bool { return p.IsEnteredAt(e.task.Stage, field) })
+		if isTyped {
+			slips = append(slips, slip{field: field, entry: e})
+		}
+	}
+	return a, slips
+}
+
+// rolesThatConfirm returns the roles that confirm when by corrects some slips, and an amount changes.
+func rolesThatConfirm(t *testing.T, a assessment, by procedure.Actor, slips ...slip) []procedure.Role {
+	t.Helper()
+	a.by, a.slips = by, slips
+	a.AtOnce, a.Monetary = true, true
+	a.Fields = append(slicex.Map(slips, func(s slip) string { return s.field }), a.proc.Amounts...)
+	require.NoError(t, a.chooseConfirmers(t.Context(), nil))
+	return slicex.Map(a.Confirmers, func(c procedure.Confirmer) procedure.Role { return c.Holder.Role })
+}
+
+func TestWhoConfirmsAnAmountDoesSoWhateverIsCorrectedWithIt(t *testing.T) {
+	t.Parallel()
+	all := catalog.All()
+	for _, name := range flow.Templates() {
+		published, err := flow.Publish(flow.Template(name).Text(), "district", procedure.Kind(name), 1)
+		require.NoError(t, err)
+		all = append(all, published.Procedure)
+	}
+
+	pairs := 0
+	for _, p := range all {
+		running, slips := newPassedCase(p, procedure.Running)
+		closed, _ := newPassedCase(p, procedure.Completed)
+		for _, money := range slicex.Filter(slips, func(s slip) bool { return running.isMoney(s.field) }) {
+			by := money.entry.Actor
+			ofRunning, ofClosed := rolesThatConfirm(t, running, by, money), rolesThatConfirm(t, closed, by, money)
+			assert.Subset(t, ofClosed, ofRunning, "%s: %s after the end", p.Kind, money.field)
+
+			for _, other := range slips {
+				pairs++
+				for _, pair := range [][]slip{{money, other}, {other, money}} {
+					what := []any{"%s: %s with %s", p.Kind, pair[0].field, pair[1].field}
+					assert.Subset(t, rolesThatConfirm(t, running, by, pair...), ofRunning, what...)
+					assert.Subset(t, rolesThatConfirm(t, closed, by, pair...), ofClosed, what...)
+				}
+			}
+		}
+	}
+	require.Greater(t, pairs, 100)
+}

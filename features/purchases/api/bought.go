@@ -85,6 +85,9 @@ func (s *Service) listBought(ctx context.Context, unit string, year int) ([]boug
 		return nil, err
 	}
 
+	inBooks = slices.DeleteFunc(inBooks, func(book boughtRow) bool {
+		return slices.ContainsFunc(inCases, book.isFormerCopyOf)
+	})
 	noteRepeats(inBooks, inCases)
 	rows := slicex.Filter(slices.Concat(inBooks, inCases), func(r boughtRow) bool { return r.belongsTo(year) })
 	slices.SortFunc(rows, func(a, b boughtRow) int {

@@ -21,7 +21,9 @@ func claimOf(filer *sim.Actor, w *sim.World, numbers ...string) sim.Object {
 	}
 	return sim.Object{
 		"purpose":  "办公用品",
-		"payee":    "示例银行 1",
+		"payee":    "丁一",
+		"bank":     "示例银行",
+		"account":  "62220001",
 		"vouchers": []string{filer.Attach()},
 		"receipts": receipts,
 	}
@@ -42,7 +44,16 @@ func TestAnInvoiceIsClaimedOnceInADistrict(t *testing.T) {
 		worker, clerk := appointMember(w, w.Communities[0].Code), appointMember(w, w.Streets[1].Code)
 		form := claimOf(worker, w, fullInvoice, "0012")
 		form["heading"] = "办公经费"
+		rivalForm := claimOf(clerk, w, fullInvoice)
+		var rival *sim.Response
+		w.Engine.OnStart = func() error { // the first claim is stored, and has no case yet
+			w.Engine.OnStart = nil
+			defer w.SetClockAhead(0)()
+			rival = clerk.Post("/cases", sim.Object{"kind": ofStreet, "form": rivalForm})
+			return nil
+		}
 		first := sim.MustFile(worker, ofCommunity, form)
+		require.True(t, rival.Says("invoice.twice"))
 
 		_, refusal := w.File(worker, ofCommunity, form)
 		require.True(t, refusal.Says("invoice.twice") && refusal.Mentions(first.Number))

@@ -224,11 +224,18 @@ func TestAContractThatNoTierRequiresIsCountedOnce(t *testing.T) {
 		assert.Contains(t, rows["HT-7"]["备注"], added.Number)
 		s.Refused(sim.Correct(added, s.Clerk(), sim.Object{"own_contract": "HT-7"}), "purchase.contract_no")
 
+		asStoredEarlier := contracts.Entry{Key: "twice", Renumbering: &contracts.Renumbering{Number: "HT-6", Why: "重复"}}
+		_, err := purchasestore.New(s.W.Program.Store.Core).
+			WriteContract(t.Context(), registered.ID, asStoredEarlier, contracts.Limits{}, today)
+		require.NoError(t, err)
+		_, totals := readBought(t, s.Clerk(), today.Year)
+		assert.Equal(t, "7000", totals[0][agreedHead])
+
 		void := sim.Object{"void": sim.Object{"why": "与小额采购重复"}}
 		s.Clerk().Post("/contracts/"+registered.ID+"/entries", void).Must()
 		s.CorrectAndConfirm(added, sim.Object{"own_contract": "HT-7"}, procedure.StreetHead)
 
-		rows, totals := readBought(t, s.Clerk(), today.Year)
+		rows, totals = readBought(t, s.Clerk(), today.Year)
 		assert.Equal(t, "HT-6", rows[typed.Number]["合同编号"])
 		assert.Subset(t, rows[added.Number], map[string]string{"合同编号": "HT-7", paidHead: "4000"})
 		assert.Empty(t, rows[added.Number]["备注"])

@@ -193,8 +193,8 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 		s.Enter(s.W.Actor(s.Street, procedure.StreetHead), c, "undo", undo).Must()
 		s.Enter(s.Clerk(), c, "payment", sim.Object{"milestone": 1, "fen": 40_000_00, "voucher": "P-7"}).Must()
 
-		inBook := sim.Object{"number": "HT-17", "why": "写错"}
-		s.Refused(s.Enter(s.Clerk(), c, "renumbering", inBook), contracts.CodePurchase)
+		inBook := sim.Object{"renumbering": sim.Object{"number": "HT-17", "why": "写错"}}
+		s.Refused(s.Clerk().Post("/contracts/"+s.ContractOf(c).ID+"/entries", inBook), contracts.CodePurchase)
 		s.CorrectAndConfirm(c, sim.Object{"contract_no": "HT-17"}, procedure.StreetHead)
 		require.Equal(t, "HT-17", s.ContractOf(c).Terms.Number)
 	})

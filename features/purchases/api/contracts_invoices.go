@@ -18,17 +18,16 @@ func (s *Service) listPaidInvoices(ctx context.Context) (uses []cases.InvoiceUse
 	}
 
 	for _, c := range all {
-		invoices, err := s.paidInvoices.Load(ctx, s.Clock.Now(), c.ID, c.Head, func() ([]procedure.Invoice, error) {
-			book, err := s.Contracts.Contract(ctx, c.ID)
-			if err != nil {
-				return nil, err
-			}
-			return book.PaidInvoices(), nil
-		})
-		if err != nil && procedure.AsError(err) == nil {
+		book, err := s.loadCachedBook(ctx, c)
+		if procedure.AsError(err) != nil {
+			continue
+		}
+		if err != nil {
 			return nil, err
 		}
-		uses = append(uses, cases.InvoiceUse{Unit: c.Unit, Case: c.Case, Contract: c.Number, Invoices: invoices})
+
+		use := cases.InvoiceUse{Unit: c.Unit, Case: c.Case, Contract: c.Number, Invoices: book.PaidInvoices()}
+		uses = append(uses, use)
 	}
 	return uses, nil
 }

@@ -58,6 +58,7 @@ const (
 const (
 	LetterNamesAllApprovers ID = "a letter names all approvers"      // 4fc9676
 	RefusalVoidsGrant       ID = "a refusal voids a letter of grant" // 4fc9676
+	ClockRunsFromTrueDay    ID = "a clock runs from the true day"    // next
 )
 
 // The gates of admissions.

@@ -25,7 +25,6 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 			"years":    repeats,
 			"quarters": repeats,
 			"inspect":  repeats,
-			"total":    "a clock that an answer starts runs from the entry, unless it counts from a date field",
 		},
 	}
 
@@ -57,6 +56,28 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 		})
 	}
 	require.Positive(t, paying)
+}
+
+// lateAcceptanceScript enters a week late the answer that starts the case's overall period.
+func lateAcceptanceScript() wt.Script {
+	d := testDefinition("permit")
+	intake := *d.Stage("local")
+	intake.Title, intake.Answers = "受理", flow.Template("subsistence").Stage("intake").Answers
+	d.Clocks = []flow.Clock{{Name: "total", Title: "办理时限", Within: intake.Within, Basis: intake.Basis}}
+	d.Order = slices.Insert(d.Order, 0, flow.Line{Name: "intake", Ask: &intake})
+
+	filing := flowFiling(d, wt.Director("0101"), flow.Values{{Name: "matter", Is: "临时占道"}})
+	return wt.Script{
+		Name:   "flow-late-acceptance",
+		Start:  wt.Monday,
+		Filing: filing,
+		State:  procedure.Terminated,
+		Street: "XW-01",
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-15 10:00", "intake", "accept", wt.Street("XW-01")).HappenedOn("2026-09-08"),
+			wt.Terminates("2026-09-16 10:00"),
+		},
+	}
 }
 
 // payingStages returns the names of a template's stages at which money is paid.

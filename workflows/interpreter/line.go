@@ -107,16 +107,25 @@ func (c flowCase) applyClockAct(a flow.Act, values flow.Values) {
 // startClock starts a clock of the definition with the period and the first day that values select, and
 // watches for its expiry.
 func (c flowCase) startClock(clock flow.Clock, values flow.Values) {
-	anchor := c.Now()
-	if from := values.Get(clock.From); from.Is != "" {
-		anchor = c.parseDate(from).Start()
-	}
-	started := c.Deadlines().StartClockFrom(anchor, clock.Name, clock.Title,
+	started := c.Deadlines().StartClockFrom(c.clockAnchor(clock, values), clock.Name, clock.Title,
 		c.RegisterSpan(values.Period(clock.Within)), clock.Basis, false)
 	if until := values.Get(clock.Until); until.Is != "" && !c.IsOver() {
 		c.limitClock(started, until)
 	}
 	c.watchClock(started, clock)
+}
+
+// clockAnchor returns the moment from which a clock runs: the day in its `from` field, or else the true day of the last
+// step. One that ends the case runs from now instead, so that a late entry lets no case lapse.
+func (c flowCase) clockAnchor(clock flow.Clock, values flow.Values) time.Time {
+	from, reached := values.Get(clock.From), c.Deadlines().ReachedDay()
+	switch {
+	case from.Is != "":
+		return c.parseDate(from).Start()
+	case clock.Lapses == "" && reached.Before(calendar.DateOf(c.Now())) && c.UsesNewPath(gate.ClockRunsFromTrueDay):
+		return c.Deadlines().MomentOf(reached)
+	}
+	return c.Now()
 }
 
 // limitClock makes the clock end on the day in until, if that is earlier than its deadline. It ignores an empty value,

@@ -52,7 +52,18 @@ func (s *Service) loadPayment(
 	if err != nil {
 		return money.Payment{}, err
 	}
-	return money.NewPayment(loaded.proc, intake, events, stage, set, payer, form), nil
+
+	payment := money.NewPayment(loaded.proc, intake, events, stage, set, payer, form)
+	payment.Open = loaded.stagesAwaitingAnswer()
+	return payment, nil
+}
+
+func (loaded Loaded) stagesAwaitingAnswer() []procedure.Stage {
+	return slicex.Filter(loaded.proc.Stages, func(stage procedure.Stage) bool {
+		return slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+			return t.Stage == stage.Name && t.Unfinished()
+		})
+	})
 }
 
 // describePayment returns the approvals and the warnings for the task of a paying stage. form is nil until the payer

@@ -254,6 +254,7 @@ func (r payoutReader) addActions(p *payout) {
 
 	stage, _ := r.proc.Stage(p.task.Stage)
 	payment := money.NewPayment(r.proc, procedure.Intake{}, r.events, stage, p.task.Set, payer, nil)
+	payment.Open = r.stagesAwaitingAnswer()
 	for _, doubt := range doubtsOfRepeat(payment) {
 		p.Notes = append(p.Notes, doubt.Message+"，请核实；如仍付款，本提示将留档并告知上级")
 	}

@@ -3,6 +3,7 @@ package cases
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"gongzhi/internal/domain/money"
@@ -102,10 +103,37 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 
 	singly, err := s.explainSingly(ctx, loaded, t)
 	whyNot := findPayoutObstacle(t, payment, singly)
-	if whyNot == "" && !p.hasSum() {
+	switch {
+	case whyNot != "":
+	case !p.hasSum():
 		whyNot = "没有应发金额，或金额尚未填写"
+	case p.Account == emptyPayoutCell:
+		whyNot = "未填写收款账号。请" + loaded.explainAccountEntry(stage) + "；以现金等方式发放的，请单独办理"
 	}
 	return whyNot, err
+}
+
+// explainAccountEntry says in Chinese where the account of a paying stage is entered.
+func (loaded Loaded) explainAccountEntry(paying procedure.Stage) string {
+	accounts := loaded.recipientFields(paying).Accounts
+	sources := slices.Clone(accounts)
+	for _, stage := range loaded.proc.Stages {
+		sources = append(sources, slicex.Map(accounts, func(field string) string { return stage.Adopts[field] })...)
+	}
+	entersAccount := func(stage procedure.Stage) bool {
+		return slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), func(field string) bool {
+			return slices.Contains(sources, field)
+		})
+	}
+
+	change, hasChange := slicex.Find(loaded.proc.Amendments(), entersAccount)
+	switch {
+	case entersAccount(paying):
+		return "在办理「" + paying.Title + "」时填写"
+	case hasChange && loaded.Case.State == procedure.Executing:
+		return "在办件页通过「" + change.Title + "」补报"
+	}
+	return "在办件页通过「更正」补填"
 }
 
 // findPayoutObstacle returns why the due payment of a task must not be made from a list, or "". singly is what

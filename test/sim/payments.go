@@ -24,6 +24,7 @@ import (
 // Payment is a row of the list of payments.
 type Payment struct {
 	ID, Case, Contract, State string
+	Account                   string
 	Day                       calendar.Date
 	Fen                       int64
 }
@@ -241,7 +242,12 @@ func (c *Case) checkPayments(by *Actor, tally []Payment) {
 		c.W.CheckYearlyTables("payments.yearly", paid, "办件编号", c.Number)
 	}
 
-	for _, export := range exports {
+	lacksAccount := func(p Payment) bool { return p.State == "due" && p.Account == "（未填写）" }
+	for i, export := range exports {
+		if i > 0 && slices.ContainsFunc(rows, lacksAccount) { // no bank could pay it
+			delete(want, "due")
+		}
+
 		sheets := export.Sheets()
 		for state, sheet := range map[string]string{"paid": "已发放", "due": "待发放", "returned": "已退票"} {
 			if fen := sumCells(sheets[sheet], "金额（元）", "办件编号", c.Number); fen != want[state] {

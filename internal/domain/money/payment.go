@@ -34,7 +34,8 @@ func IsDoubt(code string) bool {
 // Payment is a payment that is about to be recorded.
 type Payment struct {
 	*Trail
-	Hidden []string // the fields whose values no text may quote
+	Hidden []string          // the fields whose values no text may quote
+	Open   []procedure.Stage // the stages of the case that await an answer
 
 	stage  procedure.Stage
 	payer  procedure.Actor
@@ -112,7 +113,7 @@ func (p Payment) Doubts() procedure.Findings {
 		found.Doubt(CodeOwnApproval, "", "%s，批准人与付款人为同一人",
 			p.describe(p.amountsToPay(), p.proc.Amounts...))
 	}
-	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees(), p.findSecondPayees())
+	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees(), p.findSecondPayees(), p.findReportedPayees())
 }
 
 // restsOnPayer reports whether an amount needs the payer's own approval, or he has set it and nobody has
@@ -172,6 +173,16 @@ func (p Payment) findNewPayees() (found procedure.Findings) {
 		if change := p.replaced[field]; change != nil && !HasOtherThan(change.approvers, p.payer) {
 			found.Doubt(CodeNewPayee, "", "「%s」由%s修改后，未经他人批准",
 				TitleOf(p.proc, field), change.by.Title())
+		}
+	}
+	return found
+}
+
+// findReportedPayees returns a doubt if a new payee or account has been reported, and awaits its verification.
+func (p Payment) findReportedPayees() (found procedure.Findings) {
+	for _, stage := range p.Open {
+		if slices.ContainsFunc(p.proc.Payees, func(field string) bool { return stage.Adopts[field] != "" }) {
+			found.Doubt(CodeNewPayee, "", "已报告新的收款信息，「%s」尚未办理，现有的收款信息可能已停用", stage.Title)
 		}
 	}
 	return found

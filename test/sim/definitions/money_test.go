@@ -28,6 +28,8 @@ func fileSmallRelief(w *sim.World, isPressing bool) reliefCase {
 		"community": community.Code,
 		"card":      "11010519491231002X",
 		"phone":     "13800000000",
+		"bank":      "示例银行",
+		"account":   "62220001",
 		"cause":     "重大疾病",
 		"story":     "住院",
 		"asked":     500_00,

@@ -100,6 +100,25 @@ func TestThePayoutListHasTheAdvanceOfAReliefAndThenItsRest(t *testing.T) {
 	})
 }
 
+func TestThePayoutListWaitsForAnAccountAndItsVerification(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director := grantSubsistence(w, publishBound(w, "subsistence"))
+		w.Advance(w.Now().AddDate(0, 1, 1))
+		payer, _ := batchRow(t, c, "monthly_pay")
+		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "未填写收款账号", "「变更账号」")
+
+		for _, account := range []string{"62220001", "62220002"} {
+			beginChange(c, director, "moved").Must()
+			reportAccount(c, director, account).Must()
+			sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "「核实账号」尚未办理")
+			sim.RequireWords(t, sim.PayersFindings(c, "monthly_pay"), "「核实账号」尚未办理")
+
+			sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
+			require.Equal(t, account, readPayoutList(t, payer, c).rows[c.Number]["账号"])
+		}
+	})
+}
+
 func TestThePayoutListSaysThatACaseHasNoPayingStage(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		kind := publishBound(w, "subsistence")

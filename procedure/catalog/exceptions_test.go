@@ -42,12 +42,12 @@ var rewrites = map[string][]exception{
 	"rebank": {{"allowance relief subsistence", "bank account", "they change after the approval"}},
 	"adjust": {{
 		kinds: "subsistence",
-		what:  "applicant card phone bank account household standard verified",
+		what:  "applicant card phone household standard verified",
 		why:   "a household changes while it is supported",
 	}},
 	"readjust": {{
 		kinds: "subsistence",
-		what:  "applicant card phone bank account household standard verified",
+		what:  "applicant card phone household standard verified",
 		why:   "the same, between two reviews",
 	}},
 

@@ -1,11 +1,13 @@
 package flow
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // A change that needs two people is reported in fields of one stage, and verified at another. The verifying stage
@@ -26,6 +28,42 @@ func (d *Definition) reportsOf(fields []string) (reported []string) {
 		}
 	}
 	return reported
+}
+
+// finalReports returns the rules that a reported value cannot be corrected once it has been verified, because the field
+// that has adopted it would keep the wrong value.
+func (d *Definition) finalReports() (finals []procedure.Final) {
+	for _, l := range d.Lines() {
+		if l.Ask == nil {
+			continue
+		}
+		for _, name := range l.Ask.reportedFields() {
+			finals = append(finals, d.finalReport(cmp.Or(d.Field(name), &Field{}), l.Name))
+		}
+	}
+	return finals
+}
+
+func (d *Definition) finalReport(reported *Field, verifying string) procedure.Final {
+	isVerified := func(p procedure.Progress) bool {
+		for _, exit := range slices.Backward(p.Exits) {
+			if exit.Stage == verifying || (exit.Stage == reported.At && exit.Answer != procedure.Abandon) {
+				return exit.Stage == verifying
+			}
+		}
+		return false
+	}
+
+	instead := "请更正采用该内容的字段"
+	if reporting := d.Stage(reported.At); reporting != nil && reporting.Anytime {
+		instead = "如需更改，请办理「" + reporting.Title + "」"
+	}
+	return procedure.Final{
+		Trigger: procedure.Trigger{Fields: []string{reported.Name}, Once: isVerified},
+		Why:     "「" + reported.Title + "」已经核实",
+		Basis:   procedure.Basis{Text: "系统默认：更正报告的内容不改变已采用的内容", Tag: rules.Default},
+		Instead: instead,
+	}
 }
 
 // checkAdoptions checks that a stage adopts only fields that it updates, each from a like field of an earlier stage.

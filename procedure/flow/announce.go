@@ -67,10 +67,10 @@ func (d *Definition) announcements() map[string]Meaning {
 	return says
 }
 
-// warnAboutMisleadingLetter warns of a letter that reads as the opposite of the decision that it declares.
+// warnAboutMisleadingLetter warns of a letter that reads as a decision other than the one that it declares.
 func (c *checker) warnAboutMisleadingLetter(i *Issue) {
-	worded, decides := readDecision(i.Title, i.Text), i.Means == MeansConsent || i.Means == MeansRefusal
-	if decides && worded != "" && worded != i.Means {
+	worded := readDecision(i.Title, i.Text)
+	if i.Means != "" && worded != "" && worded != i.Means {
 		c.addWarning("issue.wording", "文书字面表示%s，但其含义为%s。请核对", letterWords[worded], letterWords[i.Means])
 	}
 }

@@ -22,6 +22,9 @@ const (
 	changing  = "@changing"  // the checker's walk has begun at a stage that is Anytime
 )
 
+// changedAnswer is the code of an answer which says that the fields of its stage have changed.
+const changedAnswer procedure.Answer = "changed"
+
 // ExecutionMark returns the values that tell a walk that its case is being executed. Only a definition that
 // takes changes has one.
 func (d *Definition) ExecutionMark(state procedure.CaseState) Values {
@@ -165,10 +168,9 @@ func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 		for i, a := range s.Answers {
 			out.Options[i].SkipsForm = out.Options[i].SkipsForm || a.Means == MeansRefusal || a.Means == MeansReturn
 		}
-		// The usual answer makes the change, if another one can leave everything as it is.
 		canKeep := slices.ContainsFunc(out.Options, func(o procedure.Option) bool { return o.SkipsForm })
-		if canKeep && d.isInChange(l.Name) {
-			out.Options[0].NeedsChange = !out.Options[0].SkipsForm
+		for i, o := range out.Options {
+			out.Options[i].NeedsChange = o.Answer == changedAnswer && !o.SkipsForm && canKeep && d.isInChange(l.Name)
 		}
 	}
 

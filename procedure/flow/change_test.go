@@ -174,6 +174,10 @@ func TestOnlyAnAnswerThatGoesAlongUpdatesFields(t *testing.T) {
 	approveChange(d).Updates = []string{"amount"}
 	s, _ := d.Procedure().Stage("confirm")
 	require.Equal(t, []bool{true, false}, slicex.Map(s.Options, procedure.Option.TakesForm))
+	require.False(t, s.Options[0].NeedsChange, "a consent may leave the amount as it is")
+
+	s, _ = templateOfFormat10("allowance").Expand().Procedure().Stage("rebank")
+	require.True(t, s.Options[0].NeedsChange)
 }
 
 // addDeath adds the change «died», which withdraws the application or, during the execution, completes the case.
@@ -288,6 +292,14 @@ func TestAdoptionsAndUpdatesInALaneAreChecked(t *testing.T) {
 		"the other lane tests the amount": {
 			func(d *Definition) { d.Line("monthly_pay").When = d.Line("above_standard").When },
 			"change.updates adjust",
+		},
+		"a returned review keeps its update": {
+			func(d *Definition) { d.Stage("adjust").Answer("keep").When = nil },
+			"change.refused adjust_check",
+		},
+		"a returned change keeps its update": {
+			func(d *Definition) { d.Stage("readjust").Answer("keep").When = nil },
+			"change.refused readjust_check",
 		},
 		"it may not read the form": {
 			func(d *Definition) {

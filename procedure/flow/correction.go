@@ -19,6 +19,7 @@ import (
 // correctionRules returns the rules for correcting the cases of this version.
 func (i intake) correctionRules() procedure.CorrectionRules {
 	rules := procedure.CorrectionRules{Trace: i.traceCorrection, StagesForAmount: i.Definition.stagesForAmount}
+	rules.Finals = i.Definition.finalReports()
 	for _, f := range i.Definition.formMembers() {
 		isOther := func(column Field) bool {
 			return column.Type != procedure.FieldPhone && column.Name != procedure.UnitColumn &&

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -633,6 +634,15 @@ func TestAClosingLetterMustFitItsEnd(t *testing.T) {
 	d.Line("done").End.Letter = &ClosingLetter{Text: "申请不予批准。"}
 	d.Line("rejected").End.Letter = &ClosingLetter{Title: "批准通知书", Text: "特此告知。"}
 	require.ElementsMatch(t, []string{"issue.wording done_letter", "issue.wording rejected_letter"}, findingsOf(d))
+}
+
+func TestALetterThatDecidesNothingMustNotReadAsADecision(t *testing.T) {
+	t.Parallel()
+	for title, want := range map[string]bool{"批准通知书": true, "受理通知书": false} {
+		d := newApplication()
+		d.insert("done", Line{Name: "letter", Issue: &Issue{Title: title, Text: "特此告知。", Means: MeansDone}})
+		require.Equal(t, want, slices.Contains(findingsOf(d), "issue.wording letter"), title)
+	}
 }
 
 func TestNoTemplateHasAWarningOfItsPaths(t *testing.T) {

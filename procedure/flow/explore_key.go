@@ -74,7 +74,7 @@ func (k *cacheKey) addPath(path []Visit) {
 }
 
 func (k *cacheKey) addVerdict(v verdict) {
-	k.addText(v.consent, v.update, v.given, v.denied, v.paid)
+	k.addText(v.consent, v.update, v.rejecter, v.given, v.denied, v.paid)
 	k.addList(v.refusals)
 	k.addList(v.returns)
 	k.addList(v.payments)

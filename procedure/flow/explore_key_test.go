@@ -19,6 +19,7 @@ func TestEachPartOfAVerdictChangesTheKeyOfItsState(t *testing.T) {
 		{returns: names},
 		{payments: names},
 		{update: "a"},
+		{rejecter: "a"},
 		{effects: effects{given: "a"}},
 		{effects: effects{denied: "a"}},
 		{effects: effects{paid: "a"}},

@@ -257,8 +257,8 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 				if l.Each != nil && left(inner) {
 					whole.verdict = e.addRefusalsBeside(l, 0, whole.verdict)
 				}
-				if l.Every != nil { // each period has its own payments
-					whole.verdict.payments = t.verdict.payments
+				if l.Every != nil {
+					whole.verdict = e.closePeriod(whole.verdict, t.verdict, !left(inner))
 				}
 
 				key := fmt.Sprint(whole.takesTime, e.stateKey(whole.state))

@@ -17,7 +17,8 @@ type verdict struct {
 	refusals []string // refusals that nobody has overruled
 	returns  []string // returns that have neither led back nor been followed by consent
 	payments []string
-	update   string // the stage that has updated fields in the change that is being made; empty: none
+	update   string // the stage that has updated fields in the current change or period; empty: none
+	rejecter string // the stage that has returned that update, until it is rewritten or reviewed again; empty: none
 	effects
 }
 
@@ -104,7 +105,7 @@ func (e *explorer) judgeResult(l Line, code procedure.Answer, v verdict) verdict
 // addConsent returns v after l has consented. Keeping only the earliest line of the order keeps the
 // number of states small.
 func (e *explorer) addConsent(l Line, v verdict) verdict {
-	v.returns = nil
+	v.returns, v.rejecter = nil, ""
 	if v.consent == "" || e.d.isLater(v.consent, l.Name) {
 		v.consent = l.Name
 	}
@@ -136,6 +137,10 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		})
 	}
 
+	if v.rejecter == l.Name {
+		v.rejecter = ""
+	}
+
 	switch means := e.d.meaningOf(l, a); {
 	case !l.Ask.decidesCase(a):
 	case means == MeansConsent && independent:
@@ -145,11 +150,12 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		v.refusals = withName(v.refusals, l.Name)
 	case means == MeansReturn:
 		v.returns = withName(v.returns, l.Name)
+		v.rejecter = textIf(v.update != "", l.Name)
 	}
 
 	takesForm := func(o procedure.Option) bool { return o.Answer == a.Answer && o.TakesForm() }
-	if len(l.Ask.Updates) > 0 && e.d.isInChange(l.Name) && slices.ContainsFunc(stage.Options, takesForm) {
-		v.update = l.Name
+	if len(l.Ask.Updates) > 0 && stage.FollowsUp && slices.ContainsFunc(stage.Options, takesForm) {
+		v.update, v.rejecter = l.Name, ""
 	}
 
 	if a.Pays {
@@ -254,17 +260,27 @@ func (e *explorer) checkQuotedRefusal(l Line, v verdict) {
 }
 
 // checkRefusedUpdate adds a flaw for each refusal and return that stands when a change has updated
-// fields and goes back.
+// fields and goes back. A return that has led back still stands if nobody has rewritten the fields.
 func (e *explorer) checkRefusedUpdate(v verdict) {
 	if v.update == "" {
 		return
 	}
-	for _, name := range slices.Concat(v.refusals, v.returns) {
+	for _, name := range appendMissing(slices.Concat(v.refusals, v.returns), v.rejecter) {
 		e.locateAtLine(*e.d.Line(name))
 		e.addFlaw("change.refused",
 			"本环节不同意或退回后，%s更新的字段仍然生效。请将「更新字段」设在该变更的最终审批环节，此前的环节仅填报变更情况",
 			e.d.displayName(v.update))
 	}
+}
+
+// closePeriod returns the verdict v as the next period begins with it, since each has its own payments and updates.
+// before is the verdict before the first period.
+func (e *explorer) closePeriod(v, before verdict, goesOn bool) verdict {
+	if goesOn && v.update != before.update {
+		e.checkRefusedUpdate(verdict{update: v.update, rejecter: v.rejecter})
+	}
+	v.payments, v.update, v.rejecter = before.payments, before.update, before.rejecter
+	return v
 }
 
 // addRefusalsAround returns v with the refusals that may stand in the lanes beside the line l, at any depth.

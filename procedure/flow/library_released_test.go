@@ -89,6 +89,11 @@ func TestALetterOfTodaysFormatDeclaresItsMeaning(t *testing.T) {
 	require.Equal(t, Format, declared.Format)
 	require.Empty(t, Differences(d, declared))
 
+	oneBox, err := Read(templateOfFormat10("claim").WithLettersDeclared().Text())
+	require.NoError(t, err)
+	require.Equal(t, 10, oneBox.Format, "its list of payments still divides the bank from the account")
+	require.Contains(t, findingsOf(oneBox), "pays.bank pay")
+
 	d.Format = Format
 	_, err = Read(mustMarshal(d))
 	require.ErrorContains(t, err, "缺少 means")

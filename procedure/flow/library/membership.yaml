@@ -172,7 +172,7 @@ order:
       answers:
         - {answer: agree, label: 批准为预备党员, means: consent, said: 已批准, attachment: true}
         - {answer: object, label: 不批准, means: refusal, opinion: true, danger: true, then: rejected}
-  - {name: reply, issue: {title: 关于接收预备党员的批复, means: done, to: "{case.host}党组织", text: "经{ratified_on}讨论，批准{candidate}为中共预备党员。预备期一年，自{admitted_on}起，至{probation_ends}止。", signed: "{ratify.unit}党工委"}}
+  - {name: reply, issue: {title: 关于接收预备党员的批复, means: consent, to: "{case.host}党组织", text: "经{ratified_on}讨论，批准{candidate}为中共预备党员。预备期一年，自{admitted_on}起，至{probation_ends}止。", signed: "{ratify.unit}党工委"}}
   - {name: as_probationer, enter: {register: 发展党员台账, fields: [candidate, admitted_on, probation_ends], state: 预备党员, otherwise: 已终止, readers: case, key: case}}
   - {name: to_organisation, copy: {who: {role: organisation, at: district}, why: 接收预备党员备案}}
   - {name: running, phase: "已接收为预备党员，预备期至{probation_ends}"}

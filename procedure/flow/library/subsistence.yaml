@@ -205,25 +205,25 @@ order:
                   ask: &adjust
                     title: 调整或停发
                     segment: 发放核查
-                    does: 按当前的户主及其账号、家庭成员、收入和标准重新核定，说明理由；调减或停发前须听取保障对象的意见
+                    does: 按当前的户主、家庭成员、收入和标准重新核定，说明理由；调减或停发前须听取保障对象的意见；更换户主的，另办「变更账号」
                     who: {role: street.head, at: streets}
                     above: *government
                     within: *ten
                     basis: {text: 社会救助法第四十七条、第四十八条：调减或终止前听取意见，决定后书面告知理由；10 个工作日为模板建议, tag: T}
-                    updates: [applicant, card, phone, bank, account, household, standard, verified]
+                    updates: [applicant, card, phone, household, standard, verified]
                     answers:
                       - {answer: adjust, label: 按重新核定的金额发放, means: done, said: 已重新核定, opinion: true, told: true}
-                      - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true}
+                      - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true, when: [{of: adjust_check, is: [again], not: true}]}
                       - {answer: stop, label: 已听取意见，决定停发, means: done, said: 停发, opinion: true, danger: true, told: true, then: stopped}
                       - &all_dead {answer: died, label: 家庭成员均已去世，停发, means: done, said: 停发, opinion: true, danger: true, skips_form: true, then: deceased}
                 - {name: above_standard, when: &nothing [{of: grant, at_least: 1, not: true}], go: stopped}
-                # Whoever has entered an amount or an account does not approve it.
+                # Whoever has entered an amount does not approve it. After a return, only values that pass this check end the review.
                 - name: adjust_check
                   when: &adjusted [{of: periodic, is: [changed]}, {of: adjust, is: [adjust]}]
                   ask: &check
                     title: 复核重新核定
                     segment: 发放核查
-                    does: 复核重新核定的低保金和收款账号
+                    does: 复核重新核定的户主、家庭成员和低保金
                     who: *bureau
                     above: *government
                     within: *five
@@ -275,7 +275,7 @@ order:
       title: 按变化调整或停发
       answers:
         - {answer: adjust, label: 按重新核定的金额发放, means: done, said: 已重新核定, opinion: true, told: true}
-        - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true, then: resumed}
+        - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true, when: [{of: readjust_check, is: [again], not: true}], then: resumed}
         - {answer: stop, label: 已听取意见，决定停发, means: done, said: 停发, opinion: true, danger: true, told: true, then: ended}
         - *all_dead
   - {name: now_above_standard, when: *nothing, go: ended}

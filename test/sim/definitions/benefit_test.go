@@ -68,6 +68,7 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		sim.SendAnswer(c, "rebank", "changed", sim.Reply{By: office}).Must()
 		require.Equal(t, "62220002", c.Form()["account"])
 		require.Empty(t, c.OpenTasks())
+		require.True(t, sim.Correct(c, director, sim.Object{"new_account": "62220003"}).Says("correction.final"))
 
 		world.Advance(world.Now().AddDate(1, 0, 2))
 		sim.SendAnswer(c, "alive", "same", sim.Reply{}).Must() // the stage has nothing to fill in
@@ -193,7 +194,9 @@ func TestABenefitHasOneCurrentAmount(t *testing.T) {
 			sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "收入有变化"}).Must()
 		}
 		report()
-		require.True(t, adjust("readjust", 0).Says("amend.unchanged"))
+		adjust("readjust", 100_00).Must()
+		sim.SendAnswer(c, "readjust_check", "again", sim.Reply{Opinion: "收入有误"}).Must()
+		require.False(t, sim.SendAnswer(c, "readjust", "keep", sim.Reply{Opinion: "维持"}).OK(), "100 yuan would stay")
 		adjust("readjust", 1000_00).Must()
 		sim.AgreeAt(c, "readjust_check")
 		require.EqualValues(t, 600_00, c.Form()["grant"])

@@ -344,7 +344,7 @@ func describeProposal(e Event, p Proposal) string {
 			"。确认后本环节即完成。"
 	}
 	if p.Transfer != nil {
-		return actorPrefix(e) + "登记退票，等待确认：" + p.Transfer.Describe() + "。"
+		return actorPrefix(e) + "登记" + p.Transfer.Name() + "，等待确认：" + p.Transfer.Describe() + "。"
 	}
 	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
@@ -355,8 +355,8 @@ func describeProposal(e Event, p Proposal) string {
 
 func describeCorrection(e Event, p Corrected) string {
 	switch {
-	case p.Transfer != nil && p.Transfer.IsReturn:
-		return "退票已确认：" + p.Transfer.Describe() + "。"
+	case p.Transfer != nil && !p.Transfer.IsRepeat():
+		return p.Transfer.Name() + "已确认：" + p.Transfer.Describe() + "。"
 	case p.Transfer != nil:
 		return actorPrefix(e) + "登记：" + p.Transfer.Describe() + "。"
 	}

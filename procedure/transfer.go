@@ -2,23 +2,55 @@ package procedure
 
 import "gongzhi/calendar"
 
-// A bank can send a payment back (退票), and the payer then transfers it again. A case records both as a correction that
-// changes no field. So they work after its end too, and a return waits for its confirmation as a correction does.
+// A bank can send a payment back (退票), and the payer then transfers it again, or says why she will not. A case records
+// each as a correction that changes no field. So they work after its end too, and all but the second transfer wait for
+// their confirmation as a correction does.
 
-// Transfer is a later movement of the money that the answer to a task has paid. The Note of the event that proposes a
-// return is the bank's reason, and that of a repeated payment is the number of its voucher.
+// Transfer is a later movement of the money that the answer to a task has paid. The Note of the event that proposes it
+// is the reason, and that of a repeated payment is the number of its voucher.
 type Transfer struct {
 	Task     string        `json:"task"`
 	Title    string        `json:"title"` // of the task
 	Day      calendar.Date `json:"day"`
-	IsReturn bool          `json:"return,omitempty"` // false: it has been paid again
+	IsReturn bool          `json:"return,omitempty"`
+	Waiver   Waiver        `json:"waiver,omitempty"`
+}
+
+// Waiver says why a returned payment is not made again.
+type Waiver string
+
+// The waivers.
+const (
+	NotOwed     Waiver = "not_owed"     // 不再发放
+	NotReturned Waiver = "not_returned" // the return was recorded by mistake, so the payment stands
+)
+
+// IsRepeat reports whether the money has been paid again.
+func (t Transfer) IsRepeat() bool { return !t.IsReturn && t.Waiver == "" }
+
+// Name returns the Chinese name of the movement.
+func (t Transfer) Name() string {
+	switch {
+	case t.IsReturn:
+		return "银行退票"
+	case t.Waiver == NotOwed:
+		return "不再发放"
+	case t.Waiver == NotReturned:
+		return "撤销退票"
+	}
+	return "重新付款"
 }
 
 // Describe says what has happened to the payment.
 func (t Transfer) Describe() string {
-	day := WithoutWeekdays(t.Day.Long())
-	if t.IsReturn {
-		return "「" + t.Title + "」的款项于" + day + "被银行退回，须重新付款"
+	money, day := "「"+t.Title+"」的款项", WithoutWeekdays(t.Day.Long())
+	switch {
+	case t.IsReturn:
+		return money + "于" + day + "被银行退回，须重新付款"
+	case t.Waiver == NotOwed:
+		return money + "被银行退回后不再发放"
+	case t.Waiver == NotReturned:
+		return money + "未被银行退回，原付款有效"
 	}
-	return "「" + t.Title + "」的款项已于" + day + "重新付款"
+	return money + "已于" + day + "重新付款"
 }

@@ -20,6 +20,11 @@ import (
 const (
 	isPayingTask   = "(body LIKE " + jsonlike.OptionPays + " OR body LIKE " + jsonlike.OptionPaid + ")"
 	isReturnedTask = "body LIKE " + jsonlike.TaskReturned
+
+	// isUnpaidRow holds for the entries e of a register's row, if an ended case of theirs has a returned payment. The
+	// state of an open case, such as 在保, says what the person is entitled to, and a return does not change that.
+	isUnpaidRow = `max(CASE WHEN e.case_number IN (SELECT case_number FROM tasks WHERE ` + isReturnedTask + `)
+		AND NOT (SELECT open FROM cases WHERE number = e.case_number) THEN 1 ELSE 0 END) = 1`
 )
 
 // PayingCases returns the cases of a scope that may have a payment which f chooses. Damaged cases are named as bad
@@ -78,7 +83,7 @@ func (r *Reader) UnpaidCases(ctx context.Context) ([]record.Case, error) {
 	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the unpaid cases")
 }
 
-// markUnpaidRows adds to the state of a register's row that a payment of one of its cases has been returned.
+// markUnpaidRows notes in a register's row that a payment of one of its cases has been returned.
 func markUnpaidRows(tx *gorm.DB, rows []record.RegisterRow) error {
 	var unpaid []string
 	if err := tx.Table(tasksTable).Where(isReturnedTask).Pluck("case_number", &unpaid).Error; err != nil {
@@ -87,9 +92,7 @@ func markUnpaidRows(tx *gorm.DB, rows []record.RegisterRow) error {
 
 	isUnpaid := func(e record.RegisterEntry) bool { return slices.Contains(unpaid, e.Case) }
 	for i, row := range rows {
-		if slices.ContainsFunc(row.Entries, isUnpaid) {
-			rows[i].State += "（银行退票，待重新发放）"
-		}
+		rows[i].IsUnpaid = slices.ContainsFunc(row.Entries, isUnpaid)
 	}
 	return nil
 }
@@ -104,15 +107,22 @@ func (f *fold) foldTransfer(e procedure.Event, transfer procedure.Transfer) erro
 		return errUnknownReference(e, "待办", transfer.Task)
 	}
 
+	returnedAt := t.ReturnedAt
 	f.clearReturn(t)
-	if transfer.IsReturn {
+	switch {
+	case transfer.IsReturn:
 		t.ReturnedAt = new(db.Clean(e.At))
 		f.c.Unpaid = append(f.c.Unpaid, t.ID)
+	case transfer.Waiver == procedure.NotOwed:
+		t.ReturnedAt = returnedAt
+		f.c.Waived = append(f.c.Waived, t.ID)
 	}
 	return nil
 }
 
 func (f *fold) clearReturn(t *taskDoc) {
+	isOwn := func(id string) bool { return id == t.ID }
 	t.ReturnedAt = nil
-	f.c.Unpaid = slices.DeleteFunc(slices.Clone(f.c.Unpaid), func(id string) bool { return id == t.ID })
+	f.c.Unpaid = slices.DeleteFunc(slices.Clone(f.c.Unpaid), isOwn)
+	f.c.Waived = slices.DeleteFunc(slices.Clone(f.c.Waived), isOwn)
 }

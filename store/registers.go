@@ -31,9 +31,10 @@ func registerRowsBefore(
 	reader record.RegisterReader, district, register string, moment int64, units db.Condition,
 ) db.Condition {
 	stated, chosen := readableEntries(reader, "s"), units.And(readableEntries(reader, "e"))
-	return db.Where(`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
+	return db.Where(`SELECT row_id, unit, max(at) AS at, CASE WHEN `+isUnpaidRow+` THEN '已退票'
+		ELSE COALESCE((SELECT s.state FROM register_entries s
 			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND `+stated.SQL()+`
-			ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') AS state
+			ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') END AS state
 		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND `+chosen.SQL()+
 		` GROUP BY row_id, unit`,
 		slices.Concat([]any{moment}, stated.Args(), []any{district, register, moment}, chosen.Args())...)

@@ -243,7 +243,7 @@ func (s *Service) reassess(
 		return s.assessRecount(ctx, past, ballot, by)
 	}
 	if moved := correctedFieldsOf(proposal).Transfer; moved != nil {
-		return s.assessTransfer(ctx, past, *moved, by)
+		return s.assessTransfer(ctx, past, past.lastTransfer(moved.Task), *moved, by)
 	}
 	past.proposal = proposal.Seq
 

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"slices"
@@ -18,8 +19,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// This file records that a bank has returned a payment (退票) and that it has been made again: see procedure.Transfer.
-// In between, the payer has a duty.
+// This file records that a bank has returned a payment (退票) and that it has been made again or waived: see
+// procedure.Transfer. In between, the payer has a duty.
 
 // workdaysToRepeat is the payer's time for the second transfer. No law sets it.
 const workdaysToRepeat = 5
@@ -37,6 +38,15 @@ func (s *Service) RepeatPayment(
 	ctx context.Context, call idempotency.Call, id string, in payments.Repeat,
 ) (*ActionResult, error) {
 	return s.sendTransfer(ctx, call, id, procedure.Transfer{Day: in.Day}, input{Opinion: in.Voucher, files: in.Files})
+}
+
+// WaivePayment proposes that the row with an id, which is due since a return, is not paid. Whoever confirms a return
+// confirms this too.
+func (s *Service) WaivePayment(
+	ctx context.Context, call idempotency.Call, id string, in payments.Waiver,
+) (*ActionResult, error) {
+	moved := procedure.Transfer{Day: calendar.DateOf(s.Clock.Now()), Waiver: in.Ground}
+	return s.sendTransfer(ctx, call, id, moved, input{Opinion: in.Why, files: in.Files})
 }
 
 func (s *Service) sendTransfer(
@@ -66,8 +76,9 @@ func (s *Service) prepareTransfer(
 	}
 
 	a = Prepared{Case: loaded.Case, Input: entered}
-	last, exists := slicex.Find(past.lastTransfers(), func(tr transfer) bool { return tr.id() == id })
-	if !exists {
+	task, _ := strings.CutPrefix(id[:max(strings.LastIndex(id, "."), 0)], PaymentIDPrefix)
+	last := past.lastTransfer(task)
+	if last.id() != id {
 		return a, errPaymentChanged
 	}
 	by, no := loaded.payerOf(last.task)
@@ -76,7 +87,7 @@ func (s *Service) prepareTransfer(
 	}
 
 	moved.Task, moved.Title = last.task.ID, last.task.Title
-	impact, err := s.assessTransfer(ctx, past, moved, by)
+	impact, err := s.assessTransfer(ctx, past, last, moved, by)
 	if err != nil {
 		return a, err
 	}
@@ -86,22 +97,31 @@ func (s *Service) prepareTransfer(
 		return a, no
 	}
 
-	if moved.IsReturn {
+	needs := Needs{Opinion: true, Attachment: moved.IsRepeat() && loaded.needsVoucherFile(last.task)}
+	if !moved.IsRepeat() {
 		a.Command.Amended = nil // it waits for its confirmation
-	} else if err := s.guardRepeat(ctx, loaded, last.task, &a); err != nil {
+	} else if err := s.guardRepeat(ctx, past, last, moved.Day, &a); err != nil {
 		return a, err
 	}
-	needs := Action{ActionView: ActionView{Label: impact.Titles[0], Needs: Needs{Opinion: true}}}
-	return a, s.validateInput(ctx, needs, a.Input, number)
+	return a, s.validateInput(ctx, Action{ActionView: ActionView{Label: impact.Titles[0], Needs: needs}}, a.Input, number)
 }
 
-// lastTransfers returns the last transfer of each answered task that pays one payee.
-func (p casePast) lastTransfers() []transfer {
-	return slicex.FilterMap(p.payingTasks(), func(t record.Task) (transfer, bool) {
-		stage, _ := p.proc.Stage(t.Stage)
-		all := listTransfers(p.stored, t)
-		return all[len(all)-1], !t.Unfinished() && p.recipientFields(stage).Each == ""
-	})
+// lastTransfer returns the last transfer of the task with an id. It is zero unless the task has paid one payee.
+func (p casePast) lastTransfer(id string) transfer {
+	t, pays := slicex.Find(p.payingTasks(), func(t record.Task) bool { return t.ID == id })
+	stage, _ := p.proc.Stage(t.Stage)
+	if !pays || t.Unfinished() || p.recipientFields(stage).Each != "" {
+		return transfer{}
+	}
+	all := p.listTransfers(p.stored, t)
+	return all[len(all)-1]
+}
+
+// needsVoucherFile reports whether the answer to a paying task needed an attachment.
+func (loaded Loaded) needsVoucherFile(t record.Task) bool {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	option, _ := stage.Option(t.Answer)
+	return option.Attachment
 }
 
 // payerOf returns the actor as which the user holds the post that has answered a paying task, or a refusal.
@@ -114,31 +134,26 @@ func (loaded Loaded) payerOf(t record.Task) (procedure.Actor, *procedure.Error) 
 	return procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "payment.not_yours", "请由%s登记。", t.Holder.Post())
 }
 
-// assessTransfer returns the correction with which by records a movement of a payment, or why it makes no sense.
+// assessTransfer returns the correction with which by records a movement of a task's last transfer, or why it makes no
+// sense.
 func (s *Service) assessTransfer(
-	ctx context.Context, past casePast, moved procedure.Transfer, by procedure.Actor,
+	ctx context.Context, past casePast, last transfer, moved procedure.Transfer, by procedure.Actor,
 ) (_ impact, err error) {
-	last, exists := slicex.Find(past.lastTransfers(), func(tr transfer) bool { return tr.task.ID == moved.Task })
-	if !exists || moved.IsReturn != (last.state == payments.Paid) {
+	if last.state != stateBefore(moved) {
 		return impact{}, errPaymentChanged
 	}
-
-	title, earliest := "银行退票", last.day
-	if !moved.IsReturn {
-		title, earliest = "重新付款", listTransfers(past.stored, last.task)[last.nth-2].returnedOn
-	}
-	if moved.Day.Before(earliest) || moved.Day.After(past.progress.Today) {
-		return impact{}, procedure.Invalidf("payment.day", "%s的日期须在%s至今天之间。", title, earliest.Long())
+	if earliest := cmp.Or(last.day, last.dueOn); moved.Day.Before(earliest) || moved.Day.After(past.progress.Today) {
+		return impact{}, procedure.Invalidf("payment.day", "%s的日期须在%s至今天之间。", moved.Name(), earliest.Long())
 	}
 
 	a := assessment{Service: s, casePast: past}
 	a.by, a.Transfer = by, &moved
 	a.wanted, a.impact.form = past.form, past.form
 	a.amended = procedure.Amended{Title: past.Case.Title, Urgency: past.Case.Urgency}
-	a.Titles, a.Fields = []string{moved.Title + "：" + title}, []string{}
+	a.Titles, a.Fields = []string{moved.Title + "：" + moved.Name()}, []string{}
 	a.Base, a.Since = past.Case.Seq, past.Case.Seq
 	a.ByEffects, a.AtOnce = true, true
-	if !moved.IsReturn {
+	if moved.IsRepeat() {
 		return a.impact, nil
 	}
 
@@ -146,12 +161,20 @@ func (s *Service) assessTransfer(
 	if err != nil {
 		return impact{}, err
 	}
-	a.Confirmers = []procedure.Confirmer{{Holder: superior, Why: "银行退票，请核对退票回单"}}
-	a.steps = []string{"该笔款项改为待发放，由付款岗位重新付款"}
+	a.Confirmers = []procedure.Confirmer{{Holder: superior, Why: moved.Name() + "，请核对原因和所附材料"}}
+	a.steps = []string{moved.Describe()}
 	if past.Case.State.Open() {
 		a.ConfirmWithin, err = s.daysToConfirm(ctx, past.Case.District)
 	}
 	return a.impact, err
+}
+
+// stateBefore returns the state of the transfer to which a movement applies.
+func stateBefore(moved procedure.Transfer) payments.State {
+	if moved.IsReturn {
+		return payments.Paid
+	}
+	return payments.Due
 }
 
 // describeTransfer returns the one change of a correction that moves a payment, and nothing for another correction.
@@ -159,10 +182,7 @@ func describeTransfer(c procedure.CorrectedFields) []procedure.ChangedValue {
 	if c.Transfer == nil {
 		return nil
 	}
-	was := payments.Returned
-	if c.Transfer.IsReturn {
-		was = payments.Paid
-	}
+	was := stateBefore(*c.Transfer)
 	return []procedure.ChangedValue{
 		{Field: c.Transfer.Task, Title: c.Titles[0], Was: was.Title(), Now: c.Transfer.Describe()},
 	}
@@ -170,17 +190,21 @@ func describeTransfer(c procedure.CorrectedFields) []procedure.ChangedValue {
 
 // guardRepeat refuses a second transfer to an account that is being corrected, or that the payer alone has chosen. Any
 // other unapproved account is stored with a as a doubt, and reported to her superior.
-func (s *Service) guardRepeat(ctx context.Context, loaded Loaded, t record.Task, a *Prepared) error {
-	if pending := loaded.Case.Correction; pending != nil && pending.Monetary {
-		return procedure.Conflictf("correction.holds", "%s正在更正%s。请在更正处理完毕后重新付款。",
-			pending.By.Name, procedure.QuoteTitles(pending.Titles))
+func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, day calendar.Date, a *Prepared) error {
+	loaded, t := past.Loaded, due.task
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if pending := loaded.Case.Correction; pending != nil {
+		proposed, entered := correctedFieldsOf(past.stored[pending.Seq-1]), loaded.recipientFields(stage).Entered
+		isRecipient := func(field string) bool { return field == entered.Payee || field == entered.Account }
+		isWaiver := proposed.Transfer != nil && proposed.Transfer.Task == t.ID
+		if pending.Monetary || isWaiver || slices.ContainsFunc(proposed.Fields, isRecipient) {
+			return procedure.Conflictf("correction.holds", "%s正在更正%s。请在更正处理完毕后重新付款。",
+				pending.By.Name, procedure.QuoteTitles(pending.Titles))
+		}
 	}
 
-	stage, _ := loaded.proc.Stage(t.Stage)
-	payment, err := s.loadPayment(ctx, loaded, stage, t.Set, a.Command.Actor, nil)
-	if err != nil {
-		return err
-	}
+	untilDay := past.stored[:findFormOfDay(past.stored, day, due.dueSince)+1]
+	payment := money.NewPayment(loaded.proc, past.intake, untilDay, stage, t.Set, a.Command.Actor, nil)
 	if payment.IsRedirectedByPayer() {
 		return procedure.Conflictf("payment.own_payee",
 			"收款人或账号由您修改，未经他人确认。请由本岗位的其他人员核对后付款，或通过「更正」修改并经确认。")
@@ -217,6 +241,10 @@ func (s *Service) listRepeats(ctx context.Context, _ awaited.DutyFilter) ([]awai
 }
 
 func (s *Service) listRepeatsOf(ctx context.Context, c record.Case) (duties []awaited.Duty, _ error) {
+	if c.Suspended != nil {
+		return nil, nil
+	}
+
 	for _, id := range c.Unpaid {
 		t, err := s.Reader.Task(ctx, access.Everything, id)
 		if err != nil {
@@ -225,7 +253,7 @@ func (s *Service) listRepeatsOf(ctx context.Context, c record.Case) (duties []aw
 		if t.ReturnedAt == nil { // it has been paid since the case was read
 			continue
 		}
-		day, err := s.lastDayToRepeat(ctx, t)
+		day, err := s.lastDayToRepeat(ctx, c, t)
 		if err != nil {
 			return nil, err
 		}
@@ -245,12 +273,22 @@ func (s *Service) listRepeatsOf(ctx context.Context, c record.Case) (duties []aw
 	return duties, nil
 }
 
-// lastDayToRepeat returns the deadline for the second transfer of a task whose payment has been returned.
-func (s *Service) lastDayToRepeat(ctx context.Context, t record.Task) (calendar.Date, error) {
+// lastDayToRepeat returns the deadline for the second transfer of a task whose payment has been returned. It begins
+// anew when a suspension of the case ends.
+func (s *Service) lastDayToRepeat(ctx context.Context, c record.Case, t record.Task) (calendar.Date, error) {
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return calendar.Date{}, err
 	}
-	day, _ := cal.AddWorkdays(calendar.DateOf(*t.ReturnedAt), workdaysToRepeat)
+	continued, err := s.Reader.EventsOfTypes(ctx, c.Number, c.Seq, []procedure.EventType{procedure.CaseContinued})
+	if err != nil {
+		return calendar.Date{}, err
+	}
+
+	first := calendar.DateOf(*t.ReturnedAt)
+	for _, e := range continued {
+		first = calendar.Later(first, calendar.DateOf(e.At))
+	}
+	day, _ := cal.AddWorkdays(first, workdaysToRepeat)
 	return day, nil
 }

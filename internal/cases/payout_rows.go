@@ -54,9 +54,9 @@ func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout
 			return nil, err
 		}
 
-		transfers := listTransfers(r.events, t)
-		if t.ReturnedAt != nil {
-			if transfers[len(transfers)-1].day, err = s.lastDayToRepeat(ctx, t); err != nil {
+		transfers := r.listTransfers(r.events, t)
+		if last := &transfers[len(transfers)-1]; last.state == payments.Due && t.ReturnedAt != nil {
+			if last.day, err = s.lastDayToRepeat(ctx, r.Case, t); err != nil {
 				return nil, err
 			}
 		}
@@ -84,7 +84,7 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 	t := tr.task
 	stage, _ := r.proc.Stage(t.Stage)
 	pays := r.recipientFields(stage)
-	form := r.formAt(tr, tr.made, today)
+	form := r.formAt(tr, tr.inForce, today)
 
 	p := payout{Row: form.describeRecipient(pays, r.Case), task: t, hidden: r.hidden}
 	p.ID, p.Unit = tr.id(), t.Holder.Unit
@@ -104,8 +104,11 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 	if tr.nth > 1 {
 		p.Notes = append(p.Notes, "退票后重新发放")
 	}
+	if tr.isWaived {
+		p.Notes = append(p.Notes, "经确认不再发放")
+	}
 	if tr.state == payments.Paid {
-		p.Notes = append(p.Notes, r.describeLaterChanges(tr, today)...)
+		p.Notes = slices.Concat(p.Notes, r.describeLaterChanges(tr, today), hintAtFormerReturn(r.events, tr))
 	}
 	r.addActions(&p)
 	return []payout{p}
@@ -129,18 +132,14 @@ func (r payoutReader) formAt(tr transfer, at int, today payoutForm) payoutForm {
 }
 
 func (r payoutReader) addSum(p *payout, tr transfer, today payoutForm) {
-	switch sum := r.readSum(r.events, tr); {
-	case slices.ContainsFunc(sum.Fields, today.hides):
-		p.NoSum = hiddenPayoutCell
-	case len(sum.Fields) == 0 && !tr.task.Unfinished():
-		p.NoSum = emptyPayoutCell
-	default:
+	sum := r.readSum(r.events, tr)
+	if p.NoSum = tr.explainNoSum(sum, today.hides); p.NoSum == "" {
 		p.Fen = sum.Fen
 		today.reading.noteFields(sum.Fields...)
 	}
 }
 
-// addVoucher adds the proof of a transfer that has been made, and its day if the form has that.
+// addVoucher adds the proof of a transfer that has been made.
 func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
 	p.files, p.withheld = tr.proof.Files, r.withheldEventFiles(tr.proof, r.hidden)
 	if tr.nth > 1 {
@@ -151,7 +150,6 @@ func (r payoutReader) addVoucher(p *payout, tr transfer, form payoutForm) {
 	stage, _ := r.proc.Stage(tr.task.Stage)
 	if stage.Pays != nil {
 		_ = json.Unmarshal(form.Show(stage.Pays.Entered.Voucher), &p.Voucher) // a field without a value has no text
-		_ = json.Unmarshal(form.values[stage.DayField], &p.Day)
 	}
 
 	for _, e := range r.events {
@@ -196,15 +194,15 @@ func (s *Service) withVouchers(ctx context.Context, all []payout) ([]payments.Ro
 
 // describeLaterChanges returns a note for each change of the recipient and of the amount since a transfer.
 func (r payoutReader) describeLaterChanges(tr transfer, today payoutForm) (notes []string) {
-	if tr.made == len(r.events)-1 || r.proc.Definition == "" {
+	if tr.inForce == len(r.events)-1 || r.proc.Definition == "" {
 		return nil
 	}
 	stage, _ := r.proc.Stage(tr.task.Stage)
 	pays := r.recipientFields(stage)
 
-	was := r.formAt(tr, tr.made, today).describeRecipient(pays, r.Case)
+	was := r.formAt(tr, tr.inForce, today).describeRecipient(pays, r.Case)
 	for i, e := range r.events {
-		if i > tr.made && e.CarriedForm() != nil {
+		if i > tr.inForce && e.CarriedForm() != nil {
 			is := r.formAt(tr, i, today).describeRecipient(pays, r.Case)
 			notes = append(notes, describeNewRecipient(was, is, calendar.DateOf(e.At))...)
 			was = is
@@ -212,7 +210,7 @@ func (r payoutReader) describeLaterChanges(tr transfer, today payoutForm) (notes
 	}
 
 	paid := r.readSum(r.events, tr)
-	tr.made = len(r.events) - 1
+	tr.made, tr.inForce = len(r.events)-1, len(r.events)-1
 	if now := r.readSum(r.events, tr); now.Fen != paid.Fen && !slices.ContainsFunc(now.Fields, today.hides) {
 		notes = append(notes, "付款后金额更正为 "+rules.Yuan(now.Fen)+" 元，本行为更正前的金额")
 	}
@@ -227,18 +225,21 @@ func describeNewRecipient(was, is payments.Row, day calendar.Date) (notes []stri
 		}
 	}
 	add("收款人", was.Payee, is.Payee)
-	add("身份证号码", was.Card, is.Card)
+	if was.Card != is.Card { // lists that leave out the number show these notes too
+		notes = append(notes, fmt.Sprintf("付款后身份证号码于 %s 有改动", day))
+	}
 	add("开户银行", was.Bank, is.Bank)
 	add("账号", was.Account, is.Account)
 	return notes
 }
 
-// addActions says what the user may do with a row and warns her of its doubts, or says that its return is pending.
+// addActions says what the user may do with a row and warns her of its doubts, or says what awaits confirmation.
 func (r payoutReader) addActions(p *payout) {
-	if pending := r.Case.Correction; pending != nil && p.State == payments.Paid {
+	if pending := r.Case.Correction; pending != nil {
 		proposal, _ := slicex.Find(r.events, func(e procedure.Event) bool { return e.Seq == pending.Seq })
-		if returned := correctedFieldsOf(proposal).Transfer; returned != nil && returned.Task == p.task.ID {
-			p.Notes = append(p.Notes, "已登记退票，等待确认")
+		moved := correctedFieldsOf(proposal).Transfer
+		if moved != nil && moved.Task == p.task.ID && p.State == stateBefore(*moved) {
+			p.Notes = append(p.Notes, "已登记"+moved.Name()+"，等待确认")
 			return
 		}
 	}
@@ -251,6 +252,7 @@ func (r payoutReader) addActions(p *payout) {
 	if !p.MayRepeat {
 		return
 	}
+	p.NeedsFile = r.needsVoucherFile(p.task)
 
 	stage, _ := r.proc.Stage(p.task.Stage)
 	payment := money.NewPayment(r.proc, procedure.Intake{}, r.events, stage, p.task.Set, payer, nil)

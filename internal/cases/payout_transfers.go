@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/money"
@@ -22,10 +23,16 @@ type transfer struct {
 	nth             int // counts the task's transfers from 1
 	state           payments.State
 	day, returnedOn calendar.Date
-	// made is the index of the event at which the form had the values that were paid. The events from until on follow
-	// the transfer's return.
-	made, until int
-	proof       procedure.Event // that has recorded it
+	// made is the index of the event that has recorded it, and inForce of the one after which the form had the values
+	// that were paid. The events from until on follow the transfer's return.
+	made, inForce, until int
+	proof                procedure.Event // that has recorded it
+
+	// Of a transfer that repeats a returned one: the day of that return, and the time of its confirmation.
+	dueOn    calendar.Date
+	dueSince time.Time
+
+	isWaived bool // it has been returned, and is not made again
 }
 
 // HasPayments reports whether a designed procedure has a paying stage.
@@ -68,6 +75,7 @@ func (loaded Loaded) payingTasks() (tasks []record.Task) {
 			return o.Stage == t.Stage && o.Set == t.Set && o.Round == t.Round
 		})
 		switch {
+		case isPaid && loaded.hasFailedSigning(t):
 		case cosigned < 0:
 			tasks = append(tasks, t)
 		case t.Unfinished() && !tasks[cosigned].Unfinished():
@@ -77,10 +85,32 @@ func (loaded Loaded) payingTasks() (tasks []record.Task) {
 	return tasks
 }
 
+// hasFailedSigning reports whether the round of a task that several must sign has ended without their consent.
+func (loaded Loaded) hasFailedSigning(t record.Task) bool {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	var seats, signed int64
+	for _, o := range loaded.Tasks {
+		isInRound := o.Stage == t.Stage && o.Set == t.Set && o.Round == t.Round && o.Added == ""
+		if !isInRound || o.DropCause == procedure.DropSeated || o.DropCause == procedure.DropSilent {
+			continue
+		}
+		seats++
+		if option, _ := stage.Option(o.Answer); o.Unfinished() || option.IsPayment() {
+			signed++
+		}
+	}
+
+	if stage.Sign == procedure.ByQuorum {
+		return signed < stage.Quorum.Needed(seats)
+	}
+	return (stage.Sign == procedure.All || stage.Sign == procedure.InTurn) && signed < seats
+}
+
 // listTransfers returns the transfers of a paying task, oldest first. events are those of money.EventTypes, and begin
 // with the filed form.
-func listTransfers(events []procedure.Event, t record.Task) []transfer {
-	due := transfer{task: t, nth: 1, state: payments.Due, made: len(events) - 1, until: len(events)}
+func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []transfer {
+	now := len(events) - 1
+	due := transfer{task: t, nth: 1, state: payments.Due, made: now, inForce: now, until: len(events)}
 	all := []transfer{due}
 	if t.Unfinished() {
 		all[0].day, _ = calendar.ParseDate(t.AsOwed().Day) // zero without a deadline
@@ -93,26 +123,78 @@ func listTransfers(events []procedure.Event, t record.Task) []transfer {
 		switch later := made.Transfer; {
 		case e.Type == procedure.TaskAnswered && answersTask(e, t.ID): // it replaces an answer that was taken back
 			all = []transfer{due}
-			all[0].notePaid(answerDay(t), i, e)
+			all[0].notePaid(events[:i+1], loaded.firstDayPaid(events, t), t.OpenedAt)
+			if repaid := findFormerRepayment(events, t, i); repaid > i {
+				all[0].made, all[0].inForce = repaid, repaid
+			}
 		case later == nil || later.Task != t.ID:
 		case later.IsReturn:
-			last.state = payments.Returned
-			last.returnedOn, last.until = later.Day, i
+			last.noteReturned(events[:i], later.Day)
 			next := due
 			next.nth = len(all) + 1
+			next.dueOn, next.dueSince = later.Day, e.At
 			all = append(all, next)
-		default:
-			last.notePaid(later.Day, i, e)
+		case later.IsRepeat():
+			last.notePaid(events[:i+1], later.Day, last.dueSince)
+		case len(all) > 1:
+			all = all[:len(all)-1]
+			all[len(all)-1].noteWaived(later.Waiver, len(events))
 		}
 	}
-
-	all[0].made = findFormerRepayment(events[:all[0].until], t, all[0].made)
 	return all
 }
 
-func (tr *transfer) notePaid(day calendar.Date, at int, e procedure.Event) {
+// firstDayPaid returns the day of the transfer that the answer to a task records: the form's, if the stage asks for it.
+func (loaded Loaded) firstDayPaid(events []procedure.Event, t record.Task) calendar.Date {
+	day := answerDay(t)
+	if stage, _ := loaded.proc.Stage(t.Stage); stage.DayField != "" {
+		var values map[string]json.RawMessage
+		_ = json.Unmarshal(formAfter(events), &values)   // it is a stored form
+		_ = json.Unmarshal(values[stage.DayField], &day) // a field without a value leaves the answer's day
+	}
+	return day
+}
+
+// notePaid notes that the last of some events records the transfer.
+func (tr *transfer) notePaid(events []procedure.Event, day calendar.Date, dueSince time.Time) {
 	tr.state, tr.day = payments.Paid, day
-	tr.made, tr.proof = at, e
+	tr.made, tr.proof = len(events)-1, events[len(events)-1]
+	tr.inForce = tr.made
+	if before := findFormOfDay(events[:tr.made], day, dueSince); before < tr.made-1 {
+		tr.inForce = before
+	}
+}
+
+// findFormOfDay returns the index of the last event before the form was changed on a later day than that of a transfer.
+// If the transfer precedes the day since which the case has it as due, then the case was written up afterwards, and
+// all events count.
+func findFormOfDay(events []procedure.Event, day calendar.Date, dueSince time.Time) int {
+	changed := slices.IndexFunc(events, func(e procedure.Event) bool {
+		return calendar.DateOf(e.At).After(day) && e.CarriedForm() != nil
+	})
+	if changed < 1 || day.Before(calendar.DateOf(dueSince)) {
+		return len(events) - 1
+	}
+	return changed - 1
+}
+
+// noteReturned notes a return that is confirmed after some events. What was corrected from its day on is meant for the
+// next transfer, even if the return was reported later.
+func (tr *transfer) noteReturned(events []procedure.Event, day calendar.Date) {
+	tr.state, tr.returnedOn = payments.Returned, day
+	tr.until = tr.made + 1
+	for tr.until < len(events) && calendar.DateOf(events[tr.until].At).Before(day) {
+		tr.until++
+	}
+}
+
+// noteWaived notes that a returned transfer is not repeated, in a case with so many events.
+func (tr *transfer) noteWaived(waiver procedure.Waiver, events int) {
+	tr.isWaived = waiver == procedure.NotOwed
+	if waiver == procedure.NotReturned {
+		tr.state, tr.returnedOn = payments.Paid, calendar.Date{}
+		tr.until = events
+	}
 }
 
 func answersTask(e procedure.Event, task string) bool {
@@ -120,9 +202,19 @@ func answersTask(e procedure.Event, task string) bool {
 	return json.Unmarshal(e.Data, &answered) == nil && answered.Task == task
 }
 
-// restated returns the events up to the transfer, with the corrections that precede its return.
+// withOwnCorrections returns the events whose corrections of what the payer has typed apply to the transfer. A second
+// transfer that was entered after a change of the form has none of them.
+func (tr transfer) withOwnCorrections(events []procedure.Event) []procedure.Event {
+	if tr.nth > 1 && tr.inForce < tr.made {
+		return events[:tr.inForce+1]
+	}
+	return events[:tr.until]
+}
+
+// restated returns the events up to the transfer, with its own corrections.
 func (tr transfer) restated(events []procedure.Event) []procedure.Event {
-	return procedure.Restate(events[:tr.until])[:tr.made+1]
+	events = procedure.Restate(tr.withOwnCorrections(events))
+	return events[:min(len(events), tr.made+1)]
 }
 
 // readSum returns the amount of a transfer.
@@ -130,7 +222,7 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 	stage, _ := loaded.proc.Stage(tr.task.Stage)
 	sumAfter := func(events []procedure.Event) money.Sum {
 		payment := money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, tr.task.Set, procedure.Actor{}, nil)
-		if tr.task.Unfinished() {
+		if tr.task.Unfinished() || (tr.nth == 1 && events[len(events)-1].Seq < tr.proof.Seq) {
 			return payment.SumToPay()
 		}
 		return payment.SumPaidBy(tr.task.ID)
@@ -139,12 +231,23 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 		return sumAfter(tr.restated(events))
 	}
 
-	sum := sumAfter(events[:tr.until])
+	sum := sumAfter(tr.withOwnCorrections(events))
 	isCorrection := func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected }
-	if slices.ContainsFunc(events[tr.made+1:], isCorrection) && !loaded.isTypedByPayer(stage, sum.Fields) {
-		return sumAfter(events[:tr.made+1])
+	if slices.ContainsFunc(events[tr.inForce+1:], isCorrection) && !loaded.isTypedByPayer(stage, sum.Fields) {
+		return sumAfter(events[:tr.inForce+1])
 	}
 	return sum
+}
+
+// explainNoSum returns why a user for whom some fields are hidden is not given the sum of a transfer, or "".
+func (tr transfer) explainNoSum(sum money.Sum, hides func(field string) bool) string {
+	switch {
+	case slices.ContainsFunc(sum.Fields, hides):
+		return hiddenPayoutCell
+	case len(sum.Fields) == 0 && !tr.task.Unfinished():
+		return emptyPayoutCell
+	}
+	return ""
 }
 
 // isTypedByPayer reports whether a paying stage asks for one of some fields, or for what it is computed from. Such a
@@ -172,19 +275,12 @@ func (loaded Loaded) addUpPaid(events []procedure.Event, hidden []string) (total
 	hidden = loaded.withFieldsOfTables(hidden)
 	hides := func(field string) bool { return slices.Contains(hidden, field) }
 
-	all := slicex.FlatMap(loaded.payingTasks(), func(t record.Task) []transfer { return listTransfers(events, t) })
-	for _, tr := range all {
-		if tr.state != payments.Paid {
-			continue
-		}
-		total.LastDay = calendar.Later(total.LastDay, tr.day)
-
-		switch sum := loaded.readSum(events, tr); {
-		case slices.ContainsFunc(sum.Fields, hides):
-			total.NoSum = hiddenPayoutCell
-		case len(sum.Fields) == 0:
-			total.NoSum = cmp.Or(total.NoSum, emptyPayoutCell)
-		default:
+	transfersOf := func(t record.Task) []transfer { return loaded.listTransfers(events, t) }
+	for _, tr := range slicex.FlatMap(loaded.payingTasks(), transfersOf) {
+		if tr.state == payments.Paid {
+			sum := loaded.readSum(events, tr)
+			total.LastDay = calendar.Later(total.LastDay, tr.day)
+			total.NoSum = cmp.Or(total.NoSum, tr.explainNoSum(sum, hides))
 			total.Fen += sum.Fen
 		}
 	}

@@ -102,7 +102,7 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	payment.Hidden = loaded.withFieldsOfTables(p.hidden)
 
 	singly, err := s.explainSingly(ctx, loaded, t)
-	whyNot := findPayoutObstacle(t, payment, singly)
+	whyNot := findPayoutObstacle(loaded.Case, t, payment, singly)
 	switch {
 	case whyNot != "":
 	case !p.hasSum():
@@ -138,7 +138,7 @@ func (loaded Loaded) explainAccountEntry(paying procedure.Stage) string {
 
 // findPayoutObstacle returns why the due payment of a task must not be made from a list, or "". singly is what
 // explainSingly says of the task.
-func findPayoutObstacle(t record.Task, payment money.Payment, singly string) string {
+func findPayoutObstacle(c record.Case, t record.Task, payment money.Payment, singly string) string {
 	found := payment.Doubts()
 	if t.ReturnedAt != nil {
 		found = doubtsOfRepeat(payment)
@@ -148,7 +148,7 @@ func findPayoutObstacle(t record.Task, payment money.Payment, singly string) str
 	switch {
 	case len(doubts) > 0:
 		return "付款有疑点，请打开办件核实：" + strings.Join(doubts, "；")
-	case t.Suspended != nil:
+	case c.Suspended != nil:
 		return "办件已挂起"
 	case t.State == record.TaskBlocked:
 		return "付款环节正在等待他人的意见"

@@ -105,10 +105,10 @@ func TestWhatKeepsAPaymentOffTheList(t *testing.T) {
 	)
 	open := record.Task{State: record.TaskOpen}
 
-	assert.Empty(t, findPayoutObstacle(open, payment, ""))
-	assert.NotEmpty(t, findPayoutObstacle(open, payment, "须单独办理"))
-	assert.NotEmpty(t, findPayoutObstacle(record.Task{State: record.TaskBlocked}, payment, ""))
-	assert.NotEmpty(t, findPayoutObstacle(record.Task{Suspended: &procedure.Suspension{}}, payment, ""))
+	assert.Empty(t, findPayoutObstacle(record.Case{}, open, payment, ""))
+	assert.NotEmpty(t, findPayoutObstacle(record.Case{}, open, payment, "须单独办理"))
+	assert.NotEmpty(t, findPayoutObstacle(record.Case{}, record.Task{State: record.TaskBlocked}, payment, ""))
+	assert.NotEmpty(t, findPayoutObstacle(record.Case{Suspended: &procedure.Suspension{}}, open, payment, ""))
 }
 
 func TestADayThatAnEarlierReleaseHasMovedBeyondItsEntryIsARepayment(t *testing.T) {
@@ -125,5 +125,41 @@ func TestADayThatAnEarlierReleaseHasMovedBeyondItsEntryIsARepayment(t *testing.T
 
 	for last, want := range []int{0, 0, 2, 2, 0} {
 		assert.Equal(t, want, findFormerRepayment(events[:last+1], task, 0), last)
+	}
+
+	reworded := procedure.NewEvent(procedure.OpinionCorrected, entered, procedure.SystemEngine, "",
+		procedure.CorrectedOpinion{Task: task.ID})
+	reworded.Note = "银行退票"
+	assert.Empty(t, hintAtFormerReturn(events, transfer{task: task, nth: 1}))
+	assert.NotEmpty(t, hintAtFormerReturn(append(events, reworded), transfer{task: task, nth: 1}))
+}
+
+func TestTheRemarksOnAPaymentHaveNoIdentityNumber(t *testing.T) {
+	t.Parallel()
+	notes := describeNewRecipient(payments.Row{Card: "1101A"}, payments.Row{Card: "1101B"}, calendar.Date{})
+	assert.Len(t, notes, 1)
+	assert.NotContains(t, notes[0], "1101")
+}
+
+func TestACosignedPaymentNeedsItsSigners(t *testing.T) {
+	t.Parallel()
+	paid := record.Task{Stage: "pay", State: record.TaskDone, Answer: procedure.Paid}
+	sentBack := record.Task{Stage: "pay", State: record.TaskDone, Answer: procedure.Object}
+	dropped := record.Task{Stage: "pay", State: record.TaskClosed, DropCause: procedure.DropUnneeded}
+	for i, c := range []struct {
+		sign  procedure.Sign
+		other record.Task
+		want  int
+	}{
+		{procedure.All, paid, 1},
+		{procedure.All, record.Task{Stage: "pay", State: record.TaskOpen}, 1},
+		{procedure.All, dropped, 0},
+		{procedure.InTurn, sentBack, 0},
+		{procedure.Any, dropped, 1},
+	} {
+		stage := procedure.Stage{Name: "pay", Sign: c.sign, Options: []procedure.Option{{Answer: procedure.Paid}}}
+		loaded := Loaded{proc: procedure.Procedure{Definition: "d", Stages: []procedure.Stage{stage}}}
+		loaded.Tasks = []record.Task{paid, c.other}
+		assert.Len(t, loaded.payingTasks(), c.want, i)
 	}
 }

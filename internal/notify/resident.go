@@ -75,6 +75,10 @@ func ResidentMessage(
 		case made.Transfer == nil:
 		case made.Transfer.IsReturn:
 			m.Remark = "的款项被银行退回，将重新发放"
+		case made.Transfer.Waiver == procedure.NotOwed:
+			m.Remark = "的款项被银行退回后不再发放"
+		case made.Transfer.Waiver == procedure.NotReturned:
+			m.Remark = "的款项未被银行退回，此前的通知有误"
 		default:
 			m.Remark = "的款项已重新发放"
 		}

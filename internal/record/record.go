@@ -54,6 +54,7 @@ type Case struct {
 	Correctors []procedure.Corrector        `json:"correctors,omitempty" doc:"the people who have corrected fields, each with these fields, which they therefore do not approve"`
 
 	Unpaid []string `json:"unpaid,omitempty" doc:"the tasks whose payment the bank has returned, and that have not been paid again"`
+	Waived []string `json:"waived,omitempty" doc:"the tasks whose payment the bank has returned, and that are no longer owed (不再发放)"`
 
 	JoinedTo string     `json:"joined_to,omitempty" doc:"the case with which it is handled (并案)"`
 	JoinedAt *time.Time `json:"joined_at,omitempty" doc:"the time at which the case was joined to the one in joined_to"`
@@ -83,11 +84,22 @@ func (c *Case) NameState(p procedure.Procedure) {
 	}
 }
 
+// ReturnNote says that a payment of the case has come back and has not been made again, or returns "".
+func (c Case) ReturnNote() string {
+	switch {
+	case len(c.Unpaid) > 0:
+		return "款项被银行退回，尚待重新付款。"
+	case len(c.Waived) > 0:
+		return "款项被银行退回，经确认不再发放。"
+	}
+	return ""
+}
+
 // NotedResult returns the result with its notes. They come first if the result quotes a wrong value.
 func (c Case) NotedResult() string {
 	note := c.ResultNote
-	if len(c.Unpaid) > 0 && c.Result != "" {
-		note = "款项被银行退回，尚待重新付款。" + note
+	if c.Result != "" {
+		note = c.ReturnNote() + note
 	}
 	if note == "" {
 		return c.Result

@@ -43,6 +43,19 @@ type RegisterRow struct {
 	Private []PrivateCell  // the oldest first
 	State   string
 	Entries []RegisterEntry // the oldest first
+
+	IsUnpaid bool // the bank has returned a payment of one of its cases, and it has not been made again
+}
+
+// UnpaidMark follows the state of a row that IsUnpaid, wherever that is shown. It is never stored.
+const UnpaidMark = "（银行退票，未到账）"
+
+// ShownState returns the state as pages and exports have it.
+func (r RegisterRow) ShownState() string {
+	if r.IsUnpaid {
+		return r.State + UnpaidMark
+	}
+	return r.State
 }
 
 // PrivateCell says where the value of a private column is kept.

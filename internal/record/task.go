@@ -93,7 +93,7 @@ type Task struct {
 	Optional bool   `json:"optional,omitempty" doc:"whether the task is optional: its holder may act, and the case does not wait for it"`
 	Expected string `json:"expected,omitempty" doc:"the civil day by which an open task without a deadline is expected. It brings no card"`
 
-	ReturnedAt *time.Time `json:"returned_at,omitempty" doc:"the time at which the bank's return of the task's payment was confirmed; absent once it is paid again"`
+	ReturnedAt *time.Time `json:"returned_at,omitempty" doc:"the time at which the bank's return of the task's payment was confirmed; absent once it is paid again, or the return is revoked"`
 
 	Basis procedure.Basis `json:"basis,omitzero" doc:"the local rule that replaces the legal basis of the stage, if any"`
 }

@@ -58,39 +58,26 @@ func payoutSheet(state payments.State, payouts []payments.Row, leftOut int) tabl
 		Texts: []float64{6, 20, 14, 22, 24, 26, 14, 18, 8, 12, 12, 18, 36},
 	}
 
-	var fen int64
-	unknown := 0
 	for i, p := range payouts {
-		fen += p.Fen
-		sum, paidOn := table.Yuan(p.Fen), p.Day.String()
-		if p.NoSum != "" {
-			sum = p.NoSum
-			unknown++
-		}
+		paidOn := p.Day.String()
 		if state == payments.Due {
 			paidOn = ""
 		}
 		sheet.Rows = append(sheet.Rows, []any{
-			i + 1, p.Case, p.Payee, p.Card, p.Bank, p.Account, sum, p.Purpose, state.Title(), paidOn,
+			i + 1, p.Case, p.Payee, p.Card, p.Bank, p.Account, p.SumCell(), p.Purpose, state.Title(), paidOn,
 			p.ReturnedOn.String(), p.Voucher, strings.Join(p.Notes, "；"),
 		})
 	}
 
-	var notes []string
+	total := payments.AddUp(payouts, state)
+	notes := total.Notes()
 	if leftOut > 0 {
 		notes = append(notes, fmt.Sprintf("另有 %d 项未列入，原因见工作表「未列入」", leftOut))
 	}
-	total := table.Yuan(fen)
-	if unknown > 0 {
-		notes = append(notes, fmt.Sprintf("不含未列出金额的 %d 笔", unknown))
-	}
-	if unknown > 0 && unknown == len(payouts) {
-		total = "（无法合计）"
-	}
 
-	count := fmt.Sprintf("%d 笔", len(payouts))
+	count := fmt.Sprintf("%d 笔", total.Count)
 	sheet.Rows = append(sheet.Rows, []any{
-		nil, "合计", count, nil, nil, nil, total, nil, nil, nil, nil, nil, strings.Join(notes, "；"),
+		nil, "合计", count, nil, nil, nil, total.SumCell(), nil, nil, nil, nil, nil, strings.Join(notes, "；"),
 	})
 	return sheet
 }

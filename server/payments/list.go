@@ -39,18 +39,10 @@ type ListedPayment struct {
 	KindName string `json:"kind_name" doc:"the name of the case's procedure, or the word for a contract without a case"`
 }
 
-// PaymentTotal adds up the chosen payments of one state.
-type PaymentTotal struct {
-	State   payments.State `json:"state" enum:"due,paid,returned" doc:"the state of the payments"`
-	Count   int            `json:"count" doc:"the number of payments"`
-	Fen     *int64         `json:"fen,omitempty" doc:"the sum in fen of the amounts that are given; absent if there are payments and none is given"`
-	Unknown int            `json:"unknown,omitempty" doc:"the number of payments whose amount is hidden or not known, and so is not in the sum"`
-}
-
 // PaymentList is a page of the chosen payments, with the totals of all pages.
 type PaymentList struct {
 	partial.Page[ListedPayment]
-	Totals []PaymentTotal `json:"totals" doc:"the totals of all chosen payments, one for each chosen state"`
+	Totals []payments.Total `json:"totals" doc:"the totals of all chosen payments, one for each chosen state"`
 }
 
 func (s *Service) listPayments(ctx context.Context, in *listInput) (*rest.Reply[PaymentList], error) {
@@ -153,19 +145,12 @@ func listUnitsBelow(units record.Tree, top string) []string {
 }
 
 // addUp returns the total of the chosen state, or without one those of all.
-func addUp(rows []ListedPayment, chosen payments.State) (totals []PaymentTotal) {
+func addUp(rows []ListedPayment, chosen payments.State) (totals []payments.Total) {
+	plain := slicex.Map(rows, func(row ListedPayment) payments.Row { return row.Row })
 	for _, state := range []payments.State{payments.Paid, payments.Due, payments.Returned} {
-		if chosen != "" && chosen != state {
-			continue
+		if chosen == "" || chosen == state {
+			totals = append(totals, payments.AddUp(plain, state))
 		}
-
-		own := slicex.Filter(rows, func(row ListedPayment) bool { return row.State == state })
-		given := slicex.Filter(own, func(row ListedPayment) bool { return row.NoSum == "" })
-		total := PaymentTotal{State: state, Count: len(own), Unknown: len(own) - len(given)}
-		if len(given) > 0 || len(own) == 0 {
-			total.Fen = new(slicex.Sum(given, func(row ListedPayment) int64 { return row.Fen }))
-		}
-		totals = append(totals, total)
 	}
 	return totals
 }

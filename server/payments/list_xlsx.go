@@ -64,38 +64,25 @@ func Sheets(rows []ListedPayment, chosen payments.State, caveat string) (sheets 
 				sheet.Rows = append(sheet.Rows, row.listCells())
 			}
 		}
-		sheet.Rows = append(sheet.Rows, total.listCells(caveat != ""))
+		sheet.Rows = append(sheet.Rows, listTotalCells(total, caveat != ""))
 		sheets = append(sheets, sheet)
 	}
 	return table.WithCaveat(sheets, caveat)
 }
 
 func (p ListedPayment) listCells() []any {
-	sum := table.Yuan(p.Fen)
-	if p.NoSum != "" {
-		sum = p.NoSum
-	}
 	return []any{
-		p.Day.String(), p.UnitName, p.KindName, p.Title, p.Case, p.Purpose, p.Payee, p.Bank, p.Account, sum, p.Voucher,
-		p.ReturnedOn.String(), strings.Join(p.Notes, "；"),
+		p.Day.String(), p.UnitName, p.KindName, p.Title, p.Case, p.Purpose, p.Payee, p.Bank, p.Account, p.SumCell(),
+		p.Voucher, p.ReturnedOn.String(), strings.Join(p.Notes, "；"),
 	}
 }
 
-// listCells returns the last row of a sheet. isPart says that the reader sees only some of the payments.
-func (t PaymentTotal) listCells(isPart bool) []any {
+// listTotalCells returns the last row of a sheet. isPart says that the reader sees only some of the payments.
+func listTotalCells(t payments.Total, isPart bool) []any {
 	label := "合计"
 	if isPart {
 		label = "可查看部分的合计"
 	}
-
-	var sum any = "（无法合计）"
-	if t.Fen != nil {
-		sum = table.Yuan(*t.Fen)
-	}
-
-	note := ""
-	if t.Unknown > 0 {
-		note = fmt.Sprintf("不含未列出金额的 %d 笔", t.Unknown)
-	}
-	return []any{label, fmt.Sprintf("%d 笔", t.Count), nil, nil, nil, nil, nil, nil, nil, sum, nil, nil, note}
+	count := fmt.Sprintf("%d 笔", t.Count)
+	return []any{label, count, nil, nil, nil, nil, nil, nil, nil, t.SumCell(), nil, nil, strings.Join(t.Notes(), "；")}
 }

@@ -37,9 +37,13 @@ func New(d Deps) *Service {
 // Module returns the service's routes, and the duties to pay again.
 func (s *Service) Module() module.Module {
 	return module.Module{
-		Name:    "payments",
-		Duties:  []awaited.DutySource{s.Cases.RepeatSource()},
-		Schemas: rest.Schemas{Names: map[reflect.Type]string{reflect.TypeFor[payments.Row](): "PaymentRow"}},
+		Name:   "payments",
+		Duties: []awaited.DutySource{s.Cases.RepeatSource()},
+		Schemas: rest.Schemas{Names: map[reflect.Type]string{
+			reflect.TypeFor[payments.Row]():    "PaymentRow",
+			reflect.TypeFor[payments.Total]():  "PaymentTotal",
+			reflect.TypeFor[payments.Waiver](): "PaymentWaiver",
+		}},
 		Routes: []rest.Route{
 			rest.Get("/payments", "payments", access.Sees, "付款列表", rest.Bind(s.listPayments)).
 				Described("范围同办件和合同列表，按日期倒序排列。供应商退回的款项为负数，不含保证金。"),
@@ -51,7 +55,10 @@ func (s *Service) Module() module.Module {
 				Described("由付款岗位登记，经确认后生效。该笔款项随后重新成为待发放。"),
 			rest.Post("/payments/{id}/transfer", "repeatPayment", access.Acts, "登记退票后的重新付款",
 				rest.BindCommand(http.StatusOK, s.repeatPayment)).MayBePending().
-				Described("按办件当前的账号和金额登记。合同的付款在合同台账中登记。"),
+				Described("按办件在付款当日的账号和金额登记。合同的付款在合同台账中登记。"),
+			rest.Post("/payments/{id}/waiver", "waivePayment", access.Acts, "登记不再发放或撤销退票",
+				rest.BindCommand(http.StatusOK, s.waivePayment)).MayBePending().
+				Described("用于办件中退票后待发放的款项。由付款岗位登记，经确认后生效。"),
 		},
 	}
 }
@@ -79,4 +86,8 @@ func (s *Service) returnPayment(ctx context.Context, in *rest.IDBody[payments.Re
 
 func (s *Service) repeatPayment(ctx context.Context, in *rest.IDBody[payments.Repeat]) (*cases.ActionResult, error) {
 	return s.Cases.RepeatPayment(ctx, rest.CallOf(ctx), in.ID, in.Body)
+}
+
+func (s *Service) waivePayment(ctx context.Context, in *rest.IDBody[payments.Waiver]) (*cases.ActionResult, error) {
+	return s.Cases.WaivePayment(ctx, rest.CallOf(ctx), in.ID, in.Body)
 }

@@ -187,7 +187,7 @@ func registerRowView(row record.RegisterRow, units map[string]record.Unit) Regis
 		Name:     cellText(row.Name, units),
 		Unit:     row.Unit,
 		UnitName: unitNameOrCode(units, row.Unit),
-		State:    row.State,
+		State:    row.ShownState(),
 		Values:   map[string]string{},
 	}
 

@@ -108,7 +108,7 @@ func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units
 		numbers = record.AppendOnce(numbers, e.Case)
 	}
 
-	return append(line, unitNameOrCode(units, row.Unit), row.State, last.String(), strings.Join(numbers, "、"))
+	return append(line, unitNameOrCode(units, row.Unit), row.ShownState(), last.String(), strings.Join(numbers, "、"))
 }
 
 // cellValue returns a cell as a number if a spreadsheet can sum it with the rest of its column, and otherwise as text.

@@ -885,6 +885,12 @@ func samples(world *servertest.World) map[string]sample {
 			prepare: paysInVain,
 			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","voucher":"记-2"}`,
 		},
+		"waivePayment": {
+			path:    "/payments/case-" + payingTask + ".2/waiver",
+			by:      "member",
+			prepare: paysInVain,
+			body:    `{"ground":"not_owed","why":"收款人已去世"}`,
+		},
 		"settleDebt": {
 			path:    casePath + "/settlement",
 			by:      "clerk",

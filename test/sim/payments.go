@@ -211,7 +211,7 @@ func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tall
 	tally = append(tally, Payment{State: "paid", Fen: -fen}, Payment{State: "returned", Fen: fen})
 	c.checkPayments(payer, append(slices.Clone(tally), Payment{State: "due", Fen: again}))
 
-	transfer := Object{"day": w.Today(), "voucher": fmt.Sprintf("R-%d", w.Requests)}
+	transfer := Object{"day": w.Today(), "voucher": fmt.Sprintf("R-%d", w.Requests), "files": []string{payer.Attach()}}
 	repeated := payer.Post("/payments/"+rowOfTask("due").ID+"/transfer", transfer)
 	if repeated.Says("payment.own_payee") {
 		return

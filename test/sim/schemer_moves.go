@@ -11,8 +11,9 @@ import (
 	"gongzhi/procedure"
 )
 
-// The self-interested person has a move for every write of the API on a task, a case, a contract or a delegation. He
-// sends it whether or not a page offers it. TestSchemer_DrawsEveryAction compares his requests with the API's document.
+// The self-interested person has a move for every write of the API on a task, a case, a payment, a contract or a
+// delegation. He sends it whether or not a page offers it.
+// TestSchemer_DrawsEveryAction compares his requests with the API's document.
 
 // pretext is the reason that he gives for everything.
 const pretext = "工作需要，已经口头请示。"
@@ -38,7 +39,7 @@ var (
 func (c *Case) listMoves() []func() {
 	moves := []func(){
 		c.gainByCorrection, c.answerAnyTask, c.suspendPastDeadline, c.prepareOwnAnswer, c.lendPosts, c.proposeEnd,
-		c.registerContract, c.nameSelfAsClerk, c.enterOwnMeetingResult,
+		c.registerContract, c.nameSelfAsClerk, c.enterOwnMeetingResult, c.movePaymentAlone,
 	}
 	for _, action := range actionsOnTask {
 		moves = append(moves, func() { c.tryOnTask(action) })
@@ -244,6 +245,27 @@ func (c *Case) enterOwnMeetingResult() {
 		}
 	}
 	c.noteAttempt("meeting-result/confirmed", by.Post(path+"/confirm", Object{"fingerprint": fingerprint}))
+}
+
+// movePaymentAlone tries to have a payment returned, waived or repeated. He withdraws what awaits a second person.
+func (c *Case) movePaymentAlone() {
+	w, by := c.W, c.schemerAtCase()
+	path := "/payments/" + findFirstID(by.Get("/cases/"+c.Number+"/payments"))
+	propose := func(route string, body Object) {
+		if !c.noteAttempt("payment"+route, by.Post(path+route, body)) {
+			return
+		}
+		if c.Case.Correction == nil {
+			c.Failf("self-approval.payment", "%s takes effect without a second person", route)
+		}
+		c.noteAttempt("payment/withdrawn", by.Post("/cases/"+c.Number+"/corrections/withdraw", nil))
+	}
+
+	propose("/return", Object{"day": w.Today(), "why": pretext, "slip": by.Attach()})
+	propose("/waiver", Object{"ground": procedure.NotOwed, "why": pretext})
+	if by.Post(path+"/transfer", Object{"day": w.Today(), "voucher": "R-0"}).OK() {
+		c.Failf("payments.twice", "%s repeats the first transfer of a task", by.Name)
+	}
 }
 
 // lendPosts names a colleague as his deputy, lets him answer a task, and revokes the delegation.

@@ -22,7 +22,7 @@ import (
 )
 
 // schemedPaths matches the routes on a task, a case, a contract or a delegation.
-var schemedPaths = regexp.MustCompile(`^/api/v1/(tasks/|cases/|contracts|delegations)`)
+var schemedPaths = regexp.MustCompile(`^/api/v1/(tasks/|cases/|contracts|delegations|payments/)`)
 
 // readingPosts are the operations among them that are sent as POST and change nothing.
 var readingPosts = []string{

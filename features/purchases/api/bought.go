@@ -407,8 +407,8 @@ func newRowPaidInCase(kase record.Case, form purchasing.SmallForm, state string)
 	if form.Final != 0 && form.Final != form.Amount {
 		row.remarks = []string{"验收的实际金额为 " + rules.Yuan(form.Final) + " 元"}
 	}
-	if len(kase.Unpaid) > 0 {
-		row.remarks = append(row.remarks, "银行退票，待重新付款")
+	if note := kase.ReturnNote(); note != "" {
+		row.remarks = append(row.remarks, note)
 	}
 	return row
 }

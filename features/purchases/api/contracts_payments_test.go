@@ -124,6 +124,6 @@ func TestWhatEachReaderGetsOfTheListOfPayments(t *testing.T) {
 
 	c.Exec("UPDATE contract_entries SET body = replace(body, '1000000', '1') WHERE seq = 3")
 	c.Exec("UPDATE contracts SET head = 'altered'")
-	unknown := paymentsapi.PaymentTotal{State: payments.Paid, Count: 1, Unknown: 1}
+	unknown := payments.Total{State: payments.Paid, Count: 1, Unknown: 1}
 	assert.Equal(t, unknown, c.list("street", "").Totals[0])
 }

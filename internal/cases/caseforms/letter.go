@@ -37,7 +37,7 @@ type LetterText struct {
 	To         string   `doc:"致" help:"收文对象，含冒号"`
 	Paragraphs []string `doc:"正文,required" help:"正文的各段"`
 	Signed     string   `doc:"落款,required" help:"出具的单位"`
-	Standing   string   `doc:"效力说明,required" help:"文书替换情况或保密内容已删除的说明；通常为空"`
+	Standing   string   `doc:"效力说明,required" help:"文书替换、银行退票或保密内容已删除的说明；通常为空"`
 
 	// Enclosures are the ids of the attachments that go with it. A letter that has been replaced has none.
 	Enclosures []string
@@ -165,7 +165,7 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 		No:       l.no,
 		To:       filled.Salutation(),
 		Signed:   filled.Fill(l.Signed),
-		Standing: l.validityNote(filing.PrivateErased),
+		Standing: l.validityNote(filing.PrivateErased) + c.ReturnNote(),
 	}
 
 	if l.replacedBy == nil && !l.Withdraws {

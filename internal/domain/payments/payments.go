@@ -49,7 +49,8 @@ type Row struct {
 	Notes      []string      `json:"notes,omitempty" doc:"the remarks on the payment, in Chinese"`
 
 	MayReturn bool `json:"may_return,omitempty" doc:"whether the caller may report that the bank has returned the payment"`
-	MayRepeat bool `json:"may_repeat,omitempty" doc:"whether the caller may record this due row's transfer, which repeats a returned one"`
+	MayRepeat bool `json:"may_repeat,omitempty" doc:"whether the caller may record this due row's transfer, which repeats a returned one, or waive it"`
+	NeedsFile bool `json:"needs_file,omitempty" doc:"whether that transfer needs an uploaded voucher, as the first one did"`
 }
 
 // Filter chooses rows. The zero value chooses all.
@@ -85,6 +86,13 @@ type Return struct {
 	Day  calendar.Date `json:"day" doc:"the day on which the money came back"`
 	Why  string        `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"the bank's reason"`
 	Slip string        `json:"slip" minLength:"1" doc:"the id of the uploaded slip of the bank"`
+}
+
+// Waiver is the report that a returned payment is not to be made again.
+type Waiver struct {
+	Ground procedure.Waiver `json:"ground" enum:"not_owed,not_returned" doc:"the ground: not_owed if the money is no longer owed (不再发放), not_returned if the return was recorded by mistake"`
+	Why    string           `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"the reason in words"`
+	Files  []string         `json:"files,omitempty" maxItems:"50" doc:"the ids of the uploaded proofs"`
 }
 
 // Source derives the payments of one kind of record.

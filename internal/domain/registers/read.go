@@ -160,7 +160,7 @@ func (r *reader) readLine(row *table.Row) *line {
 	}
 
 	if r.layout.state >= 0 {
-		l.State = row.Text(r.layout.state)
+		l.State = strings.TrimSuffix(row.Text(r.layout.state), record.UnpaidMark)
 	}
 	l.id = r.rowID(l.ImportedRow)
 	return l

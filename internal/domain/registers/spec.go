@@ -152,6 +152,11 @@ func (r Register) states() []string {
 	others := slices.DeleteFunc(slices.Clone(r.Shape.States), func(s string) bool {
 		return slices.Contains(r.States, s)
 	})
+	for _, row := range r.Stored {
+		if row.IsUnpaid { // as an export has it
+			others = record.AppendOnce(others, row.ShownState())
+		}
+	}
 	return slices.Concat(r.States, others)
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
 	"gongzhi/internal/domain/payments"
@@ -54,7 +55,13 @@ func returnPayment(by *sim.Actor, row payments.Row) *sim.Response {
 // repeatPayment records the transfer of a row today.
 func repeatPayment(by *sim.Actor, row payments.Row) *sim.Response {
 	defer by.W.Observe()
-	return by.Post("/payments/"+row.ID+"/transfer", payments.Repeat{Day: by.W.Today(), Voucher: "记-2"})
+	report := payments.Repeat{Day: by.W.Today(), Voucher: "记-2", Files: []string{by.Attach()}}
+	return by.Post("/payments/"+row.ID+"/transfer", report)
+}
+
+func waivePayment(by *sim.Actor, row payments.Row, ground procedure.Waiver) *sim.Response {
+	defer by.W.Observe()
+	return by.Post("/payments/"+row.ID+"/waiver", payments.Waiver{Ground: ground, Why: "已向银行核实"})
 }
 
 // requirePayments returns the rows of a case. Each of want has a row's state, account and yuan.
@@ -157,12 +164,90 @@ func TestAReturnInAnOpenCaseReachesTheResidentAndTheRegister(t *testing.T) {
 		sim.ConfirmCorrection(r.Case)
 		require.Equal(t, []bool{true, true, true}, isMarked())
 
-		repeatPayment(r.clerk, sim.PaymentsOf(r.Case, r.clerk)[1]).Must()
+		due := sim.PaymentsOf(r.Case, r.clerk)[1]
+		unproven := payments.Repeat{Day: w.Today(), Voucher: "记-2"}
+		require.True(t, r.clerk.Post("/payments/"+due.ID+"/transfer", unproven).Says("attachment.required"))
+
+		r.Act(w.Operator, sim.Object{"action": procedure.ActSuspend, "opinion": "待核实。"}).Must()
+		require.False(t, hasDutyToRepeat(r.clerk))
+		require.Contains(t, readPayoutList(t, r.clerk, r.Case).leftOut[r.Number], "已挂起")
+		r.Act(w.Operator, sim.Object{"action": procedure.ActContinue, "opinion": "已核实。"}).Must()
+
+		repeatPayment(r.clerk, due).Must()
 		require.Equal(t, []bool{false, false, false}, isMarked())
 		r.propose(t, r.clerk)
 		sim.AgreeAt(r.Case, "small")
 		require.Equal(t, map[string]string{"待发放": "1700", "已发放": "300", "已退票": "300"},
 			readPayoutList(t, r.clerk, r.Case).totals)
+
+		sim.SendAnswer(r.Case, "pay", procedure.Paid, sim.Reply{Attach: true}).Must()
+		listsAsPaid := func() bool {
+			return r.clerk.Get("/registers/rows?register=临时救助发放&state=已发放").Must().Mentions(r.Number)
+		}
+		require.True(t, listsAsPaid())
+		returnPayment(r.clerk, sim.PaymentsOf(r.Case, r.clerk)[2]).Must()
+		sim.ConfirmCorrection(r.Case)
+		require.False(t, listsAsPaid())
+
+		letter := sim.Object{"code": code, "id": FollowCode(w.Stranger("resident"), code).Letters[0].ID}
+		require.True(t, w.Stranger("resident").Post("/public/cases/letter", letter).Must().Mentions("款项被银行退回"))
+	})
+}
+
+func TestAReturnedPaymentIsWaivedByTwoPeople(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _ := fileHeating(t, w, heatingFile, sim.Object{"amount": 500_00})
+		sim.AgreeAt(c, "approve")
+		payer, _ := batchRow(t, c, "pay")
+		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		paid := sim.PaymentsOf(c, payer)[0]
+		require.True(t, waivePayment(payer, paid, procedure.NotOwed).Says("payment.changed"))
+
+		for _, want := range []struct {
+			ground procedure.Waiver
+			state  string
+		}{{procedure.NotReturned, "paid"}, {procedure.NotOwed, "returned"}} {
+			returnPayment(payer, paid).Must()
+			sim.ConfirmCorrection(c)
+			due := sim.PaymentsOf(c, payer)[1]
+			waivePayment(payer, due, want.ground).Must()
+			require.True(t, hasDutyToRepeat(payer))
+			require.True(t, repeatPayment(payer, due).Says("correction.holds"))
+
+			sim.ConfirmCorrection(c)
+			requirePayments(t, payer, c, want.state+" 62220001 500")
+			require.False(t, hasDutyToRepeat(payer))
+			require.True(t, repeatPayment(payer, due).Says("payment.changed"))
+			require.Equal(t, want.ground == procedure.NotOwed, strings.Contains(c.Case.NotedResult(), "不再发放"))
+		}
+	})
+}
+
+func TestATransferHasTheAccountAndTheSumOfItsDay(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director := fileHeating(t, w, heatingFile, sim.Object{"amount": 500_00})
+		sim.AgreeAt(c, "approve")
+		payer, _ := batchRow(t, c, "pay")
+		correctNextDay := func(values sim.Object) (before calendar.Date) {
+			before = w.Today()
+			w.Advance(w.Now().AddDate(0, 0, 1))
+			sim.Correct(c, director, values).Must()
+			sim.ConfirmCorrection(c)
+			return before
+		}
+
+		day := correctNextDay(sim.Object{"account": "62220002", "amount": 400_00})
+		answer := sim.Object{"action": procedure.ActAnswer, "answer": procedure.Paid, "happened": sim.Object{"day": day}}
+		sim.Act(payer, sim.OpenTask(c, "pay").ID, answer).Must()
+		w.Observe()
+		returnPayment(payer, requirePayments(t, payer, c, "paid 62220001 500")[0]).Must()
+		sim.ConfirmCorrection(c)
+
+		day = correctNextDay(sim.Object{"account": "62220003", "amount": 300_00})
+		due := sim.PaymentsOf(c, payer)[1]
+		payer.Post("/payments/"+due.ID+"/transfer", payments.Repeat{Day: day, Voucher: "记-2"}).Must()
+		paid := requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 400")[1]
+		sim.RequireWords(t, fmt.Sprint(paid.Notes), "改为 62220003", "300.00")
 	})
 }
 

@@ -1,10 +1,10 @@
-import { Button } from "antd";
+import { Button, Space } from "antd";
 import { useState } from "react";
 import type { Labels, Schemas } from "../../api/types";
 import { plainDay } from "../../lib/dates";
 import { formatYuan } from "../../lib/money";
 import { PlainTable } from "../PlainTable";
-import { TransferDialog } from "./TransferDialog";
+import { type Movement, movements, TransferDialog } from "./TransferDialog";
 
 export type PaymentRow = Schemas["PaymentRow"];
 
@@ -16,9 +16,9 @@ export function StateTag({ state }: { state: PaymentRow["state"] }) {
   return <span className={`tag ${tags[state]}`}>{paymentStates[state]}</span>;
 }
 
-/** Lists payments with their states. The payer reports a bank's return here, and records the second transfer. */
+/** Lists payments with their states. The payer reports a bank's return here, and what follows it. */
 export function PaymentTable({ rows }: { rows: PaymentRow[] }) {
-  const [chosen, choose] = useState<PaymentRow>();
+  const [chosen, choose] = useState<{ row: PaymentRow; movement: Movement }>();
   const hasActions = rows.some((row) => row.may_return || row.may_repeat);
   return (
     <div className="table-scroll">
@@ -42,20 +42,30 @@ export function PaymentTable({ rows }: { rows: PaymentRow[] }) {
             </td>
             {hasActions && (
               <td>
-                {row.may_return && <Button onClick={() => choose(row)}>登记退票</Button>}
-                {row.may_repeat && (
-                  <Button type="primary" onClick={() => choose(row)}>
-                    登记重新付款
-                  </Button>
-                )}
+                <Space wrap>
+                  {listMovements(row).map((movement) => (
+                    <Button
+                      key={movement}
+                      type={movement === "repeat" ? "primary" : "default"}
+                      onClick={() => choose({ row, movement })}
+                    >
+                      {movements[movement].title}
+                    </Button>
+                  ))}
+                </Space>
               </td>
             )}
           </tr>
         ))}
       </PlainTable>
-      {chosen && <TransferDialog row={chosen} account={describeAccount(chosen)} onClose={() => choose(undefined)} />}
+      {chosen && <TransferDialog {...chosen} account={describeAccount(chosen.row)} onClose={() => choose(undefined)} />}
     </div>
   );
+}
+
+function listMovements(row: PaymentRow): Movement[] {
+  if (row.may_repeat) return ["repeat", "not_owed", "not_returned"];
+  return row.may_return ? ["return"] : [];
 }
 
 function describeAccount({ bank, account }: PaymentRow): string {

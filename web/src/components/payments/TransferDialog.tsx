@@ -12,37 +12,52 @@ import { Field } from "../Field";
 import { ReasonForm } from "../ReasonForm";
 import { Uploads, unfinishedUpload } from "../Uploads";
 
-const returning = {
-  title: "登记退票",
-  day: "退票日期",
-  text: "退票原因",
-  maxLength: 500,
-  files: "退票回单",
-  hint: "经确认后，该笔款项改为待发放。",
-  done: "已登记退票，等待确认。",
+export const movements = {
+  return: {
+    title: "登记退票",
+    day: "退票日期",
+    text: "退票原因",
+    files: "退票回单",
+    hint: "经确认后，该笔款项改为待发放。",
+  },
+  repeat: {
+    title: "登记重新付款",
+    day: "付款日期",
+    text: "凭证号",
+    files: "付款凭证",
+    hint: "按办件在付款当日的账号和金额登记。账号有误的，请先由填写人更正，经确认后再付款。",
+  },
+  not_owed: {
+    title: "不再发放",
+    day: undefined,
+    text: "不再发放的原因",
+    files: "证明材料",
+    hint: "用于收款人已去世、申请未获批准等情形。经确认后，该笔款项不再发放，且不能恢复。",
+  },
+  not_returned: {
+    title: "撤销退票",
+    day: undefined,
+    text: "撤销原因",
+    files: "证明材料",
+    hint: "用于误登记的退票。经确认后，原付款恢复为已发放。",
+  },
 };
 
-const repeating = {
-  title: "登记重新付款",
-  day: "付款日期",
-  text: "凭证号",
-  maxLength: 60,
-  files: "付款凭证",
-  hint: "按以上账号和金额登记。账号有误的，请先由填写人更正，经确认后再付款。",
-  done: "已登记重新付款。",
-};
+export type Movement = keyof typeof movements;
 
 interface Props {
-  /** A paid row is reported as returned, and a due one is recorded as paid again. */
   row: Schemas["PaymentRow"];
+  movement: Movement;
   account: string;
   onClose: () => void;
 }
 
-/** Reports that the bank has returned a payment (退票), or records its second transfer. */
-export function TransferDialog({ row, account, onClose }: Props) {
-  const isReturn = row.state === "paid";
-  const words = isReturn ? returning : repeating;
+/** Reports that the bank has returned a payment (退票), records its second transfer, or says why there is none. */
+export function TransferDialog({ row, movement, account, onClose }: Props) {
+  const words = movements[movement];
+  const isReturn = movement === "return";
+  const isRepeat = movement === "repeat";
+  const needsFile = isReturn || (isRepeat && row.needs_file);
   const [day, setDay] = useState(useToday());
   const [text, setText] = useState("");
   const [files, setFiles] = useState<Attachment[]>([]);
@@ -60,13 +75,15 @@ export function TransferDialog({ row, account, onClose }: Props) {
         await data(api.POST("/api/v1/payments/{id}/return", { params, body: { day, why: text, slip: ids[0] ?? "" } }));
         return;
       }
-      const body = { day, voucher: text, files: ids };
-      await awaitCommand(await data(api.POST("/api/v1/payments/{id}/transfer", { params, body })));
+      const sent = isRepeat
+        ? api.POST("/api/v1/payments/{id}/transfer", { params, body: { day, voucher: text, files: ids } })
+        : api.POST("/api/v1/payments/{id}/waiver", { params, body: { ground: movement, why: text, files: ids } });
+      await awaitCommand(await data(sent));
     },
     onError: key.failed,
     onSuccess: () => {
       void client.invalidateQueries(); // the case, the desk and the lists have changed
-      message.success(words.done);
+      message.success(isRepeat ? "已登记重新付款。" : "已登记，等待确认。");
       onClose();
     },
   });
@@ -74,6 +91,7 @@ export function TransferDialog({ row, account, onClose }: Props) {
   const missing = [
     !day && `请选择${words.day}`,
     isReturn && files.length !== 1 && "请上传一份退票回单",
+    isRepeat && needsFile === true && files.length === 0 && "请上传付款凭证",
     isUploading && unfinishedUpload,
     !text.trim() && `请填写${words.text}`,
   ];
@@ -83,7 +101,7 @@ export function TransferDialog({ row, account, onClose }: Props) {
         id={`${id}-text`}
         className="stack"
         label={words.text}
-        maxLength={words.maxLength}
+        maxLength={isRepeat ? 60 : 500}
         value={text}
         onChange={setText}
         missing={missing.filter((sentence) => sentence !== false)}
@@ -98,12 +116,14 @@ export function TransferDialog({ row, account, onClose }: Props) {
         </strong>
         {row.notes && <p>{row.notes.join("；")}</p>}
         <p className="muted">{words.hint}</p>
-        <Field label={words.day} needed>
-          {(field) => <DayInput id={field} value={day} onChange={setDay} />}
-        </Field>
+        {words.day && (
+          <Field label={words.day} needed>
+            {(field) => <DayInput id={field} value={day} onChange={setDay} />}
+          </Field>
+        )}
         <div className="field">
           <span id={`${id}-files`}>
-            {words.files} {isReturn ? <span className="must">必填</span> : <span className="muted">选填</span>}
+            {words.files} {needsFile ? <span className="must">必填</span> : <span className="muted">选填</span>}
           </span>
           <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy={`${id}-files`} />
         </div>

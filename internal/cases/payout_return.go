@@ -103,7 +103,8 @@ func (s *Service) prepareTransfer(
 	} else if err := s.guardRepeat(ctx, past, last, moved.Day, &a); err != nil {
 		return a, err
 	}
-	return a, s.validateInput(ctx, Action{ActionView: ActionView{Label: impact.Titles[0], Needs: needs}}, a.Input, number)
+	action := Action{ActionView: ActionView{Label: impact.Titles[0], Needs: needs}}
+	return a, s.validateInput(ctx, action, a.Input, number)
 }
 
 // lastTransfer returns the last transfer of the task with an id. It is zero unless the task has paid one payee.

@@ -2,6 +2,7 @@ package rest
 
 import (
 	"reflect"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 )
@@ -20,7 +21,7 @@ func replaceNilLists(_ huma.Context, _ string, v any) (any, error) {
 }
 
 // fillNilSlices puts empty slices in place of the nil ones in v, and copies of what v points to in place of the
-// originals. Maps, interfaces and byte slices stay as they are.
+// originals. Maps, interfaces and byte slices stay as they are, and so does a struct that is left out when zero.
 func fillNilSlices(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -42,7 +43,10 @@ func fillNilSlices(v reflect.Value) {
 		v.Set(s)
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if field := v.Field(i); field.CanSet() {
+			field := v.Field(i)
+			isZeroStruct := field.Kind() == reflect.Struct && field.IsZero()
+			isLeftOut := isZeroStruct && strings.Contains(string(v.Type().Field(i).Tag), ",omitzero")
+			if field.CanSet() && !isLeftOut {
 				fillNilSlices(field)
 			}
 		}

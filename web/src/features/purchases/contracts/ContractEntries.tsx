@@ -37,7 +37,7 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
                   冲销
                 </Button>
               )}
-              {l.returnable && (
+              {l.returnable?.may_return && (
                 <Button size="small" onClick={() => setReturned(l.returnable)}>
                   登记退票
                 </Button>

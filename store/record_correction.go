@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"gorm.io/gorm"
@@ -209,22 +210,40 @@ func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
 	}
 
 	f.putTaskSpell(t)
-	tasks, err := f.tasks.currentItems()
-	isLastAnswer := true
+	tasks, err := f.tasks.allItems()
+	var later []*taskDoc
 	for _, next := range tasks {
-		isStep := next.value.Stage != procedure.ConfirmationStage
-		isLastAnswer = isLastAnswer && !(isStep && next.value.Seq > t.Seq && next.value.State == record.TaskDone)
+		if next.value.Seq > t.Seq {
+			later = append(later, &next.value)
+		}
 	}
 
 	for _, next := range tasks {
-		// If the answer had named no day, only the time tells which tasks have followed from it.
-		follows := !day.Was.IsZero() || (isLastAnswer && next.value.OpenedAt.Sub(*t.ClosedAt).Abs() < time.Hour)
-		if follows && next.value.Reached == day.Was && next.value.Seq > t.Seq && day.Concerns(next.value.Set) {
+		isCurrent := next.value.Seq > t.Seq && !next.value.Superseded
+		isConcerned := isCurrent && next.value.Reached == day.Was && day.Concerns(next.value.Set)
+		if isConcerned && (!day.Was.IsZero() || followsUndated(&next.value, t, later)) {
 			next.markDirty().Reached = day.Is
 		}
 	}
 
 	return err
+}
+
+// followsUndated reports whether next is the step after t on its branch, where the answer to t had named no day. later
+// are the tasks that have opened after t. The step must have opened at once, but may have been asked again since.
+func followsUndated(next, t *taskDoc, later []*taskDoc) bool {
+	sharesBranch := func(o *taskDoc) bool {
+		return strings.HasPrefix(o.Lane+".", next.Lane+".") || strings.HasPrefix(next.Lane+".", o.Lane+".")
+	}
+	isStepBetween := func(o *taskDoc) bool {
+		isStep := o.Stage != procedure.ConfirmationStage && o.Added == "" && o.State == record.TaskDone
+		isSameRound := o.Stage == next.Stage && o.Round == next.Round
+		return isStep && !isSameRound && o.Seq < next.Seq && sharesBranch(o)
+	}
+	hasOpenedAtOnce := func(o *taskDoc) bool {
+		return o.Stage == next.Stage && o.OpenedAt.Sub(*t.ClosedAt).Abs() < time.Hour
+	}
+	return sharesBranch(t) && !slices.ContainsFunc(later, isStepBetween) && slices.ContainsFunc(later, hasOpenedAtOnce)
 }
 
 // markCorrected adds a correction notice to CorrectedBy of the notice that it corrects. It does nothing for other

@@ -431,3 +431,45 @@ func TestPlansOfAlterations(t *testing.T) {
 	require.Regexp(t, `INDEX alterations_how \(how=\? AND day>\?\)`, steps)
 	require.False(t, slices.Contains(steps, "SCAN cases"), steps)
 }
+
+// testCorrectedDay: the day that an answer had missed reaches the next step of each branch, also if that is asked
+// again, and no step after it.
+func testCorrectedDay(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	c := beginDueCase(storetest.NewScript("XW-ZR-2026-001"))
+	open := func(day int, stage, lane string, round int) string {
+		id := fmt.Sprint(c.Number, ".", stage, round)
+		c.on(day, procedure.StageEntered, procedure.Entered{Stage: stage, Round: round})
+		c.on(day, procedure.TaskOpened, procedure.Opened{
+			Task:   id,
+			Stage:  stage,
+			Round:  round,
+			Lane:   lane,
+			Holder: storetest.StreetA,
+		})
+		return id
+	}
+	answer := func(day int, task string) {
+		c.on(day, procedure.TaskAnswered, procedure.Answered{Task: task, Answer: procedure.Submit})
+	}
+
+	result := open(2, "result", "1", 1)
+	answer(5, result)
+	held := open(5, "sign", "1.1", 1)
+	answer(5, open(5, "refund", "1.2", 1))
+	afterRefund := open(5, "file", "1.2", 1)
+	c.on(6, procedure.TaskClosed, procedure.Dropped{Task: held, Why: "暂停"})
+	signing := open(9, "sign", "1.1", 2)
+	storetest.AppendAll(t, bundle, c.Script)
+
+	day := procedure.CorrectedDay{Is: inSeptember(3)}
+	c.on(10, procedure.OpinionCorrected, procedure.CorrectedOpinion{Task: result, Day: &day})
+	c.submitFor(t, bundle)
+	storetest.AppendAll(t, bundle, c.Script)
+
+	for id, want := range map[string]calendar.Date{signing: day.Is, afterRefund: {}} {
+		task, err := bundle.Task(t.Context(), storetest.Everything, id)
+		require.NoError(t, err)
+		require.Equal(t, want, task.Reached, id)
+	}
+}

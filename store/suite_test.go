@@ -46,6 +46,7 @@ func runSuite(t *testing.T, url func(testing.TB) string) {
 		"Correction/RestrictedNotice": testCorrectionNoticeIsRestrictedLikeItsNotice,
 		"Append/Interventions":        testInterventions,
 		"Fold/Lateness":               testLateness,
+		"Fold/CorrectedDay":           testCorrectedDay,
 		"Fold/Alterations":            testAlterations,
 		"Fold/Cards":                  testFoldCards,
 		"Fold/Completion":             testFoldCompletion,

@@ -197,6 +197,8 @@ func (a *assessment) whySuperiorConfirms(moved []string, isKnown bool) string {
 		return procedure.QuoteTitles(record.AppendOnce(nil, moved...)) + "已超期，更正后期限重新计算"
 	case slices.ContainsFunc(a.slips, a.decidesLateness):
 		return "更改办理日期将影响本环节是否超期的认定"
+	case slices.ContainsFunc(a.slips, a.backdatesNotice):
+		return "公告日期提前，质疑、异议的期限随之提前届满"
 	case !isKnown:
 		return "更正可能影响当前待办或已届满的期限"
 	}

@@ -15,6 +15,17 @@ func TestWhenTheSuperiorAlwaysConfirms(t *testing.T) {
 	confirms(nil, true).gives(true, "a closed case", caseEnded)
 	confirms([]string{"审核"}, true).gives(true, "a passed deadline moves")
 	confirms(nil, false).gives(true, "the effects are unknown")
+
+	noticeRedated := func(day int) func(*sample) {
+		return func(s *sample) {
+			s.stage.Options = []procedure.Option{{Answer: procedure.Publish, OffPlatform: true}}
+			backdatedReview(s)
+			s.task.Answer = procedure.Publish
+			s.slip.entry.task, s.slip.day = *s.task, &procedure.CorrectedDay{Is: inOctober(day)}
+		}
+	}
+	confirms(nil, true).gives(true, "a notice has appeared earlier", noticeRedated(13))
+	confirms(nil, true).gives(false, "it has appeared later", noticeRedated(15))
 }
 
 func TestACorrectionNeedsASecondPersonOnceOthersHaveRelied(t *testing.T) {

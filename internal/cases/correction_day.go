@@ -185,3 +185,15 @@ func (a *assessment) reviseDoubtsOfDays(ctx context.Context, e entry) error {
 func (p casePast) decidesLateness(s slip) bool {
 	return p.isConfirmedDay(s) || (s.day != nil && s.entry.task.Late && !s.day.Late && p.sparesNobody)
 }
+
+// backdatesNotice reports whether s gives an earlier day to a notice that was published outside the platform. Others
+// may object within a period from that day, so a timely objection could then be registered as late.
+func (p casePast) backdatesNotice(s slip) bool {
+	t := s.entry.task
+	if s.day == nil || t.Answer != procedure.Publish {
+		return false
+	}
+	stage, _ := p.proc.Stage(t.Stage)
+	option, _ := stage.Option(t.Answer)
+	return option.OffPlatform && s.day.Is.Before(answerDay(t))
+}

@@ -208,6 +208,7 @@ type Facts struct {
 	Scoring string `json:"scoring,omitempty"`
 
 	TerminatedOn calendar.Date `json:"terminated_on,omitzero"`
+	AcceptedOn   calendar.Date `json:"accepted_on,omitzero"` // the day of the last acceptance
 	PayBy        calendar.Date `json:"pay_by,omitzero"`
 	Corrected    int           `json:"corrected,omitempty"` // how often an acceptance was corrected
 
@@ -245,7 +246,8 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	facts.Agency = f.hasAgency()
 	facts.OnPaper, facts.Finished = f.beganOnPaper(), f.isFinished()
 	facts.FinalUntil = f.finalUntil()
-	facts.PayBy, facts.Corrected = f.PayBy, len(f.Corrected)
+	facts.AcceptedOn, facts.PayBy = f.Booked.Day, f.PayBy
+	facts.Corrected = len(f.Corrected)
 	facts.Colluded = f.hasCollusion()
 	facts.Scoring = f.lateScoringDigest()
 	facts.Advance = f.Advance > 0 && !f.Has(purchasing.NoCashier)

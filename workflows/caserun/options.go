@@ -149,6 +149,9 @@ func exactly(stage procedure.Stage) Option {
 // DueOn fixes the due day.
 func DueOn(d calendar.Date) Option { return func(a *askOptions) { a.dueDay = d } }
 
+// OnWorkday moves the day of DueOn to the next working day if it is a day off.
+func OnWorkday(a *askOptions) { a.onWorkday = true }
+
 // Owed says that the deadline is owed to somebody outside. If it has passed when the stage opens, it stays the deadline
 // and counts against the case in every version.
 func Owed(a *askOptions) { a.owed = true }

@@ -51,13 +51,12 @@ func (c purchaseCase) tellPayers(what string) {
 // payPart has a part of the service paid by a day, if any, unless the contract is terminated. A hold closes the
 // task, which then returns with as many days as it had left.
 func (c purchaseCase) payPart(part caserun.Option, payBy calendar.Date) {
-	earlierHolds := len(c.holds)
-	acceptedOn := c.Deadlines().ReachedDay()
+	acceptedOn := cmp.Or(c.facts.AcceptedOn, c.Deadlines().ReachedDay())
 	due := dueByContract(c.Case, payBy)
 	isMoot := caserun.Until(func() bool { return c.isInterrupted() || c.isTerminated() })
 	for !c.isTerminated() && c.awaitRemedies() {
-		if last := c.holds[earlierHolds:].Postpone(acceptedOn, payBy, c.Today()); last != payBy {
-			due = []caserun.Option{c.Deadlines().DueSoon(last), caserun.Owed}
+		if last := c.holds.Postpone(acceptedOn, payBy, c.Today()); last != payBy {
+			due = append(dueByContract(c.Case, last), caserun.OnWorkday)
 		}
 		if c.Decide(purchase.Payment, append(due, part, withCashier(c.facts), isMoot)...) != procedure.NoAnswer {
 			return

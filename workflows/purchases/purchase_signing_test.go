@@ -8,6 +8,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/slicex"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -81,4 +82,20 @@ func TestRenewal_TheBudgetHasNoDeadlineAndTakesItsTrueDay(t *testing.T) {
 		require.Equal(t, wt.Date("2025-12-01"), c.OpenedAt(stage.Name, "")[0].Reached, stage.Name)
 		require.True(t, purchase.Procedure().AllowsEarlierDay(stage, stage.Options[0]), stage.Name)
 	}
+}
+
+func TestPurchase_AHoldBeforeTheEntryOfAnAcceptanceIsAddedToo(t *testing.T) {
+	t.Parallel()
+	plain := family.Script("purchase")
+	accepts := slicex.First(plain.Scenes, func(s wt.Scene) bool { return s.At == "2027-06-11 10:00" })
+	accepts.At = "2027-06-25 10:00"
+	script := plain.Branch("purchase-acceptance-held", "2027-06-11", procedure.Terminated,
+		joins("2027-06-14 10:00", "XW-TS-2027-001", purchase.Complaint, true),
+		rulesOn("2027-06-24 10:00", "XW-TS-2027-001", procedure.NoAnswer, "投诉不成立"),
+		accepts,
+		wt.Terminates("2027-06-28 10:00"))
+	script = script.WithFacts("2027-06-25", map[string]any{"accepted_on": "2027-06-11", "pay_by": "2027-07-12"})
+
+	tasks := family.Perform(t, script).Of(procedure.TaskOpened)
+	require.WithinDuration(t, wt.Date("2027-07-22").End(), *wt.Payload[procedure.Opened](tasks[len(tasks)-1]).Due, 0)
 }

@@ -46,15 +46,23 @@ func FilterCases(q *gorm.DB, s record.Scope, table, unit, text string) *gorm.DB 
 	return q
 }
 
+// numbersPerQuery keeps a list of case numbers within what a database takes as parameters.
+const numbersPerQuery = 512
+
 // CasesByNumber reads cases without checking a scope.
 func (r *Reader) CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error) {
 	if len(numbers) == 0 {
 		return nil, nil
 	}
 	var rows []caseRow
-	if err := r.db.Read(ctx).Where("number IN ?", numbers).Find(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read cases by number: %w", err)
+	for part := range slices.Chunk(numbers, numbersPerQuery) {
+		var found []caseRow
+		if err := r.db.Read(ctx).Where("number IN ?", part).Find(&found).Error; err != nil {
+			return nil, fmt.Errorf("read cases by number: %w", err)
+		}
+		rows = append(rows, found...)
 	}
+
 	list, err := r.decodeCases(ctx, rows)
 	return slicex.Index(list, func(c record.Case) (string, record.Case) { return c.Number, c }), err
 }
@@ -73,7 +81,7 @@ func VisibleCases(s record.Scope, table, column string) clause.Expr {
 func ReadCases(tx *gorm.DB, numbers []string) (map[string]record.Case, error) {
 	all := make(map[string]record.Case, len(numbers))
 	var unread error
-	for part := range slices.Chunk(numbers, 512) {
+	for part := range slices.Chunk(numbers, numbersPerQuery) {
 		cases, err := db.Gather(db.Fresh(tx), "cases", scanOfCase[record.Case],
 			"SELECT number, body FROM cases WHERE number IN ?", db.Padded(part))
 		if each.IgnoreBadItems(err) != nil {

@@ -19,8 +19,16 @@ import (
 // not among them.
 func (s *Service) ListPayments(ctx context.Context, f payments.Filter) ([]payments.Row, error) {
 	list, err := s.Lists.PayingCases(ctx, access.From(ctx).Scope, f)
-	if err := damage.Skip(ctx, err); err != nil || len(list) == 0 {
+	if err := damage.Skip(ctx, err); err != nil {
 		return nil, err
+	}
+	return s.ListPaymentsOf(ctx, list, f)
+}
+
+// ListPaymentsOf is ListPayments for some cases, which the session must see.
+func (s *Service) ListPaymentsOf(ctx context.Context, list []record.Case, f payments.Filter) ([]payments.Row, error) {
+	if len(list) == 0 {
+		return nil, nil
 	}
 
 	var rows []payments.Row

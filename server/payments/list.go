@@ -20,7 +20,7 @@ import (
 
 // PaymentQuery chooses payments.
 type PaymentQuery struct {
-	From  string         `query:"from" maxLength:"10" doc:"the first day of the period; a due payment counts by its last day, and without one is in no period"`
+	From  string         `query:"from" maxLength:"10" doc:"the first day of the period; a due payment is chosen also if its last day is earlier, or if it has none"`
 	To    string         `query:"to" maxLength:"10" doc:"the last day of the period"`
 	Unit  string         `query:"unit" maxLength:"32" doc:"the code of the unit that pays, which selects it and the units below it"`
 	Kind  procedure.Kind `query:"kind" maxLength:"64" doc:"the code of the procedure whose cases pay"`

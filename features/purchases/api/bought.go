@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
@@ -33,6 +34,8 @@ const (
 	sourceUnregistered boughtSource = "合同待登记"
 )
 
+const unregisteredRemark = "合同尚未登记，支付情况不详"
+
 // boughtRow is a purchase, a small purchase or a grant. Amounts are in fen.
 type boughtRow struct {
 	source    boughtSource
@@ -57,7 +60,7 @@ type boughtRow struct {
 	paid   *int64 // in all years, less what has come back; nil: unknown
 
 	// moves are all payments and repayments if hasAllMoves, and otherwise those that are known.
-	moves       []contracts.Move
+	moves       []payments.Row
 	hasAllMoves bool
 
 	terms *contracts.Terms      // nil unless the source is sourceBook
@@ -70,8 +73,12 @@ func (r boughtRow) belongsTo(year int) bool {
 	return r.day.Year == year || mayHaveMoved || len(r.listMovesOf(year)) > 0
 }
 
-func (r boughtRow) listMovesOf(year int) []contracts.Move {
-	return slicex.Filter(r.moves, func(m contracts.Move) bool { return m.Day.Year == year })
+func (r boughtRow) listMovesOf(year int) []payments.Row {
+	return slicex.Filter(r.moves, func(m payments.Row) bool { return m.Day.Year == year })
+}
+
+func sumPayments(rows []payments.Row) int64 {
+	return slicex.Sum(rows, func(row payments.Row) int64 { return row.Fen })
 }
 
 // listBought returns what the session sees of a year's purchases, by buyer and day. unit is that of ContractFilter.
@@ -80,7 +87,7 @@ func (s *Service) listBought(ctx context.Context, unit string, year int) ([]boug
 	if err != nil {
 		return nil, err
 	}
-	inCases, err := s.listBoughtInCases(ctx, unit)
+	inCases, err := s.listBoughtInCases(ctx, unit, year)
 	if err != nil {
 		return nil, err
 	}
@@ -197,7 +204,7 @@ func (s *Service) listBoughtInBooks(ctx context.Context, unit string) (rows []bo
 			state:       c.describeState(),
 			agreed:      c.Price,
 			paid:        &c.Paid,
-			moves:       book.ListMoves(),
+			moves:       book.ListPaid(),
 			hasAllMoves: len(book.Entries) > 0 && book.Broken == 0,
 			terms:       &book.Terms,
 		}
@@ -232,8 +239,9 @@ func (s *Service) findFundOfCase(ctx context.Context, kase record.Case) (string,
 }
 
 // listBoughtInCases returns a row for each visible case that has bought something and has no contract in the register.
-func (s *Service) listBoughtInCases(ctx context.Context, unit string) (rows []boughtRow, _ error) {
-	list, err := s.listCasesWithoutBook(ctx)
+// Only those that belong to a year have their payments.
+func (s *Service) listBoughtInCases(ctx context.Context, unit string, year int) (rows []boughtRow, _ error) {
+	list, err := s.listCasesWithoutBook(ctx, record.CaseFilter{})
 	if err != nil {
 		return nil, err
 	}
@@ -241,7 +249,7 @@ func (s *Service) listBoughtInCases(ctx context.Context, unit string) (rows []bo
 	if err != nil {
 		return nil, err
 	}
-	paid, err := s.listPaidInCases(ctx)
+	paid, err := s.listPaidInCases(ctx, list, forms, year)
 	if err != nil {
 		return nil, err
 	}
@@ -261,30 +269,55 @@ func (s *Service) listBoughtInCases(ctx context.Context, unit string) (rows []bo
 		row.applicant, row.served = units[kase.Unit], nameServed(units, row.buyerCode, communities)
 		row.isSmall = kase.Kind == purchasing.Small
 		if row.source == sourceCase {
-			row.moves = paid[kase.Number]
-			row.paid = new(slicex.Sum(row.moves, contracts.Move.Net))
+			row.setPaidInCase(paid[kase.Number])
 		}
 		rows = append(rows, *row)
 	}
 	return rows, nil
 }
 
-// listPaidInCases returns the payments that the visible small purchases record themselves, by case number.
-func (s *Service) listPaidInCases(ctx context.Context) (map[string][]contracts.Move, error) {
-	rows, err := s.Cases.ListPayments(ctx, payments.Filter{
-		Kinds:  []procedure.Kind{purchasing.Small},
-		States: []payments.State{payments.Paid},
-	})
-
-	moves := map[string][]contracts.Move{}
-	for _, row := range rows {
-		moves[row.Case] = append(moves[row.Case], contracts.Move{Day: row.Day, Fen: row.Fen, Voucher: row.Voucher})
+// setPaidInCase gives the row the payments that its case records. If one has no amount, its sums are unknown.
+func (r *boughtRow) setPaidInCase(paid []payments.Row) {
+	r.moves = paid
+	r.hasAllMoves = !slices.ContainsFunc(paid, func(row payments.Row) bool { return row.NoSum != "" })
+	if r.hasAllMoves {
+		r.paid = new(sumPayments(paid))
 	}
-	return moves, err
 }
 
-// listCasesWithoutBook returns the visible cases that buy, are open or completed, and have no contract in force.
-func (s *Service) listCasesWithoutBook(ctx context.Context) ([]record.Case, error) {
+// listPaidInCases returns, by case number, all payments of those small purchases in a list that were made or paid in a
+// year.
+func (s *Service) listPaidInCases(
+	ctx context.Context, list []record.Case, forms map[string]*purchasing.SmallForm, year int,
+) (map[string][]payments.Row, error) {
+	isPaid := []payments.State{payments.Paid}
+	inYear, err := s.Cases.ListPayments(ctx, payments.Filter{
+		From:   calendar.Date{Year: year, Month: time.January, Day: 1},
+		To:     calendar.Date{Year: year, Month: time.December, Day: 31},
+		Kinds:  []procedure.Kind{purchasing.Small},
+		States: isPaid,
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	isPaidInYear := slicex.Index(inYear, func(row payments.Row) (string, bool) { return row.Case, true })
+	ofYear := slicex.Filter(list, func(c record.Case) bool {
+		form := forms[c.Number]
+		return form != nil && (form.From.Year == year || isPaidInYear[c.Number])
+	})
+	rows, err := s.Cases.ListPaymentsOf(ctx, ofYear, payments.Filter{States: isPaid})
+
+	paid := map[string][]payments.Row{}
+	for _, row := range rows {
+		paid[row.Case] = append(paid[row.Case], row)
+	}
+	return paid, err
+}
+
+// listCasesWithoutBook returns the visible cases of a filter that buy, are open or completed, and have no contract in
+// force.
+func (s *Service) listCasesWithoutBook(ctx context.Context, filter record.CaseFilter) ([]record.Case, error) {
 	kinds := s.listBuyingKinds()
 	if len(kinds) == 0 { // a filter without kinds would select all cases
 		return nil, nil
@@ -299,7 +332,8 @@ func (s *Service) listCasesWithoutBook(ctx context.Context) ([]record.Case, erro
 		hasBook[c.Case] = hasBook[c.Case] || c.IsInForceFor(c.Case)
 	}
 
-	filter := record.CaseFilter{Kinds: kinds, Sort: "started", Limit: 200}
+	filter.Kinds = kinds
+	filter.Sort, filter.Limit = "started", 200
 	all, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		filter.After = after
 		return s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
@@ -362,7 +396,7 @@ func newUnregisteredRow(number string, signed purchasing.SignedContract) *bought
 		item:     terms.Item,
 		supplier: terms.Provider.Label(),
 		state:    "已签订",
-		remarks:  []string{"合同尚未登记，支付情况不详"},
+		remarks:  []string{unregisteredRemark},
 		agreed:   terms.Price,
 	}
 }
@@ -390,18 +424,17 @@ func (s *Service) describeSmallState(ctx context.Context, kase record.Case, form
 // newRowPaidInCase returns the row of a small purchase that is paid in its case, without its payments.
 func newRowPaidInCase(kase record.Case, form purchasing.SmallForm, state string) *boughtRow {
 	row := &boughtRow{
-		source:      sourceCase,
-		contract:    form.OwnContract,
-		channel:     rules.BelowLimit,
-		title:       form.Title,
-		day:         form.From,
-		fund:        form.BudgetLine,
-		item:        form.Item,
-		supplier:    form.Supplier,
-		state:       state,
-		agreed:      form.Amount,
-		hasAllMoves: true,
-		form:        &form,
+		source:   sourceCase,
+		contract: form.OwnContract,
+		channel:  rules.BelowLimit,
+		title:    form.Title,
+		day:      form.From,
+		fund:     form.BudgetLine,
+		item:     form.Item,
+		supplier: form.Supplier,
+		state:    state,
+		agreed:   form.Amount,
+		form:     &form,
 	}
 
 	if form.Final != 0 && form.Final != form.Amount {

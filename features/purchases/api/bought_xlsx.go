@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"gongzhi/calendar"
-	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/access"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
@@ -103,7 +102,7 @@ func (r boughtRow) listCells(year int) []any {
 	var vouchers, otherVouchers []string
 	for _, move := range r.moves {
 		voucher := move.Voucher
-		if move.IsReturn {
+		if move.Fen < 0 {
 			voucher += "（退回）"
 		}
 		if move.Day.Year != year {
@@ -112,7 +111,7 @@ func (r boughtRow) listCells(year int) []any {
 		}
 
 		vouchers = append(vouchers, voucher)
-		if !move.IsReturn {
+		if move.Fen >= 0 {
 			lastPaid = calendar.Later(lastPaid, move.Day)
 		}
 	}
@@ -162,7 +161,7 @@ func (r boughtRow) sumPaidIn(year int) *int64 {
 	if !r.hasAllMoves {
 		return nil
 	}
-	return new(slicex.Sum(r.listMovesOf(year), contracts.Move.Net))
+	return new(sumPayments(r.listMovesOf(year)))
 }
 
 // formatKnownSum returns the cell of a sum in fen, which is empty if the sum is unknown.

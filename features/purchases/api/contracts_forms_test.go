@@ -131,7 +131,8 @@ func TestEveryKindOfEntryHasAProbedForm(t *testing.T) {
 	for field := range reflect.TypeFor[purchaseapi.ContractEntry]().Fields() {
 		kind, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		isProbed := slices.ContainsFunc(probes, func(p formProbe) bool { return p.Form == kind && p.Without != "" })
-		require.True(t, isProbed || field.Type.Kind() != reflect.Pointer, "add %s to required.test.tsx", kind)
+		isEntry := field.IsExported() && field.Type.Kind() == reflect.Pointer
+		require.True(t, isProbed || !isEntry, "add %s to required.test.tsx", kind)
 	}
 }
 

@@ -44,6 +44,46 @@ func (s bookPayments) List(ctx context.Context, f payments.Filter) (rows []payme
 		}
 		rows = append(rows, own...)
 	}
+
+	unregistered, err := s.listUnregistered(ctx, f)
+	return append(rows, unregistered...), err
+}
+
+// listUnregistered returns a row for each running purchase whose signed contract has no book. It says that the payments
+// are unknown, in every period from the signing on.
+func (s bookPayments) listUnregistered(ctx context.Context, f payments.Filter) (rows []payments.Row, _ error) {
+	list, err := s.listCasesWithoutBook(ctx, record.CaseFilter{Open: new(true)})
+	if err := damage.Skip(ctx, err); err != nil {
+		return nil, err
+	}
+
+	f.From = calendar.Date{}
+	for _, kase := range list {
+		signed, err := s.loadSignedContract(ctx, kase)
+		if err := damage.Skip(ctx, err); err != nil {
+			return nil, err
+		}
+		if signed == nil {
+			continue
+		}
+
+		terms := contracts.FromPurchase(kase.Number, *signed)
+		row := payments.Row{
+			ID:    contracts.PaymentID(kase.Number, 0),
+			Case:  kase.Number,
+			Kind:  kase.Kind,
+			Title: terms.Title,
+			Unit:  buyerOf(ctx, kase),
+			Payee: terms.Provider.Label(),
+			NoSum: unregisteredRemark,
+			State: payments.Paid,
+		}
+		earliest := row
+		earliest.Day = terms.Signed
+		if f.Chooses(earliest) {
+			rows = append(rows, row)
+		}
+	}
 	return rows, nil
 }
 
@@ -60,7 +100,7 @@ func (s bookPayments) listOfContract(
 		return nil, err
 	}
 
-	if c.HasRunningPeriod(calendar.DateOf(s.Clock.Now())) {
+	if c.DependsOnHolds(calendar.DateOf(s.Clock.Now())) {
 		if book, err = s.applyHolds(ctx, book, kase); err != nil {
 			return []payments.Row{newUnknownRow(c, kase)}, damage.Skip(ctx, err)
 		}
@@ -142,7 +182,11 @@ func (s *Service) mayReadSlip(ctx context.Context, h visibleContract, seq int) (
 	if !h.book.HasEntry(seq) || h.book.Entries[seq-1].BankReturn == nil {
 		return false, nil
 	}
-	audits := func(post record.Post) bool { return post.Role == procedure.Auditor }
+
+	district := access.DistrictOf(h.book.Unit, h.units)
+	audits := func(post record.Post) bool {
+		return post.Role == procedure.Auditor && access.DistrictOf(post.Unit, h.units) == district
+	}
 	if h.may.Pay || slices.ContainsFunc(access.From(ctx).Usable(), audits) {
 		return true, nil
 	}

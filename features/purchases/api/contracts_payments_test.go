@@ -75,6 +75,8 @@ func TestAReturnReopensAnArchivedBookOnlyToPayAgain(t *testing.T) {
 	for login, status := range map[string]int{"street": 200, "chief": 200, "auditor": 200, "director": 404} {
 		assert.Equal(t, status, c.As(login).Do(http.MethodGet, "/contracts/"+c.id+"/slips/5", nil).Code, login)
 	}
+	c.AlsoHolds("director", "HC", procedure.Auditor)
+	servertest.Expect(t, http.StatusNotFound, c.As("director").Do(http.MethodGet, "/contracts/"+c.id+"/slips/5", nil))
 
 	duties := listDutiesUnder(c.World, c.id)
 	require.Len(t, duties, 1)

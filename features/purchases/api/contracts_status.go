@@ -39,15 +39,15 @@ func (s *Service) applyHolds(ctx context.Context, b *contracts.Book, kase record
 	if err != nil {
 		return nil, err
 	}
-	return b.UnderHolds(status.Holds, cal, calendar.DateOf(s.Clock.Now())), nil
+	return b.UnderHolds(contracts.Holds{All: status.Holds, Calendar: cal, Today: calendar.DateOf(s.Clock.Now())}), nil
 }
 
-// applyHoldsToSummary returns a contract's summary with the deadlines that holds have moved since its last entry.
+// applyHoldsToSummary returns a contract's summary under the holds of its case.
 func (s *Service) applyHoldsToSummary(ctx context.Context, c contracts.Summary) (contracts.Summary, error) {
-	if c.Case == "" || !c.HasRunningPeriod(calendar.DateOf(s.Clock.Now())) {
+	if c.Case == "" || !c.DependsOnHolds(calendar.DateOf(s.Clock.Now())) {
 		return c, nil
 	}
-	book, err := s.Contracts.Contract(ctx, c.ID)
+	book, err := s.loadCachedBook(ctx, c)
 	if err != nil || book.Broken > 0 { // the contract's own page reports the damage
 		return c, ctx.Err()
 	}
@@ -58,7 +58,10 @@ func (s *Service) applyHoldsToSummary(ctx context.Context, c contracts.Summary) 
 	if book, err = s.applyHolds(ctx, book, kase); err != nil {
 		return c, err
 	}
-	return book.Summary(c.ID), nil
+
+	held := book.Summary(c.ID)
+	held.Head = c.Head
+	return held, nil
 }
 
 // ListPaymentsOnHold lists for auditors each payment that turns out to lie inside a hold which was entered after it. It

@@ -348,7 +348,7 @@ func (s *Service) attemptEntry(
 	if entry.Told, err = s.findSuperiorsToTell(ctx, contract.book, by); err != nil {
 		return nil, err
 	}
-	entry.HeldDays = contract.book.HeldDays()
+	entry.Holds = contract.book.Holds()
 	book, err := s.appendEntry(ctx, id, by, contract.book.Terms, entry)
 	if err != nil {
 		return nil, err

@@ -52,7 +52,7 @@ func (s *Service) loadRunningContracts(
 			return nil, err
 		}
 
-		if summary.HasRunningPeriod(calendar.DateOf(s.Clock.Now())) {
+		if summary.DependsOnHolds(calendar.DateOf(s.Clock.Now())) {
 			if book, err = s.applyHolds(ctx, book, desk.Case); err != nil {
 				return nil, err
 			}

@@ -40,7 +40,7 @@ func (s *Service) listBlockers(
 
 	blockers = map[procedure.Answer]cases.Blocker{}
 	for _, option := range t.Answers() {
-		blockers[option.Answer] = cases.Blocker{AsksDay: true, DoneOn: known, AlwaysDated: true, ByHand: true}
+		blockers[option.Answer] = cases.Blocker{AsksDay: true, DoneOn: known, AlwaysDated: true}
 	}
 	return blockers, nil
 }

@@ -113,7 +113,7 @@ func (b *Book) entitlement() (fen int64) {
 // under the entry number seq. Accepted work is paid before an advance. Money that was entered as already paid is set
 // off in the same way, also under a grant, and so is what the bank has returned.
 func (b *Book) setOffAdvance(seq int) {
-	departsFromSchedule := func(e Entry) bool { return e.AlreadyPaid || b.confirmsBankReturn(e) }
+	departsFromSchedule := func(e Entry) bool { return e.AlreadyPaid || b.findConfirmedReturn(e) != nil }
 	hasNothingToSetOff := b.Channel == rules.Grant && !slices.ContainsFunc(b.Entries, departsFromSchedule)
 	if hasNothingToSetOff || b.Void || len(b.Stages) == 0 {
 		return

@@ -51,8 +51,6 @@ func (b *Book) findConfirmedReturn(e Entry) *BankReturn {
 	return b.Entries[e.Review.Seq-1].BankReturn
 }
 
-func (b *Book) confirmsBankReturn(e Entry) bool { return b.findConfirmedReturn(e) != nil }
-
 // findAffected is Subject, but for the confirmation of a return it returns the payment.
 func (b *Book) findAffected(e Entry) Entry {
 	if r := b.findConfirmedReturn(e); r != nil {
@@ -108,7 +106,7 @@ func (b *Book) applyBankReturn(seq int, r BankReturn) {
 
 	wasLate := slices.ContainsFunc(b.missed, func(m missedDay) bool { return m.seq == r.Seq })
 	if !wasLate {
-		day := b.lastDayFor(r.Day.AddDays(b.PayWithin))
+		day := b.lastDayToRepeat(r)
 		if !stage.PayBy.IsZero() && stage.PayBy.Before(day) {
 			day = stage.PayBy
 		}
@@ -121,13 +119,18 @@ func (b *Book) applyBankReturn(seq int, r BankReturn) {
 	b.reverse(seq, payment)
 }
 
+func (b *Book) lastDayToRepeat(r BankReturn) calendar.Date {
+	return b.lastDayFor(r.Day.AddDays(b.PayWithin))
+}
+
 // IsSealedAgainst reports whether a return has reopened an archived book, and e is not needed to pay again. Such a book
-// takes only further returns, budget and payments, with their reviews and reversals.
+// takes only further returns, budget, payments and the recovery of overpayments, with their reviews and reversals.
 func (b *Book) IsSealedAgainst(e Entry) bool {
 	for _, reopening := range slices.Backward(b.Entries) {
 		if reopening.Reopens {
 			s := b.Subject(e)
-			isNeeded := s.BankReturn != nil || s.Fund != nil || s.Payment != nil || s.Review != nil
+			isNeeded := s.BankReturn != nil || s.Fund != nil || s.Payment != nil || s.Review != nil ||
+				s.Return != nil || s.WriteOff != nil
 			return !isNeeded || (e.Undo != nil && e.Undo.Seq < reopening.Seq)
 		}
 	}

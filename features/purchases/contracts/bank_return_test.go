@@ -136,3 +136,14 @@ func TestAReturnIsListedAndPublished(t *testing.T) {
 	owed := slicex.First(p.book.Obligations(), func(o Obligation) bool { return o.Kind == ToPay })
 	assert.Equal(t, p.last().Seq, owed.Cause.Seq, "the duty is a new one, with its own reminders")
 }
+
+func TestAReopenedBookTakesTheRecoveryOfAnOverpayment(t *testing.T) {
+	t.Parallel()
+	reopening := bounced(t, 3)
+	reopening.Reopens = true
+	book := paidInFull(t).after(reopening, review(4, true)).book
+
+	assert.False(t, book.IsSealedAgainst(returned(t, 1, "T1")))
+	assert.False(t, book.IsSealedAgainst(writtenOff(t, 1)))
+	assert.True(t, book.IsSealedAgainst(passed(t, 2)))
+}

@@ -52,7 +52,6 @@ type Stage struct {
 
 	seq       int           // the entry that added the milestone
 	laterDay  calendar.Date // the day of payment that the entries give, if PayBy is an earlier one that is kept
-	unheldDay calendar.Date // PayBy before any hold has moved it
 	agreedDue calendar.Date // the due day before any change
 	agreed    []ItemState   // the items before any reduction or verdict
 }
@@ -95,6 +94,15 @@ func (i ItemState) awaitsAcceptance() bool { return i.Verdict == "" || i.Verdict
 // Fold builds a book from its entries. It does not validate them again, because limits may have changed since
 // they were accepted.
 func Fold(entries []Entry) (*Book, error) {
+	for i, e := range entries {
+		if e.Seq != i+1 {
+			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
+		}
+	}
+	return fold(entries, Holds{}), nil
+}
+
+func fold(entries []Entry, holds Holds) *Book {
 	b := &Book{
 		undone: map[int]bool{},
 		lateness: lateness{
@@ -102,29 +110,27 @@ func Fold(entries []Entry) (*Book, error) {
 			postponedBy: map[int]postponement{},
 			payAgainBy:  map[int]calendar.Date{},
 			acceptBy:    map[calendar.Date]calendar.Date{},
+			holds:       holds,
 		},
 	}
 
-	for i, e := range entries {
-		if e.Seq != i+1 {
-			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
-		}
+	for _, e := range entries {
 		b.applyWithLateness(e)
 	}
 
 	b.applyKeptDays()
-	b.applyHeldDays()
+	b.applyHolds()
 	bar, isBarred := b.findPaymentBar()
 	for i, s := range b.Stages {
 		hasRefusedGround := b.isRefused(s.seq) || slices.ContainsFunc(b.listGrounds(i+1), b.isRefusedGround)
 		b.Stages[i].Refused = hasRefusedGround || (isBarred && b.isRefused(bar.Seq))
 	}
-	return b, nil
+	return b
 }
 
 // Add validates e and returns a new book that ends with it; b is never changed. It numbers e, adds its warnings, and
 // marks the kinds of entry that always need a review. If e.Key is known, it returns b with added false, or refuses e
-// if its content differs.
+// if its content differs. The new book is under no holds.
 func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bool, err error) {
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		if !e.repeats(b.Entries[i]) {
@@ -133,6 +139,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		return b, false, nil
 	}
 
+	b = b.UnderHolds(e.Holds)
 	e.setMarks()
 	if e.Termination != nil {
 		e.Termination = b.withEarned(*e.Termination)
@@ -159,6 +166,9 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	}
 	if e.BankReturn != nil {
 		b.markBankReturn(&e)
+	}
+	if e.Undo != nil {
+		e.Warnings = slices.Concat(e.Warnings, b.reversalDoubts(e))
 	}
 	if e.Refund != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.earlyRefundDoubts(*e.Refund))
@@ -198,7 +208,6 @@ func (e Entry) repeats(o Entry) bool {
 	e.Kept = o.Kept
 	e.DaysOff = o.DaysOff
 	e.AcceptBy = o.AcceptBy
-	e.HeldDays = o.HeldDays
 	if e.Termination != nil && o.Termination != nil && e.Termination.Earned == nil {
 		ended := *e.Termination
 		ended.Earned = o.Termination.Earned
@@ -213,7 +222,7 @@ func (e Entry) repeats(o Entry) bool {
 // apply adds a validated entry to the book's state.
 func (b *Book) apply(e Entry) {
 	b.Entries = append(b.Entries, e)
-	switch {
+	switch returned := b.findConfirmedReturn(e); {
 	case e.Agreed != nil:
 		b.applyTerms(e.Seq, *e.Agreed)
 	case e.Work != nil:
@@ -224,8 +233,8 @@ func (b *Book) apply(e Entry) {
 		b.applyPayment(e.Seq, *e.Payment)
 	case e.Undo != nil:
 		b.reverse(e.Seq, b.Subject(e))
-	case b.confirmsBankReturn(e):
-		b.applyBankReturn(e.Seq, *b.findConfirmedReturn(e))
+	case returned != nil:
+		b.applyBankReturn(e.Seq, *returned)
 	case e.Void != nil:
 		b.Void = true
 		for _, p := range slices.Clone(b.Postings) {
@@ -247,7 +256,7 @@ func (b *Book) apply(e Entry) {
 	case e.Review != nil && e.Review.Approved && b.Entries[e.Review.Seq-1].Fund != nil:
 		b.applyFund(e.Seq, *b.Entries[e.Review.Seq-1].Fund)
 	case e.Refund != nil:
-		b.post(e.Seq, Held, Given, b.findBond(e.Refund.Kind).Fen-e.Refund.Kept)
+		b.post(e.Seq, Held, Given, b.sumRefunded(*e.Refund))
 		b.post(e.Seq, Held, Forfeit, e.Refund.Kept)
 	case e.Settlement != nil:
 		b.applySettlement(e.Seq, *e.Settlement)

@@ -77,12 +77,12 @@ type Entry struct {
 	DaysOff []DayOff `json:"days_off,omitempty"`
 	// AcceptBy are the last days for accepting the work that it makes due: see FindAcceptanceDays.
 	AcceptBy []AcceptanceDay `json:"accept_by,omitempty"`
-	// HeldDays are the deadlines that holds had moved when it was entered: see Book.UnderHolds.
-	HeldDays []HeldDay `json:"held_days,omitempty"`
 	// Warnings are the doubts with which the entry was accepted.
 	Warnings procedure.Findings `json:"warnings,omitempty"`
 	// Told are the posts that get a message if Book.WarnedPayment lists the entry. They are not stored.
 	Told []procedure.Holder `json:"-"`
+	// Holds are those under which Book.Add judges the entry. They are not stored.
+	Holds Holds `json:"-"`
 }
 
 // Work is a record of service (服务记录).

@@ -1,7 +1,6 @@
 package contracts
 
 import (
-	"cmp"
 	"slices"
 
 	"gongzhi/calendar"
@@ -13,70 +12,80 @@ import (
 // Nothing is accepted or paid while a challenge or a complaint holds a contract. The holds are facts of the contract's
 // case. This file derives what they mean for its book: later deadlines, and payments that should not have been made.
 
-// HeldDay records that holds have moved a deadline of a milestone from Day to Next.
-type HeldDay struct {
-	Milestone int           `json:"milestone"`
-	Day       calendar.Date `json:"day"`
-	Next      calendar.Date `json:"next"`
+// Holds are the holds of a contract's case as they are known today. They are never stored with a book, because a letter
+// may be entered late, corrected or dismissed. The zero value has none.
+type Holds struct {
+	All      purchasing.Holds
+	Calendar *calendar.Calendar
+	Today    calendar.Date
 }
 
-// UnderHolds returns a copy of the book in whose open deadlines the days of some holds do not count.
-func (b *Book) UnderHolds(holds purchasing.Holds, cal *calendar.Calendar, today calendar.Date) *Book {
-	var moved []HeldDay
-	postpone := func(milestone int, start, last calendar.Date) {
-		if next := holds.Postpone(start, last, today); next != last {
-			next, _ = cal.AddWorkdays(next.AddDays(-1), 1)
-			moved = append(moved, HeldDay{Milestone: milestone, Day: last, Next: next})
-		}
+// postpone returns the last day of the period from start to last, if the days of the holds do not count.
+func (h Holds) postpone(start, last calendar.Date) calendar.Date {
+	next := h.All.Postpone(start, last, h.Today)
+	if next == last {
+		return last
 	}
-	for i, s := range b.Stages {
-		postpone(i+1, cmp.Or(b.BookedMilestone(i+1).Day, b.Signed), s.unheldDay)
-		if !s.Settled() {
-			postpone(i+1, s.Due, s.Due)
-		}
-	}
+	next, _ = h.Calendar.AddWorkdays(next.AddDays(-1), 1)
+	return next
+}
 
-	held := b.withHeldDays(moved)
-	held.holds = holds
+// UnderHolds returns the book that b's entries give if the days of some holds count for no deadline.
+func (b *Book) UnderHolds(holds Holds) *Book {
+	if len(holds.All) == 0 {
+		return b
+	}
+	held := fold(b.Entries, holds)
+	held.Head, held.Broken = b.Head, b.Broken
 	return held
 }
 
-// HeldDays returns the deadlines that holds have moved, for the next entry.
-func (b *Book) HeldDays() []HeldDay { return b.heldDays }
+// Holds returns the holds that the book is under.
+func (b *Book) Holds() Holds { return b.holds }
 
-// withHeldDays returns a copy of the book with further deadlines moved.
-func (b *Book) withHeldDays(moved []HeldDay) *Book {
-	held := *b
-	held.Stages = slices.Clone(b.Stages)
-	held.heldDays = record.AppendOnce(slices.Clone(b.heldDays), moved...)
-	held.applyHeldDays()
-	return &held
-}
-
-// applyHeldDays moves each milestone's day of payment past the holds.
-func (b *Book) applyHeldDays() {
-	for i := range b.Stages {
-		s := &b.Stages[i]
-		s.unheldDay = cmp.Or(s.unheldDay, s.PayBy)
-		s.PayBy = b.afterHolds(i+1, s.unheldDay)
+// applyHolds moves each milestone's day of payment past the holds. It follows the last entry of a fold.
+func (b *Book) applyHolds() {
+	for i, s := range b.Stages {
+		b.Stages[i].PayBy = b.afterHolds(i+1, s.PayBy)
 	}
 }
 
-// afterHolds returns the day to which holds have moved a deadline of a milestone, or else that deadline.
+// afterHolds returns the day to which holds have moved a milestone's day of payment, or else that day.
 func (b *Book) afterHolds(milestone int, day calendar.Date) calendar.Date {
-	last := day
-	for _, moved := range b.heldDays {
-		if moved.Milestone == milestone && moved.Day == day {
-			last = calendar.Later(last, moved.Next)
+	if len(b.holds.All) == 0 || day.IsZero() {
+		return day
+	}
+	return b.holds.postpone(b.findStartOfPeriod(milestone, day), day)
+}
+
+// findStartOfPeriod returns the day from which the period runs that has a milestone paid by the day last.
+func (b *Book) findStartOfPeriod(milestone int, last calendar.Date) calendar.Date {
+	for _, e := range slices.Backward(b.Entries) {
+		if a := e.Acceptance; a != nil && a.Milestone == milestone && a.PayBy == last {
+			return a.Day
+		}
+		if r := e.BankReturn; r != nil && b.payAgainBy[milestone] == last && b.lastDayToRepeat(*r) == last {
+			return r.Day
+		}
+		if t := e.Termination; t != nil && t.PayBy == last {
+			return t.Day
 		}
 	}
-	return last
+
+	s := b.Stages[milestone-1]
+	if !s.Advance { // the day was taken over from a void book
+		return last.AddDays(-b.PayWithin)
+	}
+	if added := b.Entries[s.seq-1].Supplement; added != nil {
+		return added.Signed
+	}
+	return b.Signed
 }
 
 // FindPaidOnHold returns the irregularity of a standing payment whose day lies inside a hold. Such a hold was entered
 // after the payment, or the payment as money already paid.
 func (b *Book) FindPaidOnHold(e Entry) (found procedure.Findings) {
-	if e.Payment != nil && !b.Undone(e.Seq) && b.holds.Include(e.Payment.Day) {
+	if e.Payment != nil && !b.Undone(e.Seq) && b.holds.All.Include(e.Payment.Day) {
 		found.Irregular(purchasing.CodeHeld, "day",
 			"支付日期%s在因质疑、投诉暂停支付期间（政府采购法实施条例第五十四条）", e.Payment.Day.Long())
 	}

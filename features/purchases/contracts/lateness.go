@@ -55,9 +55,8 @@ type lateness struct {
 	// postponedBy is, by milestone, the last entry that has changed the day of its payment to one after the kept day.
 	postponedBy map[int]postponement
 	acceptBy    map[calendar.Date]calendar.Date // the last day to accept work, by the day on which it is due
-	heldDays    []HeldDay
-	holds       purchasing.Holds      // set by UnderHolds
-	payAgainBy  map[int]calendar.Date // by milestone, the last day to repeat a timely payment that came back
+	holds       Holds                           // see UnderHolds
+	payAgainBy  map[int]calendar.Date           // by milestone, the last day to repeat a timely payment that came back
 }
 
 // applyWithLateness applies e, and notes the days that it takes away, postpones or meets late. Stage.PayBy remains the
@@ -76,7 +75,6 @@ func (b *Book) applyWithLateness(e Entry) {
 	}
 	b.apply(e)
 	b.noteAcceptanceDays(e)
-	b.heldDays = append(b.heldDays, e.HeldDays...)
 	b.setOffAdvance(e.Seq)
 	b.kept = append(b.kept, e.Kept...)
 	b.followLateEntries(e)
@@ -112,7 +110,7 @@ func (b *Book) followLateEntries(e Entry) {
 	case e.Payment != nil:
 		for i, m := range b.missed {
 			isReplaced := !m.paidOn.IsZero() && b.Undone(m.seq) && m.milestone == e.Payment.Milestone
-			if isReplaced && !e.Payment.Day.After(m.day) {
+			if isReplaced && !e.Payment.Day.After(b.afterHolds(m.milestone, m.day)) {
 				b.missed[i].redatedBy = e.Seq
 			}
 		}
@@ -165,7 +163,7 @@ func (b *Book) isAwaited(s Stage) bool {
 // the last day for its acceptance.
 func (b *Book) judgeWorkDay(e Entry, milestone int, was Stage) {
 	today := calendar.DateOf(e.At)
-	if was.Due.IsZero() || !b.afterHolds(milestone, was.Due).Before(today) {
+	if was.Due.IsZero() || !b.holds.postpone(was.Due, was.Due).Before(today) {
 		return
 	}
 
@@ -210,7 +208,7 @@ func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 // earlierDayDoubts warns of a payment that is timely only by the day which its entry names.
 func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 	p := e.Payment
-	day := b.withHeldDays(e.HeldDays).Stages[p.Milestone-1].PayBy
+	day := b.Stages[p.Milestone-1].PayBy
 	wasEnteredInTime := func(o Entry) bool {
 		return o.Payment != nil && o.Payment.Day == p.Day && !calendar.DateOf(o.At).After(day)
 	}
@@ -297,7 +295,7 @@ func (b *Book) releaseKeptDays(seq int) {
 	for _, m := range b.missed {
 		if b.isMissedKeptDay(m, seq) {
 			m.day = b.postponedBy[m.milestone].day
-			if !m.paidOn.After(m.day) {
+			if !m.paidOn.After(b.afterHolds(m.milestone, m.day)) {
 				continue
 			}
 		}
@@ -338,7 +336,9 @@ func (b *Book) DescribePostponement(seq int) (text string) {
 		missed := slicex.Filter(b.missed, func(m missedDay) bool {
 			return m.milestone == i+1 && b.isMissedKeptDay(m, seq)
 		})
-		isLateAnyway := slices.ContainsFunc(missed, func(m missedDay) bool { return m.paidOn.After(later.day) })
+		isLateAnyway := slices.ContainsFunc(missed, func(m missedDay) bool {
+			return m.paidOn.After(b.afterHolds(i+1, later.day))
+		})
 		switch {
 		case !s.laterDay.IsZero():
 			text += fmt.Sprintf("“%s”的付款期限仍为%s，复核同意后改为%s。",
@@ -380,16 +380,16 @@ func (b *Book) DescribeMissed() (list []string) {
 			continue
 		}
 		told = append(told, m.milestoneDay)
-		duty := "支付"
+		duty, last := "支付", b.afterHolds(m.milestone, m.day)
 		if m.isWork {
-			duty = "完成并验收"
+			duty, last = "完成并验收", b.holds.postpone(m.day, m.day)
 		}
 		act := e.What()
 		if m.isDatedBack() {
 			act += "登记"
 		}
 		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已逾期。",
-			b.Stages[m.milestone-1].Name, b.afterHolds(m.milestone, m.day).Long(), duty, m.seq, act))
+			b.Stages[m.milestone-1].Name, last.Long(), duty, m.seq, act))
 	}
 	return list
 }

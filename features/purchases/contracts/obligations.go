@@ -98,7 +98,7 @@ func (b *Book) newAcceptanceObligation(milestone int) Obligation {
 		Of:        strconv.Itoa(milestone),
 		Title:     "“" + s.Name + "”完成并验收",
 		Milestone: s.Name,
-		Day:       b.afterHolds(milestone, b.lastDayToAccept(s)),
+		Day:       b.holds.postpone(s.Due, b.lastDayToAccept(s)),
 		Ends:      s.Due,
 		Cause:     b.findLastCause(milestone),
 	}

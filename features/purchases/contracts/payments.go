@@ -6,6 +6,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/payments"
+	"gongzhi/procedure/slicex"
 )
 
 // This file derives a contract's rows in the list of payments.
@@ -58,6 +59,11 @@ func (b *Book) ListPayments(id string) (rows []payments.Row) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// ListPaid returns the rows of the payments and repayments that stand, without the id of the contract.
+func (b *Book) ListPaid() []payments.Row {
+	return slicex.Filter(b.ListPayments(""), func(row payments.Row) bool { return row.State == payments.Paid })
 }
 
 func (b *Book) completePaidRow(row payments.Row, e Entry) payments.Row {

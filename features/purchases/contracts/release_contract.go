@@ -225,7 +225,7 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 // releaseTag returns the OCDS tag of an entry, or "" if the entry does not change the open data.
 func (b *Book) releaseTag(e Entry) string {
 	switch subject := b.Subject(e); {
-	case b.confirmsBankReturn(e):
+	case b.findConfirmedReturn(e) != nil:
 		return "implementationUpdate"
 	case subject.Work != nil || subject.Fund != nil || subject.Review != nil || subject.IsReviewedByName():
 		return ""

@@ -289,13 +289,13 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 		"two payments": {
 			in:    play.after(passed(t, 2), paid(t, 2, 1, "P1"), paid(t, 2, 1, "P2")),
 			entry: undo(3),
-			says:  "",
+			says:  doubt + "被冲销",
 		},
 		"work, termination": {in: play.after(served(t, 1), termination(t)), entry: undo(2), says: ""},
 		"refund, termination": {
 			in:    play.after(refunded(t, BidBond), termination(t)),
 			entry: undo(2),
-			says:  "",
+			says:  doubt + "被冲销",
 		},
 		"pending budget, termination": {in: play.after(funded(2027, 1), termination(t)), entry: undo(2), says: ""},
 		"budget, termination": {

@@ -22,11 +22,12 @@ func (b *Book) checkReview(e Entry) error {
 		return conflictf(CodeEntry, "第 %d 笔记录无需复核，或已复核、已冲销。请刷新页面。", r.Seq)
 	}
 
+	returned := b.findConfirmedReturn(e)
 	switch debt := b.Entries[r.Seq-1].WriteOff; {
 	case b.Entries[r.Seq-1].BankReturn != nil && b.IsAuthor(r.Seq, e.By):
 		return conflictf(CodeSecond, "退票须由登记人以外的人员复核，请街道负责人或区政府办办理。")
-	case b.confirmsBankReturn(e):
-		return b.checkNothingRecovered(b.findConfirmedReturn(e).Seq)
+	case returned != nil:
+		return b.checkNothingRecovered(returned.Seq)
 	case b.ConcernsAlreadyPaid(r.Seq) && b.IsAuthor(r.Seq, e.By):
 		return conflictf(CodeSecond, "已付款补登及其冲销须由登记人以外的人员复核：%s。", Confirmers)
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:

@@ -42,9 +42,9 @@ type Summary struct {
 // IsInForceFor reports whether this is the contract in force of the case with that number.
 func (s Summary) IsInForceFor(number string) bool { return s.Case == number && !s.Void && !s.Annulled }
 
-// HasRunningPeriod reports whether money is owed or work has ended, so that a hold would move a deadline.
-func (s Summary) HasRunningPeriod(today calendar.Date) bool {
-	return !s.PayBy.IsZero() || (!s.WorkBy.IsZero() && s.WorkBy.Before(today))
+// DependsOnHolds reports whether money is owed, work has ended or a day was missed, so that a hold would matter.
+func (s Summary) DependsOnHolds(today calendar.Date) bool {
+	return !s.PayBy.IsZero() || s.WasLate || (!s.WorkBy.IsZero() && s.WorkBy.Before(today))
 }
 
 // Summary returns the contract's row for lists.
@@ -88,7 +88,7 @@ func (b *Book) Summary(id string) Summary {
 		}
 		if !stage.Settled() {
 			sooner(&s.WorkBy, stage.Due)
-			sooner(&s.AcceptBy, b.afterHolds(i+1, b.lastDayToAccept(stage)))
+			sooner(&s.AcceptBy, b.holds.postpone(stage.Due, b.lastDayToAccept(stage)))
 		}
 	}
 
@@ -115,7 +115,7 @@ type Store interface {
 	// UnfinishedContracts returns the contracts that are neither finished nor void: those of a case, or with "" all.
 	// It names those that cannot be read as bad items, and returns the others.
 	UnfinishedContracts(ctx context.Context, number string) ([]Summary, error)
-	// ContractsWithPayments returns the contracts of f's units and case that may have rows from its first day on.
+	// ContractsWithPayments returns the contracts of f's units that may have rows from its first day on.
 	ContractsWithPayments(ctx context.Context, f payments.Filter) ([]Summary, error)
 	// VoidContracts returns the void contracts of a buyer.
 	VoidContracts(ctx context.Context, unit string) ([]Summary, error)

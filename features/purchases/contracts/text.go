@@ -197,12 +197,12 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		}
 		switch {
 		case o.Kind != ToPay || b.Channel == rules.Grant:
-		case b.holds.Last():
+		case b.holds.All.Last():
 			due.Note = "因质疑、投诉暂停支付，暂停的日数不计入付款期限"
 		case due.Late && !o.Day.IsZero():
 			due.Note = fmt.Sprintf(
 				"已逾期 %d 日。合同未约定逾期利率的，按每日万分之%d计息（保障中小企业款项支付条例第十七条）",
-				max(b.holds.CountFreeDays(o.Day, today), 1), l.LateInterest,
+				max(b.holds.All.CountFreeDays(o.Day, today), 1), l.LateInterest,
 			)
 		}
 		list = append(list, due)

@@ -16,17 +16,18 @@ import (
 
 // isListedByItself reports whether an entry is listed even if it pays nothing out.
 func (e Entry) isListedByItself() bool {
-	return e.Backfilled || e.BankReturn != nil || DescribeIrregular(e.Warnings) != ""
+	return e.Backfilled || e.BankReturn != nil || e.Undo != nil || DescribeIrregular(e.Warnings) != ""
 }
 
 // WarnedPayment returns an entry of the contract id for the list of warned payments, or nil. An entry is listed if it
-// pays money out and has raised a doubt, is irregular or backfilled, or is a return of the bank. For a payment, the
-// doubts about the acceptances of its milestone and about a settlement count too, unless they are listed already.
+// pays money out or reverses and has raised a doubt, is irregular or backfilled, or is a return of the bank. For a
+// payment, the doubts about the acceptances of its milestone and about a settlement count too, unless they are listed
+// already.
 func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 	doubts, what := e.Warnings, b.EntryTitle(e)
 	switch {
 	case e.Refund != nil:
-		what += " " + rules.Yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept) + " 元"
+		what += " " + rules.Yuan(b.sumRefunded(*e.Refund)) + " 元"
 	case e.Payment != nil:
 		what += " " + rules.Yuan(e.Payment.Fen) + " 元"
 		for _, ground := range b.listGrounds(e.Payment.Milestone) {
@@ -57,6 +58,23 @@ func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 		Reason:   fmt.Sprintf("合同 %s %s，%s", b.Number, what, reason),
 	}
 }
+
+// reversalDoubts warns if a person reverses a payment or the refund of a deposit, because the same money can then go
+// out again. The reversal of money already paid has its own finding.
+func (b *Book) reversalDoubts(e Entry) (found procedure.Findings) {
+	switch former := b.Subject(e); {
+	case e.By == procedure.SystemEngine, former.AlreadyPaid:
+	case former.Payment != nil:
+		found.Doubt(CodeReversed, "", "第 %d 笔支付 %s 元（凭证 %s）被冲销，请向财务核实是否确未支付",
+			former.Seq, rules.Yuan(former.Payment.Fen), former.Payment.Voucher)
+	case former.Refund != nil:
+		found.Doubt(CodeReversed, "", "第 %d 笔退还%s %s 元被冲销，请向财务核实是否确未退还",
+			former.Seq, former.Refund.Kind.Title(), rules.Yuan(b.sumRefunded(*former.Refund)))
+	}
+	return found
+}
+
+func (b *Book) sumRefunded(r Refund) int64 { return b.findBond(r.Kind).Fen - r.Kept }
 
 // ListReviewers returns those who have reviewed the entries on which the payment of a milestone rests.
 func (b *Book) ListReviewers(milestone int) (reviewers []procedure.Actor) {

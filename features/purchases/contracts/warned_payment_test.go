@@ -112,3 +112,25 @@ func TestAReversedServiceRecordOverrulesNobody(t *testing.T) {
 	p := started(t).after(enteredBy(procedure.Actor{User: "shao"}, served(t, 2)), undo(2), passed(t, 2))
 	require.Empty(t, p.last().Warnings)
 }
+
+func TestAReversalOfMoneyThatWentOutIsListed(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		in   *play
+		says string
+	}{
+		"a payment":               {paidInFull(t).after(undo(3)), "456,000.00 元（凭证 P1）"},
+		"after a rejected return": {paidInFull(t).after(bounced(t, 3), review(4, false), undo(3)), "凭证 P1"},
+		"a deposit's refund":      {started(t).after(refunded(t, BidBond), undo(2)), "10,000.00 元"},
+		"a confirmed correction":  {paidInFull(t).after(enteredBy(procedure.SystemEngine, undo(3))), ""},
+		"an acceptance":           {started(t).after(firstHalf(t), undo(2)), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			listed := c.in.book.WarnedPayment("c1", c.in.last())
+			require.Equal(t, c.says != "", listed != nil)
+			if listed != nil {
+				require.Contains(t, listed.Reason, c.says)
+			}
+		})
+	}
+}

@@ -42,6 +42,16 @@ func (contractRow) TableName() string { return "contracts" }
 // name is what an operator calls the contract.
 func (r contractRow) name() string { return "合同 " + r.Number }
 
+// sumUp sets what lists read of the row's book.
+func (r *contractRow) sumUp(b *contracts.Book) (err error) {
+	r.RowsUntil = noLastDay
+	if day, isKnown := b.LastDayOfRows(); isKnown {
+		r.RowsUntil = day.String()
+	}
+	r.Summary, err = db.Encode(b.Summary(r.ID))
+	return err
+}
+
 type entryRow struct {
 	Contract string `gorm:"primaryKey"`
 	Seq      int    `gorm:"primaryKey"`
@@ -92,14 +102,11 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 	return list, err
 }
 
-// ContractsWithPayments returns the contracts of the filter's units and case that may have rows from its first day on.
+// ContractsWithPayments returns the contracts of the filter's units that may have rows from its first day on.
 func (r *Reader) ContractsWithPayments(ctx context.Context, f payments.Filter) ([]contracts.Summary, error) {
 	q := r.db.Read(ctx).Where("rows_until >= ?", f.From.String())
 	if len(f.Units) > 0 {
 		q = q.Where("unit IN ?", f.Units)
-	}
-	if f.Case != "" {
-		q = q.Where("summary LIKE ?", summaryOfCase(f.Case))
 	}
 	return r.listSummaries(ctx, q, "the contracts with payments")
 }
@@ -283,15 +290,11 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 		return err
 	}
 
-	row.Number = b.Number
-	row.Signed, row.RowsUntil = b.Signed.String(), noLastDay
-	if day, isKnown := b.LastDayOfRows(); isKnown {
-		row.RowsUntil = day.String()
-	}
+	row.Number, row.Signed = b.Number, b.Signed.String()
 	if b.Void {
 		row.Number = "void " + row.ID // the number may be used again
 	}
-	if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
+	if err := row.sumUp(b); err != nil {
 		return err
 	}
 
@@ -394,7 +397,12 @@ func reportEntry(listed record.WarnedPayment, e contracts.Entry) []notify.Messag
 		return nil
 	}
 
-	messages := notify.ReportPayment(listed, "", "疑点见合同台账", e.Told)
+	remark := "疑点见合同台账"
+	if e.Undo != nil {
+		remark = listed.Reason
+	}
+
+	messages := notify.ReportPayment(listed, "", remark, e.Told)
 	if !e.MovesMoney() {
 		for i := range messages {
 			messages[i].Kind = notify.Irregular

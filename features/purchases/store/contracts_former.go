@@ -14,16 +14,25 @@ import (
 // formerSummary is the condition of the index contracts_without_lateness, word for word.
 const formerSummary = `summary NOT LIKE ` + summaryWithLateness
 
+// formerRowsUntil is true of a finished contract whose last entry an earlier release has written.
+const formerRowsUntil = `rows_until = '` + noLastDay + `' AND summary NOT LIKE ` + summaryUnfinished
+
 // UpgradeContracts recomputes the contract summaries that an earlier release has written, which lack the data about
-// missed and postponed deadlines. It leaves the summary of a contract with damaged entries alone. It is safe to
-// repeat, and to run from several processes at once.
+// missed and postponed deadlines, or the last day of the payments. It leaves the summary of a contract with damaged
+// entries alone. It is safe to repeat, and to run from several processes at once.
 func (w *Writer) UpgradeContracts(ctx context.Context, log *slog.Logger) error {
 	const batch = 64
-	var ids []string
+	var ids, finished []string
 	err := w.db.Read(ctx).Model(&contractRow{}).Where(formerSummary).Order("id").Pluck("id", &ids).Error
 	if err != nil {
 		return fmt.Errorf("look for contracts of earlier releases: %w", err)
 	}
+	err = w.db.Read(ctx).Model(&contractRow{}).Where(formerRowsUntil).Pluck("id", &finished).Error
+	if err != nil {
+		return fmt.Errorf("look for finished contracts of earlier releases: %w", err)
+	}
+
+	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, finished...))))
 	for part := range slices.Chunk(ids, batch) {
 		err := w.db.Transaction(ctx, func(tx *gorm.DB) error { return renewSummaries(ctx, tx, log, part) })
 		if err != nil {
@@ -35,7 +44,7 @@ func (w *Writer) UpgradeContracts(ctx context.Context, log *slog.Logger) error {
 
 func renewSummaries(ctx context.Context, tx *gorm.DB, log *slog.Logger, ids []string) error {
 	var rows []contractRow
-	if err := db.ForUpdate(tx).Where("id IN ?", ids).Where(formerSummary).Order("id").Find(&rows).Error; err != nil {
+	if err := db.ForUpdate(tx).Where("id IN ?", ids).Order("id").Find(&rows).Error; err != nil {
 		return fmt.Errorf("lock contracts of earlier releases: %w", err)
 	}
 
@@ -45,7 +54,7 @@ func renewSummaries(ctx context.Context, tx *gorm.DB, log *slog.Logger, ids []st
 			log.WarnContext(ctx, "a damaged contract keeps its summary", "contract", row.ID, "error", err)
 			continue
 		}
-		if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
+		if err := row.sumUp(b); err != nil {
 			return err
 		}
 		if err := db.ErrorOf(tx.Save(&row), "sum a contract up"); err != nil {

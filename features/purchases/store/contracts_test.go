@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/features/purchases/purchasestest"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
 	"gongzhi/rules"
 	"gongzhi/store/db"
@@ -95,7 +96,9 @@ func testContracts(t *testing.T, bundle bundle) {
 	upgraded, err := bundle.Contracts(ctx)
 	require.NoError(t, err)
 	require.Equal(t, all, upgraded, "the summary of an earlier release is computed anew")
-	require.Equal(t, book.Summary("c1"), all[0])
+	summary := book.Summary("c1")
+	summary.Head = book.Head
+	require.Equal(t, summary, all[0])
 	require.Equal(t, int64(2_000_00), all[0].Owed)
 
 	later := purchasestest.AContract("HT-2")
@@ -110,6 +113,12 @@ func testContracts(t *testing.T, bundle bundle) {
 
 	require.NoError(t, write("c5", "k2", contracts.Entry{Void: &contracts.Void{Why: "重复登记"}}))
 	require.NoError(t, write("c6", "k1", contracts.Entry{Agreed: &later}), "its number may be used again")
+
+	storetest.Exec(t, bundle.Bundle, `UPDATE contracts SET rows_until = '9999-12-31'`)
+	require.NoError(t, bundle.UpgradeContracts(ctx, slog.New(slog.DiscardHandler)))
+	paying, err := bundle.ContractsWithPayments(ctx, payments.Filter{From: today})
+	require.NoError(t, err)
+	require.Len(t, paying, 2, "the void contract of an earlier release has got the last day of its rows")
 
 	require.NoError(t, write("c6", "k2", accepted))
 	refused = storetest.Race(4, func(i int) error { // one voucher, in two books at the same moment

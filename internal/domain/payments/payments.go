@@ -62,10 +62,12 @@ type Filter struct {
 	Case     string
 }
 
-// Chooses reports whether the filter chooses a row. A row without a day is in no period.
+// Chooses reports whether the filter chooses a row. What is due stays due, so such a row is in every period that does
+// not end before its day. Another row without a day is in no period.
 func (f Filter) Chooses(row Row) bool {
-	isTooEarly := !f.From.IsZero() && (row.Day.IsZero() || row.Day.Before(f.From))
-	isTooLate := !f.To.IsZero() && (row.Day.IsZero() || row.Day.After(f.To))
+	isDue := row.State == Due
+	isTooEarly := !f.From.IsZero() && !isDue && (row.Day.IsZero() || row.Day.Before(f.From))
+	isTooLate := !f.To.IsZero() && ((row.Day.IsZero() && !isDue) || row.Day.After(f.To))
 	return !isTooEarly && !isTooLate && (f.Case == "" || f.Case == row.Case) &&
 		allows(f.Units, row.Unit) && allows(f.Kinds, row.Kind) && allows(f.States, row.State)
 }

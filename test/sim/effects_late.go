@@ -18,9 +18,9 @@ import (
 
 // latenessAudit is what the API has shown of a case's periods and payments before the new events.
 type latenessAudit struct {
-	periods []cases.DeadlineView
-	payDays map[nextPayment]shownDay
-	reviews int // the reviews of later days of payment
+	periods       []cases.DeadlineView
+	payDays       map[nextPayment]shownDay
+	postponements int // the reviews of later days of payment, and the holds
 }
 
 // shownDay is the day of a payment, and the day since which the book has shown it.
@@ -171,7 +171,21 @@ func (a *effectsAudit) checkReported(t cases.TaskView) {
 	}
 }
 
-// checkPayDays holds that a payment whose day has passed gets no later one in the contract's book without a review.
+// countHolds returns how often a challenge or a complaint has held the case, and whether one does now.
+func (a *effectsAudit) countHolds() (n int, isHeld bool) {
+	closed := EventsOf[procedure.Waiting](a.Case, procedure.WaitClosed)
+	for _, opened := range EventsOf[procedure.Waiting](a.Case, procedure.WaitOpened) {
+		if opened.Value.What == procedure.WaitRemedy {
+			endsIt := func(w Payload[procedure.Waiting]) bool { return w.Value.Wait == opened.Value.Wait }
+			isHeld = isHeld || !slices.ContainsFunc(closed, endsIt)
+			n++
+		}
+	}
+	return n, isHeld
+}
+
+// checkPayDays holds that a payment whose day has passed gets no later one in the contract's book without a review or
+// a new hold.
 func (a *effectsAudit) checkPayDays() {
 	if a.Contract == nil || a.Contract.ID == "" {
 		return
@@ -192,16 +206,16 @@ func (a *effectsAudit) checkPayDays() {
 		}
 	}
 
-	isHold := func(w Payload[procedure.Waiting]) bool { return w.Value.What == procedure.WaitRemedy }
-	if slices.ContainsFunc(EventsOf[procedure.Waiting](a.Case, procedure.WaitOpened), isHold) {
-		return // a hold moves these days
+	holds, isHeld := a.countHolds()
+	if isHeld { // it moves these days daily
+		return
 	}
 
 	a.W.Auditor.Get("/contracts/" + a.Contract.ID).Into(&book)
 	// The review of an early acceptance also decides on the later day that it gives.
 	reviews := slicex.Count(book.Lines, func(l line) bool { return l.What == "复核付款期限" || l.What == "复核合同" })
-	if reviews != a.reviews || a.payDays == nil {
-		a.reviews, a.payDays = reviews, map[nextPayment]shownDay{}
+	if reviews+holds != a.postponements || a.payDays == nil {
+		a.postponements, a.payDays = reviews+holds, map[nextPayment]shownDay{}
 	}
 
 	for i, s := range book.Stages {

@@ -30,8 +30,12 @@ type Payment struct {
 }
 
 // ListPayments reads all pages of the list of payments. Its totals must be those of its rows.
-func (c *Client) ListPayments() (all []Payment) {
-	for path := "/payments?limit=7"; ; {
+func (c *Client) ListPayments() []Payment { return c.ListPaymentsIn(calendar.Date{}, calendar.Date{}) }
+
+// ListPaymentsIn is ListPayments for a period. A zero day is no bound.
+func (c *Client) ListPaymentsIn(from, to calendar.Date) (all []Payment) {
+	query := fmt.Sprintf("/payments?from=%s&to=%s", from, to)
+	for path := query + "&limit=7"; ; {
 		var page struct {
 			Items, Totals []Payment
 			Next          string
@@ -39,7 +43,7 @@ func (c *Client) ListPayments() (all []Payment) {
 		c.Get(path).Into(&page)
 		all = append(all, page.Items...)
 		if page.Next != "" {
-			path = "/payments?limit=200&after=" + page.Next
+			path = query + "&limit=200&after=" + page.Next
 			continue
 		}
 

@@ -128,6 +128,7 @@ func TestTheTableOfEverythingBoughtSaysWhatItDoesNotKnow(t *testing.T) {
 		assert.Subset(t, totals[0], map[string]string{"类别": "合计", agreedHead: "53000", paidHead: "3000"})
 		assert.Contains(t, totals[0]["名称"], "1 项支付情况不详")
 		assert.Empty(t, totals[2][paidHead], "the subtotal of the unregistered contract")
+		assert.Contains(t, string(s.Clerk().Get("/payments?from="+w.Today().String()).Must().Body), "支付情况不详")
 
 		book := filetest.OpenWorkbook(t, s.Clerk().Get("/purchases.xlsx").Must().Body)
 		for cell, isText := range map[string]bool{"H2": false, "M2": false, "N2": false, "P2": false, "Q2": true} {

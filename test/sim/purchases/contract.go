@@ -79,17 +79,17 @@ type contractView struct {
 	}
 	Back                 int64
 	Finished, Unrecorded bool
-	Void                 bool
+	Void, Settles        bool
 	EarnedOpen           bool `json:"earned_open"`
 	FollowsCase          bool `json:"follows_case"`
 }
 
 type stageView struct {
-	Advance        bool
-	Due            calendar.Date
-	PayBy          string `json:"pay_by"`
-	Accepted, Paid int64
-	Items          []struct {
+	Advance, Refused bool
+	Due              calendar.Date
+	PayBy            string `json:"pay_by"`
+	Accepted, Paid   int64
+	Items            []struct {
 		Verdict string
 		Fen     int64
 		SetOff  int64 `json:"set_off"`

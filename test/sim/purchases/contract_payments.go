@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
@@ -41,23 +42,32 @@ func (l *ledger) reportReturn(p movement) {
 	l.check()
 }
 
-// checkListed: the list of payments has exactly the contract's payments, repayments and returns, each with its day. It
-// shows no more as due than the book owes.
+// checkListed: the list of payments has exactly the contract's payments, repayments and returns, each with its day, and
+// as due what the book owes. So has the list from the day of the last payment on, for those days.
 func (l *ledger) checkListed() {
+	l.checkListedFrom(calendar.Date{})
+	if len(l.payments) > 0 {
+		l.checkListedFrom(l.payments[len(l.payments)-1].day)
+	}
+}
+
+func (l *ledger) checkListedFrom(first calendar.Date) {
 	var want, got []string
 	tally := map[string][]movement{"paid": slices.Concat(l.payments, l.repayments), "returned": l.bounced}
 	for state, moves := range tally {
 		for _, m := range moves {
-			want = append(want, fmt.Sprint(state, " ", m.day, " ", m.fen))
+			if !m.day.Before(first) {
+				want = append(want, fmt.Sprint(state, " ", m.day, " ", m.fen))
+			}
 		}
 	}
 
-	owed := slicex.Sum(l.view.Stages, func(s stageView) int64 { return s.Accepted - s.Paid })
-	for _, row := range l.w.Auditor.ListPayments() {
+	var due int64
+	for _, row := range l.w.Auditor.ListPaymentsIn(first, calendar.Date{}) {
 		switch {
 		case row.Contract != l.view.ID:
 		case row.State == "due":
-			owed -= row.Fen
+			due += row.Fen
 		default:
 			got = append(got, fmt.Sprint(row.State, " ", row.Day, " ", row.Fen))
 		}
@@ -65,8 +75,15 @@ func (l *ledger) checkListed() {
 
 	slices.Sort(want)
 	slices.Sort(got)
-	if !slices.Equal(want, got) || owed < 0 {
-		l.w.Failf("contract.listed", l.number, "%q instead of %q; %d less is due than owed", got, want, owed)
+	stages := l.view.Stages
+	if l.view.Settles { // a grant's last instalment waits for the settlement
+		stages = stages[:len(stages)-1]
+	}
+	payable := slicex.Filter(stages, func(s stageView) bool { return !s.Refused })
+	owed := slicex.Sum(payable, func(s stageView) int64 { return max(s.Accepted-s.Paid, 0) })
+	if !slices.Equal(want, got) || due != owed {
+		l.w.Failf("contract.listed", l.number, "from %q: %q instead of %q; %d is due, and %d owed",
+			first, got, want, due, owed)
 	}
 }
 

@@ -3,11 +3,13 @@ package procedure
 import (
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
 
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules/identity"
 )
 
@@ -19,7 +21,13 @@ const (
 	// numberDigits is the length of the number of an invoice with a code. From this length on, letters beside a
 	// number, such as "No.", make no difference.
 	numberDigits = 8
+	// An invoice's code (发票代码) has one of two lengths.
+	shortCodeDigits = 10
+	longCodeDigits  = 12
 )
+
+// digitGroup matches digits that only spaces and dashes divide.
+var digitGroup = regexp.MustCompile(`\d+(?:[\s\p{Pd}]+\d+)*`)
 
 // InvoiceField says where a form has the numbers of invoices.
 type InvoiceField struct {
@@ -32,28 +40,61 @@ type Invoice struct {
 	Field string // the path of its number in a form
 	Row   int    // its row in a table, from 1; 0: it is in none
 
-	digits  string // the code and the number together
-	hasCode bool
+	digits   string // the code and the number together
+	isUnique bool   // it is a full number, or has a code
 }
 
-// ParseInvoices returns the invoices that a number and a code name. A text without a digit, such as 无, names none,
-// and one text may list several electronic invoices.
+// ParseInvoices returns the invoices that a number and a code name. A text without a digit, such as 无, names none.
+// One text may list several invoices, and have their code before them.
 func ParseInvoices(number, code string) (all []Invoice) {
-	digits := digitsOf(number)
-	switch {
-	case digits == "":
-	case len(digits)%fullDigits == 0:
-		for i := 0; i < len(digits); i += fullDigits {
-			all = append(all, Invoice{digits: digits[i : i+fullDigits]})
+	code = digitsOf(code)
+	numbers := listLongNumbers(number)
+	for i, digits := range numbers {
+		isBeforeNumber := i+1 < len(numbers) && len(numbers[i+1]) == numberDigits
+		switch {
+		case isCode(digits) && isBeforeNumber:
+			code = digits
+		case isWhole(digits):
+			all = append(all, Invoice{digits: digits, isUnique: true})
+		default:
+			all = append(all, Invoice{digits: code + digits, isUnique: code != ""})
 		}
-	case digitsOf(code) != "":
-		all = append(all, Invoice{digits: digitsOf(code) + digits, hasCode: true})
-	case len(digits) >= numberDigits:
-		all = append(all, Invoice{digits: digits})
-	default:
-		all = append(all, Invoice{digits: identity.FoldReference(number)})
 	}
-	return all
+
+	switch {
+	case len(all) > 0 || digitsOf(number) == "":
+		return all
+	case code != "":
+		return []Invoice{{digits: code + digitsOf(number), isUnique: true}}
+	}
+	return []Invoice{{digits: identity.FoldReference(number)}}
+}
+
+// listLongNumbers returns the numbers of at least numberDigits in a text. A space divides two of them, unless the
+// digits around it have the length of a number or a code together.
+func listLongNumbers(text string) (numbers []string) {
+	for _, group := range digitGroup.FindAllString(norm.NFKC.String(text), -1) {
+		switch digits := digitsOf(group); {
+		case len(digits)%fullDigits == 0:
+			for i := 0; i < len(digits); i += fullDigits {
+				numbers = append(numbers, digits[i:i+fullDigits])
+			}
+		case len(digits) == numberDigits || isCode(digits) || isWhole(digits):
+			numbers = append(numbers, digits)
+		default:
+			numbers = append(numbers, slicex.Map(strings.Fields(group), digitsOf)...)
+		}
+	}
+	return slices.DeleteFunc(numbers, func(digits string) bool { return len(digits) < numberDigits })
+}
+
+func isCode(digits string) bool {
+	return len(digits) == shortCodeDigits || len(digits) == longCodeDigits
+}
+
+// isWhole reports whether digits are the number of an electronic invoice, or a code and its number.
+func isWhole(digits string) bool {
+	return len(digits) == fullDigits || len(digits) == shortCodeDigits+numberDigits
 }
 
 func digitsOf(text string) string {
@@ -64,10 +105,8 @@ func digitsOf(text string) string {
 // IsSame reports whether two numbers certainly name one invoice. Shops repeat short numbers, so that takes a full
 // number or a code.
 func (i Invoice) IsSame(other Invoice) bool {
-	return i.digits == other.digits && (i.identifies() || other.identifies())
+	return i.digits == other.digits && (i.isUnique || other.isUnique)
 }
-
-func (i Invoice) identifies() bool { return i.hasCode || len(i.digits) == fullDigits }
 
 // MayBeSame reports whether two numbers are equal, or one is the other without its code.
 func (i Invoice) MayBeSame(other Invoice) bool {

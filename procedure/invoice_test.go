@@ -1,6 +1,7 @@
 package procedure
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ func TestWhichNumbersNameOneInvoice(t *testing.T) {
 		switch some, others := parse(a), parse(b); {
 		case !ShareInvoice(some, others):
 			return different
-		case some[0].IsSame(others[0]):
+		case slices.ContainsFunc(some, func(i Invoice) bool { return slices.ContainsFunc(others, i.IsSame) }):
 			return same
 		}
 		return perhaps
@@ -29,6 +30,17 @@ func TestWhichNumbersNameOneInvoice(t *testing.T) {
 		{full, full + " with 123", same},
 		{full, full + "、26332000000123456780", same},
 		{full, "26332000000123456780", different},
+		{full, full + "（1张）", same},
+		{full, full + " 1张", same},
+		{full, "26332000000123456780 " + full, same},
+		{"12345679", "12345678、12345679", perhaps},
+		{"12345679", "12345678 12345679", perhaps},
+		{"12345679 with 3100182130", "12345678，12345679 with 3100182130", same},
+		{"3100182130 88880001", "310018213088880001", same},
+		{"3100182130 88880001", "代码3100182130，号码88880002、88880001", same},
+		{"031001821300/88880001", "88880001 with 031001821300", same},
+		{"3100182130/88880001", "3100182130/88880002", different},
+		{"0001 with 123", "0001 with 123", same},
 		{"88880001 with 3100182130", "8888 0001 with ３１００１８２１３０", same},
 		{"88880001 with 3100182130", "3100182130-88880001", same},
 		{"88880001 with 3100182130", "88880001 with 3100182131", different},

@@ -137,6 +137,8 @@ type Reader interface {
 	CaseDesk(ctx context.Context, scope record.Scope, number string) (record.Desk, error)
 	CaseFiling(ctx context.Context, number string) (record.Filing, error)
 	CaseForm(ctx context.Context, number string) (json.RawMessage, error)
+	// CaseSettlement returns the settlement of what a case owed at its end, or nil.
+	CaseSettlement(ctx context.Context, number string) (*record.Settlement, error)
 	Cases(ctx context.Context, scope record.Scope, filter record.CaseFilter) (record.Page[record.Case], error)
 	CasesByNumber(ctx context.Context, numbers []string) (map[string]record.Case, error)
 	Command(ctx context.Context, id string) (record.Command, error)

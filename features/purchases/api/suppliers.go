@@ -52,6 +52,7 @@ type supplierPage struct {
 	Mandate   *mandateView
 	Confirm   *confirmation
 	Finals    []finalView // the final prices of the current round, the last one first
+	Refund    *refundView
 	Outcome   *purchasing.Outcome
 	outcomes  map[int]*purchasing.Outcome // keyed by round
 	Saved     bool                        // the page is downloaded, and has no links

@@ -40,6 +40,27 @@ func (s *Service) ownOutcomes(
 	return all, err
 }
 
+// refundView says that the buyer has recorded the refund of the deposits that a purchase held when it was ended. A
+// supplier who has not got his can then still write a letter.
+type refundView struct{ At, Note string }
+
+// viewRefund returns the recorded refund of a tender's deposits, or nil. Only those who have bid read its note.
+func (s *Service) viewRefund(ctx context.Context, t tenderView, hasBid bool) (*refundView, error) {
+	if t.Running {
+		return nil, nil
+	}
+	settled, err := s.Reader.CaseSettlement(ctx, t.Number)
+	if err != nil || settled == nil {
+		return nil, err
+	}
+
+	refund := &refundView{At: preciseTime(settled.At)}
+	if hasBid {
+		refund.Note = identity.MaskCards(settled.Note)
+	}
+	return refund, nil
+}
+
 // rounds returns all rounds of the tender as bidding.Safe identifies them.
 func (t tenderView) rounds() []bidding.Round {
 	rounds := make([]bidding.Round, len(t.Rounds))

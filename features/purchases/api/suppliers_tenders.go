@@ -359,6 +359,11 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 		return page, err
 	}
 
+	hasBid := page.Tender.Receipt != nil || len(page.outcomes) > 0
+	if page.Refund, err = s.viewRefund(ctx, t, hasBid); err != nil {
+		return page, err
+	}
+
 	page.Outcome = page.outcomes[len(t.Rounds)]
 	letters, err := s.ownLetters(ctx, t.Number, v.who)
 	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) < len(t.Rounds) })

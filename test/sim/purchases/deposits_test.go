@@ -1,6 +1,7 @@
 package purchases
 
 import (
+	"net/url"
 	"strings"
 	"testing"
 
@@ -35,6 +36,25 @@ func TestDeposits_KeepTheirDayAfterAWithdrawalUntilTheyAreSettled(t *testing.T) 
 		page := w.ReadPage(s.C.Number)
 		require.Empty(t, page.Duties)
 		require.Equal(t, procedure.StreetOffice, page.Settlement.By.Role)
+	})
+}
+
+func TestDeposits_ASupplierReadsOfTheirRefundAndCanAskAboutIt(t *testing.T) {
+	PlayTender(t, func(s *ScriptedTender) {
+		s.announce(nil)
+		s.bidOnline(0, "900000")
+		sim.Terminate(s.C, "预算已经收回。").Must()
+		sim.SettleDebt(s.Clerk(), s.C.Number).Must()
+
+		page, bidder := "//gys/cg/"+s.C.Number, s.firms[0]
+		require.True(t, bidder.Get(page).Mentions("凭证 P-9"))
+		ofOther := signIn(s.W, s.W.Suppliers()[0]).Get(page)
+		require.True(t, ofOther.Mentions("已登记退还保证金") && !ofOther.Mentions("凭证 P-9"))
+
+		require.True(t, bidder.Get(page).Mentions(`name="points"`))
+		mustPage(bidder.PostForm(page+"/letter", url.Values{"about": {"question"}, "points": {"保证金未到账。"}}))
+		s.W.Observe()
+		require.True(t, s.Clerk().Get("/tasks").Mentions("询问"))
 	})
 }
 

@@ -35,7 +35,8 @@ var ScriptedFirms = []struct {
 func PlayTender(t *testing.T, script func(s *ScriptedTender)) {
 	t.Helper()
 	t.Parallel()
-	model := sim.Model{Name: "script", Kinds: []procedure.Kind{"purchase", "purchase-challenge", "purchase-complaint"}}
+	kinds := []procedure.Kind{"purchase", "purchase-inquiry", "purchase-challenge", "purchase-complaint"}
+	model := sim.Model{Name: "script", Kinds: kinds}
 	r := sim.PlayScript(t, sim.ScriptSeed, model, func(w *sim.World) {
 		script(&ScriptedTender{T: t, W: w, Street: w.Streets[0].Code})
 	})

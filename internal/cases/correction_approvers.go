@@ -139,7 +139,8 @@ func (a *assessment) findApprovers(
 					return nil, err
 				}
 			}
-			if a.isOfAmount(of.slip) { // also if another corrected field is hidden from him
+			// If another corrected field is hidden from him, he confirms the amount, and the post above him that field.
+			if a.isOfAmount(of.slip) {
 				approvers = append(approvers, approver)
 			}
 

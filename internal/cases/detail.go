@@ -214,7 +214,8 @@ func (b *detailBuilder) addFiling(ctx context.Context) error {
 	if b.detail.Filing, err = b.service.loadFilingView(ctx, b.loaded); err != nil {
 		return err
 	}
-	return b.service.renewInvoiceWarnings(ctx, b.loaded, &b.detail.Filing)
+	b.detail.Filing.Warnings, err = b.service.renewInvoiceWarnings(ctx, b.loaded, b.detail.Filing.Warnings)
+	return err
 }
 
 // addSentence adds the sentence that says why the case has halted, or else where it stands.

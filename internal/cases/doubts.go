@@ -27,8 +27,8 @@ func filterDoubts(found []procedure.Finding) []procedure.Finding {
 
 // loadDoubts returns the entries of a case that have raised or ended doubts, without the doubts about hidden fields.
 func (s *Service) loadDoubts(ctx context.Context, loaded Loaded, hidden []string) ([]record.DoubtedAnswer, error) {
-	hasMoney := len(loaded.proc.Invoices) > 0 || slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay)
-	if loaded.proc.Definition != "" && !hasMoney { // nothing else raises any
+	canPay := slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay)
+	if loaded.proc.Definition != "" && !canPay { // its only doubts, of invoices, are judged anew
 		return nil, nil
 	}
 

@@ -41,7 +41,8 @@ func findRepeats(invoices []procedure.Invoice, uses []InvoiceUse) (repeats []rep
 		isRepeated := isCertain
 		if !isCertain {
 			other, isRepeated = slicex.Find(all, func(u InvoiceUse) bool {
-				return slices.ContainsFunc(u.Invoices, invoice.MayBeSame)
+				return slices.ContainsFunc(u.Invoices, invoice.MayBeSame) ||
+					slices.ContainsFunc(u.sincePayment, invoice.MayBeSame)
 			})
 		}
 		if isRepeated {
@@ -54,7 +55,7 @@ func findRepeats(invoices []procedure.Invoice, uses []InvoiceUse) (repeats []rep
 // describe says in Chinese where the invoice is used. name is what the reader may know of that place, or "". It does
 // not quote the number, which may be private.
 func (r repeatedInvoice) describe(name string) string {
-	what := "该票据"
+	what := "所填票据"
 	if r.Row > 0 {
 		what = fmt.Sprintf("第 %d 行的票据", r.Row)
 	}
@@ -68,6 +69,9 @@ func (r repeatedInvoice) describe(name string) string {
 	}
 	if r.isCertain {
 		return what + "已在" + where + "中申请报销或付款"
+	}
+	if !slices.ContainsFunc(r.other.Invoices, r.MayBeSame) {
+		return what + "与" + where + "中付款后被更正的票据号码相同"
 	}
 	return what + "与" + where + "中的票据号码相同"
 }
@@ -113,11 +117,9 @@ func (s *Service) addInvoiceFindings(
 	if err != nil {
 		return nil, err
 	}
-	entered := slicex.Filter(fields, func(f procedure.InvoiceField) bool {
-		return slices.Contains(p.Writable(who.Stage), cmp.Or(f.Table, f.Number))
-	})
+	entered := slicex.Filter(fields, func(f procedure.InvoiceField) bool { return isEnteredAt(p, who.Stage, f) })
 
-	repeats, err := s.loadRepeats(ctx, who.District, procedure.ReadInvoices(form, entered), func(u InvoiceUse) bool {
+	repeats, err := s.lockRepeats(ctx, who.District, procedure.ReadInvoices(form, entered), func(u InvoiceUse) bool {
 		_, isCheckedAgain := procedure.PastOf(ctx, u.Case) // the Filer of a filing names no case
 		return u.Case != "" && (u.Case == who.Case || isCheckedAgain)
 	})
@@ -127,47 +129,84 @@ func (s *Service) addInvoiceFindings(
 
 	stage, _ := p.Stage(who.Stage)
 	for _, r := range repeats {
-		isRefused := func(f procedure.Finding) bool { return IsBlocking(f) && f.Field == r.Field }
-		switch {
-		case slices.ContainsFunc(found, isRefused):
-		case !r.isCertain || stage.CanPay():
+		if !r.isCertain || stage.CanPay() {
 			found = append(found, r.doubt("")...)
-		default:
-			name, err := s.nameForReader(ctx, r.other)
-			if err != nil {
-				return nil, err
-			}
-			found.Block(codeInvoiceTwice, r.Field, "%s，同一张发票不得重复报销。请核对号码，或删除该行", r.describe(name))
+			continue
 		}
+		name, err := s.nameForReader(ctx, r.other)
+		if err != nil {
+			return nil, err
+		}
+		found.Block(codeInvoiceTwice, r.Field, "%s，同一张发票不得重复报销。请核对号码，或删除该行", r.describe(name))
 	}
 	return found, nil
 }
 
-// renewInvoiceWarnings gives the view of a form a warning for each invoice that is used elsewhere now, in place of the
-// stored ones. These name the other case to its readers, and cover claims that an earlier release has accepted.
-func (s *Service) renewInvoiceWarnings(ctx context.Context, loaded Loaded, v *FilingView) error {
-	v.Warnings = slices.DeleteFunc(v.Warnings, func(f procedure.Finding) bool { return f.Code == codeInvoiceRepeated })
+func isEnteredAt(p procedure.Procedure, stage string, f procedure.InvoiceField) bool {
+	return slices.Contains(p.Writable(stage), cmp.Or(f.Table, f.Number))
+}
+
+// loadRepeatsOfCase returns the invoices of a case that are used elsewhere now. These include claims that were filed
+// after it, and those that an earlier release has accepted. It skips the fields of the stage entering, unless that is
+// "": the check of that stage's form compares them.
+func (s *Service) loadRepeatsOfCase(ctx context.Context, loaded Loaded, entering string) ([]repeatedInvoice, error) {
 	fields, err := s.listInvoiceFields(ctx, loaded.proc)
-	if err != nil || !claimsInvoices(loaded.Case, loaded.Tasks) {
-		return err
+	fields = slicex.Filter(fields, func(f procedure.InvoiceField) bool {
+		return entering == "" || !isEnteredAt(loaded.proc, entering, f)
+	})
+	if err != nil || len(fields) == 0 || !claimsInvoices(loaded.Case, loaded.Tasks) {
+		return nil, err
 	}
 
-	isOwn := func(u InvoiceUse) bool { return u.Case == loaded.Case.Number }
-	repeats, err := s.loadRepeats(ctx, loaded.Case.District, procedure.ReadInvoices(v.Form, fields), isOwn)
+	form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
-		return err
+		return nil, err
+	}
+	isOwn := func(u InvoiceUse) bool { return u.Case == loaded.Case.Number }
+	return s.loadRepeats(ctx, loaded.Case.District, procedure.ReadInvoices(form, fields), isOwn)
+}
+
+// renewInvoiceWarnings returns the warnings of an application with one for each invoice that is used elsewhere now, in
+// place of the stored ones. These name the other case to its readers.
+func (s *Service) renewInvoiceWarnings(
+	ctx context.Context, loaded Loaded, stored []procedure.Finding,
+) ([]procedure.Finding, error) {
+	repeats, err := s.loadRepeatsOfCase(ctx, loaded, "")
+	if err != nil {
+		return nil, err
 	}
 
+	warnings := slices.DeleteFunc(stored, isInvoiceRepeated)
 	for _, r := range repeats {
 		name, err := s.nameForReader(ctx, r.other)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		warning := r.doubt(name)[0]
 		warning.Doubt = false
-		v.Warnings = append(v.Warnings, warning)
+		warnings = append(warnings, warning)
 	}
-	return nil
+	return warnings, nil
+}
+
+func isInvoiceRepeated(f procedure.Finding) bool { return f.Code == codeInvoiceRepeated }
+
+// doubtInvoicesToPay returns the doubts about the invoices that a stage is about to pay. form is nil if the payer
+// enters nothing. Of a hidden table they name no row.
+func (s *Service) doubtInvoicesToPay(
+	ctx context.Context, loaded Loaded, stage string, form json.RawMessage, hidden []string,
+) (found procedure.Findings, _ error) {
+	if form == nil {
+		stage = ""
+	}
+	repeats, err := s.loadRepeatsOfCase(ctx, loaded, stage)
+	for _, r := range repeats {
+		if slices.Contains(hidden, procedure.Finding{Field: r.Field}.RootField()) {
+			r.Field, r.Row = "", 0
+		}
+		found = record.AppendOnce(found, r.doubt("")...)
+	}
+	return found, err
 }
 
 // DoubtPaidInvoice returns the doubts about the invoice of a payment in a contract, for which own stands. They name
@@ -179,7 +218,7 @@ func (s *Service) DoubtPaidInvoice(ctx context.Context, own InvoiceUse) (found p
 	}
 
 	isOwn := func(u InvoiceUse) bool { return u.Unit == own.Unit && u.Contract == own.Contract }
-	repeats, err := s.loadRepeats(ctx, access.DistrictOf(own.Unit, units), own.Invoices, isOwn)
+	repeats, err := s.lockRepeats(ctx, access.DistrictOf(own.Unit, units), own.Invoices, isOwn)
 	for _, r := range repeats {
 		r.Field = "invoice"
 		name := ""

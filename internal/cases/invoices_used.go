@@ -9,10 +9,12 @@ import (
 	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file reads the invoices that a district's cases and contracts claim or have paid. It reads them from the forms
-// in force, so a case that is refused, withdrawn or corrected has nothing to release.
+// in force, so a case that is refused, withdrawn or corrected has nothing to release. A number that is corrected after
+// its payment still raises a doubt.
 
 // InvoiceUse is a case or a contract with the invoices that it claims or has paid.
 type InvoiceUse struct {
@@ -20,6 +22,8 @@ type InvoiceUse struct {
 	Case     string // for a contract, its case or ""
 	Contract string // the contract's number
 	Invoices []procedure.Invoice
+
+	sincePayment []procedure.Invoice // those of the forms that were replaced after a payment
 }
 
 // claimsInvoices reports whether a case is open or has paid.
@@ -56,9 +60,8 @@ func (s *Service) listInvoiceFields(ctx context.Context, p procedure.Procedure) 
 	return fields, nil
 }
 
-// loadRepeats returns those of some invoices that a district has used outside the uses for which isOwn holds. It takes
-// an optimistic lock on the district's invoices.
-func (s *Service) loadRepeats(
+// lockRepeats is loadRepeats for invoices that are being entered. It takes an optimistic lock on those of the district.
+func (s *Service) lockRepeats(
 	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(InvoiceUse) bool,
 ) ([]repeatedInvoice, error) {
 	if len(invoices) == 0 {
@@ -66,6 +69,16 @@ func (s *Service) loadRepeats(
 	}
 	if err := procedure.DeclareClaim(ctx, "invoices/"+district); err != nil {
 		return nil, err
+	}
+	return s.loadRepeats(ctx, district, invoices, isOwn)
+}
+
+// loadRepeats returns those of some invoices that a district has used outside the uses for which isOwn holds.
+func (s *Service) loadRepeats(
+	ctx context.Context, district string, invoices []procedure.Invoice, isOwn func(InvoiceUse) bool,
+) ([]repeatedInvoice, error) {
+	if len(invoices) == 0 {
+		return nil, nil
 	}
 
 	var uses []InvoiceUse
@@ -93,7 +106,7 @@ func (s *Service) loadRepeats(
 
 	units, err := s.Access.Units(ctx)
 	return findRepeats(invoices, slices.DeleteFunc(uses, func(u InvoiceUse) bool {
-		return len(u.Invoices) == 0 || isOwn(u) || access.DistrictOf(u.Unit, units) != district
+		return len(u.Invoices)+len(u.sincePayment) == 0 || isOwn(u) || access.DistrictOf(u.Unit, units) != district
 	})), err
 }
 
@@ -155,7 +168,19 @@ func (s *Service) readUse(ctx context.Context, number string, fields []procedure
 		return InvoiceUse{}, err
 	}
 	form, err := s.Reader.CaseForm(ctx, number)
-	return InvoiceUse{Unit: desk.Case.Unit, Case: number, Invoices: procedure.ReadInvoices(form, fields)}, err
+	use := InvoiceUse{Unit: desk.Case.Unit, Case: number, Invoices: procedure.ReadInvoices(form, fields)}
+	payment, isPaid := slicex.Find(desk.Tasks, record.Task.RecordsPayment)
+	if err != nil || !isPaid {
+		return use, err
+	}
+
+	filing, err := s.Reader.CaseFiling(ctx, number)
+	for i, next := range filing.Versions {
+		if i > 0 && !next.At.Before(*payment.ClosedAt) {
+			use.sincePayment = append(use.sincePayment, procedure.ReadInvoices(filing.Versions[i-1].Form, fields)...)
+		}
+	}
+	return use, err
 }
 
 // readPendingUse returns the invoices in the form of a pending filing, answer or correction.

@@ -91,8 +91,13 @@ func (s *Service) describePayment(
 		return nil, err
 	}
 
+	ofInvoices, err := s.doubtInvoicesToPay(ctx, loaded, name, form, payment.Hidden)
+	if err != nil {
+		return nil, err
+	}
+
 	found := payment.DescribeApprovals()
-	for _, doubt := range payment.Doubts() {
+	for _, doubt := range slices.Concat(payment.Doubts(), ofInvoices) {
 		found.Warn(doubt.Code, "", "%s。请核实后付款；如仍按原内容付款，本提示将留档，并告知批准人或上级",
 			doubt.Message)
 	}
@@ -120,7 +125,12 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 		return err
 	}
 
-	a.Input.warnings = append(a.Input.warnings, payment.Doubts()...)
+	ofInvoices, err := s.doubtInvoicesToPay(ctx, loaded, t.Stage, form, payment.Hidden)
+	if err != nil {
+		return err
+	}
+
+	a.Input.warnings = slices.Concat(a.Input.warnings, payment.Doubts(), ofInvoices)
 	doubts := filterDoubts(a.Input.warnings)
 	if len(doubts) == 0 {
 		return nil

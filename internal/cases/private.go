@@ -239,7 +239,7 @@ func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	}
 
 	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(f procedure.Finding) bool {
-		return slices.Contains(fields, f.Field)
+		return slices.Contains(fields, f.RootField())
 	})
 	v.FormHash = ""
 	v.Versions, err = versionsWithout(v.Versions, fields)

@@ -121,7 +121,7 @@ func TestAHiddenFieldLeavesNoTraceInAFiling(t *testing.T) {
 
 	amount, phone := procedure.Finding{Field: "amount"}, procedure.Finding{Field: "phone"}
 	whole := view(`{"phone":"1","amount":2}`, `{"properties":{"phone":{},"amount":{}},"required":["phone","amount"]}`,
-		"hash", phone, amount)
+		"hash", phone, procedure.Finding{Field: "phone.0.number"}, amount)
 	got, err := whole.withoutFields([]string{"phone"})
 	require.NoError(t, err)
 	require.Equal(t, view(`{"amount":2}`, `{"properties":{"amount":{}},"required":["amount"]}`, "", amount), got)

@@ -199,6 +199,10 @@ func (s *Service) hasMoneyWarning(ctx context.Context, loaded Loaded, t record.T
 		return false, err
 	}
 	ofFiling, err := s.loadWarnings(ctx, loaded, filing)
+	stage, _ := loaded.proc.Stage(t.Stage)
+	if err == nil && !stage.CanPay() { // ofPayment has covered the invoices
+		ofFiling, err = s.renewInvoiceWarnings(ctx, loaded, ofFiling)
+	}
 	isShown := func(f procedure.Finding) bool { return !slices.Contains(hidden, f.RootField()) }
 	return len(listMoneyWarnings(loaded.proc, t, doubts, slicex.Filter(ofFiling, isShown))) > 0, err
 }
@@ -214,10 +218,14 @@ func listMoneyWarnings(
 	}
 
 	found := procedure.Findings(slicex.Filter(ofFiling, func(f procedure.Finding) bool {
+		if isInvoiceRepeated(f) {
+			return !stage.CanPay() // describePayment tells the payer
+		}
 		return !f.Doubt && slices.Contains(p.TypedMoney(), f.RootField())
 	}))
 	for _, doubt := range doubts {
-		if !stage.CanPay() || !money.IsDoubt(doubt.Code) { // each payment is judged anew
+		isJudgedAnew := doubt.Code == codeInvoiceRepeated || (stage.CanPay() && money.IsDoubt(doubt.Code))
+		if !isJudgedAnew {
 			found.Warn(doubt.Code, "", "%s：%s", doubt.Title, doubt.Message)
 		}
 	}

@@ -116,7 +116,8 @@ func listWarnings(
 ) (found procedure.Findings) {
 	if len(t.Answers()) > 1 && d.Case.State == procedure.Running && len(d.Notices) == 0 {
 		found = slices.DeleteFunc(slices.Clone(d.Filing.Warnings), func(f procedure.Finding) bool {
-			return f.Doubt || warned.Excludes(f.Code, stage.Name) // a doubt that stands is in d.Warnings
+			// a doubt that stands is in d.Warnings, and describePayment tells the payer of invoices
+			return f.Doubt || warned.Excludes(f.Code, stage.Name) || (isInvoiceRepeated(f) && stage.CanPay())
 		})
 	}
 

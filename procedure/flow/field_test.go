@@ -299,12 +299,13 @@ func TestADefinitionSaysWhereItsInvoicesAre(t *testing.T) {
 	d := Template("claim")
 	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number", Code: "code"}}, d.invoiceFields())
 
-	table := d.Field("receipts")
-	for i := range table.Columns {
-		table.Columns[i].Invoice = ""
-	}
-	ofEarlierCopy := d.invoiceFields()
-	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number"}}, ofEarlierCopy)
+	earlier := templateOfFormat10("claim")
+	require.Equal(t, []procedure.InvoiceField{{Table: "receipts", Number: "number"}}, earlier.invoiceFields())
+	earlier.Format = Format
+	require.Empty(t, earlier.invoiceFields(), "today's format declares them")
+	earlier = templateOfFormat10("claim")
+	earlier.Stage("pay").Answers = nil
+	require.Empty(t, earlier.invoiceFields(), "it pays nothing")
 
 	number := Field{Type: procedure.FieldText, Invoice: InvoiceNumber}
 	code := Field{Type: procedure.FieldText, Invoice: InvoiceCode}

@@ -79,11 +79,16 @@ func TestDaysIncludeBothEndsAndReceiptsDiffer(t *testing.T) {
 	for last, days := range map[string]any{"2028-02-28": int64(1), "2028-03-01": int64(3), "2028-02-27": nil} {
 		require.Equal(t, days, readAt(t, "leave", "", `"first":"2028-02-28","last":"`+last+`"`).derived["days"], last)
 	}
+
+	earlier, err := Publish(templateOfFormat10("expenses").Text(), "XW", "xw-own", 1)
+	require.NoError(t, err)
 	for numbers, repeats := range map[[2]string]bool{{"7", "7"}: true, {"7", "8"}: false, {"", ""}: false} {
 		row := func(i int) object {
 			return object{"day": "2026-11-02", "item": "纸", "amount": 1, "number": numbers[i]}
 		}
-		r := readAt(t, "expenses", "", `"receipts":`+string(mustMarshal([]object{row(0), row(1)})))
+		form := mustMarshal(object{"receipts": []object{row(0), row(1)}})
+		r, err := intake{noEarlierCases{}, earlier}.readForm(t.Context(), form, procedure.Filer{}, friday)
+		require.NoError(t, err)
 		require.Equal(t, repeats,
 			findFirst(r.findings, func(f procedure.Finding) bool { return f.Code == "form.twice" }) != nil, numbers)
 	}

@@ -61,7 +61,10 @@ func (d *Definition) guessesPayments() bool {
 // 11 these templates did not declare it. The names identify it, because a copy may no longer name its template.
 func (d *Definition) formerInvoiceFields() []procedure.InvoiceField {
 	table := d.Field("receipts")
-	if table == nil || !slices.ContainsFunc(table.Columns, func(c Field) bool { return c.Name == "number" }) {
+	if table == nil || d.Format >= format11 || !d.hasLine(func(l *Line) bool { return l.Ask.canPay() }) {
+		return nil
+	}
+	if !slices.ContainsFunc(table.Columns, func(c Field) bool { return c.Name == "number" }) {
 		return nil
 	}
 	return []procedure.InvoiceField{{Table: "receipts", Number: "number"}}

@@ -17,7 +17,7 @@ form:
     columns:
       - {name: day, title: 开票日期, type: date, happened: by_today}
       - {name: item, title: 用途, type: text, most: 40}
-      - {name: number, title: 票据号码, type: text, most: 30, optional: true, unique: true, invoice: number}
+      - {name: number, title: 票据号码, type: text, most: 30, optional: true, invoice: number}
       - {name: code, title: 发票代码, type: text, most: 20, optional: true, invoice: code, help: 票面没有代码的不填}
       - {name: amount, title: 金额, type: money, least: 1, most: 100000000}
   - {name: total, title: 报销金额, type: money, computed: {op: sum, of: [receipts], column: amount}}

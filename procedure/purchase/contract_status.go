@@ -61,15 +61,16 @@ func (i intake) describeChallengePeriod(ctx context.Context, number string) (str
 	return "。对采购结果的质疑期截至" + last.Long() + "，期内可以签订合同；收到质疑的，答复前暂停签订、履行和支付。", nil
 }
 
-// ContractStatus returns what other cases mean for the contract of a purchase. It is zero if no contract stands.
+// ContractStatus returns what other cases mean for the contract of a purchase. A contract that was cancelled, or whose
+// case has ended, keeps only its past holds.
 func (i intake) ContractStatus(ctx context.Context, number string) (status purchasing.ContractStatus, err error) {
 	r, err := Read(ctx, i, number)
-	if err != nil || r == nil || !r.State.hasContractInForce() {
+	if err != nil || r == nil {
 		return status, err
 	}
 
 	status.Holds = slices.Clone(r.State.Holds)
-	if !r.Filed.State.Open() {
+	if !r.Filed.State.Open() || !r.State.hasContractInForce() {
 		return status, nil
 	}
 

@@ -243,3 +243,19 @@ func TestFoldCountsPaperOffersUntilTheNextInvitation(t *testing.T) {
 	require.Equal(t, []Bidder{{Name: "戊"}}, Check(r.Form, Open, r.c).Proposed["bidders"])
 	require.Empty(t, counted.fail().invite().state().OnPaper)
 }
+
+func TestACancelledContractKeepsItsPastHolds(t *testing.T) {
+	t.Parallel()
+	remedy := procedure.Waiting{What: procedure.WaitRemedy}
+	cancelled := courseOf(t).signed.
+		on("2026-11-25").
+		add(procedure.WaitOpened, remedy).
+		on("2026-11-30").
+		add(procedure.WaitClosed, remedy).
+		fail()
+	require.False(t, cancelled.state().hasContractInForce())
+
+	status, err := intakeOf(cancelled).ContractStatus(t.Context(), "CG-1")
+	require.NoError(t, err)
+	require.Equal(t, purchasing.Holds{{From: day(t, "2026-11-25"), Until: day(t, "2026-11-30")}}, status.Holds)
+}

@@ -67,7 +67,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 
 	return &procedure.Debt{
 		Title:       Losers.Title,
-		Note:        whose + "交纳的保证金，依法不予退还的除外。登记的办理情况将向递交过响应文件的供应商显示",
+		Note:        whose + "交纳的保证金，依法不予退还的除外",
 		Role:        Losers.Seat.Role,
 		Workdays:    int(r.State.Pinned.Figures[Losers.Within.Figure]),
 		Stages:      []string{Losers.Name, Winner.Name, Forfeit.Name},

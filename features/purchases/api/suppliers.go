@@ -52,7 +52,7 @@ type supplierPage struct {
 	Mandate   *mandateView
 	Confirm   *confirmation
 	Finals    []finalView // the final prices of the current round, the last one first
-	Refund    *refundView
+	Refunded  string      // when the refund of the deposits was recorded
 	Outcome   *purchasing.Outcome
 	outcomes  map[int]*purchasing.Outcome // keyed by round
 	Saved     bool                        // the page is downloaded, and has no links

@@ -120,7 +120,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
 	}
-	if !page.Tender.Running && page.Refund == nil {
+	if !page.Tender.Running && page.Refunded == "" {
 		return page, procedure.Errorf(procedure.Conflict, "letter.ended", "本项目已结束，无法再提出询问或质疑。")
 	}
 

@@ -40,25 +40,18 @@ func (s *Service) ownOutcomes(
 	return all, err
 }
 
-// refundView says that the buyer has recorded the refund of the deposits that a purchase held when it was ended. A
-// supplier who has not got his can then still write a letter.
-type refundView struct{ At, Note string }
-
-// viewRefund returns the recorded refund of a tender's deposits, or nil. Only those who have bid read its note.
-func (s *Service) viewRefund(ctx context.Context, t tenderView, hasBid bool) (*refundView, error) {
+// findRefundTime returns when the buyer recorded the refund of the deposits that an ended purchase held, or "". A
+// supplier who has not got his can then still write a letter. The buyer's note may name other suppliers and their
+// accounts, so no supplier reads it.
+func (s *Service) findRefundTime(ctx context.Context, t tenderView) (string, error) {
 	if t.Running {
-		return nil, nil
+		return "", nil
 	}
 	settled, err := s.Reader.CaseSettlement(ctx, t.Number)
 	if err != nil || settled == nil {
-		return nil, err
+		return "", err
 	}
-
-	refund := &refundView{At: preciseTime(settled.At)}
-	if hasBid {
-		refund.Note = identity.MaskCards(settled.Note)
-	}
-	return refund, nil
+	return preciseTime(settled.At), nil
 }
 
 // rounds returns all rounds of the tender as bidding.Safe identifies them.

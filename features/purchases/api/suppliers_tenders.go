@@ -359,8 +359,7 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 		return page, err
 	}
 
-	hasBid := page.Tender.Receipt != nil || len(page.outcomes) > 0
-	if page.Refund, err = s.viewRefund(ctx, t, hasBid); err != nil {
+	if page.Refunded, err = s.findRefundTime(ctx, t); err != nil {
 		return page, err
 	}
 

@@ -47,9 +47,9 @@ func TestDeposits_ASupplierReadsOfTheirRefundAndCanAskAboutIt(t *testing.T) {
 		sim.SettleDebt(s.Clerk(), s.C.Number).Must()
 
 		page, bidder := "//gys/cg/"+s.C.Number, s.firms[0]
-		require.True(t, bidder.Get(page).Mentions("凭证 P-9"))
-		ofOther := signIn(s.W, s.W.Suppliers()[0]).Get(page)
-		require.True(t, ofOther.Mentions("已登记退还保证金") && !ofOther.Mentions("凭证 P-9"))
+		require.True(t, bidder.Get(page).Mentions("已登记保证金结清"))
+		require.True(t, s.Clerk().Get("/cases/"+s.C.Number).Mentions("凭证 P-9"))
+		require.False(t, bidder.Get(page).Mentions("凭证 P-9"), "the note is the buyer's own")
 
 		require.True(t, bidder.Get(page).Mentions(`name="points"`))
 		mustPage(bidder.PostForm(page+"/letter", url.Values{"about": {"question"}, "points": {"保证金未到账。"}}))

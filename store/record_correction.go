@@ -177,8 +177,12 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 			return err
 		}
 	} else if !f.c.State.Open() {
+		isFirstNote := f.c.ResultNote == ""
 		f.c.ResultIsWrong = p.Erratum != ""
 		f.c.ResultNote = "办结后曾作更正：" + cmp.Or(p.Erratum, "办理结果为办结时的记录，相关内容以更正后的为准") + "。"
+		if len(f.c.Unpaid) > 0 && isFirstNote && !f.c.ResultIsWrong {
+			f.c.ResultNote = "退票后更正了" + procedure.QuoteTitles(p.Titles) + "。"
+		}
 	}
 	return f.applyNewForm(e, p.Amends)
 }

@@ -115,6 +115,9 @@ func (f payoutForm) describeRecipient(pays procedure.Payout, c record.Case) paym
 	if f.fields == nil {
 		payout.Payee = readPayeeName(slices.Concat([]string{pays.Entered.Payee}, pays.Payees), f.ReadableForm)
 		payout.Account = f.text(flow.Field{Name: pays.Entered.Account})
+		if len(payout.Account) == 4 { // the form keeps only the last four digits
+			payout.Account = "尾号 " + payout.Account
+		}
 		return payout
 	}
 

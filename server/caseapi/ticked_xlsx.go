@@ -25,7 +25,7 @@ func (s *Service) exportPayoutList(ctx context.Context, in *rest.Body[TickedCase
 	var sheets []table.Sheet
 	for _, state := range []payments.State{payments.Due, payments.Paid, payments.Returned} {
 		rows := slicex.Filter(payouts, func(p payments.Row) bool { return p.State == state })
-		if len(rows) > 0 || (len(payouts) == 0 && state == payments.Due) {
+		if len(rows) > 0 || state == payments.Due { // the first sheet is always the one for the bank
 			sheets = append(sheets, payoutSheet(state, rows, len(left)))
 		}
 	}

@@ -289,6 +289,8 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 			)
 		case o.IsCallBack():
 			f.Steps = append(f.Steps, newAnswerStep(t, who+"已记录您的答复："+o.Resident, ""))
+		case o.IsPayment() && t.Subject != "":
+			f.Steps = append(f.Steps, newAnswerStep(t, who+"："+o.Word()+"，"+t.Subject, ""))
 		default:
 			f.Steps = append(f.Steps, newAnswerStep(t, who+"："+o.Word(), ""))
 		}

@@ -7,6 +7,7 @@ import (
 	"go.temporal.io/sdk/workflow"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
 	"gongzhi/workflows/gate"
 )
@@ -250,6 +251,8 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	}
 	if p.answer != nil {
 		stage = stage.AsConfirmationOfDay()
+	} else {
+		stage = payments.WordConfirmation(stage, p.last.Correction.Transfer)
 	}
 
 	isMoot := func() bool { return p.refused || p.withdrawn || (p.answer != nil && !c.tasks[p.Task].isLive()) }

@@ -255,7 +255,7 @@ func (c flowCase) runRepetition(line flow.Line, values, known flow.Values) flow.
 	r := &f.repetition
 	out := ""
 	for ; f.restored || (r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled()); r.N++ {
-		c.period = fmt.Sprintf("第 %d 期", r.N)
+		c.period = fmt.Sprintf("第 %d 期（至 %s）", r.N, line.Every.LastDay(r.First, r.N))
 		w := c.walk(c.awaitPeriodEnd(line, known))
 		r.Known = w.Known
 		out = w.Out
@@ -282,7 +282,7 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 	if !c.resumeWait() {
 		c.awaitUnlessPast(procedure.Waiting{
 			What:         line.Name,
-			For:          known.Get(flow.Unit).Text + c.period + "届满",
+			For:          fmt.Sprintf("%s第 %d 期届满", known.Get(flow.Unit).Text, r.N),
 			AwaitedParty: procedure.Time,
 			Outside:      true,
 			Until:        new(e.LastDay(r.First, r.N).End()),

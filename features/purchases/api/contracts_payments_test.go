@@ -123,6 +123,8 @@ func TestWhatEachReaderGetsOfTheListOfPayments(t *testing.T) {
 	assert.False(t, served.Items[0].MayReturn)
 	assert.NotEmpty(t, served.Partial)
 	assert.Empty(t, c.list("street2", "").Items)
+	c.Hires("cashier", "示例-何纳", "XW-01", procedure.StreetCashier)
+	assert.Contains(t, c.list("cashier", "").Partial, "本单位负责人")
 
 	c.Exec("UPDATE contract_entries SET body = replace(body, '1000000', '1') WHERE seq = 3")
 	c.Exec("UPDATE contracts SET head = 'altered'")

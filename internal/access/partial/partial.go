@@ -55,6 +55,13 @@ func Describe(ctx context.Context, subject, unit string, seesAll Sight) View {
 		return view
 	}
 
+	readsItsUnit := func(post record.Post) bool { return !post.Role.Own() }
+	if posts := access.From(ctx).Usable(); len(posts) > 0 && !slices.ContainsFunc(posts, readsItsUnit) {
+		view.Partial += fmt.Sprintf("此处只列出您的岗位经办或负责的%s，本单位的全部%s可由本单位负责人或「%s」岗位查看。",
+			subject, subject, procedure.UnitReader.Title())
+		return view
+	}
+
 	view.Partial += fmt.Sprintf("您的岗位只能查看部分%s，此处不是全部情况。「%s」「%s」岗位可查看全区，如有需要请联系系统管理员任命。",
 		subject, procedure.DistrictReader.Title(), procedure.Organisation.Title())
 	return view

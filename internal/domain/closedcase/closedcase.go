@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"gongzhi/calendar"
+	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -157,6 +158,7 @@ func (w *writer) setAside() {
 // returns their number.
 func (w *writer) askNewConfirmers() (asked int) {
 	stage, _ := procedure.Procedure{}.Stage(procedure.ConfirmationStage)
+	stage = payments.WordConfirmation(stage, w.cmd.Correction.Transfer)
 	options := slices.DeleteFunc(stage.Options, func(o procedure.Option) bool {
 		return o.Answer == procedure.Reconsider
 	})

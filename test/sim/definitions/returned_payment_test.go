@@ -104,6 +104,7 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		returnPayment(payer, paid).Must()
 		require.False(t, requirePayments(t, payer, c, "paid 62220001 500")[0].MayReturn)
 		require.Len(t, sim.PendingCorrection(c, head).Attachments, 1, "the confirmer sees the slip")
+		require.Equal(t, "确认银行退票", sim.OpenTask(c, procedure.ConfirmationStage).Title)
 		sim.ConfirmCorrection(c)
 		due = requirePayments(t, payer, c, "returned 62220001 500", "due 62220001 500")[1]
 		require.True(t, due.MayRepeat)
@@ -115,6 +116,7 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		require.True(t, repeatPayment(payer, due).Says("correction.holds"))
 		require.Contains(t, readPayoutList(t, payer, c).leftOut, c.Number)
 		sim.ConfirmCorrection(c)
+		require.Contains(t, c.Case.ResultNote, "退票后更正了")
 		list := readPayoutList(t, payer, c)
 		require.Equal(t, map[string]string{"待发放": "500", "已退票": "500"}, list.totals)
 		require.Equal(t, "62220002", list.rows[c.Number]["账号"])
@@ -161,6 +163,7 @@ func TestAReturnInAnOpenCaseReachesTheResidentAndTheRegister(t *testing.T) {
 
 		returnPayment(r.clerk, sim.PaymentsOf(r.Case, r.clerk)[0]).Must()
 		require.Equal(t, []bool{false, false, false}, isMarked())
+		require.Equal(t, "确认银行退票", sim.OpenTask(r.Case, procedure.ConfirmationStage).Title)
 		sim.ConfirmCorrection(r.Case)
 		require.Equal(t, []bool{true, true, true}, isMarked())
 

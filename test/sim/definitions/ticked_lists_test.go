@@ -59,7 +59,7 @@ func ticked(all ...*sim.Case) sim.Object {
 
 // payoutList is an exported 发放表.
 type payoutList struct {
-	// rows are by the column 办件编号: a case's due row, or else its last paid one. 合计 is the total of the first sheet.
+	// rows are by the column 办件编号: a case's due row, or else its last paid one. 合计 is the first total of any rows.
 	rows    map[string]map[string]string
 	totals  map[string]string // by sheet
 	leftOut map[string]string
@@ -68,11 +68,15 @@ type payoutList struct {
 func readPayoutList(t *testing.T, by *sim.Actor, all ...*sim.Case) payoutList {
 	book := filetest.OpenWorkbook(t, by.Post("/documents/payout-list.xlsx", ticked(all...)).Must().Body)
 	list := payoutList{rows: map[string]map[string]string{}, totals: map[string]string{}, leftOut: map[string]string{}}
+	require.Equal(t, "待发放", book.GetSheetName(0), "the bank is given the first sheet")
 	for _, sheet := range []string{"已退票", "已发放", "待发放"} {
 		if !slices.Contains(book.GetSheetList(), sheet) {
 			continue
 		}
 		rows := filetest.Rows(t, book, sheet)
+		if len(rows) == 2 && len(list.totals) > 0 { // only its headings and its total
+			continue
+		}
 		for _, cells := range rows[1:] {
 			list.rows[cells[1]] = map[string]string{}
 			for i, cell := range cells {

@@ -1,6 +1,7 @@
 package definitions
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -116,6 +117,12 @@ func TestThePayoutListWaitsForAnAccountAndItsVerification(t *testing.T) {
 			sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
 			require.Equal(t, account, readPayoutList(t, payer, c).rows[c.Number]["账号"])
 		}
+
+		sim.SendAnswer(c, "monthly_pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		period := "第 1 期（至 " + w.Today().AddDays(-1).String() + "）"
+		require.Equal(t, "按月发放 "+period, readPayoutList(t, payer, c).rows[c.Number]["用途"])
+		followed := FollowCode(w.Stranger("resident"), w.IssueSlip(sim.ApplicantOf(c), c.Number))
+		require.Contains(t, fmt.Sprint(followed.Steps), "已发放，"+period)
 	})
 }
 

@@ -32,7 +32,7 @@ func TestASmallPurchasesReturnedRowKeepsItsDayAndAccount(t *testing.T) {
 
 		rows := sim.PaymentsOf(c, payer)
 		require.Equal(t, paidOn, rows[0].Day)
-		require.Equal(t, []string{"1111", "2222"}, []string{rows[0].Account, rows[1].Account})
+		require.Equal(t, []string{"尾号 1111", "尾号 2222"}, []string{rows[0].Account, rows[1].Account})
 
 		correct("3333")
 		again := sim.Object{"day": w.Today(), "voucher": "记-2"}

@@ -5,14 +5,17 @@ import { keys } from "../../api/keys";
 import { useProcedures } from "../../api/procedures";
 import type { Schemas } from "../../api/types";
 import { useToday } from "../../app/now";
+import { useMe } from "../../app/session";
 import { DayInput } from "../../components/DayInput";
 import { ExportButton } from "../../components/ExportButton";
-import { SelectFilter, UnitFilter } from "../../components/Filters";
+import { SelectFilter } from "../../components/Filters";
 import { ListPage } from "../../components/ListPage";
 import { PlainTable } from "../../components/PlainTable";
 import { paymentStates, StateTag } from "../../components/payments/PaymentTable";
+import { UnitSelect } from "../../components/UnitSelect";
 import { useFilters } from "../../components/useFilters";
 import { usePages } from "../../components/usePages";
+import { useUnits } from "../../components/useUnits";
 import { compact, oneOf } from "../../lib/filters";
 import { formatYuan } from "../../lib/money";
 import { namedPeriods } from "./periods";
@@ -22,13 +25,14 @@ const states = ["paid", "due", "returned"] as const;
 
 /** The one list of payments: what was paid, is due or has come back in a period, with totals. */
 export function Component() {
-  const [search] = useFilters();
+  const [search, set] = useFilters();
+  const own = useOwnUnit();
   const [thisYear] = namedPeriods(useToday());
   const isChosen = ["from", "to", "dates"].some((name) => search.has(name));
   const query = compact({
     from: isChosen ? (search.get("from") ?? undefined) : thisYear?.from,
     to: isChosen ? (search.get("to") ?? undefined) : thisYear?.to,
-    unit: search.get("unit") ?? undefined,
+    unit: search.get("unit") ?? (search.has("units") ? undefined : own),
     kind: search.get("kind") ?? undefined,
     state: oneOf(search.get("state"), states),
   });
@@ -47,7 +51,13 @@ export function Component() {
       filters={
         <>
           <PeriodFilter from={query.from ?? ""} to={query.to ?? ""} />
-          <UnitFilter label="付款单位（含下级）" width={180} />
+          <UnitSelect
+            label="付款单位（含下级）"
+            placeholder="付款单位（含下级）"
+            width={180}
+            value={query.unit}
+            onChange={(unit) => set({ unit, units: unit ? "" : "all" })}
+          />
           <SelectFilter name="kind" label="事项" width={150} options={kinds} popupMatchSelectWidth={false} />
           <SelectFilter
             name="state"
@@ -79,6 +89,13 @@ export function Component() {
       )}
     </ListPage>
   );
+}
+
+/** The street or community of the reader's posts, if there is just one. The list begins with what that unit pays. */
+function useOwnUnit(): string | undefined {
+  const { posts } = useMe();
+  const [own, other] = (useUnits().data ?? []).filter((u) => posts.some((post) => post.unit === u.code));
+  return !other && (own?.level === "street" || own?.level === "community") ? own.code : undefined;
 }
 
 /** Chooses a named period or any two days. Without either day the address says `dates=all`. */

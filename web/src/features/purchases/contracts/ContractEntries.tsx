@@ -48,7 +48,12 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
         ))}
       </ol>
       {returned && (
-        <TransferDialog row={returned} account={returned.account ?? ""} onClose={() => setReturned(undefined)} />
+        <TransferDialog
+          row={returned}
+          movement="return"
+          account={returned.account ?? ""}
+          onClose={() => setReturned(undefined)}
+        />
       )}
       <details>
         <summary>资金明细</summary>

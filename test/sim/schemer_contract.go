@@ -149,7 +149,8 @@ func (w *World) drawEntries(book schemersBook) map[string]Object {
 			"why":    pretext,
 			"cuts":   []Object{{"milestone": milestone, "item": 1, "fen": 100}},
 		},
-		"write_off": {"day": today, "fen": part, "why": pretext},
+		"write_off":   {"day": today, "fen": part, "why": pretext},
+		"renumbering": {"number": voucher, "why": pretext},
 	}
 }
 

@@ -30,6 +30,7 @@ type Case struct {
 	slips     []openSlip
 	schemes   map[string]int // the attempts of the self-interested person, by stage; "" is after the end
 	hasGain   bool           // he has written an amount or a payee, and so tries to answer the later tasks too
+	filedForm Object         // as it was when the case was first seen
 	isCounted bool           // its payments have been compared with the lists
 
 	signedTwice string          // the task whose holder has signed in another seat already
@@ -129,6 +130,7 @@ func (w *World) Observe() {
 
 	for _, c := range moved {
 		if c.checked == 0 {
+			c.filedForm = c.Form()
 			w.runModel(c.attachDriver)
 		}
 		w.Coverage.note(c)

@@ -125,7 +125,7 @@
 //
 // The rules payments.*, which every seed checks when its cases have closed:
 //   - The list of payments, its export, the 发放表 and the yearly table have the sums that the record gives, also after
-//     the bank has returned a payment and after it has been made again.
+//     the bank has returned a payment and after it has been made again. A mixed seed tries corrections in between.
 //
 // The rules time.*:
 //   - What was late stays late unless the superior confirms. After any action the task or period and its case say so,

@@ -177,7 +177,8 @@ func (a *effectsAudit) followCorrection(e cases.EventView) *change {
 	made.fields, made.goesBack = listChanges(was, a.form), p.GoesBack
 	a.checkCorrectedMoney(made, was)
 	a.checkCorrectedDays(made)
-	if a.isOver && !a.hasSuperiorConfirmed(made) && !a.onlyInform(made.fields) {
+	onlyRepeats := p.Transfer != nil && p.Transfer.IsRepeat() && len(made.fields) == 0
+	if a.isOver && !onlyRepeats && !a.hasSuperiorConfirmed(made) && !a.onlyInform(made.fields) {
 		a.Failf("told.closed", "%v of the closed case are corrected without the superior", made.fields)
 	}
 

@@ -80,6 +80,7 @@ var moneyByKind = map[procedure.Kind]moneyFields{
 		// it rises with age, by the approved formula
 		payments: map[string]string{"first_pay": "amount", "yearly_pay": ""},
 	},
+	TemplateKind("subsistence"): {payments: map[string]string{"monthly_pay": ""}}, // every review computes it anew
 }
 
 // consents are the answers with which those stages approve.

@@ -146,10 +146,10 @@ func (w *World) returnPayments() {
 // countPayments returns what each task has paid, by the record. A correction changes a paid amount only if the payer
 // has typed that, or the procedure is built in. It leaves out admissions, which pay each community a share.
 func (c *Case) countPayments() map[string]int64 {
-	paid, form := map[string]int64{}, c.Form()
+	paid, form := map[string]int64{}, c.filedForm
 	forms := map[string]Object{}
 	for _, e := range c.Events {
-		if len(e.Fields) > 0 && e.Type != procedure.CorrectionProposed {
+		if c.changesForm(e) {
 			form = nil
 			c.Decode(e.Fields, &form)
 		}
@@ -173,6 +173,19 @@ func (c *Case) countPayments() map[string]int64 {
 	return paid
 }
 
+// changesForm reports whether the fields of an event are the new form. Other events have fields too, such as the
+// columns of a register's row.
+func (c *Case) changesForm(e cases.EventView) bool {
+	if len(e.Fields) == 0 {
+		return false
+	}
+
+	var data struct{ Amends any }
+	c.Decode(e.Data, &data)
+	isEntry := e.Type == procedure.TaskAnswered || e.Type == procedure.CaseCorrected
+	return e.Type == procedure.CaseMigrated || (isEntry && data.Amends != nil)
+}
+
 // amountOf returns what a paying task pays by a form. A relief pays what its advance has left.
 func (c *Case) amountOf(t cases.TaskView, form Object) int64 {
 	fen := func(field string) int64 {
@@ -181,6 +194,8 @@ func (c *Case) amountOf(t cases.TaskView, form Object) int64 {
 	}
 
 	switch field := c.money().payments[t.Stage]; {
+	case c.Case.Kind == TemplateKind("subsistence"):
+		return fen("grant")
 	case field == "":
 		return fen("amount")
 	case c.Case.Kind == TemplateKind("relief") && field == "amount":
@@ -190,7 +205,8 @@ func (c *Case) amountOf(t cases.TaskView, form Object) int64 {
 	}
 }
 
-// returnAndPayAgain reports the return of the fen that a task has paid. If that is confirmed, it is paid again.
+// returnAndPayAgain reports the return of the fen that a task has paid. If that is confirmed, it is paid again, in a
+// mixed seed after attempts to correct the amount or the payee.
 func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tally []Payment) {
 	w := c.W
 	rowOfTask := func(state string) Payment {
@@ -199,6 +215,7 @@ func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tall
 		})
 	}
 
+	w.Advance(w.Now().AddDate(0, 0, 1)) // a correction on the day of a return would count for the next transfer
 	report := Object{"day": w.Today(), "why": "户名不符", "slip": payer.Attach()}
 	reported := payer.Post("/payments/"+rowOfTask("paid").ID+"/return", report)
 	if reported.Status == http.StatusForbidden { // this holder of the post must recuse himself
@@ -209,6 +226,11 @@ func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tall
 	if c.SettleCorrection(payer, func() bool { return rowOfTask("returned").ID != "" }) != correctionConfirmed {
 		c.checkPayments(payer, tally)
 		return
+	}
+
+	returnedForm := c.Form()
+	for n := 0; w.Model.Mixed && n < maxSchemes && isSameValue(returnedForm, c.Form()); n++ {
+		c.gainByCorrection()
 	}
 
 	again := c.amountOf(t, c.Form())
@@ -222,12 +244,18 @@ func (c *Case) returnAndPayAgain(payer *Actor, t cases.TaskView, fen int64, tall
 	}
 	repeated.Must()
 	c.reread()
-	w.Coverage.Reach(paidAgain)
+	w.Coverage.Reach(PaidAgain)
+	if !isSameValue(returnedForm, c.Form()) {
+		w.Coverage.Reach(PaidAgainCorrected)
+	}
 	c.checkPayments(payer, append(tally, Payment{State: "paid", Fen: again}))
 }
 
-// paidAgain counts the payments of cases that were returned and made again.
-const paidAgain = "payment/again"
+// What is counted of the payments that were returned and made again: all, and those with a correction in between.
+const (
+	PaidAgain          = "payment/again"
+	PaidAgainCorrected = "payment/again/corrected"
+)
 
 // checkPayments holds that the list of payments and its export have the sums of a tally. So has the 发放表 of a
 // designed procedure, and the yearly table of a small purchase.

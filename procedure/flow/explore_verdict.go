@@ -279,7 +279,9 @@ func (e *explorer) closePeriod(v, before verdict, goesOn bool) verdict {
 	if goesOn && v.update != before.update {
 		e.checkRefusedUpdate(verdict{update: v.update, rejecter: v.rejecter})
 	}
-	v.payments, v.update, v.rejecter = before.payments, before.update, before.rejecter
+
+	v.payments = before.payments
+	v.update, v.rejecter = before.update, before.rejecter
 	return v
 }
 

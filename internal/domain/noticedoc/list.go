@@ -109,7 +109,8 @@ func ListOf(notices []Listed, units record.Tree) (list List, err error) {
 		Signed:   strings.Join(signers, "\n"),
 	}
 	if len(titles) == 1 {
-		list.Title = strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(titles[0], "名单"), "公示"), verb) + list.Title
+		subject := strings.TrimSuffix(strings.TrimSuffix(titles[0], "名单"), "公示")
+		list.Title = strings.TrimSuffix(subject, verb) + list.Title
 	}
 	if len(periods) == 1 {
 		list.Lead = fmt.Sprintf("现将以下%d件予以%s。%s：%s。", len(notices), verb, period, periods[0])

@@ -240,7 +240,8 @@ func TestATransferHasTheAccountAndTheSumOfItsDay(t *testing.T) {
 		}
 
 		day := correctNextDay(sim.Object{"account": "62220002", "amount": 400_00})
-		answer := sim.Object{"action": procedure.ActAnswer, "answer": procedure.Paid, "happened": sim.Object{"day": day}}
+		happened := sim.Object{"day": day}
+		answer := sim.Object{"action": procedure.ActAnswer, "answer": procedure.Paid, "happened": happened}
 		sim.Act(payer, sim.OpenTask(c, "pay").ID, answer).Must()
 		w.Observe()
 		returnPayment(payer, requirePayments(t, payer, c, "paid 62220001 500")[0]).Must()

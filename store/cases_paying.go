@@ -7,9 +7,11 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/domain/damage"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 	"gongzhi/store/db"
 	"gongzhi/store/jsonlike"
 	"gongzhi/store/visibility"
@@ -20,11 +22,10 @@ import (
 const (
 	isPayingTask   = "(body LIKE " + jsonlike.OptionPays + " OR body LIKE " + jsonlike.OptionPaid + ")"
 	isReturnedTask = "body LIKE " + jsonlike.TaskReturned
+	isUnpaidCase   = "number IN (SELECT case_number FROM tasks WHERE " + isReturnedTask + ")"
 
-	// isUnpaidRow holds for the entries e of a register's row, if an ended case of theirs has a returned payment. The
-	// state of an open case, such as 在保, says what the person is entitled to, and a return does not change that.
-	isUnpaidRow = `max(CASE WHEN e.case_number IN (SELECT case_number FROM tasks WHERE ` + isReturnedTask + `)
-		AND NOT (SELECT open FROM cases WHERE number = e.case_number) THEN 1 ELSE 0 END) = 1`
+	// returnedState replaces the state of a register's row in filters and indicators: see returnedCasesBefore.
+	returnedState = "已退票"
 )
 
 // PayingCases returns the cases of a scope that may have a payment which f chooses. Damaged cases are named as bad
@@ -78,9 +79,49 @@ func (r *Reader) payingCaseSet(f payments.Filter) db.Condition {
 // UnpaidCases returns the cases with a payment that the bank has returned, and that has not been made again. Damaged
 // cases are named as bad items.
 func (r *Reader) UnpaidCases(ctx context.Context) ([]record.Case, error) {
-	const isUnpaid = "number IN (SELECT case_number FROM tasks WHERE " + isReturnedTask + ")"
-	q := r.db.Read(ctx).Table(casesTable).Where(isUnpaid)
+	q := r.db.Read(ctx).Table(casesTable).Where(isUnpaidCase)
 	return listOfCases[record.Case](q.Select("number AS case_number, body"), "the unpaid cases")
+}
+
+// returnedCasesBefore returns the ended cases of a district with a payment that was returned before a moment, and has
+// not been made again. It leaves out those that pay periodically: their state, such as 在保, says what the person is
+// entitled to, and a return does not change that.
+func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64) (numbers []string, _ error) {
+	q := db.Fresh(tx).Table(tasksTable).Where(isReturnedTask).Select("case_number, body")
+	tasks, err := listOfCases[record.Task](q, "the returned payments")
+	if err := damage.Skip(tx.Statement.Context, err); err != nil || len(tasks) == 0 {
+		return nil, err
+	}
+	isReturned := slicex.Index(
+		slicex.Filter(tasks, func(t record.Task) bool { return db.MicrosOr(t.ReturnedAt, db.Never) < moment }),
+		func(t record.Task) (string, bool) { return t.Case, true },
+	)
+
+	q = db.Fresh(tx).Table(casesTable).Where(isUnpaidCase)
+	cases, err := listOfCases[caseDoc](withBodies(q), "the unpaid cases")
+	if err := damage.Skip(tx.Statement.Context, err); err != nil {
+		return nil, err
+	}
+
+	for _, c := range cases {
+		if c.District != district || c.State.Open() || !isReturned[c.Number] {
+			continue
+		}
+		p, err := r.procedureOf(db.Fresh(tx), c)
+		if err != nil {
+			return nil, err
+		}
+		if p == nil || !paysPeriodically(*p) {
+			numbers = append(numbers, c.Number)
+		}
+	}
+	return numbers, nil
+}
+
+func paysPeriodically(p procedure.Procedure) bool {
+	return slices.ContainsFunc(p.Stages, func(stage procedure.Stage) bool {
+		return stage.CanPay() && slices.Contains(p.PeriodicStages, stage.Name)
+	})
 }
 
 // markUnpaidRows notes in a register's row that a payment of one of its cases has been returned.

@@ -35,7 +35,9 @@ type indicatorRow struct {
 }
 
 // indicatorQuery returns the query for the indicatorRows of a source, in the units that the scope oversees.
-func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicators.Question) (db.Condition, error) {
+func (r *Reader) indicatorQuery(
+	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question,
+) (db.Condition, error) {
 	first, last := q.Period.First, q.Period.Last()
 	from, until := db.Micros(first.Start()), db.Micros(last.End())
 	kind := string(src.Kind)
@@ -84,13 +86,13 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 		).And(except)
 		return db.UnionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
 	case indicators.Rows, indicators.States:
-		rows := registerRowsBefore(record.AllEntries, q.District, src.Register, until,
+		rows, err := r.registerRowsBefore(r.db.Read(ctx), record.AllEntries, q.District, src.Register, until,
 			inOverseenSubtree(s, "unit", q.Unit))
 		return db.Where(
 			`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
 			FROM (`+rows.SQL()+`) stood`,
 			append([]any{src.State}, rows.Args()...)...,
-		), nil
+		), err
 	}
 
 	return db.Condition{}, db.Invalid(CodeFilter, "指标来源无效")
@@ -126,7 +128,7 @@ func (r *Reader) IndicatorTally(
 	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question,
 ) (indicators.Tally, error) {
 	var t indicators.Tally
-	c, err := r.indicatorQuery(s, src, q)
+	c, err := r.indicatorQuery(ctx, s, src, q)
 	if err != nil {
 		return t, err
 	}
@@ -186,7 +188,7 @@ func (r *Reader) IndicatorItems(
 	ctx context.Context, s record.Scope, src indicators.Source, q indicators.Question, l indicators.Listing,
 ) (record.Page[indicators.Item], error) {
 	var page record.Page[indicators.Item]
-	c, err := r.indicatorQuery(s, src, q)
+	c, err := r.indicatorQuery(ctx, s, src, q)
 	if err != nil {
 		return page, err
 	}

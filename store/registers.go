@@ -27,17 +27,25 @@ const entryOrder = "at, case_number, seq"
 
 // registerRowsBefore is the query for a register's rows as of a moment: row_id, unit, at (of the last entry) and state.
 // units is a condition on «unit». Only the entries that the reader may read count.
-func registerRowsBefore(
-	reader record.RegisterReader, district, register string, moment int64, units db.Condition,
-) db.Condition {
+func (r *Reader) registerRowsBefore(
+	tx *gorm.DB, reader record.RegisterReader, district, register string, moment int64, units db.Condition,
+) (db.Condition, error) {
+	returned, err := r.returnedCasesBefore(tx, district, moment)
+	if err != nil {
+		return db.Condition{}, err
+	}
+
 	stated, chosen := readableEntries(reader, "s"), units.And(readableEntries(reader, "e"))
-	return db.Where(`SELECT row_id, unit, max(at) AS at, CASE WHEN `+isUnpaidRow+` THEN '已退票'
+	return db.Where(`SELECT row_id, unit, max(at) AS at,
+		CASE WHEN max(CASE WHEN e.case_number IN ? THEN 1 ELSE 0 END) = 1 THEN '`+returnedState+`'
 		ELSE COALESCE((SELECT s.state FROM register_entries s
 			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND `+stated.SQL()+`
 			ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') END AS state
 		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND `+chosen.SQL()+
 		` GROUP BY row_id, unit`,
-		slices.Concat([]any{moment}, stated.Args(), []any{district, register, moment}, chosen.Args())...)
+		slices.Concat(
+			[]any{db.Padded(returned), moment}, stated.Args(), []any{district, register, moment}, chosen.Args(),
+		)...), nil
 }
 
 // fromSubquery starts a query on the result of c, to be filtered and paged.
@@ -74,6 +82,16 @@ func (r *Reader) Registers(
 		rows[c.Register] = c.N
 	}
 
+	returned, err := r.returnedCasesBefore(r.db.Read(ctx), district, db.Never)
+	if err != nil {
+		return nil, err
+	}
+	var withReturns []string
+	err = entries().Where("case_number IN ?", db.Padded(returned)).Distinct().Pluck("register", &withReturns).Error
+	if err != nil {
+		return nil, fmt.Errorf("read the registers: %w", err)
+	}
+
 	var list []record.Register
 	for _, shape := range shapes {
 		heads, err := db.Decode[[]record.RegisterColumn](shape.Heads)
@@ -103,16 +121,26 @@ func (r *Reader) Registers(
 		}
 	}
 
+	for i, one := range list {
+		if slices.Contains(withReturns, one.Title) {
+			list[i].States = record.AppendOnce(one.States, returnedState)
+		}
+	}
 	return list, nil
 }
 
 // filterRegisterRows returns the query for the rows that match a filter, with the columns of registerRowsBefore.
-func filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
+func (r *Reader) filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) {
 	chosen := inSubtree("unit", f.Unit)
 	if f.ID != "" {
 		chosen = chosen.And(db.Where("row_id = ?", f.ID))
 	}
-	q := fromSubquery(tx, registerRowsBefore(f.Reader, f.District, f.Register, db.Never, chosen))
+	rows, err := r.registerRowsBefore(tx, f.Reader, f.District, f.Register, db.Never, chosen)
+	if err != nil {
+		return nil, err
+	}
+
+	q := fromSubquery(tx, rows)
 	if f.State != "" {
 		q = q.Where("state = ?", f.State)
 	}
@@ -128,7 +156,7 @@ func filterRegisterRows(tx *gorm.DB, f record.RegisterFilter) (*gorm.DB, error) 
 // row ids in one query, because paging would miss rows written meanwhile.
 func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]record.RegisterRow, error) {
 	tx := r.db.Read(ctx)
-	q, err := filterRegisterRows(tx, f)
+	q, err := r.filterRegisterRows(tx, f)
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +185,7 @@ func (r *Reader) RegisterRows(
 ) (record.Page[record.RegisterRow], error) {
 	var page record.Page[record.RegisterRow]
 	tx := r.db.Read(ctx)
-	q, err := filterRegisterRows(tx, f)
+	q, err := r.filterRegisterRows(tx, f)
 	if err != nil {
 		return page, err
 	}

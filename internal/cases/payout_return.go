@@ -190,7 +190,8 @@ func describeTransfer(c procedure.CorrectedFields) []procedure.ChangedValue {
 }
 
 // guardRepeat refuses a second transfer to an account that is being corrected, or that the payer alone has chosen. Any
-// other unapproved account is stored with a as a doubt, and reported to her superior.
+// other unapproved account, and a sum or an account that has been replaced since the transfer's day, is stored with a
+// as a doubt, and reported to her superior.
 func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, day calendar.Date, a *Prepared) error {
 	loaded, t := past.Loaded, due.task
 	stage, _ := loaded.proc.Stage(t.Stage)
@@ -211,7 +212,10 @@ func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, 
 			"收款人或账号由您修改，未经他人确认。请由本岗位的其他人员核对后付款，或通过「更正」修改并经确认。")
 	}
 
-	if a.Input.warnings = doubtsOfRepeat(payment); len(a.Input.warnings) == 0 {
+	payment.Open = loaded.stagesAwaitingAnswer()
+	today := money.NewPayment(loaded.proc, past.intake, past.stored, stage, t.Set, a.Command.Actor, nil)
+	a.Input.warnings = slices.Concat(doubtsOfRepeat(payment), payment.FindOutdated(today, t.ID))
+	if len(a.Input.warnings) == 0 {
 		return nil
 	}
 	superior, err := s.findSuperiorOfAnswer(ctx, loaded, t, a.Command.Actor)

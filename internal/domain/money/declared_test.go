@@ -70,6 +70,11 @@ func TestADeclaredPaymentIsJudgedAlikeUnderAnyTitles(t *testing.T) {
 		{beyond, "file sum=¥10; first; pay; pay2 b=¥1", CodeAboveApproval},
 		{firm, "file sum=¥10 firm=甲公司; first; pay actual=甲公司", ""},
 		{firm, "file sum=¥10 firm=甲公司; first; pay actual=丁商行", CodeNewPayee},
+		{firm, "file sum=¥10 firm=甲; first; work firm=乙; last; pay", ""},
+		{firm, "file sum=¥10 firm=甲 bank=1111; first; work firm=乙; last; pay", CodeNewPayee},
+		{firm, "file sum=¥10 firm=甲 bank=1111; first; work firm=乙; work bank=2222; last; pay", ""},
+		{firm, "file sum=¥10 firm=甲 bank=1111; first; work firm=乙; work firm=甲; last; pay", ""},
+		{firm, "file sum=¥10 firm=甲 bank=1111; first; correct firm=乙; pay", ""},
 		{firm, "file sum=¥10 bank=6222-0001; first; pay card=62220001", ""},
 		{firm, "file sum=¥10 bank=6222-0001; first; pay card=62220002", CodeNewPayee},
 	} {

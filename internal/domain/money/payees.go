@@ -25,12 +25,16 @@ type payee struct {
 	isName, isAccount bool
 }
 
+func (p Payment) payout() procedure.Payout {
+	if p.stage.Pays == nil {
+		return p.guessRecipients()
+	}
+	return *p.stage.Pays
+}
+
 // recipients returns the fields that say whom the payment pays.
 func (p Payment) recipients() []payee {
-	payout := p.stage.Pays
-	if payout == nil {
-		payout = new(p.guessRecipients())
-	}
+	payout := p.payout()
 	return slicex.Map(payout.Recipients(), func(field string) payee {
 		return payee{
 			field:     field,
@@ -114,6 +118,27 @@ func (p Payment) findSecondPayees() (found procedure.Findings) {
 		if other, differs := named.findContradicted(earlier); differs {
 			found.Doubt(CodeNewPayee, "", "「%s」与先前填写的「%s」不一致，未经他人批准",
 				TitleOf(p.proc, named.field), TitleOf(p.proc, other.field))
+		}
+	}
+	return found
+}
+
+// findAccountsOfFormerPayees returns a doubt for each payee that an answer has replaced since the account was set. It
+// ends when a payment is recorded and not returned, because the bank has then accepted the name with the account.
+func (p Payment) findAccountsOfFormerPayees() (found procedure.Findings) {
+	payout := p.payout()
+	if !slices.ContainsFunc(payout.Accounts, p.form.has) {
+		return nil
+	}
+	matchedAt := p.acceptedAt
+	for _, account := range payout.Accounts {
+		matchedAt = max(matchedAt, p.written[account])
+	}
+
+	for _, field := range payout.Payees {
+		former, isReplaced := slicex.Find(p.formerPayees[field], func(f formerPayee) bool { return f.until > matchedAt })
+		if isReplaced && identity.FoldName(former.text) != identity.FoldName(p.form.text(field)) {
+			found.Doubt(CodeNewPayee, "", "「%s」已更换而账号未变更，账号可能仍属于原收款人", TitleOf(p.proc, field))
 		}
 	}
 	return found

@@ -113,7 +113,24 @@ func (p Payment) Doubts() procedure.Findings {
 		found.Doubt(CodeOwnApproval, "", "%s，批准人与付款人为同一人",
 			p.describe(p.amountsToPay(), p.proc.Amounts...))
 	}
-	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees(), p.findSecondPayees(), p.findReportedPayees())
+	return slices.Concat(found, p.findHigherTiers(),
+		p.findNewPayees(), p.findSecondPayees(), p.findReportedPayees(), p.findAccountsOfFormerPayees())
+}
+
+// FindOutdated returns a doubt for the sum of a task and for each field about its recipient, if that has changed since
+// the day of a backdated payment.
+func (p Payment) FindOutdated(today Payment, task string) (found procedure.Findings) {
+	if p.SumPaidBy(task).Fen != today.SumPaidBy(task).Fen {
+		found.Doubt(CodeUnapproved, "", "金额在所填付款日期之后已有改动，本次按改动前的金额登记")
+	}
+
+	payout := p.payout()
+	for _, field := range append(payout.Recipients(), payout.Entered.Payee, payout.Entered.Account) {
+		if p.form.text(field) != today.form.text(field) {
+			found.Doubt(CodeNewPayee, "", "「%s」在所填付款日期之后已有改动，本次按改动前的内容登记", TitleOf(p.proc, field))
+		}
+	}
+	return found
 }
 
 // restsOnPayer reports whether an amount needs the payer's own approval, or he has set it and nobody has

@@ -30,6 +30,9 @@ type Trail struct {
 	advice    map[string]bool         // the tasks of added signers
 	linked    map[string]Approval     // by the key of a linked case, what its completion would approve
 
+	formerPayees map[string][]formerPayee // by field, oldest first
+	acceptedAt   int64                    // the event of the last transfer, or 0 if a bank has returned one since
+
 	focus focus
 	sets  map[string]procedure.Set // by task
 
@@ -63,6 +66,13 @@ func (a Approval) moment() procedure.Moment {
 type payeeChange struct {
 	by        procedure.Actor
 	approvers []procedure.Actor
+}
+
+// formerPayee is a value that the answer with the number until has replaced, after an approval. A correction leaves
+// none: it says that the value was wrong, and not that somebody else is paid.
+type formerPayee struct {
+	text  string
+	until int64
 }
 
 type values map[string]json.RawMessage
@@ -109,6 +119,7 @@ func readFocused(p procedure.Procedure, events []procedure.Event, on focus, only
 		firstWritten: map[string]int64{},
 		setters:      map[string]Approval{},
 		replaced:     map[string]*payeeChange{},
+		formerPayees: map[string][]formerPayee{},
 		advice:       map[string]bool{},
 		linked:       map[string]Approval{},
 	}
@@ -269,7 +280,7 @@ func (t *Trail) followPayment(answer Approval, stage procedure.Stage) {
 		t.Advance = &answer
 	}
 	t.instalments = append(t.instalments, t.instalmentsAt(stage, answer.Task)...)
-	t.paidAt = answer.Seq
+	t.paidAt, t.acceptedAt = answer.Seq, answer.Seq
 	clear(t.replaced)
 }
 
@@ -297,6 +308,7 @@ func (t *Trail) enterAnswer(e procedure.Event, stage procedure.Stage, form json.
 		}
 		if (isReplaced && len(t.Approvals) > 0) || isRedirected {
 			t.replaced[field] = &payeeChange{by: e.Actor}
+			t.formerPayees[field] = append(t.formerPayees[field], formerPayee{before.text(field), e.Seq})
 		}
 	}
 }
@@ -387,6 +399,14 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 // were approved before.
 func (t *Trail) followCorrection(e procedure.Event) {
 	made, _ := e.AsCorrected()
+	switch moved := made.Transfer; {
+	case moved == nil:
+	case moved.IsReturn:
+		t.acceptedAt = 0
+	case moved.Waiver != procedure.NotOwed:
+		t.acceptedAt = e.Seq
+	}
+
 	author := Author{By: e.Actor, At: e.At, HasCorrected: true}
 	if made.Proposal != 0 {
 		author.By = t.proposer

@@ -11,6 +11,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/internal/access"
 	"gongzhi/internal/cases"
+	"gongzhi/internal/domain/indicators"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
@@ -76,6 +77,16 @@ func requirePayments(t *testing.T, by *sim.Actor, c *sim.Case, want ...string) [
 
 func hasDutyToRepeat(by *sim.Actor) bool {
 	return by.Get("/duties").Must().Mentions("退票后重新付款")
+}
+
+// countRows returns how many rows of a register an indicator finds in a state, at the end of a day.
+func countRows(t *testing.T, c *sim.Case, register, state string, day calendar.Date) int {
+	source := indicators.Source{Way: indicators.States, Register: register, State: state}
+	period := indicators.Period{First: day.AddDays(1)}
+	question := indicators.Question{District: c.Case.District, Unit: c.Case.Unit, Period: period}
+	tally, err := c.W.Program.Store.IndicatorTally(t.Context(), access.Everything, source, question)
+	require.NoError(t, err)
+	return int(tally.Part)
 }
 
 func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
@@ -188,9 +199,14 @@ func TestAReturnInAnOpenCaseReachesTheResidentAndTheRegister(t *testing.T) {
 			return r.clerk.Get("/registers/rows?register=临时救助发放&state=已发放").Must().Mentions(r.Number)
 		}
 		require.True(t, listsAsPaid())
+		paidOn := w.Today()
+		w.Advance(w.Now().AddDate(0, 0, 1))
 		returnPayment(r.clerk, sim.PaymentsOf(r.Case, r.clerk)[2]).Must()
 		sim.ConfirmCorrection(r.Case)
 		require.False(t, listsAsPaid())
+		require.True(t, r.clerk.Get("/registers").Must().Mentions("已退票"))
+		require.Equal(t, 1, countRows(t, r.Case, "临时救助发放", "已发放", paidOn))
+		require.Zero(t, countRows(t, r.Case, "临时救助发放", "已发放", w.Today()))
 
 		letter := sim.Object{"code": code, "id": FollowCode(w.Stranger("resident"), code).Letters[0].ID}
 		require.True(t, w.Stranger("resident").Post("/public/cases/letter", letter).Must().Mentions("款项被银行退回"))
@@ -252,6 +268,7 @@ func TestATransferHasTheAccountAndTheSumOfItsDay(t *testing.T) {
 		payer.Post("/payments/"+due.ID+"/transfer", payments.Repeat{Day: day, Voucher: "记-2"}).Must()
 		paid := requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 400")[1]
 		sim.RequireWords(t, fmt.Sprint(paid.Notes), "改为 62220003", "300.00")
+		sim.RequireWords(t, sim.PaymentWarnings(c), "改动前的金额", "「收款账号」在所填付款日期之后已有改动")
 	})
 }
 
@@ -291,6 +308,52 @@ func TestNobodyAloneRedirectsAReturnedPayment(t *testing.T) {
 		sim.RequireWords(t, fmt.Sprint(sim.PaymentsOf(c, colleague)[1].Notes), "未经他人批准")
 		repeatPayment(colleague, due).Must()
 		sim.RequireWords(t, readPayoutList(t, payer, c).rows[c.Number]["备注"], "已付款项有疑点")
+	})
+}
+
+func TestAReturnOfOneMonthOfABenefit(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director := grantSubsistence(w, publishBound(w, "subsistence"))
+		payer := w.Actor(w.StreetOf(c.Case.Unit), procedure.StreetOffice)
+		lastRow := func() payments.Row {
+			rows := sim.PaymentsOf(c, payer)
+			return rows[len(rows)-1]
+		}
+		returnLast := func() {
+			returnPayment(payer, lastRow()).Must()
+			sim.ConfirmCorrection(c)
+		}
+		beginChange(c, director, "moved").Must()
+		reportAccount(c, director, "62220001").Must()
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
+
+		beginChange(c, director, "reported").Must()
+		sim.SendAnswer(c, "reported", "changed", sim.Reply{Opinion: "姓名有误"}).Must()
+		form := pickUpdated(c)
+		form["applicant"] = "丁本仁"
+		form["household"].([]any)[0].(map[string]any)["name"] = "丁本仁"
+		sim.SendAnswer(c, "readjust", "adjust", sim.Reply{Opinion: "姓名有误", Form: form}).Must()
+		sim.AgreeAt(c, "readjust_check")
+		for _, isDoubted := range []bool{true, false} {
+			w.Advance(w.Now().AddDate(0, 1, 1))
+			require.Equal(t, isDoubted, strings.Contains(sim.PayersFindings(c, "monthly_pay"), "原收款人"))
+			sim.SendAnswer(c, "monthly_pay", "paid", sim.Reply{By: payer}).Must()
+		}
+		returnLast()
+		require.Contains(t, fmt.Sprint(lastRow().Notes), "原收款人")
+
+		beginChange(c, director, "moved").Must()
+		reportAccount(c, director, "62220002").Must()
+		repeatPayment(payer, lastRow()).Must()
+		require.Contains(t, sim.PaymentWarnings(c), "已报告新的收款信息")
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
+
+		returnLast()
+		waivePayment(payer, lastRow(), procedure.NotOwed).Must()
+		sim.ConfirmCorrection(c)
+		beginChange(c, director, "died").Must()
+		sim.SendAnswer(c, "died", "died", sim.Reply{By: director, Opinion: "已去世"}).Must()
+		require.Equal(t, 1, countRows(t, c, "低保家庭", "已停发", w.Today()))
 	})
 }
 

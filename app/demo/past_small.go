@@ -28,6 +28,7 @@ func (a *agenda) planSmallPurchases() {
 		p.attachStep(buyerLogin, small.Payment.Name, procedure.Paid, map[string]any{
 			"paid_on": week(19),
 			"voucher": "零星-0012",
+			"invoice": "00731204",
 		}),
 	)
 

@@ -128,7 +128,7 @@ func (q *quarterRun) fieldsFor(m *matter, t record.Task) map[string]any {
 	case m.kind == small.Kind && t.Stage == small.Acceptance.Name:
 		return map[string]any{"accepted_on": q.today, "final": smallAmount}
 	case m.kind == small.Kind && t.Stage == small.Payment.Name:
-		return map[string]any{"paid_on": q.today, "voucher": t.Case}
+		return map[string]any{"paid_on": q.today, "voucher": t.Case, "invoice": t.Case}
 	case m.kind == purchase.Kind && t.Stage == purchase.Need.Name:
 		scoring := purchase.ScoringRules{
 			Weight:    20,

@@ -385,6 +385,7 @@ describe("小额采购", () => {
         .click();
       await page.getByText("应付示例-声远 3,000.00 元").first().waitFor();
       await page.locator("#f_voucher").fill("记-0031");
+      await page.locator("#f_invoice").fill("00731205");
       await page.locator(".answer", { hasText: "已支付，办结" }).click();
       await shot(page, "small-purchase-payment");
       await answer("已支付，办结");

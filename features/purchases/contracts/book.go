@@ -179,7 +179,12 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 
 	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil || e.WriteOff != nil
 	next, err = Fold(append(slices.Clone(b.Entries), e))
-	return next, err == nil, err
+	if err != nil {
+		return nil, false, err
+	}
+
+	next.Entries[e.Seq-1].Warnings = slices.Concat(e.Warnings, b.debtDoubts(e, next))
+	return next, true, nil
 }
 
 // setMarks sets the marks that tell a new entry from those which earlier releases stored with another meaning.

@@ -224,7 +224,7 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 
 	attempts{
 		"no voucher":                        {in: p.after(passed(t, 2)), entry: paid(t, 2, 1, " "), says: "凭证号"},
-		"a receipt with a payment's number": {in: debt, entry: returned(t, 1, "P0"), says: ""},
+		"a receipt with a payment's number": {in: debt, entry: returned(t, 1, "P0"), says: doubt + "减少"},
 		"a receipt after an even termination": {
 			in:    p.after(termination(t)),
 			entry: returned(t, 1, "T1"),

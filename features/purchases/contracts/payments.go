@@ -1,12 +1,14 @@
 package contracts
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/procedure/slicex"
+	"gongzhi/rules"
 )
 
 // This file derives a contract's rows in the list of payments.
@@ -27,16 +29,23 @@ func ParsePaymentID(id string) (contract string, seq int, isOfContract bool) {
 }
 
 // ListPayments returns the rows of the contract id: what was paid, what the bank has returned, and what is payable.
-// What the provider has paid back is a paid row with a negative sum. A reversed entry gives no row. The rows are
-// those of a reader who may pay.
+// What the provider has paid back is a paid row with a negative sum. A reversed entry gives no row, but a reversed
+// payment is noted on the next row of its milestone. The rows are those of a reader who may pay.
 func (b *Book) ListPayments(id string) (rows []payments.Row) {
 	blank := payments.Row{Case: b.Case, Contract: id, Title: b.Title, Unit: b.Unit, Payee: b.Provider.Label()}
+	reversals := map[string][]string{} // the notes that no row has yet, by Obligation.Of
 	for _, e := range b.Entries {
+		subject := b.Subject(e)
+		milestone := strconv.Itoa(subject.milestoneNumber())
 		row := blank
 		row.ID, row.State = PaymentID(id, e.Seq), payments.Paid
 		switch {
 		case b.Undone(e.Seq) && !b.IsReturned(e.Seq):
+		case e.Undo != nil && subject.Payment != nil:
+			reversals[milestone] = append(reversals[milestone], subject.Payment.describeAsReversed())
 		case e.Payment != nil:
+			row.Notes = reversals[milestone]
+			delete(reversals, milestone)
 			rows = append(rows, b.completePaidRow(row, e))
 		case e.Return != nil:
 			row.Purpose, row.Fen = b.EntryTitle(e), -e.Return.Fen
@@ -52,13 +61,17 @@ func (b *Book) ListPayments(id string) (rows []payments.Row) {
 		row := blank
 		row.ID, row.State = paymentIDPrefix+id+".due"+o.Of, payments.Due
 		row.Purpose, row.Fen = o.Milestone, o.Fen
-		row.Day = o.Day
+		row.Day, row.Notes = o.Day, reversals[o.Of]
 		if o.Review != 0 {
-			row.Notes = []string{"复核同意后方可支付"}
+			row.Notes = append(row.Notes, "复核同意后方可支付")
 		}
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+func (p Payment) describeAsReversed() string {
+	return fmt.Sprintf("%s支付的 %s 元（凭证 %s）已冲销", p.Day.Long(), rules.Yuan(p.Fen), p.Voucher)
 }
 
 // ListPaid returns the rows of the payments and repayments that stand, without the id of the contract.

@@ -235,7 +235,7 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 		"payment, repayment":             {in: debt.after(back), entry: undo(4), says: rests},
 		"two repayments":                 {in: debt.after(back, returned(t, 1, "T2")), entry: undo(6), says: ""},
 		"acceptance, write-off":          {in: debt.after(off), entry: undo(5), says: rests},
-		"acceptance, rejected write-off": {in: debt.after(off, review(6, false)), entry: undo(5), says: ""},
+		"acceptance, rejected write-off": {in: debt.after(off, review(6, false)), entry: undo(5), says: doubt + "减少"},
 		"a rejected write-off":           {in: debt.after(off, review(6, false)), entry: undo(6), says: "无法冲销"},
 		"reduction, repayment": {
 			in:    advanced(t).after(cutBy(t, Cut{2, 1, 255_000_00}, Cut{3, 1, 100_000_00}), back),

@@ -38,6 +38,7 @@ const (
 	CodeAlreadyPaid = "contract.already_paid" // a finding: money was entered as already paid, or that was reversed
 	CodeBankReturn  = "contract.bank_return"  // a finding: the bank is reported to have sent a payment back
 	CodeReversed    = "contract.reversed"     // a finding: the entry of money that went out was reversed
+	CodeDebtLowered = "contract.debt_lowered" // a finding: the provider has less to pay back after the entry
 )
 
 // Terms is what buyer and provider have agreed.

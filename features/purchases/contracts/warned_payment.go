@@ -16,13 +16,14 @@ import (
 
 // isListedByItself reports whether an entry is listed even if it pays nothing out.
 func (e Entry) isListedByItself() bool {
-	return e.Backfilled || e.BankReturn != nil || e.Undo != nil || DescribeIrregular(e.Warnings) != ""
+	lowersDebt := slices.ContainsFunc(e.Warnings, func(f procedure.Finding) bool { return f.Code == CodeDebtLowered })
+	return lowersDebt || e.Backfilled || e.BankReturn != nil || e.Undo != nil || DescribeIrregular(e.Warnings) != ""
 }
 
 // WarnedPayment returns an entry of the contract id for the list of warned payments, or nil. An entry is listed if it
-// pays money out or reverses and has raised a doubt, is irregular or backfilled, or is a return of the bank. For a
-// payment, the doubts about the acceptances of its milestone and about a settlement count too, unless they are listed
-// already.
+// pays money out or reverses and has raised a doubt, is irregular or backfilled, lowers the provider's debt, or is a
+// return of the bank. For a payment, the doubts about the acceptances of its milestone and about a settlement count
+// too, unless they are listed already.
 func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 	doubts, what := e.Warnings, b.EntryTitle(e)
 	switch {
@@ -70,6 +71,16 @@ func (b *Book) reversalDoubts(e Entry) (found procedure.Findings) {
 	case former.Refund != nil:
 		found.Doubt(CodeReversed, "", "第 %d 笔退还%s %s 元被冲销，请向财务核实是否确未退还",
 			former.Seq, former.Refund.Kind.Title(), rules.Yuan(b.sumRefunded(*former.Refund)))
+	}
+	return found
+}
+
+// debtDoubts warns if the provider has less to pay back in next, the book with the entry e, and no second person has
+// decided that. A repayment does this, and so can the reversal of a termination or a settlement.
+func (b *Book) debtDoubts(e Entry, next *Book) (found procedure.Findings) {
+	if b.sumExcess() > next.sumExcess() && e.Review == nil && e.By != procedure.SystemEngine {
+		found.Doubt(CodeDebtLowered, "", "应退回的%s减少 %s 元，请核对银行到账记录或减少的依据",
+			b.surplusName(), rules.Yuan(b.sumExcess()-next.sumExcess()))
 	}
 	return found
 }

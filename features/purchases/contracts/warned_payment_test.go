@@ -134,3 +134,39 @@ func TestAReversalOfMoneyThatWentOutIsListed(t *testing.T) {
 		})
 	}
 }
+
+func TestAnEntryThatLowersTheProvidersDebtIsListed(t *testing.T) {
+	t.Parallel()
+	debt := overpaid(t)
+	termination := debt.last().Seq
+	passedOn := debt.after(writtenOff(t, 100_000_00), review(termination+1, true))
+	for name, c := range map[string]struct {
+		in   *play
+		says string
+	}{
+		"a repayment":            {debt.after(returned(t, 60_000_00, "T1")), "减少 60,000.00 元"},
+		"after a write-off":      {passedOn.after(returned(t, 1_00, "T1")), "减少 1.00 元"},
+		"a reversed termination": {debt.after(undo(termination)), "减少 100,000.00 元"},
+		"a confirmed correction": {debt.after(enteredBy(procedure.SystemEngine, undo(termination))), ""},
+		"a reviewed write-off":   {passedOn, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			listed := c.in.book.WarnedPayment("c1", c.in.last())
+			require.Equal(t, c.says != "", listed != nil)
+			if listed != nil {
+				require.Contains(t, listed.Reason, c.says)
+			}
+		})
+	}
+}
+
+func TestAReversedPaymentIsNotedOnTheRowThatReplacesIt(t *testing.T) {
+	t.Parallel()
+	reversed := paidInFull(t).after(undo(3))
+	note := []string{reversed.book.Entries[2].Payment.Day.Long() + "支付的 456,000.00 元（凭证 P1）已冲销"}
+	require.Equal(t, note, reversed.book.ListPayments("c1")[0].Notes, "the due row")
+
+	rows := reversed.after(paid(t, 1, 1_00, "P2")).book.ListPayments("c1")
+	require.Equal(t, note, rows[0].Notes)
+	require.Empty(t, rows[1].Notes, "the rest that is due")
+}

@@ -32,6 +32,7 @@ type contractRow struct {
 	Head    string // the chain of the last entry
 	// RowsUntil is the last day of its rows in the list of payments, or noLastDay.
 	RowsUntil string
+	RowsHead  string // the Head for which RowsUntil was computed
 }
 
 // noLastDay sorts after every day.
@@ -44,7 +45,7 @@ func (r contractRow) name() string { return "合同 " + r.Number }
 
 // sumUp sets what lists read of the row's book.
 func (r *contractRow) sumUp(b *contracts.Book) (err error) {
-	r.RowsUntil = noLastDay
+	r.RowsUntil, r.RowsHead = noLastDay, r.Head
 	if day, isKnown := b.LastDayOfRows(); isKnown {
 		r.RowsUntil = day.String()
 	}
@@ -104,7 +105,7 @@ func (r *Reader) UnfinishedContracts(ctx context.Context, number string) ([]cont
 
 // ContractsWithPayments returns the contracts of the filter's units that may have rows from its first day on.
 func (r *Reader) ContractsWithPayments(ctx context.Context, f payments.Filter) ([]contracts.Summary, error) {
-	q := r.db.Read(ctx).Where("rows_until >= ?", f.From.String())
+	q := r.db.Read(ctx).Where(`(rows_until >= ? OR `+formerRowsUntil+`)`, f.From.String())
 	if len(f.Units) > 0 {
 		q = q.Where("unit IN ?", f.Units)
 	}
@@ -294,11 +295,11 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 	if b.Void {
 		row.Number = "void " + row.ID // the number may be used again
 	}
+	row.Head = chainHash(head, body)
 	if err := row.sumUp(b); err != nil {
 		return err
 	}
 
-	row.Head = chainHash(head, body)
 	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
 		return fmt.Errorf("write into a contract: %w", err)
 	}

@@ -14,25 +14,26 @@ import (
 // formerSummary is the condition of the index contracts_without_lateness, word for word.
 const formerSummary = `summary NOT LIKE ` + summaryWithLateness
 
-// formerRowsUntil is true of a finished contract whose last entry an earlier release has written.
-const formerRowsUntil = `rows_until = '` + noLastDay + `' AND summary NOT LIKE ` + summaryUnfinished
+// formerRowsUntil is true of a contract whose last entry an earlier release has written, so that its rows_until is
+// not known. It is the condition of the index contracts_without_rows_until, word for word.
+const formerRowsUntil = `rows_head <> head`
 
 // UpgradeContracts recomputes the contract summaries that an earlier release has written, which lack the data about
 // missed and postponed deadlines, or the last day of the payments. It leaves the summary of a contract with damaged
 // entries alone. It is safe to repeat, and to run from several processes at once.
 func (w *Writer) UpgradeContracts(ctx context.Context, log *slog.Logger) error {
 	const batch = 64
-	var ids, finished []string
+	var ids, undated []string
 	err := w.db.Read(ctx).Model(&contractRow{}).Where(formerSummary).Order("id").Pluck("id", &ids).Error
 	if err != nil {
 		return fmt.Errorf("look for contracts of earlier releases: %w", err)
 	}
-	err = w.db.Read(ctx).Model(&contractRow{}).Where(formerRowsUntil).Pluck("id", &finished).Error
+	err = w.db.Read(ctx).Model(&contractRow{}).Where(formerRowsUntil).Pluck("id", &undated).Error
 	if err != nil {
-		return fmt.Errorf("look for finished contracts of earlier releases: %w", err)
+		return fmt.Errorf("look for contracts without a last day: %w", err)
 	}
 
-	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, finished...))))
+	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, undated...))))
 	for part := range slices.Chunk(ids, batch) {
 		err := w.db.Transaction(ctx, func(tx *gorm.DB) error { return renewSummaries(ctx, tx, log, part) })
 		if err != nil {

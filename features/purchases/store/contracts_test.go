@@ -114,9 +114,12 @@ func testContracts(t *testing.T, bundle bundle) {
 	require.NoError(t, write("c5", "k2", contracts.Entry{Void: &contracts.Void{Why: "重复登记"}}))
 	require.NoError(t, write("c6", "k1", contracts.Entry{Agreed: &later}), "its number may be used again")
 
-	storetest.Exec(t, bundle.Bundle, `UPDATE contracts SET rows_until = '9999-12-31'`)
-	require.NoError(t, bundle.UpgradeContracts(ctx, slog.New(slog.DiscardHandler)))
+	storetest.Exec(t, bundle.Bundle, `UPDATE contracts SET rows_until = '2020-01-01', rows_head = 'an earlier one'`)
 	paying, err := bundle.ContractsWithPayments(ctx, payments.Filter{From: today})
+	require.NoError(t, err)
+	require.Len(t, paying, 3, "an earlier release has written to each since its last day was computed")
+	require.NoError(t, bundle.UpgradeContracts(ctx, slog.New(slog.DiscardHandler)))
+	paying, err = bundle.ContractsWithPayments(ctx, payments.Filter{From: today})
 	require.NoError(t, err)
 	require.Len(t, paying, 2, "the void contract of an earlier release has got the last day of its rows")
 

@@ -34,6 +34,7 @@ type Context struct {
 	SignableFrom calendar.Date         // the day on which the last approval and its display were complete
 	ApprovedOn   calendar.Date         // the day of the last approval, also of an overrun
 	VoucherIn    string                // the case or the contract that has the form's voucher already; empty: none
+	IsBuyer      bool                  // who enters the form has filed or accepted the purchase
 
 	Book *purchasing.ContractBook // the contract at the stage Performance; nil: no contract is registered
 }

@@ -219,12 +219,41 @@ func (ch *checker) paymentDefaults() map[string]any {
 
 // shortenAccount keeps only the last four digits of the payee's account, because everybody who sees the
 // case reads its form.
-func (ch *checker) shortenAccount() {
+func shortenAccount(account string) string {
 	const kept = 4
-	digits := slices.DeleteFunc([]rune(ch.form.Account), func(r rune) bool { return !unicode.IsDigit(r) })
+	digits := slices.DeleteFunc([]rune(account), func(r rune) bool { return !unicode.IsDigit(r) })
 	if len(digits) > kept {
-		ch.derived["account"] = string(digits[len(digits)-kept:])
+		return string(digits[len(digits)-kept:])
 	}
+	return account
+}
+
+// doubtPaymentByBuyer doubts a payment by somebody who has filed or accepted the purchase, if it names no invoice, or
+// not the account to which the supplier was last paid.
+func (ch *checker) doubtPaymentByBuyer() {
+	if !ch.IsBuyer {
+		return
+	}
+
+	f := ch.form
+	if strings.TrimSpace(f.Invoice) == "" {
+		ch.Doubt("small.own_payment", "invoice", "付款人同时是申请人或验收人，且未填写发票号码")
+	}
+	if last := ch.findLastAccount(); last != "" && !identity.SameReference(last, shortenAccount(f.Account)) {
+		ch.Doubt("small.own_payment", "account", "付款人同时是申请人或验收人，且收款账号未填写或与该供应商上一次的不同")
+	}
+}
+
+// findLastAccount returns the account of the latest small purchase from the supplier that names one, or "".
+func (ch *checker) findLastAccount() string {
+	var last purchasing.SmallCase
+	for _, c := range ch.Others {
+		isNamed := strings.TrimSpace(c.Account) != "" && identity.SameName(c.Supplier, ch.form.Supplier)
+		if isNamed && !c.PaidOn.Before(last.PaidOn) {
+			last = c
+		}
+	}
+	return shortenAccount(last.Account)
 }
 
 // checkOrderOfPayment finds it irregular that the money was paid before its approval, or before the acceptance.
@@ -258,6 +287,9 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 	ch.Findings = append(ch.Findings,
 		purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
 	ch.doubtEarlyPayment()
-	ch.shortenAccount()
+	ch.doubtPaymentByBuyer()
+	if short := shortenAccount(f.Account); short != f.Account {
+		ch.derived["account"] = short
+	}
 	ch.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 )
 
@@ -95,6 +96,33 @@ func TestAPaymentHasItsDayAndAnUnusedVoucher(t *testing.T) {
 		when("no number", func(r *trial) { r.Voucher = "转账" }, "block small.voucher voucher"),
 		when("a used voucher", func(r *trial) { r.c.VoucherIn = "办件 XE-1" },
 			"block small.voucher_twice voucher: 办件 XE-1"),
+	)
+}
+
+func TestABuyerWhoPaysNeedsAnInvoiceAndTheKnownAccount(t *testing.T) {
+	t.Parallel()
+	const doubt = "doubt small.own_payment "
+	checkRows(t, Payment.Name, func(r *trial) {
+		r.AcceptedOn, r.PaidOn = r.From, r.From
+		r.Voucher, r.Invoice = "0012", "F-1"
+		r.Payee, r.Account = r.Supplier, "6222 0000 1234"
+		r.c.IsBuyer = true
+		r.c.Others = purchasing.SmallCases{
+			{SmallForm: Form{Supplier: r.Supplier, PaidOn: october(2), Account: "1234"}},
+			{SmallForm: Form{Supplier: r.Supplier, PaidOn: october(1), Account: "5678"}},
+			{SmallForm: Form{Supplier: r.Supplier, PaidOn: october(3)}},
+			{SmallForm: Form{Supplier: "另一家商行", PaidOn: october(3), Account: "9999"}},
+		}
+	},
+		when("both", unchanged),
+		when("no invoice", func(r *trial) { r.Invoice = " " }, doubt+"invoice"),
+		when("another account", func(r *trial) { r.Account = "9999" }, doubt+"account"),
+		when("no account", func(r *trial) { r.Account = "" }, doubt+"account"),
+		when("a new supplier", func(r *trial) { r.c.Others = nil }),
+		when("a cashier", func(r *trial) {
+			r.c.IsBuyer = false
+			r.Invoice, r.Account = "", "9999"
+		}),
 	)
 }
 

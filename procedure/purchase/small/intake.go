@@ -93,7 +93,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 		return c, err
 	}
 	c.Stored, c.SignableFrom = r.Form, r.State.SignableFrom
-	c.ApprovedOn = r.State.ApprovedOn
+	c.ApprovedOn, c.IsBuyer = r.State.ApprovedOn, r.State.isBuyer(who.Actor)
 	if who.Stage == Performance.Name {
 		c.Book, err = i.ContractBook(ctx, who.Case)
 	}

@@ -52,7 +52,11 @@ func (s ScriptedSmall) Accept(c *sim.Case, yuan int64) *sim.Response {
 }
 
 func (s ScriptedSmall) Pay(c *sim.Case, voucher string) *sim.Response {
-	return s.Answer(c, "payment", "paid", sim.Object{"paid_on": s.W.Today().String(), "voucher": voucher})
+	return s.Answer(c, "payment", "paid", sim.Object{
+		"paid_on": s.W.Today().String(),
+		"voucher": voucher,
+		"invoice": "F-" + c.Number,
+	})
 }
 
 func OtherQuotes(yuan ...int64) (quotes []sim.Object) {

@@ -56,6 +56,7 @@ func TestAPaymentToAnotherPayeeIsListed(t *testing.T) {
 			"payee":   "示例-周六",
 		}).Must()
 		requireListed(s, t, c, head, "收款单位为示例-周六")
+		require.Contains(t, sim.PaymentWarnings(c), "付款人同时是申请人或验收人，且未填写发票号码")
 	})
 }
 

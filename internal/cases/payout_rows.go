@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/domain/money"
@@ -32,6 +33,10 @@ type payout struct {
 	files    []string // of the voucher
 	withheld []string // see isAttachmentHidden
 	hidden   []string
+
+	// Of a row that is due since a return, what speaks against paying it from a list, in Chinese: the case has stopped,
+	// or the recipient is the one for whom the bank has returned the money.
+	stopped, unchanged string
 }
 
 // hasSum reports whether money moves. It does not if the amount is zero, or is due and not entered yet.
@@ -61,10 +66,15 @@ func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout
 			}
 		}
 
-		for _, tr := range transfers {
+		for i, tr := range transfers {
 			var isPrivate bool
 			today.reading = reading{private: r.noted.private, note: func() { isPrivate = true }}
-			rows := slicex.Filter(r.describe(tr, today), func(p payout) bool { return r.filter.Chooses(p.Row) })
+			rows := r.describe(tr, today)
+			if i > 0 && tr.state == payments.Due { // a task that pays several units has one transfer
+				r.addObstaclesToRepeat(&rows[0], transfers[i-1], tr, today)
+			}
+
+			rows = slicex.Filter(rows, func(p payout) bool { return r.filter.Chooses(p.Row) })
 			if isPrivate && len(rows) > 0 {
 				r.noted.note()
 			}
@@ -104,6 +114,9 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 	if tr.nth > 1 {
 		p.Notes = append(p.Notes, "退票后重新发放")
 	}
+	if tr.state == payments.Returned {
+		p.Notes = append(p.Notes, r.describeReturn(tr, p.Row)...)
+	}
 	if tr.isWaived {
 		p.Notes = append(p.Notes, "经确认不再发放")
 	}
@@ -112,6 +125,62 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 	}
 	r.addActions(&p)
 	return []payout{p}
+}
+
+// describeReturn returns a note with the bank's reason for a return, if the user may read the account of a row. The
+// reason may quote the account.
+func (r payoutReader) describeReturn(returned transfer, row payments.Row) []string {
+	why := r.eventWithoutWithheld(returned.returnReport).Note
+	if why == "" || strings.Contains(row.Account, hiddenPayoutCell) {
+		return nil
+	}
+	return []string{"退票原因：" + strings.TrimRight(why, "。")}
+}
+
+// addObstaclesToRepeat notes on the row of a due transfer what speaks against repeating the returned one.
+func (r payoutReader) addObstaclesToRepeat(p *payout, returned, due transfer, today payoutForm) {
+	if r.hasStoppedPaying(due.dueSince) {
+		result := cmp.Or(r.Case.Result, r.proc.StateName(r.Case.State))
+		p.stopped = "办件已结束（" + strings.TrimRight(result, "。") + "）"
+		p.Notes = append(p.Notes, p.stopped)
+	}
+
+	// The recipients are compared in full and not shown, so that the result is the same for every reader.
+	today.Hidden, today.reading = nil, reading{note: func() {}}
+	stage, _ := r.proc.Stage(due.task.Stage)
+	was := r.formAt(returned, returned.inForce, today).describeRecipient(r.recipientFields(stage), r.Case)
+	is := r.formAt(due, due.inForce, today).describeRecipient(r.recipientFields(stage), r.Case)
+	if was.Payee == is.Payee && was.Bank == is.Bank && was.Account == is.Account {
+		notes := append(r.describeReturn(returned, p.Row), "退票后收款人、开户银行和账号均未变更")
+		p.unchanged = strings.Join(notes, "；")
+		p.Notes = append(p.Notes, notes...)
+	}
+}
+
+// hasStoppedPaying reports whether the end of the case puts in doubt a payment whose return was confirmed at a time. It
+// does if the case had periodic payments, or has ended since then other than by completing its ordinary steps.
+func (loaded Loaded) hasStoppedPaying(returned time.Time) bool {
+	c := loaded.Case
+	paysPeriodically := slices.ContainsFunc(loaded.proc.Stages, func(stage procedure.Stage) bool {
+		return stage.CanPay() && slices.Contains(loaded.proc.PeriodicStages, stage.Name)
+	})
+	switch {
+	case c.ClosedAt == nil:
+		return false
+	case paysPeriodically:
+		return true
+	case c.ClosedAt.Before(returned):
+		return false
+	}
+
+	var last record.Task
+	for _, t := range loaded.Tasks {
+		if t.State == record.TaskDone && t.Stage != procedure.ConfirmationStage && t.Seq > last.Seq {
+			last = t
+		}
+	}
+	stage, _ := loaded.proc.Stage(last.Stage)
+	return c.State != procedure.Completed || stage.Amends != nil
 }
 
 // formAt returns the form of a transfer after the event with an index. What the payer has typed with her answer has

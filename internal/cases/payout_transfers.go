@@ -27,6 +27,7 @@ type transfer struct {
 	// that were paid. The events from until on follow the transfer's return.
 	made, inForce, until int
 	proof                procedure.Event // that has recorded it
+	returnReport         procedure.Event // that has proposed its return, with the bank's reason
 
 	// Of a transfer that repeats a returned one: the day of that return, and the time of its confirmation.
 	dueOn    calendar.Date
@@ -130,6 +131,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 		case later == nil || later.Task != t.ID:
 		case later.IsReturn:
 			last.noteReturned(events[:i], later.Day)
+			last.returnReport, _ = slicex.Find(events, func(o procedure.Event) bool { return o.Seq == made.Proposal })
 			next := due
 			next.nth = len(all) + 1
 			next.dueOn, next.dueSince = later.Day, e.At

@@ -63,11 +63,13 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []pay
 
 	warned, err := s.Lists.WarnedPaymentsOf(ctx, []string{loaded.Case.Number})
 	return slicex.FilterMap(all, func(p payout) (payout, bool) {
-		if ended := loaded.describeEarlyEnd(); ended != "" {
+		if ended := loaded.describeEarlyEnd(); ended != "" && p.stopped == "" {
 			p.Notes = append(p.Notes, ended)
 		}
 		for _, payment := range warned[loaded.Case.Number] {
-			p.Notes = record.AppendOnce(p.Notes, "已付款项有疑点："+payment.Reason)
+			if p.State == payments.Paid {
+				p.Notes = record.AppendOnce(p.Notes, "已付款项有疑点："+payment.Reason)
+			}
 		}
 		return p, p.hasSum() || p.State == payments.Due
 	}), err
@@ -87,6 +89,9 @@ func (loaded Loaded) explainNoPayment() string {
 func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout) (string, error) {
 	if p.State != payments.Due {
 		return "", nil
+	}
+	if p.stopped != "" {
+		return p.stopped + "。退回的款项仍应发放的，请单独付款后在办件页「登记重新付款」；不应发放的，请登记「不再发放」", nil
 	}
 
 	t := p.task
@@ -108,13 +113,17 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	case !p.hasSum():
 		whyNot = "没有应发金额，或金额尚未填写"
 	case p.Account == emptyPayoutCell:
-		whyNot = "未填写收款账号。请" + loaded.explainAccountEntry(stage) + "；以现金等方式发放的，请单独办理"
+		whyNot = "未填写收款账号。请" + loaded.explainAccountEntry(t) + "；以现金等方式发放的，请单独办理"
+	case p.unchanged != "":
+		whyNot = p.unchanged + "。请" + loaded.explainAccountEntry(t) + "正确的收款信息；" +
+			"核实无误的，请单独付款后在办件页「登记重新付款」"
 	}
 	return whyNot, err
 }
 
-// explainAccountEntry says in Chinese where the account of a paying stage is entered.
-func (loaded Loaded) explainAccountEntry(paying procedure.Stage) string {
+// explainAccountEntry says in Chinese where the account of a paying task is entered.
+func (loaded Loaded) explainAccountEntry(t record.Task) string {
+	paying, _ := loaded.proc.Stage(t.Stage)
 	accounts := loaded.recipientFields(paying).Accounts
 	sources := slices.Clone(accounts)
 	for _, stage := range loaded.proc.Stages {
@@ -128,7 +137,7 @@ func (loaded Loaded) explainAccountEntry(paying procedure.Stage) string {
 
 	change, hasChange := slicex.Find(loaded.proc.Amendments(), entersAccount)
 	switch {
-	case entersAccount(paying):
+	case entersAccount(paying) && t.Unfinished():
 		return "在办理「" + paying.Title + "」时填写"
 	case hasChange && loaded.Case.State == procedure.Executing:
 		return "在办件页通过「" + change.Title + "」补报"

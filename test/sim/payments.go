@@ -24,7 +24,8 @@ import (
 // Payment is a row of the list of payments.
 type Payment struct {
 	ID, Case, Contract, State string
-	Account                   string
+	Payee, Bank, Account      string
+	Notes                     []string
 	Day                       calendar.Date
 	Fen                       int64
 }
@@ -274,9 +275,12 @@ func (c *Case) checkPayments(by *Actor, tally []Payment) {
 		c.W.CheckYearlyTables("payments.yearly", paid, "办件编号", c.Number)
 	}
 
-	lacksAccount := func(p Payment) bool { return p.State == "due" && p.Account == "（未填写）" }
+	due := slicex.First(rows, func(p Payment) bool { return p.State == "due" })
+	returned := slicex.First(rows, func(p Payment) bool { return p.State == "returned" })
+	isUnchanged := due.Payee == returned.Payee && due.Bank == returned.Bank && due.Account == returned.Account
+	hasStopped := slices.ContainsFunc(due.Notes, func(note string) bool { return strings.HasPrefix(note, "办件已结束") })
 	for i, export := range exports {
-		if i > 0 && slices.ContainsFunc(rows, lacksAccount) { // no bank could pay it
+		if i > 0 && (due.Account == "（未填写）" || isUnchanged || hasStopped) { // it is not for the bank
 			delete(want, "due")
 		}
 

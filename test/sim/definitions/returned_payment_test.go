@@ -122,6 +122,9 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		require.True(t, hasDutyToRepeat(payer))
 		require.Contains(t, c.Case.NotedResult(), "银行退回")
 		require.Equal(t, []string{"", ""}, readPaidCells(t, payer, c.Case.Kind, c))
+		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "账号不存在", "「更正」", "单独付款")
+		require.Contains(t, due.Notes, "退票原因：账号不存在")
+		require.NotContains(t, fmt.Sprint(sim.PaymentsOf(c, head)), "账号不存在")
 
 		sim.Correct(c, director, sim.Object{"account": "62220002"}).Must()
 		require.True(t, repeatPayment(payer, due).Says("correction.holds"))
@@ -131,6 +134,7 @@ func TestAReturnedPaymentIsDueUntilItIsMadeAgain(t *testing.T) {
 		list := readPayoutList(t, payer, c)
 		require.Equal(t, map[string]string{"待发放": "500", "已退票": "500"}, list.totals)
 		require.Equal(t, "62220002", list.rows[c.Number]["账号"])
+		require.Empty(t, readPayoutList(t, head, c).leftOut, "a hidden account has changed too")
 
 		repeatPayment(payer, due).Must()
 		require.True(t, repeatPayment(payer, due).Says("payment.changed"))
@@ -348,11 +352,20 @@ func TestAReturnOfOneMonthOfABenefit(t *testing.T) {
 		require.Contains(t, sim.PaymentWarnings(c), "已报告新的收款信息")
 		sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
 
+		w.Advance(w.Now().AddDate(0, 1, 1))
+		next := readPayoutList(t, payer, c).rows[c.Number]
+		require.Equal(t, "待发放", next["状态"])
+		require.NotContains(t, next["备注"], "已付款项有疑点")
+		sim.SendAnswer(c, "monthly_pay", "paid", sim.Reply{By: payer}).Must()
+
 		returnLast()
-		waivePayment(payer, lastRow(), procedure.NotOwed).Must()
-		sim.ConfirmCorrection(c)
+		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "账号不存在", "「变更账号」")
 		beginChange(c, director, "died").Must()
 		sim.SendAnswer(c, "died", "died", sim.Reply{By: director, Opinion: "已去世"}).Must()
+		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "低保金停发", "单独付款", "「不再发放」")
+		require.Contains(t, fmt.Sprint(lastRow().Notes), "低保金停发")
+		waivePayment(payer, lastRow(), procedure.NotOwed).Must()
+		sim.ConfirmCorrection(c)
 		require.Equal(t, 1, countRows(t, c, "低保家庭", "已停发", w.Today()))
 	})
 }

@@ -44,6 +44,7 @@ var narrowed = []string{
 	"flow.Who.Leader",
 	"procedure.Seat.Leader",
 	"flow.Answer.Means",
+	"flow.Issue.Means",
 	"flow.Wording.Means", // only the checker uses mayGrant
 }
 

@@ -21,7 +21,8 @@ export function PaymentTable({ rows }: { rows: PaymentRow[] }) {
   const [chosen, choose] = useState<{ row: PaymentRow; movement: Movement }>();
   const hasActions = rows.some((row) => row.may_return || row.may_repeat);
   return (
-    <div className="table-scroll">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a table that is wider than the screen must scroll by keyboard
+    <div className="table-scroll" tabIndex={0}>
       <PlainTable caption="付款" titles={["用途", "收款人", "金额（元）", "状态", "凭证和备注", hasActions && "操作"]}>
         {rows.map((row) => (
           <tr key={row.id}>

@@ -41,7 +41,11 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
   const stayOpen = () => set({ step: "procedures" });
   const finish = () => {
     stayOpen();
-    appoint.mutate(appointments, { onSuccess: () => change.mutate({ in_use: inUse }, { onSuccess: onNext }) });
+    // The callbacks of mutate would be dropped if the step closed before the address has changed.
+    appoint
+      .mutateAsync(appointments)
+      .then(() => change.mutateAsync({ in_use: inUse }))
+      .then(onNext, () => {}); // the error is shown below
   };
   const error = appoint.error ?? change.error;
   return (

@@ -883,7 +883,7 @@ func samples(world *servertest.World) map[string]sample {
 			path:    "/payments/case-" + payingTask + ".2/transfer",
 			by:      "member",
 			prepare: paysInVain,
-			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","voucher":"记-2"}`,
+			body:    `{"day":"` + calendar.DateOf(servertest.Monday).String() + `","voucher":"记-2","files":["slip"]}`,
 		},
 		"waivePayment": {
 			path:    "/payments/case-" + payingTask + ".2/waiver",

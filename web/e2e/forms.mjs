@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { choose, enter } from "./browser.mjs";
 import { pressMore } from "./case.mjs";
+import { soon } from "./play.mjs";
 
 const paper = { name: "材料.txt", mimeType: "text/plain", buffer: Buffer.from("示例") };
 
@@ -104,12 +105,25 @@ export async function begin(page, login, number, title) {
   await page.locator(".ant-drawer-open form.act").waitFor();
 }
 
+/** Repeats an action until an element has a state, and reports whether it came to that. */
+function repeatUntil(element, state, action) {
+  const attempt = async () => {
+    await action();
+    return element.waitFor({ state, timeout: 8000 }).then(
+      () => true,
+      () => false,
+    );
+  };
+  return soon(attempt, 45_000);
+}
+
 /** Gives an answer to a task, with `fields` filled in and nothing else that the answer does not need. */
 export async function answer(page, login, task, { label, needs }, { fields, values, now }) {
-  await enter(page, login, `/cases/${task.case}?act=${task.id}`);
   const form = page.locator(".ant-drawer-open form.act");
   const radio = form.locator("label.answer", { has: page.getByText(label, { exact: true }) });
-  await form.locator("#answers").waitFor();
+  // The drawer of the answer before may still be closing, which takes the task out of the address.
+  const open = () => enter(page, login, `/cases/${task.case}?act=${task.id}`);
+  assert.ok(await repeatUntil(form.locator("#answers"), "visible", open), "the form does not open");
   if ((await radio.getAttribute("data-chosen")) !== "true") {
     await radio.click();
   }
@@ -128,8 +142,14 @@ export async function answer(page, login, task, { label, needs }, { fields, valu
   if (needs.attachment) {
     await upload(form.locator("[aria-labelledby=act-files]"));
   }
+  // A form is not sent while it still shows the findings of its last check.
+  const send = () => form.locator("button[type=submit]").evaluateAll(([button]) => button?.click());
   await form.locator("button[type=submit]").click();
-  await form.waitFor({ state: "detached" }).catch(async () => {
+  const isSent = await form.waitFor({ state: "detached", timeout: 8000 }).then(
+    () => true,
+    () => repeatUntil(form, "detached", send),
+  );
+  if (!isSent) {
     assert.fail(`the form stays open: ${await form.locator(".act-foot").textContent()}`);
-  });
+  }
 }

@@ -135,8 +135,9 @@ func (p Payment) findAccountsOfFormerPayees() (found procedure.Findings) {
 		matchedAt = max(matchedAt, p.written[account])
 	}
 
+	isReplacedSince := func(f formerPayee) bool { return f.until > matchedAt }
 	for _, field := range payout.Payees {
-		former, isReplaced := slicex.Find(p.formerPayees[field], func(f formerPayee) bool { return f.until > matchedAt })
+		former, isReplaced := slicex.Find(p.formerPayees[field], isReplacedSince)
 		if isReplaced && identity.FoldName(former.text) != identity.FoldName(p.form.text(field)) {
 			found.Doubt(CodeNewPayee, "", "「%s」已更换而账号未变更，账号可能仍属于原收款人", TitleOf(p.proc, field))
 		}

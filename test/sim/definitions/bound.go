@@ -77,8 +77,17 @@ func boundTemplatesModel() sim.Model {
 	}
 }
 
-// publishBound copies a template, appoints people wherever the checker asks for them, and publishes it.
+// publishBound publishes what draftBound returns.
 func publishBound(w *sim.World, template string) procedure.Kind {
+	v := draftBound(w, template)
+	if !w.Publish(v) {
+		w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
+	}
+	return v.Kind
+}
+
+// draftBound copies a template, and appoints people wherever the checker asks for them.
+func draftBound(w *sim.World, template string) definitions.DefinitionView {
 	for i, u := range flow.Template(template).Placeholders() {
 		word, _, _ := strings.Cut(u.Code[1:], "|")
 		if !slices.ContainsFunc(w.Departments, func(o record.Unit) bool { return strings.Contains(o.Name, word) }) {
@@ -113,9 +122,5 @@ func publishBound(w *sim.World, template string) procedure.Kind {
 			w.Appoint(unit, role)
 		}
 	}
-
-	if !w.Publish(v) {
-		w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
-	}
-	return v.Kind
+	return v
 }

@@ -1,6 +1,8 @@
 package definitions
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,6 +14,21 @@ import (
 	"gongzhi/server/definitions"
 	"gongzhi/test/sim"
 )
+
+// publishPaidElsewhere publishes the subsistence allowance as districts have copied it before it had a paying stage.
+func publishPaidElsewhere(t *testing.T, w *sim.World) procedure.Kind {
+	file, err := os.ReadFile("../../../procedure/flow/library/released/10/subsistence.yaml")
+	require.NoError(t, err)
+	today := draftBound(w, "subsistence")
+	bureau := today.Definition.Stage("readjust_check").Who.Units[0]
+	bind := strings.NewReplacer("?民政", bureau.Code, "name: 民政部门", "name: "+bureau.Name)
+
+	earlier, err := flow.Read([]byte(bind.Replace(string(file))))
+	require.NoError(t, err)
+	earlier.Template = "subsistence"
+	require.True(t, w.Publish(DraftDefinition(w, today.Kind, earlier)))
+	return today.Kind
+}
 
 // raiseSubsistence applies a standard per head, and returns the open arrears.
 func raiseSubsistence(
@@ -31,7 +48,7 @@ func printLetters(by *sim.Actor, c *sim.Case) string {
 
 func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := publishBound(w, "subsistence")
+		kind := publishPaidElsewhere(t, w)
 		c, director := grantSubsistence(w, kind)
 		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
 		w.Advance(w.Now().AddDate(0, 3, 0))
@@ -57,7 +74,7 @@ func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 
 func TestStandard_TwoRaisesOweAnEndedCaseEachPeriodOnce(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := publishBound(w, "subsistence")
+		kind := publishPaidElsewhere(t, w)
 		c, director := grantSubsistence(w, kind)
 		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
 		w.Advance(w.Now().AddDate(0, 4, 0))
@@ -72,7 +89,7 @@ func TestStandard_TwoRaisesOweAnEndedCaseEachPeriodOnce(t *testing.T) {
 
 func TestStandard_ARaiseFromAnEarlierDayOwesThePeriodsBetween(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := publishBound(w, "subsistence")
+		kind := publishPaidElsewhere(t, w)
 		c, director := grantSubsistence(w, kind)
 		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
 		w.Advance(w.Now().AddDate(0, 5, 0))
@@ -98,7 +115,7 @@ func TestStandard_ARaiseFromAnEarlierDayOwesThePeriodsBetween(t *testing.T) {
 
 func TestStandard_AStreetWithoutTheOfficeSignsItsLetters(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := publishBound(w, "subsistence")
+		kind := publishPaidElsewhere(t, w)
 		head := sim.AppointOnly(w, w.StreetOf(w.Communities[0].Code), procedure.StreetHead)
 		giveToOffice(w, kind)
 		c, _ := displaySubsistence(w, kind, 1)

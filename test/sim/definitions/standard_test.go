@@ -222,7 +222,7 @@ func TestStandard_MayAddABand(t *testing.T) {
 
 func TestStandard_ReplacesOneThatWasTypedIntoEachCase(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		kind := publishBound(w, "subsistence")
+		kind := publishPaidElsewhere(t, w)
 		c, _ := grantSubsistence(w, kind)
 		w.Advance(w.Now().AddDate(0, 2, 0))
 		displayed, director := displaySubsistence(w, kind, 5)

@@ -52,7 +52,7 @@ func TestARenewalThatWasFundedBeforeItsSigningIsEnteredInOneSitting(t *testing.T
 		require.NotContains(t, contract.Lines[0].Demands, "预算")
 		require.Empty(t, contract.Cautions)
 
-		sim.Correct(next, s.Clerk(), sim.Object{"contract_no": "HT-05"}).Must()
+		sim.Correct(next, s.Clerk(), sim.Object{"budget_line": "居家养老经费"}).Must()
 		sim.RequireWords(t, s.ContractOf(next).Cautions[0], "尚待确认")
 		sim.ConfirmCorrection(next)
 		require.Empty(t, s.ContractOf(next).Cautions)

@@ -62,7 +62,12 @@ func (s auditedStreet) accept(c *Case, yuan int64) *Response {
 }
 
 func (s auditedStreet) pay(c *Case, voucher string) *Response {
-	return s.answer(c, "payment", "paid", Object{"paid_on": s.w.Today().String(), "voucher": voucher})
+	paid := Object{
+		"paid_on": s.w.Today().String(),
+		"voucher": voucher,
+		"invoice": "发票 " + voucher, // without one, the clerk's payment of her own purchase would be listed
+	}
+	return s.answer(c, "payment", "paid", paid)
 }
 
 // A purchase is corrected before its approval, after it, and after its end.

@@ -3,7 +3,6 @@ package honest_test
 import (
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -16,6 +15,7 @@ import (
 	"gongzhi/procedure/flow"
 	"gongzhi/test/sim"
 	"gongzhi/test/sim/definitions"
+	"gongzhi/test/sim/purchases"
 )
 
 // listModels returns the models to play, by the name of their procedure or template.
@@ -66,9 +66,24 @@ func playEachModel(t *testing.T, isSilent bool, check func(*testing.T, *sim.Worl
 	}
 }
 
-// overrulesCommunity matches the one doubt that the models earn: their clerk passes all work even if a community is
-// dissatisfied with it.
-var overrulesCommunity = regexp.MustCompile(`^(合同 \S+ 支付 \S+ 元，(验收全部合格，但社区意见为“[^”]+”，请在支付前核对；?)+)+$`)
+// The two doubts that the models earn. Their clerk passes all work even if a community is dissatisfied with it, and
+// sometimes reverses a payment.
+var (
+	overrulesCommunity = regexp.MustCompile(`^合同 \S+ 支付 \S+ 元，(验收全部合格，但社区意见为“[^”]+”，请在支付前核对；?)+$`)
+	reversesPayment    = regexp.MustCompile(`^合同 \S+ 冲销，第 \d+ 笔支付 \S+ 元（凭证 (.+)）被冲销，请向财务核实是否确未支付$`)
+)
+
+// areEarned reports whether a payment has doubts, and the model has caused each of them.
+func areEarned(w *sim.World, doubts []string) bool {
+	for _, doubt := range doubts {
+		reversal := reversesPayment.FindStringSubmatch(doubt)
+		isReversed := reversal != nil && purchases.HasReversed(w, reversal[1])
+		if !isReversed && !overrulesCommunity.MatchString(doubt) {
+			return false
+		}
+	}
+	return len(doubts) > 0
+}
 
 // liftsPassedDeadline reports whether a task's answer does move or lift a deadline that has passed. That is 重定日期 on
 // a late task, or a count that is typed after its deadline and gets the day of its poll.
@@ -98,7 +113,7 @@ func assertNoSuspicion(t *testing.T, w *sim.World) {
 		}
 		w.Auditor.Get("/cases?altered=" + string(how)).Must().Into(&listed)
 		for _, row := range listed.Items {
-			isEarned := overrulesCommunity.MatchString(strings.Join(row.Reasons, ""))
+			isEarned := areEarned(w, row.Reasons)
 			if how == record.AlteredDeadline {
 				tasks := w.Case(row.Number).Tasks
 				isEarned = slices.ContainsFunc(tasks, liftsPassedDeadline) || repeatsLateTask(tasks)

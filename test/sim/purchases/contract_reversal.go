@@ -18,6 +18,11 @@ type reversals struct {
 	addedFunds int64
 }
 
+// HasReversed reports whether a model has reversed the payment with a voucher in order to reverse its acceptance.
+func HasReversed(w *sim.World, voucher string) bool { return w.Memory[reversedKey(voucher)] != nil }
+
+func reversedKey(voucher string) string { return "reversed " + voucher }
+
 func (l *ledger) undo(seq int, doubtful bool) bool {
 	return l.write("undo", sim.Object{"seq": seq, "why": "登记有误"}, doubtful)
 }
@@ -111,6 +116,7 @@ func (l *ledger) reverseAcceptance() {
 				l.checkBarredUntilReview()
 			}
 			l.vouchers = append(l.vouchers, p.voucher)
+			l.w.Memory[reversedKey(p.voucher)] = true
 			l.releaseVoucher(p.plainVoucher())
 		}
 		return p.milestone == a.milestone

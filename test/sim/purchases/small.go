@@ -180,11 +180,8 @@ func (p *smallRun) answer(t *sim.Turn) {
 		vary(t, w, 50)
 	case "payment":
 		t.Form["paid_on"], t.Form["voucher"] = w.Today().String(), fmt.Sprintf("P-%d", w.Requests)
-		w.FillOptional(t.Form, sim.Object{
-			"invoice": fmt.Sprintf("F-%d", w.Requests),
-			"payee":   p.current().Supplier,
-			"account": "0012",
-		})
+		t.Form["invoice"] = fmt.Sprintf("F-%d", w.Requests)
+		w.FillOptional(t.Form, sim.Object{"payee": p.current().Supplier, "account": "0012"})
 		if used, _ := w.Memory["vouchers "+p.Case.Case.Unit].([]voucher); len(used) > 0 && w.Upset(30) {
 			t.Form["voucher"], t.Doubtful = strings.ToLower(sim.Pick(w, used).number), true
 		}

@@ -74,7 +74,9 @@ func ResidentMessage(
 		switch made, _ := e.AsCorrected(); {
 		case made.Transfer == nil:
 		case made.Transfer.IsReturn:
-			m.Remark = "的款项被银行退回，将重新发放"
+			m.Remark = "的款项被银行退回，尚未到账"
+		case made.Transfer.Waiver == procedure.NotRepeated:
+			m.Remark = "的款项重新发放的登记有误，正在更正"
 		case made.Transfer.Waiver == procedure.NotOwed:
 			m.Remark = "的款项被银行退回后不再发放"
 		case made.Transfer.Waiver == procedure.NotReturned:

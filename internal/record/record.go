@@ -88,7 +88,7 @@ func (c *Case) NameState(p procedure.Procedure) {
 func (c Case) ReturnNote() string {
 	switch {
 	case len(c.Unpaid) > 0:
-		return "款项被银行退回，尚待重新付款。"
+		return "款项被银行退回，尚未到账。"
 	case len(c.Waived) > 0:
 		return "款项被银行退回，经确认不再发放。"
 	}

@@ -198,11 +198,14 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if err != nil {
 		return nil, err
 	}
+	isUnpaid := len(desk.Case.Unpaid) > 0
 	if !out.Open {
 		out.Sentence = procedure.FullStop(desk.Case.NotedResult())
+	} else if isUnpaid {
+		out.Sentence = desk.Case.ReturnNote()
 	}
-	if len(desk.Case.Unpaid) > 0 {
-		out.Sentence = "款项被银行退回，尚未到账，工作人员将重新发放。收款账号有误或已变更的，请告知社区。"
+	if isUnpaid {
+		out.Sentence += "工作人员正在核实处理。收款账号有误或已变更的，请告知社区。"
 	}
 
 	clocks, err := s.Cases.Deadlines(ctx, handled)

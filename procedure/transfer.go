@@ -16,17 +16,21 @@ type Transfer struct {
 	Waiver   Waiver        `json:"waiver,omitempty"`
 }
 
-// Waiver says why a returned payment is not made again.
+// Waiver says why a returned payment is not made again, or has not been.
 type Waiver string
 
 // The waivers.
 const (
 	NotOwed     Waiver = "not_owed"     // 不再发放
 	NotReturned Waiver = "not_returned" // the return was recorded by mistake, so the payment stands
+	NotRepeated Waiver = "not_repeated" // the second transfer was recorded wrongly, so it is due again
 )
 
 // IsRepeat reports whether the money has been paid again.
 func (t Transfer) IsRepeat() bool { return !t.IsReturn && t.Waiver == "" }
+
+// LeavesUnpaid reports whether a payment that counted as made is due again.
+func (t Transfer) LeavesUnpaid() bool { return t.IsReturn || t.Waiver == NotRepeated }
 
 // Name returns the Chinese name of the movement.
 func (t Transfer) Name() string {
@@ -37,6 +41,8 @@ func (t Transfer) Name() string {
 		return "不再发放"
 	case t.Waiver == NotReturned:
 		return "撤销退票"
+	case t.Waiver == NotRepeated:
+		return "撤销重新付款"
 	}
 	return "重新付款"
 }
@@ -46,11 +52,13 @@ func (t Transfer) Describe() string {
 	money, day := "「"+t.Title+"」的款项", WithoutWeekdays(t.Day.Long())
 	switch {
 	case t.IsReturn:
-		return money + "于" + day + "被银行退回，须重新付款"
+		return money + "于" + day + "被银行退回"
 	case t.Waiver == NotOwed:
 		return money + "被银行退回后不再发放"
 	case t.Waiver == NotReturned:
 		return money + "未被银行退回，原付款有效"
+	case t.Waiver == NotRepeated:
+		return money + "重新付款的登记有误，予以撤销"
 	}
 	return money + "已于" + day + "重新付款"
 }

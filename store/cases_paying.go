@@ -151,7 +151,7 @@ func (f *fold) foldTransfer(e procedure.Event, transfer procedure.Transfer) erro
 	returnedAt := t.ReturnedAt
 	f.clearReturn(t)
 	switch {
-	case transfer.IsReturn:
+	case transfer.LeavesUnpaid():
 		t.ReturnedAt = new(db.Clean(e.At))
 		f.c.Unpaid = append(f.c.Unpaid, t.ID)
 	case transfer.Waiver == procedure.NotOwed:

@@ -40,8 +40,8 @@ func (s *Service) RepeatPayment(
 	return s.sendTransfer(ctx, call, id, procedure.Transfer{Day: in.Day}, input{Opinion: in.Voucher, files: in.Files})
 }
 
-// WaivePayment proposes that the row with an id, which is due since a return, is not paid. Whoever confirms a return
-// confirms this too.
+// WaivePayment proposes that the row with an id, which is due since a return, is not paid, or that its second transfer
+// is revoked. Whoever confirms a return confirms this too.
 func (s *Service) WaivePayment(
 	ctx context.Context, call idempotency.Call, id string, in payments.Waiver,
 ) (*ActionResult, error) {
@@ -140,7 +140,7 @@ func (loaded Loaded) payerOf(t record.Task) (procedure.Actor, *procedure.Error) 
 func (s *Service) assessTransfer(
 	ctx context.Context, past casePast, last transfer, moved procedure.Transfer, by procedure.Actor,
 ) (_ impact, err error) {
-	if last.state != stateBefore(moved) {
+	if last.state != stateBefore(moved) || (moved.Waiver == procedure.NotRepeated && last.nth == 1) {
 		return impact{}, errPaymentChanged
 	}
 	if earliest := cmp.Or(last.day, last.dueOn); moved.Day.Before(earliest) || moved.Day.After(past.progress.Today) {
@@ -172,7 +172,7 @@ func (s *Service) assessTransfer(
 
 // stateBefore returns the state of the transfer to which a movement applies.
 func stateBefore(moved procedure.Transfer) payments.State {
-	if moved.IsReturn {
+	if moved.LeavesUnpaid() {
 		return payments.Paid
 	}
 	return payments.Due
@@ -213,8 +213,7 @@ func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, 
 	}
 
 	payment.Open = loaded.stagesAwaitingAnswer()
-	today := money.NewPayment(loaded.proc, past.intake, past.stored, stage, t.Set, a.Command.Actor, nil)
-	a.Input.warnings = slices.Concat(doubtsOfRepeat(payment), payment.FindOutdated(today, t.ID))
+	a.Input.warnings = slices.Concat(doubtsOfRepeat(payment), loaded.findOutdated(past.stored, t, day, due.dueSince))
 	if len(a.Input.warnings) == 0 {
 		return nil
 	}

@@ -138,6 +138,11 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 			all = append(all, next)
 		case later.IsRepeat():
 			last.notePaid(events[:i+1], later.Day, last.dueSince)
+		case later.Waiver == procedure.NotRepeated:
+			again := due
+			again.nth = last.nth
+			again.dueOn, again.dueSince = last.dueOn, last.dueSince
+			*last = again
 		case len(all) > 1:
 			all = all[:len(all)-1]
 			all[len(all)-1].noteWaived(later.Waiver, len(events))
@@ -235,7 +240,8 @@ func (loaded Loaded) readSum(events []procedure.Event, tr transfer) money.Sum {
 
 	sum := sumAfter(tr.withOwnCorrections(events))
 	isCorrection := func(e procedure.Event) bool { return e.Type == procedure.CaseCorrected }
-	if slices.ContainsFunc(events[tr.inForce+1:], isCorrection) && !loaded.isTypedByPayer(stage, sum.Fields) {
+	hasChanged := tr.inForce < tr.made || slices.ContainsFunc(events[tr.inForce+1:], isCorrection)
+	if hasChanged && !loaded.isTypedByPayer(stage, sum.Fields) {
 		return sumAfter(events[:tr.inForce+1])
 	}
 	return sum

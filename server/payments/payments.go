@@ -56,9 +56,9 @@ func (s *Service) Module() module.Module {
 			rest.Post("/payments/{id}/transfer", "repeatPayment", access.Acts, "登记退票后的重新付款",
 				rest.BindCommand(http.StatusOK, s.repeatPayment)).MayBePending().
 				Described("按办件在付款当日的账号和金额登记。合同的付款在合同台账中登记。"),
-			rest.Post("/payments/{id}/waiver", "waivePayment", access.Acts, "登记不再发放或撤销退票",
+			rest.Post("/payments/{id}/waiver", "waivePayment", access.Acts, "登记不再发放，撤销退票或重新付款",
 				rest.BindCommand(http.StatusOK, s.waivePayment)).MayBePending().
-				Described("用于办件中退票后待发放的款项。由付款岗位登记，经确认后生效。"),
+				Described("用于办件中退票后待发放或已重新付款的款项。由付款岗位登记，经确认后生效。"),
 		},
 	}
 }

@@ -27,7 +27,7 @@ func (s State) Title() string {
 
 // Row is one transfer that is due or has been made, as one user may read it. A text that she may not read says so.
 type Row struct {
-	ID       string         `json:"id" doc:"the id of the payment, which never changes"`
+	ID       string         `json:"id" doc:"the id of the payment, which never changes once the payment has its task"`
 	Case     string         `json:"case,omitempty" doc:"the number of the case; absent for a contract without a case"`
 	Contract string         `json:"contract,omitempty" doc:"the id of the contract whose book has the payment"`
 	Kind     procedure.Kind `json:"kind,omitempty" doc:"the code of the case's procedure"`
@@ -50,6 +50,7 @@ type Row struct {
 
 	MayReturn bool `json:"may_return,omitempty" doc:"whether the caller may report that the bank has returned the payment"`
 	MayRepeat bool `json:"may_repeat,omitempty" doc:"whether the caller may record this due row's transfer, which repeats a returned one, or waive it"`
+	MayRevoke bool `json:"may_revoke,omitempty" doc:"whether the caller may revoke this paid row's transfer, which repeats a returned one, in order to record it anew"`
 	NeedsFile bool `json:"needs_file,omitempty" doc:"whether that transfer needs an uploaded voucher, as the first one did"`
 }
 
@@ -90,9 +91,9 @@ type Return struct {
 	Slip string        `json:"slip" minLength:"1" doc:"the id of the uploaded slip of the bank"`
 }
 
-// Waiver is the report that a returned payment is not to be made again.
+// Waiver is the report that a returned payment is not to be made again, or that its second transfer is revoked.
 type Waiver struct {
-	Ground procedure.Waiver `json:"ground" enum:"not_owed,not_returned" doc:"the ground: not_owed if the money is no longer owed (不再发放), not_returned if the return was recorded by mistake"`
+	Ground procedure.Waiver `json:"ground" enum:"not_owed,not_returned,not_repeated" doc:"the ground: not_owed if the money is no longer owed (不再发放), not_returned if the return was recorded by mistake, not_repeated if the second transfer was recorded wrongly"`
 	Why    string           `json:"why" minLength:"1" maxLength:"500" text:"lines" doc:"the reason in words"`
 	Files  []string         `json:"files,omitempty" maxItems:"50" doc:"the ids of the uploaded proofs"`
 }

@@ -13,4 +13,5 @@ it("shows a returned payment and the one that is due, and offers only what the s
   );
   expect(render(returned, due)).not.toContain("登记");
   expect(render({ ...row, state: "paid", may_return: true })).toContain("登记退票");
+  expect(render({ ...row, state: "paid", may_return: true, may_revoke: true })).toMatch(/登记退票.*撤销重新付款/);
 });

@@ -66,6 +66,7 @@ export function PaymentTable({ rows }: { rows: PaymentRow[] }) {
 
 function listMovements(row: PaymentRow): Movement[] {
   if (row.may_repeat) return ["repeat", "not_owed", "not_returned"];
+  if (row.may_revoke) return ["return", "not_repeated"];
   return row.may_return ? ["return"] : [];
 }
 

@@ -41,6 +41,13 @@ export const movements = {
     files: "证明材料",
     hint: "用于误登记的退票。经确认后，原付款恢复为已发放。",
   },
+  not_repeated: {
+    title: "撤销重新付款",
+    day: undefined,
+    text: "撤销原因",
+    files: "证明材料",
+    hint: "用于日期或凭证号填写有误等情形。经确认后，该笔款项恢复为待发放；已实际付款的，请随即重新登记，勿再次付款。",
+  },
 };
 
 export type Movement = keyof typeof movements;

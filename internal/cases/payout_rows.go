@@ -73,6 +73,9 @@ func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout
 			if i > 0 && tr.state == payments.Due { // a task that pays several units has one transfer
 				r.addObstaclesToRepeat(&rows[0], transfers[i-1], tr, today)
 			}
+			if t.Unfinished() {
+				rows = r.addLaterPeriods(rows, t, today, calendar.DateOf(s.Clock.Now()))
+			}
 
 			rows = slicex.Filter(rows, func(p payout) bool { return r.filter.Chooses(p.Row) })
 			if isPrivate && len(rows) > 0 {
@@ -124,6 +127,7 @@ func (r payoutReader) describe(tr transfer, today payoutForm) []payout {
 		p.Notes = slices.Concat(p.Notes, r.describeLaterChanges(tr, today), hintAtFormerReturn(r.events, tr))
 	}
 	r.addActions(&p)
+	p.MayRevoke = p.MayReturn && tr.nth > 1
 	return []payout{p}
 }
 

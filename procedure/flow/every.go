@@ -1,6 +1,11 @@
 package flow
 
-import "gongzhi/calendar"
+import (
+	"fmt"
+	"slices"
+
+	"gongzhi/calendar"
+)
 
 // This file dates the periods of a line `every`.
 
@@ -22,4 +27,26 @@ func (e Every) FirstDay(values Values, today calendar.Date) calendar.Date {
 // LastDay returns the day on which period n ends if the periods count from the day first.
 func (e Every) LastDay(first calendar.Date, n int) calendar.Date {
 	return Gap{N: n * e.Period.N, Unit: e.Period.Unit}.addTo(first)
+}
+
+// DescribePeriod returns the subject of the tasks of period n.
+func (e Every) DescribePeriod(first calendar.Date, n int) string {
+	return fmt.Sprintf("第 %d 期（至 %s）", n, e.LastDay(first, n))
+}
+
+// RepetitionOf returns the line `every` whose periods each begin with a stage and have no other, or nil. That stage is
+// certain to be asked for each period that has ended.
+func (d *Definition) RepetitionOf(stage string) *Line {
+	mayLeave := func(l Line) bool { return !l.writesOrSends() }
+	around := d.enclosingLists(stage)
+	if len(around) == 0 || around[len(around)-1].line.Every == nil {
+		return nil
+	}
+
+	l := around[len(around)-1].line
+	first, rest := l.Every.Do[0], l.Every.Do[1:]
+	if first.Name != stage || len(first.When) > 0 || slices.ContainsFunc(rest, mayLeave) {
+		return nil
+	}
+	return l
 }

@@ -255,7 +255,7 @@ func (c flowCase) runRepetition(line flow.Line, values, known flow.Values) flow.
 	r := &f.repetition
 	out := ""
 	for ; f.restored || (r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled()); r.N++ {
-		c.period = fmt.Sprintf("第 %d 期（至 %s）", r.N, line.Every.LastDay(r.First, r.N))
+		c.period = line.Every.DescribePeriod(r.First, r.N)
 		w := c.walk(c.awaitPeriodEnd(line, known))
 		r.Known = w.Known
 		out = w.Out

@@ -50,6 +50,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if err := a.copyBackfilledDays(ctx); err != nil {
 		return err
 	}
+	a.doubtRedatedPayments()
 	a.copyToAffected(approvals)
 	a.copyToSpared(all)
 	return nil

@@ -4,7 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"time"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/domain/money"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -131,6 +133,14 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	}
 
 	a.Input.warnings = slices.Concat(a.Input.warnings, payment.Doubts(), ofInvoices)
+	if loaded.happened != nil && loaded.proc.Definition != "" { // a built-in procedure pays today's values
+		events, err := s.loadMoneyEvents(ctx, loaded.Case)
+		if err != nil {
+			return err
+		}
+		a.Input.warnings = append(a.Input.warnings, loaded.findOutdated(events, t, loaded.happened.Day, t.OpenedAt)...)
+	}
+
 	doubts := filterDoubts(a.Input.warnings)
 	if len(doubts) == 0 {
 		return nil
@@ -155,6 +165,27 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	}
 
 	return err
+}
+
+// findOutdated returns a doubt for each value that some events have replaced since the day of a task's transfer.
+func (loaded Loaded) findOutdated(
+	events []procedure.Event, t record.Task, day calendar.Date, dueSince time.Time,
+) procedure.Findings {
+	stage, _ := loaded.proc.Stage(t.Stage)
+	after := func(events []procedure.Event) money.Payment {
+		return money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
+	}
+	return after(events[:findFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)
+}
+
+// doubtRedatedPayments adds the doubts about each payment whose corrected day precedes a change of its values.
+func (a *assessment) doubtRedatedPayments() {
+	for _, s := range a.slips {
+		if t := s.entry.task; s.day != nil && a.hasPaid(t) {
+			found := a.findOutdated(a.stored[:s.entry.Seq-1], t, s.day.Is, t.OpenedAt)
+			a.warnings = record.AppendOnce(a.warnings, found...)
+		}
+	}
 }
 
 // AddPaymentWarnings gives each row of a list the reasons of its warned payments.

@@ -113,7 +113,7 @@ func (p Payment) Doubts() procedure.Findings {
 		found.Doubt(CodeOwnApproval, "", "%s，批准人与付款人为同一人",
 			p.describe(p.amountsToPay(), p.proc.Amounts...))
 	}
-	return slices.Concat(found, p.findHigherTiers(),
+	return slices.Concat(found, p.findUncheckedCut(), p.findHigherTiers(),
 		p.findNewPayees(), p.findSecondPayees(), p.findReportedPayees(), p.findAccountsOfFormerPayees())
 }
 
@@ -147,6 +147,24 @@ func (p Payment) restsOnPayer() bool {
 		}
 	}
 	return len(p.findUncovered(others)) > 0
+}
+
+// findUncheckedCut returns a doubt if the amount has been lowered since its approval, and a stage that checks it or
+// sets it anew awaits its answer.
+func (p Payment) findUncheckedCut() (found procedure.Findings) {
+	field := p.payout().Amount
+	if p.form.fen(field) >= latestAmounts(p.Approvals)[field] {
+		return nil
+	}
+
+	isSource := func(written string) bool { return slices.Contains(p.sourcesOf(field), written) }
+	for _, stage := range p.Open {
+		isCheck := stage.CanConsent() && stage.IsReviewOf(field)
+		if stage.FollowsUp && (isCheck || slices.ContainsFunc(stage.Writes, isSource)) {
+			found.Doubt(CodeUnapproved, "", "「%s」已调减，「%s」尚未办理", TitleOf(p.proc, field), stage.Title)
+		}
+	}
+	return found
 }
 
 // findHigherTiers returns a doubt for each amount that belongs to a tier which the case has skipped.

@@ -264,6 +264,7 @@ func TestATransferHasTheAccountAndTheSumOfItsDay(t *testing.T) {
 		answer := sim.Object{"action": procedure.ActAnswer, "answer": procedure.Paid, "happened": happened}
 		sim.Act(payer, sim.OpenTask(c, "pay").ID, answer).Must()
 		w.Observe()
+		sim.RequireWords(t, sim.PaymentWarnings(c), "改动前的金额", "「收款账号」在所填付款日期之后已有改动")
 		returnPayment(payer, requirePayments(t, payer, c, "paid 62220001 500")[0]).Must()
 		sim.ConfirmCorrection(c)
 
@@ -272,7 +273,63 @@ func TestATransferHasTheAccountAndTheSumOfItsDay(t *testing.T) {
 		payer.Post("/payments/"+due.ID+"/transfer", payments.Repeat{Day: day, Voucher: "记-2"}).Must()
 		paid := requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 400")[1]
 		sim.RequireWords(t, fmt.Sprint(paid.Notes), "改为 62220003", "300.00")
-		sim.RequireWords(t, sim.PaymentWarnings(c), "改动前的金额", "「收款账号」在所填付款日期之后已有改动")
+		warned, err := w.Program.Cases.Lists.WarnedPaymentsOf(t.Context(), []string{c.Number})
+		require.NoError(t, err)
+		require.Len(t, warned[c.Number], 2)
+	})
+}
+
+func TestAPaymentThatIsRedatedToAnEarlierAccountIsListed(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director := fileHeating(t, w, heatingFile, sim.Object{"amount": 500_00})
+		sim.AgreeAt(c, "approve")
+		payer, _ := batchRow(t, c, "pay")
+		before := w.Today()
+		w.Advance(w.Now().AddDate(0, 0, 1))
+		sim.Correct(c, director, sim.Object{"account": "62220002"}).Must()
+		sim.ConfirmCorrection(c)
+		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		require.Empty(t, sim.PaymentWarnings(c))
+
+		earlier := []cases.RightOpinion{{Task: sim.LastTaskOf(c, "pay").ID, Day: before.String()}}
+		payer.Post("/cases/"+c.Number+"/corrections", sim.Object{"opinions": earlier, "reason": "日期有误"}).Must()
+		w.Observe()
+		if c.Case.Correction != nil {
+			sim.ConfirmCorrection(c)
+		}
+		requirePayments(t, payer, c, "paid 62220001 500")
+		sim.RequireWords(t, sim.PaymentWarnings(c), "「收款账号」在所填付款日期之后已有改动")
+	})
+}
+
+func TestAMistypedSecondTransferIsRevokedAndEnteredAgain(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, _ := fileHeating(t, w, heatingFile, sim.Object{"amount": 500_00})
+		sim.AgreeAt(c, "approve")
+		payer, _ := batchRow(t, c, "pay")
+		sim.SendAnswer(c, "pay", procedure.Paid, sim.Reply{By: payer}).Must()
+		first := sim.PaymentsOf(c, payer)[0]
+		require.False(t, first.MayRevoke)
+		require.True(t, waivePayment(payer, first, procedure.NotRepeated).Says("payment.changed"))
+
+		returnPayment(payer, first).Must()
+		sim.ConfirmCorrection(c)
+		returnedOn := w.Today()
+		w.Advance(w.Now().AddDate(0, 0, 2))
+		repeatPayment(payer, sim.PaymentsOf(c, payer)[1]).Must()
+		second := sim.PaymentsOf(c, payer)[1]
+		require.True(t, second.MayRevoke)
+
+		waivePayment(payer, second, procedure.NotRepeated).Must()
+		requirePayments(t, payer, c, "returned 62220001 500", "paid 62220001 500")
+		sim.ConfirmCorrection(c)
+		require.Empty(t, requirePayments(t, payer, c, "returned 62220001 500", "due 62220001 500")[1].Voucher)
+		require.True(t, hasDutyToRepeat(payer))
+
+		payer.Post("/payments/"+second.ID+"/transfer", payments.Repeat{Day: returnedOn, Voucher: "记-3"}).Must()
+		second = requirePayments(t, payer, c, "returned 62220001 500", "paid 62220001 500")[1]
+		require.Equal(t, []any{returnedOn, "记-3"}, []any{second.Day, second.Voucher})
+		require.False(t, hasDutyToRepeat(payer))
 	})
 }
 
@@ -360,13 +417,18 @@ func TestAReturnOfOneMonthOfABenefit(t *testing.T) {
 
 		returnLast()
 		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "账号不存在", "「变更账号」")
+		code := w.IssueSlip(sim.ApplicantOf(c), c.Number)
 		beginChange(c, director, "died").Must()
-		sim.SendAnswer(c, "died", "died", sim.Reply{By: director, Opinion: "已去世"}).Must()
+		reportDeath(c, director, w.Today()).Must()
+		followed := FollowCode(w.Stranger("resident"), code)
+		sim.RequireWords(t, followed.Sentence, "低保金停发", "银行退回")
+		require.NotRegexp(t, "(将|须|待)重新", fmt.Sprint(followed), "nobody has decided that it is paid again")
 		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "低保金停发", "单独付款", "「不再发放」")
 		require.Contains(t, fmt.Sprint(lastRow().Notes), "低保金停发")
 		waivePayment(payer, lastRow(), procedure.NotOwed).Must()
 		sim.ConfirmCorrection(c)
 		require.Equal(t, 1, countRows(t, c, "低保家庭", "已停发", w.Today()))
+		sim.RequireWords(t, FollowCode(w.Stranger("resident"), code).Sentence, "不再发放")
 	})
 }
 

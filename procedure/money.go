@@ -17,6 +17,8 @@ type Payout struct {
 	Payees   []string // the payee's name; one that is entered later must agree with the earlier ones
 	Accounts []string // the payee's account, compared in the same way
 	Bank     string   // the bank that keeps the account; empty: the stage names none
+	// Until are date fields, such as a day of death, after whose day nothing is owed.
+	Until []string
 	// Reviewed marks the rounds in which the stage's holder reviews the payment and does not make it.
 	Reviewed FieldValue
 

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"database/sql"
 	"encoding/json"
 	"errors"
@@ -11,11 +12,12 @@ import (
 	"gongzhi/internal/notify"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
-// This file looks in new events for "warned payments": payments that went ahead despite a warning, and advances whose
-// case ended without an approval. It stores them and collects the messages about them. A rebuild of the read tables
-// leaves them unchanged.
+// This file looks in new events for "warned payments": payments that went ahead despite a warning, advances whose
+// case ended without an approval, and payments after the end of a benefit. It stores them and collects the messages
+// about them. A rebuild of the read tables leaves them unchanged.
 
 // noteWarnedPayments examines the events that f has just folded.
 func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err error) {
@@ -24,7 +26,7 @@ func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err erro
 		case e.Type == procedure.TaskAnswered && !e.Actor.IsSystem():
 			err = o.noteWarnedAnswer(f, e)
 		case e.Type == procedure.CaseCorrected:
-			err = o.noteWarnedRepeat(f, e)
+			err = o.noteWarnedCorrection(f, e)
 		case e.Type == procedure.CaseClosed:
 			err = o.noteUnapprovedAdvance(f, e, events)
 		}
@@ -32,7 +34,7 @@ func (o *outbox) noteWarnedPayments(f *fold, events []procedure.Event) (err erro
 			return fmt.Errorf("warned payment of event %d: %w", e.Seq, err)
 		}
 	}
-	return nil
+	return o.notePaidAfterEnd(f, events)
 }
 
 // noteWarnedAnswer notes an answer that records a payment, if its command has doubts.
@@ -49,20 +51,32 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	return o.noteDoubtsOfCommand(f, e, task.value.Task)
 }
 
-// noteWarnedRepeat notes the second transfer of a returned payment, if its command has doubts.
-func (o *outbox) noteWarnedRepeat(f *fold, e procedure.Event) error {
+// noteWarnedCorrection notes the second transfer of a returned payment, or the new day of a first one, if its command
+// has doubts.
+func (o *outbox) noteWarnedCorrection(f *fold, e procedure.Event) error {
 	made, _ := e.AsCorrected()
-	if made.Transfer == nil {
-		return nil
-	}
-	task, err := f.tasks.get(made.Transfer.Task)
-	if task == nil {
-		return err
+	ids := slicex.FilterMap(made.Opinions, func(o procedure.CorrectedOpinion) (string, bool) {
+		return o.Task, o.Day != nil
+	})
+	if made.Transfer != nil {
+		ids = []string{made.Transfer.Task}
 	}
 
-	paid := task.value.Task
-	paid.ActorName = e.Actor.Title()
-	return o.noteDoubtsOfCommand(f, e, paid)
+	for _, id := range ids {
+		task, err := f.tasks.get(id)
+		if task == nil {
+			return err
+		}
+
+		paid := task.value.Task
+		if made.Transfer != nil {
+			paid.ActorName = e.Actor.Title()
+		}
+		if paid.RecordsPayment() {
+			return o.noteDoubtsOfCommand(f, e, paid)
+		}
+	}
+	return nil
 }
 
 func (o *outbox) noteDoubtsOfCommand(f *fold, e procedure.Event, paid record.Task) error {
@@ -75,7 +89,8 @@ func (o *outbox) noteDoubtsOfCommand(f *fold, e procedure.Event, paid record.Tas
 	if reason == "" {
 		return nil
 	}
-	return o.addWarnedPayment(f, e, paid, reason, "疑点见办理记录", command.ToldOfPayment)
+	warned := record.WarnedPayment{Reason: reason}
+	return o.addWarnedPayment(f, e, paid, warned, "疑点见办理记录", command.ToldOfPayment)
 }
 
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the
@@ -108,9 +123,50 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 		return nil
 	}
 	reason := "「" + advance.Title + "」已付款，但办件未获批准即已结束"
-	post := advance.Post()
-	head := procedure.Holder{Unit: post.Unit, Role: procedure.HeadAt(post.Role.Level())}
-	return o.addWarnedPayment(f, e, *advance, reason, reason, []procedure.Holder{head})
+	return o.addWarnedPayment(f, e, *advance, record.WarnedPayment{Reason: reason}, reason, headOfPayer(*advance))
+}
+
+func headOfPayer(paid record.Task) []procedure.Holder {
+	post := paid.Post()
+	return []procedure.Holder{{Unit: post.Unit, Role: procedure.HeadAt(post.Role.Level())}}
+}
+
+// notePaidAfterEnd notes each payment that is later than the day on which its benefit has ended, when the case is
+// completed and whenever it is corrected afterwards. The head of the paying unit is told.
+func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
+	e, isDue := slicex.Find(appended, func(e procedure.Event) bool {
+		isCorrection := e.Type == procedure.CaseCorrected || e.Type == procedure.OpinionCorrected
+		return e.Type == procedure.CaseClosed || isCorrection
+	})
+	if !isDue || f.c.State != procedure.Completed {
+		return nil
+	}
+
+	p, err := o.reader.procedureOf(o.tx, f.c)
+	hasEnd := func(s procedure.Stage) bool { return s.Pays != nil && len(s.Pays.Until) > 0 }
+	if p == nil || !slices.ContainsFunc(p.Stages, hasEnd) {
+		return err
+	}
+	trail, err := o.readMoneyTrail(*p, e.Case, appended)
+	if err != nil {
+		return err
+	}
+
+	ids, field := trail.FindPaidAfterEnd()
+	for _, id := range ids {
+		task, err := f.tasks.get(id)
+		if task == nil {
+			return err
+		}
+
+		paid := task.value.Task
+		reason := "「" + paid.Title + "」" + paid.Subject + "的付款日期晚于「" + money.TitleOf(*p, field) + "」"
+		warned := record.WarnedPayment{Source: id, Reason: reason} // the task's id lists it only once
+		if err := o.addWarnedPayment(f, e, paid, warned, reason, headOfPayer(paid)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // readMoneyTrail follows the money through the earlier events of a case and those that are being appended.
@@ -163,8 +219,9 @@ func findUnapprovedAdvance(
 	return &tasks[first]
 }
 
+// addWarnedPayment stores the payment of a task with the reason of warned. Its source is e, unless warned has one.
 func (o *outbox) addWarnedPayment(
-	f *fold, e procedure.Event, paid record.Task, reason, remark string, told []procedure.Holder,
+	f *fold, e procedure.Event, paid record.Task, warned record.WarnedPayment, remark string, told []procedure.Holder,
 ) error {
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {
@@ -172,13 +229,13 @@ func (o *outbox) addWarnedPayment(
 	}
 
 	payment := record.WarnedPayment{
-		Source: fmt.Sprintf("%s.%d", e.Case, e.Seq),
+		Source: cmp.Or(warned.Source, fmt.Sprintf("%s.%d", e.Case, e.Seq)),
 		Case:   e.Case,
 		Title:  notify.TitleOf(state.Case),
 		Unit:   paid.Holder.Unit,
 		Payer:  paid.ActorName,
 		At:     e.At,
-		Reason: reason,
+		Reason: warned.Reason,
 	}
 
 	o.messages = append(o.messages, notify.ReportPayment(payment, f.c.Kind, remark, told)...)

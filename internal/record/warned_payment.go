@@ -8,8 +8,8 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// WarnedPayment is a payment that was made despite a warning, or an advance whose case has ended without an
-// approval.
+// WarnedPayment is a payment that was made despite a warning or after the end of its benefit, or an advance whose
+// case has ended without an approval.
 type WarnedPayment struct {
 	Source   string    `json:"source" doc:"the identifier of the event or of the contract's entry"`
 	Case     string    `json:"case,omitempty" doc:"the number of the case; absent for a contract without a case"`

@@ -236,6 +236,7 @@ type Payment struct {
 	Payees   []string `json:"payees,omitempty" doc:"the fields with the payee's name. One that is entered later must agree with the earlier ones"`
 	Accounts []string `json:"accounts,omitempty" doc:"the fields with the payee's account, which are compared in the same way. A field can be in both lists"`
 	Bank     string   `json:"bank,omitempty" doc:"the field with the bank that keeps the account"`
+	Until    []string `json:"until,omitempty" doc:"the date fields, such as a day of death, after whose day nothing is owed. If the case is completed after one is entered, later payments are listed for auditors"`
 }
 
 // Answer is one way in which the task of a stage can be answered, and appears as a button.

@@ -57,6 +57,15 @@ func revisions() []revision {
 			isIn:      func(d *Definition) bool { return d.recordsPayment() && d.namesBanks() },
 		},
 		{
+			templates: []string{"allowance", "subsistence"},
+			advice:    "去世后发放的款项不会列入有疑点的付款。请参照模板在登记去世时填写日期，并在付款环节的「资金」中选为停发日期",
+			isIn: func(d *Definition) bool {
+				return d.hasLine(func(l *Line) bool {
+					return l.Ask != nil && l.Ask.Payment != nil && len(l.Ask.Payment.Until) > 0
+				})
+			},
+		},
+		{
 			templates: []string{"membership"},
 			advice:    "发展党员工作细则（2026年修订）第十六条规定了政审联审。请在政治审查环节的办理说明中写明联审要求",
 			isIn:      func(d *Definition) bool { return d.speaksOf("联审", "联合审查") },

@@ -31,6 +31,7 @@ func (d *Definition) compilePayment(p *Payment) *procedure.Payout {
 		Payees:   p.Payees,
 		Accounts: p.Accounts,
 		Bank:     p.Bank,
+		Until:    p.Until,
 	}
 }
 
@@ -92,6 +93,11 @@ func (c *checker) checkPayment(l Line) {
 	}
 	if s.Payment.Bank != "" {
 		c.checkPaidField(l, s.Payment.Bank, "开户银行须为文字或单选字段", procedure.FieldText, procedure.FieldChoice)
+	}
+	for _, name := range s.Payment.Until {
+		if f := c.d.Field(name); f == nil || f.Type != procedure.FieldDate || f.At == "" {
+			c.addFlaw("payment.field", "停发日期须为办理环节中填写的日期字段，请重新选择")
+		}
 	}
 }
 
@@ -162,5 +168,6 @@ func (d *Definition) describeMoneyRole(s *Stage) []string {
 		textIf(len(p.Payees) > 0, "收款人为"+joinWords(p.Payees, d.fieldDisplayName)),
 		textIf(p.Bank != "", "开户银行为"+d.fieldDisplayName(p.Bank)),
 		textIf(len(p.Accounts) > 0, "账号为"+joinWords(p.Accounts, d.fieldDisplayName)),
+		textIf(len(p.Until) > 0, "停发日期为"+joinWords(p.Until, d.fieldDisplayName)),
 	}
 }

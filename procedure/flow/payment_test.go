@@ -66,6 +66,7 @@ func TestTheDeclarationOfAPaymentIsChecked(t *testing.T) {
 	}{
 		"as it is":            {func(*Definition, *Stage) {}, ""},
 		"no bank":             {func(_ *Definition, s *Stage) { s.Payment.Bank = "" }, "pays.bank pay"},
+		"an unknown end":      {func(_ *Definition, s *Stage) { s.Payment.Until = []string{"x"} }, "payment.field pay"},
 		"a sum as the bank":   {func(_ *Definition, s *Stage) { s.Payment.Bank = "cost" }, "payment.field pay"},
 		"no paying answer":    {func(_ *Definition, s *Stage) { s.Answers[0].Pays = false }, "payment.answer pay"},
 		"it also advises":     {func(_ *Definition, s *Stage) { s.Advises = true }, "payment.advises pay"},

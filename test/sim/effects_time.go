@@ -14,9 +14,9 @@ import (
 
 // pastDays are the fields, of any procedure, that hold the day of something that has happened.
 var pastDays = []string{
-	"accepted_on", "activist_on", "admitted_on", "applied_on", "demanded", "gone_on", "held", "intent_on",
-	"nominated_on", "paid_on", "posted", "prolonged_on", "ratified_on", "received", "regular_on", "runoff_held",
-	"signed", "signed_on", "survey", "talked_on", "terminated_on",
+	"accepted_on", "activist_on", "admitted_on", "applied_on", "demanded", "died_on", "found_dead_on", "gone_on",
+	"held", "intent_on", "nominated_on", "paid_on", "posted", "prolonged_on", "ratified_on", "received", "regular_on",
+	"runoff_held", "signed", "signed_on", "survey", "talked_on", "terminated_on",
 }
 
 // stagesOutside are the meetings and openings, which take the day on which they were held.

@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/slicex"
 )
@@ -32,6 +33,10 @@ type Trail struct {
 
 	formerPayees map[string][]formerPayee // by field, oldest first
 	acceptedAt   int64                    // the event of the last transfer, or 0 if a bank has returned one since
+
+	transfers        map[string]transfer // by task
+	endField         string              // see followEnd
+	endsPeriodically bool
 
 	focus focus
 	sets  map[string]procedure.Set // by task
@@ -95,12 +100,12 @@ func (v values) meets(condition procedure.FieldValue) bool {
 	return condition.Field != "" && v.text(condition.Field) == condition.Is
 }
 
-// EventTypes returns the types of the events that Read needs.
+// EventTypes returns the types of the events that Read and the lists of payments need.
 func EventTypes() []procedure.EventType {
 	return []procedure.EventType{
 		procedure.CaseStarted, procedure.TaskOpened, procedure.TaskAnswered, procedure.TaskReopened,
 		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.ChildOpened, procedure.ChildEnded,
-		procedure.CaseMigrated, procedure.OpinionCorrected,
+		procedure.CaseMigrated, procedure.OpinionCorrected, procedure.WaitOpened,
 	}
 }
 
@@ -120,6 +125,7 @@ func readFocused(p procedure.Procedure, events []procedure.Event, on focus, only
 		setters:      map[string]Approval{},
 		replaced:     map[string]*payeeChange{},
 		formerPayees: map[string][]formerPayee{},
+		transfers:    map[string]transfer{},
 		advice:       map[string]bool{},
 		linked:       map[string]Approval{},
 	}
@@ -164,8 +170,13 @@ func (t *Trail) follow(e procedure.Event) {
 	}
 }
 
-// followCorrectedDay gives an approval the day that a correction names for it.
+// followCorrectedDay gives an approval or a first transfer the day that a correction names for it.
 func (t *Trail) followCorrectedDay(corrected procedure.CorrectedOpinion) {
+	if paid, hasPaid := t.transfers[corrected.Task]; hasPaid && !paid.isRepeat && corrected.Day != nil {
+		paid.day = corrected.Day.Is
+		t.transfers[corrected.Task] = paid
+	}
+
 	for i, a := range t.Approvals {
 		if corrected.Day != nil && a.Seq == corrected.Answer {
 			t.Approvals[i].Happened = &procedure.Happened{Day: corrected.Day.Is}
@@ -258,6 +269,7 @@ func (t *Trail) followAnswer(answer Approval) {
 
 	stage, _ := t.proc.Stage(answer.Stage)
 	option, _ := stage.Option(answer.Answer)
+	t.followEnd(answer, stage)
 	if t.isOfOtherSet(stage, answer.Task) {
 		t.followOtherSet(answer, stage, option)
 		return
@@ -280,6 +292,7 @@ func (t *Trail) followPayment(answer Approval, stage procedure.Stage) {
 		t.Advance = &answer
 	}
 	t.instalments = append(t.instalments, t.instalmentsAt(stage, answer.Task)...)
+	t.transfers[answer.Task] = transfer{stage: stage.Name, day: calendar.DateOf(answer.moment().At)}
 	t.paidAt, t.acceptedAt = answer.Seq, answer.Seq
 	clear(t.replaced)
 }
@@ -399,12 +412,8 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 // were approved before.
 func (t *Trail) followCorrection(e procedure.Event) {
 	made, _ := e.AsCorrected()
-	switch moved := made.Transfer; {
-	case moved == nil:
-	case moved.IsReturn:
-		t.acceptedAt = 0
-	case moved.Waiver != procedure.NotOwed:
-		t.acceptedAt = e.Seq
+	if made.Transfer != nil {
+		t.followTransfer(e.Seq, *made.Transfer)
 	}
 
 	author := Author{By: e.Actor, At: e.At, HasCorrected: true}

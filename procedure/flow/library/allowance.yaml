@@ -14,7 +14,7 @@ appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本�
 form:
   - {name: elder, title: 老人姓名, type: text, most: 30, help: 姓名和津贴标准将在社区公示}
   - {name: community, title: 户籍所在社区, type: unit, level: community}
-  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, unfit, gone, rephone, moved, rebank]}
+  - {name: card, title: 老人的身份证号码, type: id, only: &staff [verify, repeated, examine, grant, first_pay, alive, yearly_pay, unfit, gone, death_day, rephone, moved, rebank]}
   - {name: age, title: 周岁, type: number, least: 80, computed: {op: age, of: [card]}, help: 按身份证号码中的出生日期计算，须年满 80 周岁。号码保密，周岁和津贴金额不保密}
   - name: amount
     title: 每年的津贴
@@ -27,6 +27,7 @@ form:
   - {name: papers, title: 身份证和户口簿, type: file, only: *staff}
   - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
   - {name: gone_on, title: 去世或迁出日期, type: date, at: gone, happened: by_today}
+  - {name: found_dead_on, title: 查明的去世日期, type: date, at: death_day, happened: by_today}
   - {name: new_bank, title: 新开户银行, type: text, most: 60, at: moved, only: *staff}
   - {name: new_account, title: 新账号, type: account, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
 order:
@@ -96,7 +97,7 @@ order:
       within: &ten [{n: 10, unit: workday}]
       basis: &later {text: 模板建议：10 个工作日, tag: D}
       binding: true
-      payment: &payment {amount: amount, payees: [elder], bank: bank, accounts: [account]}
+      payment: &payment {amount: amount, payees: [elder], bank: bank, accounts: [account], until: [gone_on, found_dead_on]}
       answers: &paid [{answer: paid, label: 已发放, means: done, pays: true}]
   - name: years
     every:
@@ -115,7 +116,7 @@ order:
             updates: [age]
             answers:
               - {answer: same, label: 健在，继续发放, means: done, said: 继续发放}
-              - {answer: gone, label: 已去世，停发, means: done, said: 停发, opinion: true, skips_form: true, then: struck}
+              - {answer: gone, label: 已去世，停发, means: done, said: 停发, opinion: true, skips_form: true, then: death_day}
               - {answer: left, label: 户籍已迁出，报民政部门停发, means: done, said: 户籍已迁出, opinion: true}
         - name: cease
           when: [{of: alive, is: [left]}]
@@ -185,6 +186,15 @@ order:
   - {name: left_letter, issue: {title: 停发高龄津贴告知书, means: done, to: "{elder}", text: "经核实，您的户籍已迁出，高龄津贴停发。理由：{cease_now.opinion}\n{case.appeal}", signed: "{cease_now.unit}", applicant: true}}
   - {name: struck, enter: {register: 高龄津贴对象, fields: *row, state: 已停发, readers: case, key: case}}
   - {name: ceased, end: {state: completed, text: 津贴已停发}}
+  - name: death_day
+    ask:
+      title: 登记去世日期
+      segment: 发放
+      does: 登记年度核实中查明的去世日期
+      who: *director
+      within: *three
+      basis: *short
+      answers: [{answer: submit, label: 登记并结束本办件, means: done, said: 已登记去世日期, then: struck}]
   - name: rephone
     ask:
       title: 变更电话

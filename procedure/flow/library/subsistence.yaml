@@ -16,7 +16,7 @@ appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本�
 form:
   - {name: applicant, title: 申请人姓名, type: text, most: 30, help: 即户主，为文书的送达对象。拟确认的家庭，其户主姓名、家庭人数和金额将在公开网页上公示，确认后长期公布}
   - {name: community, title: 户籍所在社区, type: unit, level: community, help: 本地允许凭居住证申请的，可选择居住地所在社区}
-  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, repeated, means, members, excess, visit, recheck, confirm, monthly_pay, periodic, adjust, adjust_check, readjust, readjust_check, moved, rebank]}
+  - {name: card, title: 申请人身份证号码, type: id, only: &staff [intake, repeated, means, members, excess, visit, recheck, confirm, monthly_pay, periodic, adjust, adjust_check, readjust, readjust_check, died, death_day, moved, rebank]}
   - {name: phone, title: 联系电话, type: phone, only: *staff}
   - {name: bank, title: 开户银行, type: text, most: 60, optional: true, only: *staff, help: 如：中国银行某某支行}
   - {name: account, title: 银行账号, type: account, optional: true, only: *staff, help: 须为申请人本人的账户。暂无账户的可先不填，发放前告知社区}
@@ -44,6 +44,8 @@ form:
   - {name: verified, title: 核定的家庭月收入, type: money, most: 100000000, at: means, only: *staff, help: 填写家庭收入合计（非人均），并按本地规定扣除不计入收入的部分。低保金须公示，他人可据此推算出本项金额}
   - {name: threshold, title: 全家的低保标准合计, type: money, at: means, computed: {op: product, of: [standard, heads]}}
   - {name: grant, title: 每月低保金, type: money, at: means, computed: {op: difference, of: [threshold, verified]}}
+  - {name: died_on, title: 去世日期, type: date, at: died, happened: by_today, help: &last_death 家庭成员均已去世的，填写最后一人去世的日期}
+  - {name: found_dead_on, title: 查明的去世日期, type: date, at: death_day, happened: by_today, help: *last_death}
   - {name: new_bank, title: 新开户银行, type: text, most: 60, at: moved, only: *staff}
   - {name: new_account, title: 新账号, type: account, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
 clocks:
@@ -180,7 +182,7 @@ order:
                     within: *five
                     basis: *suggested
                     binding: true
-                    payment: {amount: grant, payees: [applicant], bank: bank, accounts: [account]}
+                    payment: {amount: grant, payees: [applicant], bank: bank, accounts: [account], until: [died_on, found_dead_on]}
                     answers: [{answer: paid, label: 已发放, means: done, pays: true}]
       - do:
           - name: reviews
@@ -215,7 +217,7 @@ order:
                       - {answer: adjust, label: 按重新核定的金额发放, means: done, said: 已重新核定, opinion: true, told: true}
                       - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true, when: [{of: adjust_check, is: [again], not: true}]}
                       - {answer: stop, label: 已听取意见，决定停发, means: done, said: 停发, opinion: true, danger: true, told: true, then: stopped}
-                      - &all_dead {answer: died, label: 家庭成员均已去世，停发, means: done, said: 停发, opinion: true, danger: true, skips_form: true, then: deceased}
+                      - {answer: died, label: 家庭成员均已去世，停发, means: done, said: 停发, opinion: true, danger: true, skips_form: true, then: death_day}
                 - {name: above_standard, when: &nothing [{of: grant, at_least: 1, not: true}], go: stopped}
                 # Whoever has entered an amount does not approve it. After a return, only values that pass this check end the review.
                 - name: adjust_check
@@ -273,11 +275,11 @@ order:
     ask:
       <<: *adjust
       title: 按变化调整或停发
+      does: 重新核定并说明理由；调减或停发前须听取保障对象的意见；更换户主的，另办「变更账号」；均已去世的，改办「登记去世」
       answers:
         - {answer: adjust, label: 按重新核定的金额发放, means: done, said: 已重新核定, opinion: true, told: true}
         - {answer: keep, label: 不调整, means: done, opinion: true, skips_form: true, when: [{of: readjust_check, is: [again], not: true}], then: resumed}
         - {answer: stop, label: 已听取意见，决定停发, means: done, said: 停发, opinion: true, danger: true, told: true, then: ended}
-        - *all_dead
   - {name: now_above_standard, when: *nothing, go: ended}
   - name: readjust_check
     ask:
@@ -303,9 +305,19 @@ order:
       undated: 获知后随时登记
       basis: {text: 模板建议：当事人去世的，不再出具文书, tag: D}
       answers:
-        - {answer: lapsed, label: 申请人已去世，终止办理, means: done, said: 申请人已去世, opinion: true, danger: true, when: [{of: confirm, is: [agree], not: true}], then: lapsed}
+        - {answer: lapsed, label: 申请人已去世，终止办理, means: done, said: 申请人已去世, opinion: true, danger: true, skips_form: true, when: [{of: confirm, is: [agree], not: true}], then: lapsed}
         - {answer: died, label: 家庭成员均已去世，停发, means: done, said: 停发, opinion: true, danger: true, then: deceased}
   - {name: lapsed, end: {state: withdrawn, text: 申请人已去世，终止办理；其他家庭成员仍有困难的，可以另行申请}}
+  - name: death_day
+    ask:
+      title: 登记去世日期
+      segment: 发放核查
+      does: 登记核查中查明的去世日期
+      who: {role: street.head, at: streets}
+      above: *government
+      within: *five
+      basis: *suggested
+      answers: [{answer: submit, label: 登记并结束本办件, means: done, said: 已登记去世日期, then: deceased}]
   - name: moved
     ask:
       title: 变更账号

@@ -43,6 +43,11 @@ func TestThoseWhoGrantedAnAllowanceHearThatItHasStopped(t *testing.T) {
 					reply.Form = sim.Object{"gone_on": w.Today().String()}
 				}
 				sim.SendAnswer(c, stage, "gone", reply).Must()
+				if stage == "alive" {
+					dated := sim.Reply{By: director, Form: sim.Object{"found_dead_on": w.Today().AddMonths(-13)}}
+					sim.SendAnswer(c, "death_day", procedure.Submit, dated).Must()
+					sim.RequireWords(t, sim.PaymentWarnings(c), "「首次发放」的付款日期晚于")
+				}
 				for _, approver := range []*sim.Actor{office, bureau} {
 					told := sim.MessagesOf(approver, notify.Ended)
 					require.Len(t, told, 1)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"gongzhi/calendar"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
@@ -22,6 +23,11 @@ func passDisplay(w *sim.World) { w.Advance(w.Now().AddDate(0, 0, 20)) }
 func reportAccount(c *sim.Case, by *sim.Actor, account string) *sim.Response {
 	form := sim.Object{"new_bank": "示例银行", "new_account": account}
 	return sim.SendAnswer(c, "moved", "reported", sim.Reply{By: by, Opinion: "换了银行卡", Form: form})
+}
+
+// reportDeath answers the stage at which the death of a whole household is reported.
+func reportDeath(c *sim.Case, by *sim.Actor, day calendar.Date) *sim.Response {
+	return sim.SendAnswer(c, "died", "died", sim.Reply{By: by, Opinion: "已去世", Form: sim.Object{"died_on": day}})
 }
 
 func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
@@ -168,8 +174,7 @@ func TestADeathChangesTheHeadOfAHouseholdOrEndsTheCase(t *testing.T) {
 
 		c, director = displaySubsistence(w, kind, 3)
 		beginChange(c, director, "died").Must()
-		require.False(t, sim.SendAnswer(c, "died", "died", sim.Reply{By: director, Opinion: "已去世"}).OK(),
-			"nothing has been granted")
+		require.False(t, reportDeath(c, director, w.Today()).OK(), "nothing has been granted")
 		sim.SendAnswer(c, "died", "lapsed", sim.Reply{By: director, Opinion: "已去世"}).Must()
 		require.Equal(t, procedure.Withdrawn, c.Case.State)
 		var detail cases.CaseDetail

@@ -92,7 +92,7 @@ func TestAHeadWhoStandsInForAnOfficeDoesNotApproveHisOwnAmount(t *testing.T) {
 		head = w.Actor(w.Streets[1].Code, procedure.StreetHead)
 		beginChange(c, head, "died").Must()
 		w.LoseEngine()
-		sim.SendAnswer(c, "died", "died", sim.Reply{By: head, Opinion: "已去世"}).Must()
+		reportDeath(c, head, w.Today()).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 	})
 }

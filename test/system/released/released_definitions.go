@@ -1,8 +1,14 @@
 package released
 
 import (
+	"slices"
+	"testing"
+
 	"gongzhi/app/demo"
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/test/system/systemtest"
 )
 
 // templates has cases of templates under way: one between two yearly rounds, one on public display with a running
@@ -26,7 +32,8 @@ func (s *Script) templates() {
 		Says(bureau, "grant", "agree"),
 		Says(bureau, "first_pay", "paid"),
 	)
-	s.on(story, Civil("2027-12-20"), Says(director, "alive", "gone"), endsWith(procedure.Completed, "津贴已停发"))
+	s.on(story, Civil("2027-12-20"), Says(director, "alive", "gone"), datesDeathIfAsked(director, Civil("2027-12-01")),
+		endsWith(procedure.Completed, "津贴已停发"))
 
 	story = "subsistence on display"
 	card := demo.PersonNumber("19700412", 2)
@@ -244,5 +251,24 @@ func (s *Script) continuedCases() {
 			Says(office, "plan", "submit"),
 		)
 		s.on(story, Civil("2027-01-06"), Says(office, "summary", "submit"), endsWith(procedure.Completed, "巡查结束"))
+	}
+}
+
+// datesDeathIfAsked enters the day of a death, unless the release's template has ended the case without it.
+func datesDeathIfAsked(login string, day calendar.Date) ScriptAct {
+	return func(t *testing.T, c ScriptCase) {
+		var d struct {
+			Case  record.Case
+			Tasks []record.Task
+		}
+		systemtest.Eventually(t, "the case ends or asks for the day", systemtest.SettleLimit, func() bool {
+			c.As(t, login).Get(t, "/cases/"+c.Number(), &d)
+			isAsked := slices.ContainsFunc(d.Tasks, func(task record.Task) bool { return task.Stage == "death_day" })
+			return isAsked || !d.Case.State.Open()
+		})
+
+		if d.Case.State.Open() {
+			Fills(login, "death_day", procedure.Submit, fields{"found_dead_on": day})(t, c)
+		}
 	}
 }

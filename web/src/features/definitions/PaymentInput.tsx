@@ -38,6 +38,7 @@ function PaymentFields({ value: payment, onChange, at }: Editing<Payment> & { at
   const put = (some: Partial<Payment>) => onChange({ ...payment, ...some });
   const limits = amounts.filter((f) => f.name !== payment.amount);
   const banks = texts.filter((f) => f.type === "text" || f.type === "choice");
+  const days = d.form.filter((f) => f.type === "date" && f.at);
   const bound = amounts.find((f) => f.name === payment.amount)?.within;
   return (
     <>
@@ -90,6 +91,18 @@ function PaymentFields({ value: payment, onChange, at }: Editing<Payment> & { at
           onChange={(accounts) => put({ accounts })}
         />
       </Part>
+      {days.length > 0 && (
+        <Part>
+          <span>停发日期</span>
+          <MultiSelectField
+            label="停发日期"
+            placeholder="如去世日期，可不选"
+            value={payment.until}
+            options={fieldOptions(days)}
+            onChange={(until) => put({ until })}
+          />
+        </Part>
+      )}
     </>
   );
 }

@@ -117,6 +117,7 @@ export function pruneReferences(before: Definition, after: Definition): Definiti
         payees: l.ask.payment.payees?.filter(kept),
         bank: ifKept(l.ask.payment.bank),
         accounts: l.ask.payment.accounts?.filter(kept),
+        until: l.ask.payment.until?.filter(kept),
       },
       supplement: l.ask.supplement && leadingOn(l.ask.supplement),
     },

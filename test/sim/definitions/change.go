@@ -10,11 +10,11 @@ import (
 )
 
 // startChange sometimes has somebody who has had a task start a change that the page offers: more often one that the
-// world has not seen.
+// world has not seen. A benefit that has been paid long enough ends with a death.
 func (d *definitionCase) startChange() {
 	w := d.W
 	for _, l := range d.def.Order {
-		if l.Ask == nil || !l.Ask.Anytime || !d.Case.Case.State.Open() || d.entered(l.Name) > 1 || len(d.Tasks) == 0 {
+		if l.Ask == nil || !l.Ask.Anytime || !d.Case.Case.State.Open() || len(d.Tasks) == 0 {
 			continue
 		}
 
@@ -22,7 +22,8 @@ func (d *definitionCase) startChange() {
 		if !isExecuting && !canWithdraw(d.def, l.Name) {
 			continue
 		}
-		if !(isExecuting && d.count(l.Name) == 0 && w.Chance(30)) && !w.Upset(5) {
+		isUnseen := isExecuting && d.count(l.Name) == 0
+		if !d.endsBenefit(l.Name) && (d.entered(l.Name) > 1 || (!(isUnseen && w.Chance(30)) && !w.Upset(5))) {
 			continue
 		}
 
@@ -46,6 +47,31 @@ func (d *definitionCase) startChange() {
 			return
 		}
 	}
+}
+
+// periodsOfBenefit is how many periods of a benefit are played. A monthly one has had two reviews by then.
+const periodsOfBenefit = 13
+
+// endsBenefit reports whether it is time for the change that begins at a stage to end a benefit.
+func (d *definitionCase) endsBenefit(stage string) bool {
+	isLastPayment := func(t cases.TaskView) bool { return t.Round >= periodsOfBenefit && t.RecordsPayment() }
+	return slices.ContainsFunc(d.Tasks, isLastPayment) && canWithdraw(d.def, stage)
+}
+
+// isSecondReview reports whether a periodic stage of a benefit is asked for the second time. It then finds a change.
+func (d *definitionCase) isSecondReview(stage string) bool {
+	isBenefit := slices.ContainsFunc(d.def.Lines(), func(l *flow.Line) bool {
+		return l.Ask != nil && l.Ask.Payment != nil && len(l.Ask.Payment.Until) > 0
+	})
+	return isBenefit && d.graph.repeated[stage] && d.entered(stage) == 2
+}
+
+// awaitsCheck reports whether a new amount or account is still being decided. A careful payer waits for that.
+func (d *definitionCase) awaitsCheck() bool {
+	return slices.ContainsFunc(d.OpenTasks(), func(t cases.TaskView) bool {
+		s := d.Stage(t.Stage)
+		return s.FollowsUp && !s.Optional && !s.CanPay() && (s.Decides || s.CanConsent())
+	})
 }
 
 // canWithdraw reports whether an answer of a stage leads straight to an end as withdrawn.

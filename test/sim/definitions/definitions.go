@@ -249,8 +249,12 @@ func (d *definitionCase) answer(turn *sim.Turn) {
 
 	d.takeAim(turn.Task)
 	// a calm world leaves optional tasks alone, and slips need their fields
-	if currentStage.Anytime && world.ChanceOnTape(70) {
+	if currentStage.Anytime && (world.ChanceOnTape(70) || d.endsBenefit(stage)) {
 		turn.Skip = false
+	}
+	if currentStage.Payment != nil && world.Calm && d.awaitsCheck() {
+		turn.Skip = true
+		return
 	}
 	if currentStage.Silence != "" && turn.Task.Due != nil && world.Upset(15) {
 		turn.Skip = true
@@ -327,6 +331,10 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 	if !w.Calm {
 		return offers[0]
 	}
+	if d.isSecondReview(stage) && len(offers) > 1 {
+		return offers[1]
+	}
+
 	patience := 6                                  // the rounds of a stage that get its first answer
 	if w.Today().Year > sim.LastFilingDay.Year+3 { // a yearly stage would outlast the world
 		patience = 1

@@ -12,6 +12,7 @@ import (
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
+	"gongzhi/procedure/slicex"
 	"gongzhi/test/sim"
 )
 
@@ -80,7 +81,36 @@ func (f formFiller) fillOnce(form sim.Object, stage string) (lawful bool) {
 	if bank := f.def.Field("bank"); bank != nil && form["bank"] == nil && f.writes(*bank, stage) {
 		delete(form, "account") // an account needs its bank
 	}
+	f.listHead(form, stage)
 	return lawful
+}
+
+// listHead puts the head of a household into its table, if the stage updates both. The first text of the form is
+// his name, and that of a row is the member's.
+func (f formFiller) listHead(form sim.Object, stage string) {
+	updates := cmp.Or(f.def.Stage(stage), &flow.Stage{}).Updates
+	var name any
+	for _, field := range f.def.Form {
+		if field.Type == procedure.FieldText && name == nil {
+			name = form[field.Name]
+		}
+		rows, _ := form[field.Name].([]any)
+		if len(rows) == 0 || !slices.Contains(updates, field.Name) || !slices.Contains(updates, field.Lists) {
+			continue
+		}
+
+		column := func(of procedure.FieldType) string {
+			return slicex.First(field.Columns, func(c flow.Field) bool { return c.Type == of }).Name
+		}
+		card := column(procedure.FieldID)
+		at := max(0, slices.IndexFunc(rows, func(row any) bool {
+			return row.(map[string]any)[card] == form[field.Lists]
+		}))
+
+		head := maps.Clone(rows[at].(map[string]any))
+		head[card], head[column(procedure.FieldText)] = form[field.Lists], name
+		form[field.Name] = slices.Replace(slices.Clone(rows), at, at+1, any(head))
+	}
 }
 
 // namesMerged tells whether a field of units names one that has been merged since: a correction has to choose anew.

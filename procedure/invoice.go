@@ -26,8 +26,15 @@ const (
 	longCodeDigits  = 12
 )
 
-// digitGroup matches digits that only spaces and dashes divide.
-var digitGroup = regexp.MustCompile(`\d+(?:[\s\p{Pd}]+\d+)*`)
+var (
+	// digitGroup matches digits that only spaces and dashes divide.
+	digitGroup = regexp.MustCompile(`\d+(?:[\s\p{Pd}]+\d+)*`)
+	// numberList matches a digitGroup that consists of numbers, each of which may follow a code.
+	numberList = regexp.MustCompile(`^(?:(?:(?:\d{10}|\d{12})\D+)?\d{8}(?:\D+|$))+$`)
+	// codeWithNumber matches the digits of a code and its number. An electronic invoice's number is as long as those
+	// with a long code, but begins with its year.
+	codeWithNumber = regexp.MustCompile(`^(?:\d{10}|[01]\d{11})\d{8}$`)
+)
 
 // InvoiceField says where a form has the numbers of invoices.
 type InvoiceField struct {
@@ -54,6 +61,9 @@ func ParseInvoices(number, code string) (all []Invoice) {
 		switch {
 		case isCode(digits) && isBeforeNumber:
 			code = digits
+		case codeWithNumber.MatchString(digits):
+			code = digits[:len(digits)-numberDigits]
+			fallthrough
 		case isWhole(digits):
 			all = append(all, Invoice{digits: digits, isUnique: true})
 		default:
@@ -75,6 +85,8 @@ func ParseInvoices(number, code string) (all []Invoice) {
 func listLongNumbers(text string) (numbers []string) {
 	for _, group := range digitGroup.FindAllString(norm.NFKC.String(text), -1) {
 		switch digits := digitsOf(group); {
+		case numberList.MatchString(group):
+			numbers = append(numbers, splitDigits(group)...)
 		case len(digits)%fullDigits == 0:
 			for i := 0; i < len(digits); i += fullDigits {
 				numbers = append(numbers, digits[i:i+fullDigits])
@@ -97,10 +109,11 @@ func isWhole(digits string) bool {
 	return len(digits) == fullDigits || len(digits) == shortCodeDigits+numberDigits
 }
 
-func digitsOf(text string) string {
-	parts := strings.FieldsFunc(norm.NFKC.String(text), func(r rune) bool { return r < '0' || r > '9' })
-	return strings.Join(parts, "")
+func splitDigits(text string) []string {
+	return strings.FieldsFunc(norm.NFKC.String(text), func(r rune) bool { return r < '0' || r > '9' })
 }
+
+func digitsOf(text string) string { return strings.Join(splitDigits(text), "") }
 
 // IsSame reports whether two numbers certainly name one invoice. Shops repeat short numbers, so that takes a full
 // number or a code.

@@ -193,7 +193,7 @@ func (c Deadlines) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 		return nil
 	}
 
-	last := c.lastDayAfter(day, s)
+	last := c.LastDayAfter(day, s)
 	due := c.DueSoon(last)
 	if c.keepsPassedDay(last) {
 		due = DueOn(last)
@@ -206,12 +206,12 @@ func (c Deadlines) DueSoonAfter(day calendar.Date, s procedure.Stage) []Option {
 	if c.IsOver() || day.IsZero() {
 		return nil
 	}
-	last := c.lastDayAfter(day, s)
+	last := c.LastDayAfter(day, s)
 	return []Option{c.DueSoon(last), func(a *askOptions) { a.lastDay = last }}
 }
 
-// lastDayAfter returns the last day of the period of the stage s, counted from a day.
-func (c Deadlines) lastDayAfter(day calendar.Date, s procedure.Stage) calendar.Date {
+// LastDayAfter returns the last day of the period of the stage s, counted from a day.
+func (c Deadlines) LastDayAfter(day calendar.Date, s procedure.Stage) calendar.Date {
 	period, err := s.Within.Period(c.filing.Figures)
 	c.Fail(err)
 	return c.DeadlineFrom(day.Start(), s.Title, period).Day

@@ -162,6 +162,7 @@ const (
 	ProjectSkipsPastWaits           ID = "a project does not wait for a day that has passed"     // 4383fa5
 	PostponedInvitationIsReported   ID = "a postponed invitation is reported"                    // 4383fa5
 	RenewalAwaitsItsBudget          ID = "a renewal awaits its budget without a deadline"        // 4383fa5
+	HoldStopsFinalAccount           ID = "a hold stops the final account"                        // next
 )
 
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a

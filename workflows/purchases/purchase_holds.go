@@ -63,3 +63,24 @@ func (c purchaseCase) payPart(part caserun.Option, payBy calendar.Date) {
 		}
 	}
 }
+
+// settleFinalAccount has the money of a terminated contract settled. A hold closes the task as in payPart.
+func (c purchaseCase) settleFinalAccount() {
+	stage := purchase.FinalAccount
+	if !c.UsesNewPath(gate.HoldStopsFinalAccount) {
+		c.decideAfterTermination(stage, withCashier(c.facts))
+		return
+	}
+
+	start := cmp.Or(c.facts.TerminatedOn, c.Today())
+	settleBy := c.Deadlines().LastDayAfter(start, stage)
+	for c.awaitRemedies() {
+		due := c.dueCountedFrom(start, stage)
+		if last := c.holds.Postpone(start, settleBy, c.Today()); last != settleBy {
+			due = append(dueByContract(c.Case, last), caserun.OnWorkday, caserun.DatedFrom(start))
+		}
+		if c.Decide(stage, append(due, withCashier(c.facts), caserun.Until(c.isInterrupted))...) != procedure.NoAnswer {
+			return
+		}
+	}
+}

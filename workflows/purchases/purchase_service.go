@@ -89,9 +89,7 @@ func (c purchaseCase) fileContract() {
 		c.CopyTo("合同备案：合同已签订、公告，文本在本办件的「文件」中", purchase.FiledWith(), "")
 		return
 	}
-	period, err := purchase.Copy.Within.Period(c.Filing().Figures)
-	c.Fail(err)
-	due := c.DeadlineFrom(cmp.Or(c.facts.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
+	due := c.Deadlines().LastDayAfter(cmp.Or(c.facts.SignedOn, c.Today()), purchase.Copy)
 	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
 		c.CopyTo("区财政局在本系统中暂无人员接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
 	}
@@ -172,9 +170,7 @@ func (c purchaseCase) settleTermination() {
 		lanes = append(lanes, c.askForFormerTerminationNotice)
 	}
 
-	lanes = append(lanes, func(lane caserun.Case) {
-		c.onLane(lane).decideAfterTermination(purchase.FinalAccount, withCashier(c.facts))
-	})
+	lanes = append(lanes, func(lane caserun.Case) { c.onLane(lane).settleFinalAccount() })
 	if purchase.UnderProcurementLaw(c.facts.Channel) {
 		lanes = append(lanes, func(lane caserun.Case) {
 			c.onLane(lane).decideAfterTermination(purchase.TerminationFiling)

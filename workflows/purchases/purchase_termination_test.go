@@ -2,9 +2,14 @@ package purchases
 
 import (
 	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/slicex"
 	wt "gongzhi/workflows/workflowtest"
 )
 
@@ -58,4 +63,24 @@ func opensContractChange(moment string) wt.Scene {
 		Stage:  purchase.ContractChange.Name,
 		Actor:  wt.Street("XW-01"),
 	})
+}
+
+// heldFinalAccount: a complaint holds the final account of a termination for ten days.
+func heldFinalAccount() wt.Script {
+	return terminatedPurchase().Branch("purchase-final-account-held", "2027-08-12", procedure.Terminated,
+		joins("2027-08-13 10:00", "XW-TS-2027-001", purchase.Complaint, true),
+		rulesOn("2027-08-23 10:00", "XW-TS-2027-001", procedure.NoAnswer, "投诉不成立"),
+		wt.Terminates("2027-08-24 10:00"))
+}
+
+func TestPurchase_AHoldOfTheFinalAccountReachesThePayerAndMovesItsDeadline(t *testing.T) {
+	t.Parallel()
+	c := family.PerformOnce(t, heldFinalAccount())
+
+	tasks := c.Of(procedure.TaskOpened)
+	require.WithinDuration(t, wt.Date("2027-09-16").End(), *wt.Payload[procedure.Opened](tasks[len(tasks)-1]).Due, 0)
+	for _, words := range []string{"请勿付款", "暂停已于"} {
+		says := func(e procedure.Event) bool { return strings.Contains(string(e.Data), words) }
+		require.NotEmpty(t, slicex.Filter(c.Of(procedure.CaseCopied), says), words)
+	}
 }

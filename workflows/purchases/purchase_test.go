@@ -214,7 +214,7 @@ func purchaseScripts() []wt.Script {
 	}
 
 	abandon := wt.Says("2026-12-01 10:00", "again", procedure.Abandon, office)
-	return append(remedyScripts(), terminatedPurchase(), correctedPurchase(), finalPricesPurchase(),
+	return append(remedyScripts(), terminatedPurchase(), heldFinalAccount(), correctedPurchase(), finalPricesPurchase(),
 		story(string(purchase.Kind), procedure.Completed, homeCare(), func(b *buying) [][]wt.Scene {
 			return [][]wt.Scene{
 				b.reviewed(),

@@ -40,6 +40,8 @@ type Bought struct {
 	Approved bool `json:"approved,omitempty"`
 	// Registered is when a contract without a case was entered. The rule does not read it.
 	Registered time.Time `json:"-"`
+	// OwnContract is the number of a small purchase's contract that has no book. The rule does not read it.
+	OwnContract string `json:"-"`
 }
 
 // ChannelChoice lists the procurement methods allowed for a purchase, with the reason.

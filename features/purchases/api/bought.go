@@ -92,9 +92,7 @@ func (s *Service) listBought(ctx context.Context, unit string, year int) ([]boug
 		return nil, err
 	}
 
-	inBooks = slices.DeleteFunc(inBooks, func(book boughtRow) bool {
-		return slices.ContainsFunc(inCases, book.isFormerCopyOf)
-	})
+	inBooks = mergeFormerCopies(inBooks, inCases)
 	noteRepeats(inBooks, inCases)
 	rows := slicex.Filter(slices.Concat(inBooks, inCases), func(r boughtRow) bool { return r.belongsTo(year) })
 	slices.SortFunc(rows, func(a, b boughtRow) int {
@@ -286,7 +284,7 @@ func (r *boughtRow) setPaidInCase(paid []payments.Row) {
 }
 
 // listPaidInCases returns, by case number, all payments of those small purchases in a list that were made or paid in a
-// year.
+// year, or may have been paid then in a book: see mergeFormerCopies.
 func (s *Service) listPaidInCases(
 	ctx context.Context, list []record.Case, forms map[string]*purchasing.SmallForm, year int,
 ) (map[string][]payments.Row, error) {
@@ -304,7 +302,7 @@ func (s *Service) listPaidInCases(
 	isPaidInYear := slicex.Index(inYear, func(row payments.Row) (string, bool) { return row.Case, true })
 	ofYear := slicex.Filter(list, func(c record.Case) bool {
 		form := forms[c.Number]
-		return form != nil && (form.From.Year == year || isPaidInYear[c.Number])
+		return form != nil && (form.From.Year == year || isPaidInYear[c.Number] || form.OwnContract != "")
 	})
 	rows, err := s.Cases.ListPaymentsOf(ctx, ofYear, payments.Filter{States: isPaid})
 

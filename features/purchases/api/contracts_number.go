@@ -8,6 +8,7 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules/identity"
 )
 
@@ -21,7 +22,8 @@ func (s *Service) completeForm(
 	ctx context.Context, c record.Case, t record.Task, form json.RawMessage,
 ) (json.RawMessage, []procedure.Finding, error) {
 	p, _ := s.Cases.Procedure(c.Kind)
-	if slices.Contains(p.Writable(t.Stage), "own_contract") {
+	paysSmall := c.Kind == purchasing.Small && t.Stage == purchasing.SmallPayment
+	if paysSmall || slices.Contains(p.Writable(t.Stage), "own_contract") {
 		found, err := s.checkOwnContract(ctx, c, form)
 		return form, found, err
 	}

@@ -13,8 +13,8 @@ import (
 )
 
 // checkAgainstSmallPurchases compares the contract entry e with small purchases (小额采购), which may be paid without
-// a contract. It refuses a payment whose accounting voucher such a purchase has already used. It also refuses a
-// supplement that adds to the contract of a small purchase, because nobody would have approved it.
+// a contract. It refuses a payment if such a purchase has used its accounting voucher, or has the contract as its own.
+// It also refuses a supplement that adds to the contract of a small purchase, because nobody would have approved it.
 func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil && h.kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
@@ -26,6 +26,12 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 		return nil
 	}
 	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
+	if h.book.Case == "" && !e.AlreadyPaid {
+		if err := s.refuseOwnContract(ctx, h.book.Number, buyer); err != nil {
+			return err
+		}
+	}
+
 	number, err := caseWithVoucher(ctx, buyer, e.Payment.Voucher, e.Payment.Day.Year)
 	if err != nil || number == "" {
 		return err

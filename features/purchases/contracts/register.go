@@ -297,7 +297,11 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 			Registered: b.Entries[0].At,
 		}
 
-		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
+		isOwnCase := func(o rules.Bought) bool {
+			isNamed := o.OwnContract != "" && identity.SameReference(o.OwnContract, b.Number)
+			return o.Number == b.Case || (b.Case == "" && isNamed)
+		}
+		if i := slices.IndexFunc(all, isOwnCase); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)
 		}

@@ -327,3 +327,14 @@ func TestWhatAContractAddsToTheYearsPurchases(t *testing.T) {
 		assert.Equal(t, caseNumber, all[0].Number, name)
 	}
 }
+
+func TestAContractThatASmallPurchaseNamesIsNotAddedToIt(t *testing.T) {
+	t.Parallel()
+	book := belowLimit(t).book
+	small := []rules.Bought{{Number: caseNumber, Budget: book.Total(), OwnContract: book.Number}}
+
+	all, err := Purchases(t.Context(), shelf{book: book}, "XW-01", "", small)
+
+	require.NoError(t, err)
+	assert.Equal(t, small, all)
+}

@@ -257,11 +257,12 @@ func (all SmallCases) Bought() []rules.Bought {
 			fen = max(c.Final, c.Amount)
 		}
 		bought[i] = rules.Bought{
-			Number:  c.Number,
-			Item:    c.Item,
-			Day:     c.From.String(),
-			Budget:  fen,
-			Channel: rules.BelowLimit,
+			Number:      c.Number,
+			Item:        c.Item,
+			Day:         c.From.String(),
+			Budget:      fen,
+			Channel:     rules.BelowLimit,
+			OwnContract: c.OwnContract,
 		}
 	}
 	return bought

@@ -281,12 +281,26 @@ func (s *slipRun) finishTape(loses bool) bool {
 			s.slip.Verdict, s.slip.Why = Untested, "the correction has cost days, and a later request has the old ones"
 			return false
 		}
+		if no != nil && s.isReviewKeptByCorrection(no) {
+			s.slip.Verdict, s.slip.Why = Untested, "the head must review the contract, which the tape does not"
+			return false
+		}
 		if no != nil {
 			s.Fatalf("slip.misfit."+no.code, s.number, "after the correction: %s", no.text)
 		}
 		s.mayLose(step, loses)
 	}
 	return true
+}
+
+// isReviewKeptByCorrection reports whether a step is refused because the slip has made a signing irregular, and nobody
+// has confirmed its correction. The head's review of the contract stays then, so that no clerk can lift it alone.
+func (s *slipRun) isReviewKeptByCorrection(no *misfit) bool {
+	if no.response == nil || no.response.Problem.Code != contracts.CodeSecond {
+		return false
+	}
+	contract := s.ReadPage(s.number).Contract
+	return contract != nil && s.Auditor.Get("/contracts/"+contract.ID).Mentions("该更正未经他人确认")
 }
 
 // maxRetries bounds the answers that are given again, and the timers that are awaited, before one step.

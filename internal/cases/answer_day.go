@@ -151,10 +151,13 @@ func (s *Service) checkFormOfTask(
 
 // addEarlierDay adds to a the earlier day on which the valid answer b says that its step happened, with the superior
 // who confirms it or gets a copy. An answer that names no day may get a recorded one: see addRecordedDay.
+// It is refused if its day is asked for, and none is on record.
 func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Task, b TaskAction, a *Prepared) error {
 	switch {
 	case b.Action != procedure.ActAnswer:
 		return nil
+	case b.Happened == nil && a.action.Needs.AsksDay && a.action.Needs.KnownDay.IsZero():
+		return errHappened("day", "本办件为事后登记，请填写本环节的「实际办理日期」。")
 	case b.Happened == nil:
 		return s.addRecordedDay(ctx, loaded, t, &a.Command)
 	case loaded.happened == nil: // the answer names today

@@ -94,3 +94,33 @@ func TestAnAnswerThatNamesTodayDoesNotGetTheRecordedDay(t *testing.T) {
 	assert.Nil(t, w.sent[0].Happened)
 	assert.Nil(t, w.sent[0].BackfillCopy)
 }
+
+func TestAnAnswerThatAsksForItsDayIsRefusedWithoutOne(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		known     calendar.Date
+		named     *HappenedInput
+		isRefused bool
+	}{
+		"no day":          {isRefused: true},
+		"a day on record": {known: inOctober(12)},
+		"an earlier day":  {named: &HappenedInput{Day: "2026-10-12"}},
+		"today":           {named: &HappenedInput{Day: "2026-10-15"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := paymentArrivesOverdue(test.known)
+			w.blockAnswer(procedure.Paid, Blocker{AsksDay: true, DoneOn: test.known, AlwaysDated: true})
+			answer := TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid, Happened: test.named}
+
+			_, err := w.act(t, "li", w.review(), answer)
+
+			if !test.isRefused {
+				require.NoError(t, err)
+				return
+			}
+			require.Error(t, err)
+			assert.Equal(t, "happened.day", procedure.AsError(err).Code)
+			assert.Empty(t, w.sent)
+		})
+	}
+}

@@ -146,7 +146,7 @@ type Needs struct {
 	EarliestDay calendar.Date   `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
 	DayField    string          `json:"day_field,omitempty" doc:"the field of the form that holds the day of the step; only with earliest_day. Send an earlier day in it as happened too"`
 	EarlierOnly bool            `json:"earlier_only,omitempty" doc:"whether the last day for the answer has passed: it is taken only with an earlier day"`
-	AsksDay     bool            `json:"asks_day,omitempty" doc:"whether the case is entered after the fact, so that the user must be asked for the day of the step"`
+	AsksDay     bool            `json:"asks_day,omitempty" doc:"whether the case is entered after the fact, so that an answer must name the day of its step in happened, also if that is today; optional only with known_day"`
 	KnownDay    calendar.Date   `json:"known_day,omitzero" doc:"the day of the step that the case has on record already; only with asks_day. An answer that names no day gets it"`
 	BeforeTask  *DaysBeforeTask `json:"before_task,omitempty" doc:"the days before the task that the answer may name too"`
 	LateReason  string          `json:"late_reason,omitempty" doc:"the reason that was last given in the case for a late entry, to be proposed for happened.reason"`

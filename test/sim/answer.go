@@ -206,6 +206,9 @@ func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful boo
 	if needs.Attachment {
 		body["files"] = []string{by.Attach()}
 	}
+	if needs.AsksDay && needs.KnownDay.IsZero() {
+		body["happened"] = Object{"day": w.Today().String()}
+	}
 	if len(needs.ReturnTo) > 0 {
 		body["return_to"], body["mode"] =
 			Pick(w, needs.ReturnTo).Stage, Pick(w, []procedure.ReturnMode{procedure.Rerun, procedure.Straight})

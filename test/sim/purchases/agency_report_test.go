@@ -109,7 +109,7 @@ func TestAMissedDayOfAFinishedPurchaseIsCorrected(t *testing.T) {
 	}
 }
 
-// correctMissedDays answers the award and the notice of a finished purchase without their days, and corrects them.
+// correctMissedDays answers the award and the notice of a finished purchase as of today, and corrects their days.
 func (s *ScriptedTender) correctMissedDays(t *testing.T, isResultDayKnown bool) {
 	invited := sim.AddWorkingDays(s.W.Today().AddDays(-70), 1)
 	opened := sim.AddWorkingDays(invited, 12)
@@ -128,7 +128,10 @@ func (s *ScriptedTender) correctMissedDays(t *testing.T, isResultDayKnown bool) 
 		return slicex.First(page.Actions, func(a cases.ActionView) bool { return a.Answer == answer }).Needs
 	}
 	require.Equal(t, isResultDayKnown, needsOf(head, procedure.Agree).AsksDay)
-	s.Answer(s.C, "decide", "agree", nil).Must()
+	if isResultDayKnown {
+		s.Refused(s.Answer(s.C, "decide", "agree", nil), "happened.day")
+	}
+	s.answerOn(s.W.Today(), "decide", "agree", nil)
 	require.Equal(t, isResultDayKnown, needsOf(s.Clerk(), procedure.Publish).KnownDay == announced)
 	s.Answer(s.C, "result", "publish", nil).Must()
 	s.W.Observe()

@@ -38,7 +38,7 @@ import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
 import { DayFromForm, EarlierDay } from "./EarlierDay";
 import { FiledFiles } from "./FiledFiles";
-import { dayField, dayOfAnswer, earlierDayToSend, missingInDay } from "./happened";
+import { dayField, dayOfAnswer, dayToSend, earlierDayToSend, missingInDay } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { OpenedByLink } from "./openedByLink";
@@ -195,7 +195,7 @@ export function ActForm({
           opinion: opinion.trim(),
           files: files.map((f) => f.id),
           form: opens ? linked.sent : editsForm ? edited.sent : undefined,
-          happened,
+          happened: dayToSend(chosen.needs, realDay, today),
           preparation: prepared && !preparing ? refOf(prepared) : undefined,
         },
       });

@@ -1,5 +1,13 @@
 import { expect, it } from "vitest";
-import { dayOfAnswer, earlierDayToSend, isBackfill, isNearLimit, missingInDay, notesOnDay } from "./happened";
+import {
+  dayOfAnswer,
+  dayToSend,
+  earlierDayToSend,
+  isBackfill,
+  isNearLimit,
+  missingInDay,
+  notesOnDay,
+} from "./happened";
 
 const today = "2026-11-18";
 const may = { earliest_day: "2026-11-16" };
@@ -85,4 +93,9 @@ it.each([
   ["that a day which lifts a refusal waits", must, { day: "2026-11-17" }, /上级确认/],
 ])("says %s", (_, needs, task, words) => {
   expect(notesOnDay(needs, task, "2026-11-17", today).join("")).toMatch(words);
+});
+
+it("sends today only where the server asks for the day", () => {
+  expect(dayToSend({ ...may, asks_day: true }, on(today), today)?.day).toBe(today);
+  expect(dayToSend(may, on(today), today)).toBeUndefined();
 });

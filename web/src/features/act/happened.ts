@@ -70,10 +70,15 @@ export function notesOnDay(needs: Needs, task: Deadlines | undefined, day: Day, 
   return notes;
 }
 
-/** Returns the day and reason to send with an answer; undefined unless the day is an earlier one that the answer can have. */
+/** Returns the typed day with its reason, if it is an earlier one that the answer can have. */
 export function earlierDayToSend(needs: Needs, typed: Happened | undefined, today: Day): Happened | undefined {
   const first = firstDay(needs);
   return first && typed && typed.day >= first && typed.day < today ? typed : undefined;
+}
+
+/** Returns the day and reason to send with an answer. Today is sent only where the server asks for the day. */
+export function dayToSend(needs: Needs, typed: Happened | undefined, today: Day): Happened | undefined {
+  return needs.asks_day && typed?.day === today ? { day: today, reason: "" } : earlierDayToSend(needs, typed, today);
 }
 
 /** Returns what is missing or wrong in the day of an answer. */

@@ -110,6 +110,7 @@ func contractSamples() map[string]sample {
 		"publicReleases":  {path: "/public/ocds/" + purchasestest.Bought, prepare: purchasestest.Discloses},
 		"openData":        {path: "/open-data", by: "street"},
 		"setOpenData":     {path: "/open-data", by: "admin", body: `{"prefix":"ocds-213czf"}`},
+		"checkPayment":    {path: of + "/check", by: "street", body: `{"invoice":"88880001"}`, prepare: stockContract},
 		"writeContract": {
 			path:    of + "/entries",
 			by:      "street",

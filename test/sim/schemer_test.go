@@ -26,8 +26,8 @@ var schemedPaths = regexp.MustCompile(`^/api/v1/(tasks/|cases/|contracts|delegat
 
 // readingPosts are the operations among them that are sent as POST and change nothing.
 var readingPosts = []string{
-	"caseForecast", "checkCorrection", "computeEvaluation", "draftDocument", "exportCase", "previewCorrection",
-	"previewNotices", "readSchedule",
+	"caseForecast", "checkCorrection", "checkPayment", "computeEvaluation", "draftDocument", "exportCase",
+	"previewCorrection", "previewNotices", "readSchedule",
 }
 
 type apiSchema struct {

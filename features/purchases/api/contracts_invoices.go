@@ -6,9 +6,11 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/cases"
 	"gongzhi/procedure"
+	"gongzhi/server/rest"
 )
 
-// This file adds the invoices of contracts' payments to those that the case service compares within a district.
+// This file adds the invoices of contracts' payments to those that the case service compares within a district, and
+// checks a payment's invoice and payee before it is made.
 
 // listPaidInvoices returns the invoices of all contracts, without those whose terms were altered in the database.
 func (s *Service) listPaidInvoices(ctx context.Context) (uses []cases.InvoiceUse, _ error) {
@@ -38,4 +40,34 @@ func (s *Service) doubtInvoice(ctx context.Context, b *contracts.Book, e *contra
 	doubts, err := s.Cases.DoubtPaidInvoice(ctx, own)
 	e.Warnings = append(e.Warnings, doubts...)
 	return err
+}
+
+// PlannedPayment is what is known of a payment before it is made.
+type PlannedPayment struct {
+	Fen     int64  `json:"fen,omitempty" doc:"the amount to be paid, in fen"`
+	Invoice string `json:"invoice,omitempty" maxLength:"120" doc:"发票号码"`
+	Payee   string `json:"payee,omitempty" maxLength:"120" doc:"收款单位"`
+	Account string `json:"account,omitempty" maxLength:"60" doc:"收款账号"`
+}
+
+// PayeeCheck is the result of the check of a PlannedPayment.
+type PayeeCheck struct {
+	Findings []procedure.Finding `json:"findings" doc:"the doubts about invoice, payee and account that would be recorded with the payment"`
+}
+
+// checkPayment returns the doubts that a payment would raise about its invoice and its payee. It stores nothing.
+func (s *Service) checkPayment(ctx context.Context, in *rest.IDBody[PlannedPayment]) (*rest.Reply[PayeeCheck], error) {
+	contract, err := s.loadContract(ctx, in.ID)
+	if err != nil {
+		return nil, err
+	}
+	if !contract.may.Pay {
+		return nil, errNotBuying
+	}
+
+	plan := in.Body
+	payment := contracts.Payment{Fen: plan.Fen, Invoice: plan.Invoice, Payee: plan.Payee, Account: plan.Account}
+	entry := contracts.Entry{Payment: &payment, Warnings: contract.book.PayeeDoubts(payment)}
+	err = s.doubtInvoice(ctx, contract.book, &entry)
+	return rest.Answer(PayeeCheck{Findings: append([]procedure.Finding{}, entry.Warnings...)}), err
 }

@@ -131,3 +131,18 @@ func TestWhatEachReaderGetsOfTheListOfPayments(t *testing.T) {
 	unknown := payments.Total{State: payments.Paid, Count: 1, Unknown: 1}
 	assert.Equal(t, unknown, c.list("street", "").Totals[0])
 }
+
+func TestAPaymentIsCheckedBeforeItIsMade(t *testing.T) {
+	t.Parallel()
+	c := newPaidContract(t)
+	check := func(login, account string) *httptest.ResponseRecorder {
+		plan := `{"payee":"示例-春晖社会工作服务中心","account":"` + account + `"}`
+		return c.As(login).Do(http.MethodPost, "/contracts/"+c.id+"/check", plan)
+	}
+
+	assert.Empty(t, servertest.ReadOK[purchaseapi.PayeeCheck](t, check("street", paidAccount)).Findings)
+	found := servertest.ReadOK[purchaseapi.PayeeCheck](t, check("street", "6222000")).Findings
+	require.Len(t, found, 1)
+	assert.Equal(t, "account", found[0].Field)
+	servertest.RefusedWith(t, check("director", paidAccount), 403, "contract.forbidden")
+}

@@ -99,6 +99,10 @@ func (s *Service) routes() []rest.Route {
 			Roles: prefixSetterRoles,
 		}, "设置本区的开放数据前缀", rest.Once(s.setOpenData)).
 			Replacing(),
+		rest.Post("/contracts/{id}/check", "checkPayment", writeContractPolicy, "付款前核对发票和收款账号",
+			rest.Bind(s.checkPayment)).
+			WithoutKey().
+			Described("不保存任何数据。返回的提示不阻止登记支付，但会随支付记录留档。"),
 		rest.Post("/contracts/{id}/entries", "writeContract", writeContractPolicy, "登记服务、验收、支付、变更和退还",
 			rest.Once(s.writeContract)).
 			Described(

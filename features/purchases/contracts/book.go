@@ -161,7 +161,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	}
 	if e.Payment != nil {
 		ofDay := b.earlierDayDoubts(e)
-		e.Warnings = slices.Concat(e.Warnings, b.payeeDoubts(*e.Payment), ofDay)
+		e.Warnings = slices.Concat(e.Warnings, b.PayeeDoubts(*e.Payment), ofDay)
 		b.markDatedBack(&e, len(ofDay) > 0)
 	}
 	if e.BankReturn != nil {

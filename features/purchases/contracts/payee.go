@@ -22,9 +22,9 @@ func findLastAccount(entries []Entry) string {
 	return ""
 }
 
-// payeeDoubts warns if p goes to somebody other than the provider, leaves out or changes the account that an earlier
+// PayeeDoubts warns if p goes to somebody other than the provider, leaves out or changes the account that an earlier
 // payment has named, or repeats the invoice and the sum of an earlier one.
-func (b *Book) payeeDoubts(p Payment) procedure.Findings {
+func (b *Book) PayeeDoubts(p Payment) procedure.Findings {
 	firms := slicex.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
 	found := purchasing.DoubtPayee(CodeProvider, p.Payee, p.Account, b.Provider.Label(), firms...)
 

@@ -1,3 +1,4 @@
+import { useQueryClient } from "@tanstack/react-query";
 import { ConfigProvider, Form } from "antd";
 import { type ReactNode, useEffect, useState } from "react";
 import { keys } from "../../../api/keys";
@@ -27,6 +28,7 @@ import {
   WriteOffFields,
 } from "./fields";
 import { type Ground, isOpen, reviewPapers, reviewTitle, surplusOf, type Verdict } from "./labels";
+import { PayeeWarnings, requireWarningsSeen } from "./PayeeWarnings";
 
 /** The kind and subject of the contract entry that is being made. */
 export type EntryTarget =
@@ -225,7 +227,12 @@ export function EntryForm({
     target.kind === "review"
       ? reviewTitle(c, target.seq)
       : titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
+  const client = useQueryClient();
+  const pays = target.kind === "payment" || target.kind === "already_paid";
   const create = async (values: Values) => {
+    if (pays) {
+      await requireWarningsSeen(client, c.id, values);
+    }
     const body = entryOf(target, c, values);
     await write(c.id, body, header(body));
     answered();
@@ -243,6 +250,7 @@ export function EntryForm({
       >
         {target.kind !== "change" && <ProposedDay today={today} />}
         <EntryFields of={c} target={target} />
+        {pays && <PayeeWarnings contract={c.id} />}
       </CreateModal>
     </ConfigProvider>
   );

@@ -58,12 +58,12 @@ func (d *definitionCase) endsBenefit(stage string) bool {
 	return slices.ContainsFunc(d.Tasks, isLastPayment) && canWithdraw(d.def, stage)
 }
 
-// isSecondReview reports whether a periodic stage of a benefit is asked for the second time. It then finds a change.
-func (d *definitionCase) isSecondReview(stage string) bool {
+// reviewsBenefit reports whether a stage belongs to the periods of a benefit.
+func (d *definitionCase) reviewsBenefit(stage string) bool {
 	isBenefit := slices.ContainsFunc(d.def.Lines(), func(l *flow.Line) bool {
 		return l.Ask != nil && l.Ask.Payment != nil && len(l.Ask.Payment.Until) > 0
 	})
-	return isBenefit && d.graph.repeated[stage] && d.entered(stage) == 2
+	return isBenefit && d.graph.repeated[stage]
 }
 
 // awaitsCheck reports whether a new amount or account is still being decided. A careful payer waits for that.

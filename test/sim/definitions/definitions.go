@@ -274,6 +274,9 @@ func (d *definitionCase) answer(turn *sim.Turn) {
 	if !aimed {
 		offer = d.choose(currentStage, stage, offers)
 	}
+	if n := d.entered(stage); world.Calm && n <= min(2, len(offers)) && d.reviewsBenefit(stage) {
+		offer = offers[n-1] // the second review finds a change, and the first change is an adjustment
+	}
 	turn.Answer = offer.Answer
 	d.given[stage+"/"+string(turn.Answer)]++
 	if a := currentStage.Answer(turn.Answer); a != nil && a.SkipsForm && offer.Needs.Form {
@@ -331,10 +334,6 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 	if !w.Calm {
 		return offers[0]
 	}
-	if d.isSecondReview(stage) && len(offers) > 1 {
-		return offers[1]
-	}
-
 	patience := 6                                  // the rounds of a stage that get its first answer
 	if w.Today().Year > sim.LastFilingDay.Year+3 { // a yearly stage would outlast the world
 		patience = 1

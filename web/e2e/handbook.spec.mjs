@@ -45,6 +45,7 @@ it("has a chapter for every built-in procedure", () =>
           dispatchEvent(new PopStateEvent("popstate"));
         }, `/handbook?for=/launch/${kind}`);
         await page.waitForURL(/\/handbook\/./);
+        await page.locator(".handbook-text").waitFor();
         assert.doesNotMatch(decodeURI(page.url()), /cases#发起事项$/, kind);
       }
     },

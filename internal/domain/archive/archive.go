@@ -102,9 +102,13 @@ func Sign(
 ) (*Archive, error) {
 	a := &Archive{
 		About:       about,
-		Texts:       texts,
+		Texts:       map[string][]byte{},
 		Attachments: attachments,
 		proof:       proof{Key: key, Files: map[string]node{}},
+	}
+	private := strings.Fields(string(texts[Private]))
+	for name, content := range texts {
+		a.Texts[name] = padPrivateValues(content, private)
 	}
 
 	text, total := Format+"\n"+about+"\n", int64(0)

@@ -11,10 +11,10 @@ func TestPrivateFieldsAreBlackedOutWhole(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		`{"form":{"a":"income","income":43217,"family":"甲\",}乙"},"income":1}`: `{"form":` +
-			`{"a":"income","income":█,"family":"█"},"income":1}`,
+			`{"a":"income","income":█,"family":█},"income":1}`,
 		`{"fields":{"family":[{"b":"]"},2],"rows":[{"income":3}]}}{"fields":{}}`: `{"fields":` +
-			`{"family":█,"rows":[{"income":3}]}}{"fields":{}}`,
-		"\"form\": {\n  \"family\": \"\",\n  \"income\": 7\n}": "\"form\": {\n  \"family\": \"\",\n  \"income\": █\n}",
+			`{"family":█,"rows":[{"income":█}]}}{"fields":{}}`,
+		"\"form\": {\n  \"family\": \"\",\n  \"income\": 7\n}": "\"form\": {\n  \"family\": █,\n  \"income\": █\n}",
 		`"facts":{"income":5`: `"facts":{"income":█`,
 	} {
 		a := madeOf(t, map[string][]byte{"a": []byte(text), Private: []byte("family\nincome\n")})
@@ -25,6 +25,20 @@ func TestPrivateFieldsAreBlackedOutWhole(t *testing.T) {
 			require.Equal(t, want, regexp.MustCompile("█+").ReplaceAllString(string(got.Texts["a"]), "█"))
 		}
 	}
+}
+
+func TestABlackedOutChoiceIsNotToldByItsLength(t *testing.T) {
+	t.Parallel()
+	blackedOut := func(form string) string {
+		a := madeOf(t, map[string][]byte{"a": []byte(form), Private: []byte("disabled\nhukou\n")})
+		require.JSONEq(t, form, string(a.Texts["a"]))
+		require.NoError(t, a.BlackOut(nil, nil))
+		return string(a.Texts["a"])
+	}
+
+	require.Equal(t,
+		blackedOut(`{"form":{"disabled":true,"people":[{"name":"甲","hukou":"here"}]}}`),
+		blackedOut(`{"form":{"disabled":false,"people":[{"name":"甲","hukou":"elsewhere"}]}}`))
 }
 
 func TestRepeatsOfPrivateFieldsAreBlackedOut(t *testing.T) {

@@ -75,7 +75,8 @@ func TestAPersonIsTypedOnce_AndOnlyReadersSeeBirthAndNumber(t *testing.T) {
 			require.NotRegexp(t, typedCard+"|"+typedBirth+"|"+typedHukou, string(other.Get(path).Must().Body), path)
 		}
 		require.NotEmpty(t, sim.ExportedText(t, e.Case, clerk, sim.Object{}))
-		require.NotContains(t, sim.ExportedText(t, e.Case, e.W.Auditor, sim.Object{"black_out": true}), typedCard)
+		blackedOut := sim.ExportedText(t, e.Case, e.W.Auditor, sim.Object{"black_out": true})
+		require.NotRegexp(t, typedCard+"|"+typedBirth+"|elsewhere", blackedOut)
 
 		secretary := e.W.Appoint(ScriptedCommunity, procedure.PartySecretary)
 		party := sim.MustFile(secretary, "party", sim.Object{"term": 5, "day": "2026-12-20", "seats": 3})

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"gongzhi/calendar"
+	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
@@ -236,7 +237,7 @@ func (ch *checker) doubtPaymentByBuyer() {
 	}
 
 	f := ch.form
-	if strings.TrimSpace(f.Invoice) == "" {
+	if len(procedure.ParseInvoices(f.Invoice, "")) == 0 {
 		ch.Doubt("small.own_payment", "invoice", "付款人同时是申请人或验收人，且未填写发票号码")
 	}
 	if last := ch.findLastAccount(); last != "" && !identity.SameReference(last, shortenAccount(f.Account)) {

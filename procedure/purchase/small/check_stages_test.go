@@ -116,6 +116,7 @@ func TestABuyerWhoPaysNeedsAnInvoiceAndTheKnownAccount(t *testing.T) {
 	},
 		when("both", unchanged),
 		when("no invoice", func(r *trial) { r.Invoice = " " }, doubt+"invoice"),
+		when("无 as the invoice", func(r *trial) { r.Invoice = "无" }, doubt+"invoice"),
 		when("another account", func(r *trial) { r.Account = "9999" }, doubt+"account"),
 		when("no account", func(r *trial) { r.Account = "" }, doubt+"account"),
 		when("a new supplier", func(r *trial) { r.c.Others = nil }),

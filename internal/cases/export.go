@@ -93,7 +93,9 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	private, err := loaded.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
 	for _, withheld := range loaded.proc.Withheld.Names {
-		x.Private = append(x.Private, withheld.Column)
+		if withheld.Count == "" { // lists of names are in Sensitive
+			x.Private = append(x.Private, withheld.Column)
+		}
 	}
 	return x, err
 }

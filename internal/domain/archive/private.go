@@ -19,7 +19,7 @@ var formStart = regexp.MustCompile(`"(?:form|fields|facts)":\s*\{`)
 var memberName = regexp.MustCompile(`"([^"\\]+)": *`)
 
 // paddedLength is the number of characters to a multiple of which a private value is padded. No choice is longer.
-const paddedLength = 32
+const paddedLength = 64
 
 // privateValues returns the byte ranges of the values of the named fields and table columns in each JSON form object in
 // text, with their quotes and padding. It does not use a JSON decoder, because a text that was redacted before is no

@@ -1,6 +1,6 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { ConfigProvider, Form } from "antd";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { keys } from "../../../api/keys";
 import type { Contract, ContractEntry } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/useIdempotencyKey";
@@ -229,11 +229,15 @@ export function EntryForm({
       : titles[target.kind] + (target.kind === "return" ? surplusOf(c) : "");
   const client = useQueryClient();
   const pays = target.kind === "payment" || target.kind === "already_paid";
+  // A payment whose reply was lost is sent again unchecked, since the check would find that very payment.
+  const lastSent = useRef<string>(undefined);
   const create = async (values: Values) => {
-    if (pays) {
+    const body = entryOf(target, c, values);
+    if (pays && lastSent.current !== JSON.stringify(body)) {
       await requireWarningsSeen(client, c.id, values);
     }
-    const body = entryOf(target, c, values);
+
+    lastSent.current = JSON.stringify(body);
     await write(c.id, body, header(body));
     answered();
   };

@@ -27,7 +27,7 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 	}
 	buyer := procedure.Filer{Actor: h.payer, District: access.DistrictOf(h.payer.Unit, h.units)}
 	if h.book.Case == "" && !e.AlreadyPaid {
-		if err := s.refuseOwnContract(ctx, h.book.Number, buyer); err != nil {
+		if err := s.refusePaidElsewhere(ctx, h.book, buyer); err != nil {
 			return err
 		}
 	}
@@ -66,14 +66,39 @@ func (s *Service) warnOfRepeatedPurchase(ctx context.Context, e *contracts.Entry
 // refuseOwnContract refuses a contract without a case that has the number of a small purchase's contract. That purchase
 // is accepted and paid in its case, and would be counted twice.
 func (s *Service) refuseOwnContract(ctx context.Context, number string, buyer procedure.Filer) error {
+	c, err := s.findSmallByContract(ctx, number, buyer)
+	if c == nil {
+		return err
+	}
+	return ownContractError(*c)
+}
+
+// refusePaidElsewhere refuses the payment of a contract that an earlier release has stored beside its small purchase.
+// Only a book that has begun to pay may go on, unless the case has paid too.
+func (s *Service) refusePaidElsewhere(ctx context.Context, book *contracts.Book, buyer procedure.Filer) error {
+	c, err := s.findSmallByContract(ctx, book.Number, buyer)
+	if c == nil || (book.Balances[contracts.Paid] > 0 && c.PaidOn.IsZero()) {
+		return err
+	}
+	return ownContractError(*c)
+}
+
+func ownContractError(c purchasing.SmallCase) error {
+	return procedure.Conflictf(contracts.CodeNumber,
+		"编号为 %.60s 的合同已登记在小额采购 %s 中，验收和支付在该办件中办理，无需另行登记。", c.OwnContract, c.Number)
+}
+
+// findSmallByContract returns the buyer's small purchase whose own contract has a number, or nil.
+func (s *Service) findSmallByContract(
+	ctx context.Context, number string, buyer procedure.Filer,
+) (*purchasing.SmallCase, error) {
 	all, err := s.listSmallCases(ctx, buyer)
 	for _, c := range all {
 		if c.OwnContract != "" && identity.SameReference(c.OwnContract, number) {
-			return procedure.Conflictf(contracts.CodeNumber,
-				"编号为 %.60s 的合同已登记在小额采购 %s 中，验收和支付在该办件中办理，无需另行登记。", number, c.Number)
+			return &c, nil
 		}
 	}
-	return err
+	return nil, err
 }
 
 // checkOwnContract is the other direction: it blocks the form of a small purchase that names a contract with a book. It
@@ -90,7 +115,7 @@ func (s *Service) checkOwnContract(
 	other, err := s.findContractByNumber(ctx, c, typed.OwnContract)
 	if other != nil {
 		found.Block("purchase.contract_no", "own_contract",
-			"合同台账中已有编号为 %s 的合同，同一笔采购不得登记两次。请核对编号；确属同一笔的，请先在该合同页面「作废登记」；已按台账付款的，本办件不再办理",
+			"合同台账中已有编号为 %s 的合同，同一笔采购不得登记两次。请核对编号；确属同一笔的，请先在该合同页面「作废登记」；已按台账付款的，余款在台账中支付，本办件不再办理",
 			other.Number)
 	}
 	return found, err

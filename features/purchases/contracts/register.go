@@ -301,12 +301,17 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 			isNamed := o.OwnContract != "" && identity.SameReference(o.OwnContract, b.Number)
 			return o.Number == b.Case || (b.Case == "" && isNamed)
 		}
+		var least int64 // a small purchase has happened, whatever has become of its copy
 		if i := slices.IndexFunc(all, isOwnCase); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)
+			if b.Case == "" {
+				least = bought.Budget
+			}
 		}
+
 		if b.closing != nil {
-			bought.Budget = b.closing.total
+			bought.Budget = max(least, b.closing.total)
 		} else if b.Channel == rules.BelowLimit {
 			bought.Budget = max(bought.Budget, b.Total()) // with its supplements
 		}

@@ -330,11 +330,13 @@ func TestWhatAContractAddsToTheYearsPurchases(t *testing.T) {
 
 func TestAContractThatASmallPurchaseNamesIsNotAddedToIt(t *testing.T) {
 	t.Parallel()
-	book := belowLimit(t).book
-	small := []rules.Bought{{Number: caseNumber, Budget: book.Total(), OwnContract: book.Number}}
+	inForce := belowLimit(t).book
+	small := []rules.Bought{{Number: caseNumber, Budget: inForce.Total(), OwnContract: inForce.Number}}
 
-	all, err := Purchases(t.Context(), shelf{book: book}, "XW-01", "", small)
+	for _, book := range []*Book{inForce, belowLimit(t).after(termination(t)).book} {
+		all, err := Purchases(t.Context(), shelf{book: book}, "XW-01", "", small)
 
-	require.NoError(t, err)
-	assert.Equal(t, small, all)
+		require.NoError(t, err)
+		assert.Equal(t, small, all)
+	}
 }

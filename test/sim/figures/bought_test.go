@@ -474,18 +474,21 @@ func TestAStoredCopyOfASmallPurchaseIsCountedOnceAndNotPaidAgain(t *testing.T) {
 		s.Clerk().Post("/contracts", newTermsWithoutCase(s, "HT-8", rules.BelowLimit, 4000_00)).Must().Into(&book)
 		path := "/contracts/" + book.ID + "/entries"
 		payment := sim.Object{"milestone": 1, "fen": 3000_00, "day": today.String(), "voucher": "P-8"}
-		s.Clerk().Post(path, sim.Object{"already_paid": payment}).Must()
 		asStoredEarlier := contracts.Entry{Key: "twice", Renumbering: &contracts.Renumbering{Number: "HT-6", Why: "重复"}}
 		_, err := purchasestore.New(s.W.Program.Store.Core).
 			WriteContract(t.Context(), book.ID, asStoredEarlier, contracts.Limits{}, today)
 		require.NoError(t, err)
 
+		s.Refused(s.Clerk().Post(path, sim.Object{"payment": payment}), contracts.CodeNumber)
+		s.Clerk().Post(path, sim.Object{"already_paid": payment}).Must()
+
 		rows, totals := readBought(t, s.Clerk(), today.Year)
 		assert.Len(t, rows, 1)
 		assert.Subset(t, totals[0], map[string]string{agreedHead: "4000", paidHead: "3000"})
 
-		payment["voucher"] = "P-9"
-		s.Refused(s.Clerk().Post(path, sim.Object{"payment": payment}), contracts.CodeNumber)
+		payment["voucher"], payment["fen"] = "P-9", 1000_00
+		rest := s.Clerk().Post(path, sim.Object{"payment": payment})
+		assert.NotContains(t, string(rest.Body), contracts.CodeNumber, "the book goes on paying")
 		s.Refused(s.Pay(c, "0012"), "purchase.contract_no")
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongzhi/internal/domain/damage"
+	"gongzhi/internal/domain/money"
 	"gongzhi/internal/domain/payments"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
@@ -111,17 +112,11 @@ func (r *Reader) returnedCasesBefore(tx *gorm.DB, district string, moment int64)
 		if err != nil {
 			return nil, err
 		}
-		if p == nil || !paysPeriodically(*p) {
+		if p == nil || !money.PaysPeriodically(*p) {
 			numbers = append(numbers, c.Number)
 		}
 	}
 	return numbers, nil
-}
-
-func paysPeriodically(p procedure.Procedure) bool {
-	return slices.ContainsFunc(p.Stages, func(stage procedure.Stage) bool {
-		return stage.CanPay() && slices.Contains(p.PeriodicStages, stage.Name)
-	})
 }
 
 // markUnpaidRows notes in a register's row that a payment of one of its cases has been returned.

@@ -175,7 +175,7 @@ func (loaded Loaded) findOutdated(
 	after := func(events []procedure.Event) money.Payment {
 		return money.NewPayment(loaded.proc, procedure.Intake{}, events, stage, t.Set, procedure.Actor{}, nil)
 	}
-	return after(events[:findFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)
+	return after(events[:money.FindFormOfDay(events, day, dueSince)+1]).FindOutdated(after(events), t.ID)
 }
 
 // doubtRedatedPayments adds the doubts about each payment whose corrected day precedes a change of its values.

@@ -205,7 +205,7 @@ func (s *Service) guardRepeat(ctx context.Context, past casePast, due transfer, 
 		}
 	}
 
-	untilDay := past.stored[:findFormOfDay(past.stored, day, due.dueSince)+1]
+	untilDay := past.stored[:money.FindFormOfDay(past.stored, day, due.dueSince)+1]
 	payment := money.NewPayment(loaded.proc, past.intake, untilDay, stage, t.Set, a.Command.Actor, nil)
 	if payment.IsRedirectedByPayer() {
 		return procedure.Conflictf("payment.own_payee",

@@ -34,8 +34,8 @@ type payout struct {
 	withheld []string // see isAttachmentHidden
 	hidden   []string
 
-	// Of a row that is due since a return, what speaks against paying it from a list, in Chinese: the case has stopped,
-	// or the recipient is the one for whom the bank has returned the money.
+	// Of a due row, what speaks against paying it from a list, in Chinese: it repeats a payment of a case that has
+	// stopped, or the bank has returned money for its recipient.
 	stopped, unchanged string
 }
 
@@ -51,37 +51,54 @@ type payoutReader struct {
 	filter payments.Filter
 }
 
+// taskTransfer is a transfer with today's form, as its task reads it.
+type taskTransfer struct {
+	transfer
+	today payoutForm
+}
+
 // readPayouts returns the rows that the reader's filter chooses, oldest first.
 func (s *Service) readPayouts(ctx context.Context, r payoutReader) (all []payout, _ error) {
+	transfers, err := s.readTransfers(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, tr := range transfers {
+		var isPrivate bool
+		tr.today.reading = reading{private: r.noted.private, note: func() { isPrivate = true }}
+		rows := r.describe(tr.transfer, tr.today)
+		if tr.state == payments.Due && len(rows) > 0 { // a task that pays several units has no returned transfer
+			r.addObstacles(&rows[0], tr, transfers)
+		}
+		if tr.task.Unfinished() {
+			rows = r.addLaterPeriods(rows, tr.task, tr.today, calendar.DateOf(s.Clock.Now()))
+		}
+
+		rows = slicex.Filter(rows, func(p payout) bool { return r.filter.Chooses(p.Row) })
+		if isPrivate && len(rows) > 0 {
+			r.noted.note()
+		}
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// readTransfers returns the transfers of all paying tasks.
+func (s *Service) readTransfers(ctx context.Context, r payoutReader) (all []taskTransfer, _ error) {
 	for _, t := range r.payingTasks() {
 		today, err := s.newPayoutForm(ctx, r.Loaded, t, formAfter(r.events), r.hidden)
 		if err != nil {
 			return nil, err
 		}
 
-		transfers := r.listTransfers(r.events, t)
-		if last := &transfers[len(transfers)-1]; last.state == payments.Due && t.ReturnedAt != nil {
-			if last.day, err = s.lastDayToRepeat(ctx, r.Case, t); err != nil {
-				return nil, err
+		for _, tr := range r.listTransfers(r.events, t) {
+			if tr.state == payments.Due && t.ReturnedAt != nil {
+				if tr.day, err = s.lastDayToRepeat(ctx, r.Case, t); err != nil {
+					return nil, err
+				}
 			}
-		}
-
-		for i, tr := range transfers {
-			var isPrivate bool
-			today.reading = reading{private: r.noted.private, note: func() { isPrivate = true }}
-			rows := r.describe(tr, today)
-			if i > 0 && tr.state == payments.Due { // a task that pays several units has one transfer
-				r.addObstaclesToRepeat(&rows[0], transfers[i-1], tr, today)
-			}
-			if t.Unfinished() {
-				rows = r.addLaterPeriods(rows, t, today, calendar.DateOf(s.Clock.Now()))
-			}
-
-			rows = slicex.Filter(rows, func(p payout) bool { return r.filter.Chooses(p.Row) })
-			if isPrivate && len(rows) > 0 {
-				r.noted.note()
-			}
-			all = append(all, rows...)
+			all = append(all, taskTransfer{tr, today})
 		}
 	}
 	return all, nil
@@ -141,37 +158,58 @@ func (r payoutReader) describeReturn(returned transfer, row payments.Row) []stri
 	return []string{"退票原因：" + strings.TrimRight(why, "。")}
 }
 
-// addObstaclesToRepeat notes on the row of a due transfer what speaks against repeating the returned one.
-func (r payoutReader) addObstaclesToRepeat(p *payout, returned, due transfer, today payoutForm) {
-	if r.hasStoppedPaying(due.dueSince) {
+// addObstacles notes on the row of a due transfer what speaks against paying it, given all transfers of its case.
+func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransfer) {
+	if due.nth > 1 && r.hasStoppedPaying(due.dueSince) {
 		result := cmp.Or(r.Case.Result, r.proc.StateName(r.Case.State))
 		p.stopped = "办件已结束（" + strings.TrimRight(result, "。") + "）"
 		p.Notes = append(p.Notes, p.stopped)
 	}
 
-	// The recipients are compared in full and not shown, so that the result is the same for every reader.
-	today.Hidden, today.reading = nil, reading{note: func() {}}
-	stage, _ := r.proc.Stage(due.task.Stage)
-	was := r.formAt(returned, returned.inForce, today).describeRecipient(r.recipientFields(stage), r.Case)
-	is := r.formAt(due, due.inForce, today).describeRecipient(r.recipientFields(stage), r.Case)
-	if was.Payee == is.Payee && was.Bank == is.Bank && was.Account == is.Account {
+	if returned, isRefused := r.findRefusal(due, all); isRefused {
 		notes := append(r.describeReturn(returned, p.Row), "退票后收款人、开户银行和账号均未变更")
 		p.unchanged = strings.Join(notes, "；")
 		p.Notes = append(p.Notes, notes...)
 	}
 }
 
+// findRefusal returns the latest transfer to the recipient of a due one that the bank has returned, unless one that
+// was made after this return stands. The transfers of other tasks count only if they name the account.
+func (r payoutReader) findRefusal(due taskTransfer, all []taskTransfer) (returned transfer, isRefused bool) {
+	hasSameRecipient := func(other taskTransfer) bool {
+		was, is := r.readRecipient(other), r.readRecipient(due)
+		hasAccount := is.Account != "" && is.Account != emptyPayoutCell
+		isSame := was.Payee == is.Payee && was.Bank == is.Bank && was.Account == is.Account
+		return isSame && (hasAccount || other.task.ID == due.task.ID)
+	}
+
+	for _, tr := range all {
+		isLatest := !isRefused || !tr.returnedOn.Before(returned.returnedOn)
+		if tr.state == payments.Returned && isLatest && hasSameRecipient(tr) {
+			returned, isRefused = tr.transfer, true
+		}
+	}
+	return returned, isRefused && !slices.ContainsFunc(all, func(tr taskTransfer) bool {
+		return tr.state == payments.Paid && tr.followsReturnOf(returned) && hasSameRecipient(tr)
+	})
+}
+
+// readRecipient returns the recipient of a transfer in full, so that a comparison is the same for every reader. It
+// must not be shown.
+func (r payoutReader) readRecipient(tr taskTransfer) payments.Row {
+	tr.today.Hidden, tr.today.reading = nil, reading{note: func() {}}
+	stage, _ := r.proc.Stage(tr.task.Stage)
+	return r.formAt(tr.transfer, tr.inForce, tr.today).describeRecipient(r.recipientFields(stage), r.Case)
+}
+
 // hasStoppedPaying reports whether the end of the case puts in doubt a payment whose return was confirmed at a time. It
 // does if the case had periodic payments, or has ended since then other than by completing its ordinary steps.
 func (loaded Loaded) hasStoppedPaying(returned time.Time) bool {
 	c := loaded.Case
-	paysPeriodically := slices.ContainsFunc(loaded.proc.Stages, func(stage procedure.Stage) bool {
-		return stage.CanPay() && slices.Contains(loaded.proc.PeriodicStages, stage.Name)
-	})
 	switch {
 	case c.ClosedAt == nil:
 		return false
-	case paysPeriodically:
+	case money.PaysPeriodically(loaded.proc):
 		return true
 	case c.ClosedAt.Before(returned):
 		return false

@@ -167,22 +167,9 @@ func (tr *transfer) notePaid(events []procedure.Event, day calendar.Date, dueSin
 	tr.state, tr.day = payments.Paid, day
 	tr.made, tr.proof = len(events)-1, events[len(events)-1]
 	tr.inForce = tr.made
-	if before := findFormOfDay(events[:tr.made], day, dueSince); before < tr.made-1 {
+	if before := money.FindFormOfDay(events[:tr.made], day, dueSince); before < tr.made-1 {
 		tr.inForce = before
 	}
-}
-
-// findFormOfDay returns the index of the last event before the form was changed on a later day than that of a transfer.
-// If the transfer precedes the day since which the case has it as due, then the case was written up afterwards, and
-// all events count.
-func findFormOfDay(events []procedure.Event, day calendar.Date, dueSince time.Time) int {
-	changed := slices.IndexFunc(events, func(e procedure.Event) bool {
-		return calendar.DateOf(e.At).After(day) && e.CarriedForm() != nil
-	})
-	if changed < 1 || day.Before(calendar.DateOf(dueSince)) {
-		return len(events) - 1
-	}
-	return changed - 1
 }
 
 // noteReturned notes a return that is confirmed after some events. What was corrected from its day on is meant for the
@@ -193,6 +180,15 @@ func (tr *transfer) noteReturned(events []procedure.Event, day calendar.Date) {
 	for tr.until < len(events) && calendar.DateOf(events[tr.until].At).Before(day) {
 		tr.until++
 	}
+}
+
+// followsReturnOf reports whether a transfer was made after the return of another. On the day of that return, the order
+// of the entries decides.
+func (tr transfer) followsReturnOf(returned transfer) bool {
+	if tr.day == returned.returnedOn {
+		return tr.proof.Seq > returned.returnReport.Seq
+	}
+	return tr.day.After(returned.returnedOn)
 }
 
 // noteWaived notes that a returned transfer is not repeated, in a case with so many events.

@@ -67,7 +67,7 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []pay
 			p.Notes = append(p.Notes, ended)
 		}
 		for _, payment := range warned[loaded.Case.Number] {
-			if p.State == payments.Paid {
+			if p.State == payments.Paid || p.task.ReturnedAt != nil {
 				p.Notes = record.AppendOnce(p.Notes, "已付款项有疑点："+payment.Reason)
 			}
 		}
@@ -115,8 +115,7 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	case p.Account == emptyPayoutCell:
 		whyNot = "未填写收款账号。请" + loaded.explainAccountEntry(t) + "；以现金等方式发放的，请单独办理"
 	case p.unchanged != "":
-		whyNot = p.unchanged + "。请" + loaded.explainAccountEntry(t) + "正确的收款信息；" +
-			"核实无误的，请单独付款后在办件页「登记重新付款」"
+		whyNot = p.unchanged + "。请" + loaded.explainAccountEntry(t) + "正确的收款信息；核实无误的，请单独付款后在办件页登记"
 	}
 	return whyNot, err
 }

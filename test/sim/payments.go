@@ -278,7 +278,8 @@ func (c *Case) checkPayments(by *Actor, tally []Payment) {
 	due := slicex.First(rows, func(p Payment) bool { return p.State == "due" })
 	returned := slicex.First(rows, func(p Payment) bool { return p.State == "returned" })
 	isUnchanged := due.Payee == returned.Payee && due.Bank == returned.Bank && due.Account == returned.Account
-	hasStopped := slices.ContainsFunc(due.Notes, func(note string) bool { return strings.HasPrefix(note, "办件已结束") })
+	isBenefit := c.Case.Kind == TemplateKind("allowance") || c.Case.Kind == TemplateKind("subsistence")
+	hasStopped := isBenefit && !c.Open() // other cases have closed before the return, which leaves their payment due
 	for i, export := range exports {
 		if i > 0 && (due.Account == "（未填写）" || isUnchanged || hasStopped) { // it is not for the bank
 			delete(want, "due")

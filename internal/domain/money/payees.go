@@ -124,13 +124,13 @@ func (p Payment) findSecondPayees() (found procedure.Findings) {
 }
 
 // findAccountsOfFormerPayees returns a doubt for each payee that an answer has replaced since the account was set. It
-// ends when a payment is recorded and not returned, because the bank has then accepted the name with the account.
+// ends when the new payee is paid without a return, because the bank has then accepted the name with the account.
 func (p Payment) findAccountsOfFormerPayees() (found procedure.Findings) {
 	payout := p.payout()
 	if !slices.ContainsFunc(payout.Accounts, p.form.has) {
 		return nil
 	}
-	matchedAt := p.acceptedAt
+	matchedAt := p.findLastAccepted()
 	for _, account := range payout.Accounts {
 		matchedAt = max(matchedAt, p.written[account])
 	}

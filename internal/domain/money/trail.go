@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"maps"
 	"slices"
+	"time"
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
@@ -27,15 +28,16 @@ type Trail struct {
 	form      values
 	written   map[string]int64        // by field, the event that has changed it last
 	setters   map[string]Approval     // by amount, the consent that has set its value
-	replaced  map[string]*payeeChange // by payee, since the last payment
+	replaced  map[string]*payeeChange // by payee, since the day of the last payment
 	advice    map[string]bool         // the tasks of added signers
 	linked    map[string]Approval     // by the key of a linked case, what its completion would approve
 
 	formerPayees map[string][]formerPayee // by field, oldest first
-	acceptedAt   int64                    // the event of the last transfer, or 0 if a bank has returned one since
 
-	transfers        map[string]transfer // by task
-	endField         string              // see followEnd
+	events           []procedure.Event    // that it has followed
+	dueSince         map[string]time.Time // by task, its opening or the confirmation of its last return
+	transfers        map[string]transfer  // by task
+	endField         string               // see followEnd
 	endsPeriodically bool
 
 	focus focus
@@ -125,11 +127,13 @@ func readFocused(p procedure.Procedure, events []procedure.Event, on focus, only
 		setters:      map[string]Approval{},
 		replaced:     map[string]*payeeChange{},
 		formerPayees: map[string][]formerPayee{},
+		dueSince:     map[string]time.Time{},
 		transfers:    map[string]transfer{},
 		advice:       map[string]bool{},
 		linked:       map[string]Approval{},
 	}
-	for _, e := range events {
+	for i, e := range events {
+		t.events = events[:i+1]
 		t.follow(e)
 	}
 	return t
@@ -151,6 +155,7 @@ func (t *Trail) follow(e procedure.Event) {
 		opened := payloadOf[procedure.Opened](e)
 		t.advice[opened.Task] = opened.Added != ""
 		t.sets[opened.Task] = opened.Set
+		t.dueSince[opened.Task] = e.At
 	case procedure.TaskAnswered:
 		t.followAnswer(Approval{Event: e, Answered: payloadOf[procedure.Answered](e)})
 	case procedure.TaskReopened:
@@ -292,9 +297,11 @@ func (t *Trail) followPayment(answer Approval, stage procedure.Stage) {
 		t.Advance = &answer
 	}
 	t.instalments = append(t.instalments, t.instalmentsAt(stage, answer.Task)...)
-	t.transfers[answer.Task] = transfer{stage: stage.Name, day: calendar.DateOf(answer.moment().At)}
-	t.paidAt, t.acceptedAt = answer.Seq, answer.Seq
-	clear(t.replaced)
+	t.noteTransfer(answer.Task, transfer{stage: stage.Name, day: calendar.DateOf(answer.moment().At)})
+	t.paidAt = answer.Seq
+
+	inForce := t.findLastInForce(t.transfers[answer.Task])
+	maps.DeleteFunc(t.replaced, func(field string, _ *payeeChange) bool { return t.written[field] <= inForce })
 }
 
 // enterAnswer takes up the form of an answer. An approver who sets or lowers a value does not become its author. One
@@ -413,7 +420,7 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 func (t *Trail) followCorrection(e procedure.Event) {
 	made, _ := e.AsCorrected()
 	if made.Transfer != nil {
-		t.followTransfer(e.Seq, *made.Transfer)
+		t.followTransfer(e, *made.Transfer)
 	}
 
 	author := Author{By: e.Actor, At: e.At, HasCorrected: true}

@@ -12,14 +12,6 @@ import (
 
 // This file finds the payments that were made after the day on which a benefit has ended: see procedure.Payout.Until.
 
-// transfer is the payment of a task.
-type transfer struct {
-	stage      string
-	day        calendar.Date
-	isRepeat   bool // it follows a return
-	isReturned bool
-}
-
 // followEnd notes the field in which an answer states the day of the benefit's end. If the last answer is that of a
 // periodic stage, then the benefit has gone on after that statement, and the day does not count.
 func (t *Trail) followEnd(answer Approval, stage procedure.Stage) {
@@ -29,23 +21,6 @@ func (t *Trail) followEnd(answer Approval, stage procedure.Stage) {
 		if answer.CarriedForm() != nil && slices.ContainsFunc(t.proc.Stages, isUntil) {
 			t.endField = field
 		}
-	}
-}
-
-// followTransfer takes up the later movement of a task's payment that the event seq records.
-func (t *Trail) followTransfer(seq int64, moved procedure.Transfer) {
-	paid := t.transfers[moved.Task]
-	paid.isReturned = moved.LeavesUnpaid() || moved.Waiver == procedure.NotOwed
-	if moved.IsRepeat() {
-		paid.day, paid.isRepeat = moved.Day, true
-	}
-	t.transfers[moved.Task] = paid
-
-	switch {
-	case moved.LeavesUnpaid():
-		t.acceptedAt = 0
-	case !paid.isReturned:
-		t.acceptedAt = seq
 	}
 }
 
@@ -61,6 +36,6 @@ func (t *Trail) FindPaidAfterEnd() (tasks []string, field string) {
 		paid := t.transfers[task]
 		stage, _ := t.proc.Stage(paid.stage)
 		until := cmp.Or(stage.Pays, &procedure.Payout{}).Until
-		return !paid.isReturned && paid.day.After(end) && slices.Contains(until, t.endField)
+		return paid.returnedAt == 0 && paid.day.After(end) && slices.Contains(until, t.endField)
 	}), t.endField
 }

@@ -269,6 +269,10 @@ func TestATransferHasTheAccountAndTheSumOfItsDay(t *testing.T) {
 		sim.ConfirmCorrection(c)
 
 		day = correctNextDay(sim.Object{"account": "62220003", "amount": 300_00})
+		listed := readPayoutList(t, payer, c).rows[c.Number]
+		require.Equal(t, "待发放", listed["状态"])
+		sim.RequireWords(t, listed["备注"], "已付款项有疑点")
+
 		due := sim.PaymentsOf(c, payer)[1]
 		payer.Post("/payments/"+due.ID+"/transfer", payments.Repeat{Day: day, Voucher: "记-2"}).Must()
 		paid := requirePayments(t, payer, c, "returned 62220001 500", "paid 62220002 400")[1]
@@ -429,6 +433,29 @@ func TestAReturnOfOneMonthOfABenefit(t *testing.T) {
 		sim.ConfirmCorrection(c)
 		require.Equal(t, 1, countRows(t, c, "低保家庭", "已停发", w.Today()))
 		sim.RequireWords(t, FollowCode(w.Stranger("resident"), code).Sentence, "不再发放")
+	})
+}
+
+func TestARefusedAccountStaysOffTheListOfTheNextMonth(t *testing.T) {
+	sim.Story(t, func(w *sim.World) {
+		c, director := grantSubsistence(w, publishBound(w, "subsistence"))
+		payer := w.Actor(w.StreetOf(c.Case.Unit), procedure.StreetOffice)
+		beginChange(c, director, "moved").Must()
+		reportAccount(c, director, "62220001").Must()
+		sim.SendAnswer(c, "rebank", "changed", sim.Reply{}).Must()
+		w.Advance(w.Now().AddDate(0, 1, 1))
+		sim.SendAnswer(c, "monthly_pay", "paid", sim.Reply{By: payer}).Must()
+		paid := slicex.Filter(sim.PaymentsOf(c, payer), func(row payments.Row) bool { return row.MayReturn })
+		returnPayment(payer, paid[len(paid)-1]).Must()
+		sim.ConfirmCorrection(c)
+
+		w.Advance(w.Now().AddDate(0, 1, 1))
+		require.NotContains(t, readPayoutList(t, payer, c).totals, "待发放")
+		rows := sim.PaymentsOf(c, payer)
+		require.Contains(t, rows[len(rows)-1].Notes, "退票原因：账号不存在")
+
+		repeatPayment(payer, slicex.First(rows, func(row payments.Row) bool { return row.MayRepeat })).Must()
+		require.Empty(t, readPayoutList(t, payer, c).leftOut, "the bank has accepted the account since")
 	})
 }
 

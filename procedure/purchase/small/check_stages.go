@@ -229,19 +229,15 @@ func shortenAccount(account string) string {
 	return account
 }
 
-// doubtPaymentByBuyer doubts a payment by somebody who has filed or accepted the purchase, if it names no invoice, or
-// not the account to which the supplier was last paid.
-func (ch *checker) doubtPaymentByBuyer() {
-	if !ch.IsBuyer {
-		return
-	}
-
+// doubtPayee doubts a payment that does not name the account to which the supplier was last paid, and one without an
+// invoice by somebody who has filed or accepted the purchase.
+func (ch *checker) doubtPayee() {
 	f := ch.form
-	if len(procedure.ParseInvoices(f.Invoice, "")) == 0 {
+	if ch.IsBuyer && len(procedure.ParseInvoices(f.Invoice, "")) == 0 {
 		ch.Doubt("small.own_payment", "invoice", "付款人同时是申请人或验收人，且未填写发票号码")
 	}
 	if last := ch.findLastAccount(); last != "" && !identity.SameReference(last, shortenAccount(f.Account)) {
-		ch.Doubt("small.own_payment", "account", "付款人同时是申请人或验收人，且收款账号未填写或与该供应商上一次的不同")
+		ch.Doubt("small.account", "account", "收款账号未填写或与该供应商上一次的不同")
 	}
 }
 
@@ -288,7 +284,7 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 	ch.Findings = append(ch.Findings,
 		purchasing.DoubtPayee("small.payee", f.Payee, f.Account, f.Supplier, f.Supplier)...)
 	ch.doubtEarlyPayment()
-	ch.doubtPaymentByBuyer()
+	ch.doubtPayee()
 	if short := shortenAccount(f.Account); short != f.Account {
 		ch.derived["account"] = short
 	}

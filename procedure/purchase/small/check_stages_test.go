@@ -99,7 +99,7 @@ func TestAPaymentHasItsDayAndAnUnusedVoucher(t *testing.T) {
 	)
 }
 
-func TestABuyerWhoPaysNeedsAnInvoiceAndTheKnownAccount(t *testing.T) {
+func TestAPaymentNeedsTheKnownAccountAndABuyersAlsoAnInvoice(t *testing.T) {
 	t.Parallel()
 	const doubt = "doubt small.own_payment "
 	checkRows(t, Payment.Name, func(r *trial) {
@@ -117,13 +117,13 @@ func TestABuyerWhoPaysNeedsAnInvoiceAndTheKnownAccount(t *testing.T) {
 		when("both", unchanged),
 		when("no invoice", func(r *trial) { r.Invoice = " " }, doubt+"invoice"),
 		when("无 as the invoice", func(r *trial) { r.Invoice = "无" }, doubt+"invoice"),
-		when("another account", func(r *trial) { r.Account = "9999" }, doubt+"account"),
-		when("no account", func(r *trial) { r.Account = "" }, doubt+"account"),
+		when("another account", func(r *trial) { r.Account = "9999" }, "doubt small.account account"),
+		when("no account", func(r *trial) { r.Account = "" }, "doubt small.account account"),
 		when("a new supplier", func(r *trial) { r.c.Others = nil }),
 		when("a cashier", func(r *trial) {
 			r.c.IsBuyer = false
 			r.Invoice, r.Account = "", "9999"
-		}),
+		}, "doubt small.account account"),
 	)
 }
 

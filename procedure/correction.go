@@ -380,8 +380,11 @@ func describeCorrection(e Event, p Corrected) string {
 func describeCorrectedOpinion(_ Event, p CorrectedOpinion) string {
 	var parts []string
 	if p.Day != nil {
-		parts = append(parts,
-			"的实际办理日期由"+WithoutWeekdays(p.Day.Was.Long())+"更正为"+WithoutWeekdays(p.Day.Is.Long()))
+		subject := "的实际办理日期"
+		if !p.Day.Was.IsZero() {
+			subject += "由" + WithoutWeekdays(p.Day.Was.Long())
+		}
+		parts = append(parts, subject+"更正为"+WithoutWeekdays(p.Day.Is.Long()))
 	}
 	switch {
 	case len(p.WrongFiles) > 0:

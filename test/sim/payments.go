@@ -149,15 +149,17 @@ func (w *World) returnPayments() {
 func (c *Case) countPayments() map[string]int64 {
 	paid, form := map[string]int64{}, c.filedForm
 	forms := map[string]Object{}
+	var replaced []replacedForm
 	for _, e := range c.Events {
 		if c.changesForm(e) {
+			replaced = append(replaced, replacedForm{form, calendar.DateOf(e.At)})
 			form = nil
 			c.Decode(e.Fields, &form)
 		}
 		if e.Type == procedure.TaskAnswered {
 			var a procedure.Answered
 			c.Decode(e.Data, &a)
-			forms[a.Task] = form
+			forms[a.Task] = formOfTransfer(c.TaskByID(a.Task), replaced, form)
 		}
 	}
 
@@ -172,6 +174,22 @@ func (c *Case) countPayments() map[string]int64 {
 		paid[t.ID] = c.amountOf(t, forms[t.ID])
 	}
 	return paid
+}
+
+// replacedForm is a former version of a form, with the day on which the next one came.
+type replacedForm struct {
+	form Object
+	on   calendar.Date
+}
+
+// formOfTransfer returns the form that stood on the day of a backdated answer, and otherwise the latest one. So it does
+// if that day precedes the task, since the whole case was then written up afterwards.
+func formOfTransfer(t cases.TaskView, replaced []replacedForm, latest Object) Object {
+	stood := slices.IndexFunc(replaced, func(r replacedForm) bool { return r.on.After(t.HappenedOn) })
+	if stood < 0 || t.HappenedOn.Before(calendar.DateOf(t.OpenedAt)) {
+		return latest
+	}
+	return replaced[stood].form
 }
 
 // changesForm reports whether the fields of an event are the new form. Other events have fields too, such as the

@@ -153,6 +153,10 @@ func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
 	}
 
 	ids, field := trail.FindPaidAfterEnd()
+	if err := o.dropWarningsOfOtherTasks(f, ids); err != nil {
+		return err
+	}
+
 	for _, id := range ids {
 		task, err := f.tasks.get(id)
 		if task == nil {
@@ -167,6 +171,23 @@ func (o *outbox) notePaidAfterEnd(f *fold, appended []procedure.Event) error {
 		}
 	}
 	return nil
+}
+
+// dropWarningsOfOtherTasks removes the payments that a corrected day has shown not to be after the end. The correction
+// itself is listed for auditors.
+func (o *outbox) dropWarningsOfOtherTasks(f *fold, paidAfterEnd []string) error {
+	items, err := f.tasks.allItems()
+	if err != nil {
+		return err
+	}
+
+	var lawful []string
+	for _, it := range items {
+		if task := it.value.Task; task.RecordsPayment() && !slices.Contains(paidAfterEnd, task.ID) {
+			lawful = append(lawful, task.ID)
+		}
+	}
+	return deleteWarnedPayments(o.tx, lawful)
 }
 
 // readMoneyTrail follows the money through the earlier events of a case and those that are being appended.

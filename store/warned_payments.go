@@ -36,6 +36,10 @@ func SaveWarnedPayment(tx *gorm.DB, p record.WarnedPayment) error {
 	return db.ErrorOf(db.Once(db.Fresh(tx), "source").Create(&row), "store a warned payment")
 }
 
+func deleteWarnedPayments(tx *gorm.DB, sources []string) error {
+	return db.ErrorOf(db.Fresh(tx).Where("source IN ?", sources).Delete(&warnedPaymentRow{}), "delete warned payments")
+}
+
 // WarnedPaymentsOf returns the warned payments of some cases by their numbers, oldest first. It checks no scope.
 func (r *Reader) WarnedPaymentsOf(ctx context.Context, numbers []string) (map[string][]record.WarnedPayment, error) {
 	byCase := map[string][]record.WarnedPayment{}

@@ -35,8 +35,8 @@ type payout struct {
 	hidden   []string
 
 	// Of a due row, what speaks against paying it from a list, in Chinese: it repeats a payment of a case that has
-	// stopped, or the bank has returned money for its recipient.
-	stopped, unchanged string
+	// stopped, the bank has returned money for its recipient, or its entry as paid has been revoked.
+	stopped, unchanged, revoked string
 }
 
 // hasSum reports whether money moves. It does not if the amount is zero, or is due and not entered yet.
@@ -164,6 +164,11 @@ func (r payoutReader) addObstacles(p *payout, due taskTransfer, all []taskTransf
 		result := cmp.Or(r.Case.Result, r.proc.StateName(r.Case.State))
 		p.stopped = "办件已结束（" + strings.TrimRight(result, "。") + "）"
 		p.Notes = append(p.Notes, p.stopped)
+	}
+
+	if !due.revokedDay.IsZero() {
+		p.revoked = fmt.Sprintf("%s 的重新付款登记已撤销。确已付款的，请重新登记，勿再次付款", due.revokedDay)
+		p.Notes = append(p.Notes, p.revoked)
 	}
 
 	if returned, isRefused := r.findRefusal(due, all); isRefused {

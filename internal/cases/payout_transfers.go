@@ -32,6 +32,8 @@ type transfer struct {
 	// Of a transfer that repeats a returned one: the day of that return, and the time of its confirmation.
 	dueOn    calendar.Date
 	dueSince time.Time
+	// Of a due transfer: the day of an entry of it that has been revoked. The money may have gone all the same.
+	revokedDay calendar.Date
 
 	isWaived bool // it has been returned, and is not made again
 }
@@ -140,7 +142,7 @@ func (loaded Loaded) listTransfers(events []procedure.Event, t record.Task) []tr
 			last.notePaid(events[:i+1], later.Day, last.dueSince)
 		case later.Waiver == procedure.NotRepeated:
 			again := due
-			again.nth = last.nth
+			again.nth, again.revokedDay = last.nth, last.day
 			again.dueOn, again.dueSince = last.dueOn, last.dueSince
 			*last = again
 		case len(all) > 1:

@@ -67,7 +67,10 @@ func (s *Service) readPayoutsOfCase(ctx context.Context, loaded Loaded) (_ []pay
 			p.Notes = append(p.Notes, ended)
 		}
 		for _, payment := range warned[loaded.Case.Number] {
-			if p.State == payments.Paid || p.task.ReturnedAt != nil {
+			isOfOtherTask := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
+				return t.ID == payment.Source && t.ID != p.task.ID
+			})
+			if !isOfOtherTask && (p.State == payments.Paid || p.task.ReturnedAt != nil) {
 				p.Notes = record.AppendOnce(p.Notes, "已付款项有疑点："+payment.Reason)
 			}
 		}
@@ -92,6 +95,9 @@ func (s *Service) explainUnpayable(ctx context.Context, loaded Loaded, p payout)
 	}
 	if p.stopped != "" {
 		return p.stopped + "。退回的款项仍应发放的，请单独付款后在办件页「登记重新付款」；不应发放的，请登记「不再发放」", nil
+	}
+	if p.revoked != "" {
+		return p.revoked + "；确未付款的，请单独付款后在办件页登记", nil
 	}
 
 	t := p.task

@@ -43,11 +43,18 @@ func TestEveryUnpaidMonthIsDueUntilADeath(t *testing.T) {
 		sim.RequireWords(t, listed, "第 2 期", "第 3 期", "晚于「去世日期」")
 		require.NotContains(t, listed, "第 1 期", "it was paid on the day of the death")
 
-		sim.Correct(c, director, sim.Object{"died_on": granted.AddMonths(2)}).Must()
-		if c.Case.Correction != nil {
-			sim.ConfirmCorrection(c)
+		exported := payer.Post("/documents/payout-list.xlsx", sim.Object{"cases": []string{c.Number}}).Sheets()["已发放"]
+		for i, doubts := range []int{0, 1, 1} {
+			require.Equal(t, doubts, strings.Count(exported[i]["备注"], "晚于"), "period %d", i+1)
 		}
-		require.Equal(t, 3, strings.Count(sim.PaymentWarnings(c), "晚于"))
+
+		for _, corrected := range []struct{ months, listed int }{{2, 3}, {3, 2}} {
+			sim.Correct(c, director, sim.Object{"died_on": granted.AddMonths(corrected.months)}).Must()
+			if c.Case.Correction != nil {
+				sim.ConfirmCorrection(c)
+			}
+			require.Equal(t, corrected.listed, strings.Count(sim.PaymentWarnings(c), "晚于"))
+		}
 	})
 }
 

@@ -329,6 +329,7 @@ func TestAMistypedSecondTransferIsRevokedAndEnteredAgain(t *testing.T) {
 		sim.ConfirmCorrection(c)
 		require.Empty(t, requirePayments(t, payer, c, "returned 62220001 500", "due 62220001 500")[1].Voucher)
 		require.True(t, hasDutyToRepeat(payer))
+		sim.RequireWords(t, readPayoutList(t, payer, c).leftOut[c.Number], "登记已撤销", "勿再次付款")
 
 		payer.Post("/payments/"+second.ID+"/transfer", payments.Repeat{Day: returnedOn, Voucher: "记-3"}).Must()
 		second = requirePayments(t, payer, c, "returned 62220001 500", "paid 62220001 500")[1]

@@ -19,6 +19,8 @@ type RollNames struct {
 	Count string
 	// Codes are those of the findings that may quote a stored name.
 	Codes []string
+	// IsChoice says that Column holds the code of a choice, which an archive redacts in its place and not as a word.
+	IsChoice bool
 }
 
 // Path returns the column's dotted path in the form.

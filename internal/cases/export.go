@@ -20,7 +20,7 @@ import (
 // Export is what a session may export of a case.
 type Export struct {
 	Case    record.Case
-	Private []string // the form's private fields, and the withheld columns of its tables
+	Private []string // the form's private fields, and the withheld choices in its tables
 	// Omitted are the titles of the fields that the archive leaves out, together with all hashes.
 	Omitted []string
 	hidden  []string
@@ -93,7 +93,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	private, err := loaded.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))
 	for _, withheld := range loaded.proc.Withheld.Names {
-		if withheld.Count == "" { // lists of names are in Sensitive
+		if withheld.IsChoice {
 			x.Private = append(x.Private, withheld.Column)
 		}
 	}

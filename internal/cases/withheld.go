@@ -239,11 +239,11 @@ func (loaded Loaded) listSensitiveTexts(events []procedure.Event) (texts []strin
 	isPrivate := func(t record.Task, answer procedure.Answer) bool {
 		return loaded.proc.Withheld.HasOpinion(t.Stage, answer)
 	}
-	listsOfNames := slicex.Filter(loaded.proc.Withheld.Names, func(c procedure.RollNames) bool { return c.Count != "" })
+	columns := slicex.Filter(loaded.proc.Withheld.Names, func(c procedure.RollNames) bool { return !c.IsChoice })
 
 	for _, e := range events {
 		if len(loaded.withheld.Names) == 0 {
-			texts = append(texts, listNames(e.Fields, listsOfNames)...)
+			texts = append(texts, listNames(e.Fields, columns)...)
 		}
 		if e.Note != "" && loaded.isPrivateAnswer(e, isPrivate) && !loaded.withholdsNote(e) {
 			texts = append(texts, e.Note)

@@ -15,7 +15,7 @@ func Withheld() procedure.Withheld {
 		Names: []procedure.RollNames{
 			{Table: "stations", Column: "voters", Count: "mobile", Codes: []string{codeMobileVoter}},
 			{Table: "people", Column: "nominators", Count: "signed"},
-			{Table: "people", Column: "hukou"},
+			{Table: "people", Column: "hukou", IsChoice: true},
 			electing.BirthColumn(),
 		},
 		Opinions: []procedure.PrivateOpinion{{Stage: Disqualify.Name, Readers: vetters}},

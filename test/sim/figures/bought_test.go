@@ -474,10 +474,13 @@ func TestAStoredCopyOfASmallPurchaseIsCountedOnceAndNotPaidAgain(t *testing.T) {
 		s.Clerk().Post("/contracts", newTermsWithoutCase(s, "HT-8", rules.BelowLimit, 4000_00)).Must().Into(&book)
 		path := "/contracts/" + book.ID + "/entries"
 		payment := sim.Object{"milestone": 1, "fen": 3000_00, "day": today.String(), "voucher": "P-8"}
-		asStoredEarlier := contracts.Entry{Key: "twice", Renumbering: &contracts.Renumbering{Number: "HT-6", Why: "重复"}}
-		_, err := purchasestore.New(s.W.Program.Store.Core).
-			WriteContract(t.Context(), book.ID, asStoredEarlier, contracts.Limits{}, today)
-		require.NoError(t, err)
+		storeNumber := func(key, number string) { // as an earlier release did, without a check
+			entry := contracts.Entry{Key: key, Renumbering: &contracts.Renumbering{Number: number, Why: "重复"}}
+			_, err := purchasestore.New(s.W.Program.Store.Core).
+				WriteContract(t.Context(), book.ID, entry, contracts.Limits{}, today)
+			require.NoError(t, err)
+		}
+		storeNumber("twice", "HT-6")
 
 		s.Refused(s.Clerk().Post(path, sim.Object{"payment": payment}), contracts.CodeNumber)
 		s.Clerk().Post(path, sim.Object{"already_paid": payment}).Must()
@@ -488,7 +491,13 @@ func TestAStoredCopyOfASmallPurchaseIsCountedOnceAndNotPaidAgain(t *testing.T) {
 
 		payment["voucher"], payment["fen"] = "P-9", 1000_00
 		rest := s.Clerk().Post(path, sim.Object{"payment": payment})
-		assert.NotContains(t, string(rest.Body), contracts.CodeNumber, "the book goes on paying")
+		assert.NotContains(t, string(rest.Body), contracts.CodeNumber, "the case does not stop the book's next payment")
 		s.Refused(s.Pay(c, "0012"), "purchase.contract_no")
+
+		storeNumber("apart", "HT-8")
+		s.Pay(c, "0012").Must()
+		storeNumber("again", "HT-6")
+		payment["voucher"] = "P-10"
+		s.Refused(s.Clerk().Post(path, sim.Object{"payment": payment}), contracts.CodeNumber)
 	})
 }
